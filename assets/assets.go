@@ -1,7 +1,7 @@
 // Package assets holds what ships inside the programs: lessons, texts and fonts.
 //
 //	lessons/*.lesson   the lessons, one file each
-//	texts.txt          words of the interface and the reasons, in Russian and English
+//	texts/*.txt        words of the interface and the reasons, in Russian and English
 //	files.txt          more of them, for the reader's own files
 //	explain.txt        more of them, for the command line only
 //	fonts/*.ttf        Inter and JetBrains Mono, cut down to the characters in use
@@ -16,10 +16,37 @@ import (
 	"strings"
 )
 
-// Texts is the file texts.txt; package i18n reads it.
-//
-//go:embed texts.txt
-var Texts string
+//go:embed texts/*.txt
+var texts embed.FS
+
+// Texts is the content of all files in texts/; package i18n reads it.
+var Texts = func() string {
+	all, err := ReadTexts(texts)
+	if err != nil {
+		panic(err) // the files are embedded, so reading cannot fail
+	}
+	return all
+}()
+
+// ReadTexts concatenates texts/*.txt from an assets directory.
+func ReadTexts(dir fs.FS) (string, error) {
+	entries, err := fs.ReadDir(dir, "texts")
+	if err != nil {
+		return "", err
+	}
+	var parts []string
+	for _, entry := range entries {
+		if !strings.HasSuffix(entry.Name(), ".txt") {
+			continue
+		}
+		text, err := fs.ReadFile(dir, "texts/"+entry.Name())
+		if err != nil {
+			return "", err
+		}
+		parts = append(parts, string(text))
+	}
+	return strings.Join(parts, "\n"), nil
+}
 
 //go:embed files.txt
 var files string

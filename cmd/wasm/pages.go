@@ -26,7 +26,7 @@ type guide struct {
 func (g guide) words(room string) (map[string]map[string]string, error) {
 	texts, err := i18n.Parse(g.texts)
 	if err != nil {
-		return nil, fmt.Errorf("assets/texts.txt: %w", err)
+		return nil, fmt.Errorf("assets/texts: %w", err)
 	}
 	all := map[string]map[string]string{}
 	for _, lang := range languages {

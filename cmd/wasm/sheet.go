@@ -26,7 +26,7 @@ func (p sheet) T(key string) (string, error) {
 	if s, ok := p.words[key]; ok {
 		return s, nil
 	}
-	return "", fmt.Errorf("assets/texts.txt says nothing about %q on this page", key)
+	return "", fmt.Errorf("assets/texts says nothing about %q on this page", key)
 }
 
 // Say is a text in which `code` and *emphasis* are marked.

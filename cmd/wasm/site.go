@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/assets"
 	"highwater/viz/app"
 )
 
@@ -133,11 +134,11 @@ func (c checkout) readSources() (sources, error) {
 	if err != nil {
 		return src, err
 	}
-	words, err := os.ReadFile(filepath.Join(c.root, "assets", "texts.txt"))
+	words, err := assets.ReadTexts(os.DirFS(filepath.Join(c.root, "assets")))
 	if err != nil {
 		return src, err
 	}
-	src.texts = string(words)
+	src.texts = words
 	lessons, err := readFolder(filepath.Join(c.root, "assets", "lessons"), ".lesson")
 	if err != nil {
 		return src, err

@@ -29,7 +29,7 @@ const (
 // Options is what a session starts from.
 type Options struct {
 	Lessons []Source
-	Texts   string // assets/texts.txt
+	Texts   string // assets/texts
 	Chrome  Chrome
 	Lang    string // "ru" or "en"
 	Theme   string // "light", "dark", "contrast" or "auto"
