@@ -33,7 +33,7 @@ func (b *Broker) takesPart(now api.Time, tp api.TP, p *metadata.Partition, e *ef
 		b.measure(now, r, e)
 	case c.Config.CollectEvery != pace:
 		r = b.own(tp)
-		r.Coordinator.Config.CollectEvery = pace
+		r.Coordinator.SetInterval(now, pace)
 	}
 	leads := r.Role == Leader
 	switch c := r.Coordinator; {

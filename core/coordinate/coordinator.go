@@ -84,6 +84,15 @@ func (c *Coordinator) Led(now api.Time, epoch int32, leads bool) {
 	}
 }
 
+// SetInterval changes the collection interval and restarts a leader's timer, as Redpanda's
+// on_ntp_config_change does.
+func (c *Coordinator) SetInterval(now api.Time, every api.Span) {
+	c.Config.CollectEvery = every
+	if c.Leads && !c.Config.Carried {
+		c.CollectAt = now.Add(every)
+	}
+}
+
 // Join takes the replicas that the partition has now, this one left out. Who is new has said
 // nothing; who is gone counts no more, at once.
 func (c *Coordinator) Join(now api.Time, members []Member) {

@@ -29,9 +29,21 @@ func (n *Net) Drop(now api.Time, id int64) {
 // Hold keeps everything in one direction of a connection that is due at a moment or after it until
 // another: a pipe keeps its order.
 func (n *Net) Hold(conn int64, answer bool, from, until api.Time) {
+	n.holdFrom(0, conn, answer, from, until)
+}
+
+// Delay holds a message and those behind it on its connection. Messages ahead of it arrive on time,
+// even if they are due at the same moment.
+func (n *Net) Delay(id int64, by api.Span) {
+	m := n.Message(id)
+	n.holdFrom(id, m.Conn, m.Answer, m.Due, m.Due.Add(by))
+}
+
+func (n *Net) holdFrom(firstID, conn int64, answer bool, from, until api.Time) {
 	for i := range n.Messages {
 		m := n.Messages[i]
-		if m.Conn == conn && m.Answer == answer && !m.Arrived && m.Due >= from && m.Due < until {
+		if m.ID >= firstID && m.Conn == conn && m.Answer == answer && !m.Arrived &&
+			m.Due >= from && m.Due < until {
 			m = n.change(i)
 			m.Due, m.Seq = until, n.stamp()
 		}

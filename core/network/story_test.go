@@ -351,3 +351,11 @@ func TestANodeThatIsSuspendedReadsLater(t *testing.T) {
 	p.wait(12)
 	p.want("9 b1>b2 1", "10 b1>b2 2")
 }
+
+func TestDelaySparesEarlierMessagesDueAtTheSameTime(t *testing.T) {
+	p := newPlay(t)
+	ids := p.send(p.open(101, 1), 1, 2, 3)
+	p.n.Delay(ids[1], 5*api.Millisecond)
+	p.wait(9)
+	p.want("2 c101>b1 1", "7 c101>b1 2", "7 c101>b1 3")
+}

@@ -1,11 +1,11 @@
 package record
 
 import (
-	"compress/gzip"
 	"fmt"
 	"math"
 	"slices"
 
+	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
 )
 

@@ -2,16 +2,15 @@ package record
 
 import (
 	"bytes"
-	"compress/gzip"
 	"errors"
 	"io"
 
-	inflate "github.com/klauspost/compress/gzip"
+	"github.com/klauspost/compress/gzip"
 )
 
-// gzipLevel is what the JDK's default level -1 stands for. Go's own deflate looks for matches as
-// zlib does, and comes within a percent or so of its sizes.
-const gzipLevel = 6
+// gzipLevel gives sizes within a few percent of zlib's default, which Kafka uses. The encoder
+// comes from go.mod, because the output of the standard library's changes between Go releases.
+const gzipLevel = 8
 
 // gzip writes one member without name and time (GzipCompression).
 func (b *Builder) gzip(raw []byte) {
@@ -61,7 +60,7 @@ func (s *Scratch) gunzip(blob []byte) *Error {
 
 func (s *Scratch) openMember() (err error) {
 	if s.gz == nil {
-		s.gz = new(inflate.Reader)
+		s.gz = new(gzip.Reader)
 	}
 	if err = s.gz.Reset(&s.src); err == nil {
 		s.gz.Multistream(false)

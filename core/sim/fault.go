@@ -29,7 +29,7 @@ func (s *step) faultMessage(c *world.Command) error {
 	}
 	e.Why, e.A = why.DelayedByCommand, int64(c.Span)
 	s.emit(e)
-	s.w.Net.Hold(m.Conn, m.Answer, m.Due, m.Due.Add(c.Span))
+	s.w.Net.Delay(m.ID, c.Span)
 	return nil
 }
 
