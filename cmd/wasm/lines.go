@@ -96,7 +96,7 @@ func findFunctions(memory []byte) (functions, error) {
 			return functions{int(count), tab[units:byPC], tab[byPC:index], tab[index:]}, nil
 		}
 	}
-	return functions{}, errors.New("the program has no table of functions of the known form")
+	return functions{}, errors.New("unrecognized function table format")
 }
 
 func (t functions) function(i int) (f function, err error) {
@@ -131,7 +131,7 @@ func (t functions) keepTable(keep []bool, place uint32) error {
 		if !last {
 			_, m := uvarint(t.byPC, at)
 			if n == 0 || m == 0 {
-				return fmt.Errorf("the table at %d is cut", place)
+				return fmt.Errorf("the table at %d is truncated", place)
 			}
 			at += m
 		}

@@ -7,6 +7,7 @@
 //	go run ./cmd/wasm                 serve on a loopback address
 //	go run ./cmd/wasm -o public       write a static site
 //	    -url https://your.host/       with previews of its links for other sites
+//	    -max-compression              with the smallest downloads, for publishing
 package main
 
 import (
@@ -18,155 +19,87 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"time"
 )
 
 // usualAddr is used unless another address is asked for.
 const usualAddr = "127.0.0.1:8080"
 
+// options are the command-line flags.
+type options struct {
+	addr, out, address    string
+	watch, maxCompression bool
+}
+
 func main() {
-	addr := flag.String("addr", usualAddr, "serve on this `address`; port 0 takes a free one")
-	out := flag.String("o", "", "write the site into this `folder` and end")
-	watch := flag.Bool("watch", false, "build again and reload pages when a source changes")
-	address := flag.String("url", "", "with -o: the `address` of the folder; adds what other "+
-		"sites show of a link")
+	var o options
+	flag.StringVar(&o.addr, "addr", usualAddr, "listen on this `address`; port 0 picks a free port")
+	flag.StringVar(&o.out, "o", "", "write the site to this `directory` and exit")
+	flag.BoolVar(&o.watch, "watch", false, "rebuild and reload open pages when a file changes")
+	flag.StringVar(&o.address, "url", "", "with -o: the site's public `URL`; adds link previews")
+	flag.BoolVar(&o.maxCompression, "max-compression", false,
+		"with -o: make downloads as small as possible (takes a few minutes)")
 	flag.Usage = func() {
 		fmt.Fprintln(flag.CommandLine.Output(), "usage: go run ./cmd/wasm "+
-			"[-addr ADDRESS] [-watch] | -o FOLDER [-url ADDRESS]")
+			"[-addr ADDRESS] [-watch] | -o DIR [-url URL] [-max-compression]")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
-	if err := run(*addr, *out, *address, *watch, flag.Args()); err != nil {
+	if err := run(o, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "wasm:", err)
 		os.Exit(1)
 	}
 }
 
-func run(addr, out, address string, watch bool, rest []string) error {
-	if len(rest) > 0 {
-		return fmt.Errorf("%q is one word too many: see -help", rest[0])
-	}
-	if out != "" && watch {
-		return errors.New("-watch serves and -o writes: choose one of them")
-	}
-	if out == "" && address != "" {
-		return errors.New("-url is for a folder that is written: add -o FOLDER")
+func run(o options, rest []string) error {
+	switch {
+	case len(rest) > 0:
+		return fmt.Errorf("unexpected argument %q: see -help", rest[0])
+	case o.out != "" && o.watch:
+		return errors.New("-watch cannot be combined with -o")
+	case o.out == "" && o.address != "":
+		return errors.New("-url requires -o DIR")
+	case o.out == "" && o.maxCompression:
+		return errors.New("-max-compression requires -o DIR")
 	}
 	place, err := findCheckout()
 	if err != nil {
 		return err
 	}
-	if out != "" {
-		return export(place, out, address)
+	b := builder{checkout: place, effort: light, address: o.address, watched: o.watch,
+		log: os.Stdout}
+	if o.out != "" {
+		b.effort = standard
+		if o.maxCompression {
+			b.effort = full
+		}
+		return b.export(o.out)
 	}
 	// The address first: a taken port should be told before a minute of compiling.
-	l, err := listen(addr, addr == usualAddr)
+	l, err := listen(o.addr, o.addr == usualAddr)
 	if err != nil {
 		return err
 	}
 	defer l.Close()
-	fmt.Println("building the program for the browser (the first time takes a minute)")
-	built, err := build(place, light, "", watch)
+	built, err := b.inMemory()
 	if err != nil {
 		return err
 	}
 	var v server
 	v.current.Store(&built)
-	if watch {
+	if o.watch {
 		w := newWatcher(place.root)
 		v.watch = w
 		go w.run(func() error {
-			again, err := build(place, light, "", watch)
+			again, err := b.inMemory()
 			if err == nil {
 				v.current.Store(&again)
 			}
 			return err
 		})
 	}
-	fmt.Printf("Highwater is at http://%s/ (end with Ctrl+C)\n", l.Addr())
+	fmt.Printf("Highwater is at http://%s/ (press Ctrl+C to stop)\n", l.Addr())
 	return serve(&http.Server{Handler: &v, ReadHeaderTimeout: 10 * time.Second}, l)
-}
-
-func export(place checkout, out, address string) error {
-	if _, err := readManifest(out); err != nil {
-		return err
-	}
-	if address != "" {
-		var err error
-		if address, err = rooted(address); err != nil {
-			return err
-		}
-	}
-	fmt.Println("building, and compressing as far as it goes (a minute or two)")
-	built, err := build(place, full, address, false)
-	if err != nil {
-		return err
-	}
-	if err := built.write(out); err != nil {
-		return err
-	}
-	abs, err := filepath.Abs(out)
-	if err != nil {
-		abs = out
-	}
-	fmt.Printf("%d files in %s\n", len(built), abs)
-	for _, name := range sorted(built) {
-		if f := built[name]; f.mime == mimes[".wasm"] {
-			fmt.Printf("the program: %.2f MB, %.2f MB in brotli, %.2f MB in gzip\n",
-				megabytes(f.body), megabytes(f.packed["br"]), megabytes(f.packed["gzip"]))
-		}
-	}
-	fmt.Println("serve .br and .gz beside the files with their Content-Encoding, and .wasm as " +
-		"application/wasm; _headers has the other response headers")
-	return nil
-}
-
-func megabytes(b []byte) float64 { return float64(len(b)) / 1e6 }
-
-// build compiles the program and assembles the site around it.
-func build(place checkout, e effort, address string, watched bool) (site, error) {
-	src, err := place.readSources()
-	if err != nil {
-		return nil, err
-	}
-	src.address, src.watched = address, watched
-	if place.borrowed() {
-		fmt.Fprintln(os.Stderr, "the program stays a sixth larger than it could be: install the "+
-			"Go that go.mod names, instead of letting an older one fetch it")
-	}
-	// The program itself, and the search that a worker runs.
-	if src.program, err = place.program("./cmd/wasm"); err != nil {
-		return nil, err
-	}
-	if src.finder, err = place.program("./cmd/wasm/finder"); err != nil {
-		return nil, err
-	}
-	if src.reader, err = place.program("./cmd/wasm/reader"); err != nil {
-		return nil, err
-	}
-	if src.loader, err = place.loader(); err != nil {
-		return nil, err
-	}
-	s, err := assemble(src)
-	if err != nil {
-		return nil, err
-	}
-	return s, s.pack(e)
-}
-
-// program compiles a command for the browser and makes it small.
-func (c checkout) program(command string) ([]byte, error) {
-	linked, err := c.compile(command)
-	if err != nil {
-		return nil, err
-	}
-	small, err := slim(linked)
-	if err != nil { // another toolchain: larger, not worse
-		fmt.Fprintf(os.Stderr, "the program stays larger than it could be: %v\n", err)
-		return linked, nil
-	}
-	return small, nil
 }
 
 // assemble makes the site from its sources.

@@ -38,8 +38,8 @@ func findCheckout() (checkout, error) {
 	goroot, cache, _ := strings.Cut(rest, "\n")
 	mod, goroot, cache = strings.TrimSpace(mod), strings.TrimSpace(goroot), strings.TrimSpace(cache)
 	if mod == "" || mod == os.DevNull || !isModule(mod, modulePath) {
-		return checkout{}, errors.New("this folder is not inside the checkout of Highwater: " +
-			"change to it and run `go run ./cmd/wasm` there")
+		return checkout{}, errors.New("this directory is not in the Highwater repository: " +
+			"change to the repository and run `go run ./cmd/wasm` there")
 	}
 	return checkout{root: filepath.Dir(mod), goroot: goroot, cache: cache, tool: tool}, nil
 }
@@ -69,7 +69,7 @@ func (c checkout) loader() ([]byte, error) {
 		last = err
 	}
 	return nil, fmt.Errorf("the Go installation has no WebAssembly loader: %w "+
-		"(some distributions put it in a package of its own; the one from go.dev has it)", last)
+		"(some distributions package it separately; the download from go.dev includes it)", last)
 }
 
 // packing tells the compiler not to copy small functions into their callers: a tenth of what every
@@ -79,14 +79,14 @@ var packing = []string{"all=-l", "runtime=", "internal/...=", "strings=", "math=
 	"highwater/core/log=", "highwater/core/key=", "highwater/viz/raster=", "highwater/viz/font=",
 	"highwater/viz/draw=", "highwater/viz/ebit="}
 
-// compile builds a command for the browser and returns the program's bytes.
-func (c checkout) compile(command string) ([]byte, error) {
+// compile builds commands for the browser, in parallel, and returns their bytes.
+func (c checkout) compile(commands ...string) ([][]byte, error) {
 	dir, err := os.MkdirTemp("", "highwater-wasm-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	out := filepath.Join(dir, "highwater.wasm")
+	out := filepath.Join(dir, "bin") + string(filepath.Separator)
 	// No version-control stamp: the build must not need git, and equal sources must give equal
 	// bytes, for the file's name is made from them.
 	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w", "-o", out}
@@ -98,13 +98,19 @@ func (c checkout) compile(command string) ([]byte, error) {
 		return nil, err
 	}
 	args = append(args, "-overlay", overlay)
-	cmd := exec.Command(c.tool, append(args, command)...)
+	cmd := exec.Command(c.tool, append(args, commands...)...)
 	cmd.Dir = c.root
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("compiling for the browser: %w\n%s", err, bytes.TrimSpace(text))
 	}
-	return os.ReadFile(out)
+	modules := make([][]byte, len(commands))
+	for i, command := range commands {
+		if modules[i], err = os.ReadFile(out + filepath.Base(command)); err != nil {
+			return nil, err
+		}
+	}
+	return modules, nil
 }
 
 func goOutput(tool, dir string, args ...string) (string, error) {

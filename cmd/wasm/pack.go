@@ -4,87 +4,83 @@ package main
 
 import (
 	"bytes"
-	"compress/gzip"
+	"cmp"
+	"fmt"
 	"io"
+	"math/bits"
 	"runtime"
-	"sync"
+	"slices"
 
 	"github.com/andybalholm/brotli"
+	"github.com/klauspost/compress/gzip"
+	"golang.org/x/sync/errgroup"
 )
 
-// effort is how hard to compress: little when a reader on this machine waits for the page, all
-// there is when a folder is made for a host.
+// effort holds the compression level of each content coding.
 type effort struct{ brotli, gzip int }
 
 var (
-	light = effort{brotli: 2, gzip: gzip.BestSpeed}
-	full  = effort{brotli: brotli.BestCompression, gzip: gzip.BestCompression}
+	light    = effort{brotli: 1, gzip: gzip.BestSpeed} // serving on this machine
+	standard = effort{brotli: 5, gzip: 7}              // -o
+	full     = effort{brotli: brotli.BestCompression, gzip: gzip.BestCompression}
 )
 
-// pack adds compressed forms to every file that becomes smaller by it, on all processors.
-func (s site) pack(e effort) error {
-	work := make(chan *file)
-	errs := make(chan error, runtime.NumCPU())
-	var wg sync.WaitGroup
-	for range runtime.NumCPU() {
-		wg.Go(func() {
-			for f := range work {
-				if err := f.pack(e); err != nil {
-					errs <- err
-					for range work { // let the sender end
-					}
-				}
+// pack renders the previews and compresses all other files, on all processors.
+func (s site) pack(e effort, cache *buildCache, report *progress) error {
+	names := sorted(s)
+	// Largest first, so that no processor is left alone with a large file at the end.
+	slices.SortStableFunc(names, func(a, b string) int {
+		return cmp.Compare(len(s[b].body), len(s[a].body))
+	})
+	report.expect(len(names))
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for _, name := range names {
+		group.Go(func() error {
+			defer report.advance()
+			if err := s[name].pack(name, e, cache); err != nil {
+				return fmt.Errorf("%s: %w", name, err)
 			}
+			return nil
 		})
 	}
-	for _, name := range s.bySize() {
-		work <- s[name]
-	}
-	close(work)
-	wg.Wait()
-	close(errs)
-	return <-errs
+	return group.Wait()
 }
 
-// bySize starts with the largest file, so that no processor is left alone with it at the end.
-func (s site) bySize() []string {
-	names := sorted(s)
-	largest := 0
-	for i, name := range names {
-		if len(s[name].body) > len(s[names[largest]].body) {
-			largest = i
-		}
+func (f *file) pack(name string, e effort, cache *buildCache) (err error) {
+	if f.frame != nil { // a PNG, which is compressed already
+		f.body, err = cache.preview(name, f.frame)
+		return err
 	}
-	if len(names) > 0 {
-		names[0], names[largest] = names[largest], names[0]
-	}
-	return names
-}
-
-func (f *file) pack(e effort) error {
 	f.packed = map[string][]byte{}
-	var br bytes.Buffer
-	if err := squeeze(brotliWriter(&br, e.brotli), f.body); err != nil {
-		return err
+	content := digest(f.body)
+	for coding, level := range map[string]int{"br": e.brotli, "gzip": e.gzip} {
+		packed, err := cache.get(name+suffixes[coding], fmt.Sprint(content, "-", level),
+			func() ([]byte, error) { return compress(f.body, coding, level) })
+		if err != nil {
+			return err
+		}
+		f.keep(coding, packed)
 	}
-	f.keep("br", br.Bytes())
-	var gz bytes.Buffer
-	w, err := gzip.NewWriterLevel(&gz, e.gzip)
-	if err != nil {
-		return err
-	}
-	if err := squeeze(w, f.body); err != nil {
-		return err
-	}
-	f.keep("gzip", gz.Bytes())
 	return nil
 }
 
 // window is the largest distance, in bits, over which brotli may refer back; every browser has it.
 const window = 24
 
-func brotliWriter(w io.Writer, quality int) io.WriteCloser {
-	return brotli.NewWriterOptions(w, brotli.WriterOptions{Quality: quality, LGWin: window})
+// compress encodes body as "br" or "gzip".
+func compress(body []byte, coding string, level int) (packed []byte, err error) {
+	var out bytes.Buffer
+	var w io.WriteCloser
+	if coding == "br" {
+		// The encoder allocates by window size, which would dominate the cost of small files.
+		w = brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: level,
+			LGWin: min(max(bits.Len(uint(len(body))), 10), window)})
+	} else if w, err = gzip.NewWriterLevel(&out, level); err != nil {
+		return nil, err
+	}
+	err = squeeze(w, body)
+	return out.Bytes(), err
 }
 
 func (f *file) keep(coding string, packed []byte) {

@@ -27,7 +27,7 @@ func rooted(address string) (string, error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" ||
 		u.Fragment != "" || u.RawQuery != "" {
-		return "", fmt.Errorf("-url %q: give the address at which the folder will be served, "+
+		return "", fmt.Errorf("-url %q: expected the site's public URL, "+
 			"such as https://kafka.example.org/highwater/", address)
 	}
 	return strings.TrimSuffix(u.String(), "/") + "/", nil
@@ -55,7 +55,7 @@ func (s site) addPreviews(draw *studio, src sources, all map[string][]account) e
 }
 
 func (s site) addPreview(t *template.Template, draw *studio, p preview) error {
-	picture, err := draw.png(still{lang: p.Lang, theme: "light", lesson: p.Lesson.ID,
+	frame, err := draw.frame(still{lang: p.Lang, theme: "light", lesson: p.Lesson.ID,
 		stop: p.Moment.ID, shape: previewShape})
 	if err != nil {
 		return err
@@ -65,7 +65,7 @@ func (s site) addPreview(t *template.Template, draw *studio, p preview) error {
 		return err
 	}
 	folder := path.Join(p.Lang, p.Lesson.ID, p.Moment.ID)
-	s.page(path.Join(folder, "preview.png"), picture)
+	s[path.Join(folder, "preview.png")] = &file{frame: frame, mime: "image/png"}
 	s.page(path.Join(folder, "oembed.json"), card)
 	return s.render(t, p, path.Join(folder, "index.html"))
 }

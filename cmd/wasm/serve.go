@@ -51,7 +51,7 @@ func (v *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")
-		http.Error(w, "only GET and HEAD", http.StatusMethodNotAllowed)
+		http.Error(w, "only GET and HEAD are allowed", http.StatusMethodNotAllowed)
 		return
 	}
 	if v.watch != nil && r.URL.Path == watchPath {
@@ -71,7 +71,7 @@ func (v *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/"+name+"/", http.StatusMovedPermanently)
 		return
 	}
-	http.Error(w, "there is no "+r.URL.Path+" on this site", http.StatusNotFound)
+	http.Error(w, "not found: "+r.URL.Path, http.StatusNotFound)
 }
 
 func (f *file) serve(w http.ResponseWriter, r *http.Request) {
@@ -127,13 +127,13 @@ func listen(addr string, usual bool) (net.Listener, error) {
 	case err == nil:
 		return l, nil
 	case !errors.Is(err, syscall.EADDRINUSE):
-		return nil, fmt.Errorf("-addr %s: %w: give an address of this machine and a port, "+
+		return nil, fmt.Errorf("-addr %s: %w: expected a local address and port, "+
 			"such as 127.0.0.1:8080", addr, err)
 	case usual:
 		host, _, _ := net.SplitHostPort(addr)
 		return net.Listen("tcp", net.JoinHostPort(host, "0"))
 	}
 	host, _, _ := net.SplitHostPort(addr)
-	return nil, fmt.Errorf("-addr %s: another program listens there: end it, or name another "+
-		"port; with port 0 (-addr %s) a free one is chosen", addr, net.JoinHostPort(host, "0"))
+	return nil, fmt.Errorf("-addr %s: address already in use: choose another "+
+		"port, or use -addr %s to pick a free one", addr, net.JoinHostPort(host, "0"))
 }

@@ -23,7 +23,7 @@ func testServer(t *testing.T) (*server, string) {
 	s.page("index.html", []byte("<p>hello"))
 	s.page("ru/lesson/index.html", []byte("<p>привет"))
 	name := s.asset("highwater.wasm", bytes.Repeat([]byte("wasm "), 2000))
-	require.NoError(t, s.pack(light))
+	require.NoError(t, s.pack(light, emptyCache(), newProgress(io.Discard)))
 	v := new(server)
 	v.current.Store(&s)
 	return v, "/a/" + name
@@ -117,7 +117,7 @@ func TestTakenPort(t *testing.T) {
 	require.NoError(t, l.Close())
 
 	_, err = listen(addr, false)
-	require.ErrorContains(t, err, "another program listens there")
+	require.ErrorContains(t, err, "address already in use")
 	require.ErrorContains(t, err, "-addr 127.0.0.1:0")
 
 	_, err = listen("no such address", false)

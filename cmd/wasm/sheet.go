@@ -26,7 +26,7 @@ func (p sheet) T(key string) (string, error) {
 	if s, ok := p.words[key]; ok {
 		return s, nil
 	}
-	return "", fmt.Errorf("assets/texts says nothing about %q on this page", key)
+	return "", fmt.Errorf("assets/texts has no text %q for this page", key)
 }
 
 // Say is a text in which `code` and *emphasis* are marked.
@@ -40,7 +40,7 @@ func (p sheet) File(name string) (string, error) {
 	if found, ok := p.names[name]; ok {
 		return p.A(found), nil
 	}
-	return "", fmt.Errorf("there is no file %s", name)
+	return "", fmt.Errorf("file %s does not exist", name)
 }
 
 // A is the address of a file by its hashed name, seen from this page.

@@ -16,6 +16,7 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/app"
+	"highwater/viz/draw"
 )
 
 // file is one file of the site. Forever means that its name contains a hash of its content, so a
@@ -25,6 +26,7 @@ type file struct {
 	mime    string
 	forever bool
 	packed  map[string][]byte // content coding ("br", "gzip") → compressed body, if smaller
+	frame   *draw.Frame       // of a preview: pack renders it into body
 }
 
 // site is everything that is served: slash-separated path → file.
@@ -264,7 +266,7 @@ func rewrite(text string, ref *regexp.Regexp, names map[string]string) (string, 
 		name := ref.FindStringSubmatch(m)[1]
 		hashed, ok := names[name]
 		if !ok {
-			missing = fmt.Errorf("it refers to %s, which is not there", name)
+			missing = fmt.Errorf("it refers to %s, which does not exist", name)
 		}
 		m = strings.Replace(m, "../fonts/"+name, name, 1)
 		return strings.Replace(m, name, hashed, 1)
@@ -281,11 +283,11 @@ func importOrder(js map[string]string, entry string) ([]string, error) {
 		text, ok := js[name]
 		switch {
 		case !ok:
-			return fmt.Errorf("web/js/%s is imported, but is not there", name)
+			return fmt.Errorf("web/js/%s is imported but does not exist", name)
 		case state[name] == 2:
 			return nil
 		case state[name] == 1:
-			return fmt.Errorf("web/js/%s imports itself by a detour", name)
+			return fmt.Errorf("web/js/%s is part of an import cycle", name)
 		}
 		state[name] = 1
 		for _, m := range importRef.FindAllStringSubmatch(text, -1) {

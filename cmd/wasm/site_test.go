@@ -80,7 +80,7 @@ func TestPagesReferToWhatIsThere(t *testing.T) {
 			if strings.HasSuffix(ref, "/") {
 				to += "/index.html"
 			}
-			assert.Contains(t, s, to, "%s refers to %s", name, ref)
+			assert.NotNil(t, s[to], "%s refers to %s", name, ref)
 		}
 		for what, pattern := range map[string]string{
 			"a key instead of a text": `[^/]page\.[a-z]`,
@@ -102,6 +102,7 @@ func TestPreview(t *testing.T) {
 	assert.Contains(t, page,
 		`<meta property="og:image" content="`+testAddress+folder+`preview.png">`)
 	assert.Contains(t, page, "url=../#at=pass", "a reader goes on to the lesson")
+	require.NoError(t, s[folder+"preview.png"].pack("preview.png", light, emptyCache()))
 	picture, err := png.DecodeConfig(bytes.NewReader(s[folder+"preview.png"].body))
 	require.NoError(t, err)
 	assert.Equal(t, []int{1200, 630}, []int{picture.Width, picture.Height})
@@ -121,7 +122,7 @@ func TestAddressOfTheSite(t *testing.T) {
 	for _, bad := range []string{"example.org", "ftp://example.org/", "https://",
 		"https://a/#b", ":"} {
 		_, err := rooted(bad)
-		assert.ErrorContains(t, err, "give the address at which the folder will be served", bad)
+		assert.ErrorContains(t, err, "expected the site's public URL", bad)
 	}
 	address, err := rooted("https://example.org/highwater")
 	require.NoError(t, err)
@@ -166,30 +167,30 @@ func TestSourcesThatDoNotFit(t *testing.T) {
 	src := base()
 	src.js["main.js"] = "import { x } from \"./gone.js\";\n"
 	_, err := site{}.addAssets(src)
-	require.EqualError(t, err, "web/js/gone.js is imported, but is not there")
+	require.EqualError(t, err, "web/js/gone.js is imported but does not exist")
 
 	src = base()
 	src.js["main.js"] = "import { x } from \"./a.js\";\n"
 	src.js["a.js"] = "import { y } from \"./b.js\";\n"
 	src.js["b.js"] = "import { x } from \"./a.js\";\n"
 	_, err = site{}.addAssets(src)
-	require.EqualError(t, err, "web/js/a.js imports itself by a detour")
+	require.EqualError(t, err, "web/js/a.js is part of an import cycle")
 
 	src = base()
 	src.css["x.css"] = `@font-face { src: url("../fonts/No.ttf"); }`
 	_, err = site{}.addAssets(src)
-	require.EqualError(t, err, "web/css/x.css: it refers to No.ttf, which is not there")
+	require.EqualError(t, err, "web/css/x.css: it refers to No.ttf, which does not exist")
 }
 
 // TestNotInTheCheckout: the command says where to go instead of what failed inside.
 func TestNotInTheCheckout(t *testing.T) {
 	t.Chdir(t.TempDir())
 	_, err := findCheckout()
-	require.ErrorContains(t, err, "not inside the checkout of Highwater")
+	require.ErrorContains(t, err, "not in the Highwater repository")
 
 	require.NoError(t, os.WriteFile("go.mod", []byte("module somebody/else\n\ngo 1.26\n"), 0o644))
 	_, err = findCheckout()
-	require.ErrorContains(t, err, "not inside the checkout of Highwater")
+	require.ErrorContains(t, err, "not in the Highwater repository")
 
 	t.Setenv("PATH", "")
 	_, err = findCheckout()

@@ -63,7 +63,7 @@ func readSections(program []byte) ([]section, error) {
 		id := rest[0]
 		size, n := binary.Uvarint(rest[1:])
 		if n <= 0 || size > uint64(len(rest)-1-n) {
-			return nil, fmt.Errorf("section %d of the module is cut", id)
+			return nil, fmt.Errorf("section %d of the module is truncated", id)
 		}
 		rest = rest[1+n:]
 		all = append(all, section{id, rest[:size]})
@@ -76,22 +76,22 @@ func readSections(program []byte) ([]section, error) {
 func readData(body []byte) ([]byte, error) {
 	count, n := binary.Uvarint(body)
 	if n <= 0 {
-		return nil, errors.New("the data section is cut")
+		return nil, errors.New("the data section is truncated")
 	}
 	body = body[n:]
 	var memory []byte
 	for i := range count {
 		if len(body) < 2 || body[0] != activeFirst || body[1] != opI32Const {
-			return nil, fmt.Errorf("data segment %d is of another kind", i)
+			return nil, fmt.Errorf("data segment %d has an unsupported type", i)
 		}
 		at, n := binary.Uvarint(body[2:]) // signed in the format, but no address is negative
 		if n <= 0 || at > largest || len(body) == 2+n || body[2+n] != opEnd {
-			return nil, fmt.Errorf("data segment %d has no simple place", i)
+			return nil, fmt.Errorf("data segment %d has no constant offset", i)
 		}
 		body = body[2+n+1:]
 		size, n := binary.Uvarint(body)
 		if n <= 0 || size > uint64(len(body)-n) || at+size > largest {
-			return nil, fmt.Errorf("data segment %d is cut", i)
+			return nil, fmt.Errorf("data segment %d is truncated", i)
 		}
 		if missing := int(at+size) - len(memory); missing > 0 {
 			memory = append(memory, make([]byte, missing)...)

@@ -6,10 +6,11 @@ import (
 	"bytes"
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	"highwater/viz/app"
-	"highwater/viz/soft"
+	"highwater/viz/draw"
 	"highwater/viz/svg"
 )
 
@@ -101,15 +102,15 @@ func (s *studio) svg(p still) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// png is the picture for those who show no SVG.
-func (s *studio) png(p still) ([]byte, error) {
+// frame returns a copy of what a still paints; the session reuses its own frame.
+func (s *studio) frame(p still) (*draw.Frame, error) {
 	session, err := s.at(p)
 	if err != nil {
 		return nil, err
 	}
-	var out bytes.Buffer
-	err = soft.PNG(&out, session.Frame(p.shape.w, p.shape.h), 1)
-	return out.Bytes(), err
+	f := session.Frame(p.shape.w, p.shape.h)
+	return &draw.Frame{W: f.W, H: f.H, Ground: f.Ground, Ops: slices.Clone(f.Ops),
+		Pts: slices.Clone(f.Pts), Boxes: slices.Clone(f.Boxes)}, nil
 }
 
 // picture is a still in each theme, by the hashed names of its files.

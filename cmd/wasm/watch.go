@@ -42,10 +42,10 @@ func (w *watcher) run(rebuild func() error) {
 		last = now
 		start := time.Now()
 		if err := rebuild(); err != nil {
-			fmt.Fprintln(os.Stderr, "the page stays as it was:", err)
+			fmt.Fprintln(os.Stderr, "build failed, still serving the previous version:", err)
 			continue
 		}
-		fmt.Printf("built again in %.1f s\n", time.Since(start).Seconds())
+		fmt.Printf("rebuilt in %.1f s\n", time.Since(start).Seconds())
 		w.mu.Lock()
 		close(w.next)
 		w.next = make(chan struct{})

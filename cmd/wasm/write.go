@@ -63,7 +63,7 @@ func readManifest(dir string) ([]string, error) {
 	text, err := os.ReadFile(filepath.Join(dir, manifest))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s is not empty and was not written by this command: "+
-			"name another folder, or empty it", dir)
+			"choose another directory or empty it", dir)
 	}
 	if err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func readManifest(dir string) ([]string, error) {
 			continue
 		}
 		if !filepath.IsLocal(filepath.FromSlash(name)) {
-			return nil, fmt.Errorf("%s: %q leads out of the folder", manifest, name)
+			return nil, fmt.Errorf("%s: %q points outside the directory", manifest, name)
 		}
 		names = append(names, name)
 	}

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
@@ -16,7 +17,7 @@ func small(t *testing.T, words string) site {
 	s := site{}
 	s.page("index.html", []byte(words))
 	s.asset("x.js", []byte("/* "+words+" */"))
-	require.NoError(t, s.pack(light))
+	require.NoError(t, s.pack(light, emptyCache(), newProgress(io.Discard)))
 	return s
 }
 
@@ -53,5 +54,5 @@ func TestManifestThatLeadsOut(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, manifest), []byte("../../etc/hosts\n"),
 		0o644))
-	require.ErrorContains(t, small(t, "one").write(dir), "leads out of the folder")
+	require.ErrorContains(t, small(t, "one").write(dir), "points outside the directory")
 }

@@ -26,6 +26,7 @@ type tally struct {
 	said            map[string][]string // by package and test
 	passed, failed  int
 	skipped, broken []string
+	times           timings
 }
 
 func main() {
@@ -34,6 +35,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, "report:", err)
 		os.Exit(1)
 	}
+	t.times.printSlowest(t.out)
 	for _, name := range t.skipped {
 		fmt.Println("skipped, which is a failure here:", name)
 	}
@@ -67,6 +69,7 @@ func (t *tally) read(r io.Reader) error {
 }
 
 func (t *tally) take(e event) {
+	t.times.record(e)
 	key := e.Package + " " + e.Test
 	switch e.Action {
 	case "output":

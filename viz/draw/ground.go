@@ -11,11 +11,14 @@ func (c *checker) contrast(i int) {
 	}
 	b := c.boxes[i]
 	var under, veils []int
+	hatched := false
 	for j := range c.f.Ops {
 		q := &c.f.Ops[j]
-		both := c.grown(j).Meet(b)
+		if q.Kind == KindText || q.Kind == KindLine || q.Fill.A == 0 || c.grown(j).Meet(b).Empty() {
+			continue
+		}
+		hatched = hatched || q.Kind == KindHatch
 		switch {
-		case q.Kind == KindText || q.Kind == KindLine || both.Empty() || q.Fill.A == 0:
 		case j < i:
 			under = append(under, j)
 		case j > i && q.Flags&(MayCross|Fading) == 0 && c.covers(j, b) == 1:
@@ -24,6 +27,7 @@ func (c *checker) contrast(i int) {
 	}
 	columns := int(min(max(b.W/3, 3), 80))
 	least := float32(math.MaxFloat32)
+	var last [2]RGBA // neighbouring points mostly have the same colours
 	for n := range 3 * columns {
 		p := Pt{b.X + 0.3 + (b.W-0.6)*float32(n/3)/float32(columns-1),
 			b.Y + b.H*(0.15+0.35*float32(n%3))}
@@ -31,7 +35,12 @@ func (c *checker) contrast(i int) {
 			ground := c.ground(under, p, c.f.Ground, stripes)
 			ink := c.ground(veils, p, o.Fill.Over(ground), stripes)
 			ground = c.ground(veils, p, ground, stripes)
-			least = min(least, Contrast(ink, ground))
+			if pair := [2]RGBA{ink, ground}; pair != last {
+				least, last = min(least, Contrast(ink, ground)), pair
+			}
+			if !hatched {
+				break
+			}
 		}
 	}
 	if least < want-0.005 {

@@ -1,0 +1,48 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+)
+
+const slowestCount = 10
+
+// timings adds up the seconds spent in each top-level test. The zero value is ready to use.
+type timings struct {
+	seconds  map[string]float64
+	parallel map[string]bool
+}
+
+// record notes an event. Go leaves parallel subtests out of their parent's time, so they are added.
+func (t *timings) record(e event) {
+	if e.Test == "" {
+		return
+	}
+	if t.seconds == nil {
+		t.seconds, t.parallel = map[string]float64{}, map[string]bool{}
+	}
+	top, _, isSubtest := strings.Cut(e.Test, "/")
+	key := e.Package + " " + e.Test
+	switch e.Action {
+	case "pause":
+		t.parallel[key] = true
+	case "pass", "fail":
+		if !isSubtest || t.parallel[key] {
+			t.seconds[e.Package+" "+top] += e.Elapsed
+		}
+	}
+}
+
+func (t *timings) printSlowest(out io.Writer) {
+	names := slices.SortedFunc(maps.Keys(t.seconds), func(a, b string) int {
+		return cmp.Or(cmp.Compare(t.seconds[b], t.seconds[a]), cmp.Compare(a, b))
+	})
+	fmt.Fprintln(out, "slowest tests:")
+	for _, name := range names[:min(len(names), slowestCount)] {
+		fmt.Fprintf(out, "%7.1fs %s\n", t.seconds[name], name)
+	}
+}
