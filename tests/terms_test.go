@@ -43,6 +43,8 @@ func russian(t *testing.T, f func(where, text string)) {
 			for _, s := range b.Says {
 				say(at, s.Say)
 				say(at, s.Because)
+				say(at, s.Watch)
+				say(at, s.Why)
 			}
 			for _, a := range b.Answers {
 				say(at, a.Say)

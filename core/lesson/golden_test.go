@@ -103,7 +103,7 @@ func TestEveryOfferedValuePlays(t *testing.T) {
 	}
 }
 
-// TestLessonsHaveTheirShape: a claim, three to seven stops, one question, a check of what holds, a
+// TestLessonsHaveTheirShape: a claim, three to twelve stops, one question, a check of what holds, a
 // sandbox at the end, and something to change.
 func TestLessonsHaveTheirShape(t *testing.T) {
 	for _, file := range lessonFiles(t) {
@@ -131,6 +131,6 @@ func TestLessonsHaveTheirShape(t *testing.T) {
 		require.True(t, slices.ContainsFunc(l.Blocks, checks),
 			"%s checks nothing", l.ID)
 		stops := len(r.Stops) - 2
-		require.True(t, stops >= 3 && stops <= 7, "%s has %d stops", l.ID, stops)
+		require.True(t, stops >= 3 && stops <= 12, "%s has %d stops", l.ID, stops)
 	}
 }

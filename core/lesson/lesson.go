@@ -24,6 +24,8 @@ type Lesson struct {
 	Find string
 	// Study counts how often that happens in random histories.
 	Study string
+	// Differs names the section of the known differences that concerns the lesson, if any.
+	Differs string
 	// Claim is what the lesson shows, in one or two sentences.
 	Claim    Say
 	Variants []Variant
@@ -69,6 +71,12 @@ type Stop struct {
 	Ask *Question
 	// Sandbox says that from here on the reader acts by himself.
 	Sandbox bool
+	// Aliases are other names that lead to this stop.
+	Aliases []string
+	// Watch says what to look at during the transition to this stop.
+	Watch Say
+	// WhyQuestion and WhyAnswer are the author's own "Why?" for this stop.
+	WhyQuestion, WhyAnswer Say
 }
 
 // Question asks the reader to predict.

@@ -153,7 +153,9 @@ func (b *Block) say(l *Lesson, set []Setting) CaseSay {
 	}
 	if picked.Say == (Say{}) {
 		picked.Say = b.Says[0].Say
+		picked.Why = cmp.Or(picked.Why, b.Says[0].Why) // another caption raises other questions
 	}
+	picked.Watch = cmp.Or(picked.Watch, b.Says[0].Watch)
 	if picked.Because == (Say{}) {
 		picked.Because = b.Says[0].Because
 	}

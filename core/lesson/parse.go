@@ -56,6 +56,10 @@ type CaseSay struct {
 	Because Say
 	// Right is which answer is right in this case, from 1; 0 for the one that is marked.
 	Right int
+	// Watch is shown during the transition to the stop.
+	Watch Say
+	// Why is the question that the stop raises; Because answers it.
+	Why Say
 }
 
 // Condition is a parameter that has a value, or any other one if Not.
@@ -215,6 +219,8 @@ func field(text string, c *CaseSay) (*string, string) {
 	}{
 		{"ru:", &c.Say.RU}, {"en:", &c.Say.EN},
 		{"because ru:", &c.Because.RU}, {"because en:", &c.Because.EN},
+		{"watch ru:", &c.Watch.RU}, {"watch en:", &c.Watch.EN},
+		{"why ru:", &c.Why.RU}, {"why en:", &c.Why.EN},
 	} {
 		if rest, ok := strings.CutPrefix(text, f.head); ok {
 			return f.to, strings.TrimSpace(rest)
@@ -318,7 +324,7 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 	case "lesson":
 		l.ID, l.Part = ln.Value("id"), ln.Value("part")
 		l.Screen, l.Title, l.Find = ln.Value("screen"), say, ln.Value("find")
-		l.Study = ln.Value("study")
+		l.Study, l.Differs = ln.Value("study"), ln.Value("differs")
 		if l.ID == "" || l.Screen == "" {
 			return fmt.Errorf("want lesson id=NAME part=NAME screen=NAME")
 		}
@@ -386,7 +392,7 @@ func (b *Block) oneSay() (Say, error) {
 		return Say{}, fmt.Errorf("the first text stands without when: it is the one for all others")
 	}
 	for i, s := range b.Says {
-		asIs := i > 0 && s.Say == Say{} && (s.Because != Say{} || s.Right > 0)
+		asIs := i > 0 && s.Say == Say{} && (s.Because != Say{} || s.Watch != Say{} || s.Right > 0)
 		if !asIs && (s.Say.RU == "" || s.Say.EN == "") {
 			return Say{}, fmt.Errorf("%q needs both ru: and en:", b.Verb)
 		}
@@ -415,29 +421,6 @@ func (b *Block) checkAsk() error {
 			return fmt.Errorf("right: %d: want the number of an answer, 1 to %d, after a when",
 				s.Right, len(b.Answers))
 		}
-	}
-	return nil
-}
-
-// checkStops demands that every stop has a name of its own.
-func (l *Lesson) checkStops() error {
-	var seen []string
-	for i := range l.Blocks {
-		b := &l.Blocks[i]
-		if b.Verb != "say" && b.Verb != "ask" && b.Verb != "sandbox" {
-			continue
-		}
-		ln, err := line.Parse(b.Text)
-		if err != nil {
-			return &Error{l.Name, b.At, err}
-		}
-		id := ln.Value("at")
-		for _, s := range seen {
-			if s == id {
-				return &Error{l.Name, b.At, fmt.Errorf("two stops are called %q", id)}
-			}
-		}
-		seen = append(seen, id)
 	}
 	return nil
 }

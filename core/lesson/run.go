@@ -39,7 +39,8 @@ func (l *Lesson) Run(variant string) (*trace.Timeline, []Stop, error) {
 // runner plays one lesson.
 type runner struct {
 	Run
-	player *trace.Player
+	player  *trace.Player
+	skipped []string // names of stops that were skipped before the first one shown
 }
 
 // Play plays the lesson under a variant with the reader's own values for some parameters.
@@ -136,9 +137,16 @@ func StepLines(w *world.World, s *event.Step) []string {
 }
 
 func (r *runner) stop(b *Block, ln line.Line) error {
+	shownIf, err := stopConditions(ln)
+	if err != nil {
+		return err
+	}
+	if !r.Lesson.hold(shownIf, r.Set) {
+		r.skipStop(ln)
+		return nil
+	}
 	c := b.say(r.Lesson, r.Set)
 	w, run := r.player.World(), r.player.Timeline()
-	var err error
 	text := func(t, lang string) string {
 		t, err1 := r.Lesson.fill(t, r.Set)
 		t, err2 := facts(w, run, t, lang)
@@ -151,8 +159,12 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	reasons, unknown := asked(ln)
 	err = errors.Join(err, unknown)
 	s := Stop{ID: ln.Value("at"), Step: r.player.Len(), Say: fill(c.Say),
-		Focus: ln.Value("focus"), Why: reasons,
+		Focus: ln.Value("focus"), Why: reasons, Watch: fill(c.Watch),
 		Pace: int(ln.Number("pace", 100)), Sandbox: ln.Verb == "sandbox"}
+	s.Aliases, r.skipped = append(r.skipped, stopNames(ln)[1:]...), nil
+	if c.Why != (Say{}) {
+		s.WhyQuestion, s.WhyAnswer = fill(c.Why), fill(c.Because)
+	}
 	if ln.Verb == "ask" {
 		q := Question{ID: s.ID, Ask: s.Say, Because: fill(c.Because)}
 		for i, a := range b.Answers {

@@ -3,6 +3,7 @@ package line
 func otherVerbs() []Verb { return append(storyVerbs(), sessionVerbs()...) }
 
 func storyVerbs() []Verb {
+	aliases := Spec{Name: "was", Kind: IsList}
 	return []Verb{
 		{Name: "lesson", Group: OnStory,
 			Help: "Begins a lesson file, or opens a lesson by its name.",
@@ -10,7 +11,9 @@ func storyVerbs() []Verb {
 				{Name: "part", Kind: IsName},
 				choice("screen", "stage", "calendar", "checklist", "index", "producer",
 					"replicas", "mirror", "settings", "start"),
-				{Name: "find", Kind: IsName}, {Name: "study", Kind: IsName}}},
+				{Name: "find", Kind: IsName}, {Name: "study", Kind: IsName},
+				choice("differs", "apache-kafka", "redpanda", "kip-1279"),
+				{Name: "version", Kind: IsText}}},
 		{Name: "claim", Group: OnStory,
 			Help: "Says what the lesson shows, in one or two sentences."},
 		{Name: "param", Group: OnStory,
@@ -24,13 +27,14 @@ func storyVerbs() []Verb {
 			Help: "Makes a stop and says its sentence. why=(A, B) names the reasons that it " +
 				"makes one ask for.",
 			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText},
-				{Name: "why", Kind: IsList}, number("pace", 10, 1000)}},
+				{Name: "why", Kind: IsList}, number("pace", 10, 1000), aliases,
+				{Name: "if", Kind: IsList}}},
 		{Name: "ask", Group: OnStory,
 			Help: "Asks to predict; answers follow, the right one with *.",
-			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText}}},
+			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText}, aliases}},
 		{Name: "sandbox", Group: OnStory,
 			Help: "Ends the lesson and leaves the world to the reader.",
-			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText}}},
+			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText}, aliases}},
 		{Name: "show", Group: OnLook,
 			Help: "Prints files, batches, records, a consumer's table, what a client believes, " +
 				"what a broker remembers of producers, the wire, the whole world, the configs of " +

@@ -1,0 +1,94 @@
+package lesson
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"highwater/core/line"
+)
+
+// Named reports whether name is the stop's id or one of its aliases.
+func (s *Stop) Named(name string) bool { return s.ID == name || slices.Contains(s.Aliases, name) }
+
+func (b *Block) isStop() bool { return b.Verb == "say" || b.Verb == "ask" || b.Verb == "sandbox" }
+
+// stopNames returns the id that a stop line declares, followed by its aliases.
+func stopNames(ln line.Line) []string {
+	aliases, _ := ln.Get("was")
+	return append([]string{ln.Value("at")}, aliases.Vals...)
+}
+
+// stopConditions returns the conditions under which a stop is shown.
+func stopConditions(ln line.Line) ([]Condition, error) {
+	list, _ := ln.Get("if")
+	return conditions(list.Vals)
+}
+
+// checkStops validates the names, conditions and optional texts of all stops.
+func (l *Lesson) checkStops() error {
+	seen := map[string]bool{}
+	for i := range l.Blocks {
+		b := &l.Blocks[i]
+		err := b.checkStopTexts()
+		if err == nil && b.isStop() {
+			err = l.checkStop(b, seen)
+		}
+		if err != nil {
+			return &Error{l.Name, b.At, err}
+		}
+	}
+	return nil
+}
+
+func (l *Lesson) checkStop(b *Block, seen map[string]bool) error {
+	ln, err := line.Parse(b.Text)
+	if err != nil {
+		return err
+	}
+	for _, name := range stopNames(ln) {
+		// An alias becomes a file name and part of a URL, so it follows the rules for at=.
+		if alone, err := line.Parse("say at=" + name); err != nil || alone.Value("at") != name {
+			return fmt.Errorf("was=%.40q is not a valid stop name", name)
+		}
+		if seen[name] {
+			return fmt.Errorf("two stops are called %q", name)
+		}
+		seen[name] = true
+	}
+	list, err := stopConditions(ln)
+	for _, c := range list {
+		if l.param(c.Name) == nil {
+			return fmt.Errorf("if=: the lesson has no param %.40q", c.Name)
+		}
+	}
+	return err
+}
+
+func (b *Block) checkStopTexts() error {
+	for _, c := range b.Says {
+		switch {
+		case c.Watch != (Say{}) && !b.isStop():
+			return errors.New("a watch text belongs to say, ask or sandbox")
+		case c.Why != (Say{}) && b.Verb != "say":
+			return errors.New("a why text belongs to say")
+		case (c.Watch.RU == "") != (c.Watch.EN == ""):
+			return errors.New("a watch text needs both watch ru: and watch en: lines")
+		case (c.Why.RU == "") != (c.Why.EN == ""):
+			return errors.New("a why text needs both why ru: and why en: lines")
+		case c.Why != (Say{}) && c.Because == (Say{}):
+			return errors.New("a why text needs its answer in because ru: and because en: lines")
+		}
+	}
+	return nil
+}
+
+// skipStop handles a stop whose conditions do not hold. Its names stay valid in links: they lead to
+// the previous stop, or to the first one if there is none yet.
+func (r *runner) skipStop(ln line.Line) {
+	aliases := &r.skipped
+	if n := len(r.Stops); n > 0 {
+		aliases = &r.Stops[n-1].Aliases
+	}
+	*aliases = append(*aliases, stopNames(ln)...)
+}
