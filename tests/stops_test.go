@@ -56,6 +56,9 @@ func TestReasonsAreAskedFor(t *testing.T) {
 		everyStop(t, s, name, func(m moment) {
 			for _, w := range s.Status().Why {
 				asked[m.stop+" "+w.Key] = true
+				for _, cause := range w.Chain {
+					asked[m.stop+" "+cause.Reason] = true
+				}
 			}
 		})
 		for _, st := range stops {

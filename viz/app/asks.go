@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/event"
+	"highwater/core/lesson"
 	"highwater/core/why"
 	"highwater/viz/view"
 )
@@ -25,9 +26,15 @@ func (s *Session) whys() []WhyItem {
 	if a.ofSelection(); len(a.out) > 0 {
 		return a.out
 	}
+	if !s.Idle() {
+		return nil // questions that change with every step cannot be read
+	}
 	i, n := s.stopNow(), s.told()
 	if i >= 0 {
 		st := &s.run.stops[i]
+		if st.WhyQuestion != (lesson.Say{}) {
+			return []WhyItem{a.authored(st, n)}
+		}
 		for _, w := range st.Why {
 			a.latest(w, n)
 		}
@@ -77,6 +84,30 @@ func (a *asks) ofSelection() {
 // latest asks about the last step up to n that something happened in for a reason: about what
 // tells most of it.
 func (a *asks) latest(w why.Why, n int) {
+	if step, i := a.lastEvent(w, n); i >= 0 {
+		a.add(step, i)
+	}
+}
+
+// authored is the lesson's own question and answer. Its chain links to the events named in why=.
+func (a *asks) authored(st *lesson.Stop, n int) WhyItem {
+	lang, key := string(a.lang), "stop-"+st.ID
+	item := WhyItem{Key: key, Title: plain(st.WhyQuestion.In(lang)), Text: st.WhyAnswer.In(lang),
+		Line: "why " + key, Open: a.opened[key]}
+	for _, w := range st.Why {
+		if step, i := a.lastEvent(w, n); i >= 0 {
+			item.Chain = append(item.Chain, Because{Step: step, Reason: w.Key(),
+				Text: a.whyOf(step, i).Text, Line: "seek " + itoa(step)})
+		}
+	}
+	if len(item.Chain) > 0 {
+		item.ChainLabel = a.say("chain.label", "n", len(item.Chain))
+	}
+	return item
+}
+
+// lastEvent finds the latest event with a reason up to step n. The index is -1 if there is none.
+func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
 	best, rank := -1, len(telling)+1
 	for ; n > 0 && best < 0; n-- {
 		for i, e := range a.run.tl.Step(n).Events {
@@ -85,9 +116,7 @@ func (a *asks) latest(w why.Why, n int) {
 			}
 		}
 	}
-	if best >= 0 {
-		a.add(n+1, best)
-	}
+	return n + 1, best
 }
 
 // telling asks about what is told unasked, from the steps after one up to another.

@@ -236,7 +236,9 @@ func setOwn(own []lesson.Setting, name, value string) []lesson.Setting {
 			return own
 		}
 	}
-	return append(own, lesson.Setting{Name: name, Value: value})
+	own = append(own, lesson.Setting{Name: name, Value: value})
+	slices.SortFunc(own, func(a, b lesson.Setting) int { return strings.Compare(a.Name, b.Name) })
+	return own
 }
 
 // replay plays the lesson otherwise and stays at the same stop. What the learner did under the old

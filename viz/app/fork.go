@@ -70,11 +70,11 @@ func (s *Session) fork(tl *trace.Timeline, n int, text string) {
 		walk:    tl.Walk(),
 		forked:  true,
 		fork:    min(n, old.forkOr(n)),
-		lines:   s.acts(tl, text),
 		base:    old.home(),
 		before:  old,
 		at:      s.beat,
 	}
+	r.setOwnLines(old.sharedWith(tl), text)
 	for _, st := range old.stops {
 		if st.Step <= n {
 			r.stops = append(r.stops, st)
@@ -90,24 +90,26 @@ func (s *Session) fork(tl *trace.Timeline, n int, text string) {
 	s.goTo(r.plan.Total)
 }
 
-// acts are the learner's own lines in a timeline, of which the last one is known. What he did after
-// the moment at which he acted again is not in it any more.
-func (s *Session) acts(tl *trace.Timeline, last string) []string {
-	own, j := s.run.home().tl.Journal().Lines, tl.Journal().Lines
-	same := 0
-	for same < len(own) && same < len(j) && own[same] == j[same] {
-		same++
-	}
-	var out []string
-	for k := same; k < len(j); k++ {
-		if !j[k].RunOn {
-			out = append(out, j[k].Text)
+// sharedWith counts the entries of a timeline that come from the lesson behind this run.
+func (r *run) sharedWith(tl *trace.Timeline) int {
+	lines := tl.Journal().Lines
+	shared := commonPrefix(r.home().tl.Journal().Lines, lines, sameEntry)
+	return max(shared, commonPrefix(r.tl.Journal().Lines[:r.ownFrom], lines, sameEntry))
+}
+
+// setOwnLines marks the journal entries from an index on as the learner's. If there are none, the
+// learner's last command was exactly the lesson's next one.
+func (r *run) setOwnLines(from int, last string) {
+	entries := r.tl.Journal().Lines
+	r.ownFrom, r.lines = min(from, len(entries)), nil
+	for _, e := range entries[r.ownFrom:] {
+		if !e.RunOn {
+			r.lines = append(r.lines, e.Text)
 		}
 	}
-	if len(out) == 0 { // he said just what the lesson says next
-		out = append(out, last)
+	if len(r.lines) == 0 {
+		r.lines = []string{last}
 	}
-	return out
 }
 
 func (r *run) forkOr(n int) int {

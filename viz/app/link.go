@@ -1,13 +1,12 @@
 package app
 
 import (
+	"cmp"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
-
-	"highwater/core/lesson"
-	"highwater/core/trace"
 )
 
 // Link names the present moment: "#lesson=…&at=…", with the journal if the learner has acted.
@@ -30,11 +29,18 @@ func (s *Session) linkTo(place string) string {
 	if s.beside != nil {
 		add("compare", s.beside.variant)
 	}
-	if r.forked || len(r.own) > 0 {
+	for _, o := range r.own {
+		add(paramPrefix+o.Name, o.Value)
+	}
+	if r.forked {
 		if r.journal == "" {
 			r.journal = r.tl.Journal().Link()
 		}
 		add("j", r.journal)
+		add("own", itoa(r.ownFrom))
+		if i := r.findStop(place); i >= 0 {
+			add("step", itoa(r.steps[i])) // a later edit of the lesson may move the stop
+		}
 	}
 	add("at", place)
 	add("lang", string(s.lang))
@@ -56,7 +62,7 @@ func (s *Session) place() string {
 	if i := s.run.stopAt(s.beat); still && i >= 0 && s.run.stops[i].Step == n {
 		return s.run.stops[i].ID
 	}
-	return strconv.Itoa(n)
+	return s.run.placeOf(n)
 }
 
 // OpenLink opens the moment that a link names, or the nearest sensible one. What could not be read
@@ -65,11 +71,9 @@ func (s *Session) OpenLink(link string) error {
 	var faults []string
 	fault := func(key string, args ...any) { faults = append(faults, s.say(key, args...)) }
 	p := splitLink(link, fault)
+	s.readPath(link, p, fault)
 	s.take(p, fault)
-	id := p["lesson"]
-	if id == "" {
-		id = s.run.lesson.ID
-	}
+	id := cmp.Or(p["lesson"], s.run.lesson.ID)
 	if err := s.openAt(id, p, fault); err != nil {
 		fault("link.lesson", "lesson", id)
 	}
@@ -83,26 +87,27 @@ func (s *Session) OpenLink(link string) error {
 
 // linkNames are what a link may say; other names belong to the page and are let be.
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
-	"ui", "speed"}
+	"ui", "speed", "own", "step"}
+
+// paramPrefix marks the link keys that set a lesson parameter: set.late=6.
+const paramPrefix = "set."
 
 func splitLink(link string, fault func(key string, args ...any)) map[string]string {
 	p := map[string]string{}
 	if i := strings.IndexByte(link, '#'); i >= 0 {
-		link = link[i+1:]
+		link, _, _ = strings.Cut(link[i+1:], "#") // WordPress appends a second fragment
 	}
 	for _, item := range strings.Split(link, "&") {
 		name, value, ok := strings.Cut(item, "=")
-		for _, n := range linkNames {
-			if n != name || !ok {
-				continue
-			}
-			v, ok := unescape(value)
-			if !ok {
-				fault("link.value", "name", name, "value", short(value))
-				continue
-			}
-			p[name] = v
+		if !ok || !slices.Contains(linkNames[:], name) && !strings.HasPrefix(name, paramPrefix) {
+			continue
 		}
+		v, ok := unescape(value)
+		if !ok {
+			fault("link.value", "name", short(name), "value", short(value))
+			continue
+		}
+		p[name] = v
 	}
 	return p
 }
@@ -132,58 +137,6 @@ func short(v string) string {
 		return strings.ToValidUTF8(v[:24], "") + "…"
 	}
 	return v
-}
-
-// openAt opens lesson, variant, journal and moment.
-func (s *Session) openAt(id string, p map[string]string, fault func(string, ...any)) error {
-	var j trace.Journal
-	var own []lesson.Setting
-	if text := p["j"]; text != "" {
-		var err error
-		if j, err = trace.ParseLink(text); err != nil {
-			fault("link.journal", "error", err.Error())
-		}
-		for _, set := range j.Set {
-			name, value, _ := strings.Cut(set, "=")
-			own = setOwn(own, name, value)
-		}
-	}
-	err := s.open(id, p["variant"], own)
-	if err != nil && len(own) > 0 {
-		fault("link.journal", "error", err.Error())
-		err = s.open(id, p["variant"], nil)
-	}
-	if err != nil && p["variant"] != "" && s.open(id, "", own) == nil {
-		fault("link.value", "name", "variant", "value", short(p["variant"]))
-		err = nil
-	}
-	if err != nil {
-		return err
-	}
-	if len(j.Lines) > 0 {
-		s.rejoin(j, fault)
-	}
-	if v := p["compare"]; v != "" && s.compare(v) != nil {
-		fault("link.value", "name", "compare", "value", short(v))
-	}
-	if at := p["at"]; at != "" && !s.goToPlace(at) {
-		fault("link.value", "name", "at", "value", short(at))
-	}
-	return nil
-}
-
-// goToPlace rests at a stop or a step by its name.
-func (s *Session) goToPlace(at string) bool {
-	if i := s.run.findStop(at); i >= 0 {
-		s.rest(s.run.stopBeat(i))
-		return true
-	}
-	n, err := strconv.Atoi(at)
-	if err != nil || n < 0 {
-		return false
-	}
-	s.rest(s.run.plan.Beat(min(n, s.run.tl.Len())))
-	return n <= s.run.tl.Len()
 }
 
 const hexDigits = "0123456789ABCDEF"

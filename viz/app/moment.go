@@ -53,22 +53,35 @@ func (s *Session) caption() string {
 		plain(s.variantName(s.beside)) + ".* " + other
 }
 
-// captionOf is the lesson's sentence at a stop, else what the events tell. At a question the
-// sentence before it stays.
+// captionOf returns the stop's caption at a stop, and the author's transition sentence between
+// stops. Only steps that the lesson has no words for are described from their events.
 func (s *Session) captionOf(r *run, beat float32) string {
-	for i := r.stopNow(beat); i >= 0; i-- {
-		st := r.stops[i]
-		if text := st.Say.In(string(s.lang)); text != "" && st.Ask == nil {
+	lang, at := string(s.lang), r.stopAt(beat)
+	shown, _ := r.plan.At(beat)
+	if next := at + 1; next < len(r.stops) && (at < 0 || shown > r.steps[at]) {
+		if text := r.stops[next].Watch.In(lang); text != "" {
 			return text
 		}
+		if first := &r.stops[0]; at < 0 && first.ID == settingStop {
+			return first.Say.In(lang)
+		}
 	}
-	shown, _ := r.plan.At(beat)
+	// A question keeps the words that led up to it, as long as they describe the same step.
 	told := r.complete(beat)
-	if told == 0 || told < shown && r.stopAt(beat) < 0 { // before the first stop
-		return r.lesson.Claim.In(string(s.lang))
+	for i := at; i >= 0 && r.steps[i] == told; i-- {
+		text := r.stops[i].Say
+		if r.stops[i].Ask != nil {
+			text = r.stops[i].Watch
+		}
+		if text.In(lang) != "" {
+			return text.In(lang)
+		}
 	}
 	return s.tell(r, told)
 }
+
+// settingStop is the name of the stop that introduces a lesson's scenario.
+const settingStop = "setting"
 
 func (s *Session) stopOf(key string) string {
 	r := s.run
@@ -82,8 +95,11 @@ func (s *Session) stopOf(key string) string {
 // stopName is what a stop is called in lists: the beginning of its sentence.
 func (s *Session) stopName(r *run, i int) string {
 	text := plain(r.stops[i].Say.In(string(s.lang)))
+	if text == "" {
+		return r.stops[i].ID
+	}
 	for j, c := range text {
-		if (c == '.' || c == ':' || c == '?' || c == ';') && j > 12 {
+		if strings.ContainsRune(".:?;", c) && j > 12 && (j+1 == len(text) || text[j+1] == ' ') {
 			return text[:j]
 		}
 		if j > 90 {

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -35,6 +36,8 @@ func (s *Session) panelOf() *view.Panel {
 	for _, c := range s.speedControls() {
 		p.Speeds = append(p.Speeds, button(c))
 	}
+	p.Navigation, p.Takeaway = buttons(s.navigation()), cmp.Or(s.takeaway(), s.task())
+	p.LongestCaption = s.longestCaption()
 	p.Why = s.whyCards()
 	p.Try, p.TryTitle = choices(s.tryControls()), s.tryTitle()
 	p.Quests, p.QuestTitle = buttons(s.questControls()), s.questTitle()

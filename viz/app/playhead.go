@@ -79,6 +79,7 @@ func (s *Session) playOn(d float32) {
 	next := r.plan.Total
 	if i := r.stopAt(s.beat) + 1; i < len(r.stops) {
 		next = r.stopBeat(i)
+		d = float32(d * s.readingRate(i, 1))
 	}
 	s.beat += d
 	if s.beat >= next-reached {
@@ -143,6 +144,9 @@ func (s *Session) stopBy(d int) {
 		s.goTo(r.plan.Total)
 	default:
 		s.goTo(r.stopBeat(i))
+		if d > 0 {
+			s.aim.rate = s.readingRate(i, s.aim.rate)
+		}
 	}
 }
 
@@ -179,7 +183,7 @@ func (s *Session) aligned(o *run) float32 {
 // findStop returns the index of a stop, -1 if there is none of that name.
 func (r *run) findStop(id string) int {
 	for i := range r.stops {
-		if r.stops[i].ID == id {
+		if r.stops[i].Named(id) {
 			return i
 		}
 	}

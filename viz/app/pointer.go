@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -55,6 +56,9 @@ func (s *Session) Pointer(x, y float32, kind PointerKind) string {
 	case PointerUp:
 		line := s.release()
 		p.down, p.held = false, false
+		if definition := s.definitionAt(p.at); definition != "" && !p.in { // a tap has no hover
+			p.tip, s.built = definition, false
+		}
 		return line
 	default:
 		p.in = true
@@ -109,11 +113,17 @@ func (s *Session) release() string {
 	return line
 }
 
+// smallTarget is the height up to which an object's own tooltip wins over a term's definition.
+const smallTarget = 48
+
 // hover shows what the thing under the pointer says.
 func (s *Session) hover(h *draw.Hit) {
 	tip := ""
 	if h != nil && s.pointer.in && !s.pointer.down {
 		tip = h.Tip
+	}
+	if s.pointer.in && !s.pointer.down && (tip == "" || h.Box.H > smallTarget) {
+		tip = cmp.Or(s.definitionAt(s.pointer.at), tip)
 	}
 	if tip != s.pointer.tip {
 		s.pointer.tip = tip

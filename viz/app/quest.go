@@ -49,8 +49,11 @@ func (s *Session) broke() bool {
 	r := s.run
 	if r.forked && !r.judged {
 		r.judged = true
-		r.broke = slices.ContainsFunc(check.All(s.world(r, r.tl.Len())),
-			func(v event.Violation) bool { return v.Name == r.lesson.Find })
+		brokenAt := func(n int) bool {
+			return slices.ContainsFunc(check.All(s.world(r, n)),
+				func(v event.Violation) bool { return v.Name == r.lesson.Find })
+		}
+		r.broke = brokenAt(r.tl.Len()) && !brokenAt(r.fork) // else the lesson broke it
 	}
 	return r.broke
 }

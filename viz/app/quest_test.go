@@ -72,7 +72,9 @@ func TestWhoBreaksItIsTold(t *testing.T) {
 	idle := s.Status().QuestTitle
 	require.NoError(t, s.Do("end"))
 	require.NoError(t, s.Do("wait 1s"))
-	assert.Contains(t, s.Status().QuestTitle, "You broke it")
+	assert.Equal(t, idle, s.Status().QuestTitle, "the lesson itself had broken it")
+	do(t, s, "future", "seek stop=guess", "wait 1s", "start b3", "wait 1m")
+	assert.Equal(t, s.say("find.broke", "n", 3), s.Status().QuestTitle)
 	require.NoError(t, s.Do("variant coordinated"))
 	assert.Equal(t, idle, s.Status().QuestTitle)
 }

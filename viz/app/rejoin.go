@@ -18,11 +18,8 @@ const (
 
 // rejoin plays a journal that left the lesson's own, from where it left it.
 func (s *Session) rejoin(j trace.Journal, fault func(string, ...any)) {
-	own := s.run.home().tl.Journal().Lines
-	same := 0
-	for same < len(own) && same < len(j.Lines) && own[same] == j.Lines[same] {
-		same++
-	}
+	own := s.run.tl.Journal().Lines
+	same := commonPrefix(own, j.Lines, sameEntry)
 	if same == len(j.Lines) && same == len(own) {
 		return
 	}

@@ -38,7 +38,10 @@ func (s *Session) Status() Status {
 		Verbs:    s.verbControls(),
 		Selected: s.selected(), Invariants: s.checks(), Fork: s.forkInfo(),
 		CanUndo: r.before != nil, Console: s.console, Link: s.Link(), Alert: s.alert,
-		Said: s.said, SaidID: s.saidID}
+		Navigation: s.navigation(), Scenario: s.scenario(), Takeaway: s.takeaway(),
+		Differs: r.lesson.Differs, Said: s.said, SaidID: s.saidID}
+	st.Task = s.task()
+	st.Commands = commandsIn(st.Caption + st.Task)
 	for _, beat := range s.eventBeats() {
 		st.Chosen = append(st.Chosen, float64(beat))
 	}
@@ -56,6 +59,7 @@ func (s *Session) Status() Status {
 		st.Tables, st.Transcript = r.screen.tables(s, s.nowWorld()), s.transcript(n)
 		st.Description = s.describe(s.nowWorld())
 		st.Lanes, st.Named = s.laneList(), s.named(st.Caption)
+		st.Terms = s.termsIn(&st)
 	}
 	s.status, s.fresh = st, true
 	return st
@@ -150,7 +154,7 @@ func (s *Session) transcript(now int) []TranscriptItem {
 	for n := max(0, now-around); n <= min(r.tl.Len(), now+around); n++ {
 		if n > 0 {
 			out = append(out, TranscriptItem{Step: n, Text: plain(s.tell(r, n)),
-				Line: "seek " + itoa(n), Link: s.linkTo(itoa(n)), Current: n == now})
+				Line: "seek " + itoa(n), Link: s.linkTo(r.placeOf(n)), Current: n == now})
 		}
 		for i := range r.stops {
 			if st := &r.stops[i]; r.steps[i] == n {

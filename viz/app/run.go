@@ -37,6 +37,7 @@ type run struct {
 	forked   bool
 	fork     int      // the step up to which it is the lesson's
 	lines    []string // what the learner did
+	ownFrom  int      // index of the first journal entry that the learner added
 	spent    int64    // what that has cost, as a link counts it: a link of it has to open
 	journal  string   // the timeline's journal as a link has it, once asked for
 	base     *run     // the lesson's own future that it left, nil if it is one

@@ -7,6 +7,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/glossary"
 	"highwater/viz/view"
 )
 
@@ -75,6 +76,9 @@ type Session struct {
 	quests  quests
 	alert   string
 
+	terms     glossary.Glossary
+	termsLang i18n.Lang
+
 	pointer pointer
 	pointed []string // the things that a word names on which the pointer rests
 	frames  [2]draw.Frame
@@ -134,6 +138,11 @@ func (s *Session) Tick(elapsed time.Duration) {
 
 // Idle reports that no call of Tick will change the picture until a line arrives.
 func (s *Session) Idle() bool { return !s.playing && !s.aim.on }
+
+// History returns the timeline on screen, including the learner's own commands, with its stops.
+func (s *Session) History() *lesson.Run {
+	return &lesson.Run{Lesson: s.run.lesson, Timeline: s.run.tl, Stops: s.run.stops}
+}
 
 // Version grows by one whenever Status would answer differently.
 func (s *Session) Version() int { return s.version }

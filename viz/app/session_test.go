@@ -317,7 +317,7 @@ func TestPointer(t *testing.T) {
 	f := s.Frame(1440, 900)
 	var x, y float32
 	for _, h := range f.Hits {
-		if h.Line == "step" {
+		if h.Line == "next" {
 			x, y = h.Box.Mid().X, h.Box.Mid().Y
 		}
 	}
@@ -326,9 +326,9 @@ func TestPointer(t *testing.T) {
 	s.Pointer(x, y, PointerDown)
 	assert.Empty(t, s.Pointer(x+300, y-200, PointerUp), "slid off")
 	s.Pointer(x, y, PointerDown)
-	assert.Equal(t, "step", s.Pointer(x, y, PointerUp))
+	assert.Equal(t, "next", s.Pointer(x, y, PointerUp))
 	settle(t, s)
-	assert.Equal(t, 1, s.Status().Step)
+	assert.Equal(t, s.run.steps[0], s.Status().Step)
 
 	y = 0
 	for _, h := range s.Frame(1440, 900).Hits {

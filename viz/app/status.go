@@ -62,6 +62,14 @@ type Status struct {
 	Tables     []Table   `json:"tables"`          // one a replica; rebuilt only at rest
 	Invariants []Check   `json:"invariants"`      // broken ones first
 
+	Navigation []Control `json:"navigation"` // Back and Next
+	Scenario   string    `json:"scenario"`   // the lesson's setting
+	Takeaway   string    `json:"takeaway"`   // the claim, at the last stop only
+	Task       string    `json:"task"`       // the closing exercise, once it is no longer the caption
+	Commands   []string  `json:"commands"`   // code spans of the caption and task that can be run
+	Differs    string    `json:"differs"`    // section of the known differences, "" if none
+	Terms      []Term    `json:"terms"`      // glossary terms in the texts on screen; only at rest
+
 	Transcript []TranscriptItem `json:"transcript"`
 	Fork       *Fork            `json:"fork,omitempty"` // the learner's own future, if he made one
 	Left       string           `json:"left"`           // what a new value left behind, for undo
@@ -143,12 +151,13 @@ type WhyItem struct {
 // several of them.
 type Because struct {
 	Step      int    `json:"step"`
-	Text      string `json:"text"`      // the reason of an earlier event
-	Line      string `json:"line"`      // goes to that event
-	Setting   string `json:"setting"`   // what the reason compares with, "key = value"
-	Given     string `json:"given"`     // where the setting comes from, in words
-	GivenLine string `json:"givenLine"` // goes to the line that gave it, "" for Kafka's default
-	Command   string `json:"command"`   // the line that did it
+	Text      string `json:"text"`             // the reason of an earlier event
+	Line      string `json:"line"`             // goes to that event
+	Setting   string `json:"setting"`          // what the reason compares with, "key = value"
+	Given     string `json:"given"`            // where the setting comes from, in words
+	GivenLine string `json:"givenLine"`        // goes to the line that gave it, "" for Kafka's default
+	Command   string `json:"command"`          // the line that did it
+	Reason    string `json:"reason,omitempty"` // key of the reason, under a lesson's own answer
 }
 
 // Question is the lesson's prediction.

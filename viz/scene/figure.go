@@ -49,7 +49,7 @@ func figureHead(k ui.Kit, in *view.Input, b, stage draw.Box) draw.Box {
 		k.TextIn(draw.B(right-stop-10, 12, stop+2, 24), p.StopShort, small)
 	})
 	room := right - stop - 22 - 16
-	if w.Width(p.Title) <= room || in.W >= figureWidth {
+	if w.Width(p.Title) <= room {
 		k.At(draw.Labels, func() { k.TextIn(draw.B(16, 12, room, 24), p.Title, w) })
 		return stage
 	}
@@ -95,6 +95,9 @@ func figureWords(k ui.Kit, in *view.Input, stage draw.Box, narrow bool) (func(),
 			q = 0
 		}
 	}
+	if reserved := draw.RichHeight(p.LongestCaption, w, width, lead); q == 0 {
+		h = max(h, min(reserved, stage.H*0.3))
+	}
 	total := h + q + 12
 	card := float32(0)
 	if narrow && q == 0 && len(p.Why) > 0 {
@@ -139,14 +142,9 @@ func figureFoot(k ui.Kit, in *view.Input, b draw.Box, narrow bool) {
 	k.Line(draw.Edge(t.Line, 1), draw.P(b.X, b.Y), draw.P(b.Right(), b.Y))
 	if narrow {
 		k.At(draw.UI, func() {
-			const size, gap = 44, 12
-			x := b.Mid().X - (5*size+4*gap)/2
-			for i, it := range in.Panel.Transport {
-				k.Round(draw.B(x, b.Bottom()-size-14, size, size), it.Icon, i == 2,
-					ui.Say{Line: it.Line,
-						Tip: it.Tip, Name: it.Label, Off: it.Off})
-				x += size + gap
-			}
+			const size = 44
+			width := buttonsWidth(in.Panel, size)
+			buttons(k, in, draw.B(b.Mid().X-width/2, b.Bottom()-size-14, width, size), size)
 		})
 		slider(k, in, draw.B(b.X+24, b.Y+8, b.W-48, 32))
 		return

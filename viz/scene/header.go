@@ -15,9 +15,11 @@ func header(k ui.Kit, in *view.Input, b draw.Box) {
 	if p == nil {
 		return
 	}
-	inner := b.Pad(24, 11)
+	inner := draw.B(b.X, b.Y, b.W, headerHeight).Pad(24, 11)
 	right := tools(k, in, inner)
-	right = variants(k, in, draw.B(inner.X, inner.Y, right-12-inner.X, inner.H))
+	if b.H > headerHeight {
+		variants(k, in, draw.B(inner.X, b.Y+headerHeight-6, inner.W, variantsHeight-4))
+	}
 	left := draw.B(inner.X, inner.Y, right-16-inner.X, inner.H)
 	k.At(draw.Labels, func() {
 		part := t.Words(theme.Body).In(t.Mute)
@@ -56,31 +58,22 @@ func tools(k ui.Kit, in *view.Input, b draw.Box) float32 {
 	return x
 }
 
-// variants draws the exclusive choices and returns where they begin.
-func variants(k ui.Kit, in *view.Input, b draw.Box) float32 {
-	list := in.Panel.Variants
-	if len(list) < 2 {
-		return b.Right()
-	}
+// variants draws the lesson's variants in a row of their own.
+func variants(k ui.Kit, in *view.Input, b draw.Box) {
 	w := in.Theme.Words(theme.Body).Bold()
 	total := float32(0)
-	for _, v := range list {
+	for _, v := range in.Panel.Variants {
 		total += w.Width(v.Label) + 32
 	}
-	if total > b.W*0.6 {
-		return b.Right()
-	}
-	x := b.Right() - total - 18
-	first := x
+	x, scale := b.X, min(1, b.W/total)
 	k.At(draw.UI, func() {
-		for _, v := range list {
-			width := w.Width(v.Label) + 28
-			k.Pill(draw.B(x, b.Y, width, b.H), v.Label, ui.Say{Line: v.Line, On: v.On, Tip: v.Tip,
+		for _, v := range in.Panel.Variants {
+			width := float32((w.Width(v.Label) + 32) * scale)
+			k.Pill(draw.B(x, b.Y, width-4, b.H), v.Label, ui.Say{Line: v.Line, On: v.On, Tip: v.Tip,
 				Name: v.Label})
-			x += width + 4
+			x += width
 		}
 	})
-	return first
 }
 
 // transport draws the strip with the buttons, the one timeline, the speeds and the clock, and under
@@ -131,16 +124,4 @@ func speeds(k ui.Kit, in *view.Input, b draw.Box) draw.Box {
 		}
 	})
 	return rest
-}
-
-// buttons draws start, back, play, forward and end in a row and returns its width.
-func buttons(k ui.Kit, in *view.Input, b draw.Box, size float32) float32 {
-	x := b.X
-	gap := float32(6)
-	for i, it := range in.Panel.Transport {
-		k.Round(draw.B(x, b.Y, size, size), it.Icon, i == 2, ui.Say{Line: it.Line, Tip: it.Tip,
-			Name: it.Label, Off: it.Off, On: it.On})
-		x += size + gap
-	}
-	return x - gap - b.X
 }

@@ -15,11 +15,12 @@ type plan struct {
 // Sizes of the parts, in points.
 const (
 	headerHeight    = 52
+	variantsHeight  = 32
 	wordsLeast      = 128
 	transportHeight = 64
 	laneHeight      = 16
 	figureHeader    = 48
-	figureTransport = 76
+	figureTransport = 52
 	underWidth      = 900
 	figureWidth     = 560
 )
@@ -51,7 +52,11 @@ func arrange(k ui.Kit, in *view.Input) plan {
 		}
 		p.transport, p.stage = all.CutBottom(h, 0)
 	default:
-		p.header, all = all.CutTop(headerHeight, 0)
+		top := float32(headerHeight)
+		if in.Panel != nil && len(in.Panel.Variants) > 1 {
+			top += variantsHeight
+		}
+		p.header, all = all.CutTop(top, 0)
 		lanes := 0
 		if in.Track != nil {
 			lanes = len(in.Track.Lanes)

@@ -64,9 +64,12 @@ func wordsHeight(k ui.Kit, in *view.Input, f view.Form) float32 {
 	said, done := columns(k, in, draw.B(0, 0, in.W, in.H), f)
 	_, _, h := said.sentence()
 	h += stopRow + 10
-	if chips := said.asks(); len(chips) > 0 {
-		h += said.chipsHeight(chips, said.w) + 10
+	below := max(said.chipsHeight(said.asks(), said.w), 28)
+	if text := in.Panel.Takeaway; text != "" {
+		below = max(below, draw.RichHeight(text, said.takeawayFont(), said.w,
+			theme.Leading(theme.Body)))
 	}
+	h += below + 10
 	other := float32(0)
 	if q := in.Panel.Question; q != nil {
 		other += questionHeight(done, q) + 18
@@ -103,13 +106,20 @@ func (c *column) said() {
 	if chips := c.asks(); len(chips) > 0 && c.chipsHeight(chips, c.w) <= c.room() {
 		c.y += c.chips(chips, draw.B(c.x, c.y, c.w, 28)) + 10
 	}
+	if p.Takeaway != "" {
+		c.para(p.Takeaway, c.takeawayFont(), 10)
+	}
 }
+
+func (c *column) takeawayFont() draw.Words { return c.T.Words(theme.Body) }
 
 // sentence is the largest size at which the caption takes three lines, and its height there.
 func (c *column) sentence() (w draw.Words, lead, h float32) {
 	for _, px := range [...]float32{theme.Title, theme.Head, theme.Lead} {
 		w, lead = c.T.Words(px), theme.Leading(px)
-		if h = draw.RichHeight(c.in.Panel.Caption, w, c.w, lead); h <= 3*lead+1 {
+		h = max(draw.RichHeight(c.in.Panel.Caption, w, c.w, lead),
+			draw.RichHeight(c.in.Panel.LongestCaption, w, c.w, lead))
+		if h <= 3*lead+1 {
 			break
 		}
 	}
@@ -260,87 +270,6 @@ func (c *column) placed(list []view.Button, width float32) []draw.Box {
 		x += w + gap
 	}
 	return out
-}
-
-// question draws the card of a prediction.
-func (c *column) question() {
-	q := c.in.Panel.Question
-	if q == nil {
-		return
-	}
-	t := c.T
-	bold := t.Words(theme.Body).Bold()
-	lead := theme.Leading(theme.Body)
-	inner := c.w - 28
-	h := draw.RichHeight(q.Text, bold, inner, lead)
-	answers := c.answersHeight(q, inner)
-	because := float32(0)
-	if q.Answered {
-		because = draw.RichHeight(q.Because, t.Words(theme.Body), inner, lead) + 8
-	}
-	total := 12 + h + 10 + answers + because + 12
-	if total > c.room() {
-		return
-	}
-	b := draw.B(c.x, c.y, c.w, total)
-	c.At(draw.Back, func() { c.Rect(b, draw.Fill(t.Card).Edged(t.Line, 1).Round(10)) })
-	c.At(draw.Labels, func() {
-		c.Rich(draw.B(b.X+14, b.Y+12, inner, h), q.Text, bold, lead,
-			draw.RGBA{})
-	})
-	y := b.Y + 12 + h + 10
-	c.answers(q, draw.B(b.X+14, y, inner, answers))
-	if q.Answered {
-		c.At(draw.Labels, func() {
-			c.Rich(draw.B(b.X+14, y+answers+8, inner, because-8), q.Because, t.Words(theme.Body),
-				lead,
-				draw.RGBA{})
-		})
-	}
-	c.y = b.Bottom() + 18
-}
-
-const answerRow = 34
-
-func (c *column) answersHeight(q *view.Question, width float32) float32 {
-	return float32(len(q.Answers))*answerRow - 4
-}
-
-// answers draws one row an answer. After the answer the right one has a tick, the chosen wrong one
-// a cross.
-func (c *column) answers(q *view.Question, b draw.Box) {
-	t := c.T
-	for i, a := range q.Answers {
-		row := draw.B(b.X, b.Y+float32(i)*answerRow, b.W, answerRow-4)
-		st, w := draw.Edge(t.Wood, 1), t.Words(theme.Small)
-		right := q.Answered && i < len(q.Right) && q.Right[i]
-		switch {
-		case right:
-			st, w = t.Live.Style(1.4, 0), w.In(t.Live.Edge).Bold()
-		case q.Answered && a.On:
-			st = draw.Fill(t.Panel).Edged(t.Wood, 1.4)
-		case q.Answered:
-			st, w = draw.Edge(t.Line, 1), w.In(t.Mute)
-		}
-		c.At(draw.Boxes, func() { c.Rect(row, st.Round(15)) })
-		in := row.Pad(14, 0)
-		if right {
-			c.At(draw.UI, func() {
-				c.Icon(ui.Check, draw.P(row.Right()-18, row.Mid().Y), 12,
-					t.Live.Edge)
-			})
-			in.W -= 22
-		} else if q.Answered && a.On {
-			c.At(draw.UI, func() {
-				c.Icon(ui.Cross, draw.P(row.Right()-18, row.Mid().Y), 10, t.Gone.Edge)
-			})
-			in.W -= 22
-		}
-		c.At(draw.Labels, func() { c.TextIn(in, a.Label, w) })
-		c.At(draw.UI, func() {
-			c.Hit(draw.Hit{Box: row, Line: a.Line, Say: a.Label, Tip: a.Tip, Off: a.Off})
-		})
-	}
 }
 
 // thing writes what is selected, its facts in two lines at most, and what can be done to it.

@@ -19,6 +19,9 @@ type Panel struct {
 	Variants          []Button
 	Tools             []Button
 	Transport         []Button // start, back, play, forward, end
+	Navigation        []Button // Back and Next
+	Takeaway          string   // shown at the last stop
+	LongestCaption    string   // room is reserved for it, so that the stage keeps its size
 	Speeds            []Button
 	Question          *Question
 	Why               []Why

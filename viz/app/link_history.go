@@ -1,0 +1,140 @@
+package app
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/trace"
+	"highwater/viz/internal/published"
+)
+
+// restoreHistory replays the learner's own history from a link on the open lesson, which may have
+// been edited since the link was made. It returns the place to go to.
+func (s *Session) restoreHistory(j trace.Journal, keys map[string]string,
+	report reportFunc) string {
+	place := keys["at"]
+	step, err := strconv.Atoi(place)
+	numbered := err == nil && step > 0
+	if len(j.Lines) == 0 && !numbered {
+		return place
+	}
+	shared := commonPrefix(s.run.tl.Journal().Lines, j.Lines, sameEntry)
+	ownFrom, err := strconv.Atoi(keys["own"])
+	marked := err == nil && ownFrom >= 0 && ownFrom <= len(j.Lines)
+	if !marked && keys["own"] != "" {
+		report("link.value", "name", "own", "value", short(keys["own"]))
+	}
+	var origin linkOrigin
+	if !marked || ownFrom > shared {
+		origin = s.findOrigin(j, keys["variant"], report)
+	}
+	// Versions 1 and 2 stored the lesson's own history whenever a parameter was set.
+	if len(j.Lines) == 0 || !marked && len(j.Set) > 0 && origin.identical {
+		if numbered && step <= origin.steps {
+			return relativePlace(origin.stops, step)
+		}
+		return place
+	}
+	if !marked {
+		ownFrom = origin.shared
+	}
+	if ownFrom <= shared || s.replayOldLesson(j, ownFrom, origin, report) {
+		s.rejoin(j, report)
+	}
+	return place
+}
+
+// linkOrigin describes the released lesson that a link was made from.
+type linkOrigin struct {
+	stops     []lesson.Stop // those that the link's history passes through
+	steps     int
+	shared    int  // number of leading journal entries that come from that lesson
+	identical bool // the link has the lesson's commands and no others
+}
+
+// findOrigin plays the released versions of the open lesson and picks the closest to a journal.
+func (s *Session) findOrigin(j trace.Journal, variant string, report reportFunc) linkOrigin {
+	versions, err := published.Lessons(s.run.lesson.ID)
+	if err != nil {
+		report("link.journal", "error", err.Error())
+	}
+	var best linkOrigin
+	for _, l := range versions {
+		if _, err := l.Settings(variant, s.run.own); err != nil {
+			continue // that release did not offer these values
+		}
+		played, err := l.Play(variant, s.run.own)
+		if err != nil {
+			report("link.journal", "error", err.Error())
+			continue
+		}
+		lines := played.Timeline.Journal().Lines
+		o := linkOrigin{stops: played.Stops, steps: played.Timeline.Len(),
+			shared: commonPrefix(lines, j.Lines, sameCommand)}
+		o.identical = o.shared == len(lines) && o.shared == len(j.Lines)
+		if o.identical || len(j.Lines) == 0 {
+			return o
+		}
+		if o.shared > best.shared {
+			o.stops = stopsBefore(o.stops, lines, j.Lines, o.shared)
+			best = o
+		}
+	}
+	return best
+}
+
+// replayOldLesson plays the first count entries of a journal, which come from an earlier version of
+// the lesson, as one action. Stops keep their captions while both versions do the same. Later
+// stops keep only their names, because today's captions describe another history.
+func (s *Session) replayOldLesson(j trace.Journal, count int, o linkOrigin,
+	report reportFunc) bool {
+	current, entries := s.run, j.Lines[:count]
+	var spent int64
+	if !s.replayActs(grouped(entries), &spent, report) {
+		return false
+	}
+	r, lines := s.run, current.tl.Journal().Lines
+	r.stops = stopsBefore(current.stops, lines, entries, commonPrefix(lines, entries, sameEffect))
+	for _, stop := range o.stops {
+		inOrder := len(r.stops) == 0 || stop.Step >= r.stops[len(r.stops)-1].Step
+		if inOrder && r.findStop(stop.ID) < 0 {
+			r.stops = append(r.stops,
+				lesson.Stop{ID: stop.ID, Step: stop.Step, Sandbox: stop.Sandbox})
+		}
+	}
+	r.stops = slices.DeleteFunc(r.stops, func(st lesson.Stop) bool { return st.Step > r.tl.Len() })
+	r.fork, r.spent = r.tl.Len(), 0
+	r.setOwnLines(count, entries[count-1].Text)
+	s.finish(r)
+	s.rest(r.plan.Total)
+	return true
+}
+
+// stopsBefore returns the stops up to the step at which two journals with a shared prefix diverge.
+func stopsBefore(stops []lesson.Stop, left, right []trace.Entry, shared int) []lesson.Stop {
+	return slices.DeleteFunc(slices.Clone(stops), func(stop lesson.Stop) bool {
+		return shared < len(left) && stop.Step > left[shared].At ||
+			shared < len(right) && stop.Step > right[shared].At
+	})
+}
+
+func commonPrefix(left, right []trace.Entry, equal func(x, y trace.Entry) bool) int {
+	n := 0
+	for n < len(left) && n < len(right) && equal(left[n], right[n]) {
+		n++
+	}
+	return n
+}
+
+func sameEntry(x, y trace.Entry) bool { return x == y }
+
+func sameCommand(x, y trace.Entry) bool { return x.Text == y.Text }
+
+// sameEffect ignores the version pin of released lessons, which play the same without it.
+func sameEffect(x, y trace.Entry) bool {
+	const pin = " version=4.3"
+	x.Text, y.Text = strings.Replace(x.Text, pin, "", 1), strings.Replace(y.Text, pin, "", 1)
+	return x == y
+}

@@ -1,0 +1,94 @@
+package app
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"highwater/core/line"
+)
+
+// navigation returns the Back and Next buttons, which move by stops.
+func (s *Session) navigation() []Control {
+	r := s.run
+	first := float32(0)
+	if len(r.stops) > 0 {
+		first = r.stopBeat(0)
+	}
+	return []Control{
+		{ID: "prev", Label: s.say("ui.nav-back"), Line: "prev", Keys: keyOf("prev"),
+			Off: s.beat <= first+reached},
+		{ID: "next", Label: s.say("ui.nav-next"), Line: "next", Keys: keyOf("next"),
+			Off: s.beat >= r.plan.Total-reached},
+	}
+}
+
+// readingRate slows the transition to stop i so that its sentence can be read. The result is in
+// beats a second, and at most rate.
+func (s *Session) readingRate(i int, rate float32) float32 {
+	const lettersPerSecond = 25
+	r := s.run
+	if i < 1 || i >= len(r.stops) || r.steps[i] == r.steps[i-1] {
+		return rate
+	}
+	letters := utf8.RuneCountInString(r.stops[i].Watch.In(string(s.lang)))
+	if letters == 0 {
+		return rate
+	}
+	seconds := min(float32(letters)/lettersPerSecond, forwardMost)
+	return min(rate, (r.stopBeat(i)-r.stopBeat(i-1))/seconds)
+}
+
+// takeaway is the lesson's claim. It appears only at the last stop, where it gives no answer away.
+func (s *Session) takeaway() string {
+	claim := s.run.lesson.Claim.In(string(s.lang))
+	if claim == "" || s.run.forked || !s.atLastStop() {
+		return ""
+	}
+	return s.say("ui.takeaway", "text", claim)
+}
+
+// scenario is the caption of the stop that introduces the lesson.
+func (s *Session) scenario() string {
+	home := s.run.home()
+	if i := home.findStop(settingStop); i >= 0 {
+		return home.stops[i].Say.In(string(s.lang))
+	}
+	return ""
+}
+
+// longestCaption lets the layout reserve the same room at every stop of a lesson.
+func (s *Session) longestCaption() string {
+	longest := ""
+	for _, stop := range s.run.home().stops {
+		text := stop.Say.In(string(s.lang))
+		if utf8.RuneCountInString(text) > utf8.RuneCountInString(longest) {
+			longest = text
+		}
+	}
+	return longest
+}
+
+// commandsIn returns the code spans of a caption that are complete commands for the cluster.
+func commandsIn(caption string) []string {
+	var commands []string
+	for i, span := range strings.Split(caption, "`") {
+		if i%2 == 0 || !strings.Contains(span, " ") {
+			continue
+		}
+		if l, err := line.Parse(span); err == nil {
+			if verb, _ := line.Find(l.Verb); verb.Group == line.OnWorld {
+				commands = append(commands, span)
+			}
+		}
+	}
+	return commands
+}
+
+// task is the lesson's closing exercise, kept on screen while the learner works on it.
+func (s *Session) task() string {
+	r := s.run
+	if i := r.stopAt(s.beat); i >= 0 && r.stops[i].Sandbox && s.stopNow() != i {
+		return r.stops[i].Say.In(string(s.lang))
+	}
+	return ""
+}

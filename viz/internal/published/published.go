@@ -1,0 +1,49 @@
+package published
+
+import (
+	_ "embed" // for the scripts
+	"strings"
+
+	"highwater/core/lesson"
+)
+
+var (
+	//go:embed v1.txt
+	version1 string
+	//go:embed v2.txt
+	version2 string
+)
+
+// Lessons returns the released versions of a lesson, newest first. Their texts are placeholders.
+func Lessons(id string) ([]*lesson.Lesson, error) {
+	var out []*lesson.Lesson
+	for _, release := range []string{version2, version1} {
+		for script := range strings.SplitSeq(strings.ReplaceAll(release, "\r", ""), "\n\n") {
+			if !strings.HasPrefix(script, "lesson id="+id+" ") {
+				continue
+			}
+			l, err := lesson.Parse(id, lessonFile(script))
+			if err != nil {
+				return nil, err
+			}
+			out = append(out, l)
+		}
+	}
+	return out, nil
+}
+
+// lessonFile expands a script to the lesson file format.
+func lessonFile(script string) []byte {
+	var blocks []lesson.Told
+	for text := range strings.SplitSeq(strings.TrimSpace(script), "\n") {
+		switch verb, _, _ := strings.Cut(text, " "); verb {
+		case "":
+			blocks[len(blocks)-1].Line += "\n" + text
+		case "lesson", "param", "variant", "say", "sandbox":
+			blocks = append(blocks, lesson.Told{Line: text, Say: lesson.Say{RU: "-", EN: "-"}})
+		default:
+			blocks = append(blocks, lesson.Told{Line: text})
+		}
+	}
+	return []byte(lesson.Write(blocks))
+}

@@ -1,0 +1,102 @@
+package scene
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// question draws the card of a prediction.
+func (c *column) question() {
+	q := c.in.Panel.Question
+	if q == nil {
+		return
+	}
+	t := c.T
+	bold := t.Words(theme.Body).Bold()
+	lead := theme.Leading(theme.Body)
+	inner := c.w - 28
+	h := draw.RichHeight(q.Text, bold, inner, lead)
+	answers := c.answersHeight(q, inner)
+	because := float32(0)
+	if q.Answered {
+		because = draw.RichHeight(q.Because, t.Words(theme.Body), inner, lead) + 8
+	}
+	total := 12 + h + 10 + answers + because + 12
+	if total > c.room() {
+		return
+	}
+	b := draw.B(c.x, c.y, c.w, total)
+	c.At(draw.Back, func() { c.Rect(b, draw.Fill(t.Card).Edged(t.Line, 1).Round(10)) })
+	c.At(draw.Labels, func() {
+		c.Rich(draw.B(b.X+14, b.Y+12, inner, h), q.Text, bold, lead,
+			draw.RGBA{})
+	})
+	y := b.Y + 12 + h + 10
+	c.answers(q, draw.B(b.X+14, y, inner, answers))
+	if q.Answered {
+		c.At(draw.Labels, func() {
+			c.Rich(draw.B(b.X+14, y+answers+8, inner, because-8), q.Because, t.Words(theme.Body),
+				lead,
+				draw.RGBA{})
+		})
+	}
+	c.y = b.Bottom() + 18
+}
+
+const answerRow = 34
+
+func (c *column) answersHeight(q *view.Question, width float32) float32 {
+	h := float32(-4)
+	for _, a := range q.Answers {
+		h += c.answerHeight(a.Label, width) + 4
+	}
+	return h
+}
+
+// answerInset is the width that an answer's padding and its tick take.
+const answerInset = 50
+
+func (c *column) answerHeight(label string, width float32) float32 {
+	lead := theme.Leading(theme.Small)
+	return answerRow - 4 - lead +
+		draw.RichHeight(label, c.T.Words(theme.Small).Bold(), width-answerInset, lead)
+}
+
+// answers draws one row an answer. After the answer the right one has a tick, the chosen wrong one
+// a cross.
+func (c *column) answers(q *view.Question, b draw.Box) {
+	t, y, lead := c.T, b.Y, theme.Leading(theme.Small)
+	for i, a := range q.Answers {
+		row := draw.B(b.X, y, b.W, c.answerHeight(a.Label, b.W))
+		y = row.Bottom() + 4
+		st, w := draw.Edge(t.Wood, 1), t.Words(theme.Small)
+		right := q.Answered && i < len(q.Right) && q.Right[i]
+		switch {
+		case right:
+			st, w = t.Live.Style(1.4, 0), w.In(t.Live.Edge).Bold()
+		case q.Answered && a.On:
+			st = draw.Fill(t.Panel).Edged(t.Wood, 1.4)
+		case q.Answered:
+			st, w = draw.Edge(t.Line, 1), w.In(t.Mute)
+		}
+		c.At(draw.Boxes, func() { c.Rect(row, st.Round(15)) })
+		in := row.Pad(14, (answerRow-4-lead)/2)
+		in.W = b.W - answerInset
+		if right {
+			c.At(draw.UI, func() {
+				c.Icon(ui.Check, draw.P(row.Right()-18, row.Mid().Y), 12,
+					t.Live.Edge)
+			})
+		} else if q.Answered && a.On {
+			c.At(draw.UI, func() {
+				c.Icon(ui.Cross, draw.P(row.Right()-18, row.Mid().Y), 10, t.Gone.Edge)
+			})
+		}
+		c.At(draw.Labels, func() { c.Rich(in, a.Label, w, lead, draw.RGBA{}) })
+		c.At(draw.UI, func() {
+			c.Hit(draw.Hit{Box: row, Line: a.Line, Say: a.Label, Tip: a.Tip, Off: a.Off})
+		})
+	}
+}
