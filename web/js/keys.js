@@ -27,6 +27,10 @@ export function keys(program) {
   $("figure").addEventListener("focusin", () => { released = false; });
   document.addEventListener("keydown", (e) => {
     if (e.code !== "Space") byPointer = false;
+    if ((e.ctrlKey || e.metaKey) && e.key.toLowerCase().match(/^[zя]$/) && !mine.text(e.target)) {
+      if (program()?.key(e.shiftKey ? "Control+Shift+KeyZ" : "Control+KeyZ")) e.preventDefault();
+      return;
+    }
     const scrolls = document.documentElement.dataset.form === "stack";
     if (e.target === document.body && (released || scrolls)) return;
     if (e.defaultPrevented || e.isComposing || e.ctrlKey || e.metaKey || e.altKey) return;

@@ -226,11 +226,15 @@ async function share() {
   try {
     await navigator.clipboard.writeText(shared());
     announce(t("copied"));
-    text($("share"), t("copied"));
+    text($("share-label"), t("copied"));
   } catch {
-    text($("share"), t("copy-address"));
+    text($("share-label"), t("copy-address"));
   }
-  setTimeout(() => text($("share"), t("share")), 2000);
+  $("share").classList.add("done");
+  setTimeout(() => {
+    text($("share-label"), t("share"));
+    $("share").classList.remove("done");
+  }, 2000);
 }
 
 // choices fills the selects with what there is to choose, in the language in use.

@@ -6,6 +6,7 @@ import { name } from "./link.js";
 import { side } from "./side.js";
 import { say } from "./program.js";
 import { language, speak, t } from "./say.js";
+import { hideDefinition, wireTerms, withTerms } from "./terms.js";
 import { icons, scrubbing, transport } from "./transport.js";
 
 let before = null;
@@ -16,6 +17,7 @@ const panels = [["lessons", "lessons"], ["keys", "help"]];
 // wire tells the program of a list that was opened or closed by its own button, and of a word of the
 // sentence on which the pointer rests: what it names shines in the picture.
 export function wire() {
+  wireTerms();
   let pointed = "";
   $("caption").addEventListener("pointerover", (e) => {
     const word = e.target.closest("code.names")?.dataset.word ?? "";
@@ -92,7 +94,7 @@ function head(s) {
   select($("motion"), s.motion);
   const n = Math.max(s.stopIndex + 1, 0);
   const of = s.stops.length;
-  text($("stop-of"), of ? t("stop-of", { n, of }) : "");
+  text($("stop-of"), n ? t("stop-of", { n, of }) : "");
   part($("place"), [n, of, s.lang], () => of ? [
     el("span", { "aria-hidden": "true" }, `${n} / ${of}`),
     el("span", { class: "unseen" }, t("stop-of", { n, of })),
@@ -119,7 +121,8 @@ function select(node, value) {
 
 // lessons groups the list under the headings of its parts.
 function lessons(list) {
-  const out = [];
+  const home = `${document.documentElement.dataset.root}${language()}/`;
+  const out = [el("p", {}, el("a", { href: home }, "Highwater"))];
   let group = null;
   for (const l of list) {
     if (!group || group.part !== l.part) {
@@ -138,13 +141,18 @@ function lessons(list) {
 function now(s) {
   // After an answer the explanation is what there is to read.
   const sentence = s.question?.answered && s.question.reveal || s.caption;
-  text($("claim"), s.stopIndex === 0 && s.claim !== sentence.replace(/[`*]/g, "") ? s.claim : "");
-  part($("caption"), sentence, (c) => c.split("\n").map((line) => el("p", {}, rich(line))));
+  const terms = s.terms ?? [];
+  const prose = (source) => withTerms(source, terms).map((node) =>
+    node.nodeName === "CODE" && s.commands?.includes(node.textContent)
+      ? el("button", { type: "button", class: "command", "data-say": node.textContent }, node) : node);
+  part($("claim"), [s.takeaway || s.task, terms], ([source]) => prose(source));
+  const paragraphs = () => sentence.split("\n").map((line) => el("p", {}, prose(line)));
+  if (part($("caption"), [sentence, terms], paragraphs)) hideDefinition();
   if (!s.playing) names(s);
-  part($("why"), s.why, (list) => list.map(because));
+  part($("why"), s.why, (list) => list.map((w) => because(w, terms)));
   text($("why-all"), t("why-all", { n: s.why.length }));
   $("why-all").hidden = s.why.length < 2;
-  part($("question"), s.question ?? null, (q) => q && ask(q));
+  part($("question"), [s.question ?? null, terms], ([q]) => q && ask(q, terms));
 }
 
 // names marks the words that name something in the picture.
@@ -159,7 +167,7 @@ function names(s) {
 
 // because is one "why?": a button that opens the rule, where it comes from, and what led to it,
 // down to a setting or a command.
-function because(w) {
+function because(w, terms) {
   const id = `why-${w.key}`;
   return el("div", { class: "because" },
     el("button", {
@@ -167,7 +175,7 @@ function because(w) {
       "aria-expanded": String(w.open), "aria-controls": id,
     }, w.title),
     el("div", { id, hidden: !w.open, class: "answer" },
-      el("p", {}, rich(w.text)),
+      el("p", {}, withTerms(w.text, terms)),
       w.source ? el("p", { class: "note" }, rich(w.source)) : null,
       w.chain.length ? [el("p", { class: "led" }, w.chainLabel),
         el("ol", { class: "chain" }, w.chain.flatMap(rungs))] : null));
@@ -185,7 +193,7 @@ function rungs(b, i) {
   ].filter(Boolean);
 }
 
-function ask(q) {
+function ask(q, terms) {
   const answers = q.answers.map((a) => el("button", {
     type: "button", "data-key": a.line, "data-say": a.line,
     "aria-disabled": q.answered ? "true" : null,
@@ -196,7 +204,7 @@ function ask(q) {
   return el("div", {
     class: q.answered ? "card" : "card unanswered", role: "group", "aria-label": plain(q.text),
   },
-    el("p", { class: "asked" }, rich(q.text)),
+    el("p", { class: "asked" }, withTerms(q.text, terms)),
     el("div", { class: "pills" }, answers,
       q.answered ? el("button", { type: "button", class: "on", "data-key": "on", "data-say": "play" },
         t("go-on")) : q.skip ? el("button", {

@@ -13,6 +13,12 @@ export function side(s) {
       type: "button", "data-key": c.id, "data-say": c.line, "aria-pressed": String(c.on),
     }, c.label))),
   ]);
+  section("scenario", s.scenario || null, (scenario) =>
+    [el("h2", {}, t("scenario")), el("p", {}, rich(scenario))]);
+  section("differences", s.differs || null, (anchor) => el("a", {
+    href: `${document.documentElement.dataset.root}docs/differences.html#${anchor}`,
+    target: "_blank", rel: "noopener",
+  }, t("differences")));
   section("fork", s.fork || s.canUndo ? [s.fork ?? null, s.canUndo, s.left] : null, fork);
   section("try", s.try.length ? [s.tryTitle, s.try] : null, ([title, list]) => [
     el("h2", {}, t("try"), ": ", title),

@@ -60,7 +60,8 @@ export function point(program) {
     if (!e.target.closest("button, a")) stage.setPointerCapture(e.pointerId);
   });
   stage.addEventListener("pointerup", send("up"));
-  stage.addEventListener("pointerleave", send("leave"));
+  // A finger leaves with every tap; the tooltip that the tap opened stays until the next one.
+  stage.addEventListener("pointerleave", (e) => e.pointerType !== "touch" && send("leave")(e));
   stage.addEventListener("pointercancel", send("cancel"));
   // The wheel belongs to the document, unless the reader works in the picture and the picture has
   // a use for it.

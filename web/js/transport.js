@@ -5,10 +5,10 @@ import { say } from "./program.js";
 
 export const icons = {
   start: "M4 4h2v12H4zM17 4v12L7 10z",
-  back: "M15 4v12L5 10z",
+  back: "M12 4l1.5 1.5L9 10l4.5 4.5L12 16l-6-6z",
   play: "M6 3.5v13L17 10z",
   pause: "M5 4h3.5v12H5zM11.5 4H15v12h-3.5z",
-  forward: "M5 4v12l10-6z",
+  forward: "M8 4l6 6-6 6-1.5-1.5L11 10 6.5 5.5z",
   before: "M13 3l2 2-5 5 5 5-2 2-7-7z",
   after: "M7 3l7 7-7 7-2-2 5-5-5-5z",
   end: "M14 4h2v12h-2zM3 4v12l10-6z",
@@ -39,9 +39,14 @@ export function wire() {
 export const scrubbing = () => dragging || document.activeElement === $("playhead");
 
 export function transport(s) {
-  part($("buttons"), s.transport, (list) => list.map((c) =>
+  part($("buttons"), [s.navigation, s.transport], ([[prev, next], [start, back, play, ...rest]]) => {
+    const labelled = (c) => control(c, { class: `nav ${c.id}` }, c.label);
     // One key for play and pause: whoever pressed the one has the focus on the other.
-    control(c, { class: c.id, "aria-label": c.label, "data-key": c.line }, icon(icons[c.id] ?? ""))));
+    const round = (c) =>
+      control(c, { class: c.id, "aria-label": c.label, "data-key": c.line }, icon(icons[c.id] ?? ""));
+    return [labelled(prev), round(play), labelled(next), [start, back, ...rest].map(round)];
+  });
+  $("undo").setAttribute("aria-disabled", String(!s.canUndo));
   part($("speed"), s.speeds, (list) => list.map((c) =>
     el("option", { value: c.line, selected: c.on }, c.short || c.label)));
   const range = $("playhead");
