@@ -167,7 +167,7 @@ func stepOf(r *lesson.Run, at string) (int, error) {
 	}
 	var ids []string
 	for _, s := range r.Stops {
-		if s.ID == at {
+		if s.Named(at) {
 			return s.Step, nil
 		}
 		ids = append(ids, s.ID)

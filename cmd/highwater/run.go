@@ -22,6 +22,7 @@ Plays a lesson and prints its trace: every step with what followed from it, and 
 at its stops. LESSON is a name from the list of highwater lessons, a lesson file, or a file of lines
 as the console takes them.
 
+  -link URL        open a link copied from the page instead of LESSON, and stop at its moment
   -variant V       a variant of the lesson (the first)
   -until STOP      up to this stop
   -lang L          the language of the sentences, ru or en (en)
@@ -149,6 +150,7 @@ func runLessons(args []string, out io.Writer) (int, error) {
 func runRun(args []string, out io.Writer) (int, error) {
 	f := newFlags("run")
 	variant := f.String("variant", "", "variant")
+	link := f.String("link", "", "link copied from the page")
 	until := f.String("until", "", "stop")
 	lang := f.String("lang", "en", "language of the sentences, ru or en")
 	rest, err := parseMixed(f, args)
@@ -158,6 +160,15 @@ func runRun(args []string, out io.Writer) (int, error) {
 	}
 	if err != nil {
 		return exitUsage, err
+	}
+	if *link != "" {
+		if err = checkLinkArgs(rest, *variant); err == nil {
+			err = runLink(out, *link, *until, linkOverrides(f))
+		}
+		if err != nil {
+			return exitUsage, err
+		}
+		return exitOK, nil
 	}
 	if len(rest) != 1 {
 		return exitUsage, errors.New("want the name of one lesson; highwater lessons lists them")
@@ -179,7 +190,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 			return exitUsage, err
 		}
 		printLines(out, r, texts, i18n.Lang(*lang))
-	} else if err := printTrace(out, r, *until, *lang); err != nil {
+	} else if err := printTrace(out, r, r.Timeline.Len(), *until, *lang); err != nil {
 		return exitUsage, err
 	}
 	for _, e := range r.Failed { // at the end, where it is seen
@@ -193,14 +204,13 @@ func runRun(args []string, out io.Writer) (int, error) {
 
 // printTrace prints every step with what the lesson says at its stops, up to a stop if one is
 // named.
-func printTrace(out io.Writer, r *lesson.Run, until, lang string) error {
-	last := r.Timeline.Len()
+func printTrace(out io.Writer, r *lesson.Run, last int, until, lang string) error {
 	if until != "" {
 		var ids []string
 		last = -1
 		for _, s := range r.Stops {
 			ids = append(ids, s.ID)
-			if s.ID == until {
+			if s.Named(until) {
 				last = s.Step
 			}
 		}
@@ -221,7 +231,7 @@ func printTrace(out io.Writer, r *lesson.Run, until, lang string) error {
 		}
 		for len(stops) > 0 && stops[0].Step == n {
 			fmt.Fprintf(out, "-- %s: %s\n", stops[0].ID, stops[0].Say.In(lang))
-			if stops[0].ID == until {
+			if stops[0].Named(until) {
 				return nil
 			}
 			stops = stops[1:]

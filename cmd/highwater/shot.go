@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -23,6 +24,7 @@ const shotHelp = `
 Draws a moment of a lesson. A GIF plays from the stop before up to that moment.
 
   -o FILE          the picture, in the format of its ending: .svg, .png or .gif
+  -link URL        open a link copied from the page instead of LESSON
   -at STOP         a stop of the lesson, or the number of a step (the first stop)
   -variant V       a variant of the lesson (the first)
   -size WxH        width and height in points, each from 200 to 4096 (1440x900)
@@ -47,6 +49,8 @@ const (
 // shotFlags is what a picture is asked for.
 type shotFlags struct {
 	lesson, at, variant, size, theme, lang, ui, out string
+	link                                            string
+	overrides                                       []string // commands that take precedence over the link
 	scale                                           float64
 	w, h                                            int
 }
@@ -85,6 +89,7 @@ func runShot(args []string, out io.Writer) (int, error) {
 func parseShot(args []string) (*shotFlags, error) {
 	o := &shotFlags{}
 	f := newFlags("shot")
+	f.StringVar(&o.link, "link", "", "link copied from the page")
 	f.StringVar(&o.at, "at", "", "stop or step")
 	f.StringVar(&o.variant, "variant", "", "variant")
 	f.StringVar(&o.size, "size", "1440x900", "width x height in points")
@@ -96,6 +101,10 @@ func parseShot(args []string) (*shotFlags, error) {
 	rest, err := parseMixed(f, args)
 	if err != nil {
 		return nil, err
+	}
+	if o.link != "" {
+		o.overrides = linkOverrides(f)
+		return o, cmp.Or(checkLinkArgs(rest, o.variant), o.check())
 	}
 	if len(rest) != 1 {
 		return nil, errors.New("want the name of one lesson; highwater lessons lists them")
@@ -180,6 +189,15 @@ func (o *shotFlags) chrome() app.Chrome {
 }
 
 func shotSession(o *shotFlags) (*app.Session, error) {
+	if o.link != "" {
+		s, err := openLink(o.link, o.chrome(), o.overrides)
+		if err != nil {
+			return nil, err
+		}
+		status := s.Status()
+		o.lesson, o.lang, o.theme = status.Lesson, status.Lang, status.ThemeName
+		return s, o.goTo(s)
+	}
 	l, err := openLesson(o.lesson)
 	if err == nil {
 		_, err = l.Settings(o.variant, nil)

@@ -1,0 +1,2 @@
+// Package released gives tests the links and names that past releases published.
+package released
