@@ -43,10 +43,8 @@ func main() {
 	flag.StringVar(&w.motion, "motion", "full", "`motion`: full or none")
 	flag.Usage = func() {
 		fmt.Fprintln(flag.CommandLine.Output(), "usage: go run ./cmd/desktop [-lesson L] "+
-			"[-at STOP] [-lang en|ru] [-theme light|dark|contrast] [-motion full|none] "+
-			"[DIR [DIR]]\n"+
-			"DIR is the directory of a partition, to be shown instead of a lesson; with two of "+
-			"them\nthe replicas of two brokers are compared")
+			"[-at STOP] [-lang en|ru] [-theme light|dark|contrast] [-motion full|none] [DIR "+
+			"[DIR]]\nPass one partition directory to inspect it, or two to compare replicas.")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -58,7 +56,7 @@ func main() {
 
 func run(w wish, rest []string) error {
 	if len(rest) > 2 {
-		return fmt.Errorf("%q is one word too many: see -help", rest[2])
+		return fmt.Errorf("unexpected argument %q; see -help", rest[2])
 	}
 	session, err := open(w)
 	if err != nil {
@@ -101,8 +99,8 @@ func run(w wish, rest []string) error {
 		}
 	}
 	if err := ebiten.RunGame(shell); err != nil {
-		return fmt.Errorf("there is no window to draw in: %w (in a browser: go run ./cmd/wasm; "+
-			"in a terminal: go run ./cmd/highwater)", err)
+		return fmt.Errorf("cannot open a window: %w (for a browser, use go run ./cmd/wasm; "+
+			"for a terminal, go run ./cmd/highwater)", err)
 	}
 	return nil
 }
@@ -114,7 +112,7 @@ func open(w wish) (*app.Session, error) {
 		{"motion", w.motion, "full none"},
 	} {
 		if !listed(c.allowed, c.value) {
-			return nil, fmt.Errorf("-%s %s: it is one of %s", c.flag, c.value,
+			return nil, fmt.Errorf("-%s %s: expected one of %s", c.flag, c.value,
 				strings.ReplaceAll(c.allowed, " ", ", "))
 		}
 	}

@@ -25,12 +25,12 @@ func beside(dir, file string) (offset int64, known, there bool, err error) {
 	dir = resolved(dir)
 	path := filepath.Join(filepath.Dir(dir), file)
 	info, err := os.Stat(path)
-	if err != nil || !info.Mode().IsRegular() || info.Size() > checkpointMax {
+	if err != nil || !info.Mode().IsRegular() {
 		return 0, false, false, nil
 	}
-	data, err := os.ReadFile(path)
+	data, err := readLimited(path, checkpointMax)
 	if err != nil {
-		return 0, false, true, plain(err)
+		return 0, false, true, err
 	}
 	offset, known, err = survey.Lookup(string(data), filepath.Base(dir))
 	if err != nil {
@@ -55,7 +55,7 @@ func (c *cleaning) readBeside() error {
 		}
 		offset, known, there, err := beside(c.dir, x.file)
 		if err != nil {
-			return fmt.Errorf("%w; with -%s it is not read", err, x.flag)
+			return fmt.Errorf("%w; pass -%s to skip this file", err, x.flag)
 		}
 		if known {
 			*x.to = offset
@@ -63,7 +63,7 @@ func (c *cleaning) readBeside() error {
 		}
 		if x.flag == "dirty" && !there {
 			c.read = append(c.read, "no "+cleanerCheckpoint+
-				" lies beside the directory: give its entry with -dirty if there is one")
+				" in the parent directory: pass the partition's entry with -dirty if it has one")
 		}
 	}
 	return nil

@@ -22,15 +22,12 @@ const expectFile = "EXPECT.txt"
 const caseFileMax = 64 << 20
 
 const casesHelp = `
-Runs recorded cases: programs over replicas of a partition, with what Kafka's storage classes gave
-for every step. A folder stands for every .case file below it, for every directory of segments with
-an EXPECT.txt, which is compared with what loading it gives, and for every history of a real cluster
-with a steps.txt, which is played on a simulated one, as are recordings of what a real client said
-to its brokers through a proxy (.txt, one a run). Of a case that differs the first line is shown, of
-a recording the first one of each file, and what Kafka had there. A recording that does not tell
-what was done is not played, and counted apart.
+Replays recordings of real Kafka in the simulator and compares the results line by line. Searches
+directories for storage cases (.case), segment directories (EXPECT.txt), cluster histories
+(steps.txt) and client traffic captures (.txt). Shows the first mismatch in each file next to
+Kafka's result. Recordings with too little information to replay are counted separately.
 
-Exit status: 0 all passed, 1 some failed, 2 a path or a file cannot be read.`
+Exit status: 0 all passed, 1 some failed, 2 a path cannot be read.`
 
 // tally counts and prints the outcomes of cases.
 type tally struct {
@@ -71,8 +68,8 @@ func runCases(args []string, out io.Writer) (int, error) {
 		return exitUsage, err
 	}
 	if len(paths) == 0 {
-		return exitUsage, fmt.Errorf("which? Name a .case file, a folder of them, or a directory "+
-			"of segments with an %s", expectFile)
+		return exitUsage, fmt.Errorf("specify a .case file, a directory of them, or a "+
+			"segment directory with an %s", expectFile)
 	}
 	t, unread := tally{out: out}, 0
 	for _, path := range paths {
@@ -94,7 +91,7 @@ func runCases(args []string, out io.Writer) (int, error) {
 	fmt.Fprintf(out, "%d passed, %d failed%s\n", t.passed, t.failed, t.notPlayed())
 	switch {
 	case unread > 0:
-		return exitUsage, fmt.Errorf("%d of them could not be read, see above", unread)
+		return exitUsage, fmt.Errorf("%d cases could not be read; see above", unread)
 	case t.failed > 0:
 		return exitFailed, nil
 	}
@@ -132,7 +129,7 @@ func findCases(path string) ([]string, error) {
 		return nil, plain(err)
 	}
 	if len(found) == 0 {
-		return nil, fmt.Errorf("%s holds neither a .case file nor an %s or a %s", path, expectFile,
+		return nil, fmt.Errorf("%s contains no .case file, %s or %s", path, expectFile,
 			history.StepsFile)
 	}
 	sort.Strings(found)

@@ -83,9 +83,9 @@ func TestCasesNeedsReadablePaths(t *testing.T) {
 		args []string
 		want string
 	}{
-		{nil, "Name a .case file"},
+		{nil, "specify a .case file"},
 		{[]string{filepath.Join(dir, "nope")}, "no such file or directory"},
-		{[]string{t.TempDir()}, "holds neither a .case file nor an EXPECT.txt"},
+		{[]string{t.TempDir()}, "contains no .case file, EXPECT.txt"},
 		{[]string{broken}, "broken.case:2: the header does not end"},
 		{[]string{unknown}, `kafka "0.8" is not a version whose rules are known`},
 		{[]string{config}, "config segment.ms=soon: "},
@@ -100,7 +100,7 @@ func TestCasesNeedsReadablePaths(t *testing.T) {
 	status, text := highwater("cases", dir)
 	require.Equal(t, exitUsage, status)
 	require.Contains(t, text, "1 passed, 0 failed\n", "the others are run all the same")
-	require.Contains(t, text, "3 of them could not be read")
+	require.Contains(t, text, "3 cases could not be read")
 }
 
 // TestCasesPlayHistories: a folder of histories is played run by run; what cannot be played fails

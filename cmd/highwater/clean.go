@@ -16,29 +16,27 @@ import (
 )
 
 const cleanHelp = `
-Decides what the log cleaner of a broker would do to a partition directory now. Without -o every
-record is listed with keep or drop and the reason, and nothing is written. With -o the directory is
-written as the broker would leave it; the name must not be taken. The active segment is never
-cleaned: -roll closes it first.
+Runs one compaction pass on a partition directory without modifying it. Lists each record as keep
+or drop, with the reason, or writes the compacted copy to -o. Assumes cleanup.policy=compact and
+Kafka's defaults for settings that you do not give. The active segment is skipped unless you pass
+-roll.
 
-  -now MS          the broker's clock, ms since 1970 (the present)
-  -config FILE     the topic's settings, as kafka-configs.sh or kafka-topics.sh --describe print
-                   them, or as lines KEY=VALUE; - reads them from the standard input
-  -set KEY=VALUE   one setting, may come several times (cleanup.policy=compact)
-  -o OUT           write the cleaned directory
-  -dirty OFFSET    the partition's entry of cleaner-offset-checkpoint, -1 for none
-  -hw OFFSET       the high watermark
-  -start OFFSET    the log start offset checkpoint
-                   (these three: what the checkpoint files beside the directory say; without such
-                   an entry none, the log end offset, and 0)
-  -map SLOTS       the slots of the offset map (5592405)
-  -roll            close the active segment first
-  -recover         open the directory as after a crash, not as after a clean shutdown
-  -kafka VERSION   the version whose rules hold (4.2)
-  -json            the sums as JSON, see docs/json.md
+  -config FILE     topic settings: the output of kafka-configs.sh or kafka-topics.sh --describe,
+                   or KEY=VALUE lines; - reads standard input
+  -set KEY=VALUE   one topic setting; repeatable, overrides -config
+  -now MS          the broker's clock in milliseconds since 1970 (default: now)
+  -dirty OFFSET    first dirty offset, -1 for none (default: from cleaner-offset-checkpoint)
+  -hw OFFSET       high watermark (default: from replication-offset-checkpoint, else the log end)
+  -start OFFSET    log start offset (default: from log-start-offset-checkpoint, else 0)
+  -map SLOTS       size of the cleaner's offset map (default 5592405)
+  -kafka VERSION   Kafka version to model (default 4.2)
+  -o OUT           write the result to this new or empty directory, outside log.dirs
+  -roll            roll the active segment first
+  -recover         simulate crash recovery first
+  -json            print JSON; see docs/json.md
 
-Exit status: 0 the pass came to its end, 1 it died on a batch or an index, met a limit of this
-program, or the directory is damaged, 2 wrong flags or paths.`
+Exit status: 0 the pass completed, 1 it failed, hit a Highwater limit or found corruption, 2
+invalid flags or paths.`
 
 // cleaning is one run of `highwater clean`.
 type cleaning struct {
@@ -74,13 +72,13 @@ func (c *cleaning) check(f *flag.FlagSet, dir string) error {
 	f.Visit(func(x *flag.Flag) { c.given[x.Name] = true })
 	switch {
 	case c.slots < 2:
-		return fmt.Errorf("-map %d: a map of fewer than 2 slots takes no key", c.slots)
+		return fmt.Errorf("-map %d: the offset map needs at least 2 slots", c.slots)
 	case c.start < 0 || c.hw < 0 && c.given["hw"]:
-		return errors.New("-start and -hw are offsets, from 0")
+		return errors.New("-start and -hw must not be negative")
 	case c.checkpoint < -1:
-		return fmt.Errorf("-dirty %d: want an offset, from 0, or -1 for none", c.checkpoint)
+		return fmt.Errorf("-dirty %d: expected an offset, or -1 for none", c.checkpoint)
 	case c.now < 0:
-		return fmt.Errorf("-now %d: want ms since 1970", c.now)
+		return fmt.Errorf("-now %d: expected milliseconds since 1970", c.now)
 	}
 	return nil
 }
@@ -100,7 +98,7 @@ func parseClean(args []string) (*cleaning, error) {
 		return nil, err
 	}
 	if len(rest) != 1 {
-		return nil, errors.New("name one partition directory, as in `clean topic-0 -now MS`")
+		return nil, errors.New("specify one partition directory, as in `clean topic-0`")
 	}
 	if err := c.check(f, rest[0]); err != nil {
 		return nil, err
@@ -195,7 +193,8 @@ func (c *cleaning) load() (*log.Log, log.LoadReport, error) {
 		return nil, report, err
 	}
 	if !anyOf(files, ".log", ".swap") {
-		return nil, report, fmt.Errorf("%s holds no .log file: it is no partition directory", c.dir)
+		return nil, report, fmt.Errorf("%s is not a partition directory: it has no .log "+
+			"file", c.dir)
 	}
 	if err := c.readBeside(); err != nil {
 		return nil, report, err
@@ -206,15 +205,16 @@ func (c *cleaning) load() (*log.Log, log.LoadReport, error) {
 		CleanerCheckpoint: c.checkpoint, Now: c.now,
 	})
 	if err != nil && !c.recover {
-		return nil, report, fmt.Errorf("%s: %w; with -recover it is opened as after a crash",
+		return nil, report, fmt.Errorf("%s: %w; use -recover to simulate crash recovery first",
 			c.dir, err)
 	}
 	if err != nil {
 		return nil, report, fmt.Errorf("%s: %w", c.dir, err)
 	}
 	if !c.recover && forgotten(files, l) {
-		c.read = append(c.read, "there is no producer snapshot, and after a clean shutdown a "+
-			"broker takes that for a log without transactions; -recover reads the log for them")
+		c.read = append(c.read, "no producer snapshot: after a clean shutdown a broker "+
+			"assumes that no transaction is open; use -recover to rebuild producer state "+
+			"from the log")
 	}
 	if c.hw < 0 {
 		c.hw = l.EndOffset

@@ -58,20 +58,20 @@ func horizon(w why.Why, ms int64) string {
 	at := inspect.Clock(ms) + " UTC"
 	switch w {
 	case why.TombstoneGetsHorizon:
-		return "The tombstone stays and gets its delete horizon, " + at + "."
+		return "The tombstone is kept, and its delete horizon is set to " + at + "."
 	case why.TombstoneWaits:
-		return "The tombstone waits for its delete horizon, " + at + "."
+		return "The tombstone is kept until its delete horizon, " + at + "."
 	case why.TombstoneExpired:
-		return "The tombstone's delete horizon, " + at + ", is over."
+		return "The tombstone's delete horizon, " + at + ", has passed."
 	case why.MarkerGetsHorizon:
-		return "The transaction has no records left, and the marker gets its delete horizon, " +
+		return "The transaction has no records left, so the marker's delete horizon is set to " +
 			at + "."
 	case why.MarkerWaits:
-		return "The marker waits for its delete horizon, " + at + "."
+		return "The marker is kept until its delete horizon, " + at + "."
 	case why.MarkerExpired:
-		return "The marker's delete horizon, " + at + ", is over."
+		return "The marker's delete horizon, " + at + ", has passed."
 	case why.BatchGetsHorizon:
-		return "Every record stays, but the batch is written anew with its delete horizon, " + at +
+		return "All records are kept, but the batch is rewritten with the delete horizon " + at +
 			"."
 	}
 	return ""
@@ -97,23 +97,24 @@ func (p *printer) loaded(r *log.LoadReport) {
 		}
 	}
 	if more := len(r.Notes) - notesMax; more > 0 {
-		p.line("%d more files are told nothing of", more)
+		p.line("%d more files are not listed", more)
 	}
 }
 
 // before says how far the log can be cleaned, and whether a broker would do it now.
 func (p *printer) before(c cleaner.Choice) {
-	p.line("%s: %d segments, %d bytes, offsets %d..%d, high watermark %d, last stable offset %d",
-		p.l.Name, len(p.l.Segments), p.l.SizeInBytes(), p.l.LogStart, p.l.EndOffset-1, p.l.HW,
+	p.line("%s: %s, %d bytes, offsets %d..%d, high watermark %d, last stable offset %d",
+		p.l.Name, segmentCount(int64(len(p.l.Segments))), p.l.SizeInBytes(), p.l.LogStart,
+		p.l.EndOffset-1, p.l.HW,
 		p.l.LastStableOffset())
 	p.line("dirty from %d, cleanable up to %d: %d clean and %d dirty bytes",
 		c.FirstDirty, c.FirstUncleanable, c.CleanBytes, c.CleanableBytes)
 	if c.Reset != why.None {
 		p.line("  %s", p.say(c.Reset, c.Checkpoint, c.FirstDirty))
 	}
-	verdict := "the broker would clean it now"
+	verdict := "eligible for compaction"
 	if !c.Eligible {
-		verdict = "the broker would not clean it now"
+		verdict = "not eligible for compaction"
 	}
 	p.line("  %s: %s", verdict, p.say(c.Why, c.A, c.B))
 }
@@ -129,7 +130,7 @@ func (p *printer) batch(b *record.Batch, v *cleaner.BatchVerdict) {
 	if v.HasHorizon {
 		early := ""
 		if v.HorizonEarly {
-			early = ", too early: it was not examined in this pass"
+			early = " (set early: this pass did not examine the batch)"
 		}
 		p.line("    delete horizon %d%s", v.Horizon, early)
 	}
@@ -178,21 +179,21 @@ func clip(p []byte) []byte {
 // after lists what stays as it is, and the totals.
 func (p *printer) after(plan *cleaner.Plan) {
 	for _, u := range plan.Untouched {
-		p.line("segment %d stays as it is (%d bytes): %s", u.Base, u.Size, p.say(u.Why, u.A, u.B))
+		p.line("segment %d is unchanged (%d bytes): %s", u.Base, u.Size, p.say(u.Why, u.A, u.B))
 	}
 	switch d := plan.Death; {
 	case d == nil:
 	case d.Own:
 		p.line(
-			"not decided: the batch at offset %d in segment %d is beyond a limit of this program, "+
-				"not of Kafka, whose cleaner goes on",
+			"no result: the batch at offset %d in segment %d exceeds a Highwater limit that "+
+				"Kafka's cleaner does not have",
 			d.Offset,
 			d.Segment,
 		)
 		p.line("  %s", d.Text)
 		return
 	default:
-		p.line("the pass dies in segment %d at offset %d: %s", d.Segment, d.Offset,
+		p.line("compaction fails in segment %d at offset %d: %s", d.Segment, d.Offset,
 			p.say(d.Why, d.A, d.B))
 		if d.Text != "" {
 			p.line("  %s", d.Text)
@@ -200,25 +201,32 @@ func (p *printer) after(plan *cleaner.Plan) {
 		return
 	}
 	if len(plan.Groups) == 0 {
-		p.line("nothing is cleaned")
+		p.line("nothing to compact")
 		return
 	}
 	if p.assumed && merges(plan) {
-		p.line("segments are merged up to %d bytes, Kafka's default: if the topic has another "+
-			"segment.bytes, give it with -set", p.l.Config.SegmentSize())
+		p.line("segments are merged up to %d bytes, assuming Kafka's default; use -set if "+
+			"the topic overrides segment.bytes", p.l.Config.SegmentSize())
 	}
 	s := &plan.Stats
 	if plan.MapBytes > 0 {
 		p.line("offset map: %d keys of %d, %d bytes, covers up to offset %d",
 			s.Keys, plan.Usable, plan.MapBytes, plan.LatestOffset)
 	}
-	p.line("before: %d segments, %d batches, %d records, %d bytes",
-		s.SegmentsBefore, s.BatchesBefore, s.RecordsBefore, s.BytesBefore)
-	p.line("after:  %d segments, %d batches (%d empty), %d records, %d bytes",
-		s.SegmentsAfter, s.BatchesAfter, s.EmptyAfter, s.RecordsAfter, s.BytesAfter)
+	p.line("before: %s, %d batches, %d records, %d bytes",
+		segmentCount(s.SegmentsBefore), s.BatchesBefore, s.RecordsBefore, s.BytesBefore)
+	p.line("after:  %s, %d batches (%d empty), %d records, %d bytes",
+		segmentCount(s.SegmentsAfter), s.BatchesAfter, s.EmptyAfter, s.RecordsAfter, s.BytesAfter)
 	if plan.Death == nil {
 		p.line("next dirty offset: %d", plan.EndOffset)
 	}
+}
+
+func segmentCount(n int64) string {
+	if n == 1 {
+		return "1 segment"
+	}
+	return fmt.Sprintf("%d segments", n)
 }
 
 // merges tells that several segments become one, so that segment.bytes decided something.
@@ -229,6 +237,7 @@ func merges(plan *cleaner.Plan) bool {
 // written says what was written, and what the checkpoint of the log dir would hold.
 func (p *printer) written(dir string, r cleaner.Result) {
 	p.line("written to %s", dir)
+	p.line("keep this copy outside log.dirs: an extra directory can stop a broker from starting")
 	topic, partition, ok := survey.TopicPartition(p.l.Name)
 	if r.Checkpoint >= 0 && ok {
 		p.line("cleaner-offset-checkpoint: %s %d %d", topic, partition, r.Checkpoint)

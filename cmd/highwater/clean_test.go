@@ -67,17 +67,17 @@ func TestCleanListsEveryRecordWithItsReason(t *testing.T) {
 	for _, want := range []string{
 		"orders-3: 2 segments, 501 bytes, offsets 0..6, high watermark 7, last stable offset 7",
 		"dirty from 0, cleanable up to 6: 0 clean and 431 dirty bytes",
-		"the broker would clean it now",
+		"  eligible for compaction",
 		"  0..0 drop 70 -> 0 bytes",
 		"    0 drop a=1@1700000000000: This key has a newer record, at offset 2.",
 		"    2 keep a=2@1700000000000: This is the newest record of its key",
-		"    3 keep b@1700000000000: The tombstone stays and gets its delete horizon, " +
-			"2023-11-14 22:13:21.050 UTC.",
+		"    3 keep b@1700000000000: The tombstone is kept, and its delete horizon is set " +
+			"to 2023-11-14 22:13:21.050 UTC.",
 		"    4 drop c=never@1700000000000: The record belongs to an aborted transaction (4–5)",
 		"    5 keep ABORT: A batch of this transaction (offset 4) is still in the log",
-		"segment 6 stays as it is (70 bytes): This is the active segment",
-		"before: 1 segments, 6 batches, 6 records, 431 bytes",
-		"after:  1 segments, 4 batches (1 empty), 3 records, 279 bytes",
+		"segment 6 is unchanged (70 bytes): This is the active segment",
+		"before: 1 segment, 6 batches, 6 records, 431 bytes",
+		"after:  1 segment, 4 batches (1 empty), 3 records, 279 bytes",
 		"next dirty offset: 6",
 	} {
 		require.Contains(t, text, want)
@@ -115,7 +115,7 @@ func TestCleanWritesWhatABrokerWouldLeave(t *testing.T) {
 
 	status, text = highwater("clean", out, "-dirty", "6", "-now", "1700000001000")
 	require.Equal(t, exitOK, status, text)
-	require.Contains(t, text, "the broker would not clean it now")
+	require.Contains(t, text, "not eligible for compaction")
 	require.Contains(t, text, "there is no whole closed segment between")
 	status, text = highwater("clean", out, "-dirty", "6", "-roll", "-map", "40", "-hw", "7")
 	require.Equal(t, exitOK, status, text)
@@ -129,19 +129,19 @@ func TestCleanNeedsOneGoodDirectory(t *testing.T) {
 		args []string
 		want string
 	}{
-		{nil, "name one partition directory"},
-		{[]string{dir, dir}, "name one partition directory"},
+		{nil, "specify one partition directory"},
+		{[]string{dir, dir}, "specify one partition directory"},
 		{[]string{dir + "-nope"}, "no such file or directory"},
-		{[]string{empty}, "holds no .log file"},
+		{[]string{empty}, "has no .log file"},
 		{[]string{filepath.Join(dir, "00000000000000000000.log")}, "not a directory"},
 		{[]string{dir, "-now", "soon"}, `invalid value "soon" for flag -now`},
 		{[]string{dir, "-colour"}, "flag provided but not defined: -colour"},
-		{[]string{dir, "-set", "compact"}, "want key=value"},
+		{[]string{dir, "-set", "compact"}, "expected key=value"},
 		{[]string{dir, "-set", "segment.bytes=12"}, "-set segment.bytes=12: "},
 		{[]string{dir, "-set", "colour=red"}, "-set colour=red: "},
-		{[]string{dir, "-map", "1"}, "takes no key"},
-		{[]string{dir, "-kafka", "2.8"}, "no version whose rules are known"},
-		{[]string{dir, "-hw", "-2"}, "are offsets"},
+		{[]string{dir, "-map", "1"}, "at least 2 slots"},
+		{[]string{dir, "-kafka", "2.8"}, "unsupported version"},
+		{[]string{dir, "-hw", "-2"}, "must not be negative"},
 	} {
 		status, text := highwater(append([]string{"clean"}, c.args...)...)
 		require.Equal(t, exitUsage, status, "%v: %s", c.args, text)
@@ -180,8 +180,8 @@ func TestCleanReadsTheCheckpointsBeside(t *testing.T) {
 	at := []string{"clean", dir, "-now", "1700000900000", "-set", "min.cleanable.dirty.ratio=0.01"}
 	status, text := highwater(at...)
 	require.Equal(t, exitOK, status, text)
-	require.Contains(t, text, "no cleaner-offset-checkpoint lies beside the directory")
-	require.Contains(t, text, "the broker would clean it now")
+	require.Contains(t, text, "no cleaner-offset-checkpoint in the parent directory")
+	require.Contains(t, text, "  eligible for compaction")
 
 	put := func(name, text string) {
 		require.NoError(
@@ -196,20 +196,21 @@ func TestCleanReadsTheCheckpointsBeside(t *testing.T) {
 	require.Equal(t, exitOK, status, text)
 	for _, want := range []string{"-dirty 6 from cleaner-offset-checkpoint",
 		"-hw 6 from replication-offset-checkpoint", "-start 1 from log-start-offset-checkpoint",
-		"the broker would not clean it now"} {
+		"not eligible for compaction"} {
 		require.Contains(t, text, want)
 	}
 	status, text = highwater(append(at, "-dirty", "-1", "-hw", "7", "-start", "0")...)
 	require.Equal(t, exitOK, status, text)
-	require.NotContains(t, text, "offset-checkpoint beside")
+	require.NotContains(t, text, "offset-checkpoint in the parent")
 	require.NotContains(t, text, " from cleaner-offset-checkpoint")
-	require.Contains(t, text, "the broker would clean it now")
+	require.Contains(t, text, "  eligible for compaction")
 
-	for _, bad := range []string{"", "1\n0\n", "0\n1\norders 3\n", "0\n1\norders 3 x\n"} {
+	for _, bad := range []string{"\x00\x00", "0\n2\norders 3 6\n", "1\n0\n", "0\n1\norders " +
+		"3\n", "0\n1\norders 3 x\n"} {
 		put("cleaner-offset-checkpoint", bad)
 		status, text = highwater(at...)
 		require.Equal(t, exitUsage, status, text)
-		require.Contains(t, text, "with -dirty it is not read")
+		require.Contains(t, text, "pass -dirty to skip this file")
 	}
 	put("cleaner-offset-checkpoint", "0\n1\nothers 3 6\n")
 	status, text = highwater(at...)
@@ -240,10 +241,9 @@ func TestCleanTellsItsOwnLimit(t *testing.T) {
 	require.Contains(
 		t,
 		text,
-		"not decided: the batch at offset 0 in segment 0 is beyond a limit of "+
-			"this program, not of Kafka",
+		"no result: the batch at offset 0 in segment 0 exceeds a Highwater limit",
 	)
-	require.NotContains(t, text, "dies")
+	require.NotContains(t, text, "compaction fails")
 	require.NotContains(t, text, "next dirty")
 	require.NoDirExists(t, out)
 }
@@ -251,7 +251,7 @@ func TestCleanTellsItsOwnLimit(t *testing.T) {
 // TestCleanTellsWhichLimitItAssumed: the topic's segment.bytes decides which segments become one.
 func TestCleanTellsWhichLimitItAssumed(t *testing.T) {
 	dir := writeTopic(t)
-	const assumed = "segments are merged up to 1073741824 bytes, Kafka's default"
+	const assumed = "segments are merged up to 1073741824 bytes, assuming Kafka's default"
 	_, text := highwater("clean", dir, "-roll", "-now", "1700000900000")
 	require.Contains(t, text, assumed)
 	_, text = highwater("clean", dir, "-roll", "-now", "1700000900000", "-set",
@@ -275,7 +275,7 @@ func TestCleanSaysWhatItDoesNotKnow(t *testing.T) {
 		require.NoError(t, os.Remove(path))
 	}
 	_, text = highwater(at...)
-	require.Contains(t, text, "there is no producer snapshot")
+	require.Contains(t, text, "no producer snapshot")
 	_, text = highwater(append(at, "-recover")...)
 	require.NotContains(t, text, "producer snapshot")
 }

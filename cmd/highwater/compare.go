@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"path/filepath"
 	"runtime/debug"
 
 	"highwater/core/compare"
@@ -13,24 +14,29 @@ import (
 )
 
 const compareHelp = `
-Reads two directories of one partition side by side, by offset, and tells whether readers of
-committed records get the same from both. Replicas that were cleaned at different times may hold
-other records, batches and bytes, and still be the same. A replica that ends earlier is taken for
-what it will be when it has fetched the rest. Nothing is ever written.
+Checks whether two replicas of a partition return the same data to read_committed consumers. On a
+compacted topic it compares the latest value of each key, so replicas compacted at different
+times still agree. It assumes that a lagging replica will catch up. Prints the differences, their
+possible causes and repair steps. Never modifies files.
 
-What is wrong has a name:
-  deleted-comes-back          a deleted key has a value in one of them
-  aborted-becomes-committed   a later COMMIT ended an aborted transaction, whose ABORT is missing
-  committed-becomes-aborted   a later ABORT ended a committed transaction, whose COMMIT is missing
-  stuck-lso                   a marker is missing, and readers stop at the transaction for ever
-  record-missing              one of them has only an older record of the key, or none
-  other-record                the same offset holds another record
+Each difference is named after its typical cause:
+  deleted-comes-back          a key has a value on one replica only: a missed delete, or data
+                              loss on the other
+  aborted-becomes-committed   an ABORT marker is missing, so a later COMMIT exposes aborted
+                              records
+  committed-becomes-aborted   a COMMIT marker is missing, so a later ABORT hides committed
+                              records
+  stuck-lso                   a transaction is open on one replica only and blocks its last
+                              stable offset
+  record-missing              one replica lacks a record, or has only an older value of the key
+  other-record                the replicas have different records at the same offset
 
-  -set KEY=VALUE   a topic config; with cleanup.policy=delete every missing record is told
-  -limit N         at most N differences in full (50)
-  -json            the same as JSON, see docs/json.md
+  -set KEY=VALUE   a topic setting. Repair steps need cleanup.policy; without it, compact is
+                   assumed. With delete, every record is compared
+  -limit N         list at most N differences (default 50)
+  -json            print JSON; see docs/json.md
 
-Exit status: 0 readers get the same, 1 they do not or something could not be read, 2 wrong flags or
+Exit status: 0 the replicas agree, 1 they differ or some data is unreadable, 2 invalid flags or
 paths.`
 
 // runCompare is `highwater compare`.
@@ -49,10 +55,10 @@ func runCompare(args []string, out io.Writer) (int, error) {
 	case err != nil:
 		return exitUsage, err
 	case len(rest) != 2:
-		return exitUsage, errors.New("name two directories of one partition, as in `compare " +
+		return exitUsage, errors.New("specify two replicas of one partition, as in `compare " +
 			"b1/topic-0 b2/topic-0`")
 	case *limit < 1:
-		return exitUsage, errors.New("-limit is a number from 1")
+		return exitUsage, errors.New("-limit must be at least 1")
 	}
 	config, err := set.config("4.2", "cleanup.policy=compact")
 	if err != nil {
@@ -66,12 +72,15 @@ func runCompare(args []string, out io.Writer) (int, error) {
 	}
 	a, b := inspect.TopicID(replicas[0].Files), inspect.TopicID(replicas[1].Files)
 	if a != "" && b != "" && a != b {
-		return exitUsage, fmt.Errorf("the directories belong to two topics, with the ids %s and %s",
+		return exitUsage, fmt.Errorf("the directories belong to different topics, with IDs "+
+			"%s and %s",
 			a, b)
 	}
 	debug.SetMemoryLimit(compareMemory)
+	known := set.has("cleanup.policy") || compacted(filepath.Base(resolved(rest[0])))
 	report := compare.Replicas(replicas[0], replicas[1],
-		compare.Options{Most: *limit, Uncompacted: !config.Compact})
+		compare.Options{Most: *limit, Uncompacted: !config.Compact,
+			Compacted: known && config.Compact})
 	if *asJSON {
 		err = printJSON(out, compareJSON(report))
 	} else {

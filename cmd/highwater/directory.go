@@ -39,7 +39,7 @@ func readDirectory(dir string) ([]log.File, error) {
 			continue
 		}
 		if info.Size() > math.MaxInt32 {
-			return nil, fmt.Errorf("%s has %d bytes; no file of a partition has more than %d",
+			return nil, fmt.Errorf("%s has %d bytes; the maximum for a partition file is %d",
 				path, info.Size(), math.MaxInt32)
 		}
 		data, err := readFile(path, info.Size())
@@ -96,7 +96,7 @@ func newDirectory(dir string) error {
 	case err != nil:
 		return plain(err)
 	case len(entries) > 0:
-		return fmt.Errorf("%s is not empty; name a directory that is not there yet", dir)
+		return fmt.Errorf("%s is not empty; specify a new or empty directory", dir)
 	}
 	return nil
 }
@@ -105,8 +105,8 @@ func newDirectory(dir string) error {
 func outside(dir, path string) error {
 	dir, path = resolved(dir), resolved(path)
 	if rel, err := filepath.Rel(dir, path); err == nil && filepath.IsLocal(rel) {
-		return fmt.Errorf("%s lies in the directory that is read, which is never changed; name "+
-			"another one", path)
+		return fmt.Errorf("%s is inside the source directory; choose another output "+
+			"directory", path)
 	}
 	return nil
 }
@@ -156,7 +156,7 @@ func fillDirectory(dir string, each func(write log.FileVisitor) error) error {
 		return plain(os.Chtimes(path, at, at))
 	})
 	if err != nil && begun {
-		return fmt.Errorf("%w; what is in %s is not complete", err, dir)
+		return fmt.Errorf("%w; the output in %s is incomplete", err, dir)
 	}
 	return err
 }

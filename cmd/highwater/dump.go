@@ -16,12 +16,11 @@ import (
 )
 
 const dumpHelp = `
-Prints files of a partition as kafka-dump-log.sh of Kafka 4.2 does with --print-data-log and
---deep-iteration, character for character: batches and records of a .log, the entries of its
-indexes, the producers of a snapshot. A directory stands for all of these files in it. On a terminal
-control characters of keys and values are escaped.
+Prints segments, indexes and producer snapshots exactly as Kafka 4.2's kafka-dump-log.sh does
+with --print-data-log and --deep-iteration. For a directory, prints all such files in it. Control
+characters are escaped when the output is a terminal.
 
-Exit status: 0 all is printed, 1 a file is damaged and printed up to there, 2 wrong flags or paths.`
+Exit status: 0 success, 1 a corrupt file was printed only in part, 2 invalid flags or paths.`
 
 // runDump is `highwater dump`.
 func runDump(args []string, out io.Writer) (int, error) {
@@ -31,7 +30,7 @@ func runDump(args []string, out io.Writer) (int, error) {
 		return exitOK, nil
 	}
 	if err == nil && len(rest) == 0 {
-		err = errors.New("which directory or file? See `highwater dump -h`")
+		err = errors.New("specify a directory or file; see `highwater dump -h`")
 	}
 	if err != nil {
 		return exitUsage, err
@@ -49,7 +48,8 @@ func runDump(args []string, out io.Writer) (int, error) {
 			return !dump.Known(f.Name) || f.Data == nil || p.only != "" && f.Name != p.only
 		})
 		if len(files) == 0 {
-			return exitUsage, fmt.Errorf("%s: kafka-dump-log.sh prints no such file", path)
+			return exitUsage, fmt.Errorf("%s: not a file type that kafka-dump-log.sh "+
+				"supports", path)
 		}
 		for _, f := range files {
 			place := path

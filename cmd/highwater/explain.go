@@ -16,16 +16,16 @@ import (
 )
 
 const explainHelp = `
-Says what a line means that a broker or a client of Kafka has written into its log: the numbers in
-it, known causes, what to look at next, the stop of a lesson where it is taught, and lines that make
-a simulated cluster say the same. A whole log is counted by kinds, the most telling first. Lines
-come as arguments, from a file (packed with gzip too), or from the standard input.
+Explains a message from a Kafka broker or client log: its meaning, possible causes, the command
+to run next, a related lesson and a simulation that reproduces it. For a whole log, counts the
+messages by kind and explains the most severe. Reads an argument, a plain or gzipped file, or
+standard input.
 
-  -lang L          the language, ru or en (en)
-  -scene           print only the lines for the simulated cluster; highwater run plays them
-  -json            the same as JSON, see docs/json.md
+  -lang L          language, ru or en (default en)
+  -scene           print only the simulation commands, for highwater run
+  -json            print JSON; see docs/json.md
 
-Exit status: 0 a line is known, 1 none is, 2 wrong flags or paths.`
+Exit status: 0 a message was recognised, 1 none was, 2 invalid flags or paths.`
 
 // explaining is one run of `highwater explain`.
 type explaining struct {
@@ -59,7 +59,7 @@ func runExplain(args []string, out io.Writer) (int, error) {
 		return exitUsage, err
 	}
 	if e.lang = i18n.Lang(*lang); !slices.Contains(i18n.Langs(), e.lang) {
-		return exitUsage, fmt.Errorf("-lang %s: want ru or en", *lang)
+		return exitUsage, fmt.Errorf("-lang %s: expected ru or en", *lang)
 	}
 	if e.texts, err = i18n.Parse(assets.Explained); err != nil {
 		return exitUsage, err
@@ -79,7 +79,8 @@ func runExplain(args []string, out io.Writer) (int, error) {
 func openLines(words []string) (io.ReadCloser, error) {
 	text := strings.Join(words, " ")
 	if text == "" && isTerminal(os.Stdin) {
-		return nil, errors.New("which line, or which file? `explain -` waits for what you paste")
+		return nil, errors.New("specify a log line or a file, or use `explain -` to read " +
+			"standard input")
 	}
 	if text == "" || text == "-" {
 		return io.NopCloser(os.Stdin), nil
@@ -91,7 +92,7 @@ func openLines(words []string) (io.ReadCloser, error) {
 	}
 	if err == nil {
 		if !info.Mode().IsRegular() {
-			return nil, fmt.Errorf("%s is no file: want the log of a broker or client", text)
+			return nil, fmt.Errorf("%s is not a file: expected a broker or client log", text)
 		}
 		f, err := os.Open(text)
 		return f, plain(err)

@@ -49,7 +49,7 @@ func (e *explaining) explain(out io.Writer, f *pasted.Found) {
 		lines[0] = fmt.Sprintf("  %d. ", i+1) + strings.TrimSpace(lines[0])
 		fmt.Fprintln(out, strings.Join(lines, "\n"))
 	}
-	fmt.Fprintf(out, "\n%s:\n  %s\n", e.say("look"), inspect.Visible(f.Fill(f.Look)))
+	fmt.Fprintf(out, "\n%s:\n  %s\n", e.say("look"), inspect.Visible(nextCommand(f)))
 	if s := sceneOf(f); s != nil {
 		fmt.Fprintf(out, "\n%s:\n", e.say("scene"))
 		for line := range strings.SplitSeq(s.lines, "\n") {
@@ -124,7 +124,7 @@ func (e *explaining) object() any {
 	out := jsonExplain{Schema: jsonSchema, Lines: e.lines, Kinds: []jsonExplained{}}
 	for _, c := range e.kinds {
 		x := jsonExplained{Kind: c.Key, Weight: c.Weight.String(), Count: c.count, Line: c.line,
-			Numbers: []jsonNumber{}, Says: e.say("kind-" + c.Key), Look: c.Fill(c.Look),
+			Numbers: []jsonNumber{}, Says: e.say("kind-" + c.Key), Look: nextCommand(&c.Found),
 			Lesson: c.Lesson, Stop: c.Stop, Scene: c.Fill(c.Scene)}
 		for _, n := range c.Numbers {
 			x.Numbers = append(x.Numbers, jsonNumber(n))

@@ -62,7 +62,8 @@ func TestLinesNameStopsThatExist(t *testing.T) {
 }
 
 func TestExplain(t *testing.T) {
-	const line = "Out of order sequence number for producer 7 at offset 5 in partition my.topic-3: " +
+	const line = "Out of order sequence number for producer 7 at offset 5 in partition " +
+		"my.topic-3: " +
 		"9 (incoming seq. number), 6 (current end sequence number)"
 	status, text := highwater("explain", line)
 	require.Equal(t, exitOK, status, text)
@@ -84,12 +85,12 @@ func TestExplain(t *testing.T) {
 		"Truncating t-0 to offset 480 below high watermark 500"))
 	status, text = highwater("explain", "-lang", "ru", log)
 	require.Equal(t, exitOK, status, text)
-	require.Regexp(t, `(?s)1 × cut-below-hw .* 3 × rolled .*4 строки понятны, остальных: 2\.`+
-		`.*Строка 6, самая важная`, text)
+	require.Regexp(t, `(?s)1 × cut-below-hw .* 3 × rolled .*4 строки, не распознано: 2\.`+
+		`.*сообщений, строка 6`, text)
 
 	status, text = highwater("explain", "hello", "\x1b[31m")
 	require.Equal(t, exitFailed, status)
-	require.Contains(t, text, "not described here")
+	require.Contains(t, text, "not recognised")
 	for _, bad := range [][]string{{t.TempDir()}, {"-lang", "de", "x"}, {"-x"},
 		{"log/server.log"}} {
 		status, text = highwater(append([]string{"explain"}, bad...)...)

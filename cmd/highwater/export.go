@@ -21,23 +21,21 @@ import (
 )
 
 const exportHelp = `
-Writes what a broker of a lesson has on its disk at a moment, as after an orderly stop: a directory
-for each partition, and the checkpoints of the log directory. A broker opens it once its topic has
-the same id: -topic-id takes the one that kafka-topics.sh --describe prints.
+Writes a simulated broker's log directory, with partitions and checkpoints, as after a clean
+shutdown. A real broker can load it if -topic-id matches the ID from kafka-topics.sh --describe.
 
-  -at STOP         a stop of the lesson, or the number of a step (the end)
-  -variant V       the variant of the lesson (the first)
-  -broker N        the broker (1)
-  -topic-id ID     16 bytes in url-safe base64 (made from the topic's name)
-  -now MS          the broker's clock at that moment, ms since 1970 (the present). All times of the
-                   lesson move with it, so that a broker takes producers and segments for as old as
-                   they are in the lesson
-  -o DIR           the directory that is made; it must not be there yet, or be empty
-  -as test         write a Go test instead: it plays the same lines and holds every partition and
-                   client to what is so at that moment. -o names its file, F_test.go, in a folder of
-                   this module with no other package; without -o it is printed
+  -at STOP         stop name or step number (default: the end)
+  -variant V       lesson variant (default: the first)
+  -broker N        broker ID (default 1)
+  -topic-id ID     16 bytes in URL-safe base64 (default: derived from the topic name)
+  -now MS          time of the exported step in milliseconds since 1970 (default: now). All
+                   timestamps shift with it, so segments and producers keep their age
+  -o DIR           output directory; must be new or empty
+  -as test         write a Go test that replays the lesson and asserts the state of every
+                   partition and client. -o then names a _test.go file in its own directory in
+                   this module (default: standard output)
 
-Exit status: 0 it is written, 2 wrong flags, names or paths.`
+Exit status: 0 success, 2 invalid flags, names or paths.`
 
 // topicIDBytes is the length of a topic id.
 const topicIDBytes = 16
@@ -66,27 +64,28 @@ func parseExport(args []string) (*exporting, error) {
 	case err != nil:
 		return nil, err
 	case e.broker != int(int32(e.broker)):
-		return nil, fmt.Errorf("-broker %d is no broker", e.broker)
+		return nil, fmt.Errorf("-broker %d: invalid broker ID", e.broker)
 	case e.now < 0:
-		return nil, fmt.Errorf("-now %d: want ms since 1970", e.now)
+		return nil, fmt.Errorf("-now %d: expected milliseconds since 1970", e.now)
 	case len(rest) != 1:
-		return nil, errors.New("want the name of one lesson; highwater lessons lists them")
+		return nil, errors.New("specify one lesson; `highwater lessons` lists them")
 	case e.as == "test":
 		e.lesson = rest[0]
 		return e, e.newTest()
 	case e.as != "directory":
-		return nil, fmt.Errorf("-as %s: want directory or test", e.as)
+		return nil, fmt.Errorf("-as %s: expected directory or test", e.as)
 	case e.out == "":
-		return nil, errors.New("-o DIR is missing: the directory that is to be made")
+		return nil, errors.New("specify the output directory with -o DIR")
 	}
 	if e.topicID != "" {
 		id, err := base64.RawURLEncoding.DecodeString(e.topicID)
 		if err != nil || len(id) != topicIDBytes {
-			return nil, fmt.Errorf("-topic-id %s: want 16 bytes in url-safe base64", e.topicID)
+			return nil, fmt.Errorf("-topic-id %s: expected 16 bytes in URL-safe base64",
+				e.topicID)
 		}
 		if reserved(id) {
-			return nil, fmt.Errorf("-topic-id %s: Kafka gives this id to no topic of a user; "+
-				"kafka-topics.sh --describe prints the right one", e.topicID)
+			return nil, fmt.Errorf("-topic-id %s: this ID is reserved; get the topic's ID "+
+				"from kafka-topics.sh --describe", e.topicID)
 		}
 	}
 	e.lesson = rest[0]
@@ -132,7 +131,7 @@ func runExport(args []string, out io.Writer) (int, error) {
 	if err := e.write(w, b, out); err != nil {
 		return exitUsage, err
 	}
-	fmt.Fprintf(out, "with -now %d another broker of this moment gets the same times\n", e.now)
+	fmt.Fprintf(out, "use -now %d to export another broker with matching timestamps\n", e.now)
 	return exitOK, nil
 }
 
@@ -149,7 +148,7 @@ func present(w *world.World) string {
 	case 1:
 		return "is only broker 1"
 	default:
-		return fmt.Sprintf("are the brokers 1 to %d", n)
+		return fmt.Sprintf("are only brokers 1 to %d", n)
 	}
 }
 
@@ -161,7 +160,7 @@ func stepOf(r *lesson.Run, at string) (int, error) {
 	}
 	if n, err := strconv.Atoi(at); err == nil {
 		if n < 0 || n > last {
-			return 0, fmt.Errorf("-at %d: the lesson has the steps 0 to %d", n, last)
+			return 0, fmt.Errorf("-at %d: the lesson has steps 0 to %d", n, last)
 		}
 		return n, nil
 	}

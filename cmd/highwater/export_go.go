@@ -33,9 +33,9 @@ func (e *exporting) newTest() error {
 	case e.out == "" || os.IsNotExist(err) && strings.HasSuffix(e.out, "_test.go"):
 		return nil
 	case err == nil:
-		return fmt.Errorf("%s is there already", e.out)
+		return fmt.Errorf("%s already exists", e.out)
 	case os.IsNotExist(err):
-		return errors.New("-o " + e.out + ": the file of a Go test is called F_test.go")
+		return errors.New("-o " + e.out + ": the file name must end in _test.go")
 	default:
 		return plain(err)
 	}
@@ -58,7 +58,7 @@ func (e *exporting) writeTest(r *lesson.Run, step int, out io.Writer) error {
 	name := testName(r.Lesson.ID, e.variant, e.at)
 	text := fmt.Sprintf(testText, name, r.Lesson.ID, step, history, strings.Join(facts, "\n"))
 	if strings.Count(text, "`") != 4 {
-		return errors.New("a line of this history has a `, which no Go text of this form can hold")
+		return errors.New("cannot export a command that contains a backtick as a Go raw string")
 	}
 	if e.out == "" {
 		_, err := io.WriteString(out, text)
@@ -67,7 +67,7 @@ func (e *exporting) writeTest(r *lesson.Run, step int, out io.Writer) error {
 	if err := os.WriteFile(e.out, []byte(text), 0o644); err != nil {
 		return plain(err)
 	}
-	_, err := fmt.Fprintf(out, "%s: %d lines, %d facts\n", e.out, len(lines), len(facts))
+	_, err := fmt.Fprintf(out, "%s: %d commands, %d assertions\n", e.out, len(lines), len(facts))
 	return err
 }
 

@@ -22,7 +22,7 @@ func TestExportedTestsRun(t *testing.T) {
 		require.Equal(t, exitOK, status, text)
 		status, text = highwater("export", args[0], "-as", "test", "-o", file)
 		require.Equal(t, exitUsage, status, text)
-		require.Contains(t, text, "is there already")
+		require.Contains(t, text, "already exists")
 	}
 	out, err := exec.Command("go", "test", "-v", "./"+dir).CombinedOutput()
 	require.NoError(t, err, string(out))

@@ -64,17 +64,18 @@ func TestExportNeedsALessonAndANewDirectory(t *testing.T) {
 		args []string
 		want string
 	}{
-		{nil, "want the name of one lesson"},
-		{[]string{"segments"}, "-o DIR is missing"},
+		{nil, "specify one lesson"},
+		{[]string{"segments"}, "specify the output directory"},
 		{[]string{"segments", "-o", full}, "is not empty"},
 		{[]string{"nonsense", "-o", out}, `there is no lesson "nonsense"; there are`},
 		{[]string{"segments", "-o", out, "-at", "nowhere"}, `has no stop "nowhere"; it has`},
-		{[]string{"segments", "-o", out, "-at", "99999"}, "the lesson has the steps 0 to"},
+		{[]string{"segments", "-o", out, "-at", "99999"}, "the lesson has steps 0 to"},
 		{[]string{"segments", "-o", out, "-broker", "9"}, "there is only broker 1"},
 		{[]string{"segments", "-o", out, "-at", "0"}, "there is no broker yet"},
-		{[]string{"segments", "-o", out, "-topic-id", "short"}, "want 16 bytes in url-safe base64"},
+		{[]string{"segments", "-o", out, "-topic-id", "short"}, "expected 16 bytes in " +
+			"URL-safe base64"},
 		{[]string{"segments", "-o", out, "-topic-id", strings.Repeat("A", 22)},
-			"gives this id to no topic of a user"},
+			"this ID is reserved"},
 		{[]string{"segments", "-o", out, "-variant", "none-such"}, `"none-such"; it has `},
 	} {
 		status, text := highwater(append([]string{"export"}, c.args...)...)

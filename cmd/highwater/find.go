@@ -24,30 +24,27 @@ import (
 )
 
 const findHelp = `
-Looks for the shortest schedule of lines and faults that breaks an invariant, and prints it as a
-lesson: highwater run FILE.lesson plays it, the page opens it. With several names, any of them will
-do.
+Searches for the shortest schedule of commands and faults that violates any of the given
+invariants. Prints it as a lesson, which you can play with highwater run or open in the browser.
 
-  -lesson L        begin with the cluster, topics and clients of a lesson (a small one of its own)
-  -setup FILE      begin with the lines of a file
-  -coordinated     let the replicas agree before a cleaner removes evidence
-  -faults LIST     how often each fault may strike in one schedule (stop=1); there are
-                   kill, stop, pause, cut, drop, delay, elect and member (a replica leaves
-                   the partition, or joins it)
-  -repeat N        how often an application may say each of its lines (1; those of transactions
-                   once more)
-  -without RULE    take a rule away; may be repeated
-  -steps N         the most lines of a schedule (12)
-  -states N        the most different worlds (2000000)
-  -workers N       how many processors work; the result is the same for any number
-  -moves           list the lines that would be tried, and stop
+  -lesson L        start with a lesson's cluster, topics and clients (default: a small cluster)
+  -setup FILE      start with the commands in a file
+  -coordinated     enable coordinated compaction
+  -faults LIST     maximum count of each fault per schedule (default stop=1): kill, stop, pause,
+                   cut, drop, delay, elect, member (add or remove a replica)
+  -repeat N        maximum uses of each client command (default 1; one more for transactions)
+  -without RULE    disable a protocol rule; repeatable
+  -steps N         maximum commands per schedule (default 12)
+  -states N        maximum distinct states (default 2000000)
+  -workers N       parallel workers; does not affect the result
+  -moves           list the candidate commands and exit
 
 Invariants:
   %s
 Rules:
   %s
 
-Exit status: 0 a schedule was found, 1 none was, and what was searched is printed, 2 wrong flags.`
+Exit status: 0 a schedule was found, 1 none was found within the printed bounds, 2 invalid flags.`
 
 // memoryLimit is from where on garbage is collected earlier: a kept world takes about 17 kB.
 const memoryLimit = 5 << 30
@@ -87,10 +84,10 @@ func runFind(args []string, out io.Writer) (int, error) {
 		return exitUsage, err
 	}
 	if len(rest) == 0 {
-		return exitUsage, errors.New("want the name of an invariant; highwater find -h lists them")
+		return exitUsage, errors.New("specify an invariant; `highwater find -h` lists them")
 	}
 	if *workers < 1 || o.Steps < 1 || o.States < 1 || o.Repeats < 1 {
-		return exitUsage, errors.New("-workers, -steps, -states and -repeat: want at least 1")
+		return exitUsage, errors.New("-workers, -steps, -states and -repeat must be at least 1")
 	}
 	o.Invariants = rest
 	if o.Faults, err = search.ParseFaults(*faults); err != nil {
@@ -117,7 +114,7 @@ func runFind(args []string, out io.Writer) (int, error) {
 	}
 	now := time.Now()
 	k := finder{search: s, workers: min(*workers, workersMax), began: now, told: now}
-	return k.run(out, "highwater find "+strings.Join(args, " "))
+	return k.run(out, "highwater find "+shellCommand(args))
 }
 
 // words is a repeatable flag.
@@ -136,7 +133,7 @@ func (w *words) Set(text string) error {
 func readSetup(invariants []string, name, file string) (search.Setup, error) {
 	switch {
 	case name != "" && file != "":
-		return nil, errors.New("want -lesson or -setup, not both")
+		return nil, errors.New("use -lesson or -setup, not both")
 	case name != "":
 		l, err := openLesson(name)
 		if err != nil {
@@ -205,28 +202,28 @@ func (k *finder) report() {
 	}
 	k.told = time.Now()
 	p := k.search.Progress()
-	fmt.Fprintf(os.Stderr, "line %d: %d worlds left here, %d known for the next; %d different, "+
-		"%.0f/s\n", p.Steps, p.Waiting, p.Next, p.States,
+	fmt.Fprintf(os.Stderr, "depth %d: %d states left, %d queued for the next depth; %d "+
+		"distinct, %.0f/s\n", p.Steps, p.Waiting, p.Next, p.States,
 		float64(p.States)/time.Since(k.began).Seconds())
 }
 
 // covered says what was searched.
 func covered(p *search.Progress) string {
-	size := fmt.Sprintf("%d different worlds, %d lines said", p.States, p.Lines)
+	size := fmt.Sprintf("%d distinct states, %d commands run", p.States, p.Lines)
 	switch p.End {
 	case search.Found:
-		return fmt.Sprintf("found after %s; no schedule of less than %d lines does it", size,
+		return fmt.Sprintf("found after %s; no counterexample has fewer than %d commands", size,
 			p.Steps)
 	case search.Exhausted:
-		return fmt.Sprintf("none found, and nothing else can happen within these limits: %s", size)
+		return fmt.Sprintf("none found in any state reachable within these limits: %s", size)
 	case search.StepsReached:
-		return fmt.Sprintf("none found in all schedules of up to %d lines: %s", p.Steps, size)
+		return fmt.Sprintf("none found in any schedule of up to %d commands: %s", p.Steps, size)
 	case search.StatesReached:
-		return fmt.Sprintf("none found up to the limit of worlds: all schedules of up to %d "+
-			"lines, and some of %d: %s", p.Steps-1, p.Steps, size)
+		return fmt.Sprintf("none found before the -states limit; searched all schedules of "+
+			"up to %d commands and some of %d: %s", p.Steps-1, p.Steps, size)
 	default:
-		return fmt.Sprintf("stopped: none found in all schedules of up to %d lines, and some of "+
-			"%d: %s", p.Steps-1, p.Steps, size)
+		return fmt.Sprintf("interrupted: none found; searched all schedules of up to %d "+
+			"commands and some of %d: %s", p.Steps-1, p.Steps, size)
 	}
 }
 

@@ -34,13 +34,13 @@ func TestWhatIsFoundPlays(t *testing.T) {
 
 func TestFindSaysWhatItCovered(t *testing.T) {
 	for args, want := range map[string]string{
-		"find same-table -faults=":       "nothing else can happen within these limits",
-		"find same-table -steps 3":       "in all schedules of up to 3 lines",
-		"find same-table -states 50":     "up to the limit of worlds",
+		"find same-table -faults=":       "in any state reachable within these limits",
+		"find same-table -steps 3":       "in any schedule of up to 3 commands",
+		"find same-table -states 50":     "before the -states limit",
 		"find same-table -coordinated":   "none found",
 		"find read-kept -faults kill=1":  "none found",
 		"find same-table -moves":         "produce app t records=(k)",
-		"sweep outage -runs 2 -seed 3":   "not rates of production",
+		"sweep outage -runs 2 -seed 3":   "not production failure rates",
 		"find same-table same-lso -help": "Exit status",
 	} {
 		var out, errs bytes.Buffer
@@ -49,7 +49,7 @@ func TestFindSaysWhatItCovered(t *testing.T) {
 		require.Contains(t, out.String(), want, args)
 	}
 	for args, want := range map[string]string{
-		"find":                                 "want the name of an invariant",
+		"find":                                 "specify an invariant",
 		"find same-tabel":                      `no invariant "same-tabel"; try same-table`,
 		"find same-table -without x":           `no rule "x"`,
 		"find same-table -faults x=1":          `"x=1": want kill=N`,

@@ -107,7 +107,7 @@ func TestHelpOfACommand(t *testing.T) {
 	}
 	status, text := highwater("help", "nothing")
 	require.Equal(t, exitUsage, status)
-	require.Contains(t, text, `there is no command "nothing"`)
+	require.Contains(t, text, `unknown command "nothing"`)
 	_, text = highwater("clean", "-colour", "red")
 	require.Contains(t, text, "-colour; see `highwater clean -h`\n")
 }
@@ -149,7 +149,7 @@ func TestCleanTellsWhatItCouldNotKeep(t *testing.T) {
 	put(t, dir, "00000000000000000006.log", make([]byte, 60))
 	status, text = highwater("clean", dir)
 	require.Equal(t, exitFailed, status, "the load fails: that is damage, not wrong use")
-	require.Contains(t, text, "; with -recover it is opened as after a crash\n")
+	require.Contains(t, text, "; use -recover to simulate crash recovery first\n")
 }
 
 // TestCleanLeavesNoDoubtAboutAHalfWrittenDirectory when it cannot write all of it.
@@ -161,7 +161,7 @@ func TestCleanLeavesNoDoubtAboutAHalfWrittenDirectory(t *testing.T) {
 	files, err := readDirectory(writeTopic(t))
 	require.NoError(t, err)
 	err = writeDirectory(dir, files)
-	require.ErrorContains(t, err, "file exists; what is in "+dir+" is not complete")
+	require.ErrorContains(t, err, "file exists; the output in "+dir+" is incomplete")
 }
 
 // TestLargeFilesAreMapped, and one that is cut off meanwhile is an error, not a crash.
@@ -221,12 +221,12 @@ func TestBudgetsOfASearch(t *testing.T) {
 	file := put(t, t.TempDir(), "wide", []byte(wide.String()))
 	for args, want := range map[string]string{
 		"find nothing":                                  `"nothing"; try watermarks, `,
-		"find same-table -steps -1":                     "want at least 1",
-		"find same-table -repeat 0":                     "want at least 1",
+		"find same-table -steps -1":                     "at least 1",
+		"find same-table -repeat 0":                     "at least 1",
 		"find same-table -faults kill=1 -setup " + file: "lines to try here, and at most 128",
-		"sweep outage -runs 9223372036854775807":        "-runs: want 1 to 10000000",
+		"sweep outage -runs 9223372036854775807":        "-runs must be 1 to 10000000",
 		"sweep outage -csv /nowhere/counts.csv":         "/nowhere/counts.csv: no such file",
-		"export segments -o x -broker 4294967297":       "-broker 4294967297 is no broker",
+		"export segments -o x -broker 4294967297":       "-broker 4294967297: invalid broker ID",
 	} {
 		status, text := highwater(strings.Fields(args)...)
 		require.Equal(t, exitUsage, status, args)
@@ -237,14 +237,14 @@ func TestBudgetsOfASearch(t *testing.T) {
 	status, text := highwater("find", "acknowledged-kept", "same-lso", all, "-states", "300",
 		"-workers", "1000000000")
 	require.Equal(t, exitFailed, status, text)
-	require.Contains(t, text, "up to the limit of worlds")
+	require.Contains(t, text, "before the -states limit")
 }
 
 // TestExplainOfNothing: an empty file is no unknown line.
 func TestExplainOfNothing(t *testing.T) {
 	status, text := highwater("explain", put(t, t.TempDir(), "server.log", nil))
 	require.Equal(t, exitFailed, status)
-	require.Contains(t, text, "not a single line")
+	require.Contains(t, text, "The input is empty")
 }
 
 // TestALogThatCannotBeReadIsNoLogWithoutRecords: compare and why do not judge what they have not
@@ -258,10 +258,10 @@ func TestALogThatCannotBeReadIsNoLogWithoutRecords(t *testing.T) {
 	put(t, dir, first+".log", data)
 	status, text := highwater("compare", dir, whole, "-set", "cleanup.policy=delete")
 	require.Equal(t, exitFailed, status)
-	require.Contains(t, text, "in what could be read; the rest may explain them:\n")
+	require.Contains(t, text, "(the unreadable part may be the cause):\n")
 	status, text = highwater("why", whole, "-start", "5555")
 	require.Equal(t, exitUsage, status)
-	require.Contains(t, text, "start offset is 5555 and the log ends at 7")
+	require.Contains(t, text, "start offset is 5555, but the log ends at 7")
 	require.NoError(t, os.Remove(name))
 	require.NoError(t, syscall.Mkfifo(name, 0o600))
 	for _, args := range [][]string{{"compare", dir, whole}, {"compare", whole, dir},

@@ -19,27 +19,26 @@ import (
 )
 
 const inspectHelp = `
-What is in a segment file or in a partition directory of a Kafka log, and what is wrong with it:
-files, batches, codecs, producers, transactions, indexes against the log, where recovery would cut.
-A .log is read together with the indexes beside it. Nothing is ever written.
+Lists the segments, batches, codecs, producers and transactions in a partition directory or file.
+Checks CRCs and indexes, and shows where crash recovery would truncate the log. A .log file is
+read together with its indexes. Never modifies files.
 
-  -limit N         at most N rows of a table, N batches of a segment, N records of a batch (20);
-                   0 lists all
-  -records         list the records of the batches too: offset, time, key = value, headers
-  -topic NAME      whose records they are, if the directory is not named after its topic. Those of
-                   __consumer_offsets, __transaction_state, __cluster_metadata, __share_group_state
-                   and __remote_log_metadata are told field by field
-  -offset N        list only the batch that holds this offset, and the record
-  -start N         the log start offset checkpoint (0)
-  -set KEY=VALUE   a topic config, may come several times; index.interval.bytes matters most
-  -kafka VERSION   whose rules (4.2)
-  -json            the report as JSON; with -records or -offset the records instead, an object a
-                   line; see docs/json.md
-  -expect          print the lists of EXPECT.txt files instead: what loading the directory gives
-  -now MS          with -expect, the clock of the load in ms (0)
+  -limit N         maximum rows per table, batches per segment and records per batch (default
+                   20); 0 lists all
+  -records         also list records: offset, timestamp, key = value, headers
+  -topic NAME      topic name, if the directory was renamed. Records of __consumer_offsets,
+                   __transaction_state, __cluster_metadata, __share_group_state and
+                   __remote_log_metadata are decoded
+  -offset N        show only the batch and record at this offset
+  -start N         log start offset (default 0)
+  -set KEY=VALUE   a topic setting, such as index.interval.bytes; repeatable
+  -kafka VERSION   Kafka version to model (default 4.2)
+  -json            print JSON; with -records or -offset, one record per line; see docs/json.md
+  -expect          print the result of loading the directory, in the EXPECT.txt test format
+  -now MS          the broker's clock for -expect, in milliseconds (default 0)
 
-Exit status: 0 nothing wrong (notes are allowed), 1 something is wrong, 2 wrong flags or paths.
-With -expect it is 0 whatever the directory holds.`
+Exit status: 0 no problems (notes are allowed), 1 warnings or errors, 2 invalid flags or paths.
+With -expect, findings do not affect the status.`
 
 // inspectMemory is where the collector begins to work harder: the report never needs more.
 const inspectMemory = 40 << 20
@@ -74,9 +73,9 @@ func parseInspect(args []string) (inspectFlags, error) {
 	}
 	switch {
 	case len(rest) == 0:
-		return f, errors.New("which directory or file? See `highwater inspect -h`")
+		return f, errors.New("specify a directory or file; see `highwater inspect -h`")
 	case len(rest) > 1:
-		return f, fmt.Errorf("one directory or file at a time: %q is too much", rest[1])
+		return f, fmt.Errorf("unexpected argument %q: specify one directory or file", rest[1])
 	case f.list.Limit < 0:
 		return f, errors.New("-limit must not be negative; 0 lists all")
 	case f.list.Offset < inspect.NoOffset:
@@ -84,7 +83,7 @@ func parseInspect(args []string) (inspectFlags, error) {
 	case f.start < 0:
 		return f, errors.New("-start must not be negative")
 	case f.json && f.expect:
-		return f, errors.New("-expect has a form of its own: leave out -json")
+		return f, errors.New("-expect cannot be combined with -json")
 	}
 	f.path = rest[0]
 	f.config, err = set.config(*version)
@@ -196,11 +195,11 @@ func openPartition(path string) (*partition, error) {
 	}
 	if !slices.ContainsFunc(p.files, func(f inspect.File) bool { return known(f.Name) }) {
 		if len(inner) > 0 {
-			return nil, fmt.Errorf("%s holds no segment files, only directories: give one of "+
-				"them, for example %s", path, filepath.Join(path, inner[0]))
+			return nil, fmt.Errorf("%s has no segment files; specify a partition directory "+
+				"inside it, for example %s", path, filepath.Join(path, inner[0]))
 		}
-		return nil, fmt.Errorf("%s holds no segment files: want a partition directory such as "+
-			"topic-0, or a .log file", path)
+		return nil, fmt.Errorf("%s has no segment files; specify a partition directory such "+
+			"as topic-0, or a .log file", path)
 	}
 	return p, nil
 }
@@ -214,11 +213,11 @@ func openLogs(path string) (*partition, error) {
 	}
 	logs := inspect.Logs(p.files)
 	if p.only != "" || len(logs) == 0 {
-		return nil, fmt.Errorf("%s is no partition directory", path)
+		return nil, fmt.Errorf("%s is not a partition directory", path)
 	}
 	for _, f := range logs {
 		if f.Denied {
-			f.Fault = "this user may not read it; try again as the user of the broker"
+			f.Fault = "permission denied; run as the broker's user"
 		}
 		if f.Fault != "" {
 			return nil, fmt.Errorf("%s: %s", filepath.Join(path, f.Name), f.Fault)

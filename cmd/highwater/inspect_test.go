@@ -52,8 +52,8 @@ func TestInspectTells(t *testing.T) {
 		want   []string
 	}{
 		{"plain-0", exitOK, []string{
-			"plain-0: 1 segment in 5 597 bytes of log, 34 batches with 83 records",
-			"Nothing is wrong with it", "BATCHES of 00000000000000000000.log", "… and 14 more",
+			"plain-0: 1 segment, 5 597 bytes, 34 batches with 83 records",
+			"No problems found", "BATCHES of 00000000000000000000.log", "… and 14 more",
 		}},
 		{"damaged/crc-middle-0", exitFailed, []string{"1 error", "byte 553", "!        553"}},
 		{"damaged/bad-snapshot-0" + name + ".index", exitFailed, []string{
@@ -117,18 +117,19 @@ func TestInspectWrongUse(t *testing.T) {
 		args []string
 		want string
 	}{
-		{nil, "which directory or file?"},
+		{nil, "specify a directory or file"},
 		{[]string{"nowhere"}, "nowhere: no such file or directory"},
-		{[]string{segmentSamples}, "holds no segment files, only directories: give one of them"},
-		{[]string{plain, "more"}, `"more" is too much`},
+		{[]string{segmentSamples}, "has no segment files; specify a partition directory " +
+			"inside it"},
+		{[]string{plain, "more"}, `unexpected argument "more"`},
 		{[]string{"-limit", "-1", plain}, "-limit must not be negative"},
 		{[]string{"-start", "-1", plain}, "-start must not be negative"},
 		{[]string{"-offset", "-2", plain}, "-offset must not be negative"},
-		{[]string{"-set", "x", plain}, "want key=value"},
+		{[]string{"-set", "x", plain}, "expected key=value"},
 		{[]string{"-set", "nothing=1", plain}, "nothing"},
 		{[]string{"-unknown", plain}, "-unknown"},
 		{[]string{"-expect", segmentSamples + "/README.md"}, "needs a partition directory"},
-		{[]string{t.TempDir()}, "holds no segment files"},
+		{[]string{t.TempDir()}, "has no segment files"},
 	}
 	for _, tt := range tests {
 		status, out, errs := runWith(append([]string{"inspect"}, tt.args...)...)
@@ -139,5 +140,5 @@ func TestInspectWrongUse(t *testing.T) {
 	}
 	status, out, _ := runWith("inspect", "-h")
 	require.Equal(t, exitOK, status)
-	require.Contains(t, out, "Exit status: 0 nothing wrong")
+	require.Contains(t, out, "Exit status: 0 no problems")
 }

@@ -131,31 +131,44 @@ type jsonReading struct {
 }
 
 type jsonDifference struct {
-	Kind     string        `json:"kind"`
-	Replica  int           `json:"replica"`
-	Offset   int64         `json:"offset"`
-	Key      jsonBytes     `json:"key"`
-	Producer int64         `json:"producer"`
-	Gives    []jsonReading `json:"gives"`
+	Kind      string          `json:"kind"`
+	Replica   int             `json:"replica"`
+	Offset    int64           `json:"offset"`
+	Key       jsonBytes       `json:"key"`
+	Producer  int64           `json:"producer"`
+	Gives     []jsonReading   `json:"gives"`
+	Ambiguous bool            `json:"ambiguous"`
+	Causes    []compare.Cause `json:"causes"`
+}
+
+type jsonStep struct {
+	Action  compare.Action `json:"action"`
+	Replica int            `json:"replica"`
+	Text    string         `json:"text"`
 }
 
 type jsonCompare struct {
-	Schema      int              `json:"schema"`
-	Same        bool             `json:"same"`
-	Complete    bool             `json:"complete"`
-	From        int64            `json:"from"`
-	Replicas    []jsonReplica    `json:"replicas"`
-	Rewritten   int64            `json:"rewritten"`
-	Retimed     int64            `json:"retimed"`
-	Epochs      int64            `json:"epochs"`
-	Differences []jsonDifference `json:"differences"`
-	More        int64            `json:"more"`
+	Schema        int              `json:"schema"`
+	Same          bool             `json:"same"`
+	Complete      bool             `json:"complete"`
+	From          int64            `json:"from"`
+	Replicas      []jsonReplica    `json:"replicas"`
+	Rewritten     int64            `json:"rewritten"`
+	Retimed       int64            `json:"retimed"`
+	Epochs        int64            `json:"epochs"`
+	Differences   []jsonDifference `json:"differences"`
+	More          int64            `json:"more"`
+	PolicyAssumed bool             `json:"policyAssumed"`
+	Advice        []jsonStep       `json:"advice"`
 }
 
 func compareJSON(r *compare.Report) any {
 	out := jsonCompare{Schema: jsonSchema, Same: r.Same(), Complete: r.Complete(), From: r.From,
 		Rewritten: r.Rewritten, Retimed: r.Retimed, Epochs: r.Epochs, More: r.More,
-		Differences: []jsonDifference{}}
+		Differences: []jsonDifference{}, PolicyAssumed: r.PolicyAssumed(), Advice: []jsonStep{}}
+	for _, step := range r.Advice() {
+		out.Advice = append(out.Advice, jsonStep{step.Action, step.Replica, step.Text()})
+	}
 	for i := range r.Sides {
 		s := &r.Sides[i]
 		out.Replicas = append(out.Replicas,
@@ -163,7 +176,8 @@ func compareJSON(r *compare.Report) any {
 	}
 	for i := range r.Found {
 		d := &r.Found[i]
-		x := jsonDifference{d.Kind.String(), d.Replica, d.Offset, d.Key, d.Producer, nil}
+		x := jsonDifference{d.Kind.String(), d.Replica, d.Offset, d.Key, d.Producer, nil,
+			d.Ambiguous(), d.Causes()}
 		for _, g := range d.Readings {
 			x.Gives = append(x.Gives, jsonReading{g.Offset, g.Value, g.Size})
 		}

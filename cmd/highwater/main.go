@@ -34,29 +34,31 @@ type command struct {
 // commands is the table of subcommands, in the order of the help.
 func commands() []command {
 	return []command{
-		{"inspect", "DIR|FILE [flags]", "what is in segment files and what is wrong with them",
+		{"inspect", "DIR|FILE [flags]", "list the contents of segment files and check them " +
+			"for corruption",
 			runInspect},
-		{"compare", "DIR DIR [flags]", "whether two replicas of a partition give readers the same",
+		{"compare", "DIR DIR [flags]", "check whether two replicas of a partition have diverged",
 			runCompare},
-		{"why", "DIR [-config FILE] [flags]", "why a partition is not compacted", runWhy},
+		{"why", "DIR [-config FILE] [flags]", "explain what blocks compaction or " +
+			"retention", runWhy},
 		{"dump", "DIR|FILE...", "print segment files as kafka-dump-log.sh does", runDump},
-		{"explain", "[LINE|FILE|-] [flags]", "what a line of Kafka's own log means, and what to do",
+		{"explain", "[LINE|FILE|-] [flags]", "explain messages from a broker or client log",
 			runExplain},
 		{"lessons", "", "list the lessons: id, number of stops, titles, variants", runLessons},
 		{"run", "LESSON [-variant V] [-until STOP] [-lang ru|en]",
 			"play a lesson and print its trace", runRun},
 		{"shot", "LESSON [-at STOP] [-size WxH] [-theme T] [-lang L] -o F.svg|F.png|F.gif",
-			"draw a moment of a lesson", runShot},
-		{"cases", "PATH...", "run recorded Kafka cases and compare every line", runCases},
+			"render a lesson step as an image", runShot},
+		{"cases", "PATH...", "check the simulator against recordings of real Kafka", runCases},
 		{"clean", "DIR [-now MS] [-set key=value]... [-o OUT]",
-			"make one pass of the cleaner over a real directory", runClean},
+			"preview compaction of a partition directory", runClean},
 		{"find", "INVARIANT... [-lesson L | -setup FILE] [-faults kill=1,...] [-without RULE]",
-			"find the shortest schedule that breaks an invariant", runFind},
+			"find the shortest schedule that violates an invariant", runFind},
 		{"sweep", "STUDY [-runs N] [-csv F.csv]",
-			"count how many random histories break, by one parameter", runSweep},
+			"measure how a parameter affects failures in random simulations", runSweep},
 		{"export", "LESSON [-at STOP] [-variant V] [-broker N] [-topic-id ID] [-as test] -o DIR",
-			"write a moment of a lesson as a broker's log directory, or as a Go test", runExport},
-		{"completion", "bash|zsh|fish", "print a script that completes commands and flags",
+			"export a lesson step as a Kafka log directory or a Go test", runExport},
+		{"completion", "bash|zsh|fish", "print a shell completion script",
 			runCompletion},
 		{"man", "", "print the manual page", runManual},
 	}
@@ -82,7 +84,7 @@ func run(args []string, out, errs io.Writer) int {
 			return c.do(args[1:], out, errs)
 		}
 	}
-	fmt.Fprintf(errs, "highwater: there is no command %q; try `highwater help`\n", args[0])
+	fmt.Fprintf(errs, "highwater: unknown command %q; try `highwater help`\n", args[0])
 	return exitUsage
 }
 
@@ -108,8 +110,7 @@ func (c *command) do(args []string, out, errs io.Writer) int {
 }
 
 // errMapped is what a reader meets where a mapped file has no bytes any more.
-var errMapped = errors.New("a file was cut off or could not be read while it was in use; " +
-	"try again with a copy of the directory")
+var errMapped = errors.New("a file was truncated or became unreadable while in use; try again with a copy of the directory")
 
 // guarded runs the command and turns a fault in a mapped file into an error.
 func (c *command) guarded(args []string, out io.Writer) (status int, err error) {

@@ -13,19 +13,19 @@ import (
 )
 
 const manualHelp = `
-Prints the manual of all commands for man, made of their help texts:
+Prints a man page for all commands. To install it:
 highwater man >/usr/local/share/man/man1/highwater.1
 
-Exit status: 0, or 2 for arguments, which it has not.`
+Exit status: 0 success, 2 unexpected arguments.`
 
 const completionHelp = `
-Prints a script that lets a shell complete commands, flags and names of lessons.
+Prints a shell completion script for commands, flags and lesson names.
 
   bash             highwater completion bash >/etc/bash_completion.d/highwater
   zsh              highwater completion zsh >"${fpath[1]}/_highwater"
   fish             highwater completion fish >~/.config/fish/completions/highwater.fish
 
-Exit status: 0, or 2 for a shell that it does not know.`
+Exit status: 0 success, 2 unsupported shell.`
 
 // item is a line of a help text that explains a word, such as a flag.
 type item struct{ word, text string }
@@ -140,7 +140,7 @@ func runCompletion(args []string, out io.Writer) (int, error) {
 	}
 	scripts := map[string]func(io.Writer){"bash": bashScript, "zsh": zshScript, "fish": fishScript}
 	if len(rest) != 1 || scripts[rest[0]] == nil {
-		return exitUsage, errors.New("which shell: bash, zsh or fish?")
+		return exitUsage, errors.New("specify a shell: bash, zsh or fish")
 	}
 	scripts[rest[0]](out)
 	return exitOK, nil

@@ -45,7 +45,7 @@ func (s *settings) String() string { return strings.Join(*s, " ") }
 // Set takes one key=value.
 func (s *settings) Set(word string) error {
 	if key, _, ok := strings.Cut(word, "="); !ok || key == "" {
-		return fmt.Errorf("want key=value")
+		return fmt.Errorf("expected key=value")
 	}
 	*s = append(*s, word)
 	return nil
@@ -71,8 +71,8 @@ func readSettings(path string) (settings, error) {
 		found = append(found, s.Key+"="+s.Value)
 	}
 	if len(found) == 0 {
-		return nil, fmt.Errorf("%s: no topic setting in it; want what kafka-configs.sh --describe "+
-			"prints", path)
+		return nil, fmt.Errorf("%s: no topic settings found; expected the output of "+
+			"kafka-configs.sh --describe", path)
 	}
 	return found, nil
 }
@@ -92,7 +92,7 @@ func (s settings) config(version string, first ...string) (log.Config, error) {
 	c := log.DefaultConfig()
 	rules, ok := log.RulesOf(log.Version(version))
 	if !ok {
-		return c, fmt.Errorf("-kafka %s is no version whose rules are known; 4.2 is the default",
+		return c, fmt.Errorf("-kafka %s: unsupported version (the default is 4.2)",
 			version)
 	}
 	c.Rules = rules

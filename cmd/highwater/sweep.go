@@ -17,16 +17,15 @@ import (
 )
 
 const sweepHelp = `
-Plays random histories with one parameter changed, and counts those that break. The shares are those
-of a model with traffic of its own: they show what the parameter does, not how often something
-happens in production.
+Runs random simulations for each value of one parameter and counts invariant violations. The
+traffic is simulated: the results show the parameter's effect, not production failure rates.
 
-  -runs N       histories for each value (200)
-  -seed N       the seed of the first one (1)
-  -csv F.csv    write the counts to a file as well
-  -workers N    how many processors work; the result is the same for any number
+  -runs N          simulations per value (default 200)
+  -seed N          seed of the first simulation (default 1)
+  -csv F.csv       also write the counts to this file
+  -workers N       parallel workers; does not affect the result
 
-Exit status: 0 the counts are printed, 2 wrong flags or names, or the file cannot be written.
+Exit status: 0 success, 2 invalid flags or names, or the file cannot be written.
 
 Studies:
 `
@@ -57,7 +56,8 @@ func runSweep(args []string, out io.Writer) (int, error) {
 			continue
 		}
 		if *runs < 1 || *runs > runsMax || *workers < 1 {
-			return exitUsage, fmt.Errorf("-runs: want 1 to %d; -workers: want at least 1", runsMax)
+			return exitUsage, fmt.Errorf("-runs must be 1 to %d, and -workers at least 1",
+				runsMax)
 		}
 		if *file != "" { // a name that cannot be written is told before the work, not after it
 			if err := writeCounts(*file, &s, nil, *runs); err != nil {
@@ -74,7 +74,7 @@ func runSweep(args []string, out io.Writer) (int, error) {
 		printCounts(out, &s, counts, *runs)
 		return exitOK, nil
 	}
-	return exitUsage, fmt.Errorf("want the name of one study: %s", strings.Join(names, ", "))
+	return exitUsage, fmt.Errorf("specify one study: %s", strings.Join(names, ", "))
 }
 
 // rollAll plays every history and counts the broken ones for each value.
@@ -132,5 +132,6 @@ func printCounts(out io.Writer, s *sweep.Study, counts []int64, runs int) {
 		fmt.Fprintf(out, "%8s |%-*s| %d of %d\n", v, width,
 			strings.Repeat("#", (n*width+runs-1)/runs), n, runs)
 	}
-	fmt.Fprintln(out, "\nShares of a model with traffic of its own, not rates of production.")
+	fmt.Fprintln(out, "\nThese results come from simulated traffic. They are not production "+
+		"failure rates.")
 }

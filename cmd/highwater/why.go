@@ -14,24 +14,26 @@ import (
 )
 
 const whyHelp = `
-Why is it not compacted, and why is it still there? Says what keeps the cleaner of a broker from a
-partition directory, with its number and the smallest change that helps, what files cannot tell, and
-what is not in the way. If cleanup.policy has delete, or nobody says what it has, it also says what
-retention takes next, and why the rest stays. Nothing is ever written.
+Explains what blocks compaction of a partition, and the smallest change that would unblock it. If
+cleanup.policy includes delete or is unknown, also shows what retention deletes next and why it
+keeps the rest. Reads checkpoint files from the parent directory. Never modifies files.
 
-  -config FILE     the topic's settings, as kafka-configs.sh or kafka-topics.sh --describe print
-                   them, or as lines KEY=VALUE; - reads them from the standard input
-  -set KEY=VALUE   one setting, may come several times; goes before the file
-  -now MS          the broker's clock, ms since 1970 (the present)
-  -dirty OFFSET    the partition's entry of cleaner-offset-checkpoint, -1 for none
-  -hw OFFSET       the high watermark
-  -start OFFSET    the log start offset checkpoint
-                   (these three: what the checkpoint files beside the directory say)
-  -map SLOTS       the slots of the offset map (5592405)
-  -json            the same as JSON, see docs/json.md
+  -config FILE     topic settings: the output of kafka-configs.sh or kafka-topics.sh --describe,
+                   or KEY=VALUE lines; - reads standard input
+  -set KEY=VALUE   one topic setting; repeatable, overrides -config
+  -now MS          the broker's clock in milliseconds since 1970 (default: now)
+  -dirty OFFSET    first dirty offset, -1 for none (default: from cleaner-offset-checkpoint)
+  -hw OFFSET       high watermark (default: from replication-offset-checkpoint, else the log end)
+  -start OFFSET    log start offset (default: from log-start-offset-checkpoint, else 0)
+  -map SLOTS       size of the cleaner's offset map (default 5592405)
+  -kafka VERSION   Kafka version to model (default 4.2)
+  -json            print JSON; see docs/json.md
 
-Exit status: 0 nothing keeps the cleaner away, or the topic is not compacted, 1 something does, 2
-wrong flags or paths.`
+Exit status: 0 nothing blocks compaction or the topic is not compacted, 1 compaction is blocked,
+2 invalid flags or paths.`
+
+// metadataLog is the directory of the KRaft log, to which cleanup.policy does not apply.
+const metadataLog = "__cluster_metadata-0"
 
 // asking is one run of `highwater why`.
 type asking struct {
@@ -53,7 +55,7 @@ func parseWhy(args []string) (*asking, error) {
 		return nil, err
 	}
 	if len(rest) != 1 {
-		return nil, errors.New("name one partition directory, as in `why topic-0`")
+		return nil, errors.New("specify one partition directory, as in `why topic-0`")
 	}
 	if err := a.check(f, rest[0]); err != nil {
 		return nil, err
@@ -83,6 +85,9 @@ func runWhy(args []string, out io.Writer) (int, error) {
 		return exitUsage, err
 	}
 	a.known = a.known || compacted(p.name)
+	if p.name == metadataLog {
+		a.known, a.config.Compact, a.config.Delete = true, false, false
+	}
 	if err := a.readBeside(); err != nil {
 		return exitUsage, err
 	}
@@ -91,8 +96,9 @@ func runWhy(args []string, out io.Writer) (int, error) {
 		inspect.Options{Config: a.config, LogStart: a.start})
 	l := report.Outline(a.config, a.start, a.hw, a.checkpoint)
 	if a.start > l.EndOffset {
-		return exitUsage, fmt.Errorf("the log start offset is %d and the log ends at %d: a broker "+
-			"deletes such a log and begins anew; -start gives another one", a.start, l.EndOffset)
+		return exitUsage, fmt.Errorf("the log start offset is %d, but the log ends at %d: a "+
+			"broker would delete all segments at startup, so back them up; use -start to "+
+			"override the offset", a.start, l.EndOffset)
 	}
 	answer := whyAnswer{choice: cleaner.Select(l, cleaner.Settings{}, a.now), l: l, now: a.now}
 	answer.retention = retained(l, !a.known && l.CleanerCheckpoint < 0, a.now)

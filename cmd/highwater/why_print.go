@@ -23,24 +23,30 @@ func (a *whyAnswer) print(out io.Writer, read []string) error {
 	}
 	head := fmt.Sprintf("%s, offsets %d..%d: ", a.l.Name, a.l.LogStart, a.l.EndOffset-1)
 	if a.l.LogStart == a.l.EndOffset {
-		head = fmt.Sprintf("%s, without records, next offset %d: ", a.l.Name, a.l.EndOffset)
+		head = fmt.Sprintf("%s, empty, next offset %d: ", a.l.Name, a.l.EndOffset)
 	}
 	switch {
+	case a.l.Name == metadataLog:
+		paragraph(head + "the KRaft metadata log is not compacted. Old segments are deleted " +
+			"after a snapshot; see metadata.max.retention.bytes and metadata.max.retention.ms.")
+		return w.Flush()
 	case !a.l.Config.Compact:
-		paragraph(head + "cleanup.policy has no compact, so no cleaner comes.")
+		paragraph(head + "cleanup.policy does not include compact.")
 	case a.choice.Eligible:
-		paragraph(head + "a broker would clean it now.")
+		paragraph(head + "eligible for compaction now.")
 		a.rows(w)
 	default:
-		paragraph(head + "a broker would not clean it now.")
+		paragraph(head + "not eligible for compaction now.")
 		a.rows(w)
 	}
 	if a.retention != nil && a.assumed() {
-		paragraph("If its cleanup.policy has delete, which files do not tell:")
+		paragraph("If cleanup.policy includes delete (the files do not show this):")
 	}
 	for _, line := range retentionLines(a.l, a.retention) {
 		paragraph(line)
 	}
+	paragraph("Assumed: the broker's clock is " + inspect.Clock(a.now) + " UTC (-now), and " +
+		"settings not given with -config or -set have Kafka's defaults.")
 	var taken []string
 	for _, text := range read {
 		if strings.HasPrefix(text, "-") {
@@ -50,7 +56,7 @@ func (a *whyAnswer) print(out io.Writer, read []string) error {
 		}
 	}
 	if len(taken) > 0 {
-		paragraph("Read beside the directory: " + strings.Join(taken, ", ") + ".")
+		paragraph("Checkpoints used: " + strings.Join(taken, ", ") + ".")
 	}
 	return w.Flush()
 }
@@ -80,7 +86,7 @@ func (a *whyAnswer) rows(w io.Writer) {
 		}
 		red = red || c.Answer == cleaner.Red
 		for j := range c.Changes {
-			text += [...]string{". To change it: ", ", or "}[min(j, 1)] + change(&c.Changes[j])
+			text += [...]string{". To unblock: ", "; or "}[min(j, 1)] + change(&c.Changes[j])
 		}
 		head := fmt.Sprintf("  %-17s", c.Question)
 		for _, line := range inspect.Fold(strings.Repeat(" ", len(head)), text+".") {
@@ -88,7 +94,7 @@ func (a *whyAnswer) rows(w io.Writer) {
 			head = strings.Repeat(" ", len(head))
 		}
 	}
-	for _, line := range inspect.Fold("  ", "Not in the way: "+strings.Join(fine, "; ")+".") {
+	for _, line := range inspect.Fold("  ", "Checks passed: "+strings.Join(fine, "; ")+".") {
 		fmt.Fprintln(w, inspect.Visible(line))
 	}
 }
@@ -138,42 +144,45 @@ func (a *whyAnswer) sentence(c *cleaner.Check) string {
 	case cleaner.AskPolicy:
 		if c.Answer == cleaner.Unknown {
 			if a.l.CleanerCheckpoint >= 0 {
-				return "compact is assumed, since the cleaner has been here; -config tells " +
-					"cleanup.policy"
+				return "compact is assumed because the partition has a cleaner checkpoint; " +
+					"pass the actual cleanup.policy with -config"
 			}
-			return "compact is assumed: files do not tell cleanup.policy, -config does"
+			return "compact is assumed; pass the actual cleanup.policy with -config"
 		}
-		return "cleanup.policy has compact"
+		return "cleanup.policy includes compact"
 	case cleaner.AskActive:
 		if !red {
 			return ""
 		}
-		return fmt.Sprintf("all that is dirty lies in the active segment, which is never cleaned; "+
-			"it has %s and closes at %s", sized(c.Have), sized(c.Want))
+		return fmt.Sprintf("all uncompacted records are in the active segment, which is "+
+			"never compacted; it holds %s and rolls at %s", sized(c.Have), sized(c.Want))
 	case cleaner.AskTransaction:
 		return fmt.Sprintf(pick("an open transaction holds the last stable offset at %d, below "+
-			"the high watermark, %d", "the last stable offset is %d, the high watermark %d"),
+			"the high watermark, %d", "the last stable offset is %d and the high watermark "+
+			"is %d"),
 			c.Have, c.Want)
 	case cleaner.AskReplicas:
 		if c.Answer == cleaner.Unknown {
-			return "no replication-offset-checkpoint beside the directory: -hw gives the high " +
-				"watermark"
+			return "no replication-offset-checkpoint entry found for this partition; pass " +
+				"the high watermark with -hw"
 		}
 		if !red {
 			return ""
 		}
-		return fmt.Sprintf("the high watermark is %d, and the log ends at %d: followers are behind",
+		return fmt.Sprintf("the high watermark is %d, but the log ends at %d: followers are "+
+			"behind, the ISR is below min.insync.replicas, or the checkpoint is stale (by "+
+			"default it is written every 5 s)",
 			c.Have, c.Want)
 	case cleaner.AskLag:
 		if red {
-			return fmt.Sprintf("a closed segment is %s old, min.compaction.lag.ms is %s",
+			return fmt.Sprintf("a rolled segment is only %s old, and min.compaction.lag.ms is %s",
 				since(c.Have), since(c.Want))
 		}
 		return "min.compaction.lag.ms is " + since(c.Want)
 	case cleaner.AskDirty:
-		return fmt.Sprintf(pick("all closed segments are clean already: the first dirty offset is "+
-			"%d, and the first that may not be cleaned %d",
-			"closed segments from offset %d up to %d are dirty"), c.Have, c.Want)
+		return fmt.Sprintf(pick("no rolled segment is ready for compaction: the first dirty "+
+			"offset is %d and the first uncleanable offset is %d",
+			"rolled segments from offset %d up to %d are dirty"), c.Have, c.Want)
 	}
 	return a.rest(c, red)
 }
@@ -181,45 +190,45 @@ func (a *whyAnswer) sentence(c *cleaner.Check) string {
 func (a *whyAnswer) rest(c *cleaner.Check, red bool) string {
 	switch c.Question {
 	case cleaner.AskRatio:
-		word := "more than"
+		word := "above"
 		if red {
-			word = "and must be more than"
+			word = "but must exceed"
 		} else if c.Have <= c.Want {
-			word = "and max.compaction.lag.ms has passed, which counts more than"
+			word = "but max.compaction.lag.ms has passed, which overrides"
 		}
-		return fmt.Sprintf("the dirty ratio is %s, %s min.cleanable.dirty.ratio, %s",
+		return fmt.Sprintf("the dirty ratio is %s, %s min.cleanable.dirty.ratio (%s)",
 			percent(c.Have), word, percent(c.Want))
 	case cleaner.AskHorizon:
 		switch {
 		case red:
-			return fmt.Sprintf("%s deletions or markers, the last of which may go in %s, with the "+
-				"next pass after that", batches(c.Want), since(c.Have))
+			return fmt.Sprintf("%s tombstones or markers; the last expires in %s, and the "+
+				"first compaction after that removes it", batches(c.Want), since(c.Have))
 		case c.Want == 0:
-			return "no deletion waits for its time"
+			return "no delete horizon is pending"
 		case a.due(c):
-			return fmt.Sprintf("%s deletions or markers whose time is over: they go with the next "+
-				"pass, and none comes as long as the rest is clean", batches(c.Want))
+			return fmt.Sprintf("%s expired tombstones or markers: the next compaction "+
+				"removes them, but expiry alone does not trigger one", batches(c.Want))
 		}
-		return fmt.Sprintf("%s deletions or markers whose time is over", batches(c.Want))
+		return fmt.Sprintf("%s expired tombstones or markers", batches(c.Want))
 	case cleaner.AskUncleanable:
 		if c.Have >= 0 {
-			return fmt.Sprintf("a pass dies in the damaged segment %d; the broker then leaves the "+
-				"partition alone", c.Have)
+			return fmt.Sprintf("compaction fails on corrupt segment %d, and the broker then "+
+				"marks the partition uncleanable", c.Have)
 		}
 		if a.choice.Eligible {
-			return "if it stays like this for longer than log.cleaner.backoff.ms, 15 s, no " +
-				"cleaner runs: the broker has marked the partition " +
-				"(uncleanable-partitions-count), its cleaner has died (the end of " +
+			return "if nothing happens after log.cleaner.backoff.ms (15 s by default), the " +
+				"cleaner is busy or throttled, the partition is marked uncleanable (see " +
+				"uncleanable-partitions-count), the cleaner thread has died (see " +
 				"log-cleaner.log), or log.cleaner.enable is false"
 		}
-		return "no damage ends a pass; whether an earlier one has died stands in the broker's " +
-			"memory: see uncleanable-partitions-count"
+		return "no corruption that would stop the cleaner was found; check the " +
+			"uncleanable-partitions-count metric for earlier failures"
 	case cleaner.AskMap:
 		if c.Answer == cleaner.Unknown {
-			return fmt.Sprintf("%d dirty records, and the offset map takes %d keys: with more "+
-				"keys a pass ends early, and the next one goes on", c.Have, c.Want)
+			return fmt.Sprintf("there are %d dirty records and the offset map holds %d "+
+				"keys, so compaction may need several passes", c.Have, c.Want)
 		}
-		return "the offset map takes all dirty records"
+		return "all dirty records fit in the offset map"
 	}
 	return ""
 }
@@ -240,18 +249,24 @@ func change(c *cleaner.Change) string {
 	case cleaner.WaitMs:
 		return "wait " + since(c.Value)
 	case cleaner.WriteBytes:
-		return fmt.Sprintf("write %s more and let the segment close", sized(c.Value))
+		return fmt.Sprintf("produce %s more and let the segment roll", sized(c.Value))
 	case cleaner.WriteRecord:
 		if c.Value == 0 {
-			return "write a record, which closes the segment: it is old enough"
+			return "produce one record, since the segment is old enough to roll"
 		}
-		return "write a record in " + since(c.Value) + " or later, or sooner with a smaller " +
-			"segment.ms, which closes the segment"
+		return "roll the segment by producing a record in " + since(c.Value) + " or later " +
+			"(sooner with a lower segment.ms)"
 	case cleaner.EndTransaction:
-		return fmt.Sprintf("end the transaction of producer %d (kafka-transactions.sh abort)",
+		return fmt.Sprintf("let producer %d finish its transaction. If "+
+			"kafka-transactions.sh find-hanging lists it for this broker's --broker-id, "+
+			"back up the partition and run highwater compare before an abort, which "+
+			"discards its records and works only on the leader",
 			c.Value)
 	case cleaner.CatchUp:
-		return "let the followers catch up"
+		return "check the ISR and let the followers catch up"
 	}
-	return "mend the segment, or delete it on this broker, and start the broker again"
+	return "back up the partition and locate the damage with highwater inspect. Only if " +
+		"another replica is the leader and has all the records, rebuild this one by " +
+		"reassigning it away and back. Deleting just the segment loses its records on this " +
+		"replica"
 }

@@ -27,17 +27,14 @@ func retentionLines(l *log.Log, r *log.Retention) []string {
 	if r == nil {
 		return nil
 	}
-	lines := []string{"Retention takes nothing at its next check."}
+	lines := []string{"The next retention check deletes nothing."}
 	if n := len(r.Removed); n > 0 {
 		size := int64(0)
 		for i := range r.Removed {
 			size += r.Removed[i].Size
 		}
-		count := "1 segment"
-		if n > 1 {
-			count = fmt.Sprintf("%d segments", n)
-		}
-		lines[0] = fmt.Sprintf("Retention takes %s at its next check, %s, up to offset %d%s.",
+		count := segmentCount(int64(n))
+		lines[0] = fmt.Sprintf("The next retention check deletes %s (%s, up to offset %d)%s.",
 			count, sized(size), r.Removed[n-1].Next-1, goes(&r.Removed[0]))
 	}
 	for i := range r.Kept {
@@ -52,40 +49,46 @@ func retentionLines(l *log.Log, r *log.Retention) []string {
 func goes(x *log.Removal) string {
 	switch x.Why {
 	case why.RetentionMs:
-		return fmt.Sprintf(": its newest record has the timestamp %s UTC, and retention.ms is %s. "+
-			"Records are as old as their timestamps say, whenever they were written; with "+
-			"message.timestamp.type=LogAppendTime the broker gives them its own",
+		return fmt.Sprintf(": the oldest segment's largest timestamp is %s UTC, and "+
+			"retention.ms is %s. Retention uses record timestamps, not the time of the "+
+			"write, unless message.timestamp.type is LogAppendTime",
 			inspect.Clock(x.C), since(x.B))
 	case why.RetentionBytes:
-		return fmt.Sprintf(": the log has %s, and retention.bytes is %s", sized(x.A), sized(x.C))
+		return fmt.Sprintf(": the log size is %s, and retention.bytes is %s", sized(x.A),
+			sized(x.C))
 	}
 	return ""
 }
 
 // keeps is why retention stops at a segment.
 func keeps(l *log.Log, k *log.Kept) string {
-	stays := fmt.Sprintf("The segment from offset %d stays: ", k.Base)
+	stays := fmt.Sprintf("Segment %d is retained: ", k.Base)
 	switch k.Why {
 	case why.TooYoung:
 		if k.A < 0 {
-			return stays + fmt.Sprintf("its newest record has the timestamp %s UTC, in the "+
-				"future, and until then it stays with all later ones. kafka-delete-records.sh "+
-				"removes them now, and message.timestamp.after.max.ms refuses such records.",
+			return stays + fmt.Sprintf("its largest timestamp, %s UTC, is in the future, "+
+				"which also blocks time-based retention of later segments. Either a "+
+				"producer's clock or units are wrong, or the clock assumed below is (-now "+
+				"takes milliseconds). Set message.timestamp.after.max.ms to reject such "+
+				"records. To free space, back up the partition first: "+
+				"kafka-delete-records.sh deletes all records below an offset on every "+
+				"replica, valid ones included.",
 				inspect.Clock(k.C))
 		}
-		text := stays + fmt.Sprintf("its newest record is %s old, and retention.ms is %s, so it "+
-			"goes in %s.", since(k.A), since(k.B), since(k.B-k.A+1))
+		text := stays + fmt.Sprintf("its newest record is %s old, and retention.ms is %s, "+
+			"so it expires in %s.", since(k.A), since(k.B), since(k.B-k.A+1))
 		first, ok := l.Segments[l.SegmentIndex(k.Base)].FirstTimestamp()
 		if oldest := k.C + k.A - first; ok && oldest > k.B {
-			text += fmt.Sprintf(" Its first record is %s old, but segments go whole: with a "+
-				"smaller segment.ms or segment.bytes they follow retention.ms more closely.",
+			text += fmt.Sprintf(" Its first record is %s old, but retention deletes whole "+
+				"segments. Lower segment.ms or segment.bytes to follow retention.ms more "+
+				"closely.",
 				since(oldest))
 		}
 		return text
 	case why.SizeWithin:
-		return stays + fmt.Sprintf("the log has %s, and retention.bytes is %s, but segments go "+
-			"whole, and without this one it would have %s, less than that. Count on "+
-			"retention.bytes and one segment.bytes for every partition.", sized(k.A), sized(k.C),
+		return stays + fmt.Sprintf("the log size is %s and retention.bytes is %s, but "+
+			"deleting this segment would leave only %s. Allow for retention.bytes plus "+
+			"segment.bytes per partition.", sized(k.A), sized(k.C),
 			sized(k.B))
 	case why.AboveHighWatermark:
 		return stays + fmt.Sprintf("it ends at %d, above the high watermark, %d.", k.A, k.B)

@@ -22,16 +22,16 @@ func TestWhy(t *testing.T) {
 	at := []string{"why", dir, "-now", "1700000900000", "-hw", "7"}
 	status, text := highwater(at...)
 	require.Equal(t, exitOK, status, text)
-	require.Contains(t, text, "a broker would clean it now.")
-	require.Contains(t, text, "compact is assumed: files do not tell cleanup.policy")
+	require.Contains(t, text, ": eligible for compaction now.")
+	require.Contains(t, text, "compact is assumed; pass the actual cleanup.policy")
 
 	status, text = highwater(append(at, "-config", described)...)
 	require.Equal(t, exitFailed, status, text)
-	require.Contains(t, text, "a broker would not clean it now.")
-	require.Contains(t, text, "Not in the way: cleanup.policy has compact;")
-	require.Contains(t, strings.Join(strings.Fields(text), " "), "lag a closed segment is "+
-		"15 min old, min.compaction.lag.ms is 1 h. To change it: wait 45 min, or set ")
-	require.NotContains(t, text, "Retention", "a topic that only compacts has none")
+	require.Contains(t, text, "not eligible for compaction now.")
+	require.Contains(t, text, "Checks passed: cleanup.policy includes compact;")
+	require.Contains(t, strings.Join(strings.Fields(text), " "), "lag a rolled segment is "+
+		"only 15 min old, and min.compaction.lag.ms is 1 h. To unblock: wait 45 min; or set ")
+	require.NotContains(t, text, "retention", "a topic that only compacts has none")
 	status, _ = highwater(append(at, "-config", described, "-set", "min.compaction.lag.ms=0")...)
 	require.Equal(t, exitOK, status, "a flag goes before the file")
 
@@ -54,10 +54,11 @@ func TestCompare(t *testing.T) {
 	of := func(b string) string { return filepath.Join(logs, b, "accounts-0") }
 	status, text := highwater("compare", of("1"), of("2"))
 	require.Equal(t, exitOK, status, text)
-	require.Contains(t, text, "Readers get the same from both.")
+	require.Contains(t, text, "The replicas agree on")
 	status, text = highwater("compare", of("1"), of("3"))
 	require.Equal(t, exitFailed, status, text)
-	require.Contains(t, text, `1. deleted-comes-back in B at offset 0, key "alice"`)
+	require.Contains(t, text,
+`1. deleted-comes-back in B or record-missing in A at offset 0, key "alice"`)
 	require.Contains(t, text, "A gives nothing")
 	require.Contains(t, text, `B gives "100" (offset 0)`)
 	other := filepath.Join(t.TempDir(), "logs")
@@ -83,8 +84,8 @@ func TestCompareExportsOfOtherTimes(t *testing.T) {
 	status, text := highwater("compare", filepath.Join(logs, "1707735600000", "accounts-0"),
 		filepath.Join(logs, "1707735600001", "accounts-0"))
 	require.Equal(t, exitOK, status, text)
-	require.Contains(t, text, "the same records with other timestamps")
-	require.NotContains(t, text, "as the cleaner writes them")
+	require.Contains(t, text, "the same records with different timestamps")
+	require.NotContains(t, text, "which compaction can cause")
 }
 
 // TestEveryDifferenceIsExplained in the help and where JSON is described.
@@ -161,18 +162,18 @@ func TestWhyIsItStillThere(t *testing.T) {
 		_, text := highwater(args...)
 		return strings.Join(strings.Fields(text), " ")
 	}
-	require.Contains(t, ask("1700000900000"), "Retention takes nothing at its next check. The "+
-		"segment from offset 0 stays: its newest record is 15 min old, and retention.ms is 7 d, "+
-		"so it goes in 6 d 23 h 45 min")
+	require.Contains(t, ask("1700000900000"), "The next retention check deletes nothing. "+
+		"Segment 0 is retained: its newest record is 15 min old, and retention.ms is 7 d, "+
+		"so it expires in 6 d 23 h 45 min")
 	require.Contains(t, ask("1700000900000", "retention.ms=1000"),
-		"Retention takes 2 segments at its next check, 501 B, up to offset 6: its newest record "+
-			"has the timestamp 2023-11-14 22:13:20.000 UTC, and retention.ms is 1 s.")
+		"deletes 2 segments (501 B, up to offset 6): the oldest segment's largest timestamp "+
+			"is 2023-11-14 22:13:20.000 UTC, and retention.ms is 1 s.")
 	require.Contains(t, ask("1700000900000", "retention.bytes=400"),
-		"the log has 501 B, and retention.bytes is 400 B, but segments go whole, and without "+
-			"this one it would have 70 B, less than that")
-	require.Contains(t, ask("1699999000000"), "the timestamp 2023-11-14 22:13:20.000 UTC, in the "+
-		"future")
+		"the log size is 501 B and retention.bytes is 400 B, but deleting this segment "+
+			"would leave only 70 B")
+	require.Contains(t, ask("1699999000000"), "timestamp, 2023-11-14 22:13:20.000 UTC, is "+
+		"in the future")
 	_, text := highwater("why", dir, "-now", "1700000900000", "-set", "retention.ms=1000")
-	require.Contains(t, text, "If its cleanup.policy has delete, which files do not tell:\n"+
-		"Retention takes 2 segments")
+	require.Contains(t, text, "If cleanup.policy includes delete (the files do not show "+
+		"this):\nThe next retention check deletes 2 segments")
 }

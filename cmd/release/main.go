@@ -26,9 +26,9 @@ var targets = []string{
 }
 
 func main() {
-	version := flag.String("version", "dev", "`name` of the release, a part of the file names")
-	out := flag.String("o", "dist", "the `folder` for the archives")
-	only := flag.String("only", "", "make one `system/processor` only")
+	version := flag.String("version", "dev", "release `name`, used in the archive file names")
+	out := flag.String("o", "dist", "output `directory`")
+	only := flag.String("only", "", "build only this `os/arch`")
 	flag.Parse()
 	if err := release(*version, *out, *only); err != nil {
 		fmt.Fprintln(os.Stderr, "release:", err)
@@ -40,7 +40,8 @@ var versionLike = regexp.MustCompile(`^[0-9A-Za-z][0-9A-Za-z.+_-]*$`)
 
 func release(version, out, only string) error {
 	if !versionLike.MatchString(version) || flag.NArg() > 0 {
-		return errors.New("want -version with letters, digits, dots and dashes, and no arguments")
+		return errors.New("-version must consist of letters, digits, dots and dashes; " +
+			"positional arguments are not accepted")
 	}
 	work, err := os.MkdirTemp("", "highwater")
 	if err != nil {
@@ -69,7 +70,7 @@ func release(version, out, only string) error {
 		fmt.Fprintf(&sums, "%x  %s\n", sha256.Sum256(archive), name)
 	}
 	if sums.Len() == 0 {
-		return fmt.Errorf("-only %s: there are %s", only, strings.Join(targets, ", "))
+		return fmt.Errorf("-only %s: expected one of %s", only, strings.Join(targets, ", "))
 	}
 	fmt.Print(sums.String())
 	return os.WriteFile(filepath.Join(out, "SHA256SUMS"), []byte(sums.String()), 0o644)
@@ -108,7 +109,7 @@ func companions(work string) ([]file, error) {
 	}
 	licences, err := filepath.Glob("assets/fonts/OFL-*.txt")
 	if err != nil || len(licences) == 0 {
-		return nil, errors.New("no assets/fonts here: run it at the top of the checkout")
+		return nil, errors.New("assets/fonts not found; run from the repository root")
 	}
 	for _, path := range licences {
 		text, err := os.ReadFile(path)

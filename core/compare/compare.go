@@ -26,7 +26,8 @@ func Replicas(a, b Replica, opt Options) *Report {
 	if opt.Most <= 0 {
 		opt.Most = mostTold
 	}
-	c := &comparison{opt: opt, report: &Report{}, files: [2][]inspect.File{a.Files, b.Files}}
+	c := &comparison{opt: opt, report: &Report{options: opt},
+		files: [2][]inspect.File{a.Files, b.Files}}
 	c.sides[0], c.sides[1] = survey(a), survey(b)
 	c.sides[0].each, c.sides[1].each = opt.Uncompacted, opt.Uncompacted
 	c.catchUp()

@@ -18,6 +18,8 @@ type Options struct {
 	Most int
 	// Uncompacted says that the cleaner never touches the topic: a record that is missing is lost.
 	Uncompacted bool
+	// Compacted confirms that the topic is compacted. With neither set, compaction is assumed.
+	Compacted bool
 }
 
 // Kind is the name of a divergence.
@@ -108,8 +110,9 @@ type Report struct {
 	Found []Divergence
 	More  int64
 	// Ruler shows both along their offsets.
-	Ruler Ruler
-	txns  [2]txns
+	Ruler   Ruler
+	txns    [2]txns
+	options Options
 }
 
 // Hidden tells that a reader of committed records does not get a batch from a replica: because its

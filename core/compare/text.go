@@ -12,25 +12,35 @@ func (r *Report) Lines() []string {
 	var out []string
 	for i := range r.Sides {
 		s := &r.Sides[i]
-		out = append(out, fmt.Sprintf("%s %s: offsets %d..%d, last stable offset %d, %d batches",
-			letter(i), inspect.Visible(s.Name), s.Start, s.End-1, s.Stable, s.Batches))
+		out = append(out, fmt.Sprintf("%s %s: offsets %d..%d, last stable offset %d, %s",
+			letter(i), inspect.Visible(s.Name), s.Start, s.End-1, s.Stable,
+			count(s.Batches, "batch", "batches")))
 	}
-	out = append(out, r.harmless()...)
+	for _, note := range r.harmless() {
+		out = append(out, inspect.Fold("", note)...)
+	}
+	if r.PolicyAssumed() {
+		out = append(out, "Assumed: cleanup.policy=compact. Use -set to give the actual policy.")
+	}
 	for i := range r.Sides {
 		if n := r.Sides[i].Unread; n > 0 {
-			out = append(out, fmt.Sprintf("%s: %s could not be read; `inspect` tells why",
+			out = append(out, fmt.Sprintf("%s: %s could not be read; run `highwater "+
+				"inspect` for details",
 				letter(i), count(n, "batch or file", "batches or files")))
 		}
 	}
 	switch {
+	case r.Same() && r.Complete() && r.options.Uncompacted:
+		return append(out, "", "The replicas agree on every committed record compared.")
 	case r.Same() && r.Complete():
-		return append(out, "", "Readers get the same from both.")
+		return append(out, "", "The replicas agree on the latest committed value of every "+
+			"key compared.")
 	case r.Same():
-		return append(out, "", "What could be read is the same for readers.")
+		return append(out, "", "No differences in the data that could be read.")
 	}
-	seen := " that readers see:"
+	seen := " visible to read_committed consumers:"
 	if !r.Complete() {
-		seen = " in what could be read; the rest may explain them:"
+		seen = " in the readable data (the unreadable part may be the cause):"
 	}
 	out = append(out, "", count(int64(len(r.Found))+r.More, "difference", "differences")+seen)
 	for i := range r.Found {
@@ -39,23 +49,7 @@ func (r *Report) Lines() []string {
 	if r.More > 0 {
 		out = append(out, fmt.Sprintf("  … and %d more", r.More))
 	}
-	return append(out, r.cure()...)
-}
-
-// cure says what ends the first difference.
-func (r *Report) cure() []string {
-	d := &r.Found[0]
-	x := letter(d.Replica)
-	text := "To mend " + x + ": stop its broker while another replica leads, move this directory " +
-		"away and start the broker. It copies the partition anew."
-	switch d.Kind {
-	case DeletedComesBack:
-		text = x + " was away when the key was deleted, and the tombstone was gone when it came " +
-			"back. Delete the key once more. " + text
-	case StuckLSO:
-		text = "kafka-transactions.sh abort ends the transaction."
-	}
-	return append([]string{""}, inspect.Fold("", text)...)
+	return append(out, r.adviceLines()...)
 }
 
 func letter(i int) string { return [...]string{"A", "B"}[i] }
@@ -73,31 +67,33 @@ func (r *Report) harmless() []string {
 	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
 	a, b := &r.Sides[0], &r.Sides[1]
 	if a.Start != b.Start {
-		add("retention: compared from offset %d on, where both begin", r.From)
+		add("Offsets below %d were not compared: one log starts later (retention, "+
+			"DeleteRecords or a lost segment)", r.From)
 	}
 	if short := 0; a.End != b.End {
 		if b.End < a.End {
 			short = 1
 		}
-		add("%s is %d offsets behind: taken for what it will be when it has fetched them",
-			letter(short), max(a.End, b.End)-min(a.End, b.End))
+		add("%s is %s behind; the comparison assumes that it will fetch them",
+			letter(short), count(max(a.End, b.End)-min(a.End, b.End), "offset", "offsets"))
 	}
 	for i := range r.Sides {
 		if n := r.Sides[i].Only; n > 0 {
-			add("%s only in %s, as after cleaning at another time",
-				count(n, "readable record is", "readable records are"), letter(i))
+			add("%s only in %s",
+				count(n, "committed record is", "committed records are"), letter(i))
 		}
 	}
 	if n := r.Rewritten - r.Retimed; n > 0 {
-		add("%s other bytes for the same offsets, as the cleaner writes them",
+		add("%s different bytes at the same offsets, which compaction can cause",
 			count(n, "batch has", "batches have"))
 	}
 	if r.Retimed > 0 && r.Others == 0 {
-		add("%s the same records with other timestamps: these are no replicas of one partition, "+
-			"or were exported with different -now", count(r.Retimed, "batch has", "batches have"))
+		add("%s the same records with different timestamps: these are not replicas of one "+
+			"partition, or were exported with different -now", count(r.Retimed, "batch "+
+			"has", "batches have"))
 	}
 	if r.Epochs > 0 {
-		add("%s in the leader epoch only, which no CRC covers",
+		add("%s only in the leader epoch, which the CRC does not cover",
 			count(r.Epochs, "batch differs", "batches differ"))
 	}
 	return out
@@ -106,20 +102,25 @@ func (r *Report) harmless() []string {
 // lines tells one divergence: its name, its place, and what each replica gives.
 func (d *Divergence) lines(n int) []string {
 	head := fmt.Sprintf("%3d. %s in %s at offset %d", n, d.Kind, letter(d.Replica), d.Offset)
+	if d.Ambiguous() {
+		head = fmt.Sprintf("%3d. %s in %s or %s in %s at offset %d", n, d.Kind, letter(d.Replica),
+			RecordMissing, letter(1-d.Replica), d.Offset)
+	}
 	if d.Producer >= 0 {
 		head += fmt.Sprintf(", producer %d", d.Producer)
 	}
 	if d.Kind == OtherRecord {
-		return []string{head, "     From here on the logs are not copies of each other."}
+		return []string{head, "     The logs diverge here: they have different records at " +
+			"the same offset."}
 	}
 	if d.Kind == StuckLSO {
-		return []string{head, fmt.Sprintf("     a reader of committed records gets nothing from "+
-			"offset %d on from A, from %d on from B", d.Readings[0].Offset, d.Readings[1].Offset)}
+		return []string{head, fmt.Sprintf("     read_committed consumers stop at offset %d "+
+			"on A and at %d on B", d.Readings[0].Offset, d.Readings[1].Offset)}
 	}
 	if d.Key != nil {
 		head += ", key " + quoted(d.Key, len(d.Key))
 	}
-	return []string{head, "     A gives " + d.Readings[0].text(), "     B gives " +
+	return []string{head, "     A returns " + d.Readings[0].text(), "     B returns " +
 		d.Readings[1].text()}
 }
 

@@ -59,28 +59,29 @@ func (w *walker) odd(s *Segment, e *Entry) {
 	}
 	switch {
 	case e.Legacy():
-		tell(Warning, "log-old-format", fmt.Sprintf("a message of format %d, %d bytes",
-			e.Magic, e.Size()), "Brokers read it and the cleaner writes it anew in format 2 "+
-			"(KIP-724).")
+		tell(Warning, "log-old-format", fmt.Sprintf("a message in legacy format v%d, %d bytes",
+			e.Magic, e.Size()), "Brokers can read it, and compaction converts it to format "+
+			"v2 (KIP-724).")
 	case e.Magic > record.Magic:
-		tell(Error, "log-magic", fmt.Sprintf("magic %d: 2 is the newest format", e.Magic),
-			"The CRC does not cover this byte. Recovery takes the batch for one of format 2; "+
-				"followers and consumers get CorruptRecordException: Invalid magic.")
+		tell(Error, "log-magic", fmt.Sprintf("invalid magic %d: the latest message format "+
+			"is v2", e.Magic),
+			"The CRC does not cover this byte. Recovery treats the batch as v2; followers "+
+				"and consumers get CorruptRecordException: Invalid magic.")
 	}
 	if e.Odd != "" {
-		tell(Error, "log-record-offsets", e.Odd, "A broker never looks; consumers get these "+
-			"offsets and the cleaner compares them.")
+		tell(Error, "log-record-offsets", e.Odd, "Brokers do not validate stored record "+
+			"offsets; consumers and the cleaner use them as they are.")
 	}
 	if !e.Legacy() && int64(e.Count) > int64(e.LastOffsetDelta)+1 {
 		tell(Warning, "log-count", fmt.Sprintf("%d records for the offsets %d..%d", e.Count,
-			e.BaseOffset, e.LastOffset()), "A leader refuses such a batch from a client.")
+			e.BaseOffset, e.LastOffset()), "A leader would reject this batch from a producer.")
 	}
 	if e.Unread != "" && !e.Legacy() {
-		tell(Note, "log-unread", e.Unread, "Its records were not looked at.")
+		tell(Note, "log-unread", e.Unread, "Its records were not checked.")
 	}
 	if u := e.Attributes.Unknown(); u != 0 && !e.Legacy() {
 		tell(Note, "log-attributes", fmt.Sprintf("unknown attribute bits %#04x", uint16(u)),
-			"Brokers ignore them and lose them when they write the batch anew.")
+			"Brokers ignore these bits and drop them when they rewrite the batch.")
 	}
 }
 
@@ -95,17 +96,18 @@ func (w *walker) offsets(s *Segment, p *parts, e *Entry) bool {
 	last := e.LastOffset()
 	if last < e.BaseOffset || p.named &&
 		(e.BaseOffset < p.base || last-p.base > math.MaxInt32) {
-		tell("log-range", fmt.Sprintf("offsets %d..%d do not belong into a segment with base %d",
+		tell("log-range", fmt.Sprintf("offsets %d..%d are out of range for a segment with "+
+			"base offset %d",
 			e.BaseOffset, last, p.base),
-			"After a crash the load of the log fails if the last offset is outside the segment's "+
-				"range (below its base or more than 2147483647 above).")
+			"After a crash, the log fails to load if the last offset is below the base "+
+				"offset or more than 2147483647 above it.")
 		w.broken = true
 		return false
 	}
 	if p.nextBase != NoOffset && last >= p.nextBase {
-		tell("log-overlap", fmt.Sprintf("offsets %d..%d reach into the next segment, whose base "+
-			"is %d", e.BaseOffset, last, p.nextBase),
-			"Readers skip from one segment to the other; some offsets are read twice or never.")
+		tell("log-overlap", fmt.Sprintf("offsets %d..%d overlap the next segment, whose "+
+			"base offset is %d", e.BaseOffset, last, p.nextBase),
+			"Consumers may skip some offsets or read them twice.")
 		w.broken = true
 		return false
 	}
@@ -117,11 +119,11 @@ func (w *walker) offsets(s *Segment, p *parts, e *Entry) bool {
 	case w.expected == NoOffset:
 	case e.BaseOffset < w.expected:
 		if e.BaseOffset != w.again { // the first of a run
-			tell("log-order", fmt.Sprintf("the batch begins with offset %d, and offsets up to %d "+
-				"were there before", e.BaseOffset, w.expected-1),
-				"The CRC does not cover the offset. Recovery notices it only when an index entry "+
-					"falls due; the segment is then cut to its base and every later one is "+
-					"deleted.")
+			tell("log-order", fmt.Sprintf("the batch starts at offset %d, but earlier "+
+				"batches already reach offset %d", e.BaseOffset, w.expected-1),
+				"The CRC does not cover the base offset. Recovery notices only if it "+
+					"indexes this batch; it then empties the segment and deletes all later "+
+					"ones. Back up the directory before a restart.")
 		}
 		w.broken = true
 		s.next, w.again = last+1, last+1
@@ -168,10 +170,11 @@ func (w *walker) epoch(s *Segment, e *Entry) {
 	w.found.add(Finding{
 		Level: Warning, Key: "epoch-mismatch", File: s.File, Position: e.Position + 12,
 		First: e.BaseOffset, Last: e.LastOffset(),
-		What: fmt.Sprintf("leader epoch %d, but %s says epoch %d from offset %d on",
+		What: fmt.Sprintf("the batch has leader epoch %d, but %s has epoch %d starting at "+
+			"offset %d",
 			e.LeaderEpoch, epochsName, want.Epoch, want.StartOffset),
-		Kafka: "The CRC does not cover the epoch. A follower that asks where an epoch ends can " +
-			"cut its log at a wrong offset.",
+		Kafka: "The CRC does not cover the leader epoch. A follower may truncate its log at " +
+			"the wrong offset.",
 	})
 }
 

@@ -77,25 +77,26 @@ func (d *directory) sort(f *File) {
 		d.loadFails = "NumberFormatException: the name of " + f.Name +
 			" does not begin with an offset"
 		d.found.file(Error, "file-name", f.Name, NoOffset, "the name does not begin with an offset",
-			"The load of the log fails.")
+			"The broker fails to load the log.")
 	case f.Denied:
 		d.denied = true
 		// LogLoader.removeTempFilesAndCollectSwapFiles asks this of every file, of whatever name.
 		d.loadFails = "IOException: Could not read file " + f.Name
 		d.found.file(Error, "file-denied", f.Name, NoOffset,
-			"the file may not be read by this user",
-			"If the broker's user may not either, the load of the log fails, and nothing is cut "+
-				"or deleted.")
+			"permission denied for the current user",
+			"If the broker's user cannot read it either, the log fails to load. Nothing is "+
+				"truncated or deleted.")
 	case f.Fault != "":
 		d.found.file(Warning, "file-unreadable", f.Name, NoOffset, f.Fault,
-			"A broker overlooks what is no file.")
+			"The broker ignores entries that are not regular files.")
 	case n.kind == KindUnknown && ofQuorum(d.report.Name, f.Name):
 	case n.kind == KindUnknown:
-		d.found.file(Note, "file-unknown", f.Name, NoOffset, "not a file of a partition directory",
-			"A broker leaves it alone.")
+		d.found.file(Note, "file-unknown", f.Name, NoOffset, "not a Kafka partition file",
+			"The broker ignores it.")
 	case n.stage == stageDeleted:
 		d.found.file(Note, "file-deleted", f.Name, NoOffset,
-			"waits for file.delete.delay.ms to go by", "The next load deletes it at once.")
+			"scheduled for deletion after file.delete.delay.ms", "The broker deletes it at "+
+				"the next startup.")
 	case n.stage != stagePlain:
 		d.staged = append(d.staged, f)
 	case n.kind == KindSnapshot:
@@ -123,7 +124,7 @@ func (d *directory) forgetGone() {
 			return false
 		}
 		d.found.file(Note, "file-gone", p.log.Name, NoOffset, ErrGone.Error(),
-			"Retention and the cleaner do that. Look again for the present state.")
+			"Retention and compaction delete files on a running broker. Run the command again.")
 		return true
 	})
 }
@@ -158,7 +159,8 @@ func (d *directory) readSegments() {
 		for _, f := range []*File{p.index, p.time, p.txn} {
 			if f != nil && !d.denied {
 				d.found.file(Warning, "index-orphan", f.Name, NoOffset,
-					"an index without its .log", "The next load deletes it.")
+					"the index has no matching .log file", "The broker deletes it at the "+
+						"next startup.")
 			}
 		}
 		return true
@@ -172,7 +174,8 @@ func (d *directory) readSegments() {
 		d.report.Segments = append(d.report.Segments, d.segment(p))
 	}
 	if len(d.segments) == 0 && !d.opt.Partial {
-		d.found.file(Warning, "log-missing", d.report.Name, NoOffset, "there is no .log here",
+		d.found.file(Warning, "log-missing", d.report.Name, NoOffset, "the directory has no "+
+			".log file",
 			"A broker creates an empty segment at offset 0.")
 	}
 	d.readStaged()
@@ -192,8 +195,8 @@ func cmpInt(a, b int64) int {
 func (d *directory) small(f *File, most int64) ([]byte, bool) {
 	if f.Size > most {
 		d.found.file(Warning, "file-large", f.Name, NoOffset,
-			fmt.Sprintf("%d bytes: not read, so what is wrong in it is not known", f.Size),
-			"A broker reads all of it when it loads the log.")
+			fmt.Sprintf("too large to check (%d bytes)", f.Size),
+			"The broker reads the whole file at startup.")
 		return nil, false
 	}
 	w := window{f: f}
@@ -219,27 +222,32 @@ func (d *directory) readEpochs() {
 		at, what := place(err)
 		d.loadFails = what
 		d.found.file(Error, "epochs-file", epochsName, at, what,
-			"The load fails with an IOException, and the log directory goes offline. If other "+
-				"replicas have the records, move this directory away: the broker copies the "+
-				"partition anew.")
+			"The log fails to load with an IOException, and the log directory goes offline. "+
+				"Stop the broker and back up the partition directory. Only if another "+
+				"replica is the leader and has all the records (check with highwater "+
+				"compare), move the partition directory out of log.dirs; the broker then "+
+				"replicates it again.")
 		return
 	}
 	d.report.Epochs = cache.Entries
-	if text := epochText(cache.Entries); len(p) > 0 && string(p) != text {
+	text := epochText(cache.Entries)
+	if len(p) > 0 && strings.ReplaceAll(string(p), "\r\n", "\n") != text {
 		at := 0
 		for at < min(len(p), len(text)) && p[at] == text[at] {
 			at++
 		}
 		d.found.file(Note, "epochs-text", epochsName, int64(at),
-			"not written as a broker writes it", "It reads the same entries from it.")
+			"the formatting differs from what a broker writes", "The broker still reads the "+
+				"same entries.")
 	}
 	for i := 1; i < len(cache.Entries); i++ {
 		a, b := cache.Entries[i-1], cache.Entries[i]
 		if b.StartOffset <= a.StartOffset {
 			d.found.file(Warning, "epochs-order", epochsName, NoOffset,
-				fmt.Sprintf("epoch %d begins at %d, but epoch %d before it at %d", b.Epoch,
+				fmt.Sprintf("epoch %d starts at offset %d, but the earlier epoch %d starts "+
+					"at %d", b.Epoch,
 					b.StartOffset, a.Epoch, a.StartOffset),
-				"A follower that asks where an epoch ends gets a wrong answer.")
+				"Followers may get the wrong end offset for an epoch.")
 			return
 		}
 	}
@@ -293,8 +301,8 @@ func (d *directory) readSnapshots() {
 			at, what := place(err)
 			info.Bad = true
 			d.found.file(Warning, "snapshot-corrupt", f.Name, at, what,
-				"The load deletes it, takes the next older snapshot and replays the log from "+
-					"there; without any, from the log start.")
+				"At startup the broker deletes it and rebuilds producer state from an older "+
+					"snapshot, or from the start of the log.")
 		} else if seeds {
 			d.producers.complete = d.producers.dropped == 0
 		}
@@ -330,26 +338,29 @@ func (d *directory) compare() {
 		switch {
 		case s.Offset > end && d.intact():
 			d.found.file(Warning, "snapshot-beyond", s.File, NoOffset,
-				fmt.Sprintf("it stands for the state at offset %d, but the log ends at %d",
+				fmt.Sprintf("the snapshot was taken at offset %d, but the log ends at %d",
 					s.Offset, end),
-				"The load deletes it and replays the log from an older one. Records were lost.")
+				"Either the end of the log was lost, or the files were read or copied at "+
+					"different times. At startup the broker deletes the snapshot and uses "+
+					"an older one.")
 		case !isBase && !(newest && s.Offset > segments[len(segments)-1].Base):
-			d.found.file(Note, "snapshot-stray", s.File, NoOffset, "no segment has this base",
-				"The load deletes it.")
+			d.found.file(Note, "snapshot-stray", s.File, NoOffset, "no segment has this "+
+				"base offset",
+				"The broker deletes it at the next startup.")
 		}
 	}
 	if d.beforeEpochs > 0 && d.epochs[0].StartOffset != d.opt.LogStart {
 		d.found.file(Note, "epochs-start", epochsName, NoOffset,
-			fmt.Sprintf("%s below the first entry, which begins at %d",
-				plural(d.beforeEpochs, "batch lies", "batches lie"), d.epochs[0].StartOffset),
-			"Usual when the log start offset was raised to it.")
+			fmt.Sprintf("%s before the first epoch entry, which starts at offset %d",
+				plural(d.beforeEpochs, "batch is", "batches are"), d.epochs[0].StartOffset),
+			"This is normal after the log start offset has advanced.")
 	}
 	last := len(d.epochs) - 1
 	if last >= 0 && d.epochs[last].StartOffset > end && d.intact() {
 		d.found.file(Warning, "epochs-beyond", epochsName, NoOffset,
 			fmt.Sprintf("epoch %d begins at %d, but the log ends at %d", d.epochs[last].Epoch,
 				d.epochs[last].StartOffset, end),
-			"The load drops the entry.")
+			"The broker drops the entry at startup.")
 	}
 	d.missing()
 	d.silentEnd(end)
@@ -363,16 +374,16 @@ func (d *directory) missing() {
 		return
 	}
 	f := d.hollow
-	f.What = fmt.Sprintf("%s missing in %s, the first %d..%d",
+	f.What = fmt.Sprintf("%s missing in %s; the first gap is %d..%d",
 		plural(d.holes.Offsets, "offset is", "offsets are"),
 		plural(d.holes.Places, "place", "places"), d.holes.From, d.holes.To)
-	f.Kafka = "Nothing is lost: the cleaner has removed records with a newer one of the same " +
-		"key. Consumers go on with the next offset that is there."
+	f.Kafka = "Gaps are normal after compaction, and consumers skip them. A lost segment " +
+		"would look the same; to check, run highwater compare against another replica."
 	if !d.compacted {
 		f.What += ", and nothing else shows that the log was compacted"
-		f.Kafka = "Usual for a compacted topic, whose cleaner need not leave any other trace. In " +
-			"any other one records are lost, or a base offset, which no CRC covers, is wrong. " +
-			"Consumers go on with the next offset that is there."
+		f.Kafka = "This is normal if the topic is or was compacted. Otherwise records were " +
+			"lost, the copy is incomplete, or a base offset is corrupt (the CRC does not " +
+			"cover it). Consumers skip the gap."
 	}
 	d.found.add(f)
 }
@@ -386,11 +397,11 @@ func (d *directory) silentEnd(end int64) {
 	}
 	segments := d.report.Segments
 	d.found.file(Note, "log-silent-end", segments[len(segments)-1].File, NoOffset,
-		fmt.Sprintf("%s nothing for consumers: markers of transactions, or batches that the "+
-			"cleaner has emptied", plural(silent, "offset at the end holds",
-			"offsets at the end hold")),
-		fmt.Sprintf("A group that commits the offset after its last record keeps a lag of %d. One "+
-			"that commits its position has none.", silent))
+		fmt.Sprintf("%s only transaction markers or batches emptied by compaction",
+			plural(silent, "offset at the end holds",
+				"offsets at the end hold")),
+		fmt.Sprintf("A group that commits the last record's offset + 1 shows a constant lag "+
+			"of %d. Commit the consumer's position to avoid this.", silent))
 }
 
 // intact tells that no damage hides where the log ends.
@@ -406,10 +417,13 @@ func (d *directory) whereabouts() {
 		return
 	}
 	for _, x := range []struct{ suffix, what, kafka string }{
-		{"-delete", "its topic was deleted", "The directory goes after file.delete.delay.ms."},
-		{"-future", "it is being copied to another log directory",
-			"It takes the place of the current one when it has caught up."},
-		{"-stray", "its partition was not in the cluster's metadata", "Nobody reads it."},
+		{"-delete", "the replica is marked for deletion: its topic was deleted or the " +
+			"partition was reassigned", "The broker deletes the directory after " +
+			"file.delete.delay.ms."},
+		{"-future", "the replica is being moved between log directories",
+			"It replaces the current replica once it has caught up."},
+		{"-stray", "stray replica: the cluster metadata did not assign it to this broker",
+			"The broker does not serve it."},
 	} {
 		if strings.HasSuffix(d.report.Name, x.suffix) {
 			d.found.file(Note, "directory-name", d.report.Name, NoOffset, x.what, x.kafka)
@@ -421,9 +435,10 @@ func (d *directory) whereabouts() {
 	}) {
 		d.found.file(Note, "metadata-missing", d.report.Name, NoOffset,
 			"there is no "+metadataName+" with the topic id",
-			"A KRaft broker takes the directory for a stray one and deletes it (KAFKA-16814). "+
-				"Before one starts with it, put the file back: the lines `version: 0` and "+
-				"`topic_id: ID`, with the id that kafka-topics.sh --describe prints.")
+			"A KRaft broker treats the directory as a stray replica and deletes it "+
+				"(KAFKA-16814). Back it up before starting the broker. If it belongs to the "+
+				"current topic, restore the file with the lines `version: 0` and `topic_id: "+
+				"ID`, using the ID from kafka-topics.sh --describe.")
 	}
 }
 

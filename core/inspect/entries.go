@@ -79,7 +79,7 @@ func (c *check) report(l Level, key, kafka, format string, args ...any) {
 	if c.wrong == wrongMax {
 		c.closed = true
 		c.found.file(Warning, "index-garbage", c.in.f.Name, c.in.at,
-			"too many entries are wrong; the others are not compared", rebuilds)
+			"too many invalid entries; the rest were not checked", rebuilds)
 	}
 }
 
@@ -94,12 +94,13 @@ func (c *check) open() {
 	if c.in.f.Size > math.MaxInt32 {
 		c.closed = true
 		c.found.file(Error, "index-too-large", c.in.f.Name, NoOffset,
-			fmt.Sprintf("%d bytes: not compared, an index has at most %d", c.in.f.Size,
+			fmt.Sprintf("not checked: %d bytes exceeds the maximum index size of %d", c.in.f.Size,
 				math.MaxInt32), "A broker cannot map it into memory.")
 	}
 	if odd := c.in.f.Size % int64(c.in.size); odd != 0 {
 		c.found.file(Warning, "index-size", c.in.f.Name, c.in.f.Size-odd,
-			fmt.Sprintf("%d bytes after the last whole entry of %d", odd, c.in.size), rebuilds)
+			fmt.Sprintf("%d trailing bytes do not form a complete %d-byte entry", odd,
+				c.in.size), rebuilds)
 	}
 }
 
@@ -124,7 +125,7 @@ func (c *check) tail() bool {
 	if c.in.f.Size > c.in.at {
 		c.found.file(Note, "index-preallocated", c.in.f.Name, c.in.at,
 			fmt.Sprintf("%d zero bytes: the file is still preallocated", c.in.f.Size-c.in.at),
-			"A clean shutdown cuts them off; after a crash the index is rebuilt.")
+			"A clean shutdown trims the file; crash recovery rebuilds it.")
 	}
 	return true
 }
@@ -140,10 +141,11 @@ func (c *check) blank() bool {
 
 // What a broker does about a wrong entry.
 const (
-	rebuilds = "After a crash recovery rebuilds the index; after a clean shutdown it is used as " +
-		"it is."
-	misleads = "A fetch that starts from this entry begins at a wrong byte and fails or skips " +
-		"records, until a recovery rebuilds the index."
+	rebuilds = "Crash recovery rebuilds the index. After a clean shutdown the broker uses " +
+		"it unchanged."
+	misleads = "Fetches that use this entry may fail or skip records until recovery " +
+		"rebuilds the index. If the broker is running, the files may have changed during " +
+		"the check: run it again."
 )
 
 // indexCheck compares an offset index with the batches of its log.
@@ -189,7 +191,7 @@ func (c *indexCheck) load() {
 			return
 		}
 		c.report(Warning, "index-order", misleads,
-			"entry (offset %d at %d) does not lie above the one before (offset %d at %d)",
+			"entry (offset %d at %d) is out of order after (offset %d at %d)",
 			c.offset, c.position, c.lastOffset, c.lastPosition)
 	}
 }
@@ -221,8 +223,8 @@ func (c *indexCheck) batch(e *Entry, trusted bool) {
 	if trusted && c.offset != e.LastOffset() {
 		kafka := misleads
 		if c.offset > e.LastOffset() {
-			kafka = "Brokers before 4.0 wrote one entry for a whole append, with its last " +
-				"offset; otherwise it is wrong, and a fetch only reads more than it has to."
+			kafka = "Brokers before 4.0 indexed a multi-batch append by its last offset. " +
+				"Otherwise the entry is wrong, but only makes fetches scan more data."
 		}
 		c.report(Warning, "index-offset", kafka,
 			"entry (offset %d at %d): the batch there ends with offset %d",
@@ -236,7 +238,7 @@ func (c *indexCheck) finish(readTo, size int64, whole bool) {
 	for c.have {
 		if whole || c.position >= size {
 			c.report(Warning, "index-beyond", misleads,
-				"entry (offset %d at %d) points behind the last batch, which ends at %d",
+				"entry (offset %d at %d) points past the last batch, which ends at byte %d",
 				c.offset, c.position, readTo)
 		}
 		c.load()
@@ -281,13 +283,12 @@ func (c *timeCheck) load() {
 			return
 		}
 		c.report(Warning, "time-index-order", wrongTime,
-			"entry (timestamp %d up to offset %d) does not lie above the one before (%d, %d)",
+			"entry (timestamp %d up to offset %d) is out of order after (%d, %d)",
 			c.timestamp, c.offset, c.lastTimestamp, c.lastOffset)
 	}
 }
 
-const wrongTime = "A search by timestamp starts at a wrong place, until a recovery rebuilds the " +
-	"index."
+const wrongTime = "Timestamp lookups may be wrong until recovery rebuilds the index. On a running broker, a concurrent write or an earlier truncation can also cause this finding."
 
 // batch compares the entries up to a batch. Behind one that cannot be trusted neither its offsets
 // nor the running maximum are known.
@@ -320,8 +321,8 @@ func (c *timeCheck) batch(e *Entry, trusted bool) {
 	}
 	if !c.blind && (c.timestamp != c.largest || c.largestAt != c.offset) {
 		c.report(Warning, "time-index-timestamp", wrongTime,
-			"entry (timestamp %d up to offset %d): the largest timestamp so far is %d, of the "+
-				"batch that ends with %d", c.timestamp, c.offset, c.largest, c.largestAt)
+			"entry (timestamp %d up to offset %d): the largest timestamp so far is %d, in "+
+				"the batch ending at offset %d", c.timestamp, c.offset, c.largest, c.largestAt)
 	}
 	c.load()
 }
@@ -330,7 +331,7 @@ func (c *timeCheck) finish(whole bool) {
 	for c.have {
 		if whole {
 			c.report(Warning, "time-index-beyond", wrongTime,
-				"entry (timestamp %d up to offset %d) lies behind the last batch",
+				"entry (timestamp %d up to offset %d) points past the last batch",
 				c.timestamp, c.offset)
 		}
 		c.load()
@@ -343,12 +344,12 @@ func (c *timeCheck) short() {
 	if c.in.f == nil || c.blind || c.closed || c.largest <= c.lastTimestamp {
 		return
 	}
-	last := "it has no entry"
+	last := "the time index is empty"
 	if c.lastTimestamp >= 0 {
-		last = "its last entry is of " + Clock(c.lastTimestamp) + " UTC"
+		last = "the time index ends at " + Clock(c.lastTimestamp) + " UTC"
 	}
 	c.found.file(Warning, "time-index-short", c.in.f.Name, c.in.f.Size,
-		fmt.Sprintf("%s, and the newest record of this closed segment is of %s UTC", last,
-			Clock(c.largest)), "A broker takes the last entry for the age of the segment, in "+
-			"retention and in compaction, until a recovery rebuilds the index.")
+		fmt.Sprintf("%s, but the largest timestamp in this rolled segment is %s UTC", last,
+			Clock(c.largest)), "Retention and compaction take the segment's age from the "+
+			"last entry until recovery rebuilds the index.")
 }

@@ -22,7 +22,7 @@ type File struct {
 }
 
 // ErrGone is what Data answers when the file was deleted meanwhile.
-var ErrGone = errors.New("it was deleted while the directory was read")
+var ErrGone = errors.New("the file was deleted while the directory was being read")
 
 // gone tells that the file went away after the directory was listed.
 func (f *File) gone() bool {
@@ -219,4 +219,4 @@ func (w *window) more() error {
 	return err
 }
 
-var errShort = errors.New("the file ends before its size")
+var errShort = errors.New("the file is shorter than its reported size")

@@ -42,7 +42,7 @@ func TestHolesAreNoDamage(t *testing.T) {
 	r := inspected(files...)
 	f := finding(t, r, "log-holes")
 	require.Equal(t, inspect.Note, f.Level)
-	require.Contains(t, f.What, "1 offset is missing in 1 place, the first 1..1")
+	require.Contains(t, f.What, "1 offset is missing in 1 place; the first gap is 1..1")
 	require.True(t, r.Healthy())
 }
 
@@ -85,11 +85,12 @@ func TestOpenTransactionsAreTold(t *testing.T) {
 	}
 	f := finding(t, open(20*60_000), "txn-open")
 	require.Equal(t, inspect.Note, f.Level)
-	require.Contains(t, f.What, "1 transaction is open, the oldest of producer 7 from offset 0 on")
+	require.Contains(t, f.What, "1 transaction is open; the oldest belongs to producer 7 "+
+		"and starts at offset 0")
 	f = finding(t, open(20*60_000+1), "txn-hanging")
 	require.Equal(t, inspect.Warning, f.Level)
-	require.Contains(t, f.What, "20 minutes younger")
-	require.Contains(t, f.Kafka, "stop at 0")
+	require.Contains(t, f.What, "20 minutes older")
+	require.Contains(t, f.Kafka, "stop at offset 0")
 }
 
 // TestOffsetsThatComeAgain are told once, where they begin.
@@ -138,6 +139,6 @@ func TestAShortTimeIndexIsTold(t *testing.T) {
 	whole[2] = file(base0+".timeindex", nil)
 	f := finding(t, inspected(whole...), "time-index-short")
 	require.Equal(t, inspect.Warning, f.Level)
-	require.Contains(t, f.What, "it has no entry, and the newest record of this closed segment is "+
-		"of 2023-11-14 22:14:20.000 UTC")
+	require.Contains(t, f.What, "the time index is empty, but the largest timestamp in this "+
+		"rolled segment is 2023-11-14 22:14:20.000 UTC")
 }

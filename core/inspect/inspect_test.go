@@ -214,8 +214,8 @@ func TestText(t *testing.T) {
 	text := strings.Join(r.Lines(3), "\n")
 	for _, want := range []string{
 		"1 error, 1 note:", "00000000000000000022.log, byte 483",
-		"A batch begins that declares 2147483659 bytes, 463 are left.",
-		"it cuts 00000000000000000022.log at byte 483",
+		"its header declares 2147483659 bytes, but only 463 remain.",
+		"it truncates 00000000000000000022.log at byte 483",
 		"the log end offset is 28, 14 offsets are lost.",
 		"2023-11-14 22:13:20.031", "… and 2 more",
 	} {

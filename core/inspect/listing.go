@@ -139,7 +139,7 @@ func (l *lister) records(e *Entry) error {
 	case more > 0:
 		return l.line(fmt.Sprintf("              … %s more", group(more)))
 	case shown == 0 && l.o.Offset != NoOffset:
-		return l.line(fmt.Sprintf("              no record has offset %d (any more)", l.o.Offset))
+		return l.line(fmt.Sprintf("              no record at offset %d", l.o.Offset))
 	}
 	return nil
 }
@@ -158,7 +158,7 @@ func (l *lister) recordLine(e *Entry, r *record.Record, most int) string {
 	} else if l.own != nil {
 		line, err := l.own.Line(r.Key, r.Value)
 		if err != nil {
-			line = text + " (not read: " + err.Error() + ")"
+			line = text + " (not decoded: " + err.Error() + ")"
 		}
 		text = shorten(line, ownFactor*most)
 	}

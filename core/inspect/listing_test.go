@@ -41,7 +41,8 @@ func TestRecordsAreListed(t *testing.T) {
 		inspect.ListOptions{Records: true, Offset: inspect.NoOffset})
 	require.True(t, found)
 	for _, want := range []string{
-		"0        106  none          3       0  2023-11-14 22:13:20.000  0..2 logappend crc=f025cdfe",
+		"0        106  none          3       0  2023-11-14 22:13:20.000  0..2 logappend " +
+			"crc=f025cdfe",
 		"1  2023-11-14 22:13:20.000  `k` = null  headers `a`=null `b`=``",
 		"2  2023-11-14 22:13:20.000  null = `x`  headers ``=null ``=``",
 		"7  2023-11-14 22:13:20.002  `k` = `v`  headers `dup`=`1` `dup`=`2` `é`=\"\\xff\"",
@@ -70,7 +71,7 @@ func TestOneOffset(t *testing.T) {
 	require.Empty(t, lines)
 	lines, found = listing(t, "compacted-0", base0+".log", inspect.ListOptions{Offset: 8})
 	require.True(t, found)
-	require.Equal(t, "no record has offset 8 (any more)", lines[2])
+	require.Equal(t, "no record at offset 8", lines[2])
 }
 
 // TestLongValuesAreCut, and a batch that is not read says so in the place of its records.
@@ -133,6 +134,6 @@ func TestRecordsOfKafkasOwnTopics(t *testing.T) {
 	}
 	own := list("__consumer_offsets")
 	require.Contains(t, own, `OffsetCommit group="g" topic="t" partition=1 = null`)
-	require.Contains(t, own, "`k` = `v` (not read: it ends too early)")
+	require.Contains(t, own, "`k` = `v` (not decoded: it ends too early)")
 	require.NotContains(t, list("orders"), "OffsetCommit")
 }

@@ -30,10 +30,10 @@ func (d *directory) readMetadata(f *File) {
 		what := fmt.Sprintf(format, args...)
 		d.loadFails = "IOException: " + what
 		d.found.file(Error, "metadata", f.Name, int64(at), what,
-			"The load fails with an IOException, and the log directory goes offline.")
+			"The log fails to load with an IOException, and the log directory goes offline.")
 	}
 	lines := strings.SplitAfter(string(p), "\n")
-	if lines[0] != "version: 0\n" {
+	if lines[0] != "version: 0\n" && lines[0] != "version: 0\r\n" {
 		bad(0, "the first line is %.40q, not \"version: 0\"", lines[0])
 		return
 	}
@@ -41,7 +41,7 @@ func (d *directory) readMetadata(f *File) {
 	if len(lines) > 1 {
 		second = lines[1]
 	}
-	text, ok := strings.CutPrefix(strings.TrimSuffix(second, "\n"), "topic_id: ")
+	text, ok := strings.CutPrefix(strings.TrimRight(second, "\r\n"), "topic_id: ")
 	if !ok {
 		bad(len(lines[0]), "the second line is %.60q, not a topic_id", second)
 		return

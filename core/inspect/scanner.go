@@ -126,7 +126,8 @@ func (s *scanner) check(e *Entry) error {
 	size := e.Size()
 	e.Stored = int64(size - record.HeaderSize)
 	if size > batchMax {
-		e.Unread = fmt.Sprintf("the batch of %d bytes is checked by its CRC only", size)
+		e.Unread = fmt.Sprintf("the batch is too large to decode (%d bytes); only its CRC "+
+			"was checked", size)
 		return s.checkLarge(e, size)
 	}
 	p, err := s.w.at(s.pos, size)
@@ -162,7 +163,7 @@ func (s *scanner) checkLarge(e *Entry, size int) error {
 // records decodes all records and looks at their offsets.
 func (s *scanner) records(e *Entry, b record.Batch) error {
 	if s.budget < 0 && e.Codec() != record.None {
-		e.Unread = "the file decodes to too many bytes"
+		e.Unread = "the file exceeds Highwater's decompression limit"
 		return nil
 	}
 	last, end, control := e.BaseOffset-1, e.LastOffset(), e.Control()

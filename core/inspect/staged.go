@@ -29,19 +29,22 @@ func (d *directory) readStaged() {
 		switch {
 		case n.stage == stageCleaned:
 			d.found.file(Warning, "cleaned-left", f.Name, NoOffset,
-				"output of a cleaner that did not finish", "The next load deletes it.")
+				"temporary output of a compaction that is still running or was "+
+					"interrupted", "If it is left over, the broker deletes it at the next "+
+					"startup.")
 		case n.base >= unfinished:
 			d.found.file(Warning, "swap-rolled-back", f.Name, NoOffset,
-				fmt.Sprintf("not all .cleaned files had become .swap: %s is left",
+				fmt.Sprintf("the rename from .cleaned to .swap is incomplete: %s remains",
 					prefix(unfinished)+".*.cleaned"),
-				"The next load deletes it: the cleaning is rolled back.")
+				"At the next startup the broker deletes it, rolling back the compaction.")
 		case n.kind == KindLog:
 			s := d.stagedLog(f, n.base)
 			d.swaps = append(d.swaps, swap{s, n.base, s.readNext()})
 			from, to = min(from, n.base), max(to, s.readNext())
 		default:
 			d.found.file(Warning, "swap-left", f.Name, NoOffset,
-				"an index that was not yet renamed", "The next load renames it.")
+				"a compacted index that has not been renamed yet", "The broker renames it "+
+					"at the next startup.")
 		}
 	}
 	if len(d.swaps) > 0 {
@@ -78,9 +81,10 @@ func (d *directory) replaced(from, to int64) {
 	}
 	for _, s := range d.swaps {
 		d.found.file(Warning, "swap-left", s.segment.File, NoOffset,
-			"a complete segment that waits to be swapped in",
-			fmt.Sprintf("The next load deletes every file whose name lies in %d..%d (%s, with "+
-				"indexes and snapshots) and renames it: the cleaning is finished.", from, to-1,
+			"a compacted segment that has not been swapped in yet",
+			fmt.Sprintf("At the next startup the broker completes the swap: it deletes the "+
+				"segments with base offsets %d..%d (%s, with indexes and snapshots) and "+
+				"renames this file.", from, to-1,
 				strings.Join(gone, ", ")))
 	}
 }

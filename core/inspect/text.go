@@ -66,7 +66,7 @@ func (r *Report) summary() []string {
 	if len(r.Segments) == 0 {
 		return r.facts(t, []string{Visible(r.Name) + ":"})
 	}
-	text := fmt.Sprintf("%s: %s in %s of log, %s with %s", r.Name,
+	text := fmt.Sprintf("%s: %s, %s, %s with %s", r.Name,
 		plural(int64(len(r.Segments)), "segment", "segments"), plural(t.Size, "byte", "bytes"),
 		plural(t.Batches, "batch", "batches"), plural(t.Records, "record", "records"))
 	if t.First != NoOffset {
@@ -114,14 +114,14 @@ func (r *Report) kinds(t Segment) []string {
 		{t.Control, "control batch", "control batches"},
 		{t.Empty, "without records", "without records"},
 		{t.Horizons, "with a delete horizon", "with a delete horizon"},
-		{t.Unread, "not looked into", "not looked into"},
+		{t.Unread, "not decoded", "not decoded"},
 	} {
 		if x.n > 0 {
 			parts = append(parts, plural(x.n, x.one, x.many))
 		}
 	}
 	if len(parts) > 0 {
-		out = append(out, fold("", "Of the batches: "+strings.Join(parts, ", ")+".")...)
+		out = append(out, fold("", "Batches: "+strings.Join(parts, ", ")+".")...)
 	}
 	if r.Holes.Places > 0 && r.Compacted {
 		out = append(out, fold("", fmt.Sprintf("The log was compacted: %s missing in %s.",
@@ -136,7 +136,7 @@ func (r *Report) kinds(t Segment) []string {
 // findingLines lists what is wrong, the worst first.
 func (r *Report) findingLines(limit int) []string {
 	if len(r.Findings) == 0 {
-		return []string{"Nothing is wrong with it."}
+		return []string{"No problems found."}
 	}
 	var counts [Error + 1]int64
 	for _, f := range r.Findings {
@@ -154,7 +154,7 @@ func (r *Report) findingLines(limit int) []string {
 	}
 	out := []string{strings.Join(parts, ", ") + ":"}
 	if r.Healthy() {
-		out[0] = "Nothing is wrong with it; " + out[0]
+		out[0] = "No problems found; " + out[0]
 	}
 	n := 0
 	for level := Error + 1; level > Note; level-- {
@@ -209,17 +209,17 @@ func (r *Report) outcomeLines() []string {
 
 func (o *Outcome) words() string {
 	if o.Fails != "" {
-		return "the load of the log fails with " + sentence(o.Fails)
+		return "the log fails to load with " + sentence(o.Fails)
 	}
 	text := ""
 	switch {
 	case o.Dropped:
-		text = "the log ends below its start, so all segments are dropped; "
+		text = "the log ends before the log start offset, so all segments are deleted; "
 	case o.Split != "":
 		text = "it splits " + o.Split + ", whose offsets seem to overflow; "
 	}
 	for _, c := range o.Cuts {
-		text += fmt.Sprintf("it cuts %s at byte %s (%s)", c.File, group(c.At),
+		text += fmt.Sprintf("it truncates %s at byte %s (%s)", c.File, group(c.At),
 			strings.TrimSuffix(c.Why, "."))
 		text += "; "
 	}
@@ -245,7 +245,7 @@ func listed(names []string, few int) string {
 func (r *Report) segmentLines(limit int) []string {
 	t := table{head: []string{
 		"base", ">bytes", "offsets", ">batches", ">records", "largest timestamp", ">index",
-		">time", ">txn", "reads to",
+		">time", ">txn", "readable to",
 	}}
 	all := append(r.Segments[:len(r.Segments):len(r.Segments)], r.Staged...)
 	skipped := int64(0)
@@ -283,7 +283,7 @@ func (s *Segment) cells() []string {
 	if result != "end" {
 		result = fmt.Sprintf("byte %d: %s", s.Stop, clip(result, 40))
 		if s.Beyond > 0 {
-			result += fmt.Sprintf("; %d whole batches follow", s.Beyond)
+			result += fmt.Sprintf("; %d intact batches follow", s.Beyond)
 		}
 	}
 	name := strconv.FormatInt(s.Base, 10)

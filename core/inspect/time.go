@@ -25,16 +25,18 @@ func (d *directory) oddTimes() {
 		case s.MaxTimestamp > microsAbove:
 			d.found.file(Warning, "time-far-ahead", s.File, NoOffset,
 				what+": a producer may have written microseconds",
-				"Until then retention.ms removes neither this segment nor any later one. "+
-					"kafka-delete-records.sh does, and message.timestamp.after.max.ms refuses "+
-					"such records.")
+				"Until then, retention.ms deletes neither this segment nor later ones. "+
+					"Check the producer's clock and units, and set "+
+					"message.timestamp.after.max.ms to reject such records. To free space, "+
+					"back up the partition first: kafka-delete-records.sh deletes all "+
+					"records below an offset on every replica, valid ones included.")
 			return
 		case s.MaxTimestamp > 0 && s.MaxTimestamp < secondsBelow:
 			d.found.file(Warning, "time-far-back", s.File, NoOffset,
 				what+": a producer may have written seconds",
-				"With cleanup.policy=delete the next check of retention.ms removes it. The "+
-					"producer has to send milliseconds, or the topic needs "+
-					"message.timestamp.type=LogAppendTime.")
+				"With cleanup.policy=delete, the next retention check deletes the segment; "+
+					"back it up if you need it. Check the producer's clock and units, or "+
+					"set message.timestamp.type=LogAppendTime.")
 			return
 		}
 	}
@@ -64,10 +66,10 @@ func (d *directory) openTransactions() {
 	level, key, age := Note, "txn-open", ""
 	if silent := newest - oldest.LastTimestamp; oldest.LastTimestamp >= 0 && silent > lateAfterMs {
 		level, key = Warning, "txn-hanging"
-		age = fmt.Sprintf(", and the newest record is %d minutes younger than its last one",
+		age = fmt.Sprintf("; its last write is %d minutes older than the newest record",
 			silent/60_000)
 		if hours := silent / 3_600_000; hours >= 2 {
-			age = fmt.Sprintf(", and the newest record is %d hours younger than its last one",
+			age = fmt.Sprintf("; its last write is %d hours older than the newest record",
 				hours)
 		}
 	}
@@ -77,7 +79,7 @@ func (d *directory) openTransactions() {
 		segments[len(segments)-1].File,
 		NoOffset,
 		fmt.Sprintf(
-			"%s open, the oldest of producer %d from offset %d on%s",
+			"%s open; the oldest belongs to producer %d and starts at offset %d%s",
 			plural(
 				int64(open),
 				"transaction is",
@@ -88,8 +90,12 @@ func (d *directory) openTransactions() {
 			age,
 		),
 		fmt.Sprintf(
-			"Readers of committed records and the cleaner stop at %d. kafka-transactions.sh "+
-				"find-hanging names such transactions, abort ends them.",
+			"Compaction and read_committed consumers stop at offset %d. The transaction may "+
+				"be running or hanging, or this replica may have missed its marker. Run "+
+				"kafka-transactions.sh find-hanging with this broker's --broker-id, and "+
+				"highwater compare against another replica. Back up the partition before an "+
+				"abort: it discards the transaction's records, and works only if the "+
+				"transaction is open on the leader.",
 			oldest.OpenFirst,
 		),
 	)

@@ -143,8 +143,7 @@ func newTxnCheck(f *File, base int64, found *findings) *txnCheck {
 	return c
 }
 
-const wrongAborted = "A consumer with read_committed gets a wrong list of aborted transactions: " +
-	"it may see aborted records or miss committed ones, until a recovery rebuilds the index."
+const wrongAborted = "Consumers with read_committed may see aborted records or miss committed ones until recovery rebuilds the index."
 
 func (c *txnCheck) load() {
 	c.have = false
@@ -158,11 +157,11 @@ func (c *txnCheck) load() {
 		if version > 0 && c.fails == "" {
 			c.fails = fmt.Sprintf("KafkaException: Unexpected aborted transaction version %d, "+
 				"current version is 0", version)
-			c.report(Error, "txn-index-version", "The load of the log fails.", "entry of version "+
-				"%d, 0 is known", version)
+			c.report(Error, "txn-index-version", "The broker fails to load the log.",
+				"entry has version %d, expected 0", version)
 		} else if version != 0 {
 			c.report(Warning, "txn-index-version", "A broker reads it as version 0.",
-				"entry of version %d, 0 is known", version)
+				"entry has version %d, expected 0", version)
 		}
 		if c.last > c.lastMarker {
 			c.lastMarker = c.last
@@ -170,7 +169,7 @@ func (c *txnCheck) load() {
 			return
 		}
 		c.report(Warning, "txn-index-order", wrongAborted,
-			"entry of producer %d, %d..%d, does not end above the one before (%d)",
+			"entry of producer %d, %d..%d, is out of order: the previous one ends at %d",
 			c.pid, c.first, c.last, c.lastMarker)
 	}
 }
@@ -196,7 +195,7 @@ func (c *txnCheck) abort(e *Entry, x ended, known, holes bool) {
 			c.found.add(Finding{
 				Level: Error, Key: "txn-index-missing", File: c.name(), Position: NoOffset,
 				First: x.first, Last: e.BaseOffset,
-				What:  "no entry for the transaction that the ABORT marker ends",
+				What:  "the aborted transaction has no index entry",
 				Kafka: wrongAborted,
 			})
 		}
@@ -205,7 +204,7 @@ func (c *txnCheck) abort(e *Entry, x ended, known, holes bool) {
 	defer c.load()
 	if c.pid != e.ProducerID {
 		c.report(Warning, "txn-index-producer", wrongAborted,
-			"entry of producer %d, %d..%d: the marker at %d is of producer %d",
+			"entry of producer %d, %d..%d: the marker at %d belongs to producer %d",
 			c.pid, c.first, c.last, c.last, e.ProducerID)
 		return
 	}
@@ -214,8 +213,8 @@ func (c *txnCheck) abort(e *Entry, x ended, known, holes bool) {
 	}
 	c.compareFirst(x, holes)
 	if c.stable != x.stable && (!holes || c.stable > x.stable) {
-		c.report(Note, "txn-index-stable", "A follower may have computed another one; a search "+
-			"for aborted transactions stops at the first entry whose offset reaches its end.",
+		c.report(Note, "txn-index-stable", "A follower can compute a different value. The "+
+			"broker uses it to decide where to stop searching for aborted transactions.",
 			"entry of producer %d, %d..%d: last stable offset %d, a leader computes %d",
 			c.pid, c.first, c.last, c.stable, x.stable)
 	}

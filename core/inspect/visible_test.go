@@ -26,7 +26,7 @@ func TestVisible(t *testing.T) {
 
 // TestNothingFromAFileSteersATerminal: names, keys, values and headers are shown, not obeyed.
 func TestNothingFromAFileSteersATerminal(t *testing.T) {
-	const evil = "\u009b31m\x1b]0;owned\a\u202e\nNothing is wrong with it.\n"
+	const evil = "\u009b31m\x1b]0;owned\a\u202e\nNo problems found.\n"
 	log := file("00000000000000000000.log", plainBatch(record.Record{Key: []byte(evil),
 		Value:   []byte("\u202egnp.evil"),
 		Headers: []record.RecordHeader{{Key: []byte(evil), Value: []byte("\u009b")}}}))

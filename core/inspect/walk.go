@@ -89,9 +89,10 @@ func (w *walker) segment(p *parts) Segment {
 	if s.Size > math.MaxInt32 {
 		s.loadFails = fmt.Sprintf("KafkaException: The size of segment %s (%d) is larger than the "+
 			"maximum allowed segment size of %d", s.File, s.Size, math.MaxInt32)
-		w.found.file(Error, "log-too-large", s.File, NoOffset, fmt.Sprintf("%d bytes, and a "+
-			"segment has at most %d; what lies behind is not read", s.Size, math.MaxInt32),
-			"The load of the log fails.")
+		w.found.file(Error, "log-too-large", s.File, NoOffset, fmt.Sprintf("%d bytes "+
+			"exceeds the maximum segment size of %d; the excess was not read", s.Size,
+			math.MaxInt32),
+			"The broker fails to load the log.")
 	}
 	return s
 }
@@ -144,20 +145,19 @@ func (w *walker) damage(s *Segment, p *parts, e *Entry, crcBad bool) {
 	f := Finding{
 		Level: Error, Key: "log-records", File: s.File, Position: e.Err.Position,
 		First: e.BaseOffset, Last: e.LastOffset(), What: e.Err.Plain(),
-		Kafka: "The CRC is right, so recovery and replication pass it on; every consumer that " +
-			"reads this batch gets the exception and stays there, and the cleaner gives the " +
-			"partition up.",
+		Kafka: "The CRC is valid, so recovery and replication accept the batch. Consumers " +
+			"fail on it, and the cleaner marks the partition uncleanable.",
 	}
 	if e.Err.Decoded >= 0 {
 		f.What += fmt.Sprintf(" (byte %d of the decompressed records)", e.Err.Decoded)
 	}
 	if crcBad {
 		f.Key = "log-crc"
-		f.Kafka = "Recovery after a crash cuts the segment at this batch and deletes every later " +
-			"segment. Without a crash nobody checks: consumers and followers get the exception " +
-			"when they come here."
+		f.Kafka = "Consumers and followers fail when they reach this batch. Crash recovery " +
+			"truncates the segment here and deletes all later segments, so back up the " +
+			"directory before a restart."
 		if e.Magic < record.Magic {
-			f.What += fmt.Sprintf(" (magic %d: read as a message of an old format)", e.Magic)
+			f.What += fmt.Sprintf(" (magic %d: parsed as a legacy message)", e.Magic)
 		}
 	}
 	w.found.add(f)
@@ -185,16 +185,17 @@ func (w *walker) end(s *Segment, p *parts, at int64, stop end) {
 		f.Key = "log-tail"
 		f.What = fmt.Sprintf("%d bytes are left, too few for a header", stop.tail)
 		if stop.seen {
-			f.What = fmt.Sprintf("a batch begins that declares %d bytes, %d are left",
+			f.What = fmt.Sprintf("incomplete batch: its header declares %d bytes, but only "+
+				"%d remain",
 				stop.header.Size(), stop.tail)
 			f.First = stop.header.BaseOffset
 		}
-		f.Kafka = "Readers ignore the tail. Recovery after a crash cuts it off and deletes every " +
-			"later segment."
+		f.Kafka = "Fetches ignore the incomplete batch. Crash recovery truncates it and " +
+			"deletes all later segments, so back up the directory before a restart."
 		if p.nextBase == NoOffset {
 			f.Level = Warning
-			f.Kafka = "Readers ignore the tail, and recovery after a crash cuts it off. A copy " +
-				"that was made while the broker wrote ends like this, too."
+			f.Kafka = "Fetches ignore the incomplete batch, and crash recovery truncates " +
+				"it. This also happens when a file is read or copied during a write."
 		}
 		s.recovery.stop(fmt.Sprintf("ignored tail of %d bytes", stop.tail))
 		w.stopped(s, p, f, fmt.Sprintf("ignored tail of %d bytes", stop.tail))
@@ -221,16 +222,15 @@ func (w *walker) sizeError(s *Segment, p *parts, at int64, stop end) {
 	f := Finding{
 		Level: Error, Key: "log-size", File: s.File, Position: stop.err.Position,
 		First: stop.header.BaseOffset, Last: NoOffset, What: text.Plain(),
-		Kafka: "No reader gets past these bytes. Recovery after a crash cuts here and deletes " +
-			"every later segment; after a clean shutdown the load of the log fails if this is " +
-			"its last segment.",
+		Kafka: "Fetches cannot get past this point. Crash recovery truncates here and " +
+			"deletes all later segments. After a clean shutdown, the log fails to load if " +
+			"this is its last segment. Back up the directory before a restart.",
 	}
 	if lastNonZero(p.log, at) < 0 {
 		f.Level, f.Key, f.Position, f.First = Warning, "log-zero-tail", at, NoOffset
-		f.What = fmt.Sprintf("%d zero bytes to the end, as preallocate=true leaves them; a "+
-			"reader gets %s", stop.tail, text.Plain())
-		f.Kafka = "Recovery after a crash cuts them off. With a clean shutdown marker the load " +
-			"of the log fails."
+		f.What = fmt.Sprintf("%d trailing zero bytes, typical of preallocate=true; reading "+
+			"them fails with %s", stop.tail, text.Plain())
+		f.Kafka = "Crash recovery truncates them. After a clean shutdown, the log fails to load."
 	}
 	s.recovery.stop(text.Plain())
 	w.stopped(s, p, f, text.Plain())
@@ -244,11 +244,11 @@ func (w *walker) missingIndexes(s *Segment) {
 	if !s.HasIndex {
 		w.found.file(Warning, "index-missing", s.File, NoOffset,
 			"its offset index is missing",
-			"The segment is recovered when the log is loaded, even after a clean shutdown: all "+
-				"batches are checked and the indexes are built anew.")
+			"At startup the broker recovers the segment, even after a clean shutdown: it "+
+				"validates all batches and rebuilds the indexes.")
 	}
 	if !s.HasTimeIndex {
 		w.found.file(Warning, "time-index-missing", s.File, NoOffset,
-			"its time index is missing", "It is built anew when the log is loaded.")
+			"its time index is missing", "The broker rebuilds it at startup.")
 	}
 }

@@ -149,7 +149,8 @@ func parseEpochs(data []byte) (EpochCache, error) {
 	bad := func(text string) (EpochCache, error) {
 		return EpochCache{}, loadError(ErrorIO, EpochCheckpointFile, position, text)
 	}
-	for line := range strings.SplitSeq(strings.TrimSuffix(string(data), "\n"), "\n") {
+	for stored := range strings.SplitSeq(strings.TrimSuffix(string(data), "\n"), "\n") {
+		line := strings.TrimSuffix(stored, "\r")
 		ok := true
 		switch lines {
 		case 0:
@@ -158,7 +159,7 @@ func parseEpochs(data []byte) (EpochCache, error) {
 				return bad("Unrecognised version: " + strconv.Itoa(version) +
 					", expected version: 0")
 			}
-			countAt = int64(len(line)) + 1
+			countAt = int64(len(stored)) + 1
 		case 1:
 			count, ok = parseCount(line)
 			ok = ok && count >= 0
@@ -170,7 +171,7 @@ func parseEpochs(data []byte) (EpochCache, error) {
 		if !ok {
 			return bad("Malformed line in checkpoint file: " + clipText(line))
 		}
-		position += int64(len(line) + 1)
+		position += int64(len(stored) + 1)
 		lines++
 	}
 	if found := max(lines-2, 0); found != count {

@@ -130,7 +130,8 @@ func encodeMetadata(id [16]byte) []byte {
 // parseMetadata reads partition.metadata.
 func parseMetadata(data []byte) (id [16]byte, err error) {
 	position := int64(0)
-	for line := range strings.SplitSeq(strings.TrimSuffix(string(data), "\n"), "\n") {
+	for stored := range strings.SplitSeq(strings.TrimSuffix(string(data), "\n"), "\n") {
+		line := strings.TrimSuffix(stored, "\r")
 		key, value, _ := strings.Cut(line, ": ")
 		switch {
 		case key == "version" && value == "0":
@@ -145,7 +146,7 @@ func parseMetadata(data []byte) (id [16]byte, err error) {
 			return id, loadError(ErrorIO, PartitionMetadataFile, position,
 				"Malformed line: "+clipText(line))
 		}
-		position += int64(len(line)) + 1
+		position += int64(len(stored)) + 1
 	}
 	return id, nil
 }

@@ -9,11 +9,11 @@ const (
 	lookSettings = "kafka-configs.sh --bootstrap-server HOST:9092 --describe --all " +
 		"--topic {topic=TOPIC}"
 	lookProducers = "kafka-transactions.sh --bootstrap-server HOST:9092 describe-producers " +
-		"--topic {topic=TOPIC} --partition {partition=0}"
+		"--topic {topic=TOPIC} --partition {partition=PARTITION}"
 	lookTransaction = "kafka-transactions.sh --bootstrap-server HOST:9092 describe " +
 		"--transactional-id {id=ID}"
 	lookHanging = "kafka-transactions.sh --bootstrap-server HOST:9092 find-hanging " +
-		"--broker-id {node=1}"
+		"--broker-id {node=BROKER_ID}"
 	lookOffsets = "kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic {topic=TOPIC}"
 	lookGroup   = "kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP"
 	lookQuorum  = "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status"

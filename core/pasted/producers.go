@@ -195,7 +195,7 @@ wait 3s`,
 			"Topic {topic} not present in metadata after {ms} ms",
 			"of topic {topic} with partition count*not present in metadata",
 		},
-		Causes: []string{"topic-missing", "not-allowed", "wrong-address"},
+		Causes: []string{"topic-missing", "not-allowed", "wrong-address", "broker-down"},
 		Look:   lookTopic,
 	},
 	{

@@ -44,24 +44,47 @@ func ReadBeside(dir string, texts map[string]string) (Beside, error) {
 // begins with the line. A file that is not one of Kafka's is one, as it is for a broker.
 func Lookup(text, dir string) (offset int64, known bool, err error) {
 	topic, partition, ok := TopicPartition(dir)
-	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
-	if lines[0] != "0" || len(lines) < 2 {
-		return 0, false, errors.New("1: want version 0")
+	lines := checkpointLines(text)
+	if len(lines) > 0 && lines[0] != "0" {
+		return 0, false, errors.New("1: expected checkpoint version 0")
+	}
+	if len(lines) < 2 { // a broker creates its checkpoint files empty
+		return 0, false, nil
+	}
+	if count, err := strconv.Atoi(lines[1]); err != nil || count != len(lines)-2 {
+		return 0, false, fmt.Errorf("2: the entry count is %.20q, but the file has %d", lines[1],
+			len(lines)-2)
 	}
 	for i, line := range lines[2:] {
 		words := strings.Fields(line)
 		if len(words) != 3 {
-			return 0, false, fmt.Errorf("%d: want TOPIC PARTITION OFFSET", i+3)
+			return 0, false, fmt.Errorf("%d: expected TOPIC PARTITION OFFSET", i+3)
 		}
 		if !ok || words[0] != topic || words[1] != strconv.Itoa(partition) {
 			continue
 		}
 		if offset, err = strconv.ParseInt(words[2], 10, 64); err != nil || offset < 0 {
-			return 0, false, fmt.Errorf("%d: %s is no offset", i+3, words[2])
+			return 0, false, fmt.Errorf("%d: %q is not a valid offset", i+3, words[2])
 		}
 		return offset, true, nil
 	}
 	return 0, false, nil
+}
+
+// checkpointLines splits a checkpoint file into trimmed lines. Checkpoints are ASCII, so UTF-16
+// only adds zero bytes. A browser passes its byte order mark on as two replacement characters.
+func checkpointLines(text string) []string {
+	for _, mark := range []string{"\xff\xfe", "\xfe\xff", "\ufffd\ufffd"} {
+		if rest, ok := strings.CutPrefix(text, mark); ok {
+			text = strings.ReplaceAll(rest, "\x00", "")
+		}
+	}
+	text = strings.TrimSpace(strings.TrimPrefix(text, "\ufeff"))
+	var lines []string
+	for line := range strings.Lines(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)) {
+		lines = append(lines, strings.TrimSpace(line))
+	}
+	return lines
 }
 
 // TopicPartition splits the name of a partition's directory.

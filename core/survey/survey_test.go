@@ -220,7 +220,7 @@ func TestReadBeside(t *testing.T) {
 	b, err := survey.ReadBeside("a-b-0", texts)
 	require.NoError(t, err)
 	assert.Equal(t, survey.Beside{Clean: 5, HW: -1, Start: -1}, b)
-	for _, wrong := range []string{"", "1\n0\n", "0\n1\na-b 0\n", "0\n1\na-b 0 -3\n"} {
+	for _, wrong := range []string{"0\n1\n", "1\n0\n", "0\n1\na-b 0\n", "0\n1\na-b 0 -3\n"} {
 		texts[survey.CleanerCheckpoint] = wrong
 		_, err = survey.ReadBeside("a-b-0", texts)
 		assert.ErrorContains(t, err, survey.CleanerCheckpoint+":")

@@ -93,7 +93,7 @@ func TestOwnFiles(t *testing.T) {
 	t.Logf("the first picture came after %v", time.Since(begun))
 	p.read()
 	assert.Contains(t, eval[string](p, drawn), "00000000000000000012.log")
-	assert.Contains(t, eval[string](p, drawn), "The transaction of producer 1 has been open")
+	assert.Contains(t, eval[string](p, drawn), "Producer 1 has an open transaction")
 
 	p.touch("00000000000000000012.log")
 	p.await("its batches", drawn+`.includes("ABORT") || `+drawn+`.includes("COMMIT")`)
@@ -101,13 +101,13 @@ func TestOwnFiles(t *testing.T) {
 	p.await("its bytes", drawn+`.includes("partitionLeaderEpoch")`)
 	p.look("files-batch")
 	p.press(kb.ArrowRight)
-	p.await("the meaning of a field", said+`.includes("the CRC does not cover these bytes")`)
+	p.await("the meaning of a field", said+`.includes("the CRC does not cover it")`)
 
 	p.press(kb.Escape)
 	p.press(kb.Escape)
 	p.press(kb.Escape)
-	p.touch("Cleaner")
-	p.await("the plan of a pass", said+`.includes("With these settings")`)
+	p.touch("Compaction")
+	p.await("the plan of a pass", said+`.includes("Assumed settings")`)
 	p.look("files-clean")
 	p.do(`{
 		const make = URL.createObjectURL;
@@ -124,8 +124,8 @@ func TestOwnFiles(t *testing.T) {
 	require.NoError(t, err)
 	_, err = result.Open("transactional-0/00000000000000000000.log")
 	require.NoError(t, err)
-	p.touch("Why not clean?")
-	p.await("the checklist", said+`.includes("Why is it not compacted?")`)
+	p.touch("Blockers")
+	p.await("the checklist", said+`.includes("What blocks compaction?")`)
 	p.look("files-why")
 
 	p.do(`document.getElementById("ask").value = "offset=23";
@@ -147,7 +147,7 @@ func TestOwnDamagedFiles(t *testing.T) {
 		p.read()
 		text := eval[string](p, said)
 		assert.NotContains(t, text, "finding.", e.Name())
-		assert.Contains(t, text, "После аварии", e.Name())
+		assert.Contains(t, text, "После сбоя", e.Name())
 		if strings.Contains(e.Name(), "crc") {
 			p.look("files-" + e.Name())
 		}
@@ -172,8 +172,8 @@ func TestWholeLogDirectory(t *testing.T) {
 		document.getElementById("which").dispatchEvent(new Event("change"))`)
 	p.await("the second partition", drawn+`.includes("transactional-0")`)
 	p.read()
-	p.touch("Why not clean?")
-	p.await("the checklist", said+`.includes("Why is it not compacted?")`)
+	p.touch("Blockers")
+	p.await("the checklist", said+`.includes("What blocks compaction?")`)
 	assert.NotContains(t, eval[string](p, said), "counts as dirty")
 }
 
@@ -205,7 +205,7 @@ func TestTenGigabytes(t *testing.T) {
 	p.touch("Stop")
 	p.read()
 	p.press(kb.Escape)
-	p.await("a word about that", said+`.includes("Reading was stopped")`)
+	p.await("a word about that", said+`.includes("Reading stopped")`)
 }
 
 // TestSamplePartition: whoever has no files at hand opens those of the site.
@@ -217,7 +217,7 @@ func TestSamplePartition(t *testing.T) {
 	p.click("#example")
 	p.await("the sample", drawn+`.includes("carts-0")`)
 	p.read()
-	assert.Contains(t, eval[string](p, said), "Повреждений нет")
+	assert.Contains(t, eval[string](p, said), "Повреждений не найдено")
 	p.do(`document.getElementById("topic").open = true`)
 	assert.GreaterOrEqual(t, p.box("#topic > div").X, 0.0, "the settings stand on the screen")
 	p.look("files-settings")
@@ -230,8 +230,8 @@ func TestTwoReplicas(t *testing.T) {
 	p.visit(siteURL + "en/files/")
 	p.await("the program", `"ready" in document.documentElement.dataset`)
 	p.click("#pair")
-	p.await("what differs", said+`.includes("Readers get different answers: 2 differences")`)
-	assert.Contains(t, eval[string](p, said), "The ABORT never reached B")
+	p.await("what differs", said+`.includes("The replicas have diverged: 2 differences")`)
+	assert.Contains(t, eval[string](p, said), "probably lacks an ABORT marker")
 	p.look("files-replicas")
 	for _, size := range [][2]int{{390, 844}, {760, 460}} {
 		p.resize(setup{w: size[0], h: size[1]})
@@ -244,14 +244,14 @@ func TestTwoReplicas(t *testing.T) {
 	p.await("its bytes", drawn+`.includes("offsetDelta")`)
 	p.press(kb.Escape)
 	p.press(kb.Escape)
-	p.await("both again", drawn+`.includes("readers get something else")`)
+	p.await("both again", drawn+`.includes("divergence")`)
 
 	p.visit(siteURL + "en/files/")
 	p.await("the program", `"ready" in document.documentElement.dataset`)
 	p.drop(segments + "transactional-0")
 	p.await("a picture", `document.querySelector("#desk svg")`)
 	p.drop(segments + "transactional-0")
-	p.await("no difference", said+`.includes("Readers get the same from both.")`)
+	p.await("no difference", said+`.includes("The replicas agree")`)
 }
 
 // TestFilesAxe: the page of one's own files, before and after they are open.

@@ -115,7 +115,7 @@ func (s *suite) reading() {
 	dump := java("kafka.tools.DumpLogSegments", "--deep-iteration", "--files")
 	files := bytes.Join(bytesOf(logs(dir)), []byte(","))
 	tool := run(append(dump, string(files))...)
-	fmt.Println("\n| reading a log of 100 records a batch | processor | memory |\n" +
+	fmt.Println("\n| 100 records per batch | CPU time | memory |\n" +
 		"| --- | ---: | ---: |")
 	for _, row := range []struct {
 		name string
@@ -135,7 +135,7 @@ func bytesOf(list []string) (out [][]byte) {
 
 // decoding compares both decoders, which check the CRC of each batch and give every record.
 func (s *suite) decoding() {
-	fmt.Println("\n| decoding | Highwater | franz-go | times as fast |\n" +
+	fmt.Println("\n| decoding | Highwater | franz-go | speedup |\n" +
 		"| --- | ---: | ---: | ---: |")
 	for _, name := range append(codecs, "single") {
 		files := logs(at(name + "-0"))
@@ -148,7 +148,7 @@ func (s *suite) decoding() {
 
 func title(name string) string {
 	if name == "single" {
-		return "none, one record a batch"
+		return "none, one record per batch"
 	}
 	return name
 }
@@ -156,8 +156,8 @@ func title(name string) string {
 // cleaning compares `highwater clean`, the whole process, with passes of Kafka's Cleaner in a JVM
 // that has started and opened the log: the first pass, and the last after it has warmed up.
 func (s *suite) cleaning() {
-	fmt.Printf("\n| one pass of the cleaner | Highwater | Kafka, first pass | Kafka, warmed up | " +
-		"times as fast | same bytes |\n| --- | ---: | ---: | ---: | ---: | --- |\n")
+	fmt.Printf("\n| one compaction pass | Highwater | Kafka, first pass | Kafka, warmed up | " +
+		"speedup | same bytes |\n| --- | ---: | ---: | ---: | ---: | --- |\n")
 	for _, name := range append(codecs, "single") {
 		dir, out := at(name+"-0"), at("cleaned-0")
 		var copies []string

@@ -134,7 +134,7 @@ func (d *Desk) refresh() {
 		pass := &s.Care.Pass
 		l := s.Report.Outline(pass.Config, max(pass.Start, 0), pass.HW, pass.Clean)
 		choice := cleaner.Select(l, cleaner.Settings{}, s.Care.Pass.Now)
-		known := survey.Known(s.Report, &choice, s.Care.Given != nil, pass.HW >= 0)
+		known := survey.Known(s.Report, &choice, s.Care.policyGiven(), pass.HW >= 0)
 		s.Care.Checks = cleaner.Checklist(l, cleaner.Settings{}, known, s.Care.Pass.Now)
 	case s.Care.Tab == Clean && s.Care.Cleaning == nil && s.Care.Fault == "":
 		pass, asked := s.Care.Pass, s.Care.asked

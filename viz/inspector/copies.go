@@ -97,19 +97,18 @@ func (d *Desk) compare() {
 		s.Match.Fault = s.Texts.Say(s.Lang, "same.two-topics", "a", plain(x), "b", plain(y))
 		return
 	}
-	compacted := s.Care.Pass.Config.Compact
+	options := s.Care.compareOptions()
 	d.beginWith(func(j *job) {
 		var sides [2]compare.Replica
 		for i, c := range []*Copy{a, b} {
 			sides[i] = compare.Replica{Name: c.Path, Files: d.patiently(j, c),
 				Start: max(c.Beside.Start, 0)}
 		}
-		report := compare.Replicas(sides[0], sides[1],
-			compare.Options{Uncompacted: !compacted})
+		report := compare.Replicas(sides[0], sides[1], options)
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		switch {
-		case s.Copies[1] != b || s.Care.Pass.Config.Compact != compacted: // asked anew meanwhile
+		case s.Copies[1] != b || s.Care.compareOptions() != options: // asked anew meanwhile
 		case j.stopped:
 			s.Match.Fault = s.Texts.Say(s.Lang, "same.stopped")
 		default:
@@ -122,6 +121,22 @@ func (d *Desk) compare() {
 	})
 }
 
+// compareOptions tells the comparison what the user has said about cleanup.policy.
+func (c *Care) compareOptions() compare.Options {
+	compact := c.Pass.Config.Compact
+	return compare.Options{Uncompacted: !compact, Compacted: compact && c.policyGiven()}
+}
+
+// policyGiven reports whether the pasted settings include cleanup.policy.
+func (c *Care) policyGiven() bool {
+	for _, s := range c.Given {
+		if s.Key == "cleanup.policy" {
+			return true
+		}
+	}
+	return false
+}
+
 // match performs the verbs that concern two copies.
 func (d *Desk) match(verb, rest string) (known bool, err error) {
 	s := &d.scene
@@ -130,7 +145,7 @@ func (d *Desk) match(verb, rest string) (known bool, err error) {
 	switch verb {
 	case "copy":
 		if _, err = fmt.Sscan(rest, &i); err == nil && (i < 0 || i >= len(s.Copies)) {
-			err = fmt.Errorf("there is no copy %d", i)
+			err = fmt.Errorf("replica %d is not open", i)
 		}
 		if err == nil {
 			d.turn(i)
@@ -248,5 +263,5 @@ func (d *Desk) cell(i int, offset int64) error {
 		d.scene.Look.Light = Light{x.Record, -1}
 		return nil
 	}
-	return fmt.Errorf("copy %d has nothing at offset %d", i, offset)
+	return fmt.Errorf("replica %d has no record at offset %d", i, offset)
 }

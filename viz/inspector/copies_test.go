@@ -80,12 +80,12 @@ func TestReplicasBesideEachOther(t *testing.T) {
 	require.NoError(t, err)
 	for _, x := range []struct {
 		lesson, stop string
-		kind         compare.Kind
+		title        string
 	}{
-		{"deleted-comes-back", "back", compare.DeletedComesBack},
-		{"aborted-becomes-committed", "leads", compare.AbortedBecomesCommitted},
-		{"committed-becomes-aborted", "leads", compare.CommittedBecomesAborted},
-		{"stuck-lso", "still", compare.StuckLSO},
+		{"deleted-comes-back", "back", "ambiguous"},
+		{"aborted-becomes-committed", "leads", "aborted-becomes-committed"},
+		{"committed-becomes-aborted", "leads", "committed-becomes-aborted"},
+		{"stuck-lso", "still", "stuck-lso"},
 	} {
 		r := play(t, x.lesson)
 		for _, l := range looks {
@@ -101,13 +101,13 @@ func TestReplicasBesideEachOther(t *testing.T) {
 				assert.NotRegexp(t, rawKey, f.Say, where)
 				if line == "differ 0" {
 					assert.Contains(t, f.Say, texts.Say(i18n.Lang(l.lang),
-						"differ."+x.kind.String()), where)
+						"differ."+x.title), where)
 				}
 			}
 		}
 	}
 	for k := compare.DeletedComesBack; k <= compare.OtherRecord; k++ {
-		for _, part := range []string{"", "-why", "-cure"} {
+		for _, part := range []string{"", "-why"} {
 			assert.True(t, texts.Has("differ."+k.String()+part), k.String()+part)
 		}
 	}
@@ -126,7 +126,17 @@ func TestSameReplicas(t *testing.T) {
 	require.Error(t, d.Beside(inspector.Directory{Name: "empty"}))
 	require.NoError(t, d.Beside(one))
 	d.Wait()
-	assert.Contains(t, d.Frame(1440, 900).Say, "Readers get the same from both.")
+	assert.Contains(t, d.Frame(1440, 900).Say, "The replicas agree on")
 	point(t, d, "cell 0 3", true)
 	assert.Contains(t, d.Frame(1440, 900).Say, "offset 3 ")
+}
+
+func TestRepairStepsNeedTheCleanupPolicy(t *testing.T) {
+	d := beside(t, play(t, "stuck-lso"), "still", "en", "light")
+	assert.Contains(t, d.Text(true), "2. Change nothing yet")
+	assert.NotContains(t, d.Text(true), "Rebuild B")
+	require.NoError(t, d.Do("settings cleanup.policy=compact"))
+	d.Wait()
+	assert.Regexp(t, `(?s)1. Back up.*find-hanging.*Check that A is in the ISR.*Rebuild B`,
+		d.Text(true))
 }

@@ -61,7 +61,7 @@ type job struct {
 	done    chan struct{}
 }
 
-var errStopped = errors.New("the reading was ended")
+var errStopped = errors.New("reading was cancelled")
 
 // Open lays files on the desk and begins to read them.
 func Open(o Options) (*Desk, error) {
@@ -229,7 +229,7 @@ func (d *Desk) Do(line string) error {
 				return err
 			}
 		}
-		return fmt.Errorf("there is no file %s", file)
+		return fmt.Errorf("file %s not found", file)
 	}
 	n, err := int64(0), error(nil)
 	if rest != "" {
@@ -238,7 +238,7 @@ func (d *Desk) Do(line string) error {
 		n = int64(f)
 	}
 	if err != nil {
-		return fmt.Errorf("%s: %q is no number", verb, rest)
+		return fmt.Errorf("%s: %q is not a number", verb, rest)
 	}
 	return d.act(verb, n)
 }
@@ -283,7 +283,7 @@ func (d *Desk) act(verb string, n int64) error {
 			d.job.stopped = true
 		}
 	default:
-		return fmt.Errorf("%q is nothing that files can be asked for", verb)
+		return fmt.Errorf("unknown inspector command %q", verb)
 	}
 	return nil
 }
@@ -292,14 +292,14 @@ func (d *Desk) act(verb string, n int64) error {
 func (d *Desk) dress(verb, name string) error {
 	if verb == "lang" {
 		if name != "ru" && name != "en" {
-			return fmt.Errorf("lang %s: want ru or en", name)
+			return fmt.Errorf("lang %s: expected ru or en", name)
 		}
 		d.scene.Lang = i18n.Lang(name)
 		return nil
 	}
 	t, ok := theme.Named(name)
 	if !ok {
-		return fmt.Errorf("theme %s: want one of %s", name, strings.Join(theme.All(), ", "))
+		return fmt.Errorf("theme %s: expected one of %s", name, strings.Join(theme.All(), ", "))
 	}
 	d.scene.Theme = t
 	return nil

@@ -28,10 +28,10 @@ func ask(text string) (survey.Query, error) {
 	case "time", "время":
 		q.Time, err = moment(rest)
 	default:
-		err = fmt.Errorf("%s is nothing to look for", kind)
+		err = fmt.Errorf("cannot search by %s", kind)
 	}
 	if err == nil && (q.Offset < inspect.NoOffset || q.Producer < -1) {
-		err = fmt.Errorf("%s is below 0", rest)
+		err = fmt.Errorf("%s must not be negative", rest)
 	}
 	return q, err
 }
@@ -53,7 +53,7 @@ func moment(text string) (int64, error) {
 			return at.UnixMilli(), nil
 		}
 	}
-	return 0, fmt.Errorf("%q is no time", text)
+	return 0, fmt.Errorf("%q is not a valid time", text)
 }
 
 // find looks for a record from what is open on.

@@ -151,7 +151,7 @@ func TestFromThePartitionToAByte(t *testing.T) {
 	lit := d.Frame(1440, 900)
 	assert.NotEqual(t, dark, lit.String(), "its bytes light up with the record")
 	point(t, d, "field 0", false)
-	assert.Contains(t, d.Frame(1440, 900).Say, "the CRC does not cover these bytes")
+	assert.Contains(t, d.Frame(1440, 900).Say, "the CRC does not cover it")
 	d.Pointer(0, 0, inspector.Leave)
 	assert.Equal(t, dark, d.Frame(1440, 900).String())
 	for range 2 {
@@ -168,7 +168,7 @@ func TestFind(t *testing.T) {
 	assert.Contains(t, d.Frame(1440, 900).Say, "offset 70 ")
 	require.NoError(t, d.Do("find key=nobody has this key"))
 	d.Wait()
-	assert.Contains(t, d.Frame(1440, 900).Say, "Nothing was found")
+	assert.Contains(t, d.Frame(1440, 900).Say, "No matches")
 	require.Error(t, d.Do("find time=yesterday"))
 	d.Type("7")
 	d.Type("1`")
@@ -229,7 +229,11 @@ func TestCheckpoint(t *testing.T) {
 	d := open(t, segments+"/multi-segment-0", "en", "light")
 	require.NoError(t, d.Do("tab why"))
 	assert.Contains(t, d.Frame(1440, 900).Say, "so all of the log counts as dirty")
-	d = open(t, segments+"/multi-segment-0", "en", "light", "0\n1\nmulti-segment 0 66\n")
+	absent := d.Frame(1440, 900).Say
+	d = open(t, segments+"/multi-segment-0", "en", "light", "")
+	require.NoError(t, d.Do("tab why"))
+	assert.Equal(t, absent, d.Frame(1440, 900).Say, "an empty checkpoint has no entries")
+	d = open(t, segments+"/multi-segment-0", "en", "light", "0\r\n1\r\nmulti-segment 0 66\r\n")
 	require.NoError(t, d.Do("tab why"))
 	text := d.Frame(1440, 900).Say
 	assert.NotContains(t, text, "counts as dirty")

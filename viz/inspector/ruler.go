@@ -162,7 +162,7 @@ func (p *pic) flags(r *ruler, b draw.Box) {
 			p.Rect(at, style)
 			p.TextIn(at, text, w.In(ink).At(draw.Middle))
 		})
-		p.Hit(draw.Hit{Box: ui.Target(at), Line: line, Say: p.kindName(found[i].Kind)})
+		p.Hit(draw.Hit{Box: ui.Target(at), Line: line, Say: p.say(differenceKey(&found[i]))})
 		free, i = at.Right()+2, to
 	}
 }

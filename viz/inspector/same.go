@@ -34,21 +34,29 @@ func (p *pic) aboutCopies() []para {
 	default:
 		list = append(list, para{text: p.say("same.perhaps"), pair: p.T.Wait})
 	}
+	if r.PolicyAssumed() {
+		list = append(list, para{text: p.say("same.assumed"), pair: p.T.Wait})
+	}
 	if m.Chosen >= 0 && m.Chosen < len(r.Found) {
 		list = append(list, p.aboutDifference(m.Chosen)...)
 	}
 	return append(list, p.harmless()...)
 }
 
-// kindName is the name of a divergence in a word or two.
-func (p *pic) kindName(k compare.Kind) string { return p.say("differ." + k.String()) }
+// differenceKey is the key of the text that names a divergence.
+func differenceKey(d *compare.Divergence) string {
+	if d.Ambiguous() {
+		return "differ.ambiguous"
+	}
+	return "differ." + d.Kind.String()
+}
 
 // aboutDifference names what has happened, with what both copies give, and what helps.
 func (p *pic) aboutDifference(i int) []para {
 	f := &p.Match.Report.Found[i]
-	list := []para{{text: fmt.Sprint(i+1, ". ") + p.kindName(f.Kind), head: true}}
+	list := []para{{text: fmt.Sprint(i+1, ". ") + p.say(differenceKey(f)), head: true}}
 	key := plain(p.secret(f.Key, -1))
-	list = append(list, para{text: p.say("differ."+f.Kind.String()+"-why", "copy",
+	list = append(list, para{text: p.say(differenceKey(f)+"-why", "copy",
 		letter(f.Replica), "other", letter(1-f.Replica), "at", f.Offset, "key", key,
 		"pid", f.Producer), pair: p.T.Gone})
 	if f.Kind != compare.OtherRecord && f.Kind != compare.StuckLSO {
@@ -57,8 +65,18 @@ func (p *pic) aboutDifference(i int) []para {
 				p.gives(&f.Readings[side]), data: true})
 		}
 	}
-	return append(list, para{text: p.say("differ."+f.Kind.String()+"-cure", "copy",
-		letter(f.Replica), "pid", f.Producer)})
+	list = append(list, para{text: p.say("same.causes"), head: true})
+	for _, cause := range f.Causes() {
+		list = append(list, para{text: p.say("same.cause-" + string(cause)), pair: p.T.Plain})
+	}
+	list = append(list, para{text: p.say("same.steps"), head: true})
+	for n, step := range p.Match.Report.Advice() {
+		replica := max(step.Replica, 0)
+		list = append(list, para{text: fmt.Sprint(n+1, ". ") +
+			p.say("same.step-"+string(step.Action), "copy", letter(replica), "other",
+				letter(1-replica))})
+	}
+	return list
 }
 
 // gives is what a reader gets for a key.
@@ -129,7 +147,7 @@ func (p *pic) differences(b draw.Box) {
 	for i := first; i < len(found) && len(rows) < n; i++ {
 		f := &found[i]
 		r := row{line: fmt.Sprint("differ ", i), on: i == p.Match.Chosen, pair: p.T.Gone}
-		r.cells = []string{fmt.Sprint(i + 1), p.kindName(f.Kind), i18n.Number(f.Offset),
+		r.cells = []string{fmt.Sprint(i + 1), p.say(differenceKey(f)), i18n.Number(f.Offset),
 			value(f.Key), "—", "—"}
 		if f.Kind != compare.OtherRecord && f.Kind != compare.StuckLSO {
 			r.cells[4], r.cells[5] = p.gives(&f.Readings[0]), p.gives(&f.Readings[1])

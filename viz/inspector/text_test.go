@@ -63,7 +63,7 @@ func TestTextKeepsSecrets(t *testing.T) {
 	require.NoError(t, d.Beside(left(t, r, r.Timeline.Len(), 3)))
 	d.Wait()
 	require.NoError(t, d.Do("text"))
-	assert.Contains(t, text, "A deleted key is back")
+	assert.Contains(t, text, "Key on one replica only")
 	assert.NotContains(t, text, "alice")
 	require.NoError(t, d.Do("text open"))
 	assert.Contains(t, text, "alice")

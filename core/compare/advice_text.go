@@ -1,0 +1,81 @@
+package compare
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/core/inspect"
+)
+
+var causeTexts = map[Cause]string{
+	MissedTombstone: "The key was deleted, but one replica was offline for longer than " +
+		"delete.retention.ms and missed the tombstone. The remaining value is then stale.",
+	MissedMarker: "A replica was offline for longer than delete.retention.ms, and " +
+		"compaction removed a COMMIT or ABORT marker before the replica fetched it.",
+	UncleanElection: "There was an unclean leader election. The old leader has not " +
+		"truncated yet, or it truncated a new value after compaction had removed the old " +
+		"one. A remaining value may be the last copy.",
+	LostSegment: "A replica lost a segment through a disk fault or manual deletion. The " +
+		"other replica may then hold the last copy of those records.",
+	StaleCopy: "The directories were copied incompletely, at different times or from " +
+		"different partitions, or changed while they were read.",
+}
+
+var actionTexts = map[Action]string{
+	BackUp: "Back up both directories to a location outside log.dirs.",
+	InspectDamage: "Change nothing yet: some data could not be read. Run highwater inspect " +
+		"on both directories to locate the damage.",
+	ListAll: "Change nothing yet: not all differences are listed. Run highwater compare " +
+		"with a higher -limit.",
+	ConfirmPolicy: "Change nothing yet: the repair depends on cleanup.policy. Look it up " +
+		"with kafka-configs.sh --describe --all and compare again with -set " +
+		"cleanup.policy=VALUE.",
+	Reconcile: "Pause the producers. Check each listed key against the source system and " +
+		"produce its correct value again with acks=all. Write a tombstone only for a " +
+		"confirmed delete. If you cannot tell, stop here.",
+	CheckTransaction: "Locate the transaction with kafka-transactions.sh find-hanging " +
+		"--broker-id and the ID of {copy}'s broker. Check that {other} has those of its " +
+		"records that you need. The abort command works only while {copy} is the leader, " +
+		"and hides the records even if they were committed.",
+	KeepBoth: "Do not delete or rebuild either replica: either may hold data that the other " +
+		"lacks. If records that should exist are missing, export them from the backups " +
+		"(highwater inspect -records -json) and produce them again. Then repeat the comparison.",
+	MoveLeader: "Check that {copy} is in the ISR and make it the leader. A rebuilt replica " +
+		"copies the leader's log, including any faults.",
+	Rebuild: "Rebuild {copy}: remove its broker from the partition with " +
+		"kafka-reassign-partitions.sh, then add it back. This deletes {copy}'s data. Keep " +
+		"at least min.insync.replicas replicas in sync meanwhile.",
+	Verify: "Compare again, including any other replicas, before you discard the backups.",
+}
+
+// Text describes the step in English.
+func (s Step) Text() string {
+	replica := max(s.Replica, 0)
+	return strings.NewReplacer("{copy}", letter(replica), "{other}", letter(1-replica)).
+		Replace(actionTexts[s.Action])
+}
+
+// adviceLines lists the possible causes of all divergences, then the repair steps.
+func (r *Report) adviceLines() []string {
+	out := []string{"", "Possible causes (the files do not prove which):"}
+	add := func(bullet, text string) {
+		lines := inspect.Fold(strings.Repeat(" ", len(bullet)), text)
+		lines[0] = bullet + lines[0][len(bullet):]
+		out = append(out, lines...)
+	}
+	var listed []Cause
+	for i := range r.Found {
+		for _, cause := range r.Found[i].Causes() {
+			if !slices.Contains(listed, cause) {
+				listed = append(listed, cause)
+				add("  - ", causeTexts[cause])
+			}
+		}
+	}
+	out = append(out, "", "What to do:")
+	for i, step := range r.Advice() {
+		add(fmt.Sprintf("%3d. ", i+1), step.Text())
+	}
+	return out
+}
