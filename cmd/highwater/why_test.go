@@ -58,9 +58,9 @@ func TestCompare(t *testing.T) {
 	status, text = highwater("compare", of("1"), of("3"))
 	require.Equal(t, exitFailed, status, text)
 	require.Contains(t, text,
-`1. deleted-comes-back in B or record-missing in A at offset 0, key "alice"`)
-	require.Contains(t, text, "A gives nothing")
-	require.Contains(t, text, `B gives "100" (offset 0)`)
+		`1. deleted-comes-back in B or record-missing in A at offset 0, key "alice"`)
+	require.Contains(t, text, "A returns nothing")
+	require.Contains(t, text, `B returns "100" (offset 0)`)
 	other := filepath.Join(t.TempDir(), "logs")
 	highwater("export", "compaction", "-topic-id", "AAECAwQFBgcICQoLDA0ODw", "-o", other)
 	for _, bad := range [][]string{{}, {of("1")}, {of("1"), of("9")}, {of("1"), logs},

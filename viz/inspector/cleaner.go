@@ -68,6 +68,14 @@ func (d *Desk) care(verb, rest string) (known bool, err error) {
 		}
 	case "roll":
 		c.Pass.Roll = !c.Pass.Roll
+	case "policy":
+		var lines []string
+		for _, s := range c.Given {
+			if s.Key != "cleanup.policy" {
+				lines = append(lines, s.Key+"="+s.Value)
+			}
+		}
+		return d.care("settings", strings.Join(append(lines, "cleanup.policy="+rest), "\n"))
 	case "settings":
 		if err = c.settings(rest); err == nil {
 			d.scene.Match = Match{Chosen: -1}

@@ -135,7 +135,7 @@ func TestRepairStepsNeedTheCleanupPolicy(t *testing.T) {
 	d := beside(t, play(t, "stuck-lso"), "still", "en", "light")
 	assert.Contains(t, d.Text(true), "2. Change nothing yet")
 	assert.NotContains(t, d.Text(true), "Rebuild B")
-	require.NoError(t, d.Do("settings cleanup.policy=compact"))
+	point(t, d, "policy compact", true)
 	d.Wait()
 	assert.Regexp(t, `(?s)1. Back up.*find-hanging.*Check that A is in the ISR.*Rebuild B`,
 		d.Text(true))

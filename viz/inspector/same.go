@@ -7,6 +7,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 )
 
 // aboutCopies answers whether readers get the same from both copies.
@@ -37,6 +38,11 @@ func (p *pic) aboutCopies() []para {
 	if r.PolicyAssumed() {
 		list = append(list, para{text: p.say("same.assumed"), pair: p.T.Wait})
 	}
+	policy := p.Care.compareOptions()
+	list = append(list, para{chips: []ui.Say{
+		{Line: "policy compact", Name: "compact", On: policy.Compacted},
+		{Line: "policy delete", Name: "delete", On: policy.Uncompacted},
+	}})
 	if m.Chosen >= 0 && m.Chosen < len(r.Found) {
 		list = append(list, p.aboutDifference(m.Chosen)...)
 	}
