@@ -67,7 +67,7 @@ func TestExportNeedsALessonAndANewDirectory(t *testing.T) {
 		{nil, "specify one lesson"},
 		{[]string{"segments"}, "specify the output directory"},
 		{[]string{"segments", "-o", full}, "is not empty"},
-		{[]string{"nonsense", "-o", out}, `there is no lesson "nonsense"; there are`},
+		{[]string{"nonsense", "-o", out}, `unknown lesson "nonsense"; available:`},
 		{[]string{"segments", "-o", out, "-at", "nowhere"}, `has no stop "nowhere"; it has`},
 		{[]string{"segments", "-o", out, "-at", "99999"}, "the lesson has steps 0 to"},
 		{[]string{"segments", "-o", out, "-broker", "9"}, "there is only broker 1"},

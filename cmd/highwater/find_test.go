@@ -54,7 +54,7 @@ func TestFindSaysWhatItCovered(t *testing.T) {
 		"find same-table -without x":           `no rule "x"`,
 		"find same-table -faults x=1":          `"x=1": want kill=N`,
 		"find same-table -lesson a -setup b":   "not both",
-		"find same-table -lesson nothing":      `no lesson "nothing"`,
+		"find same-table -lesson nothing":      `unknown lesson "nothing"`,
 		"find same-table -setup /nowhere/file": "no such file",
 		"sweep x":                              "outage, cleaner, fetch",
 	} {

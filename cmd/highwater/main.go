@@ -110,7 +110,8 @@ func (c *command) do(args []string, out, errs io.Writer) int {
 }
 
 // errMapped is what a reader meets where a mapped file has no bytes any more.
-var errMapped = errors.New("a file was truncated or became unreadable while in use; try again with a copy of the directory")
+var errMapped = errors.New("a file was truncated or became unreadable while in use; " +
+	"try again with a copy of the directory")
 
 // guarded runs the command and turns a fault in a mapped file into an error.
 func (c *command) guarded(args []string, out io.Writer) (status int, err error) {

@@ -18,21 +18,20 @@ import (
 )
 
 const runHelp = `
-Plays a lesson and prints its trace: every step with what followed from it, and what the lesson says
-at its stops. LESSON is a name from the list of highwater lessons, a lesson file, or a file of lines
-as the console takes them.
+Plays a lesson and prints every step, its events and the captions. LESSON is a name from
+highwater lessons, a lesson file, or a file of console commands.
 
-  -link URL        open a link copied from the page instead of LESSON, and stop at its moment
-  -variant V       a variant of the lesson (the first)
-  -until STOP      up to this stop
-  -lang L          the language of the sentences, ru or en (en)
+  -link URL        open a link copied from the page instead of LESSON, and stop at its step
+  -variant V       lesson variant (default: the first)
+  -until STOP      end at this stop
+  -lang L          caption language, ru or en (default en)
 
-Exit status: 0 all expectations hold, 1 one does not, 2 wrong flags or names.`
+Exit status: 0 all expectations passed, 1 one failed, 2 invalid flags or names.`
 
 const lessonsHelp = `
 Lists the lessons: id, number of stops, titles in Russian and English, variants.
 
-Exit status: 0, or 2 for arguments, which it has not.`
+Exit status: 0 success, 2 unexpected arguments.`
 
 // openLesson parses a lesson of the program, or a file if the name is that of one.
 func openLesson(name string) (*lesson.Lesson, error) {
@@ -45,7 +44,7 @@ func openLesson(name string) (*lesson.Lesson, error) {
 		if found == nil {
 			return nil, fmt.Errorf("%s: %s", name, noFile(info.Mode()))
 		}
-		return nil, fmt.Errorf("there is no lesson %q; there are %s", name,
+		return nil, fmt.Errorf("unknown lesson %q; available: %s", name,
 			strings.Join(assets.LessonNames(), ", "))
 	}
 	if err != nil {
@@ -65,7 +64,7 @@ func openFile(path string) (*lesson.Lesson, error) {
 	}
 	l, err := lesson.ParseLines(path, src)
 	if err == nil && len(l.Lines()) == 0 {
-		err = fmt.Errorf("%s has no lines to play", path)
+		err = fmt.Errorf("%s contains no commands", path)
 	}
 	return l, err
 }
@@ -171,10 +170,10 @@ func runRun(args []string, out io.Writer) (int, error) {
 		return exitOK, nil
 	}
 	if len(rest) != 1 {
-		return exitUsage, errors.New("want the name of one lesson; highwater lessons lists them")
+		return exitUsage, errors.New("specify one lesson; `highwater lessons` lists them")
 	}
 	if *lang != "ru" && *lang != "en" {
-		return exitUsage, fmt.Errorf("-lang %s: want ru or en", *lang)
+		return exitUsage, fmt.Errorf("-lang %s: expected ru or en", *lang)
 	}
 	l, err := openLesson(rest[0])
 	if err != nil {

@@ -48,12 +48,12 @@ func TestRunPrintsTheTrace(t *testing.T) {
 
 func TestRunSaysWhatWouldBeRight(t *testing.T) {
 	for args, want := range map[string]string{
-		"run compaxtion":          `there is no lesson "compaxtion"; there are segments, rolling`,
-		"run ../order":            `there is no lesson "../order"`,
+		"run compaxtion":          `unknown lesson "compaxtion"; available: segments, rolling`,
+		"run ../order":            `unknown lesson "../order"`,
 		"run segments -variant x": `no variant "x"`,
 		"run segments -until x":   `no stop "x"; it has full, guess`,
-		"run":                     `want the name of one lesson`,
-		"run segments -lang fr":   `-lang fr: want ru or en`,
+		"run":                     `specify one lesson`,
+		"run segments -lang fr":   `-lang fr: expected ru or en`,
 		"lessons x":               `lessons takes no arguments, got "x"`,
 		"run -nope":               `flag provided but not defined: -nope`,
 	} {

@@ -21,20 +21,20 @@ import (
 )
 
 const shotHelp = `
-Draws a moment of a lesson. A GIF plays from the stop before up to that moment.
+Renders one step of a lesson as an image. A GIF animates from the previous stop to that step.
 
-  -o FILE          the picture, in the format of its ending: .svg, .png or .gif
+  -o FILE          output file: .svg, .png or .gif
   -link URL        open a link copied from the page instead of LESSON
-  -at STOP         a stop of the lesson, or the number of a step (the first stop)
-  -variant V       a variant of the lesson (the first)
-  -size WxH        width and height in points, each from 200 to 4096 (1440x900)
-  -scale N         pixels a point, for .png and .gif, from 0.25 to 4 (1)
-  -theme T         light, dark or contrast (light)
-  -lang L          ru or en (en)
-  -ui FORM         figure, player or lab: what is around the stage (a figure has a title and a
-                   sentence; below 900 points it is the usual form)
+  -at STOP         stop name or step number (default: the first stop)
+  -variant V       lesson variant (default: the first)
+  -size WxH        width and height in points, 200 to 4096 each (default 1440x900)
+  -scale N         pixels per point for .png and .gif, 0.25 to 4 (default 1)
+  -theme T         light, dark or contrast (default light)
+  -lang L          ru or en (default en)
+  -ui FORM         layout: figure, player or lab. A figure has a title and caption but no
+                   controls, and is the default for widths below 900
 
-Exit status: 0 it is drawn, 2 wrong flags or names, or the file cannot be written.`
+Exit status: 0 success, 2 invalid flags or names, or the file cannot be written.`
 
 // Limits of a picture, in points, and in pixels.
 const (
@@ -50,7 +50,7 @@ const (
 type shotFlags struct {
 	lesson, at, variant, size, theme, lang, ui, out string
 	link                                            string
-	overrides                                       []string // commands that take precedence over the link
+	overrides                                       []string // take precedence over the link
 	scale                                           float64
 	w, h                                            int
 }
@@ -107,7 +107,7 @@ func parseShot(args []string) (*shotFlags, error) {
 		return o, cmp.Or(checkLinkArgs(rest, o.variant), o.check())
 	}
 	if len(rest) != 1 {
-		return nil, errors.New("want the name of one lesson; highwater lessons lists them")
+		return nil, errors.New("specify one lesson; `highwater lessons` lists them")
 	}
 	o.lesson = rest[0]
 	return o, o.check()
@@ -124,17 +124,17 @@ func (o *shotFlags) check() error {
 				return nil
 			}
 		}
-		return fmt.Errorf("-%s %s: want %s", name, v, strings.Join(of, ", "))
+		return fmt.Errorf("-%s %s: expected %s", name, v, strings.Join(of, ", "))
 	}
 	switch {
 	case !ok || err1 != nil || err2 != nil:
-		return fmt.Errorf("-size %s: want WIDTHxHEIGHT, such as 1440x900", o.size)
+		return fmt.Errorf("-size %s: expected WIDTHxHEIGHT, such as 1440x900", o.size)
 	case o.w < shotMin || o.h < shotMin || o.w > shotMax || o.h > shotMax:
-		return fmt.Errorf("-size %s: each side is from %d to %d", o.size, shotMin, shotMax)
+		return fmt.Errorf("-size %s: each side must be from %d to %d", o.size, shotMin, shotMax)
 	case !(o.scale >= 0.25 && o.scale <= 4):
-		return fmt.Errorf("-scale %g: want 0.25 to 4", o.scale)
+		return fmt.Errorf("-scale %g: expected 0.25 to 4", o.scale)
 	case o.out == "":
-		return errors.New("want -o FILE.svg, FILE.png or FILE.gif")
+		return errors.New("specify -o FILE.svg, FILE.png or FILE.gif")
 	}
 	if err := one("theme", o.theme, "light", "dark", "contrast"); err != nil {
 		return err
@@ -153,14 +153,15 @@ func (o *shotFlags) check() error {
 	case ".gif":
 		return o.fits(pixelsGIF)
 	default:
-		return fmt.Errorf("-o %s: a picture ends in .svg, .png or .gif, not in %q", o.out, ext)
+		return fmt.Errorf("-o %s: the extension must be .svg, .png or .gif, not %q", o.out, ext)
 	}
 }
 
 // fits checks that the picture does not have more pixels than memory has room for.
 func (o *shotFlags) fits(most float64) error {
 	if n := float64(o.w) * float64(o.h) * o.scale * o.scale; n > most {
-		return fmt.Errorf("-size %s -scale %g: %.0f pixels, a %s has at most %.0f", o.size, o.scale,
+		return fmt.Errorf("-size %s -scale %g: %.0f pixels, but %s allows at most %.0f",
+			o.size, o.scale,
 			n, filepath.Ext(o.out), most)
 	}
 	return nil
@@ -235,7 +236,7 @@ func (o *shotFlags) goTo(s *app.Session) error {
 	case err != nil:
 		return s.Do("seek stop=(" + o.at + ")")
 	case n < 0 || n > last:
-		return fmt.Errorf("-at %d: the lesson has the steps 0 to %d", n, last)
+		return fmt.Errorf("-at %d: the lesson has steps 0 to %d", n, last)
 	}
 	return s.Do("seek " + o.at)
 }

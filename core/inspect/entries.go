@@ -288,7 +288,8 @@ func (c *timeCheck) load() {
 	}
 }
 
-const wrongTime = "Timestamp lookups may be wrong until recovery rebuilds the index. On a running broker, a concurrent write or an earlier truncation can also cause this finding."
+const wrongTime = "Timestamp lookups may be wrong until recovery rebuilds the index. " +
+	"On a running broker, a concurrent write or an earlier truncation can also cause this finding."
 
 // batch compares the entries up to a batch. Behind one that cannot be trusted neither its offsets
 // nor the running maximum are known.

@@ -143,7 +143,8 @@ func newTxnCheck(f *File, base int64, found *findings) *txnCheck {
 	return c
 }
 
-const wrongAborted = "Consumers with read_committed may see aborted records or miss committed ones until recovery rebuilds the index."
+const wrongAborted = "Consumers with read_committed may see aborted records or miss " +
+	"committed ones until recovery rebuilds the index."
 
 func (c *txnCheck) load() {
 	c.have = false
