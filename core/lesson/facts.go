@@ -219,6 +219,8 @@ func makerFact(w *world.World, m *world.MirrorMaker, fact, what string) (value, 
 //	silent        how long nobody could write: from the last record of the old cluster to the
 //	              first one in the copy; none until then
 //	lost, late    records that the copy does not have, and those that came after all
+//	missing       records that the destination lacked at failover
+//	gone          records lost for good; none until the source has failed back
 //	again.g       records that group g has read in both clusters
 //	cut           records that the old cluster has cut off to become a copy itself
 func outageFact(run outage.Source, who, fact, what string) (value, error) {
@@ -226,6 +228,9 @@ func outageFact(run outage.Source, who, fact, what string) (value, error) {
 	c := &bill.Mirror
 	if who == "mirrormaker" {
 		c = &bill.Maker
+	}
+	if what == "gone" {
+		return value{n: c.Lost, none: !bill.Final}, nil
 	}
 	if what == "silent" {
 		return value{n: int64(c.Silent), time: true, none: !c.Open}, nil
@@ -237,7 +242,8 @@ func outageFact(run outage.Source, who, fact, what string) (value, error) {
 		}
 		return value{n: again.Mirror}, nil
 	}
-	return pick(fact, what, []named{{"lost", c.Lost}, {"late", c.Late}, {"cut", c.Cut}})
+	return pick(fact, what, []named{{"lost", c.Lost}, {"late", c.Late}, {"cut", c.Cut},
+		{"missing", c.Missing()}})
 }
 
 func producerFact(p *world.Producer, fact, what string) (value, error) {

@@ -22,6 +22,9 @@ type Bill struct {
 	Mirror, Maker Cost
 	// Again are the groups that have read something in both clusters.
 	Again []Again
+	// Final is set once the source has aligned its log with the other cluster. From then on, Lost
+	// records exist nowhere and can no longer be recovered.
+	Final bool
 }
 
 // Again counts the records that a group has read in a copy and had read at the source.
@@ -46,6 +49,10 @@ type Cost struct {
 	Cut int64
 }
 
+// Missing counts the source's records that the destination lacked at failover, including any that
+// the source accepted afterwards. Unlike Lost, it does not fall when they arrive late.
+func (c *Cost) Missing() int64 { return c.Lost + c.Late }
+
 // Read makes the bill of a run: an entry for each step that has changed it.
 func Read(src Source) []Bill {
 	t := teller{}
@@ -68,7 +75,7 @@ func Read(src Source) []Bill {
 
 func (b *Bill) same(o *Bill) bool {
 	return b.Last == o.Last && b.Mirror == o.Mirror && b.Maker == o.Maker &&
-		slices.Equal(b.Again, o.Again)
+		b.Final == o.Final && slices.Equal(b.Again, o.Again)
 }
 
 // Twice counts the records that all groups have read again.

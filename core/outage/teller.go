@@ -89,15 +89,17 @@ func (t *teller) take(now api.Time, e *event.Event) {
 		t.progress(e.Group, tp).next = e.To
 	case e.Kind == event.MirrorEnds && e.Node.Cluster() != h.cluster:
 		if !t.parted() {
-			t.Mirror = Cost{Left: true}
+			t.Mirror, t.Final = Cost{Left: true}, false
 		}
 		h.next = e.Node.Cluster()
 		t.Mirror.Lost += h.count(rest(e.B))
 	case e.Kind == event.Truncated && e.Why == why.MirrorAligned && e.Node.Cluster() == h.cluster:
 		t.Mirror.Cut += e.From - e.To
+		t.Final = true
 	case e.Kind == event.MirrorState && mirror.State(e.To) == mirror.Mirroring && h.next >= 0:
 		if e.Node.Cluster() == h.cluster { // it has become the copy
 			h.cluster, h.taken = h.next, nil
+			t.Final = true
 		}
 		h.next = -1
 	}

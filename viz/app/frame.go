@@ -54,6 +54,7 @@ func (s *Session) input(r *run, beat, w, h float32) *view.Input {
 	}
 	in.Before, in.After = before.world, after.world
 	r.screen.moment(in, before, after)
+	in.Cue = s.cue(r, beat)
 	return in
 }
 

@@ -25,6 +25,7 @@ type run struct {
 	over     *view.Overview // once a picture has asked for it
 	copies   *view.Copies   // once a screen has asked for them
 	mirrors  *view.Mirrors
+	cues     *cues
 	readings []view.Reading
 	diary    *view.Diary
 	lanes    []view.TrackLane
@@ -96,7 +97,7 @@ func (s *Session) finish(r *run) {
 		r.steps = append(r.steps, st.Step)
 	}
 	r.plan = story.Make(r.tl, paces, r.steps)
-	r.cache = s.cache
+	r.cache, r.cues = s.cache, nil
 	r.over, r.lanes, r.copies, r.mirrors, r.diary, r.readings = nil, nil, nil, nil, nil, nil
 }
 
@@ -113,6 +114,7 @@ func (r *run) home() *run {
 func (r *run) overview() *view.Overview {
 	if r.over == nil {
 		r.over = view.NewOverview(r.walk, r.cache)
+		r.keepColours()
 	}
 	return r.over
 }

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/group"
+	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/mirror"
 	"highwater/core/mirrormaker"
@@ -18,12 +19,12 @@ import (
 // Clusters is the number of clusters.
 func Clusters(w *world.World) int { return len(w.Clusters) }
 
-// Number is what follows the word broker in a name: 1, and 2b1 in a second cluster.
+// Number is what follows the word broker in a name: 1, and 1 (B) in a second cluster.
 func Number(id api.NodeID) string {
 	if id.Cluster() == 0 {
 		return strconv.Itoa(int(id))
 	}
-	return id.String()
+	return strconv.Itoa(int(id.Local())) + " (" + Letter(id.Cluster()) + ")"
 }
 
 // Letter is what a cluster is called, as MirrorMaker 2 calls it in the names of its topics.
@@ -172,4 +173,23 @@ func RelayOf(w *world.World, topic, part int32) *Relay {
 func replicaOf(b *broker.Broker, r *broker.Replica) Replica {
 	return Replica{Node: b.ID, Up: b.Up, Topic: r.Topic, Part: r.Part, Log: r.Log,
 		Uncleanable: r.Uncleanable, Agreed: r.Coordinator, Cleaning: r.Cleaning()}
+}
+
+// Logs lists the logs on all brokers of all clusters.
+func Logs(w *world.World) iter.Seq[*log.Log] {
+	return func(yield func(*log.Log) bool) {
+		for b := range w.AllBrokers() {
+			for _, r := range b.Replicas {
+				if !yield(r.Log) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Weakened names the protocol rules that a cluster runs without.
+func Weakened(w *world.World, in int) []string {
+	c := w.Clusters[in].Config
+	return append(c.Dropped.Names(), c.Mirror.Without.Names()...)
 }

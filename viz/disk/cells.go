@@ -2,6 +2,7 @@ package disk
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/core/record"
 	"highwater/viz/draw"
@@ -26,9 +27,16 @@ func (s *scene) cells(f *file, b, under draw.Box, k float32) {
 		under = draw.Box{}
 	}
 	pins := b.X - 20
+	var widened []span
+	if under.Empty() && !s.indexed && s.after.Config.Compact {
+		widened = s.widened(f.seg, b, k)
+	}
 	for i := range f.seg.Batches {
 		batch := &f.seg.Batches[i]
 		at := draw.B(b.X+float32(f.seg.Positions[i])*k, b.Y, float32(batch.Size())*k, b.H)
+		if widened != nil {
+			at.X, at.W = widened[i].x, widened[i].w
+		}
 		way := float32(1)
 		switch {
 		case f.old:
@@ -124,6 +132,13 @@ func (s *scene) cell(r *view.Record, b draw.Box, old bool, of *record.Batch) {
 	if r.NoKey {
 		offset = offset.Bold()
 	}
+	if b.H < 2*(s.px+6) && b.H >= 13 && r.Key != "" { // one line holds offset, key and sign
+		name := strings.TrimSpace(r.Key + " " + sign)
+		w := words.Size(min(px, b.H-3)).Bold().In(pair.Edge).At(draw.Middle)
+		view.Whole(s.Kit, b.Pad(3, 0), w, fmt.Sprint(r.Offset, ": ", name), name,
+			strings.TrimSpace(fmt.Sprint(r.Offset, " ", sign)))
+		return
+	}
 	s.stack(b, word{r.Key, words.Size(px).Bold().In(pair.Edge)}, word{sign, words.In(t.Ink)},
 		word{fmt.Sprint(r.Offset), offset}, word{value, words.In(t.Ink)})
 }
@@ -189,5 +204,7 @@ func (s *scene) tint(r *view.Record) theme.Pair {
 	if r.NoKey || r.Kind > view.KindTombstone {
 		return s.plain
 	}
+	s.in.Explain(view.SymbolRecord)
+	s.in.ExplainKind(r.Kind)
 	return s.in.Theme.Key(s.in.Overview.Tint(r.Key))
 }

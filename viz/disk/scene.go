@@ -44,7 +44,10 @@ func each(k ui.Kit, in *view.Input, area draw.Box, f view.Form, shown string,
 	if f == view.FormFigure {
 		margin = 14
 	}
-	area = area.Pad(margin, 0)
+	view.WithLegend(k, in, area.Pad(margin, 0), func(b draw.Box) { drawRuns(k, in, b, shown, do) })
+}
+
+func drawRuns(k ui.Kit, in *view.Input, area draw.Box, shown string, do func(*scene, draw.Box)) {
 	if in.Beside == nil || area.H < besideLeast {
 		open(k, in, area).show(area, shown, do)
 		return
@@ -72,6 +75,9 @@ func open(k ui.Kit, in *view.Input, area draw.Box) *scene {
 	s := &scene{Kit: k, in: in, t: 1, clock: 1, px: wordsIn(area), plain: in.Theme.Plain,
 		topic: cluster.FirstTopic(in.After),
 		spots: map[int64]draw.Box{}}
+	if topic, part, ok := in.Cue.Partition(in.After); ok {
+		s.topic, s.part = topic, part
+	}
 	if q := &in.Select; q.Kind == view.SelectRecord || q.Kind == view.SelectSegment {
 		s.topic, s.part = q.Topic, q.Part
 	}

@@ -113,28 +113,22 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 	if s.wide() { // a key in its cell tells more than the name of the file
 		room = 2*s.px + 22
 	}
-	var over draw.Box // what the name of the file leaves of its line
 	if label := s.px + 8; row.H >= room {
 		head, rest := row.CutTop(label, 1)
-		_, over = head.CutLeft(s.label(f, head, word{s.offsets(f), t.Words(s.px).In(t.Mute)})-
-			head.X, 8)
+		s.label(f, head, word{s.offsets(f), t.Words(s.px).In(t.Mute)})
 		box = rest
 	}
 	if s.wide() && box.H >= s.px+34 {
 		under, box = box.CutBottom(s.px+12, 5)
 	}
 	tapes[f.base] = box
-	if end := float32(f.size)*h.scale + 8; s.wide() && under.Empty() { // they hang behind it
-		under = draw.B(box.X+end, box.Y, float32(h.limit)*h.scale-end-6, box.H)
-		if under.W < pinLeast && over.W >= pinLeast { // or stand over it
-			under = over
-		}
-	}
+	s.in.Explain(view.SymbolSegmentLimit)
 	pair := t.Plain
 	s.At(draw.Boxes, func() {
 		end := float32(h.limit) * h.scale
 		if f.state == active {
 			pair = t.Live
+			s.in.Explain(view.SymbolActive)
 			s.Rect(draw.B(box.X, box.Y, max(end, float32(f.size)*h.scale), box.H),
 				draw.Fill(t.Paper.Mix(pair.Fill, 0.3)).Edged(pair.Edge, 1).Round(6).Dashed(4, 5))
 		}
@@ -271,6 +265,7 @@ func (s *scene) run(f *file, b draw.Box, h *shelf, pair theme.Pair) {
 // bin is a file that waits for its deletion: it takes its room on the disk until then.
 func (s *scene) bin(f *file, b draw.Box, k float32) {
 	t := s.in.Theme
+	s.in.Explain(view.SymbolDeleted)
 	box := draw.B(b.X, b.Y, min(max(float32(f.size)*k, 6), b.W), b.H)
 	s.At(draw.Boxes, func() {
 		s.Rect(box, draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.5)).Edged(t.Gone.Edge, 1.3).

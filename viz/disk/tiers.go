@@ -23,6 +23,7 @@ type column struct {
 	disk, store float32 // how much of it is there, from 0 to 1
 	doomed      float32 // its file waits for deletion
 	comes       bool    // it is on its way into the store
+	expired     bool    // all of it lies below the log start offset
 }
 
 // places are where columns stand at one moment.
@@ -68,6 +69,7 @@ func (s *scene) tiers(b draw.Box) {
 	}
 	for i := range list {
 		c := &list[i]
+		c.expired = i+1 < len(list) && list[i+1].base <= s.now().LogStart
 		at, had := before[c.base]
 		to, has := after[c.base]
 		switch {
@@ -82,6 +84,7 @@ func (s *scene) tiers(b draw.Box) {
 		s.column(c, at, rows)
 		before[c.base] = at
 	}
+	s.logStart(list, before, rows, draw.B(b.X, disk.Bottom(), b.W, between))
 	s.fetched(draw.B(b.X, disk.Bottom(), b.W, between), before, rows[1])
 }
 
@@ -207,6 +210,7 @@ func (s *scene) column(c *column, at span, rows [2]draw.Box) {
 	pair, words := t.Plain, here
 	if c.active {
 		pair = t.Live
+		s.in.Explain(view.SymbolActive)
 		slot := draw.Fill(t.Paper.Mix(pair.Fill, 0.3)).Edged(pair.Edge, 1).Round(6).Dashed(4, 5)
 		s.shown(c.disk, func() { s.At(draw.Boxes, func() { s.Rect(here, slot) }) })
 		written, free := here.CutLeft(max(at.w*float32(c.size)/
@@ -219,6 +223,7 @@ func (s *scene) column(c *column, at span, rows [2]draw.Box) {
 	if c.doomed > 0 || c.disk < 1 && c.store > 0 {
 		ghost := draw.Edge(t.Line, 1.2).Round(6).Dashed(3, 5)
 		if c.doomed > 0.5 {
+			s.in.Explain(view.SymbolDeleted)
 			ghost = draw.Edge(t.Gone.Edge, 1.3).Round(6).Dashed(5, 4)
 		}
 		s.At(draw.Boxes, func() { s.Rect(here, ghost) })
@@ -249,6 +254,10 @@ func (s *scene) shown(k float32, do func()) {
 // segment is a segment in one of the two places, with its name where there is room for it.
 func (s *scene) segment(c *column, b, room draw.Box, pair theme.Pair) {
 	t := s.in.Theme
+	if c.expired {
+		pair = t.Grey()
+		s.in.Explain(view.SymbolBelowStart)
+	}
 	f := &file{base: c.base, size: c.size}
 	tip := name(f) + " · " + i18n.Bytes(s.in.Lang, c.size)
 	s.Hit(draw.Hit{Box: ui.Target(b), Line: s.fileLine(c.base), Tip: tip, Say: tip})

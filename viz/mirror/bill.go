@@ -2,117 +2,80 @@ package mirror
 
 import (
 	"highwater/core/outage"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
-// cell is a number of the stop-watch.
-type cell struct {
-	text string
-	ink  draw.RGBA
+// cost is one column of the failover cost table.
+type cost struct {
+	heading       string
+	format        string // the key of the text that prints a value
+	mirror, maker int64
+	pair          theme.Pair
 }
 
-// billed draws what an outage has cost so far, in the copy of the mirror and in that of MirrorMaker
-// 2, and tells whether there has been one. It takes the place of the epochs.
-func (s *scene) billed(b draw.Box) bool {
-	if s.relay == nil || s.in.Mirrors == nil || b.H < 40 {
-		return false
+// costs lists the columns that are known so far.
+func (s *scene) costs() []cost {
+	const number = "mirror.bill-number"
+	bill, t := s.bill(), s.T
+	var out []cost
+	if bill.Mirror.Open && bill.Maker.Open {
+		out = append(out, cost{"mirror.bill-closed", "mirror.bill-time", bill.Mirror.Silent.MS(),
+			bill.Maker.Silent.MS(), t.State})
 	}
-	bill := s.in.Mirrors.Bill(s.in.Step.N)
-	home := &s.lanes[s.relay.From]
-	shut := !home.up && bill.Last != 0
-	if !bill.Mirror.Left && !bill.Maker.Left && !shut {
-		return false
+	if !bill.Mirror.Left || !bill.Maker.Left {
+		return out
 	}
-	t := s.in.Theme
-	mirror, maker := bill.Twice()
-	rows := [2][4]cell{}
-	for i, c := range [2]struct {
-		outage.Cost
-		twice, back int64
-		key         string
-	}{
-		{bill.Mirror, mirror, bill.Mirror.Cut, "mirror.bill-cut"},
-		{bill.Maker, maker, bill.Maker.Late, "mirror.bill-late"},
-	} {
-		row := &rows[i]
-		for j := range row {
-			row[j] = cell{"–", t.Mute}
-		}
-		if c.Open {
-			row[0] = s.cell("mirror.bill-time", c.Silent.MS(), t.State)
-		} else if shut {
-			row[0] = s.cell("mirror.bill-time", bill.Running(s.in.After.Now).MS(), t.Gone)
-		}
-		if c.Left {
-			row[1] = s.cell("mirror.bill-number", c.Lost, t.Gone)
-		}
-		if len(bill.Again) > 0 {
-			row[2] = s.cell("mirror.bill-number", c.twice, t.Wait)
-		}
-		if bill.Mirror.Cut+bill.Maker.Late > 0 {
-			row[3] = s.cell(c.key, c.back, t.Wait)
-		}
+	out = append(out, cost{"mirror.bill-missing", number, bill.Mirror.Missing(),
+		bill.Maker.Missing(), t.Wait})
+	if mirror, maker := bill.Twice(); mirror+maker > 0 {
+		out = append(out, cost{"mirror.bill-again", number, mirror, maker, t.Wait})
 	}
-	s.table(b, &rows, cluster.Letter(home.at))
-	return true
+	if bill.Final {
+		out = append(out, cost{"mirror.bill-lost", number, bill.Mirror.Lost, bill.Maker.Lost,
+			t.Gone})
+	}
+	return out
 }
 
-// cell is a number in the colour of what it means; nothing is always good.
-func (s *scene) cell(key string, n int64, pair theme.Pair) cell {
-	if n == 0 {
-		pair = s.in.Theme.Live
+func (s *scene) bill() outage.Bill {
+	if s.in.Mirrors == nil {
+		return outage.Bill{}
 	}
-	return cell{s.in.Say(key, "n", n), pair.Edge}
+	return s.in.Mirrors.Bill(s.in.Step.N)
 }
 
-// table draws a line for each way to copy, under the names of the columns. Each column is as wide
-// as what stands in it, and gets its share of what is left.
-func (s *scene) table(b draw.Box, rows *[2][4]cell, home string) {
-	t, say := s.in.Theme, s.in.Say
-	head := [4]string{}
-	for i, key := range [4]string{"closed", "lost", "again", "back"} {
-		head[i] = say("mirror.bill-"+key, "cluster", home)
+// costTable draws the costs of both kinds of replication. A narrow table has a row for each cost,
+// a wide one a column.
+func (s *scene) costTable(b draw.Box) {
+	list := s.costs()
+	if len(list) == 0 || b.Empty() {
+		return
 	}
-	names := [2]string{say("mirror.bill-mirror"), "MirrorMaker 2"}
-	top := min(b.H/3, 20)
-	line := min((b.H-top)/2, 30)
-	var small, large draw.Words
-	var wide [4]float32
-	var side, rest float32
-	for px := min(s.room.text+3, line-3); ; px-- {
-		small = t.Words(max(min(px-2, theme.Small), theme.Tiny)).In(t.Mute)
-		large = t.Words(max(px, theme.Tiny)).Bold()
-		side = max(small.Bold().Width(names[0]), small.Bold().Width(names[1]))
-		rest = b.W - side
-		for i := range wide {
-			wide[i] = max(small.Width(head[i]), large.Width(rows[0][i].text),
-				large.Width(rows[1][i].text))
-			rest -= wide[i]
+	s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Panel).Round(6)) })
+	b = b.Pad(8, 1)
+	cell := func(cost, kind float32) draw.Box {
+		if s.room.side > 0 {
+			return draw.B(b.X+cost*b.W/5, b.Y+kind*b.H/3, b.W/5-2, b.H/3)
 		}
-		if rest >= 4*8 || px <= theme.Tiny {
-			break
+		if kind == 0 {
+			return draw.B(b.X, b.Y+cost*b.H/5, b.W/2-2, b.H/5)
 		}
+		return draw.B(b.X+(kind+1)*b.W/4, b.Y+cost*b.H/5, b.W/4, b.H/5)
 	}
-	for j, name := range names {
-		at := draw.B(b.X, b.Y+top+float32(j)*line, b.W, line)
-		s.At(draw.Links, func() {
-			s.Line(draw.Edge(t.Line, 1), draw.P(at.X, at.Y), draw.P(at.Right(), at.Y))
-		})
-		s.At(draw.Labels, func() { s.TextIn(at, name, small.In(t.Ink).Bold()) })
-	}
-	x := b.X + side
-	for i := range wide {
-		x += max(rest/4, 4)
-		at := draw.B(x, b.Y, wide[i]+1, top)
-		s.At(draw.Labels, func() {
-			s.TextIn(at, head[i], small)
-			for j := range rows {
-				at := draw.B(x, b.Y+top+float32(j)*line, at.W, line)
-				s.TextIn(at, rows[j][i].text, large.In(rows[j][i].ink))
+	w := s.T.Words(min(s.room.text, cell(0, 0).H-4))
+	view.Whole(s.Kit, cell(0, 1), w.Bold(), s.in.Say("mirror.bill-mirror"))
+	view.Whole(s.Kit, cell(0, 2), w.Bold(), "MirrorMaker 2", "MM2")
+	for i, c := range list {
+		view.Whole(s.Kit, cell(float32(i+1), 0), w.In(s.T.Mute), s.in.Say(c.heading))
+		for j, n := range [2]int64{c.mirror, c.maker} {
+			ink := c.pair.Edge
+			if n == 0 {
+				ink = s.T.Live.Edge
 			}
-		})
-		x += wide[i]
+			view.Whole(s.Kit, cell(float32(i+1), float32(j+1)), w.Bold().In(ink),
+				s.in.Say(c.format, "n", n))
+		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"highwater/core/mirror"
 	"highwater/viz/cluster"
 	"highwater/viz/strip"
-	"highwater/viz/view"
 )
 
 // lane is the partition in one cluster: the log of its leader, and how far the others are.
@@ -101,13 +100,6 @@ func (s *scene) others(l *lane, before *cluster.World) {
 	}
 }
 
-// sign tells that Kafka has written the record at an offset for itself.
-func (l *lane) sign(o int64) bool {
-	r := l.Has.At(o)
-	return r != nil && (r.Kind == view.KindCommit || r.Kind == view.KindAbort ||
-		r.Kind == view.KindReset)
-}
-
 // writer is the cluster that has written what a lane has at an offset.
 func (s *scene) writer(l *lane, o int64) int {
 	if s.in.Mirrors == nil {
@@ -153,38 +145,6 @@ func (s *scene) span() (lo, hi int64) {
 	return max(lo, hi-strip.RecordsMost, 0), hi
 }
 
-// equal tells that all clusters that have got so far have the same at an offset.
-func (s *scene) equal(o int64) bool {
-	var first *view.Record
-	any := false
-	for i := range s.lanes {
-		l := &s.lanes[i]
-		if o >= l.After.EndOffset && o >= l.cutTo && o < l.cutFrom {
-			return false // what was cut off is what there is to see
-		}
-		if o >= l.After.EndOffset && o >= l.Before.EndOffset {
-			continue
-		}
-		r := l.Has.At(o)
-		if any && !strip.Same(r, first) || !strip.Same(r, l.Had.At(o)) && o < l.Before.EndOffset {
-			return false
-		}
-		first, any = r, true
-	}
-	return any
-}
-
-// dull tells that an offset may be folded where names have no room: either all clusters have the
-// same there, or it lies inside of what one of them has for itself.
-func (s *scene) dull(o int64) bool {
-	common := s.equal(o)
-	_, hi := s.span()
-	for i := range s.lanes {
-		common = common && o < s.lanes[i].After.EndOffset
-	}
-	return common || !s.bound(o) && !s.bound(o+1) && o+1 < hi
-}
-
 // bound tells that something ends before an offset, or begins to be written by another cluster.
 func (s *scene) bound(o int64) bool {
 	if s.ends != nil && s.ends.Offset == o {
@@ -192,9 +152,6 @@ func (s *scene) bound(o int64) bool {
 	}
 	for i := range s.lanes {
 		l := &s.lanes[i]
-		if l.sign(o) != l.sign(o-1) && !s.equal(o) {
-			return true
-		}
 		if o == l.Before.EndOffset || o == l.After.EndOffset || o == l.After.HW ||
 			o == l.Before.HW || o < l.After.EndOffset && s.writer(l, o) != s.writer(l, o-1) ||
 			slices.ContainsFunc(l.groups, func(g position) bool { return g.is == o }) {

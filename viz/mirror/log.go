@@ -75,31 +75,19 @@ func (s *scene) ghosts(l *lane, c strip.Column, b draw.Box) {
 			s.Rect(card, draw.Fill(s.T.Paper).Edged(ink, 1.4).Round(6).Dashed(4, 4))
 		}
 	})
-	text := fmt.Sprint(n)
+	s.in.Explain(view.SymbolLost)
+	text := view.Times(n)
 	w := view.Fitting(text, box.W-8, s.T.Words(s.room.text).Bold().In(ink)).At(draw.Middle)
-	s.At(draw.Labels, func() { s.TextIn(box.Pad(4, 0), text, w.Struck()) })
+	view.Whole(s.Kit, box.Pad(4, 0), w.Struck(), text)
 	say := s.in.Say("mirror.cut-all", "n", n, "from", c.From, "to", c.From+n-1)
 	s.Hit(draw.Hit{Box: b, Tip: say, Say: say})
 }
 
-// folded stands for offsets in which all clusters are equal that have got so far.
+// folded draws a column of several offsets.
 func (s *scene) folded(l *lane, c strip.Column, b draw.Box) {
-	n := l.Has.Within(c)
-	pair := s.tint(s.writer(l, c.From))
-	box := b.Pad(3, min(8, b.H/7))
-	s.At(draw.Boxes, func() {
-		for i := range 3 {
-			card := draw.B(box.X+float32(3*i), box.Y+float32(2*i), box.W-6, box.H-4)
-			s.Rect(card, pair.Style(1, corners(s.writer(l, c.From), card)))
-		}
-	})
-	text := fmt.Sprint(n)
-	w := view.Fitting(text, box.W-12, s.T.Words(s.room.text).Bold().In(pair.Edge))
-	if front := draw.B(box.X+6, box.Y+4, box.W-6, box.H-4); w.Width(text) <= front.W {
-		s.At(draw.Labels, func() { s.TextIn(front, text, w.At(draw.Middle)) })
-	}
-	say := s.in.Say("mirror.folded", "n", n, "from", c.From, "to", c.To-1)
-	s.Hit(draw.Hit{Box: b, Tip: say, Say: say})
+	of := s.writer(l, c.From)
+	s.play.Pile(s.Kit, &l.Log, c, b, s.fall(l), s.tint(of).Style(1, min(corners(of, b), 8)),
+		s.room.text)
 }
 
 // place draws what a log has at an offset, has had, or lacks.
@@ -126,10 +114,7 @@ func (s *scene) place(l *lane, o int64, b draw.Box) {
 	t := s.play.Comes(&l.Log, o)
 	switch {
 	case has != nil && t > 0:
-		if !s.in.Reduced {
-			b.Y += (1 - t) * s.fall(l)
-		}
-		s.Faded(t, func() { s.record(l, has, b) })
+		strip.Arrive(s.Kit, b, s.fall(l), t, func(b draw.Box) { s.record(l, has, b) })
 	case has == nil && o < l.After.EndOffset && t > 0:
 		s.Faded(t, func() { s.hole(b) })
 	case has == nil && o >= l.After.EndOffset && o < l.cutFrom && s.in.Phase >= 1:
@@ -137,18 +122,18 @@ func (s *scene) place(l *lane, o int64, b draw.Box) {
 	}
 }
 
-// fall is from how far a new record comes: from the side of the source to a copy, else from above.
+// fall is the distance to the row from which a lane fetches; 0 if its records come from a client.
 func (s *scene) fall(l *lane) float32 {
-	d := s.room.gap + s.room.flags
-	if l.copy != nil && l.copy.From > l.at {
-		return d
+	if l.copy == nil || l.copy.Ended() || s.writer(l, l.After.EndOffset-1) == l.at {
+		return 0
 	}
-	return -d
+	return float32(l.copy.From-l.at) * (s.room.lane() + s.room.gap)
 }
 
 // hole is the place of a record that a cleaner has taken: it is copied as a hole.
 func (s *scene) hole(b draw.Box) {
 	t := s.in.Theme
+	s.in.Explain(view.SymbolCompacted)
 	text := s.in.Say("mirror.hole")
 	s.At(draw.Boxes, func() {
 		s.Circle(b.Mid(), min(3, b.W/6), draw.Fill(t.Line.Mix(t.Wood, 0.4)))
@@ -168,6 +153,7 @@ func (s *scene) ghost(l *lane, o int64, b draw.Box) {
 		}
 		of := s.writer(l, o)
 		ink := s.T.Gone.Edge
+		s.in.Explain(view.SymbolLost)
 		text := s.in.Say("mirror.cut")
 		name := h.Key
 		if h.Kind != view.KindValue && h.Kind != view.KindTombstone {
@@ -190,6 +176,8 @@ func (s *scene) record(l *lane, r *view.Record, b draw.Box) {
 	t, of := s.in.Theme, s.writer(l, r.Offset)
 	pair, radius := s.tint(of), corners(of, b)
 	ink := pair.Edge
+	s.play.Explain(&l.Log, r)
+	s.in.Explain(view.SymbolOrigin)
 	s.At(draw.Boxes, func() {
 		switch r.Kind {
 		case view.KindCommit, view.KindAbort, view.KindReset:

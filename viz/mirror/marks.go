@@ -38,7 +38,7 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	s.flags(l, column(flags), box)
 	if s.in.Select.Kind == view.SelectRecord && s.in.Select.Topic == s.topic {
 		s.bytes(l, column(under))
-	} else {
+	} else if !s.losses(l, box, column(under)) && s.in.Cue.Shows(view.EpochBars) {
 		s.entries(l, column(under))
 	}
 	s.groups(l, column(groups))
@@ -46,29 +46,16 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	return column(box)
 }
 
-// ruler writes the offsets over their columns.
+// ruler writes the name of the partition, or of the run, and the offsets over their columns.
 func (s *scene) ruler(b draw.Box) {
-	t := s.in.Theme
-	w := t.Data(min(s.room.text, b.H-3)).In(t.Mute).At(draw.Middle)
-	s.At(draw.Labels, func() {
-		for _, c := range s.ax.Cols {
-			text := fmt.Sprint(c.From)
-			if !c.Single() {
-				text += "…"
-			}
-			if cw := view.Fitting(text, s.ax.Pitch-4, w); cw.Width(text) <= s.ax.Pitch-2 {
-				s.TextIn(draw.B(s.ax.Left(c.From), b.Y, s.ax.Pitch, b.H), text, cw)
-			}
-		}
-		if s.room.side > 0 {
-			text, w := s.in.Say("replicas.offset"), t.Words(min(s.room.text, theme.Body)).In(t.Mute)
-			if s.in.Name != "" { // one of two runs
-				text, w = s.in.Name, w.In(t.Ink).Bold()
-			}
-			s.TextIn(draw.B(b.X, b.Y, s.room.side-14, b.H), text,
-				view.Fitting(text, s.room.side-14, w))
-		}
-	})
+	s.ax.Ruler(s.Kit, b, s.room.text)
+	b.W = s.room.side - 2
+	w, name := s.T.Words(theme.Small), s.in.After.PartName(s.topic, s.part)
+	if s.in.Name != "" {
+		view.Whole(s.Kit, b, w.Bold(), s.in.Name)
+		return
+	}
+	view.Whole(s.Kit, b, w.In(s.T.Mute), name+" · "+s.in.Say("replicas.offset"), name)
 }
 
 // role is what a cluster is to the partition, in words.
@@ -109,7 +96,7 @@ func (s *scene) nameBeside(l *lane, b draw.Box) {
 	}
 	if leads := s.leads(l); l.made && y+15 <= b.Bottom() {
 		small := view.Fitting(leads, b.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-		s.At(draw.Labels, func() { s.TextIn(draw.B(b.X, y, b.W, 16), leads, small) })
+		view.Whole(s.Kit, draw.B(b.X, y, b.W, 16), small, leads)
 		y += 16
 	}
 	s.who(l, draw.B(b.X, b.Y, b.W, max(y-b.Y, 24)), name+" · "+text)
@@ -143,7 +130,7 @@ func (s *scene) leads(l *lane) string {
 	if !l.up {
 		return s.in.Say("mirror.no-leader")
 	}
-	return s.in.Say("mirror.leads", "node", l.Node.String())
+	return s.in.Say("mirror.leads", "node", int(l.Node.Local()))
 }
 
 // who lets the leader be selected by the name of its cluster.
@@ -180,6 +167,9 @@ func (s *scene) flags(l *lane, b, box draw.Box) {
 	lso := s.ax.Way(l.Before.LastStableOffset(), l.After.LastStableOffset(), s.play.T)
 	if l.Now.LastStableOffset() < l.Now.HW && !near(lso.Pos, hw.Pos) {
 		list = append([]flag{{"LSO", lso, t.Gone.Edge}}, list...)
+	}
+	if b.H > 0 {
+		s.play.ExplainWatermarks(&l.Log)
 	}
 	from := b.X - 6
 	for i, f := range list {
@@ -224,15 +214,8 @@ func (s *scene) entries(l *lane, b draw.Box) {
 				bar.W = x - bar.X
 			}
 		}
-		for _, text := range []string{s.in.Say("mirror.epoch", "n", int(e.Epoch)),
-			fmt.Sprint(e.Epoch)} {
-			if w.Width(text) <= bar.W-4 {
-				s.At(draw.Labels, func() {
-					s.TextIn(draw.B(bar.X+2, bar.Y+1, bar.W-4, bar.H+1), text, w)
-				})
-				break
-			}
-		}
+		view.Whole(s.Kit, draw.B(bar.X+2, bar.Y+1, bar.W-4, bar.H+1), w,
+			s.in.Say("mirror.epoch", "n", int(e.Epoch)))
 	}
 }
 
@@ -296,11 +279,13 @@ func (s *scene) tails(l *lane, b draw.Box) {
 			style = draw.Edge(t.Mute, 1).Dashed(3, 3)
 		}
 		s.At(draw.Boxes, func() { s.Rect(bar, style.Round(h/2)) })
-		say := s.in.Say("mirror.follower", "node", f.node.String(), "n", f.end)
+		s.in.Explain(view.SymbolFollower)
+		say := s.in.Say("mirror.follower", "node", int(f.node.Local()), "n", f.end)
 		s.Hit(draw.Hit{Box: draw.B(bar.X, row.Y, bar.W, row.H), Tip: say, Say: say})
 		if w := t.Words(theme.Tiny).In(t.Mute); row.H >= 13 {
 			s.At(draw.Labels, func() {
-				s.TextIn(draw.B(bar.Right()+5, row.Y, 40, row.H), f.node.String(), w)
+				view.Whole(s.Kit, draw.B(bar.Right()+5, row.Y, b.Right()-bar.Right()-5, row.H), w,
+					s.in.Say("stage.broker", "n", int(f.node.Local())))
 			})
 		}
 	}
@@ -327,6 +312,7 @@ func (s *scene) groups(l *lane, b draw.Box) {
 		s.At(draw.Fx, func() {
 			s.Triangle(draw.P(x, b.Y+1), draw.Up, 9, draw.Fill(t.Flight.Edge))
 		})
+		s.in.Explain(view.SymbolGroup)
 		full := s.in.Say("mirror.group", "name", g.name, "n", g.is)
 		for _, text := range []string{full, g.name} {
 			at := draw.B(x+8, b.Y+2, w.Width(text)+1, b.H-3)

@@ -70,6 +70,7 @@ func (s *scene) logOf(in int, topic int32) *log.Log {
 func (s *scene) reel(c *line, l *log.Log, b draw.Box, in int, topic int32, all draw.Box, top bool) {
 	t := s.in.Theme
 	pair := s.tint(in)
+	s.in.Explain(view.SymbolOrigin)
 	s.names(in, topic, b, all, top)
 	frame := draw.B(b.X-3, b.Y, b.W+6, b.H)
 	if c.pitch < cellLeast {
@@ -92,6 +93,7 @@ func (s *scene) reel(c *line, l *log.Log, b draw.Box, in int, topic int32, all d
 func (s *scene) frame(r *view.Record, b draw.Box, pair theme.Pair, radius float32) {
 	t := s.in.Theme
 	if r.Kind == view.KindCommit || r.Kind == view.KindAbort {
+		s.in.ExplainKind(r.Kind)
 		_, sign := view.Sign(t, r)
 		s.At(draw.Boxes, func() {
 			s.Diamond(b.Mid(), min(b.W, b.H)/2, sign.Style(1.6, 0))

@@ -1,8 +1,12 @@
 package mirror
 
 import (
+	"slices"
+
+	"highwater/core/mirror"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // room is how the area is divided: the parts of a log from top to bottom, and what is under all of
@@ -17,7 +21,6 @@ type room struct {
 	tails, groups    float32 // of all followers, of the groups' positions
 	gap, space       float32 // between two logs, and above what is under them
 	notes, scale     float32 // what is written, the leader epochs
-	relay            float32 // what MirrorMaker 2 makes of it
 	abreast          bool    // these two are side by side
 }
 
@@ -35,21 +38,43 @@ const wideLeast = 620
 // first, then goes.
 var steps = []room{
 	{text: theme.Lead, ruler: 24, flags: 26, box: 84, under: 22, tail: 14, groups: 20, gap: 52,
-		space: 26, notes: 74, scale: 84, relay: 200},
+		space: 26, notes: 74, scale: 84},
 	{text: theme.Body, ruler: 22, flags: 24, box: 64, under: 20, tail: 13, groups: 19, gap: 42,
-		space: 20, notes: 66, scale: 76, relay: 170},
+		space: 20, notes: 66, scale: 76},
 	{text: theme.Body, ruler: 20, flags: 22, box: 50, under: 18, tail: 6, groups: 18, gap: 36,
-		space: 14, notes: 62, scale: 77, relay: 140},
+		space: 14, notes: 62, scale: 77},
 	{text: theme.Small, ruler: 18, flags: 20, box: 40, under: 17, tail: 5, groups: 17, gap: 28,
-		space: 10, notes: 44, scale: 58, relay: 110},
+		space: 10, notes: 44, scale: 58},
 	{text: theme.Small, ruler: 18, flags: 19, box: 32, under: 0, tail: 4, groups: 17, gap: 24,
-		space: 8, notes: 44, scale: 57, relay: 96},
+		space: 8, notes: 44, scale: 57},
 	{text: theme.Small, ruler: 17, flags: 18, box: 30, under: 0, tail: 0, groups: 0, gap: 22,
-		space: 6, notes: 26, scale: 46, relay: 78},
+		space: 6, notes: 26, scale: 46},
 	{text: theme.Tiny, ruler: 16, flags: 18, box: 26, under: 0, tail: 0, groups: 0, gap: 18,
 		space: 4, notes: 20, scale: 0},
 	{text: theme.Tiny, ruler: 15, flags: 0, box: 24, under: 0, tail: 0, groups: 0, gap: 4,
 		space: 4, notes: 18, scale: 0},
+}
+
+// trim removes the instruments that the lesson has not introduced. If insist is set, it keeps room
+// for what the stop is about.
+func (s *scene) trim(r *room, insist, lost bool) {
+	cue := &s.in.Cue
+	keep := func(part *float32, least float32, shown, wanted bool) {
+		if wanted && insist {
+			*part = max(*part, least)
+		} else if !shown {
+			*part = 0
+		}
+	}
+	// A mirror that is not simply running or stopped has no arrow to explain itself.
+	busy := s.link != nil && s.link.Copy != nil && s.link.Copy.State != mirror.Mirroring &&
+		!s.link.Ended()
+	keep(&r.under, 18, cue.Shows(view.EpochBars), lost || s.in.Select.Kind == view.SelectRecord ||
+		cue.Wants(view.EpochBars) && r.scale > 0)
+	keep(&r.groups, 17, true, cue.NamesAny(view.SubjectGroup))
+	keep(&r.scale, 46, cue.Shows(view.EpochRuler), cue.Wants(view.EpochRuler))
+	keep(&r.notes, 24, cue.Shows(view.MirrorStates) || busy,
+		cue.Wants(view.MirrorStates) || s.in.Select.Kind == view.SelectMirror)
 }
 
 // arrange divides an area: the most generous step that fits, whose logs get what is left.
@@ -64,7 +89,9 @@ func (s *scene) arrange(area draw.Box) room {
 	var r room
 	n := float32(len(s.lanes))
 	rest := float32(0)
-	for _, r = range steps {
+	lost := slices.ContainsFunc(s.lanes, func(l lane) bool { return s.lossOf(&l).records > 0 })
+	for i := range len(steps) + 1 { // the last step is tried again without insisting
+		r = steps[min(i, len(steps)-1)]
 		if area.W >= wideLeast {
 			r.side, r.abreast = 150, true
 			if area.W < 900 {
@@ -72,10 +99,8 @@ func (s *scene) arrange(area draw.Box) room {
 			}
 		} else {
 			r.name, r.text = 20, min(r.text, theme.Small)
-			if r.relay > 0 { // its names stand above and below
-				r.relay += 34
-			}
 		}
+		s.trim(&r, i < len(steps), lost)
 		r.tails = r.tail * float32(followers)
 		r.groups *= float32(ledger)
 		used := r.ruler + n*r.lane() + (n-1)*r.gap
@@ -83,9 +108,6 @@ func (s *scene) arrange(area draw.Box) room {
 			used += r.space + max(r.notes, r.scale)
 		} else if s.link != nil {
 			used += r.space + r.notes + r.apart() + r.scale
-		}
-		if s.relay != nil && r.relay > 0 {
-			used += r.relay + r.space
 		}
 		if rest = area.H - used; rest >= 0 {
 			break

@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"slices"
+
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
@@ -38,7 +40,10 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	if f == view.FormFigure {
 		margin = 14
 	}
-	area = area.Pad(margin, 0)
+	view.WithLegend(k, in, area.Pad(margin, 0), func(b draw.Box) { drawRuns(k, in, b) })
+}
+
+func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 	if in.Beside == nil || area.H < besideLeast {
 		drawOne(k, in, area)
 		return
@@ -90,6 +95,10 @@ func (s *scene) chosen() (topic, part int32) {
 			return q.Topic, q.Part
 		}
 	}
+	if topic, part, ok := s.in.Cue.Partition(s.in.After); ok &&
+		cluster.TopicIn(s.in.After, 0, topic) != nil {
+		return topic, part
+	}
 	for n := range int32(cluster.Topics(s.in.After)) {
 		for i := range cluster.Clusters(s.in.After) {
 			if cluster.MirrorIn(s.in.After, i, n, 0) != nil {
@@ -131,52 +140,85 @@ func (s *scene) press(h draw.Hit) {
 	s.Hit(h)
 }
 
-// draw lays the logs out, and under them what is written and the epochs.
+// atStop is the scene at the end of the transition, from which the layout is taken.
+func (s *scene) atStop() *scene {
+	if in := s.in.AtStop(); in != s.in {
+		if end := sceneOf(s.Kit, in); end != nil && end.topic == s.topic {
+			return end
+		}
+	}
+	return s
+}
+
+// draw draws the clients and, under them, the picture for the kinds of replication in use.
 func (s *scene) draw(area draw.Box) {
-	if s.relay != nil && s.link == nil { // it is all there is
+	var weakened []string
+	for i := range s.lanes {
+		weakened = append(weakened, cluster.Weakened(s.in.After, i)...)
+	}
+	slices.Sort(weakened)
+	end := s.atStop()
+	clients, rest := view.LayClients(s.in, area, slices.Compact(weakened),
+		func(*view.Action) bool { return true })
+	switch {
+	case end.relay == nil || s.relay == nil && end.link == nil:
+		clients.Draw(s.Kit, s.mirrored(end, rest))
+	case end.link == nil:
 		s.room = room{text: theme.Lead}
 		if area.W >= wideLeast {
 			s.room.side = 150
 		}
-		s.relayed(area.Pad(0, max((area.H-480)/2, 0)))
-		return
+		s.relayed(rest.Pad(0, max((rest.H-480)/2, 0)))
+		clients.Draw(s.Kit, func(*view.Action) (draw.Box, bool) { return draw.Box{}, false })
+	case rest.H < comparisonLeast:
+		s.compared(end, area)
+	default:
+		clients.Draw(s.Kit, s.compared(end, rest))
 	}
-	s.room = s.arrange(area)
+}
+
+// mirrored draws the logs on one axis, with the mirror's states and the leader epochs under them.
+func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
+	s.room = end.arrange(area)
 	r := &s.room
-	lo, hi := s.span()
-	s.ax = strip.Fit(lo, hi, area.X+r.side, area.W-r.side, s.equal, s.bound, s.dull,
-		func(int64) bool { return true })
+	layout := strip.Layout{In: end.in, Bound: end.bound}
+	layout.Lo, layout.Hi = end.span()
+	for i := range end.lanes {
+		layout.Logs = append(layout.Logs, &end.lanes[i].Log)
+	}
+	s.ax = layout.Axis(area.X+r.side, area.W-r.side)
 	s.ruler(draw.B(area.X, area.Y, area.W, r.ruler))
 	y := area.Y + r.ruler
 	boxes := make([]draw.Box, len(s.lanes))
 	for i := range s.lanes {
-		b := draw.B(area.X, y, area.W, r.lane())
-		boxes[i] = s.lane(&s.lanes[i], b)
+		boxes[i] = s.lane(&s.lanes[i], draw.B(area.X, y, area.W, r.lane()))
 		y += r.lane() + r.gap
 	}
 	s.between(area, boxes)
-	if s.link == nil {
-		return
+	if s.link != nil {
+		notes, scale := s.instruments(draw.B(area.X, y-r.gap+r.space, area.W, r.notes+r.scale))
+		if r.notes > 0 {
+			s.written(notes, area)
+		}
+		s.epochs(scale.Meet(area))
 	}
-	notes, scale := s.instruments(draw.B(area.X, y-r.gap+r.space, area.W, r.notes+r.scale))
-	s.written(notes, area)
-	if scale = scale.Meet(area); !s.billed(scale) {
-		s.epochs(scale)
-	}
-	if s.relay != nil && r.relay > 0 {
-		_, rest := area.CutTop(max(notes.Bottom(), scale.Bottom())-area.Y, r.space)
-		s.relayed(rest)
+	return func(a *view.Action) (draw.Box, bool) {
+		return s.ax.Slot(boxes[a.Broker.Cluster()]),
+			a.Broker != 0 && a.Topic == s.topic && a.Part == s.part
 	}
 }
 
 // instruments divides what is left under the logs: side by side, or under each other.
 func (s *scene) instruments(b draw.Box) (notes, scale draw.Box) {
 	r := &s.room
-	if r.abreast && r.scale > 0 {
+	if r.abreast && r.scale > 0 && r.notes > 0 {
 		b.H = max(r.notes, r.scale)
 		notes, scale = b.CutLeft(b.W*0.52-14, 28)
 		return notes, scale
 	}
 	notes, scale = b.CutTop(r.notes, 0)
+	if r.abreast {
+		return notes, scale
+	}
 	return notes, scale.Shift(0, r.apart())
 }

@@ -1,7 +1,6 @@
 package mirror
 
 import (
-	"fmt"
 	"strings"
 
 	"highwater/core/api"
@@ -45,7 +44,7 @@ func (s *scene) written(b, area draw.Box) {
 		width := s.chips(list, draw.B(b.X, b.Y, b.W, b.H-2), 1)
 		at := draw.B(b.X+width+8, b.Y, b.W-width-8, b.H-2)
 		text := sentences(does, at.W, w)
-		s.At(draw.Labels, func() { s.TextIn(at, text, view.Fitting(text, at.W, w)) })
+		view.Whole(s.Kit, at, w, text)
 		return
 	}
 	if b.H >= 60 {
@@ -62,7 +61,7 @@ func (s *scene) written(b, area draw.Box) {
 	s.At(draw.Labels, func() {
 		s.Triangle(draw.P(b.X+9, at.Mid().Y), draw.Right, 8, draw.Fill(t.State.Edge))
 		text := sentences(does, at.W, w)
-		s.TextIn(at, text, view.Fitting(text, at.W, w))
+		view.Whole(s.Kit, at, w, text)
 	})
 	hit := draw.B(b.X, min(at.Y, area.Bottom()-finger), b.W, max(at.H, finger))
 	s.Hit(draw.Hit{Box: hit, Line: "select " + s.link.Name, Tip: does, Say: does})
@@ -138,7 +137,7 @@ func (s *scene) chip(n *view.Note, newest bool, px float32) chip {
 	t := s.in.Theme
 	pair := t.State
 	is := mirror.State(n.To)
-	c := chip{text: fmt.Sprintf("%d %s", n.A, is)}
+	c := chip{text: is.String()}
 	switch {
 	case n.Kind == event.MirrorEnds:
 		c.text = s.in.Say("mirror.ends", "n", n.B)

@@ -1,6 +1,8 @@
 package replicas
 
 import (
+	"slices"
+
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
@@ -8,15 +10,6 @@ import (
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
-
-// told is how many rows what producers know takes: none if the run does not tell of answers to
-// producers one by one.
-func (s *scene) told() int {
-	if !s.in.Overview.Deliveries.Told() {
-		return 0
-	}
-	return s.promisedTwice()
-}
 
 // promise is what a producer knows of a record: it is written at this offset, or it waits for word.
 type promise struct {
@@ -37,20 +30,21 @@ const (
 func (s *scene) promises() []promise {
 	var out, open []promise
 	var log strip.Content
+	var end int64
 	for i := range s.lanes {
 		if s.lanes[i].Node == s.leader {
-			log = s.lanes[i].Has
+			log, end = s.lanes[i].Has, s.lanes[i].After.EndOffset
 			open = s.waiting(&s.lanes[i])
 		}
 	}
-	for i := range s.in.Copies.Acks {
-		a := &s.in.Copies.Acks[i]
+	for i := range s.copies.Acks {
+		a := &s.copies.Acks[i]
 		if a.Step > s.in.Step.N || a.Topic != s.topic || a.Part != s.part {
 			continue
 		}
 		p := promise{a.Offset, a.Key, confirmed}
-		if r := log.At(a.Offset); s.leader != 0 && (r != nil && (r.Key != a.Key ||
-			r.Value != a.Value) || r == nil && len(log) > 0 && a.Offset > log[len(log)-1].Offset) {
+		if r := log.At(a.Offset); s.leading() != nil && (a.Offset >= end ||
+			r != nil && r.Kind != view.KindEmpty && (r.Key != a.Key || r.Value != a.Value)) {
 			p.fate = broken
 		}
 		out = append(out, p)
@@ -79,7 +73,7 @@ func (s *scene) waiting(l *lane) []promise {
 // acks writes over the columns what producers know of them.
 func (s *scene) acks(b draw.Box) {
 	t := s.in.Theme
-	list := s.promises()
+	list := slices.DeleteFunc(s.promises(), func(p promise) bool { return p.fate == broken })
 	name, at := s.in.Say("replicas.acks"), draw.B(b.X, b.Y, s.room.side-14, b.H)
 	if s.room.side == 0 { // behind the last column
 		x := s.ax.Left(s.ax.End()) + 6
@@ -89,32 +83,11 @@ func (s *scene) acks(b draw.Box) {
 	if w.Width(name) <= at.W {
 		s.At(draw.Labels, func() { s.TextIn(at, name, w) })
 	}
-	h := b.H / float32(s.promisedTwice())
-	level := map[int64]float32{}
-	for i := len(list) - 1; i >= 0; i-- { // the latest stands next to the log
-		p := list[i]
-		n := level[p.offset]
-		level[p.offset]++
-		if s.ax.At(p.offset) < float32(len(s.ax.Cols)+2) && (n+1)*h <= b.H+1 {
-			s.promise(p, draw.B(s.ax.Left(p.offset), b.Bottom()-(n+1)*h, s.ax.Pitch, h).Pad(4, 2))
+	for _, c := range s.ax.Cols {
+		if p, ok := promiseIn(list, c); ok {
+			s.promise(p, draw.B(s.ax.Left(c.From), b.Y, s.ax.Pitch, b.H).Pad(4, 2))
 		}
 	}
-}
-
-// promisedTwice is 2 if an offset is given to two records in the course of the run, else 1.
-func (s *scene) promisedTwice() int {
-	seen := map[int64]bool{}
-	for i := range s.in.Copies.Acks {
-		a := &s.in.Copies.Acks[i]
-		if a.Topic != s.topic || a.Part != s.part {
-			continue
-		}
-		if seen[a.Offset] {
-			return 2
-		}
-		seen[a.Offset] = true
-	}
-	return 1
 }
 
 func (s *scene) promise(p promise, b draw.Box) {
@@ -128,11 +101,14 @@ func (s *scene) promise(p promise, b draw.Box) {
 	}
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.2, b.H/2)) })
 	w := view.Fitting(p.key, b.W-30, t.Words(s.room.text).Bold().In(pair.Edge))
-	text, ok := view.FitText(w, p.key, s.in.Overview.Prefix[s.topic][0], b.W-28)
+	text, ok := p.key, w.Width(p.key) <= b.W-24
 	if p.fate == broken {
 		w = w.Struck()
 	}
 	s.At(draw.Labels, func() {
+		if !ok && p.fate == broken && view.Whole(s.Kit, b.Pad(3, 0), w.At(draw.Middle), text) > 0 {
+			return
+		}
 		if !ok || text == "" || b.W < 44 {
 			s.Icon(icon, b.Mid(), min(b.H*0.5, 12), pair.Edge)
 			return

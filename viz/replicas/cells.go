@@ -1,6 +1,7 @@
 package replicas
 
 import (
+	"cmp"
 	"fmt"
 
 	"highwater/viz/cluster"
@@ -33,23 +34,13 @@ func (s *scene) log(l *lane, b draw.Box) {
 	}
 }
 
-// folded stands for offsets in which all replicas are equal.
+// folded draws a column of several offsets.
 func (s *scene) folded(l *lane, c strip.Column, b draw.Box) {
-	n := l.Has.Within(c)
-	t := s.in.Theme
-	box := b.Pad(3, min(8, b.H/7))
-	s.At(draw.Boxes, func() {
-		for i := range 3 {
-			s.Rect(draw.B(box.X+float32(3*i), box.Y+float32(2*i), box.W-6, box.H-4),
-				t.Plain.Style(1, 5))
-		}
-	})
-	w := view.Fitting(fmt.Sprint(n), box.W-12, t.Words(s.room.text).Bold())
-	s.At(draw.Labels, func() {
-		s.TextIn(draw.B(box.X+6, box.Y+4, box.W-6, box.H-4), fmt.Sprint(n), w.At(draw.Middle))
-	})
-	s.Hit(draw.Hit{Box: b, Tip: s.in.Say("replicas.folded", "n", n, "from", c.From, "to", c.To-1),
-		Say: s.in.Say("replicas.folded", "n", n, "from", c.From, "to", c.To-1)})
+	if l.Had.Within(c)+l.Has.Within(c) == 0 {
+		s.dot(l, c.From, b)
+		return
+	}
+	s.play.Pile(s.Kit, &l.Log, c, b, s.fall(l), s.T.Plain.Style(1, 5), s.room.text)
 }
 
 // place draws what a lane has at an offset, or what it lacks there.
@@ -75,23 +66,19 @@ func (s *scene) place(l *lane, o int64, b draw.Box) {
 	t := s.play.Comes(&l.Log, o)
 	switch {
 	case has != nil && t > 0:
-		b.Y += (1 - t) * s.fall(l)
-		s.Faded(t, func() { s.record(l, has, b) })
+		strip.Arrive(s.Kit, b, s.fall(l), t, func(b draw.Box) { s.record(l, has, b) })
 	case has == nil && o < l.After.EndOffset && t > 0:
 		s.Faded(t, func() { s.hole(l, o, b) })
 	}
 }
 
-// fall is from how far a new record comes: from its leader's side, and from above to a leader.
+// fall is the distance to the row from which a lane fetches; 0 if its records come from a client.
 func (s *scene) fall(l *lane) float32 {
-	d := -(s.room.gap + s.room.flags)
-	switch {
-	case s.in.Reduced:
+	from := s.laneAt(cmp.Or(s.play.Source(&l.Log), s.leader))
+	if from < 0 {
 		return 0
-	case l.state != leads && l.Node < s.leader:
-		return -d
 	}
-	return d
+	return float32(from-s.laneAt(l.Node)) * (s.room.lane() + s.room.gap)
 }
 
 // record is a cell: its shape tells its kind, its colour the key.
@@ -101,6 +88,8 @@ func (s *scene) record(l *lane, r *view.Record, b draw.Box) {
 	if !r.NoKey && (r.Kind == view.KindValue || r.Kind == view.KindTombstone) {
 		tint = t.Key(s.in.Overview.Tint(r.Key))
 	}
+	s.play.Explain(&l.Log, r)
+	s.in.Explain(view.SymbolRecord)
 	radius := view.Rounding(b)
 	s.At(draw.Boxes, func() {
 		switch r.Kind {
@@ -141,6 +130,7 @@ func (s *scene) rings(l *lane, r *view.Record, b draw.Box, radius float32) {
 				draw.P(b.Right()+2, m-7))
 		}
 		if s.undead(l, r) {
+			s.in.Explain(view.SymbolStale)
 			s.Rect(b.Inset(-3), draw.Edge(t.Gone.Edge, 3).Round(radius+3).MayCross())
 		}
 		if q := &s.in.Select; q.Kind == view.SelectRecord && q.Node == l.Node &&

@@ -14,6 +14,7 @@ import (
 
 // rail is how far a log is clean, or free of transactions: what its replica tells the leader.
 type rail struct {
+	name     string
 	say, tip string
 	before   int64 // the bound before the step that plays, and after it
 	after    int64
@@ -39,11 +40,14 @@ func (s *scene) rails(l *lane) []rail {
 	if l.agreedBefore != nil {
 		was = l.agreedBefore
 	}
-	list := []rail{{say: "replicas.clean", tip: "replicas.clean-tip",
+	list := []rail{{name: "MCCO", say: "replicas.clean", tip: "replicas.clean-tip",
 		before: int64(was.MCCO), after: int64(l.agreed.MCCO),
 		own: int64(l.agreed.Measured.MCCO), holds: s.holds(l, false)}}
+	if !s.in.Cue.Shows(view.TombstoneRound) {
+		list = nil
+	}
 	if s.marked {
-		list = append(list, rail{say: "replicas.free", tip: "replicas.free-tip",
+		list = append(list, rail{name: "MXFO", say: "replicas.free", tip: "replicas.free-tip",
 			before: int64(was.MXFO),
 			after:  int64(l.agreed.MXFO), own: int64(l.agreed.Measured.MXFO),
 			holds: s.holds(l, true)})
@@ -93,7 +97,7 @@ func (s *scene) holds(l *lane, markers bool) bool {
 // is hatched.
 func (s *scene) clean(l *lane, b draw.Box) {
 	list := s.rails(l)
-	if b.H < 10 || len(list) == 0 {
+	if b.H < 4 || len(list) == 0 {
 		return
 	}
 	h := b.H / float32(len(list))
@@ -113,6 +117,10 @@ func (s *scene) rail(r *rail, b draw.Box) {
 	bar := draw.B(s.ax.X+from*s.ax.Pitch+1, b.Y+2, (bound.Pos-from)*s.ax.Pitch-2, b.H-3)
 	text := s.in.Say(r.say, "n", bound.Off)
 	w := t.Words(min(s.room.text, max(bar.H-3, theme.Tiny)))
+	if b.H < 14 { // no room for a label: the round has the number
+		s.At(draw.Boxes, func() { s.Rect(bar.Pad(0, -0.5), draw.Fill(pair.Edge)) })
+		return
+	}
 	if bar.W < 4 { // nothing is clean: only the words
 		w = view.Fitting(text, b.W, w.In(t.Mute))
 		s.At(draw.Labels, func() { s.TextIn(b.Pad(2, 0), text, w) })
@@ -128,7 +136,7 @@ func (s *scene) rail(r *rail, b draw.Box) {
 	s.At(draw.Labels, func() {
 		in := w.In(pair.Edge).At(draw.Middle)
 		if room := bar.W - 8; in.Width(text) > room {
-			text = fmt.Sprint(bound.Off)
+			text = fmt.Sprint(r.name, " ", bound.Off)
 			in = view.Fitting(text, room, in)
 		}
 		if in.Width(text) <= bar.W-2 {
@@ -156,9 +164,12 @@ func (s *scene) limits() []flag {
 	t := s.in.Theme
 	tombstones := s.ax.Way(int64(was.MTRO), int64(lead.agreed.MTRO), s.play.T)
 	list := []flag{{"MTRO", tombstones, t.Live.Edge, true}}
+	if !s.in.Cue.Shows(view.TombstoneRound) {
+		list = nil
+	}
 	if s.marked {
 		x := s.ax.Way(int64(was.MXRO), int64(lead.agreed.MXRO), s.play.T)
-		if near(x.Pos, tombstones.Pos) {
+		if len(list) > 0 && near(x.Pos, tombstones.Pos) {
 			list[0].name = "MTRO · MXRO"
 		} else {
 			list = append(list, flag{"MXRO", x, t.State.Edge, true})
@@ -183,7 +194,7 @@ func (s *scene) staffs(logs []draw.Box) {
 // it, and returns the room above.
 func (s *scene) fate(l *lane, r *view.Record, b draw.Box) draw.Box {
 	rules := l.cleaning.Coordinated
-	if rules == nil || l.state == down || b.H < 62 || b.W < 56 {
+	if rules == nil || len(s.rails(l)) == 0 || l.state == down || b.H < 50 || b.W < 56 {
 		return b
 	}
 	t := s.in.Theme
@@ -202,7 +213,7 @@ func (s *scene) fate(l *lane, r *view.Record, b draw.Box) draw.Box {
 			say = "replicas.waits-replicas"
 		}
 	}
-	text := s.in.Say(say, "n", int(s.holder(marker)))
+	text := s.in.Say(say, "n", int(s.holder(marker).Local()))
 	rest, foot := b.CutTop(b.H-17, 0)
 	w := view.Fitting(text, b.W-4, t.Words(min(s.room.text, theme.Body)).In(ink).At(draw.Middle))
 	if w.Width(text) > b.W-2 {
@@ -214,8 +225,8 @@ func (s *scene) fate(l *lane, r *view.Record, b draw.Box) draw.Box {
 
 // transactional tells that there has been a record of a transaction in the partition.
 func (s *scene) transactional() bool {
-	for i := range s.in.Copies.Held {
-		if c := &s.in.Copies.Held[i]; c.Txn && c.Topic == s.topic && c.Part == s.part &&
+	for i := range s.copies.Held {
+		if c := &s.copies.Held[i]; c.Txn && c.Topic == s.topic && c.Part == s.part &&
 			c.Step <= s.in.Step.N {
 			return true
 		}

@@ -12,7 +12,7 @@ import (
 // where it never came.
 func (s *scene) hole(l *lane, o int64, b draw.Box) {
 	step := s.in.Step.N
-	was := s.in.Copies.Last(s.topic, s.part, o, step)
+	was := s.copies.Last(s.topic, s.part, o, step)
 	switch {
 	case was == nil || !s.differs(o):
 		s.dot(l, o, b)
@@ -30,11 +30,12 @@ func (s *scene) dot(l *lane, o int64, b draw.Box) {
 	s.At(draw.Boxes, func() {
 		s.Circle(b.Mid(), min(3, b.W/6), draw.Fill(t.Line.Mix(t.Wood, 0.4)))
 	})
+	s.in.Explain(view.SymbolCompacted)
 	text := s.in.Say("replicas.cleaned")
 	s.Hit(draw.Hit{Box: b, Tip: text, Say: text})
 	w := view.Fitting(text, b.W, t.Words(s.room.text).In(t.Mute)).At(draw.Middle)
 	if o > 0 && l.Has.At(o-1) == nil && !s.differs(o-1) || w.Width(text) > b.W ||
-		b.H < 2*w.Px+10 {
+		b.H < 2*w.Px+16 {
 		return
 	}
 	s.At(draw.Labels, func() {
@@ -45,7 +46,7 @@ func (s *scene) dot(l *lane, o int64, b draw.Box) {
 // shell draws a batch that the cleaner has emptied and keeps for its header: the outline of what
 // was in it, or, on a replica that got nothing but the shell, of what never came.
 func (s *scene) shell(l *lane, r *view.Record, b draw.Box) {
-	was := s.in.Copies.Last(s.topic, s.part, r.Offset, s.in.Step.N)
+	was := s.copies.Last(s.topic, s.part, r.Offset, s.in.Step.N)
 	switch {
 	case was == nil:
 		h := min(b.H*0.5, 26)
@@ -60,7 +61,7 @@ func (s *scene) shell(l *lane, r *view.Record, b draw.Box) {
 
 // missing draws what a replica whose log ends before it will never get.
 func (s *scene) missing(l *lane, o int64, b draw.Box) {
-	if m := s.in.Copies.MissOf(l.Node, s.topic, s.part, o, s.in.Step.N); m != nil {
+	if m := s.copies.MissOf(l.Node, s.topic, s.part, o, s.in.Step.N); m != nil {
 		_, b = b.CutLeft(4, 0) // off the edge of the log that ends there
 		s.outline(&m.Record, b, s.in.Theme.Gone, "replicas.missed")
 	}
@@ -73,6 +74,7 @@ func (s *scene) outline(r *view.Record, b draw.Box, pair theme.Pair, fate string
 	stroke := float32(1.3)
 	if pair.Fill.A > 0 {
 		stroke = 2.4
+		s.in.Explain(view.SymbolMissed)
 	}
 	s.Hit(draw.Hit{Box: b, Tip: s.in.TipOf(r) + "\n" + text, Say: s.in.TipOf(r) + " · " + text})
 	if r.Kind == view.KindCommit || r.Kind == view.KindAbort {
@@ -116,7 +118,7 @@ func (s *scene) ghost(r *view.Record, b draw.Box, name string, w draw.Words) {
 // differs tells that replicas are not equal at an offset in a way that matters to somebody: one
 // still has the record, or one has gone past it and never had it.
 func (s *scene) differs(o int64) bool {
-	was := s.in.Copies.Last(s.topic, s.part, o, s.in.Step.N)
+	was := s.copies.Last(s.topic, s.part, o, s.in.Step.N)
 	for i := range s.lanes {
 		l := &s.lanes[i]
 		if l.Has.At(o) != nil || s.misses(l, o, was) {
@@ -131,9 +133,9 @@ func (s *scene) differs(o int64) bool {
 // it.
 func (s *scene) misses(l *lane, o int64, was *view.Copy) bool {
 	step := s.in.Step.N
-	return was != nil && (s.in.Copies.MissOf(l.Node, s.topic, s.part, o, step) != nil ||
+	return was != nil && (s.copies.MissOf(l.Node, s.topic, s.part, o, step) != nil ||
 		was.Kind != view.KindValue && o < l.After.EndOffset && l.Has.At(o) == nil &&
-			!s.in.Copies.Had(l.Node, s.topic, s.part, &was.Record, step))
+			!s.copies.Had(l.Node, s.topic, s.part, &was.Record, step))
 }
 
 // clash tells that two replicas hold different records at one offset: their histories part there.
@@ -160,7 +162,7 @@ func (s *scene) bands(area draw.Box) {
 		for i := range s.lanes {
 			l := &s.lanes[i]
 			bad = bad || c.Single() &&
-				s.misses(l, c.From, s.in.Copies.Last(s.topic, s.part, c.From, s.in.Step.N))
+				s.misses(l, c.From, s.copies.Last(s.topic, s.part, c.From, s.in.Step.N))
 		}
 		if bad {
 			b := draw.B(s.ax.Left(c.From), area.Y, s.ax.Pitch, area.H)
@@ -174,8 +176,8 @@ func (s *scene) bands(area draw.Box) {
 // undead tells that a replica still gives out what has been put an end to: the tombstone or marker
 // that did so cannot reach it any more.
 func (s *scene) undead(l *lane, r *view.Record) bool {
-	for i := range s.in.Copies.Misses {
-		m := &s.in.Copies.Misses[i]
+	for i := range s.copies.Misses {
+		m := &s.copies.Misses[i]
 		if m.Step > s.in.Step.N || m.Node != l.Node || m.Topic != s.topic || m.Part != s.part ||
 			r.Offset >= m.Offset || r.Kind != view.KindValue {
 			continue

@@ -3,8 +3,8 @@ package replicas
 import (
 	"highwater/core/cleaner"
 	"highwater/core/coordinate"
-	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/draw"
 	"highwater/viz/strip"
 )
 
@@ -17,8 +17,9 @@ type lane struct {
 	// cleaning are the rules of its cleaner.
 	agreed, agreedBefore *coordinate.Coordinator
 	cleaning             cleaner.Settings
-	reads                world.Reading // what a read_committed consumer gets from this very log
-	dirty                world.Reading // what a read_uncommitted one gets
+	reads                table    // what a read_committed consumer gets from this very log
+	dirty                table    // what a read_uncommitted one gets
+	roundBox             draw.Box // where its part of the coordination round is drawn
 }
 
 // state is what a replica is to its partition.
@@ -49,7 +50,7 @@ func (s *scene) laneOf(r *cluster.Replica, p *cluster.Partition) lane {
 	case p != nil && !p.InSync(r.Node):
 		l.state = behind
 	}
-	l.reads, l.dirty = world.Read(l.Now, true), world.Read(l.Now, false)
+	l.reads, l.dirty = readTable(l.Now, true), readTable(l.Now, false)
 	return l
 }
 

@@ -2,43 +2,32 @@ package replicas
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// ruler writes the offsets over their columns.
+// ruler writes the heading of every column: the partition, the offsets, the round and the table.
 func (s *scene) ruler(b draw.Box) {
-	t := s.in.Theme
-	w := t.Data(s.room.text).In(t.Mute).At(draw.Middle)
-	s.At(draw.Labels, func() {
-		for _, c := range s.ax.Cols {
-			text := fmt.Sprint(c.From)
-			if !c.Single() {
-				text += "…"
-			}
-			cw := view.Fitting(text, s.ax.Pitch-4, w)
-			if cw.Width(text) <= s.ax.Pitch-2 {
-				s.TextIn(draw.B(s.ax.Left(c.From), b.Y, s.ax.Pitch, b.H), text, cw)
-			}
-		}
-		small := t.Words(min(s.room.text, theme.Body)).In(t.Mute)
-		if s.room.side > 0 && s.in.Name == "" {
-			s.TextIn(draw.B(b.X, b.Y, s.room.side-14, b.H), s.in.Say("replicas.offset"), small)
-		} else if s.room.side > 0 { // one of two runs
-			width := s.room.side + s.ax.Pitch/2 - 12
-			s.TextIn(draw.B(b.X, b.Y, width, b.H), s.in.Name, view.Fitting(s.in.Name, width,
-				small.In(t.Ink).Bold()))
-		}
-		if s.room.reads > 0 {
-			s.heading(draw.B(b.Right()-s.room.reads+18, b.Y, s.room.reads-18, b.H), small)
-		}
-	})
+	r, w := &s.room, s.T.Words(theme.Small).In(s.T.Mute)
+	s.ax.Ruler(s.Kit, b, r.text)
+	name := s.in.After.PartName(s.topic, s.part)
+	if s.in.Name != "" && r.side > 0 { // one of two runs
+		view.Whole(s.Kit, draw.B(b.X, b.Y, r.side+s.ax.Pitch/2-24, b.H), w.In(s.T.Ink).Bold(),
+			s.in.Name)
+	} else {
+		view.Whole(s.Kit, draw.B(b.X, b.Y, r.side-2, b.H), w,
+			name+" · "+s.in.Say("replicas.offset"), name)
+	}
+	table, rest := b.CutRight(r.reads, 0)
+	if _, table = table.CutLeft(8, 0); r.reads > 0 {
+		s.heading(table)
+	}
+	round, _ := rest.CutRight(r.round, 0)
+	view.Whole(s.Kit, round, w.Size(theme.Tiny).At(draw.Middle), s.in.Say("round.title"))
 }
 
 // flag is a pennant: watermarks that stand at one place.
@@ -74,6 +63,9 @@ func (s *scene) watermarks(l *lane) []flag {
 // the high watermark nothing can be read, so its staff goes through the log.
 func (s *scene) flags(l *lane, b, box draw.Box) {
 	list := s.watermarks(l)
+	if b.H > 0 {
+		s.play.ExplainWatermarks(&l.Log)
+	}
 	parted := len(list) > 1
 	if l == &s.lanes[0] {
 		list = append(s.limits(), list...)
@@ -125,7 +117,7 @@ func (s *scene) epochs(l *lane, b draw.Box) {
 		s.At(draw.Boxes, func() { s.Rect(bar, pair.Style(1, 4)) })
 		w := t.Words(min(s.room.text, max(bar.H-2, theme.Tiny))).In(pair.Edge).At(draw.Middle)
 		for _, text := range []string{s.in.Say("replicas.epoch", "n", int(e.Epoch)),
-			fmt.Sprint(e.Epoch)} {
+			s.in.Say("mirror.epoch", "n", int(e.Epoch))} {
 			if w.Width(text) <= bar.W-4 {
 				s.At(draw.Labels, func() { s.TextIn(bar, text, w) })
 				break
@@ -153,15 +145,9 @@ func (s *scene) standing(l *lane) (string, theme.Pair) {
 // nameBeside writes who a lane is and what it is, at its left.
 func (s *scene) nameBeside(l *lane, b draw.Box) {
 	t := s.in.Theme
-	name := s.in.Say("stage.broker", "n", cluster.Number(l.Node))
+	name := s.in.Say("stage.broker", "n", int(l.Node.Local()))
 	text, pair := s.standing(l)
-	if b.W < 60 {
-		w := t.Words(theme.Small).Bold().In(pair.Edge)
-		s.At(draw.Labels, func() { s.TextIn(b, l.Node.String(), w) })
-		s.who(l, draw.B(b.X-4, b.Y, max(b.W, 24), b.H), name+" · "+text)
-		return
-	}
-	w := t.Words(min(s.room.text+3, b.H/3)).Bold()
+	w := view.Fitting(name, b.W, t.Words(min(s.room.text+3, b.H/3)).Bold())
 	small := view.Fitting(text, b.W-14, t.Words(s.room.text).Bold().In(pair.Edge))
 	if b.H >= 130 {
 		b = b.Shift(0, s.room.flags)
@@ -178,7 +164,7 @@ func (s *scene) nameBeside(l *lane, b draw.Box) {
 	}
 	s.At(draw.Labels, func() {
 		s.TextIn(draw.B(b.X, b.Y, b.W, row-1), name, w)
-		if !low {
+		if !low && row+tag <= b.H+1 && small.Width(text)+12 <= b.W {
 			s.Tag(b.X, b.Y+row, tag, text, pair, small)
 		}
 	})
@@ -193,7 +179,7 @@ func (s *scene) nameBeside(l *lane, b draw.Box) {
 func (s *scene) nameAbove(l *lane, b draw.Box) {
 	t := s.in.Theme
 	text, pair := s.standing(l)
-	name := s.in.Say("stage.broker", "n", cluster.Number(l.Node))
+	name := s.in.Say("stage.broker", "n", int(l.Node.Local()))
 	s.At(draw.Labels, func() {
 		x := s.TextIn(draw.B(b.X, b.Y, b.W/2, b.H), name, t.Words(theme.Lead).Bold())
 		x += 8 + s.Tag(b.X+x+8, b.Y+1, b.H-3, text, pair, t.Words(theme.Small).Bold().In(pair.Edge))

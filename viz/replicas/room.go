@@ -1,90 +1,119 @@
 package replicas
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
-// room is how the area is divided: the parts of a lane from top to bottom, and its columns.
+// room is how the area is divided: the rows above the lanes, the parts of a lane from top to
+// bottom, and its columns. A part of size 0 is not drawn.
 type room struct {
-	text        float32 // size of words
-	side, reads float32 // width of the names at the left and of the tables at the right, 0: none
-	ruler, acks float32
-	name, flags float32
-	box, epochs float32
-	rails       float32 // rows of the height of epochs under a log
-	under, gap  float32 // table under a lane that is too narrow for one beside it; the wire
+	text               float32 // size of words
+	side, reads, round float32 // widths: broker names, the consumer's table, the coordination round
+	ruler, acks, lost  float32
+	name, flags, box   float32
+	epochs, rails      float32
+	roundRow, under    float32 // the round and the table, where a lane is too narrow for columns
+	gap                float32
 }
 
-func (r *room) lane() float32 { return r.name + r.flags + r.box + r.epochs*r.rails + r.under }
+func (r *room) lane() float32 {
+	return r.name + r.flags + r.box + r.epochs + r.rails + r.roundRow + r.under
+}
+
+func (r *room) height(n int) float32 {
+	return r.ruler + r.acks + r.lost + float32(n)*(r.lane()+r.gap) - r.gap
+}
 
 // wideLeast is the width from which names and tables stand beside the logs.
 const wideLeast = 620
 
-// arrange divides an area among n lanes. What matters least shrinks first, then goes.
-// rails is how many rows stand under each log, row the width of a key in a table under a lane.
-func arrange(area draw.Box, n, keys, acks, rails int, row float32) room {
-	r := room{text: theme.Lead, ruler: 24, flags: 26, box: 84, epochs: 24, gap: 40, side: 138,
-		reads: 196, rails: float32(rails)}
-	r.acks = 28 * float32(acks)
-	cuts := []room{
-		{flags: 26, box: 70, epochs: 24, gap: 34, text: theme.Lead},
-		{flags: 24, box: 58, epochs: 22, gap: 30, text: theme.Lead},
-		{flags: 22, box: 50, epochs: 21, gap: 26, text: theme.Body},
-		{flags: 20, box: 42, epochs: 20, gap: 21, text: theme.Small},
-		{flags: 18, box: 32, epochs: 16, gap: 17, text: theme.Small},
-		{flags: 18, box: 30, epochs: 16, gap: 8, text: theme.Small},
-		{flags: 18, box: 30, epochs: 16, gap: 5, text: theme.Small},
-		{flags: 18, box: 30, epochs: 0, gap: 4, text: theme.Tiny},
-		{flags: 0, box: 26, epochs: 0, gap: 4, text: theme.Tiny},
+// wish is the room that the scene would like in a width.
+func (s *scene) wish(width float32) room {
+	r := room{text: theme.Lead, ruler: 24, flags: 26, box: 84, gap: 40, side: 138}
+	rails := len(s.rails(&s.lanes[0]))
+	r.rails = 22 * float32(rails)
+	if s.in.Overview.Deliveries.Told() {
+		r.acks = 28
 	}
-	if area.W < wideLeast {
-		r.narrow(keys, max(int(area.W/row), 1))
+	if len(s.lost()) > 0 {
+		r.lost = 26
 	}
-	for _, c := range cuts {
-		if r.height(n) <= area.H {
-			break
+	if s.in.Cue.Shows(view.EpochBars) {
+		r.epochs = 22
+	}
+	r.reads = 190
+	if s.isolated {
+		r.reads = 262
+	}
+	switch {
+	case width < wideLeast:
+		r.text, r.side, r.reads = theme.Small, 0, 0
+		r.name, r.flags, r.box, r.gap, r.under = 20, 20, 50, 24, rowHeight+2
+		if s.isolated {
+			r.under += rowHeight
 		}
-		r.flags, r.box, r.gap = min(r.flags, c.flags), min(r.box, c.box), min(r.gap, c.gap)
-		r.epochs, r.text = min(r.epochs, c.epochs), min(r.text, c.text)
-		if c.epochs <= 16 {
-			r.acks, r.ruler = min(r.acks, 17*float32(acks)), min(r.ruler, 18)
+		if rails > 0 {
+			r.roundRow = 22
 		}
-		if c.gap < 6 {
-			r.under = 0
-		}
-		if c.flags == 0 {
-			r.acks = 0
-		}
+	case rails > 0 && width >= 1000:
+		r.round = 190
+	case rails > 0 && s.roundFirst():
+		r.round, r.reads = 170, 0
 	}
-	if r.reads > 0 && area.W < 900 {
-		r.side, r.reads = 104, 150
+	if r.side > 0 && width < 900 {
+		r.side, r.text = 104, theme.Body
 	}
-	if r.name > 0 && r.height(n) > area.H { // a name of two letters at the side
-		r.name, r.side = 0, 30
-	}
-	r.grow(area.H, float32(n))
 	return r
 }
 
-// boxMost is how high the strip of a log gets: that of a single replica is all there is to see.
-func boxMost(n int) float32 {
-	if n == 1 {
-		return 190
+// roundFirst reports whether the coordination round matters more than the consumer's table.
+func (s *scene) roundFirst() bool {
+	return s.in.Cue.Wants(view.TombstoneRound|view.MarkerRound) ||
+		!slices.ContainsFunc(s.keys, func(key string) bool { return s.disputed[key] })
+}
+
+// arrange divides an area among n lanes. What matters least shrinks first, then goes.
+func (s *scene) arrange(area draw.Box, n int) room {
+	r := s.wish(area.W)
+	rails := float32(len(s.rails(&s.lanes[0])))
+	shrink := func(text, row, box, gap float32) func() {
+		return func() {
+			r.text, r.box, r.gap = min(r.text, text), min(r.box, box), min(r.gap, gap)
+			r.flags, r.ruler = min(r.flags, row), min(r.ruler, row-2)
+			r.acks, r.lost = min(r.acks, row+2), min(r.lost, row+2)
+			r.epochs, r.rails = min(r.epochs, row-2), min(r.rails, (row-2)*rails)
+		}
 	}
-	return 112
-}
-
-// narrow puts names above the logs and tables under them.
-func (r *room) narrow(keys, perRow int) {
-	r.text = theme.Small
-	r.side, r.reads = 0, 0
-	r.name, r.flags, r.box, r.epochs, r.gap = 20, 20, 50, 21, 24
-	r.under = float32(min((keys+perRow-1)/perRow, 2)) * 20
-}
-
-func (r *room) height(n int) float32 {
-	return r.ruler + r.acks + float32(n)*(r.lane()+r.gap) - r.gap
+	drop := func(part *float32, when bool) func() {
+		return func() {
+			if when {
+				*part = 0
+			}
+		}
+	}
+	for _, cut := range []func(){
+		shrink(theme.Lead, 24, 58, 28), shrink(theme.Body, 22, 48, 22),
+		shrink(theme.Small, 18, 36, 17), shrink(theme.Small, 18, 30, 3),
+		drop(&r.epochs, !s.in.Cue.Wants(view.EpochBars)),
+		drop(&r.roundRow, !s.roundFirst()), drop(&r.under, rails > 0 && s.roundFirst()),
+		func() { r.rails = min(r.rails, 5*rails) },
+		drop(&r.acks, r.lost > 0),
+		func() { r.name, r.side = 0, max(r.side, 76) },
+		drop(&r.acks, true), drop(&r.flags, rails > 0 || r.epochs > 0), drop(&r.under, true),
+		shrink(theme.Tiny, 18, 26, 2), drop(&r.flags, true), drop(&r.epochs, true),
+		drop(&r.roundRow, true), drop(&r.rails, true), drop(&r.lost, true),
+	} {
+		if r.height(n) <= area.H {
+			break
+		}
+		cut()
+	}
+	r.grow(area.H, float32(n))
+	return r
 }
 
 // grow gives what is left to the boxes and the wires between them.
@@ -93,7 +122,7 @@ func (r *room) grow(height, n float32) {
 	if rest <= 0 {
 		return
 	}
-	box := min(rest/n*0.6, max(boxMost(int(n))-r.box, 0))
+	box := min(rest/n*0.6, max(112-r.box, 0))
 	r.box += box
 	if n > 1 { // there is a wire between two
 		r.gap += min((rest-box*n)/n, max(64-r.gap, 0))

@@ -1,6 +1,9 @@
 package replicas
 
 import (
+	"cmp"
+	"slices"
+
 	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -21,25 +24,27 @@ type scene struct {
 	at          int // the cluster
 	leader      api.NodeID
 	lanes       []lane
-	keys        []string // that some reader gets, in the order of their first appearance
+	keys        []string // that some reader gets, the story's keys first
 	pids        []int64  // whose transactions are drawn
 	forgot      int64    // a producer id whose epoch some replica has wrong, or -1
 	disputed    map[string]bool
-	marked      bool // some replica has had a record of a transaction
+	isolated    bool         // read_committed and read_uncommitted consumers get different values
+	copies      *view.Copies // of this cluster
+	marked      bool         // some replica has had a record of a transaction
 	ax          strip.Axis
 	room        room
 	play        strip.Play
 }
-
-// limitRoom is what the pennant at the end of a log needs so that it does not meet that of a limit.
-const limitRoom = 40
 
 // besideLeast is the height in which two scenes can stand above each other.
 const besideLeast = 300
 
 // Draw implements view.Screen.
 func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	area = area.Pad(margin(f), 0)
+	view.WithLegend(k, in, area.Pad(margin(f), 0), func(b draw.Box) { drawRuns(k, in, b) })
+}
+
+func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 	if in.Beside == nil || area.H < besideLeast {
 		drawOne(k, in, area)
 		return
@@ -107,8 +112,11 @@ func drawOne(k ui.Kit, in *view.Input, area draw.Box) *scene {
 // resolve finds the partition and its replicas; false if there is none yet.
 func (s *scene) resolve() bool {
 	s.topic, s.part = s.chosen()
-	if s.at = s.in.Select.Node.Cluster(); s.in.Select.Node.IsClient() {
-		s.at = 0
+	if s.at = s.in.Cue.Place.Node.Cluster(); s.in.Select.Node.IsBroker() {
+		s.at = s.in.Select.Node.Cluster()
+	}
+	if s.copies = s.in.Copies; cluster.Clusters(s.in.After) > 1 {
+		s.copies = s.copies.In(s.at)
 	}
 	p := cluster.PartitionIn(s.in.After, s.at, s.topic, s.part)
 	if p == nil {
@@ -119,7 +127,7 @@ func (s *scene) resolve() bool {
 		s.lanes = append(s.lanes, s.laneOf(&r, p))
 	}
 	s.compare()
-	s.marked = s.transactional()
+	s.marked = s.in.Cue.Shows(view.MarkerRound) && s.transactional()
 	s.forgot = s.forgetful()
 	return len(s.lanes) > 0
 }
@@ -130,43 +138,74 @@ func (s *scene) chosen() (topic, part int32) {
 	if q.Kind == view.SelectRecord || q.Kind == view.SelectSegment {
 		return q.Topic, q.Part
 	}
+	if topic, part, ok := s.in.Cue.Partition(s.in.After); ok {
+		return topic, part
+	}
 	return cluster.FirstTopic(s.in.After), 0
+}
+
+// atStop is the scene at the end of the transition, from which the layout is taken.
+func (s *scene) atStop() *scene {
+	in := s.in.AtStop()
+	if end := (&scene{Kit: s.Kit, in: in, play: strip.Playing(in)}); in != s.in && end.resolve() &&
+		end.topic == s.topic {
+		return end
+	}
+	return s
+}
+
+// lay divides the area and lays out the offsets.
+func (s *scene) lay(area draw.Box) {
+	end := s.atStop()
+	s.pids, s.keys, s.isolated = end.producers(), end.keys, end.isolated
+	area.H -= min((txnsLeast+6)*float32(len(s.pids)), max(area.H-84, 0))
+	s.room = end.arrange(area, max(len(s.lanes), len(end.lanes)))
+	layout := strip.Layout{In: end.in, Bound: end.bound}
+	layout.Lo, layout.Hi = end.span()
+	for i := range end.lanes {
+		layout.Logs = append(layout.Logs, &end.lanes[i].Log)
+	}
+	s.ax = layout.Axis(area.X+s.room.side, area.W-s.room.side-s.room.reads-s.room.round)
 }
 
 // draw lays the lanes out and fills them.
 func (s *scene) draw(area draw.Box) {
-	lo, hi := s.span()
-	s.pids = s.producers()
-	logs := area
-	logs.H -= (txnsLeast + 6) * float32(len(s.pids))
-	s.room = arrange(logs, len(s.lanes), len(s.keys), s.told(),
-		max(len(s.rails(&s.lanes[0])), 1), s.rowWidth(theme.Small))
+	clients, area := view.LayClients(s.in, area, cluster.Weakened(s.in.After, s.at),
+		func(a *view.Action) bool { return a.Broker.Cluster() == s.at })
+	s.lay(area)
 	r := &s.room
-	width := area.W - r.side - r.reads
-	if s.lead() != nil {
-		width -= limitRoom // which has a pennant of its own
-	}
-	s.ax = strip.Fit(lo, hi, area.X+r.side, width, s.equal, s.bound)
+	ruler, rest := area.CutTop(r.ruler, 0)
+	lost, rest := rest.CutTop(r.lost, 0)
+	acks, rest := rest.CutTop(r.acks, 0)
 	s.bands(area)
-	s.ruler(draw.B(area.X, area.Y, area.W, r.ruler))
-	y := area.Y + r.ruler
+	s.ruler(ruler)
+	s.losses(lost)
 	if r.acks > 0 {
-		s.acks(draw.B(area.X, y, area.W, r.acks))
-		y += r.acks
+		s.acks(acks)
 	}
-	top := y
+	y := rest.Y
 	var boxes []draw.Box
 	for i := range s.lanes {
 		s.lane(&s.lanes[i], draw.B(area.X, y, area.W, r.lane()))
 		boxes = append(boxes, draw.B(area.X, y+r.name+r.flags, area.W, r.box))
 		y += r.lane() + r.gap
 	}
-	s.wires(draw.B(area.X, top, area.W, y-top))
+	s.wires(draw.B(area.X, rest.Y, area.W-r.round, y-rest.Y))
 	s.staffs(boxes)
+	s.round()
 	if len(s.pids) > 0 {
-		y -= r.gap - 12
+		y -= r.gap - 6
 		s.transactions(&s.lanes[0], draw.B(area.X, y, area.W, area.Bottom()-y))
 	}
+	clients.Draw(s.Kit, func(a *view.Action) (draw.Box, bool) {
+		i := s.laneAt(cmp.Or(a.Broker, s.leader))
+		return s.ax.Slot(boxes[max(i, 0)]), i >= 0 && a.Topic == s.topic && a.Part == s.part
+	})
+}
+
+// laneAt is the index of a broker's lane, or -1.
+func (s *scene) laneAt(node api.NodeID) int {
+	return slices.IndexFunc(s.lanes, func(l lane) bool { return l.Node == node })
 }
 
 // span is the offsets that some replica has, or has had a moment ago, or that a producer was told.
@@ -179,54 +218,41 @@ func (s *scene) span() (lo, hi int64) {
 			lo = start
 		}
 	}
-	for i := range s.in.Copies.Acks {
-		a := &s.in.Copies.Acks[i]
-		if a.Step <= s.in.Step.N && a.Topic == s.topic && a.Part == s.part && s.told() > 0 {
+	for i := range s.copies.Acks {
+		a := &s.copies.Acks[i]
+		if a.Step <= s.in.Step.N && a.Topic == s.topic && a.Part == s.part {
 			hi = max(hi, a.Offset+1)
 		}
 	}
 	return max(lo, hi-strip.RecordsMost, 0), hi
 }
 
-// equal tells that all replicas have the same at an offset, before and after the step.
-func (s *scene) equal(o int64) bool {
-	first := &s.lanes[0]
-	for i := range s.lanes {
-		l := &s.lanes[i]
-		if !strip.Same(l.Has.At(o), first.Has.At(o)) || !strip.Same(l.Had.At(o), first.Has.At(o)) ||
-			s.in.Copies.MissOf(l.Node, s.topic, s.part, o, s.in.Step.N) != nil {
-			return false
-		}
-		if r := l.Has.At(o); l.agreed != nil && r != nil && r.Kind != view.KindValue {
-			return false // evidence is what the picture is about
-		}
-	}
-	return true
-}
-
 // lane draws one replica: name, log, epochs, and what a reader gets from it.
 func (s *scene) lane(l *lane, b draw.Box) {
 	r := &s.room
-	row, rest := b.CutTop(r.name, 0)
-	flags, rest := rest.CutTop(r.flags, 0)
-	box, rest := rest.CutTop(r.box, 0)
-	epochs, under := rest.CutTop(r.epochs*r.rails, 0)
-	log := draw.B(s.ax.X, box.Y, b.Right()-r.reads-s.ax.X, box.H)
+	table, rest := b.CutRight(r.reads, 0)
+	l.roundBox, rest = rest.CutRight(r.round, 0)
+	next := func(height float32) (row draw.Box) {
+		row, rest = rest.CutTop(height, 0)
+		_, row = row.CutLeft(r.side, 0)
+		return row
+	}
+	name, flags, box := next(r.name), next(r.flags), next(r.box)
 	if r.side > 0 {
-		s.nameBeside(l, draw.B(b.X, b.Y, r.side-14, b.H))
+		s.nameBeside(l, draw.B(b.X, b.Y, r.side-8, b.H-r.under-r.roundRow))
 	} else {
-		s.nameAbove(l, row)
+		s.nameAbove(l, name)
 	}
-	s.log(l, log)
-	s.flags(l, draw.B(log.X, flags.Y, log.W, flags.H), box)
-	if l.agreed != nil {
-		s.clean(l, draw.B(log.X, epochs.Y, log.W, epochs.H))
-	} else {
-		s.epochs(l, draw.B(log.X, epochs.Y, log.W, epochs.H))
+	s.log(l, box)
+	s.flags(l, flags, box)
+	s.epochs(l, next(r.epochs))
+	s.clean(l, next(r.rails))
+	if r.round == 0 {
+		l.roundBox, rest = rest.CutTop(r.roundRow, 0)
 	}
-	if r.reads > 0 {
-		s.table(l, draw.B(b.Right()-r.reads+18, b.Y+2, r.reads-18, b.H-2))
+	if _, table = table.CutLeft(8, 0); r.reads > 0 {
+		s.table(l, table)
 	} else {
-		s.table(l, under.Pad(0, 1))
+		s.tableRows(l, rest)
 	}
 }

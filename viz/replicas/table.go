@@ -1,47 +1,99 @@
 package replicas
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
+	"highwater/core/log"
+	"highwater/core/record"
 	"highwater/core/world"
 	"highwater/viz/draw"
+	"highwater/viz/font"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// compare lists the keys that a reader gets from any of the replicas, and those of which not all
-// replicas say the same.
+// table is the latest value of every key that a consumer reads from one replica.
+type table struct{ Rows map[string]world.Row }
+
+func readTable(l *log.Log, committed bool) table {
+	t := table{Rows: map[string]world.Row{}}
+	world.Poll(l, committed, l.LogStart, func(r *record.Record) bool {
+		switch key := view.Clip(r.Key); {
+		case r.Key == nil:
+		case r.Value == nil:
+			delete(t.Rows, key)
+		default:
+			t.Rows[key] = world.Row{Key: key, Value: view.Clip(r.Value), Offset: r.Offset}
+		}
+		return true
+	})
+	return t
+}
+
+// value is the text of a key's cell.
+func (t table) value(key string) string {
+	if row, ok := t.Rows[key]; ok {
+		return row.Value
+	}
+	return "—"
+}
+
+// compare lists the keys of the tables, the story's keys first, and finds those on which the
+// replicas disagree.
 func (s *scene) compare() {
 	s.disputed = map[string]bool{}
+	deleted := map[string]bool{}
 	for i := range s.lanes {
-		for _, table := range []*world.Reading{&s.lanes[i].reads, &s.lanes[i].dirty} {
-			for _, r := range table.Rows {
-				if !slices.Contains(s.keys, r.Key) {
-					s.keys = append(s.keys, r.Key)
-				}
-			}
-		}
-	}
-	first := map[string]int{}
-	for i := len(s.in.Copies.Held) - 1; i >= 0; i-- {
-		first[s.in.Copies.Held[i].Key] = i
-	}
-	slices.SortStableFunc(s.keys, func(a, b string) int { return first[a] - first[b] })
-	for _, k := range s.keys {
-		said, any := "", false
-		for i := range s.lanes {
-			l := &s.lanes[i]
-			v, at := value(&l.reads, k)
-			if r := l.Has.At(at); r != nil && s.undead(l, r) {
-				s.disputed[k] = true
-			}
-			if !s.abreast(l) {
+		for _, r := range s.lanes[i].Has {
+			if r.NoKey || r.Kind > view.KindTombstone {
 				continue
 			}
-			s.disputed[k] = s.disputed[k] || any && v != said
-			said, any = v, true
+			if _, seen := deleted[r.Key]; !seen {
+				s.keys = append(s.keys, r.Key)
+				s.disputed[r.Key] = s.disagree(r.Key)
+			}
+			deleted[r.Key] = deleted[r.Key] || r.Kind == view.KindTombstone
+			s.isolated = s.isolated ||
+				s.lanes[i].reads.value(r.Key) != s.lanes[i].dirty.value(r.Key)
 		}
 	}
+	for _, subject := range s.in.Cue.Subjects {
+		if _, seen := deleted[subject.Name]; !seen && subject.Kind == view.SubjectKey {
+			s.keys = append(s.keys, subject.Name)
+		}
+	}
+	rank := func(key string) int {
+		return slices.Index([]bool{s.in.Cue.Names(view.SubjectKey, key), s.disputed[key],
+			deleted[key], true}, true)
+	}
+	slices.SortStableFunc(s.keys, func(a, b string) int {
+		return cmp.Or(rank(a)-rank(b), s.in.Overview.Keys[a]-s.in.Overview.Keys[b])
+	})
+}
+
+// disagree reports whether up-to-date replicas serve different values of a key, or a wrong one.
+func (s *scene) disagree(key string) bool {
+	var first *lane
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		if s.servesStale(l, key) {
+			return true
+		}
+		if s.abreast(l) {
+			if first = cmp.Or(first, l); first.reads.value(key) != l.reads.value(key) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (s *scene) servesStale(l *lane, key string) bool {
+	row, ok := l.reads.Rows[key]
+	r := l.Has.At(row.Offset)
+	return ok && r != nil && s.undead(l, r)
 }
 
 // abreast tells that a replica says it knows all that can be read: one that is only behind differs,
@@ -55,179 +107,119 @@ func (s *scene) abreast(l *lane) bool {
 	return l.state != down
 }
 
-// value is what a table has for a key, and where it was read; "" and -1 if it has nothing.
-func value(t *world.Reading, key string) (string, int64) {
-	for i := range t.Rows {
-		if t.Rows[i].Key == key {
-			return t.Rows[i].Value, t.Rows[i].Offset
-		}
-	}
-	return "", -1
-}
-
 // rowHeight is the least height of a row of a table.
-const rowHeight = 17
+const rowHeight = 15
 
-// rowWidth is the width that the widest row of all tables wants in words of a size.
-func (s *scene) rowWidth(px float32) float32 {
-	w := s.in.Theme.Words(px).Bold()
-	most := float32(40)
-	for _, k := range s.keys {
-		for i := range s.lanes {
-			v, _ := value(&s.lanes[i].reads, k)
-			d, _ := value(&s.lanes[i].dirty, k)
-			width := w.Width(k) + max(w.Width(v), w.Width("–")) + 23
-			if d != v {
-				width += w.Width(d) + 19
-			}
-			most = max(most, width)
-		}
+// headings name the value columns: one for each isolation level if the levels differ.
+func (s *scene) headings() []string {
+	if s.isolated {
+		return []string{"read_committed", "read_uncommitted"}
 	}
-	return min(most, 150)
+	return []string{s.in.Say("replicas.reads")}
 }
 
-// table writes what a reader gets that reads this very log from its beginning: the last value of
-// each key. Keys that replicas disagree on come first where there is no room for all.
+// columns cuts a row of the table into the key's cell and one cell for each heading.
+func (s *scene) columns(row draw.Box) (key draw.Box, values []draw.Box) {
+	key = row.Pad(4, 0)
+	for _, heading := range slices.Backward(s.headings()) {
+		var cell draw.Box
+		cell, key = key.CutRight(s.T.Words(theme.Tiny).Width(heading)+1, 7)
+		values = slices.Insert(values, 0, cell)
+	}
+	return key, values
+}
+
+func (s *scene) heading(row draw.Box) {
+	w := s.T.Words(theme.Tiny).In(s.T.Mute)
+	key, values := s.columns(row)
+	view.Whole(s.Kit, key, w, s.in.Say("replicas.key"))
+	for i, text := range s.headings() {
+		view.Whole(s.Kit, values[i], w.At(draw.Middle), text)
+	}
+}
+
+// omitted counts the live keys of a table that are not among those shown.
+func (t table) omitted(shown []string) int {
+	n := len(t.Rows)
+	for _, key := range shown {
+		if _, ok := t.Rows[key]; ok {
+			n--
+		}
+	}
+	return n
+}
+
+// table draws, beside a log, what a consumer gets by reading that log from its start.
 func (s *scene) table(l *lane, b draw.Box) {
-	if b.H < rowHeight-3 || len(s.keys) == 0 {
+	keys, rows := s.keys, min(max(int(b.H/rowHeight), 1), 6)
+	if len(keys) > rows {
+		keys = keys[:max(rows-1, 1)]
+	}
+	row := draw.B(b.X, b.Y, b.W, min(b.H/float32(max(min(rows, len(s.keys)), 1)), s.room.text+9))
+	s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Panel).Round(5)) })
+	for _, key := range keys {
+		name, values := s.columns(row)
+		kw, vw := s.entry(l, key, row)
+		view.Whole(s.Kit, name, kw, key, font.Ellipsis(kw.Face, theme.Tiny, key, name.W))
+		for i, cell := range values {
+			text := [2]table{l.reads, l.dirty}[i].value(key)
+			s.At(draw.Labels, func() { s.TextIn(cell, text, vw.At(draw.Middle)) })
+		}
+		row.Y += row.H
+	}
+	if n := l.dirty.omitted(keys); n > 0 && rows > len(keys) && row.Bottom() <= b.Bottom()+1 {
+		view.Whole(s.Kit, row.Pad(4, 0), s.T.Words(theme.Tiny).In(s.T.Mute),
+			s.in.Say("replicas.more", "n", n))
+	}
+}
+
+// tableRows draws the same under a narrow log, as one row for each heading.
+func (s *scene) tableRows(l *lane, b draw.Box) {
+	if b.H < rowHeight || len(s.keys) == 0 {
 		return
 	}
-	keys := s.keys
-	rows := max(int(b.H/rowHeight), 1)
-	room := s.rowWidth(s.room.text)
-	cols := max(min(int(b.W/room), (len(keys)+rows-1)/rows), 1)
-	if s.room.reads == 0 {
-		cols = max(int(b.W/room), 1)
-	}
-	more := 0
-	if most := rows * cols; len(keys) > most {
-		keys = slices.Clone(keys)
-		slices.SortStableFunc(keys, func(a, b string) int {
-			return s.rank(a) - s.rank(b)
-		})
-		if most > 1 { // a row for how many are left out
-			more = len(keys) - most + 1
-		}
-		keys = keys[:most]
-	}
-	used := (len(keys) + cols - 1) / cols
-	h := min(b.H/float32(max(used, 1)), s.room.text+11)
-	w := b.W / float32(cols)
-	for i, k := range keys {
-		x, y := i/used, i%used
-		if s.room.reads == 0 {
-			x, y = i%cols, i/cols
-		}
-		row := draw.B(b.X+float32(x)*w, b.Y+float32(y)*h, w-6, h-2)
-		if more > 1 && i == len(keys)-1 {
-			s.more(more, row)
-		} else {
-			s.row(l, k, row)
-		}
-	}
-}
-
-// more counts the keys that there is no room for.
-func (s *scene) more(n int, b draw.Box) {
-	w := s.in.Theme.Words(min(s.room.text, b.H-3)).In(s.in.Theme.Mute)
-	s.At(draw.Labels, func() { s.TextIn(b.Pad(5, 0), s.in.Say("replicas.more", "n", n), w) })
-}
-
-// rank puts keys first that replicas disagree on, then those that are being deleted.
-func (s *scene) rank(key string) int {
-	if s.disputed[key] {
-		return 0
-	}
-	for i := range s.lanes {
-		for _, r := range s.lanes[i].Has {
-			if r.Kind == view.KindTombstone && r.Key == key {
-				return 1
+	s.At(draw.Boxes, func() { s.Rect(b.Pad(0, 2), draw.Fill(s.T.Paper)) }) // hides lines behind
+	mute, headings := s.T.Words(theme.Tiny).In(s.T.Mute), s.headings()
+	for i, heading := range headings {
+		values := [2]table{l.reads, l.dirty}[i]
+		head, rest := draw.B(b.X, b.Y+2+float32(i)*rowHeight, b.W, rowHeight).
+			CutLeft(mute.Width(headings[len(headings)-1])+1, 4)
+		view.Whole(s.Kit, head, mute, heading)
+		shown := 0
+		for _, key := range s.keys {
+			name := mute.Bold().Width(key+":") + 1
+			width := name + max(mute.Width(l.reads.value(key)), mute.Width(l.dirty.value(key))) + 11
+			if width > rest.W-26 {
+				break
 			}
+			var cell draw.Box
+			cell, rest = rest.CutLeft(width, 2)
+			kw, vw := s.entry(l, key, cell)
+			left, right := cell.Pad(3, 0).CutLeft(name, 3)
+			view.Whole(s.Kit, left, kw, key+":")
+			view.Whole(s.Kit, right, vw, values.value(key))
+			shown++
+		}
+		if n := values.omitted(s.keys[:shown]); n > 0 {
+			view.Whole(s.Kit, rest, mute, s.in.Say("replicas.more", "n", n), fmt.Sprint("+", n))
 		}
 	}
-	return 2
 }
 
-// row is one key of a table. What only read_uncommitted gives stands hatched beside it.
-func (s *scene) row(l *lane, key string, b draw.Box) {
-	t := s.in.Theme
-	v, at := value(&l.reads, key)
-	dirty, _ := value(&l.dirty, key)
-	ink := t.Ink
-	if s.disputed[key] {
-		pair := theme.Pair{Fill: t.Card, Edge: t.Wood}
-		if r := l.Has.At(at); r != nil && s.undead(l, r) {
-			pair = t.Gone
-			ink = t.Gone.Edge
-		}
-		s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.5, 5)) })
-	}
-	px := min(s.room.text, b.H-3)
-	kw := t.Words(px).Bold().In(t.Key(s.in.Overview.Tint(key)).Edge)
-	vw := t.Words(px).In(ink).At(draw.End)
-	if l.state == down || l.state == paused {
+// entry highlights a key on which the replicas disagree, and returns the styles of key and value.
+func (s *scene) entry(l *lane, key string, b draw.Box) (kw, vw draw.Words) {
+	t := s.T
+	vw = t.Words(max(min(s.room.text, b.H-4), theme.Tiny))
+	kw = vw.Bold().In(t.Key(s.in.Overview.Tint(key)).Edge)
+	pair := theme.Pair{Fill: t.Card, Edge: t.Wood}
+	switch {
+	case s.servesStale(l, key):
+		pair, kw, vw = t.Gone, kw.In(t.Gone.Edge), vw.In(t.Gone.Edge)
+	case l.state == down || l.state == paused:
 		kw, vw = kw.In(t.Mute), vw.In(t.Mute)
 	}
-	if ink == t.Gone.Edge {
-		kw, vw = kw.In(ink), vw.In(ink).Bold()
+	if s.disputed[key] {
+		s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1, 4)) })
 	}
-	if v == "" {
-		v, vw = "–", vw.In(t.Mute)
-	}
-	in := b.Pad(5, 0)
-	if dirty != "" && dirty != v {
-		in = s.uncommitted(dirty, in, vw)
-	}
-	room := in.W * 0.62
-	name, _ := view.FitText(kw, key, s.in.Overview.Prefix[s.topic][0], room)
-	s.At(draw.Labels, func() {
-		width := s.TextIn(draw.B(in.X, in.Y, room, in.H), name, kw)
-		if s.room.reads == 0 {
-			vw = vw.At(draw.Start)
-		}
-		s.TextIn(draw.B(in.X+width+5, in.Y, in.W-width-5, in.H), v, vw)
-	})
-}
-
-// heading says over the tables what they are, and where the isolation of a reader matters, which
-// value is whose.
-func (s *scene) heading(b draw.Box, w draw.Words) {
-	matters := false
-	for i := range s.lanes {
-		l := &s.lanes[i]
-		for _, k := range s.keys {
-			a, _ := value(&l.reads, k)
-			d, _ := value(&l.dirty, k)
-			matters = matters || a != d
-		}
-	}
-	if !matters {
-		text := s.in.Say("replicas.reads")
-		s.TextIn(b, text, view.Fitting(text, b.W, w))
-		return
-	}
-	const read, dirty = "read_committed", "read_uncommitted"
-	w = view.Fitting(read+dirty, b.W-28, w)
-	if over := w.Width(read+dirty) + 28 - b.W; over > 0 {
-		b = draw.B(b.X-over, b.Y, b.W+over, b.H)
-	}
-	used := s.TextIn(b, read, w)
-	mark := draw.B(b.X+used+7, b.Mid().Y-6, 12, 12)
-	s.At(draw.Boxes, func() {
-		s.Rect(mark, draw.Fill(s.in.Theme.Card).Edged(s.in.Theme.Mute, 1).Round(3))
-		s.Hatch(mark.Inset(1), 2, s.in.Theme.Hatch)
-	})
-	s.TextIn(draw.B(mark.Right()+4, b.Y, b.Right()-mark.Right()-4, b.H), dirty, w)
-}
-
-// uncommitted writes at the end of a row what a read_uncommitted reader gets instead.
-func (s *scene) uncommitted(v string, b draw.Box, w draw.Words) draw.Box {
-	width := min(w.Width(v)+14, b.W*0.5)
-	cell, rest := b.CutRight(width, 5)
-	s.At(draw.Boxes, func() {
-		s.Rect(cell.Pad(0, 1), draw.Fill(s.in.Theme.Card).Edged(s.in.Theme.Mute, 1).Round(4))
-		s.Hatch(cell.Pad(1, 2), 3, s.in.Theme.Hatch)
-	})
-	s.At(draw.Labels, func() { s.TextIn(cell.Pad(5, 0), v, w.In(s.in.Theme.Ink)) })
-	return rest
+	return kw, vw
 }

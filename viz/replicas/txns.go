@@ -44,7 +44,7 @@ func txnsOf(c strip.Content) []txn {
 // Heights of the transactions of one producer.
 const (
 	txnsMost  = 126
-	txnsLeast = 46
+	txnsLeast = 44
 )
 
 // producers are the producer ids whose transactions are drawn: those of a single replica, which has
@@ -121,7 +121,7 @@ func (s *scene) writers(pid int64, b draw.Box) {
 				at = draw.B(b.X+x, b.Y, b.W-x, 20)
 			}
 			w = view.Fitting(names[i], at.W, w.Size(min(w.Px, at.H-2)))
-			x += s.TextIn(at, names[i], w) + 10
+			x += view.Whole(s.Kit, at, w, names[i]) + 10
 		}
 	})
 }
@@ -138,6 +138,9 @@ func (s *scene) txn(l *lane, x *txn, row draw.Box) {
 		}
 	}
 	left := s.ax.Left(x.records[0].Offset)
+	if s.ax.Left(end)-left < 10 { // all of it is folded into one column
+		return
+	}
 	bar := draw.B(left+4, row.Y+4, s.ax.Left(end)-left-8, min(max(26, row.H*0.36), row.H-24))
 	s.At(draw.Boxes, func() {
 		s.Rect(bar, pair.Style(1.6, bar.H/2))
@@ -202,5 +205,5 @@ func (s *scene) memory(l *lane, b draw.Box) {
 		w = w.In(t.Gone.Edge).Bold()
 	}
 	text := s.in.Say("replicas.remembers", "pid", s.forgot, "epoch", int(epoch))
-	s.At(draw.Labels, func() { s.TextIn(b, text, view.Fitting(text, b.W, w)) })
+	view.Whole(s.Kit, b, w, text)
 }

@@ -14,7 +14,7 @@ import (
 // ends, which tells the leader that it has everything below, and the answer brings records and the
 // high watermark. A follower's wire is the gap at its leader's side.
 func (s *scene) wires(area draw.Box) {
-	if s.room.gap < 17 || s.leader == 0 {
+	if s.leader == 0 {
 		return
 	}
 	for i := range s.lanes {
@@ -27,6 +27,10 @@ func (s *scene) wires(area draw.Box) {
 		below := i > 0 && s.leaderAt() < i
 		if !below {
 			gap.Y = y + s.room.lane()
+		}
+		if gap.H < 17 { // no room between the lanes: use the space after the follower's log
+			_, gap = gap.CutLeft(s.ax.Left(l.After.EndOffset)-gap.X+8, 0)
+			gap.Y, gap.H = y+s.room.name+s.room.flags+1, s.room.box-2
 		}
 		s.wire(l, gap, below)
 	}
@@ -48,7 +52,9 @@ func (s *scene) wire(l *lane, gap draw.Box, below bool) {
 		for _, f := range after {
 			s.message(l, &f, gap, below, 0.5, 1)
 		}
-		s.last(l, gap)
+		if s.room.gap >= 17 {
+			s.last(l, gap)
+		}
 		return
 	}
 	still := max(s.in.Beat.Still(), 0.3)
@@ -124,6 +130,9 @@ func (s *scene) message(l *lane, f *cluster.Fetch, gap draw.Box, below bool, way
 		return
 	}
 	width := w.Width(text) + 34
+	if width > gap.W {
+		return
+	}
 	y := draw.Lerp(gap.Y+1, gap.Bottom()-1-h, way)
 	if !down {
 		y = draw.Lerp(gap.Bottom()-1-h, gap.Y+1, way)
@@ -147,8 +156,8 @@ func (s *scene) message(l *lane, f *cluster.Fetch, gap draw.Box, below bool, way
 func (s *scene) last(l *lane, gap draw.Box) {
 	t := s.in.Theme
 	var m *view.Copy
-	for i := range s.in.Copies.Misses {
-		if c := &s.in.Copies.Misses[i]; c.Node == l.Node && c.Step <= s.in.Step.N &&
+	for i := range s.copies.Misses {
+		if c := &s.copies.Misses[i]; c.Node == l.Node && c.Step <= s.in.Step.N &&
 			c.Topic == s.topic && c.Part == s.part && l.After.EndOffset <= c.Offset {
 			m = c
 		}

@@ -1,6 +1,10 @@
 package strip
 
-import "sort"
+import (
+	"sort"
+
+	"highwater/viz/draw"
+)
 
 // Column is one offset, or a stretch of offsets in which all logs are equal.
 type Column struct{ From, To int64 }
@@ -93,6 +97,15 @@ func (a *Axis) At(o int64) float32 {
 	return float32(i)
 }
 
+// within is like At, but places an offset inside a folded column in proportion.
+func (a *Axis) within(o int64) float32 {
+	at := a.At(o)
+	if i := int(at); i < len(a.Cols) && o > a.Cols[i].From {
+		at += float32(o-a.Cols[i].From) / float32(a.Cols[i].To-a.Cols[i].From)
+	}
+	return at
+}
+
 // End is the offset behind the last column.
 func (a *Axis) End() int64 {
 	if len(a.Cols) == 0 {
@@ -117,6 +130,6 @@ func (a *Axis) Way(from, to int64, t float32) Mark {
 	if t >= 1 {
 		m.Off = to
 	}
-	m.Pos = a.At(from) + t*(a.At(to)-a.At(from))
+	m.Pos = draw.Lerp(a.within(from), a.within(to), t)
 	return m
 }

@@ -137,11 +137,11 @@ func (p *Play) End(l *Log, ax *Axis) Mark {
 	if a >= b || b-a > 64 || p.in.Phase >= 1 {
 		return ax.Way(a, b, p.T)
 	}
-	pos := ax.At(a)
+	pos := ax.within(a)
 	off := a
 	for o := a; o < b; o++ {
 		t := p.Comes(l, o)
-		pos += t * (ax.At(o+1) - ax.At(o))
+		pos += t * (ax.within(o+1) - ax.within(o))
 		if t >= 1 {
 			off = o + 1
 		}

@@ -106,3 +106,6 @@ func Light() *Theme { return &light }
 
 // Night returns the dark theme.
 func Night() *Theme { return &dark }
+
+// Grey is the tint of data that is still stored but can no longer be read.
+func (t *Theme) Grey() Pair { return Pair{t.Paper.Mix(draw.Hex(0x808088), 0.4), t.Mute} }

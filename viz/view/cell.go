@@ -34,6 +34,9 @@ func Label(k ui.Kit, r *Record, prefix [2]string, b draw.Box, ink draw.RGBA, px 
 	vw := k.T.Words(min(px+1, half-1)).At(draw.Middle)
 	kw, vw = Fitting(key, room, kw), Fitting(r.Value, room, vw)
 	key, _ = FitText(kw, key, prefix[0], room)
+	if key != r.Key && key != "" && strings.HasSuffix(r.Key, key) && kw.Width("…"+key) <= room {
+		key = "…" + key // a bare number would look like an offset
+	}
 	value, _ := FitText(vw, r.Value, prefix[1], room)
 	top, bottom := b, b
 	null := r.Kind == KindTombstone

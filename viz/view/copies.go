@@ -74,6 +74,7 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 	for i := range c.Held {
 		if r := &c.Held[i]; !r.NoKey && (r.Kind == KindValue || r.Kind == KindTombstone) {
 			over.name(r.Key)
+			over.meet(r.Key, r.Step)
 		}
 	}
 	return c
@@ -112,12 +113,12 @@ func (c *Copies) miss(n int, e *event.Event, w *world.World, cache *Cache) {
 	if was == nil || was.Kind == KindValue {
 		return
 	}
-	for r := range cluster.Assigned(w, e.Topic, e.Part) {
+	for r := range cluster.AssignedIn(w, e.Node.Cluster(), e.Topic, e.Part) {
 		if holds(r.Log, &was.Record, cache) {
 			return
 		}
 	}
-	for r := range cluster.Assigned(w, e.Topic, e.Part) {
+	for r := range cluster.AssignedIn(w, e.Node.Cluster(), e.Topic, e.Part) {
 		if r.Log.EndOffset <= e.From && needs(r.Log, &was.Record, cache) &&
 			c.MissOf(r.Node, e.Topic, e.Part, e.From, n) == nil {
 			c.Misses = append(c.Misses, Copy{n, r.Node, e.Topic, e.Part, was.Record})
@@ -153,6 +154,15 @@ func holds(l *log.Log, want *Record, cache *Cache) bool {
 		})
 	}
 	return found
+}
+
+// In returns the copies of one cluster.
+func (c *Copies) In(at int) *Copies {
+	only := func(list []Copy) []Copy {
+		elsewhere := func(x Copy) bool { return x.Node.Cluster() != at }
+		return slices.DeleteFunc(slices.Clone(list), elsewhere)
+	}
+	return &Copies{Held: only(c.Held), Acks: only(c.Acks), Misses: only(c.Misses)}
 }
 
 // Last is the record that was the last to come to an offset up to a step, nil if none did.

@@ -69,6 +69,10 @@ type Input struct {
 	Hover  draw.Pt
 	Tip    string
 	Dialog *Dialog
+
+	// Cue is the stop that the moment belongs to.
+	Cue   Cue
+	drawn [symbolCount]bool // for the legend
 }
 
 // Screen draws what a lesson is about. Where Input.Beside is a second run, it is drawn as well.

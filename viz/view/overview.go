@@ -23,6 +23,7 @@ type Source interface {
 type Overview struct {
 	Keys       map[string]int // order of first appearance
 	counts     map[string]int // how often it was written
+	firstStep  map[string]int // when it was first sent or written
 	single     map[int]int    // by step: values whose key is written once
 	parts      []partRuns
 	ends       []deletedFile
@@ -80,7 +81,7 @@ const stepsMax = 600
 // NewOverview reads a run from its first step to its last.
 func NewOverview(src Source, cache *Cache) *Overview {
 	c := &Overview{Keys: map[string]int{}, counts: map[string]int{}, Prefix: map[int32][2]string{},
-		weights: map[[2]int32]weight{}}
+		weights: map[[2]int32]weight{}, firstStep: map[string]int{}}
 	var seen []seenRecord
 	stride := 1 + src.Len()/stepsMax
 	next := map[[2]int32]int64{}
@@ -103,6 +104,7 @@ func NewOverview(src Source, cache *Cache) *Overview {
 	for i := range c.Deliveries.Sends { // before logs, so that both sides of a comparison agree
 		if r := &c.Deliveries.Sends[i]; !r.Record.NoKey && r.batch > 0 {
 			c.name(r.Record.Key)
+			c.meet(r.Record.Key, r.Step)
 		}
 	}
 	c.classify(seen)
@@ -153,6 +155,7 @@ func (c *Overview) read(w *world.World, step int, next map[[2]int32]int64, seen 
 func (c *Overview) note(seen []seenRecord, step int, id [2]int32, r *Record) []seenRecord {
 	if !r.NoKey && (r.Kind == KindValue || r.Kind == KindTombstone) {
 		c.counts[r.Key]++
+		c.meet(r.Key, step)
 	}
 	key := r.Key
 	if r.NoKey {

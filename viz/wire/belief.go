@@ -6,6 +6,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // belief is what the client holds of a batch, in words.
@@ -113,6 +114,7 @@ func (s *scene) countdown(r *row) string {
 // ring draws how long a client still waits: silence runs round like the hand of a clock.
 func (s *scene) ring(r *row, c draw.Pt, radius float32, pair theme.Pair) {
 	part := theme.Clamp(float32(s.left(r)) / float32(r.span))
+	s.in.Explain(view.SymbolTimer)
 	wide := min(max(radius/4, 2.5), 5)
 	s.At(draw.Boxes, func() {
 		s.Circle(c, radius, draw.Fill(s.T.Card).Edged(s.T.Line, wide))

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/producer"
@@ -324,11 +325,20 @@ func (s *scene) tightWords(r *row, b draw.Box, pair theme.Pair) {
 	s.rowName(r, b, pair)
 }
 
+// inPartition prefixes a row's label with its partition if the screen shows more than one.
+func (s *scene) inPartition(r *row, label string) string {
+	if len(s.parts) < 2 {
+		return label
+	}
+	s.in.Explain(view.SymbolPartition)
+	return strings.TrimSpace(fmt.Sprintf("P%d: %s", r.part, label))
+}
+
 // rowName writes the sequence and what is in the batch.
 func (s *scene) rowName(r *row, b draw.Box, pair theme.Pair) {
 	px := min(s.room.text, b.H-5)
 	bold := s.T.Words(max(px, theme.Tiny)).Bold().In(pair.Edge)
-	seq, used := s.seqName(r), float32(0)
+	seq, used := s.inPartition(r, s.seqName(r)), float32(0)
 	if seq != "" {
 		used = min(bold.Width(seq)+9, b.W)
 		s.At(draw.Labels, func() { s.TextIn(draw.B(b.X, b.Y, used-8, b.H), seq, bold) })
@@ -348,7 +358,8 @@ func (s *scene) phoneWords(r *placed, pair theme.Pair) {
 	}
 	seq := ""
 	if r.seq >= 0 {
-		seq = s.fit(bold, top.W, s.seqName(&r.row), fmt.Sprint(r.seq), "")
+		seq = s.fit(bold, top.W, s.inPartition(&r.row, s.seqName(&r.row)),
+			s.inPartition(&r.row, fmt.Sprint(r.seq)), "")
 	} else if r.state == rowDone {
 		seq = s.fit(bold, top.W, fmt.Sprintf("✓ %d", r.offset), "✓")
 	}

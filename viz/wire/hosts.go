@@ -91,7 +91,7 @@ func (s *scene) leads(n api.NodeID, id partID) float32 {
 func (s *scene) side() float32 {
 	switch {
 	case s.slim:
-		return 38
+		return 66
 	case s.room.text < theme.Lead:
 		return 104
 	}
@@ -130,15 +130,14 @@ func (s *scene) hostName(h *host, w *world.World) {
 	name := s.in.Say("stage.broker", "n", cluster.Number(h.node))
 	text, role, pair := s.role(h, w)
 	b := draw.B(h.box.X+12, h.box.Y+5, s.side()-20, s.room.text+8)
-	short := name
 	if s.slim {
-		short, b.X, b.W = h.node.String(), h.box.X+9, s.side()-10
+		b.X, b.W = h.box.X+6, s.side()-10
 	}
 	if h.box.H < 34 {
 		b.Y = h.box.Mid().Y - b.H/2
 	}
 	bold := t.Words(s.room.text).Bold()
-	s.At(draw.Labels, func() { s.TextIn(b, s.fit(bold, b.W, short, h.node.String()), bold) })
+	view.Whole(s.Kit, b, bold, name)
 	small := t.Words(s.room.text).Bold()
 	if tag := draw.B(b.X-2, b.Bottom()+3, s.side()-16, small.Px+8); text != "" && !s.slim &&
 		tag.Bottom() < h.box.Bottom()-3 && small.Width(text)+14 <= tag.W {

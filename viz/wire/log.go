@@ -116,7 +116,7 @@ func addColumn(out []column, o int64, plain []view.Stretch) []column {
 // logWidth is the width that records have.
 func (s *scene) logWidth() float32 {
 	w := s.hosts[0].box.W - s.side() - 10
-	if len(s.parts) > 1 && !s.slim {
+	if len(s.parts) > 1 {
 		w -= partTail
 	}
 	return w
@@ -182,7 +182,7 @@ func (s *scene) records(h *host, l *lane, g *log.Log, b draw.Box) {
 		}
 		s.place(h, l, c.to-1, box)
 	}
-	if len(s.parts) > 1 && !s.slim {
+	if len(s.parts) > 1 {
 		s.partName(l, draw.B(l.box.Right()-partTail+8, b.Y, partTail-8, b.H))
 	}
 }
@@ -192,8 +192,7 @@ func (s *scene) partName(l *lane, b draw.Box) {
 	if l.leads > 0.5 {
 		w = w.Bold().In(s.T.Live.Edge)
 	}
-	text := s.fit(w, b.W, s.in.Say("order.part", "n", int(l.part)), fmt.Sprint(l.part))
-	s.At(draw.Labels, func() { s.TextIn(b, text, w) })
+	view.Whole(s.Kit, b, w, s.in.Say("order.part", "n", int(l.part)))
 }
 
 // end is where a log ends at this moment: it grows with what comes.
@@ -216,6 +215,7 @@ func (s *scene) end(h *host, l *lane) float32 {
 
 // stack stands for several records.
 func (s *scene) stack(c column, b draw.Box) {
+	s.in.Explain(view.SymbolFolded)
 	s.At(draw.Boxes, func() {
 		for i := range 3 {
 			d := float32(i) * 2

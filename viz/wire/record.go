@@ -17,8 +17,16 @@ func (s *scene) record(h *host, l *lane, r *view.Record, b draw.Box, at draw.Lay
 	if r.Offset >= s.committed(l) {
 		style = draw.Fill(s.T.Card).Edged(pair.Edge, 1.2).Round(6).Dashed(4, 3)
 	}
+	s.in.Explain(view.SymbolRecord)
+	if r.Kind == view.KindTombstone {
+		s.in.Explain(view.SymbolTombstone)
+	}
+	if r.Offset >= s.committed(l) {
+		s.in.Explain(view.SymbolUncommitted)
+	}
 	mark := s.marks[l.partID][r.Offset]
 	if l.leads > 0.5 && (mark == cellTwice || mark == cellDisplaced) {
+		s.in.Explain(view.SymbolMisplaced)
 		style = style.Edged(s.T.Gone.Edge, markOf(b)).Dashed(0, 0)
 	}
 	if l.leads > 0.5 && mark == cellAgain {

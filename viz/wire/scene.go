@@ -68,7 +68,9 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	k.Clipped(area, func() {
 		k.Scaled(draw.P(area.X, area.Y), zoom, func() {
 			area.W, area.H = area.W/zoom, area.H/zoom
-			drawRuns(k, runs, area.Pad(marginOf(f), 0))
+			view.WithLegend(k, in, area.Pad(marginOf(f), 0), func(b draw.Box) {
+				drawRuns(k, runs, b)
+			})
 		})
 	})
 }
@@ -113,6 +115,10 @@ func (s *scene) draw(area draw.Box) {
 		return
 	}
 	s.up = area.W < phoneWidth
+	consumers, area := view.LayClients(s.in, area, nil, func(a *view.Action) bool {
+		return a.Kind == view.Consumed || a.Kind == view.CommittedOffset
+	})
+	defer consumers.Draw(s.Kit, s.readFrom)
 	l := s.newLoom()
 	least := float32(leastNetwork)
 	if s.up {
@@ -128,6 +134,15 @@ func (s *scene) draw(area draw.Box) {
 		l.draw(l.box)
 	}
 	s.verbs(area)
+}
+
+// readFrom finds the end of the leader's log that a consumer is fetching from right now.
+func (s *scene) readFrom(a *view.Action) (draw.Box, bool) {
+	l := s.leaderLane(partID{a.Topic, a.Part})
+	if l == nil || s.in.Phase >= 1 || a.Step != s.step {
+		return draw.Box{}, false
+	}
+	return draw.B(l.box.Right()-18, l.box.Bottom()-s.room.lead, 18, s.room.lead), true
 }
 
 // leastNetwork is the height that clients and brokers need beside each other.

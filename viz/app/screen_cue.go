@@ -1,0 +1,131 @@
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/view"
+)
+
+// cues caches what the screens are told about the stops of a run.
+type cues struct {
+	actions []view.Action
+	stop    int // the index that last belongs to
+	last    view.Cue
+}
+
+// cue describes the stop that a moment rests at or is heading for. After the last stop, the rest of
+// the run counts as one transition.
+func (s *Session) cue(r *run, beat float32) view.Cue {
+	i := r.stopAt(beat)
+	if n, _ := r.plan.At(beat); i < 0 || n > r.steps[i] {
+		i++
+	}
+	if r.cues == nil {
+		r.cues = &cues{actions: view.NewActions(r.walk), stop: -1}
+	}
+	if r.cues.stop != i {
+		r.cues.stop, r.cues.last = i, s.cueOf(r, i)
+	}
+	return r.cues.last
+}
+
+func (s *Session) cueOf(r *run, stop int) view.Cue {
+	c := view.Cue{To: r.tl.Len(), Actions: r.cues.actions, Place: view.Selection{Topic: -1}}
+	if stop < len(r.stops) {
+		c.To = r.steps[stop]
+	}
+	for _, step := range r.steps {
+		if step < c.To {
+			c.From = step
+		}
+	}
+	c.Start, c.End = s.world(r, c.From), s.world(r, c.To)
+	var mentioned, ever view.Instrument
+	for i := range r.stops {
+		st := &r.stops[i]
+		wanted := view.InstrumentsFor(stopText(st).EN)
+		if ever |= wanted; i > stop {
+			continue
+		}
+		mentioned |= wanted
+		if strings.Contains(stopText(st).EN, "epoch") { // the short form of a term already in use
+			wanted |= mentioned & (view.EpochBars | view.EpochRuler)
+		}
+		focus, ok := s.parseThing(st.Focus, c.End)
+		if ok && focus.Node.IsBroker() {
+			if c.Place.Node = focus.Node; focus.Topic >= 0 {
+				c.Place = focus
+			}
+		}
+		if i == stop {
+			c.Focus, c.Wanted, c.Subjects = focus, wanted, r.subjects(st, c.End)
+		}
+	}
+	if rounds := view.TombstoneRound | view.MarkerRound; ever&rounds == 0 {
+		mentioned |= rounds // a lesson that never introduces them takes them as known
+	}
+	if r.forked && c.To > r.fork {
+		mentioned |= view.MirrorStates
+	}
+	c.Hidden = ^mentioned
+	return c
+}
+
+func stopText(st *lesson.Stop) lesson.Say {
+	if st.Ask != nil {
+		return st.Ask.Ask
+	}
+	return st.Say
+}
+
+// subjects are the clients, groups, topics and keys in a stop's focus and in its code spans.
+func (r *run) subjects(st *lesson.Stop, w *world.World) []view.Subject {
+	text := stopText(st)
+	var out []view.Subject
+	for i, span := range strings.Split("`"+st.Focus+"`"+text.EN+text.RU, "`") {
+		name, _, _ := strings.Cut(span, "=")
+		if i%2 == 0 || name == "" {
+			continue
+		}
+		for _, kind := range r.kindsOf(name, w, st.Step) {
+			if subject := (view.Subject{Kind: kind, Name: name}); !slices.Contains(out, subject) {
+				out = append(out, subject)
+			}
+		}
+	}
+	return out
+}
+
+// kindsOf lists what has a name after a step.
+func (r *run) kindsOf(name string, w *world.World, step int) (kinds []view.SubjectKind) {
+	if w.Producer(name) != nil || w.Consumer(name) != nil || w.Maker(name) != nil {
+		kinds = append(kinds, view.SubjectClient)
+	}
+	if slices.ContainsFunc(r.cues.actions, func(a view.Action) bool {
+		return a.Group() == name && a.Step <= step
+	}) {
+		kinds = append(kinds, view.SubjectGroup)
+	}
+	if t, ok := cluster.TopicNamed(w, name); ok && !cluster.Topic(w, t).Internal() {
+		kinds = append(kinds, view.SubjectTopic)
+	}
+	if len(kinds) == 0 && r.overview().Written(name, step) {
+		kinds = append(kinds, view.SubjectKey)
+	}
+	return kinds
+}
+
+// keepColours gives the keys of the learner's own run the colours they have in the lesson.
+func (r *run) keepColours() {
+	if r.base == nil {
+		return
+	}
+	if _, ok := r.screen.(replicasScreen); ok {
+		r.base.copied() // also names the keys that only some replicas held
+	}
+	r.over.KeepColours(r.base.overview())
+}

@@ -1,0 +1,65 @@
+package app
+
+import (
+	"fmt"
+	"testing"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/view"
+)
+
+// stageSizes are the stage of a desktop window, of a figure and of a phone.
+var stageSizes = []draw.Pt{{X: 1440, Y: 560}, {X: 760, Y: 250}, {X: 390, Y: 440}}
+
+// TestNamedThingsAreVisible checks that the stage spells out every key, client, group and topic
+// that a stop names, and that a record in focus is not folded away. For one lesson, run
+//
+//	go test ./viz/app -run TestNamedThingsAreVisible/failover
+func TestNamedThingsAreVisible(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, l := range s.lessons {
+		t.Run(l.ID, func(t *testing.T) {
+			do(t, s, "lesson "+l.ID)
+			for i := range max(len(l.Variants), 1) {
+				if i > 0 {
+					do(t, s, "variant "+l.Variants[i].ID)
+				}
+				for _, stop := range s.run.stops {
+					for _, lang := range []string{"en", "ru"} {
+						do(t, s, "lang "+lang, "seek stop="+stop.ID)
+						checkNamed(t, s, fmt.Sprint(s.run.variant, " ", stop.ID, " ", lang))
+					}
+				}
+			}
+		})
+	}
+}
+
+func checkNamed(t *testing.T, s *Session, where string) {
+	for _, size := range stageSizes {
+		f, cue := s.Frame(size.X, size.Y), s.cue(s.run, s.beat)
+		for _, subject := range cue.Subjects {
+			if !view.Spells(f.Ops, subject.Name) {
+				t.Errorf("%s %v: `%s` is not shown", where, size, subject.Name)
+			}
+		}
+		if focusHasCell(s, &cue) && len(s.called(s.callings(&cue.Focus)[0])) == 0 {
+			t.Errorf("%s %v: the record in focus is not shown", where, size)
+		}
+	}
+}
+
+// focusHasCell reports whether the focus is an existing record on a screen with an offset axis.
+func focusHasCell(s *Session, cue *view.Cue) (found bool) {
+	q, screen := cue.Focus, s.run.lesson.Screen
+	if q.Kind != view.SelectRecord || screen != "replicas" && screen != "mirror" ||
+		len(cue.End.Makers) > 0 {
+		return false
+	}
+	l := cluster.Log(cue.End, q.Node, q.Topic, q.Part)
+	for i := 0; l != nil && i < len(l.Segments); i++ {
+		s.cache.Each(&l.Segments[i], q.ID, q.ID+1, func(*view.Record) { found = true })
+	}
+	return found
+}

@@ -1,0 +1,45 @@
+package disk
+
+import (
+	"slices"
+
+	"highwater/core/event"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// logStart labels the log start offset of a tiered partition and greys the part of a segment that
+// lies below it. The label goes between the rows unless a remote read is shown there.
+func (s *scene) logStart(list []column, at places, rows [2]draw.Box, between draw.Box) {
+	l := s.now()
+	i := len(list) - 1
+	for i > 0 && list[i].base > l.LogStart {
+		i--
+	}
+	end := l.EndOffset
+	if i+1 < len(list) {
+		end = list[i+1].base
+	}
+	c, place := &list[i], at[list[i].base]
+	if c.active {
+		place.w *= float32(c.size) / float32(max(l.Config.SegmentSize(), c.size))
+	}
+	below := place.w * theme.Clamp(float32(l.LogStart-c.base)/float32(max(end-c.base, 1)))
+	x := place.x + below - 2
+	s.At(draw.Boxes, func() {
+		for row, present := range [2]float32{c.disk, c.store} {
+			if below > 0 && present >= 1 {
+				s.Rect(draw.B(place.x, rows[row].Y, below, rows[row].H), draw.Fill(s.T.Grey().Fill))
+			}
+		}
+		s.Line(draw.Edge(s.T.Wood, 2.5).MayCross(), draw.P(x, rows[0].Y),
+			draw.P(x, rows[1].Bottom()))
+	})
+	if between.H >= 18 && !slices.ContainsFunc(s.in.Step.Events, func(e event.Event) bool {
+		return e.Kind == event.RemoteRead || e.Kind == event.RemoteUnread
+	}) {
+		view.Badge(s.Kit, between.Pad(0, between.H/2-9), x-1,
+			s.in.Say("tiers.log-start", "n", l.LogStart), s.T.Wood)
+	}
+}

@@ -1,0 +1,238 @@
+package mirror
+
+import (
+	"math"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// comparisonLeast is the height in which the three topics and the cost table fit.
+const comparisonLeast = 165
+
+// comparison draws a topic that a mirror and MirrorMaker 2 both replicate. The three logs have
+// different offsets, so a column holds the same records rather than the same offsets.
+type comparison struct {
+	*scene
+	relay    *cluster.Relay
+	was, now [rowCount]census
+	boxes    [rowCount]draw.Box
+	extra    float32 // the number of columns after the first
+	most     int64   // the number of records that fills the first column
+}
+
+func (s *scene) compared(end *scene, area draw.Box) view.Target {
+	c := comparison{scene: s, relay: end.relay, now: s.censuses(end.relay)}
+	c.was, c.most = c.now, max(end.censuses(end.relay)[makerRow].replicated, 1)
+	if s.in.Mirrors != nil { // leave room for what the run will bring
+		last := s.in.Mirrors.Bill(math.MaxInt)
+		if last.Mirror.Missing() > 0 || last.Mirror.Open || last.Maker.Open ||
+			c.now[sourceRow].stranded > 0 && c.now[mirrorRow].replicated > 0 {
+			c.extra = 3
+		}
+	}
+	if before := *s.in; before.Phase < 1 {
+		before.After, before.Phase, before.Step.N = before.Before, 1, before.Step.N-1
+		if earlier := sceneOf(s.Kit, &before); earlier != nil {
+			c.was = earlier.censuses(end.relay)
+		}
+	}
+	r := &s.room
+	*r = room{text: theme.Small, name: 18, groups: 18, scale: 82}
+	if area.W >= wideLeast {
+		r.name, r.side, r.scale = 0, 170, min(max(area.H/5, 44), 90)
+	}
+	if area.W >= 900 && area.H >= 320 {
+		r.text, r.side, r.groups = theme.Lead, 220, 26
+	}
+	for _, part := range []*float32{&r.scale, &r.groups} {
+		if (area.H-r.scale)/rowCount < r.name+r.groups+20 {
+			*part = 0
+		}
+	}
+	table, rest := area.CutBottom(r.scale, 0)
+	pitch := min(rest.H/rowCount, 120)
+	for row := range c.boxes {
+		c.boxes[row] = draw.B(area.X+r.side, area.Y+float32(row)*pitch+r.name+1, area.W-r.side-22,
+			pitch-r.name-r.groups-2)
+	}
+	for row := range c.boxes {
+		c.title(row)
+		c.blocks(row)
+		c.readers(row)
+	}
+	s.costTable(table)
+	return func(a *view.Action) (draw.Box, bool) {
+		b := c.boxes[mirrorRow]
+		if a.Topic == c.relay.Copy {
+			b = c.boxes[makerRow]
+		} else if a.Broker.Cluster() == c.relay.From {
+			b = c.boxes[sourceRow]
+		}
+		return draw.B(b.Right()+2, b.Y, 18, b.H), a.Kind != view.Consumed || s.in.Phase < 1
+	}
+}
+
+// title names a row's cluster and topic, and says how records get there.
+func (c *comparison) title(row int) {
+	at, topic := c.relay.To, c.topic
+	if row == sourceRow {
+		at = c.relay.From
+	}
+	if at >= len(c.lanes) {
+		return
+	}
+	l, b := &c.lanes[at], c.boxes[row]
+	role, pair := c.role(l)
+	thing := l.Node.String()
+	switch {
+	case row == makerRow:
+		topic, role, pair, thing = c.relay.Copy, "MirrorMaker 2", c.T.Flight, c.relay.Name
+	case row == mirrorRow && c.link != nil:
+		role, thing = c.in.Say("mirror.bill-mirror")+" · "+role, c.link.Name
+	}
+	name := c.in.Say("mirror.cluster", "n", cluster.Letter(at)) + ": " +
+		cluster.TopicName(c.in.AtStop().After, topic)
+	w := c.T.Words(c.room.text)
+	first := draw.B(b.X-c.room.side, b.Y, c.room.side-8, c.room.text+4)
+	second := first.Shift(0, first.H)
+	if c.room.side == 0 {
+		first, second = draw.B(b.X, b.Y-18, b.W+22, 17).CutLeft(w.Bold().Width(name)+1, 8)
+	}
+	view.Whole(c.Kit, first, w.Bold(), name)
+	view.Whole(c.Kit, second, w.In(pair.Edge), role)
+	hit := first.Join(second)
+	hit.H = max(hit.H, finger)
+	c.Hit(draw.Hit{Box: hit, Line: "select " + thing, Say: name + " · " + role})
+}
+
+// column is the place of a block: the replicated records, then three narrower columns.
+func (c *comparison) column(row, n int) draw.Box {
+	b := c.boxes[row]
+	narrow := max(b.W*0.19, min(b.W*0.23, 74))
+	if n == 0 {
+		return draw.B(b.X, b.Y, b.W-c.extra*narrow-4, b.H)
+	}
+	return draw.B(b.Right()-float32(4-n)*narrow, b.Y, narrow-4, b.H)
+}
+
+// blocks draws the records of a row. Those that arrive by replication travel from their source.
+func (c *comparison) blocks(row int) {
+	t, was, now := c.T, c.was[row], c.now[row]
+	old, fresh := c.tint(c.relay.From).Style(1.4, 6), c.tint(c.relay.To).Style(1.4, 0)
+	absent, ink := "mirror.block-missing", t.Wait.Edge
+	if c.bill().Final {
+		absent, ink = "mirror.block-lost", t.Gone.Edge
+		c.in.Explain(view.SymbolLost)
+	}
+	c.in.Explain(view.SymbolOrigin)
+	late, echo := c.column(row, 3), c.column(row, 3)
+	if now.echoed > 0 {
+		late, echo = late.CutLeft(late.W/2-1, 2)
+	}
+	if c.extra == 0 { // the mirror has yet to copy anything
+		was.replicated, was.stranded = was.replicated+was.stranded, 0
+	}
+	for _, x := range []struct {
+		was, now int64
+		at, from draw.Box
+		label    string
+		style    draw.Style
+	}{
+		{was.replicated, now.replicated, c.column(row, 0), c.column(sourceRow, 0),
+			"mirror.block-replicated", old},
+		{was.stranded, now.stranded, c.column(row, 1), c.column(row, 1), "mirror.block-stranded",
+			old.Edged(t.Wait.Edge, 2.5)},
+		{was.missing, now.missing, c.column(row, 1), c.column(row, 1), absent,
+			draw.Edge(ink, 1.8).Round(6).Dashed(5, 3)},
+		{was.fresh, now.fresh, c.column(row, 2), c.column(max(row, mirrorRow), 2),
+			"mirror.block-fresh", fresh},
+		{was.late, now.late, late, c.column(sourceRow, 1), "mirror.block-late", old},
+		{was.echoed, now.echoed, echo, c.column(sourceRow, 2), "mirror.block-echoed", fresh},
+	} {
+		if x.now > x.was && x.from != x.at {
+			view.InFlight(c.Kit, func() {
+				c.block(x.from.Lerp(x.at, theme.InOut(c.in.Phase)), x.now-x.was, x.label, x.style)
+			})
+		}
+		c.block(x.at, x.was, x.label, x.style)
+	}
+}
+
+func (c *comparison) block(b draw.Box, n int64, label string, style draw.Style) {
+	if n <= 0 || b.H < 16 {
+		return
+	}
+	c.At(draw.Boxes, func() { c.Rect(b, style) })
+	w, count, text := c.T.Words(c.room.text).At(draw.Middle), view.Times(n), c.in.Say(label)
+	if line := c.room.text + 3; b.H >= 2*line+4 {
+		top := draw.B(b.X+2, b.Mid().Y-line, b.W-4, line)
+		view.Whole(c.Kit, top, w.Bold(), count)
+		view.Whole(c.Kit, top.Shift(0, line), w, text)
+	} else {
+		view.Whole(c.Kit, b.Pad(2, 0), w, count+" "+text, count)
+	}
+	c.Hit(draw.Hit{Box: b, Tip: count + " " + text, Say: count + " " + text})
+}
+
+// readers marks how far each group had read in the source and, under a destination, the records
+// that it read a second time. The cost table adds up the same numbers.
+func (c *comparison) readers(row int) {
+	b := c.column(row, 0)
+	if c.room.groups == 0 {
+		return
+	}
+	at := func(o int64) float32 { return b.X + b.W*theme.Clamp(float32(o)/float32(c.most)) }
+	free, y := b.X, b.Bottom()+2
+	for _, g := range c.progress(c.relay.From) {
+		text, again := c.reader(row, &g)
+		if text == "" {
+			continue
+		}
+		x, ink := at(g.Offset), c.T.Flight.Edge
+		c.At(draw.Fx, func() {
+			if again == 0 {
+				c.in.Explain(view.SymbolGroup)
+				c.Triangle(draw.P(x, y-5), draw.Up, 7, draw.Fill(ink).MayCross())
+				return
+			}
+			c.in.Explain(view.SymbolReread)
+			tip := draw.P(min(at(g.Offset-again), x-12), y-2)
+			ink = c.T.Wait.Edge
+			c.Line(draw.Edge(ink, 4).MayCross(), draw.P(x, tip.Y), draw.P(tip.X+6, tip.Y))
+			c.Triangle(tip, draw.Left, 10, draw.Fill(ink).MayCross())
+		})
+		w := c.T.Words(c.room.text - 1).Bold().In(ink)
+		x = max(min(x-w.Width(text)/2, c.boxes[row].Right()-w.Width(text)-1), free)
+		free = x + 10 +
+			view.Whole(c.Kit, draw.B(x, y+2, c.boxes[row].Right()-x, c.room.groups-4), w, text)
+	}
+}
+
+// reader describes a group in a row: its offset there or, once it has read there, how many records
+// it read twice. The text is empty if the group has no offset in the row. It moves g to where
+// the mark belongs.
+func (c *comparison) reader(row int, g *cluster.Position) (text string, again int64) {
+	if row == sourceRow {
+		return c.in.Say("mirror.group", "name", g.Group, "n", g.Offset), 0
+	}
+	bill, topic, offset := c.bill(), c.topic, g.Offset
+	if again = bill.Of(g.Group).Mirror; row == makerRow {
+		topic, again = c.relay.Copy, bill.Of(g.Group).Maker
+	}
+	for _, a := range c.in.Cue.Actions {
+		switch {
+		case a.Group() != g.Group || a.Topic != topic || a.Step > c.in.Step.N ||
+			a.Broker.Cluster() != c.relay.To:
+		case a.Kind == view.Consumed:
+			return c.in.Say("mirror.reread", "name", g.Group, "n", again), again
+		default:
+			text = c.in.Say("mirror.group", "name", g.Group, "n", a.Last+1)
+			offset = a.Last + 1
+		}
+	}
+	g.Offset = offset
+	return text, 0
+}

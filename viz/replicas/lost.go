@@ -1,0 +1,51 @@
+package replicas
+
+import (
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// lost lists the acknowledged records that the leader does not have.
+func (s *scene) lost() []promise {
+	return slices.DeleteFunc(s.promises(), func(p promise) bool { return p.fate != broken })
+}
+
+// losses draws the lost records over the offsets they had, with their number.
+func (s *scene) losses(row draw.Box) {
+	list := s.lost()
+	if len(list) == 0 || row.Empty() {
+		return
+	}
+	var span draw.Box
+	for _, c := range s.ax.Cols {
+		if p, ok := promiseIn(list, c); ok {
+			cell := draw.B(s.ax.Left(c.From), row.Y, s.ax.Pitch, row.H)
+			s.promise(p, cell.Pad(2, 2))
+			span = span.Join(cell)
+		}
+	}
+	text := s.in.Say("replicas.lost", "n", len(list))
+	if span.X-row.X >= s.T.Words(theme.Body).Bold().Width(text)+14 {
+		row.W = span.X - row.X - 2
+	}
+	view.Badge(s.Kit, row.Pad(0, 2), span.Right()+2, text, s.T.Gone.Edge)
+}
+
+// promiseIn returns the latest promise in a column. In a folded column it stands for all of them.
+func promiseIn(list []promise, c strip.Column) (latest promise, ok bool) {
+	n := 0
+	for _, p := range list {
+		if c.From <= p.offset && p.offset < c.To {
+			latest = p
+			n++
+		}
+	}
+	if n > 1 && !c.Single() {
+		latest.key = view.Times(n)
+	}
+	return latest, n > 0
+}

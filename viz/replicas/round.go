@@ -1,0 +1,143 @@
+package replicas
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"highwater/core/coordinate"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// round is the half of the coordination protocol that is drawn: for tombstones or for markers.
+type round struct {
+	markers               bool
+	reportName, limitName string
+}
+
+func (r round) report(of coordinate.Report) coordinate.Bound {
+	if r.markers {
+		return of.MXFO
+	}
+	return of.MCCO
+}
+
+func (r round) limit(of *coordinate.Coordinator) coordinate.Bound {
+	if r.markers {
+		return of.MXRO
+	}
+	return of.MTRO
+}
+
+func (s *scene) roundShown() round {
+	cue := &s.in.Cue
+	if s.marked && (cue.Wants(view.MarkerRound) || !cue.Wants(view.TombstoneRound)) {
+		return round{true, "MXFO", "MXRO"}
+	}
+	return round{false, "MCCO", "MTRO"}
+}
+
+func boundText(b coordinate.Bound) string {
+	if b <= coordinate.Unset {
+		return "?"
+	}
+	return fmt.Sprint(int64(b))
+}
+
+// settled is a replica's coordination state without the messages that are still in flight.
+func (l *lane) settled() *coordinate.Coordinator { return cmp.Or(l.agreedBefore, l.agreed) }
+
+// round draws the coordination round. Each follower's report leads to the leader's minimum, and the
+// leader's result leads back to each follower.
+func (s *scene) round() {
+	lead, r, t := s.lead(), s.roundShown(), s.T
+	if lead == nil || lead.roundBox.Empty() {
+		return
+	}
+	minimum, result := s.roundSlots(lead)
+	s.chip(minimum, s.minimum(lead, r), t.Flight)
+	s.chip(result, r.limitName+" "+boundText(r.limit(lead.settled())), t.Live)
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		if l == lead || l.agreed == nil {
+			continue
+		}
+		report, limit := s.roundSlots(l)
+		heard, counted := lead.settled().ReportOf(l.Node)
+		text := s.in.Say("round.reports", "name", r.reportName, "n", boundText(r.report(heard)))
+		pair := t.Flight
+		switch {
+		case !counted:
+			text, pair = s.in.Say("round.ignored"), t.Gone
+		case r.report(heard) <= coordinate.Unset:
+			text, pair = s.in.Say("round.silent"), t.Plain
+		case s.holder(r.markers) == l.Node:
+			pair = t.Wait
+		}
+		s.chip(report, text, pair)
+		s.roundArrow(report, minimum, draw.Right, t.Flight.Edge)
+		if known := r.limit(l.settled()); known > coordinate.Unset {
+			s.chip(limit, s.in.Say("round.receives", "name", r.limitName, "n", boundText(known)),
+				t.Live)
+			s.roundArrow(result, limit, draw.Left, t.Live.Edge)
+		}
+		way := theme.InOut(s.in.Phase)
+		if next, _ := lead.agreed.ReportOf(l.Node); r.report(next) > r.report(heard) {
+			view.Token(s.Kit, report.Lerp(minimum, way).Mid(),
+				r.reportName+" "+boundText(r.report(next)), t.Flight, s.room.text)
+		}
+		if next := r.limit(l.agreed); next > r.limit(l.settled()) {
+			view.Token(s.Kit, result.Lerp(limit, way).Mid(), r.limitName+" "+boundText(next),
+				t.Live, s.room.text)
+		}
+	}
+}
+
+// minimum spells out the leader's calculation, with the reports in the order of the lanes.
+func (s *scene) minimum(lead *lane, r round) string {
+	var terms []string
+	least := r.report(lead.settled().Report)
+	for i := range s.lanes {
+		if report, counted := lead.settled().ReportOf(s.lanes[i].Node); counted {
+			terms = append(terms, boundText(r.report(report)))
+			least = min(least, r.report(report))
+		}
+	}
+	return fmt.Sprintf("min(%s) = %s", strings.Join(terms, ", "), boundText(least))
+}
+
+// roundSlots are the places of a lane's report and of its removal offset.
+func (s *scene) roundSlots(l *lane) (report, limit draw.Box) {
+	b := l.roundBox
+	if s.room.round == 0 {
+		return b.Pad(4, 2).CutLeft(b.W/2-8, 8)
+	}
+	h := min(max(b.H/2-5, min(b.H/2-1, 16)), 26)
+	report = draw.B(b.X+14, b.Mid().Y-h-1, b.W-28, h)
+	return report, report.Shift(0, h+2)
+}
+
+func (s *scene) chip(b draw.Box, text string, pair theme.Pair) {
+	if b.H < 13 {
+		return
+	}
+	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1, 4)) })
+	w := s.T.Words(min(s.room.text, theme.Body, b.H-5)).Bold().In(pair.Edge).At(draw.Middle)
+	view.Whole(s.Kit, b.Pad(3, 0), w, text)
+}
+
+// roundArrow joins two chips by a bracket whose arrowhead points to a side.
+func (s *scene) roundArrow(from, to draw.Box, points draw.Side, ink draw.RGBA) {
+	x, out := from.X, float32(-12)
+	if points == draw.Left {
+		x, out = from.Right(), 12
+	}
+	tip := draw.P(x, to.Mid().Y)
+	s.At(draw.Links, func() {
+		s.Line(draw.Edge(ink, 1.4), draw.P(x, from.Mid().Y), draw.P(x+out, from.Mid().Y),
+			draw.P(x+out, tip.Y), tip)
+		s.Triangle(tip, points, 7, draw.Fill(ink))
+	})
+}

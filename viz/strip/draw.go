@@ -1,0 +1,98 @@
+package strip
+
+import (
+	"fmt"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// Ruler writes the offsets over their columns.
+func (a *Axis) Ruler(k ui.Kit, row draw.Box, px float32) {
+	w := k.T.Data(max(min(px, row.H-3), theme.Tiny)).In(k.T.Mute).At(draw.Middle)
+	for _, c := range a.Cols {
+		at := draw.B(a.Left(c.From)+1, row.Y, a.Pitch-2, row.H)
+		if c.Single() {
+			view.Whole(k, at, w, fmt.Sprint(c.From))
+		} else {
+			view.Whole(k, at.Pad(1, 0), w, fmt.Sprintf("%d–%d", c.From, c.To-1),
+				fmt.Sprint(c.From, "…"))
+		}
+	}
+}
+
+// Slot is the place after the last column, in a log's row, where requests arrive.
+func (a *Axis) Slot(row draw.Box) draw.Box {
+	return draw.B(a.Left(a.End())+8, row.Y, 18, row.H)
+}
+
+// Source is the broker from which a log fetches in the step that plays; 0 if it does not fetch.
+func (p *Play) Source(l *Log) api.NodeID {
+	for i := range p.Wins {
+		if e := &p.in.Step.Events[i]; e.Kind == event.Fetched && l.About(e) {
+			return e.Peer
+		}
+	}
+	return 0
+}
+
+// Arrive draws a cell that has come the share t of its way. A fetched cell travels the distance dy
+// from its source's row; with dy 0 it drops in from the clients' side.
+func Arrive(k ui.Kit, b draw.Box, dy, t float32, cell func(draw.Box)) {
+	switch {
+	case t >= 1:
+		cell(b)
+	case t <= 0:
+	case dy == 0:
+		k.Faded(t, func() { cell(b.Shift(0, (t-1)*30)) })
+	default:
+		view.InFlight(k, func() { cell(b.Shift(0, (1-t)*dy)) })
+	}
+}
+
+// Pile draws the records of a folded column, with those that are joining them as a second pile.
+func (p *Play) Pile(k ui.Kit, l *Log, c Column, b draw.Box, dy float32, style draw.Style,
+	px float32) {
+	p.in.Explain(view.SymbolFolded)
+	b = b.Pad(2, min(8, b.H/9))
+	had, has := l.Had.Within(c), l.Has.Within(c)
+	t := p.Comes(l, min(c.To, l.After.EndOffset)-1)
+	if t >= 1 {
+		had = has
+	}
+	if had > 0 {
+		view.Stack(k, b, had, style, px)
+	}
+	if has > had {
+		Arrive(k, b, dy, t, func(b draw.Box) { view.Stack(k, b, has-had, style, px) })
+	}
+	tip := p.in.Say("replicas.folded", "n", has, "from", c.From, "to", c.To-1)
+	k.Hit(draw.Hit{Box: ui.Target(b), Tip: tip, Say: tip})
+}
+
+// Explain adds the symbols of a record to the legend.
+func (p *Play) Explain(l *Log, r *view.Record) {
+	p.in.ExplainKind(r.Kind)
+	switch {
+	case l.Aborted(r):
+		p.in.Explain(view.SymbolAborted)
+	case r.Kind != view.KindValue:
+	case l.Undecided(r):
+		p.in.Explain(view.SymbolOpen)
+	case r.Offset >= l.After.HW:
+		p.in.Explain(view.SymbolUncommitted)
+	}
+}
+
+// ExplainWatermarks adds the pennants of a log to the legend.
+func (p *Play) ExplainWatermarks(l *Log) {
+	p.in.Explain(view.SymbolHW)
+	p.in.Explain(view.SymbolLEO)
+	if l.Now.LastStableOffset() < l.Now.HW {
+		p.in.Explain(view.SymbolLSO)
+	}
+}

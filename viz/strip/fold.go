@@ -1,0 +1,144 @@
+package strip
+
+import (
+	"slices"
+
+	"highwater/viz/cluster"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// How much a boundary between two offsets matters. Columns are split at those that matter most.
+const (
+	splitNever = iota
+	splitRecent
+	splitControl
+	splitEarlierEnd
+	splitMark
+	splitDifference
+	splitNamed
+	splitEnd
+	splitFocus
+)
+
+// Layout is what an axis is made from: the logs as they will be at the next stop.
+type Layout struct {
+	In     *view.Input
+	Logs   []*Log
+	Lo, Hi int64
+	// Bound reports whether the screen marks something just before an offset.
+	Bound func(o int64) bool
+}
+
+// Axis lays the offsets out in a width, folding those that matter least. The result depends only on
+// the cue, so it is the same throughout a transition.
+func (y *Layout) Axis(x, width float32) Axis {
+	hi, final := y.ends()
+	least, fine := y.pitches()
+	room := width - tail(width)
+	most := max(int(room/least), 3)
+	if hi-y.Lo <= int64(most) {
+		a := Fit(y.Lo, hi, x, width, nil, nil)
+		if pitch := room / float32(max(final-y.Lo, 1)); pitch >= fine {
+			a.Pitch = min(a.Pitch, pitch) // the whole lesson fits, so cells never change size
+		}
+		a.Pitch = max(a.Pitch, min(fine, room/float32(max(len(a.Cols), 1))))
+		return a
+	}
+	var byWeight [splitFocus + 1][]int64
+	for o := hi - 1; o > y.Lo; o-- {
+		weight := y.weight(o)
+		byWeight[weight] = append(byWeight[weight], o)
+	}
+	splits := []int64{hi}
+	for weight := splitFocus; weight > splitNever; weight-- {
+		if weight == splitRecent {
+			most = int(room / fine)
+		}
+		list := byWeight[weight]
+		splits = append(splits, list[:min(len(list), max(most-len(splits), 0))]...)
+	}
+	slices.Sort(splits)
+	a, from := Axis{X: x, Pitch: min(room/float32(len(splits)), max(room/roomFor, fine))}, y.Lo
+	for _, to := range splits {
+		a.Cols, from = append(a.Cols, Column{from, to}), to
+	}
+	a.Pitch = min(a.Pitch, pitchMost)
+	return a
+}
+
+// ends returns the highest log end offset of the transition, and of the whole run.
+func (y *Layout) ends() (transition, run int64) {
+	cue, first := &y.In.Cue, y.Logs[0]
+	transition = y.Hi
+	for _, l := range y.Logs {
+		transition = max(transition, y.earlierEnd(l))
+	}
+	for i := range cue.Actions {
+		a := &cue.Actions[i]
+		if a.Kind != view.Wrote || a.Topic != first.Topic || a.Part != first.Part {
+			continue
+		}
+		if run = max(run, a.Last+1); a.Step > cue.From && a.Step <= cue.To {
+			transition = max(transition, a.Last+1)
+		}
+	}
+	return transition, max(run, transition)
+}
+
+// earlierEnd is where a log ended at the previous stop.
+func (y *Layout) earlierEnd(l *Log) int64 {
+	if w := y.In.Cue.Start; w != nil {
+		if earlier := cluster.Log(w, l.Node, l.Topic, l.Part); earlier != nil {
+			return earlier.EndOffset
+		}
+	}
+	return 0
+}
+
+// pitches returns the column widths that the named keys need, and that the newest keys would like.
+func (y *Layout) pitches() (least, fine float32) {
+	w := y.In.Theme.Words(theme.Tiny).Bold()
+	least, fine = pitchLeast, 50
+	if n := y.Hi - y.Lo; n >= 20 {
+		least = max(least, w.Width(view.Times(n))+12)
+	}
+	for _, s := range y.In.Cue.Subjects {
+		if s.Kind == view.SubjectKey {
+			least = max(least, min(w.Width(s.Name)*1.3, w.Width(s.Name)+14, pitchMost))
+		}
+	}
+	for _, l := range y.Logs {
+		for _, r := range l.Has[max(len(l.Has)-tailKept, 0):] {
+			fine = max(fine, min(w.Width(r.Key)+14, pitchMost))
+		}
+	}
+	return least, max(least, fine)
+}
+
+// weight is how much the boundary before an offset matters.
+func (y *Layout) weight(o int64) int {
+	weight, cue, first := splitNever, &y.In.Cue, y.Logs[0]
+	raise := func(to int, when bool) {
+		if when {
+			weight = max(weight, to)
+		}
+	}
+	raise(splitFocus, cue.Focus.Kind == view.SelectRecord && cue.Focus.Topic == first.Topic &&
+		(o == cue.Focus.ID || o == cue.Focus.ID+1))
+	raise(splitRecent, o >= y.Hi-tailKept || y.Hi-y.Lo < 20)
+	raise(splitMark, y.Bound(o))
+	for _, l := range y.Logs {
+		left, right := l.Has.At(o-1), l.Has.At(o)
+		raise(splitEnd, o == l.After.EndOffset)
+		raise(splitEarlierEnd, o == y.earlierEnd(l))
+		raise(splitMark, o == l.After.HW || o == l.After.LastStableOffset())
+		raise(splitDifference, Same(left, first.Has.At(o-1)) != Same(right, first.Has.At(o)))
+		for _, r := range [2]*view.Record{left, right} {
+			raise(splitControl, r != nil && r.Kind != view.KindValue)
+			raise(splitMark, r != nil && r.Kind == view.KindReset)
+			raise(splitNamed, r != nil && cue.Names(view.SubjectKey, r.Key))
+		}
+	}
+	return weight
+}

@@ -1,0 +1,169 @@
+package view
+
+import (
+	"fmt"
+
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/txn"
+	"highwater/viz/cluster"
+)
+
+// ActionKind is what a client did, or what happened to its request.
+type ActionKind uint8
+
+// The kinds of actions.
+const (
+	Started ActionKind = iota
+	Sending
+	Wrote
+	Acknowledged
+	Rejected // by a broker
+	Failed   // in the client
+	Consumed
+	CommittedOffset
+	Stalled // a consumer ignores metadata with an older leader epoch
+	Stopped
+	ChangedTxn
+	MovedOffset // of a group, by an operator or by replication
+	Replicated  // by MirrorMaker 2
+)
+
+// TxnCoordinator stands for the transaction coordinator in Action.Client.
+const TxnCoordinator api.NodeID = -1
+
+// Action is an event from the point of view of a client.
+type Action struct {
+	Kind           ActionKind
+	Step, Event    int
+	Client, Broker api.NodeID
+	Topic, Part    int32
+	First, Last    int64  // offsets
+	Records        int64  // that a consumer received
+	Detail         string // an error code, a transaction state or a consumer group
+}
+
+// Group is the consumer group whose position the action changes, if any.
+func (a *Action) Group() string {
+	if a.Kind == Consumed || a.Kind == MovedOffset {
+		return a.Detail
+	}
+	return ""
+}
+
+// NewActions lists what the clients of a run do, in order.
+func NewActions(src Source) []Action {
+	var out []Action
+	for n := 1; n <= src.Len(); n++ {
+		st := src.Step(n)
+		for i := range st.Events {
+			a, ok := actionOf(&st.Events[i])
+			a.Step, a.Event = n, i
+			if ok && (len(out) == 0 || !out[len(out)-1].absorbs(&a)) {
+				out = append(out, a)
+			}
+		}
+	}
+	return out
+}
+
+// absorbs merges the next action of a step into a if it only continues or repeats it.
+func (a *Action) absorbs(next *Action) bool {
+	if a.Step != next.Step || a.Client != next.Client {
+		return false
+	}
+	if a.Kind == Wrote && next.Kind == Wrote && a.Broker == next.Broker &&
+		a.Topic == next.Topic && a.Part == next.Part && next.First == a.Last+1 {
+		a.Last = next.Last
+		return true
+	}
+	return a.Kind == Rejected && next.Kind == Failed && a.Detail == next.Detail
+}
+
+func actionOf(e *event.Event) (a Action, ok bool) {
+	a = Action{Client: e.Node.Process(), Broker: e.Peer, Topic: e.Topic, Part: e.Part,
+		First: e.From, Last: e.To}
+	if e.Node.IsBroker() {
+		a.Client, a.Broker = e.Peer.Process(), e.Node
+	}
+	ok = a.Client.IsClient()
+	switch e.Kind {
+	case event.ClientMade:
+		a.Kind, ok = Started, true
+	case event.ClientGone, event.ClientClosed:
+		a.Kind, ok = Stopped, true
+	case event.ClientDrained:
+		a.Kind = Sending
+	case event.Appended:
+		a.Kind = Wrote
+	case event.ClientAcked:
+		a.Kind, a.First, ok = Acknowledged, e.A, ok && e.A >= 0
+	case event.Refused:
+		a.Kind, a.Detail = Rejected, e.Code.String()
+	case event.ClientFailed, event.TxnCallDone:
+		a.Kind, a.Detail, ok = Failed, e.Code.String(), ok && e.Code != errcode.None
+	case event.ConsumerRead:
+		a.Kind, a.Last, a.Records, a.Detail = Consumed, e.To-1, e.A, e.Group
+	case event.OffsetCommitted:
+		a.Kind = CommittedOffset
+	case event.GroupOffset:
+		a.Kind, a.Last, a.Detail, a.Broker, ok = MovedOffset, e.To-1, e.Group, e.Peer, true
+	case event.MetadataRefused:
+		a.Kind = Stalled
+	case event.Copied:
+		a.Kind, ok = Replicated, true
+	case event.TxnState:
+		a.Kind, a.Client, ok = ChangedTxn, TxnCoordinator, true
+		a.Detail = fmt.Sprintf("PID %d: %s", e.A, txn.State(e.To))
+	default:
+		ok = false
+	}
+	return a, ok
+}
+
+// status describes an action in a few words.
+func (in *Input) status(a *Action) (string, Tone) {
+	switch a.Kind {
+	case Sending:
+		return in.Say("clients.sending"), ToneFlight
+	case Wrote, Replicated:
+		if a.First == a.Last {
+			return in.Say("clients.wrote-one", "n", a.First), TonePlain
+		}
+		return in.Say("clients.wrote", "from", a.First, "to", a.Last), TonePlain
+	case Acknowledged:
+		return in.Say("clients.acked", "n", a.First), ToneLive
+	case Rejected, Failed:
+		return a.Detail, ToneGone
+	case Consumed:
+		return in.Say("clients.read", "n", a.Records, "from", a.First), ToneFlight
+	case CommittedOffset:
+		return in.Say("clients.committed", "n", a.Last), TonePlain
+	case Stalled:
+		return in.Say("clients.stalled"), ToneGone
+	case Stopped:
+		return in.Say("clients.stopped"), ToneGone
+	case ChangedTxn:
+		return a.Detail, ToneState
+	}
+	return "", TonePlain
+}
+
+// clientTitle names a client together with its role.
+func (in *Input) clientTitle(id api.NodeID) string {
+	w := in.Cue.End
+	switch c := cluster.Consumer(w, id); {
+	case id == TxnCoordinator:
+		return in.Say("clients.coordinator")
+	case id.IsMaker() && in.Cue.Names(SubjectClient, w.Name(id)):
+		return "MirrorMaker 2 (" + w.Name(id) + ")"
+	case id.IsMaker():
+		return "MirrorMaker 2"
+	case c == nil:
+		return in.Say("clients.producer", "name", w.Name(id))
+	case c.Group != "" && c.Group != c.Name:
+		return in.Say("clients.member", "name", c.Name, "group", c.Group)
+	}
+	return in.Say("clients.consumer", "name", w.Name(id))
+}

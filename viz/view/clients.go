@@ -1,0 +1,246 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/story"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Clients is the row of cards above the logs: one for each client, with its latest request.
+type Clients struct {
+	in    *Input
+	cards []clientCard
+	px    float32
+	tall  bool // the status has a line of its own
+}
+
+type clientCard struct {
+	id      api.NodeID // 0 for the notice about a weakened rule
+	title   string
+	notice  string
+	actions []*Action // the last one before the transition, then those in it
+	rank    int
+	box     draw.Box
+}
+
+// The ranks of cards. Lower ranks are dropped first.
+const (
+	cardIdle = iota
+	cardActive
+	cardRejected
+	cardNamed
+	cardNotice
+)
+
+const cardGap = 8
+
+// LayClients places the cards of the clients that pass the filter at the top of an area, after a
+// notice for each weakened rule, and returns the rest of the area.
+func LayClients(in *Input, area draw.Box, weakened []string,
+	filter func(*Action) bool) (*Clients, draw.Box) {
+	c := &Clients{in: in, px: theme.Tiny, tall: area.H >= 330}
+	if area.H >= 400 && area.W >= 900 {
+		c.px = theme.Body
+	}
+	for _, rule := range weakened {
+		c.cards = append(c.cards, clientCard{title: in.Say("clients.weakened"),
+			notice: in.Say("weakened." + rule), rank: cardNotice})
+	}
+	used := c.collect(filter)
+	if !used && len(weakened) == 0 || area.H < 150 {
+		c.cards = nil
+		return c, area
+	}
+	_, rest := area.CutTop(c.place(area), 6)
+	return c, rest
+}
+
+// collect makes the cards and reports whether the run has any at any time.
+func (c *Clients) collect(filter func(*Action) bool) (used bool) {
+	cue := &c.in.Cue
+	for i := range cue.Actions {
+		a := &cue.Actions[i]
+		if a.Kind == MovedOffset || !filter(a) {
+			continue
+		}
+		if used = true; a.Step > cue.To {
+			break
+		}
+		at := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.id == a.Client })
+		if at < 0 {
+			at = len(c.cards)
+			c.cards = append(c.cards, clientCard{id: a.Client, title: c.in.clientTitle(a.Client)})
+		}
+		card := &c.cards[at]
+		switch {
+		case a.Step <= cue.From:
+			card.actions = card.actions[:0]
+		case a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled:
+			card.rank = max(card.rank, cardRejected)
+		default:
+			card.rank = max(card.rank, cardActive)
+		}
+		if a.Client == TxnCoordinator && cue.Wants(CoordinatorCard) ||
+			a.Client != TxnCoordinator && cue.Names(SubjectClient, cue.End.Name(a.Client)) {
+			card.rank = cardNamed
+		}
+		card.actions = append(card.actions, a)
+	}
+	return used
+}
+
+// width is wide enough for any error in the transition, and for the status at its end.
+func (c *Clients) width(card *clientCard) float32 {
+	w := c.in.Theme.Words(c.px)
+	status := w.Width(card.notice)
+	for i, a := range card.actions {
+		if i >= len(card.actions)-4 || a.Kind == Rejected {
+			text, _ := c.in.status(a)
+			status = max(status, w.Width(text))
+		}
+	}
+	if c.tall {
+		return max(w.Bold().Width(card.title), status) + 18
+	}
+	return w.Bold().Width(card.title) + status + 26
+}
+
+// place drops cards until the rest fits one row, or two if all of them matter, and returns the
+// height taken.
+func (c *Clients) place(area draw.Box) float32 {
+	h := float32(20)
+	if c.tall {
+		h = 2*c.px + 12
+	}
+	for {
+		x, y, least := area.X, area.Y+2, 0
+		for i := range c.cards {
+			card := &c.cards[i]
+			w := min(c.width(card), area.W)
+			if x+w > area.Right()+0.5 {
+				x, y = area.X, y+h+4
+			}
+			card.box = draw.B(x, y, w, h)
+			x += w + cardGap
+			if card.rank < c.cards[least].rank {
+				least = i
+			}
+		}
+		height := y + h - area.Y
+		if height < 2*h || height < 3*h && c.cards[least].rank >= cardRejected && area.H >= 260 {
+			return height
+		}
+		c.cards = slices.Delete(c.cards, least, least+1)
+	}
+}
+
+// Target finds the slot after the end of the log that an action concerns; false if it is not shown.
+type Target func(a *Action) (slot draw.Box, ok bool)
+
+// Draw draws the cards, and the requests between them and the logs.
+func (c *Clients) Draw(k ui.Kit, target Target) {
+	var windows []story.Window
+	if c.in.Phase < 1 {
+		windows = story.Windows(c.in.Step, c.in.Beat, nil)
+	}
+	for i := range c.cards {
+		card := &c.cards[i]
+		var done *Action
+		for _, a := range card.actions {
+			if a.Step > c.in.Step.N {
+				break
+			}
+			if a.Step == c.in.Step.N && windows != nil && c.in.Phase < windows[a.Event].To {
+				if slot, ok := target(a); ok {
+					c.fly(k, card, a, slot, c.in.Phase/windows[a.Event].To)
+				}
+				break
+			}
+			done = a
+		}
+		switch {
+		case card.id == 0:
+			c.card(k, card, card.notice, ToneWait)
+		case done != nil:
+			text, tone := c.in.status(done)
+			if done.Step <= c.in.Cue.From && done.Kind != Sending {
+				tone = TonePlain
+			} else if slot, ok := target(done); ok {
+				c.connect(k, card, done, slot)
+			}
+			c.card(k, card, text, tone)
+		}
+	}
+}
+
+func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
+	pair, w := c.in.Pair(tone), k.T.Words(c.px)
+	if tone == TonePlain {
+		pair.Fill = k.T.Card
+	}
+	k.At(draw.Boxes, func() { k.Rect(card.box, pair.Style(1.2, 6)) })
+	title, rest := card.box.Pad(8, 2).CutLeft(w.Bold().Width(card.title)+1, 7)
+	if c.tall {
+		title, rest = card.box.Pad(8, 2).CutTop(card.box.H/2-2, 0)
+	}
+	Whole(k, title, w.Bold(), card.title)
+	Whole(k, rest, w.In(pair.Edge), status)
+	hit := draw.Hit{Box: ui.Target(card.box), Say: card.title + " " + status}
+	if cluster.Producer(c.in.After, card.id) != nil || card.id.IsMaker() {
+		hit.Line = "select " + c.in.After.Name(card.id)
+	}
+	hit.Tip = hit.Say
+	k.Hit(hit)
+	if q := c.in.Select; q.Kind == SelectClient && q.Node == card.id {
+		k.At(draw.Fx, func() { k.Rect(card.box, draw.Edge(k.T.Focus, 2.5).Round(6).MayCross()) })
+	}
+}
+
+// connect joins a card to the log that its request is travelling to, was rejected by, or read.
+func (c *Clients) connect(k ui.Kit, card *clientCard, a *Action, slot draw.Box) {
+	symbol, pair := SymbolRequest, k.T.Flight
+	switch a.Kind {
+	case Rejected, Stalled:
+		symbol, pair = SymbolRejected, k.T.Gone
+	case Consumed:
+		symbol = SymbolRead
+	case Sending:
+	default:
+		return
+	}
+	c.in.Explain(symbol)
+	to, bottom := slot.Mid(), card.box.Bottom()
+	x := min(max(to.X, card.box.X+10), card.box.Right()-10)
+	k.At(draw.Links, func() {
+		k.Line(draw.Edge(pair.Edge, 1.4).Dashed(4, 3).MayCross(), draw.P(x, bottom),
+			draw.P(x, bottom+4), draw.P(to.X, bottom+4), to)
+	})
+	k.At(draw.Fx, func() { symbol.draw(k, draw.B(to.X-9, to.Y-9, 18, 18)) })
+}
+
+// fly draws a request or a response in flight. A rejected request bounces back with its error code.
+func (c *Clients) fly(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t float32) {
+	text, pair := "Produce", k.T.Flight
+	switch {
+	case a.Kind == Wrote, a.Kind == Replicated:
+	case a.Kind == Acknowledged:
+		text, pair, t = fmt.Sprint("offset ", a.First), k.T.Live, 1-t
+	case a.Kind != Rejected && a.Kind != Consumed:
+		return
+	case t < 0.5:
+		if t *= 2; cluster.Consumer(c.in.After, a.Client) != nil {
+			text = "Fetch"
+		}
+	case a.Kind == Rejected:
+		text, pair, t = a.Detail, k.T.Gone, 2-2*t
+	default:
+		text, t = Times(a.Records), 2-2*t
+	}
+	Token(k, card.box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, c.px)
+}

@@ -1,0 +1,132 @@
+package view
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/event"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+)
+
+// Instrument is a part of a screen that is hidden until a lesson needs it.
+type Instrument uint8
+
+// The instruments, as bits of a set.
+const (
+	EpochBars Instrument = 1 << iota
+	EpochRuler
+	MirrorStates
+	TombstoneRound  // MCCO and MTRO
+	MarkerRound     // MXFO and MXRO
+	CoordinatorCard // always available, but dropped last where a stop mentions it
+)
+
+// InstrumentsFor returns the instruments that an English caption refers to.
+func InstrumentsFor(caption string) (set Instrument) {
+	for _, rule := range []struct {
+		instrument Instrument
+		terms      []string
+	}{
+		{EpochBars, []string{"leader epoch", "Leader epoch", "leader-epoch", "mirror epoch",
+			"LME"}},
+		{EpochRuler, []string{"leader epoch", "Leader epoch"}},
+		{MirrorStates, []string{"__mirror_state", "LOG_ALIGNMENT", "EPOCH_FENCING", "MIRRORING",
+			"PAUSING", "PAUSED", "STOPPING", "STOPPED", "FAILED", "ULE_RECOVERY"}},
+		{TombstoneRound, []string{"MCCO", "MTRO"}},
+		{MarkerRound, []string{"MXFO", "MXRO"}},
+		{CoordinatorCard, []string{"coordinator"}},
+	} {
+		for _, term := range rule.terms {
+			if strings.Contains(caption, term) {
+				set |= rule.instrument
+			}
+		}
+	}
+	return set
+}
+
+// SubjectKind says what a name in a caption refers to.
+type SubjectKind uint8
+
+// The kinds of subjects.
+const (
+	SubjectKey SubjectKind = iota
+	SubjectClient
+	SubjectGroup
+	SubjectTopic
+)
+
+// Subject is something that a stop names, and that the picture must therefore show.
+type Subject struct {
+	Kind SubjectKind
+	Name string
+}
+
+// Cue describes a stop and the transition that leads to it. Screens derive their layout from it, so
+// the layout holds still while the transition plays. The zero Cue is a moment outside any lesson.
+type Cue struct {
+	// The transition plays the steps in (From, To], from the world Start to the world End.
+	From, To   int
+	Start, End *world.World
+	// Focus is what the stop points at. Place is the latest broker and partition in focus; its
+	// Topic is -1 if no stop has named one.
+	Focus, Place Selection
+	Subjects     []Subject
+	// Hidden instruments have not been mentioned yet. Wanted ones are mentioned at this stop.
+	Hidden, Wanted Instrument
+	// Actions is what clients do in the whole run.
+	Actions []Action
+}
+
+// Shows reports whether any of the instruments has been introduced.
+func (c *Cue) Shows(set Instrument) bool { return c.Hidden&set != set }
+
+// Wants reports whether the stop mentions any of the instruments.
+func (c *Cue) Wants(set Instrument) bool { return c.Wanted&set != 0 }
+
+// Names reports whether the stop names a subject.
+func (c *Cue) Names(kind SubjectKind, name string) bool {
+	return slices.Contains(c.Subjects, Subject{kind, name})
+}
+
+// NamesAny reports whether the stop names any subject of a kind.
+func (c *Cue) NamesAny(kind SubjectKind) bool {
+	return slices.ContainsFunc(c.Subjects, func(s Subject) bool { return s.Kind == kind })
+}
+
+// Partition returns the partition that the lesson points at, if it exists in a world.
+func (c *Cue) Partition(w *world.World) (topic, part int32, ok bool) {
+	p := c.Place
+	return p.Topic, p.Part, c.End != nil && p.Topic >= 0 &&
+		cluster.PartitionIn(w, p.Node.Cluster(), p.Topic, p.Part) != nil
+}
+
+// AtStop returns the moment at which the transition ends; the input itself if it is there.
+func (in *Input) AtStop() *Input {
+	if in.Cue.End == nil || in.Phase >= 1 && in.Step.N == in.Cue.To {
+		return in
+	}
+	end := *in
+	end.Before, end.After, end.Phase = in.Cue.End, in.Cue.End, 1
+	end.Step = event.Step{N: in.Cue.To}
+	return &end
+}
+
+// Spells reports whether the ops write a name in full, as a word of its own.
+func Spells(ops []draw.Op, name string) bool {
+	for i := range ops {
+		if !strings.Contains(ops[i].Text, name) {
+			continue
+		}
+		for _, word := range strings.FieldsFunc(ops[i].Text, func(r rune) bool {
+			return strings.ContainsRune(" ,:/=()", r)
+		}) {
+			if word == name || word == name+"-0" || ops[i].Text == name {
+				return true
+			}
+		}
+	}
+	return false
+}

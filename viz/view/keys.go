@@ -1,0 +1,32 @@
+package view
+
+import "slices"
+
+// meet notes that a key was sent or written in a step.
+func (c *Overview) meet(key string, step int) {
+	if first, ok := c.firstStep[key]; !ok || step < first {
+		c.firstStep[key] = step
+	}
+}
+
+// Written reports whether a key has been sent or written by a step.
+func (c *Overview) Written(key string, step int) bool {
+	first, ok := c.firstStep[key]
+	return ok && first <= step
+}
+
+// KeepColours numbers the keys as an earlier run did. New keys follow in order of appearance.
+func (c *Overview) KeepColours(earlier *Overview) {
+	own := make([]string, len(c.Keys))
+	for key, n := range c.Keys {
+		own[n] = key
+	}
+	slices.SortStableFunc(own, func(a, b string) int { return c.firstStep[a] - c.firstStep[b] })
+	clear(c.Keys)
+	for key, n := range earlier.Keys {
+		c.Keys[key] = n
+	}
+	for _, key := range own {
+		c.name(key)
+	}
+}

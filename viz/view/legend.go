@@ -1,0 +1,245 @@
+package view
+
+import (
+	"fmt"
+	"strings"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Symbol is a shape that the legend explains.
+type Symbol uint8
+
+// The symbols, least obvious first: a short legend drops the last ones.
+const (
+	SymbolRejected Symbol = iota
+	SymbolLost
+	SymbolMissed
+	SymbolStale
+	SymbolMisplaced
+	SymbolTombstone
+	SymbolCommit
+	SymbolAbort
+	SymbolReset
+	SymbolOpen
+	SymbolAborted
+	SymbolReread
+	SymbolFolded
+	SymbolCompacted
+	SymbolBelowStart
+	SymbolDeleted
+	SymbolRequest
+	SymbolRead
+	SymbolTimer
+	SymbolGroup
+	SymbolUncommitted
+	SymbolLSO
+	SymbolHW
+	SymbolLEO
+	SymbolFollower
+	SymbolActive
+	SymbolSegmentLimit
+	SymbolRecord
+	SymbolOrigin
+	SymbolPartition
+	symbolCount
+)
+
+var symbolTexts = [symbolCount]string{"legend.rejected", "legend.lost", "legend.missed",
+	"legend.stale", "legend.misplaced", "legend.tombstone", "legend.commit", "legend.abort",
+	"legend.reset", "legend.open", "legend.aborted", "legend.reread", "legend.folded",
+	"legend.compacted", "legend.below-start", "legend.deleted", "legend.request", "legend.read",
+	"legend.timer", "legend.group", "legend.uncommitted", "legend.lso", "legend.hw", "legend.leo",
+	"legend.follower", "legend.active", "legend.segment-limit", "legend.record", "legend.origin",
+	"legend.partition"}
+
+// Explain adds a symbol that has just been drawn to the legend.
+func (in *Input) Explain(s Symbol) { in.drawn[s] = true }
+
+// ExplainKind adds the shape of a tombstone or a control record to the legend.
+func (in *Input) ExplainKind(kind RecordKind) {
+	switch kind {
+	case KindTombstone:
+		in.Explain(SymbolTombstone)
+	case KindCommit:
+		in.Explain(SymbolCommit)
+	case KindAbort:
+		in.Explain(SymbolAbort)
+	case KindReset:
+		in.Explain(SymbolReset)
+	}
+}
+
+// Sizes of the legend, in points.
+const (
+	legendRow   = 15
+	legendIcon  = 19
+	legendStage = 170 // a lower stage has no legend
+)
+
+type legendEntry struct {
+	text   string
+	symbol Symbol // symbolCount for a subject
+}
+
+// WithLegend draws a screen and a legend under it. The legend lists the subjects of the stop that
+// the screen had no room for, then the symbols that it drew.
+func WithLegend(k ui.Kit, in *Input, area draw.Box, screen func(draw.Box)) {
+	if area.H < legendStage {
+		screen(area)
+		return
+	}
+	height := float32(legendRow)
+	if area.W < 620 && area.H >= 360 {
+		height *= 2
+	}
+	box, stage := area.CutBottom(height, 3)
+	first := len(k.Ops)
+	in.drawn = [symbolCount]bool{}
+	screen(stage)
+	var entries []legendEntry
+	for _, s := range in.Cue.Subjects {
+		if in.Phase >= 1 && in.Step.N == in.Cue.To && !Spells(k.Ops[first:], s.Name) {
+			entries = append(entries, legendEntry{in.describe(s), symbolCount})
+		}
+	}
+	for s := range symbolCount {
+		if in.drawn[s] || in.Beside != nil && in.Beside.drawn[s] {
+			entries = append(entries, legendEntry{in.Say(symbolTexts[s]), s})
+		}
+	}
+	drawLegend(k, box, entries)
+}
+
+// drawLegend fills the rows of a box. Entries that do not fit are counted and shown on hover.
+func drawLegend(k ui.Kit, b draw.Box, entries []legendEntry) {
+	const counter = 24
+	mute := k.T.Words(theme.Tiny).In(k.T.Mute)
+	x, y := b.X, b.Y
+	var rest []string
+	for _, e := range entries {
+		w, icon := mute, float32(legendIcon)
+		if e.symbol == symbolCount {
+			w, icon = w.Bold().In(k.T.Ink), 0
+		}
+		width := icon + w.Width(e.text) + 1
+		if x+width > b.Right()-counter && y+legendRow < b.Bottom()-1 {
+			x, y = b.X, y+legendRow
+		}
+		if x+width > b.Right()-counter {
+			rest = append(rest, e.text)
+			continue
+		}
+		k.At(draw.Boxes, func() { e.symbol.draw(k, draw.B(x+1, y+1, 13, 13)) })
+		Whole(k, draw.B(x+icon, y, width-icon, legendRow), w, e.text)
+		x += width + 12
+	}
+	if len(rest) > 0 {
+		at, tip := draw.B(b.Right()-counter, y, counter, legendRow), strings.Join(rest, "\n")
+		Whole(k, at, mute.At(draw.End), fmt.Sprint("+", len(rest)))
+		k.Hit(draw.Hit{Box: draw.B(at.X, at.Bottom()-24, counter, 24), Tip: tip, Say: tip})
+	}
+}
+
+// describe says what a subject is and, for a key, where its newest record is.
+func (in *Input) describe(s Subject) string {
+	switch s.Kind {
+	case SubjectTopic:
+		return in.Say("legend.topic", "name", s.Name)
+	case SubjectGroup:
+		return in.Say("legend.group-name", "name", s.Name)
+	case SubjectClient:
+		if in.After.Consumer(s.Name) != nil {
+			return in.Say("clients.consumer", "name", s.Name)
+		}
+		return in.Say("clients.producer", "name", s.Name)
+	}
+	newest := int64(-1)
+	for l := range cluster.Logs(in.After) {
+		for i := range l.Segments {
+			in.Cache.Each(&l.Segments[i], max(newest+1, l.LogStart), l.EndOffset, func(r *Record) {
+				if r.Key == s.Name {
+					newest = r.Offset
+				}
+			})
+		}
+	}
+	if newest < 0 {
+		return in.Say("legend.key-absent", "name", s.Name)
+	}
+	return in.Say("legend.key", "name", s.Name, "n", newest)
+}
+
+// draw paints a small sample of a symbol.
+func (s Symbol) draw(k ui.Kit, b draw.Box) {
+	t, m, r := k.T, b.Mid(), b.H/2
+	switch s {
+	case symbolCount, SymbolPartition:
+	case SymbolRejected:
+		k.Circle(m, r, draw.Fill(t.Gone.Edge).MayCross())
+		k.Icon(ui.Cross, m, r, t.Pale)
+	case SymbolRequest:
+		k.Circle(m, r, t.Flight.Style(1.2, 0).MayCross())
+		k.Triangle(draw.P(m.X, m.Y+r*0.6), draw.Down, r, draw.Fill(t.Flight.Edge))
+	case SymbolRead:
+		k.Circle(m, r, t.Flight.Style(1.2, 0).MayCross())
+		k.Triangle(draw.P(m.X, m.Y-r*0.6), draw.Up, r, draw.Fill(t.Flight.Edge))
+	case SymbolTombstone:
+		Null(k, m, r-2)
+	case SymbolCommit:
+		k.Diamond(m, r, t.Live.Style(1.2, 0))
+	case SymbolAbort:
+		k.Diamond(m, r, t.Gone.Style(1.2, 0))
+	case SymbolReset:
+		k.Diamond(m, r, t.State.Style(1.2, 0))
+	case SymbolFolded:
+		k.Rect(b.Inset(1).Shift(-1, -1), t.Plain.Style(1, 2))
+		k.Rect(b.Inset(1).Shift(1, 1), t.Plain.Style(1, 2))
+	case SymbolCompacted:
+		k.Circle(m, 3, draw.Fill(t.Line.Mix(t.Wood, 0.4)))
+	case SymbolTimer:
+		k.Circle(m, r-1, draw.Edge(t.Flight.Edge, 2))
+	case SymbolGroup:
+		k.Triangle(draw.P(m.X, b.Y+2), draw.Up, 9, draw.Fill(t.Flight.Edge))
+	case SymbolReread:
+		k.Triangle(draw.P(b.X+2, m.Y), draw.Left, 9, draw.Fill(t.Wait.Edge))
+	case SymbolLSO:
+		k.Rect(b.Pad(0, 3), draw.Fill(t.Gone.Edge))
+	case SymbolHW, SymbolLEO:
+		k.Rect(b.Pad(0, 3), draw.Fill(t.Wood))
+	case SymbolFollower:
+		k.Rect(b.Pad(0, 4.5), draw.Fill(t.Line.Mix(t.Wood, 0.4)).Round(2))
+	case SymbolSegmentLimit:
+		k.Rect(b.Pad(5, 0), draw.Fill(t.Gone.Edge))
+	case SymbolOpen:
+		k.Rect(b, s.style(t))
+		k.Hatch(b, 3, t.Hatch)
+	case SymbolAborted:
+		k.Rect(b, s.style(t))
+		k.Line(draw.Edge(t.Gone.Edge, 2), draw.P(b.X-1, m.Y+3), draw.P(b.Right()+1, m.Y-3))
+	default:
+		k.Rect(b, s.style(t))
+	}
+}
+
+// style is the look of a symbol that is a box.
+func (s Symbol) style(t *theme.Theme) draw.Style {
+	switch s {
+	case SymbolLost, SymbolMissed, SymbolDeleted:
+		return draw.Edge(t.Gone.Edge, 1.4).Round(3).Dashed(3, 2)
+	case SymbolStale, SymbolMisplaced:
+		return draw.Edge(t.Gone.Edge, 2.2).Round(3)
+	case SymbolBelowStart:
+		return t.Grey().Style(1, 3)
+	case SymbolUncommitted:
+		return draw.Fill(t.Paper.Mix(t.Key(0).Fill, 0.3)).Edged(t.Mute, 1).Round(3)
+	case SymbolActive:
+		return draw.Fill(t.Paper.Mix(t.Live.Fill, 0.3)).Edged(t.Live.Edge, 1).Round(3).Dashed(3, 2)
+	case SymbolOrigin:
+		return t.Key(2).Style(1.2, 3)
+	}
+	return t.Key(0).Style(1.2, 3)
+}

@@ -1,0 +1,62 @@
+package view
+
+import (
+	"fmt"
+
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Whole writes the first of the texts that fits a box uncut, and returns its width; 0 if none fits.
+func Whole(k ui.Kit, b draw.Box, w draw.Words, texts ...string) (width float32) {
+	for _, text := range texts {
+		if w := Fitting(text, b.W, w); w.Width(text) <= b.W {
+			k.At(draw.Labels, func() { width = k.TextIn(b, text, w) })
+			break
+		}
+	}
+	return width
+}
+
+// Times is the label of n folded records.
+func Times[N int | int64](n N) string { return fmt.Sprint("×", n) }
+
+// InFlight lifts everything that do draws above the rest of the stage.
+func InFlight(k ui.Kit, do func()) {
+	ops, hits := len(k.Ops), len(k.Hits)
+	k.Faded(0.999, do)
+	for i := ops; i < len(k.Ops); i++ {
+		k.Ops[i].Layer = draw.UI
+	}
+	k.Hits = k.Hits[:hits]
+}
+
+// Token draws a message in flight, centred on a point.
+func Token(k ui.Kit, at draw.Pt, text string, pair theme.Pair, px float32) {
+	w := k.T.Words(px).Bold()
+	width := w.Width(text) + 14
+	x := max(min(at.X-width/2, k.W-width-8), 8)
+	InFlight(k, func() { k.Tag(x, at.Y-px/2-5, px+10, text, pair, w) })
+}
+
+// Stack draws n folded records as a pile of cards.
+func Stack(k ui.Kit, b draw.Box, n int, style draw.Style, px float32) {
+	k.At(draw.Boxes, func() {
+		for i := range 3 {
+			k.Rect(draw.B(b.X+float32(i), b.Y+float32(2*i), b.W-2, b.H-4), style)
+		}
+	})
+	Whole(k, draw.B(b.X+3, b.Y+4, b.W-4, b.H-4), k.T.Words(px).Bold().At(draw.Middle), Times(n))
+}
+
+// Badge writes a text on a solid ground in a row, as near to x as the row allows.
+func Badge(k ui.Kit, row draw.Box, x float32, text string, ground draw.RGBA) {
+	w := k.T.Words(max(min(row.H-5, theme.Body), theme.Tiny)).Bold().In(k.T.Pale)
+	b := draw.B(x, row.Y, w.Width(text)+12, row.H)
+	b.X = max(min(x, row.Right()-b.W), row.X)
+	k.At(draw.UI, func() {
+		k.Rect(b, draw.Fill(ground).Round(4))
+		k.TextIn(b, text, w.At(draw.Middle))
+	})
+}
