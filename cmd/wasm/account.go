@@ -45,27 +45,6 @@ func (a account) Finding() string {
 	return id
 }
 
-// accounts opens each lesson once and lets it speak in every language.
-func (s site) accounts(draw *studio) (map[string][]account, error) {
-	first, err := draw.at(still{lang: languages[0], theme: "light",
-		lesson: opener, shape: wideShape})
-	if err != nil {
-		return nil, err
-	}
-	all := map[string][]account{}
-	for _, item := range first.Status().Lessons {
-		for _, lang := range languages {
-			a, err := s.account(draw, still{lang: lang, theme: "light", lesson: item.ID,
-				shape: wideShape})
-			if err != nil {
-				return nil, err
-			}
-			all[lang] = append(all[lang], a)
-		}
-	}
-	return all, nil
-}
-
 func (s site) account(draw *studio, p still) (a account, err error) {
 	session, err := draw.at(p)
 	if err != nil {

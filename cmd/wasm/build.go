@@ -3,11 +3,14 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path"
 	"path/filepath"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // builder holds the settings of a site build.
@@ -33,18 +36,10 @@ func (b builder) build(cache *buildCache, report *progress) (built site, err err
 		fmt.Fprintln(os.Stderr, "warning: an automatically downloaded Go toolchain makes "+
 			"highwater.wasm about a sixth larger; install the Go version named in go.mod")
 	}
-	if err := report.stage("compiling WebAssembly (slow the first time)", func() error {
-		modules, err := b.checkout.programs("./cmd/wasm", "./cmd/wasm/finder", "./cmd/wasm/reader")
-		if err == nil {
-			src.program, src.finder, src.reader = modules[0], modules[1], modules[2]
-		}
-		return err
-	}); err != nil {
-		return nil, err
-	}
-	title := fmt.Sprintf("rendering pages and figures for %d lessons", len(src.lessons))
+	title := fmt.Sprintf("compiling WebAssembly (slow the first time) and rendering %d lessons",
+		len(src.lessons))
 	if err := report.stage(title, func() (err error) {
-		built, err = assemble(src)
+		built, err = b.compileAndRender(src)
 		return err
 	}); err != nil {
 		return nil, err
@@ -54,6 +49,21 @@ func (b builder) build(cache *buildCache, report *progress) (built site, err err
 		title += " and rendering link previews"
 	}
 	return built, report.stage(title, func() error { return built.pack(b.effort, cache, report) })
+}
+
+func (b builder) compileAndRender(src sources) (site, error) {
+	var modules [][]byte
+	var compiler errgroup.Group
+	compiler.Go(func() (err error) {
+		modules, err = b.checkout.programs("./cmd/wasm", "./cmd/wasm/finder", "./cmd/wasm/reader")
+		return err
+	})
+	lessons, err := renderLessons(src)
+	if err := errors.Join(compiler.Wait(), err); err != nil {
+		return nil, err
+	}
+	src.program, src.finder, src.reader = modules[0], modules[1], modules[2]
+	return assemble(src, lessons)
 }
 
 // inMemory builds the site for the local server.

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -82,9 +81,7 @@ func (c *buildCache) preview(name string, frame *draw.Frame) ([]byte, error) {
 		return nil, err
 	}
 	return c.get(name, digest(append(input, c.renderer...)), func() ([]byte, error) {
-		var out bytes.Buffer
-		err := soft.PNG(&out, frame, 1)
-		return out.Bytes(), err
+		return encodePNG(soft.Image(frame, 1))
 	})
 }
 
@@ -100,7 +97,7 @@ func (c *buildCache) save(s site) error {
 
 // rendererDigest changes whenever the same frame could produce a different PNG file.
 func (c checkout) rendererDigest() (string, error) {
-	inputs := map[string]string{".": ".mod", "assets/fonts": ".ttf",
+	inputs := map[string]string{".": ".mod", "assets/fonts": ".ttf", "cmd/wasm": ".go",
 		"viz/draw": ".go", "viz/font": ".go", "viz/raster": ".go", "viz/soft": ".go"}
 	all := []byte(runtime.Version())
 	for _, dir := range sorted(inputs) {

@@ -19,6 +19,7 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"time"
 )
 
@@ -32,6 +33,7 @@ type options struct {
 }
 
 func main() {
+	debug.SetGCPercent(300) // a build allocates a lot and keeps little
 	var o options
 	flag.StringVar(&o.addr, "addr", usualAddr, "listen on this `address`; port 0 picks a free port")
 	flag.StringVar(&o.out, "o", "", "write the site to this `directory` and exit")
@@ -103,8 +105,8 @@ func run(o options, rest []string) error {
 }
 
 // assemble makes the site from its sources.
-func assemble(src sources) (site, error) {
-	s, g := site{}, guide{lessons: src.lessons, texts: src.texts}
+func assemble(src sources, lessons renderedLessons) (site, error) {
+	s, g := lessons.files, guide{lessons: src.lessons, texts: src.texts}
 	words, err := g.words("page.")
 	if err != nil {
 		return nil, err
@@ -120,7 +122,7 @@ func assemble(src sources) (site, error) {
 	for name, body := range src.plain {
 		s.page(name, body)
 	}
-	if err := s.addPages(g, src, a); err != nil {
+	if err := s.addPages(g, src, a, lessons.accounts); err != nil {
 		return nil, err
 	}
 	return s, s.addKeeper(src.keeper)

@@ -89,7 +89,7 @@ func (c checkout) compile(commands ...string) ([][]byte, error) {
 	out := filepath.Join(dir, "bin") + string(filepath.Separator)
 	// No version-control stamp: the build must not need git, and equal sources must give equal
 	// bytes, for the file's name is made from them.
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w", "-o", out}
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", out}
 	for _, p := range packing {
 		args = append(args, "-gcflags="+p)
 	}
@@ -100,7 +100,7 @@ func (c checkout) compile(commands ...string) ([][]byte, error) {
 	args = append(args, "-overlay", overlay)
 	cmd := exec.Command(c.tool, append(args, commands...)...)
 	cmd.Dir = c.root
-	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
+	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOGC=300")
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("compiling for the browser: %w\n%s", err, bytes.TrimSpace(text))
 	}

@@ -77,18 +77,8 @@ func (s site) addLessons(t *template.Template, base sheet, list []account) error
 	return nil
 }
 
-// addPages renders everything that has an address: the way in, the lessons and their pictures.
-func (s site) addPages(g guide, src sources, a hashed) error {
-	draw := g.studio()
-	all, err := s.accounts(draw)
-	if err != nil {
-		return err
-	}
-	if src.address != "" {
-		if err := s.addPreviews(draw, src, all); err != nil {
-			return err
-		}
-	}
+// addPages renders the lesson pages, the front page and the file inspector.
+func (s site) addPages(g guide, src sources, a hashed, all map[string][]account) error {
 	for _, page := range []struct {
 		file, room string
 		add        func(*template.Template, sheet, []account) error

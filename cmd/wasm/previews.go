@@ -33,22 +33,12 @@ func rooted(address string) (string, error) {
 	return strings.TrimSuffix(u.String(), "/") + "/", nil
 }
 
-// addPreviews draws every stop of every lesson as other sites show a link.
-func (s site) addPreviews(draw *studio, src sources, all map[string][]account) error {
-	t, err := template.New("moment.html").Parse(src.pages["moment.html"])
-	if err != nil {
-		return fmt.Errorf("web/moment.html: %w", err)
-	}
-	for i := range all[languages[0]] { // lesson by lesson: opening one takes longest
-		for _, lang := range languages {
-			a := all[lang][i]
-			for _, m := range a.Moments {
-				page := src.address + path.Join(lang, a.ID) + "/"
-				p := preview{lang, a, m, page, page + m.ID + "/"}
-				if err := s.addPreview(t, draw, p); err != nil {
-					return err
-				}
-			}
+// addPreviews adds a link preview for every stop of a lesson.
+func (s site) addPreviews(t *template.Template, draw *studio, url, lang string, a account) error {
+	page := url + path.Join(lang, a.ID) + "/"
+	for _, m := range a.Moments {
+		if err := s.addPreview(t, draw, preview{lang, a, m, page, page + m.ID + "/"}); err != nil {
+			return err
 		}
 	}
 	return nil

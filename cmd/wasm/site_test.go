@@ -51,7 +51,11 @@ var makeSite = sync.OnceValues(func() (site, error) {
 	if src.loader, err = place.loader(); err != nil {
 		return nil, err
 	}
-	return assemble(src)
+	lessons, err := renderLessons(src)
+	if err != nil {
+		return nil, err
+	}
+	return assemble(src, lessons)
 })
 
 var reference = regexp.MustCompile(`(?:href|src|srcset|data-program)="([^"]*)"`)

@@ -17,6 +17,9 @@ import (
 // TestSlimRunsAlike compiles a program that grows stacks, collects garbage, recovers and looks at
 // its callers, and runs it as the linker wrote it and slim. Only the places in the source differ.
 func TestSlimRunsAlike(t *testing.T) {
+	if testing.Short() {
+		t.Skip("-short uses no tool but Go")
+	}
 	if _, err := exec.LookPath("node"); err != nil {
 		if os.Getenv("HIGHWATER_FULL") != "" {
 			t.Fatal("HIGHWATER_FULL is set and there is no node here")

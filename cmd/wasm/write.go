@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -84,6 +85,9 @@ func readManifest(dir string) ([]string, error) {
 
 func put(dir, name string, body []byte) error {
 	to := filepath.Join(dir, filepath.FromSlash(name))
+	if old, err := os.ReadFile(to); err == nil && bytes.Equal(old, body) {
+		return nil // keep the modification time, which upload tools compare
+	}
 	if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil {
 		return err
 	}
