@@ -164,6 +164,7 @@ func (p *tab) intercept(pattern string, a answer) {
 // TestProgramEnds: a program that ends leaves a sentence and the link, not a dead picture. The one
 // in the place of ours is real and ends at once.
 func TestProgramEnds(t *testing.T) {
+	p := newTab(t, setup{})
 	dir := t.TempDir()
 	for name, text := range map[string]string{
 		"go.mod": "module ends\n\ngo 1.26\n", "main.go": "package main\n\nfunc main() {}\n",
@@ -178,7 +179,6 @@ func TestProgramEnds(t *testing.T) {
 	program, err := os.ReadFile(filepath.Join(dir, "ends.wasm"))
 	require.NoError(t, err)
 
-	p := newTab(t, setup{})
 	p.intercept("*.wasm", answer{code: 200, body: string(program)})
 	p.visit(siteURL + lesson + "#lesson=compaction&at=5")
 	p.await("a sentence", `!document.getElementById("failure").hidden`)

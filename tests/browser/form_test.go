@@ -113,8 +113,7 @@ func TestForms(t *testing.T) {
 // lookAtStops checks the boxes at every stop of a lesson.
 func (p *tab) lookAtStops(id, lang string) {
 	p.t.Helper()
-	p.say("lesson " + id)
-	p.say("lang " + lang)
+	p.say("lesson "+id, "lang "+lang)
 	p.await("the lesson", fmt.Sprintf(
 		`highwater.last.lesson === %q && highwater.last.lang === %q`, id, lang))
 	for _, stop := range eval[[]string](p, "highwater.last.stops.map((s) => s.id)") {

@@ -3,6 +3,7 @@ package browser
 import (
 	"bufio"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -31,6 +32,10 @@ var (
 func TestMain(m *testing.M) { os.Exit(run(m)) }
 
 func run(m *testing.M) int {
+	if flag.Parse(); testing.Short() {
+		absent = "-short runs no browser"
+		return m.Run()
+	}
 	chromium := find("chromium", "chromium-browser", "google-chrome")
 	if chromium == "" {
 		absent = "there is no Chromium here"
@@ -106,7 +111,14 @@ func launch(chromium string) (context.Context, context.CancelFunc, error) {
 		return nil, nil, err
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(chromium), chromedp.UserDataDir(dir), chromedp.NoSandbox,
+		chromedp.ExecPath(chromium), chromedp.UserDataDir(dir),
+		chromedp.Flag("no-sandbox", os.Geteuid() == 0), // the sandbox refuses to run as root
+		// Compositing the page on an emulated GPU costs far more than doing it in software.
+		chromedp.Flag("disable-gpu-compositing", true),
+		// Otherwise each window starts extra renderers, some for the browser's own toolbar.
+		chromedp.Flag("disable-features", "Translate,InitialWebUI,PreloadTopChromeWebUI,"+
+			"WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,WebUIReloadButton,"+
+			"SpareRendererForSitePerProcess"),
 		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"),
 		chromedp.Flag("enable-unsafe-swiftshader", true),
 		chromedp.Flag("disable-quic", true), chromedp.WindowSize(1440, 900))
@@ -143,6 +155,7 @@ type setup struct {
 	media  map[string]string // "prefers-color-scheme": "dark"
 	before string            // script that runs before those of the page
 	soft   bool              // the browser tells that the processor computes its WebGL, as here
+	pixels bool              // WebGL fills the canvas; see emptyDraws
 }
 
 // hardware makes the browser name a graphics card, so that the page draws on its canvas.
@@ -180,6 +193,9 @@ func newTab(t *testing.T, s setup) *tab {
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
 	if !s.soft {
 		s.before = hardware + s.before
+	}
+	if !s.pixels && os.Getenv("HIGHWATER_LOOK") == "" {
+		s.before = emptyDraws + s.before
 	}
 	if s.before != "" {
 		call(p, page.AddScriptToEvaluateOnNewDocument,
@@ -288,9 +304,7 @@ func common(t *testing.T) *tab {
 	shared.t = t
 	t.Cleanup(shared.check)
 	call(shared, page.BringToFront, cdp.Empty{})
-	for _, line := range []string{"lesson compaction", "lang ru", "speed 1", "begin"} {
-		shared.say(line)
-	}
+	shared.say("lesson compaction", "lang ru", "speed 1", "begin")
 	shared.do(`document.activeElement.blur(); document.getElementById("line").value = ""`)
 	shared.drawer(false)
 	shared.atRest()
@@ -328,11 +342,12 @@ func (p *tab) do(script string) {
 	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.Evaluate[chromedp.Void](script)), script)
 }
 
-// await waits until the expression is true.
+// await waits until the expression, or the promise that it returns, is true.
 func (p *tab) await(what, expression string) {
 	p.t.Helper()
 	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(30 * time.Millisecond) {
-		ok, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool]("!!("+expression+")"))
+		ok, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool](
+			"Promise.resolve("+expression+").then(Boolean)", chromedp.EvalAwaitPromise))
 		if err == nil && ok {
 			return
 		}
@@ -348,10 +363,14 @@ func status[T any](p *tab, field string) T {
 	return eval[T](p, "highwater.last."+field)
 }
 
-// say says a line to the program, as the console does.
-func (p *tab) say(line string) {
+// say says lines to the program, as the console does, with no frame between them.
+func (p *tab) say(lines ...string) {
 	p.t.Helper()
-	p.do(fmt.Sprintf("highwater.say(%q)", line))
+	var script strings.Builder
+	for _, line := range lines {
+		fmt.Fprintf(&script, "highwater.say(%q);", line)
+	}
+	p.do(script.String())
 }
 
 // atRest waits until nothing moves any more and the address names the moment.

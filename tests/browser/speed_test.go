@@ -64,7 +64,7 @@ func TestIssue(t *testing.T) {
 
 // TestFirstPicture measures how long a reader waits, with a cold and with a warm cache.
 func TestFirstPicture(t *testing.T) {
-	p := newTab(t, setup{})
+	p := newTab(t, setup{pixels: true})
 	for _, cache := range []string{"cold", "warm"} {
 		p.visit(fmt.Sprintf("%s%s?%s", siteURL, lesson, cache))
 		p.await("first picture", loaded)
