@@ -1,0 +1,4 @@
+// cmd/wasm generates this module from assets/texts.
+declare module "*/words.js" {
+  export const words: Record<string, Record<string, string>>;
+}
