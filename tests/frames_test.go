@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"highwater/assets"
 	"highwater/viz/app"
 )
 
@@ -13,55 +12,46 @@ import (
 // themes and two languages, no text is cut, covered, crossed, too small or too pale, and nothing
 // that can be pressed is smaller than a finger needs.
 func TestNothingIsCutOrPale(t *testing.T) {
-	for _, name := range assets.LessonNames() {
-		for _, l := range looks(light, dark, high, night) {
-			t.Run(name+"/"+l.String(), func(t *testing.T) {
-				t.Parallel()
-				s := session(t, l.options())
-				everyStop(t, s, name, func(m moment) {
-					for _, z := range append(forms[:], smallest) {
-						faultless(t, m.String(), s, z)
-					}
-				})
-			})
+	eachLesson(t, func(t *testing.T, name string) {
+		checkStops(t, name, app.Options{}, looks(light, dark, high, night),
+			append(forms[:], smallest))
+	})
+}
+
+// checkStops checks the layout of every stop of a lesson in the given looks and sizes.
+func checkStops(t *testing.T, name string, o app.Options, all []look, sizes []size) {
+	s := session(t, o)
+	everyStop(t, s, name, func(m moment) {
+		for _, l := range all {
+			l.apply(t, s)
+			for _, z := range sizes {
+				faultless(t, m.String()+" "+l.String(), s, z)
+			}
 		}
-	}
+	})
 }
 
 // TestFiguresAndCanvases: the same for the stage alone, as the page shows it between its own
 // controls, and for the bare figure in an article.
 func TestFiguresAndCanvases(t *testing.T) {
-	for _, name := range assets.LessonNames() {
-		for _, l := range looks(light, night) {
-			t.Run(name+"/"+l.String(), func(t *testing.T) {
-				t.Parallel()
-				o := l.options()
-				o.Chrome = app.Canvas
-				canvas := session(t, o)
-				o = l.options()
-				o.UI = "figure"
-				figure := session(t, o)
-				everyStop(t, canvas, name, func(m moment) {
-					for _, z := range [...]size{{1440, 644}, {760, 320}, {390, 420}, {320, 300}} {
-						faultless(t, m.String()+" canvas", canvas, z)
-					}
-				})
-				everyStop(t, figure, name, func(m moment) {
-					for _, z := range [...]size{{760, 460}, {390, 520}, {320, 480}} {
-						faultless(t, m.String()+" figure", figure, z)
-					}
-				})
-			})
-		}
-	}
+	eachLesson(t, func(t *testing.T, name string) {
+		t.Run("canvas", func(t *testing.T) {
+			checkStops(t, name, app.Options{Chrome: app.Canvas}, looks(light, night),
+				[]size{{1440, 644}, {760, 320}, {390, 420}, {320, 300}})
+		})
+		t.Run("figure", func(t *testing.T) {
+			checkStops(t, name, app.Options{UI: "figure"}, looks(light, night),
+				[]size{{760, 460}, {390, 520}, {320, 480}})
+		})
+	})
 }
 
 // TestWhatLiesOverThePicture: questions that are answered, dialogs, things that are selected, a
 // second variant beside the first, a future of one's own: none of them spoils a text.
 func TestWhatLiesOverThePicture(t *testing.T) {
-	for _, name := range assets.LessonNames() {
+	eachLesson(t, func(t *testing.T, name string) {
 		for _, l := range looks(light) {
-			t.Run(name+"/"+l.String(), func(t *testing.T) {
+			t.Run(l.String(), func(t *testing.T) {
 				t.Parallel()
 				s := session(t, l.options())
 				say(t, s, "lesson "+name)
@@ -77,7 +67,7 @@ func TestWhatLiesOverThePicture(t *testing.T) {
 				}
 			})
 		}
-	}
+	})
 }
 
 // overlays are lines after which something more is to be seen at a stop.

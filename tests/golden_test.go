@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"flag"
 	"fmt"
-	"hash/fnv"
+	"hash/crc32"
 	"image"
 	"image/draw"
 	"image/png"
@@ -16,14 +16,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/assets"
 	"highwater/viz/app"
 	"highwater/viz/soft"
 	"highwater/viz/svg"
 )
 
 // After a change of the picture: go test ./tests -run Golden -args -rewrite, and then look at what
-// changed in tests/golden.
+// changed with go run ./tests/review.
 var rewrite = flag.Bool("rewrite", false, "write the golden files anew")
 
 const goldens = "golden"
@@ -40,8 +39,18 @@ func keep(t *testing.T, dir string) *keeper {
 	if *rewrite {
 		require.NoError(t, os.MkdirAll(k.dir, 0o755))
 	}
-	t.Cleanup(func() { k.noOthers(t) })
+	t.Cleanup(func() {
+		if !t.Failed() && !t.Skipped() && !partialRun() {
+			k.noOthers(t)
+		}
+	})
 	return k
+}
+
+// partialRun reports whether some subtests may not run. Their golden files must not count as stale.
+func partialRun() bool {
+	return testing.Short() || flag.Lookup("test.skip").Value.String() != "" ||
+		strings.Contains(flag.Lookup("test.run").Value.String(), "/")
 }
 
 // text compares a text, and names the first line that differs.
@@ -100,59 +109,36 @@ func (k *keeper) noOthers(t *testing.T) {
 	}
 }
 
-// TestGoldenPixels: what the software painter paints at every stop, in the three sizes, light and
-// dark, in both languages.
-func TestGoldenPixels(t *testing.T) {
-	k := keep(t, "pixels")
-	for _, name := range assets.LessonNames() {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			rows := map[string][]string{}
-			var order []string
-			for _, l := range looks(light, dark) {
-				s := session(t, l.options())
-				everyStop(t, s, name, func(m moment) {
-					for _, z := range forms {
-						row := m.String() + " " + z.String()
-						if len(rows[row]) == 0 {
-							order = append(order, row)
-						}
-						img := soft.Image(s.Frame(z.w, z.h), 1)
-						rows[row] = append(rows[row], fmt.Sprintf(" %s=%08x", l, sum(img.Pix)))
-					}
-				})
-			}
-			var b strings.Builder
-			for _, row := range order {
-				b.WriteString(row + strings.Join(rows[row], "") + "\n")
-			}
-			k.text(t, name+".txt", b.String())
-		})
-	}
-}
-
-func sum(p []byte) uint32 {
-	h := fnv.New32a()
-	h.Write(p)
-	return h.Sum32()
-}
-
-// TestGoldenSVG: the picture of every stop as text, in both languages. One size and the light theme
-// stand for the others, whose pixels are compared above.
-func TestGoldenSVG(t *testing.T) {
-	k := keep(t, "svg")
-	for _, name := range assets.LessonNames() {
-		for _, l := range looks(light) {
-			t.Run(name+"/"+l.lang, func(t *testing.T) {
-				t.Parallel()
-				s := session(t, l.options())
-				everyStop(t, s, name, func(m moment) {
-					file := strings.ReplaceAll(m.String(), "/", ".") + "." + l.lang + ".svg"
-					k.text(t, strings.ReplaceAll(file, "..", "."), svg.String(s.Frame(760, 460)))
-				})
-			})
+// TestGoldenDigests notices any change in what a lesson draws. Its one digest covers every stop:
+// the pixels in three sizes, two themes and both languages, and the SVG in one size.
+func TestGoldenDigests(t *testing.T) {
+	k := keep(t, "digests")
+	eachLesson(t, func(t *testing.T, name string) {
+		digest := crc32.NewIEEE()
+		var painter soft.Painter
+		var images [len(forms)]*image.RGBA
+		for i, z := range forms {
+			images[i] = image.NewRGBA(image.Rect(0, 0, int(z.w), int(z.h)))
 		}
-	}
+		s := session(t, app.Options{})
+		everyStop(t, s, name, func(m moment) {
+			for _, l := range looks(light, dark) {
+				l.apply(t, s)
+				for i, z := range forms {
+					frame := s.Frame(z.w, z.h)
+					painter.Paint(images[i], frame, 1)
+					digest.Write(images[i].Pix)
+					if z == forms[1] && l.theme == light.theme {
+						fmt.Fprint(digest, m, svg.String(frame))
+					}
+				}
+			}
+		})
+		k.text(t, name+".txt", fmt.Sprintf("%08x\n", digest.Sum32()))
+		if t.Failed() {
+			t.Log("to see what changed: go run ./tests/review", name)
+		}
+	})
 }
 
 // pictures are moments to look at: a name, a size, a language, a theme, and the lines that lead
@@ -209,8 +195,10 @@ func TestGoldenPictures(t *testing.T) {
 			}
 			got := soft.Image(s.Frame(z.w, z.h), 1)
 			var b bytes.Buffer
-			e := png.Encoder{CompressionLevel: png.BestCompression}
-			require.NoError(t, e.Encode(&b, got))
+			if *rewrite {
+				e := png.Encoder{CompressionLevel: png.BestCompression}
+				require.NoError(t, e.Encode(&b, got))
+			}
 			want, err := png.Decode(bytes.NewReader(k.file(t, name+".png", b.Bytes())))
 			require.NoError(t, err)
 			require.Equal(t, got.Bounds(), want.Bounds())

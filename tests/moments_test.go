@@ -3,6 +3,7 @@ package tests
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -35,6 +36,22 @@ func say(t testing.TB, s *app.Session, lines ...string) {
 	t.Helper()
 	for _, l := range lines {
 		require.NoError(t, s.Do(l), l)
+	}
+}
+
+// shortLessons are the lessons that the exhaustive tests cover with -short.
+var shortLessons = []string{"compaction", "lost-response", "deleted-comes-back"}
+
+// eachLesson runs a parallel subtest for each lesson, so that -run 'Test/^LESSON$' selects one.
+func eachLesson(t *testing.T, test func(t *testing.T, name string)) {
+	for _, name := range assets.LessonNames() {
+		t.Run(name, func(t *testing.T) {
+			if testing.Short() && !slices.Contains(shortLessons, name) {
+				t.Skip("-short covers only a sample of the lessons")
+			}
+			t.Parallel()
+			test(t, name)
+		})
 	}
 }
 
@@ -73,6 +90,13 @@ func (l look) String() string {
 
 func (l look) options() app.Options {
 	return app.Options{Lang: l.lang, Theme: l.theme, SystemDark: l.dark}
+}
+
+// apply switches an open session, which is much cheaper than playing the lesson in a new one.
+func (l look) apply(t testing.TB, s *app.Session) {
+	t.Helper()
+	s.System(l.dark, false)
+	say(t, s, "lang "+l.lang, "theme "+l.theme)
 }
 
 func looks(themes ...look) []look {
@@ -120,8 +144,15 @@ func faultless(t *testing.T, where string, s *app.Session, z size) {
 // the tables, the list of stops and the transcript offer as well may be small in the picture
 // (WCAG 2.2, 2.5.8, equivalent), and so may a record, since zooming in makes it larger.
 func targets(s *app.Session, f *draw.Frame) []draw.Fault {
+	small := slices.DeleteFunc(draw.Targets(f), func(fault draw.Fault) bool {
+		line := f.Hits[fault.Op].Line
+		return line == "" || recordLine.MatchString(line) // no line: nothing to press
+	})
+	if len(small) == 0 {
+		return nil
+	}
 	st := s.Status()
-	offered := map[string]bool{"": true} // without a line there is nothing to press
+	offered := map[string]bool{}
 	for _, x := range st.Stops {
 		offered[x.Line] = true
 	}
@@ -134,8 +165,8 @@ func targets(s *app.Session, f *draw.Frame) []draw.Fault {
 		}
 	}
 	var out []draw.Fault
-	for _, fault := range draw.Targets(f) {
-		if l := f.Hits[fault.Op].Line; !offered[l] && !recordLine.MatchString(l) {
+	for _, fault := range small {
+		if !offered[f.Hits[fault.Op].Line] {
 			out = append(out, fault)
 		}
 	}

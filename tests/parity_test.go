@@ -16,6 +16,9 @@ import (
 // need leaves a test out when a tool is not here, unless HIGHWATER_FULL demands everything.
 func need(t *testing.T, tool string) {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("-short uses no tool but Go")
+	}
 	if _, err := exec.LookPath(tool); err == nil {
 		return
 	}
@@ -23,14 +26,6 @@ func need(t *testing.T, tool string) {
 		t.Fatalf("HIGHWATER_FULL is set and there is no %s here", tool)
 	}
 	t.Skipf("left out: there is no %s here (tests/run installs it)", tool)
-}
-
-// full leaves a test out that takes long, unless HIGHWATER_FULL demands everything.
-func full(t *testing.T, what string) {
-	t.Helper()
-	if os.Getenv("HIGHWATER_FULL") == "" {
-		t.Skipf("left out: %s (tests/run, or HIGHWATER_FULL=1)", what)
-	}
 }
 
 // TestNativeEqualsWASM: the program in the browser computes what the one in the window computes —

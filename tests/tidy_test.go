@@ -43,6 +43,9 @@ func files(t *testing.T) []string {
 	cmd := exec.Command("git", "ls-files", "--cached", "--others", "--exclude-standard")
 	cmd.Dir = root
 	out, err := cmd.Output()
+	if err != nil && testing.Short() {
+		t.Skip("needs Git and a clone: ", err)
+	}
 	require.NoError(t, err, "git ls-files")
 	var list []string
 	for _, f := range strings.Split(strings.TrimSpace(string(out)), "\n") {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/assets"
 	"highwater/viz/app"
 )
 
@@ -17,9 +16,9 @@ import (
 // reasons, tables, description — at every stop, in both languages.
 func TestGoldenWords(t *testing.T) {
 	k := keep(t, "words")
-	for _, name := range assets.LessonNames() {
+	eachLesson(t, func(t *testing.T, name string) {
 		for _, l := range looks(light) {
-			t.Run(name+"/"+l.lang, func(t *testing.T) {
+			t.Run(l.lang, func(t *testing.T) {
 				t.Parallel()
 				s := session(t, l.options())
 				var b strings.Builder
@@ -27,7 +26,7 @@ func TestGoldenWords(t *testing.T) {
 				k.text(t, name+"."+l.lang+".txt", b.String())
 			})
 		}
-	}
+	})
 }
 
 // mirror writes the words of a moment.
@@ -102,14 +101,18 @@ func table(b *strings.Builder, tab app.Table) {
 }
 
 // A key that has no text shows itself in brackets, an argument that was not given in braces.
-var raw = regexp.MustCompile(`\[[a-z]+\.[a-z0-9.-]+\]|\{[a-z0-9-]+[}:|]`)
+// Separate patterns are faster, because each starts with a literal.
+var (
+	rawKey      = regexp.MustCompile(`\[[a-z]+\.[a-z0-9.-]+\]`)
+	rawArgument = regexp.MustCompile(`\{[a-z0-9-]+[}:|]`)
+)
 
 // TestNoRawKeyReachesAReader looks at all that is said and drawn at every single step of every
 // lesson, and at what the console answers.
 func TestNoRawKeyReachesAReader(t *testing.T) {
-	for _, name := range assets.LessonNames() {
+	eachLesson(t, func(t *testing.T, name string) {
 		for _, l := range looks(light) {
-			t.Run(name+"/"+l.lang, func(t *testing.T) {
+			t.Run(l.lang, func(t *testing.T) {
 				t.Parallel()
 				s := session(t, l.options())
 				say(t, s, "lesson "+name)
@@ -123,7 +126,7 @@ func TestNoRawKeyReachesAReader(t *testing.T) {
 				}
 			})
 		}
-	}
+	})
 }
 
 func noRaw(t *testing.T, s *app.Session, where string) {
@@ -141,7 +144,7 @@ func noRaw(t *testing.T, s *app.Session, where string) {
 		words = append(words, f.Hits[i].Tip, f.Hits[i].Say)
 	}
 	for _, w := range words {
-		if key := raw.FindString(w); key != "" {
+		if key := rawKey.FindString(w) + rawArgument.FindString(w); key != "" {
 			t.Errorf("%s shows %s", where, key)
 			return
 		}

@@ -15,6 +15,9 @@ import (
 
 // TestWASM runs the vectors and the list of codec bytes under js/wasm.
 func TestWASM(t *testing.T) {
+	if testing.Short() {
+		t.Skip("-short uses no tool but Go")
+	}
 	if _, err := exec.LookPath("node"); err != nil {
 		if os.Getenv("HIGHWATER_FULL") != "" {
 			t.Fatal("HIGHWATER_FULL is set and there is no node here")

@@ -225,6 +225,9 @@ func (c *checker) pair(j, i int) {
 		return
 	}
 	a, b := c.boxes[j], c.boxes[i]
+	if a.Bottom() < b.Y || b.Bottom() < a.Y {
+		return
+	}
 	if q.Flags&Joined == 0 && p.Y == q.Y {
 		a = Box{a.X - apart, a.Y, a.W + 2*apart, a.H}
 	}
@@ -282,6 +285,10 @@ func (c *checker) crosses(o *Op, b Box) bool {
 	b = Box{b.X - reach, b.Y - reach, b.W + 2*reach, b.H + 2*reach}.Meet(c.f.Boxes[o.Clip])
 	if b.Empty() {
 		return false
+	}
+	if in := o.R + 1; o.Kind == KindRect && b.X > o.X+in && b.Right() < o.X+o.W-in &&
+		b.Y > o.Y+1 && b.Bottom() < o.Y+o.H-1 {
+		return false // the usual case: a label well inside its card
 	}
 	pts, closed := c.f.Outline(c.pts[:0], o)
 	c.pts = pts

@@ -1,6 +1,8 @@
 package ebit
 
 import (
+	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"testing"
@@ -33,6 +35,10 @@ func skipWithout(t *testing.T, reason error) {
 }
 
 func TestMain(m *testing.M) {
+	if flag.Parse(); testing.Short() {
+		noWindow = errors.New("-short opens no window")
+		os.Exit(m.Run())
+	}
 	// Read here so that a result from a machine with a display is not remembered for one without.
 	display := os.Getenv("DISPLAY")
 	g := &inside{m: m, code: -1}
