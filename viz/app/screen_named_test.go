@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
 
@@ -42,6 +43,11 @@ func checkNamed(t *testing.T, s *Session, where string) {
 		for _, subject := range cue.Subjects {
 			if !view.Spells(f.Ops, subject.Name) {
 				t.Errorf("%s %v: `%s` is not shown", where, size, subject.Name)
+			}
+		}
+		if q := &cue.Focus; s.run.lesson.Screen == "mirror" && q.Kind == view.SelectRecord {
+			if p := cluster.PartitionIn(cue.End, q.Node.Cluster(), q.Topic, q.Part); p != nil {
+				q.Node = cmp.Or(p.Leader, p.Replicas[0]) // this screen draws one log per cluster
 			}
 		}
 		if focusHasCell(s, &cue) && len(s.called(s.callings(&cue.Focus)[0])) == 0 {

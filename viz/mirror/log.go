@@ -219,6 +219,11 @@ func (s *scene) rings(l *lane, r *view.Record, b draw.Box, radius float32) {
 			s.Line(draw.Edge(t.Gone.Edge, 2).MayCross(), draw.P(b.X-2, m+7),
 				draw.P(b.Right()+2, m-7))
 		}
+		if q := s.in.Cue.Focus; len(s.in.Lit) > 0 && q.Kind == view.SelectRecord &&
+			q.ID == r.Offset && q.Node != l.Node && q.Node.Cluster() == l.at {
+			// The focus is on a follower, and the leader's log stands for the whole cluster.
+			s.Rect(b.Inset(-6), draw.Edge(t.Focus.Fade(0.4), 4).Round(12).MayCross())
+		}
 		if s.picked(l.Node, r.Offset) {
 			s.Rect(b.Inset(-3), draw.Edge(t.Focus, 2.5).Round(radius+3).MayCross())
 		}

@@ -2,7 +2,6 @@ package replicas
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -14,7 +13,7 @@ func (s *scene) hole(l *lane, o int64, b draw.Box) {
 	step := s.in.Step.N
 	was := s.copies.Last(s.topic, s.part, o, step)
 	switch {
-	case was == nil || !s.differs(o):
+	case was == nil || !s.differs(o) && !s.in.Cue.Names(view.SubjectKey, was.Key):
 		s.dot(l, o, b)
 	case s.misses(l, o, was):
 		s.outline(&was.Record, b, s.in.Theme.Gone, "replicas.missed")
@@ -146,7 +145,7 @@ func (s *scene) clash(o int64) bool {
 		if r == nil || r.Kind == view.KindEmpty {
 			continue
 		}
-		if first != nil && !strip.Same(first, r) {
+		if first != nil && (first.Key != r.Key || first.Value != r.Value || first.Kind != r.Kind) {
 			return true
 		}
 		first = r

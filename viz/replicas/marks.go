@@ -63,7 +63,9 @@ func (s *scene) watermarks(l *lane) []flag {
 // the high watermark nothing can be read, so its staff goes through the log.
 func (s *scene) flags(l *lane, b, box draw.Box) {
 	list := s.watermarks(l)
-	if b.H > 0 {
+	if report, ok := s.reportFlag(l); ok {
+		list = []flag{report}
+	} else if b.H > 0 {
 		s.play.ExplainWatermarks(&l.Log)
 	}
 	parted := len(list) > 1

@@ -73,7 +73,8 @@ func (s *scene) wish(width float32) room {
 // roundFirst reports whether the coordination round matters more than the consumer's table.
 func (s *scene) roundFirst() bool {
 	return s.in.Cue.Wants(view.TombstoneRound|view.MarkerRound) ||
-		!slices.ContainsFunc(s.keys, func(key string) bool { return s.disputed[key] })
+		!s.in.Cue.Wants(view.ConsumerTable) &&
+			!slices.ContainsFunc(s.keys, func(key string) bool { return s.disputed[key] })
 }
 
 // arrange divides an area among n lanes. What matters least shrinks first, then goes.

@@ -141,3 +141,17 @@ func (s *scene) roundArrow(from, to draw.Box, points draw.Side, ink draw.RGBA) {
 		s.Triangle(tip, points, 7, draw.Fill(ink))
 	})
 }
+
+// reportFlag is a lane's MCCO or MXFO as a pennant. It replaces the watermarks at a stop about the
+// round if the bar under the log is too thin for a label.
+func (s *scene) reportFlag(l *lane) (flag, bool) {
+	rails := s.rails(l)
+	if s.room.rails >= 14*float32(len(rails)) || l.Now.LastStableOffset() < l.Now.HW ||
+		!s.in.Cue.Wants(view.TombstoneRound|view.MarkerRound) {
+		return flag{}, false
+	}
+	r := s.roundShown()
+	mark := s.ax.Way(int64(max(r.report(l.settled().Report), 0)),
+		int64(max(r.report(l.agreed.Report), 0)), s.play.T)
+	return flag{name: r.reportName, Mark: mark, ink: s.T.Flight.Edge}, true
+}

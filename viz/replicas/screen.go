@@ -128,7 +128,9 @@ func (s *scene) resolve() bool {
 	}
 	s.compare()
 	s.marked = s.in.Cue.Shows(view.MarkerRound) && s.transactional()
-	s.forgot = s.forgetful()
+	if s.forgot = -1; s.in.Cue.Shows(view.ProducerEpochs) {
+		s.forgot = s.forgetful()
+	}
 	return len(s.lanes) > 0
 }
 
@@ -157,7 +159,7 @@ func (s *scene) atStop() *scene {
 // lay divides the area and lays out the offsets.
 func (s *scene) lay(area draw.Box) {
 	end := s.atStop()
-	s.pids, s.keys, s.isolated = end.producers(), end.keys, end.isolated
+	s.pids, s.keys, s.isolated, s.marked = end.producers(), end.keys, end.isolated, end.marked
 	area.H -= min((txnsLeast+6)*float32(len(s.pids)), max(area.H-84, 0))
 	s.room = end.arrange(area, max(len(s.lanes), len(end.lanes)))
 	layout := strip.Layout{In: end.in, Bound: end.bound}

@@ -128,13 +128,13 @@ func TestTheCardSaysWhatTheCleanerSays(t *testing.T) {
 		require.Empty(t, draw.Check(frame))
 		return texts(frame)
 	}
-	require.Contains(t, said(1), "too young to clean")
-	require.NotContains(t, said(1), "The cleaner begins above")
+	require.Contains(t, said(1), "< min.compaction.lag.ms")
+	require.NotContains(t, said(1), "Compaction starts above")
 	f.wait(700_000)
-	require.Contains(t, said(2), "not cleaned yet (dirty). The cleaner begins above 1\u00a0%")
+	require.Contains(t, said(2), "Compaction starts above 1\u00a0%")
 	f.shoot(event.Cause{Line: "clean"}, func(w *world.World) []event.Event {
 		w.EditBroker(1).Own(0).Uncleanable = true
 		return []event.Event{{Kind: event.CleanFailed, Node: 1}}
 	})
-	require.Contains(t, said(3), "not cleaned until a restart")
+	require.Contains(t, said(3), "uncleanable until a restart")
 }

@@ -21,6 +21,8 @@ const (
 	TombstoneRound  // MCCO and MTRO
 	MarkerRound     // MXFO and MXRO
 	CoordinatorCard // always available, but dropped last where a stop mentions it
+	ConsumerTable   // likewise
+	ProducerEpochs
 )
 
 // InstrumentsFor returns the instruments that an English caption refers to.
@@ -37,6 +39,8 @@ func InstrumentsFor(caption string) (set Instrument) {
 		{TombstoneRound, []string{"MCCO", "MTRO"}},
 		{MarkerRound, []string{"MXFO", "MXRO"}},
 		{CoordinatorCard, []string{"coordinator"}},
+		{ConsumerTable, []string{"consumer", "Consumer"}},
+		{ProducerEpochs, []string{"epoch"}},
 	} {
 		for _, term := range rule.terms {
 			if strings.Contains(caption, term) {

@@ -41,18 +41,18 @@ func TestJudgement(t *testing.T) {
 	}
 	for _, c := range []struct{ sent, read, want string }{
 		{"a b c", "", "nothing to read yet"},
-		{"a b c", "a b c", "as sent"},
-		{"a b c", "a b", "as sent"},
-		{"a b c", "a b b c", "b twice"},
+		{"a b c", "a b c", "order preserved"},
+		{"a b c", "a b", "order preserved"},
+		{"a b c", "a b b c", "duplicate: b"},
 		{"a b c", "a c b", "c before b"},
 		{"a b c d", "a c d b", "c before b"},
 		{"a b c", "a c", "missing: b"},
 		{"a b b", "a b b", "b: send was called twice"},
 		{"a a b b", "a a b b", "a, b: send was called twice"},
 		{"a b c d", "d", "missing: a, b, c"},
-		{"a b c", "a c b b", "b twice; c before b"},
+		{"a b c", "a c b b", "duplicate: b; c before b"},
 		{"a b b c", "a b c", "missing: b"},
-		{"a b", "a x b", "as sent"},
+		{"a b", "a x b", "order preserved"},
 	} {
 		v := compareOrder(sends(c.sent), reads(c.read))
 		word, _ := v.word(in)
@@ -61,7 +61,7 @@ func TestJudgement(t *testing.T) {
 	}
 }
 
-// TestJudgementOfAnyOrder: an order is "as sent" exactly if it is the sends in their order without
+// TestJudgementOfAnyOrder: order is preserved exactly if the log has the sends in order without
 // a hole, and every record that is too much is found.
 func TestJudgementOfAnyOrder(t *testing.T) {
 	texts, err := i18n.Parse(assets.Texts)
@@ -80,7 +80,7 @@ func TestJudgementOfAnyOrder(t *testing.T) {
 		}
 		v := compareOrder(sends(sent), reads(strings.Join(list, " ")))
 		word, _ := v.word(in)
-		require.Equal(rt, strings.HasPrefix(sent, strings.Join(list, " ")), word == "as sent",
+		require.Equal(rt, strings.HasPrefix(sent, strings.Join(list, " ")), word == "order preserved",
 			"%v: %s", list, word)
 		seen := map[string]bool{}
 		twice := 0
