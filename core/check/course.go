@@ -55,14 +55,11 @@ type course struct {
 	keeper          api.NodeID
 	end             mirror.Position
 	ended           bool
-	// cut says that the log was cut to what its source has. A replica that was away then still has
-	// the rest.
-	cut bool
 }
 
 func (c *course) mix(k *key.Key) {
 	k.Two(c.version<<8|int64(c.state), c.leader)
-	k.Two(int64(c.keeper)<<2|key.Flag(c.ended)<<1|key.Flag(c.cut), int64(c.end.Epoch))
+	k.Two(int64(c.keeper)<<2|key.Flag(c.ended)<<1, int64(c.end.Epoch))
 	k.Int(c.end.Offset)
 }
 
@@ -89,7 +86,7 @@ func (c *course) takes(r *report, e *event.Event) {
 	}
 	from, to := mirror.State(e.From), mirror.State(e.To)
 	if from == mirror.Unknown {
-		*c = course{leader: e.B, cut: c.cut} // a new copy, or one whose mirror was deleted
+		*c = course{leader: e.B} // a new copy, or one whose mirror was deleted
 	}
 	// Who keeps the states now may lack what the one before had not replicated yet, or have more
 	// than was told of one that was being replaced.
@@ -146,7 +143,8 @@ func (h *History) turns(r *report, w *world.World, at place, e *event.Event) {
 	source := h.known(place{m.Source, at.tp})
 	switch {
 	case source == nil:
-	case (to == mirror.ULERecovery || e.Why == why.MirrorDiverged) && !source.excused:
+	case (to == mirror.ULERecovery || e.Why == why.MirrorDiverged) &&
+		!source.explainsLoss(leader.Log):
 		r.add(LossHasCause, leader.Log.EndOffset, int64(leader.Mirror.Epoch))
 	case to == mirror.Mirroring && source.copy.version > 0 && source.copy.state == to:
 		back := w.Clusters[m.Source].Image()
@@ -204,15 +202,17 @@ func (h *History) asIs(r *report, w *world.World, e *event.Event) {
 	at := place{e.Peer.Cluster(), api.TP{Topic: e.Topic, Partition: e.Part}}
 	leader, source := from.LeaderReplica(e.Topic, e.Part), h.known(at)
 	replaced := to != w.Clusters[e.Node.Cluster()].LeaderReplica(e.Topic, e.Part)
-	if leader == nil || source == nil || to == nil || replaced || leader.Log.Config.Compact {
-		return // cleaners write batches anew: same-copy looks at their tables
+	if leader == nil || source == nil || to == nil || replaced {
+		return
 	}
+	cleanedTo := max(source.cleanedTo, h.known(placeOf(w, e)).cleanedTo)
 	for next := max(e.From, to.Log.LogStart, leader.Log.LogStart); next <= e.To; {
-		b := batchAt(to.Log, next)
-		if b == nil {
+		b := batchFrom(to.Log, next)
+		if b == nil || b.BaseOffset > e.To {
 			return // it has been cut since
 		}
-		x := seen{base: b.BaseOffset, epoch: b.LeaderEpoch, crc: b.CRC}
+		x := source.remember(b)
+		x.rewritten = x.base < cleanedTo
 		committed := b.LastOffset() < max(source.upTo, source.committed)
 		if !(committed && x.in(leader.Log)) && !source.had(&x) {
 			r.add(CopiedAsIs, b.BaseOffset, source.upTo)
@@ -232,7 +232,8 @@ func (c *course) within(r *report, w *world.World, at place, e *event.Event) {
 
 // had tells whether a batch was ever committed.
 func (p *promise) had(x *seen) bool {
-	return slices.ContainsFunc(p.kept, func(k seen) bool {
-		return !k.acked && k.base == x.base && k.epoch == x.epoch && k.crc == x.crc
-	})
+	same := func(k seen) bool {
+		return k.base == x.base && k.epoch == x.epoch && (k.crc == x.crc || x.rewritten)
+	}
+	return slices.ContainsFunc(p.read, same) || slices.ContainsFunc(p.lost, same)
 }

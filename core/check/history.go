@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"sort"
 
 	"highwater/core/api"
 	"highwater/core/broker"
@@ -15,9 +16,8 @@ import (
 
 // Names of the invariants that need a memory.
 const (
-	// AcknowledgedKept: a record that was acknowledged with acks=all is in the log of every leader
-	// after, unless it was deleted, or an election was unclean, or power was lost, or the partition
-	// has become a copy of another cluster's, which does not have it.
+	// AcknowledgedKept: a record that was acknowledged with acks=all is in the log of every later
+	// leader. exemption.go lists the legal ways to lose one.
 	AcknowledgedKept = "acknowledged-kept"
 	// ReadKept: a record below a high watermark, which a consumer may have read, is never replaced.
 	ReadKept = "read-kept"
@@ -46,14 +46,14 @@ type promise struct {
 	place
 	// leaders are the epochs seen, ascending.
 	leaders []reign
-	// kept are batches that must stay: acknowledged with acks=all, or below a high watermark.
-	kept []seen
+	// acked are the batches acknowledged with acks=all, read those below a high watermark, in
+	// offset order. Both must stay.
+	acked, read []seen
 	// upTo is the highest high watermark of a leader so far.
 	upTo int64
 	// late says that the leader had not heard of its election when it was looked for last.
 	late bool
-	// excused says that records may be missing: an unclean election or a loss of power has come.
-	excused bool
+	exemptions
 	// committed is the highest high watermark that was told: a leader that was replaced in the same
 	// step may have had it, and its successor not yet.
 	committed int64
@@ -90,7 +90,8 @@ type seen struct {
 	base, last int64
 	epoch      int32
 	crc        uint32
-	acked      bool
+	// rewritten and removed say what a cleaner has done to it on some replica.
+	rewritten, removed bool
 }
 
 // Clone returns a history that goes on by itself.
@@ -99,7 +100,8 @@ func (h *History) Clone() History {
 	c.parts = slices.Clone(h.parts)
 	for i := range c.parts {
 		p := &c.parts[i]
-		p.leaders, p.kept = slices.Clip(p.leaders), slices.Clip(p.kept)
+		p.leaders, p.lost = slices.Clip(p.leaders), slices.Clip(p.lost)
+		p.acked, p.read = slices.Clip(p.acked), slices.Clip(p.read)
 	}
 	return c
 }
@@ -109,33 +111,43 @@ func (h *History) Mix(k *key.Key, w *world.World) {
 	for i := range h.parts {
 		p := &h.parts[i]
 		k.Two(int64(p.cluster)<<56|int64(p.tp.Topic)<<32|int64(p.tp.Partition), p.upTo)
-		k.Two(p.committed, key.Flag(p.falls)<<2|key.Flag(p.late)<<1|key.Flag(p.excused))
-		k.Two(int64(len(p.leaders)), int64(len(p.kept)))
+		k.Two(p.committed, key.Flag(p.falls)<<2|key.Flag(p.late)<<1)
+		k.Int(int64(len(p.leaders)))
+		p.exemptions.mix(k)
 		p.copy.mix(k)
 		for _, x := range p.leaders {
 			k.Two(int64(x.epoch), int64(x.leader))
 		}
-		for j := range p.kept {
-			x := &p.kept[j]
-			held := key.Flag(x.acked)
-			for n, b := range w.Clusters[p.cluster].Brokers {
-				if r := b.Replica(p.tp.Topic, p.tp.Partition); r != nil && x.in(r.Log) {
-					held |= 2 << n
-				}
-			}
-			k.Two(x.base, held)
-		}
+		p.mixBatches(k, w, p.acked)
+		p.mixBatches(k, w, p.read)
 	}
 }
 
-// in tells whether a log has the batch as it was promised.
-func (x *seen) in(l *log.Log) bool {
-	b := batchAt(l, x.base)
-	return b != nil && b.BaseOffset == x.base && b.LeaderEpoch == x.epoch && b.CRC == x.crc
+func (p *promise) mixBatches(k *key.Key, w *world.World, batches []seen) {
+	k.Int(int64(len(batches)))
+	for i := range batches {
+		x := &batches[i]
+		held := key.Flag(x.rewritten) | key.Flag(x.removed)<<1
+		for n, b := range w.Clusters[p.cluster].Brokers {
+			if r := b.Replica(p.tp.Topic, p.tp.Partition); r != nil && x.in(r.Log) {
+				held |= 4 << n
+			}
+		}
+		k.Two(x.base, held)
+	}
 }
 
-// Step takes one step into the memory and says what it breaks: its events, and the acknowledgements
-// that it does not tell. The world is the one after the step, so everything that was promised or
+// in tells whether a log has the batch as it was promised, or as a cleaner has left it.
+func (x *seen) in(l *log.Log) bool {
+	b := batchAt(l, x.base)
+	if b == nil {
+		return x.removed && x.last < l.EndOffset
+	}
+	return b.BaseOffset == x.base && b.LeaderEpoch == x.epoch && (b.CRC == x.crc || x.rewritten)
+}
+
+// Step takes one step into the memory and says what it breaks: its events, and those that it hides
+// from the viewer. The world is the one after the step, so everything that was promised or
 // excused in it is noted before anything is compared.
 func (h *History) Step(w *world.World, events, acks []event.Event) []event.Violation {
 	var r report
@@ -165,6 +177,8 @@ func (h *History) Step(w *world.World, events, acks []event.Event) []event.Viola
 	}
 	for _, at := range touched {
 		p := h.part(at)
+		h.inheritCleaning(w, p)
+		p.settleLoss(w)
 		for i := range events {
 			if e := &events[i]; e.Kind == event.ClientAcked && e.Topic >= 0 && placeOf(w, e) == at {
 				r.about(at.tp, e.Node)
@@ -197,16 +211,18 @@ func (h *History) takes(r *report, w *world.World, at place, e *event.Event) {
 	case event.LeaderChanged:
 		p.reigns(r, e)
 		p.falls = true
-		p.excused = p.excused || e.Why == why.ElectedUnclean || e.Why == why.ElectedLastKnown
+		p.noteElection(e)
+	case event.CleanDone, event.CleanFailed, event.FileSettled:
+		p.noteCleaning(w, e.Node)
 	case event.Truncated:
-		p.excused = p.excused || e.Why == why.PowerLost || e.Why == why.DirectoryDeleted
-		p.takenBack(e)
+		p.noteTruncation(w, e)
 		if e.Why == why.PowerLost {
 			h.doubts(at.cluster)
 		}
 		p.falls = true
 	case event.HighWatermarkMoved:
 		p.committed = max(p.committed, e.To)
+		p.noteCommit(w, e)
 	case event.Appended, event.Fetched:
 		p.copy.admits(r, w, e)
 	case event.GroupOffset:
@@ -230,7 +246,7 @@ func (h *History) notes(e *event.Event) bool {
 		return e.Node != 0 || e.From != 0 // else nobody has led, and nobody leads
 	case event.Truncated, event.ClientAcked, event.HighWatermarkMoved,
 		event.Appended, event.Fetched, event.MirrorState, event.MirrorEnds,
-		event.GroupOffset:
+		event.GroupOffset, event.CleanDone, event.CleanFailed, event.FileSettled:
 		return true
 	default:
 		return false
@@ -282,63 +298,65 @@ func (p *promise) acknowledged(w *world.World, e *event.Event, anyAck bool, r *r
 	if !counts || e.A < 0 || rep == nil {
 		return
 	}
-	switch b := batchAt(rep.Log, e.A); {
+	l := rep.Log
+	switch b := batchAt(l, e.A); {
+	case e.A < p.staleAcksTo && e.A >= l.HW: // a late response from before a legal loss
 	case b != nil:
-		p.keep(b, true)
-	case !p.excused && !rep.Log.Config.Compact && e.A >= rep.Log.LogStart:
-		r.add(AcknowledgedKept, e.A, rep.Log.EndOffset)
+		p.acked = append(p.acked, p.remember(b))
+	case p.damaged.has(w.Clusters[p.cluster].Partition(p.tp.Topic, p.tp.Partition).Leader):
+	case e.A >= l.LogStart && e.A >= min(p.cleanedTo, l.EndOffset):
+		r.add(AcknowledgedKept, e.A, l.EndOffset)
 	}
 }
 
-// takenBack forgets what was promised above the end of a log that was cut to what another cluster
-// has: who makes a copy of a partition, or lets it follow a source that has lost records, wants
-// that.
-func (p *promise) takenBack(e *event.Event) {
-	switch e.Why {
-	case why.MirrorAligned, why.MirrorDiverged, why.MirrorOvertaken:
-		gone := func(x seen) bool { return x.last >= e.To }
-		p.kept = slices.DeleteFunc(slices.Clone(p.kept), gone)
-		p.upTo, p.copy.cut = min(p.upTo, e.To), true
-		p.copy.ended = p.copy.ended && p.copy.end.Offset <= e.To
-	}
+// remember describes a batch. If a cleaner got there first, replicas may have it in any form.
+func (p *promise) remember(b *record.Batch) seen {
+	cleaned := b.BaseOffset < p.cleanedTo
+	return seen{base: b.BaseOffset, last: b.LastOffset(), epoch: b.LeaderEpoch, crc: b.CRC,
+		rewritten: cleaned, removed: cleaned}
 }
 
-func (p *promise) keep(b *record.Batch, acked bool) {
-	p.kept = append(p.kept, seen{base: b.BaseOffset, last: b.LastOffset(), epoch: b.LeaderEpoch,
-		crc: b.CRC, acked: acked})
+// leader is the elected leader's replica, or nil unless it is running and knows of its election.
+func (p *promise) leader(w *world.World) (api.NodeID, *broker.Replica) {
+	in := &w.Clusters[p.cluster]
+	rep := in.LeaderReplica(p.tp.Topic, p.tp.Partition)
+	if rep == nil || rep.Role != broker.Leader {
+		return 0, nil
+	}
+	id := in.Partition(p.tp.Topic, p.tp.Partition).Leader
+	if !w.Broker(id).Up {
+		return 0, nil
+	}
+	return id, rep
 }
 
 // look compares the leader's log with what was promised, and replicas with each other.
 func (p *promise) look(w *world.World, r *report) {
-	rep := w.Clusters[p.cluster].LeaderReplica(p.tp.Topic, p.tp.Partition)
+	id, rep := p.leader(w)
 	if w.Clusters[p.cluster].Partition(p.tp.Topic, p.tp.Partition) == nil {
 		p.late = false // its topic was deleted
 		return
 	}
-	if p.late = rep == nil || rep.Role != broker.Leader; p.late {
+	if p.late = rep == nil; p.late {
 		return
 	}
-	r.about(p.tp, w.Clusters[p.cluster].Partition(p.tp.Topic, p.tp.Partition).Leader)
-	l := rep.Log
+	r.about(p.tp, id)
+	l, all := rep.Log, p.falls
 	p.watermark(rep, r)
-	if !l.Config.Compact && !p.excused {
-		p.compare(l, r)
-	}
-	if p.excused {
-		p.upTo = min(p.upTo, l.EndOffset) // what comes there now is new
+	ackedKept := r.compare(AcknowledgedKept, p.acked, l, all)
+	if readKept := r.compare(ReadKept, p.read, l, all); !ackedKept || !readKept {
+		p.acceptLoss(rep) // report each loss once
 	}
 	for p.upTo = max(p.upTo, l.LogStart); p.upTo < l.HW; {
-		b := batchAt(l, p.upTo)
-		if b == nil {
+		b := batchFrom(l, p.upTo)
+		if b == nil || b.BaseOffset >= l.HW {
 			p.upTo = l.HW
 			break
 		}
-		p.keep(b, false)
+		p.read = append(p.read, p.remember(b))
 		p.upTo = b.NextOffset()
 	}
-	if !p.excused && !l.Config.Compact {
-		p.equal(w, rep, r)
-	}
+	p.equal(w, rep, r)
 }
 
 // watermark holds a leader to the high watermark that it had in the step before.
@@ -349,50 +367,80 @@ func (p *promise) watermark(leader *broker.Replica, r *report) {
 	p.hw, p.falls = leader.Log.HW, false
 }
 
-// compare finds the promised batches in a leader's log. Most steps only append, so the newest are
-// looked at first and the rest only when one of them is gone.
-func (p *promise) compare(l *log.Log, r *report) {
-	for i := len(p.kept) - 1; i >= 0; i-- {
-		k := &p.kept[i]
-		if k.last < l.LogStart {
-			return
-		}
-		if k.in(l) {
-			if len(p.kept)-i > 8 {
-				return
-			}
-			continue
-		}
-		acked := func(x seen) bool { return x.base == k.base && x.acked }
-		read := func(x seen) bool { return x.base == k.base && !x.acked }
-		if slices.ContainsFunc(p.kept, acked) {
-			r.add(AcknowledgedKept, k.base, l.EndOffset)
-		}
-		if slices.ContainsFunc(p.kept, read) {
-			r.add(ReadKept, k.base, l.EndOffset)
-		}
-		p.excused = true // it is said once
-		return
+// recentBatches is how many batches are compared after a step without election or truncation.
+const recentBatches = 8
+
+// compare reports the newest promised batch that a leader's log lacks.
+func (r *report) compare(name string, batches []seen, l *log.Log, all bool) (kept bool) {
+	if !all {
+		batches = batches[max(len(batches)-recentBatches, 0):]
 	}
+	for _, x := range slices.Backward(batches) {
+		if x.missing(l) {
+			r.add(name, x.base, l.EndOffset)
+			return false
+		}
+	}
+	return true
 }
+
+// missing tells that a log lacks a batch which retention has not deleted.
+func (x *seen) missing(l *log.Log) bool { return x.last >= l.LogStart && !x.in(l) }
 
 // equal compares the newest batches of the replicas below their high watermarks.
 func (p *promise) equal(w *world.World, leader *broker.Replica, r *report) {
 	for _, b := range w.Clusters[p.cluster].Brokers {
 		f := b.Replica(p.tp.Topic, p.tp.Partition)
-		if f == nil || f == leader || !b.Up || p.copy.cut && !slices.Contains(leader.ISR, b.ID) {
+		if f == nil || !b.Up {
 			continue
+		}
+		inSync := slices.Contains(leader.ISR, b.ID)
+		if inSync {
+			p.noteInSync(b.ID, f, leader)
 		}
 		end := min(f.Log.HW, leader.Log.HW)
-		if end <= max(f.Log.LogStart, leader.Log.LogStart) {
+		if f == leader || p.diverged.has(b.ID) && !inSync ||
+			end <= max(f.Log.LogStart, leader.Log.LogStart) {
 			continue
 		}
-		x, y := batchAt(f.Log, end-1), batchAt(leader.Log, end-1)
-		if x == nil || y == nil || x.CRC != y.CRC || x.LeaderEpoch != y.LeaderEpoch {
+		if !p.sameAt(end-1, f.Log, leader.Log) {
 			r.node = b.ID
 			r.add(EqualBelowHW, end-1, leader.Log.HW)
 		}
 	}
+}
+
+// sameAt tells whether a follower has what its leader has at a committed offset.
+func (p *promise) sameAt(offset int64, follower, leader *log.Log) bool {
+	if offset < p.cleanedTo {
+		x := p.committedAt(offset)
+		return x == nil || x.in(follower)
+	}
+	x, y := batchAt(follower, offset), batchAt(leader, offset)
+	return x != nil && y != nil && x.CRC == y.CRC && x.LeaderEpoch == y.LeaderEpoch
+}
+
+// committedAt finds the committed batch that holds an offset, nil if there is none.
+func (p *promise) committedAt(offset int64) *seen {
+	i := sort.Search(len(p.read), func(i int) bool { return p.read[i].last >= offset })
+	if i == len(p.read) || p.read[i].base > offset {
+		return nil
+	}
+	return &p.read[i]
+}
+
+// batchFrom finds the batch that holds an offset or, in a gap, the next one.
+func batchFrom(l *log.Log, offset int64) *record.Batch {
+	if b := batchAt(l, offset); b != nil {
+		return b
+	}
+	for i := max(l.SegmentIndex(offset), 0); i < len(l.Segments); i++ {
+		s := &l.Segments[i]
+		if n := s.Find(offset); n < len(s.Batches) {
+			return &s.Batches[n]
+		}
+	}
+	return nil
 }
 
 // batchAt finds the batch that holds an offset, nil if there is none.

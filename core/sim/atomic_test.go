@@ -29,7 +29,7 @@ func newTransfers(t require.TestingT) *transfers {
 		"topic t replicas=3 min.insync.replicas=2", "topic u replicas=3 min.insync.replicas=2",
 		"producer p transactional.id=p linger.ms=0 request.timeout.ms=2000 max.block.ms=20000 " +
 			"delivery.timeout.ms=20000 transaction.timeout.ms=30000"} {
-		c.play(t, text)
+		c.setUp(t, text)
 	}
 	return c
 }

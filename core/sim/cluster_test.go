@@ -39,7 +39,7 @@ func newCluster(t require.TestingT, brokers int, topic string) *cluster {
 		fmt.Sprintf("cluster brokers=%d latency=1ms%s", brokers, short),
 		"topic t replicas=3 min.insync.replicas=2" + topic,
 		"producer p acks=all linger.ms=0 delivery.timeout.ms=86400000 request.timeout.ms=2000"} {
-		c.play(t, text)
+		c.setUp(t, text)
 	}
 	c.send(t, 1)
 	c.play(t, "wait 1s")

@@ -91,13 +91,10 @@ func TestAMonthOfAgreementIsShort(t *testing.T) {
 
 func TestShorterDeleteRetentionRestartsTheCollectionTimer(t *testing.T) {
 	r := sim.NewRun()
-	require.NoError(t, give(r, "cluster brokers=3 compaction=coordinated",
+	mustRun(t, r, "cluster brokers=3 compaction=coordinated",
 		"topic t replicas=3 cleanup.policy=compact segment.ms=1000 "+
 			"delete.retention.ms=2592000000 min.cleanable.dirty.ratio=0",
 		"alter t delete.retention.ms=60000", "producer p linger.ms=0",
-		"produce p t records=(a=1, a, b=1) every=2s", "wait 1m"))
-	for more := true; more; {
-		_, more = sim.Next(r)
-	}
+		"produce p t records=(a=1, a, b=1) every=2s", "wait 1m")
 	require.Positive(t, int64(r.W.Broker(1).Replica(0, 0).Coordinator.MTRO))
 }

@@ -27,7 +27,7 @@ func newCoordinated(t require.TestingT, compaction string) *cluster {
 		"producer x transactional.id=x linger.ms=0 delivery.timeout.ms=3000 " +
 			"request.timeout.ms=2000 max.block.ms=3000 transaction.timeout.ms=5000",
 		"txn x init"} {
-		c.play(t, text)
+		c.setUp(t, text)
 	}
 	return c
 }

@@ -31,7 +31,7 @@ func newNetwork(t require.TestingT, settings string) *network {
 	for _, text := range []string{"cluster brokers=3 latency=1ms", "topic t replicas=3 " +
 		"min.insync.replicas=2", "producer p linger.ms=0 delivery.timeout.ms=86400000 " +
 		"request.timeout.ms=5000 " + settings} {
-		require.NoError(t, n.do(text))
+		n.setUp(t, text)
 	}
 	n.send(t, 1)
 	require.NoError(t, n.do("wait until=quiet"))

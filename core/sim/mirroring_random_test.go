@@ -14,6 +14,7 @@ import (
 	"highwater/core/sim"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/tally"
 )
 
 // weather is two clusters that copy a topic from each other in turn, in a random history.
@@ -21,6 +22,8 @@ type weather struct {
 	t     require.TestingT
 	run   *sim.Run
 	lines []string
+
+	comparedStates, comparedLogs int
 }
 
 // say gives a line to the world. One that is not possible at the moment does nothing.
@@ -83,26 +86,37 @@ func mirrorMove(t *rapid.T) string {
 // between them: every step holds every invariant. When all is well again, the copies come to what
 // was asked of them, and have what their sources have.
 func TestMirrorsInBadWeather(t *testing.T) {
+	states := tally.AtLeast(t, 50, "final states compared")
+	logs := tally.AtLeast(t, 25, "mirrored logs compared")
+	oldSources := tally.AtLeast(t, 20, "histories with a 2.6 source")
 	rapid.Check(t, func(t *rapid.T) {
-		w := &weather{t: t, run: sim.NewRun()}
-		unclean := rapid.Bool().Draw(t, "unclean")
 		first := rapid.SampledFrom([]string{"mirror.version=1", "version=2.6"}).Draw(t, "first")
-		for _, text := range []string{"cluster brokers=3 " + first,
-			"cluster brokers=3 mirror.version=1", fmt.Sprintf("topic orders replicas=3 "+
-				"min.insync.replicas=2 mirror.unclean.leader.election.enable=%t", unclean),
-			"producer app batch.size=1", "producer late on=2",
-			"producer bank transactional.id=bank", "txn bank init",
-			"send app orders count=9 key=k%d size=20", "consume reader orders group=readers",
-			"mirror a-to-b create from=1 on=2",
-			"mirror b-to-a create from=2 on=1", "mirror a-to-b start topics=(orders)",
-			"wait 1s"} {
-			w.say(text)
-		}
+		w := newWeather(t, first, rapid.Bool().Draw(t, "unclean"))
+		oldSources.If(first == "version=2.6")
 		for _, move := range rapid.SliceOfN(rapid.Custom(mirrorMove), 20, 40).Draw(t, "moves") {
 			w.say(move)
 		}
 		w.clears()
+		states.Add(w.comparedStates)
+		logs.Add(w.comparedLogs)
 	})
+}
+
+// newWeather starts a mirror and waits until it has copied the first records.
+func newWeather(t require.TestingT, source string, unclean bool) *weather {
+	follow := fmt.Sprintf("alter orders mirror.unclean.leader.election.enable=%t", unclean)
+	w := &weather{t: t, run: sim.NewRun(), lines: []string{"cluster brokers=3 " + source,
+		"cluster brokers=3 mirror.version=1", "topic orders replicas=3 min.insync.replicas=2",
+		"producer app batch.size=1", "producer late on=2", "producer bank transactional.id=bank",
+		"txn bank init", "send app orders count=9 key=k%d size=20",
+		"consume reader orders group=readers", "mirror a-to-b create from=1 on=2",
+		"mirror a-to-b start topics=(orders)", follow + " on=2", "wait 1s"}}
+	if source == "mirror.version=1" {
+		w.lines = append(w.lines, "mirror b-to-a create from=2 on=1", follow)
+	}
+	mustRun(t, w.run, w.lines...)
+	require.EqualValues(t, 9, w.run.W.Clusters[1].LeaderReplica(0, 0).Log.EndOffset, w.story())
+	return w
 }
 
 // clears ends all faults, and looks at what has become of the copies.
@@ -151,7 +165,9 @@ func (w *weather) arrived(in *world.Cluster, topic, part int32) {
 	}
 	require.Equal(w.t, t.Desired.String(), e.State.String(), "%s-%d of %s\n%s", t.Name, part,
 		in.Controller.ID, w.story())
+	w.comparedStates++
 	if e.State == mirror.Mirroring {
+		w.comparedLogs++
 		want, got := source.LeaderReplica(topic, part), in.LeaderReplica(topic, part)
 		require.Equal(w.t, want.Log.HW, got.Log.HW, w.story())
 		require.Equal(w.t, want.Log.EndOffset, got.Log.EndOffset, w.story())

@@ -21,7 +21,8 @@ type step struct {
 	work   int64
 	// quiet hides the traffic of a burst: only what happens to logs is told.
 	quiet bool
-	// acks are the acknowledgements that it hides: the history of the run counts them.
+	// acks are the hidden events that the invariants need: acknowledgements in a burst, and commits
+	// in internal topics.
 	acks []event.Event
 	// fell counts what fell due in this one step.
 	fell int
@@ -178,7 +179,8 @@ func (r *Run) finish(s *step, cause event.Cause) event.Step {
 // emit adds an event, unless it is the traffic of a burst, or what goes on in the log of an
 // internal topic or between the clients of a MirrorMaker: of that is told what it means.
 func (s *step) emit(e event.Event) {
-	if s.quiet && e.Kind == event.ClientAcked {
+	if s.quiet && e.Kind == event.ClientAcked ||
+		e.Kind == event.HighWatermarkMoved && s.inside(&e) {
 		s.acks = append(s.acks, e)
 	}
 	if s.quiet && traffic(&e) || s.inside(&e) || e.Node != e.Node.Process() {

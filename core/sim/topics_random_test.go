@@ -1,17 +1,18 @@
 package sim_test
 
 import (
-	"fmt"
-	"math/rand"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
+	"highwater/core/api"
 	"highwater/core/check"
 	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/core/sim"
+	"highwater/internal/tally"
 )
 
 // topicMoves are what may happen to topics that come and go in two clusters. Most of them are not
@@ -32,35 +33,25 @@ var topicMoves = []string{
 // TestTopicsComeAndGo plays random histories in which topics are deleted while somebody writes to
 // them, reads them or copies them: every step holds every invariant.
 func TestTopicsComeAndGo(t *testing.T) {
-	nodes := []string{"b1", "b2", "b3", "2b1", "2b2", "2b3"}
-	for seed := range int64(40) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			draw := rand.New(rand.NewSource(seed))
-			r := sim.NewRun()
-			var said []string
-			say := func(text string) {
-				made, err := begin(r, text)
-				if err != nil {
-					return
-				}
-				said = append(said, text)
-				for more := true; more; made, more = sim.Next(r) {
-					require.Empty(t, made.Broken, "%q", said)
-				}
-			}
-			for _, text := range []string{"cluster brokers=3 mirror.version=1",
-				"cluster brokers=3 mirror.version=1", "topic orders replicas=3",
-				"producer app delivery.timeout.ms=40000", "producer pay transactional.id=pay",
-				"txn pay init", "mirror a-to-b create from=1 on=2"} {
-				say(text)
-			}
-			for range 50 {
-				move := topicMoves[draw.Intn(len(topicMoves))]
-				say(strings.Replace(move, "NODE", nodes[draw.Intn(len(nodes))], 1))
-			}
-			require.Empty(t, check.All(r.W), "%q", said)
-		})
-	}
+	deletions := tally.AtLeast(t, 80, "topics deleted")
+	moves := tally.AtLeast(t, 1000, "moves accepted")
+	rapid.Check(t, func(t *rapid.T) {
+		setup := []string{"cluster brokers=3 mirror.version=1",
+			"cluster brokers=3 mirror.version=1", "topic orders replicas=3",
+			"producer app delivery.timeout.ms=40000", "producer pay transactional.id=pay",
+			"txn pay init", "mirror a-to-b create from=1 on=2"}
+		w := &weather{t: t, run: sim.NewRun(), lines: setup}
+		mustRun(t, w.run, setup...)
+		// Uniform draws: rapid would favour the first moves, which delete the topic.
+		draw := api.Rand(rapid.Uint64().Draw(t, "seed"))
+		pick := func(from []string) string { return from[draw.Below(int64(len(from)))] }
+		for range 50 {
+			w.say(strings.Replace(pick(topicMoves), "NODE", pick(weatherNodes), 1))
+		}
+		require.Empty(t, check.All(w.run.W), w.story())
+		deletions.Add(strings.Count(w.story(), "delete-topic"))
+		moves.Add(len(w.lines) - len(setup))
+	})
 }
 
 // begin gives a line to a world, and returns the first step that comes of it.
