@@ -74,7 +74,8 @@ func (t *tally) report(r history.Report, err error, dir string) error {
 	}
 	if r.Equal() {
 		t.passed++
-		fmt.Fprintf(t.out, "%s: %d lines equal, %d not compared\n", r.Name, r.Compared, r.Left)
+		fmt.Fprintf(t.out, "%s: %d lines equal, %d equal after masking, %d not compared\n", r.Name,
+			r.Compared-r.Masked, r.Masked, r.Left)
 		return nil
 	}
 	for _, d := range r.Differences {

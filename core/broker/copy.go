@@ -48,7 +48,8 @@ func (b *Broker) copied(now api.Time, r *Replica, got *api.FetchedPart, e *effec
 		default:
 			p.Source = 0
 		}
-	case got.Code == errcode.OffsetOutOfRange && got.LogStart > r.Log.EndOffset:
+	case got.Code == errcode.OffsetOutOfRange && got.LogStart >= r.Log.EndOffset:
+		// If they are equal, the source has deleted the epoch that the fetch named.
 		b.overtaken(now, r, got, e)
 	case got.Code == errcode.OffsetOutOfRange || got.Diverges:
 		b.sourceLost(now, r, got, e)
@@ -74,6 +75,7 @@ func (b *Broker) appendCopied(now api.Time, r *Replica, got *api.FetchedPart, e 
 		}
 		x := about(event.Fetched, b.ID, r)
 		x.Peer, x.From, x.To, x.A = p.Source, a.First, a.Last, int64(got.Size)
+		x.D = int64(p.Version)
 		e.Tell(x)
 		b.charge(now, r, int64(got.Size), e)
 	}
@@ -127,11 +129,14 @@ func (b *Broker) sourceLost(now api.Time, r *Replica, got *api.FetchedPart, e *e
 		if got.Code == errcode.OffsetOutOfRange {
 			got.Epoch, got.EndOffset = mirror.EpochOf(r.Log), got.HW
 		}
-		cut := *got
+		cut, epochs := *got, len(r.Log.Epochs.Entries)
 		cut.Code, cut.Diverges = errcode.None, true
 		a := replica.Copy(r.log(), &cut, r.Mirror.Epoch, now.MS())
 		b.tellApplied(r, &a, why.MirrorDiverged, e)
 		b.complete(now, r.TP(), e)
+		if got.Code == errcode.OffsetOutOfRange && !a.Cut && len(r.Log.Epochs.Entries) == epochs {
+			unclean = false // the next fetch would fail in the same way, so an operator must decide
+		}
 	}
 	r.Mirror.Diverged(unclean)
 }

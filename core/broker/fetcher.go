@@ -225,6 +225,7 @@ func (b *Broker) tellApplied(r *Replica, a *replica.Applied, cut why.Why, e *eff
 		x.From, x.To, x.Why = a.Truncation.EndBefore, a.Truncation.End, cut
 		e.Tell(x)
 	}
+	failOnRebuildError(r, a.Truncation.Err, e)
 	b.rolled(r, a.Result.Rolls, e)
 	if r.Log.LogStart > a.StartBefore && !a.Cut {
 		x := about(event.LogStartMoved, b.ID, r)

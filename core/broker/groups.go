@@ -11,7 +11,7 @@ import (
 // KeepsMirror tells whether the broker keeps the states of a mirror; it also takes over what the
 // topics of the source are like, and where its groups are.
 func (b *Broker) KeepsMirror(name string) bool {
-	return b.Up && b.coordinatorOf(mirror.Topic, name) == b.ID
+	return b.Up && b.Life.Phase != Starting && b.coordinatorOf(mirror.Topic, name) == b.ID
 }
 
 // StirGroups lets the broker ask at its next turn where groups are: that, or what became of it

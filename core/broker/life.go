@@ -113,8 +113,13 @@ func (b *Broker) load(now api.Time, r *Replica, clean bool, e *effect.Effects) {
 	}
 }
 
-// Stop asks for permission to shut down (controlled shutdown).
+// Stop asks for permission to shut down (controlled shutdown). A broker that is still starting has
+// nothing to hand over and exits at once (BrokerLifecycleManager.BeginControlledShutdownEvent).
 func (b *Broker) Stop(now api.Time, e *effect.Effects) {
+	if b.Life.Phase == Starting {
+		e.Down = true
+		return
+	}
 	b.Life.Phase, b.Life.Steady = Leaving, false
 	b.Life.NextAt = now
 	b.beat(now, e)

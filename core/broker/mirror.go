@@ -137,7 +137,7 @@ func (b *Broker) cutCopy(now api.Time, r *Replica, to int64, reason why.Why, e *
 	if to == 0 && x.From > 0 {
 		r.log().TruncateFully(0, now.MS())
 	} else {
-		r.log().TruncateTo(to, now.MS())
+		failOnRebuildError(r, r.log().TruncateTo(to, now.MS()).Err, e)
 	}
 	if x.To < x.From { // else it was only an epoch without records
 		e.Tell(x)
@@ -185,7 +185,7 @@ func (b *Broker) forgetCopied(now api.Time, r *Replica, e *effect.Effects) {
 // a copy, or is to become one again and what they wrote now would be cut.
 func (b *Broker) readOnly(r *Replica) bool {
 	return r.Mirror != nil &&
-		(r.Mirror.ReadOnly() || b.Image.Topics[r.Topic].Desired == mirror.Started)
+		(r.Mirror.ReadOnly() || b.Image.Topics[r.Topic].Copies())
 }
 
 // asking finds the copy that waits for the answer to a request.
@@ -327,7 +327,8 @@ func (b *Broker) keepStates(now api.Time, in Incoming, answer api.Response, e *e
 	a := &mirror.StatesResponse{TP: q.TP, Write: q.Write}
 	answer.Body = a
 	tp := api.TP{Topic: b.Image.TopicIndex(mirror.Topic)}
-	if b.coordinatorOf(mirror.Topic, q.Mirror) != b.ID || b.Image.Partition(q.TP) == nil {
+	if b.Life.Phase == Starting || b.coordinatorOf(mirror.Topic, q.Mirror) != b.ID ||
+		b.Image.Partition(q.TP) == nil {
 		a.Code = errcode.NotCoordinator
 		e.Reply(in.Msg, answer)
 		return

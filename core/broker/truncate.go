@@ -68,3 +68,11 @@ func (b *Broker) parted(now api.Time, leader api.NodeID, q *api.FetchRequest,
 		b.fetched(now, r, &got, e)
 	}
 }
+
+// failOnRebuildError stops fetching into a replica whose producer state could not be rebuilt after
+// a truncation, until the next leader epoch (AbstractFetcherThread.doTruncate).
+func failOnRebuildError(r *Replica, err error, e *effect.Effects) {
+	if err != nil {
+		r.Failed, e.Words = true, err.Error()
+	}
+}

@@ -314,7 +314,9 @@ func (r *runner) truncate(op *Op, l *log.Log) []string {
 		l.TruncateFully(op.N, r.now)
 		return one("ok leo=%d", l.EndOffset)
 	}
-	if t := l.TruncateTo(op.N, r.now); !t.Cut {
+	if t := l.TruncateTo(op.N, r.now); t.Err != nil {
+		return one("error %v", t.Err)
+	} else if !t.Cut {
 		return one("ok nothing leo=%d", l.EndOffset)
 	}
 	return one("ok cut leo=%d", l.EndOffset)

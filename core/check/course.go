@@ -121,9 +121,12 @@ func (c *course) admits(r *report, w *world.World, e *event.Event) {
 	if c.writable() || leader == nil || in.Partition(e.Topic, e.Part).Leader != e.Node {
 		return
 	}
+	if leader.Mirror == nil && in.Image().Topics[e.Topic].Mirror == "" {
+		return // the mirror was deleted, so its last state no longer applies
+	}
 	allowed := c.state == mirror.Stopping && e.Peer == 0 // markers, and the end of producers
 	if e.Kind == event.Fetched {
-		heard := leader.Mirror != nil && int64(leader.Mirror.Version) == c.version
+		heard := e.D == c.version
 		allowed = c.state == mirror.Mirroring || !heard
 	}
 	if !allowed {

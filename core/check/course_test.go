@@ -91,7 +91,7 @@ func TestCopiesThatGoWrongAreSeen(t *testing.T) {
 		{"who has heard of the pause copies on", func(t *testing.T) (*world.World, []event.Event) {
 			w, events := alike(committed, begins, fenced, copies,
 				state(1, mirror.Mirroring, mirror.Pausing, 4), fetched)(t)
-			w.Clusters[1].Brokers[0].Replicas[0].Mirror.Version = 4
+			events[len(events)-1].D = 4
 			return w, events
 		}, CopyReadOnly},
 		{"other bytes", func(t *testing.T) (*world.World, []event.Event) {

@@ -10,6 +10,7 @@ import (
 	"highwater/core/coordinate"
 	"highwater/core/log"
 	"highwater/core/why"
+	"highwater/internal/tally"
 )
 
 // limited are the settings of a cleaner whose replicas are clean below two offsets.
@@ -153,6 +154,7 @@ func TestWhatWasWrittenAnewIsNotClean(t *testing.T) {
 
 // TestAnyLimitsWillDo: a cleaner goes on whatever it is told, and a log stays readable.
 func TestAnyLimitsWillDo(t *testing.T) {
+	passes := tally.AtLeast(t, 60, "cleaner passes")
 	numbers := rapid.OneOf(rapid.Int64(), rapid.Int64Range(0, 60),
 		rapid.SampledFrom([]int64{math.MinInt64, -1, math.MaxInt64}))
 	rapid.Check(t, func(t *rapid.T) {
@@ -167,7 +169,7 @@ func TestAnyLimitsWillDo(t *testing.T) {
 				coordinate.Rules(rapid.IntRange(0, 1023).Draw(t, "rules"))
 			p := Decide(s.l, settings, s.now)
 			require.Nil(t, p.Death)
-			Apply(s.l, &p)
+			passes.If(Apply(s.l, &p).Cleaned)
 			m := Measure(s.l, 0)
 			require.LessOrEqual(t, int64(m.MCCO), s.l.ActiveSegment().BaseOffset)
 			require.GreaterOrEqual(t, int64(min(m.MCCO, m.MXFO)), s.l.LogStart)

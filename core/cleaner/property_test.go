@@ -10,6 +10,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/internal/tally"
 )
 
 const start = 1_700_000_000_000
@@ -126,6 +127,7 @@ func (s *story) settle(t *rapid.T) {
 // pass, the plan, and the log after it.
 func stories(t *testing.T, slots func(t *rapid.T) int64,
 	check func(t *rapid.T, before, after *log.Log, p *Plan, slots int64)) {
+	passes := tally.AtLeast(t, 40, "cleaner passes")
 	rapid.Check(t, func(t *rapid.T) {
 		s := newStory(t)
 		for range rapid.IntRange(1, 5).Draw(t, "passes") {
@@ -135,7 +137,7 @@ func stories(t *testing.T, slots func(t *rapid.T) int64,
 			before := s.l.Clone()
 			p := Decide(s.l, Settings{Slots: n, Mended: true}, s.now)
 			require.Nil(t, p.Death)
-			Apply(s.l, &p)
+			passes.If(Apply(s.l, &p).Cleaned)
 			check(t, before, s.l, &p, n)
 		}
 	})

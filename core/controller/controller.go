@@ -25,6 +25,10 @@ type Controller struct {
 	NextProducerID int64
 	// UncleanAt is the next look for partitions without a leader that may be elected uncleanly.
 	UncleanAt api.Time
+	// RebalanceAt is the next leader imbalance check, api.Never without automatic rebalancing.
+	// The check is simulated only if Imbalanced says that it has a leader to move.
+	RebalanceAt api.Time
+	Imbalanced  bool
 
 	// Kept is what it gives to keys; who changes the controller forgets it.
 	Kept key.Kept
@@ -59,7 +63,7 @@ type Fetch struct {
 // New is the controller of a cluster that has no broker yet.
 func New(id api.NodeID, c *metadata.Config) Controller {
 	return Controller{ID: id, Config: c, Image: metadata.First(id, c),
-		NextProducerID: c.FirstProducerID, UncleanAt: api.Never}
+		NextProducerID: c.FirstProducerID, UncleanAt: api.Never, RebalanceAt: api.Never}
 }
 
 // Clone is a copy that shares nothing that changes.
@@ -111,6 +115,7 @@ func (c *Controller) AllocateProducerIDs() *api.AllocateProducerIDsResponse {
 
 // publish tells the brokers that wait what they do not know yet.
 func (c *Controller) publish(now api.Time, e *effect.Effects) {
+	c.scheduleRebalance(now)
 	kept := c.Waiting[:0]
 	for _, f := range c.Waiting {
 		if f.Offset >= c.Image.Offset && f.Deadline > now {
@@ -145,6 +150,9 @@ func (c *Controller) Hangup(id api.NodeID) (msgs []int64) {
 // Wake is when Tick has something to do; api.Never if nothing is due by time alone.
 func (c *Controller) Wake() api.Time {
 	at := c.UncleanAt
+	if c.Imbalanced {
+		at = min(at, c.RebalanceAt)
+	}
 	for i := range c.Sessions {
 		at = min(at, c.expires(&c.Sessions[i]))
 	}
@@ -163,6 +171,9 @@ func (c *Controller) Tick(now api.Time, e *effect.Effects) event.TimerKind {
 	} else if c.UncleanAt <= now {
 		kind = event.TimerUncleanElection
 		c.electUncleanly(now, e)
+	} else if c.Imbalanced && c.RebalanceAt <= now {
+		kind = event.TimerLeaderRebalance
+		c.rebalance(e)
 	}
 	c.publish(now, e)
 	return kind

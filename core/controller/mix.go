@@ -21,4 +21,6 @@ func (c *Controller) Mix(k *key.Key) {
 		k.Time(int64(f.Deadline))
 	}
 	k.Time(int64(c.UncleanAt))
+	k.Time(int64(c.RebalanceAt))
+	k.Bool(c.Imbalanced)
 }

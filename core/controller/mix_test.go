@@ -14,7 +14,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 		State:  c,
 		Mix:    c.Mix,
 		IDs:    map[string]string{"Waiting.Msg": "message"},
-		Micros: []string{"Sessions.Contact", "Waiting.Deadline", "UncleanAt"},
+		Micros: []string{"Sessions.Contact", "Waiting.Deadline", "UncleanAt", "RebalanceAt"},
 		Except: map[string]string{
 			"Config": "is held to its struct in metadata",
 			"Image":  "is held to its struct in metadata",

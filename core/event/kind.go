@@ -172,6 +172,7 @@ const (
 	// ISRChanged: Node left (A = 0) or joined (A = 1) the set of in-sync replicas.
 	ISRChanged
 	// Fetched: the follower Node copied From..To from Peer. A bytes.
+	// For a fetch by a mirror, D is the version of the mirror state that Node knew.
 	Fetched
 	// Truncated: the log of Node was cut: From the old end, To the new one.
 	Truncated
@@ -302,6 +303,9 @@ const (
 	// MirrorThrottled: the copies on Node have fetched A bytes in this second, and fetch nothing
 	// for B ms.
 	MirrorThrottled
+	// ConfigWarning: the setting named in Group was accepted, but Kafka would reject it or the
+	// simulator ignores it. Why says which.
+	ConfigWarning
 
 	kindEnd
 )
@@ -334,7 +338,7 @@ var kindKeys = [kindEnd]string{
 	"remote-state", "store-down", "store-up", "metadata-refused",
 	"mirror-connected",
 	"partitions-added", "topic-deleted", "log-gone",
-	"access-denied", "access-allowed", "mirror-throttled",
+	"access-denied", "access-allowed", "mirror-throttled", "config-warning",
 }
 
 // String returns the kind's stable kebab-case key.

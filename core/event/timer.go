@@ -50,6 +50,8 @@ const (
 	TimerRemoteLog
 	// TimerCopied is the last byte of a segment on its way to the object store.
 	TimerCopied
+	// TimerLeaderRebalance is the controller's periodic election of preferred leaders.
+	TimerLeaderRebalance
 
 	timerEnd
 )
@@ -58,7 +60,7 @@ var timerKeys = [timerEnd]string{
 	"retention-check", "cleaner", "file-delete", "producer-expiry", "client", "message",
 	"connect", "broker", "fetch-wait", "fetch", "isr-expiration", "heartbeat", "request",
 	"session", "unclean-election", "verify", "transaction",
-	"compaction", "mirror", "mirrormaker", "remote-log", "remote-copy",
+	"compaction", "mirror", "mirrormaker", "remote-log", "remote-copy", "leader-rebalance",
 }
 
 // String returns the timer's stable key.

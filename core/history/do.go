@@ -168,6 +168,15 @@ func (p *player) leadTopic(args []string) (string, error) {
 	return "", p.pass(settles)
 }
 
+// reassign changes the replicas of a topic's partition.
+func (p *player) reassign(args []string) (string, error) {
+	ids, err := p.brokers(args[1])
+	if err != nil {
+		return "", err
+	}
+	return "", p.command(world.Command{Verb: world.Reassign, Topic: args[0], Replicas: ids})
+}
+
 // first is the topic that a sentence is about which names none.
 func (p *player) first() (string, error) {
 	if len(p.topics) == 0 {

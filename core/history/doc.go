@@ -9,7 +9,8 @@
 // steps.txt names.
 //
 // Invariants: a sentence that the player does not know is an error, never left out; of what was
-// recorded, only what depended on the wall clock or on chance is not compared, and it is counted.
+// recorded, only what depended on the wall clock or on chance is masked or skipped. A Report counts
+// both kinds of line separately from equal ones.
 //
 // It does no I/O: whoever calls it reads the files.
 package history

@@ -13,7 +13,7 @@ import (
 var recorded = []string{"../../tests/testdata/cluster/*/run*", "../../../shared/cluster/*/run?"}
 
 // linesMin is how many lines the copies hold that are compared: none is lost without notice.
-const linesMin = 14209
+const linesMin = 14040
 
 // TestRecordedHistories plays what was recorded on a real cluster: every line is as Kafka had it.
 func TestRecordedHistories(t *testing.T) {

@@ -119,6 +119,11 @@ func (p *player) makeCluster() error {
 		c.Settings = append(slices.Clone(c.Settings),
 			metadata.Setting{Key: "transaction.version", Value: "1"})
 	}
+	if strings.HasPrefix(p.h.Name, "F") {
+		c.Settings = append(slices.Clone(cluster),
+			metadata.Setting{Key: "auto.leader.rebalance.enable", Value: "true"},
+			metadata.Setting{Key: "leader.imbalance.check.interval.seconds", Value: "20"})
+	}
 	if strings.HasPrefix(p.h.Name, "E") {
 		c.Settings = slices.Concat(cluster, tiered)
 	}

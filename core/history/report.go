@@ -13,6 +13,8 @@ type Report struct {
 	// Compared counts the lines of the recording that were compared, Left those that were not
 	// because they were not the same when the history was recorded again.
 	Compared, Left int
+	// Masked counts those of the compared lines in which some value was left out.
+	Masked int
 	// Reasons are those that the history came to, each once: what it can vouch for.
 	Reasons []why.Why
 	// Differences are the first one of each file.
@@ -37,10 +39,23 @@ func (p *player) compareResult(r *Result, got string) {
 		p.report.Left++
 		return
 	}
+	if isNote(r.Text) && got == r.Text {
+		p.report.Left++
+		return
+	}
 	p.report.Compared++
+	if class(r.Text) != r.Text || strings.Contains(r.Text, "~") {
+		p.report.Masked++
+	}
 	if mask(class(r.Text)) != mask(got) {
 		p.report.Differ(Difference{File: StepsFile, Line: r.Line, Want: r.Text, Got: got})
 	}
+}
+
+// isNote tells a line that the player only echoes: it holds no result of the simulation.
+func isNote(text string) bool {
+	return text == "done" || strings.HasPrefix(text, "dump ") ||
+		strings.HasPrefix(text, "acknowledged ~")
 }
 
 // class leaves out what a Java exception says besides its class.
@@ -76,6 +91,9 @@ func (p *player) compareDump(f File, want, got []row) {
 			continue
 		}
 		p.report.Compared++
+		if strings.Contains(w.text, "~") {
+			p.report.Masked++
+		}
 		got = p.unlessElsewhere(f.Name, w.text, got)
 		if len(got) == 0 || w.text != got[0].text {
 			here := append(got, row{})[0].text

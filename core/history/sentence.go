@@ -36,6 +36,7 @@ var sentences = []sentence{
 	{"resume [{}] (SIGCONT)", (*player).resume},
 	{"delete {}'s directory of the partition", (*player).wipe},
 	{"assignment reordered to start with {}, preferred leader election", (*player).lead},
+	{"assignment of {} changed to [{}], no election requested", (*player).reassign},
 	{"wait {} ms", (*player).wait},
 	{"one cleaner pass on [{}], at {}", (*player).clean},
 	{"one cleaner pass on {} while {} is behind but in the isr", (*player).clean},

@@ -109,3 +109,11 @@ func TestBootIsToldByTheMetadata(t *testing.T) {
 		require.Equal(t, want, p.boot(2), told)
 	}
 }
+
+func TestMaskedLinesAreCountedSeparately(t *testing.T) {
+	r := compared([]string{"b1 seg 0 bytes=70", "b1 rec 0 ts=~17 a=1"},
+		[]string{"b1 seg 0 bytes=70", "b1 rec 0 ts=~99 a=1"}, "")
+	require.True(t, r.Equal())
+	require.Equal(t, 2, r.Compared)
+	require.Equal(t, 1, r.Masked)
+}

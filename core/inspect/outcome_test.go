@@ -9,11 +9,13 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/log"
+	"highwater/internal/tally"
 )
 
 // TestOutcomesEqualLoad: where the streaming reader says that a load ends or fails, loading the
 // directory says so too, whatever was done to one of its files.
 func TestOutcomesEqualLoad(t *testing.T) {
+	loads := tally.AtLeast(t, 80, "outcomes compared")
 	dirs := sampleDirs(t)
 	contents := map[string][]inspect.File{}
 	for _, dir := range dirs {
@@ -33,6 +35,7 @@ func TestOutcomesEqualLoad(t *testing.T) {
 			if want.Split != "" || clean && replays(dir) {
 				continue
 			}
+			loads.Add(1)
 			l, _, err := log.Load(whole(t, files), log.LoadOptions{
 				Name: "t-0", Config: opt.Config, Clean: clean, LogStart: opt.LogStart, HW: -1,
 				CleanerCheckpoint: -1,

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/world"
+	"highwater/internal/tally"
 )
 
 // TestWrongLinesSayWhatWouldBeRight pins the column, the mistake, the remedy and the guess.
@@ -160,6 +161,7 @@ func TestWhatParsesPrintsToTheSame(t *testing.T) {
 // TestEveryCommandPrintsAndParses draws commands from the table itself, so that a new verb or a
 // new argument is tested the moment it stands there.
 func TestEveryCommandPrintsAndParses(t *testing.T) {
+	commands := tally.AtLeast(t, 50, "commands formatted")
 	rapid.Check(t, func(t *rapid.T) {
 		var all []Verb
 		for _, v := range Verbs() {
@@ -186,6 +188,7 @@ func TestEveryCommandPrintsAndParses(t *testing.T) {
 		if err != nil {
 			return // arguments that do not go together
 		}
+		commands.Add(1)
 		back, err := commandOf(Format(c))
 		require.NoError(t, err, "%s -> %s", text, Format(c))
 		require.Equal(t, c, back, "%s -> %s", text, Format(c))

@@ -78,6 +78,9 @@ type Config struct {
 	// MirrorUnclean is mirror.unclean.leader.election.enable: a copy follows its source when that
 	// has lost records. Only clusters that know mirrors know it.
 	MirrorUnclean bool
+	// LeaderThrottled and FollowerThrottled are leader.replication.throttled.replicas and its
+	// sibling. They are stored, but replication is never throttled.
+	LeaderThrottled, FollowerThrottled string
 	// ProducerIDExpirationMs is the broker's producer.id.expiration.ms.
 	ProducerIDExpirationMs int64
 	// TransactionVerification is the broker's transaction.partition.verification.enable. It is off

@@ -72,7 +72,9 @@ func TestEveryConfigReadsBackAsItWasSet(t *testing.T) {
 		"compression.type": "zstd", "message.timestamp.type": "LogAppendTime",
 		"preallocate": "true", "unclean.leader.election.enable": "true",
 		"transaction.partition.verification.enable": "true", "compression.gzip.level": "9",
-		"remote.storage.enable": "true", "remote.log.copy.disable": "true",
+		"leader.replication.throttled.replicas":   "0:1,1:2",
+		"follower.replication.throttled.replicas": "*",
+		"remote.storage.enable":                   "true", "remote.log.copy.disable": "true",
 		"remote.log.delete.on.disable": "true", "compression.lz4.level": "12",
 		"compression.zstd.level": "-5"}
 	for _, key := range Keys() {

@@ -182,6 +182,8 @@ func (c *Config) content() key.Sum {
 	k.Begin(0)
 	r := &c.Rules
 	k.Text(string(r.Version))
+	k.Text(c.LeaderThrottled)
+	k.Text(c.FollowerThrottled)
 	k.Two(r.MinSegmentBytes, int64(r.EmptyLast))
 	for _, b := range [...]bool{r.IndexPerBatch, r.SplitOverflow, r.EmptyPolicy,
 		r.StrictMarkerEpoch, r.MarkerRetry, r.FirstSequenceZeroTV2, r.FirstSequenceZero,

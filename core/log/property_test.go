@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/record"
+	"highwater/internal/tally"
 )
 
 // machine does random things to a log and watches that no invariant breaks and that clones taken
@@ -183,6 +184,7 @@ func (m *machine) check(t *rapid.T) {
 
 // TestInvariantsHold is the property behind everything else here.
 func TestInvariantsHold(t *testing.T) {
+	checked := tally.AtLeast(t, 400, "non-empty logs checked")
 	rapid.Check(t, func(t *rapid.T) {
 		m := newMachine(t)
 		actions := []func(*rapid.T){m.append, m.append, m.append, m.append, m.plain, m.marker,
@@ -191,6 +193,7 @@ func TestInvariantsHold(t *testing.T) {
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			rapid.SampledFrom(actions).Draw(t, "do")(t)
 			m.check(t)
+			checked.If(m.log.SizeInBytes() > 0)
 		}
 	})
 }
@@ -261,6 +264,7 @@ func nonEmpty(p []Producer) []Producer {
 
 // TestFollowerOfAnyLeaderEqualsIt copies a random leader batch by batch.
 func TestFollowerOfAnyLeaderEqualsIt(t *testing.T) {
+	batches := tally.AtLeast(t, 150, "batches replicated")
 	rapid.Check(t, func(t *rapid.T) {
 		m := newMachine(t)
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
@@ -275,6 +279,7 @@ func TestFollowerOfAnyLeaderEqualsIt(t *testing.T) {
 			}
 			_, code := f.AppendFollower(r.Batches[:1], 99, m.now)
 			require.Zero(t, code)
+			batches.Add(1)
 		}
 		require.Equal(t, m.log.EndOffset, f.EndOffset)
 		require.Equal(t, m.log.Producers.Entries, f.Producers.Entries)

@@ -219,6 +219,6 @@ func (l *Log) BeginBehind(leaderStart, now int64) (Truncation, bool) {
 	l.LogStart = min(start, r.Next)
 	l.Epochs = EpochCache{Entries: slices.Clip(r.Epochs), Written: true}
 	l.Producers.SnapEnd, l.Producers.MapEnd = 0, 0
-	l.rebuildProducers(l.LogStart, r.Next, now, false)
+	t.Err = l.rebuildProducers(l.LogStart, r.Next, now, false)
 	return t, true
 }

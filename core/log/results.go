@@ -187,6 +187,9 @@ type Truncation struct {
 	// Batches counts the batches and Bytes the bytes that were cut.
 	Batches int
 	Bytes   int64
+	// Err says that the remaining batches contradict each other, so that the producer state could
+	// not be rebuilt. The log is truncated all the same.
+	Err error
 }
 
 // Marker is an end-of-transaction marker that a coordinator wants written.

@@ -154,6 +154,8 @@ func settings() []setting {
 		long("message.timestamp.after.max.ms", 0,
 			func(c *Config) *int64 { return &c.TimestampAfterMaxMs }),
 		gzipLevel(),
+		throttledReplicas("leader", func(c *Config) *string { return &c.LeaderThrottled }),
+		throttledReplicas("follower", func(c *Config) *string { return &c.FollowerThrottled }),
 		integer("compression.lz4.level", 1, 17, func(c *Config) *int64 { return &c.LZ4Level }),
 		integer("compression.zstd.level", -131072, 22,
 			func(c *Config) *int64 { return &c.ZstdLevel }),
@@ -418,4 +420,26 @@ func timestampType() setting {
 			return "CreateTime"
 		},
 	}
+}
+
+// throttledReplicas is * or a list of partition:broker (ThrottledReplicaListValidator).
+func throttledReplicas(side string, field func(*Config) *string) setting {
+	key := side + ".replication.throttled.replicas"
+	digits := func(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
+	set := func(c *Config, value string) error {
+		items := strings.Split(value, ",")
+		for _, item := range items {
+			item = strings.TrimSpace(item)
+			partition, broker, _ := strings.Cut(item, ":")
+			if item == "" || item == "*" && len(items) == 1 || digits(partition) && digits(broker) {
+				continue
+			}
+			return invalid(key, "["+strings.Join(items, ", ")+"]", key+" must be the literal '*' "+
+				"or a list of replicas in the following format: "+
+				"[partitionId]:[brokerId],[partitionId]:[brokerId],...")
+		}
+		*field(c) = value
+		return nil
+	}
+	return setting{key: key, set: set, get: func(c *Config) string { return *field(c) }}
 }

@@ -26,7 +26,7 @@ func (l *Log) TruncateTo(offset, now int64) Truncation {
 		l.cutSegments(offset, now, &t)
 		l.Epochs.TruncateFromEnd(offset)
 		l.LogStart = min(offset, l.LogStart)
-		l.rebuildProducers(l.LogStart, offset, now, false)
+		t.Err = l.rebuildProducers(l.LogStart, offset, now, false)
 		l.clampHW()
 	}
 	if lowers {
@@ -84,7 +84,7 @@ func (l *Log) truncateFully(offset, now int64, t *Truncation) {
 	l.Snapshots = nil
 	l.Producers.SnapEnd, l.Producers.MapEnd = 0, offset
 	l.LogStart = offset
-	l.rebuildProducers(offset, offset, now, false)
+	t.Err = l.rebuildProducers(offset, offset, now, false)
 	l.SetHW(offset)
 	t.Fully = true
 }

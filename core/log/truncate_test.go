@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"highwater/core/record"
 	"highwater/core/why"
 )
 
@@ -166,4 +167,20 @@ func TestReplaceSegmentsKeepsTheSnapshotOfItsBase(t *testing.T) {
 	require.Equal(t, []int64{2, 6}, []int64{l.Snapshots[0].Offset, l.Snapshots[1].Offset})
 	require.Equal(t, []int64{4, 5}, offsets(l.Fetch(2, ReadLogEnd, 1<<20).Batches),
 		"a removed offset gives the next batch")
+}
+
+func TestTruncationReportsAFailedProducerRebuild(t *testing.T) {
+	l := New("t-0", DefaultConfig(), t0)
+	for offset := range int64(3) {
+		spec := record.NewSpec(record.None)
+		spec.BaseOffset, spec.LeaderEpoch = offset, 0
+		spec.ProducerID, spec.ProducerEpoch, spec.BaseSequence = 7, 0, int32(offset)
+		spec.Transactional = offset == 0
+		l.Producers.clear() // otherwise the append rejects a plain batch in an open transaction
+		batch := record.Build(spec, []record.Record{{Offset: offset, Timestamp: t0}})
+		_, code := l.AppendFollower([]record.Batch{batch}, 0, t0)
+		require.Zero(t, code)
+	}
+	require.ErrorContains(t, l.TruncateTo(2, t0).Err, "Expected transactional write")
+	require.NoError(t, l.TruncateTo(1, t0).Err)
 }

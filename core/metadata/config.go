@@ -53,6 +53,9 @@ type Config struct {
 	JoinFromEpochStart int64 // highwater.join.from.epoch.start
 	RemoteTaskMS       int64 // remote.log.manager.task.interval.ms
 	RemoteWaitMS       int64 // remote.fetch.max.wait.ms
+	// AutoLeaderRebalance is auto.leader.rebalance.enable.
+	AutoLeaderRebalance   bool
+	ImbalanceCheckSeconds int64 // leader.imbalance.check.interval.seconds
 	// Compaction says who decides when tombstones and the markers of transactions may go, Dropped
 	// which rules of the protocol are left out. Kafka has neither.
 	Compaction coordinate.Profile
@@ -73,7 +76,8 @@ type Config struct {
 }
 
 // DefaultConfig is Kafka 4.2's, but for __transaction_state and __consumer_offsets: they have one
-// partition instead of 50, since a handful of ids and groups need no more coordinators.
+// partition instead of 50, since a handful of ids and groups need no more coordinators. Automatic
+// leader rebalancing is off, so that published histories keep their leaders.
 func DefaultConfig() Config {
 	topics := log.DefaultConfig()
 	topics.TransactionVerification = true // these brokers have a coordinator to ask
@@ -85,7 +89,7 @@ func DefaultConfig() Config {
 		TxnLogMinISR:      2,
 		OffsetsPartitions: 1, OffsetsFactor: 3, Mirror: mirror.DefaultConfig(),
 		TxnAbortCheckMS: 10_000, TxnIDExpiryMS: 604_800_000, TxnExpiryCheckMS: 3_600_000,
-		RemoteTaskMS: 30_000, RemoteWaitMS: 500,
+		RemoteTaskMS: 30_000, RemoteWaitMS: 500, ImbalanceCheckSeconds: 300,
 		Log: topics}
 }
 
@@ -93,7 +97,8 @@ func DefaultConfig() Config {
 // keeps its logs as 3.9 does, which comes next.
 const Old = "2.6"
 
-// Release gives the brokers the rules of a version of Kafka; ok is false for an unknown one.
+// Release gives the brokers the rules, defaults and feature levels of a new cluster of a Kafka
+// version; ok is false for an unknown one.
 func (c *Config) Release(version string) (ok bool) {
 	if c.OldFetch = version == Old; c.OldFetch {
 		version = string(log.V39)
@@ -101,6 +106,12 @@ func (c *Config) Release(version string) (ok bool) {
 	rules, ok := log.RulesOf(log.Version(version))
 	rules.PlainInTxn = c.Log.Rules.PlainInTxn
 	c.Log.Rules = rules
+	switch rules.Version {
+	case log.V39: // before KIP-1030, KIP-890 and KIP-966
+		c.Log.TimestampAfterMaxMs, c.TransactionVersion, c.ELR = math.MaxInt64, 0, 0
+	case log.V40: // eligible leader replicas are a preview
+		c.ELR = 0
+	}
 	return ok
 }
 
@@ -129,6 +140,7 @@ func (c *Config) numbers() []number {
 		{"broker.heartbeat.interval.ms", &c.HeartbeatMS, 1, any},
 		{"broker.session.timeout.ms", &c.SessionMS, 1, any},
 		{"unclean.leader.election.interval.ms", &c.UncleanCheckMS, 1, any},
+		{"leader.imbalance.check.interval.seconds", &c.ImbalanceCheckSeconds, 1, math.MaxInt32},
 		{"eligible.leader.replicas.version", &c.ELR, 0, 1},
 		{"transaction.version", &c.TransactionVersion, 0, 2},
 		{"transaction.state.log.num.partitions", &c.TxnLogPartitions, 1, 50},
@@ -166,7 +178,9 @@ type RangeError struct {
 
 func (e *RangeError) Error() string {
 	why := fmt.Sprintf("Value must be at least %d", e.Least)
-	if _, err := strconv.ParseInt(e.Value, 10, 64); err != nil {
+	if n, err := strconv.ParseInt(e.Value, 10, 64); err == nil && n > e.Most {
+		why = fmt.Sprintf("Highwater supports at most %d", e.Most)
+	} else if err != nil {
 		why = "Not a number of type LONG"
 		if e.Most <= math.MaxInt32 {
 			why = "Not a number of type INT"
@@ -227,11 +241,12 @@ func (c *Config) starts(key string) bool {
 	return slices.ContainsFunc(c.Settings, func(s Setting) bool { return s.Key == key })
 }
 
-// Switches of a broker for the logs of all topics. It reads them when it starts, so that they are
+// Switches of a broker. It reads them when it starts, so that they are
 // part of the cluster's line.
 const (
 	keyTieredStorage = "remote.log.storage.system.enable"
 	keyCleaner       = "log.cleaner.enable"
+	keyRebalance     = "auto.leader.rebalance.enable"
 )
 
 // switches finds a switch by its name.
@@ -239,6 +254,8 @@ func (c *Config) switches(key string) *bool {
 	switch key {
 	case keyTieredStorage:
 		return &c.Log.TieredStorage
+	case keyRebalance:
+		return &c.AutoLeaderRebalance
 	case keyCleaner:
 		return &c.Log.CleanerEnabled
 	}
@@ -274,5 +291,5 @@ func Names() []string {
 	for _, f := range c.numbers() {
 		names = append(names, f.name)
 	}
-	return append(append(names, keyTieredStorage, keyCleaner), log.BrokerKeys()...)
+	return append(append(names, keyTieredStorage, keyCleaner, keyRebalance), log.BrokerKeys()...)
 }

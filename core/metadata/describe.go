@@ -66,7 +66,7 @@ func (m *Image) Given(start *Config, t *Topic, id api.NodeID, key string) []Give
 	}
 	add(OfFile, start.Settings)
 	for _, name := range names {
-		if value := byDefault(name); value != "" {
+		if value := byDefault(start, name); value != "" {
 			out = append(out, Given{OfKafka, name, value})
 		}
 	}
@@ -74,8 +74,9 @@ func (m *Image) Given(start *Config, t *Topic, id api.NodeID, key string) []Give
 }
 
 // byDefault is what a broker has under a name when nobody gives it; "" if nothing.
-func byDefault(key string) string {
+func byDefault(start *Config, key string) string {
 	c := DefaultConfig()
+	c.Release(string(start.Log.Rules.Version))
 	if value, ok := c.Get(key); ok && log.TopicKey(key) == "" {
 		return value
 	}
@@ -147,7 +148,7 @@ func (m *Image) value(start *Config, t *Topic, id api.NodeID, key string, given 
 			return g.Value
 		}
 	}
-	if value := byDefault(key); value != "" {
+	if value := byDefault(start, key); value != "" {
 		return value
 	}
 	return "null"

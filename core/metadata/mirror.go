@@ -2,6 +2,7 @@ package metadata
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/filter"
@@ -23,16 +24,15 @@ type Mirror struct {
 // At is the cluster that answers at the addresses.
 func (m *Mirror) At() int { return m.Bootstrap[0].Cluster() }
 
-// NewMirror reads the settings of a link. The proposal does not name them yet; here they are called
-// as in MirrorMaker.
+// NewMirror reads the settings of a link, by the prototype's names (topics.include) or by
+// MirrorMaker's (topics).
 func NewMirror(name string, source int, settings []Setting) (m Mirror, err error) {
 	lists := []string{"", "__.*", ".*", ""}
 	for _, s := range settings {
-		i := slices.Index(mirrorSettings, s.Key)
-		if i < 0 {
+		if !slices.Contains(mirrorSettings, s.Key) {
 			return m, &UnknownError{Key: s.Key}
 		}
-		lists[i] = s.Value
+		lists[slices.Index(mirrorSettings, strings.TrimSuffix(s.Key, ".include"))] = s.Value
 	}
 	m = Mirror{Name: name, Source: source}
 	if m.Topics, err = filter.New(lists[0], lists[1]); err == nil {
@@ -41,7 +41,8 @@ func NewMirror(name string, source int, settings []Setting) (m Mirror, err error
 	return m, err
 }
 
-var mirrorSettings = []string{"topics", "topics.exclude", "groups", "groups.exclude"}
+var mirrorSettings = []string{"topics", "topics.exclude", "groups", "groups.exclude",
+	"topics.include", "groups.include"}
 
 // MirrorSettings are the names of the settings of a link.
 func MirrorSettings() []string { return slices.Clone(mirrorSettings) }

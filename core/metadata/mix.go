@@ -124,6 +124,7 @@ func (c *Config) content() key.Sum {
 	k.Two(int64(c.Compaction), int64(c.Dropped))
 	c.Mirror.Mix(&k)
 	k.Int(int64(c.Latency)<<1 | key.Flag(c.OldFetch))
+	k.Bool(c.AutoLeaderRebalance)
 	c.Log.Mix(&k)
 	mixSettings(&k, c.Settings)
 	return k.Sum()

@@ -39,7 +39,8 @@ func apart(key string) bool {
 	switch key {
 	case "min.insync.replicas", "unclean.leader.election.enable",
 		"mirror.unclean.leader.election.enable", "remote.storage.enable",
-		"remote.log.copy.disable", "remote.log.delete.on.disable":
+		"remote.log.copy.disable", "remote.log.delete.on.disable",
+		"leader.replication.throttled.replicas", "follower.replication.throttled.replicas":
 		return true
 	}
 	return strings.HasPrefix(key, "message.timestamp.")

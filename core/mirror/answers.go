@@ -56,7 +56,7 @@ func (p *Partition) Told(now api.Time, c *Config, e Entry, code errcode.Code, wr
 		p.doubt(at)
 		return
 	}
-	p.Entry, p.Known, p.RetryAt = e, true, api.Never
+	p.Entry, p.Known, p.RetryAt, p.Restarting = e, true, api.Never, false
 	switch {
 	case wrote == nil:
 		if p.Wants.To == e.State || !e.State.May(p.Wants.To) {

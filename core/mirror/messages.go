@@ -116,7 +116,7 @@ func (p *Partition) Mix(k *key.Key, owner int) {
 	k.Two(int64(p.Own)<<32|int64(uint32(p.Epoch)),
 		int64(p.Misses)<<24|int64(p.Step)<<16|int64(p.Doing)<<8|int64(p.Asks))
 	k.Int(key.Flag(p.Known) | key.Flag(p.Written)<<1 | key.Flag(p.Soon)<<2 | key.Flag(p.Busy)<<3 |
-		key.Flag(p.Old)<<4)
+		key.Flag(p.Old)<<4 | key.Flag(p.Restarting)<<5)
 	k.Two(int64(p.Source), p.HW)
 	p.Found.mix(k)
 	p.Wants.mix(k)

@@ -17,6 +17,8 @@ type Partition struct {
 	// then it acts on it. Own is the leader epoch under which it does.
 	Known, Written bool
 	Own            int32
+	// Restarting says that the write which ends STOPPED has been sent but not yet acknowledged.
+	Restarting bool
 	// Step counts what has been done of the present state.
 	Step uint8
 	// Source is who leads the partition in the source cluster, under Epoch; 0 when that has to be
@@ -140,6 +142,7 @@ func (p *Partition) Next(v *View) Action {
 
 func (p *Partition) note(w Write) Action {
 	w.Leader, w.Expects = p.Own, p.Version
+	p.Restarting = p.State == Stopped && w.To != Stopped
 	return Action{Do: Note, Write: w}
 }
 
@@ -160,7 +163,8 @@ func (p *Partition) turn(v *View) Write {
 		return Write{To: Pausing}
 	case v.Desired == Started && s == Paused:
 		return Write{To: Mirroring}
-	case v.Desired == Started && (s == Unknown || s == Stopped):
+	case v.Desired == Started && (s == Unknown || s == Stopped),
+		v.Desired == Held && s == Stopped: // paused before the leader heard of the start
 		return Write{To: LogAlignment, Anew: true}
 	}
 	return Write{To: Unknown}
@@ -294,4 +298,4 @@ func (p *Partition) stop(v *View) Action {
 }
 
 // ReadOnly tells that only the copy itself may write.
-func (p *Partition) ReadOnly() bool { return !p.Known || p.State != Stopped }
+func (p *Partition) ReadOnly() bool { return !p.Known || p.State != Stopped || p.Restarting }

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/api"
+	"highwater/internal/tally"
 )
 
 // rig is a worker between two clusters that are no more than lists of records.
@@ -160,6 +161,7 @@ func TestExactlyOnceKnowsItsOffsets(t *testing.T) {
 // TestNoGroupSkipsARecord: whatever is missing at the source and however often MirrorMaker is
 // killed, a group that goes on at the target gets every record that it had not read at the source.
 func TestNoGroupSkipsARecord(t *testing.T) {
+	groups := tally.AtLeast(t, 30, "translated offsets")
 	rapid.Check(t, func(t *rapid.T) {
 		r := newRig(t, Property{"offset.lag.max", itoa(rapid.Int64Range(0, 5).Draw(t, "lag"))},
 			Property{"B.offset.flush.interval.ms", "3000"})
@@ -178,6 +180,7 @@ func TestNoGroupSkipsARecord(t *testing.T) {
 		}
 		r.pass(5 * api.Second)
 		for _, p := range r.groups[Target]["g"] {
+			groups.Add(1)
 			var rest []string
 			for _, x := range r.topics[Target]["A.orders"][p.Offset:] {
 				rest = append(rest, string(x.Value))

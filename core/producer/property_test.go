@@ -10,6 +10,7 @@ import (
 
 	"highwater/core/errcode"
 	"highwater/core/record"
+	"highwater/internal/tally"
 )
 
 // random is a rig whose broker answers at random: errors, losses, disconnections.
@@ -75,6 +76,7 @@ func (r *random) numbers(t *rapid.T) {
 }
 
 func TestEverySendEndsOnceWhateverHappens(t *testing.T) {
+	sends := tally.AtLeast(t, 100, "sends")
 	rapid.Check(t, func(rt *rapid.T) {
 		settings := []string{"delivery.timeout.ms=3000", "request.timeout.ms=1000",
 			"batch.size=120", "linger.ms=5"}
@@ -89,6 +91,7 @@ func TestEverySendEndsOnceWhateverHappens(t *testing.T) {
 			r.do(rt)
 		}
 		r.heal()
+		sends.Add(r.sent)
 		require.Len(rt, r.outcomes, r.sent)
 		require.Zero(rt, r.c.BufferUsed)
 		require.Empty(rt, r.c.Batches)

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/record"
+	"highwater/internal/tally"
 )
 
 // txnErrors are answers that coordinators and leaders may give.
@@ -113,6 +114,7 @@ func (r *stumbling) recover(t *rapid.T) {
 // TestTheApplicationFindsItsWay: whatever goes wrong, it gets to READY or FATAL_ERROR by legal
 // steps, and every send and call has one outcome.
 func TestTheApplicationFindsItsWay(t *testing.T) {
+	ready := tally.AtLeast(t, 30, "producers that recovered")
 	rapid.Check(t, func(rt *rapid.T) {
 		r := &stumbling{written: map[number]SendID{}, txnRig: newTxnRig(t,
 			int16(rapid.IntRange(1, 2).Draw(rt, "version")), "delivery.timeout.ms=3000",
@@ -132,7 +134,7 @@ func TestTheApplicationFindsItsWay(t *testing.T) {
 			seen[o.Call] = true
 		}
 		require.Len(rt, seen, int(r.c.Txn.NextCall))
-		if r.c.Txn.State == Ready {
+		if ready.If(r.c.Txn.State == Ready) {
 			require.Empty(rt, r.c.Batches)
 			require.Zero(rt, r.c.BufferUsed)
 			require.Len(rt, r.outcomes, int(r.c.NextSend-1))

@@ -180,6 +180,7 @@ func TestSnappyFraming(t *testing.T) {
 	}
 	for name, blob := range map[string][]byte{
 		"one raw block":    s2.EncodeSnappyBest(nil, raw),
+		"trailing bytes":   append(framed(raw), 0, 0),
 		"one stream":       framed(raw),
 		"repeated headers": framed(raw[:10], raw[10:20], raw[20:]),
 	} {
@@ -306,4 +307,19 @@ func TestControlRecords(t *testing.T) {
 	c, err = record.ParseControl(record.Empty(marker.Header))
 	require.NoError(t, err)
 	require.Equal(t, record.ControlNone, c.Type)
+}
+
+func TestLZ4NeedsTheContentChecksumThatItAnnounces(t *testing.T) {
+	raw := bodyOf([]record.Record{{Timestamp: t0, Value: []byte("v")}})
+	frame := binary.LittleEndian.AppendUint32([]byte("\x04\x22\x4d\x18\x64\x40\xa7"),
+		uint32(len(raw))|1<<31)
+	frame = append(append(frame, raw...), 0, 0, 0, 0)
+	read := func(blob []byte) error {
+		b, err := record.Parse(withBlob(record.LZ4, 1, blob))
+		require.NoError(t, err)
+		_, err = b.Records()
+		return err
+	}
+	require.ErrorContains(t, read(frame), "content checksum")
+	require.NoError(t, read(append(frame, 1, 2, 3, 4)))
 }

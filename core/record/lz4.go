@@ -61,6 +61,10 @@ func (s *Scratch) unlz4(blob []byte) *Error {
 		word := binary.LittleEndian.Uint32(blob[at:])
 		n := int(word &^ lz4Stored)
 		if at += 4; n == 0 {
+			// Kafka reads the content checksum, but does not verify it.
+			if flags&lz4FlagContentChecksum != 0 && len(blob)-at < 4 {
+				return broken(at, "the lz4 content checksum is missing")
+			}
 			return nil
 		}
 		if n > most {

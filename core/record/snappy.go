@@ -50,7 +50,7 @@ func (s *Scratch) unsnappy(blob []byte) *Error {
 			continue
 		}
 		if len(blob)-at < 4 {
-			return broken(at, "the length of a snappy block is cut")
+			return nil // SnappyInputStream.hasNextChunk takes a partial length for the end
 		}
 		n := int32(binary.BigEndian.Uint32(blob[at:]))
 		if at += 4; n < 0 || int(n) > len(blob)-at {

@@ -48,6 +48,7 @@ func (s *step) alter(c *world.Command) error {
 	}
 	t.Settings, t.Config = slices.Concat(t.Settings, given), cfg.Frozen()
 	s.configured(about, c.Settings)
+	s.warnTopic(given)
 	ctl := s.w.EditController(s.at)
 	ctl.SetTopic(topic, t)
 	ctl.WatchUnclean(s.w.Now)
@@ -149,6 +150,7 @@ func (s *step) configure(c *world.Command) error {
 	ctl := s.w.EditController(s.at)
 	ctl.Image = m
 	s.configured(e, c.Settings)
+	s.warnBroker(m.ConfigOf(c.Node, home.Config), c.Settings)
 	ctl.WatchUnclean(s.w.Now)
 	s.atOnce(s.at)
 	return nil

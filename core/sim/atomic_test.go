@@ -12,6 +12,7 @@ import (
 	"highwater/core/producer"
 	"highwater/core/sim"
 	"highwater/core/world"
+	"highwater/internal/tally"
 )
 
 // transfers are transactions that write the same number to two topics, on a cluster with faults.
@@ -94,6 +95,8 @@ func (c *transfers) read(topic string) []string {
 // is committed is there in both topics, what it aborted is in neither, and what it does not know of
 // is in both or in neither; and in the end no transaction is left open.
 func TestTransactionsAreAtomic(t *testing.T) {
+	aborts := tally.AtLeast(t, 20, "aborted transactions")
+	commits := tally.AtLeast(t, 70, "committed transactions")
 	rapid.Check(t, func(t *rapid.T) {
 		c := newTransfers(t)
 		draw := func(name string, most int) int { return rapid.IntRange(0, most).Draw(t, name) }
@@ -102,6 +105,8 @@ func TestTransactionsAreAtomic(t *testing.T) {
 		}
 		c.mend(t)
 		c.play(t, "wait 40s") // longer than transaction.timeout.ms
+		commits.Add(len(c.committed))
+		aborts.Add(len(c.aborted))
 		inT, inU := c.read("t"), c.read("u")
 		for _, id := range c.committed {
 			require.Contains(t, inT, id, c.story())

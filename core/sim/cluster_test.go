@@ -18,6 +18,7 @@ import (
 	"highwater/core/sim"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/tally"
 )
 
 // cluster is a network with more brokers, whose steps are looked at one by one.
@@ -234,6 +235,8 @@ func (c *cluster) kept(t require.TestingT) {
 // invariant is broken, everything that was acknowledged is there in the end, and the replicas are
 // equal.
 func TestReplicationKeepsWhatItHasAcknowledged(t *testing.T) {
+	failovers := tally.AtLeast(t, 10, "histories with a failover")
+	records := tally.AtLeast(t, 300, "records compared")
 	rapid.Check(t, func(t *rapid.T) {
 		c := newCluster(t, rapid.IntRange(3, 4).Draw(t, "brokers"), "")
 		draw := func(name string, most int) int { return rapid.IntRange(0, most).Draw(t, name) }
@@ -242,6 +245,8 @@ func TestReplicationKeepsWhatItHasAcknowledged(t *testing.T) {
 		}
 		c.heal(t)
 		c.whole(t)
+		failovers.If(c.run.W.Partition(0, 0).LeaderEpoch > 0)
+		records.Add(len(c.written(t)))
 		c.kept(t)
 	})
 }
@@ -249,6 +254,8 @@ func TestReplicationKeepsWhatItHasAcknowledged(t *testing.T) {
 // TestUncleanElectionsEndEqual: where any replica may lead, records may be lost, and yet no other
 // invariant is broken and the replicas are equal in the end.
 func TestUncleanElectionsEndEqual(t *testing.T) {
+	failovers := tally.AtLeast(t, 10, "histories with a failover")
+	records := tally.AtLeast(t, 300, "records compared")
 	rapid.Check(t, func(t *rapid.T) {
 		c := newCluster(t, 3, " unclean.leader.election.enable=true")
 		draw := func(name string, most int) int { return rapid.IntRange(0, most).Draw(t, name) }
@@ -257,6 +264,8 @@ func TestUncleanElectionsEndEqual(t *testing.T) {
 		}
 		c.heal(t)
 		c.whole(t)
+		failovers.If(c.run.W.Partition(0, 0).LeaderEpoch > 0)
+		records.Add(len(c.written(t)))
 	})
 }
 
@@ -280,6 +289,7 @@ func (c *cluster) walk(t require.TestingT, draw drawing, steps int) {
 // TestAnyOrderKeepsWhatIsAcknowledged: messages and nodes may take their time, and nothing is lost,
 // written twice or moved.
 func TestAnyOrderKeepsWhatIsAcknowledged(t *testing.T) {
+	records := tally.AtLeast(t, 300, "records compared")
 	rapid.Check(t, func(t *rapid.T) {
 		c := newCluster(t, 3, "")
 		draw := func(name string, most int) int { return rapid.IntRange(0, most).Draw(t, name) }
@@ -291,6 +301,7 @@ func TestAnyOrderKeepsWhatIsAcknowledged(t *testing.T) {
 		c.send(t, 1)
 		c.play(t, "wait 1s")
 		c.whole(t)
+		records.Add(len(c.written(t)))
 		c.kept(t)
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"highwater/core/check"
 	"highwater/core/producer"
 	"highwater/core/sim"
+	"highwater/internal/tally"
 )
 
 // newCoordinated is a compacted partition whose replicas agree on what may go, on four brokers. Its
@@ -84,6 +85,7 @@ func (c *cluster) evidently(t require.TestingT, draw drawing) {
 // TestWhatIsDeletedStaysDeletedEverywhere: whatever happens to brokers, links, messages and
 // replicas, readers get the same table from each replica that is in sync. Kafka does not keep this.
 func TestWhatIsDeletedStaysDeletedEverywhere(t *testing.T) {
+	cleaned := tally.AtLeast(t, 40, "histories in which MTRO advanced")
 	rapid.Check(t, func(t *rapid.T) {
 		c := newCoordinated(t, rapid.SampledFrom([]string{"coordinated", "proposed"}).
 			Draw(t, "compaction"))
@@ -94,6 +96,7 @@ func TestWhatIsDeletedStaysDeletedEverywhere(t *testing.T) {
 		c.mend(t)
 		c.play(t, "produce p t records=(k0=last)")
 		c.play(t, "wait 1m")
+		cleaned.If(c.run.W.LeaderReplica(0, 0).Coordinator.MTRO > 0)
 		require.Empty(t, check.All(c.run.W), c.story())
 	})
 }

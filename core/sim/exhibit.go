@@ -61,8 +61,11 @@ func (s *step) setFollower(id api.NodeID, tp api.TP, how string) {
 		s.setMembership(tp, id, false, why.OutOfISRByCommand)
 	case "in":
 		s.catchUp(id, tp)
-		s.setMembership(tp, id, true, why.IntoISRByCommand)
-		s.book(id, tp)
+		// A follower that has yet to compare epochs with the leader joins by itself afterwards.
+		if f = s.w.Broker(id).Replica(tp.Topic, tp.Partition); f != nil && !f.Truncating {
+			s.setMembership(tp, id, true, why.IntoISRByCommand)
+			s.book(id, tp)
+		}
 		s.broker(id, func(b *broker.Broker, e *effect.Effects) { b.Fetch(s.w.Now, e) })
 	default:
 		e := event.Event{Kind: event.Faulted, Node: id, Topic: tp.Topic, Part: tp.Partition}

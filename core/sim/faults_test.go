@@ -16,6 +16,7 @@ import (
 	"highwater/core/line"
 	"highwater/core/sim"
 	"highwater/core/world"
+	"highwater/internal/tally"
 )
 
 // network is a world with one producer and one partition of three replicas, driven by lines.
@@ -132,6 +133,7 @@ func (n *network) story() string { return "\n" + strings.Join(n.lines, "\n") }
 // the broker, no other leader, no delivery timeout) every record is in the log once, in the order
 // of the sends, whatever the network and the replicas do.
 func TestIdempotenceKeepsEachOnceInOrder(t *testing.T) {
+	records := tally.AtLeast(t, 400, "records compared")
 	rapid.Check(t, func(t *rapid.T) {
 		n := newNetwork(t, fmt.Sprintf("max.in.flight.requests.per.connection=%d",
 			rapid.IntRange(1, 5).Draw(t, "flight")))
@@ -141,6 +143,7 @@ func TestIdempotenceKeepsEachOnceInOrder(t *testing.T) {
 		}
 		n.heal(t)
 		got := n.written(t)
+		records.Add(len(got))
 		for i, number := range got {
 			require.Equal(t, i, number, "%v%s", got, n.story())
 		}

@@ -13,6 +13,7 @@ import (
 	wire "highwater/core/network"
 	"highwater/core/sim"
 	"highwater/core/world"
+	"highwater/internal/tally"
 )
 
 func keyOf(w *world.World) key.Sum {
@@ -107,8 +108,9 @@ func TestWhatHasPassedLeavesNoTrace(t *testing.T) {
 // TestWhatAKeyKeepsIsStillTrue: after every step of a run and of a random walk, what nodes and
 // messages have kept of themselves gives the key that reading all of them anew gives.
 func TestWhatAKeyKeepsIsStillTrue(t *testing.T) {
+	played := tally.AtLeast(t, 300, "lines played after the set-up")
 	lines := []string{"cluster brokers=3 latency=1ms broker.session.timeout.ms=100",
-		"topic t replicas=3 segment.bytes=100", "producer p linger.ms=0",
+		"topic t replicas=3 internal.segment.bytes=100", "producer p linger.ms=0",
 		"send p t count=3 value=a%d", "wait 3s", "alter t retention.ms=1", "isr b3 out",
 		"isr b3 in",
 		"cut b2 ctl", "send p t value=b", "wait 2s", "heal b2 ctl",
@@ -135,12 +137,16 @@ func TestWhatAKeyKeepsIsStillTrue(t *testing.T) {
 			forget(reflect.ValueOf(anew).Elem(), map[uintptr]bool{})
 			require.Equal(t, keyOf(anew), kept, after)
 		}
-		for _, text := range lines[:rapid.IntRange(4, len(lines)).Draw(t, "lines")] {
+		for i, text := range lines[:rapid.IntRange(4, len(lines)).Draw(t, "lines")] {
 			if rapid.Bool().Draw(t, "shared") {
 				r = r.Clone() // the former one goes on sharing its nodes
 			}
-			if err := give(r, text); err != nil {
-				continue // a schedule may have made it impossible
+			step, err := begin(r, text)
+			if i < 4 {
+				require.NoError(t, err, text)
+				require.Empty(t, step.Words, text)
+			} else if !played.If(err == nil) {
+				continue // an earlier fault has made it impossible
 			}
 			for more := true; more; _, more = sim.Next(r) {
 				same(text)

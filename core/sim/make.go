@@ -14,6 +14,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/line"
+	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/producer"
 	"highwater/core/tier"
@@ -52,6 +53,7 @@ func (s *step) makeCluster(c *world.Command) error {
 	}
 	shared := k.Frozen()
 	ctl := controller.New(api.Controller(len(s.w.Clusters)), shared)
+	ctl.StartRebalancing(s.w.Now)
 	var store *tier.Store
 	if shared.Log.TieredStorage {
 		store = tier.New()
@@ -77,6 +79,7 @@ func (s *step) makeCluster(c *world.Command) error {
 	e := plain(event.ClusterMade, s.speaker())
 	e.A = c.Count
 	s.emit(e)
+	s.warnBroker(shared, c.Settings)
 	return nil
 }
 
@@ -101,6 +104,10 @@ func brokerSetting(k *metadata.Config, x metadata.Setting) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &low):
+		if n, bad := strconv.ParseInt(x.Value, 10, 64); bad == nil && n > low.Most {
+			return &line.Error{Key: line.ErrSetting, Got: err.Error(), Form: line.FormNumber,
+				Low: low.Least, High: low.Most}
+		}
 		return &line.Error{Key: line.ErrSetting, Got: "Invalid value " + x.Value +
 			" for configuration " + x.Key, Form: line.FormLeast, Low: low.Least}
 	case errors.As(err, &unknown):
@@ -139,6 +146,7 @@ func (s *step) makeTopic(c *world.Command) error {
 	}
 	s.createTopic(cluster.Image().Place(c.Topic), metadata.Topic{Name: c.Topic,
 		Config: cfg.Frozen(), Settings: c.Settings}, c.Factor, replicas)
+	s.warnTopic(c.Settings)
 	return nil
 }
 
@@ -216,6 +224,7 @@ func (s *step) makeProducer(c *world.Command) error {
 	s.w.Producers = append(s.w.Producers, &world.Producer{ID: s.w.NextClient, Cluster: s.at,
 		Client: producer.New(c.Who, cfg, s.w.Rand.Next())})
 	s.emit(plain(event.ClientMade, s.w.NextClient))
+	s.warnIgnored(c.Settings)
 	s.w.NextClient++
 	return nil
 }
@@ -224,7 +233,14 @@ func clientConfig(settings []metadata.Setting) (producer.Config, error) {
 	cfg := producer.DefaultConfig()
 	for _, x := range settings {
 		var err error
-		if cfg, err = cfg.With(x.Key, x.Value); err != nil {
+		switch {
+		case x.Key == "client.id": // only a label; the producer's name serves as one
+		case slices.Contains(compressionLevels, x.Key): // same ranges as on a topic
+			_, err = log.DefaultConfig().With(x.Key, x.Value)
+		default:
+			cfg, err = cfg.With(x.Key, x.Value)
+		}
+		if err != nil {
 			return cfg, err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/check"
+	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/core/mirror"
 	"highwater/core/sim"
@@ -40,8 +41,15 @@ func (w *weather) say(text string) {
 		return
 	}
 	w.lines = append(w.lines, text)
+	transitions, story := 0, w.story()
 	for more := true; more; made, more = sim.Next(w.run) {
-		require.Empty(w.t, made.Broken, w.story())
+		require.Empty(w.t, made.Broken, story)
+		for _, e := range made.Events {
+			if e.Kind == event.MirrorState {
+				transitions++
+			}
+		}
+		require.Less(w.t, transitions, 500, "livelock%s", story)
 	}
 }
 

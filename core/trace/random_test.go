@@ -9,12 +9,14 @@ import (
 
 	"highwater/core/check"
 	"highwater/core/line"
+	"highwater/internal/tally"
 )
 
 // TestRandomHistoriesKeepEveryInvariant draws lines that a curious reader might type, in any order,
 // and looks that nothing breaks, that refused lines change nothing, and that the journal alone
 // brings back the same history.
 func TestRandomHistoriesKeepEveryInvariant(t *testing.T) {
+	accepted := tally.AtLeast(t, 200, "lines accepted")
 	rapid.Check(t, func(t *rapid.T) {
 		p := NewPlayer(Empty(Journal{}), 0)
 		brokers := rapid.IntRange(1, 3).Draw(t, "brokers")
@@ -32,10 +34,11 @@ func TestRandomHistoriesKeepEveryInvariant(t *testing.T) {
 		} {
 			require.NoError(t, p.Do(l, StepsMax))
 		}
+		require.Len(t, p.World().Topics(), 2)
 		for n := range rapid.IntRange(1, 14).Draw(t, "lines") {
 			text := drawLine(t, n, brokers)
 			before, steps := p.World().Hash(), p.Len()
-			if err := p.Do(text, StepsMax); err != nil {
+			if err := p.Do(text, StepsMax); !accepted.If(err == nil) {
 				require.Equal(t, before, p.World().Hash(), text)
 				require.Equal(t, steps, p.Len(), text)
 				var wrong *line.Error

@@ -8,6 +8,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/errcode"
+	"highwater/internal/tally"
 )
 
 // chance is a coordinator to which anything may happen: requests with right and wrong identities,
@@ -153,6 +154,7 @@ func (c *chance) settle(t *rapid.T) {
 }
 
 func TestWhatWasAnsweredIsInTheLog(t *testing.T) {
+	ids := tally.AtLeast(t, 40, "transactional ids")
 	rapid.Check(t, func(rt *rapid.T) {
 		c := &chance{desk: newDesk(t, "p"), given: map[string]api.PIDEpoch{}}
 		c.holdLog, c.holdMarkers = true, true
@@ -160,6 +162,7 @@ func TestWhatWasAnsweredIsInTheLog(t *testing.T) {
 			c.step(rt)
 		}
 		c.settle(rt)
+		ids.Add(len(c.c.Shards[0].Txns))
 		for i := range c.c.Shards[0].Txns {
 			m := &c.c.Shards[0].Txns[i]
 			require.Equal(rt, NoState, m.Pending, m.ID)

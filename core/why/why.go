@@ -22,6 +22,7 @@ const (
 	mirrorBase      Why = 1000
 	syncBase        Why = 1100
 	tierBase        Why = 1200
+	configBase      Why = 1300
 )
 
 type block struct {
@@ -43,6 +44,7 @@ func blocks() []block {
 		{mirrorBase, mirrorKeys[:]},
 		{syncBase, syncKeys[:]},
 		{tierBase, tierKeys[:]},
+		{configBase, configKeys[:]},
 	}
 }
 

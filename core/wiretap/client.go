@@ -176,6 +176,7 @@ func (p *player) done([]string) error {
 	want := p.here().text
 	if class, _, ok := strings.Cut(want, ": "); ok {
 		want = class
+		p.report.Masked++
 	}
 	p.compare(want, got)
 	return nil

@@ -135,6 +135,8 @@ func (p *player) identity(x *identity) string {
 	if !p.client.moved {
 		p.first(a[1], &x.request)
 		conn = p.names.of("conn", x.conn)
+	} else {
+		p.report.Masked++ // the connection is taken from the recording
 	}
 	return fmt.Sprintf("wire  ←%s %s InitProducerId %s epoch=%d NONE", x.to, conn,
 		p.names.of("pid=", x.id), x.epoch)

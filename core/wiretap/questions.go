@@ -209,6 +209,7 @@ func (p *player) dump([]string) error {
 			b.LastSequence(), id, b.ProducerEpoch, a[7], p.size(&b, a[8]), b.Codec(), a[10],
 			b.CheckCRC() == nil))
 	}
+	p.report.Masked += len(got)
 	return p.block("dump ", got)
 }
 

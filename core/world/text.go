@@ -219,6 +219,8 @@ func (w *World) clusterDetail(e event.Event) string {
 	case event.MirrorAsked:
 		_, is := States(e)
 		return is
+	case event.ConfigWarning:
+		return e.Group
 	case event.MirrorConnected:
 		return fmt.Sprintf("%s to cluster %d", e.Group, e.To)
 	case event.MirrorEnds:

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"highwater/internal/tally"
 )
 
 // run lets a session move until it rests, as a shell does.
@@ -249,6 +251,7 @@ func TestWrongLines(t *testing.T) {
 
 // TestNoLineBreaksASession: whatever is said in whatever order, there is a frame and a status.
 func TestNoLineBreaksASession(t *testing.T) {
+	accepted := tally.AtLeast(t, 200, "lines accepted")
 	s := open(t, Options{})
 	lines := []string{"step", "back", "next", "prev", "begin", "end", "play", "pause", "toggle",
 		"seek 3", "seek beat=4.5", "seek beat=1e9", "seek beat=-3", "speed 8", "speed 1/4",
@@ -264,7 +267,7 @@ func TestNoLineBreaksASession(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		for range rapid.IntRange(1, 12).Draw(rt, "n") {
 			line := rapid.SampledFrom(lines).Draw(rt, "line")
-			_ = s.Do(line)
+			accepted.If(s.Do(line) == nil)
 			s.Tick(time.Duration(rapid.IntRange(0, 100).Draw(rt, "ms")) * time.Millisecond)
 			st := s.Status()
 			require.NotEmpty(rt, st.Caption)

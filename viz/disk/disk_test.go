@@ -13,6 +13,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/why"
+	"highwater/internal/tally"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/ui"
@@ -36,6 +37,7 @@ func lessons(t testing.TB, names ...string) []*viewtest.Tape {
 // TestNothingIsHalfWritten: at no moment, between steps or in them, has a file a size that it never
 // had on disk, and no two files of a directory have one name.
 func TestNothingIsHalfWritten(t *testing.T) {
+	growing := tally.AtLeast(t, 1, "growing segments")
 	for _, p := range lessons(t, "segments", "retention", "compaction") {
 		rapid.Check(t, func(rt *rapid.T) {
 			beat := float32(rapid.Float64Range(0, float64(p.Plan.Total)).Draw(rt, "beat"))
@@ -47,6 +49,7 @@ func TestNothingIsHalfWritten(t *testing.T) {
 				if f.seg == nil || f.size == 0 || f.size == int64(f.seg.Size) {
 					continue
 				}
+				growing.Add(1)
 				i := view.BatchAt(f.seg, s.upTo)
 				if f.fresh {
 					for i = 0; int64(f.seg.Positions[i]) < f.size; i++ {

@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -14,7 +15,7 @@ import (
 // salience orders the kinds of events by how much a step is about them: of a step with many events
 // the first two kinds of this list are told.
 var salience = [...]event.Kind{
-	event.ConfigRefused, event.MetadataRefused,
+	event.ConfigWarning, event.ConfigRefused, event.MetadataRefused,
 	event.RemoteUnread, event.RemoteFailed, event.RemoteRead,
 	event.StoreDown, event.StoreUp,
 	event.Refused, event.Duplicate, event.ClientFailed, event.Lost,
@@ -94,6 +95,9 @@ func ofAnswer(e event.Event) bool {
 // tellKind tells n events of a kind, of which the first is at index i.
 func tellKind(t *i18n.Texts, lang i18n.Lang, w *world.World, st event.Step, i, n int) string {
 	e := st.Events[i]
+	if e.Kind == event.ConfigWarning {
+		return tellWarnings(t, lang, st.Events[i:])
+	}
 	last, sum := e, int64(0)
 	for _, o := range st.Events[i:] {
 		if o.Kind == e.Kind {
@@ -113,6 +117,21 @@ func tellKind(t *i18n.Texts, lang i18n.Lang, w *world.World, st event.Step, i, n
 	}
 	args := append(Args(w, e), "n", n, "last", last.To, "sum", sum)
 	return t.Say(lang, key, args...)
+}
+
+// tellWarnings names every setting that a step warns about, each with its reason.
+func tellWarnings(t *i18n.Texts, lang i18n.Lang, events []event.Event) string {
+	var out []string
+	for _, e := range events {
+		if e.Kind != event.ConfigWarning {
+			continue
+		}
+		out = append(out, t.Say(lang, "event.config-warning", "group", e.Group))
+		if e.Why != why.None {
+			out = append(out, t.Say(lang, "why."+e.Why.Key()))
+		}
+	}
+	return strings.Join(out, " ")
 }
 
 // Args are the placeholders that a text about an event may use: its numbers by their letters, and

@@ -1,0 +1,50 @@
+package controller
+
+import (
+	"highwater/core/api"
+	"highwater/core/effect"
+)
+
+// StartRebalancing starts the periodic leader imbalance check if auto.leader.rebalance.enable is
+// set (QuorumController's electPreferred task).
+func (c *Controller) StartRebalancing(now api.Time) {
+	if c.Config.AutoLeaderRebalance {
+		c.RebalanceAt = now.Add(c.rebalanceInterval())
+	}
+}
+
+func (c *Controller) rebalanceInterval() api.Span {
+	return api.Span(c.Config.ImbalanceCheckSeconds) * api.Second
+}
+
+// scheduleRebalance skips the checks that had nothing to do, and notes whether the next one has.
+func (c *Controller) scheduleRebalance(now api.Time) {
+	if !c.Config.AutoLeaderRebalance {
+		return
+	}
+	if every := api.Time(c.rebalanceInterval()); !c.Imbalanced && c.RebalanceAt <= now {
+		c.RebalanceAt += ((now-c.RebalanceAt)/every + 1) * every
+	}
+	c.Imbalanced = len(c.imbalanced()) > 0
+}
+
+// imbalanced lists the partitions whose preferred replica could be the leader but is not.
+func (c *Controller) imbalanced() (partitions []api.TP) {
+	for t := range c.Image.Topics {
+		for i := range c.Image.Topics[t].Parts {
+			p := &c.Image.Topics[t].Parts[i]
+			if id := p.Replicas[0]; id != p.Leader && p.InISR(id) && c.Image.Broker(id).Active() {
+				partitions = append(partitions, api.TP{Topic: int32(t), Partition: int32(i)})
+			}
+		}
+	}
+	return partitions
+}
+
+// rebalance is ReplicationControlManager.maybeBalancePartitionLeaders.
+func (c *Controller) rebalance(e *effect.Effects) {
+	for _, tp := range c.imbalanced() {
+		c.change(tp, change{isr: c.Image.Partition(tp).ISR, election: Preferred}, e)
+	}
+	c.Imbalanced = false
+}

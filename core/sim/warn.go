@@ -1,0 +1,89 @@
+package sim
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/core/event"
+	"highwater/core/log"
+	"highwater/core/metadata"
+	"highwater/core/why"
+)
+
+// warningTexts are for traces. The page has its own translations.
+var warningTexts = map[why.Why]string{
+	why.ConfigBrokerOnly: "Kafka would reject it on a topic: it is a broker setting.",
+	why.ConfigIgnored:    "Kafka accepts it, but it has no effect in Highwater.",
+	why.ConfigAboveInt:   "Kafka would reject it: the maximum is 2147483647.",
+	why.ConfigFetchWait: "Kafka would reject it: it exceeds replica.socket.timeout.ms or " +
+		"replica.lag.time.max.ms.",
+	why.ConfigSmallBuffer: "Kafka would reject it: each cleaner thread needs 1 MiB.",
+	why.ConfigTooNew:      "Kafka would reject it: this feature needs version 4.0.",
+}
+
+var (
+	compressionLevels = []string{"compression.gzip.level", "compression.lz4.level",
+		"compression.zstd.level"}
+	brokerOnly = []string{"producer.id.expiration.ms", "transaction.max.timeout.ms",
+		"transaction.partition.verification.enable"}
+	// intSettings have type INT in Kafka 4.2 and a wider range here.
+	intSettings = []string{"producer.id.expiration.check.interval.ms", "replica.fetch.wait.max.ms",
+		"replica.fetch.backoff.ms", "replica.socket.timeout.ms", "broker.heartbeat.interval.ms",
+		"broker.session.timeout.ms", "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+		"transactional.id.expiration.ms", "producer.id.expiration.ms", "transaction.max.timeout.ms",
+		"transaction.remove.expired.transaction.cleanup.interval.ms", "remote.fetch.max.wait.ms"}
+)
+
+// warn tells the user that an accepted setting behaves differently in Kafka.
+func (s *step) warn(key string, reason why.Why) {
+	s.emit(event.Event{Kind: event.ConfigWarning, Topic: -1, Group: key, Why: reason})
+	s.words = strings.TrimSpace(s.words + " Warning about " + key + ". " + warningTexts[reason])
+}
+
+// warnIgnored warns about valid settings that the simulator does not model.
+func (s *step) warnIgnored(settings []metadata.Setting) {
+	for _, x := range metadata.InForce(settings) {
+		if slices.Contains(compressionLevels, x.Key) ||
+			strings.HasSuffix(x.Key, ".replication.throttled.replicas") {
+			s.warn(x.Key, why.ConfigIgnored)
+		}
+	}
+}
+
+func (s *step) warnTopic(settings []metadata.Setting) {
+	s.warnIgnored(settings)
+	for _, x := range metadata.InForce(settings) {
+		if slices.Contains(brokerOnly, x.Key) {
+			s.warn(x.Key, why.ConfigBrokerOnly)
+		}
+	}
+}
+
+// warnBroker applies KafkaConfig's validation to the configuration that settings have led to.
+func (s *step) warnBroker(c *metadata.Config, settings []metadata.Setting) {
+	s.warnIgnored(settings)
+	for _, x := range metadata.InForce(settings) {
+		n, err := strconv.ParseInt(x.Value, 10, 64)
+		feature := x.Key == "transaction.version" || x.Key == "eligible.leader.replicas.version"
+		switch {
+		case err != nil: // not a numeric setting
+		case n > math.MaxInt32 && slices.Contains(intSettings, x.Key):
+			s.warn(x.Key, why.ConfigAboveInt)
+		case n > 0 && feature && c.Log.Rules.Version == log.V39:
+			s.warn(x.Key, why.ConfigTooNew)
+		}
+	}
+	given := func(prefix string) bool {
+		return slices.ContainsFunc(settings, func(x metadata.Setting) bool {
+			return strings.HasPrefix(x.Key, prefix)
+		})
+	}
+	if given("replica.") && c.FetchWaitMS > min(c.SocketTimeoutMS, c.ReplicaLagMS) {
+		s.warn("replica.fetch.wait.max.ms", why.ConfigFetchWait)
+	}
+	if given("log.cleaner.") && c.DedupeBuffer/c.CleanerThreads < 1<<20 {
+		s.warn("log.cleaner.dedupe.buffer.size", why.ConfigSmallBuffer)
+	}
+}

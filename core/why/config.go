@@ -1,0 +1,26 @@
+package why
+
+// Reasons to warn about a setting that was accepted.
+const (
+	// ConfigBrokerOnly is a broker setting given to a topic.
+	ConfigBrokerOnly Why = configBase + iota
+	// ConfigIgnored is a valid setting that the simulator does not model.
+	ConfigIgnored
+	// ConfigAboveInt is a value that does not fit Kafka's type INT.
+	ConfigAboveInt
+	// ConfigFetchWait is a fetch wait above the socket timeout or the maximum lag.
+	ConfigFetchWait
+	// ConfigSmallBuffer is a deduplication buffer below 1 MiB per cleaner thread.
+	ConfigSmallBuffer
+	// ConfigTooNew is a feature level that the cluster's version lacks.
+	ConfigTooNew
+)
+
+var configKeys = [...]string{
+	"config-broker-only",
+	"config-ignored",
+	"config-above-int",
+	"config-fetch-wait",
+	"config-small-buffer",
+	"config-too-new",
+}
