@@ -42,6 +42,7 @@ type Action struct {
 	First, Last    int64  // offsets
 	Records        int64  // that a consumer received
 	Detail         string // an error code, a transaction state or a consumer group
+	Pending        bool   // written, but the producer is still waiting for the response
 }
 
 // Group is the consumer group whose position the action changes, if any.
@@ -55,11 +56,16 @@ func (a *Action) Group() string {
 // NewActions lists what the clients of a run do, in order.
 func NewActions(src Source) []Action {
 	var out []Action
+	waiting := map[api.NodeID]bool{}
 	for n := 1; n <= src.Len(); n++ {
 		st := src.Step(n)
 		for i := range st.Events {
 			a, ok := actionOf(&st.Events[i])
-			a.Step, a.Event = n, i
+			a.Step, a.Event, a.Pending = n, i, a.Kind == Wrote && waiting[a.Client] &&
+				st.Cause.Kind == event.CauseMessage
+			if a.Kind == Sending || a.Kind == Acknowledged {
+				waiting[a.Client] = a.Kind == Sending
+			}
 			if ok && (len(out) == 0 || !out[len(out)-1].absorbs(&a)) {
 				out = append(out, a)
 			}
@@ -128,6 +134,9 @@ func (in *Input) status(a *Action) (string, Tone) {
 	case Sending:
 		return in.Say("clients.sending"), ToneFlight
 	case Wrote, Replicated:
+		if a.Pending {
+			return in.Say("clients.pending", "n", a.Last), ToneWait
+		}
 		if a.First == a.Last {
 			return in.Say("clients.wrote-one", "n", a.First), TonePlain
 		}

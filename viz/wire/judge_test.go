@@ -80,8 +80,8 @@ func TestJudgementOfAnyOrder(t *testing.T) {
 		}
 		v := compareOrder(sends(sent), reads(strings.Join(list, " ")))
 		word, _ := v.word(in)
-		require.Equal(rt, strings.HasPrefix(sent, strings.Join(list, " ")), word == "order preserved",
-			"%v: %s", list, word)
+		require.Equal(rt, strings.HasPrefix(sent, strings.Join(list, " ")),
+			word == "order preserved", "%v: %s", list, word)
 		seen := map[string]bool{}
 		twice := 0
 		for _, s := range list {
