@@ -136,17 +136,17 @@ func TestTheSceneInWords(t *testing.T) {
 	for _, tab := range s.Status().Tables {
 		titles[strings.SplitN(tab.Title, ",", 2)[0]] = tab
 	}
-	wire, ok := titles["On the wire"]
+	wire, ok := titles["Requests and responses in flight"]
 	require.True(t, ok, titles)
 	require.Len(t, wire.Rows, 3)
 	for _, r := range wire.Rows {
 		require.NoError(t, s.Do(r.Line))
 		require.Equal(t, "message", s.Status().Selected.Kind)
 	}
-	order, ok := titles["Order: as sent"]
+	order, ok := titles["Order sent and order read"]
 	require.True(t, ok)
-	assert.Equal(t, "as sent so far, not in the log yet: 3", order.Rows[1].Cells[2])
-	assert.Len(t, titles["What orders knows (PID 7 · next seq 4)"].Rows, 3)
+	assert.Equal(t, "in order so far, 3 pending", order.Rows[1].Cells[2])
+	assert.Len(t, titles["Batches of producer orders (PID 7 · next seq 4)"].Rows, 3)
 }
 
 // TestEachOfTwoVariantsHasItsSentence: what is true of one is not said of the other.
@@ -173,8 +173,8 @@ func TestBothVariantsAtOnce(t *testing.T) {
 		for i := range f.Ops {
 			text += f.Ops[i].Text + "\n"
 		}
-		assert.Contains(t, text, "#42 paid twice\n", size)
-		assert.Contains(t, text, "as sent\n", size)
+		assert.Contains(t, text, "duplicate: #42 paid\n", size)
+		assert.Contains(t, text, "order preserved\n", size)
 		assert.Contains(t, text, "Plain\n", size)
 		assert.Contains(t, text, "Idempotent\n", size)
 	}

@@ -297,7 +297,7 @@ func (s *scene) path(e *event.Event, b draw.Box, at places, row draw.Box, pair t
 	text string) {
 	w := fitting(text, b.W-40, s.in.Theme.Words(s.px).Bold().In(pair.Edge))
 	h := min(s.px+12, b.H-4)
-	chip := draw.B(b.X+8, b.Mid().Y-h/2, w.Width(text)+24, h)
+	chip := draw.B(b.X+8, b.Mid().Y-h/2, w.Width(text)+25, h)
 	line := draw.Edge(pair.Edge, 2.5).MayCross()
 	s.At(draw.Links, func() {
 		for i := range s.after.Remote {

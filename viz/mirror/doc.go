@@ -4,7 +4,7 @@
 //	            epoch 4    | epoch 5
 //	                 ┊ ▼ copies from 3              what is on its way; where a copy ended
 //	cluster B   [ a ][ b ][ c ]  ⚑ HW ⚑ LEO         pale: here, but nobody can read it yet
-//	            ▔▔▔▔▔▔▔▔▔▔  2b2                     how far the followers are
+//	            ▔▔▔▔▔▔▔▔▔▔  Broker 2                how far the followers are
 //
 //	__mirror_state: 1 LOG_ALIGNMENT 2 EPOCH_FENCING 3 MIRRORING      leader epochs ─●5─────●15─
 //

@@ -45,7 +45,9 @@ const cardGap = 8
 func LayClients(in *Input, area draw.Box, weakened []string,
 	filter func(*Action) bool) (*Clients, draw.Box) {
 	c := &Clients{in: in, px: theme.Tiny, tall: area.H >= 330}
-	if area.H >= 400 && area.W >= 900 {
+	if large(area) {
+		c.px = theme.Lead
+	} else if area.H >= 400 && area.W >= 900 {
 		c.px = theme.Body
 	}
 	for _, rule := range weakened {

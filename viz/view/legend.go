@@ -75,10 +75,13 @@ func (in *Input) ExplainKind(kind RecordKind) {
 
 // Sizes of the legend, in points.
 const (
-	legendRow   = 15
-	legendIcon  = 19
-	legendStage = 170 // a lower stage has no legend
+	legendLeading = 4
+	legendIcon    = 19
+	legendStage   = 170 // a lower stage has no legend
 )
+
+// large reports whether a stage is big enough to be read from across a room.
+func large(area draw.Box) bool { return area.W >= 1200 && area.H >= 570 }
 
 type legendEntry struct {
 	text   string
@@ -92,7 +95,11 @@ func WithLegend(k ui.Kit, in *Input, area draw.Box, screen func(draw.Box)) {
 		screen(area)
 		return
 	}
-	height := float32(legendRow)
+	px := float32(theme.Tiny)
+	if large(area) {
+		px = theme.Lead
+	}
+	height := px + legendLeading
 	if area.W < 620 && area.H >= 360 {
 		height *= 2
 	}
@@ -111,13 +118,14 @@ func WithLegend(k ui.Kit, in *Input, area draw.Box, screen func(draw.Box)) {
 			entries = append(entries, legendEntry{in.Say(symbolTexts[s]), s})
 		}
 	}
-	drawLegend(k, box, entries)
+	drawLegend(k, box, entries, px)
 }
 
 // drawLegend fills the rows of a box. Entries that do not fit are counted and shown on hover.
-func drawLegend(k ui.Kit, b draw.Box, entries []legendEntry) {
+func drawLegend(k ui.Kit, b draw.Box, entries []legendEntry, px float32) {
 	const counter = 24
-	mute := k.T.Words(theme.Tiny).In(k.T.Mute)
+	mute := k.T.Words(px).In(k.T.Mute)
+	row := px + legendLeading
 	x, y := b.X, b.Y
 	var rest []string
 	for _, e := range entries {
@@ -126,19 +134,19 @@ func drawLegend(k ui.Kit, b draw.Box, entries []legendEntry) {
 			w, icon = w.Bold().In(k.T.Ink), 0
 		}
 		width := icon + w.Width(e.text) + 1
-		if x+width > b.Right()-counter && y+legendRow < b.Bottom()-1 {
-			x, y = b.X, y+legendRow
+		if x+width > b.Right()-counter && y+row < b.Bottom()-1 {
+			x, y = b.X, y+row
 		}
 		if x+width > b.Right()-counter {
 			rest = append(rest, e.text)
 			continue
 		}
-		k.At(draw.Boxes, func() { e.symbol.draw(k, draw.B(x+1, y+1, 13, 13)) })
-		Whole(k, draw.B(x+icon, y, width-icon, legendRow), w, e.text)
+		k.At(draw.Boxes, func() { e.symbol.draw(k, draw.B(x+1, y+row/2-6.5, 13, 13)) })
+		Whole(k, draw.B(x+icon, y, width-icon, row), w, e.text)
 		x += width + 12
 	}
 	if len(rest) > 0 {
-		at, tip := draw.B(b.Right()-counter, y, counter, legendRow), strings.Join(rest, "\n")
+		at, tip := draw.B(b.Right()-counter, y, counter, row), strings.Join(rest, "\n")
 		Whole(k, at, mute.At(draw.End), fmt.Sprint("+", len(rest)))
 		k.Hit(draw.Hit{Box: draw.B(at.X, at.Bottom()-24, counter, 24), Tip: tip, Say: tip})
 	}

@@ -311,7 +311,20 @@ func (s *scene) row(r *placed) {
 		text = s.in.Say("net.failed-short")
 	}
 	words := shrink(s.T.Words(s.room.text).In(pair.Edge), text, bottom.W)
-	s.At(draw.Labels, func() { s.TextIn(bottom, text, words) })
+	view.Whole(s.Kit, bottom, words, text, s.briefBelief(&r.row))
+}
+
+// briefBelief is a row's state in a word, for a row that is too narrow for more.
+func (s *scene) briefBelief(r *row) string {
+	switch r.state {
+	case rowSent:
+		return s.in.Say("disk.coming")
+	case rowWaits:
+		return s.in.Say("legend.retry")
+	case rowQueued:
+		return s.in.Say("net.queue")
+	}
+	return ""
 }
 
 // tightWords writes one line: what it is, and where the client was told that it is.
