@@ -109,7 +109,8 @@ func TestCasesPlayHistories(t *testing.T) {
 	recorded := filepath.Join("..", "..", "tests", "testdata", "cluster", "A4-min-isr")
 	status, text := highwater("cases", recorded)
 	require.Equal(t, exitOK, status)
-	require.Equal(t, "A4-min-isr run1: 188 lines equal, 3 not compared\n1 passed, 0 failed\n", text)
+	require.Equal(t, "A4-min-isr run1: 166 lines equal, 16 equal after masking, 9 not compared\n"+
+		"1 passed, 0 failed\n", text)
 
 	dir := t.TempDir()
 	steps := filepath.Join(dir, "H", "run1", "steps.txt")
@@ -140,8 +141,8 @@ func TestCasesPlayClients(t *testing.T) {
 	recorded := filepath.Join("..", "..", "tests", "testdata", "client", "delivery-timeout")
 	status, text := highwater("cases", filepath.Join(recorded, "E1.txt"))
 	require.Equal(t, exitOK, status)
-	require.Equal(t, "delivery-timeout/E1: 26 lines equal, 1 not compared\n1 passed, 0 failed\n",
-		text)
+	require.Equal(t, "delivery-timeout/E1: 22 lines equal, 4 equal after masking, "+
+		"1 not compared\n1 passed, 0 failed\n", text)
 
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "disk.txt"), []byte(

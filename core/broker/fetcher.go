@@ -257,8 +257,10 @@ func (b *Broker) foundEnd(now api.Time, f *Fetcher, a *api.ListOffsetsResponse, 
 		}
 	}
 	if a.Code == errcode.None && r.follows(f.Leader) && a.Earliest {
+		asked, _ := r.Log.Epochs.Latest()
 		done := replica.LeaderBegins(r.log(), a.Offset, now.MS())
 		b.tellApplied(r, &done, why.BelowLeaderStart, e)
+		b.dropUnknownEpoch(now, r, asked.Epoch, e)
 	}
 	if a.Code != errcode.None {
 		r.DelayedTo = b.after(now, b.Config.FetchBackoffMS)

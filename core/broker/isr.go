@@ -210,3 +210,10 @@ func (b *Broker) ProposeISR(tp api.TP, id api.NodeID, end int64, in bool,
 	r.Proposed.Sent = true
 	return b.proposal(r)
 }
+
+// AllowISRJoin lets a follower that was removed by command join the ISR once it catches up.
+func (b *Broker) AllowISRJoin(tp api.TP, id api.NodeID) {
+	if r := b.own(tp); r != nil && r.book(id) != nil {
+		r.book(id).Barred = false
+	}
+}

@@ -5,6 +5,8 @@ import (
 	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/log"
+	"highwater/core/replica"
+	"highwater/core/why"
 )
 
 // Since Kafka 2.7 an answer to a fetch says where the two histories part. Before, a follower that
@@ -75,4 +77,16 @@ func failOnRebuildError(r *Replica, err error, e *effect.Effects) {
 	if err != nil {
 		r.Failed, e.Words = true, err.Error()
 	}
+}
+
+// dropUnknownEpoch truncates a follower that missed a mirror's log alignment. Its last epoch is
+// above any in the leader's log, so every fetch would be out of range.
+func (b *Broker) dropUnknownEpoch(now api.Time, r *Replica, epoch int32, e *effect.Effects) {
+	last, ok := r.Log.Epochs.Latest()
+	if !ok || last.Epoch != epoch || !b.Image.Topics[r.Topic].Copies() {
+		return
+	}
+	cut := r.log().TruncateTo(last.StartOffset, now.MS())
+	b.tellApplied(r, &replica.Applied{Cut: cut.Cut, Truncation: cut, StartBefore: r.Log.LogStart},
+		why.Diverged, e)
 }

@@ -201,6 +201,10 @@ func (r *report) leader(w *world.World, b *broker.Broker, rep *broker.Replica) {
 	if rep.Mirror != nil && rep.Log.HW == rep.Log.LogStart {
 		return // a copy that begins anew where its source does now has nothing to read below that
 	}
+	if m := rep.Mirror; m != nil && (!m.Known || m.State == mirror.LogAlignment ||
+		m.State == mirror.Failed && m.Previous == mirror.LogAlignment) {
+		return // the previous leader may have truncated its log already; this one will too
+	}
 	for _, id := range p.ISR {
 		other := w.Broker(id)
 		if other == nil || !other.Up || other.Life.Phase == broker.Starting {

@@ -31,7 +31,9 @@ func (l *Log) rebuildProducers(start, end, now int64, clean bool) error {
 	}
 	wasEmpty := s.empty() && s.MapEnd >= end
 	l.truncateAndReload(start, end, now)
-	if end > s.MapEnd && !wasEmpty {
+	// A mirror's producer reset empties the state too, but a truncation can undo it.
+	undoesReset := l.Config.Rules.Mirrors && !s.empty()
+	if end > s.MapEnd && (!wasEmpty || undoesReset) {
 		if err := l.replay(start, end, marks); err != nil {
 			return err
 		}

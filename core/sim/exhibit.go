@@ -7,6 +7,7 @@ import (
 	"highwater/core/broker"
 	"highwater/core/controller"
 	"highwater/core/effect"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/core/log"
@@ -60,11 +61,14 @@ func (s *step) setFollower(id api.NodeID, tp api.TP, how string) {
 	case "out":
 		s.setMembership(tp, id, false, why.OutOfISRByCommand)
 	case "in":
-		s.catchUp(id, tp)
+		outOfRange := s.catchUp(id, tp)
 		// A follower that has yet to compare epochs with the leader joins by itself afterwards.
-		if f = s.w.Broker(id).Replica(tp.Topic, tp.Partition); f != nil && !f.Truncating {
+		f = s.w.Broker(id).Replica(tp.Topic, tp.Partition)
+		if f != nil && !f.Truncating && !outOfRange {
 			s.setMembership(tp, id, true, why.IntoISRByCommand)
 			s.book(id, tp)
+		} else if leader := s.home().Partition(tp.Topic, tp.Partition).Leader; leader != 0 {
+			s.broker(leader, func(b *broker.Broker, _ *effect.Effects) { b.AllowISRJoin(tp, id) })
 		}
 		s.broker(id, func(b *broker.Broker, e *effect.Effects) { b.Fetch(s.w.Now, e) })
 	default:
@@ -95,22 +99,24 @@ func (s *step) setMembership(tp api.TP, id api.NodeID, in bool, reason why.Why) 
 }
 
 // catchUp lets a follower copy all that its leader has, without a message.
-func (s *step) catchUp(id api.NodeID, tp api.TP) {
+func (s *step) catchUp(id api.NodeID, tp api.TP) (outOfRange bool) {
 	leader := s.home().Partition(tp.Topic, tp.Partition).Leader
 	if leader == 0 || !s.there(leader) {
-		return
+		return false
 	}
 	for more := true; more; {
 		ask := s.w.Broker(id).AskFor(tp)
 		if ask == nil {
-			return // with the last of its records the partition has moved to other brokers
+			return false // with the last of its records the partition has moved to other brokers
 		}
 		var got *api.FetchResponse
 		s.broker(leader, func(b *broker.Broker, e *effect.Effects) { got = b.Peek(ask, e) })
 		s.broker(id, func(b *broker.Broker, e *effect.Effects) {
 			more = !b.Fetched(s.w.Now, leader, ask, got, e) && got.Parts[0].Code == 0
 		})
+		outOfRange = got.Parts[0].Code == errcode.OffsetOutOfRange
 	}
+	return outOfRange
 }
 
 // book lets a leader take a follower's end into its books, without a message.

@@ -24,6 +24,20 @@ var mirrorRaces = []struct {
 	{name: "deleting a mirror makes the partition writable, whatever state was written last",
 		lines: `mirror a-to-b stop; wait 1s; mirror a-to-b start topics=(orders);
 			mirror a-to-b stop; mirror a-to-b delete; send late orders count=2 size=20`},
+	{name: "a follower that missed the alignment drops its own records",
+		lines: `alter orders cleanup.policy=compact; elect orders next count=2 on=2;
+			mirror a-to-b stop; send app orders key=x size=20; wait 2m; isr 2b2 out orders;
+			mirror a-to-b start topics=(orders)`},
+	{name: "a leader elected during alignment truncates too", old: true, unclean: true,
+		lines: `mirror a-to-b stop; kill 2b1 losing=1; wait 15s; cut 2b2 2b3;
+			elect orders next count=9 on=2; mirror a-to-b start topics=(orders); wait 15s;
+			elect orders next count=9 on=2; wait 30s; elect orders next count=9 on=2`},
+	{name: "a follower let back in during alignment joins after truncating", old: true,
+		lines: `mirror a-to-b stop; reassign orders replicas=(2b3, 2b1) on=2; wait 40s;
+			isr 2b3 out orders; mirror a-to-b start topics=(orders)`},
+	{name: "truncating a producer reset replays the log after the snapshot",
+		lines: `reassign orders replicas=(b2, b3); mirror b-to-a start topics=(orders);
+			kill 2b2 losing=3; mirror b-to-a stop; wait 15s; kill b3 losing=3; kill b2 losing=3`},
 	{name: "a pause right after a restart still ends in PAUSED",
 		lines: `mirror a-to-b stop; wait 1s; mirror a-to-b start topics=(orders);
 			kill 2b1 losing=3; mirror a-to-b pause`},
