@@ -113,6 +113,9 @@ func (s *scene) arrange(area draw.Box) room {
 			break
 		}
 	}
+	if rest < 0 && r.name > 0 { // names beside the logs take no height
+		r.name, r.side = 0, 100
+	}
 	if rest > 0 {
 		box := min(rest/n*0.8, max(112-r.box, 0))
 		r.box += box

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -115,7 +116,7 @@ func (s *scene) record(l *lane, r *view.Record, b draw.Box) {
 		}
 	})
 	s.rings(l, r, b, radius)
-	s.Hit(draw.Hit{Box: b.Meet(draw.B(0, 0, s.in.W, s.in.H)),
+	s.Hit(draw.Hit{Box: ui.Target(b).Meet(draw.B(0, 0, s.in.W, s.in.H)),
 		Line: fmt.Sprintf("select %s-%d/%s/%d", cluster.TopicName(s.in.After, s.topic), s.part,
 			l.Node, r.Offset), Tip: s.in.TipOf(r), Say: s.in.TipOf(r)})
 }
