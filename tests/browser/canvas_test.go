@@ -24,12 +24,23 @@ const emptyDraws = `{
 	};
 }`
 
+// lowFrameRate limits animations to 15 frames a second. They still play at their normal speed.
+const lowFrameRate = `{
+	const request = window.requestAnimationFrame.bind(window);
+	let last = 0;
+	window.requestAnimationFrame = (callback) => setTimeout(() => request((time) => {
+		last = performance.now();
+		callback(time);
+	}), last + 60 - performance.now());
+}`
+
 // TestCanvasMatchesSoftwareRenderer compares screenshots of the WebGL canvas with viz/soft.
 func TestCanvasMatchesSoftwareRenderer(t *testing.T) {
-	p := newTab(t, setup{w: 1000, h: 700, pixels: true}).open(lesson + "#motion=none")
+	p := newTab(t, setup{w: 1000, h: 700, pixels: true}).open(lesson)
 	for _, at := range [][2]string{{"compaction", "pass"}, {"lost-response", "sent"},
 		{"deleted-comes-back", "back"}, {"drill", "calm"}} {
-		lines := []string{"lesson " + at[0], "lang ru", "theme light", "seek stop=" + at[1]}
+		lines := []string{"lesson " + at[0], "lang ru", "theme light", "motion none",
+			"seek stop=" + at[1]}
 		p.say(lines...)
 		p.atRest()
 		call(p, page.CaptureScreenshot, page.CaptureScreenshotParams{}) // delivers a pending resize
@@ -37,13 +48,15 @@ func TestCanvasMatchesSoftwareRenderer(t *testing.T) {
 		shot := call(p, page.CaptureScreenshot, page.CaptureScreenshotParams{})
 		got, err := png.Decode(bytes.NewReader(shot.Data))
 		require.NoError(t, err)
+		p.look("canvas-" + at[0])
 		b := p.box("#stage canvas")
-		want := soft.Image(mirror(t, lines...).Frame(float32(b.W), float32(b.H)), 1)
+		width, height := float32(math.Round(b.W)), float32(math.Round(b.H))
+		want := soft.Image(mirror(t, lines...).Frame(width, height), 1)
 		origin := image.Pt(int(math.Round(b.X)), int(math.Round(b.Y)))
 		blank := pixelDistance(want, image.NewUniform(want.At(0, 0)), origin)
 		relative := pixelDistance(want, got, origin) / blank
 		t.Logf("%s differs by %.2f, where a blank canvas is 1", at, relative)
-		assert.Less(t, relative, 0.3, at)
+		assert.Less(t, relative, 0.1, at)
 	}
 }
 

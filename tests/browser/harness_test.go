@@ -195,7 +195,7 @@ func newTab(t *testing.T, s setup) *tab {
 		s.before = hardware + s.before
 	}
 	if !s.pixels && os.Getenv("HIGHWATER_LOOK") == "" {
-		s.before = emptyDraws + s.before
+		s.before = emptyDraws + lowFrameRate + s.before
 	}
 	if s.before != "" {
 		call(p, page.AddScriptToEvaluateOnNewDocument,
