@@ -88,9 +88,10 @@ func TestDamagedLinksOpenTheNearestThing(t *testing.T) {
 		}
 	}
 	for n := range good {
+		if testing.Short() && n%16 != 0 {
+			continue
+		}
 		open(good[:n])
-	}
-	for n := range good {
 		for _, c := range []string{"", "A", "%", "&", "\x00"} {
 			open(good[:n] + c + good[n+1:])
 		}

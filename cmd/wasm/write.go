@@ -9,7 +9,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // manifest lists the files of a written site. A folder that has one may be written again, and
@@ -27,19 +30,19 @@ func (s site) write(dir string) error {
 	}
 	s.page("_headers", hostHeaders())
 	written := map[string]bool{manifest: true}
-	for _, name := range sorted(s) {
-		f := s[name]
-		if err := put(dir, name, f.body); err != nil {
-			return err
-		}
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for name, f := range s {
 		written[name] = true
+		group.Go(func() error { return put(dir, name, f.body) })
 		for coding, body := range f.packed {
 			packed := name + suffixes[coding]
-			if err := put(dir, packed, body); err != nil {
-				return err
-			}
 			written[packed] = true
+			group.Go(func() error { return put(dir, packed, body) })
 		}
+	}
+	if err := group.Wait(); err != nil {
+		return err
 	}
 	for _, name := range old {
 		if !written[name] {

@@ -33,7 +33,7 @@ func TestChainsLeadBack(t *testing.T) {
 	for _, lang := range []string{"en", "ru"} {
 		s := open(t, Options{Motion: "none", Lang: lang})
 		chains := 0
-		for _, l := range s.lessons {
+		for _, l := range sampleLessons(s) {
 			do(t, s, "lesson "+l.ID)
 			for n := 1; n <= s.run.tl.Len(); n++ {
 				do(t, s, "seek "+itoa(n))

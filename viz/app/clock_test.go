@@ -15,10 +15,11 @@ func TestTimesAreSinceTheBeginning(t *testing.T) {
 	const gap = "[\u00a0\u202f ,]?"
 	epoch := regexp.MustCompile(`(^|[^.0-9])1` + gap + "70[0-9]" + gap + "[0-9]{3}" + gap +
 		"[0-9]{3}" + gap + "[0-9]{3}")
+	prefix := regexp.MustCompile("1" + gap + "70") // much faster: it starts with a literal
 	require.True(t, epoch.MatchString("1\u202f700\u202f000\u202f003\u202f100"))
 	for _, lang := range []string{"en", "ru"} {
 		s := open(t, Options{Motion: "none", Lang: lang})
-		for _, l := range s.lessons {
+		for _, l := range sampleLessons(s) {
 			do(t, s, "lesson "+l.ID)
 			for n := 0; n <= s.run.tl.Len(); n++ {
 				do(t, s, "seek "+itoa(n))
@@ -30,6 +31,9 @@ func TestTimesAreSinceTheBeginning(t *testing.T) {
 				}
 				text, err := json.Marshal(st)
 				require.NoError(t, err)
+				if !prefix.Match(text) {
+					continue
+				}
 				if at := epoch.FindIndex(text); at != nil {
 					assert.Fail(t, l.ID, "step %d: %s", n, text[max(at[0]-80, 0):at[1]+20])
 				}

@@ -96,6 +96,9 @@ func faultless(t *testing.T, list []*viewtest.Tape) {
 	t.Helper()
 	for _, p := range list {
 		for n := 0; n <= p.Run.Len(); n++ {
+			if testing.Short() && n%7 != 0 {
+				continue
+			}
 			in := p.After(n)
 			in.Chrome = view.Canvas
 			size := sizes[n%len(sizes)]
