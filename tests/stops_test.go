@@ -31,7 +31,9 @@ func TestNeighbouringStopsDiffer(t *testing.T) {
 					ops = append(ops, o)
 				}
 			}
-			if m.variant == last.variant && slices.Equal(ops, before) && alike[m.String()] == "" {
+			advice := m.stop == "production" // it comments on the previous stop's picture
+			if !advice && m.variant == last.variant && slices.Equal(ops, before) &&
+				alike[m.String()] == "" {
 				t.Errorf("%s shows the same as %s", m, last)
 			}
 			before, last = ops, m

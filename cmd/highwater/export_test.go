@@ -100,7 +100,7 @@ func TestExportIsAsOldAsItsLesson(t *testing.T) {
 	require.NotEmpty(t, l.Producers.Entries)
 
 	empty := filepath.Join(t.TempDir(), "logs")
-	status, text = highwater("export", "retention", "-at", "free", "-o", empty, "-now", "5")
+	status, text = highwater("export", "retention", "-at", "start", "-o", empty, "-now", "5")
 	require.Equal(t, exitOK, status, text)
 	require.FileExists(t, filepath.Join(empty, "events-0", "00000000000000000600.snapshot"))
 	info, err := os.Stat(filepath.Join(empty, "recovery-point-offset-checkpoint"))

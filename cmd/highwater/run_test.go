@@ -20,7 +20,7 @@ func TestLessonsAreListedInReadingOrder(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, lines, len(files))
 	require.True(t, strings.HasPrefix(lines[0], "segments "), lines[0])
-	require.Contains(t, lines[0], "7 stops")
+	require.Contains(t, lines[0], "9 stops")
 	require.Contains(t, lines[0], "variants: none, snappy")
 
 	order, err := fs.ReadFile(assets.Lessons(), "order.txt")
@@ -39,10 +39,10 @@ func TestRunPrintsTheTrace(t *testing.T) {
 	require.Zero(t, run(strings.Fields(args), &out, &errs))
 	require.Empty(t, errs.String())
 	text := out.String()
-	require.Contains(t, text, "6 @1h20m30s retention-check b1\n    "+
+	require.Contains(t, text, "8 @1h20m30s retention-check b1\n    "+
 		"b1 events-0 log-start 0 -> 206 retention-ms\n")
-	require.Contains(t, text, "-- taken: Самой новой записи первого файла исполнился час.")
-	require.True(t, strings.HasSuffix(strings.TrimSpace(text), "offset 206."), "it ends there")
+	require.Contains(t, text, "-- taken: Самая новая запись первого сегмента устарела")
+	require.True(t, strings.HasSuffix(strings.TrimSpace(text), "на диске."), "it ends there")
 	require.NotContains(t, text, "-- gone:")
 }
 
@@ -51,7 +51,7 @@ func TestRunSaysWhatWouldBeRight(t *testing.T) {
 		"run compaxtion":          `unknown lesson "compaxtion"; available: segments, rolling`,
 		"run ../order":            `unknown lesson "../order"`,
 		"run segments -variant x": `no variant "x"`,
-		"run segments -until x":   `no stop "x"; it has full, guess`,
+		"run segments -until x":   `no stop "x"; it has setting, full`,
 		"run":                     `specify one lesson`,
 		"run segments -lang fr":   `-lang fr: expected ru or en`,
 		"lessons x":               `lessons takes no arguments, got "x"`,

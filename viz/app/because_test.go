@@ -94,6 +94,9 @@ func TestWhatIsRemovedSaysWhy(t *testing.T) {
 			var keys []string
 			for _, w := range s.Status().Why {
 				keys = append(keys, w.Key)
+				for _, cause := range w.Chain {
+					keys = append(keys, cause.Reason)
+				}
 			}
 			for n := s.run.steps[i-1] + 1; n <= s.run.steps[i]; n++ {
 				for _, e := range s.run.tl.Step(n).Events {

@@ -158,7 +158,7 @@ func TestEachOfTwoVariantsHasItsSentence(t *testing.T) {
 	idempotent := s.Status().Caption
 	require.NotEqual(t, plain, idempotent)
 	do(t, s, "compare plain")
-	assert.Equal(t, "*Idempotent.* "+idempotent+"\n*Plain.* "+plain, s.Status().Caption)
+	assert.Equal(t, "*Idempotent.* "+idempotent+"\n*No idempotence.* "+plain, s.Status().Caption)
 	do(t, s, "seek stop=sent") // the same is true of both
 	assert.NotContains(t, s.Status().Caption, "\n")
 }
@@ -175,7 +175,7 @@ func TestBothVariantsAtOnce(t *testing.T) {
 		}
 		assert.Contains(t, text, "duplicate: #42 paid\n", size)
 		assert.Contains(t, text, "order preserved\n", size)
-		assert.Contains(t, text, "Plain\n", size)
+		assert.Contains(t, text, "No idempotence\n", size)
 		assert.Contains(t, text, "Idempotent\n", size)
 	}
 }

@@ -143,7 +143,7 @@ func TestTheCleanerComesWhenTheListIsGreen(t *testing.T) {
 			}
 		}
 	}
-	assert.Equal(t, 2, passes)
+	assert.Equal(t, 3, passes)
 }
 
 // TestASettingThatWasAlteredStandsOnce: with its new value.
@@ -188,7 +188,9 @@ func TestTablesAreWhatConsumersRead(t *testing.T) {
 			for _, row := range c.Reading.Rows {
 				want[row.Key] = row.Offset
 			}
-			assert.Equal(t, want, got, "%s %s", p.Name, c.Name)
+			// Rows holds only the first keys of a long table.
+			assert.Subset(t, got, want, "%s %s", p.Name, c.Name)
+			assert.Len(t, got, int(c.Reading.Keys), "%s %s", p.Name, c.Name)
 			assert.Empty(t, missed)
 		}
 	}

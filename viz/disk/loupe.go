@@ -32,6 +32,9 @@ const lastLeast = 6
 func (s *scene) lensOf(w *cluster.World, l *log.Log) (v lens, ok bool) {
 	v = lens{limit: l.Config.SegmentSize()}
 	q := &s.in.Select
+	if q.Kind != view.SelectRecord && s.in.View.Zoom <= 1 && l.Config.Compact {
+		q = &s.in.Cue.Focus // compaction changes old records, far from the end of the log
+	}
 	i := len(l.Segments) - 1
 	switch {
 	case q.Kind == view.SelectRecord && l.SegmentIndex(q.ID) >= 0 && q.ID < l.EndOffset:

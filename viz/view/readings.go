@@ -21,7 +21,7 @@ type Reading struct {
 }
 
 // readingMax is how many records of a reading are told one by one.
-const readingMax = 400
+const readingMax = 600
 
 // NewReadings reads the consumers off a run.
 func NewReadings(src Source, cache *Cache) []Reading {
