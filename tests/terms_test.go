@@ -115,7 +115,7 @@ func TestOneWordForOneThing(t *testing.T) {
 	_, avoid := terms(t)
 	require.NotEmpty(t, avoid)
 	russian(t, func(where, text string) {
-		text = code.ReplaceAllString(text, "")
+		text = placeholder.ReplaceAllString(code.ReplaceAllString(text, ""), "0")
 		text = latinWord.ReplaceAllStringFunc(text, func(w string) string {
 			if nameLike.MatchString(strings.TrimRight(w, ".-")) {
 				return ""
