@@ -96,14 +96,30 @@ func (a *asks) authored(st *lesson.Stop, n int) WhyItem {
 		Line: "why " + key, Open: a.opened[key]}
 	for _, w := range st.Why {
 		if step, i := a.lastEvent(w, n); i >= 0 {
-			item.Chain = append(item.Chain, Because{Step: step, Reason: w.Key(),
-				Text: a.whyOf(step, i).Text, Line: "seek " + itoa(step)})
+			item.Chain = append(item.Chain, a.cause(step, i))
 		}
 	}
 	if len(item.Chain) > 0 {
-		item.ChainLabel = a.say("chain.label", "n", len(item.Chain))
+		item.ChainLabel = a.say("chain.label", "n", len(a.rungs(item.Chain)))
 	}
 	return item
+}
+
+// cause describes event i of a step as one link of a chain, with the setting behind it or, failing
+// that, the command during which it happened.
+func (a *asks) cause(step, i int) Because {
+	reason := a.whyOf(step, i)
+	link := Because{Step: step, Reason: reason.Key, Text: reason.Text, Line: "seek " + itoa(step)}
+	if len(reason.Chain) > 0 && reason.Chain[0].Text == "" && reason.Chain[0].Given != "" {
+		link.Given, link.GivenLine = reason.Chain[0].Given, reason.Chain[0].GivenLine
+		return link
+	}
+	for _, entry := range a.run.tl.Journal().Lines {
+		if entry.At < step && !entry.RunOn {
+			link.Command = entry.Text
+		}
+	}
+	return link
 }
 
 // lastEvent finds the latest event with a reason up to step n. The index is -1 if there is none.

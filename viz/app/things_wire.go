@@ -32,7 +32,8 @@ func (s *Session) clientFacts(w *world.World, sel *view.Selection, out *Selected
 
 func (s *Session) linkFacts(w *world.World, sel *view.Selection, out *Selected) {
 	b := api.NodeID(sel.ID)
-	out.Kind, out.Title = "link", w.Name(sel.Node)+" – "+b.String()
+	out.Kind, out.Title = "link",
+		w.Name(sel.Node)+" – "+s.say("stage.broker", "n", cluster.Number(b))
 	up, down := 0, 0
 	list := cluster.Messages(w)
 	for i := range list {
