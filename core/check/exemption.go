@@ -167,5 +167,6 @@ func (p *promise) release(from int64, lost func(seen) bool) {
 // cannot once the mirror holds records of a later leader.
 func (p *promise) explainsLoss(mirrored *log.Log) bool {
 	newest := batchAt(mirrored, mirrored.EndOffset-1)
-	return (p.lossPending || p.diverged != 0) && (newest == nil || newest.LeaderEpoch <= p.lossEpoch)
+	return (p.lossPending || p.diverged != 0) &&
+		(newest == nil || newest.LeaderEpoch <= p.lossEpoch)
 }
