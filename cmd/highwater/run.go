@@ -29,9 +29,13 @@ highwater lessons, a lesson file, or a file of console commands.
 Exit status: 0 all expectations passed, 1 one failed, 2 invalid flags or names.`
 
 const lessonsHelp = `
-Lists the lessons: id, number of stops, titles in Russian and English, variants.
+Lists the lessons: id, number of stops, titles in Russian and English, and variants.
 
-Exit status: 0 success, 2 unexpected arguments.`
+With a QUERY of up to 50 words, prints up to 10 matching lessons, best first, each with the stop
+that matches. Search by topic, symptom, config name, error code or Java exception, in English or
+Russian.
+
+Exit status: 0 success, 1 no lesson matches, 2 invalid arguments.`
 
 // openLesson parses a lesson of the program, or a file if the name is that of one.
 func openLesson(name string) (*lesson.Lesson, error) {
@@ -118,14 +122,14 @@ func reason(texts *i18n.Texts, lang i18n.Lang, line string) string {
 func runLessons(args []string, out io.Writer) (int, error) {
 	rest, err := parseMixed(newFlags("lessons"), args)
 	if errors.Is(err, flag.ErrHelp) {
-		fmt.Fprintln(out, "usage: highwater lessons"+lessonsHelp)
+		fmt.Fprintln(out, "usage: highwater lessons [QUERY]"+lessonsHelp)
 		return exitOK, nil
 	}
 	if err != nil {
 		return exitUsage, err
 	}
 	if len(rest) > 0 {
-		return exitUsage, fmt.Errorf("lessons takes no arguments, got %q", rest[0])
+		return searchLessons(out, strings.Join(rest, " "))
 	}
 	for _, name := range assets.LessonNames() {
 		l, err := openLesson(name)

@@ -1,0 +1,77 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"unicode"
+
+	"highwater/assets"
+	"highwater/core/inspect"
+	"highwater/core/lesson"
+	"highwater/internal/lessonsearch"
+)
+
+// searchLessons prints the lessons that match a query, best first, in the query's language.
+func searchLessons(out io.Writer, query string) (int, error) {
+	names := assets.LessonNames()
+	sources, err := lessonSources()
+	if err != nil {
+		return exitUsage, err
+	}
+	lessons := make([]*lesson.Lesson, len(sources))
+	for i, src := range sources {
+		if lessons[i], err = lesson.Parse(src.Name, []byte(src.Text)); err != nil {
+			return exitUsage, err
+		}
+	}
+	index, err := lessonsearch.Build(lessons)
+	if err != nil {
+		return exitUsage, err
+	}
+	places, ok := index.Search(query)
+	if !ok {
+		return exitUsage, fmt.Errorf("the query has more than %d words; for a log line, use "+
+			"highwater explain", lessonsearch.WordsMax)
+	}
+	if len(places) == 0 {
+		fmt.Fprintf(out, "No lesson matches %.80q. Try a config, an error or a symptom.\n", query)
+		return exitFailed, nil
+	}
+	lang := "en"
+	if strings.ContainsFunc(query, func(r rune) bool { return unicode.Is(unicode.Cyrillic, r) }) {
+		lang = "ru"
+	}
+	for _, place := range places {
+		l := lessons[slices.Index(names, place.Lesson)]
+		if err := printMatch(out, l, place, lang); err != nil {
+			return exitUsage, err
+		}
+	}
+	return exitOK, nil
+}
+
+func printMatch(out io.Writer, l *lesson.Lesson, place lessonsearch.Place, lang string) error {
+	text, command := l.Claim, "highwater run "+l.ID
+	if place.Variant != "" {
+		command += " -variant " + place.Variant
+	}
+	if place.Stop != "" {
+		_, stops, err := l.Run(place.Variant)
+		if err != nil {
+			return err
+		}
+		at := slices.IndexFunc(stops, func(s lesson.Stop) bool { return s.ID == place.Stop })
+		text, command = stops[at].Say, command+" -until "+place.Stop
+	}
+	if lang != "en" {
+		command += " -lang " + lang
+	}
+	fmt.Fprintf(out, "%-26s %s\n", l.ID, l.Title.In(lang))
+	for _, line := range inspect.Fold("    ", text.In(lang)) {
+		fmt.Fprintln(out, line)
+	}
+	fmt.Fprintf(out, "    $ %s\n", command)
+	return nil
+}

@@ -1,0 +1,26 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestLessonsQuery(t *testing.T) {
+	status, out, _ := runWith("lessons", "ProducerFencedException")
+	assert.Equal(t, exitOK, status)
+	assert.Regexp(t, `^transactions `, out)
+	assert.Contains(t, out, "highwater run transactions -until fenced\n")
+
+	_, out, _ = runWith("lessons", "зависшая", "транзакция")
+	assert.Regexp(t, `^stuck-lso .*\p{Cyrillic}`, out)
+
+	status, out, _ = runWith("lessons", "kubernetes")
+	assert.Equal(t, exitFailed, status)
+	assert.Contains(t, out, "No lesson matches")
+
+	status, _, errs := runWith("lessons", strings.Repeat("log ", 1000))
+	assert.Equal(t, exitUsage, status)
+	assert.Contains(t, errs, "more than 50 words")
+}

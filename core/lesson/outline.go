@@ -1,0 +1,65 @@
+package lesson
+
+import (
+	"strings"
+
+	"highwater/core/line"
+)
+
+// Section is what a lesson file says about one stop under one variant.
+type Section struct {
+	Stop string
+	// Texts have their parameters and facts unexpanded.
+	Texts CaseSay
+	// Commands lead from the previous stop to this one; Output is their recorded output.
+	Commands, Output []string
+}
+
+// Outline lists the stops of a variant without running the simulation.
+func (l *Lesson) Outline(variant string) ([]Section, error) {
+	set, err := l.Settings(variant, nil)
+	if err != nil {
+		return nil, err
+	}
+	v, _ := l.Variant(variant)
+	var sections []Section
+	var next Section
+	for i := range l.Blocks {
+		b := &l.Blocks[i]
+		if verb, _ := line.Find(b.Verb); verb.Group == line.OnWorld && b.given(l, set) {
+			next.Commands = append(next.Commands, b.Text)
+			next.Output = append(next.Output, l.recordedOutput(b, v.ID)...)
+		}
+		if !b.isStop() {
+			continue
+		}
+		ln, err := line.Parse(b.Text)
+		if err != nil {
+			return nil, err
+		}
+		shownIf, err := stopConditions(ln)
+		if err != nil {
+			return nil, err
+		}
+		if l.hold(shownIf, set) {
+			next.Stop, next.Texts = ln.Value("at"), b.say(l, set)
+			sections, next = append(sections, next), Section{}
+		}
+	}
+	return sections, nil
+}
+
+// recordedOutput returns the output lines of a block that apply to a variant.
+func (l *Lesson) recordedOutput(b *Block, variant string) []string {
+	var out []string
+	current := variant
+	for _, text := range b.Output {
+		name, heading := strings.CutSuffix(text, ":")
+		if _, known := l.Variant(name); heading && known {
+			current = name
+		} else if current == variant {
+			out = append(out, text)
+		}
+	}
+	return out
+}
