@@ -269,13 +269,13 @@ func checkCall(t *testing.T, fset *token.FileSet, c *ast.CallExpr, texts map[str
 // TestPagesHaveTheirWords: a text that a page asks for is there, one that nobody asks for is not.
 func TestPagesHaveTheirWords(t *testing.T) {
 	texts := readTexts(t)
-	asked := map[string]bool{"front.term-": true} // the front door lists all terms
+	asked := map[string]bool{"front.symptom-": true} // the site builder asks for these
 	for _, name := range files(t) {
 		room, calls := "page.", pageMarks
 		switch {
 		case strings.HasPrefix(name, "web/js/"):
 			calls = pageCalls
-		case name == "web/front.html", name == "web/files.html":
+		case name == "web/front.html", name == "web/files.html", name == "web/document.html":
 			room = "front."
 		case !strings.HasPrefix(name, "web/") || !strings.HasSuffix(name, ".html"):
 			continue

@@ -15,7 +15,7 @@ const middle = (e) => {
 
 const near = new IntersectionObserver((list) => {
   for (const { target, isIntersecting } of list) if (isIntersecting) target.start();
-}, { rootMargin: "30% 0px", threshold: [0, 0.5, 1] }); // a figure that gave way begins when it is nearer
+}, { rootMargin: "30% 0px", threshold: [0, 0.5, 1] });
 
 class Figure extends HTMLElement {
   static observedAttributes = ["at", "variant", "lang", "theme", "size", "lesson"];
@@ -53,7 +53,8 @@ class Figure extends HTMLElement {
     this.picture.width = w;
     this.picture.height = h;
     this.style.minHeight = `${Math.min(h, 460)}px`;
-    const src = new URL(`${this.stop ?? this.getAttribute("at") ?? "index"}${dark}.svg`, this.page).href;
+    const name = [this.stop ?? this.getAttribute("at") ?? "index", this.getAttribute("variant")];
+    const src = new URL(`${name.filter(Boolean).join(".")}${dark}.svg`, this.page).href;
     if (this.picture.src !== src) this.picture.src = src;
   }
 

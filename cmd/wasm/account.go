@@ -5,6 +5,7 @@ package main
 import (
 	"html/template"
 
+	"highwater/internal/lessonsearch"
 	"highwater/viz/app"
 )
 
@@ -13,6 +14,8 @@ type account struct {
 	ID, Part, Title, Claim string
 	Alt                    string // its first picture in words
 	Moments                []moment
+	Captions               map[lessonsearch.Place]string // of every stop in every variant
+	Glossary               []app.Term
 	Wide, Tall, Card       picture
 }
 
@@ -29,7 +32,7 @@ type moment struct {
 // Tale is the lesson without its question and without the stop where the reader is on his own.
 func (a account) Tale() (list []moment) {
 	for i, m := range a.Moments {
-		if !m.Asks && i < len(a.Moments)-1 {
+		if !m.Asks && m.ID != "production" && i < len(a.Moments)-1 {
 			list = append(list, m)
 		}
 	}
@@ -53,7 +56,8 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 	st := session.Status()
 	a = account{ID: st.Lesson, Part: st.Part, Title: st.Title, Claim: st.Claim,
 		Alt: st.Description}
-	if err := s.figures(draw, p); err != nil {
+	a.Glossary = session.Glossary()
+	if a.Captions, err = s.addStills(draw, p); err != nil {
 		return a, err
 	}
 	for _, stop := range st.Stops {
@@ -96,5 +100,5 @@ func (s site) moment(draw *studio, p still) (m moment, err error) {
 			return m, err
 		}
 	}
-	return m, s.figures(draw, p)
+	return m, nil
 }

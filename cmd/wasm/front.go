@@ -17,6 +17,7 @@ const opener = "deleted-comes-back"
 // frontPage is what web/front.html is filled with: the way in, in one language.
 type frontPage struct {
 	sheet
+	entryPoints
 	Languages []link
 	Opener    account
 	Parts     []part
@@ -61,7 +62,11 @@ func countProofs() (p proof) {
 
 // addFront renders the way in for one language, and in the first one for the bare address, too.
 func (s site) addFront(t *template.Template, base sheet, list []account) error {
-	p := frontPage{sheet: base, Proof: countProofs(), Terms: terms(base.words)}
+	p := frontPage{sheet: base, Proof: countProofs(), Terms: glossaryTerms(list[0].Glossary)}
+	var err error
+	if p.entryPoints, err = s.addEntryPoints(base, list); err != nil {
+		return err
+	}
 	for _, lang := range languages {
 		p.Languages = append(p.Languages, link{lang, lang, lang + "/"})
 	}
@@ -99,17 +104,6 @@ func (s site) addFiles(t *template.Template, base sheet, _ []account) error {
 	}
 	p.Up = "../../"
 	return s.render(t, p, path.Join(p.Lang, "files", "index.html"))
-}
-
-// terms are the words of the glossary: "term-lso" is "LSO, last stable offset: what it means".
-func terms(words map[string]string) (list []term) {
-	for _, key := range sorted(words) {
-		if id, ok := strings.CutPrefix(key, "term-"); ok {
-			name, means, _ := strings.Cut(words[key], ": ")
-			list = append(list, term{id, rich(name), rich(means)})
-		}
-	}
-	return list
 }
 
 // Names are the lessons by which links call them, for the script that sends a link to its page.

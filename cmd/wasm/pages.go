@@ -79,6 +79,10 @@ func (s site) addLessons(t *template.Template, base sheet, list []account) error
 
 // addPages renders the lesson pages, the front page and the file inspector.
 func (s site) addPages(g guide, src sources, a hashed, all map[string][]account) error {
+	index, err := g.searchIndex()
+	if err != nil {
+		return err
+	}
 	for _, page := range []struct {
 		file, room string
 		add        func(*template.Template, sheet, []account) error
@@ -86,6 +90,7 @@ func (s site) addPages(g guide, src sources, a hashed, all map[string][]account)
 		{"index.html", "page.", s.addLessons},
 		{"front.html", "front.", s.addFront},
 		{"files.html", "front.", s.addFiles},
+		{"document.html", "front.", s.addDocuments},
 	} {
 		t, err := template.New(page.file).Parse(src.pages[page.file])
 		if err != nil {
@@ -97,7 +102,7 @@ func (s site) addPages(g guide, src sources, a hashed, all map[string][]account)
 		}
 		for _, lang := range languages {
 			base := sheet{hashed: a, Lang: lang, Watch: src.watched,
-				Previews: src.address != "", words: words[lang]}
+				Previews: src.address != "", words: words[lang], docs: src.docs, index: index}
 			if err := page.add(t, base, all[lang]); err != nil {
 				return err
 			}

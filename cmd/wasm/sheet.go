@@ -8,6 +8,8 @@ import (
 	"html/template"
 	"path"
 	"strings"
+
+	"highwater/internal/lessonsearch"
 )
 
 // sheet is what every page has: its language, its way to the root, the files and its words.
@@ -19,6 +21,8 @@ type sheet struct {
 	// Previews says that every stop has a page by which other sites can show it.
 	Previews bool
 	words    map[string]string
+	docs     documents
+	index    *lessonsearch.Index
 }
 
 // T is a text of the page, for the template. One that is missing stops the build.

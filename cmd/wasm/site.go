@@ -88,6 +88,7 @@ type sources struct {
 	keeper  string            // the script that keeps the site on a device
 	fonts   map[string][]byte
 	lessons []app.Source
+	docs    documents
 	texts   string
 	program []byte
 	finder  []byte // the search that a worker runs
@@ -123,6 +124,9 @@ func (c checkout) readSources() (sources, error) {
 		return src, err
 	}
 	src.keeper = string(script)
+	if src.docs, err = c.readDocuments(); err != nil {
+		return src, err
+	}
 	css, err := readFolder(filepath.Join(c.root, "web", "css"), ".css")
 	if err != nil {
 		return src, err

@@ -5,7 +5,6 @@ package main
 import (
 	"bytes"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -25,7 +24,7 @@ type shape struct {
 // The shapes.
 var (
 	// On the page of a lesson, until the program is there: on a large screen, and on a phone.
-	wideShape = shape{"wide", 1440, 644, "player", app.Canvas}
+	wideShape = shape{"wide", 1440, 520, "player", app.Canvas}
 	tallShape = shape{"tall", 390, 420, "figure", app.Canvas}
 	// On the front door: a lesson in a list, and the story that plays.
 	cardShape  = shape{"card", 560, 330, "figure", app.Canvas}
@@ -42,7 +41,8 @@ var themes = []string{"light", "dark"}
 // still is a moment of a lesson as a picture.
 type still struct {
 	lang, theme  string
-	lesson, stop string // the beginning, if stop is empty
+	lesson, stop string // the first stop, if stop is empty
+	variant      string // the default, if empty
 	shape        shape
 }
 
@@ -56,7 +56,7 @@ type studio struct {
 // sitting is a session and the lesson that it is in.
 type sitting struct {
 	*app.Session
-	lesson string
+	lesson, variant string
 }
 
 func (g guide) studio() *studio { return &studio{guide: g, open: map[app.Chrome]*sitting{}} }
@@ -74,13 +74,11 @@ func (s *studio) at(p still) (*app.Session, error) {
 		s.open[p.shape.chrome] = in
 	}
 	lines := []string{"lang " + p.lang, "theme " + p.theme, "ui " + p.shape.ui}
-	if in.lesson != p.lesson {
-		lines = append(lines, "lesson "+p.lesson)
-		in.lesson = p.lesson
+	if in.lesson != p.lesson || in.variant != p.variant || p.stop == "" {
+		lines = append(lines, "link #lesson="+p.lesson+"&variant="+p.variant)
+		in.lesson, in.variant = p.lesson, p.variant
 	}
-	if p.stop == "" {
-		lines = append(lines, "begin")
-	} else {
+	if p.stop != "" {
 		lines = append(lines, "seek stop="+p.stop)
 	}
 	for _, line := range lines {
@@ -133,27 +131,4 @@ func (s site) picture(draw *studio, p still) (out picture, err error) {
 		}
 	}
 	return out, nil
-}
-
-// figures draws a stop for articles, under names that stay the same from build to build: the
-// picture stands in the place of the figure until somebody wants more, and in feeds and on paper it
-// stays.
-func (s site) figures(draw *studio, p still) error {
-	p.shape = figureShape
-	for _, theme := range themes {
-		p.theme = theme
-		body, err := draw.svg(p)
-		if err != nil {
-			return err
-		}
-		name := p.stop
-		if name == "" {
-			name = "index"
-		}
-		if theme != "light" {
-			name += "." + theme
-		}
-		s.page(path.Join(p.lang, p.lesson, name+".svg"), body)
-	}
-	return nil
 }

@@ -46,25 +46,10 @@ func TestFrontFits(t *testing.T) {
 	}
 }
 
-// TestFindAndGoOn: the search knows lessons and terms, and the page remembers what is finished.
+// TestFindAndGoOn: the page remembers what is finished.
 func TestFindAndGoOn(t *testing.T) {
 	p := newTab(t, setup{})
 	p.visit(siteURL + "en/")
-	find := func(what string) []string {
-		p.do(`{ const box = document.getElementById("search"); box.value = "` + what + `";
-			box.dispatchEvent(new Event("input")) }`)
-		return strings.Fields(eval[string](p, `[...document.querySelectorAll(
-			".cards > li:not([hidden]), #terms dl > div:not([hidden])")]
-			.map((e) => e.dataset.lesson ?? e.id).join(" ")`))
-	}
-	assert.Contains(t, find("tombstone"), "tombstone-calendar")
-	assert.Contains(t, find("tombstone"), "term-tombstone")
-	assert.Equal(t, []string{"term-lso"}, find("last stable offset"))
-	assert.Empty(t, find("zookeeper"))
-	assert.False(t, eval[bool](p, `document.getElementById("nothing").hidden`))
-	assert.Len(t, find(""), eval[int](p,
-		`document.querySelectorAll(".cards > li, #terms dl > div").length`))
-
 	const read = `[...document.querySelectorAll(".read:not([hidden])")]
 		.map((e) => e.closest("li").dataset.lesson).join()`
 	p.do("localStorage.clear()") // other tests have read lessons as well

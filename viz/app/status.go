@@ -65,8 +65,8 @@ type Status struct {
 	Navigation []Control `json:"navigation"` // Back and Next
 	Scenario   string    `json:"scenario"`   // the lesson's setting
 	Takeaway   string    `json:"takeaway"`   // the claim, at the last stop only
-	Task       string    `json:"task"`       // the closing exercise, once it is no longer the caption
-	Commands   []string  `json:"commands"`   // code spans of the caption and task that can be run
+	Task       string    `json:"task"`       // the closing exercise, after the first action
+	Commands   []string  `json:"commands"`   // code spans that can be run
 	Differs    string    `json:"differs"`    // section of the known differences, "" if none
 	Terms      []Term    `json:"terms"`      // glossary terms in the texts on screen; only at rest
 
@@ -155,9 +155,9 @@ type Because struct {
 	Line      string `json:"line"`             // goes to that event
 	Setting   string `json:"setting"`          // what the reason compares with, "key = value"
 	Given     string `json:"given"`            // where the setting comes from, in words
-	GivenLine string `json:"givenLine"`        // goes to the line that gave it, "" for Kafka's default
+	GivenLine string `json:"givenLine"`        // goes to the line that gave it, "" if none
 	Command   string `json:"command"`          // the line that did it
-	Reason    string `json:"reason,omitempty"` // key of the reason, under a lesson's own answer
+	Reason    string `json:"reason,omitempty"` // key of the reason
 }
 
 // Question is the lesson's prediction.

@@ -24,6 +24,9 @@ func (s *Session) Glossary() []Term {
 	for _, e := range s.glossary() {
 		out = append(out, Term{ID: e.ID, Name: e.Name, Definition: e.Definition})
 	}
+	slices.SortFunc(out, func(a, b Term) int {
+		return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
+	})
 	return out
 }
 

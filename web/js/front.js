@@ -1,9 +1,10 @@
 // The front door: the story that plays by itself once, the lessons that are finished, the search,
 // and the lines for an article. Without this script the page is complete, only nothing plays.
 import { read } from "./read.js";
+import { wireSearch } from "./search.js";
+import { snippet, wireCopy } from "./snippet.js";
 
 const $ = (id) => document.getElementById(id);
-const html = document.documentElement;
 
 // The film goes on by itself once, as long as it takes to read each sentence, and stops for good
 // when the reader takes a hand. Whoever wants no motion turns the pictures himself.
@@ -53,63 +54,31 @@ function finished() {
   }
 }
 
-// search leaves the cards and terms that have all the words, and the headings that still have some.
-function search() {
-  const box = $("search");
-  const things = [...document.querySelectorAll(".cards > li, #terms dl > div")]
-    .map((node) => [node, node.textContent.toLowerCase()]);
-  box.hidden = false;
-  box.addEventListener("input", () => {
-    const words = box.value.toLowerCase().split(/\s+/).filter(Boolean);
-    for (const [node, text] of things) node.hidden = !words.every((w) => text.includes(w));
-    for (const part of document.querySelectorAll(".part")) {
-      part.hidden = !part.querySelector(".cards > li:not([hidden]), dl > div:not([hidden])");
-    }
-    $("nothing").hidden = things.some(([node]) => !node.hidden);
-  });
-}
-
 // builder writes the lines that put a figure into an article.
 function builder() {
   const [of, at] = [$("of"), $("at")];
   const all = [...at.options];
-  const root = new URL(html.dataset.root || ".", location.href).href;
-  const safe = (s) => s.replace(/[&<>"]/g, (c) => `&#${c.charCodeAt(0)};`);
   const write = () => {
-    const page = `${root}${html.lang}/${of.value}/`;
-    const picture = `${page}${at.value}.svg`;
     const alt = at.selectedOptions[0].dataset.alt;
-    $("snippet").textContent = `<script type="module" src="${root}embed.js"></script>
-<highwater-figure lesson="${of.value}" at="${at.value}" lang="${html.lang}">
-  <a href="${page}#at=${at.value}"><img src="${picture}" width="760" height="460"
-    alt="${safe(alt)}"></a>
-</highwater-figure>`;
+    const { html, picture } = snippet({ lesson: of.value, at: at.value, alt });
+    $("snippet").textContent = html;
     $("sample").src = picture;
     $("sample").alt = alt;
   };
   const choose = () => {
     at.replaceChildren(...all.filter((o) => o.dataset.of === of.value));
-    at.selectedIndex = Math.max(0, at.options.length - 2);
+    at.selectedIndex = Math.max(0, at.options.length - 3);
     write();
   };
   of.addEventListener("change", choose);
   at.addEventListener("change", write);
-  $("copy").addEventListener("click", async (e) => {
-    const label = e.target.textContent;
-    try {
-      await navigator.clipboard.writeText($("snippet").textContent);
-      e.target.textContent = e.target.dataset.done;
-      setTimeout(() => { e.target.textContent = label; }, 2000);
-    } catch {
-      getSelection().selectAllChildren($("snippet")); // to be copied by hand
-    }
-  });
+  wireCopy($("copy"), $("snippet"));
   $("builder").hidden = false;
   choose();
 }
 
 film();
 finished();
-search();
+wireSearch($("search"), $("results"), $("nothing"));
 builder();
 window.addEventListener("pageshow", finished); // back from a lesson

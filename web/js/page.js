@@ -144,7 +144,8 @@ function now(s) {
   const terms = s.terms ?? [];
   const prose = (source) => withTerms(source, terms).map((node) =>
     node.nodeName === "CODE" && s.commands?.includes(node.textContent)
-      ? el("button", { type: "button", class: "command", "data-say": node.textContent }, node) : node);
+      ? el("a", { href: s.link, role: "button", class: "command", "data-say": node.textContent }, node)
+      : node); // a link wraps with the sentence, a <button> would not
   part($("claim"), [s.takeaway || s.task, terms], ([source]) => prose(source));
   const paragraphs = () => sentence.split("\n").map((line) => el("p", {}, prose(line)));
   if (part($("caption"), [sentence, terms], paragraphs)) hideDefinition();

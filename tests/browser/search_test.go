@@ -1,0 +1,69 @@
+package browser
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/lessonsearch"
+)
+
+// search enters a query on the front page and returns the links of the results.
+func (p *tab) search(query string) []string {
+	p.do(fmt.Sprintf(`{ const box = document.getElementById("search"); box.value = %q;
+		box.dispatchEvent(new Event("input")) }`, query))
+	p.await("results",
+		fmt.Sprintf(`document.getElementById("results").dataset.query === %q`, query))
+	return eval[[]string](p, `[...document.querySelectorAll("#results a")].map((a) => a.href)`)
+}
+
+func TestPageAndCLIRankAlike(t *testing.T) {
+	p := newTab(t, setup{})
+	p.visit(siteURL + "en/")
+	response, err := http.Get(eval[string](p,
+		`new URL(document.getElementById("search").dataset.index, location).href`))
+	require.NoError(t, err)
+	defer response.Body.Close()
+	var data struct{ Index lessonsearch.Index }
+	require.NoError(t, json.NewDecoder(response.Body).Decode(&data))
+	for _, query := range []string{"min.insync", "why is my consumer stuck?", "Растёт лог", "батчи",
+		"org.apache.kafka.common.errors.TimeoutException", "acks=1 data loss", "KIP-1279"} {
+		want, _ := data.Index.Search(query)
+		require.NotEmpty(t, want, query)
+		got := p.search(query)
+		require.Len(t, got, len(want), query)
+		for i, place := range want {
+			assert.Regexp(t,
+				"/"+place.Lesson+"/(#at=)?"+place.Stop+"(&variant=)?"+place.Variant+"$",
+				got[i], query)
+		}
+	}
+}
+
+func TestSearchOpensTheMatchingStop(t *testing.T) {
+	p := newTab(t, setup{})
+	p.visit(siteURL + "en/")
+	assert.Empty(t, p.search("kubernetes"))
+	assert.False(t, eval[bool](p, `document.getElementById("nothing").hidden`))
+	p.search("last stable offset")
+	assert.Contains(t, eval[string](p, `document.querySelector(".definition").textContent`), "LSO")
+	p.visit(p.search("ProducerFencedException")[0])
+	p.await("first picture", loaded)
+	assert.Equal(t, "fenced", status[string](p, "stop"))
+}
+
+func TestNextBackAndDefinitionsByPointer(t *testing.T) {
+	p := newTab(t, setup{w: 390, h: 844}).open("en/high-watermark/#motion=none")
+	p.atRest()
+	assert.Equal(t, "setting", status[string](p, "stop"))
+	p.click("#caption .term")
+	p.await("a definition", `!document.getElementById("definition").hidden`)
+	p.click("#buttons .next")
+	p.await("the second stop", "highwater.last.stopIndex === 1")
+	p.click("#buttons .prev")
+	p.await("the first stop", "highwater.last.stopIndex === 0")
+}
