@@ -73,8 +73,7 @@ func TestReleasedInvocations(t *testing.T) {
 		case want.JSON != "":
 			old, err := os.ReadFile(want.JSON)
 			require.NoError(t, err)
-			assert.Equal(t, correctedResults[want.JSON],
-				jsonBreaks(decodeAll(t, string(old)), decodeAll(t, out), ""), want.Args)
+			assert.Empty(t, jsonBreaks(decodeAll(t, string(old)), decodeAll(t, out), ""), want.Args)
 		case want.Stops != nil:
 			assert.Equal(t, want.Stops, stopsIn(out), want.Args)
 		case want.File != "":
@@ -83,12 +82,6 @@ func TestReleasedInvocations(t *testing.T) {
 			assert.True(t, strings.Contains(string(written), want.Has), want.Args)
 		}
 	}
-}
-
-// correctedResults are the exact values that differ from the release on purpose.
-var correctedResults = map[string][]string{
-	// The released size depended on the Go version's gzip encoder. With zlib it is 808.
-	"json/clean.json": {"[].after.bytes: was 819, is 816"},
 }
 
 func TestReleasedJSONComparisonCanFail(t *testing.T) {
