@@ -36,6 +36,8 @@ func TestPicturesTellTheStory(t *testing.T) {
 			"billing reread 50", "399"}, []string{"lost for good"}},
 		{"drill", "cut", []string{"missing at failover", "lost for good"}, nil},
 		{"transactions", "fenced", []string{"INVALID_PRODUCER_EPOCH", "rejected"}, nil},
+		{"transactions", "ended", []string{"LSO · HW · LEO 5"}, nil},
+		{"new-replica", "never-falls", []string{"min(5, 5, 0) = 0", "MTRO 5"}, nil},
 		{"failover", "own", []string{"lost: 3"}, nil},
 	} {
 		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop)

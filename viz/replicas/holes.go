@@ -34,7 +34,7 @@ func (s *scene) dot(l *lane, o int64, b draw.Box) {
 	s.Hit(draw.Hit{Box: b, Tip: text, Say: text})
 	w := view.Fitting(text, b.W, t.Words(s.room.text).In(t.Mute)).At(draw.Middle)
 	if o > 0 && l.Has.At(o-1) == nil && !s.differs(o-1) || w.Width(text) > b.W ||
-		b.H < 2*w.Px+16 {
+		b.H < 2*w.Px+20 {
 		return
 	}
 	s.At(draw.Labels, func() {
@@ -42,20 +42,17 @@ func (s *scene) dot(l *lane, o int64, b draw.Box) {
 	})
 }
 
-// shell draws a batch that the cleaner has emptied and keeps for its header: the outline of what
-// was in it, or, on a replica that got nothing but the shell, of what never came.
+// shell draws an empty batch. Its edge is solid because, unlike a gap, its header is still on disk.
+// It is red on a replica that never received the batch's contents.
 func (s *scene) shell(l *lane, r *view.Record, b draw.Box) {
-	was := s.copies.Last(s.topic, s.part, r.Offset, s.in.Step.N)
-	switch {
-	case was == nil:
-		h := min(b.H*0.5, 26)
-		s.Rect(draw.B(b.X, b.Mid().Y-h/2, b.W, h),
-			draw.Edge(s.in.Theme.Mute, 1.4).Dashed(3, 3).Round(min(6, b.W/4)))
-	case s.misses(l, r.Offset, was):
-		s.outline(&was.Record, b, s.in.Theme.Gone, "replicas.missed")
-	default:
-		s.outline(&was.Record, b, theme.Pair{Edge: s.in.Theme.Mute}, "replicas.emptied")
+	t := s.in.Theme
+	ink := t.Mute
+	if s.misses(l, r.Offset, s.copies.Last(s.topic, s.part, r.Offset, s.in.Step.N)) {
+		ink = t.Gone.Edge
 	}
+	s.Rect(b, draw.Fill(t.Card).Edged(ink, 1.4).Round(view.Rounding(b)))
+	view.Whole(s.Kit, b.Pad(1, 0), t.Words(s.room.text).In(ink).At(draw.Middle),
+		s.in.Say("replicas.emptied"), s.in.Say("disk.empty"), "[ ]")
 }
 
 // missing draws what a replica whose log ends before it will never get.

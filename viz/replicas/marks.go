@@ -50,6 +50,8 @@ func (s *scene) watermarks(l *lane) []flag {
 	lso := s.ax.Way(l.Before.LastStableOffset(), l.After.LastStableOffset(), s.play.T)
 	if l.Now.LastStableOffset() < l.Now.HW && !near(lso.Pos, hw.Pos) {
 		list = append([]flag{{"LSO", lso, t.Gone.Edge, false}}, list...)
+	} else if len(list) == 1 && s.transactional() {
+		list[0].name = "LSO · HW · LEO"
 	}
 	if l.state == down || l.state == paused {
 		for i := range list {

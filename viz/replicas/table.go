@@ -155,6 +155,8 @@ func (s *scene) table(l *lane, b draw.Box) {
 	if len(keys) > rows {
 		keys = keys[:max(rows-1, 1)]
 	}
+	// The caption decides which keys fit, but must not reorder the rows from stop to stop.
+	keys = slices.Sorted(slices.Values(keys))
 	row := draw.B(b.X, b.Y, b.W, min(b.H/float32(max(min(rows, len(s.keys)), 1)), s.room.text+9))
 	s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Panel).Round(5)) })
 	for _, key := range keys {

@@ -44,8 +44,8 @@ func Label(k ui.Kit, r *Record, prefix [2]string, b draw.Box, ink draw.RGBA, px 
 		if half < theme.Tiny+1 { // one line: the key tells more
 			value, null = "", false
 		} else {
-			top = draw.B(b.X, b.Mid().Y-half+1, b.W, half)
-			bottom = draw.B(b.X, b.Mid().Y-1, b.W, half)
+			top = draw.B(b.X, b.Mid().Y-half+1, b.W, half).Pad(0, -1) // room for descenders
+			bottom = draw.B(b.X, b.Mid().Y-1, b.W, half).Pad(0, -1)
 		}
 	}
 	k.At(draw.Labels, func() {
