@@ -24,7 +24,7 @@ func TestLosingACluster(t *testing.T) {
 	p.look("cluster-lost")
 	act("a-to-b", "mirror a-to-b stop topics=(orders)")
 	p.say("do wait 20s")
-	p.say("do produce far orders records=(#2001=new) on=2")
+	p.say("do produce shop-b orders records=(#2001=new) on=2")
 	act("b1", "start b1")
 	p.say("do heal b1 2b1")
 	p.look("cluster-back")

@@ -136,7 +136,8 @@ func (s *scene) message(f *cluster.Fetch, gap draw.Box, way, alpha float32) floa
 // idle draws the copy while nothing is on the way: it waits for what comes next, or cannot.
 func (s *scene) idle(gap draw.Box) float32 {
 	p := s.link.Copy
-	if p == nil || p.State != mirror.Mirroring && p.State != mirror.Failed {
+	if p == nil || p.State != mirror.Mirroring && p.State != mirror.Failed &&
+		p.State != mirror.ULERecovery {
 		return gap.Right()
 	}
 	t := s.in.Theme
@@ -146,6 +147,14 @@ func (s *scene) idle(gap draw.Box) float32 {
 	switch {
 	case !s.lanes[s.link.From].made && p.Why != why.MirrorForeign:
 		cut, pair, text = true, t.Gone, s.in.Say("mirror.gone")
+	case p.State == mirror.ULERecovery || p.State == mirror.Failed && p.Why == why.MirrorDiverged:
+		request := "Fetch"
+		if p.Old {
+			request = "OffsetsForLeaderEpoch"
+		}
+		cut, pair, text = true, t.Gone, s.in.Say("mirror.diverged", "request", request)
+	case p.State == mirror.Failed && p.RetryAt == api.Never && p.Attempt > 0:
+		pair, text = t.Gone, s.in.Say("mirror.exhausted")
 	case cut:
 		pair, text = t.Gone, s.in.Say(broken(p))
 	case s.link.Held:

@@ -152,6 +152,9 @@ func (s *scene) atStop() *scene {
 
 // draw draws the clients and, under them, the picture for the kinds of replication in use.
 func (s *scene) draw(area draw.Box) {
+	if area = s.diagram(area); area.Empty() {
+		return
+	}
 	var weakened []string
 	for i := range s.lanes {
 		weakened = append(weakened, cluster.Weakened(s.in.After, i)...)

@@ -11,7 +11,7 @@ import (
 )
 
 // Instrument is a part of a screen that is hidden until a lesson needs it.
-type Instrument uint8
+type Instrument uint16
 
 // The instruments, as bits of a set.
 const (
@@ -23,6 +23,11 @@ const (
 	CoordinatorCard // always available, but dropped last where a stop mentions it
 	ConsumerTable   // likewise
 	ProducerEpochs
+	// These diagrams appear only at a stop that mentions them.
+	MirrorComponents
+	MirrorStateGraph
+	MirrorMetadata
+	MirrorBatches
 )
 
 // InstrumentsFor returns the instruments that an English caption refers to.
@@ -36,6 +41,10 @@ func InstrumentsFor(caption string) (set Instrument) {
 		{EpochRuler, []string{"leader epoch", "Leader epoch"}},
 		{MirrorStates, []string{"__mirror_state", "LOG_ALIGNMENT", "EPOCH_FENCING", "MIRRORING",
 			"PAUSING", "PAUSED", "STOPPING", "STOPPED", "FAILED", "ULE_RECOVERY"}},
+		{MirrorComponents, []string{"MirrorMetadataManager"}},
+		{MirrorStateGraph, []string{"state machine"}},
+		{MirrorMetadata, []string{"ACL"}},
+		{MirrorBatches, []string{"decompress"}},
 		{TombstoneRound, []string{"MCCO", "MTRO"}},
 		{MarkerRound, []string{"MXFO", "MXRO"}},
 		{CoordinatorCard, []string{"coordinator"}},

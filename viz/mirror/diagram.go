@@ -1,0 +1,104 @@
+package mirror
+
+import (
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// diagramLeast is the height below which no diagram is legible.
+const diagramLeast = 118
+
+// diagram draws the diagram that the stop asks for, if any, and returns the area left for the logs.
+// On a small stage it takes their place.
+func (s *scene) diagram(area draw.Box) (rest draw.Box) {
+	var paint func(draw.Box)
+	switch cue := &s.in.Cue; {
+	case s.link == nil || s.link.Copy == nil || area.H < diagramLeast:
+		return area
+	case cue.Wants(view.MirrorComponents):
+		paint = s.components
+	case cue.Wants(view.MirrorStateGraph):
+		paint = s.stateGraph
+	case cue.Wants(view.MirrorMetadata):
+		paint = s.metadata
+	case cue.Wants(view.MirrorBatches) && s.relay != nil:
+		paint = s.batches
+	default:
+		return area
+	}
+	if area.H >= 480 && area.W >= wideLeast {
+		area, rest = area.CutBottom(210, 14)
+	}
+	paint(area.Pad(max(area.W-1100, 0)/2, max(area.H-320, 4)/2))
+	return rest
+}
+
+// card draws a box with a bold title and as many of the following lines as fit.
+func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
+	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
+	lines = lines[:min(len(lines), max(int(b.H/15), 1))]
+	pitch := min(b.H/float32(len(lines)), 22)
+	at := draw.B(b.X+4, b.Mid().Y-pitch*float32(len(lines))/2, b.W-8, pitch)
+	for i, text := range lines {
+		w := s.T.Words(min(theme.Body, max(pitch-5, theme.Tiny))).At(draw.Middle)
+		if i == 0 {
+			w = w.Bold()
+		}
+		view.Whole(s.Kit, at.Shift(0, float32(i)*pitch), w, text)
+	}
+}
+
+// arrow joins the facing sides of two boxes.
+func (s *scene) arrow(from, to draw.Box, ink draw.RGBA) {
+	a, b := from.Mid(), to.Mid()
+	side := draw.Up
+	switch {
+	case to.X > from.Right():
+		a.X, b.X, side = from.Right(), to.X, draw.Right
+	case to.Right() < from.X:
+		a.X, b.X, side = from.X, to.Right(), draw.Left
+	case to.Y > from.Y:
+		a.Y, b.Y, side = from.Bottom(), to.Y, draw.Down
+	default:
+		a.Y, b.Y = from.Y, to.Bottom()
+	}
+	s.At(draw.Links, func() {
+		s.Line(draw.Edge(ink, 1.6), a, b)
+		s.Triangle(b, side, 7, draw.Fill(ink))
+	})
+}
+
+// gridCell is one of the equal cells of a grid, with room for arrows between them.
+func gridCell(b draw.Box, columns, rows, column, row float32) draw.Box {
+	dx, dy := b.W/16, b.H/rows/3
+	w, h := (b.W+dx)/columns, (b.H+dy)/rows
+	return draw.B(b.X+column*w, b.Y+row*h, w-dx, h-dy)
+}
+
+// components draws the three parts of a destination broker, each beside what it works with.
+func (s *scene) components(b draw.Box) {
+	say, from := s.in.Say, cluster.Letter(s.link.From)
+	var parts [3]draw.Box
+	for i, row := range []struct{ name, job, peer, value string }{
+		{"MirrorFetcherThread", "mirror.job-fetcher", say("mirror.cluster", "n", from),
+			say("mirror.copies", "n", s.lanes[s.link.To].After.EndOffset)},
+		{"MirrorMetadataManager", "mirror.job-manager",
+			say("mirror.controller", "n", cluster.Letter(s.link.To)),
+			say("mirror.desired", "state", s.link.Desired.String())},
+		{"ClusterMirrorCoordinator", "mirror.job-coordinator", "__mirror_state",
+			s.link.Copy.State.String()},
+	} {
+		part, peer := gridCell(b, 1, 3, 0, float32(i)).CutLeft(b.W*0.54, b.W*0.05)
+		parts[i] = part
+		s.card(part, s.T.Flight, row.name, say(row.job))
+		s.card(peer, s.T.State, row.peer, row.value)
+		if i == len(parts)-1 { // the coordinator writes; the others read
+			part, peer = peer, part
+		}
+		s.arrow(peer, part, s.T.State.Edge)
+	}
+	s.arrow(parts[1], parts[0], s.T.Flight.Edge)
+	s.arrow(parts[1], parts[2], s.T.Flight.Edge)
+}

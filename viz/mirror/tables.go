@@ -1,0 +1,109 @@
+package mirror
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// table draws rows of a label, the source's value and the destinations' values, under a heading
+// row. A value that differs from the source's is highlighted.
+func (s *scene) table(b draw.Box, rows [][]string) {
+	h, width := min(b.H/float32(len(rows)), 44), b.W/float32(len(rows[0]))
+	for i, row := range rows {
+		line := draw.B(b.X, b.Y+float32(i)*h, b.W, h)
+		if i%2 == 1 {
+			s.At(draw.Back, func() { s.Rect(line, draw.Fill(s.T.Panel).Round(4)) })
+		}
+		for j, text := range row {
+			w := s.T.Words(min(theme.Lead, h-5, max(b.W/32, theme.Tiny)))
+			if i == 0 {
+				w = w.Bold()
+			} else if j > 1 && text != row[1] {
+				w = w.Bold().In(s.T.Wait.Edge)
+			}
+			if text != "" {
+				view.Whole(s.Kit, draw.B(b.X+float32(j)*width+4, line.Y, width-6, h), w, text)
+			}
+		}
+	}
+}
+
+// metadata compares the topics, the recently set configs and the ACLs of the two clusters.
+func (s *scene) metadata(b draw.Box) {
+	w, say := s.in.After, s.in.Say
+	var rows [][]string
+	add := func(label string, value func(in int) string) {
+		rows = append(rows, []string{label, cmp.Or(value(s.link.From), "—"),
+			cmp.Or(value(s.link.To), "—")})
+	}
+	add("", func(in int) string { return say("mirror.cluster", "n", cluster.Letter(in)) })
+	add(say("mirror.row-topics"), func(in int) string {
+		var names []string
+		for n := range int32(cluster.Topics(w)) {
+			if t := cluster.TopicIn(w, in, n); t != nil && !t.Internal() {
+				names = append(names, t.Name)
+			}
+		}
+		return strings.Join(names, ", ")
+	})
+	if end := cluster.TopicIn(s.in.AtStop().After, s.link.From, s.topic); end != nil {
+		for _, setting := range end.Settings[max(len(end.Settings)-2, 0):] {
+			add(setting.Key, func(in int) string { return s.override(in, setting.Key) })
+		}
+	}
+	add(say("mirror.row-denied"), func(in int) string {
+		var names []string
+		if t := cluster.TopicIn(w, in, s.topic); t != nil {
+			for _, id := range t.Denied {
+				names = append(names, w.Name(id))
+			}
+		}
+		return strings.Join(names, ", ")
+	})
+	s.table(b, rows)
+}
+
+// override is the topic's own value of a config in a cluster, empty if it has none.
+func (s *scene) override(in int, key string) string {
+	if t := cluster.TopicIn(s.in.After, in, s.topic); t != nil {
+		for _, setting := range slices.Backward(t.Settings) {
+			if setting.Key == key {
+				return setting.Value
+			}
+		}
+	}
+	return ""
+}
+
+// batches compares the first batch of the source, the mirror and MirrorMaker 2's topic.
+func (s *scene) batches(b draw.Box) {
+	w, say := s.in.After, s.in.Say
+	rows := [][]string{{"", say("mirror.source"), say("mirror.bill-mirror"), "MirrorMaker 2"},
+		{say("mirror.row-codec")}, {say("mirror.row-bytes")}, {say("mirror.row-crc")}}
+	for _, at := range []struct {
+		cluster int
+		topic   int32
+	}{{s.link.From, s.topic}, {s.link.To, s.topic}, {s.relay.To, s.relay.Copy}} {
+		values := []string{"—", "—", "—"}
+		for r := range cluster.AssignedIn(w, at.cluster, at.topic, s.part) {
+			if len(r.Log.Segments) > 0 && len(r.Log.Segments[0].Batches) > 0 {
+				segment := &r.Log.Segments[0]
+				first := segment.Batches[0].Header
+				values = []string{first.Codec().String(),
+					say("mirror.bill-number", "n", int64(segment.Size)),
+					fmt.Sprintf("%08x", first.CRC)}
+			}
+		}
+		for i, value := range values {
+			rows[i+1] = append(rows[i+1], value)
+		}
+	}
+	s.table(b, rows)
+}
