@@ -15,7 +15,7 @@ import (
 // table draws rows of a label, the source's value and the destinations' values, under a heading
 // row. A value that differs from the source's is highlighted.
 func (s *scene) table(b draw.Box, rows [][]string) {
-	h, width := min(b.H/float32(len(rows)), 44), b.W/float32(len(rows[0]))
+	h, width := min(b.H/float32(len(rows)), 64), b.W/float32(len(rows[0]))
 	for i, row := range rows {
 		line := draw.B(b.X, b.Y+float32(i)*h, b.W, h)
 		if i%2 == 1 {
@@ -85,7 +85,8 @@ func (s *scene) override(in int, key string) string {
 // batches compares the first batch of the source, the mirror and MirrorMaker 2's topic.
 func (s *scene) batches(b draw.Box) {
 	w, say := s.in.After, s.in.Say
-	rows := [][]string{{"", say("mirror.source"), say("mirror.bill-mirror"), "MirrorMaker 2"},
+	source := say("mirror.cluster", "n", cluster.Letter(s.link.From))
+	rows := [][]string{{"", source, say("mirror.bill-mirror"), "MirrorMaker 2"},
 		{say("mirror.row-codec")}, {say("mirror.row-bytes")}, {say("mirror.row-crc")}}
 	for _, at := range []struct {
 		cluster int

@@ -140,7 +140,7 @@ func (s *scene) chip(n *view.Note, newest bool, px float32) chip {
 	c := chip{text: is.String()}
 	switch {
 	case n.Kind == event.MirrorEnds:
-		c.text = s.in.Say("mirror.ends", "n", n.B)
+		c.text = s.in.Say("mirror.ends", "n", n.B, "epoch", n.A)
 		c.tip = s.in.Say("mirror.ends-tip", "n", n.B, "epoch", n.A)
 	case n.Kind == event.MirrorFenced:
 		c.text, pair = is.String(), t.Gone
@@ -185,6 +185,11 @@ func (s *scene) does() string {
 		}
 		return say("mirror.does-converge")
 	case mirror.ULERecovery:
+		for _, f := range s.lanes[s.link.To].followers {
+			if !f.up {
+				return say("mirror.does-await", "node", cluster.Number(f.node), "n", f.end)
+			}
+		}
 		return say("mirror.does-converge")
 	case mirror.EpochFencing:
 		return say("mirror.does-compare")
