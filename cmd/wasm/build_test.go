@@ -13,10 +13,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// programMax limits highwater.wasm with -max-compression, including fonts, texts and lessons. The
-// budget is 3.1 MB, 1.5 times an empty Ebitengine program. The limit is lower so that an accidental
-// dependency gets noticed.
-const programMax = 2_800_000
+// Sizes with -max-compression: of the program with its fonts and interface texts, and of that plus
+// the lessons. The budget is 3.1 MB, 1.5 times an empty Ebitengine program. The limits are lower so
+// that an accidental dependency gets noticed.
+const (
+	downloadMax = 2_950_000
+	programMax  = 2_800_000
+)
 
 // TestExport writes the real site, with link previews, and checks the download size.
 func TestExport(t *testing.T) {
@@ -53,4 +56,8 @@ func TestExport(t *testing.T) {
 	require.NoError(t, err)
 	t.Logf("highwater.wasm: %d bytes, %d with maximum compression", len(module), len(smallest))
 	assert.LessOrEqual(t, len(smallest), programMax)
+	lessons, err := compress(read(find("a/lessons.*.json")[0]), "br", full.brotli)
+	require.NoError(t, err)
+	t.Logf("lessons.json: %d bytes with maximum compression", len(lessons))
+	assert.LessOrEqual(t, len(smallest)+len(lessons), downloadMax)
 }

@@ -19,7 +19,7 @@ const insteadDir = "cmd/wasm/instead"
 // overlay writes the list of files that the compiler takes for others (go build -overlay).
 func (c checkout) overlay(dir string) (string, error) {
 	replace := map[string]string{}
-	if err := c.quietLessons(dir, replace); err != nil {
+	if err := c.omitLessons(replace); err != nil {
 		return "", err
 	}
 	if !c.borrowed() {

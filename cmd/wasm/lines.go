@@ -34,7 +34,7 @@ const (
 
 // forgetLines removes from the laid out data of a program which line of which file each
 // instruction comes from. It is what runtime.Caller and tracebacks print as "?:0"; the names of
-// functions stay, and so does all that the runtime walks stacks with.
+// our functions stay, and so does all that the runtime walks stacks with.
 func forgetLines(memory []byte) error {
 	t, err := findFunctions(memory)
 	if err != nil {
@@ -56,6 +56,7 @@ func forgetLines(memory []byte) error {
 		f, _ := t.function(i)
 		clear(f.bytes[funcFile:funcTables])
 		clear(f.bytes[funcUnit : funcStart+4])
+		t.stripLibraryName(f)
 	}
 	for i, kept := range keep {
 		if !kept {
@@ -69,6 +70,7 @@ func forgetLines(memory []byte) error {
 // functions are the parts of the table that are read or cleared.
 type functions struct {
 	count int
+	names []byte
 	files []byte
 	byPC  []byte
 	index []byte // the functions are behind it, and their places count from its start
@@ -88,12 +90,14 @@ func findFunctions(memory []byte) (functions, error) {
 			continue
 		}
 		count := binary.LittleEndian.Uint64(tab[tabCount:])
+		names := binary.LittleEndian.Uint64(tab[tabNames:])
 		units := binary.LittleEndian.Uint64(tab[tabUnits:])
 		byPC := binary.LittleEndian.Uint64(tab[tabByPC:])
 		index := binary.LittleEndian.Uint64(tab[tabFunctions:])
 		if tabHeader <= units && units <= byPC && byPC <= index && index <= uint64(len(tab)) &&
 			count > 0 && count < (uint64(len(tab))-index)/indexEntry {
-			return functions{int(count), tab[units:byPC], tab[byPC:index], tab[index:]}, nil
+			return functions{int(count), tab[min(names, units):units], tab[units:byPC],
+				tab[byPC:index], tab[index:]}, nil
 		}
 	}
 	return functions{}, errors.New("unrecognized function table format")

@@ -6,7 +6,6 @@ package main
 
 import (
 	"fmt"
-	"io/fs"
 	"syscall/js"
 	"time"
 
@@ -28,7 +27,7 @@ func run(host js.Value) error {
 	ask := host.Call("options")
 	text := func(name string) string { return ask.Get(name).String() }
 	session, err := app.New(app.Options{
-		Lessons: lessons(), Texts: assets.Texts, Chrome: app.Canvas,
+		Lessons: lessons(ask.Get("lessons")), Texts: assets.Texts, Chrome: app.Canvas,
 		Lang: text("lang"), Theme: text("theme"), Motion: text("motion"), UI: text("ui"),
 		SystemDark:     ask.Get("dark").Bool(),
 		SystemReduced:  ask.Get("reduced").Bool(),
@@ -66,14 +65,12 @@ func run(host js.Value) error {
 	return nil
 }
 
-func lessons() []app.Source {
-	var list []app.Source
-	files := assets.Lessons()
-	for _, name := range assets.LessonNames() {
-		text, err := fs.ReadFile(files, name+".lesson")
-		if err == nil {
-			list = append(list, app.Source{Name: name + ".lesson", Text: string(text)})
-		}
+// lessons copies the lesson files that the page has downloaded.
+func lessons(files js.Value) []app.Source {
+	list := make([]app.Source, files.Length())
+	for i := range list {
+		file := files.Index(i)
+		list[i] = app.Source{Name: file.Get("Name").String(), Text: file.Get("Text").String()}
 	}
 	return list
 }

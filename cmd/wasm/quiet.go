@@ -3,29 +3,33 @@
 package main
 
 import (
-	"os"
+	"encoding/json"
 	"path/filepath"
 	"strings"
+
+	"highwater/viz/app"
 )
 
-// quietLessons writes copies of the lessons without what each line printed, which only tests need,
-// for the compiler to take for the originals.
-func (c checkout) quietLessons(dir string, replace map[string]string) error {
+// lessonsFile holds all lessons. The page downloads it beside the program, so that editing a lesson
+// neither recompiles the program nor makes readers download it again.
+const lessonsFile = "lessons.json"
+
+// omitLessons hides the lesson files from the compiler.
+func (c checkout) omitLessons(replace map[string]string) error {
 	originals, err := filepath.Glob(filepath.Join(c.root, "assets", "lessons", "*.lesson"))
-	if err != nil {
-		return err
-	}
 	for _, name := range originals {
-		text, err := os.ReadFile(name)
-		if err != nil {
-			return err
-		}
-		replace[name] = filepath.Join(dir, filepath.Base(name))
-		if err := os.WriteFile(replace[name], []byte(quiet(string(text))), 0o600); err != nil {
-			return err
-		}
+		replace[name] = ""
 	}
-	return nil
+	return err
+}
+
+// packLessons returns the content of lessonsFile.
+func packLessons(lessons []app.Source) ([]byte, error) {
+	packed := make([]app.Source, len(lessons))
+	for i, l := range lessons {
+		packed[i] = app.Source{Name: l.Name, Text: quiet(l.Text)}
+	}
+	return json.Marshal(packed)
 }
 
 // quiet is a lesson without comments and without output: what stands between a line ---- and the

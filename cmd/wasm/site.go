@@ -248,12 +248,17 @@ func (s site) addAssets(src sources) (hashed, error) {
 			a.names[name] = s.asset(name, []byte(text))
 		}
 	}
+	lessons, err := packLessons(src.lessons)
+	if err != nil {
+		return a, err
+	}
+	a.names[lessonsFile] = s.asset(lessonsFile, lessons)
 	a.names["wasm_exec.js"] = s.asset("wasm_exec.js", src.loader)
 	a.names[program] = s.asset(program, src.program)
 	a.names[finder] = s.asset(finder, src.finder)
 	a.names[reader] = s.asset(reader, src.reader)
 	a.size = len(src.program)
-	a.build = digest(src.program)[:8]
+	a.build = digest([]byte(a.names[program] + a.names[lessonsFile]))[:8]
 	return a, nil
 }
 

@@ -19,6 +19,18 @@ export async function load(url, size, progress) {
   return { go, instance };
 }
 
+/**
+ * Downloads the lesson files.
+ * @param {string} url
+ * @returns {Promise<{Name: string, Text: string}[]>}
+ */
+export async function loadLessons(url) {
+  const response = await get(url);
+  return response.json().catch((e) => {
+    throw new Failure(e instanceof SyntaxError ? "damaged" : "network", String(e));
+  });
+}
+
 async function get(url) {
   let response;
   try {

@@ -8,7 +8,7 @@ import * as frame from "./frame.js";
 import { keys } from "./keys.js";
 import { nameNow } from "./link.js";
 import { announce } from "./live.js";
-import { load, Failure } from "./load.js";
+import { load, loadLessons, Failure } from "./load.js";
 import { keep } from "./offline.js";
 import * as page from "./page.js";
 import { connect, disconnect, program, say } from "./program.js";
@@ -23,9 +23,10 @@ import * as transport from "./transport.js";
 const html = document.documentElement;
 
 let picture = "";
+let lessons = [];
 
 const host = {
-  options: () => ({ ...wanted(), webgl: picture === "canvas", link: address() }),
+  options: () => ({ ...wanted(), webgl: picture === "canvas", link: address(), lessons }),
   connect: (functions) => {
     connect(functions);
     stage.watch((w, h, ratio) => program()?.resize(w, h, ratio));
@@ -264,8 +265,9 @@ async function start() {
   const wait = waiting();
   try {
     const program = load(html.dataset.program, Number(html.dataset.size), wait.progress);
+    const files = loadLessons(html.dataset.lessons).then((list) => { lessons = list; });
     picture = painter(); // takes its time, while the program is on its way
-    const { go, instance } = await program;
+    const [{ go, instance }] = await Promise.all([program, files]);
     wait.started();
     keep(html.dataset.root);
     await go.run(instance);
