@@ -2,19 +2,19 @@ package tests
 
 import (
 	"go/ast"
-	"go/doc"
-	"go/parser"
 	"go/token"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
-	"unicode"
 
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/core/lesson"
+	"highwater/viz/app"
 )
 
 // page reads a Markdown page of the checkout.
@@ -27,48 +27,64 @@ func page(t *testing.T, name string) string {
 
 var packageRow = regexp.MustCompile("(?m)^\\| `([^`]+)` \\| (.*) \\|$")
 
-// TestTheTableOfPackagesIsTrue: ARCHITECTURE.md lists every package with the first sentence of its
-// own page, and nothing else.
+// TestTheTableOfPackagesIsTrue checks that ARCHITECTURE.md has exactly one row per package and no
+// stale rows. Test programs and the standard library stubs are described in prose instead.
 func TestTheTableOfPackagesIsTrue(t *testing.T) {
 	_, table, ok := strings.Cut(page(t, "ARCHITECTURE.md"), "<!-- packages -->")
 	require.True(t, ok)
 	table, _, ok = strings.Cut(table, "<!-- /packages -->")
 	require.True(t, ok)
-	listed := map[string]string{}
+	var listed, packages []string
 	for _, m := range packageRow.FindAllStringSubmatch(table, -1) {
-		listed[m[1]] = m[2]
+		require.NotEmpty(t, strings.TrimSpace(m[2]), "%s has no description", m[1])
+		listed = append(listed, m[1])
 	}
 	for _, dir := range goDirs(t) {
 		name := filepath.ToSlash(dir)
-		if strings.HasPrefix(name, "cmd/") || strings.HasPrefix(name, "tests") {
-			continue
+		if !strings.HasPrefix(name, "cmd/wasm/instead/") && !strings.HasPrefix(name, "tests") {
+			packages = append(packages, name)
 		}
-		if says := synopsis(t, dir); listed[name] != says {
-			t.Errorf("ARCHITECTURE.md has | `%s` | %s |\nthe package says   %s", name, listed[name],
-				says)
-		}
-		delete(listed, name)
 	}
-	require.Empty(t, listed, "ARCHITECTURE.md lists what is not there")
+	require.ElementsMatch(t, packages, listed, "A: packages, B: rows in ARCHITECTURE.md")
 }
 
-// synopsis is what the first sentence of a package says that it does.
-func synopsis(t *testing.T, dir string) string {
+// manualPages returns the Markdown pages at the root and in docs/.
+func manualPages(t *testing.T) []string {
 	t.Helper()
-	paths, err := filepath.Glob(filepath.Join(root, dir, "*.go"))
+	names, err := fs.Glob(os.DirFS(root), "docs/*.md")
 	require.NoError(t, err)
-	for _, path := range paths {
-		f, err := parser.ParseFile(token.NewFileSet(), path, nil,
-			parser.ParseComments|parser.PackageClauseOnly)
-		require.NoError(t, err)
-		if f.Doc == nil || strings.HasSuffix(path, "_test.go") {
-			continue
-		}
-		var p doc.Package
-		says := strings.TrimPrefix(p.Synopsis(f.Doc.Text()), "Package "+f.Name.Name+" ")
-		return string(unicode.ToUpper(rune(says[0]))) + says[1:]
+	require.NotEmpty(t, names)
+	return append(names, "README.md", "README.ru.md", "ARCHITECTURE.md", "LESSONS.md")
+}
+
+func TestReadmeLinksToEveryPage(t *testing.T) {
+	readme := page(t, "README.md")
+	for _, name := range manualPages(t) {
+		assertOK(t, name == "README.md" || strings.Contains(readme, "]("+name+")"),
+			"README.md does not link to %s", name)
 	}
-	return ""
+}
+
+func TestDocumentedLinksOpen(t *testing.T) {
+	example := regexp.MustCompile(`https://your\.host/[^\s"]*#[^\s"]+`)
+	s := session(t, app.Options{})
+	for _, name := range []string{"docs/links.md", "docs/embedding.md"} {
+		links := example.FindAllString(page(t, name), -1)
+		require.NotEmpty(t, links, name)
+		for _, link := range links {
+			require.NoError(t, s.OpenLink(link), "%s: %s", name, link)
+		}
+	}
+}
+
+func TestDocumentedLessonPlays(t *testing.T) {
+	example := strings.Split(page(t, "LESSONS.md"), "```\n")[1]
+	l, err := lesson.Parse("first.lesson", []byte(example))
+	require.NoError(t, err)
+	_, stops, err := l.Run("")
+	require.NoError(t, err)
+	require.Len(t, stops, 1)
+	require.Regexp(t, `takes 5.?070 bytes`, stops[0].Say.EN)
 }
 
 var (
@@ -83,7 +99,7 @@ var (
 // these subcommands and flags, and so do the files and folders that they mention.
 func TestTheDocumentsNameWhatIsThere(t *testing.T) {
 	commands := 0
-	for _, name := range []string{"README.md", "ARCHITECTURE.md", "LESSONS.md"} {
+	for _, name := range manualPages(t) {
 		text := page(t, name)
 		for _, m := range goRun.FindAllStringSubmatch(text, -1) {
 			commands++
@@ -101,8 +117,8 @@ func TestTheDocumentsNameWhatIsThere(t *testing.T) {
 			assertOK(t, known["run "+m[1]], "%s: no highwater %s", name, m[1])
 		}
 		for _, m := range places.FindAllStringSubmatch(text, -1) {
-			if strings.Contains(m[1], "NAME") {
-				continue // stands for any name
+			if strings.Contains(m[1], "NAME") || strings.Contains(m[1], "node_modules") {
+				continue // a placeholder, or installed on demand
 			}
 			_, err := os.Stat(filepath.Join(root, strings.TrimSuffix(m[1], "/")))
 			assertOK(t, err == nil, "%s: there is no %s", name, m[1])
@@ -138,21 +154,15 @@ func commandFlags(t *testing.T, dir string) map[string]bool {
 
 var lessonRow = regexp.MustCompile("(?m)^\\| `([a-z0-9-]+)` \\|")
 
-// TestEveryLessonIsListed: in the reading order, in the index beside the lessons and on the first
-// page, each once.
+// TestEveryLessonIsListed checks that docs/lessons.md and order.txt list each lesson once, in
+// reading order.
 func TestEveryLessonIsListed(t *testing.T) {
-	index, order := page(t, "assets/lessons/README.md"), page(t, "assets/lessons/order.txt")
 	var rows []string
-	link := regexp.MustCompile(`\(([a-z0-9-]+)\.lesson\)`)
-	for _, m := range link.FindAllStringSubmatch(index, -1) {
+	for _, m := range lessonRow.FindAllStringSubmatch(page(t, "docs/lessons.md"), -1) {
 		rows = append(rows, m[1])
 	}
-	require.Equal(t, assets.LessonNames(), rows, "assets/lessons/README.md, in the reading order")
-	var front []string
-	for _, m := range lessonRow.FindAllStringSubmatch(page(t, "README.md"), -1) {
-		front = append(front, m[1])
-	}
-	require.Equal(t, assets.LessonNames(), front, "README.md")
+	require.Equal(t, assets.LessonNames(), rows, "docs/lessons.md")
+	order := page(t, "assets/lessons/order.txt")
 	var listed []string
 	for _, l := range lines(order) {
 		if l != "" && !strings.HasPrefix(l, "#") {

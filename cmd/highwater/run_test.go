@@ -25,11 +25,9 @@ func TestLessonsAreListedInReadingOrder(t *testing.T) {
 
 	order, err := fs.ReadFile(assets.Lessons(), "order.txt")
 	require.NoError(t, err)
-	index, err := fs.ReadFile(assets.Lessons(), "README.md")
-	require.NoError(t, err)
-	for _, name := range assets.LessonNames() {
+	for i, name := range assets.LessonNames() {
 		require.Contains(t, string(order), "\n"+name+"\n", "order.txt lacks %s", name)
-		require.Contains(t, string(index), "("+name+".lesson)", "README.md lacks %s", name)
+		require.Equal(t, name, strings.Fields(lines[i])[0])
 	}
 }
 

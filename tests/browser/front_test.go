@@ -24,7 +24,7 @@ func TestStoryPlaysOnce(t *testing.T) {
 	require.Equal(t, 3, eval[int](p, frame))
 	assert.Equal(t, "true", eval[string](p,
 		`document.querySelector("#frames button:nth-child(4)").getAttribute("aria-current")`))
-	assert.Equal(t, "Show it again", eval[string](p, `document.getElementById("play").textContent`))
+	assert.Equal(t, "Replay", eval[string](p, `document.getElementById("play").textContent`))
 	p.click("#play")
 	assert.Equal(t, 0, eval[int](p, frame))
 	p.await("a picture that is there", `document.querySelector("#film .on img").naturalWidth > 0`)

@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestTheSnippetOfTheReadme: the address in the README's frame opens what its caption is about.
-func TestTheSnippetOfTheReadme(t *testing.T) {
-	text, err := os.ReadFile("../../README.md")
+// TestEmbeddingGuideIframe: the iframe in the embedding guide opens the stop that it names.
+func TestEmbeddingGuideIframe(t *testing.T) {
+	text, err := os.ReadFile("../../docs/embedding.md")
 	require.NoError(t, err)
 	m := regexp.MustCompile(`<iframe src="https://your\.host/([^"]+)"`).FindSubmatch(text)
-	require.NotNil(t, m, "the README has no frame")
+	require.NotNil(t, m, "the guide has no iframe")
 	p := newTab(t, setup{w: 760, h: 460}).open(string(m[1]))
 	p.atRest()
 	assert.Equal(t, "compaction", status[string](p, "lesson"))
