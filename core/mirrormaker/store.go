@@ -40,6 +40,16 @@ func (s *syncStore) ladder(p Partition) *ladder {
 	return &s.parts[i]
 }
 
+// SyncedOffsets returns the source offsets of the offset syncs kept for a partition, ascending.
+func (w *Worker) SyncedOffsets(p Partition) (offsets []int64) {
+	if l := w.groups.syncs.ladder(p); l != nil {
+		for _, r := range slices.Backward(l[:]) {
+			offsets = append(offsets, r.Upstream)
+		}
+	}
+	return slices.Compact(offsets)
+}
+
 // add takes in the next sync of the topic. After a step back upstream everything older is
 // worthless.
 func (s *syncStore) add(next rung) {

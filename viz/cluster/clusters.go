@@ -148,6 +148,8 @@ type Relay struct {
 	Source, Copy int32
 	// Groups are where groups would go on in the copy.
 	Groups []world.Translation
+	// Syncs are the source offsets whose destination offset MirrorMaker 2 knows.
+	Syncs []int64
 }
 
 // RelayOf finds the MirrorMaker that copies a partition, nil if none does.
@@ -160,6 +162,8 @@ func RelayOf(w *world.World, topic, part int32) *Relay {
 		if TopicIn(w, from, topic) == nil || r.Copy < 0 {
 			continue
 		}
+		r.Syncs = m.Worker.SyncedOffsets(
+			mirrormaker.Partition{Topic: TopicName(w, topic), Number: part})
 		for _, t := range w.Translations(m) {
 			if t.Topic == name && t.Number == part {
 				r.Groups = append(r.Groups, t)

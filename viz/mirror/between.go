@@ -153,6 +153,9 @@ func (s *scene) idle(gap draw.Box) float32 {
 			request = "OffsetsForLeaderEpoch"
 		}
 		cut, pair, text = true, t.Gone, s.in.Say("mirror.diverged", "request", request)
+		if gap.W < wideLeast/3*2 {
+			text = request
+		}
 	case p.State == mirror.Failed && p.RetryAt == api.Never && p.Attempt > 0:
 		pair, text = t.Gone, s.in.Say("mirror.exhausted")
 	case cut:

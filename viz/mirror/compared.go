@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"math"
+	"strconv"
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -60,7 +61,11 @@ func (s *scene) compared(end *scene, area draw.Box) view.Target {
 	}
 	for row := range c.boxes {
 		c.title(row)
-		c.blocks(row)
+		if row == sourceRow && c.extra == 0 && s.in.Cue.Wants(view.OffsetSyncs) {
+			c.offsetSyncs(c.column(row, 0))
+		} else {
+			c.blocks(row)
+		}
 		c.readers(row)
 	}
 	s.costTable(table)
@@ -158,6 +163,26 @@ func (c *comparison) blocks(row int) {
 			})
 		}
 		c.block(x.at, x.was, x.label, x.style)
+	}
+}
+
+// offsetSyncs draws the source's log with a tick at each offset sync that MirrorMaker 2 keeps.
+func (c *comparison) offsetSyncs(b draw.Box) {
+	c.At(draw.Boxes, func() { c.Rect(b, c.tint(c.relay.From).Style(1.4, 6)) })
+	w, free := c.T.Words(theme.Small), b.X
+	if b.H >= 40 {
+		view.Whole(c.Kit, draw.B(b.X+6, b.Y+2, b.W-12, 16), w.Bold(), c.in.Say("mirror.syncs"))
+	}
+	for _, offset := range c.relay.Syncs {
+		x := b.X + 2 + (b.W-4)*theme.Clamp(float32(offset)/float32(c.most))
+		c.At(draw.Fx, func() {
+			c.Line(draw.Edge(c.T.Wait.Edge, 3), draw.P(x, b.Bottom()-6), draw.P(x, b.Bottom()))
+		})
+		text := strconv.FormatInt(offset, 10)
+		width := w.Width(text) + 1
+		if x = max(min(x-width/2, b.Right()-width-3), b.X+3); x >= free && b.H >= 24 {
+			free = x + 4 + view.Whole(c.Kit, draw.B(x, b.Bottom()-23, width, 16), w, text)
+		}
 	}
 }
 

@@ -28,6 +28,7 @@ const (
 	MirrorStateGraph
 	MirrorMetadata
 	MirrorBatches
+	OffsetSyncs
 )
 
 // InstrumentsFor returns the instruments that an English caption refers to.
@@ -44,6 +45,7 @@ func InstrumentsFor(caption string) (set Instrument) {
 		{MirrorComponents, []string{"MirrorMetadataManager"}},
 		{MirrorStateGraph, []string{"state machine"}},
 		{MirrorMetadata, []string{"ACL"}},
+		{OffsetSyncs, []string{"offset sync"}},
 		{MirrorBatches, []string{"decompress"}},
 		{TombstoneRound, []string{"MCCO", "MTRO"}},
 		{MarkerRound, []string{"MXFO", "MXRO"}},
