@@ -23,6 +23,7 @@ import (
 	"highwater/core/pasted"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/viz/i18n"
 	"highwater/viz/story"
 )
 
@@ -91,7 +92,7 @@ type family struct {
 }
 
 func families() []family {
-	fills := names(story.Args(world.New(), event.Event{Topic: -1}))
+	fills := names(story.LocalArgs(&i18n.Texts{}, i18n.EN, world.New(), event.Event{Topic: -1}))
 	var reasons, kinds, many, asks, verbs []string
 	for _, w := range why.All() {
 		reasons = append(reasons, w.Key())

@@ -103,6 +103,9 @@ func reason(texts *i18n.Texts, lang i18n.Lang, line string) string {
 	}
 	say := func(a, b, c int64) string {
 		text := texts.Say(lang, "why."+m[1], "a", a, "b", b, "c", c)
+		if strings.Contains(text, "{") {
+			return "" // the text needs more than the line's numbers
+		}
 		return strings.NewReplacer("`", "", "*", "").Replace(text)
 	}
 	if m[2] == "" {

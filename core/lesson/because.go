@@ -26,7 +26,7 @@ func because(w *world.World, t *trace.Timeline, n int, key string) ([]string, er
 	}
 	known := askable()
 	if slices.Contains(known, key) {
-		return []string{key + ": nothing has happened for this reason so far"}, nil
+		return []string{key + ": no event has this reason yet"}, nil
 	}
 	return nil, &line.Error{Key: line.ErrChoice, Got: clip(key), Want: "refuse, roll, segment-full",
 		Hint: line.Nearest(key, known)}

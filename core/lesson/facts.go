@@ -146,7 +146,8 @@ func find(w *world.World, run outage.Source, name string) (value, error) {
 	}
 	who, what, ok := strings.Cut(name, ".")
 	if !ok {
-		return value{}, fmt.Errorf("fact %.40q: want WHO.WHAT, such as b1.leo or c1.records", name)
+		return value{}, fmt.Errorf("fact %.40q: expected WHO.WHAT, such as b1.leo or c1.records",
+			name)
 	}
 	if p := w.Producer(who); p != nil {
 		return producerFact(p, name, what)
@@ -270,7 +271,7 @@ func pick(fact, what string, facts []named) (value, error) {
 		}
 		names = append(names, f.name)
 	}
-	return value{}, fmt.Errorf("fact %.60q: want one of %s", fact, strings.Join(names, ", "))
+	return value{}, fmt.Errorf("fact %.60q: expected one of %s", fact, strings.Join(names, ", "))
 }
 
 // replicaOf finds b1, or b1/events-0.
@@ -288,13 +289,13 @@ func replicaOf(w *world.World, who string) (*broker.Replica, error) {
 		return nil, fmt.Errorf("there is no partition %.60q on %s", part, name)
 	}
 	if len(w.Brokers()) == 0 {
-		return nil, fmt.Errorf("there is no %.40q: the cluster is not made yet", who)
+		return nil, fmt.Errorf("there is no %.40q: no cluster exists yet", who)
 	}
 	var names []string
 	for b := range w.AllBrokers() {
 		names = append(names, b.ID.String())
 	}
-	return nil, fmt.Errorf("there is no %.40q: want a client, or one of %s%s", who,
+	return nil, fmt.Errorf("there is no %.40q: expected a client, or one of %s%s", who,
 		strings.Join(names, ", "), hint(line.Nearest(name, names)))
 }
 
@@ -351,7 +352,7 @@ func partFact(l *log.Log, fact, kind string, n int64) (value, error) {
 	switch kind {
 	case "file", "batch", "written", "horizon":
 	default:
-		return value{}, fmt.Errorf("fact %.60q: want file, batch, written or horizon", fact)
+		return value{}, fmt.Errorf("fact %.60q: expected file, batch, written or horizon", fact)
 	}
 	for i := range l.Segments {
 		s := &l.Segments[i]

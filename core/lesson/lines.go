@@ -23,10 +23,10 @@ func ParseLines(name string, src []byte) (*Lesson, error) {
 		}
 		if slices.Contains(told, b.Verb) {
 			return nil, &Error{name, b.At, fmt.Errorf(
-				"%q has texts, and a file with texts needs ---- after each block", b.Verb)}
+				"%q has texts, so every block must end with ----", b.Verb)}
 		}
 		if len(blocks) > LinesMax {
-			return nil, &Error{name, b.At, fmt.Errorf("at most %d lines", LinesMax)}
+			return nil, &Error{name, b.At, fmt.Errorf("too many commands: at most %d", LinesMax)}
 		}
 		blocks = append(blocks, b)
 	}

@@ -62,7 +62,7 @@ func (l *Lesson) fill(text string, set []Setting) (string, error) {
 		}
 		value, known := l.value(after[:n], set)
 		if !known {
-			return "", fmt.Errorf("$%s is not a param that stands above", after[:n])
+			return "", fmt.Errorf("$%s is not a declared param", after[:n])
 		}
 		b.WriteString(value)
 		if b.Len() > textMax {

@@ -71,7 +71,8 @@ type Condition struct {
 // Parse reads a lesson file.
 func Parse(name string, src []byte) (*Lesson, error) {
 	if len(src) > BytesMax {
-		return nil, &Error{name, 1, fmt.Errorf("%d bytes: at most %d", len(src), BytesMax)}
+		return nil, &Error{name, 1,
+			fmt.Errorf("the file has %d bytes; the limit is %d", len(src), BytesMax)}
 	}
 	blocks, err := split(name, string(src))
 	if err != nil {
@@ -93,7 +94,7 @@ func build(name string, blocks []Block) (*Lesson, error) {
 		}
 	}
 	if l.ID == "" || l.Screen == "" {
-		return nil, &Error{name, 1, fmt.Errorf("want a first block: lesson id=NAME …")}
+		return nil, &Error{name, 1, fmt.Errorf("the file must start with: lesson id=NAME …")}
 	}
 	l.Blocks = blocks
 	return l, l.checkStops()
@@ -110,7 +111,7 @@ func split(name, src string) ([]Block, error) {
 			continue
 		}
 		if len(blocks) == BlocksMax {
-			return nil, &Error{name, b.At, fmt.Errorf("at most %d blocks", BlocksMax)}
+			return nil, &Error{name, b.At, fmt.Errorf("too many blocks: at most %d", BlocksMax)}
 		}
 		for ; i < len(lines) && lines[i] != "----"; i++ {
 			b.Input = append(b.Input, lines[i])
@@ -190,19 +191,20 @@ func (b *Block) texts() error {
 		case strings.HasPrefix(text, "right:"):
 			var err error
 			if cur.Right, err = strconv.Atoi(strings.TrimSpace(text[len("right:"):])); err != nil {
-				return fmt.Errorf("%.40q: want right: and the number of an answer", text)
+				return fmt.Errorf("%.40q: expected right: and the number of an answer", text)
 			}
 			used, last = true, nil
 		case field != nil:
 			if *field != "" {
-				return fmt.Errorf("%.20q is said twice in one block", text)
+				return fmt.Errorf("%.20q appears twice in one block", text)
 			}
 			*field, last, used = rest, field, true
 		case last != nil:
 			*last += " " + text
 		default:
-			return fmt.Errorf("%.40q: want ru:, en:, when NAME=VALUE, because ru:, or an answer "+
-				"that begins with - or *", text)
+			return fmt.Errorf(
+				"%.40q: expected ru:, en:, when NAME=VALUE, because ru:, or an answer "+
+					"that begins with - or *", text)
 		}
 	}
 	if used {
@@ -234,10 +236,10 @@ func (b *Block) answer(text string) error {
 	ru, en, ok := strings.Cut(text[2:], " | en:")
 	ru, isRU := strings.CutPrefix(strings.TrimSpace(ru), "ru:")
 	if !ok || !isRU {
-		return fmt.Errorf("%.40q: want - ru: … | en: …", text)
+		return fmt.Errorf("%.40q: expected - ru: … | en: …", text)
 	}
 	if len(b.Answers) == 9 {
-		return fmt.Errorf("at most 9 answers")
+		return fmt.Errorf("a question takes at most 9 answers")
 	}
 	b.Answers = append(b.Answers, Answer{Right: text[0] == '*',
 		Say: Say{RU: strings.TrimSpace(ru), EN: strings.TrimSpace(en)}})
@@ -250,7 +252,7 @@ func conditions(words []string) ([]Condition, error) {
 		name, value, ok := strings.Cut(w, "=")
 		name, not := strings.CutSuffix(name, "!")
 		if !ok || name == "" {
-			return nil, fmt.Errorf("%.40q: want NAME=VALUE or NAME!=VALUE", w)
+			return nil, fmt.Errorf("%.40q: expected NAME=VALUE or NAME!=VALUE", w)
 		}
 		out = append(out, Condition{name, value, not})
 	}
@@ -260,7 +262,7 @@ func conditions(words []string) ([]Condition, error) {
 // take puts what a block says about the lesson as a whole into it.
 func (l *Lesson) take(b *Block, i int) error {
 	if (i == 0) != (b.Verb == "lesson") {
-		return fmt.Errorf("%q: the first block, and no other, is lesson id=NAME", b.Verb)
+		return fmt.Errorf("%q: lesson id=NAME must come first, and only once", b.Verb)
 	}
 	text, err := l.fill(b.Text, nil)
 	if err != nil {
@@ -272,7 +274,7 @@ func (l *Lesson) take(b *Block, i int) error {
 	}
 	v, _ := line.Find(ln.Verb)
 	if v.Group == line.OnSession {
-		return fmt.Errorf("%q belongs to the program, not to a lesson", ln.Verb)
+		return fmt.Errorf("%q is a player command, not valid in a lesson", ln.Verb)
 	}
 	if v.Group == line.OnWorld {
 		_, err = ln.Command()
@@ -294,7 +296,7 @@ func (l *Lesson) known(b *Block, ln line.Line) error {
 	for _, c := range b.Says {
 		for _, w := range c.When {
 			if l.param(w.Name) == nil && (ln.Verb != "param" || w.Name != ln.Value("name")) {
-				return fmt.Errorf("when %s: no param of that name stands above", w.Name)
+				return fmt.Errorf("when %s: no such param is declared above", w.Name)
 			}
 		}
 	}
@@ -305,7 +307,7 @@ func (l *Lesson) known(b *Block, ln line.Line) error {
 func (b *Block) silent() error {
 	for _, s := range b.Says {
 		if len(s.When) == 0 || s.Say != (Say{}) || s.Because != (Say{}) || s.Right > 0 {
-			return fmt.Errorf("%q says nothing: texts belong to say, ask, lesson and the like",
+			return fmt.Errorf("%q takes no text, unlike commands such as say, ask and lesson",
 				b.Verb)
 		}
 	}
@@ -326,17 +328,17 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 		l.Screen, l.Title, l.Find = ln.Value("screen"), say, ln.Value("find")
 		l.Study, l.Differs = ln.Value("study"), ln.Value("differs")
 		if l.ID == "" || l.Screen == "" {
-			return fmt.Errorf("want lesson id=NAME part=NAME screen=NAME")
+			return fmt.Errorf("expected lesson id=NAME part=NAME screen=NAME")
 		}
 		if l.Find != "" && !slices.Contains(check.Names(), l.Find) {
-			return fmt.Errorf("find=%s: want one of %s", l.Find,
+			return fmt.Errorf("find=%s: expected one of %s", l.Find,
 				strings.Join(check.Names(), ", "))
 		}
 	case "claim":
 		l.Claim = say
 	case "param":
 		if l.param(ln.Value("name")) != nil {
-			return fmt.Errorf("two params are called %q", ln.Value("name"))
+			return fmt.Errorf("duplicate param %q", ln.Value("name"))
 		}
 		p := Param{Name: ln.Value("name"), Default: ln.Value("is"), Title: say}
 		values, _ := ln.Get("values")
@@ -348,11 +350,11 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 	case "variant":
 		v := Variant{ID: ln.Value("name"), Title: say}
 		if known, ok := l.Variant(v.ID); ok && known.ID == v.ID {
-			return fmt.Errorf("two variants are called %q", v.ID)
+			return fmt.Errorf("duplicate variant %q", v.ID)
 		}
 		for _, a := range ln.Extra() {
 			if l.param(a.Key) == nil {
-				return fmt.Errorf("variant sets %q: no param of that name stands above", a.Key)
+				return fmt.Errorf("variant sets %q: no such param is declared above", a.Key)
 			}
 			v.Set = append(v.Set, Setting{a.Key, a.Text()})
 		}
@@ -361,7 +363,7 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 		return b.checkAsk()
 	}
 	if len(b.Answers) > 0 && ln.Verb != "ask" {
-		return fmt.Errorf("answers belong to ask")
+		return fmt.Errorf("only ask takes answers")
 	}
 	return nil
 }
@@ -375,7 +377,7 @@ func (b *Block) labels(p *Param) ([]Say, error) {
 			i = slices.Index(p.Values, c.When[0].Value)
 		}
 		if i < 0 {
-			return nil, fmt.Errorf("a param names its values: want when %s=%s", p.Name,
+			return nil, fmt.Errorf("a param value label needs when %s=%s", p.Name,
 				strings.Join(p.Values, "|"))
 		}
 		out[i] = c.Say
@@ -386,10 +388,10 @@ func (b *Block) labels(p *Param) ([]Say, error) {
 // oneSay is the text of a block that must have one in both languages.
 func (b *Block) oneSay() (Say, error) {
 	if len(b.Says) == 0 {
-		return Say{}, fmt.Errorf("%q needs its texts: ru: and en:", b.Verb)
+		return Say{}, fmt.Errorf("%q needs ru: and en: texts", b.Verb)
 	}
 	if len(b.Says[0].When) > 0 {
-		return Say{}, fmt.Errorf("the first text stands without when: it is the one for all others")
+		return Say{}, fmt.Errorf("the first text is the default and cannot have a when condition")
 	}
 	for i, s := range b.Says {
 		asIs := i > 0 && s.Say == Say{} && (s.Because != Say{} || s.Watch != Say{} || s.Right > 0)
@@ -418,7 +420,7 @@ func (b *Block) checkAsk() error {
 	}
 	for _, s := range b.Says {
 		if s.Right < 0 || s.Right > len(b.Answers) || s.Right > 0 && len(s.When) == 0 {
-			return fmt.Errorf("right: %d: want the number of an answer, 1 to %d, after a when",
+			return fmt.Errorf("right: %d: expected the number of an answer, 1 to %d, after a when",
 				s.Right, len(b.Answers))
 		}
 	}

@@ -21,7 +21,7 @@ func TestWrongFilesSayWhere(t *testing.T) {
 		{`x:1: want lesson id=NAME`, block("lesson", "ru: П", "en: T")},
 		{`x:1: find=x: want one of watermarks, `, block("lesson id=x screen=stage find=x", "ru: П",
 			"en: T")},
-		{`x:1: "lesson" needs its texts: ru: and en:`, block("lesson id=x")},
+		{`x:1: "lesson" needs ru: and en: texts`, block("lesson id=x")},
 		{`x:1: "lesson" needs both ru: and en:`, block("lesson id=x", "ru: П")},
 		{`x:6: "cluster" is not followed by ----`, head + "cluster\n"},
 		{`x:6: column 1: no verb "clutser"; did you mean cluster?`, head + block("clutser")},
@@ -29,17 +29,17 @@ func TestWrongFilesSayWhere(t *testing.T) {
 		{`x:6: "play" belongs to the program`, head + block("play")},
 		{`x:6: "cluster" says nothing`, head + block("cluster", "ru: П", "en: T")},
 		{`x:6: "hm": want ru:, en:, when NAME=VALUE`, head + block("say at=a", "hm")},
-		{`"ru: Б" is said twice in one block`, head + block("say at=a", "ru: А", "ru: Б", "en: T")},
+		{`"ru: Б" appears twice in one block`, head + block("say at=a", "ru: А", "ru: Б", "en: T")},
 		{`x:6: the first text stands without when`, head + block("say at=a", "when a=b", "ru: А",
 			"en: A")},
-		{`x:6: when a: no param of that name stands above`, head + block("say at=a", "ru: А",
+		{`x:6: when a: no such param is declared above`, head + block("say at=a", "ru: А",
 			"en: A", "when a!=b", "ru: Б", "en: B")},
 		{`"b": want NAME=VALUE or NAME!=VALUE`, head + block("say at=a", "ru: А",
 			"en: A", "when b", "ru: Б")},
 		{`a question needs two answers or more, one of them marked`, head + block("ask at=a",
 			"ru: А", "en: A", "- ru: а | en: a", "- ru: б | en: b")},
 		{`want - ru: … | en: …`, head + block("ask at=a", "ru: А", "en: A", "- yes")},
-		{`answers belong to ask`, head + block("say at=a", "ru: А", "en: A", "* ru: а | en: a")},
+		{`only ask takes answers`, head + block("say at=a", "ru: А", "en: A", "* ru: а | en: a")},
 		{`needs because in both languages`, head + block("ask at=a", "ru: А", "en: A",
 			"- ru: а | en: a", "* ru: б | en: b", "because ru: П")},
 		{`want right: and the number of an answer`, head + block("ask at=a", "ru: А", "en: A",
@@ -50,14 +50,14 @@ func TestWrongFilesSayWhere(t *testing.T) {
 		{`right: 1: want the number of an answer`, head + block("ask at=a", "ru: А", "en: A",
 			"- ru: а | en: a", "* ru: б | en: b", "right: 1")},
 		{`"say" needs both ru: and en:`, head + block("say at=a", "ru: А", "en: A", "when a=b")},
-		{`x:11: two stops are called "a"`, head + block("say at=a", "ru: А", "en: A") +
+		{`x:11: duplicate stop "a"`, head + block("say at=a", "ru: А", "en: A") +
 			block("say at=a", "ru: А", "en: A")},
-		{`x:6: $codec is not a param that stands above`, head + block("topic $codec")},
+		{`x:6: $codec is not a declared param`, head + block("topic $codec")},
 		{`variant sets "codec": no param of that name`, head + block("variant v codec=lz4", "ru: А",
 			"en: A")},
-		{`two params are called "a"`, head + block("param a is=1", "ru: а", "en: a") +
+		{`duplicate param "a"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("param a is=2", "ru: а", "en: a")},
-		{`two variants are called "v"`, head + block("param a is=1", "ru: а", "en: a") +
+		{`duplicate variant "v"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("variant v a=1", "ru: а", "en: a") + block("variant v a=2", "ru: а", "en: a")},
 		{`262145 bytes: at most 262144`, strings.Repeat("#", BytesMax+1)},
 		{`x:1503: at most 500 blocks`, head + strings.Repeat("check\n----\n\n", BlocksMax+1)},
@@ -76,7 +76,7 @@ func TestLinesThatFailWhilePlayingSayWhere(t *testing.T) {
 			block("cluster") + block("topic events") + block("offsets evnts")},
 		{`x:9: there is no "b2": want a client, or one of b1; did you mean b1?`,
 			block("cluster") + block("expect b2.leo=1")},
-		{`x:6: there is no "b1": the cluster is not made yet`, block("expect b1.leo=1")},
+		{`x:6: there is no "b1": no cluster exists yet`, block("expect b1.leo=1")},
 		{`x:9: there is no partition on b1 yet`, block("cluster") + block("expect b1.leo=1")},
 		{`x:11: with $a filled in, the text has more than 65536 bytes`,
 			block("param a is="+strings.Repeat("x", 1000), "ru: а", "en: a") +
@@ -226,5 +226,5 @@ func TestACaseHasItsOwnRightAnswer(t *testing.T) {
 func TestLinesHaveNoTexts(t *testing.T) {
 	_, err := ParseLines("x", []byte("cluster\nsay at=here\nru: П\nen: T\n"))
 	require.EqualError(t, err,
-		`x:2: "say" has texts, and a file with texts needs ---- after each block`)
+		`x:2: "say" has texts, so every block must end with ----`)
 }

@@ -96,7 +96,7 @@ func (r *runner) block(b *Block) ([]string, error) {
 	case "check":
 		return r.check(ln)
 	case "help":
-		return nil, fmt.Errorf("help belongs to the console")
+		return nil, fmt.Errorf("help works only in the console")
 	default:
 		return nil, nil
 	}
@@ -189,7 +189,7 @@ func asked(ln line.Line) ([]why.Why, error) {
 		w := why.Parse(key)
 		if w == why.None && key != "none" {
 			return nil, fmt.Errorf("there is no reason %q: put `show why` before the stop to see "+
-				"which there are", key)
+				"the available reasons", key)
 		}
 		if w != why.None {
 			out = append(out, w)

@@ -52,7 +52,7 @@ func (l *Lesson) checkStop(b *Block, seen map[string]bool) error {
 			return fmt.Errorf("was=%.40q is not a valid stop name", name)
 		}
 		if seen[name] {
-			return fmt.Errorf("two stops are called %q", name)
+			return fmt.Errorf("duplicate stop %q", name)
 		}
 		seen[name] = true
 	}

@@ -92,70 +92,70 @@ const (
 
 // sentences are the keys with what they say in English; {got} is what stands there, in quotes.
 var sentences = [...]struct{ key, says string }{
-	{ErrEmpty, "nothing is said"},
-	{ErrTooLong, "{n} bytes"},
+	{ErrEmpty, "the command is empty"},
+	{ErrTooLong, "the command is too long: {n} bytes"},
 	{ErrManyArgs, "too many arguments"},
 	{ErrManyValues, "too many values"},
-	{ErrEncoding, "not all of this is UTF-8"},
-	{ErrCharacter, "{got} cannot be printed"},
+	{ErrEncoding, "the text is not valid UTF-8"},
+	{ErrCharacter, "invalid character {got}"},
 	{ErrUnclosed, "{got} is not closed"},
 	{ErrNoKey, "a name is missing before ="},
-	{ErrUnknownVerb, "no verb {got}"},
-	{ErrUnknownArg, "{got} is not known here"},
-	{ErrTwice, "{got} is said twice"},
-	{ErrMissing, "{got} is missing"},
-	{ErrExtra, "{got} is one word too many"},
+	{ErrUnknownVerb, "unknown command {got}"},
+	{ErrUnknownArg, "unknown argument {got}"},
+	{ErrTwice, "duplicate argument {got}"},
+	{ErrMissing, "missing argument {got}"},
+	{ErrExtra, "unexpected argument {got}"},
 	{ErrNoValue, "{got} has no value"},
-	{ErrOneValue, "{got} has more than one value"},
+	{ErrOneValue, "{got} takes only one value"},
 	{ErrNumber, "{got} is not a number"},
 	{ErrRange, "{n} is out of range"},
-	{ErrSpan, "{got} is not a time"},
-	{ErrChoice, "{got} is not one of the choices"},
-	{ErrName, "{got} is not a name"},
+	{ErrSpan, "invalid duration {got}"},
+	{ErrChoice, "invalid value {got}"},
+	{ErrName, "invalid name {got}"},
 	{ErrNode, "{got} is not a broker"},
-	{ErrTogether, "{got} does not go with the rest"},
-	{ErrNotWorld, "{got} does not act on the world"},
+	{ErrTogether, "{got} conflicts with another argument"},
+	{ErrNotWorld, "{got} is not a cluster command"},
 	{ErrNoTopic, "there is no topic {got}"},
 	{ErrNoClient, "there is no client {got}"},
 	{ErrNoBroker, "there is no broker {got}"},
 	{ErrNoPartition, "there is no partition {got}"},
-	{ErrNoMessage, "{got} is not on the way"},
+	{ErrNoMessage, "message {n} is not in flight"},
 	{ErrNoConnection, "there is no connection to {got}"},
-	{ErrNoSetting, "no setting is named"},
-	{ErrExists, "{got} exists already"},
+	{ErrNoSetting, "no config was specified"},
+	{ErrExists, "{got} already exists"},
 	{ErrFirst, "there are no brokers yet"},
-	{ErrUp, "{n} is up"},
-	{ErrDown, "{n} is down"},
-	{ErrPaused, "{n} is paused"},
-	{ErrNotPaused, "{n} is not paused"},
-	{ErrNotElected, "nothing to elect in {n}"},
-	{ErrLeaderless, "{n} has no leader"},
-	{ErrNotFollower, "{n} follows no such partition"},
-	{ErrSelf, "{n} has no link to itself"},
-	{ErrCut, "the link is cut already"},
+	{ErrUp, "broker {n} is already running"},
+	{ErrDown, "broker {n} is down"},
+	{ErrPaused, "broker {n} is paused"},
+	{ErrNotPaused, "broker {n} is not paused"},
+	{ErrNotElected, "partition {n} needs no election or has no eligible replica"},
+	{ErrLeaderless, "partition {n} has no leader"},
+	{ErrNotFollower, "broker {n} is not a follower of this partition"},
+	{ErrSelf, "both ends of the link are {n}"},
+	{ErrCut, "the link is already cut"},
 	{ErrNotCut, "the link is not cut"},
 	{ErrNotTransactional, "this producer has no transactional.id"},
 	{ErrNoGroup, "a consumer with a group is needed here"},
-	{ErrNotProducer, "{got} is a consumer, and a producer is needed here"},
-	{ErrEnded, "{got} has ended; restart starts it anew"},
+	{ErrNotProducer, "{got} is a consumer, but this command needs a producer"},
+	{ErrEnded, "client {got} has stopped; use restart to start it"},
 	{ErrNoTransaction, "no transaction is open in this partition"},
-	{ErrCrashed, "{n} has crashed already"},
-	{ErrAlready, "that is so already"},
-	{ErrNoStore, "this cluster has no object store"},
-	{ErrNoTime, "a wait of no time does nothing"},
+	{ErrCrashed, "client {n} has already crashed"},
+	{ErrAlready, "the command would change nothing"},
+	{ErrNoStore, "tiered storage is not enabled on this cluster"},
+	{ErrNoTime, "the wait must be longer than zero"},
 	{ErrSetting, "{n}"},
 	{ErrNoCluster, "there is no cluster {got}"},
 	{ErrNoMirror, "there is no mirror {got}"},
-	{ErrNoMirrors, "the cluster knows no mirrors"},
-	{ErrInternal, "{got} is written by the cluster itself and stays"},
+	{ErrNoMirrors, "mirroring is not enabled on this cluster"},
+	{ErrInternal, "internal topic {got} cannot be deleted"},
 	{ErrManyClusters, "too many clusters"},
 	{ErrManyTopics, "too many topics"},
 	{ErrManyClients, "too many clients"},
-	{ErrManyReplicas, "too many replicas: {n}"},
-	{ErrManyBytes, "too many bytes: {n}"},
-	{ErrManySent, "the history has no room for more records: there would be {n} bytes"},
-	{ErrManySteps, "this history has too many steps"},
-	{ErrManyLines, "this history has too many lines"},
+	{ErrManyReplicas, "too many replicas for this cluster: {n}"},
+	{ErrManyBytes, "too many bytes for one command: {n}"},
+	{ErrManySent, "the scenario would exceed its data limit: {n} bytes"},
+	{ErrManySteps, "this scenario has too many steps"},
+	{ErrManyLines, "this scenario has too many commands"},
 }
 
 // Forms of what would be right.
@@ -202,7 +202,7 @@ func (e *Error) Error() string {
 		s = "column " + strconv.Itoa(e.Col) + ": " + s
 	}
 	if want := e.want(); want != "" {
-		s += "; want " + want
+		s += "; expected " + want
 	}
 	if e.Hint != "" {
 		s += "; did you mean " + e.Hint + "?"
@@ -216,27 +216,27 @@ func (e *Error) want() string {
 	case FormNumber:
 		return "a whole number from " + low + " to " + high
 	case FormLeast:
-		return "a number from " + low
+		return "a number of at least " + low
 	case FormMost:
 		return "at most " + high
 	case FormSpan:
-		return "a number with a unit up to " + e.Want + ", such as 26h, 3s, 40ms"
+		return "a duration up to " + e.Want + ", such as 26h, 3s, 40ms"
 	case FormBroker:
 		return "a broker: b1, b2 …"
 	case FormMessage:
-		return "a message: m1, m2 …, first or last of those on the way"
+		return "an in-flight message: m1, m2 …, first or last"
 	case FormName:
-		return "letters, digits, dots, dashes and underscores, at most 100"
+		return "up to 100 letters, digits, dots, dashes or underscores"
 	case FormClient:
-		return "a name that is not a broker's"
+		return "a name that no broker uses"
 	case FormVerb:
-		return "a verb; help lists them"
+		return "a command; help lists them"
 	case FormAction:
-		return "a verb that acts on the cluster"
+		return "a command that acts on the cluster"
 	case FormSigns:
-		return "letters, digits, signs and spaces"
+		return "printable characters"
 	case FormWithout:
-		return "it without " + e.Want
+		return "the command without " + e.Want
 	default:
 		return e.Want
 	}

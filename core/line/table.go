@@ -82,11 +82,11 @@ func worldVerbs() []Verb {
 
 func clusterVerbs() []Verb {
 	return []Verb{
-		{Name: "cluster", Help: "Makes the brokers; it is the first line of every history. With " +
-			"compaction=coordinated, which Kafka does not have, replicas agree on which " +
-			"tombstones and markers may go; proposed is how Kafka could do it, by its fetches; " +
-			"without takes rules of that protocol away: " +
-			strings.Join(coordinate.RuleNames(), ", ") + "; or rules of mirrors: " +
+		{Name: "cluster", Help: "Creates a cluster; every scenario starts with it. " +
+			"compaction=coordinated (not in Kafka) makes replicas agree before removing " +
+			"tombstones and markers; proposed does so through fetch requests. without= " +
+			"disables rules of compaction or mirroring. Compaction rules: " +
+			strings.Join(coordinate.RuleNames(), ", ") + ". Mirroring rules: " +
 			strings.Join(mirror.RuleNames(), ", ") + ".",
 			Args: []Spec{number("brokers", 1, BrokersMax), number("seed", 0, offsetMax),
 				choice("version", metadata.Old, "3.9", "4.0", "4.1", "4.2", "4.3", "4.4", "4.5"),
@@ -96,41 +96,39 @@ func clusterVerbs() []Verb {
 					Choices: slices.Concat([]string{"nothing"}, coordinate.RuleNames(),
 						mirror.RuleNames())}},
 			Settings: true},
-		{Name: "topic", Help: "Makes a topic with its settings. An assignment names the brokers " +
-			"of each partition, the preferred leader first: assignment=(b2:b3:b1, b3:b1:b2).",
+		{Name: "topic", Help: "Creates a topic with the given configs. assignment=(b2:b3:b1, " +
+			"b3:b1:b2) lists each partition's brokers, preferred leader first.",
 			Settings: true,
 			Args: []Spec{place("topic", IsName), number("partitions", 1, PartitionsMax),
 				number("replicas", 1, BrokersMax), {Name: "assignment", Kind: IsList},
 				on()}},
-		{Name: "producer", Help: "Makes a producer client with its settings.", Settings: true,
-			Args: []Spec{place("client", IsName), on()}},
-		{Name: "produce", Help: "Sends records one after another and lets time run until every " +
-			"one is answered; all of it is one step.",
+		{Name: "producer", Help: "Creates a producer with the given configs.",
+			Settings: true,
+			Args:     []Spec{place("client", IsName), on()}},
+		{Name: "produce", Help: "Sends records and waits for all the results, in a single step.",
 			Args: append([]Spec{place("client", IsName), place("topic", IsName)}, records()...)},
-		{Name: "send", Help: "The application calls send; what follows happens as time passes. " +
-			"With brief, nothing of it is printed.",
+		{Name: "send", Help: "Calls send without waiting for the result. brief hides the " +
+			"output.",
 			Args: append([]Spec{place("client", IsName), place("topic", IsName),
 				{Name: "brief", Kind: IsFlag}}, records()...)},
-		{Name: "txn", Help: "The application calls initTransactions, beginTransaction, " +
-			"sendOffsetsToTransaction (the position of=CONSUMER), commitTransaction or " +
-			"abortTransaction, and time runs until it returns; with async, what follows happens " +
-			"as time passes.",
+		{Name: "txn", Help: "Calls initTransactions, beginTransaction, sendOffsetsToTransaction " +
+			"(with the position of=CONSUMER), commitTransaction or abortTransaction. Waits " +
+			"for the result unless async is given.",
 			Args: []Spec{place("client", IsName), oneOf("call", "init", "begin", "offsets",
 				"commit", "abort"), {Name: "of", Kind: IsName}, {Name: "async", Kind: IsFlag}}},
-		{Name: "abort-transaction", Help: "Ends the open transaction of a partition that no " +
-			"coordinator ends any more, as kafka-transactions --abort does; with if-open, only " +
-			"if there is one.",
+		{Name: "abort-transaction", Help: "Aborts a hanging transaction, like " +
+			"kafka-transactions abort. With if-open, does nothing if none is open.",
 			Args: []Spec{place("topic", IsName), partition(), {Name: "if-open", Kind: IsFlag},
 				on()}},
-		{Name: "consume", Help: "A consumer reads a topic to its end: from the beginning, or " +
-			"from what its group has committed.",
+		{Name: "consume", Help: "Reads a topic to the end, from the beginning or from the " +
+			"group's committed offset.",
 			Args: []Spec{place("client", IsName), place("topic", IsName), partition(),
 				choice("isolation", "read_uncommitted", "read_committed"),
 				{Name: "group", Kind: IsName}, on()}},
-		{Name: "commit", Help: "A consumer commits its position for its group.",
+		{Name: "commit", Help: "Commits a consumer's current offset for its group.",
 			Args: []Spec{place("client", IsName)}},
-		{Name: "reset-offsets", Help: "Lets a consumer group go on at an offset, as " +
-			"kafka-consumer-groups --reset-offsets does.",
+		{Name: "reset-offsets", Help: "Sets a group's committed offset, like " +
+			"kafka-consumer-groups --reset-offsets.",
 			Args: []Spec{place("group", IsName), place("topic", IsName), partition(),
 				{Name: "to", Kind: IsNumber, Must: true, Max: offsetMax}, on()}},
 	}
@@ -139,20 +137,18 @@ func clusterVerbs() []Verb {
 // mirrorVerbs copy from one cluster to another.
 func mirrorVerbs() []Verb {
 	return []Verb{
-		{Name: "mirror", Help: "Copies topics from another cluster, as kafka-cluster-mirrors " +
-			"does in KIP-1279, which no Kafka has yet: create makes a link from one cluster on " +
-			"another, connect gives it the addresses of a third, the rest acts on its topics; " +
-			"start makes the link as well if it says from= and on=. The clusters need " +
-			"mirror.version=1. Topics are regular expressions; those given to create are looked " +
-			"for every minute, but for topics.exclude. Offsets are taken over of groups, but for " +
-			"groups.exclude.",
+		{Name: "mirror", Help: "Manages a cluster mirror, like kafka-cluster-mirrors in " +
+			"KIP-1279 (unreleased); requires mirror.version=1. create links source from= to " +
+			"destination on=, as does start when given both; connect changes the source; " +
+			"other actions apply to topics. topics= takes regular expressions; those given " +
+			"to create are matched every minute. groups= selects the offsets to sync. " +
+			"topics.exclude and groups.exclude list exceptions.",
 			Args: []Spec{place("mirror", IsName), oneOf("action", "create", "connect", "start",
 				"pause", "resume", "stop", "recover", "delete"), number("from", 1, ClustersMax),
 				on(), {Name: "topics", Kind: IsList}, {Name: "groups", Kind: IsList}},
 			Settings: true},
-		{Name: "mirrormaker", Help: "Starts MirrorMaker 2, which copies topics from one cluster " +
-			"to another, with settings of mm2.properties. The clusters are called A, B and C, or " +
-			"as clusters=(SOURCE, TARGET) says.",
+		{Name: "mirrormaker", Help: "Starts MirrorMaker 2 with mm2.properties configs. Cluster " +
+			"aliases are A, B and C unless set with clusters=(SOURCE, TARGET).",
 			Args: []Spec{place("client", IsName),
 				{Name: "from", Kind: IsNumber, Must: true, Min: 1, Max: ClustersMax}, on(),
 				{Name: "topics", Kind: IsList}, {Name: "groups", Kind: IsList},
@@ -163,33 +159,31 @@ func mirrorVerbs() []Verb {
 // adminVerbs are what an administrator asks of topics and brokers.
 func adminVerbs() []Verb {
 	return []Verb{
-		{Name: "offsets", Help: "Asks for the earliest and the latest offset of a partition, " +
-			"and of a tiered one also for the first on the leader's disk and the last in the " +
-			"object store.",
+		{Name: "offsets", Help: "Lists a partition's earliest and latest offsets and, with " +
+			"tiered storage, its earliest local and latest remote offsets.",
 			Args: []Spec{place("topic", IsName), partition(), on()}},
-		{Name: "lookup", Help: "Finds a record as a broker does: by its offset, or the first one " +
-			"that is not older than a time since the beginning.",
+		{Name: "lookup", Help: "Finds a record by offset, or the first record at or after a " +
+			"simulation time.",
 			Args: []Spec{place("topic", IsName), partition(), number("offset", 0, offsetMax),
 				{Name: "time", Kind: IsSpan}, on()}},
-		{Name: "alter", Help: "Changes settings of a topic, as kafka-configs --alter does; " +
-			"delete=(A, B) takes some back. With partitions it gets more of them, as by " +
-			"kafka-topics --alter.",
+		{Name: "alter", Help: "Changes topic configs, like kafka-configs --alter. delete=(A, B) " +
+			"removes overrides; partitions= increases the partition count.",
 			Args: []Spec{place("topic", IsName), number("partitions", 1, PartitionsMax),
 				{Name: "delete", Kind: IsList}, on()},
 			Settings: true},
-		{Name: "delete-topic", Help: "Deletes a topic, as kafka-topics --delete does; its logs " +
-			"leave the disks after log.segment.delete.delay.ms.",
+		{Name: "delete-topic", Help: "Deletes a topic, like kafka-topics --delete. Its files " +
+			"are removed after log.segment.delete.delay.ms.",
 			Args: []Spec{place("topic", IsName), on()}},
-		{Name: "configure", Help: "Changes settings of all brokers or of one while they run, as " +
-			"kafka-configs --entity-type brokers does; delete=(A, B) takes some back.",
+		{Name: "configure", Help: "Changes dynamic configs of one or all brokers, like " +
+			"kafka-configs --entity-type brokers. delete=(A, B) removes overrides.",
 			Args: []Spec{optional(place("broker", IsBroker)), {Name: "delete", Kind: IsList},
 				on()},
 			Settings: true},
 		{Name: "delete-records",
-			Help: "Moves the log start offset; before=-1 is the high watermark.",
+			Help: "Advances the log start offset; before=-1 means the high watermark.",
 			Args: []Spec{place("topic", IsName), partition(),
 				{Name: "before", Kind: IsNumber, Must: true, Min: -1, Max: offsetMax}, on()}},
-		{Name: "clean", Help: "Wakes the cleaner of a broker now instead of after its back-off.",
+		{Name: "clean", Help: "Runs a broker's log cleaner without waiting for its backoff.",
 			Args: []Spec{place("broker", IsBroker), optional(at(must("topic", IsName))),
 				partition()}},
 	}
@@ -198,61 +192,59 @@ func adminVerbs() []Verb {
 // brokerVerbs act on brokers and on the replicas of a partition.
 func brokerVerbs() []Verb {
 	return []Verb{
-		{Name: "stop", Help: "Stops a broker in an orderly way.",
+		{Name: "stop", Help: "Shuts a broker down cleanly.",
 			Args: []Spec{place("broker", IsBroker)}},
 		{Name: "kill",
-			Help: "Kills a broker: nothing is flushed, no clean-shutdown mark is left; " +
-				"with losing, its power fails, and as many batches of each log were not on disk; " +
-				"with torn, while the newest batch of each log is half on disk; " +
-				"with cleaning, it dies in a pass over its dirtiest log, when files are called so.",
+			Help: "Kills a broker without a flush or clean shutdown. losing=N simulates a power " +
+				"failure that loses the last N batches of each log; torn leaves the last batch " +
+				"half written; cleaning= interrupts compaction of the dirtiest log when its " +
+				"files have that suffix.",
 			Args: []Spec{place("broker", IsBroker), number("losing", 0, RecordsMax),
 				choice("cleaning", "cleaned", "swap", "deleted"),
 				{Name: "torn", Kind: IsFlag}}},
-		{Name: "start", Help: "Starts a broker that was stopped or killed.",
+		{Name: "start", Help: "Starts a stopped or killed broker.",
 			Args: []Spec{place("broker", IsBroker)}},
-		{Name: "wipe", Help: "Deletes the directory of a partition on a broker that is down, as " +
-			"rm does; when the broker starts it copies the partition from the leader.",
+		{Name: "wipe", Help: "Deletes a partition directory on a broker that is down. On " +
+			"startup, the broker replicates it from the leader.",
 			Args: []Spec{place("broker", IsBroker), place("topic", IsName), partition()}},
 		{
 			Name: "suspend",
-			Help: "Takes the processor from a broker, as a long pause of its JVM does: " +
-				"it answers nothing and knows nothing of that.",
+			Help: "Freezes a broker, like a long JVM pause.",
 			Args: []Spec{place("broker", IsBroker)},
 		},
-		{Name: "resume", Help: "Gives a suspended broker the processor again.",
+		{Name: "resume", Help: "Resumes a suspended broker.",
 			Args: []Spec{place("broker", IsBroker)}},
 		{
 			Name: "elect",
-			Help: "Elects the preferred leader of a partition, or, where there is none, " +
-				"any replica that lives, as kafka-leader-election does; or the next one that " +
-				"is in sync, as if the leader had gone for a moment, count times.",
+			Help: "Elects a leader, like kafka-leader-election: preferred picks the first " +
+				"replica, unclean any live replica of a leaderless partition. next moves " +
+				"leadership to the next in-sync replica, count times.",
 			Args: []Spec{place("topic", IsName), oneOf("type", "preferred", "unclean", "next"),
 				number("count", 1, 1000), partition(), on()},
 		},
-		{Name: "reassign", Help: "Gives a partition other replicas, or another order of them, as " +
-			"kafka-reassign-partitions does; the first one is the preferred leader.",
+		{Name: "reassign", Help: "Changes or reorders a partition's replicas, like " +
+			"kafka-reassign-partitions. The first is the preferred leader.",
 			Args: []Spec{place("topic", IsName), must("replicas", IsList), partition(),
 				on()}},
-		{Name: "wait", Help: "Lets time pass: for a while, until nothing is under way, or until " +
-			"something happens. With brief, its steps are counted and not printed.",
+		{Name: "wait", Help: "Advances time by a duration, until idle (quiet) or until the next " +
+			"event (change). brief prints only the step count.",
 			Args: []Spec{{Name: "brief", Kind: IsFlag}, optional(place("time", IsSpan)),
 				choice("until", "quiet", "change")}},
-		{Name: "isr", Help: "Takes a follower out of the in-sync replicas, lets it in again, or " +
-			"keeps it from fetching until replica.lag.time.max.ms puts it out.",
+		{Name: "isr", Help: "Removes a follower from the ISR (out), lets it rejoin (in), or " +
+			"stops its fetches so that it drops out after replica.lag.time.max.ms (slow).",
 			Args: []Spec{place("broker", IsBroker), oneOf("change", "out", "in", "slow"),
 				optional(at(must("topic", IsName))), partition()}},
-		{Name: "acl", Help: "Denies or allows a producer to write to a topic, or a consumer to " +
-			"read it, as kafka-acls does.",
+		{Name: "acl", Help: "Denies or allows a client's access to a topic, like kafka-acls.",
 			Args: []Spec{place("client", IsName), oneOf("change", "deny", "allow"),
 				place("topic", IsName), on()}},
-		{Name: "store", Help: "Makes the object store of a cluster with " +
-			"remote.log.storage.system.enable=true fail or work; latency is the time to its " +
-			"first byte, rate the bytes that follow in a second.",
+		{Name: "store", Help: "Fails or restores remote storage; requires " +
+			"remote.log.storage.system.enable=true. latency= is the time to first byte, " +
+			"rate= is bytes per second.",
 			Args: []Spec{oneOf("state", "fails", "works"), {Name: "latency", Kind: IsSpan},
 				number("rate", 1, 1<<40), on()}},
 		{Name: "raw",
-			Help: "Hands the leader, or the broker to=, a batch made by hand, as no correct " +
-				"client would send it, and shows the verdict.",
+			Help: "Sends a hand-built, possibly invalid batch to the leader or to broker to=, " +
+				"and shows the response.",
 			Args: []Spec{place("topic", IsName), partition(), number("pid", -1, offsetMax),
 				number("epoch", -1, 1<<15-1), number("seq", -1, 1<<31-1),
 				number("count", 1, RecordsMax), {Name: "txn", Kind: IsFlag},
@@ -265,25 +257,28 @@ func brokerVerbs() []Verb {
 func networkVerbs() []Verb {
 	return []Verb{
 		{Name: "drop",
-			Help: "Loses a message that is on the way, and all behind it on its connection.",
+			Help: "Drops an in-flight message and all later ones on its connection.",
 			Args: []Spec{place("message", IsMessage)}},
-		{Name: "delay", Help: "Holds a message up, and everything behind it on its connection.",
+		{Name: "delay", Help: "Delays a message and all later ones on its connection.",
 			Args: []Spec{place("message", IsMessage), must("by", IsSpan)}},
-		{Name: "cut", Help: "Cuts the link between two nodes until it is healed.",
+		{Name: "cut", Help: "Cuts the network link between two nodes until heal restores it.",
 			Args: []Spec{place("from", IsName), place("to", IsName)}},
-		{Name: "heal", Help: "Heals a link that was cut.",
+		{Name: "heal", Help: "Restores a link that was cut.",
 			Args: []Spec{place("from", IsName), place("to", IsName)}},
-		{Name: "stall", Help: "Stalls the connection of a client to a broker for a while.",
+		{Name: "stall", Help: "Stalls a client's connection to a broker for a duration.",
 			Args: []Spec{place("client", IsName), place("broker", IsBroker), must("for", IsSpan)}},
-		{Name: "disconnect", Help: "Breaks the connection of a client to a broker once.",
+		{Name: "disconnect", Help: "Closes a client's connection to a broker; the client can " +
+			"reconnect.",
 			Args: []Spec{place("client", IsName), place("broker", IsBroker)}},
-		{Name: "flush", Help: "Sends what a producer holds without lingering.",
+		{Name: "flush", Help: "Sends a producer's buffered records without waiting for " +
+			"linger.ms.",
 			Args: []Spec{place("client", IsName)}},
-		{Name: "crash", Help: "Ends a client at once, with all that it had not sent.",
+		{Name: "crash", Help: "Kills a client; its unsent records are lost.",
 			Args: []Spec{place("client", IsName)}},
-		{Name: "close", Help: "Ends a MirrorMaker in an orderly way: it notes how far it is.",
+		{Name: "close", Help: "Shuts MirrorMaker down cleanly, saving its offsets.",
 			Args: []Spec{place("client", IsName)}},
-		{Name: "restart", Help: "Starts a producer or a MirrorMaker anew, without any memory.",
+		{Name: "restart", Help: "Restarts a producer or MirrorMaker, discarding its in-memory " +
+			"state.",
 			Settings: true,
 			Args:     []Spec{place("client", IsName), on()}},
 	}

@@ -6,7 +6,8 @@ func storyVerbs() []Verb {
 	aliases := Spec{Name: "was", Kind: IsList}
 	return []Verb{
 		{Name: "lesson", Group: OnStory,
-			Help: "Begins a lesson file, or opens a lesson by its name.",
+			Help: "Starts a lesson file, or opens a lesson by name. differs= selects the list " +
+				"of differences from the real system to show. version= is accepted and ignored.",
 			Args: []Spec{optional(at(must("lesson", IsName))), {Name: "id", Kind: IsName},
 				{Name: "part", Kind: IsName},
 				choice("screen", "stage", "calendar", "checklist", "index", "producer",
@@ -15,32 +16,34 @@ func storyVerbs() []Verb {
 				choice("differs", "apache-kafka", "redpanda", "kip-1279"),
 				{Name: "version", Kind: IsText}}},
 		{Name: "claim", Group: OnStory,
-			Help: "Says what the lesson shows, in one or two sentences."},
+			Help: "States the lesson's takeaway in one or two sentences."},
 		{Name: "param", Group: OnStory,
-			Help: "Names a parameter: $name in later lines is its value.",
+			Help: "Declares a parameter; later commands use its value as $name.",
 			Args: []Spec{place("name", IsName), must("is", IsText),
 				{Name: "values", Kind: IsList}}},
 		{Name: "variant", Group: OnStory,
-			Help: "Names a set of parameter values, or switches to it.",
+			Help: "Declares a named set of parameter values, or switches to it.",
 			Args: []Spec{place("name", IsName)}, Free: true},
 		{Name: "say", Group: OnStory,
-			Help: "Makes a stop and says its sentence. why=(A, B) names the reasons that it " +
-				"makes one ask for.",
+			Help: "Adds a stop with a caption. why=(A, B) lists the reasons to explain; was= " +
+				"lists former stop names, for old links; if= limits the stop to certain " +
+				"parameter values.",
 			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText},
 				{Name: "why", Kind: IsList}, number("pace", 10, 1000), aliases,
 				{Name: "if", Kind: IsList}}},
 		{Name: "ask", Group: OnStory,
-			Help: "Asks to predict; answers follow, the right one with *.",
+			Help: "Adds a question; the answers follow, with * marking the correct one. was= " +
+				"lists former stop names.",
 			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText}, aliases}},
 		{Name: "sandbox", Group: OnStory,
-			Help: "Ends the lesson and leaves the world to the reader.",
+			Help: "Ends the lesson and lets the reader run commands. was= lists former stop " +
+				"names.",
 			Args: []Spec{must("at", IsName), {Name: "focus", Kind: IsText}, aliases}},
 		{Name: "show", Group: OnLook,
-			Help: "Prints files, batches, records, a consumer's table, what a client believes, " +
-				"what a broker remembers of producers, the wire, the whole world, the configs of " +
-				"a topic, a broker or, without a name, of all brokers, as kafka-configs " +
-				"--describe does (with all also those that nobody has given), or why the latest " +
-				"event of a kind or for a reason came about.",
+			Help: "Prints files, batches, records, a consumer's table, client or producer " +
+				"state, network traffic or the whole cluster. configs describes a topic, a " +
+				"broker or all brokers (all includes defaults). why explains the latest event " +
+				"of a given kind or reason.",
 			Args: []Spec{{Name: "what", Kind: IsChoice, Place: true, Must: true,
 				Choices: []string{"world", "files", "batches", "records", "table", "cleaner",
 					"checklist", "retention", "configs", "client", "state", "wire", "traffic",
@@ -48,11 +51,13 @@ func storyVerbs() []Verb {
 				optional(at(must("subject", IsName))), {Name: "all", Kind: IsFlag},
 				optional(at(must("broker", IsBroker))), partition(), number("from", 0, offsetMax),
 				number("to", 0, offsetMax)}},
-		{Name: "expect", Group: OnLook, Help: "Fails the lesson's test unless the facts hold.",
+		{Name: "expect", Group: OnLook, Help: "Fails the lesson unless the given facts have the " +
+			"expected values.",
 			Free: true},
-		{Name: "check", Group: OnLook, Help: "Checks every invariant in full.",
+		{Name: "check", Group: OnLook, Help: "Checks all invariants; broken= lists the expected " +
+			"violations.",
 			Args: []Spec{{Name: "broken", Kind: IsList}}},
-		{Name: "help", Group: OnLook, Help: "Prints how a verb is used.",
+		{Name: "help", Group: OnLook, Help: "Prints the usage of a command.",
 			Args: []Spec{optional(at(must("verb", IsName)))}},
 	}
 }
@@ -63,55 +68,63 @@ func sessionVerbs() []Verb {
 	}
 	steps := optional(at(Spec{Name: "steps", Kind: IsNumber, Min: 1, Max: 20_000}))
 	return []Verb{
-		session("play", "Plays from the playhead on."),
-		session("pause", "Stops playing."),
-		session("toggle", "Plays or pauses."),
-		session("step", "Goes on by one step or more.", steps),
-		session("back", "Goes back by one step or more.", steps),
+		session("play", "Starts playback."),
+		session("pause", "Pauses playback."),
+		session("toggle", "Starts or pauses playback."),
+		session("step", "Moves forward one or more steps.",
+			steps),
+		session("back", "Moves back one or more steps.",
+			steps),
 		session("next", "Goes to the next stop."),
-		session("prev", "Goes to the stop before."),
+		session("prev", "Goes to the previous stop."),
 		session("begin", "Goes to the beginning."),
 		session("end", "Goes to the end."),
-		session("seek", "Goes to a step, a beat or a stop.",
+		session("seek", "Goes to a step, a playback time (beat=) or a stop.",
 			optional(at(number("step", 0, 20_000))), Spec{Name: "beat", Kind: IsText},
 			Spec{Name: "stop", Kind: IsName}),
-		session("speed", "Sets how fast time plays.",
+		session("speed", "Sets the playback speed.",
 			place("factor", IsText)),
 		session("lang", "Sets the language.", must2(choice("lang", "ru", "en"))),
 		session("theme", "Sets the theme.",
 			must2(choice("theme", "light", "dark", "contrast", "auto"))),
-		session("motion", "Sets how much moves.", must2(choice("motion", "full", "none", "auto"))),
-		session("ui", "Sets the form of the page.", must2(choice("ui", "figure", "player", "lab"))),
+		session("motion", "Turns animation on or off.",
+			must2(choice("motion", "full", "none", "auto"))),
+		session("ui", "Sets the page layout.",
+			must2(choice("ui", "figure", "player", "lab"))),
 		{Name: "set", Group: OnSession,
-			Help: "Changes a parameter of the lesson and plays it again.",
+			Help: "Changes a lesson parameter and replays the lesson.",
 			Free: true},
 		session("compare", "Shows another variant beside this one.",
 			optional(place("variant", IsName))),
 		session("answer", "Answers the question; 0 skips it.",
 			place("question", IsName), at(must2(number("choice", 0, 9)))),
-		session("select", "Selects a thing: b1, t-0/b1/412, m12; nothing to let go.",
+		session("select", "Selects an element, such as b1, t-0/b1/412 or m12. With no argument, "+
+			"clears the selection.",
 			optional(place("thing", IsText))),
-		session("walk", "Selects the next thing on the stage, or the one before.",
+		session("walk", "Selects the next or previous element.",
 			must2(choice("way", "next", "prev"))),
-		session("follow", "Goes to the next step in which something happens to the selected "+
-			"thing, or to the one before.", must2(choice("way", "next", "prev"))),
-		session("why", "Opens or closes an answer to why.", optional(place("key", IsText))),
-		session("hover", "Points at a thing of the picture, which then says what it is; nothing "+
-			"to point away.", optional(place("thing", IsText))),
-		session("scroll", "Scrolls the stage by points.", place("dx", IsText),
+		session("follow", "Goes to the selected element's next or previous event.",
+			must2(choice("way", "next", "prev"))),
+		session("why", "Expands or collapses an explanation.",
+			optional(place("key", IsText))),
+		session("hover", "Shows an element's tooltip. With no argument, hides it.",
+			optional(place("thing", IsText))),
+		session("scroll", "Scrolls the diagram by a distance in points.",
+			place("dx", IsText),
 			optional(place("dy", IsText))),
-		session("zoom", "Zooms the stage: in, out, fit.",
+		session("zoom", "Zooms the diagram in, out or to fit.",
 			must2(choice("how", "in", "out", "fit"))),
-		session("undo", "Takes the last line back."),
-		session("redo", "Gives the line again that undo took back."),
-		session("future", "Returns to the lesson's own future."),
-		session("find", "Looks for the shortest schedule that breaks what the lesson is about, "+
-			"or stops looking."),
-		session("sweep", "Plays many random histories and counts how often it happens, or stops."),
-		session("roll", "Plays a typical history of what was counted.",
+		session("undo", "Undoes your last command."),
+		session("redo", "Repeats the last undone command."),
+		session("future", "Leaves your scenario and returns to the lesson."),
+		session("find", "Starts or stops a search for the shortest scenario that violates the "+
+			"lesson's invariant."),
+		session("sweep", "Starts or stops counting failures over many random runs."),
+		session("roll", "Opens a typical run from a bar of the sweep chart.",
 			at(Spec{Name: "bar", Kind: IsNumber, Min: 1, Max: 100})),
 		session("panel", "Opens or closes a panel.", place("name", IsName)),
-		session("link", "Opens what a link names.", place("link", IsText)),
+		session("link", "Opens a lesson link.",
+			place("link", IsText)),
 	}
 }
 

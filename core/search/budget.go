@@ -53,7 +53,7 @@ func ParseFaults(text string) (Faults, error) {
 			}
 		}
 		if at < 0 || err != nil {
-			return f, fmt.Errorf("%q: want %s=N, parted by commas", word,
+			return f, fmt.Errorf("%q: expected %s=N, separated by commas", word,
 				strings.Join(faultNames[:], "=N, "))
 		}
 		f[at] = uint8(n)

@@ -72,7 +72,7 @@ func newAlphabet(w *world.World, f Faults) ([]Move, error) {
 		}
 	}
 	if a.topic == nil || len(w.Producers) == 0 {
-		return nil, fmt.Errorf("the set-up needs a topic and a producer")
+		return nil, fmt.Errorf("the setup needs a topic and a producer")
 	}
 	a.fine = f[Drop]+f[Delay] > 0
 	a.waits()
@@ -89,8 +89,8 @@ func newAlphabet(w *world.World, f Faults) ([]Move, error) {
 	a.members(f)
 	a.mirrors(f)
 	if len(a.moves) > movesMax && a.err == nil {
-		a.err = fmt.Errorf("there are %d lines to try here, and at most %d can be: take brokers "+
-			"or producers out of the set-up, or kinds of faults", len(a.moves), movesMax)
+		a.err = fmt.Errorf("%d candidate commands exceed the limit of %d: use fewer brokers, "+
+			"producers or kinds of faults", len(a.moves), movesMax)
 	}
 	return a.moves, a.err
 }

@@ -105,7 +105,7 @@ func (s Setup) Without(rules ...string) (Setup, error) {
 		case slices.Contains(mirror.RuleNames(), rule):
 			dropped = append(dropped, rule)
 		default:
-			return nil, fmt.Errorf("there is no rule %q; there are %s", rule,
+			return nil, fmt.Errorf("there is no rule %q; choose from %s", rule,
 				strings.Join(RuleNames(), ", "))
 		}
 	}

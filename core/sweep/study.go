@@ -27,14 +27,14 @@ const retention = 24 * api.Hour
 // Studies lists them all.
 func Studies() []Study {
 	return []Study{
-		{Name: "outage", Asks: "replicas that lose a deletion, by how long a broker was away " +
+		{Name: "outage", Asks: "replicas that miss a tombstone, by broker downtime " +
 			"(delete.retention.ms is 1d)", Invariant: check.SameTable,
 			Values: spans(12*api.Hour, 12*api.Hour, 8), lines: outage},
-		{Name: "cleaner", Asks: "replicas that lose a deletion in an outage of 3d, by " +
+		{Name: "cleaner", Asks: "replicas that miss a tombstone in a 3-day outage, by " +
 			"log.cleaner.backoff.ms", Invariant: check.SameTable,
 			Values: spans(6*api.Hour, 12*api.Hour, 8), lines: cleaner},
-		{Name: "fetch", Asks: "acknowledged records that are lost with acks=1 when the leader " +
-			"is killed, by how long a message takes", Invariant: check.AcknowledgedKept,
+		{Name: "fetch", Asks: "acknowledged records lost with acks=1 when the leader " +
+			"is killed, by network latency", Invariant: check.AcknowledgedKept,
 			AnyAck: true, Values: spans(5*api.Millisecond, 10*api.Millisecond, 8), lines: fetch},
 	}
 }

@@ -71,7 +71,8 @@ func (j Journal) String() string {
 func ParseJournal(text string) (Journal, error) {
 	var j Journal
 	if len(text) > JournalBytesMax {
-		return j, fmt.Errorf("journal of %d bytes: at most %d", len(text), JournalBytesMax)
+		return j, fmt.Errorf("the journal has %d bytes; the limit is %d", len(text),
+			JournalBytesMax)
 	}
 	head, rest, _ := strings.Cut(text, "\n")
 	if err := j.parseHead(head); err != nil {
@@ -84,11 +85,11 @@ func ParseJournal(text string) (Journal, error) {
 		}
 		e, err := parseEntry(line)
 		if err == nil && len(j.Lines) > 0 && e.At < j.Lines[len(j.Lines)-1].At {
-			err = fmt.Errorf("step %d after step %d: entries are in order", e.At,
+			err = fmt.Errorf("step %d after step %d: entries must be in order", e.At,
 				j.Lines[len(j.Lines)-1].At)
 		}
 		if err == nil && len(j.Lines) == LinesMax {
-			err = fmt.Errorf("at most %d lines", LinesMax)
+			err = fmt.Errorf("too many commands: at most %d", LinesMax)
 		}
 		if err != nil {
 			return Journal{}, fmt.Errorf("journal line %d: %w", n+2, err)
@@ -105,7 +106,7 @@ func ParseJournal(text string) (Journal, error) {
 func (j *Journal) parseHead(head string) error {
 	words := strings.Fields(head)
 	if len(words) < 2 || words[0] != "highwater" {
-		return fmt.Errorf("journal line 1: want %q first", "highwater 2")
+		return fmt.Errorf("journal line 1: expected %q first", "highwater 2")
 	}
 	if words[1] != "1" && words[1] != "2" {
 		return fmt.Errorf("journal of version %.20q: this program reads 1 and 2", words[1])
@@ -129,8 +130,8 @@ func parseEntry(line string) (Entry, error) {
 	num, text, ok := strings.Cut(line, " ")
 	at, err := strconv.Atoi(num)
 	if !ok || err != nil || at < 0 || at > StepsMax {
-		return Entry{}, fmt.Errorf("%.40q: want a step from 0 to %d, a space and a line", line,
-			StepsMax)
+		return Entry{}, fmt.Errorf("%.40q: expected a step from 0 to %d, a space and a command",
+			line, StepsMax)
 	}
 	if text == runOnMark {
 		return Entry{At: at, RunOn: true}, nil

@@ -40,10 +40,10 @@ func linkOf(text string) string {
 func ParseLink(link string) (Journal, error) {
 	link = strings.TrimPrefix(link, "j=")
 	if link == "" {
-		return Journal{}, errors.New("the link has no journal")
+		return Journal{}, errors.New("the link has no commands")
 	}
 	if len(link) > LinkBytesMax {
-		return Journal{}, fmt.Errorf("the link has %d characters: at most %d", len(link),
+		return Journal{}, fmt.Errorf("the link has %d characters; the limit is %d", len(link),
 			LinkBytesMax)
 	}
 	if link[0] != linkVersion {

@@ -243,7 +243,7 @@ func Play(j Journal) (*Timeline, error) {
 	p := NewPlayer(Empty(j), 0)
 	for k, e := range j.Lines {
 		if e.At != p.Len() {
-			return p.Timeline(), fmt.Errorf("line %d %q belongs at step %d, the history has %d",
+			return p.Timeline(), fmt.Errorf("line %d %q is for step %d, but the run ends at %d",
 				k+1, e.Text, e.At, p.Len())
 		}
 		until := StepsMax

@@ -5,6 +5,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/chain"
+	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/viz/story"
 	"highwater/viz/view"
@@ -25,7 +26,7 @@ func (s *Session) whyOf(n, i int) WhyItem {
 		}
 	}
 	links := s.chainOf(chain.Ref{Step: n, Event: i})
-	args := story.Args(s.world(s.run, n), e)
+	args := story.LocalArgs(s.texts, s.lang, s.world(s.run, n), e)
 	text, class := story.Sourced(s.say("why."+key, args...))
 	out := WhyItem{Key: key, Title: s.say(title, args...), Text: text, Line: "why " + key,
 		Open: s.opened[key], Source: class}
@@ -43,8 +44,7 @@ func (s *Session) whyOf(n, i int) WhyItem {
 	return out
 }
 
-// proof says how many recordings of a real Kafka come to the same reason, or that none does. An
-// open answer names those that are most about it.
+// proof says how many recordings of a real Kafka come to the same reason, or that none does.
 func (s *Session) proof(reason string) string {
 	p := assets.ProofOf(reason)
 	switch basis := why.Parse(reason).Basis(); {
@@ -56,17 +56,14 @@ func (s *Session) proof(reason string) string {
 		return s.say("proof.none")
 	}
 	var parts []string
-	tell := func(kind string, n int, example string) {
-		if s.opened[reason] {
-			kind += "-named"
-		}
+	tell := func(kind string, n int) {
 		if n > 0 {
-			parts = append(parts, s.say("proof."+kind, "n", n, "example", example))
+			parts = append(parts, s.say("proof."+kind, "n", n))
 		}
 	}
-	tell("cases", p.Cases, p.Case)
-	tell("histories", len(p.Histories), append(p.Histories, "")[0])
-	tell("clients", len(p.Clients), append(p.Clients, "")[0])
+	tell("cases", p.Cases)
+	tell("histories", len(p.Histories))
+	tell("clients", len(p.Clients))
 	return strings.Join(parts, ", ")
 }
 
@@ -120,13 +117,13 @@ func (s *Session) chainLinks(links []chain.Link) []Because {
 
 // linkText is the reason of a link, or what happened if it has none.
 func (s *Session) linkText(l chain.Link) string {
-	args := story.Args(s.world(s.run, l.Step), l.Event)
+	args := story.LocalArgs(s.texts, s.lang, s.world(s.run, l.Step), l.Event)
 	if key := "why." + l.Event.Why.Key(); l.Event.Why != why.None && s.texts.Has(key) {
 		text, _ := story.Sourced(s.say(key, args...))
 		return text
 	}
-	if key := "event." + l.Event.Kind.String(); s.texts.Has(key) {
-		return s.say(key, append(args, "n", 1, "last", l.Event.To, "sum", l.Event.A)...)
+	if l.Event.Kind != event.None {
+		return story.Sentence(s.texts, s.lang, s.world(s.run, l.Step), l.Event)
 	}
 	return s.tell(s.run, l.Step)
 }

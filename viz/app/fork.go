@@ -196,7 +196,7 @@ func (s *Session) help(verb string) string {
 		b.WriteString(v.Usage() + "\n")
 		text := v.Help
 		if key := "verb." + v.Name; s.texts.Has(key) {
-			text = s.say(key)
+			text = plain(s.say(key))
 		}
 		b.WriteString("  " + text + "\n")
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"highwater/core/api"
+	"highwater/core/producer"
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/viz/cluster"
@@ -96,9 +97,15 @@ func (v *verbs) send(w *world.World, p *world.Producer, off string) {
 	if cluster.Topics(w) == 0 {
 		return
 	}
+	if off == "" && p.Client.Txn.State == producer.Ready && transactional(p) {
+		v.add("txn-begin", "txn "+p.Client.Name+" begin", "")
+	}
 	sent := max(int(p.Sent), len(v.s.run.overview().Deliveries.Sends))
 	v.add("send", fmt.Sprintf("send %s %s key=#%d value=new", p.Client.Name,
-		cluster.TopicName(w, 0), 100+sent), off)
+		cluster.TopicName(w, cluster.FirstTopic(w)), 100+sent), first(off, cannotSend(p)))
+	if off == "" && p.Client.Txn.State == producer.InTransaction {
+		v.add("txn-commit", "txn "+p.Client.Name+" commit", "")
+	}
 }
 
 func (v *verbs) broker(w *world.World, sel *view.Selection) {
@@ -137,12 +144,8 @@ func first(reasons ...string) string {
 
 // free is what can be done where the world is the reader's own.
 func (v *verbs) free(w *world.World) {
-	list := cluster.Producers(w)
-	for i := range list {
-		if p := list[i]; !p.Client.Closed {
-			v.send(w, p, "")
-			break
-		}
+	if p := sender(w); p != nil {
+		v.send(w, p, "")
 	}
 	quiet := ""
 	if calm(w) {

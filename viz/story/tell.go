@@ -2,7 +2,10 @@ package story
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -29,6 +32,8 @@ var salience = [...]event.Kind{
 	event.MirrorFenced,
 	event.Translated, event.Copied, event.Synced, event.GroupOffset,
 	event.Reassigned, event.LeaderChanged, event.ISRChanged, event.BrokerDown, event.BrokerUp,
+	event.Fenced, event.Unfenced, event.Registered, event.ShuttingDown, event.BrokerPaused,
+	event.BrokerResumed, event.FetchRefused, event.ISRRefused, event.ConfigDeleted,
 	event.Appended,
 	event.TxnState, event.Rolled, event.Fetched, event.ConsumerRead, event.OffsetsListed,
 	event.LookedUp,
@@ -50,63 +55,80 @@ var salience = [...]event.Kind{
 	event.ClientTxnRetry, event.ClientTxnAdded, event.ClientCoordinator, event.Waited,
 }
 
-// Tell says what happened in a step, in one or two sentences. w is the world after the step.
+// Tell describes the two most salient kinds of events in a step, in the order they happened. w is
+// the world after the step.
 func Tell(t *i18n.Texts, lang i18n.Lang, w *world.World, st event.Step) string {
-	out, told := "", 0
+	var picked []int
 	for _, k := range salience {
-		first, n := -1, 0
-		for i := range st.Events {
-			if st.Events[i].Kind == k {
-				if first < 0 {
-					first = i
-				}
-				n++
-			}
+		if i := pick(st.Events, k); i >= 0 {
+			picked = append(picked, i)
 		}
-		if n == 0 {
-			continue
-		}
-		s := tellKind(t, lang, w, st, first, n)
-		if out != "" {
-			out += " "
-		}
-		out += s
-		if told++; told == 2 {
+		if len(picked) == 2 {
 			break
 		}
 	}
-	if out == "" {
+	if len(picked) == 0 {
 		return t.Say(lang, "event.nothing")
 	}
-	return out
+	slices.Sort(picked)
+	var out []string
+	for _, i := range picked {
+		out = append(out, tellKind(t, lang, w, st.Events[i:]))
+	}
+	return strings.Join(slices.Compact(out), " ")
 }
 
-// ofAnswer tells that an event of a message is about a response of a broker.
-func ofAnswer(e event.Event) bool {
-	switch e.Kind {
-	case event.Sent, event.Lost:
-		return !e.Node.IsClient()
-	case event.Arrived:
-		return e.Node >= api.FirstClient
+// pick returns the index of the event that represents a kind, or -1. That is the first one, unless
+// a later event of the step supersedes it.
+func pick(events []event.Event, kind event.Kind) int {
+	at := slices.IndexFunc(events, func(e event.Event) bool { return e.Kind == kind })
+	if at < 0 || kind != event.LeaderChanged && kind != event.ISRChanged {
+		return at
 	}
-	return false
-}
-
-// tellKind tells n events of a kind, of which the first is at index i.
-func tellKind(t *i18n.Texts, lang i18n.Lang, w *world.World, st event.Step, i, n int) string {
-	e := st.Events[i]
-	if e.Kind == event.ConfigWarning {
-		return tellWarnings(t, lang, st.Events[i:])
-	}
-	last, sum := e, int64(0)
-	for _, o := range st.Events[i:] {
-		if o.Kind == e.Kind {
-			last = o
-			sum += o.A
+	first := events[at]
+	for i, e := range events {
+		sameSubject := e.Node == first.Node ||
+			kind == event.LeaderChanged && e.From == events[at].To
+		if e.Kind == kind && samePartition(e, first) && sameSubject {
+			at = i
 		}
 	}
-	key := "event." + e.Kind.String()
-	if ofAnswer(e) && t.Has(key+"-answer") {
+	return at
+}
+
+func samePartition(a, b event.Event) bool { return a.Topic == b.Topic && a.Part == b.Part }
+
+// ofAnswer reports whether an event of a message is about a response.
+func ofAnswer(e event.Event) bool {
+	return e.D == 1 && (e.Kind == event.Sent || e.Kind == event.Lost || e.Kind == event.Arrived)
+}
+
+// Sentence describes a single event. w is the world after its step.
+func Sentence(t *i18n.Texts, lang i18n.Lang, w *world.World, e event.Event) string {
+	return tellKind(t, lang, w, []event.Event{e})
+}
+
+// tellKind describes the first event together with the later ones of its kind on the same node.
+func tellKind(t *i18n.Texts, lang i18n.Lang, w *world.World, events []event.Event) string {
+	e := events[0]
+	if e.Kind == event.ConfigWarning {
+		return tellWarnings(t, lang, events)
+	}
+	last, sum, n, oneLog := e, int64(0), 0, true
+	for _, o := range events {
+		if o.Kind == e.Kind && (o.Node == e.Node || e.Kind == event.Appended) {
+			last, sum, n = o, sum+o.A, n+1
+			oneLog = oneLog && o.Node == e.Node && samePartition(o, e)
+		}
+	}
+	key := outcomeKey(e)
+	switch {
+	case e.Kind == event.Appended && !oneLog:
+		key = "outcome.several-logs"
+	case key == "":
+		key = "event." + e.Kind.String()
+	}
+	if ofAnswer(e) {
 		key += "-answer"
 	}
 	if e.Group != "" && t.Has(key+"-group") {
@@ -115,8 +137,10 @@ func tellKind(t *i18n.Texts, lang i18n.Lang, w *world.World, st event.Step, i, n
 	if n > 1 && t.Has(key+"-many") {
 		key += "-many"
 	}
-	args := append(Args(w, e), "n", n, "last", last.To, "sum", sum)
-	return t.Say(lang, key, args...)
+	args := append(LocalArgs(t, lang, w, e), "n", n, "last", last.To, "sum", sum)
+	text := t.Say(lang, key, args...)
+	initial, size := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(initial)) + text[size:]
 }
 
 // tellWarnings names every setting that a step warns about, each with its reason.

@@ -133,7 +133,7 @@ func (s *scene) verdict(d *view.Decision) verdict {
 			short: s.in.Say("net.ruled-"+d.Again+"-short", "n", e.From),
 			long:  s.in.Say("net."+d.Again+"-text", "n", e.From, "at", d.First)}
 	}
-	args := story.Args(s.in.After, *e)
+	args := story.LocalArgs(s.in.Texts, s.in.Lang, s.in.After, *e)
 	v := verdict{pair: s.T.Gone, text: e.Code.String(), short: e.Code.String()}
 	if key := "why." + e.Why.Key(); s.in.Texts.Has(key) {
 		v.long, _ = story.Sourced(s.in.Say(key, args...))

@@ -1,0 +1,43 @@
+package app
+
+import (
+	"slices"
+
+	"highwater/core/producer"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+)
+
+func transactional(p *world.Producer) bool { return p.Client.Config.TransactionalID != "" }
+
+// cannotSend returns the key of the text that says why a send would fail at once, or "".
+func cannotSend(p *world.Producer) string {
+	switch state := p.Client.Txn.State; {
+	case state == producer.FatalError || state == producer.AbortableError:
+		return "verb-off.producer-failed"
+	case transactional(p) && state != producer.InTransaction:
+		return "verb-off.no-transaction"
+	}
+	return ""
+}
+
+// sender picks the first producer that can send, or else one that can begin a transaction. It
+// skips a producer whose transactional.id a newer one has taken, even if it has not noticed yet.
+func sender(w *world.World) *world.Producer {
+	var ready *world.Producer
+	list := cluster.Producers(w)
+	for i, p := range list {
+		sameID := func(q *world.Producer) bool {
+			return q.Cluster == p.Cluster &&
+				q.Client.Config.TransactionalID == p.Client.Config.TransactionalID
+		}
+		switch {
+		case p.Client.Closed || transactional(p) && slices.ContainsFunc(list[i+1:], sameID):
+		case cannotSend(p) == "":
+			return p
+		case p.Client.Txn.State == producer.Ready:
+			ready = p
+		}
+	}
+	return ready
+}

@@ -1,0 +1,38 @@
+package app
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/line"
+)
+
+func TestSendOneMoreRecordSkipsTheFencedProducer(t *testing.T) {
+	s := open(t, Options{})
+	for _, l := range []string{"lesson transactions", "lang en", "motion none", "seek stop=free"} {
+		require.NoError(t, s.Do(l))
+	}
+	for _, id := range []string{"txn-begin", "send"} {
+		v := verbs{s: s}
+		v.free(s.world(s.run, s.run.tl.Len()))
+		i := slices.IndexFunc(v.list, func(c Control) bool { return c.ID == id && !c.Off })
+		require.GreaterOrEqual(t, i, 0, id)
+		require.NoError(t, s.Do(v.list[i].Line))
+	}
+	require.Contains(t, s.Status().Caption, "got an acknowledgement for the batch at offset")
+}
+
+func TestConsoleHelpMatchesTheCommandTable(t *testing.T) {
+	s := open(t, Options{})
+	for _, v := range line.Verbs() {
+		if v.Group == line.OnStory {
+			continue
+		}
+		require.NoError(t, s.Do("lang en"))
+		require.Contains(t, v.Help, s.say("verb."+v.Name))
+		require.NoError(t, s.Do("lang ru"))
+		require.Regexp(t, "[а-я]", s.help(v.Name))
+	}
+}
