@@ -158,7 +158,7 @@ func TestAGreedyLinkStops(t *testing.T) {
 	link := withActs(t, "segments", 500, "produce app events count=10000 size=10")
 	require.Error(t, s.OpenLink(link))
 	st := s.Status()
-	require.Contains(t, st.Alert, "слишком много работы")
+	require.Contains(t, st.Alert, "слишком велик")
 	require.Greater(t, len(st.Fork.Lines), 5)
 	require.Less(t, len(st.Fork.Lines), 30)
 	require.NotEmpty(t, s.Frame(760, 460).Ops)

@@ -28,8 +28,8 @@ func TestWhatIsFoundPlays(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte(first), 0o600))
 	var out, errs bytes.Buffer
 	require.Equal(t, exitOK, run([]string{"run", file}, &out, &errs), errs.String())
-	require.Contains(t, out.String(), "-- fault: Without this step the others break nothing.")
-	require.Contains(t, out.String(), "-- broken: This no longer holds")
+	require.Contains(t, out.String(), "-- fault: The violation does not occur without this step.")
+	require.Contains(t, out.String(), "-- broken: This invariant no longer holds")
 }
 
 func TestFindSaysWhatItCovered(t *testing.T) {
@@ -52,7 +52,7 @@ func TestFindSaysWhatItCovered(t *testing.T) {
 		"find":                                 "specify an invariant",
 		"find same-tabel":                      `no invariant "same-tabel"; try same-table`,
 		"find same-table -without x":           `no rule "x"`,
-		"find same-table -faults x=1":          `"x=1": want kill=N`,
+		"find same-table -faults x=1":          `"x=1": expected kill=N`,
 		"find same-table -lesson a -setup b":   "not both",
 		"find same-table -lesson nothing":      `unknown lesson "nothing"`,
 		"find same-table -setup /nowhere/file": "no such file",

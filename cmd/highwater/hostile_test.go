@@ -143,8 +143,8 @@ func TestCleanTellsWhatItCouldNotKeep(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "out")
 	status, text := highwater("clean", dir, "-recover", "-o", out)
 	require.Equal(t, exitFailed, status)
-	require.Contains(t, text, first+".log: Here a batch does not match its CRC")
-	require.Contains(t, text, "00000000000000000006.log: Something was cut off below")
+	require.Contains(t, text, first+".log: A batch is incomplete or fails its CRC")
+	require.Contains(t, text, "00000000000000000006.log: Recovery truncated an earlier segment")
 
 	put(t, dir, "00000000000000000006.log", make([]byte, 60))
 	status, text = highwater("clean", dir)
@@ -223,7 +223,7 @@ func TestBudgetsOfASearch(t *testing.T) {
 		"find nothing":                                  `"nothing"; try watermarks, `,
 		"find same-table -steps -1":                     "at least 1",
 		"find same-table -repeat 0":                     "at least 1",
-		"find same-table -faults kill=1 -setup " + file: "lines to try here, and at most 128",
+		"find same-table -faults kill=1 -setup " + file: "commands exceed the limit of 128",
 		"sweep outage -runs 9223372036854775807":        "-runs must be 1 to 10000000",
 		"sweep outage -csv /nowhere/counts.csv":         "/nowhere/counts.csv: no such file",
 		"export segments -o x -broker 4294967297":       "-broker 4294967297: invalid broker ID",

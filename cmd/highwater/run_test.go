@@ -69,7 +69,7 @@ func TestRunTakesAFile(t *testing.T) {
 	status, text := highwater("run", lines)
 	require.Equal(t, exitOK, status, text)
 	require.Contains(t, text, "> show records\n0 a = 1\n")
-	require.Contains(t, text, "too-young: nothing has happened for this reason so far")
+	require.Contains(t, text, "too-young: no event has this reason yet")
 
 	src, err := fs.ReadFile(assets.Lessons(), "retention.lesson")
 	require.NoError(t, err)

@@ -16,50 +16,50 @@ func block(lines ...string) string { return strings.Join(lines, "\n") + "\n----\
 // TestWrongFilesSayWhere pins file, line, mistake and remedy.
 func TestWrongFilesSayWhere(t *testing.T) {
 	for _, c := range []struct{ want, src string }{
-		{`x:1: want a first block: lesson id=NAME`, ""},
-		{`x:1: "cluster": the first block, and no other, is lesson`, block("cluster")},
-		{`x:1: want lesson id=NAME`, block("lesson", "ru: П", "en: T")},
-		{`x:1: find=x: want one of watermarks, `, block("lesson id=x screen=stage find=x", "ru: П",
+		{`x:1: the file must start with: lesson id=NAME`, ""},
+		{`x:1: "cluster": lesson id=NAME must come first`, block("cluster")},
+		{`x:1: expected lesson id=NAME`, block("lesson", "ru: П", "en: T")},
+		{`x:1: find=x: expected one of watermarks, `, block("lesson id=x screen=stage find=x", "ru: П",
 			"en: T")},
 		{`x:1: "lesson" needs ru: and en: texts`, block("lesson id=x")},
 		{`x:1: "lesson" needs both ru: and en:`, block("lesson id=x", "ru: П")},
 		{`x:6: "cluster" is not followed by ----`, head + "cluster\n"},
-		{`x:6: column 1: no verb "clutser"; did you mean cluster?`, head + block("clutser")},
-		{`x:6: column 9: "brokrs" is not known here`, head + block("cluster brokrs=1")},
-		{`x:6: "play" belongs to the program`, head + block("play")},
-		{`x:6: "cluster" says nothing`, head + block("cluster", "ru: П", "en: T")},
-		{`x:6: "hm": want ru:, en:, when NAME=VALUE`, head + block("say at=a", "hm")},
+		{`x:6: column 1: unknown command "clutser"; did you mean cluster?`, head + block("clutser")},
+		{`x:6: column 9: unknown argument "brokrs"`, head + block("cluster brokrs=1")},
+		{`x:6: "play" is a player command`, head + block("play")},
+		{`x:6: "cluster" takes no text`, head + block("cluster", "ru: П", "en: T")},
+		{`x:6: "hm": expected ru:, en:, when NAME=VALUE`, head + block("say at=a", "hm")},
 		{`"ru: Б" appears twice in one block`, head + block("say at=a", "ru: А", "ru: Б", "en: T")},
-		{`x:6: the first text stands without when`, head + block("say at=a", "when a=b", "ru: А",
+		{`x:6: the first text is the default`, head + block("say at=a", "when a=b", "ru: А",
 			"en: A")},
 		{`x:6: when a: no such param is declared above`, head + block("say at=a", "ru: А",
 			"en: A", "when a!=b", "ru: Б", "en: B")},
-		{`"b": want NAME=VALUE or NAME!=VALUE`, head + block("say at=a", "ru: А",
+		{`"b": expected NAME=VALUE or NAME!=VALUE`, head + block("say at=a", "ru: А",
 			"en: A", "when b", "ru: Б")},
 		{`a question needs two answers or more, one of them marked`, head + block("ask at=a",
 			"ru: А", "en: A", "- ru: а | en: a", "- ru: б | en: b")},
-		{`want - ru: … | en: …`, head + block("ask at=a", "ru: А", "en: A", "- yes")},
+		{`expected - ru: … | en: …`, head + block("ask at=a", "ru: А", "en: A", "- yes")},
 		{`only ask takes answers`, head + block("say at=a", "ru: А", "en: A", "* ru: а | en: a")},
 		{`needs because in both languages`, head + block("ask at=a", "ru: А", "en: A",
 			"- ru: а | en: a", "* ru: б | en: b", "because ru: П")},
-		{`want right: and the number of an answer`, head + block("ask at=a", "ru: А", "en: A",
+		{`expected right: and the number of an answer`, head + block("ask at=a", "ru: А", "en: A",
 			"- ru: а | en: a", "* ru: б | en: b", "when a=b", "right: one")},
-		{`right: 3: want the number of an answer, 1 to 2, after a when`, head +
+		{`right: 3: expected the number of an answer, 1 to 2, after a when`, head +
 			block("param a is=b", "ru: П", "en: P") + block("ask at=a", "ru: А", "en: A",
 			"- ru: а | en: a", "* ru: б | en: b", "when a=b", "right: 3")},
-		{`right: 1: want the number of an answer`, head + block("ask at=a", "ru: А", "en: A",
+		{`right: 1: expected the number of an answer`, head + block("ask at=a", "ru: А", "en: A",
 			"- ru: а | en: a", "* ru: б | en: b", "right: 1")},
 		{`"say" needs both ru: and en:`, head + block("say at=a", "ru: А", "en: A", "when a=b")},
 		{`x:11: duplicate stop "a"`, head + block("say at=a", "ru: А", "en: A") +
 			block("say at=a", "ru: А", "en: A")},
 		{`x:6: $codec is not a declared param`, head + block("topic $codec")},
-		{`variant sets "codec": no param of that name`, head + block("variant v codec=lz4", "ru: А",
+		{`variant sets "codec": no such param`, head + block("variant v codec=lz4", "ru: А",
 			"en: A")},
 		{`duplicate param "a"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("param a is=2", "ru: а", "en: a")},
 		{`duplicate variant "v"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("variant v a=1", "ru: а", "en: a") + block("variant v a=2", "ru: а", "en: a")},
-		{`262145 bytes: at most 262144`, strings.Repeat("#", BytesMax+1)},
+		{`262145 bytes; the limit is 262144`, strings.Repeat("#", BytesMax+1)},
 		{`x:1503: at most 500 blocks`, head + strings.Repeat("check\n----\n\n", BlocksMax+1)},
 	} {
 		_, err := Parse("x", []byte(c.src))
@@ -71,24 +71,24 @@ func TestWrongFilesSayWhere(t *testing.T) {
 
 func TestLinesThatFailWhilePlayingSayWhere(t *testing.T) {
 	for _, c := range []struct{ want, src string }{
-		{`x:6: there are no brokers yet; want cluster brokers=1`, block("topic t")},
+		{`x:6: there are no brokers yet; expected cluster brokers=1`, block("topic t")},
 		{`x:12: there is no topic "evnts"; did you mean events?`,
 			block("cluster") + block("topic events") + block("offsets evnts")},
-		{`x:9: there is no "b2": want a client, or one of b1; did you mean b1?`,
+		{`x:9: there is no "b2": expected a client, or one of b1; did you mean b1?`,
 			block("cluster") + block("expect b2.leo=1")},
 		{`x:6: there is no "b1": no cluster exists yet`, block("expect b1.leo=1")},
 		{`x:9: there is no partition on b1 yet`, block("cluster") + block("expect b1.leo=1")},
 		{`x:11: with $a filled in, the text has more than 65536 bytes`,
 			block("param a is="+strings.Repeat("x", 1000), "ru: а", "en: a") +
 				block("say at=a", "ru: "+strings.Repeat("$a", 70_000), "en: A")},
-		{`want WHO.WHAT, such as b1.leo`, block("cluster") + block("expect leo=1")},
-		{`want one of leo, hw, lso`, block("cluster") + block("topic t") + block("expect b1.x=1")},
-		{`want file, batch, written or horizon`, block("cluster") + block("topic t") +
+		{`expected WHO.WHAT, such as b1.leo`, block("cluster") + block("expect leo=1")},
+		{`expected one of leo, hw, lso`, block("cluster") + block("topic t") + block("expect b1.x=1")},
+		{`expected file, batch, written or horizon`, block("cluster") + block("topic t") +
 			block("expect b1.x.1=1")},
 		{`"x" is not an offset`, block("cluster") + block("topic t") + block("expect b1.file.x=1")},
 		{`x:9: {b1.leo: } is missing`, block("cluster") + block("say at=a", "ru: {b1.leo",
 			"en: A")},
-		{`"rol" is not one of the choices; want refuse, roll, segment-full; did you mean roll?`,
+		{`invalid value "rol"; expected refuse, roll, segment-full; did you mean roll?`,
 			block("cluster") + block("show why rol")},
 		{`there is no reason "rol"`, block("cluster") + block("say at=a why=(rol)", "ru: а",
 			"en: a")},
@@ -142,9 +142,9 @@ func TestParametersAreFilledIn(t *testing.T) {
 	_, err = l.Play("third", nil)
 	require.ErrorContains(t, err, `no variant "third"`)
 	_, err = l.Play("", []Setting{{"nme", "t"}})
-	require.ErrorContains(t, err, `"nme" is not known here; want name; did you mean name?`)
+	require.ErrorContains(t, err, `unknown argument "nme"; expected name; did you mean name?`)
 	_, err = l.Play("", []Setting{{"name", "v"}})
-	require.ErrorContains(t, err, `"v" is not one of the choices; want name=t|u`)
+	require.ErrorContains(t, err, `invalid value "v"; expected name=t|u`)
 }
 
 func TestFactsInWords(t *testing.T) {

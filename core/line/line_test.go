@@ -19,73 +19,73 @@ import (
 // TestWrongLinesSayWhatWouldBeRight pins the column, the mistake, the remedy and the guess.
 func TestWrongLinesSayWhatWouldBeRight(t *testing.T) {
 	for line, want := range map[string]string{
-		"":            `column 1: nothing is said; want a verb`,
-		"prodce p1 t": `column 1: no verb "prodce"; did you mean produce?`,
-		"  fly": `column 3: no verb "fly"` +
-			`; want a verb; help lists them`,
-		"produce": `column 8: "CLIENT" is missing` +
-			`; want produce CLIENT TOPIC`,
-		"produce p1 t cuont=3": `column 14: "cuont" is not known here` +
-			`; want produce`,
+		"":            `column 1: the command is empty; expected a command`,
+		"prodce p1 t": `column 1: unknown command "prodce"; did you mean produce?`,
+		"  fly": `column 3: unknown command "fly"` +
+			`; expected a command; help lists them`,
+		"produce": `column 8: missing argument "CLIENT"` +
+			`; expected produce CLIENT TOPIC`,
+		"produce p1 t cuont=3": `column 14: unknown argument "cuont"` +
+			`; expected produce`,
 		"produce p1 t siz=1": `did you mean size?`,
 		"produce p1 t count=0": `column 20: 0 is out of range` +
-			`; want a whole number from 1 to 10000`,
+			`; expected a whole number from 1 to 10000`,
 		"produce p1 t count=x": `column 20: "x" is not a number` +
-			`; want a whole number from 1`,
-		"produce p1 t count=": `column 20: "count" has no value; want count=N`,
-		"produce p1 t count=(1, 2)": `column 14: "count" has more than one value` +
-			`; want count=N`,
-		"produce p1 t count=3 count=4": `column 22: "count" is said twice`,
-		"produce p1 t extra": `column 14: "extra" is one word too many` +
-			`; want produce`,
-		"produce p1 t records=(a=1": `column 22: "(" is not closed; want )`,
+			`; expected a whole number from 1`,
+		"produce p1 t count=": `column 20: "count" has no value; expected count=N`,
+		"produce p1 t count=(1, 2)": `column 14: "count" takes only one value` +
+			`; expected count=N`,
+		"produce p1 t count=3 count=4": `column 22: duplicate argument "count"`,
+		"produce p1 t extra": `column 14: unexpected argument "extra"` +
+			`; expected produce`,
+		"produce p1 t records=(a=1": `column 22: "(" is not closed; expected )`,
 		"produce p1 t =3": `column 14: a name is missing before =` +
-			`; want key=value`,
-		"produce p1 t every=3": `column 20: "3" is not a time` +
-			`; want a number with a unit`,
-		"produce p/1 t": `column 9: "p/1" is not a name; want letters`,
-		"produce p1 t value=a size=3": `"value" does not go with the rest` +
-			`; want it without size`,
-		"produce p1 t records=(a) count=2": `"count" does not go with the rest` +
-			`; want it without records`,
-		"produce p1 t tombstone size=2": `"size" does not go with the rest` +
-			`; want it without tombstone`,
+			`; expected key=value`,
+		"produce p1 t every=3": `column 20: invalid duration "3"` +
+			`; expected a duration`,
+		"produce p/1 t": `column 9: invalid name "p/1"; expected up to 100 letters`,
+		"produce p1 t value=a size=3": `"value" conflicts with another argument` +
+			`; expected the command without size`,
+		"produce p1 t records=(a) count=2": `"count" conflicts with another argument` +
+			`; expected the command without records`,
+		"produce p1 t tombstone size=2": `"size" conflicts with another argument` +
+			`; expected the command without tombstone`,
 		"stop broker": `column 6: "broker" is not a broker` +
-			`; want a broker: b1, b2`,
+			`; expected a broker: b1, b2`,
 		"stop b0": `column 6: "b0" is not a broker`,
 		"drop 12": `column 6: "12" is not a number` +
-			`; want a message: m1, m2`,
-		"theme drak": `column 7: "drak" is not one of the choices` +
-			`; want light, dark`,
-		"wait": `column 6: "TIME" is missing` +
-			`; want wait 26h, wait until=quiet`,
-		"wait 3s\tnow": `column 8: "\t" cannot be printed; want letters`,
-		"topic t retentoin=3": `column 9: "retentoin" is not known here` +
-			`; want topic TOPIC`,
-		"lesson id=x version=4.3": `column 13: "version" is not known here`,
-		"topic t assignment=(b1:b2, b3)": `column 9: "b3" does not go with the rest` +
-			`; want assignment=(b2:b3, b3:b1)`,
-		"topic t assignment=(b1:b2) replicas=2": `column 28: "replicas" does not go with the ` +
-			`rest; want it without assignment`,
-		"topic t assignment=(b1:x)": `column 9: "x" is not a broker; want a broker: b1, b2`,
-		"cluster compaction=redpanda": `column 20: "redpanda" is not one of the choices; want ` +
+			`; expected an in-flight message: m1, m2`,
+		"theme drak": `column 7: invalid value "drak"` +
+			`; expected light, dark`,
+		"wait": `column 6: missing argument "TIME"` +
+			`; expected wait 26h, wait until=quiet`,
+		"wait 3s\tnow": `column 8: invalid character "\t"; expected printable`,
+		"topic t retentoin=3": `column 9: unknown argument "retentoin"` +
+			`; expected topic TOPIC`,
+		"lesson id=x release=4.3": `column 13: unknown argument "release"`,
+		"topic t assignment=(b1:b2, b3)": `column 9: "b3" conflicts with another argument` +
+			`; expected assignment=(b2:b3, b3:b1)`,
+		"topic t assignment=(b1:b2) replicas=2": `column 28: "replicas" conflicts with ` +
+			`another argument; expected the command without assignment`,
+		"topic t assignment=(b1:x)": `column 9: "x" is not a broker; expected a broker: b1, b2`,
+		"cluster compaction=redpanda": `column 20: invalid value "redpanda"; expected ` +
 			`kafka, coordinated, proposed`,
-		"cluster compaction=coordinated without=(use-limits)": `column 32: "use-limits" is not ` +
-			`one of the choices; want nothing, never-falls, imposes, uses-limits`,
+		"cluster compaction=coordinated without=(use-limits)": `column 32: invalid value ` +
+			`"use-limits"; expected nothing, never-falls, imposes, uses-limits`,
 		"cluster compaction=coordinated without=(imposed)": `did you mean imposes?`,
-		"cluster without=(imposes)": `column 9: "without" does not go with the rest; want ` +
-			`compaction=coordinated`,
-		"play": `"play" does not act on the world`,
+		"cluster without=(imposes)": `column 9: "without" conflicts with another argument; ` +
+			`expected compaction=coordinated`,
+		"play": `"play" is not a cluster command`,
 	} {
 		_, err := commandOf(line)
 		require.ErrorContains(t, err, want, line)
 	}
 	_, err := Parse(strings.Repeat("x", BytesMax+1))
-	require.ErrorContains(t, err, "4097 bytes; want at most 4096")
+	require.ErrorContains(t, err, "4097 bytes; expected at most 4096")
 	_, err = Parse("topic t" + strings.Repeat(" a.b=1", ArgsMax))
-	require.ErrorContains(t, err, "too many arguments; want at most 64")
+	require.ErrorContains(t, err, "too many arguments; expected at most 64")
 	_, err = Parse("produce p t records=(" + strings.Repeat("a,", ValuesMax) + "b)")
-	require.ErrorContains(t, err, "too many values; want at most 256")
+	require.ErrorContains(t, err, "too many values; expected at most 256")
 }
 
 func commandOf(text string) (world.Command, error) {
@@ -104,13 +104,13 @@ func TestEveryErrorHasItsWords(t *testing.T) {
 		require.False(t, seen[k], k)
 		seen[k] = true
 		e := &Error{Key: k, Got: "thing", Want: "right", Hint: "this"}
-		require.Contains(t, e.Error(), "want right; did you mean this?", k)
+		require.Contains(t, e.Error(), "expected right; did you mean this?", k)
 		require.NotContains(t, e.Error(), "column", k)
 		require.NotContains(t, e.Error(), "{", k)
 	}
 	for _, f := range Forms() {
 		e := &Error{Key: ErrEmpty, Form: f, Want: "this", Low: 3, High: 4}
-		require.Contains(t, e.Error(), "; want ", f)
+		require.Contains(t, e.Error(), "; expected ", f)
 		require.False(t, seen[e.Error()], f)
 		seen[e.Error()] = true
 	}

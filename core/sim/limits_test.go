@@ -21,7 +21,7 @@ func TestABurstHasBounds(t *testing.T) {
 		require.NoError(t, p.Do(l, trace.StepsMax))
 	}
 	require.EqualError(t, p.Do("produce app t count=99 every=99d", trace.StepsMax),
-		"99d is out of range; want a number with a unit up to 7h16m21s818ms181us, such as "+
+		"99d is out of range; expected a duration up to 7h16m21s818ms181us, such as "+
 			"26h, 3s, 40ms")
 	before := p.Work()
 	require.NoError(t, p.Do("produce app t count=99 every=7h", trace.StepsMax))
@@ -86,7 +86,7 @@ func TestAHistoryIsBounded(t *testing.T) {
 // each of them once.
 func TestAnAssignmentNamesBrokersOnce(t *testing.T) {
 	for list, wrong := range map[string]string{"(b2, b1)": "", "b2": "", "(b1, b2, b3)": "",
-		"(b1, b1)": "\"b1\" is said twice", "(b1, b7)": "there is no broker \"b7\""} {
+		"(b1, b1)": "duplicate argument \"b1\"", "(b1, b7)": "there is no broker \"b7\""} {
 		w := sim.NewRun()
 		require.NoError(t, give(w, "cluster brokers=3", "topic t replicas=2"))
 		before := w.W.Home().Image().Offset
@@ -100,7 +100,7 @@ func TestAnAssignmentNamesBrokersOnce(t *testing.T) {
 	}
 	w := sim.NewRun()
 	require.NoError(t, give(w, "cluster brokers=3"))
-	require.EqualError(t, give(w, "topic t assignment=(b1:b2, b3:b3)"), "\"b3\" is said twice")
+	require.EqualError(t, give(w, "topic t assignment=(b1:b2, b3:b3)"), "duplicate argument \"b3\"")
 	require.EqualError(t, give(w, "topic t assignment=(b1:b2, b3:b7)"), "there is no broker \"b7\"")
 	require.NoError(t, give(w, "topic t assignment=(b1:b2, b2:b1)"))
 	w = sim.NewRun()

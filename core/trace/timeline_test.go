@@ -186,7 +186,7 @@ func TestALineThatCannotBeDoneChangesNothing(t *testing.T) {
 
 func TestPlayRefusesAJournalThatDoesNotFit(t *testing.T) {
 	for want, j := range map[string]Journal{
-		"belongs at step 3, the history has 1": {Lines: []Entry{{Text: "cluster"},
+		"is for step 3, but the run ends at 1": {Lines: []Entry{{Text: "cluster"},
 			{At: 3, Text: "topic t"}}},
 		`line 2 "topic"`: {Lines: []Entry{{Text: "cluster"}, {At: 1, Text: "topic"}}},
 	} {
@@ -232,11 +232,11 @@ func TestLinksCarryTheJournal(t *testing.T) {
 func TestDamagedLinksSayWhatCouldNotBeRead(t *testing.T) {
 	link := played(t, story...).Journal().Link()
 	for want, bad := range map[string]string{
-		"has no journal":                   "",
+		"has no commands":                  "",
 		`has version "z", this program`:    "z" + link[1:],
 		"damaged at character 20":          link[:19] + "!" + link[20:],
 		"is damaged after":                 link[:len(link)/2],
-		"characters: at most":              "a" + strings.Repeat("A", LinkBytesMax),
+		"characters; the limit is":         "a" + strings.Repeat("A", LinkBytesMax),
 		`want "highwater 2" first`:         linkOf("hello\n"),
 		"reads 1 and 2":                    linkOf("highwater 3\n"),
 		"journal line 2":                   linkOf("highwater 1\nx y\n"),
@@ -255,7 +255,7 @@ func TestDamagedLinksSayWhatCouldNotBeRead(t *testing.T) {
 
 func TestAnInflatedLinkIsCut(t *testing.T) {
 	_, err := ParseLink(linkOf("highwater 1\n" + strings.Repeat("0 a\n", JournalBytesMax)))
-	require.ErrorContains(t, err, "at most")
+	require.ErrorContains(t, err, "the limit is")
 }
 
 func FuzzParseLink(f *testing.F) {

@@ -111,10 +111,10 @@ func TestFailures(t *testing.T) {
 	foreign := "\x00asm\x01\x00\x00\x00\x01\x04\x01\x60\x00\x00\x02\x0c\x01\x04gojs\x03odd\x00\x00"
 	for name, a := range map[string]answer{
 		"offline": {fail: "InternetDisconnected", says: "соединение", noise: "ERR_INTERNET"},
-		"missing": {code: 404, says: "нет файла программы", noise: "404"},
+		"missing": {code: 404, says: "не найден на сервере", noise: "404"},
 		"damaged": {code: 200, body: "\x00asm\x01\x00\x00\x00\xff\xff", says: "повреждён"},
-		"version": {code: 200, body: foreign, says: "разных версий Go"},
-		"no wasm": {script: "delete window.WebAssembly;", says: "нет WebAssembly"},
+		"version": {code: 200, body: foreign, says: "разным версиям Go"},
+		"no wasm": {script: "delete window.WebAssembly;", says: "нужен WebAssembly"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newTab(t, setup{before: a.script})
@@ -183,7 +183,7 @@ func TestProgramEnds(t *testing.T) {
 	p.visit(siteURL + lesson + "#lesson=compaction&at=5")
 	p.await("a sentence", `!document.getElementById("failure").hidden`)
 	assert.Contains(t, eval[string](p, `document.getElementById("failure-text").textContent`),
-		"Программа остановилась")
+		"Симулятор остановился")
 	assert.True(t, eval[bool](p, `document.querySelector("#poster img").offsetHeight > 0`),
 		"the poster stays")
 }

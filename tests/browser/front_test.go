@@ -139,9 +139,9 @@ func TestArticleLeads(t *testing.T) {
 	p.do(`document.querySelector('[lesson="retention"]').say({ moment: "start" })`)
 	p.await("what it was told",
 		`heard.some((m) => m.stop === "start" && m.lesson === "retention")`)
-	p.do(`document.querySelector('[lesson="retention"]').say({ do: "delete everything" })`)
+	p.do(`document.querySelector('[lesson="retention"]').say({ do: "delete earlier records" })`)
 	p.await("its refusal", `heard.some((m) => m.type === "error" &&
-		m.text.includes("delete everything"))`)
+		m.text.includes("delete earlier records"))`)
 }
 
 // TestFigureScript: what an article has to load for its figures stays small.

@@ -36,7 +36,7 @@ func TestWithoutWorkers(t *testing.T) {
 	p.atRest()
 	p.do(`window.Worker = class { constructor() { throw new Error("not here") } }`)
 	p.click("#quest button")
-	p.await("an answer", `highwater.last.questTitle.includes("no workers")`)
+	p.await("an answer", `highwater.last.questTitle.includes("blocks Web Workers")`)
 	p.say("next")
 	p.atRest()
 }

@@ -18,8 +18,9 @@ func TestWhyIsAChain(t *testing.T) {
 	do(t, s, "lesson segments", "seek stop=three")
 	w := s.Status().Why[0]
 	require.Equal(t, "segment-full", w.Key)
-	assert.Regexp(t, `^segment.bytes = 1048576 · LogSegment.shouldRoll · seen in \d+ runs`, w.Source)
-	assert.True(t, strings.HasSuffix(w.Text, "so a new file begins."), w.Text)
+	assert.Regexp(t, `^segment.bytes = 1048576 · LogSegment.shouldRoll · confirmed by \d+ runs`,
+		w.Source)
+	assert.True(t, strings.HasSuffix(w.Text, "so the log rolls."), w.Text)
 	require.Len(t, w.Chain, 1)
 	assert.Contains(t, w.Chain[0].Given, "`topic events segment.bytes=1048576")
 	assert.Equal(t, "produce app events count=393 size=5000 every=3ms", w.Chain[0].Command)

@@ -37,7 +37,7 @@ func TestWhatAReaderDoesHasALink(t *testing.T) {
 	for i := 0; i < 20 && err == nil; i++ {
 		err = s.Do("wait 400d")
 	}
-	require.ErrorContains(t, err, "too much work")
+	require.ErrorContains(t, err, "too large")
 	done := s.Status()
 	o := open(t, Options{})
 	require.NoError(t, o.OpenLink(done.Link))
@@ -67,7 +67,7 @@ func TestALinkCannotHoldTheReader(t *testing.T) {
 		s := open(t, Options{})
 		link := linkOf(c.lines...)
 		require.Error(t, s.OpenLink(link), name)
-		assert.Contains(t, s.Status().Alert, "too much work", name)
+		assert.Contains(t, s.Status().Alert, "too large", name)
 		assert.Less(t, s.Status().Steps, c.most, name)
 		assert.Greater(t, s.Status().Steps, 5, name)
 	}

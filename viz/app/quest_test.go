@@ -104,7 +104,7 @@ func TestHowOftenItHappens(t *testing.T) {
 	last := len(study.Values) - 1
 	require.NotZero(t, tally.Broken[last], "four days away, and nothing was ever lost")
 	require.NoError(t, s.Do("roll "+itoa(last+1)))
-	assert.Contains(t, s.Status().QuestTitle, "You broke it")
+	assert.Contains(t, s.Status().QuestTitle, "You broke the invariant")
 	require.NoError(t, s.Do("sweep"), "a look back at the bars")
 	assert.NotNil(t, s.odds())
 }

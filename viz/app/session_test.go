@@ -33,7 +33,7 @@ func TestRefusalsSayWhoIsMeant(t *testing.T) {
 	do(t, s, "lesson leader-change", "producer safe", "topic t", "consume reader t")
 	for line, want := range map[string]string{
 		"commit safe":          "a consumer with a group is needed",
-		"produce reader t":     "a producer is needed",
+		"produce reader t":     "needs a producer",
 		"cut b3 b9":            `no broker "b9"`,
 		"cut b1 nobody":        `no client "nobody"`,
 		"produce saf t":        "did you mean safe?",
@@ -42,7 +42,7 @@ func TestRefusalsSayWhoIsMeant(t *testing.T) {
 		assert.ErrorContains(t, s.Do(line), want, line)
 	}
 	do(t, s, "crash safe")
-	assert.ErrorContains(t, s.Do("produce safe t"), "has ended")
+	assert.ErrorContains(t, s.Do("produce safe t"), "has stopped")
 }
 
 // TestStepsAndStops: forward and back, by steps and by stops, play and pause.

@@ -96,13 +96,13 @@ func TestTheComparisonIsInTheLink(t *testing.T) {
 func TestWhatIsAnnounced(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	do(t, s, "lesson segments", "seek stop=guess", "answer guess 1")
-	assert.Regexp(t, `^The right answer: .+\. .+`, s.Status().Said)
+	assert.Regexp(t, `^Correct answer: .+\. .+`, s.Status().Said)
 	do(t, s, "answer guess 3")
-	assert.Regexp(t, `^Right\. .+`, s.Status().Said)
+	assert.Regexp(t, `^Correct\. .+`, s.Status().Said)
 	do(t, s, "produce app events count=3 size=100")
 	said := s.Status().Said
-	assert.Contains(t, said, "your own history: produce app events count=3 size=100.")
-	assert.Contains(t, said, s.tell(s.run, s.run.tl.Len())[:10])
+	assert.Contains(t, said, "You ran produce app events count=3 size=100.")
+	assert.Contains(t, said, plain(s.tell(s.run, s.run.tl.Len())))
 }
 
 // TestTheSentenceLightsUpTheStage: what the lesson points at shines while its stop is shown; a word

@@ -62,7 +62,7 @@ func TestEnterOpensTheVerbs(t *testing.T) {
 	s.Key("Enter")
 	require.Equal(t, "verbs", s.Status().Panel)
 	s.Key("Enter")
-	assert.Contains(t, s.Status().Said, "delete everything before it")
+	assert.Contains(t, s.Status().Said, "delete earlier records")
 	assert.Equal(t, "verbs", s.Status().Panel, "it cannot act, so the list stays")
 	before := s.Status().Steps
 	s.Key("ArrowDown")
@@ -100,7 +100,7 @@ func TestNextEventOfAThing(t *testing.T) {
 		assert.NotEmpty(t, s.Status().Said)
 	}
 	assert.Equal(t, []string{"append", "keep", "horizon", "drop"}, kinds)
-	assert.Contains(t, s.Status().Console.Error, "any more")
+	assert.Contains(t, s.Status().Console.Error, "no later events")
 	last := s.Status().Step
 	s.Key("Shift+KeyN")
 	assert.Less(t, s.Status().Step, last)

@@ -185,9 +185,9 @@ func TestSettings(t *testing.T) {
 	require.NoError(t, d.Do("tab why"))
 	assert.Contains(t, d.Frame(1440, 900).Say, "compact is assumed")
 	require.NoError(t, d.Do("settings Topic: t PartitionCount: 1 Configs: cleanup.policy=delete"))
-	assert.Contains(t, d.Frame(1440, 900).Say, "cleanup.policy has no compact")
+	assert.Contains(t, d.Frame(1440, 900).Say, "cleanup.policy does not include compact")
 	require.Error(t, d.Do("settings cleanup.policy=sweep"))
-	assert.Contains(t, d.Frame(1440, 900).Say, "cleanup.policy has no compact")
+	assert.Contains(t, d.Frame(1440, 900).Say, "cleanup.policy does not include compact")
 }
 
 // TestWhateverTheBytes: no damage stops the desk. The draws are the same every time.
@@ -237,5 +237,5 @@ func TestCheckpoint(t *testing.T) {
 	require.NoError(t, d.Do("tab why"))
 	text := d.Frame(1440, 900).Say
 	assert.NotContains(t, text, "counts as dirty")
-	assert.Contains(t, text, "dirty from 66 on")
+	assert.Contains(t, text, "dirty offset 66")
 }

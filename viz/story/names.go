@@ -27,20 +27,21 @@ func LocalArgs(t *i18n.Texts, lang i18n.Lang, w *world.World, e event.Event) []a
 
 // nodeName names a node with its noun, and with its cluster if there are several.
 func nodeName(t *i18n.Texts, lang i18n.Lang, w *world.World, id api.NodeID, form string) string {
+	noun := func(kind string) string { return "noun." + kind + form }
 	var name string
 	switch {
 	case id.IsMaker():
 		return "MirrorMaker"
 	case cluster.Producer(w, id) != nil:
-		return t.Say(lang, "noun.producer"+form, "name", w.Name(id))
+		return t.Say(lang, noun("producer"), "name", w.Name(id))
 	case cluster.Consumer(w, id) != nil:
-		return t.Say(lang, "noun.consumer"+form, "name", w.Name(id))
+		return t.Say(lang, noun("consumer"), "name", w.Name(id))
 	case id.IsController():
-		name = t.Say(lang, "noun.controller"+form)
+		name = t.Say(lang, noun("controller"))
 	case id.IsBroker():
-		name = t.Say(lang, "noun.broker"+form, "name", id.Local())
+		name = t.Say(lang, noun("broker"), "name", id.Local())
 	default:
-		return t.Say(lang, "noun.client"+form)
+		return t.Say(lang, noun("client"))
 	}
 	if cluster.Clusters(w) < 2 {
 		return name

@@ -13,6 +13,7 @@ import (
 	"highwater/assets"
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/trace"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
@@ -108,8 +109,9 @@ func TestSentencesMatchTheWorldInEveryLesson(t *testing.T) {
 		require.NoError(t, err)
 		for _, tape := range tapes {
 			t.Run(tape.Name, func(t *testing.T) {
+				walk := tape.Run.(*trace.Timeline).Walk()
 				for n := 1; n <= tape.Run.Len(); n++ {
-					w, st := tape.Run.World(n), tape.Run.Step(n)
+					w, st := walk.World(n), tape.Run.Step(n)
 					text := story.Tell(texts, i18n.EN, w, st)
 					checkClaims(t, w, text, seen)
 					assert.NotRegexp(t, leaked, text+story.Tell(texts, i18n.RU, w, st))
