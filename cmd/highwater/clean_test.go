@@ -73,7 +73,8 @@ func TestCleanListsEveryRecordWithItsReason(t *testing.T) {
 		"    2 keep a=2@1700000000000: This is the latest record for its key",
 		"    3 keep b@1700000000000: The tombstone is kept, and its delete horizon is set " +
 			"to 2023-11-14 22:13:21.050 UTC.",
-		"    4 drop c=never@1700000000000: The record belongs to an aborted transaction (4–5)",
+		"    4 drop c=never@1700000000000: The record belongs to an aborted transaction " +
+			"(offsets 4–5)",
 		"    5 keep ABORT: The transaction still has a batch at offset 4",
 		"segment 6 is unchanged (70 bytes): The active segment still receives writes",
 		"before: 1 segment, 6 batches, 6 records, 431 bytes",
@@ -215,7 +216,7 @@ func TestCleanReadsTheCheckpointsBeside(t *testing.T) {
 	put("cleaner-offset-checkpoint", "0\n1\nothers 3 6\n")
 	status, text = highwater(at...)
 	require.Equal(t, exitOK, status, text)
-	require.Contains(t, text, "does not have this partition")
+	require.Contains(t, text, "The partition has no entry")
 }
 
 // TestCleanTellsItsOwnLimit: a batch that decodes to more than this program takes kills no pass of

@@ -204,7 +204,7 @@ func TestWrongLinesAreToldByTheLineOfTheFile(t *testing.T) {
 	require.Contains(t, text, file+":7: column 6")
 	file = put(t, dir, "setup", []byte(good+"start b1"))
 	_, text = highwater("find", "same-table", "-setup", file)
-	require.Contains(t, text, "start b1: b1 is up")
+	require.Contains(t, text, "start b1: broker b1 is already running")
 	_, text = highwater("run", put(t, dir, "long", bytes.Repeat([]byte("wait 1s\n"), 600)))
 	require.Contains(t, text, "long:500: at most 499 lines\n")
 	_, text = highwater("run", dir)

@@ -19,12 +19,14 @@ func TestWrongFilesSayWhere(t *testing.T) {
 		{`x:1: the file must start with: lesson id=NAME`, ""},
 		{`x:1: "cluster": lesson id=NAME must come first`, block("cluster")},
 		{`x:1: expected lesson id=NAME`, block("lesson", "ru: П", "en: T")},
-		{`x:1: find=x: expected one of watermarks, `, block("lesson id=x screen=stage find=x", "ru: П",
-			"en: T")},
+		{`x:1: find=x: expected one of watermarks, `,
+			block("lesson id=x screen=stage find=x", "ru: П",
+				"en: T")},
 		{`x:1: "lesson" needs ru: and en: texts`, block("lesson id=x")},
 		{`x:1: "lesson" needs both ru: and en:`, block("lesson id=x", "ru: П")},
 		{`x:6: "cluster" is not followed by ----`, head + "cluster\n"},
-		{`x:6: column 1: unknown command "clutser"; did you mean cluster?`, head + block("clutser")},
+		{`x:6: column 1: unknown command "clutser"; did you mean cluster?`,
+			head + block("clutser")},
 		{`x:6: column 9: unknown argument "brokrs"`, head + block("cluster brokrs=1")},
 		{`x:6: "play" is a player command`, head + block("play")},
 		{`x:6: "cluster" takes no text`, head + block("cluster", "ru: П", "en: T")},
@@ -60,7 +62,7 @@ func TestWrongFilesSayWhere(t *testing.T) {
 		{`duplicate variant "v"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("variant v a=1", "ru: а", "en: a") + block("variant v a=2", "ru: а", "en: a")},
 		{`262145 bytes; the limit is 262144`, strings.Repeat("#", BytesMax+1)},
-		{`x:1503: at most 500 blocks`, head + strings.Repeat("check\n----\n\n", BlocksMax+1)},
+		{`x:1503: too many blocks: at most 500`, head + strings.Repeat("check\n----\n\n", BlocksMax+1)},
 	} {
 		_, err := Parse("x", []byte(c.src))
 		require.ErrorContains(t, err, c.want)
@@ -82,7 +84,8 @@ func TestLinesThatFailWhilePlayingSayWhere(t *testing.T) {
 			block("param a is="+strings.Repeat("x", 1000), "ru: а", "en: a") +
 				block("say at=a", "ru: "+strings.Repeat("$a", 70_000), "en: A")},
 		{`expected WHO.WHAT, such as b1.leo`, block("cluster") + block("expect leo=1")},
-		{`expected one of leo, hw, lso`, block("cluster") + block("topic t") + block("expect b1.x=1")},
+		{`expected one of leo, hw, lso`,
+			block("cluster") + block("topic t") + block("expect b1.x=1")},
 		{`expected file, batch, written or horizon`, block("cluster") + block("topic t") +
 			block("expect b1.x.1=1")},
 		{`"x" is not an offset`, block("cluster") + block("topic t") + block("expect b1.file.x=1")},

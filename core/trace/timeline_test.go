@@ -237,7 +237,7 @@ func TestDamagedLinksSayWhatCouldNotBeRead(t *testing.T) {
 		"damaged at character 20":          link[:19] + "!" + link[20:],
 		"is damaged after":                 link[:len(link)/2],
 		"characters; the limit is":         "a" + strings.Repeat("A", LinkBytesMax),
-		`want "highwater 2" first`:         linkOf("hello\n"),
+		`expected "highwater 2" first`:     linkOf("hello\n"),
 		"reads 1 and 2":                    linkOf("highwater 3\n"),
 		"journal line 2":                   linkOf("highwater 1\nx y\n"),
 		"step 1 after step 2":              linkOf("highwater 1\n2 a\n1 b\n"),
