@@ -206,7 +206,7 @@ func TestWrongLinesAreToldByTheLineOfTheFile(t *testing.T) {
 	_, text = highwater("find", "same-table", "-setup", file)
 	require.Contains(t, text, "start b1: broker b1 is already running")
 	_, text = highwater("run", put(t, dir, "long", bytes.Repeat([]byte("wait 1s\n"), 600)))
-	require.Contains(t, text, "long:500: at most 499 lines\n")
+	require.Contains(t, text, "long:500: too many commands: at most 499\n")
 	_, text = highwater("run", dir)
 	require.Contains(t, text, dir+": it is a directory, not a file\n")
 }
