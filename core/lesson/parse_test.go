@@ -62,7 +62,8 @@ func TestWrongFilesSayWhere(t *testing.T) {
 		{`duplicate variant "v"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("variant v a=1", "ru: а", "en: a") + block("variant v a=2", "ru: а", "en: a")},
 		{`262145 bytes; the limit is 262144`, strings.Repeat("#", BytesMax+1)},
-		{`x:1503: too many blocks: at most 500`, head + strings.Repeat("check\n----\n\n", BlocksMax+1)},
+		{`x:1503: too many blocks: at most 500`,
+			head + strings.Repeat("check\n----\n\n", BlocksMax+1)},
 	} {
 		_, err := Parse("x", []byte(c.src))
 		require.ErrorContains(t, err, c.want)
