@@ -20,7 +20,7 @@ import (
 )
 
 // articleNames are the articles of the series, in order: web/articles/NAME.LANG.md.
-var articleNames = []string{"storage", "producer", "compaction-bug"}
+var articleNames = []string{"storage", "producer", "compaction-bug", "mirroring"}
 
 // manualPages are the pages of docs/ that the site publishes, as docs/NAME.html.
 var manualPages = []string{"differences", "mirroring", "search"}

@@ -36,7 +36,7 @@ func TestBestMatchComesFirst(t *testing.T) {
 		"duplicates":                  "lost-response#retry",
 		"дубли":                       "lost-response#retry",
 		"что такое компактация":       "compaction#",
-		"failb":                       "failback#",
+		"failb": "failback#",
 
 		"org.apache.kafka.common.errors.ProducerFencedException:": "transactions#fenced",
 	} {
