@@ -63,6 +63,8 @@ func (s *Session) cueOf(r *run, stop int) view.Cue {
 		}
 		if i == stop {
 			c.Focus, c.Wanted, c.Subjects = focus, wanted, r.subjects(st, c.End)
+			c.Text = stopText(st).EN
+			c.Repeated = i > 0 && r.steps[i-1] == c.To && r.stops[i-1].Ask == nil
 		}
 	}
 	if rounds := view.TombstoneRound | view.MarkerRound; ever&rounds == 0 {

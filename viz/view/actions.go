@@ -42,6 +42,7 @@ type Action struct {
 	First, Last    int64  // offsets
 	Records        int64  // that a consumer received
 	Detail         string // an error code, a transaction state or a consumer group
+	Rereads        int    // how many identical reads directly precede this one
 	Pending        bool   // written, but the producer is still waiting for the response
 }
 
@@ -66,12 +67,22 @@ func NewActions(src Source) []Action {
 			if a.Kind == Sending || a.Kind == Acknowledged {
 				waiting[a.Client] = a.Kind == Sending
 			}
+			if ok && len(out) > 0 && a.rereads(&out[len(out)-1]) {
+				a.Rereads = out[len(out)-1].Rereads + 1
+			}
 			if ok && (len(out) == 0 || !out[len(out)-1].absorbs(&a)) {
 				out = append(out, a)
 			}
 		}
 	}
 	return out
+}
+
+// rereads reports whether a consumer received the same records as in the previous step.
+func (a *Action) rereads(prev *Action) bool {
+	same := *prev
+	same.Step, same.Event, same.Rereads = prev.Step+1, a.Event, a.Rereads
+	return a.Kind == Consumed && a.Records > 0 && *a == same
 }
 
 // absorbs merges the next action of a step into a if it only continues or repeats it.
@@ -146,6 +157,9 @@ func (in *Input) status(a *Action) (string, Tone) {
 	case Rejected, Failed:
 		return a.Detail, ToneGone
 	case Consumed:
+		if a.Rereads > 0 {
+			return in.Say("clients.repeated", "n", a.Records, "times", a.Rereads+1), ToneWait
+		}
 		return in.Say("clients.read", "n", a.Records, "from", a.First), ToneFlight
 	case CommittedOffset:
 		return in.Say("clients.committed", "n", a.Last), TonePlain

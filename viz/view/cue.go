@@ -23,6 +23,7 @@ const (
 	CoordinatorCard // always available, but dropped last where a stop mentions it
 	ConsumerTable   // likewise
 	ProducerEpochs
+	SegmentAges
 	// These diagrams appear only at a stop that mentions them.
 	MirrorComponents
 	MirrorStateGraph
@@ -51,6 +52,7 @@ func InstrumentsFor(caption string) (set Instrument) {
 		{MarkerRound, []string{"MXFO", "MXRO"}},
 		{CoordinatorCard, []string{"coordinator"}},
 		{ConsumerTable, []string{"consumer", "Consumer"}},
+		{SegmentAges, []string{"`segment.ms`"}},
 		{ProducerEpochs, []string{"epoch"}},
 	} {
 		for _, term := range rule.terms {
@@ -91,6 +93,10 @@ type Cue struct {
 	Subjects     []Subject
 	// Hidden instruments have not been mentioned yet. Wanted ones are mentioned at this stop.
 	Hidden, Wanted Instrument
+	// Text is the English caption or question.
+	Text string
+	// Repeated is set if the previous caption has already described step To.
+	Repeated bool
 	// Actions is what clients do in the whole run.
 	Actions []Action
 }

@@ -17,6 +17,7 @@ type Reading struct {
 	Client      api.NodeID
 	Topic, Part int32
 	From, To    int64 // offsets [From, To)
+	Records     int64
 	had, got    []Record
 }
 
@@ -38,7 +39,8 @@ func NewReadings(src Source, cache *Cache) []Reading {
 }
 
 func readingOf(n int, e *event.Event, w *world.World, before []Reading, cache *Cache) Reading {
-	r := Reading{Step: n, Client: e.Node, Topic: e.Topic, Part: e.Part, From: e.From, To: e.To}
+	r := Reading{Step: n, Client: e.Node, Topic: e.Topic, Part: e.Part, From: e.From, To: e.To,
+		Records: e.A}
 	l := cluster.Log(w, cluster.LeaderOf(w, e.Topic, e.Part), e.Topic, e.Part)
 	if l == nil || e.A > readingMax {
 		return r
