@@ -83,8 +83,8 @@ func (s *scene) aging(f *file, row draw.Box, line float32, a *scale) {
 		return
 	}
 	box := row
-	if row.H >= s.px+26 {
-		head, rest := row.CutTop(s.px+9, 2)
+	if row.H >= s.px+15 {
+		head, rest := row.CutTop(min(s.px+9, row.H-12), 2)
 		s.label(f, draw.B(head.X, head.Y, line-head.X-8, head.H))
 		box = rest
 	}
@@ -100,13 +100,17 @@ func (s *scene) aging(f *file, row draw.Box, line float32, a *scale) {
 	bar := draw.B(a.at(first), box.Y, max(a.at(last)-a.at(first), 8), box.H)
 	s.lived(f, bar, line)
 	if age := a.now - last; age >= 1000 {
-		s.beside(s.in.Say("disk.newest", "ms", calm(age)), bar, line, a)
+		text := s.in.Say("disk.newest", "ms", calm(age))
+		if !s.beside(text, bar, line, a) && box.Y > row.Y {
+			view.Whole(s.Kit, draw.B(line+8, row.Y, row.Right()-line-8, box.Y-row.Y-2),
+				t.Words(s.px), text)
+		}
 	}
 }
 
 // beside writes a text at the right of a bar or, where there is no room, at its left, and never
-// across the line.
-func (s *scene) beside(text string, bar draw.Box, line float32, a *scale) {
+// across the line. It reports whether the text fits.
+func (s *scene) beside(text string, bar draw.Box, line float32, a *scale) bool {
 	w := s.in.Theme.Words(s.px)
 	width := w.Width(text) + 1
 	x := bar.Right() + 12
@@ -117,9 +121,10 @@ func (s *scene) beside(text string, bar draw.Box, line float32, a *scale) {
 		x = bar.X - 12 - width
 	}
 	if x < line && x+width > line-6 || x < a.right-a.width || bar.H < s.px+2 {
-		return
+		return false
 	}
 	s.At(draw.Labels, func() { s.TextIn(draw.B(x, bar.Y, width, bar.H), text, w) })
+	return true
 }
 
 // lived is the bar of a file: what of it is older than the line has another colour.

@@ -163,9 +163,10 @@ func (s *scene) promise(g *view.Tombstone, b draw.Box, a *years) {
 	}
 	s.At(draw.Boxes, func() { s.Rect(bar, style) })
 	span := t.Words(s.px).In(t.State.Edge).At(draw.Middle)
-	if say := s.in.Say("calendar.promise"); side == draw.Right && span.Width(say) <= bar.W-8 {
-		s.At(draw.Labels, func() { s.TextIn(bar, say, span) })
+	if side == draw.Left {
+		bar.W -= width
 	}
+	view.Whole(s.Kit, bar.Pad(4, 0), span, s.in.Say("calendar.promise"))
 	if width > b.W {
 		return
 	}

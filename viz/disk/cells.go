@@ -28,7 +28,7 @@ func (s *scene) cells(f *file, b, under draw.Box, k float32) {
 	}
 	pins := b.X - 20
 	var widened []span
-	if under.Empty() && !s.indexed && s.after.Config.Compact {
+	if under.Empty() && !s.indexed {
 		widened = s.widened(f.seg, b, k)
 	}
 	for i := range f.seg.Batches {
@@ -135,8 +135,13 @@ func (s *scene) cell(r *view.Record, b draw.Box, old bool, of *record.Batch) {
 	if b.H < 2*(s.px+6) && b.H >= 13 && r.Key != "" { // one line holds offset, key and sign
 		name := strings.TrimSpace(r.Key + " " + sign)
 		w := words.Size(min(px, b.H-3)).Bold().In(pair.Edge).At(draw.Middle)
-		view.Whole(s.Kit, b.Pad(3, 0), w, fmt.Sprint(r.Offset, ": ", name), name,
+		view.Whole(s.Kit, b.Pad(1.5, 0), w, fmt.Sprint(r.Offset, ": ", name), name,
 			strings.TrimSpace(fmt.Sprint(r.Offset, " ", sign)))
+		return
+	}
+	if b.H < s.px+6 && b.H >= 13 {
+		view.Whole(s.Kit, b.Pad(2, 0), offset.Size(min(px, b.H-3)).At(draw.Middle),
+			strings.TrimSpace(fmt.Sprint(r.Offset, " ", sign)), sign)
 		return
 	}
 	s.stack(b, word{r.Key, words.Size(px).Bold().In(pair.Edge)}, word{sign, words.In(t.Ink)},
@@ -168,9 +173,14 @@ func (s *scene) pin(r *view.Record, at, under draw.Box, last float32) float32 {
 	t, pair := s.in.Theme, s.tint(r)
 	w := t.Words(s.px).Bold().In(pair.Edge)
 	text := fmt.Sprintf("%d %s", r.Offset, r.Key)
-	if r.Kind == view.KindTombstone {
+	switch {
+	case r.Kind == view.KindTombstone:
 		text += " ∅"
-	} else if r.Size <= 12 {
+	case r.Kind == view.KindCommit:
+		text += "COMMIT"
+	case r.Kind == view.KindAbort:
+		text += "ABORT"
+	case r.Size <= 12:
 		text += " " + r.Value
 	}
 	b := draw.B(max(at.X-12, last+8, under.X), under.Y, w.Width(text)+16, under.H)

@@ -25,7 +25,8 @@ func (Checklist) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 			s.checklist(side, list)
 			b = rest
 		default:
-			low, rest := b.CutBottom(min(float32(len(list)+2)*line, b.H), 10)
+			spare := max(b.H-s.needed()-11, 8*lowest)
+			low, rest := b.CutBottom(min(float32(len(list)+2)*line, spare, b.H), 10)
 			s.checklist(low, list)
 			b = rest
 		}
@@ -80,7 +81,7 @@ func worth(list []cleaner.Check, n int) []cleaner.Check {
 }
 
 // checklist writes the conditions under each other. Where rows are low, only the first that does
-// not hold says what to do, at the foot.
+// not hold says what to do, in a row of its own.
 func (s *scene) checklist(b draw.Box, list []cleaner.Check) {
 	if len(list) == 0 {
 		return
@@ -91,25 +92,36 @@ func (s *scene) checklist(b draw.Box, list []cleaner.Check) {
 	if !tall {
 		pitch = min(b.H/float32(len(list)+1), s.px+12)
 	}
-	todo := ""
+	y, advised := b.Y, false
 	for i := range list {
 		c := &list[i]
-		row := draw.B(b.X, b.Y+float32(i)*pitch, b.W, pitch-min(4, pitch/6))
+		row := draw.B(b.X, y, b.W, pitch-min(4, pitch/6))
+		y += pitch
 		do := ""
-		if c.Answer == cleaner.Red && !s.asked() {
+		if c.Answer == cleaner.Red && !s.asked() && !advised {
 			do = s.remedy(c, b.W-s.px-30)
 		}
-		if todo == "" {
-			todo = do
-		}
-		if !tall {
-			do = ""
+		if !tall && do != "" {
+			s.todo(row.Shift(0, pitch), do)
+			y, do, advised = y+pitch, "", true
 		}
 		s.check(row, c, do)
 	}
-	if !tall && todo != "" {
-		s.todo(draw.B(b.X, b.Y+float32(len(list))*pitch, b.W, pitch), todo)
+}
+
+// undecided reports whether a condition does not block the cleaner, but cannot be ticked either:
+// it is unknown, has nothing to apply to, or fails only in the active segment.
+func (s *scene) undecided(c *cleaner.Check) bool {
+	switch c.Question {
+	case cleaner.AskTransaction, cleaner.AskReplicas:
+		return c.Have < c.Want
+	case cleaner.AskLag:
+		l := s.now()
+		return c.Want > 0 && s.clockMS()-l.ActiveSegment().LargestTimestamp() < c.Want
+	case cleaner.AskHorizon:
+		return c.Want == 0
 	}
+	return c.Answer == cleaner.Unknown
 }
 
 // asked tells that a question waits for its answer, which the stage keeps to itself.
@@ -134,6 +146,11 @@ func (s *scene) check(row draw.Box, c *cleaner.Check, do string) {
 		s.At(draw.Boxes, func() {
 			s.Rect(row, draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.5)).Edged(t.Gone.Edge, 1).Round(6))
 		})
+	case s.undecided(c):
+		icon, ink, words = ui.Minus, t.Mute, words.In(t.Mute)
+		if c.Question == cleaner.AskTransaction {
+			number = s.number(key+".red", c)
+		}
 	}
 	said := strings.TrimSpace(title + " · " + number)
 	s.Hit(draw.Hit{Box: row, Tip: said, Say: said})
@@ -149,9 +166,9 @@ func (s *scene) check(row draw.Box, c *cleaner.Check, do string) {
 		w := fitting(title, in.W, words)
 		width := w.Width(title) + 1
 		s.TextIn(draw.B(in.X, in.Y, width, in.H), title, w)
-		value := t.Words(w.Px).In(ink)
-		if room := in.W - width - 8; number != "" && value.Width(number) <= room {
-			s.TextIn(draw.B(in.X+width+8, in.Y, room, in.H), number, value.At(draw.End))
+		if short, _, _ := strings.Cut(number, ", "); number != "" {
+			view.Whole(s.Kit, draw.B(in.X+width+8, in.Y, in.W-width-8, in.H),
+				t.Words(w.Px).In(ink).At(draw.End), number, short)
 		}
 	})
 }

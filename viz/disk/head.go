@@ -2,6 +2,7 @@ package disk
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -56,10 +57,16 @@ func (s *scene) settings(shown string) []word {
 	}
 	w := s.in.Theme.Data(s.px - 1).In(s.in.Theme.Mute)
 	w.Px = max(w.Px, theme.Tiny)
+	front := len(out)
 	if topic := cluster.Topic(s.in.After, s.topic); topic != nil {
 		for _, set := range metadata.InForce(topic.Settings) {
 			if set.Key != shown && set.Key != s.in.Setting {
-				out = append(out, word{set.Key + "=" + s.value(set.Key, set.Value), w})
+				at := len(out)
+				if s.px < theme.Lead && strings.Contains(s.in.Cue.Text, "`"+set.Key) {
+					at = front // a small stage drops the last ones
+					front++
+				}
+				out = slices.Insert(out, at, word{set.Key + "=" + s.value(set.Key, set.Value), w})
 			}
 		}
 	}

@@ -114,6 +114,9 @@ func (s *scene) pair(b draw.Box, text [2]string, w draw.Words) {
 	})
 }
 
+// indexMarks is the height of the index entries under a segment.
+const indexMarks = 15
+
 // trail marks where the entries of the offset index point, and what a search has read of a file:
 // from where the index led it to the record.
 func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
@@ -127,6 +130,14 @@ func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
 		for j := 0; ok && j < len(seg.Index); j++ {
 			at := draw.P(tape.X+float32(seg.Index[j].Position)*k, tape.Bottom()+4)
 			s.At(draw.Boxes, func() { s.Triangle(at, draw.Up, 9, draw.Fill(t.Wood)) })
+			end := tape.Right() + 10
+			if j+1 < len(seg.Index) {
+				end = tape.X + float32(seg.Index[j+1].Position)*k - 6
+			}
+			if s.marksFit {
+				view.Whole(s.Kit, draw.B(at.X+6, at.Y-1, end-at.X-6, 13), t.Data(theme.Tiny),
+					strconv.FormatInt(seg.Index[j].Offset, 10))
+			}
 		}
 	}
 	p := s.search

@@ -152,6 +152,9 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 		head, rest = draw.Box{}, b.Pad(14, 5)
 	}
 	foot, lane := rest.CutBottom(s.px+10, 0)
+	if v.limit >= v.to && v.to > int64(v.seg.Size) {
+		s.row(foot, 0, word{s.lastCompressed(v.seg), t.Words(s.px).In(t.Flight.Edge)})
+	}
 	lift := float32(0)
 	if v.coming > 0 {
 		lift = lane.H * 0.3
@@ -255,6 +258,8 @@ func (s *scene) tooLong(v *lens, at draw.Box, wall float32, glass draw.Box) {
 		s.At(draw.Labels, func() {
 			s.TextIn(draw.B(at.Right()+6, at.Y, glass.Right()-at.Right()-8, at.H), text, w)
 		})
+	} else {
+		view.Whole(s.Kit, draw.B(glass.X+14, at.Bottom(), at.X-glass.X-20, s.px+8), w, text)
 	}
 }
 

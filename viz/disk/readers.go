@@ -3,6 +3,7 @@ package disk
 import (
 	"slices"
 
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -38,13 +39,23 @@ func (s *scene) readers() []reader {
 		}
 		out[at] = x
 	}
+	var named []reader // a small stage has room for one whole table
+	for _, r := range out {
+		if s.px < theme.Lead && s.in.Cue.Names(view.SubjectClient, s.in.After.Name(r.Client)) {
+			named = append(named, r)
+		}
+	}
+	if named != nil {
+		return named
+	}
 	return out
 }
 
 // read tells that somebody builds a table from this partition, sooner or later.
 func (s *scene) read() bool {
 	for i := range s.in.Readings {
-		if r := &s.in.Readings[i]; r.Topic == s.topic && r.Part == s.part && r.Keyed() {
+		if r := &s.in.Readings[i]; r.Topic == s.topic && r.Part == s.part &&
+			(r.Keyed() || r.Records == 0 && !s.tiered()) {
 			return true
 		}
 	}
@@ -109,6 +120,9 @@ func (s *scene) reader(r *reader, b draw.Box) float32 {
 	if len(rows) > room && b.W >= 260 {
 		cols = 2
 	}
+	if len(rows) > room*cols {
+		s.promote(rows)
+	}
 	room = min(room, (len(rows)+cols-1)/cols)
 	height := line + 14 + float32(room)*line
 	s.At(draw.Boxes, func() {
@@ -119,8 +133,13 @@ func (s *scene) reader(r *reader, b draw.Box) float32 {
 	}
 	in := b.Pad(12, 6)
 	name := t.Words(s.px).Bold()
+	progress := s.in.Say("disk.read", "n", r.upTo)
+	if c := cluster.Consumer(s.in.After, r.Client); !r.live &&
+		(len(rows) == 0 || c != nil && c.Group == "") {
+		progress = s.in.Say("disk.records", "n", r.Records)
+	}
 	s.row(draw.B(in.X, in.Y, in.W, line), 10, word{s.in.After.Name(r.Client), name},
-		word{s.in.Say("disk.read", "n", r.upTo), t.Words(s.px).In(t.Mute)})
+		word{progress, t.Words(s.px).In(t.Mute)})
 	w := in.W / float32(cols)
 	for i := range rows {
 		if i == room*cols-1 && len(rows) > room*cols {
@@ -136,6 +155,18 @@ func (s *scene) reader(r *reader, b draw.Box) float32 {
 		s.known(&rows[i], at)
 	}
 	return height
+}
+
+// promote moves deleted keys, and those that the stop names, to the top of a table.
+func (s *scene) promote(rows []view.Record) {
+	front := 0
+	for i, r := range rows {
+		if r.Kind == view.KindTombstone || s.in.Cue.Names(view.SubjectKey, r.Key) {
+			copy(rows[front+1:], rows[front:i])
+			rows[front] = r
+			front++
+		}
+	}
 }
 
 // known is what a consumer knows of a key.

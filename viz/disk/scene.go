@@ -26,6 +26,7 @@ type scene struct {
 	px       float32 // the size of words
 	sweep    *sweep
 	indexed  bool // the indexes are shown too
+	marksFit bool // index entries have room for their offsets
 	search   *search
 	start    *start
 	plain    theme.Pair         // of a record without a key

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/log"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 )
 
@@ -65,8 +66,11 @@ func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
 		return cmp.Or(cmp.Compare(a.base, b.base), cmp.Compare(a.is, b.is))
 	})
 	n, cols, low := len(h.keys), 1, s.px+15
+	if s.heightOf(l)+float32(doomed)*8 > area.H {
+		low = s.px + 7
+	}
 	for how != single && area.W/float32(cols+1) >= colLeast &&
-		(float32(n-doomed)*(s.px+22)+float32(doomed)*low)/float32(cols) > area.H {
+		(float32(n-doomed)*(s.px+11)+float32(doomed)*low)/float32(cols) > area.H {
 		cols++
 	}
 	h.many = cols > 1
@@ -88,7 +92,7 @@ func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
 			height = low
 		}
 		x := area.X + float32(i/rows)*(width+colGap)
-		h.rows = append(h.rows, draw.B(x, y, width, height-min(rowGap, height/5)))
+		h.rows = append(h.rows, draw.B(x, y, width, height-min(rowGap, height/8)))
 		y += height
 	}
 	return h
@@ -103,3 +107,33 @@ func (h *shelf) of(k key) (draw.Box, bool) {
 }
 
 func isLog(d *log.DoomedFile) bool { return strings.HasSuffix(d.Name, ".log"+log.SuffixDeleted) }
+
+// namedRow is the lowest row that holds a file's name above its batches.
+func (s *scene) namedRow() float32 {
+	if s.wide() {
+		return s.px + 26
+	}
+	return s.px + 13
+}
+
+// heightOf is the height in which all files of a log stand in one column with their names.
+func (s *scene) heightOf(l *log.Log) float32 {
+	h := float32(len(l.Segments)+len(l.Staged)) * (s.namedRow() + 0.1) * 8 / 7
+	for i := range l.Doomed {
+		if isLog(&l.Doomed[i]) {
+			h += s.px + 7
+		}
+	}
+	return h
+}
+
+// needed is the height that the files need at the next stop. Instruments share the rest.
+func (s *scene) needed() float32 {
+	if s.tiered() {
+		return 130
+	}
+	if l := cluster.Log(s.in.AtStop().After, s.node, s.topic, s.part); l != nil {
+		return s.heightOf(l)
+	}
+	return s.heightOf(s.after)
+}

@@ -112,6 +112,7 @@ func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
 				s.Rect(torn, t.Gone.Style(1, 3).Dashed(3, 3))
 				s.Hatch(torn, 3, t.Gone.Edge)
 			})
+			s.warn(tape, torn.Right(), s.in.Say("disk.torn"))
 		}
 	}
 	if s.start == nil || s.start.down || s.start.clean {
@@ -122,6 +123,9 @@ func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
 		tape, ok := tapes[files[i].BaseOffset]
 		if !ok {
 			continue
+		}
+		if n := s.lost(); n > 0 && i == len(files)-1 {
+			s.warn(tape, tape.X+float32(files[i].Size)*k+3, s.in.Say("replicas.lost", "n", n))
 		}
 		b := draw.B(tape.X-3, tape.Y-3, float32(files[i].Size)*k*s.t+6, tape.H+6)
 		s.Faded(theme.Clamp(4*s.t)*0.99, func() {

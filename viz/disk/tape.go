@@ -3,6 +3,7 @@ package disk
 import (
 	"fmt"
 	"sort"
+	"strings"
 
 	"highwater/core/errcode"
 	"highwater/core/log"
@@ -26,28 +27,48 @@ func (Files) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 // the cleaner waits for, and the consumers that read.
 func (s *scene) directory(b draw.Box) {
 	b = s.readersBeside(b)
-	if h := s.px*2 + 24; s.now().Config.Compact && b.H >= 200 {
+	need, cue := s.needed(), &s.in.Cue
+	if h := s.px*2 + 24; s.now().Config.Compact && b.H >= 200 &&
+		(b.H-h-10 >= min(need, 260) || strings.Contains(cue.Text, "dirty")) {
 		gauge, rest := b.CutBottom(h, 10)
 		s.gauge(gauge)
 		b = rest
 	}
 	var glass draw.Box
+	rejected := s.refused() != errcode.None && !cue.Repeated
 	switch h := s.refusalHeight(b.W); {
-	case s.refused() != errcode.None && b.H-h >= 70:
+	case rejected && b.H >= h && b.H-h-14 < min(need, 130):
+		s.nothing(b)
+		return
+	case rejected && b.H >= h:
 		glass, b = b.CutBottom(h, 14)
 		s.refusal(glass)
 		glass = draw.Box{}
-	case s.tiered():
-	case !s.wide() && b.H >= 190:
-		glass, b = b.CutBottom(min(b.H*0.44, 236), 14)
-	case !s.wide() && b.H >= 105: // the end of the file tells more than the rest of it
-		glass, b = b.CutBottom(b.H*0.6, 8)
+	case !s.tiered() && !s.wide() && b.H >= 105:
+		if h := s.zoomHeight(b.H, need); h > 0 {
+			glass, b = b.CutBottom(h, 10)
+		}
 	}
 	if s.tiered() {
 		s.tiers(b)
 		return
 	}
 	s.tape(b, glass)
+}
+
+// zoomHeight is what the file names leave for the zoom box, or 0 if that is too little. The box
+// stays if it shows something that the reader or the lesson has picked.
+func (s *scene) zoomHeight(height, need float32) float32 {
+	const smallest = 62
+	usual := min(max(height*0.44, 84), 236)
+	switch spare := height - need - 10; {
+	case s.in.View.Zoom > 1, need > height && height >= 300:
+		return usual
+	case spare >= smallest, s.in.Select.Kind == view.SelectRecord,
+		s.in.Cue.Focus.Kind == view.SelectRecord && s.after.Config.Compact:
+		return max(min(usual, spare-s.px-12), smallest)
+	}
+	return 0
 }
 
 // tiered tells that the partition has a part in an object store.
@@ -61,7 +82,7 @@ func (s *scene) wide() bool {
 // tape draws the files, and the loupe over one of them.
 func (s *scene) tape(b, glass draw.Box) {
 	area := b
-	if b.H >= 90 {
+	if b.H >= s.needed()+s.px+11 {
 		_, area = b.CutTop(s.px+9, 2)
 	}
 	before, after := s.shelve(s.before, area, lying), s.shelve(s.after, area, lying)
@@ -109,16 +130,14 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 		return
 	}
 	box, under := row, draw.Box{}
-	room := s.px + 8 + 14
-	if s.wide() { // a key in its cell tells more than the name of the file
-		room = 2*s.px + 22
-	}
-	if label := s.px + 8; row.H >= room {
-		head, rest := row.CutTop(label, 1)
+	if spare := row.H - s.namedRow(); spare >= 0 {
+		head, rest := row.CutTop(s.px+min(4+spare/2, 8), 1)
 		s.label(f, head, word{s.offsets(f), t.Words(s.px).In(t.Mute)})
 		box = rest
 	}
-	if s.wide() && box.H >= s.px+34 {
+	if s.indexed && box.H >= 30 {
+		box.H, s.marksFit = box.H-indexMarks, true
+	} else if s.wide() && box.H >= s.px+41 {
 		under, box = box.CutBottom(s.px+12, 5)
 	}
 	tapes[f.base] = box
@@ -199,10 +218,13 @@ func (s *scene) label(f *file, b draw.Box, more ...word) float32 {
 	if b.W >= 130 {
 		list = append(list, word{i18n.Bytes(s.in.Lang, f.size), words})
 	}
+	if note, w := s.note(f), words.In(t.Flight.Edge); w.Width(note) <= b.W-150 {
+		list = append(list, word{note, w})
+	}
 	if f.state == active {
 		list = append(list, word{s.in.Say("stage.active"), words.Bold().In(t.Live.Edge)})
 	}
-	return s.row(b, s.px+3, append(list, more...)...)
+	return s.row(b, min(s.px+3, max(b.W/40, 8)), append(list, more...)...)
 }
 
 // offsets tells the first and the last offset of a file.
@@ -280,9 +302,8 @@ func (s *scene) bin(f *file, b draw.Box, k float32) {
 		soon = ""
 	}
 	rest := draw.B(box.Right()+9, b.Y, b.Right()-box.Right()-9, b.H)
-	for _, room := range []draw.Box{box.Pad(9, 0), rest} {
-		for _, text := range []string{full + soon, short + soon, short,
-			log.SuffixDeleted} {
+	for _, text := range []string{full + soon, short + soon, short, log.SuffixDeleted} {
+		for _, room := range []draw.Box{box.Pad(9, 0), rest} {
 			if w.Width(text) <= room.W {
 				s.At(draw.Labels, func() { s.TextIn(room, text, w) })
 				return

@@ -266,7 +266,8 @@ func (s *scene) segment(c *column, b, room draw.Box, pair theme.Pair) {
 	data := t.Data(s.px).Bold()
 	size := word{i18n.Bytes(s.in.Lang, c.size), t.Words(s.px)}
 	if c.active {
-		s.stack(room, word{s.in.Say("stage.active"), t.Words(s.px).Bold().In(pair.Edge)}, size)
+		s.stack(room, word{named(f, data, room.W-8), data},
+			word{s.in.Say("stage.active"), t.Words(s.px).Bold().In(pair.Edge)}, size)
 		return
 	}
 	s.stack(room, word{named(f, data, room.W-8), data}, size)

@@ -37,6 +37,9 @@ const (
 	phoneRow  = 46
 )
 
+// rowLeast is the least distance between two rows of a card.
+const rowLeast = 27
+
 // layCards stands the clients above each other, or side by side on a phone.
 func (s *scene) layCards(area draw.Box) {
 	const gap = 12
@@ -63,7 +66,7 @@ func (s *scene) layCards(area draw.Box) {
 
 func (s *scene) phoneCard(c *card) {
 	c.list = draw.B(c.box.X+5, c.box.Y+phoneHead, c.box.W-10, phoneRow-6)
-	most := min(max(s.mostRows(c.id), 3), max(int(c.list.W/56), 1))
+	most := min(max(s.mostRows(c.id), 3), max(int(c.list.W/55), 1))
 	c.pitch = c.list.W / float32(most)
 	s.settle(c, most)
 }
@@ -72,7 +75,7 @@ func (s *scene) phoneCard(c *card) {
 func (s *scene) deskCard(c *card) {
 	head := s.headHeight()
 	most := float32(max(s.mostRows(c.id), 1))
-	c.pitch = min(max((c.box.H-head-8)/most, 27), 88)
+	c.pitch = min(max((c.box.H-head-8)/most, rowLeast), 88)
 	c.list = draw.B(c.box.X+8, c.box.Y+head, c.box.W-16, min(c.box.H-head-4, most*c.pitch))
 	rows := s.settle(c, max(int((c.list.H+2)/c.pitch), 1))
 	c.box.H = min(c.box.H, head+max(rows*c.pitch, 4)+4)
@@ -335,7 +338,17 @@ func (s *scene) tightWords(r *row, b draw.Box, pair theme.Pair) {
 		s.At(draw.Labels, func() { s.TextIn(b, text, w) })
 		b.W -= w.Width(text) + 8
 	}
-	s.rowName(r, b, pair)
+	s.rowName(r, s.crossOut(r, b), pair)
+}
+
+// crossOut marks a failed batch at the end of a line and returns the rest of the line.
+func (s *scene) crossOut(r *row, b draw.Box) draw.Box {
+	if r.state == rowFailed || r.state == rowCrashed {
+		at := draw.P(b.Right()-5, b.Mid().Y)
+		s.At(draw.Labels, func() { s.Icon(ui.Cross, at, 10, s.T.Gone.Edge) })
+		b.W -= 13
+	}
+	return b
 }
 
 // inPartition prefixes a row's label with its partition if the screen shows more than one.
@@ -369,7 +382,8 @@ func (s *scene) phoneWords(r *placed, pair theme.Pair) {
 		s.ring(&r.row, draw.P(top.Right()-6, top.Mid().Y), 5, pair)
 		top.W -= 14
 	}
-	seq := ""
+	top = s.crossOut(&r.row, top)
+	seq := s.inPartition(&r.row, "")
 	if r.seq >= 0 {
 		seq = s.fit(bold, top.W, s.inPartition(&r.row, s.seqName(&r.row)),
 			s.inPartition(&r.row, fmt.Sprint(r.seq)), "")

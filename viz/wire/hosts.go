@@ -112,6 +112,9 @@ func (s *scene) host(h *host) {
 			style = style.Edged(t.Live.Edge, 1.6)
 		}
 	}
+	if _, _, pair := s.role(h, w); pair == t.Gone {
+		style = style.Edged(t.Gone.Edge, 1.3)
+	}
 	if !up {
 		style = style.Filled(t.Paper).Edged(t.Gone.Edge, 1.5).Dashed(7, 5)
 	}
@@ -133,17 +136,20 @@ func (s *scene) hostName(h *host, w *world.World) {
 	if s.slim {
 		b.X, b.W = h.box.X+6, s.side()-10
 	}
-	if h.box.H < 34 {
+	bold := t.Words(s.room.text).Bold()
+	tag := draw.B(b.X-2, b.Bottom()+3, s.side()-16, bold.Px+8)
+	switch {
+	case text != "" && !s.slim && tag.Bottom() < h.box.Bottom()-3 && bold.Width(text)+14 <= tag.W:
+		s.At(draw.Labels, func() { s.Tag(tag.X, tag.Y, tag.H, text, pair, bold) })
+		s.few(h, w, draw.B(tag.X+2, tag.Bottom()+4, tag.W, bold.Px+6))
+	case text != "" && h.box.H >= 28: // no room for a tag: the role is a second line
+		bold.Px = theme.Small
+		b.Y, b.H = h.box.Y+min((h.box.H-26)/2, 8), 13
+		view.Whole(s.Kit, b.Shift(0, 13), t.Words(theme.Tiny).In(pair.Edge), text)
+	case h.box.H < 34:
 		b.Y = h.box.Mid().Y - b.H/2
 	}
-	bold := t.Words(s.room.text).Bold()
 	view.Whole(s.Kit, b, bold, name)
-	small := t.Words(s.room.text).Bold()
-	if tag := draw.B(b.X-2, b.Bottom()+3, s.side()-16, small.Px+8); text != "" && !s.slim &&
-		tag.Bottom() < h.box.Bottom()-3 && small.Width(text)+14 <= tag.W {
-		s.At(draw.Labels, func() { s.Tag(tag.X, tag.Y, tag.H, text, pair, small) })
-		s.few(h, w, draw.B(tag.X+2, tag.Bottom()+4, tag.W, small.Px+6))
-	}
 	s.Hit(draw.Hit{Box: draw.B(h.box.X, h.box.Y, s.side()-6, max(h.box.H, 24)),
 		Line: "select " + h.node.String(), Say: name + ", " + role,
 		Tip: s.in.Say("net.broker-tip")})
@@ -172,11 +178,11 @@ func (s *scene) role(h *host, w *world.World) (tag, role string, pair theme.Pair
 			role += ", "
 		}
 		role += fmt.Sprintf("%s: %s", w.PartName(l.topic, l.part), s.in.Say(word))
-		if len(s.parts) == 1 {
-			return s.in.Say(word), role, tint
+		if len(s.parts) == 1 || tint == s.T.Gone {
+			tag, pair = s.in.Say(word), tint
 		}
 	}
-	return "", role, pair
+	return tag, role, pair
 }
 
 // few says on a leader that too few replicas are in sync for what acks=all asks.

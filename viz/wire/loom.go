@@ -3,6 +3,7 @@ package wire
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -203,7 +204,7 @@ func (l *loom) weaveIn(w *weave, b draw.Box) {
 		most = max(most, w.places[n-1]+1)
 	}
 	room := b.W - side
-	const least = 26
+	const least = 32
 	pitch, cut := min(room/float32(most), 92), 0 // the oldest may have no room
 	if fits := max(int(room/least), 1); most > fits {
 		cut, pitch = most-fits, least
@@ -248,8 +249,8 @@ func (l *loom) thread(w *weave, t tie, at func(int) float32, pitch, y0, y1 float
 			l.Line(ink.Dashed(3, 4), from, end)
 			return
 		}
-		r := min((y1-y0)*0.16, 6)
-		cross := draw.Edge(l.T.Gone.Edge, 3)
+		r := min((y1-y0)*0.3, 6)
+		cross := draw.Edge(l.T.Gone.Edge, r/2)
 		l.Line(ink, from, end)
 		l.Line(cross, draw.P(end.X-r, end.Y-r), draw.P(end.X+r, end.Y+r))
 		l.Line(cross, draw.P(end.X+r, end.Y-r), draw.P(end.X-r, end.Y+r))
@@ -311,7 +312,18 @@ func (l *loom) judgement(w *weave, b draw.Box) {
 			return
 		}
 		if words.Px--; words.Px < theme.Tiny {
-			return
+			break
 		}
+	}
+	// Keep one finding: the one whose record the caption names, or else the most serious.
+	findings := strings.Split(w.word, "; ")
+	text := findings[0]
+	for _, finding := range findings {
+		if name, _, _ := strings.Cut(finding, ":"); strings.Contains(l.in.Cue.Text, "`"+name+"`") {
+			text = finding
+		}
+	}
+	if b.H >= 15 {
+		view.Whole(l.Kit, draw.B(b.X, b.Y, b.W, 15), words.Size(theme.Small), text)
 	}
 }

@@ -27,7 +27,7 @@ func (s *scene) shelf(b draw.Box) shelf {
 	name, rest := b.CutLeft(px*3.4, 4)
 	next := px * 4.6
 	if s.slim {
-		next = px * 3
+		next = px * 4.4
 	}
 	f := shelf{name: name, pitch: min((rest.W-next)/float32(slotsMax), px*3.4)}
 	f.first = draw.B(rest.X, rest.Y+2, f.pitch-4, b.H-5)
@@ -80,7 +80,9 @@ func (s *scene) memory(h *host, l *lane, b draw.Box) {
 func (s *scene) next(p *log.Producer, b draw.Box) {
 	w := s.T.Words(s.room.text).Bold().In(s.T.Live.Edge)
 	n := int64(p.LastSequence()) + 1
-	text := s.fit(w, b.W-4, s.in.Say("net.next", "n", n), fmt.Sprint(n))
+	text := s.in.Say("net.next", "n", n)
+	w = shrink(w, text, b.W-4)
+	text = s.fit(w, b.W-4, text, fmt.Sprint(n))
 	s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(s.T.Live.Edge, 1.3).Round(6).Dashed(4, 3)) })
 	s.At(draw.Labels, func() { s.TextIn(b.Pad(1, 0), text, w.At(draw.Middle)) })
 }

@@ -103,6 +103,8 @@ func (s *scene) message(t *token) {
 	h := min(pitch-6, s.room.text+15)
 	if s.up {
 		h = 24
+	} else if s.dense {
+		h = 19
 	} else if pitch >= 54 { // two ways, one above the other
 		h = min(pitch/2-2, s.room.text+13)
 	}

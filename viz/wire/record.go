@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -90,7 +91,9 @@ func (s *scene) recordWords(topic int32, r *view.SentRecord, b draw.Box, ink dra
 	case lines == 2 && okKey && okVal:
 		s.TextIn(top.Shift(0, 1), k, key)
 		s.TextIn(top.Shift(0, half-1), v, val)
-	case okVal && v != "":
+	case r.Key != "" && !r.Null && val.Width(r.Key+" "+r.Value) <= room-4:
+		s.TextIn(b, r.Key+" "+r.Value, val)
+	case okVal && v != "" && !(okKey && k != "" && strings.HasSuffix(v, "…")):
 		s.TextIn(b, v, val)
 	case okKey && k != "":
 		s.TextIn(b, k, key)
@@ -161,6 +164,9 @@ func (s *scene) recName(topic int32, recs []view.SentRecord, w draw.Words, room 
 		l := &recs[len(recs)-1]
 		tries = []string{one(r, r.Key, r.Value) + " … " + one(l, l.Key, l.Value),
 			r.Key + "…" + l.Key, fmt.Sprintf("×%d", len(recs))}
+		if r.Key == l.Key {
+			tries[1] = ""
+		}
 	}
 	for _, t := range tries {
 		if t != "" && w.Width(t) <= room {

@@ -77,7 +77,7 @@ func (s *scene) ruling(h *host, l *lane, d *view.Decision, b draw.Box, t float32
 		card := draw.B(draw.Lerp(b.X-30, x, theme.Out(t)), b.Y+5, w, b.H-9)
 		s.At(draw.Boxes, func() {
 			s.Rect(card, v.pair.Style(1.6, 6))
-			s.Triangle(draw.P(card.Mid().X, card.Y-5), draw.Up, 8, draw.Fill(v.pair.Edge))
+			s.Triangle(draw.P(card.Mid().X, card.Y-5), draw.Up, 5, draw.Fill(v.pair.Edge))
 		})
 		s.At(draw.Labels, func() { s.TextIn(card.Pad(1, 0), v.seq, words.At(draw.Middle)) })
 		left, right := draw.B(b.X, b.Y, card.X-b.X-8, b.H), draw.B(card.Right()+8, b.Y,

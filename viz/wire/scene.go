@@ -32,6 +32,7 @@ type scene struct {
 	clock float64 // microseconds since the start
 	up    bool    // clients stand above the brokers: a phone
 	slim  bool    // brokers have short names
+	dense bool    // batches in flight take the place of the order diagram
 	room  room
 	parts []partID
 	cards []card
@@ -116,7 +117,8 @@ func (s *scene) draw(area draw.Box) {
 	}
 	s.up = area.W < phoneWidth
 	consumers, area := view.LayClients(s.in, area, nil, func(a *view.Action) bool {
-		return a.Kind == view.Consumed || a.Kind == view.CommittedOffset
+		return (a.Kind == view.Consumed || a.Kind == view.CommittedOffset) &&
+			(!s.up || a.Step <= s.in.Cue.To) // a phone cannot reserve the row
 	})
 	defer consumers.Draw(s.Kit, s.readFrom)
 	l := s.newLoom()
@@ -168,7 +170,8 @@ func (s *scene) lay(area draw.Box, l *loom) {
 	s.slim = brokers < 420
 	s.layHosts(draw.B(area.Right()-brokers, area.Y, brokers, area.H))
 	left := area.H - l.least(area.H) - 14
-	if left < leastNetwork {
+	s.dense = s.in.Name == "" && s.headHeight()+float32(s.unacknowledged())*rowLeast+2 > left
+	if left < leastNetwork || s.dense {
 		left = area.H
 	}
 	s.layCards(draw.B(area.X, area.Y, client, left))
@@ -178,6 +181,16 @@ func (s *scene) lay(area draw.Box, l *loom) {
 	}
 	rest := draw.B(area.X, y+14, area.W-brokers-26, area.Bottom()-y-14)
 	l.box, _ = rest.CutBottom(l.take(rest.H), 0)
+}
+
+// unacknowledged is the most batches that a producer holds, now or at the next stop.
+func (s *scene) unacknowledged() (most int) {
+	for _, w := range [...]*world.World{s.in.After, s.in.AtStop().After} {
+		for _, p := range cluster.Producers(w) {
+			most = max(most, len(p.Client.Batches))
+		}
+	}
+	return most
 }
 
 // network draws what lay has found places for.

@@ -1,0 +1,89 @@
+package disk
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/view"
+)
+
+// note is the highlighted part of a segment's label: the offsets that a lookup scanned, the age
+// that segment.ms is compared with, or the codecs.
+func (s *scene) note(f *file) string {
+	if f.size == 0 || len(f.seg.Batches) == 0 {
+		return ""
+	}
+	if p := s.search; p != nil && p.Segment == f.base {
+		for i, at := range f.seg.Positions {
+			if int64(at) == p.e.B {
+				return s.in.Say("disk.scanned", "from", f.seg.Batches[i].BaseOffset, "to", p.e.To)
+			}
+		}
+	}
+	if s.in.Cue.End == nil || !s.in.Cue.Shows(view.SegmentAges) || s.after.Config.Compact {
+		return s.codecs(f.seg)
+	}
+	age, key := s.clockMS()-f.seg.Batches[0].MaxTimestamp, "disk.first-ago"
+	if age < 0 {
+		age, key = -age, "disk.first-ahead"
+	}
+	if age < 1000 {
+		return s.in.Say("disk.first-now")
+	}
+	return s.in.Say(key, "ms", calm((age+500)/1000*1000))
+}
+
+// codecs lists the codecs in a segment. "Uncompressed" alone is worth saying only if the log ends
+// with a compressed batch.
+func (s *scene) codecs(seg *log.Segment) string {
+	var names []string
+	plain := s.in.Say("disk.uncompressed")
+	for i := range seg.Batches {
+		name := plain
+		if c := seg.Batches[i].Codec(); c != record.None {
+			name = c.String()
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	text := strings.Join(names, " + ")
+	if text == plain && s.lastCompressed(s.after.ActiveSegment()) == "" {
+		return ""
+	}
+	return text
+}
+
+// lastCompressed describes the last batch of a segment if it is compressed.
+func (s *scene) lastCompressed(seg *log.Segment) string {
+	n := len(seg.Batches)
+	if n == 0 || seg.Batches[n-1].Codec() == record.None {
+		return ""
+	}
+	b := &seg.Batches[n-1]
+	return s.in.Say("disk.last-batch", "codec", b.Codec().String(), "n", b.Size())
+}
+
+// lost counts the records that were written to the only replica and are now past its end.
+func (s *scene) lost() (n int64) {
+	if p := cluster.PartitionOf(s.in.After, s.topic, s.part); p == nil || len(p.Replicas) > 1 {
+		return 0
+	}
+	for i := range s.in.Cue.Actions {
+		if a := &s.in.Cue.Actions[i]; a.Kind == view.Wrote && a.Step < s.in.Step.N &&
+			a.Broker == s.node && a.Topic == s.topic && a.Part == s.part {
+			n = a.Last + 1 - s.now().EndOffset
+		}
+	}
+	return max(n, 0)
+}
+
+// warn writes a warning in the free part of a segment's row, from x on.
+func (s *scene) warn(row draw.Box, x float32, text string) {
+	view.Whole(s.Kit, draw.B(x+8, row.Y, row.Right()-x-16, row.H),
+		s.T.Words(s.px).Bold().In(s.T.Gone.Edge), text)
+}
