@@ -117,6 +117,9 @@ func (s *scene) cell(r *view.Record, b draw.Box, old bool, of *record.Batch) {
 	line := fmt.Sprintf("select %s/%s/%d", s.dir(), s.node, r.Offset)
 	s.Hit(draw.Hit{Box: b.Meet(clip), Line: line, Tip: s.in.TipOf(r), Say: s.in.TipOf(r)})
 	s.mark(view.SelectRecord, r.Offset, b)
+	if s.indexed && t.Data(theme.Tiny).Bold().Width(fmt.Sprint(s.after.EndOffset-1)) > b.W-6 {
+		return // number all cells or none; the index entries below give the scale
+	}
 	value := r.Value
 	if r.Size > 40 {
 		value = ""

@@ -34,7 +34,10 @@ func (s *scene) note(f *file) string {
 	if age < 1000 {
 		return s.in.Say("disk.first-now")
 	}
-	return s.in.Say(key, "ms", calm((age+500)/1000*1000))
+	if age >= 60_000 {
+		age = (age + 30_000) / 60_000 * 60_000
+	}
+	return s.in.Say(key, "ms", calm(age))
 }
 
 // codecs lists the codecs in a segment. "Uncompressed" alone is worth saying only if the log ends

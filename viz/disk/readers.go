@@ -45,7 +45,7 @@ func (s *scene) readers() []reader {
 			named = append(named, r)
 		}
 	}
-	if named != nil {
+	if named != nil && !s.in.Cue.NamesAny(view.SubjectKey) { // a named key is compared in all
 		return named
 	}
 	return out

@@ -64,7 +64,8 @@ func (s *scene) zoomHeight(height, need float32) float32 {
 	switch spare := height - need - 10; {
 	case s.in.View.Zoom > 1, need > height && height >= 300:
 		return usual
-	case spare >= smallest, s.in.Select.Kind == view.SelectRecord,
+	case spare >= lowGlass, spare >= smallest && need < 3*s.namedRow(),
+		s.in.Select.Kind == view.SelectRecord,
 		s.in.Cue.Focus.Kind == view.SelectRecord && s.after.Config.Compact:
 		return max(min(usual, spare-s.px-12), smallest)
 	}
@@ -302,6 +303,9 @@ func (s *scene) bin(f *file, b draw.Box, k float32) {
 		soon = ""
 	}
 	rest := draw.B(box.Right()+9, b.Y, b.Right()-box.Right()-9, b.H)
+	if w.Width(short) <= box.W-18 {
+		rest.W = 0
+	}
 	for _, text := range []string{full + soon, short + soon, short, log.SuffixDeleted} {
 		for _, room := range []draw.Box{box.Pad(9, 0), rest} {
 			if w.Width(text) <= room.W {

@@ -178,9 +178,16 @@ func (l *loom) draw(b draw.Box) {
 	l.take(b.H)
 	n := float32(len(l.weaves))
 	const gap = 26
+	var knots float32
 	for i := range l.weaves {
-		w := (b.W - gap*(n-1)) / n
-		l.weaveIn(&l.weaves[i], draw.B(b.X+float32(i)*(w+gap), b.Y, w, b.H))
+		knots += float32(len(l.weaves[i].sent) + 1)
+	}
+	room := b.W - gap*(n-1)
+	base := min(room/n, 150) // the rest is shared by the number of records
+	for i := range l.weaves {
+		b.W = base + (room-n*base)*float32(len(l.weaves[i].sent)+1)/knots
+		l.weaveIn(&l.weaves[i], b)
+		b.X += b.W + gap
 	}
 }
 
@@ -207,7 +214,9 @@ func (l *loom) weaveIn(w *weave, b draw.Box) {
 	const least = 32
 	pitch, cut := min(room/float32(most), 92), 0 // the oldest may have no room
 	if fits := max(int(room/least), 1); most > fits {
-		cut, pitch = most-fits, least
+		cut, pitch = most-max(int((room-10)/least), 1), least
+		view.Whole(l.Kit, draw.B(b.X+side-4, bottom.Y, 14, l.row), label, "…")
+		side, room = side+10, room-10
 	}
 	at := func(i int) float32 { return b.X + side + float32(i-cut)*pitch }
 	for _, t := range w.ties {

@@ -128,7 +128,7 @@ func (s *scene) message(t *token) {
 		case t.broken > breaksAt:
 			s.pieces(t, &f, b, px)
 		case s.still(t):
-			s.arrow(line, t, &f)
+			s.arrow(line, t, &f, b)
 			s.whole(t, &f, b, px)
 		default:
 			s.whole(t, &f, b, px)
@@ -296,7 +296,7 @@ func lastWord(text string) string {
 }
 
 // arrow stands for a flight where nothing may move.
-func (s *scene) arrow(w way, t *token, f *face) {
+func (s *scene) arrow(w way, t *token, f *face, b draw.Box) {
 	from, to, side := w.client, w.broker, draw.Right
 	if s.up {
 		side = draw.Down
@@ -306,6 +306,9 @@ func (s *scene) arrow(w way, t *token, f *face) {
 		if s.up {
 			side = draw.Up
 		}
+	}
+	if !s.up { // the trail already leads up to the message
+		from = draw.P(min(max(to.X, b.X), b.Right()), b.Mid().Y)
 	}
 	s.At(draw.Fx, func() {
 		s.Line(draw.Edge(f.pair.Edge, 1.8).MayCross(), from, to)

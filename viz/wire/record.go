@@ -2,7 +2,6 @@ package wire
 
 import (
 	"fmt"
-	"strings"
 
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -93,7 +92,7 @@ func (s *scene) recordWords(topic int32, r *view.SentRecord, b draw.Box, ink dra
 		s.TextIn(top.Shift(0, half-1), v, val)
 	case r.Key != "" && !r.Null && val.Width(r.Key+" "+r.Value) <= room-4:
 		s.TextIn(b, r.Key+" "+r.Value, val)
-	case okVal && v != "" && !(okKey && k != "" && strings.HasSuffix(v, "…")):
+	case okVal && v != "" && (b.W >= 47 || r.Null || !okKey || k == ""): // narrow cells show keys
 		s.TextIn(b, v, val)
 	case okKey && k != "":
 		s.TextIn(b, k, key)

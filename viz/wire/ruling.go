@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/core/why"
 	"highwater/viz/draw"
@@ -92,6 +93,11 @@ func (s *scene) ruling(h *host, l *lane, d *view.Decision, b draw.Box, t float32
 	if text == "" {
 		words = shrink(words, v.short, room.W)
 		text = s.fit(words, room.W, v.short, "")
+	}
+	code := d.Event.Code.String()
+	if w := shrink(words, code, room.W); strings.Contains(s.in.Cue.Text, code) &&
+		w.Width(code) <= room.W {
+		text, words = code, w
 	}
 	s.At(draw.Labels, func() { s.TextIn(room, text, words) })
 	s.Hit(draw.Hit{Box: b, Tip: v.long, Say: v.text + " " + v.long})

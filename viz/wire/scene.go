@@ -66,7 +66,7 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		runs = append(runs, in.Beside)
 	}
 	zoom := zoomOf(area, len(runs))
-	k.Clipped(area, func() {
+	k.Clipped(area.Pad(0, -2), func() {
 		k.Scaled(draw.P(area.X, area.Y), zoom, func() {
 			area.W, area.H = area.W/zoom, area.H/zoom
 			view.WithLegend(k, in, area.Pad(marginOf(f), 0), func(b draw.Box) {
