@@ -110,6 +110,9 @@ func isLog(d *log.DoomedFile) bool { return strings.HasSuffix(d.Name, ".log"+log
 
 // namedRow is the lowest row that holds a file's name above its batches.
 func (s *scene) namedRow() float32 {
+	if s.indexed {
+		return s.px + 20 + indexMarks
+	}
 	if s.wide() {
 		return s.px + 26
 	}

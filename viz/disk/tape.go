@@ -133,10 +133,11 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 	box, under := row, draw.Box{}
 	if spare := row.H - s.namedRow(); spare >= 0 {
 		head, rest := row.CutTop(s.px+min(4+spare/2, 8), 1)
+		head.W -= 8 // clear of the size limit
 		s.label(f, head, word{s.offsets(f), t.Words(s.px).In(t.Mute)})
 		box = rest
 	}
-	if s.indexed && box.H >= 30 {
+	if s.indexed && box.H >= indexMarks+10 {
 		box.H, s.marksFit = box.H-indexMarks, true
 	} else if s.wide() && box.H >= s.px+41 {
 		under, box = box.CutBottom(s.px+12, 5)
