@@ -97,8 +97,8 @@ func (s *Session) track() *view.Track {
 // lanes are what lasts in a run, made once for it and a language.
 func (s *Session) lanes() []view.TrackLane {
 	r := s.run
-	if r.lanes == nil || r.lanesIn != s.lang {
-		r.lanes, r.lanesIn = r.screen.lanes(s, r), s.lang
+	if in := s.shownCluster(); r.lanes == nil || r.lanesIn != s.lang || r.lanesOf != in {
+		r.lanes, r.lanesIn, r.lanesOf = r.screen.lanes(s, r), s.lang, in
 	}
 	return r.lanes
 }

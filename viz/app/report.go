@@ -185,7 +185,7 @@ const rowsMax = 200
 // replicaTables are the states of the replicas.
 func (s *Session) replicaTables(w *world.World) []Table {
 	var out []Table
-	for r := range cluster.Replicas(w) {
+	for _, r := range cluster.ReplicasIn(w, s.shownCluster()) {
 		if cluster.Topic(w, r.Topic).Internal() {
 			continue
 		}
@@ -292,7 +292,7 @@ func (s *Session) files(l *log.Log, thing string) []FileRow {
 // describe puts the picture into words.
 func (s *Session) describe(w *world.World) string {
 	out := ""
-	for r := range cluster.Replicas(w) {
+	for _, r := range cluster.ReplicasIn(w, s.shownCluster()) {
 		l := r.Log
 		if cluster.Topic(w, r.Topic).Internal() {
 			continue

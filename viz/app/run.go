@@ -30,6 +30,7 @@ type run struct {
 	diary    *view.Diary
 	lanes    []view.TrackLane
 	lanesIn  i18n.Lang
+	lanesOf  int      // the cluster
 	told     []string // sentences of steps, in toldIn
 	toldIn   i18n.Lang
 	chains   map[chain.Ref][]chain.Link // of whys that were shown

@@ -38,6 +38,19 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"transactions", "fenced", []string{"INVALID_PRODUCER_EPOCH", "rejected"}, nil},
 		{"transactions", "ended", []string{"LSO · HW · LEO 5"}, nil},
 		{"new-replica", "never-falls", []string{"min(5, 5, 0) = 0", "MTRO 5"}, nil},
+		{"high-watermark", "copied", []string{"fetch from offset 5"}, nil},
+		{"power-loss", "acked", []string{"acknowledged"}, nil},
+		{"unclean-election", "nobody", []string{"unavailable to consumers"}, []string{"—"}},
+		{"in-sync-is-safe", "behind", []string{"frozen, in ISR"}, nil},
+		{"deleted-comes-back", "first-pass", []string{"removed by compaction"}, nil},
+		{"transactions", "open", []string{"Producer bank"}, nil},
+		{"stuck-lso", "cured", []string{"250", "never replicated"}, nil},
+		{"cure-lets-a-zombie-in", "fenced", []string{"Producer pid=1 epoch=0", "leader",
+			"INVALID_PRODUCER_EPOCH", "PID 1: epoch 0", "PID 1: epoch 1"}, nil},
+		{"cure-lets-a-zombie-in", "zombie", []string{"wrote offset 7"}, nil},
+		{"new-leader", "guess", []string{"min(?, 5, ?) = ?"}, []string{"not counted"}},
+		{"mxfo-mxro", "real-rule", []string{"transactional flag", "MXFO 0"}, nil},
+		{"price-of-safety", "way-out", []string{"ann", "ben", "cat"}, nil},
 		{"failover", "own", []string{"lost: 3"}, nil},
 	} {
 		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop)
@@ -96,4 +109,50 @@ func TestCatchUpMovesOnlyNewRecords(t *testing.T) {
 		assert.Less(t, heights[0], middleRow.Y)
 		assert.Greater(t, heights[len(heights)-1], middleRow.Bottom())
 	}
+}
+
+func TestSingleRecordIsNotAPile(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	do(t, s, "lesson mcco-mtro", "seek stop=free")
+	texts := stageTexts(s, draw.P(320, 424))
+	assert.Contains(t, texts, "75")
+	assert.NotContains(t, texts, "×1")
+}
+
+func TestFollowerAwaitsTheLeadersMTRO(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	do(t, s, "lesson mcco-mtro", "seek stop=reports")
+	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"awaits MTRO", "awaits broker 2"})
+}
+
+func TestPanelFollowsTheClusterOnStage(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	buttons := func() (lines string) {
+		for _, c := range s.Status().Verbs {
+			if !c.Off {
+				lines += c.Line + "\n"
+			}
+		}
+		return lines
+	}
+	do(t, s, "lesson mxfo-mxro")
+	for _, c := range [][2]string{{"joined", "Broker 1"}, {"free", "Broker 1 (B)"}} {
+		do(t, s, "seek stop="+c[0])
+		st := s.Status()
+		require.Len(t, st.Tables, 3)
+		require.Len(t, st.Lanes, 3)
+		assert.Equal(t, c[1]+" · accounts-0", st.Tables[0].Title)
+		assert.Equal(t, c[1], st.Lanes[0].Name)
+		assert.NotEmpty(t, st.Lanes[0].Spans, "it is the leader")
+		assert.Contains(t, st.Description, c[1])
+	}
+	assert.Contains(t, buttons(), "do send app2 accounts")
+	do(t, s, "select 2b2")
+	assert.Contains(t, buttons(), "do isr 2b2 out")
+
+	do(t, s, "lesson failover", "seek stop=free")
+	tables := s.Status().Tables
+	assert.NotContains(t, tables[0].Title, "(B)")
+	assert.Contains(t, tables[len(tables)-1].Title, "(B)")
+	assert.Equal(t, 1, writableCluster(s.nowWorld()))
 }

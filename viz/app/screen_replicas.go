@@ -40,12 +40,23 @@ func (replicasScreen) verbs(s *Session, w *world.World, sel *view.Selection) []C
 	return producerScreen{}.verbs(s, w, sel)
 }
 
+// shownCluster is the cluster on the replicas screen, and cluster.All on any other.
+func (s *Session) shownCluster() int {
+	if _, ok := s.run.screen.(replicasScreen); !ok {
+		return cluster.All
+	}
+	cue := s.cue(s.run, s.beat)
+	return cue.Cluster(s.selection())
+}
+
 // lanes are the lives of the brokers: when each led, when it was away, its passes, and what was
 // lost there for good.
 func (replicasScreen) lanes(s *Session, r *run) []view.TrackLane {
 	var out []view.TrackLane
-	for _, id := range cluster.Brokers(s.world(r, r.tl.Len())) {
-		out = append(out, s.brokerLane(r, id))
+	for b := range s.world(r, r.tl.Len()).AllBrokers() {
+		if b.ID.Cluster() == s.shownCluster() {
+			out = append(out, s.brokerLane(r, b.ID))
+		}
 	}
 	return out
 }
@@ -71,7 +82,7 @@ func (s *Session) brokerLane(r *run, id api.NodeID) view.TrackLane {
 		}
 	}
 	l.Spans = closed(l.Spans, now, r.plan.Total)
-	for _, m := range r.copied().Misses {
+	for _, m := range r.copied().In(id.Cluster()).Misses {
 		if m.Node == id {
 			l.Marks = append(l.Marks, view.Mark{At: r.plan.Beat(m.Step), Tone: view.ToneGone,
 				Line: "seek " + itoa(m.Step), Tip: s.say("replicas.last")})
@@ -99,7 +110,7 @@ func closed(list []view.Span, now view.Span, at float32) []view.Span {
 // standing is what a broker is to the first partition: its leader, away, or one among others, which
 // has no label.
 func (s *Session) standing(w *world.World, id api.NodeID) view.Span {
-	p := cluster.PartitionOf(w, cluster.FirstTopic(w), 0)
+	p := cluster.PartitionIn(w, id.Cluster(), cluster.FirstTopic(w), 0)
 	switch {
 	case !cluster.Up(w, id) && cluster.HasBroker(w, id):
 		return view.Span{Tone: view.ToneGone, Label: s.say("track.down")}

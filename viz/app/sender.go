@@ -23,7 +23,7 @@ func cannotSend(p *world.Producer) string {
 
 // sender picks the first producer that can send, or else one that can begin a transaction. It
 // skips a producer whose transactional.id a newer one has taken, even if it has not noticed yet.
-func sender(w *world.World) *world.Producer {
+func sender(w *world.World, in int) *world.Producer {
 	var ready *world.Producer
 	list := cluster.Producers(w)
 	for i, p := range list {
@@ -32,6 +32,7 @@ func sender(w *world.World) *world.Producer {
 				q.Client.Config.TransactionalID == p.Client.Config.TransactionalID
 		}
 		switch {
+		case in != cluster.All && p.Cluster != in:
 		case p.Client.Closed || transactional(p) && slices.ContainsFunc(list[i+1:], sameID):
 		case cannotSend(p) == "":
 			return p
@@ -40,4 +41,16 @@ func sender(w *world.World) *world.Producer {
 		}
 	}
 	return ready
+}
+
+// writableCluster is the last cluster whose first topic accepts writes, or else cluster.All.
+func writableCluster(w *world.World) int {
+	topic := cluster.FirstTopic(w)
+	for in := cluster.Clusters(w) - 1; in >= 0; in-- {
+		p, m := cluster.PartitionIn(w, in, topic, 0), cluster.MirrorIn(w, in, topic, 0)
+		if p != nil && cluster.Up(w, p.Leader) && (m == nil || m.Ended()) {
+			return in
+		}
+	}
+	return cluster.All
 }

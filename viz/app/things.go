@@ -44,7 +44,7 @@ func (s *Session) brokerFacts(w *world.World, sel *view.Selection, out *Selected
 		state = s.say("stage.down")
 	}
 	out.add(s.say("fact.state"), state)
-	for r := range cluster.Replicas(w) {
+	for _, r := range cluster.ReplicasIn(w, sel.Node.Cluster()) {
 		if r.Node == sel.Node {
 			out.add(w.PartName(r.Topic, r.Part), i18n.Bytes(s.lang, r.Log.SizeInBytes()))
 		}

@@ -1,7 +1,9 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"highwater/core/api"
 	"highwater/core/producer"
@@ -117,12 +119,17 @@ func (v *verbs) broker(w *world.World, sel *view.Selection) {
 		up, down = "verb-off.down", ""
 	}
 	name := sel.Node.String()
-	if p := cluster.PartitionOf(w, sel.Topic, sel.Part); p != nil && p.Leader != sel.Node {
+	topic := sel.Topic
+	if topic < 0 { // the broker was selected by its name
+		topic = cluster.FirstTopic(w)
+	}
+	p := cluster.PartitionIn(w, sel.Node.Cluster(), topic, sel.Part)
+	if p != nil && p.Leader != sel.Node && slices.Contains(p.Replicas, sel.Node) {
 		in, out := "verb-off.out-of-isr", ""
 		if p.InSync(sel.Node) {
 			in, out = "", "verb-off.in-isr"
 		}
-		where := fmt.Sprintf(" %s partition=%d", cluster.TopicName(w, sel.Topic), sel.Part)
+		where := fmt.Sprintf(" %s partition=%d", cluster.TopicName(w, topic), sel.Part)
 		v.add("isr-out", "isr "+name+" out"+where, first(in, up))
 		v.add("isr-slow", "isr "+name+" slow"+where, first(in, up))
 		v.add("isr-in", "isr "+name+" in"+where, first(out, up))
@@ -144,7 +151,11 @@ func first(reasons ...string) string {
 
 // free is what can be done where the world is the reader's own.
 func (v *verbs) free(w *world.World) {
-	if p := sender(w); p != nil {
+	in := v.s.shownCluster()
+	if in == cluster.All {
+		in = writableCluster(w)
+	}
+	if p := cmp.Or(sender(w, in), sender(w, v.s.shownCluster())); p != nil {
 		v.send(w, p, "")
 	}
 	quiet := ""

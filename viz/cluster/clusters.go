@@ -197,3 +197,21 @@ func Weakened(w *world.World, in int) []string {
 	c := w.Clusters[in].Config
 	return append(c.Dropped.Names(), c.Mirror.Without.Names()...)
 }
+
+// All stands for every cluster where a function takes a cluster's index.
+const All = -1
+
+// ReplicasIn lists the replicas of one cluster, or of All, broker by broker.
+func ReplicasIn(w *world.World, in int) (out []Replica) {
+	for i := range w.Clusters {
+		if in != All && in != i {
+			continue
+		}
+		for _, b := range w.Clusters[i].Brokers {
+			for _, r := range b.Replicas {
+				out = append(out, replicaOf(b, r))
+			}
+		}
+	}
+	return out
+}

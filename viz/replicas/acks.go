@@ -101,7 +101,7 @@ func (s *scene) promise(p promise, b draw.Box) {
 	}
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.2, b.H/2)) })
 	w := view.Fitting(p.key, b.W-30, t.Words(s.room.text).Bold().In(pair.Edge))
-	text, ok := p.key, w.Width(p.key) <= b.W-24
+	text, ok := p.key, w.Width(p.key) <= b.W-24 && b.W >= 44
 	if p.fate == broken {
 		w = w.Struck()
 	}
@@ -109,7 +109,7 @@ func (s *scene) promise(p promise, b draw.Box) {
 		if !ok && p.fate == broken && view.Whole(s.Kit, b.Pad(3, 0), w.At(draw.Middle), text) > 0 {
 			return
 		}
-		if !ok || text == "" || b.W < 44 {
+		if !ok || text == "" {
 			s.Icon(icon, b.Mid(), min(b.H*0.5, 12), pair.Edge)
 			return
 		}

@@ -28,17 +28,28 @@ func (s *scene) log(l *lane, b draw.Box) {
 	for _, c := range s.ax.Cols {
 		cell := draw.B(s.ax.Left(c.From), b.Y, s.ax.Pitch, b.H)
 		if c.Single() {
-			s.place(l, c.From, cell.Pad(theme.Clamp((cell.W-30)/20)*3+1, min(8, b.H/13)))
+			s.place(l, c.From, inCell(cell))
 		} else if c.From < l.After.EndOffset {
 			s.folded(l, c, cell)
 		}
 	}
 }
 
+// inCell is the box of a record in its column.
+func inCell(b draw.Box) draw.Box { return b.Pad(theme.Clamp((b.W-30)/20)*3+1, min(8, b.H/13)) }
+
 // folded draws a column of several offsets.
 func (s *scene) folded(l *lane, c strip.Column, b draw.Box) {
 	if l.Had.Within(c)+l.Has.Within(c) == 0 {
 		s.dot(l, c.From, b)
+		return
+	}
+	if l.Has.Within(c) == 1 && l.Had.Within(c) <= 1 { // one record needs no pile
+		for _, r := range l.Has {
+			if c.From <= r.Offset && r.Offset < c.To {
+				s.place(l, r.Offset, inCell(b))
+			}
+		}
 		return
 	}
 	s.play.Pile(s.Kit, &l.Log, c, b, s.fall(l), s.T.Plain.Style(1, 5), s.room.text)
@@ -129,6 +140,10 @@ func (s *scene) rings(l *lane, r *view.Record, b draw.Box, radius float32) {
 			m := b.Mid().Y
 			s.Line(draw.Edge(t.Gone.Edge, 2).MayCross(), draw.P(b.X-2, m+7),
 				draw.P(b.Right()+2, m-7))
+		}
+		if s.marked && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone {
+			s.in.Explain(view.SymbolTransactional)
+			s.Diamond(draw.P(b.Right()-b.W/14, b.Bottom()-b.W/14), 4+b.W/50, draw.Fill(t.Ink).MayCross())
 		}
 		if s.undead(l, r) {
 			s.in.Explain(view.SymbolStale)

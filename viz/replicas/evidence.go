@@ -16,6 +16,7 @@ import (
 type rail struct {
 	name     string
 	say, tip string
+	symbol   view.Symbol
 	before   int64 // the bound before the step that plays, and after it
 	after    int64
 	own      int64 // what the log itself shows: the rest it was told
@@ -41,15 +42,15 @@ func (s *scene) rails(l *lane) []rail {
 		was = l.agreedBefore
 	}
 	list := []rail{{name: "MCCO", say: "replicas.clean", tip: "replicas.clean-tip",
-		before: int64(was.MCCO), after: int64(l.agreed.MCCO),
+		symbol: view.SymbolMCCO, before: int64(was.MCCO), after: int64(l.agreed.MCCO),
 		own: int64(l.agreed.Measured.MCCO), holds: s.holds(l, false)}}
 	if !s.in.Cue.Shows(view.TombstoneRound) {
 		list = nil
 	}
 	if s.marked {
 		list = append(list, rail{name: "MXFO", say: "replicas.free", tip: "replicas.free-tip",
-			before: int64(was.MXFO),
-			after:  int64(l.agreed.MXFO), own: int64(l.agreed.Measured.MXFO),
+			symbol: view.SymbolMXFO, before: int64(was.MXFO),
+			after: int64(l.agreed.MXFO), own: int64(l.agreed.Measured.MXFO),
 			holds: s.holds(l, true)})
 	}
 	return list
@@ -118,10 +119,14 @@ func (s *scene) rail(r *rail, b draw.Box) {
 	text := s.in.Say(r.say, "n", bound.Off)
 	w := t.Words(min(s.room.text, max(bar.H-3, theme.Tiny)))
 	if b.H < 14 { // no room for a label: the round has the number
+		if bar.W > 0 {
+			s.in.Explain(r.symbol)
+		}
 		s.At(draw.Boxes, func() { s.Rect(bar.Pad(0, -0.5), draw.Fill(pair.Edge)) })
 		return
 	}
-	if bar.W < 4 { // nothing is clean: only the words
+	if bar.W < 4 { // nothing is clean: only the number
+		text = fmt.Sprint(r.name, " ", bound.Off)
 		w = view.Fitting(text, b.W, w.In(t.Mute))
 		s.At(draw.Labels, func() { s.TextIn(b.Pad(2, 0), text, w) })
 		return
@@ -183,7 +188,10 @@ func (s *scene) staffs(logs []draw.Box) {
 	s.At(draw.Fx, func() {
 		for _, f := range s.limits() {
 			x := s.ax.X + f.Pos*s.ax.Pitch
-			for _, b := range logs {
+			for i, b := range logs {
+				if s.lanes[i].After.EndOffset < f.Off {
+					continue
+				}
 				s.Line(draw.Edge(f.ink, 3).MayCross(), draw.P(x, b.Y-3), draw.P(x, b.Bottom()+3))
 			}
 		}
@@ -199,6 +207,7 @@ func (s *scene) fate(l *lane, r *view.Record, b draw.Box) draw.Box {
 	}
 	t := s.in.Theme
 	marker := r.Kind != view.KindTombstone
+	half := roundFor(marker)
 	say, ink := "replicas.may-go", t.Live.Edge
 	switch rules.Evidence(l.Now, r.Offset, marker, s.in.After.Now.MS()) {
 	case why.EvidenceNotClean:
@@ -212,8 +221,12 @@ func (s *scene) fate(l *lane, r *view.Record, b draw.Box) draw.Box {
 		if s.holder(marker) == 0 {
 			say = "replicas.waits-replicas"
 		}
+		if lead := s.lead(); lead != nil && half.limit(l.agreed) < half.limit(lead.agreed) &&
+			r.Offset < int64(half.limit(lead.agreed)) {
+			say = "replicas.waits-limit" // the leader has it, but this replica has not been told
+		}
 	}
-	text := s.in.Say(say, "n", int(s.holder(marker).Local()))
+	text := s.in.Say(say, "n", int(s.holder(marker).Local()), "name", half.limitName)
 	rest, foot := b.CutTop(b.H-17, 0)
 	w := view.Fitting(text, b.W-4, t.Words(min(s.room.text, theme.Body)).In(ink).At(draw.Middle))
 	if w.Width(text) > b.W-2 {

@@ -1,6 +1,8 @@
 package replicas
 
 import (
+	"strings"
+
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -13,11 +15,13 @@ func (s *scene) hole(l *lane, o int64, b draw.Box) {
 	step := s.in.Step.N
 	was := s.copies.Last(s.topic, s.part, o, step)
 	switch {
-	case was == nil || !s.differs(o) && !s.in.Cue.Names(view.SubjectKey, was.Key):
+	case was == nil || was.Kind != view.KindTombstone && !s.differs(o) &&
+		!s.in.Cue.Names(view.SubjectKey, was.Key):
 		s.dot(l, o, b)
 	case s.misses(l, o, was):
 		s.outline(&was.Record, b, s.in.Theme.Gone, "replicas.missed")
 	default:
+		s.in.Explain(view.SymbolRemoved)
 		s.outline(&was.Record, b, theme.Pair{Edge: s.in.Theme.Mute}, "replicas.cleaned")
 	}
 }
@@ -29,7 +33,7 @@ func (s *scene) dot(l *lane, o int64, b draw.Box) {
 	s.At(draw.Boxes, func() {
 		s.Circle(b.Mid(), min(3, b.W/6), draw.Fill(t.Line.Mix(t.Wood, 0.4)))
 	})
-	s.in.Explain(view.SymbolCompacted)
+	s.in.Explain(view.SymbolRemoved)
 	text := s.in.Say("replicas.cleaned")
 	s.Hit(draw.Hit{Box: b, Tip: text, Say: text})
 	w := view.Fitting(text, b.W, t.Words(s.room.text).In(t.Mute)).At(draw.Middle)
@@ -47,11 +51,12 @@ func (s *scene) dot(l *lane, o int64, b draw.Box) {
 func (s *scene) shell(l *lane, r *view.Record, b draw.Box) {
 	t := s.in.Theme
 	ink := t.Mute
+	s.in.Explain(view.SymbolEmpty)
 	if s.misses(l, r.Offset, s.copies.Last(s.topic, s.part, r.Offset, s.in.Step.N)) {
 		ink = t.Gone.Edge
 	}
 	s.Rect(b, draw.Fill(t.Card).Edged(ink, 1.4).Round(view.Rounding(b)))
-	view.Whole(s.Kit, b.Pad(1, 0), t.Words(s.room.text).In(ink).At(draw.Middle),
+	view.Whole(s.Kit, b.Pad(max(b.W/10-4, 1), 0), t.Words(s.room.text).In(ink).At(draw.Middle),
 		s.in.Say("replicas.emptied"), s.in.Say("disk.empty"), "[ ]")
 }
 
@@ -91,7 +96,8 @@ func (s *scene) outline(r *view.Record, b draw.Box, pair theme.Pair, fate string
 		s.Rect(b, draw.Edge(pair.Edge, stroke).Round(view.Rounding(b)).Dashed(4, 4))
 	})
 	s.At(draw.Labels, func() {
-		if small.Width(text) > b.W-4 || b.H < w.Px+small.Px+8 {
+		if small.Width(text) > b.W-4 || b.H < w.Px+small.Px+8 ||
+			r.Kind == view.KindTombstone && w.Width(name)+w.Px+4 > b.W {
 			s.ghost(r, b, name, w)
 			return
 		}
@@ -107,6 +113,9 @@ func (s *scene) ghost(r *view.Record, b draw.Box, name string, w draw.Words) {
 	if sign := w.Px * 0.36; r.Kind == view.KindTombstone && width+2*sign+6 <= b.W {
 		view.Null(s.Kit, draw.P(b.Mid().X+width/2+2, b.Mid().Y), sign)
 		b.X -= sign + 2
+	} else if r.Kind == view.KindTombstone && b.H >= 24 {
+		view.Null(s.Kit, draw.P(b.Mid().X, b.Mid().Y+7), 4)
+		b = draw.B(b.X, b.Mid().Y-w.Px-1, b.W, w.Px+4)
 	}
 	s.TextIn(b, name, w.Struck())
 }
@@ -187,6 +196,36 @@ func (s *scene) undead(l *lane, r *view.Record) bool {
 		}
 	}
 	return false
+}
+
+// unfolded returns the offsets that explain why replicas disagree: what a replica has missed,
+// the records that this left behind, and the values that replaced them. At a stop about
+// tombstones it adds theirs, even if they have been removed.
+func (s *scene) unfolded() map[int64]bool {
+	offsets := map[int64]bool{}
+	for i := range s.copies.Misses {
+		if m := &s.copies.Misses[i]; m.Step <= s.in.Step.N && m.Topic == s.topic &&
+			m.Part == s.part {
+			offsets[m.Offset] = true
+		}
+	}
+	for i := range s.lanes {
+		for _, r := range s.lanes[i].stale {
+			offsets[r.Offset] = true
+			if row, ok := s.lanes[i].dirty.Rows[r.Key]; ok {
+				offsets[row.Offset] = true
+			}
+		}
+	}
+	if strings.Contains(s.in.Cue.Text, "tombstone") {
+		for i := range s.copies.Held {
+			if c := &s.copies.Held[i]; c.Kind == view.KindTombstone && c.Topic == s.topic &&
+				c.Part == s.part {
+				offsets[c.Offset] = true
+			}
+		}
+	}
+	return offsets
 }
 
 // newest tells that a lane has no later record of a record's key.

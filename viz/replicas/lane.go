@@ -6,13 +6,16 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
+	"highwater/viz/view"
 )
 
 // lane is one replica before and after the step that plays.
 type lane struct {
 	strip.Log
 	state state
-	epoch int32 // of the leader, if it is one
+	inISR bool
+	stale []*view.Record // whose tombstone or marker the replica has missed
+	epoch int32          // of the leader, if it is one
 	// agreed is the part that the replica has in what all agree on before evidence may go, and
 	// cleaning are the rules of its cleaner.
 	agreed, agreedBefore *coordinate.Coordinator
@@ -49,6 +52,12 @@ func (s *scene) laneOf(r *cluster.Replica, p *cluster.Partition) lane {
 		l.state, l.epoch = leads, p.Epoch
 	case p != nil && !p.InSync(r.Node):
 		l.state = behind
+	}
+	l.inISR = p != nil && p.InSync(r.Node)
+	for _, record := range l.Has {
+		if s.undead(&l, record) {
+			l.stale = append(l.stale, record)
+		}
 	}
 	l.reads, l.dirty = readTable(l.Now, true), readTable(l.Now, false)
 	return l

@@ -61,7 +61,7 @@ func (s *scene) watermarks(l *lane) []flag {
 	return list
 }
 
-// flags draws the pennants over a lane; over the first one stand those of the limits, too. Behind
+// flags draws the pennants over a lane; over the leader's stand those of the limits, too. Behind
 // the high watermark nothing can be read, so its staff goes through the log.
 func (s *scene) flags(l *lane, b, box draw.Box) {
 	list := s.watermarks(l)
@@ -69,9 +69,12 @@ func (s *scene) flags(l *lane, b, box draw.Box) {
 		list = []flag{report}
 	} else if b.H > 0 {
 		s.play.ExplainWatermarks(&l.Log)
+		if s.transactional() {
+			s.in.Explain(view.SymbolLSO)
+		}
 	}
 	parted := len(list) > 1
-	if l == &s.lanes[0] {
+	if l.state == leads {
 		list = append(s.limits(), list...)
 		slices.SortStableFunc(list, func(a, b flag) int { return cmp.Compare(a.Pos, b.Pos) })
 	}
@@ -139,6 +142,9 @@ func (s *scene) standing(l *lane) (string, theme.Pair) {
 	case down:
 		return s.in.Say("stage.down"), t.Gone
 	case paused:
+		if l.inISR && s.room.side != sideLeast {
+			return s.in.Say("replicas.paused-in-sync"), t.Wait
+		}
 		return s.in.Say("replicas.paused"), t.Wait
 	case behind:
 		return s.in.Say("replicas.out"), t.Wait
@@ -157,11 +163,11 @@ func (s *scene) nameBeside(l *lane, b draw.Box) {
 		b = b.Shift(0, s.room.flags)
 	}
 	row, tag := w.Px+11, small.Px+9
-	if row+tag > b.H { // a lane of two short lines
+	if row+tag > b.H || s.forgot >= 0 && row+tag+18 > b.H { // a lane of short lines
 		w, small = w.Size(theme.Small), small.Size(theme.Tiny)
 		row, tag = 15, 15
 	}
-	_, under := b.CutTop(row+tag+4, 0)
+	_, under := b.CutTop(row+tag+2, 0)
 	low := s.forgot >= 0 && under.H < theme.Tiny+2 // the frame of a log tells what its broker is
 	if low {
 		_, under = b.CutTop(row, 0)

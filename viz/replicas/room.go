@@ -31,12 +31,15 @@ func (r *room) height(n int) float32 {
 // wideLeast is the width from which names and tables stand beside the logs.
 const wideLeast = 620
 
+// sideLeast is the width of the broker names where a narrow stage has no height to spare.
+const sideLeast = 82
+
 // wish is the room that the scene would like in a width.
 func (s *scene) wish(width float32) room {
 	r := room{text: theme.Lead, ruler: 24, flags: 26, box: 84, gap: 40, side: 138}
 	rails := len(s.rails(&s.lanes[0]))
 	r.rails = 22 * float32(rails)
-	if s.in.Overview.Deliveries.Told() {
+	if s.in.Overview.Deliveries.Told() || s.in.Cue.Shows(view.AckRow) {
 		r.acks = 28
 	}
 	if len(s.lost()) > 0 {
@@ -63,6 +66,8 @@ func (s *scene) wish(width float32) room {
 		r.round = 190
 	case rails > 0 && s.roundFirst():
 		r.round, r.reads = 170, 0
+	case width >= 1000:
+		r.reads = max(r.reads, 214)
 	}
 	if r.side > 0 && width < 900 {
 		r.side, r.text = 104, theme.Body
@@ -103,7 +108,7 @@ func (s *scene) arrange(area draw.Box, n int) room {
 		drop(&r.roundRow, !s.roundFirst()), drop(&r.under, rails > 0 && s.roundFirst()),
 		func() { r.rails = min(r.rails, 5*rails) },
 		drop(&r.acks, r.lost > 0),
-		func() { r.name, r.side = 0, max(r.side, 76) },
+		func() { r.name, r.side = 0, max(r.side, sideLeast) },
 		drop(&r.acks, true), drop(&r.flags, rails > 0 || r.epochs > 0), drop(&r.under, true),
 		shrink(theme.Tiny, 18, 26, 2), drop(&r.flags, true), drop(&r.epochs, true),
 		drop(&r.roundRow, true), drop(&r.rails, true), drop(&r.lost, true),

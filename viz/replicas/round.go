@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/core/coordinate"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -33,7 +35,11 @@ func (r round) limit(of *coordinate.Coordinator) coordinate.Bound {
 
 func (s *scene) roundShown() round {
 	cue := &s.in.Cue
-	if s.marked && (cue.Wants(view.MarkerRound) || !cue.Wants(view.TombstoneRound)) {
+	return roundFor(s.marked && (cue.Wants(view.MarkerRound) || !cue.Wants(view.TombstoneRound)))
+}
+
+func roundFor(markers bool) round {
+	if markers {
 		return round{true, "MXFO", "MXRO"}
 	}
 	return round{false, "MCCO", "MTRO"}
@@ -65,7 +71,7 @@ func (s *scene) round() {
 			continue
 		}
 		report, limit := s.roundSlots(l)
-		heard, counted := lead.settled().ReportOf(l.Node)
+		heard, counted := s.reportOf(lead, l.Node)
 		text := s.in.Say("round.reports", "name", r.reportName, "n", boundText(r.report(heard)))
 		pair := t.Flight
 		switch {
@@ -95,12 +101,19 @@ func (s *scene) round() {
 	}
 }
 
+// reportOf is the leader's last report from a replica. Only a weakened rule leaves a replica out:
+// one that a new leader has not asked yet still counts.
+func (s *scene) reportOf(lead *lane, node api.NodeID) (report coordinate.Report, counted bool) {
+	report, counted = lead.settled().ReportOf(node)
+	return report, counted || !lead.settled().Leads || len(cluster.Weakened(s.in.After, s.at)) == 0
+}
+
 // minimum spells out the leader's calculation, with the reports in the order of the lanes.
 func (s *scene) minimum(lead *lane, r round) string {
 	var terms []string
 	least := r.report(lead.settled().Report)
 	for i := range s.lanes {
-		if report, counted := lead.settled().ReportOf(s.lanes[i].Node); counted {
+		if report, counted := s.reportOf(lead, s.lanes[i].Node); counted {
 			terms = append(terms, boundText(r.report(report)))
 			least = min(least, r.report(report))
 		}

@@ -26,7 +26,7 @@ type scene struct {
 	lanes       []lane
 	keys        []string // that some reader gets, the story's keys first
 	pids        []int64  // whose transactions are drawn
-	forgot      int64    // a producer id whose epoch some replica has wrong, or -1
+	forgot      int64    // a producer id whose epoch is shown for each replica, or -1
 	disputed    map[string]bool
 	isolated    bool         // read_committed and read_uncommitted consumers get different values
 	copies      *view.Copies // of this cluster
@@ -112,9 +112,7 @@ func drawOne(k ui.Kit, in *view.Input, area draw.Box) *scene {
 // resolve finds the partition and its replicas; false if there is none yet.
 func (s *scene) resolve() bool {
 	s.topic, s.part = s.chosen()
-	if s.at = s.in.Cue.Place.Node.Cluster(); s.in.Select.Node.IsBroker() {
-		s.at = s.in.Select.Node.Cluster()
-	}
+	s.at = s.in.Cue.Cluster(s.in.Select)
 	if s.copies = s.in.Copies; cluster.Clusters(s.in.After) > 1 {
 		s.copies = s.copies.In(s.at)
 	}
@@ -162,7 +160,7 @@ func (s *scene) lay(area draw.Box) {
 	s.pids, s.keys, s.isolated, s.marked = end.producers(), end.keys, end.isolated, end.marked
 	area.H -= min((txnsLeast+6)*float32(len(s.pids)), max(area.H-84, 0))
 	s.room = end.arrange(area, max(len(s.lanes), len(end.lanes)))
-	layout := strip.Layout{In: end.in, Bound: end.bound}
+	layout := strip.Layout{In: end.in, Bound: end.bound, Keep: end.unfolded()}
 	layout.Lo, layout.Hi = end.span()
 	for i := range end.lanes {
 		layout.Logs = append(layout.Logs, &end.lanes[i].Log)
@@ -252,9 +250,16 @@ func (s *scene) lane(l *lane, b draw.Box) {
 	if r.round == 0 {
 		l.roundBox, rest = rest.CutTop(r.roundRow, 0)
 	}
-	if _, table = table.CutLeft(8, 0); r.reads > 0 {
-		s.table(l, table)
-	} else {
+	if r.reads > 0 {
+		_, rest = table.CutLeft(8, 0)
+	}
+	switch {
+	case l.state == down && rest.H >= rowHeight:
+		view.Whole(s.Kit, rest.Pad(4, 0).Shift(0, 1), s.T.Words(theme.Tiny).In(s.T.Mute),
+			s.in.Say("replicas.unreadable"))
+	case r.reads > 0:
+		s.table(l, rest)
+	default:
 		s.tableRows(l, rest)
 	}
 }

@@ -55,7 +55,7 @@ func (s *scene) compare() {
 				s.disputed[r.Key] = s.disagree(r.Key)
 			}
 			deleted[r.Key] = deleted[r.Key] || r.Kind == view.KindTombstone
-			s.isolated = s.isolated ||
+			s.isolated = s.isolated || s.lanes[i].state != down &&
 				s.lanes[i].reads.value(r.Key) != s.lanes[i].dirty.value(r.Key)
 		}
 	}
@@ -93,7 +93,7 @@ func (s *scene) disagree(key string) bool {
 func (s *scene) servesStale(l *lane, key string) bool {
 	row, ok := l.reads.Rows[key]
 	r := l.Has.At(row.Offset)
-	return ok && r != nil && s.undead(l, r)
+	return ok && r != nil && l.state != down && s.undead(l, r)
 }
 
 // abreast tells that a replica says it knows all that can be read: one that is only behind differs,
@@ -165,7 +165,11 @@ func (s *scene) table(l *lane, b draw.Box) {
 		view.Whole(s.Kit, name, kw, key, font.Ellipsis(kw.Face, theme.Tiny, key, name.W))
 		for i, cell := range values {
 			text := [2]table{l.reads, l.dirty}[i].value(key)
-			s.At(draw.Labels, func() { s.TextIn(cell, text, vw.At(draw.Middle)) })
+			if len(values) == 1 && vw.Width(text) > cell.W { // borrow what the key leaves
+				_, cell = row.Pad(3, 0).CutLeft(min(kw.Width(key), name.W), 4)
+			}
+			w := view.Fitting(text, cell.W, vw).At(draw.Middle)
+			s.At(draw.Labels, func() { s.TextIn(cell, text, w) })
 		}
 		row.Y += row.H
 	}
@@ -182,27 +186,31 @@ func (s *scene) tableRows(l *lane, b draw.Box) {
 	}
 	s.At(draw.Boxes, func() { s.Rect(b.Pad(0, 2), draw.Fill(s.T.Paper)) }) // hides lines behind
 	mute, headings := s.T.Words(theme.Tiny).In(s.T.Mute), s.headings()
+	width := func(key string) float32 {
+		return mute.Bold().Width(key+":") + 12 +
+			max(mute.Width(l.reads.value(key)), mute.Width(l.dirty.value(key)))
+	}
 	for i, heading := range headings {
 		values := [2]table{l.reads, l.dirty}[i]
 		head, rest := draw.B(b.X, b.Y+2+float32(i)*rowHeight, b.W, rowHeight).
 			CutLeft(mute.Width(headings[len(headings)-1])+1, 4)
 		view.Whole(s.Kit, head, mute, heading)
 		shown := 0
-		for _, key := range s.keys {
+		for room := rest.W - 26; shown < len(s.keys) && width(s.keys[shown]) <= room; shown++ {
+			room -= width(s.keys[shown]) + 2
+		}
+		keys := slices.Clone(s.keys[:shown])
+		slices.Sort(keys)
+		for _, key := range keys {
 			name := mute.Bold().Width(key+":") + 1
-			width := name + max(mute.Width(l.reads.value(key)), mute.Width(l.dirty.value(key))) + 11
-			if width > rest.W-26 {
-				break
-			}
 			var cell draw.Box
-			cell, rest = rest.CutLeft(width, 2)
+			cell, rest = rest.CutLeft(width(key), 2)
 			kw, vw := s.entry(l, key, cell)
 			left, right := cell.Pad(3, 0).CutLeft(name, 3)
 			view.Whole(s.Kit, left, kw, key+":")
 			view.Whole(s.Kit, right, vw, values.value(key))
-			shown++
 		}
-		if n := values.omitted(s.keys[:shown]); n > 0 {
+		if n := values.omitted(keys); n > 0 {
 			view.Whole(s.Kit, rest, mute, s.in.Say("replicas.more", "n", n), fmt.Sprint("+", n))
 		}
 	}
@@ -215,7 +223,7 @@ func (s *scene) entry(l *lane, key string, b draw.Box) (kw, vw draw.Words) {
 	kw = vw.Bold().In(t.Key(s.in.Overview.Tint(key)).Edge)
 	pair := theme.Pair{Fill: t.Card, Edge: t.Wood}
 	switch {
-	case s.servesStale(l, key):
+	case s.disputed[key] && len(l.stale) > 0:
 		pair, kw, vw = t.Gone, kw.In(t.Gone.Edge), vw.In(t.Gone.Edge)
 	case l.state == down || l.state == paused:
 		kw, vw = kw.In(t.Mute), vw.In(t.Mute)

@@ -180,8 +180,8 @@ func (l *lane) remembered(pid int64) (epoch int16, less, known bool) {
 	return p.Epoch, less, known
 }
 
-// forgetful is the producer id of which some replica remembers less than its log has, -1 if none
-// does.
+// forgetful is the producer id of which some replica remembers less than its log has. Failing
+// that, it is the first transactional one of a replicated partition, or -1.
 func (s *scene) forgetful() int64 {
 	for i := range s.lanes {
 		for _, p := range s.lanes[i].Now.Producers.Entries {
@@ -190,10 +190,16 @@ func (s *scene) forgetful() int64 {
 			}
 		}
 	}
+	for i := range s.copies.Held {
+		if c := &s.copies.Held[i]; len(s.lanes) > 1 && c.Txn && c.Topic == s.topic &&
+			c.Part == s.part {
+			return c.Pid
+		}
+	}
 	return -1
 }
 
-// memory writes beside a lane which epoch it lets pass, where that is not what it should be.
+// memory writes beside a lane which epoch it lets pass, in red if that is outdated.
 func (s *scene) memory(l *lane, b draw.Box) {
 	epoch, less, known := l.remembered(s.forgot)
 	if !known || b.H < theme.Tiny+2 || b.W < 40 {

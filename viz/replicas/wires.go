@@ -10,6 +10,9 @@ import (
 	"highwater/viz/view"
 )
 
+// messageWidth is the room that a fetch request or response needs on a phone.
+const messageWidth = 156
+
 // wires draws what followers and their leader say to each other: a follower asks from where its log
 // ends, which tells the leader that it has everything below, and the answer brings records and the
 // high watermark. A follower's wire is the gap at its leader's side.
@@ -31,6 +34,9 @@ func (s *scene) wires(area draw.Box) {
 		if gap.H < 17 { // no room between the lanes: use the space after the follower's log
 			_, gap = gap.CutLeft(s.ax.Left(l.After.EndOffset)-gap.X+8, 0)
 			gap.Y, gap.H = y+s.room.name+s.room.flags+1, s.room.box-2
+			if gap.W < messageWidth && s.room.name > 0 && s.forgot < 0 { // or after its name
+				gap = draw.B(area.Right()-messageWidth, y, messageWidth, s.room.name)
+			}
 		}
 		s.wire(l, gap, below)
 	}

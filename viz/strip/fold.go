@@ -28,6 +28,8 @@ type Layout struct {
 	Lo, Hi int64
 	// Bound reports whether the screen marks something just before an offset.
 	Bound func(o int64) bool
+	// Keep holds the offsets that deserve a cell of their own.
+	Keep map[int64]bool
 }
 
 // Axis lays the offsets out in a width, folding those that matter least. The result depends only on
@@ -128,6 +130,7 @@ func (y *Layout) weight(o int64) int {
 		(o == cue.Focus.ID || o == cue.Focus.ID+1))
 	raise(splitRecent, o >= y.Hi-tailKept || y.Hi-y.Lo < 20)
 	raise(splitMark, y.Bound(o))
+	raise(splitDifference, y.Keep[o-1] || y.Keep[o])
 	for _, l := range y.Logs {
 		left, right := l.Has.At(o-1), l.Has.At(o)
 		raise(splitEnd, o == l.After.EndOffset)

@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/errcode"
@@ -33,6 +34,9 @@ const (
 // TxnCoordinator stands for the transaction coordinator in Action.Client.
 const TxnCoordinator api.NodeID = -1
 
+// rawProducer stands for the sender of a batch made with the raw command.
+const rawProducer api.NodeID = -2
+
 // Action is an event from the point of view of a client.
 type Action struct {
 	Kind           ActionKind
@@ -43,6 +47,7 @@ type Action struct {
 	Records        int64  // that a consumer received
 	Detail         string // an error code, a transaction state or a consumer group
 	Rereads        int    // how many identical reads directly precede this one
+	identity       string // of a rawProducer: its producer ID and epoch
 	Pending        bool   // written, but the producer is still waiting for the response
 }
 
@@ -62,6 +67,10 @@ func NewActions(src Source) []Action {
 		st := src.Step(n)
 		for i := range st.Events {
 			a, ok := actionOf(&st.Events[i])
+			if a.Client == 0 && (a.Kind == Wrote || a.Kind == Rejected) &&
+				strings.HasPrefix(st.Cause.Line, "raw ") {
+				a.Client, a.identity, ok = rawProducer, rawIdentity(st.Cause.Line), true
+			}
 			a.Step, a.Event, a.Pending = n, i, a.Kind == Wrote && waiting[a.Client] &&
 				st.Cause.Kind == event.CauseMessage
 			if a.Kind == Sending || a.Kind == Acknowledged {
@@ -83,6 +92,16 @@ func (a *Action) rereads(prev *Action) bool {
 	same := *prev
 	same.Step, same.Event, same.Rereads = prev.Step+1, a.Event, a.Rereads
 	return a.Kind == Consumed && a.Records > 0 && *a == same
+}
+
+// rawIdentity picks the producer ID and epoch out of a raw command.
+func rawIdentity(line string) (identity string) {
+	for _, word := range strings.Fields(line) {
+		if strings.HasPrefix(word, "pid=") || strings.HasPrefix(word, "epoch=") {
+			identity += " " + word
+		}
+	}
+	return strings.TrimSpace(identity)
 }
 
 // absorbs merges the next action of a step into a if it only continues or repeats it.
@@ -174,9 +193,11 @@ func (in *Input) status(a *Action) (string, Tone) {
 }
 
 // clientTitle names a client together with its role.
-func (in *Input) clientTitle(id api.NodeID) string {
-	w := in.Cue.End
+func (in *Input) clientTitle(a *Action) string {
+	w, id := in.Cue.End, a.Client
 	switch c := cluster.Consumer(w, id); {
+	case id == rawProducer:
+		return in.Say("clients.producer", "name", a.identity)
 	case id == TxnCoordinator:
 		return in.Say("clients.coordinator")
 	case id.IsMaker() && in.Cue.Names(SubjectClient, w.Name(id)):

@@ -74,22 +74,24 @@ func (c *Clients) collect(filter func(*Action) bool) (used bool) {
 		if used = true; a.Step > cue.To {
 			break
 		}
-		at := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.id == a.Client })
+		at := slices.IndexFunc(c.cards, func(x clientCard) bool {
+			return x.id == a.Client && x.actions[0].identity == a.identity
+		})
 		if at < 0 {
 			at = len(c.cards)
-			c.cards = append(c.cards, clientCard{id: a.Client, title: c.in.clientTitle(a.Client)})
+			c.cards = append(c.cards, clientCard{id: a.Client, title: c.in.clientTitle(a)})
 		}
 		card := &c.cards[at]
 		switch {
 		case a.Step <= cue.From:
 			card.actions = card.actions[:0]
-		case a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled:
+		case a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled || a.Client == rawProducer:
 			card.rank = max(card.rank, cardRejected)
-		default:
+		case a.Kind != Started:
 			card.rank = max(card.rank, cardActive)
 		}
 		if a.Client == TxnCoordinator && cue.Wants(CoordinatorCard) ||
-			a.Client != TxnCoordinator && cue.Names(SubjectClient, cue.End.Name(a.Client)) {
+			a.Client > 0 && cue.Names(SubjectClient, cue.End.Name(a.Client)) {
 			card.rank = cardNamed
 		}
 		card.actions = append(card.actions, a)

@@ -23,6 +23,7 @@ const (
 	CoordinatorCard // always available, but dropped last where a stop mentions it
 	ConsumerTable   // likewise
 	ProducerEpochs
+	AckRow
 	SegmentAges
 	// These diagrams appear only at a stop that mentions them.
 	MirrorComponents
@@ -53,6 +54,7 @@ func InstrumentsFor(caption string) (set Instrument) {
 		{CoordinatorCard, []string{"coordinator"}},
 		{ConsumerTable, []string{"consumer", "Consumer"}},
 		{SegmentAges, []string{"`segment.ms`"}},
+		{AckRow, []string{"are acknowledged"}},
 		{ProducerEpochs, []string{"epoch"}},
 	} {
 		for _, term := range rule.terms {
@@ -115,6 +117,14 @@ func (c *Cue) Names(kind SubjectKind, name string) bool {
 // NamesAny reports whether the stop names any subject of a kind.
 func (c *Cue) NamesAny(kind SubjectKind) bool {
 	return slices.ContainsFunc(c.Subjects, func(s Subject) bool { return s.Kind == kind })
+}
+
+// Cluster is the cluster of the selected broker, or else the one that the lesson points at.
+func (c *Cue) Cluster(selected Selection) int {
+	if selected.Node.IsBroker() {
+		return selected.Node.Cluster()
+	}
+	return c.Place.Node.Cluster()
 }
 
 // Partition returns the partition that the lesson points at, if it exists in a world.

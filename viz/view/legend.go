@@ -27,6 +27,11 @@ const (
 	SymbolOpen
 	SymbolAborted
 	SymbolReread
+	SymbolTransactional
+	SymbolEmpty
+	SymbolRemoved
+	SymbolMCCO
+	SymbolMXFO
 	SymbolFolded
 	SymbolCompacted
 	SymbolBelowStart
@@ -50,7 +55,8 @@ const (
 
 var symbolTexts = [symbolCount]string{"legend.rejected", "legend.lost", "legend.missed",
 	"legend.stale", "legend.misplaced", "legend.tombstone", "legend.commit", "legend.abort",
-	"legend.reset", "legend.open", "legend.aborted", "legend.reread", "legend.folded",
+	"legend.reset", "legend.open", "legend.aborted", "legend.reread", "legend.transactional",
+	"replicas.emptied", "legend.compacted", "legend.mcco", "legend.mxfo", "legend.folded",
 	"legend.compacted", "legend.below-start", "legend.deleted", "legend.request", "legend.read",
 	"legend.timer", "legend.group", "legend.uncommitted", "legend.lso", "legend.hw", "legend.leo",
 	"legend.follower", "legend.active", "legend.segment-limit", "legend.record", "legend.origin",
@@ -206,6 +212,15 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 	case SymbolFolded:
 		k.Rect(b.Inset(1).Shift(-1, -1), t.Plain.Style(1, 2))
 		k.Rect(b.Inset(1).Shift(1, 1), t.Plain.Style(1, 2))
+	case SymbolTransactional:
+		k.Diamond(m, 4, draw.Fill(t.Ink))
+	case SymbolEmpty:
+		k.Rect(b, draw.Fill(t.Card).Edged(t.Mute, 1.4).Round(3))
+	case SymbolMCCO, SymbolMXFO:
+		k.Rect(b.Pad(0, r-1.5), draw.Fill(t.Live.Edge))
+	case SymbolRemoved:
+		k.Rect(b, draw.Edge(t.Mute, 1).Round(3).Dashed(3, 2))
+		fallthrough
 	case SymbolCompacted:
 		k.Circle(m, 3, draw.Fill(t.Line.Mix(t.Wood, 0.4)))
 	case SymbolTimer:
