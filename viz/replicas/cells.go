@@ -143,7 +143,8 @@ func (s *scene) rings(l *lane, r *view.Record, b draw.Box, radius float32) {
 		}
 		if s.marked && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone {
 			s.in.Explain(view.SymbolTransactional)
-			s.Diamond(draw.P(b.Right()-b.W/14, b.Bottom()-b.W/14), 4+b.W/50, draw.Fill(t.Ink).MayCross())
+			s.Diamond(draw.P(b.Right()-b.W/14, b.Bottom()-b.W/14), 4+b.W/50,
+				draw.Fill(t.Ink).MayCross())
 		}
 		if s.undead(l, r) {
 			s.in.Explain(view.SymbolStale)
