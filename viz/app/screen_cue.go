@@ -62,6 +62,7 @@ func (s *Session) cueOf(r *run, stop int) view.Cue {
 			}
 		}
 		if i == stop {
+			c.Question = st.Ask != nil
 			c.Focus, c.Wanted, c.Subjects = focus, wanted, r.subjects(st, c.End)
 			c.Text = stopText(st).EN
 			c.Repeated = i > 0 && r.steps[i-1] == c.To && r.stops[i-1].Ask == nil

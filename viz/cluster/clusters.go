@@ -108,6 +108,16 @@ func MirrorIn(w *world.World, in int, topic, part int32) *Mirror {
 	return m
 }
 
+// Addressed is the cluster that the mirror's bootstrap servers belong to.
+func (m *Mirror) Addressed(w *world.World) int {
+	return w.Clusters[m.To].Image().Mirror(m.Name).At()
+}
+
+// Backoff is the delay after a failed attempt, in milliseconds.
+func (m *Mirror) Backoff(w *world.World, attempt int16) int64 {
+	return mirror.Backoff(attempt, &w.Clusters[m.To].Config.Mirror)
+}
+
 // Near tells that the leader epoch of a copy is raised when its source has that one, and to what.
 func Near(source, own int32) (to int32, near bool) {
 	return mirror.Raised(source, own), mirror.Near(source, own)

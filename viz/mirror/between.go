@@ -17,6 +17,9 @@ func (s *scene) between(area draw.Box, logs []draw.Box) {
 	gap := draw.B(s.ax.X, 0, area.Right()-s.ax.X, s.room.gap)
 	if s.link != nil && s.room.gap >= 17 {
 		i := min(s.link.From, s.link.To)
+		if p := s.link.Copy; p != nil && p.Why == why.MirrorForeign { // face the wrong cluster
+			i = min(s.link.Addressed(s.in.After), s.link.To, len(logs)-2)
+		}
 		gap.Y = area.Y + s.room.ruler + float32(i+1)*s.room.lane() + float32(i)*s.room.gap
 		free = s.wire(gap)
 	}
@@ -42,7 +45,11 @@ func (s *scene) end(logs []draw.Box, gap draw.Box, free float32) {
 	if gap.Y == 0 {
 		return
 	}
-	for _, key := range []string{"mirror.ended", "mirror.ended-short"} {
+	keys := []string{"mirror.ended", "mirror.ended-short"}
+	if s.in.Cue.Wants(view.EpochBars) {
+		keys[0] = "mirror.ended-epoch"
+	}
+	for _, key := range keys {
 		text := s.in.Say(key, "name", s.ends.name, "n", s.ends.Offset, "epoch",
 			int(s.ends.Epoch))
 		w := t.Words(min(s.room.text, theme.Body, gap.H-6)).Bold().In(t.Pale)
@@ -153,11 +160,14 @@ func (s *scene) idle(gap draw.Box) float32 {
 			request = "OffsetsForLeaderEpoch"
 		}
 		cut, pair, text = true, t.Gone, s.in.Say("mirror.diverged", "request", request)
-		if gap.W < wideLeast/3*2 {
+		if gap.W < wideLeast/3*2 && p.Old {
 			text = request
 		}
 	case p.State == mirror.Failed && p.RetryAt == api.Never && p.Attempt > 0:
 		pair, text = t.Gone, s.in.Say("mirror.exhausted")
+		if s.in.Cue.Question {
+			text = s.in.Say("mirror.halted")
+		}
 	case cut:
 		pair, text = t.Gone, s.in.Say(broken(p))
 	case s.link.Held:

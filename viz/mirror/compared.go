@@ -133,8 +133,10 @@ func (c *comparison) blocks(row int) {
 		c.in.Explain(view.SymbolLost)
 	}
 	c.in.Explain(view.SymbolOrigin)
-	late, echo := c.column(row, 3), c.column(row, 3)
-	if now.echoed > 0 {
+	own, late, echo := c.column(row, 2), c.column(row, 3), c.column(row, 3)
+	if now.echoed > 0 && now.missing == 0 && late.W < 180 { // too narrow for two labels
+		own, late = c.column(row, 1), own
+	} else if now.echoed > 0 {
 		late, echo = late.CutLeft(late.W/2-1, 2)
 	}
 	if c.extra == 0 { // the mirror has yet to copy anything
@@ -152,7 +154,7 @@ func (c *comparison) blocks(row int) {
 			old.Edged(t.Wait.Edge, 2.5)},
 		{was.missing, now.missing, c.column(row, 1), c.column(row, 1), absent,
 			draw.Edge(ink, 1.8).Round(6).Dashed(5, 3)},
-		{was.fresh, now.fresh, c.column(row, 2), c.column(max(row, mirrorRow), 2),
+		{was.fresh, now.fresh, own, c.column(max(row, mirrorRow), 2),
 			"mirror.block-fresh", fresh},
 		{was.late, now.late, late, c.column(sourceRow, 1), "mirror.block-late", old},
 		{was.echoed, now.echoed, echo, c.column(sourceRow, 2), "mirror.block-echoed", fresh},
@@ -179,6 +181,9 @@ func (c *comparison) offsetSyncs(b draw.Box) {
 			c.Line(draw.Edge(c.T.Wait.Edge, 3), draw.P(x, b.Bottom()-6), draw.P(x, b.Bottom()))
 		})
 		text := strconv.FormatInt(offset, 10)
+		if b.H < 40 && free == b.X { // there is no room for a title
+			text = c.in.Say("mirror.syncs-short", "n", offset)
+		}
 		width := w.Width(text) + 1
 		if x = max(min(x-width/2, b.Right()-width-3), b.X+3); x >= free && b.H >= 24 {
 			free = x + 4 + view.Whole(c.Kit, draw.B(x, b.Bottom()-23, width, 16), w, text)
@@ -192,6 +197,9 @@ func (c *comparison) block(b draw.Box, n int64, label string, style draw.Style) 
 	}
 	c.At(draw.Boxes, func() { c.Rect(b, style) })
 	w, count, text := c.T.Words(c.room.text).At(draw.Middle), view.Times(n), c.in.Say(label)
+	if c.in.Cue.Question && c.now[sourceRow].stranded > 0 && b.Y >= c.boxes[mirrorRow].Y {
+		count = "×?" // how much reached each destination would answer the question
+	}
 	if line := c.room.text + 3; b.H >= 2*line+4 {
 		top := draw.B(b.X+2, b.Mid().Y-line, b.W-4, line)
 		view.Whole(c.Kit, top, w.Bold(), count)

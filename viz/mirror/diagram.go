@@ -28,7 +28,7 @@ func (s *scene) diagram(area draw.Box) (rest draw.Box) {
 	default:
 		return area
 	}
-	if area.H >= 480 && area.W >= wideLeast {
+	if area.H >= 450 && area.W >= wideLeast {
 		area, rest = area.CutBottom(210, 14)
 	}
 	paint(area.Pad(max(area.W-1100, 0)/2, max(area.H-320, 4)/2))
@@ -83,7 +83,7 @@ func (s *scene) components(b draw.Box) {
 	var parts [3]draw.Box
 	for i, row := range []struct{ name, job, peer, value string }{
 		{"MirrorFetcherThread", "mirror.job-fetcher", say("mirror.cluster", "n", from),
-			say("mirror.copies", "n", s.lanes[s.link.To].After.EndOffset)},
+			say("mirror.source")},
 		{"MirrorMetadataManager", "mirror.job-manager",
 			say("mirror.controller", "n", cluster.Letter(s.link.To)),
 			say("mirror.desired", "state", s.link.Desired.String())},

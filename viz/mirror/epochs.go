@@ -3,6 +3,7 @@ package mirror
 import (
 	"fmt"
 
+	"highwater/core/mirror"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -95,7 +96,7 @@ func (s *scene) epochs(b draw.Box) {
 	})
 	above := s.tag(&c, source, from.at, int(told.source), true)
 	below := s.tag(&c, own, to.at, int(told.own), false)
-	if told.raise >= 0 {
+	if told.raise >= 0 && (s.link.Copy == nil || s.link.Copy.State != mirror.Stopping) {
 		s.next(&c, &told, above, below)
 	}
 }
@@ -150,6 +151,9 @@ func (s *scene) next(c *scale, r *race, above, below draw.Box) {
 	at := draw.B(max(c.at(float32(r.raise))-4, above.Right()+8), above.Y, width, above.H)
 	if r.source < r.raise && at.Right() <= c.Right()+4 {
 		s.At(draw.Labels, func() { s.TextIn(at, text, w) })
+	}
+	if r.own <= mirror.Raised(0, 0) { // the next bump is predicted only after one has been seen
+		return
 	}
 	x := c.at(float32(r.target))
 	number := fmt.Sprint(r.target)

@@ -153,6 +153,7 @@ func (s *scene) bound(o int64) bool {
 	for i := range s.lanes {
 		l := &s.lanes[i]
 		if o == l.Before.EndOffset || o == l.After.EndOffset || o == l.After.HW ||
+			o == l.cutFrom ||
 			o == l.Before.HW || o < l.After.EndOffset && s.writer(l, o) != s.writer(l, o-1) ||
 			slices.ContainsFunc(l.groups, func(g position) bool { return g.is == o }) {
 			return true

@@ -13,12 +13,15 @@ import (
 type loss struct {
 	strip.Column
 	records int
-	onDisk  bool // the source still has them, but the destination never received them
+	onDisk  bool // this cluster still has them, but the other one does not
 }
 
 // lossOf finds the records that a stopped mirror left behind in a lane, or else those that the lane
 // truncated and no cluster has.
 func (s *scene) lossOf(l *lane) (x loss) {
+	if x = s.diverged(l); x.records > 0 {
+		return x
+	}
 	if s.link != nil && s.link.Ended() && s.link.From == l.at && s.ends != nil {
 		x = loss{Column: strip.Column{From: s.ends.Offset, To: l.After.EndOffset}, onDisk: true}
 		for _, r := range l.Has {
@@ -27,6 +30,9 @@ func (s *scene) lossOf(l *lane) (x loss) {
 			}
 		}
 		return x
+	}
+	if x = (loss{}); s.ends != nil && s.ends.Offset > l.cutTo && s.link.Ended() {
+		return x // the truncation predates this failover
 	}
 	x.From, x.To = l.cutTo, l.cutFrom
 	gone := map[int64]bool{}
@@ -44,6 +50,27 @@ func (s *scene) lossOf(l *lane) (x loss) {
 	return x
 }
 
+// diverged finds the mirrored records in a destination that its source has lost or overwritten.
+func (s *scene) diverged(l *lane) loss {
+	x := loss{onDisk: true}
+	if s.link == nil || s.link.To != l.at || !s.lanes[s.link.From].up {
+		return x
+	}
+	source := &s.lanes[s.link.From]
+	for _, r := range l.Has {
+		other := source.Has.At(r.Offset)
+		if (r.Offset >= source.After.EndOffset ||
+			other != nil && other.Kind == r.Kind && other.Key != r.Key) &&
+			s.writer(l, r.Offset) != l.at {
+			if x.records++; x.records == 1 {
+				x.From = r.Offset
+			}
+			x.To = r.Offset + 1
+		}
+	}
+	return x
+}
+
 // losses frames the lost records of a log and counts them in the row under it. It reports whether
 // it has used that row.
 func (s *scene) losses(l *lane, box, row draw.Box) bool {
@@ -53,6 +80,8 @@ func (s *scene) losses(l *lane, box, row draw.Box) bool {
 	}
 	left, text := s.ax.Left(x.From), s.in.Say("replicas.lost", "n", x.records)
 	switch {
+	case x.onDisk && l.at == s.link.To:
+		text = s.in.Say("mirror.missing", "cluster", cluster.Letter(s.link.From), "n", x.records)
 	case x.onDisk && l.up:
 		text = s.in.Say("mirror.missing", "cluster", cluster.Letter(s.link.To), "n", x.records)
 	case !x.onDisk && l.After.EndOffset > x.From: // other records have taken their offsets

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/record"
@@ -27,7 +28,8 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 		return draw.B(s.ax.X, of.Y, b.Right()-s.ax.X, of.H)
 	}
 	if r.side > 0 {
-		s.nameBeside(l, draw.B(b.X, box.Y, r.side-14, b.Bottom()-box.Y))
+		top := max(min(box.Y, b.Bottom()-44), b.Y) // a low lane still shows its role
+		s.nameBeside(l, draw.B(b.X, top, r.side-14, b.Bottom()-top))
 	} else {
 		s.nameAbove(l, name)
 	}
@@ -38,7 +40,8 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	s.flags(l, column(flags), box)
 	if s.in.Select.Kind == view.SelectRecord && s.in.Select.Topic == s.topic {
 		s.bytes(l, column(under))
-	} else if !s.losses(l, box, column(under)) && s.in.Cue.Shows(view.EpochBars) {
+	} else if !s.losses(l, box, column(under)) &&
+		(s.in.Cue.Shows(view.EpochBars) || s.in.Cue.Wants(view.ProducerEpochs)) {
 		s.entries(l, column(under))
 	}
 	s.groups(l, column(groups))
@@ -171,6 +174,11 @@ func (s *scene) flags(l *lane, b, box draw.Box) {
 	if b.H > 0 {
 		s.play.ExplainWatermarks(&l.Log)
 	}
+	free := draw.B(b.X, b.Y, list[0].Pos*s.ax.Pitch-4, b.H)
+	if len(list) > 1 || b.W-free.W < 120 { // the first pennant may point left
+		free.W -= 110
+	}
+	s.offline(l, free)
 	from := b.X - 6
 	for i, f := range list {
 		x := s.ax.X + f.Pos*s.ax.Pitch
@@ -184,6 +192,20 @@ func (s *scene) flags(l *lane, b, box draw.Box) {
 		}
 		from = view.Pennant(s.Kit, f.name, f.Off, f.ink, x, from, draw.B(b.X, b.Y, to-b.X, b.H),
 			s.room.text, last)
+	}
+}
+
+// offline names the followers that are down while their leader is up.
+func (s *scene) offline(l *lane, b draw.Box) {
+	var ids []string
+	for _, f := range l.followers {
+		if !f.up {
+			ids = append(ids, fmt.Sprint(int(f.node.Local())))
+		}
+	}
+	if l.up && len(ids) > 0 && b.H > 0 {
+		view.Whole(s.Kit, b, s.T.Words(min(s.room.text, theme.Body)).In(s.T.Gone.Edge),
+			s.in.Say("mirror.offline", "n", len(ids), "ids", strings.Join(ids, ", ")))
 	}
 }
 

@@ -51,6 +51,8 @@ var steps = []room{
 		space: 6, notes: 26, scale: 46},
 	{text: theme.Tiny, ruler: 16, flags: 18, box: 26, under: 0, tail: 0, groups: 0, gap: 18,
 		space: 4, notes: 20, scale: 0},
+	{text: theme.Tiny, ruler: 16, flags: 0, box: 24, under: 0, tail: 0, groups: 0, gap: 18,
+		space: 4, notes: 20, scale: 0},
 	{text: theme.Tiny, ruler: 15, flags: 0, box: 24, under: 0, tail: 0, groups: 0, gap: 4,
 		space: 4, notes: 18, scale: 0},
 }
@@ -70,7 +72,7 @@ func (s *scene) trim(r *room, insist, lost bool) {
 	busy := s.link != nil && s.link.Copy != nil && s.link.Copy.State != mirror.Mirroring &&
 		!s.link.Ended()
 	keep(&r.under, 18, cue.Shows(view.EpochBars), lost || s.in.Select.Kind == view.SelectRecord ||
-		cue.Wants(view.EpochBars) && r.scale > 0)
+		cue.Wants(view.EpochBars) && r.gap >= 18)
 	keep(&r.groups, 17, true, cue.NamesAny(view.SubjectGroup))
 	keep(&r.scale, 46, cue.Shows(view.EpochRuler), cue.Wants(view.EpochRuler))
 	keep(&r.notes, 24, cue.Shows(view.MirrorStates) || busy,

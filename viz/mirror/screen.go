@@ -3,6 +3,7 @@ package mirror
 import (
 	"slices"
 
+	"highwater/core/why"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
@@ -155,13 +156,8 @@ func (s *scene) draw(area draw.Box) {
 	if area = s.diagram(area); area.Empty() {
 		return
 	}
-	var weakened []string
-	for i := range s.lanes {
-		weakened = append(weakened, cluster.Weakened(s.in.After, i)...)
-	}
-	slices.Sort(weakened)
 	end := s.atStop()
-	clients, rest := view.LayClients(s.in, area, slices.Compact(weakened),
+	clients, rest := view.LayClients(s.in, area, end.weakened(),
 		func(*view.Action) bool { return true })
 	switch {
 	case end.relay == nil || s.relay == nil && end.link == nil:
@@ -178,6 +174,21 @@ func (s *scene) draw(area draw.Box) {
 	default:
 		clients.Draw(s.Kit, s.compared(end, rest))
 	}
+}
+
+// weakened lists the rules that are switched off. Failing without truncation is listed only once
+// the mirror has found a divergence: until then it changes nothing and would reveal the outcome.
+func (s *scene) weakened() (rules []string) {
+	diverged := s.link != nil && slices.ContainsFunc(s.notes(s.link),
+		func(n note) bool { return n.Why == why.MirrorDiverged })
+	for i := range s.lanes {
+		for _, rule := range cluster.Weakened(s.in.After, i) {
+			if (rule != "cut-first" || diverged) && !slices.Contains(rules, rule) {
+				rules = append(rules, rule)
+			}
+		}
+	}
+	return rules
 }
 
 // mirrored draws the logs on one axis, with the mirror's states and the leader epochs under them.
@@ -206,7 +217,11 @@ func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
 		s.epochs(scale.Meet(area))
 	}
 	return func(a *view.Action) (draw.Box, bool) {
-		return s.ax.Slot(boxes[a.Broker.Cluster()]),
+		l := &s.lanes[a.Broker.Cluster()]
+		slot := s.ax.Slot(boxes[l.at])
+		short := s.ax.Left(max(l.After.EndOffset, l.cutFrom)) - s.ax.Left(s.ax.End())
+		around := min(area.Right()+9-slot.Right(), 190) // the labels after the logs
+		return slot.Shift(around, 0).Join(slot.Shift(min(short, 0), 0)),
 			a.Broker != 0 && a.Topic == s.topic && a.Part == s.part
 	}
 }

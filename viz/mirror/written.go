@@ -13,19 +13,35 @@ import (
 	"highwater/viz/view"
 )
 
+// note is a state change. A run of failed retries is one note.
+type note struct {
+	*view.Note
+	times int
+}
+
 // notes are what has been written of a copy so far, and what came too late to be written.
-func (s *scene) notes(m *cluster.Mirror) []view.Note {
-	var out []view.Note
+func (s *scene) notes(m *cluster.Mirror) []note {
+	var out []note
 	if s.in.Mirrors == nil {
 		return nil
 	}
-	for _, n := range s.in.Mirrors.Notes {
+	for i := range s.in.Mirrors.Notes {
+		n := note{&s.in.Mirrors.Notes[i], 1}
 		if n.Step <= s.in.Step.N && n.Topic == s.topic && n.Part == s.part &&
-			n.Node.Cluster() == m.To && n.Kind != event.Truncated {
+			n.Node.Cluster() == m.To && n.Kind != event.Truncated &&
+			(n.Kind != event.MirrorState || n.From != n.To || n.failed() || len(out) == 0) {
+			if last := len(out) - 2; last >= 0 && n.failed() && out[last].failed() &&
+				n.Why == out[last].Why {
+				n.times, out = out[last].times+1, out[:last]
+			}
 			out = append(out, n)
 		}
 	}
 	return out
+}
+
+func (n note) failed() bool {
+	return n.Kind == event.MirrorState && mirror.State(n.To) == mirror.Failed
 }
 
 // written shows what stands in __mirror_state of the copy, the newest last, and what is being done
@@ -41,7 +57,11 @@ func (s *scene) written(b, area draw.Box) {
 			return
 		}
 		b.Y -= up
-		width := s.chips(list, draw.B(b.X, b.Y, b.W, b.H-2), 1)
+		most := 1
+		if s.in.Cue.Wants(view.MirrorStates) && (s.room.abreast || s.room.scale > 0) {
+			most = 2 // a caption often names the state that has just ended
+		}
+		width := s.chips(list, draw.B(b.X, b.Y, b.W, b.H-2), most)
 		at := draw.B(b.X+width+8, b.Y, b.W-width-8, b.H-2)
 		text := sentences(does, at.W, w)
 		view.Whole(s.Kit, at, w, text)
@@ -95,13 +115,13 @@ type chip struct {
 
 // chips draws the last records that there is room for, at most as many as asked for, and returns
 // the width that they take.
-func (s *scene) chips(list []view.Note, b draw.Box, most int) float32 {
+func (s *scene) chips(list []note, b draw.Box, most int) float32 {
 	t := s.in.Theme
 	const gap = 8
 	var row []chip
 	used := float32(0)
 	for i := len(list) - 1; i >= 0 && len(row) < most; i-- {
-		c := s.chip(&list[i], i == len(list)-1, min(s.room.text, theme.Small))
+		c := s.chip(list[i], i == len(list)-1, min(s.room.text, theme.Small))
 		if used+c.width > b.W-14 && len(row) > 0 {
 			break
 		}
@@ -133,7 +153,7 @@ func (s *scene) chips(list []view.Note, b draw.Box, most int) float32 {
 }
 
 // chip is one record: the newest is filled, one that was refused is struck out.
-func (s *scene) chip(n *view.Note, newest bool, px float32) chip {
+func (s *scene) chip(n note, newest bool, px float32) chip {
 	t := s.in.Theme
 	pair := t.State
 	is := mirror.State(n.To)
@@ -151,6 +171,9 @@ func (s *scene) chip(n *view.Note, newest bool, px float32) chip {
 			pair = t.Gone
 		}
 	}
+	if n.times > 1 {
+		c.text += " " + view.Times(n.times)
+	}
 	c.words = t.Data(px).In(pair.Edge)
 	c.style = draw.Edge(pair.Edge, 1.2)
 	if newest {
@@ -165,6 +188,19 @@ func (s *scene) chip(n *view.Note, newest bool, px float32) chip {
 	}
 	c.width = c.words.Width(c.text) + 16
 	return c
+}
+
+// backoffs lists the delays that followed the latest failed attempts.
+func (s *scene) backoffs(attempts int16) string {
+	var delays []string
+	first := attempts - 5
+	if !s.room.abreast {
+		first = attempts - 2
+	}
+	for n := max(first, 1); n <= attempts; n++ {
+		delays = append(delays, s.in.Say("mirror.bill-time", "n", s.link.Backoff(s.in.After, n)))
+	}
+	return strings.Join(delays, " → ")
 }
 
 // does says what is being done about what is written.
@@ -194,7 +230,7 @@ func (s *scene) does() string {
 	case mirror.EpochFencing:
 		return say("mirror.does-compare")
 	case mirror.Mirroring:
-		return say("mirror.does-copy", "n", s.lanes[s.link.To].After.EndOffset)
+		return say("mirror.does-copy", "n", s.lanes[s.link.To].Now.EndOffset)
 	case mirror.Pausing, mirror.Paused:
 		return say("mirror.does-pause")
 	case mirror.Stopping:
@@ -206,10 +242,14 @@ func (s *scene) does() string {
 		if p.Why != why.None {
 			reason = say("why." + p.Why.Key())
 		}
+		if s.in.Cue.Question && p.Attempt > 0 && p.RetryAt == api.Never {
+			return say("mirror.attempts", "n", int(p.Attempt))
+		}
 		if p.RetryAt == api.Never {
 			return say("mirror.does-fail", "why", reason)
 		}
-		return say("mirror.does-retry", "ms", p.RetryAt.MS()-s.in.After.Now.MS(), "why", reason)
+		return say("mirror.does-retry", "ms", p.RetryAt.MS()-s.in.After.Now.MS(), "why", reason,
+			"delays", s.backoffs(p.Attempt))
 	}
 	return say("mirror.does-read")
 }

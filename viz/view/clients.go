@@ -219,11 +219,15 @@ func (c *Clients) connect(k ui.Kit, card *clientCard, a *Action, slot draw.Box) 
 		return
 	}
 	c.in.Explain(symbol)
-	to, bottom := slot.Mid(), card.box.Bottom()
-	x := min(max(to.X, card.box.X+10), card.box.Right()-10)
+	// The line comes down at the slot's right end, clear of any longer log above.
+	to, turn, bottom := draw.P(slot.X+9, slot.Mid().Y), slot.Right()-9, card.box.Bottom()
+	x := min(max(turn, card.box.X+10), card.box.Right()-10)
 	k.At(draw.Links, func() {
-		k.Line(draw.Edge(pair.Edge, 1.4).Dashed(4, 3).MayCross(), draw.P(x, bottom),
-			draw.P(x, bottom+4), draw.P(to.X, bottom+4), to)
+		path := []draw.Pt{{X: x, Y: bottom}, {X: x, Y: bottom + 4}, {X: turn, Y: bottom + 4}}
+		if turn > to.X+1 {
+			path = append(path, draw.P(turn, to.Y))
+		}
+		k.Line(draw.Edge(pair.Edge, 1.4).Dashed(4, 3).MayCross(), append(path, to)...)
 	})
 	k.At(draw.Fx, func() { symbol.draw(k, draw.B(to.X-9, to.Y-9, 18, 18)) })
 }
@@ -246,5 +250,6 @@ func (c *Clients) fly(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t fl
 	default:
 		text, t = Times(a.Records), 2-2*t
 	}
+	slot.W = 18 // the end next to the log
 	Token(k, card.box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, c.px)
 }

@@ -99,6 +99,8 @@ type Cue struct {
 	Text string
 	// Repeated is set if the previous caption has already described step To.
 	Repeated bool
+	// Question is set if the stop asks one, which the picture should not answer.
+	Question bool
 	// Actions is what clients do in the whole run.
 	Actions []Action
 }
