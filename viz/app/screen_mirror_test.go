@@ -39,3 +39,9 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 		}
 	}
 }
+
+func TestMirroredRecordIsSelectableAfterSourceTopicIsDeleted(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	do(t, s, "lesson when-it-fails", "seek stop=deleted", "select orders-0/2b1/0")
+	assert.Contains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), "CRC")
+}

@@ -115,13 +115,16 @@ func findPart(w *world.World, name string, sel *view.Selection) bool {
 	if i <= 0 || !isDigits(name[i+1:]) {
 		return false
 	}
-	t, ok := cluster.TopicNamed(w, name[:i])
-	if !ok {
-		return false
-	}
 	n, _ := strconv.Atoi(name[i+1:])
-	sel.Topic, sel.Part = t, int32(n)
-	return n < cluster.Partitions(w, t)
+	for in := range cluster.Clusters(w) { // a mirror topic outlives its deleted source
+		for id := range int32(cluster.Topics(w)) {
+			if t := cluster.TopicIn(w, in, id); t != nil && t.Name == name[:i] && n < len(t.Parts) {
+				sel.Topic, sel.Part = id, int32(n)
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // selection is what is selected now; a thing that the present world does not have is not.
