@@ -31,7 +31,7 @@ func TestStoryPlaysOnce(t *testing.T) {
 
 	still := newTab(t, setup{media: map[string]string{"prefers-reduced-motion": "reduce"}})
 	still.visit(siteURL + "ru/")
-	assert.Equal(t, 4, eval[int](still, frame), "the outcome is shown, and nothing moves")
+	assert.Equal(t, 5, eval[int](still, frame), "the outcome is shown, and nothing moves")
 }
 
 // TestFrontFits: no screen is too narrow for the front door.

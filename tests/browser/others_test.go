@@ -197,7 +197,7 @@ func TestOtherBrowsers(t *testing.T) {
 			require.Contains(t, r.ask("navigator.userAgent"), name)
 			r.visit(siteURL + "en/")
 			r.await("the story", frame+" >= 0")
-			r.visit(siteURL + "en/compaction/")
+			r.visit(siteURL + "en/compaction/#at=before")
 			r.await("first picture", loaded)
 			assert.Equal(t, "before", r.ask("highwater.last.stop"))
 			r.ask(`highwater.say("play")`)

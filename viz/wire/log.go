@@ -117,7 +117,7 @@ func addColumn(out []column, o int64, plain []view.Stretch) []column {
 func (s *scene) logWidth() float32 {
 	w := s.hosts[0].box.W - s.side() - 10
 	if len(s.parts) > 1 {
-		w -= partTail
+		w -= s.tailWidth()
 	}
 	return w
 }
@@ -183,9 +183,15 @@ func (s *scene) records(h *host, l *lane, g *log.Log, b draw.Box) {
 		s.place(h, l, c.to-1, box)
 	}
 	if len(s.parts) > 1 {
-		s.partName(l, draw.B(l.box.Right()-partTail+8, b.Y, partTail-8, b.H))
+		s.partName(l, draw.B(l.box.Right()-s.tailWidth()+8, b.Y, s.tailWidth()-8, b.H))
 	}
 }
+
+// projectorText is the smallest text size on a large stage.
+const projectorText = 15
+
+// tailWidth is the room for a partition's name at the end of its log.
+func (s *scene) tailWidth() float32 { return max(partTail, s.room.text*6.8) }
 
 func (s *scene) partName(l *lane, b draw.Box) {
 	w := s.T.Words(s.room.text).In(s.T.Mute).At(draw.End)

@@ -211,7 +211,10 @@ func (l *loom) weaveIn(w *weave, b draw.Box) {
 		most = max(most, w.places[n-1]+1)
 	}
 	room := b.W - side
-	const least = 32
+	least := float32(32)
+	if l.px >= projectorText {
+		least = 68
+	}
 	pitch, cut := min(room/float32(most), 92), 0 // the oldest may have no room
 	if fits := max(int(room/least), 1); most > fits {
 		cut, pitch = most-max(int((room-10)/least), 1), least
@@ -311,6 +314,10 @@ func (l *loom) judgement(w *weave, b draw.Box) {
 	if w.tone == view.TonePlain {
 		words = words.In(l.T.Mute)
 	}
+	smallest := float32(theme.Tiny)
+	if l.px >= projectorText {
+		smallest = projectorText
+	}
 	for {
 		lead := words.Px + 4
 		h := draw.RichHeight(w.word, words, b.W, lead)
@@ -320,10 +327,11 @@ func (l *loom) judgement(w *weave, b draw.Box) {
 			})
 			return
 		}
-		if words.Px--; words.Px < theme.Tiny {
+		if words.Px--; words.Px < smallest {
 			break
 		}
 	}
+	words.Px = max(smallest, theme.Small)
 	// Keep one finding: the one whose record the caption names, or else the most serious.
 	findings := strings.Split(w.word, "; ")
 	text := findings[0]
@@ -332,7 +340,7 @@ func (l *loom) judgement(w *weave, b draw.Box) {
 			text = finding
 		}
 	}
-	if b.H >= 15 {
-		view.Whole(l.Kit, draw.B(b.X, b.Y, b.W, 15), words.Size(theme.Small), text)
+	if h := words.Px + 3; b.H >= h {
+		view.Whole(l.Kit, draw.B(b.X, b.Y, b.W, h), words, text)
 	}
 }

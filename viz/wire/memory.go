@@ -28,6 +28,8 @@ func (s *scene) shelf(b draw.Box) shelf {
 	next := px * 4.6
 	if s.slim {
 		next = px * 4.4
+	} else if px >= projectorText {
+		next = px * 5.1
 	}
 	f := shelf{name: name, pitch: min((rest.W-next)/float32(slotsMax), px*3.4)}
 	f.first = draw.B(rest.X, rest.Y+2, f.pitch-4, b.H-5)
