@@ -37,6 +37,9 @@ func (f *finder) copies(e *event.Event) (Ref, bool) {
 		return f.followed(e)
 	case e.Why == why.MirrorDiverged: // an operator may have led the mirror to another cluster
 		return f.back(func(x *event.Event) bool {
+			if x.Kind == event.LeaderChanged && x.Why == why.ElectedUnclean { // on the source
+				return x.Node.Cluster() != e.Node.Cluster() && x.Part == e.Part
+			}
 			return x.Kind == event.MirrorConnected && x.Node.Cluster() == e.Node.Cluster()
 		})
 	case e.Why == why.MirrorAligned:
