@@ -75,6 +75,10 @@ func (s *Session) fork(tl *trace.Timeline, n int, text string) {
 		at:      s.beat,
 	}
 	r.setOwnLines(old.sharedWith(tl), text)
+	if entries := tl.Journal().Lines; r.ownFrom < len(entries) {
+		// Commands that repeat the lesson's are not the learner's own, here or in a link.
+		r.fork = entries[r.ownFrom].At
+	}
 	for _, st := range old.stops {
 		if st.Step <= n {
 			r.stops = append(r.stops, st)
