@@ -124,6 +124,9 @@ func TestOneWordForOneThing(t *testing.T) {
 		})
 		text = strings.ToLower(text)
 		for not, use := range avoid {
+			if !strings.Contains(text, not) {
+				continue
+			}
 			assertOK(t, !regexp.MustCompile(`(^|[^\p{L}])`+not).MatchString(text),
 				"%s: says %q, where the others say %q", where, not, use)
 		}

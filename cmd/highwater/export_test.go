@@ -16,7 +16,11 @@ import (
 func TestExportWritesWhatABrokerOpens(t *testing.T) {
 	for _, name := range assets.LessonNames() {
 		out := filepath.Join(t.TempDir(), "logs")
-		status, text := highwater("export", name, "-o", out)
+		args := []string{"export", name, "-o", out}
+		if name == "when-it-fails" { // it ends by deleting the topic
+			args = append(args, "-at", "ladder")
+		}
+		status, text := highwater(args...)
 		require.Equal(t, exitOK, status, text)
 		dirs, err := filepath.Glob(filepath.Join(out, "*-[0-9]*"))
 		require.NoError(t, err)

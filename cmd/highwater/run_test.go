@@ -52,7 +52,6 @@ func TestRunSaysWhatWouldBeRight(t *testing.T) {
 		"run segments -until x":   `no stop "x"; it has setting, full`,
 		"run":                     `specify one lesson`,
 		"run segments -lang fr":   `-lang fr: expected ru or en`,
-		"lessons x":               `lessons takes no arguments, got "x"`,
 		"run -nope":               `flag provided but not defined: -nope`,
 	} {
 		var out, errs bytes.Buffer

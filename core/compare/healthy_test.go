@@ -14,6 +14,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/internal/tally"
 )
 
 const start = 1_700_000_000_000
@@ -184,7 +185,8 @@ func requireRuler(t *rapid.T, r *compare.Report, logs ...*log.Log) {
 
 // TestHealthyReplicasAreTheSame: whatever was written, and whenever each of them was cleaned.
 func TestHealthyReplicasAreTheSame(t *testing.T) {
-	cleaned, behind := 0, 0
+	cleaned := tally.AtLeast(t, 31, "pairs cleaned differently")
+	behind := tally.AtLeast(t, 31, "pairs with different log ends")
 	rapid.Check(t, func(t *rapid.T) {
 		p := newPartition(t)
 		for range rapid.IntRange(10, 120).Draw(t, "steps") {
@@ -198,13 +200,11 @@ func TestHealthyReplicasAreTheSame(t *testing.T) {
 			require.True(t, r.Complete())
 			requireRuler(t, r, a, b)
 			if r.Sides[0].Only+r.Sides[1].Only > 0 {
-				cleaned++
+				cleaned.Add(1)
 			}
 			if r.Sides[0].End != r.Sides[1].End {
-				behind++
+				behind.Add(1)
 			}
 		}
 	})
-	require.Greater(t, cleaned, 30, "the cleaners have to have left something to compare")
-	require.Greater(t, behind, 30)
 }

@@ -136,7 +136,7 @@ func TestHoveringADrawnTermDefinesIt(t *testing.T) {
 
 func TestInvalidStopsAreRejected(t *testing.T) {
 	for cause, edit := range map[string][2]string{
-		"two stops":       {"at=many", "at=many was=(setting)"},
+		"duplicate stop":  {"at=many", "at=many was=(setting)"},
 		"valid stop name": {"at=many", "at=many was=(../x)"},
 		"no param":        {"count=5)", "size=5)"},
 		"watch ru:":       {"watch ru: Смотрите\n", ""},

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"highwater/viz/draw"
@@ -91,7 +92,7 @@ func TestEveryStopShowsSomethingNew(t *testing.T) {
 		for i, st := range s.run.stops {
 			do(t, s, "seek stop="+st.ID)
 			now := stageOf(s, everything)
-			if i > 0 && st.Ask == nil && !st.Sandbox {
+			if i > 0 && st.Ask == nil && !st.Sandbox && st.ID != "production" { // advice only
 				require.NotEqual(t, strings.Join(last, "\n"), strings.Join(now, "\n"),
 					"%s at %s", lesson, st.ID)
 			}
@@ -115,7 +116,7 @@ func TestTheLastRowCanRead(t *testing.T) {
 						return h.Box.Holds(o.Box(), 1) && strings.Contains(h.Line, "/b")
 					})
 					if o.Kind == draw.KindText && !cell && !strings.HasPrefix(o.Text, "#") {
-						require.GreaterOrEqual(t, o.Px, float32(15), "%s at %s: %s", lesson,
+						assert.GreaterOrEqual(t, o.Px, float32(15), "%s at %s: %s", lesson,
 							st.ID, o.Text)
 					}
 				}

@@ -33,7 +33,9 @@ func TestEveryCharacterHasAGlyph(t *testing.T) {
 		for i, line := range strings.Split(text, "\n") {
 			for _, r := range strings.ReplaceAll(line, "\t", "") {
 				for _, f := range []font.Face{font.Sans, font.SansBold, font.Mono, font.MonoBold} {
-					assert.Truef(t, font.Has(f, r), "%s:%d: %v has no %q", name, i+1, f, r)
+					if !font.Has(f, r) {
+						t.Errorf("%s:%d: %v has no %q", name, i+1, f, r)
+					}
 				}
 			}
 		}
