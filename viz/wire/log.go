@@ -187,8 +187,11 @@ func (s *scene) records(h *host, l *lane, g *log.Log, b draw.Box) {
 	}
 }
 
-// projectorText is the smallest text size on a large stage.
-const projectorText = 15
+// On a stage at least projectorWidth wide, labels are no smaller than projectorText.
+const (
+	projectorText  = 15
+	projectorWidth = 1200
+)
 
 // tailWidth is the room for a partition's name at the end of its log.
 func (s *scene) tailWidth() float32 { return max(partTail, s.room.text*6.8) }

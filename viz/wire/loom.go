@@ -212,7 +212,7 @@ func (l *loom) weaveIn(w *weave, b draw.Box) {
 	}
 	room := b.W - side
 	least := float32(32)
-	if l.px >= projectorText {
+	if l.px >= projectorText && l.in.W >= projectorWidth {
 		least = 68
 	}
 	pitch, cut := min(room/float32(most), 92), 0 // the oldest may have no room
@@ -315,7 +315,7 @@ func (l *loom) judgement(w *weave, b draw.Box) {
 		words = words.In(l.T.Mute)
 	}
 	smallest := float32(theme.Tiny)
-	if l.px >= projectorText {
+	if l.px >= projectorText && l.in.W >= projectorWidth {
 		smallest = projectorText
 	}
 	for {
