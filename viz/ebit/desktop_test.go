@@ -214,15 +214,15 @@ func TestDesktopInput(t *testing.T) {
 	moved := twin(t, "lesson compaction", "begin", "next")
 	at(moved, 760, 460, 5, 5)
 
-	// The button that the picture itself shows for another step.
-	x, y := hitOf(t, moved, "step")
+	// The button that the picture itself shows for the next stop.
+	x, y := hitOf(t, moved, "next")
 	guest.MoveCursor(x, y)
 	guest.AdvanceTicks(1)
 	guest.PressMouseButton(ebiten.MouseButtonLeft)
 	guest.AdvanceTicks(1)
 	guest.ReleaseMouseButton(ebiten.MouseButtonLeft)
 	guest.AdvanceTicks(1)
-	at(twin(t, "lesson compaction", "begin", "next", "step"), 760, 460, 5, 5)
+	at(twin(t, "lesson compaction", "begin", "next", "next"), 760, 460, 5, 5)
 }
 
 func hitOf(t *testing.T, s *app.Session, line string) (x, y float64) {
