@@ -237,5 +237,5 @@ func TestCheckpoint(t *testing.T) {
 	require.NoError(t, d.Do("tab why"))
 	text := d.Frame(1440, 900).Say
 	assert.NotContains(t, text, "counts as dirty")
-	assert.Contains(t, text, "dirty offset 66")
+	assert.Contains(t, text, "dirty offset (66)")
 }
