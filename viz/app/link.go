@@ -53,6 +53,9 @@ func (s *Session) linkTo(place string) string {
 		}
 	}
 	add("at", place)
+	if n, err := strconv.Atoi(place); err == nil && n > 0 && r.forked {
+		add(afterKey, stepAsTime(r.tl, n))
+	}
 	if c := shownCure(s); c != nil && place == r.stops[c.stop].ID {
 		add("cure", "on")
 	}
@@ -113,7 +116,7 @@ func (s *Session) OpenLink(link string) error {
 
 // linkNames are what a link may say; other names belong to the page and are let be.
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
-	"ui", "speed", "own", "step", "view", "fix", "route", "cure",
+	"ui", "speed", "own", "step", afterKey, "view", "fix", "route", "cure",
 	"from", "to", "show", "hide", "control", renameKey, "brokers", "partitions"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.

@@ -94,6 +94,10 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 	form := s.form
 	s.form = "" // no range limits the way to the link's place
 	place := s.restoreHistory(journal, keys, report)
+	if len(journal.Lines) > 0 {
+		place = correctStep(s.run.tl, place, keys[afterKey])
+		keys["step"] = correctStep(s.run.tl, keys["step"], "")
+	}
 	if v := keys["compare"]; v != "" && s.compare(v) != nil {
 		invalid("compare")
 	}
