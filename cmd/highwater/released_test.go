@@ -49,7 +49,8 @@ func TestReleasedLinkKeys(t *testing.T) {
 }
 
 func TestReleasedNames(t *testing.T) {
-	for _, want := range released.Read[released.Lesson](t, "names.json", released.Dir3425614a) {
+	// The first directory's names are repeated in the second, with their former names.
+	for _, want := range released.Read[released.Lesson](t, "names.json", released.Dirs[1:]...) {
 		t.Run(want.Lesson, func(t *testing.T) {
 			l, err := openLesson(want.Lesson)
 			require.NoError(t, err)
@@ -95,6 +96,12 @@ func TestReleasedAuditFields(t *testing.T) {
 		}
 	}
 	assert.Subset(t, constants, want.Values)
+}
+
+func TestReleasedSandboxFields(t *testing.T) {
+	type output struct{ Fields []string }
+	want := released.Read[output](t, "fields.json", released.DirBc47ebae)[0]
+	assert.Subset(t, jsonNames(reflect.TypeFor[jsonLayout]()), want.Fields)
 }
 
 // jsonNames lists the field names of a type's JSON form, at any depth.

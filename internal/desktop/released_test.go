@@ -11,7 +11,13 @@ import (
 )
 
 func TestReleasedSettingsAreUsedAndKept(t *testing.T) {
-	text := fileText(t, released.Dir3425614a+"/desktop.json")
+	checkSettings(t, released.Dir3425614a, "Продолжить", "compaction", "pass", "ru", "dark", "hour")
+	checkSettings(t, released.DirBc47ebae, "Continue", "idempotence", "repeat", "en", "light")
+}
+
+// checkSettings wants the lesson, stop, language, theme and, if given, variant behind a button.
+func checkSettings(t *testing.T, dir, button string, want ...string) {
+	text := fileText(t, dir+"/desktop.json")
 	file := tempFile(t, "desktop.json", text+"\n\n")
 	a, err := New(&fakeSystem{}, Options{SettingsFile: file})
 	require.NoError(t, err)
@@ -23,8 +29,8 @@ func TestReleasedSettingsAreUsedAndKept(t *testing.T) {
 	assert.Subset(t, now, was)
 
 	u := launch(t, Options{SettingsFile: file})
-	u.click("Продолжить")
+	u.click(button)
 	got := u.session.Status()
-	assert.Equal(t, []string{"compaction", "hour", "pass", "ru", "dark"},
-		[]string{got.Lesson, got.Variant, got.Stop, got.Lang, got.Theme})
+	shown := []string{got.Lesson, got.Stop, got.Lang, got.Theme, got.Variant}
+	assert.Equal(t, want, shown[:len(want)])
 }

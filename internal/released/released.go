@@ -20,10 +20,11 @@ import (
 const (
 	Dir         = "../../tests/testdata/released" // 8af55065 and 32ed2ce
 	Dir3425614a = Dir + "/3425614a"
+	DirBc47ebae = Dir + "/bc47ebae"
 )
 
 // Dirs has a directory for each release with names, links, commands and runs.
-var Dirs = []string{Dir, Dir3425614a}
+var Dirs = []string{Dir, Dir3425614a, DirBc47ebae}
 
 // Read decodes the JSON lists of that name in the given directories.
 func Read[T any](t testing.TB, name string, dirs ...string) (all []T) {
@@ -100,8 +101,12 @@ func (l Link) Check(t testing.TB, got app.Status) {
 		}
 		return
 	}
-	assert.Equal(t, []any{want.Lesson, want.Variant, want.Lang, want.Own, want.Compare},
-		[]any{got.Lesson, got.Variant, got.Lang, got.Fork != nil, got.Compare})
+	if want.Lesson == "" { // only the stop was recorded
+		assert.Contains(t, l.Link, "#lesson="+got.Lesson+"&")
+	} else {
+		assert.Equal(t, []any{want.Lesson, want.Variant, want.Lang, want.Own, want.Compare},
+			[]any{got.Lesson, got.Variant, got.Lang, got.Fork != nil, got.Compare})
+	}
 	assert.Equal(t, want.Stop, got.Stop)
 	if want.Step != nil {
 		assert.Equal(t, []int{*want.Step, *want.Steps}, []int{got.Step, got.Steps}, "step, steps")

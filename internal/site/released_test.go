@@ -23,7 +23,9 @@ func TestReleasedRoutes(t *testing.T) {
 		"docs/differences.html", "docs/mirroring.html", "docs/search.html"}
 	for _, lang := range []string{"en", "ru"} {
 		for _, page := range []string{"", "files", "open", "contents", "articles/storage",
-			"articles/producer", "articles/compaction-bug", "articles/mirroring"} {
+			"articles/producer", "articles/compaction-bug", "articles/mirroring", "routes/basics",
+			"routes/tour", "routes/storage", "routes/producer", "routes/compaction-bug",
+			"routes/mirroring"} {
 			routes = append(routes, path.Join(lang, page, "index.html"))
 		}
 		for _, l := range released.Read[released.Lesson](t, "names.json", released.Dirs...) {

@@ -46,6 +46,16 @@ func TestReleasedProgressIsKept(t *testing.T) {
 	p.do("localStorage.clear()")
 }
 
+func TestReleasedPlaceAndVisitedStopsAreKept(t *testing.T) {
+	p := newLearner(t, setup{}, "en", map[string]string{"highwater.place": "tour segments full",
+		"highwater.visited": "compaction/pass"})
+	p.enterLesson("#learn", "segments")
+	assert.Equal(t, "full", status[string](p, "stop"))
+	assert.Contains(t, eval[string](p, `localStorage.getItem("highwater.visited")`),
+		"compaction/pass")
+	p.do("localStorage.clear()")
+}
+
 // An article may speak to a frame without embed.js, so the messages are a promise too.
 func TestReleasedFileMessages(t *testing.T) {
 	p := newTab(t, setup{})
