@@ -124,12 +124,22 @@ func lineAt(lines []string, i int) (Block, int) {
 	if strings.HasPrefix(text, "#") {
 		return b, i
 	}
-	for ; strings.HasSuffix(text, `\`) && i < len(lines); i++ {
-		text = strings.TrimSpace(strings.TrimSuffix(text, `\`)) + " " + strings.TrimSpace(lines[i])
+	for ; continues(text) && i < len(lines); i++ {
+		text = strings.TrimSpace(text[:len(text)-1]) + " " + strings.TrimSpace(lines[i])
 	}
 	b.Text = text
 	b.Verb, _, _ = strings.Cut(text, " ")
 	return b, i
+}
+
+// continues reports whether a line ends with the continuation mark of sh, cmd.exe or PowerShell.
+func continues(text string) bool {
+	if strings.HasSuffix(text, `\`) {
+		return true
+	}
+	lastWord := text[strings.LastIndexAny(text, " \t")+1:]
+	return lastWord == "^" || lastWord == "`" ||
+		strings.HasSuffix(text, "^") && kafkacli.Is(text)
 }
 
 func output(lines []string, i int) ([]string, int) {

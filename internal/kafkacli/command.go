@@ -1,6 +1,7 @@
 package kafkacli
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,6 +39,31 @@ func findTool(name string) *tool {
 		}
 	}
 	return nil
+}
+
+// replacements say what to use instead of a tool or an option that the simulator lacks.
+var replacements = map[string]string{
+	"kafka-console-producer":    "produce CLIENT TOPIC records=(KEY=VALUE)",
+	"kafka-console-consumer":    "consume CLIENT TOPIC",
+	"kafka-producer-perf-test":  "traffic CLIENT TOPIC",
+	"kafka-get-offsets":         "offsets TOPIC",
+	"kafka-delete-records":      "delete-records TOPIC before=N",
+	"kafka-reassign-partitions": "reassign TOPIC replicas=(b1, b2)",
+	"kafka-acls":                "acl CLIENT deny TOPIC",
+	"--zookeeper":               "--bootstrap-server",
+	"--to-datetime":             "--to-offset",
+	"--by-duration":             "--shift-by",
+}
+
+// isKnownTool reports whether a tool is supported or has a replacement.
+func isKnownTool(name string) bool {
+	return findTool(name) != nil || strings.HasPrefix(name, "kafka-") && replacements[name] != ""
+}
+
+// unsupportedOption names an option that is not one of the valid ones.
+func unsupportedOption(name string, valid []string) error {
+	return &line.Error{Key: line.ErrOption, Got: name, Want: strings.Join(valid, ", "),
+		Hint: cmp.Or(replacements[name], line.Nearest(name, valid))}
 }
 
 // Tools returns the names of the tools.
@@ -147,7 +173,7 @@ func Parse(text string) (*Command, error) {
 	switch {
 	case c.tool == nil:
 		return nil, &line.Error{Key: line.ErrUnknownVerb, Got: name,
-			Want: strings.Join(Tools(), ", ")}
+			Want: strings.Join(Tools(), ", "), Hint: replacements[name]}
 	case err != nil:
 		return nil, err
 	case len(words) == 0 || slices.Contains(words, "--help"):
@@ -176,8 +202,7 @@ func (t *tool) noAction(words []string) error {
 		name := optionName(word)
 		has := func(a action) bool { return slices.Contains(a.optionNames(), name) }
 		if name != "" && !slices.ContainsFunc(t.actions, has) {
-			return &line.Error{Key: line.ErrOption, Got: name, Want: strings.Join(names, ", "),
-				Hint: line.Nearest(name, names)}
+			return unsupportedOption(name, names)
 		}
 	}
 	return &line.Error{Key: line.ErrMissing, Got: strings.Join(names, " | ")}
@@ -194,8 +219,7 @@ func (c *Command) readOption(words []string) (rest []string, err error) {
 		return nil, &line.Error{Key: line.ErrTogether, Got: name, Form: line.FormWithout,
 			Want: names[0]}
 	case i < 0:
-		return nil, &line.Error{Key: line.ErrOption, Got: name,
-			Want: strings.Join(names[1:], ", "), Hint: line.Nearest(name, names)}
+		return nil, unsupportedOption(name, names[1:])
 	}
 	o := c.action.options()[i]
 	_, value, given := strings.Cut(words[0], "=")

@@ -20,6 +20,9 @@ func TestCommandsAreReadAsPeoplePasteThem(t *testing.T) {
 		`C:\kafka>.\bin\windows\kafka-topics.bat ^ ` + rest + ` --command-config C:\a\b.properties`,
 		`"$KAFKA_HOME"/bin/kafka-topics.sh --bootstrap-server "$BOOTSTRAP"` + rest,
 		"docker exec -it kafka-1 kafka-topics" + rest,
+		`docker exec -it broker bash -c "kafka-topics` + rest + `"`,
+		"kubectl exec kafka-0 -c kafka -- /bin/sh -lc 'bin/kafka-topics.sh \\ " + rest + "'",
+		`/bin/bash -c "/opt/kafka/bin/kafka-topics.sh` + rest + ` --command-config /a/b"`,
 		"kafka-topics.sh \\\r\n\t--create \\\n> --topic=t\\\n --partitions='2' \\   " +
 			`--config "cleanup.policy=compact,delete"`,
 		"\ufeffkafka-topics\u00a0–create —topic “t” -partitions 2 " +
@@ -59,6 +62,14 @@ func TestNothingIsIgnored(t *testing.T) {
 		reset + "--to-datetime 2024-01-01T00:00:00":   `option "--to-datetime" is not supported`,
 		reset + "--to-earliest --to-latest":           "conflicts",
 		reset + "--shift-by 1":                        "no committed offset for t-0",
+
+		"kafka-topics --zookeeper zk:2181 --list":                      "mean --bootstrap-server?",
+		"docker exec broker kafka-console-producer --topic t":          "did you mean produce ",
+		"kafka-console-consumer.sh --topic t --from-beginning":         "did you mean consume ",
+		`docker exec broker sh -c "cd /opt && kafka-topics --list"`:    "needs a shell",
+		`docker exec broker sh -c "kafka-topics --list | wc -l"`:       `"|" needs a shell`,
+		`docker exec broker sh -c "kafka-topics --list" > topics.txt`:  `">" needs a shell`,
+		`docker exec broker sh -c "kafka-topics --list" --topic other`: "unexpected argument",
 
 		"kafka-topics --create --topic u --partitions 50":              "from 1 to 24",
 		"kafka-topics --create --topic u --config partitions=3":        "unknown argument",

@@ -1,6 +1,7 @@
 package kafkacli
 
 import (
+	"cmp"
 	"strings"
 
 	"highwater/core/api"
@@ -65,6 +66,7 @@ func electLeaders(r *request) error {
 		return &line.Error{Key: line.ErrChoice, Got: kind, Want: "preferred, unclean"}
 	}
 	list, err := r.electionPartitions()
+	err = cmp.Or(err, r.askController())
 	var elected, failed []string
 	for i := 0; i < len(list) && err == nil; i++ {
 		tp, topic := list[i], r.image().Topics[list[i].Topic].Name

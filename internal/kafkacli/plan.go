@@ -66,6 +66,15 @@ func (c *Command) Plan(w *world.World) (Plan, error) {
 
 func (r *request) cluster() *world.Cluster { return &r.w.Clusters[r.at] }
 
+// askController fails as a request does that the brokers forward to a quorum without a majority.
+// The simulator itself rejects requests that change something.
+func (r *request) askController() error {
+	if r.cluster().Controller.NoQuorum {
+		return &line.Error{Key: line.ErrNoQuorum}
+	}
+	return nil
+}
+
 func (r *request) image() *metadata.Image { return r.cluster().Image() }
 
 func (r *request) printf(format string, args ...any) {

@@ -33,7 +33,12 @@ func resetOffsets(r *request) error {
 	for i := range groups {
 		g := &groups[i]
 		if r.w.HasMembers(r.at, g.name) {
-			return &line.Error{Key: line.ErrActiveGroup, Got: g.name}
+			if len(groups) == 1 {
+				return &line.Error{Key: line.ErrActiveGroup, Got: g.name}
+			}
+			r.printf("\nError: Assignments can only be reset if the group '%s' is inactive, but "+
+				"the current state is %s.", g.name, g.state)
+			continue
 		}
 		partitions, err := r.partitionsToReset(g)
 		if err != nil {

@@ -1,6 +1,7 @@
 package kafkacli
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -72,7 +73,36 @@ func shellWord(text []rune) (word string, rest []rune, err error) {
 }
 
 // wrappers run the tool that follows their own arguments.
-var wrappers = []string{"sudo", "docker", "docker-compose", "podman", "kubectl", "oc", "sh", "bash"}
+var wrappers = []string{"sudo", "winpty", "docker", "docker-compose", "podman", "kubectl", "oc",
+	"sh", "bash"}
+
+// programName drops the directory and the extension of a script.
+func programName(word string) string {
+	name := word[strings.LastIndexAny(word, `/\`)+1:]
+	return strings.TrimSuffix(strings.TrimSuffix(name, ".sh"), ".bat")
+}
+
+// isScriptOption reports whether a shell runs the word after this one: -c, or such as -lc.
+func isScriptOption(word string) bool {
+	return strings.HasPrefix(word, "-") && !strings.HasPrefix(word, "--") &&
+		strings.HasSuffix(word, "c")
+}
+
+// scriptInvocation finds the tool in the script of `sh -c SCRIPT`, where rest follows the script.
+func scriptInvocation(script string, rest []string) (name string, args []string, err error) {
+	name, args, err = invocation(script)
+	if name == "" { // other commands come first
+		for word := range strings.FieldsSeq(script) {
+			if isKnownTool(programName(word)) {
+				return programName(word), nil, &line.Error{Key: line.ErrShell, Got: script}
+			}
+		}
+	}
+	if name != "" && err == nil && len(rest) > 0 {
+		err = &line.Error{Key: line.ErrExtra, Got: rest[0]}
+	}
+	return name, args, err
+}
 
 // invocation finds the tool's name and arguments. The name is "" if the text starts no tool.
 func invocation(text string) (name string, args []string, err error) {
@@ -85,13 +115,16 @@ func invocation(text string) (name string, args []string, err error) {
 	}
 	words, err := shellWords(withoutPrompt(text))
 	for i, word := range words {
-		name = word[strings.LastIndexAny(word, `/\`)+1:]
-		name = strings.TrimSuffix(strings.TrimSuffix(name, ".sh"), ".bat")
+		if i > 0 && isScriptOption(words[i-1]) && strings.ContainsFunc(word, unicode.IsSpace) {
+			name, args, scriptErr := scriptInvocation(word, words[i+1:])
+			return name, args, cmp.Or(scriptErr, err)
+		}
 		// After a wrapper, a container may well be called kafka-1.
-		if findTool(name) != nil || i == 0 && strings.HasPrefix(name, "kafka-") {
+		name = programName(word)
+		if isKnownTool(name) || i == 0 && strings.HasPrefix(name, "kafka-") {
 			return name, words[i+1:], err
 		}
-		if !slices.Contains(wrappers, words[0]) {
+		if !slices.Contains(wrappers, programName(words[0])) {
 			break
 		}
 	}

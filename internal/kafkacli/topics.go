@@ -97,6 +97,9 @@ func describeTopics(r *request) error {
 		}
 	}
 	return r.forTopics(func(index int32, t *metadata.Topic) error {
+		if err := r.askController(); err != nil { // for the reassignments
+			return err
+		}
 		if configs := r.nonDefaultConfigs(t); !filtered && (!overrides || configs != "") {
 			r.printf("Topic: %s\tTopicId: %s\tPartitionCount: %d\tReplicationFactor: %d\t"+
 				"Configs: %s", t.Name, r.topicID(index, t), len(t.Parts),
