@@ -23,12 +23,6 @@ func retained(l *log.Log, assumed bool, now int64) *log.Retention {
 		l.HighestRemote = l.ActiveSegment().BaseOffset - 1 // as if no upload lagged
 	}
 	r := l.DeleteOldSegments(now)
-	for i, k := range r.Kept {
-		if active := l.ActiveSegment(); k.Why == why.TooYoung && k.Base == active.BaseOffset &&
-			active.Size == 0 {
-			r.Kept[i].Why = why.EmptyActive // it has no age, and stays at any age
-		}
-	}
 	return &r
 }
 

@@ -89,7 +89,11 @@ func (l *Log) retain(r *Retention, now int64, rule condition) {
 		s := &l.Segments[i]
 		upper := l.NextBase(i)
 		removal, kept, ok := rule(i)
+		emptyActive := i == len(l.Segments)-1 && s.Size == 0
 		if !ok {
+			if emptyActive && (kept.Why == why.TooYoung || kept.Why == why.LocalTooYoung) {
+				kept = Kept{Why: why.EmptyActive} // it stays at any age
+			}
 			kept.Base = s.BaseOffset
 			r.keep(kept)
 			break
@@ -98,7 +102,7 @@ func (l *Log) retain(r *Retention, now int64, rule condition) {
 			r.keep(Kept{Base: s.BaseOffset, Why: why.AboveHighWatermark, A: upper, B: l.HW})
 			break
 		}
-		if i == len(l.Segments)-1 && s.Size == 0 {
+		if emptyActive {
 			r.keep(Kept{Base: s.BaseOffset, Why: why.EmptyActive})
 			break
 		}

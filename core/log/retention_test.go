@@ -35,9 +35,11 @@ func TestRetentionByTimeTakesTheActiveSegmentToo(t *testing.T) {
 	require.Equal(t, []int64{5}, bases(l))
 	require.Equal(t, []int64{5, 5, 5}, []int64{l.LogStart, l.HW, l.EndOffset})
 	require.Equal(t, []EpochEntry{{0, 5}}, l.Epochs.Entries)
-	r = l.DeleteOldSegments(t0 + 99_000)
-	require.Empty(t, r.Removed)
-	require.Equal(t, why.EmptyActive, r.Kept[0].Why)
+	for _, now := range []int64{t0 + 9001, t0 + 99_000} { // an empty segment has no age to wait for
+		r = l.DeleteOldSegments(now)
+		require.Empty(t, r.Removed)
+		require.Equal(t, []Kept{{Base: 5, Why: why.EmptyActive}}, r.Kept)
+	}
 }
 
 func TestDeletedFilesWait(t *testing.T) {
