@@ -77,8 +77,12 @@ func runCompare(args []string, out io.Writer) (int, error) {
 		dirs, tree = append(dirs, source.Dirs...), tree || len(source.Dirs) > 1
 	}
 	debug.SetMemoryLimit(compareMemory)
-	if groups := logdir.ByName(dirs); severalPartitions(groups, tree) {
+	groups := logdir.ByName(dirs)
+	if severalPartitions(groups, tree) {
 		return comparePartitions(out, groups, &flags, *limit, *asJSON)
+	}
+	if _, err := checkNames(dirs); err != nil && tree && len(groups) == len(dirs) {
+		return exitUsage, noSecondReplica(dirs)
 	}
 	return comparePartition(out, dirs, &flags, *limit, *asJSON)
 }

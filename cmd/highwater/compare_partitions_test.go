@@ -19,7 +19,14 @@ func TestCompareLogDirectories(t *testing.T) {
 	expectRun(t, exitOK, want, "compare", archive+"/b1", archive+"/b2")
 	expectRun(t, exitOK, want, "compare", archive)
 	expectRun(t, exitOK, want, "compare", archive, archive+"/b2")
-	expectRun(t, exitUsage, "are different partitions", "compare", archive+"/b1")
+	expectRun(t, exitUsage, "no partition has a second replica", "compare", archive+"/b1")
+}
+
+func TestCompareLogDirectoriesThatShareNoPartition(t *testing.T) {
+	one := logDirWith(t, "orders-0", "plain-0", "orders-2", "plain-0")
+	two := logDirWith(t, "orders-1", "plain-0")
+	expectRun(t, exitUsage, "second replica.*not compared: orders-0, orders-2, orders-1",
+		"compare", one, two)
 }
 
 // writeReplicas writes one segment for each directory below a new root.

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"highwater/core/compare"
@@ -40,6 +41,20 @@ func checkNames(dirs []logdir.Dir) (warning string, err error) {
 		}
 	}
 	return warning, nil
+}
+
+// noSecondReplica lists the partitions of log directories that have none in common.
+func noSecondReplica(dirs []logdir.Dir) error {
+	const listedMax = 10
+	var names []string
+	for _, d := range dirs[:min(len(dirs), listedMax)] {
+		names = append(names, inspect.Visible(d.Name))
+	}
+	if len(dirs) > listedMax {
+		names = append(names, fmt.Sprintf("and %d more", len(dirs)-listedMax))
+	}
+	return fmt.Errorf("no partition has a second replica in these directories; not compared: %s",
+		strings.Join(names, ", "))
 }
 
 // severalPartitions reports whether directories, grouped by name, are to be paired by name. They
