@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -67,6 +68,25 @@ func TestAFailureOnAnInternalTopicSaysWhatItStops(t *testing.T) {
 		"__remote_log_metadata": "local disks fill up",
 	} {
 		line := "Error while rolling log segment for " + topic + "-3 in dir /data"
+		require.Contains(t, explained(t, line), want)
+	}
+}
+
+func TestAGroupsPartitionIsNotBlamedForItsRebalance(t *testing.T) {
+	const line = "Preparing to rebalance group g in state PreparingRebalance with old generation 3 " +
+		"(__consumer_offsets-4) (reason: removing member c-1-7f on heartbeat expiration)"
+	require.Contains(t, explained(t, line), "session timeout")
+	require.NotContains(t, explained(t, line), "__consumer_offsets")
+}
+
+func TestTheLikeliestCauseComesFirst(t *testing.T) {
+	const unknownEpoch = "Based on follower's leader epoch, leader replied with an unknown offset " +
+		"in orders-0. The initial fetch offset %d will be used for truncation."
+	for line, want := range map[string]string{
+		fmt.Sprintf(unknownEpoch, 0):  "The replica is new on this broker",
+		fmt.Sprintf(unknownEpoch, 70): "1. The topic uses a record format",
+		"INCONSISTENT_GROUP_PROTOCOL": "1. A rolling restart changes `partition.assignment.strategy`",
+	} {
 		require.Contains(t, explained(t, line), want)
 	}
 }

@@ -13,6 +13,10 @@ import (
 // isrList matches an ISR that is printed as a collection of broker IDs.
 var isrList = regexp.MustCompile(`current ISR (\w*[(\[]\d[\d, ]{0,100}[)\]])`)
 
+// groupsPartition matches the partition that a coordinator names after a group's generation,
+// whatever has happened to the group.
+var groupsPartition = regexp.MustCompile(`generation \d+ [\w ]*\(__consumer_offsets-\d+\)`)
+
 // recovery matches the part of a text, in double brackets, that says how a client recovers.
 var recovery = regexp.MustCompile(` ?\[\[(.*?)\]\]`)
 
@@ -84,8 +88,9 @@ func (e *explaining) meaning(f *logscan.Finding) string {
 		text += " " + e.say("gave-up")
 	}
 	// A text that names the topic already says what its failure stops.
+	line := groupsPartition.ReplaceAllString(f.Text+f.RootCause, "")
 	about := func(topic string) bool {
-		return strings.Contains(f.Text+f.RootCause, topic) && !strings.Contains(text, topic)
+		return strings.Contains(line, topic) && !strings.Contains(text, topic)
 	}
 	switch {
 	case about("__consumer_offsets"):
