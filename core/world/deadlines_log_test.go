@@ -1,0 +1,32 @@
+package world_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/trace"
+	"highwater/core/world"
+)
+
+func TestALogAnnouncesItsEarliestDeadlineOfAKind(t *testing.T) {
+	// Each producer writes one record, a second after the one before.
+	for writers, wantOffset := range map[string]int64{"abc": 0, "abca": 1, "abcab": 2} {
+		p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+		lines := []string{"cluster", "topic t", "producer a", "producer b", "producer c"}
+		for _, name := range writers {
+			lines = append(lines, "produce "+string(name)+" t", "wait 1s")
+		}
+		for _, text := range lines {
+			require.NoError(t, p.Do(text, trace.StepsMax))
+		}
+		var offsets []int64
+		for _, d := range p.World().Deadlines() {
+			if d.Kind == world.ProducerIDExpiry {
+				offsets = append(offsets, d.Offset)
+			}
+		}
+		assert.Equal(t, []int64{wantOffset}, offsets, writers)
+	}
+}
