@@ -18,7 +18,7 @@ import (
 const inspectHelp = `
 Lists the segments, batches, codecs, producers and transactions in a partition directory or file.
 Checks CRCs, indexes and the checkpoints in the parent directory, shows where crash recovery would
-truncate the log, and says what it could not check; see docs/evidence.md. A .log file is read
+truncate the log, and says what it could not check; see docs/files.md. A .log file is read
 together with its indexes. Never modifies files, and works beside a running broker.
 
 For a log directory (log.dirs) or several paths, such as /data/orders-*, prints one line per
