@@ -7,6 +7,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/why"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -27,12 +28,12 @@ func (s *Session) whys() []WhyItem {
 	if a.ofSelection(); len(a.out) > 0 {
 		return a.out
 	}
-	if !s.Idle() || s.run.live() {
+	if !s.Idle() || s.run().Live() {
 		return nil // questions that change with every step cannot be read, and the event list asks
 	}
-	i, n := s.stopNow(), s.run.latestEventful(s.told())
+	i, n := s.playhead.StopNow(), s.run().LatestEventful(s.playhead.Told())
 	if i >= 0 {
-		st := &s.run.stops[i]
+		st := &s.run().Stops[i]
 		if st.WhyQuestion != (lesson.Say{}) {
 			return []WhyItem{a.authored(st, n)}
 		}
@@ -45,14 +46,14 @@ func (s *Session) whys() []WhyItem {
 	}
 	a.telling(max(n-1, 0), n)
 	if len(a.out) == 0 && i > 0 {
-		a.telling(s.run.steps[i-1], n) // what the sentence of the stop sums up
+		a.telling(s.run().Steps[i-1], n) // what the sentence of the stop sums up
 	}
 	return a.out
 }
 
 // add puts the question to event i of step n.
 func (a *asks) add(n, i int) {
-	w := a.run.tl.Step(n).Events[i].Why
+	w := a.run().Timeline.Step(n).Events[i].Why
 	if w == why.None || a.seen[w] || len(a.out) == asksMax || !a.texts.Has("why."+w.Key()) {
 		return
 	}
@@ -71,11 +72,11 @@ func (a *asks) ofSelection() {
 	default:
 		return
 	}
-	for n := a.shown(); n > 0 && len(a.out) < asksMax; n-- {
-		for i, e := range a.run.tl.Step(n).Events {
+	for n := a.playhead.Shown(); n > 0 && len(a.out) < asksMax; n-- {
+		for i, e := range a.run().Timeline.Step(n).Events {
 			// Why a batch was taken matters only to who asks nothing else of it.
-			if about(&sel, &e) &&
-				(e.Kind != event.Appended || len(a.out) == 0 && n == a.shown()) {
+			if player.Concerns(&sel, &e) &&
+				(e.Kind != event.Appended || len(a.out) == 0 && n == a.playhead.Shown()) {
 				a.add(n, i)
 			}
 		}
@@ -94,7 +95,7 @@ func (a *asks) latest(w why.Why, n int) {
 func (a *asks) authored(st *lesson.Stop, n int) WhyItem {
 	lang, key := string(a.lang), "stop-"+st.ID
 	item := WhyItem{Key: key, Title: plain(st.WhyQuestion.In(lang)), Text: st.WhyAnswer.In(lang),
-		Line: "why " + key, Open: a.opened[key]}
+		Line: "why " + key, Open: a.reader.opened[key]}
 	for _, w := range st.Why {
 		if step, i := a.lastEvent(w, n); i >= 0 {
 			item.Chain = append(item.Chain, a.cause(step, i))
@@ -115,7 +116,7 @@ func (a *asks) cause(step, i int) Because {
 		link.Given, link.GivenLine = reason.Chain[0].Given, reason.Chain[0].GivenLine
 		return link
 	}
-	for _, entry := range a.run.tl.Journal().Lines {
+	for _, entry := range a.run().Timeline.Journal().Lines {
 		if entry.At < step && !entry.RunOn {
 			link.Command = entry.Text
 		}
@@ -127,7 +128,7 @@ func (a *asks) cause(step, i int) Because {
 func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
 	best, rank := -1, len(telling)+1
 	for ; n > 0 && best < 0; n-- {
-		for i, e := range a.run.tl.Step(n).Events {
+		for i, e := range a.run().Timeline.Step(n).Events {
 			if r := tells(e.Kind); e.Why == w && r < rank {
 				best, rank = i, r
 			}
@@ -140,7 +141,7 @@ func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
 func (a *asks) telling(from, to int) {
 	for _, k := range telling {
 		for n := to; n > from; n-- {
-			events := a.run.tl.Step(n).Events
+			events := a.run().Timeline.Step(n).Events
 			for i, e := range events {
 				if e.Kind == k && !redirected(events[i:]) {
 					a.add(n, i)
@@ -174,38 +175,4 @@ func tells(k event.Kind) int {
 		return i
 	}
 	return len(telling)
-}
-
-// mirroring are the kinds of events that a copy between clusters consists of.
-var mirroring = []event.Kind{event.MirrorState, event.MirrorEnds, event.MirrorFenced,
-	event.LeaderChanged, event.Truncated, event.ProducersForgotten, event.Refused}
-
-// about tells that an event happened to the selected record or segment.
-func about(sel *view.Selection, e *event.Event) bool {
-	switch sel.Kind {
-	case view.SelectMessage:
-		return e.Msg == sel.ID
-	case view.SelectBroker, view.SelectClient:
-		return e.Node == sel.Node
-	}
-	if sel.Kind == view.SelectMirror {
-		return e.Topic == sel.Topic && e.Part == sel.Part &&
-			e.Node.Cluster() == sel.Node.Cluster() && slices.Contains(mirroring, e.Kind)
-	}
-	if e.Node != sel.Node || e.Topic != sel.Topic || e.Part != sel.Part {
-		return false
-	}
-	switch e.Kind {
-	case event.RecordRemoved, event.RecordKept:
-		return sel.Kind == view.SelectRecord && e.From == sel.ID
-	case event.HorizonSet, event.BatchEmptied, event.Appended, event.Refused, event.Duplicate:
-		return sel.Kind == view.SelectRecord && e.From <= sel.ID && sel.ID <= e.To
-	case event.Rolled:
-		return sel.Kind == view.SelectSegment && (e.To == sel.ID || e.From == sel.ID)
-	case event.SegmentRemoved, event.FileGone, event.FileSettled:
-		return sel.Kind == view.SelectSegment && e.From == sel.ID
-	case event.GroupSwapped:
-		return sel.Kind == view.SelectSegment && e.From <= sel.ID && sel.ID <= e.To
-	}
-	return false
 }

@@ -17,7 +17,7 @@ const linksMax = 12
 // whyOf puts the numbers of event i of step n into the text of its reason, and follows the reason
 // down to a setting or a command.
 func (s *Session) whyOf(n, i int) WhyItem {
-	e := s.run.tl.Step(n).Events[i]
+	e := s.run().Timeline.Step(n).Events[i]
 	key := e.Why.Key()
 	title := "ask.any"
 	for _, k := range []string{e.Kind.String(), key} {
@@ -25,11 +25,11 @@ func (s *Session) whyOf(n, i int) WhyItem {
 			title = "ask." + k
 		}
 	}
-	links := s.chainOf(chain.Ref{Step: n, Event: i})
-	args := story.LocalArgs(s.texts, s.lang, s.world(s.run, n), e)
+	links := s.run().Chain(chain.Ref{Step: n, Event: i})
+	args := story.LocalArgs(s.texts, s.lang, s.run().World(n), e)
 	text, class := story.Sourced(s.say("why."+key, args...))
 	out := WhyItem{Key: key, Title: s.say(title, args...), Text: text, Line: "why " + key,
-		Open: s.opened[key], Source: class}
+		Open: s.reader.opened[key], Source: class}
 	if len(links) > 0 && links[0].Setting.Key != "" {
 		out.Source = joined(setting(links[0].Setting), class)
 	}
@@ -65,20 +65,6 @@ func (s *Session) proof(reason string) string {
 	tell("histories", len(p.Histories))
 	tell("clients", len(p.Clients))
 	return strings.Join(parts, ", ")
-}
-
-// chainOf follows an event of the run; what was followed once is remembered with the run.
-func (s *Session) chainOf(at chain.Ref) []chain.Link {
-	r := s.run
-	if links, ok := r.chains[at]; ok {
-		return links
-	}
-	if r.chains == nil {
-		r.chains = map[chain.Ref][]chain.Link{}
-	}
-	links := chain.Of(r.tl, at.Step, at.Event)
-	r.chains[at] = links
-	return links
 }
 
 // chainLinks tells what comes behind the first link: the reasons it rests on, then the command.
@@ -117,15 +103,15 @@ func (s *Session) chainLinks(links []chain.Link) []Because {
 
 // linkText is the reason of a link, or what happened if it has none.
 func (s *Session) linkText(l chain.Link) string {
-	args := story.LocalArgs(s.texts, s.lang, s.world(s.run, l.Step), l.Event)
+	args := story.LocalArgs(s.texts, s.lang, s.run().World(l.Step), l.Event)
 	if key := "why." + l.Event.Why.Key(); l.Event.Why != why.None && s.texts.Has(key) {
 		text, _ := story.Sourced(s.say(key, args...))
 		return text
 	}
 	if l.Event.Kind != event.None {
-		return story.Sentence(s.texts, s.lang, s.world(s.run, l.Step), l.Event)
+		return story.Sentence(s.texts, s.lang, s.run().World(l.Step), l.Event)
 	}
-	return s.tell(s.run, l.Step)
+	return s.tell(s.run(), l.Step)
 }
 
 func setting(set chain.Setting) string { return set.Key + " = " + set.Value }

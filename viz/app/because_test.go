@@ -37,7 +37,7 @@ func TestChainsLeadBack(t *testing.T) {
 		chains := 0
 		for _, l := range sampleLessons(s) {
 			do(t, s, "lesson "+l.ID)
-			for n := 1; n <= s.run.tl.Len(); n++ {
+			for n := 1; n <= s.run().Timeline.Len(); n++ {
 				do(t, s, "seek "+itoa(n))
 				for _, w := range s.Status().Why {
 					chains += len(w.Chain)
@@ -88,11 +88,11 @@ func TestWhatIsRemovedSaysWhy(t *testing.T) {
 	removals := 0
 	for _, name := range []string{"retention", "compaction", "tombstone-calendar"} {
 		do(t, s, "lesson "+name)
-		for i := range s.run.stops {
-			if i == 0 || s.run.stops[i].Ask != nil {
+		for i := range s.run().Stops {
+			if i == 0 || s.run().Stops[i].Ask != nil {
 				continue
 			}
-			do(t, s, "seek stop="+s.run.stops[i].ID)
+			do(t, s, "seek stop="+s.run().Stops[i].ID)
 			var keys []string
 			for _, w := range s.Status().Why {
 				keys = append(keys, w.Key)
@@ -100,11 +100,11 @@ func TestWhatIsRemovedSaysWhy(t *testing.T) {
 					keys = append(keys, cause.Reason)
 				}
 			}
-			for n := s.run.steps[i-1] + 1; n <= s.run.steps[i]; n++ {
-				for _, e := range s.run.tl.Step(n).Events {
+			for n := s.run().Steps[i-1] + 1; n <= s.run().Steps[i]; n++ {
+				for _, e := range s.run().Timeline.Step(n).Events {
 					if e.Kind == event.SegmentRemoved || e.Kind == event.RecordRemoved {
 						removals++
-						assert.Contains(t, keys, e.Why.Key(), "%s %s", name, s.run.stops[i].ID)
+						assert.Contains(t, keys, e.Why.Key(), "%s %s", name, s.run().Stops[i].ID)
 					}
 				}
 			}
@@ -128,7 +128,7 @@ produce app orders
 say at=written
 en: Written.
 `}))
-	require.True(t, slices.ContainsFunc(s.run.tl.Step(s.run.tl.Len()).Events,
+	require.True(t, slices.ContainsFunc(s.run().Timeline.Step(s.run().Timeline.Len()).Events,
 		func(e event.Event) bool { return e.Kind == event.Refused }))
 	for _, why := range s.whys() {
 		assert.NotContains(t, why.Title, "rejected")

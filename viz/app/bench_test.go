@@ -43,7 +43,7 @@ func BenchmarkFrame(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
 				if s.Idle() {
-					s.beat = 0
+					s.playhead.Beat = 0
 					require.NoError(b, s.Do("play"))
 				}
 				s.Tick(16 * time.Millisecond)
@@ -57,7 +57,7 @@ func BenchmarkFrame(b *testing.B) {
 func BenchmarkSeek(b *testing.B) {
 	s := open(b, Options{})
 	require.NoError(b, s.Do("lesson compaction"))
-	beat, n := s.run.plan.Total, 0
+	beat, n := s.run().Plan.Total, 0
 	for b.Loop() {
 		n = (n*7 + 13) % 101
 		s.rest(beat * float32(n) / 101)
@@ -83,7 +83,7 @@ en: A long copy
 	s, err := New(Options{Lang: "ru", Texts: assets.Texts,
 		Lessons: []Source{{Name: "long.lesson", Text: text}}})
 	require.NoError(b, err)
-	require.Greater(b, s.run.tl.Len(), 10_000)
+	require.Greater(b, s.run().Timeline.Len(), 10_000)
 	return s
 }
 
@@ -94,13 +94,13 @@ func BenchmarkMirror(b *testing.B) {
 	b.Run("seek", func(b *testing.B) {
 		n := 7
 		for b.Loop() {
-			n = (n + 6151) % s.run.tl.Len()
-			s.run.tl.World(n)
+			n = (n + 6151) % s.run().Timeline.Len()
+			s.run().Timeline.World(n)
 		}
 	})
 	b.Run("frame", func(b *testing.B) {
 		b.ReportAllocs()
-		s.rest(s.run.plan.Total / 2)
+		s.rest(s.run().Plan.Total / 2)
 		require.NoError(b, s.Do("play"))
 		s.Frame(1440, 900) // the first one reads the whole story
 		for b.Loop() {

@@ -8,6 +8,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/actions"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -24,44 +26,36 @@ const countdownsMax = 3
 
 // callouts returns the note and the countdowns of the moment on display.
 func (s *Session) callouts(in *view.Input) (list []view.Callout) {
-	if s.beside != nil || shownCure(s) != nil || in.Odds != nil {
+	if s.compared() != player.NoComparison || in.Odds != nil {
 		return nil
 	}
-	r := s.run
-	if i := restingStop(s, r, s.beat); i >= 0 && !questionOpen(s) {
-		if p := r.stops[i].Picture; p.Note.In(string(s.lang)) != "" {
+	r := s.run()
+	if i := s.playhead.RestingStop(s.Idle()); i >= 0 && !s.questionOpen() {
+		if p := r.Stops[i].Picture; p.Note.In(string(s.lang)) != "" {
 			list = append(list, view.Callout{Objects: s.objectsNamed(p.NoteAt),
 				Forms: wrappings(p.Note.In(string(s.lang)))})
 		}
 	}
 	// While only time passes, the waits are those before the step.
-	at, now := s.known(r, in.Step.N), in.After.Now
+	at, now := r.State(in.Step.N), in.After.Now
 	if passed := in.Beat.Passed(in.Phase); in.Phase < 1 && passed < 1 {
 		now = in.Before.Now + api.Time(float64(now-in.Before.Now)*float64(passed))
-		at = s.known(r, in.Step.N-1)
+		at = r.State(in.Step.N - 1)
 	}
-	parts := s.figure.override(r.partsAt(r.stopAhead(s.beat)))
-	if questionOpen(s) { // a countdown from an earlier stop would tell what is about to happen
-		parts.shown = parts.wanted
+	parts := s.figure.Parts(r, s.playhead.Beat)
+	if s.questionOpen() { // a countdown from an earlier stop would tell what is about to happen
+		parts.Shown = parts.Wanted
 	}
-	for _, d := range drawnDeadlines(at.deadlines(), &parts) {
+	for _, d := range drawnDeadlines(at.Deadlines(), &parts) {
 		list = append(list, s.countdown(d, now))
 	}
 	return append(list, s.transitionCallouts(in, now)...)
 }
 
-func (k *known) deadlines() []world.Deadline {
-	if k.waits == nil {
-		waits := k.world.Deadlines()
-		k.waits = &waits
-	}
-	return *k.waits
-}
-
 // drawnDeadlines picks the earliest deadline of each kind that is asked for, those after a fault
 // first. A broker that will be fenced before it can lag needs only one of the two.
-func drawnDeadlines(all []world.Deadline, p *parts) (picked []world.Deadline) {
-	if slices.Contains(p.hidden, "timers") {
+func drawnDeadlines(all []world.Deadline, p *player.Parts) (picked []world.Deadline) {
+	if slices.Contains(p.Hidden, "timers") {
 		return nil
 	}
 	all = slices.Clone(all)
@@ -75,7 +69,7 @@ func drawnDeadlines(all []world.Deadline, p *parts) (picked []world.Deadline) {
 			return o.Kind == d.Kind && d.Kind != world.BrokerFencing ||
 				o.Kind == world.BrokerFencing && o.Node == d.Node && d.Kind == world.ISRShrink
 		})
-		if (!routine || slices.Contains(p.shown, part)) && !covered && len(picked) < countdownsMax {
+		if (!routine || slices.Contains(p.Shown, part)) && !covered && len(picked) < countdownsMax {
 			picked = append(picked, d)
 		}
 	}
@@ -140,7 +134,7 @@ func (s *Session) waitingObjects(d world.Deadline) (names []string) {
 	}
 	name(view.SelectBroker)
 	names = append(names, d.Node.String())
-	for _, r := range cluster.ReplicasIn(s.nowWorld(), d.Node.Cluster()) {
+	for _, r := range cluster.ReplicasIn(s.playhead.World(), d.Node.Cluster()) {
 		if sel.Topic, sel.Part = r.Topic, r.Part; d.TP.Topic < 0 {
 			name(view.SelectBroker) // some screens draw a broker as its replica
 		}
@@ -150,13 +144,13 @@ func (s *Session) waitingObjects(d world.Deadline) (names []string) {
 
 // objectsNamed returns the click targets for a name in a lesson, and then for what contains it.
 func (s *Session) objectsNamed(name string) []string {
-	sel, ok := parseThing(name, s.nowWorld())
+	sel, ok := actions.ParseObject(name, s.playhead.World())
 	if !ok {
 		return []string{name}
 	}
 	names := append(s.callings(&sel), name)
 	if sel.Kind == view.SelectRecord {
-		if l := cluster.Log(s.nowWorld(), sel.Node, sel.Topic, sel.Part); l != nil &&
+		if l := cluster.Log(s.playhead.World(), sel.Node, sel.Topic, sel.Part); l != nil &&
 			l.SegmentIndex(sel.ID) >= 0 {
 			sel.Kind, sel.ID = view.SelectSegment, l.Segments[l.SegmentIndex(sel.ID)].BaseOffset
 			names = append(names, s.callings(&sel)...)

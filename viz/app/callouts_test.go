@@ -18,7 +18,7 @@ var calloutSizes = []draw.Pt{{X: 1440, Y: 900}, {X: 760, Y: 460}, {X: 390, Y: 84
 // calloutText returns the words that are drawn over the picture.
 func calloutText(t *testing.T, s *Session, w, h float32) string {
 	f := s.Frame(w, h)
-	assert.Empty(t, draw.Check(f), "%s at beat %v, %v×%v", s.run.lesson.ID, s.beat, w, h)
+	assert.Empty(t, draw.Check(f), "%s at beat %v, %v×%v", s.run().Lesson.ID, s.playhead.Beat, w, h)
 	var lines []string
 	for _, op := range f.Ops {
 		if op.Kind == draw.KindText && op.Layer == draw.Over {
@@ -37,10 +37,10 @@ func TestTheTombstoneCountsDown(t *testing.T) {
 		assert.Contains(t, calloutText(t, s, size.X, size.Y), "delete.retention.ms", size)
 	}
 	seen := map[string]bool{}
-	from, to := s.beat, s.run.stopBeat(s.run.findStop("forgotten"))
+	from, to := s.playhead.Beat, s.run().StopBeat(s.run().FindStop("forgotten"))
 	for i := range 100 {
 		do(t, s, fmt.Sprint("seek beat=", draw.Lerp(from, to, float32(i)/100)))
-		in := s.input(s.run, s.beat, 760, 460)
+		in := s.input(s.run(), s.playhead.Beat, 760, 460)
 		for _, c := range s.callouts(in) {
 			seen[c.Forms[0][0]] = true
 		}
@@ -76,9 +76,9 @@ func TestTheNotesOfTheLessonsFindRoom(t *testing.T) {
 	notes := 0
 	for _, lang := range []string{"en", "ru"} {
 		s := open(t, Options{Lang: lang, Motion: "none", UI: "figure"})
-		for _, l := range s.lessons {
+		for _, l := range s.library.Lessons {
 			do(t, s, "lesson "+l.ID)
-			for _, stop := range s.run.stops {
+			for _, stop := range s.run().Stops {
 				note := strings.ReplaceAll(stop.Picture.Note.In(lang), "\u00a0", " ")
 				if note == "" {
 					continue
@@ -105,8 +105,8 @@ func TestATransitionShowsTheWaitAndThenTheNewLeader(t *testing.T) {
 		require.NoError(t, err)
 		var seen []string
 		for i := range 200 {
-			beat := draw.Lerp(s.run.stopBeat(0), s.run.stopBeat(1), float32(i)/200)
-			for _, c := range s.callouts(s.input(s.run, beat, 760, 460)) {
+			beat := draw.Lerp(s.run().StopBeat(0), s.run().StopBeat(1), float32(i)/200)
+			for _, c := range s.callouts(s.input(s.run(), beat, 760, 460)) {
 				switch {
 				case len(c.Objects) == 0:
 					seen = append(seen, c.Forms[0][0])

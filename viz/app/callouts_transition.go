@@ -13,7 +13,7 @@ import (
 
 // transitionCallouts show what screens do not animate: that time passes, or where a state changes.
 func (s *Session) transitionCallouts(in *view.Input, now api.Time) (list []view.Callout) {
-	if in.Phase >= 1 || in.Reduced || s.run.live() {
+	if in.Phase >= 1 || in.Reduced || s.run().Live() {
 		return nil
 	}
 	if in.Phase*in.Beat.Dur < in.Beat.Clock {

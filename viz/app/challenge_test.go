@@ -98,7 +98,7 @@ func TestChallengesSayWhyAnAttemptFailed(t *testing.T) {
 // The loss is counted some seconds after the failover, by when other commands may have followed.
 func TestUndoLeadsBackToBeforeTheFatalCommand(t *testing.T) {
 	s := operate(t, "variant challenge-failover; add consumer; 2s")
-	before := s.nowWorld().Hash()
+	before := s.playhead.World().Hash()
 	assert.ErrorContains(t, s.Do(undoFatalLine), "No command has made a task impossible")
 	perform(t, s, failOver+"; 300ms; add broker; 10s; restart app on=2; 5s")
 	for _, session := range []*Session{requireLinkReopens(t, s), s} {
@@ -106,7 +106,7 @@ func TestUndoLeadsBackToBeforeTheFatalCommand(t *testing.T) {
 		assert.Contains(t, goal.Feedback, "can no longer be completed")
 		assert.Contains(t, goal.Feedback, "Mirroring is asynchronous")
 		perform(t, session, goal.UndoLine)
-		assert.Equal(t, before, session.nowWorld().Hash())
+		assert.Equal(t, before, session.playhead.World().Hash())
 		assert.Empty(t, openGoal(t, session).Feedback)
 		perform(t, session, solutions["failover"])
 		assert.True(t, session.solved())
@@ -125,7 +125,7 @@ func TestLossFeedbackHoldsAfterRandomActions(t *testing.T) {
 				continue
 			}
 			perform(t, s, "wait 12s")
-			w, feedback := s.nowWorld(), s.goals()[0].Feedback
+			w, feedback := s.playhead.World(), s.goals()[0].Feedback
 			leader := cluster.PartitionOf(w, cluster.FirstTopic(w), 0).Leader
 			if named := elected.FindStringSubmatch(feedback); named != nil {
 				checked++

@@ -24,16 +24,14 @@ type offer struct {
 
 // choiceGroups returns the choices of the current stop, or all of them while experimenting.
 func (s *Session) choiceGroups() []ChoiceGroup {
-	r := s.run
-	if r.live() {
+	r := s.run()
+	if r.Live() {
 		return nil // they are in the Presets and Challenges menus
 	}
-	if s.offersOf != r.lesson {
-		s.offers, s.offersOf = offersOf(r.lesson), r.lesson
-	}
 	var groups []ChoiceGroup
-	for _, o := range s.offers {
-		if s.experimenting() || s.Idle() && s.stopNow() >= 0 && s.stopNow() == r.findStop(o.stop) {
+	for _, o := range s.reader.offers {
+		if s.experimenting() || s.Idle() && s.playhead.StopNow() >= 0 &&
+			s.playhead.StopNow() == r.FindStop(o.stop) {
 			groups = append(groups, s.choiceGroup(o.param))
 		}
 	}
@@ -41,7 +39,7 @@ func (s *Session) choiceGroups() []ChoiceGroup {
 }
 
 func (s *Session) choiceGroup(p *lesson.Param) ChoiceGroup {
-	l, lang := s.run.lesson, string(s.lang)
+	l, lang := s.run().Lesson, string(s.lang)
 	if p == nil {
 		group := ChoiceGroup{Label: s.say("ui.variant"), Options: s.variantChoices()}
 		if varied := variedParams(l); len(varied) == 1 {

@@ -21,7 +21,7 @@ func TestTimesAreSinceTheBeginning(t *testing.T) {
 		s := open(t, Options{Motion: "none", Lang: lang})
 		for _, l := range sampleLessons(s) {
 			do(t, s, "lesson "+l.ID)
-			for n := 0; n <= s.run.tl.Len(); n++ {
+			for n := 0; n <= s.run().Timeline.Len(); n++ {
 				do(t, s, "seek "+itoa(n))
 				_ = s.walk(1) // where there is something
 				st := s.Status()
@@ -47,10 +47,10 @@ func TestWithoutMotionThereAreOnlyStates(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	for _, name := range []string{"segments", "retention", "compaction"} {
 		do(t, s, "lesson "+name)
-		for n := 1; n <= s.run.tl.Len(); n++ {
-			b := s.run.plan.Beats[n-1]
+		for n := 1; n <= s.run().Timeline.Len(); n++ {
+			b := s.run().Plan.Beats[n-1]
 			for _, phase := range []float32{0.2, 0.5, 0.8} {
-				in := s.input(s.run, b.Start+phase*b.Dur, 1000, 640)
+				in := s.input(s.run(), b.Start+phase*b.Dur, 1000, 640)
 				assert.EqualValues(t, 1, in.Phase)
 				assert.Contains(t, []int{n - 1, n}, in.Step.N)
 				assert.Same(t, in.Before, in.After)

@@ -8,10 +8,10 @@ import (
 
 func TestDroppingTheNextResponseMakesADuplicateWithoutStepping(t *testing.T) {
 	s := operate(t, "variant challenge-duplicate; 1s; do drop-response app")
-	n := s.run.tl.Len()
+	n := s.run().Timeline.Len()
 	perform(t, s, "15s")
 	assert.True(t, s.solved())
 
-	sentence, _ := narrator(s, s.run).Sentence(n)
+	sentence, _ := s.narrator(s.run()).Sentence(n)
 	assert.Equal(t, "The next Produce response to producer `app` was set to be dropped.", sentence)
 }

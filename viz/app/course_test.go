@@ -88,7 +88,7 @@ func TestCuresAreDrawnWhole(t *testing.T) {
 	for _, l := range sampleLessons(s) {
 		t.Run(l.ID, func(t *testing.T) {
 			do(t, s, "lesson "+l.ID)
-			for _, stop := range s.run.stops {
+			for _, stop := range s.run().Stops {
 				if stop.Cure != nil {
 					do(t, s, "seek stop="+stop.ID, "cure")
 					checkCure(t, s)
@@ -106,7 +106,7 @@ func checkCure(t *testing.T, s *Session) {
 			where := fmt.Sprint(lang, size)
 			assert.Empty(t, draw.Check(s.Frame(size.X, size.Y)), where)
 			texts := drawnTexts(s, size.X, size.Y)
-			before, after := cureNames(s, s.run.stops[s.cure.stop].Cure)
+			before, after := s.sideNames()
 			assert.True(t, slices.Contains(texts, before) && slices.Contains(texts, after),
 				"%s: %q and %q are not both drawn", where, before, after)
 		}

@@ -38,7 +38,7 @@ func TestDamagedRecordsStayInView(t *testing.T) {
 			for _, size := range damageStages {
 				text := stageText(s, size)
 				shown := false
-				for _, d := range s.nowWorld().Damage() {
+				for _, d := range s.playhead.World().Damage() {
 					r := d.Records[0]
 					named := strings.Contains(text, r.Value+"|") ||
 						size.X < 800 && strings.Contains(text, "|"+itoa(int(r.Offset))+"|")
@@ -74,10 +74,10 @@ func TestTheFixedRunShowsTheSameRecords(t *testing.T) {
 		{damageMoves["resurrected"], "came back", "stays deleted"},
 	} {
 		s := operate(t, c.moves)
-		value := s.nowWorld().Damage()[0].Records[0].Value
+		value := s.playhead.World().Damage()[0].Records[0].Value
 		perform(t, s, "fix; 14s; end")
 		broken, fixed, found := strings.Cut(stageText(s, draw.P(1440, 760)),
-			unmarkedText(s.fix.Remedy.Name.EN))
+			unmarkedText(s.comparison.Replay().Remedy.Name.EN))
 		require.True(t, found)
 		assert.Contains(t, broken, "|"+c.broken)
 		assert.Contains(t, fixed, "|"+c.fixed)
@@ -124,7 +124,7 @@ func TestMixedDamageIsDrawnAndDescribed(t *testing.T) {
 		perform(t, s, "pause")
 		for _, lang := range i18n.Langs() {
 			do(t, s, "lang "+string(lang))
-			for _, d := range damage.Describe(s.texts, lang, s.nowWorld()) {
+			for _, d := range damage.Describe(s.texts, lang, s.playhead.World()) {
 				assert.NotRegexp(t, `[{\[]`, d.Text+d.Cause)
 				damaged++
 			}

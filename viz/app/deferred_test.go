@@ -3,6 +3,8 @@ package app
 import (
 	"testing"
 
+	"highwater/assets"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -18,9 +20,7 @@ func TestDeferredParsingChangesNothing(t *testing.T) {
 }
 
 func TestADeferredLessonReportsItsErrorsWhenOpened(t *testing.T) {
-	s := open(t, Options{})
-	o := s.opts
-	o.DeferParsing = true
+	o := Options{Lessons: sources(t), Texts: assets.Texts, DeferParsing: true}
 	o.Lessons = []Source{o.Lessons[0],
 		{Name: "x.lesson", Text: "lesson id=x part=storage screen=stage\nen: X\n\nnonsense\n"}}
 	s, err := New(o)

@@ -22,7 +22,7 @@ type describer struct {
 }
 
 func (s *Session) describer() describer {
-	return describer{s.texts, s.lang, s.nowWorld().Now, s.shownCluster(), s.select_}
+	return describer{s.texts, s.lang, s.playhead.World().Now, s.shownCluster(), s.selectedName}
 }
 
 func (d describer) say(key string, args ...any) string { return d.texts.Say(d.lang, key, args...) }

@@ -56,7 +56,7 @@ func TestFailuresAreTracedToTheirCommands(t *testing.T) {
 		var reasons []string
 		for _, item := range s.account().Items {
 			if item.Notable != nil && strings.Contains(item.Text, c.entry) && reasons == nil {
-				reasons = reasonsOf(s, &item)
+				reasons = s.reasonsOf(&item)
 			}
 		}
 		assert.Contains(t, strings.Join(reasons, " "), c.command, c.entry)

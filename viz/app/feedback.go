@@ -4,6 +4,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/trace"
+	"highwater/viz/internal/player"
 )
 
 // undoFatalLine is the command that a goal offers once it has become impossible.
@@ -14,7 +15,7 @@ const consequenceTime = api.Minute
 
 // taskFeedback caches what a lesson says about the first open task after one step.
 type taskFeedback struct {
-	run   *run
+	run   *player.Run
 	step  int
 	task  *lesson.Task
 	text  lesson.Say
@@ -22,12 +23,12 @@ type taskFeedback struct {
 }
 
 // update looks for the feedback after a step. There is none before the learner has acted.
-func (f *taskFeedback) update(now *known, stop *lesson.Stop, task *lesson.Task) {
-	r, step := now.of, now.n
+func (f *taskFeedback) update(now *player.State, stop *lesson.Stop, task *lesson.Task) {
+	r, step := now.Run, now.Step
 	if f.run != r || f.step != step || f.task != task {
 		*f = taskFeedback{run: r, step: step, task: task}
-		if r.forked && step > max(r.fork, stop.Step) {
-			f.text, f.fatal = task.Feedback(now.world, r.tl, stop.Step, step)
+		if r.Forked && step > max(r.ForkStep, stop.Step) {
+			f.text, f.fatal = task.Feedback(now.World, r.Timeline, stop.Step, step)
 		}
 	}
 }
@@ -35,7 +36,7 @@ func (f *taskFeedback) update(now *known, stop *lesson.Stop, task *lesson.Task) 
 // undoFatal takes back commands until the open task is possible again, and stays so if the learner
 // does nothing.
 func (s *Session) undoFatal() error {
-	s.closeFix()
+	s.comparison.Close(&s.playhead, player.Remedy)
 	stop := s.taskStop()
 	var task *lesson.Task
 	for i, goal := range s.goals() {
@@ -50,7 +51,7 @@ func (s *Session) undoFatal() error {
 		if err := s.undo(); err != nil {
 			return err
 		}
-		if !s.run.forked || !doomed(task, s.run.tl, stop.Step, s.told()) {
+		if !s.run().Forked || !doomed(task, s.run().Timeline, stop.Step, s.playhead.Told()) {
 			return nil
 		}
 	}

@@ -9,7 +9,9 @@ import (
 	"highwater/viz/theme"
 )
 
-func parseColours(l line.Line) (c theme.Page, err error) {
+// setColours takes the colours of the page around a figure.
+func (s *Session) setColours(l line.Line) error {
+	var c theme.Page
 	for _, arg := range []struct {
 		name   string
 		colour *draw.RGBA
@@ -21,9 +23,10 @@ func parseColours(l line.Line) (c theme.Page, err error) {
 		digits, marked := strings.CutPrefix(value, "#")
 		rgb, err := strconv.ParseUint(digits, 16, 24)
 		if !marked || len(digits) != 6 || err != nil {
-			return c, &line.Error{Key: line.ErrChoice, Got: short(value), Want: "#rrggbb"}
+			return &line.Error{Key: line.ErrChoice, Got: short(value), Want: "#rrggbb"}
 		}
 		*arg.colour = draw.Hex(uint32(rgb))
 	}
-	return c, nil
+	s.figure.Page = c
+	return nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/draw"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -31,9 +32,9 @@ func TestBareFiguresAreWhole(t *testing.T) {
 	for n, id := range assets.LessonNames() {
 		t.Run(id, func(t *testing.T) {
 			s := builtinLesson(t, id)
-			for i, stop := range s.run.stops {
+			for i, stop := range s.run().Stops {
 				for j, width := range []float32{360, 720} {
-					if inStory(&stop) {
+					if player.InStory(&stop) {
 						checkBare(t, s, width, fmt.Sprintf("#ui=bare&at=%s&lang=%s&theme=%s",
 							stop.ID, []string{"en", "ru"}[(n+i+j)%2],
 							[]string{"light", "dark"}[i%2]))
@@ -52,13 +53,13 @@ func checkBare(t *testing.T, s *Session, width float32, link string) {
 	f := s.Frame(width, height)
 	assert.Empty(t, draw.Check(f), where)
 	assert.Empty(t, f.Hits, where)
-	if note := s.run.stops[s.stopNow()].Picture.Note.In(string(s.lang)); note != "" {
+	if note := s.run().Stops[s.playhead.StopNow()].Picture.Note.In(string(s.lang)); note != "" {
 		assert.True(t, slices.ContainsFunc(f.Ops, func(o draw.Op) bool {
 			return o.Layer == draw.Over && o.Text != "" && strings.HasPrefix(note, o.Text)
 		}), "%s: the note %q", where, note)
 	}
-	sp := s.figure.span(s.run)
-	s.rest((sp.first + sp.last) / 2)
+	sp := s.figure.Span(s.run())
+	s.rest((sp.First + sp.Last) / 2)
 	assert.Empty(t, draw.Check(s.Frame(width, height)), "%s, halfway", where)
 }
 
@@ -91,7 +92,7 @@ func TestBareFigureSpellsItsOneLongValue(t *testing.T) {
 
 func TestStillHasNoMarksThatOnlyWorkLive(t *testing.T) {
 	s := builtinLesson(t, "committed-becomes-aborted")
-	s.opts.Chrome = Plate
+	s.chrome = Plate
 	require.NoError(t, s.Do("seek stop=aborted"))
 	for _, size := range []draw.Pt{{X: 362, Y: 520}, {X: 760, Y: 460}} {
 		f := s.Frame(size.X, size.Y)

@@ -116,11 +116,11 @@ func TestFigurePlaysItsRangeOnce(t *testing.T) {
 	assert.Equal(t, "second", end.Stop)
 	for _, command := range []string{"seek stop=third", "end", "next", "step"} {
 		require.NoError(t, s.Do(command))
-		s.settle()
+		s.playhead.Settle()
 		assert.Equal(t, end.Beat, s.Status().Beat, command)
 	}
 	require.NoError(t, s.Do("prev"))
-	s.settle()
+	s.playhead.Settle()
 	assert.Equal(t, "first", s.Status().Stop, "the question is passed over")
 }
 
@@ -146,7 +146,7 @@ func TestRenamesSurviveChanges(t *testing.T) {
 		assert.True(t, view.Spells(s.Frame(720, 400).Ops, "ann"), command)
 	}
 	require.NoError(t, s.Do("produce app t key=own value=1"))
-	s.settle()
+	s.playhead.Settle()
 	require.NoError(t, s.OpenLink(s.Link()))
 	for _, key := range []string{"ann", "cy", "own"} {
 		assert.True(t, view.Spells(s.Frame(1000, 400).Ops, key), key)

@@ -30,7 +30,7 @@ func TestFixReplacesConflictingSettings(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := operate(t, moves+"; fix; end")
-			assert.Empty(t, s.fix.Skipped)
+			assert.Empty(t, s.comparison.Replay().Skipped)
 			assert.Contains(t, s.caption(), s.say("fix.helped"))
 		})
 	}
@@ -41,7 +41,7 @@ func TestLaterCommandsCannotSwitchTheFixOff(t *testing.T) {
 		"alter orders min.insync.replicas=1 retention.ms=60000; "+
 		"alter orders delete=(min.insync.replicas); alter orders partitions=2; restart app; "+
 		loseWrites+"; fix; end")
-	w := s.world(s.beside, s.beside.tl.Len())
+	w := s.comparison.Beside().World(s.comparison.Beside().Timeline.Len())
 	topic := w.Topics()[0]
 	assert.EqualValues(t, 2, topic.Config.MinInSyncReplicas)
 	assert.EqualValues(t, 60000, topic.Config.RetentionMs)
@@ -94,6 +94,6 @@ func TestReplayFindsTheFirstDamageInALongWait(t *testing.T) {
 func TestReplayThatNeverPartsPlaysToTheVerdict(t *testing.T) {
 	s := operate(t, "stop b3; wait 10s; kill b1; kill b2; start b3; wait 20s; "+
 		"elect orders unclean to=b3; wait 5s; fix; 13s")
-	assert.True(t, s.atEnd())
+	assert.True(t, s.playhead.AtEnd())
 	assert.Contains(t, s.caption(), s.say("fix.failed"))
 }

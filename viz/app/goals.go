@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/viz/internal/actions"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -32,7 +33,7 @@ type taskProgress struct {
 	lesson.Progress
 	first *lesson.Task // identifies the stop and the parameter values
 	steps int
-	run   *run
+	run   *player.Run
 
 	feedback taskFeedback
 	results  []taskResult // of the first tasks
@@ -47,20 +48,17 @@ type taskResult struct {
 // result returns the result of task i, which is done. Filling in its facts replays the history.
 func (p *taskProgress) result(task *lesson.Task, i int) lesson.Say {
 	step := p.DoneAt[i]
-	if hash := p.run.tl.Step(step).Hash; i >= len(p.results) || p.results[i].hash != hash {
-		p.results = append(p.results[:i:i], taskResult{hash, task.Result(p.run.tl, step)})
+	if hash := p.run.Timeline.Step(step).Hash; i >= len(p.results) || p.results[i].hash != hash {
+		p.results = append(p.results[:i:i], taskResult{hash, task.Result(p.run.Timeline, step)})
 	}
 	return p.results[i].text
 }
 
 // taskStop returns the stop whose tasks the learner is working on, or nil.
 func (s *Session) taskStop() *lesson.Stop {
-	r, beat := s.run, s.beat
-	if s.fix != nil {
-		r, beat = s.fix.own, s.fix.beat
-	}
-	if i := r.stopAt(beat); i >= 0 && len(r.stops[i].Tasks) > 0 {
-		return &r.stops[i]
+	r, beat := s.comparison.Own(&s.playhead)
+	if i := r.StopAt(beat); i >= 0 && len(r.Stops[i].Tasks) > 0 {
+		return &r.Stops[i]
 	}
 	return nil
 }
@@ -74,20 +72,18 @@ func (s *Session) goals() []Goal {
 	if p.first != &stop.Tasks[0] {
 		*p = taskProgress{first: &stop.Tasks[0]}
 	}
-	r, step := s.run, s.told()
-	if s.fix != nil { // the replay leaves the learner's progress as it is
-		r, step = s.fix.own, s.fix.own.complete(s.fix.beat)
-	}
-	if p.run != r || p.steps != r.tl.Len() {
-		p.Progress, p.run, p.steps = p.Advance(stop, r.tl), r, r.tl.Len()
+	r, beat := s.comparison.Own(&s.playhead) // a replay leaves the learner's progress as it is
+	step := r.Complete(beat)
+	if p.run != r || p.steps != r.Timeline.Len() {
+		p.Progress, p.run, p.steps = p.Advance(stop, r.Timeline), r, r.Timeline.Len()
 	}
 	var out []Goal
 	for i, task := range stop.Tasks {
 		goal := Goal{ID: task.ID, Text: task.Text.In(string(s.lang)),
 			Done: i < len(p.DoneAt) && p.DoneAt[i] <= step}
-		if !goal.Done && (i == 0 || out[i-1].Done) && s.fix == nil {
+		if !goal.Done && (i == 0 || out[i-1].Done) && !s.replaying() {
 			f := &p.feedback
-			f.update(s.known(r, step), stop, &stop.Tasks[i])
+			f.update(r.State(step), stop, &stop.Tasks[i])
 			if goal.Feedback = f.text.In(string(s.lang)); f.fatal {
 				goal.Feedback = s.say("task.impossible") + " " + goal.Feedback
 				goal.UndoLine = undoFatalLine
@@ -99,7 +95,7 @@ func (s *Session) goals() []Goal {
 		if goal.Done {
 			goal.Result = p.result(&task, i).In(string(s.lang))
 		} else {
-			addHints(s, &goal, task.Hints)
+			s.addHints(&goal, task.Hints)
 		}
 		out = append(out, goal)
 	}
@@ -115,7 +111,9 @@ func hintKey(task string, i int) string {
 }
 
 // toggleOpened performs why. Closing the first hint of a task closes the others too.
-func toggleOpened(opened map[string]bool, key string) {
+func (s *Session) toggleOpened(key string) {
+	s.incident.of = incidentMoment{}
+	opened := s.reader.opened
 	opened[key] = !opened[key]
 	if task, isHint := strings.CutPrefix(key, "hint-"); isHint {
 		for i := 1; opened[hintKey(task, i)]; i++ {
@@ -125,13 +123,13 @@ func toggleOpened(opened map[string]bool, key string) {
 }
 
 // addHints gives a goal the hints that are open, and the button for the next one.
-func addHints(s *Session, goal *Goal, hints []lesson.Say) {
+func (s *Session) addHints(goal *Goal, hints []lesson.Say) {
 	if len(hints) == 0 {
 		return
 	}
 	goal.HintLine, goal.HintLabel = "why "+hintKey(goal.ID, 0), s.say("ui.hint")
 	for i, hint := range hints {
-		if key := hintKey(goal.ID, i); !s.opened[key] {
+		if key := hintKey(goal.ID, i); !s.reader.opened[key] {
 			if goal.HintLine = "why " + key; i > 0 {
 				goal.HintLabel = s.say("ui.hint-next", "n", i+1, "of", len(hints))
 			}
@@ -144,12 +142,12 @@ func addHints(s *Session, goal *Goal, hints []lesson.Say) {
 
 // resultCaption is the result of the last task that the learner's latest command has completed,
 // once that command has played.
-func resultCaption(s *Session) string {
-	r := s.run
-	if !r.forked || r.live() || s.told() != r.tl.Len() || s.taskStop() == nil {
+func (s *Session) resultCaption() string {
+	r := s.run()
+	if !r.Forked || r.Live() || s.playhead.Told() != r.Timeline.Len() || s.taskStop() == nil {
 		return ""
 	}
-	command, _ := r.lastCommand()
+	command, _ := r.LastCommand()
 	for i, goal := range slices.Backward(s.goals()) {
 		if goal.Done && s.progress.DoneAt[i] > command.At {
 			return goal.Result
@@ -167,8 +165,8 @@ func (s *Session) solved() bool {
 // textCommands lists the commands in the current stop's caption, its tasks and their open hints.
 func (s *Session) textCommands() []string {
 	texts := []string{s.task()}
-	if i := s.stopNow(); i >= 0 {
-		texts[0] = s.run.stops[i].Say.In(string(s.lang))
+	if i := s.playhead.StopNow(); i >= 0 {
+		texts[0] = s.run().Stops[i].Say.In(string(s.lang))
 	}
 	for _, goal := range s.goals() {
 		if !strings.HasSuffix(texts[0], goal.Text) {
@@ -184,7 +182,7 @@ func (s *Session) textCommands() []string {
 func (s *Session) drawnGoals(caption string) (out []view.Goal) {
 	pending := false
 	for _, goal := range s.goals() {
-		if pending && !goal.Done && !s.run.live() {
+		if pending && !goal.Done && !s.run().Live() {
 			continue // a lesson sets one task at a time
 		}
 		pending = pending || !goal.Done

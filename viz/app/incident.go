@@ -7,32 +7,33 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/chain"
-	"highwater/core/line"
 	"highwater/core/world"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/damage"
 	"highwater/viz/internal/incident"
+	"highwater/viz/internal/player"
 )
 
 // incidentState keeps the account of a running cluster between frames.
 type incidentState struct {
 	incident.Account
-	of       incidentMoment
-	panel    *incident.Panel
-	headline string
+	diagnosis diagnosis
+	of        incidentMoment
+	panel     *incident.Panel
+	headline  string
 	// reasons are those of the entries that have been asked about, by their ID and text.
 	reasons map[string][]string
 }
 
 type incidentMoment struct {
-	run       *run
+	run       *player.Run
 	told, end int
 	lang      i18n.Lang
 }
 
 // incidentPanel is the account of a running cluster, or nil in a lesson whose clock stands still.
 func (s *Session) incidentPanel() *incident.Panel {
-	if !s.run.live() {
+	if !s.run().Live() {
 		return nil
 	}
 	return s.account().panel
@@ -40,37 +41,38 @@ func (s *Session) incidentPanel() *incident.Panel {
 
 // account is up to date with the moment on display.
 func (s *Session) account() *incidentState {
-	r, a := s.run, &s.incident
-	at := incidentMoment{run: r, told: s.told(), end: r.tl.Len(), lang: s.lang}
-	if s.ticking() {
+	r, a := s.run(), &s.incident
+	at := incidentMoment{run: r, told: s.playhead.Told(), end: r.Timeline.Len(), lang: s.lang}
+	if s.playhead.Ticking() {
 		at.end = at.told // the newest tick has not been shown yet
 	}
 	if at == a.of {
 		return a
 	}
-	h := incident.History{Timeline: r.tl, OwnFrom: r.ownFrom, Start: r.fork, End: at.end,
-		World:    func(n int) *world.World { return s.world(r, n) },
-		Describe: narrator(s, r).Sentence,
+	h := incident.History{Timeline: r.Timeline, OwnFrom: r.OwnFrom, Start: r.ForkStep, End: at.end,
+		World:    func(n int) *world.World { return r.World(n) },
+		Describe: s.narrator(r).Sentence,
 		Harms:    func(w *world.World) []incident.Harm { return damage.Harms(s.texts, s.lang, w) }}
-	if !r.forked {
-		h.OwnFrom, h.Start = len(r.tl.Journal().Lines), r.home().tl.Len()
+	if !r.Forked {
+		h.OwnFrom, h.Start = len(r.Timeline.Journal().Lines), r.Home().Timeline.Len()
 	}
 	a.Update(s.texts, s.lang, h)
-	w := s.world(r, at.told)
-	a.of, a.panel = at, a.panelAt(s, w)
+	w := r.World(at.told)
+	a.of, a.panel = at, s.incidentAt(w)
 	a.headline = a.Headline(at.told, w, damage.Headline(s.texts, s.lang, w))
 	return a
 }
 
-func (a *incidentState) panelAt(s *Session, w *world.World) *incident.Panel {
+func (s *Session) incidentAt(w *world.World) *incident.Panel {
+	a := &s.incident
 	words := incident.Words{Texts: s.texts, Lang: s.lang, World: w}
 	p := &incident.Panel{Damage: damage.Describe(s.texts, s.lang, w)}
 	for i, d := range p.Damage {
-		if !s.opened[strings.TrimPrefix(d.ListLine, "why ")] {
+		if !s.reader.opened[strings.TrimPrefix(d.ListLine, "why ")] {
 			p.Damage[i].Records = nil
 		}
 	}
-	if s.fix == nil {
+	if !s.replaying() {
 		p.Upcoming = words.Upcoming()
 	}
 	p.Charts, p.Marks = words.Charts(a.Actions)
@@ -81,10 +83,10 @@ func (a *incidentState) panelAt(s *Session, w *world.World) *incident.Panel {
 	for i := range a.Items {
 		item := &a.Items[i]
 		entry := item.Entry
-		entry.Later = item.After(s.told(), w)
-		if key := item.ID + item.Text; s.opened[item.ID] {
+		entry.Later = item.After(s.playhead.Told(), w)
+		if key := item.ID + item.Text; s.reader.opened[item.ID] {
 			if open[key] = a.reasons[key]; open[key] == nil {
-				open[key] = reasonsOf(s, item)
+				open[key] = s.reasonsOf(item)
 			}
 			entry.Why.Reasons = open[key]
 		}
@@ -95,11 +97,11 @@ func (a *incidentState) panelAt(s *Session, w *world.World) *incident.Panel {
 }
 
 // reasonsOf follows an event back to the configs and the command that caused it.
-func reasonsOf(s *Session, item *incident.Item) (reasons []string) {
+func (s *Session) reasonsOf(item *incident.Item) (reasons []string) {
 	if item.Notable == nil {
 		return item.Reasons
 	}
-	links := incident.Causes(s.run.tl, item.Notable)
+	links := incident.Causes(s.run().Timeline, item.Notable)
 	for i, link := range links {
 		if i > 0 || s.texts.Has("why."+link.Event.Why.Key()) {
 			reasons = append(reasons, s.linkText(link))
@@ -119,60 +121,48 @@ func reasonsOf(s *Session, item *incident.Item) (reasons []string) {
 
 // runningCaption is the caption while the clock runs; it is empty at any other moment.
 func (s *Session) runningCaption() string {
-	r, n := s.run, s.told()
+	r, n := s.run(), s.playhead.Told()
 	switch {
-	case s.fix != nil:
-		return s.fix.Caption(s.texts, s.lang, n)
-	case s.zoomLevel() != levelCluster && r.live() && !s.playing:
+	case s.replaying():
+		return s.comparison.Replay().Caption(s.texts, s.lang, n)
+	case s.zoomLevel() != levelCluster && r.Live() && !s.playhead.Playing:
 		return s.say("cluster.about-" + levelNames[s.zoomLevel()])
-	case !r.live() && r.tl.ClockStart(n) == n:
+	case !r.Live() && r.Timeline.ClockStart(n) == n:
 		return ""
-	case !r.onClusterScreen(): // the other screens animate one event at a time
-		return s.tell(r, r.latestEventful(n))
+	case !r.OnClusterScreen(): // the other screens animate one event at a time
+		return s.tell(r, r.LatestEventful(n))
 	}
 	a := s.account()
-	if r.live() && (!r.forked || n <= r.fork) && len(a.panel.Damage) == 0 {
-		return r.home().stops[0].Say.In(string(s.lang))
+	if r.Live() && (!r.Forked || n <= r.ForkStep) && len(a.panel.Damage) == 0 {
+		return r.Home().Stops[0].Say.In(string(s.lang))
 	}
 	return cmp.Or(a.headline, s.say("incident.quiet"))
 }
 
-// latestEventful returns the last step up to n that is a command's or has an event.
-func (r *run) latestEventful(n int) int {
-	for first := r.tl.ClockStart(n); n > first && len(r.tl.Step(n).Events) == 0; {
-		n--
-	}
-	return n
-}
-
-// incidentCommand performs rewind and skip.
-func (s *Session) incidentCommand(l line.Line) error {
-	if !s.run.live() {
+// skipWait runs the sandbox's clock to the next deadline of a kind.
+func (s *Session) skipWait(kind string) error {
+	if !s.run().Live() {
 		return s.refuse("error.sandbox-only")
 	}
-	s.settle()
-	if l.Verb == "skip" {
-		s.closeFix()
-		command := incident.SkipCommand(s.run.tl, s.told(), world.DeadlineKind(l.Value("wait")))
-		if command == "" {
-			return s.refuse("error.nothing-due")
-		}
-		return s.perform(command, command)
+	s.playhead.Settle()
+	s.comparison.Close(&s.playhead, player.Remedy)
+	command := incident.SkipCommand(s.run().Timeline, s.playhead.Told(), world.DeadlineKind(kind))
+	if command == "" {
+		return s.refuse("error.nothing-due")
 	}
-	since, err := api.ParseSpan(l.Value("time"))
-	if err != nil {
-		return err
+	return s.perform(command, command)
+}
+
+// rewind goes to a time since the sandbox's start.
+func (s *Session) rewind(time string) error {
+	if !s.run().Live() {
+		return s.refuse("error.sandbox-only")
 	}
-	at, tl := api.Start.Add(since), s.run.tl
-	if !s.run.isTick(tl.StepAt(at)) {
-		tl = tl.SplitClock(at)
+	since, err := api.ParseSpan(time)
+	if err == nil {
+		s.playhead.Rewind(api.Start.Add(since))
 	}
-	if tl != s.run.tl {
-		s.run = s.continued(s.run, tl)
-		s.run.journal = ""
-	}
-	s.rest(s.run.plan.Beat(tl.StepAt(at)))
-	return nil
+	return err
 }
 
 // IncidentReport is the incident of a running cluster as Markdown: its damage, events and configs.
@@ -183,6 +173,6 @@ func (s *Session) IncidentReport(address string) string {
 	if p == nil {
 		return ""
 	}
-	words := incident.Words{Texts: s.texts, Lang: s.lang, World: s.nowWorld()}
+	words := incident.Words{Texts: s.texts, Lang: s.lang, World: s.playhead.World()}
 	return words.Report(s.title(), p, address+s.Link())
 }

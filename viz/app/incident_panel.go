@@ -16,13 +16,13 @@ const incidentName = "incident"
 func (s *Session) addIncident(p *view.Panel) {
 	s.pointer.scroll.Hide()
 	model := s.incidentPanel()
-	if model == nil || s.opts.Chrome == Plate && len(model.Entries)+len(model.Damage) == 0 {
+	if model == nil || s.chrome == Plate && len(model.Entries)+len(model.Damage) == 0 {
 		return
 	}
 	p.Incident = incidentview.Panel{Panel: model, Scroll: &s.pointer.scroll}
 	p.IncidentButton = view.Button{Label: s.say("page.happened"), Line: incidentview.ToggleLine,
-		On: s.panel == incidentName && s.opts.Chrome == Full}
-	if s.select_ == "" {
+		On: s.menu.panel == incidentName && s.chrome == Full}
+	if s.selectedName == "" {
 		p.Why = nil
 	}
 }
@@ -42,8 +42,8 @@ func (s *Session) clickIncident(line string) (done bool) {
 	case line == incidentview.PageDownLine:
 		scroll.Pages(at, 1)
 	case slices.ContainsFunc(model.Entries, func(e incident.Entry) bool { return e.Line == line }):
-		if scroll.Hold(); s.panel == incidentName {
-			s.panel = "" // whoever rewinds wants to see that moment
+		if scroll.Hold(); s.menu.panel == incidentName {
+			s.menu.panel = "" // whoever rewinds wants to see that moment
 		}
 		return false
 	default:
@@ -60,7 +60,7 @@ func (s *Session) showRecords(model *incident.Panel, line string) (open bool) {
 	if i < 0 {
 		return false
 	}
-	s.panel = incidentName
+	s.menu.panel = incidentName
 	s.changed()
 	return len(model.Damage[i].Records) > 0
 }

@@ -109,12 +109,14 @@ var (
 
 // checkSentence compares an event's sentence with the state at its moment and its translation.
 func checkSentence(t *testing.T, s *Session, n *world.Notable, matched map[string]int) {
-	english, _ := incident.Words{Texts: s.texts, Lang: i18n.EN, World: s.nowWorld()}.Notable(n)
-	russian, _ := incident.Words{Texts: s.texts, Lang: i18n.RU, World: s.nowWorld()}.Notable(n)
+	english, _ := incident.Words{Texts: s.texts, Lang: i18n.EN,
+		World: s.playhead.World()}.Notable(n)
+	russian, _ := incident.Words{Texts: s.texts, Lang: i18n.RU,
+		World: s.playhead.World()}.Notable(n)
 	require.NotRegexp(t, unfilled, english+russian)
 	require.ElementsMatch(t, sentenceFacts.FindAllString(english, -1),
 		sentenceFacts.FindAllString(russian, -1), english)
-	tl := s.run.tl.SplitClock(n.At)
+	tl := s.run().Timeline.SplitClock(n.At)
 	w := tl.World(tl.StepAt(n.At))
 	if w.Now != n.At || w.Notables().Count() <= n.Number {
 		return // it happened within a command, and no world shows that moment
@@ -146,7 +148,7 @@ func TestEntriesOfRandomIncidents(t *testing.T) {
 	for _, rare := range []string{"cut b1 ctl; 12s; heal b1 ctl; 40s",
 		"alter orders min.insync.replicas=3; kill b3; 15s"} {
 		s := operate(t, rare)
-		for _, n := range s.nowWorld().Notables().List {
+		for _, n := range s.playhead.World().Notables().List {
 			checkSentence(t, s, &n, matched)
 		}
 	}
@@ -158,7 +160,7 @@ func TestEntriesOfRandomIncidents(t *testing.T) {
 func playRandomIncident(t *testing.T, s *Session, seed uint64, matched map[string]int) {
 	random, said := rand.New(rand.NewPCG(seed, 0)), map[string]string{}
 	for range 14 {
-		command := actionstest.Random(s.nowWorld(), random)
+		command := actionstest.Random(s.playhead.World(), random)
 		t.Log(command)
 		if s.Do(command) != nil {
 			continue // past the sandbox's limits
@@ -183,7 +185,7 @@ func playRandomIncident(t *testing.T, s *Session, seed uint64, matched map[strin
 	require.Equal(t, listed(s), listed(reopened))
 	require.Equal(t, s.Status().Incident.Charts, reopened.Status().Incident.Charts)
 	for _, item := range s.incident.Items {
-		require.NotEmpty(t, reasonsOf(s, &item), item.Text)
+		require.NotEmpty(t, s.reasonsOf(&item), item.Text)
 		if item.Notable != nil {
 			checkSentence(t, s, item.Notable, matched)
 		}

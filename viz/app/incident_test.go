@@ -68,23 +68,23 @@ func TestCaptionStaysWithAnOutage(t *testing.T) {
 func TestCaptionCountsAllDamageOfItsKind(t *testing.T) {
 	s := operate(t, "variant challenge-loss; cut b1 ctl; cut b1 b2; cut b1 b3; wait 30s")
 	require.Greater(t, len(s.Status().Incident.Damage), 1, "before and after the election")
-	lost := itoa(int(s.nowWorld().Counters().Lost))
+	lost := itoa(int(s.playhead.World().Counters().Lost))
 	assert.Regexp(t, "^"+lost+" acknowledged records .* unaware that broker 2", s.Status().Caption)
 }
 
 func TestEntryRewindsIntoFoldedTime(t *testing.T) {
 	s := operate(t, "kill b1; wait 5m; start b1; wait 5m")
-	list, end := listed(s), s.nowWorld().Hash()
+	list, end := listed(s), s.playhead.World().Hash()
 
 	perform(t, s, entryAbout(t, s, "was fenced").Line)
-	assert.Equal(t, "0:25", incident.Clock(s.nowWorld().Now))
+	assert.Equal(t, "0:25", incident.Clock(s.playhead.World().Now))
 	assert.Equal(t, list, listed(s))
 	assert.False(t, entryAbout(t, s, "was fenced").Later)
 	assert.True(t, entryAbout(t, s, "was started").Later)
 	assert.Equal(t, list[:4], listed(requireLinkReopens(t, s))[:4])
 
 	perform(t, s, "end")
-	assert.Equal(t, end, s.nowWorld().Hash())
+	assert.Equal(t, end, s.playhead.World().Hash())
 }
 
 func TestSkipReachesWhatWasAnnounced(t *testing.T) {
@@ -123,7 +123,7 @@ func TestChartsShowTheStall(t *testing.T) {
 	for _, n := range p.Charts[0].Values {
 		acknowledged += max(n, 0)
 	}
-	assert.InDelta(t, s.nowWorld().Counters().Acknowledged, acknowledged, 1)
+	assert.InDelta(t, s.playhead.World().Counters().Acknowledged, acknowledged, 1)
 }
 
 func TestListIsBounded(t *testing.T) {

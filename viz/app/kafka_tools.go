@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/internal/kafkacli"
+	"highwater/viz/internal/player"
 )
 
 // runTool performs a command of one of Kafka's tools. The commands that it comes to succeed or fail
@@ -18,25 +19,23 @@ func (s *Session) runTool(text, whole string) error {
 	if c.Help() != "" {
 		return s.perform("help "+c.Help(), whole)
 	}
-	s.settle()
-	plan, err := c.Plan(s.nowWorld())
+	s.playhead.Settle()
+	plan, err := c.Plan(s.playhead.World())
 	if err != nil {
 		return err
 	}
-	start, beat, playing, undone := s.run, s.beat, s.playing, s.undone
+	before := s.playhead
 	var out []string
-	var first *run
+	var first *player.Run
 	for _, command := range plan.Commands {
 		if err := s.perform(command, command); err != nil {
-			s.run, s.undone = start, undone
-			s.rest(beat)
-			s.playing = playing
+			s.playhead = before
 			return err
 		}
-		first = cmp.Or(first, s.run)
-		s.run.before, s.run.at = first.before, first.at
-		out = append(out, "= "+command, s.console.Output)
-		if kafkacli.Rejected(s.run.tl.Step(s.run.tl.Fork() + 1)) {
+		first = cmp.Or(first, s.run())
+		s.run().Before, s.run().BeforeBeat = first.Before, first.BeforeBeat
+		out = append(out, "= "+command, s.notices.console.Output)
+		if kafkacli.Rejected(s.run().Timeline.Step(s.run().Timeline.Fork() + 1)) {
 			plan = kafkacli.Plan{}
 			break
 		}
@@ -48,14 +47,14 @@ func (s *Session) runTool(text, whole string) error {
 		return strings.Contains(text, "\t") || strings.Contains(strings.TrimSpace(text), "   ")
 	}
 	output := strings.Trim(strings.Join(slices.Concat(plan.Output, out), "\n"), "\n")
-	s.console = Console{Line: whole, Output: cmp.Or(output, s.say("tools.nothing")),
+	s.notices.console = Console{Line: whole, Output: cmp.Or(output, s.say("tools.nothing")),
 		Tabular: slices.ContainsFunc(plan.Output, inColumns)}
 	s.changed()
 	return nil
 }
 
 // toolHelp is the usage of one of Kafka's tools, or their list if name is empty.
-func toolHelp(s *Session, name string) string {
+func (s *Session) toolHelp(name string) string {
 	usage := kafkacli.Usage(strings.TrimSuffix(name, ".sh"))
 	if name == "" {
 		usage = []string{strings.Join(kafkacli.Tools(), ", ")}

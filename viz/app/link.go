@@ -7,17 +7,19 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"highwater/viz/internal/player"
 )
 
 // Link names the present moment: "#lesson=…&at=…", with the journal if the learner has acted.
-func (s *Session) Link() string { return s.linkTo(s.place()) }
+func (s *Session) Link() string { return s.linkTo(s.playhead.Place()) }
 
 // linkTo names another moment of the present run.
 func (s *Session) linkTo(place string) string {
-	if s.fix != nil {
-		return s.fix.link
+	if s.replaying() {
+		return s.comparison.ReplayLink()
 	}
-	r := s.run
+	r := s.run()
 	var b strings.Builder
 	add := func(name, value string) {
 		if b.Len() > 0 {
@@ -25,64 +27,52 @@ func (s *Session) linkTo(place string) string {
 		}
 		b.WriteString(name + "=" + escape(value))
 	}
-	add("lesson", r.lesson.ID)
+	add("lesson", r.Lesson.ID)
 	if s.journey.cameBy != "" {
 		add("route", s.journey.cameBy)
 	}
-	if r.variant != "" {
-		add("variant", r.variant)
+	if r.Variant != "" {
+		add("variant", r.Variant)
 	}
-	if s.beside != nil {
-		add("compare", s.beside.variant)
+	if other := s.comparison.Beside(); other != nil {
+		add("compare", other.Variant)
 	}
-	for _, o := range r.own {
-		if isRename(r.lesson, o) {
-			add(renameKey, o.Value)
+	for _, o := range r.Settings {
+		if player.IsRename(r.Lesson, o) {
+			add(player.RenameKey, o.Value)
 		} else {
 			add(paramPrefix+o.Name, o.Value)
 		}
 	}
-	if r.forked {
-		if r.journal == "" {
-			r.journal = r.tl.FoldClock(r.tl.ClockStart(r.tl.Len()), 0).Journal().Link()
-		}
-		add("j", r.journal)
-		add("own", itoa(r.ownFrom))
-		if i := r.findStop(place); i >= 0 {
-			add("step", itoa(r.steps[i])) // a later edit of the lesson may move the stop
+	if r.Forked {
+		add("j", r.JournalLink())
+		add("own", itoa(r.OwnFrom))
+		if i := r.FindStop(place); i >= 0 {
+			add("step", itoa(r.Steps[i])) // a later edit of the lesson may move the stop
 		}
 	}
 	add("at", place)
-	if n, err := strconv.Atoi(place); err == nil && n > 0 && r.forked {
-		add(afterKey, stepAsTime(r.tl, n))
+	if n, err := strconv.Atoi(place); err == nil && n > 0 && r.Forked {
+		add("after", player.StepAsTime(r.Timeline, n))
 	}
-	if c := shownCure(s); c != nil && place == r.stops[c.stop].ID {
+	if s.compared() == player.Cure && place == r.Stops[s.playhead.CureStop()].ID {
 		add("cure", "on")
 	}
 	if s.zoomLevel() != levelCluster {
 		add("view", levelNames[s.zoomLevel()]+" "+s.closeUp.object)
 	}
 	add("lang", string(s.lang))
-	if s.theme != "auto" {
-		add("theme", s.theme)
+	if s.display.theme != "auto" {
+		add("theme", s.display.theme)
 	}
-	if s.motion != "auto" {
-		add("motion", s.motion)
+	if s.display.motion != "auto" {
+		add("motion", s.display.motion)
 	}
-	if s.form != "" {
-		add("ui", s.form)
+	if s.figure.Layout != "" {
+		add("ui", s.figure.Layout)
 	}
-	figureKeys(s, add)
+	s.figureKeys(add)
 	return "#" + b.String()
-}
-
-// place names the moment: a stop if the playhead rests on one, else the step.
-func (s *Session) place() string {
-	n, still := s.step()
-	if i := s.run.stopAt(s.beat); still && i >= 0 && s.run.stops[i].Step == n {
-		return s.run.stops[i].ID
-	}
-	return s.run.placeOf(n)
 }
 
 // OpenLink opens the moment that a link names, or the nearest sensible one. What could not be read
@@ -93,31 +83,31 @@ func (s *Session) OpenLink(link string) error {
 	p := splitLink(link, fault)
 	s.readPath(link, p, fault)
 	s.take(p, fault)
-	id := cmp.Or(p["lesson"], s.run.lesson.ID)
-	route := linkedRoute(s, p["route"], fault)
+	id := cmp.Or(p["lesson"], s.run().Lesson.ID)
+	route := s.linkedRoute(p["route"], fault)
 	if route != nil && p["lesson"] == "" {
 		id = route.Required()[0]
 	}
 	if err := s.openAt(id, p, fault); err != nil {
-		if fault("link.lesson", "lesson", id); isBare(s) {
+		if fault("link.lesson", "lesson", id); s.figure.IsBare() {
 			fault("figure.setting", "error", err.Error())
 		}
 	}
 	if s.journey.cameBy = ""; route != nil {
 		s.journey.cameBy = route.ID
 	}
-	s.alert = strings.Join(faults, " ")
+	s.notices.alert = strings.Join(faults, " ")
 	s.changed()
-	if s.alert != "" {
-		return errors.New(s.alert)
+	if s.notices.alert != "" {
+		return errors.New(s.notices.alert)
 	}
 	return nil
 }
 
 // linkNames are what a link may say; other names belong to the page and are let be.
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
-	"ui", "speed", "own", "step", afterKey, "view", "fix", "route", "cure",
-	"from", "to", "show", "hide", "control", renameKey, "brokers", "partitions"}
+	"ui", "speed", "own", "step", "after", "view", "fix", "route", "cure",
+	"from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.
 const paramPrefix = "set."
@@ -150,7 +140,7 @@ func (s *Session) take(p map[string]string, fault func(key string, args ...any))
 			return
 		}
 		if name == "theme" && v == "contrast" {
-			s.theme = v
+			s.display.theme = v
 			return
 		}
 		if err := s.perform(name+" "+v, ""); err != nil {

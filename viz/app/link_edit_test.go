@@ -176,7 +176,7 @@ func TestOnlyStopStandsWhereTheLearnerBegins(t *testing.T) {
 			{"produce app t count=2", ""}, {"sandbox at", "wait 5s\n\nsandbox at"}} {
 			edited := openExercise(edit[0], edit[1])
 			require.NoError(t, edited.OpenLink(s.Link()))
-			assert.Equal(t, s.run.steps, edited.run.steps, "%s, %q", start, edit)
+			assert.Equal(t, s.run().Steps, edited.run().Steps, "%s, %q", start, edit)
 			assert.Equal(t, s.Status().Goals, edited.Status().Goals, "%s, %q", start, edit)
 		}
 	}

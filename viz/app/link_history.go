@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/trace"
+	"highwater/viz/internal/player"
 	"highwater/viz/internal/published"
 )
 
@@ -22,7 +23,7 @@ func (s *Session) restoreHistory(j trace.Journal, keys map[string]string,
 	if len(j.Lines) == 0 && !numbered {
 		return place
 	}
-	shared := commonPrefix(s.run.tl.Journal().Lines, j.Lines, sameEntry)
+	shared := player.CommonPrefix(s.run().Timeline.Journal().Lines, j.Lines, player.SameEntry)
 	ownFrom, err := strconv.Atoi(keys["own"])
 	marked := err == nil && ownFrom >= 0 && ownFrom <= len(j.Lines)
 	if !marked && keys["own"] != "" {
@@ -35,7 +36,7 @@ func (s *Session) restoreHistory(j trace.Journal, keys map[string]string,
 	// Versions 1 and 2 stored the lesson's own history whenever a parameter was set.
 	if len(j.Lines) == 0 || !marked && len(j.Set) > 0 && origin.identical {
 		if numbered && step <= origin.steps {
-			return relativePlace(origin.stops, step)
+			return player.RelativePlace(origin.stops, step)
 		}
 		return place
 	}
@@ -52,10 +53,11 @@ func (s *Session) restoreHistory(j trace.Journal, keys map[string]string,
 func (s *Session) withCurrentNames(j trace.Journal) trace.Journal {
 	renamed := slices.Clone(j.Lines)
 	for i := range renamed {
-		renamed[i].Text = published.WithCurrentNames(s.run.lesson.ID, renamed[i].Text)
+		renamed[i].Text = published.WithCurrentNames(s.run().Lesson.ID, renamed[i].Text)
 	}
-	lines := s.run.tl.Journal().Lines
-	if commonPrefix(lines, renamed, sameEffect) > commonPrefix(lines, j.Lines, sameEffect) {
+	lines := s.run().Timeline.Journal().Lines
+	if player.CommonPrefix(lines, renamed, sameEffect) >
+		player.CommonPrefix(lines, j.Lines, sameEffect) {
 		j.Lines = renamed
 	}
 	return j
@@ -71,27 +73,27 @@ type linkOrigin struct {
 
 // findOrigin plays the released versions of the open lesson and picks the closest to a journal.
 func (s *Session) findOrigin(j trace.Journal, variant string, report reportFunc) linkOrigin {
-	versions, err := published.Lessons(s.run.lesson.ID)
+	versions, err := published.Lessons(s.run().Lesson.ID)
 	if err != nil {
 		report("link.journal", "error", err.Error())
 	}
 	sameButForNames := func(old, given trace.Entry) bool {
 		return sameCommand(old, given) ||
-			published.WithCurrentNames(s.run.lesson.ID, old.Text) == given.Text
+			published.WithCurrentNames(s.run().Lesson.ID, old.Text) == given.Text
 	}
 	var best linkOrigin
 	for _, l := range versions {
-		if _, err := l.Settings(variant, s.run.own); err != nil {
+		if _, err := l.Settings(variant, s.run().Settings); err != nil {
 			continue // that release did not offer these values
 		}
-		played, err := l.Play(variant, s.run.own)
+		played, err := l.Play(variant, s.run().Settings)
 		if err != nil {
 			report("link.journal", "error", err.Error())
 			continue
 		}
 		lines := played.Timeline.Journal().Lines
 		o := linkOrigin{stops: played.Stops, steps: played.Timeline.Len(),
-			shared: commonPrefix(lines, j.Lines, sameButForNames)}
+			shared: player.CommonPrefix(lines, j.Lines, sameButForNames)}
 		o.identical = o.shared == len(lines) && o.shared == len(j.Lines)
 		if o.identical || len(j.Lines) == 0 {
 			return o
@@ -109,26 +111,22 @@ func (s *Session) findOrigin(j trace.Journal, variant string, report reportFunc)
 // stops keep only their names, because today's captions describe another history.
 func (s *Session) replayOldLesson(j trace.Journal, count int, o linkOrigin,
 	report reportFunc) bool {
-	current, entries := s.run, j.Lines[:count]
+	current, entries := s.run(), j.Lines[:count]
 	var spent int64
 	if !s.replayActs(grouped(entries), &spent, report) {
 		return false
 	}
-	r, lines := s.run, current.tl.Journal().Lines
-	r.stops = stopsBefore(current.stops, lines, entries, commonPrefix(lines, entries, sameEffect))
+	lines := current.Timeline.Journal().Lines
+	shared := player.CommonPrefix(lines, entries, sameEffect)
+	stops := stopsBefore(current.Stops, lines, entries, shared)
 	for _, stop := range o.stops {
-		inOrder := len(r.stops) == 0 || stop.Step >= r.stops[len(r.stops)-1].Step
-		if inOrder && r.findStop(stop.ID) < 0 {
-			r.stops = append(r.stops,
-				lesson.Stop{ID: stop.ID, Step: stop.Step, Sandbox: stop.Sandbox})
+		inOrder := len(stops) == 0 || stop.Step >= stops[len(stops)-1].Step
+		named := func(known lesson.Stop) bool { return known.Named(stop.ID) }
+		if inOrder && !slices.ContainsFunc(stops, named) {
+			stops = append(stops, lesson.Stop{ID: stop.ID, Step: stop.Step, Sandbox: stop.Sandbox})
 		}
 	}
-	r.stops = slices.DeleteFunc(r.stops, func(st lesson.Stop) bool { return st.Step > r.tl.Len() })
-	r.fork, r.spent = r.tl.Len(), 0
-	r.keepOnlyStop()
-	r.setOwnLines(count, entries[count-1].Text)
-	s.finish(r)
-	s.rest(r.plan.Total)
+	s.playhead.AdoptAsLesson(stops, entries)
 	return true
 }
 
@@ -139,16 +137,6 @@ func stopsBefore(stops []lesson.Stop, left, right []trace.Entry, shared int) []l
 			shared < len(right) && stop.Step > right[shared].At
 	})
 }
-
-func commonPrefix(left, right []trace.Entry, equal func(x, y trace.Entry) bool) int {
-	n := 0
-	for n < len(left) && n < len(right) && equal(left[n], right[n]) {
-		n++
-	}
-	return n
-}
-
-func sameEntry(x, y trace.Entry) bool { return x == y }
 
 func sameCommand(x, y trace.Entry) bool { return x.Text == y.Text }
 

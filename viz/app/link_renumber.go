@@ -5,20 +5,21 @@ import (
 	"strconv"
 
 	"highwater/core/trace"
+	"highwater/viz/internal/player"
 )
 
 // renumber adapts a link's step numbers if the lesson's commands are unchanged but take another
 // number of steps than when the link was made, as after a correction of the simulator.
 func (s *Session) renumber(j *trace.Journal, keys map[string]string) {
-	now := s.run.tl.Journal().Lines
+	now := s.run().Timeline.Journal().Lines
 	count, err := strconv.Atoi(keys["own"])
-	if err != nil || count < 1 || count > commonPrefix(now, j.Lines, sameCommand) {
+	if err != nil || count < 1 || count > player.CommonPrefix(now, j.Lines, sameCommand) {
 		return
 	}
-	if count == len(j.Lines) || commonPrefix(now, j.Lines, sameEntry) >= count {
+	if count == len(j.Lines) || player.CommonPrefix(now, j.Lines, player.SameEntry) >= count {
 		return
 	}
-	old, end := slices.Clone(j.Lines), s.run.tl.Len()
+	old, end := slices.Clone(j.Lines), s.run().Timeline.Len()
 	// moved keeps a step at its distance from the start of its command, within that command.
 	moved := func(step int) int {
 		i := count - 1

@@ -15,6 +15,6 @@ func TestLinkSurvivesAChangeInTheNumberOfSteps(t *testing.T) {
 	s := open(t, Options{})
 	require.NoError(t, s.OpenLink(strings.TrimSpace(string(link))))
 	require.True(t, s.solved())
-	require.Equal(t, "66", s.place())
-	require.Equal(t, 66, s.run.tl.Len())
+	require.Equal(t, "66", s.playhead.Place())
+	require.Equal(t, 66, s.run().Timeline.Len())
 }

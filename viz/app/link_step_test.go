@@ -17,7 +17,7 @@ func TestALinkFindsItsMomentWhenStepsAreRenumbered(t *testing.T) {
 	end, endLink := s.Status().Step, s.Link()
 	require.NoError(t, s.Do("back"))
 	inside, insideLink := s.Status().Step, s.Link()
-	require.Less(t, s.run.tl.Step(inside).At, s.run.tl.Step(end).At)
+	require.Less(t, s.run().Timeline.Step(inside).At, s.run().Timeline.Step(end).At)
 
 	position := regexp.MustCompile(`&at=\d+(&after=[^&]+)`)
 	for _, c := range []struct {

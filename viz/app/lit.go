@@ -9,6 +9,7 @@ import (
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/actions"
 	"highwater/viz/view"
 )
 
@@ -18,17 +19,17 @@ import (
 
 // lit are the things that shine, by their names in lines.
 func (s *Session) lit() []string {
-	if len(s.pointed) > 0 {
-		return s.pointed
+	if len(s.pointer.named) > 0 {
+		return s.pointer.named
 	}
-	i := restingStop(s, s.run, s.beat)
-	if i < 0 || s.run.stops[i].Focus == "" {
+	i := s.playhead.RestingStop(s.Idle())
+	if i < 0 || s.run().Stops[i].Focus == "" {
 		return nil
 	}
-	if name := s.run.stops[i].Focus; s.nowWorld().Consumer(name) != nil {
+	if name := s.run().Stops[i].Focus; s.playhead.World().Consumer(name) != nil {
 		return []string{name}
 	}
-	sel, ok := parseThing(s.run.stops[i].Focus, s.nowWorld())
+	sel, ok := actions.ParseObject(s.run().Stops[i].Focus, s.playhead.World())
 	if !ok || sel.Kind == view.SelectBroker || sel.Kind == view.SelectClient {
 		return nil // a node is a large part of the picture: a ring around it shows nothing
 	}
@@ -37,7 +38,7 @@ func (s *Session) lit() []string {
 
 // callings are the names that the picture may give a thing.
 func (s *Session) callings(sel *view.Selection) []string {
-	w, node, id := s.nowWorld(), sel.Node.String(), strconv.FormatInt(sel.ID, 10)
+	w, node, id := s.playhead.World(), sel.Node.String(), strconv.FormatInt(sel.ID, 10)
 	switch sel.Kind {
 	case view.SelectMessage:
 		return []string{"m" + id}
@@ -66,7 +67,7 @@ func (s *Session) callings(sel *view.Selection) []string {
 // of what they are called for those who do not see them.
 func (s *Session) called(word string) []string {
 	var out []string
-	for _, h := range s.frames[s.front].Hits {
+	for _, h := range s.output.frame().Hits {
 		name, ok := strings.CutPrefix(h.Line, "select ")
 		if ok && h.Drag == draw.NoDrag && (name == word || holds(h.Say, word)) &&
 			!slices.Contains(out, name) {

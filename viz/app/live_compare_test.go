@@ -8,17 +8,17 @@ import (
 
 func TestCompareRunsBothClocks(t *testing.T) {
 	s := operate(t, "variant restart-eager; 5s")
-	require.Len(t, compareControls(s), 2)
+	require.Len(t, s.compareControls(), 2)
 	for _, moves := range []string{"compare restart-cooperative; 2s", "wait 10s", "50s", "back 7"} {
 		perform(t, s, moves+"; pause")
-		beat := besideBeat(s)
-		require.Equal(t, s.nowWorld().Now, s.world(s.beside, s.beside.complete(beat)).Now, moves)
+		other, beat := s.comparison.Moment(&s.playhead)
+		require.Equal(t, s.playhead.World().Now, other.World(other.Complete(beat)).Now, moves)
 	}
-	require.Equal(t, "restart-cooperative", requireLinkReopens(t, s).beside.variant)
+	require.Equal(t, "restart-cooperative", requireLinkReopens(t, s).comparison.Beside().Variant)
 
 	perform(t, s, "variant defaults")
-	require.Nil(t, s.beside)
-	require.Empty(t, compareControls(s))
+	require.Nil(t, s.comparison.Beside())
+	require.Empty(t, s.compareControls())
 }
 
 func TestLagChallenges(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/line"
 	"highwater/viz/draw"
+	"highwater/viz/internal/actions"
 	"highwater/viz/view"
 )
 
@@ -40,6 +41,9 @@ type menuPage struct{ object, path string }
 func (p menuPage) line() string { return strings.TrimSpace("menu " + p.object + " " + p.path) }
 
 type menuState struct {
+	panel string // the open list or menu: "", "lessons", "keys", "link", "verbs" and so on
+	item  int    // its entry at which the arrows stand
+
 	trail   []menuPage // the pages that led to the open one, which is last
 	anchor  draw.Box
 	cache   menuCache
@@ -47,7 +51,7 @@ type menuState struct {
 	note    string // follows the caption from the opening of a link until the next command
 }
 
-func (s *Session) menuOpen() bool { return s.panel == menuPanel && len(s.menu.trail) > 0 }
+func (s *Session) menuOpen() bool { return s.menu.panel == menuPanel && len(s.menu.trail) > 0 }
 
 // held reports that time stands still, so that a moving object can be clicked and acted on.
 func (s *Session) held() bool {
@@ -63,7 +67,7 @@ func (s *Session) menuCommand(l line.Line) error {
 	if err := s.openMenu(menuPage{l.Value("thing"), l.Value("page")}); err != nil {
 		return err
 	}
-	s.item = min(int(l.Number("item", 0)), len(s.menuStatus().Items)-1)
+	s.menu.item = min(int(l.Number("item", 0)), len(s.menuStatus().Items)-1)
 	return nil
 }
 
@@ -74,7 +78,7 @@ func (s *Session) openMenu(page menuPage) error {
 	}
 	if !s.menuOpen() {
 		s.menu.trail, s.menu.anchor = nil, draw.Box{}
-		for _, hit := range s.frames[s.front].Hits {
+		for _, hit := range s.output.frame().Hits {
 			if hit.Line == "select "+page.object || hit.Line == page.line() {
 				s.menu.anchor = hit.Box
 				break
@@ -86,9 +90,9 @@ func (s *Session) openMenu(page menuPage) error {
 	}
 	s.menu.trail = append(s.menu.trail, page)
 	if page.object != indexMenu {
-		s.select_ = page.object
+		s.selectedName = page.object
 	}
-	s.panel, s.item, s.pointer.tip = menuPanel, 0, ""
+	s.menu.panel, s.menu.item, s.pointer.tip = menuPanel, 0, ""
 	s.changed()
 	return nil
 }
@@ -96,35 +100,32 @@ func (s *Session) openMenu(page menuPage) error {
 // reachObject finishes the step being animated if that step creates the object, or is the user's
 // own command: acting before its end would discard it.
 func (s *Session) reachObject(name string) {
-	n, still := s.step()
-	if still && !s.aim.on || n == s.run.tl.Len() {
+	n, still := s.playhead.Step()
+	if still && !s.playhead.Seeking() || n == s.run().Timeline.Len() {
 		return
 	}
-	sel, exists := parseThing(name, s.nowWorld())
+	sel, exists := actions.ParseObject(name, s.playhead.World())
 	if sel.Kind == view.SelectMessage {
-		exists = s.nowWorld().Message(sel.ID) != nil
+		exists = s.playhead.World().Message(sel.ID) != nil
 	}
-	if command, own := s.run.lastCommand(); own && command.At == n || !exists && name != indexMenu {
-		s.beat = s.run.plan.Beat(n + 1)
+	if command, own := s.run().LastCommand(); own && command.At == n || !exists &&
+		name != indexMenu {
+		s.playhead.Beat = s.run().Plan.Beat(n + 1)
 	}
 }
 
 func (s *Session) closeMenu() {
 	if s.menuOpen() {
-		s.panel = ""
+		s.menu.panel = ""
 		s.changed()
 	}
 }
 
 // leaveMenu closes the menu before a command runs. An action applies to the moment on screen, so
 // the animation that the menu was holding is abandoned.
-func (s *Session) leaveMenu(verb string, onWorld bool) {
-	switch verb {
-	case "menu", "walk", "panel", "hover", "theme":
-		return
-	}
+func (s *Session) leaveMenu(onWorld bool) {
 	if s.menuOpen() && onWorld {
-		s.aim = aim{}
+		s.playhead.Abandon()
 	}
 	s.menu.problem, s.menu.note = "", ""
 	s.closeMenu()
@@ -147,8 +148,8 @@ func (s *Session) clickObject(name string, box draw.Box) {
 
 // dismiss closes the menu and clears the selection.
 func (s *Session) dismiss() {
-	if s.closeMenu(); s.select_ != "" {
-		s.select_ = ""
+	if s.closeMenu(); s.selectedName != "" {
+		s.selectedName = ""
 		s.changed()
 	}
 }
@@ -174,7 +175,7 @@ func (s *Session) drawnMenu() *view.Menu {
 		return nil
 	}
 	out := &view.Menu{Title: m.Title, Line: m.Line, Back: m.Back, Anchor: s.menu.anchor,
-		Focus: s.item}
+		Focus: s.menu.item}
 	for _, item := range m.Items {
 		b := view.Button{Label: item.Label, Line: item.Line, Tip: item.Reason, On: item.Current,
 			Off: item.Reason != ""}
@@ -193,15 +194,15 @@ func (s *Session) menuKey(chord string) bool {
 		return false
 	}
 	count := len(m.Items)
-	switch item := m.Items[s.item%count]; chord {
+	switch item := m.Items[s.menu.item%count]; chord {
 	case "ArrowDown":
-		s.item = (s.item + 1) % count
+		s.menu.item = (s.menu.item + 1) % count
 	case "ArrowUp":
-		s.item = (s.item + count - 1) % count
+		s.menu.item = (s.menu.item + count - 1) % count
 	case "Home":
-		s.item = 0
+		s.menu.item = 0
 	case "End":
-		s.item = count - 1
+		s.menu.item = count - 1
 	case "ArrowLeft":
 		_ = s.Do(m.Back) // as with every key, Status reports any error
 	case "ArrowRight", "Enter", "Space":
@@ -226,8 +227,8 @@ func (s *Session) hoverMenu(hit *draw.Hit) {
 	i := slices.IndexFunc(m.Items, func(item MenuItem) bool {
 		return item.Line == hit.Line && item.Label == hit.Say
 	})
-	if i >= 0 && i != s.item {
-		s.item, s.built = i, false
+	if i >= 0 && i != s.menu.item {
+		s.menu.item, s.output.built = i, false
 	}
 }
 
@@ -236,5 +237,5 @@ func (s *Session) selectedPage() menuPage {
 	if s.selection().Kind == view.SelectNothing {
 		return menuPage{object: indexMenu}
 	}
-	return menuPage{object: s.select_}
+	return menuPage{object: s.selectedName}
 }

@@ -33,13 +33,13 @@ type menuKey struct {
 }
 
 func (s *Session) actionContext() *actions.Context {
-	return &actions.Context{World: s.nowWorld(), Say: s.say, Cluster: s.shownCluster(),
-		Storage: !s.run.screen.runsOn(), Live: s.run.live()}
+	return &actions.Context{World: s.playhead.World(), Say: s.say, Cluster: s.shownCluster(),
+		Storage: !screenOf(s.run()).runsOn(), Live: s.run().Live()}
 }
 
 // menuItems returns a page of a menu; it is empty if there is no such page.
 func (s *Session) menuItems(page menuPage) (title string, items []MenuItem) {
-	key := menuKey{page, s.lang, s.version}
+	key := menuKey{page, s.lang, s.output.version}
 	if c := &s.menu.cache; c.key == key {
 		return c.title, c.items
 	}
@@ -72,7 +72,7 @@ func (s *Session) menuItem(page menuPage, a actions.Action) MenuItem {
 	case actsOnWorld(a.Command):
 		item.Line = "do " + a.Command
 		if item.Reason = cmp.Or(item.Reason, s.cannotAct()); item.Reason == "" {
-			if err := actions.Check(s.nowWorld(), a.Command, s.checkRoom); err != nil {
+			if err := actions.Check(s.playhead.World(), a.Command, s.checkRoom); err != nil {
 				item.Reason = plain(s.words(err))
 			}
 		}
@@ -83,9 +83,9 @@ func (s *Session) menuItem(page menuPage, a actions.Action) MenuItem {
 // cannotAct says why no command can run at this moment, or returns "".
 func (s *Session) cannotAct() string {
 	switch {
-	case !cluster.Made(s.nowWorld()):
+	case !cluster.Made(s.playhead.World()):
 		return s.say("verb-off.no-cluster")
-	case !s.run.live() && s.told() > s.run.fork && s.run.spent > linkWork:
+	case !s.run().Live() && s.playhead.Told() > s.run().ForkStep && s.run().Spent > linkWork:
 		return s.say("error.too-much-work")
 	}
 	return ""
@@ -93,8 +93,8 @@ func (s *Session) cannotAct() string {
 
 // menuTree returns the title and all entries of an object's menu.
 func (s *Session) menuTree(object string) (title string, entries []actions.Action) {
-	w, c := s.nowWorld(), s.actionContext()
-	sel, exists := parseThing(object, w)
+	w, c := s.playhead.World(), s.actionContext()
+	sel, exists := actions.ParseObject(object, w)
 	switch {
 	case !cluster.Made(w) || !exists && object != indexMenu:
 		return "", nil
@@ -109,12 +109,12 @@ func (s *Session) menuTree(object string) (title string, entries []actions.Actio
 			title += " · " + w.PartName(sel.Topic, sel.Part)
 		}
 	}
-	if screen, ok := s.run.screen.(menuExtender); ok {
+	if screen, ok := screenOf(s.run()).(menuExtender); ok {
 		entries = s.groupControls(screen.menuExtras(s, w, &sel))
-		offerTopicShapes(s, entries)
+		s.offerTopicShapes(entries)
 	}
 	if !c.Live { // also counts the sends that playback has not reached
-		c.Sent = len(s.run.overview().Deliveries.Sends)
+		c.Sent = len(s.run().Overview().Deliveries.Sends)
 	}
 	entries = append(entries, c.For(sel)...)
 	if object == indexMenu {
@@ -132,7 +132,7 @@ func (s *Session) lessonEntries() []actions.Action {
 	}
 	entries := s.groupControls(commands)
 	parameters := actions.Action{ID: "parameters", Label: s.say("menu.parameters")}
-	for _, p := range s.run.lesson.Params {
+	for _, p := range s.run().Lesson.Params {
 		values := slices.DeleteFunc(s.tryControls(), func(c Control) bool {
 			return parameter(&c) != p.Name
 		})
@@ -181,7 +181,7 @@ func (s *Session) objectFacts(w *world.World, sel *view.Selection, out *Selected
 		s.describer().mirrorFacts(w, sel, out)
 		return true
 	case kind == "":
-		return s.run.screen.facts(s, w, sel, out)
+		return screenOf(s.run()).facts(s, w, sel, out)
 	}
 	out.Kind, out.Title = kind, s.actionContext().Title(*sel)
 	return true
@@ -208,7 +208,7 @@ func (s *Session) verbControls() []Control {
 // actionBar is the Actions button and the time jumps, which are always on screen.
 func (s *Session) actionBar() []Control {
 	bar := []Control{{ID: "actions", Label: s.say("side.verbs"), Line: "menu " + indexMenu,
-		Off: !cluster.Made(s.nowWorld())}}
+		Off: !cluster.Made(s.playhead.World())}}
 	if s.menuOpen() && s.menu.trail[0].object == indexMenu {
 		bar[0].Line, bar[0].On = "menu", true
 	}

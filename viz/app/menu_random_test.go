@@ -26,7 +26,7 @@ var (
 func TestRandomMenuActions(t *testing.T) {
 	s := open(t, Options{})
 	var lessons []string
-	for _, l := range s.lessons {
+	for _, l := range s.library.Lessons {
 		if lessons = append(lessons, l.ID); l.ID == "sandbox" {
 			lessons = append(lessons, slices.Repeat([]string{l.ID}, 9)...)
 		}
@@ -74,11 +74,11 @@ func (u randomUser) play(id string, actions int) {
 	for range actions {
 		s.Frame(size.X, size.Y)
 		line := u.pickAction()
-		before := s.run.lines
+		before := s.run().Lines
 		u.do(line)
 		if line != "do wait 10s" && u.rand.IntN(8) == 0 { // the running clock is no command
 			u.do("undo")
-			require.Equal(u, before, s.run.lines)
+			require.Equal(u, before, s.run().Lines)
 			u.do("redo")
 		}
 		for range u.rand.IntN(30) {
@@ -93,7 +93,8 @@ func (u randomUser) play(id string, actions int) {
 		require.Empty(u, s.cannotAct(), "dead end")
 	}
 	u.do("end")
-	require.Equal(u, s.nowWorld().Hash(), reopenLink(u, s).nowWorld().Hash(), "the link")
+	require.Equal(u, s.playhead.World().Hash(), reopenLink(u, s).playhead.World().Hash(),
+		"the link")
 }
 
 // pickAction clicks through menus until it reaches a command for the cluster.
@@ -120,7 +121,7 @@ func (u randomUser) pickAction() string {
 		case item.Opens:
 			do(u, s, item.Line)
 		case item.Reason == "" && strings.HasPrefix(item.Line, "do "):
-			s.Frame(s.size.X, s.size.Y)
+			s.Frame(s.output.size.X, s.output.size.Y)
 			return item.Line
 		case item.Reason == "" && strings.HasPrefix(item.Line, "view "):
 			u.do(item.Line)

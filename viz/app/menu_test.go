@@ -62,9 +62,9 @@ func TestOpenMenuHoldsTimeAndKeepsThePreviousAction(t *testing.T) {
 	do(t, s, "lesson high-watermark", "seek stop=free")
 	choose(t, s, "b1", "kill")
 	do(t, s, "menu b2")
-	beat := s.beat
+	beat := s.playhead.Beat
 	s.Tick(1e8)
-	assert.Equal(t, beat, s.beat)
+	assert.Equal(t, beat, s.playhead.Beat)
 	choose(t, s, "b2", "kill")
 	assert.Equal(t, []string{"kill b1", "kill b2"}, s.Status().Fork.Lines)
 }
@@ -73,12 +73,12 @@ func TestChangingOneProducerConfigKeepsTheOthers(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	do(t, s, "lesson deleted-comes-back", "seek stop=free")
 	choose(t, s, "app", "client-settings", "acks", "1")
-	config := s.nowWorld().Producer("app").Client.Config
+	config := s.playhead.World().Producer("app").Client.Config
 	assert.EqualValues(t, 1, config.Acks)
 	assert.Zero(t, config.LingerMS)
 	assert.False(t, config.EnableIdempotence)
 	choose(t, s, "app", "client-settings", "enable.idempotence", "true")
-	assert.EqualValues(t, -1, s.nowWorld().Producer("app").Client.Config.Acks)
+	assert.EqualValues(t, -1, s.playhead.World().Producer("app").Client.Config.Acks)
 }
 
 func TestFailoverByMenus(t *testing.T) {
@@ -91,10 +91,10 @@ func TestFailoverByMenus(t *testing.T) {
 	choose(t, s, "shop", "send")
 	choose(t, s, "cluster:1", "outage-begin")
 	choose(t, s, "cluster:2", "mirror-stop")
-	assert.Contains(t, s.captionOf(s.run, s.beat), "STOPPED")
+	assert.Contains(t, s.captionOf(s.run(), s.playhead.Beat), "STOPPED")
 	choose(t, s, "shop", "move-2")
 	choose(t, s, "shop", "send")
-	assert.Contains(t, s.captionOf(s.run, s.beat), "got an acknowledgement")
+	assert.Contains(t, s.captionOf(s.run(), s.playhead.Beat), "got an acknowledgement")
 }
 
 func TestDrawnMenuFitsEveryFrame(t *testing.T) {
@@ -141,7 +141,7 @@ func TestBackgroundTrafficDoesNotFailSilently(t *testing.T) {
 func TestChangingTheRateKeepsKeysAndPartition(t *testing.T) {
 	s := operate(t, "traffic app orders keys=0 partition=2")
 	choose(t, s, "app", "traffic", "5s")
-	got := s.nowWorld().Traffic[0]
+	got := s.playhead.World().Traffic[0]
 	assert.Equal(t, []int64{5000, 0, 2}, []int64{got.Every.MS(), got.Keys, int64(got.Partition)})
 }
 

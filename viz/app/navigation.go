@@ -3,80 +3,43 @@ package app
 import (
 	"cmp"
 	"strings"
-	"unicode/utf8"
 
 	"highwater/core/line"
-	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
 )
 
 // navigation returns the Back and Next buttons, which move by stops.
 func (s *Session) navigation() []Control {
-	r := s.run
-	if r.live() { // it has no stops to move between
+	r := s.run()
+	if r.Live() { // it has no stops to move between
 		return []Control{
 			{ID: "prev", Label: s.say("ui.nav-back"), Line: "back", Keys: keyOf("back"),
-				Off: s.beat <= 0},
+				Off: s.playhead.Beat <= 0},
 			{ID: "next", Label: s.say("sandbox.step"), Line: "step", Keys: keyOf("step")}}
 	}
 	first := float32(0)
-	if len(r.stops) > 0 {
-		first = r.stopBeat(0)
+	if len(r.Stops) > 0 {
+		first = r.StopBeat(0)
 	}
 	next := s.say("ui.nav-next")
-	if i := s.stopNow(); i >= 0 && !s.experimenting() {
-		next = cmp.Or(plain(r.stops[i].Next.In(string(s.lang))), next)
+	if i := s.playhead.StopNow(); i >= 0 && !s.experimenting() {
+		next = cmp.Or(plain(r.Stops[i].Next.In(string(s.lang))), next)
 	}
 	return []Control{
 		{ID: "prev", Label: s.say("ui.nav-back"), Line: "prev", Keys: keyOf("prev"),
-			Off: s.beat <= first+reached},
+			Off: s.playhead.Beat <= first+player.Reached},
 		{ID: "next", Label: next, Line: "next", Keys: keyOf("next"),
-			Off: s.atEnd() || s.ticking()},
+			Off: s.playhead.AtEnd() || s.playhead.Ticking()},
 	}
-}
-
-// readingRate slows the transition to stop i so that its sentence can be read. The result is in
-// beats a second, and at most rate.
-func (r *run) readingRate(i int, rate float32, lang i18n.Lang) float32 {
-	const lettersPerSecond = 25
-	if i < 1 || i >= len(r.stops) || r.steps[i] == r.steps[i-1] {
-		return rate
-	}
-	letters := utf8.RuneCountInString(r.stops[i].Watch.In(string(lang)))
-	if letters == 0 {
-		return rate
-	}
-	seconds := min(float32(letters)/lettersPerSecond, forwardMost)
-	return min(rate, (r.stopBeat(i)-r.stopBeat(i-1))/seconds)
 }
 
 // takeaway is the lesson's claim. It appears only at the last stop, where it gives no answer away.
 func (s *Session) takeaway() string {
-	claim := s.run.lesson.Claim.In(string(s.lang))
-	if claim == "" || s.run.live() || s.run.forked || !s.atLastStop() {
+	claim := s.run().Lesson.Claim.In(string(s.lang))
+	if claim == "" || s.run().Live() || s.run().Forked || !s.playhead.AtLastStop() {
 		return ""
 	}
 	return s.say("ui.takeaway", "text", claim)
-}
-
-// scenario is the caption of the stop that introduces the lesson.
-func (r *run) scenario(lang i18n.Lang) string {
-	home := r.home()
-	if i := home.findStop(settingStop); i >= 0 {
-		return home.stops[i].Say.In(string(lang))
-	}
-	return ""
-}
-
-// longestCaption lets the layout reserve the same room at every stop of a lesson.
-func (r *run) longestCaption(lang i18n.Lang) string {
-	longest := ""
-	for _, stop := range r.home().stops {
-		text := stop.Say.In(string(lang))
-		if utf8.RuneCountInString(text) > utf8.RuneCountInString(longest) {
-			longest = text
-		}
-	}
-	return longest
 }
 
 // commandsIn returns the code spans of a caption that are complete commands for the cluster.
@@ -106,12 +69,12 @@ func actsOnWorld(command string) bool {
 
 // task is the lesson's closing exercise, kept on screen while the learner works on it.
 func (s *Session) task() string {
-	r := s.run
-	if r.live() {
+	r := s.run()
+	if r.Live() {
 		return ""
 	}
-	if i := r.stopAt(s.beat); i >= 0 && r.stops[i].Sandbox && s.stopNow() != i {
-		return r.stops[i].Say.In(string(s.lang))
+	if i := r.StopAt(s.playhead.Beat); i >= 0 && r.Stops[i].Sandbox && s.playhead.StopNow() != i {
+		return r.Stops[i].Say.In(string(s.lang))
 	}
 	return ""
 }

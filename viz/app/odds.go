@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/line"
 	"highwater/core/sweep"
 	"highwater/viz/i18n"
 	"highwater/viz/view"
@@ -13,8 +14,8 @@ import (
 // sweep begins to play random histories, or ends it. What has been counted is shown again.
 func (s *Session) sweep() error {
 	q := &s.quests
-	if q.now == nil && q.trail.Odds != nil && q.aside {
-		q.aside = false
+	if q.now == nil && q.trail.Odds != nil && s.countsAside() {
+		q.shownAt = s.playhead.Seeks
 		s.changed()
 		return nil
 	}
@@ -23,18 +24,19 @@ func (s *Session) sweep() error {
 		s.changed()
 		return nil
 	}
-	if sweep.Named(s.run.lesson.Study) == nil {
+	if sweep.Named(s.run().Lesson.Study) == nil {
 		return s.refuse("error.nothing-to-find")
 	}
-	q.trail, q.aside = Trail{ID: q.trail.ID + 1}, false
-	q.now = &Quest{ID: q.trail.ID, Study: s.run.lesson.Study}
+	q.trail, q.shownAt = Trail{ID: q.trail.ID + 1}, s.playhead.Seeks
+	q.now = &Quest{ID: q.trail.ID, Study: s.run().Lesson.Study}
 	s.changed()
 	return nil
 }
 
 // roll plays a typical history of a value: the first one that broke, if one did.
-func (s *Session) roll(n int) error {
-	st, odds := sweep.Named(s.run.lesson.Study), s.quests.trail.Odds
+func (s *Session) roll(l line.Line) error {
+	n := int(l.Number("bar", 1))
+	st, odds := sweep.Named(s.run().Lesson.Study), s.quests.trail.Odds
 	if st == nil || odds == nil || n < 1 || n > len(odds.Seeds) {
 		return s.refuse("error.nothing-to-find")
 	}
@@ -43,8 +45,8 @@ func (s *Session) roll(n int) error {
 
 // odds are what has been counted, as the stage shows it; nil while it shows a world.
 func (s *Session) odds() *view.Odds {
-	st, odds := sweep.Named(s.run.lesson.Study), s.quests.trail.Odds
-	if st == nil || odds == nil || odds.Runs == 0 || s.quests.aside || s.playing {
+	st, odds := sweep.Named(s.run().Lesson.Study), s.quests.trail.Odds
+	if st == nil || odds == nil || odds.Runs == 0 || s.countsAside() || s.playhead.Playing {
 		return nil
 	}
 	out := &view.Odds{Title: s.say("study." + st.Name),

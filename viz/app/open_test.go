@@ -17,10 +17,10 @@ func TestOpenedThingsAreWhole(t *testing.T) {
 			Theme: [...]string{"light", "dark"}[i/2]}
 		s := open(t, o)
 		do(t, s, "lesson "+lesson)
-		for n := range s.run.stops {
-			do(t, s, "seek stop="+s.run.stops[n].ID)
+		for n := range s.run().Stops {
+			do(t, s, "seek stop="+s.run().Stops[n].ID)
 			for _, w := range s.Status().Why {
-				s.opened[w.Key] = true
+				s.reader.opened[w.Key] = true
 			}
 			for range n { // another thing at every stop
 				_ = s.walk(1)

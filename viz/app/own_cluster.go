@@ -19,7 +19,7 @@ import (
 const openLayout = "panel layout"
 
 // layoutNote says how the cluster of a link differs from the layout that it was made from.
-func layoutNote(s *Session, keys map[string]string, report reportFunc) string {
+func (s *Session) layoutNote(keys map[string]string, report reportFunc) string {
 	note := ""
 	number := func(key, text string) int {
 		n, err := strconv.ParseUint(text, 10, 31)
@@ -30,7 +30,7 @@ func layoutNote(s *Session, keys map[string]string, report reportFunc) string {
 	}
 	if text := keys["partitions"]; text != "" {
 		note += " " + s.say("layout.link-reduced", "n", number("partitions", text),
-			"shown", len(topology.Partitions(s.nowWorld())))
+			"shown", len(topology.Partitions(s.playhead.World())))
 	}
 	if text := keys["brokers"]; text != "" {
 		var ids []string
@@ -44,13 +44,13 @@ func layoutNote(s *Session, keys map[string]string, report reportFunc) string {
 
 // offerTopicShapes turns the entry that adds a topic into a choice of partitions, and then of the
 // replication factor.
-func offerTopicShapes(s *Session, entries []actions.Action) {
+func (s *Session) offerTopicShapes(entries []actions.Action) {
 	additions := entryWithID(entries, "add").Children
 	i := slices.IndexFunc(additions, func(a actions.Action) bool { return a.ID == "topic" })
 	if i < 0 {
 		return
 	}
-	w, entry := s.nowWorld(), &additions[i]
+	w, entry := s.playhead.World(), &additions[i]
 	menu := s.actionContext().For(view.Selection{Kind: view.SelectCluster, Node: 1})
 	plain := entryWithID(entryWithID(menu, "add").Children, "add-topic")
 	if entry.Disabled = plain.Disabled; plain.Command == "" || plain.Disabled != "" {

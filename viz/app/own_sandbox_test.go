@@ -27,9 +27,9 @@ func openOwn(t *testing.T, text string) *Session {
 }
 
 func checkLossChallenge(t *testing.T, s *Session, variant, next string) {
-	start := s.nowWorld().Now
+	start := s.playhead.World().Now
 	perform(t, s, "2s")
-	assert.Greater(t, s.nowWorld().Now, start, "the clock runs")
+	assert.Greater(t, s.playhead.World().Now, start, "the clock runs")
 	perform(t, s, "add broker; menu * challenges")
 	assert.Contains(t, s.Frame(1440, 620).String(), "menu * challenges")
 	perform(t, s, "menu; variant "+variant+"; "+solutions["loss"])
@@ -56,14 +56,14 @@ func TestSavedCopyOfTheReleasedSandbox(t *testing.T) {
 	checkLossChallenge(t, openOwn(t, undeclared(t)), "challenge-loss", "challenge-duplicate")
 
 	s := openOwn(t, strings.Replace(undeclared(t), "id=sandbox", "id=copy", 1))
-	assert.False(t, s.run.live(), "under another id, its clock never ran")
+	assert.False(t, s.run().Live(), "under another id, its clock never ran")
 }
 
 func TestStandardRemediesAreThoseOfTheSandbox(t *testing.T) {
 	standard, err := os.ReadFile("../internal/replay/standard.txt")
 	require.NoError(t, err)
-	assert.Equal(t, operate(t, "pause").run.stops[0].Remedies,
-		openOwn(t, string(standard)).run.stops[0].Remedies)
+	assert.Equal(t, operate(t, "pause").playhead.Run.Stops[0].Remedies,
+		openOwn(t, string(standard)).playhead.Run.Stops[0].Remedies)
 }
 
 func TestChallengeFromTheManual(t *testing.T) {

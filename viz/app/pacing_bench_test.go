@@ -23,7 +23,7 @@ func stillSamples(t testing.TB, s *Session) (still, all int) {
 	}
 	unchanged()
 	require.NoError(t, s.Do("next"))
-	for ; s.aim.on; all++ {
+	for ; s.playhead.Seeking(); all++ {
 		if s.Tick(100 * time.Millisecond); unchanged() {
 			still++
 		}
@@ -37,11 +37,11 @@ func BenchmarkStillness(b *testing.B) {
 	s := open(b, Options{Chrome: Canvas, Motion: "full"})
 	for b.Loop() {
 		still, all := 0, 0
-		for _, l := range s.lessons {
+		for _, l := range s.library.Lessons {
 			require.NoError(b, s.Do("lesson "+l.ID))
-			for i, r := 1, s.run; i < len(r.stops) && !r.live(); i++ {
-				if r.steps[i] > r.steps[i-1] {
-					s.rest(r.stopBeat(i - 1))
+			for i, r := 1, s.run(); i < len(r.Stops) && !r.Live(); i++ {
+				if r.Steps[i] > r.Steps[i-1] {
+					s.rest(r.StopBeat(i - 1))
 					n, of := stillSamples(b, s)
 					still, all = still+n, all+of
 				}

@@ -6,19 +6,20 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/core/api"
 	"highwater/core/event"
 )
 
 func TestATimeoutIsNotInterruptedByAMetadataExchange(t *testing.T) {
 	s := open(t, Options{})
 	do(t, s, "lesson lost-response")
-	r := s.run
-	stop := r.findStop("timeout")
+	r := s.run()
+	stop := r.FindStop("timeout")
 	var clock, metadata float32
-	for n := r.steps[stop-1] + 1; n <= r.steps[stop]; n++ {
-		beat, first := r.plan.Beats[n-1], r.tl.Step(n).Events[0]
+	for n := r.Steps[stop-1] + 1; n <= r.Steps[stop]; n++ {
+		beat, first := r.Plan.Beats[n-1], r.Timeline.Step(n).Events[0]
 		clock += beat.Clock
-		if first.Kind == event.Arrived && isMetadata(first) {
+		if first.Kind == event.Arrived && api.RequestKind(first.A) == api.FetchMetadata {
 			metadata += beat.Dur
 		}
 	}
@@ -30,8 +31,8 @@ func TestATimeoutIsNotInterruptedByAMetadataExchange(t *testing.T) {
 func TestActingKeepsThePaceOfTheStepsBefore(t *testing.T) {
 	s := open(t, Options{})
 	do(t, s, "lesson deleted-comes-back", "seek stop=hole")
-	beat, step := s.beat, s.told()
+	beat, step := s.playhead.Beat, s.playhead.Told()
 	do(t, s, "wait 10s")
-	assert.InDelta(t, beat, s.run.plan.Beat(step), 1e-3)
-	assert.Greater(t, s.run.plan.Total-beat, float32(0.2))
+	assert.InDelta(t, beat, s.run().Plan.Beat(step), 1e-3)
+	assert.Greater(t, s.run().Plan.Total-beat, float32(0.2))
 }

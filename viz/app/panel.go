@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -15,23 +16,23 @@ func itoa(n int) string { return strconv.Itoa(n) }
 
 // panelOf is what stands around the stage, from the same parts as the status.
 func (s *Session) panelOf() *view.Panel {
-	r := s.run
-	if s.opts.Chrome == Canvas { // the page shows the rest
+	r := s.run()
+	if s.chrome == Canvas { // the page shows the rest
 		return &view.Panel{Title: s.title(), Caption: s.caption(), Question: s.questionCard()}
 	}
-	p := &view.Panel{Part: s.part(r.lesson.Part), Title: s.title(),
-		Claim: r.lesson.Claim.In(string(s.lang)), StopOf: s.stopOf("ui.stop-of"),
+	p := &view.Panel{Part: s.part(r.Lesson.Part), Title: s.title(),
+		Claim: r.Lesson.Claim.In(string(s.lang)), StopOf: s.stopOf("ui.stop-of"),
 		StopShort: s.stopOf("ui.stop-of-short"), Caption: s.caption(),
 		Clock: s.clock(), Question: s.questionCard(), Alerts: s.alerts()}
 	for _, c := range s.variantChoices() {
 		p.Variants = append(p.Variants, view.Button{Label: c.Label, Line: c.Line, On: c.On})
 	}
-	if r.live() {
+	if r.Live() {
 		p.Variants = nil // they are in the Presets and Challenges menus
 	}
 	if len(p.Variants) > 1 {
 		p.Tools = append(p.Tools, view.Button{Icon: ui.Split, Label: s.say("ui.compare"),
-			Tip: s.say("ui.compare"), Line: "compare", On: s.beside != nil})
+			Tip: s.say("ui.compare"), Line: "compare", On: s.comparison.Beside() != nil})
 	}
 	for _, c := range s.toolControls() {
 		p.Tools = append(p.Tools, button(c))
@@ -45,14 +46,14 @@ func (s *Session) panelOf() *view.Panel {
 	p.Navigation, p.Takeaway = buttons(s.navigation()), cmp.Or(s.takeaway(), s.task())
 	p.Reading, p.Experiment = !s.experimenting(), button(s.experimentControl())
 	p.Choices, p.Heading = s.drawnChoices(), s.heading()
-	p.LongestCaption = s.run.longestCaption(s.lang)
-	if c := cureControl(s); c != nil && s.opts.Chrome == Full {
+	p.LongestCaption = s.run().LongestCaption(s.lang)
+	if c := s.cureControl(); c != nil && s.chrome == Full {
 		p.Cure = view.Button{Label: c.Label, Line: c.Line, On: !c.On} // filled until it is pressed
 	}
 	p.Why = s.whyCards()
 	p.Try, p.TryTitle = choices(s.tryControls()), s.tryTitle()
 	p.Quests, p.QuestTitle = buttons(s.questControls()), s.questTitle()
-	if s.opts.Chrome == Full {
+	if s.chrome == Full {
 		p.ActionBar, p.Commands = buttons(s.actionBar()), s.commandButtons()
 		if p.Goals = s.drawnGoals(p.Caption); s.taskStop() != nil {
 			p.Takeaway = s.takeaway()
@@ -70,9 +71,9 @@ func (s *Session) panelOf() *view.Panel {
 	} else if p.Fork = s.left(); p.Fork != "" {
 		p.ForkBack = view.Button{Label: s.say("ui.undo"), Line: "undo"}
 	}
-	if route := routeStatus(s); route != nil && s.atLastStop() {
+	if route := s.routeStatus(); route != nil && s.playhead.AtLastStop() {
 		p.Next = view.Button{Label: route.Next.Label, Line: route.Next.Line}
-	} else if next := s.neighbour(1); next != nil && s.atLastStop() {
+	} else if next := s.neighbour(1); next != nil && s.playhead.AtLastStop() {
 		p.Next = view.Button{Label: s.say("ui.next-lesson", "title", next.Title), Line: next.Line}
 	}
 	s.addIncident(p)
@@ -156,7 +157,7 @@ func button(c Control) view.Button {
 // transport is the five buttons.
 func (s *Session) transport() []Control {
 	play := Control{ID: "play", Label: s.say("ui.play"), Line: "toggle"}
-	if s.playing || s.aim.on {
+	if s.playhead.Moving() {
 		play = Control{ID: "pause", Label: s.say("ui.pause"), Line: "toggle", On: true}
 	}
 	list := []Control{
@@ -167,9 +168,9 @@ func (s *Session) transport() []Control {
 	for i := range list {
 		list[i].Keys = keyOf(list[i].Line)
 	}
-	atEnd := s.beat >= s.run.plan.Total-1e-3 || s.ticking()
-	list[0].Off, list[1].Off = s.beat <= 0, s.beat <= 0
-	list[3].Off, list[4].Off = atEnd && !s.run.live(), atEnd
+	atEnd := s.playhead.Beat >= s.run().Plan.Total-1e-3 || s.playhead.Ticking()
+	list[0].Off, list[1].Off = s.playhead.Beat <= 0, s.playhead.Beat <= 0
+	list[3].Off, list[4].Off = atEnd && !s.run().Live(), atEnd
 	return list
 }
 
@@ -180,7 +181,7 @@ func (s *Session) speedControls() []Control {
 	var out []Control
 	for i, sp := range speeds {
 		out = append(out, Control{ID: sp.name, Short: speedNames[i], Line: "speed " + sp.name,
-			Label: s.say("ui.speed", "factor", speedNames[i]), On: s.speed == sp.f,
+			Label: s.say("ui.speed", "factor", speedNames[i]), On: s.playhead.Speed == sp.f,
 			Keys: keyOf("speed " + sp.name)})
 	}
 	return out
@@ -193,41 +194,43 @@ func (s *Session) toolControls() []Control {
 		lang = "en"
 	}
 	mode := Control{ID: "dark", Label: s.say("ui.theme-dark"), Line: "theme dark"}
-	if s.dark() {
+	if s.display.dark() {
 		mode = Control{ID: "light", Label: s.say("ui.theme-light"), Line: "theme light"}
 	}
 	list := []Control{
-		{ID: "lessons", Label: s.say("ui.lessons"), Line: "panel lessons", On: s.panel == "lessons",
+		{ID: "lessons", Label: s.say("ui.lessons"), Line: "panel lessons",
+			On:   s.menu.panel == "lessons",
 			Keys: keyOf("panel lessons")},
 		{ID: "lang", Label: s.say("ui.lang"), Short: s.say("ui.lang-short"), Line: "lang " + lang},
 		mode,
-		{ID: "share", Label: s.say("ui.share"), Line: "panel link", On: s.panel == "link"},
-		{ID: "help", Label: s.say("ui.keys"), Line: "panel keys", On: s.panel == "keys", Keys: "?"},
+		{ID: "share", Label: s.say("ui.share"), Line: "panel link", On: s.menu.panel == "link"},
+		{ID: "help", Label: s.say("ui.keys"), Line: "panel keys", On: s.menu.panel == "keys",
+			Keys: "?"},
 	}
 	undo := Control{ID: "undo", Label: s.say("ui.undo"), Line: "undo", Keys: keyOf("undo"),
-		Off: s.run.before == nil}
+		Off: s.run().Before == nil}
 	return append([]Control{undo}, list...)
 }
 
-func (s *Session) variantName(r *run) string {
-	if v, ok := r.lesson.Variant(r.variant); ok {
+func (s *Session) variantName(r *player.Run) string {
+	if v, ok := r.Lesson.Variant(r.Variant); ok {
 		return v.Title.In(string(s.lang))
 	}
-	return r.variant
+	return r.Variant
 }
 
 func (s *Session) variantChoices() []Choice {
 	var out []Choice
-	for _, v := range s.run.lesson.Variants {
-		if v.Unlisted && v.ID != s.run.variant {
+	for _, v := range s.run().Lesson.Variants {
+		if v.Unlisted && v.ID != s.run().Variant {
 			continue
 		}
 		out = append(out, Choice{ID: v.ID, Label: v.Title.In(string(s.lang)), Line: "variant " +
 			v.ID, Unlisted: v.Unlisted,
-			On: v.ID == s.run.variant &&
-				len(notOf(s.run.lesson, v, s.run.own)) == len(s.run.own)})
+			On: v.ID == s.run().Variant &&
+				len(notOf(s.run().Lesson, v, s.run().Settings)) == len(s.run().Settings)})
 	}
-	if len(out) == 1 && len(s.run.lesson.Variants) > 1 {
+	if len(out) == 1 && len(s.run().Lesson.Variants) > 1 {
 		return nil // the others are unlisted
 	}
 	return out
@@ -243,21 +246,21 @@ func (s *Session) part(key string) string {
 
 // clock is the simulated time since the beginning, in words.
 func (s *Session) clock() string {
-	n, phase := s.run.plan.At(s.beat)
+	n, phase := s.run().Plan.At(s.playhead.Beat)
 	now := api.Start
 	if n > 0 {
-		now = s.run.tl.Step(n).At
+		now = s.run().Timeline.Step(n).At
 		if phase < 1 {
 			before := api.Start
 			if n > 1 {
-				before = s.run.tl.Step(n - 1).At
+				before = s.run().Timeline.Step(n - 1).At
 			}
-			passed := s.run.plan.Beats[n-1].Passed(phase)
+			passed := s.run().Plan.Beats[n-1].Passed(phase)
 			now = before + api.Time(float64(now-before)*float64(passed))
 		}
 	}
 	ms := now.Since().MS()
-	if ms > 60_000 || s.ticking() {
+	if ms > 60_000 || s.playhead.Ticking() {
 		ms = ms / 1000 * 1000
 	} else if ms > 1000 {
 		ms = ms / 10 * 10
@@ -269,14 +272,14 @@ func (s *Session) clock() string {
 func (s *Session) dialog() *view.Dialog {
 	d := s.list()
 	if d != nil {
-		d.At = s.item
+		d.At = s.menu.item
 	}
 	return d
 }
 
 func (s *Session) list() *view.Dialog {
-	closeIt := view.Button{Label: s.say("ui.close"), Line: "panel " + s.panel}
-	switch s.panel {
+	closeIt := view.Button{Label: s.say("ui.close"), Line: "panel " + s.menu.panel}
+	switch s.menu.panel {
 	case "lessons":
 		d := &view.Dialog{Title: s.say("ui.lessons"), Close: closeIt}
 		for _, l := range s.lessonList() {
@@ -290,7 +293,7 @@ func (s *Session) list() *view.Dialog {
 	case "keys":
 		d := &view.Dialog{Title: s.say("ui.keys"), Close: closeIt}
 		move := view.Button{Label: s.say("ui.motion-none"), Line: "motion none"}
-		if s.reduced() {
+		if s.display.reduced() {
 			move = view.Button{Label: s.say("ui.motion-full"), Line: "motion full"}
 		}
 		d.Items = []view.Button{move}

@@ -30,7 +30,7 @@ type pointer struct {
 	pressed draw.Hit // what was under it when it went down
 	held    bool     // pressed is valid
 	from    draw.Pt  // where it was at the last event
-	hit     int      // index of the hit under it in the last frame, -1 if none
+	named   []string // the objects that the word under it names
 	tip     string
 
 	scroll  incidentview.Scroll // of a drawn "What happened" panel
@@ -68,7 +68,7 @@ func (s *Session) Pointer(x, y float32, kind PointerKind) string {
 			tip = cmp.Or(h.Tip, tip)
 		}
 		if tip != "" && !p.in { // a tap has no hover
-			p.tip, s.built = tip, false
+			p.tip, s.output.built = tip, false
 		}
 		return line
 	default:
@@ -86,10 +86,10 @@ func (s *Session) Pointer(x, y float32, kind PointerKind) string {
 
 // under is the topmost hit of the last frame under the pointer.
 func (s *Session) under() *draw.Hit {
-	if s.size.X == 0 {
+	if s.output.size.X == 0 {
 		return nil
 	}
-	return s.frames[s.front].HitAt(s.pointer.at)
+	return s.output.frame().HitAt(s.pointer.at)
 }
 
 // drag says the held hit's line with the value under the pointer.
@@ -163,14 +163,14 @@ func (s *Session) hover(h *draw.Hit) {
 	}
 	if tip != s.pointer.tip {
 		s.pointer.tip = tip
-		s.built = false
+		s.output.built = false
 	}
 }
 
 // point puts the pointer on a thing of the picture by its name, so that what it says is shown; a
 // word that names several makes all of them shine. Nothing takes the pointer away.
 func (s *Session) point(thing string) error {
-	s.pointed = nil
+	s.pointer.named = nil
 	if thing == "" {
 		s.pointer.in = false
 		s.hover(nil)
@@ -178,7 +178,7 @@ func (s *Session) point(thing string) error {
 		return nil
 	}
 	h := s.hitOf(thing)
-	if s.pointed = s.called(thing); h == nil && len(s.pointed) > 0 {
+	if s.pointer.named = s.called(thing); h == nil && len(s.pointer.named) > 0 {
 		s.changed()
 		return nil
 	}
@@ -197,10 +197,10 @@ func (s *Session) point(thing string) error {
 
 // hitOf finds where the picture shows a thing.
 func (s *Session) hitOf(thing string) *draw.Hit {
-	if s.size.X == 0 {
-		s.size = draw.P(1280, 800)
+	if s.output.size.X == 0 {
+		s.output.size = draw.P(1280, 800)
 	}
-	hits := s.Frame(s.size.X, s.size.Y).Hits
+	hits := s.Frame(s.output.size.X, s.output.size.Y).Hits
 	for i := range hits {
 		if h := &hits[i]; h.Line == "select "+thing && h.Drag == draw.NoDrag {
 			return h

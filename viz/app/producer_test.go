@@ -31,7 +31,7 @@ func click(s *Session, p draw.Pt) {
 
 // records counts what is in the first log at the end of the run.
 func records(s *Session) int64 {
-	w := s.run.tl.World(s.run.tl.Len())
+	w := s.run().Timeline.World(s.run().Timeline.Len())
 	return w.Brokers()[0].Replicas[0].Log.EndOffset
 }
 
@@ -47,14 +47,14 @@ func TestLosingAResponseByPointing(t *testing.T) {
 		st := s.Status()
 		require.NotNil(t, st.Fork)
 		require.Equal(t, []string{"drop m4"}, st.Fork.Lines)
-		lines := s.run.tl.Journal().Lines
+		lines := s.run().Timeline.Journal().Lines
 		require.Equal(t, "drop m4", lines[len(lines)-2].Text)
 		require.True(t, lines[len(lines)-1].RunOn, "what follows is no line of the reader")
 		require.Equal(t, st.Steps, st.Step, "time goes on by itself")
 		require.Equal(t, want, records(s), variant)
 		kinds := map[event.Kind]int{}
 		for n := st.Fork.Step; n <= st.Steps; n++ {
-			for _, e := range s.run.tl.Step(max(n, 1)).Events {
+			for _, e := range s.run().Timeline.Step(max(n, 1)).Events {
 				kinds[e.Kind]++
 			}
 		}

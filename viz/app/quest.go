@@ -1,10 +1,6 @@
 package app
 
 import (
-	"slices"
-
-	"highwater/core/check"
-	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/core/sweep"
 	"highwater/core/trace"
@@ -40,26 +36,14 @@ type Trail struct {
 type quests struct {
 	now   *Quest
 	trail Trail
-	aside bool // what was counted is not on the stage
+	// shownAt is the playhead's Seeks when the counts took the stage. Its next move takes it back.
+	shownAt int
 }
 
 // reset forgets what is known of another lesson, or of another variant.
 func (q *quests) reset() { *q = quests{trail: Trail{ID: q.trail.ID}} }
 
-// broke tells that the learner's own future breaks what the lesson is about, as far as that can be
-// seen in a world alone.
-func (s *Session) broke() bool {
-	r := s.run
-	if r.forked && !r.judged {
-		r.judged = true
-		brokenAt := func(n int) bool {
-			return slices.ContainsFunc(check.All(s.world(r, n)),
-				func(v event.Violation) bool { return v.Name == r.lesson.Find })
-		}
-		r.broke = brokenAt(r.tl.Len()) && !brokenAt(r.fork) // else the lesson broke it
-	}
-	return r.broke
-}
+func (s *Session) countsAside() bool { return s.quests.shownAt != s.playhead.Seeks }
 
 // find begins a search, or ends the one that goes on.
 func (s *Session) find() error {
@@ -69,11 +53,11 @@ func (s *Session) find() error {
 		s.changed()
 		return nil
 	}
-	l := s.run.lesson
+	l := s.run().Lesson
 	if l.Find == "" {
 		return s.refuse("error.nothing-to-find")
 	}
-	setup, err := l.Opening(s.run.variant)
+	setup, err := l.Opening(s.run().Variant)
 	if err != nil {
 		return err
 	}
@@ -94,18 +78,18 @@ func (s *Session) Searched(t Trail) {
 	if t.Over || t.Failed {
 		q.now = nil
 	}
-	s.changed()
 	if len(t.Found) > 0 {
 		if err := s.playFrom(t.Found); err != nil {
-			s.alert = s.words(err)
+			s.notices.alert = s.words(err)
 		}
 	}
+	s.changed()
 }
 
 // playFrom makes a history of lines the one that is shown.
 func (s *Session) playFrom(lines []string) error {
 	s.rest(0)
-	p := trace.NewPlayer(s.run.tl, 0)
+	p := trace.NewPlayer(s.run().Timeline, 0)
 	for _, text := range lines {
 		l, err := line.Parse(text)
 		if err != nil {
@@ -115,7 +99,6 @@ func (s *Session) playFrom(lines []string) error {
 			return err
 		}
 	}
-	s.undone = nil
 	s.fork(p.Timeline(), 0, lines[len(lines)-1])
 	return nil
 }
@@ -123,7 +106,7 @@ func (s *Session) playFrom(lines []string) error {
 // questControls begin a search, or end it and tell how far it is; none if the lesson has nothing to
 // look for.
 func (s *Session) questControls() []Control {
-	if s.run.live() {
+	if s.run().Live() {
 		_, list := s.suggestions()
 		return list
 	}
@@ -137,7 +120,7 @@ func (s *Session) questControls() []Control {
 	} else if now != nil {
 		count.Label, count.On = s.say("find.stop"), true
 	}
-	if s.run.lesson.Study == "" {
+	if s.run().Lesson.Study == "" {
 		return []Control{c}
 	}
 	return []Control{c, count}
@@ -145,7 +128,7 @@ func (s *Session) questControls() []Control {
 
 // questTitle says what is looked for, how far the search is, or what has come of it.
 func (s *Session) questTitle() string {
-	if s.run.live() {
+	if s.run().Live() {
 		title, _ := s.suggestions()
 		return title
 	}
@@ -157,14 +140,14 @@ func (s *Session) questTitle() string {
 		return ""
 	case t.Failed:
 		return s.say("find.failed")
-	case q.now != nil && q.now.Study != "", t.Odds != nil && !q.aside:
+	case q.now != nil && q.now.Study != "", t.Odds != nil && !s.countsAside():
 		return s.say("find.title")
 	case q.now != nil:
 		return s.say("find.searching", args...)
 	case len(t.Found) > 0:
 		return s.say("find.found", "n", t.Worlds, "lines", t.Lines)
-	case s.broke():
-		return s.say("find.broke", "n", len(s.run.lines))
+	case s.run().Broke():
+		return s.say("find.broke", "n", len(s.run().Lines))
 	case t.StoppedAtMB > 0:
 		return s.say("find.memory", "mb", t.StoppedAtMB, "lines", t.Lines-1)
 	case t.Over:

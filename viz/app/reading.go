@@ -1,41 +1,48 @@
 package app
 
 import (
-	"slices"
-
-	"highwater/core/line"
+	"highwater/core/lesson"
+	"highwater/viz/internal/player"
 )
 
 // The player is either being read or being experimented with. While it is read, a front end shows
 // Back, Next, the stops, the question, the choices of this stop and the Experiment button.
 
+// reader is what the learner has done with the texts of the open lesson.
+type reader struct {
+	answers    map[string]int  // by question: 1.. chosen, 0 skipped
+	opened     map[string]bool // explanations and hints, by the argument of why
+	experiment bool            // the reader has acted, or asked for the controls
+	offers     []offer         // the lesson's choices
+}
+
+func newReader(l *lesson.Lesson) reader {
+	return reader{answers: map[string]int{}, opened: map[string]bool{}, offers: offersOf(l)}
+}
+
 // experimenting reports whether all controls are shown.
 func (s *Session) experimenting() bool {
-	return s.experiment || s.run.forked || s.beside != nil || s.handsOn()
+	return s.reader.experiment || s.run().Forked || s.comparison.Beside() != nil || s.handsOn()
 }
 
 // handsOn reports that the layout or the stop itself calls for all controls.
 func (s *Session) handsOn() bool {
-	r := s.run
-	i := r.stopAt(s.beat)
-	return s.form == "lab" || r.live() || len(r.stops) == 0 || i >= 0 && r.stops[i].Sandbox
+	r := s.run()
+	i := r.StopAt(s.playhead.Beat)
+	return s.figure.Layout == "lab" || r.Live() || len(r.Stops) == 0 || i >= 0 && r.Stops[i].Sandbox
 }
 
-// keepControls stops the playback controls from vanishing when they move away from a sandbox stop.
-func (s *Session) keepControls(l line.Line) {
-	playback := []string{"play", "toggle", "step", "back", "begin", "speed"}
-	if slices.Contains(playback, l.Verb) || l.Verb == "seek" && l.Value("stop") == "" {
-		s.experiment = s.experimenting()
-	}
-}
+func (s *Session) keepControls() { s.reader.experiment = s.experimenting() }
 
-// setExperiment shows or hides the controls. Hiding them also leaves the reader's own scenario.
-func (s *Session) setExperiment(on bool) error {
-	if s.experiment = on; on || s.run.live() {
-		return nil
+// setExperiment shows the controls (on), hides them (off) or switches. Hiding them also leaves the
+// reader's own scenario.
+func (s *Session) setExperiment(state string) error {
+	s.reader.experiment = state == "on" || state == "" && !s.experimenting()
+	if !s.reader.experiment && !s.run().Live() {
+		s.comparison.Close(&s.playhead, player.Variants)
+		s.playhead.ReturnToLesson()
 	}
-	s.beside = nil
-	return s.future()
+	return nil
 }
 
 // experimentControl switches between reading and experimenting. It is off where only one applies.
@@ -50,9 +57,9 @@ func (s *Session) experimentControl() Control {
 
 // heading stands above the caption of a stop that gives advice, and is empty elsewhere.
 func (s *Session) heading() string {
-	r := s.run
-	if i := s.stopNow(); i >= 0 && r.stops[i].Advice && s.menu.problem == "" &&
-		s.captionOf(r, s.beat) == r.stops[i].Say.In(string(s.lang)) {
+	r := s.run()
+	if i := s.playhead.StopNow(); i >= 0 && r.Stops[i].Advice && s.menu.problem == "" &&
+		s.captionOf(r, s.playhead.Beat) == r.Stops[i].Say.In(string(s.lang)) {
 		return s.say("ui.advice")
 	}
 	return ""
@@ -62,5 +69,5 @@ func (s *Session) heading() string {
 func (s *Session) offersSearch() bool {
 	q := &s.quests
 	begun := q.now != nil || q.trail.Over || q.trail.Failed
-	return s.run.lesson.Find != "" && (s.atLastStop() || begun)
+	return s.run().Lesson.Find != "" && (s.playhead.AtLastStop() || begun)
 }

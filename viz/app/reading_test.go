@@ -13,7 +13,7 @@ func TestTheFirstScreenWritesARecord(t *testing.T) {
 	next := s.Status().Navigation[1]
 	require.Equal(t, "Write a record", next.Label)
 	do(t, s, next.Line)
-	require.EqualValues(t, 1, s.nowWorld().Counters().Acknowledged)
+	require.EqualValues(t, 1, s.playhead.World().Counters().Acknowledged)
 	do(t, s, "next")
 	require.Equal(t, "Next", s.Status().Navigation[1].Label)
 }
@@ -61,9 +61,9 @@ func TestAChoiceIsNotOfferedAsBothVariantAndParameter(t *testing.T) {
 
 func TestEachChoiceHasOneStopAndSurvivesItsOwnUse(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
-	for _, l := range s.lessons {
+	for _, l := range s.library.Lessons {
 		do(t, s, "lesson "+l.ID)
-		if s.run.live() {
+		if s.run().Live() {
 			continue
 		}
 		seen := map[string]int{}

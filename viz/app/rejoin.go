@@ -7,6 +7,7 @@ import (
 	"highwater/core/trace"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/player"
 )
 
 const (
@@ -19,8 +20,8 @@ const (
 
 // rejoin plays a journal that left the lesson's own, from where it left it.
 func (s *Session) rejoin(j trace.Journal, fault func(string, ...any)) {
-	own := s.run.tl.Journal().Lines
-	same := commonPrefix(own, j.Lines, sameEntry)
+	own := s.run().Timeline.Journal().Lines
+	same := player.CommonPrefix(own, j.Lines, player.SameEntry)
 	if same == len(j.Lines) && same == len(own) {
 		return
 	}
@@ -30,7 +31,7 @@ func (s *Session) rejoin(j trace.Journal, fault func(string, ...any)) {
 	if e := j.Lines[same]; e.IsClock() && same == len(own) { // it ran before the first command
 		span, err := api.ParseSpan(e.Text)
 		if err == nil {
-			err = s.skipAhead(span)
+			err = s.clockError(s.playhead.SkipAhead(span))
 		}
 		if same++; err != nil {
 			fault("link.journal", "error", strings.TrimSuffix(s.words(err), "."))
@@ -50,7 +51,7 @@ func (s *Session) rejoin(j trace.Journal, fault func(string, ...any)) {
 			break
 		}
 	}
-	s.rest(s.run.plan.Total)
+	s.rest(s.run().Plan.Total)
 }
 
 // grouped puts the time that passed by itself after an act to the act.
@@ -69,8 +70,8 @@ func grouped(lines []trace.Entry) (acts [][]trace.Entry) {
 // replayActs adds acts to the present timeline as one future, as far as they can be done, and tells
 // whether that was all of them. What they cost is added to what was spent.
 func (s *Session) replayActs(acts [][]trace.Entry, spent *int64, fault func(string, ...any)) bool {
-	at := min(acts[0][0].At, s.run.tl.Len())
-	p := trace.NewPlayer(s.run.tl, at)
+	at := min(acts[0][0].At, s.run().Timeline.Len())
+	p := trace.NewPlayer(s.run().Timeline, at)
 	done := 0
 	for ; done < len(acts); done++ {
 		if *spent > linkWork {
@@ -92,9 +93,10 @@ func (s *Session) replayActs(acts [][]trace.Entry, spent *int64, fault func(stri
 		}
 	}
 	if done > 0 {
-		s.beat = s.run.plan.Beat(at) // where he acted, and where the lesson's future goes on
+		// Where he acted, and where the lesson's future goes on.
+		s.playhead.Beat = s.run().Plan.Beat(at)
 		s.fork(p.Timeline(), at, acts[done-1][0].Text)
-		s.run.spent = *spent
+		s.run().Spent = *spent
 	}
 	return done == len(acts)
 }

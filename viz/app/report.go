@@ -9,62 +9,87 @@ import (
 
 // Status describes the moment in words, for the page and for screen readers.
 func (s *Session) Status() Status {
-	if s.fresh {
-		return s.status
+	if s.output.fresh {
+		return s.output.status
 	}
-	r := s.run
-	n, still := s.step()
-	lang := string(s.lang)
-	st := Status{Version: s.version, Lang: lang, Theme: s.theme, Dark: s.dark(), Motion: s.motion,
-		Reduced: s.reduced(), UI: s.form, ThemeName: s.themeName(), Panel: s.panel,
-		Keys: s.keyList(), Lesson: r.lesson.ID, Part: s.part(r.lesson.Part),
-		Title: s.title(), Claim: plain(r.lesson.Claim.In(lang)),
-		Lessons: s.lessonList(), Before: s.neighbour(-1), After: s.neighbour(1),
-		AtEnd: s.atLastStop(), Left: s.left(),
-		Variant: r.variant, Variants: s.variantChoices(), Compare: s.beside != nil,
-		Beside: s.besideChoice(),
-		Stops:  s.stopList(), StopIndex: r.stopAt(s.beat), Step: n, Steps: r.tl.Len(),
-		Beat: float64(s.beat), Beats: float64(s.trackLength()), Playing: s.playing || s.aim.on,
-		Speed: float64(s.speed), Clock: s.clock(), Caption: s.caption(), Why: s.whys(),
-		Question: s.question(), TryTitle: s.tryTitle(), Try: s.tryControls(),
-		QuestTitle: s.questTitle(), Quests: s.questControls(), Quest: s.quests.now,
-		Transport: s.transport(), Speeds: s.speedControls(), Settings: s.toolControls(),
-		Verbs:    s.verbControls(),
-		Selected: s.selected(), Invariants: s.checks(), Fork: s.forkInfo(),
-		CanUndo: r.before != nil, Console: s.console, Link: s.Link(), Alert: s.alert,
-		Navigation: s.navigation(), Scenario: r.scenario(s.lang), Takeaway: s.takeaway(),
-		Differs: r.lesson.Differs, Said: s.said, SaidID: s.saidID}
-	st.Task, st.Goals, st.Solved = s.task(), s.goals(), s.solved()
-	st.Commands, st.Menu, st.ActionBar = s.textCommands(), s.menuStatus(), s.actionBar()
-	st.Experimenting, st.Experiment = s.experimenting(), s.experimentControl()
-	st.Choices, st.Heading, st.Incident = s.choiceGroups(), s.heading(), s.incidentPanel()
-	st.Cure, st.Figure = cureControl(s), figureStatus(s)
-	st.Route, st.Visit = routeStatus(s), s.journey.visit(r)
-	for _, beat := range s.eventBeats() {
-		st.Chosen = append(st.Chosen, float64(beat))
-	}
-	if st.StopIndex >= 0 {
-		st.Stop = r.stops[st.StopIndex].ID
-	}
-	if n > 0 {
-		st.Caused = r.tl.Step(n).Cause.String()
-	}
-	st.ValueText = s.say("ui.step-text", "n", n, "of", r.tl.Len(), "text", plain(st.Caption))
-	if len(st.Invariants) > 0 {
-		st.Alert = st.Invariants[0].Text
-	}
-	if still && s.Idle() {
-		st.Tables, st.Transcript = r.screen.tables(s, s.nowWorld()), s.transcript(n)
-		st.Description = s.describer().describe(s.nowWorld())
+	st := Status{Version: s.output.version, Link: s.Link(), Console: s.notices.console,
+		Alert: s.notices.alert, Said: s.notices.said, SaidID: s.notices.saidID}
+	s.reportDisplay(&st)
+	s.reportLesson(&st)
+	s.reportPlayhead(&st)
+	s.reportTexts(&st)
+	s.reportControls(&st)
+	if _, still := s.playhead.Step(); still && s.Idle() {
+		st.Tables, st.Transcript = s.Tables(), s.transcript(st.Step)
+		st.Description = s.describer().describe(s.playhead.World())
 		st.Lanes, st.Named = s.laneList(), s.named(st.Caption)
 		st.Terms = s.termsIn(&st)
 	}
-	s.status, s.fresh = st, true
+	s.output.status, s.output.fresh = st, true
 	return st
 }
 
+func (s *Session) reportDisplay(st *Status) {
+	d := s.display
+	st.Lang, st.UI = string(s.lang), s.figure.Layout
+	st.Theme, st.Dark, st.ThemeName = d.theme, d.dark(), d.themeName()
+	st.Motion, st.Reduced = d.motion, d.reduced()
+	st.Figure = s.figureStatus()
+}
+
+func (s *Session) reportLesson(st *Status) {
+	r := s.run()
+	st.Lesson, st.Part, st.Title = r.Lesson.ID, s.part(r.Lesson.Part), s.title()
+	st.Claim, st.Differs = plain(r.Lesson.Claim.In(string(s.lang))), r.Lesson.Differs
+	st.Lessons, st.Before, st.After = s.lessonList(), s.neighbour(-1), s.neighbour(1)
+	st.Route, st.Visit = s.routeStatus(), s.journey.visit(r)
+	st.Variant, st.Variants = r.Variant, s.variantChoices()
+	st.Compare, st.Beside = s.comparison.Beside() != nil, s.besideChoice()
+}
+
+func (s *Session) reportPlayhead(st *Status) {
+	p, r := &s.playhead, s.run()
+	st.Stops, st.StopIndex, st.AtEnd = s.stopList(), r.StopAt(p.Beat), p.AtLastStop()
+	if st.StopIndex >= 0 {
+		st.Stop = r.Stops[st.StopIndex].ID
+	}
+	st.Step, st.Steps = p.Told(), r.Timeline.Len()
+	if st.Step > 0 {
+		st.Caused = r.Timeline.Step(st.Step).Cause.String()
+	}
+	st.Beat, st.Beats = float64(p.Beat), float64(p.TrackLength())
+	st.Playing, st.Speed, st.Clock = p.Moving(), float64(p.Speed), s.clock()
+	for _, beat := range s.eventBeats() {
+		st.Chosen = append(st.Chosen, float64(beat))
+	}
+	st.Fork, st.Left, st.CanUndo = s.forkInfo(), s.left(), r.Before != nil
+}
+
+func (s *Session) reportTexts(st *Status) {
+	st.Caption, st.Heading = s.caption(), s.heading()
+	st.ValueText = s.say("ui.step-text", "n", st.Step, "of", st.Steps, "text", plain(st.Caption))
+	st.Why, st.Question = s.whys(), s.question()
+	st.Scenario, st.Takeaway = s.run().Scenario(s.lang), s.takeaway()
+	st.Task, st.Goals, st.Solved = s.task(), s.goals(), s.solved()
+	st.Selected, st.Incident = s.selected(), s.incidentPanel()
+	st.Invariants = s.checks()
+	if len(st.Invariants) > 0 {
+		st.Alert = st.Invariants[0].Text
+	}
+}
+
+func (s *Session) reportControls(st *Status) {
+	st.Panel, st.Keys = s.menu.panel, s.keyList()
+	st.Transport, st.Speeds, st.Navigation = s.transport(), s.speedControls(), s.navigation()
+	st.TryTitle, st.Try, st.Choices = s.tryTitle(), s.tryControls(), s.choiceGroups()
+	st.QuestTitle, st.Quests, st.Quest = s.questTitle(), s.questControls(), s.quests.now
+	st.Experimenting, st.Experiment = s.experimenting(), s.experimentControl()
+	st.Verbs, st.Menu, st.ActionBar = s.verbControls(), s.menuStatus(), s.actionBar()
+	st.Settings, st.Commands, st.Cure = s.toolControls(), s.textCommands(), s.cureControl()
+}
+
 // Tables returns the state tables of the current step. Status has them only at rest.
-func (s *Session) Tables() []Table { return s.run.screen.tables(s, s.nowWorld()) }
+func (s *Session) Tables() []Table { return screenOf(s.run()).tables(s, s.playhead.World()) }
 
 // keyList is the table of keys in words; neighbours that do the same share a row.
 func (s *Session) keyList() [][2]string {
@@ -82,7 +107,7 @@ func (s *Session) keyList() [][2]string {
 
 func (s *Session) lessonList() []LessonItem {
 	var out []LessonItem
-	for _, l := range s.lessons {
+	for _, l := range s.library.Lessons {
 		out = append(out, s.lessonItem(l))
 	}
 	return out
@@ -97,34 +122,28 @@ func (s *Session) lessonItem(l *lesson.Lesson) LessonItem {
 		}
 	}
 	return LessonItem{ID: l.ID, Part: s.part(l.Part), Title: plain(l.Title.In(string(s.lang))),
-		Stops: stops, Line: "lesson " + l.ID, Current: l == s.run.lesson}
+		Stops: stops, Line: "lesson " + l.ID, Current: l == s.run().Lesson}
 }
 
 // neighbour is the next (1) or the previous (-1) lesson on the route, nil if there is none. Unless
 // a link named the route, the list of all lessons continues past its ends.
 func (s *Session) neighbour(by int) *LessonItem {
-	if by > 0 && s.run.live() {
+	if by > 0 && s.run().Live() {
 		return nil // the sandbox has no end to go on from
 	}
-	if route := currentRoute(s); route != nil {
-		if id, _ := route.Neighbour(s.run.lesson.ID, by); id != "" {
-			return new(routeItem(s, route, id))
+	if route := s.currentRoute(); route != nil {
+		if id, _ := route.Neighbour(s.run().Lesson.ID, by); id != "" {
+			return new(s.routeItem(route, id))
 		}
 		if s.journey.cameBy != "" {
 			return nil
 		}
 	}
-	i := slices.Index(s.lessons, s.run.lesson)
-	if i < 0 || i+by < 0 || i+by >= len(s.lessons) {
+	i := slices.Index(s.library.Lessons, s.run().Lesson)
+	if i < 0 || i+by < 0 || i+by >= len(s.library.Lessons) {
 		return nil
 	}
-	return new(s.lessonItem(s.lessons[i+by]))
-}
-
-// atLastStop tells that the lesson has said what it has to say.
-func (s *Session) atLastStop() bool {
-	r := s.run
-	return r.forked || len(r.stops) > 0 && r.stopAt(s.beat) == len(r.stops)-1
+	return new(s.lessonItem(s.library.Lessons[i+by]))
 }
 
 // tones are the names of colours, as the page's styles have them.
@@ -149,12 +168,12 @@ func (s *Session) laneList() []Lane {
 }
 
 func (s *Session) stopList() []StopItem {
-	r := s.run
-	now := r.stopAt(s.beat)
+	r := s.run()
+	now := r.StopAt(s.playhead.Beat)
 	var out []StopItem
-	for i, st := range r.stops {
+	for i, st := range r.Stops {
 		out = append(out, StopItem{ID: st.ID, Title: s.stopName(r, i), Step: st.Step,
-			Beat: float64(r.stopBeat(i)), Line: "seek stop=" + st.ID, Passed: i <= now})
+			Beat: float64(r.StopBeat(i)), Line: "seek stop=" + st.ID, Passed: i <= now})
 	}
 	return out
 }
@@ -163,15 +182,15 @@ func (s *Session) stopList() []StopItem {
 // that goes there. Of a long run it holds the neighbourhood.
 func (s *Session) transcript(now int) []TranscriptItem {
 	const around = 100
-	r := s.run
+	r := s.run()
 	var out []TranscriptItem
-	for n := max(0, now-around); n <= min(r.tl.Len(), now+around); n++ {
-		if n > 0 && (n == now || !r.isTick(n) || len(r.tl.Step(n).Events) > 0) {
+	for n := max(0, now-around); n <= min(r.Timeline.Len(), now+around); n++ {
+		if n > 0 && (n == now || !r.IsTick(n) || len(r.Timeline.Step(n).Events) > 0) {
 			out = append(out, TranscriptItem{Step: n, Text: plain(s.tell(r, n)),
-				Line: "seek " + itoa(n), Link: s.linkTo(r.placeOf(n)), Current: n == now})
+				Line: "seek " + itoa(n), Link: s.linkTo(r.PlaceOf(n)), Current: n == now})
 		}
-		for i := range r.stops {
-			if st := &r.stops[i]; r.steps[i] == n {
+		for i := range r.Stops {
+			if st := &r.Stops[i]; r.Steps[i] == n {
 				out = append(out, TranscriptItem{Step: n, Text: s.stopText(st), Stop: true,
 					Line: "seek stop=" + st.ID, Link: s.linkTo(st.ID)})
 			}

@@ -3,8 +3,8 @@ package app
 import (
 	"slices"
 
-	"highwater/core/lesson"
 	"highwater/internal/course"
+	"highwater/viz/internal/player"
 )
 
 // reviewPanel is the end page of the route. The page and the desktop app show it themselves.
@@ -18,29 +18,25 @@ type journey struct {
 	asking  [2]string           // the lesson and stop of an open question
 }
 
-func newJourney(lessons []*lesson.Lesson) journey {
+func newJourney(library *player.Library) journey {
 	j := journey{visited: map[string][]string{}}
 	if routes := course.Builtin(); routes.Within(func(id string) bool {
-		return lessonIndex(lessons, id) >= 0
+		return library.Index(id) >= 0
 	}) {
 		j.routes = routes
 	}
 	return j
 }
 
-func lessonIndex(lessons []*lesson.Lesson, id string) int {
-	return slices.IndexFunc(lessons, func(l *lesson.Lesson) bool { return l.ID == id })
-}
-
 // arrive notes where the playhead is. A question counts once it is answered or skipped; going on
 // to the next stop skips it.
-func (j *journey) arrive(r *run, beat float32, answers map[string]int) {
-	id := r.lesson.ID
+func (j *journey) arrive(r *player.Run, beat float32, answers map[string]int) {
+	id := r.Lesson.ID
 	if route := j.routes.Find(j.cameBy); route != nil && route.Index(id) < 0 {
 		j.cameBy = ""
 	}
-	i := r.stopAt(beat)
-	if i < 0 || beat > r.stopBeat(i)+reached {
+	i := r.StopAt(beat)
+	if i < 0 || beat > r.StopBeat(i)+player.Reached {
 		return
 	}
 	visit := func(stop string) {
@@ -48,10 +44,10 @@ func (j *journey) arrive(r *run, beat float32, answers map[string]int) {
 			j.visited[id] = append(j.visited[id], stop)
 		}
 	}
-	if i > 0 && j.asking == [2]string{id, r.stops[i-1].ID} {
-		visit(r.stops[i-1].ID)
+	if i > 0 && j.asking == [2]string{id, r.Stops[i-1].ID} {
+		visit(r.Stops[i-1].ID)
 	}
-	stop := &r.stops[i]
+	stop := &r.Stops[i]
 	if _, answered := answers[stop.ID]; stop.Ask != nil && !answered {
 		j.asking = [2]string{id, stop.ID}
 		return
@@ -61,24 +57,24 @@ func (j *journey) arrive(r *run, beat float32, answers map[string]int) {
 }
 
 // visit is the learner's progress in the lesson on screen. The sandbox has none.
-func (j *journey) visit(r *run) (v course.Visit) {
-	if r.live() {
+func (j *journey) visit(r *player.Run) (v course.Visit) {
+	if r.Live() {
 		return v
 	}
-	for i := range r.home().stops {
-		v.Stops = append(v.Stops, r.home().stops[i].ID)
+	for i := range r.Home().Stops {
+		v.Stops = append(v.Stops, r.Home().Stops[i].ID)
 	}
-	v.Visited = slices.Clip(j.visited[r.lesson.ID])
+	v.Visited = slices.Clip(j.visited[r.Lesson.ID])
 	return v
 }
 
-func currentRoute(s *Session) *course.Route {
-	return s.journey.routes.Of(s.run.lesson.ID, s.journey.cameBy)
+func (s *Session) currentRoute() *course.Route {
+	return s.journey.routes.Of(s.run().Lesson.ID, s.journey.cameBy)
 }
 
 // routeItem describes a lesson of the current route, with a command that stays on the route.
-func routeItem(s *Session, route *course.Route, id string) LessonItem {
-	item := s.lessonItem(s.lessons[lessonIndex(s.lessons, id)])
+func (s *Session) routeItem(route *course.Route, id string) LessonItem {
+	item := s.lessonItem(s.library.Lessons[s.library.Index(id)])
 	if s.journey.routes.Of(id, s.journey.cameBy) != route {
 		item.Line = "link " + route.Link(id)
 	}
@@ -86,8 +82,8 @@ func routeItem(s *Session, route *course.Route, id string) LessonItem {
 }
 
 // routeStatus is the learner's place on the route, nil if the lesson is on none.
-func routeStatus(s *Session) *course.Place {
-	route, id := currentRoute(s), s.run.lesson.ID
+func (s *Session) routeStatus() *course.Place {
+	route, id := s.currentRoute(), s.run().Lesson.ID
 	if route == nil {
 		return nil
 	}
@@ -97,7 +93,7 @@ func routeStatus(s *Session) *course.Place {
 		p.Position = s.say("route.position", "n", n+1, "of", len(p.Lessons))
 	}
 	step := func(key, id string) course.Step {
-		item := routeItem(s, route, id)
+		item := s.routeItem(route, id)
 		return course.Step{Lesson: id, Label: s.say(key, "title", item.Title), Line: item.Line}
 	}
 	next, skipped := route.Neighbour(id, 1)
@@ -112,7 +108,7 @@ func routeStatus(s *Session) *course.Place {
 }
 
 // linkedRoute returns the route that a link names, nil if it names none that the session has.
-func linkedRoute(s *Session, name string, report reportFunc) *course.Route {
+func (s *Session) linkedRoute(name string, report reportFunc) *course.Route {
 	if name != "" && course.Builtin().Find(name) == nil {
 		report("route.unknown", "name", short(name), "routes", course.Builtin().Names())
 	}

@@ -28,62 +28,46 @@ const (
 
 var additions = []string{"broker", "topic", "partition", "producer", "consumer", "mirror"}
 
-// live reports whether the run is a sandbox, whose clock runs by itself.
-func (r *run) live() bool { return r.lesson.ClockRuns }
-
 // title names the lesson and, in the sandbox, the preset or challenge.
 func (s *Session) title() string {
-	r := s.run
-	title := plain(r.lesson.Title.In(string(s.lang)))
-	if r.live() && r.variant != "" && r.variant != r.lesson.Variants[0].ID {
+	r := s.run()
+	title := plain(r.Lesson.Title.In(string(s.lang)))
+	if r.Live() && r.Variant != "" && r.Variant != r.Lesson.Variants[0].ID {
 		name, _, _ := strings.Cut(title, ":")
 		return name + ": " + plain(s.variantName(r))
 	}
 	return title
 }
 
-// openPreset starts a variant of the sandbox afresh. Undo returns to what the user had done.
-func (s *Session) openPreset(variant string) error {
-	old, beat := s.run, s.beat
-	if err := s.open(old.lesson.ID, variant, nil); err != nil {
-		return err
-	}
-	if old.before != nil {
-		s.run = s.continued(s.run, s.run.tl)
-		s.run.before, s.run.at = old, beat
-	}
-	return nil
-}
-
 // actNow performs a command at the moment on display. In the sandbox, the clock then runs on.
 func (s *Session) actNow(l line.Line, text string) error {
-	s.settle()
-	run, beat := s.run, s.beat
-	s.foldClock()
+	const clockWaitMax = 10 * api.Minute
+	p := &s.playhead
+	p.Settle()
+	before := *p
+	p.FoldClock()
 	c, err := l.Command()
-	if err == nil && s.run.live() && s.atEnd() && c.Verb == world.WaitFor &&
-		c.Wait == world.WaitTime && c.Span > 0 && c.Span <= 10*api.Minute {
-		before, at := s.run, s.beat
-		err = s.skipAhead(c.Span)
-		s.run.before, s.run.at, s.undone = before, at, nil
+	waits := err == nil && c.Verb == world.WaitFor && c.Wait == world.WaitTime && c.Span > 0
+	if waits && c.Span <= clockWaitMax && p.Run.Live() && p.AtEnd() {
+		err = s.clockError(p.Wait(c.Span))
 	} else {
 		err = s.act(l, text)
 	}
 	if err != nil {
-		s.run, s.beat = run, beat
-	} else if s.run.live() {
-		s.rest(s.run.plan.Total)
-		s.playing, s.select_ = true, ""
+		p.Run, p.Beat = before.Run, before.Beat
+	} else if p.Run.Live() {
+		p.Rest(p.Run.Plan.Total)
+		p.Playing, s.selectedName = true, ""
 	}
 	return err
 }
 
 // checkRoom refuses a world that has outgrown the sandbox. A lesson may set a larger scene.
 func (s *Session) checkRoom(w *world.World) error {
-	if !s.run.live() {
+	if !s.run().Live() {
 		return nil
 	}
-	before := s.nowWorld()
+	before := s.playhead.World()
 	switch partitions := len(topology.Partitions(before)); {
 	case len(topology.Partitions(w)) > max(topology.PartitionsMax, partitions):
 		return s.refuse("error.partition-limit")
@@ -100,10 +84,10 @@ func (s *Session) checkRoom(w *world.World) error {
 // addToSandbox performs an entry of the first cluster's Add menu. A new producer starts writing to
 // the newest topic at once.
 func (s *Session) addToSandbox(kind string) error {
-	w := s.nowWorld()
+	w := s.playhead.World()
 	partitions := topology.Partitions(w)
 	switch {
-	case !s.run.live():
+	case !s.run().Live():
 		return s.refuse("error.sandbox-only")
 	case !cluster.Made(w):
 		return s.refuse("verb-off.no-cluster")
@@ -128,11 +112,12 @@ func (s *Session) addToSandbox(kind string) error {
 	if err != nil || kind != "producer" || len(partitions) == 0 {
 		return err
 	}
-	created := s.run
+	created := s.run()
 	traffic := "traffic " + strings.Fields(entry.Command)[1] + " " +
 		cluster.TopicName(w, partitions[len(partitions)-1].Topic) + " every=2s"
 	err = s.perform(traffic, traffic)
-	s.run.before, s.run.at = created.before, created.at // one Undo takes both back
+	// One Undo takes both back.
+	s.run().Before, s.run().BeforeBeat = created.Before, created.BeforeBeat
 	return err
 }
 
@@ -144,18 +129,18 @@ func entryWithID(entries []actions.Action, id string) actions.Action {
 }
 
 func (s *Session) sandboxBar(picture view.Screen) topology.Bar {
-	bar := topology.Bar{Inner: picture}
-	if s.fix != nil {
+	bar, w := topology.Bar{Inner: picture}, s.playhead.World()
+	if s.replaying() {
 		bar.Tools = []view.Button{{Label: s.say("fix.close"), Line: "fix", Icon: ui.Cross}}
 		return bar
 	}
 	for _, kind := range additions {
-		if kind == "mirror" && len(s.nowWorld().Clusters) >= clustersMax {
+		if kind == "mirror" && len(w.Clusters) >= clustersMax {
 			continue
 		}
 		button := view.Button{Label: s.say("sandbox." + kind), Line: "do add " + kind,
 			Icon: ui.Plus}
-		if kind == "topic" && len(topology.Partitions(s.nowWorld())) < topology.PartitionsMax {
+		if kind == "topic" && len(topology.Partitions(w)) < topology.PartitionsMax {
 			button.Line = "menu * add/topic"
 		}
 		bar.Add = append(bar.Add, button)
@@ -164,12 +149,12 @@ func (s *Session) sandboxBar(picture view.Screen) topology.Bar {
 	bar.Tools = []view.Button{{Label: s.say("layout.open"), Line: openLayout, Icon: ui.Expand}}
 	for _, menu := range []string{"presets", "challenges"} {
 		listed := func(v lesson.Variant) bool { return menuOf(v) == menu }
-		if slices.ContainsFunc(s.run.lesson.Variants, listed) {
+		if slices.ContainsFunc(s.run().Lesson.Variants, listed) {
 			bar.Tools = append(bar.Tools,
 				view.Button{Label: s.say("menu." + menu), Line: "menu * " + menu, Icon: ui.Down})
 		}
 	}
-	if len(compareControls(s)) > 0 {
+	if len(s.compareControls()) > 0 {
 		bar.Tools = append(bar.Tools, view.Button{Label: s.say("menu.compare"),
 			Line: "menu * compare", Icon: ui.Split, On: true})
 	}
@@ -183,10 +168,10 @@ func (s *Session) sandboxBar(picture view.Screen) topology.Bar {
 // menuExtras offers the zoom levels, and repeats the toolbar in the Actions menu for the keyboard.
 func (clusterScreen) menuExtras(s *Session, w *world.World, sel *view.Selection) []Control {
 	list := s.zoomControls(w, sel)
-	if sel.Kind != view.SelectNothing || !s.run.live() {
+	if sel.Kind != view.SelectNothing || !s.run().Live() {
 		return list
 	}
-	if s.fix != nil {
+	if s.replaying() {
 		list = append(list, Control{ID: "fix", Label: s.say("fix.close"), Line: "fix"})
 	} else if s.remedy() != nil {
 		list = append(list, Control{ID: "fix", Label: s.say("fix.open"), Line: "fix"})
@@ -196,11 +181,11 @@ func (clusterScreen) menuExtras(s *Session, w *world.World, sel *view.Selection)
 			Line: "add " + kind})
 	}
 	list = append(list, Control{ID: "layout", Label: s.say("layout.open"), Line: openLayout})
-	for _, v := range s.run.lesson.Variants {
+	for _, v := range s.run().Lesson.Variants {
 		list = append(list, Control{ID: menuOf(v) + "/" + v.ID,
 			Label: plain(v.Title.In(string(s.lang))), Line: "variant " + v.ID})
 	}
-	return append(list, compareControls(s)...)
+	return append(list, s.compareControls()...)
 }
 
 // menuOf names the menu that lists a variant.
@@ -214,13 +199,13 @@ func menuOf(v lesson.Variant) string {
 // suggestions are the challenges to offer beside the caption: a restart of the current one, or
 // the next one after it is solved. The Challenges menu lists them all.
 func (s *Session) suggestions() (title string, list []Control) {
-	for _, v := range s.run.lesson.Variants {
+	for _, v := range s.run().Lesson.Variants {
 		if v.Challenge {
 			list = append(list, Control{ID: v.ID, Label: plain(v.Title.In(string(s.lang))),
 				Line: "variant " + v.ID})
 		}
 	}
-	current := slices.IndexFunc(list, func(c Control) bool { return c.ID == s.run.variant })
+	current := slices.IndexFunc(list, func(c Control) bool { return c.ID == s.run().Variant })
 	switch {
 	case current < 0:
 		return "", nil
@@ -232,24 +217,4 @@ func (s *Session) suggestions() (title string, list []Control) {
 	}
 	next := (current + 1) % len(list)
 	return s.say("sandbox.next"), list[next : next+1]
-}
-
-// sandboxCommand performs the verbs of the cluster screen.
-func (s *Session) sandboxCommand(l line.Line) (err error) {
-	switch l.Verb {
-	case "view":
-		err = s.zoomTo(l.Value("level"), l.Value("thing"))
-	case "add":
-		err = s.addToSandbox(l.Value("what"))
-	default:
-		if _, undo := l.Get("undo"); undo {
-			err = s.undoFatal()
-		} else {
-			err = s.toggleFix()
-		}
-	}
-	if err != nil {
-		s.menu.problem = s.words(err)
-	}
-	return err
 }

@@ -14,6 +14,7 @@ import (
 	"highwater/core/mirror"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/player"
 )
 
 const sandboxLesson = "sandbox"
@@ -41,57 +42,57 @@ func perform(t testing.TB, s *Session, moves string) {
 func requireLinkReopens(t *testing.T, s *Session) *Session {
 	other := open(t, Options{Chrome: Canvas, Start: sandboxLesson})
 	require.NoError(t, other.OpenLink(s.Link()))
-	require.Equal(t, s.nowWorld().Hash(), other.nowWorld().Hash())
+	require.Equal(t, s.playhead.World().Hash(), other.playhead.World().Hash())
 	require.Equal(t, s.Link(), other.Link())
 	return other
 }
 
 func TestSandboxActsAtTheMomentOnDisplay(t *testing.T) {
 	s := operate(t, "5050ms")
-	before := s.nowWorld()
+	before := s.playhead.World()
 	requireLinkReopens(t, s)
 	perform(t, s, "kill b1")
-	assert.Equal(t, before.Now, s.nowWorld().Now)
-	assert.False(t, cluster.Up(s.nowWorld(), 1), "the very next frame shows it")
+	assert.Equal(t, before.Now, s.playhead.World().Now)
+	assert.False(t, cluster.Up(s.playhead.World(), 1), "the very next frame shows it")
 
 	perform(t, s, "11s")
 	assert.Contains(t, s.caption(), "Broker 2 became the leader")
 	for _, session := range []*Session{requireLinkReopens(t, s), s} {
 		perform(t, session, "undo")
-		assert.Equal(t, before.Hash(), session.nowWorld().Hash())
+		assert.Equal(t, before.Hash(), session.playhead.World().Hash())
 	}
 }
 
 func TestSandboxHistoryStaysShort(t *testing.T) {
 	s := operate(t, "1s; stop b2; wait 10s; start b2")
-	steps := s.run.tl.Len()
+	steps := s.run().Timeline.Len()
 	perform(t, s, "3m")
-	assert.LessOrEqual(t, s.run.tl.Len(), steps+1+ticksKept+foldEvery)
+	assert.LessOrEqual(t, s.run().Timeline.Len(), steps+1+player.TicksMax)
 	assert.Less(t, len(s.Link()), 500)
 	requireLinkReopens(t, s)
 
-	perform(t, s, "seek "+itoa(s.told()-50))
-	rewound := s.nowWorld().Now
+	perform(t, s, "seek "+itoa(s.playhead.Told()-50))
+	rewound := s.playhead.World().Now
 	perform(t, s, "kill b3")
-	assert.Equal(t, rewound, s.nowWorld().Now)
+	assert.Equal(t, rewound, s.playhead.World().Now)
 	requireLinkReopens(t, s)
 }
 
 func TestPlayRunsTheClockAfterAnActionInALesson(t *testing.T) {
 	for _, id := range []string{"retention", "lost-response", "high-watermark", "failover"} {
 		s := operate(t, "lesson "+id+"; seek stop=setting; kill b1; end")
-		start := s.nowWorld().Now
+		start := s.playhead.World().Now
 		perform(t, s, "toggle")
 		for range 20 {
 			perform(t, s, "1s")
 			s.Frame(760, 300)
 		}
-		assert.Greater(t, s.nowWorld().Now, start.Add(api.Second), id)
+		assert.Greater(t, s.playhead.World().Now, start.Add(api.Second), id)
 		requireLinkReopens(t, s)
 		perform(t, s, "start b1; end")
 		requireLinkReopens(t, s)
 		perform(t, s, "undo; undo")
-		assert.False(t, s.run.forked, id)
+		assert.False(t, s.run().Forked, id)
 	}
 }
 
@@ -112,7 +113,7 @@ func TestSandboxNamesItsLimits(t *testing.T) {
 
 func TestZoomKeepsTheMoment(t *testing.T) {
 	s := operate(t, "12s")
-	moment := s.nowWorld().Hash()
+	moment := s.playhead.World().Hash()
 	for _, level := range [][2]string{
 		{"view replicas orders-2/b1/1", "select orders-2/b3/"},
 		{"view segments", "select orders-2/b1/0.log"},
@@ -120,7 +121,7 @@ func TestZoomKeepsTheMoment(t *testing.T) {
 		{"view cluster", "Group billing"},
 	} {
 		perform(t, s, level[0]+"; 1s")
-		assert.Equal(t, moment, s.nowWorld().Hash())
+		assert.Equal(t, moment, s.playhead.World().Hash())
 		assert.Contains(t, requireLinkReopens(t, s).Frame(1440, 600).String(), level[1])
 	}
 	assert.Error(t, s.Do("view bytes app"))
@@ -148,14 +149,16 @@ var partings = map[string]string{
 
 // checkParting demands that the replay rests on the first step with the damage.
 func checkParting(t *testing.T, s *Session, caption string) {
-	step := s.told()
+	step := s.playhead.Told()
 	require.True(t, s.Idle())
-	require.Equal(t, s.fix.Parting, step)
-	damaged := func(r *run, n int) bool { return s.fix.Remedy.Damaged(s.world(r, n), r.tl, 0, n) }
-	assert.True(t, damaged(s.run, step))
-	assert.False(t, damaged(s.run, step-1))
-	assert.False(t, damaged(s.beside, s.beside.complete(s.aligned(s.beside))))
-	assert.LessOrEqual(t, s.run.tl.ClockSpan(step), tickLength)
+	require.Equal(t, s.comparison.Replay().Parting, step)
+	damaged := func(r *player.Run, n int) bool {
+		return s.comparison.Replay().Remedy.Damaged(r.World(n), r.Timeline, 0, n)
+	}
+	assert.True(t, damaged(s.run(), step))
+	assert.False(t, damaged(s.run(), step-1))
+	assert.False(t, damaged(s.comparison.Beside(), s.comparison.Beside().Complete(besideBeat(s))))
+	assert.LessOrEqual(t, s.run().Timeline.ClockSpan(step), player.TickLength)
 	assert.Contains(t, strings.ReplaceAll(s.caption(), "\u00a0", " "), caption)
 }
 
@@ -178,8 +181,9 @@ func TestChallengesAndTheirFixes(t *testing.T) {
 			checkParting(t, s, partings[name])
 			perform(t, s, "toggle; 2m")
 			assert.Contains(t, s.caption(), s.say("fix.helped"))
-			assert.Empty(t, s.fix.Skipped)
-			assert.True(t, s.fix.Remedy.Damaged(s.nowWorld(), s.run.tl, 0, s.told()))
+			assert.Empty(t, s.comparison.Replay().Skipped)
+			assert.True(t, s.comparison.Replay().Remedy.Damaged(s.playhead.World(),
+				s.run().Timeline, 0, s.playhead.Told()))
 			require.NoError(t, s.OpenLink(s.Link()))
 			perform(t, s, "fix")
 			assert.Equal(t, link, s.Link())
@@ -189,8 +193,8 @@ func TestChallengesAndTheirFixes(t *testing.T) {
 
 func TestPresetsDoWhatTheirCaptionsSay(t *testing.T) {
 	s := operate(t, "variant storage; wait 90s")
-	assert.Positive(t, cluster.Log(s.nowWorld(), 1, 0, 0).LogStart, "retention")
-	assert.Positive(t, cluster.Log(s.nowWorld(), 1, 1, 0).CleanerCheckpoint, "compaction")
+	assert.Positive(t, cluster.Log(s.playhead.World(), 1, 0, 0).LogStart, "retention")
+	assert.Positive(t, cluster.Log(s.playhead.World(), 1, 1, 0).CleanerCheckpoint, "compaction")
 
 	perform(t, s, "variant compaction-bug; start b3; 15s; jump 1d; 5s; jump 1d; 5s")
 	assert.Nil(t, s.remedy())
@@ -203,7 +207,7 @@ func TestPresetsDoWhatTheirCaptionsSay(t *testing.T) {
 func TestHastyFailoverDoesNotSolveTheChallenge(t *testing.T) {
 	s := operate(t, "variant challenge-failover; mirror a-to-b stop topics=(orders); 15s; "+
 		"restart app on=2; 10s")
-	assert.Positive(t, s.nowWorld().Counters().Lost)
+	assert.Positive(t, s.playhead.World().Counters().Lost)
 	assert.False(t, s.goals()[0].Done)
 }
 
@@ -252,10 +256,10 @@ func TestSandboxSurvivesAnyOrderOfControls(t *testing.T) {
 			s.Frame(760, 300)
 			require.NotEmpty(t, s.Status().Caption, done)
 		}
-		s.closeFix()
-		want := s.nowWorld().Hash()
+		s.comparison.Close(&s.playhead, player.Remedy)
+		want := s.playhead.World().Hash()
 		require.NoError(t, s.OpenLink(s.Link()), done)
-		require.Equal(t, want, s.nowWorld().Hash(), done)
+		require.Equal(t, want, s.playhead.World().Hash(), done)
 	}
 }
 
@@ -278,10 +282,10 @@ func BenchmarkSandboxFrame(b *testing.B) {
 }
 
 func TestFailbackByMenusFromEveryPreset(t *testing.T) {
-	for _, v := range operate(t, "pause").run.lesson.Variants {
+	for _, v := range operate(t, "pause").playhead.Run.Lesson.Variants {
 		t.Run(v.ID, func(t *testing.T) {
 			s := operate(t, "variant "+v.ID)
-			if len(s.nowWorld().Clusters) == 1 {
+			if len(s.playhead.World().Clusters) == 1 {
 				perform(t, s, "add mirror; wait 20s")
 			}
 			choose(t, s, "cluster:2", "mirror-stop")
@@ -289,16 +293,16 @@ func TestFailbackByMenusFromEveryPreset(t *testing.T) {
 			perform(t, s, "wait 20s")
 			choose(t, s, "cluster:2", "a-to-b", "mirror-back")
 			perform(t, s, "wait 30s")
-			topic := cluster.FirstTopic(s.nowWorld())
-			back := cluster.MirrorIn(s.nowWorld(), 0, topic, 0)
+			topic := cluster.FirstTopic(s.playhead.World())
+			back := cluster.MirrorIn(s.playhead.World(), 0, topic, 0)
 			require.Equal(t, mirror.Mirroring, back.Copy.State)
 
 			choose(t, s, "cluster:1", "mirror-stop")
 			perform(t, s, "wait 20s")
 			choose(t, s, "app", "move-1")
-			before := cluster.Log(s.nowWorld(), 1, topic, 0).HW
+			before := cluster.Log(s.playhead.World(), 1, topic, 0).HW
 			perform(t, s, "wait 20s")
-			assert.Greater(t, cluster.Log(s.nowWorld(), 1, topic, 0).HW, before)
+			assert.Greater(t, cluster.Log(s.playhead.World(), 1, topic, 0).HW, before)
 		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/player"
 	"highwater/viz/internal/topology"
 	"highwater/viz/view"
 )
@@ -14,36 +15,24 @@ import (
 // depends on the zoom level, so clusterInput chooses the picture for each frame.
 type clusterScreen struct{ mirrorScreen }
 
-func (r *run) onClusterScreen() bool {
-	_, ok := r.screen.(clusterScreen)
-	return ok
-}
-
-func (clusterScreen) lanes(*Session, *run) []view.TrackLane { return nil }
-
-func (k *known) summary() *topology.Summary {
-	if k.topology == nil {
-		k.topology = topology.Summarize(k.world)
-	}
-	return k.topology
-}
+func (clusterScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil }
 
 // clusterInput completes a frame's input. Unless zoomed in, it reads no more than the last steps.
-func (s *Session) clusterInput(in *view.Input, before, after *known, beat float32) {
-	r := after.of
+func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat float32) {
+	r := after.Run
 	if s.zoomLevel() != levelCluster {
 		in.Screen = topology.Bar{Inner: s.closeUpInput(in, before, after), Crumbs: s.crumbs()}
 		return
 	}
-	picture := topology.Screen{Before: before.summary(), After: after.summary()}
-	const recentTicks = int(topology.DeliveryTime/tickLength) + 1
-	for n := after.n; n > after.n-recentTicks && r.isTick(n); n-- {
-		picture.Recent = append(picture.Recent, r.tl.Step(n))
+	picture := topology.Screen{Before: before.Summary(), After: after.Summary()}
+	const recentTicks = int(topology.DeliveryTime/player.TickLength) + 1
+	for n := after.Step; n > after.Step-recentTicks && r.IsTick(n); n-- {
+		picture.Recent = append(picture.Recent, r.Timeline.Step(n))
 	}
-	if in.Screen = picture; r.live() && r == s.run {
+	if in.Screen = picture; r.Live() && r == s.run() {
 		in.Screen = s.sandboxBar(picture)
-	} else if !r.live() {
-		if in.Overview, picture.Stop = r.home().overview(), picture.After; !r.forked {
+	} else if !r.Live() {
+		if in.Overview, picture.Stop = r.Home().Overview(), picture.After; !r.Forked {
 			in.Cue = s.cue(r, beat)
 			picture.Stop = topology.Summarize(in.Cue.End)
 		}
@@ -68,7 +57,7 @@ func (clusterScreen) tables(s *Session, w *world.World) []Table {
 		return s.describer().replicaTables(w)
 	}
 	summary := topology.Summarize(w)
-	if questionOpen(s) {
+	if s.questionOpen() {
 		summary = summary.WithoutDamage()
 	}
 	gauges := s.describer().clusterTable("counters", "title", "value")

@@ -9,6 +9,7 @@ import (
 	"highwater/core/mirror"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/player"
 	pictures "highwater/viz/mirror"
 	"highwater/viz/view"
 )
@@ -17,16 +18,8 @@ import (
 type mirrorScreen struct{ pictures.Screen }
 
 // moment adds what the logs have held so far, and what was written of copies.
-func (mirrorScreen) moment(in *view.Input, _, after *known) {
-	in.Copies, in.Mirrors = after.of.copied(), after.of.mirrored()
-}
-
-// mirrored is what a run tells of copies between clusters.
-func (r *run) mirrored() *view.Mirrors {
-	if r.mirrors == nil {
-		r.mirrors = view.NewMirrors(r.walk)
-	}
-	return r.mirrors
+func (mirrorScreen) moment(in *view.Input, _, after *player.State) {
+	in.Copies, in.Mirrors = after.Run.Copies(), after.Run.Mirrors()
 }
 
 func (mirrorScreen) jumps() bool { return true }
@@ -89,9 +82,9 @@ func (mirrorScreen) tables(s *Session, w *world.World) []Table {
 
 // lanes are the lives of the clusters, and under the first one those of the copies, in the order in
 // which they began.
-func (mirrorScreen) lanes(s *Session, r *run) []view.TrackLane {
+func (mirrorScreen) lanes(s *Session, r *player.Run) []view.TrackLane {
 	var clusters, copies []view.TrackLane
-	for i := range cluster.Clusters(s.world(r, r.tl.Len())) {
+	for i := range cluster.Clusters(r.World(r.Timeline.Len())) {
 		clusters = append(clusters, s.clusterLane(r, i))
 		if l := s.copyLane(r, i); len(l.Spans) > 0 {
 			copies = append(copies, l)
@@ -104,11 +97,11 @@ func (mirrorScreen) lanes(s *Session, r *run) []view.TrackLane {
 }
 
 // clusterLane marks when a cluster got records of its clients, and when it had no leader.
-func (s *Session) clusterLane(r *run, at int) view.TrackLane {
+func (s *Session) clusterLane(r *player.Run, at int) view.TrackLane {
 	l := view.TrackLane{Name: s.say("mirror.cluster", "n", cluster.Letter(at))}
-	for n := 1; n <= r.tl.Len(); n++ {
-		for _, e := range r.tl.Step(n).Events {
-			mark := view.Mark{At: r.plan.Beat(n), Line: "seek " + itoa(n)}
+	for n := 1; n <= r.Timeline.Len(); n++ {
+		for _, e := range r.Timeline.Step(n).Events {
+			mark := view.Mark{At: r.Plan.Beat(n), Line: "seek " + itoa(n)}
 			switch {
 			case e.Node.Cluster() != at || e.Node.IsClient():
 				continue
@@ -130,24 +123,24 @@ func (s *Session) clusterLane(r *run, at int) view.TrackLane {
 }
 
 // copyLane is the life of the copy that a cluster makes, by its states.
-func (s *Session) copyLane(r *run, at int) view.TrackLane {
+func (s *Session) copyLane(r *player.Run, at int) view.TrackLane {
 	l := view.TrackLane{}
 	var now view.Span
-	for _, n := range r.mirrored().Notes {
+	for _, n := range r.Mirrors().Notes {
 		if n.Kind != event.MirrorState || n.Node.Cluster() != at {
 			continue
 		}
-		if m := cluster.MirrorIn(s.world(r, n.Step), at, n.Topic, n.Part); m != nil {
+		if m := cluster.MirrorIn(r.World(n.Step), at, n.Topic, n.Part); m != nil {
 			l.Name = m.Name
 		}
-		l.Spans = closed(l.Spans, now, r.plan.Beat(n.Step))
+		l.Spans = closed(l.Spans, now, r.Plan.Beat(n.Step))
 		state := mirror.State(n.To)
-		now = view.Span{From: r.plan.Beat(n.Step), Tone: toneOf(state), Label: state.String()}
+		now = view.Span{From: r.Plan.Beat(n.Step), Tone: toneOf(state), Label: state.String()}
 		if state == mirror.Stopped {
 			now = view.Span{}
 		}
 	}
-	l.Spans = closed(l.Spans, now, r.plan.Total)
+	l.Spans = closed(l.Spans, now, r.Plan.Total)
 	return l
 }
 
@@ -161,21 +154,4 @@ func toneOf(state mirror.State) view.Tone {
 		return view.ToneWait
 	}
 	return view.ToneState
-}
-
-// mirrorThing finds a copy by the name of its link: that of the first topic that is copied over it.
-func mirrorThing(name string, w *world.World) (view.Selection, bool) {
-	for i := range cluster.Clusters(w) {
-		for t := range int32(cluster.Topics(w)) {
-			if m := cluster.MirrorIn(w, i, t, 0); m != nil && m.Name == name {
-				p := cluster.PartitionIn(w, i, t, 0)
-				node := p.Leader
-				if node == 0 {
-					node = p.Replicas[0]
-				}
-				return view.Selection{Kind: view.SelectMirror, Node: node, Topic: t}, true
-			}
-		}
-	}
-	return view.Selection{}, false
 }

@@ -26,10 +26,10 @@ func TestNamedThingsAreVisible(t *testing.T) {
 				if i > 0 {
 					do(t, s, "variant "+l.Variants[i].ID)
 				}
-				for _, stop := range s.run.stops {
+				for _, stop := range s.run().Stops {
 					for _, lang := range []string{"en", "ru"} {
 						do(t, s, "lang "+lang, "seek stop="+stop.ID)
-						checkNamed(t, s, fmt.Sprint(s.run.variant, " ", stop.ID, " ", lang))
+						checkNamed(t, s, fmt.Sprint(s.run().Variant, " ", stop.ID, " ", lang))
 					}
 				}
 			}
@@ -39,13 +39,13 @@ func TestNamedThingsAreVisible(t *testing.T) {
 
 func checkNamed(t *testing.T, s *Session, where string) {
 	for _, size := range stageSizes {
-		f, cue := s.Frame(size.X, size.Y), s.cue(s.run, s.beat)
+		f, cue := s.Frame(size.X, size.Y), s.cue(s.run(), s.playhead.Beat)
 		for _, subject := range cue.Subjects {
 			if !view.Spells(f.Ops, subject.Name) {
 				t.Errorf("%s %v: `%s` is not shown", where, size, subject.Name)
 			}
 		}
-		if q := &cue.Focus; s.run.lesson.Screen == "mirror" && q.Kind == view.SelectRecord {
+		if q := &cue.Focus; s.run().Lesson.Screen == "mirror" && q.Kind == view.SelectRecord {
 			if p := cluster.PartitionIn(cue.End, q.Node.Cluster(), q.Topic, q.Part); p != nil {
 				q.Node = cmp.Or(p.Leader, p.Replicas[0]) // this screen draws one log per cluster
 			}
@@ -58,14 +58,14 @@ func checkNamed(t *testing.T, s *Session, where string) {
 
 // focusHasCell reports whether the focus is an existing record on a screen with an offset axis.
 func focusHasCell(s *Session, cue *view.Cue) (found bool) {
-	q, screen := cue.Focus, s.run.lesson.Screen
+	q, screen := cue.Focus, s.run().Lesson.Screen
 	if q.Kind != view.SelectRecord || screen != "replicas" && screen != "mirror" ||
 		len(cue.End.Makers) > 0 {
 		return false
 	}
 	l := cluster.Log(cue.End, q.Node, q.Topic, q.Part)
 	for i := 0; l != nil && i < len(l.Segments); i++ {
-		s.cache.Each(&l.Segments[i], q.ID, q.ID+1, func(*view.Record) { found = true })
+		s.run().Records().Each(&l.Segments[i], q.ID, q.ID+1, func(*view.Record) { found = true })
 	}
 	return found
 }

@@ -19,7 +19,7 @@ func cuesOf(t *testing.T, stops ...string) (cues []view.Cue) {
 	s, err := New(Options{Texts: assets.Texts, Motion: "none", Lessons: []Source{{"x", text}}})
 	require.NoError(t, err)
 	for i := range stops {
-		cues = append(cues, s.cue(s.run, s.run.stopBeat(i)))
+		cues = append(cues, s.cue(s.run(), s.run().StopBeat(i)))
 	}
 	return cues
 }
@@ -44,8 +44,8 @@ func TestALessonThatDeclaresNothingKeepsTheWordSearch(t *testing.T) {
 
 func TestBuiltInLessonsDeclareTheirParts(t *testing.T) {
 	s := open(t, Options{})
-	for _, l := range s.lessons {
+	for _, l := range s.library.Lessons {
 		do(t, s, "lesson "+l.ID)
-		assert.True(t, s.run.stops[0].Declares, l.ID)
+		assert.True(t, s.run().Stops[0].Declares, l.ID)
 	}
 }

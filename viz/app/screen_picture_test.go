@@ -87,9 +87,9 @@ func TestKeysKeepTheirColours(t *testing.T) {
 func TestCatchUpMovesOnlyNewRecords(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas})
 	do(t, s, "lesson mxfo-mxro")
-	stop := s.run.findStop("joined")
+	stop := s.run().FindStop("joined")
 	places, heights := map[draw.Box]bool{}, []float32{}
-	for beat := s.run.stopBeat(stop-1) + 0.1; beat < s.run.stopBeat(stop); beat += 0.05 {
+	for beat := s.run().StopBeat(stop-1) + 0.1; beat < s.run().StopBeat(stop); beat += 0.05 {
 		s.rest(beat)
 		f := s.Frame(1440, 560)
 		for _, hit := range f.Hits {

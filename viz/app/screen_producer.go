@@ -3,6 +3,7 @@ package app
 import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 	"highwater/viz/wire"
 )
@@ -10,11 +11,11 @@ import (
 // producerScreen shows clients, the network and the brokers' answers (viz/wire).
 type producerScreen struct{ wire.Screen }
 
-func (producerScreen) moment(*view.Input, *known, *known) {}
+func (producerScreen) moment(*view.Input, *player.State, *player.State) {}
 
 func (producerScreen) jumps() bool { return false }
 
-func (producerScreen) lanes(*Session, *run) []view.TrackLane { return nil }
+func (producerScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil }
 
 func (producerScreen) runsOn() bool { return true }
 
@@ -34,7 +35,7 @@ func (producerScreen) tables(s *Session, w *world.World) []Table {
 		for _, r := range t.Rows {
 			row := Row{Cells: r.Cells}
 			if r.Thing != "" {
-				row.Line, row.On = "select "+r.Thing, s.select_ == r.Thing
+				row.Line, row.On = "select "+r.Thing, s.selectedName == r.Thing
 			}
 			table.Rows = append(table.Rows, row)
 		}

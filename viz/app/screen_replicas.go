@@ -8,6 +8,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/player"
 	"highwater/viz/replicas"
 	"highwater/viz/view"
 )
@@ -16,15 +17,8 @@ import (
 type replicasScreen struct{ replicas.Screen }
 
 // moment adds what the replicas have held so far.
-func (replicasScreen) moment(in *view.Input, _, after *known) { in.Copies = after.of.copied() }
-
-// copied is what the replicas of a run have held.
-func (r *run) copied() *view.Copies {
-	if r.copies == nil {
-		r.copies = view.NewCopies(r.source(), r.overview(), view.NewCache())
-		r.copies.Outline = view.NewOutline(r.source(), r.steps)
-	}
-	return r.copies
+func (replicasScreen) moment(in *view.Input, _, after *player.State) {
+	in.Copies = after.Run.Copies()
 }
 
 func (replicasScreen) jumps() bool { return true }
@@ -41,18 +35,18 @@ func (replicasScreen) tables(s *Session, w *world.World) []Table {
 
 // shownCluster is the cluster on the replicas screen, and cluster.All on any other.
 func (s *Session) shownCluster() int {
-	if _, ok := s.run.screen.(replicasScreen); !ok {
+	if _, ok := screenOf(s.run()).(replicasScreen); !ok {
 		return cluster.All
 	}
-	cue := s.cue(s.run, s.beat)
+	cue := s.cue(s.run(), s.playhead.Beat)
 	return cue.Cluster(s.selection())
 }
 
 // lanes are the lives of the brokers: when each led, when it was away, its passes, and what was
 // lost there for good.
-func (replicasScreen) lanes(s *Session, r *run) []view.TrackLane {
+func (replicasScreen) lanes(s *Session, r *player.Run) []view.TrackLane {
 	var out []view.TrackLane
-	for b := range s.world(r, r.tl.Len()).AllBrokers() {
+	for b := range r.World(r.Timeline.Len()).AllBrokers() {
 		if b.ID.Cluster() == s.shownCluster() {
 			out = append(out, s.brokerLane(r, b.ID))
 		}
@@ -61,30 +55,30 @@ func (replicasScreen) lanes(s *Session, r *run) []view.TrackLane {
 }
 
 // brokerLane is the life of one broker.
-func (s *Session) brokerLane(r *run, id api.NodeID) view.TrackLane {
+func (s *Session) brokerLane(r *player.Run, id api.NodeID) view.TrackLane {
 	l := view.TrackLane{Name: s.say("stage.broker", "n", cluster.Number(id))}
 	var now view.Span
 	d := s.describer()
-	for n := 1; n <= r.tl.Len(); n++ {
-		next := d.standing(s.world(r, n), id)
+	for n := 1; n <= r.Timeline.Len(); n++ {
+		next := d.standing(r.World(n), id)
 		if next.Label != now.Label {
-			l.Spans = closed(l.Spans, now, r.plan.Beat(n))
-			now, now.From = next, r.plan.Beat(n)
+			l.Spans = closed(l.Spans, now, r.Plan.Beat(n))
+			now, now.From = next, r.Plan.Beat(n)
 		}
-		mark := view.Mark{At: r.plan.Beat(n), Line: "seek " + itoa(n)}
-		if happened(r.tl.Step(n), event.Truncated, id) {
+		mark := view.Mark{At: r.Plan.Beat(n), Line: "seek " + itoa(n)}
+		if happened(r.Timeline.Step(n), event.Truncated, id) {
 			mark.Tone, mark.Tip = view.ToneGone, s.tell(r, n)
 			l.Marks = append(l.Marks, mark)
 		}
-		if happened(r.tl.Step(n), event.CleanDone, id) {
+		if happened(r.Timeline.Step(n), event.CleanDone, id) {
 			mark.Tone, mark.Tip = view.ToneState, s.say("track.pass")
 			l.Marks = append(l.Marks, mark)
 		}
 	}
-	l.Spans = closed(l.Spans, now, r.plan.Total)
-	for _, m := range r.copied().In(id.Cluster()).Misses {
+	l.Spans = closed(l.Spans, now, r.Plan.Total)
+	for _, m := range r.Copies().In(id.Cluster()).Misses {
 		if m.Node == id {
-			l.Marks = append(l.Marks, view.Mark{At: r.plan.Beat(m.Step), Tone: view.ToneGone,
+			l.Marks = append(l.Marks, view.Mark{At: r.Plan.Beat(m.Step), Tone: view.ToneGone,
 				Line: "seek " + itoa(m.Step), Tip: s.say("replicas.last")})
 		}
 	}

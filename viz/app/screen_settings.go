@@ -1,12 +1,9 @@
 package app
 
 import (
-	"highwater/core/event"
-	"highwater/core/line"
-	"highwater/core/log"
-	"highwater/core/world"
 	"highwater/viz/disk"
 	"highwater/viz/draw"
+	"highwater/viz/internal/player"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -28,32 +25,7 @@ func (startScreen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 }
 
 // moment adds the setting that the latest line was about.
-func (sc settingsScreen) moment(in *view.Input, before, after *known) {
+func (sc settingsScreen) moment(in *view.Input, before, after *player.State) {
 	sc.stageScreen.moment(in, before, after)
-	in.Setting = after.of.setting(after.n)
-}
-
-// setting is the one that was changed last up to a step, by the name that topics have for it if
-// they do; before the first change, one that the cluster began with.
-func (r *run) setting(n int) string {
-	for ; n > 0; n-- {
-		cause := r.tl.Step(n).Cause
-		if cause.Kind != event.CauseLine {
-			continue
-		}
-		l, err := line.Parse(cause.Line)
-		if err != nil {
-			continue
-		}
-		c, err := l.Command()
-		if err != nil || len(c.Settings) == 0 || c.Verb != world.Alter &&
-			c.Verb != world.Configure && c.Verb != world.MakeCluster {
-			continue
-		}
-		if topic := log.TopicKey(c.Settings[0].Key); topic != "" {
-			return topic
-		}
-		return c.Settings[0].Key
-	}
-	return "retention.ms"
+	in.Setting = after.Run.LatestSetting(after.Step)
 }

@@ -4,6 +4,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/disk"
 	"highwater/viz/draw"
+	"highwater/viz/internal/player"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -36,16 +37,12 @@ func (indexScreen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 }
 
 // moment adds what the cleaner says of the logs, what consumers have read, and when what happened.
-func (stageScreen) moment(in *view.Input, before, after *known) {
-	in.Cleanings = [2][]view.Cleaning{before.cleanings(), after.cleanings()}
-	r := after.of
-	if r.diary == nil {
-		r.diary = view.NewDiary(r.source(), in.Cache)
-		r.readings = view.NewReadings(r.source(), in.Cache)
-	}
-	in.Diary, in.Readings = r.diary, r.readings
-	if !r.onClusterScreen() { // too costly after every tick
-		in.Copies = r.copied()
+func (stageScreen) moment(in *view.Input, before, after *player.State) {
+	in.Cleanings = [2][]view.Cleaning{before.Cleanings(), after.Cleanings()}
+	r := after.Run
+	in.Diary, in.Readings = r.Diary()
+	if !r.OnClusterScreen() { // too costly after every tick
+		in.Copies = r.Copies()
 	}
 }
 
@@ -85,4 +82,4 @@ func (stageScreen) tables(s *Session, w *world.World) []Table {
 }
 
 // lanes: nothing lasts but the log itself, which is the picture.
-func (stageScreen) lanes(*Session, *run) []view.TrackLane { return nil }
+func (stageScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil }

@@ -1,14 +1,7 @@
 package app
 
 import (
-	"fmt"
-	"strconv"
-	"strings"
-
-	"highwater/core/api"
 	"highwater/core/line"
-	"highwater/core/world"
-	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/view"
 )
@@ -17,163 +10,30 @@ import (
 // The parts may stand in any order; nothing lets go.
 func (s *Session) pick(thing string) error {
 	if thing == "" {
-		s.select_ = ""
+		s.selectedName = ""
 		s.changed()
 		return nil
 	}
-	if _, ok := parseThing(thing, s.nowWorld()); !ok {
+	if _, ok := actions.ParseObject(thing, s.playhead.World()); !ok {
 		return &line.Error{Key: line.ErrChoice, Got: thing,
 			Want: "b1, t-0/b1/412, t-0/b1/412.log, m12"}
 	}
-	if s.select_ == thing {
+	if s.selectedName == thing {
 		thing = ""
 	}
-	s.select_ = thing
+	s.selectedName = thing
 	s.changed()
 	return nil
 }
 
-// nowWorld is the world at the last complete step.
-func (s *Session) nowWorld() *world.World {
-	n, _ := s.step()
-	return s.world(s.run, n)
-}
-
-// parseThing reads the name of a thing.
-func parseThing(thing string, w *world.World) (view.Selection, bool) {
-	if sel, ok := netThing(thing, w); ok {
-		return sel, true
-	}
-	if sel, ok := mirrorThing(thing, w); ok {
-		return sel, true
-	}
-	if sel, ok := actions.Resolve(w, thing); ok {
-		return sel, true
-	}
-	sel := view.Selection{Topic: -1}
-	id := ""
-	for _, part := range strings.Split(thing, "/") {
-		switch {
-		case brokerCalled(part) != 0:
-			sel.Node = brokerCalled(part)
-		case strings.HasPrefix(part, "m") && isDigits(part[1:]):
-			n, err := strconv.ParseInt(part[1:], 10, 64)
-			return view.Selection{Kind: view.SelectMessage, ID: n}, err == nil
-		case isDigits(strings.TrimSuffix(part, ".log")):
-			id = part
-		default:
-			if !findPart(w, part, &sel) {
-				return sel, false
-			}
-		}
-	}
-	if id == "" {
-		sel.Kind = view.SelectBroker
-		return sel, sel.Node > 0
-	}
-	if sel.Topic < 0 {
-		sel.Topic = 0
-	}
-	if sel.Node == 0 {
-		sel.Node = 1
-	}
-	num, isSegment := strings.CutSuffix(id, ".log")
-	n, err := strconv.ParseInt(num, 10, 64)
-	sel.ID, sel.Kind = n, view.SelectRecord
-	if isSegment {
-		sel.Kind = view.SelectSegment
-	}
-	return sel, err == nil
-}
-
-// brokerCalled is the broker of a name: b1, or 2b1 in the second cluster; 0 if it is no such name.
-func brokerCalled(p string) api.NodeID {
-	in, id, ok := strings.Cut(p, "b")
-	n, err := strconv.ParseInt(id, 10, 32)
-	if !ok || err != nil || !isDigits(id) || in != "" && (len(in) > 1 || in < "2" || in > "9") {
-		return 0
-	}
-	at := 0
-	if in != "" {
-		at = int(in[0] - '1')
-	}
-	return api.Broker(at, int32(n))
-}
-
-func isDigits(p string) bool {
-	for i := 0; i < len(p); i++ {
-		if p[i] < '0' || p[i] > '9' {
-			return false
-		}
-	}
-	return p != ""
-}
-
-// findPart finds a partition by the name of its directory.
-func findPart(w *world.World, name string, sel *view.Selection) bool {
-	if t, ok := cluster.TopicNamed(w, name); ok {
-		sel.Topic, sel.Part = t, 0
-		return true
-	}
-	i := strings.LastIndexByte(name, '-')
-	if i <= 0 || !isDigits(name[i+1:]) {
-		return false
-	}
-	n, _ := strconv.Atoi(name[i+1:])
-	for in := range cluster.Clusters(w) { // a mirror topic outlives its deleted source
-		for id := range int32(cluster.Topics(w)) {
-			if t := cluster.TopicIn(w, in, id); t != nil && t.Name == name[:i] && n < len(t.Parts) {
-				sel.Topic, sel.Part = id, int32(n)
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // selection is what is selected now; a thing that the present world does not have is not.
 func (s *Session) selection() view.Selection {
-	if s.select_ == "" {
+	if s.selectedName == "" {
 		return view.Selection{}
 	}
-	sel, ok := parseThing(s.select_, s.nowWorld())
+	sel, ok := actions.ParseObject(s.selectedName, s.playhead.World())
 	if !ok {
 		return view.Selection{}
 	}
 	return sel
-}
-
-// netThing reads the name of a client (orders), of its connection to a broker (orders/b1) or of one
-// of its batches (orders/B3).
-func netThing(thing string, w *world.World) (view.Selection, bool) {
-	name, rest, more := strings.Cut(thing, "/")
-	p := w.Producer(name)
-	if m := w.Maker(name); m != nil && !more {
-		return view.Selection{Kind: view.SelectClient, Node: m.ID, Topic: -1}, true
-	}
-	if p == nil {
-		return view.Selection{}, false
-	}
-	sel := view.Selection{Kind: view.SelectClient, Node: p.ID, Topic: -1}
-	if !more {
-		return sel, true
-	}
-	if len(rest) < 2 || !isDigits(rest[1:]) {
-		return sel, false
-	}
-	var id int64
-	if _, err := fmt.Sscan(rest[1:], &id); err != nil {
-		return sel, false
-	}
-	sel.ID = id
-	switch rest[0] {
-	case 'b':
-		sel.Kind = view.SelectLink
-		return sel, cluster.HasBroker(w, api.NodeID(id))
-	case 'B':
-		sel.Kind = view.SelectBatch
-	default:
-		return sel, false
-	}
-	return sel, true
 }

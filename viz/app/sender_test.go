@@ -20,7 +20,7 @@ func TestSendOneMoreRecordSkipsTheFencedProducer(t *testing.T) {
 		require.GreaterOrEqual(t, i, 0, id)
 		require.NoError(t, s.Do(verbs[i].Line))
 	}
-	require.Contains(t, s.captionOf(s.run, s.beat),
+	require.Contains(t, s.captionOf(s.run(), s.playhead.Beat),
 		"got an acknowledgement for the batch at offset")
 }
 

@@ -5,10 +5,9 @@ import (
 	"time"
 
 	"highwater/core/lesson"
-	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/glossary"
-	"highwater/viz/theme"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -49,180 +48,112 @@ type Options struct {
 
 // Session is one learner's view of one lesson at one moment.
 type Session struct {
-	opts    Options
-	texts   *i18n.Texts
-	lessons []*lesson.Lesson
-	skimmed map[*lesson.Lesson]Source // those of lessons that are not parsed yet
-	lang    i18n.Lang
-	theme   string
-	motion  string
-	form    string // "figure", "player", "lab" or "bare"
+	chrome Chrome
+	texts  *i18n.Texts
+	lang   i18n.Lang
 
-	run     *run // what is shown
-	beside  *run // the variant next to it, nil if there is none
-	undone  []*run
-	answers map[string]int // by question: 1.. chosen, 0 skipped
-	cache   *view.Cache
-	played  map[string]*run
-	worlds  worlds
+	library    player.Library
+	playhead   player.Playhead
+	comparison player.Comparison
+	figure     player.Figure
 
-	beat    float32
-	playing bool
-	speed   float32
-	aim     aim
+	display      display
+	view         view.View
+	closeUp      closeUp
+	selectedName string // as commands write it
+	pointer      pointer
+	menu         menuState
 
-	view    view.View
-	select_ string // what is selected, as lines write it
-	opened  map[string]bool
-	panel   string // "", "lessons", "keys", "link", "verbs"
-	item    int    // the entry of the open list at which the arrows stand
-	said    string // the last announcement
-	saidID  int
-	console Console
-	quests  quests
-	alert   string
-
-	experiment bool // the reader has acted, or asked for the controls
-	offers     []offer
-	offersOf   *lesson.Lesson
-
-	noHeader bool // a window's toolbar shows the title and the tools
-
-	figure     figureOptions
-	page       theme.Page
-	ownCaption *string // replaces the lesson's captions in frames
-
-	closeUp   closeUp
-	fix       *fixReplay
-	cure      *cureView
-	diagnosis diagnosis
-	incident  incidentState
-
+	reader   reader
 	journey  journey
 	progress taskProgress
-	menu     menuState
+	quests   quests
+	incident incidentState
 
-	terms     glossary.Glossary
-	termsLang i18n.Lang
+	notices notices
+	terms   map[i18n.Lang]glossary.Glossary
+	output  output
+}
 
-	pointer pointer
-	pointed []string // the things that a word names on which the pointer rests
-	frames  [2]draw.Frame
-	front   int
-	built   bool
-	size    draw.Pt
-	status  Status
-	fresh   bool // status answers the present version
-	version int
+// notices are what the session has last said to the learner.
+type notices struct {
+	console Console
+	alert   string
+	said    string // the last announcement
+	saidID  int
 }
 
 // New reads lessons and texts and opens the first lesson at its first stop.
 func New(o Options) (*Session, error) {
-	s := &Session{opts: o, speed: 1, theme: "auto", motion: "auto", lang: i18n.EN,
-		answers: map[string]int{}, opened: map[string]bool{}, played: map[string]*run{},
-		cache: view.NewCache(), form: o.UI, skimmed: map[*lesson.Lesson]Source{}}
+	s := &Session{chrome: o.Chrome, lang: i18n.EN, library: player.NewLibrary(),
+		figure: player.Figure{Layout: o.UI}, display: newDisplay(o),
+		terms: map[i18n.Lang]glossary.Glossary{}}
+	s.playhead = player.NewPlayhead(&s.figure)
+	s.playhead.Reduced = s.display.reduced()
 	var err error
 	if s.texts, err = i18n.Parse(o.Texts); err != nil {
 		return nil, fmt.Errorf("texts: %w", err)
 	}
-	read := lesson.Parse
-	if o.DeferParsing {
-		read = lesson.Skim
-	}
 	for _, src := range o.Lessons {
-		l, err := read(src.Name, []byte(src.Text))
-		if err != nil {
+		if err := s.library.Add(src.Name, src.Text, o.DeferParsing); err != nil {
 			return nil, err
 		}
-		if o.DeferParsing {
-			s.skimmed[l] = src
-		}
-		s.lessons = append(s.lessons, l)
 	}
-	if len(s.lessons) == 0 {
+	if len(o.Lessons) == 0 {
 		return nil, fmt.Errorf("no lessons")
 	}
 	if o.Lang == "ru" {
 		s.lang = i18n.RU
 	}
-	if o.Theme != "" {
-		s.theme = o.Theme
-	}
-	if o.Motion != "" {
-		s.motion = o.Motion
-	}
-	s.pointer.hit, s.journey = -1, newJourney(s.lessons)
-	return s, s.openFirst()
+	s.journey = newJourney(&s.library)
+	return s, s.open(s.library.Lessons[max(s.library.Index(o.Start), 0)].ID, "", nil)
 }
 
-// parse completes a lesson that was only skimmed.
-func (s *Session) parse(l *lesson.Lesson) error {
-	src, skimmed := s.skimmed[l]
-	if !skimmed {
-		return nil
-	}
-	parsed, err := lesson.Parse(src.Name, []byte(src.Text))
-	if err == nil {
-		*l = *parsed
-		delete(s.skimmed, l)
-	}
-	return err
-}
+// run is the history on screen.
+func (s *Session) run() *player.Run { return s.playhead.Run }
 
 // changed notes that the picture and the status are out of date.
 func (s *Session) changed() {
-	s.built, s.fresh = false, false
-	s.version++
-	if s.run != nil {
-		s.journey.arrive(s.run, s.beat, s.answers)
-	}
+	s.output.built, s.output.fresh = false, false
+	s.output.version++
+	s.playhead.Reduced = s.display.reduced()
+	s.journey.arrive(s.run(), s.playhead.Beat, s.reader.answers)
+}
+
+// rest jumps to a moment and stops there.
+func (s *Session) rest(beat float32) {
+	s.playhead.Rest(beat)
+	s.changed()
 }
 
 // Tick moves a playing session by the elapsed time, at most 100 ms a call.
 func (s *Session) Tick(elapsed time.Duration) {
-	dt := float32(min(max(elapsed, 0), 100*time.Millisecond).Seconds())
-	if dt > 0 && !s.held() {
-		s.advance(dt)
+	seconds := float32(min(max(elapsed, 0), 100*time.Millisecond).Seconds())
+	if seconds == 0 || s.held() {
+		return
+	}
+	moved, err := s.playhead.Advance(seconds, s.lang)
+	s.noteClock(err)
+	if moved {
+		s.changed()
 	}
 }
 
 // Idle reports that no call of Tick will change the picture until a line arrives.
-func (s *Session) Idle() bool { return s.held() || !s.playing && !s.aim.on }
+func (s *Session) Idle() bool { return s.held() || !s.playhead.Moving() }
 
 // History returns the timeline on screen, including the learner's own commands, with its stops.
 // Failed and Warnings are those of the lesson itself.
 func (s *Session) History() *lesson.Run {
-	r := &lesson.Run{Lesson: s.run.lesson, Timeline: s.run.tl, Stops: s.run.stops}
-	if p := s.run.home().played; p != nil {
+	r := &lesson.Run{Lesson: s.run().Lesson, Timeline: s.run().Timeline, Stops: s.run().Stops}
+	if p := s.run().Home().Played; p != nil {
 		r.Failed, r.Warnings = p.Failed, p.Warnings
 	}
 	return r
 }
 
 // Version grows by one whenever Status would answer differently.
-func (s *Session) Version() int { return s.version }
-
-// System tells what "auto" means now: whether the system is dark and wants less motion.
-func (s *Session) System(dark, reduced bool) {
-	if s.opts.SystemDark != dark || s.opts.SystemReduced != reduced {
-		s.opts.SystemDark, s.opts.SystemReduced = dark, reduced
-		s.changed()
-	}
-}
-
-// Contrast tells whether the system wants more contrast, which "auto" follows.
-func (s *Session) Contrast(more bool) {
-	if s.opts.SystemContrast != more {
-		s.opts.SystemContrast = more
-		s.changed()
-	}
-}
-
-func (s *Session) dark() bool { return s.theme == "dark" || s.theme == "auto" && s.opts.SystemDark }
-
-func (s *Session) reduced() bool {
-	return s.motion == "none" || s.motion == "auto" && s.opts.SystemReduced
-}
+func (s *Session) Version() int { return s.output.version }
 
 func (s *Session) say(key string, args ...any) string { return s.texts.Say(s.lang, key, args...) }
 

@@ -12,12 +12,19 @@ import (
 	"highwater/internal/tally"
 )
 
+// besideBeat is the moment that is shown of the second run.
+func besideBeat(s *Session) float32 {
+	_, beat := s.comparison.Moment(&s.playhead)
+	return beat
+}
+
 // run lets a session move until it rests, as a shell does.
 func settle(t testing.TB, s *Session) {
 	for n := 0; !s.Idle(); n++ {
 		require.Less(t, n, 5000, "the playhead never rests")
-		if s.playing && s.clockRuns() && (s.atEnd() || s.run.clock != nil) {
-			s.pause() // a running clock never rests
+		if s.playhead.Playing && s.playhead.ClockRuns() &&
+			(s.playhead.AtEnd() || s.playhead.Ticking()) {
+			s.playhead.Pause() // a running clock never rests
 		}
 		s.Tick(16 * time.Millisecond)
 	}
@@ -73,7 +80,7 @@ func TestStepsAndStops(t *testing.T) {
 // TestEveryStopIsReached: stepping by stops visits all of them, also those at one step.
 func TestEveryStopIsReached(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	for _, l := range s.lessons {
+	for _, l := range s.library.Lessons {
 		do(t, s, "lesson "+l.ID, "begin")
 		var visited []string
 		for range s.Status().Stops {
@@ -334,7 +341,7 @@ func TestPointer(t *testing.T) {
 	s.Pointer(x, y, PointerDown)
 	assert.Equal(t, "next", s.Pointer(x, y, PointerUp))
 	settle(t, s)
-	assert.Equal(t, s.run.steps[0], s.Status().Step)
+	assert.Equal(t, s.run().Steps[0], s.Status().Step)
 
 	do(t, s, "experiment on")
 	y = 0
@@ -373,10 +380,10 @@ func TestKeys(t *testing.T) {
 func TestCompare(t *testing.T) {
 	s := open(t, Options{})
 	do(t, s, "lesson segments", "compare", "seek stop=roll")
-	require.NotNil(t, s.beside)
+	require.NotNil(t, s.comparison.Beside())
 	assert.True(t, s.Status().Compare)
-	i := s.beside.findStop("roll")
-	assert.InDelta(t, s.beside.stopBeat(i), s.aligned(s.beside), 1e-3)
+	i := s.comparison.Beside().FindStop("roll")
+	assert.InDelta(t, s.comparison.Beside().StopBeat(i), besideBeat(s), 1e-3)
 	one := len(s.Frame(1440, 900).Ops)
 	do(t, s, "compare")
 	assert.Less(t, len(s.Frame(1440, 900).Ops), one)

@@ -8,7 +8,7 @@ import (
 
 // sampleLessons returns all lessons, or every eighth with -short.
 func sampleLessons(s *Session) (sample []*lesson.Lesson) {
-	for i, l := range s.lessons {
+	for i, l := range s.library.Lessons {
 		if !testing.Short() || i%8 == 2 {
 			sample = append(sample, l)
 		}

@@ -15,7 +15,7 @@ import (
 func TestPlayPausesAtEveryStop(t *testing.T) {
 	s := open(t, Options{})
 	rapid.Check(t, func(rt *rapid.T) {
-		l := rapid.SampledFrom(s.lessons).Draw(rt, "lesson")
+		l := rapid.SampledFrom(s.library.Lessons).Draw(rt, "lesson")
 		require.NoError(rt, s.Do("lesson "+l.ID))
 		require.NoError(rt, s.Do("begin"))
 		speed := rapid.SampledFrom([]string{"1/2", "1", "4"}).Draw(rt, "speed")
@@ -23,14 +23,14 @@ func TestPlayPausesAtEveryStop(t *testing.T) {
 		rate := rapid.SampledFrom([]float64{10, 24, 30, 60, 75, 120, 144}).Draw(rt, "rate")
 		jitter := rapid.SampledFrom([]float64{0, 0.03, 0.3}).Draw(rt, "jitter")
 		uneven := rapid.SliceOfN(rapid.Float64Range(-1, 1), 16, 16).Draw(rt, "uneven")
-		for i := s.run.stopAt(0) + 1; i < len(s.run.stops); i++ {
+		for i := s.run().StopAt(0) + 1; i < len(s.run().Stops); i++ {
 			require.NoError(rt, s.Do("play"))
 			for n := 0; !s.Idle(); n++ {
 				frame := (1 + jitter*uneven[n%len(uneven)]) / rate
 				s.Tick(time.Duration(frame * float64(time.Second)))
 			}
-			require.Equal(rt, s.run.stops[i].ID, s.Status().Stop)
-			require.Equal(rt, s.run.stopBeat(i), s.beat)
+			require.Equal(rt, s.run().Stops[i].ID, s.Status().Stop)
+			require.Equal(rt, s.run().StopBeat(i), s.playhead.Beat)
 		}
 	})
 }
@@ -76,7 +76,7 @@ func TestAVariantWinsOverOwnValues(t *testing.T) {
 	assert.Empty(t, chosen())
 	do(t, s, "variant snappy")
 	assert.Equal(t, []string{"snappy"}, chosen())
-	assert.Empty(t, s.run.own)
+	assert.Empty(t, s.run().Settings)
 }
 
 // TestTheComparisonIsInTheLink: two variants beside each other open as two.
@@ -102,7 +102,7 @@ func TestWhatIsAnnounced(t *testing.T) {
 	do(t, s, "produce app events count=3 size=100")
 	said := s.Status().Said
 	assert.Contains(t, said, "You ran produce app events count=3 size=100.")
-	assert.Contains(t, said, plain(s.tell(s.run, s.run.tl.Len())))
+	assert.Contains(t, said, plain(s.tell(s.run(), s.run().Timeline.Len())))
 }
 
 // TestTheSentenceLightsUpTheStage: what the lesson points at shines while its stop is shown; a word
@@ -129,11 +129,11 @@ func TestTheSentenceLightsUpTheStage(t *testing.T) {
 // chapter, or the chapter's end page.
 func TestTheLessonGoesOn(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	for _, l := range s.lessons {
+	for _, l := range s.library.Lessons {
 		do(t, s, "lesson "+l.ID)
 		st := s.Status()
 		assert.Equal(t, len(st.Stops) == 1, st.AtEnd, l.ID)
-		require.Equal(t, s.run.live(), st.Route == nil, l.ID)
+		require.Equal(t, s.run().Live(), st.Route == nil, l.ID)
 		do(t, s, "seek stop="+st.Stops[len(st.Stops)-1].ID)
 		assert.True(t, s.Status().AtEnd, l.ID)
 		switch {
@@ -156,9 +156,9 @@ func TestTheTranscriptIsTheLesson(t *testing.T) {
 	for _, i := range s.Status().Transcript {
 		assert.NotEmpty(t, i.Text)
 		if i.Stop {
-			assert.Equal(t, "seek stop="+s.run.stops[said].ID, i.Line)
+			assert.Equal(t, "seek stop="+s.run().Stops[said].ID, i.Line)
 			said++
 		}
 	}
-	assert.Equal(t, len(s.run.stops), said)
+	assert.Equal(t, len(s.run().Stops), said)
 }

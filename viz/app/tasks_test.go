@@ -69,7 +69,7 @@ func solve(t *testing.T, s *Session, tasks []lesson.Task, perform func(task int,
 		}
 		require.True(t, s.goals()[i].Done, "%s is not done: %s", task.ID, s.goals()[i].Feedback)
 		stop := s.taskStop()
-		result := stop.Tasks[i].Result(s.run.tl, s.progress.DoneAt[i])
+		result := stop.Tasks[i].Result(s.run().Timeline, s.progress.DoneAt[i])
 		require.NotEmpty(t, result.EN, "%s needs a because text", task.ID)
 		t.Log(task.ID, "→", result.EN)
 	}
@@ -93,7 +93,7 @@ func useHint(t *testing.T, s *Session, task int, command string) {
 		do(t, s, s.goals()[task].HintLine)
 	}
 	click(s, hitOf(t, s, "do "+command))
-	require.Empty(t, s.console.Error, command)
+	require.Empty(t, s.notices.console.Error, command)
 }
 
 // useMenus clicks the entries that amount to a command.

@@ -89,7 +89,7 @@ func TestEveryStopShowsSomethingNew(t *testing.T) {
 	for _, lesson := range producerLessons {
 		s := stageSession(t, "lesson "+lesson)
 		var last []string
-		for i, st := range s.run.stops {
+		for i, st := range s.run().Stops {
 			do(t, s, "seek stop="+st.ID)
 			now := stageOf(s, everything)
 			if i > 0 && st.Ask == nil && !st.Sandbox && st.ID != "production" { // advice only
@@ -107,7 +107,7 @@ func TestTheLastRowCanRead(t *testing.T) {
 	for _, lesson := range producerLessons {
 		for _, lang := range []string{"en", "ru"} {
 			s := stageSession(t, "lang "+lang, "lesson "+lesson)
-			for _, st := range s.run.stops {
+			for _, st := range s.run().Stops {
 				do(t, s, "seek stop="+st.ID)
 				f := s.Frame(1440, 640)
 				for i := range f.Ops {

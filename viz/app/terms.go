@@ -31,10 +31,10 @@ func (s *Session) Glossary() []Term {
 }
 
 func (s *Session) glossary() glossary.Glossary {
-	if s.termsLang != s.lang {
-		s.terms, s.termsLang = glossary.Load(s.texts, s.lang), s.lang
+	if s.terms[s.lang] == nil {
+		s.terms[s.lang] = glossary.Load(s.texts, s.lang)
 	}
-	return s.terms
+	return s.terms[s.lang]
 }
 
 // termsIn returns each spelling of a glossary term in the lesson texts of a status.
@@ -54,7 +54,7 @@ func (s *Session) termsIn(st *Status) []Term {
 	for _, m := range s.glossary().Find(text) {
 		term := Term{ID: m.Entry.ID, Name: m.Entry.Name, Definition: m.Entry.Definition,
 			Spelling: text[m.Start:m.End]}
-		if !slices.Contains(out, term) && (!m.Entry.Basic || st.StopIndex <= 0 && !s.run.live()) {
+		if !slices.Contains(out, term) && (!m.Entry.Basic || st.StopIndex <= 0 && !s.run().Live()) {
 			out = append(out, term)
 		}
 	}
@@ -64,7 +64,7 @@ func (s *Session) termsIn(st *Status) []Term {
 // definitionAt returns the definition of the term drawn at a point, or "" if there is none.
 func (s *Session) definitionAt(at draw.Pt) string {
 	const margin = 4
-	ops := s.frames[s.front].Ops
+	ops := s.output.frame().Ops
 	for i := range ops {
 		op := &ops[i]
 		if op.Kind != draw.KindText || op.Layer == draw.Over ||

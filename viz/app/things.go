@@ -20,8 +20,8 @@ func (s *Session) selected() *Selected {
 	if sel.Kind == view.SelectNothing {
 		return nil
 	}
-	w := s.nowWorld()
-	out := &Selected{Line: "select " + s.select_}
+	w := s.playhead.World()
+	out := &Selected{Line: "select " + s.selectedName}
 	if !s.objectFacts(w, &sel, out) {
 		return nil
 	}

@@ -3,8 +3,6 @@ package app
 import (
 	"strings"
 
-	"highwater/core/api"
-	"highwater/core/event"
 	"highwater/viz/draw"
 	"highwater/viz/view"
 )
@@ -18,12 +16,12 @@ type thing struct{ name, say string }
 // things are what the picture shows, in reading order. A thing that is drawn in several places is
 // one thing.
 func (s *Session) things() []thing {
-	if s.size.X == 0 {
-		s.size = draw.P(1280, 800)
+	if s.output.size.X == 0 {
+		s.output.size = draw.P(1280, 800)
 	}
 	var out []thing
 	seen := map[string]bool{}
-	for _, h := range s.Frame(s.size.X, s.size.Y).Hits {
+	for _, h := range s.Frame(s.output.size.X, s.output.size.Y).Hits {
 		name, ok := strings.CutPrefix(h.Line, "select ")
 		if !ok || h.Off || h.Drag != draw.NoDrag || seen[name] {
 			continue
@@ -37,7 +35,7 @@ func (s *Session) things() []thing {
 // walk selects the next thing or the one before; while a list is open it walks in the list.
 func (s *Session) walk(by int) error {
 	if n := s.listLen(); n > 0 {
-		s.item = (s.item + by + n) % n
+		s.menu.item = (s.menu.item + by + n) % n
 		s.changed()
 		return nil
 	}
@@ -47,7 +45,7 @@ func (s *Session) walk(by int) error {
 	}
 	at := -1
 	for i := range list {
-		if list[i].name == s.select_ {
+		if list[i].name == s.selectedName {
 			at = i
 		}
 	}
@@ -59,15 +57,15 @@ func (s *Session) walk(by int) error {
 	default:
 		at = (at + by + len(list)) % len(list)
 	}
-	s.select_ = list[at].name
+	s.selectedName = list[at].name
 	s.announce("walk.said", "name", list[at].say, "n", at+1, "of", len(list))
 	return nil
 }
 
 // announce says a sentence to those who do not see the picture.
 func (s *Session) announce(key string, args ...any) {
-	s.said = s.say(key, args...)
-	s.saidID++
+	s.notices.said = s.say(key, args...)
+	s.notices.saidID++
 	s.changed()
 }
 
@@ -78,19 +76,19 @@ func (s *Session) event(by int) error {
 	if sel.Kind == view.SelectNothing {
 		return s.refuse("error.nothing-selected")
 	}
-	now, phase := s.run.plan.At(s.beat)
+	now, phase := s.run().Plan.At(s.playhead.Beat)
 	if phase < 1 && by > 0 {
 		now--
 	}
-	steps := s.run.eventsOf(&sel)
+	steps := s.run().StepsOf(&sel)
 	for i := range steps {
 		n := steps[i]
 		if by < 0 {
 			n = steps[len(steps)-1-i]
 		}
 		if by > 0 && n > now || by < 0 && n < now {
-			s.rest(s.run.plan.Beat(n))
-			s.announce("follow.said", "text", plain(s.tell(s.run, n)))
+			s.rest(s.run().Plan.Beat(n))
+			s.announce("follow.said", "text", plain(s.tell(s.run(), n)))
 			return nil
 		}
 	}
@@ -98,37 +96,6 @@ func (s *Session) event(by int) error {
 		return s.refuse("error.no-later-event")
 	}
 	return s.refuse("error.no-earlier-event")
-}
-
-// followed are the steps of a run in which something happened to a thing.
-type followed struct {
-	sel   view.Selection
-	steps []int
-}
-
-// eventsOf lists the steps in which something happens to a thing, ascending. The last answer is
-// remembered with the run.
-func (r *run) eventsOf(sel *view.Selection) []int {
-	if r.followed != nil && r.followed.sel == *sel {
-		return r.followed.steps
-	}
-	f := &followed{sel: *sel}
-	for n := 1; n <= r.tl.Len(); n++ {
-		for _, e := range r.tl.Step(n).Events {
-			if about(sel, &e) || sel.Kind == view.SelectLink && onLink(sel, &e) {
-				f.steps = append(f.steps, n)
-				break
-			}
-		}
-	}
-	r.followed = f
-	return f.steps
-}
-
-// onLink tells that an event happened between the client and the broker of a link.
-func onLink(sel *view.Selection, e *event.Event) bool {
-	id := api.NodeID(sel.ID)
-	return e.Node == sel.Node && e.Peer == id || e.Node == id && e.Peer == sel.Node
 }
 
 // eventBeats are the moments of the selected thing's events, for the timeline.
@@ -139,15 +106,15 @@ func (s *Session) eventBeats() []float32 {
 		return nil
 	}
 	var out []float32
-	for _, n := range s.run.eventsOf(&sel) {
-		out = append(out, s.run.plan.Beat(n))
+	for _, n := range s.run().StepsOf(&sel) {
+		out = append(out, s.run().Plan.Beat(n))
 	}
 	return out
 }
 
 // listLen is how many entries the open list has that the arrows can reach.
 func (s *Session) listLen() int {
-	if s.opts.Chrome != Full {
+	if s.chrome != Full {
 		return 0 // the page shows lists, and its focus walks them
 	}
 	if d := s.dialog(); d != nil {
@@ -158,13 +125,13 @@ func (s *Session) listLen() int {
 
 // openList opens or closes a list. The list of verbs needs something that has verbs.
 func (s *Session) openList(name string) error {
-	if s.panel == name {
+	if s.menu.panel == name {
 		name = ""
 	}
 	if name == menuPanel {
 		return s.openMenu(s.selectedPage())
 	}
-	s.panel, s.item = name, 0
+	s.menu.panel, s.menu.item = name, 0
 	s.changed()
 	return nil
 }
@@ -176,12 +143,12 @@ func (s *Session) enter() bool {
 		return false
 	}
 	d := s.dialog()
-	it := d.Items[min(s.item, len(d.Items)-1)]
+	it := d.Items[min(s.menu.item, len(d.Items)-1)]
 	if it.Off {
 		s.announce("walk.off", "name", it.Label, "reason", it.Tip)
 		return true
 	}
-	s.panel = ""
+	s.menu.panel = ""
 	s.changed()
 	_ = s.Do(it.Line)
 	return true
@@ -190,13 +157,13 @@ func (s *Session) enter() bool {
 // escape closes the open list, or lets go of what is selected, and reports whether there was
 // anything to leave.
 func (s *Session) escape() bool {
-	if s.panel == "" && s.select_ == "" {
+	if s.menu.panel == "" && s.selectedName == "" {
 		return false
 	}
-	if s.panel != "" {
-		s.panel = ""
+	if s.menu.panel != "" {
+		s.menu.panel = ""
 	} else {
-		s.select_ = ""
+		s.selectedName = ""
 	}
 	s.changed()
 	return true

@@ -3,6 +3,8 @@ package app
 import (
 	"testing"
 
+	"highwater/viz/internal/player"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -21,19 +23,19 @@ func TestArrowsWalkTheStage(t *testing.T) {
 		for range n {
 			require.True(t, s.Key("ArrowDown"))
 			st := s.Status()
-			require.NotNil(t, st.Selected, s.select_)
+			require.NotNil(t, st.Selected, s.selectedName)
 			assert.NotEmpty(t, st.Selected.Title)
 			assert.NotContains(t, st.Said, "{")
 			assert.Greater(t, len(st.Said), 4)
-			seen[s.select_] = true
-			order = append(order, s.select_)
+			seen[s.selectedName] = true
+			order = append(order, s.selectedName)
 		}
 		assert.Len(t, seen, n, lesson)
 		require.True(t, s.Key("ArrowUp"))
-		assert.Equal(t, order[n-2], s.select_)
+		assert.Equal(t, order[n-2], s.selectedName)
 		s.Key("ArrowDown")
 		s.Key("ArrowDown")
-		assert.Equal(t, order[0], s.select_, "it comes round")
+		assert.Equal(t, order[0], s.selectedName, "it comes round")
 	}
 }
 
@@ -97,8 +99,8 @@ func TestNextEventOfAThing(t *testing.T) {
 		if s.Status().Console.Error != "" {
 			break
 		}
-		for _, e := range s.run.tl.Step(s.Status().Step).Events {
-			if sel := s.selection(); about(&sel, &e) {
+		for _, e := range s.run().Timeline.Step(s.Status().Step).Events {
+			if sel := s.selection(); player.Concerns(&sel, &e) {
 				kinds = append(kinds, e.Kind.String())
 			}
 		}
@@ -119,7 +121,7 @@ func TestNextEventOfAThing(t *testing.T) {
 func TestWalkWithoutAPicture(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	do(t, s, "lesson segments", "seek stop=full", "walk next")
-	assert.Equal(t, "b1", s.select_)
+	assert.Equal(t, "b1", s.selectedName)
 	do(t, s, "lesson segments", "begin")
 	assert.Error(t, s.Do("walk next"), "there is nothing yet")
 }

@@ -1,4 +1,4 @@
-package app
+package player
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/actions"
 	"highwater/viz/story"
 	"highwater/viz/view"
 )
@@ -18,29 +19,29 @@ const namedWeight = 2
 
 // planOf lays out a run. The learner's own steps all keep their time, because the caption tells
 // each of them. The steps before those play as in the lesson, so the playhead stays where it is.
-func planOf(r *run, paces []story.Pace) story.Plan {
-	if r.live() {
-		return story.Make(r.tl, paces, r.steps)
+func planOf(r *Run, paces []story.Pace) story.Plan {
+	if r.Live() {
+		return story.Make(r.Timeline, paces, r.Steps)
 	}
 	if r.base != nil {
-		plan := story.Make(r.tl, paces, r.steps)
-		for i := range min(r.fork, len(plan.Beats), len(r.base.plan.Beats)) {
-			if r.tl.Step(i+1).Hash != r.base.tl.Step(i+1).Hash {
+		plan := story.Make(r.Timeline, paces, r.Steps)
+		for i := range min(r.ForkStep, len(plan.Beats), len(r.base.Plan.Beats)) {
+			if r.Timeline.Step(i+1).Hash != r.base.Timeline.Step(i+1).Hash {
 				break // a link can bring another version of the lesson's steps
 			}
 			rest := plan.Beats[i].Rest
-			plan.Beats[i] = r.base.plan.Beats[i]
+			plan.Beats[i] = r.base.Plan.Beats[i]
 			plan.Beats[i].Rest = rest
 		}
 		return plan // paceClock sets the starts
 	}
 	var transitions []story.Transition
-	from, w, inFlight := 0, r.tl.World(r.tl.Len()), r.clientMessagesInFlight()
-	for i := range r.stops {
-		if stop := &r.stops[i]; stop.Step > from {
-			a := attention{screen: r.screen, world: w, stop: stop, inFlight: inFlight,
+	from, w, inFlight := 0, r.Timeline.World(r.Timeline.Len()), r.clientMessagesInFlight()
+	for i := range r.Stops {
+		if stop := &r.Stops[i]; stop.Step > from {
+			a := attention{screen: r.Lesson.Screen, world: w, stop: stop, inFlight: inFlight,
 				newLeaders: r.learnsLeaders(from, stop.Step)}
-			if focus, ok := parseThing(stop.Focus, w); ok && stop.Focus != "" {
+			if focus, ok := actions.ParseObject(stop.Focus, w); ok && stop.Focus != "" {
 				a.focus = &focus
 			}
 			transitions = append(transitions,
@@ -48,13 +49,13 @@ func planOf(r *run, paces []story.Pace) story.Plan {
 			from = stop.Step
 		}
 	}
-	return story.MakeFocused(r.tl, paces, r.steps, transitions)
+	return story.MakeFocused(r.Timeline, paces, r.Steps, transitions)
 }
 
 // learnsLeaders reports whether a Metadata response in the steps from < n ≤ to has any news.
-func (r *run) learnsLeaders(from, to int) bool {
+func (r *Run) learnsLeaders(from, to int) bool {
 	for n := from + 1; n <= to; n++ {
-		if slices.ContainsFunc(r.tl.Step(n).Events, func(e event.Event) bool {
+		if slices.ContainsFunc(r.Timeline.Step(n).Events, func(e event.Event) bool {
 			return e.Kind == event.ClientMetadata && e.A > 0
 		}) {
 			return true
@@ -65,7 +66,7 @@ func (r *run) learnsLeaders(from, to int) bool {
 
 // attention decides what is worth watching on the way to a stop.
 type attention struct {
-	screen     screen
+	screen     string       // as the lesson declares it
 	world      *world.World // at the end of the run, when every topic is known
 	stop       *lesson.Stop
 	focus      *view.Selection // nil if the stop has none
@@ -106,7 +107,7 @@ func (a attention) draws(e event.Event) bool {
 		e.Kind != event.TxnState {
 		return a.focus != nil && a.focus.Topic == e.Topic
 	}
-	_, network := a.screen.(producerScreen)
+	network, mirror := a.screen == "producer", a.screen == "mirror"
 	switch e.Kind {
 	case event.Sent, event.Arrived:
 		return network && (a.newLeaders || !isMetadata(e))
@@ -118,13 +119,11 @@ func (a attention) draws(e event.Event) bool {
 	case event.Disconnected, event.ClientDisconnected, event.ClientAppended, event.ClientDrained,
 		event.ClientPartition, event.ClientEpoch, event.ClientRetry, event.ClientMade,
 		event.ClientGone, event.Lost:
-		return network || a.showsCluster()
+		return network || a.screen == "cluster"
 	case event.Fetched: // the mirror screen shows a follower only as its progress
-		_, mirror := a.screen.(mirrorScreen)
 		return !mirror || e.Node.Cluster() != e.Peer.Cluster()
 	case event.CleanStarted, event.MapBuilt, event.RecordRemoved, event.RecordKept,
 		event.CleanDone: // the mirror screen draws only the result of a pass
-		_, mirror := a.screen.(mirrorScreen)
 		return !mirror
 	case event.FileGone, event.FileSettled:
 		return a.showsFiles()
@@ -141,17 +140,8 @@ func (a attention) draws(e event.Event) bool {
 // isMetadata reports whether the message of a Sent or Arrived event is a Metadata exchange.
 func isMetadata(e event.Event) bool { return api.RequestKind(e.A) == api.FetchMetadata }
 
-func (a attention) showsCluster() bool {
-	_, ok := a.screen.(clusterScreen)
-	return ok
-}
-
 func (a attention) showsFiles() bool {
-	switch a.screen.(type) {
-	case stageScreen, calendarScreen, checklistScreen, indexScreen, startScreen:
-		return true
-	}
-	return false
+	return slices.Contains([]string{"stage", "calendar", "checklist", "index", "start"}, a.screen)
 }
 
 // travels reports whether the screen shows a message on its way in the time before a step.
@@ -160,13 +150,13 @@ func (a attention) travels(step event.Step) bool {
 		return slices.ContainsFunc(step.Events,
 			func(e event.Event) bool { return match(e.Kind) && a.weight(e) > 0 })
 	}
-	switch a.screen.(type) {
-	case producerScreen: // requests are also in flight during a short wait
+	switch a.screen {
+	case "producer": // requests are also in flight during a short wait
 		return a.inFlight[step.N] && (step.Cause.Kind == event.CauseLine ||
 			shows(func(k event.Kind) bool { return k != event.Waited }))
-	case replicasScreen: // fetches of __transaction_state are not drawn
+	case "replicas": // fetches of __transaction_state are not drawn
 		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k != event.TxnState })
-	case mirrorScreen: // only fetches between the clusters are drawn
+	case "mirror": // only fetches between the clusters are drawn
 		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k == event.Fetched })
 	}
 	return false
@@ -177,16 +167,16 @@ func isFetch(c event.Cause) bool {
 }
 
 // clientMessagesInFlight tells for each step whether a client's message travels before it.
-func (r *run) clientMessagesInFlight() []bool {
-	inFlight, sent := make([]bool, r.tl.Len()+1), map[int64]bool{}
-	for n := 1; n <= r.tl.Len(); n++ {
+func (r *Run) clientMessagesInFlight() []bool {
+	inFlight, sent := make([]bool, r.Timeline.Len()+1), map[int64]bool{}
+	for n := 1; n <= r.Timeline.Len(); n++ {
 		inFlight[n] = len(sent) > 0
-		for _, e := range r.tl.Step(n).Events {
+		for _, e := range r.Timeline.Step(n).Events {
 			switch e.Kind {
 			case event.Sent:
 				sent[e.Msg] = true
 			case event.Arrived, event.Lost:
-				inFlight[n] = inFlight[n] || e.Msg == r.tl.Step(n).Cause.Msg
+				inFlight[n] = inFlight[n] || e.Msg == r.Timeline.Step(n).Cause.Msg
 				delete(sent, e.Msg)
 			}
 		}

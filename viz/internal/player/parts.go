@@ -1,4 +1,4 @@
-package app
+package player
 
 import (
 	"slices"
@@ -28,21 +28,21 @@ var (
 	}
 )
 
-// parts is what a run's stops have declared, up to one of them.
-type parts struct {
-	// wanted is what that stop shows. shown also has the earlier stops' parts, unless hidden since.
-	wanted, shown, hidden []string
+// Parts is what a run's stops have declared, up to one of them.
+type Parts struct {
+	// Wanted is what that stop shows. Shown also has the earlier stops' parts, unless hidden since.
+	Wanted, Shown, Hidden []string
 }
 
 // partsAt follows the declarations up to a stop, which may be the one after the last.
-func (r *run) partsAt(stop int) (p parts) {
-	pictures := picturesOf(r.home().stops)
-	for i := range min(stop+1, len(r.stops)) {
-		picture := pictures[r.stops[i].ID]
-		p.shown = append(without(p.shown, picture.Hide), picture.Show...)
-		p.hidden = append(without(p.hidden, picture.Show), picture.Hide...)
+func (r *Run) partsAt(stop int) (p Parts) {
+	pictures := picturesOf(r.Home().Stops)
+	for i := range min(stop+1, len(r.Stops)) {
+		picture := pictures[r.Stops[i].ID]
+		p.Shown = append(without(p.Shown, picture.Hide), picture.Show...)
+		p.Hidden = append(without(p.Hidden, picture.Show), picture.Hide...)
 		if i == stop {
-			p.wanted = picture.Show
+			p.Wanted = picture.Show
 		}
 	}
 	for _, picture := range pictures {
@@ -51,7 +51,7 @@ func (r *run) partsAt(stop int) (p parts) {
 		}
 	}
 	// A lesson that never introduces the coordination rounds takes them as known.
-	p.shown = append(p.shown, without([]string{"mtro", "mxro"}, p.hidden)...)
+	p.Shown = append(p.Shown, without([]string{"mtro", "mxro"}, p.Hidden)...)
 	return p
 }
 
@@ -59,10 +59,10 @@ func without(list, removed []string) []string {
 	return slices.DeleteFunc(list, func(name string) bool { return slices.Contains(removed, name) })
 }
 
-func (p *parts) apply(c *view.Cue) {
-	c.Wanted, c.Hidden = union(instruments, p.wanted), ^union(instruments, p.shown)
-	c.Details = union(details, p.wanted)
-	c.Off, c.DetailsOff = union(instruments, p.hidden), union(details, p.hidden)
+func (p *Parts) apply(c *view.Cue) {
+	c.Wanted, c.Hidden = union(instruments, p.Wanted), ^union(instruments, p.Shown)
+	c.Details = union(details, p.Wanted)
+	c.Off, c.DetailsOff = union(instruments, p.Hidden), union(details, p.Hidden)
 }
 
 func union[Set ~uint16](byName map[string]Set, names []string) (set Set) {

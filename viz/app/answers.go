@@ -1,0 +1,108 @@
+package app
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/viz/view"
+)
+
+func (s *Session) answer(l line.Line) error {
+	id, choice := l.Value("question"), int(l.Number("choice", 0))
+	for _, st := range s.run().Stops {
+		if st.Ask != nil && st.ID == id {
+			if choice > len(st.Ask.Answers) {
+				return &line.Error{Key: line.ErrRange, Got: strconv.Itoa(choice),
+					Want: fmt.Sprintf("0 to %d", len(st.Ask.Answers))}
+			}
+			s.reader.answers[id] = choice
+			s.announceAnswer(st.Ask, choice)
+			return nil
+		}
+	}
+	return s.unknownStop(id)
+}
+
+// announceAnswer says to those who do not see the marks what was right.
+func (s *Session) announceAnswer(q *lesson.Question, choice int) {
+	lang, right := string(s.lang), ""
+	for i, a := range q.Answers {
+		if a.Right {
+			right = plain(a.Say.In(lang))
+			if i+1 == choice {
+				s.announce("answer.right", "text", plain(q.Because.In(lang)))
+				return
+			}
+		}
+	}
+	s.announce("answer.wrong", "right", right, "text",
+		plain(strings.TrimSpace(replyTo(q, choice, lang)+" "+q.Because.In(lang))))
+}
+
+// question is the prediction that is asked for at this moment, nil if there is none.
+func (s *Session) question() *Question {
+	r := s.run()
+	i := r.StopAt(s.playhead.Beat)
+	if i < 0 || r.Stops[i].Ask == nil || s.playhead.Shown() != r.Steps[i] || s.figure.IsBare() {
+		return nil
+	}
+	q := r.Stops[i].Ask
+	lang := string(s.lang)
+	out := &Question{ID: r.Stops[i].ID, Text: q.Ask.In(lang), Skip: "answer " + r.Stops[i].ID +
+		" 0"}
+	chosen, answered := s.reader.answers[r.Stops[i].ID]
+	out.Answered = answered
+	for k, a := range q.Answers {
+		x := Answer{Text: a.Say.In(lang), Line: "answer " + r.Stops[i].ID + " " + itoa(k+1)}
+		if answered {
+			x.Chosen, x.Right = chosen == k+1, a.Right
+		}
+		if x.Chosen {
+			x.Reply = replyTo(q, chosen, lang)
+		}
+		out.Answers = append(out.Answers, x)
+	}
+	if answered {
+		out.Reveal = q.Because.In(lang)
+	}
+	return out
+}
+
+// replyTo is what a question says to the learner who chose an answer, counted from 1.
+func replyTo(q *lesson.Question, choice int, lang string) string {
+	if choice < 1 || choice > len(q.Replies) {
+		return ""
+	}
+	return q.Replies[choice-1].In(lang)
+}
+
+// questionOpen reports that the moment is at a question without an answer, or on the way to it.
+// Whatever judges the state is held back then.
+func (s *Session) questionOpen() bool {
+	r := s.run()
+	i := r.StopAhead(s.playhead.Beat)
+	if i >= len(r.Stops) || r.Stops[i].Ask == nil || s.figure.IsBare() {
+		return false
+	}
+	_, answered := s.reader.answers[r.Stops[i].ID]
+	return !answered
+}
+
+func (s *Session) questionCard() *view.Question {
+	q := s.question()
+	if q == nil || s.menu.problem != "" { // an error needs the caption's place
+		return nil
+	}
+	c := &view.Question{Text: q.Text, Answered: q.Answered, Because: q.Reveal,
+		Skip: view.Button{Label: s.say("ui.skip"), Line: q.Skip}}
+	for _, a := range q.Answers {
+		c.Answers = append(c.Answers, view.Button{Label: plain(a.Text), Line: a.Line, On: a.Chosen})
+		if c.Right = append(c.Right, a.Right); a.Reply != "" {
+			c.Because = a.Reply + "\n" + c.Because
+		}
+	}
+	return c
+}

@@ -1,0 +1,128 @@
+package app
+
+import (
+	"highwater/core/line"
+	"highwater/viz/internal/player"
+)
+
+// command is how the session performs a verb that does not act on the cluster.
+type command struct {
+	do func(s *Session, l line.Line) error
+	// showsControls keeps the playback controls from vanishing when they leave a sandbox stop.
+	showsControls bool
+	// closesReplay marks a verb that changes the history or the picture.
+	closesReplay bool
+	// keepsMenu leaves an open menu open.
+	keepsMenu bool
+	// errorInCaption marks a verb of the sandbox's toolbar, beside which no console may be open.
+	errorInCaption bool
+}
+
+// commands has a row for each verb of line.OnSession, and for the two verbs of a lesson file that
+// also work in a session.
+var commands map[string]command
+
+func init() { // the rows refer back to the table
+	commands = map[string]command{
+		"play":   {do: moves((*player.Playhead).Play), showsControls: true},
+		"pause":  {do: moves((*player.Playhead).Pause)},
+		"toggle": {do: (*Session).toggle, showsControls: true},
+		"step":   {do: byStep(1), showsControls: true},
+		"back":   {do: byStep(-1), showsControls: true},
+		"next":   {do: byStop(1)},
+		"prev":   {do: byStop(-1)},
+		"begin":  {do: moves(func(p *player.Playhead) { p.Rest(0) }), showsControls: true},
+		"end":    {do: moves(func(p *player.Playhead) { p.Rest(p.Run.Plan.Total) })},
+		"seek":   {do: (*Session).seek},
+		"speed":  {do: withValue("factor", (*Session).setSpeed), showsControls: true},
+		"rewind": {do: withValue("time", (*Session).rewind)},
+		"skip":   {do: withValue("wait", (*Session).skipWait)},
+		"follow": {do: withDirection((*Session).event)},
+
+		"undo":   {do: withoutArguments((*Session).undo), closesReplay: true},
+		"redo":   {do: withoutArguments((*Session).redo), closesReplay: true},
+		"future": {do: moves((*player.Playhead).ReturnToLesson), closesReplay: true},
+
+		"lesson":  {do: withValue("lesson", (*Session).openLesson)},
+		"link":    {do: withValue("link", (*Session).followLink)},
+		"variant": {do: withValue("name", (*Session).setVariant), closesReplay: true},
+		"set":     {do: (*Session).set, closesReplay: true},
+		"compare": {do: withValue("variant", (*Session).compare), closesReplay: true},
+		"cure":    {do: withoutArguments((*Session).toggleCure)},
+		"fix":     {do: (*Session).fix, errorInCaption: true},
+		"add": {do: withValue("what", (*Session).addToSandbox), closesReplay: true,
+			errorInCaption: true},
+
+		"answer":     {do: (*Session).answer},
+		"why":        {do: sets("key", (*Session).toggleOpened)},
+		"experiment": {do: withValue("state", (*Session).setExperiment)},
+		"find":       {do: withoutArguments((*Session).find)},
+		"sweep":      {do: withoutArguments((*Session).sweep)},
+		"roll":       {do: (*Session).roll},
+
+		"select": {do: withValue("thing", (*Session).pick)},
+		"hover":  {do: withValue("thing", (*Session).point), keepsMenu: true},
+		"walk":   {do: withDirection((*Session).walk), keepsMenu: true},
+		"menu":   {do: (*Session).menuCommand, keepsMenu: true},
+		"panel":  {do: withValue("name", (*Session).openList), keepsMenu: true},
+		"view":   {do: (*Session).zoomTo, closesReplay: true, errorInCaption: true},
+		"zoom":   {do: sets("how", (*Session).zoom)},
+		"scroll": {do: withValue("dx", (*Session).scroll)},
+
+		"lang":    {do: sets("lang", (*Session).setLang)},
+		"theme":   {do: sets("theme", (*Session).setTheme), keepsMenu: true},
+		"motion":  {do: sets("motion", (*Session).setMotion)},
+		"ui":      {do: sets("ui", (*Session).setLayout)},
+		"colours": {do: (*Session).setColours},
+	}
+}
+
+// handler is the do of a command. The functions below adapt methods to it.
+type handler = func(*Session, line.Line) error
+
+func withoutArguments(do func(*Session) error) handler {
+	return func(s *Session, _ line.Line) error { return do(s) }
+}
+
+func withValue(name string, do func(*Session, string) error) handler {
+	return func(s *Session, l line.Line) error { return do(s, l.Value(name)) }
+}
+
+// withDirection passes 1, or -1 for way=prev.
+func withDirection(do func(*Session, int) error) handler {
+	return func(s *Session, l line.Line) error {
+		if l.Value("way") == "prev" {
+			return do(s, -1)
+		}
+		return do(s, 1)
+	}
+}
+
+// sets passes a value that the grammar has checked.
+func sets(name string, do func(*Session, string)) handler {
+	return func(s *Session, l line.Line) error {
+		do(s, l.Value(name))
+		return nil
+	}
+}
+
+func moves(do func(*player.Playhead)) handler {
+	return func(s *Session, _ line.Line) error {
+		do(&s.playhead)
+		return nil
+	}
+}
+
+func byStep(direction int) handler {
+	return func(s *Session, l line.Line) error {
+		s.noteClock(s.playhead.StepBy(direction * int(max(l.Number("steps", 1), 1))))
+		return nil
+	}
+}
+
+func byStop(direction int) handler {
+	return func(s *Session, _ line.Line) error {
+		s.playhead.StopBy(direction, s.lang)
+		return nil
+	}
+}

@@ -1,0 +1,21 @@
+package app
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"highwater/core/line"
+)
+
+func TestEveryPlayerVerbHasARow(t *testing.T) {
+	want := []string{"lesson", "variant"}
+	for _, verb := range line.Verbs() {
+		if verb.Group == line.OnSession {
+			want = append(want, verb.Name)
+		}
+	}
+	assert.ElementsMatch(t, want, slices.Collect(maps.Keys(commands)))
+}

@@ -1,0 +1,207 @@
+package app
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/viz/internal/player"
+	"highwater/viz/internal/replay"
+)
+
+// compare shows another variant beside this one, or puts it away.
+func (s *Session) compare(id string) error {
+	r := s.run()
+	if other := s.comparison.Beside(); other != nil && (id == "" || id == other.Variant) {
+		s.comparison.Close(&s.playhead, player.Variants)
+		return nil
+	}
+	for _, v := range listedVariants(r.Lesson) {
+		if id == "" && v.ID != r.Variant {
+			id = v.ID
+		}
+	}
+	if id == "" || id == r.Variant {
+		return s.refuse("error.nothing-to-compare")
+	}
+	if _, ok := r.Lesson.Variant(id); !ok {
+		return s.setVariant(id)
+	}
+	other, err := s.figure.OtherVariant(&s.library, r, id)
+	if err == nil {
+		s.comparison.OpenVariant(&s.playhead, other)
+	}
+	return err
+}
+
+// compared is the kind of comparison on screen.
+func (s *Session) compared() player.ComparisonKind { return s.comparison.Kind(&s.playhead) }
+
+// replaying reports whether the replay with the fix is on screen.
+func (s *Session) replaying() bool { return s.compared() == player.Remedy }
+
+// sideNames are the headings of the two runs on screen.
+func (s *Session) sideNames() (own, other string) {
+	switch s.compared() {
+	case player.Cure:
+		return s.cureNames(s.run().Stops[s.playhead.CureStop()].Cure)
+	case player.Remedy:
+		return s.say("fix.original"), s.comparison.Replay().Remedy.Name.In(string(s.lang))
+	}
+	return s.variantName(s.run()), s.variantName(s.comparison.Beside())
+}
+
+// besideChoice offers to see two variants at once, if there are two.
+func (s *Session) besideChoice() *Choice {
+	if len(listedVariants(s.run().Lesson)) < 2 || s.run().Live() {
+		return nil
+	}
+	return &Choice{ID: "beside", Label: s.say("ui.compare"), Line: "compare",
+		On: s.comparison.Beside() != nil}
+}
+
+// compareControls offers the variants that give the lesson's first parameter the same value as this
+// one: the same scene with other settings.
+func (s *Session) compareControls() (list []Control) {
+	l := s.run().Lesson
+	if len(l.Params) == 0 {
+		return nil
+	}
+	scene := func(v lesson.Variant) string {
+		first := func(x lesson.Setting) bool { return x.Name == l.Params[0].Name }
+		if i := slices.IndexFunc(v.Set, first); i >= 0 {
+			return v.Set[i].Value
+		}
+		return l.Params[0].Default
+	}
+	own, _ := l.Variant(s.run().Variant)
+	for _, v := range listedVariants(l) {
+		label := plain(v.Title.In(string(s.lang)))
+		if other := s.comparison.Beside(); other != nil && other.Variant == v.ID {
+			label = s.say("menu.compare-close")
+		} else if v.ID == own.ID || scene(v) != scene(own) {
+			continue
+		}
+		list = append(list, Control{ID: "compare/" + v.ID, Label: label, Line: "compare " + v.ID})
+	}
+	return list
+}
+
+// toggleCure opens or closes the comparison of a stop with cure=.
+func (s *Session) toggleCure() error {
+	s.playhead.Settle()
+	stop := s.playhead.CureStop()
+	if stop < 0 {
+		return s.refuse("error.no-cure")
+	}
+	if s.compared() == player.Cure {
+		s.comparison.Close(&s.playhead, player.Cure)
+		return nil
+	}
+	cure := s.run().Stops[stop].Cure
+	withCure, err := s.library.Play(s.run().Lesson, cure.Variant, cure.Set)
+	if err != nil {
+		return err
+	}
+	if !s.comparison.OpenCure(&s.playhead, withCure) {
+		return s.refuse("error.no-cure")
+	}
+	s.announce("follow.said", "text", plain(s.caption()))
+	return nil
+}
+
+// cureCaption says what differs between the two outcomes; it is empty unless they are on screen.
+func (s *Session) cureCaption() string {
+	if s.compared() != player.Cure {
+		return ""
+	}
+	return s.comparison.CuredStop().Say.In(string(s.lang))
+}
+
+// cureControl is the button of a stop with a cure, or nil.
+func (s *Session) cureControl() *Control {
+	i := s.playhead.CureStop()
+	if i < 0 {
+		return nil
+	}
+	if s.compared() == player.Cure {
+		return &Control{ID: "cure", Label: s.say("ui.cure-close"), Line: "cure", On: true}
+	}
+	_, after := s.cureNames(s.run().Stops[i].Cure)
+	return &Control{ID: "cure", Label: s.say("ui.cure", "change", after), Line: "cure"}
+}
+
+// cureNames names the current run and the cured one by what differs: the variant or the parameters.
+func (s *Session) cureNames(cure *lesson.Cure) (before, after string) {
+	r, lang := s.run(), string(s.lang)
+	cured := &player.Run{Lesson: r.Lesson, Variant: cure.Variant, Settings: cure.Set}
+	var names [2][]string
+	for _, p := range r.Lesson.Params {
+		values := [2]string{r.ValueOf(p.Name, p.Default), cured.ValueOf(p.Name, p.Default)}
+		if values[0] == values[1] {
+			continue
+		}
+		title := p.Title.In(lang) + ": "
+		if strings.HasSuffix(title, "`: ") { // a config
+			title = p.Title.In(lang) + " = "
+		}
+		for side, value := range values {
+			label := s.valueLabel(&p, value)
+			if i := slices.Index(p.Values, value); i >= 0 {
+				label = cmp.Or(p.Labels[i].In(lang), label)
+			}
+			names[side] = append(names[side], plain(title+label))
+		}
+	}
+	if cure.Variant != r.Variant {
+		return plain(s.variantName(r)), plain(s.variantName(cured))
+	}
+	return strings.Join(names[0], ", "), strings.Join(names[1], ", ")
+}
+
+// diagnosis caches the remedy for a run, which is looked for once a simulated second.
+type diagnosis struct {
+	run    *player.Run
+	second int64
+	remedy *lesson.Remedy
+}
+
+// remedy returns what would have prevented the damage at the current moment, or nil.
+func (s *Session) remedy() *lesson.Remedy {
+	r, d := s.run(), &s.incident.diagnosis
+	if !r.Live() || !r.Forked || len(r.Stops) == 0 {
+		return nil
+	}
+	w := r.World(s.playhead.Told())
+	if second := w.Now.MS() / 1000; d.run != r || d.second != second || s.Idle() {
+		*d = diagnosis{r, second, replay.Remedy(&r.Stops[0], w, r.Timeline, s.playhead.Told())}
+	}
+	return d.remedy
+}
+
+// fix opens or closes the replay with the fix, or with undo takes back a task's fatal command.
+func (s *Session) fix(l line.Line) error {
+	if _, undo := l.Get("undo"); undo {
+		return s.undoFatal()
+	}
+	return s.toggleFix()
+}
+
+func (s *Session) toggleFix() error {
+	if s.replaying() {
+		s.comparison.Close(&s.playhead, player.Remedy)
+		return nil
+	}
+	s.playhead.Pause()
+	remedy := s.remedy()
+	if remedy == nil {
+		return s.refuse("error.nothing-to-fix")
+	}
+	if err := s.comparison.OpenReplay(&s.playhead, remedy, s.Link()+"&fix=on"); err != nil {
+		return s.clockError(err)
+	}
+	s.selectedName, s.closeUp = "", closeUp{}
+	return nil
+}

@@ -1,0 +1,74 @@
+package app
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+
+	"highwater/core/line"
+	"highwater/core/trace"
+	"highwater/viz/i18n"
+)
+
+// refusal is an error of the session itself: English for those who call it, in the console a text.
+type refusal struct{ key, english string }
+
+func (r *refusal) Error() string { return r.english }
+
+func (s *Session) refuse(key string) error {
+	return &refusal{key, s.texts.Say(i18n.EN, key)}
+}
+
+// clockError words the limit of a history as a refusal.
+func (s *Session) clockError(err error) error {
+	if errors.Is(err, trace.ErrClockLimit) {
+		return s.refuse("error.clock-limit")
+	}
+	return err
+}
+
+// noteClock says in the caption why the running clock has stopped, if it has.
+func (s *Session) noteClock(err error) {
+	if err != nil {
+		s.menu.problem = s.words(s.clockError(err))
+	}
+}
+
+// words tells an error in the session's language.
+func (s *Session) words(err error) string {
+	var r *refusal
+	if errors.As(err, &r) {
+		return s.say(r.key)
+	}
+	var e *line.Error
+	if !errors.As(err, &e) {
+		return err.Error()
+	}
+	out := s.say("line."+e.Key, "got", visible(e.Got))
+	want := e.Want
+	if e.Form != "" {
+		want = s.say("want."+e.Form, "low", e.Low, "high", e.High, "want", e.Want)
+	}
+	if want != "" {
+		out += " " + s.say("line.want", "want", want)
+	}
+	if e.Hint != "" {
+		out += " " + s.say("line.hint", "hint", e.Hint)
+	}
+	return out
+}
+
+// visible writes what cannot be printed as Go does.
+func visible(text string) string {
+	quoted := strconv.Quote(text)
+	if quoted[1:len(quoted)-1] == text || strings.ContainsAny(text, `"\\`) {
+		return text
+	}
+	return quoted[1 : len(quoted)-1]
+}
+
+func (s *Session) unknownStop(id string) error {
+	names := s.run().StopIDs()
+	return &line.Error{Key: line.ErrChoice, Got: id, Want: strings.Join(names, ", "),
+		Hint: line.Nearest(id, names)}
+}

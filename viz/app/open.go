@@ -1,0 +1,141 @@
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/internal/lessonfile"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
+	"highwater/viz/view"
+)
+
+// open shows a lesson from its first stop.
+func (s *Session) open(id, variant string, own []lesson.Setting) error {
+	l, err := s.library.Find(id)
+	if err != nil {
+		return err
+	}
+	r, err := s.library.Play(l, variant, own)
+	if err != nil {
+		return err
+	}
+	s.comparison.Close(&s.playhead, player.Variants, player.Cure, player.Remedy)
+	s.figure.Reset()
+	s.quests.reset()
+	s.reader = newReader(l)
+	s.selectedName, s.closeUp, s.view = "", closeUp{}, view.View{Zoom: 1}
+	s.menu.panel, s.menu.problem, s.menu.note = "", "", ""
+	s.playhead.Open(r)
+	s.changed()
+	return nil
+}
+
+func (s *Session) openLesson(id string) error { return s.open(id, "", nil) }
+
+// followLink performs link. Status.Alert says what was wrong with it.
+func (s *Session) followLink(link string) error {
+	_ = s.OpenLink(link)
+	return nil
+}
+
+// OpenLesson adds a user's lesson file to the session, replacing any lesson with the same id, and
+// opens it. If that lesson is on screen, its variant, parameters and stop are kept where they still
+// exist. On failure the session is unchanged, and the error has one FILE:LINE: message per line.
+func (s *Session) OpenLesson(src Source) error {
+	l, err := lesson.Load(src.Name, lessonfile.Compose([]byte(src.Text)))
+	if err != nil {
+		return err
+	}
+	previous, stop := s.run(), -1
+	var variant string
+	var params []lesson.Setting
+	if previous.Lesson.ID == l.ID {
+		stop = previous.StopAt(s.playhead.Beat)
+		v, _ := l.Variant(previous.Variant)
+		variant = v.ID
+		params = slices.DeleteFunc(slices.Clone(previous.Settings), func(p lesson.Setting) bool {
+			_, err := l.Settings(variant, []lesson.Setting{p})
+			return err != nil
+		})
+	}
+	library := s.library
+	s.library = library.With(l)
+	if err := s.open(l.ID, variant, params); err != nil {
+		s.library = library
+		return err
+	}
+	if stop >= 0 && !s.playhead.GoToPlace(previous.Stops[stop].ID) { // renamed or removed
+		s.playhead.Rest(s.run().StopBeat(min(stop, len(s.run().Stops)-1)))
+	}
+	if lang := l.Language(); lang != "" && previous.Lesson.ID != l.ID {
+		s.lang = i18n.Lang(lang)
+	}
+	s.notices.alert = ""
+	s.changed()
+	return nil
+}
+
+// openPreset starts a variant of the sandbox afresh. Undo returns to what the user had done.
+func (s *Session) openPreset(variant string) error {
+	old, beat := s.run(), s.playhead.Beat
+	if err := s.open(old.Lesson.ID, variant, nil); err != nil {
+		return err
+	}
+	if old.Before != nil {
+		s.playhead.AllowUndoTo(old, beat)
+	}
+	return nil
+}
+
+func (s *Session) setVariant(id string) error {
+	r := s.run()
+	v, ok := r.Lesson.Variant(id)
+	if !ok {
+		names := variantIDs(r.Lesson)
+		return &line.Error{Key: line.ErrChoice, Got: id, Want: strings.Join(names, ", "),
+			Hint: line.Nearest(id, names)}
+	}
+	if r.Live() {
+		return s.openPreset(id)
+	}
+	return s.replay(id, notOf(r.Lesson, v, r.Settings))
+}
+
+// notOf leaves out the learner's own values that a variant sets: he has chosen the variant's.
+func notOf(l *lesson.Lesson, v lesson.Variant, own []lesson.Setting) []lesson.Setting {
+	return slices.DeleteFunc(slices.Clone(own), func(o lesson.Setting) bool {
+		return !player.IsRename(l, o) && slices.ContainsFunc(v.Set, func(set lesson.Setting) bool {
+			return set.Name == o.Name
+		})
+	})
+}
+
+// set changes parameters of the lesson: the learner's own values.
+func (s *Session) set(l line.Line) error {
+	own := append([]lesson.Setting(nil), s.run().Settings...)
+	for _, a := range l.Args {
+		own = player.WithSetting(own, a.Key, a.Text())
+	}
+	return s.replay(s.run().Variant, own)
+}
+
+// replay plays the lesson otherwise and stays at the same stop. What the learner did under the old
+// values is left behind, which is said, and undo leads back to it.
+func (s *Session) replay(variant string, own []lesson.Setting) error {
+	r, err := s.figure.Replay(&s.library, s.run(), variant, own)
+	if err != nil {
+		return err
+	}
+	s.playhead.Settle()
+	s.comparison.SwapIfShown(&s.playhead, r)
+	s.quests.reset()
+	undoable := s.run().Before != nil || s.taskStop() != nil // a new value can complete a task
+	s.playhead.Switch(r, undoable)
+	if said := s.left(); said != "" {
+		s.announce("follow.said", "text", plain(said))
+	}
+	return nil
+}

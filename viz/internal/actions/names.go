@@ -1,0 +1,156 @@
+package actions
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/view"
+)
+
+// ParseObject reads the name of a thing.
+func ParseObject(thing string, w *world.World) (view.Selection, bool) {
+	if sel, ok := netThing(thing, w); ok {
+		return sel, true
+	}
+	if sel, ok := mirrorThing(thing, w); ok {
+		return sel, true
+	}
+	if sel, ok := Resolve(w, thing); ok {
+		return sel, true
+	}
+	sel := view.Selection{Topic: -1}
+	id := ""
+	for _, part := range strings.Split(thing, "/") {
+		switch {
+		case brokerCalled(part) != 0:
+			sel.Node = brokerCalled(part)
+		case strings.HasPrefix(part, "m") && isDigits(part[1:]):
+			n, err := strconv.ParseInt(part[1:], 10, 64)
+			return view.Selection{Kind: view.SelectMessage, ID: n}, err == nil
+		case isDigits(strings.TrimSuffix(part, ".log")):
+			id = part
+		default:
+			if !findPart(w, part, &sel) {
+				return sel, false
+			}
+		}
+	}
+	if id == "" {
+		sel.Kind = view.SelectBroker
+		return sel, sel.Node > 0
+	}
+	if sel.Topic < 0 {
+		sel.Topic = 0
+	}
+	if sel.Node == 0 {
+		sel.Node = 1
+	}
+	num, isSegment := strings.CutSuffix(id, ".log")
+	n, err := strconv.ParseInt(num, 10, 64)
+	sel.ID, sel.Kind = n, view.SelectRecord
+	if isSegment {
+		sel.Kind = view.SelectSegment
+	}
+	return sel, err == nil
+}
+
+// netThing reads the name of a client (orders), of its connection to a broker (orders/b1) or of one
+// of its batches (orders/B3).
+func netThing(thing string, w *world.World) (view.Selection, bool) {
+	name, rest, more := strings.Cut(thing, "/")
+	p := w.Producer(name)
+	if m := w.Maker(name); m != nil && !more {
+		return view.Selection{Kind: view.SelectClient, Node: m.ID, Topic: -1}, true
+	}
+	if p == nil {
+		return view.Selection{}, false
+	}
+	sel := view.Selection{Kind: view.SelectClient, Node: p.ID, Topic: -1}
+	if !more {
+		return sel, true
+	}
+	if len(rest) < 2 || !isDigits(rest[1:]) {
+		return sel, false
+	}
+	var id int64
+	if _, err := fmt.Sscan(rest[1:], &id); err != nil {
+		return sel, false
+	}
+	sel.ID = id
+	switch rest[0] {
+	case 'b':
+		sel.Kind = view.SelectLink
+		return sel, cluster.HasBroker(w, api.NodeID(id))
+	case 'B':
+		sel.Kind = view.SelectBatch
+	default:
+		return sel, false
+	}
+	return sel, true
+}
+
+// mirrorThing finds a copy by the name of its link: that of the first topic that is copied over it.
+func mirrorThing(name string, w *world.World) (view.Selection, bool) {
+	for i := range cluster.Clusters(w) {
+		for t := range int32(cluster.Topics(w)) {
+			if m := cluster.MirrorIn(w, i, t, 0); m != nil && m.Name == name {
+				p := cluster.PartitionIn(w, i, t, 0)
+				node := p.Leader
+				if node == 0 {
+					node = p.Replicas[0]
+				}
+				return view.Selection{Kind: view.SelectMirror, Node: node, Topic: t}, true
+			}
+		}
+	}
+	return view.Selection{}, false
+}
+
+// findPart finds a partition by the name of its directory.
+func findPart(w *world.World, name string, sel *view.Selection) bool {
+	if t, ok := cluster.TopicNamed(w, name); ok {
+		sel.Topic, sel.Part = t, 0
+		return true
+	}
+	i := strings.LastIndexByte(name, '-')
+	if i <= 0 || !isDigits(name[i+1:]) {
+		return false
+	}
+	n, _ := strconv.Atoi(name[i+1:])
+	for in := range cluster.Clusters(w) { // a mirror topic outlives its deleted source
+		for id := range int32(cluster.Topics(w)) {
+			if t := cluster.TopicIn(w, in, id); t != nil && t.Name == name[:i] && n < len(t.Parts) {
+				sel.Topic, sel.Part = id, int32(n)
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// brokerCalled is the broker of a name: b1, or 2b1 in the second cluster; 0 if it is no such name.
+func brokerCalled(p string) api.NodeID {
+	in, id, ok := strings.Cut(p, "b")
+	n, err := strconv.ParseInt(id, 10, 32)
+	if !ok || err != nil || !isDigits(id) || in != "" && (len(in) > 1 || in < "2" || in > "9") {
+		return 0
+	}
+	at := 0
+	if in != "" {
+		at = int(in[0] - '1')
+	}
+	return api.Broker(at, int32(n))
+}
+
+func isDigits(p string) bool {
+	for i := 0; i < len(p); i++ {
+		if p[i] < '0' || p[i] > '9' {
+			return false
+		}
+	}
+	return p != ""
+}

@@ -1,0 +1,220 @@
+package player
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/lesson"
+	"highwater/viz/internal/incident"
+	"highwater/viz/internal/replay"
+)
+
+// ComparisonKind says where the second run comes from.
+type ComparisonKind uint8
+
+// The kinds of comparison.
+const (
+	// NoComparison shows one run.
+	NoComparison ComparisonKind = iota
+	// Variants shows another variant of the lesson at every moment.
+	Variants
+	// Cure shows the outcome with a stop's cure, at that stop only. The story goes on without it.
+	Cure
+	// Remedy replays the learner's history beside the same commands with a fix.
+	Remedy
+)
+
+// replaySeconds is how long a replay takes at most to reach the moment at which the runs part.
+const replaySeconds = 12
+
+// Comparison is a second run beside the playhead's. The zero value compares nothing.
+type Comparison struct {
+	kind  ComparisonKind
+	other *Run
+
+	// origin and originBeat are where the comparison was opened, and originLink names that moment.
+	origin     *Run
+	originBeat float32
+	originLink string
+
+	stop, otherStop int            // of a Cure: its index in origin and in other
+	replay          *replay.Replay // of a Remedy
+}
+
+// Kind is the comparison that is on screen at the playhead's moment.
+func (c *Comparison) Kind(p *Playhead) ComparisonKind {
+	if c.kind == Cure && (p.Run != c.origin || p.CureStop() != c.stop) {
+		return NoComparison
+	}
+	return c.kind
+}
+
+// Beside is the second run if it is shown at every moment, and otherwise nil.
+func (c *Comparison) Beside() *Run {
+	if c.kind == Cure {
+		return nil
+	}
+	return c.other
+}
+
+// Replay is the replay with a remedy, or nil.
+func (c *Comparison) Replay() *replay.Replay { return c.replay }
+
+// ReplayLink is the link that opens the replay.
+func (c *Comparison) ReplayLink() string { return c.originLink }
+
+// Own is the learner's own history and moment, which a replay hides.
+func (c *Comparison) Own(p *Playhead) (*Run, float32) {
+	if c.kind == Remedy {
+		return c.origin, c.originBeat
+	}
+	return p.Run, p.Beat
+}
+
+// Moment is what to show of the second run beside the playhead's moment, or nil.
+func (c *Comparison) Moment(p *Playhead) (*Run, float32) {
+	n, phase := p.Run.Plan.At(p.Beat)
+	switch kind := c.Kind(p); {
+	case kind == NoComparison:
+		return nil, 0
+	case kind == Cure:
+		return c.other, c.other.StopBeat(c.otherStop)
+	case kind == Remedy && n == 0:
+		return c.other, 0
+	case kind == Remedy:
+		return c.other, c.other.beatIn(c.replay.Aligned(n), phase)
+	case p.Run.Live() && len(p.Run.Steps) > 0 && n > p.Run.Steps[0]:
+		beat := c.followClock(p.Run.elapsed(n), phase)
+		return c.other, beat
+	}
+	return c.other, p.Run.Aligned(p.Beat, c.other)
+}
+
+// beatIn is the moment at a phase of step n.
+func (r *Run) beatIn(n int, phase float32) float32 {
+	step := r.Plan.Beats[n-1]
+	return step.Start + float32(phase*step.Dur)
+}
+
+// elapsed is the simulated time from a sandbox's stop to the end of a step.
+func (r *Run) elapsed(step int) api.Span {
+	return api.Span(r.Timeline.Step(step).At - r.Timeline.Step(r.Steps[0]).At)
+}
+
+// followClock runs the other sandbox's clock as far as the time on display, unless a jump lies
+// between, and returns that moment. At the limit of a history, the other side stands still.
+func (c *Comparison) followClock(wanted api.Span, phase float32) float32 {
+	missing := func() api.Span { return wanted - c.other.elapsed(c.other.Timeline.Len()) }
+	var err error
+	if gap := missing(); gap > api.Second && gap <= incident.ClockSkipMax {
+		c.other, err = c.other.skipped(gap)
+	}
+	for err == nil && missing() > 0 && missing() <= api.Second {
+		c.other = c.other.readyToTick()
+		err = c.other.tick()
+	}
+	r, tl := c.other, c.other.Timeline
+	n := min(tl.StepAt(tl.Step(r.Steps[0]).At.Add(wanted)), tl.Len())
+	if !r.IsTick(n) {
+		return r.Plan.Beat(n)
+	}
+	return r.beatIn(n, phase)
+}
+
+// OpenVariant shows another variant. Two sandboxes both play from their start.
+func (c *Comparison) OpenVariant(p *Playhead, other *Run) {
+	*c = Comparison{kind: Variants, other: other}
+	if other.Live() {
+		p.Rest(p.Run.StopBeat(0))
+		p.Playing = !p.Reduced
+	}
+}
+
+// SwapIfShown keeps comparing two variants when the playhead is about to switch to the other one.
+func (c *Comparison) SwapIfShown(p *Playhead, next *Run) {
+	if c.kind == Variants && c.other.Variant == next.Variant {
+		c.other = p.Run.Home()
+	}
+}
+
+// CureStop returns the index of the current stop if it offers a cure, and otherwise -1.
+func (p *Playhead) CureStop() int {
+	r, i := p.Run, p.StopNow()
+	if i < 0 || r.Stops[i].Cure == nil || r.Forked || p.Shown() != r.Steps[i] {
+		return -1
+	}
+	return i
+}
+
+// OpenCure shows the playhead's CureStop as it is in the run with that cure, and reports whether
+// that run has the stop.
+func (c *Comparison) OpenCure(p *Playhead, withCure *Run) bool {
+	stop := p.CureStop()
+	other, otherStop := withCure.withCuredStop(p.Run.Stops[stop].ID)
+	if otherStop < 0 {
+		return false
+	}
+	other.finish()
+	*c = Comparison{kind: Cure, other: other, origin: p.Run, stop: stop, otherStop: otherStop}
+	return true
+}
+
+// CuredStop is the stop on the cured side of a Cure. Its text says what differs.
+func (c *Comparison) CuredStop() *lesson.Stop { return &c.other.Stops[c.otherStop] }
+
+// withCuredStop returns a copy of a run in which a stop has its cured text, even if the run itself
+// skips that stop, and the stop's index.
+func (r *Run) withCuredStop(id string) (*Run, int) {
+	n, at := slices.IndexFunc(r.Played.Cured, func(st lesson.Stop) bool { return st.ID == id }),
+		r.FindStop(id)
+	if n < 0 || at < 0 {
+		return nil, -1
+	}
+	with, stop := *r, r.Played.Cured[n]
+	with.Stops = slices.Clone(r.Stops)
+	if r.Stops[at].ID == id {
+		stop.Say = cmp.Or(stop.Say, r.Stops[at].Say)
+		with.Stops[at] = stop
+		return &with, at
+	}
+	if r.Stops[at].Step <= stop.Step { // a skipped stop's name leads to the one before it
+		at++
+	}
+	with.Stops = slices.Insert(with.Stops, at, stop)
+	return &with, at
+}
+
+// OpenReplay replays the history up to the playhead beside the same commands with a remedy, as far
+// as the moment at which they part. link is what ReplayLink returns.
+func (c *Comparison) OpenReplay(p *Playhead, remedy *lesson.Remedy, link string) error {
+	own := p.Run
+	both, err := replay.New(replay.History{Journal: own.Timeline.FoldClock(p.Told(), 0).Journal(),
+		OwnFrom: own.OwnFrom, End: p.World(), Tick: TickLength}, remedy)
+	if err != nil {
+		return err
+	}
+	*c = Comparison{kind: Remedy, other: own.continued(both.Fixed), replay: both,
+		origin: own, originBeat: p.Beat, originLink: link}
+	p.Run, p.clockHeld = own.continued(both.Original), true
+	end := p.Run.Plan.Total
+	if both.Parting > 0 {
+		end = p.Run.Plan.Beat(both.Parting)
+	}
+	p.Rest(p.Run.Plan.Beat(p.Run.ForkStep))
+	p.GoTo(end)
+	p.aim.rate = max(1, (end-p.Beat)/replaySeconds)
+	return nil
+}
+
+// Close ends a comparison of one of the given kinds. A replay returns to the learner's own history.
+func (c *Comparison) Close(p *Playhead, kinds ...ComparisonKind) {
+	if !slices.Contains(kinds, c.kind) {
+		return
+	}
+	if c.kind == Remedy {
+		p.Run, p.clockHeld = c.origin, false
+		p.Rest(c.originBeat)
+	}
+	*c = Comparison{}
+}

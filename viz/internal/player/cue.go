@@ -1,0 +1,128 @@
+package player
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/actions"
+	"highwater/viz/view"
+)
+
+// cues caches what the screens are told about the stops of a run.
+type cues struct {
+	actions []view.Action
+	stop    int // the index that last belongs to
+	last    view.Cue
+	parts   Parts
+}
+
+// Cue describes the stop that a moment rests at or is heading for, as the figure shows it. After
+// the last stop, the rest of the run counts as one transition.
+func (f *Figure) Cue(r *Run, beat float32) view.Cue {
+	if r.derived.cues == nil {
+		r.nameAllKeys() // a caption can name one of them
+		r.derived.cues = &cues{actions: view.NewActions(r.walk), stop: -1}
+	}
+	i, cached := r.StopAhead(beat), r.derived.cues
+	if cached.stop != i {
+		cached.stop, cached.last, cached.parts = i, r.cueOf(i), r.partsAt(i)
+		if r.Forked && cached.last.To > r.ForkStep {
+			cached.parts.Shown = append(cached.parts.Shown, "mirror-states")
+		}
+	}
+	c := cached.last
+	if f.HasRange(r) {
+		c.Subjects = f.withEarlierKeys(r, i, &c)
+	}
+	parts := f.override(cached.parts)
+	parts.apply(&c)
+	return c
+}
+
+func (r *Run) cueOf(stop int) view.Cue {
+	c := view.Cue{To: r.Timeline.Len(), Actions: r.derived.cues.actions,
+		Place: view.Selection{Topic: -1}}
+	if stop < len(r.Stops) {
+		c.To = r.Steps[stop]
+	}
+	for _, step := range r.Steps {
+		if step < c.To {
+			c.From = step
+		}
+	}
+	c.Start, c.End = r.World(c.From), r.World(c.To)
+	for i := range min(stop+1, len(r.Stops)) {
+		st := &r.Stops[i]
+		focus, ok := actions.ParseObject(st.Focus, c.End)
+		if ok && focus.Node.IsBroker() {
+			if c.Place.Node = focus.Node; focus.Topic >= 0 {
+				c.Place = focus
+			}
+		}
+		if i == stop {
+			c.Question = st.Ask != nil
+			c.Focus, c.Subjects = focus, r.subjects(st, c.End)
+			c.Text, c.Quoted = stopText(st).EN, codeSpans(st)
+			c.Keep = view.Offsets{From: st.Picture.KeepFrom, To: st.Picture.KeepTo}
+			c.Repeated = i > 0 && r.Steps[i-1] == c.To && r.Stops[i-1].Ask == nil
+		}
+	}
+	return c
+}
+
+// codeSpans returns what stands in backticks in a stop's text, in both languages.
+func codeSpans(st *lesson.Stop) (spans []string) {
+	for i, span := range strings.Split(stopText(st).EN+stopText(st).RU, "`") {
+		if i%2 == 1 {
+			spans = append(spans, span)
+		}
+	}
+	return spans
+}
+
+func stopText(st *lesson.Stop) lesson.Say {
+	if st.Ask != nil {
+		return st.Ask.Ask
+	}
+	return st.Say
+}
+
+// subjects are the clients, groups, topics and keys in a stop's focus and in its code spans.
+func (r *Run) subjects(st *lesson.Stop, w *world.World) []view.Subject {
+	var out []view.Subject
+	for _, span := range append([]string{st.Focus}, codeSpans(st)...) {
+		name, _, _ := strings.Cut(span, "=")
+		if name == "" {
+			continue
+		}
+		for _, kind := range r.kindsOf(name, w, st.Step) {
+			if subject := (view.Subject{Kind: kind, Name: name}); !slices.Contains(out, subject) {
+				out = append(out, subject)
+			}
+		}
+	}
+	return out
+}
+
+// kindsOf lists what has a name after a step.
+func (r *Run) kindsOf(name string, w *world.World, step int) (kinds []view.SubjectKind) {
+	if w.Producer(name) != nil || w.Consumer(name) != nil || w.Maker(name) != nil {
+		kinds = append(kinds, view.SubjectClient)
+	}
+	if slices.ContainsFunc(r.derived.cues.actions, func(a view.Action) bool {
+		return a.Group() == name && a.Step <= step
+	}) {
+		kinds = append(kinds, view.SubjectGroup)
+	}
+	if t, ok := cluster.TopicNamed(w, name); ok && !cluster.Topic(w, t).Internal() {
+		kinds = append(kinds, view.SubjectTopic)
+	}
+	r.nameAllKeys()
+	if len(kinds) == 0 && r.Overview().Written(name, step) {
+		kinds = append(kinds, view.SubjectKey)
+	}
+	return kinds
+}

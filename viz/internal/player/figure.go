@@ -1,0 +1,132 @@
+package player
+
+import (
+	"slices"
+
+	"highwater/core/lesson"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// Bare is the layout that draws only the picture, over a range of stops.
+const Bare = "bare"
+
+// Figure is what an author or a page has asked of the picture.
+type Figure struct {
+	Layout  string     // "", "figure", "player", "lab" or Bare
+	Page    theme.Page // the colours of the page around a bare figure
+	Caption *string    // replaces the lesson's captions in frames
+
+	// The other fields belong to the open lesson.
+	From, To   string // places, as in links; empty for the ends of the story
+	Still      string // the stop that stands for the figure
+	Show, Hide []string
+	Control    string     // the parameter that the reader can change
+	dormant    []renaming // of names that the current variant and parameters do not use
+	fit        Fit
+	fitKey     fitKey
+}
+
+// Reset drops what belongs to the open lesson.
+func (f *Figure) Reset() { *f = Figure{Layout: f.Layout, Page: f.Page, Caption: f.Caption} }
+
+// IsBare reports whether only the picture is drawn.
+func (f *Figure) IsBare() bool { return f.Layout == Bare }
+
+// HasRange reports whether playback is limited to a range. A running clock has no end to stop at.
+func (f *Figure) HasRange(r *Run) bool { return f.IsBare() && !r.Live() }
+
+// Parts are the optional parts of the picture at a moment.
+func (f *Figure) Parts(r *Run, beat float32) Parts {
+	return f.override(r.partsAt(r.StopAhead(beat)))
+}
+
+// Span is the part of a run that can be shown.
+type Span struct {
+	First, Last float32 // beats
+	Stops       []int
+}
+
+// InStory is false for questions, advice, cure offers and tasks.
+func InStory(st *lesson.Stop) bool {
+	return st.Ask == nil && !st.Advice && !st.Sandbox && st.Cure == nil
+}
+
+// Span resolves the range in a run. An end that the run lacks, as it may after a change of
+// parameter, becomes that end of the story.
+func (f *Figure) Span(r *Run) Span {
+	named := []int{r.FindStop(f.From), r.FindStop(f.To), r.FindStop(f.Still)}
+	sp := Span{Last: r.Plan.Total}
+	for i := range r.Stops {
+		if InStory(&r.Stops[i]) || slices.Contains(named, i) {
+			sp.Stops = append(sp.Stops, i)
+		}
+	}
+	if n := len(sp.Stops); n > 0 {
+		if sp.First = r.StopBeat(sp.Stops[0]); !r.Forked {
+			sp.Last = r.StopBeat(sp.Stops[n-1])
+		}
+	}
+	if beat, ok := r.BeatOf(f.To); ok {
+		sp.First, sp.Last = min(sp.First, beat), beat
+	}
+	if beat, ok := r.BeatOf(f.From); ok {
+		sp.First = beat
+	}
+	sp.Last = max(sp.First, sp.Last)
+	sp.Stops = slices.DeleteFunc(sp.Stops, func(i int) bool { return !sp.Has(r.StopBeat(i)) })
+	return sp
+}
+
+// Has reports whether a moment lies in the span.
+func (sp Span) Has(beat float32) bool {
+	return sp.First-Reached <= beat && beat <= sp.Last+Reached
+}
+
+// Rests are the beats at which a figure stands still: its stops and its ends.
+func (sp Span) Rests(r *Run) []float32 {
+	beats := []float32{sp.First}
+	for _, i := range sp.Stops {
+		beats = append(beats, r.StopBeat(i))
+	}
+	return slices.Compact(append(beats, sp.Last))
+}
+
+// Controlled is the parameter that is offered as a control, or nil.
+func (f *Figure) Controlled(l *lesson.Lesson) *lesson.Param {
+	for i := range l.Params {
+		if l.Params[i].Name == f.Control {
+			return &l.Params[i]
+		}
+	}
+	return nil
+}
+
+// override lets the author's show and hide win over the stops' own.
+func (f *Figure) override(p Parts) Parts {
+	if len(f.Show)+len(f.Hide) == 0 {
+		return p
+	}
+	return Parts{
+		Wanted: append(without(slices.Clone(p.Wanted), f.Hide), f.Show...),
+		Shown:  append(without(slices.Clone(p.Shown), f.Hide), f.Show...),
+		Hidden: append(without(slices.Clone(p.Hidden), f.Show), f.Hide...),
+	}
+}
+
+// withEarlierKeys adds to a stop's subjects the keys that the range has named before it. One
+// paragraph describes the whole range, so they must stay in view.
+func (f *Figure) withEarlierKeys(r *Run, stop int, c *view.Cue) []view.Subject {
+	subjects := slices.Clip(c.Subjects)
+	for _, i := range f.Span(r).Stops {
+		if i >= stop {
+			break
+		}
+		for _, named := range r.subjects(&r.Stops[i], c.End) {
+			if named.Kind == view.SubjectKey && !slices.Contains(subjects, named) {
+				subjects = append(subjects, named)
+			}
+		}
+	}
+	return subjects
+}

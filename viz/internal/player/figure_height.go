@@ -1,0 +1,102 @@
+package player
+
+import (
+	"math"
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/i18n"
+	"highwater/viz/scene"
+	"highwater/viz/view"
+)
+
+// The limits of a bare figure's height, in points.
+const (
+	figureLeast = 100
+	figureMost  = 900
+	// More height does not always help a note or a countdown, so they get only so much.
+	calloutStep, calloutSpare = 16, 96
+)
+
+// Fit is the room that a bare figure needs.
+type Fit struct {
+	Height     float32
+	LegendRows int
+}
+
+// fitKey is what a Fit was measured for.
+type fitKey struct {
+	run, beside *Run
+	caption     *string
+	width       float32
+	lang        i18n.Lang
+}
+
+// Drawing is how the figure is drawn now.
+type Drawing struct {
+	Run, Beside *Run
+	Width       float32
+	Lang        i18n.Lang
+	// Input returns the input of the frame at any moment of any run.
+	Input func(r *Run, beat float32) *view.Input
+}
+
+// Fit measures the figure at every stop of its range, and for every value of its control.
+func (f *Figure) Fit(lib *Library, d Drawing) Fit {
+	key := fitKey{run: d.Run, beside: d.Beside, caption: f.Caption, width: d.Width, lang: d.Lang}
+	if f.fitKey != key {
+		var moments []*view.Input
+		for _, r := range f.controlledRuns(lib, d.Run) {
+			for _, beat := range f.Span(r).Rests(r) {
+				moments = append(moments, d.Input(r, beat))
+			}
+		}
+		f.fit, f.fitKey = fitAll(moments), key
+	}
+	return f.fit
+}
+
+// fitAll draws the moments in turn, and adds height until none of them lacks any.
+func fitAll(moments []*view.Input) Fit {
+	fit, spare := Fit{Height: figureLeast}, calloutSpare
+	var frame draw.Frame
+	for i, fitting := 0, 0; fitting < len(moments) && fit.Height < figureMost; {
+		in := moments[i]
+		in.H, in.Room = fit.Height, view.Room{LegendRows: fit.LegendRows}
+		scene.Build(&frame, in)
+		switch {
+		case in.Room.LegendRows > fit.LegendRows:
+			fit.LegendRows, fitting = in.Room.LegendRows, 0
+		case in.Room.Lacking > 0:
+			more := 2 * float32(math.Ceil(float64(in.Room.Lacking)/2))
+			fit.Height, fitting = min(fit.Height+more, figureMost), 0
+		case in.Room.Crowded && spare > 0:
+			fit.Height, fitting = fit.Height+calloutStep, 0
+			spare -= calloutStep
+		default:
+			i = (i + 1) % len(moments)
+			fitting++
+		}
+	}
+	return fit
+}
+
+// controlledRuns are the runs between which the reader can switch.
+func (f *Figure) controlledRuns(lib *Library, r *Run) []*Run {
+	p := f.Controlled(r.Lesson)
+	if p == nil {
+		return []*Run{r}
+	}
+	var runs []*Run
+	for _, value := range p.Values {
+		// A value that cannot be played is reported when it is chosen.
+		own := WithSetting(slices.Clone(r.Settings), p.Name, value)
+		if other, err := lib.Play(r.Lesson, r.Variant, own); err == nil {
+			runs = append(runs, other)
+		}
+	}
+	if r.Forked || len(runs) == 0 || !slices.Contains(p.Values, r.ValueOf(p.Name, p.Default)) {
+		runs = append(runs, r)
+	}
+	return runs
+}

@@ -1,0 +1,111 @@
+package player
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/viz/view"
+)
+
+// playedMax is how many runs are kept, so that returning to one costs nothing.
+const playedMax = 12
+
+// Library holds the lessons, and plays them.
+type Library struct {
+	Lessons []*lesson.Lesson
+
+	skimmed map[*lesson.Lesson]string // the text of those that are not parsed yet
+	played  map[string]*Run
+	caches  *caches
+}
+
+// NewLibrary returns a library without lessons.
+func NewLibrary() Library {
+	return Library{skimmed: map[*lesson.Lesson]string{}, played: map[string]*Run{},
+		caches: &caches{records: view.NewCache()}}
+}
+
+// Add reads a lesson file. With skim, its errors are found only when Find returns it.
+func (lib *Library) Add(name, text string, skim bool) error {
+	read := lesson.Parse
+	if skim {
+		read = lesson.Skim
+	}
+	l, err := read(name, []byte(text))
+	if err != nil {
+		return err
+	}
+	if skim {
+		lib.skimmed[l] = text
+	}
+	lib.Lessons = append(lib.Lessons, l)
+	return nil
+}
+
+// With returns a library in which a lesson is added, or replaces the one with its ID.
+func (lib *Library) With(l *lesson.Lesson) Library {
+	next := *lib
+	next.Lessons, next.played = slices.Clone(lib.Lessons), map[string]*Run{}
+	if i := lib.Index(l.ID); i >= 0 {
+		next.Lessons[i] = l
+	} else {
+		next.Lessons = append(next.Lessons, l)
+	}
+	return next
+}
+
+// Index returns the position of a lesson in Lessons, or -1.
+func (lib *Library) Index(id string) int {
+	return slices.IndexFunc(lib.Lessons, func(l *lesson.Lesson) bool { return l.ID == id })
+}
+
+// Find returns a lesson, fully parsed.
+func (lib *Library) Find(id string) (*lesson.Lesson, error) {
+	i := lib.Index(id)
+	if i < 0 {
+		var names []string
+		for _, l := range lib.Lessons {
+			names = append(names, l.ID)
+		}
+		return nil, &line.Error{Key: line.ErrChoice, Got: id, Want: strings.Join(names, ", "),
+			Hint: line.Nearest(id, names)}
+	}
+	l := lib.Lessons[i]
+	if text, skimmed := lib.skimmed[l]; skimmed {
+		parsed, err := lesson.Parse(l.Name, []byte(text))
+		if err != nil {
+			return nil, err
+		}
+		*l = *parsed
+		delete(lib.skimmed, l)
+	}
+	return l, nil
+}
+
+// Play runs a variant of a lesson, by default the first, with the learner's own values.
+func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting) (*Run, error) {
+	if variant == "" && len(l.Variants) > 0 {
+		variant = l.Variants[0].ID
+	}
+	key := l.ID + " " + variant
+	for _, setting := range own {
+		key += " " + setting.Name + "=" + setting.Value
+	}
+	if r, ok := lib.played[key]; ok {
+		return r, nil
+	}
+	played, err := l.Play(variant, own)
+	if err != nil {
+		return nil, err
+	}
+	r := &Run{Lesson: l, Variant: variant, Settings: own, Played: played, Stops: played.Stops,
+		Timeline: played.Timeline, walk: played.Timeline.Walk(), caches: lib.caches}
+	r.finish()
+	if len(lib.played) >= playedMax {
+		lib.played = map[string]*Run{}
+	}
+	lib.played[key] = r
+	return r, nil
+}

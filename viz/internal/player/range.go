@@ -1,0 +1,77 @@
+package player
+
+import (
+	"slices"
+
+	"highwater/viz/i18n"
+)
+
+// How long a playing figure rests, in seconds.
+const (
+	startRest = 0.7
+	stopRest  = 1.2
+	noteRest  = 2.5 // at a stop with a note to read
+)
+
+// HasRange reports whether playback is limited to a figure's range.
+func (p *Playhead) HasRange() bool { return p.figure.HasRange(p.Run) }
+
+// startRange plays the range, from its start if the playhead is at its end.
+func (p *Playhead) startRange() {
+	span := p.figure.Span(p.Run)
+	p.aim, p.resting = aim{}, 0
+	if p.Beat >= span.Last-Reached {
+		p.Beat, p.resting = span.First, startRest
+	}
+	p.Playing = span.First < span.Last
+}
+
+func (p *Playhead) stopInRange(direction int) {
+	rests := p.figure.Span(p.Run).Rests(p.Run)
+	previous, next := around(rests, p.Beat+float32(direction)*Reached)
+	if direction > 0 {
+		p.GoTo(next)
+	} else {
+		p.GoTo(previous)
+	}
+}
+
+// around returns the beats of a sorted list on either side of a moment, or else its ends.
+func around(beats []float32, beat float32) (before, after float32) {
+	i, _ := slices.BinarySearch(beats, beat)
+	return beats[max(i-1, 0)], beats[min(i, len(beats)-1)]
+}
+
+// playRange plays with a rest at each stop, and pauses at the end of the range. It reports whether
+// the moment has changed.
+func (p *Playhead) playRange(seconds float32, lang i18n.Lang) bool {
+	if p.resting > 0 {
+		p.resting -= seconds
+		return false
+	}
+	r := p.Run
+	span := p.figure.Span(r)
+	previous, next := around(span.Rests(r), p.Beat+Reached)
+	p.Beat += float32(seconds * max(1, (next-previous)/forwardMost))
+	if p.Beat >= next-Reached {
+		p.Beat, p.Playing, p.resting = next, next < span.Last, stopRest
+		if i := r.StopAt(next); i >= 0 && r.Stops[i].Picture.Note.In(string(lang)) != "" {
+			p.resting = noteRest
+		}
+	}
+	return true
+}
+
+// RestingStop is the stop whose note and focus are drawn, or -1. idle says that time stands still.
+func (p *Playhead) RestingStop(idle bool) int {
+	i := p.StopNow()
+	_, still := p.Step()
+	rests := idle
+	if p.HasRange() {
+		rests = slices.Contains(p.figure.Span(p.Run).Stops, i)
+	}
+	if still && rests {
+		return i
+	}
+	return -1
+}

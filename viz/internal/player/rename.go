@@ -1,0 +1,95 @@
+package player
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"highwater/core/lesson"
+)
+
+// RenameKey is the link key and the setting that renames topics, keys and clients.
+const RenameKey = "rename"
+
+// SplitList cuts a list at commas and spaces.
+func SplitList(list string) []string {
+	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
+}
+
+type renaming struct{ from, to string }
+
+// IsRename reports whether a setting renames, and is not a parameter of that name.
+func IsRename(l *lesson.Lesson, set lesson.Setting) bool {
+	return set.Name == RenameKey &&
+		!slices.ContainsFunc(l.Params, func(p lesson.Param) bool { return p.Name == RenameKey })
+}
+
+func renamesIn(l *lesson.Lesson, settings []lesson.Setting) (list []renaming) {
+	for _, set := range settings {
+		if !IsRename(l, set) {
+			continue
+		}
+		for _, pair := range SplitList(set.Value) {
+			from, to, _ := strings.Cut(pair, "=")
+			list = append(list, renaming{from, to})
+		}
+	}
+	return list
+}
+
+// carryRenames adapts a run's renames to a variant and parameters. Variants may call the
+// same thing differently. Names that the new run does not use are returned as dormant, under the
+// names that the lesson file has for them.
+func (f *Figure) carryRenames(from *Run, variant string,
+	own []lesson.Setting) ([]lesson.Setting, []renaming) {
+	l := from.Lesson
+	current := renamesIn(l, from.Settings)
+	if !slices.Equal(renamesIn(l, own), current) {
+		return own, nil // the command itself renames
+	}
+	old, _ := l.Variant(from.Variant)
+	next, _ := l.Variant(variant)
+	undo, redo := renamesIn(l, old.Set), renamesIn(l, next.Set)
+	for i, r := range current {
+		if at := slices.IndexFunc(undo, func(u renaming) bool { return u.to == r.from }); at >= 0 {
+			current[i].from = undo[at].from
+		}
+	}
+	own = slices.DeleteFunc(slices.Clone(own),
+		func(o lesson.Setting) bool { return IsRename(l, o) })
+	var dormant []renaming
+	var pairs []string
+	for _, r := range append(current, f.dormant...) {
+		name := r.from
+		if at := slices.IndexFunc(redo, func(u renaming) bool { return u.from == name }); at >= 0 {
+			name = redo[at].to
+		}
+		same := lesson.Setting{Name: RenameKey, Value: name + "=" + name}
+		if _, err := l.Settings(variant, append(slices.Clone(own), same)); err != nil {
+			dormant = append(dormant, r)
+		} else {
+			pairs = append(pairs, name+"="+r.to)
+		}
+	}
+	if len(pairs) > 0 {
+		own = WithSetting(own, RenameKey, strings.Join(pairs, ","))
+	}
+	return own, dormant
+}
+
+// Replay plays a run's lesson with another variant or other values, and keeps its renames.
+func (f *Figure) Replay(lib *Library, from *Run, variant string,
+	own []lesson.Setting) (*Run, error) {
+	own, dormant := f.carryRenames(from, variant, own)
+	r, err := lib.Play(from.Lesson, variant, own)
+	if err == nil {
+		f.dormant = dormant
+	}
+	return r, err
+}
+
+// OtherVariant plays another variant to show beside a run, with the same values and renames.
+func (f *Figure) OtherVariant(lib *Library, from *Run, variant string) (*Run, error) {
+	own, _ := f.carryRenames(from, variant, from.Settings)
+	return lib.Play(from.Lesson, variant, own)
+}

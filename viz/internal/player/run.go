@@ -1,0 +1,168 @@
+package player
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/event"
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/core/log"
+	"highwater/core/trace"
+	"highwater/core/world"
+	"highwater/viz/internal/verbs"
+	"highwater/viz/story"
+)
+
+// Run is one history of a lesson: its timeline, its stops and how long each step plays. Only the
+// running clock changes a run; a command makes a new one.
+type Run struct {
+	Lesson   *lesson.Lesson
+	Variant  string
+	Settings []lesson.Setting // the learner's own parameter values
+	Played   *lesson.Run      // nil in a fork
+	Timeline *trace.Timeline
+	Stops    []lesson.Stop
+	Steps    []int // of the stops
+	Plan     story.Plan
+
+	// Forked says that the learner has acted. The steps up to ForkStep are the lesson's.
+	Forked   bool
+	ForkStep int
+	Lines    []string // the learner's commands
+	OwnFrom  int      // the index of the learner's first journal entry
+	Spent    int64    // what those commands cost, as a link counts it
+
+	// Before and BeforeBeat are where Undo returns to.
+	Before     *Run
+	BeforeBeat float32
+
+	base    *Run          // the lesson's own run, nil if this is it
+	walk    *trace.Walk   // of Timeline
+	clock   *trace.Player // appends ticks to Timeline while the clock runs
+	journal string        // as a link has it, once asked for
+	sampled sampledWorlds // shared with the runs that continue this one
+	caches  *caches
+	derived derived
+}
+
+// finish lays out the run, once its timeline and stops are set.
+func (r *Run) finish() {
+	var paces []story.Pace
+	from := 0
+	r.Steps = nil
+	for _, stop := range r.Stops {
+		if stop.Pace != 0 && stop.Pace != 100 {
+			paces = append(paces, story.Pace{From: from, To: stop.Step, Percent: stop.Pace})
+		}
+		from = stop.Step
+		r.Steps = append(r.Steps, stop.Step)
+	}
+	r.Plan = planOf(r, paces)
+	r.paceClock()
+	r.derived = derived{}
+}
+
+// JournalLink is the journal as a link has it, without the time that has run since its end.
+func (r *Run) JournalLink() string {
+	if r.journal == "" {
+		tl := r.Timeline
+		r.journal = tl.FoldClock(tl.ClockStart(tl.Len()), 0).Journal().Link()
+	}
+	return r.journal
+}
+
+// Home is the lesson's own future that a run has left, or the run itself.
+func (r *Run) Home() *Run {
+	if r.base != nil {
+		return r.base
+	}
+	return r
+}
+
+// Live reports whether the run is a sandbox, whose clock runs by itself.
+func (r *Run) Live() bool { return r.Lesson.ClockRuns }
+
+// OnClusterScreen reports whether the lesson shows whole clusters, and not one partition.
+func (r *Run) OnClusterScreen() bool { return r.Lesson.Screen == "cluster" }
+
+// ValueOf is what a parameter is set to, given its default value.
+func (r *Run) ValueOf(name, value string) string {
+	if v, ok := r.Lesson.Variant(r.Variant); ok {
+		for _, set := range v.Set {
+			if set.Name == name {
+				value = set.Value
+			}
+		}
+	}
+	for _, set := range r.Settings {
+		if set.Name == name {
+			value = set.Value
+		}
+	}
+	return value
+}
+
+// WithSetting sets a value in a list that is sorted by name. It may change the list.
+func WithSetting(own []lesson.Setting, name, value string) []lesson.Setting {
+	for i := range own {
+		if own[i].Name == name {
+			own[i].Value = value
+			return own
+		}
+	}
+	own = append(own, lesson.Setting{Name: name, Value: value})
+	slices.SortFunc(own, func(a, b lesson.Setting) int { return strings.Compare(a.Name, b.Name) })
+	return own
+}
+
+// LatestEventful returns the last step up to n that is a command's or has an event.
+func (r *Run) LatestEventful(n int) int {
+	for first := r.Timeline.ClockStart(n); n > first && len(r.Timeline.Step(n).Events) == 0; {
+		n--
+	}
+	return n
+}
+
+// LastCommand returns the user's latest command, if there is one.
+func (r *Run) LastCommand() (trace.Entry, bool) {
+	if r.Forked {
+		for _, entry := range slices.Backward(r.Timeline.Journal().Lines) {
+			if !entry.RunOn {
+				return entry, true
+			}
+		}
+	}
+	return trace.Entry{}, false
+}
+
+// Outcome describes the user's latest command and what has come of it.
+func (r *Run) Outcome(n verbs.Narrator) string {
+	command, _ := r.LastCommand()
+	return n.Outcome(command.At + 1)
+}
+
+// LatestSetting is the one that was changed last up to a step, by the name that topics have for it
+// if they do; before the first change, one that the cluster began with.
+func (r *Run) LatestSetting(n int) string {
+	for ; n > 0; n-- {
+		cause := r.Timeline.Step(n).Cause
+		if cause.Kind != event.CauseLine {
+			continue
+		}
+		l, err := line.Parse(cause.Line)
+		if err != nil {
+			continue
+		}
+		c, err := l.Command()
+		if err != nil || len(c.Settings) == 0 || c.Verb != world.Alter &&
+			c.Verb != world.Configure && c.Verb != world.MakeCluster {
+			continue
+		}
+		if topic := log.TopicKey(c.Settings[0].Key); topic != "" {
+			return topic
+		}
+		return c.Settings[0].Key
+	}
+	return "retention.ms"
+}
