@@ -210,7 +210,8 @@ func assertOK(t *testing.T, ok bool, format string, args ...any) bool {
 func TestMarkdown(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^)#]+)(#[^)]*)?\)`)
 	for _, name := range files(t) {
-		if !strings.HasSuffix(name, ".md") {
+		isInput := strings.HasPrefix(name, "tests/testdata/") && strings.Contains(name, "/data/")
+		if !strings.HasSuffix(name, ".md") || isInput { // a user's post, not a page of ours
 			continue
 		}
 		text, err := os.ReadFile(filepath.Join(root, name))

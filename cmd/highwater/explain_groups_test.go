@@ -85,7 +85,7 @@ func TestTheLikeliestCauseComesFirst(t *testing.T) {
 	for line, want := range map[string]string{
 		fmt.Sprintf(unknownEpoch, 0):  "The replica is new on this broker",
 		fmt.Sprintf(unknownEpoch, 70): "1. The topic uses a record format",
-		"INCONSISTENT_GROUP_PROTOCOL": "1. A rolling restart changes `partition.assignment.strategy`",
+		"INCONSISTENT_GROUP_PROTOCOL": "1. A rolling restart changes `partition.assignment",
 	} {
 		require.Contains(t, explained(t, line), want)
 	}

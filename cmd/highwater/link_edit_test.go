@@ -43,7 +43,8 @@ func TestReleasedSandboxLinksSurviveEditedPresets(t *testing.T) {
 				}
 				if link.State.Lang != "" { // copied from the page, not put together by a program
 					again = regexp.MustCompile(`&after=[^&]+`).ReplaceAllString(again, "")
-					assert.Equal(t, link.Link[strings.Index(link.Link, "#"):], again, "shared again")
+					assert.Equal(t, link.Link[strings.Index(link.Link, "#"):], again,
+						"shared again")
 				}
 			})
 		}

@@ -11,7 +11,8 @@ import (
 func TestACommandContinuesAsInEachShell(t *testing.T) {
 	const want = "docker exec broker kafka-topics --create --topic t --partitions 3"
 	for _, mark := range []string{" \\\n", "\\\n", " ^\r\n", "\t^ \n", " `\n"} {
-		parts := []string{"docker exec broker", "  kafka-topics --create --topic t", "--partitions 3"}
+		parts := []string{"docker exec broker", "  kafka-topics --create --topic t",
+			"--partitions 3"}
 		l, err := ParseLines("script", []byte("cluster\n"+strings.Join(parts, mark)))
 		require.NoError(t, err, "%q", mark)
 		assert.Equal(t, []string{"cluster", want}, l.Lines(), "%q", mark)
