@@ -14,7 +14,7 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 			x.Kind == event.PartitionsAdded && x.Topic == e.Topic
 	}
 	switch e.Why {
-	case why.MemberSubscribed, why.ClassicJoined, why.StaticReturned:
+	case why.MemberSubscribed, why.ClassicJoined, why.StaticReturned, why.NoCommonAssignor:
 		return f.back(func(x *event.Event) bool {
 			return x.Kind == event.ClientMade && x.Node == e.Node || own(x, why.MemberTimedOut) ||
 				own(x, why.ConsumerResumed) || own(x, why.ClassicTimedOut) ||
@@ -23,11 +23,11 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 	case why.EagerRebalance, why.CooperativeRebalance, why.ClassicAssigned:
 		return f.back(func(x *event.Event) bool {
 			return x.Group == e.Group && x.Kind == event.RebalanceStarted ||
-				own(x, why.StaticReturned)
+				own(x, why.StaticReturned) || own(x, why.AssignmentSkipped)
 		})
 	case why.PartitionsRevoked:
 		return f.back(func(x *event.Event) bool { return own(x, why.CooperativeRebalance) })
-	case why.MetadataChanged:
+	case why.MetadataChanged, why.AssignmentSkipped:
 		return f.back(func(x *event.Event) bool { return x.Kind == event.PartitionsAdded })
 	case why.TargetMoved, why.MembersChanged, why.OffsetsRetention:
 		return f.back(rebalanced)
@@ -36,9 +36,11 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 			return rebalanced(x) || x.Why == why.TargetMoved && x.Group == e.Group && samePart(x, e)
 		})
 	case why.MemberTimedOut, why.ClassicTimedOut, why.RebalanceTimedOut, why.InstanceUnreleased:
+		return f.silence(e)
+	case why.InstanceFenced:
 		return f.back(func(x *event.Event) bool {
-			return own(x, why.ConsumerCrashed) || own(x, why.ConsumerClosed) ||
-				x.Why == why.LinkCutByCommand && between(x, e.Node, e.Peer)
+			return x.Group == e.Group && x.Node != e.Node &&
+				(x.Why == why.StaticReturned || x.Why == why.AssignmentSkipped)
 		})
 	case why.MemberFenced:
 		return f.back(func(x *event.Event) bool {
@@ -56,7 +58,7 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 			return samePart(x, e) && (x.Kind == event.LogStartMoved && x.To > e.From ||
 				x.Kind == event.GroupOffset && x.Group == e.Group)
 		})
-	case why.OffsetsUnderMinISR:
+	case why.OffsetsUnderMinISR, why.OffsetsOffline:
 		absent := api.NodeID(e.D)
 		return f.back(func(x *event.Event) bool {
 			return x.Node == absent && (x.Kind == event.BrokerDown || x.Kind == event.Fenced ||
@@ -69,4 +71,17 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 		})
 	}
 	return Ref{}, false
+}
+
+// silence finds why the coordinator has not heard from a member.
+func (f *finder) silence(e *event.Event) (Ref, bool) {
+	if joining := e.Why == why.ClassicTimedOut && e.C == 1; joining {
+		return f.back(func(x *event.Event) bool {
+			return x.Group == e.Group && x.Kind == event.RebalanceStarted
+		})
+	}
+	return f.back(func(x *event.Event) bool {
+		return x.Node == e.Node && (x.Why == why.ConsumerCrashed || x.Why == why.ConsumerClosed) ||
+			x.Why == why.LinkCutByCommand && between(x, e.Node, e.Peer)
+	})
 }

@@ -53,6 +53,8 @@ const (
 	InvalidRequiredAcks Code = 21
 	// IllegalGeneration means a group generation that is over.
 	IllegalGeneration Code = 22
+	// InconsistentGroupProtocol means a member that has no assignor in common with its group.
+	InconsistentGroupProtocol Code = 23
 	// UnknownMemberID means a member that its group does not know.
 	UnknownMemberID Code = 25
 	// TopicAuthorizationFailed means a topic that the client may not write.
@@ -171,6 +173,7 @@ var table = [...]row{
 	{NotEnoughReplicasAfterAppend, "NOT_ENOUGH_REPLICAS_AFTER_APPEND", true},
 	{InvalidRequiredAcks, "INVALID_REQUIRED_ACKS", false},
 	{IllegalGeneration, "ILLEGAL_GENERATION", false},
+	{InconsistentGroupProtocol, "INCONSISTENT_GROUP_PROTOCOL", false},
 	{UnknownMemberID, "UNKNOWN_MEMBER_ID", false},
 	{TopicAuthorizationFailed, "TOPIC_AUTHORIZATION_FAILED", false},
 	{GroupAuthorizationFailed, "GROUP_AUTHORIZATION_FAILED", false},

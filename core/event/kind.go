@@ -311,7 +311,8 @@ const (
 	// MemberJoined: consumer Node joined Group at coordinator Peer. A is the group epoch.
 	MemberJoined
 	// MemberLeft: consumer Node is no longer in Group. A is the group epoch, and B the
-	// session.timeout.ms of a classic member that timed out.
+	// session.timeout.ms of a classic member that timed out. C is 1 if that member was outside
+	// poll with its JoinGroup response unread.
 	MemberLeft
 	// PartitionAssigned: member Node got the partition. A is its member epoch.
 	PartitionAssigned
@@ -331,7 +332,7 @@ const (
 	// TrafficStopped: it no longer does, after A records.
 	TrafficStopped
 	// GroupBlocked: Node cannot join Group or commit, because partition C of __consumer_offsets on
-	// coordinator Peer has A in-sync replicas and needs B. Broker D is out of sync.
+	// coordinator Peer has A in-sync replicas and needs B, or has no leader. Broker D is missing.
 	GroupBlocked
 	// RebalanceStarted: classic Group waits for its A members to rejoin, because of member Node.
 	RebalanceStarted
@@ -342,7 +343,7 @@ const (
 	OffsetExpired
 
 	// Maintenance: a rolling restart or a removal has come to what Why says, at broker Node. If it
-	// was abandoned, that was after waiting for A ms.
+	// was abandoned, that was after waiting A ms for node Peer, or for its replica of a partition.
 	Maintenance
 	// QuorumChanged: the quorum of controller Node has lost or regained its majority, as Why says.
 	QuorumChanged

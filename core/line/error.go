@@ -100,7 +100,7 @@ const (
 	ErrCannotCommit     = "cannot-commit"
 	ErrNoMembers        = "no-members"
 	ErrOtherProtocol    = "other-protocol"
-	ErrInstanceID       = "instance-id"
+	ErrInstanceID       = "instance-id" // no longer returned: the coordinator rejects one member
 	ErrNoTable          = "no-table"
 	ErrInternalTopic    = "internal-topic"
 	ErrVariantOnly      = "variant-only"
@@ -199,9 +199,7 @@ var sentences = [...]struct{ key, says string }{
 	{ErrNotMember, "{got} is not a group member; start one with consumer"},
 	{ErrCannotCommit, "{got} is not in its group or cannot reach the coordinator"},
 	{ErrNoMembers, "group {got} has no consumers that were started with consumer"},
-	{ErrOtherProtocol, "{got} uses another group.protocol or has no assignor in common; " +
-		"restart-group changes all members"},
-	{ErrInstanceID, "{got} is running with the same group.instance.id"},
+	{ErrOtherProtocol, "{got} uses another group.protocol; restart-group changes all members"},
 	{ErrNoTable, "{got} has no table; only consume builds one"},
 	{ErrInternalTopic, "this command does not work on internal topic {got}"},
 	{ErrVariantOnly, "only a variant sets {got}"},

@@ -113,7 +113,7 @@ func (s *step) endBatch(m *world.Member) {
 
 // pollClassic commits the last batch and takes part in a rebalance before it returns the next.
 func (s *step) pollClassic(m *world.Member, commits bool) {
-	if commits {
+	if commits && m.Step == consumer.NotJoining {
 		s.autoCommit(m)
 	}
 	if s.nextClassicMove(m) != beat {

@@ -33,16 +33,14 @@ func protocolFirst(list []metadata.Setting) (sorted []metadata.Setting) {
 	return sorted
 }
 
-// fitsGroup rejects a member that cannot be in one group with those that are running.
+// fitsGroup rejects a member whose group runs with the other group.protocol. Kafka can mix the two
+// during a migration, which is not modelled.
 func fitsGroup(m *world.Member, members []world.Member) error {
 	for i := range members {
-		switch other := &members[i]; {
-		case other.ID == m.ID || !other.Live() || other.Group != m.Group ||
-			other.Cluster != m.Cluster:
-		case !other.Config.SharesGroupWith(&m.Config):
+		other := &members[i]
+		isPeer := other.ID != m.ID && other.Group == m.Group && other.Cluster == m.Cluster
+		if isPeer && other.Live() && other.Config.Classic != m.Config.Classic {
 			return &line.Error{Key: line.ErrOtherProtocol, Got: other.Name}
-		case m.Config.InstanceID != "" && other.Config.InstanceID == m.Config.InstanceID:
-			return &line.Error{Key: line.ErrInstanceID, Got: other.Name}
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/internal/consumer"
 	"highwater/core/why"
@@ -24,17 +25,17 @@ func (s *step) nextClassicMove(m *world.Member) classicMove {
 	g := s.groupOf(m)
 	session, move := g.Session(m), noMove
 	switch {
-	case !s.w.ReachesCoordinator(m) || !g.Accepts(m):
+	case !s.w.ReachesCoordinator(m) || m.Rejected || m.Silent():
 		return noMove
-	case m.Epoch == 0 && !m.Rejoining, session == nil && m.Rejoining:
-		move = joinGroup
-	case session == nil:
+	case hasJoinResponse(m, session):
+		return syncGroup
+	case session == nil && m.Epoch > 0 && !m.Rejoining:
 		return beat
-	case session.Joined:
-	case g.Classic.Phase == consumer.Completing:
-		if g.Classic.Leader == m.ID {
-			move = syncGroup
+	case session == nil, m.Epoch == 0 && !m.Rejoining:
+		if g.Accepts(m) || len(m.Owned) > 0 {
+			move = joinGroup
 		}
+	case session.Joined, g.Classic.Phase == consumer.Completing:
 	case session.Epoch != m.Epoch:
 		move = syncGroup
 	case m.Rejoining:
@@ -48,6 +49,45 @@ func (s *step) nextClassicMove(m *world.Member) classicMove {
 		return beat
 	}
 	return noMove
+}
+
+// hasJoinResponse reports whether the coordinator has answered a JoinGroup request, and the member
+// has not read that yet.
+func hasJoinResponse(m *world.Member, session *consumer.Session) bool {
+	return m.Step == consumer.JoinSent && (session == nil || !session.Joined)
+}
+
+// pollReturnsAtOnce reports whether a member in poll has records for a batch, and so does not wait
+// for the coordinator. An eager member gets no records during a rebalance.
+func (s *step) pollReturnsAtOnce(m *world.Member) bool {
+	if m.Processing == 0 || m.Config.Strategy.Eager() {
+		return false
+	}
+	return slices.ContainsFunc(m.Owned, func(p world.Position) bool {
+		_, l := s.source(m, &p)
+		return l != nil && s.hasRecords(m, p, l)
+	})
+}
+
+// answerJoin lets a member that waits in poll follow its JoinGroup response with a SyncGroup
+// request. Only the leader's, which carries the assignment, takes a step of its own.
+func (s *step) answerJoin(m *world.Member) {
+	if m.Step != consumer.JoinSent || !m.InPoll() || !s.w.ReachesCoordinator(m) {
+		return
+	}
+	g := s.groupOf(m)
+	assigns := g.Classic.Phase == consumer.Completing && g.Classic.Leader == m.ID
+	if hasJoinResponse(m, g.Session(m)) && !assigns {
+		s.sendSync(m)
+	}
+}
+
+// releaseHung takes the partitions from a silent member that hangs and has been removed, as missing
+// a poll does for one whose heartbeat thread runs.
+func (s *step) releaseHung(m *world.Member) {
+	if m.Hung && m.Silent() && s.groupOf(m).Session(m) == nil {
+		s.leave(m, why.MemberFenced)
+	}
 }
 
 // scheduleClassic sets the timers of a classic member's next move and of its metadata refresh.
@@ -68,17 +108,21 @@ func (s *step) scheduleClassic(m *world.Member) {
 	}
 }
 
-// missesPartitions reports whether a metadata refresh would make a member rejoin. The first
-// subscriber of a topic stands for the leader, which alone watches the number of partitions.
+// missesPartitions reports whether a metadata refresh would make a member rejoin. The leader alone
+// watches the number of partitions; for a topic that is not its own, the first subscriber does.
 func (s *step) missesPartitions(m *world.Member) bool {
 	g := s.groupOf(m)
 	session := g.Session(m)
 	if session == nil || m.Epoch == 0 || m.Rejoining {
 		return false
 	}
-	first := slices.IndexFunc(g.Sessions,
-		func(x consumer.Session) bool { return x.Topic == m.Topic })
-	return &g.Sessions[first] == session && session.Partitions != s.partitionCount(m) ||
+	watcher := slices.IndexFunc(g.Sessions,
+		func(x consumer.Session) bool { return x.Topic == m.Topic && g.Leads(&x) })
+	if watcher < 0 {
+		watcher = slices.IndexFunc(g.Sessions,
+			func(x consumer.Session) bool { return x.Topic == m.Topic })
+	}
+	return &g.Sessions[watcher] == session && session.Partitions != s.partitionCount(m) ||
 		len(m.Owned) == 0 && m.Topic != s.currentTopic(m.Cluster, m.Topic)
 }
 
@@ -105,42 +149,111 @@ func (s *step) moveClassic(m *world.Member) {
 
 // joinClassic commits, revokes what the protocol demands, and sends a JoinGroup request.
 func (s *step) joinClassic(m *world.Member) {
-	g, reason := s.groupOf(m), why.MetadataChanged
-	switch session := g.Session(m); {
-	case session == nil || m.Epoch == 0:
-		s.revoke(m, m.Partitions(), why.MemberFenced)
-		m.Epoch, reason = 0, why.MembersChanged
-		if g.Instance(m) == nil && session == nil {
-			s.emit(s.memberEvent(event.MemberJoined, m, why.ClassicJoined))
-		} else if !m.Rejoining {
-			s.emit(s.memberEvent(event.MemberJoined, m, why.StaticReturned))
-		}
-	case session.Revoking != 0:
-		reason = why.PartitionsRevoked
+	g := s.groupOf(m)
+	session := g.Session(m)
+	if session == nil && m.Rejoining && g.Instance(m) != nil {
+		s.fenceInstance(m)
+		return
 	}
-	s.autoCommit(m)
+	if session == nil || m.Epoch == 0 {
+		s.revoke(m, m.Partitions(), why.MemberFenced)
+		m.Epoch = 0
+	}
+	if !g.Accepts(m) {
+		m.Rejoining, m.Step = false, consumer.NotJoining
+		return
+	}
+	if m.Step == consumer.NotJoining && m.Config.AutoCommit {
+		s.autoCommit(m)
+		if s.pollReturnsAtOnce(m) {
+			m.Step = consumer.CommitSent
+			return
+		}
+	}
 	if m.Config.Strategy.Eager() {
 		s.revoke(m, m.Partitions(), why.EagerRebalance)
 	}
 	if len(m.Owned) == 0 {
 		m.Topic = s.currentTopic(m.Cluster, m.Topic)
 	}
+	s.sendJoin(m)
+}
+
+func (s *step) sendJoin(m *world.Member) {
+	g := s.groupOf(m)
+	session, instance := g.Session(m), g.Instance(m)
+	reason := why.MembersChanged
+	switch {
+	case session == nil && instance == nil:
+		s.emit(s.memberEvent(event.MemberJoined, m, why.ClassicJoined))
+	case m.Epoch == 0 && !m.Rejoining:
+		returned := why.StaticReturned
+		if g.Resumes(m) && g.Leads(instance) && g.SkipAssignment(s.partitionCounts(g)) {
+			returned = why.AssignmentSkipped
+		}
+		s.emit(s.memberEvent(event.MemberJoined, m, returned))
+	case m.Epoch == 0:
+	case session.Revoking != 0:
+		reason = why.PartitionsRevoked
+	default:
+		reason = why.MetadataChanged
+	}
 	phase := g.Classic.Phase
-	m.Rejoining = true
+	m.Rejoining, m.Step = true, consumer.JoinSent
 	g.JoinClassic(m, s.w.Now)
 	s.tellRebalance(g, phase, m.ID, reason)
 }
 
-// syncClassic takes a member's assignment, which the leader first computes.
+// fenceInstance ends the membership of a process whose instance ID another one has taken over.
+func (s *step) fenceInstance(m *world.Member) {
+	e := s.memberEvent(event.PollFailed, m, why.InstanceFenced)
+	e.Topic, e.Code = m.Topic, errcode.FencedInstanceID
+	s.emit(e)
+	s.revoke(m, m.Partitions(), why.InstanceFenced)
+	m.Epoch, m.Step = 0, consumer.NotJoining
+	m.Rejected, m.Rejoining = true, false
+}
+
+func (s *step) partitionCounts(g *consumer.Group) func(topic int32) int {
+	topics := s.w.Clusters[g.Cluster].Image().Topics
+	return func(topic int32) int { return len(topics[topic].Parts) }
+}
+
+// sendSync reads the JoinGroup response, which turns heartbeats on, and sends a SyncGroup request.
+// That fails if the member was removed or another rebalance has begun, and it then has to rejoin.
+func (s *step) sendSync(m *world.Member) {
+	g := s.groupOf(m)
+	session := g.Session(m)
+	m.Rejoining, m.Step, m.LastHeartbeat = true, consumer.SyncSent, s.w.Now
+	if session == nil {
+		return
+	}
+	session.HeardAt, session.ExpiresAt = s.w.Now, api.Never
+	if g.Classic.Phase == consumer.Preparing {
+		session.Epoch = m.Epoch // it never gets the assignment of the generation that has ended
+		return
+	}
+	g.ReceiveSync(session)
+	if g.Classic.Phase == consumer.Completing && g.Leads(session) {
+		g.Sync(s.partitionCounts(g))
+	}
+}
+
+// syncClassic sends a member's SyncGroup request if it has not, and takes its assignment.
 func (s *step) syncClassic(m *world.Member) {
 	g := s.groupOf(m)
-	if g.Classic.Phase == consumer.Completing {
-		topics := s.w.Clusters[m.Cluster].Image().Topics
-		g.Sync(func(topic int32) int { return len(topics[topic].Parts) })
-	}
 	session := g.Session(m)
+	if m.Step != consumer.SyncSent || session.Unsynced {
+		s.sendSync(m)
+		if s.pollReturnsAtOnce(m) || s.nextClassicMove(m) != syncGroup {
+			return
+		}
+	}
+	// The heartbeats during a batch have told the member of a rebalance that began meanwhile.
+	knowsOfNext := g.Classic.Phase == consumer.Preparing && s.pollReturnsAtOnce(m)
 	session.HeardAt, session.ExpiresAt = s.w.Now, api.Never
-	m.Epoch, m.LastHeartbeat, m.Rejoining = session.Epoch, s.w.Now, session.Revoking != 0
+	m.Epoch, m.LastHeartbeat, m.Step = session.Epoch, s.w.Now, consumer.NotJoining
+	m.Rejoining = session.Revoking != 0 || knowsOfNext
 	s.revoke(m, m.Partitions()&^session.Assigned, why.CooperativeRebalance)
 	s.assign(m, session.Assigned&^m.Partitions())
 	if m.Rejoining {
@@ -158,14 +271,17 @@ func (s *step) tellRebalance(g *consumer.Group, before consumer.Phase, member ap
 	}
 }
 
-// passRebalanceDeadline removes the dynamic members that have not rejoined, and goes on.
+// passRebalanceDeadline removes the members that have not sent SyncGroup, or the dynamic members
+// that have not rejoined, and goes on.
 func (s *step) passRebalanceDeadline(g *consumer.Group) {
+	before := g.Classic
 	for _, session := range g.Awaited() {
-		if session.Config.InstanceID == "" {
+		if before.Phase != consumer.Preparing || session.Config.InstanceID == "" {
 			s.endSession(g, session, why.RebalanceTimedOut)
 		}
 	}
-	if g.Classic.Phase == consumer.Preparing {
+	if g.Classic.Phase == before.Phase && g.Classic.Deadline == before.Deadline {
 		g.PassDeadline(s.w.Now)
+		s.tellRebalance(g, before.Phase, before.Replaced, why.RebalanceTimedOut)
 	}
 }

@@ -28,7 +28,8 @@ func (s *step) refreshGroup(g *consumer.Group) {
 	for i := range g.Sessions {
 		session := &g.Sessions[i]
 		m := s.w.MemberByID(session.Client)
-		alive := session.Of(m) && (m.Epoch > 0 || m.Rejoining) && s.w.ReachesCoordinator(m)
+		alive := session.Of(m) && (m.Epoch > 0 || m.Rejoining) && !m.Silent() &&
+			s.w.ReachesCoordinator(m)
 		if c := &session.Config; !alive && !session.Joined && session.ExpiresAt == api.Never {
 			missed := nextPeriod(session.HeardAt, c.HeartbeatInterval(), s.w.Now)
 			session.ExpiresAt = missed.Add(c.SessionTimeout() - c.HeartbeatInterval())
@@ -171,7 +172,7 @@ func (s *step) leave(m *world.Member, reason why.Why) {
 // tellCoordinator ends a membership. If the coordinator is unreachable, the session must time out.
 // So does that of a static member, which keeps its assignment meanwhile.
 func (s *step) tellCoordinator(m *world.Member, reason why.Why) {
-	m.Epoch, m.Rejoining = 0, false
+	m.Epoch, m.Rejoining, m.Step = 0, false, consumer.NotJoining
 	switch g := s.groupOf(m); {
 	case !s.canCommit(m):
 	case m.Config.InstanceID == "":
@@ -188,6 +189,9 @@ func (s *step) endSession(g *consumer.Group, session consumer.Session, reason wh
 		Topic: -1, Group: g.Name, A: int64(g.Epoch), Why: reason}
 	if reason == why.ClassicTimedOut {
 		e.B = session.Config.SessionTimeout().MS()
+		if m := s.w.MemberByID(session.Client); session.Of(m) && m.Silent() {
+			e.C = 1
+		}
 	}
 	s.emit(e)
 	s.tellRebalance(g, phase, session.Client, why.MembersChanged)

@@ -85,7 +85,7 @@ func observeGroup(w *world.World, events []event.Event) string {
 	generation := int64(0) // Kafka reports it only to the members
 	for _, m := range w.Members {
 		records, generation = records+m.Records, max(generation, int64(m.Epoch))
-		if m.Throws() || m.Rejected {
+		if m.Throws() || m.Rejected || m.Running && !g.Accepts(&m) {
 			failed++
 		}
 		if m.Running {
@@ -113,9 +113,10 @@ func observeGroup(w *world.World, events []event.Event) string {
 func lostUnawares(m *world.Member, events []event.Event) (lost int) {
 	for _, e := range events {
 		switch {
-		case e.Node != m.ID || m.InPoll() || m.Epoch > 0:
+		case e.Node != m.ID || m.InPoll() && !m.Rejected || m.Epoch > 0:
 		case e.Kind == event.PartitionRevoked &&
-			(e.Why == why.BatchTooSlow || e.Why == why.PollIntervalExceeded):
+			(e.Why == why.BatchTooSlow || e.Why == why.PollIntervalExceeded ||
+				e.Why == why.InstanceFenced):
 			lost++
 		case e.Kind == event.MemberJoined:
 			lost = 0

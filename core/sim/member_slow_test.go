@@ -139,13 +139,9 @@ func TestRecordsWithoutACommittedOffsetAreCounted(t *testing.T) {
 
 func TestInvalidGroupCommandsChangeNothing(t *testing.T) {
 	r := groupOfThree(t, "", cooperative)
-	endure(t, r, "restart a group.instance.id=x")
 	for command, want := range map[string]string{
-		"consumer d t group=g":                                      "another group.protocol",
-		"restart b partition.assignment.strategy=RangeAssignor":     "no assignor in common",
-		"restart b partition.assignment.strategy=StickyAssignor":    "or both",
-		"restart b group.instance.id=x":                             "same group.instance.id",
-		"restart-group g group.instance.id=y":                       "same group.instance.id",
+		"consumer d t group=g": "another group.protocol",
+		"restart b partition.assignment.strategy=StickyAssignor":    "not modelled",
 		"restart b group.instance.id=a/b":                           "ASCII letters",
 		"restart b session.timeout.ms=5999":                         "expected 6000 to 1800000",
 		"restart b heartbeat.interval.ms=45000":                     "must be lower",

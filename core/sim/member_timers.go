@@ -16,6 +16,10 @@ func (s *step) scheduleMembers() {
 	for i := range s.w.Groups {
 		s.refreshGroup(&s.w.Groups[i])
 	}
+	for i := range s.w.Members {
+		s.answerJoin(&s.w.Members[i])
+		s.releaseHung(&s.w.Members[i])
+	}
 	now := s.w.Now
 	soon := now.Add(s.w.Net.Latency)
 	for i := range s.w.Members {
@@ -30,7 +34,7 @@ func (s *step) scheduleMembers() {
 			setTimer(&m.HeartbeatAt, s.needsHeartbeat(m), heartbeat)
 		}
 		setTimer(&m.FetchAt, s.needsFetch(m), soon)
-		setTimer(&m.CommitAt, m.InPoll() && s.needsAutoCommit(m),
+		setTimer(&m.CommitAt, m.InPoll() && m.Step == consumer.NotJoining && s.needsAutoCommit(m),
 			nextPeriod(m.StartedAt, max(m.Config.CommitInterval, api.Millisecond), now))
 		s.alarm(m.ID)
 	}
@@ -97,7 +101,7 @@ func (s *step) fireMemberTimers(m *world.Member) {
 		}
 		return due
 	}
-	if fired(&m.PollDeadline) {
+	if fired(&m.PollDeadline) && !m.Silent() { // it is the heartbeat thread that notices
 		s.missPoll(m)
 	}
 	if orNever(m.StartsAt) <= s.w.Now {

@@ -44,11 +44,40 @@ func (s *step) silentWaits(m *world.Member) (waits []event.Event) {
 		needsCoordinator = needsCoordinator ||
 			m.Config.AutoCommit && p.Offset != g.Offset(m.TP(p.Partition)).Committed
 	}
-	if e, blocked := s.underMinISR(m.Cluster, m.Group); blocked && needsCoordinator {
+	e, blocked := s.underMinISR(m.Cluster, m.Group)
+	if !blocked {
+		e, blocked = s.offsetsOffline(m.Cluster, m.Group)
+	}
+	if blocked && needsCoordinator {
 		e.Node = m.ID
 		waits = append(waits, e)
 	}
+	if m.Config.Classic && g.Classic.On && len(m.Owned) == 0 && !m.Rejected && !g.Accepts(m) &&
+		s.w.ReachesCoordinator(m) {
+		e := s.memberEvent(event.PollFailed, m, why.NoCommonAssignor)
+		e.Topic, e.Code = m.Topic, errcode.InconsistentGroupProtocol
+		waits = append(waits, e)
+	}
 	return waits
+}
+
+// offsetsOffline returns the event for a client whose group has no coordinator and is not about to
+// get one: no replica of its partition of __consumer_offsets can lead, or the leader is down and no
+// quorum can replace it.
+func (s *step) offsetsOffline(cluster int, group string) (e event.Event, blocked bool) {
+	tp := s.offsetsPartition(cluster, group)
+	p := s.w.Clusters[cluster].Image().Partition(tp)
+	absent := p.Replicas[0]
+	if leader := s.w.Broker(p.Leader); leader != nil {
+		if leader.Up || !s.noQuorum(cluster) {
+			return e, false
+		}
+		absent = leader.ID
+	} else if len(p.ELR) > 0 {
+		absent = p.ELR[0]
+	}
+	return event.Event{Kind: event.GroupBlocked, Topic: -1, Group: group, C: int64(tp.Partition),
+		D: int64(absent), Code: errcode.CoordinatorNotAvailable, Why: why.OffsetsOffline}, true
 }
 
 // underMinISR returns the event for a client whose group coordinator runs but cannot write, because

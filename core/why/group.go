@@ -61,7 +61,7 @@ const (
 	PartitionsRevoked
 	// MetadataChanged: the group's leader has noticed another number of partitions.
 	MetadataChanged
-	// RebalanceTimedOut: the member did not rejoin within the rebalance timeout.
+	// RebalanceTimedOut: no JoinGroup or no SyncGroup request came within the rebalance timeout.
 	RebalanceTimedOut
 	// StaticReturned: a static member took over the session with its instance ID.
 	StaticReturned
@@ -75,6 +75,12 @@ const (
 	SlowOnOnePartition
 	// OffsetsRetention: the group was empty, and offsets.retention.minutes had passed.
 	OffsetsRetention
+	// AssignmentSkipped: a static leader returned, and took new partitions as already assigned.
+	AssignmentSkipped
+	// InstanceFenced: another process has joined the classic group with the same instance ID.
+	InstanceFenced
+	// NoCommonAssignor: the member has none of the assignors that all the others have.
+	NoCommonAssignor
 )
 
 var groupKeys = [...]string{
@@ -114,4 +120,7 @@ var groupKeys = [...]string{
 	"slow-processing",
 	"slow-on-one-partition",
 	"offsets-retention",
+	"assignment-skipped",
+	"instance-fenced",
+	"no-common-assignor",
 }

@@ -216,7 +216,7 @@ func (w *World) memberDeadlines() (list []Deadline) {
 		list = append(list, w.groupDeadlines(&g)...)
 	}
 	for _, m := range w.Members {
-		if m.PollDeadline != api.Never {
+		if m.PollDeadline != api.Never && !m.Silent() {
 			list = append(list, Deadline{Kind: PollTimeout, Node: m.ID, TP: noPartition,
 				At: m.PollDeadline, Length: m.Config.MaxPollInterval,
 				Config: "max.poll.interval.ms"})
@@ -241,7 +241,7 @@ func (w *World) groupDeadlines(g *consumer.Group) (list []Deadline) {
 			At: g.Expiry.At, Config: "offsets.retention.minutes",
 			Length: api.Span(w.Clusters[g.Cluster].Config.OffsetsRetentionMinutes) * api.Minute})
 	}
-	if g.Classic.Phase != consumer.Preparing {
+	if g.Classic.Deadline == 0 {
 		return list
 	}
 	for _, s := range g.Awaited() {

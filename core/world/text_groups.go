@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/why"
 )
 
 // groupDetail prints the numbers of an event about a group member or background traffic.
@@ -19,7 +20,14 @@ func groupDetail(e event.Event) string {
 			return fmt.Sprintf("%d -> %d skipped=%d", e.From, e.To, skipped)
 		}
 		return fmt.Sprintf("%s -> %d", offset(e.From), e.To)
+	case event.Maintenance:
+		if e.Peer != 0 {
+			return "waited-for=" + e.Peer.String()
+		}
 	case event.GroupBlocked:
+		if e.Why == why.OffsetsOffline {
+			return e.Group
+		}
 		return fmt.Sprintf("%s in-sync=%d min=%d", e.Group, e.A, e.B)
 	case event.RebalanceStarted:
 		return fmt.Sprintf("%s members=%d", e.Group, e.A)

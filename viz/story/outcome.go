@@ -30,6 +30,8 @@ func outcomeKey(e event.Event) string {
 		return "outcome.skipped"
 	case e.Kind == event.Refused && e.Why == why.OffsetsUnstable:
 		return "outcome.offsets-unstable"
+	case e.Kind == event.GroupBlocked && e.Why == why.OffsetsOffline:
+		return "outcome.group-offline"
 	case e.Why == why.TrafficNeedsTransaction:
 		return "outcome.traffic-in-transaction"
 	case e.Kind == event.FileSettled &&
@@ -55,9 +57,8 @@ func outcomeKey(e event.Event) string {
 		return "outcome.log-restarted"
 	case e.Kind == event.Truncated && e.To == e.From:
 		return "outcome.not-truncated"
-	case e.Kind == event.Disconnected && e.Why == why.ConnNotMade:
-		return "outcome.not-connected"
-	case e.Kind == event.ClientDisconnected && e.Why == why.ConnectionRefused:
+	case e.Kind == event.Disconnected && e.Why == why.ConnNotMade,
+		e.Kind == event.ClientDisconnected && e.Why == why.ConnectionRefused:
 		return "outcome.not-connected"
 	case e.Kind == event.Reassigned && e.B+e.C == 0:
 		return "outcome.reassigned"

@@ -4,41 +4,7 @@ import (
 	"cmp"
 	"math/bits"
 	"slices"
-	"strings"
 )
-
-// Strategy is a classic consumer's list of assignors, in order of preference.
-type Strategy uint8
-
-// Values of partition.assignment.strategy. The first is Kafka's default.
-const (
-	RangeThenCooperative Strategy = iota
-	Range
-	CooperativeSticky
-	CooperativeThenRange
-)
-
-var strategyNames = [...]string{"RangeAssignor,CooperativeStickyAssignor", "RangeAssignor",
-	"CooperativeStickyAssignor", "CooperativeStickyAssignor,RangeAssignor"}
-
-func (s Strategy) String() string { return strategyNames[s] }
-
-// parse reads a list of class names, with or without their package, or of librdkafka's names.
-func (s *Strategy) parse(list string) bool {
-	list = strings.NewReplacer("org.apache.kafka.clients.consumer.", "", " ", "",
-		"range", "RangeAssignor", "cooperative-sticky", "CooperativeStickyAssignor").Replace(list)
-	i := slices.Index(strategyNames[:], list)
-	*s = Strategy(max(i, 0))
-	return i >= 0
-}
-
-func (s Strategy) has(assignor Strategy) bool {
-	return s == assignor || s == RangeThenCooperative || s == CooperativeThenRange
-}
-
-// Eager reports whether a member revokes all its partitions before it rejoins, which it must if any
-// of its assignors is not cooperative.
-func (s Strategy) Eager() bool { return s.has(Range) }
 
 // Set is a set of partitions of one topic.
 type Set uint64

@@ -1,6 +1,7 @@
 package consumer
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -21,33 +22,51 @@ const (
 type Classic struct {
 	On    bool
 	Phase Phase
-	// Deadline ends the Preparing phase: the initial delay, or else the rebalance timeout.
+	// Deadline ends the Preparing phase: the initial delay, or else the rebalance timeout. After
+	// that phase it ends the wait for SyncGroup requests, and is 0 once all have come.
 	Deadline api.Time
 	// Initial is set while a group that was empty waits for more members, and Grown if one came.
 	Initial, Grown bool
-	// Leader computes the assignment.
+	// Leader computes the assignment. It stays until it leaves or misses a join phase.
 	Leader api.NodeID
+	// Replaced is a static member that returned while its earlier process was Unsynced. The
+	// coordinator still waits for the old member ID, so the Deadline starts a rebalance.
+	Replaced api.NodeID
 }
 
-// JoinClassic handles a JoinGroup request. A static member that returns to a stable group gets its
-// old assignment without a rebalance.
-func (g *Group) JoinClassic(m *Member, now api.Time) {
-	s, empty := g.Session(m), len(g.Sessions) == 0
-	if s == nil {
-		s = g.Instance(m)
+// Resumes reports whether a member's JoinGroup request would get it the assignment of its instance
+// ID without a rebalance: the group must be stable, and go on selecting the same assignor.
+func (g *Group) Resumes(m *Member) bool {
+	s := g.Instance(m)
+	if s == nil || m.Epoch != 0 || g.Classic.Phase != stable || s.Topic != m.Topic {
+		return false
 	}
+	after := Group{Sessions: slices.Clone(g.Sessions)}
+	after.Instance(m).TakeOver(m)
+	return after.selectAssignor() == g.selectAssignor()
+}
+
+// JoinClassic handles a JoinGroup request.
+func (g *Group) JoinClassic(m *Member, now api.Time) {
+	empty, resumes := len(g.Sessions) == 0, g.Resumes(m)
+	s := cmp.Or(g.Session(m), g.Instance(m))
 	if s == nil {
 		s = g.add(m)
 		g.Classic.Grown = g.Classic.Initial
-	} else if m.Epoch == 0 && g.Classic.Phase == stable && s.Revoking == 0 && s.Topic == m.Topic &&
-		s.Config.Strategy == m.Config.Strategy {
-		s.TakeOver(m)
-		s.HeardAt, s.ExpiresAt = now, api.Never
-		return
+		if g.Leads(s) {
+			g.Classic.Leader = 0 // that was the client's earlier process, with another member ID
+		}
+	} else if g.Leads(s) {
+		g.Classic.Leader = m.ID
 	}
 	s.TakeOver(m)
+	s.HeardAt, s.ExpiresAt = now, api.Never
+	if resumes {
+		g.resume(s)
+		return
+	}
 	s.Topic, s.Epoch, s.Assigned, s.Revoking = m.Topic, m.Epoch, m.Partitions(), 0
-	s.Joined, s.HeardAt, s.ExpiresAt = true, now, api.Never
+	s.Joined = true
 	if empty {
 		g.Classic = Classic{On: true, Phase: Preparing, Initial: true,
 			Deadline: now.Add(initialRebalanceDelay)}
@@ -55,11 +74,41 @@ func (g *Group) JoinClassic(m *Member, now api.Time) {
 	g.prepareRebalance(now)
 }
 
+// resume gives a session to a new process, which knows nothing of what the old one still had to do.
+// Partitions that the old one had to give up stay without an owner until the next rebalance.
+func (g *Group) resume(s *Session) {
+	if s.Unsynced {
+		g.Classic.Replaced = s.Client
+	}
+	for _, other := range g.subscribers(s.Topic) {
+		other.Target &^= s.Revoking
+	}
+	s.Revoking = 0
+}
+
+// Leads reports whether a session is that of the leader.
+func (g *Group) Leads(s *Session) bool { return s.Client == g.Classic.Leader }
+
+// SkipAssignment is what a static leader does when it resumes: it takes the present partition
+// counts as those that the assignment was made for. It reports whether any count differed.
+func (g *Group) SkipAssignment(partitions func(topic int32) int) (differed bool) {
+	for i := range g.Sessions {
+		s := &g.Sessions[i]
+		differed = differed || s.Partitions != partitions(s.Topic)
+		s.Partitions = partitions(s.Topic)
+	}
+	return differed
+}
+
 // prepareRebalance starts a rebalance unless one is under way, and completes its first phase if
 // every member has joined.
 func (g *Group) prepareRebalance(now api.Time) {
 	if g.Classic.Phase != Preparing {
-		g.Classic = Classic{On: true, Phase: Preparing, Deadline: now.Add(g.RebalanceTimeout())}
+		g.Classic = Classic{On: true, Phase: Preparing, Leader: g.Classic.Leader,
+			Deadline: now.Add(g.RebalanceTimeout())}
+		for i := range g.Sessions {
+			g.Sessions[i].Unsynced = false
+		}
 	}
 	if len(g.Sessions) == 0 || !g.Classic.Initial && len(g.Awaited()) == 0 {
 		g.completeJoin(now)
@@ -74,15 +123,24 @@ func (g *Group) RebalanceTimeout() (longest api.Span) {
 	return longest
 }
 
-// Awaited returns the sessions that have not joined the rebalance.
+// Awaited returns the sessions that owe the coordinator a JoinGroup request or, after the Preparing
+// phase, a SyncGroup request.
 func (g *Group) Awaited() []Session {
-	return slices.DeleteFunc(slices.Clone(g.Sessions), func(s Session) bool { return s.Joined })
+	return slices.DeleteFunc(slices.Clone(g.Sessions), func(s Session) bool {
+		if g.Classic.Phase == Preparing {
+			return s.Joined
+		}
+		return !s.Unsynced
+	})
 }
 
 // PassDeadline ends the Preparing phase, in which only static members may still be awaited. It goes
-// on if the initial delay brought another member, or if nobody has joined.
+// on if the initial delay brought another member, or if nobody has joined. After that phase, the
+// deadline starts a rebalance.
 func (g *Group) PassDeadline(now api.Time) {
 	switch {
+	case g.Classic.Phase != Preparing:
+		g.prepareRebalance(now)
 	case g.Classic.Grown:
 		g.Classic.Grown, g.Classic.Deadline = false, now.Add(initialRebalanceDelay)
 	case len(g.Awaited()) == len(g.Sessions):
@@ -92,14 +150,32 @@ func (g *Group) PassDeadline(now api.Time) {
 	}
 }
 
+// completeJoin begins a generation. Every session starts anew and owes a SyncGroup request, even
+// that of a static member which has not joined.
 func (g *Group) completeJoin(now api.Time) {
 	g.Epoch++
-	g.Classic = Classic{On: true}
-	for i := range slices.Backward(g.Sessions) {
-		if s := &g.Sessions[i]; s.Joined {
-			s.Joined, s.HeardAt = false, now
-			g.Classic.Phase, g.Classic.Leader = Completing, s.Client
+	if len(g.Sessions) == 0 {
+		g.Classic = Classic{On: true}
+		return
+	}
+	var leader api.NodeID
+	for i := range g.Sessions {
+		s := &g.Sessions[i]
+		if s.Joined && (leader == 0 || g.Leads(s)) {
+			leader = s.Client
 		}
+		s.Joined, s.Unsynced = false, true
+		s.HeardAt, s.ExpiresAt = now, api.Never
+	}
+	g.Classic = Classic{On: true, Phase: Completing, Leader: leader,
+		Deadline: now.Add(g.RebalanceTimeout())}
+}
+
+// ReceiveSync notes a member's SyncGroup request, outside the Preparing phase.
+func (g *Group) ReceiveSync(s *Session) {
+	s.Unsynced = false
+	if len(g.Awaited()) == 0 && g.Classic.Replaced == 0 {
+		g.Classic.Deadline = 0
 	}
 }
 
@@ -108,8 +184,11 @@ func (g *Group) completeJoin(now api.Time) {
 func (g *Group) Sync(partitions func(topic int32) int) {
 	g.Classic.Phase = stable
 	assign := assignUniformly
-	if g.selectsRange() {
+	switch g.selectAssignor() {
+	case Range:
 		assign = assignRanges
+	case RoundRobin:
+		assign = assignRoundRobin
 	}
 	var done []int32
 	for i := range g.Sessions {
@@ -132,29 +211,4 @@ func (g *Group) Sync(partitions func(topic int32) int) {
 			s.Synced = s.Assigned
 		}
 	}
-}
-
-// Assignor returns the name of a classic group's assignor, or "" while it has no members.
-func (g *Group) Assignor() string {
-	switch {
-	case len(g.Sessions) == 0:
-		return ""
-	case g.selectsRange():
-		return "range"
-	}
-	return "cooperative-sticky"
-}
-
-// selectsRange holds the members' vote among the assignors that all of them have.
-func (g *Group) selectsRange() bool {
-	votes := 0
-	for i := range g.Sessions {
-		switch s := g.Sessions[i].Config.Strategy; s {
-		case Range, CooperativeSticky:
-			return s == Range
-		case RangeThenCooperative:
-			votes++
-		}
-	}
-	return 2*votes >= len(g.Sessions)
 }

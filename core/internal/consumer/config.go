@@ -81,13 +81,6 @@ func (c *Config) MetadataMaxAge() api.Span { return cmp.Or(c.MetadataAge, 5*api.
 // BatchLimit returns how many records one poll returns at most.
 func (c *Config) BatchLimit() int64 { return cmp.Or(c.MaxPollRecords, 500) }
 
-// SharesGroupWith reports whether two consumers can be in one group. Kafka can also mix the two
-// protocols during a migration, which is not modelled.
-func (c *Config) SharesGroupWith(other *Config) bool {
-	return c.Classic == other.Classic && (c.Strategy.has(Range) && other.Strategy.has(Range) ||
-		c.Strategy.has(CooperativeSticky) && other.Strategy.has(CooperativeSticky))
-}
-
 // Check rejects configs that contradict each other.
 func (c *Config) Check() error {
 	if c.HeartbeatInterval() >= c.SessionTimeout() {
@@ -113,8 +106,8 @@ func (c *Config) setInstanceID(id string) (valid bool) {
 // the Config must be discarded.
 func (c *Config) Set(name, value string) (err error) {
 	invalid := func(want string) error {
-		return fmt.Errorf("invalid value %.40s for configuration %s: expected %s",
-			value, name, want)
+		return fmt.Errorf("invalid value %s for configuration %s: expected %s",
+			shorten(value), name, want)
 	}
 	oneOf := func(got string, values ...string) error {
 		if !slices.Contains(values, got) {
@@ -168,17 +161,34 @@ func (c *Config) Set(name, value string) (err error) {
 		c.MaxPollRecords, err = number(1, math.MaxInt32)
 		return err
 	case "partition.assignment.strategy":
-		if !c.Strategy.parse(value) {
-			return invalid("RangeAssignor, CooperativeStickyAssignor or both")
-		}
-		return nil
+		return c.setStrategy(value)
 	case "group.instance.id":
 		if !c.setInstanceID(value) {
 			return invalid("null, or up to 249 ASCII letters, digits, '.', '_' and '-'")
 		}
 		return nil
 	}
-	return fmt.Errorf("consumer config %.60s is %w", name, errNotModelled)
+	return fmt.Errorf("consumer config %s is %w", shorten(name), errNotModelled)
+}
+
+func (c *Config) setStrategy(list string) error {
+	strategy, unknown, ok := parseStrategy(list)
+	if !ok {
+		return fmt.Errorf("assignor %q in partition.assignment.strategy is not modelled: expected "+
+			"a list of RangeAssignor, RoundRobinAssignor and CooperativeStickyAssignor, or of "+
+			"range, roundrobin and cooperative-sticky", shorten(unknown))
+	}
+	c.Strategy = strategy
+	return nil
+}
+
+// shorten limits a text that an error quotes, and marks the cut.
+func shorten(text string) string {
+	const most = 80 // bytes
+	if len(text) <= most {
+		return text
+	}
+	return strings.ToValidUTF8(text[:most], "") + "…"
 }
 
 var errNotModelled = errors.New("not modelled")

@@ -73,6 +73,8 @@ type Session struct {
 	Config Config
 	// Joined is set while a classic member waits for the response to its JoinGroup request.
 	Joined bool
+	// Unsynced is set from the end of the join phase until a classic member's SyncGroup request.
+	Unsynced bool
 	// Synced is a classic member's last assignment, even if it has revoked that to rejoin.
 	Synced Set
 	// Away is set when a static member of KIP-848 has left with member epoch -2.
@@ -105,10 +107,16 @@ func (g *Group) Instance(m *Member) *Session {
 	return nil
 }
 
-// Accepts reports whether a member's protocol and assignors fit those of the sessions.
+// Accepts reports whether a member has the group's protocol and, if that is classic, an assignor
+// that all sessions have. The session of its own earlier process counts too.
 func (g *Group) Accepts(m *Member) bool {
-	return !slices.ContainsFunc(g.Sessions,
-		func(s Session) bool { return !s.Config.SharesGroupWith(&m.Config) })
+	switch {
+	case len(g.Sessions) == 0:
+		return true
+	case g.Classic.On && m.Config.Classic:
+		return slices.ContainsFunc(m.Config.Strategy.assignors(), g.supports)
+	}
+	return g.Classic.On == m.Config.Classic
 }
 
 // Recreate forgets an empty group's epoch and protocol.
@@ -172,8 +180,13 @@ func (g *Group) Join(m *Member, partitions int) *Session {
 
 // Remove ends a session and frees its partitions.
 func (g *Group) Remove(s Session, now api.Time) {
-	g.Sessions = slices.DeleteFunc(g.Sessions, func(other Session) bool { return other == s })
+	g.Sessions = slices.DeleteFunc(g.Sessions, func(other Session) bool {
+		return other.Client == s.Client && other.Incarnation == s.Incarnation
+	})
 	if g.Classic.On {
+		if g.Leads(&s) {
+			g.Classic.Leader = 0
+		}
 		g.prepareRebalance(now)
 	} else {
 		g.Rebalance(s.Topic, s.Partitions)

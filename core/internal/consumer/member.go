@@ -37,13 +37,34 @@ type Member struct {
 	Trend
 	// Rejoining is set from when a classic member learns of a rebalance until its assignment.
 	Rejoining bool
+	// Step is how far it has come since then.
+	Step JoinStep
 	// MetadataAt is the refresh at which a classic member notices new partitions, or 0.
 	MetadataAt api.Time
 	// StartsAt is when a process that is being restarted comes back, or 0.
 	StartsAt api.Time
-	// Rejected is set when another session holds its group.instance.id, which is fatal.
+	// Rejected is set when another process holds its group.instance.id, which is fatal.
 	Rejected bool
 }
+
+// JoinStep is a classic member's progress in a rebalance. A poll that returns records does not wait
+// for a response, so a busy cooperative member takes one step per batch.
+type JoinStep uint8
+
+// The steps, in order.
+const (
+	NotJoining JoinStep = iota
+	// CommitSent: the auto-commit that precedes JoinGroup has been sent.
+	CommitSent
+	// JoinSent: the heartbeat thread is off until a poll reads the JoinGroup response.
+	JoinSent
+	// SyncSent: heartbeats go on, and a poll will take the assignment.
+	SyncSent
+)
+
+// Silent reports whether a classic member sends no heartbeats, because it is outside poll and has
+// not read its JoinGroup response.
+func (m *Member) Silent() bool { return m.Step == JoinSent && !m.InPoll() }
 
 // Trend says whether a slow member's backlog grows, ignoring small changes.
 type Trend struct {
@@ -146,6 +167,7 @@ func (m *Member) Stop() {
 	m.HeartbeatAt, m.FetchAt, m.CommitAt = api.Never, api.Never, api.Never
 	m.PollDeadline, m.MetadataAt, m.StartsAt = api.Never, 0, 0
 	m.Batch, m.Trend, m.Rejoining, m.Rejected = Batch{}, Trend{}, false, false
+	m.Step = NotJoining
 }
 
 // Start begins a new process, which has a new member ID.

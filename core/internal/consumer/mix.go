@@ -32,6 +32,7 @@ func (m *Member) Mix(k *key.Key) {
 	mixIfSet(k, int64(m.Processing), key.Flag(m.Behind), m.Turn, key.Flag(m.Rejoining),
 		key.Flag(m.Rejected), m.Batch.Records, m.Batch.LogEnds, int64(m.Batch.Partition),
 		m.Batch.FetchedTo, key.Flag(m.Batch.Reconciling), int64(m.Batch.Unreleased))
+	mixIfSet(k, int64(m.Step))
 	mixTimes(k, m.Batch.Start, m.Batch.End, m.MetadataAt, m.StartsAt)
 }
 
@@ -82,6 +83,7 @@ func (g *Group) Mix(k *key.Key) {
 			mixIfSet(k, key.Flag(s.Joined), key.Flag(s.Away), int64(s.Synced),
 				int64(c.MaxPollInterval), int64(c.CommitInterval), key.Flag(c.AutoCommit),
 				key.Flag(c.ReadCommitted))
+			mixIfSet(k, key.Flag(s.Unsynced))
 			c.mixOptions(k)
 		}
 	}
@@ -93,5 +95,6 @@ func (g *Group) Mix(k *key.Key) {
 	c := &g.Classic
 	mixIfSet(k, key.Flag(c.On), int64(c.Phase), key.Flag(c.Initial), key.Flag(c.Grown),
 		int64(c.Leader), key.Flag(g.Expiry.Dead))
+	mixIfSet(k, int64(c.Replaced))
 	mixTimes(k, c.Deadline, g.Expiry.EmptySince, g.Expiry.At)
 }

@@ -18,7 +18,7 @@ const (
 	Rebalancing Wait = "rebalancing"
 	// OtherProtocol: the group still has sessions with another protocol or assignor.
 	OtherProtocol Wait = "other-protocol"
-	// InstanceInUse: the coordinator answered UNRELEASED_INSTANCE_ID.
+	// InstanceInUse: the coordinator answered UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID.
 	InstanceInUse Wait = "instance-in-use"
 	// Overdue: the member has left its group, and is still processing the batch that took too long.
 	Overdue Wait = "overdue"

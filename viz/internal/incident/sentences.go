@@ -95,9 +95,11 @@ var wordings = map[event.Kind][]wording{
 	event.HighWatermarkMoved: {{nil, "lso-stuck", toneDamage}},
 	event.MemberJoined: {
 		{because(why.StaticReturned), "static-returned", toneEvent},
+		{because(why.AssignmentSkipped), "assignment-skipped", toneWarning},
 		{nil, "member-joined", toneEvent}},
 	event.MemberLeft: {
 		{because(why.MemberTimedOut), "session-expired", toneWarning},
+		{expiredWhileJoining, "expired-while-joining", toneWarning},
 		{because(why.ClassicTimedOut), "classic-session-expired", toneWarning},
 		{because(why.RebalanceTimedOut), "rebalance-timed-out", toneWarning},
 		{because(why.PollIntervalExceeded), "poll-overdue", toneWarning},
@@ -124,8 +126,12 @@ var wordings = map[event.Kind][]wording{
 	event.PollFailed: {
 		{because(why.NotAuthorized), "poll-denied", toneWarning},
 		{because(why.InstanceUnreleased), "instance-unreleased", toneWarning},
+		{because(why.InstanceFenced), "instance-fenced", toneWarning},
+		{because(why.NoCommonAssignor), "no-common-assignor", toneWarning},
 		{nil, "poll-failed", toneWarning}},
-	event.GroupBlocked:    {{nil, "group-blocked", toneWarning}},
+	event.GroupBlocked: {
+		{because(why.OffsetsOffline), "group-offline", toneWarning},
+		{nil, "group-blocked", toneWarning}},
 	event.MetadataRefused: {{nil, "stale-metadata", toneWarning}},
 	event.MirrorState: {
 		{becomes(mirror.Mirroring), "mirroring", toneEvent},
@@ -155,6 +161,15 @@ var wordings = map[event.Kind][]wording{
 		{because(why.NoQuorumShutdown), "no-quorum-shutdown", toneWarning},
 		{because(why.RegistrationTimedOut), "registration-timed-out", toneWarning},
 		{nil, "shutdown-timed-out", toneWarning}},
+}
+
+func expiredWhileJoining(n *world.Notable) bool {
+	return n.Event.Why == why.ClassicTimedOut && n.Event.C == 1
+}
+
+// abandonedForReplica matches an abandoned task that names a partition.
+func abandonedForReplica(reason why.Why) func(*world.Notable) bool {
+	return func(n *world.Notable) bool { return n.Event.Why == reason && n.Event.Topic >= 0 }
 }
 
 func wordingOf(n *world.Notable) wording {

@@ -8,6 +8,7 @@ import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.consumer.internals.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
+import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.serialization.*;
 
@@ -261,6 +262,7 @@ public class Recorder {
         } catch (InterruptedException | KafkaException e) {
           if (!failed) note(e.getClass().getSimpleName(), List.of());
           failed = true;
+          hung |= e instanceof FencedInstanceIdException; // another poll would fence the new member
         }
       }
     }
