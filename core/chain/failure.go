@@ -9,6 +9,9 @@ import (
 func (f *finder) failure(e *event.Event) (Ref, bool) {
 	switch {
 	case e.Kind == event.Maintenance && e.Why != why.RestartBegan && e.Why != why.RemovalBegan:
+		if r, ok := f.obstacle(e); ok {
+			return r, true
+		}
 		return f.latest(e, why.RestartBegan, why.RemovalBegan)
 	case e.Kind == event.ShuttingDown, e.Kind == event.BrokerUp, e.Why == why.ShutdownGranted:
 		r, ok := f.back(func(x *event.Event) bool {
@@ -31,6 +34,35 @@ func (f *finder) failure(e *event.Event) (Ref, bool) {
 		return r, ok && f.event(r).A > 0
 	}
 	return Ref{}, false
+}
+
+// obstacle finds the lasting fault of the node that an abandoned task waited for.
+func (f *finder) obstacle(e *event.Event) (Ref, bool) {
+	if e.Peer == 0 {
+		return Ref{}, false
+	}
+	if !e.Peer.IsBroker() {
+		return f.latest(e, why.QuorumLost, why.QuorumLost)
+	}
+	r, ok := f.back(func(x *event.Event) bool {
+		return x.Node == e.Peer &&
+			(comesOrGoes(x) || x.Kind == event.BrokerPaused || x.Kind == event.BrokerResumed)
+	})
+	if ok && (f.event(r).Kind == event.BrokerDown || f.event(r).Kind == event.BrokerPaused) {
+		return r, true
+	}
+	r, ok = f.back(func(x *event.Event) bool {
+		return x.Why == why.FollowerDelayed && x.Node == e.Peer
+	})
+	if ok && f.event(r).A > 0 {
+		return r, true
+	}
+	r, ok = f.back(func(x *event.Event) bool {
+		return (x.Why == why.LinkCutByCommand || x.Why == why.LinkHealed) &&
+			x.Kind == event.Faulted && (x.Node == e.Peer || x.Peer == e.Peer) &&
+			!x.Node.IsClient() && !x.Peer.IsClient()
+	})
+	return r, ok && f.event(r).Why == why.LinkCutByCommand
 }
 
 // latest finds the latest event with either reason in the cluster of an event.

@@ -20,7 +20,7 @@ import (
 func (s *step) chronicle(e *event.Event) {
 	change := isChange(e) || e.Kind == event.HighWatermarkMoved && s.newlyBlocked(e)
 	if s.uncounted || !change && !isRecurring(e) || e.Node != e.Node.Process() ||
-		e.Topic >= 0 && s.w.Topics()[e.Topic].Internal() {
+		e.Topic >= 0 && s.w.Topics()[e.Topic].Internal() && e.Kind != event.Maintenance {
 		return
 	}
 	n := chronicle.Notable{At: s.w.Now, Event: *e, Clusters: len(s.w.Clusters), Recurs: !change}

@@ -124,7 +124,7 @@ func (s *step) maintain(cluster int) {
 	task.CheckAt = s.w.Now.Add(checkInterval)
 	switch task.Phase {
 	case maintenance.AwaitingISR:
-		if fullyReplicated(c) {
+		if id, _ := unrecovered(c); id == 0 {
 			s.restartNext(c)
 		}
 	case maintenance.Draining:
@@ -148,9 +148,9 @@ func (s *step) maintain(cluster int) {
 	case task.Phase != before:
 		task.Deadline = s.w.Now.Add(phaseLimit)
 	case s.w.Now >= task.Deadline && task.Removal:
-		s.endMaintenance(c, why.RemovalAbandoned)
+		s.abandonMaintenance(c, why.RemovalAbandoned)
 	case s.w.Now >= task.Deadline:
-		s.endMaintenance(c, why.RestartAbandoned)
+		s.abandonMaintenance(c, why.RestartAbandoned)
 	}
 	s.alarm(c.Controller.ID)
 }
@@ -176,9 +176,7 @@ func (s *step) continueRemoval(c *world.Cluster) {
 		s.reassignAll(cluster, moves)
 	}
 	switch b := s.w.Broker(id); {
-	case b.Paused, anyPartition(c, func(p *metadata.Partition) bool {
-		return slices.Contains(p.Replicas, id)
-	}):
+	case b.Paused, undrained(c, id) != noPartition:
 	case b.Up:
 		task.Phase = maintenance.Stopping
 		s.operate(task, why.RemovalStopsBroker, (*broker.Broker).Stop)
@@ -212,24 +210,66 @@ func (s *step) tellMaintenance(node api.NodeID, reason why.Why) {
 		A: phaseLimit.MS()})
 }
 
-// fullyReplicated reports whether all brokers are running and all replicas are in sync.
-func fullyReplicated(c *world.Cluster) bool {
-	for _, b := range c.InService() {
-		if !b.Up || b.Paused || b.Life.Phase != broker.Running || !c.Image().Broker(b.ID).Active() {
-			return false
+// abandonMaintenance gives up, and names the node that the task was waiting for.
+func (s *step) abandonMaintenance(c *world.Cluster, reason why.Why) {
+	task := c.Maintenance
+	awaited, tp := task.Broker, noPartition
+	switch {
+	case s.noQuorum(c.Controller.ID.Cluster()):
+		awaited = c.Controller.ID
+	case task.Phase == maintenance.AwaitingISR:
+		awaited, tp = unrecovered(c)
+	case task.Phase == maintenance.Draining:
+		tp = undrained(c, task.Broker)
+		if tp != noPartition {
+			awaited = cmp.Or(outOfSync(c.Image().Partition(tp), task.Broker), awaited)
 		}
 	}
-	return !anyPartition(c,
-		func(p *metadata.Partition) bool { return len(p.ISR) < len(p.Replicas) })
+	s.emit(event.Event{Kind: event.Maintenance, Node: cmp.Or(task.Broker, c.Controller.ID),
+		Peer: awaited, Topic: tp.Topic, Part: tp.Partition, Why: reason, A: phaseLimit.MS()})
+	c.Maintenance = maintenance.Task{}
 }
 
-func anyPartition(c *world.Cluster, is func(*metadata.Partition) bool) bool {
-	for _, topic := range c.Image().Topics {
+var noPartition = api.TP{Topic: -1}
+
+// unrecovered returns a broker that is not running, or else a replica that is out of sync. The
+// broker is 0 if there is neither.
+func unrecovered(c *world.Cluster) (api.NodeID, api.TP) {
+	for _, b := range c.InService() {
+		if !b.Up || b.Paused || b.Life.Phase != broker.Running || !c.Image().Broker(b.ID).Active() {
+			return b.ID, noPartition
+		}
+	}
+	tp := findPartition(c, func(p *metadata.Partition) bool { return outOfSync(p, 0) != 0 })
+	if tp == noPartition {
+		return 0, tp
+	}
+	return outOfSync(c.Image().Partition(tp), 0), tp
+}
+
+// undrained returns a partition that still has a replica on a broker.
+func undrained(c *world.Cluster, id api.NodeID) api.TP {
+	return findPartition(c,
+		func(p *metadata.Partition) bool { return slices.Contains(p.Replicas, id) })
+}
+
+// outOfSync returns the first replica outside the ISR, apart from one that is ignored, or 0.
+func outOfSync(p *metadata.Partition, ignored api.NodeID) api.NodeID {
+	for _, id := range p.Replicas {
+		if id != ignored && !p.InISR(id) {
+			return id
+		}
+	}
+	return 0
+}
+
+func findPartition(c *world.Cluster, is func(*metadata.Partition) bool) api.TP {
+	for index, topic := range c.Image().Topics {
 		for i := range topic.Parts {
 			if is(&topic.Parts[i]) {
-				return true
+				return api.TP{Topic: int32(index), Partition: int32(i)}
 			}
 		}
 	}
-	return false
+	return noPartition
 }
