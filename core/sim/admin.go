@@ -173,8 +173,13 @@ func (s *step) listOffsets(c *world.Command) error {
 	if err != nil {
 		return err
 	}
+	latest, code := r.LatestOffset()
+	if code != errcode.None {
+		s.emit(offsetNotAvailable(b.ID, r))
+		return nil
+	}
 	e := event.Event{Kind: event.OffsetsListed, Node: b.ID, Topic: r.Topic, Part: r.Part}
-	e.From, e.To, e.A = r.Log.LogStart, r.Log.HW, -1
+	e.From, e.To, e.A = r.Log.LogStart, latest, -1
 	if r.Log.Config.Tiered() {
 		e.A, e.B = r.Log.LocalStart(), r.Log.LatestTiered()
 	}
@@ -194,6 +199,11 @@ func (s *step) lookup(c *world.Command) error {
 	if c.Offset < 0 {
 		e.D = api.Start.Add(c.Span).MS()
 		p, ok = r.Log.PathToTime(e.D)
+		ok = ok && p.Offset < r.Log.HW
+		if _, code := r.LatestOffset(); !ok && code != errcode.None {
+			s.emit(offsetNotAvailable(b.ID, r))
+			return nil
+		}
 	}
 	if ok && p.Offset >= r.Log.LogStart {
 		seg := r.Log.Holding(p.Segment)

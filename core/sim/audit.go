@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"math"
-
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
@@ -10,8 +8,6 @@ import (
 	"highwater/core/log"
 	"highwater/core/mirror"
 	"highwater/core/record"
-	"highwater/core/why"
-	"highwater/core/world"
 )
 
 // count updates the world's counters with an event, whether or not the step shows it.
@@ -31,8 +27,11 @@ func (s *step) count(e *event.Event) {
 		s.w.EditAudit().Restarted(e.Node, s.w.Net.NextMessage)
 	case e.Kind == event.TopicDeleted:
 		s.w.EditAudit().TopicDeleted(e.Node.Cluster(), e.Topic)
-	case e.Kind == event.MirrorState && mirror.State(e.To) == mirror.Stopped && e.From != e.To:
-		s.w.EditAudit().FailedOver(tp, e.Peer.Cluster())
+	case e.Kind == event.MirrorState:
+		s.w.EditAudit().Mirrored(e.Topic)
+		if mirror.State(e.To) == mirror.Stopped && e.From != e.To {
+			s.w.EditAudit().FailedOver(tp, e.Peer.Cluster())
+		}
 	case e.Kind == event.ClientRetry && e.Node.IsClient():
 		s.w.EditAudit().Retried(e.Node, tp, api.BatchID(e.From), e.Code)
 	default:
@@ -89,45 +88,8 @@ func (s *step) countRequest(client api.NodeID, message int64, r *api.Request) {
 	}
 }
 
-// readLimit ends a read at an offset or after a number of records.
-type readLimit struct{ end, records int64 }
-
-var noLimit = readLimit{math.MaxInt64, math.MaxInt64}
-
-// countReads notes what a group reads from an offset on. It returns the number of records, how many
-// of them it has received before, and the offset of the first that the limit held back, if any.
-func (s *step) countReads(c *audit.Consumer, tp api.TP, l *log.Log, readCommitted bool,
-	from int64, limit readLimit) (records, reread, stoppedAt int64) {
-	a := s.w.EditAudit()
-	before, stoppedAt := a.Reread, int64(math.MaxInt64)
-	to := world.Poll(l, readCommitted, from, func(r *record.Record) bool {
-		if r.Offset >= limit.end || records == limit.records {
-			stoppedAt = r.Offset
-			return false
-		}
-		epoch, _ := l.Epochs.EpochAt(r.Offset)
-		a.Delivered(s.w.Now, c, tp, r, epoch)
-		records++
-		return true
-	})
-	a.Fetched(c, tp, from, to)
-	return records, a.Reread - before, stoppedAt
-}
-
-// countSkipped adds to a PositionReset event the records that its group will never get.
-func (s *step) countSkipped(e *event.Event, l *log.Log) {
-	if e.Why == why.NoCommittedOffset {
-		s.w.EditAudit().Started(s.w.Now, e.Peer.Cluster(), e.Group,
-			api.TP{Topic: e.Topic, Partition: e.Part}, l.LogStart, e.To)
-	}
-	if e.Why == why.PositionOutOfRange && e.From < l.LogStart {
-		c := audit.Consumer{Group: e.Group, Cluster: e.Peer.Cluster()}
-		tp := api.TP{Topic: e.Topic, Partition: e.Part}
-		e.B, e.C = s.w.EditAudit().Skip(s.w.Now, &c, tp, e.From, l.LogStart, e.To)
-	}
-}
-
 func (s *step) countLosses() {
+	s.countUnprocessed()
 	s.w.EditAudit().FindLosses(s.w.Now, func(cluster int, tp api.TP) audit.Leader {
 		id, r := s.w.ActiveLeader(cluster, tp)
 		if r == nil {

@@ -92,11 +92,16 @@ func committedRecords(l *log.Log, from int64) audit.Reader {
 	}
 }
 
-// noteReaders tells the audit of the events after which a group may read records again.
+// noteReaders tells the audit of the events after which a group may skip or re-read records.
 func (s *step) noteReaders(e *event.Event, tp api.TP) {
 	switch {
 	case e.Kind == event.PollChanged && e.Why == why.ConsumerCrashed:
 		s.w.EditAudit().Released(e.Node, tp, audit.Crashed)
+		s.w.EditAudit().Ended(s.w.Now, e.Node, true)
+	case e.Kind == event.PollChanged && e.Why == why.ConsumerClosed:
+		s.w.EditAudit().Ended(s.w.Now, e.Node, false)
+	case e.Kind == event.PartitionAssigned:
+		s.noteSubscription(s.w.MemberByID(e.Node))
 	case e.Kind == event.MemberLeft && (e.Why == why.MemberTimedOut ||
 		e.Why == why.ClassicTimedOut || e.Why == why.RebalanceTimedOut),
 		e.Kind == event.PartitionRevoked && e.Why == why.MemberFenced:
@@ -112,7 +117,7 @@ func (s *step) noteReaders(e *event.Event, tp api.TP) {
 		}
 		s.w.EditAudit().Released(e.Node, tp, reason)
 	case e.Kind == event.GroupOffset && e.Why == why.None && s.w.MakerOf(e.Node) == nil:
-		s.w.EditAudit().Rewound(e.Group, tp, audit.Cause{Reason: audit.OffsetsReset})
+		s.w.EditAudit().OffsetReset(e.Peer.Cluster(), e.Group, tp, e.To)
 	case e.Kind == event.PositionReset && e.Why == why.ApplicationSeeked:
 		s.w.EditAudit().Rewound(e.Group, tp,
 			audit.Cause{Reason: audit.Seeked, Client: s.w.Name(e.Node)})
@@ -140,6 +145,7 @@ func auditedMember(m *world.Member) audit.Consumer {
 	c := audit.Consumer{ID: m.ID, Name: m.Name, Group: m.Group, Cluster: m.Cluster,
 		Config: "enable.auto.commit", Value: "false"}
 	if m.Config.AutoCommit {
+		c.CommitsEarly = !m.Config.Classic
 		c.Config = "auto.commit.interval.ms"
 		c.Value = itoa(int64(m.Config.CommitInterval / api.Millisecond))
 	}

@@ -57,7 +57,8 @@ func (s *step) consume(c *world.Command) error {
 		got = nothing
 	} else if c.Group != "" {
 		reader := audit.Consumer{Name: c.Who, Group: c.Group, Cluster: s.at}
-		s.countReads(&reader, r.TP(), r.Log, c.Committed, at.Offset, noLimit)
+		s.countReads(audit.Fetch{Consumer: reader, TP: r.TP(), From: at.Offset}, r.Log,
+			c.Committed, noLimit)
 	}
 	if remote {
 		s.runUntil(s.w.Now.Add(took))
@@ -101,7 +102,7 @@ func (s *step) resumeGroup(id api.NodeID, c *world.Command, leader api.NodeID, r
 	if to, reason := config.Validate(at, r.Log); reason != why.None && at.Epoch <= r.LeaderEpoch {
 		e := event.Event{Kind: event.PositionReset, Node: id, Peer: leader, Topic: r.Topic,
 			Part: r.Part, Group: c.Group, From: at.Offset, To: to, Why: reason}
-		s.countSkipped(&e, r.Log)
+		s.countSkipped(&e, r.Log, c.Committed)
 		s.emit(e)
 		at.MoveTo(to, "")
 	}
@@ -114,6 +115,13 @@ func (s *step) resumeGroup(id api.NodeID, c *world.Command, leader api.NodeID, r
 func staleMetadata(id, leader api.NodeID, r *broker.Replica, known int32) event.Event {
 	return event.Event{Kind: event.MetadataRefused, Node: id, Peer: leader, Topic: r.Topic,
 		Part: r.Part, A: int64(r.LeaderEpoch), B: int64(known), Why: why.MetadataOlder}
+}
+
+// offsetNotAvailable says that a leader names no latest offset yet. The node is a member that waits
+// for it or, for a command, the leader.
+func offsetNotAvailable(node api.NodeID, r *broker.Replica) event.Event {
+	return event.Event{Kind: event.Refused, Node: node, Topic: r.Topic, Part: r.Part, From: -1,
+		To: -1, A: r.EpochStart, Code: errcode.OffsetNotAvailable, Why: why.HighWatermarkBehind}
 }
 
 // groupCoordinator returns the broker that serves a group's offsets, or nil.

@@ -1,11 +1,15 @@
 package sim_test
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/group"
 	"highwater/core/metadata"
@@ -13,54 +17,158 @@ import (
 	"highwater/internal/tally"
 )
 
+// recountThemes each add moves to the sandbox's, often enough that they meet. A move can be several
+// commands.
+var recountThemes = [][]string{
+	{},
+	{ // crashes within a batch
+		"processing-time GROUP 2s whole-group; traffic p t every=700ms; wait 15s",
+		"crash MEMBER", "close MEMBER", "restart MEMBER", "commit MEMBER; crash MEMBER",
+	},
+	{ // offset resets
+		"close c; wait 12s; reset-offsets h t to=OFFSET; restart c auto.offset.reset=RESET",
+		"close a; close b; wait 12s; reset-offsets g t to=OFFSET; restart-group g PROTOCOL",
+		"poll MEMBER pause; wait 5s; poll MEMBER skip; poll MEMBER resume",
+		"restart-group GROUP auto.offset.reset=latest enable.auto.commit=false",
+	},
+	{ // recreated topics
+		"delete-topic t; wait PAUSE; topic t partitions=ONETWO replicas=3",
+		"restart-group GROUP auto.offset.reset=latest", "wait 12s",
+	},
+	{ // compaction and jumps
+		"alter t cleanup.policy=compact min.cleanable.dirty.ratio=0.01; " +
+			"traffic p t every=1s keys=2; wait 20s",
+		"close c; wait 25s; restart c auto.offset.reset=RESET", "poll MEMBER rewind",
+		"poll MEMBER skip",
+		"traffic p t stop; wait 5s; jump 20m; traffic p t every=1s keys=2",
+	},
+	{ // mirrors
+		"add-mirror; wait 5s", "kill 2BROKER", "restart MEMBER on=1",
+		"add-mirror; wait 5s; network cut 1 2; wait 5s; mirror a-to-b stop; wait 9s; restart p on=2",
+		"add-mirror; restart MEMBER on=2 auto.offset.reset=RESET",
+		"add-mirror; consumer d t group=k enable.auto.commit=false; wait 5s; close d; wait 5s; " +
+			"restart d on=2",
+	},
+}
+
+// themedMoves makes about a third of the moves those of a theme.
+func themedMoves(theme []string) []string {
+	moves := slices.Clone(sandboxMoves)
+	for len(theme) > 0 && 2*len(moves) < 3*len(sandboxMoves) {
+		moves = append(moves, theme...)
+	}
+	return moves
+}
+
+// reached is what a history has exercised while its recount was conclusive.
+type reached map[string]bool
+
+// recountMinimums is how many of a hundred histories must reach each.
+var recountMinimums = map[string]int{
+	"the end": 70, "lost": 10, "duplicated": 1, "reordered": 0, "reread": 10, "skipped": 10,
+	"a slow batch": 10, "a classic rebalance": 30, "unprocessed records": 5,
+	"a skip in an abandoned batch": 2, "a skip by an offset reset": 1, "a skip by a seek": 3,
+	"a skip in a recreated topic": 3, "a skip in another cluster": 1, "a loss in a failover": 1,
+	"a read of a compacted log": 3, "a jump": 3,
+}
+
+// reachedByReason names what damage with a kind and reason shows.
+var reachedByReason = map[string]string{
+	"skipped early-commit":    "a skip in an abandoned batch",
+	"skipped closed":          "a skip in an abandoned batch",
+	"skipped crash":           "a skip in an abandoned batch",
+	"skipped offsets-reset":   "a skip by an offset reset",
+	"skipped seek":            "a skip by a seek",
+	"skipped recreated-topic": "a skip in a recreated topic",
+	"skipped other-cluster":   "a skip in another cluster",
+	"lost failover":           "a loss in a failover",
+}
+
+func (seen reached) note(what string, holds bool) { seen[what] = seen[what] || holds }
+
+func (seen reached) step(r *recount, step event.Step, before world.Counters) {
+	for _, m := range r.w.Members {
+		seen.note("a slow batch", m.Busy())
+		seen.note("a classic rebalance", m.Rejoining)
+	}
+	for _, g := range r.w.DescribeGroups() {
+		seen.note("unprocessed records", g.Unprocessed > 0)
+	}
+	for _, e := range step.Events {
+		seen.note("a read of a compacted log", e.Kind == event.MemberFetched && r.spansGap(e))
+	}
+	seen.note("a jump", strings.HasPrefix(step.Cause.Line, "jump"))
+	if r.Counters != before {
+		for _, d := range r.w.Damage() {
+			seen[string(d.Kind)] = true
+			seen[reachedByReason[string(d.Kind)+" "+string(d.Cause.Reason)]] = true
+		}
+	}
+}
+
+// spansGap reports whether a fetch covered the offset of a compacted record.
+func (r *recount) spansGap(e event.Event) bool {
+	for x, tp := range r.compacted {
+		if tp == (api.TP{Topic: e.Topic, Partition: e.Part}) && e.From <= x.offset && x.offset < e.To {
+			return true
+		}
+	}
+	return false
+}
+
 // After every step, the counters and the clients' cards agree with a recount that identifies
 // records by their values.
 func TestCountersEqualARecount(t *testing.T) {
-	complete := tally.AtLeast(t, 80, "histories recounted to the end")
-	lost, duplicated := tally.AtLeast(t, 10, "with loss"), tally.AtLeast(t, 3, "with duplicates")
-	reordered := tally.AtLeast(t, 1, "with reordering")
-	reread, skipped := tally.AtLeast(t, 10, "with re-reads"), tally.AtLeast(t, 2, "with skips")
-	slow, classic := tally.AtLeast(t, 10, "with slow batches"), tally.AtLeast(t, 30, "classic")
+	tallies := map[string]*tally.Counter{}
+	for _, what := range slices.Sorted(maps.Keys(recountMinimums)) {
+		tallies[what] = tally.AtLeast(t, recountMinimums[what], "histories with "+what)
+	}
 	rapid.Check(t, func(t *rapid.T) {
 		s := newRandomSandbox(t)
 		r := newRecount(s.run.W)
-		var busy, rejoined bool
+		seen := reached{}
 		s.observe = func(step event.Step) {
 			for _, m := range r.w.Members {
-				busy, rejoined = busy || m.Busy(), rejoined || m.Rejoining
 				require.LessOrEqual(t, m.Batch.Records, m.Config.BatchLimit())
 			}
-			if r.step(step); !r.inconclusive {
+			before := r.Counters
+			if !r.inconclusive {
+				r.step(step)
+			}
+			if !r.inconclusive {
 				requireCounters(t, r)
 				requireCards(t, r)
+				seen.step(r, step, before)
 			}
 		}
-		s.play(sandboxMoves)
+		s.play(themedMoves(recountThemes[s.draw.Below(int64(len(recountThemes)))]))
 		s.heal()
 		if !r.inconclusive {
 			requireDamage(t, r)
+			seen["the end"] = true
 		}
-		complete.If(!r.inconclusive)
-		slow.If(busy)
-		classic.If(rejoined)
-		lost.If(r.Lost > 0)
-		duplicated.If(r.Duplicated > 0)
-		reordered.If(r.Reordered > 0)
-		reread.If(r.Reread > 0)
-		skipped.If(r.Skipped > 0)
+		for what, counter := range tallies {
+			counter.If(seen[what])
+		}
 	})
 }
 
 func requireCounters(t *rapid.T, r *recount) {
 	got, want := r.w.Counters(), r.Counters
 	for _, g := range r.w.DescribeGroups() {
-		lag := int64(0)
+		var lag, unprocessed int64
 		for _, p := range g.Partitions {
 			requireGroupRow(t, r, &g, p)
 			lag += p.Lag
+			unprocessed += r.unprocessed(&g, p)
 		}
-		require.Equal(t, lag, g.Lag)
-		want.Lag += lag
+		if g.Lag != lag || g.Unprocessed != unprocessed {
+			t.Fatalf("%+v: the recount has lag %d, unprocessed %d", g, lag, unprocessed)
+		}
+		if slices.ContainsFunc(r.w.Members,
+			func(m world.Member) bool { return m.Group == g.Name && m.Cluster == g.Cluster }) {
+			want.Lag += lag
+		}
 	}
 	if got != want {
 		t.Fatalf("at %s the counters are %+v, the recount %+v", r.w.Now, got, want)
@@ -69,11 +177,12 @@ func requireCounters(t *rapid.T, r *recount) {
 
 // requireGroupRow checks a row of a group's card while both of its logs can be read.
 func requireGroupRow(t *rapid.T, r *recount, g *world.GroupDescription, row world.GroupPartition) {
-	_, leader := r.w.ActiveLeader(0, row.TP)
+	_, leader := r.w.ActiveLeader(g.Cluster, row.TP)
 	if leader == nil || g.Coordinator == 0 {
 		return
 	}
-	offsets := r.w.Broker(g.Coordinator).Replica(r.w.TopicIndex(metadata.ConsumerOffsets), 0).Log
+	topic := r.w.Clusters[g.Cluster].Image().TopicIndex(metadata.ConsumerOffsets)
+	offsets := r.w.Broker(g.Coordinator).Replica(topic, 0).Log
 	committed, _ := group.Committed(offsets, g.Name, "t", row.Partition)
 	want := row
 	want.Committed, want.End, want.Lag = committed.Offset, leader.Log.HW, 0

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/internal/audit"
 	"highwater/core/internal/consumer"
 	"highwater/core/log"
 	"highwater/core/why"
@@ -71,10 +72,11 @@ func (s *step) poll(m *world.Member) {
 				e.Kind, p.Failed = event.PollFailed, true
 			} else {
 				p.MoveTo(to, "")
-				s.countSkipped(&e, l)
+				s.countSkipped(&e, l, m.Config.ReadCommitted)
 			}
 			s.emit(e)
 		}
+		s.countPosition(m, p, l)
 		if m.Processing == 0 && s.hasRecords(m, *p, l) {
 			s.fetchRecords(m, p, leader, l, noLimit)
 		}
@@ -90,10 +92,10 @@ func (s *step) poll(m *world.Member) {
 func (s *step) fetchRecords(m *world.Member, p *world.Position, leader api.NodeID, l *log.Log,
 	limit readLimit) int64 {
 	e := s.partitionEvent(event.MemberFetched, m, p, why.None)
-	reader := auditedMember(m)
+	fetch := audit.Fetch{Consumer: auditedMember(m), TP: m.TP(p.Partition), From: p.Offset,
+		Start: s.w.Now.Add(api.Span(m.Batch.Records) * m.Processing), PerRecord: m.Processing}
 	var stoppedAt int64
-	e.A, e.B, stoppedAt = s.countReads(&reader, m.TP(p.Partition), l, m.Config.ReadCommitted,
-		p.Offset, limit)
+	e.A, e.B, stoppedAt = s.countReads(fetch, l, m.Config.ReadCommitted, limit)
 	m.Records += e.A
 	p.Offset = min(m.Config.End(l), stoppedAt)
 	p.Epoch, _ = l.Epochs.EpochAt(p.Offset - 1)

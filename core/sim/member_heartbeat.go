@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/internal/audit"
 	"highwater/core/internal/consumer"
 	"highwater/core/why"
 	"highwater/core/world"
@@ -126,14 +125,9 @@ func (s *step) assign(m *world.Member, partitions consumer.Set) {
 	if m.Config.Classic {
 		reason = why.ClassicAssigned
 	}
-	subscribed := g.Offset(m.TP(0)) != nil
 	for n := range int32(s.partitionCount(m)) {
 		if g.Offset(m.TP(n)) == nil {
 			g.Offsets, g.LoadedTo = append(g.Offsets, consumer.Offset{TP: m.TP(n)}), -1
-			if subscribed {
-				s.w.EditAudit().ShouldResume(m.Cluster, m.Group, m.TP(n), 0,
-					audit.Cause{Reason: audit.NewPartition})
-			}
 		}
 		if partitions.Has(n) {
 			p := world.Position{Partition: n, Offset: -1, Epoch: -1}

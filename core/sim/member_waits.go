@@ -38,6 +38,8 @@ func (s *step) silentWaits(m *world.Member) (waits []event.Event) {
 			waits = append(waits, unstableOffset(m.ID, m.TP(p.Partition)))
 		case consumer.StaleLeaderEpoch:
 			waits = append(waits, staleMetadata(m.ID, leader, r, p.Epoch))
+		case consumer.NoLatestOffset:
+			waits = append(waits, offsetNotAvailable(m.ID, r))
 		case consumer.NoCoordinator:
 			needsCoordinator = true
 		}

@@ -1,14 +1,17 @@
 package sim_test
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/log"
+	"highwater/core/mirror"
 	"highwater/core/record"
 	"highwater/core/why"
 	"highwater/core/world"
@@ -18,25 +21,27 @@ import (
 // results. It shares nothing with the simulator's audit, which compares offsets and leader epochs.
 type recount struct {
 	world.Counters
+	groupRecount
 	w *world.World
-	// inconclusive is set if a log lost records within the step that wrote or read them.
+	// inconclusive is set if a log lost records within the step that wrote or read them, or
+	// if a jump hid acknowledgements.
 	inconclusive bool
+	// events are those of the current step.
+	steps  int
+	events []event.Event
 
 	clients map[api.NodeID]*clientResults
-	logs    map[clientPartition]*decodedLog
+	// before holds the logs as they were after the previous step.
+	logs, before map[clientPartition]*decodedLog
 	// written are the records that were reported as written, until they are lost or expired.
 	written map[recordID]place
 	// expired are the records that retention removed.
 	expired map[recordID]place
-	// stored are the records that have been in any log.
-	stored    map[recordID]bool
-	received  map[place]bool
-	passed    map[place]bool
-	positions map[clientPartition]int64
-	// committed is each group's last committed offset, even after it has expired. It is 0 in a
-	// partition that was added after the group's first assignment, when it had partitions.
-	committed  map[place]int64
-	partitions map[string]int32
+	// compacted are the records that a cleaner removed.
+	compacted map[recordAt]api.TP
+	// stored are the records that have been in any log, and storedAt the steps that stored them.
+	stored   map[recordID]bool
+	storedAt map[recordAt]int
 	// damaged counts how often each record suffered each kind of damage.
 	damaged map[damagedRecord]int
 }
@@ -64,12 +69,12 @@ type clientPartition struct {
 	tp   api.TP
 }
 
-// place is an offset in a partition. For reads it includes the group and the leader epoch.
+// place is an offset in a cluster's partition, or a group's view of that partition.
 type place struct {
-	group  string
-	tp     api.TP
-	offset int64
-	epoch  int32
+	group   string
+	cluster int
+	tp      api.TP
+	offset  int64
 }
 
 type clientResults struct {
@@ -79,27 +84,46 @@ type clientResults struct {
 	starts              []int64
 }
 
+// recordAt is one write of a record.
+type recordAt struct {
+	id     recordID
+	offset int64
+	epoch  int32
+}
+
 type storedRecord struct {
-	id      recordID
-	offset  int64
-	epoch   int32
+	recordAt
 	aborted bool
 }
 
 type decodedLog struct {
-	start, end int64
-	epochs     []log.EpochEntry
-	records    []storedRecord
-	has        map[recordID]bool
+	start, end, highWatermark, lastStable int64
+
+	epochs  []log.EpochEntry
+	records []storedRecord
+	has     map[recordID]bool
+}
+
+func (l *decodedLog) visibleTo(readCommitted bool) int64 {
+	if readCommitted {
+		return l.lastStable
+	}
+	return l.highWatermark
+}
+
+func (l *decodedLog) at(offset int64) (storedRecord, bool) {
+	i := slices.IndexFunc(l.records, func(x storedRecord) bool { return x.offset == offset })
+	if i < 0 {
+		return storedRecord{}, false
+	}
+	return l.records[i], true
 }
 
 func newRecount(w *world.World) *recount {
-	return &recount{w: w, clients: map[api.NodeID]*clientResults{},
+	return &recount{w: w, groupRecount: newGroupRecount(), clients: map[api.NodeID]*clientResults{},
 		logs: map[clientPartition]*decodedLog{}, written: map[recordID]place{},
-		expired: map[recordID]place{}, stored: map[recordID]bool{},
-		received: map[place]bool{}, damaged: map[damagedRecord]int{},
-		passed: map[place]bool{}, positions: map[clientPartition]int64{},
-		committed: map[place]int64{}, partitions: map[string]int32{}}
+		expired: map[recordID]place{}, compacted: map[recordAt]api.TP{},
+		stored: map[recordID]bool{}, storedAt: map[recordAt]int{}, damaged: map[damagedRecord]int{}}
 }
 
 func (r *recount) client(id api.NodeID) *clientResults {
@@ -110,13 +134,18 @@ func (r *recount) client(id api.NodeID) *clientResults {
 }
 
 func (r *recount) step(step event.Step) {
+	r.steps++
+	r.events, r.before = step.Events, maps.Clone(r.logs)
 	for _, e := range step.Events {
-		if e.Kind == event.LogStartMoved {
-			r.expire(e, api.TP{Topic: e.Topic, Partition: e.Part})
-		}
+		r.noteRemoval(e, api.TP{Topic: e.Topic, Partition: e.Part})
 	}
+	r.decodeLogs()
+	var abandoned []batchItem
 	for i, e := range step.Events {
-		tp, later := api.TP{Topic: e.Topic, Partition: e.Part}, step.Events[i+1:]
+		if r.inconclusive {
+			return
+		}
+		tp := api.TP{Topic: e.Topic, Partition: e.Part}
 		switch e.Kind {
 		case event.ClientMade:
 			if p := r.w.Producer(r.w.Name(e.Node)); p != nil {
@@ -126,29 +155,46 @@ func (r *recount) step(step event.Step) {
 		case event.SendDone:
 			r.result(e, tp)
 		case event.Appended:
-			r.appended(e, tp, r.readable(e.Node, tp, e.From, later))
+			if e.Peer.IsClient() {
+				r.appended(e, tp, r.logAt(i, e.Node, tp))
+			}
 		case event.MemberFetched, event.ConsumerRead:
-			r.read(e, tp, r.readable(e.Peer, tp, e.From, later))
+			r.read(e, tp, r.logAt(i, e.Peer, tp))
 		case event.PositionReset:
-			r.reset(e, tp)
+			r.reset(e, tp, r.logAt(i, e.Peer, tp))
 		case event.PartitionAssigned:
-			delete(r.positions, clientPartition{e.Node, tp})
+			r.assigned(e, tp)
+		case event.PollChanged:
+			if e.Why == why.ConsumerCrashed || e.Why == why.ConsumerClosed {
+				abandoned = append(abandoned, r.ended(e.Node)...)
+			}
+		case event.MirrorState, event.TopicDeleted:
+			r.handOver(e, tp)
 		}
 	}
-	r.findLosses()
-	r.noteCommits()
+	if strings.HasPrefix(step.Cause.Line, "jump") {
+		r.inconclusive = r.inconclusive || slices.ContainsFunc(r.w.Producers,
+			func(p *world.Producer) bool { return p.Acked != r.client(p.ID).succeeded })
+	}
+	if !r.inconclusive {
+		r.findLosses()
+		r.finishGroups(abandoned)
+	}
 }
 
-func (r *recount) noteCommits() {
-	for _, g := range r.w.DescribeGroups() {
-		if r.partitions[g.Name] == 0 {
-			r.partitions[g.Name] = int32(len(g.Partitions))
-		}
-		for _, p := range g.Partitions {
-			key := place{group: g.Name, tp: p.TP}
-			if p.Committed >= 0 {
-				r.committed[key] = p.Committed
+// handOver follows who has to keep the written records: after a failover the destination, and
+// nobody once their topic is deleted.
+func (r *recount) handOver(e event.Event, tp api.TP) {
+	for id, at := range r.written {
+		switch {
+		case !r.stored[id]:
+		case e.Kind == event.TopicDeleted:
+			if at.tp.Topic == e.Topic && at.cluster == e.Node.Cluster() {
+				delete(r.written, id)
 			}
+		case at.tp == tp && e.From != e.To && mirror.State(e.To) == mirror.Stopped:
+			at.cluster = e.Peer.Cluster()
+			r.written[id] = at
 		}
 	}
 }
@@ -163,27 +209,48 @@ func (r *recount) result(e event.Event, tp api.TP) {
 	if p.Client.Config.Acks != 0 {
 		r.Acknowledged++
 	}
-	r.written[recordID{p.Client.Name, c.sentBefore + e.A}] = place{tp: tp, offset: e.B}
+	r.written[recordID{p.Client.Name, c.sentBefore + e.A}] = place{cluster: p.Cluster, tp: tp,
+		offset: e.B}
 }
 
-// readable returns a broker's records, unless later events of the step removed some from an offset.
-func (r *recount) readable(broker api.NodeID, tp api.TP, from int64,
-	later []event.Event) []storedRecord {
-	if r.w.Topics()[tp.Topic].Internal() {
-		return nil
+// logAt returns a broker's log as event number i of the step found it. If it has since lost records
+// and had changed before, they are unknown.
+func (r *recount) logAt(i int, broker api.NodeID, tp api.TP) *decodedLog {
+	happens := func(events []event.Event, kinds ...event.Kind) bool {
+		return slices.ContainsFunc(events, func(e event.Event) bool {
+			return e.Node == broker && e.Topic == tp.Topic && e.Part == tp.Partition &&
+				slices.Contains(kinds, e.Kind)
+		})
 	}
-	removes := func(e event.Event) bool {
-		return e.Node == broker && e.Topic == tp.Topic && e.Part == tp.Partition &&
-			(e.Kind == event.Truncated || e.Kind == event.LogStartMoved && e.To > from)
-	}
-	if slices.ContainsFunc(later, removes) {
+	removals := []event.Kind{event.Truncated, event.LogStartMoved, event.RecordRemoved}
+	changes := append(removals, event.Appended, event.Fetched, event.HighWatermarkMoved)
+	before := r.before[clientPartition{broker, tp}]
+	switch {
+	case r.w.Topics()[tp.Topic].Internal():
+	case !happens(r.events[i+1:], removals...) &&
+		r.w.Broker(broker).Replica(tp.Topic, tp.Partition) != nil:
+		return r.log(broker, tp)
+	case before != nil && !happens(r.events[:i+1], changes...):
+		return before
+	default:
 		r.inconclusive = true
-		return nil
 	}
-	return r.log(broker, tp).records
+	return &decodedLog{}
 }
 
-func (r *recount) appended(e event.Event, tp api.TP, records []storedRecord) {
+// covers reports whether a log has a record, or had it before it was compacted. A replica that
+// copied a compacted log can lack the record's whole epoch.
+func (l *decodedLog) covers(x recordAt) bool {
+	epochs := log.EpochCache{Entries: l.epochs}
+	epoch, _ := epochs.EpochAt(x.offset)
+	latest, _ := epochs.Latest()
+	_, taken := l.at(x.offset)
+	return x.offset < l.end &&
+		(epoch == x.epoch || epoch < x.epoch && x.epoch < latest.Epoch && !taken)
+}
+
+func (r *recount) appended(e event.Event, tp api.TP, l *decodedLog) {
+	records := l.records
 	for i, x := range records {
 		if x.offset < e.From || x.offset > e.To {
 			continue
@@ -193,8 +260,13 @@ func (r *recount) appended(e event.Event, tp api.TP, records []storedRecord) {
 			earlier = append(earlier, y.id)
 		}
 		for id, where := range r.expired {
-			if where.tp == tp && where.offset < r.log(e.Node, tp).start {
+			if where.tp == tp && where.offset < l.start {
 				earlier = append(earlier, id)
+			}
+		}
+		for y, where := range r.compacted {
+			if where == tp && y.offset < x.offset && l.covers(y) {
+				earlier = append(earlier, y.id)
 			}
 		}
 		sentLater := func(y recordID) bool { return r.overtook(y, x.id) }
@@ -215,58 +287,18 @@ func (r *recount) overtook(first, second recordID) bool {
 			func(start int64) bool { return second.n <= start && start < first.n })
 }
 
-func (r *recount) read(e event.Event, tp api.TP, records []storedRecord) {
-	var readCommitted bool
-	if m := r.w.MemberByID(e.Node); m != nil {
-		readCommitted = m.Config.ReadCommitted
-	}
-	for _, x := range records {
-		if x.offset < e.From || x.offset >= e.To || readCommitted && x.aborted {
-			continue
+// noteRemoval notes what retention or a cleaner has taken from a replica.
+func (r *recount) noteRemoval(e event.Event, tp api.TP) {
+	key := clientPartition{e.Node, tp}
+	before := r.before[key]
+	switch {
+	case before == nil:
+	case e.Kind == event.RecordRemoved:
+		delete(r.logs, key)
+		if x, found := before.at(e.From); found {
+			r.compacted[x.recordAt] = tp
 		}
-		r.client(e.Node).received++
-		key := place{e.Group, tp, x.offset, x.epoch}
-		if r.received[key] {
-			r.Reread++
-			r.damage("reread", tp, x.offset, x.id)
-		}
-		r.received[key] = true
-	}
-	r.pass(e, tp)
-}
-
-func (r *recount) reset(e event.Event, tp api.TP) {
-	key := place{group: e.Group, tp: tp}
-	from, expired := r.committed[key]
-	added := r.partitions[e.Group] > 0 && tp.Partition >= r.partitions[e.Group]
-	resumes := e.Why == why.NoCommittedOffset && (expired || added) && from >= 0
-	if resumes {
-		e.From, r.committed[key] = from, -1 // only its first start without an offset counts
-	}
-	if e.Why == why.PositionOutOfRange || resumes {
-		for _, offset := range r.pass(e, tp) {
-			r.Skipped++
-			r.damage("skipped", tp, offset, recordID{})
-		}
-	}
-	r.positions[clientPartition{e.Node, tp}] = e.To
-}
-
-// pass moves a position and returns the offsets that are new to the group.
-func (r *recount) pass(e event.Event, tp api.TP) (fresh []int64) {
-	for offset := e.From; offset < e.To; offset++ {
-		if key := (place{group: e.Group, tp: tp, offset: offset}); !r.passed[key] {
-			r.passed[key] = true
-			fresh = append(fresh, offset)
-		}
-	}
-	r.positions[clientPartition{e.Node, tp}] = e.To
-	return fresh
-}
-
-// expire notes what a replica had below its new log start offset before the step.
-func (r *recount) expire(e event.Event, tp api.TP) {
-	if before := r.logs[clientPartition{e.Node, tp}]; before != nil {
+	case e.Kind == event.LogStartMoved:
 		for _, x := range before.records {
 			if first, known := r.expired[x.id]; x.offset < e.To &&
 				(!known || x.offset < first.offset) {
@@ -276,7 +308,7 @@ func (r *recount) expire(e event.Event, tp api.TP) {
 	}
 }
 
-func (r *recount) findLosses() {
+func (r *recount) decodeLogs() {
 	for b := range r.w.AllBrokers() {
 		for _, replica := range b.Replicas {
 			if !r.w.Topics()[replica.Topic].Internal() {
@@ -284,11 +316,15 @@ func (r *recount) findLosses() {
 			}
 		}
 	}
+}
+
+func (r *recount) findLosses() {
 	for id, acked := range r.written {
 		gone, expired := r.expired[id]
 		missing, start := !r.stored[id], int64(0)
-		if leader, _ := r.w.ActiveLeader(0, acked.tp); leader != 0 {
-			missing, start = !r.log(leader, acked.tp).has[id], r.log(leader, acked.tp).start
+		if leader, _ := r.w.ActiveLeader(acked.cluster, acked.tp); leader != 0 {
+			l := r.log(leader, acked.tp)
+			missing, start = !l.has[id] && !r.wasCompacted(id, l), l.start
 		}
 		if expired && gone.offset < start && (missing || acked.offset < start) {
 			delete(r.written, id)
@@ -298,6 +334,15 @@ func (r *recount) findLosses() {
 			delete(r.written, id)
 		}
 	}
+}
+
+func (r *recount) wasCompacted(id recordID, l *decodedLog) bool {
+	for x := range r.compacted {
+		if x.id == id && l.covers(x) {
+			return true
+		}
+	}
+	return false
 }
 
 // onItsWay reports whether a request with acks=0 still carries a record.
@@ -322,7 +367,15 @@ func (r *recount) log(broker api.NodeID, tp api.TP) *decodedLog {
 		!slices.Equal(d.epochs, l.Epochs.Entries) {
 		d = decodeLog(l)
 		maps.Copy(r.stored, d.has)
+		for _, x := range d.records {
+			r.storedAt[x.recordAt] = cmp.Or(r.storedAt[x.recordAt], r.steps)
+		}
 		r.logs[key] = d
+	}
+	if d.highWatermark != l.HW || d.lastStable != l.LastStableOffset() {
+		moved := *d
+		moved.highWatermark, moved.lastStable = l.HW, l.LastStableOffset()
+		d, r.logs[key] = &moved, &moved
 	}
 	return d
 }
@@ -372,7 +425,7 @@ func decode(b *record.Batch) (out []storedRecord) {
 	}
 	for _, x := range records {
 		id := recordIDOf(x.Key, x.Value)
-		out = append(out, storedRecord{id: id, offset: x.Offset, epoch: b.LeaderEpoch})
+		out = append(out, storedRecord{recordAt: recordAt{id, x.Offset, b.LeaderEpoch}})
 	}
 	return out
 }

@@ -55,6 +55,7 @@ var placeholders = map[string][]string{
 	"EXPIRY":   {"", "offsets.retention.minutes=1 offsets.retention.check.interval.ms=5000"},
 	"PROTOCOL": {"group.protocol=consumer", "group.protocol=classic",
 		"group.protocol=classic partition.assignment.strategy=CooperativeStickyAssignor"},
+	"OFFSET": {"0", "5", "10", "15", "25", "500"},
 	"ONETWO": {"1", "2"},
 	"PAUSE":  {"200ms", "700ms", "2s", "5s"},
 	"CONFIG": {"acks=0", "acks=1", "acks=all", "acks=1 retries=0",
@@ -91,7 +92,11 @@ func (s *randomSandbox) play(moves []string) {
 		"consumer c t group=h auto.offset.reset=earliest isolation.level=read_committed",
 		"restart-group g PROTOCOL", "traffic p t every=1500ms", "txn x init async", "wait 4s")
 	for range 25 {
-		if err := s.try(s.pick(moves...)); err == nil {
+		var err error
+		for text := range strings.SplitSeq(s.pick(moves...), "; ") {
+			err = s.try(text)
+		}
+		if err == nil {
 			s.must("wait PAUSE")
 		}
 	}

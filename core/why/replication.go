@@ -71,6 +71,9 @@ const (
 	LogDeleteDelay
 	// NobodyToPlaceOn refuses partitions: all brokers are fenced or shutting down.
 	NobodyToPlaceOn
+	// HighWatermarkBehind rejects a lookup of the latest offset: the high watermark is below A, where
+	// the leader's epoch began.
+	HighWatermarkBehind
 )
 
 var replicationKeys = [...]string{
@@ -107,4 +110,5 @@ var replicationKeys = [...]string{
 	"log-is-stray",
 	"log-delete-delay",
 	"nobody-to-place-on",
+	"high-watermark-behind",
 }

@@ -20,7 +20,7 @@ type Counters struct {
 	Duplicated, Reordered int64
 	// Reread records were delivered to a group again. Lag is the sum over all groups.
 	Reread, Lag int64
-	// Skipped records were never read by a group whose offset had fallen below the log start.
+	// Skipped records were passed by a group that had been reading, and not processed.
 	Skipped int64
 }
 

@@ -40,6 +40,9 @@ type GroupDescription struct {
 	Coordinator api.NodeID
 	Lag         int64
 	Partitions  []GroupPartition
+	// Unprocessed counts the records that members have fetched and are still to process, and that
+	// Lag leaves out.
+	Unprocessed int64
 }
 
 // GroupPartition is a group's progress in one partition.
@@ -96,6 +99,8 @@ func (w *World) DescribeGroups() []GroupDescription {
 			if w.Clusters[g.Cluster].Partition(o.Topic, o.Partition) != nil {
 				p := w.describePartition(g, o)
 				d.Partitions, d.Lag = append(d.Partitions, p), d.Lag+p.Lag
+				d.Unprocessed += w.observed.audit.Unprocessed(w.Now, g.Cluster, g.Name, o.TP,
+					p.lagFrom())
 			}
 		}
 		out = append(out, d)
@@ -122,12 +127,18 @@ func (w *World) describePartition(g *consumer.Group, o consumer.Offset) GroupPar
 			}
 		}
 	}
-	if p.Committed >= 0 {
-		p.Lag = max(p.End-p.Committed, 0)
-	} else if p.Position >= 0 {
-		p.Lag = max(p.End-p.Position, 0)
+	if p.lagFrom() >= 0 {
+		p.Lag = max(p.End-p.lagFrom(), 0)
 	}
 	return p
+}
+
+// lagFrom returns the offset that Lag counts from, or -1.
+func (p *GroupPartition) lagFrom() int64 {
+	if p.Committed >= 0 {
+		return p.Committed
+	}
+	return p.Position
 }
 
 // highWatermark returns the leader's or, for an offline partition, the highest one on any disk.

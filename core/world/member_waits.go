@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
+	"highwater/core/errcode"
 	"highwater/core/internal/consumer"
 )
 
@@ -97,6 +98,9 @@ func (w *World) FetchSource(m *Member, p *Position) (api.NodeID, *broker.Replica
 		return 0, nil, consumer.NoLeader
 	case p.Epoch > r.LeaderEpoch:
 		return leader, r, consumer.StaleLeaderEpoch
+	}
+	if _, code := r.LatestOffset(); code != errcode.None && m.Config.NeedsLatest(p, r.Log) {
+		return leader, r, consumer.NoLatestOffset
 	}
 	return leader, r, ""
 }

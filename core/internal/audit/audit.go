@@ -20,6 +20,12 @@ type Audit struct {
 	gaps      []gap
 	histories []history
 	damage    []Damage
+
+	progress []progress
+	fetches  []Fetch
+	// Clones share these lists.
+	subscriptions []subscription
+	mirrored      []int32
 }
 
 // Range is the records from offset From up to To, written in one leader epoch.
@@ -44,6 +50,10 @@ func (a Audit) Clone() Audit {
 	for i := range a.histories {
 		h := &a.histories[i]
 		h.commits = slices.Clone(h.commits)
+	}
+	a.fetches, a.progress = slices.Clone(a.fetches), slices.Clone(a.progress)
+	for i := range a.progress {
+		a.progress[i] = a.progress[i].clone()
 	}
 	return a
 }

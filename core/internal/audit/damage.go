@@ -106,13 +106,20 @@ const (
 	noProducerState  Reason = "no-producer-state" // the leader could not check the sequence
 )
 
-// Reasons for skipped records.
+// Reasons for skipped records. So are Crashed, Seeked, offsetsReset and otherCluster.
 const (
 	Retention      Reason = "retention"
 	DeleteRecords  Reason = "delete-records"
 	logStartMoved  Reason = "log-start" // it followed another cluster, or the cause is forgotten
 	resetToLatest  Reason = "reset-latest"
-	NewPartition   Reason = "new-partition"
+	beyondEnd      Reason = "beyond-end" // the offset was, and the reset went to the latest one
+	newPartition   Reason = "new-partition"
+	recreatedTopic Reason = "recreated-topic"
+	noOffset       Reason = "no-offset"        // the group had been reading, but has no committed offset
+	earlyCommit    Reason = "early-commit"     // a crash after a KIP-848 client's auto-commit
+	closedInBatch  Reason = "closed"           // before it had processed its batch
+	rewritten      Reason = "rewritten"        // other records took offsets that the group had passed
+	committedAhead Reason = "committed-ahead"  // none of the above explains the group's offset
 	OffsetsExpired Reason = "offsets-expired"  // also of re-read records
 	missedDeletion Reason = "missed-tombstone" // of resurrected records
 )
@@ -126,7 +133,7 @@ const (
 	Revoked         Reason = "revoked"        // in a rebalance or at close, without a commit
 	NoCoordinator   Reason = "no-coordinator" // likewise, because it could not commit
 	Seeked          Reason = "seek"
-	OffsetsReset    Reason = "offsets-reset"
+	offsetsReset    Reason = "offsets-reset"
 	ResetToEarliest Reason = "reset-earliest"
 	otherCluster    Reason = "other-cluster"
 	uncommitted     Reason = "uncommitted"

@@ -13,40 +13,6 @@ type groupPartition struct {
 	tp      api.TP
 }
 
-// resume is the offset at which a group should go on, although it has no committed offset.
-type resume struct {
-	groupPartition
-	offset int64
-	cause  Cause
-}
-
-// ShouldResume notes why a group lacks a committed offset, and what it has not read.
-func (a *Audit) ShouldResume(cluster int, group string, tp api.TP, offset int64, cause Cause) {
-	at := groupPartition{cluster, group, tp}
-	a.resumes = slices.DeleteFunc(a.resumes, func(r resume) bool { return r.groupPartition == at })
-	cause.Group = group
-	a.resumes = append(a.resumes, resume{at, offset, cause})
-}
-
-// Started notes where a group without a committed offset begins, and counts the records that it
-// thereby skips. A group that is new to the topic skips nothing.
-func (a *Audit) Started(now api.Time, cluster int, group string, tp api.TP,
-	logStart, offset int64) {
-	at := groupPartition{cluster, group, tp}
-	i := slices.IndexFunc(a.resumes, func(r resume) bool { return r.groupPartition == at })
-	if i < 0 {
-		return
-	}
-	r := a.resumes[i]
-	a.resumes = slices.Delete(a.resumes, i, i+1)
-	if offset < r.offset {
-		a.Rewound(group, tp, r.cause)
-	}
-	a.Skip(now, &Consumer{Group: group, Cluster: cluster}, tp, r.offset, logStart, logStart)
-	a.skip(Damage{Kind: Skipped, Cluster: cluster, TP: tp, Cause: r.cause, At: now},
-		r.offset, offset)
-}
-
 // gap is the time for which no member of a group had a partition.
 type gap struct {
 	groupPartition

@@ -8,16 +8,13 @@ import (
 	"highwater/core/record"
 )
 
-// groupReads is the records of one leader epoch that a group has received or, under anyEpoch, the
-// offsets that its position has passed.
+// groupReads is the records of one leader epoch that a group has received.
 type groupReads struct {
 	group   string
 	tp      api.TP
 	epoch   int32
 	offsets offsetSet
 }
-
-const anyEpoch = -2
 
 func (a *Audit) reads(group string, tp api.TP, epoch int32) *offsetSet {
 	for i := len(a.groups) - 1; i >= 0; i-- {
@@ -36,6 +33,8 @@ type Consumer struct {
 	Cluster     int
 	// Config and Value say when it commits.
 	Config, Value string
+	// CommitsEarly is set if its auto-commit includes the records that poll has just returned.
+	CommitsEarly bool
 }
 
 // reader is who last read a partition for a group, and why the group may read records again.
@@ -93,44 +92,6 @@ func (a *Audit) Delivered(now api.Time, c *Consumer, tp api.TP, got *record.Reco
 		func(int64) []Record { return []Record{Describe(got, epoch)} })
 }
 
-// Fetched notes that a consumer has read from one offset up to another.
-func (a *Audit) Fetched(c *Consumer, tp api.TP, from, to int64) {
-	a.reads(c.Group, tp, anyEpoch).add(from, to)
-	last := a.reader(c, tp)
-	// A member that was removed from its group may read on beside the new owner.
-	if last.Consumer = *c; last.cause.Reason != SessionExpired {
-		last.cause = Cause{}
-	}
-}
-
-// Skip notes that a group's position was below the log start offset, and was reset to that or a
-// later offset. Of the records that the group had neither read nor skipped before, it returns how
-// many were deleted, and how many more the reset passed over.
-func (a *Audit) Skip(now api.Time, c *Consumer, tp api.TP,
-	from, logStart, resetTo int64) (deleted, passed int64) {
-	skip := func(to int64, cause Cause) int64 {
-		cause.Group = c.Group
-		return a.skip(Damage{Kind: Skipped, Cluster: c.Cluster, TP: tp, Cause: cause, At: now},
-			from, to)
-	}
-	for _, x := range a.history(c.Cluster, tp).deletions {
-		deleted += skip(min(x.to, logStart), x.cause)
-	}
-	deleted += skip(logStart, Cause{Reason: logStartMoved})
-	return deleted, skip(resetTo, Cause{Reason: resetToLatest})
-}
-
-func (a *Audit) skip(d Damage, from, to int64) int64 {
-	passed := a.reads(d.Cause.Group, d.TP, anyEpoch)
-	for _, gap := range passed.gaps(from, to) {
-		d.From, d.To, d.Count = gap.from, gap.to, gap.to-gap.from
-		a.report(d, func(n int64) []Record { return a.lastWritten(d.Cluster, d.TP, gap.from, n) })
-	}
-	n := passed.add(from, to)
-	a.Skipped += n
-	return n
-}
-
 // offsetSet is a sorted list of intervals that do not touch.
 type offsetSet []interval
 
@@ -151,6 +112,8 @@ func (s *offsetSet) add(from, to int64) (added int64) {
 	*s = slices.Replace(list, first, last, interval{from, to})
 	return added + to - from
 }
+
+func (s offsetSet) has(offset int64) bool { return len(s.gaps(offset, offset+1)) == 0 }
 
 // gaps returns the offsets from one up to another that the set lacks.
 func (s offsetSet) gaps(from, to int64) (gaps []interval) {

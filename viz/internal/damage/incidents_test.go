@@ -13,7 +13,19 @@ const (
 	unread   = "; wait 2s;" + first + "wait 6s; close c1;" + two
 	mirrored = orders + "producer app; add-mirror;" + first + "wait 20s;"
 
-	lostTwo = "2 acknowledged records of orders-0 were lost: offsets 1–2 (`bob=v2`, `carol=v3`)."
+	// slow leaves a consumer in its second batch, of offsets 3 to 5, before it has finished any.
+	slow = " processing=10s max.poll.records=3; wait 5s;" +
+		"produce app orders count=6 key=k%d; wait 35s;"
+	// latest is a consumer that has read one record, and then fails to read two.
+	latest = "producer app; consumer c1 orders group=billing enable.auto.commit=false; wait 5s;" +
+		first + "poll c1 pause;" + two
+	// diverged truncates offsets 1 and 2, which a closed consumer has read.
+	diverged = orders + "topic __consumer_offsets assignment=(b2) cleanup.policy=compact;" + reading +
+		"; wait 2s;" + first + "reassign orders replicas=(b1, b3); wait 5s; stop b3; wait 2s;" + two +
+		"close c1; kill b1; wait 12s; start b3; wait 5s; elect orders unclean; wait 5s;"
+
+	skippedTwo = "Group billing skipped 2 records of orders-0: offsets 1–2 (`bob=v2`, `carol=v3`)."
+	lostTwo    = "2 acknowledged records of orders-0 were lost: offsets 1–2 (`bob=v2`, `carol=v3`)."
 )
 
 // incidents has one for each kind and cause, with parts of its English description. Some change
@@ -104,6 +116,35 @@ var incidents = []struct {
 		"delete-records orders before=2; restart c1 auto.offset.reset=latest; wait 9s",
 		[]string{"offset 1 (`bob=v2`). The operator deleted",
 			"offset 2 (`carol=v3`). The group's offset", "`auto.offset.reset=latest`"}},
+	{"crash after an early commit", orders + reading + slow + "crash c1",
+		[]string{"skipped 3 records of orders-0: offsets 3–5", "c1 crashed before it had processed",
+			"`group.protocol=consumer`"}},
+	{"crash after a commit", orders + reading + " group.protocol=classic" + slow +
+		"wait 10s; commit c1; crash c1",
+		[]string{"skipped 2 records of orders-0: offsets 4–5", "c1 fetched the data and crashed"}},
+	{"closed within a batch", orders + reading + " group.protocol=classic" + slow + "close c1",
+		[]string{"skipped 3 records of orders-0: offsets 3–5", "was closed before processing"}},
+	{"never committed", orders + latest + "restart c1; wait 9s",
+		[]string{skippedTwo, "had no committed offset", "`auto.offset.reset=latest`"}},
+	{"seek to the end", orders + latest + "poll c1 skip; wait 2s",
+		[]string{skippedTwo, "consumer c1 to the end of the log"}},
+	{"offsets reset forward", orders + reading + unread +
+		"reset-offsets billing orders to=3; restart c1; wait 9s",
+		[]string{skippedTwo, "offset forward (`--reset-offsets`)"}},
+	{"beyond the end", orders + reading + unread +
+		"reset-offsets billing orders to=99; restart c1 auto.offset.reset=latest; wait 9s",
+		[]string{skippedTwo, "beyond the end of the log"}},
+	{"moved without an offset", orders + latest +
+		"add-mirror; wait 20s; mirror a-to-b stop; wait 20s; restart c1 on=2; wait 9s",
+		[]string{"skipped 2 records of orders-0 in cluster B: offsets 1–2", "moved to cluster B"}},
+	{"recreated topic", orders + "producer app; consumer c1 orders group=billing; wait 5s;" +
+		first + "close c1; delete-topic orders; topic orders replicas=3; wait 2s;" + two +
+		"restart c1; wait 9s",
+		[]string{"skipped 2 records of orders-0: offsets 0–1", "deleted and created again"}},
+	{"rewritten log", diverged + "produce app orders records=(dave=v4, erin=v5); wait 2s;" +
+		"reset-offsets billing orders to=3; restart c1; wait 9s",
+		[]string{"skipped 2 records of orders-0: offsets 1–2 (`dave=v4`, `erin=v5`)",
+			"when they held other records"}},
 	{"crash", orders + reading + " auto.commit.interval.ms=60000; wait 2s;" + first + two +
 		"crash c1; restart c1 auto.commit.interval.ms=1000; wait 55s",
 		[]string{"read 3 records of orders-0 again: offsets 0–2 (`alice=v1`, `bob=v2`, …).",

@@ -152,7 +152,7 @@ func (s *scene) group(b draw.Box, g *world.GroupDescription) {
 	if !s.hides(view.ClientDetails) {
 		s.label(head, s.muted(theme.Small).At(draw.End), g.State+" · "+lag, lag)
 	}
-	rest = s.unread(rest, g)
+	rest = s.unread(s.unprocessed(rest, g, list), g)
 	if s.tall {
 		rest.H = max(rest.H-3, 0)
 		for i, a := range list {

@@ -41,6 +41,11 @@ func (m *Summary) Gauges(say func(string, ...any) string) (list []Gauge) {
 	}
 	add(say("cluster.acknowledged"), "acknowledged", m.Counters.Acknowledged, false)
 	add(say("cluster.total-lag"), "lag", m.Counters.Lag, false)
+	var unprocessed int64
+	for i := range m.Groups {
+		unprocessed += m.Groups[i].Unprocessed
+	}
+	add(say("damage.counter.unprocessed"), "unprocessed", unprocessed, false)
 	return list
 }
 

@@ -50,6 +50,25 @@ func (s *scene) batchProgress(b draw.Box, m *world.Member) {
 	}
 }
 
+// unprocessed writes, under a group's lag, the records that the lag leaves out. It returns the rest
+// of the box. A group with a slow member always has this line, so that its rows do not jump.
+func (s *scene) unprocessed(b draw.Box, g *world.GroupDescription, list []assignment) draw.Box {
+	const height, leastRoom = 13, 60
+	slow := slices.ContainsFunc(list, func(a assignment) bool {
+		return a.member != nil && (a.member.Processing > 0 || a.member.Busy())
+	})
+	if !slow || b.H < leastRoom || s.hides(view.ClientDetails) {
+		return b
+	}
+	line, rest := b.CutTop(height, 1)
+	if g.Unprocessed > 0 {
+		words := s.T.Words(theme.Tiny).In(s.in.Pair(view.ToneWait).Edge).At(draw.End)
+		s.label(line.Pad(6, 0), words, s.in.Say("damage.unprocessed", "n", g.Unprocessed),
+			s.in.Say("damage.unprocessed-short", "n", g.Unprocessed))
+	}
+	return rest
+}
+
 // unreadLines is the height of a group's bars of unread time, which only the sandbox has.
 func (s *scene) unreadLines(g *world.GroupDescription) float32 {
 	if s.stop != nil || s.hides(view.ClientDetails) || !slices.ContainsFunc(g.Partitions,

@@ -1,0 +1,14 @@
+package broker
+
+import "highwater/core/errcode"
+
+// LatestOffset is a leader's response to a client's ListOffsets request for the latest offset,
+// under read_uncommitted. A new leader's high watermark can be lower than one that clients have
+// already seen, so it responds with OFFSET_NOT_AVAILABLE until the high watermark has reached the
+// start of its epoch (KIP-207). The same error applies under read_committed.
+func (r *Replica) LatestOffset() (int64, errcode.Code) {
+	if r.Log.HW < r.EpochStart {
+		return -1, errcode.OffsetNotAvailable
+	}
+	return r.Log.HW, errcode.None
+}

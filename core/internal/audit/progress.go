@@ -1,0 +1,162 @@
+package audit
+
+import (
+	"math"
+	"slices"
+
+	"highwater/core/log"
+)
+
+// progress is what a group has done with the records of a partition. A record is skipped once a
+// position of the group is past it, unless it was processed, is in a batch, or precedes the group.
+type progress struct {
+	// The cluster is that of the latest position.
+	groupPartition
+	// The records below origin, up to originEpoch, precede the group. A rewind lowers origin.
+	origin      int64
+	originEpoch int32
+	// settled holds the records that were processed or have been counted, by leader epoch. offsets
+	// holds them regardless of the epoch, which a deleted record no longer has.
+	settled []epochOffsets
+	offsets offsetSet
+	// Nothing is left to count below checked, in a log whose offset before it has checkedEpoch.
+	checked      int64
+	checkedEpoch int32
+	// abandoned holds the offsets that a consumer fetched and ended without processing.
+	abandoned    offsetSet
+	abandonedFor Cause
+}
+
+type epochOffsets struct {
+	epoch   int32
+	offsets offsetSet
+}
+
+func (p *progress) clone() progress {
+	c := *p
+	c.offsets = slices.Clone(p.offsets)
+	c.abandoned = slices.Clone(p.abandoned)
+	c.settled = slices.Clone(p.settled)
+	for i := range c.settled {
+		c.settled[i].offsets = slices.Clone(c.settled[i].offsets)
+	}
+	return c
+}
+
+func (p *progress) settledIn(epoch int32) *offsetSet {
+	for i := len(p.settled) - 1; i >= 0; i-- {
+		if p.settled[i].epoch == epoch {
+			return &p.settled[i].offsets
+		}
+	}
+	p.settled = append(p.settled, epochOffsets{epoch: epoch})
+	return &p.settled[len(p.settled)-1].offsets
+}
+
+func (p *progress) settle(r Range) {
+	p.settledIn(r.Epoch).add(r.From, r.To)
+	p.offsets.add(r.From, r.To)
+}
+
+// epochRanges divides some offsets of a log by leader epoch.
+func epochRanges(l *log.Log, from, to int64) (ranges []Range) {
+	for i := len(l.Epochs.Entries) - 1; from < to; i-- {
+		r := Range{From: from, To: to, Epoch: log.UndefinedEpoch}
+		if i >= 0 {
+			r.From = max(from, l.Epochs.Entries[i].StartOffset)
+			r.Epoch = l.Epochs.Entries[i].Epoch
+		}
+		if r.From < r.To {
+			ranges = append(ranges, r)
+			to = r.From
+		}
+	}
+	slices.Reverse(ranges)
+	return ranges
+}
+
+// Mirrored notes that a topic has the same offsets and leader epochs in the clusters that have it.
+// Otherwise, as with MirrorMaker 2, a group that moves to another cluster is new there.
+func (a *Audit) Mirrored(topic int32) {
+	if !slices.Contains(a.mirrored, topic) {
+		a.mirrored = append(slices.Clip(a.mirrored), topic)
+	}
+}
+
+func (a *Audit) sameLog(topic int32, cluster, other int) bool {
+	return cluster == other || slices.Contains(a.mirrored, topic)
+}
+
+// progressOf returns nil until a group has had a position.
+func (a *Audit) progressOf(at groupPartition) *progress {
+	for i := range a.progress {
+		p := &a.progress[i]
+		if p.tp == at.tp && p.group == at.group && a.sameLog(at.tp.Topic, p.cluster, at.cluster) {
+			return p
+		}
+	}
+	return nil
+}
+
+// subscription is a topic as a group first found it.
+type subscription struct {
+	cluster           int
+	group             string
+	topic, partitions int32
+	recreated         bool
+}
+
+// Subscribed notes that a group was assigned a partition of a topic. replaces reports whether the
+// topic took the name of a deleted one.
+func (a *Audit) Subscribed(cluster int, group string, topic, partitions int32,
+	replaces func(deleted int32) bool) {
+	if a.subscriptionOf(cluster, group, topic) != nil {
+		return
+	}
+	recreated := slices.ContainsFunc(a.subscriptions,
+		func(s subscription) bool { return s.group == group && replaces(s.topic) })
+	a.subscriptions = append(slices.Clip(a.subscriptions), subscription{cluster: cluster,
+		group: group, topic: topic, partitions: partitions, recreated: recreated})
+}
+
+func (a *Audit) subscriptionOf(cluster int, group string, topic int32) *subscription {
+	for i := range a.subscriptions {
+		s := &a.subscriptions[i]
+		if s.topic == topic && s.group == group && a.sameLog(topic, s.cluster, cluster) {
+			return s
+		}
+	}
+	return nil
+}
+
+// appeared says how a partition came to exist after the group had subscribed, or is empty.
+func (a *Audit) appeared(at groupPartition) Reason {
+	switch s := a.subscriptionOf(at.cluster, at.group, at.tp.Topic); {
+	case s == nil:
+		return ""
+	case at.tp.Partition >= s.partitions:
+		return newPartition
+	case s.recreated:
+		return recreatedTopic
+	}
+	return ""
+}
+
+// begin returns a group's progress, after it was given an offset to read from.
+func (a *Audit) begin(at groupPartition, l *log.Log, offset int64) *progress {
+	p := a.progressOf(at)
+	if p == nil {
+		a.progress = append(a.progress, progress{groupPartition: at, origin: offset})
+		p = &a.progress[len(a.progress)-1]
+		p.originEpoch, _ = l.Epochs.EpochAt(math.MaxInt64)
+		if a.appeared(at) != "" {
+			p.origin = 0
+		}
+	}
+	if offset < p.origin {
+		p.origin = offset
+		p.checked = 0
+	}
+	p.cluster = at.cluster
+	return p
+}

@@ -1,0 +1,185 @@
+package audit
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/log"
+	"highwater/core/record"
+)
+
+// Position is where a group reads a leader's log.
+type Position struct {
+	Cluster int
+	Group   string
+	api.TP
+	Offset int64
+	Log    *log.Log
+	// End is the first offset that the consumer's isolation level hides.
+	End int64
+	// Read hands the records that the consumer would get to a function, until that returns false.
+	Read func(from int64, take func(*record.Record) bool)
+}
+
+func (at *Position) key() groupPartition { return groupPartition{at.Cluster, at.Group, at.TP} }
+
+// resume is an offset of a group that no member committed, or that the group no longer has.
+type resume struct {
+	groupPartition
+	offset int64
+	cause  Cause
+}
+
+// ShouldResume notes why a group has lost its committed offset.
+func (a *Audit) ShouldResume(cluster int, group string, tp api.TP, offset int64, cause Cause) {
+	at := groupPartition{cluster, group, tp}
+	a.resumes = slices.DeleteFunc(a.resumes, func(r resume) bool { return r.groupPartition == at })
+	a.resumes = append(a.resumes, resume{at, offset, cause})
+}
+
+// OffsetReset notes that the operator has set a group's committed offset.
+func (a *Audit) OffsetReset(cluster int, group string, tp api.TP, offset int64) {
+	cause := Cause{Reason: offsetsReset}
+	a.Rewound(group, tp, cause)
+	a.ShouldResume(cluster, group, tp, offset, cause)
+}
+
+// Started counts what a group without a committed offset skips by beginning at a position. A group
+// that is new to the topic skips nothing.
+func (a *Audit) Started(now api.Time, at *Position) {
+	cause, from := Cause{Reason: noOffset}, at.Offset
+	p := a.progressOf(at.key())
+	i := slices.IndexFunc(a.resumes, func(r resume) bool {
+		return r.groupPartition == at.key() && r.cause.Reason == OffsetsExpired
+	})
+	switch {
+	case i >= 0:
+		cause, from = a.resumes[i].cause, a.resumes[i].offset
+		a.resumes = slices.Delete(a.resumes, i, i+1)
+		if at.Offset < from {
+			a.Rewound(at.Group, at.TP, cause)
+		}
+	case p == nil:
+		cause.Reason = a.appeared(at.key())
+	case p.cluster != at.Cluster:
+		cause.Reason = otherCluster
+	}
+	a.moved(now, at, from, cause)
+}
+
+// OutOfRange counts what a group skips when auto.offset.reset moves it from an invalid offset to a
+// position. It returns how many of those records were deleted, and how many still exist.
+func (a *Audit) OutOfRange(now api.Time, at *Position, from int64) (deleted, passed int64) {
+	if from < at.Log.LogStart {
+		return a.moved(now, at, from, Cause{Reason: resetToLatest})
+	}
+	return a.moved(now, at, from, Cause{Reason: beyondEnd})
+}
+
+// Seeked counts what an application skips by seeking to a position.
+func (a *Audit) Seeked(now api.Time, at *Position, client string) {
+	a.moved(now, at, at.Offset, Cause{Reason: Seeked, Client: client})
+}
+
+func (a *Audit) moved(now api.Time, at *Position, from int64, cause Cause) (deleted, passed int64) {
+	p := a.begin(at.key(), at.Log, min(from, at.Offset))
+	return a.countSkips(now, p, at, func(int64) Cause { return cause })
+}
+
+// Reached counts what a group skips by having a valid position, however it came by it.
+func (a *Audit) Reached(now api.Time, at *Position) {
+	p := a.begin(at.key(), at.Log, at.Offset)
+	a.countSkips(now, p, at, func(offset int64) Cause {
+		switch {
+		case p.offsets.has(offset):
+			return Cause{Reason: rewritten}
+		case slices.ContainsFunc(a.resumes, func(r resume) bool {
+			return r.group == at.Group && r.tp == at.TP && r.cause.Reason == offsetsReset &&
+				offset < r.offset && r.offset == at.Offset
+		}):
+			return Cause{Reason: offsetsReset}
+		case p.abandoned.has(offset):
+			return p.abandonedFor
+		}
+		return Cause{Reason: committedAhead}
+	})
+}
+
+// countSkips counts the records before a position that the group has not dealt with.
+func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
+	causeOf func(offset int64) Cause) (deleted, passed int64) {
+	l := at.Log
+	to := min(at.Offset, max(at.End, l.LogStart))
+	epoch, _ := l.Epochs.EpochAt(p.checked - 1)
+	if to <= p.checked && epoch == p.checkedEpoch {
+		return 0, 0
+	}
+	before := a.Skipped
+	gone := min(to, l.LogStart)
+	if len(p.offsets.gaps(p.origin, gone)) > 0 {
+		for _, x := range a.history(at.Cluster, at.TP).deletions {
+			a.skipDeleted(now, p, min(x.to, gone), x.cause)
+		}
+		a.skipDeleted(now, p, gone, Cause{Reason: logStartMoved})
+	}
+	deleted = a.Skipped - before
+	for _, r := range epochRanges(l, l.LogStart, to) {
+		if r.Epoch <= p.originEpoch {
+			r.From = max(r.From, p.origin)
+		}
+		for _, gap := range a.openIn(p, r) {
+			at.Read(gap.from, func(x *record.Record) bool {
+				if x.Offset < gap.to {
+					a.skipRecord(now, p, Describe(x, r.Epoch), causeOf(x.Offset))
+				}
+				return x.Offset+1 < gap.to
+			})
+			p.settle(Range{From: gap.from, To: gap.to, Epoch: r.Epoch})
+		}
+	}
+	p.checked = to
+	p.checkedEpoch, _ = l.Epochs.EpochAt(to - 1)
+	return deleted, a.Skipped - before - deleted
+}
+
+// anyEpoch stands for the epoch of deleted records.
+const anyEpoch = -2
+
+// openIn returns the parts of a range that are neither settled nor in a consumer's batch.
+func (a *Audit) openIn(p *progress, r Range) []interval {
+	covered := p.offsets
+	if r.Epoch != anyEpoch {
+		covered = *p.settledIn(r.Epoch)
+	}
+	if len(covered.gaps(r.From, r.To)) == 0 {
+		return nil
+	}
+	covered = slices.Clone(covered)
+	for i := range a.fetches {
+		f := &a.fetches[i]
+		for _, held := range f.ranges {
+			if (r.Epoch == anyEpoch || r.Epoch == held.Epoch) && a.progressOf(f.key()) == p {
+				covered.add(held.From, held.To)
+			}
+		}
+	}
+	return covered.gaps(r.From, r.To)
+}
+
+// skipDeleted counts offsets, because the log no longer says which of them held records.
+func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
+	cause.Group = p.group
+	for _, gap := range a.openIn(p, Range{From: p.origin, To: to, Epoch: anyEpoch}) {
+		a.Skipped += p.offsets.add(gap.from, gap.to)
+		a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now,
+			Count: gap.to - gap.from, From: gap.from, To: gap.to},
+			func(n int64) []Record { return a.lastWritten(p.cluster, p.tp, gap.from, n) })
+	}
+}
+
+func (a *Audit) skipRecord(now api.Time, p *progress, r Record, cause Cause) {
+	cause.Group = p.group
+	a.Skipped++
+	a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now, Count: 1,
+		From: r.Offset, To: r.Offset + 1}, func(int64) []Record { return []Record{r} })
+}

@@ -1,0 +1,112 @@
+package sim
+
+import (
+	"math"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/internal/audit"
+	"highwater/core/internal/consumer"
+	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/core/why"
+	"highwater/core/world"
+)
+
+// readLimit ends a read at an offset or after a number of records.
+type readLimit struct{ end, records int64 }
+
+var noLimit = readLimit{math.MaxInt64, math.MaxInt64}
+
+// countReads notes what a group reads from f.From on. It returns the number of records, how many
+// of them it has received before, and the offset of the first that the limit held back, if any.
+func (s *step) countReads(f audit.Fetch, l *log.Log, readCommitted bool,
+	limit readLimit) (records, reread, stoppedAt int64) {
+	a := s.w.EditAudit()
+	a.Reached(s.w.Now, auditedPosition(f.Cluster, f.Group, f.TP, f.From, l, readCommitted))
+	before, stoppedAt := a.Reread, int64(math.MaxInt64)
+	f.To = world.Poll(l, readCommitted, f.From, func(r *record.Record) bool {
+		if r.Offset >= limit.end || records == limit.records {
+			stoppedAt = r.Offset
+			return false
+		}
+		epoch, _ := l.Epochs.EpochAt(r.Offset)
+		a.Delivered(s.w.Now, &f.Consumer, f.TP, r, epoch)
+		if f.PerRecord > 0 {
+			f.Records = append(f.Records, audit.Describe(r, epoch))
+		}
+		records++
+		return true
+	})
+	if stoppedAt != math.MaxInt64 {
+		f.To = stoppedAt
+	}
+	a.Fetched(f, l)
+	return records, a.Reread - before, stoppedAt
+}
+
+func auditedPosition(cluster int, group string, tp api.TP, offset int64, l *log.Log,
+	readCommitted bool) *audit.Position {
+	config := consumer.Config{ReadCommitted: readCommitted}
+	return &audit.Position{Cluster: cluster, Group: group, TP: tp, Offset: offset, Log: l,
+		End: config.End(l), Read: func(from int64, take func(*record.Record) bool) {
+			world.Poll(l, readCommitted, from, take)
+		}}
+}
+
+// countSkipped counts the records that a PositionReset event passes over. If the position had been
+// deleted, it adds their numbers to the event.
+func (s *step) countSkipped(e *event.Event, l *log.Log, readCommitted bool) {
+	a := s.w.EditAudit()
+	tp := api.TP{Topic: e.Topic, Partition: e.Part}
+	at := auditedPosition(e.Peer.Cluster(), e.Group, tp, e.To, l, readCommitted)
+	switch e.Why {
+	case why.NoCommittedOffset:
+		a.Started(s.w.Now, at)
+	case why.ApplicationSeeked:
+		a.Seeked(s.w.Now, at, s.w.Name(e.Node))
+	case why.PositionOutOfRange:
+		deleted, passed := a.OutOfRange(s.w.Now, at, e.From)
+		if e.From < l.LogStart {
+			e.B, e.C = deleted, passed
+		}
+	default:
+		a.Reached(s.w.Now, at)
+	}
+}
+
+// countPosition counts the records before a member's position, if it is valid, that its group has
+// not processed.
+func (s *step) countPosition(m *world.Member, p *world.Position, l *log.Log) {
+	_, reason := m.Config.Validate(p, l)
+	if reason == why.None && l.LogStart <= p.Offset && p.Offset <= l.EndOffset {
+		s.w.EditAudit().Reached(s.w.Now, auditedPosition(m.Cluster, m.Group, m.TP(p.Partition),
+			p.Offset, l, m.Config.ReadCommitted))
+	}
+}
+
+// countUnprocessed finds the skips that no fetch or reset shows: a consumer has ended within a
+// batch, or the log has changed below a position.
+func (s *step) countUnprocessed() {
+	s.w.EditAudit().FindAbandoned(s.w.Now, func(cluster int, group string, tp api.TP) int64 {
+		return s.w.Group(cluster, group).Offset(tp).Committed
+	})
+	for i := range s.w.Members {
+		m := &s.w.Members[i]
+		for _, p := range m.Owned {
+			if _, r := s.w.ActiveLeader(m.Cluster, m.TP(p.Partition)); r != nil &&
+				p.Epoch <= r.LeaderEpoch {
+				s.countPosition(m, &p, r.Log)
+			}
+		}
+	}
+}
+
+// noteSubscription tells the audit which partitions a member's group has found.
+func (s *step) noteSubscription(m *world.Member) {
+	topics := s.w.Clusters[m.Cluster].Image().Topics
+	s.w.EditAudit().Subscribed(m.Cluster, m.Group, m.Topic, int32(s.partitionCount(m)),
+		func(old int32) bool {
+			return old < m.Topic && topics[old].Gone && topics[old].Name == topics[m.Topic].Name
+		})
+}

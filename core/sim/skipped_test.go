@@ -1,0 +1,51 @@
+package sim_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/sim"
+)
+
+// The causes of skips have their scenarios in viz/internal/damage. These are the edges.
+func TestWhatCountsAsSkipped(t *testing.T) {
+	const (
+		// slow has processed offsets 0 to 3, and is at work on 4 and 5.
+		slow = " processing=10s max.poll.records=3;wait 5s;produce p t count=6;wait 45s;"
+		// idle has a position at offset 0, and no committed offset.
+		idle = "consumer a t group=g enable.auto.commit=false;wait 5s;close a;"
+		txn  = "producer x transactional.id=x;txn x init;txn x begin;produce x t count=2;"
+	)
+	for _, c := range []struct {
+		name, lines          string
+		skipped, unprocessed int64
+	}{
+		{"a new group", "produce p t count=3;consumer a t group=g", 0, 0},
+		{"a group that has only had a position", idle + "produce p t count=3;restart a", 3, 0},
+		{"a committed batch in progress", "consumer a t group=g" + slow + "wait 1ms", 0, 2},
+		{"a batch that the lag includes", "consumer a t group=g" + classic + slow + "wait 1ms", 0, 0},
+		{"a crash in a committed batch", "consumer a t group=g" + slow + "crash a", 2, 0},
+		{"a crash after it", "consumer a t group=g" + slow + "wait 20s;crash a", 0, 0},
+		{"a crash in an uncommitted batch",
+			"consumer a t group=g" + classic + slow + "crash a;consumer b t group=g" + classic +
+				";wait 60s", 0, 0},
+		{"a reset that is taken back",
+			idle + "produce p t count=3;reset-offsets g t to=3;reset-offsets g t to=0;restart a", 0, 0},
+		{"a marker", idle + txn + "txn x commit;wait 1s;restart a", 2, 0},
+		{"aborted records",
+			idle + txn + "txn x abort;wait 1s;restart a isolation.level=read_committed", 0, 0},
+		{"compacted records", idle + "alter t cleanup.policy=compact segment.ms=1000;" +
+			"produce p t count=3 key=k;wait 2s;produce p t key=x;wait 40s;restart a", 2, 0},
+		{"an unrelated topic of the same name", idle + "cluster brokers=1;topic t on=2;" +
+			"producer q on=2;produce q t count=3;restart a on=2", 0, 0},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			r := sim.NewRun()
+			endure(t, r, strings.Split("cluster brokers=1;topic t;producer p;"+c.lines+";wait 1s", ";")...)
+			require.Equal(t, c.skipped, r.W.Counters().Skipped)
+			require.Equal(t, c.unprocessed, r.W.DescribeGroups()[0].Unprocessed)
+		})
+	}
+}
