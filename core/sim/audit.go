@@ -62,6 +62,9 @@ func (s *step) countAppend(e *event.Event, tp api.TP) {
 		w.Sender = audit.Sender{Producer: s.w.Name(e.Peer), Acks: m.Request.Acks,
 			MaxInFlight: s.client(e.Peer).Client.Config.MaxInFlight}
 		s.w.EditAudit().Appended(s.w.Now, e.Peer, w, r.Log)
+		if s.w.MakerOf(e.Peer) == nil {
+			s.w.EditAudit().WroteIn(w.Cluster, tp, w.Epoch)
+		}
 		if len(r.Books) == 0 { // without followers, the high watermark moves without an event
 			s.noteCommit(e, w.To)
 		}

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
 	"highwater/core/api"
@@ -27,7 +26,7 @@ var recountThemes = [][]string{
 	},
 	{ // offset resets
 		"close c; wait 12s; reset-offsets h t to=OFFSET; restart c auto.offset.reset=RESET",
-		"close a; close b; wait 12s; reset-offsets g t to=OFFSET; restart-group g PROTOCOL",
+		"close a; close b; wait 12s; reset-offsets g t to=LATEST; restart-group g PROTOCOL",
 		"poll MEMBER pause; wait 5s; poll MEMBER skip; poll MEMBER resume",
 		"restart-group GROUP auto.offset.reset=latest enable.auto.commit=false",
 	},
@@ -108,8 +107,8 @@ func (seen reached) step(r *recount, step event.Step, before world.Counters) {
 
 // spansGap reports whether a fetch covered the offset of a compacted record.
 func (r *recount) spansGap(e event.Event) bool {
-	for x, tp := range r.compacted {
-		if tp == (api.TP{Topic: e.Topic, Partition: e.Part}) && e.From <= x.offset && x.offset < e.To {
+	for _, writes := range r.compacted[api.TP{Topic: e.Topic, Partition: e.Part}] {
+		if e.From <= writes[0].offset && writes[0].offset < e.To {
 			return true
 		}
 	}
@@ -129,7 +128,9 @@ func TestCountersEqualARecount(t *testing.T) {
 		seen := reached{}
 		s.observe = func(step event.Step) {
 			for _, m := range r.w.Members {
-				require.LessOrEqual(t, m.Batch.Records, m.Config.BatchLimit())
+				if m.Batch.Records > m.Config.BatchLimit() {
+					t.Fatalf("%s has a batch of %d records", m.Name, m.Batch.Records)
+				}
 			}
 			before := r.Counters
 			if !r.inconclusive {

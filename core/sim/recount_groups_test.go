@@ -18,9 +18,9 @@ type groupPartition struct {
 
 // groupRecords is what a group has done with a partition's records.
 type groupRecords struct {
-	// The records below origin that were stored by step since precede the group.
+	// The records below origin in the log that it first found precede the group.
 	origin int64
-	since  int
+	first  *decodedLog
 	// done are the records that were processed or counted as skipped, and offsets their offsets.
 	received, done map[recordAt]bool
 	offsets        map[int64]bool
@@ -65,10 +65,10 @@ func (r *recount) assigned(e event.Event, tp api.TP) {
 }
 
 // begin notes that a group was given an offset to read from.
-func (r *recount) begin(at groupPartition, offset int64) *groupRecords {
+func (r *recount) begin(at groupPartition, offset int64, l *decodedLog) *groupRecords {
 	g := r.groups[at]
 	if g == nil {
-		g = &groupRecords{origin: offset, since: r.steps, received: map[recordAt]bool{},
+		g = &groupRecords{origin: offset, first: l, received: map[recordAt]bool{},
 			done: map[recordAt]bool{}, offsets: map[int64]bool{}}
 		r.groups[at] = g
 		first, subscribed := r.first[at.group]
@@ -97,7 +97,7 @@ func (r *recount) skip(at groupPartition, offset int64) {
 
 // reach counts what lies before a position and was not processed: deleted offsets, and records.
 func (r *recount) reach(at groupPartition, position int64, l *decodedLog, readCommitted bool) {
-	g := r.begin(at, position)
+	g := r.begin(at, position, l)
 	end := min(position, max(l.visibleTo(readCommitted), l.start))
 	for offset := g.origin; offset < min(end, l.start); offset++ {
 		if !g.offsets[offset] &&
@@ -107,8 +107,8 @@ func (r *recount) reach(at groupPartition, position int64, l *decodedLog, readCo
 		}
 	}
 	for _, x := range l.records {
-		precedes := x.offset < g.origin && r.storedAt[x.recordAt] <= g.since
-		if x.offset >= end || precedes || g.done[x.recordAt] ||
+		if x.offset >= end || g.done[x.recordAt] ||
+			x.offset < g.origin && (x.offset < g.first.start || g.first.covers(x.recordAt)) ||
 			r.inBatch(at, func(y recordAt) bool { return y == x.recordAt }) {
 			continue
 		}
@@ -118,7 +118,8 @@ func (r *recount) reach(at groupPartition, position int64, l *decodedLog, readCo
 		}
 	}
 	for offset := max(g.origin, l.start); offset < end; offset++ { // markers and gaps
-		if !r.inBatch(at, func(x recordAt) bool { return x.offset == offset }) {
+		if !g.offsets[offset] &&
+			!r.inBatch(at, func(x recordAt) bool { return x.offset == offset }) {
 			g.offsets[offset] = true
 		}
 	}
@@ -166,11 +167,11 @@ func (r *recount) reset(e event.Event, tp api.TP, l *decodedLog) {
 	at := groupPartition{e.Group, tp}
 	key := place{group: e.Group, cluster: e.Peer.Cluster(), tp: tp}
 	if from, expired := r.lastCommit[key]; expired && e.Why == why.NoCommittedOffset {
-		r.begin(at, from)
+		r.begin(at, from, l)
 		delete(r.lastCommit, key)
 	}
 	if e.Why == why.PositionOutOfRange {
-		r.begin(at, e.From)
+		r.begin(at, e.From, l)
 	}
 	r.reach(at, e.To, l, r.readsCommitted(e.Node))
 	r.positions[clientPartition{e.Node, tp}] = e.To

@@ -1,7 +1,6 @@
 package sim_test
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -27,7 +26,6 @@ type recount struct {
 	// if a jump hid acknowledgements.
 	inconclusive bool
 	// events are those of the current step.
-	steps  int
 	events []event.Event
 
 	clients map[api.NodeID]*clientResults
@@ -38,10 +36,9 @@ type recount struct {
 	// expired are the records that retention removed.
 	expired map[recordID]place
 	// compacted are the records that a cleaner removed.
-	compacted map[recordAt]api.TP
-	// stored are the records that have been in any log, and storedAt the steps that stored them.
-	stored   map[recordID]bool
-	storedAt map[recordAt]int
+	compacted map[api.TP]map[recordID][]recordAt
+	// stored are the records that have been in any log.
+	stored map[recordID]bool
 	// damaged counts how often each record suffered each kind of damage.
 	damaged map[damagedRecord]int
 }
@@ -122,8 +119,8 @@ func (l *decodedLog) at(offset int64) (storedRecord, bool) {
 func newRecount(w *world.World) *recount {
 	return &recount{w: w, groupRecount: newGroupRecount(), clients: map[api.NodeID]*clientResults{},
 		logs: map[clientPartition]*decodedLog{}, written: map[recordID]place{},
-		expired: map[recordID]place{}, compacted: map[recordAt]api.TP{},
-		stored: map[recordID]bool{}, storedAt: map[recordAt]int{}, damaged: map[damagedRecord]int{}}
+		expired: map[recordID]place{}, compacted: map[api.TP]map[recordID][]recordAt{},
+		stored: map[recordID]bool{}, damaged: map[damagedRecord]int{}}
 }
 
 func (r *recount) client(id api.NodeID) *clientResults {
@@ -134,7 +131,6 @@ func (r *recount) client(id api.NodeID) *clientResults {
 }
 
 func (r *recount) step(step event.Step) {
-	r.steps++
 	r.events, r.before = step.Events, maps.Clone(r.logs)
 	for _, e := range step.Events {
 		r.noteRemoval(e, api.TP{Topic: e.Topic, Partition: e.Part})
@@ -244,9 +240,11 @@ func (l *decodedLog) covers(x recordAt) bool {
 	epochs := log.EpochCache{Entries: l.epochs}
 	epoch, _ := epochs.EpochAt(x.offset)
 	latest, _ := epochs.Latest()
-	_, taken := l.at(x.offset)
-	return x.offset < l.end &&
-		(epoch == x.epoch || epoch < x.epoch && x.epoch < latest.Epoch && !taken)
+	if epoch < x.epoch && x.epoch < latest.Epoch {
+		_, taken := l.at(x.offset)
+		return x.offset < l.end && !taken
+	}
+	return x.offset < l.end && epoch == x.epoch
 }
 
 func (r *recount) appended(e event.Event, tp api.TP, l *decodedLog) {
@@ -264,9 +262,10 @@ func (r *recount) appended(e event.Event, tp api.TP, l *decodedLog) {
 				earlier = append(earlier, id)
 			}
 		}
-		for y, where := range r.compacted {
-			if where == tp && y.offset < x.offset && l.covers(y) {
-				earlier = append(earlier, y.id)
+		for id, writes := range r.compacted[tp] {
+			if slices.ContainsFunc(writes,
+				func(y recordAt) bool { return y.offset < x.offset && l.covers(y) }) {
+				earlier = append(earlier, id)
 			}
 		}
 		sentLater := func(y recordID) bool { return r.overtook(y, x.id) }
@@ -296,7 +295,10 @@ func (r *recount) noteRemoval(e event.Event, tp api.TP) {
 	case e.Kind == event.RecordRemoved:
 		delete(r.logs, key)
 		if x, found := before.at(e.From); found {
-			r.compacted[x.recordAt] = tp
+			if r.compacted[tp] == nil {
+				r.compacted[tp] = map[recordID][]recordAt{}
+			}
+			r.compacted[tp][x.id] = append(r.compacted[tp][x.id], x.recordAt)
 		}
 	case e.Kind == event.LogStartMoved:
 		for _, x := range before.records {
@@ -324,7 +326,8 @@ func (r *recount) findLosses() {
 		missing, start := !r.stored[id], int64(0)
 		if leader, _ := r.w.ActiveLeader(acked.cluster, acked.tp); leader != 0 {
 			l := r.log(leader, acked.tp)
-			missing, start = !l.has[id] && !r.wasCompacted(id, l), l.start
+			start = l.start
+			missing = !l.has[id] && !slices.ContainsFunc(r.compacted[acked.tp][id], l.covers)
 		}
 		if expired && gone.offset < start && (missing || acked.offset < start) {
 			delete(r.written, id)
@@ -334,15 +337,6 @@ func (r *recount) findLosses() {
 			delete(r.written, id)
 		}
 	}
-}
-
-func (r *recount) wasCompacted(id recordID, l *decodedLog) bool {
-	for x := range r.compacted {
-		if x.id == id && l.covers(x) {
-			return true
-		}
-	}
-	return false
 }
 
 // onItsWay reports whether a request with acks=0 still carries a record.
@@ -367,9 +361,6 @@ func (r *recount) log(broker api.NodeID, tp api.TP) *decodedLog {
 		!slices.Equal(d.epochs, l.Epochs.Entries) {
 		d = decodeLog(l)
 		maps.Copy(r.stored, d.has)
-		for _, x := range d.records {
-			r.storedAt[x.recordAt] = cmp.Or(r.storedAt[x.recordAt], r.steps)
-		}
 		r.logs[key] = d
 	}
 	if d.highWatermark != l.HW || d.lastStable != l.LastStableOffset() {

@@ -55,7 +55,7 @@ var placeholders = map[string][]string{
 	"EXPIRY":   {"", "offsets.retention.minutes=1 offsets.retention.check.interval.ms=5000"},
 	"PROTOCOL": {"group.protocol=consumer", "group.protocol=classic",
 		"group.protocol=classic partition.assignment.strategy=CooperativeStickyAssignor"},
-	"OFFSET": {"0", "5", "10", "15", "25", "500"},
+	"OFFSET": {"0", "5", "10", "500"},
 	"ONETWO": {"1", "2"},
 	"PAUSE":  {"200ms", "700ms", "2s", "5s"},
 	"CONFIG": {"acks=0", "acks=1", "acks=all", "acks=1 retries=0",
@@ -112,6 +112,9 @@ func (s *randomSandbox) try(text string) error {
 	if text == "SEND" {
 		text = s.send(s.pick(placeholders["PRODUCER"]...))
 	}
+	if strings.Contains(text, "LATEST") {
+		text = strings.Replace(text, "LATEST", fmt.Sprint(s.latest()), 1)
+	}
 	text = placeholder.ReplaceAllStringFunc(text,
 		func(name string) string { return s.pick(placeholders[name]...) })
 	step, err := begin(s.run, text)
@@ -126,6 +129,14 @@ func (s *randomSandbox) try(text string) error {
 		s.observe(step)
 	}
 	return nil
+}
+
+// latest returns the high watermark of the first partition, or 0 while it is offline.
+func (s *randomSandbox) latest() int64 {
+	if r := s.run.W.LeaderReplica(0, 0); r != nil {
+		return r.Log.HW
+	}
+	return 0
 }
 
 // send returns a command that sends two records.

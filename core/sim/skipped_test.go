@@ -49,3 +49,24 @@ func TestWhatCountsAsSkipped(t *testing.T) {
 		})
 	}
 }
+
+// After a failover, both clusters can write different records at one offset and leader epoch.
+func TestEqualEpochsOfTwoClustersHoldDifferentRecords(t *testing.T) {
+	r := sim.NewRun()
+	endure(t, r, "cluster brokers=2 mirror.version=1", "topic t replicas=2", "producer p",
+		"add-mirror", "wait 5s", "network cut 1 2", "mirror a-to-b stop", "wait 20s",
+		"producer q on=2", "produce q t count=5")
+	epochIn := func(cluster int) int32 { return r.W.Clusters[cluster].LeaderReplica(0, 0).LeaderEpoch }
+	for epochIn(0) < epochIn(1) {
+		endure(t, r, "elect t next", "wait 1s")
+	}
+	endure(t, r, "produce p t count=5",
+		"consumer a t group=g auto.offset.reset=earliest enable.auto.commit=false", "wait 5s")
+	require.Equal(t, epochIn(0), epochIn(1))
+	earliest, latest := r, r.Clone()
+	endure(t, earliest, "restart a on=2", "wait 5s")
+	require.EqualValues(t, 10, earliest.W.Member("a").Records)
+	require.Zero(t, earliest.W.Counters().Reread)
+	endure(t, latest, "restart a on=2 auto.offset.reset=latest", "wait 5s")
+	require.EqualValues(t, 5, latest.W.Counters().Skipped)
+}

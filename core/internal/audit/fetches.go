@@ -19,7 +19,7 @@ type Fetch struct {
 	Start     api.Time
 	PerRecord api.Span
 
-	ranges []Range
+	ranges []epochRange
 	// endedFor is set when the consumer's process has ended, at endedAt.
 	endedFor Reason
 	endedAt  api.Time
@@ -41,7 +41,7 @@ func (a *Audit) Fetched(f Fetch, l *log.Log) {
 	if last.cause.Reason != SessionExpired {
 		last.cause = Cause{}
 	}
-	f.ranges = epochRanges(l, f.From, f.To)
+	f.ranges = a.epochRanges(f.Cluster, f.TP, l, f.From, f.To)
 	if len(f.Records) > 0 {
 		a.fetches = append(a.fetches, f)
 	} else {
@@ -53,7 +53,7 @@ func (a *Audit) Fetched(f Fetch, l *log.Log) {
 func (a *Audit) processed(f *Fetch, to int64) {
 	p := a.progressOf(f.key())
 	for _, r := range f.ranges {
-		r.To = min(r.To, to)
+		r.to = min(r.to, to)
 		p.settle(r)
 	}
 }
@@ -112,14 +112,14 @@ func (a *Audit) abandon(now api.Time, f *Fetch, committed int64) {
 	p.abandonedFor = Cause{Reason: f.endedFor, Client: f.Name}
 	p.abandoned.add(left[0].Offset, f.To)
 	for _, x := range left {
-		r := Range{From: x.Offset, To: x.Offset + 1, Epoch: x.Epoch}
+		r := epochRange{interval{x.Offset, x.Offset + 1}, a.epochID(f.Cluster, f.TP, x.Epoch)}
 		if x.Offset < committed && len(a.openIn(p, r)) > 0 {
 			a.skipRecord(now, p, x, p.abandonedFor)
 			p.settle(r)
 		}
 	}
 	for _, r := range f.ranges { // markers and the like, which would count once they are deleted
-		p.offsets.add(r.From, min(r.To, committed))
+		p.offsets.add(r.from, min(r.to, committed))
 	}
 }
 

@@ -18,6 +18,8 @@ type history struct {
 	elections []election
 	diskLoss  []DiskLoss
 	deletions []deletion
+	// ownEpochs are the leader epochs in which applications wrote here. Clones share them.
+	ownEpochs offsetSet
 	// tombstoneRetention is delete.retention.ms when a tombstone last expired, or empty.
 	tombstoneRetention string
 }

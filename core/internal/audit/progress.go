@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"math"
 	"slices"
 
 	"highwater/core/log"
@@ -12,23 +11,24 @@ import (
 type progress struct {
 	// The cluster is that of the latest position.
 	groupPartition
-	// The records below origin, up to originEpoch, precede the group. A rewind lowers origin.
-	origin      int64
-	originEpoch int32
+	// The records below origin in the log that the group first found precede it. A rewind lowers
+	// origin. Clones share firstLog.
+	origin   int64
+	firstLog []epochRange
 	// settled holds the records that were processed or have been counted, by leader epoch. offsets
 	// holds them regardless of the epoch, which a deleted record no longer has.
 	settled []epochOffsets
 	offsets offsetSet
 	// Nothing is left to count below checked, in a log whose offset before it has checkedEpoch.
 	checked      int64
-	checkedEpoch int32
+	checkedEpoch epochID
 	// abandoned holds the offsets that a consumer fetched and ended without processing.
 	abandoned    offsetSet
 	abandonedFor Cause
 }
 
 type epochOffsets struct {
-	epoch   int32
+	epoch   epochID
 	offsets offsetSet
 }
 
@@ -43,7 +43,7 @@ func (p *progress) clone() progress {
 	return c
 }
 
-func (p *progress) settledIn(epoch int32) *offsetSet {
+func (p *progress) settledIn(epoch epochID) *offsetSet {
 	for i := len(p.settled) - 1; i >= 0; i-- {
 		if p.settled[i].epoch == epoch {
 			return &p.settled[i].offsets
@@ -53,26 +53,19 @@ func (p *progress) settledIn(epoch int32) *offsetSet {
 	return &p.settled[len(p.settled)-1].offsets
 }
 
-func (p *progress) settle(r Range) {
-	p.settledIn(r.Epoch).add(r.From, r.To)
-	p.offsets.add(r.From, r.To)
+func (p *progress) settle(r epochRange) {
+	p.settledIn(r.epoch).add(r.from, r.to)
+	p.offsets.add(r.from, r.to)
 }
 
-// epochRanges divides some offsets of a log by leader epoch.
-func epochRanges(l *log.Log, from, to int64) (ranges []Range) {
-	for i := len(l.Epochs.Entries) - 1; from < to; i-- {
-		r := Range{From: from, To: to, Epoch: log.UndefinedEpoch}
-		if i >= 0 {
-			r.From = max(from, l.Epochs.Entries[i].StartOffset)
-			r.Epoch = l.Epochs.Entries[i].Epoch
-		}
-		if r.From < r.To {
-			ranges = append(ranges, r)
-			to = r.From
+// sinceOrigin leaves out the records of a range that precede the group.
+func (p *progress) sinceOrigin(r epochRange) epochRange {
+	for _, first := range p.firstLog {
+		if first.epoch == r.epoch || first.epoch == noEpoch {
+			r.from = max(r.from, min(first.to, p.origin))
 		}
 	}
-	slices.Reverse(ranges)
-	return ranges
+	return r
 }
 
 // Mirrored notes that a topic has the same offsets and leader epochs in the clusters that have it.
@@ -148,7 +141,7 @@ func (a *Audit) begin(at groupPartition, l *log.Log, offset int64) *progress {
 	if p == nil {
 		a.progress = append(a.progress, progress{groupPartition: at, origin: offset})
 		p = &a.progress[len(a.progress)-1]
-		p.originEpoch, _ = l.Epochs.EpochAt(math.MaxInt64)
+		p.firstLog = a.epochRanges(at.cluster, at.tp, l, 0, offset)
 		if a.appeared(at) != "" {
 			p.origin = 0
 		}

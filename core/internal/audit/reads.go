@@ -12,11 +12,11 @@ import (
 type groupReads struct {
 	group   string
 	tp      api.TP
-	epoch   int32
+	epoch   epochID
 	offsets offsetSet
 }
 
-func (a *Audit) reads(group string, tp api.TP, epoch int32) *offsetSet {
+func (a *Audit) reads(group string, tp api.TP, epoch epochID) *offsetSet {
 	for i := len(a.groups) - 1; i >= 0; i-- {
 		if g := &a.groups[i]; g.tp == tp && g.epoch == epoch && g.group == group {
 			return &g.offsets
@@ -75,7 +75,7 @@ func (a *Audit) Rewound(group string, tp api.TP, cause Cause) {
 
 // Delivered notes that a consumer got a record.
 func (a *Audit) Delivered(now api.Time, c *Consumer, tp api.TP, got *record.Record, epoch int32) {
-	if a.reads(c.Group, tp, epoch).add(got.Offset, got.Offset+1) > 0 {
+	if a.reads(c.Group, tp, a.epochID(c.Cluster, tp, epoch)).add(got.Offset, got.Offset+1) > 0 {
 		return
 	}
 	a.Reread++
@@ -113,7 +113,9 @@ func (s *offsetSet) add(from, to int64) (added int64) {
 	return added + to - from
 }
 
-func (s offsetSet) has(offset int64) bool { return len(s.gaps(offset, offset+1)) == 0 }
+func (s offsetSet) has(offset int64) bool {
+	return slices.ContainsFunc(s, func(x interval) bool { return x.from <= offset && offset < x.to })
+}
 
 // gaps returns the offsets from one up to another that the set lacks.
 func (s offsetSet) gaps(from, to int64) (gaps []interval) {

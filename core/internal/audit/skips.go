@@ -110,8 +110,11 @@ func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 	causeOf func(offset int64) Cause) (deleted, passed int64) {
 	l := at.Log
 	to := min(at.Offset, max(at.End, l.LogStart))
-	epoch, _ := l.Epochs.EpochAt(p.checked - 1)
-	if to <= p.checked && epoch == p.checkedEpoch {
+	epochBefore := func(offset int64) epochID {
+		epoch, _ := l.Epochs.EpochAt(offset - 1)
+		return a.epochID(at.Cluster, at.TP, epoch)
+	}
+	if to <= p.checked && epochBefore(p.checked) == p.checkedEpoch {
 		return 0, 0
 	}
 	before := a.Skipped
@@ -123,53 +126,47 @@ func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 		a.skipDeleted(now, p, gone, Cause{Reason: logStartMoved})
 	}
 	deleted = a.Skipped - before
-	for _, r := range epochRanges(l, l.LogStart, to) {
-		if r.Epoch <= p.originEpoch {
-			r.From = max(r.From, p.origin)
-		}
-		for _, gap := range a.openIn(p, r) {
+	for _, r := range a.epochRanges(at.Cluster, at.TP, l, l.LogStart, to) {
+		for _, gap := range a.openIn(p, p.sinceOrigin(r)) {
+			epoch, _ := l.Epochs.EpochAt(gap.from)
 			at.Read(gap.from, func(x *record.Record) bool {
 				if x.Offset < gap.to {
-					a.skipRecord(now, p, Describe(x, r.Epoch), causeOf(x.Offset))
+					a.skipRecord(now, p, Describe(x, epoch), causeOf(x.Offset))
 				}
 				return x.Offset+1 < gap.to
 			})
-			p.settle(Range{From: gap.from, To: gap.to, Epoch: r.Epoch})
+			p.settle(epochRange{gap, r.epoch})
 		}
 	}
-	p.checked = to
-	p.checkedEpoch, _ = l.Epochs.EpochAt(to - 1)
+	p.checked, p.checkedEpoch = to, epochBefore(to)
 	return deleted, a.Skipped - before - deleted
 }
 
-// anyEpoch stands for the epoch of deleted records.
-const anyEpoch = -2
-
 // openIn returns the parts of a range that are neither settled nor in a consumer's batch.
-func (a *Audit) openIn(p *progress, r Range) []interval {
+func (a *Audit) openIn(p *progress, r epochRange) []interval {
 	covered := p.offsets
-	if r.Epoch != anyEpoch {
-		covered = *p.settledIn(r.Epoch)
+	if r.epoch != anyEpoch {
+		covered = *p.settledIn(r.epoch)
 	}
-	if len(covered.gaps(r.From, r.To)) == 0 {
+	if len(covered.gaps(r.from, r.to)) == 0 {
 		return nil
 	}
 	covered = slices.Clone(covered)
 	for i := range a.fetches {
 		f := &a.fetches[i]
 		for _, held := range f.ranges {
-			if (r.Epoch == anyEpoch || r.Epoch == held.Epoch) && a.progressOf(f.key()) == p {
-				covered.add(held.From, held.To)
+			if (r.epoch == anyEpoch || r.epoch == held.epoch) && a.progressOf(f.key()) == p {
+				covered.add(held.from, held.to)
 			}
 		}
 	}
-	return covered.gaps(r.From, r.To)
+	return covered.gaps(r.from, r.to)
 }
 
 // skipDeleted counts offsets, because the log no longer says which of them held records.
 func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
 	cause.Group = p.group
-	for _, gap := range a.openIn(p, Range{From: p.origin, To: to, Epoch: anyEpoch}) {
+	for _, gap := range a.openIn(p, epochRange{interval{p.origin, to}, anyEpoch}) {
 		a.Skipped += p.offsets.add(gap.from, gap.to)
 		a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now,
 			Count: gap.to - gap.from, From: gap.from, To: gap.to},

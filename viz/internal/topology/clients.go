@@ -106,12 +106,13 @@ func (s *scene) groupLines(g *world.GroupDescription) float32 {
 }
 
 func (s *scene) tallGroupsHeight() float32 {
-	partitions, unread := 1, float32(0)
+	partitions, unread, unprocessed := 1, float32(0), float32(0)
 	for i := range s.Groups {
 		partitions = max(partitions, len(s.Groups[i].Partitions))
 		unread = max(unread, s.unreadLines(&s.Groups[i]))
+		unprocessed = max(unprocessed, s.unprocessedHeight(&s.Groups[i]))
 	}
-	return float32(46+15*min(partitions, 4)) + 7*unread
+	return float32(46+15*min(partitions, 4)) + 7*unread + unprocessed
 }
 
 // groups draws the consumer groups, and after them the consumers of consume commands.
@@ -152,7 +153,7 @@ func (s *scene) group(b draw.Box, g *world.GroupDescription) {
 	if !s.hides(view.ClientDetails) {
 		s.label(head, s.muted(theme.Small).At(draw.End), g.State+" · "+lag, lag)
 	}
-	rest = s.unread(s.unprocessed(rest, g, list), g)
+	rest = s.unread(s.unprocessed(rest, g), g)
 	if s.tall {
 		rest.H = max(rest.H-3, 0)
 		for i, a := range list {

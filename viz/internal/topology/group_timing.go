@@ -50,17 +50,26 @@ func (s *scene) batchProgress(b draw.Box, m *world.Member) {
 	}
 }
 
-// unprocessed writes, under a group's lag, the records that the lag leaves out. It returns the rest
-// of the box. A group with a slow member always has this line, so that its rows do not jump.
-func (s *scene) unprocessed(b draw.Box, g *world.GroupDescription, list []assignment) draw.Box {
-	const height, leastRoom = 13, 60
-	slow := slices.ContainsFunc(list, func(a assignment) bool {
-		return a.member != nil && (a.member.Processing > 0 || a.member.Busy())
-	})
-	if !slow || b.H < leastRoom || s.hides(view.ClientDetails) {
+// unprocessedHeight is the room for the records that a group's lag leaves out. A group with a slow
+// member always has it, so that its rows do not jump.
+func (s *scene) unprocessedHeight(g *world.GroupDescription) float32 {
+	if s.hides(view.ClientDetails) || !slices.ContainsFunc(s.World.Members,
+		func(m world.Member) bool {
+			return m.Group == g.Name && m.Cluster == g.Cluster && (m.Processing > 0 || m.Busy())
+		}) {
+		return 0
+	}
+	return 14
+}
+
+// unprocessed writes those records under the lag, and returns the rest of the box.
+func (s *scene) unprocessed(b draw.Box, g *world.GroupDescription) draw.Box {
+	const leastRoom = 60
+	height := s.unprocessedHeight(g)
+	if height == 0 || b.H < leastRoom {
 		return b
 	}
-	line, rest := b.CutTop(height, 1)
+	line, rest := b.CutTop(height, 0)
 	if g.Unprocessed > 0 {
 		words := s.T.Words(theme.Tiny).In(s.in.Pair(view.ToneWait).Edge).At(draw.End)
 		s.label(line.Pad(6, 0), words, s.in.Say("damage.unprocessed", "n", g.Unprocessed),
