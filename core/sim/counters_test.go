@@ -64,10 +64,10 @@ type reached map[string]bool
 
 // recountMinimums is how many of a hundred histories must reach each.
 var recountMinimums = map[string]int{
-	"the end": 70, "lost": 10, "duplicated": 1, "reordered": 0, "reread": 10, "skipped": 10,
-	"a slow batch": 10, "a classic rebalance": 30, "unprocessed records": 5,
-	"a skip in an abandoned batch": 2, "a skip by an offset reset": 1, "a skip by a seek": 3,
-	"a skip in a recreated topic": 3, "a skip in another cluster": 1, "a loss in a failover": 1,
+	"the end": 80, "lost": 15, "duplicated": 3, "reordered": 1, "reread": 20, "skipped": 25,
+	"a slow batch": 10, "a classic rebalance": 30, "unprocessed records": 4,
+	"a skip in an abandoned batch": 1, "a skip by an offset reset": 1, "a skip by a seek": 4,
+	"a skip in a recreated topic": 2, "a skip in another cluster": 3, "a loss in a failover": 3,
 	"a read of a compacted log": 3, "a jump": 3,
 }
 

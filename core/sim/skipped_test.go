@@ -25,7 +25,8 @@ func TestWhatCountsAsSkipped(t *testing.T) {
 		{"a new group", "produce p t count=3;consumer a t group=g", 0, 0},
 		{"a group that has only had a position", idle + "produce p t count=3;restart a", 3, 0},
 		{"a committed batch in progress", "consumer a t group=g" + slow + "wait 1ms", 0, 2},
-		{"a batch that the lag includes", "consumer a t group=g" + classic + slow + "wait 1ms", 0, 0},
+		{"a batch that the lag includes",
+			"consumer a t group=g" + classic + slow + "wait 1ms", 0, 0},
 		{"a crash in a committed batch", "consumer a t group=g" + slow + "crash a", 2, 0},
 		{"a crash after it", "consumer a t group=g" + slow + "wait 20s;crash a", 0, 0},
 		{"a crash in an uncommitted batch",
@@ -43,7 +44,8 @@ func TestWhatCountsAsSkipped(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := sim.NewRun()
-			endure(t, r, strings.Split("cluster brokers=1;topic t;producer p;"+c.lines+";wait 1s", ";")...)
+			endure(t, r, "cluster brokers=1", "topic t", "producer p")
+			endure(t, r, strings.Split(c.lines+";wait 1s", ";")...)
 			require.Equal(t, c.skipped, r.W.Counters().Skipped)
 			require.Equal(t, c.unprocessed, r.W.DescribeGroups()[0].Unprocessed)
 		})
@@ -56,7 +58,9 @@ func TestEqualEpochsOfTwoClustersHoldDifferentRecords(t *testing.T) {
 	endure(t, r, "cluster brokers=2 mirror.version=1", "topic t replicas=2", "producer p",
 		"add-mirror", "wait 5s", "network cut 1 2", "mirror a-to-b stop", "wait 20s",
 		"producer q on=2", "produce q t count=5")
-	epochIn := func(cluster int) int32 { return r.W.Clusters[cluster].LeaderReplica(0, 0).LeaderEpoch }
+	epochIn := func(cluster int) int32 {
+		return r.W.Clusters[cluster].LeaderReplica(0, 0).LeaderEpoch
+	}
 	for epochIn(0) < epochIn(1) {
 		endure(t, r, "elect t next", "wait 1s")
 	}

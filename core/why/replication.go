@@ -71,8 +71,8 @@ const (
 	LogDeleteDelay
 	// NobodyToPlaceOn refuses partitions: all brokers are fenced or shutting down.
 	NobodyToPlaceOn
-	// HighWatermarkBehind rejects a lookup of the latest offset: the high watermark is below A, where
-	// the leader's epoch began.
+	// HighWatermarkBehind rejects a lookup of the latest offset: the high watermark is below A,
+	// where the leader's epoch began.
 	HighWatermarkBehind
 )
 

@@ -30,8 +30,6 @@ func outcomeKey(e event.Event) string {
 		return "outcome.skipped"
 	case e.Kind == event.Refused && e.Why == why.OffsetsUnstable:
 		return "outcome.offsets-unstable"
-	case e.Why == why.HighWatermarkBehind:
-		return "outcome.offset-not-available"
 	case e.Why == why.TrafficNeedsTransaction:
 		return "outcome.traffic-in-transaction"
 	case e.Kind == event.FileSettled &&

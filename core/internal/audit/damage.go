@@ -112,10 +112,10 @@ const (
 	DeleteRecords  Reason = "delete-records"
 	logStartMoved  Reason = "log-start" // it followed another cluster, or the cause is forgotten
 	resetToLatest  Reason = "reset-latest"
-	beyondEnd      Reason = "beyond-end" // the offset was, and the reset went to the latest one
+	beyondEnd      Reason = "beyond-end" // the offset was; then as resetToLatest
 	newPartition   Reason = "new-partition"
 	recreatedTopic Reason = "recreated-topic"
-	noOffset       Reason = "no-offset"        // the group had been reading, but has no committed offset
+	noOffset       Reason = "no-offset"        // it had been reading, without a commit
 	earlyCommit    Reason = "early-commit"     // a crash after a KIP-848 client's auto-commit
 	closedInBatch  Reason = "closed"           // before it had processed its batch
 	rewritten      Reason = "rewritten"        // other records took offsets that the group had passed

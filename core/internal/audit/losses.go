@@ -163,8 +163,7 @@ func (a *Audit) lose(now api.Time, r *writtenRange, missing Range,
 // find returns a write of a batch that a log has, or nil.
 func (s *stream) find(batch api.BatchID, l *log.Log) *Write {
 	w := s.latest
-	for w != nil && (w.Batch != batch || w.keptTo(l) < w.To ||
-		w.Deposed && w.From < l.LogStart) {
+	for w != nil && (w.Batch != batch || !w.keptIn(l)) {
 		w = w.previous
 	}
 	return w

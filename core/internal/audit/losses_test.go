@@ -54,3 +54,16 @@ func TestARecordIsLostOnlyWithItsLastCopy(t *testing.T) {
 		})
 	}
 }
+
+func TestARetryRepeatsOnlyWhatTheLogHad(t *testing.T) {
+	data := record.Build(record.NewSpec(0), []record.Record{{Value: []byte("v")}}).Bytes
+	l := logOf(10, log.EpochEntry{Epoch: 1, StartOffset: 9})
+	l.LogStart = 9
+	for deposed, duplicated := range map[bool]int64{false: 1, true: 0} {
+		var a Audit
+		a.Appended(0, 101, Write{Range: Range{From: 3, To: 4}, Batch: 1, Data: data,
+			Deposed: deposed}, l)
+		a.Appended(0, 101, Write{Range: Range{From: 9, To: 10, Epoch: 1}, Batch: 1, Data: data}, l)
+		require.Equal(t, duplicated, a.Duplicated, "first written by a deposed leader: %t", deposed)
+	}
+}

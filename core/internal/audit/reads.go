@@ -114,7 +114,8 @@ func (s *offsetSet) add(from, to int64) (added int64) {
 }
 
 func (s offsetSet) has(offset int64) bool {
-	return slices.ContainsFunc(s, func(x interval) bool { return x.from <= offset && offset < x.to })
+	return slices.ContainsFunc(s,
+		func(x interval) bool { return x.from <= offset && offset < x.to })
 }
 
 // gaps returns the offsets from one up to another that the set lacks.

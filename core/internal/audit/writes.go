@@ -114,7 +114,7 @@ func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, l *log.Log)
 	duplicate := false
 	if w.Batch <= s.maxBatch || w.Order > 0 && w.Order < s.maxOrder {
 		for old := s.latest; old != nil && !duplicate; old = old.previous {
-			if (old.sentAfter(&w) || old.Batch == w.Batch) && old.keptTo(l) == old.To {
+			if (old.sentAfter(&w) || old.Batch == w.Batch) && old.keptIn(l) {
 				duplicate, related = old.Batch == w.Batch, old
 			}
 		}
@@ -170,12 +170,29 @@ func (w *Write) sentAfter(other *Write) bool {
 	return w.Order > other.Order
 }
 
+// keptIn reports whether a log has a write, or had it. A log that starts behind a deposed leader's
+// write is no evidence that it ever had it.
+func (w *Write) keptIn(l *log.Log) bool {
+	return w.keptTo(l) == w.To && (!w.Deposed || w.From >= l.LogStart)
+}
+
 // keptTo returns the offset from which a log lacks the range. Retention and compaction are no loss.
 func (r *Range) keptTo(l *log.Log) int64 {
 	epoch, end, _ := l.EndOffsetForEpoch(r.Epoch)
 	// A replica that was rebuilt from a compacted log may never have seen the epoch.
-	if epoch != r.Epoch && (!l.Config.Compact || end < r.To) {
+	if epoch != r.Epoch && (!l.Config.Compact || end < r.To || r.hasBatchIn(l)) {
 		end = r.From
 	}
 	return min(max(end, r.From, l.LogStart), r.To)
+}
+
+// hasBatchIn reports whether a log has a batch, of any epoch, at the range's offsets.
+func (r *Range) hasBatchIn(l *log.Log) bool {
+	for i := max(l.SegmentIndex(r.From), 0); i < len(l.Segments); i++ {
+		s := &l.Segments[i]
+		if next := s.Find(r.From); next < s.BatchCount() {
+			return s.Batch(next).BaseOffset < r.To
+		}
+	}
+	return false
 }

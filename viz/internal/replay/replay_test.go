@@ -33,7 +33,9 @@ func TestRunsPartWhereOnlyTheOriginalIsDamaged(t *testing.T) {
 			r, err := New(History{Journal: p.Timeline().Journal(), End: p.World(),
 				OwnFrom: strings.Count(scene, ";") + 1, Tick: 100 * api.Millisecond}, durability)
 			require.NoError(t, err)
-			lost := func(tl *trace.Timeline, step int) int64 { return tl.World(step).Counters().Lost }
+			lost := func(tl *trace.Timeline, step int) int64 {
+				return tl.World(step).Counters().Lost
+			}
 			require.Equal(t, c.lost, lost(r.Original, r.Original.Len()))
 			if !c.parts {
 				require.Zero(t, r.Parting)
