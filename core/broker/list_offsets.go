@@ -7,7 +7,8 @@ import "highwater/core/errcode"
 // already seen, so it responds with OFFSET_NOT_AVAILABLE until the high watermark has reached the
 // start of its epoch (KIP-207). The same error applies under read_committed.
 func (r *Replica) LatestOffset() (int64, errcode.Code) {
-	if r.Log.HW < r.EpochStart {
+	// Only a mirror's leader can have truncated below the start of its epoch.
+	if r.Log.HW < min(r.EpochStart, r.Log.EndOffset) {
 		return -1, errcode.OffsetNotAvailable
 	}
 	return r.Log.HW, errcode.None

@@ -78,6 +78,9 @@ func (s *step) countSkipped(e *event.Event, l *log.Log, readCommitted bool) {
 // countPosition counts the records before a member's position, if it is valid, that its group has
 // not processed.
 func (s *step) countPosition(m *world.Member, p *world.Position, l *log.Log) {
+	if s.w.EditAudit().Checked(m.Cluster, m.Group, m.TP(p.Partition), l, p.Offset) {
+		return
+	}
 	_, reason := m.Config.Validate(p, l)
 	if reason == why.None && l.LogStart <= p.Offset && p.Offset <= l.EndOffset {
 		s.w.EditAudit().Reached(s.w.Now, auditedPosition(m.Cluster, m.Group, m.TP(p.Partition),

@@ -112,6 +112,10 @@ func (r *recount) reach(at groupPartition, position int64, l *decodedLog, readCo
 			r.inBatch(at, func(y recordAt) bool { return y == x.recordAt }) {
 			continue
 		}
+		if slices.Contains(r.compacted[at.tp][x.id], x.recordAt) && (g.offsets[x.offset] ||
+			r.inBatch(at, func(y recordAt) bool { return y.offset == x.offset })) {
+			continue // the group read past it on a replica that had compacted it
+		}
 		g.done[x.recordAt], g.offsets[x.offset] = true, true
 		if !readCommitted || !x.aborted {
 			r.skip(at, x.offset)

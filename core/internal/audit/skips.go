@@ -86,6 +86,16 @@ func (a *Audit) moved(now api.Time, at *Position, from int64, cause Cause) (dele
 	return a.countSkips(now, p, at, func(int64) Cause { return cause })
 }
 
+// Checked reports, cheaply, that Reached would find nothing new at a group's position.
+func (a *Audit) Checked(cluster int, group string, tp api.TP, l *log.Log, offset int64) bool {
+	p := a.progressOf(groupPartition{cluster, group, tp})
+	if p == nil || p.cluster != cluster || offset != p.checked {
+		return false
+	}
+	epoch, _ := l.Epochs.EpochAt(offset - 1)
+	return epoch == int32(p.checkedEpoch) // the low half of an epochID
+}
+
 // Reached counts what a group skips by having a valid position, however it came by it.
 func (a *Audit) Reached(now api.Time, at *Position) {
 	p := a.begin(at.key(), at.Log, at.Offset)
@@ -114,7 +124,10 @@ func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 		epoch, _ := l.Epochs.EpochAt(offset - 1)
 		return a.epochID(at.Cluster, at.TP, epoch)
 	}
-	if to <= p.checked && epochBefore(p.checked) == p.checkedEpoch {
+	if epochBefore(p.checked) != p.checkedEpoch {
+		p.checked = 0
+	}
+	if to <= p.checked {
 		return 0, 0
 	}
 	before := a.Skipped
@@ -126,7 +139,7 @@ func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 		a.skipDeleted(now, p, gone, Cause{Reason: logStartMoved})
 	}
 	deleted = a.Skipped - before
-	for _, r := range a.epochRanges(at.Cluster, at.TP, l, l.LogStart, to) {
+	for _, r := range a.epochRanges(at.Cluster, at.TP, l, max(l.LogStart, p.checked), to) {
 		for _, gap := range a.openIn(p, p.sinceOrigin(r)) {
 			epoch, _ := l.Epochs.EpochAt(gap.from)
 			at.Read(gap.from, func(x *record.Record) bool {

@@ -23,6 +23,7 @@ func Headline(texts *i18n.Texts, lang i18n.Lang, w *world.World) string {
 			return variant(&d) != variant(&main) || d.Cluster != main.Cluster || d.TP != main.TP ||
 				d.Cause.Config != main.Cause.Config || d.Cause.Group != main.Cause.Group ||
 				(d.From < 0) != (main.From < 0) ||
+				kind == "skipped" && d.Cause != main.Cause ||
 				kind == "resurrected" && d.Cause.Broker != main.Cause.Broker
 		})
 		text := out.sentence("damage.text."+variant(&main), here) + " " + out.cause(&main)
