@@ -118,7 +118,7 @@ const (
 	noOffset       Reason = "no-offset"        // it had been reading, without a commit
 	earlyCommit    Reason = "early-commit"     // a crash after a KIP-848 client's auto-commit
 	closedInBatch  Reason = "closed"           // before it had processed its batch
-	rewritten      Reason = "rewritten"        // other records took offsets that the group had passed
+	rewritten      Reason = "rewritten"        // other records took offsets that it had passed
 	committedAhead Reason = "committed-ahead"  // none of the above explains the group's offset
 	OffsetsExpired Reason = "offsets-expired"  // also of re-read records
 	missedDeletion Reason = "missed-tombstone" // of resurrected records

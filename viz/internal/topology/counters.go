@@ -45,7 +45,9 @@ func (m *Summary) Gauges(say func(string, ...any) string) (list []Gauge) {
 	for i := range m.Groups {
 		unprocessed += m.Groups[i].Unprocessed
 	}
-	add(say("damage.counter.unprocessed"), "unprocessed", unprocessed, false)
+	if unprocessed > 0 {
+		add(say("damage.counter.unprocessed"), "unprocessed", unprocessed, false)
+	}
 	return list
 }
 
