@@ -55,6 +55,7 @@ var placeholders = map[string][]string{
 	"EXPIRY":   {"", "offsets.retention.minutes=1 offsets.retention.check.interval.ms=5000"},
 	"PROTOCOL": {"group.protocol=consumer", "group.protocol=classic",
 		"group.protocol=classic partition.assignment.strategy=CooperativeStickyAssignor"},
+	"OFFSET": {"0", "5", "10", "500"},
 	"ONETWO": {"1", "2"},
 	"PAUSE":  {"200ms", "700ms", "2s", "5s"},
 	"CONFIG": {"acks=0", "acks=1", "acks=all", "acks=1 retries=0",
@@ -91,7 +92,11 @@ func (s *randomSandbox) play(moves []string) {
 		"consumer c t group=h auto.offset.reset=earliest isolation.level=read_committed",
 		"restart-group g PROTOCOL", "traffic p t every=1500ms", "txn x init async", "wait 4s")
 	for range 25 {
-		if err := s.try(s.pick(moves...)); err == nil {
+		var err error
+		for text := range strings.SplitSeq(s.pick(moves...), "; ") {
+			err = s.try(text)
+		}
+		if err == nil {
 			s.must("wait PAUSE")
 		}
 	}
@@ -107,6 +112,9 @@ func (s *randomSandbox) try(text string) error {
 	if text == "SEND" {
 		text = s.send(s.pick(placeholders["PRODUCER"]...))
 	}
+	if strings.Contains(text, "LATEST") {
+		text = strings.Replace(text, "LATEST", fmt.Sprint(s.latest()), 1)
+	}
 	text = placeholder.ReplaceAllStringFunc(text,
 		func(name string) string { return s.pick(placeholders[name]...) })
 	step, err := begin(s.run, text)
@@ -121,6 +129,14 @@ func (s *randomSandbox) try(text string) error {
 		s.observe(step)
 	}
 	return nil
+}
+
+// latest returns the high watermark of the first partition, or 0 while it is offline.
+func (s *randomSandbox) latest() int64 {
+	if r := s.run.W.LeaderReplica(0, 0); r != nil {
+		return r.Log.HW
+	}
+	return 0
 }
 
 // send returns a command that sends two records.

@@ -50,6 +50,34 @@ func (s *scene) batchProgress(b draw.Box, m *world.Member) {
 	}
 }
 
+// unprocessedHeight is the room for the records that a group's lag leaves out. A group with a slow
+// member always has it, so that its rows do not jump.
+func (s *scene) unprocessedHeight(g *world.GroupDescription) float32 {
+	if s.hides(view.ClientDetails) || !slices.ContainsFunc(s.World.Members,
+		func(m world.Member) bool {
+			return m.Group == g.Name && m.Cluster == g.Cluster && (m.Processing > 0 || m.Busy())
+		}) {
+		return 0
+	}
+	return 14
+}
+
+// unprocessed writes those records under the lag, and returns the rest of the box.
+func (s *scene) unprocessed(b draw.Box, g *world.GroupDescription) draw.Box {
+	const leastRoom = 60
+	height := s.unprocessedHeight(g)
+	if height == 0 || b.H < leastRoom {
+		return b
+	}
+	line, rest := b.CutTop(height, 0)
+	if g.Unprocessed > 0 {
+		words := s.T.Words(theme.Tiny).In(s.in.Pair(view.ToneWait).Edge).At(draw.End)
+		s.label(line.Pad(6, 0), words, s.in.Say("damage.unprocessed", "n", g.Unprocessed),
+			s.in.Say("damage.unprocessed-short", "n", g.Unprocessed))
+	}
+	return rest
+}
+
 // unreadLines is the height of a group's bars of unread time, which only the sandbox has.
 func (s *scene) unreadLines(g *world.GroupDescription) float32 {
 	if s.stop != nil || s.hides(view.ClientDetails) || !slices.ContainsFunc(g.Partitions,
