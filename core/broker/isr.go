@@ -149,10 +149,10 @@ func (b *Broker) setISR(now api.Time, r *Replica, isr []api.NodeID, epoch int32,
 }
 
 // raiseHW moves a leader's high watermark to what every replica has that is in the ISR, about to
-// be, or has kept up and may join. It stands still while the ISR is below its minimum
-// (Partition.maybeIncrementLeaderHW, KAFKA-15583).
+// be, or has kept up and may join. Since Kafka 3.7 it stands still while the ISR is below its
+// minimum (Partition.maybeIncrementLeaderHW, KAFKA-15583).
 func (b *Broker) raiseHW(now api.Time, r *Replica, e *effect.Effects) {
-	if r.Role != Leader || len(r.ISR) < b.minISR(r) {
+	if r.Role != Leader || len(r.ISR) < b.minISR(r) && !r.config().Rules.OldMinISR {
 		return
 	}
 	hw := r.Log.EndOffset

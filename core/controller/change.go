@@ -7,7 +7,6 @@ import (
 	"highwater/core/effect"
 	"highwater/core/event"
 	"highwater/core/key"
-	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/why"
 )
@@ -17,6 +16,8 @@ type change struct {
 	isr []api.NodeID
 	// target is a new assignment, nil if it stays.
 	target []api.NodeID
+	// cancel takes back the reassignment in progress.
+	cancel bool
 	// remove may not lead; unclean has lost its right to be in the ELR; 0 if nobody.
 	remove, unclean api.NodeID
 	election        Election
@@ -49,81 +50,93 @@ type elected struct {
 // change makes the one record that brings a partition into the state that is asked for, elects a
 // leader if the present one cannot go on, and tells of it. It does nothing when nothing changes.
 func (c *Controller) change(tp api.TP, x change, e *effect.Effects) {
-	old := c.Image.Partition(tp)
-	b := builder{c: c, config: c.Image.Topics[tp.Topic].Config, old: old, next: *old, change: x}
-	b.next.ISR = x.isr
-	b.reassign()
-	b.complete()
-	b.eligible()
-	won := b.elect()
-	names := won.leader != old.Leader || b.lost()
-	if won.unclean {
-		b.next.ISR = []api.NodeID{won.leader}
-		b.next.ELR, b.next.LastELR, b.next.Recovering = nil, nil, true
-	} else if won.leader != 0 && !slices.Contains(b.next.ISR, won.leader) {
-		b.next.ISR = []api.NodeID{won.leader}
-		b.next.ELR = metadata.Without(b.next.ELR, won.leader)
-	}
-	b.next.Leader = won.leader
-	b.lastKnown()
-	if x.recovered {
-		b.next.Recovering = false
-	}
-	if !names && b.same() {
+	b := c.build(tp, x)
+	if !b.changes() {
 		return
 	}
-	c.Image = c.Image.WithPartition(tp, b.next, names)
-	c.tellChange(tp, old, c.Image.Partition(tp), x, won, e)
+	c.Image = c.Image.WithPartition(tp, b.next, b.bumpsLeaderEpoch())
+	c.tellChange(tp, b.old, c.Image.Partition(tp), x, b.won, e)
+}
+
+// wouldChange reports whether an election would write a record.
+func (c *Controller) wouldChange(tp api.TP, how Election) bool {
+	b := c.build(tp, change{isr: c.Image.Partition(tp).ISR, election: how})
+	return b.changes()
 }
 
 type builder struct {
 	change
-	c      *Controller
-	config *log.Config
-	old    *metadata.Partition
-	next   metadata.Partition
+	c     *Controller
+	topic *metadata.Topic
+	old   *metadata.Partition
+	next  metadata.Partition
+	won   elected
 }
 
-// same tells that nothing but the order of things would change.
-func (b *builder) same() bool {
-	return !b.reassigned() && slices.Equal(b.old.ISR, b.next.ISR) &&
-		slices.Equal(b.old.ELR, b.next.ELR) &&
-		slices.Equal(b.old.LastELR, b.next.LastELR) && b.old.Recovering == b.next.Recovering
+// build computes a partition's next state (PartitionChangeBuilder.build).
+func (c *Controller) build(tp api.TP, x change) builder {
+	old := c.Image.Partition(tp)
+	b := builder{c: c, topic: &c.Image.Topics[tp.Topic], old: old, next: *old, change: x}
+	n := &b.next
+	n.ISR = x.isr
+	b.reassign()
+	b.revert()
+	b.complete()
+	b.eligible()
+	b.won = b.elect()
+	n.Leader = b.won.leader
+	switch {
+	case b.won.unclean:
+		n.ISR, n.ELR, n.Recovering = []api.NodeID{n.Leader}, nil, true
+	case slices.Contains(n.ELR, n.Leader):
+		n.ISR, n.ELR = []api.NodeID{n.Leader}, metadata.Without(n.ELR, n.Leader)
+	case len(n.ISR) == 0 && c.Config.ELR == 0:
+		n.ISR = old.ISR // without ELR the last member stays
+	}
+	b.lastKnown()
+	if x.recovered {
+		n.Recovering = false
+	}
+	return b
+}
+
+func (b *builder) bumpsLeaderEpoch() bool { return b.next.Leader != b.old.Leader || b.lost() }
+
+// changes reports whether there is a record to write. Kafka fails an operation that would elect a
+// former replica, which the ELR may still list (ReplicationControlManager.LeaderAcceptor).
+func (b *builder) changes() bool {
+	old, next := b.old, &b.next
+	if next.Leader != 0 && !slices.Contains(old.Replicas, next.Leader) {
+		return false
+	}
+	return b.bumpsLeaderEpoch() || b.reassigned() || !slices.Equal(old.ISR, next.ISR) ||
+		!slices.Equal(old.ELR, next.ELR) || !slices.Equal(old.LastELR, next.LastELR) ||
+		old.Recovering != next.Recovering
 }
 
 // eligible computes the ELR (maybePopulateTargetElr): while the ISR is below its minimum, who
-// leaves it stays eligible, because nothing is acknowledged without it.
+// leaves it stays eligible, because nothing is acknowledged without it. The controller caps that
+// minimum by the replicas that the topic's first partition had before the change
+// (getTopicEffectiveMinIsr), and keeps brokers in the ELR that a reassignment removes.
 func (b *builder) eligible() {
 	n := &b.next
-	if b.c.Config.ELR == 0 {
-		n.ELR, n.LastELR = nil, nil
-		if len(n.ISR) == 0 {
-			n.ISR = b.old.ISR // without ELR the last member stays
-		}
-		return
-	}
-	if len(n.ISR) >= n.MinISR(b.config) {
+	if b.c.Config.ELR == 0 || len(n.ISR) >= b.topic.Parts[0].MinISR(b.topic.Config) {
 		n.ELR = nil
 		return
 	}
-	var elr []api.NodeID
-	for _, id := range n.Replicas {
-		was := slices.Contains(b.old.ELR, id) || b.old.InISR(id)
-		if was && !n.InISR(id) && id != b.unclean {
-			elr = append(elr, id)
-		}
-	}
-	n.ELR = elr
+	n.ELR = slices.DeleteFunc(slices.Concat(b.old.ELR, b.old.ISR), func(id api.NodeID) bool {
+		return n.InISR(id) || id == b.unclean
+	})
+	slices.Sort(n.ELR)
 }
 
 // lastKnown keeps the last leader of a partition that has none (maybeUpdateLastKnownLeader).
 func (b *builder) lastKnown() {
 	n := &b.next
 	switch {
-	case b.c.Config.ELR == 0:
-	case n.Leader != 0:
+	case b.c.Config.ELR == 0, n.Leader != 0:
 		n.LastELR = nil
-	case len(n.ISR) == 0 && b.old.Leader != 0:
+	case b.bumpsLeaderEpoch() && len(n.LastELR) == 0:
 		n.LastELR = []api.NodeID{b.old.Leader}
 	}
 }
@@ -137,9 +150,7 @@ func (b *builder) elect() elected {
 		return elected{leader: b.next.Replicas[0], why: why.ElectedPreferred}
 	case b.election == Onward && b.onward() != 0:
 		return elected{leader: b.onward(), why: why.ElectedOnward}
-	}
-	if b.old.Leader != 0 && b.clean(b.old.Leader) &&
-		slices.Contains(b.next.Replicas, b.old.Leader) {
+	case b.clean(b.old.Leader):
 		return elected{leader: b.old.Leader}
 	}
 	for _, id := range b.next.Replicas {
@@ -154,7 +165,7 @@ func (b *builder) elect() elected {
 	if b.lastKnownMay() {
 		return elected{leader: b.old.LastELR[0], unclean: true, why: why.ElectedLastKnown}
 	}
-	if b.election == Unclean || b.config.UncleanLeaderElection {
+	if b.allowsUnclean() {
 		for _, id := range b.next.Replicas {
 			if b.acceptable(id) {
 				return elected{leader: id, unclean: true, why: why.ElectedUnclean}
@@ -162,6 +173,13 @@ func (b *builder) elect() elected {
 		}
 	}
 	return elected{why: why.LastInSync}
+}
+
+// allowsUnclean reports whether any live replica may be elected. Preferred elections and new
+// reassignments ignore unclean.leader.election.enable.
+func (b *builder) allowsUnclean() bool {
+	return b.election == Unclean ||
+		b.topic.Config.UncleanLeaderElection && b.election != Preferred && b.target == nil
 }
 
 // onward is the next replica after the leader that may lead without loss, 0 if there is none.
@@ -178,7 +196,7 @@ func (b *builder) onward() api.NodeID {
 
 // clean tells that a broker may lead without loss (isValidNewLeader).
 func (b *builder) clean(id api.NodeID) bool {
-	in := slices.Contains(b.next.ISR, id) || slices.Contains(b.next.ELR, id)
+	in := b.next.InISR(id) || len(b.next.ISR) == 0 && slices.Contains(b.next.ELR, id)
 	return in && b.acceptable(id)
 }
 

@@ -26,7 +26,7 @@ type Controller struct {
 	// UncleanAt is the next look for partitions without a leader that may be elected uncleanly.
 	UncleanAt api.Time
 	// RebalanceAt is the next leader imbalance check, api.Never without automatic rebalancing.
-	// The check is simulated only if Imbalanced says that it has a leader to move.
+	// The check is simulated only if Imbalanced says that it has something to change.
 	RebalanceAt api.Time
 	Imbalanced  bool
 	// NoQuorum says that the quorum has no majority, so that no controller is active.

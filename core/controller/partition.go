@@ -28,7 +28,11 @@ func (c *Controller) alterPartition(r *api.AlterPartitionRequest,
 		return &api.AlterPartitionResponse{TP: r.TP, Code: code}
 	}
 	c.change(r.TP, change{isr: r.ISR, recovered: r.Recovered, why: r.Reason}, e)
-	return c.partitionState(r.TP)
+	answer := c.partitionState(r.TP)
+	if answer.Leader != r.Broker { // it has completed a reassignment that removes the leader
+		return &api.AlterPartitionResponse{TP: r.TP, Code: errcode.NewLeaderElected}
+	}
+	return answer
 }
 
 func (c *Controller) partitionState(tp api.TP) *api.AlterPartitionResponse {
@@ -52,13 +56,12 @@ func (c *Controller) mayAlter(r *api.AlterPartitionRequest, p *metadata.Partitio
 		return errcode.InvalidRequest, why.ISRChangeStale
 	case r.PartitionEpoch != p.Epoch:
 		return errcode.InvalidUpdateVersion, why.ISRChangeStale
-	case !slices.Contains(r.ISR, r.Broker):
+	case !slices.Contains(r.ISR, r.Broker), len(except(r.ISR, p.Replicas)) > 0:
 		return errcode.InvalidRequest, why.ISRChangeIneligible
 	}
 	for i, id := range r.ISR {
 		reg := c.Image.Broker(id)
-		if !slices.Contains(p.Replicas, id) || !reg.Active() ||
-			i < len(r.Epochs) && r.Epochs[i] >= 0 && r.Epochs[i] != reg.Epoch {
+		if !reg.Active() || i < len(r.Epochs) && r.Epochs[i] >= 0 && r.Epochs[i] != reg.Epoch {
 			return errcode.IneligibleReplica, why.ISRChangeIneligible
 		}
 	}
@@ -156,7 +159,7 @@ func (c *Controller) SetTopic(index int32, t metadata.Topic) {
 // who lives, where there is no leader. It tells whether anything changed.
 func (c *Controller) Elect(now api.Time, tp api.TP, how Election, e *effect.Effects) bool {
 	p := c.Image.Partition(tp)
-	if how == Unclean && p.Leader != 0 {
+	if how == Unclean && p.Leader != 0 || how == Preferred && p.Leader == p.Replicas[0] {
 		return false
 	}
 	before := c.Image.Offset
@@ -168,14 +171,11 @@ func (c *Controller) Elect(now api.Time, tp api.TP, how Election, e *effect.Effe
 // electUncleanly looks for partitions without a leader whose topics allow any replica to lead
 // (maybeElectUncleanLeaders). It looks again only as long as there are some.
 func (c *Controller) electUncleanly(now api.Time, e *effect.Effects) {
-	for t := range c.Image.Topics {
-		for k := range c.Image.Topics[t].Parts {
-			tp := api.TP{Topic: int32(t), Partition: int32(k)}
-			if c.mayBeUnclean(tp) {
-				c.change(tp, change{isr: c.Image.Partition(tp).ISR}, e)
-			}
+	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
+		if c.mayBeUnclean(tp) {
+			c.change(tp, change{isr: p.ISR}, e)
 		}
-	}
+	})
 	c.UncleanAt = api.Never
 	c.WatchUnclean(now)
 }
@@ -192,20 +192,10 @@ func (c *Controller) WatchUnclean(now api.Time) {
 	if c.UncleanAt != api.Never {
 		return
 	}
-	for t := range c.Image.Topics {
-		for k := range c.Image.Topics[t].Parts {
-			tp := api.TP{Topic: int32(t), Partition: int32(k)}
-			if c.mayBeUnclean(tp) && c.anyActive(c.Image.Partition(tp)) {
-				c.UncleanAt = now.Add(api.Span(c.Config.UncleanCheckMS) * api.Millisecond)
-				return
-			}
+	c.eachPartition(func(tp api.TP, _ *metadata.Partition) {
+		if c.mayBeUnclean(tp) && c.wouldChange(tp, Unclean) {
+			c.UncleanAt = now.Add(api.Span(c.Config.UncleanCheckMS) * api.Millisecond)
 		}
-	}
-}
-
-func (c *Controller) anyActive(p *metadata.Partition) bool {
-	return slices.ContainsFunc(p.Replicas, func(id api.NodeID) bool {
-		return c.Image.Broker(id).Active()
 	})
 }
 

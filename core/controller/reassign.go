@@ -9,55 +9,76 @@ import (
 	"highwater/core/metadata"
 )
 
-// Reassign is Admin.alterPartitionReassignments. Replicas that are new copy the log first; when all
-// of them are in sync, those that are not wanted any more leave. Another order of the same replicas
-// is one record.
+// Reassign is Admin.alterPartitionReassignments. Replicas that are new copy the log first; when the
+// whole target is in sync, those that are not wanted any more leave. Another order of the same
+// replicas is one record. A nil target cancels the reassignment in progress.
 func (c *Controller) Reassign(now api.Time, tp api.TP, target []api.NodeID, e *effect.Effects) {
 	p := c.Image.Partition(tp)
-	c.change(tp, change{isr: p.ISR, target: target}, e)
+	if target != nil || c.mayCancel(tp) {
+		c.change(tp, change{isr: p.ISR, target: target, cancel: target == nil}, e)
+	}
 	c.publish(now, e)
 }
 
-// reassign begins a reassignment (PartitionReassignmentReplicas): those that leave stand behind the
-// new assignment until its end.
+// mayCancel reports whether a reassignment is in progress that can be taken back: one of the
+// original replicas must be in sync, unless the topic allows unclean elections.
+func (c *Controller) mayCancel(tp api.TP) bool {
+	p := c.Image.Partition(tp)
+	return reassigning(p) && len(except(p.Replicas, p.Adding)) > 0 &&
+		(len(except(p.ISR, p.Adding)) > 0 || c.Image.Topics[tp.Topic].Config.UncleanLeaderElection)
+}
+
+func reassigning(p *metadata.Partition) bool { return len(p.Adding)+len(p.Removing) > 0 }
+
+// except returns the brokers of a list that another list lacks.
+func except(list, others []api.NodeID) []api.NodeID {
+	return slices.DeleteFunc(slices.Clone(list), func(id api.NodeID) bool {
+		return slices.Contains(others, id)
+	})
+}
+
+// reassign begins a reassignment (changePartitionReassignment): those that leave stand behind the
+// new assignment until its end. If it replaces another one and adds no replica, or removes none,
+// the earlier list of adding or removing replicas stays in force.
 func (b *builder) reassign() {
 	if b.target == nil {
 		return
 	}
-	has := slices.DeleteFunc(slices.Clone(b.old.Replicas), func(id api.NodeID) bool {
-		return slices.Contains(b.old.Adding, id) && !slices.Contains(b.target, id)
-	})
-	b.next.Adding, b.next.Removing = nil, nil
-	for _, id := range b.target {
-		if !slices.Contains(has, id) || slices.Contains(b.old.Adding, id) {
-			b.next.Adding = append(b.next.Adding, id)
-		}
+	adding, removing := except(b.target, b.old.Replicas), except(b.old.Replicas, b.target)
+	slices.Sort(adding)
+	slices.Sort(removing)
+	b.next.Replicas = slices.Concat(b.target, removing)
+	if len(adding) > 0 {
+		b.next.Adding = adding
 	}
-	for _, id := range has {
-		if !slices.Contains(b.target, id) {
-			b.next.Removing = append(b.next.Removing, id)
-		}
+	if len(removing) > 0 {
+		b.next.Removing = removing
 	}
-	b.next.Replicas = slices.Concat(b.target, b.next.Removing)
 }
 
-// complete ends a reassignment once all that are new are in sync (maybeCompleteReassignment).
-func (b *builder) complete() {
-	n := &b.next
-	if len(n.Adding)+len(n.Removing) == 0 {
+// revert drops the replicas that were being added (PartitionReassignmentRevert). If only they were
+// in sync, the first of the others is declared to be.
+func (b *builder) revert() {
+	if !b.cancel {
 		return
 	}
-	isr, replicas := n.ISR, n.Replicas
-	for _, id := range n.Removing {
-		isr, replicas = metadata.Without(isr, id), metadata.Without(replicas, id)
+	n := &b.next
+	n.Replicas, n.ISR = except(n.Replicas, n.Adding), except(n.ISR, n.Adding)
+	n.Adding, n.Removing = nil, nil
+	if len(n.ISR) == 0 {
+		n.ISR = []api.NodeID{n.Replicas[0]}
 	}
-	for _, id := range n.Adding {
-		if !slices.Contains(isr, id) {
-			return
-		}
+}
+
+// complete ends a reassignment once all replicas that stay are in sync (maybeCompleteReassignment).
+func (b *builder) complete() {
+	n := &b.next
+	if !reassigning(n) {
+		return
 	}
-	if len(isr) > 0 {
-		n.ISR, n.Replicas, n.Adding, n.Removing = isr, replicas, nil, nil
+	staying := except(n.Replicas, n.Removing)
+	if len(staying) > 0 && len(except(staying, n.ISR)) == 0 {
+		n.ISR, n.Replicas, n.Adding, n.Removing = except(n.ISR, n.Removing), staying, nil, nil
 	}
 }
 
@@ -77,7 +98,7 @@ func (b *builder) lost() bool {
 
 // tellAssignment tells of replicas that come and go.
 func (c *Controller) tellAssignment(tp api.TP, old, next *metadata.Partition, e *effect.Effects) {
-	if len(old.Adding)+len(old.Removing)+len(next.Adding)+len(next.Removing) == 0 {
+	if !reassigning(old) && !reassigning(next) {
 		return
 	}
 	e.Tell(event.Event{Kind: event.Reassigned, Topic: tp.Topic, Part: tp.Partition,

@@ -3,6 +3,7 @@ package controller
 import (
 	"highwater/core/api"
 	"highwater/core/effect"
+	"highwater/core/metadata"
 )
 
 // StartRebalancing starts the periodic leader imbalance check if auto.leader.rebalance.enable is
@@ -25,7 +26,12 @@ func (c *Controller) scheduleRebalance(now api.Time) {
 	if every := api.Time(c.rebalanceInterval()); !c.Imbalanced && c.RebalanceAt <= now {
 		c.RebalanceAt += ((now-c.RebalanceAt)/every + 1) * every
 	}
-	c.Imbalanced = len(c.ImbalancedPartitions()) > 0
+	c.Imbalanced = false
+	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
+		if p.Leader != p.Replicas[0] && c.wouldChange(tp, Preferred) {
+			c.Imbalanced = true
+		}
+	})
 }
 
 // ImbalancedPartitions lists those whose preferred replica could be the leader but is not.
@@ -43,8 +49,10 @@ func (c *Controller) ImbalancedPartitions() (partitions []api.TP) {
 
 // rebalance is ReplicationControlManager.maybeBalancePartitionLeaders.
 func (c *Controller) rebalance(e *effect.Effects) {
-	for _, tp := range c.ImbalancedPartitions() {
-		c.change(tp, change{isr: c.Image.Partition(tp).ISR, election: Preferred}, e)
-	}
+	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
+		if p.Leader != p.Replicas[0] {
+			c.change(tp, change{isr: p.ISR, election: Preferred}, e)
+		}
+	})
 	c.Imbalanced = false
 }

@@ -42,7 +42,7 @@ func TestWhoMayAskForWhichISR(t *testing.T) {
 		}, errcode.InvalidRequest},
 		{"a member that is no replica", func(_ *rig, q *api.AlterPartitionRequest) {
 			q.ISR, q.Epochs = []api.NodeID{1, 4}, nil
-		}, errcode.IneligibleReplica},
+		}, errcode.InvalidRequest},
 		{"a member of a former life", func(_ *rig, q *api.AlterPartitionRequest) { q.Epochs[2]-- },
 			errcode.IneligibleReplica},
 		{"a member whose life is not known", func(_ *rig, q *api.AlterPartitionRequest) { q.Epochs[2] = -1 },
@@ -88,7 +88,7 @@ func TestANewLifeWaitsForTheSessionOfTheFormerOne(t *testing.T) {
 	epoch := r.c.Image.Broker(2).Epoch
 	r.lives[2]-- // the same life says it again
 	require.Equal(t, errcode.None, r.register(2, false))
-	require.Greater(t, r.c.Image.Broker(2).Epoch, epoch)
+	require.Equal(t, epoch, r.c.Image.Broker(2).Epoch)
 
 	r = newRig(t)
 	r.c.Rearm(r.now)

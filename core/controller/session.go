@@ -23,11 +23,20 @@ func (c *Controller) register(now api.Time, r *api.RegisterBrokerRequest,
 		x.A = (c.sessionEnd(s) - now).MS()
 		return &api.RegisterBrokerResponse{Code: errcode.DuplicateBrokerRegistration}
 	}
-	epoch := c.Image.Offset + 1 // the next offset to be written, whatever record that will be
 	old := c.Image.Broker(r.Broker)
-	var left effect.Effects // what follows from an unclean shutdown is written first and told last
-	if old != nil && r.PreviousEpoch != old.Epoch {
+	if s != nil && s.Incarnation == r.Incarnation { // a retry: the broker keeps its epoch
+		c.Image = c.Image.WithBroker(*old)
+		s.Contact = now
+		tell(e, event.Registered, r.Broker).A = old.Epoch
+		return &api.RegisterBrokerResponse{Epoch: old.Epoch}
+	}
+	epoch := c.Image.Offset + 1 // the next offset to be written, whatever record that will be
+
+	var left effect.Effects // what follows from the shutdown is written first and told last
+	if old != nil && r.PreviousEpoch != old.Epoch && c.Config.ELR > 0 {
 		c.leaveUncleanly(r.Broker, &left)
+	} else {
+		c.leaveISR(r.Broker, &left)
 	}
 	c.Image = c.Image.WithBroker(metadata.Registration{ID: r.Broker, Fenced: true, Epoch: epoch,
 		Rack: r.Rack})
@@ -46,9 +55,11 @@ func (c *Controller) register(now api.Time, r *api.RegisterBrokerRequest,
 // (handleUncleanBrokerShutdown). The records come before its registration, so it cannot be elected
 // by them.
 func (c *Controller) leaveUncleanly(id api.NodeID, e *effect.Effects) {
-	c.eachWith(id, func(tp api.TP, p *metadata.Partition) {
-		c.change(tp, change{isr: metadata.Without(p.ISR, id), remove: id, unclean: id,
-			why: why.LeftWithBroker}, e)
+	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
+		if p.InISR(id) || slices.Contains(p.ELR, id) {
+			c.change(tp, change{isr: metadata.Without(p.ISR, id), remove: id, unclean: id,
+				why: why.LeftWithBroker}, e)
+		}
 	})
 }
 
@@ -97,22 +108,19 @@ func (c *Controller) fence(id api.NodeID, e *effect.Effects) {
 
 // leaveISR takes a broker out of every ISR, and gives away what it leads.
 func (c *Controller) leaveISR(id api.NodeID, e *effect.Effects) {
-	c.eachWith(id, func(tp api.TP, p *metadata.Partition) {
-		if p.InISR(id) || p.Leader == id {
+	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
+		if p.InISR(id) {
 			c.change(tp, change{isr: metadata.Without(p.ISR, id), remove: id,
 				why: why.LeftWithBroker}, e)
 		}
 	})
 }
 
-// eachWith calls f for the partitions that have a replica on a broker, as they are then.
-func (c *Controller) eachWith(id api.NodeID, f func(api.TP, *metadata.Partition)) {
+// eachPartition calls f for every partition, as it is then.
+func (c *Controller) eachPartition(f func(api.TP, *metadata.Partition)) {
 	for t := range c.Image.Topics {
 		for k := range c.Image.Topics[t].Parts {
-			p := &c.Image.Topics[t].Parts[k]
-			if slices.Contains(p.Replicas, id) {
-				f(api.TP{Topic: int32(t), Partition: int32(k)}, p)
-			}
+			f(api.TP{Topic: int32(t), Partition: int32(k)}, &c.Image.Topics[t].Parts[k])
 		}
 	}
 }
@@ -132,6 +140,7 @@ func (c *Controller) heartbeat(now api.Time, r *api.HeartbeatRequest,
 		out.ShouldShutDown = true
 	case reg.Fenced && !r.WantFence && r.MetadataOffset >= reg.Epoch:
 		c.unfence(*reg, e)
+		s.MetadataOffset = -1 // unknown until the next heartbeat (BrokerHeartbeatManager.register)
 	case !reg.Fenced && r.WantShutDown:
 		out.ShouldShutDown = c.shutDown(s, *reg, e)
 	}
@@ -142,13 +151,13 @@ func (c *Controller) heartbeat(now api.Time, r *api.HeartbeatRequest,
 	return out
 }
 
-// unfence lets a broker lead and be in sync again; partitions without a leader may get one
-// (handleBrokerUnfenced).
+// unfence lets a broker lead and be in sync again; every partition without a leader may get one,
+// even if it has no replica on that broker (handleBrokerUnfenced).
 func (c *Controller) unfence(r metadata.Registration, e *effect.Effects) {
 	r.Fenced = false
 	c.Image = c.Image.WithBroker(r)
 	tell(e, event.Unfenced, r.ID).Why = why.CaughtUpWithMetadata
-	c.eachWith(r.ID, func(tp api.TP, p *metadata.Partition) {
+	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
 		if p.Leader == 0 {
 			c.change(tp, change{isr: p.ISR}, e)
 		}
@@ -179,7 +188,7 @@ func (c *Controller) shutDown(s *Session, r metadata.Registration, e *effect.Eff
 // leads counts the partitions that a broker leads.
 func (c *Controller) leads(id api.NodeID) int {
 	n := 0
-	c.eachWith(id, func(_ api.TP, p *metadata.Partition) {
+	c.eachPartition(func(_ api.TP, p *metadata.Partition) {
 		if p.Leader == id {
 			n++
 		}

@@ -196,6 +196,9 @@ func (c *Config) content() key.Sum {
 		c.CleanerEnabled} {
 		k.Bool(b)
 	}
+	if r.OldMinISR {
+		k.Bool(true)
+	}
 	for _, n := range [...]int64{c.SegmentBytes, c.InternalSegmentBytes, c.SegmentMs,
 		c.SegmentJitterMs, c.SegmentIndexBytes, c.IndexIntervalBytes, c.FlushMessages, c.FlushMs,
 		c.RetentionMs, c.RetentionBytes, c.MaxMessageBytes, c.DeleteRetentionMs,

@@ -69,6 +69,9 @@ type Rules struct {
 	PersistProducerIDs bool
 	// RecordSizeLimit knows max.decompressed.message.bytes, which 4.2.2 and 4.3.2 have too.
 	RecordSizeLimit bool
+	// OldMinISR is min.insync.replicas before Kafka 3.7: the number of replicas does not cap it,
+	// and it does not hold back the high watermark (KAFKA-15583).
+	OldMinISR bool
 }
 
 // RulesOf returns the rules of a version; ok is false for an unknown one.

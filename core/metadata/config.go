@@ -109,6 +109,7 @@ func (c *Config) Release(version string) (ok bool) {
 	}
 	rules, ok := log.RulesOf(log.Version(version))
 	rules.PlainInTxn = c.Log.Rules.PlainInTxn
+	rules.OldMinISR = c.OldFetch
 	c.Log.Rules = rules
 	switch rules.Version {
 	case log.V39: // before KIP-1030, KIP-890 and KIP-966

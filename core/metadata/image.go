@@ -157,10 +157,13 @@ func (p *Partition) stay(old *Partition) {
 	}
 }
 
-// MinISR is min.insync.replicas, which never asks for more replicas than there are
-// (KAFKA-15583, Partition.effectiveMinIsr). Those that are being added do not count yet.
+// MinISR is min.insync.replicas, which since Kafka 3.7 never asks for more replicas than there are
+// (KAFKA-15583, Partition.effectiveMinIsr). Those that are being added count too.
 func (p *Partition) MinISR(c *log.Config) int {
-	return int(min(c.MinInSyncReplicas, int64(len(p.Replicas)-len(p.Adding))))
+	if c.Rules.OldMinISR {
+		return int(c.MinInSyncReplicas)
+	}
+	return int(min(c.MinInSyncReplicas, int64(len(p.Replicas))))
 }
 
 // Broker finds a registration, nil if there is none.
@@ -287,6 +290,9 @@ func (m *Image) WithTopic(index int32, t Topic) *Image {
 	if int(index) == len(next.Topics) {
 		next.Topics = append(next.Topics, t)
 	} else {
+		if ownMinISR(t.Settings) != ownMinISR(m.Topics[index].Settings) {
+			t.clearELR()
+		}
 		next.Topics[index] = t
 	}
 	return next.sealed()

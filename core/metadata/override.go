@@ -74,7 +74,7 @@ func (m *Image) ConfigOf(id api.NodeID, start *Config) *Config {
 func First(controller api.NodeID, start *Config) *Image {
 	m := &Image{Controller: controller}
 	if start.ELR > 0 {
-		least := Setting{Key: "min.insync.replicas",
+		least := Setting{Key: keyMinISR,
 			Value: strconv.FormatInt(start.Log.MinInSyncReplicas, 10)}
 		m.Overrides = []Overrides{{Settings: []Setting{least}, Config: start}}
 	}
@@ -119,6 +119,12 @@ func (m *Image) Override(start *Config, id api.NodeID, list []Setting) (*Image, 
 	if id == 0 {
 		next.inherit(&mine.Config.Log)
 	}
+	if ownMinISR(list) != "" {
+		next.Topics = slices.Clone(next.Topics)
+		for i := range next.Topics {
+			next.Topics[i].clearELR()
+		}
+	}
 	return next.sealed(), nil
 }
 
@@ -132,7 +138,7 @@ func refused(start *Config, id api.NodeID, list []Setting) error {
 			return &UnknownError{Key: s.Key}
 		case fixed(s.Key):
 			names = append(names, s.Key)
-		case s.Key != "min.insync.replicas" || start.ELR == 0:
+		case s.Key != keyMinISR || start.ELR == 0:
 		case id != 0:
 			return &RefusedError{Code: errcode.InvalidConfig, Text: "Broker-level " +
 				"min.insync.replicas cannot be altered while ELR is enabled."}
