@@ -58,11 +58,11 @@ func (s Set) lowest(n int) Set {
 	return s &^ rest
 }
 
-// assignUniformly sets the targets of a topic's subscribers so that their sizes differ by at most
-// one, and as few partitions as possible move.
-func assignUniformly(sessions []*Session, partitions int) {
+// keepOwned cuts the targets of a topic's subscribers down to an equal share, or one partition more
+// as long as the division leaves some over. It returns the partitions that nobody keeps.
+func keepOwned(sessions []*Session, partitions int) (free Set) {
 	quota, extra := partitions/len(sessions), partitions%len(sessions)
-	free := Set(1)<<partitions - 1
+	free = Set(1)<<partitions - 1
 	for _, s := range sessions {
 		keep := quota
 		if s.Target &= free; s.Target.Len() > quota && extra > 0 {
@@ -71,6 +71,13 @@ func assignUniformly(sessions []*Session, partitions int) {
 		s.Target = s.Target.lowest(keep)
 		free &^= s.Target
 	}
+	return free
+}
+
+// assignUniformly sets the targets of a topic's subscribers so that their sizes differ by at most
+// one, and as few partitions as possible move.
+func assignUniformly(sessions []*Session, partitions int) {
+	quota, free := partitions/len(sessions), keepOwned(sessions, partitions)
 	for _, size := range []int{quota, quota + 1} {
 		for _, s := range sessions {
 			s.Target |= free.lowest(size - s.Target.Len())

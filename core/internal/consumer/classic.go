@@ -107,7 +107,7 @@ func (g *Group) completeJoin(now api.Time) {
 // nobody: that member revokes it and rejoins, and the next rebalance assigns it.
 func (g *Group) Sync(partitions func(topic int32) int) {
 	g.Classic.Phase = stable
-	assign := assignUniformly
+	assign := g.stickyAssignor()
 	if g.selectsRange() {
 		assign = assignRanges
 	}
