@@ -148,6 +148,8 @@ var sentences = [...]struct{ key, says string }{
 	{ErrNoConnection, "there is no connection to {got}"},
 	{ErrNoSetting, "no config was specified"},
 	{ErrExists, "{got} already exists"},
+	{"topic-collision", "the name collides with existing topic {got}: metric names do not " +
+		"distinguish a period from an underscore (INVALID_TOPIC_EXCEPTION)"},
 	{ErrFirst, "there are no brokers yet"},
 	{ErrUp, "broker {n} is already running"},
 	{ErrDown, "broker {n} is down"},

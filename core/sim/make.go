@@ -139,6 +139,9 @@ func (s *step) makeTopicAt(c *world.Command, index int32) error {
 	if cluster.Image().TopicIndex(c.Topic) >= 0 {
 		return &line.Error{Key: line.ErrExists, Got: c.Topic}
 	}
+	if other := collidingTopic(cluster.Image(), c.Topic); other != "" {
+		return &line.Error{Key: "topic-collision", Got: other}
+	}
 	if len(s.w.Topics()) >= topicsMax {
 		return &line.Error{Key: line.ErrManyTopics, Form: line.FormMost, High: topicsMax}
 	}
