@@ -24,7 +24,7 @@ func (c *Controller) Reassign(now api.Time, tp api.TP, target []api.NodeID, e *e
 // original replicas must be in sync, unless the topic allows unclean elections.
 func (c *Controller) mayCancel(tp api.TP) bool {
 	p := c.Image.Partition(tp)
-	return reassigning(p) && len(except(p.Replicas, p.Adding)) > 0 &&
+	return reassigning(p) &&
 		(len(except(p.ISR, p.Adding)) > 0 || c.Image.Topics[tp.Topic].Config.UncleanLeaderElection)
 }
 
@@ -77,7 +77,7 @@ func (b *builder) complete() {
 		return
 	}
 	staying := except(n.Replicas, n.Removing)
-	if len(staying) > 0 && len(except(staying, n.ISR)) == 0 {
+	if len(except(staying, n.ISR)) == 0 {
 		n.ISR, n.Replicas, n.Adding, n.Removing = except(n.ISR, n.Removing), staying, nil, nil
 	}
 }

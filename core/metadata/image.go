@@ -112,8 +112,8 @@ type Topic struct {
 
 // Partition is PartitionRegistration.
 type Partition struct {
-	// Replicas are the assignment, during a reassignment with those that leave at its end. Adding
-	// and Removing are those that come and go.
+	// Replicas are the assignment, during a reassignment with those that leave. Adding and
+	// Removing are those that come and go; after a replaced reassignment they may stand anywhere.
 	Replicas, Adding, Removing []api.NodeID
 	// Stays number the replicas' stays in the partition, in the order of Replicas; none: all have
 	// been there from the beginning. Kafka keeps no such number.

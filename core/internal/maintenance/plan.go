@@ -36,7 +36,9 @@ func newPlan(image *metadata.Image, internal bool) *plan {
 
 // target is a partition's assignment once its reassignment, if any, has finished.
 func target(p *metadata.Partition) []api.NodeID {
-	return slices.Clone(p.Replicas[:len(p.Replicas)-len(p.Removing)])
+	return slices.DeleteFunc(slices.Clone(p.Replicas), func(id api.NodeID) bool {
+		return slices.Contains(p.Removing, id)
+	})
 }
 
 func (p *plan) moves() []Move {

@@ -82,3 +82,11 @@ func TestSpread(t *testing.T) {
 		})
 	}
 }
+
+// A reassignment that replaced another may list a removing replica first.
+func TestDrainStartsFromTheReplicasThatStay(t *testing.T) {
+	image := cluster("aaaa", assignments{{3, 2, 1}})
+	image.Topics[0].Parts[0].Removing = []api.NodeID{3}
+	moves, _ := Drain(image, 1)
+	require.Equal(t, []Move{{Replicas: []api.NodeID{2, 3}}}, moves)
+}

@@ -111,7 +111,9 @@ func (m *menu) slowFollower(id api.NodeID) {
 // moveReplica offers each broker that lacks the partition in place of one that has it.
 func (m *menu) moveReplica(from api.NodeID, p partition) {
 	state := m.World.Clusters[p.cluster].Partition(p.topic, p.number)
-	current := state.Replicas[:len(state.Replicas)-len(state.Removing)]
+	current := slices.DeleteFunc(slices.Clone(state.Replicas), func(id api.NodeID) bool {
+		return slices.Contains(state.Removing, id)
+	})
 	i := slices.Index(current, from)
 	for _, to := range brokers(m.World, p.cluster) {
 		if i >= 0 && !slices.Contains(current, to) {
