@@ -183,7 +183,7 @@ func (g *Group) ReceiveSync(s *Session) {
 // nobody: that member revokes it and rejoins, and the next rebalance assigns it.
 func (g *Group) Sync(partitions func(topic int32) int) {
 	g.Classic.Phase = stable
-	assign := assignUniformly
+	assign := g.stickyAssignor()
 	switch g.selectAssignor() {
 	case Range:
 		assign = assignRanges
