@@ -184,6 +184,8 @@ var sentences = [...]struct{ key, says string }{
 	{ErrAllDown, "no broker of cluster {n} is running"},
 	{ErrUnknownGroup, "there is no consumer group {got}"},
 	{ErrActiveGroup, "group {got} has active members; close them before resetting its offsets"},
+	{"no-latest-offset", "the request times out: the new leader of {n} responds with " +
+		"OFFSET_NOT_AVAILABLE until its high watermark catches up"},
 	{ErrNoCommit, "the group has no committed offset for {n}"},
 	{ErrNoCluster, "there is no cluster {got}"},
 	{ErrNoMirror, "there is no mirror {got}"},

@@ -89,20 +89,23 @@ func describeGroups(r *request) error {
 		case "--state":
 			r.printState(g)
 		default:
-			r.printOffsets(g)
+			err = cmp.Or(err, r.printOffsets(g))
 		}
 	}
 	return err
 }
 
 // printOffsets puts the members with the most partitions first, and unassigned partitions last.
-func (r *request) printOffsets(g *consumerGroup) {
+func (r *request) printOffsets(g *consumerGroup) (err error) {
 	var rows [][]string
 	add := func(o group.Offset, owner ...string) {
 		end, lag := int64(-1), "-"
 		leader := r.cluster().LeaderReplica(r.image().TopicIndex(o.Topic), o.Partition)
 		if leader != nil {
-			if end = leader.Log.HW; o.Offset >= 0 {
+			var latestErr error
+			end, latestErr = latestOffset(leader, o.Topic+"-"+orDash(o.Partition))
+			err = cmp.Or(err, latestErr)
+			if o.Offset >= 0 {
 				lag = strconv.FormatInt(end-o.Offset, 10) // negative after a truncation
 			}
 		}
@@ -122,8 +125,8 @@ func (r *request) printOffsets(g *consumerGroup) {
 	for _, o := range unassigned {
 		add(o, "-", "-", "-")
 	}
-	if len(rows) == 0 {
-		return
+	if len(rows) == 0 || err != nil {
+		return err
 	}
 	columns := []column{{"GROUP", 15}, {"TOPIC", 15}, {"PARTITION", 10}, {"LEADER-EPOCH", 15},
 		{"CURRENT-OFFSET", 15}, {"LOG-END-OFFSET", 15}, {"LAG", 15}, {"CONSUMER-ID", 15},
@@ -131,6 +134,7 @@ func (r *request) printOffsets(g *consumerGroup) {
 	hide(columns, !r.has("--verbose"), "LEADER-EPOCH")
 	r.printf("")
 	r.table(columns, rows)
+	return nil
 }
 
 func (r *request) printMembers(g *consumerGroup) {

@@ -19,3 +19,17 @@ func TestWithoutAQuorumOnlyTheBrokersAnswer(t *testing.T) {
 		assert.ErrorContains(t, err, "the request times out", text)
 	}
 }
+
+// The follower takes over with a high watermark of 0, and is below min.insync.replicas.
+func TestToolsTimeOutWhileANewLeaderHasNoLatestOffset(t *testing.T) {
+	s := simulate(t, "cluster brokers=3", "topic t assignment=(b1:b2) min.insync.replicas=2",
+		"topic __consumer_offsets assignment=(b3) cleanup.policy=compact",
+		"reset-offsets g t to=0", "producer p", "produce p t count=3", "kill b1", "wait 15s")
+	const reset = "kafka-consumer-groups --reset-offsets --group g --topic t "
+	s.must(reset + "--to-earliest")
+	for _, text := range []string{reset + "--to-latest", reset + "--to-offset 1",
+		"kafka-consumer-groups --describe --group g"} {
+		_, _, err := s.run(text)
+		assert.ErrorContains(t, err, "OFFSET_NOT_AVAILABLE", text)
+	}
+}

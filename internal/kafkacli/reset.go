@@ -1,10 +1,13 @@
 package kafkacli
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/broker"
+	"highwater/core/errcode"
 	"highwater/core/line"
 	"highwater/core/world"
 )
@@ -91,7 +94,7 @@ func (r *request) newOffset(to string, tp api.TP, committed int64) (int64, error
 	case to == "--to-earliest":
 		return leader.Log.LogStart, nil
 	case to == "--to-latest", to == "--to-current" && committed < 0:
-		return leader.Log.HW, nil
+		return latestOffset(leader, name)
 	case to == "--to-current":
 		return committed, nil
 	case to == "--shift-by" && committed < 0:
@@ -101,5 +104,15 @@ func (r *request) newOffset(to string, tp api.TP, committed int64) (int64, error
 	if to == "--shift-by" {
 		n += committed
 	}
-	return min(max(n, leader.Log.LogStart), leader.Log.HW), err
+	latest, latestErr := latestOffset(leader, name)
+	return min(max(n, leader.Log.LogStart), latest), cmp.Or(err, latestErr)
+}
+
+// latestOffset fails where the admin client retries ListOffsets until it times out.
+func latestOffset(leader *broker.Replica, partition string) (int64, error) {
+	offset, code := leader.LatestOffset()
+	if code != errcode.None {
+		return 0, &line.Error{Key: "no-latest-offset", Got: partition}
+	}
+	return offset, nil
 }
