@@ -16,27 +16,36 @@ import (
 
 const sandboxHelp = `
 Checks whether a cluster survives the loss of each broker and each zone, and a rolling restart.
-Reads the output of kafka-topics --describe from files or standard input. For zones, add lines
-such as 1=eu-a, or the output of kafka-broker-api-versions or kafka-cluster list-endpoints.
-Prints a table and a link that opens the layout in the sandbox. Connects to nothing.
+Reads the output of kafka-topics --describe or kcat -L from files or standard input. For zones, add
+lines such as 1=eu-a, or the output of kafka-broker-api-versions or kafka-cluster list-endpoints.
+For the controllers, add the output of kafka-metadata-quorum describe --status.
+Prints a verdict, a table, causes with cures, and a link to the sandbox. Connects to nothing.
 
   -acks A          the producers' acks: all, 1 or 0 (default all)
-  -min-isr N       min.insync.replicas of topics whose output does not show it (default 1)
+  -min-isr N       min.insync.replicas of topics whose output does not show it; without this flag,
+                   1 is assumed
+  -fail-on LIST    which open assumptions fail the run, separated by commas: conditional (any),
+                   topics, min-isr, brokers, racks, controllers; fails always does
   -site URL        where the links lead (default http://127.0.0.1:8080/, as highwater serve)
   -lang L          language, ru or en (default en)
   -json            print JSON, with every topic and a link for each cell; see docs/json.md
 
 Limits: 32 MiB, 200,000 partitions, 50,000 topics, 300 brokers, 8 replicas of a partition.
 
-Exit status: 0 every topic survives, 1 one does not, 2 invalid flags or input.`
+Exit status: 0 every given topic survives, perhaps on an assumption, 1 one does not or the quorum is
+lost, 2 invalid flags or input, 3 a listed assumption is open (only with -fail-on).`
 
 // runSandbox is `highwater sandbox`.
 func runSandbox(args []string, out io.Writer) (int, error) {
 	f := newFlags("sandbox")
-	acks, minISR := f.String("acks", "all", ""), f.Int("min-isr", 1, "")
+	acks, minISR := f.String("acks", "all", ""), f.Int("min-isr", layout.UnknownMinISR, "")
 	root := f.String("site", "http://"+site.DefaultAddr+"/", "")
 	lang, asJSON := f.String("lang", "en", ""), f.Bool("json", false, "")
+	var failOn layoutConditions
+	f.Func("fail-on", "", failOn.parse)
 	paths, err := parseMixed(f, args)
+	minISRGiven := false
+	f.Visit(func(given *flag.Flag) { minISRGiven = minISRGiven || given.Name == "min-isr" })
 	switch {
 	case errors.Is(err, flag.ErrHelp):
 		fmt.Fprintln(out, "usage: highwater sandbox FILE...|- [flags]"+sandboxHelp)
@@ -46,6 +55,8 @@ func runSandbox(args []string, out io.Writer) (int, error) {
 	case len(paths) == 0:
 		return exitUsage, errors.New("specify a file with the output of kafka-topics --describe, " +
 			"or - to read standard input")
+	case minISRGiven && *minISR < 1:
+		return exitUsage, fmt.Errorf("-min-isr %d: expected at least 1", *minISR)
 	case !slices.Contains(i18n.Langs(), i18n.Lang(*lang)):
 		return exitUsage, fmt.Errorf("-lang %s: expected ru or en", *lang)
 	case !strings.HasPrefix(*root, "http") || strings.ContainsAny(*root, "#? "):
@@ -67,10 +78,10 @@ func runSandbox(args []string, out io.Writer) (int, error) {
 	} else {
 		printLayoutTable(out, table, say, page)
 	}
-	if err == nil && !table.Survives {
-		return exitFailed, nil
+	if err != nil {
+		return exitOK, err
 	}
-	return exitOK, err
+	return failOn.status(&table), nil
 }
 
 func checkLayoutFiles(paths []string, minISR int, acks string) (*layout.Result, error) {

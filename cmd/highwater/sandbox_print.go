@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -10,7 +11,34 @@ import (
 )
 
 func printLayoutTable(out io.Writer, table layout.Table, say layout.Say, page string) {
-	fmt.Fprintf(out, "%s\n%s\n\n", table.Verdict, table.Scope)
+	fmt.Fprintf(out, "%s\n%s\n\n", table.FirstLine(), table.Scope)
+	printLayoutGrid(out, table, say)
+	var causes, assumptions []string
+	for _, row := range table.Rows {
+		for _, cause := range row.Causes {
+			causes = append(causes, cause.Why+"\n  "+cause.Cure)
+		}
+	}
+	for _, a := range table.Assumptions {
+		assumptions = append(assumptions, strings.TrimSpace(a.Text+"\n  "+a.Command))
+	}
+	printLayoutList(out, say("layout.causes"), causes)
+	printLayoutList(out, say("page.layout-assumptions"), assumptions)
+	printLayoutList(out, say("page.layout-notes"), table.Notes)
+	fmt.Fprintln(out)
+	if table.Reduced != "" {
+		fmt.Fprintln(out, table.Reduced)
+	}
+	fmt.Fprintf(out, "%s: %s%s\n", say("page.layout-open"), page, table.Link)
+}
+
+func printLayoutList(out io.Writer, heading string, items []string) {
+	if len(items) > 0 {
+		fmt.Fprintf(out, "\n%s:\n- %s\n", heading, strings.Join(items, "\n- "))
+	}
+}
+
+func printLayoutGrid(out io.Writer, table layout.Table, say layout.Say) {
 	var grid strings.Builder
 	w := tabwriter.NewWriter(&grid, 0, 0, 3, ' ', 0)
 	fmt.Fprintf(w, "%s\t%s\n", say("page.layout-topic"), strings.Join(table.Columns, "\t"))
@@ -21,7 +49,11 @@ func printLayoutTable(out io.Writer, table layout.Table, say layout.Say, page st
 		}
 		height := len(cells[0])
 		for _, cell := range row.Cells {
-			cells, height = append(cells, cell.Lines), max(height, len(cell.Lines))
+			lines := slices.Clone(cell.Lines)
+			for _, cause := range cell.Causes {
+				lines = append(lines, "  "+cause.Subject)
+			}
+			cells, height = append(cells, lines), max(height, len(lines))
 		}
 		for i := -1; i < height; i++ { // an empty line comes first
 			for _, lines := range cells {
@@ -37,14 +69,6 @@ func printLayoutTable(out io.Writer, table layout.Table, say layout.Say, page st
 	for line := range strings.Lines(grid.String()) {
 		fmt.Fprintln(out, strings.TrimRight(line, " \n"))
 	}
-	fmt.Fprintln(out)
-	for _, note := range table.Notes {
-		fmt.Fprintln(out, "- "+note)
-	}
-	if fmt.Fprintln(out); table.Reduced != "" {
-		fmt.Fprintln(out, table.Reduced)
-	}
-	fmt.Fprintf(out, "%s: %s%s\n", say("page.layout-open"), page, table.Link)
 }
 
 type jsonLayout struct {
@@ -59,6 +83,16 @@ type jsonLayout struct {
 	Notes    []string           `json:"notes"`
 	Link     string             `json:"link"`
 	Reduced  bool               `json:"reduced"`
+
+	Result      layout.Judgement       `json:"result"`
+	Assumptions []jsonLayoutAssumption `json:"assumptions"`
+	Controllers []jsonLayoutBroker     `json:"controllers"`
+}
+
+type jsonLayoutAssumption struct {
+	Name    string `json:"name"`
+	Text    string `json:"text"`
+	Command string `json:"command"`
 }
 
 type jsonLayoutBroker struct {
@@ -75,6 +109,7 @@ type jsonLayoutTopic struct {
 	Assumed           bool                `json:"assumed"`
 	AssumedMinISR     bool                `json:"minInsyncReplicasAssumed"`
 	Problems          []jsonLayoutProblem `json:"problems"`
+	Partial           bool                `json:"partial"`
 }
 
 // jsonLayoutProblem is an outcome other than survival, with the failures that have it.
@@ -87,6 +122,8 @@ type jsonLayoutProblem struct {
 	Brokers        []int    `json:"brokers"`
 	Zones          []string `json:"zones"`
 	RollingRestart bool     `json:"rollingRestart"`
+	// ConsumersCanStall holds for at least one of the failures.
+	ConsumersCanStall bool `json:"consumersCanStall"`
 }
 
 type jsonLayoutRow struct {
@@ -95,26 +132,47 @@ type jsonLayoutRow struct {
 }
 
 type jsonLayoutCell struct {
-	Lines []string `json:"lines"`
-	Link  string   `json:"link"`
+	Lines  []string          `json:"lines"`
+	Link   string            `json:"link"`
+	Causes []jsonLayoutCause `json:"causes"`
+}
+
+type jsonLayoutCause struct {
+	Subject string `json:"subject"`
+	Why     string `json:"why"`
+	Cure    string `json:"cure"`
 }
 
 func layoutObject(r *layout.Result, table layout.Table, page string) jsonLayout {
-	o := jsonLayout{Schema: jsonSchema, Survives: table.Survives, Verdict: table.Verdict,
-		Acks: r.Acks, Columns: table.Columns, Notes: table.Notes, Link: page + table.Link,
-		Reduced: table.Reduced != ""}
+	o := jsonLayout{Schema: jsonSchema, Survives: table.Judgement != layout.Fails,
+		Verdict: table.FirstLine(), Acks: r.Acks, Columns: table.Columns, Notes: table.Notes,
+		Link: page + table.Link, Reduced: table.Reduced != "", Result: table.Judgement,
+		Assumptions: []jsonLayoutAssumption{}, Controllers: []jsonLayoutBroker{}}
+	for _, a := range table.Assumptions {
+		o.Assumptions = append(o.Assumptions,
+			jsonLayoutAssumption{Name: a.Name, Text: a.Text, Command: a.Command})
+	}
+	for _, c := range r.Layout.Controllers {
+		o.Controllers = append(o.Controllers, jsonLayoutBroker(c))
+	}
 	for _, b := range r.Layout.Brokers {
 		o.Brokers = append(o.Brokers, jsonLayoutBroker(b))
 	}
 	for i, t := range r.Layout.Topics {
 		o.Topics = append(o.Topics,
-			jsonLayoutTopic{t.Name, len(t.Partitions), t.ReplicationFactor(),
-				t.MinISR, t.Assumed, t.AssumedMinISR, layoutProblems(r.Failures, r.Outcomes[i])})
+			jsonLayoutTopic{Name: t.Name, Partitions: len(t.Partitions), Partial: t.Partial,
+				ReplicationFactor: t.ReplicationFactor(), MinISR: t.MinISR, Assumed: t.Assumed,
+				AssumedMinISR: t.AssumedMinISR, Problems: layoutProblems(r.Failures, r.Outcomes[i])})
 	}
 	for _, row := range table.Rows {
 		var cells []jsonLayoutCell
 		for _, cell := range row.Cells {
-			cells = append(cells, jsonLayoutCell{cell.Lines, page + cell.Link})
+			causes := []jsonLayoutCause{}
+			for _, cause := range cell.Causes {
+				causes = append(causes, jsonLayoutCause(cause))
+			}
+			cells = append(cells,
+				jsonLayoutCell{Lines: cell.Lines, Link: page + cell.Link, Causes: causes})
 		}
 		o.Rows = append(o.Rows, jsonLayoutRow{row.Title, cells})
 	}
@@ -123,7 +181,8 @@ func layoutObject(r *layout.Result, table layout.Table, page string) jsonLayout 
 
 func layoutProblems(failures []layout.Failure, outcomes []layout.Outcome) []jsonLayoutProblem {
 	problems, index := []jsonLayoutProblem{}, map[layout.Outcome]int{}
-	for i, o := range outcomes {
+	for i, outcome := range outcomes {
+		o := outcome &^ layout.ConsumersStall
 		if o == 0 {
 			continue
 		}
@@ -134,7 +193,9 @@ func layoutProblems(failures []layout.Failure, outcomes []layout.Outcome) []json
 				SomeGroupsStop: o&layout.SomeGroupsStop != 0,
 				CanLoseRecords: o&layout.RecordsLost != 0})
 		}
-		switch p, f := &problems[index[o]], failures[i]; f.Type {
+		p, f := &problems[index[o]], failures[i]
+		p.ConsumersCanStall = p.ConsumersCanStall || outcome&layout.ConsumersStall != 0
+		switch f.Type {
 		case layout.NoFailure:
 			p.Now = true
 		case layout.BrokerLoss:

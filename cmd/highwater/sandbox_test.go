@@ -30,8 +30,10 @@ func TestSandboxChecksALayout(t *testing.T) {
 	var report jsonLayout
 	out := sandbox(exitFailed, topics, racks, "-min-isr", "2", "-json")
 	require.NoError(t, json.Unmarshal([]byte(out), &report))
-	assert.Equal(t, []jsonLayoutProblem{{WritesStop: true, ConsumersStop: true, Brokers: []int{},
-		Zones: []string{"a"}}}, report.Topics[0].Problems)
+	assert.Equal(t, []jsonLayoutProblem{{WritesStop: true, ConsumersCanStall: true,
+		Brokers: []int{}, Zones: []string{"a"}}}, report.Topics[0].Problems)
+	assert.Equal(t, "fails", string(report.Result))
+	assert.Contains(t, out, `"cure": "Cure: move the replica from broker 7 to a new broker`)
 	var trace strings.Builder
 	assert.Equal(t, exitOK, run([]string{"run", "-link", report.Link}, &trace, &trace), &trace)
 	assert.Contains(t, trace.String(), "assignment=(b1:b2:b3)")
@@ -39,4 +41,16 @@ func TestSandboxChecksALayout(t *testing.T) {
 	assert.Contains(t, sandbox(exitUsage, topics, write("bad.txt", "\nhello")),
 		"bad.txt: Line 2: “hello”")
 	assert.Contains(t, sandbox(exitUsage, topics, "-acks", "2"), "acks must be all, 1 or 0")
+	assert.Contains(t, sandbox(exitUsage, topics, "-min-isr", "0"), "expected at least 1")
+
+	first, _, _ := strings.Cut(sandbox(exitNotChecked, topics, "-fail-on", "conditional"), "\n")
+	assert.Contains(t, first, "Check: kafka-topics --describe without filters")
+	sandbox(exitNotChecked, topics, "-fail-on", "racks, min-isr")
+	sandbox(exitFailed, topics, "-fail-on", "conditional", "-acks", "1")
+	assert.Contains(t, sandbox(exitUsage, topics, "-fail-on="), "expected fails, conditional or")
+	out = sandbox(exitOK, topics, "-fail-on", "fails,racks,min-isr", "-min-isr", "1", "-json")
+	require.NoError(t, json.Unmarshal([]byte(out), &report))
+	assert.True(t, report.Survives)
+	assert.Equal(t, "conditional", string(report.Result))
+	assert.Equal(t, "topics", report.Assumptions[0].Name)
 }

@@ -18,8 +18,8 @@ type ownCluster struct {
 	source, acks  string
 	form          cluster.Form
 	defaultMinISR int
-	// topics and racks are pasted or opened separately, and each replaces its predecessor.
-	topics, racks cluster.File
+	// files are pasted or opened separately, and each replaces the last one on its subject.
+	files [cluster.Subjects]cluster.File
 
 	result  *cluster.Result
 	problem error
@@ -28,7 +28,7 @@ type ownCluster struct {
 }
 
 func newOwnCluster() ownCluster {
-	return ownCluster{source: "form", acks: "all", defaultMinISR: 1,
+	return ownCluster{source: "form", acks: "all", defaultMinISR: cluster.UnknownMinISR,
 		form: cluster.Form{Brokers: 3, Zones: 3, Partitions: 6, ReplicationFactor: 3, MinISR: 2}}
 }
 
@@ -59,11 +59,7 @@ func (a *App) showOwnCluster() {
 func (a *App) takeLayoutFile(file cluster.File) {
 	a.changeCluster(func() {
 		o := &a.ownCluster
-		if o.source = "paste"; strings.Contains(lesson.Normalize(file.Data), "Topic:") {
-			o.topics = file
-		} else {
-			o.racks = file
-		}
+		o.source, o.files[file.Subject()] = "paste", file
 	})()
 }
 
@@ -99,7 +95,8 @@ func (a *App) drawClusterInput(c *column) {
 		a.drawAcks(c)
 	case "paste":
 		a.drawPasted(c)
-		c.stepper(a.say("page.layout-default-min-isr"), &o.defaultMinISR, nil)
+		c.stepper(a.say("page.layout-default-min-isr"), &o.defaultMinISR,
+			[]int{cluster.UnknownMinISR, 1, 2, 3, 4, 5, 6, 7, 8})
 		a.drawAcks(c)
 	default:
 		c.paragraph(a.say("page.layout-sandbox"))
@@ -114,11 +111,14 @@ func (a *App) drawClusterInput(c *column) {
 func (a *App) drawPasted(c *column) {
 	o := &a.ownCluster
 	c.paragraph(a.say("page.layout-paste"))
+	files := slices.DeleteFunc(slices.Clone(o.files[:]), func(f cluster.File) bool {
+		return f.Data == nil
+	})
 	c.buttons(action{label: a.say("desktop.paste"), run: a.paste},
 		action{label: a.say("page.layout-file"), run: a.chooseLayoutFile},
-		action{label: a.say("page.layout-clear"), off: o.topics.Data == nil && o.racks.Data == nil,
-			run: a.changeCluster(func() { o.topics, o.racks = cluster.File{}, cluster.File{} })})
-	for _, file := range []cluster.File{o.topics, o.racks} {
+		action{label: a.say("page.layout-clear"), off: len(files) == 0,
+			run: a.changeCluster(func() { clear(o.files[:]) })})
+	for _, file := range files {
 		const shownBytes, shownLines = 2000, 4
 		lines := strings.Split(lesson.Normalize(file.Data[:min(len(file.Data), shownBytes)]), "\n")
 		if len(lines) > shownLines {
@@ -141,17 +141,21 @@ func (a *App) drawAcks(c *column) {
 	}
 }
 
-// stepper edits a positive number, by one or through a list of values.
+// stepper edits a positive number, by one or through a list of values, where 0 is unknown.
 func (c *column) stepper(label string, value *int, values []int) {
-	less, more := *value-1, *value+1
+	less, more := max(*value-1, 1), *value+1
 	if i := slices.Index(values, *value); i >= 0 {
 		less, more = values[max(i-1, 0)], values[min(i+1, len(values)-1)]
 	}
 	minus, rest := c.labelled(label).CutLeft(40, 4)
 	number, plus := rest.CutLeft(40, 4)
-	c.button(minus, "less/"+label, action{label: "−", off: *value == 1,
+	c.button(minus, "less/"+label, action{label: "−", off: less == *value,
 		run: c.changeCluster(func() { *value = less })})
-	c.kit.TextIn(number, strconv.Itoa(*value), c.kit.T.Words(theme.Body).At(draw.Middle))
+	text := strconv.Itoa(*value)
+	if *value == 0 {
+		text = "?"
+	}
+	c.kit.TextIn(number, text, c.kit.T.Words(theme.Body).At(draw.Middle))
 	c.button(plus, "more/"+label, action{label: "+", off: more == *value,
 		run: c.changeCluster(func() { *value = more })})
 }
@@ -187,7 +191,7 @@ func (o ownCluster) check(now *world.World) (*cluster.Result, error) {
 	case "form":
 		l, err = o.form.Layout()
 	case "paste":
-		l, err = cluster.Read(o.defaultMinISR, o.topics, o.racks)
+		l, err = cluster.Read(o.defaultMinISR, o.files[:]...)
 	default:
 		return cluster.CheckWorld(now)
 	}

@@ -14,6 +14,9 @@ func (a *App) drawLayoutTable(c *column, table *cluster.Table, expanded map[int]
 	t := c.kit.T
 	small := t.Words(theme.Small).In(t.Mute)
 	c.verbatim(table.Verdict, t.Words(theme.Lead).Bold())
+	if table.Judgement != cluster.Fails {
+		a.drawAssumptions(c, table.Assumptions)
+	}
 	c.verbatim(table.Scope+" "+a.say("page.layout-click"), small)
 	c.buttons(action{label: a.say("page.layout-open"), run: a.openLayoutLink(table.Link), on: true},
 		action{label: a.say("layout.change"), run: a.changeCluster(func() {})})
@@ -22,7 +25,10 @@ func (a *App) drawLayoutTable(c *column, table *cluster.Table, expanded map[int]
 	}
 	nameWidth := c.width * 0.25
 	stacked := c.width-nameWidth < float32(100*len(table.Columns)) // one cell below the other
-	if c.y += 8; !stacked {
+	c.y += 8
+	if stacked {
+		nameWidth = 0
+	} else {
 		c.cells(nameWidth, table.Columns, small, func(int, draw.Box) {})
 	}
 	for i, row := range table.Rows {
@@ -51,6 +57,10 @@ func (a *App) drawLayoutTable(c *column, table *cluster.Table, expanded map[int]
 			c.verbatim(strings.Join(row.Topics, ", "), t.Words(theme.Small))
 			c.y += 6
 		}
+		c.causes(nameWidth, row.Causes)
+	}
+	if table.Judgement == cluster.Fails { // then the causes matter more
+		a.drawAssumptions(c, table.Assumptions)
 	}
 	c.heading(a.say("page.layout-notes"))
 	for _, note := range table.Notes {
@@ -59,15 +69,50 @@ func (a *App) drawLayoutTable(c *column, table *cluster.Table, expanded map[int]
 	}
 }
 
+// drawAssumptions lists what is not known. A click on a command copies it.
+func (a *App) drawAssumptions(c *column, assumptions []cluster.Assumption) {
+	if len(assumptions) == 0 {
+		return
+	}
+	t := c.kit.T
+	c.y += 8
+	c.verbatim(a.say("page.layout-assumptions"), t.Words(theme.Body).Bold())
+	for i, assumption := range assumptions {
+		c.verbatim(assumption.Text, t.Words(theme.Small))
+		if command := assumption.Command; command != "" {
+			c.cells(0, []string{command}, t.Data(theme.Small), func(_ int, b draw.Box) {
+				edge := t.Line
+				if a.clickable(b, fmt.Sprint("command/", i), command, func() { a.Copy(command) }) {
+					edge = t.Wood
+				}
+				c.kit.Rect(b, draw.Fill(t.Card).Edged(edge, 1).Round(6))
+			})
+		}
+		c.y += 6
+	}
+}
+
+// causes draws why the cells of a row fail, below them.
+func (c *column) causes(indent float32, causes []cluster.Cause) {
+	below, words := *c, c.kit.T.Words(theme.Small)
+	below.x, below.width = c.x+indent, c.width-indent
+	for _, cause := range causes {
+		below.verbatim(cause.Why, words)
+		below.verbatim(cause.Cure, words.Bold())
+		below.y += 8
+	}
+	c.y = below.y
+}
+
 func (a *App) drawLayoutCells(c *column, indent float32, row string, cells []cluster.Cell) {
 	t := c.kit.T
 	var texts []string
 	for _, cell := range cells {
-		texts = append(texts, strings.Join(cell.Lines, "\n"))
+		texts = append(texts, strings.TrimSpace(strings.Join(cell.Lines, "\n")+"\n"+cell.Culprits))
 	}
 	c.cells(indent, texts, t.Words(theme.Small), func(i int, b draw.Box) {
 		colours := map[string]theme.Pair{"ok": t.Live, "partial": t.Wait, "stop": t.Gone,
-			"loss": t.Gone}[cells[i].Level]
+			"loss": t.Gone, "assumed": {Fill: t.Card, Edge: t.Line}}[cells[i].Level]
 		edge := float32(1)
 		if a.clickable(b, fmt.Sprint("cell/", row, "/", i), texts[i],
 			a.openLayoutLink(cells[i].Link)) {

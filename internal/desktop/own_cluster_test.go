@@ -9,7 +9,9 @@ import (
 func TestYourClusterByMouse(t *testing.T) {
 	u := launch(t, Options{Lesson: "sandbox", Lang: "en"})
 	u.click("Your cluster", "@more/Brokers", "@less/Zones", "Check this layout")
-	assert.Contains(t, u.text(), "survives the loss of any one broker, but not of zone a")
+	assert.Contains(t, u.text(), "does not survive the loss of any zone")
+	assert.Contains(t, u.text(), "orders-0 has 2 of its 3 in-sync replicas in zone a.")
+	assert.Contains(t, u.text(), "Cure: add a replica on broker 4.")
 	u.click("@cell/0/1")
 	assert.Contains(t, u.session.History().Timeline.Journal().String(), "zone a down")
 
@@ -29,4 +31,21 @@ func TestYourClusterByMouse(t *testing.T) {
 		"topic topic1 on=1 assignment=(b1, b2, b2)")
 	u.click("Your cluster", "Change the layout", "The sandbox's cluster", "Check this layout")
 	assert.Contains(t, u.text(), "topic1 1 replica")
+}
+
+func TestYourClusterCollectsEvidence(t *testing.T) {
+	const quorumCommand = "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status"
+	u := launch(t, Options{Lesson: "sandbox", Lang: "en"})
+	u.click("Your cluster")
+	u.pasteText("topic \"t\" with 1 partitions:\npartition 0, leader 1, replicas: 1,2,3, isrs: 1,2,3")
+	u.pasteText("1=a 2=b 3=c")
+	u.pasteText("1=a 2=a 3=b") // replaces the racks
+	u.click("Check this layout")
+	assert.Contains(t, u.text(), "min.insync.replicas is 1 and the controllers have a third zone")
+	u.click(quorumCommand)
+	assert.Equal(t, quorumCommand, u.copied)
+
+	u.pasteText("CurrentVoters: [1,2,3]")
+	u.click("Check this layout")
+	assert.Contains(t, u.text(), "the loss of zone a: the controllers lose their quorum")
 }

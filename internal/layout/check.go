@@ -12,8 +12,11 @@ type Outcome uint8
 
 // What can go wrong.
 const (
+	// ConsumersStall means that a new leader cannot raise its high watermark to the acknowledged
+	// records. It comes only with WritesStop.
+	ConsumersStall Outcome = 1 << iota
 	// SomeGroupsStop means that some partitions of __consumer_offsets take no commits.
-	SomeGroupsStop Outcome = 1 << iota
+	SomeGroupsStop
 	ConsumersStop
 	WritesStop
 	RecordsLost
@@ -36,6 +39,8 @@ type Failure struct {
 	// Brokers are those that are lost, sorted. Zone is their rack in a ZoneLoss.
 	Brokers []int
 	Zone    string
+	// NoQuorum is set if no majority of the controllers is left.
+	NoQuorum bool
 }
 
 // Result is the outcome of every failure for every topic.
@@ -50,10 +55,29 @@ type Result struct {
 	offsets   int           // the index of __consumer_offsets among the topics
 	byBroker  map[int][]int // the failures that lose a broker
 	simulated map[kind]Outcome
+	cases     int // how many kinds the layout has; cures add more to simulated
+
+	// columns and rows are the folded table, and faults what is wrong in each of its cells.
+	columns []column
+	rows    [][]int
+	faults  [][]cellFaults
 }
 
-// Check simulates the failures. acks is that of the producers: all, 1 or 0.
+// Check simulates the failures, and cures for those that do harm. acks is that of the producers:
+// all, 1 or 0.
 func Check(l *Layout, acks string) (*Result, error) {
+	r, err := simulateFailures(l, acks, map[kind]Outcome{})
+	if err != nil {
+		return nil, err
+	}
+	r.columns = r.foldColumns()
+	r.rows = r.foldRows()
+	return r, r.findFaults()
+}
+
+// simulateFailures fills in the outcomes. It takes those that are known from simulated, and adds
+// the others.
+func simulateFailures(l *Layout, acks string, simulated map[kind]Outcome) (*Result, error) {
 	if acks == "-1" {
 		acks = "all"
 	}
@@ -61,25 +85,25 @@ func Check(l *Layout, acks string) (*Result, error) {
 		return nil, refuse("layout.acks-invalid", "text", excerpt(acks))
 	}
 	r := &Result{Layout: l, Acks: acks, offsets: l.topicIndex(metadata.ConsumerOffsets),
-		simulated: map[kind]Outcome{}}
+		simulated: simulated}
 	r.listFailures()
 	var kinds []kind
+	seen := map[kind]bool{}
 	for topic := range l.Topics {
 		r.eachKind(topic, func(_ int, k kind) {
-			if _, seen := r.simulated[k]; !seen {
-				r.simulated[k], kinds = 0, append(kinds, k)
+			if !seen[k] {
+				seen[k], kinds = true, append(kinds, k)
 			}
 		})
 		if len(kinds) > kindsMax {
 			return nil, refuse("layout.limit-kinds", "most", kindsMax)
 		}
 	}
+	r.cases = len(kinds)
 	for _, k := range kinds {
-		outcome, err := simulate(k)
-		if err != nil {
+		if _, err := r.outcomeOf(k); err != nil {
 			return nil, err
 		}
-		r.simulated[k] = outcome
 	}
 	groups := r.groupOutcomes()
 	for topic := range l.Topics {
@@ -88,43 +112,64 @@ func Check(l *Layout, acks string) (*Result, error) {
 	return r, nil
 }
 
-// Survives reports whether no failure harms any topic.
-func (r *Result) Survives() bool {
-	return !slices.ContainsFunc(r.Outcomes, func(row []Outcome) bool { return slices.Max(row) > 0 })
+// outcomeOf simulates a kind, unless that has been done.
+func (r *Result) outcomeOf(k kind) (Outcome, error) {
+	outcome, known := r.simulated[k]
+	if known {
+		return outcome, nil
+	}
+	outcome, err := simulate(k)
+	r.simulated[k] = outcome
+	return outcome, err
+}
+
+// harmful lists the failures that harm a topic of the input, or the quorum.
+func (r *Result) harmful() []int {
+	given := r.Layout.givenTopics()
+	return slices.DeleteFunc(indexes(len(r.Failures)), func(f int) bool {
+		return !r.Failures[f].NoQuorum && r.union(given, []int{f}) == 0
+	})
 }
 
 func (r *Result) listFailures() {
+	l := r.Layout
 	r.Failures, r.byBroker = []Failure{{Type: NoFailure}}, map[int][]int{}
-	for _, b := range r.Layout.Brokers {
+	for _, b := range l.Brokers {
 		r.Failures = append(r.Failures, Failure{Type: BrokerLoss, Brokers: []int{b.ID}})
 	}
-	names, members := r.Layout.racks()
-	for _, name := range names {
-		if name != "" {
-			r.Failures = append(r.Failures,
-				Failure{Type: ZoneLoss, Brokers: members[name], Zone: name})
-		}
+	_, members := l.racks()
+	for _, name := range l.zones() {
+		r.Failures = append(r.Failures, Failure{Type: ZoneLoss, Brokers: members[name], Zone: name})
 	}
+	// A node hands over its partitions before its controller stops, so a restart needs no quorum
+	// that the cluster does not have now.
 	r.Failures = append(r.Failures, Failure{Type: RollingRestart})
 	for i, f := range r.Failures {
+		r.Failures[i].NoQuorum = losesQuorum(l.Controllers, &f)
 		for _, id := range f.Brokers {
 			r.byBroker[id] = append(r.byBroker[id], i)
 		}
 	}
 }
 
-// eachKind visits each partition of a topic under NoFailure, and then under the failures that
-// touch it. The others leave it as it is.
+// touching appends NoFailure and the failures that touch one of some brokers to an empty list, in
+// order. The others leave a partition on those brokers as it is.
+func (r *Result) touching(list, brokers []int) []int {
+	list = append(list, 0, len(r.Failures)-1)
+	for _, id := range brokers {
+		list = append(list, r.byBroker[id]...)
+	}
+	slices.Sort(list)
+	return slices.Compact(list)
+}
+
+// eachKind visits each partition of a topic under the failures that touch it.
 func (r *Result) eachKind(topic int, visit func(failure int, k kind)) {
 	var touching []int
 	for i := range r.Layout.Topics[topic].Partitions {
 		p := &r.Layout.Topics[topic].Partitions[i]
-		touching = append(touching[:0], 0, len(r.Failures)-1)
-		for _, id := range p.Replicas {
-			touching = append(touching, r.byBroker[id]...)
-		}
-		slices.Sort(touching)
-		for _, f := range slices.Compact(touching) {
+		touching = r.touching(touching[:0], p.Replicas)
+		for _, f := range touching {
 			visit(f, r.kindOf(topic, p, &r.Failures[f]))
 		}
 	}
@@ -161,14 +206,19 @@ func (r *Result) topicOutcomes(topic int, groups []Outcome) []Outcome {
 	outcomes := make([]Outcome, len(r.Failures))
 	r.eachKind(topic, func(failure int, k kind) { outcomes[failure] |= r.simulated[k] })
 	asItIs := outcomes[0]
+	coordinated := r.Layout.Topics[topic].coordinated()
+	// What an assumed __consumer_offsets suffers stays in its own row.
+	needsGroups := topic == r.offsets || !coordinated && !r.Layout.Topics[r.offsets].Assumed
 	for f, outcome := range outcomes {
 		outcome |= asItIs
-		coordinated := r.Layout.Topics[topic].coordinated()
 		if coordinated { // no consumer reads it
-			outcome &^= ConsumersStop
+			outcome &^= ConsumersStop | ConsumersStall
 		}
-		if outcome&ConsumersStop == 0 && (!coordinated || topic == r.offsets) {
+		if outcome&ConsumersStop == 0 && needsGroups {
 			outcome |= groups[f]
+		}
+		if outcome&ConsumersStop != 0 {
+			outcome &^= ConsumersStall
 		}
 		outcomes[f] = outcome
 	}

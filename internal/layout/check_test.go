@@ -23,12 +23,16 @@ func predict(k kind) (outcome Outcome) {
 		}
 		return WritesStop | ConsumersStop
 	}
+	if k.noQuorum {
+		return predictWithoutQuorum(k, survivors[leading] > 0)
+	}
 	if k.rolling {
 		isr = isrBefore - 1
 	}
 	if k.acks != "all" && survivors[leading] == 0 && (!k.rolling || isr > 0) {
 		outcome |= RecordsLost
 	}
+	inSyncFollowerLeads := isr > 0
 	switch {
 	case isr > 0:
 	case survivors[eligible] > 0:
@@ -50,10 +54,26 @@ func predict(k kind) (outcome Outcome) {
 		outcome |= ConsumersStop // the high watermark stands still
 	case k.offsets:
 		outcome |= WritesStop | ConsumersStop
+	case survivors[leading] == 0 && isrBefore >= k.minISR && inSyncFollowerLeads:
+		outcome |= WritesStop | ConsumersStall // its high watermark was one fetch behind
 	default:
 		outcome |= WritesStop
 	}
 	return outcome
+}
+
+// predictWithoutQuorum is for the loss of a member of the ISR, which then keeps its place in it.
+func predictWithoutQuorum(k kind, leaderSurvives bool) Outcome {
+	switch {
+	case !leaderSurvives:
+		k.noQuorum = false // the election follows when the controllers return
+		return WritesStop | ConsumersStop | predict(k)&RecordsLost
+	case k.acks != "all":
+		return ConsumersStop
+	case k.offsets:
+		return WritesStop | ConsumersStop
+	}
+	return WritesStop
 }
 
 func randomLayout(random *rand.Rand) *Layout {
@@ -61,6 +81,11 @@ func randomLayout(random *rand.Rand) *Layout {
 	for i := range 3 + random.IntN(4) {
 		l.Brokers = append(l.Brokers, Broker{ID: 1000 * i, Rack: zoneName(random.IntN(3)),
 			Down: i > 0 && random.IntN(12) == 0})
+	}
+	if random.IntN(3) == 0 {
+		for _, b := range l.Brokers[:1+2*random.IntN(2)] {
+			l.Controllers = append(l.Controllers, Controller(b))
+		}
 	}
 	for _, name := range []string{"orders", "payments", "__consumer_offsets"} {
 		factor := 1 + random.IntN(min(4, len(l.Brokers)))
@@ -108,15 +133,14 @@ func TestEverySmallKindAgreesWithKafkasRules(t *testing.T) {
 }
 
 func TestRandomLayoutsAgreeWithKafkasRules(t *testing.T) {
-	random, seen := rand.New(rand.NewPCG(1, 2)), map[kind]bool{}
+	random, seen := rand.New(rand.NewPCG(1, 2)), map[kind]Outcome{}
 	for i := range 60 {
-		r, err := Check(randomLayout(random), []string{"all", "1", "0"}[i%3])
+		_, err := simulateFailures(randomLayout(random), []string{"all", "1", "0"}[i%3], seen)
 		require.NoError(t, err)
-		for k, got := range r.simulated {
-			if !seen[k] && predict(k) != got {
-				t.Errorf("%+v: simulated %04b, predicted %04b", k, got, predict(k))
-			}
-			seen[k] = true
+	}
+	for k, got := range seen {
+		if predict(k) != got {
+			t.Errorf("%+v: simulated %05b, predicted %05b", k, got, predict(k))
 		}
 	}
 	require.Greater(t, len(seen), 300)
@@ -124,9 +148,9 @@ func TestRandomLayoutsAgreeWithKafkasRules(t *testing.T) {
 
 // Check visits only the failures that touch a partition. Visiting all must give the same table.
 func TestUntouchedPartitionsStayAsTheyAre(t *testing.T) {
-	random := rand.New(rand.NewPCG(3, 4))
+	random, simulated := rand.New(rand.NewPCG(3, 4)), map[kind]Outcome{}
 	for range 20 {
-		r, err := Check(randomLayout(random), "all")
+		r, err := simulateFailures(randomLayout(random), "all", simulated)
 		require.NoError(t, err)
 		for f := range r.Failures {
 			all := func(topic int) (list []Outcome) {
@@ -146,6 +170,9 @@ func TestUntouchedPartitionsStayAsTheyAre(t *testing.T) {
 				want |= ConsumersStop
 			} else if len(working) < len(groups) && want&ConsumersStop == 0 {
 				want |= SomeGroupsStop
+			}
+			if want&ConsumersStop != 0 {
+				want &^= ConsumersStall
 			}
 			require.Equal(t, want, r.Outcomes[0][f])
 		}

@@ -22,7 +22,7 @@ func (f Form) Layout() (*Layout, error) {
 			return nil, refuse(field.name, "most", field.most)
 		}
 	}
-	l := &Layout{Brokers: make([]Broker, f.Brokers)}
+	l := &Layout{Brokers: make([]Broker, f.Brokers), evidence: evidence{minISRGiven: true}}
 	for i := range l.Brokers {
 		if l.Brokers[i].ID = i + 1; f.Zones > 1 {
 			l.Brokers[i].Rack = zoneName(i % f.Zones)

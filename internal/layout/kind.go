@@ -25,6 +25,7 @@ type kind struct {
 	count, minISR int
 	unclean       bool
 	rolling       bool // the lost brokers restart in turn instead
+	noQuorum      bool // the controllers lose their majority at the same moment
 	acks          string
 	offsets       bool // a partition of __consumer_offsets
 }
@@ -54,9 +55,20 @@ func (r *Result) kindOf(topic int, p *Partition, f *Failure) kind {
 		state := r.Layout.stateOf(p, id)
 		_, hit := slices.BinarySearch(f.Brokers, id)
 		k.replicas[i] = replica{state, hit && state != down || k.rolling && state <= inSync}
+		k.noQuorum = k.noQuorum || f.NoQuorum && hit && state <= inSync
 	}
 	slices.SortFunc(k.replicas[:k.count], func(a, b replica) int { return a.rank() - b.rank() })
 	return k
+}
+
+// inSyncCount is the size of the ISR before the failure.
+func (k kind) inSyncCount() (n int) {
+	for _, r := range k.replicas[:k.count] {
+		if r.state <= inSync {
+			n++
+		}
+	}
+	return n
 }
 
 // rank orders the replicas of a kind. They leave the ISR in this order, which Kafka's output does

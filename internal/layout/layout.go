@@ -28,6 +28,28 @@ type Layout struct {
 	// Brokers are sorted by ID.
 	Brokers []Broker
 	Topics  []Topic
+	// Controllers are the voters of the KRaft quorum, if the input names them.
+	Controllers []Controller
+
+	evidence evidence
+}
+
+// evidence is what the input shows about its own completeness.
+type evidence struct {
+	// simulated marks the sandbox's cluster, whose controllers are outside its brokers and zones.
+	simulated bool
+	// topicsMissing is set by a command that selects topics, a count that is not met, or an error.
+	topicsMissing bool
+	// configsMissing is set by a listing that has no configs, and minISRGiven if the user stated
+	// the brokers' min.insync.replicas.
+	configsMissing, minISRGiven bool
+	// votersKnown means that Controllers are exactly the voters, and healthKnown that those which
+	// are down are marked.
+	votersKnown, healthKnown bool
+	// strayRacks are IDs that were given a rack and match no node.
+	strayRacks []int
+	// silent are brokers that count as running, although a tool got no response or saw them fenced.
+	silent []int
 }
 
 // Broker is a broker under its real ID. Rack is empty if it has none.
@@ -45,14 +67,17 @@ type Topic struct {
 	Unclean    bool // unclean.leader.election.enable
 	// Assumed marks a topic that the input lacks, and AssumedMinISR one whose config it lacks.
 	Assumed, AssumedMinISR bool
+	// Partial marks a topic that may have more partitions than were listed.
+	Partial bool
 }
 
 // Partition lists brokers by ID.
 type Partition struct {
-	Leader             int
+	Number, Leader     int
 	Replicas, ISR, ELR []int
-	// Joining are the replicas that a reassignment adds, and observers. Both run outside the ISR.
-	Joining []int
+	// Joining are the replicas that a reassignment adds, and Observers those of Confluent Platform.
+	// Both run outside the ISR.
+	Joining, Observers []int
 }
 
 // Say looks up a text of assets/texts in the user's language.
@@ -125,6 +150,27 @@ func (l *Layout) broker(id int) *Broker {
 	return &l.Brokers[i]
 }
 
+func (l *Layout) isBroker(id int) bool {
+	return slices.ContainsFunc(l.Brokers, func(b Broker) bool { return b.ID == id })
+}
+
+// zones lists the racks of the brokers and the controllers, in order.
+func (l *Layout) zones() []string {
+	names, _ := l.racks()
+	for _, c := range l.Controllers {
+		names = append(names, c.Rack)
+	}
+	slices.Sort(names)
+	return without(slices.Compact(names), []string{""})
+}
+
+// without returns the items that are not among some others.
+func without[T comparable](items, others []T) []T {
+	return slices.DeleteFunc(slices.Clone(items), func(item T) bool {
+		return slices.Contains(others, item)
+	})
+}
+
 // brokerIDs lists the brokers that match.
 func (l *Layout) brokerIDs(match func(Broker) bool) (ids []int) {
 	for _, b := range l.Brokers {
@@ -145,11 +191,9 @@ func (l *Layout) racks() ([]string, map[string][]int) {
 	return slices.Sorted(maps.Keys(members)), members
 }
 
-func (l *Layout) partitionCount() (n int) {
-	for i := range l.Topics {
-		n += len(l.Topics[i].Partitions)
-	}
-	return n
+// givenTopics lists the indexes of the topics that are not assumed. Only they decide the verdict.
+func (l *Layout) givenTopics() []int {
+	return slices.DeleteFunc(indexes(len(l.Topics)), func(i int) bool { return l.Topics[i].Assumed })
 }
 
 func (l *Layout) anyPartition(match func(Partition) bool) bool {
@@ -164,7 +208,7 @@ func (l *Layout) place(count, factor int) []Partition {
 	names, members := l.racks()
 	partitions := make([]Partition, count)
 	for n := range partitions {
-		p := Partition{Leader: noLeader}
+		p := Partition{Number: n, Leader: noLeader}
 		for i := 0; len(p.Replicas) < factor; i++ {
 			rack, round := members[names[(n+i)%len(names)]], i/len(names)
 			if round >= len(rack) {

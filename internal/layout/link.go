@@ -85,15 +85,19 @@ func (r *Result) worstPartitions(topic, failure int) (worst []partitionRef, outc
 	return worst, outcome
 }
 
-// forFailure keeps the topic's partition that a failure harms most, the like of
-// __consumer_offsets, and up to two more of the topic.
-func (r *Result) forFailure(topic, failure int) *reduction {
-	l, f := r.Layout, &r.Failures[failure]
-	reduced := newReduction(l)
+// worstPartition is one that a failure harms most, if possible by taking its leader.
+func (r *Result) worstPartition(topic, failure int) partitionRef {
 	worst, _ := r.worstPartitions(topic, failure)
-	first := worst[max(0, slices.IndexFunc(worst, func(ref partitionRef) bool {
-		return slices.Contains(f.Brokers, l.partition(ref).Leader)
+	return worst[max(0, slices.IndexFunc(worst, func(ref partitionRef) bool {
+		return slices.Contains(r.Failures[failure].Brokers, r.Layout.partition(ref).Leader)
 	}))]
+}
+
+// forFailure keeps a partition, the one of __consumer_offsets that a failure harms most, and up to
+// two more of the topic.
+func (r *Result) forFailure(first partitionRef, failure int) *reduction {
+	l, f, topic := r.Layout, &r.Failures[failure], first.topic
+	reduced := newReduction(l)
 	if topic == r.offsets {
 		reduced.take(&reduced.offsets, first, line.BrokersMax)
 	} else {
@@ -116,9 +120,10 @@ func (r *Result) forFailure(topic, failure int) *reduction {
 	return reduced
 }
 
-// failureLink opens the sandbox some seconds after a failure has hit a topic.
-func (r *Result) failureLink(lesson string, topic, failure int) string {
-	f, l, acks := &r.Failures[failure], r.forFailure(topic, failure).layout(), r.Acks
+// failureLink opens the sandbox some seconds after a failure has hit a partition.
+func (r *Result) failureLink(lesson string, first partitionRef, failure int) string {
+	topic := first.topic
+	f, l, acks := &r.Failures[failure], r.forFailure(first, failure).layout(), r.Acks
 	if r.Layout.Topics[topic].coordinated() {
 		acks = "all"
 	}
@@ -127,8 +132,12 @@ func (r *Result) failureLink(lesson string, topic, failure int) string {
 	failing := l.brokerIDs(func(b Broker) bool {
 		return !b.Down && slices.Contains(f.Brokers, b.ID)
 	})
+	if f.NoQuorum {
+		s.add("quorum down")
+	}
 	switch {
-	case f.Type == RollingRestart && r.Outcomes[topic][failure] == 0 && l.fullyReplicated():
+	case f.Type == RollingRestart && !f.NoQuorum && r.Outcomes[topic][failure] == 0 &&
+		l.fullyReplicated():
 		s.add("rolling-restart async")
 		return s.link(lesson, r.Layout, "8s")
 	case f.Type == RollingRestart: // only the turn that does the harm
@@ -143,6 +152,11 @@ func (r *Result) failureLink(lesson string, topic, failure int) string {
 	case loses:
 		s.lastWrite(failing, true)()
 		s.each(powerLoss, failing)
+		if !f.NoQuorum && len(without(p.ISR, failing)) == 0 {
+			// The loss shows only when a broker returns without the record.
+			s.wait("16s")
+			s.each("start %s", failing)
+		}
 	case f.Type == ZoneLoss && len(failing) > 0 && l.hasRacks():
 		s.add("zone %s down", l.broker(failing[0]).Rack)
 	default:

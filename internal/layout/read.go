@@ -29,32 +29,46 @@ func (at position) blame(err *Error) *Error {
 
 // reader collects the lines of all files.
 type reader struct {
-	at         position
+	fileState
+	evidence
 	topics     []*listedTopic
 	byName     map[string]*listedTopic
 	partitions int
 	racks      map[int]string
-	// running has every broker, and whether anything shows that it runs.
+	// running has every node with a replica or a rack, and whether anything shows that it runs.
 	running map[int]bool
-	// hosts are the brokers that have a replica.
-	hosts map[int]bool
+	// hosts are the brokers that have a replica, and listed those that a tool lists as brokers.
+	hosts, listed map[int]bool
+	// unresponsive are the brokers that a tool could not reach, or lists as fenced.
+	unresponsive map[int]bool
+	quorum       listedQuorum
+	kcat         kcatListing
+}
+
+// fileState is what a line means for the following lines of its file.
+type fileState struct {
+	at position
 	// inEndpoints is set below the heading of kafka-cluster list-endpoints.
 	inEndpoints bool
 	// inCommand is set while a shell command continues on the next line.
 	inCommand bool
+	command   topicsCommand
 }
 
-// Read reads the output of kafka-topics --describe and, anywhere among it, the brokers' racks.
-// brokerMinISR is assumed for topics whose min.insync.replicas the output does not show.
+// UnknownMinISR tells Read that the user has not stated the brokers' min.insync.replicas.
+const UnknownMinISR = 0
+
+// Read reads the output of kafka-topics --describe or kcat -L and, anywhere among it, the brokers'
+// racks and the controllers. brokerMinISR applies to topics that show no min.insync.replicas.
 func Read(brokerMinISR int, files ...File) (*Layout, error) {
-	if brokerMinISR < 1 || brokerMinISR > replicasMax {
+	if brokerMinISR < UnknownMinISR || brokerMinISR > replicasMax {
 		return nil, refuse("layout.range-min-isr", "most", replicasMax)
 	}
-	r := reader{byName: map[string]*listedTopic{}, racks: map[int]string{},
-		running: map[int]bool{}, hosts: map[int]bool{}}
+	r := newReader()
+	r.minISRGiven = brokerMinISR != UnknownMinISR
 	size := 0
 	for _, file := range files {
-		r.at, r.inCommand, r.inEndpoints = position{file: file.Name}, false, false
+		r.fileState = fileState{at: position{file: file.Name}}
 		if size += len(file.Data); size > BytesMax {
 			return nil, r.at.blame(refuse("layout.limit-bytes", "most", BytesMax>>20))
 		}
@@ -65,7 +79,48 @@ func Read(brokerMinISR int, files ...File) (*Layout, error) {
 			}
 		}
 	}
-	return r.layout(brokerMinISR)
+	return r.layout(max(brokerMinISR, 1))
+}
+
+func newReader() *reader {
+	return &reader{byName: map[string]*listedTopic{}, racks: map[int]string{},
+		running: map[int]bool{}, hosts: map[int]bool{}, listed: map[int]bool{},
+		unresponsive: map[int]bool{},
+		quorum:       listedQuorum{listed: map[int]bool{}, caughtUp: map[int]int64{}}}
+}
+
+// Subject is what a file is about.
+type Subject int
+
+// The subjects. Subjects is their number.
+const (
+	aboutTopics Subject = iota
+	aboutBrokers
+	aboutControllers
+	aboutTypedRacks
+	Subjects
+)
+
+// Subject lets a dialog replace a file by a newer one about the same thing. A file with an error
+// is about what its earlier lines were, or else about topics; Read reports the error.
+func (f File) Subject() Subject {
+	r := newReader()
+	for text := range strings.SplitSeq(lesson.Normalize(f.Data), "\n") {
+		if cmp.Or(r.line(text), r.checkLimits()) != nil || len(r.topics) > 0 {
+			break
+		}
+	}
+	switch {
+	case len(r.topics) > 0:
+		return aboutTopics
+	case len(r.listed) > 0:
+		return aboutBrokers
+	case len(r.quorum.voters)+len(r.quorum.listed) > 0:
+		return aboutControllers
+	case len(r.racks) > 0:
+		return aboutTypedRacks
+	}
+	return aboutTopics
 }
 
 func (r *reader) line(text string) *Error {
@@ -73,18 +128,32 @@ func (r *reader) line(text string) *Error {
 	continued := r.inCommand
 	r.inCommand = false
 	switch {
-	case text == "" || isLogNoise(text):
+	case text == "":
+		return nil
+	case isLogNoise(text) && !runsTool(text):
+		r.topicsMissing = r.topicsMissing || reportsFailure(text)
 		return nil
 	case isDescription(text):
 		r.inEndpoints = false
 		return r.description(text)
 	}
-	if recognised, err := r.rackLine(text); recognised {
-		return err
+	plain := strings.Join(strings.Fields(withoutLabel(text)), " ")
+	for _, format := range []func(string) (bool, *Error){r.rackLine, r.quorumLine, r.kcatLine} {
+		if plain == "" {
+			break
+		}
+		recognised, err := format(plain)
+		if recognised {
+			return err
+		}
 	}
 	if continued || isShell(text) {
 		r.inCommand = strings.ContainsAny(text[len(text)-1:], "\\`^")
+		r.shellLine(text, continued)
 		return nil
+	}
+	if format := otherFormat(plain); format != "" {
+		return refuse("layout.other-format", "format", format)
 	}
 	return refuse("layout.unknown-line", "text", excerpt(text))
 }
@@ -95,7 +164,7 @@ func (r *reader) checkLimits() *Error {
 		return refuse("layout.limit-partitions", "most", partitionsMax)
 	case len(r.topics) > topicsMax:
 		return refuse("layout.limit-topics", "most", topicsMax)
-	case len(r.running) > brokersMax:
+	case max(len(r.running), len(r.quorum.listed), len(r.quorum.voters)) > brokersMax:
 		return refuse("layout.limit-brokers", "most", brokersMax)
 	}
 	return nil
@@ -106,11 +175,10 @@ func (r *reader) layout(brokerMinISR int) (*Layout, error) {
 	if len(r.topics) == 0 {
 		return nil, refuse("layout.no-topics")
 	}
-	l := &Layout{}
-	for _, id := range slices.Sorted(maps.Keys(r.running)) {
-		l.Brokers = append(l.Brokers,
-			Broker{ID: id, Rack: r.racks[id], Down: r.hosts[id] && !r.running[id]})
-	}
+	l := &Layout{evidence: r.evidence}
+	l.evidence.topicsMissing = r.topicsMissing || r.kcat.incomplete()
+	r.addBrokers(l)
+	r.addControllers(l)
 	for _, listed := range r.topics {
 		t := listed.Topic
 		if listed.count > 0 && listed.count != len(listed.byNumber) {
@@ -120,13 +188,38 @@ func (r *reader) layout(brokerMinISR int) (*Layout, error) {
 		for _, n := range slices.Sorted(maps.Keys(listed.byNumber)) {
 			t.Partitions = append(t.Partitions, listed.byNumber[n])
 		}
+		t.Partial = listed.count == 0
+		l.evidence.configsMissing = l.evidence.configsMissing || t.Partial
 		if t.MinISR == 0 {
-			t.MinISR, t.AssumedMinISR = brokerMinISR, true
+			t.MinISR, t.AssumedMinISR = max(brokerMinISR, listed.leastMinISR), true
 		}
 		l.Topics = append(l.Topics, t)
 	}
 	l.assumeInternalTopics(brokerMinISR)
 	return l, nil
+}
+
+// addBrokers lists the brokers. An ID that has only a typed rack is a controller, or a broker
+// without replicas. If a replica's broker has no rack, it is more likely a mistake.
+func (r *reader) addBrokers(l *Layout) {
+	nodes := slices.Sorted(maps.Keys(r.running))
+	rackMissing := slices.ContainsFunc(nodes, func(id int) bool {
+		return r.hosts[id] && r.running[id] && r.racks[id] == ""
+	})
+	for _, id := range nodes {
+		typedOnly := !r.hosts[id] && !r.listed[id]
+		switch {
+		case typedOnly && slices.Contains(r.quorum.members(), id):
+		case typedOnly && rackMissing:
+			l.evidence.strayRacks = append(l.evidence.strayRacks, id)
+		default:
+			stopped := (r.hosts[id] || r.unresponsive[id]) && !r.running[id]
+			l.Brokers = append(l.Brokers, Broker{ID: id, Rack: r.racks[id], Down: stopped})
+			if r.unresponsive[id] && !stopped {
+				l.evidence.silent = append(l.evidence.silent, id)
+			}
+		}
+	}
 }
 
 // number reads a Java int that is not negative.

@@ -10,7 +10,7 @@ import (
 var noisePrefixes = []string{"SLF4J", "log4j:", "WARNING:", "Warning:", "Picked up ", "OpenJDK ",
 	"Java HotSpot", "Defaulted container", "Defaulting container", "Unable to use a TTY",
 	"Caused by: ", "at org.", "at java.", "at kafka.", "at scala.", "java.", "org.apache.",
-	"Connection to ", "```", "~~~", "#", "//"}
+	"Connection to ", "%3|", "%4|", "%5|", "%6|", "%7|", "```", "~~~", "#", "//"}
 
 var logLevels = []string{"TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"}
 
@@ -32,13 +32,41 @@ func isLogNoise(text string) bool {
 	return false
 }
 
+// reportsFailure recognises the log message of a tool that gave up, perhaps halfway.
+func reportsFailure(text string) bool {
+	return strings.HasPrefix(text, "% ERROR") ||
+		strings.Contains(text, "ERROR") && strings.Contains(text, "Exception")
+}
+
+// otherFormat names the format of a line that lists partitions, but not in a way that is read.
+func otherFormat(text string) string {
+	switch {
+	case strings.HasPrefix(text, "PARTITION LEADER "), text == "SUMMARY", text == "PARTITIONS":
+		return "rpk topic describe"
+	case strings.Contains(text, `"originating_broker"`):
+		return "kcat -L -J"
+	case strings.HasPrefix(text, "Current partition replica assignment"),
+		strings.HasPrefix(text, "Proposed partition reassignment"),
+		strings.HasPrefix(text, "{") && strings.Contains(text, `"partitions"`):
+		return "kafka-reassign-partitions"
+	case strings.HasPrefix(text, "{"):
+		return "JSON"
+	}
+	return ""
+}
+
 var tools = []string{"kafka-topics", "kafka-cluster.", "kafka-cluster ",
-	"kafka-broker-api-versions"}
+	"kafka-broker-api-versions", "kafka-metadata-quorum", "kcat ", "kafkacat "}
+
+// runsTool recognises a command whose output can be read.
+func runsTool(text string) bool {
+	return strings.Contains(text, " -") &&
+		slices.ContainsFunc(tools, func(tool string) bool { return strings.Contains(text, tool) })
+}
 
 // isShell recognises a prompt, alone or with a command.
 func isShell(text string) bool {
-	if slices.ContainsFunc(tools, func(tool string) bool { return strings.Contains(text, tool) }) &&
-		strings.Contains(text, " -") {
+	if runsTool(text) {
 		return true
 	}
 	if strings.ContainsAny(text[len(text)-1:], "$#%>") {

@@ -13,26 +13,58 @@ import (
 func (r *reader) rackLine(text string) (recognised bool, err *Error) {
 	words := strings.Fields(text)
 	host, node, isNode := strings.Cut(text, " (id: ")
-	_, numbered := number(words[0])
+	id, numbered := number(words[0])
+	last := len(words) - 1
 	switch {
-	case isNode && !strings.Contains(host, " "): // host:9092 (id: 1 rack: eu-a) -> (
-		node, _, _ = strings.Cut(strings.TrimSuffix(node, " -> ("), " isFenced: ")
-		id, rack, _ := strings.Cut(strings.TrimSuffix(node, ")"), " rack: ")
-		return true, r.setRack(id, rack, !strings.Contains(text, "isFenced: true"))
-	case text == ")" || strings.Contains(text, "): ") &&
-		(strings.Contains(text, "[usable: ") || strings.Contains(text, "UNSUPPORTED")):
-		return true, nil // the API versions below that line
+	case isNode && !strings.Contains(host, " "):
+		return true, r.apiVersionsNode(node)
+	case text == ")" || isAPIVersion(words):
+		return true, nil
 	case len(words) > 4 && slices.Equal(words[:4], []string{"ID", "HOST", "PORT", "RACK"}):
 		r.inEndpoints = true
 		return true, nil
-	case r.inEndpoints && numbered && words[len(words)-1] == "controller":
-		return true, nil
-	case r.inEndpoints && numbered && len(words) > 5 && words[len(words)-1] == "broker":
-		state := len(words) - 2
-		return true, r.setRack(words[0], strings.Join(words[3:state], " "),
-			words[state] != "fenced")
+	case r.inEndpoints && numbered && words[last] == "controller":
+		r.quorum.listed[id] = true
+		if len(words) < 5 || words[3] == "null" {
+			return true, nil
+		}
+		return true, r.setRack(words[0], strings.Join(words[3:last], " "))
+	case r.inEndpoints && numbered && len(words) > 5 && words[last] == "broker":
+		r.listBroker(id, words[last-1] != "fenced")
+		return true, r.setRack(words[0], strings.Join(words[3:last-1], " "))
 	}
 	return r.rackPairs(text)
+}
+
+// apiVersionsNode reads the end of "host:9092 (id: 1 rack: eu-a) -> (". For a broker that the tool
+// cannot reach, an error follows the arrow.
+func (r *reader) apiVersionsNode(text string) *Error {
+	node, response, _ := strings.Cut(text, " ->")
+	node, whole := strings.CutSuffix(node, ")")
+	node, fenced, _ := strings.Cut(node, " isFenced: ")
+	broker, rack, _ := strings.Cut(node, " rack: ")
+	id, numbered := number(broker)
+	if !whole || !numbered {
+		return refuse("layout.node-cut")
+	}
+	r.listBroker(id, fenced != "true" && !strings.Contains(response, "ERROR"))
+	return r.setRack(broker, rack)
+}
+
+// isAPIVersion recognises "Produce(0): 0 to 13 [usable: 11],". For an API that is newer than the
+// tool, it is "UNKNOWN(88): 0,".
+func isAPIVersion(words []string) bool {
+	name, key, _ := strings.Cut(words[0], "(")
+	key, closed := strings.CutSuffix(key, "):")
+	_, numbered := number(key)
+	return name != "" && closed && numbered && !strings.Contains(strings.Join(words, " "), "(id: ")
+}
+
+// listBroker records a broker that a tool lists.
+func (r *reader) listBroker(id int, responds bool) {
+	r.listed[id] = true
+	r.running[id] = r.running[id] || responds
+	r.unresponsive[id] = r.unresponsive[id] || !responds
 }
 
 func (r *reader) rackPairs(text string) (recognised bool, err *Error) {
@@ -40,30 +72,30 @@ func (r *reader) rackPairs(text string) (recognised bool, err *Error) {
 	if _, numbered := number(strings.TrimSpace(first)); !numbered || !hasPair {
 		return false, nil
 	}
-	text = strings.NewReplacer("= ", "=", " =", "=").Replace(
-		strings.ReplaceAll(strings.Join(strings.Fields(text), " "), " = ", "="))
+	text = strings.NewReplacer(" = ", "=", "= ", "=", " =", "=").Replace(text)
 	separator := func(r rune) bool { return r == ' ' || r == ',' || r == ';' }
 	for pair := range strings.FieldsFuncSeq(text, separator) {
 		id, rack, _ := strings.Cut(pair, "=")
 		if _, numbered := number(id); !numbered || rack == "" || strings.Contains(rack, "=") {
 			return true, refuse("layout.rack-invalid", "text", excerpt(pair))
 		}
-		if err := cmp.Or(r.setRack(id, strings.Trim(rack, `"'`), false),
-			r.checkLimits()); err != nil {
+		if err := cmp.Or(r.setRack(id, strings.Trim(rack, `"'`)), r.checkLimits()); err != nil {
 			return true, err
 		}
 	}
 	return true, nil
 }
 
-// setRack records a broker's rack, and whether the line shows that the broker runs.
-func (r *reader) setRack(broker, rack string, running bool) *Error {
+// setRack records a broker's rack.
+func (r *reader) setRack(broker, rack string) *Error {
 	id, ok := number(broker)
 	if !ok || rack == "" || len(rack) > 100 || !utf8.ValidString(rack) ||
 		strings.ContainsFunc(rack, func(r rune) bool { return !unicode.IsPrint(r) }) {
 		return refuse("layout.rack-invalid", "text", excerpt(broker+"="+rack))
 	}
-	r.running[id] = r.running[id] || running
+	if _, seen := r.running[id]; !seen {
+		r.running[id] = false
+	}
 	if rack == "null" {
 		return nil
 	}

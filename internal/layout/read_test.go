@@ -20,7 +20,11 @@ func speaker(t testing.TB, lang i18n.Lang) Say {
 	require.NoError(t, err)
 	return func(key string, args ...any) string {
 		require.True(t, texts.Has(key), key)
-		return texts.Say(lang, key, args...)
+		text := texts.Say(lang, key, args...)
+		if !strings.Contains(fmt.Sprint(args...), "{") {
+			require.NotContains(t, text, "{", "a placeholder of %s is not filled in", key)
+		}
+		return text
 	}
 }
 
@@ -71,7 +75,8 @@ func TestTextAsPeopleSaveItReadsTheSame(t *testing.T) {
 			"WARN Connection to node k:9092 (id: -1 rack: null) failed\n" + clean,
 		"plain racks": "1=z1, 2 = z2\n" + topics + "3=z3",
 		"API versions": topics + "k:9092 (id: 1 rack: z1) -> (\n\tProduce(0): 0 to 9 [usable: 9],\n" +
-			"\tVote(52): UNSUPPORTED\n)\nk:9093 (id: 2 rack: z2 isFenced: false) -> (\n" +
+			"\tVote(52): UNSUPPORTED,\n\tFetch(1): 4 to 18 [unusable: node too new],\n" +
+			"\tUNKNOWN(74): 0 to 1,\n\tUNKNOWN(88): 0\n)\nk:9093 (id: 2 rack: z2 isFenced: false) -> (\n" +
 			"k:9094 (id: 3 rack: z3 isFenced: false)",
 	} {
 		l, err := Read(1, File{Data: []byte(text)})
@@ -114,8 +119,9 @@ Topic: thin Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1 Elr: 2 LastKnownElr:`
 func TestClusterInTrouble(t *testing.T) {
 	l := read(t, troubled)
 	assert.Equal(t, []Broker{{ID: 1}, {ID: 2}, {ID: 3, Down: true}, {ID: 4}}, l.Brokers)
-	assert.Equal(t, Topic{Name: "moving", MinISR: 1, AssumedMinISR: true, Partitions: []Partition{
-		{Leader: 1, Replicas: []int{4, 1, 2}, ISR: []int{1, 2}, Joining: []int{4}}}}, l.Topics[0])
+	assert.Equal(t, Topic{Name: "moving", MinISR: 1, AssumedMinISR: true, Partial: true,
+		Partitions: []Partition{{Leader: 1, Replicas: []int{4, 1, 2}, ISR: []int{1, 2},
+			Joining: []int{4}}}}, l.Topics[0])
 	assert.Equal(t, noLeader, l.Topics[1].Partitions[0].Leader)
 	assert.Equal(t, []int{2}, l.Topics[2].Partitions[0].ELR)
 	assert.True(t, l.Topics[l.topicIndex("__consumer_offsets")].Assumed)
@@ -148,10 +154,16 @@ func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 		"Topic: <b> Partition: 0":           "Line 1: “<b>” is not a valid value of Topic",
 		good + "1=a\n1=b":                   "Line 3: Broker 1 already has the rack a",
 		good + "1=eu west":                  "Line 2: “west” is not a broker ID and a rack",
-		good + "Error while executing topic command : Timed out": "Line 2: “Error while",
-		start + "Replicas: 1,2,3,4,5,6,7,8,9 Isr: 1":             "Line 1: The limit is 8 replicas",
-		brokers.String():                "Line 301: The limit is 300 brokers",
-		strings.Repeat(" ", BytesMax+1): "exceeds the limit of 32 MiB",
+		good + "Error while executing topic command : Timed out":    "Line 2: “Error while",
+		start + "Replicas: 1,2,3,4,5,6,7,8,9 Isr: 1":                "Line 1: The limit is 8 replicas",
+		good + "k:9092 (id: 1 rack: eu-":                            "Line 2: Expected (id: 1 rack: eu-a)",
+		good + `CurrentVoters: [{"id": 1, "endpoints": ["C://k:1"]`: "valid value of CurrentVoters",
+		good + "CurrentVoters: [1,2":                                "“[1,2” is not a valid value of CurrentVoters",
+		"partition 0, leader 1, replicas: 1, isrs: 1":               "Line 1: This partition has no topic line",
+		"PARTITION  LEADER  EPOCH  REPLICAS":                        "rpk topic describe is not read. Give the output of",
+		`{"version":1,"partitions":[]}`:                             "The format of kafka-reassign-partitions is not read",
+		brokers.String():                                            "Line 301: The limit is 300 brokers",
+		strings.Repeat(" ", BytesMax+1):                             "exceeds the limit of 32 MiB",
 	} {
 		_, err := Read(1, File{Data: []byte(text)})
 		if assert.Error(t, err, want) {
@@ -163,6 +175,7 @@ func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 func FuzzRead(f *testing.F) {
 	f.Add(recorded(f))
 	f.Add(troubled)
+	f.Add(kcatOutput + quorumStatus("1,2,3", 0))
 	f.Fuzz(func(t *testing.T, text string) {
 		l, err := Read(1, File{Data: []byte(text)})
 		if err != nil {

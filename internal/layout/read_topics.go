@@ -15,6 +15,8 @@ type listedTopic struct {
 	count    int
 	at       position
 	byNumber map[int]Partition
+	// leastMinISR is the lowest min.insync.replicas that its partitions' lines allow.
+	leastMinISR int
 }
 
 // fields are the values of one topic heading or partition, by name.
@@ -151,12 +153,19 @@ func (r *reader) partition(t *listedTopic, f fields) *Error {
 	if err != nil {
 		return err
 	}
+	offline, err := f.brokers("Offline")
+	if err != nil {
+		return err
+	}
+	p.Number = n
 	t.byNumber[n] = p
+	t.leastMinISR = max(t.leastMinISR, r.command.leastMinISR(&p))
 	r.partitions++
 	for _, id := range p.Replicas {
 		r.hosts[id] = true
 		// The last member of an ISR stays in it while it is down.
 		r.running[id] = r.running[id] || slices.Contains(p.Joining, id) ||
+			slices.Contains(p.Observers, id) && !slices.Contains(offline, id) ||
 			p.Leader != noLeader && slices.Contains(p.ISR, id)
 	}
 	return nil
@@ -167,7 +176,8 @@ func (f fields) replicas() (p Partition, err *Error) {
 		name string
 		to   *[]int
 	}{{"Replicas", &p.Replicas}, {"Isr", &p.ISR}, {"Elr", &p.ELR},
-		{"Adding Replicas", &p.Joining}, {"Observers", &p.Joining}} {
+		{"Adding Replicas", &p.Joining}, {"Observers", &p.Observers},
+		{"LiveObservers", &p.Observers}} {
 		ids, err := f.brokers(list.name)
 		if err != nil {
 			return p, err

@@ -11,12 +11,14 @@ const columnsMax = 3
 
 // Table is a Result in words, with equal rows and equal columns folded. No text has markup.
 type Table struct {
-	Survives bool
-	// Verdict is one sentence, and Scope says what was checked.
-	Verdict, Scope string
-	Columns        []string
-	Rows           []Row
-	Notes          []string
+	Judgement Judgement
+	// Verdict states the judgement with its conditions, and Settle names the commands that settle
+	// them, if any. Scope says what was checked.
+	Verdict, Settle, Scope string
+	Assumptions            []Assumption
+	Columns                []string
+	Rows                   []Row
+	Notes                  []string
 	// Link opens the layout in the sandbox. Reduced says what is left out there, if anything.
 	Link, Reduced string
 }
@@ -28,14 +30,19 @@ type Row struct {
 	// name comes with the brokers that the topic depends on.
 	Topics []string
 	Cells  []Cell
+	// Causes are those of its cells that no earlier row has.
+	Causes []Cause
 }
 
 // Cell is what the failures of a column do to the topics of a row.
 type Cell struct {
-	// Level is ok, partial (some consumer groups stop), stop or loss.
+	// Level is ok, partial (some consumer groups stop), stop, loss or assumed (the topic is).
 	Level string
-	Lines []string
-	Link  string
+	// Lines say what happens, and Culprits names the subjects of the Causes.
+	Lines    []string
+	Culprits string
+	Causes   []Cause
+	Link     string
 }
 
 // column is failures of one type. They are merged if their outcomes differ.
@@ -47,22 +54,31 @@ type column struct {
 // tabulator words one result.
 type tabulator struct {
 	*Result
-	say     Say
-	lesson  string
-	columns []column
+	say    Say
+	lesson string
 }
 
 // Table words the result. Its links are fragments that open a lesson with a running clock.
 func (r *Result) Table(say Say, lesson string) Table {
-	t := tabulator{r, withoutMarkup(say), lesson, r.foldColumns()}
+	t := tabulator{r, withoutMarkup(say), lesson}
 	whole := wholeLayout(r.Layout).layout()
-	table := Table{Survives: r.Survives(), Verdict: t.verdict(), Scope: t.scope(), Notes: t.notes(),
+	table := Table{Scope: t.scope(), Notes: t.notes(), Assumptions: t.assumptions(),
 		Link: startSandbox(whole, r.Acks).link(lesson, r.Layout, "1s"), Reduced: t.reduced(whole)}
+	t.judge(&table)
 	for _, c := range t.columns {
 		table.Columns = append(table.Columns, t.heading(c))
 	}
-	for _, topics := range t.foldRows() {
-		table.Rows = append(table.Rows, t.row(topics))
+	told := map[[2]string]bool{}
+	for i := range t.rows {
+		row := t.row(i)
+		for _, cell := range row.Cells {
+			for _, cause := range cell.Causes {
+				if key := [2]string{cause.Subject, cause.Cure}; !told[key] {
+					told[key], row.Causes = true, append(row.Causes, cause)
+				}
+			}
+		}
+		table.Rows = append(table.Rows, row)
 	}
 	return table
 }
@@ -76,10 +92,14 @@ func indexes(count int) []int {
 }
 
 func (r *Result) foldColumns() (columns []column) {
+	given := r.Layout.givenTopics()
 	outcomes := func(failure int) string {
-		key := make([]byte, len(r.Outcomes))
-		for topic, row := range r.Outcomes {
-			key[topic] = byte(row[failure])
+		key := make([]byte, len(given))
+		for i, topic := range given {
+			key[i] = byte(r.Outcomes[topic][failure] &^ ConsumersStall)
+		}
+		if r.Failures[failure].NoQuorum {
+			key = append(key, 1)
 		}
 		return string(key)
 	}
@@ -101,10 +121,13 @@ func (r *Result) foldColumns() (columns []column) {
 	return columns
 }
 
-// zonesAreBrokers reports whether each broker is alone in its zone.
+// zonesAreBrokers reports whether each broker is alone in its zone, with no controller beside it.
 func (r *Result) zonesAreBrokers() bool {
 	names, _ := r.Layout.racks()
-	return r.Layout.hasRacks() && len(names) == len(r.Layout.Brokers)
+	return r.Layout.hasRacks() && len(names) == len(r.Layout.Brokers) &&
+		!slices.ContainsFunc(r.Layout.Controllers, func(c Controller) bool {
+			return c.Rack != "" && !r.Layout.isBroker(c.ID)
+		})
 }
 
 func (r *Result) union(topics, failures []int) (outcome Outcome) {
@@ -117,21 +140,28 @@ func (r *Result) union(topics, failures []int) (outcome Outcome) {
 }
 
 // foldRows groups the topics. The worst come first, and the coordinators' topics last.
-func (t tabulator) foldRows() [][]int {
-	cells := make([]string, len(t.Outcomes))
+func (r *Result) foldRows() [][]int {
+	cells := make([]string, len(r.Outcomes))
 	for topic := range cells {
-		for _, c := range t.columns {
-			cells[topic] += string(rune(t.union([]int{topic}, c.failures)))
+		for _, c := range r.columns {
+			cells[topic] += string(rune(r.union([]int{topic}, c.failures)))
 		}
 	}
 	internal := func(topic int) string {
-		if t.Layout.Topics[topic].coordinated() {
-			return t.Layout.Topics[topic].Name
+		if r.Layout.Topics[topic].coordinated() {
+			return r.Layout.Topics[topic].Name
 		}
 		return ""
 	}
-	rows := groupBy(indexes(len(cells)), func(topic int) [3]string {
-		return [3]string{internal(topic), t.configs(topic), cells[topic]}
+	type key struct {
+		internal, cells                 string
+		factor, minISR                  int
+		unclean, assumedMinISR, partial bool
+	}
+	rows := groupBy(indexes(len(cells)), func(topic int) key {
+		t := &r.Layout.Topics[topic]
+		return key{internal: internal(topic), cells: cells[topic], factor: t.ReplicationFactor(),
+			minISR: t.MinISR, unclean: t.Unclean, assumedMinISR: t.AssumedMinISR, partial: t.Partial}
 	})
 	slices.SortStableFunc(rows, func(a, b []int) int {
 		return cmp.Or(cmp.Compare(internal(a[0]), internal(b[0])),
@@ -141,8 +171,9 @@ func (t tabulator) foldRows() [][]int {
 	return rows
 }
 
-func (t tabulator) row(topics []int) Row {
+func (t tabulator) row(index int) Row {
 	const named = 2
+	topics := t.rows[index]
 	row := Row{Configs: t.configs(topics[0])}
 	var names []string
 	for _, topic := range topics {
@@ -158,8 +189,8 @@ func (t tabulator) row(topics []int) Row {
 	if strings.Join(row.Topics, ", ") == row.Title {
 		row.Topics = nil
 	}
-	for _, c := range t.columns {
-		row.Cells = append(row.Cells, t.cell(topics, c))
+	for i, c := range t.columns {
+		row.Cells = append(row.Cells, t.cell(topics, c, t.faults[index][i]))
 	}
 	return row
 }
@@ -191,11 +222,12 @@ type effect struct {
 var effects = []effect{
 	{WritesStop, "stop", "layout.cell-writes", "layout.verdict-writes"},
 	{ConsumersStop, "stop", "layout.cell-consumers", "layout.verdict-consumers"},
+	{ConsumersStall, "partial", "layout.cell-stall", ""},
 	{SomeGroupsStop, "partial", "layout.cell-groups", "layout.verdict-groups"},
 	{RecordsLost, "loss", "layout.cell-loss", "layout.verdict-loss"},
 }
 
-func (t tabulator) cell(topics []int, c column) Cell {
+func (t tabulator) cell(topics []int, c column, faults cellFaults) Cell {
 	cell, outcome := Cell{Level: "ok"}, t.union(topics, c.failures)
 	if outcome == 0 {
 		cell.Lines = []string{t.say("layout.cell-ok")}
@@ -203,7 +235,12 @@ func (t tabulator) cell(topics []int, c column) Cell {
 	present := slices.DeleteFunc(slices.Clone(effects), func(e effect) bool {
 		return outcome&e.Outcome == 0
 	})
-	causes := func(e effect) string { return t.share(t.causing(topics, c, e.Outcome), c) }
+	causes := func(e effect) string {
+		if e.Outcome == ConsumersStall { // it is listed with the stopped writes that it follows
+			e.Outcome = WritesStop
+		}
+		return t.share(t.causing(topics, c, e.Outcome), c)
+	}
 	for _, group := range groupBy(present, causes) {
 		for _, e := range group {
 			cell.Lines = append(cell.Lines, t.say(e.cell))
@@ -218,9 +255,27 @@ func (t tabulator) cell(topics []int, c column) Cell {
 		}).level
 	}
 	topic := topics[0]
+	if t.Layout.Topics[topic].Assumed {
+		cell.Level, cell.Lines = "assumed", append(cell.Lines, t.say("layout.cell-assumed"))
+	}
+	cell.Causes = t.causes(faults)
+	var subjects []string
+	for _, cause := range cell.Causes {
+		subjects = append(subjects, cause.Subject)
+	}
+	cell.Culprits = strings.Join(subjects, ", ")
+	cell.Link = t.cellLink(topic, c, faults)
+	return cell
+}
+
+// cellLink opens the partition that a cell names, or else the column's worst failure.
+func (t tabulator) cellLink(topic int, c column, faults cellFaults) string {
 	failure := slices.MaxFunc(c.failures, func(a, b int) int {
 		return cmp.Compare(t.Outcomes[topic][a], t.Outcomes[topic][b])
 	})
-	cell.Link = t.failureLink(t.lesson, topic, failure)
-	return cell
+	if faults.quorum == nil && len(faults.partitions) > 0 && faults.partitions[0].topic == topic {
+		own := faults.partitions[0]
+		return t.failureLink(t.lesson, own.partitionRef, cmp.Or(own.failure, failure))
+	}
+	return t.failureLink(t.lesson, t.worstPartition(topic, failure), failure)
 }

@@ -37,9 +37,9 @@ func TestVerdicts(t *testing.T) {
 		acks, want string
 	}{
 		{Form{3, 3, 6, 3, 2}, "all", "survives the loss of any one broker or zone, and a rolling"},
-		{Form{3, 3, 6, 3, 2}, "1", "broker 1: acknowledged records can be lost in orders."},
-		{Form{3, 0, 6, 3, 3}, "all", "broker 1: writes stop in 2 topics; consumers stop in 2 topics."},
-		{Form{4, 2, 6, 3, 2}, "all", "but not of zone a: writes stop in 3 topics; some consumer"},
+		{Form{3, 3, 6, 3, 2}, "1", "any broker: acknowledged records can be lost in orders."},
+		{Form{3, 0, 6, 3, 3}, "all", "any broker: writes stop in orders."},
+		{Form{4, 2, 6, 3, 2}, "all", "does not survive the loss of any zone: writes stop in orders."},
 	} {
 		l, err := c.form.Layout()
 		require.NoError(t, err)
@@ -59,7 +59,8 @@ func TestTableStartsFromThePastedISR(t *testing.T) {
 	}
 	assert.Equal(t, []string{"offline: Writes stop, Consumers stop", "thin: Writes stop",
 		"moving: Survives"}, rows)
-	assert.Equal(t, "3 replicas, min.insync.replicas=1 (assumed)", table.Rows[2].Configs)
+	assert.Equal(t, "3 replicas, min.insync.replicas=1 (assumed), listed partitions only",
+		table.Rows[2].Configs)
 }
 
 // described is the output for 30 brokers in 3 racks, with 10 partitions in each topic. Most topics
@@ -131,13 +132,23 @@ func TestCellsOpenTheirFailure(t *testing.T) {
 		openInSandbox(t, s, r.Table(speaker(t, i18n.EN), "sandbox").Link)
 		for range 14 {
 			topic, failure := random.IntN(len(l.Topics)), random.IntN(len(r.Failures))
-			openInSandbox(t, s, r.failureLink("sandbox", topic, failure))
+			worst := r.worstPartition(topic, failure)
+			openInSandbox(t, s, r.failureLink("sandbox", worst, failure))
 			if l.Topics[topic].coordinated() || r.Failures[failure].Type == RollingRestart {
+				continue
+			}
+			want, where := r.Outcomes[topic][failure], fmt.Sprint(i, " ", topic, " ", failure)
+			f := r.Failures[failure]
+			if f.NoQuorum {
+				assert.True(t, shownWorld(s).Clusters[0].Controller.NoQuorum, where)
+				continue
+			}
+			if want&RecordsLost != 0 && len(without(l.partition(worst).ISR, f.Brokers)) == 0 {
+				assert.Positive(t, shownWorld(s).Counters().Lost, where) // the brokers are back
 				continue
 			}
 			shown, err := CheckWorld(shownWorld(s))
 			require.NoError(t, err)
-			want, where := r.Outcomes[topic][failure], fmt.Sprint(i, " ", topic, " ", failure)
 			if want&SomeGroupsStop != 0 {
 				want |= ConsumersStop // the sandbox's group is one of them
 			}
@@ -154,7 +165,7 @@ func TestSandboxsOwnCluster(t *testing.T) {
 	s := newSandbox(t)
 	r, err := CheckWorld(shownWorld(s))
 	require.NoError(t, err)
-	assert.True(t, r.Survives())
+	assert.Equal(t, Survives, r.Table(speaker(t, i18n.EN), "sandbox").Judgement)
 	for _, command := range []string{"alter orders min.insync.replicas=2", "kill b2"} {
 		require.NoError(t, s.Do(command))
 	}
@@ -163,7 +174,14 @@ func TestSandboxsOwnCluster(t *testing.T) {
 	table := r.Table(speaker(t, i18n.EN), "sandbox")
 	assert.Equal(t, []string{"Loss of broker 1 or 3", "Loss of broker 2", "Rolling restart"},
 		table.Columns)
-	assert.Equal(t, "orders | Writes stop | Survives | Writes stop", rowText(table.Rows[0]))
+	assert.Equal(t, "orders | Writes stop, Consumers can stall | Survives | "+
+		"Writes stop, Consumers can stall", rowText(table.Rows[0]))
+
+	require.NoError(t, s.Do("quorum down"))
+	r, err = CheckWorld(shownWorld(s))
+	require.NoError(t, err)
+	assert.Contains(t, r.Table(speaker(t, i18n.EN), "sandbox").Verdict,
+		"failing already: the controllers lose their quorum")
 }
 
 func BenchmarkCheck(b *testing.B) {

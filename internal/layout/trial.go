@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"highwater/core/broker"
 	"highwater/core/metadata"
 	"highwater/core/trace"
 	"highwater/core/world"
@@ -16,7 +17,9 @@ type trial struct {
 	kind
 	player  *trace.Player
 	clients int
-	err     error
+	// committed is the high watermark before the failure.
+	committed int64
+	err       error
 }
 
 // simulate returns what happens to a partition of the kind, given that all others work.
@@ -27,7 +30,12 @@ func simulate(k kind) (Outcome, error) {
 	}
 	// The trial above wrote to it as a producer. This one has a group commit to it.
 	group, err := runTrial(k, metadata.ConsumerOffsets, trialTopic)
-	return outcome&^ConsumersStop | group&ConsumersStop, err
+	if k.noQuorum && outcome&WritesStop != 0 {
+		// Kafka's coordinator waits for the whole ISR, a dead follower included. The simulated one
+		// does not wait for replication.
+		group |= ConsumersStop
+	}
+	return outcome&^(ConsumersStop|ConsumersStall) | group&ConsumersStop, err
 }
 
 func runTrial(k kind, name, other string) (outcome Outcome, err error) {
@@ -38,7 +46,14 @@ func runTrial(k kind, name, other string) (outcome Outcome, err error) {
 	// Each replica that leaves the ISR misses a later write than the one before it.
 	s.degrade(func() { s.write("app", trialTopic) })
 	s.write("app", trialTopic)
+	if k.acks == "all" && k.inSyncCount() >= k.minISR {
+		// This ends with the acknowledgement, before the followers learn the new high watermark.
+		s.add("produce app %s count=1", trialTopic)
+	}
 	t.play(s)
+	if leader := t.leader(); leader != nil {
+		t.committed = leader.Log.HW
+	}
 	var lost []int
 	for i, r := range k.replicas[:k.count] {
 		if r.lost {
@@ -66,11 +81,17 @@ func (t *trial) fail(s *script, brokers []int, command string) Outcome {
 	}
 	release := s.holdBack(&p, brokers)
 	s.write("app", trialTopic)
+	if t.noQuorum {
+		s.add("quorum down")
+	}
 	s.each(command, brokers)
 	release()
 	s.wait("15s") // longer than broker.session.timeout.ms
 	t.play(s)
 	outcome := t.probe(s)
+	if t.noQuorum {
+		s.add("quorum up")
+	}
 	s.each("start %s", brokers)
 	s.wait("15s")
 	t.play(s)
@@ -94,7 +115,7 @@ func (t *trial) probe(s *script) (outcome Outcome) {
 	if !written {
 		outcome |= WritesStop
 	}
-	leader := w.LeaderReplica(w.TopicIndex(trialTopic), 0)
+	leader := t.leader()
 	caughtUp := func(g world.GroupDescription) bool {
 		if g.Name != group || len(g.Partitions) == 0 {
 			return false
@@ -104,6 +125,8 @@ func (t *trial) probe(s *script) (outcome Outcome) {
 	}
 	if leader == nil || !slices.ContainsFunc(w.DescribeGroups(), caughtUp) {
 		outcome |= ConsumersStop
+	} else if leader.Log.HW < min(t.committed, leader.Log.EndOffset) {
+		outcome |= ConsumersStall
 	}
 	s.add("crash %s", producer) // or its retries would go on through the rest of the trial
 	s.add("crash %s", group)
@@ -124,6 +147,14 @@ func (t *trial) play(s *script) {
 }
 
 func (t *trial) world() *world.World { return t.player.World() }
+
+// leader is the replica that leads the topic which the clients use, or nil.
+func (t *trial) leader() *broker.Replica {
+	if t.err != nil {
+		return nil
+	}
+	return t.world().LeaderReplica(t.world().TopicIndex(trialTopic), 0)
+}
 
 func (t *trial) partition(topic string) *metadata.Partition {
 	if t.err != nil {

@@ -8,55 +8,28 @@ import (
 	"highwater/core/metadata"
 )
 
-// verdict names the worst failure of the first type that does harm.
-func (t tabulator) verdict() string {
-	topics := indexes(len(t.Outcomes))
-	worst, harm := 0, Outcome(0)
-	for f := range t.Failures {
-		if harm != 0 && t.Failures[f].Type != t.Failures[worst].Type {
-			break
-		}
-		if outcome := t.union(topics, []int{f}); outcome > harm {
-			worst, harm = f, outcome
-		}
+func (t tabulator) scope() string {
+	given, partitions := t.Layout.givenTopics(), 0
+	for _, topic := range given {
+		partitions += len(t.Layout.Topics[topic].Partitions)
 	}
-	if harm == 0 && slices.ContainsFunc(t.Failures, func(f Failure) bool { return f.Zone != "" }) {
-		return t.say("layout.verdict-ok-zones", "acks", t.Acks)
-	} else if harm == 0 {
-		return t.say("layout.verdict-ok", "acks", t.Acks)
-	}
-	var parts []string
-	for _, effect := range effects {
-		harmed := slices.DeleteFunc(slices.Clone(topics), func(topic int) bool {
-			return t.Outcomes[topic][worst]&effect.Outcome == 0
-		})
-		which := t.say("layout.verdict-topics", "n", len(harmed))
-		if len(harmed) == 1 {
-			which = t.say("layout.verdict-topic", "name", t.Layout.Topics[harmed[0]].Name)
-		}
-		if len(harmed) > 0 {
-			parts = append(parts, t.say(effect.verdict, "topics", which))
-		}
-	}
-	key := [...]string{NoFailure: "layout.verdict-now", BrokerLoss: "layout.verdict-broker",
-		ZoneLoss: "layout.verdict-zone", RollingRestart: "layout.verdict-rolling"}
-	return t.say(key[t.Failures[worst].Type], "acks", t.Acks, "name", t.names([]int{worst}),
-		"effects", strings.Join(parts, "; "))
+	return t.say("layout.scope", "brokers", len(t.Layout.Brokers), "topics", len(given),
+		"partitions", partitions, "n", t.cases)
 }
 
-func (t tabulator) scope() string {
-	return t.say("layout.scope", "brokers", len(t.Layout.Brokers), "topics", len(t.Layout.Topics),
-		"partitions", t.Layout.partitionCount(), "n", len(t.simulated))
+// countOf is the number of failures of a type.
+func (r *Result) countOf(family FailureType) (n int) {
+	for _, f := range r.Failures {
+		if f.Type == family {
+			n++
+		}
+	}
+	return n
 }
 
 func (t tabulator) heading(c column) string {
 	f := t.Failures[c.failures[0]]
-	all := 0
-	for _, other := range t.Failures {
-		if other.Type == f.Type {
-			all++
-		}
-	}
+	all := t.countOf(f.Type)
 	switch {
 	case f.Type == NoFailure:
 		return t.say("layout.column-now")
@@ -117,6 +90,21 @@ func (t tabulator) list(names []string) string {
 	return strings.Join(names, ", ")
 }
 
+// all lists names, of which there is at least one, with "and".
+func (t tabulator) all(names []string) string {
+	last := len(names) - 1
+	if last == 0 || last >= listMax {
+		return t.list(names)
+	}
+	return t.say("layout.and", "others", t.list(names[:last]), "last", names[last])
+}
+
+// sayNodes says a text whose {names} are some node IDs, and whose {n} chooses singular or plural.
+func (t tabulator) sayNodes(key string, ids []int, args ...any) string {
+	names := t.all(ranges(slices.Sorted(slices.Values(ids))))
+	return t.say(key, append(args, "names", names, "n", min(len(ids), 2))...)
+}
+
 // ranges writes sorted IDs, with three or more consecutive ones as a range.
 func ranges(ids []int) (list []string) {
 	for i := 0; i < len(ids); i++ {
@@ -141,13 +129,18 @@ func (t tabulator) configs(topic int) string {
 	} else if c.AssumedMinISR {
 		text = t.say("layout.assumed-config", "configs", text)
 	}
+	if c.Partial {
+		text += ", " + t.say("layout.partial")
+	}
 	if c.Unclean {
 		text += ", unclean.leader.election.enable=true"
 	}
 	return text
 }
 
-// notes explain the table, and what had to be assumed.
+func hasObservers(p Partition) bool { return len(p.Observers) > 0 }
+
+// notes explain the table, and how it was made.
 func (t tabulator) notes() []string {
 	l, notes := t.Layout, []string{t.say("layout.note-cells")}
 	note := func(applies bool, key string, args ...any) {
@@ -157,7 +150,12 @@ func (t tabulator) notes() []string {
 	}
 	anyTopic := func(match func(Topic) bool) bool { return slices.ContainsFunc(l.Topics, match) }
 	all := indexes(len(t.Failures))
-	note(t.union(indexes(len(l.Topics)), all)&RecordsLost != 0, "layout.note-loss")
+	harm := t.union(indexes(len(l.Topics)), all)
+	note(harm&RecordsLost != 0, "layout.note-loss")
+	note(harm&ConsumersStall != 0, "layout.note-stall")
+	note(t.Acks == "all" && anyTopic(func(t Topic) bool {
+		return !t.Assumed && t.MinISR == 1 && t.ReplicationFactor() > 1
+	}), "layout.note-min-isr-1")
 	note(t.union([]int{t.offsets}, all)&(SomeGroupsStop|ConsumersStop) != 0, "layout.note-groups")
 	transactions := l.topicIndex(metadata.TransactionState)
 	note(transactions >= 0 && t.union([]int{transactions}, all) != 0, "layout.note-transactions")
@@ -168,12 +166,9 @@ func (t tabulator) notes() []string {
 	note(len(stopped) > 0, "layout.note-down", "names", t.list(ranges(stopped)))
 	note(l.anyPartition(func(p Partition) bool { return len(p.ISR) < len(p.Replicas) }),
 		"layout.note-lagging")
-	rackless := l.brokerIDs(func(b Broker) bool { return b.Rack == "" })
-	note(len(rackless) == len(l.Brokers), "layout.note-no-racks")
-	note(len(rackless) > 0 && len(rackless) < len(l.Brokers), "layout.note-some-racks",
-		"names", t.list(ranges(rackless)))
+	note(l.anyPartition(hasObservers), "layout.note-observers")
+	note(len(l.zones()) == 0, "layout.note-no-racks")
 	note(t.zonesAreBrokers(), "layout.note-zones-are-brokers")
-	note(true, "layout.note-controllers")
 	return notes
 }
 

@@ -31,7 +31,10 @@ func fromWorld(w *world.World) (*Layout, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, c := &Layout{}, &w.Clusters[0]
+	l, c := &Layout{evidence: evidence{simulated: true, minISRGiven: true}}, &w.Clusters[0]
+	if c.Controller.NoQuorum {
+		l.Controllers = []Controller{{ID: dedicated, Down: true}}
+	}
 	for _, b := range c.Brokers {
 		if registration := c.Image().Broker(b.ID); registration != nil {
 			l.Brokers = append(l.Brokers, Broker{ID: int(b.ID), Rack: registration.Rack,
@@ -44,7 +47,7 @@ func fromWorld(w *world.World) (*Layout, error) {
 		}
 		t := Topic{Name: topic.Name, MinISR: int(topic.Config.MinInSyncReplicas),
 			Unclean: topic.Config.UncleanLeaderElection}
-		for _, p := range topic.Parts {
+		for n, p := range topic.Parts {
 			if len(p.Replicas) > replicasMax {
 				return nil, refuse("layout.limit-replicas", "most", replicasMax)
 			}
@@ -52,8 +55,8 @@ func fromWorld(w *world.World) (*Layout, error) {
 			if leader == 0 || l.broker(leader).Down {
 				leader = noLeader
 			}
-			t.Partitions = append(t.Partitions, Partition{Leader: leader, Replicas: ids(p.Replicas),
-				ISR: ids(p.ISR), ELR: ids(p.ELR), Joining: ids(p.Adding)})
+			t.Partitions = append(t.Partitions, Partition{Number: n, Leader: leader,
+				Replicas: ids(p.Replicas), ISR: ids(p.ISR), ELR: ids(p.ELR), Joining: ids(p.Adding)})
 		}
 		l.Topics = append(l.Topics, t)
 	}

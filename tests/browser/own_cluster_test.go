@@ -19,7 +19,10 @@ func TestYourCluster(t *testing.T) {
 		return eval[string](v.tab, answer)
 	}
 	open()
-	assert.Contains(t, check(), "survives the loss of any one broker or zone")
+	assert.Contains(t, check(), "any one broker or zone, and a rolling restart, if __consumer_offsets")
+	assert.Contains(t, v.text("#layout-result h3[data-level=partial] + .assumptions code"),
+		"kafka-topics.sh --bootstrap-server HOST:9092 --describe")
+	v.axe("a verdict with assumptions")
 
 	v.click("#layout-dialog [data-id=paste]")
 	v.click("#layout-dialog textarea")
@@ -31,11 +34,14 @@ func TestYourCluster(t *testing.T) {
 	assert.Contains(t,
 		eval[string](v.tab, `document.querySelector("#layout-result thead").textContent`),
 		"Loss of zone <b>")
+	assert.Contains(t, v.text("#layout-result td a"), "t-0")
+	assert.Contains(t, v.text("#layout-result .causes"), "t-0 is already missing broker 8")
+	assert.Contains(t, v.text("#layout-result .causes"), "Cure: bring broker 8 back into the ISR.")
 	v.axe("the table of a layout")
 	v.click("#layout-result td a")
 	v.await("the failure", `highwater.last.caption.includes("Your IDs, in order: 7, 8, 9")`)
 
 	open()
 	v.click("#layout-dialog [data-id=sandbox]")
-	assert.Contains(t, check(), "failing already")
+	assert.Contains(t, check(), "does not survive the loss of broker 1") // 2 is still down
 }

@@ -59,13 +59,19 @@ func TestLayoutTableAgreesWithKilledBrokers(t *testing.T) {
 	c.createLayout()
 	bootstrap := []string{"--bootstrap-server", c.addresses["PLAINTEXT"]}
 	tool := func(class string, args ...string) string {
-		return c.run(c.java(slices.Concat([]string{"org.apache.kafka.tools." + class}, args,
-			bootstrap)...))
+		var before []string // only kafka-cluster takes its subcommand before the address
+		if class == "ClusterTool" {
+			before = args
+		}
+		return c.run(c.java(slices.Concat([]string{"org.apache.kafka.tools." + class}, before,
+			bootstrap, args[len(before):])...))
 	}
 	described := tool("TopicCommand", "--describe")
 	if !kafka3 {
 		described += tool("ClusterTool", "list-endpoints")
 	}
+	described += tool("MetadataQuorumCommand", "describe", "--status")
+	described += tool("MetadataQuorumCommand", "describe", "--replication")
 	t.Log(described)
 	tables := map[string]map[int32]map[string]behaviour{}
 	for _, acks := range []string{"all", "1"} {
@@ -141,8 +147,12 @@ func (c *cluster) checkLayout(described, acks string) map[int32]map[string]behav
 	require.ErrorAs(c.t, err, &exit)
 	require.Equal(c.t, 1, exit.ExitCode(), "%s", out)
 	var report struct {
-		Brokers []struct{ Rack string }
-		Topics  []struct {
+		Brokers     []struct{ Rack string }
+		Controllers []struct {
+			ID   int32
+			Down bool
+		}
+		Topics []struct {
 			Name     string
 			Problems []struct {
 				behaviour
@@ -152,6 +162,11 @@ func (c *cluster) checkLayout(described, acks string) map[int32]map[string]behav
 	}
 	require.NoError(c.t, json.Unmarshal(out, &report))
 	assert.True(c.t, kafka3 || report.Brokers[2].Rack == "z3", "racks: %v", report.Brokers)
+	require.Len(c.t, report.Controllers, len(nodes))
+	for i, controller := range report.Controllers {
+		assert.Equal(c.t, nodes[i], controller.ID)
+		assert.False(c.t, controller.Down)
+	}
 	table := map[int32]map[string]behaviour{1: {}, 2: {}, 3: {}}
 	for _, topic := range report.Topics {
 		if _, ours := layoutTopics[topic.Name]; !ours {

@@ -3,11 +3,16 @@ import { el } from "./dom.js";
 import { t } from "./say.js";
 
 /**
- * @typedef {{level: string, lines: string[], link: string}} Cell
- * @typedef {{title: string, configs: string, topics: string[], cells: Cell[]}} Row
- * @typedef {{survives: boolean, verdict: string, scope: string, columns: string[], rows: Row[],
- *   notes: string[], link: string, reduced: string}} Table
+ * @typedef {{level: string, lines: string[], culprits: string, link: string}} Cell
+ * @typedef {{why: string, cure: string}} Cause
+ * @typedef {{title: string, configs: string, topics: string[], cells: Cell[], causes: Cause[]}} Row
+ * @typedef {{text: string, command: string}} Assumption
+ * @typedef {{judgement: "fails" | "conditional" | "survives", verdict: string, scope: string,
+ *   assumptions: Assumption[], columns: string[], rows: Row[], notes: string[], link: string,
+ *   reduced: string}} Table
  */
+
+const LEVELS = { fails: "stop", conditional: "partial", survives: "ok" };
 
 /**
  * @param {Table} table
@@ -16,21 +21,40 @@ import { t } from "./say.js";
  */
 export function layoutTable(table, leave) {
   const onclick = (/** @type {MouseEvent} */ e) => e.ctrlKey || e.metaKey || e.shiftKey || leave();
-  const cell = (/** @type {Cell} */ { level, lines, link }, /** @type {number} */ column) =>
+  const cell = (/** @type {Cell} */ { level, lines, culprits, link }, /** @type {number} */ column) =>
     el("td", { "data-column": table.columns[column] },
-      el("a", { href: link, "data-level": level, onclick }, lines.map((line) => el("span", {}, line))));
+      el("a", { href: link, "data-level": level, onclick }, lines.map((line) => el("span", {}, line)),
+        culprits ? el("small", {}, culprits) : null));
+  const open = table.assumptions.length === 0 ? [] : [assumptions(table.assumptions)];
+  const fails = table.judgement === "fails"; // then the causes matter more than the assumptions
   return [
-    el("h3", { tabindex: -1, "data-level": table.survives ? "ok" : "stop" }, table.verdict),
+    el("h3", { tabindex: -1, "data-level": LEVELS[table.judgement] }, table.verdict),
+    ...fails ? [] : open,
     el("p", { class: "note" }, table.scope, " ", t("layout-click")),
     el("table", {},
       el("thead", {}, el("tr", {},
         [t("layout-topic"), ...table.columns].map((name) => el("th", { scope: "col" }, name)))),
-      el("tbody", {}, table.rows.map((row) => el("tr", {}, rowHeading(row), row.cells.map(cell))))),
+      table.rows.map((row) => el("tbody", {},
+        el("tr", {}, rowHeading(row), row.cells.map(cell)), causes(row)))),
+    ...fails ? open : [],
     el("div", { class: "heading" }, el("p", { class: "note" }, table.reduced),
       el("a", { href: table.link, "data-id": "open", onclick }, t("layout-open"))),
     el("details", {}, el("summary", {}, t("layout-notes")),
       el("ul", {}, table.notes.map((note) => el("li", {}, note)))),
   ];
+}
+
+/** @param {Assumption[]} list */
+function assumptions(list) {
+  return el("div", { class: "assumptions" }, el("h4", {}, t("layout-assumptions")),
+    el("ul", {}, list.map(({ text, command }) => el("li", {}, text, command ? el("code", {}, command) : null))));
+}
+
+/** @param {Row} row */
+function causes(row) {
+  if (row.causes.length === 0) return null;
+  return el("tr", { class: "causes" }, el("td", { colspan: row.cells.length + 1 },
+    row.causes.map(({ why, cure }) => el("p", {}, why, " ", el("strong", {}, cure)))));
 }
 
 /** @param {Row} row */

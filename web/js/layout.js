@@ -12,9 +12,12 @@ import { button, heading, ownKeys, pauseAtMoment } from "./share-parts.js";
 const BYTES_MAX = 32 << 20;
 /** A longer text would make the text box, and with it the page, stall. */
 const EDITABLE_MAX = 200_000;
+const EXAMPLE = `Topic: orders  PartitionCount: 1  ReplicationFactor: 3  Configs: min.insync.replicas=2
+Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3
+1=eu-a`;
 
-/** @type {Record<string, number>} */
-const numbers = { brokers: 3, zones: 3, partitions: 6, replicas: 3, minISR: 2, defaultMinISR: 1 };
+/** @type {Record<string, number>} a defaultMinISR of 0, shown as an empty field, is unknown */
+const numbers = { brokers: 3, zones: 3, partitions: 6, replicas: 3, minISR: 2, defaultMinISR: 0 };
 let source = "form";
 let acks = "all";
 let pasted = "";
@@ -95,6 +98,10 @@ function fields() {
 function numberField(name, label) {
   /** @type {HTMLInputElement} */
   const input = el("input", { type: "number", name, min: name === "zones" ? 0 : 1, value: numbers[name] });
+  if (name === "defaultMinISR") {
+    input.placeholder = t("layout-unknown");
+    input.value = String(numbers[name] || "");
+  }
   input.addEventListener("input", () => { numbers[name] = Number(input.value); });
   return el("label", {}, label, input);
 }
@@ -109,7 +116,7 @@ function pasteBox() {
   /** @type {HTMLTextAreaElement} */
   const box = el("textarea", {
     rows: 6, wrap: "off", spellcheck: "false", autocapitalize: "off", "aria-labelledby": "layout-paste",
-    placeholder: attached ? "1=eu-a" : "Topic: orders  Partition: 0  Leader: 1  Replicas: 1,2,3  Isr: 1,2,3\n1=eu-a",
+    placeholder: attached ? "1=eu-a" : EXAMPLE,
   }, pasted);
   box.addEventListener("input", () => { pasted = box.value; });
   box.addEventListener("paste", (event) => {

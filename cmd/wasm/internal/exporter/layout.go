@@ -27,12 +27,19 @@ func checkLayout(task js.Value) (map[string]any, error) {
 	rows := array(table.Rows, func(row layout.Row) any {
 		return map[string]any{"title": row.Title, "configs": row.Configs,
 			"topics": words(row.Topics),
+			"causes": array(row.Causes, func(c layout.Cause) any {
+				return map[string]any{"why": c.Why, "cure": c.Cure}
+			}),
 			"cells": array(row.Cells, func(c layout.Cell) any {
-				return map[string]any{"level": c.Level, "lines": words(c.Lines), "link": c.Link}
+				return map[string]any{"level": c.Level, "lines": words(c.Lines),
+					"culprits": c.Culprits, "link": c.Link}
 			})}
 	})
-	return map[string]any{"survives": table.Survives, "verdict": table.Verdict,
-		"scope":   table.Scope,
+	assumptions := array(table.Assumptions, func(a layout.Assumption) any {
+		return map[string]any{"text": a.Text, "command": a.Command}
+	})
+	return map[string]any{"judgement": string(table.Judgement), "verdict": table.Verdict,
+		"scope": table.Scope, "assumptions": assumptions,
 		"columns": words(table.Columns), "rows": rows, "notes": words(table.Notes),
 		"link": table.Link, "reduced": table.Reduced}, nil
 }

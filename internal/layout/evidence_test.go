@@ -1,0 +1,147 @@
+package layout
+
+import (
+	"flag"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/i18n"
+)
+
+var evidenceSeed = flag.Uint64("seed", 1, "the seed of the random clusters")
+
+// damage removes or garbles one line, or removes several in a row. It does not change digits: that
+// would be the true output of another cluster.
+func damage(random *rand.Rand, lines []string) []string {
+	if len(lines) == 0 {
+		return nil
+	}
+	i := random.IntN(len(lines))
+	line := lines[i]
+	at := random.IntN(len(line) + 1)
+	for at < len(line) && unicode.IsDigit(rune(line[at])) {
+		at++
+	}
+	switch random.IntN(10) {
+	case 0:
+		return slices.Delete(lines, i, min(len(lines), i+1+random.IntN(8)))
+	case 1, 2:
+		lines[i] = line[:at]
+	case 3:
+		lines[i] = line[at:]
+	case 4:
+		return slices.Replace(lines, i, i+1, line[:at], line[at:])
+	case 5:
+		joined := lines[i:min(len(lines), i+2)]
+		return slices.Replace(lines, i, i+len(joined), strings.Join(joined, " "))
+	case 6:
+		lines[i] = line[:at] + "[2026-01-01 10:00:00,000] WARN Connection to node 11 failed"
+	case 7:
+		lines[i] = strings.Replace(line, "-> (", "-> ERROR: a.b.DisconnectException", 1)
+	default:
+		return slices.Delete(lines, i, i+1)
+	}
+	return lines
+}
+
+// paste prints a cluster with a random choice of tools, and damages the output.
+func paste(random *rand.Rand, c *wholeCluster) (text string, fromKcat bool) {
+	p := &printer{wholeCluster: c}
+	topics := random.IntN(8)
+	if topics == 0 {
+		p.kcat()
+	} else {
+		p.describe(topics == 1)
+	}
+	nothing := func() {}
+	[]func(){p.apiVersions, p.brokerEndpoints, nothing}[random.IntN(3)]()
+	[]func(){p.quorum, p.quorum, p.quorum, p.quorum, p.controllerEndpoints, nothing}[random.IntN(6)]()
+	for range 1 + random.IntN(3) {
+		p.lines = damage(random, p.lines)
+	}
+	for _, line := range p.typedRacks() {
+		if random.IntN(10) > 0 {
+			p.add("%s", line)
+		}
+	}
+	return strings.Join(p.lines, "\n"), topics == 0
+}
+
+// judgeText returns a table with only the verdict, or nil if the text is refused.
+func judgeText(t *testing.T, text string, minISR int, simulated map[kind]Outcome, say Say) *Table {
+	l, err := Read(minISR, File{Data: []byte(text)})
+	if err != nil {
+		require.IsType(t, &Error{}, err)
+		return nil
+	}
+	r, err := simulateFailures(l, "all", simulated)
+	require.NoError(t, err)
+	words := tabulator{Result: r, say: withoutMarkup(say)}
+	table := &Table{Assumptions: words.assumptions()}
+	words.judge(table)
+	return table
+}
+
+// An unconditional "survives" is true of the whole cluster, whatever happened to the output. The
+// one exception is a topic that left no trace in the output of kafka-topics, which states no total.
+// Then the verdict's number of topics is smaller than the cluster's.
+func TestSurvivesNeedsEvidence(t *testing.T) {
+	random, say := rand.New(rand.NewPCG(*evidenceSeed, 0)), speaker(t, i18n.EN)
+	simulated, counts := map[kind]Outcome{}, map[string]int{}
+	for range 4000 {
+		c := generateCluster(random)
+		text, fromKcat := paste(random, c)
+		minISR := UnknownMinISR
+		if random.IntN(2) == 0 && fromKcat { // the user states a value that no topic exceeds
+			minISR = slices.MaxFunc(c.topics, func(a, b *wholeTopic) int {
+				return a.minISR - b.minISR
+			}).minISR
+		}
+		table := judgeText(t, text, minISR, simulated, say)
+		if table == nil {
+			counts["refused"]++
+			continue
+		}
+		counts[string(table.Judgement)]++
+		if table.Judgement == Conditional && !c.survives(true) {
+			counts["conditional, and not safe"]++
+		}
+		if table.Judgement != Survives {
+			continue
+		}
+		if !strings.Contains(table.Verdict, "(4 topics)") {
+			require.False(t, fromKcat, text)
+			counts["survives, of fewer topics"]++
+			c.topics = slices.DeleteFunc(c.topics, func(t *wholeTopic) bool {
+				return !strings.Contains(text, "Topic: "+t.name+"\tPartition:")
+			})
+		}
+		require.True(t, c.survives(strings.Contains(table.Verdict, "or zone")), "%s\n%s",
+			table.Verdict, text)
+	}
+	t.Log(counts)
+	require.Greater(t, counts["survives"], 50)
+	require.Greater(t, counts["conditional, and not safe"], 50)
+}
+
+// With everything given, the verdict is unconditional and right in both directions.
+func TestWholeOutputSettlesTheVerdict(t *testing.T) {
+	random, say := rand.New(rand.NewPCG(*evidenceSeed, 1)), speaker(t, i18n.EN)
+	simulated := map[kind]Outcome{}
+	for range 500 {
+		p := &printer{wholeCluster: generateCluster(random)}
+		p.describe(false)
+		p.apiVersions()
+		p.quorum()
+		text := strings.Join(append(p.lines, p.typedRacks()...), "\n")
+		table := judgeText(t, text, UnknownMinISR, simulated, say)
+		require.NotNil(t, table, text)
+		require.Equal(t, map[bool]Judgement{true: Survives, false: Fails}[p.survives(true)],
+			table.Judgement, "%s\n%s", table.Verdict, text)
+	}
+}
