@@ -48,7 +48,7 @@ func TestSandboxChecksALayout(t *testing.T) {
 	sandbox(exitNotChecked, topics, "-fail-on", "racks, min-isr")
 	sandbox(exitFailed, topics, "-fail-on", "conditional", "-acks", "1")
 	assert.Contains(t, sandbox(exitUsage, topics, "-fail-on="), "expected fails, conditional or")
-	out = sandbox(exitOK, topics, "-fail-on", "fails,racks,min-isr", "-min-isr", "1", "-json")
+	out = sandbox(exitOK, topics, "-fail-on", "fails,racks,brokers", "-json")
 	require.NoError(t, json.Unmarshal([]byte(out), &report))
 	assert.True(t, report.Survives)
 	assert.Equal(t, "conditional", string(report.Result))

@@ -46,7 +46,8 @@ func (a *App) drawLayoutTable(c *column, table *cluster.Table, expanded map[int]
 		if stacked {
 			c.y = name.y
 			for n, cell := range row.Cells {
-				cell.Lines = []string{table.Columns[n] + ": " + strings.Join(cell.Lines, ", ")}
+				effects := strings.ReplaceAll(strings.Join(cell.Lines, ", "), ", (", " (")
+				cell.Lines = []string{table.Columns[n] + ": " + effects}
 				a.drawLayoutCells(c, 0, fmt.Sprint(i, "/", n), []cluster.Cell{cell})
 				c.y += 4
 			}

@@ -84,18 +84,19 @@ func (t tabulator) aboutTopics() []Assumption {
 func (t tabulator) aboutMinISR() []Assumption {
 	l := t.Layout
 	open := slices.DeleteFunc(l.givenTopics(), func(i int) bool { return !l.Topics[i].AssumedMinISR })
-	if len(open) == 0 || l.evidence.minISRGiven {
+	// The brokers' default says nothing about a topic whose own configs are not shown.
+	if len(open) == 0 || l.evidence.minISRGiven && !l.evidence.configsMissing {
 		return nil
 	}
 	with, value := describeConfigs, l.Topics[open[0]].MinISR
+	text := t.say("layout.open-min-isr", "topics", t.topicNames(open))
 	if l.evidence.configsMissing {
-		with = describeTopics
+		with, text = describeTopics, t.say("layout.open-configs")
 	}
 	condition := t.say("layout.if-min-isr", "min", value)
 	if slices.ContainsFunc(open, func(i int) bool { return l.Topics[i].MinISR != value }) {
 		condition = t.say("layout.if-min-isr-shown")
 	}
-	text := t.say("layout.open-min-isr", "topics", t.topicNames(open))
 	return []Assumption{t.assume(assumedMinISR, condition, text, with)}
 }
 

@@ -143,15 +143,16 @@ func (l *Layout) topicIndex(name string) int {
 	return slices.IndexFunc(l.Topics, func(t Topic) bool { return t.Name == name })
 }
 
+func compareID(b Broker, id int) int { return cmp.Compare(b.ID, id) }
+
 func (l *Layout) broker(id int) *Broker {
-	i, _ := slices.BinarySearchFunc(l.Brokers, id, func(b Broker, id int) int {
-		return cmp.Compare(b.ID, id)
-	})
+	i, _ := slices.BinarySearchFunc(l.Brokers, id, compareID)
 	return &l.Brokers[i]
 }
 
 func (l *Layout) isBroker(id int) bool {
-	return slices.ContainsFunc(l.Brokers, func(b Broker) bool { return b.ID == id })
+	_, found := slices.BinarySearchFunc(l.Brokers, id, compareID)
+	return found
 }
 
 // zones lists the racks of the brokers and the controllers, in order.

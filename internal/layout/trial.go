@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"highwater/core/broker"
 	"highwater/core/metadata"
 	"highwater/core/trace"
 	"highwater/core/world"
@@ -51,7 +50,11 @@ func runTrial(k kind, name, other string) (outcome Outcome, err error) {
 		s.add("produce app %s count=1", trialTopic)
 	}
 	t.play(s)
-	if leader := t.leader(); leader != nil {
+	if t.err != nil {
+		return 0, t.err
+	}
+	leader := t.world().LeaderReplica(t.world().TopicIndex(trialTopic), 0)
+	if leader != nil {
 		t.committed = leader.Log.HW
 	}
 	var lost []int
@@ -115,7 +118,7 @@ func (t *trial) probe(s *script) (outcome Outcome) {
 	if !written {
 		outcome |= WritesStop
 	}
-	leader := t.leader()
+	leader := w.LeaderReplica(w.TopicIndex(trialTopic), 0)
 	caughtUp := func(g world.GroupDescription) bool {
 		if g.Name != group || len(g.Partitions) == 0 {
 			return false
@@ -147,14 +150,6 @@ func (t *trial) play(s *script) {
 }
 
 func (t *trial) world() *world.World { return t.player.World() }
-
-// leader is the replica that leads the topic which the clients use, or nil.
-func (t *trial) leader() *broker.Replica {
-	if t.err != nil {
-		return nil
-	}
-	return t.world().LeaderReplica(t.world().TopicIndex(trialTopic), 0)
-}
 
 func (t *trial) partition(topic string) *metadata.Partition {
 	if t.err != nil {

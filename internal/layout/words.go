@@ -73,15 +73,25 @@ func (t tabulator) names(failures []int) string {
 			brokers = append(brokers, f.Brokers...)
 		}
 	}
-	names = append(names, ranges(brokers)...)
+	if len(brokers) > spelledMax {
+		names = ranges(brokers)
+	} else {
+		for _, id := range brokers {
+			names = append(names, strconv.Itoa(id))
+		}
+	}
 	if last := len(names) - 1; last > 0 && last < listMax {
 		return t.say("layout.or", "others", t.list(names[:last]), "last", names[last])
 	}
 	return t.list(names)
 }
 
-// listMax is how many names a text lists.
-const listMax = 6
+const (
+	// listMax is how many names a text lists.
+	listMax = 6
+	// spelledMax is how many alternative brokers are named without ranges.
+	spelledMax = 3
+)
 
 func (t tabulator) list(names []string) string {
 	if len(names) > listMax {
