@@ -162,7 +162,8 @@ func layoutObject(r *layout.Result, table layout.Table, page string) jsonLayout 
 		o.Topics = append(o.Topics,
 			jsonLayoutTopic{Name: t.Name, Partitions: len(t.Partitions), Partial: t.Partial,
 				ReplicationFactor: t.ReplicationFactor(), MinISR: t.MinISR, Assumed: t.Assumed,
-				AssumedMinISR: t.AssumedMinISR, Problems: layoutProblems(r.Failures, r.Outcomes[i])})
+				AssumedMinISR: t.AssumedMinISR,
+				Problems:      layoutProblems(r.Failures, r.Outcomes[i])})
 	}
 	for _, row := range table.Rows {
 		var cells []jsonLayoutCell

@@ -37,7 +37,8 @@ func TestYourClusterCollectsEvidence(t *testing.T) {
 	const quorumCommand = "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status"
 	u := launch(t, Options{Lesson: "sandbox", Lang: "en"})
 	u.click("Your cluster")
-	u.pasteText("topic \"t\" with 1 partitions:\npartition 0, leader 1, replicas: 1,2,3, isrs: 1,2,3")
+	u.pasteText("topic \"t\" with 1 partitions:\n" +
+		"partition 0, leader 1, replicas: 1,2,3, isrs: 1,2,3")
 	u.pasteText("1=a 2=b 3=c")
 	u.pasteText("1=a 2=a 3=b") // replaces the racks
 	u.click("Check this layout")

@@ -83,7 +83,9 @@ func (t tabulator) aboutTopics() []Assumption {
 
 func (t tabulator) aboutMinISR() []Assumption {
 	l := t.Layout
-	open := slices.DeleteFunc(l.givenTopics(), func(i int) bool { return !l.Topics[i].AssumedMinISR })
+	open := slices.DeleteFunc(l.givenTopics(), func(i int) bool {
+		return !l.Topics[i].AssumedMinISR
+	})
 	// The brokers' default says nothing about a topic whose own configs are not shown.
 	if len(open) == 0 || l.evidence.minISRGiven && !l.evidence.configsMissing {
 		return nil
@@ -145,7 +147,8 @@ func (t tabulator) aboutControllers() (list []Assumption) {
 	case l.evidence.simulated:
 		return nil
 	case len(ids) == 0:
-		add(cmp.Or(twoZones, t.say("layout.if-quorum")), t.say("layout.open-quorum"), describeVoters)
+		add(cmp.Or(twoZones, t.say("layout.if-quorum")), t.say("layout.open-quorum"),
+			describeVoters)
 		return list
 	case !l.evidence.votersKnown:
 		add(t.sayNodes("layout.if-voters", ids), t.say("layout.open-voters"), describeVoters)

@@ -62,9 +62,10 @@ func (c *change) size(l *Layout) int {
 // grown is the layout's brokers and some new ones. If there are zones, each has a new one.
 func (l *Layout) grown() *Layout {
 	grown := &Layout{Brokers: slices.Clone(l.Brokers)}
+	zoned := slices.ContainsFunc(l.Brokers, func(b Broker) bool { return b.Rack != "" })
 	for i := range placementMax {
 		b := Broker{ID: l.Brokers[len(l.Brokers)-1].ID + 1 + i}
-		if len(l.zones()) > 0 {
+		if zoned {
 			b.Rack = fmt.Sprint("\n", i) // no real rack has this name
 		}
 		grown.Brokers = append(grown.Brokers, b)
@@ -92,7 +93,8 @@ func (d *diagnosis) smallestCure(ref partitionRef, c column) *change {
 
 func (d *diagnosis) cures(candidate *change, ref partitionRef, c column) bool {
 	// A replica that returns can be lost again, which is nothing new.
-	restored, changed := d.changed(ref, &change{rejoin: candidate.rejoin}), d.changed(ref, candidate)
+	restored := d.changed(ref, &change{rejoin: candidate.rejoin})
+	changed := d.changed(ref, candidate)
 	before := restored.Layout.partition(partitionRef{})
 	after := changed.Layout.partition(partitionRef{})
 	for _, f := range d.touching(nil, after.Replicas) {
@@ -159,7 +161,7 @@ func (r *Result) changes(ref partitionRef) (list []change) {
 	t, p := &r.Layout.Topics[ref.topic], r.Layout.partition(ref)
 	missing := r.Layout.missing(p)
 	var rejoins [][]int
-	if p.Leader != noLeader { // without a leader, all must return: any one may have the last records
+	if p.Leader != noLeader { // otherwise all must return: any one may have the last records
 		rejoins = append(rejoins, nil)
 		for i := range len(missing) - 1 {
 			rejoins = append(rejoins, missing[:i+1])

@@ -60,7 +60,7 @@ func paste(random *rand.Rand, c *wholeCluster) (text string, fromKcat bool) {
 	}
 	nothing := func() {}
 	[]func(){p.apiVersions, p.brokerEndpoints, nothing}[random.IntN(3)]()
-	[]func(){p.quorum, p.quorum, p.quorum, p.quorum, p.controllerEndpoints, nothing}[random.IntN(6)]()
+	[]func(){p.quorum, p.quorum, p.quorum, p.controllerEndpoints, nothing}[random.IntN(5)]()
 	for range 1 + random.IntN(2) {
 		p.lines = damage(random, p.lines)
 	}

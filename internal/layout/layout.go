@@ -194,7 +194,9 @@ func (l *Layout) racks() ([]string, map[string][]int) {
 
 // givenTopics lists the indexes of the topics that are not assumed. Only they decide the verdict.
 func (l *Layout) givenTopics() []int {
-	return slices.DeleteFunc(indexes(len(l.Topics)), func(i int) bool { return l.Topics[i].Assumed })
+	return slices.DeleteFunc(indexes(len(l.Topics)), func(i int) bool {
+		return l.Topics[i].Assumed
+	})
 }
 
 func (l *Layout) anyPartition(match func(Partition) bool) bool {

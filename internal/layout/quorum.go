@@ -47,7 +47,9 @@ func (r *Result) cureQuorum(failure int) *quorumFault {
 	const votersMin = 3
 	fault, voters := &quorumFault{failure: failure}, slices.Clone(r.Layout.Controllers)
 	for {
-		lost := slices.IndexFunc(r.Failures, func(f Failure) bool { return losesQuorum(voters, &f) })
+		lost := slices.IndexFunc(r.Failures, func(f Failure) bool {
+			return losesQuorum(voters, &f)
+		})
 		switch {
 		case lost < 0:
 			return fault

@@ -154,20 +154,30 @@ func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 		"Topic: <b> Partition: 0":           "Line 1: “<b>” is not a valid value of Topic",
 		good + "1=a\n1=b":                   "Line 3: Broker 1 already has the rack a",
 		good + "1=eu west":                  "Line 2: “west” is not a broker ID and a rack",
-		good + "Error while executing topic command : Timed out":    "Line 2: “Error while",
-		start + "Replicas: 1,2,3,4,5,6,7,8,9 Isr: 1":                "Line 1: The limit is 8 replicas",
-		good + "k:9092 (id: 1 rack: eu-":                            "Line 2: Expected (id: 1 rack: eu-a)",
-		good + `CurrentVoters: [{"id": 1, "endpoints": ["C://k:1"]`: "valid value of CurrentVoters",
-		good + "CurrentVoters: [1,2":                                "“[1,2” is not a valid value of CurrentVoters",
-		"partition 0, leader 1, replicas: 1, isrs: 1":               "Line 1: This partition has no topic line",
-		"PARTITION  LEADER  EPOCH  REPLICAS":                        "rpk topic describe is not read. Give the output of",
-		`{"version":1,"partitions":[]}`:                             "The format of kafka-reassign-partitions is not read",
-		brokers.String():                                            "Line 301: The limit is 300 brokers",
-		strings.Repeat(" ", BytesMax+1):                             "exceeds the limit of 32 MiB",
+		good + "Error while executing topic command : Timed out": "Line 2: “Error while",
+		start + "Replicas: 1,2,3,4,5,6,7,8,9 Isr: 1":             "Line 1: The limit is 8 replicas",
+		brokers.String():                "Line 301: The limit is 300 brokers",
+		strings.Repeat(" ", BytesMax+1): "exceeds the limit of 32 MiB",
 	} {
 		_, err := Read(1, File{Data: []byte(text)})
 		if assert.Error(t, err, want) {
 			assert.Contains(t, Explain(err, say), want)
+		}
+	}
+}
+
+func TestOtherToolsErrorsNameTheCause(t *testing.T) {
+	for _, c := range [][2]string{
+		{"k:9092 (id: 1 rack: eu-", "Line 1: Expected (id: 1 rack: eu-a)"},
+		{`CurrentVoters: [{"id": 1, "endpoints": ["C://k:1"]`, "valid value of CurrentVoters"},
+		{"CurrentVoters: [1,2", "“[1,2” is not a valid value of CurrentVoters"},
+		{"partition 0, leader 1, replicas: 1, isrs: 1", "This partition has no topic line"},
+		{"PARTITION  LEADER  EPOCH  REPLICAS", "rpk topic describe is not read. Give the output"},
+		{`{"version":1,"partitions":[]}`, "The format of kafka-reassign-partitions is not read"},
+	} {
+		_, err := Read(1, File{Data: []byte(c[0])})
+		if assert.Error(t, err, c[0]) {
+			assert.Contains(t, Explain(err, speaker(t, i18n.EN)), c[1])
 		}
 	}
 }

@@ -161,7 +161,8 @@ func (r *Result) foldRows() [][]int {
 	rows := groupBy(indexes(len(cells)), func(topic int) key {
 		t := &r.Layout.Topics[topic]
 		return key{internal: internal(topic), cells: cells[topic], factor: t.ReplicationFactor(),
-			minISR: t.MinISR, unclean: t.Unclean, assumedMinISR: t.AssumedMinISR, partial: t.Partial}
+			minISR: t.MinISR, unclean: t.Unclean, assumedMinISR: t.AssumedMinISR,
+			partial: t.Partial}
 	})
 	slices.SortStableFunc(rows, func(a, b []int) int {
 		return cmp.Or(cmp.Compare(internal(a[0]), internal(b[0])),

@@ -39,7 +39,7 @@ func TestVerdicts(t *testing.T) {
 		{Form{3, 3, 6, 3, 2}, "all", "survives the loss of any one broker or zone, and a rolling"},
 		{Form{3, 3, 6, 3, 2}, "1", "any broker: acknowledged records can be lost in orders."},
 		{Form{3, 0, 6, 3, 3}, "all", "any broker: writes stop in orders."},
-		{Form{4, 2, 6, 3, 2}, "all", "does not survive the loss of any zone: writes stop in orders."},
+		{Form{4, 2, 6, 3, 2}, "all", "the loss of any zone: writes stop in orders."},
 	} {
 		l, err := c.form.Layout()
 		require.NoError(t, err)

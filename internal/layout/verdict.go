@@ -89,7 +89,8 @@ func (t tabulator) failing(harmful []int) string {
 		key = [...]string{BrokerLoss: "layout.verdict-any-broker",
 			ZoneLoss: "layout.verdict-any-zone"}[family]
 	}
-	text := t.say(key, "acks", t.Acks, "name", t.names(harmful), "effects", strings.Join(parts, "; "))
+	text := t.say(key, "acks", t.Acks, "name", t.names(harmful),
+		"effects", strings.Join(parts, "; "))
 	if observed {
 		text += " " + t.say("layout.verdict-observers")
 	}

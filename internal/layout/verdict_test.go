@@ -30,7 +30,8 @@ func topicText(name string, minISR int, partitions ...string) string {
 }
 
 func quorumStatus(voters string, lagMS int) string {
-	return fmt.Sprintf("LeaderId: 1\nMaxFollowerLagTimeMs: %d\nCurrentVoters: [%s]\n", lagMS, voters)
+	return fmt.Sprintf("LeaderId: 1\nMaxFollowerLagTimeMs: %d\nCurrentVoters: [%s]\n",
+		lagMS, voters)
 }
 
 const kcatOutput = `Metadata for all topics (from broker -1: k:9092/bootstrap):
@@ -94,7 +95,8 @@ var firstLines = []struct {
 	{"at min ISR", "kafka-topics --describe --at-min-isr-partitions\n" + headless,
 		Fails, "the loss of broker 1 or 2: writes stop in orders."},
 	{"an ELR shows the minimum", headless + " Elr: 3", Fails, "failing already"},
-	{"kcat", kcatOutput + safeQuorum, Conditional, "if min.insync.replicas is 1. Check: kafka-topics"},
+	{"kcat", kcatOutput + safeQuorum, Conditional,
+		"if min.insync.replicas is 1. Check: kafka-topics"},
 	{"kcat without a topic", strings.Replace(kcatOutput, "2 topics", "3 topics", 1), Conditional,
 		"if the unlisted topics survive too"},
 	{"racks of other brokers", safeCluster + "101=a 102=b 103=c", Conditional,
@@ -112,14 +114,16 @@ var firstLines = []struct {
 		"the loss of zone a: the controllers lose their quorum; writes stop in 2 topics"},
 	{"table of controllers", looseTopics + controllersTable, Conditional,
 		"if the quorum is exactly controllers 1–3."},
-	{"one controller", looseTopics + quorumStatus("2", 0), Fails, "the loss of broker 2: the contr"},
+	{"one controller", looseTopics + quorumStatus("2", 0), Fails,
+		"the loss of broker 2: the controllers lose their quorum"},
 	{"one dedicated controller", looseTopics + quorumStatus("9", 0), Conditional,
 		"if no controller fails."},
-	{"controllers without racks", looseTopics + quorumStatus("7,8,9", 0) + "1=a 2=b 3=c", Conditional,
-		"if no zone has half of the controllers."},
+	{"controllers without racks", looseTopics + quorumStatus("7,8,9", 0) + "1=a 2=b 3=c",
+		Conditional, "if no zone has half of the controllers."},
 	{"a voter lags", looseTopics + quorumStatus("1,2,3", 445000), Conditional,
 		"if all controllers are running. Check: kafka-metadata-quorum describe --replication."},
-	{"a voter is down", looseTopics + oneVoterBehind, Fails, "the loss of broker 1 or 2: the contr"},
+	{"a voter is down", looseTopics + oneVoterBehind, Fails,
+		"the loss of broker 1 or 2: the controllers lose their quorum"},
 	{"every zone", topicText("orders", 2, "1,2,3", "3,4,1") + "1=a 2=a 3=b 4=b", Fails,
 		"does not survive the loss of any zone: writes stop in orders."},
 	{"observers", strings.TrimSpace(topicText("orders", 2, "1,2,3/1,2")) + " Observers: 3", Fails,
@@ -164,8 +168,9 @@ func TestObserversRunUnlessOffline(t *testing.T) {
 func TestCausesAndCures(t *testing.T) {
 	const sixBrokers = "1=a 2=a 3=b 4=b 5=c 6=c"
 	for _, c := range []struct{ text, acks, why, cure string }{
-		{topicText("pay", 2, "1,2,3", "2,3,4/2,3"), "all", "pay-1 is already missing broker 4 from " +
-			"its ISR. Without broker 2, its ISR has 1 replica", "bring broker 4 back into the ISR"},
+		{topicText("pay", 2, "1,2,3", "2,3,4/2,3"), "all",
+			"pay-1 is already missing broker 4 from its ISR. Without broker 2, its ISR has 1",
+			"bring broker 4 back into the ISR"},
 		{topicText("pay", 2, "1,3,5", "1,2,3", "3,4,5") + sixBrokers, "all",
 			"pay-1 has 2 of its 3 in-sync replicas in zone a.",
 			"move the replica from broker 2 to broker 5"},
@@ -182,7 +187,8 @@ func TestCausesAndCures(t *testing.T) {
 			"add a replica on broker 1"},
 		{"Topic: pay Partition: 7 Leader: none Replicas: 3 Isr: 3", "all", "pay-7 has no leader",
 			"bring broker 3 back into the ISR"},
-		{looseTopics + safeQuorum + "1=a 2=a 3=b", "all", "Without zone a, 1 of 3 controllers is left",
+		{looseTopics + safeQuorum + "1=a 2=a 3=b", "all",
+			"Without zone a, 1 of 3 controllers is left",
 			"replace controller 1 with one in a new zone"},
 		{looseTopics + quorumStatus("1", 0) + "1=a 2=b 3=c", "all", "0 of 1 controller",
 			"add 1 controller in zone b; add 1 controller in zone c"},
@@ -213,8 +219,8 @@ func TestCuresHold(t *testing.T) {
 					for _, f := range slices.Concat([]int{0}, failures) {
 						failure := r.Failures[f]
 						failure.NoQuorum = false
-						require.Zero(t,
-							predict(after.kindOf(0, &after.Layout.Topics[0].Partitions[0], &failure)))
+						p := after.Layout.partition(partitionRef{})
+						require.Zero(t, predict(after.kindOf(0, p, &failure)))
 					}
 					cured++
 				}

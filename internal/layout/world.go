@@ -56,7 +56,8 @@ func fromWorld(w *world.World) (*Layout, error) {
 				leader = noLeader
 			}
 			t.Partitions = append(t.Partitions, Partition{Number: n, Leader: leader,
-				Replicas: ids(p.Replicas), ISR: ids(p.ISR), ELR: ids(p.ELR), Joining: ids(p.Adding)})
+				Replicas: ids(p.Replicas), ISR: ids(p.ISR), ELR: ids(p.ELR),
+				Joining: ids(p.Adding)})
 		}
 		l.Topics = append(l.Topics, t)
 	}
