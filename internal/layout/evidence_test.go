@@ -15,8 +15,12 @@ import (
 
 var evidenceSeed = flag.Uint64("seed", 1, "the seed of the random clusters")
 
-// damage removes or garbles one line, or removes several in a row. It does not change digits: that
-// would be the true output of another cluster.
+// lostWords choose lines that go missing together, as with grep -v.
+var lostWords = []string{"__consumer_offsets", "pay", "Follower", "CurrentVoters", "id: 12", "13 ",
+	"14 ", "15 "}
+
+// damage removes or garbles one line, or removes several. It does not change digits: that would be
+// the true output of another cluster.
 func damage(random *rand.Rand, lines []string) []string {
 	if len(lines) == 0 {
 		return nil
@@ -27,7 +31,7 @@ func damage(random *rand.Rand, lines []string) []string {
 	for at < len(line) && unicode.IsDigit(rune(line[at])) {
 		at++
 	}
-	switch random.IntN(13) {
+	switch random.IntN(16) {
 	case 0:
 		return slices.Delete(lines, i, min(len(lines), i+1+random.IntN(8)))
 	case 1, 2:
@@ -43,8 +47,13 @@ func damage(random *rand.Rand, lines []string) []string {
 		lines[i] = line[:at] + "[2026-01-01 10:00:00,000] WARN Connection to node 11 failed"
 	case 7:
 		lines[i] = strings.Replace(line, "-> (", "-> ERROR: a.b.DisconnectException", 1)
-	default:
+	case 8, 9:
 		return slices.Delete(lines, i, i+1)
+	default:
+		word := lostWords[random.IntN(len(lostWords))]
+		return slices.DeleteFunc(lines, func(line string) bool {
+			return strings.Contains(line, word)
+		})
 	}
 	return lines
 }
@@ -65,7 +74,7 @@ func paste(random *rand.Rand, c *wholeCluster) (text string, fromKcat bool) {
 		p.lines = damage(random, p.lines)
 	}
 	for _, line := range p.typedRacks() {
-		if random.IntN(10) > 0 {
+		if random.IntN(6) > 0 {
 			p.add("%s", line)
 		}
 	}
@@ -88,12 +97,12 @@ func judgeText(t *testing.T, text string, minISR int, simulated map[kind]Outcome
 }
 
 // An unconditional "survives" is true of the whole cluster, whatever happened to the output. The
-// one exception is a topic that left no trace in the output of kafka-topics, which states no total.
-// Then the verdict's number of topics is smaller than the cluster's.
+// one exception is a topic other than __consumer_offsets that left no trace in the output of
+// kafka-topics, which states no total. Then the verdict counts fewer topics than the cluster has.
 func TestSurvivesNeedsEvidence(t *testing.T) {
 	random, say := rand.New(rand.NewPCG(*evidenceSeed, 0)), speaker(t, i18n.EN)
 	simulated, counts := map[kind]Outcome{}, map[string]int{}
-	for range 4000 {
+	for range 10_000 {
 		c := generateCluster(random)
 		text, fromKcat := paste(random, c)
 		minISR := UnknownMinISR
@@ -115,7 +124,8 @@ func TestSurvivesNeedsEvidence(t *testing.T) {
 		if !strings.Contains(table.Verdict, "(4 topics)") {
 			counts["survives, of fewer topics"]++
 			c.topics = slices.DeleteFunc(c.topics, func(t *wholeTopic) bool {
-				return !strings.Contains(text, "Topic: "+t.name+"\tPartition:")
+				return t.name != "__consumer_offsets" &&
+					!strings.Contains(text, "Topic: "+t.name+"\tPartition:")
 			})
 		}
 		require.True(t, c.survives(strings.Contains(table.Verdict, "or zone")), "%s\n%s",

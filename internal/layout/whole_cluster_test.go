@@ -38,11 +38,14 @@ func generateCluster(random *rand.Rand) *wholeCluster {
 	}
 	for i := range brokers + 5 {
 		n := &wholeNode{id: 11 + i, rack: fmt.Sprint("eu-", i%zones, "x"), broker: i < brokers}
+		if random.IntN(20) == 0 {
+			n.rack = "eu-0x"
+		}
 		c.nodes = append(c.nodes, n)
 	}
 	first, voters := brokers*random.IntN(2), []int{1, 2, 3, 3, 3, 3, 3, 4, 5, 5}[random.IntN(10)]
 	for _, n := range c.nodes[first : first+voters] {
-		n.voter, n.down = true, voters > 2 && n != c.nodes[first] && random.IntN(30) == 0
+		n.voter, n.down = true, voters > 2 && n != c.nodes[first] && random.IntN(15) == 0
 	}
 	c.nodes = slices.DeleteFunc(c.nodes, func(n *wholeNode) bool { return !n.broker && !n.voter })
 	for _, name := range []string{"orders", "__consumer_offsets", "pay", "__transaction_state"} {
