@@ -223,10 +223,10 @@ func TestAuditJSONIsDocumented(t *testing.T) {
 	var object json.RawMessage
 	out := m.expect(exitFailed, `"reason": "out-of-sync"`, "-json", "-values")
 	require.NoError(t, json.NewDecoder(strings.NewReader(out)).Decode(&object))
-	page, err := os.ReadFile("../../docs/json.md")
+	page, err := os.ReadFile("../../docs/cli.md")
 	require.NoError(t, err)
-	_, section, _ := strings.Cut(string(page), "## audit")
-	section, _, _ = strings.Cut(section, "\n## ")
+	_, section, _ := strings.Cut(string(page), "### Fields of audit")
+	section, _, _ = strings.Cut(section, "\n##")
 	for _, field := range regexp.MustCompile(`"(\w+)":`).FindAllSubmatch(object, -1)[1:] {
 		assert.Contains(t, section, "`"+string(field[1])+"`")
 	}

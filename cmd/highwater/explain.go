@@ -22,7 +22,7 @@ directories: text or JSON, compressed or archived.
 
   -lang L          language, ru or en (default en)
   -scene           print only the simulation commands, for highwater run
-  -json            print JSON; see docs/json.md
+  -json            print JSON; see docs/cli.md
 
 Exit status: 0 a message was recognised, 1 none was, 2 invalid flags or paths.`
 

@@ -34,7 +34,7 @@ of up to 8 GiB of data, and paths inside them: logs.zip/kafka/orders-0. A batch 
   -offset N        show only the batch and record at this offset
   -start N         log start offset (default: from log-start-offset-checkpoint, else 0)` +
 	configHelp + `
-  -json            print JSON; with -records or -offset, one record per line; see docs/json.md
+  -json            print JSON; with -records or -offset, one record per line; see docs/cli.md
   -expect          print the result of loading the directory, in the EXPECT.txt test format
   -now TIME        the broker's clock for -expect (default 0)
 

@@ -28,7 +28,7 @@ policy is assumed to be compact, unless the newest segment has records without a
   -hw OFFSET       high watermark (default: from replication-offset-checkpoint, else the log end)
   -start OFFSET    log start offset (default: from log-start-offset-checkpoint, else 0)
   -map SLOTS       size of the cleaner's offset map (default: from the settings, else 5592405)
-  -json            print JSON; see docs/json.md
+  -json            print JSON; see docs/cli.md
 
 Exit status: 0 nothing blocks compaction or the topic is not compacted, 1 compaction is blocked,
 2 invalid flags or paths.`

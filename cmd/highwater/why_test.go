@@ -90,7 +90,7 @@ func TestCompareExportsOfOtherTimes(t *testing.T) {
 
 // TestEveryDifferenceIsExplained in the help and where JSON is described.
 func TestEveryDifferenceIsExplained(t *testing.T) {
-	page, err := os.ReadFile("../../docs/json.md")
+	page, err := os.ReadFile("../../docs/cli.md")
 	require.NoError(t, err)
 	_, help := highwater("help", "compare")
 	for k := compare.DeletedComesBack; k <= compare.OtherRecord; k++ {
@@ -99,10 +99,10 @@ func TestEveryDifferenceIsExplained(t *testing.T) {
 	}
 }
 
-// TestJSONIsDocumented: every field that -json prints stands in docs/json.md, in the part of its
+// TestJSONIsDocumented: every field that -json prints stands in docs/cli.md, in the part of its
 // command, and nothing that steers a terminal is in it.
 func TestJSONIsDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../docs/json.md")
+	page, err := os.ReadFile("../../docs/cli.md")
 	require.NoError(t, err)
 	dir := writeTopic(t)
 	put(t, dir, "\u009b31m\x7f\u202e", []byte("x"))
@@ -123,10 +123,11 @@ func TestJSONIsDocumented(t *testing.T) {
 			require.NoError(t, d.Decode(&object), out)
 		}
 		require.NotRegexp(t, "[\x00-\x09\x0b-\x1f\x7f-\u009f\u202e]", out)
-		_, part, _ := strings.Cut(string(page), "\n## "+args[0]+"\n")
-		part, _, _ = strings.Cut(part, "\n## ")
+		_, part, _ := strings.Cut(string(page), "\n### Fields of "+args[0]+"\n")
+		part, _, _ = strings.Cut(part, "\n##")
 		if args[0] != "explain" {
-			_, shared, _ := strings.Cut(string(page), "\n## Settings\n")
+			_, shared, _ := strings.Cut(string(page), "\n### Fields of settings\n")
+			shared, _, _ = strings.Cut(shared, "\n##")
 			part += shared
 		}
 		for _, m := range key.FindAllStringSubmatch(out, -1) {
