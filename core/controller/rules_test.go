@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/why"
@@ -301,4 +302,19 @@ func TestASessionEndsAtItsEnd(t *testing.T) {
 	require.Equal(t, -1, r.c.overdue(r.now))
 	r.now++
 	require.Equal(t, 0, r.c.overdue(r.now))
+}
+
+// TestTheImbalanceCheckRecomputesTheELR even where it cannot elect the preferred leader.
+func TestTheImbalanceCheckRecomputesTheELR(t *testing.T) {
+	r := newRig(t, two...)
+	r.c.Config.AutoLeaderRebalance = true
+	r.kill(1)
+	p := *r.p()
+	p.ELR = []api.NodeID{1}
+	r.c.Image = r.c.Image.WithPartition(api.TP{}, p, false)
+	r.c.RebalanceAt = r.now
+	r.c.scheduleRebalance(r.now)
+	require.True(t, r.c.Imbalanced)
+	r.c.rebalance(&effect.Effects{})
+	require.Equal(t, "leader=2 isr=[2, 3] elr=[] lastelr=[] recovery=0 le=1 pe=3", state(r.p()))
 }

@@ -33,7 +33,7 @@ func (c *Controller) register(now api.Time, r *api.RegisterBrokerRequest,
 	epoch := c.Image.Offset + 1 // the next offset to be written, whatever record that will be
 
 	var left effect.Effects // what follows from the shutdown is written first and told last
-	if old != nil && r.PreviousEpoch != old.Epoch && c.Config.ELR > 0 {
+	if old != nil && r.PreviousEpoch != old.Epoch {
 		c.leaveUncleanly(r.Broker, &left)
 	} else {
 		c.leaveISR(r.Broker, &left)

@@ -147,6 +147,7 @@ func (s *randomSandbox) heal() {
 	s.healBrokers()
 	s.must("wait 20s") // for shutdowns that a fault had held up
 	s.healBrokers()
+	s.electAfterClearedELR()
 	for _, id := range w.Topics()[0].Denied {
 		if w.ClusterOf(id) == 0 {
 			s.must("acl " + w.Name(id) + " allow t")
