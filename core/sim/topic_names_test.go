@@ -10,7 +10,7 @@ import (
 
 func TestTopicNamesCollide(t *testing.T) {
 	play := func(commands ...string) error {
-		text := "lesson id=names screen=replicas\nru: Имена\nen: Names\n----\n\ncluster\n----\n"
+		text := "lesson id=n screen=replicas\nru: Имена\nen: Names\n----\n\ncluster\n----\n"
 		for _, command := range commands {
 			text += "\n" + command + "\n----\n"
 		}
