@@ -31,6 +31,10 @@ func (f *finder) verdict(e *event.Event) (Ref, bool) {
 			return x.Kind == event.ClientEpoch && x.Node == e.Peer && x.Why == why.EpochRaised ||
 				handmade(x, e)
 		})
+	case why.HighWatermarkBehind:
+		return f.back(func(x *event.Event) bool {
+			return x.Kind == event.LeaderChanged && samePart(x, e)
+		})
 	case why.NotAuthorized:
 		return f.back(func(x *event.Event) bool {
 			return x.Kind == event.AccessDenied && x.Topic == e.Topic &&

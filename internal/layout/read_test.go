@@ -127,6 +127,11 @@ func TestClusterInTrouble(t *testing.T) {
 	assert.True(t, l.Topics[l.topicIndex("__consumer_offsets")].Assumed)
 }
 
+func TestTheELRMayListAFormerReplica(t *testing.T) {
+	l := read(t, "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1 Elr: 2,3 LastKnownElr: ")
+	assert.Equal(t, []int{2}, l.Topics[0].Partitions[0].ELR)
+}
+
 func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 	const heading = "Topic: t PartitionCount: 2 ReplicationFactor: 2 Configs: "
 	const start = "Topic: t Partition: 0 Leader: 1 "

@@ -182,6 +182,9 @@ func (f fields) replicas() (p Partition, err *Error) {
 		if err != nil {
 			return p, err
 		}
+		if list.name == "Elr" { // it keeps brokers that a reassignment has removed
+			ids = without(ids, without(ids, p.Replicas))
+		}
 		*list.to = append(*list.to, ids...)
 		for _, id := range ids {
 			if !slices.Contains(p.Replicas, id) {
