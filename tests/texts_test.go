@@ -99,13 +99,11 @@ type family struct {
 
 func families() []family {
 	fills := names(story.LocalArgs(&i18n.Texts{}, i18n.EN, world.New(), event.Event{Topic: -1}))
-	var reasons, kinds, many, asks, verbs []string
+	var reasons, asks, verbs []string
 	for _, w := range why.All() {
 		reasons = append(reasons, w.Key())
 	}
 	for _, k := range event.Kinds() {
-		kinds = append(kinds, k.String())
-		many = append(many, k.String()+"-many", k.String()+"-answer", k.String()+"-group")
 		asks = append(asks, k.String())
 	}
 	for _, v := range line.Verbs() {
@@ -115,7 +113,6 @@ func families() []family {
 	}
 	return append(explained(), []family{
 		{"why.", reasons, nil, fills},
-		{"event.", kinds, append(many, "nothing"), append(fills, "n", "last", "sum")},
 		{"ask.", []string{"any"}, append(asks, reasons...), fills},
 		{"invariant.", check.Names(), nil, nil},
 		{"line.", line.Keys(), []string{"want", "hint"}, []string{"got", "want", "hint"}},
@@ -174,9 +171,9 @@ func openLesson(name string) (*lesson.Lesson, error) {
 	return lesson.Parse(name+".lesson", src)
 }
 
-// TestEverythingThatHappensHasWords: each reason, kind of event, invariant, mistake in a line and
-// part has its text, each such text has something that it is about, and a text asks for nothing
-// that the program would not fill in.
+// TestEverythingThatHappensHasWords: each reason, invariant, mistake in a line and part has its
+// text, each such text has something that it is about, and a text asks for nothing that the program
+// would not fill in. viz/internal/events checks the same for the sentences of events.
 func TestEverythingThatHappensHasWords(t *testing.T) {
 	texts := readTexts(t)
 	for _, f := range families() {

@@ -1,5 +1,7 @@
 package event
 
+import "highwater/core/internal/trait"
+
 // Kind says what an Event is about.
 type Kind uint8
 
@@ -388,6 +390,39 @@ var kindKeys = [kindEnd]string{
 	"group-blocked", "rebalance-started", "member-behind", "offset-expired",
 	"maintenance", "quorum", "quorum-missed",
 }
+
+// traits lists the kinds that the simulator treats specially.
+var traits = [kindEnd]trait.Set{
+	Appended:           trait.Routine,
+	Duplicate:          trait.Recurring,
+	HighWatermarkMoved: trait.Routine,
+	SegmentRemoved:     trait.Recurring,
+	CleanFailed:        trait.Recurring,
+	Lost:               trait.Retried,
+	Disconnected:       trait.Retried,
+	ClientFailed:       trait.Recurring,
+	ClientTimeout:      trait.Recurring,
+	ISRChanged:         trait.Routine | trait.Change,
+	Fetched:            trait.Routine,
+	Unfenced:           trait.Change,
+	CleanBelow:         trait.Routine,
+	LimitsRaised:       trait.Routine,
+	LimitHeld:          trait.Routine | trait.Retried,
+	RemoteFailed:       trait.Retried,
+	MetadataRefused:    trait.Recurring,
+	MemberJoined:       trait.Change,
+	MemberLeft:         trait.Change,
+	PartitionAssigned:  trait.Change,
+	PollFailed:         trait.Recurring,
+	GroupBlocked:       trait.Recurring,
+	RebalanceStarted:   trait.Change,
+	MemberBehind:       trait.Change,
+	OffsetExpired:      trait.Change,
+	QuorumMissed:       trait.Recurring,
+}
+
+// Has reports whether the kind has a trait. It is for the simulator's own use.
+func (k Kind) Has(t trait.Set) bool { return k < kindEnd && traits[k]&t != 0 }
 
 // String returns the kind's stable kebab-case key.
 func (k Kind) String() string {

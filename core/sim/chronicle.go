@@ -9,6 +9,7 @@ import (
 	"highwater/core/internal/audit"
 	"highwater/core/internal/chronicle"
 	"highwater/core/internal/consumer"
+	"highwater/core/internal/trait"
 	"highwater/core/mirror"
 	"highwater/core/producer"
 	"highwater/core/txn"
@@ -32,12 +33,10 @@ func (s *step) chronicle(e *event.Event) {
 	}
 }
 
-// isChange reports whether an event changes the state of the cluster or of a client.
+// isChange reports whether an event changes the state of the cluster or of a client. The cases
+// are the kinds of which only some events do.
 func isChange(e *event.Event) bool {
 	switch e.Kind {
-	case event.ISRChanged, event.Unfenced, event.MemberJoined, event.MemberLeft,
-		event.PartitionAssigned, event.RebalanceStarted, event.MemberBehind, event.OffsetExpired:
-		return true
 	case event.Maintenance: // its beginning is listed as the user's action
 		return e.Why != why.RestartBegan && e.Why != why.RemovalBegan
 	case event.QuorumMissed:
@@ -63,17 +62,12 @@ func isChange(e *event.Event) bool {
 		return e.From != e.To && slices.Contains([]mirror.State{mirror.Mirroring, mirror.Paused,
 			mirror.Stopping, mirror.Stopped}, mirror.State(e.To))
 	}
-	return false
+	return e.Kind.Has(trait.Change)
 }
 
 // isRecurring reports whether an event is notable, but comes again with each retry or check.
 func isRecurring(e *event.Event) bool {
 	switch e.Kind {
-	case event.Duplicate, event.ClientTimeout, event.ClientFailed, event.PollFailed,
-		event.GroupBlocked, event.MetadataRefused, event.SegmentRemoved, event.CleanFailed:
-		return true
-	case event.QuorumMissed:
-		return true
 	case event.Refused:
 		return e.Node.IsBroker() && e.Peer.IsClient()
 	case event.Registered, event.TxnCallDone:
@@ -87,7 +81,7 @@ func isRecurring(e *event.Event) bool {
 	case event.RecordRemoved:
 		return e.Why == why.TombstoneExpired
 	}
-	return false
+	return e.Kind.Has(trait.Recurring)
 }
 
 // newlyBlocked reports whether a leader's high watermark has moved on for the first time since an

@@ -8,6 +8,7 @@ import (
 	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/internal/trait"
 	"highwater/core/line"
 	"highwater/core/why"
 )
@@ -116,7 +117,6 @@ func (j *jumper) run(until api.Time) {
 // repeated reports whether an event is a failure that the jump has already seen, and remembers it.
 func (j *jumper) repeated(e event.Event) bool {
 	switch e.Kind {
-	case event.Lost, event.Disconnected, event.LimitHeld, event.RemoteFailed:
 	case event.MirrorState: // a write that timed out is retried with the same state
 		if e.From != e.To {
 			return false
@@ -124,7 +124,7 @@ func (j *jumper) repeated(e event.Event) bool {
 	case event.SendDone, event.ClientFailed:
 		return false
 	default:
-		if e.Code == errcode.None {
+		if e.Code == errcode.None && !e.Kind.Has(trait.Retried) {
 			return false
 		}
 	}

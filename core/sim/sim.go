@@ -6,6 +6,7 @@ import (
 	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/internal/trait"
 	"highwater/core/line"
 	"highwater/core/world"
 )
@@ -237,12 +238,7 @@ func (s *step) emit(e event.Event) {
 
 // inside tells that an event is about records on their way through an internal topic.
 func (s *step) inside(e *event.Event) bool {
-	switch e.Kind {
-	case event.Appended, event.Fetched, event.HighWatermarkMoved, event.ISRChanged,
-		event.CleanBelow, event.LimitsRaised, event.LimitHeld:
-		return e.Topic >= 0 && s.w.Topics()[e.Topic].Internal()
-	}
-	return false
+	return e.Kind.Has(trait.Routine) && e.Topic >= 0 && s.w.Topics()[e.Topic].Internal()
 }
 
 // traffic tells what a burst does not show: that messages went and came as they should.

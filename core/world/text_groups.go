@@ -2,6 +2,7 @@ package world
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -24,6 +25,7 @@ func groupDetail(e event.Event) string {
 		if e.Peer != 0 {
 			return "waited-for=" + e.Peer.String()
 		}
+		return ""
 	case event.GroupBlocked:
 		if e.Why == why.OffsetsOffline {
 			return e.Group
@@ -37,6 +39,29 @@ func groupDetail(e event.Event) string {
 		return e.Group
 	case event.TrafficSet:
 		return "every " + (api.Span(e.A) * api.Millisecond).String()
+	case event.ConfigRefused, event.ClientMade, event.ClientGone, event.ClientClosed,
+		event.CleanSkipped, event.CleanFailed, event.Fenced, event.Unfenced, event.BrokerPaused,
+		event.BrokerResumed, event.PollFailed, event.PollChanged, event.TrafficStopped,
+		event.QuorumChanged, event.QuorumMissed, event.None:
+		return "" // the node and the reason say it all
 	}
-	return ""
+	return defaultDetail(e)
+}
+
+// defaultDetail prints the fields that are set, for a kind that has no format of its own.
+func defaultDetail(e event.Event) string {
+	var fields []string
+	if e.Peer != 0 {
+		fields = append(fields, "peer="+e.Peer.String())
+	}
+	if e.Group != "" {
+		fields = append(fields, "group="+e.Group)
+	}
+	names := []string{"from", "to", "a", "b", "c", "d"}
+	for i, n := range []int64{e.From, e.To, e.A, e.B, e.C, e.D} {
+		if n != 0 {
+			fields = append(fields, names[i]+"="+itoa(n))
+		}
+	}
+	return strings.Join(fields, " ")
 }

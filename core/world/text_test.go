@@ -70,6 +70,12 @@ func TestEveryKindHasAKeyOfItsOwnAndALine(t *testing.T) {
 	require.Equal(t, "kind-255", event.Kind(255).String())
 }
 
+func TestAKindWithoutAFormatPrintsTheFieldsThatAreSet(t *testing.T) {
+	e := event.Event{Kind: event.Kind(255), Node: 1, Peer: 2, Group: "g", To: 7, B: -1}
+	require.Equal(t, []string{"b1 t-0 kind-255 peer=b2 group=g to=7 b=-1"},
+		oneTopic().Lines([]event.Event{e}))
+}
+
 func TestHashSeesEveryEvent(t *testing.T) {
 	a := event.Step{N: 1, Events: []event.Event{{Kind: event.Appended, From: 1}}}
 	b := event.Step{N: 1, Events: []event.Event{{Kind: event.Appended, To: 1}}}

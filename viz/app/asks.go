@@ -7,6 +7,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/why"
+	"highwater/viz/internal/events"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
@@ -126,10 +127,14 @@ func (a *asks) cause(step, i int) Because {
 
 // lastEvent finds the latest event with a reason up to step n. The index is -1 if there is none.
 func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
-	best, rank := -1, len(telling)+1
+	best, rank := -1, len(events.Asked)+1
 	for ; n > 0 && best < 0; n-- {
 		for i, e := range a.run().Timeline.Step(n).Events {
-			if r := tells(e.Kind); e.Why == w && r < rank {
+			r := slices.Index(events.Asked, e.Kind)
+			if r < 0 {
+				r = len(events.Asked)
+			}
+			if e.Why == w && r < rank {
 				best, rank = i, r
 			}
 		}
@@ -139,11 +144,11 @@ func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
 
 // telling asks about what is told unasked, from the steps after one up to another.
 func (a *asks) telling(from, to int) {
-	for _, k := range telling {
+	for _, k := range events.Asked {
 		for n := to; n > from; n-- {
-			events := a.run().Timeline.Step(n).Events
-			for i, e := range events {
-				if e.Kind == k && !redirected(events[i:]) {
+			list := a.run().Timeline.Step(n).Events
+			for i, e := range list {
+				if e.Kind == k && !redirected(list[i:]) {
 					a.add(n, i)
 				}
 			}
@@ -152,27 +157,7 @@ func (a *asks) telling(from, to int) {
 }
 
 // redirected reports whether the first event only sent a write on to the leader, which took it.
-func redirected(events []event.Event) bool {
-	return events[0].Kind == event.Refused && events[0].Code == errcode.NotLeaderOrFollower &&
-		slices.ContainsFunc(events, func(e event.Event) bool { return e.Kind == event.Appended })
-}
-
-// telling are the kinds of events whose reasons are told unasked, the most telling first.
-var telling = [...]event.Kind{
-	event.ConfigRefused, event.MetadataRefused, event.Refused, event.Duplicate, event.Lost,
-	event.ClientFailed, event.Truncated, event.FileSettled, event.LeaderChanged, event.ISRChanged,
-	event.ClientRetry,
-	event.CleanFailed, event.CleanSkipped, event.SegmentRemoved,
-	event.RecordRemoved, event.RecordKept, event.BatchEmptied, event.HorizonSet,
-	event.CleanStarted, event.Rolled, event.LogStartMoved, event.FileGone, event.Disconnected,
-	event.ClientRewritten, event.ClientBlocked, event.ClientMuted,
-	event.MirrorState, event.MirrorFenced, event.ProducersForgotten,
-}
-
-// tells ranks a kind of event by how much it tells, 0 the most.
-func tells(k event.Kind) int {
-	if i := slices.Index(telling[:], k); i >= 0 {
-		return i
-	}
-	return len(telling)
+func redirected(list []event.Event) bool {
+	return list[0].Kind == event.Refused && list[0].Code == errcode.NotLeaderOrFollower &&
+		slices.ContainsFunc(list, func(e event.Event) bool { return e.Kind == event.Appended })
 }

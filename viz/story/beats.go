@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/viz/internal/events"
 )
 
 // Source is a run: trace.Timeline is one.
@@ -147,40 +148,6 @@ func (p *Plan) Stop(stops []int, i int) float32 {
 	return p.Beat(stops[i]) + float32(same)*StopRest
 }
 
-// seconds is how long one event of a kind plays; kinds that are not here accompany others.
-func seconds(k event.Kind) float32 {
-	switch k {
-	case event.Appended, event.Duplicate, event.ConfigSet, event.TopicMade, event.ClientMade,
-		event.ClientGone, event.OffsetsListed, event.LookedUp, event.LeaderChanged,
-		event.ISRChanged,
-		event.Rolled, event.FileGone, event.FileSettled, event.SegmentRemoved, event.LogStartMoved,
-		event.Truncated, event.Faulted, event.ClientAcked, event.ClientRetry, event.ClientEpoch,
-		event.ClientRewritten, event.ClientTimeout, event.ClientExpired, event.Registered,
-		event.Fenced, event.Unfenced, event.ShuttingDown, event.BrokerPaused, event.BrokerResumed,
-		event.RemoteRemoved, event.RemoteState, event.StoreDown, event.StoreUp,
-		event.GroupOffset, event.Translated, event.ClientClosed, event.PartitionsAdded,
-		event.MirrorConnected, event.TopicDeleted, event.LogGone, event.AccessDenied,
-		event.AccessAllowed, event.MirrorThrottled:
-		return 0.5
-	case event.Refused, event.ConfigRefused, event.ConsumerRead, event.ClientFailed, event.Lost,
-		event.BrokerDown, event.BrokerUp, event.CleanSkipped, event.CleanFailed, event.Fetched,
-		event.FetchRefused, event.ISRRefused, event.TxnState, event.Copied,
-		event.RemoteFailed, event.RemoteUnread, event.MetadataRefused:
-		return 0.7
-	case event.CleanStarted, event.CleanDone, event.Synced:
-		return 0.3
-	case event.MapBuilt, event.RemoteCopied, event.RemoteRead:
-		return 0.9
-	case event.GroupSwapped:
-		return 0.6
-	case event.RecordRemoved, event.RecordKept, event.HorizonSet, event.BatchEmptied:
-		return 0.6
-	case event.Sent, event.Arrived:
-		return 0.25
-	}
-	return 0
-}
-
 // burst is how long n events of one kind play together: their number is felt, not waited for.
 func burst(one float32, n int) float32 {
 	if n <= 1 {
@@ -197,7 +164,7 @@ func beatOf(st event.Step, passed api.Time) Beat {
 	counts := countKinds(st.Events)
 	for k, n := range counts {
 		if n > 0 {
-			b.Dur += burst(seconds(event.Kind(k)), n)
+			b.Dur += burst(events.Seconds(event.Kind(k)), n)
 		}
 	}
 	if clockRuns(st) {
@@ -238,9 +205,9 @@ func flySeconds(st event.Step) float32 {
 	return 0
 }
 
-func countKinds(events []event.Event) [256]int {
+func countKinds(list []event.Event) [256]int {
 	var counts [256]int
-	for _, e := range events {
+	for _, e := range list {
 		counts[e.Kind]++
 	}
 	return counts
@@ -329,5 +296,5 @@ func weight(k event.Kind, n int) float32 {
 	if n == 0 {
 		return 0
 	}
-	return burst(seconds(k), n) / float32(n)
+	return burst(events.Seconds(k), n) / float32(n)
 }

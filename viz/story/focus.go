@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/viz/internal/events"
 )
 
 // Transition is the steps From < n ≤ To that lead to a stop, and what is worth watching in them.
@@ -117,7 +118,7 @@ func (b *Beat) share(step event.Step, weights []float32) float32 {
 	}
 	shares, total, change := make([]float32, len(weights)), float32(0), float32(0)
 	for i, e := range step.Events {
-		if !changesState(e.Kind) {
+		if !events.ChangesState(e.Kind) {
 			shares[i] = float32(weights[i] * weight(e.Kind, counts[e.Kind]))
 		} else if weights[i] > 0 && change == 0 {
 			change = float32(weights[i] * changeSeconds)
@@ -127,19 +128,4 @@ func (b *Beat) share(step event.Step, weights []float32) float32 {
 	}
 	b.shares = &shares
 	return min(max(total, leastSeconds), mostSeconds)
-}
-
-// changesState reports the events that change a label or a colour and move nothing.
-func changesState(k event.Kind) bool {
-	switch k {
-	case event.BrokerDown, event.BrokerUp, event.BrokerPaused, event.BrokerResumed, event.Fenced,
-		event.Unfenced, event.Registered, event.ShuttingDown, event.LeaderChanged,
-		event.ISRChanged, event.ConfigSet, event.TopicMade, event.ClientMade, event.ClientGone,
-		event.ClientClosed, event.Faulted, event.TxnState, event.CleanSkipped,
-		event.MirrorConnected, event.AccessDenied, event.AccessAllowed, event.LogStartMoved,
-		event.GroupOffset, event.Synced, event.Translated, event.MirrorThrottled, event.StoreDown,
-		event.StoreUp:
-		return true
-	}
-	return false
 }

@@ -10,6 +10,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/events"
 )
 
 // headlineTime is for how long an action comes first, and an event before its side effects.
@@ -71,7 +72,7 @@ func (item *Item) weight() int {
 	switch {
 	case item.Step > 0, item.Notable != nil && !item.Notable.Recurs:
 		return 2
-	case item.Tone != toneEvent:
+	case item.Tone != events.Plain:
 		return 1
 	}
 	return 0
@@ -81,7 +82,7 @@ func (item *Item) weight() int {
 func outage(items []Item, w *world.World) string {
 	for _, item := range slices.Backward(items) {
 		if n := item.Notable; n != nil && slices.ContainsFunc(n.Partitions,
-			func(tp api.TP) bool { return stillFails(&n.Event, tp, w) }) {
+			func(tp api.TP) bool { return stillFails(events.Of(n.Event), tp, w) }) {
 			return item.Text
 		}
 	}
@@ -104,15 +105,15 @@ func growingLag(items []Item, w *world.World) string {
 	return ""
 }
 
-func stillFails(e *event.Event, tp api.TP, w *world.World) bool {
+func stillFails(e events.Event, tp api.TP, w *world.World) bool {
 	if e.Kind != event.LeaderChanged && e.Kind != event.Refused {
 		return false
 	}
 	node := cmp.Or(e.Node, api.NodeID(e.From))
 	p := w.Of(node).Partition(tp.Topic, tp.Partition)
 	if e.Kind == event.LeaderChanged {
-		return p != nil && e.To == 0 && p.Leader == 0
+		return p != nil && e.NoLeader() && p.Leader == 0
 	}
-	return p != nil && e.Why == why.TooFewInSync && int64(len(p.ISR)) == e.B &&
-		int64(p.MinISR(cluster.TopicIn(w, node.Cluster(), tp.Topic).Config)) == e.A
+	return p != nil && e.Why == why.TooFewInSync && int64(len(p.ISR)) == e.ISRSize() &&
+		int64(p.MinISR(cluster.TopicIn(w, node.Cluster(), tp.Topic).Config)) == e.MinISR()
 }

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
+	"highwater/viz/internal/events"
 )
 
 // EntriesMax is how many entries the list keeps.
@@ -93,8 +94,8 @@ func RewindLine(at api.Time) string {
 }
 
 func (w Words) actionItem(a *Action) Item {
-	item := newItem(fmt.Sprintf("action-%d-%d", a.At.Since().MS(), a.Ordinal), a.At, toneAction,
-		a.Sentence)
+	item := newItem(fmt.Sprintf("action-%d-%d", a.At.Since().MS(), a.Ordinal), a.At,
+		events.Action, a.Sentence)
 	item.Line, item.Step, item.before = fmt.Sprint("seek ", a.Step), a.Step, a.Harms
 	if item.Hint = a.Hint; a.Hint != "" {
 		item.Reasons = []string{a.Hint}
@@ -121,7 +122,7 @@ func withHarm(items []Item, h Harm) []Item {
 		}
 	}
 	id := fmt.Sprintf("harm-%s-%d", h.Subject, h.At.Since().MS())
-	item := newItem(id, h.At, toneDamage, h.Text)
+	item := newItem(id, h.At, events.Damage, h.Text)
 	item.Reasons, item.subject = []string{h.Cause}, h.Subject
 	return slices.Insert(items, at, item)
 }

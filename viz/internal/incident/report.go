@@ -9,6 +9,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/events"
 )
 
 // Report writes an incident as Markdown: its damage, timeline, configs and link.
@@ -34,7 +35,7 @@ func (w Words) Report(title string, p *Panel, link string) string {
 	for _, e := range p.Entries {
 		switch {
 		case e.Later:
-		case e.Tone == toneAction:
+		case e.Tone == events.Action:
 			timeline = append(timeline, w.say("report.action", "time", e.Time, "text", e.Text))
 		default:
 			timeline = append(timeline, e.Time+" "+e.Text)
@@ -89,15 +90,16 @@ func (w Words) configs() (lines []string) {
 		}
 	}
 	for _, p := range w.World.Producers {
-		add(capital(w.node(p.ID, "", clusters)), producerConfigs(p)...)
+		add(events.Capital(w.node(p.ID, "", clusters)), producerConfigs(p)...)
 	}
 	for _, m := range w.World.Members {
 		isolation := "read_uncommitted"
 		if m.Config.ReadCommitted {
 			isolation = "read_committed"
 		}
-		add(capital(w.node(m.ID, "", clusters)), "group.id="+m.Group, "isolation.level="+isolation,
-			"auto.offset.reset="+m.Config.Reset, setting("enable.auto.commit", m.Config.AutoCommit))
+		add(events.Capital(w.node(m.ID, "", clusters)), "group.id="+m.Group,
+			"isolation.level="+isolation, "auto.offset.reset="+m.Config.Reset,
+			setting("enable.auto.commit", m.Config.AutoCommit))
 	}
 	return lines
 }

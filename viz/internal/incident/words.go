@@ -3,13 +3,14 @@ package incident
 import (
 	"fmt"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/events"
+	"highwater/viz/story"
 )
 
 // Words writes sentences in one language. World supplies the names of topics and clients.
@@ -21,30 +22,38 @@ type Words struct {
 
 func (w Words) say(key string, args ...any) string { return w.Texts.Say(w.Lang, key, args...) }
 
-func (w Words) sentence(key string, args ...any) string { return capital(w.say(key, args...)) }
-
-func capital(text string) string {
-	initial, size := utf8.DecodeRuneInString(text)
-	return string(unicode.ToUpper(initial)) + text[size:]
+func (w Words) sentence(key string, args ...any) string {
+	return events.Capital(w.say(key, args...))
 }
 
-// node names a server or a client. form is "" or, for the genitive, "-gen". A server's cluster is
-// named if there are several.
 func (w Words) node(id api.NodeID, form string, clusters int) string {
-	switch {
-	case (id.IsBroker() || id.IsController()) && clusters > 1:
-		return w.say("noun.in-cluster", "node", w.node(id, form, 1),
-			"cluster", cluster.Letter(id.Cluster()))
-	case id.IsController():
-		return w.say("noun.controller" + form)
-	case id.IsBroker():
-		return w.say("noun.broker"+form, "name", id.Local())
-	case cluster.Producer(w.World, id) != nil:
-		return w.say("noun.producer"+form, "name", w.World.Name(id))
-	case cluster.Consumer(w.World, id) != nil, w.World.MemberByID(id) != nil:
-		return w.say("noun.consumer"+form, "name", w.World.Name(id))
+	return events.NodeName(w.Texts, w.Lang, w.World, id, form, clusters)
+}
+
+// Notable describes an event by the facts of its moment, so the sentence never changes.
+func (w Words) Notable(n *world.Notable) (text, tone string) {
+	e := events.Event{Event: n.Event, Limit: n.Limit}
+	cut := w.say("noun.offsets", "from", e.To, "to", e.From-1)
+	if e.From == e.To+1 {
+		cut = w.say("noun.offset", "from", e.To)
 	}
-	return w.say("noun.client" + form)
+	parts := w.partitions(n.Partitions)
+	if e.Kind == event.LeaderChanged && e.NoLeader() && n.Clusters > 1 { // no broker is named
+		parts = w.say("noun.in-cluster", "node", parts,
+			"cluster", cluster.Letter(api.NodeID(e.From).Cluster()))
+	}
+	args := []any{"parts", parts, "cut", cut, "limit", n.Limit,
+		"actor", w.node(e.Node, "", n.Clusters), "actor-gen", w.node(e.Node, "-gen", n.Clusters),
+		"other", w.node(e.Peer, "", n.Clusters), "other-gen", w.node(e.Peer, "-gen", n.Clusters),
+		"client-gen", w.node(n.Client, "-gen", n.Clusters),
+		"cluster", cluster.Letter(e.Node.Cluster())}
+	key, tone := e.Long(w.Texts)
+	args = append(args, story.LocalArgs(w.Texts, w.Lang, w.World, n.Event)...)
+	text = w.sentence(key, args...)
+	if e.Kind == event.ISRChanged && e.ISRSize() < n.Limit {
+		text += " " + w.say("event.under-min-isr", "limit", n.Limit)
+	}
+	return text, tone
 }
 
 // namedMax is how many partitions a sentence names.

@@ -10,6 +10,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
+	"highwater/viz/internal/events"
 	"highwater/viz/story"
 	"highwater/viz/view"
 )
@@ -56,7 +57,7 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 func (r *Run) learnsLeaders(from, to int) bool {
 	for n := from + 1; n <= to; n++ {
 		if slices.ContainsFunc(r.Timeline.Step(n).Events, func(e event.Event) bool {
-			return e.Kind == event.ClientMetadata && e.A > 0
+			return e.Kind == event.ClientMetadata && events.Of(e).HasNewLeaders()
 		}) {
 			return true
 		}
@@ -110,9 +111,9 @@ func (a attention) draws(e event.Event) bool {
 	network, mirror := a.screen == "producer", a.screen == "mirror"
 	switch e.Kind {
 	case event.Sent, event.Arrived:
-		return network && (a.newLeaders || !isMetadata(e))
+		return network && (a.newLeaders || !events.Of(e).IsMetadata())
 	case event.ClientMetadata:
-		return network && e.A > 0
+		return network && events.Of(e).HasNewLeaders()
 	case event.ClientConnecting, event.ClientConnected, event.Connected, event.TxnLoaded,
 		event.ClientCoordinator, event.Registered:
 		return false
@@ -136,9 +137,6 @@ func (a attention) draws(e event.Event) bool {
 	}
 	return true
 }
-
-// isMetadata reports whether the message of a Sent or Arrived event is a Metadata exchange.
-func isMetadata(e event.Event) bool { return api.RequestKind(e.A) == api.FetchMetadata }
 
 func (a attention) showsFiles() bool {
 	return slices.Contains([]string{"stage", "calendar", "checklist", "index", "start"}, a.screen)

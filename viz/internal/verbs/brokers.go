@@ -9,6 +9,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/events"
 )
 
 // Sentences for commands to brokers, topics and mirrors.
@@ -38,7 +39,7 @@ func killBroker(a *action) string {
 	case c.Count > 0:
 		return a.format("acted.kill-losing", "n", c.Count)
 	}
-	return a.format("outcome.killed")
+	return a.format("event.killed")
 }
 
 func configure(a *action) string {
@@ -52,7 +53,8 @@ func configure(a *action) string {
 func createTopic(a *action) string {
 	a.hint = a.format("sandbox.new-topic")
 	a.about(event.TopicMade)
-	return a.format("acted.topic", "n", a.subject.A, "replicas", a.subject.B)
+	partitions, replicas := events.Of(a.subject).TopicSize()
+	return a.format("acted.topic", "n", partitions, "replicas", replicas)
 }
 
 func alter(a *action) string {
@@ -102,7 +104,7 @@ func clean(a *action) string {
 	if done := a.events(event.CleanDone); len(done) > 0 {
 		var removed int64
 		for _, e := range done {
-			removed += e.C
+			removed += events.Of(e).RecordsRemoved()
 		}
 		if a.subject = done[0]; len(done) > 1 {
 			return a.format("acted.clean-many", "logs", len(done), "n", removed)

@@ -90,7 +90,7 @@ func transaction(a *action) string {
 	if returned := a.ownEvents(event.TxnCallDone); len(returned) > 0 {
 		a.subject, key = returned[len(returned)-1], a.choiceKey()
 		if a.subject.Code != errcode.None {
-			key, a.hint = "outcome.call-failed", a.reason(a.subject)
+			key, a.hint = "event.call-failed", a.reason(a.subject)
 		}
 	}
 	return a.format(key, "call", transactionCalls[a.command.How])

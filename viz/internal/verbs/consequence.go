@@ -10,21 +10,14 @@ import (
 	"highwater/core/trace"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/events"
 	"highwater/viz/story"
 )
 
-// consequences are the events that an action plays on to, most important first.
-var consequences = []event.Kind{
-	event.LeaderChanged, event.Truncated, event.MirrorState, event.ClientFailed, event.Duplicate,
-	event.TxnState, event.MemberLeft, event.PartitionAssigned, event.ISRChanged,
-	event.SegmentRemoved, event.CleanDone, event.LimitsRaised, event.RemoteCopied,
-	event.ClientAcked, event.Refused, event.ClientRetry, event.Appended, event.MemberFetched,
-	event.Copied, event.HighWatermarkMoved, event.Fetched, event.Unfenced, event.Fenced,
-}
-
 func isConsequence(w *world.World, e event.Event) bool {
 	switch {
-	case !slices.Contains(consequences, e.Kind), e.Kind == event.CleanDone && e.C == 0,
+	case !slices.Contains(events.Consequences, e.Kind),
+		e.Kind == event.CleanDone && events.Of(e).RecordsRemoved() == 0,
 		(e.Kind == event.LeaderChanged || e.Kind == event.MirrorState) && e.From == e.To:
 		return false
 	case e.Kind == event.TxnState:
@@ -112,7 +105,7 @@ func mainConsequences(w *world.World, tl *trace.Timeline, from int) (picked []ev
 			}
 		}
 	}
-	for _, kind := range slices.Backward(consequences) {
+	for _, kind := range slices.Backward(events.Consequences) {
 		if len(picked) > 2 {
 			picked = slices.DeleteFunc(picked, func(e event.Event) bool { return e.Kind == kind })
 		}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"highwater/core/api"
 	"highwater/core/errcode"
@@ -18,6 +16,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/events"
 	"highwater/viz/story"
 )
 
@@ -121,9 +120,7 @@ func (a *action) choiceKey() string { return "acted." + a.verb + "-" + a.command
 
 // format is a phrase that begins with a capital letter.
 func (a *action) format(key string, args ...any) string {
-	filled := a.phrase(key, args...)
-	initial, size := utf8.DecodeRuneInString(filled)
-	return string(unicode.ToUpper(initial)) + filled[size:]
+	return events.Capital(a.phrase(key, args...))
 }
 
 // phrase fills in a text. Besides args and the placeholders of story.LocalArgs, it may use {topic},
@@ -143,8 +140,7 @@ func (a *action) phrase(key string, args ...any) string {
 
 // nodeName names a node with its noun. The form "-gen" is the genitive case.
 func (a *action) nodeName(id api.NodeID, form string) string {
-	args := story.LocalArgs(a.Texts, a.Lang, a.after, event.Event{Node: id, Topic: -1})
-	return a.Texts.Say(a.Lang, "acted.node"+form, args...)
+	return events.NodeName(a.Texts, a.Lang, a.after, id, form, cluster.Clusters(a.after))
 }
 
 // listSettings shows the first few settings, or the keys of removed ones.
