@@ -15,12 +15,19 @@ func TestEveryKindHasOneRow(t *testing.T) {
 	assert.Len(t, table, len(event.Kinds()))
 }
 
-// VariantKeys lists the keys of all variants, for the tests outside the package.
-func VariantKeys() (keys []string) {
+// Stem says which sentences a kind or variant has, for the tests outside the package.
+type Stem struct {
+	Key         string
+	Short, Long bool
+}
+
+// Stems lists the stems of all kinds and variants.
+func Stems() (stems []Stem) {
 	for _, r := range table {
+		stems = append(stems, Stem{Key: "event." + r.kind.String(), Short: true, Long: true})
 		for _, v := range r.variants {
-			keys = append(keys, v.key)
+			stems = append(stems, Stem{Key: "event." + v.key, Short: v.short, Long: v.tone != ""})
 		}
 	}
-	return keys
+	return stems
 }

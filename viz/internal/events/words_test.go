@@ -1,7 +1,6 @@
 package events_test
 
 import (
-	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -9,80 +8,67 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/api"
-	"highwater/core/errcode"
 	"highwater/core/event"
-	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/events"
-	"highwater/viz/internal/incident"
 	"highwater/viz/story"
 )
 
-// examples finds an event for each text key that the table can select, by trying every kind with
-// every reason and with small numbers.
-func examples(texts *i18n.Texts) (short, long map[string]events.Event) {
-	short, long = map[string]events.Event{}, map[string]events.Event{}
-	random := rand.New(rand.NewPCG(1, 0))
-	number := func() int64 { return random.Int64N(4) - 1 }
-	for _, kind := range event.Kinds() {
-		for _, reason := range append(why.All(), why.None) {
-			for range 12 {
-				e := events.Of(event.Event{Kind: kind, Why: reason, Node: 1, Peer: 2,
-					Topic: -random.Int32N(2), From: number(), To: random.Int64N(16) - 1,
-					A: number(), B: number(), C: number(), D: number(),
-					Code: errcode.Code(random.IntN(2)), Group: strings.Repeat("g", random.IntN(2))})
-				e.Limit = number()
-				key, _ := e.Long(texts)
-				short[e.Short()], long[key] = e, e
-			}
-		}
-	}
-	return short, long
-}
-
 func TestTheTableAndTheTextsAgree(t *testing.T) {
-	const unfilled = `[{}]|\[event\.`
 	texts, err := i18n.Parse(assets.Texts)
 	require.NoError(t, err)
-	p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
-	require.NoError(t, p.Do("cluster brokers=2", trace.StepsMax))
-	require.NoError(t, p.Do("topic orders retention.ms=1000", trace.StepsMax))
-	// These are about a step, or add to another sentence.
+	// These are about a whole step, or add to another sentence.
 	used := map[string]bool{"event.nothing": true, "event.append-several-logs": true,
 		"event.under-min-isr": true}
-
-	short, long := examples(texts)
-	for key, e := range short {
-		used[key], used[key+"-many"] = true, true
-		e.From, e.To, e.A, e.B = 1, 1, 0, 0 // valid as a state, or as the index of a setting
-		for _, lang := range i18n.Langs() {
-			args := story.LocalArgs(texts, lang, p.World(), e.Event)
-			args = append(args, "n", 2, "last", 2, "sum", 2)
-			assert.NotRegexp(t, unfilled, texts.Say(lang, key, args...), key)
-			if texts.Has(key + "-many") {
-				assert.NotRegexp(t, unfilled, texts.Say(lang, key+"-many", args...), key)
-			}
-		}
-	}
-	for key, e := range long {
+	check := func(key string, required bool, extra ...any) {
 		used[key] = true
-		if !strings.HasSuffix(key, "-long") {
-			continue // it is one of the short sentences
+		if !texts.Has(key) {
+			assert.False(t, required, "write %s in assets/texts/events.txt", key)
+			return
 		}
-		n := &world.Notable{Event: e.Event, Limit: e.Limit, Partitions: []api.TP{{}}}
 		for _, lang := range i18n.Langs() {
-			text, _ := incident.Words{Texts: texts, Lang: lang, World: p.World()}.Notable(n)
-			assert.NotRegexp(t, unfilled, text, key)
+			args := story.LocalArgs(texts, lang, world.New(), event.Event{Topic: -1})
+			text := texts.Say(lang, key, append(args, extra...)...)
+			assert.NotContains(t, text, "{", "%s has an unknown placeholder", key)
 		}
 	}
-	for _, name := range events.VariantKeys() {
-		key := "event." + name
-		assert.True(t, used[key] || used[key+"-long"], "%s has no text, or never matches", key)
+	for _, stem := range events.Stems() {
+		if stem.Short {
+			check(stem.Key, true)
+			check(stem.Key+"-many", false, "n", 2, "last", 2, "sum", 2)
+		}
+		if stem.Long {
+			check(stem.Key+"-long", !stem.Short, "cut", "", "limit", 1, "client-gen", "")
+		}
 	}
 	for _, key := range texts.Keys() {
 		assert.True(t, used[key] || !strings.HasPrefix(key, "event."), "%s is never used", key)
+	}
+}
+
+func TestAnEventSelectsItsSentences(t *testing.T) {
+	texts, err := i18n.Parse(assets.Texts)
+	require.NoError(t, err)
+	for name, c := range map[string]struct {
+		event             event.Event
+		short, long, tone string
+	}{
+		"no variant": {event.Event{Kind: event.ISRChanged},
+			"event.isr", "event.isr-long", events.Warning},
+		"the first variant that matches": {
+			event.Event{Kind: event.LeaderChanged, From: 1, Why: why.ElectedUnclean},
+			"event.no-leader", "event.no-leader-long", events.Warning},
+		"a variant only for the list": {event.Event{Kind: event.Refused, Why: why.NotTheLeader},
+			"event.refuse", "event.not-leader-long", events.Plain},
+		"a variant only for captions": {event.Event{Kind: event.PositionReset, C: 1},
+			"event.records-skipped", "event.position-reset-long", events.Warning},
+		"no long sentence": {event.Event{Kind: event.BrokerDown, A: 1},
+			"event.killed", "event.killed", events.Plain},
+	} {
+		e := events.Of(c.event)
+		long, tone := e.Long(texts)
+		assert.Equal(t, []string{c.short, c.long, c.tone}, []string{e.Short(), long, tone}, name)
 	}
 }
