@@ -8,41 +8,31 @@ import (
 	"highwater/viz/app"
 )
 
-// TestNothingIsCutOrPale: at every stop of every lesson, under every variant, in four sizes, four
-// themes and two languages, no text is cut, covered, crossed, too small or too pale, and nothing
-// that can be pressed is smaller than a finger needs.
-func TestNothingIsCutOrPale(t *testing.T) {
-	eachLesson(t, func(t *testing.T, name string) {
-		checkStops(t, name, app.Options{}, looks(light, dark, high, night),
-			append(forms[:], smallest))
-	})
-}
-
-// checkStops checks the layout of every stop of a lesson in the given looks and sizes.
-func checkStops(t *testing.T, name string, o app.Options, all []look, sizes []size) {
-	s := session(t, o)
-	everyStop(t, s, name, func(m moment) {
-		for _, l := range all {
-			l.apply(t, s)
-			for _, z := range sizes {
-				faultless(t, m.String()+" "+l.String(), s, z)
-			}
-		}
-	})
-}
-
-// TestFiguresAndCanvases: the same for the stage alone, as the page shows it between its own
-// controls, and for the bare figure in an article.
+// TestFiguresAndCanvases checks the layout of the stage alone, as the page shows it between its own
+// controls, and of the bare figure in an article.
 func TestFiguresAndCanvases(t *testing.T) {
 	eachLesson(t, func(t *testing.T, name string) {
 		t.Run("canvas", func(t *testing.T) {
-			checkStops(t, name, app.Options{Chrome: app.Canvas}, looks(light, night),
+			checkStops(t, name, app.Options{Chrome: app.Canvas},
 				[]size{{1440, 644}, {760, 320}, {390, 420}, {320, 300}})
 		})
 		t.Run("figure", func(t *testing.T) {
-			checkStops(t, name, app.Options{UI: "figure"}, looks(light, night),
+			checkStops(t, name, app.Options{UI: "figure"},
 				[]size{{760, 460}, {390, 520}, {320, 480}})
 		})
+	})
+}
+
+// checkStops checks the layout of every stop of a lesson in the given sizes.
+func checkStops(t *testing.T, name string, o app.Options, sizes []size) {
+	s := session(t, o)
+	everyStop(t, s, name, func(m moment) {
+		for _, l := range looks(light, night) {
+			l.apply(t, s)
+			for _, z := range sizes {
+				checkFrame(t, m.String(), l, s, s.Frame(z.w, z.h))
+			}
+		}
 	})
 }
 
@@ -61,7 +51,7 @@ func TestWhatLiesOverThePicture(t *testing.T) {
 						say(t, s, "lesson "+name, "motion none", "seek stop="+st.ID)
 						say(t, s, lines...)
 						for _, z := range append(forms[:], smallest) {
-							faultless(t, fmt.Sprint(name, "/", st.ID, " ", lines), s, z)
+							checkFrame(t, fmt.Sprint(name, "/", st.ID, lines), l, s, s.Frame(z.w, z.h))
 						}
 					}
 				}

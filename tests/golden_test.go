@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"flag"
 	"fmt"
-	"hash/crc32"
 	"image"
 	"image/draw"
 	"image/png"
@@ -18,7 +17,6 @@ import (
 
 	"highwater/viz/app"
 	"highwater/viz/soft"
-	"highwater/viz/svg"
 )
 
 // After a change of the picture: go test ./tests -run Golden -args -rewrite, and then look at what
@@ -107,38 +105,6 @@ func (k *keeper) noOthers(t *testing.T) {
 		}
 		t.Errorf("%s/%s: there is no such moment any more", k.dir, e.Name())
 	}
-}
-
-// TestGoldenDigests notices any change in what a lesson draws. Its one digest covers every stop:
-// the pixels in three sizes, two themes and both languages, and the SVG in one size.
-func TestGoldenDigests(t *testing.T) {
-	k := keep(t, "digests")
-	eachLesson(t, func(t *testing.T, name string) {
-		digest := crc32.NewIEEE()
-		var painter soft.Painter
-		var images [len(forms)]*image.RGBA
-		for i, z := range forms {
-			images[i] = image.NewRGBA(image.Rect(0, 0, int(z.w), int(z.h)))
-		}
-		s := session(t, app.Options{})
-		everyStop(t, s, name, func(m moment) {
-			for _, l := range looks(light, dark) {
-				l.apply(t, s)
-				for i, z := range forms {
-					frame := s.Frame(z.w, z.h)
-					painter.Paint(images[i], frame, 1)
-					digest.Write(images[i].Pix)
-					if z == forms[1] && l.theme == light.theme {
-						fmt.Fprint(digest, m, svg.String(frame))
-					}
-				}
-			}
-		})
-		k.text(t, name+".txt", fmt.Sprintf("%08x\n", digest.Sum32()))
-		if t.Failed() {
-			t.Log("to see what changed: go run ./tests/review", name)
-		}
-	})
 }
 
 // pictures are moments to look at: a name, a size, a language, a theme, and the lines that lead

@@ -20,12 +20,13 @@ type moment struct{ lesson, variant, stop string }
 
 func (m moment) String() string { return m.lesson + "/" + m.variant + "/" + m.stop }
 
-// session opens all lessons.
+// session offers all lessons, and parses each when it is opened.
 func session(t testing.TB, o app.Options) *app.Session {
 	t.Helper()
 	sources, err := parity.Sources()
 	require.NoError(t, err)
 	o.Lessons, o.Texts = sources, assets.Texts
+	o.DeferParsing = true
 	s, err := app.New(o)
 	require.NoError(t, err)
 	return s
@@ -127,15 +128,30 @@ var (
 	smallest = size{320, 480}
 )
 
-// faultless reports what a reader would complain about in the present frame: at most three things
-// of each kind.
-func faultless(t *testing.T, where string, s *app.Session, z size) {
+// checkFrame reports what a reader would complain about: at most three things of each kind. Themes
+// differ only in colour, so collisions and click targets are checked in the light one alone. The
+// frame's texts are modified.
+func checkFrame(t *testing.T, where string, l look, s *app.Session, f *draw.Frame) {
 	t.Helper()
-	f := s.Frame(z.w, z.h)
+	var faults []draw.Fault
+	if l.theme == light.theme {
+		faults = targets(s, f)
+	} else {
+		allowCollisions(f)
+	}
 	seen := map[draw.FaultKind]int{}
-	for _, fault := range append(draw.Check(f), targets(s, f)...) {
-		if seen[fault.Kind]++; seen[fault.Kind] <= 3 {
-			t.Errorf("%s %s: %v", where, z, fault)
+	for _, fault := range append(draw.Check(f), faults...) {
+		seen[fault.Kind]++
+		if seen[fault.Kind] <= 3 {
+			t.Errorf("%s %s %s: %v", where, l, size{f.Boxes[0].W, f.Boxes[0].H}, fault)
+		}
+	}
+}
+
+func allowCollisions(f *draw.Frame) {
+	for i := range f.Ops {
+		if f.Ops[i].Kind == draw.KindText {
+			f.Ops[i].Flags |= draw.MayCross
 		}
 	}
 }

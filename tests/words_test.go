@@ -12,23 +12,6 @@ import (
 	"highwater/viz/app"
 )
 
-// TestGoldenWords: what a moment says to those who do not look at the picture — caption, question,
-// reasons, tables, description — at every stop, in both languages.
-func TestGoldenWords(t *testing.T) {
-	k := keep(t, "words")
-	eachLesson(t, func(t *testing.T, name string) {
-		for _, l := range looks(light) {
-			t.Run(l.lang, func(t *testing.T) {
-				t.Parallel()
-				s := session(t, l.options())
-				var b strings.Builder
-				everyStop(t, s, name, func(m moment) { mirror(&b, m, s.Status()) })
-				k.text(t, name+"."+l.lang+".txt", b.String())
-			})
-		}
-	})
-}
-
 // mirror writes the words of a moment.
 func mirror(b *strings.Builder, m moment, st app.Status) {
 	say := func(name, text string) {

@@ -39,6 +39,9 @@ func (e Event) Long(texts *i18n.Texts) (key, tone string) {
 // Capital begins a text with a capital letter.
 func Capital(text string) string {
 	initial, size := utf8.DecodeRuneInString(text)
+	if size == 0 {
+		return ""
+	}
 	return string(unicode.ToUpper(initial)) + text[size:]
 }
 
