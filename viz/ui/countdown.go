@@ -23,8 +23,6 @@ func arc(c draw.Pt, radius, part float32) []draw.Pt {
 	i := int(from)
 	a, b, t := round[i%n], round[(i+1)%n], from-float32(i)
 	out := []draw.Pt{draw.P(draw.Lerp(a.X, b.X, t), draw.Lerp(a.Y, b.Y, t))}
-	for i++; i < n; i++ {
-		out = append(out, round[i])
-	}
+	out = append(out, round[min(i+1, n):]...)
 	return append(out, round[0])
 }

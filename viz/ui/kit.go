@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"cmp"
+
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/theme"
@@ -20,11 +22,7 @@ type Say struct {
 }
 
 func (k Kit) hit(b draw.Box, s Say) {
-	name := s.Name
-	if name == "" {
-		name = s.Tip
-	}
-	k.Hit(draw.Hit{Box: b, Line: s.Line, Tip: s.Tip, Say: name, Off: s.Off})
+	k.Hit(draw.Hit{Box: b, Line: s.Line, Tip: s.Tip, Say: cmp.Or(s.Name, s.Tip), Off: s.Off})
 }
 
 // Target grows a box to the least size of a target of the pointer.
@@ -58,18 +56,13 @@ func (k Kit) Tool(b draw.Box, icon Icon, label string, s Say) {
 		ink = k.T.Line
 	}
 	k.Rect(b, draw.Fill(fill).Edged(edge, 1).Round(8))
-	if icon != NoIcon {
-		at := b.Mid()
-		if label != "" {
-			at = draw.P(b.X+16, at.Y)
-		}
-		k.Icon(icon, at, 14, ink)
+	at, in := b.Mid(), b
+	if icon != NoIcon && label != "" {
+		at.X = b.X + 16
+		_, in = b.CutLeft(26, 0)
 	}
+	k.Icon(icon, at, 14, ink)
 	if label != "" {
-		in := b
-		if icon != NoIcon {
-			_, in = b.CutLeft(26, 0)
-		}
 		k.TextIn(in.Pad(6, 0), label, k.T.Words(theme.Body).In(ink).At(draw.Middle))
 	}
 	k.hit(Target(b), s)

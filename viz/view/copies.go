@@ -85,13 +85,11 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 // hold notes the records that an event brought to a replica. A batch that a cleaner has emptied
 // brings none.
 func (c *Copies) hold(n int, e *event.Event, l *log.Log, cache *Cache) {
-	for i := 0; l != nil && i < len(l.Segments); i++ {
-		cache.Each(&l.Segments[i], e.From, e.To+1, func(r *Record) {
-			if r.Kind != KindEmpty {
-				c.Held = append(c.Held, Copy{n, e.Node, e.Topic, e.Part, *r})
-			}
-		})
-	}
+	cache.eachIn(l, e.From, e.To+1, func(r *Record) {
+		if r.Kind != KindEmpty {
+			c.Held = append(c.Held, Copy{n, e.Node, e.Topic, e.Part, *r})
+		}
+	})
 }
 
 // acked notes the records of a batch that a producer was told is written, whatever became of them.
@@ -139,22 +137,16 @@ func needs(l *log.Log, end *Record, cache *Cache) bool {
 		return false
 	}
 	found := false
-	for i := range l.Segments {
-		cache.Each(&l.Segments[i], 0, end.Offset, func(r *Record) {
-			found = found || r.Kind == KindValue && !r.NoKey && r.Key == end.Key
-		})
-	}
+	cache.eachIn(l, 0, end.Offset, func(r *Record) {
+		found = found || r.Kind == KindValue && !r.NoKey && r.Key == end.Key
+	})
 	return found
 }
 
 // holds tells that a log has a record at its offset.
 func holds(l *log.Log, want *Record, cache *Cache) bool {
 	found := false
-	for i := range l.Segments {
-		cache.Each(&l.Segments[i], want.Offset, want.Offset+1, func(r *Record) {
-			found = found || *r == *want
-		})
-	}
+	cache.eachIn(l, want.Offset, want.Offset+1, func(r *Record) { found = found || *r == *want })
 	return found
 }
 

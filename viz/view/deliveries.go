@@ -1,6 +1,9 @@
 package view
 
 import (
+	"math"
+	"slices"
+
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
@@ -145,11 +148,9 @@ func newDeliveries(src Source, cache *Cache) *Deliveries {
 
 func toldSends(src Source) bool {
 	for n := 1; n <= src.Len(); n++ {
-		st := src.Step(n)
-		for i := range st.Events {
-			if st.Events[i].Kind == event.ClientAppended {
-				return true
-			}
+		if slices.ContainsFunc(src.Step(n).Events,
+			func(e event.Event) bool { return e.Kind == event.ClientAppended }) {
+			return true
 		}
 	}
 	return false
@@ -321,13 +322,8 @@ func (t *Deliveries) end(n int, client api.NodeID) {
 
 // life is the number of a client's present life, from 1.
 func (t *Deliveries) life(client api.NodeID) int32 {
-	n := int32(0)
-	for i := range t.Lives {
-		if t.Lives[i].Client == client {
-			n++
-		}
-	}
-	return n
+	life, _ := t.LifeAt(client, math.MaxInt)
+	return life
 }
 
 // LifeAt is the number of a client's life after a step, and whether it is over.
@@ -390,16 +386,9 @@ func (b *Batch) note(w *world.World) {
 		return
 	}
 	live := p.Client.Batch(b.Id)
-	if live == nil || !live.Closed {
-		return
+	if live != nil && live.Closed && !hasBatch(b.Heads, &live.Data.Header) {
+		b.Heads = append(b.Heads, live.Data.Header)
 	}
-	h := live.Data.Header
-	for j := range b.Heads {
-		if sameBatch(&b.Heads[j], &h) {
-			return
-		}
-	}
-	b.Heads = append(b.Heads, h)
 }
 
 // recordOf finds what a send brought.
@@ -424,16 +413,10 @@ func (t *Deliveries) burst(n int, st *event.Step, at func() *world.World, cache 
 		if e.Kind != event.Appended || !e.Peer.IsClient() {
 			continue
 		}
-		l := cluster.Log(at(), e.Node, e.Topic, e.Part)
-		if l == nil {
-			continue
-		}
-		for j := range l.Segments {
-			cache.Each(&l.Segments[j], e.From, e.To+1, func(r *Record) {
-				t.Sends = append(t.Sends, Send{Step: n, Client: e.Peer, life: t.life(e.Peer),
-					Topic: e.Topic, Part: e.Part, Record: RecordAs(r)})
-			})
-		}
+		cache.eachIn(cluster.Log(at(), e.Node, e.Topic, e.Part), e.From, e.To+1, func(r *Record) {
+			t.Sends = append(t.Sends, Send{Step: n, Client: e.Peer, life: t.life(e.Peer),
+				Topic: e.Topic, Part: e.Part, Record: RecordAs(r)})
+		})
 		if len(t.Sends) > sendsMax {
 			return
 		}

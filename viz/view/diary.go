@@ -74,15 +74,12 @@ func (d *Diary) wrote(src Source, m Moment, e *event.Event, cache *Cache) {
 		len(d.Tombstones) >= diaryMax {
 		return
 	}
-	l := cluster.Log(w, e.Node, e.Topic, e.Part)
-	for i := 0; l != nil && i < len(l.Segments); i++ {
-		cache.Each(&l.Segments[i], e.From, e.To+1, func(r *Record) {
-			if r.Kind == KindTombstone {
-				d.Tombstones = append(d.Tombstones, Tombstone{Record: *r, Node: e.Node,
-					Topic: e.Topic, Part: e.Part, Written: m})
-			}
-		})
-	}
+	cache.eachIn(cluster.Log(w, e.Node, e.Topic, e.Part), e.From, e.To+1, func(r *Record) {
+		if r.Kind == KindTombstone {
+			d.Tombstones = append(d.Tombstones, Tombstone{Record: *r, Node: e.Node,
+				Topic: e.Topic, Part: e.Part, Written: m})
+		}
+	})
 }
 
 // passed notes what a pass did to a tombstone.

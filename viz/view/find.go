@@ -21,11 +21,8 @@ func PlacesOf(l *log.Log, heads []record.Header) []int64 {
 		batches := l.Segments[i].Batches
 		for j := len(batches) - 1; j >= 0 && left > 0; j-- {
 			left--
-			for k := range heads {
-				if sameBatch(&heads[k], &batches[j].Header) {
-					out = append(out, batches[j].BaseOffset)
-					break
-				}
+			if hasBatch(heads, &batches[j].Header) {
+				out = append(out, batches[j].BaseOffset)
 			}
 		}
 	}
@@ -33,9 +30,11 @@ func PlacesOf(l *log.Log, heads []record.Header) []int64 {
 	return out
 }
 
-// sameBatch tells that two headers are of one batch. A leader changes offset and epoch, which the
-// CRC does not cover.
-func sameBatch(a, b *record.Header) bool {
-	return a.CRC == b.CRC && a.Count == b.Count && a.BaseSequence == b.BaseSequence &&
-		a.ProducerID == b.ProducerID && a.ProducerEpoch == b.ProducerEpoch
+// hasBatch tells that one of the headers is of the same batch as b. A leader changes offset and
+// epoch, which the CRC does not cover.
+func hasBatch(heads []record.Header, b *record.Header) bool {
+	return slices.ContainsFunc(heads, func(a record.Header) bool {
+		return a.CRC == b.CRC && a.Count == b.Count && a.BaseSequence == b.BaseSequence &&
+			a.ProducerID == b.ProducerID && a.ProducerEpoch == b.ProducerEpoch
+	})
 }

@@ -1,6 +1,9 @@
 package view
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // meet notes that a key was sent or written in a step.
 func (c *Overview) meet(key string, step int) {
@@ -23,9 +26,7 @@ func (c *Overview) KeepColours(earlier *Overview) {
 	}
 	slices.SortStableFunc(own, func(a, b string) int { return c.firstStep[a] - c.firstStep[b] })
 	clear(c.Keys)
-	for key, n := range earlier.Keys {
-		c.Keys[key] = n
-	}
+	maps.Copy(c.Keys, earlier.Keys)
 	for _, key := range own {
 		c.name(key)
 	}

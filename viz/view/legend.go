@@ -219,13 +219,11 @@ func (in *Input) describe(s Subject) string {
 	}
 	newest := int64(-1)
 	for l := range cluster.Logs(in.After) {
-		for i := range l.Segments {
-			in.Cache.Each(&l.Segments[i], max(newest+1, l.LogStart), l.EndOffset, func(r *Record) {
-				if r.Key == s.Name {
-					newest = r.Offset
-				}
-			})
-		}
+		in.Cache.eachIn(l, max(newest+1, l.LogStart), l.EndOffset, func(r *Record) {
+			if r.Key == s.Name {
+				newest = r.Offset
+			}
+		})
 	}
 	if newest < 0 {
 		return in.Say("legend.key-absent", "name", s.Name)

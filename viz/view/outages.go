@@ -2,7 +2,6 @@ package view
 
 import (
 	"highwater/core/api"
-	"highwater/core/event"
 	"highwater/viz/i18n"
 )
 
@@ -11,14 +10,6 @@ type downtime struct {
 	step int
 	node api.NodeID
 	at   api.Time
-}
-
-func (c *Overview) noteOutages(st *event.Step) {
-	for i := range st.Events {
-		if e := &st.Events[i]; e.Kind == event.BrokerDown || e.Kind == event.BrokerPaused {
-			c.outages = append(c.outages, downtime{st.N, e.Node, st.At})
-		}
-	}
 }
 
 // Outage says for how long a broker has been offline or frozen, in its two largest units. It is

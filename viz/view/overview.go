@@ -1,8 +1,8 @@
 package view
 
 import (
+	"cmp"
 	"slices"
-	"sort"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -21,11 +21,11 @@ type Source interface {
 // records that a reader wants to tell apart. It depends on the run only, never on a moment, so a
 // key keeps its colour and a column its width from the first step to the last.
 type Overview struct {
-	Keys       map[string]int // order of first appearance
-	counts     map[string]int // how often it was written
-	firstStep  map[string]int // when it was first sent or written
-	single     map[int]int    // by step: values whose key is written once
-	parts      []partRuns
+	Keys       map[string]int         // order of first appearance
+	counts     map[string]int         // how often it was written
+	firstStep  map[string]int         // when it was first sent or written
+	single     map[int]int            // by step: values whose key is written once
+	runs       map[[2]int32][]Stretch // of plain records, ascending, by topic and partition
 	ends       []deletedFile
 	Prefix     map[int32][2]string // common beginnings of keys and values, by topic
 	outages    []downtime
@@ -42,21 +42,6 @@ func (c *Overview) MeanBatch(topic, part int32) int64 {
 	return w.bytes / max(w.batches, 1)
 }
 
-func (c *Overview) weigh(st *event.Step) {
-	for i := range st.Events {
-		if e := &st.Events[i]; e.Kind == event.Appended {
-			id := [2]int32{e.Topic, e.Part}
-			w := c.weights[id]
-			c.weights[id] = weight{w.bytes + e.A, w.batches + 1}
-		}
-	}
-}
-
-type partRuns struct {
-	topic, part int32
-	plain       []Stretch // ascending
-}
-
 // Stretch is offsets [from, to) that hold many records of one kind.
 type Stretch struct{ From, To int64 }
 
@@ -67,7 +52,6 @@ type deletedFile struct {
 	base        int64
 	size        int64
 	End         int64
-	why         event.Event
 }
 
 // tinted is how many keys have a colour of their own.
@@ -82,15 +66,13 @@ const stepsMax = 600
 // NewOverview reads a run from its first step to its last.
 func NewOverview(src Source, cache *Cache) *Overview {
 	c := &Overview{Keys: map[string]int{}, counts: map[string]int{}, Prefix: map[int32][2]string{},
-		weights: map[[2]int32]weight{}, firstStep: map[string]int{}}
+		weights: map[[2]int32]weight{}, firstStep: map[string]int{}, runs: map[[2]int32][]Stretch{}}
 	var seen []seenRecord
 	stride := 1 + src.Len()/stepsMax
 	next := map[[2]int32]int64{}
 	for n := 1; n <= src.Len(); n++ {
 		st := src.Step(n)
-		c.weigh(&st)
-		c.noteOutages(&st)
-		appends, leaves := interesting(st)
+		appends, leaves := c.scan(&st)
 		if !appends && !leaves || n%stride != 0 && n != src.Len() && !leaves {
 			continue
 		}
@@ -122,13 +104,21 @@ type seenRecord struct {
 	special     bool // not a plain value
 }
 
-func interesting(st event.Step) (appends, leaves bool) {
+// scan notes the batches and outages of a step, and reports whether a log grows or loses a file.
+func (c *Overview) scan(st *event.Step) (appends, leaves bool) {
 	for i := range st.Events {
-		switch st.Events[i].Kind {
-		case event.Appended, event.Fetched:
+		switch e := &st.Events[i]; e.Kind {
+		case event.Appended:
+			id := [2]int32{e.Topic, e.Part}
+			w := c.weights[id]
+			c.weights[id] = weight{w.bytes + e.A, w.batches + 1}
+			appends = true
+		case event.Fetched:
 			appends = true
 		case event.SegmentRemoved, event.GroupSwapped:
 			leaves = true
+		case event.BrokerDown, event.BrokerPaused:
+			c.outages = append(c.outages, downtime{st.N, e.Node, st.At})
 		}
 	}
 	return appends, leaves
@@ -143,12 +133,7 @@ func (c *Overview) read(w *world.World, step int, next map[[2]int32]int64, seen 
 		if end <= next[id] || len(seen) > decodeMax {
 			continue
 		}
-		from := next[id]
-		for s := range rep.Log.Segments {
-			cache.Each(&rep.Log.Segments[s], from, end, func(r *Record) {
-				seen = c.note(seen, step, id, r)
-			})
-		}
+		cache.eachIn(rep.Log, next[id], end, func(r *Record) { seen = c.note(seen, step, id, r) })
 		next[id] = end
 	}
 	return seen
@@ -159,13 +144,8 @@ func (c *Overview) note(seen []seenRecord, step int, id [2]int32, r *Record) []s
 		c.counts[r.Key]++
 		c.meet(r.Key, step)
 	}
-	key := r.Key
-	if r.NoKey {
-		key = ""
-	}
-	return append(seen, seenRecord{topic: id[0], part: id[1], off: r.Offset, step: step, key: key,
-		val:     r.Value,
-		special: r.Kind != KindValue || r.Txn})
+	return append(seen, seenRecord{topic: id[0], part: id[1], off: r.Offset, step: step, key: r.Key,
+		val: r.Value, special: r.Kind != KindValue || r.Txn})
 }
 
 // classify finds the runs of plain records: values of a burst whose key is written once, or that
@@ -177,22 +157,16 @@ func (c *Overview) classify(seen []seenRecord) {
 			c.name(r.key)
 		}
 	}
-	sort.SliceStable(seen, func(i, j int) bool {
-		a, b := &seen[i], &seen[j]
-		if a.topic != b.topic {
-			return a.topic < b.topic
-		}
-		if a.part != b.part {
-			return a.part < b.part
-		}
-		return a.off < b.off
+	slices.SortStableFunc(seen, func(a, b seenRecord) int {
+		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.part, b.part),
+			cmp.Compare(a.off, b.off))
 	})
 	for i := 0; i < len(seen); {
 		j := i
 		for j < len(seen) && seen[j].topic == seen[i].topic && seen[j].part == seen[i].part {
 			j++
 		}
-		c.parts = append(c.parts, c.partOf(seen[i:j]))
+		c.findRuns(seen[i:j])
 		c.learnPrefix(seen[i:j])
 		i = j
 	}
@@ -205,19 +179,18 @@ func (c *Overview) name(key string) {
 	}
 }
 
-func (c *Overview) partOf(recs []seenRecord) partRuns {
-	p := partRuns{topic: recs[0].topic, part: recs[0].part}
+func (c *Overview) findRuns(recs []seenRecord) {
+	id := [2]int32{recs[0].topic, recs[0].part}
 	for i := 0; i < len(recs); {
 		j := i
 		for j < len(recs) && c.plain(&recs[j]) {
 			j++
 		}
 		if j-i >= plainMin || j > i && j == len(recs) || j > i && recs[i].key == "" {
-			p.plain = append(p.plain, Stretch{recs[i].off, recs[j-1].off + 1})
+			c.runs[id] = append(c.runs[id], Stretch{recs[i].off, recs[j-1].off + 1})
 		}
 		i = max(j, i+1)
 	}
-	return p
 }
 
 // bursts counts how many values with a key of their own each step brought.
@@ -290,7 +263,7 @@ func (c *Overview) remember(before *world.World, st event.Step) {
 			}
 			if s.BaseOffset >= e.From && s.BaseOffset <= last {
 				c.ends = append(c.ends, deletedFile{node: e.Node, topic: e.Topic, part: e.Part,
-					base: s.BaseOffset, size: int64(s.Size), End: SegEnd(s), why: e})
+					base: s.BaseOffset, size: int64(s.Size), End: SegEnd(s)})
 			}
 		}
 	}
@@ -329,14 +302,7 @@ func (c *Overview) Sort(table []Record) {
 }
 
 // PlainIn lists the runs of a partition.
-func (c *Overview) PlainIn(topic, part int32) []Stretch {
-	for i := range c.parts {
-		if c.parts[i].topic == topic && c.parts[i].part == part {
-			return c.parts[i].plain
-		}
-	}
-	return nil
-}
+func (c *Overview) PlainIn(topic, part int32) []Stretch { return c.runs[[2]int32{topic, part}] }
 
 // Buries tells that files wait for their deletion at some moment of the run.
 func (c *Overview) Buries() bool { return len(c.ends) > 0 }

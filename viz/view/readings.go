@@ -54,13 +54,11 @@ func readingOf(n int, e *event.Event, w *world.World, before []Reading, cache *C
 			break
 		}
 	}
-	for i := range l.Segments {
-		cache.Each(&l.Segments[i], e.From, e.To, func(x *Record) {
-			if !x.NoKey && x.Kind <= KindTombstone && !Aborted(l, x) {
-				r.got = append(r.got, *x)
-			}
-		})
-	}
+	cache.eachIn(l, e.From, e.To, func(x *Record) {
+		if !x.NoKey && x.Kind <= KindTombstone && !Aborted(l, x) {
+			r.got = append(r.got, *x)
+		}
+	})
 	return r
 }
 

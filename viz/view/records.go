@@ -1,6 +1,8 @@
 package view
 
 import (
+	"sort"
+
 	"highwater/core/log"
 	"highwater/core/record"
 )
@@ -60,25 +62,21 @@ func (c *Cache) Batch(b *record.Batch) *Records {
 }
 
 func decode(b *record.Batch) *Records {
+	whole := Record{Offset: b.LastOffset(), Kind: KindEmpty, Pid: b.ProducerID, Txn: b.Control()}
 	if b.Control() {
-		k := KindEmpty
 		switch ctl, _ := record.ParseControl(*b); {
 		case ctl.Type == record.ControlCommit:
-			k = KindCommit
+			whole.Kind = KindCommit
 		case ctl.Type == record.ControlAbort:
-			k = KindAbort
+			whole.Kind = KindAbort
 		case b.ResetsProducers():
-			return &Records{Records: []Record{{Offset: b.LastOffset(), Kind: KindReset, NoKey: true,
-				Pid: b.ProducerID}}}
+			whole.Kind, whole.NoKey, whole.Txn = KindReset, true, false
 		}
-		return &Records{Records: []Record{{Offset: b.LastOffset(), Kind: k, Pid: b.ProducerID,
-			Txn: true}}}
+		return &Records{Records: []Record{whole}}
 	}
 	recs, err := b.Records()
 	if err != nil || len(recs) == 0 {
-		return &Records{
-			Records: []Record{{Offset: b.LastOffset(), Kind: KindEmpty, Pid: b.ProducerID}},
-		}
+		return &Records{Records: []Record{whole}}
 	}
 	d := &Records{Records: make([]Record, 0, len(recs))}
 	for _, r := range recs {
@@ -95,24 +93,12 @@ func decode(b *record.Batch) *Records {
 // Clip keeps what a label can show of a key or value.
 func Clip(p []byte) string {
 	const most = 64
-	if len(p) > most {
-		return string(p[:most])
-	}
-	return string(p)
+	return string(p[:min(len(p), most)])
 }
 
 // BatchAt finds the index of the first batch of a segment that ends at or behind offset o.
 func BatchAt(s *log.Segment, o int64) int {
-	lo, hi := 0, len(s.Batches)
-	for lo < hi {
-		mid := (lo + hi) / 2
-		if s.Batches[mid].LastOffset() < o {
-			lo = mid + 1
-		} else {
-			hi = mid
-		}
-	}
-	return lo
+	return sort.Search(len(s.Batches), func(i int) bool { return s.Batches[i].LastOffset() >= o })
 }
 
 // Each calls f for every record of a segment with from ≤ offset < to, in order.
@@ -124,6 +110,13 @@ func (c *Cache) Each(s *log.Segment, from, to int64, f func(r *Record)) {
 				f(r)
 			}
 		}
+	}
+}
+
+// eachIn is Each for all segments of a log, which may be nil.
+func (c *Cache) eachIn(l *log.Log, from, to int64, f func(r *Record)) {
+	for i := 0; l != nil && i < len(l.Segments); i++ {
+		c.Each(&l.Segments[i], from, to, f)
 	}
 }
 
