@@ -55,21 +55,12 @@ func (s *scene) ages(b draw.Box, c *log.Config) {
 	})
 	text := s.in.Say("disk.retention", "ms", c.RetentionMs)
 	w := fitting(text, b.Right()-line+40, t.Words(s.px).Bold().In(t.Gone.Edge))
-	s.At(draw.Labels, func() {
-		s.TextIn(draw.B(line-34, head.Y, b.Right()-line+34, head.H-6), text, w)
-	})
+	s.write(draw.B(line-34, head.Y, b.Right()-line+34, head.H-6), text, w)
 	s.ticks(foot, &a)
 	before, after := s.shelve(s.before, rows, single), s.shelve(s.after, rows, single)
 	for _, f := range s.list() {
 		row := s.rowOf(&f, &before, &after, &after)
-		do := func() { s.aging(&f, row, line, &a) }
-		switch {
-		case f.here <= 0:
-		case f.here < 1:
-			s.Faded(f.here*0.99, do)
-		default:
-			do()
-		}
+		s.shown(f.here, func() { s.aging(&f, row, line, &a) })
 	}
 }
 
@@ -122,7 +113,7 @@ func (s *scene) beside(text string, bar draw.Box, line float32, a *scale) bool {
 	if x < line && x+width > line-6 || x < a.right-a.width || bar.H < s.px+2 {
 		return false
 	}
-	s.At(draw.Labels, func() { s.TextIn(draw.B(x, bar.Y, width, bar.H), text, w) })
+	s.write(draw.B(x, bar.Y, width, bar.H), text, w)
 	return true
 }
 

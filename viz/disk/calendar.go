@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"slices"
 	"strconv"
 
 	"highwater/core/api"
@@ -108,14 +109,11 @@ func (s *scene) life(g *view.Tombstone, b draw.Box, a *years) {
 	}
 	head.X = max(min(bar.X, b.Right()-wide), b.X) // over the beginning of its bar
 	s.row(draw.B(head.X, head.Y, wide, head.H), 12, list...)
-	style := draw.Fill(t.Card).Edged(pair.Edge, 2).Round(min(7, bar.W/2)).Dashed(6, 4)
+	style := draw.Fill(t.Paper.Mix(pair.Fill, 0.8)).Edged(pair.Edge, 2).Dashed(6, 4)
 	if say == "calendar.gone" {
-		style = draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.35)).Edged(t.Gone.Edge, 1.4).
-			Round(min(7, bar.W/2)).Dashed(3, 5)
-	} else {
-		style.Fill = t.Paper.Mix(pair.Fill, 0.8)
+		style = draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.35)).Edged(t.Gone.Edge, 1.4).Dashed(3, 5)
 	}
-	s.At(draw.Boxes, func() { s.Rect(bar, style) })
+	s.At(draw.Boxes, func() { s.Rect(bar, style.Round(min(7, bar.W/2))) })
 	line := s.recordLine(g)
 	s.mark(view.SelectRecord, g.Offset, bar)
 	if s.happened(g.Seen) && due.H >= s.px+8 {
@@ -144,7 +142,7 @@ func (s *scene) tenure(text string, bar, b draw.Box) float32 {
 	if at.X < b.X || w.Width(text) > at.W {
 		return bar.Right()
 	}
-	s.At(draw.Labels, func() { s.TextIn(at, text, w.At(anchor)) })
+	s.write(at, text, w.At(anchor))
 	return max(bar.Right(), at.X+w.Width(text))
 }
 
@@ -156,19 +154,14 @@ func (s *scene) promise(g *view.Tombstone, b draw.Box, a *years) {
 	w := t.Words(s.px).Bold().In(t.Pale)
 	width, _ := draw.PennantSize(text, w)
 	side, bar := draw.Right, draw.B(x0, b.Y+1, max(x1-x0, 3), b.H-5)
+	style, room := t.State.Style(1.4, min(4, bar.W/2)), bar
 	if x1+width > b.Right() {
-		side = draw.Left
-	}
-	style := t.State.Style(1.4, min(4, bar.W/2))
-	if side == draw.Left {
-		style = style.MayCross()
+		side, style = draw.Left, style.MayCross()
+		room.W -= width
 	}
 	s.At(draw.Boxes, func() { s.Rect(bar, style) })
 	span := t.Words(s.px).In(t.State.Edge).At(draw.Middle)
-	if side == draw.Left {
-		bar.W -= width
-	}
-	view.Whole(s.Kit, bar.Pad(4, 0), span, s.in.Say("calendar.promise"))
+	view.Whole(s.Kit, room.Pad(4, 0), span, s.in.Say("calendar.promise"))
 	if width > b.W {
 		return
 	}
@@ -195,7 +188,7 @@ func (s *scene) passes(b, lane draw.Box, a *years, now float32) {
 		for _, at := range []float32{x + 7, x - 7 - w.Width(text)} {
 			label := draw.B(at, lane.Y, w.Width(text)+1, lane.H-8)
 			if at >= lane.X && label.Right() <= lane.Right() && clear(label, taken) {
-				s.At(draw.Labels, func() { s.TextIn(label, text, w) })
+				s.write(label, text, w)
 				taken = append(taken, label)
 				break
 			}
@@ -224,7 +217,7 @@ func (s *scene) idle(b draw.Box, taken []draw.Box, ms int64) {
 	for _, x := range []float32{b.Mid().X - width/2, b.Right() - width - 14} {
 		at := draw.B(x, b.Y, width, b.H-8)
 		if x >= b.X+10 && at.Right() <= b.Right()-8 && clear(at, taken) {
-			s.At(draw.Labels, func() { s.TextIn(at, text, w) })
+			s.write(at, text, w)
 			return
 		}
 	}
@@ -232,12 +225,9 @@ func (s *scene) idle(b draw.Box, taken []draw.Box, ms int64) {
 
 // clear tells that a label has room beside others.
 func clear(b draw.Box, taken []draw.Box) bool {
-	for _, o := range taken {
-		if !o.Pad(-4, 0).Meet(b).Empty() {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(taken, func(o draw.Box) bool {
+		return !o.Pad(-4, 0).Meet(b).Empty()
+	})
 }
 
 // writes are the moments at which something was written.

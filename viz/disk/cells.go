@@ -45,13 +45,8 @@ func (s *scene) cells(f *file, b, ruler draw.Box, k float32) {
 			way = s.fallen(batch.BaseOffset)
 			at.Y -= (1 - theme.Out(way)) * 30
 		}
-		do := func() { s.batch(batch, at, ruler) }
-		switch {
-		case way <= 0:
-		case way < 1:
-			s.Faded(way, do)
-		default:
-			do()
+		if way > 0 {
+			s.Faded(way, func() { s.batch(batch, at, ruler) })
 		}
 	}
 }
@@ -99,11 +94,14 @@ func (s *scene) stack(b draw.Box, list ...word) {
 		}
 	}
 	y := b.Mid().Y - float32(len(fit))*line/2
-	s.At(draw.Labels, func() {
-		for i, x := range fit {
-			s.TextIn(draw.B(b.X+2, y+float32(i)*line, b.W-4, line), x.text, x.w)
-		}
-	})
+	for i, x := range fit {
+		s.write(draw.B(b.X+2, y+float32(i)*line, b.W-4, line), x.text, x.w)
+	}
+}
+
+// write sets one line on the layer of labels.
+func (s *scene) write(b draw.Box, text string, w draw.Words) {
+	s.At(draw.Labels, func() { s.TextIn(b, text, w) })
 }
 
 func (s *scene) tint(r *view.Record) theme.Pair {

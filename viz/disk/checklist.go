@@ -18,31 +18,32 @@ type Checklist struct{}
 func (Checklist) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		list := s.checks()
-		line := s.px + 8
-		switch {
-		case b.W >= 680:
-			side, rest := b.CutRight(min(max(b.W*0.46, 330), 480), 26)
-			s.checklist(side, list)
-			b = rest
-		default:
-			in.Need(b.H, float32(len(list)+2)*line+min(s.needed(), filesMost)+11)
-			spare := max(b.H-s.needed()-11, 8*lowest)
-			low, rest := b.CutBottom(min(float32(len(list)+2)*line, spare, b.H), 10)
-			s.checklist(low, list)
-			b = rest
+		height := float32(len(list)+2) * (s.px + 8)
+		if b.W < asideLeast {
+			in.Need(b.H, height+min(s.needed(), filesMost)+11)
 		}
+		side, b := aside(b, 0.46, 330, 480, min(height, max(b.H-s.needed()-11, 8*lowest)))
+		s.checklist(side, list)
 		if in.Need(b.H, 40); b.H >= 40 {
 			s.log(b)
 		}
 	})
 }
 
+// asideLeast is the width from which a table stands beside the files.
+const asideLeast = 680
+
+// aside cuts off the room for a table: a bounded share of the width, or a height under the files.
+func aside(b draw.Box, share, least, most, height float32) (side, rest draw.Box) {
+	if b.W >= asideLeast {
+		return b.CutRight(min(max(b.W*share, least), most), 26)
+	}
+	return b.CutBottom(height, 10)
+}
+
 // checks are the conditions at this moment, without the one that only sums the others up.
 func (s *scene) checks() []cleaner.Check {
-	w := s.in.After
-	if s.t < 0.5 {
-		w = s.in.Before
-	}
+	w := s.world()
 	b := w.Broker(s.node)
 	r := b.Replica(s.topic, s.part)
 	if r == nil {

@@ -156,14 +156,13 @@ func (s *scene) doomed() []file {
 	var out []file
 	for i := range s.after.Doomed {
 		d := &s.after.Doomed[i]
-		if !isLog(d) || s.before != s.after && !waited(s.before, d) && s.leaving(d.Base) {
-			continue
+		switch {
+		case !isLog(d):
+		case waited(s.before, d):
+			out = append(out, waits(d, 1))
+		case !s.leaving(d.Base): // a pass has written the same once more
+			out = append(out, waits(d, s.t))
 		}
-		here := float32(1)
-		if s.before != s.after && !waited(s.before, d) { // a pass has written the same once more
-			here = s.t
-		}
-		out = append(out, waits(d, here))
 	}
 	for i := range s.before.Doomed {
 		d := &s.before.Doomed[i]
@@ -192,12 +191,9 @@ func waits(d *log.DoomedFile, here float32) file {
 
 // waited tells that a log has this very file among the deleted ones.
 func waited(l *log.Log, d *log.DoomedFile) bool {
-	for i := range l.Doomed {
-		if o := &l.Doomed[i]; o.Name == d.Name && o.Size == d.Size && o.DeletedAt == d.DeletedAt {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.Doomed, func(o log.DoomedFile) bool {
+		return o.Name == d.Name && o.Size == d.Size && o.DeletedAt == d.DeletedAt
+	})
 }
 
 // fallen is how far a batch has come that the step writes; 1 if it was there before.

@@ -78,7 +78,7 @@ func (s *scene) gauge(b draw.Box) {
 		say = s.outlook(c, "outlook.short")
 	}
 	w = fitting(say, text.W, w)
-	s.At(draw.Labels, func() { s.TextIn(text, say, w) })
+	s.write(text, say, w)
 	bar.H = min(bar.H-4, 14)
 	least := s.now().Config.MinCleanableDirtyPPM
 	part := func(ppm int64) float32 { return bar.W * float32(ppm) / 1_000_000 }

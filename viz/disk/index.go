@@ -21,12 +21,7 @@ type Index struct{}
 func (Index) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		s.indexed, s.search = true, s.searched()
-		var tables draw.Box
-		if b.W >= 680 {
-			tables, b = b.CutRight(min(max(b.W*0.42, 320), 440), 26)
-		} else {
-			tables, b = b.CutBottom(max(min(b.H*0.46, 9*(s.px+7)), 3*(s.px+8)+8), 10)
-		}
+		tables, b := aside(b, 0.42, 320, 440, max(min(b.H*0.46, 9*(s.px+7)), 3*(s.px+8)+8))
 		s.indexes(tables)
 		if in.Need(b.H, 40); b.H >= 40 {
 			s.tape(b, draw.Box{})
@@ -108,10 +103,8 @@ func (s *scene) entries(b draw.Box, name string, head [2]string, rows [][2]strin
 // pair writes two texts at the ends of a line.
 func (s *scene) pair(b draw.Box, text [2]string, w draw.Words) {
 	w = fitting(text[0]+"  "+text[1], b.W, w)
-	s.At(draw.Labels, func() {
-		s.TextIn(b, text[0], w)
-		s.TextIn(b, text[1], w.At(draw.End))
-	})
+	s.write(b, text[0], w)
+	s.write(b, text[1], w.At(draw.End))
 }
 
 // indexMarks is the height of the index entries under a segment.

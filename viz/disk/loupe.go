@@ -126,13 +126,8 @@ func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
 	}
 	v, ok := s.lensOf(s.in.After, s.after)
 	v.active = ok && v.seg.BaseOffset == s.after.ActiveSegment().BaseOffset
-	do := func() { s.glass(&v, b, tapes, scale, 0) }
-	switch {
-	case !ok:
-	case s.t < 1:
-		s.Faded(8*s.t-7, do)
-	default:
-		do()
+	if ok {
+		s.Faded(8*s.t-7, func() { s.glass(&v, b, tapes, scale, 0) })
 	}
 }
 
@@ -268,9 +263,7 @@ func (s *scene) tooLong(v *lens, at draw.Box, wall float32, glass draw.Box) stri
 	text := s.in.Say("disk.over", "n", over)
 	w := fitting(text, glass.Right()-at.Right()-14, t.Words(s.px+1).Bold().In(t.Gone.Edge))
 	if w.Width(text) <= glass.Right()-at.Right()-12 {
-		s.At(draw.Labels, func() {
-			s.TextIn(draw.B(at.Right()+6, at.Y, glass.Right()-at.Right()-8, at.H), text, w)
-		})
+		s.write(draw.B(at.Right()+6, at.Y, glass.Right()-at.Right()-8, at.H), text, w)
 		return ""
 	}
 	return text

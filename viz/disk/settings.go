@@ -17,15 +17,8 @@ type Settings struct{}
 func (Settings) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		places := s.places()
-		if b.W >= 680 {
-			side, rest := b.CutRight(min(max(b.W*0.48, 350), 520), 26)
-			s.ladder(side, in.Setting, places, s.keepers())
-			b = rest
-		} else {
-			low, rest := b.CutBottom(min(float32(len(places)+1)*(s.px+12), b.H), 10)
-			s.ladder(low, in.Setting, places, s.keepers())
-			b = rest
-		}
+		side, b := aside(b, 0.48, 350, 520, float32(len(places)+1)*(s.px+12))
+		s.ladder(side, in.Setting, places, s.keepers())
 		if in.Need(b.H, 40); b.H >= 40 {
 			s.directory(b)
 		}
@@ -117,17 +110,14 @@ func (s *scene) ladder(b draw.Box, title string, list []place, over map[int]stri
 	} else {
 		var head draw.Box
 		head, rest = b.CutTop(line, 0)
-		s.At(draw.Labels, func() {
-			s.TextIn(head, title, fitting(title, b.W, t.Data(s.px+2).Bold()))
-		})
+		s.write(head, title, fitting(title, b.W, t.Data(s.px+2).Bold()))
 	}
 	pitch := min((b.H-lines*line)/float32(len(list)), 2*s.px+14)
 	for i := range list {
 		var row draw.Box
 		if text := over[i]; text != "" {
 			row, rest = rest.CutTop(line, 0)
-			w := fitting(text, row.W, t.Words(s.px-1).In(t.Mute))
-			s.At(draw.Labels, func() { s.TextIn(row, text, w) })
+			s.write(row, text, fitting(text, row.W, t.Words(s.px-1).In(t.Mute)))
 		}
 		row, rest = rest.CutTop(pitch, 0)
 		row.H -= min(5, pitch/6)
@@ -162,10 +152,8 @@ func (s *scene) place(row draw.Box, p *place) {
 	left := name.Width(p.name) + 12
 	right := draw.B(in.X+left, in.Y, in.W-left, in.H)
 	data = fitting(text, right.W, data).At(draw.End)
-	s.At(draw.Labels, func() {
-		s.TextIn(in, p.name, name)
-		s.TextIn(right, text, data)
-	})
+	s.write(in, p.name, name)
+	s.write(right, text, data)
 	if p.beaten {
 		width := data.Width(text)
 		y := row.Mid().Y

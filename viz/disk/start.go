@@ -21,16 +21,8 @@ func (Start) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		s.start = s.begins()
 		list := s.goesBy()
-		title := in.Say("start.title")
-		if b.W >= 680 {
-			side, rest := b.CutRight(min(max(b.W*0.44, 340), 480), 26)
-			s.ladder(side, title, list, nil)
-			b = rest
-		} else {
-			low, rest := b.CutBottom(min(float32(len(list)+1)*(s.px+12), b.H), 10)
-			s.ladder(low, title, list, nil)
-			b = rest
-		}
+		side, b := aside(b, 0.44, 340, 480, float32(len(list)+1)*(s.px+12))
+		s.ladder(side, in.Say("start.title"), list, nil)
 		if in.Need(b.H, 40); b.H >= 40 {
 			s.tape(b, draw.Box{})
 		}
@@ -46,10 +38,7 @@ type start struct {
 
 // begins is what the moment has of a start; nil while the broker runs.
 func (s *scene) begins() *start {
-	w := s.in.After
-	if s.t < 0.5 {
-		w = s.in.Before
-	}
+	w := s.world()
 	if !cluster.Up(w, s.node) {
 		return &start{down: true, clean: cluster.Clean(w, s.node)}
 	}
