@@ -11,12 +11,10 @@ import (
 func bare(k ui.Kit, in *view.Input) {
 	stage := draw.B(0, 0, in.W, in.H).Pad(0, 4)
 	if in.Panel != nil && in.Panel.Caption != "" {
-		w, lead := k.T.Words(theme.Body), theme.Leading(theme.Body)
+		w := k.T.Words(theme.Body)
 		var words draw.Box
-		words, stage = stage.CutBottom(draw.RichHeight(in.Panel.Caption, w, in.W-28, lead), 8)
-		k.At(draw.Labels, func() {
-			k.Rich(words.Pad(14, 0), in.Panel.Caption, w, lead, draw.RGBA{})
-		})
+		words, stage = stage.CutBottom(textHeight(in.Panel.Caption, w, in.W-28), 8)
+		paragraph(k, words.Pad(14, 0), in.Panel.Caption, w)
 	}
 	onStage(k, in, stage, view.FormFigure)
 	light(k, in)

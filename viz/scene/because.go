@@ -20,19 +20,18 @@ type whyCard struct {
 // measure finds how high a card is in a column of a width.
 func (c *column) measure(w *view.Why, inner float32) whyCard {
 	t := c.T
-	lead, small := theme.Leading(theme.Body), theme.Leading(theme.Small)
 	m := whyCard{w: w}
-	m.title = draw.RichHeight(w.Title, t.Words(theme.Body).Bold(), inner, lead)
-	m.text = draw.RichHeight(w.Text, t.Words(theme.Body), inner, lead)
+	m.title = textHeight(w.Title, t.Words(theme.Body).Bold(), inner)
+	m.text = textHeight(w.Text, t.Words(theme.Body), inner)
 	if w.Source != "" {
-		m.from = draw.RichHeight(w.Source, t.Words(theme.Small), inner, small) + 4
+		m.from = textHeight(w.Source, t.Words(theme.Small), inner) + 4
 	}
 	if w.More != "" {
 		m.more = 24
 	}
 	m.total = 10 + m.title + 2 + m.text + m.from + m.more + 12
 	for _, r := range w.Chain {
-		h := draw.RichHeight(r.Text, t.Words(theme.Small), inner-rungIn, small) + rungGap
+		h := textHeight(r.Text, t.Words(theme.Small), inner-rungIn) + rungGap
 		m.rungs = append(m.rungs, h)
 		m.total += h
 	}
@@ -70,20 +69,16 @@ func (c *column) why(w *view.Why) {
 // answer writes what stands in a card.
 func (c *column) answer(m *whyCard, b draw.Box) {
 	t := c.T
-	lead, small := theme.Leading(theme.Body), theme.Leading(theme.Small)
 	y := b.Y
-	c.At(draw.Labels, func() {
-		c.Rich(draw.B(b.X, y, b.W, m.title), m.w.Title, t.Words(theme.Body).Bold(), lead,
-			draw.RGBA{})
-		y += m.title + 2
-		c.Rich(draw.B(b.X, y, b.W, m.text), m.w.Text, t.Words(theme.Body), lead, draw.RGBA{})
-		y += m.text
-		if m.from > 0 {
-			c.Rich(draw.B(b.X, y+4, b.W, m.from-4), m.w.Source, t.Words(theme.Small).In(t.Mute),
-				small, draw.RGBA{})
-			y += m.from
-		}
-	})
+	paragraph(c.Kit, draw.B(b.X, y, b.W, m.title), m.w.Title, t.Words(theme.Body).Bold())
+	y += m.title + 2
+	paragraph(c.Kit, draw.B(b.X, y, b.W, m.text), m.w.Text, t.Words(theme.Body))
+	y += m.text
+	if m.from > 0 {
+		paragraph(c.Kit, draw.B(b.X, y+4, b.W, m.from-4), m.w.Source,
+			t.Words(theme.Small).In(t.Mute))
+		y += m.from
+	}
 	if m.more > 0 && c.in.Chrome != view.Plate { // nobody can open it on paper
 		row := draw.B(b.X, y+4, b.W, m.more-4)
 		icon := ui.Right
@@ -122,10 +117,8 @@ func (c *column) ladder(m *whyCard, b draw.Box) {
 				c.Circle(draw.P(x, mid), 3.5, draw.Fill(t.Card).Edged(t.Wood, 1.4))
 			}
 		})
-		c.At(draw.Labels, func() {
-			c.Rich(draw.B(row.X+rungIn, row.Y, row.W-rungIn, row.H), r.Text,
-				t.Words(theme.Small).In(ink), small, draw.RGBA{})
-		})
+		paragraph(c.Kit, draw.B(row.X+rungIn, row.Y, row.W-rungIn, row.H), r.Text,
+			t.Words(theme.Small).In(ink))
 		if r.Line != "" {
 			c.At(draw.UI, func() {
 				c.Hit(draw.Hit{Box: row.Pad(0, -rungGap/2), Line: r.Line, Say: r.Text})

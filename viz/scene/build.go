@@ -13,11 +13,10 @@ import (
 // Build fills a frame with the picture of a moment.
 func Build(f *draw.Frame, in *view.Input) {
 	f.Reset(in.W, in.H, in.Theme.Paper)
-	pen := draw.On(f)
-	k := ui.Kit{Pen: pen, T: in.Theme}
+	k := ui.Kit{Pen: draw.On(f), T: in.Theme}
+	defer k.Done()
 	if in.Bare {
 		bare(k, in)
-		pen.Done()
 		return
 	}
 	p := arrange(k, in)
@@ -37,7 +36,6 @@ func Build(f *draw.Frame, in *view.Input) {
 	if in.Tip != "" {
 		k.Tip(in.Hover, in.Tip, draw.B(0, 0, in.W, in.H))
 	}
-	pen.Done()
 }
 
 // content draws the parts that the form has.

@@ -41,7 +41,7 @@ func (c *column) choices(groups []view.ChoiceGroup) {
 		if options.Bottom() > c.end {
 			return
 		}
-		c.At(draw.Labels, func() { shortened(c.Kit, label, group.Label, c.labelFont()) })
+		write(c.Kit, label, group.Label, c.labelFont())
 		c.chips(group.Options, options)
 		c.y = options.Bottom() + choiceGap
 	}

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/font"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -21,7 +20,7 @@ func dialog(k ui.Kit, in *view.Input) {
 	w := min(in.W-32, 560)
 	inner := w - 40
 	words, data := t.Words(theme.Body), t.Data(theme.Small)
-	text := draw.RichHeight(d.Text, words, inner, theme.Leading(theme.Body))
+	text := textHeight(d.Text, words, inner)
 	pieces := chop(data, d.Data, inner-24, 8)
 	h := 76 + float32(len(d.Items))*dialogRow + float32(len(d.Rows))*(dialogRow-8)
 	if d.Text != "" {
@@ -120,7 +119,7 @@ func dialogRows(k ui.Kit, in *view.Input, rest draw.Box) {
 		if i == d.At && len(d.Items) > 1 {
 			k.Rect(row.Inset(-1), draw.Edge(t.Focus, 2).Round(9))
 		}
-		k.TextIn(row.Pad(12, 0), font.Ellipsis(w.Face, w.Px, text, row.W-24), w)
+		k.TextIn(row.Pad(12, 0), text, w)
 		k.Hit(draw.Hit{Box: row, Line: it.Line, Tip: it.Tip, Say: text, Off: it.Off})
 		y += pitch
 	}

@@ -40,23 +40,17 @@ func figureHead(k ui.Kit, in *view.Input, b, stage draw.Box) draw.Box {
 	small := t.Words(theme.Small).In(t.Mute)
 	right := b.Right() - 16
 	if in.W >= figureWidth && in.Chrome != view.Plate && !in.Figure {
-		icons := []ui.Icon{ui.Menu, ui.Split}
-		if p.Reading {
-			icons = icons[:1]
-		}
-		right = toolButtons(k, p, icons, draw.B(0, 10, right, 28), 28)
+		right = toolButtons(k, p, []ui.Icon{ui.Menu, ui.Split}, draw.B(0, 10, right, 28), 28)
 	}
 	counter := p.StopShort
 	if in.Chrome == view.Plate { // a still leads to no other stop
 		counter = ""
 	}
 	stop := small.Width(counter)
-	k.At(draw.Labels, func() {
-		k.TextIn(draw.B(right-stop-10, 12, stop+2, 24), counter, small)
-	})
+	write(k, draw.B(right-stop-10, 12, stop+2, 24), counter, small)
 	room := right - stop - 22 - 16
 	if w.Width(p.Title) <= room {
-		k.At(draw.Labels, func() { k.TextIn(draw.B(16, 12, room, 24), p.Title, w) })
+		write(k, draw.B(16, 12, room, 24), p.Title, w)
 		return stage
 	}
 	lead := theme.Leading(theme.Lead) - 2
@@ -122,7 +116,7 @@ func figureWords(k ui.Kit, in *view.Input, stage draw.Box, narrow bool) (func(),
 	c := &column{Kit: k, in: in, x: stage.X + 16, w: stage.W - 32}
 	said, q := c.figureCaption(stage.H, narrow), float32(0)
 	if p.Question != nil && (narrow || in.NoHeader || !p.Question.Answered) {
-		q = questionHeight(c, p.Question) + 8
+		q = c.questionHeight(p.Question) + 8
 	}
 	// A question takes the caption's place. A picture on paper keeps both if they fit.
 	if q > room {
@@ -174,25 +168,14 @@ func figureWords(k ui.Kit, in *view.Input, stage draw.Box, narrow bool) (func(),
 	}, rest
 }
 
-func questionHeight(c *column, q *view.Question) float32 {
-	lead := theme.Leading(theme.Body)
-	h := draw.RichHeight(q.Text, c.T.Words(theme.Body).Bold(), c.w-28, lead) + 34 +
-		c.answersHeight(q, c.w-28)
-	if q.Answered {
-		h += draw.RichHeight(q.Because, c.T.Words(theme.Body), c.w-28, lead) + 8
-	}
-	return h
-}
-
 // figureFoot draws the buttons and the stops.
 func figureFoot(k ui.Kit, in *view.Input, b draw.Box, narrow bool) {
-	t, p := in.Theme, in.Panel
+	p := in.Panel
 	if !narrow && (p.Reading || in.NoHeader) {
 		transport(k, in, b, view.FormFigure)
 		return
 	}
-	k.Rect(b, draw.Fill(t.Panel))
-	k.Line(draw.Edge(t.Line, 1), draw.P(b.X, b.Y), draw.P(b.Right(), b.Y))
+	band(k, b, b.Y)
 	if narrow {
 		const size = 44
 		row, stops := draw.B(b.X+12, b.Bottom()-size-4, b.W-24, size), b.Pad(24, 0)

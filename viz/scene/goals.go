@@ -73,7 +73,7 @@ func (c *column) goalText(goal view.Goal) draw.Box {
 	if goal.Hint.Line != "" {
 		width, least = width-c.ChipWidth(goal.Hint.Label)-8, 24
 	}
-	height := draw.RichHeight(goal.Text, c.takeawayFont(), width, theme.Leading(theme.Body))
+	height := textHeight(goal.Text, c.T.Words(theme.Body), width)
 	return draw.B(c.x+goalIndent, c.y, width, max(height, least))
 }
 
@@ -84,8 +84,7 @@ func (c *column) feedbackText(goal view.Goal) draw.Box {
 		box.W, box.H = box.W-c.ChipWidth(c.in.Say("ui.undo"))-8, 24
 	}
 	if goal.Feedback != "" {
-		box.H = max(box.H,
-			draw.RichHeight(goal.Feedback, c.takeawayFont(), box.W, theme.Leading(theme.Body)))
+		box.H = max(box.H, textHeight(goal.Feedback, c.T.Words(theme.Body), box.W))
 	}
 	return box
 }
@@ -101,7 +100,7 @@ func (c *column) feedback(goal view.Goal) {
 		})
 	}
 	if goal.Feedback != "" {
-		c.prose(box, goal.Feedback, c.takeawayFont().In(ink), theme.Leading(theme.Body))
+		c.prose(box, goal.Feedback, c.T.Words(theme.Body).In(ink), theme.Leading(theme.Body))
 	}
 	c.y += box.H
 }
@@ -143,7 +142,7 @@ func (c *column) goals(goals []view.Goal) {
 					ui.Say{Line: hint.Line, Name: hint.Label, On: hint.On})
 			}
 		})
-		c.prose(box, goal.Text, c.takeawayFont(), leading)
+		c.prose(box, goal.Text, c.T.Words(theme.Body), leading)
 		c.y += box.H
 		c.feedback(goal)
 		c.y += goalGap

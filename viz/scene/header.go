@@ -12,13 +12,12 @@ import (
 // header draws the strip with the lesson's name and the tools.
 func header(k ui.Kit, in *view.Input, b draw.Box) {
 	t, p := in.Theme, in.Panel
-	k.Rect(b, draw.Fill(t.Panel))
-	k.Line(draw.Edge(t.Line, 1), draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Bottom()))
+	band(k, b, b.Bottom())
 	if p == nil {
 		return
 	}
 	inner := draw.B(b.X, b.Y, b.W, headerHeight).Pad(24, 11)
-	right := tools(k, in, inner)
+	right := toolButtons(k, p, []ui.Icon{ui.Menu, ui.Share, ui.Undo, ui.Split}, inner, 38)
 	left := draw.B(inner.X, inner.Y, right-16-inner.X, inner.H)
 	k.At(draw.Labels, func() {
 		part := t.Words(theme.Body).In(t.Mute)
@@ -33,18 +32,12 @@ func header(k ui.Kit, in *view.Input, b draw.Box) {
 	})
 }
 
-// tools draws the menu button at the right end and, for experiments, Compare, Undo and Share. It
-// returns where they begin.
-func tools(k ui.Kit, in *view.Input, b draw.Box) float32 {
-	icons := []ui.Icon{ui.Menu, ui.Share, ui.Undo, ui.Split}
-	if in.Panel.Reading {
+// toolButtons draws the tools that have the given icons, from right to left, and returns
+// where they begin. A reader gets only the first.
+func toolButtons(k ui.Kit, p *view.Panel, icons []ui.Icon, b draw.Box, width float32) float32 {
+	if p.Reading {
 		icons = icons[:1]
 	}
-	return toolButtons(k, in.Panel, icons, b, 38)
-}
-
-// toolButtons draws the tools that have the given icons, from right to left.
-func toolButtons(k ui.Kit, p *view.Panel, icons []ui.Icon, b draw.Box, width float32) float32 {
 	x := b.Right()
 	k.At(draw.UI, func() {
 		for _, icon := range icons {

@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"highwater/viz/draw"
-	"highwater/viz/font"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -78,7 +77,7 @@ func menuTitle(k ui.Kit, in *view.Input, row draw.Box) {
 		title = "← " + title
 		k.Hit(draw.Hit{Box: row, Line: in.Menu.Back, Say: in.Say("ui.nav-back")})
 	}
-	shortened(k, row.Pad(8, 0), title, k.T.Words(theme.Body).Bold())
+	k.TextIn(row.Pad(8, 0), title, k.T.Words(theme.Body).Bold())
 	k.Icon(ui.Cross, closer.Mid(), 10, k.T.Mute)
 	k.Hit(draw.Hit{Box: closer, Line: "menu", Say: in.Say("ui.close")})
 }
@@ -98,10 +97,6 @@ func menuItem(k ui.Kit, row draw.Box, item view.Button, focused bool) {
 	if item.Icon != ui.NoIcon {
 		k.Icon(item.Icon, mark.Mid(), 10, k.T.Mute)
 	}
-	shortened(k, label, item.Label, words)
+	k.TextIn(label, item.Label, words)
 	k.Hit(draw.Hit{Box: row, Line: item.Line, Tip: item.Tip, Say: item.Label, Off: item.Off})
-}
-
-func shortened(k ui.Kit, box draw.Box, text string, words draw.Words) {
-	k.TextIn(box, font.Ellipsis(words.Face, words.Px, text, box.W), words)
 }

@@ -20,8 +20,7 @@ const stepBack, play, stepForward = 1, 2, 3
 // transport draws Back, Next, the stops and the way into experimenting. While the reader
 // experiments, it has the tools above them and the lanes below.
 func transport(k ui.Kit, in *view.Input, b draw.Box, f view.Form) {
-	k.Rect(b, draw.Fill(in.Theme.Panel))
-	k.Line(draw.Edge(in.Theme.Line, 1), draw.P(b.X, b.Y), draw.P(b.Right(), b.Y))
+	band(k, b, b.Y)
 	p := in.Panel
 	if p == nil {
 		return
@@ -83,14 +82,19 @@ func modeButton(k ui.Kit, p *view.Panel, row draw.Box) draw.Box {
 	return rest
 }
 
-func navButton(k ui.Kit, b draw.Box, it view.Button) {
-	style, ink := draw.Fill(k.T.Card).Edged(k.T.Line, 1), k.T.Ink
+// buttonLook is the ground and the ink of a button that may be off or stand out.
+func buttonLook(t *theme.Theme, off, lit bool) (draw.Style, draw.RGBA) {
 	switch {
-	case it.Off:
-		style, ink = draw.Edge(k.T.Line, 1).Dashed(4, 3), k.T.Mute
-	case it.Line == "next":
-		style, ink = draw.Fill(k.T.Wood), k.T.Pale
+	case off:
+		return draw.Edge(t.Line, 1).Dashed(4, 3), t.Mute
+	case lit:
+		return draw.Fill(t.Wood), t.Pale
 	}
+	return draw.Fill(t.Card).Edged(t.Line, 1), t.Ink
+}
+
+func navButton(k ui.Kit, b draw.Box, it view.Button) {
+	style, ink := buttonLook(k.T, it.Off, it.Line == "next")
 	k.Rect(b, style.Round(b.H/2))
 	k.TextIn(b.Pad(8, 0), it.Label, k.T.Words(theme.Body).Bold().In(ink).At(draw.Middle))
 	k.Hit(draw.Hit{Box: b, Line: it.Line, Tip: it.Tip, Say: it.Label, Off: it.Off})
@@ -116,7 +120,7 @@ func toolRow(k ui.Kit, in *view.Input, b draw.Box, figure bool) {
 		list = fitting(k, slices.Concat(nextSpeed(p), steps), b.W)
 	}
 	if b.W -= actionBar(k, list, b); figure && clock <= b.W {
-		k.At(draw.Labels, func() { k.TextIn(b, p.Clock, small) })
+		write(k, b, p.Clock, small)
 	}
 }
 
@@ -184,12 +188,7 @@ func actionBar(k ui.Kit, list []view.Button, box draw.Box) float32 {
 	x := box.Right() - width
 	k.At(draw.UI, func() {
 		for _, item := range list {
-			style, ink := draw.Fill(k.T.Card).Edged(k.T.Line, 1), k.T.Ink
-			if item.Off {
-				style, ink = draw.Edge(k.T.Line, 1).Dashed(4, 3), k.T.Mute
-			} else if item.On {
-				style, ink = draw.Fill(k.T.Wood), k.T.Pale
-			}
+			style, ink := buttonLook(k.T, item.Off, item.On)
 			b := draw.B(x, box.Y, barButtonWidth(k, item), box.H)
 			if k.Rect(b, style.Round(7)); item.Icon == ui.NoIcon {
 				k.TextIn(b, item.Label, words.In(ink))

@@ -15,15 +15,12 @@ func odds(k ui.Kit, in *view.Input, area draw.Box) {
 	area = area.Pad(min(24, area.W/30), 12)
 	head, rest := area.CutTop(28, 4)
 	small := t.Words(theme.Body).In(t.Mute)
-	lead := theme.Leading(theme.Body)
-	note, rest := rest.CutBottom(draw.RichHeight(o.Note, small, rest.W, lead), 6)
-	axis, rest := rest.CutBottom(draw.RichHeight(o.Axis, small, rest.W, lead)+2, 4)
+	note, rest := rest.CutBottom(textHeight(o.Note, small, rest.W), 6)
+	axis, rest := rest.CutBottom(textHeight(o.Axis, small, rest.W)+2, 4)
 	labels, plot := rest.CutBottom(22, 2)
-	k.At(draw.Labels, func() {
-		k.TextIn(head, o.Title, t.Words(min(theme.Title, head.W/24)).Bold())
-		k.Rich(axis, o.Axis, small.In(t.Ink), lead, draw.RGBA{})
-		k.Rich(note, o.Note, small, lead, draw.RGBA{})
-	})
+	write(k, head, o.Title, t.Words(min(theme.Title, head.W/24)).Bold())
+	paragraph(k, axis, o.Axis, small.In(t.Ink))
+	paragraph(k, note, o.Note, small)
 	_, plot = plot.CutTop(22, 0) // for the number over the highest bar
 	k.At(draw.Boxes, func() {
 		k.Line(draw.Edge(t.Wood, 2), draw.P(plot.X, plot.Bottom()),
@@ -34,10 +31,7 @@ func odds(k ui.Kit, in *view.Input, area draw.Box) {
 		b := &o.Bars[i]
 		x := plot.X + float32(i)*w
 		bar(k, in, b, draw.B(x, plot.Y, w, plot.H).Pad(w/8, 0))
-		k.At(draw.Labels, func() {
-			k.TextIn(draw.B(x, labels.Y, w, labels.H), b.Label,
-				t.Words(theme.Lead).At(draw.Middle))
-		})
+		write(k, draw.B(x, labels.Y, w, labels.H), b.Label, t.Words(theme.Lead).At(draw.Middle))
 	}
 }
 
@@ -53,9 +47,7 @@ func bar(k ui.Kit, in *view.Input, b *view.Bar, column draw.Box) {
 		}
 	})
 	text := fmt.Sprintf("%.0f%%", 100*b.Share)
-	k.At(draw.Labels, func() {
-		k.TextIn(draw.B(column.X-8, box.Y-21, column.W+16, 19), text,
-			t.Words(min(theme.Lead, column.W/2.4)).Bold().In(t.Gone.Edge).At(draw.Middle))
-	})
+	write(k, draw.B(column.X-8, box.Y-21, column.W+16, 19), text,
+		t.Words(min(theme.Lead, column.W/2.4)).Bold().In(t.Gone.Edge).At(draw.Middle))
 	k.Hit(draw.Hit{Box: column.Pad(0, -20), Line: b.Line, Tip: b.Tip, Say: b.Tip})
 }

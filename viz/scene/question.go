@@ -10,39 +10,30 @@ import (
 // question draws the card of a prediction.
 func (c *column) question() {
 	q := c.in.Panel.Question
-	if q == nil {
+	if q == nil || c.questionHeight(q) > c.room() {
 		return
 	}
-	t := c.T
-	bold := t.Words(theme.Body).Bold()
-	lead := theme.Leading(theme.Body)
-	inner := c.w - 28
-	h := draw.RichHeight(q.Text, bold, inner, lead)
-	answers := c.answersHeight(q, inner)
-	because := float32(0)
-	if q.Answered {
-		because = draw.RichHeight(q.Because, t.Words(theme.Body), inner, lead) + 8
-	}
-	total := 12 + h + 10 + answers + because + 12
-	if total > c.room() {
-		return
-	}
-	b := draw.B(c.x, c.y, c.w, total)
-	c.At(draw.Back, func() { c.Rect(b, draw.Fill(t.Card).Edged(t.Line, 1).Round(10)) })
-	c.At(draw.Labels, func() {
-		c.Rich(draw.B(b.X+14, b.Y+12, inner, h), q.Text, bold, lead,
-			draw.RGBA{})
-	})
+	words, inner := c.T.Words(theme.Body), c.w-28
+	h, answers := textHeight(q.Text, words.Bold(), inner), c.answersHeight(q, inner)
+	b := draw.B(c.x, c.y, c.w, c.questionHeight(q))
+	c.At(draw.Back, func() { c.Rect(b, draw.Fill(c.T.Card).Edged(c.T.Line, 1).Round(10)) })
+	paragraph(c.Kit, draw.B(b.X+14, b.Y+12, inner, h), q.Text, words.Bold())
 	y := b.Y + 12 + h + 10
 	c.answers(q, draw.B(b.X+14, y, inner, answers))
 	if q.Answered {
-		c.At(draw.Labels, func() {
-			c.Rich(draw.B(b.X+14, y+answers+8, inner, because-8), q.Because, t.Words(theme.Body),
-				lead,
-				draw.RGBA{})
-		})
+		because := textHeight(q.Because, words, inner)
+		paragraph(c.Kit, draw.B(b.X+14, y+answers+8, inner, because), q.Because, words)
 	}
 	c.y = b.Bottom() + 18
+}
+
+func (c *column) questionHeight(q *view.Question) float32 {
+	words, inner := c.T.Words(theme.Body), c.w-28
+	h := textHeight(q.Text, words.Bold(), inner) + 34 + c.answersHeight(q, inner)
+	if q.Answered {
+		h += textHeight(q.Because, words, inner) + 8
+	}
+	return h
 }
 
 // replies draws the answers to a question that stands in the caption's place, and then the reason.
@@ -54,15 +45,14 @@ func (c *column) replies() {
 	box := draw.B(c.x, c.y, c.w, c.answersHeight(q, c.w))
 	c.answers(q, box)
 	if c.y = box.Bottom() + 10; q.Answered {
-		c.para(q.Because, c.T.Words(theme.Body), 10)
+		c.para(q.Because)
 	}
 }
 
 func (c *column) repliesHeight(q *view.Question) float32 {
 	height := c.answersHeight(q, c.w) + 10
 	if q.Answered {
-		height += draw.RichHeight(q.Because, c.T.Words(theme.Body), c.w,
-			theme.Leading(theme.Body)) + 10
+		height += textHeight(q.Because, c.T.Words(theme.Body), c.w) + 10
 	}
 	return height
 }
@@ -106,18 +96,13 @@ func (c *column) answers(q *view.Question, b draw.Box) {
 		c.At(draw.Boxes, func() { c.Rect(row, st.Round(15)) })
 		in := row.Pad(14, (answerRow-4-lead)/2)
 		in.W = b.W - answerInset
-		if right {
-			c.At(draw.UI, func() {
-				c.Icon(ui.Check, draw.P(row.Right()-18, row.Mid().Y), 12,
-					t.Live.Edge)
-			})
-		} else if q.Answered && a.On {
-			c.At(draw.UI, func() {
-				c.Icon(ui.Cross, draw.P(row.Right()-18, row.Mid().Y), 10, t.Gone.Edge)
-			})
-		}
-		c.At(draw.Labels, func() { c.Rich(in, a.Label, w, lead, draw.RGBA{}) })
+		paragraph(c.Kit, in, a.Label, w)
 		c.At(draw.UI, func() {
+			if mark := draw.P(row.Right()-18, row.Mid().Y); right {
+				c.Icon(ui.Check, mark, 12, t.Live.Edge)
+			} else if q.Answered && a.On {
+				c.Icon(ui.Cross, mark, 10, t.Gone.Edge)
+			}
 			c.Hit(draw.Hit{Box: row, Line: a.Line, Say: a.Label, Tip: a.Tip, Off: a.Off})
 		})
 	}

@@ -25,9 +25,7 @@ func lanes(k ui.Kit, in *view.Input, axis *draw.Box, b draw.Box) {
 	at := func(beat float32) float32 { return line.X + float32(line.W*min(beat, tr.Now)/tr.Total) }
 	for i, l := range tr.Lanes {
 		y := b.Y + transportHeight - 2 + (float32(i)+0.25)*laneHeight
-		k.At(draw.Labels, func() {
-			k.TextIn(draw.B(axis.X-names-4, y-8, names, 16), l.Name, w)
-		})
+		write(k, draw.B(axis.X-names-4, y-8, names, 16), l.Name, w)
 		k.Line(draw.Edge(in.Theme.Line, 1), draw.P(line.X, y), draw.P(line.Right(), y))
 		trackLane(k, in, l.Until(tr.Now), y, at)
 	}
@@ -44,7 +42,7 @@ func trackLane(k ui.Kit, in *view.Input, l view.TrackLane, y float32, at func(fl
 		width := w.Width(sp.Label) + 8
 		room := free(l.Marks, b, width, at)
 		if sp.Label != "" && width <= room.W {
-			k.At(draw.Labels, func() { k.TextIn(room.Pad(3, 0), sp.Label, w) })
+			write(k, room.Pad(3, 0), sp.Label, w)
 		}
 	}
 	last := float32(-100)
@@ -87,18 +85,16 @@ func free(marks []view.Mark, span draw.Box, width float32, at func(float32) floa
 func markShape(k ui.Kit, in *view.Input, tone view.Tone, c draw.Pt) {
 	ink := in.Pair(tone).Edge
 	const r = 5
-	diamond := []draw.Pt{draw.P(c.X, c.Y-r), draw.P(c.X+r, c.Y), draw.P(c.X, c.Y+r),
-		draw.P(c.X-r, c.Y)}
 	switch tone {
 	case view.ToneFlight: // leaves
 		k.Triangle(draw.P(c.X+r, c.Y), draw.Right, 9, draw.Fill(ink))
 	case view.ToneWait: // comes back, or waits
-		k.Poly(draw.Fill(in.Theme.Card).Edged(ink, 1.8), diamond...)
+		k.Diamond(c, r, draw.Fill(in.Theme.Card).Edged(ink, 1.8))
 	case view.ToneGone: // refused, failed, gone
 		k.Line(draw.Edge(ink, 2.4), draw.P(c.X-4, c.Y-4), draw.P(c.X+4, c.Y+4))
 		k.Line(draw.Edge(ink, 2.4), draw.P(c.X+4, c.Y-4), draw.P(c.X-4, c.Y+4))
 	case view.ToneLive:
-		k.Poly(draw.Fill(ink), diamond...)
+		k.Diamond(c, r, draw.Fill(ink))
 	default:
 		k.Circle(c, 4, draw.Fill(ink))
 	}

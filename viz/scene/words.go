@@ -21,12 +21,25 @@ type column struct {
 
 func (c *column) room() float32 { return c.end - c.y }
 
+// write sets one line on the layer of labels.
+func write(k ui.Kit, b draw.Box, text string, w draw.Words) {
+	k.At(draw.Labels, func() { k.TextIn(b, text, w) })
+}
+
+// paragraph sets a wrapped text on the layer of labels, with the usual leading of its size.
+func paragraph(k ui.Kit, b draw.Box, text string, w draw.Words) {
+	k.At(draw.Labels, func() { k.Rich(b, text, w, theme.Leading(w.Px), draw.RGBA{}) })
+}
+
+// textHeight is the height of a paragraph in a width.
+func textHeight(text string, w draw.Words, width float32) float32 {
+	return draw.RichHeight(text, w, width, theme.Leading(w.Px))
+}
+
 // words draws what stands under the stage: on the left what is said or asked, on the right the
 // answers and what can be done.
 func words(k ui.Kit, in *view.Input, b draw.Box, f view.Form) {
-	t := in.Theme
-	k.Rect(b, draw.Fill(t.Panel))
-	k.Line(draw.Edge(t.Line, 1), draw.P(b.X, b.Y), draw.P(b.Right(), b.Y))
+	band(k, b, b.Y)
 	if in.Panel == nil {
 		return
 	}
@@ -36,6 +49,12 @@ func words(k ui.Kit, in *view.Input, b draw.Box, f view.Form) {
 		done.y = said.y
 	}
 	done.done()
+}
+
+// band draws the ground of a strip of the frame, and the rule at y that sets it off.
+func band(k ui.Kit, b draw.Box, y float32) {
+	k.Rect(b, draw.Fill(k.T.Panel))
+	k.Line(draw.Edge(k.T.Line, 1), draw.P(b.X, y), draw.P(b.Right(), y))
 }
 
 // Room around the words.
@@ -72,8 +91,7 @@ func wordsHeight(k ui.Kit, in *view.Input, width float32, f view.Form) float32 {
 		below = 0 // the incident's events have their own "Why?"
 	}
 	if text := in.Panel.Takeaway; text != "" {
-		below = max(below, draw.RichHeight(text, said.takeawayFont(), said.w,
-			theme.Leading(theme.Body)))
+		below = max(below, textHeight(text, k.T.Words(theme.Body), said.w))
 	}
 	h += below + 10 + said.goalsHeight(in.Panel.Goals)
 	other := float32(0)
@@ -135,11 +153,9 @@ func (c *column) said() {
 		c.y += c.chips(chips, draw.B(c.x, c.y, c.w, 28)) + 10
 	}
 	if p.Takeaway != "" {
-		c.para(p.Takeaway, c.takeawayFont(), 10)
+		c.para(p.Takeaway)
 	}
 }
-
-func (c *column) takeawayFont() draw.Words { return c.T.Words(theme.Body) }
 
 // lead is the caption, or the question that takes its place.
 func (c *column) lead() string {
@@ -215,22 +231,19 @@ func (c *column) done() {
 	}
 }
 
-// para writes a paragraph and moves down by its height; it reports false if there is no room.
-func (c *column) para(s string, w draw.Words, gap float32) bool {
-	lead := theme.Leading(w.Px)
-	h := draw.RichHeight(s, w, c.w, lead)
-	if h > c.room() {
-		return false
+// para writes a paragraph, if there is room for it, and moves down by its height.
+func (c *column) para(s string) {
+	w := c.T.Words(theme.Body)
+	if h := textHeight(s, w, c.w); h <= c.room() {
+		c.prose(draw.B(c.x, c.y, c.w, h), s, w, theme.Leading(w.Px))
+		c.y += h + 10
 	}
-	c.prose(draw.B(c.x, c.y, c.w, h), s, w, lead)
-	c.y += h + gap
-	return true
 }
 
 // forkBoxes places the note about the reader's own scenario: its text, and the card around it.
 func (c *column) forkBoxes(p *view.Panel) (text, card draw.Box) {
 	width := c.w - 28 - c.ChipWidth(p.ForkBack.Label)
-	height := draw.RichHeight(p.Fork, c.T.Words(theme.Small), width, theme.Leading(theme.Small))
+	height := textHeight(p.Fork, c.T.Words(theme.Small), width)
 	card = draw.B(c.x, c.y, c.w, max(height, chipHeight)+12)
 	return draw.B(c.x+12, card.Mid().Y-height/2, width, height), card
 }
@@ -242,9 +255,7 @@ func (c *column) fork(p *view.Panel) {
 		return
 	}
 	c.At(draw.Boxes, func() { c.Rect(card, c.T.State.Style(1, 10)) })
-	c.At(draw.Labels, func() {
-		c.Rich(text, p.Fork, c.T.Words(theme.Small), theme.Leading(theme.Small), draw.RGBA{})
-	})
+	paragraph(c.Kit, text, p.Fork, c.T.Words(theme.Small))
 	c.chips([]view.Button{p.ForkBack},
 		draw.B(text.Right()+8, card.Mid().Y-chipHeight/2, c.w, chipHeight))
 	c.y = card.Bottom() + choiceGap
@@ -252,31 +263,23 @@ func (c *column) fork(p *view.Panel) {
 
 // chips sets buttons in rows and returns their height.
 func (c *column) chips(list []view.Button, b draw.Box) float32 {
-	places := c.placed(list, b.W)
+	places, height := c.placed(list, b.W)
 	c.At(draw.UI, func() {
 		for i, it := range list {
-			c.Chip(places[i].Shift(b.X, b.Y), it.Label, ui.Say{Line: it.Line, Tip: it.Tip,
-				Name: it.Label, On: it.On, Off: it.Off})
+			c.Chip(places[i].Shift(b.X, b.Y), it.Label, sayOf(it))
 		}
 	})
-	return bottom(places)
+	return height
 }
 
 // chipsHeight is the height that chips would take.
 func (c *column) chipsHeight(list []view.Button, width float32) float32 {
-	return bottom(c.placed(list, width))
+	_, height := c.placed(list, width)
+	return height
 }
 
-func bottom(places []draw.Box) float32 {
-	if len(places) == 0 {
-		return 0
-	}
-	return places[len(places)-1].Bottom()
-}
-
-// placed says where chips stand in rows of a width.
-func (c *column) placed(list []view.Button, width float32) []draw.Box {
-	var out []draw.Box
+// placed says where chips stand in rows of a width, and how high the rows are.
+func (c *column) placed(list []view.Button, width float32) (out []draw.Box, height float32) {
 	x, y := float32(0), float32(0)
 	for _, it := range list {
 		w := min(c.ChipWidth(it.Label), width)
@@ -285,22 +288,21 @@ func (c *column) placed(list []view.Button, width float32) []draw.Box {
 		}
 		out = append(out, draw.B(x, y, w, chipHeight))
 		x += w + choiceGap
+		height = y + chipHeight
 	}
-	return out
+	return out, height
 }
 
 // thing writes what is selected, its facts in two lines at most, and what can be done to it.
 func (c *column) thing() {
 	p := c.in.Panel
 	w, lead := c.T.Words(theme.Body), theme.Leading(theme.Body)
-	for n := len(p.Facts); n > 0; n-- {
-		text := ""
-		for i, f := range p.Facts[:n] {
-			if i > 0 {
-				text += " · "
-			}
-			text += f.Name + " `" + strings.ReplaceAll(f.Value, "`", "") + "`"
-		}
+	var facts []string
+	for _, f := range p.Facts {
+		facts = append(facts, f.Name+" `"+strings.ReplaceAll(f.Value, "`", "")+"`")
+	}
+	for n := len(facts); n > 0; n-- {
+		text := strings.Join(facts[:n], " · ")
 		if h := draw.RichHeight(text, w, c.w, lead); h <= 2*lead+1 {
 			c.section(p.FactsTitle, h, func(b draw.Box) { c.Rich(b, text, w, lead, draw.RGBA{}) })
 			break
@@ -320,23 +322,17 @@ func (c *column) row(list []view.Button) {
 }
 
 // section writes a heading and what stands under it, if both fit.
-func (c *column) section(title string, h float32, do func(b draw.Box)) bool {
+func (c *column) section(title string, h float32, do func(b draw.Box)) {
 	if h+sectionHead > c.room() {
-		return false
+		return
 	}
-	c.At(draw.Labels, func() {
-		c.TextIn(draw.B(c.x, c.y, c.w, 18), title, c.T.Words(theme.Small).Bold().In(c.T.Mute))
-	})
+	write(c.Kit, draw.B(c.x, c.y, c.w, 18), title, c.labelFont())
 	do(draw.B(c.x, c.y+24, c.w, h))
 	c.y += 24 + h + 18
-	return true
 }
 
 // alerts lists invariants, the broken ones first.
 func (c *column) alerts(list []view.Alert) {
-	if len(list) == 0 {
-		return
-	}
 	const row = 24
 	n := min(len(list), int((c.room()-26)/row))
 	if n <= 0 {
@@ -345,20 +341,14 @@ func (c *column) alerts(list []view.Alert) {
 	c.section(c.in.Say("side.invariants"), float32(n)*row, func(b draw.Box) {
 		for i, a := range list[:n] {
 			r := draw.B(b.X, b.Y+float32(i)*row, b.W, row)
-			ink, icon := c.T.Live.Edge, ui.Check
+			ink, icon, w := c.T.Live.Edge, ui.Check, c.T.Words(theme.Small)
 			if !a.OK {
-				ink, icon = c.T.Gone.Edge, ui.Cross
+				ink, icon, w = c.T.Gone.Edge, ui.Cross, w.In(c.T.Gone.Edge)
 			}
 			m := draw.P(r.X+7, r.Mid().Y)
 			c.Circle(m, 6.5, draw.Edge(ink, 1.5))
 			c.Icon(icon, m, 7, ink)
-			c.At(draw.Labels, func() {
-				w := c.T.Words(theme.Small)
-				if !a.OK {
-					w = w.In(ink)
-				}
-				c.TextIn(draw.B(r.X+22, r.Y, r.W-22, row), a.Text, w)
-			})
+			write(c.Kit, draw.B(r.X+22, r.Y, r.W-22, row), a.Text, w)
 		}
 	})
 }
