@@ -78,7 +78,7 @@ func (d *Desk) AddReplicas(dirs []logdir.Dir, anyName bool) bool {
 	for _, dir := range replicas {
 		differ, certain := dir.OtherPartition(s.Copies[0].dir)
 		if differ {
-			s.Note = s.Texts.Say(s.Lang, "same.two-partitions", "a", plain(s.Copies[0].Name),
+			s.Note = s.say("same.two-partitions", "a", plain(s.Copies[0].Name),
 				"b", plain(dir.Name))
 		}
 		if certain {
@@ -111,15 +111,15 @@ func (d *Desk) describe(err error) string {
 		if !s.Texts.Has(key) {
 			key = "input.other-archive"
 		}
-		return s.Texts.Say(s.Lang, key, "name", plain(e.Path))
+		return s.say(key, "name", plain(e.Path))
 	}
 	if e, ok := errors.AsType[*logdir.LimitError](err); ok {
-		return s.Texts.Say(s.Lang, "input.limit-"+string(e.Limit), "n", e.Max)
+		return s.say("input.limit-"+string(e.Limit), "n", e.Max)
 	}
 	if errors.Is(err, logdir.ErrNoSegments) {
-		return s.Texts.Say(s.Lang, "files.none")
+		return s.say("files.none")
 	}
-	return s.Texts.Say(s.Lang, "input.unreadable", "error", plain(err.Error()))
+	return s.say("input.unreadable", "error", plain(err.Error()))
 }
 
 // Close stops reading and releases the files.

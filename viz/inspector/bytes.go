@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
+	"slices"
 
 	"highwater/core/record"
 	"highwater/viz/draw"
@@ -118,18 +119,14 @@ func (p *pic) fieldTint(f *record.Field, lit Light) theme.Pair {
 // named are the fields whose names stand under the bytes: those of the lit record, else of the
 // header.
 func (p *pic) named() []int {
-	lit := p.light().Record
+	fields, lit := p.Batch.Fields, p.light().Record
+	if !slices.ContainsFunc(fields, func(f record.Field) bool { return f.Record == lit }) {
+		lit = -1 // a record of a compressed batch has no bytes of its own
+	}
 	var list []int
-	for i, f := range p.Batch.Fields {
+	for i, f := range fields {
 		if f.Record == lit {
 			list = append(list, i)
-		}
-	}
-	if len(list) == 0 { // a record of a compressed batch has no bytes of its own
-		for i, f := range p.Batch.Fields {
-			if f.Record < 0 {
-				list = append(list, i)
-			}
 		}
 	}
 	return list

@@ -144,9 +144,9 @@ func (d *Desk) refresh() {
 			s.Care.Cleaning = plan
 			switch {
 			case errors.Is(err, survey.ErrLarge):
-				s.Care.Fault = s.Texts.Say(s.Lang, "files.too-large", "n", survey.CleanMax)
+				s.Care.Fault = s.say("files.too-large", "n", survey.CleanMax)
 			case err != nil:
-				s.Care.Fault = s.Texts.Say(s.Lang, "files.no-plan") + " " + plain(err.Error())
+				s.Care.Fault = s.say("files.no-plan") + " " + plain(err.Error())
 			}
 		})
 	}

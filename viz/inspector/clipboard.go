@@ -16,9 +16,9 @@ func (d *Desk) copyText(withRecords bool) error {
 	s := &d.scene
 	s.Note = ""
 	if err := d.copy(s.Text(withRecords)); err != nil {
-		s.Note = s.Texts.Say(s.Lang, "files.not-copied", "error", plain(err.Error()))
+		s.Note = s.say("files.not-copied", "error", plain(err.Error()))
 		return err
 	}
-	s.Note = s.Texts.Say(s.Lang, "files.copied")
+	s.Note = s.say("files.copied")
 	return nil
 }

@@ -2,6 +2,7 @@ package inspector
 
 import (
 	"fmt"
+	"slices"
 
 	"highwater/core/compare"
 	"highwater/core/record"
@@ -57,20 +58,16 @@ func (p *pic) columns(r *ruler, above float32, b draw.Box) draw.Box {
 	return draw.B(names.X, b.Y, b.Right()-names.X, b.H)
 }
 
-// difference is the one that shows at an offset of a copy, nil without one.
-func (p *pic) difference(side int, offset int64) *compare.Divergence {
-	for i := range p.Match.Report.Found {
-		f := &p.Match.Report.Found[i]
-		if f.Offset == offset && (f.Replica == side || f.Kind == compare.OtherRecord) {
-			return f
-		}
-	}
-	return nil
+// differs reports whether a difference shows at an offset of a copy.
+func (p *pic) differs(side int, offset int64) bool {
+	return slices.ContainsFunc(p.Match.Report.Found, func(f compare.Divergence) bool {
+		return f.Offset == offset && (f.Replica == side || f.Kind == compare.OtherRecord)
+	})
 }
 
 // slot draws a record of a copy, or the place of one that only the other copy has.
 func (p *pic) slot(column *survey.Column, side int, b draw.Box) {
-	x, wrong := column.Cells[side], p.difference(side, column.Offset) != nil
+	x, wrong := column.Cells[side], p.differs(side, column.Offset)
 	if x == nil {
 		p.hole(column, side, b, wrong)
 		return

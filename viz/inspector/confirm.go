@@ -35,7 +35,7 @@ func (c *comparison) run() {
 	switch {
 	case c.outdated():
 	case c.job.stopped:
-		s.Match.Fault = s.Texts.Say(s.Lang, "same.stopped")
+		s.Match.Fault = s.say("same.stopped")
 	case c.err != nil:
 		s.Match.Fault = d.describe(c.err)
 	default:

@@ -3,6 +3,7 @@ package inspector
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"highwater/core/compare"
 	"highwater/core/inspect"
@@ -151,7 +152,7 @@ func (d *Desk) compare() {
 	}
 	copies := s.Copies
 	if x, y := otherTopic(copies); x != y {
-		s.Match.Fault = s.Texts.Say(s.Lang, "same.two-topics", "a", plain(x), "b", plain(y))
+		s.Match.Fault = s.say("same.two-topics", "a", plain(x), "b", plain(y))
 		return
 	}
 	options := s.Care.compareOptions()
@@ -270,15 +271,10 @@ const tintsMax = 10_000
 // along goes on by some offsets that hold something.
 func (d *Desk) along(n int) {
 	m := &d.scene.Match
-	for i := range m.Columns {
-		if m.Columns[i].Offset < m.At {
-			continue
-		}
-		if to := i + n; to >= 0 && len(m.Columns) > 0 {
-			d.near(m.Columns[min(to, len(m.Columns)-1)].Offset)
-			return
-		}
-		break
+	i := slices.IndexFunc(m.Columns, func(c survey.Column) bool { return c.Offset >= m.At })
+	if i >= 0 && i+n >= 0 {
+		d.near(m.Columns[min(i+n, len(m.Columns)-1)].Offset)
+		return
 	}
 	d.near(m.At + int64(n))
 }

@@ -1,6 +1,7 @@
 package inspector
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -209,14 +210,10 @@ func (d *Desk) Do(line string) error {
 	d.version++
 	defer d.refresh()
 	verb, rest, _ := strings.Cut(line, " ")
-	if known, err := d.browse(verb, rest); known {
-		return err
-	}
-	if known, err := d.care(verb, rest); known {
-		return err
-	}
-	if known, err := d.match(verb, rest); known {
-		return err
+	for _, perform := range []func(verb, rest string) (bool, error){d.browse, d.care, d.match} {
+		if known, err := perform(verb, rest); known {
+			return err
+		}
 	}
 	if verb == "find" {
 		return d.find(rest)
@@ -238,16 +235,11 @@ func (d *Desk) Do(line string) error {
 		}
 		return fmt.Errorf("file %s not found", file)
 	}
-	n, err := int64(0), error(nil)
-	if rest != "" {
-		var f float64
-		f, err = strconv.ParseFloat(rest, 64) // a drag gives a place between two bytes
-		n = int64(f)
-	}
+	n, err := strconv.ParseFloat(cmp.Or(rest, "0"), 64) // a drag gives a place between two bytes
 	if err != nil {
 		return fmt.Errorf("%s: %q is not a number", verb, rest)
 	}
-	return d.act(verb, n)
+	return d.act(verb, int64(n))
 }
 
 // act performs a verb with a number.

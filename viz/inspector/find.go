@@ -60,7 +60,7 @@ func moment(text string) (int64, error) {
 func (d *Desk) find(text string) error {
 	q, err := ask(text)
 	if err != nil {
-		d.scene.Note = d.scene.Texts.Say(d.scene.Lang, "files.ask")
+		d.scene.Note = d.scene.say("files.ask")
 		return err
 	}
 	after := survey.Place{Record: -1}
@@ -68,10 +68,10 @@ func (d *Desk) find(text string) error {
 		after = survey.Place{Segment: s.Look.Segment, At: s.Batch.Position, Record: s.Look.Record}
 	}
 	if d.job != nil {
-		d.scene.Note = d.scene.Texts.Say(d.scene.Lang, "files.busy")
+		d.scene.Note = d.scene.say("files.busy")
 		return nil
 	}
-	d.scene.Note = d.scene.Texts.Say(d.scene.Lang, "files.looking")
+	d.scene.Note = d.scene.say("files.looking")
 	segments := d.scene.Map
 	d.begin(func(j *job, files []inspect.File) {
 		m := segments.With(files)
@@ -83,7 +83,7 @@ func (d *Desk) find(text string) error {
 		}
 		d.scene.Note = ""
 		if !ok {
-			d.scene.Note = d.scene.Texts.Say(d.scene.Lang, "files.not-found")
+			d.scene.Note = d.scene.say("files.not-found")
 			return
 		}
 		d.open(found.Segment, found.At)

@@ -2,7 +2,6 @@ package inspector
 
 import (
 	"fmt"
-	"strings"
 
 	"highwater/viz/draw"
 )
@@ -64,11 +63,8 @@ func drag(h *draw.Hit, at draw.Pt) string { return fmt.Sprintf("%s %.0f", h.Line
 // light lights what a line is about, if it is a record or a field.
 func (d *Desk) light(line string) {
 	l := nothing()
-	if verb, _, _ := strings.Cut(line, " "); verb == "record" {
-		_, _ = fmt.Sscanf(line, "record %d", &l.Record)
-	} else if verb == "field" {
-		_, _ = fmt.Sscanf(line, "field %d", &l.Field)
-	}
+	_, _ = fmt.Sscanf(line, "record %d", &l.Record)
+	_, _ = fmt.Sscanf(line, "field %d", &l.Field)
 	if l != d.scene.Over {
 		d.scene.Over = l
 		d.version++
@@ -86,7 +82,7 @@ func (d *Desk) Type(letters string) {
 func (d *Desk) asking(text string) {
 	d.typed, d.scene.Note = text, ""
 	if text != "" {
-		d.scene.Note = d.scene.Texts.Say(d.scene.Lang, "files.asking", "text", plain(text))
+		d.scene.Note = d.scene.say("files.asking", "text", plain(text))
 	}
 	d.version++
 }
@@ -113,6 +109,10 @@ func (d *Desk) edit(code string) (line string, used bool) {
 	return "", true
 }
 
+// rowKeys are the keys that go on in a list.
+var rowKeys = map[string]string{"ArrowDown": "rows 1", "ArrowUp": "rows -1", "PageDown": "rows 10",
+	"PageUp": "rows -10"}
+
 // Key performs a shortcut by the name of its physical key, and tells whether it was one.
 func (d *Desk) Key(code string) bool {
 	if line, used := d.edit(code); used {
@@ -121,13 +121,12 @@ func (d *Desk) Key(code string) bool {
 		}
 		return true
 	}
-	line := map[string]string{"Escape": "up", "Backspace": "up", "PageDown": "rows 10",
-		"PageUp": "rows -10"}[code]
+	line := rowKeys[code]
 	d.mu.Lock()
 	s := &d.scene
 	s.Look.Keys = true
-	if line == "up" && s.Look.Segment < 0 {
-		line = "" // there is nothing above
+	if (code == "Escape" || code == "Backspace") && s.Look.Segment >= 0 {
+		line = "up"
 	}
 	if step := map[string]int{"ArrowRight": 1, "ArrowLeft": -1}[code]; step != 0 && s.Batch != nil {
 		at := (s.Look.Field + step + len(s.Batch.Fields)) % len(s.Batch.Fields)
@@ -135,9 +134,6 @@ func (d *Desk) Key(code string) bool {
 			at = len(s.Batch.Fields) - 1
 		}
 		line = fmt.Sprint("field ", at)
-	}
-	if step := map[string]int{"ArrowDown": 1, "ArrowUp": -1}[code]; step != 0 {
-		line = fmt.Sprint("rows ", step)
 	}
 	if s.Batch == nil && s.Care.Tab == Copies {
 		line = s.Match.key(code)
@@ -168,11 +164,12 @@ func (m *Match) key(code string) string {
 		return fmt.Sprint("differ ", m.Chosen+1)
 	case "ArrowUp":
 		return fmt.Sprint("differ ", m.Chosen-1)
-	case "ArrowRight", "ArrowLeft", "PageDown", "PageUp":
-		return fmt.Sprint("rows ", map[string]int{"ArrowRight": 1, "ArrowLeft": -1, "PageDown": 10,
-			"PageUp": -10}[code])
+	case "ArrowRight":
+		return "rows 1"
+	case "ArrowLeft":
+		return "rows -1"
 	}
-	return ""
+	return rowKeys[code]
 }
 
 // Wheel goes on in the list, and tells that it did.

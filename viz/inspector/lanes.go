@@ -69,37 +69,37 @@ func (p *pic) signs(b *draw.Box, list []sign) {
 	*b = rest
 }
 
-// place is where a segment lies in the lane of the partition.
-func (p *pic) place(i int, lane draw.Box) draw.Box {
+// places are where the segments lie in the lane of the partition.
+func (p *pic) places(lane draw.Box) (boxes []draw.Box) {
 	before := int64(0)
-	for j := range i {
-		before += p.Map.Segments[j].File.Size
-	}
 	k := lane.W / float32(max(p.Map.Size, 1))
-	w := float32(p.Map.Segments[i].File.Size) * k
-	gap := min(w*0.2, 4)
-	return draw.B(lane.X+float32(before)*k, lane.Y, max(w-gap, 1), lane.H)
+	for i := range p.Map.Segments {
+		size := p.Map.Segments[i].File.Size
+		w := float32(size) * k
+		gap := min(w*0.2, 4)
+		boxes = append(boxes, draw.B(lane.X+float32(before)*k, lane.Y, max(w-gap, 1), lane.H))
+		before += size
+	}
+	return boxes
+}
+
+// file draws a segment in a box, and its batches with a padding at both ends.
+func (p *pic) file(i int, b draw.Box, radius, padding float32) {
+	s, plain := &p.Map.Segments[i], p.T.Plain
+	if i == len(p.Map.Segments)-1 {
+		plain = p.T.Live
+	}
+	p.At(draw.Boxes, func() {
+		p.Rect(b, draw.Fill(p.T.Card).Edged(plain.Edge, 1.2).Round(radius))
+		p.bars(s, b.Pad(padding, 2), plain)
+		p.lost(s, b)
+	})
 }
 
 // partition draws all segments, each as long as its bytes.
 func (p *pic) partition(lane draw.Box) {
-	last := len(p.Map.Segments) - 1
-	before := int64(0)
-	k := lane.W / float32(max(p.Map.Size, 1))
-	for i := range p.Map.Segments {
-		s := &p.Map.Segments[i]
-		w := float32(s.File.Size) * k
-		box := draw.B(lane.X+float32(before)*k, lane.Y, max(w-min(w*0.2, 4), 1), lane.H)
-		before += s.File.Size
-		plain := p.T.Plain
-		if i == last {
-			plain = p.T.Live
-		}
-		p.At(draw.Boxes, func() {
-			p.Rect(box, draw.Fill(p.T.Card).Edged(plain.Edge, 1.2).Round(min(6, box.W/3)))
-			p.bars(s, box.Pad(min(2, box.W/4), 2), plain)
-			p.lost(s, box)
-		})
+	for i, box := range p.places(lane) {
+		p.file(i, box, min(6, box.W/3), min(2, box.W/4))
 		if i == p.Look.Segment {
 			p.Ring(box, 6, p.T.Focus)
 		}
@@ -110,8 +110,7 @@ func (p *pic) partition(lane draw.Box) {
 
 // labels names the segments over their boxes, where there is room for it.
 func (p *pic) labels(b draw.Box) {
-	for i := range p.Map.Segments {
-		at := p.place(i, b)
+	for i, at := range p.places(b) {
 		name := p.Map.Segments[i].File.Name
 		size := " · " + i18n.Bytes(p.Lang, p.Map.Segments[i].File.Size)
 		w := p.T.Data(theme.Small).In(p.T.Mute)
@@ -204,20 +203,12 @@ func (p *pic) lost(s *survey.Segment, b draw.Box) {
 // segment draws the open segment by itself, and what of it is listed.
 func (p *pic) segment(b, lane draw.Box) {
 	s := &p.Map.Segments[p.Look.Segment]
-	plain := p.T.Plain
-	if p.Look.Segment == len(p.Map.Segments)-1 {
-		plain = p.T.Live
-	}
-	from := p.place(p.Look.Segment, lane)
+	from := p.places(lane)[p.Look.Segment]
 	p.At(draw.Back, func() {
 		p.Poly(draw.Fill(p.T.Paper.Mix(p.T.Wait.Fill, 0.7)), draw.P(from.X, from.Bottom()),
 			draw.P(from.Right(), from.Bottom()), draw.P(b.Right(), b.Y), draw.P(b.X, b.Y))
 	})
-	p.At(draw.Boxes, func() {
-		p.Rect(b, draw.Fill(p.T.Card).Edged(plain.Edge, 1.2).Round(6))
-		p.bars(s, b.Pad(2, 2), plain)
-		p.lost(s, b)
-	})
+	p.file(p.Look.Segment, b, 6, 2)
 	k := b.W / float32(max(s.File.Size, 1))
 	to, at := s.File.Size, p.Look.Top
 	if n := len(p.Page); n > 0 {
@@ -255,10 +246,8 @@ func (p *pic) way(b draw.Box) {
 		steps, lines = append(steps, name), append(lines, fmt.Sprint("segment ", i))
 		if p.Batch != nil {
 			steps = append(steps, span(p.Batch.BaseOffset, p.Batch.LastOffset()))
-			lines = append(lines, "")
 		} else {
 			steps = append(steps, i18n.Bytes(p.Lang, s.File.Size))
-			lines = append(lines, "")
 		}
 	}
 	x := b.X
@@ -282,7 +271,7 @@ func (p *pic) way(b draw.Box) {
 		}
 		at := draw.B(x, b.Y, room, b.H)
 		p.TextIn(at, text, w)
-		if lines[i] != "" && i < len(steps)-1 {
+		if i < len(steps)-1 {
 			p.Hit(draw.Hit{Box: ui.Target(at), Line: lines[i], Say: text})
 		}
 		x += room + 4

@@ -22,8 +22,7 @@ func (o *overview) key(code string) string {
 	if code == "Enter" && len(o.rows) > 0 {
 		return "directory " + o.rows[o.first].Dir.Path
 	}
-	return map[string]string{"ArrowDown": "rows 1", "ArrowUp": "rows -1", "PageDown": "rows 10",
-		"PageUp": "rows -10"}[code]
+	return rowKeys[code]
 }
 
 // findDirectory scrolls to the next directory whose name contains a text.
@@ -36,7 +35,7 @@ func (s *Scene) findDirectory(text string) {
 			return
 		}
 	}
-	s.Note = s.Texts.Say(s.Lang, "overview.not-found")
+	s.Note = s.say("overview.not-found")
 }
 
 // label is a directory's path without the part that all rows share.

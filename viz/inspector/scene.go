@@ -96,7 +96,7 @@ type pic struct {
 	wholeKeys bool
 }
 
-func (p *pic) say(key string, args ...any) string { return p.Texts.Say(p.Lang, key, args...) }
+func (s *Scene) say(key string, args ...any) string { return s.Texts.Say(s.Lang, key, args...) }
 
 // Widths from which the words stand beside the picture, and below which there is room for little.
 const (

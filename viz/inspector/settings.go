@@ -22,9 +22,9 @@ func (d *Desk) configure(text, policy string) error {
 		return nil
 	}
 	if ok {
-		s.Note = s.Texts.Say(s.Lang, "files.config-topic", "items", plain(other.Described))
+		s.Note = s.say("files.config-topic", "items", plain(other.Described))
 	} else if err != nil {
-		s.Note = s.Texts.Say(s.Lang, "files.config-error") + " " + plain(err.Error())
+		s.Note = s.say("files.config-error") + " " + plain(err.Error())
 	} else {
 		s.Note, s.Match = "", Match{Chosen: -1}
 	}
@@ -65,7 +65,7 @@ func (d *Desk) selectTopic() {
 		err = c.resolve(text, "")
 	}
 	if err != nil {
-		d.scene.Note = d.scene.Texts.Say(d.scene.Lang, "files.config-error") + " " +
+		d.scene.Note = d.scene.say("files.config-error") + " " +
 			plain(err.Error())
 	}
 }

@@ -53,10 +53,7 @@ func (p *pic) table(b draw.Box, cols []column, rows []row) {
 		at := draw.B(x, b.Y, widths[i], headHigh)
 		p.cell(at, c.name, head, c.right)
 		for j, r := range rows {
-			w := p.T.Data(theme.Small)
-			if c.words {
-				w = p.T.Words(theme.Small)
-			}
+			w := p.face(c)
 			if i == len(cols)-1 && r.ink != (draw.RGBA{}) {
 				w = w.In(r.ink)
 			}
@@ -78,6 +75,14 @@ func (p *pic) cell(b draw.Box, text string, w draw.Words, right bool) {
 	if text != "" {
 		p.TextIn(b, text, w)
 	}
+}
+
+// face is how the cells of a column are written.
+func (p *pic) face(c column) draw.Words {
+	if c.words {
+		return p.T.Words(theme.Small)
+	}
+	return p.T.Data(theme.Small)
 }
 
 // line is what a row has besides its words.
@@ -105,11 +110,7 @@ func (p *pic) widths(cols []column, rows []row, room, gap float32) []float32 {
 	for i, c := range cols {
 		out[i] = p.T.Words(theme.Small).Width(c.name)
 		for _, r := range rows {
-			w := p.T.Data(theme.Small)
-			if c.words {
-				w = p.T.Words(theme.Small)
-			}
-			out[i] = max(out[i], w.Width(r.cells[i]))
+			out[i] = max(out[i], p.face(c).Width(r.cells[i]))
 		}
 		out[i] = min(out[i]+1, room*0.6)
 	}
