@@ -39,6 +39,7 @@ func (s *step) consume(c *world.Command) error {
 			To: -1, Code: errcode.TopicAuthorizationFailed, Why: why.NotAuthorized})
 		return nil
 	}
+	s.w.EditAudit().BeginVisit()
 	at := world.Position{Offset: r.Log.LogStart, Epoch: log.UndefinedEpoch}
 	if c.Group != "" && !s.resumeGroup(id, c, b.ID, r, &at) {
 		return nil
@@ -60,6 +61,9 @@ func (s *step) consume(c *world.Command) error {
 		s.countReads(audit.Fetch{Consumer: reader, TP: r.TP(), From: at.Offset}, r.Log,
 			c.Committed, noLimit)
 	}
+	s.w.EditAudit().EndVisit(audit.Visit{TP: r.TP(), From: got.From, Records: got.Records,
+		Pointer: audit.Pointer{Client: id, Group: c.Group, Broker: b.ID, Offset: got.Next},
+		At:      s.w.Now})
 	if remote {
 		s.runUntil(s.w.Now.Add(took))
 	}
@@ -170,6 +174,7 @@ func (s *step) commitFor(group string, e event.Event, epoch int32) error {
 		return nil
 	}
 	e.Peer = b.ID
+	s.w.EditAudit().UsedGroup(group)
 	s.broker(b.ID, func(b *broker.Broker, out *effect.Effects) {
 		e.Code = b.CommitOffset(s.w.Now, group, o, out)
 	})

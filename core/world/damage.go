@@ -18,6 +18,13 @@ type Damage = audit.Damage
 // DamagedRecord is one of the records of a Damage.
 type DamagedRecord = audit.Record
 
+// DamagedRun is consecutive records that suffered the same damage.
+type DamagedRun = audit.Run
+
+// DamagedRuns returns exactly which records of a partition were damaged, in all clusters, oldest
+// first. Their counts add up to the Counters. Blocked records, which recover, are only in Damage.
+func (w *World) DamagedRuns(tp api.TP) []DamagedRun { return w.observed.audit.Runs(tp) }
+
 // How long a transaction is open before the records behind it count as blocked.
 const (
 	blockedWithReader = 3 * api.Second // if a read_committed consumer subscribes to the topic

@@ -51,7 +51,7 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"new-leader", "guess", []string{"min(?, 5, ?) = ?"}, []string{"not counted"}},
 		{"mxfo-mxro", "real-rule", []string{"transactional flag", "MXFO 0"}, nil},
 		{"price-of-safety", "way-out", []string{"ann", "ben", "cat"}, nil},
-		{"failover", "own", []string{"lost: 3"}, nil},
+		{"failover", "own", []string{"lost: 2"}, nil},
 	} {
 		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop)
 		for _, size := range stageSizes {

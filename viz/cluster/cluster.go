@@ -282,10 +282,10 @@ func ActsAsLeader(w *world.World, node api.NodeID, topic, part int32) bool {
 
 // MemberPosition is the next offset that a running group member fetches from a partition.
 func MemberPosition(w *world.World, id api.NodeID, topic, part int32) (offset int64, ok bool) {
-	if m := w.MemberByID(id); m != nil && m.Running {
-		for _, p := range m.Owned {
-			if m.TP(p.Partition) == (api.TP{Topic: topic, Partition: part}) {
-				return p.Offset, p.Offset >= 0
+	if m := w.MemberByID(id); m != nil {
+		for _, p := range w.Pointers(m.Cluster, api.TP{Topic: topic, Partition: part}) {
+			if p.Client == id {
+				return p.Offset, true
 			}
 		}
 	}

@@ -4,11 +4,9 @@ import (
 	"iter"
 	"slices"
 	"strconv"
-	"strings"
 
 	"highwater/core/api"
 	"highwater/core/broker"
-	"highwater/core/group"
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/mirror"
@@ -132,20 +130,11 @@ type Position struct {
 // Positions are those of all groups that have committed anything for a partition in a cluster.
 func Positions(w *world.World, in int, topic, part int32) []Position {
 	var out []Position
-	c := &w.Clusters[in]
-	t := c.Image().TopicIndex(metadata.ConsumerOffsets)
-	for i := int32(0); t >= 0 && int(i) < len(c.Image().Topics[t].Parts); i++ {
-		r := c.LeaderReplica(t, i)
-		if r == nil {
-			continue
-		}
-		for _, x := range group.All(r.Log) {
-			if x.Topic == TopicName(w, topic) && x.Partition == part {
-				out = append(out, Position{x.Group, x.Offset.Offset})
-			}
+	for _, p := range w.Pointers(in, api.TP{Topic: topic, Partition: part}) {
+		if p.Committed() {
+			out = append(out, Position{Group: p.Group, Offset: p.Offset})
 		}
 	}
-	slices.SortFunc(out, func(a, b Position) int { return strings.Compare(a.Group, b.Group) })
 	return out
 }
 

@@ -97,8 +97,11 @@ func (s *scene) slots(singles int) []slot {
 		return nil
 	}
 	var cuts []int64
-	for _, p := range s.pointersAtStop() {
-		cuts = append(cuts, p.offset, p.skipped.From)
+	for _, p := range s.pointers(s.in.AtStop()) {
+		cuts = append(cuts, p.Offset)
+	}
+	for _, unread := range s.unread(s.in.AtStop()) {
+		cuts = append(cuts, unread.From)
 	}
 	if from = min(from, slices.Min(append(cuts, from))); to <= int64(singles) {
 		from = 0
@@ -251,8 +254,8 @@ func (s *scene) stackLines(g *grid, b draw.Box, pitch float32) float32 {
 			g.lines[x.line].label.H = label
 		}
 	}
-	for _, p := range s.pointersAtStop() {
-		line, _ := g.boundary(p.offset)
+	for _, p := range s.pointers(s.in.AtStop()) {
+		line, _ := g.boundary(p.Offset)
 		g.lines[line].pointers.H = label
 	}
 	n, spare := float32(len(g.lines)), b.H

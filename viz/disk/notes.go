@@ -6,8 +6,8 @@ import (
 
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/view"
 )
 
@@ -90,18 +90,14 @@ func (s *scene) lastCompressed(seg *log.Segment) string {
 	return s.in.Say("disk.last-batch", "codec", b.Codec().String(), "n", b.Size())
 }
 
-// lost counts the records that were written to the only replica and are now past its end.
+// lost counts the records that the cluster has lost.
 func (s *scene) lost() (n int64) {
-	if p := cluster.PartitionOf(s.in.After, s.topic, s.part); p == nil || len(p.Replicas) > 1 {
-		return 0
-	}
-	for i := range s.in.Cue.Actions {
-		if a := &s.in.Cue.Actions[i]; a.Kind == view.Wrote && a.Step < s.in.Step.N &&
-			a.Broker == s.node && a.Topic == s.topic && a.Part == s.part {
-			n = a.Last + 1 - s.now().EndOffset
+	for _, run := range logrow.Lost(s.in, s.topic, s.part) {
+		if run.Cluster == s.node.Cluster() {
+			n += run.Count
 		}
 	}
-	return max(n, 0)
+	return n
 }
 
 // warn writes a warning in the free part of a segment's row, from x on.

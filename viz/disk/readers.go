@@ -26,7 +26,7 @@ func (s *scene) readers() []reader {
 		x := reader{Reading: r, upTo: r.To}
 		if r.Step == s.in.Step.N && s.t < 1 {
 			x.live = true
-			x.upTo, _ = readUpTo(r, s.t)
+			x.upTo, _ = readUpTo(r.From, r.To, s.t)
 		}
 		at := len(out)
 		for j := range out {
@@ -131,7 +131,6 @@ func (s *scene) reader(r *reader, b draw.Box) float32 {
 	s.At(draw.Boxes, func() {
 		s.Rect(draw.B(b.X, b.Y, b.W, height), edge.Filled(t.Card).Round(10))
 	})
-	s.cards = true
 	client := s.in.After.Name(r.Client)
 	s.Hit(draw.Hit{Box: draw.B(b.X, b.Y, b.W, height), Line: "select " + client,
 		Say: s.in.Say("clients.consumer", "name", client)})
@@ -214,7 +213,7 @@ func (s *scene) walker(tapes map[int64]draw.Box, k float32) {
 		at := float32(seg.Size)
 		if j := view.BatchAt(seg, r.upTo); j < len(seg.Positions) {
 			batch := &seg.Batches[j]
-			_, partial := readUpTo(r.Reading, s.t)
+			_, partial := readUpTo(r.From, r.To, s.t)
 			within := (float32(r.upTo-batch.BaseOffset) + partial) /
 				float32(batch.LastOffset()+1-batch.BaseOffset)
 			at = float32(seg.Positions[j]) + theme.Clamp(within)*float32(batch.Size())

@@ -9,6 +9,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -44,11 +45,10 @@ func (s *scene) records(b draw.Box) bool {
 		}
 	}
 	s.expired(g, files)
-	pointers := s.pointers()
 	for i := range g.slots {
-		s.slot(g, i, pointers)
+		s.slot(g, i)
 	}
-	s.drawPointers(g, pointers)
+	s.drawPointers(g)
 	s.sweepCells(g)
 	return true
 }
@@ -145,8 +145,8 @@ func (s *scene) fileTarget(f *file, b draw.Box) {
 // expired names the offsets below the log start, and those of them that a group has not read.
 func (s *scene) expired(g *grid, files []file) {
 	var unread int64
-	for _, p := range s.pointers() {
-		unread = max(unread, p.skipped.To-p.skipped.From)
+	for _, o := range s.unread(s.in) {
+		unread = max(unread, min(o.To, s.now().LogStart)-o.From)
 	}
 	for _, x := range g.span(0, s.now().LogStart, false) {
 		if !x.first || slices.ContainsFunc(files, func(f file) bool {
@@ -210,7 +210,7 @@ func (s *scene) held(g *grid, i int) (count int, first *view.Record) {
 }
 
 // slot draws a record, a pile or a gap, with its offsets.
-func (s *scene) slot(g *grid, i int, pointers []pointer) {
+func (s *scene) slot(g *grid, i int) {
 	x := &g.slots[i]
 	count, r := s.held(g, i)
 	arrived := s.fallen(x.From)
@@ -238,13 +238,13 @@ func (s *scene) slot(g *grid, i int, pointers []pointer) {
 		case count == 1:
 			s.record(s.cellOf(r, b.W), r, b)
 		default:
-			s.gap(x, b, pointers)
+			s.gap(x, b)
 		}
 	})
 }
 
 // gap draws the place of records that compaction or retention has removed.
-func (s *scene) gap(x *slot, b draw.Box, pointers []pointer) {
+func (s *scene) gap(x *slot, b draw.Box) {
 	var c logview.Cell
 	if r := s.original(x.From); r != nil && x.To == x.From+1 {
 		c = s.cellOf(r, b.W)
@@ -255,7 +255,7 @@ func (s *scene) gap(x *slot, b draw.Box, pointers []pointer) {
 		return
 	}
 	c.Note = s.in.Say("disk.deleted")
-	if slices.ContainsFunc(pointers, func(p pointer) bool { return p.skipped.Has(x.From) }) {
+	if slices.ContainsFunc(s.unread(s.in), func(o view.Offsets) bool { return o.Has(x.From) }) {
 		c.Marks, c.Note = c.Marks|logview.Skipped, s.in.Say("disk.unread")
 		s.in.Explain(view.SymbolSkipped)
 	}
@@ -264,6 +264,7 @@ func (s *scene) gap(x *slot, b draw.Box, pointers []pointer) {
 
 // record draws the cell of a record that is in the log.
 func (s *scene) record(c logview.Cell, r *view.Record, b draw.Box) {
+	c.Marks |= logrow.Marks(s.in, s.node, s.topic, s.part, s.after, r.Offset)
 	if s.selects(view.SelectRecord, r.Offset) {
 		c.Marks |= logview.Selected
 	}

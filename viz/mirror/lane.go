@@ -19,7 +19,7 @@ type lane struct {
 	was, epoch int32
 	copy       *cluster.Mirror // what makes a copy of it, nil if nothing ever did
 	followers  []follower
-	groups     []logrow.Reader
+	readers    []logrow.Reader
 	// cutFrom and cutTo are where the log ended before it was cut, and where it was cut.
 	cutFrom, cutTo int64
 }
@@ -68,7 +68,7 @@ func (s *scene) laneOf(at int) lane {
 	return l
 }
 
-// others reads how far the followers are, and the groups.
+// others reads how far the followers are, and the consumers.
 func (s *scene) others(l *lane, before *cluster.World) {
 	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
 		if r.Node == l.Node {
@@ -80,7 +80,7 @@ func (s *scene) others(l *lane, before *cluster.World) {
 		}
 		l.followers = append(l.followers, f)
 	}
-	l.groups = logrow.Commits(s.in, l.at, s.topic, s.part)
+	l.readers = logrow.Readers(s.in, l.at, s.topic, s.part)
 }
 
 // writer is the cluster that has written what a lane has at an offset.
@@ -138,7 +138,8 @@ func (s *scene) bound(o int64) bool {
 		if o == l.Before.EndOffset || o == l.After.EndOffset || o == l.After.HW ||
 			o == l.cutFrom ||
 			o == l.Before.HW || o < l.After.EndOffset && s.writer(l, o) != s.writer(l, o-1) ||
-			slices.ContainsFunc(l.groups, func(g logrow.Reader) bool { return g.Offset() == o }) {
+			slices.ContainsFunc(l.readers,
+				func(r logrow.Reader) bool { return r.Committed() && r.Offset == o }) {
 			return true
 		}
 	}

@@ -1,7 +1,6 @@
 package mirror
 
 import (
-	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logrow"
@@ -14,19 +13,13 @@ import (
 // rowOf is a lane's log in a box.
 func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	row := &logrow.Row{Kit: s.Kit, In: s.in, Play: &s.play, Axis: &s.ax, Log: &l.Log, Box: b,
-		Px: s.room.text, Fall: s.fall(l), Role: logview.Leader, Pale: true}
+		Px: s.room.text, Fall: s.fall(l), Role: logview.Leader, Pale: true, Readers: l.readers}
 	switch {
 	case !l.up:
 		row.Role = logview.Offline
 	case l.copy != nil && !l.copy.Ended():
 		row.Role = logview.Mirrored
 	}
-	shared := l.After.EndOffset
-	if s.ends != nil {
-		shared = s.ends.Offset
-	}
-	row.Readers = append(logrow.Positions(s.in, s.topic, s.part, shared,
-		func(n api.NodeID) bool { return n.Cluster() == l.at }), l.groups...)
 	return row
 }
 

@@ -2,95 +2,119 @@ package mirror
 
 import (
 	"slices"
+	"strings"
 
+	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )
 
-// loss is a range of a log whose records did not survive a failover.
+// loss is a number of records, and the offsets that they span.
 type loss struct {
 	strip.Column
 	records int
-	onDisk  bool // this cluster still has them, but the other one does not
 }
 
-// lossOf finds the records that a stopped mirror left behind in a lane, or else those that the lane
-// truncated and no cluster has.
-func (s *scene) lossOf(l *lane) (x loss) {
-	if x = s.diverged(l); x.records > 0 {
-		return x
+func (x *loss) add(offset int64) {
+	if x.records == 0 {
+		x.From = offset
 	}
-	if s.link != nil && s.link.Ended() && s.link.From == l.at && s.ends != nil {
-		x = loss{Column: strip.Column{From: s.ends.Offset, To: l.After.EndOffset}, onDisk: true}
-		for _, r := range l.Has {
-			if r.Offset >= x.From && r.Kind != view.KindEmpty {
-				x.records++
-			}
-		}
-		return x
-	}
-	if x = (loss{}); s.ends != nil && s.ends.Offset > l.cutTo && s.link.Ended() {
-		return x // the truncation predates this failover
-	}
-	x.From, x.To = l.cutTo, l.cutFrom
-	gone := map[int64]bool{}
-	for i := range s.in.Copies.Held {
-		h := &s.in.Copies.Held[i]
-		if h.Node == l.Node && h.Topic == s.topic && h.Part == s.part && h.Step <= s.in.Step.N &&
-			h.Offset >= x.From && h.Offset < x.To &&
-			!slices.ContainsFunc(s.lanes, func(other lane) bool {
-				return strip.Same(other.Has.At(h.Offset), &h.Record)
-			}) {
-			gone[h.Offset] = true
-		}
-	}
-	x.records = len(gone)
-	return x
+	x.From, x.To = min(x.From, offset), max(x.To, offset+1)
+	x.records++
 }
 
-// diverged finds the mirrored records in a destination that its source has lost or overwritten.
-func (s *scene) diverged(l *lane) loss {
-	x := loss{onDisk: true}
-	if s.link == nil || s.link.To != l.at || !s.lanes[s.link.From].up {
-		return x
+// peer is the lane at the other end of the mirror, or nil.
+func (s *scene) peer(l *lane) *lane {
+	switch {
+	case s.link != nil && l.at == s.link.From:
+		return &s.lanes[s.link.To]
+	case s.link != nil && l.at == s.link.To:
+		return &s.lanes[s.link.From]
 	}
-	source := &s.lanes[s.link.From]
+	return nil
+}
+
+// lossesOf returns the records that a lane has and its peer lacks, and the lost records that no
+// lane has. Those are shown where they were truncated, or else in the cluster that lost them.
+func (s *scene) lossesOf(l *lane) (kept, gone loss) {
+	lost := logrow.Lost(s.in, s.topic, s.part)
 	for _, r := range l.Has {
-		other := source.Has.At(r.Offset)
-		if (r.Offset >= source.After.EndOffset ||
-			other != nil && other.Kind == r.Kind && other.Key != r.Key) &&
-			s.writer(l, r.Offset) != l.at {
-			if x.records++; x.records == 1 {
-				x.From = r.Offset
-			}
-			x.To = r.Offset + 1
+		if s.differs(l, r) || slices.ContainsFunc(lost, func(run world.DamagedRun) bool {
+			return slices.Equal(s.holders(&run, r.Offset), []int{l.at})
+		}) {
+			kept.add(r.Offset)
 		}
 	}
-	return x
+	if s.link != nil && s.link.Ended() && s.ends != nil && l.cutTo < s.ends.Offset &&
+		l.cutTo < l.cutFrom {
+		return kept, gone // its truncation belongs to an earlier failover
+	}
+	for _, run := range lost {
+		for _, r := range run.Records {
+			at := slices.IndexFunc(s.lanes,
+				func(x lane) bool { return x.cutTo <= r.Offset && r.Offset < x.cutFrom })
+			if (at == l.at || at < 0 && run.Cluster == l.at) && s.holders(&run, r.Offset) == nil {
+				gone.add(max(r.Offset, 0))
+			}
+		}
+	}
+	return kept, gone
+}
+
+// holders lists the lanes that still have a lost record.
+func (s *scene) holders(run *world.DamagedRun, offset int64) (list []int) {
+	for i := range s.lanes {
+		if l := &s.lanes[i]; run.Covers(l.Node, l.After, offset) {
+			list = append(list, l.at)
+		}
+	}
+	return list
+}
+
+// differs reports whether the peer shows another record or none at a record's offset, although that
+// is no lag: the source has written it after the mirror stopped, or the mirror has brought it from
+// elsewhere. Such a record is not lost.
+func (s *scene) differs(l *lane, r *view.Record) bool {
+	peer := s.peer(l)
+	switch {
+	case peer == nil, !l.up, r.Kind > view.KindTombstone,
+		l.at == s.link.From && !s.link.Ended(),
+		l.at == s.link.To && (!peer.up || s.writer(l, r.Offset) == l.at):
+		return false
+	}
+	other := peer.Has.At(r.Offset)
+	return r.Offset >= peer.After.EndOffset ||
+		other != nil && other.Kind != view.KindEmpty && (other.Kind != r.Kind || other.Key != r.Key)
 }
 
 // losses frames the lost records of a log and counts them in the row under it. It reports whether
 // it has used that row.
 func (s *scene) losses(l *lane, box, row draw.Box) bool {
-	x := s.lossOf(l)
-	if x.records == 0 || row.H < 15 || s.in.Cue.Question {
+	kept, gone := s.lossesOf(l)
+	if kept.records+gone.records == 0 || row.H < 15 || s.in.Cue.Question {
 		return false
 	}
-	left, text := s.ax.Left(x.From), s.in.Say("replicas.lost", "n", x.records)
-	switch {
-	case x.onDisk && l.at == s.link.To:
-		text = s.in.Say("mirror.missing", "cluster", cluster.Letter(s.link.From), "n", x.records)
-	case x.onDisk && l.up:
-		text = s.in.Say("mirror.missing", "cluster", cluster.Letter(s.link.To), "n", x.records)
-	case !x.onDisk && l.After.EndOffset > x.From: // other records have taken their offsets
-		text = s.in.Say("mirror.truncated", "n", x.records)
-	}
-	if x.onDisk {
-		frame := draw.B(left, box.Y, s.ax.Left(x.To)-left, box.H)
+	var texts []string
+	left := s.ax.Left(gone.From)
+	if kept.records > 0 {
+		text := s.in.Say("replicas.lost", "n", kept.records)
+		if peer := s.peer(l); l.up && peer != nil {
+			text = s.in.Say("mirror.missing", "cluster", cluster.Letter(peer.at), "n", kept.records)
+		}
+		texts, left = append(texts, text), s.ax.Left(kept.From)
+		frame := draw.B(left, box.Y, s.ax.Left(kept.To)-left, box.H)
 		s.At(draw.Fx, func() { s.Rect(frame, draw.Edge(s.T.Gone.Edge, 3).Round(6).MayCross()) })
 	}
-	view.Badge(s.Kit, row.Pad(0, 1), left+2, text, s.T.Gone.Edge)
+	if gone.records > 0 {
+		key := "replicas.lost"
+		if l.cutTo <= gone.From && gone.From < min(l.cutFrom, l.After.EndOffset) {
+			key = "mirror.truncated" // other records have taken their offsets
+		}
+		texts = append(texts, s.in.Say(key, "n", gone.records))
+	}
+	view.Badge(s.Kit, row.Pad(0, 1), left+2, strings.Join(texts, " · "), s.T.Gone.Edge)
 	return true
 }

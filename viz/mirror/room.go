@@ -93,7 +93,7 @@ func (s *scene) arrange(area draw.Box) room {
 		if needs&view.NeedsFollowers != 0 {
 			followers = max(followers, len(s.lanes[i].followers))
 		}
-		if len(s.lanes[i].groups) > 0 ||
+		if len(s.lanes[i].readers) > 0 ||
 			logrow.IsRead(s.in, s.topic, s.part, true, logrow.Anywhere) {
 			ledger = 1
 		}
@@ -101,7 +101,10 @@ func (s *scene) arrange(area draw.Box) room {
 	var r room
 	n := float32(len(s.lanes))
 	rest := float32(0)
-	lost := slices.ContainsFunc(s.lanes, func(l lane) bool { return s.lossOf(&l).records > 0 })
+	lost := slices.ContainsFunc(s.lanes, func(l lane) bool {
+		kept, gone := s.lossesOf(&l)
+		return kept.records+gone.records > 0
+	})
 	for i := range len(steps) + 1 { // the last step is tried again without insisting
 		r = steps[min(i, len(steps)-1)]
 		if area.W >= wideLeast {

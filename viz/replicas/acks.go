@@ -2,10 +2,10 @@ package replicas
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -23,33 +23,31 @@ type fate uint8
 const (
 	waits fate = iota
 	confirmed
-	broken // confirmed, and no longer in the log of the leader
+	broken // lost
 )
 
 // promises are what producers have been told, and what they wait for.
 func (s *scene) promises() []promise {
-	var out, open []promise
-	var log strip.Content
-	var end int64
-	for i := range s.lanes {
-		if s.lanes[i].Node == s.leader {
-			log, end = s.lanes[i].Has, s.lanes[i].After.EndOffset
-			open = s.waiting(&s.lanes[i])
-		}
-	}
+	var out []promise
+	lost := s.lost()
 	for i := range s.copies.Acks {
 		a := &s.copies.Acks[i]
 		if a.Step > s.in.Step.N || a.Topic != s.topic || a.Part != s.part {
 			continue
 		}
-		p := promise{a.Offset, a.Key, confirmed}
-		if r := log.At(a.Offset); s.leading() != nil && (a.Offset >= end ||
-			r != nil && r.Kind != view.KindEmpty && (r.Key != a.Key || r.Value != a.Value)) {
-			p.fate = broken
+		// A lost record has a row of its own. Its key may be shortened.
+		if j := slices.IndexFunc(lost, func(p promise) bool {
+			return p.offset == a.Offset && strings.HasPrefix(a.Key, strings.TrimSuffix(p.key, "…"))
+		}); j >= 0 {
+			lost = slices.Delete(lost, j, j+1)
+			continue
 		}
-		out = append(out, p)
+		out = append(out, promise{offset: a.Offset, key: a.Key, fate: confirmed})
 	}
-	return append(out, open...)
+	if l := s.leading(); l != nil {
+		out = append(out, s.waiting(l)...)
+	}
+	return out
 }
 
 // waiting are the records in the leader's log whose producers have no answer yet.
@@ -73,7 +71,7 @@ func (s *scene) waiting(l *lane) []promise {
 // acks writes over the columns what producers know of them.
 func (s *scene) acks(b draw.Box) {
 	t := s.in.Theme
-	list := slices.DeleteFunc(s.promises(), func(p promise) bool { return p.fate == broken })
+	list := s.promises()
 	name, at := s.in.Say("replicas.acks"), draw.B(b.X, b.Y, s.room.side-14, b.H)
 	if s.room.side == 0 { // behind the last column
 		x := s.ax.Left(s.ax.End()) + 6

@@ -1,17 +1,23 @@
 package replicas
 
 import (
-	"slices"
-
 	"highwater/viz/draw"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// lost lists the acknowledged records that the leader does not have.
-func (s *scene) lost() []promise {
-	return slices.DeleteFunc(s.promises(), func(p promise) bool { return p.fate != broken })
+// lost lists the records that the cluster has lost. Those that reached no log have no offset.
+func (s *scene) lost() (list []promise) {
+	for _, run := range logrow.Lost(s.in, s.topic, s.part) {
+		for _, r := range run.Records {
+			if run.Cluster == s.at {
+				list = append(list, promise{offset: r.Offset, key: r.Key, fate: broken})
+			}
+		}
+	}
+	return list
 }
 
 // losses draws the lost records over the offsets they had, with their number.

@@ -17,22 +17,24 @@ func (s *scene) isRead(l *lane, thisStop bool) bool {
 			start != nil && start.LastStableOffset() < start.EndOffset)
 	}
 	needs, _ := s.copies.Outline.Of(l.Node, s.topic, s.part)
-	return needs&view.NeedsPointer != 0 ||
+	return needs&view.NeedsPointer != 0 || s.isRead(l, true) ||
 		logrow.IsRead(s.in, s.topic, s.part, l.Node == s.leader,
 			func(n api.NodeID) bool { return n == l.Node })
 }
 
-// readers are the pointers under a lane. Committed offsets are under the leader.
-func (s *scene) readers(l *lane) []logrow.Reader {
-	list := logrow.Positions(s.in, s.topic, s.part, 0,
-		func(n api.NodeID) bool { return n == l.Node })
-	if l.state != leads {
-		return list
+// readers are the pointers under a lane: those of its broker and, under the leader or else the first
+// lane, those whose broker has no lane.
+func (s *scene) readers(l *lane) (list []logrow.Reader) {
+	for _, r := range logrow.Readers(s.in, s.at, s.topic, s.part) {
+		if r.Broker == l.Node ||
+			s.laneAt(r.Broker) < 0 && s.laneAt(l.Node) == max(s.laneAt(s.leader), 0) {
+			list = append(list, r)
+		}
 	}
-	if waiting, ok := s.blocked(l); ok {
+	if waiting, ok := s.blocked(l); ok && l.state == leads {
 		list = append(list, waiting)
 	}
-	return append(list, logrow.Commits(s.in, s.at, s.topic, s.part)...)
+	return list
 }
 
 // blocked says where and why consumers stop before the end of the leader's log.

@@ -226,6 +226,9 @@ func (s *scene) span() (lo, hi int64) {
 			hi = max(hi, a.Offset+1)
 		}
 	}
+	for _, p := range s.lost() {
+		hi = max(hi, p.offset+1)
+	}
 	return max(lo, hi-strip.RecordsMost, 0), hi
 }
 

@@ -8,7 +8,8 @@ import (
 
 // readersHeight is the room under a leader's log for the pointers of consumers.
 func (s *scene) readersHeight(l *lane) float32 {
-	if s.room.ruler == 0 || !logrow.IsRead(s.in, l.topic, l.part, true, logrow.Anywhere) {
+	if s.room.ruler == 0 || !logrow.IsRead(s.in, l.topic, l.part, true, logrow.Anywhere) &&
+		len(logrow.Readers(s.in.AtStop(), 0, l.topic, l.part)) == 0 {
 		return 0
 	}
 	return s.room.text + 4
@@ -19,8 +20,7 @@ func (s *scene) readers(l *lane) []logrow.Reader {
 	if s.readersHeight(l) == 0 {
 		return nil
 	}
-	return append(logrow.Positions(s.in, l.topic, l.part, 0, logrow.Anywhere),
-		logrow.Commits(s.in, 0, l.topic, l.part)...)
+	return logrow.Readers(s.in, 0, l.topic, l.part)
 }
 
 func (s *scene) drawReaders(l *lane, row draw.Box) {

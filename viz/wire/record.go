@@ -3,6 +3,7 @@ package wire
 import (
 	"fmt"
 
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
@@ -20,8 +21,11 @@ func (s *scene) record(h *host, l *lane, r *view.Record, b draw.Box) {
 	if r.Offset >= s.committed(l) {
 		c.Marks |= logview.Unreadable
 	}
-	if l.leads > 0.5 {
-		c.Marks |= s.markOf(s.marks[l.partID][r.Offset]) | logrow.Marks(s.readers(l), r.Offset)
+	if now := cluster.Log(s.in.After, h.node, l.topic, l.part); now != nil {
+		c.Marks |= logrow.Marks(s.in, h.node, l.topic, l.part, now, r.Offset)
+	}
+	if l.leads > 0.5 && s.marks[l.partID][r.Offset] == cellAgain {
+		c.Marks |= logview.Duplicate // by the application, which is no damage that Kafka can know
 	}
 	if s.in.Bare && b.W > 36 && b.W < 50 { // it has no hover, so the margins go to the value
 		b = b.Pad(-2.5, 0)

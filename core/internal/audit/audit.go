@@ -26,6 +26,11 @@ type Audit struct {
 	// Clones share these lists.
 	subscriptions []subscription
 	mirrored      []int32
+	latestRun     *Run
+	visits        []Visit
+	usedGroups    []string
+
+	visit Visit // the one in progress
 }
 
 // Range is the records from offset From up to To, written in one leader epoch.

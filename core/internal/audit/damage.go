@@ -148,12 +148,14 @@ const (
 // Damage returns the remembered damage, oldest first.
 func (a *Audit) Damage() []Damage { return slices.Clone(a.damage) }
 
-// report adds the records that d counts to the entry of their kind and cause. records is called
-// only if that entry has room, and returns up to that many.
-func (a *Audit) report(d Damage, records func(room int64) []Record) {
+// report adds the records that d counts to the entry of their kind and cause. They are of one
+// leader epoch. records returns up to a number of them.
+func (a *Audit) report(d Damage, epoch int32, records func(room int64) []Record) {
 	if d.Count <= 0 {
 		return
 	}
+	a.addRun(&d, epoch, records)
+	a.visit.include(&d)
 	i := slices.IndexFunc(a.damage, func(old Damage) bool {
 		return old.Kind == d.Kind && old.Cluster == d.Cluster && old.TP == d.TP &&
 			old.Cause == d.Cause && d.At <= old.grewAt.Add(episodeGap)

@@ -82,7 +82,7 @@ func (a *Audit) FindUnwritten(now api.Time, exists func(message int64) bool) {
 			a.Lost += u.records
 			a.report(Damage{Kind: Lost, Cluster: u.cluster, TP: u.tp, At: now, Count: u.records,
 				From: -1, To: -1, Cause: Cause{Reason: neverWritten, Client: u.producer}},
-				u.describe)
+				log.UndefinedEpoch, u.describe)
 		}
 		return gone
 	})
@@ -154,7 +154,7 @@ func (a *Audit) lose(now api.Time, r *writtenRange, missing Range,
 		}
 		a.Lost, cause.Acks = a.Lost+to-from, w.Acks
 		a.report(Damage{Kind: Lost, Cluster: r.cluster, TP: r.TP, Cause: cause, At: now,
-			Count: to - from, From: from, To: to},
+			Count: to - from, From: from, To: to}, w.Epoch,
 			func(room int64) []Record { return w.records(from, room) })
 	}
 	return survivors

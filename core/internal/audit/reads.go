@@ -88,7 +88,7 @@ func (a *Audit) Delivered(now api.Time, c *Consumer, tp api.TP, got *record.Reco
 	}
 	cause.Group = c.Group
 	a.report(Damage{Kind: Reread, Cluster: c.Cluster, TP: tp, Cause: cause, At: now, Count: 1,
-		From: got.Offset, To: got.Offset + 1},
+		From: got.Offset, To: got.Offset + 1}, epoch,
 		func(int64) []Record { return []Record{Describe(got, epoch)} })
 }
 

@@ -51,7 +51,7 @@ func (a *Audit) JoinedISR(now api.Time, tp api.TP, broker api.NodeID, replica, l
 	}
 	for _, r := range found {
 		d.From, d.To = r.Offset, r.Offset+1
-		a.report(d, func(int64) []Record { return []Record{r} })
+		a.report(d, r.Epoch, func(int64) []Record { return []Record{r} })
 	}
 }
 

@@ -182,7 +182,7 @@ func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
 	for _, gap := range a.openIn(p, epochRange{interval{p.origin, to}, anyEpoch}) {
 		a.Skipped += p.offsets.add(gap.from, gap.to)
 		a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now,
-			Count: gap.to - gap.from, From: gap.from, To: gap.to},
+			Count: gap.to - gap.from, From: gap.from, To: gap.to}, log.UndefinedEpoch,
 			func(n int64) []Record { return a.lastWritten(p.cluster, p.tp, gap.from, n) })
 	}
 }
@@ -191,5 +191,5 @@ func (a *Audit) skipRecord(now api.Time, p *progress, r Record, cause Cause) {
 	cause.Group = p.group
 	a.Skipped++
 	a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now, Count: 1,
-		From: r.Offset, To: r.Offset + 1}, func(int64) []Record { return []Record{r} })
+		From: r.Offset, To: r.Offset + 1}, r.Epoch, func(int64) []Record { return []Record{r} })
 }

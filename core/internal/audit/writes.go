@@ -147,7 +147,7 @@ func (a *Audit) reportWrite(now api.Time, kind Kind, w, earlier *Write, again *r
 		cause.Value = strconv.Itoa(int(w.MaxInFlight))
 	}
 	a.report(Damage{Kind: kind, Cluster: w.Cluster, TP: w.TP, Cause: cause, At: now,
-		Count: w.To - w.From, From: w.From, To: w.To}, func(room int64) []Record {
+		Count: w.To - w.From, From: w.From, To: w.To}, w.Epoch, func(room int64) []Record {
 		records := w.records(w.From, room)
 		for i := range records {
 			r := &records[i]

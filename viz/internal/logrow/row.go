@@ -113,7 +113,7 @@ func (r *Row) Cell(record *view.Record) logview.Cell {
 		record.Offset >= l.Now.LastStableOffset())
 	mark(logview.Selected, q.Kind == view.SelectRecord && q.Node == l.Node && q.Topic == l.Topic &&
 		q.Part == l.Part && q.ID == record.Offset)
-	c.Marks |= Marks(r.Readers, record.Offset)
+	c.Marks |= Marks(r.In, l.Node, l.Topic, l.Part, l.After, record.Offset)
 	return c
 }
 

@@ -7,6 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/internal/damage"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
 	"highwater/viz/view"
 )
@@ -47,13 +48,8 @@ type pins struct {
 	runs []*pin
 }
 
-// damageMarks has the look of each kind of damage.
-var damageMarks = map[string]logview.Mark{"lost": logview.Lost, "duplicated": logview.Duplicate,
-	"reordered": logview.Wrong, "resurrected": logview.Wrong, "skipped": logview.Skipped,
-	"reread": logview.ReadTwice, "blocked": logview.Unreadable}
-
 func newPin(d *world.Damage, r world.DamagedRecord) *pin {
-	p := &pin{DamagedRecord: r, marks: damageMarks[string(d.Kind)], cluster: d.Cluster,
+	p := &pin{DamagedRecord: r, marks: logrow.DamageMarks[string(d.Kind)], cluster: d.Cluster,
 		word: "damage.mark." + string(d.Kind)}
 	switch d.Kind {
 	case "lost":
@@ -174,14 +170,8 @@ func (m *Summary) Damaged(tp api.TP) view.Offsets {
 	return view.Offsets{}
 }
 
-// lostIn returns the loss that a log's record at an offset belongs to, or nil.
-func (m *Summary) lostIn(tp api.TP, l *log.Log, offset int64) *world.Damage {
-	for i := range m.Damage {
-		d := &m.Damage[i]
-		if d.Kind == "lost" && d.TP == tp && d.From <= offset && offset < d.To &&
-			(&pin{DamagedRecord: d.Records[0]}).isIn(l) {
-			return d
-		}
-	}
-	return nil
+// isLost reports whether the record that a broker's log has at an offset is a lost one.
+func (s *scene) isLost(broker api.NodeID, tp api.TP, l *log.Log, offset int64) bool {
+	return slices.ContainsFunc(logrow.Lost(s.in, tp.Topic, tp.Partition),
+		func(run world.DamagedRun) bool { return run.Covers(broker, l, offset) })
 }

@@ -4,6 +4,7 @@ import (
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -24,7 +25,7 @@ func (s *scene) records(r *replica, w *window) (unnamed *pin) {
 	if old != nil && s.change < 1 {
 		had = old.EndOffset
 	}
-	r.log, r.end = l, s.end(r.tp, l)
+	r.log, r.end = l, s.end(r.id, r.tp, l)
 	var words []caption
 	for i, x := range w.slots {
 		place := w.start + float32(i)
@@ -88,7 +89,7 @@ func (s *scene) drawSlot(r *replica, w *window, x slot, place float32) (worded *
 		c = s.remembered(worded)
 		c.Marks = worded.marks
 	case x.offset >= r.end || x.offset < r.log.LogStart && x.pin == nil,
-		s.stop == nil && s.lostIn(r.tp, r.log, x.offset) != nil:
+		s.stop == nil && s.isLost(r.id, r.tp, r.log, x.offset):
 		return nil
 	default:
 		c, worded = s.cell(b, r, x)
@@ -133,6 +134,7 @@ func (s *scene) tint(r *view.Record) theme.Pair {
 func (s *scene) cell(b draw.Box, of *replica, x slot) (c logview.Cell, worded *pin) {
 	offset := x.offset
 	marks, worded := s.damageIn(of.tp).at(of, offset)
+	marks |= logrow.Marks(s.in, of.id, of.tp.Topic, of.tp.Partition, of.log, offset)
 	r := s.recordAt(of.log, offset)
 	if r == nil || offset < of.log.LogStart {
 		if x.pin != nil {

@@ -98,7 +98,7 @@ func (s *scene) windowIn(b draw.Box, tp api.TP) *window {
 			least = 50 // the value stands beside the key
 		}
 	}
-	if w.box.H >= 76 && len(s.Groups) > 0 && b.W >= 160 {
+	if w.box.H >= 76 && s.hasConsumers() && b.W >= 160 {
 		w.pointers, w.box = w.box.CutBottom(17, 0)
 	}
 	if w.box.H >= 30 {
@@ -155,7 +155,7 @@ func (s *scene) fill(w *window, tp api.TP, brokers []api.NodeID) {
 	var was, end int64
 	for _, id := range brokers {
 		if l := cluster.Log(s.in.After, id, tp.Topic, tp.Partition); l != nil {
-			logs, end = append(logs, l), max(end, s.end(tp, l))
+			logs, end = append(logs, l), max(end, s.end(id, tp, l))
 		}
 		if l := cluster.Log(s.in.Before, id, tp.Topic, tp.Partition); l != nil {
 			was = max(was, l.EndOffset)
@@ -189,10 +189,10 @@ func (s *scene) fill(w *window, tp api.TP, brokers []api.NodeID) {
 }
 
 // end is the end of a log without the lost records that it still has, which are drawn as ghosts.
-func (s *scene) end(tp api.TP, l *log.Log) int64 {
+func (s *scene) end(broker api.NodeID, tp api.TP, l *log.Log) int64 {
 	end := l.EndOffset
-	for d := s.lostIn(tp, l, end-1); d != nil && s.stop == nil; d = s.lostIn(tp, l, end-1) {
-		end = d.From
+	for s.stop == nil && s.isLost(broker, tp, l, end-1) {
+		end--
 	}
 	return end
 }
