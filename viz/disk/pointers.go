@@ -38,6 +38,9 @@ func (s *scene) drawPointers(g *grid) {
 	for _, p := range s.pointers(s.in) {
 		offset, partial := readUpTo(p.From, p.Offset, s.t)
 		line, x := g.boundary(offset)
+		if !p.Committed() && !s.cards {
+			p.Line = "select " + s.in.After.Name(p.Client)
+		}
 		lines[line] = append(lines[line], p)
 		if p.Committed() || p.From >= p.Offset {
 			continue

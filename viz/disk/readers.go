@@ -131,6 +131,7 @@ func (s *scene) reader(r *reader, b draw.Box) float32 {
 	s.At(draw.Boxes, func() {
 		s.Rect(draw.B(b.X, b.Y, b.W, height), edge.Filled(t.Card).Round(10))
 	})
+	s.cards = true
 	client := s.in.After.Name(r.Client)
 	s.Hit(draw.Hit{Box: draw.B(b.X, b.Y, b.W, height), Line: "select " + client,
 		Say: s.in.Say("clients.consumer", "name", client)})

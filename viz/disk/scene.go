@@ -33,7 +33,8 @@ type scene struct {
 	plain    theme.Pair         // of a record without a key
 	spots    map[int64]draw.Box // where batches stand that a pass is about to move
 
-	past *history // see history
+	cards bool     // consumers have their tables
+	past  *history // see history
 }
 
 // besideLeast is the height in which two scenes can stand above each other.

@@ -100,6 +100,9 @@ func (s *scene) losses(l *lane, box, row draw.Box) bool {
 	var texts []string
 	left := s.ax.Left(gone.From)
 	if kept.records > 0 {
+		if s.ends != nil && s.link != nil && s.link.Ended() && s.link.From == l.at {
+			kept.From = min(kept.From, s.ends.Offset) // with the markers, which are not counted
+		}
 		text := s.in.Say("replicas.lost", "n", kept.records)
 		if peer := s.peer(l); l.up && peer != nil {
 			text = s.in.Say("mirror.missing", "cluster", cluster.Letter(peer.at), "n", kept.records)
@@ -112,6 +115,7 @@ func (s *scene) losses(l *lane, box, row draw.Box) bool {
 		key := "replicas.lost"
 		if l.cutTo <= gone.From && gone.From < min(l.cutFrom, l.After.EndOffset) {
 			key = "mirror.truncated" // other records have taken their offsets
+			left = s.ax.Left(l.cutTo)
 		}
 		texts = append(texts, s.in.Say(key, "n", gone.records))
 	}

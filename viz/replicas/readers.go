@@ -2,6 +2,7 @@ package replicas
 
 import (
 	"cmp"
+	"slices"
 
 	"highwater/core/api"
 	"highwater/viz/cluster"
@@ -17,24 +18,27 @@ func (s *scene) isRead(l *lane, thisStop bool) bool {
 			start != nil && start.LastStableOffset() < start.EndOffset)
 	}
 	needs, _ := s.copies.Outline.Of(l.Node, s.topic, s.part)
-	return needs&view.NeedsPointer != 0 || s.isRead(l, true) ||
+	return needs&view.NeedsPointer != 0 || len(s.pointers(l)) > 0 ||
 		logrow.IsRead(s.in, s.topic, s.part, l.Node == s.leader,
 			func(n api.NodeID) bool { return n == l.Node })
 }
 
-// readers are the pointers under a lane: those of its broker and, under the leader or else the first
-// lane, those whose broker has no lane.
-func (s *scene) readers(l *lane) (list []logrow.Reader) {
-	for _, r := range logrow.Readers(s.in, s.at, s.topic, s.part) {
-		if r.Broker == l.Node ||
-			s.laneAt(r.Broker) < 0 && s.laneAt(l.Node) == max(s.laneAt(s.leader), 0) {
-			list = append(list, r)
-		}
-	}
+// pointers are those under a lane: the ones of its broker and, under the leader or else the first
+// lane, the ones whose broker has no lane.
+func (s *scene) pointers(l *lane) []logrow.Reader {
+	isDefault := s.laneAt(l.Node) == max(s.laneAt(s.leader), 0)
+	return slices.DeleteFunc(logrow.Readers(s.in, s.at, s.topic, s.part),
+		func(r logrow.Reader) bool {
+			return r.Broker != l.Node && (!isDefault || s.laneAt(r.Broker) >= 0)
+		})
+}
+
+// readers adds to a lane's pointers the place where consumers wait.
+func (s *scene) readers(l *lane) []logrow.Reader {
 	if waiting, ok := s.blocked(l); ok && l.state == leads {
-		list = append(list, waiting)
+		return append(s.pointers(l), waiting)
 	}
-	return list
+	return s.pointers(l)
 }
 
 // blocked says where and why consumers stop before the end of the leader's log.

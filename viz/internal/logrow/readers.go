@@ -21,6 +21,8 @@ type Reader struct {
 	world.Pointer
 	// From is its offset before the step that plays.
 	From int64
+	// Line is what a click says, on a screen that has no card for the consumer.
+	Line string
 
 	label, short string
 	x            float32
@@ -149,53 +151,66 @@ func DrawReaders(k ui.Kit, in *view.Input, readers []Reader, row draw.Box, px fl
 		if n < len(list) {
 			room.W = list[n].x - 10 - room.X
 		}
-		end := drawTogether(k, in, list[:n], room, row, px)
+		end := drawTogether(k, in, list[:n], room, px, n < len(list))
 		free = draw.B(end, row.Y, row.Right()-end, row.H)
 		list = list[n:]
 	}
 }
 
 // drawTogether draws pointers that stand at one place, and returns where they end. They share a
-// label on the side that has more room, and a committed offset stands just left of a position.
-func drawTogether(k ui.Kit, in *view.Input, list []Reader, room, row draw.Box,
-	px float32) (end float32) {
-	var long, short []string
-	for i := range list {
-		r := &list[i]
-		long, short = append(long, r.label), append(short, r.short)
-		if i > 0 && list[i-1].Committed() && !r.Committed() {
-			list[i-1].x = max(r.x-apart, row.X)
+// label on the side that has more room, and committed offsets stand just left of positions.
+func drawTogether(k ui.Kit, in *view.Input, list []Reader, room draw.Box, px float32,
+	preferLeft bool) (end float32) {
+	left, right := list[0].x, list[len(list)-1].x
+	if slices.ContainsFunc(list, func(r Reader) bool { return !r.Committed() }) {
+		for i := range list {
+			if r := &list[i]; r.Committed() {
+				r.x = max(right-apart, room.X+8)
+				left = min(left, r.x)
+			}
 		}
 	}
-	label, last := strings.Join(long, " · "), len(list)-1
-	labelled := 0
-	if list[last].x <= row.Mid().X {
-		labelled = last
+	at := right
+	switch {
+	case left == right:
+	case left-room.X > room.Right()-right:
+		at, room.W = left, left-room.X
+	default:
+		_, room = room.CutLeft(right-room.X, 0)
 	}
-	for i := range list {
-		r := &list[i]
-		p := logview.Pointer{X: r.x, Committed: r.Committed(), Px: px + 1,
-			Left: i < last || room.Right() < row.Right()-1}
-		within := room
-		if i < last {
-			within.W = list[i+1].x - 10 - room.X
-		}
-		if i > 0 {
-			within = draw.B(end, room.Y, within.Right()-end, room.H)
-		}
+	label, short := sharedLabel(list)
+	labelled := slices.IndexFunc(list, func(r Reader) bool { return r.x == at })
+	for i, r := range list {
+		p := logview.Pointer{X: r.x, Committed: r.Committed(), Px: px + 1, Left: preferLeft}
 		if i == labelled {
-			p.Label, p.Short = label, strings.Join(short, " · ")
+			p.Label, p.Short = label, short
 		}
-		end = p.Draw(k, within)
+		end = max(end, p.Draw(k, room))
 		if r.Committed() {
 			in.Explain(view.SymbolCommitted)
 		}
-		hit := draw.Hit{Box: ui.Target(draw.B(r.x, row.Y, 0, row.H)), Tip: label, Say: r.label}
+		box := draw.B(r.x, room.Y, 0, room.H)
+		if text := &k.Ops[len(k.Ops)-1]; r.Line != "" && text.Kind == draw.KindText {
+			box = draw.B(r.x-8, room.Y, 16, room.H).Join(text.Box())
+		}
+		hit := draw.Hit{Box: ui.Target(box), Line: r.Line, Tip: label, Say: r.label}
 		if r.Client != 0 {
-			name := in.After.Name(r.Client)
-			hit.Line, hit.Say = "select "+name, in.Say("reader.at", "name", name, "n", r.Offset)
+			hit.Say = in.Say("reader.at", "name", in.After.Name(r.Client), "n", r.Offset)
 		}
 		k.Hit(hit)
 	}
 	return end
+}
+
+// sharedLabel joins the labels of pointers. A group's consumers follow its committed offset.
+func sharedLabel(list []Reader) (label, short string) {
+	rank := func(r Reader) int {
+		return slices.IndexFunc(list, func(first Reader) bool { return first.Group == r.Group })
+	}
+	var long, brief []string
+	for _, r := range slices.SortedStableFunc(slices.Values(list),
+		func(a, b Reader) int { return rank(a) - rank(b) }) {
+		long, brief = append(long, r.label), append(brief, r.short)
+	}
+	return strings.Join(long, " · "), strings.Join(slices.Compact(brief), " · ")
 }
