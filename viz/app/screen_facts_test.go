@@ -33,7 +33,7 @@ var factsMoves = []string{
 	"consume c t group=h\ncommit c",
 	"consume c t group=h\nproduce p t key=c value=#\nwait 1s\nconsume d t group=h",
 	"consume c t group=h\nproduce p t key=d%d value=# count=2\nwait 1s\n" +
-		"reset-offsets h t to=3\nconsume c t group=h",
+		"crash c\nreset-offsets h t to=3\nconsume c t group=h",
 	"consumer m t group=g auto.offset.reset=earliest\nwait 12s",
 	"poll m pause\nproduce p t key=e value=#",
 	"poll m rewind",

@@ -90,7 +90,9 @@ func (s *scene) arrange(area draw.Box) room {
 	flags := needs&(view.NeedsWatermarks|view.NeedsFollowers) != 0 ||
 		s.in.Cue.Shows(view.Watermarks)
 	for i := range s.lanes {
-		if needs&view.NeedsFollowers != 0 {
+		if needs&view.NeedsFollowers != 0 ||
+			slices.ContainsFunc(s.lanes[i].followers, func(f follower) bool { return !f.up }) &&
+				s.lanes[i].up {
 			followers = max(followers, len(s.lanes[i].followers))
 		}
 		if len(s.lanes[i].readers) > 0 ||

@@ -44,7 +44,7 @@ type pins struct {
 	// sets are records that belong together, such as a duplicate and its original. The first ones
 	// matter most.
 	sets [][]*pin
-	// runs mark the rest of long damage, each from its Offset up to its front.
+	// runs name blocked records, each from its Offset up to its front.
 	runs []*pin
 }
 
@@ -123,8 +123,7 @@ func (m *Summary) pinsOf(tp api.TP) *pins {
 	}
 	p := &pins{sets: pinDamage(m.Damage, tp, pinSet)}
 	for i := range m.Damage {
-		if d := &m.Damage[i]; d.TP == tp && d.Kind != "lost" &&
-			(d.Count == d.To-d.From || d.Kind == "blocked") {
+		if d := &m.Damage[i]; d.TP == tp && d.Kind == "blocked" {
 			run := newPin(d, world.DamagedRecord{Offset: d.From, Related: -1})
 			run.front, p.runs = d.To, append(p.runs, run)
 		}
@@ -149,8 +148,21 @@ func (p *pins) at(r *replica, offset int64) (marks logview.Mark, worded *pin) {
 		}
 	}
 	for _, x := range p.runs {
-		if x.onLeader && x.Offset <= offset && offset < x.front && x.appliesTo(r) {
+		if x.Offset <= offset && offset < x.front && x.appliesTo(r) {
 			add(x)
+		}
+	}
+	return marks, worded
+}
+
+// marksAt returns the marks of a replica's record, and the pin whose word stands above it.
+func (s *scene) marksAt(r *replica, offset int64) (marks logview.Mark, worded *pin) {
+	marks, worded = s.damageIn(r.tp).at(r, offset)
+	marks |= logrow.Marks(s.in, r.id, r.tp.Topic, r.tp.Partition, r.log, offset)
+	for _, kind := range [...]string{"skipped", "reread"} { // of records that are not pinned
+		if mark := logrow.DamageMarks[kind]; worded == nil && marks&mark != 0 {
+			worded = &pin{DamagedRecord: world.DamagedRecord{Related: -1}, marks: mark,
+				word: "damage.mark." + kind}
 		}
 	}
 	return marks, worded

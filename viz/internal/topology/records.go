@@ -4,7 +4,6 @@ import (
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -133,8 +132,7 @@ func (s *scene) tint(r *view.Record) theme.Pair {
 // cell returns what a replica has at an offset, and makes it selectable.
 func (s *scene) cell(b draw.Box, of *replica, x slot) (c logview.Cell, worded *pin) {
 	offset := x.offset
-	marks, worded := s.damageIn(of.tp).at(of, offset)
-	marks |= logrow.Marks(s.in, of.id, of.tp.Topic, of.tp.Partition, of.log, offset)
+	marks, worded := s.marksAt(of, offset)
 	r := s.recordAt(of.log, offset)
 	if r == nil || offset < of.log.LogStart {
 		if x.pin != nil {
