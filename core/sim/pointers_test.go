@@ -24,8 +24,8 @@ func describePointer(w *world.World, p world.Pointer) string {
 	}
 	for i, span := range []struct{ From, To int64 }{p.Reread, p.Skipped, p.Deleted} {
 		if span.From < span.To {
-			text += fmt.Sprintf(" %s %d..%d", []string{"reread", "skipped", "deleted"}[i], span.From,
-				span.To)
+			text += fmt.Sprintf(" %s %d..%d", []string{"reread", "skipped", "deleted"}[i],
+				span.From, span.To)
 		}
 	}
 	return text
@@ -107,7 +107,8 @@ func requireRunsAddUp(t *rapid.T, w *world.World) {
 	}
 	c := w.Counters()
 	require.Equal(t, []int64{c.Lost, c.Duplicated, c.Reordered, c.Reread, c.Skipped},
-		[]int64{sums["lost"], sums["duplicated"], sums["reordered"], sums["reread"], sums["skipped"]})
+		[]int64{sums["lost"], sums["duplicated"], sums["reordered"], sums["reread"],
+			sums["skipped"]})
 }
 
 // requireCommitsOfLog checks the pointers of the groups whose coordinator is running.

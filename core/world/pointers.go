@@ -13,8 +13,8 @@ import (
 // Pointer is a consumer's position in a partition, or a group's committed offset.
 type Pointer = audit.Pointer
 
-// Pointers returns a partition's pointers in a cluster: the positions of Consumers whose latest read
-// of it was there, those of running Members, and the committed offsets by group name.
+// Pointers returns a partition's pointers in a cluster: the positions of Consumers whose latest
+// read of it was there, those of running Members, and the committed offsets by group name.
 func (w *World) Pointers(cluster int, tp api.TP) (list []Pointer) {
 	if cluster < 0 || cluster >= len(w.Clusters) {
 		return nil

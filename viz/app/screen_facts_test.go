@@ -129,7 +129,7 @@ func drawnFacts(t *testing.T, frame *draw.Frame, leader api.NodeID) (f shownFact
 			x, hollow := op.Box().Mid().X, op.Stroke > 0
 			return op.Kind == draw.KindPoly && op.N == 3 && hollow == (m[1] != "") &&
 				!op.Box().Meet(h.Box).Empty() && (!ok || cell.X-reach <= x && x <= cell.X+2)
-		}), "no triangle for %s", h.Say)
+		}), "no triangle for %s at %v, by the cell %v", h.Say, h.Box, cell)
 	}
 	if m := lostCount.FindStringSubmatch(strings.Join(texts, "|")); m != nil {
 		f.Lost, _ = strconv.ParseInt(m[1], 10, 64)
@@ -158,6 +158,7 @@ func marksOn(frame *draw.Frame, cell draw.Box) (kinds []string) {
 
 // requireSameFacts draws a history on every screen, and returns what they all show.
 func requireSameFacts(t *testing.T, s *Session, history string) (want shownFacts) {
+	t.Log(history)
 	for _, screen := range partitionScreens {
 		require.NoError(t, s.OpenLesson(figure(screen, history, "")))
 		w := s.playhead.World()
@@ -165,11 +166,12 @@ func requireSameFacts(t *testing.T, s *Session, history string) (want shownFacts
 		options := "hide=(byte-scale) focus=" + leader.String() + "/t-0"
 		require.NoError(t, s.OpenLesson(figure(screen, history, options)))
 		want = coreFacts(w)
+		t.Log(screen)
 		got := drawnFacts(t, s.Frame(1440, 900), leader)
 		if screen == "stage" || screen == "producer" { // they have no place for a count
 			got.Lost = want.Lost
 		}
-		require.Equal(t, want, got, "%s, after:\n%s", screen, history)
+		require.Equal(t, want, got, screen)
 	}
 	return want
 }
@@ -178,11 +180,13 @@ func TestScreensShowTheCoresFacts(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en", Theme: "light"})
 	var seen []string
 	for seed := range uint64(24) {
-		facts := requireSameFacts(t, s, randomHistory(seed))
-		seen = slices.Concat(seen, facts.Pointers, facts.Marks)
-		if facts.Lost > 0 {
-			seen = append(seen, "lost")
-		}
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			facts := requireSameFacts(t, s, randomHistory(seed))
+			seen = slices.Concat(seen, facts.Pointers, facts.Marks)
+			if facts.Lost > 0 {
+				seen = append(seen, "lost")
+			}
+		})
 	}
 	for _, fact := range []string{"Consumer m", "Consumer once", "group g", "group h", "reread",
 		"skipped", "duplicated", "lost"} {

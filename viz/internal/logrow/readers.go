@@ -140,36 +140,47 @@ func DrawReaders(k ui.Kit, in *view.Input, readers []Reader, row draw.Box, px fl
 		r.x = min(place(r.From, r.Offset), row.Right()-6)
 		list = append(list, r)
 	}
-	slices.SortStableFunc(list, func(a, b Reader) int { return cmp.Compare(a.x, b.x) })
-	free := draw.B(row.X-8, row.Y, row.W+8, row.H)
+	slices.SortStableFunc(list, byPlace)
+	places := together(list, row.X)
+	end := row.X - 8
+	for i, group := range places {
+		room := draw.B(end, row.Y, row.Right()-end, row.H)
+		last := i == len(places)-1
+		if !last {
+			room.W = places[i+1][0].x - 10 - end
+		}
+		end = drawTogether(k, in, group, room, px, !last)
+	}
+}
+
+// together groups sorted pointers by place. Committed offsets step just left of positions, as far
+// as an edge allows.
+func together(list []Reader, edge float32) (places [][]Reader) {
 	for len(list) > 0 {
 		n := 1
 		for n < len(list) && list[n].x-list[n-1].x < apart {
 			n++
 		}
-		room := free
-		if n < len(list) {
-			room.W = list[n].x - 10 - room.X
+		group, aside := list[:n], max(list[n-1].x-apart, edge)
+		for i := range group {
+			if group[i].Committed() &&
+				slices.ContainsFunc(group, func(r Reader) bool { return !r.Committed() }) {
+				group[i].x = min(group[i].x, aside)
+			}
 		}
-		end := drawTogether(k, in, list[:n], room, px, n < len(list))
-		free = draw.B(end, row.Y, row.Right()-end, row.H)
-		list = list[n:]
+		slices.SortStableFunc(group, byPlace)
+		places, list = append(places, group), list[n:]
 	}
+	return places
 }
 
+func byPlace(a, b Reader) int { return cmp.Compare(a.x, b.x) }
+
 // drawTogether draws pointers that stand at one place, and returns where they end. They share a
-// label on the side that has more room, and committed offsets stand just left of positions.
+// label on the side that has more room.
 func drawTogether(k ui.Kit, in *view.Input, list []Reader, room draw.Box, px float32,
 	preferLeft bool) (end float32) {
 	left, right := list[0].x, list[len(list)-1].x
-	if slices.ContainsFunc(list, func(r Reader) bool { return !r.Committed() }) {
-		for i := range list {
-			if r := &list[i]; r.Committed() {
-				r.x = max(right-apart, room.X+8)
-				left = min(left, r.x)
-			}
-		}
-	}
 	at := right
 	switch {
 	case left == right:

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/log"
 	"highwater/core/world"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
@@ -27,7 +28,9 @@ func (m *Summary) progressIn(cluster int, tp api.TP) (list []*world.GroupPartiti
 }
 
 // hasConsumers reports whether logs need a row for pointers.
-func (m *Summary) hasConsumers() bool { return len(m.Groups)+len(m.World.Consumers) > 0 }
+func (m *Summary) hasConsumers() bool {
+	return len(m.Groups)+len(cluster.ConsumerList(m.World)) > 0
+}
 
 // pointers draws consumers under a leader's log. Without a row of their own they stand between the
 // offsets and have no labels, and a position before the window points to the left.
