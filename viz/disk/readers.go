@@ -26,7 +26,7 @@ func (s *scene) readers() []reader {
 		x := reader{Reading: r, upTo: r.To}
 		if r.Step == s.in.Step.N && s.t < 1 {
 			x.live = true
-			x.upTo, _ = readUpTo(r, s.t)
+			x.upTo, _ = readUpTo(r.From, r.To, s.t)
 		}
 		at := len(out)
 		for j := range out {
@@ -214,7 +214,7 @@ func (s *scene) walker(tapes map[int64]draw.Box, k float32) {
 		at := float32(seg.Size)
 		if j := view.BatchAt(seg, r.upTo); j < len(seg.Positions) {
 			batch := &seg.Batches[j]
-			_, partial := readUpTo(r.Reading, s.t)
+			_, partial := readUpTo(r.From, r.To, s.t)
 			within := (float32(r.upTo-batch.BaseOffset) + partial) /
 				float32(batch.LastOffset()+1-batch.BaseOffset)
 			at = float32(seg.Positions[j]) + theme.Clamp(within)*float32(batch.Size())

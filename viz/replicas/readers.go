@@ -2,6 +2,7 @@ package replicas
 
 import (
 	"cmp"
+	"slices"
 
 	"highwater/core/api"
 	"highwater/viz/cluster"
@@ -17,22 +18,27 @@ func (s *scene) isRead(l *lane, thisStop bool) bool {
 			start != nil && start.LastStableOffset() < start.EndOffset)
 	}
 	needs, _ := s.copies.Outline.Of(l.Node, s.topic, s.part)
-	return needs&view.NeedsPointer != 0 ||
+	return needs&view.NeedsPointer != 0 || len(s.pointers(l)) > 0 ||
 		logrow.IsRead(s.in, s.topic, s.part, l.Node == s.leader,
 			func(n api.NodeID) bool { return n == l.Node })
 }
 
-// readers are the pointers under a lane. Committed offsets are under the leader.
+// pointers are those under a lane: the ones of its broker and, under the leader or else the first
+// lane, the ones whose broker has no lane.
+func (s *scene) pointers(l *lane) []logrow.Reader {
+	isDefault := s.laneAt(l.Node) == max(s.laneAt(s.leader), 0)
+	return slices.DeleteFunc(logrow.Readers(s.in, s.at, s.topic, s.part),
+		func(r logrow.Reader) bool {
+			return r.Broker != l.Node && (!isDefault || s.laneAt(r.Broker) >= 0)
+		})
+}
+
+// readers adds to a lane's pointers the place where consumers wait.
 func (s *scene) readers(l *lane) []logrow.Reader {
-	list := logrow.Positions(s.in, s.topic, s.part, 0,
-		func(n api.NodeID) bool { return n == l.Node })
-	if l.state != leads {
-		return list
+	if waiting, ok := s.blocked(l); ok && l.state == leads {
+		return append(s.pointers(l), waiting)
 	}
-	if waiting, ok := s.blocked(l); ok {
-		list = append(list, waiting)
-	}
-	return append(list, logrow.Commits(s.in, s.at, s.topic, s.part)...)
+	return s.pointers(l)
 }
 
 // blocked says where and why consumers stop before the end of the leader's log.

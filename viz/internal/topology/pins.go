@@ -7,6 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/internal/damage"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
 	"highwater/viz/view"
 )
@@ -43,17 +44,12 @@ type pins struct {
 	// sets are records that belong together, such as a duplicate and its original. The first ones
 	// matter most.
 	sets [][]*pin
-	// runs mark the rest of long damage, each from its Offset up to its front.
+	// runs name blocked records, each from its Offset up to its front.
 	runs []*pin
 }
 
-// damageMarks has the look of each kind of damage.
-var damageMarks = map[string]logview.Mark{"lost": logview.Lost, "duplicated": logview.Duplicate,
-	"reordered": logview.Wrong, "resurrected": logview.Wrong, "skipped": logview.Skipped,
-	"reread": logview.ReadTwice, "blocked": logview.Unreadable}
-
 func newPin(d *world.Damage, r world.DamagedRecord) *pin {
-	p := &pin{DamagedRecord: r, marks: damageMarks[string(d.Kind)], cluster: d.Cluster,
+	p := &pin{DamagedRecord: r, marks: logrow.DamageMarks[string(d.Kind)], cluster: d.Cluster,
 		word: "damage.mark." + string(d.Kind)}
 	switch d.Kind {
 	case "lost":
@@ -127,8 +123,7 @@ func (m *Summary) pinsOf(tp api.TP) *pins {
 	}
 	p := &pins{sets: pinDamage(m.Damage, tp, pinSet)}
 	for i := range m.Damage {
-		if d := &m.Damage[i]; d.TP == tp && d.Kind != "lost" &&
-			(d.Count == d.To-d.From || d.Kind == "blocked") {
+		if d := &m.Damage[i]; d.TP == tp && d.Kind == "blocked" {
 			run := newPin(d, world.DamagedRecord{Offset: d.From, Related: -1})
 			run.front, p.runs = d.To, append(p.runs, run)
 		}
@@ -153,8 +148,21 @@ func (p *pins) at(r *replica, offset int64) (marks logview.Mark, worded *pin) {
 		}
 	}
 	for _, x := range p.runs {
-		if x.onLeader && x.Offset <= offset && offset < x.front && x.appliesTo(r) {
+		if x.Offset <= offset && offset < x.front && x.appliesTo(r) {
 			add(x)
+		}
+	}
+	return marks, worded
+}
+
+// marksAt returns the marks of a replica's record, and the pin whose word stands above it.
+func (s *scene) marksAt(r *replica, offset int64) (marks logview.Mark, worded *pin) {
+	marks, worded = s.damageIn(r.tp).at(r, offset)
+	marks |= logrow.Marks(s.in, r.id, r.tp.Topic, r.tp.Partition, r.log, offset)
+	for _, kind := range [...]string{"skipped", "reread"} { // of records that are not pinned
+		if mark := logrow.DamageMarks[kind]; worded == nil && marks&mark != 0 {
+			worded = &pin{DamagedRecord: world.DamagedRecord{Related: -1}, marks: mark,
+				word: "damage.mark." + kind}
 		}
 	}
 	return marks, worded
@@ -174,14 +182,8 @@ func (m *Summary) Damaged(tp api.TP) view.Offsets {
 	return view.Offsets{}
 }
 
-// lostIn returns the loss that a log's record at an offset belongs to, or nil.
-func (m *Summary) lostIn(tp api.TP, l *log.Log, offset int64) *world.Damage {
-	for i := range m.Damage {
-		d := &m.Damage[i]
-		if d.Kind == "lost" && d.TP == tp && d.From <= offset && offset < d.To &&
-			(&pin{DamagedRecord: d.Records[0]}).isIn(l) {
-			return d
-		}
-	}
-	return nil
+// isLost reports whether the record that a broker's log has at an offset is a lost one.
+func (s *scene) isLost(broker api.NodeID, tp api.TP, l *log.Log, offset int64) bool {
+	return slices.ContainsFunc(logrow.Lost(s.in, tp.Topic, tp.Partition),
+		func(run world.DamagedRun) bool { return run.Covers(broker, l, offset) })
 }
