@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -81,9 +82,10 @@ func replyTo(q *lesson.Question, choice int, lang string) string {
 
 // questionOpen reports that the moment is at a question without an answer, or on the way to it.
 // Whatever judges the state is held back then.
-func (s *Session) questionOpen() bool {
-	r := s.run()
-	i := r.StopAhead(s.playhead.Beat)
+func (s *Session) questionOpen() bool { return s.questionOpenAt(s.run(), s.playhead.Beat) }
+
+func (s *Session) questionOpenAt(r *player.Run, beat float32) bool {
+	i := r.StopAhead(beat)
 	if i >= len(r.Stops) || r.Stops[i].Ask == nil || s.figure.IsBare() {
 		return false
 	}

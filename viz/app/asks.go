@@ -39,7 +39,9 @@ func (s *Session) whys() []WhyItem {
 			return []WhyItem{a.authored(st, n)}
 		}
 		for _, w := range st.Why {
-			a.latest(w, n)
+			if step, i := a.lastEvent(w, n); i >= 0 {
+				a.add(step, i)
+			}
 		}
 		if len(a.out) > 0 || st.Why != nil && len(st.Why) == 0 || st.Ask != nil || st.Sandbox {
 			return a.out
@@ -84,14 +86,6 @@ func (a *asks) ofSelection() {
 	}
 }
 
-// latest asks about the last step up to n that something happened in for a reason: about what
-// tells most of it.
-func (a *asks) latest(w why.Why, n int) {
-	if step, i := a.lastEvent(w, n); i >= 0 {
-		a.add(step, i)
-	}
-}
-
 // authored is the lesson's own question and answer. Its chain links to the events named in why=.
 func (a *asks) authored(st *lesson.Stop, n int) WhyItem {
 	lang, key := string(a.lang), "stop-"+st.ID
@@ -102,9 +96,7 @@ func (a *asks) authored(st *lesson.Stop, n int) WhyItem {
 			item.Chain = append(item.Chain, a.cause(step, i))
 		}
 	}
-	if len(item.Chain) > 0 {
-		item.ChainLabel = a.say("chain.label", "n", len(a.rungs(item.Chain)))
-	}
+	item.ChainLabel = a.chainLabel(item.Chain)
 	return item
 }
 
@@ -125,7 +117,8 @@ func (a *asks) cause(step, i int) Because {
 	return link
 }
 
-// lastEvent finds the latest event with a reason up to step n. The index is -1 if there is none.
+// lastEvent finds the last step up to n in which something happened for a reason, and the event
+// that tells most of it. The index is -1 if there is none.
 func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
 	best, rank := -1, len(events.Asked)+1
 	for ; n > 0 && best < 0; n-- {

@@ -34,14 +34,16 @@ func (s *Session) whyOf(n, i int) WhyItem {
 		out.Source = joined(setting(links[0].Setting), class)
 	}
 	out.Source = joined(out.Source, s.proof(key))
-	if len(links) == 0 {
-		return out
-	}
 	out.Chain = s.chainLinks(links)
-	if n := len(s.rungs(out.Chain)); n > 0 {
-		out.ChainLabel = s.say("chain.label", "n", n)
-	}
+	out.ChainLabel = s.chainLabel(out.Chain)
 	return out
+}
+
+func (s *Session) chainLabel(list []Because) string {
+	if n := len(s.rungs(list)); n > 0 {
+		return s.say("chain.label", "n", n)
+	}
+	return ""
 }
 
 // proof says how many recordings of a real Kafka come to the same reason, or that none does.
@@ -72,7 +74,7 @@ func (s *Session) chainLinks(links []chain.Link) []Because {
 	var out []Because
 	seen := map[string]bool{}
 	for i, l := range links {
-		b := Because{Step: l.Step}
+		b := Because{Step: l.Step, Command: l.Line}
 		if i > 0 {
 			if links[i-1].Event.Why == why.RecordSuperseded {
 				l.Event.Why = why.None // it is newer, however it was accepted
@@ -81,9 +83,6 @@ func (s *Session) chainLinks(links []chain.Link) []Because {
 			if set := l.Setting; set.Key != "" {
 				b.Setting = setting(set)
 			}
-		}
-		if l.Line != "" {
-			b.Command = l.Line
 		}
 		if set := l.Setting; set.Key != "" && !seen[set.Key] {
 			seen[set.Key] = true

@@ -24,8 +24,7 @@ func (s *Session) transitionCallouts(in *view.Input, now api.Time) (list []view.
 			names := s.changedBy(e, in.After)
 			if names != nil && len(list) < countdownsMax && !slices.ContainsFunc(list,
 				func(c view.Callout) bool { return c.Objects[0] == names[0] }) {
-				list = append(list, view.Callout{Objects: names,
-					Highlight: (in.Phase - window.From) / (window.To - window.From)})
+				list = append(list, view.Callout{Objects: names, Highlight: window.Ease(in.Phase)})
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -48,11 +49,9 @@ func (s *Session) choiceGroup(p *lesson.Param) ChoiceGroup {
 		return group
 	}
 	group := ChoiceGroup{ID: p.Name, Label: plain(p.Title.In(lang))}
-	for _, c := range s.tryControls() {
-		if parameter(&c) == p.Name {
-			group.Options = append(group.Options,
-				Choice{ID: c.ID, Label: c.Label, Line: c.Line, On: c.On})
-		}
+	for _, c := range s.valueControls(p) {
+		group.Options = append(group.Options,
+			Choice{ID: c.ID, Label: c.Label, Line: c.Line, On: c.On})
 	}
 	return group
 }
@@ -99,13 +98,7 @@ func listedVariants(l *lesson.Lesson) []lesson.Variant {
 func variantValues(l *lesson.Lesson, p *lesson.Param) []string {
 	var values []string
 	for _, v := range listedVariants(l) {
-		value := p.Default
-		for _, set := range v.Set {
-			if set.Name == p.Name {
-				value = set.Value
-			}
-		}
-		if !slices.Contains(values, value) {
+		if value := player.ValueIn(v.Set, p.Name, p.Default); !slices.Contains(values, value) {
 			values = append(values, value)
 		}
 	}

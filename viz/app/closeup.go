@@ -86,9 +86,14 @@ func inPartition(w *world.World, sel *view.Selection) bool {
 // zoomControls offer the other zoom levels of the selected object.
 func (s *Session) zoomControls(w *world.World, sel *view.Selection) (list []Control) {
 	for level := levelReplicas; level <= levelBytes && inPartition(w, sel); level++ {
+		object := s.callings(sel)[0]
+		if sel.Kind == view.SelectPartition {
+			object = "partition:" + w.PartName(sel.Topic, sel.Part) +
+				topology.InCluster(sel.Node.Cluster())
+		}
 		if name := levelNames[level]; level != s.zoomLevel() {
 			list = append(list, Control{ID: "view-" + name, Label: s.say("cluster.open-" + name),
-				Line: "view " + name + " " + objectName(w, sel)})
+				Line: "view " + name + " " + object})
 		}
 	}
 	if s.zoomLevel() != levelCluster {
@@ -96,21 +101,6 @@ func (s *Session) zoomControls(w *world.World, sel *view.Selection) (list []Cont
 			Line: "view cluster"})
 	}
 	return list
-}
-
-// objectName writes a partition, replica, segment or record as commands do.
-func objectName(w *world.World, sel *view.Selection) string {
-	name := w.PartName(sel.Topic, sel.Part)
-	replica := name + "/" + sel.Node.String()
-	switch sel.Kind {
-	case view.SelectPartition:
-		return "partition:" + name + topology.InCluster(sel.Node.Cluster())
-	case view.SelectSegment:
-		return replica + "/" + itoa(int(sel.ID)) + ".log"
-	case view.SelectRecord:
-		return replica + "/" + itoa(int(sel.ID))
-	}
-	return replica
 }
 
 func (s *Session) crumbs() (list []view.Button) {
@@ -131,7 +121,7 @@ func (s *Session) closeUpInput(in *view.Input, before, after *player.State) view
 	case levelBytes:
 		return s.closeUp.bytes(in.After)
 	case levelSegments:
-		inner = stageScreen{}
+		inner = screens["stage"]
 	}
 	r := after.Run
 	in.Overview = r.Overview()

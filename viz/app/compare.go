@@ -70,11 +70,7 @@ func (s *Session) compareControls() (list []Control) {
 		return nil
 	}
 	scene := func(v lesson.Variant) string {
-		first := func(x lesson.Setting) bool { return x.Name == l.Params[0].Name }
-		if i := slices.IndexFunc(v.Set, first); i >= 0 {
-			return v.Set[i].Value
-		}
-		return l.Params[0].Default
+		return player.ValueIn(v.Set, l.Params[0].Name, l.Params[0].Default)
 	}
 	own, _ := l.Variant(s.run().Variant)
 	for _, v := range listedVariants(l) {

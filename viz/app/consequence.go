@@ -5,14 +5,12 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/core/world"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/verbs"
 )
 
 func (s *Session) narrator(r *player.Run) verbs.Narrator {
-	return verbs.Narrator{Texts: s.texts, Lang: s.lang, Timeline: r.Timeline,
-		World: func(n int) *world.World { return r.World(n) }}
+	return verbs.Narrator{Texts: s.texts, Lang: s.lang, Timeline: r.Timeline, World: r.World}
 }
 
 // taskControlsTime reports that a command comes from the task's commands, whose next one either

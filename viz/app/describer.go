@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -74,9 +75,8 @@ func (d describer) rows(t *Table, l *log.Log, thing string) {
 func (d describer) batchRows(t *Table, b *record.Batch, thing string) {
 	size := i18n.Bytes(d.lang, int64(b.Size()))
 	add := func(off int64, kind, key, value string) {
-		line := fmt.Sprintf("%s%d", thing, off)
-		t.Rows = append(t.Rows, Row{Cells: []string{fmt.Sprint(off), d.say(kind), key, value, size},
-			Line: "select " + line, On: d.selected == line})
+		t.Rows = append(t.Rows, d.objectRow(fmt.Sprintf("%s%d", thing, off),
+			fmt.Sprint(off), d.say(kind), key, value, size))
 	}
 	if b.Control() {
 		kind := "table.empty"
@@ -139,27 +139,21 @@ func (d describer) files(l *log.Log, thing string) []FileRow {
 
 // describe puts the picture into words.
 func (d describer) describe(w *world.World) string {
-	out := ""
+	var out []string
 	for _, r := range cluster.ReplicasIn(w, d.cluster) {
 		l := r.Log
 		if cluster.Topic(w, r.Topic).Internal() {
 			continue
 		}
-		if out != "" {
-			out += " "
-		}
-		out += d.say("describe.replica", "broker", cluster.Number(r.Node), "part",
+		out = append(out, d.say("describe.replica", "broker", cluster.Number(r.Node), "part",
 			w.PartName(r.Topic, r.Part), "n", len(l.Segments), "size", l.SizeInBytes(),
-			"start", l.LogStart, "leo", l.EndOffset)
+			"start", l.LogStart, "leo", l.EndOffset))
 		if n := len(l.Doomed); n > 0 {
-			out += " " + d.say("describe.doomed", "n", n)
+			out = append(out, d.say("describe.doomed", "n", n))
 		}
 		if n := len(l.Remote); n > 0 {
-			out += " " + d.say("describe.remote", "n", n)
+			out = append(out, d.say("describe.remote", "n", n))
 		}
 	}
-	if out == "" {
-		return d.say("stage.empty")
-	}
-	return out
+	return cmp.Or(strings.Join(out, " "), d.say("stage.empty"))
 }

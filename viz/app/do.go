@@ -133,19 +133,18 @@ func (s *Session) seek(l line.Line) error {
 
 // speeds are the factors of playback.
 var speeds = [...]struct {
-	name string
-	f    float32
-}{{"1/4", 0.25}, {"1/2", 0.5}, {"1", 1}, {"2", 2}, {"4", 4}, {"8", 8}}
+	name, mark string // in a line, and on a button
+	f          float32
+}{{"1/4", "¼×", 0.25}, {"1/2", "½×", 0.5}, {"1", "1×", 1}, {"2", "2×", 2}, {"4", "4×", 4},
+	{"8", "8×", 8}}
 
 func (s *Session) setSpeed(text string) error {
+	f, err := strconv.ParseFloat(text, 32)
 	for _, sp := range speeds {
 		if sp.name == text {
-			s.playhead.Speed = sp.f
-			s.changed()
-			return nil
+			f, err = float64(sp.f), nil
 		}
 	}
-	f, err := strconv.ParseFloat(text, 32)
 	if err != nil || !(f >= 0.25 && f <= 8) {
 		return &line.Error{Key: line.ErrChoice, Got: text, Want: "1/4, 1/2, 1, 2, 4, 8"}
 	}

@@ -8,6 +8,7 @@ import (
 	"highwater/core/line"
 	"highwater/core/trace"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
 )
 
 // refusal is an error of the session itself: English for those who call it, in the console a text.
@@ -67,8 +68,4 @@ func visible(text string) string {
 	return quoted[1 : len(quoted)-1]
 }
 
-func (s *Session) unknownStop(id string) error {
-	names := s.run().StopIDs()
-	return &line.Error{Key: line.ErrChoice, Got: id, Want: strings.Join(names, ", "),
-		Hint: line.Nearest(id, names)}
-}
+func (s *Session) unknownStop(id string) error { return player.NotAmong(id, s.run().StopIDs()) }

@@ -13,6 +13,7 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/verbs"
 	"highwater/viz/story"
+	"highwater/viz/view"
 )
 
 // act gives a line to the world at the present moment: the lesson's own future is left, a new one
@@ -44,7 +45,9 @@ func (s *Session) act(l line.Line, text string) error {
 	s.fork(tl, n, text)
 	s.run().Spent = spent + cost(p, n, before)
 	s.announce("fork.said", "line", text, "text", s.retold(n))
-	s.letGo()
+	if s.selection().Kind == view.SelectMessage {
+		s.selectedName = "" // a message that has been acted upon is soon gone
+	}
 	w := tl.World(tl.Len())
 	var out []string
 	for i := n + 1; i <= tl.Len() && len(out) < 12; i++ {
@@ -88,16 +91,16 @@ func (s *Session) retold(n int) string {
 
 // look prints what a line asks about the present moment.
 func (s *Session) inspect(l line.Line, whole string) error {
-	if l.Verb == "help" {
-		s.notices.console = Console{Line: whole, Output: s.help(l.Value("verb"))}
-		s.changed()
-		return nil
+	var out []string
+	var err error
+	switch n := s.playhead.Told(); l.Verb {
+	case "help":
+		out = []string{s.help(l.Value("verb"))}
+	case "show":
+		out, err = lesson.Show(s.run().World(n), s.run().Timeline, n, l)
+	default:
+		err = &line.Error{Key: line.ErrNotWorld, Col: 1, Got: l.Verb}
 	}
-	n, _ := s.playhead.Step()
-	if l.Verb != "show" {
-		return &line.Error{Key: line.ErrNotWorld, Col: 1, Got: l.Verb}
-	}
-	out, err := lesson.Show(s.run().World(n), s.run().Timeline, n, l)
 	if err != nil {
 		return err
 	}

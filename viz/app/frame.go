@@ -115,10 +115,9 @@ func (s *Session) track() *view.Track {
 	tr := &view.Track{Total: s.playhead.TrackLength(), Now: s.playhead.Beat, Lanes: s.lanes(),
 		Chosen: s.eventBeats()}
 	now := r.StopAt(s.playhead.Beat)
-	for i := range r.Stops {
+	for i, stop := range s.stopList() {
 		tr.Stops = append(tr.Stops, view.TrackStop{At: r.StopBeat(i), Now: i == now,
-			Passed: i <= now,
-			Name:   s.stopName(r, i), Line: "seek stop=" + r.Stops[i].ID})
+			Passed: stop.Passed, Name: stop.Title, Line: stop.Line})
 	}
 	return tr
 }
@@ -141,9 +140,6 @@ func (s *Session) tell(r *player.Run, n int) string {
 // cue is the figure's cue, which is a question only until it is answered.
 func (s *Session) cue(r *player.Run, beat float32) view.Cue {
 	c := s.figure.Cue(r, beat)
-	if c.Question {
-		_, answered := s.reader.answers[r.Stops[r.StopAhead(beat)].ID]
-		c.Question = !answered && !s.figure.IsBare()
-	}
+	c.Question = s.questionOpenAt(r, beat)
 	return c
 }

@@ -50,7 +50,7 @@ func (s *Session) account() *incidentState {
 		return a
 	}
 	h := incident.History{Timeline: r.Timeline, OwnFrom: r.OwnFrom, Start: r.ForkStep, End: at.end,
-		World:    func(n int) *world.World { return r.World(n) },
+		World:    r.World,
 		Describe: s.narrator(r).Sentence,
 		Harms:    func(w *world.World) []incident.Harm { return damage.Harms(s.texts, s.lang, w) }}
 	if !r.Forked {

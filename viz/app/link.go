@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,13 +21,8 @@ func (s *Session) linkTo(place string) string {
 		return s.comparison.ReplayLink()
 	}
 	r := s.run()
-	var b strings.Builder
-	add := func(name, value string) {
-		if b.Len() > 0 {
-			b.WriteByte('&')
-		}
-		b.WriteString(name + "=" + escape(value))
-	}
+	var keys []string
+	add := func(name, value string) { keys = append(keys, name+"="+escape(value)) }
 	add("lesson", r.Lesson.ID)
 	if s.journey.cameBy != "" {
 		add("route", s.journey.cameBy)
@@ -72,7 +68,7 @@ func (s *Session) linkTo(place string) string {
 		add("ui", s.figure.Layout)
 	}
 	s.figureKeys(add)
-	return "#" + b.String()
+	return "#" + strings.Join(keys, "&")
 }
 
 // OpenLink opens the moment that a link names, or the nearest sensible one. What could not be read
@@ -134,21 +130,14 @@ func splitLink(link string, fault func(key string, args ...any)) map[string]stri
 
 // take sets language, theme and the like.
 func (s *Session) take(p map[string]string, fault func(key string, args ...any)) {
-	set := func(name string) {
-		v := p[name]
-		if v == "" || name == "lang" && v == "auto" {
-			return
-		}
-		if name == "theme" && v == "contrast" {
+	for _, name := range [...]string{"lang", "theme", "motion", "ui", "speed"} {
+		switch v := p[name]; {
+		case v == "" || name == "lang" && v == "auto":
+		case name == "theme" && v == "contrast":
 			s.display.theme = v
-			return
-		}
-		if err := s.perform(name+" "+v, ""); err != nil {
+		case s.perform(name+" "+v, "") != nil:
 			fault("link.value", "name", name, "value", short(v))
 		}
-	}
-	for _, name := range [...]string{"lang", "theme", "motion", "ui", "speed"} {
-		set(name)
 	}
 }
 
@@ -158,8 +147,6 @@ func short(v string) string {
 	}
 	return v
 }
-
-const hexDigits = "0123456789ABCDEF"
 
 // escape writes a value as the fragment of an address may hold it.
 func escape(v string) string {
@@ -171,7 +158,7 @@ func escape(v string) string {
 			strings.IndexByte("-_.~/", c) >= 0:
 			b.WriteByte(c)
 		default:
-			b.WriteString("%" + string(hexDigits[c>>4]) + string(hexDigits[c&15]))
+			fmt.Fprintf(&b, "%%%02X", c)
 		}
 	}
 	return b.String()

@@ -7,6 +7,7 @@ import (
 	"highwater/core/line"
 	"highwater/viz/draw"
 	"highwater/viz/internal/actions"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -180,7 +181,7 @@ func (s *Session) drawnMenu() *view.Menu {
 		b := view.Button{Label: item.Label, Line: item.Line, Tip: item.Reason, On: item.Current,
 			Off: item.Reason != ""}
 		if item.Opens {
-			b.Icon = icon("submenu")
+			b.Icon = ui.Right
 		}
 		out.Items = append(out.Items, b)
 	}

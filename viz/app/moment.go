@@ -10,7 +10,6 @@ import (
 	"highwater/internal/markup"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
-	"highwater/viz/view"
 )
 
 // caption says what has happened. Of two runs beside each other each has its own sentence, unless
@@ -100,17 +99,7 @@ func (s *Session) stopName(r *player.Run, i int) string {
 // plain takes the signs of code and emphasis out of a text.
 func plain(text string) string { return markup.Plain(text) }
 
-// alerts are the invariants that are broken at this moment.
-func (s *Session) alerts() []view.Alert {
-	var out []view.Alert
-	for _, c := range s.checks() {
-		if !c.OK {
-			out = append(out, view.Alert{Text: c.Text})
-		}
-	}
-	return out
-}
-
+// checks are the invariants that are broken at this moment.
 func (s *Session) checks() []Check {
 	var out []Check
 	if n := s.playhead.Shown(); n > 0 && !s.questionOpen() {
@@ -144,19 +133,19 @@ func (s *Session) left() string {
 }
 
 // tryControls are the values of the lesson's parameters that the reader may choose.
-func (s *Session) tryControls() []Control {
-	var out []Control
-	r := s.run()
-	for _, p := range r.Lesson.Params {
-		for i, v := range p.Values {
-			on := v == r.ValueOf(p.Name, p.Default)
-			label := plain(p.Labels[i].In(string(s.lang)))
-			if label == "" {
-				label = s.valueLabel(&p, v)
-			}
-			out = append(out, Control{ID: p.Name + "=" + v, Label: label, On: on,
-				Line: "set " + p.Name + "=" + v})
-		}
+func (s *Session) tryControls() (out []Control) {
+	for _, p := range s.run().Lesson.Params {
+		out = append(out, s.valueControls(&p)...)
+	}
+	return out
+}
+
+// valueControls are those of one parameter.
+func (s *Session) valueControls(p *lesson.Param) (out []Control) {
+	for i, v := range p.Values {
+		out = append(out, Control{ID: p.Name + "=" + v, Line: "set " + p.Name + "=" + v,
+			Label: cmp.Or(plain(p.Labels[i].In(string(s.lang))), s.valueLabel(p, v)),
+			On:    v == s.run().ValueOf(p.Name, p.Default)})
 	}
 	return out
 }

@@ -13,22 +13,17 @@ import (
 
 // sweep begins to play random histories, or ends it. What has been counted is shown again.
 func (s *Session) sweep() error {
-	q := &s.quests
-	if q.now == nil && q.trail.Odds != nil && s.countsAside() {
+	switch q := &s.quests; {
+	case q.now == nil && q.trail.Odds != nil && s.countsAside():
 		q.shownAt = s.playhead.Seeks
-		s.changed()
-		return nil
-	}
-	if q.now != nil && q.now.Study != "" {
+	case q.now != nil && q.now.Study != "":
 		q.now = nil
-		s.changed()
-		return nil
-	}
-	if sweep.Named(s.run().Lesson.Study) == nil {
+	case sweep.Named(s.run().Lesson.Study) == nil:
 		return s.refuse("error.nothing-to-find")
+	default:
+		q.trail, q.shownAt = Trail{ID: q.trail.ID + 1}, s.playhead.Seeks
+		q.now = &Quest{ID: q.trail.ID, Study: s.run().Lesson.Study}
 	}
-	q.trail, q.shownAt = Trail{ID: q.trail.ID + 1}, s.playhead.Seeks
-	q.now = &Quest{ID: q.trail.ID, Study: s.run().Lesson.Study}
 	s.changed()
 	return nil
 }

@@ -2,7 +2,6 @@ package app
 
 import (
 	"slices"
-	"strings"
 
 	"highwater/core/lesson"
 	"highwater/core/line"
@@ -94,9 +93,7 @@ func (s *Session) setVariant(id string) error {
 	r := s.run()
 	v, ok := r.Lesson.Variant(id)
 	if !ok {
-		names := variantIDs(r.Lesson)
-		return &line.Error{Key: line.ErrChoice, Got: id, Want: strings.Join(names, ", "),
-			Hint: line.Nearest(id, names)}
+		return player.NotAmong(id, variantIDs(r.Lesson))
 	}
 	if r.Live() {
 		return s.openPreset(id)

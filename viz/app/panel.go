@@ -3,7 +3,6 @@ package app
 import (
 	"cmp"
 	"strconv"
-	"strings"
 
 	"highwater/core/api"
 	"highwater/viz/i18n"
@@ -21,28 +20,18 @@ func (s *Session) panelOf() *view.Panel {
 		return &view.Panel{Title: s.title(), Caption: s.caption(), Question: s.questionCard()}
 	}
 	p := &view.Panel{Part: s.part(r.Lesson.Part), Title: s.title(),
-		Claim: r.Lesson.Claim.In(string(s.lang)), StopOf: s.stopOf("ui.stop-of"),
+		StopOf:    s.stopOf("ui.stop-of"),
 		StopShort: s.stopOf("ui.stop-of-short"), Caption: s.caption(),
-		Clock: s.clock(), Question: s.questionCard(), Alerts: s.alerts()}
-	for _, c := range s.variantChoices() {
-		p.Variants = append(p.Variants, view.Button{Label: c.Label, Line: c.Line, On: c.On})
+		Clock: s.clock(), Question: s.questionCard()}
+	for _, c := range s.checks() {
+		p.Alerts = append(p.Alerts, view.Alert{Text: c.Text})
 	}
-	if r.Live() {
-		p.Variants = nil // they are in the Presets and Challenges menus
-	}
-	if len(p.Variants) > 1 {
+	if len(s.variantChoices()) > 1 && !r.Live() { // a sandbox has them in its menus
 		p.Tools = append(p.Tools, view.Button{Icon: ui.Split, Label: s.say("ui.compare"),
 			Tip: s.say("ui.compare"), Line: "compare", On: s.comparison.Beside() != nil})
 	}
-	for _, c := range s.toolControls() {
-		p.Tools = append(p.Tools, button(c))
-	}
-	for _, c := range s.transport() {
-		p.Transport = append(p.Transport, button(c))
-	}
-	for _, c := range s.speedControls() {
-		p.Speeds = append(p.Speeds, button(c))
-	}
+	p.Tools = append(p.Tools, buttons(s.toolControls())...)
+	p.Transport, p.Speeds = buttons(s.transport()), buttons(s.speedControls())
 	p.Navigation, p.Takeaway = buttons(s.navigation()), cmp.Or(s.takeaway(), s.task())
 	p.Reading, p.Experiment = !s.experimenting(), button(s.experimentControl())
 	p.Choices, p.Heading = s.drawnChoices(), s.heading()
@@ -51,7 +40,6 @@ func (s *Session) panelOf() *view.Panel {
 		p.Cure = view.Button{Label: c.Label, Line: c.Line, On: !c.On} // filled until it is pressed
 	}
 	p.Why = s.whyCards()
-	p.Try, p.TryTitle = choices(s.tryControls()), s.tryTitle()
 	p.Quests, p.QuestTitle = buttons(s.questControls()), s.questTitle()
 	if s.chrome == Full {
 		p.ActionBar, p.Commands = buttons(s.actionBar()), s.commandButtons()
@@ -88,68 +76,19 @@ func buttons(list []Control) []view.Button {
 	return out
 }
 
-// choices are buttons for the values of parameters, those of each by themselves.
-func choices(list []Control) []view.Button {
-	out := buttons(list)
-	for i := 1; i < len(list); i++ {
-		out[i].Apart = parameter(&list[i]) != parameter(&list[i-1])
-	}
-	return out
-}
-
-// parameter is what a control of tryControls sets.
-func parameter(c *Control) string {
-	name, _, _ := strings.Cut(c.ID, "=")
-	return name
-}
-
 // icons of controls by their ids.
-func icon(id string) ui.Icon {
-	switch id {
-	case "start":
-		return ui.ToStart
-	case "back":
-		return ui.Back
-	case "play":
-		return ui.Play
-	case "pause":
-		return ui.Pause
-	case "forward":
-		return ui.Forward
-	case "end":
-		return ui.ToEnd
-	case "lessons":
-		return ui.Menu
-	case "dark":
-		return ui.Moon
-	case "light":
-		return ui.Sun
-	case "help":
-		return ui.Help
-	case "share":
-		return ui.Share
-	case "submenu":
-		return ui.Right
-	case "undo":
-		return ui.Undo
-	}
-	return ui.NoIcon
-}
+var icons = map[string]ui.Icon{"start": ui.ToStart, "back": ui.Back, "play": ui.Play,
+	"pause": ui.Pause, "forward": ui.Forward, "end": ui.ToEnd, "lessons": ui.Menu, "dark": ui.Moon,
+	"light": ui.Sun, "help": ui.Help, "share": ui.Share, "undo": ui.Undo}
 
 func button(c Control) view.Button {
-	b := view.Button{Label: c.Label, Line: c.Line, Tip: c.Label, Icon: icon(c.ID), On: c.On,
-		Off: c.Off}
+	b := view.Button{Label: cmp.Or(c.Short, c.Label), Line: c.Line, Tip: c.Label,
+		Icon: icons[c.ID], On: c.On, Off: c.Off}
 	if c.Keys != "" {
 		b.Tip += " · " + c.Keys
 	}
 	if c.Off && c.Reason != "" {
 		b.Tip = c.Reason
-	}
-	if c.ID == "lang" {
-		b.Tip, b.Label = c.Label, c.Short
-	}
-	if c.Short != "" {
-		b.Label = c.Short
 	}
 	return b
 }
@@ -174,14 +113,11 @@ func (s *Session) transport() []Control {
 	return list
 }
 
-// marks of speeds as they are shown.
-var speedNames = [...]string{"¼×", "½×", "1×", "2×", "4×", "8×"}
-
 func (s *Session) speedControls() []Control {
 	var out []Control
-	for i, sp := range speeds {
-		out = append(out, Control{ID: sp.name, Short: speedNames[i], Line: "speed " + sp.name,
-			Label: s.say("ui.speed", "factor", speedNames[i]), On: s.playhead.Speed == sp.f,
+	for _, sp := range speeds {
+		out = append(out, Control{ID: sp.name, Short: sp.mark, Line: "speed " + sp.name,
+			Label: s.say("ui.speed", "factor", sp.mark), On: s.playhead.Speed == sp.f,
 			Keys: keyOf("speed " + sp.name)})
 	}
 	return out
@@ -197,7 +133,9 @@ func (s *Session) toolControls() []Control {
 	if s.display.dark() {
 		mode = Control{ID: "light", Label: s.say("ui.theme-light"), Line: "theme light"}
 	}
-	list := []Control{
+	return []Control{
+		{ID: "undo", Label: s.say("ui.undo"), Line: "undo", Keys: keyOf("undo"),
+			Off: s.run().Before == nil},
 		{ID: "lessons", Label: s.say("ui.lessons"), Line: "panel lessons",
 			On:   s.menu.panel == "lessons",
 			Keys: keyOf("panel lessons")},
@@ -207,9 +145,6 @@ func (s *Session) toolControls() []Control {
 		{ID: "help", Label: s.say("ui.keys"), Line: "panel keys", On: s.menu.panel == "keys",
 			Keys: "?"},
 	}
-	undo := Control{ID: "undo", Label: s.say("ui.undo"), Line: "undo", Keys: keyOf("undo"),
-		Off: s.run().Before == nil}
-	return append([]Control{undo}, list...)
 }
 
 func (s *Session) variantName(r *player.Run) string {
@@ -247,17 +182,10 @@ func (s *Session) part(key string) string {
 // clock is the simulated time since the beginning, in words.
 func (s *Session) clock() string {
 	n, phase := s.run().Plan.At(s.playhead.Beat)
-	now := api.Start
-	if n > 0 {
-		now = s.run().Timeline.Step(n).At
-		if phase < 1 {
-			before := api.Start
-			if n > 1 {
-				before = s.run().Timeline.Step(n - 1).At
-			}
-			passed := s.run().Plan.Beats[n-1].Passed(phase)
-			now = before + api.Time(float64(now-before)*float64(passed))
-		}
+	now := s.run().TimeAfter(n)
+	if phase < 1 {
+		before, passed := s.run().TimeAfter(n-1), s.run().Plan.Beats[n-1].Passed(phase)
+		now = before + api.Time(float64(now-before)*float64(passed))
 	}
 	ms := now.Since().MS()
 	if ms > 60_000 || s.playhead.Ticking() {
@@ -270,37 +198,28 @@ func (s *Session) clock() string {
 
 // dialog is the list that lies over the picture, if one is open.
 func (s *Session) dialog() *view.Dialog {
-	d := s.list()
-	if d != nil {
-		d.At = s.menu.item
-	}
-	return d
-}
-
-func (s *Session) list() *view.Dialog {
-	closeIt := view.Button{Label: s.say("ui.close"), Line: "panel " + s.menu.panel}
+	d := &view.Dialog{At: s.menu.item,
+		Close: view.Button{Label: s.say("ui.close"), Line: "panel " + s.menu.panel}}
 	switch s.menu.panel {
 	case "lessons":
-		d := &view.Dialog{Title: s.say("ui.lessons"), Close: closeIt}
+		d.Title = s.say("ui.lessons")
 		for _, l := range s.lessonList() {
 			d.Items = append(d.Items, view.Button{Label: l.Part + " · " + l.Title, Line: l.Line,
 				On: l.Current})
 		}
-		return d
 	case "link":
-		return &view.Dialog{Title: s.say("ui.share"), Close: closeIt, Text: s.say("ui.share-how"),
-			Data: s.Link()}
+		d.Title, d.Text, d.Data = s.say("ui.share"), s.say("ui.share-how"), s.Link()
 	case "keys":
-		d := &view.Dialog{Title: s.say("ui.keys"), Close: closeIt}
 		move := view.Button{Label: s.say("ui.motion-none"), Line: "motion none"}
 		if s.display.reduced() {
 			move = view.Button{Label: s.say("ui.motion-full"), Line: "motion full"}
 		}
-		d.Items = []view.Button{move}
+		d.Title, d.Items = s.say("ui.keys"), []view.Button{move}
 		for _, k := range s.keyList() {
 			d.Rows = append(d.Rows, view.Fact{Name: k[0], Value: k[1]})
 		}
-		return d
+	default:
+		return nil
 	}
-	return nil
+	return d
 }

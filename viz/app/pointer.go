@@ -197,10 +197,7 @@ func (s *Session) point(thing string) error {
 
 // hitOf finds where the picture shows a thing.
 func (s *Session) hitOf(thing string) *draw.Hit {
-	if s.output.size.X == 0 {
-		s.output.size = draw.P(1280, 800)
-	}
-	hits := s.Frame(s.output.size.X, s.output.size.Y).Hits
+	hits := s.hits()
 	for i := range hits {
 		if h := &hits[i]; h.Line == "select "+thing && h.Drag == draw.NoDrag {
 			return h

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"highwater/core/line"
 	"highwater/core/sweep"
 	"highwater/core/trace"
 )
@@ -91,11 +90,7 @@ func (s *Session) playFrom(lines []string) error {
 	s.rest(0)
 	p := trace.NewPlayer(s.run().Timeline, 0)
 	for _, text := range lines {
-		l, err := line.Parse(text)
-		if err != nil {
-			return err
-		}
-		if err := p.Give(l, text, trace.StepsMax); err != nil {
+		if err := p.Do(text, trace.StepsMax); err != nil {
 			return err
 		}
 	}

@@ -56,13 +56,11 @@ func (s *Session) rejoin(j trace.Journal, fault func(string, ...any)) {
 
 // grouped puts the time that passed by itself after an act to the act.
 func grouped(lines []trace.Entry) (acts [][]trace.Entry) {
-	for i := 0; i < len(lines); i++ {
-		n := 1
-		for i+n < len(lines) && lines[i+n].RunOn {
-			n++
+	for i, e := range lines {
+		if i == 0 || !e.RunOn {
+			acts = append(acts, nil)
 		}
-		acts = append(acts, lines[i:i+n])
-		i += n - 1
+		acts[len(acts)-1] = append(acts[len(acts)-1], e)
 	}
 	return acts
 }

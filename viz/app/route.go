@@ -61,9 +61,7 @@ func (j *journey) visit(r *player.Run) (v course.Visit) {
 	if r.Live() {
 		return v
 	}
-	for i := range r.Home().Stops {
-		v.Stops = append(v.Stops, r.Home().Stops[i].ID)
-	}
+	v.Stops = r.Home().StopIDs()
 	v.Visited = slices.Clip(j.visited[r.Lesson.ID])
 	return v
 }

@@ -2,6 +2,8 @@ package app
 
 import (
 	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/disk"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
@@ -26,15 +28,15 @@ type screen interface {
 
 // screens are all there are, by the names that lessons call them.
 var screens = map[string]screen{
-	"stage":     stageScreen{},
-	"calendar":  calendarScreen{},
-	"checklist": checklistScreen{},
-	"index":     indexScreen{},
+	"stage":     stageScreen{Screen: disk.Files{}},     // in bytes
+	"calendar":  stageScreen{Screen: disk.Calendar{}},  // along time
+	"checklist": stageScreen{Screen: disk.Checklist{}}, // with what keeps the cleaner away
+	"index":     stageScreen{Screen: disk.Index{}},     // with the indexes of one file
 	"producer":  producerScreen{},
 	"replicas":  replicasScreen{},
 	"mirror":    mirrorScreen{},
-	"start":     startScreen{},
-	"settings":  settingsScreen{},
+	"start":     stageScreen{Screen: disk.Start{}}, // with what a broker reads when it starts
+	"settings":  settingsScreen{stageScreen{Screen: disk.Settings{}}},
 	"cluster":   clusterScreen{},
 }
 
@@ -53,9 +55,43 @@ func (s *Session) free() bool {
 	return s.run().Forked || i >= 0 && s.run().Stops[i].Sandbox
 }
 
-// letGo takes the selection off a message that has been acted upon: it is soon gone.
-func (s *Session) letGo() {
-	if s.selection().Kind == view.SelectMessage {
-		s.selectedName = ""
+// usualScreen is what a screen does unless it says otherwise.
+type usualScreen struct{}
+
+func (usualScreen) moment(*view.Input, *player.State, *player.State) {}
+
+func (usualScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil }
+
+func (usualScreen) jumps() bool { return true }
+
+func (usualScreen) runsOn() bool { return true }
+
+func (usualScreen) tables(s *Session, w *world.World) []Table {
+	return s.describer().replicaTables(w)
+}
+
+func (usualScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
+	switch sel.Kind {
+	case view.SelectBroker:
+		s.describer().brokerFacts(w, sel, out)
+	case view.SelectMessage:
+		s.describer().messageFacts(w, sel, out)
+	case view.SelectClient:
+		s.describer().clientFacts(w, sel, out)
+	case view.SelectLink:
+		s.describer().linkFacts(w, sel, out)
+	case view.SelectBatch:
+		s.batchFacts(sel, out)
+	default:
+		l := cluster.Log(w, sel.Node, sel.Topic, sel.Part)
+		if l == nil {
+			return false
+		}
+		if sel.Kind == view.SelectSegment {
+			s.describer().segmentFacts(l, sel, out)
+		} else {
+			s.describer().recordFacts(l, sel, out)
+		}
 	}
+	return true
 }

@@ -15,37 +15,28 @@ import (
 )
 
 // mirrorScreen shows a partition that one cluster copies from another (viz/mirror).
-type mirrorScreen struct{ pictures.Screen }
+type mirrorScreen struct {
+	pictures.Screen
+	usualScreen
+}
 
 // moment adds what the logs have held so far, and what was written of copies.
 func (mirrorScreen) moment(in *view.Input, _, after *player.State) {
 	in.Copies, in.Mirrors = after.Run.Copies(), after.Run.Mirrors()
 }
 
-func (mirrorScreen) jumps() bool { return true }
-
-func (mirrorScreen) runsOn() bool { return true }
-
 func (mirrorScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
-	if sel.Kind == view.SelectMirror {
-		s.describer().mirrorFacts(w, sel, out)
-		return true
-	}
 	if m := w.MakerOf(sel.Node); m != nil && sel.Kind == view.SelectClient {
 		s.describer().makerFacts(w, m, out)
 		return true
 	}
-	return stageScreen{}.facts(s, w, sel, out)
+	return usualScreen{}.facts(s, w, sel, out)
 }
 
 // makerFacts are where the groups of a MirrorMaker 2 stand, and where they would go on.
 func (d describer) makerFacts(w *world.World, m *world.MirrorMaker, out *Selected) {
 	out.Kind, out.Title = "client", "MirrorMaker 2 · "+m.Name
-	state := d.say("fact.up")
-	if !m.Up {
-		state = d.say("stage.down")
-	}
-	out.add(d.say("fact.state"), state)
+	d.addState(out, m.Up)
 	for _, t := range w.Translations(m) {
 		to := fmt.Sprint(t.Downstream)
 		if t.Again > 0 {
@@ -74,10 +65,6 @@ func (d describer) mirrorFacts(w *world.World, sel *view.Selection, out *Selecte
 	if l := cluster.Log(w, sel.Node, sel.Topic, sel.Part); l != nil && p.Copies() {
 		out.add(d.say("fact.lag"), fmt.Sprint(max(p.HW-l.HW, 0)))
 	}
-}
-
-func (mirrorScreen) tables(s *Session, w *world.World) []Table {
-	return s.describer().replicaTables(w)
 }
 
 // lanes are the lives of the clusters, and under the first one those of the copies, in the order in

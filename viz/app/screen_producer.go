@@ -3,24 +3,20 @@ package app
 import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/player"
 	"highwater/viz/view"
 	"highwater/viz/wire"
 )
 
 // producerScreen shows clients, the network and the brokers' answers (viz/wire).
-type producerScreen struct{ wire.Screen }
-
-func (producerScreen) moment(*view.Input, *player.State, *player.State) {}
+type producerScreen struct {
+	wire.Screen
+	usualScreen
+}
 
 func (producerScreen) jumps() bool { return false }
 
-func (producerScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil }
-
-func (producerScreen) runsOn() bool { return true }
-
 func (producerScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
-	ok := stageScreen{}.facts(s, w, sel, out)
+	ok := usualScreen{}.facts(s, w, sel, out)
 	if m := cluster.MessageNamed(w, sel.ID); m != nil && sel.Kind == view.SelectMessage {
 		out.addFacts(wire.MessageFacts(s.still(), m))
 	}
@@ -35,7 +31,7 @@ func (producerScreen) tables(s *Session, w *world.World) []Table {
 		for _, r := range t.Rows {
 			row := Row{Cells: r.Cells}
 			if r.Thing != "" {
-				row.Line, row.On = "select "+r.Thing, s.selectedName == r.Thing
+				row = s.describer().objectRow(r.Thing, r.Cells...)
 			}
 			table.Rows = append(table.Rows, row)
 		}

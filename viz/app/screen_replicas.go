@@ -14,23 +14,14 @@ import (
 )
 
 // replicasScreen shows the replicas of a partition beside each other (viz/replicas).
-type replicasScreen struct{ replicas.Screen }
+type replicasScreen struct {
+	replicas.Screen
+	usualScreen
+}
 
 // moment adds what the replicas have held so far.
 func (replicasScreen) moment(in *view.Input, _, after *player.State) {
 	in.Copies = after.Run.Copies()
-}
-
-func (replicasScreen) jumps() bool { return true }
-
-func (replicasScreen) runsOn() bool { return true }
-
-func (replicasScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
-	return stageScreen{}.facts(s, w, sel, out)
-}
-
-func (replicasScreen) tables(s *Session, w *world.World) []Table {
-	return s.describer().replicaTables(w)
 }
 
 // shownCluster is the cluster on the replicas screen, and cluster.All on any other.

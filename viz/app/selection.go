@@ -9,12 +9,7 @@ import (
 // pick selects a thing by its name: b1, t-0/b1/412 (a record), t-0/b1/412.log (a segment), m12.
 // The parts may stand in any order; nothing lets go.
 func (s *Session) pick(thing string) error {
-	if thing == "" {
-		s.selectedName = ""
-		s.changed()
-		return nil
-	}
-	if _, ok := actions.ParseObject(thing, s.playhead.World()); !ok {
+	if _, ok := actions.ParseObject(thing, s.playhead.World()); !ok && thing != "" {
 		return &line.Error{Key: line.ErrChoice, Got: thing,
 			Want: "b1, t-0/b1/412, t-0/b1/412.log, m12"}
 	}

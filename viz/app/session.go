@@ -85,7 +85,7 @@ type notices struct {
 
 // New reads lessons and texts and opens the first lesson at its first stop.
 func New(o Options) (*Session, error) {
-	s := &Session{chrome: o.Chrome, lang: i18n.EN, library: player.NewLibrary(),
+	s := &Session{chrome: o.Chrome, library: player.NewLibrary(),
 		figure: player.Figure{Layout: o.UI}, display: newDisplay(o),
 		terms: map[i18n.Lang]glossary.Glossary{}}
 	s.playhead = player.NewPlayhead(&s.figure)
@@ -102,9 +102,7 @@ func New(o Options) (*Session, error) {
 	if len(o.Lessons) == 0 {
 		return nil, fmt.Errorf("no lessons")
 	}
-	if o.Lang == "ru" {
-		s.lang = i18n.RU
-	}
+	s.setLang(o.Lang)
 	s.journey = newJourney(&s.library)
 	return s, s.open(s.library.Lessons[max(s.library.Index(o.Start), 0)].ID, "", nil)
 }

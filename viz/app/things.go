@@ -17,33 +17,29 @@ import (
 // selected describes the thing that is selected, with the numbers of the moment.
 func (s *Session) selected() *Selected {
 	sel := s.selection()
-	if sel.Kind == view.SelectNothing {
-		return nil
-	}
-	w := s.playhead.World()
 	out := &Selected{Line: "select " + s.selectedName}
-	if !s.objectFacts(w, &sel, out) {
+	if sel.Kind == view.SelectNothing || !s.objectFacts(s.playhead.World(), &sel, out) {
 		return nil
 	}
 	return out
 }
 
-func replica(w *world.World, sel *view.Selection) *log.Log {
-	return cluster.Log(w, sel.Node, sel.Topic, sel.Part)
-}
-
 func (s *Selected) add(name, value string) { s.Facts = append(s.Facts, [2]string{name, value}) }
+
+func (d describer) addState(out *Selected, up bool) {
+	state := d.say("fact.up")
+	if !up {
+		state = d.say("stage.down")
+	}
+	out.add(d.say("fact.state"), state)
+}
 
 func (d describer) brokerFacts(w *world.World, sel *view.Selection, out *Selected) {
 	out.Kind, out.Title = "broker", d.say("stage.broker", "n", cluster.Number(sel.Node))
 	if !cluster.HasBroker(w, sel.Node) {
 		return
 	}
-	state := d.say("fact.up")
-	if !cluster.Up(w, sel.Node) {
-		state = d.say("stage.down")
-	}
-	out.add(d.say("fact.state"), state)
+	d.addState(out, cluster.Up(w, sel.Node))
 	for _, r := range cluster.ReplicasIn(w, sel.Node.Cluster()) {
 		if r.Node == sel.Node {
 			out.add(w.PartName(r.Topic, r.Part), i18n.Bytes(d.lang, r.Log.SizeInBytes()))
@@ -116,12 +112,10 @@ func (d describer) fileFacts(seg *log.Segment, l *log.Log, state string, out *Se
 
 func (d describer) recordFacts(l *log.Log, sel *view.Selection, out *Selected) {
 	out.Kind, out.Title = "record", d.say("fact.offset", "n", sel.ID)
-	i := l.SegmentIndex(sel.ID)
-	if i < 0 || i >= len(l.Segments) {
-		out.add(d.say("fact.state"), d.say("fact.gone"))
-		return
+	seg := &log.Segment{}
+	if i := l.SegmentIndex(sel.ID); i >= 0 && i < len(l.Segments) {
+		seg = &l.Segments[i]
 	}
-	seg := &l.Segments[i]
 	for j := range seg.Batches {
 		b := &seg.Batches[j]
 		if sel.ID < b.BaseOffset || sel.ID > b.LastOffset() {

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"slices"
 	"strings"
 
 	"highwater/viz/draw"
@@ -13,15 +14,20 @@ import (
 // thing is something on the stage that can be selected.
 type thing struct{ name, say string }
 
-// things are what the picture shows, in reading order. A thing that is drawn in several places is
-// one thing.
-func (s *Session) things() []thing {
+// hits are those of the current picture, in a usual size if none has been drawn yet.
+func (s *Session) hits() []draw.Hit {
 	if s.output.size.X == 0 {
 		s.output.size = draw.P(1280, 800)
 	}
+	return s.Frame(s.output.size.X, s.output.size.Y).Hits
+}
+
+// things are what the picture shows, in reading order. A thing that is drawn in several places is
+// one thing.
+func (s *Session) things() []thing {
 	var out []thing
 	seen := map[string]bool{}
-	for _, h := range s.Frame(s.output.size.X, s.output.size.Y).Hits {
+	for _, h := range s.hits() {
 		name, ok := strings.CutPrefix(h.Line, "select ")
 		if !ok || h.Off || h.Drag != draw.NoDrag || seen[name] {
 			continue
@@ -34,7 +40,7 @@ func (s *Session) things() []thing {
 
 // walk selects the next thing or the one before; while a list is open it walks in the list.
 func (s *Session) walk(by int) error {
-	if n := s.listLen(); n > 0 {
+	if n := len(s.listItems()); n > 0 {
 		s.menu.item = (s.menu.item + by + n) % n
 		s.changed()
 		return nil
@@ -43,20 +49,11 @@ func (s *Session) walk(by int) error {
 	if len(list) == 0 {
 		return s.refuse("error.nothing-here")
 	}
-	at := -1
-	for i := range list {
-		if list[i].name == s.selectedName {
-			at = i
-		}
+	at := slices.IndexFunc(list, func(t thing) bool { return t.name == s.selectedName })
+	if at < 0 && by < 0 {
+		at = 0 // one back from the first is the last
 	}
-	switch {
-	case at < 0 && by < 0:
-		at = len(list) - 1
-	case at < 0:
-		at = 0
-	default:
-		at = (at + by + len(list)) % len(list)
-	}
+	at = (at + by + len(list)) % len(list)
 	s.selectedName = list[at].name
 	s.announce("walk.said", "name", list[at].say, "n", at+1, "of", len(list))
 	return nil
@@ -80,22 +77,18 @@ func (s *Session) event(by int) error {
 	if phase < 1 && by > 0 {
 		now--
 	}
-	steps := s.run().StepsOf(&sel)
-	for i := range steps {
-		n := steps[i]
-		if by < 0 {
-			n = steps[len(steps)-1-i]
-		}
+	steps, missing := slices.All(s.run().StepsOf(&sel)), "error.no-later-event"
+	if by < 0 {
+		steps, missing = slices.Backward(s.run().StepsOf(&sel)), "error.no-earlier-event"
+	}
+	for _, n := range steps {
 		if by > 0 && n > now || by < 0 && n < now {
 			s.rest(s.run().Plan.Beat(n))
 			s.announce("follow.said", "text", plain(s.tell(s.run(), n)))
 			return nil
 		}
 	}
-	if by > 0 {
-		return s.refuse("error.no-later-event")
-	}
-	return s.refuse("error.no-earlier-event")
+	return s.refuse(missing)
 }
 
 // eventBeats are the moments of the selected thing's events, for the timeline.
@@ -112,15 +105,12 @@ func (s *Session) eventBeats() []float32 {
 	return out
 }
 
-// listLen is how many entries the open list has that the arrows can reach.
-func (s *Session) listLen() int {
-	if s.chrome != Full {
-		return 0 // the page shows lists, and its focus walks them
+// listItems are the entries of the open list that the arrows can reach.
+func (s *Session) listItems() []view.Button {
+	if d := s.dialog(); d != nil && s.chrome == Full { // a page's own focus walks its lists
+		return d.Items
 	}
-	if d := s.dialog(); d != nil {
-		return len(d.Items)
-	}
-	return 0
+	return nil
 }
 
 // openList opens or closes a list. The list of verbs needs something that has verbs.
@@ -139,15 +129,11 @@ func (s *Session) openList(name string) error {
 // enter performs the entry of the open list at which the arrows stand, and reports whether there
 // is one.
 func (s *Session) enter() bool {
-	if s.listLen() == 0 {
+	items := s.listItems()
+	if len(items) == 0 {
 		return false
 	}
-	d := s.dialog()
-	it := d.Items[min(s.menu.item, len(d.Items)-1)]
-	if it.Off {
-		s.announce("walk.off", "name", it.Label, "reason", it.Tip)
-		return true
-	}
+	it := items[min(s.menu.item, len(items)-1)]
 	s.menu.panel = ""
 	s.changed()
 	_ = s.Do(it.Line)

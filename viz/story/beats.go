@@ -2,6 +2,7 @@ package story
 
 import (
 	"math/bits"
+	"slices"
 	"sort"
 
 	"highwater/core/api"
@@ -157,9 +158,7 @@ func burst(one float32, n int) float32 {
 }
 
 // BeatOf returns the timing of one step that takes the given simulated time.
-func BeatOf(st event.Step, passed api.Span) Beat { return beatOf(st, api.Time(passed)) }
-
-func beatOf(st event.Step, passed api.Time) Beat {
+func BeatOf(st event.Step, passed api.Span) Beat {
 	var b Beat
 	counts := countKinds(st.Events)
 	for k, n := range counts {
@@ -167,8 +166,8 @@ func beatOf(st event.Step, passed api.Time) Beat {
 			b.Dur += burst(events.Seconds(event.Kind(k)), n)
 		}
 	}
-	if clockRuns(st) {
-		b.Clock = clockSeconds(api.Span(passed))
+	if st.Cause.Kind == event.CauseTimer || waited(st) { // the time passed before the events
+		b.Clock = clockSeconds(passed)
 		b.Dur += b.Clock
 	}
 	if b.Clock == 0 && passed > 0 {
@@ -197,10 +196,8 @@ func flySeconds(st event.Step) float32 {
 		}
 		return 0
 	}
-	for _, e := range st.Events {
-		if e.Kind == event.Waited {
-			return 0.6
-		}
+	if waited(st) {
+		return 0.6
 	}
 	return 0
 }
@@ -213,17 +210,10 @@ func countKinds(list []event.Event) [256]int {
 	return counts
 }
 
-// clockRuns reports whether the time of the step passed before its events, not during them.
-func clockRuns(st event.Step) bool {
-	if st.Cause.Kind == event.CauseTimer {
-		return true
-	}
-	for _, e := range st.Events {
-		if e.Kind == event.Waited {
-			return true
-		}
-	}
-	return false
+// waited reports whether a step has a wait among its events.
+func waited(st event.Step) bool {
+	return slices.ContainsFunc(st.Events,
+		func(e event.Event) bool { return e.Kind == event.Waited })
 }
 
 // clockSeconds is how long the clock whirls for a jump of simulated time.
@@ -268,10 +258,7 @@ func Windows(st event.Step, b Beat, out []Window) []Window {
 	for i := range st.Events {
 		total += share(i)
 	}
-	start := float32(0)
-	if b.Dur > 0 {
-		start = b.Still()
-	}
+	start := b.Still()
 	room := 1 - start
 	at, last := start, Window{start, 1}
 	for i, e := range st.Events {

@@ -131,11 +131,7 @@ func (m *menu) restarts(name string, home int) {
 }
 
 func (m *menu) transaction(p *world.Producer, call string) {
-	command := "txn " + p.Client.Name + " " + call
-	if m.Live {
-		command += " async"
-	}
-	m.add("txn-"+call, command)
+	m.add("txn-"+call, "txn "+p.Client.Name+" "+call+m.async())
 }
 
 func (m *menu) endTransaction(p *world.Producer) {

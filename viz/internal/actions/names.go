@@ -1,6 +1,7 @@
 package actions
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -43,12 +44,7 @@ func ParseObject(thing string, w *world.World) (view.Selection, bool) {
 		sel.Kind = view.SelectBroker
 		return sel, sel.Node > 0
 	}
-	if sel.Topic < 0 {
-		sel.Topic = 0
-	}
-	if sel.Node == 0 {
-		sel.Node = 1
-	}
+	sel.Topic, sel.Node = max(sel.Topic, 0), cmp.Or(sel.Node, 1)
 	num, isSegment := strings.CutSuffix(id, ".log")
 	n, err := strconv.ParseInt(num, 10, 64)
 	sel.ID, sel.Kind = n, view.SelectRecord
@@ -76,21 +72,18 @@ func netThing(thing string, w *world.World) (view.Selection, bool) {
 	if len(rest) < 2 || !isDigits(rest[1:]) {
 		return sel, false
 	}
-	var id int64
-	if _, err := fmt.Sscan(rest[1:], &id); err != nil {
+	if _, err := fmt.Sscan(rest[1:], &sel.ID); err != nil {
 		return sel, false
 	}
-	sel.ID = id
 	switch rest[0] {
 	case 'b':
 		sel.Kind = view.SelectLink
-		return sel, cluster.HasBroker(w, api.NodeID(id))
+		return sel, cluster.HasBroker(w, api.NodeID(sel.ID))
 	case 'B':
 		sel.Kind = view.SelectBatch
-	default:
-		return sel, false
+		return sel, true
 	}
-	return sel, true
+	return sel, false
 }
 
 // mirrorThing finds a copy by the name of its link: that of the first topic that is copied over it.
@@ -99,10 +92,7 @@ func mirrorThing(name string, w *world.World) (view.Selection, bool) {
 		for t := range int32(cluster.Topics(w)) {
 			if m := cluster.MirrorIn(w, i, t, 0); m != nil && m.Name == name {
 				p := cluster.PartitionIn(w, i, t, 0)
-				node := p.Leader
-				if node == 0 {
-					node = p.Replicas[0]
-				}
+				node := cmp.Or(p.Leader, p.Replicas[0])
 				return view.Selection{Kind: view.SelectMirror, Node: node, Topic: t}, true
 			}
 		}
@@ -146,11 +136,4 @@ func brokerCalled(p string) api.NodeID {
 	return api.Broker(at, int32(n))
 }
 
-func isDigits(p string) bool {
-	for i := 0; i < len(p); i++ {
-		if p[i] < '0' || p[i] > '9' {
-			return false
-		}
-	}
-	return p != ""
-}
+func isDigits(p string) bool { return p != "" && strings.Trim(p, "0123456789") == "" }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/world"
+	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 )
 
@@ -28,7 +29,7 @@ func (w writer) cause(d *world.Damage) string {
 	}
 	args := []any{"client", c.Client, "acks", acks, "idempotence", idempotence,
 		"broker", int64(c.Broker.Local()), "leader", int64(c.Leader.Local()),
-		"letter", letter(d.Cluster), "source", letter(c.Broker.Cluster()),
+		"letter", cluster.Letter(d.Cluster), "source", cluster.Letter(c.Broker.Cluster()),
 		"setting", c.Config + "=" + c.Value, "duration", duration,
 		"had", w.say("damage.disk." + cmp.Or(c.Disk, "none"))}
 	text := w.say(key, args...)

@@ -2,11 +2,10 @@ package damage
 
 import (
 	"slices"
-	"strconv"
 
-	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/world"
+	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/incident"
 )
@@ -129,7 +128,8 @@ func (w writer) item(entries []world.Damage) incident.Damage {
 			if r.Error != errcode.None {
 				text = w.say("damage.record.retried", "text", text, "error", r.Error.String())
 			}
-			item.Records = append(item.Records, incident.Record{Text: text, Line: rewind(r.At)})
+			item.Records = append(item.Records,
+				incident.Record{Text: text, Line: incident.RewindLine(r.At)})
 			next = r
 		}
 		room -= len(listed)
@@ -138,15 +138,11 @@ func (w writer) item(entries []world.Damage) incident.Damage {
 			if d.From >= 0 {
 				text = w.say("damage.record.more-to", "n", n, "last", d.To-1)
 			}
-			item.Records = append(item.Records, incident.Record{Text: text, Line: rewind(next.At)})
+			item.Records = append(item.Records,
+				incident.Record{Text: text, Line: incident.RewindLine(next.At)})
 		}
 	}
 	return item
-}
-
-func rewind(at api.Time) string {
-	ms := (api.Span(at-api.Start) + api.Millisecond - 1) / api.Millisecond
-	return "rewind " + strconv.FormatInt(int64(ms), 10) + "ms"
 }
 
 // sentence fills a text with the records of entries that share a kind, partition and cause.
@@ -154,11 +150,10 @@ func (w writer) sentence(key string, entries []world.Damage) string {
 	d := &entries[0]
 	partition := w.world.PartName(d.Topic, d.Partition)
 	if d.Cluster > 0 {
-		partition = w.say("damage.in-cluster", "name", partition, "letter", letter(d.Cluster))
+		partition = w.say("damage.in-cluster", "name", partition,
+			"letter", cluster.Letter(d.Cluster))
 	}
 	return w.say(key, "n", count(entries), "partition", partition, "group", d.Cause.Group,
 		"broker", int64(d.Cause.Broker.Local()), "records", w.records(entries),
 		"related", w.related(entries))
 }
-
-func letter(cluster int) string { return string(rune('A' + cluster)) }

@@ -63,7 +63,6 @@ func (r *Run) cueOf(stop int) view.Cue {
 			}
 		}
 		if i == stop {
-			c.Question = st.Ask != nil
 			c.Focus, c.Subjects = focus, r.subjects(st, c.End)
 			c.Text, c.Quoted = stopText(st).EN, codeSpans(st)
 			c.Keep = view.Offsets{From: st.Picture.KeepFrom, To: st.Picture.KeepTo}

@@ -69,8 +69,7 @@ func (lib *Library) Find(id string) (*lesson.Lesson, error) {
 		for _, l := range lib.Lessons {
 			names = append(names, l.ID)
 		}
-		return nil, &line.Error{Key: line.ErrChoice, Got: id, Want: strings.Join(names, ", "),
-			Hint: line.Nearest(id, names)}
+		return nil, NotAmong(id, names)
 	}
 	l := lib.Lessons[i]
 	if text, skimmed := lib.skimmed[l]; skimmed {
@@ -108,4 +107,10 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	}
 	lib.played[key] = r
 	return r, nil
+}
+
+// NotAmong is the error for an unknown name of a lesson, a variant or a stop.
+func NotAmong(name string, known []string) error {
+	return &line.Error{Key: line.ErrChoice, Got: name, Want: strings.Join(known, ", "),
+		Hint: line.Nearest(name, known)}
 }

@@ -22,11 +22,10 @@ func (r *Run) StepsOf(sel *view.Selection) []int {
 	}
 	f := &followed{sel: *sel}
 	for n := 1; n <= r.Timeline.Len(); n++ {
-		for _, e := range r.Timeline.Step(n).Events {
-			if Concerns(sel, &e) || sel.Kind == view.SelectLink && onLink(sel, &e) {
-				f.steps = append(f.steps, n)
-				break
-			}
+		if slices.ContainsFunc(r.Timeline.Step(n).Events, func(e event.Event) bool {
+			return Concerns(sel, &e) || sel.Kind == view.SelectLink && onLink(sel, &e)
+		}) {
+			f.steps = append(f.steps, n)
 		}
 	}
 	r.derived.followed = f
@@ -50,8 +49,7 @@ func Concerns(sel *view.Selection, e *event.Event) bool {
 		return e.Msg == sel.ID
 	case view.SelectBroker, view.SelectClient:
 		return e.Node == sel.Node
-	}
-	if sel.Kind == view.SelectMirror {
+	case view.SelectMirror:
 		return e.Topic == sel.Topic && e.Part == sel.Part &&
 			e.Node.Cluster() == sel.Node.Cluster() && slices.Contains(mirroring, e.Kind)
 	}

@@ -52,11 +52,8 @@ func (p *Playhead) Open(r *Run) {
 
 // Step is the last step that is complete, and whether the playhead rests on it.
 func (p *Playhead) Step() (n int, still bool) {
-	n, phase := p.Run.Plan.At(p.Beat)
-	if phase < 1 {
-		return n - 1, false
-	}
-	return n, true
+	n = p.Told()
+	return n, n == p.Shown()
 }
 
 // Told is the last step that is complete: words never run ahead of the picture.
@@ -72,7 +69,12 @@ func (p *Playhead) Shown() int {
 func (p *Playhead) World() *world.World { return p.Run.World(p.Told()) }
 
 // StopNow is the stop whose caption belongs to the moment, or -1 between stops.
-func (p *Playhead) StopNow() int { return p.Run.StopNow(p.Beat) }
+func (p *Playhead) StopNow() int {
+	if i := p.Run.StopAt(p.Beat); i >= 0 && p.Run.Steps[i] == p.Told() {
+		return i
+	}
+	return -1
+}
 
 // AtEnd reports whether the moment is the end of the history.
 func (p *Playhead) AtEnd() bool { return p.Beat >= p.Run.Plan.Total-Reached }
@@ -221,12 +223,7 @@ func (p *Playhead) StepBy(steps int) (err error) {
 	if steps < 0 && !still {
 		n++
 	}
-	n = min(max(n+steps, 0), p.Run.Timeline.Len())
-	if n == 0 {
-		p.GoTo(0)
-	} else {
-		p.GoTo(p.Run.Plan.Beat(n))
-	}
+	p.GoTo(p.Run.Plan.Beat(n + steps))
 	return err
 }
 

@@ -1,9 +1,11 @@
 package player
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/line"
@@ -73,12 +75,7 @@ func (r *Run) JournalLink() string {
 }
 
 // Home is the lesson's own future that a run has left, or the run itself.
-func (r *Run) Home() *Run {
-	if r.base != nil {
-		return r.base
-	}
-	return r
-}
+func (r *Run) Home() *Run { return cmp.Or(r.base, r) }
 
 // Live reports whether the run is a sandbox, whose clock runs by itself.
 func (r *Run) Live() bool { return r.Lesson.ClockRuns }
@@ -88,19 +85,26 @@ func (r *Run) OnClusterScreen() bool { return r.Lesson.Screen == "cluster" }
 
 // ValueOf is what a parameter is set to, given its default value.
 func (r *Run) ValueOf(name, value string) string {
-	if v, ok := r.Lesson.Variant(r.Variant); ok {
-		for _, set := range v.Set {
-			if set.Name == name {
-				value = set.Value
-			}
-		}
-	}
-	for _, set := range r.Settings {
+	v, _ := r.Lesson.Variant(r.Variant)
+	return ValueIn(r.Settings, name, ValueIn(v.Set, name, value))
+}
+
+// ValueIn is what a list sets a parameter to, or else the given value.
+func ValueIn(settings []lesson.Setting, name, value string) string {
+	for _, set := range settings {
 		if set.Name == name {
 			value = set.Value
 		}
 	}
 	return value
+}
+
+// TimeAfter is the simulated time at the end of step n.
+func (r *Run) TimeAfter(n int) api.Time {
+	if n == 0 {
+		return api.Start
+	}
+	return r.Timeline.Step(n).At
 }
 
 // WithSetting sets a value in a list that is sorted by name. It may change the list.
@@ -159,10 +163,7 @@ func (r *Run) LatestSetting(n int) string {
 			c.Verb != world.Configure && c.Verb != world.MakeCluster {
 			continue
 		}
-		if topic := log.TopicKey(c.Settings[0].Key); topic != "" {
-			return topic
-		}
-		return c.Settings[0].Key
+		return cmp.Or(log.TopicKey(c.Settings[0].Key), c.Settings[0].Key)
 	}
 	return "retention.ms"
 }

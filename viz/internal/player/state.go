@@ -1,6 +1,8 @@
 package player
 
 import (
+	"sync"
+
 	"highwater/core/world"
 	"highwater/viz/internal/topology"
 	"highwater/viz/view"
@@ -20,9 +22,9 @@ type State struct {
 	Step  int
 	World *world.World // to be read only
 
-	cleaning *[]view.Cleaning
-	topology *topology.Summary
-	waits    *[]world.Deadline
+	Cleanings func() []view.Cleaning   // what the cleaner says of the logs
+	Deadlines func() []world.Deadline  // the waits of the world
+	Summary   func() *topology.Summary // what the cluster screen shows of it
 }
 
 // State returns the state after step n.
@@ -33,7 +35,10 @@ func (r *Run) State(n int) *State {
 			return state
 		}
 	}
-	state := &State{Run: r, Step: n, World: r.walk.World(n)}
+	w := r.walk.World(n)
+	state := &State{Run: r, Step: n, World: w, Deadlines: sync.OnceValue(w.Deadlines),
+		Cleanings: sync.OnceValue(func() []view.Cleaning { return view.Cleanings(w) }),
+		Summary:   sync.OnceValue(func() *topology.Summary { return topology.Summarize(w) })}
 	c.states[c.oldest] = state
 	c.oldest = (c.oldest + 1) % len(c.states)
 	return state
@@ -44,29 +49,3 @@ func (r *Run) World(n int) *world.World { return r.State(n).World }
 
 // Records is the cache of decoded records.
 func (r *Run) Records() *view.Cache { return r.caches.records }
-
-// Cleanings are what the cleaner says of the logs.
-func (k *State) Cleanings() []view.Cleaning {
-	if k.cleaning == nil {
-		c := view.Cleanings(k.World)
-		k.cleaning = &c
-	}
-	return *k.cleaning
-}
-
-// Deadlines are the waits of the world.
-func (k *State) Deadlines() []world.Deadline {
-	if k.waits == nil {
-		waits := k.World.Deadlines()
-		k.waits = &waits
-	}
-	return *k.waits
-}
-
-// Summary is what the cluster screen shows of the world.
-func (k *State) Summary() *topology.Summary {
-	if k.topology == nil {
-		k.topology = topology.Summarize(k.World)
-	}
-	return k.topology
-}

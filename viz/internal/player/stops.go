@@ -45,14 +45,6 @@ func (r *Run) StopAt(beat float32) int {
 // StopBeat is the moment of a stop.
 func (r *Run) StopBeat(i int) float32 { return r.Plan.Stop(r.Steps, i) }
 
-// StopNow is the stop whose caption belongs to a moment, or -1 between stops.
-func (r *Run) StopNow(beat float32) int {
-	if i := r.StopAt(beat); i >= 0 && r.Steps[i] == r.Complete(beat) {
-		return i
-	}
-	return -1
-}
-
 // StopAhead returns the stop that a moment rests at or is heading for, len(r.stops) after the last.
 func (r *Run) StopAhead(beat float32) int {
 	i := r.StopAt(beat)
