@@ -43,10 +43,7 @@ func (d display) themeName() string {
 }
 
 func (d display) colours() *theme.Theme {
-	t, ok := theme.Named(d.themeName())
-	if !ok {
-		return theme.Light()
-	}
+	t, _ := theme.Named(d.themeName()) // each of its four names has a theme
 	return t
 }
 

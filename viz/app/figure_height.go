@@ -39,7 +39,7 @@ func (s *Session) legendRows(w, h float32) int {
 
 func (s *Session) fitFigure(width float32) player.Fit {
 	return s.figure.Fit(&s.library, player.Drawing{Run: s.run(), Beside: s.comparison.Beside(),
-		Width: width, Lang: s.lang, Input: func(r *player.Run, beat float32) *view.Input {
-			return s.inputAt(r, beat, width, 0)
-		}})
+		Width: width, Lang: s.lang}, func(r *player.Run, beat float32) *view.Input {
+		return s.inputAt(r, beat, width, 0)
+	})
 }

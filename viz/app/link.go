@@ -18,7 +18,7 @@ func (s *Session) Link() string { return s.linkTo(s.playhead.Place()) }
 // linkTo names another moment of the present run.
 func (s *Session) linkTo(place string) string {
 	if s.replaying() {
-		return s.comparison.ReplayLink()
+		return s.comparison.ReplayLink
 	}
 	r := s.run()
 	var keys []string

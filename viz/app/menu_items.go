@@ -2,7 +2,6 @@ package app
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"highwater/core/network"
@@ -45,11 +44,8 @@ func (s *Session) menuItems(page menuPage) (title string, items []MenuItem) {
 	}
 	title, entries := s.menuTree(page.object)
 	for id := range strings.FieldsFuncSeq(page.path, func(r rune) bool { return r == '/' }) {
-		i := slices.IndexFunc(entries, func(a actions.Action) bool { return a.ID == id })
-		if i < 0 {
-			return "", nil
-		}
-		title, entries = entries[i].Label, entries[i].Children
+		entry := entryWithID(entries, id)
+		title, entries = entry.Label, entry.Children
 	}
 	for _, entry := range entries {
 		items = append(items, s.menuItem(page, entry))

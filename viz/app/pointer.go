@@ -178,19 +178,15 @@ func (s *Session) point(thing string) error {
 		return nil
 	}
 	h := s.hitOf(thing)
-	if s.pointer.named = s.called(thing); h == nil && len(s.pointer.named) > 0 {
-		s.changed()
-		return nil
-	}
-	if h == nil {
+	s.pointer.named = s.called(thing)
+	if h != nil {
+		shown := *h
+		shown.Tip = cmp.Or(h.Tip, h.Say)
+		s.pointer.at, s.pointer.in, s.pointer.down = h.Box.Mid(), true, false
+		s.hover(&shown)
+	} else if len(s.pointer.named) == 0 {
 		return &line.Error{Key: line.ErrChoice, Got: thing, Want: "b1, t-0/b1/412, m12"}
 	}
-	shown := *h
-	if shown.Tip == "" {
-		shown.Tip = shown.Say
-	}
-	s.pointer.at, s.pointer.in, s.pointer.down = h.Box.Mid(), true, false
-	s.hover(&shown)
 	s.changed()
 	return nil
 }

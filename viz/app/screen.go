@@ -6,6 +6,7 @@ import (
 	"highwater/viz/disk"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
+	"highwater/viz/wire"
 )
 
 // screen is what a lesson is looked at with: it draws moments, and says of the things that it shows
@@ -81,7 +82,9 @@ func (usualScreen) facts(s *Session, w *world.World, sel *view.Selection, out *S
 	case view.SelectLink:
 		s.describer().linkFacts(w, sel, out)
 	case view.SelectBatch:
-		s.batchFacts(sel, out)
+		title, facts := wire.BatchFacts(s.still(), sel.Node, sel.ID)
+		out.Kind, out.Title = "batch", title
+		out.addFacts(facts)
 	default:
 		l := cluster.Log(w, sel.Node, sel.Topic, sel.Part)
 		if l == nil {

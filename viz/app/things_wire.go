@@ -7,7 +7,6 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/view"
-	"highwater/viz/wire"
 )
 
 func (d describer) clientFacts(w *world.World, sel *view.Selection, out *Selected) {
@@ -35,9 +34,7 @@ func (d describer) linkFacts(w *world.World, sel *view.Selection, out *Selected)
 	out.Kind, out.Title = "link",
 		w.Name(sel.Node)+" – "+d.say("stage.broker", "n", cluster.Number(b))
 	up, down := 0, 0
-	list := cluster.Messages(w)
-	for i := range list {
-		m := &list[i]
+	for _, m := range cluster.Messages(w) {
 		switch {
 		case m.Arrived:
 		case m.From == sel.Node && m.To == b:
@@ -49,11 +46,4 @@ func (d describer) linkFacts(w *world.World, sel *view.Selection, out *Selected)
 	out.add(d.say("fact.requests"), fmt.Sprint(up))
 	out.add(d.say("fact.answers"), fmt.Sprint(down))
 	out.add("latency", cluster.Latency(w).String())
-}
-
-func (s *Session) batchFacts(sel *view.Selection, out *Selected) {
-	var facts []view.Fact
-	out.Kind = "batch"
-	out.Title, facts = wire.BatchFacts(s.still(), sel.Node, sel.ID)
-	out.addFacts(facts)
 }

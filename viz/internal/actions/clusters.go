@@ -106,20 +106,15 @@ func (m *menu) failOver(link *cluster.Mirror) {
 	}
 }
 
+// nextMirrorCommand is what a mirror offers in a state, besides failover.
+var nextMirrorCommand = map[mirror.State]string{mirror.Mirroring: "pause", mirror.Paused: "resume",
+	mirror.Stopped: "start", mirror.Unknown: "start", mirror.Failed: "recover"}
+
 func (m *menu) mirror(p partition) {
 	link := cluster.MirrorIn(m.World, p.cluster, p.topic, p.number)
 	m.failOver(link)
-	if link.Copy != nil {
-		switch link.Copy.State {
-		case mirror.Mirroring:
-			m.mirrorCommand(link, "pause")
-		case mirror.Paused:
-			m.mirrorCommand(link, "resume")
-		case mirror.Stopped, mirror.Unknown:
-			m.mirrorCommand(link, "start")
-		case mirror.Failed:
-			m.mirrorCommand(link, "recover")
-		}
+	if link.Copy != nil && nextMirrorCommand[link.Copy.State] != "" {
+		m.mirrorCommand(link, nextMirrorCommand[link.Copy.State])
 	}
 	if link.Ended() {
 		name := strings.ToLower(cluster.Letter(link.To) + "-to-" + cluster.Letter(link.From))

@@ -33,10 +33,10 @@ type Comparison struct {
 	kind  ComparisonKind
 	other *Run
 
-	// origin and originBeat are where the comparison was opened, and originLink names that moment.
+	// origin and originBeat are where the comparison was opened.
 	origin     *Run
 	originBeat float32
-	originLink string
+	ReplayLink string // opens the replay
 
 	stop, otherStop int            // of a Cure: its index in origin and in other
 	replay          *replay.Replay // of a Remedy
@@ -60,9 +60,6 @@ func (c *Comparison) Beside() *Run {
 
 // Replay is the replay with a remedy, or nil.
 func (c *Comparison) Replay() *replay.Replay { return c.replay }
-
-// ReplayLink is the link that opens the replay.
-func (c *Comparison) ReplayLink() string { return c.originLink }
 
 // Own is the learner's own history and moment, which a replay hides.
 func (c *Comparison) Own(p *Playhead) (*Run, float32) {
@@ -186,7 +183,7 @@ func (r *Run) withCuredStop(id string) (*Run, int) {
 }
 
 // OpenReplay replays the history up to the playhead beside the same commands with a remedy, as far
-// as the moment at which they part. link is what ReplayLink returns.
+// as the moment at which they part. link becomes ReplayLink.
 func (c *Comparison) OpenReplay(p *Playhead, remedy *lesson.Remedy, link string) error {
 	own := p.Run
 	both, err := replay.New(replay.History{Journal: own.Timeline.FoldClock(p.Told(), 0).Journal(),
@@ -195,7 +192,7 @@ func (c *Comparison) OpenReplay(p *Playhead, remedy *lesson.Remedy, link string)
 		return err
 	}
 	*c = Comparison{kind: Remedy, other: own.continued(both.Fixed), replay: both,
-		origin: own, originBeat: p.Beat, originLink: link}
+		origin: own, originBeat: p.Beat, ReplayLink: link}
 	p.Run, p.clockHeld = own.continued(both.Original), true
 	end := p.Run.Plan.Total
 	if both.Parting > 0 {

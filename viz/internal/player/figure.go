@@ -24,7 +24,7 @@ type Figure struct {
 	Control    string     // the parameter that the reader can change
 	dormant    []renaming // of names that the current variant and parameters do not use
 	fit        Fit
-	fitKey     fitKey
+	fitFor     Drawing
 }
 
 // Reset drops what belongs to the open lesson.

@@ -24,34 +24,26 @@ type Fit struct {
 	LegendRows int
 }
 
-// fitKey is what a Fit was measured for.
-type fitKey struct {
-	run, beside *Run
-	caption     *string
-	width       float32
-	lang        i18n.Lang
-}
-
-// Drawing is how the figure is drawn now.
+// Drawing is how the figure is drawn now, and so what a Fit is measured for.
 type Drawing struct {
 	Run, Beside *Run
 	Width       float32
 	Lang        i18n.Lang
-	// Input returns the input of the frame at any moment of any run.
-	Input func(r *Run, beat float32) *view.Input
+	caption     *string
 }
 
-// Fit measures the figure at every stop of its range, and for every value of its control.
-func (f *Figure) Fit(lib *Library, d Drawing) Fit {
-	key := fitKey{run: d.Run, beside: d.Beside, caption: f.Caption, width: d.Width, lang: d.Lang}
-	if f.fitKey != key {
+// Fit measures the figure at every stop of its range, and for every value of its control. input
+// returns the input of the frame at any moment of any run.
+func (f *Figure) Fit(lib *Library, d Drawing, input func(r *Run, beat float32) *view.Input) Fit {
+	d.caption = f.Caption
+	if f.fitFor != d {
 		var moments []*view.Input
 		for _, r := range f.controlledRuns(lib, d.Run) {
 			for _, beat := range f.Span(r).Rests(r) {
-				moments = append(moments, d.Input(r, beat))
+				moments = append(moments, input(r, beat))
 			}
 		}
-		f.fit, f.fitKey = fitAll(moments), key
+		f.fit, f.fitFor = fitAll(moments), d
 	}
 	return f.fit
 }

@@ -115,7 +115,8 @@ func (a attention) draws(e event.Event) bool {
 	case event.ClientMetadata:
 		return network && events.Of(e).HasNewLeaders()
 	case event.ClientConnecting, event.ClientConnected, event.Connected, event.TxnLoaded,
-		event.ClientCoordinator, event.Registered:
+		event.ClientCoordinator, event.Registered,
+		event.FetchRefused: // the fetch is repeated once the metadata has arrived
 		return false
 	case event.Disconnected, event.ClientDisconnected, event.ClientAppended, event.ClientDrained,
 		event.ClientPartition, event.ClientEpoch, event.ClientRetry, event.ClientMade,
@@ -128,11 +129,8 @@ func (a attention) draws(e event.Event) bool {
 		return !mirror
 	case event.FileGone, event.FileSettled:
 		return a.showsFiles()
-	case event.TxnState: // the storage screens have no coordinator; they draw the marker
-		return !a.showsFiles()
-	case event.FetchRefused: // the fetch is repeated once the metadata has arrived
-		return false
-	case event.Fenced, event.Unfenced, event.ISRChanged, event.LeaderChanged:
+	case event.Fenced, event.Unfenced, event.ISRChanged, event.LeaderChanged,
+		event.TxnState: // the storage screens have no coordinator; they draw the marker
 		return !a.showsFiles()
 	}
 	return true

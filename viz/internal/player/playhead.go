@@ -153,11 +153,7 @@ func (p *Playhead) Advance(seconds float32, lang i18n.Lang) (changed bool, err e
 }
 
 func (p *Playhead) approach(beats float32) {
-	if p.aim.beat >= p.Beat {
-		p.Beat = min(p.Beat+beats, p.aim.beat)
-	} else {
-		p.Beat = max(p.Beat-beats, p.aim.beat)
-	}
+	p.Beat = min(max(p.aim.beat, p.Beat-beats), p.Beat+beats)
 	if p.Beat == p.aim.beat {
 		p.aim = aim{}
 	}

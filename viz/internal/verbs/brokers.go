@@ -80,18 +80,6 @@ func (a *action) configChanges(target string) string {
 	return join(describe("acted.config-removed", true), describe("acted.config-set", false))
 }
 
-func deleteRecords(a *action) string {
-	if a.about(event.LogStartMoved) {
-		return a.format("acted.delete-records")
-	}
-	return a.format("acted.delete-records-none")
-}
-
-func listOffsets(a *action) string {
-	a.about(event.OffsetsListed)
-	return a.format("acted.offsets")
-}
-
 func lookup(a *action) string {
 	a.hint = a.tell(event.RemoteRead, event.RemoteUnread)
 	if a.about(event.LookedUp); a.subject.To < 0 {
@@ -170,13 +158,6 @@ func changeISR(a *action) string {
 func rawBatch(a *action) string {
 	a.hint = a.tell(event.Appended, event.Duplicate, event.Rolled)
 	return a.format("acted.raw")
-}
-
-func abortTransaction(a *action) string {
-	if !a.about(event.Appended) {
-		return a.format("acted.abort-transaction-none")
-	}
-	return a.format("acted.abort-transaction")
 }
 
 func mirror(a *action) string {

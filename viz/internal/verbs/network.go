@@ -26,11 +26,6 @@ func dropResponse(a *action) string {
 	return a.format("acted.drop-next-from")
 }
 
-func faultLink(a *action) string {
-	a.about(event.Faulted)
-	return a.format("acted." + a.verb)
-}
-
 func splitNetwork(a *action) string {
 	a.about(event.Faulted)
 	c := a.command

@@ -113,6 +113,18 @@ func text(key string) func(*action) string {
 	return func(a *action) string { return a.format(key) }
 }
 
+// textAbout is the sentence acted.VERB about the step's first event of a kind. A step without one
+// gets acted.VERB-none, if there is such a text.
+func textAbout(kind event.Kind) func(*action) string {
+	return func(a *action) string {
+		key := "acted." + a.verb
+		if !a.about(kind) && a.Texts.Has(key+"-none") {
+			key += "-none"
+		}
+		return a.format(key)
+	}
+}
+
 // textByChoice is the sentence acted.VERB-CHOICE, for a verb whose argument selects what it does.
 func textByChoice(a *action) string { return a.format(a.choiceKey()) }
 

@@ -2,6 +2,7 @@ package verbs
 
 import (
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/core/world"
 )
 
@@ -41,8 +42,8 @@ var table = map[string]row{
 	"topic":          {sentence: createTopic},
 	"alter":          {sentence: alter},
 	"delete-topic":   {sentence: text("acted.delete-topic"), lookAhead: roundTrips},
-	"delete-records": {sentence: deleteRecords, lookAhead: roundTrips},
-	"offsets":        {sentence: listOffsets},
+	"delete-records": {sentence: textAbout(event.LogStartMoved), lookAhead: roundTrips},
+	"offsets":        {sentence: textAbout(event.OffsetsListed)},
 	"lookup":         {sentence: lookup},
 	"clean":          {sentence: clean, complete: true},
 	"elect":          {sentence: elect, lookAhead: roundTrips, complete: true},
@@ -61,7 +62,7 @@ var table = map[string]row{
 	"close":    {sentence: text("event.down"), lookAhead: brokerSession},
 	"restart":  {sentence: restart, lookAhead: brokerSession},
 
-	"abort-transaction": {sentence: abortTransaction, lookAhead: roundTrips},
+	"abort-transaction": {sentence: textAbout(event.Appended), lookAhead: roundTrips},
 
 	"consume":         {sentence: consume, complete: true},
 	"consumer":        {sentence: text("acted.consumer"), lookAhead: brokerSession},
@@ -78,10 +79,10 @@ var table = map[string]row{
 	"drop":          {sentence: faultMessage, lookAhead: roundTrips},
 	"delay":         {sentence: faultMessage, lookAhead: roundTrips},
 	"drop-response": {sentence: dropResponse, lookAhead: roundTrips},
-	"stall":         {sentence: faultLink, lookAhead: roundTrips},
-	"disconnect":    {sentence: faultLink, lookAhead: roundTrips},
-	"cut":           {sentence: faultLink, lookAhead: replicaLag},
-	"heal":          {sentence: faultLink, lookAhead: replicaLag},
+	"stall":         {sentence: textAbout(event.Faulted), lookAhead: roundTrips},
+	"disconnect":    {sentence: textAbout(event.Faulted), lookAhead: roundTrips},
+	"cut":           {sentence: textAbout(event.Faulted), lookAhead: replicaLag},
+	"heal":          {sentence: textAbout(event.Faulted), lookAhead: replicaLag},
 	"network":       {sentence: splitNetwork, lookAhead: replicaLag},
 
 	"zone":            {sentence: setZone, lookAhead: brokerSession},
