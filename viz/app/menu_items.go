@@ -2,7 +2,6 @@ package app
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"highwater/core/network"
@@ -45,11 +44,8 @@ func (s *Session) menuItems(page menuPage) (title string, items []MenuItem) {
 	}
 	title, entries := s.menuTree(page.object)
 	for id := range strings.FieldsFuncSeq(page.path, func(r rune) bool { return r == '/' }) {
-		i := slices.IndexFunc(entries, func(a actions.Action) bool { return a.ID == id })
-		if i < 0 {
-			return "", nil
-		}
-		title, entries = entries[i].Label, entries[i].Children
+		entry := entryWithID(entries, id)
+		title, entries = entry.Label, entry.Children
 	}
 	for _, entry := range entries {
 		items = append(items, s.menuItem(page, entry))
@@ -133,10 +129,7 @@ func (s *Session) lessonEntries() []actions.Action {
 	entries := s.groupControls(commands)
 	parameters := actions.Action{ID: "parameters", Label: s.say("menu.parameters")}
 	for _, p := range s.run().Lesson.Params {
-		values := slices.DeleteFunc(s.tryControls(), func(c Control) bool {
-			return parameter(&c) != p.Name
-		})
-		if len(values) > 0 {
+		if values := s.valueControls(&p); len(values) > 0 {
 			parameters.Children = append(parameters.Children, actions.Action{ID: p.Name,
 				Label: plain(p.Title.In(string(s.lang))), Children: s.groupControls(values)})
 		}

@@ -178,29 +178,22 @@ func (s *Session) point(thing string) error {
 		return nil
 	}
 	h := s.hitOf(thing)
-	if s.pointer.named = s.called(thing); h == nil && len(s.pointer.named) > 0 {
-		s.changed()
-		return nil
-	}
-	if h == nil {
+	s.pointer.named = s.called(thing)
+	if h != nil {
+		shown := *h
+		shown.Tip = cmp.Or(h.Tip, h.Say)
+		s.pointer.at, s.pointer.in, s.pointer.down = h.Box.Mid(), true, false
+		s.hover(&shown)
+	} else if len(s.pointer.named) == 0 {
 		return &line.Error{Key: line.ErrChoice, Got: thing, Want: "b1, t-0/b1/412, m12"}
 	}
-	shown := *h
-	if shown.Tip == "" {
-		shown.Tip = shown.Say
-	}
-	s.pointer.at, s.pointer.in, s.pointer.down = h.Box.Mid(), true, false
-	s.hover(&shown)
 	s.changed()
 	return nil
 }
 
 // hitOf finds where the picture shows a thing.
 func (s *Session) hitOf(thing string) *draw.Hit {
-	if s.output.size.X == 0 {
-		s.output.size = draw.P(1280, 800)
-	}
-	hits := s.Frame(s.output.size.X, s.output.size.Y).Hits
+	hits := s.hits()
 	for i := range hits {
 		if h := &hits[i]; h.Line == "select "+thing && h.Drag == draw.NoDrag {
 			return h
