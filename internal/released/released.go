@@ -46,6 +46,7 @@ type Lesson struct {
 	Lesson          string
 	Variants, Stops []string
 	Former          []string // earlier names of stops
+	Unlisted        []string // variants that no menu offers, and that have no stills
 	Params          map[string][]string
 }
 
