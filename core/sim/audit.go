@@ -29,8 +29,12 @@ func (s *step) count(e *event.Event) {
 		s.w.EditAudit().TopicDeleted(e.Node.Cluster(), e.Topic)
 	case e.Kind == event.MirrorState:
 		s.w.EditAudit().Mirrored(e.Topic)
-		if mirror.State(e.To) == mirror.Stopped && e.From != e.To {
+		switch {
+		case e.From == e.To:
+		case mirror.State(e.To) == mirror.Stopped:
 			s.w.EditAudit().FailedOver(tp, e.Peer.Cluster())
+		case mirror.State(e.From) == mirror.Stopped:
+			s.w.EditAudit().MirrorRestarted(tp, e.Peer.Cluster())
 		}
 	case e.Kind == event.ClientRetry && e.Node.IsClient():
 		s.w.EditAudit().Retried(e.Node, tp, api.BatchID(e.From), e.Code)

@@ -133,3 +133,14 @@ func requireCommitsOfLog(t *rapid.T, w *world.World) {
 		}
 	}
 }
+
+func TestARestartedMirrorLosesOnlyItsOwnWrites(t *testing.T) {
+	r := sim.NewRun()
+	endure(t, r, "cluster brokers=1 mirror.version=1", "cluster brokers=1 mirror.version=1",
+		"topic t", "producer p", "produce p t count=4 every=1s",
+		"mirror a-to-b create from=1 on=2", "mirror a-to-b start topics=(t)", "wait 10s",
+		"mirror a-to-b stop topics=(t)", "wait 10s", "producer q on=2", "produce q t", "wait 1s",
+		"mirror a-to-b start topics=(t)", "wait 20s")
+	require.EqualValues(t, 4, r.W.Clusters[1].LeaderReplica(0, 0).Log.EndOffset)
+	require.EqualValues(t, 1, r.W.Counters().Lost, "the source has the other four")
+}

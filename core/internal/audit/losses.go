@@ -178,6 +178,16 @@ func (a *Audit) FailedOver(tp api.TP, destination int) {
 	}
 }
 
+// MirrorRestarted undoes FailedOver: the destination may now truncate what it had copied, so the
+// cluster that wrote those records is responsible for them again.
+func (a *Audit) MirrorRestarted(tp api.TP, destination int) {
+	for i := range a.written {
+		if r := &a.written[i]; r.TP == tp && r.cluster == destination {
+			r.cluster, r.failedOver = r.origin, false
+		}
+	}
+}
+
 // TopicDeleted stops tracking records that were deleted on purpose.
 func (a *Audit) TopicDeleted(cluster int, topic int32) {
 	a.written = slices.DeleteFunc(a.written, func(r writtenRange) bool {
