@@ -43,6 +43,9 @@ func TestNeighbouringStopsDiffer(t *testing.T) {
 // TestReasonsAreAskedFor: each reason that a lesson names for a stop stands under its sentence as a
 // question, in one variant at least.
 func TestReasonsAreAskedFor(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every variant of every lesson")
+	}
 	named := regexp.MustCompile(`(?m)^say at=(\S+)(?:[^\n]|\\\n)*? why=\(?([^)\n]+)\)?$`)
 	sources, err := parity.Sources()
 	require.NoError(t, err)

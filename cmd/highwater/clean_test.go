@@ -158,10 +158,13 @@ func TestCleanSurvivesEveryDamagedByte(t *testing.T) {
 	dir := writeTopic(t)
 	files, err := readDirectory(dir)
 	require.NoError(t, err)
-	tried := 0
+	tried, stride := 0, 1
+	if testing.Short() {
+		stride = 11
+	}
 	for _, f := range files {
 		path := filepath.Join(dir, f.Name)
-		for i := range f.Data {
+		for i := 0; i < len(f.Data); i += stride {
 			damaged := bytes.Clone(f.Data)
 			damaged[i] ^= 0xff
 			require.NoError(t, os.WriteFile(path, damaged, 0o600))
@@ -173,7 +176,7 @@ func TestCleanSurvivesEveryDamagedByte(t *testing.T) {
 		}
 		require.NoError(t, os.WriteFile(path, f.Data, 0o600))
 	}
-	require.Greater(t, tried, 1000)
+	require.Greater(t, tried*stride, 1000)
 }
 
 // TestCleanReadsTheCheckpointsBeside: what a broker knows of a partition lies beside its directory,

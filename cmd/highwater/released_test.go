@@ -20,7 +20,10 @@ import (
 )
 
 func TestReleasedLinks(t *testing.T) {
-	for _, link := range released.Links(t) {
+	for i, link := range released.Links(t) {
+		if testing.Short() && i%4 != 0 {
+			continue
+		}
 		t.Run(link.Name, func(t *testing.T) {
 			s, err := newSession(link.File, app.Canvas)
 			require.NoError(t, err)
@@ -49,6 +52,9 @@ func TestReleasedLinkKeys(t *testing.T) {
 }
 
 func TestReleasedNames(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every variant of every lesson")
+	}
 	// The first directory's names are repeated in the second, with their former names.
 	for _, want := range released.Read[released.Lesson](t, "names.json", released.Dirs[1:]...) {
 		t.Run(want.Lesson, func(t *testing.T) {
@@ -159,6 +165,9 @@ func checkInvocations(t *testing.T, dir string) {
 	t.Chdir(dir)
 	for _, want := range all {
 		args := strings.Fields(want.Args)
+		if testing.Short() && args[0] == "article" { // it compiles the site's modules
+			continue
+		}
 		for i := range args {
 			args[i] = strings.Replace(args[i], "OUT", outDir, 1)
 		}

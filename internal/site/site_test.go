@@ -30,6 +30,9 @@ const testAddress = "https://example.org/highwater/"
 // for.
 func madeSite(t *testing.T) site {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("draws every stop of every lesson")
+	}
 	s, err := makeSite()
 	require.NoError(t, err)
 	return s

@@ -72,6 +72,9 @@ func TestANoteStaysAtItsStop(t *testing.T) {
 }
 
 func TestTheNotesOfTheLessonsFindRoom(t *testing.T) {
+	if testing.Short() {
+		t.Skip("draws every lesson")
+	}
 	t.Parallel()
 	notes := 0
 	for _, lang := range []string{"en", "ru"} {

@@ -30,6 +30,9 @@ func builtinLesson(t *testing.T, id string) *Session {
 // on the way to it. Languages and themes alternate.
 func TestBareFiguresAreWhole(t *testing.T) {
 	for n, id := range assets.LessonNames() {
+		if !isSampled(n) {
+			continue
+		}
 		t.Run(id, func(t *testing.T) {
 			s := builtinLesson(t, id)
 			for i, stop := range s.run().Stops {

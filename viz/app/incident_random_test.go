@@ -137,6 +137,9 @@ func checkSentence(t *testing.T, s *Session, n *world.Notable, matched map[strin
 }
 
 func TestEntriesOfRandomIncidents(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs all its incidents to meet the rare events")
+	}
 	starts := []string{"variant defaults", "variant mirroring", "variant challenge-reorder",
 		"variant storage", "variant challenge-lso"}
 	matched := map[string]int{}

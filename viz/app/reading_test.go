@@ -61,7 +61,7 @@ func TestAChoiceIsNotOfferedAsBothVariantAndParameter(t *testing.T) {
 
 func TestEachChoiceHasOneStopAndSurvivesItsOwnUse(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
-	for _, l := range s.library.Lessons {
+	for _, l := range sampleLessons(s) {
 		do(t, s, "lesson "+l.ID)
 		if s.run().Live() {
 			continue

@@ -80,7 +80,7 @@ func TestStepsAndStops(t *testing.T) {
 // TestEveryStopIsReached: stepping by stops visits all of them, also those at one step.
 func TestEveryStopIsReached(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	for _, l := range s.library.Lessons {
+	for _, l := range sampleLessons(s) {
 		do(t, s, "lesson "+l.ID, "begin")
 		var visited []string
 		for range s.Status().Stops {

@@ -6,10 +6,12 @@ import (
 	"highwater/core/lesson"
 )
 
-// sampleLessons returns all lessons, or every eighth with -short.
+// isSampled selects all lessons by their index, or every eighth with -short.
+func isSampled(i int) bool { return !testing.Short() || i%8 == 2 }
+
 func sampleLessons(s *Session) (sample []*lesson.Lesson) {
 	for i, l := range s.library.Lessons {
-		if !testing.Short() || i%8 == 2 {
+		if isSampled(i) {
 			sample = append(sample, l)
 		}
 	}

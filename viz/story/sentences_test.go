@@ -101,6 +101,9 @@ func checkClaims(t *testing.T, w *world.World, text string, seen map[string]bool
 }
 
 func TestSentencesMatchTheWorldInEveryLesson(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every variant of every lesson")
+	}
 	texts, err := i18n.Parse(assets.Texts)
 	require.NoError(t, err)
 	seen := map[string]bool{}
