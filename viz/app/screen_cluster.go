@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/node"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/topology"
 	"highwater/viz/view"
@@ -95,7 +96,7 @@ func (d describer) nodeTable(w *world.World) Table {
 		if b.Removed {
 			continue
 		}
-		state, _ := topology.BrokerState(w, b.ID)
+		state := node.Condition(w, b.ID).Key()
 		add(b.ID.String(), d.say("stage.broker", "n", cluster.Number(b.ID)), state)
 	}
 	for _, p := range w.Producers {

@@ -12,6 +12,8 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -38,22 +40,21 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 	box := draw.B(x, row.Y, width+1, row.H)
 	s.At(draw.Labels, func() { s.TextIn(box, dir, name) })
 	who := s.in.Say("stage.broker", "n", cluster.Number(s.node))
-	s.Hit(draw.Hit{Box: box.Pad(-4, 0), Line: "select " + s.node.String(), Say: who, Tip: who})
-	if q := &s.in.Select; q.Kind == view.SelectBroker && q.Node == s.node {
-		s.ring(box.Pad(-3, 1))
-	}
+	selected := s.in.Select.Kind == view.SelectBroker && s.in.Select.Node == s.node
+	target := nodeview.Target{Object: s.node.String(), Say: who, Tip: who, Selected: selected}
+	target.Mark(s.Kit, box.Pad(-4, 0))
 	x += width + 20
 	s.row(draw.B(x, row.Y, row.Right()-x, row.H), 16, s.settings(shown)...)
 	return rest
 }
 
-// settings are the topic's own as they are now, with their values as a person says them. That the
-// broker is down goes before them.
+// settings are the topic's own as they are now, with their values as a person says them. What is
+// wrong with the broker goes before them.
 func (s *scene) settings(shown string) []word {
 	var out []word
-	if !cluster.Up(s.in.After, s.node) {
-		text := s.in.Theme.Words(s.px).Bold().In(s.in.Theme.Gone.Edge)
-		out = append(out, word{s.in.Say("stage.down"), text})
+	if state := node.Condition(s.in.After, s.node); state != node.Online {
+		text := state.Text(s.in, s.T.Words(s.px).Bold())
+		out = append(out, word{text.Forms[0], text.Words})
 	}
 	w := s.in.Theme.Data(s.px - 1).In(s.in.Theme.Mute)
 	w.Px = max(w.Px, theme.Tiny)
@@ -87,13 +88,6 @@ func (s *scene) value(key, value string) string {
 		return i18n.Duration(s.in.Lang, n)
 	}
 	return i18n.Number(n)
-}
-
-// ring marks what is selected.
-func (s *scene) ring(b draw.Box) {
-	s.At(draw.Fx, func() {
-		s.Rect(b.Inset(-2), draw.Edge(s.in.Theme.Focus, 2.5).Round(8).MayCross())
-	})
 }
 
 // passing shows a clock that runs while time jumps, and says how much of it goes by.

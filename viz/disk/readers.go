@@ -4,6 +4,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -108,12 +109,7 @@ func (s *scene) readersUnder(b draw.Box, height float32) draw.Box {
 // reader draws a consumer with its table, the last value of each key that it has read, and returns
 // its height.
 func (s *scene) reader(r *reader, b draw.Box) float32 {
-	t := s.in.Theme
-	line := s.px + 9
-	edge := draw.Edge(t.Line, 1.2)
-	if r.live {
-		edge = draw.Edge(t.Flight.Edge, 2)
-	}
+	t, line := s.in.Theme, s.px+9
 	if b.H < 2*line+12 {
 		return 0
 	}
@@ -128,25 +124,23 @@ func (s *scene) reader(r *reader, b draw.Box) float32 {
 	}
 	room = min(room, (len(rows)+cols-1)/cols)
 	height := line + 14 + float32(room)*line
-	s.At(draw.Boxes, func() {
-		s.Rect(draw.B(b.X, b.Y, b.W, height), edge.Filled(t.Card).Round(10))
-	})
 	s.cards = true
-	client := s.in.After.Name(r.Client)
-	s.Hit(draw.Hit{Box: draw.B(b.X, b.Y, b.W, height), Line: "select " + client,
-		Say: s.in.Say("clients.consumer", "name", client)})
-	if s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client {
-		s.ring(draw.B(b.X, b.Y, b.W, height))
-	}
-	in := b.Pad(12, 6)
-	name := t.Words(s.px).Bold()
+	in, client := b.Pad(12, 6), s.in.After.Name(r.Client)
 	progress := s.in.Say("disk.read", "n", r.upTo)
 	if c := cluster.Consumer(s.in.After, r.Client); !r.live &&
 		(len(rows) == 0 || c != nil && c.Group == "") {
 		progress = s.in.Say("disk.records", "n", r.Records)
 	}
-	s.row(draw.B(in.X, in.Y, in.W, line), 10, word{s.in.After.Name(r.Client), name},
-		word{progress, t.Words(s.px).In(t.Mute)})
+	card := nodeview.Card{
+		Title:  nodeview.Text{Forms: []string{client}, Words: t.Words(s.px).Bold()},
+		Status: nodeview.Text{Forms: []string{progress}, Words: t.Words(s.px).In(t.Mute)},
+		Target: nodeview.Target{Object: client, Say: s.in.Say("clients.consumer", "name", client),
+			Selected: s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client}}
+	if r.live {
+		card.Tint = theme.Pair{Fill: t.Card, Edge: t.Flight.Edge}
+	}
+	head, _ := in.CutTop(line, 0)
+	s.At(draw.Boxes, func() { card.Draw(s.Kit, draw.B(b.X, b.Y, b.W, height), head, head) })
 	w := in.W / float32(cols)
 	for i := range rows {
 		if i == room*cols-1 && len(rows) > room*cols {

@@ -9,7 +9,9 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -262,16 +264,16 @@ func (s *scene) gap(x *slot, b draw.Box, pointers []pointer) {
 	c.Draw(s.Kit, b)
 }
 
+// logRow is the log that the cells and their marks come from.
+func (s *scene) logRow() *logrow.Row {
+	return &logrow.Row{Kit: s.Kit, In: s.in,
+		Log: &strip.Log{Node: s.node, Topic: s.topic, Part: s.part, Now: s.now()}}
+}
+
 // record draws the cell of a record that is in the log.
 func (s *scene) record(c logview.Cell, r *view.Record, b draw.Box) {
-	if s.selects(view.SelectRecord, r.Offset) {
-		c.Marks |= logview.Selected
-	}
 	s.in.DrawCell(s.Kit, c, b)
-	if hit := b.Meet(s.Boxes[0]); !hit.Empty() {
-		s.Hit(draw.Hit{Box: hit, Line: fmt.Sprintf("select %s/%s/%d", s.dir(), s.node, r.Offset),
-			Tip: s.in.TipOf(r), Say: s.in.TipOf(r)})
-	}
+	s.logRow().Target(r, b, "")
 }
 
 // valueMax is the length in bytes above which a value is named instead of spelled out.
@@ -279,7 +281,7 @@ const valueMax = 40
 
 // cellOf describes a record for a cell of a width. A size is written whole or not at all.
 func (s *scene) cellOf(r *view.Record, width float32) logview.Cell {
-	c := s.in.Cell(s.topic, r)
+	c := s.logRow().Cell(r)
 	if c.Value = s.valueOf(r); r.NoKey {
 		c.Tint = s.plain
 	}

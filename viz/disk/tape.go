@@ -9,6 +9,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -195,7 +196,7 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 // mark draws a ring around a thing that is selected.
 func (s *scene) mark(k view.SelectKind, id int64, b draw.Box) {
 	if s.selects(k, id) {
-		s.ring(b)
+		nodeview.Ring(s.Kit, b.Inset(-2), true)
 	}
 }
 

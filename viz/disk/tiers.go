@@ -10,6 +10,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -316,7 +317,7 @@ func (s *scene) path(e *event.Event, b draw.Box, at places, row draw.Box, pair t
 		s.TextIn(chip.Pad(12, 0), text, w)
 	})
 	if slices.Contains(s.in.Lit, s.in.After.Name(e.Node)) {
-		s.ring(chip)
+		nodeview.Ring(s.Kit, chip.Inset(-2), true)
 	}
 	s.Hit(draw.Hit{Box: ui.Target(chip), Line: fmt.Sprint("select ", s.node), Tip: text, Say: text})
 }

@@ -2,13 +2,14 @@ package mirror
 
 import (
 	"fmt"
-	"strings"
 
 	"highwater/core/record"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -26,10 +27,9 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	}
 	if r.side > 0 {
 		top := max(min(box.Y, b.Bottom()-44), b.Y) // a low lane still shows its role
-		s.nameBeside(l, draw.B(b.X, top, r.side-14, b.Bottom()-top))
-	} else {
-		s.nameAbove(l, name)
+		name = draw.B(b.X, top, r.side-14, b.Bottom()-top)
 	}
+	s.name(l, name)
 	if !l.made {
 		s.noTopic(column(box))
 		return column(box)
@@ -63,7 +63,7 @@ func (s *scene) role(l *lane) (string, theme.Pair) {
 	case !l.made:
 		return "", t.Plain
 	case !l.up:
-		return s.in.Say("mirror.down"), t.Gone
+		return s.in.Say("mirror.down"), node.Offline.Tint(s.in)
 	case l.copy != nil && !l.copy.Ended():
 		return s.in.Say("mirror.copy"), t.State
 	case s.link != nil && !s.link.Ended() && s.link.From == l.at:
@@ -72,48 +72,26 @@ func (s *scene) role(l *lane) (string, theme.Pair) {
 	return s.in.Say("mirror.own"), t.Live
 }
 
-// nameBeside writes who a lane is and what it is, at its left.
-func (s *scene) nameBeside(l *lane, b draw.Box) {
-	t := s.in.Theme
-	name := s.in.Say("mirror.cluster", "n", cluster.Letter(l.at))
-	text, pair := s.role(l)
-	w := view.Fitting(name, b.W, t.Words(min(s.room.text+3, theme.Head)).Bold())
-	row := w.Px + 8
-	s.At(draw.Labels, func() { s.TextIn(draw.B(b.X, b.Y, b.W, row), name, w) })
-	y := b.Y + row + 2
-	if text != "" && y+18 <= b.Bottom()+2 {
-		small := view.Fitting(text, b.W-14, t.Words(min(s.room.text, theme.Body)).Bold())
-		s.At(draw.Labels, func() { s.Tag(b.X, y, small.Px+8, text, pair, small) })
-		y += small.Px + 12
+// name draws the label of a cluster, and who leads the partition there.
+func (s *scene) name(l *lane, b draw.Box) {
+	text, tint := s.role(l)
+	label := nodeview.Label{Name: s.in.Say("mirror.cluster", "n", cluster.Letter(l.at)),
+		State: []string{text}, Tint: tint, Px: s.room.text}
+	label.Say = label.Name + " · " + text
+	leader := nodeview.Text{Words: s.T.Words(min(s.room.text, theme.Body)).In(s.T.Mute)}
+	if q := &s.in.Select; l.made {
+		label.Object, leader.Forms = fmt.Sprint("cluster:", l.at+1), []string{s.leads(l)}
+		label.Selected = q.Kind == view.SelectBroker && q.Node == l.Node ||
+			q.Kind == view.SelectCluster && q.Node.Cluster() == l.at
 	}
-	if leads := s.leads(l); l.made && y+15 <= b.Bottom() {
-		small := view.Fitting(leads, b.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-		view.Whole(s.Kit, draw.B(b.X, y, b.W, 16), small, leads)
-		y += 16
+	if s.room.side > 0 {
+		b = label.Beside(s.Kit, b, b.Y, 0)
+		b.H = min(b.H, 18)
+	} else {
+		label.Px, leader.Words.Px = theme.Body, theme.Tiny
+		b = label.Above(s.Kit, b)
 	}
-	s.who(l, draw.B(b.X, b.Y, b.W, max(y-b.Y, 24)), name+" · "+text)
-}
-
-// nameAbove writes the same over a lane.
-func (s *scene) nameAbove(l *lane, b draw.Box) {
-	t := s.in.Theme
-	name := s.in.Say("mirror.cluster", "n", cluster.Letter(l.at))
-	text, pair := s.role(l)
-	w := t.Words(theme.Body).Bold()
-	s.At(draw.Labels, func() {
-		x := b.X
-		x += s.TextIn(draw.B(x, b.Y, b.W/2, b.H), name, w) + 8
-		if text != "" {
-			x += s.Tag(x, b.Y+1, b.H-3, text, pair, t.Words(theme.Tiny).Bold()) + 8
-		}
-		if leads := s.leads(l); l.made {
-			small := t.Words(theme.Tiny).In(t.Mute)
-			if small.Width(leads) <= b.Right()-x {
-				s.TextIn(draw.B(x, b.Y, b.Right()-x, b.H), leads, small)
-			}
-		}
-	})
-	s.who(l, b.Pad(0, min(0, (b.H-24)/2)), name+" · "+text)
+	leader.Write(s.Kit, b)
 }
 
 // leads says who leads the partition there, or for how long nobody has.
@@ -126,21 +104,7 @@ func (s *scene) leads(l *lane) string {
 	return s.in.Say("mirror.leads", "node", int(l.Node.Local()))
 }
 
-// who makes the name of a cluster its click target.
-func (s *scene) who(l *lane, b draw.Box, say string) {
-	if !l.made {
-		return
-	}
-	s.Hit(draw.Hit{Box: b, Line: fmt.Sprint("select cluster:", l.at+1), Say: say})
-	if q := &s.in.Select; q.Kind == view.SelectBroker && q.Node == l.Node ||
-		q.Kind == view.SelectCluster && q.Node.Cluster() == l.at {
-		s.At(draw.Fx, func() {
-			s.Rect(b.Pad(-4, -1), draw.Edge(s.in.Theme.Focus, 2).Round(8).MayCross())
-		})
-	}
-}
-
-// flags draws the watermarks of a log, and names the offline followers before them.
+// flags draws the watermarks of a log, and names the brokers in trouble before them.
 func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	if b.H == 0 {
 		return
@@ -149,22 +113,23 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	if len(list) > 0 {
 		free.W = list[0].X - b.X - 100 // its label may stand on the left
 	}
-	s.offline(l, free)
+	for _, text := range s.troubles(l) {
+		_, free = free.CutLeft(text.Write(s.Kit, free), 12)
+	}
 	row.DrawWatermarks(list, b)
 }
 
-// offline names the followers that are down while their leader is up.
-func (s *scene) offline(l *lane, b draw.Box) {
-	var ids []string
-	for _, f := range l.followers {
-		if !f.up {
-			ids = append(ids, fmt.Sprint(int(f.node.Local())))
+// troubles names the brokers of a led partition that are not simply online.
+func (s *scene) troubles(l *lane) (list []nodeview.Text) {
+	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
+		if state := node.Condition(s.in.After, r.Node); l.up && state != node.Online {
+			text := state.Text(s.in, s.T.Words(min(s.room.text, theme.Body)))
+			text.Forms[0] = s.in.Say("mirror.broker", "id", int(r.Node.Local()),
+				"state", text.Forms[0])
+			list = append(list, text)
 		}
 	}
-	if l.up && len(ids) > 0 && b.H > 0 {
-		view.Whole(s.Kit, b, s.T.Words(min(s.room.text, theme.Body)).In(s.T.Gone.Edge),
-			s.in.Say("mirror.offline", "n", len(ids), "ids", strings.Join(ids, ", ")))
-	}
+	return list
 }
 
 // entries draws the leader epoch cache of a log under it: under which epoch its records have been

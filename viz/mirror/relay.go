@@ -9,7 +9,9 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -81,10 +83,11 @@ func (s *scene) reel(c *line, l *log.Log, b draw.Box, in int, topic int32, all d
 	}
 	ruler, cells := frame.CutTop(min(16, max(b.H-20, 0)), 0)
 	logview.Track(s.Kit, cells, logview.Follower)
+	row := logrow.Row{Kit: s.Kit, In: s.in, Log: &strip.Log{Topic: s.topic, Now: l}}
 	for i := range l.Segments {
 		s.in.Cache.Each(&l.Segments[i], l.LogStart, l.EndOffset, func(r *view.Record) {
 			column := draw.B(c.at(r.Offset), cells.Y, c.pitch, cells.H)
-			s.in.DrawCell(s.Kit, s.in.Cell(s.topic, r), logview.InColumn(column))
+			s.in.DrawCell(s.Kit, row.Cell(r), logview.InColumn(column))
 			if column.Y, column.H = ruler.Y, ruler.H; ruler.H >= 14 {
 				logview.Offset(s.Kit, column, r.Offset, r.Offset+1, s.room.text)
 			}

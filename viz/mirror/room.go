@@ -90,6 +90,7 @@ func (s *scene) arrange(area draw.Box) room {
 	flags := needs&(view.NeedsWatermarks|view.NeedsFollowers) != 0 ||
 		s.in.Cue.Shows(view.Watermarks)
 	for i := range s.lanes {
+		flags = flags || len(s.troubles(&s.lanes[i])) > 0
 		if needs&view.NeedsFollowers != 0 {
 			followers = max(followers, len(s.lanes[i].followers))
 		}

@@ -13,15 +13,9 @@ import (
 // rowOf is a lane's log in a box.
 func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	row := &logrow.Row{Kit: s.Kit, In: s.in, Play: &s.play, Axis: &s.ax, Log: &l.Log, Box: b,
-		Px: s.room.text, Fall: s.fall(l)}
+		Px: s.room.text, Fall: s.fall(l), Role: l.status.Track()}
 	if l.room.readers > 0 {
 		row.Readers = s.readers(l)
-	}
-	switch l.state {
-	case leads:
-		row.Role = logview.Leader
-	case down, paused:
-		row.Role = logview.Offline
 	}
 	// A follower's HW always trails the leader's, which matters only at a stop about watermarks.
 	row.Pale = l.state == leads || l.deposed || s.in.Cue.Wants(view.Watermarks) ||

@@ -5,6 +5,7 @@ import (
 	"highwater/core/coordinate"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/node"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )
@@ -12,12 +13,11 @@ import (
 // lane is one replica before and after the step that plays.
 type lane struct {
 	strip.Log
-	state state
-	inISR bool
+	status node.Replica
+	state  node.State // the one in its label
 	// deposed is set if it still acts as the leader, although the controller has replaced it.
 	deposed bool
 	stale   []*view.Record // whose tombstone or marker the replica has missed
-	epoch   int32          // of the leader, if it is one
 	// agreed is the part that the replica has in what all agree on before evidence may go, and
 	// cleaning are the rules of its cleaner.
 	agreed, agreedBefore *coordinate.Coordinator
@@ -30,38 +30,23 @@ type lane struct {
 	roundBox             draw.Box // where its part of the coordination round is drawn
 }
 
-// state is what a replica is to its partition.
-type state uint8
-
+// The states that the layout depends on.
 const (
-	inSync state = iota
-	leads
-	behind // not in sync
-	paused
-	down
+	inSync = node.InSync
+	leads  = node.Leader
+	paused = node.Frozen
+	down   = node.Offline
 )
 
-func (s *scene) laneOf(r *cluster.Replica, p *cluster.Partition) lane {
+func (s *scene) laneOf(r *cluster.Replica) lane {
 	l := lane{agreed: r.Agreed, cleaning: r.Cleaning}
 	before := r.Log
 	if b := cluster.ReplicaOf(s.in.Before, r.Node, r.Topic, r.Part); b != nil && s.in.Phase < 1 {
 		before, l.agreedBefore = b.Log, b.Agreed
 	}
 	l.Log = s.play.Log(r.Node, r.Topic, r.Part, before, r.Log)
-	switch {
-	case !r.Up:
-		l.state = down
-	case cluster.Paused(s.in.After, r.Node):
-		l.state = paused
-	case p != nil && p.Leader == r.Node:
-		l.state, l.epoch = leads, p.Epoch
-	case p != nil && !p.InSync(r.Node):
-		l.state = behind
-	}
-	l.inISR = p != nil && p.InSync(r.Node)
-	// In an orderly handover the old leader stays in the ISR and hears of it within milliseconds.
-	l.deposed = l.state != leads && cluster.ActsAsLeader(s.in.After, r.Node, r.Topic, r.Part) &&
-		(!l.inISR || len(cluster.CutFrom(s.in.After, r.Node)) > 0)
+	l.status = node.ReplicaOf(s.in.After, r.Node, r.Topic, r.Part)
+	l.state, l.deposed = l.status.State(), l.status.Deposed
 	for _, record := range l.Has {
 		if s.undead(&l, record) {
 			l.stale = append(l.stale, record)

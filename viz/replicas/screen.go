@@ -120,7 +120,7 @@ func (s *scene) resolve() bool {
 	}
 	s.leader = p.Leader
 	for r := range cluster.AssignedIn(s.in.After, s.at, s.topic, s.part) {
-		s.lanes = append(s.lanes, s.laneOf(&r, p))
+		s.lanes = append(s.lanes, s.laneOf(&r))
 	}
 	s.compare()
 	s.marked = s.in.Cue.Shows(view.MarkerRound) && s.transactional()
@@ -241,11 +241,7 @@ func (s *scene) lane(l *lane) {
 	}
 	name, flags, box := next(r.name), next(r.flags), next(r.box)
 	row := s.rowOf(l, box)
-	if r.side > 0 {
-		s.nameBeside(l, draw.B(b.X, b.Y, r.side-8, b.H-r.under-r.roundRow))
-	} else {
-		s.nameAbove(l, name)
-	}
+	s.name(l, name)
 	s.remarks(l, row, box.Right())
 	s.log(l, row)
 	s.flags(l, row, flags)

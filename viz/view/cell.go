@@ -12,11 +12,13 @@ import (
 
 // Cell returns the cell of a record in the colour of its key.
 func (in *Input) Cell(topic int32, r *Record) logview.Cell {
-	c := logview.Cell{Key: r.Key, Value: r.Value, Kind: logview.Kind(r.Kind),
-		Prefix: in.Overview.Prefix[topic]}
+	c := logview.Cell{Key: r.Key, Value: r.Value, Kind: logview.Kind(r.Kind)}
+	if in.Overview != nil { // a live run has none
+		c.Prefix = in.Overview.Prefix[topic]
+	}
 	if r.Kind == KindEmpty {
 		c.Value, c.Note = "[ ]", in.Say("disk.empty")
-	} else if !r.NoKey {
+	} else if !r.NoKey && in.Overview != nil {
 		c.Tint = in.Theme.Key(in.Overview.Tint(r.Key))
 	}
 	return c

@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -189,26 +190,22 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 }
 
 func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
-	pair, w := c.in.Pair(tone), k.T.Words(c.px)
+	tint, w, say := c.in.Pair(tone), k.T.Words(c.px), card.title+" "+status
 	if tone == TonePlain {
-		pair.Fill = k.T.Card
+		tint.Fill = k.T.Card
 	}
-	k.At(draw.Boxes, func() { k.Rect(card.box, pair.Style(1.2, 6)) })
-	title, rest := card.box.Pad(8, 2).CutLeft(w.Bold().Width(card.title)+1, 7)
-	if c.tall {
-		title, rest = card.box.Pad(8, 2).CutTop(card.box.H/2-2, 0)
-	}
-	Whole(k, title, w.Bold(), card.title)
-	Whole(k, rest, w.In(pair.Edge), status)
-	hit := draw.Hit{Box: ui.Target(card.box), Say: card.title + " " + status}
+	part := nodeview.Card{Tint: tint, Target: nodeview.Target{Say: say, Tip: say},
+		Title:  nodeview.Text{Forms: []string{card.title}, Words: w.Bold()},
+		Status: nodeview.Text{Forms: []string{status}, Words: w.In(tint.Edge)}}
 	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
-		hit.Line = "select " + c.in.After.Name(card.id)
+		part.Object = c.in.After.Name(card.id)
 	}
-	hit.Tip = hit.Say
-	k.Hit(hit)
-	if q := c.in.Select; q.Kind == SelectClient && q.Node == card.id {
-		k.At(draw.Fx, func() { k.Rect(card.box, draw.Edge(k.T.Focus, 2.5).Round(6).MayCross()) })
+	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
+	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
+	if c.tall {
+		first, second = first.CutTop(first.H/2, 0)
 	}
+	k.At(draw.Boxes, func() { part.Draw(k, card.box, first, second) })
 }
 
 // connect joins a card to the log that its request is travelling to, was rejected by, or read.

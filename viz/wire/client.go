@@ -10,6 +10,8 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -165,14 +167,9 @@ func (s *scene) rowAt(c *card, i int) draw.Box {
 // card draws a client.
 func (s *scene) card(c *card) {
 	p := cluster.Producer(s.world(c.id), c.id)
-	style := draw.Fill(s.T.Card).Edged(s.T.Line, 1.3).Round(10)
 	if p == nil {
 		return
 	}
-	if p.Client.Closed {
-		style = style.Edged(s.T.Gone.Edge, 1.5).Dashed(7, 5)
-	}
-	s.At(draw.Back, func() { s.Rect(c.box, style) })
 	s.cardHead(c, p)
 	for i := range c.rows {
 		if r := &c.rows[i]; r.alpha > 0 {
@@ -181,45 +178,32 @@ func (s *scene) card(c *card) {
 	}
 }
 
-// cardHead writes who the client is: its name, and under it how it signs its batches, or what holds
-// it up as a whole.
+// cardHead draws the card with the client's name, and how it signs its batches or what holds it up.
 func (s *scene) cardHead(c *card, p *world.Producer) {
-	t := s.T
-	head := s.headHeight()
-	px := min(s.room.text+2, theme.Head)
+	head, px := s.headHeight(), min(s.room.text+2, theme.Head)
 	if s.up {
 		head, px = phoneHead, theme.Body
 	}
-	b := draw.B(c.box.X+12, c.box.Y, c.box.W-24, head)
+	name, status := p.Client.Name, s.T.Words(max(min(px-2, s.room.text), theme.Tiny)).In(s.T.Mute)
 	id, tone := s.identity(p)
-	ink := t.Mute
 	if tone != view.TonePlain {
-		ink = s.in.Pair(tone).Edge
+		status = status.In(s.in.Pair(tone).Edge)
 	}
-	name, small := t.Words(px).Bold(), t.Words(min(px-2, s.room.text)).In(ink)
-	small.Px = max(small.Px, theme.Tiny)
-	first, second := b, b
-	title := s.in.Say("clients.producer", "name", p.Client.Name)
-	if room := b.W - small.Width(s.shortIdentity(p)) - 10; head <= 40 {
-		name = view.Fitting(title, room, name)
+	title := s.in.Say("clients.producer", "name", name)
+	part := nodeview.Card{Down: p.Client.Closed,
+		Title:  nodeview.Text{Forms: []string{title, name}, Words: s.T.Words(px).Bold()},
+		Status: nodeview.Text{Forms: []string{id, s.shortIdentity(p)}, Words: status},
+		Target: nodeview.Target{Object: name, Tip: s.in.Say("net.client-tip"),
+			Say:      s.in.Say("net.client", "name", name, "id", id),
+			Selected: s.in.Select.Kind == view.SelectClient && s.in.Select.Node == p.ID}}
+	b := draw.B(c.box.X+12, c.box.Y, c.box.W-24, head)
+	first, second := draw.B(b.X, b.Y+6, b.W, 23), draw.B(b.X, b.Y+28, b.W, 20)
+	if head <= 40 {
+		room := b.W - status.Width(s.shortIdentity(p)) - 10
+		part.Title.Words = view.Fitting(title, room, part.Title.Words)
+		first, second, part.Status.Words = b, b, status.At(draw.End)
 	}
-	title = s.fit(name, b.W, title, p.Client.Name)
-	w := min(name.Width(title), b.W)
-	if head > 40 {
-		first, second = draw.B(b.X, b.Y+6, b.W, 23), draw.B(b.X, b.Y+28, b.W, 20)
-	} else {
-		_, second = b.CutLeft(w, 10)
-		small = small.At(draw.End)
-	}
-	s.At(draw.Labels, func() {
-		s.TextIn(first, title, name)
-		s.TextIn(second, s.fit(small, second.W, id, s.shortIdentity(p), ""), small)
-	})
-	s.Hit(draw.Hit{Box: draw.B(c.box.X, b.Y, c.box.W, max(head-2, 24)),
-		Line: "select " + p.Client.Name, Tip: s.in.Say("net.client-tip"),
-		Say: s.in.Say("net.client", "name", p.Client.Name, "id", id)})
-	s.chosen(draw.B(b.X-7, b.Y+3, b.W+14, head-6),
-		s.in.Select.Kind == view.SelectClient && s.in.Select.Node == p.ID)
+	s.At(draw.Back, func() { part.Draw(s.Kit, c.box, first, second) })
 }
 
 // identity is how the client signs its batches, or what keeps it from sending.
@@ -232,7 +216,7 @@ func (s *scene) identity(p *world.Producer) (string, view.Tone) {
 	}
 	switch {
 	case c.Closed:
-		return s.in.Say("net.crashed"), view.ToneGone
+		return s.in.Say(node.Stopped.Key()), node.Stopped.Tone()
 	case len(c.Calls) > 0 && c.Calls[0].Blocked != why.None:
 		return s.in.Say("net.blocked"), view.ToneWait
 	case !c.Config.EnableIdempotence:

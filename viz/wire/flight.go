@@ -172,7 +172,7 @@ const remainsFade = 0.3
 
 // eventAt is how far the event of a kind about a message is; 1 without such an event.
 func (s *scene) eventAt(k event.Kind, msg int64) float32 {
-	for i, win := range s.wins {
+	for i, win := range s.play.Wins {
 		if e := &s.in.Step.Events[i]; e.Kind == k && e.Msg == msg {
 			return win.Ease(s.in.Phase)
 		}

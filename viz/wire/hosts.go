@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"fmt"
 	"slices"
 
 	"highwater/core/api"
@@ -9,6 +8,8 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -104,48 +105,24 @@ func (s *scene) host(h *host) {
 	if h.box.H == 0 {
 		return
 	}
-	t := s.T
 	w := s.world(h.node)
-	up := cluster.Up(w, h.node)
-	style := draw.Fill(t.Card).Edged(t.Line, 1.3).Round(10)
+	var card nodeview.Card
+	var states []node.Replica
 	for _, l := range h.lanes {
-		if l.leads > 0.5 && up {
-			style = style.Edged(t.Live.Edge, 1.6)
+		r := node.ReplicaOf(w, h.node, l.topic, l.part)
+		if r.State() != node.InSync {
+			card.Tint = theme.Pair{Fill: s.T.Card, Edge: r.State().Tint(s.in).Edge}
 		}
+		card.Down, states = r.Condition == node.Offline, append(states, r)
 	}
-	if _, _, pair := s.role(h, w); pair == t.Gone {
-		style = style.Edged(t.Gone.Edge, 1.3)
-	}
-	if !up {
-		style = style.Filled(t.Paper).Edged(t.Gone.Edge, 1.5).Dashed(7, 5)
-	}
-	s.At(draw.Back, func() { s.Rect(h.box, style) })
-	s.hostName(h, w)
+	s.At(draw.Back, func() { card.Frame(s.Kit, h.box) })
+	s.hostName(h, w, states)
 	for i := range h.lanes {
 		if l := &h.lanes[i]; l.box.H > 0 {
-			s.lane(h, l, w)
+			s.lane(h, l, w, states[i])
 		}
 	}
-	s.remark(h, w)
 	s.cuts(h, w)
-}
-
-// remark says after a follower's log for how long it has been offline, or that it still acts as the
-// leader.
-func (s *scene) remark(h *host, w *world.World) {
-	l := &h.lanes[0]
-	var texts []string
-	switch since := s.in.Outage(h.node); {
-	case l.leads > 0 || l.box.H < 15:
-	case cluster.ActsAsLeader(w, h.node, l.topic, l.part):
-		texts = []string{s.in.Say("replicas.deposed")}
-	case !cluster.Up(w, h.node) && since != "":
-		texts = []string{s.in.Say("replicas.down-for", "time", since), since}
-	}
-	_, first := s.column(l, 0)
-	x := max(s.end(h, l), l.box.X+first) + 10
-	view.Whole(s.Kit, draw.B(x, l.box.Y, l.box.X+s.logWidth()-x, l.box.H),
-		s.T.Words(s.room.text).Bold().In(s.T.Gone.Edge), texts...)
 }
 
 // cuts marks on a broker's upper edge the cut links that have no wire on the stage.
@@ -160,62 +137,28 @@ func (s *scene) cuts(h *host, w *world.World) {
 	}
 }
 
-// hostName writes who the broker is and what it is to its partition.
-func (s *scene) hostName(h *host, w *world.World) {
-	t := s.T
+// hostName writes who the broker is and what it is to its partition. With two partitions, the label
+// has a state only if something is wrong.
+func (s *scene) hostName(h *host, w *world.World, states []node.Replica) {
 	name := s.in.Say("stage.broker", "n", cluster.Number(h.node))
-	text, role, pair := s.role(h, w)
-	b := draw.B(h.box.X+12, h.box.Y+5, s.side()-20, s.room.text+8)
+	label, say := nodeview.Label{}, name
+	for i, r := range states {
+		state := r.State()
+		if wrong := state != node.Leader && state != node.InSync; i == 0 || wrong {
+			label = r.Label(s.in, name, s.room.text)
+			if !wrong && len(s.parts) > 1 {
+				label.State = nil
+			}
+		}
+		say += ", " + w.PartName(h.lanes[i].topic, h.lanes[i].part) + ": " + s.in.Say(state.Key())
+	}
+	label.Say, label.Tip = say, s.in.Say("net.broker-tip")
+	b := draw.B(h.box.X+10, h.box.Y, s.side()-18, h.box.H).Pad(0, min(max(h.box.H-32, 0)/2, 4))
 	if s.slim {
-		b.X, b.W = h.box.X+6, s.side()-10
+		b.X, b.W, label.Px = h.box.X+5, s.side()-10, theme.Tiny
 	}
-	bold := t.Words(s.room.text).Bold()
-	tag := draw.B(b.X-2, b.Bottom()+3, s.side()-16, bold.Px+8)
-	switch {
-	case text != "" && !s.slim && tag.Bottom() < h.box.Bottom()-3 && bold.Width(text)+14 <= tag.W:
-		s.At(draw.Labels, func() { s.Tag(tag.X, tag.Y, tag.H, text, pair, bold) })
-		s.few(h, w, draw.B(tag.X+2, tag.Bottom()+4, tag.W, bold.Px+6))
-	case text != "" && h.box.H >= 28: // no room for a tag: the role is a second line
-		bold.Px = theme.Small
-		b.Y, b.H = h.box.Y+min((h.box.H-26)/2, 8), 13
-		view.Whole(s.Kit, b.Shift(0, 13), t.Words(theme.Tiny).In(pair.Edge), text)
-	case h.box.H < 34:
-		b.Y = h.box.Mid().Y - b.H/2
-	}
-	view.Whole(s.Kit, b, bold, name)
-	s.Hit(draw.Hit{Box: draw.B(h.box.X, h.box.Y, s.side()-6, max(h.box.H, 24)),
-		Line: "select " + h.node.String(), Say: name + ", " + role,
-		Tip: s.in.Say("net.broker-tip")})
-	q := &s.in.Select
-	s.chosen(draw.B(b.X-6, b.Y-2, b.W+8, b.H+4), q.Kind == view.SelectBroker && q.Node == h.node)
-}
-
-// role is what a broker is to its partition: in a word where there is one, and for the ear.
-func (s *scene) role(h *host, w *world.World) (tag, role string, pair theme.Pair) {
-	if !cluster.Up(w, h.node) {
-		down := s.in.Say("stage.down")
-		return down, down, s.T.Gone
-	}
-	for _, l := range h.lanes {
-		p := cluster.PartitionOf(w, l.topic, l.part)
-		word, tint := "replicas.in-sync", theme.Pair{Fill: s.T.Card, Edge: s.T.Live.Edge}
-		switch {
-		case p == nil:
-			continue
-		case cluster.LeaderOf(w, l.topic, l.part) == h.node:
-			word, tint = "replicas.leader", s.T.Live
-		case !p.InSync(h.node):
-			word, tint = "replicas.out", s.T.Gone
-		}
-		if role != "" {
-			role += ", "
-		}
-		role += fmt.Sprintf("%s: %s", w.PartName(l.topic, l.part), s.in.Say(word))
-		if len(s.parts) == 1 || tint == s.T.Gone {
-			tag, pair = s.in.Say(word), tint
-		}
-	}
-	return tag, role, pair
+	under := label.Beside(s.Kit, b, b.Y, 0)
+	s.few(h, w, draw.B(under.X+2, under.Y+2, under.W, s.room.text+6))
 }
 
 // few says on a leader that too few replicas are in sync for what acks=all asks.
@@ -233,14 +176,13 @@ func (s *scene) few(h *host, w *world.World, b draw.Box) {
 	}
 }
 
-// lane draws a replica: what a leader remembers of producers, its verdict, and the records.
-func (s *scene) lane(h *host, l *lane, w *world.World) {
-	log := cluster.Log(w, h.node, l.topic, l.part)
-	if log == nil {
+// lane draws a replica: what a leader remembers of producers, its verdict, the records, and after
+// them what is wrong with it.
+func (s *scene) lane(h *host, l *lane, w *world.World, state node.Replica) {
+	if cluster.Log(w, h.node, l.topic, l.part) == nil {
 		return
 	}
-	r := &s.room
-	_, b := l.box.CutTop(0, 0)
+	r, b := &s.room, l.box
 	if l.leads > 0.5 {
 		height := r.slots * float32(s.memories(l.partID))
 		if height > 0 {
@@ -250,15 +192,10 @@ func (s *scene) lane(h *host, l *lane, w *world.World) {
 			s.rulings(h, l, draw.B(b.X, b.Y+height, b.W, r.ruling))
 		}
 	}
-	pointers, b := b.CutBottom(s.readersHeight(l)*l.leads, 0)
-	s.drawReaders(l, pointers)
-	room := b
-	room.H = min(draw.Lerp(r.trail, r.lead, l.leads), b.H)
-	room.Y = b.Bottom() - room.H
-	if l.leads > 0.5 && r.ruler > 0 {
-		s.ruler(l, draw.B(b.X, room.Y-r.ruler, b.W, r.ruler))
-	}
-	s.records(h, l, log, room)
+	end := s.records(l, state)
+	_, free := s.logBox(l).CutLeft(end-b.X, 20)
+	free.W -= s.tailWidth()
+	state.Remark(s.in, r.text).Write(s.Kit, free)
 }
 
 // memories is how many producers a leader has room to show.

@@ -38,14 +38,6 @@ func sentIn(in *view.Input, id partID) []view.Send {
 // readMax is how many records of a log a row reads.
 const readMax = 200
 
-// highWatermark is how far a partition can be read.
-func highWatermark(w *world.World, id partID) int64 {
-	if l := cluster.Log(w, cluster.LeaderOf(w, id.topic, id.part), id.topic, id.part); l != nil {
-		return l.HW
-	}
-	return 0
-}
-
 // readIn lists what a consumer may read of a partition: the leader's log up to the high watermark.
 func readIn(in *view.Input, id partID) []view.Record {
 	_, w := shownStep(in)

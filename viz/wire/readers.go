@@ -1,9 +1,7 @@
 package wire
 
 import (
-	"highwater/viz/draw"
 	"highwater/viz/internal/logrow"
-	"highwater/viz/theme"
 )
 
 // readersHeight is the room under a leader's log for the pointers of consumers.
@@ -21,12 +19,4 @@ func (s *scene) readers(l *lane) []logrow.Reader {
 	}
 	return append(logrow.Positions(s.in, l.topic, l.part, 0, logrow.Anywhere),
 		logrow.Commits(s.in, 0, l.topic, l.part)...)
-}
-
-func (s *scene) drawReaders(l *lane, row draw.Box) {
-	logrow.DrawReaders(s.Kit, s.in, s.readers(l), row, s.room.text, func(from, to int64) float32 {
-		start, _ := s.column(l, from)
-		end, _ := s.column(l, to)
-		return draw.Lerp(start, end, theme.InOut(min(s.in.Phase, 1)))
-	})
 }

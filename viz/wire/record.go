@@ -4,36 +4,10 @@ import (
 	"fmt"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
-
-// record draws a cell of a log: pale above the high watermark, and marked on the leader where it is
-// a duplicate or out of order.
-func (s *scene) record(h *host, l *lane, r *view.Record, b draw.Box) {
-	c := s.in.Cell(l.topic, r)
-	if l.leads <= 0.5 && s.room.trail < 32 && !r.NoKey { // low followers all show keys only
-		c.Value = ""
-	}
-	if r.Offset >= s.committed(l) {
-		c.Marks |= logview.Unreadable
-	}
-	if l.leads > 0.5 {
-		c.Marks |= s.markOf(s.marks[l.partID][r.Offset]) | logrow.Marks(s.readers(l), r.Offset)
-	}
-	if s.in.Bare && b.W > 36 && b.W < 50 { // it has no hover, so the margins go to the value
-		b = b.Pad(-2.5, 0)
-	}
-	s.in.DrawCell(s.Kit, c, b)
-	thing := fmt.Sprintf("select %s/%s/%d", s.in.After.PartName(l.topic, l.part), h.node, r.Offset)
-	tip := s.in.Say("tip.record", "offset", r.Offset, "key", r.Key, "value", r.Value)
-	s.Hit(draw.Hit{Box: b, Line: thing, Tip: tip, Say: tip})
-	q := &s.in.Select
-	s.chosen(b, q.Kind == view.SelectRecord && q.Node == h.node && q.Topic == l.topic &&
-		q.Part == l.part && q.ID == r.Offset)
-}
 
 // markOf is the mark of a record that is not as it was sent.
 func (s *scene) markOf(state cellState) logview.Mark {
@@ -45,12 +19,6 @@ func (s *scene) markOf(state cellState) logview.Mark {
 		return logview.Wrong
 	}
 	return 0
-}
-
-// committed is the high watermark that the leader knows.
-func (s *scene) committed(l *lane) int64 {
-	_, w := shownStep(s.in)
-	return highWatermark(w, l.partID)
 }
 
 // tint is the colour of a record's key.

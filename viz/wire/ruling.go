@@ -25,7 +25,7 @@ func (s *scene) topical(d *view.Decision) float32 {
 		}
 		return 1
 	case s.step == d.Step:
-		for i, win := range s.wins {
+		for i, win := range s.play.Wins {
 			if s.in.Step.Events[i] == d.Event {
 				return win.Ease(s.in.Phase)
 			}

@@ -9,7 +9,8 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/story"
+	"highwater/viz/internal/nodeview"
+	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -27,7 +28,7 @@ import (
 type scene struct {
 	ui.Kit
 	in    *view.Input
-	wins  []story.Window
+	play  strip.Play
 	step  int     // of the later world
 	clock float64 // microseconds since the start
 	up    bool    // clients stand above the brokers: a phone
@@ -37,9 +38,8 @@ type scene struct {
 	parts []partID
 	cards []card
 	hosts []host
-	axes  map[partID]axes
+	axes  map[partID]*strip.Axis
 	marks map[partID]map[int64]cellState // what is wrong with a record, by its offset
-	most  map[partID]int                 // columns that a log will need
 }
 
 // phoneWidth is the width under which clients stand above the brokers.
@@ -47,10 +47,7 @@ const phoneWidth = 520
 
 func newScene(k ui.Kit, in *view.Input) *scene {
 	s := &scene{Kit: k, in: in, step: in.Step.N, clock: clockOf(in), room: rooms[0]}
-	if in.Phase < 1 {
-		s.wins = story.Windows(in.Step, in.Beat, nil)
-	}
-	s.parts = partsOf(in)
+	s.play, s.parts = strip.Playing(in), partsOf(in)
 	return s
 }
 
@@ -260,7 +257,7 @@ func (s *scene) turn(node api.NodeID) float32 {
 		return 1
 	}
 	first, last := float32(2), float32(0)
-	for i, win := range s.wins {
+	for i, win := range s.play.Wins {
 		if e := &s.in.Step.Events[i]; e.Node == node && e.Kind != event.Arrived {
 			first, last = min(first, win.From), max(last, win.To)
 		}
@@ -285,11 +282,4 @@ func (s *scene) fit(w draw.Words, room float32, tries ...string) string {
 }
 
 // chosen draws the ring around what is selected.
-func (s *scene) chosen(b draw.Box, on bool) {
-	if !on {
-		return
-	}
-	s.At(draw.Fx, func() {
-		s.Rect(b.Inset(-2.5), draw.Edge(s.T.Focus, 2).Round(9).MayCross())
-	})
-}
+func (s *scene) chosen(b draw.Box, on bool) { nodeview.Ring(s.Kit, b.Inset(-2.5), on) }

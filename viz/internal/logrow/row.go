@@ -12,7 +12,8 @@ import (
 	"highwater/viz/view"
 )
 
-// Row is one log in the step that plays.
+// Row is one log in the step that plays. A screen that places the records itself needs no Axis or
+// Box, and no Play unless it calls Place.
 type Row struct {
 	ui.Kit
 	In   *view.Input
@@ -24,6 +25,8 @@ type Row struct {
 	Px   float32 // the size of labels
 	// Fall is the distance to the row from which it fetches; 0 if its records come from a client.
 	Fall float32
+	// Still is set if new records fade in where they stand.
+	Still bool
 	// Pale is set if records that consumers cannot read yet are marked.
 	Pale    bool
 	Readers []Reader
@@ -54,21 +57,21 @@ func (r *Row) Draw(p Painter) {
 		}
 		switch had, has := l.Had.Within(c), l.Has.Within(c); {
 		case c.Single():
-			r.place(p, c.From, cell)
+			r.Place(p, c.From, cell)
 		case had+has == 0:
 			p.Absent(c, cell)
 		case has == 1 && had <= 1: // one record needs no pile
 			first := slices.IndexFunc(l.Has,
 				func(x *view.Record) bool { return x.Offset >= c.From })
-			r.place(p, l.Has[first].Offset, cell)
+			r.Place(p, l.Has[first].Offset, cell)
 		default:
 			r.Play.Pile(r.Kit, l, c, column, r.Fall, r.T.Plain.Style(1, 5), r.Px)
 		}
 	}
 }
 
-// place draws what the log has at an offset, had there, or lacks.
-func (r *Row) place(p Painter, o int64, b draw.Box) {
+// Place draws what the log has at an offset, had there, or lacks.
+func (r *Row) Place(p Painter, o int64, b draw.Box) {
 	had, has := r.Log.Had.At(o), r.Log.Has.At(o)
 	absent := func() { p.Absent(strip.Column{From: o, To: o + 1}, b) }
 	out := r.Play.Goes(r.Log, o)
@@ -77,7 +80,8 @@ func (r *Row) place(p Painter, o int64, b draw.Box) {
 		p.Record(has, b)
 		return
 	case same && o >= r.Log.Before.EndOffset && o < r.Log.After.EndOffset && // a gap is copied
-		r.In.Copies.MissOf(r.Log.Node, r.Log.Topic, r.Log.Part, o, r.In.Step.N) == nil:
+		(r.In.Copies == nil ||
+			r.In.Copies.MissOf(r.Log.Node, r.Log.Topic, r.Log.Part, o, r.In.Step.N) == nil):
 		r.Faded(r.Play.Comes(r.Log, o), absent)
 	case same:
 		absent()
@@ -91,7 +95,9 @@ func (r *Row) place(p Painter, o int64, b draw.Box) {
 		}
 		r.Faded(1-out, func() { p.Record(had, gone) })
 	}
-	if has != nil {
+	if has != nil && r.Still {
+		r.Faded(r.Play.Comes(r.Log, o), func() { p.Record(has, b) })
+	} else if has != nil {
 		strip.Arrive(r.Kit, b, r.Fall, r.Play.Comes(r.Log, o),
 			func(b draw.Box) { p.Record(has, b) })
 	}
@@ -99,7 +105,7 @@ func (r *Row) place(p Painter, o int64, b draw.Box) {
 
 // Cell is the cell of a record, with the marks that the log and its readers give it.
 func (r *Row) Cell(record *view.Record) logview.Cell {
-	l, q := r.Log, &r.In.Select
+	l := r.Log
 	c := r.In.Cell(l.Topic, record)
 	mark := func(m logview.Mark, when bool) {
 		if when {
@@ -111,17 +117,31 @@ func (r *Row) Cell(record *view.Record) logview.Cell {
 	mark(logview.Aborted, l.Aborted(record))
 	mark(logview.Unreadable, r.Pale && !open && record.Kind == view.KindValue &&
 		record.Offset >= l.Now.LastStableOffset())
-	mark(logview.Selected, q.Kind == view.SelectRecord && q.Node == l.Node && q.Topic == l.Topic &&
-		q.Part == l.Part && q.ID == record.Offset)
+	mark(logview.Selected, r.Selects(&r.In.Select, record.Offset))
 	c.Marks |= Marks(r.Readers, record.Offset)
 	return c
+}
+
+// Selects reports whether a selection is the log's record at an offset.
+func (r *Row) Selects(q *view.Selection, offset int64) bool {
+	return q.Kind == view.SelectRecord && q.Node == r.Log.Node && q.Topic == r.Log.Topic &&
+		q.Part == r.Log.Part && q.ID == offset
 }
 
 // Record draws the cell of a record with its click target. more is added to its tooltip.
 func (r *Row) Record(record *view.Record, c logview.Cell, b draw.Box, more string) {
 	r.In.DrawCell(r.Kit, c, b)
+	r.Target(record, ui.Target(b), more)
+}
+
+// Target lets a record be selected in a box.
+func (r *Row) Target(record *view.Record, b draw.Box, more string) {
+	b = b.Meet(draw.B(0, 0, r.In.W, r.In.H))
+	if b.Empty() {
+		return
+	}
 	tip := strings.TrimSpace(r.In.TipOf(record) + "\n" + more)
-	r.Hit(draw.Hit{Box: ui.Target(b).Meet(draw.B(0, 0, r.In.W, r.In.H)), Tip: tip, Say: tip,
+	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip,
 		Line: fmt.Sprintf("select %s/%s/%d", r.In.After.PartName(r.Log.Topic, r.Log.Part),
 			r.Log.Node, record.Offset)})
 }

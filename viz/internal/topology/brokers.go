@@ -7,9 +7,10 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/log"
-	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -94,43 +95,19 @@ func (s *scene) zoomButton(b draw.Box, object string) {
 	s.Hit(draw.Hit{Box: b, Line: "view replicas " + object, Tip: tip, Say: tip})
 }
 
-// BrokerState is the text key of a broker's condition, and its tone.
-func BrokerState(w *world.World, id api.NodeID) (string, view.Tone) {
-	switch {
-	case !cluster.Up(w, id):
-		return "cluster.offline", view.ToneGone
-	case cluster.Paused(w, id):
-		return "cluster.frozen", view.ToneWait
-	case cluster.Cut(w, id, api.Controller(id.Cluster())):
-		return "cluster.isolated", view.ToneWait
-	case cluster.Stopping(w, id):
-		return "cluster.stopping", view.ToneWait
-	case cluster.AwaitsQuorum(w, id):
-		return "cluster.starting", view.ToneWait
-	case w.Broker(id).FetchDelay > 0:
-		return "cluster.slow", view.ToneWait
-	}
-	return "cluster.online", view.ToneLive
-}
-
-// card draws the box of a node, with a dashed red edge if the node is down.
-func (s *scene) card(b draw.Box, up bool) {
-	style := draw.Fill(s.T.Card).Edged(s.T.Wood, 1.2)
-	if !up {
-		style = draw.Fill(s.T.Panel).Edged(s.T.Gone.Edge, 1.5).Dashed(6, 4)
-	}
-	s.Rect(b, style.Round(min(b.H/5, 10)))
+// card is the box of a broker or a client.
+func (s *scene) card(up bool) nodeview.Card {
+	return nodeview.Card{Tint: theme.Pair{Fill: s.T.Card, Edge: s.T.Wood}, Down: !up}
 }
 
 func (s *scene) broker(id api.NodeID) {
 	box, head := s.nodes[id], s.headOf(id)
-	state, tone := BrokerState(s.World, id)
-	s.card(box, tone != view.ToneGone)
+	state := node.Condition(s.World, id)
+	s.card(state != node.Offline).Frame(s.Kit, box)
 	rows := textRows(head.Pad(3, 1), 2)
 	s.label(rows[0], s.T.Words(theme.Lead).Bold().At(draw.Middle),
 		s.in.Say("stage.broker", "n", number(id.Local())), number(id.Local()))
-	s.label(rows[1], s.T.Words(theme.Small).In(s.in.Pair(tone).Edge).At(draw.Middle),
-		s.in.Say(state))
+	state.Text(s.in, s.T.Words(theme.Small).At(draw.Middle)).Write(s.Kit, rows[1])
 	s.target(head, id.String(), s.in.Say("stage.broker", "n", cluster.Number(id)))
 	s.highlightNode(box, id)
 	for i, tp := range s.shown {
@@ -148,33 +125,33 @@ func (s *scene) replica(b draw.Box, id api.NodeID, tp api.TP, l *log.Log) {
 	}
 	r := &replica{id: id, tp: tp, log: l, leads: p.Leader == id,
 		object: s.World.PartName(tp.Topic, tp.Partition) + "/" + id.String()}
-	role, short, words := "replicas.in-sync", "replicas.in-sync", s.muted(theme.Small)
+	status := node.ReplicaOf(s.World, id, tp.Topic, tp.Partition)
+	state := status.Role
+	if status.Deposed {
+		state = node.Deposed
+	}
+	role, tint := state.Text(s.in, s.T.Words(theme.Small)), state.Tint(s.in)
 	style := draw.Fill(s.T.Paper).Edged(s.T.Line, 1)
-	switch b := s.World.Broker(id); {
-	case r.leads:
-		role, short, words = "replicas.leader", "replicas.leader", words.Bold().In(s.T.Live.Edge)
-		style = draw.Fill(s.T.Card.Mix(s.T.Live.Fill, 0.5)).Edged(s.T.Live.Edge, 2)
-	case b.Up && b.Replica(tp.Topic, tp.Partition).Leader == id:
-		role, short = "cluster.deposed", "cluster.deposed-short"
-		words = words.Bold().In(s.T.Gone.Edge)
-		style = draw.Fill(s.T.Card.Mix(s.T.Gone.Fill, 0.5)).Edged(s.T.Gone.Edge, 2)
-	case !slices.Contains(p.ISR, id):
-		role, short, words = "cluster.out-of-isr", "cluster.out-of-isr", words.In(s.T.Gone.Edge)
-		style = style.Edged(s.T.Gone.Edge, 1).Dashed(4, 3)
+	switch state {
+	case node.Leader, node.Deposed:
+		role.Words = role.Words.Bold()
+		style = draw.Fill(s.T.Card.Mix(tint.Fill, 0.5)).Edged(tint.Edge, 2)
+	case node.OutOfSync:
+		style = style.Edged(tint.Edge, 1).Dashed(4, 3)
 	}
 	s.Rect(b, style.Round(min(b.H/5, 7)))
 	s.replicaTarget(b, r)
-	roles := []string{s.in.Say(role), s.in.Say(short)}
 	if s.displaced(id, p.Replicas, p.Leader) {
-		roles = slices.Insert(roles, 0, s.in.Say("cluster.preferred", "role", roles[0]))
+		preferred := s.in.Say("cluster.preferred", "role", role.Forms[0])
+		role.Forms = slices.Insert(role.Forms, 0, preferred)
 		s.Diamond(draw.P(b.X+1, b.Y+1), min(b.H/5, 6),
 			draw.Fill(s.T.Live.Edge).Edged(s.T.Card, 1).MayCross())
 	}
-	s.inside(b.Pad(min(b.W/20, 8), min(b.H/20, 7)), r, words, roles...)
+	s.inside(b.Pad(min(b.W/20, 8), min(b.H/20, 7)), r, role)
 }
 
 // inside draws a replica's role, watermarks and records.
-func (s *scene) inside(inner draw.Box, r *replica, words draw.Words, role ...string) {
+func (s *scene) inside(inner draw.Box, r *replica, role nodeview.Text) {
 	var title, rest, note draw.Box
 	l, pinned := r.log, len(s.pinned(r.tp)) > 0
 	switch {
@@ -190,12 +167,13 @@ func (s *scene) inside(inner draw.Box, r *replica, words draw.Words, role ...str
 	case inner.H >= 31:
 		title, inner = inner.CutTop(min(max(inner.H*0.22, 13), 20), 0)
 	}
-	if used := s.label(title, words, role...); rest.Empty() {
+	if used := role.Write(s.Kit, title); rest.Empty() {
 		_, rest = title.CutLeft(used, 6)
 	}
 	if p := s.records(r, s.windowIn(inner, r.tp)); p != nil && s.stop == nil {
 		texts, ink := s.wording(p, false)
-		if words = s.T.Words(theme.Tiny).Bold().In(ink); s.label(note, words, texts...) == 0 {
+		words := s.T.Words(theme.Tiny).Bold().In(ink)
+		if s.label(note, words, texts...) == 0 {
 			_, rest = rest.CutLeft(s.label(rest, words, texts...), 6)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -20,25 +22,28 @@ func (s *scene) producers() {
 	}
 	for i, m := range w.Makers {
 		b := s.share(s.producerArea, len(w.Producers)+i, count, size)
-		s.client(b, m.ID, m.Up, "MirrorMaker 2")
-		s.label(b.Inset(3), s.T.Words(theme.Body).Bold().At(draw.Middle), "MirrorMaker 2", m.Name)
+		card := s.client(b, m.ID, m.Up, "MirrorMaker 2", m.Name)
+		card.Title.Words = card.Title.Words.At(draw.Middle)
+		card.Draw(s.Kit, b, b.Inset(3), draw.Box{})
 	}
 }
 
-// client draws the box of a client and registers it for links and the pointer.
-func (s *scene) client(b draw.Box, id api.NodeID, up bool, title string) {
+// client returns the card of a client, and registers its box for links.
+func (s *scene) client(b draw.Box, id api.NodeID, up bool, titles ...string) nodeview.Card {
 	s.nodes[id] = b
-	s.card(b, up)
-	s.target(b, s.World.Name(id), title)
 	s.highlightNode(b, id)
+	card := s.card(up)
+	card.Object, card.Say = s.World.Name(id), titles[0]
+	card.Title = nodeview.Text{Forms: titles, Words: s.T.Words(theme.Body).Bold()}
+	return card
 }
 
 func (s *scene) producer(b draw.Box, p *world.Producer) {
 	name, config := p.Client.Name, p.Client.Config
-	title := s.in.Say("clients.producer", "name", name)
-	s.client(b, p.ID, !p.Client.Closed, title)
+	card := s.client(b, p.ID, !p.Client.Closed, s.in.Say("clients.producer", "name", name), name)
+	card.Title.Words = s.T.Words(theme.Lead).Bold().At(draw.Middle)
 	if s.hides(view.ClientDetails) && !p.Client.Closed {
-		s.label(b.Pad(5, 2), s.T.Words(theme.Lead).Bold().At(draw.Middle), title, name)
+		card.Draw(s.Kit, b, b.Pad(5, 2), draw.Box{})
 		return
 	}
 	acks, mode := "acks=all", "cluster.not-idempotent"
@@ -51,20 +56,22 @@ func (s *scene) producer(b draw.Box, p *world.Producer) {
 		mode = "cluster.idempotent"
 	}
 	rows, small := textRows(b.Pad(5, 2), 4), s.muted(theme.Small).At(draw.Middle)
-	status, statusWords := s.in.Say("cluster.pending", "n", p.Client.Pending()), small
+	pending := s.in.Say("cluster.pending", "n", p.Client.Pending())
+	card.Status = nodeview.Text{Forms: []string{pending}, Words: small}
 	if p.Client.Closed {
-		status, statusWords = s.in.Say("clients.stopped"), small.In(s.T.Gone.Edge)
+		card.Status = node.Stopped.Text(s.in, small)
 	} else if p.Failed > 0 {
-		status, statusWords = s.in.Say("cluster.failed", "n", p.Failed), small.In(s.T.Gone.Edge)
+		card.Status.Forms[0] = s.in.Say("cluster.failed", "n", p.Failed)
+		card.Status.Words = small.In(s.T.Gone.Edge)
 	}
-	s.label(rows[0], s.T.Words(theme.Lead).Bold().At(draw.Middle), title, name)
 	if rows[3].Empty() {
-		s.label(rows[1], statusWords, acks+" · "+status, acks)
+		card.Status.Forms = []string{acks + " · " + card.Status.Forms[0], acks}
+		card.Draw(s.Kit, b, rows[0], rows[1])
 		return
 	}
+	card.Draw(s.Kit, b, rows[0], rows[3])
 	s.label(rows[1], small.Mono(), acks)
 	s.label(rows[2], small, s.in.Say(mode))
-	s.label(rows[3], statusWords, status)
 }
 
 // assignment is a member of a group with its partitions. The member is nil for unassigned ones.
@@ -136,8 +143,7 @@ func (s *scene) groups() {
 	for i := range cluster.ConsumerList(s.World) {
 		c, b := &cluster.ConsumerList(s.World)[i], next(consumerLines)
 		title := s.in.Say("clients.consumer", "name", c.Name)
-		s.client(b, c.ID, !c.Gone, title)
-		s.label(b.Pad(6, 2), s.T.Words(theme.Body).Bold(), title, c.Name)
+		s.client(b, c.ID, !c.Gone, title, c.Name).Draw(s.Kit, b, b.Pad(6, 2), draw.Box{})
 	}
 }
 
@@ -224,18 +230,17 @@ func (s *scene) member(b draw.Box, g *world.GroupDescription, a assignment, tabl
 		s.label(head, s.T.Words(theme.Small).In(s.T.Gone.Edge), s.in.Say("cluster.unassigned"))
 	} else {
 		title := s.in.Say("clients.consumer", "name", m.Name)
-		s.client(b, m.ID, m.Running, title)
-		s.batchProgress(b, m)
-		state, tone := MemberState(s.World, m)
+		card := s.client(b, m.ID, m.Running, title, m.Name, abbreviated(m.Name))
 		if head.W < 220 || m.Processing > 0 || m.Config.Classic || m.Config.InstanceID != "" {
-			title = m.Name
+			card.Title.Forms = card.Title.Forms[1:]
 		}
-		_, head = head.CutLeft(s.label(head, s.T.Words(theme.Body).Bold(), title, m.Name,
-			abbreviated(m.Name)), 6)
+		state, tone := MemberState(s.World, m)
 		words, notes := s.T.Words(theme.Tiny).In(s.in.Pair(tone).Edge), s.memberNotes(m, state)
-		if s.label(head, words.At(draw.End), notes...) == 0 && count == 0 && s.stop == nil {
+		card.Status = nodeview.Text{Forms: notes, Words: words.At(draw.End)}
+		if !card.Draw(s.Kit, b, head, head) && count == 0 && s.stop == nil {
 			s.label(rest, words, notes...)
 		}
+		s.batchProgress(b, m)
 	}
 	if s.hides(view.ClientDetails) {
 		return

@@ -48,9 +48,12 @@ func ghost(r *replica, p *pin) *pin {
 	return p
 }
 
-// remembered returns a cell with the key and value that a record had.
-func (s *scene) remembered(p *pin) logview.Cell {
-	c := logview.Cell{Key: p.Key, Value: p.Value, Tint: s.T.Key(KeyTint(p.Key))}
+// remembered returns a cell with the key and value that a record had, if it has a pin.
+func (s *scene) remembered(p *pin, marks logview.Mark) logview.Cell {
+	if p == nil {
+		return logview.Cell{Marks: marks}
+	}
+	c := logview.Cell{Key: p.Key, Value: p.Value, Tint: s.T.Key(KeyTint(p.Key)), Marks: marks}
 	if p.Tombstone {
 		c.Kind = logview.Tombstone
 	}

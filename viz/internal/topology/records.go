@@ -1,11 +1,16 @@
 package topology
 
 import (
+	"cmp"
+
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -19,24 +24,17 @@ func (s *scene) records(r *replica, w *window) (unnamed *pin) {
 	if behind := s.aim(w, r, l); behind > 0 && !s.behind(w, behind) {
 		return nil
 	}
-	had := l.EndOffset
-	old := cluster.Log(s.in.Before, r.id, r.tp.Topic, r.tp.Partition)
-	if old != nil && s.change < 1 {
-		had = old.EndOffset
-	}
 	r.log, r.end = l, s.end(r.tp, l)
+	row := s.rowOf(r, w)
 	var words []caption
 	for i, x := range w.slots {
 		place := w.start + float32(i)
 		opacity := min(1, 1+3*place, 1+3*(float32(w.count-1)-place))
-		if x.offset >= had && !x.ghost() {
-			opacity = min(opacity, s.change)
-		}
 		var worded *pin
 		if cell, _ := w.at(place); x.gap > 0 && x.offset < r.end {
 			s.gap(cell, min(x.gap, r.end-x.offset))
 		} else if x.gap == 0 && opacity > 0 {
-			s.Faded(opacity, func() { worded = s.drawSlot(r, w, x, place) })
+			s.Faded(opacity, func() { worded = s.drawSlot(r, row, w, x, place) })
 		}
 		if n := len(words) - 1; worded != nil && n >= 0 && words[n].to == i-1 &&
 			words[n].pin.word == worded.word {
@@ -70,8 +68,29 @@ func (s *scene) behind(w *window, n int64) bool {
 	return len(w.slots) > 0
 }
 
+// rowOf is a replica's log with only the records in view: a live run has no time to read more.
+func (s *scene) rowOf(r *replica, w *window) *logrow.Row {
+	l := &strip.Log{Node: r.id, Topic: r.tp.Topic, Part: r.tp.Partition, Before: r.log,
+		After: r.log, Now: r.log}
+	if s.change < 1 {
+		l.Before = cmp.Or(cluster.Log(s.in.Before, r.id, l.Topic, l.Part), r.log)
+	}
+	for _, x := range w.slots {
+		record := s.recordAt(r.log, x.offset)
+		if record == nil || x.ghost() || x.offset < r.log.LogStart {
+			continue
+		}
+		l.Has = append(l.Has, record)
+		if x.offset < l.Before.EndOffset {
+			l.Had = l.Has
+		}
+	}
+	return &logrow.Row{Kit: s.Kit, In: s.in, Play: &strip.Play{T: s.change}, Log: l, Pale: true,
+		Still: true}
+}
+
 // drawSlot draws a record and its offset, and returns the pin whose word is still to be written.
-func (s *scene) drawSlot(r *replica, w *window, x slot, place float32) (worded *pin) {
+func (s *scene) drawSlot(r *replica, row *logrow.Row, w *window, x slot, place float32) *pin {
 	b, ruler := w.at(place)
 	spare := s.spare[column{r.id.Cluster(), r.tp}]
 	if above := draw.B(b.X, spare.Bottom()-13, b.W, 13); ruler.Empty() && r.leads && !s.tall &&
@@ -79,36 +98,57 @@ func (s *scene) drawSlot(r *replica, w *window, x slot, place float32) (worded *
 		ruler = above // low replicas share the leader's offsets
 	}
 	b = b.Pad(min(b.W/26, 3), min(b.H/20, 2))
-	var c logview.Cell
+	marks, worded := s.damageIn(r.tp).at(r, x.offset)
 	switch {
 	case x.ghost():
-		if worded = ghost(r, x.pin); worded == nil {
+		worded = ghost(r, x.pin)
+		if worded == nil {
 			return nil
 		}
-		c = s.remembered(worded)
-		c.Marks = worded.marks
+		worded = s.drawCell(s.remembered(worded, worded.marks), w, b, x.pin, worded)
 	case x.offset >= r.end || x.offset < r.log.LogStart && x.pin == nil,
 		s.stop == nil && s.lostIn(r.tp, r.log, x.offset) != nil:
 		return nil
 	default:
-		c, worded = s.cell(b, r, x)
-	}
-	if c.Marks&(logview.Wrong|logview.Intact) != 0 { // room for the ring
-		b = b.Pad(min(b.W/16, 2.5), theme.Clamp(b.H-28)*1.5)
-	}
-	if s.stop != nil || x.pin == nil && worded == nil {
-		s.in.DrawCell(s.Kit, c, b)
-	} else {
-		if worded != nil && w.words.Empty() {
-			if inside, fits := s.withWord(c, worded, b); fits {
-				c, worded = inside, nil
-			}
-		}
-		c.Draw(s.Kit, b) // without the usual note, which would replace the value
+		row.Place(logrow.Painter{
+			Record: func(record *view.Record, b draw.Box) {
+				c := row.Cell(record)
+				c.Tint, c.Marks = s.tint(record), c.Marks|marks
+				if row.Selects(&s.in.Cue.Focus, record.Offset) {
+					c.Marks |= logview.Selected
+				}
+				if min(b.W, b.H) >= draw.TargetMin*2/3 {
+					row.Target(record, ui.Target(b), "")
+				}
+				worded = s.drawCell(c, w, b, x.pin, worded)
+			},
+			Absent: func(_ strip.Column, b draw.Box) {
+				c := s.remembered(x.pin, logview.Removed|marks&^logview.Duplicate)
+				worded = s.drawCell(c, w, b, x.pin, worded)
+			},
+		}, x.offset, b)
 	}
 	if !ruler.Empty() && x.offset >= 0 {
 		logview.Offset(s.Kit, ruler, x.offset, x.offset+1, min(ruler.H-3, theme.Body))
 	}
+	return worded
+}
+
+// drawCell draws a cell. It returns worded unless that pin's word has found room inside.
+func (s *scene) drawCell(c logview.Cell, w *window, b draw.Box, pinned, worded *pin) *pin {
+	if c.Marks&(logview.Wrong|logview.Intact) != 0 { // room for the ring
+		b = b.Pad(min(b.W/16, 2.5), theme.Clamp(b.H-28)*1.5)
+	}
+	if s.stop != nil || pinned == nil && worded == nil {
+		s.in.DrawCell(s.Kit, c, b)
+		return worded
+	}
+	if worded != nil && w.words.Empty() {
+		if inside, fits := s.withWord(c, worded, b); fits {
+			c, worded = inside, nil
+		}
+	}
+	c.Draw(s.Kit, b) // without the usual note, which would replace the value
 	return worded
 }
 
@@ -127,38 +167,4 @@ func (s *scene) tint(r *view.Record) theme.Pair {
 		return s.T.Key(lesson.Tint(r.Key))
 	}
 	return s.T.Key(KeyTint(r.Key))
-}
-
-// cell returns what a replica has at an offset, and makes it selectable.
-func (s *scene) cell(b draw.Box, of *replica, x slot) (c logview.Cell, worded *pin) {
-	offset := x.offset
-	marks, worded := s.damageIn(of.tp).at(of, offset)
-	r := s.recordAt(of.log, offset)
-	if r == nil || offset < of.log.LogStart {
-		if x.pin != nil {
-			c = s.remembered(x.pin)
-		}
-		c.Marks = logview.Removed | marks&^logview.Duplicate
-		return c, worded
-	}
-	s.target(b, of.object+"/"+number(offset), s.in.Say("cluster.record", "n", offset))
-	c = logview.Cell{Key: r.Key, Value: r.Value, Kind: logview.Kind(r.Kind), Tint: s.tint(r),
-		Marks: marks}
-	if offset >= of.log.LastStableOffset() {
-		c.Marks |= logview.Unreadable
-	}
-	if r.Txn && r.Kind <= view.KindTombstone {
-		if view.Aborted(of.log, r) {
-			c.Marks |= logview.Aborted
-		} else if offset >= of.log.LastStableOffset() {
-			c.Marks |= logview.Open
-		}
-	}
-	for _, sel := range [2]*view.Selection{&s.in.Select, &s.in.Cue.Focus} {
-		if sel.Kind == view.SelectRecord && sel.ID == offset && sel.Node == of.id &&
-			sel.Topic == of.tp.Topic && sel.Part == of.tp.Partition {
-			c.Marks |= logview.Selected
-		}
-	}
-	return c, worded
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -161,26 +162,19 @@ func (sc Screen) drawRun(k ui.Kit, in *view.Input, area draw.Box, original *Summ
 
 // label writes the first of the texts that fits into a box, and returns its width.
 func (s *scene) label(b draw.Box, w draw.Words, texts ...string) float32 {
-	if w.Px = min(w.Px, float32(int(b.H))-2); w.Px < theme.Tiny {
-		return 0
-	}
-	return view.Whole(s.Kit, b, w, texts...)
+	return nodeview.Text{Forms: texts, Words: w}.Write(s.Kit, b)
 }
 
 func (s *scene) muted(px float32) draw.Words { return s.T.Words(px).In(s.T.Mute) }
 
 // target makes a box open the menu of an object, if it is large enough to be pointed at.
 func (s *scene) target(b draw.Box, object, name string) {
-	if min(b.W, b.H) >= draw.TargetMin*2/3 {
-		s.Hit(draw.Hit{Box: ui.Target(b), Line: "select " + object, Say: name})
-	}
+	nodeview.Target{Object: object, Say: name}.Mark(s.Kit, b)
 }
 
 // highlight draws a ring around an object that is selected or that the lesson points at.
 func (s *scene) highlight(b draw.Box, is func(*view.Selection) bool) {
-	if is(&s.in.Select) || is(&s.in.Cue.Focus) {
-		s.At(draw.Fx, func() { s.Rect(b.Inset(-1), draw.Edge(s.T.Focus, 2).Round(8).MayCross()) })
-	}
+	nodeview.Ring(s.Kit, b.Inset(-1), is(&s.in.Select) || is(&s.in.Cue.Focus))
 }
 
 func (s *scene) highlightNode(b draw.Box, id api.NodeID) {

@@ -1,0 +1,43 @@
+package logrow
+
+import (
+	"slices"
+
+	"highwater/viz/strip"
+	"highwater/viz/view"
+)
+
+// RunAxis lays out the offsets of a partition below end, with each run of plain records in one
+// column. It leaves room for all that the lesson writes, so that cells keep their size.
+func RunAxis(in *view.Input, topic, part int32, end int64, x, width float32) *strip.Axis {
+	const pitchLeast, pitchMost, columnsLeast = 32, 150, 4
+	final := end
+	for i := range in.Cue.Actions {
+		if a := &in.Cue.Actions[i]; a.Kind == view.Wrote && a.Topic == topic && a.Part == part {
+			final = max(final, a.Last+1)
+		}
+	}
+	runs, most := in.Overview.PlainIn(topic, part), max(int(width/pitchLeast), 2)
+	slots := min(max(len(runColumns(runs, final, most)), columnsLeast), most)
+	return &strip.Axis{Cols: runColumns(runs, end, most), X: x,
+		Pitch: min(width/float32(slots), pitchMost)}
+}
+
+// runColumns returns at most so many columns. The first takes the offsets that are left over.
+func runColumns(runs []view.Stretch, end int64, most int) (columns []strip.Column) {
+	const runLeast = 3
+	for end > 0 {
+		from := end - 1
+		for _, run := range runs {
+			if run.From <= from && from < run.To && run.To-run.From >= runLeast {
+				from = run.From
+			}
+		}
+		if len(columns) == most-1 {
+			from = 0
+		}
+		columns, end = append(columns, strip.Column{From: from, To: end}), from
+	}
+	slices.Reverse(columns)
+	return columns
+}
