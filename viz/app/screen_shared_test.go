@@ -35,11 +35,11 @@ func TestScreensAgreeOnBrokers(t *testing.T) {
 		screens         []string
 	}{
 		{"kill b1\nwait 2s", "offline", colours.Gone, logScreens},
-		{"freeze b1\nwait 2s", "frozen", colours.Wait, logScreens},
+		{"suspend b1\nwait 2s", "frozen", colours.Wait, logScreens},
 		{"cut b1 ctl", "isolated", colours.Wait, logScreens},
 		{"slow b1 by=1s", "slow", colours.Wait, logScreens},
 		{"quorum down\nkill b1\nstart b1", "starting", colours.Wait, logScreens},
-		{"cut b3 b1\nwait 1m", "not in ISR", colours.Wait, withFollowers},
+		{"cut b3 b1\nproducer q acks=1\nproduce q t key=b value=2\nwait 1m", "not in ISR", colours.Wait, withFollowers},
 		{"cut b1 ctl\nwait 15s", "still acts as leader", colours.Gone, withFollowers},
 	} {
 		for _, screen := range c.screens {
@@ -59,7 +59,7 @@ func TestScreensAgreeOnBrokers(t *testing.T) {
 // The legend names a mark only once a cell has been drawn with it.
 func TestScreensAgreeOnMarks(t *testing.T) {
 	const written = "cluster brokers=1\ntopic t\nproducer p transactional.id=x\n" +
-		"txn p begin\nproduce p t key=a value=1\nwait 1s\n"
+		"txn p init\ntxn p begin\nproduce p t key=a value=1\nwait 1s\n"
 	s := open(t, Options{Chrome: Canvas, Lang: "en"})
 	for symbol, commands := range map[string]string{"legend.open": "",
 		"legend.aborted": "txn p abort\nwait 1s"} {

@@ -266,8 +266,8 @@ func (s *scene) gap(x *slot, b draw.Box, pointers []pointer) {
 
 // logRow is the log that the cells and their marks come from.
 func (s *scene) logRow() *logrow.Row {
-	return &logrow.Row{Kit: s.Kit, In: s.in,
-		Log: &strip.Log{Node: s.node, Topic: s.topic, Part: s.part, Now: s.now()}}
+	return &logrow.Row{Kit: s.Kit, In: s.in, Log: &strip.Log{Node: s.node, Topic: s.topic,
+		Part: s.part, Before: s.before, After: s.after, Now: s.now()}}
 }
 
 // record draws the cell of a record that is in the log.

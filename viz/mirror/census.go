@@ -60,7 +60,7 @@ func (s *scene) censuses(relay *cluster.Relay) (rows [rowCount]census) {
 		}
 	}
 	maker.missing, maker.late = bill.Maker.Lost, bill.Maker.Late
-	if l := s.logOf(relay.To, relay.Copy); l != nil {
+	if l := s.logOf(relay.To, relay.Copy).Now; l != nil {
 		maker.replicated = l.EndOffset - maker.fresh - maker.late
 		maker.echoed = min(max(maker.replicated-source.replicated, 0), source.fresh)
 		maker.replicated -= maker.echoed

@@ -1,7 +1,11 @@
 package mirror
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"slices"
+	"strings"
 
 	"highwater/core/record"
 	"highwater/viz/cluster"
@@ -41,7 +45,7 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 		s.bytes(l, column(under))
 	} else if !s.losses(l, box, column(under)) &&
 		(s.in.Cue.Shows(view.EpochBars) || s.in.Cue.Wants(view.ProducerEpochs)) {
-		s.entries(l, column(under))
+		row.DrawEpochs(column(under), cmp.Or(s.ends, &ended{}).Offset)
 	}
 	row.DrawReaders(column(groups))
 	s.tails(l, column(tails))
@@ -78,20 +82,18 @@ func (s *scene) name(l *lane, b draw.Box) {
 	label := nodeview.Label{Name: s.in.Say("mirror.cluster", "n", cluster.Letter(l.at)),
 		State: []string{text}, Tint: tint, Px: s.room.text}
 	label.Say = label.Name + " · " + text
-	leader := nodeview.Text{Words: s.T.Words(min(s.room.text, theme.Body)).In(s.T.Mute)}
+	label.Note.Words = s.T.Words(min(s.room.text, theme.Body)).In(s.T.Mute)
 	if q := &s.in.Select; l.made {
-		label.Object, leader.Forms = fmt.Sprint("cluster:", l.at+1), []string{s.leads(l)}
+		label.Object, label.Note.Forms = fmt.Sprint("cluster:", l.at+1), []string{s.leads(l)}
 		label.Selected = q.Kind == view.SelectBroker && q.Node == l.Node ||
 			q.Kind == view.SelectCluster && q.Node.Cluster() == l.at
 	}
 	if s.room.side > 0 {
-		b = label.Beside(s.Kit, b, b.Y, 0)
-		b.H = min(b.H, 18)
+		label.Beside(s.Kit, b, b.Y, 0)
 	} else {
-		label.Px, leader.Words.Px = theme.Body, theme.Tiny
-		b = label.Above(s.Kit, b)
+		label.Px, label.Note.Words.Px = theme.Body, theme.Tiny
+		label.Above(s.Kit, b)
 	}
-	leader.Write(s.Kit, b)
 }
 
 // leads says who leads the partition there, or for how long nobody has.
@@ -119,45 +121,21 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	row.DrawWatermarks(list, b)
 }
 
-// troubles names the brokers of a led partition that are not simply online.
+// troubles names the brokers of a led partition that are not simply online, by state.
 func (s *scene) troubles(l *lane) (list []nodeview.Text) {
+	ids := map[node.State][]string{}
 	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
 		if state := node.Condition(s.in.After, r.Node); l.up && state != node.Online {
-			text := state.Text(s.in, s.T.Words(min(s.room.text, theme.Body)))
-			text.Forms[0] = s.in.Say("mirror.broker", "id", int(r.Node.Local()),
-				"state", text.Forms[0])
-			list = append(list, text)
+			ids[state] = append(ids[state], fmt.Sprint(int(r.Node.Local())))
 		}
+	}
+	for _, state := range slices.Sorted(maps.Keys(ids)) {
+		text := state.Text(s.in, s.T.Words(min(s.room.text, theme.Body)))
+		text.Forms[0] = s.in.Say("mirror.brokers", "n", len(ids[state]),
+			"ids", strings.Join(ids[state], ", "), "state", text.Forms[0])
+		list = append(list, text)
 	}
 	return list
-}
-
-// entries draws the leader epoch cache of a log under it: under which epoch its records have been
-// written, in whichever cluster.
-func (s *scene) entries(l *lane, b draw.Box) {
-	if b.H < 15 {
-		return
-	}
-	t := s.in.Theme
-	list := l.Now.Epochs.Entries
-	end := s.play.End(&l.Log, &s.ax).Pos
-	for i, e := range list {
-		x0, x1 := s.ax.At(e.StartOffset), end
-		if i+1 < len(list) {
-			x1 = min(s.ax.At(list[i+1].StartOffset), end)
-		}
-		bar := draw.B(s.ax.X+x0*s.ax.Pitch+1, b.Y+3, max((x1-x0)*s.ax.Pitch-2, 6), b.H-4)
-		ink := [2]draw.RGBA{t.Wood, t.State.Edge}[i%2]
-		s.At(draw.Boxes, func() { s.Rect(draw.B(bar.X, bar.Y, bar.W, 2), draw.Fill(ink)) })
-		w := t.Words(min(s.room.text, theme.Small, max(bar.H-3, theme.Tiny))).In(t.Mute)
-		if s.ends != nil { // the line where the copy ended goes through the rest of the bar
-			if x := s.ax.Left(s.ends.Offset); bar.X < x && x < bar.Right() {
-				bar.W = x - bar.X
-			}
-		}
-		view.Whole(s.Kit, draw.B(bar.X+2, bar.Y+1, bar.W-4, bar.H+1), w,
-			s.in.Say("mirror.epoch", "n", int(e.Epoch)))
-	}
 }
 
 // bytes shows under a log the batch that holds the selected offset: where it was copied, size and

@@ -11,6 +11,8 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logrow"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -34,7 +36,7 @@ func (s *scene) relayed(b draw.Box) {
 	s.in.Need(b.H, 220)
 	source := s.logOf(s.relay.From, s.relay.Source)
 	copied := s.logOf(s.relay.To, s.relay.Copy)
-	if source == nil || copied == nil || b.H < 50 {
+	if source.Now == nil || copied.Now == nil || b.H < 50 {
 		return
 	}
 	rows := float32(2)
@@ -49,32 +51,30 @@ func (s *scene) relayed(b draw.Box) {
 	strip := min(max((b.H-2*head)*0.3, 12), 110)
 	c := line{x: b.X + s.room.side}
 	width := b.Right() - c.x - 16
-	c.pitch = min(width/float32(max(source.EndOffset, copied.EndOffset, 1)), 116)
-	c.top = draw.B(c.x, b.Y+head, float32(source.EndOffset)*c.pitch, strip)
-	c.below = draw.B(c.x, b.Bottom()-head-strip, float32(copied.EndOffset)*c.pitch, strip)
-	s.reel(&c, source, c.top, s.relay.From, s.relay.Source, b, true)
-	s.reel(&c, copied, c.below, s.relay.To, s.relay.Copy, b, false)
+	c.pitch = min(width/float32(max(source.Now.EndOffset, copied.Now.EndOffset, 1)), 116)
+	c.top = draw.B(c.x, b.Y+head, float32(source.Now.EndOffset)*c.pitch, strip)
+	c.below = draw.B(c.x, b.Bottom()-head-strip, float32(copied.Now.EndOffset)*c.pitch, strip)
+	s.reel(&c, source, c.top, b, true)
+	s.reel(&c, copied, c.below, b, false)
 	s.arrows(&c, b, px, int(rows))
 }
 
-// logOf is the log of a partition's leader or, if there is none, what lies on a disk.
-func (s *scene) logOf(in int, topic int32) *log.Log {
-	p := cluster.PartitionIn(s.in.After, in, topic, s.part)
-	if p == nil {
-		return nil
+// logOf is the log of a partition's leader or, if there is none, what lies on a disk. Its Now is
+// nil if there is no such log.
+func (s *scene) logOf(in int, topic int32) *strip.Log {
+	l := &strip.Log{Topic: topic, Part: s.part}
+	if p := cluster.PartitionIn(s.in.After, in, topic, s.part); p != nil && len(p.Replicas) > 0 {
+		l.Node = cmp.Or(p.Leader, p.Replicas[0])
+		l.Now = cluster.Log(s.in.After, l.Node, topic, s.part)
 	}
-	node := p.Leader
-	if node == 0 && len(p.Replicas) > 0 {
-		node = p.Replicas[0]
-	}
-	return cluster.Log(s.in.After, node, topic, s.part)
+	l.Before, l.After = l.Now, l.Now
+	return l
 }
 
 // reel is one of the two logs, with its name: cells, or a bar where there are too many.
-func (s *scene) reel(c *line, l *log.Log, b draw.Box, in int, topic int32, all draw.Box, top bool) {
-	t := s.in.Theme
-	pair := t.Plain
-	s.names(in, topic, b, all, top)
+func (s *scene) reel(c *line, held *strip.Log, b, all draw.Box, top bool) {
+	l, pair := held.Now, s.T.Plain
+	s.names(held.Node.Cluster(), held.Topic, b, all, top)
 	frame := draw.B(b.X-3, b.Y, b.W+6, b.H)
 	if c.pitch < cellLeast {
 		s.At(draw.Boxes, func() { s.Rect(frame, pair.Style(1.6, 6)) })
@@ -83,7 +83,7 @@ func (s *scene) reel(c *line, l *log.Log, b draw.Box, in int, topic int32, all d
 	}
 	ruler, cells := frame.CutTop(min(16, max(b.H-20, 0)), 0)
 	logview.Track(s.Kit, cells, logview.Follower)
-	row := logrow.Row{Kit: s.Kit, In: s.in, Log: &strip.Log{Topic: s.topic, Now: l}}
+	row := logrow.Row{Kit: s.Kit, In: s.in, Log: held}
 	for i := range l.Segments {
 		s.in.Cache.Each(&l.Segments[i], l.LogStart, l.EndOffset, func(r *view.Record) {
 			column := draw.B(c.at(r.Offset), cells.Y, c.pitch, cells.H)
@@ -152,20 +152,14 @@ func (s *scene) names(in int, topic int32, b, all draw.Box, top bool) {
 // maker is the process between the two.
 func (s *scene) maker(b draw.Box) {
 	pair, text := s.T.Flight, "MirrorMaker 2"
-	if !s.relay.Up {
-		pair = s.T.Gone
-	}
 	w := s.T.Words(theme.Small).Bold()
 	if !s.relay.Up {
-		w = w.Struck()
+		pair, w = node.Stopped.Tint(s.in), w.Struck()
 	}
 	s.At(draw.Labels, func() { b.W = s.Tag(b.X, b.Y, b.H, text, pair, w) })
-	s.press(draw.Hit{Box: b, Line: "select " + s.relay.Name, Say: text})
-	if q := &s.in.Select; q.Kind == view.SelectClient && s.in.After.Name(q.Node) == s.relay.Name {
-		s.At(draw.Fx, func() {
-			s.Rect(b.Pad(-3, -3), draw.Edge(s.T.Focus, 2).Round(12).MayCross())
-		})
-	}
+	q := &s.in.Select
+	selected := q.Kind == view.SelectClient && s.in.After.Name(q.Node) == s.relay.Name
+	nodeview.Target{Object: s.relay.Name, Say: text, Selected: selected}.Mark(s.Kit, b)
 }
 
 // arrows draws for each group from where it stands to where it would go on.

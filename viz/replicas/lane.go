@@ -56,9 +56,6 @@ func (s *scene) laneOf(r *cluster.Replica) lane {
 	return l
 }
 
-// end is the log end offset of a lane.
-func (s *scene) end(l *lane) strip.Mark { return s.play.End(&l.Log, &s.ax) }
-
 // logBox is the row of the lane that holds its records.
 func (l *lane) logBox() draw.Box {
 	return draw.B(l.box.X+l.room.side, l.box.Y+l.room.name+l.room.flags, l.box.W-l.room.side,

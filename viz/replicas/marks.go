@@ -44,37 +44,3 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	slices.SortStableFunc(list, func(a, b logview.Watermark) int { return cmp.Compare(a.X, b.X) })
 	row.DrawWatermarks(list, b)
 }
-
-// epochs draws the entries of a replica's leader epoch cache under its log: from which offset on
-// which leader has written.
-func (s *scene) epochs(l *lane, b draw.Box) {
-	if b.H < 15 {
-		return
-	}
-	t := s.in.Theme
-	entries := l.Now.Epochs.Entries
-	end := s.end(l).Pos
-	for i, e := range entries {
-		x0, x1 := s.ax.At(e.StartOffset), end
-		if i+1 < len(entries) {
-			x1 = min(s.ax.At(entries[i+1].StartOffset), end)
-		}
-		bar := draw.B(s.ax.X+x0*s.ax.Pitch+1, b.Y+2, (x1-x0)*s.ax.Pitch-2, b.H-3)
-		if bar.W < 6 { // elected and nothing written yet
-			bar.W = 6
-		}
-		pair := theme.Pair{Fill: t.Panel, Edge: t.Mute}
-		if i%2 == 1 {
-			pair = t.State
-		}
-		s.At(draw.Boxes, func() { s.Rect(bar, pair.Style(1, 4)) })
-		w := t.Words(min(s.room.text, max(bar.H-2, theme.Tiny))).In(pair.Edge).At(draw.Middle)
-		for _, text := range []string{s.in.Say("replicas.epoch", "n", int(e.Epoch)),
-			s.in.Say("mirror.epoch", "n", int(e.Epoch))} {
-			if w.Width(text) <= bar.W-4 {
-				s.At(draw.Labels, func() { s.TextIn(bar, text, w) })
-				break
-			}
-		}
-	}
-}

@@ -55,14 +55,11 @@ func (s *scene) name(l *lane, row draw.Box) {
 		rest.H = min(rest.H, memoryLine+2)
 	} else {
 		label.Px = theme.Lead
+		label.Note = l.status.Remark(s.in, theme.Body)
+		if l.state.Halted() && label.Note.Forms != nil {
+			label.Note.Forms = label.Note.Forms[1:] // the tag has the state
+		}
 		rest = label.Above(s.Kit, row)
-		remark := l.status.Remark(s.in, theme.Body)
-		if l.state.Halted() && remark.Forms != nil {
-			remark.Forms = remark.Forms[1:] // the label has the state
-		}
-		if width := remark.Write(s.Kit, rest); width > 0 {
-			_, rest = rest.CutLeft(width, 8)
-		}
 	}
 	if s.forgot >= 0 {
 		s.At(draw.Labels, func() { s.memory(l, rest) })

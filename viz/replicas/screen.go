@@ -246,7 +246,7 @@ func (s *scene) lane(l *lane) {
 	s.log(l, row)
 	s.flags(l, row, flags)
 	row.DrawReaders(next(r.readers))
-	s.epochs(l, next(r.epochs))
+	row.DrawEpochs(next(r.epochs), 0)
 	s.clean(l, next(r.rails))
 	if r.round == 0 {
 		l.roundBox, rest = rest.CutTop(r.roundRow, 0)

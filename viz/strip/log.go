@@ -180,15 +180,5 @@ func (l *Log) Undecided(r *view.Record) bool {
 
 // Aborted tells that the replica's transaction index names the record's transaction.
 func (l *Log) Aborted(r *view.Record) bool {
-	if !r.Txn || r.Kind != view.KindValue && r.Kind != view.KindTombstone {
-		return false
-	}
-	for i := range l.Now.Segments {
-		for _, t := range l.Now.Segments[i].TxnIndex {
-			if t.ProducerID == r.Pid && r.Offset >= t.FirstOffset && r.Offset <= t.LastOffset {
-				return true
-			}
-		}
-	}
-	return false
+	return r.Kind <= view.KindTombstone && view.Aborted(l.Now, r)
 }

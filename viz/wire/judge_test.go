@@ -94,20 +94,16 @@ func TestJudgementOfAnyOrder(t *testing.T) {
 	})
 }
 
-// TestRunsAreFolded: three or more records that nobody needs to tell apart are one, in the order as
-// in a log.
+// TestRunsAreFolded: three or more records that nobody needs to tell apart are one knot.
 func TestRunsAreFolded(t *testing.T) {
 	s := &scene{in: &view.Input{Overview: &view.Overview{Keys: map[string]int{"k": 0}}}}
 	var list []knot
-	var cols []column
-	for i, k := range strings.Fields("x1 x2 x3 x4 k x5 x6") {
+	for _, k := range strings.Fields("x1 x2 x3 x4 k x5 x6") {
 		list = append(list, knot{rec: view.SentRecord{Key: k, Value: "v"}})
-		cols = addColumn(cols, int64(i), []view.Stretch{{From: 0, To: 4}, {From: 5, To: 7}})
 	}
 	got, to := s.foldKnots(list)
 	require.Len(t, got, 4)
 	require.Equal(t, 4, got[0].n)
 	require.Equal(t, "k", got[1].rec.Key)
 	require.Equal(t, []int{0, 0, 0, 0, 1, 2, 3}, to)
-	require.Equal(t, []column{{0, 4, true}, {4, 5, false}, {5, 6, false}, {6, 7, false}}, cols)
 }

@@ -1,6 +1,8 @@
 package wire
 
 import (
+	"math"
+
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -32,8 +34,25 @@ func (s *scene) axis(id partID) *strip.Axis {
 		}
 	}
 	box := s.hosts[0].box
-	return logrow.RunAxis(s.in, id.topic, id.part, end, box.X+s.side(),
+	return logrow.RunAxis(s.in, id.topic, id.part, end, s.finalEnd(id), box.X+s.side(),
 		box.W-s.side()-10-s.tailWidth())
+}
+
+// finalEnd is where the sends of the whole run bring a log. Batches that are written by hand do not
+// count: the size of the cells would give away whether the broker accepts them.
+func (s *scene) finalEnd(id partID) (end int64) {
+	run := s.in.Overview.Deliveries
+	for i := range run.Sends {
+		if x := &run.Sends[i]; (partID{x.Topic, x.Part}) == id && !run.Failed(x, math.MaxInt) {
+			end++
+		}
+	}
+	for _, d := range run.Decisions {
+		if d.Again == "again" && (partID{d.Event.Topic, d.Event.Part}) == id {
+			end++
+		}
+	}
+	return end
 }
 
 // logBox is the row of a lane that holds its records.

@@ -8,17 +8,11 @@ import (
 )
 
 // RunAxis lays out the offsets of a partition below end, with each run of plain records in one
-// column. It leaves room for all that the lesson writes, so that cells keep their size.
-func RunAxis(in *view.Input, topic, part int32, end int64, x, width float32) *strip.Axis {
+// column. It leaves room for the offsets below final, so that cells keep their size.
+func RunAxis(in *view.Input, topic, part int32, end, final int64, x, width float32) *strip.Axis {
 	const pitchLeast, pitchMost, columnsLeast = 32, 150, 4
-	final := end
-	for i := range in.Cue.Actions {
-		if a := &in.Cue.Actions[i]; a.Kind == view.Wrote && a.Topic == topic && a.Part == part {
-			final = max(final, a.Last+1)
-		}
-	}
 	runs, most := in.Overview.PlainIn(topic, part), max(int(width/pitchLeast), 2)
-	slots := min(max(len(runColumns(runs, final, most)), columnsLeast), most)
+	slots := min(max(len(runColumns(runs, max(end, final), most)), columnsLeast), most)
 	return &strip.Axis{Cols: runColumns(runs, end, most), X: x,
 		Pitch: min(width/float32(slots), pitchMost)}
 }

@@ -14,6 +14,7 @@ type Label struct {
 	State []string // longest first; nil if there is none
 	Tint  theme.Pair
 	Px    float32 // the size of the words around it
+	Note  Text    // after the state, where there is room
 }
 
 // Sizes of a label, in points.
@@ -21,6 +22,7 @@ const (
 	tagMargins = 14
 	shortLine  = 15
 	leastLine  = 13
+	noteLine   = 17
 )
 
 // state is the longest form of the state that fits a tag of a width, or else the shortest.
@@ -60,10 +62,13 @@ func (l Label) Beside(k ui.Kit, b draw.Box, y, spare float32) (under draw.Box) {
 			logview.Whole(k, draw.B(b.X, b.Y+row-1, b.W, tag), plain, text)
 		}
 	})
-	top := min(b.Y, b.Bottom()-draw.TargetMin)
-	l.hit(k, draw.B(b.X, top, b.W, max(row+tag+2, draw.TargetMin)))
-	Ring(k, draw.B(b.X, b.Y, b.W, row+tag+2).Pad(-4, -1), l.Selected)
+	top, height := min(b.Y, b.Bottom()-draw.TargetMin), row+tag+2
 	_, under = b.CutTop(row+tag, min(tag, 2))
+	if note, rest := under.CutTop(min(under.H, noteLine), 0); l.Note.Write(k, note) > 0 {
+		height, under = height+note.H, rest
+	}
+	l.hit(k, draw.B(b.X, top, b.W, max(height, draw.TargetMin)))
+	Ring(k, draw.B(b.X, b.Y, b.W, height).Pad(-4, -1), l.Selected)
 	return under
 }
 
@@ -81,5 +86,8 @@ func (l Label) Above(k ui.Kit, b draw.Box) (rest draw.Box) {
 	label, rest := b.CutLeft(width, gap)
 	l.hit(k, ui.Target(label))
 	Ring(k, ui.Target(label).Pad(-4, -1), l.Selected)
+	if width = l.Note.Write(k, rest); width > 0 {
+		_, rest = rest.CutLeft(width, gap)
+	}
 	return rest
 }

@@ -128,8 +128,14 @@ func (s *scene) drawSlot(r *replica, row *logrow.Row, w *window, x slot, place f
 			},
 		}, x.offset, b)
 	}
-	if !ruler.Empty() && x.offset >= 0 {
-		logview.Offset(s.Kit, ruler, x.offset, x.offset+1, min(ruler.H-3, theme.Body))
+	opacity := float32(1)
+	if x.offset >= row.Log.Before.EndOffset && !x.ghost() {
+		opacity = s.change // it comes with its record
+	}
+	if !ruler.Empty() && x.offset >= 0 && opacity > 0 {
+		s.Faded(opacity, func() {
+			logview.Offset(s.Kit, ruler, x.offset, x.offset+1, min(ruler.H-3, theme.Body))
+		})
 	}
 	return worded
 }
