@@ -8,6 +8,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -109,17 +110,14 @@ func (c *comparison) title(row int) {
 	}
 	name := c.in.Say("mirror.cluster", "n", cluster.Letter(at)) + ": " +
 		cluster.TopicName(c.in.AtStop().After, topic)
-	w := c.T.Words(c.room.text)
-	first := draw.B(b.X-c.room.side, b.Y, c.room.side-22, c.room.text+4)
-	second := first.Shift(0, first.H)
+	label := nodeview.Label{Name: name, State: []string{role}, Tint: pair, Px: c.room.text,
+		Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
 	if c.room.side == 0 {
-		first, second = draw.B(b.X, b.Y-18, b.W+22, 17).CutLeft(w.Bold().Width(name)+1, 8)
+		label.Above(c.Kit, draw.B(b.X, b.Y-19, b.W+22, 18))
+	} else {
+		side := draw.B(b.X-c.room.side, b.Y, c.room.side-22, max(b.H+c.room.groups, 30))
+		label.Beside(c.Kit, side, b.Y, 0)
 	}
-	view.Whole(c.Kit, first, w.Bold(), name)
-	view.Whole(c.Kit, second, w.In(pair.Edge), role)
-	hit := first.Join(second)
-	hit.H = max(hit.H, finger)
-	c.Hit(draw.Hit{Box: hit, Line: "select " + thing, Say: name + " · " + role})
 }
 
 // inflow draws the arrow by which records reach a destination, or its cut link.

@@ -74,7 +74,7 @@ func (s *scene) logOf(in int, topic int32) *strip.Log {
 // reel is one of the two logs, with its name: cells, or a bar where there are too many.
 func (s *scene) reel(c *line, held *strip.Log, b, all draw.Box, top bool) {
 	l, pair := held.Now, s.T.Plain
-	s.names(held.Node.Cluster(), held.Topic, b, all, top)
+	s.names(held, b, all, top)
 	frame := draw.B(b.X-3, b.Y, b.W+6, b.H)
 	if c.pitch < cellLeast {
 		s.At(draw.Boxes, func() { s.Rect(frame, pair.Style(1.6, 6)) })
@@ -117,35 +117,23 @@ func (s *scene) numbers(c *line, l *log.Log, b draw.Box, pair theme.Pair) {
 }
 
 // names says which topic of which cluster a log is.
-func (s *scene) names(in int, topic int32, b, all draw.Box, top bool) {
-	t := s.in.Theme
-	name := cluster.TopicName(s.in.After, topic)
-	where := s.in.Say("mirror.cluster", "n", cluster.Letter(in))
-	w := t.Data(min(s.room.text, theme.Body)).Bold()
-	small := t.Words(theme.Small).In(t.Mute)
+func (s *scene) names(l *strip.Log, b, all draw.Box, top bool) {
+	where := s.in.Say("mirror.cluster", "n", cluster.Letter(l.Node.Cluster()))
+	label := nodeview.Label{Name: cluster.TopicName(s.in.After, l.Topic), Px: theme.Small,
+		Note: nodeview.Text{Forms: []string{where}, Words: s.T.Words(theme.Small).In(s.T.Mute)}}
+	label.Say = label.Name + " · " + where
 	if s.room.side == 0 {
-		at := draw.B(all.X, all.Y, all.W, 15)
+		row, _ := all.CutTop(15, 0)
 		if !top {
-			at.Y = all.Bottom() - 15
+			row, _ = all.CutBottom(15, 0)
 		}
-		s.At(draw.Labels, func() {
-			x := s.TextIn(at, name, w.Size(theme.Small))
-			s.TextIn(draw.B(at.X+x+8, at.Y, at.W-x-8, at.H), where, small)
-		})
+		label.Above(s.Kit, row)
 		return
 	}
-	room := s.room.side - 14
-	at := draw.B(all.X, b.Mid().Y-16, room, 16)
-	s.At(draw.Labels, func() {
-		if all.H < 130 { // no room for the cluster
-			s.TextIn(at.Shift(0, 8), name, view.Fitting(name, room, w))
-			return
-		}
-		s.TextIn(at, name, view.Fitting(name, room, w))
-		s.TextIn(at.Shift(0, 16), where, view.Fitting(where, room, small))
-	})
-	if y := all.Mid().Y - 10; top && y >= at.Bottom()+18 {
-		s.maker(draw.B(all.X, y, room, 20))
+	side := draw.B(all.X, b.Mid().Y-17, s.room.side-14, min(all.H/4, 33))
+	label.Beside(s.Kit, side, side.Y, 0)
+	if y := all.Mid().Y - 10; top && y >= side.Bottom() {
+		s.maker(draw.B(all.X, y, side.W, 20))
 	}
 }
 

@@ -22,7 +22,7 @@ const (
 	tagMargins = 14
 	shortLine  = 15
 	leastLine  = 13
-	noteLine   = 17
+	noteLine   = 15
 )
 
 // state is the longest form of the state that fits a tag of a width, or else the shortest.
@@ -77,9 +77,9 @@ func (l Label) Above(k ui.Kit, b draw.Box) (rest draw.Box) {
 	const gap = 8
 	var width float32
 	k.At(draw.Labels, func() {
-		width = k.TextIn(draw.B(b.X, b.Y, b.W/2, b.H), l.Name, k.T.Words(l.Px).Bold())
-		if text := l.state(k.T, b.W-width); text != "" {
-			words := k.T.Words(max(l.Px-3, theme.Tiny)).Bold()
+		width = k.TextIn(b, l.Name, k.T.Words(l.Px).Bold())
+		text, words := l.state(k.T, b.W-width), k.T.Words(max(l.Px-3, theme.Tiny)).Bold()
+		if text != "" && width+gap+words.Width(text)+tagMargins <= b.W {
 			width += gap + k.Tag(b.X+width+gap, b.Y+1, b.H-3, text, l.Tint, words)
 		}
 	})
