@@ -121,7 +121,6 @@ func (s *scene) names(l *strip.Log, b, all draw.Box, top bool) {
 	where := s.in.Say("mirror.cluster", "n", cluster.Letter(l.Node.Cluster()))
 	label := nodeview.Label{Name: cluster.TopicName(s.in.After, l.Topic), Px: theme.Small,
 		Note: nodeview.Text{Forms: []string{where}, Words: s.T.Words(theme.Small).In(s.T.Mute)}}
-	label.Say = label.Name + " · " + where
 	if s.room.side == 0 {
 		row, _ := all.CutTop(15, 0)
 		if !top {

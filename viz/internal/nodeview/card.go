@@ -24,6 +24,9 @@ func (t Target) Mark(k ui.Kit, b draw.Box) {
 }
 
 func (t Target) hit(k ui.Kit, b draw.Box) {
+	if t == (Target{}) {
+		return
+	}
 	hit := draw.Hit{Box: b, Say: t.Say, Tip: t.Tip}
 	if t.Object != "" {
 		hit.Line = "select " + t.Object

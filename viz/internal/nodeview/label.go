@@ -84,7 +84,7 @@ func (l Label) Above(k ui.Kit, b draw.Box) (rest draw.Box) {
 		}
 	})
 	label, rest := b.CutLeft(width, gap)
-	l.hit(k, ui.Target(label))
+	l.hit(k, draw.B(b.X, b.Y, width, max(b.H, draw.TargetMin)))
 	Ring(k, ui.Target(label).Pad(-4, -1), l.Selected)
 	if width = l.Note.Write(k, rest); width > 0 {
 		_, rest = rest.CutLeft(width, gap)
