@@ -25,17 +25,22 @@ func (s *scene) look() {
 	}
 }
 
-// axis lays a partition out for its longest log, now or at the next stop.
+// axis lays a partition out for its longest log. The cells change their width as the step plays.
 func (s *scene) axis(id partID) *strip.Axis {
-	var end int64
-	for _, w := range [...]*world.World{s.in.After, s.in.AtStop().After} {
+	box := s.hosts[0].box
+	x, width := box.X+s.side(), box.W-s.side()-10-s.tailWidth()
+	at := func(w *world.World) *strip.Axis {
+		var end int64
 		for r := range cluster.Assigned(w, id.topic, id.part) {
 			end = max(end, r.Log.EndOffset)
 		}
+		return logrow.RunAxis(s.in, id.topic, id.part, end, s.finalEnd(id), x, width)
 	}
-	box := s.hosts[0].box
-	return logrow.RunAxis(s.in, id.topic, id.part, end, s.finalEnd(id), box.X+s.side(),
-		box.W-s.side()-10-s.tailWidth())
+	axis := at(s.in.After)
+	if s.in.Phase < 1 {
+		axis.Pitch = draw.Lerp(at(s.in.Before).Pitch, axis.Pitch, s.play.T)
+	}
+	return axis
 }
 
 // finalEnd is where the sends of the whole run bring a log. Batches that are written by hand do not
@@ -97,7 +102,7 @@ func (s *scene) records(l *lane, state node.Replica) float32 {
 		name, _ := row.Box.CutRight(s.tailWidth()-8, 0)
 		s.partName(l, name)
 	}
-	return row.End()
+	return row.TrackEnd()
 }
 
 // record draws a cell of a log, marked on the leader where it is a duplicate or out of order.

@@ -43,12 +43,23 @@ type Painter struct {
 // End is where the log ends on the stage.
 func (r *Row) End() float32 { return r.x(r.Play.End(r.Log, r.Axis)) }
 
+// TrackEnd is like End, but holds the whole pile in which the log ends.
+func (r *Row) TrackEnd() float32 {
+	end := min(r.Log.Before.EndOffset, r.Log.After.EndOffset)
+	for _, c := range r.Axis.Cols {
+		if c.From < end && end < c.To {
+			return max(r.End(), r.Axis.Left(c.To))
+		}
+	}
+	return r.End()
+}
+
 func (r *Row) x(m strip.Mark) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
 
 // Draw draws the track and its columns.
 func (r *Row) Draw(p Painter) {
 	b, l := r.Box, r.Log
-	logview.Track(r.Kit, draw.B(b.X-4, b.Y, max(r.End()-b.X, 10)+8, b.H), r.Role)
+	logview.Track(r.Kit, draw.B(b.X-4, b.Y, max(r.TrackEnd()-b.X, 10)+8, b.H), r.Role)
 	for _, c := range r.Axis.Cols {
 		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
 		cell := logview.InColumn(column)
