@@ -17,7 +17,7 @@ func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
 	if l.status.Condition == node.Online && !l.deposed {
 		return
 	}
-	x := max(row.End(), s.ax.Left(l.After.EndOffset))
+	x := max(row.TrackEnd(), s.ax.Left(l.After.EndOffset))
 	for _, c := range s.ax.Cols {
 		if s.copies.MissOf(l.Node, s.topic, s.part, c.From, s.in.Step.N) != nil ||
 			s.dropped(l, c) != nil {
