@@ -1,7 +1,10 @@
 package mirror
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"highwater/core/record"
@@ -9,6 +12,8 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/node"
+	"highwater/viz/internal/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -26,10 +31,9 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	}
 	if r.side > 0 {
 		top := max(min(box.Y, b.Bottom()-44), b.Y) // a low lane still shows its role
-		s.nameBeside(l, draw.B(b.X, top, r.side-14, b.Bottom()-top))
-	} else {
-		s.nameAbove(l, name)
+		name = draw.B(b.X, top, r.side-14, b.Bottom()-top)
 	}
+	s.name(l, name)
 	if !l.made {
 		s.noTopic(column(box))
 		return column(box)
@@ -41,7 +45,7 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 		s.bytes(l, column(under))
 	} else if !s.losses(l, box, column(under)) &&
 		(s.in.Cue.Shows(view.EpochBars) || s.in.Cue.Wants(view.ProducerEpochs)) {
-		s.entries(l, column(under))
+		row.DrawEpochs(column(under), cmp.Or(s.ends, &ended{}).Offset)
 	}
 	row.DrawReaders(column(groups))
 	s.tails(l, column(tails))
@@ -63,7 +67,7 @@ func (s *scene) role(l *lane) (string, theme.Pair) {
 	case !l.made:
 		return "", t.Plain
 	case !l.up:
-		return s.in.Say("mirror.down"), t.Gone
+		return s.in.Say("mirror.down"), node.Offline.Tint(s.in)
 	case l.copy != nil && !l.copy.Ended():
 		return s.in.Say("mirror.copy"), t.State
 	case s.link != nil && !s.link.Ended() && s.link.From == l.at:
@@ -72,48 +76,24 @@ func (s *scene) role(l *lane) (string, theme.Pair) {
 	return s.in.Say("mirror.own"), t.Live
 }
 
-// nameBeside writes who a lane is and what it is, at its left.
-func (s *scene) nameBeside(l *lane, b draw.Box) {
-	t := s.in.Theme
-	name := s.in.Say("mirror.cluster", "n", cluster.Letter(l.at))
-	text, pair := s.role(l)
-	w := view.Fitting(name, b.W, t.Words(min(s.room.text+3, theme.Head)).Bold())
-	row := w.Px + 8
-	s.At(draw.Labels, func() { s.TextIn(draw.B(b.X, b.Y, b.W, row), name, w) })
-	y := b.Y + row + 2
-	if text != "" && y+18 <= b.Bottom()+2 {
-		small := view.Fitting(text, b.W-14, t.Words(min(s.room.text, theme.Body)).Bold())
-		s.At(draw.Labels, func() { s.Tag(b.X, y, small.Px+8, text, pair, small) })
-		y += small.Px + 12
+// name draws the label of a cluster, and who leads the partition there.
+func (s *scene) name(l *lane, b draw.Box) {
+	text, tint := s.role(l)
+	label := nodeview.Label{Name: s.in.Say("mirror.cluster", "n", cluster.Letter(l.at)),
+		State: []string{text}, Tint: tint, Px: s.room.text}
+	label.Say = label.Name + " · " + text
+	label.Note.Words = s.T.Words(min(s.room.text, theme.Body)).In(s.T.Mute)
+	if q := &s.in.Select; l.made {
+		label.Object, label.Note.Forms = fmt.Sprint("cluster:", l.at+1), []string{s.leads(l)}
+		label.Selected = q.Kind == view.SelectBroker && q.Node == l.Node ||
+			q.Kind == view.SelectCluster && q.Node.Cluster() == l.at
 	}
-	if leads := s.leads(l); l.made && y+15 <= b.Bottom() {
-		small := view.Fitting(leads, b.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-		view.Whole(s.Kit, draw.B(b.X, y, b.W, 16), small, leads)
-		y += 16
+	if s.room.side > 0 {
+		label.Beside(s.Kit, b, b.Y, 0)
+	} else {
+		label.Px, label.Note.Words.Px = theme.Body, theme.Tiny
+		label.Above(s.Kit, b)
 	}
-	s.who(l, draw.B(b.X, b.Y, b.W, max(y-b.Y, 24)), name+" · "+text)
-}
-
-// nameAbove writes the same over a lane.
-func (s *scene) nameAbove(l *lane, b draw.Box) {
-	t := s.in.Theme
-	name := s.in.Say("mirror.cluster", "n", cluster.Letter(l.at))
-	text, pair := s.role(l)
-	w := t.Words(theme.Body).Bold()
-	s.At(draw.Labels, func() {
-		x := b.X
-		x += s.TextIn(draw.B(x, b.Y, b.W/2, b.H), name, w) + 8
-		if text != "" {
-			x += s.Tag(x, b.Y+1, b.H-3, text, pair, t.Words(theme.Tiny).Bold()) + 8
-		}
-		if leads := s.leads(l); l.made {
-			small := t.Words(theme.Tiny).In(t.Mute)
-			if small.Width(leads) <= b.Right()-x {
-				s.TextIn(draw.B(x, b.Y, b.Right()-x, b.H), leads, small)
-			}
-		}
-	})
-	s.who(l, b.Pad(0, min(0, (b.H-24)/2)), name+" · "+text)
 }
 
 // leads says who leads the partition there, or for how long nobody has.
@@ -126,21 +106,7 @@ func (s *scene) leads(l *lane) string {
 	return s.in.Say("mirror.leads", "node", int(l.Node.Local()))
 }
 
-// who makes the name of a cluster its click target.
-func (s *scene) who(l *lane, b draw.Box, say string) {
-	if !l.made {
-		return
-	}
-	s.Hit(draw.Hit{Box: b, Line: fmt.Sprint("select cluster:", l.at+1), Say: say})
-	if q := &s.in.Select; q.Kind == view.SelectBroker && q.Node == l.Node ||
-		q.Kind == view.SelectCluster && q.Node.Cluster() == l.at {
-		s.At(draw.Fx, func() {
-			s.Rect(b.Pad(-4, -1), draw.Edge(s.in.Theme.Focus, 2).Round(8).MayCross())
-		})
-	}
-}
-
-// flags draws the watermarks of a log, and names the offline followers before them.
+// flags draws the watermarks of a log, and names the brokers in trouble before them.
 func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	if b.H == 0 {
 		return
@@ -149,50 +115,27 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	if len(list) > 0 {
 		free.W = list[0].X - b.X - 100 // its label may stand on the left
 	}
-	s.offline(l, free)
+	for _, text := range s.troubles(l) {
+		_, free = free.CutLeft(text.Write(s.Kit, free), 12)
+	}
 	row.DrawWatermarks(list, b)
 }
 
-// offline names the followers that are down while their leader is up.
-func (s *scene) offline(l *lane, b draw.Box) {
-	var ids []string
-	for _, f := range l.followers {
-		if !f.up {
-			ids = append(ids, fmt.Sprint(int(f.node.Local())))
+// troubles names the brokers of a led partition that are not simply online, by state.
+func (s *scene) troubles(l *lane) (list []nodeview.Text) {
+	ids := map[node.State][]string{}
+	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
+		if state := node.Condition(s.in.After, r.Node); l.up && state != node.Online {
+			ids[state] = append(ids[state], fmt.Sprint(int(r.Node.Local())))
 		}
 	}
-	if l.up && len(ids) > 0 && b.H > 0 {
-		view.Whole(s.Kit, b, s.T.Words(min(s.room.text, theme.Body)).In(s.T.Gone.Edge),
-			s.in.Say("mirror.offline", "n", len(ids), "ids", strings.Join(ids, ", ")))
+	for _, state := range slices.Sorted(maps.Keys(ids)) {
+		text := state.Text(s.in, s.T.Words(min(s.room.text, theme.Body)))
+		text.Forms[0] = s.in.Say("mirror.brokers", "n", len(ids[state]),
+			"ids", strings.Join(ids[state], ", "), "state", text.Forms[0])
+		list = append(list, text)
 	}
-}
-
-// entries draws the leader epoch cache of a log under it: under which epoch its records have been
-// written, in whichever cluster.
-func (s *scene) entries(l *lane, b draw.Box) {
-	if b.H < 15 {
-		return
-	}
-	t := s.in.Theme
-	list := l.Now.Epochs.Entries
-	end := s.play.End(&l.Log, &s.ax).Pos
-	for i, e := range list {
-		x0, x1 := s.ax.At(e.StartOffset), end
-		if i+1 < len(list) {
-			x1 = min(s.ax.At(list[i+1].StartOffset), end)
-		}
-		bar := draw.B(s.ax.X+x0*s.ax.Pitch+1, b.Y+3, max((x1-x0)*s.ax.Pitch-2, 6), b.H-4)
-		ink := [2]draw.RGBA{t.Wood, t.State.Edge}[i%2]
-		s.At(draw.Boxes, func() { s.Rect(draw.B(bar.X, bar.Y, bar.W, 2), draw.Fill(ink)) })
-		w := t.Words(min(s.room.text, theme.Small, max(bar.H-3, theme.Tiny))).In(t.Mute)
-		if s.ends != nil { // the line where the copy ended goes through the rest of the bar
-			if x := s.ax.Left(s.ends.Offset); bar.X < x && x < bar.Right() {
-				bar.W = x - bar.X
-			}
-		}
-		view.Whole(s.Kit, draw.B(bar.X+2, bar.Y+1, bar.W-4, bar.H+1), w,
-			s.in.Say("mirror.epoch", "n", int(e.Epoch)))
-	}
+	return list
 }
 
 // bytes shows under a log the batch that holds the selected offset: where it was copied, size and

@@ -90,9 +90,8 @@ func (s *scene) arrange(area draw.Box) room {
 	flags := needs&(view.NeedsWatermarks|view.NeedsFollowers) != 0 ||
 		s.in.Cue.Shows(view.Watermarks)
 	for i := range s.lanes {
-		if needs&view.NeedsFollowers != 0 ||
-			slices.ContainsFunc(s.lanes[i].followers, func(f follower) bool { return !f.up }) &&
-				s.lanes[i].up {
+		flags = flags || len(s.troubles(&s.lanes[i])) > 0
+		if needs&view.NeedsFollowers != 0 {
 			followers = max(followers, len(s.lanes[i].followers))
 		}
 		if len(s.lanes[i].readers) > 0 ||
