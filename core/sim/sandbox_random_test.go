@@ -112,8 +112,8 @@ func (s *randomSandbox) try(text string) error {
 	if text == "SEND" {
 		text = s.send(s.pick(placeholders["PRODUCER"]...))
 	}
-	if strings.Contains(text, "LATEST") {
-		text = strings.Replace(text, "LATEST", fmt.Sprint(s.latest()), 1)
+	if before, after, found := strings.Cut(text, "LATEST"); found {
+		text = before + fmt.Sprint(s.latest()) + after
 	}
 	text = placeholder.ReplaceAllStringFunc(text,
 		func(name string) string { return s.pick(placeholders[name]...) })
