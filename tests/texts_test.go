@@ -173,7 +173,7 @@ func openLesson(name string) (*lesson.Lesson, error) {
 
 // TestEverythingThatHappensHasWords: each reason, invariant, mistake in a line and part has its
 // text, each such text has something that it is about, and a text asks for nothing that the program
-// would not fill in. viz/internal/events checks the same for the sentences of events.
+// would not fill in. viz/internal/words/events checks the same for the sentences of events.
 func TestEverythingThatHappensHasWords(t *testing.T) {
 	texts := readTexts(t)
 	for _, f := range families() {
@@ -207,7 +207,7 @@ func TestCallsFillInWhatTextsAsk(t *testing.T) {
 	calls := 0
 	for _, name := range goFiles(t) {
 		inViz := strings.HasPrefix(name, "viz/") || strings.HasPrefix(name, "cmd/wasm/") ||
-			strings.HasPrefix(name, "internal/site/") ||
+			strings.HasPrefix(name, "internal/publish/site/") ||
 			strings.HasPrefix(name, "internal/desktop/")
 		if !inViz || strings.HasSuffix(name, "_test.go") {
 			continue

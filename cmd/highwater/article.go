@@ -13,8 +13,8 @@ import (
 
 	"highwater/assets"
 	"highwater/core/inspect"
-	"highwater/internal/article"
-	"highwater/internal/site"
+	"highwater/internal/publish/article"
+	"highwater/internal/publish/site"
 )
 
 const articleHelp = `

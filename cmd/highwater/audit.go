@@ -14,8 +14,8 @@ import (
 	"syscall"
 	"time"
 
-	"highwater/internal/clientconfig"
-	"highwater/internal/clusteraudit"
+	"highwater/internal/ops/clientconfig"
+	"highwater/internal/ops/clusteraudit"
 )
 
 const auditHelp = `

@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/inspect"
-	"highwater/internal/clusteraudit"
+	"highwater/internal/ops/clusteraudit"
 )
 
 // namesListed is how many runs of partitions a group lists.

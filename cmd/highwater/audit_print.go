@@ -10,7 +10,7 @@ import (
 	"highwater/core/amount"
 	"highwater/core/compare"
 	"highwater/core/inspect"
-	"highwater/internal/clusteraudit"
+	"highwater/internal/ops/clusteraudit"
 )
 
 func printAuditPlan(out io.Writer, r *clusteraudit.Report, flags auditFlags) {

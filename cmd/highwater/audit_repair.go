@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/clusteraudit"
+	"highwater/internal/ops/clusteraudit"
 )
 
 // auditRepair returns the repair steps. They mention a rebuild only if some partition allows one.

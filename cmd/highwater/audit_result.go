@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/compare"
 	"highwater/core/payload"
-	"highwater/internal/clusteraudit"
+	"highwater/internal/ops/clusteraudit"
 )
 
 // auditResult is the source of both the text and the JSON, so hidden values can reach neither.

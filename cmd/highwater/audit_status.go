@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/clusteraudit"
+	"highwater/internal/ops/clusteraudit"
 )
 
 const (

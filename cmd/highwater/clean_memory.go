@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"highwater/core/inspect"
-	"highwater/internal/diskclean"
+	"highwater/internal/ops/diskclean"
 )
 
 // automaticMemory is how far `clean` raises its own limit if -memory is not given.

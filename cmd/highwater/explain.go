@@ -9,7 +9,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/pasted"
-	"highwater/internal/logscan"
+	"highwater/internal/ops/logscan"
 	"highwater/viz/i18n"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/logscan"
+	"highwater/internal/ops/logscan"
 )
 
 // scanLogs reads the arguments of `explain`: files, standard input, or the words of a message.

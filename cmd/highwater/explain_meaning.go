@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/pasted"
-	"highwater/internal/logscan"
+	"highwater/internal/ops/logscan"
 )
 
 // isrList matches an ISR that is printed as a collection of broker IDs.

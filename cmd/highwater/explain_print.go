@@ -9,7 +9,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/lesson"
 	"highwater/core/pasted"
-	"highwater/internal/logscan"
+	"highwater/internal/ops/logscan"
 )
 
 // print lists the kinds if there are several, and explains the first. If that is not an error, it

@@ -13,9 +13,9 @@ import (
 	"highwater/assets"
 	"highwater/core/inspect"
 	"highwater/core/lesson"
-	"highwater/internal/article"
 	"highwater/internal/course"
 	"highwater/internal/lessonfile"
+	"highwater/internal/publish/article"
 	"highwater/viz/app"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"highwater/core/log"
-	"highwater/internal/kafkaconfig"
+	"highwater/internal/ops/kafkaconfig"
 	"highwater/internal/wildcard"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/kafkaconfig"
+	"highwater/internal/ops/kafkaconfig"
 	"highwater/internal/wildcard"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/kafkaconfig"
+	"highwater/internal/ops/kafkaconfig"
 )
 
 func TestSettingsChangeTheAnswer(t *testing.T) {

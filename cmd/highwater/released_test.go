@@ -89,7 +89,7 @@ func TestReleasedAuditFields(t *testing.T) {
 	want := released.Read[output](t, "fields.json", released.Dir3425614a)[0]
 	assert.Subset(t, jsonNames(reflect.TypeFor[auditResult]()), want.Fields)
 
-	files, err := filepath.Glob("../../internal/clusteraudit/*.go")
+	files, err := filepath.Glob("../../internal/ops/clusteraudit/*.go")
 	require.NoError(t, err)
 	var constants []string
 	for _, file := range files {

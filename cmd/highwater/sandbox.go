@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/internal/layout"
-	"highwater/internal/site"
+	"highwater/internal/ops/layout"
+	"highwater/internal/publish/site"
 	"highwater/viz/i18n"
 )
 

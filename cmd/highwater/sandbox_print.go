@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"highwater/internal/layout"
+	"highwater/internal/ops/layout"
 )
 
 func printLayoutTable(out io.Writer, table layout.Table, say layout.Say, page string) {

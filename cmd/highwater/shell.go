@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"highwater/internal/logscan"
+	"highwater/internal/ops/logscan"
 )
 
 var shellSafe = regexp.MustCompile(`^[\w./:=,@+-]+$`)

@@ -16,7 +16,7 @@ import (
 	"unicode/utf8"
 
 	"highwater/assets"
-	"highwater/internal/picture"
+	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 )
 

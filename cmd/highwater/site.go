@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/site"
+	"highwater/internal/publish/site"
 )
 
 const serveHelp = `

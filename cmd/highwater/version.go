@@ -7,7 +7,7 @@ import (
 	"io"
 	"runtime"
 
-	"highwater/internal/site"
+	"highwater/internal/publish/site"
 )
 
 const versionHelp = `

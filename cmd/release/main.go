@@ -20,7 +20,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/site"
+	"highwater/internal/publish/site"
 )
 
 // targets are the systems that archives are made for.

@@ -10,7 +10,7 @@ import (
 	"runtime"
 	"strings"
 
-	"highwater/internal/site"
+	"highwater/internal/publish/site"
 )
 
 const host = runtime.GOOS + "/" + runtime.GOARCH

@@ -16,7 +16,7 @@ import (
 	"fmt"
 	"os"
 
-	"highwater/internal/site"
+	"highwater/internal/publish/site"
 )
 
 func main() {

@@ -13,7 +13,7 @@ import (
 
 	"highwater/core/compare"
 	"highwater/core/inspect"
-	"highwater/internal/clusteraudit"
+	"highwater/internal/ops/clusteraudit"
 	"highwater/internal/tally"
 )
 

@@ -9,7 +9,7 @@ import (
 	"highwater/core/sim"
 )
 
-// The causes of skips have their scenarios in viz/internal/damage. These are the edges.
+// The causes of skips have their scenarios in viz/internal/words/damage. These are the edges.
 func TestWhatCountsAsSkipped(t *testing.T) {
 	const (
 		// slow has processed offsets 0 to 3, and is at work on 4 and 5.

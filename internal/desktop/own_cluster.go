@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
-	cluster "highwater/internal/layout"
+	cluster "highwater/internal/ops/layout"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	cluster "highwater/internal/layout"
+	cluster "highwater/internal/ops/layout"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/internal/picture"
+	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 )
 

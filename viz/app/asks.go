@@ -7,8 +7,8 @@ import (
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/why"
-	"highwater/viz/internal/events"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/words/events"
 	"highwater/viz/view"
 )
 

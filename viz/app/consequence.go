@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/verbs"
+	"highwater/viz/internal/words/verbs"
 )
 
 func (s *Session) narrator(r *player.Run) verbs.Narrator {

@@ -10,7 +10,7 @@ import (
 	"highwater/core/api"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/damage"
+	"highwater/viz/internal/words/damage"
 )
 
 // damageStages are the stages beside or above the panel at 1440x900, 1366x650, 760x460 and 390x844.

@@ -11,7 +11,7 @@ import (
 	"highwater/core/trace"
 	"highwater/core/world"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/verbs"
+	"highwater/viz/internal/words/verbs"
 	"highwater/viz/story"
 	"highwater/viz/view"
 )

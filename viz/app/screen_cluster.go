@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/node"
+	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/topology"
 	"highwater/viz/view"

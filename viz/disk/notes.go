@@ -7,7 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/view"
 )
 

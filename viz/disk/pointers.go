@@ -2,7 +2,7 @@ package disk
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/view"
 )
 

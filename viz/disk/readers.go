@@ -3,8 +3,8 @@ package disk
 import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
-	"highwater/viz/internal/nodeview"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

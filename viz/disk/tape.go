@@ -9,7 +9,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/nodeview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

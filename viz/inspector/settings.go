@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/kafkaconfig"
+	"highwater/internal/ops/kafkaconfig"
 )
 
 // configure resolves pasted settings, and a policy chosen with a button, for the open partition.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/kafkaconfig"
+	"highwater/internal/ops/kafkaconfig"
 )
 
 // suspicious are the notes that may mean lost or unread records.

@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/record"
-	"highwater/internal/kafkaconfig"
+	"highwater/internal/ops/kafkaconfig"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/theme"

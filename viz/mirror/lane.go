@@ -7,7 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/mirror"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
 )
 

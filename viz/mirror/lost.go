@@ -7,7 +7,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )

@@ -11,9 +11,9 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/logrow"
-	"highwater/viz/internal/node"
-	"highwater/viz/internal/nodeview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/node"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

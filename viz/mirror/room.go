@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/mirror"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

@@ -5,7 +5,7 @@ import (
 	"highwater/core/coordinate"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/node"
+	"highwater/viz/internal/parts/node"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )

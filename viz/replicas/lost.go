@@ -2,7 +2,7 @@ package replicas
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"

@@ -2,8 +2,8 @@ package replicas
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
-	"highwater/viz/internal/node"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/node"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

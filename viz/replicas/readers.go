@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/view"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/callout"
+	"highwater/viz/internal/parts/callout"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/viz/internal/events"
+	"highwater/viz/internal/words/events"
 )
 
 // Source is a run: trace.Timeline is one.

@@ -11,7 +11,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/events"
+	"highwater/viz/internal/words/events"
 )
 
 // Tell describes the two most salient kinds of events in a step, in the order they happened. w is

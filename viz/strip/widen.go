@@ -1,7 +1,7 @@
 package strip
 
 import (
-	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logview"
 	"highwater/viz/theme"
 )
 

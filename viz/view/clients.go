@@ -7,7 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/nodeview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

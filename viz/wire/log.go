@@ -6,9 +6,9 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logrow"
-	"highwater/viz/internal/logview"
-	"highwater/viz/internal/node"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/parts/node"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )

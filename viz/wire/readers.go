@@ -1,7 +1,7 @@
 package wire
 
 import (
-	"highwater/viz/internal/logrow"
+	"highwater/viz/internal/parts/logrow"
 )
 
 // readersHeight is the room under a leader's log for the pointers of consumers.

@@ -9,7 +9,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/nodeview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

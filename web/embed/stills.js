@@ -3,7 +3,7 @@ import { create, root, setAttributes } from "./basics.js";
 import { isCustom } from "./place.js";
 
 /**
- * What internal/site/variants.go writes to LANG/LESSON/stills.js.
+ * What internal/publish/site/variants.go writes to LANG/LESSON/stills.js.
  * @typedef {{variant: string[], stop: string[], caption: string}} Entry
  * @typedef {{title: string, dark: boolean, stills: Entry[]}} Index
  */

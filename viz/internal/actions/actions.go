@@ -8,7 +8,7 @@ import (
 	"highwater/core/line"
 	"highwater/core/sim"
 	"highwater/core/world"
-	"highwater/viz/internal/verbs"
+	"highwater/viz/internal/words/verbs"
 	"highwater/viz/view"
 )
 

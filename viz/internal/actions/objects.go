@@ -10,7 +10,7 @@ import (
 	"highwater/core/network"
 	"highwater/core/world"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/verbs"
+	"highwater/viz/internal/words/verbs"
 	"highwater/viz/view"
 )
 

@@ -10,7 +10,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
-	"highwater/viz/internal/events"
+	"highwater/viz/internal/words/events"
 	"highwater/viz/story"
 	"highwater/viz/view"
 )

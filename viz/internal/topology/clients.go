@@ -5,8 +5,8 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/node"
-	"highwater/viz/internal/nodeview"
+	"highwater/viz/internal/parts/node"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

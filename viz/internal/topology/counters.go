@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/damage"
+	"highwater/viz/internal/words/damage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

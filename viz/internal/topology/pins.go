@@ -6,9 +6,9 @@ import (
 	"highwater/core/api"
 	"highwater/core/log"
 	"highwater/core/world"
-	"highwater/viz/internal/damage"
-	"highwater/viz/internal/logrow"
-	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/words/damage"
 	"highwater/viz/view"
 )
 

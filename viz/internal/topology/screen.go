@@ -8,7 +8,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/nodeview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

@@ -7,7 +7,7 @@ import (
 	"syscall/js"
 
 	"highwater/assets"
-	"highwater/internal/layout"
+	"highwater/internal/ops/layout"
 	"highwater/viz/i18n"
 )
 

@@ -9,7 +9,7 @@ import (
 	"syscall/js"
 
 	"highwater/assets"
-	"highwater/internal/picture"
+	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 )
 

@@ -1,0 +1,115 @@
+package site
+
+import (
+	"cmp"
+	"fmt"
+	"html/template"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"highwater/internal/publish/article"
+)
+
+// versionFile changes with each build of a preview. web/js/article.js reads it.
+const versionFile = "version.txt"
+
+// articleDraft is an author's Markdown file, as serve last read it.
+type articleDraft struct {
+	doc      *article.Document
+	given    string // the language that the command line names
+	problems error
+}
+
+func (d *articleDraft) lang() string { return cmp.Or(d.given, d.doc.Lang(), languages[0]) }
+
+// images returns the files of the article's own images, by their paths in the site.
+func (d *articleDraft) images() map[string]string {
+	files := map[string]string{}
+	for _, address := range d.doc.Images() {
+		if u, err := url.Parse(address); err == nil && u.Host == "" && filepath.IsLocal(u.Path) {
+			files[filepath.ToSlash(filepath.Clean(u.Path))] =
+				filepath.Join(filepath.Dir(d.doc.Name), u.Path)
+		}
+	}
+	return files
+}
+
+// serveArticle previews a Markdown file at the root of the site.
+func (b builder) serveArticle(addr, file, lang string) error {
+	if _, err := os.Stat(file); err != nil {
+		return err
+	}
+	l, err := listen(addr, addr == DefaultAddr)
+	if err != nil {
+		return err
+	}
+	defer l.Close()
+	b.origin = compiledOnce{b.origin, sync.OnceValues(b.origin.modules)}
+	w := newWatcher([]string{file})
+	v, report := &server{watch: w}, newProgress(b.log)
+	rebuild := func() error {
+		built, paths, err := b.buildPreview(file, lang, report)
+		if err == nil {
+			w.paths = paths
+			v.current.Store(&built)
+		}
+		return err
+	}
+	stamp := w.stamp()
+	if err := rebuild(); err != nil {
+		return err
+	}
+	report = newProgress(io.Discard)
+	fmt.Fprintf(b.log, "Preview %s at http://%s/\nPress Ctrl+C to stop.\n", file, l.Addr())
+	go w.run(stamp, rebuild)
+	return serveUntilInterrupt(&http.Server{Handler: v, ReadHeaderTimeout: 10 * time.Second}, l)
+}
+
+// buildPreview succeeds even if the article has mistakes, which the page then shows. It also
+// returns the files to watch.
+func (b builder) buildPreview(file, lang string, report *progress) (site, []string, error) {
+	src, err := readSources(b.origin.files())
+	if err != nil {
+		return nil, nil, err
+	}
+	d := &articleDraft{given: lang}
+	if d.doc, d.problems = article.Read(file); d.problems == nil {
+		d.problems = d.doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+	} else if d.doc, err = article.Parse(file, nil); err != nil {
+		return nil, nil, err
+	}
+	if d.problems != nil {
+		printError(b.log, d.problems)
+	}
+	b.draft = d
+	b.content = articleContent(slices.DeleteFunc(d.doc.Lessons(), func(name string) bool {
+		return src.lessonIndex(name) < 0
+	}))
+	built, err := b.build(emptyCache(), report)
+	return built, append(d.doc.LessonFiles(), file), err
+}
+
+func (s site) addArticlePreview(t *template.Template, base sheet) error {
+	d := base.draft
+	p := documentPage{sheet: base, Title: filepath.Base(d.doc.Name),
+		Version: strconv.FormatInt(time.Now().UnixNano(), 36)}
+	if d.problems != nil {
+		p.Problems = d.problems.Error()
+	}
+	for name, source := range d.images() {
+		if mime := typeOf(name); s[name] == nil && strings.HasPrefix(mime, "image/") {
+			read := func() ([]byte, error) { return os.ReadFile(source) }
+			s[name] = &file{mime: mime, render: read}
+		}
+	}
+	s.page(versionFile, []byte(p.Version))
+	return s.addDocument(t, p, d.doc, "index.html")
+}

@@ -1,0 +1,193 @@
+package site
+
+import (
+	"bytes"
+	"html/template"
+	"io/fs"
+	"path"
+	"regexp"
+	"strings"
+
+	"highwater/internal/lessonsearch"
+	"highwater/internal/publish/article"
+)
+
+// articleNames are the articles of the series, in order: web/articles/NAME.LANG.md.
+var articleNames = []string{"storage", "producer", "compaction-bug", "mirroring"}
+
+// furtherLessons go with an article although none of its figures shows them. Published sites have
+// them, so a name may be added here but not removed.
+var furtherLessons = map[string][]string{
+	"storage":  {"index", "policies", "tombstone-calendar", "why-not-compacted"},
+	"producer": {"first-sequence"},
+	"compaction-bug": {"in-sync-is-safe", "mxfo-mxro", "new-leader", "new-replica",
+		"price-of-safety", "transactions"},
+	"mirroring": {"drill", "pause-resume", "when-it-fails", "wrong-address"},
+}
+
+// manualPages are the pages of docs/ that the site publishes, as docs/NAME.html.
+var manualPages = []string{"differences", "mirroring", "search"}
+
+// documents are Markdown sources, by their path in the checkout.
+type documents map[string]string
+
+func articleSource(name, lang string) string { return "web/articles/" + name + "." + lang + ".md" }
+
+func readDocuments(files fs.FS) (documents, error) {
+	var names []string
+	for _, name := range manualPages {
+		names = append(names, "docs/"+name+".md")
+	}
+	for _, name := range articleNames {
+		for _, lang := range languages {
+			names = append(names, articleSource(name, lang))
+		}
+	}
+	docs := documents{}
+	for _, name := range names {
+		text, err := fs.ReadFile(files, name)
+		if err != nil {
+			return nil, err
+		}
+		docs[name] = strings.NewReplacer("\r\n", "\n", "\ufeff", "").Replace(string(text))
+	}
+	return docs, nil
+}
+
+func (d documents) title(source string) string {
+	first, _, _ := strings.Cut(d[source], "\n")
+	return plain(strings.TrimPrefix(first, "# "))
+}
+
+func (d documents) articleLink(name, lang string) link {
+	return link{lang, d.title(articleSource(name, lang)), path.Join(lang, "articles", name) + "/"}
+}
+
+// documentPage is the data of web/document.html.
+type documentPage struct {
+	sheet
+	Title     string
+	Languages []link
+	Body      template.HTML
+	Cover     *article.Figure // for the link preview
+
+	// Of the preview that serve shows:
+	Problems string
+	Version  string
+}
+
+// playArticles draws the figures of the site's article pages. The result is keyed by source.
+func playArticles(src sources) (map[string]*article.Document, error) {
+	played := map[string]*article.Document{}
+	for _, name := range src.articles() {
+		for _, lang := range languages {
+			if !src.hasStills(lang) {
+				continue
+			}
+			source := articleSource(name, lang)
+			doc, err := src.docs.parse(source)
+			if err == nil {
+				err = doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+			}
+			if err != nil {
+				return nil, err
+			}
+			played[source] = doc
+		}
+	}
+	return played, nil
+}
+
+func (d documents) parse(source string) (*article.Document, error) {
+	return article.Parse(source, []byte(d[source]))
+}
+
+// addDocuments renders the article pages of one language. The manual exists only in English.
+func (s site) addDocuments(t *template.Template, base sheet, lessons []account) error {
+	for _, name := range base.articles() {
+		source := articleSource(name, base.Lang)
+		doc := base.played[source]
+		if doc == nil { // this language has no stills
+			continue
+		}
+		p := documentPage{sheet: base, Title: base.docs.title(source), Cover: cover(doc, lessons)}
+		for _, lang := range languages {
+			if base.hasStills(lang) {
+				p.Languages = append(p.Languages, base.docs.articleLink(name, lang))
+			}
+		}
+		target := base.docs.articleLink(name, base.Lang).Href + "index.html"
+		if err := s.addDocument(t, p, doc, target); err != nil {
+			return err
+		}
+	}
+	if base.draft != nil && base.draft.lang() == base.Lang {
+		if err := s.addArticlePreview(t, base); err != nil {
+			return err
+		}
+	}
+	if base.Lang != "en" {
+		return nil
+	}
+	for _, name := range manualPages {
+		source := "docs/" + name + ".md"
+		doc, err := base.docs.parse(source)
+		if err == nil {
+			p := documentPage{sheet: base, Title: base.docs.title(source)}
+			err = s.addDocument(t, p, doc, "docs/"+name+".html")
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addDocument adds a page and the files of its figures.
+func (s site) addDocument(t *template.Template, p documentPage, doc *article.Document,
+	target string) error {
+	p.Up = strings.Repeat("../", strings.Count(target, "/"))
+	body, err := doc.HTML(func(f *article.Figure) (string, error) {
+		out := bytes.NewBufferString(f.Element(p.Up))
+		err := t.ExecuteTemplate(out, "source", map[string]any{"Page": p, "Source": f.Source})
+		return out.String(), err
+	})
+	if err != nil {
+		return err
+	}
+	if p.Version == "" {
+		body = siteLinks(body)
+	}
+	for name, content := range doc.Files() {
+		s.page(name, content)
+	}
+	p.Body = template.HTML(body) // it has no raw HTML of the source
+	return s.render(t, p, target)
+}
+
+// cover returns the first figure whose stop has a link preview.
+func cover(doc *article.Document, lessons []account) *article.Figure {
+	for _, f := range doc.Figures {
+		place := lessonsearch.Place{Lesson: f.Lesson, Stop: f.Still}
+		if _, err := summarize("", lessons, place); err == nil {
+			return f
+		}
+	}
+	return nil
+}
+
+var (
+	publishedLink = regexp.MustCompile(`href="(` + strings.Join(manualPages, "|") + `)\.md`)
+	relativeLink  = regexp.MustCompile(`(?s)<a href="[^":#][^":]*">(.*?)</a>`)
+)
+
+// siteLinks points links at the published manual pages. Links to other files of the checkout become
+// plain text.
+func siteLinks(html string) string {
+	return relativeLink.ReplaceAllStringFunc(html, func(a string) string {
+		if publishedLink.MatchString(a) {
+			return publishedLink.ReplaceAllString(a, `href="$1.html`)
+		}
+		return relativeLink.ReplaceAllString(a, "$1")
+	})
+}

@@ -1,0 +1,64 @@
+package site
+
+import (
+	"encoding/json"
+	"path"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/released"
+)
+
+// stopsWithoutPages were published with stills only, because the default variant skips them.
+var stopsWithoutPages = []string{"aborted-becomes-committed/emptied",
+	"aborted-becomes-committed/second-commit", "unclean-source/truncated",
+	"unclean-source/recovery"}
+
+func TestReleasedRoutes(t *testing.T) {
+	s := madeSite(t)
+	routes := []string{"index.html", "embed.js", "keeper.js", "docs/article.html", "build.txt",
+		"docs/differences.html", "docs/mirroring.html", "docs/search.html"}
+	var lessons []released.Lesson
+	for _, dir := range released.Dirs {
+		lessons = append(lessons, released.Read[released.Lesson](t, "names.json", "../"+dir)...)
+	}
+	for _, lang := range []string{"en", "ru"} {
+		for _, page := range []string{"", "files", "open", "contents", "articles/storage",
+			"articles/producer", "articles/compaction-bug", "articles/mirroring", "routes/basics",
+			"routes/tour", "routes/storage", "routes/producer", "routes/compaction-bug",
+			"routes/mirroring"} {
+			routes = append(routes, path.Join(lang, page, "index.html"))
+		}
+		for _, l := range lessons {
+			files := []string{"index.html", "index.svg", "index.dark.svg", "stills.js"}
+			for _, stop := range l.Stops {
+				if !slices.Contains(stopsWithoutPages, l.Lesson+"/"+stop) {
+					files = append(files, stop+"/index.html", stop+"/preview.png",
+						stop+"/oembed.json")
+				}
+			}
+			for _, stop := range slices.Concat(l.Stops, l.Former) {
+				files = append(files, stop+".svg", stop+".dark.svg")
+				for _, variant := range l.Variants {
+					if slices.Contains(l.Unlisted, variant) {
+						continue
+					}
+					files = append(files, stop+"."+variant+".svg", stop+"."+variant+".dark.svg")
+				}
+			}
+			for _, file := range files {
+				routes = append(routes, path.Join(lang, l.Lesson, file))
+			}
+		}
+	}
+	for _, route := range append(routes, "en/reorder/yours.svg") { // an alias of version 1
+		assert.True(t, s[route] != nil, route)
+	}
+	var card map[string]any
+	require.NoError(t, json.Unmarshal(s["en/compaction/pass/oembed.json"].body, &card))
+	assert.Subset(t, sorted(card), []string{"version", "type", "provider_name", "title", "html",
+		"width", "height", "thumbnail_url", "thumbnail_width", "thumbnail_height"})
+}

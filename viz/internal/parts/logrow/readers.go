@@ -1,0 +1,227 @@
+package logrow
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/world"
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// Reader is a pointer under a log: a consumer's position, a group's committed offset, or the
+// offset at which any consumer has to wait.
+type Reader struct {
+	world.Pointer
+	// From is its offset before the step that plays.
+	From int64
+	// Line is what a click says, on a screen that has no card for the consumer.
+	Line string
+
+	label, short string
+	x            float32
+}
+
+// IsRead reports whether a consumer reads a partition at any time in the run, from a broker that
+// passes. Group members read from the leader, so they count if leads is set.
+func IsRead(in *view.Input, topic, part int32, leads bool, at func(api.NodeID) bool) bool {
+	return leads && len(in.AtStop().After.Members) > 0 ||
+		slices.ContainsFunc(in.Cue.Actions, func(a view.Action) bool {
+			return a.Kind == view.Consumed && a.Topic == topic && a.Part == part && at(a.Broker)
+		})
+}
+
+// Anywhere passes every broker.
+func Anywhere(api.NodeID) bool { return true }
+
+func pointers(in *view.Input, w *world.World, cluster int, tp api.TP) []world.Pointer {
+	type key struct {
+		world   *world.World
+		cluster int
+		tp      api.TP
+	}
+	return view.Memo(in.Cache, key{world: w, cluster: cluster, tp: tp},
+		func() []world.Pointer { return w.Pointers(cluster, tp) })
+}
+
+// Readers returns the pointers of a partition in a cluster.
+func Readers(in *view.Input, cluster int, topic, part int32) (list []Reader) {
+	tp := api.TP{Topic: topic, Partition: part}
+	for _, p := range pointers(in, in.After, cluster, tp) {
+		r := Reader{Pointer: p, From: p.Offset}
+		if in.Phase < 1 {
+			r.From = origin(p, tp, pointers(in, in.Before, cluster, tp), in.Step.Events)
+		}
+		r.label, r.short = labels(in, p)
+		list = append(list, r)
+	}
+	return list
+}
+
+// origin is the offset from which a pointer moves in a step: where its read began, or where it was.
+func origin(p world.Pointer, tp api.TP, before []world.Pointer, events []event.Event) int64 {
+	for i := range events {
+		e := &events[i]
+		if e.Kind == event.ConsumerRead && e.Node == p.Client && e.Topic == tp.Topic &&
+			e.Part == tp.Partition {
+			return e.From
+		}
+	}
+	from := p.Offset
+	for _, old := range slices.Backward(before) { // a new owner starts at the committed offset
+		if old.Group == p.Group && (old.Client == p.Client || old.Committed()) {
+			from = old.Offset
+		}
+	}
+	return from
+}
+
+func labels(in *view.Input, p world.Pointer) (label, short string) {
+	if p.Committed() {
+		return in.Say("mirror.group", "name", p.Group, "n", p.Offset), p.Group
+	}
+	name := in.After.Name(p.Client)
+	switch twice, skipped := view.Offsets(p.Reread), view.Offsets(p.Skipped); {
+	case twice.From < twice.To:
+		return in.Say("reader.twice", "name", name, "offsets", span(twice)), name
+	case skipped.From < skipped.To:
+		return in.Say("reader.skipped", "name", name, "offsets", span(skipped)), name
+	}
+	return name, name
+}
+
+func span(o view.Offsets) string {
+	if o.To == o.From+1 {
+		return fmt.Sprint(o.From)
+	}
+	return fmt.Sprintf("%d–%d", o.From, o.To-1)
+}
+
+// Waiting is the pointer of consumers that cannot read past an offset.
+func Waiting(from, to int64, label, short string) Reader {
+	return Reader{Pointer: world.Pointer{Offset: to}, From: from, label: label, short: short}
+}
+
+// Explain adds the symbols of pointers to the legend, for a screen without cards of consumers.
+func Explain(in *view.Input, readers []Reader) {
+	for _, r := range readers {
+		if r.Committed() {
+			in.Explain(view.SymbolCommitted)
+		} else {
+			in.Explain(view.SymbolGroup)
+		}
+	}
+}
+
+// DrawReaders draws the pointers in the row under the log.
+func (r *Row) DrawReaders(row draw.Box) {
+	DrawReaders(r.Kit, r.In, r.Readers, row, r.Px, func(from, to int64) float32 {
+		return r.x(r.Axis.Way(from, to, r.Play.T))
+	})
+}
+
+// apart is the least distance of pointers that have labels of their own.
+const apart = 14
+
+// DrawReaders draws pointers in a row. place gives the x of one that moves between two offsets.
+func DrawReaders(k ui.Kit, in *view.Input, readers []Reader, row draw.Box, px float32,
+	place func(from, to int64) float32) {
+	if row.H < 15 {
+		return
+	}
+	var list []Reader
+	for _, r := range slices.Backward(readers) {
+		r.x = min(place(r.From, r.Offset), row.Right()-6)
+		list = append(list, r)
+	}
+	slices.SortStableFunc(list, byPlace)
+	places := together(list, row.X)
+	end := row.X - 8
+	for i, group := range places {
+		room := draw.B(end, row.Y, row.Right()-end, row.H)
+		last := i == len(places)-1
+		if !last {
+			room.W = places[i+1][0].x - 10 - end
+		}
+		end = drawTogether(k, in, group, room, px, !last)
+	}
+}
+
+// together groups sorted pointers by place. Committed offsets step just left of positions, as far
+// as an edge allows.
+func together(list []Reader, edge float32) (places [][]Reader) {
+	for len(list) > 0 {
+		n := 1
+		for n < len(list) && list[n].x-list[n-1].x < apart {
+			n++
+		}
+		group, aside := list[:n], max(list[n-1].x-apart, edge)
+		for i := range group {
+			if group[i].Committed() &&
+				slices.ContainsFunc(group, func(r Reader) bool { return !r.Committed() }) {
+				group[i].x = min(group[i].x, aside)
+			}
+		}
+		slices.SortStableFunc(group, byPlace)
+		places, list = append(places, group), list[n:]
+	}
+	return places
+}
+
+func byPlace(a, b Reader) int { return cmp.Compare(a.x, b.x) }
+
+// drawTogether draws pointers that stand at one place, and returns where they end. They share a
+// label on the side that has more room.
+func drawTogether(k ui.Kit, in *view.Input, list []Reader, room draw.Box, px float32,
+	preferLeft bool) (end float32) {
+	left, right := list[0].x, list[len(list)-1].x
+	at := right
+	switch {
+	case left == right:
+	case left-room.X > room.Right()-right:
+		at, room.W = left, left-room.X
+	default:
+		_, room = room.CutLeft(right-room.X, 0)
+	}
+	label, short := sharedLabel(list)
+	labelled := slices.IndexFunc(list, func(r Reader) bool { return r.x == at })
+	for i, r := range list {
+		p := logview.Pointer{X: r.x, Committed: r.Committed(), Px: px + 1, Left: preferLeft}
+		if i == labelled {
+			p.Label, p.Short = label, short
+		}
+		end = max(end, p.Draw(k, room))
+		if r.Committed() {
+			in.Explain(view.SymbolCommitted)
+		}
+		box := draw.B(r.x, room.Y, 0, room.H)
+		if text := &k.Ops[len(k.Ops)-1]; r.Line != "" && text.Kind == draw.KindText {
+			box = draw.B(r.x-8, room.Y, 16, room.H).Join(text.Box())
+		}
+		hit := draw.Hit{Box: ui.Target(box), Line: r.Line, Tip: label, Say: r.label}
+		if r.Client != 0 {
+			hit.Say = in.Say("reader.at", "name", in.After.Name(r.Client), "n", r.Offset)
+		}
+		k.Hit(hit)
+	}
+	return end
+}
+
+// sharedLabel joins the labels of pointers. A group's consumers follow its committed offset.
+func sharedLabel(list []Reader) (label, short string) {
+	rank := func(r Reader) int {
+		return slices.IndexFunc(list, func(first Reader) bool { return first.Group == r.Group })
+	}
+	var long, brief []string
+	for _, r := range slices.SortedStableFunc(slices.Values(list),
+		func(a, b Reader) int { return rank(a) - rank(b) }) {
+		long, brief = append(long, r.label), append(brief, r.short)
+	}
+	return strings.Join(long, " · "), strings.Join(slices.Compact(brief), " · ")
+}

@@ -1,0 +1,180 @@
+package logrow
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/strip"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// Row is one log in the step that plays. A screen that places the records itself needs no Axis or
+// Box, and no Play unless it calls Place.
+type Row struct {
+	ui.Kit
+	In   *view.Input
+	Play *strip.Play
+	Axis *strip.Axis
+	Log  *strip.Log
+	Box  draw.Box
+	Role logview.Role
+	Px   float32 // the size of labels
+	// Fall is the distance to the row from which it fetches; 0 if its records come from a client.
+	Fall float32
+	// Still is set if new records fade in where they stand.
+	Still bool
+	// Pale is set if records that consumers cannot read yet are marked.
+	Pale    bool
+	Readers []Reader
+}
+
+// Painter is what a screen adds to a row.
+type Painter struct {
+	// Record draws a record, usually with Row.Cell and Row.Record.
+	Record func(r *view.Record, b draw.Box)
+	// Absent draws a column without records, inside the log or after its end.
+	Absent func(c strip.Column, b draw.Box)
+}
+
+// End is where the log ends on the stage.
+func (r *Row) End() float32 { return r.x(r.Play.End(r.Log, r.Axis)) }
+
+// TrackEnd is like End, but holds the whole pile in which the log ends.
+func (r *Row) TrackEnd() float32 {
+	end := min(r.Log.Before.EndOffset, r.Log.After.EndOffset)
+	for _, c := range r.Axis.Cols {
+		if c.From < end && end < c.To {
+			return max(r.End(), r.Axis.Left(c.To))
+		}
+	}
+	return r.End()
+}
+
+func (r *Row) x(m strip.Mark) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
+
+// Draw draws the track and its columns.
+func (r *Row) Draw(p Painter) {
+	b, l := r.Box, r.Log
+	logview.Track(r.Kit, draw.B(b.X-4, b.Y, max(r.TrackEnd()-b.X, 10)+8, b.H), r.Role)
+	for _, c := range r.Axis.Cols {
+		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
+		cell := logview.InColumn(column)
+		if c.From == l.After.EndOffset && c.From >= l.Before.EndOffset {
+			_, cell = cell.CutLeft(4, 0) // clear of the track's edge
+		}
+		switch had, has := l.Had.Within(c), l.Has.Within(c); {
+		case c.Single():
+			r.Place(p, c.From, cell)
+		case had+has == 0:
+			p.Absent(c, cell)
+		case has == 1 && had <= 1: // one record needs no pile
+			first := slices.IndexFunc(l.Has,
+				func(x *view.Record) bool { return x.Offset >= c.From })
+			r.Place(p, l.Has[first].Offset, cell)
+		default:
+			r.Play.Pile(r.Kit, l, c, column, r.Fall, r.T.Plain.Style(1, 5), r.Px)
+		}
+	}
+}
+
+// Place draws what the log has at an offset, had there, or lacks.
+func (r *Row) Place(p Painter, o int64, b draw.Box) {
+	had, has := r.Log.Had.At(o), r.Log.Has.At(o)
+	absent := func() { p.Absent(strip.Column{From: o, To: o + 1}, b) }
+	out := r.Play.Goes(r.Log, o)
+	switch same := strip.Same(had, has); {
+	case same && has != nil:
+		p.Record(has, b)
+		return
+	case same && o >= r.Log.Before.EndOffset && o < r.Log.After.EndOffset && // a gap is copied
+		(r.In.Copies == nil ||
+			r.In.Copies.MissOf(r.Log.Node, r.Log.Topic, r.Log.Part, o, r.In.Step.N) == nil):
+		r.Faded(r.Play.Comes(r.Log, o), absent)
+	case same:
+		absent()
+	case has == nil:
+		r.Faded(out, absent)
+	}
+	if had != nil && out < 1 {
+		gone := b
+		if to, _ := r.Play.Cut(r.Log); o >= to { // it falls off with the end of the log
+			gone.Y += out * b.H / 2
+		}
+		r.Faded(1-out, func() { p.Record(had, gone) })
+	}
+	if has != nil && r.Still {
+		r.Faded(r.Play.Comes(r.Log, o), func() { p.Record(has, b) })
+	} else if has != nil {
+		strip.Arrive(r.Kit, b, r.Fall, r.Play.Comes(r.Log, o),
+			func(b draw.Box) { p.Record(has, b) })
+	}
+}
+
+// Cell is the cell of a record, with the marks that the log and its readers give it.
+func (r *Row) Cell(record *view.Record) logview.Cell {
+	l := r.Log
+	c := r.In.Cell(l.Topic, record)
+	mark := func(m logview.Mark, when bool) {
+		if when {
+			c.Marks |= m
+		}
+	}
+	open := record.Kind == view.KindValue && l.Undecided(record)
+	mark(logview.Open, open)
+	mark(logview.Aborted, l.Aborted(record))
+	mark(logview.Unreadable, r.Pale && !open && record.Kind == view.KindValue &&
+		record.Offset >= l.Now.LastStableOffset())
+	mark(logview.Selected, r.Selects(&r.In.Select, record.Offset))
+	c.Marks |= Marks(r.In, l.Node, l.Topic, l.Part, l.After, record.Offset)
+	return c
+}
+
+// Selects reports whether a selection is the log's record at an offset.
+func (r *Row) Selects(q *view.Selection, offset int64) bool {
+	return q.Kind == view.SelectRecord && q.Node == r.Log.Node && q.Topic == r.Log.Topic &&
+		q.Part == r.Log.Part && q.ID == offset
+}
+
+// Record draws the cell of a record with its click target. more is added to its tooltip.
+func (r *Row) Record(record *view.Record, c logview.Cell, b draw.Box, more string) {
+	r.In.DrawCell(r.Kit, c, b)
+	r.Target(record, ui.Target(b), more)
+}
+
+// Target lets a record be selected in a box.
+func (r *Row) Target(record *view.Record, b draw.Box, more string) {
+	b = b.Meet(draw.B(0, 0, r.In.W, r.In.H))
+	if b.Empty() {
+		return
+	}
+	tip := strings.TrimSpace(r.In.TipOf(record) + "\n" + more)
+	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip,
+		Line: fmt.Sprintf("select %s/%s/%d", r.In.After.PartName(r.Log.Topic, r.Log.Part),
+			r.Log.Node, record.Offset)})
+}
+
+// Absent draws a record that the log does not have; was is nil if it is unknown.
+func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string) {
+	var c logview.Cell
+	if was != nil {
+		c, tip = r.In.Cell(r.Log.Topic, was), r.In.TipOf(was)+"\n"+tip
+	}
+	c.Marks = mark
+	r.In.DrawCell(r.Kit, c, b)
+	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
+}
+
+// Held is the last record that a log has had at an offset so far; nil if there was none.
+func Held(in *view.Input, l *strip.Log, offset int64) *view.Record {
+	for i := len(in.Copies.Held) - 1; i >= 0; i-- {
+		if h := &in.Copies.Held[i]; h.Offset == offset && h.Step <= in.Step.N && h.Node == l.Node &&
+			h.Topic == l.Topic && h.Part == l.Part {
+			return &h.Record
+		}
+	}
+	return nil
+}

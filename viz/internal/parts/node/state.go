@@ -1,0 +1,168 @@
+package node
+
+import (
+	"highwater/core/api"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// State is the condition of a node, or the role of a replica.
+type State uint8
+
+// The states.
+const (
+	Online State = iota
+	Offline
+	Frozen
+	Isolated
+	Stopping
+	Starting
+	Slow
+	Leader
+	InSync
+	OutOfSync
+	Deposed // it still acts as the leader, although the controller has replaced it
+	Stopped // a client
+)
+
+var looks = [...]struct {
+	text, short string
+	tone        view.Tone
+	// lasting says for how long. A broker in such a state serves nothing, so its role is secondary.
+	lasting string
+}{
+	Online:    {text: "cluster.online", tone: view.ToneLive},
+	Offline:   {text: "stage.down", tone: view.ToneGone, lasting: "replicas.down-for"},
+	Frozen:    {text: "replicas.paused", tone: view.ToneWait, lasting: "replicas.paused-for"},
+	Isolated:  {text: "cluster.isolated", tone: view.ToneWait},
+	Stopping:  {text: "cluster.stopping", tone: view.ToneWait},
+	Starting:  {text: "cluster.starting", tone: view.ToneWait},
+	Slow:      {text: "cluster.slow", tone: view.ToneWait},
+	Leader:    {text: "replicas.leader", tone: view.ToneLive},
+	InSync:    {text: "replicas.in-sync", tone: view.ToneLive},
+	OutOfSync: {text: "replicas.out", tone: view.ToneWait},
+	Deposed:   {text: "replicas.deposed", short: "cluster.deposed-short", tone: view.ToneGone},
+	Stopped:   {text: "clients.stopped", tone: view.ToneGone},
+}
+
+// Condition is the state of a broker, apart from its partitions.
+func Condition(w *cluster.World, id api.NodeID) State {
+	switch {
+	case !cluster.Up(w, id):
+		return Offline
+	case cluster.Paused(w, id):
+		return Frozen
+	case cluster.Cut(w, id, api.Controller(id.Cluster())):
+		return Isolated
+	case cluster.Stopping(w, id):
+		return Stopping
+	case cluster.AwaitsQuorum(w, id):
+		return Starting
+	case w.Broker(id).FetchDelay > 0:
+		return Slow
+	}
+	return Online
+}
+
+// Key is the key of the state's text.
+func (s State) Key() string { return looks[s].text }
+
+// Tone is the meaning of the state's colour.
+func (s State) Tone() view.Tone { return looks[s].tone }
+
+// Halted reports whether a broker in this state serves nothing.
+func (s State) Halted() bool { return looks[s].lasting != "" }
+
+// Tint is the colour of the state. An in-sync follower is hollow, so that the leader stands out.
+func (s State) Tint(in *view.Input) theme.Pair {
+	tint := in.Pair(s.Tone())
+	if s == InSync {
+		tint.Fill = in.Theme.Card
+	}
+	return tint
+}
+
+// Text is the state in its colour, and otherwise in the style of words.
+func (s State) Text(in *view.Input, words draw.Words) nodeview.Text {
+	text := nodeview.Text{Forms: []string{in.Say(s.Key())}, Words: words.In(s.Tint(in).Edge)}
+	if short := looks[s].short; short != "" {
+		text.Forms = append(text.Forms, in.Say(short))
+	}
+	return text
+}
+
+// Replica is the state of one partition on a broker.
+type Replica struct {
+	ID        api.NodeID
+	Condition State
+	Role      State // according to the controller
+	Deposed   bool
+}
+
+// ReplicaOf reads the state of a replica.
+func ReplicaOf(w *cluster.World, id api.NodeID, topic, part int32) Replica {
+	r := Replica{ID: id, Condition: Condition(w, id), Role: OutOfSync}
+	p := cluster.PartitionIn(w, id.Cluster(), topic, part)
+	if p != nil && p.Leader == id {
+		r.Role = Leader
+	} else if p != nil && p.InSync(id) {
+		r.Role = InSync
+	}
+	// In an orderly handover the old leader stays in the ISR and hears of it within milliseconds.
+	r.Deposed = r.Role != Leader && cluster.ActsAsLeader(w, id, topic, part) &&
+		(r.Role == OutOfSync || len(cluster.CutFrom(w, id)) > 0)
+	return r
+}
+
+// State is the one state that a label has room for.
+func (r Replica) State() State {
+	if r.Condition.Halted() {
+		return r.Condition
+	}
+	return r.Role
+}
+
+// Track is the look of the ground under the replica's records.
+func (r Replica) Track() logview.Role {
+	if r.Condition.Halted() {
+		return logview.Offline
+	} else if r.Role == Leader {
+		return logview.Leader
+	}
+	return logview.Follower
+}
+
+// Label is the broker's name with the replica's state.
+func (r Replica) Label(in *view.Input, name string, px float32) nodeview.Label {
+	state := r.State()
+	forms := []string{in.Say(state.Key())}
+	if state == Frozen && r.Role != OutOfSync {
+		forms = []string{in.Say("replicas.paused-in-sync"), forms[0]}
+	}
+	return nodeview.Label{Name: name, State: forms, Tint: state.Tint(in), Px: px,
+		Target: nodeview.Target{Object: r.ID.String(), Say: name + " · " + forms[0],
+			Selected: in.Select.Kind == view.SelectBroker && in.Select.Node == r.ID}}
+}
+
+// Remark is what is wrong with the replica, beyond what its label says. It may have no forms.
+func (r Replica) Remark(in *view.Input, px float32) nodeview.Text {
+	words := in.Theme.Words(px).Bold()
+	switch {
+	case r.Deposed:
+		return Deposed.Text(in, words)
+	case r.Condition == Online:
+		return nodeview.Text{}
+	case !r.Condition.Halted():
+		return r.Condition.Text(in, words)
+	}
+	remark := nodeview.Text{Words: words.In(r.Condition.Tint(in).Edge)}
+	if since := in.Outage(r.ID); since != "" {
+		remark.Forms = []string{in.Say(looks[r.Condition].lasting, "time", since),
+			in.Say("mirror.down-for", "time", since)}
+	}
+	return remark
+}

@@ -1,0 +1,95 @@
+package nodeview
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Target is what a click on a node selects.
+type Target struct {
+	Object   string // its name in a select command; empty if it has none
+	Say, Tip string
+	Selected bool
+}
+
+// Mark makes a box the click target, if it is large enough to be pointed at, and rings it while it
+// is selected.
+func (t Target) Mark(k ui.Kit, b draw.Box) {
+	if min(b.W, b.H) >= draw.TargetMin*2/3 {
+		t.hit(k, ui.Target(b))
+	}
+	Ring(k, b.Inset(-1), t.Selected)
+}
+
+func (t Target) hit(k ui.Kit, b draw.Box) {
+	if t == (Target{}) {
+		return
+	}
+	hit := draw.Hit{Box: b, Say: t.Say, Tip: t.Tip}
+	if t.Object != "" {
+		hit.Line = "select " + t.Object
+	}
+	k.Hit(hit)
+}
+
+// Ring outlines a box if it is selected.
+func Ring(k ui.Kit, b draw.Box, selected bool) {
+	if selected {
+		k.At(draw.Fx, func() { k.Rect(b, draw.Edge(k.T.Focus, 2).Round(8).MayCross()) })
+	}
+}
+
+// Text is a line of a card.
+type Text struct {
+	Forms []string // longest first
+	Words draw.Words
+}
+
+// Write writes the first form that fits a box, and returns its width; 0 if none fits.
+func (t Text) Write(k ui.Kit, b draw.Box) float32 {
+	t.Words.Px = min(t.Words.Px, float32(int(b.H))-2)
+	if t.Words.Px < theme.Tiny {
+		return 0
+	}
+	return logview.Whole(k, b, t.Words, t.Forms...)
+}
+
+// Card is a client, or the box around a broker's logs.
+type Card struct {
+	Target
+	Title, Status Text
+	Tint          theme.Pair // the ground and the edge; neutral if zero
+	Down          bool       // a red, dashed edge
+}
+
+// lowCard is the height under which a card has tighter corners.
+const lowCard = 50
+
+// Frame draws the box alone, on the current layer.
+func (c Card) Frame(k ui.Kit, b draw.Box) {
+	style, radius := c.Tint.Style(1.2, 0), float32(10)
+	if c.Down {
+		style = draw.Fill(k.T.Panel).Edged(k.T.Gone.Edge, 1.5).Dashed(6, 4)
+	} else if c.Tint == (theme.Pair{}) {
+		style = draw.Fill(k.T.Card).Edged(k.T.Line, 1.2)
+	}
+	if b.H < lowCard {
+		radius = min(6, b.H/2)
+	}
+	k.Rect(b, style.Round(radius))
+}
+
+// Draw draws the card with its target. The status goes under the title or, if its box is the same
+// as the title's, after it. The result reports whether the status has found room.
+func (c Card) Draw(k ui.Kit, b, title, status draw.Box) bool {
+	const gap = 8
+	c.Frame(k, b)
+	c.Mark(k, b)
+	width := c.Title.Write(k, title)
+	if status == title {
+		_, status = title.CutLeft(width, gap)
+	}
+	return c.Status.Write(k, status) > 0
+}

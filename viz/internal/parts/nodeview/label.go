@@ -1,0 +1,93 @@
+package nodeview
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logview"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Label is the name of a broker or a cluster, with its state in a tag.
+type Label struct {
+	Target
+	Name  string
+	State []string // longest first; nil if there is none
+	Tint  theme.Pair
+	Px    float32 // the size of the words around it
+	Note  Text    // after the state, where there is room
+}
+
+// Sizes of a label, in points.
+const (
+	tagMargins = 14
+	shortLine  = 15
+	leastLine  = 13
+	noteLine   = 15
+)
+
+// state is the longest form of the state that fits a tag of a width, or else the shortest.
+func (l Label) state(t *theme.Theme, width float32) (text string) {
+	for _, text = range l.State {
+		if t.Words(theme.Tiny).Bold().Width(text)+tagMargins <= width {
+			break
+		}
+	}
+	return text
+}
+
+// Beside draws the name above the state, as near to the height y as a box allows. It leaves the
+// height spare under them if it can, and returns what is left there.
+func (l Label) Beside(k ui.Kit, b draw.Box, y, spare float32) (under draw.Box) {
+	text := l.state(k.T, b.W)
+	name := logview.Fitting(l.Name, b.W, k.T.Words(min(l.Px+3, b.H/3)).Bold())
+	state := logview.Fitting(text, b.W-tagMargins, k.T.Words(l.Px).Bold().In(l.Tint.Edge))
+	row, tag := name.Px+8, state.Px+8
+	if row+tag+spare > b.H {
+		name = logview.Fitting(l.Name, b.W, name.Size(theme.Small))
+		state, row, tag = state.Size(theme.Tiny), shortLine, shortLine
+	}
+	switch {
+	case text == "" || b.H < 2*leastLine || spare > 0 && b.H < row+tag+theme.Tiny+4:
+		tag = 0
+	case b.H+1 < row+tag:
+		row, tag = leastLine+1, leastLine
+	}
+	_, b = b.CutTop(max(min(y-(row+tag)/2-b.Y, b.H-row-tag-spare-2), 0), 0)
+	k.At(draw.Labels, func() {
+		k.TextIn(draw.B(b.X, b.Y, b.W, row-1), l.Name, name)
+		if tag >= shortLine && state.Width(text)+tagMargins-2 <= b.W {
+			k.Tag(b.X, b.Y+row, tag, text, l.Tint, state)
+		} else if tag > 0 {
+			plain := k.T.Words(theme.Tiny).In(l.Tint.Edge)
+			logview.Whole(k, draw.B(b.X, b.Y+row-1, b.W, tag), plain, text)
+		}
+	})
+	top, height := min(b.Y, b.Bottom()-draw.TargetMin), row+tag+2
+	_, under = b.CutTop(row+tag, min(tag, 2))
+	if note, rest := under.CutTop(min(under.H, noteLine), 0); l.Note.Write(k, note) > 0 {
+		height, under = height+note.H, rest
+	}
+	l.hit(k, draw.B(b.X, top, b.W, max(height, draw.TargetMin)))
+	Ring(k, draw.B(b.X, b.Y, b.W, height).Pad(-4, -1), l.Selected)
+	return under
+}
+
+// Above draws the name and the state in a row, and returns the rest of the row.
+func (l Label) Above(k ui.Kit, b draw.Box) (rest draw.Box) {
+	const gap = 8
+	var width float32
+	k.At(draw.Labels, func() {
+		width = k.TextIn(b, l.Name, k.T.Words(l.Px).Bold())
+		text, words := l.state(k.T, b.W-width), k.T.Words(max(l.Px-3, theme.Tiny)).Bold()
+		if text != "" && width+gap+words.Width(text)+tagMargins <= b.W {
+			width += gap + k.Tag(b.X+width+gap, b.Y+1, b.H-3, text, l.Tint, words)
+		}
+	})
+	label, rest := b.CutLeft(width, gap)
+	l.hit(k, draw.B(b.X, b.Y, width, max(b.H, draw.TargetMin)))
+	Ring(k, ui.Target(label).Pad(-4, -1), l.Selected)
+	if width = l.Note.Write(k, rest); width > 0 {
+		_, rest = rest.CutLeft(width, gap)
+	}
+	return rest
+}

@@ -1,0 +1,159 @@
+package damage
+
+import (
+	"slices"
+
+	"highwater/core/errcode"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/words/incident"
+)
+
+// Kinds are the kinds of damage, worst first.
+var Kinds = []string{"lost", "resurrected", "skipped", "duplicated", "reordered", "blocked",
+	"reread"}
+
+// maxListed is how many records an item lists, besides the lines that count the others.
+const maxListed = 32
+
+// writer makes sentences about one world.
+type writer struct {
+	texts *i18n.Texts
+	lang  i18n.Lang
+	world *world.World
+}
+
+func (w writer) say(key string, args ...any) string { return w.texts.Say(w.lang, key, args...) }
+
+// Describe returns one item for each kind, partition and cause, worst first.
+func Describe(texts *i18n.Texts, lang i18n.Lang, w *world.World) []incident.Damage {
+	all, out := w.Damage(), writer{texts, lang, w}
+	var items []incident.Damage
+	for _, kind := range Kinds {
+		var listed int64
+		groups := byCause(all, kind)
+		for _, entries := range groups {
+			items, listed = append(items, out.item(entries)), listed+count(entries)
+		}
+		if len(groups) == 0 {
+			continue
+		}
+		if n := Total(w.Counters(), all, kind) - listed; n > 0 {
+			last := &items[len(items)-1]
+			last.Records = append(last.Records,
+				incident.Record{Text: out.say("damage.record.forgotten", "n", n)})
+		}
+	}
+	return items
+}
+
+// Announce describes the moment when some damage was first found. Its sentences stay the same
+// while the damage grows.
+func Announce(texts *i18n.Texts, lang i18n.Lang, w *world.World,
+	d world.Damage) (text, cause string) {
+	out := writer{texts, lang, w}
+	return out.sentence("damage.found."+variant(&d), only(d, d.Records[0])), out.cause(&d)
+}
+
+// byCause groups the entries of one kind by partition and cause.
+func byCause(all []world.Damage, kind string) (groups [][]world.Damage) {
+	for _, d := range all {
+		if string(d.Kind) != kind {
+			continue
+		}
+		if i := slices.IndexFunc(groups, func(g []world.Damage) bool {
+			return g[0].Cluster == d.Cluster && g[0].TP == d.TP && g[0].Cause == d.Cause
+		}); i >= 0 {
+			groups[i] = append(groups[i], d)
+		} else {
+			groups = append(groups, []world.Damage{d})
+		}
+	}
+	return groups
+}
+
+func count(entries []world.Damage) (n int64) {
+	for i := range entries {
+		n += entries[i].Count
+	}
+	return n
+}
+
+// Total returns the counter of a kind of damage or, if it has none, the number of listed records.
+func Total(c world.Counters, all []world.Damage, kind string) (listed int64) {
+	switch kind {
+	case "lost":
+		return c.Lost
+	case "skipped":
+		return c.Skipped
+	case "duplicated":
+		return c.Duplicated
+	case "reordered":
+		return c.Reordered
+	case "reread":
+		return c.Reread
+	}
+	for i := range all {
+		if string(all[i].Kind) == kind {
+			listed += all[i].Count
+		}
+	}
+	return listed
+}
+
+// variant is the kind, except that records under acks=0 were never acknowledged.
+func variant(d *world.Damage) string {
+	if d.Kind == "lost" && d.Cause.Acks == 0 {
+		return "lost-sent"
+	}
+	return string(d.Kind)
+}
+
+// only narrows damage down to one of its records.
+func only(d world.Damage, r world.DamagedRecord) []world.Damage {
+	d.Count, d.From, d.To, d.Records = 1, r.Offset, r.Offset+1, []world.DamagedRecord{r}
+	return []world.Damage{d}
+}
+
+func (w writer) item(entries []world.Damage) incident.Damage {
+	first := &entries[0]
+	item := incident.Damage{Kind: string(first.Kind), ListLine: "why damage-" + string(first.Kind),
+		Text: w.sentence("damage.text."+variant(first), entries), Cause: w.cause(first)}
+	room := maxListed
+	for _, d := range entries {
+		listed, next := d.Records[:min(len(d.Records), room)], d.Records[0]
+		for _, r := range listed {
+			text := w.sentence("damage.record."+item.Kind, only(d, r))
+			if r.Error != errcode.None {
+				text = w.say("damage.record.retried", "text", text, "error", r.Error.String())
+			}
+			item.Records = append(item.Records,
+				incident.Record{Text: text, Line: incident.RewindLine(r.At)})
+			next = r
+		}
+		room -= len(listed)
+		if n := d.Count - int64(len(listed)); n > 0 {
+			text := w.say("damage.record.more", "n", n)
+			if d.From >= 0 {
+				text = w.say("damage.record.more-to", "n", n, "last", d.To-1)
+			}
+			item.Records = append(item.Records,
+				incident.Record{Text: text, Line: incident.RewindLine(next.At)})
+		}
+	}
+	return item
+}
+
+// sentence fills a text with the records of entries that share a kind, partition and cause.
+func (w writer) sentence(key string, entries []world.Damage) string {
+	d := &entries[0]
+	partition := w.world.PartName(d.Topic, d.Partition)
+	if d.Cluster > 0 {
+		partition = w.say("damage.in-cluster", "name", partition,
+			"letter", cluster.Letter(d.Cluster))
+	}
+	return w.say(key, "n", count(entries), "partition", partition, "group", d.Cause.Group,
+		"broker", int64(d.Cause.Broker.Local()), "records", w.records(entries),
+		"related", w.related(entries))
+}

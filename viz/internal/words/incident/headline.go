@@ -1,0 +1,119 @@
+package incident
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/why"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/words/events"
+)
+
+// headlineTime is for how long an action comes first, and an event before its side effects.
+const headlineTime = 4 * api.Second
+
+// Headline is the caption for the moment after step n, whose world is w: what the user has just
+// done, else the worst damage, else why writes fail or the lag grows, else the latest news. It may
+// be empty.
+func (a *Account) Headline(n int, w *world.World, damage string) string {
+	past := a.Items
+	for len(past) > 0 && past[len(past)-1].After(n, w) {
+		past = past[:len(past)-1]
+	}
+	news := latestNews(past)
+	var text string
+	if news != nil {
+		text = strings.TrimSpace(news.Text + " " + news.Hint)
+	}
+	if news != nil && news.Step > 0 && w.Now < news.At.Add(headlineTime) {
+		return text
+	}
+	if news != nil && news.Step > 0 {
+		text = cmp.Or(failureAfterAction(past), text)
+	}
+	return cmp.Or(damage, outage(past, w), growingLag(past, w), text)
+}
+
+// failureAfterAction returns the latest failure that has followed the last action, if any.
+func failureAfterAction(items []Item) string {
+	for _, item := range slices.Backward(items) {
+		if item.Step > 0 {
+			break
+		}
+		if item.weight() == 1 {
+			return strings.TrimSpace(item.Text + " " + item.Hint)
+		}
+	}
+	return ""
+}
+
+// latestNews is the weightiest of the latest entries, from the last action on.
+func latestNews(items []Item) (best *Item) {
+	for i, item := range slices.Backward(items) {
+		if item.At.Add(headlineTime) < items[len(items)-1].At {
+			break
+		}
+		if best == nil || item.weight() > best.weight() {
+			best = &items[i]
+		}
+		if item.Step > 0 {
+			break
+		}
+	}
+	return best
+}
+
+// weight ranks an action or a change of state above a failure, and that above any other event.
+func (item *Item) weight() int {
+	switch {
+	case item.Step > 0, item.Notable != nil && !item.Notable.Recurs:
+		return 2
+	case item.Tone != events.Plain:
+		return 1
+	}
+	return 0
+}
+
+// outage returns the latest entry that says why a partition still takes no writes, if there is one.
+func outage(items []Item, w *world.World) string {
+	for _, item := range slices.Backward(items) {
+		if n := item.Notable; n != nil && slices.ContainsFunc(n.Partitions,
+			func(tp api.TP) bool { return stillFails(events.Of(n.Event), tp, w) }) {
+			return item.Text
+		}
+	}
+	return ""
+}
+
+// growingLag returns the latest entry about a member that still falls behind, if there is one.
+func growingLag(items []Item, w *world.World) string {
+	var reassigned []api.NodeID
+	for _, item := range slices.Backward(items) {
+		switch n := item.Notable; {
+		case n == nil:
+		case n.Event.Kind == event.PartitionAssigned:
+			reassigned = append(reassigned, n.Event.Node)
+		case n.Event.Kind == event.MemberBehind && w.MemberByID(n.Event.Node).Behind &&
+			!slices.Contains(reassigned, n.Event.Node):
+			return item.Text
+		}
+	}
+	return ""
+}
+
+func stillFails(e events.Event, tp api.TP, w *world.World) bool {
+	if e.Kind != event.LeaderChanged && e.Kind != event.Refused {
+		return false
+	}
+	node := cmp.Or(e.Node, api.NodeID(e.From))
+	p := w.Of(node).Partition(tp.Topic, tp.Partition)
+	if e.Kind == event.LeaderChanged {
+		return p != nil && e.NoLeader() && p.Leader == 0
+	}
+	return p != nil && e.Why == why.TooFewInSync && int64(len(p.ISR)) == e.ISRSize() &&
+		int64(p.MinISR(cluster.TopicIn(w, node.Cluster(), tp.Topic).Config)) == e.MinISR()
+}

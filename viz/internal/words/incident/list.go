@@ -1,0 +1,128 @@
+package incident
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/world"
+	"highwater/viz/internal/words/events"
+)
+
+// EntriesMax is how many entries the list keeps.
+const EntriesMax = 100
+
+// Action is a command of the user.
+type Action struct {
+	Step int
+	At   api.Time // when it was given
+	// Ordinal counts the actions before it, and Notables the notable events.
+	Ordinal, Notables int
+	Command           string
+	Sentence, Hint    string
+	// Harms are those that had been found before it.
+	Harms []Harm
+	// harmsAfter and notablesAfter are the same for the end of its own step.
+	harmsAfter    []Harm
+	notablesAfter int
+}
+
+// Harm is the moment at which damage was found.
+type Harm struct {
+	At api.Time
+	// Subject is equal for damage of the same kind and cause to the same partition.
+	Subject     string
+	Text, Cause string
+}
+
+// Item is an entry together with what it is about.
+type Item struct {
+	Entry
+	At api.Time
+	// Notable is the event, if it is one. Reasons explain an action or damage.
+	Notable *world.Notable
+	Reasons []string
+	// Step is that of an action, and otherwise 0. Hint says what the user may not expect of it.
+	Step int
+	Hint string
+
+	subject string // of damage
+	before  []Harm // the damage of the same instant that was found earlier
+}
+
+// List merges the user's actions, the notable events from number first on and the damage, in order
+// of time. omitted reports that older entries were dropped.
+func (w Words) List(first int, actions []Action, harms []Harm) (items []Item, omitted bool) {
+	notables := w.World.Notables().List
+	omitted = len(notables) > 0 && notables[0].Number > first
+	var latest Action
+	for i := range notables {
+		n := &notables[i]
+		for ; len(actions) > 0 && actions[0].Notables <= n.Number; actions = actions[1:] {
+			if latest = actions[0]; !omitted || i > 0 {
+				items = append(items, w.actionItem(&actions[0]))
+			}
+		}
+		if n.Number >= first {
+			text, tone := w.Notable(n)
+			item := newItem(fmt.Sprint("event-", n.Number), n.At, tone, text)
+			if item.Notable = n; n.Number >= latest.notablesAfter {
+				item.before = latest.harmsAfter
+			}
+			items = append(items, item)
+		}
+	}
+	for i := range actions {
+		items = append(items, w.actionItem(&actions[i]))
+	}
+	for _, h := range harms {
+		if !omitted || h.At >= notables[0].At {
+			items = withHarm(items, h)
+		}
+	}
+	return items[max(len(items)-EntriesMax, 0):], omitted || len(items) > EntriesMax
+}
+
+func newItem(id string, at api.Time, tone, text string) Item {
+	return Item{At: at, Entry: Entry{ID: id, Time: Clock(at), Tone: tone, Text: text,
+		Line: RewindLine(at), Why: Why{Line: "why " + id}}}
+}
+
+// RewindLine is the command that shows the first moment at or after a time.
+func RewindLine(at api.Time) string {
+	return fmt.Sprintf("rewind %dms", (at.Since() + api.Millisecond - 1).MS())
+}
+
+func (w Words) actionItem(a *Action) Item {
+	item := newItem(fmt.Sprintf("action-%d-%d", a.At.Since().MS(), a.Ordinal), a.At,
+		events.Action, a.Sentence)
+	item.Line, item.Step, item.before = fmt.Sprint("seek ", a.Step), a.Step, a.Harms
+	if item.Hint = a.Hint; a.Hint != "" {
+		item.Reasons = []string{a.Hint}
+	}
+	item.Reasons = append(item.Reasons, w.say("chain.command", "line", a.Command))
+	return item
+}
+
+// withHarm inserts damage after the events of its time, unless it has been announced since the
+// user's last action.
+func withHarm(items []Item, h Harm) []Item {
+	at := slices.IndexFunc(items, func(item Item) bool {
+		return item.At > h.At || slices.Contains(item.before, h)
+	})
+	if at < 0 {
+		at = len(items)
+	}
+	for _, earlier := range slices.Backward(items[:at]) {
+		if earlier.subject == h.Subject {
+			return items
+		}
+		if earlier.Step > 0 {
+			break
+		}
+	}
+	id := fmt.Sprintf("harm-%s-%d", h.Subject, h.At.Since().MS())
+	item := newItem(id, h.At, events.Damage, h.Text)
+	item.Reasons, item.subject = []string{h.Cause}, h.Subject
+	return slices.Insert(items, at, item)
+}
