@@ -153,6 +153,7 @@ func (s *scene) hostName(h *host, w *world.World, states []node.Replica) {
 		say += ", " + w.PartName(h.lanes[i].topic, h.lanes[i].part) + ": " + s.in.Say(state.Key())
 	}
 	label.Say, label.Tip = say, s.in.Say("net.broker-tip")
+	label.Area = draw.B(h.box.X, h.box.Y, s.side()-6, max(h.box.H, draw.TargetMin))
 	b := draw.B(h.box.X+10, h.box.Y, s.side()-18, h.box.H).Pad(0, min(max(h.box.H-32, 0)/2, 4))
 	if s.slim {
 		b.X, b.W, label.Px = h.box.X+5, s.side()-10, theme.Tiny

@@ -1,6 +1,8 @@
 package nodeview
 
 import (
+	"cmp"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logview"
 	"highwater/viz/theme"
@@ -15,6 +17,8 @@ type Label struct {
 	Tint  theme.Pair
 	Px    float32 // the size of the words around it
 	Note  Text    // after the state, where there is room
+	// Area is the click target for Beside. If it is empty, the label itself is.
+	Area draw.Box
 }
 
 // Sizes of a label, in points.
@@ -67,7 +71,7 @@ func (l Label) Beside(k ui.Kit, b draw.Box, y, spare float32) (under draw.Box) {
 	if note, rest := under.CutTop(min(under.H, noteLine), 0); l.Note.Write(k, note) > 0 {
 		height, under = height+note.H, rest
 	}
-	l.hit(k, draw.B(b.X, top, b.W, max(height, draw.TargetMin)))
+	l.hit(k, cmp.Or(l.Area, draw.B(b.X, top, b.W, max(height, draw.TargetMin))))
 	Ring(k, draw.B(b.X, b.Y, b.W, height).Pad(-4, -1), l.Selected)
 	return under
 }
