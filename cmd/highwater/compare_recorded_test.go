@@ -13,7 +13,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/record"
-	"highwater/internal/ops/logdir"
+	"highwater/internal/logdir"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/payload"
 	"highwater/core/record"
-	"highwater/internal/ops/logdir"
+	"highwater/internal/logdir"
 )
 
 type jsonHeader struct {

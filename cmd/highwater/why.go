@@ -13,8 +13,8 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/survey"
+	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
 )
 
 const whyHelp = `

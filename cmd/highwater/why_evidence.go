@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/ops/logdir"
+	"highwater/internal/logdir"
 )
 
 // evidence is what qualifies an answer of why or clean.

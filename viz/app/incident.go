@@ -9,9 +9,9 @@ import (
 	"highwater/core/chain"
 	"highwater/core/world"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/incident"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/damage"
-	"highwater/viz/internal/words/incident"
 )
 
 // incidentState keeps the account of a running cluster between frames.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/incident"
 	"highwater/viz/internal/incidentview"
-	"highwater/viz/internal/words/incident"
 	"highwater/viz/view"
 )
 

@@ -19,7 +19,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/actionstest"
-	"highwater/viz/internal/words/incident"
+	"highwater/viz/internal/incident"
 )
 
 // claim is a match of an English sentence, with the world at its moment. The first two groups of a

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/viz/internal/words/incident"
+	"highwater/viz/internal/incident"
 )
 
 func listed(s *Session) (lines []string) {

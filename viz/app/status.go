@@ -2,7 +2,7 @@ package app
 
 import (
 	"highwater/internal/course"
-	"highwater/viz/internal/words/incident"
+	"highwater/viz/internal/incident"
 )
 
 // Status is everything that a page or a screen reader needs to show the moment without the

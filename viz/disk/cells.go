@@ -4,7 +4,7 @@ import (
 	"highwater/core/record"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

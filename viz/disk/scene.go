@@ -6,7 +6,7 @@ import (
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

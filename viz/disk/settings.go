@@ -4,7 +4,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/survey"
-	"highwater/internal/ops/logdir"
+	"highwater/internal/logdir"
 )
 
 // overview is the list of all directories in the user's input.

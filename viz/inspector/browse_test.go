@@ -11,7 +11,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/inspect"
-	"highwater/internal/ops/logdir"
+	"highwater/internal/logdir"
 	"highwater/viz/draw"
 	"highwater/viz/inspector"
 )

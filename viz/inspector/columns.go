@@ -9,7 +9,7 @@ import (
 	"highwater/core/survey"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 )
 

@@ -3,8 +3,8 @@ package mirror
 import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/internal/parts/logview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"

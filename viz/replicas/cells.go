@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/internal/parts/logview"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )

@@ -8,7 +8,7 @@ import (
 	"highwater/core/coordinate"
 	"highwater/core/why"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/internal/parts/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/viz/cluster"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

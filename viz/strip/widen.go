@@ -1,7 +1,7 @@
 package strip
 
 import (
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 )
 

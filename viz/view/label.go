@@ -2,7 +2,7 @@ package view
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/ui"
 )
 

@@ -2,7 +2,7 @@ package incidentview
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/words/incident"
+	"highwater/viz/internal/incident"
 	"highwater/viz/theme"
 )
 

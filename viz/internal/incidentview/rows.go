@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/words/incident"
+	"highwater/viz/internal/incident"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

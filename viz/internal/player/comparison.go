@@ -6,8 +6,8 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
+	"highwater/viz/internal/incident"
 	"highwater/viz/internal/replay"
-	"highwater/viz/internal/words/incident"
 )
 
 // ComparisonKind says where the second run comes from.

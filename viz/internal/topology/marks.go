@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 )
 

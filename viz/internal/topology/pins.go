@@ -6,8 +6,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/log"
 	"highwater/core/world"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/internal/parts/logview"
 	"highwater/viz/internal/words/damage"
 	"highwater/viz/view"
 )

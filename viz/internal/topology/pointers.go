@@ -8,8 +8,8 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/internal/parts/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

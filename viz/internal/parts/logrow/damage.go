@@ -5,7 +5,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/view"
 )
 

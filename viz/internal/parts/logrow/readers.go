@@ -10,7 +10,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/strip"
 	"highwater/viz/ui"
 	"highwater/viz/view"

@@ -2,7 +2,7 @@ package logrow
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )

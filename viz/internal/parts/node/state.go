@@ -4,7 +4,7 @@ import (
 	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"

@@ -2,7 +2,7 @@ package nodeview
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logview"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

@@ -7,7 +7,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/words/incident"
+	"highwater/viz/internal/incident"
 )
 
 // Kinds are the kinds of damage, worst first.

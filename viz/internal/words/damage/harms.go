@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/world"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/words/incident"
+	"highwater/viz/internal/incident"
 )
 
 // Harms announces all damage for the event list, except blocked records: they are known only while
