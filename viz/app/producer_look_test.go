@@ -27,7 +27,7 @@ func TestProducerLook(t *testing.T) {
 	if b := os.Getenv("HIGHWATER_AFTER"); b != "" { // so many seconds after that moment
 		d, err := strconv.ParseFloat(b, 32)
 		require.NoError(t, err)
-		s.beat += float32(d)
+		s.playhead.Beat += float32(d)
 		s.changed()
 	}
 	w, h, _ := strings.Cut(os.Getenv("HIGHWATER_SIZE"), "x")
