@@ -89,6 +89,7 @@ func run(args []string, out, errs io.Writer) int {
 	if helps {
 		args = []string{args[1], "-h"}
 	}
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1)) // a command's limit ends with it
 	for i := range commands() {
 		if c := &commands()[i]; c.name == args[0] {
 			return c.do(args[1:], out, errs)
