@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -14,8 +15,14 @@ import (
 )
 
 func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
-	p := newTab(t, setup{})
+	p := newTab(t, setup{before: heard})
 	for _, link := range released.Links(t) {
+		if strings.Contains(link.Link, "&ui=bare") { // its page is a figure, without a status
+			p.visit("about:blank")
+			p.do(fmt.Sprintf("location.href = %q", siteURL+link.Link))
+			p.await(link.Name, fmt.Sprintf("heard.some((m) => m.stop === %q)", link.State.Stop))
+			continue
+		}
 		if link.File != "" {
 			source, err := os.ReadFile(link.File)
 			require.NoError(t, err)
