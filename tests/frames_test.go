@@ -50,8 +50,9 @@ func TestWhatLiesOverThePicture(t *testing.T) {
 					for _, lines := range overlays(s, st.ID, compare) {
 						say(t, s, "lesson "+name, "motion none", "seek stop="+st.ID)
 						say(t, s, lines...)
+						where := fmt.Sprint(name, "/", st.ID, lines)
 						for _, z := range append(forms[:], smallest) {
-							checkFrame(t, fmt.Sprint(name, "/", st.ID, lines), l, s, s.Frame(z.w, z.h))
+							checkFrame(t, where, l, s, s.Frame(z.w, z.h))
 						}
 					}
 				}
