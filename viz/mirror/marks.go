@@ -176,7 +176,7 @@ func batchAt(l *lane, o int64) *record.Header {
 
 // tails are the followers that are offline or differ from their leader, as thin bars.
 func (s *scene) tails(l *lane, b draw.Box) {
-	if s.room.tail == 0 {
+	if s.room.tails == 0 {
 		return
 	}
 	t := s.in.Theme
