@@ -70,7 +70,8 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 	for i, text := range input {
 		word, _, _ := strings.Cut(text, " ")
 		verb, known := line.Find(word)
-		if word == "feedback" || word == "remedy" { // older files may start a line of prose so
+		// Older files may start a line of prose with one of these words.
+		if word == "feedback" || word == "remedy" || word == "outcome" {
 			known = strings.Contains(text, "=")
 		}
 		if known && verb.Group != line.OnSession || word == "#" {

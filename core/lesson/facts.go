@@ -25,6 +25,7 @@ type value struct {
 	name string
 	time bool
 	none bool
+	text bool // name is a record's value
 }
 
 // String prints the value as lines write it.
@@ -46,6 +47,8 @@ func (v value) words(lang string) string {
 	switch {
 	case v.none:
 		return "—"
+	case v.text:
+		return markupEscapes.Replace(v.name)
 	case v.name != "":
 		return v.name
 	case v.time:
@@ -54,6 +57,9 @@ func (v value) words(lang string) string {
 		return amount.Number(v.n)
 	}
 }
+
+// markupEscapes keeps a record's value from being read as code or emphasis.
+var markupEscapes = strings.NewReplacer("`", "\\`", "*", `\*`)
 
 // digits puts thin spaces between the groups of three that a text writes as 1 048 576, and keeps a
 // short unit on the line of its number: 30 s, 100 мс. What stands in `code` stays as it is.
@@ -172,6 +178,9 @@ func find(w *world.World, run outage.Source, name string) (value, error) {
 	}
 	if c := w.Consumer(who); c != nil {
 		r := &c.Reading
+		if key, ok := strings.CutPrefix(what, "value."); ok {
+			return keyValue(r, key)
+		}
 		return pick(name, what, []named{{"records", r.Records}, {"keys", r.Keys},
 			{"tombstones", r.Tombstones}, {"next", r.Next}, {"from", r.From},
 			{"remote", r.RemoteBytes}})
@@ -223,6 +232,9 @@ func replicaFact(cluster *world.Cluster, r *broker.Replica, name, what string) (
 	}
 	if v, ok := tombstoneFact(cluster, r, what); ok {
 		return v, nil
+	}
+	if v, ok, err := replicaKeyFact(r.Log, what); ok {
+		return v, err
 	}
 	return logFact(r.Log, name, what)
 }

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/broker"
@@ -31,7 +32,7 @@ func partitionFact(w *world.World, tp api.TP, fact, what string) (value, error) 
 	leader := cluster.LeaderReplica(tp.Topic, tp.Partition)
 	switch {
 	case leader == nil:
-		return value{none: true}, nil
+		return value{none: true, text: strings.HasPrefix(what, "value.")}, nil
 	case what == "leader":
 		return value{n: int64(cluster.Partition(tp.Topic, tp.Partition).Leader.Local())}, nil
 	case what == "age":

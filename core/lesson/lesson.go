@@ -103,6 +103,11 @@ type Stop struct {
 	Declares bool
 	// Cure is the change that the stop offers; nil if there is none or it is already in effect.
 	Cure *Cure
+	// Outcome names the outcome that the picture shows, and Slider the parameter that the reader
+	// can move against it. Both may be empty.
+	Outcome, Slider string
+
+	outcome outcome
 }
 
 // Question asks the reader to predict.

@@ -154,7 +154,9 @@ func (b *Block) given(l *Lesson, set []Setting) bool {
 // hold tells whether the parameters are as conditions want them.
 func (l *Lesson) hold(list []Condition, set []Setting) bool {
 	for _, w := range list {
-		if v, _ := l.value(w.Name, set); (v == w.Value) == w.Not {
+		v, _ := l.value(w.Name, set)
+		matches := v == w.Value || slices.Contains(strings.Split(w.Value, "|"), v)
+		if matches == w.Not {
 			return false
 		}
 	}

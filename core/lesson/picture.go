@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/line"
+	"highwater/internal/subject"
 )
 
 // Picture is what a stop declares about its picture.
@@ -19,20 +20,12 @@ type Picture struct {
 	// Note is a short text with an arrow to the object NoteAt.
 	Note   Say
 	NoteAt string
+	// Subject is what the latest subject= up to this stop declares; nil for the full picture.
+	Subject *subject.Subject
 }
 
 // noteLengthMax is how many characters a note may have.
 const noteLengthMax = 60
-
-// PictureParts returns the names that show= and hide= accept. docs/screens.md describes them.
-func PictureParts() []string {
-	return []string{"acks", "ages", "coordinator", "dirty-ratio", "epoch-ruler", "epochs",
-		"horizon", "mirror-batches", "mirror-components", "mirror-metadata", "mirror-states",
-		"mtro", "mxro", "offset-syncs", "page-cache", "producer-epochs", "state-graph", "table",
-		"tombstones", "watermarks", "timers", "delivery-timer", "producer-id-timer",
-		"removal-timer", "retention-timer", "transaction-timer", "byte-scale", "followers",
-		"client-details", "partition-names", "broker-names"}
-}
 
 // parsePicture reads the arguments of a stop line, without the note's text.
 func parsePicture(ln line.Line) (p Picture, err error) {
@@ -99,7 +92,11 @@ func (l *Lesson) checkPicture(b *Block) error {
 	if err != nil {
 		return err
 	}
-	l.declaresParts = l.declaresParts || p.Show != nil || p.Hide != nil
+	_, hasSubject, err := parseSubject(ln)
+	if err != nil {
+		return err
+	}
+	l.declaresParts = l.declaresParts || p.Show != nil || p.Hide != nil || hasSubject
 	hasNote := slices.ContainsFunc(b.Says, func(c CaseSay) bool { return c.Note != Say{} })
 	switch {
 	case hasNote && p.NoteAt == "":

@@ -67,7 +67,7 @@ func (l *Lesson) checkOutcome(i int) error {
 		}
 	}
 	ln, err := line.Parse(b.Text)
-	if name := ln.Value("outcome"); err == nil && name != "" &&
+	if name := ln.Value("outcome"); err == nil && name != "" && b.Verb == "ask" &&
 		!slices.ContainsFunc(l.Blocks[i+1:], func(later Block) bool {
 			stop, err := line.Parse(later.Text)
 			return err == nil && later.isStop() && stop.Value("at") == name

@@ -165,7 +165,8 @@ func renameInText(text string, list []renaming) string {
 }
 
 // namesOfTheStory are the arguments whose values name stops, parts, reasons and parameters.
-var namesOfTheStory = []string{"at", "was", "outcome", "show", "hide", "why", "if", "cure", "task"}
+var namesOfTheStory = []string{"at", "was", "outcome", "show", "hide", "why", "if", "cure", "task",
+	"slider", "tone"}
 
 // renameInCommand renames in a command's arguments, or anywhere in what is not a command.
 func renameInCommand(text string, list []renaming) string {
@@ -177,6 +178,9 @@ func renameInCommand(text string, list []renaming) string {
 	}
 	words, depth, kept := strings.Split(text, " "), 0, false
 	for i, word := range words[1:] {
+		if name == "outcome" && i == 0 { // the outcome's own name
+			continue
+		}
 		value := word
 		if depth == 0 {
 			key, rest, named := strings.Cut(word, "=")
@@ -206,7 +210,7 @@ func renameWords(text string, list []renaming) string {
 			out.WriteString(list[i].to)
 			text = text[len(strings.TrimSuffix(list[i].from, topicMark)):]
 		}
-		end := strings.IndexFunc(text, func(r rune) bool { return !inName(r) && r != '.' })
+		end := endOfWord(text)
 		if end < 0 {
 			return out.String() + text
 		}
@@ -214,6 +218,18 @@ func renameWords(text string, list []renaming) string {
 		text = text[end+1:]
 	}
 	return out.String()
+}
+
+// endOfWord is the index of the last byte before the next name, or -1. A fact about a key, such as
+// b1.value.alice, ends in a name.
+func endOfWord(text string) int {
+	end := strings.IndexFunc(text, func(r rune) bool { return !inName(r) && r != '.' })
+	for _, fact := range []string{".value.", ".copies."} {
+		if at := strings.Index(text, fact); at >= 0 && (end < 0 || at < end) {
+			return at + len(fact) - 1
+		}
+	}
+	return end
 }
 
 func startsWithName(text, name string) bool {

@@ -13,6 +13,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/kafkacli"
+	"highwater/internal/subject"
 )
 
 // Run is a lesson that was played.
@@ -55,6 +56,10 @@ type runner struct {
 	stepLimit int
 	own       []Setting      // the reader's values
 	asked     []openQuestion // wait for their outcomes
+
+	outcomes       map[string]outcome // by name
+	subject        *subject.Subject   // the latest one declared
+	subjectClients []subjectClient
 }
 
 // Play plays the lesson under a variant with the reader's own values for some parameters.
@@ -65,6 +70,7 @@ func (l *Lesson) Play(variant string, own []Setting) (*Run, error) {
 	}
 	r := runner{Run: Run{Lesson: l, Set: set}, own: own}
 	r.refusedTopics = map[string]*Error{}
+	r.outcomes = map[string]outcome{}
 	r.Variant, _ = l.Variant(variant)
 	j := trace.Journal{Lesson: l.ID, Variant: r.Variant.ID}
 	for _, s := range own {
@@ -117,6 +123,8 @@ func (r *runner) block(b *Block) ([]string, error) {
 		return nil, r.task(b, ln)
 	case "feedback":
 		return nil, r.feedback(b, ln)
+	case "outcome":
+		return nil, r.declareOutcome(b, ln)
 	case "remedy":
 		return nil, r.remedy(b, ln)
 	case "clock":
@@ -201,10 +209,17 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	}
 	c := b.say(r.Lesson, r.Set)
 	picture, invalid := parsePicture(ln)
+	if shown {
+		invalid = cmp.Or(invalid, r.followSubject(b, ln))
+	}
+	picture.Subject = r.subject
 	s := Stop{ID: ln.Value("at"), Step: step, Focus: ln.Value("focus"), Picture: picture,
 		Declares: r.Lesson.declaresParts, Pace: int(ln.Number("pace", 100)),
 		Sandbox: ln.Verb == "sandbox"}
 	cure, cured := r.cure(ln)
+	if shown || cured {
+		invalid = cmp.Or(invalid, r.bindOutcome(&s, ln, w))
+	}
 	if s.Cure = cure; cured {
 		after := s
 		after.Say = fill(c.Cured)
@@ -215,6 +230,7 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	}
 	r.refusal = nil
 	r.checkStopObjects(b, ln, w)
+	r.warnOfMissingParts(b, &picture)
 	if step == r.player.Len() {
 		r.warnIfEarly(b)
 	}

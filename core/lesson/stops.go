@@ -39,6 +39,7 @@ func (l *Lesson) checkStops(found *problems) {
 		found.add(b.At, err)
 	}
 	l.checkTasks(found)
+	l.checkOutcomes(found)
 }
 
 func (l *Lesson) checkStop(b *Block, seen map[string]bool) error {
@@ -74,8 +75,8 @@ func (b *Block) checkStopTexts() error {
 		switch {
 		case c.Watch != (Say{}) && !b.isStop():
 			return errors.New("a watch text belongs to say, ask or sandbox")
-		case c.Note != (Say{}) && !b.isStop():
-			return errors.New("a note belongs to say, ask or sandbox")
+		case c.Note != (Say{}) && !b.isStop() && b.Verb != "outcome":
+			return errors.New("a note belongs to say, ask, sandbox or outcome")
 		case c.Why != (Say{}) && b.Verb != "say":
 			return errors.New("a why text belongs to say")
 		case c.Why != (Say{}) && c.Because == (Say{}):

@@ -111,6 +111,8 @@ func (c *taskCondition) bind(w *world.World, history outage.Source) error {
 	switch {
 	case operand == "start":
 		c.constant = start
+	case start.text && operand != "none":
+		c.constant = value{name: operand}
 	case numeric && relative:
 		c.constant = value{n: start.n + amount}
 	case numeric:

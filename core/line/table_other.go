@@ -12,7 +12,8 @@ func storyVerbs() []Verb {
 	stop := func(more ...Spec) []Spec {
 		return append([]Spec{must("at", IsName), {Name: "focus", Kind: IsText},
 			{Name: "show", Kind: IsList}, {Name: "hide", Kind: IsList},
-			{Name: "keep", Kind: IsText}, {Name: "note", Kind: IsText}}, more...)
+			{Name: "keep", Kind: IsText}, {Name: "note", Kind: IsText},
+			{Name: "subject", Kind: IsList}, {Name: "outcome", Kind: IsName}}, more...)
 	}
 	return []Verb{
 		{Name: "lesson", Group: OnStory,
@@ -45,7 +46,13 @@ func storyVerbs() []Verb {
 				"\"In production\"; cure= offers a variant or parameter values to compare with.",
 			Args: stop(Spec{Name: "why", Kind: IsList}, number("pace", 10, 1000), aliases,
 				Spec{Name: "if", Kind: IsList}, number("back", 0, 20_000),
-				Spec{Name: "advice", Kind: IsFlag}, Spec{Name: "cure", Kind: IsList})},
+				Spec{Name: "advice", Kind: IsFlag}, Spec{Name: "cure", Kind: IsList},
+				Spec{Name: "slider", Kind: IsName})},
+		{Name: "outcome", Group: OnStory,
+			Help: "Adds a case to the outcome NAME, which a stop draws with outcome=NAME. The " +
+				"last case whose given= conditions hold is shown.",
+			Args: []Spec{place("name", IsName), {Name: "given", Kind: IsList},
+				choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList}}},
 		{Name: "clock", Group: OnStory,
 			Help: "Lets time pass as the running clock does: in a few steps, however much happens.",
 			Args: []Spec{place("time", IsSpan)}},
@@ -55,7 +62,7 @@ func storyVerbs() []Verb {
 		{Name: "ask", Group: OnStory,
 			Help: "Adds a question; the answers follow, with * marking the correct one. was= " +
 				"lists former stop names; outcome= names the stop at which holds: is checked.",
-			Args: stop(aliases, Spec{Name: "outcome", Kind: IsName})},
+			Args: stop(aliases)},
 		{Name: "sandbox", Group: OnStory,
 			Help: "Ends the lesson and lets the reader run commands. was= lists former stop " +
 				"names; until= makes the caption a task.",
@@ -151,6 +158,8 @@ func sessionVerbs() []Verb {
 		session("experiment", "Shows or hides the controls for experiments. Hiding them returns "+
 			"to the lesson.",
 			optional(must2(choice("state", "on", "off")))),
+		session("picture", "Shows the full picture, or only the stop's subject.",
+			must2(choice("extent", "full", "subject"))),
 		{Name: "set", Group: OnSession,
 			Help: "Changes a lesson parameter and replays the lesson.",
 			Free: true},

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
+	"highwater/internal/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/internal/player"
@@ -14,7 +15,7 @@ import (
 )
 
 // timerParts names the part that a stop must show for a kind of deadline to be drawn. The other
-// kinds follow a fault, and are drawn unless a stop hides the timers.
+// kinds follow a fault, and are the part "timers".
 var timerParts = map[world.DeadlineKind]string{
 	world.DeliveryTimeout: "delivery-timer", world.TransactionTimeout: "transaction-timer",
 	world.TombstoneRemoval: "removal-timer", world.MarkerRemoval: "removal-timer",
@@ -54,7 +55,7 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 
 // drawnDeadlines picks the earliest deadline of each kind that is asked for, those after a fault
 // first. A broker that will be fenced before it can lag needs only one of the two.
-func drawnDeadlines(all []world.Deadline, p *player.Parts) (picked []world.Deadline) {
+func drawnDeadlines(all []world.Deadline, p *subject.Parts) (picked []world.Deadline) {
 	if slices.Contains(p.Hidden, "timers") {
 		return nil
 	}
@@ -69,7 +70,8 @@ func drawnDeadlines(all []world.Deadline, p *player.Parts) (picked []world.Deadl
 			return o.Kind == d.Kind && d.Kind != world.BrokerFencing ||
 				o.Kind == world.BrokerFencing && o.Node == d.Node && d.Kind == world.ISRShrink
 		})
-		if (!routine || slices.Contains(p.Shown, part)) && !covered && len(picked) < countdownsMax {
+		asked := routine && p.Shows(part) || !routine && p.Draws("timers")
+		if asked && !covered && len(picked) < countdownsMax {
 			picked = append(picked, d)
 		}
 	}

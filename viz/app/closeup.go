@@ -126,11 +126,7 @@ func (s *Session) closeUpInput(in *view.Input, before, after *player.State) view
 	r := after.Run
 	in.Overview = r.Overview()
 	inner.moment(in, before, after)
-	for key := range in.Overview.Keys {
-		if r.Live() {
-			in.Overview.Keys[key] = topology.KeyTint(key)
-		}
-	}
+	in.Overview.SharedColours = r.Live()
 	in.Cue = view.Cue{From: before.Step, To: after.Step, Start: in.Before, End: in.After,
 		Place: s.closeUp.place, Pinned: true, Hidden: ^(view.TombstoneRound | view.ConsumerTable)}
 	if r.Live() && s.zoomLevel() == levelReplicas {

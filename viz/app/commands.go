@@ -56,6 +56,7 @@ func init() { // the rows refer back to the table
 		"answer":     {do: (*Session).answer},
 		"why":        {do: sets("key", (*Session).toggleOpened)},
 		"experiment": {do: withValue("state", (*Session).setExperiment)},
+		"picture":    {do: sets("extent", (*Session).setExtent)},
 		"find":       {do: withoutArguments((*Session).find)},
 		"sweep":      {do: withoutArguments((*Session).sweep)},
 		"roll":       {do: (*Session).roll},

@@ -99,6 +99,7 @@ func (s *Session) input(r *player.Run, beat, w, h float32) *view.Input {
 		}
 	}
 	in.Before, in.After = before.World, after.World
+	in.Outcome = r.OutcomeAt(beat, s.lang)
 	if r.OnClusterScreen() {
 		s.clusterInput(in, before, after, beat)
 		return in

@@ -71,3 +71,6 @@ func (s *Session) offersSearch() bool {
 	begun := q.now != nil || q.trail.Over || q.trail.Failed
 	return s.run().Lesson.Find != "" && (s.playhead.AtLastStop() || begun)
 }
+
+// setExtent shows the full picture, or only the subject of each stop.
+func (s *Session) setExtent(extent string) { s.figure.Full = extent == "full" }

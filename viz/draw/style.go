@@ -70,6 +70,8 @@ type Words struct {
 	Anchor Anchor
 	Strike bool
 	Flags  Flags
+	// Least is the size under which Size does not go.
+	Least float32
 }
 
 // In sets the colour.
@@ -80,7 +82,7 @@ func (w Words) In(c RGBA) Words {
 
 // Size sets the size.
 func (w Words) Size(px float32) Words {
-	w.Px = px
+	w.Px = max(px, w.Least)
 	return w
 }
 

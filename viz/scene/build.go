@@ -6,6 +6,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/callout"
+	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -70,8 +71,24 @@ func onStage(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		odds(k, in, area)
 		return
 	}
+	if in.Cue.Subject != nil {
+		legible := *k.T
+		legible.Least = theme.Body
+		defer setTheme(in, k.T)
+		k.T = &legible
+		setTheme(in, k.T)
+	}
+	band, area := cutOutcome(in, area)
 	in.Screen.Draw(k, in, area, f)
 	in.Room.Crowded = !callout.Draw(k, in.Callouts, area.Pad(4, 0))
+	outcomes(k, in, band)
+}
+
+func setTheme(in *view.Input, t *theme.Theme) {
+	in.Theme = t
+	if in.Beside != nil {
+		in.Beside.Theme = t
+	}
 }
 
 // light rings what the sentence speaks of, wherever the picture shows it.

@@ -17,17 +17,23 @@ type Axis struct {
 	Cols     []Column
 	X, Pitch float32
 
-	// The column of the offset wide is longer by extra pitches, for a long value.
-	wide  int64
-	extra float32
+	// widths are those of the columns, in pitches; nil if each is one pitch wide.
+	widths []float32
+	// quiet marks the columns outside the subject; nil in the full picture.
+	quiet []bool
 }
 
 // Width is that of the column that begins at an offset.
 func (a *Axis) Width(o int64) float32 {
-	if o == a.wide {
-		return a.Pitch * (1 + a.extra)
+	return a.Pitch * a.pitches(a.column(o))
+}
+
+// pitches is the width of column i, in pitches.
+func (a *Axis) pitches(i int) float32 {
+	if i < len(a.widths) {
+		return a.widths[i]
 	}
-	return a.Pitch
+	return 1
 }
 
 // Columns of a cell, in points.
@@ -108,8 +114,8 @@ func (a *Axis) column(o int64) int {
 func (a *Axis) At(o int64) float32 {
 	i := a.column(o)
 	at := float32(i)
-	if o > a.wide {
-		at += a.extra
+	for _, width := range a.widths[:min(i, len(a.widths))] {
+		at += width - 1
 	}
 	if i == len(a.Cols) && i > 0 {
 		at += float32(o - a.Cols[i-1].To)
@@ -121,7 +127,7 @@ func (a *Axis) At(o int64) float32 {
 func (a *Axis) within(o int64) float32 {
 	at := a.At(o)
 	if i := a.column(o); i < len(a.Cols) && o > a.Cols[i].From {
-		at += float32(o-a.Cols[i].From) / float32(a.Cols[i].To-a.Cols[i].From)
+		at += a.pitches(i) * float32(o-a.Cols[i].From) / float32(a.Cols[i].To-a.Cols[i].From)
 	}
 	return at
 }

@@ -9,9 +9,12 @@ import (
 	"highwater/viz/view"
 )
 
-// Ruler writes the offsets over their columns.
+// Ruler writes the offsets over their columns, except those outside the subject.
 func (a *Axis) Ruler(k ui.Kit, row draw.Box, px float32) {
-	for _, c := range a.Cols {
+	for i, c := range a.Cols {
+		if a.quiet != nil && a.quiet[i] {
+			continue
+		}
 		logview.Offset(k, draw.B(a.Left(c.From), row.Y, a.Width(c.From), row.H), c.From, c.To, px)
 	}
 }

@@ -1,6 +1,8 @@
 package strip
 
 import (
+	"slices"
+
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 )
@@ -32,7 +34,8 @@ func (y *Layout) widen(a Axis, width float32) Axis {
 		return a
 	}
 	out.Pitch = pitch(&out)
-	out.wide, out.extra = offset, max(need/out.Pitch-1, 0)
+	out.widths = slices.Repeat([]float32{1}, len(out.Cols))
+	out.widths[out.column(offset)] = max(need/out.Pitch, 1)
 	return out
 }
 

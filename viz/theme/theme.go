@@ -39,6 +39,9 @@ type Theme struct {
 	State  Pair // states of coordinators and mirrors
 	Plain  Pair // keys beyond the eighth, fillers
 
+	// Least is the smallest size of text, or 0 if the theme has none.
+	Least float32
+
 	keys [8]Pair
 }
 
@@ -75,12 +78,12 @@ func Leading(px float32) float32 {
 
 // Words returns the style of ordinary words.
 func (t *Theme) Words(px float32) draw.Words {
-	return draw.Words{Face: font.Sans, Px: px, Colour: t.Ink}
+	return draw.Words{Face: font.Sans, Px: max(px, t.Least), Colour: t.Ink, Least: t.Least}
 }
 
 // Data returns the style of data: offsets, names of files, configs, errors.
 func (t *Theme) Data(px float32) draw.Words {
-	return draw.Words{Face: font.Mono, Px: px, Colour: t.Ink}
+	return draw.Words{Face: font.Mono, Px: max(px, t.Least), Colour: t.Ink, Least: t.Least}
 }
 
 // All returns the names of the themes.

@@ -19,7 +19,7 @@ func (in *Input) Cell(topic int32, r *Record) logview.Cell {
 	if r.Kind == KindEmpty {
 		c.Value, c.Note = "[ ]", in.Say("disk.empty")
 	} else if !r.NoKey && in.Overview != nil {
-		c.Tint = in.Theme.Key(in.Overview.Tint(r.Key))
+		c.Tint = in.keyTint(r.Key)
 	}
 	return c
 }

@@ -101,6 +101,10 @@ func (c *Clients) collect(filter func(*Action) bool) (used bool) {
 		}
 		card.actions = append(card.actions, a)
 	}
+	if !cue.Parts.Draws("clients") {
+		c.cards = slices.DeleteFunc(c.cards, func(x clientCard) bool { return x.rank < cardRejected })
+		return len(c.cards) > 0
+	}
 	return used
 }
 

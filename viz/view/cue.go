@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/core/world"
+	"highwater/internal/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 )
@@ -134,6 +135,12 @@ type Cue struct {
 	Keep Offsets
 	// Quoted are the code spans of the caption, in both languages.
 	Quoted []string
+	// Subject is what the stop declares that it is about; nil in the full picture.
+	Subject *subject.Subject
+	// Parts are the optional parts, by name.
+	Parts subject.Parts
+	// HasOutcome is set if the stop declares an outcome, and LessonHasOutcome if any stop does.
+	HasOutcome, LessonHasOutcome bool
 }
 
 // Quotes reports whether the caption has a name in backticks, alone or with a value.

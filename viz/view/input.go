@@ -4,6 +4,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/world"
+	"highwater/internal/subject"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/story"
@@ -78,6 +79,9 @@ type Input struct {
 
 	// Callouts are drawn over the screen.
 	Callouts []Callout
+
+	// Outcome is what has come of the subject so far.
+	Outcome subject.Outcome
 
 	// Cue is the stop that the moment belongs to.
 	Cue   Cue

@@ -3,6 +3,8 @@ package view
 import (
 	"maps"
 	"slices"
+
+	"highwater/internal/subject"
 )
 
 // meet notes that a key was sent or written in a step.
@@ -27,7 +29,26 @@ func (c *Overview) KeepColours(earlier *Overview) {
 	slices.SortStableFunc(own, func(a, b string) int { return c.firstStep[a] - c.firstStep[b] })
 	clear(c.Keys)
 	maps.Copy(c.Keys, earlier.Keys)
+	c.tints = maps.Clone(earlier.tints)
 	for _, key := range own {
 		c.name(key)
+	}
+}
+
+// assignTint gives a key the colour that it asks for, or the next free one while there is any.
+func (c *Overview) assignTint(key string) {
+	if c.tints == nil {
+		c.tints = map[string]int{}
+	}
+	taken := slices.Collect(maps.Values(c.tints))
+	for i := range tinted {
+		tint := (subject.Colour(key) + i) % subject.Colours
+		if i == subject.Colours { // the last colour is grey
+			tint = i
+		}
+		if !slices.Contains(taken, tint) {
+			c.tints[key] = tint
+			return
+		}
 	}
 }

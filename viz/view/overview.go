@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/world"
+	"highwater/internal/subject"
 	"highwater/viz/cluster"
 )
 
@@ -22,6 +23,7 @@ type Source interface {
 // key keeps its colour and a column its width from the first step to the last.
 type Overview struct {
 	Keys       map[string]int         // order of first appearance
+	tints      map[string]int         // of the first keys
 	counts     map[string]int         // how often it was written
 	firstStep  map[string]int         // when it was first sent or written
 	single     map[int]int            // by step: values whose key is written once
@@ -31,6 +33,8 @@ type Overview struct {
 	outages    []downtime
 	weights    map[[2]int32]weight
 	Deliveries *Deliveries // what was sent, and what became of it
+	// SharedColours lets keys share a colour, as they do in a run whose keys are not known ahead.
+	SharedColours bool
 }
 
 // weight is the size of batches that were written to a partition.
@@ -176,6 +180,7 @@ func (c *Overview) classify(seen []seenRecord) {
 func (c *Overview) name(key string) {
 	if _, ok := c.Keys[key]; !ok {
 		c.Keys[key] = len(c.Keys)
+		c.assignTint(key)
 	}
 }
 
@@ -283,8 +288,11 @@ func (c *Overview) EndOf(node api.NodeID, topic, part int32, base, size int64) (
 
 // Tint is the place of a key in the cycle of colours, -1 if it shares the neutral one.
 func (c *Overview) Tint(key string) int {
-	if n, ok := c.Keys[key]; ok && n < tinted {
-		return n
+	if c.SharedColours {
+		return subject.Colour(key)
+	}
+	if tint, ok := c.tints[key]; ok {
+		return tint
 	}
 	return -1
 }

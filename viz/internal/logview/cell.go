@@ -56,6 +56,8 @@ type Cell struct {
 	Note string
 	// Px is the largest size of the text; if zero, it grows with the cell.
 	Px float32
+	// Quiet makes it a small neutral tile: the record is not the subject of the picture.
+	Quiet bool
 }
 
 // InColumn is the box of a cell in its column of a track.
@@ -75,6 +77,10 @@ func (c Cell) Width(t *theme.Theme, px float32) float32 {
 func (c Cell) Draw(k ui.Kit, b draw.Box) {
 	if c.Tint == (theme.Pair{}) {
 		c.Tint = k.T.Plain
+	}
+	if c.Quiet {
+		c.drawTile(k, b)
+		return
 	}
 	style, ink := c.style(k.T)
 	style = style.Round(Radius(b))

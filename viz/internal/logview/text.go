@@ -11,12 +11,13 @@ import (
 
 const (
 	largestText = 26 // the size of a key in a very large cell
-	twoLines    = 26 // the height from which the value has a line of its own
+	lineGap     = 2  // the least room between a key and its value
 )
 
 // Label writes the key above the value, as large as both fit. A low cell has them on one line.
 func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
-	if b.H < theme.Tiny+4 {
+	least := max(k.T.Least, theme.Tiny)
+	if b.H < least+4 || c.Quiet {
 		return
 	}
 	room := b.W - 2 - 3*theme.Clamp((b.W-30)/10)
@@ -24,8 +25,8 @@ func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
 	if px == 0 {
 		px = float32(int(max(min(b.H/3.2, b.W/4.2, largestText), theme.Body)))
 	}
-	lines := c.lines(k.T, room, max(min(px, b.H/2-1), theme.Tiny), ink)
-	if len(lines) == 3 && b.H < 3*(theme.Tiny+5) {
+	lines := c.lines(k.T, room, max(min(px, b.H/2-1), least), ink)
+	if len(lines) == 3 && b.H < 3*(least+5) {
 		key := lines[0].text + " ∅" // the sign of a tombstone makes room for the note
 		if lines[1].null && lines[0].words.Size(theme.Tiny).Width(key) <= room {
 			lines[0].text, lines[0].words = key, Fitting(key, room, lines[0].words)
@@ -33,7 +34,7 @@ func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
 		}
 		lines = lines[:2]
 	}
-	if len(lines) == 2 && b.H < twoLines {
+	if len(lines) == 2 && b.H < 2*(least+lineGap) {
 		joined := lines[0].text + " " + lines[1].text
 		if lines[1].null {
 			joined += "∅"
@@ -42,7 +43,7 @@ func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
 			lines[0].text = joined
 		}
 	}
-	step := min((b.H-3)/float32(max(len(lines), 1)), px*1.35)
+	step := min((b.H-3)/float32(max(len(lines), 1)), max(px, least)*1.35)
 	y := b.Mid().Y - step*float32(len(lines))/2
 	k.At(draw.Labels, func() {
 		for i, l := range lines {
@@ -108,10 +109,11 @@ func (c Cell) lines(t *theme.Theme, room, px float32, ink draw.RGBA) []line {
 
 // Fitting is the largest size up to that of w in which a text fits.
 func Fitting(text string, room float32, w draw.Words) draw.Words {
-	for w.Px > theme.Tiny && w.Width(text) > room {
+	least := max(w.Least, theme.Tiny)
+	for w.Px > least && w.Width(text) > room {
 		w.Px--
 	}
-	w.Px = max(w.Px, theme.Tiny)
+	w.Px = max(w.Px, least)
 	return w
 }
 

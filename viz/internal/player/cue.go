@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
+	"highwater/internal/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/view"
@@ -14,9 +15,10 @@ import (
 // cues caches what the screens are told about the stops of a run.
 type cues struct {
 	actions []view.Action
-	stop    int // the index that last belongs to
+	stop    int  // the index that last belongs to
+	full    bool // whether it is of the full picture
 	last    view.Cue
-	parts   Parts
+	parts   subject.Parts
 }
 
 // Cue describes the stop that a moment rests at or is heading for, as the figure shows it. After
@@ -27,18 +29,21 @@ func (f *Figure) Cue(r *Run, beat float32) view.Cue {
 		r.derived.cues = &cues{actions: view.NewActions(r.walk), stop: -1}
 	}
 	i, cached := r.StopAhead(beat), r.derived.cues
-	if cached.stop != i {
-		cached.stop, cached.last, cached.parts = i, r.cueOf(i), r.partsAt(i)
-		if r.Forked && cached.last.To > r.ForkStep {
+	if cached.stop != i || cached.full != f.Full {
+		cached.stop, cached.full = i, f.Full
+		cached.last, cached.parts = r.cueOf(i), r.partsAt(i, f.Full)
+		if !f.Full {
+			r.addSubject(&cached.last, i)
+		}
+		if r.Forked && cached.last.To > r.ForkStep && !cached.parts.ByName {
 			cached.parts.Shown = append(cached.parts.Shown, "mirror-states")
 		}
 	}
 	c := cached.last
-	if f.HasRange(r) {
+	if f.HasRange(r) && c.Subject == nil {
 		c.Subjects = f.withEarlierKeys(r, i, &c)
 	}
-	parts := f.override(cached.parts)
-	parts.apply(&c)
+	applyParts(&c, f.override(cached.parts))
 	return c
 }
 
@@ -98,8 +103,8 @@ func (r *Run) subjects(st *lesson.Stop, w *world.World) []view.Subject {
 			continue
 		}
 		for _, kind := range r.kindsOf(name, w, st.Step) {
-			if subject := (view.Subject{Kind: kind, Name: name}); !slices.Contains(out, subject) {
-				out = append(out, subject)
+			if named := (view.Subject{Kind: kind, Name: name}); !slices.Contains(out, named) {
+				out = append(out, named)
 			}
 		}
 	}

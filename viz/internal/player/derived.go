@@ -6,6 +6,7 @@ import (
 	"highwater/core/chain"
 	"highwater/core/check"
 	"highwater/core/event"
+	"highwater/internal/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/story"
 	"highwater/viz/view"
@@ -21,6 +22,7 @@ type derived struct {
 	readings []view.Reading
 	cues     *cues
 	followed *followed
+	outcomes map[outcomeKey]subject.Outcome
 	chains   map[chain.Ref][]chain.Link
 
 	sentences    map[int]string // by step

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/lesson"
+	"highwater/internal/subject"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -16,6 +17,7 @@ type Figure struct {
 	Layout  string     // "", "figure", "player", "lab" or Bare
 	Page    theme.Page // the colours of the page around a bare figure
 	Caption *string    // replaces the lesson's captions in frames
+	Full    bool       // the full picture is shown, whatever a stop's subject
 
 	// The other fields belong to the open lesson.
 	From, To   string // places, as in links; empty for the ends of the story
@@ -28,7 +30,9 @@ type Figure struct {
 }
 
 // Reset drops what belongs to the open lesson.
-func (f *Figure) Reset() { *f = Figure{Layout: f.Layout, Page: f.Page, Caption: f.Caption} }
+func (f *Figure) Reset() {
+	*f = Figure{Layout: f.Layout, Page: f.Page, Caption: f.Caption, Full: f.Full}
+}
 
 // IsBare reports whether only the picture is drawn.
 func (f *Figure) IsBare() bool { return f.Layout == Bare }
@@ -37,8 +41,8 @@ func (f *Figure) IsBare() bool { return f.Layout == Bare }
 func (f *Figure) HasRange(r *Run) bool { return f.IsBare() && !r.Live() }
 
 // Parts are the optional parts of the picture at a moment.
-func (f *Figure) Parts(r *Run, beat float32) Parts {
-	return f.override(r.partsAt(r.StopAhead(beat)))
+func (f *Figure) Parts(r *Run, beat float32) subject.Parts {
+	return f.override(r.partsAt(r.StopAhead(beat), f.Full))
 }
 
 // Span is the part of a run that can be shown.
@@ -103,11 +107,12 @@ func (f *Figure) Controlled(l *lesson.Lesson) *lesson.Param {
 }
 
 // override lets the author's show and hide win over the stops' own.
-func (f *Figure) override(p Parts) Parts {
+func (f *Figure) override(p subject.Parts) subject.Parts {
 	if len(f.Show)+len(f.Hide) == 0 {
 		return p
 	}
-	return Parts{
+	return subject.Parts{
+		ByName: p.ByName,
 		Wanted: append(without(slices.Clone(p.Wanted), f.Hide), f.Show...),
 		Shown:  append(without(slices.Clone(p.Shown), f.Hide), f.Show...),
 		Hidden: append(without(slices.Clone(p.Hidden), f.Show), f.Hide...),

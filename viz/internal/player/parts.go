@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/subject"
 	"highwater/viz/view"
 )
 
@@ -28,14 +29,8 @@ var (
 	}
 )
 
-// Parts is what a run's stops have declared, up to one of them.
-type Parts struct {
-	// Wanted is what that stop shows. Shown also has the earlier stops' parts, unless hidden since.
-	Wanted, Shown, Hidden []string
-}
-
 // partsAt follows the declarations up to a stop, which may be the one after the last.
-func (r *Run) partsAt(stop int) (p Parts) {
+func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 	pictures := picturesOf(r.Home().Stops)
 	for i := range min(stop+1, len(r.Stops)) {
 		picture := pictures[r.Stops[i].ID]
@@ -45,13 +40,24 @@ func (r *Run) partsAt(stop int) (p Parts) {
 			p.Wanted = picture.Show
 		}
 	}
+	declared := r.stopInForce(stop)
+	if declared != nil && declared.Picture.Subject != nil {
+		if stop == len(r.Stops) { // the learner's own actions keep the picture
+			p.Wanted = declared.Picture.Show
+		}
+		if !full {
+			p.ByName = true
+			return p
+		}
+		p.Hidden = nil
+	}
 	for _, picture := range pictures {
 		if slices.Contains(picture.Show, "mtro") || slices.Contains(picture.Show, "mxro") {
 			return p
 		}
 	}
 	// A lesson that never introduces the coordination rounds takes them as known.
-	p.Shown = append(p.Shown, without([]string{"mtro", "mxro"}, p.Hidden)...)
+	p.Shown = slices.Concat(p.Shown, without([]string{"mtro", "mxro"}, p.Hidden))
 	return p
 }
 
@@ -59,10 +65,14 @@ func without(list, removed []string) []string {
 	return slices.DeleteFunc(list, func(name string) bool { return slices.Contains(removed, name) })
 }
 
-func (p *Parts) apply(c *view.Cue) {
+func applyParts(c *view.Cue, p subject.Parts) {
+	c.Parts = p
 	c.Wanted, c.Hidden = union(instruments, p.Wanted), ^union(instruments, p.Shown)
 	c.Details = union(details, p.Wanted)
 	c.Off, c.DetailsOff = union(instruments, p.Hidden), union(details, p.Hidden)
+	if p.ByName {
+		c.Off, c.DetailsOff = c.Hidden, ^union(details, p.Shown)
+	}
 }
 
 func union[Set ~uint16](byName map[string]Set, names []string) (set Set) {

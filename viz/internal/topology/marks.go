@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"highwater/core/api"
+	"highwater/internal/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -53,7 +54,7 @@ func (s *scene) remembered(p *pin, marks logview.Mark) logview.Cell {
 	if p == nil {
 		return logview.Cell{Marks: marks}
 	}
-	c := logview.Cell{Key: p.Key, Value: p.Value, Tint: s.T.Key(KeyTint(p.Key)), Marks: marks}
+	c := logview.Cell{Key: p.Key, Value: p.Value, Tint: s.T.Key(subject.Colour(p.Key)), Marks: marks}
 	if p.Tombstone {
 		c.Kind = logview.Tombstone
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"highwater/core/log"
+	"highwater/internal/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -172,5 +173,5 @@ func (s *scene) tint(r *view.Record) theme.Pair {
 	if lesson := s.in.Overview; lesson != nil && lesson.Tint(r.Key) >= 0 {
 		return s.T.Key(lesson.Tint(r.Key))
 	}
-	return s.T.Key(KeyTint(r.Key))
+	return s.T.Key(subject.Colour(r.Key))
 }

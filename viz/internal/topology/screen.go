@@ -66,15 +66,6 @@ func Partitions(w *world.World) (list []api.TP) {
 	return slices.Compact(list)
 }
 
-// KeyTint is a key's place in the cycle of colours. It needs no history, and keys that differ only
-// in a final digit from 0 to 6 get different colours.
-func KeyTint(key string) (tint int) {
-	for i := range len(key) {
-		tint = (tint*37 + int(key[i])) % 7 // the eighth colour is grey, and would look hollow
-	}
-	return tint
-}
-
 // Screen draws one moment of a run. In a comparison, Input.Beside has a Screen of its own.
 type Screen struct {
 	Before, After *Summary

@@ -118,6 +118,7 @@ func (r *Row) Place(p Painter, o int64, b draw.Box) {
 func (r *Row) Cell(record *view.Record) logview.Cell {
 	l := r.Log
 	c := r.In.Cell(l.Topic, record)
+	c.Quiet = !r.In.Cue.About(l.Topic, l.Part, record)
 	mark := func(m logview.Mark, when bool) {
 		if when {
 			c.Marks |= m
@@ -159,9 +160,10 @@ func (r *Row) Target(record *view.Record, b draw.Box, more string) {
 
 // Absent draws a record that the log does not have; was is nil if it is unknown.
 func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string) {
-	var c logview.Cell
+	c := logview.Cell{Quiet: r.In.Cue.Subject != nil}
 	if was != nil {
 		c, tip = r.In.Cell(r.Log.Topic, was), r.In.TipOf(was)+"\n"+tip
+		c.Quiet = !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
 	}
 	c.Marks = mark
 	r.In.DrawCell(r.Kit, c, b)

@@ -50,7 +50,7 @@ type Text struct {
 // Write writes the first form that fits a box, and returns its width; 0 if none fits.
 func (t Text) Write(k ui.Kit, b draw.Box) float32 {
 	t.Words.Px = min(t.Words.Px, float32(int(b.H))-2)
-	if t.Words.Px < theme.Tiny {
+	if t.Words.Px < max(t.Words.Least, theme.Tiny) {
 		return 0
 	}
 	return logview.Whole(k, b, t.Words, t.Forms...)

@@ -1,0 +1,63 @@
+package lesson
+
+import (
+	"fmt"
+	"strings"
+
+	"highwater/core/log"
+	"highwater/core/world"
+)
+
+// keyValue is the value that a consumer's table has for a key, or none.
+func keyValue(table *world.Reading, key string) (value, error) {
+	for _, row := range table.Rows {
+		if row.Key == key && row.Value == "" {
+			return value{name: `""`, text: true}, nil
+		} else if row.Key == key {
+			return value{name: row.Value, text: true}, nil
+		}
+	}
+	if table.Keys > int64(len(table.Rows)) {
+		return value{}, fmt.Errorf("key %.40q: a table is known only up to %d keys", key,
+			world.RowsMax)
+	}
+	return value{none: true, text: true}, nil
+}
+
+// replicaKeyFact is value.KEY, which a new read_committed consumer of a log would end up with, or
+// copies.KEY, the number of the key's records in it.
+func replicaKeyFact(l *log.Log, what string) (v value, ok bool, err error) {
+	switch kind, key, _ := strings.Cut(what, "."); {
+	case key == "":
+		return v, false, nil
+	case kind == "value":
+		table := world.Read(l, true)
+		v, err = keyValue(&table, key)
+		return v, true, err
+	case kind == "copies":
+		v.n, err = countKey(l, key)
+		return v, true, err
+	}
+	return v, false, nil
+}
+
+func countKey(l *log.Log, key string) (count int64, err error) {
+	for i := range l.Segments {
+		for j := range l.Segments[i].Batches {
+			batch := &l.Segments[i].Batches[j]
+			if batch.Control() {
+				continue
+			}
+			records, err := batch.Records()
+			if err != nil {
+				return 0, err
+			}
+			for _, r := range records {
+				if string(r.Key) == key && r.Offset >= l.LogStart {
+					count++
+				}
+			}
+		}
+	}
+	return count, nil
+}

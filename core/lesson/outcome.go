@@ -1,0 +1,183 @@
+package lesson
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/core/line"
+	"highwater/core/trace"
+	"highwater/core/world"
+	"highwater/internal/subject"
+)
+
+// outcomeLengthMax is how many characters an outcome may have at its stop. It is drawn large.
+const outcomeLengthMax = 40
+
+// outcome is what the outcome blocks of one name declare.
+type outcome struct {
+	name  string
+	since int // the step after which events count
+	cases []outcomeCase
+}
+
+// outcomeCase is one block. Its texts have their facts not yet filled in.
+type outcomeCase struct {
+	given      []string
+	conditions []taskCondition // bound at a stop
+	tone       subject.Tone
+	text, note Say
+}
+
+// OutcomeAt returns the stop's outcome in w, the world after a step of a timeline: the last case
+// whose conditions hold there, with its facts. It is zero if there is none.
+func (s *Stop) OutcomeAt(w *world.World, tl *trace.Timeline, step int,
+	lang string) subject.Outcome {
+	history := timelinePrefix{tl, step}
+	for _, c := range slices.Backward(s.outcome.cases) {
+		if !allHold(c.conditions, w, history, s.outcome.since) {
+			continue
+		}
+		text, textErr := facts(w, history, c.text.In(lang), lang)
+		note, noteErr := facts(w, history, c.note.In(lang), lang)
+		// A text fails if the learner has removed what one of its facts is about.
+		if textErr == nil && noteErr == nil {
+			return subject.Outcome{Text: text, Note: note, Tone: c.tone}
+		}
+	}
+	return subject.Outcome{}
+}
+
+// checkOutcomes requires that every outcome= names an outcome above it, and that every outcome
+// depends on the simulation.
+func (l *Lesson) checkOutcomes(found *problems) {
+	var names []string
+	firstLine, computed := map[string]int{}, map[string]bool{}
+	for i := range l.Blocks {
+		b := &l.Blocks[i]
+		if b.Verb != "outcome" && b.Verb != "say" && b.Verb != "sandbox" {
+			continue
+		}
+		text, fillErr := l.fill(b.Text, nil)
+		ln, parseErr := line.Parse(text)
+		if fillErr != nil || parseErr != nil { // take has reported it
+			continue
+		}
+		if b.Verb != "outcome" {
+			found.add(b.At, l.checkStopOutcome(ln, names))
+			continue
+		}
+		name := ln.Value("name")
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+			firstLine[name] = b.At
+		}
+		given, conditional := ln.Get("given")
+		computed[name] = computed[name] || conditional || slices.ContainsFunc(b.Says, quotesFact)
+		_, err := parseConditions(given.Vals)
+		found.add(b.At, err)
+	}
+	for _, name := range names {
+		if !computed[name] {
+			found.add(firstLine[name], fmt.Errorf("outcome %s does not depend on the simulation: "+
+				"add given=, or a fact such as {total.lost} to its text", name))
+		}
+	}
+}
+
+func quotesFact(c CaseSay) bool {
+	return strings.Contains(strings.ReplaceAll(c.Say.RU+c.Say.EN, "{{", ""), "{")
+}
+
+func (l *Lesson) checkStopOutcome(ln line.Line, declared []string) error {
+	name, slider := ln.Value("outcome"), ln.Value("slider")
+	if name != "" && !slices.Contains(declared, name) {
+		return fmt.Errorf("outcome=: no outcome %.40q is declared above%s", name,
+			hint(line.Nearest(name, declared)))
+	}
+	if slider == "" {
+		return nil
+	}
+	return l.checkSlider(slider, name != "")
+}
+
+// sliderValuesMax bounds the runs that a slider's track needs.
+const sliderValuesMax = 16
+
+func (l *Lesson) checkSlider(name string, hasOutcome bool) error {
+	p := l.param(name)
+	switch {
+	case p == nil:
+		return fmt.Errorf("slider=: the lesson has no param %.40q", name)
+	case len(p.Values) < 2 || len(p.Values) > sliderValuesMax:
+		return fmt.Errorf("slider=: param %s needs 2 to %d values=", name, sliderValuesMax)
+	case !slices.Contains(p.Values, p.Default):
+		return fmt.Errorf("slider=: the values= of param %s must include its default", name)
+	case !hasOutcome:
+		return errors.New("slider= needs outcome=, which colours its track")
+	}
+	return nil
+}
+
+// declareOutcome adds the case of an outcome block.
+func (r *runner) declareOutcome(b *Block, ln line.Line) error {
+	shownIf, err := stopConditions(ln)
+	if err != nil || !r.Lesson.hold(shownIf, r.Set) {
+		return err
+	}
+	name, texts := ln.Value("name"), b.say(r.Lesson, r.Set)
+	given, _ := ln.Get("given")
+	text, textErr := r.withParams(texts.Say)
+	note, noteErr := r.withParams(texts.Note)
+	o, known := r.outcomes[name]
+	if !known {
+		o = outcome{name: name, since: r.player.Len()}
+	}
+	o.cases = append(o.cases, outcomeCase{given: given.Vals, text: text, note: note,
+		tone: subject.Tone(ln.Value("tone"))})
+	r.outcomes[name] = o
+	return cmp.Or(textErr, noteErr)
+}
+
+// bindOutcome gives a stop the outcome that its line names, resolved against its world.
+func (r *runner) bindOutcome(s *Stop, ln line.Line, w *world.World) error {
+	if ln.Verb == "ask" { // its outcome= names a stop
+		return nil
+	}
+	s.Outcome, s.Slider = ln.Value("outcome"), ln.Value("slider")
+	s.outcome = r.outcomes[s.Outcome]
+	s.outcome.cases = slices.Clone(s.outcome.cases)
+	history := timelinePrefix{r.player.Timeline(), s.Step}
+	for i := range s.outcome.cases {
+		if err := s.outcome.cases[i].bind(w, history); err != nil {
+			return fmt.Errorf("outcome %s: %w", s.Outcome, err)
+		}
+	}
+	return nil
+}
+
+func (c *outcomeCase) bind(w *world.World, history timelinePrefix) (err error) {
+	if c.conditions, err = parseConditions(c.given); err != nil {
+		return err
+	}
+	if err := bindAll(c.conditions, w, history); err != nil {
+		return err
+	}
+	countAllViolations(c.conditions)
+	text, textErr := withFacts(w, history, c.text)
+	note, noteErr := withFacts(w, history, c.note)
+	if n := max(len([]rune(text.RU)), len([]rune(text.EN))); n > outcomeLengthMax {
+		return fmt.Errorf("its text has %d characters; the limit is %d", n, outcomeLengthMax)
+	}
+	return cmp.Or(textErr, noteErr, checkNoteLength(note))
+}
+
+// countAllViolations makes "broken" count the lesson's own violations, which a task leaves out.
+func countAllViolations(conditions []taskCondition) {
+	for i := range conditions {
+		conditions[i].inherited = nil
+		countAllViolations(conditions[i].alternatives)
+	}
+}

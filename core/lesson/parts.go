@@ -1,0 +1,61 @@
+package lesson
+
+import (
+	"fmt"
+	"slices"
+)
+
+// The optional parts of each screen, by their names in show= and hide=. docs/screens.md describes
+// them.
+var (
+	commonParts = []string{"legend", "timers", "delivery-timer", "producer-id-timer",
+		"removal-timer", "retention-timer", "transaction-timer"}
+
+	storageParts = []string{"ages", "byte-scale", "dirty-ratio", "horizon", "table"}
+
+	producerParts = []string{}
+
+	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "mtro", "mxro",
+		"page-cache", "producer-epochs", "table", "tombstones", "watermarks"}
+
+	mirrorParts = []string{"clients", "coordinator", "epoch-ruler", "epochs", "mirror-batches",
+		"mirror-components", "mirror-metadata", "mirror-states", "offset-syncs", "producer-epochs",
+		"state-graph", "watermarks"}
+
+	clusterParts = []string{"broker-names", "client-details", "followers", "partition-names"}
+)
+
+// partsOf returns the parts that a screen has.
+func partsOf(screen string) []string {
+	own := storageParts
+	switch screen {
+	case "producer":
+		own = producerParts
+	case "replicas":
+		own = replicaParts
+	case "mirror":
+		own = mirrorParts
+	case "cluster":
+		own = clusterParts
+	}
+	return slices.Concat(commonParts, own)
+}
+
+// PictureParts returns the names that show= and hide= accept. docs/screens.md describes them.
+func PictureParts() []string {
+	names := slices.Concat(commonParts, storageParts, producerParts, replicaParts, mirrorParts,
+		clusterParts)
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// MissingParts returns a warning for each of the named parts that the lesson's screen lacks.
+func (l *Lesson) MissingParts(names []string) (warnings []error) {
+	for _, name := range names {
+		if !slices.Contains(partsOf(l.Screen), name) {
+			warnings = append(warnings,
+				fmt.Errorf("the %s screen has no part %.40q, so naming it does nothing", l.Screen, name))
+		}
+	}
+	return warnings
+}

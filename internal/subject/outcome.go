@@ -1,0 +1,19 @@
+package subject
+
+// Tone is how an outcome is judged.
+type Tone string
+
+// The tones. An outcome without one is a plain measurement.
+const (
+	Plain Tone = ""
+	Good  Tone = "good"
+	Warn  Tone = "warn"
+	Bad   Tone = "bad"
+)
+
+// Outcome is what has come of a stop's subject, in one language. The zero Outcome is none.
+type Outcome struct {
+	// Text is the large line. Note is the small one above it, and may be empty.
+	Text, Note string
+	Tone       Tone
+}

@@ -1,0 +1,103 @@
+package player
+
+import (
+	"slices"
+
+	"highwater/core/lesson"
+	"highwater/core/world"
+	"highwater/internal/subject"
+	"highwater/viz/i18n"
+	"highwater/viz/view"
+)
+
+// ownRecordsMax is how many records one of the learner's commands may write, and have them join the
+// subject. More are filler.
+const ownRecordsMax = 3
+
+// stopInForce is the stop whose declarations hold on the way to stop i, which may be the one after
+// the last. It is nil if the run has no stops.
+func (r *Run) stopInForce(i int) *lesson.Stop {
+	if len(r.Stops) == 0 {
+		return nil
+	}
+	return &r.Stops[min(i, len(r.Stops)-1)]
+}
+
+// addSubject tells a cue what its stop is about, and whether it has an outcome.
+func (r *Run) addSubject(c *view.Cue, stop int) {
+	declared := r.stopInForce(stop)
+	if declared == nil {
+		return
+	}
+	c.HasOutcome = declared.Outcome != ""
+	c.LessonHasOutcome = slices.ContainsFunc(r.Home().Stops,
+		func(s lesson.Stop) bool { return s.Outcome != "" })
+	if declared.Picture.Subject != nil {
+		c.Subject = r.resolve(*declared.Picture.Subject, c.End, c.Actions)
+		c.Subjects = namesIn(c.Subject)
+	}
+}
+
+// resolve finds a subject's transactions in a world, and adds the learner's own records to it.
+func (r *Run) resolve(s subject.Subject, w *world.World, actions []view.Action) *subject.Subject {
+	for _, name := range s.Transactions {
+		if p := w.Producer(name); p != nil && p.Client.ProducerID.PID >= 0 {
+			s.ProducerIDs = append(s.ProducerIDs, p.Client.ProducerID.PID)
+		}
+	}
+	s.Offsets = slices.Clip(s.Offsets)
+	written := map[int]int64{} // by step
+	for _, a := range actions {
+		if a.Kind == view.Wrote {
+			written[a.Step] += a.Last - a.First + 1
+		}
+	}
+	for _, a := range actions {
+		if r.Forked && a.Step > r.ForkStep && a.Kind == view.Wrote &&
+			written[a.Step] <= ownRecordsMax {
+			s.Offsets = append(s.Offsets, subject.Offsets{First: a.First, Last: a.Last,
+				Partition: &subject.Partition{Topic: a.Topic, Index: a.Part}})
+		}
+	}
+	return &s
+}
+
+// namesIn lists the keys and clients of a subject, for the screens to keep in view.
+func namesIn(s *subject.Subject) (names []view.Subject) {
+	for _, key := range s.Keys {
+		names = append(names, view.Subject{Kind: view.SubjectKey, Name: key.Name})
+	}
+	for _, name := range s.Clients {
+		names = append(names, view.Subject{Kind: view.SubjectClient, Name: name},
+			view.Subject{Kind: view.SubjectGroup, Name: name})
+	}
+	return names
+}
+
+// outcomeKey identifies an outcome that has been computed.
+type outcomeKey struct {
+	stop, step int
+	lang       i18n.Lang
+}
+
+// OutcomeAt is the outcome to draw at a moment. It appears once its stop is reached, so that it
+// gives nothing away. From there on it follows the simulation, until a stop declares another.
+func (r *Run) OutcomeAt(beat float32, lang i18n.Lang) subject.Outcome {
+	i, step := r.StopAhead(beat), r.Complete(beat)
+	stop := r.stopInForce(i)
+	if stop == nil || stop.Outcome == "" {
+		return subject.Outcome{}
+	}
+	continues := i == len(r.Stops) || i > 0 && r.Stops[i-1].Outcome == stop.Outcome
+	if !continues && step < r.Steps[i] {
+		return subject.Outcome{}
+	}
+	d, key := &r.derived, outcomeKey{i, step, lang}
+	if d.outcomes == nil {
+		d.outcomes = map[outcomeKey]subject.Outcome{}
+	}
+	if _, known := d.outcomes[key]; !known {
+		d.outcomes[key] = stop.OutcomeAt(r.World(step), r.Timeline, step, string(lang))
+	}
+	return d.outcomes[key]
+}
