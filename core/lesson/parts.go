@@ -52,7 +52,7 @@ func PictureParts() []string {
 // MissingParts returns a warning for each of the named parts that the lesson's screen lacks.
 func (l *Lesson) MissingParts(names []string) (warnings []error) {
 	for _, name := range names {
-		if !slices.Contains(partsOf(l.Screen), name) {
+		if slices.Contains(PictureParts(), name) && !slices.Contains(partsOf(l.Screen), name) {
 			warnings = append(warnings,
 				fmt.Errorf("the %s screen has no part %.40q, so naming it does nothing", l.Screen, name))
 		}

@@ -40,7 +40,9 @@ func storyVerbs() []Verb {
 			Args: []Spec{place("name", IsName), {Name: "challenge", Kind: IsFlag},
 				{Name: "unlisted", Kind: IsFlag}}, Free: true},
 		{Name: "say", Group: OnStory,
-			Help: "Adds a stop with a caption. why=(A, B) lists the reasons to explain; was= " +
+			Help: "Adds a stop with a caption. subject= is what the picture is about; outcome= " +
+				"names its outcome, and slider= the parameter to move against it; " +
+				"why=(A, B) lists the reasons to explain; was= " +
 				"lists former stop names, for old links; if= limits the stop to certain " +
 				"parameter values; back= places it that many steps earlier; advice heads it " +
 				"\"In production\"; cure= offers a variant or parameter values to compare with.",
@@ -158,16 +160,19 @@ func sessionVerbs() []Verb {
 		session("experiment", "Shows or hides the controls for experiments. Hiding them returns "+
 			"to the lesson.",
 			optional(must2(choice("state", "on", "off")))),
-		session("picture", "Shows the full picture, or only the stop's subject.",
-			must2(choice("extent", "full", "subject"))),
+		session("picture", "Shows the full picture, or only the stop's subject. With no argument, "+
+			"switches between them.", optional(must2(choice("extent", "full", "subject")))),
 		{Name: "set", Group: OnSession,
 			Help: "Changes a lesson parameter and replays the lesson.",
 			Free: true},
 		session("compare", "Shows another variant beside this one.",
 			optional(place("variant", IsName))),
 		session("cure", "At a stop that offers a cure, shows or hides both outcomes."),
-		session("answer", "Answers the question; 0 skips it.",
-			place("question", IsName), at(must2(number("choice", 0, 9)))),
+		session("answer", "Answers the question; 0 skips it. With play, goes on to the next stop.",
+			place("question", IsName), at(must2(number("choice", 0, 9))),
+			Spec{Name: "play", Kind: IsFlag}),
+		session("slide", "Moves the stop's slider to a position, counted from 0, or one position "+
+			"to either side with less and more.", place("to", IsText)),
 		session("select", "Selects an element, such as b1, t-0/b1/412 or m12. With no argument, "+
 			"clears the selection.",
 			optional(place("thing", IsText))),

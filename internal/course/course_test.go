@@ -67,11 +67,13 @@ func TestParse(t *testing.T) {
 func TestProgressAddsUpVisits(t *testing.T) {
 	var p Progress
 	stops := []string{"first", "guess", "last"}
-	p.Record("segments", Visit{stops, []string{"first", "last"}})
-	p.Record("rolling", Visit{stops, []string{"guess"}})
+	p.Record("segments", Visit{Stops: stops, Visited: []string{"first", "last"}})
+	p.Record("rolling", Visit{Stops: stops, Visited: []string{"guess"}, Solved: true})
 	assert.Empty(t, p.Completed)
-	p.Record("segments", Visit{stops, []string{"guess"}})
-	assert.Equal(t, Progress{[]string{"segments"}, map[string][]string{"rolling": {"guess"}}}, p)
+	p.Record("segments", Visit{Stops: stops, Visited: []string{"guess"}})
+	assert.Equal(t, Progress{Completed: []string{"segments"}, Solved: []string{"rolling"},
+		Visited: map[string][]string{"rolling": {"guess"}}}, p)
+	assert.Equal(t, 1, p.SolvedOn(Builtin().Find("storage")))
 }
 
 func reviews(t *testing.T, lang string) (list []Review, played map[string]Played) {

@@ -31,7 +31,7 @@ func Parse(text string) (Routes, error) {
 }
 
 func (rs *Routes) declare(keyword string, args []string) error {
-	if keyword != "question" && len(args) != 1 {
+	if keyword != "question" && keyword != "advice" && len(args) != 1 {
 		return fmt.Errorf("%q takes one name, not %d", keyword, len(args))
 	}
 	if keyword == "route" {
@@ -55,16 +55,40 @@ func (rs *Routes) declare(keyword string, args []string) error {
 		r.Article = args[0]
 	case "challenge":
 		r.Challenge = args[0]
-	case "lesson", "optional":
+	case "opens", "picture":
+		lesson, stop, _ := strings.Cut(args[0], "/")
+		if r.Index(lesson) < 0 || stop == "" {
+			return fmt.Errorf("write: %s LESSON/STOP, with a lesson listed above", keyword)
+		}
+		r.Picture = Stop{lesson, stop}
+		if keyword == "opens" {
+			r.Opening = r.Picture
+		}
+	case "advice":
+		return r.addAdvice(args)
+	case "lesson", "optional", "prerequisite":
 		if r.Index(args[0]) >= 0 {
 			return fmt.Errorf("lesson %s is already on route %s", args[0], r.ID)
 		}
-		r.Lessons = append(r.Lessons, Lesson{ID: args[0], Optional: keyword == "optional"})
+		r.Lessons = append(r.Lessons, Lesson{ID: args[0], Optional: keyword != "lesson",
+			Prerequisite: keyword == "prerequisite"})
 	case "question":
 		return r.addQuestion(args)
 	default:
 		return fmt.Errorf("unknown keyword %q", keyword)
 	}
+	return nil
+}
+
+func (r *Route) addAdvice(args []string) error {
+	if len(args) != 2 || !strings.HasPrefix(args[1], "see=") {
+		return errors.New("write: advice ID see=LESSON")
+	}
+	lesson := strings.TrimPrefix(args[1], "see=")
+	if r.Index(lesson) < 0 {
+		return fmt.Errorf("lesson %s is not listed above on route %s", lesson, r.ID)
+	}
+	r.Advice = append(r.Advice, Advice{args[0], lesson})
 	return nil
 }
 

@@ -10,6 +10,10 @@ type Place struct {
 	Lessons  []string `json:"lessons"`  // the required ones
 	Next     Step     `json:"next"`
 	Optional []Step   `json:"optional"` // the lessons that Next skips
+	// Before are the lesson's prerequisites, at its first stop.
+	Before []Step `json:"before,omitempty"`
+	// Opening is set while the chapter's opening failure is on screen.
+	Opening bool `json:"opening,omitempty"`
 }
 
 // Step leads to a lesson or, if Lesson is empty, to the route's end page.
@@ -23,12 +27,14 @@ type Step struct {
 type Visit struct {
 	Stops   []string `json:"stops"` // all that complete the lesson
 	Visited []string `json:"visited"`
+	Solved  bool     `json:"solved,omitempty"` // its tasks are done
 }
 
 // Progress is what the desktop app stores; web/js/progress.js does the same in a browser.
 type Progress struct {
 	Completed []string            `json:"completed,omitempty"`
 	Visited   map[string][]string `json:"visited,omitempty"` // stops of unfinished lessons
+	Solved    []string            `json:"solved,omitempty"`  // lessons whose tasks are done
 }
 
 // Done reports whether the lesson is completed.
@@ -36,6 +42,9 @@ func (p *Progress) Done(lesson string) bool { return slices.Contains(p.Completed
 
 // Record adds a visit to the earlier ones, and completes the lesson when no stop is left.
 func (p *Progress) Record(lesson string, v Visit) {
+	if v.Solved && !slices.Contains(p.Solved, lesson) {
+		p.Solved = append(p.Solved, lesson)
+	}
 	if p.Done(lesson) || len(v.Visited) == 0 {
 		return
 	}
@@ -54,3 +63,9 @@ func (p *Progress) Record(lesson string, v Visit) {
 
 // Remaining lists the required lessons of a route that are not completed.
 func (p *Progress) Remaining(r *Route) []string { return slices.DeleteFunc(r.Required(), p.Done) }
+
+// SolvedOn counts the required lessons of a route whose tasks are done.
+func (p *Progress) SolvedOn(r *Route) int {
+	unsolved := func(lesson string) bool { return !slices.Contains(p.Solved, lesson) }
+	return len(slices.DeleteFunc(r.Required(), unsolved))
+}

@@ -15,7 +15,10 @@ const Sandbox = "sandbox"
 type Review struct {
 	Route     *Route
 	Title     string
+	Picture   Note // the stop that stands for the chapter, with its lesson's claim
 	Takeaways []Note
+	// Checklist merges the lessons' Advice into a few items.
+	Checklist []Note
 	Advice    []Note
 	Questions []Quiz
 	Challenge Note
@@ -75,6 +78,12 @@ func (rs Routes) Review(r *Route, texts *i18n.Texts, lang string,
 				out.Advice = append(out.Advice, note(entry.ID, stop.ID, stop.Say.In(lang)))
 			}
 		}
+	}
+	if p := r.Picture; p.Lesson != "" {
+		out.Picture = note(p.Lesson, p.ID, lessons[p.Lesson].Claim.In(lang))
+	}
+	for _, a := range r.Advice {
+		out.Checklist = append(out.Checklist, note(a.Lesson, "", say("advice."+a.ID)))
 	}
 	for _, q := range r.Questions {
 		quiz := Quiz{Note: note(q.Lesson, q.Stop, say("review."+q.ID))}

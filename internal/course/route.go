@@ -18,15 +18,27 @@ type Route struct {
 	Assumes   []string // routes whose lessons come first
 	Article   string   // the article that it follows, if any
 	Challenge string   // a variant of the sandbox
-	Lessons   []Lesson
-	Questions []Question
+	// Opening is the failure that the chapter begins with; it may be empty. Picture is the stop that
+	// leads its end page: by default the same.
+	Opening, Picture Stop
+	Lessons          []Lesson
+	Advice           []Advice
+	Questions        []Question
 }
 
 // Lesson is a lesson's place on a route. Next skips an optional one.
 type Lesson struct {
 	ID       string
 	Optional bool
+	// Prerequisite marks an optional lesson that the next required one builds on, and offers first.
+	Prerequisite bool
 }
+
+// Stop is a stop of a lesson.
+type Stop struct{ Lesson, ID string }
+
+// Advice is an item of a route's checklist. Its text is advice.ID.
+type Advice struct{ ID, Lesson string }
 
 // Question is asked on a route's end page. Its texts are review.ID and the keys that start with it.
 type Question struct {
@@ -106,6 +118,31 @@ func (r *Route) AboutKey() string { return "route.about-" + r.ID }
 // Link opens a lesson on this route.
 func (r *Route) Link(lesson string) string { return "#lesson=" + lesson + "&route=" + r.ID }
 
+// OpeningKey names the text that tells the opening failure in plain words.
+func (r *Route) OpeningKey() string { return "route.opening-" + r.ID }
+
+// Start returns the lesson in which the route begins, and the link that begins it.
+func (r *Route) Start() (lesson, link string) {
+	if r.Opening == (Stop{}) {
+		return r.Required()[0], r.Link(r.Required()[0])
+	}
+	return r.Opening.Lesson, r.Link(r.Opening.Lesson) + "&at=" + r.Opening.ID + "&opening=on"
+}
+
+// Prerequisites lists the lessons that a lesson of the route offers first.
+func (r *Route) Prerequisites(lesson string) (ids []string) {
+	at := r.Index(lesson)
+	if at < 0 || r.Lessons[at].Optional {
+		return nil
+	}
+	for i := at - 1; i >= 0 && r.Lessons[i].Optional; i-- {
+		if r.Lessons[i].Prerequisite {
+			ids = slices.Insert(ids, 0, r.Lessons[i].ID)
+		}
+	}
+	return ids
+}
+
 // Index is the lesson's position in Lessons, or -1.
 func (r *Route) Index(lesson string) int {
 	return slices.IndexFunc(r.Lessons, func(l Lesson) bool { return l.ID == lesson })
@@ -123,13 +160,16 @@ func (r *Route) Required() []string {
 }
 
 // Neighbour returns the nearest required lesson after (direction 1) or before (-1) a lesson of the
-// route, "" if there is none, and the optional lessons on the way to it.
+// route, "" if there is none, and the optional lessons on the way to it,
+// except its prerequisites.
 func (r *Route) Neighbour(lesson string, direction int) (id string, skipped []string) {
 	for i := r.Index(lesson) + direction; i >= 0 && i < len(r.Lessons); i += direction {
 		if !r.Lessons[i].Optional {
 			return r.Lessons[i].ID, skipped
 		}
-		skipped = append(skipped, r.Lessons[i].ID)
+		if !r.Lessons[i].Prerequisite {
+			skipped = append(skipped, r.Lessons[i].ID)
+		}
 	}
 	return "", skipped
 }

@@ -9,8 +9,8 @@ import (
 	"highwater/viz/font"
 )
 
-// reviewMarks are what the learner has ticked and answered on the end pages, by the notes' links
-// and texts. They outlast a visit to a lesson.
+// reviewMarks are what the learner has ticked and answered on the end pages, by their texts.
+// They outlast a visit to a lesson.
 type reviewMarks struct {
 	ticked map[string]bool
 	chosen map[string]int // from 1
@@ -46,33 +46,40 @@ func (a *App) showReview(r *course.Route) {
 }
 
 func (c *column) review(r *course.Review) {
-	c.hint(c.progressText(r.Route))
-	c.heading(c.say("route.learned"))
-	var list []card
-	for _, n := range r.Takeaways {
-		list = append(list, card{title: n.LessonTitle, detail: n.Text, open: c.follow(n.Link),
-			done: c.settings.Done(n.Lesson), optional: n.Optional})
+	c.hint(c.progressText(r.Route) + " · " + c.say("route.solved",
+		"n", c.settings.SolvedOn(r.Route), "of", len(r.Route.Required())))
+	if n := r.Picture; n.Link != "" {
+		c.cards("picture", c.width,
+			[]card{{title: n.LessonTitle, detail: n.Text, open: c.follow(n.Link)}})
 	}
-	c.cards("takeaway", c.width, list)
-
-	c.heading(c.say("route.checklist"))
-	list = nil
-	for _, n := range r.Advice {
-		list = append(list, card{title: n.Text, checkbox: true, done: c.marks.ticked[n.Link],
-			open: func() { c.marks.ticked[n.Link] = !c.marks.ticked[n.Link] }})
-	}
-	c.cards("advice", c.width, list)
 
 	c.heading(c.say("route.questions"))
 	for _, q := range r.Questions {
 		c.quiz(q)
 	}
 
+	c.heading(c.say("route.checklist"))
+	var list []card
+	for _, n := range r.Checklist {
+		list = append(list, card{title: n.Text, checkbox: true, done: c.marks.ticked[n.Text],
+			open: func() { c.marks.ticked[n.Text] = !c.marks.ticked[n.Text] }})
+	}
+	c.cards("advice", c.width, list)
+
+	c.heading(c.say("route.learned"))
+	list = nil
+	for _, n := range r.Takeaways {
+		list = append(list, card{title: n.LessonTitle, detail: n.Text, open: c.follow(n.Link),
+			done: c.settings.Done(n.Lesson), optional: n.Optional})
+	}
+	c.cards("takeaway", c.width, list)
+
 	c.heading(c.say("route.challenge"))
 	list = []card{{title: r.Challenge.Text, open: c.follow(r.Challenge.Link), accent: true}}
 	if next := r.Next; next != nil {
+		_, start := next.Start()
 		list = append(list, card{title: c.say("route.next", "title", c.say(next.TitleKey())),
-			open: c.follow(next.Link(next.Required()[0]))})
+			open: c.follow(start)})
 	}
 	c.cards("onward", c.width, append(list, card{title: c.say("route.all"), open: c.showStart}))
 }

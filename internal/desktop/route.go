@@ -41,7 +41,8 @@ func (a *App) continuation(r *course.Route) action {
 	case 0:
 		return action{label: a.say("route.to-review"), run: func() { a.showReview(r) }}
 	case len(r.Required()):
-		return action{label: a.say("route.start"), run: a.follow(r.Link(left[0]))}
+		_, start := r.Start()
+		return action{label: a.say("route.start"), run: a.follow(start)}
 	}
 	return action{label: a.say("route.continue"), run: a.follow(r.Link(left[0]))}
 }

@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -13,7 +14,7 @@ import (
 
 func (s *Session) answer(l line.Line) error {
 	id, choice := l.Value("question"), int(l.Number("choice", 0))
-	for _, st := range s.run().Stops {
+	for i, st := range s.run().Stops {
 		if st.Ask != nil && st.ID == id {
 			if choice > len(st.Ask.Answers) {
 				return &line.Error{Key: line.ErrRange, Got: strconv.Itoa(choice),
@@ -21,6 +22,10 @@ func (s *Session) answer(l line.Line) error {
 			}
 			s.reader.answers[id] = choice
 			s.announceAnswer(st.Ask, choice)
+			if _, play := l.Get("play"); play && s.playhead.StopNow() == i {
+				s.changed() // the question counts as visited
+				s.playhead.StopBy(1, s.lang)
+			}
 			return nil
 		}
 	}
@@ -57,7 +62,8 @@ func (s *Session) question() *Question {
 	chosen, answered := s.reader.answers[r.Stops[i].ID]
 	out.Answered = answered
 	for k, a := range q.Answers {
-		x := Answer{Text: a.Say.In(lang), Line: "answer " + r.Stops[i].ID + " " + itoa(k+1)}
+		x := Answer{Text: a.Say.In(lang),
+			Line: "answer " + r.Stops[i].ID + " " + itoa(k+1) + " play"}
 		if answered {
 			x.Chosen, x.Right = chosen == k+1, a.Right
 		}
@@ -70,6 +76,47 @@ func (s *Session) question() *Question {
 		out.Reveal = q.Because.In(lang)
 	}
 	return out
+}
+
+// answeredBefore returns the question that the moment's transition or stop follows, and the answer
+// chosen. The question is nil if there is none, or if it was skipped.
+func (s *Session) answeredBefore() (*lesson.Question, int) {
+	r := s.run()
+	i := r.StopAhead(s.playhead.Beat) - 1
+	if i < 0 || i+1 >= len(r.Stops) || r.Stops[i].Ask == nil || s.figure.IsBare() {
+		return nil, 0
+	}
+	choice := s.reader.answers[r.Stops[i].ID]
+	if choice < 1 || choice > len(r.Stops[i].Ask.Answers) {
+		return nil, 0
+	}
+	return r.Stops[i].Ask, choice
+}
+
+// verdict says whether the answer was right, and replies to a wrong one.
+func (s *Session) verdict() string {
+	q, choice := s.answeredBefore()
+	if q == nil {
+		return ""
+	}
+	lang := string(s.lang)
+	right := slices.IndexFunc(q.Answers, func(a lesson.Answer) bool { return a.Right })
+	if right+1 == choice {
+		return s.say("answer.was-right", "right", q.Answers[right].Say.In(lang))
+	}
+	return strings.TrimSpace(s.say("answer.was-wrong", "right", q.Answers[right].Say.In(lang),
+		"reply", replyTo(q, choice, lang)))
+}
+
+// answerWhy offers the explanation of the question before this stop.
+func (s *Session) answerWhy() []WhyItem {
+	const key = "answer"
+	q, _ := s.answeredBefore()
+	if q == nil || q.Because == (lesson.Say{}) || !s.Idle() {
+		return nil
+	}
+	return []WhyItem{{Key: key, Title: s.say("answer.why"), Text: q.Because.In(string(s.lang)),
+		Line: "why " + key, Open: s.reader.opened[key], Chain: []Because{}}}
 }
 
 // replyTo is what a question says to the learner who chose an answer, counted from 1.

@@ -24,12 +24,14 @@ type asks struct {
 
 // whys answers "why?" for what is selected, else for what the sentence of the stop makes one ask,
 // and else for what happens at this moment.
-func (s *Session) whys() []WhyItem {
+func (s *Session) whys() []WhyItem { return append(s.answerWhy(), s.momentWhys()...) }
+
+func (s *Session) momentWhys() []WhyItem {
 	a := asks{Session: s, seen: map[why.Why]bool{}}
 	if a.ofSelection(); len(a.out) > 0 {
 		return a.out
 	}
-	if !s.Idle() || s.run().Live() {
+	if !s.Idle() || s.run().Live() || s.atOpening() {
 		return nil // questions that change with every step cannot be read, and the event list asks
 	}
 	i, n := s.playhead.StopNow(), s.run().LatestEventful(s.playhead.Told())

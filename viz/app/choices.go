@@ -32,11 +32,17 @@ func (s *Session) choiceGroups() []ChoiceGroup {
 	var groups []ChoiceGroup
 	for _, o := range s.reader.offers {
 		if s.experimenting() || s.Idle() && s.playhead.StopNow() >= 0 &&
-			s.playhead.StopNow() == r.FindStop(o.stop) {
+			s.playhead.StopNow() == r.FindStop(o.stop) && !slides(r, o.param) {
 			groups = append(groups, s.choiceGroup(o.param))
 		}
 	}
 	return groups
+}
+
+// slides reports whether a parameter has a slider, which then is the reader's way to change it.
+func slides(r *player.Run, p *lesson.Param) bool {
+	return p != nil &&
+		slices.ContainsFunc(r.Stops, func(stop lesson.Stop) bool { return stop.Slider == p.Name })
 }
 
 func (s *Session) choiceGroup(p *lesson.Param) ChoiceGroup {
@@ -143,7 +149,7 @@ func stopFor(l *lesson.Lesson, params []*lesson.Param, taken map[string]bool) st
 		_, advice := ln.Get("advice")
 		_, conditional := ln.Get("if") // the choice could remove the stop that offers it
 		_, cure := ln.Get("cure")      // its button is the only choice there
-		if err != nil || advice || conditional || cure {
+		if err != nil || advice || conditional || cure || ln.Value("slider") != "" {
 			continue
 		}
 		id, rank := ln.Value("at"), 0

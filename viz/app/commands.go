@@ -48,6 +48,7 @@ func init() { // the rows refer back to the table
 		"variant": {do: withValue("name", (*Session).setVariant), closesReplay: true},
 		"set":     {do: (*Session).set, closesReplay: true},
 		"compare": {do: withValue("variant", (*Session).compare), closesReplay: true},
+		"slide":   {do: withValue("to", (*Session).slide)},
 		"cure":    {do: withoutArguments((*Session).toggleCure)},
 		"fix":     {do: (*Session).fix, errorInCaption: true},
 		"add": {do: withValue("what", (*Session).addToSandbox), closesReplay: true,
@@ -123,6 +124,11 @@ func byStep(direction int) handler {
 
 func byStop(direction int) handler {
 	return func(s *Session, _ line.Line) error {
+		if s.atOpening() && direction > 0 {
+			return s.leaveOpening()
+		}
+		s.playhead.Settle()
+		s.changed() // the stop that is being left counts as visited
 		s.playhead.StopBy(direction, s.lang)
 		return nil
 	}

@@ -74,7 +74,7 @@ func TestCureShowsBothOutcomesAndTheStoryGoesOn(t *testing.T) {
 	assert.False(t, st.Experimenting)
 	assert.Equal(t, st.Caption, reopenLink(t, s).caption())
 	do(t, s, "next")
-	assert.Equal(t, "production", s.Status().Stop)
+	assert.Equal(t, "free", s.Status().Stop)
 	assert.Nil(t, s.Status().Cure)
 	assert.NotContains(t, s.Link(), "cure")
 	assert.NotContains(t, s.Link(), "limit")

@@ -28,7 +28,11 @@ type FigureControl struct {
 // place, which is empty if it has none.
 func (s *Session) readFigure(keys map[string]string, place string, report reportFunc) {
 	f := &s.figure
-	f.Show, f.Hide = readParts(keys, "show", report), readParts(keys, "hide", report)
+	shown := player.SplitList(keys["show"])
+	f.Full = slices.Contains(shown, fullPicture)
+	shown = slices.DeleteFunc(shown, func(name string) bool { return name == fullPicture })
+	f.Show = readParts(shown, "show", report)
+	f.Hide = readParts(player.SplitList(keys["hide"]), "hide", report)
 	for _, name := range f.Show {
 		if slices.Contains(f.Hide, name) {
 			report("figure.shown-and-hidden", "name", name)
@@ -53,8 +57,11 @@ func (s *Session) readFigure(keys map[string]string, place string, report report
 	}
 }
 
-func readParts(keys map[string]string, key string, report reportFunc) (parts []string) {
-	for _, name := range player.SplitList(keys[key]) {
+// fullPicture, among the parts to show, asks for the picture without a subject.
+const fullPicture = "all"
+
+func readParts(names []string, key string, report reportFunc) (parts []string) {
+	for _, name := range names {
 		if !slices.Contains(lesson.PictureParts(), name) {
 			reportChoice(report, key, name, lesson.PictureParts())
 			break
@@ -115,7 +122,11 @@ func (s *Session) readRange(keys map[string]string, place string, report reportF
 // figureKeys adds the figure's options to a link.
 func (s *Session) figureKeys(add func(name, value string)) {
 	f := &s.figure
-	keys := [][2]string{{"show", strings.Join(f.Show, ",")}, {"hide", strings.Join(f.Hide, ",")}}
+	shown := f.Show
+	if f.Full {
+		shown = append([]string{fullPicture}, shown...)
+	}
+	keys := [][2]string{{"show", strings.Join(shown, ",")}, {"hide", strings.Join(f.Hide, ",")}}
 	if s.figure.IsBare() {
 		from := f.From
 		// At= alone would mean one transition.

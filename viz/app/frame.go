@@ -117,6 +117,9 @@ func (s *Session) track() *view.Track {
 		Chosen: s.eventBeats()}
 	now := r.StopAt(s.playhead.Beat)
 	for i, stop := range s.stopList() {
+		if stop.Aside {
+			continue
+		}
 		tr.Stops = append(tr.Stops, view.TrackStop{At: r.StopBeat(i), Now: i == now,
 			Passed: stop.Passed, Name: stop.Title, Line: stop.Line})
 	}

@@ -37,6 +37,7 @@ type taskProgress struct {
 
 	feedback taskFeedback
 	results  []taskResult // of the first tasks
+	offered  offeredActions
 }
 
 // taskResult is a task's result, with the hash of the step that completed the task.

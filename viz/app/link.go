@@ -27,6 +27,9 @@ func (s *Session) linkTo(place string) string {
 	if s.journey.cameBy != "" {
 		add("route", s.journey.cameBy)
 	}
+	if s.atOpening() && place == s.playhead.Place() {
+		add("opening", "on")
+	}
 	if r.Variant != "" {
 		add("variant", r.Variant)
 	}
@@ -82,8 +85,12 @@ func (s *Session) OpenLink(link string) error {
 	id := cmp.Or(p["lesson"], s.run().Lesson.ID)
 	route := s.linkedRoute(p["route"], fault)
 	if route != nil && p["lesson"] == "" {
-		id = route.Required()[0]
+		id, _ = route.Start()
+		if p["at"] == "" && route.Opening.ID != "" {
+			p["at"], p["opening"] = route.Opening.ID, "on"
+		}
 	}
+	visited := slices.Clone(s.journey.visited[id])
 	if err := s.openAt(id, p, fault); err != nil {
 		if fault("link.lesson", "lesson", id); s.figure.IsBare() {
 			fault("figure.setting", "error", err.Error())
@@ -91,6 +98,10 @@ func (s *Session) OpenLink(link string) error {
 	}
 	if s.journey.cameBy = ""; route != nil {
 		s.journey.cameBy = route.ID
+	}
+	s.journey.opening = route != nil && p["opening"] == "on"
+	if s.journey.opening { // looking at the failure is not reading its lesson
+		s.journey.visited[id] = visited
 	}
 	s.notices.alert = strings.Join(faults, " ")
 	s.changed()
@@ -102,7 +113,7 @@ func (s *Session) OpenLink(link string) error {
 
 // linkNames are what a link may say; other names belong to the page and are let be.
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
-	"ui", "speed", "own", "step", "after", "view", "fix", "route", "cure",
+	"ui", "speed", "own", "step", "after", "view", "fix", "route", "opening", "cure",
 	"from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.

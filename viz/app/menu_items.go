@@ -198,6 +198,9 @@ func (s *Session) verbControls() []Control {
 	return out
 }
 
+// timeJumps are the buttons that let time pass, shortest first.
+var timeJumps = [...]struct{ verb, span string }{{"wait", "10s"}, {"jump", "1h"}, {"jump", "1d"}}
+
 // actionBar is the Actions button and the time jumps, which are always on screen.
 func (s *Session) actionBar() []Control {
 	bar := []Control{{ID: "actions", Label: s.say("side.verbs"), Line: "menu " + indexMenu,
@@ -206,8 +209,8 @@ func (s *Session) actionBar() []Control {
 		bar[0].Line, bar[0].On = "menu", true
 	}
 	reason := s.cannotAct()
-	for _, command := range []string{"wait 10s", "jump 1h", "jump 1d"} {
-		_, span, _ := strings.Cut(command, " ")
+	for _, jump := range timeJumps {
+		span, command := jump.span, jump.verb+" "+jump.span
 		bar = append(bar, Control{ID: "wait-" + span, Label: s.say("skip." + span),
 			Short: s.say("skip." + span + "-short"), Line: "do " + command, Off: reason != "",
 			Reason: reason})

@@ -2,6 +2,7 @@ package app
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -18,7 +19,8 @@ func (s *Session) caption() string {
 	if s.menu.problem != "" {
 		return s.menu.problem
 	}
-	if text := cmp.Or(s.runningCaption(), s.cureCaption(), s.resultCaption()); text != "" {
+	if text := cmp.Or(s.runningCaption(), s.cureCaption(), s.resultCaption(),
+		s.openingCaption()); text != "" {
 		return text + s.menu.note
 	}
 	one := s.captionOf(s.run(), s.playhead.Beat)
@@ -50,6 +52,9 @@ func (s *Session) captionOf(r *player.Run, beat float32) string {
 	// A question keeps the words that led up to it, as long as they describe the same step.
 	told := r.Complete(beat)
 	for i := at; i >= 0 && r.Steps[i] == told; i-- {
+		if r.Aside(i) && s.playhead.Moving() {
+			continue
+		}
 		text := r.Stops[i].Say
 		if r.Stops[i].Ask != nil {
 			text = r.Stops[i].Watch
@@ -72,11 +77,12 @@ func (s *Session) stopOf(key string) string {
 	if r.Live() {
 		return ""
 	}
-	i := r.StopAt(s.playhead.Beat)
-	if i < 0 || len(r.Stops) == 0 {
+	path := r.Path()
+	reached, _ := slices.BinarySearch(path, r.StopAt(s.playhead.Beat)+1)
+	if reached == 0 {
 		return s.say("ui.before-stops")
 	}
-	return s.say(key, "n", i+1, "of", len(r.Stops))
+	return s.say(key, "n", reached, "of", len(path))
 }
 
 // stopName is what a stop is called in lists: the beginning of its sentence.

@@ -25,9 +25,12 @@ func (s *Session) navigation() []Control {
 	if i := s.playhead.StopNow(); i >= 0 && !s.experimenting() {
 		next = cmp.Or(plain(r.Stops[i].Next.In(string(s.lang))), next)
 	}
+	if s.atOpening() {
+		next = s.say("route.begin")
+	}
 	return []Control{
 		{ID: "prev", Label: s.say("ui.nav-back"), Line: "prev", Keys: keyOf("prev"),
-			Off: s.playhead.Beat <= first+player.Reached},
+			Off: s.playhead.Beat <= first+player.Reached || s.atOpening()},
 		{ID: "next", Label: next, Line: "next", Keys: keyOf("next"),
 			Off: s.playhead.AtEnd() || s.playhead.Ticking()},
 	}

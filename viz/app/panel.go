@@ -2,6 +2,7 @@ package app
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"highwater/core/api"
@@ -17,7 +18,8 @@ func itoa(n int) string { return strconv.Itoa(n) }
 func (s *Session) panelOf() *view.Panel {
 	r := s.run()
 	if s.chrome == Canvas { // the page shows the rest
-		return &view.Panel{Title: s.title(), Caption: s.caption(), Question: s.questionCard()}
+		return &view.Panel{Title: s.title(), Caption: s.caption(), Question: s.questionCard(),
+			InTask: s.inTask(), TaskActions: s.taskActions()}
 	}
 	p := &view.Panel{Part: s.part(r.Lesson.Part), Title: s.title(),
 		StopOf:    s.stopOf("ui.stop-of"),
@@ -43,9 +45,7 @@ func (s *Session) panelOf() *view.Panel {
 	p.Quests, p.QuestTitle = buttons(s.questControls()), s.questTitle()
 	if s.chrome == Full {
 		p.ActionBar, p.Commands = buttons(s.actionBar()), s.commandButtons()
-		if p.Goals = s.drawnGoals(p.Caption); s.taskStop() != nil {
-			p.Takeaway = s.takeaway()
-		}
+		s.addReadingAids(p)
 	}
 	if sel := s.selected(); sel != nil {
 		p.FactsTitle = sel.Title
@@ -66,6 +66,40 @@ func (s *Session) panelOf() *view.Panel {
 	}
 	s.addIncident(p)
 	return p
+}
+
+// addReadingAids adds what only a frame with controls has: the slider, the task, the verdict on an
+// answer, and the ways to the full picture, the advice and the prerequisites.
+func (s *Session) addReadingAids(p *view.Panel) {
+	p.Slider, p.InTask, p.TaskActions = s.drawnSlider(), s.inTask(), s.taskActions()
+	if s.taskStop() != nil {
+		p.Takeaway = s.takeaway()
+	}
+	if headline := s.headline(); headline != "" && headline != p.Caption {
+		if s.run().Forked {
+			p.Takeaway = p.Caption
+		}
+		p.Caption = headline
+	}
+	p.Goals = s.drawnGoals(p.Caption)
+	if slices.ContainsFunc(p.Goals, func(g view.Goal) bool { return g.Text == p.Takeaway }) {
+		p.Takeaway = ""
+	}
+	if verdict := s.verdict(); verdict != "" {
+		p.Caption = verdict + "\n" + p.Caption
+	}
+	if c := s.pictureControl(); c != nil {
+		p.Picture = button(*c)
+	}
+	if c := s.adviceControl(); c != nil {
+		p.Links = append(p.Links, button(*c))
+	}
+	if route := s.routeStatus(); route != nil {
+		for _, step := range route.Before {
+			p.Links = append(p.Links, view.Button{Line: step.Line,
+				Label: s.say("route.assumes", "title", step.Label)})
+		}
+	}
 }
 
 func buttons(list []Control) []view.Button {

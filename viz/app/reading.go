@@ -1,6 +1,8 @@
 package app
 
 import (
+	"slices"
+
 	"highwater/core/lesson"
 	"highwater/viz/internal/player"
 )
@@ -22,25 +24,35 @@ func newReader(l *lesson.Lesson) reader {
 
 // experimenting reports whether all controls are shown.
 func (s *Session) experimenting() bool {
-	return s.reader.experiment || s.run().Forked || s.comparison.Beside() != nil || s.handsOn()
+	return s.reader.experiment || s.run().Forked && !s.forkedInTask() ||
+		s.comparison.Beside() != nil || s.handsOn()
+}
+
+// forkedInTask reports whether the learner's own commands all follow a stop with tasks.
+func (s *Session) forkedInTask() bool {
+	r := s.run()
+	return r.Forked && len(r.Stops) > 0 && len(r.Stops[len(r.Stops)-1].Tasks) > 0
 }
 
 // handsOn reports that the layout or the stop itself calls for all controls.
 func (s *Session) handsOn() bool {
 	r := s.run()
 	i := r.StopAt(s.playhead.Beat)
-	return s.figure.Layout == "lab" || r.Live() || len(r.Stops) == 0 || i >= 0 && r.Stops[i].Sandbox
+	return s.figure.Layout == "lab" || r.Live() || len(r.Stops) == 0 ||
+		i >= 0 && r.Stops[i].Sandbox && len(r.Stops[i].Tasks) == 0
 }
 
 func (s *Session) keepControls() { s.reader.experiment = s.experimenting() }
 
 // setExperiment shows the controls (on), hides them (off) or switches. Hiding them also leaves the
-// reader's own scenario.
+// reader's own scenario, unless that is the work on a task.
 func (s *Session) setExperiment(state string) error {
 	s.reader.experiment = state == "on" || state == "" && !s.experimenting()
 	if !s.reader.experiment && !s.run().Live() {
 		s.comparison.Close(&s.playhead, player.Variants)
-		s.playhead.ReturnToLesson()
+		if !s.forkedInTask() {
+			s.playhead.ReturnToLesson()
+		}
 	}
 	return nil
 }
@@ -55,9 +67,12 @@ func (s *Session) experimentControl() Control {
 		Line: "experiment off", Keys: keyOf("experiment"), On: true, Off: s.handsOn()}
 }
 
-// heading stands above the caption of a stop that gives advice, and is empty elsewhere.
+// heading stands above the caption of advice and of a chapter's opening.
 func (s *Session) heading() string {
 	r := s.run()
+	if s.atOpening() {
+		return s.say(s.currentRoute().TitleKey())
+	}
 	if i := s.playhead.StopNow(); i >= 0 && r.Stops[i].Advice && s.menu.problem == "" &&
 		s.captionOf(r, s.playhead.Beat) == r.Stops[i].Say.In(string(s.lang)) {
 		return s.say("ui.advice")
@@ -69,8 +84,35 @@ func (s *Session) heading() string {
 func (s *Session) offersSearch() bool {
 	q := &s.quests
 	begun := q.now != nil || q.trail.Over || q.trail.Failed
-	return s.run().Lesson.Find != "" && (s.playhead.AtLastStop() || begun)
+	return s.run().Lesson.Find != "" && (s.playhead.AtLastStop() && !s.inTask() || begun)
 }
 
-// setExtent shows the full picture, or only the subject of each stop.
-func (s *Session) setExtent(extent string) { s.figure.Full = extent == "full" }
+// setExtent shows the full picture, or only the subject of each stop, or switches.
+func (s *Session) setExtent(extent string) {
+	s.figure.Full = extent == "full" || extent == "" && !s.figure.Full
+}
+
+// pictureControl is the switch for the full picture; nil if no stop has a subject.
+func (s *Session) pictureControl() *Control {
+	if !slices.ContainsFunc(s.run().Home().Stops,
+		func(stop lesson.Stop) bool { return stop.Picture.Subject != nil }) {
+		return nil
+	}
+	return &Control{ID: "picture", Label: s.say("ui.full-picture"), Line: "picture",
+		Keys: keyOf("picture"), On: s.figure.Full}
+}
+
+// adviceControl, at the last stop, opens the advice that Next has passed by.
+func (s *Session) adviceControl() *Control {
+	r := s.run()
+	if r.StopAt(s.playhead.Beat) != len(r.Stops)-1 {
+		return nil
+	}
+	for i := range r.Stops {
+		if r.Aside(i) {
+			return &Control{ID: "advice", Label: s.say("ui.advice"),
+				Line: "seek stop=" + r.Stops[i].ID}
+		}
+	}
+	return nil
+}

@@ -27,8 +27,7 @@ func TestControlsAppearWhenTheReaderActsOrAsks(t *testing.T) {
 		{"lesson deleted-comes-back", false}, {"next", false}, {"select b1", false},
 		{"experiment on", true}, {"next", true}, {"experiment", false},
 		{"wait 10s", true}, {"undo", true}, {"redo", true}, {"experiment off", false},
-		{"seek stop=free", true}, {"seek stop=setting", false},
-		{"seek stop=free", true}, {"back", true}, {"experiment off", false},
+		{"seek stop=free", false}, {"experiment", true}, {"back", true}, {"experiment off", false},
 		{"compare", true}, {"experiment off", false},
 		{"experiment", true}, {"lesson segments", false}, {"lesson sandbox", true},
 		{"ui figure", true}, {"lesson segments", false}, {"experiment", true},
@@ -106,5 +105,7 @@ func TestTheSearchIsOfferedAtTheLastStop(t *testing.T) {
 	assert.Empty(t, s.Status().Quests)
 	assert.Empty(t, s.Status().QuestTitle)
 	do(t, s, "end")
+	assert.Empty(t, s.Status().Quests, "it waits behind Experiment")
+	do(t, s, "experiment on")
 	assert.NotEmpty(t, s.Status().Quests)
 }

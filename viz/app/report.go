@@ -22,6 +22,9 @@ func (s *Session) Status() Status {
 	if _, still := s.playhead.Step(); still && s.Idle() {
 		st.Tables, st.Transcript = s.Tables(), s.transcript(st.Step)
 		st.Description = s.describer().describe(s.playhead.World())
+		if st.Outcome != "" {
+			st.Description = s.say("ui.outcome", "text", st.Outcome) + " " + st.Description
+		}
 		st.Lanes, st.Named = s.laneList(), s.named(st.Caption)
 		st.Terms = s.termsIn(&st)
 	}
@@ -43,6 +46,7 @@ func (s *Session) reportLesson(st *Status) {
 	st.Claim, st.Differs = plain(r.Lesson.Claim.In(string(s.lang))), r.Lesson.Differs
 	st.Lessons, st.Before, st.After = s.lessonList(), s.neighbour(-1), s.neighbour(1)
 	st.Route, st.Visit = s.routeStatus(), s.journey.visit(r)
+	st.Visit.Solved = !r.Live() && s.solved()
 	st.Variant, st.Variants = r.Variant, s.variantChoices()
 	st.Compare, st.Beside = s.comparison.Beside() != nil, s.besideChoice()
 }
@@ -72,6 +76,9 @@ func (s *Session) reportTexts(st *Status) {
 	st.Scenario, st.Takeaway = s.run().Scenario(s.lang), s.takeaway()
 	st.Task, st.Goals, st.Solved = s.task(), s.goals(), s.solved()
 	st.Selected, st.Incident = s.selected(), s.incidentPanel()
+	st.Headline, st.Verdict = s.headline(), s.verdict()
+	st.Outcome = plain(s.run().OutcomeAt(s.playhead.Beat, s.lang).Text)
+	st.KeyColours = s.keyColours(st.Caption, st.Headline, st.Verdict, st.questionText())
 	st.Invariants = s.checks()
 	if len(st.Invariants) > 0 {
 		st.Alert = st.Invariants[0].Text
@@ -86,6 +93,15 @@ func (s *Session) reportControls(st *Status) {
 	st.Experimenting, st.Experiment = s.experimenting(), s.experimentControl()
 	st.Verbs, st.Menu, st.ActionBar = s.verbControls(), s.menuStatus(), s.actionBar()
 	st.Settings, st.Commands, st.Cure = s.toolControls(), s.textCommands(), s.cureControl()
+	st.InTask, st.TaskActions = s.inTask(), s.taskControls()
+	st.Slider, st.Picture, st.Advice = s.slider(), s.pictureControl(), s.adviceControl()
+}
+
+func (st *Status) questionText() string {
+	if st.Question == nil {
+		return ""
+	}
+	return st.Question.Text
 }
 
 // Tables returns the state tables of the current step. Status has them only at rest.
@@ -173,7 +189,8 @@ func (s *Session) stopList() []StopItem {
 	var out []StopItem
 	for i, st := range r.Stops {
 		out = append(out, StopItem{ID: st.ID, Title: s.stopName(r, i), Step: st.Step,
-			Beat: float64(r.StopBeat(i)), Line: "seek stop=" + st.ID, Passed: i <= now})
+			Beat: float64(r.StopBeat(i)), Line: "seek stop=" + st.ID, Passed: i <= now,
+			Aside: r.Aside(i)})
 	}
 	return out
 }

@@ -15,6 +15,7 @@ type journey struct {
 	routes  course.Routes       // nil if the session lacks some of their lessons
 	cameBy  string              // the route that a link named, while the lesson is on it
 	visited map[string][]string // stops, by lesson
+	opening bool                // the route's opening is on screen
 	asking  [2]string           // the lesson and stop of an open question
 }
 
@@ -36,7 +37,12 @@ func (j *journey) arrive(r *player.Run, beat float32, answers map[string]int) {
 		j.cameBy = ""
 	}
 	i := r.StopAt(beat)
-	if i < 0 || beat > r.StopBeat(i)+player.Reached {
+	atStop := i >= 0 && beat <= r.StopBeat(i)+player.Reached
+	if route := j.routes.Find(j.cameBy); j.opening {
+		j.opening = route != nil && atStop && !r.Forked &&
+			route.Opening == course.Stop{Lesson: id, ID: r.Stops[i].ID}
+	}
+	if !atStop || j.opening {
 		return
 	}
 	visit := func(stop string) {
@@ -61,7 +67,9 @@ func (j *journey) visit(r *player.Run) (v course.Visit) {
 	if r.Live() {
 		return v
 	}
-	v.Stops = r.Home().StopIDs()
+	for _, i := range r.Home().Path() {
+		v.Stops = append(v.Stops, r.Home().Stops[i].ID)
+	}
 	v.Visited = slices.Clip(j.visited[r.Lesson.ID])
 	return v
 }
@@ -102,7 +110,31 @@ func (s *Session) routeStatus() *course.Place {
 	for _, id := range skipped {
 		p.Optional = append(p.Optional, step("route.optional-lesson", id))
 	}
+	p.Opening = s.atOpening()
+	if s.playhead.StopNow() == 0 && s.journey.cameBy != "" {
+		for _, id := range route.Prerequisites(id) {
+			p.Before = append(p.Before, step("route.prerequisite-lesson", id))
+		}
+	}
 	return p
+}
+
+// atOpening reports whether the failure that opens a chapter is on screen.
+func (s *Session) atOpening() bool { return s.journey.opening }
+
+// openingCaption tells that failure in plain words, to a reader who has not seen its lesson.
+func (s *Session) openingCaption() string {
+	if !s.atOpening() {
+		return ""
+	}
+	return s.say(s.currentRoute().OpeningKey())
+}
+
+// leaveOpening goes on to the first lesson of the chapter.
+func (s *Session) leaveOpening() error {
+	route := s.currentRoute()
+	s.journey.opening = false
+	return s.openLesson(route.Required()[0])
 }
 
 // linkedRoute returns the route that a link names, nil if it names none that the session has.

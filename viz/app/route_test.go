@@ -44,7 +44,7 @@ func TestWithoutARouteNextFollowsTheChapter(t *testing.T) {
 
 	s := openOnRoute(t, "#lesson=in-sync-is-safe")
 	require.NoError(t, s.Do(s.Status().Before.Line))
-	assert.Equal(t, "transactions", s.Status().Lesson)
+	assert.Equal(t, "deleted-comes-back", s.Status().Lesson)
 	assert.Equal(t, "in-sync-is-safe", s.Status().After.ID, "going back keeps the chapter")
 }
 
@@ -88,4 +88,37 @@ func TestALessonIsCompletedByVisitingItsStops(t *testing.T) {
 		}
 		assert.True(t, completed(s), "Next skips the question; motion %s", motion)
 	}
+}
+
+func TestAChapterOpensWithItsFailure(t *testing.T) {
+	for _, route := range course.Builtin() {
+		if route.Article == "" {
+			continue
+		}
+		s := openOnRoute(t, "#route="+route.ID)
+		st := s.Status()
+		require.Equal(t, route.Opening, course.Stop{Lesson: st.Lesson, ID: st.Stop})
+		require.NotNil(t, st.Slider, route.ID)
+		assert.Equal(t, "bad", st.Slider.Positions[st.Slider.At].Tone, route.ID)
+		assert.Empty(t, st.Visit.Visited)
+
+		do(t, s, "slide less")
+		assert.Equal(t, s.say(route.OpeningKey()), reopenLink(t, s).Status().Caption)
+
+		do(t, s, "next")
+		st = s.Status()
+		assert.Equal(t, []any{route.Required()[0], 0, route.ID, false},
+			[]any{st.Lesson, st.StopIndex, st.Route.ID, st.Route.Opening})
+	}
+}
+
+func TestPrerequisitesAreOfferedWhereTheyAreNeeded(t *testing.T) {
+	s := openOnRoute(t, "#route=compaction-bug&lesson=aborted-becomes-committed")
+	before := s.Status().Route.Before
+	require.Len(t, before, 2)
+	do(t, s, "next")
+	assert.Empty(t, s.Status().Route.Before, "only at the first stop")
+	do(t, s, before[1].Line)
+	assert.Equal(t, "transactions", s.Status().Lesson)
+	assert.Equal(t, "aborted-becomes-committed", s.Status().Route.Next.Lesson)
 }

@@ -82,14 +82,12 @@ func TestEveryStopIsReached(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	for _, l := range sampleLessons(s) {
 		do(t, s, "lesson "+l.ID, "begin")
-		var visited []string
-		for range s.Status().Stops {
-			do(t, s, "next")
-			visited = append(visited, s.Status().Stop)
-		}
-		var want []string
+		var visited, want []string
 		for _, st := range s.Status().Stops {
-			want = append(want, st.ID)
+			if !st.Aside {
+				do(t, s, "next")
+				visited, want = append(visited, s.Status().Stop), append(want, st.ID)
+			}
 		}
 		assert.Equal(t, want, visited, l.ID)
 	}
@@ -148,7 +146,7 @@ func TestAnswer(t *testing.T) {
 		assert.False(t, a.Right)
 	}
 	assert.Empty(t, q.Reveal)
-	do(t, s, q.Answers[1].Line)
+	do(t, s, q.Answers[1].Line, "prev")
 	q = s.Status().Question
 	require.True(t, q.Answered)
 	assert.True(t, q.Answers[1].Chosen)

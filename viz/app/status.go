@@ -92,6 +92,24 @@ type Status struct {
 	Goals     []Goal    `json:"goals"`     // the tasks of the closing stop
 	Solved    bool      `json:"solved"`    // all of them are done
 
+	// Headline is the open goal, or the last result, to be shown larger than the caption.
+	Headline string `json:"headline,omitempty"`
+	// InTask is set while a task offers only TaskActions, which the picture draws too.
+	InTask      bool      `json:"inTask,omitempty"`
+	TaskActions []Control `json:"taskActions,omitempty"`
+
+	// Outcome is the largest text of the picture.
+	Outcome string  `json:"outcome,omitempty"`
+	Slider  *Slider `json:"slider,omitempty"`
+	// Picture switches between the subject and the full picture, in a lesson that has both.
+	Picture *Control `json:"picture,omitempty"`
+	// KeyColours has the colours of the code spans that name a key of the subject, as #rrggbb.
+	KeyColours map[string]string `json:"keyColours,omitempty"`
+	// Verdict tells how the last question was answered, until the stop after it is left.
+	Verdict string `json:"verdict,omitempty"`
+	// Advice, at the last stop, opens the advice that Next has passed by.
+	Advice *Control `json:"advice,omitempty"`
+
 	Figure *Figure `json:"figure,omitempty"` // only if the layout is bare
 
 	Incident *incident.Panel `json:"incident,omitempty"` // only while the clock runs by itself
@@ -138,6 +156,8 @@ type StopItem struct {
 	Beat   float64 `json:"beat"`
 	Line   string  `json:"line"`
 	Passed bool    `json:"passed"`
+	// Aside marks advice that Next passes by. Status.Advice leads to it.
+	Aside bool `json:"aside,omitempty"`
 }
 
 // Lane is the life of one node under the timeline.

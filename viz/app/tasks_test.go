@@ -2,7 +2,6 @@ package app
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -106,24 +105,16 @@ func useMenus(t *testing.T, s *Session, command string) {
 		useTimeButtons(t, s, span)
 		return
 	}
-	entry, similar := findEntry(s, want)
-	count, _ := strconv.Atoi(want.Value("count"))
-	at := slices.IndexFunc(want.Args, func(a line.Arg) bool { return a.Key == "count" })
-	switch {
-	case entry != "" || count < 1:
-		count = 1
-	case count%100 == 0:
-		want.Args[at].Vals, count = []string{"100"}, count/100
-	default: // one record at a time
-		want.Args = slices.Delete(want.Args, at, at+1)
+	clicks := 1
+	if _, found := s.entryThatDoes(want, s.clickableObjects()); !found {
+		want, clicks = actions.OneClick(want)
 	}
-	require.LessOrEqual(t, count, clicksMax, "too many clicks for `%s`", command)
-	for range count {
-		entry, _ = findEntry(s, want)
-		require.NotEmpty(t, entry, "no enabled menu entry does `%s`; there are:\n%s", command,
-			strings.Join(similar, "\n"))
-		t.Log("click:", entry)
-		do(t, s, entry)
+	require.LessOrEqual(t, clicks, clicksMax, "too many clicks for `%s`", command)
+	for range clicks {
+		entry, found := s.entryThatDoes(want, s.clickableObjects())
+		require.True(t, found, "no enabled menu entry does `%s`", command)
+		t.Log("click:", entry.Line)
+		do(t, s, entry.Line)
 	}
 }
 
@@ -142,74 +133,4 @@ func useTimeButtons(t *testing.T, s *Session, left api.Span) {
 			do(t, s, button.Line)
 		}
 	}
-}
-
-// findEntry searches the menus of all objects for the enabled entry that does what is wanted with
-// the fewest other arguments. It also lists the entries with the same verb.
-func findEntry(s *Session, want line.Line) (found string, similar []string) {
-	objects, fewest := []string{indexMenu}, line.ArgsMax
-	for _, hit := range s.Frame(1440, 900).Hits {
-		if name, ok := strings.CutPrefix(hit.Line, "select "); ok {
-			objects = append(objects, name)
-		}
-	}
-	wanted := essentials(want)
-	var search func(entries []actions.Action)
-	search = func(entries []actions.Action) {
-		for _, a := range entries {
-			if a.Object != "" && !slices.Contains(objects, a.Object) {
-				objects = append(objects, a.Object)
-			}
-			if a.ID != "task" { // that submenu repeats the hints
-				search(a.Children)
-			}
-			l, err := line.Parse(a.Command)
-			if err != nil || essentials(l)[0] != wanted[0] || a.Current {
-				continue
-			}
-			has := essentials(l)
-			if !slices.Contains(similar, a.Command) {
-				similar = append(similar, a.Command)
-			}
-			if subset(wanted, has) && len(has) < fewest {
-				if item := s.menuItem(menuPage{}, a); item.Reason == "" {
-					found, fewest = item.Line, len(has)
-				}
-			}
-		}
-	}
-	for i := 0; i < len(objects); i++ {
-		_, entries := s.menuTree(objects[i])
-		search(entries)
-	}
-	return found, similar
-}
-
-// essentials are the verb and arguments of a command, without the differences that a learner does
-// not choose: send or produce, the values and sizes of records, and generated keys.
-func essentials(l line.Line) []string {
-	out := []string{l.Verb}
-	writes := l.Verb == "send" || l.Verb == "produce"
-	if writes {
-		out[0] = "produce"
-	}
-	_, tombstone := l.Get("tombstone")
-	for _, a := range l.Args {
-		switch text := a.Text(); {
-		case writes && slices.Contains([]string{"value", "size", "tombstone"}, a.Key),
-			writes && a.Key == "key" && strings.ContainsAny(text, "#%"),
-			a.Key == "partition" && text == "0" && !writes, a.Key == "on" && text == "1":
-		case writes && (a.Key == "key" || a.Key == "records"):
-			for _, record := range a.Vals {
-				key, _, hasValue := strings.Cut(record, "=")
-				deletes := tombstone || a.Key == "records" && !hasValue
-				out = append(out, "key "+key+" "+strconv.FormatBool(deletes))
-			}
-		case a.Word():
-			out = append(out, a.Key)
-		default:
-			out = append(out, a.Key+"="+strings.Join(a.Vals, ","))
-		}
-	}
-	return out
 }

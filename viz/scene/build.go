@@ -78,10 +78,16 @@ func onStage(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		k.T = &legible
 		setTheme(in, k.T)
 	}
+	rail, area := cutSlider(in, area)
+	rows, area := cutTaskRows(in, area)
 	band, area := cutOutcome(in, area)
 	in.Screen.Draw(k, in, area, f)
 	in.Room.Crowded = !callout.Draw(k, in.Callouts, area.Pad(4, 0))
 	outcomes(k, in, band)
+	taskButtons(k, in, area.Pad(4, 0), rows)
+	if !rail.Empty() {
+		parameterSlider(k, in.Panel.Slider, rail)
+	}
 }
 
 func setTheme(in *view.Input, t *theme.Theme) {

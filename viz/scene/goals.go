@@ -12,9 +12,17 @@ import (
 	"highwater/viz/view"
 )
 
-// prose draws a text whose commands are buttons.
+// prose draws a text whose commands are buttons, and whose keys have their colours.
 func (c *column) prose(box draw.Box, text string, words draw.Words, leading float32) {
+	first := len(c.Ops)
 	c.At(draw.Labels, func() { c.Rich(box, text, words, leading, draw.RGBA{}) })
+	for i := first; i < len(c.Ops); i++ {
+		if op := &c.Ops[i]; op.Face == op.Face.Mono() {
+			if ink, isKey := c.in.KeyInk(op.Text); isKey {
+				op.Fill = ink
+			}
+		}
+	}
 	if len(c.in.Panel.Commands) == 0 || c.in.Chrome == view.Plate {
 		return
 	}

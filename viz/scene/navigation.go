@@ -70,16 +70,18 @@ func sayOf(it view.Button) ui.Say {
 	return ui.Say{Line: it.Line, Tip: it.Tip, Name: it.Label, Off: it.Off, On: it.On}
 }
 
-// modeButton draws the switch between reading and experimenting at the right end of a row, and
-// returns what is left of the row.
+// modeButton draws the switch between reading and experimenting at the right end of a row, with
+// that for the full picture where it fits, and returns what is left of the row.
 func modeButton(k ui.Kit, p *view.Panel, row draw.Box) draw.Box {
-	it := p.Experiment
-	if it.Line == "" || it.Off {
-		return row
+	const timelineLeast = 320
+	for i, it := range []view.Button{p.Experiment, p.Picture} {
+		box, rest := row.CutRight(k.T.Words(theme.Body).Bold().Width(it.Label)+24, 12)
+		if it.Line != "" && !it.Off && (i == 0 || rest.W >= timelineLeast) {
+			k.At(draw.UI, func() { navButton(k, box, it) })
+			row = rest
+		}
 	}
-	box, rest := row.CutRight(k.T.Words(theme.Body).Bold().Width(it.Label)+24, 12)
-	k.At(draw.UI, func() { navButton(k, box, it) })
-	return rest
+	return row
 }
 
 // buttonLook is the ground and the ink of a button that may be off or stand out.
@@ -94,7 +96,7 @@ func buttonLook(t *theme.Theme, off, lit bool) (draw.Style, draw.RGBA) {
 }
 
 func navButton(k ui.Kit, b draw.Box, it view.Button) {
-	style, ink := buttonLook(k.T, it.Off, it.Line == "next")
+	style, ink := buttonLook(k.T, it.Off, it.Line == "next" || it.Line == "picture" && it.On)
 	k.Rect(b, style.Round(b.H/2))
 	k.TextIn(b.Pad(8, 0), it.Label, k.T.Words(theme.Body).Bold().In(ink).At(draw.Middle))
 	k.Hit(draw.Hit{Box: b, Line: it.Line, Tip: it.Tip, Say: it.Label, Off: it.Off})

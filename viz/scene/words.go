@@ -204,7 +204,7 @@ func (c *column) asks() []view.Button {
 	if p.Cure.Line != "" {
 		out = slices.Insert(out, 0, p.Cure)
 	}
-	return out
+	return append(out, p.Links...)
 }
 
 // done writes what is asked and answered, what the reader did, and what he may do.

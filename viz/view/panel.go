@@ -1,6 +1,9 @@
 package view
 
-import "highwater/viz/ui"
+import (
+	"highwater/internal/subject"
+	"highwater/viz/ui"
+)
 
 // Button is a control in words, as the page gets it too.
 type Button struct {
@@ -47,11 +50,36 @@ type Panel struct {
 	Choices    []ChoiceGroup // Variants and Try, each once, where they matter
 	Heading    string        // above the caption of a stop with advice
 
+	Slider  *Slider
+	Picture Button   // switches to the full picture and back; has no line if there is only one
+	Links   []Button // to the lesson's advice or its prerequisites
+	// InTask keeps room for TaskActions, which are empty while something plays.
+	InTask      bool
+	TaskActions []TaskAction
+
 	// Incident draws what has happened to a running cluster; nil in other lessons. A frame without
 	// room for it beside the stage shows IncidentButton, and Incident instead of the stage while
 	// that is on.
 	Incident       Screen
 	IncidentButton Button
+}
+
+// Slider is a parameter's values, with the tone of the outcome of each. Without values it only
+// keeps its room.
+type Slider struct {
+	Label  string
+	Values []string
+	Tones  []subject.Tone
+	At     int
+}
+
+// TaskAction is a button of a task.
+type TaskAction struct {
+	// Label is its text beside one of Objects, which are names of click targets. Name is its text
+	// anywhere else.
+	Label, Name string
+	Line        string
+	Objects     []string
 }
 
 // ChoiceGroup is a labelled set of exclusive options.

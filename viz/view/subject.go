@@ -2,8 +2,10 @@ package view
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/internal/subject"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )
@@ -19,18 +21,28 @@ func (c *Cue) About(topic, part int32, r *Record) bool {
 	return c.Subject.HasRecord(record)
 }
 
-// KeyInk returns the colour in which a text names a key, if the key is part of the stop's subject.
-func (in *Input) KeyInk(name string) (ink draw.RGBA, ok bool) {
+// KeyInk returns the colour of a code span such as alice or alice=100, if that key is part of the
+// stop's subject.
+func (in *Input) KeyInk(span string) (ink draw.RGBA, ok bool) {
 	s := in.Cue.Subject
+	name, _, _ := strings.Cut(span, "=")
 	if s == nil || in.Overview == nil {
 		return ink, false
 	}
-	_, written := in.Overview.Keys[name]
-	ok = s.All && written || slices.ContainsFunc(s.Keys, func(k subject.Key) bool {
-		return k.Name == name
-	})
+	ok = slices.ContainsFunc(s.Keys, func(k subject.Key) bool { return k.Name == name })
+	if _, written := in.Overview.Keys[name]; written && !ok {
+		for r := range cluster.Replicas(in.After) {
+			from := max(r.Log.EndOffset-keySearchMax, 0)
+			in.Cache.eachIn(r.Log, from, r.Log.EndOffset, func(record *Record) {
+				ok = ok || record.Key == name && in.Cue.About(r.Topic, r.Part, record)
+			})
+		}
+	}
 	return in.keyTint(name).Edge, ok
 }
+
+// keySearchMax is how many of a log's newest records KeyInk looks at.
+const keySearchMax = 64
 
 // keyTint is the colour of a key. In a picture with a subject, few keys have any, so none is
 // left neutral for want of colours.

@@ -61,7 +61,7 @@ export function requestFile() {
 // go leads to a stop: the next one is played, so that it is seen how it comes about.
 function go(id) {
   const i = last?.stops.findIndex((s) => s.id === id) ?? -1;
-  if (i >= 0 && i === last.stopIndex + 1 && !last.reduced) say("play");
+  if (i >= 0 && i === last.stopIndex + 1 && !last.reduced && !last.stops[i].aside) say("play");
   else if (last?.stop !== id || last.playing) say(`seek stop=${id}`);
 }
 

@@ -41,6 +41,7 @@ export function keys(program) {
     if (e.target === document.body && (released || scrolls)) return;
     if (e.defaultPrevented || e.isComposing || e.ctrlKey || e.metaKey || e.altKey) return;
     if (e.key === "Escape") return leave(e, program());
+    if (e.target === $("slider-range") && /^(Arrow|Home$|End$)/.test(e.code)) return;
     if (e.code === "Tab" || /^F\d+$/.test(e.code) || mine.text(e.target)) return;
     if (mine.press(e.target) && (e.code === "Enter" || e.code === "Space" && !byPointer)) return;
     if (walks.test(e.code) && e.target !== $("stage")) return; // they scroll what has the focus

@@ -1,5 +1,5 @@
 // Shows the learner's progress on a page that lists routes and lessons.
-import { completed, lastPlace } from "./progress.js";
+import { completed, lastPlace, solvedLessons } from "./progress.js";
 
 /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
 const all = (selector, within = document) =>
@@ -27,6 +27,15 @@ export function continuation(route) {
 }
 
 /**
+ * @param {HTMLElement} node has its sentence in data-count
+ * @param {number} n
+ * @param {number} of
+ */
+function showCount(node, n, of) {
+  node.textContent = (node.dataset.count ?? "").replace("%n", `${n}`).replace("%of", `${of}`);
+}
+
+/**
  * @param {HTMLElement} route
  * @param {string[]} done
  */
@@ -38,8 +47,9 @@ function showStanding(route, done) {
     .map((selector) => all(selector, route)[0]);
   standing.hidden = false;
   Object.assign(all("progress", route)[0], { max: lessons.length, value: n });
-  count.textContent = (count.dataset.count ?? "").replace("%n", `${n}`)
-    .replace("%of", `${lessons.length}`);
+  showCount(count, n, lessons.length);
+  const solved = lessons.filter((item) => solvedLessons().includes(item.dataset.lesson ?? ""));
+  for (const tasks of all(".tasks", route)) showCount(tasks, solved.length, lessons.length);
   const next = continuation(route);
   if (!begun) return;
   resume.hidden = !next;

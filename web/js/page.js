@@ -13,6 +13,8 @@ import { side } from "./side.js";
 import { say } from "./program.js";
 import { showRoute } from "./route.js";
 import { language, speak, t } from "./say.js";
+import { showSlider, wireSlider } from "./slider.js";
+import { showTask } from "./task.js";
 import { hideDefinition, wireTerms, withTerms } from "./terms.js";
 import { dragged, navigation, scrubbing, transport } from "./transport.js";
 
@@ -26,6 +28,7 @@ const panels = [["lessons", "lessons"], ["keys", "help"]];
 export function wire() {
   wireTerms();
   wireMenu();
+  wireSlider();
   wireIncident();
   for (const type of ["pointerup", "pointercancel"]) {
     document.addEventListener(type, (e) => e.target === $("playhead") && before && show(before));
@@ -57,6 +60,8 @@ export function show(s) {
   head(s);
   showStop(s);
   showChoices(s);
+  showSlider(s.slider);
+  showTask(s);
   transport(s);
   side(s);
   showIncident(s);
@@ -70,8 +75,8 @@ export function show(s) {
 
 // showStop writes what a reader needs, which the page also has before the program has arrived.
 export function showStop(s) {
-  const n = Math.max(s.stopIndex + 1, 0);
-  const of = s.stops.length;
+  const n = s.stops.filter((stop, i) => !stop.aside && i <= s.stopIndex).length;
+  const of = s.stops.filter((stop) => !stop.aside).length;
   part($("place"), [n, of], () => of ? [
     el("span", { "aria-hidden": "true" }, `${n} / ${of}`),
     el("span", { class: "unseen" }, t("stop-of", { n, of })),
@@ -165,7 +170,7 @@ function now(s) {
   // After an answer the explanation is what there is to read.
   const reply = s.question?.answers.find((a) => a.chosen)?.reply;
   const sentence = s.question?.answered && [reply, s.question.reveal].filter(Boolean).join("\n") ||
-    s.caption;
+    s.headline || s.caption;
   const terms = s.terms ?? [];
   const prose = (source) => withTerms(source, terms).map((node) =>
     node.nodeName === "CODE" && s.commands?.includes(node.textContent)
@@ -176,8 +181,12 @@ function now(s) {
   $("heading").hidden = !s.heading;
   const task = s.goals.length ? "" : s.task;
   part($("claim"), [s.takeaway || task, terms], ([source]) => prose(source));
-  showGoals(s, prose);
+  showGoals({ ...s, caption: s.headline || s.caption }, prose);
   showCure(s);
+  // Under a task's goal, what has just happened is the smaller line.
+  const repeated = s.caption === sentence || s.goals.some((goal) => goal.result === s.caption);
+  part($("trace"), [s.headline && !repeated ? s.caption : "", terms], ([source]) => prose(source));
+  part($("verdict"), [s.verdict ?? "", terms], ([source]) => prose(source));
   const paragraphs = () => sentence.split("\n").map((line) => el("p", {}, prose(line)));
   if (part($("caption"), [sentence, terms, s.commands], paragraphs)) hideDefinition();
   if (!s.playing) names(s);
@@ -186,6 +195,16 @@ function now(s) {
   text($("why-all"), t("why-all", { n: why.length }));
   $("why-all").hidden = why.length < 2;
   part($("question"), [s.question ?? null, terms], ([q]) => q && ask(q, terms));
+  colourKeys(s.keyColours ?? {});
+}
+
+// colourKeys gives the keys that the texts name their colours in the picture.
+function colourKeys(colours) {
+  for (const word of $("now").querySelectorAll("code")) {
+    const colour = Object.hasOwn(colours, word.textContent) ? colours[word.textContent] : "";
+    word.classList.toggle("key", colour !== "");
+    if (word.style.getPropertyValue("--key") !== colour) word.style.setProperty("--key", colour);
+  }
 }
 
 // names marks the words that name something in the picture.

@@ -1,12 +1,13 @@
 // The learner's progress. It stays on this device. internal/course does the same for the desktop.
 
 /**
- * @typedef {{stops: string[], visited: string[]}} Visit
+ * @typedef {{stops: string[], visited: string[], solved?: boolean}} Visit
  * @typedef {{lesson: string, route: string, stop: string}} Place without a lesson, the route's end
  */
 
 const completedKey = "highwater.read"; // lessons, separated by spaces
 const visitedKey = "highwater.visited"; // LESSON/STOP of unfinished lessons, likewise
+const solvedKey = "highwater.solved"; // lessons whose tasks are done, likewise
 const placeKey = "highwater.place"; // route, lesson and stop, likewise
 
 /** What could not be stored lasts as long as the page. @type {Map<string, string>} */
@@ -40,14 +41,17 @@ function store(key, words) {
 
 export const completed = () => load(completedKey);
 
+export const solvedLessons = () => load(solvedKey);
+
 /**
  * Adds a visit to the earlier ones, and completes the lesson when no stop is left.
  * @param {string} lesson
  * @param {Visit} visit
  */
-export function record(lesson, { stops, visited }) {
+export function record(lesson, { stops, visited, solved }) {
+  if (solved) store(solvedKey, [...new Set([...solvedLessons(), lesson])]);
   const done = completed();
-  if (!lesson || !visited.length || done.includes(lesson)) return;
+  if (!lesson || !visited?.length || done.includes(lesson)) return;
   const seen = [...new Set([...load(visitedKey), ...visited.map((id) => `${lesson}/${id}`)])];
   const finished = stops.every((id) => seen.includes(`${lesson}/${id}`));
   if (finished) store(completedKey, [...done, lesson]);

@@ -8,7 +8,7 @@ import { language, t } from "./say.js";
 /**
  * @typedef {{lesson: string, label: string, line: string}} Step without a lesson, to the end page
  * @typedef {{id: string, title: string, position: string, lessons: string[], next: Step,
- *   optional: Step[]}} Route
+ *   optional: Step[], before?: Step[], opening?: boolean}} Route
  * @typedef {{lesson: string, part: string, stop: string, panel: string, atEnd: boolean,
  *   playing: boolean, route?: Route, after?: {id: string, title: string, line: string},
  *   visit: import("./progress.js").Visit}} Status
@@ -25,12 +25,12 @@ let done = [];
 
 /** @param {Status} s */
 export function showRoute(s) {
-  const now = JSON.stringify([s.lesson, s.stop, s.route?.id, s.visit]);
+  const now = JSON.stringify([s.lesson, s.stop, s.route?.id, s.route?.opening, s.visit]);
   if (now !== recorded) {
     recorded = now;
     record(s.lesson, s.visit);
     done = completed();
-    if (s.route && !framed && !isFromFile(s.lesson)) {
+    if (s.route && !s.route.opening && !framed && !isFromFile(s.lesson)) {
       leaveAt({ route: s.route.id, lesson: s.lesson, stop: s.stop });
     }
   }
@@ -43,6 +43,9 @@ export function showRoute(s) {
   byID("next").hidden = !steps.length;
   part(byID("next"), [steps, s.route?.id],
     () => steps.map((step, i) => link(step, s.route, i === 0)));
+  const needed = (s.route?.before ?? []).filter((step) => !done.includes(step.lesson));
+  part(byID("before"), [needed, s.route?.id], () => needed.length === 0 ? [] :
+    [el("span", {}, t("route-before")), needed.map((step) => link(step, s.route, false))]);
   if (s.panel === "review" && s.route) { // typed in the console
     const address = reviewAddress(s.route);
     queueMicrotask(() => {

@@ -1,6 +1,6 @@
 // The strip under the stage: buttons, the playhead and the speed. The range input is the playhead;
 // what the canvas shows moves the same one.
-import { $, el, icon, part, text } from "./dom.js";
+import { $, el, icon, part, setAttribute, text } from "./dom.js";
 import { say } from "./program.js";
 
 const icons = {
@@ -74,7 +74,11 @@ export function navigation(s) {
   text($("experiment-label"), label);
   text($("experiment-short"), short);
 
-  stops = s.stops;
+  $("picture").hidden = !s.picture;
+  setAttribute($("picture"), "aria-pressed", String(!!s.picture?.on));
+  text($("picture-label"), s.picture?.label ?? "");
+
+  stops = s.stops.filter((stop) => !stop.aside);
   const [length, position] = reading() ? [stops.length - 1, stopPosition] : [s.beats, (beat) => beat];
   const share = (beat) => length > 0 ? position(beat) / length : 0;
   const range = $("playhead");

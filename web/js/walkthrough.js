@@ -7,7 +7,7 @@ import { showSVG } from "./svg-view.js";
  * @typedef {{text: string, line: string, right: boolean, chosen: boolean}} Answer
  * @typedef {{answers: Answer[], answered: boolean}} Question
  * @typedef {{id: string, line: string, caption: string, question: Question | null,
- *   navigation: Control[]}} Stop
+ *   navigation: Control[], aside?: boolean}} Stop
  * @typedef {{id: string, line: string, off: boolean}} Control
  * @typedef {{variant: string, themes: string[], stops: Stop[]}} Walkthrough
  */
@@ -35,7 +35,7 @@ function linkedStop() {
     { lesson: html.dataset.lesson, lang: html.dataset.lang, variant: lesson.variant })
     .every(([key, value]) => (link.get(key) || value) === value);
   if (!same || lesson.stops.length < 2 ||
-    [...link.keys()].some((key) => /^(j$|compare$|cure$|rename$|set\.)/.test(key))) return -1;
+    [...link.keys()].some((key) => /^(j$|compare$|cure$|rename$|opening$|show$|set\.)/.test(key))) return -1;
   return link.has("at") ? lesson.stops.findIndex((stop) => stop.id === link.get("at")) : 0;
 }
 
@@ -70,7 +70,8 @@ export function walk(line) {
     return false;
   }
   const by = { next: 1, prev: -1 }[line];
-  const target = by ? index + by : lesson.stops.findIndex((stop) => stop.line === line);
+  let target = by ? index + by : lesson.stops.findIndex((stop) => stop.line === line);
+  while (by && lesson.stops[target]?.aside && !lesson.stops[index].aside) target += by;
   if (!lesson.stops[target]) return by !== undefined;
   if (by === 1) visit();
   index = target;
@@ -84,7 +85,8 @@ export function walk(line) {
 
 function visit() {
   record(html.dataset.lesson ?? "",
-    { stops: lesson.stops.map((stop) => stop.id), visited: [lesson.stops[index].id] });
+    { stops: lesson.stops.filter((stop) => !stop.aside).map((stop) => stop.id),
+      visited: [lesson.stops[index].id] });
 }
 
 function showTexts() {

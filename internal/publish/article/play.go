@@ -98,6 +98,7 @@ func (d *Document) playLesson(figures []*Figure, o Options) error {
 			f.file = f.addFile("lessons", ".lesson", []byte(text))
 		}
 		if link := f.check(s); len(f.problems) == 0 {
+			d.warnOfMissingParts(f, l)
 			if err := f.draw(s, link, o.Images); err != nil {
 				f.stills = nil
 				f.problems.add(f.line, "%v", err)
@@ -155,6 +156,15 @@ func (d *Document) openOwnLesson(s *app.Session, f *Figure) (string, error) {
 	return text, s.OpenLesson(source)
 }
 
+// warnOfMissingParts warns of the parts that a figure names and its lesson's screen lacks.
+func (d *Document) warnOfMissingParts(f *Figure, l *lesson.Lesson) {
+	separates := func(r rune) bool { return r == ',' || r == ' ' }
+	for _, err := range l.MissingParts(strings.FieldsFunc(f.value("show")+","+f.value("hide"),
+		separates)) {
+		f.warn([]*lesson.Error{{File: d.Name, Line: f.line, Err: err}})
+	}
+}
+
 // warn leaves out the warnings that another variant has already given.
 func (f *Figure) warn(warnings []*lesson.Error) {
 	for _, w := range warnings {
@@ -164,7 +174,7 @@ func (f *Figure) warn(warnings []*lesson.Error) {
 	}
 }
 
-// Warnings lists what Play found in the document's own lessons that does not prevent a figure.
+// Warnings lists what Play found in the figures and their own lessons that does not prevent a figure.
 func (d *Document) Warnings() (list []string) {
 	for _, f := range d.Figures {
 		list = append(list, f.warnings...)

@@ -18,6 +18,7 @@ type account struct {
 	Walkthrough            walkthrough
 	Wide, Tall, Card       picture // only a partial site has cards
 	played                 course.Played
+	chapterPictures        map[string]*chapterPicture // by stop
 }
 
 // moment is a stop of a lesson.
@@ -74,6 +75,9 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 		}
 		m.Title = stop.Title
 		a.Moments = append(a.Moments, m)
+	}
+	if a.chapterPictures, err = s.addChapterPictures(draw, p, a.Moments); err != nil {
+		return a, err
 	}
 	wide, tall := wideShape, tallShape
 	if st.Incident != nil { // the page has its panel beside the stage, and fewer words under it

@@ -5,6 +5,7 @@ import (
 	"html/template"
 	"path"
 	"slices"
+	"strings"
 
 	"highwater/internal/course"
 	"highwater/internal/lessonsearch"
@@ -16,7 +17,7 @@ const reviewDir = "routes"
 // routeCard is a route on the front page.
 type routeCard struct {
 	*course.Route
-	Start   string // its first lesson, relative to the root of the site
+	Start   string // its beginning, relative to the root of the site
 	Review  string
 	Before  []*course.Route // the routes that it assumes
 	Entries []routeEntry
@@ -35,11 +36,15 @@ func lessonPath(lang string, r *course.Route, lesson string) string {
 	return path.Join(lang, lesson) + "/#route=" + r.ID
 }
 
+func startPath(lang string, r *course.Route) string {
+	lesson, link := r.Start()
+	return path.Join(lang, lesson) + "/#" + strings.TrimPrefix(link, "#lesson="+lesson+"&")
+}
+
 func routeCards(base sheet, lessons []account) ([]routeCard, error) {
 	var cards []routeCard
 	for _, r := range course.Builtin() {
-		card := routeCard{Route: r, Start: lessonPath(base.Lang, r, r.Required()[0]),
-			Review: reviewPath(base.Lang, r)}
+		card := routeCard{Route: r, Start: startPath(base.Lang, r), Review: reviewPath(base.Lang, r)}
 		for _, id := range r.Assumes {
 			card.Before = append(card.Before, course.Builtin().Find(id))
 		}
@@ -64,6 +69,7 @@ type reviewPage struct {
 	sheet
 	course.Review
 	Languages []link
+	Still     *chapterPicture
 	Figures   link // the article's page; empty if there is none
 }
 
@@ -75,10 +81,8 @@ func (p reviewPage) Href(n course.Note) string {
 	return p.Up + path.Join(p.Lang, n.Lesson) + "/" + n.Link
 }
 
-// Onward is the address of the next chapter's first lesson.
-func (p reviewPage) Onward() string {
-	return p.Up + lessonPath(p.Lang, p.Next, p.Next.Required()[0])
-}
+// Onward is the address of the next chapter's beginning.
+func (p reviewPage) Onward() string { return p.Up + startPath(p.Lang, p.Next) }
 
 // addReviews renders the end page of every route, unless the site lacks some of their lessons.
 func (s site) addReviews(t *template.Template, base sheet, lessons []account) error {
@@ -97,6 +101,9 @@ func (s site) addReviews(t *template.Template, base sheet, lessons []account) er
 			return err
 		}
 		p := reviewPage{sheet: base, Review: review}
+		if r.Picture.Lesson != "" {
+			p.Still = lessons[index(r.Picture.Lesson)].chapterPictures[r.Picture.ID]
+		}
 		for _, lang := range languages {
 			p.Languages = append(p.Languages, link{lang, lang, reviewPath(lang, r)})
 		}
@@ -108,4 +115,35 @@ func (s site) addReviews(t *template.Template, base sheet, lessons []account) er
 		}
 	}
 	return nil
+}
+
+// chapterPicture is the still that leads a route's end page.
+type chapterPicture struct {
+	Wide, Tall picture
+	Alt        string
+}
+
+// addChapterPictures draws those stops of a lesson that lead an end page, by their names.
+func (s site) addChapterPictures(draw *studio, p still,
+	moments []moment) (pictures map[string]*chapterPicture, err error) {
+	pictures = map[string]*chapterPicture{}
+	for _, m := range moments {
+		leads := func(r *course.Route) bool {
+			return r.Picture == course.Stop{Lesson: p.lesson, ID: m.ID}
+		}
+		if draw.content.partial() || !slices.ContainsFunc(course.Builtin(), leads) {
+			continue
+		}
+		still := &chapterPicture{Alt: m.Plain}
+		p.stop, p.shape = m.ID, chapterShape
+		if still.Wide, err = s.picture(draw, p); err != nil {
+			return nil, err
+		}
+		p.shape = tallShape
+		if still.Tall, err = s.picture(draw, p); err != nil {
+			return nil, err
+		}
+		pictures[m.ID] = still
+	}
+	return pictures, nil
 }

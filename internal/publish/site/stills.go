@@ -25,6 +25,8 @@ var (
 	// On the page of a lesson, until the program is there: on a large screen, and on a phone.
 	wideShape = shape{"wide", 1440, 627, "player", app.Canvas}
 	tallShape = shape{"tall", 390, 427, "figure", app.Canvas}
+	// At the top of a chapter's end page.
+	chapterShape = shape{"chapter", 760, 340, "figure", app.Canvas}
 	// A lesson in the list of a partial site.
 	cardShape = shape{"card", 560, 330, "figure", app.Canvas}
 	// In an article in the place of the live figure, and as what other sites show of a link.

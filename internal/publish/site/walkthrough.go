@@ -25,6 +25,7 @@ type walkthrough struct {
 type walkthroughStop struct {
 	ID          string        `json:"id"`
 	Line        string        `json:"line"`
+	Aside       bool          `json:"aside,omitempty"`
 	Heading     string        `json:"heading"`
 	Caption     string        `json:"caption"`
 	Description string        `json:"description"`
@@ -63,7 +64,7 @@ func (s site) addWalkthrough(draw *studio, p still) (w walkthrough, err error) {
 		}
 		w.Stops = append(w.Stops, walkthroughStop{ID: stop.ID, Line: stop.Line, Heading: st.Heading,
 			Caption: st.Caption, Description: st.Description, Question: st.Question,
-			Navigation: st.Navigation})
+			Navigation: st.Navigation, Aside: stop.Aside})
 	}
 	if len(w.Stops) < 2 || !draw.content.hasStills(p.lang) {
 		return w, nil

@@ -68,7 +68,7 @@ func TestRoutesIntroduceTheirTerms(t *testing.T) {
 					texts[l.ID] = readTexts(t, l.ID, lang)
 				}
 				learned := known
-				if l.Optional { // later lessons cannot rely on it
+				if l.Optional && !l.Prerequisite { // later lessons cannot rely on it
 					learned = maps.Clone(known)
 				}
 				for _, use := range learn(g, texts[l.ID], learned) {

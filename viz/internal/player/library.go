@@ -9,8 +9,9 @@ import (
 	"highwater/viz/view"
 )
 
-// playedMax is how many runs are kept, so that returning to one costs nothing.
-const playedMax = 12
+// playedMax is how many runs are kept, so that returning to one costs nothing. All values of a
+// slider fit.
+const playedMax = 24
 
 // Library holds the lessons, and plays them.
 type Library struct {
@@ -18,6 +19,7 @@ type Library struct {
 
 	skimmed map[*lesson.Lesson]string // the text of those that are not parsed yet
 	played  map[string]*Run
+	order   []string // of the keys in played, the latest used last
 	caches  *caches
 }
 
@@ -48,6 +50,7 @@ func (lib *Library) Add(name, text string, skim bool) error {
 func (lib *Library) With(l *lesson.Lesson) Library {
 	next := *lib
 	next.Lessons, next.played = slices.Clone(lib.Lessons), map[string]*Run{}
+	next.order = nil
 	if i := lib.Index(l.ID); i >= 0 {
 		next.Lessons[i] = l
 	} else {
@@ -93,6 +96,8 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 		key += " " + setting.Name + "=" + setting.Value
 	}
 	if r, ok := lib.played[key]; ok {
+		i := slices.Index(lib.order, key)
+		lib.order = slices.Concat(lib.order[:i], lib.order[i+1:], []string{key})
 		return r, nil
 	}
 	played, err := l.Play(variant, own)
@@ -103,9 +108,10 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 		Timeline: played.Timeline, walk: played.Timeline.Walk(), caches: lib.caches}
 	r.finish()
 	if len(lib.played) >= playedMax {
-		lib.played = map[string]*Run{}
+		delete(lib.played, lib.order[0])
+		lib.order = lib.order[1:]
 	}
-	lib.played[key] = r
+	lib.played[key], lib.order = r, append(slices.Clip(lib.order), key)
 	return r, nil
 }
 

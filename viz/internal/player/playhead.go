@@ -163,7 +163,8 @@ func (p *Playhead) approach(beats float32) {
 func (p *Playhead) playToNextStop(beats float32, lang i18n.Lang) {
 	r := p.Run
 	next := r.Plan.Total
-	if i := r.StopAt(p.Beat) + 1; i < len(r.Stops) {
+	if i := r.onward(r.StopAt(p.Beat), 1); i < len(r.Stops) {
+		p.passAside(i)
 		next = r.StopBeat(i)
 		beats = float32(beats * r.readingRate(i, 1, lang))
 	}
@@ -233,7 +234,7 @@ func (p *Playhead) StopBy(direction int, lang i18n.Lang) {
 	r := p.Run
 	i := r.StopAt(p.Beat)
 	if pastStop := i >= 0 && p.Beat > r.StopBeat(i)+Reached; direction > 0 || !pastStop {
-		i += direction
+		i = r.onward(i, direction)
 	}
 	switch {
 	case i < 0:
@@ -241,9 +242,18 @@ func (p *Playhead) StopBy(direction int, lang i18n.Lang) {
 	case i >= len(r.Stops):
 		p.GoTo(r.Plan.Total)
 	default:
+		p.passAside(i)
 		p.GoTo(r.StopBeat(i))
 		if direction > 0 {
 			p.aim.rate = r.readingRate(i, p.aim.rate, lang)
 		}
+	}
+}
+
+// passAside skips the rest at the advice before stop i, if no step lies between it and the moment.
+func (p *Playhead) passAside(i int) {
+	r := p.Run
+	if r.Aside(i-1) && !r.Aside(i) && p.Beat < r.StopBeat(i-1) && p.Told() == r.Steps[i-1] {
+		p.Beat = r.StopBeat(i-1) + 2*Reached
 	}
 }

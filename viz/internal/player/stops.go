@@ -1,8 +1,10 @@
 package player
 
 import (
+	"slices"
 	"unicode/utf8"
 
+	"highwater/core/lesson"
 	"highwater/viz/i18n"
 )
 
@@ -121,4 +123,33 @@ func (r *Run) LongestCaption(lang i18n.Lang) string {
 		}
 	}
 	return longest
+}
+
+// Aside reports whether a stop is off the path of Next: advice that stands just before the closing
+// stop, which offers it.
+func (r *Run) Aside(i int) bool {
+	last := len(r.Stops) - 1
+	if i < 1 || i >= last || !r.Stops[last].Sandbox {
+		return false
+	}
+	return !slices.ContainsFunc(r.Stops[i:last], func(s lesson.Stop) bool { return !s.Advice })
+}
+
+// Path lists the stops that Next leads through.
+func (r *Run) Path() (stops []int) {
+	for i := range r.Stops {
+		if !r.Aside(i) {
+			stops = append(stops, i)
+		}
+	}
+	return stops
+}
+
+// onward is the stop that follows stop i in a direction, past those that are aside unless i is.
+func (r *Run) onward(i, direction int) int {
+	next := i + direction
+	for r.Aside(next) && !r.Aside(i) {
+		next += direction
+	}
+	return next
 }

@@ -1,0 +1,90 @@
+package app
+
+import (
+	"math"
+	"slices"
+	"strconv"
+
+	"highwater/core/line"
+	"highwater/internal/subject"
+	"highwater/viz/internal/player"
+	"highwater/viz/view"
+)
+
+// Slider lets the reader move the cause of a stop's outcome.
+type Slider struct {
+	Name  string `json:"name"` // of the parameter
+	Label string `json:"label"`
+	// Positions is empty on the way to the stop, when the slider only has its room.
+	Positions []SliderPosition `json:"positions"`
+	At        int              `json:"at"` // the position in effect
+}
+
+// SliderPosition is a value, with the outcome that the simulation gives for it.
+type SliderPosition struct {
+	Label   string `json:"label"`
+	Line    string `json:"line"`
+	Outcome string `json:"outcome"`
+	Tone    string `json:"tone"` // "good", "warn", "bad" or ""
+}
+
+// slider is that of the current stop, or nil.
+func (s *Session) slider() *Slider {
+	r := s.run()
+	p, stop := r.SliderAhead(s.playhead.Beat)
+	if p == nil || s.compared() != player.NoComparison || s.figure.IsBare() || s.chrome == Plate {
+		return nil
+	}
+	at := slices.Index(p.Values, r.ValueOf(p.Name, p.Default))
+	if at < 0 { // a variant has a value of its own
+		return nil
+	}
+	out := &Slider{Name: p.Name, Label: plain(p.Title.In(string(s.lang))), At: at}
+	if s.playhead.StopNow() != stop {
+		return out
+	}
+	outcomes := s.library.Outcomes(r, p, r.Stops[stop].ID, s.lang)
+	for i, c := range s.valueControls(p) {
+		out.Positions = append(out.Positions, SliderPosition{Label: c.Label, Line: c.Line,
+			Outcome: plain(outcomes[i].Text), Tone: string(outcomes[i].Tone)})
+	}
+	return out
+}
+
+// slide moves the slider to the position nearest to a number, or one further with less and more.
+func (s *Session) slide(to string) error {
+	slider := s.slider()
+	if slider == nil || len(slider.Positions) == 0 {
+		return s.refuse("error.no-slider")
+	}
+	position, err := strconv.ParseFloat(to, 64)
+	switch {
+	case to == "less":
+		position = float64(slider.At - 1)
+	case to == "more":
+		position = float64(slider.At + 1)
+	case err != nil || math.IsNaN(position):
+		return &line.Error{Key: line.ErrChoice, Got: to, Want: "less, more, 0, 1, 2"}
+	}
+	at := int(min(max(position+0.5, 0), float64(len(slider.Positions)-1)))
+	if at == slider.At {
+		return nil
+	}
+	p, _ := s.run().SliderAhead(s.playhead.Beat)
+	own := player.WithSetting(slices.Clone(s.run().Settings), p.Name, p.Values[at])
+	return s.replay(s.run().Variant, own)
+}
+
+// drawnSlider is the slider of a frame that draws its own controls.
+func (s *Session) drawnSlider() *view.Slider {
+	slider := s.slider()
+	if slider == nil {
+		return nil
+	}
+	drawn := &view.Slider{Label: slider.Label, At: slider.At}
+	for _, position := range slider.Positions {
+		drawn.Values = append(drawn.Values, position.Label)
+		drawn.Tones = append(drawn.Tones, subject.Tone(position.Tone))
+	}
+	return drawn
+}
