@@ -60,7 +60,7 @@ func (s *Session) act(l line.Line, text string) error {
 // fork shows a timeline that leaves the present one after step n.
 func (s *Session) fork(tl *trace.Timeline, n int, last string) {
 	s.playhead.Fork(tl, n, last)
-	s.reader.experiment = !s.inTask()
+	s.reader.experiment = s.reader.experiment || !s.forkedInTask()
 }
 
 // consoleLines is a step's trace, with its warnings about settings in the session's language.

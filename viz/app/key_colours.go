@@ -6,19 +6,18 @@ import (
 	"highwater/internal/markup"
 )
 
-// keyColours gives the colour of each key of the subject that some texts name in a code span, by
-// that span.
-func (s *Session) keyColours(texts ...string) map[string]string {
-	if s.run().Live() {
+// keyColours pairs each code span of some texts that names a key of the subject with its colour.
+func (s *Session) keyColours(texts ...string) (colours [][2]string) {
+	if s.run().Live() || !strings.Contains(strings.Join(texts, ""), "`") {
 		return nil
 	}
-	in, colours := s.still(), map[string]string{}
+	in := s.still()
 	for _, piece := range markup.Pieces(strings.Join(texts, "\n")) {
 		if !piece.Code {
 			continue
 		}
 		if ink, ok := in.KeyInk(piece.Text); ok {
-			colours[piece.Text] = ink.String()
+			colours = append(colours, [2]string{piece.Text, ink.String()})
 		}
 	}
 	return colours

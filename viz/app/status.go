@@ -103,8 +103,8 @@ type Status struct {
 	Slider  *Slider `json:"slider,omitempty"`
 	// Picture switches between the subject and the full picture, in a lesson that has both.
 	Picture *Control `json:"picture,omitempty"`
-	// KeyColours has the colours of the code spans that name a key of the subject, as #rrggbb.
-	KeyColours map[string]string `json:"keyColours,omitempty"`
+	// KeyColours pairs each code span that names a key of the subject with its colour, as #RRGGBB.
+	KeyColours [][2]string `json:"keyColours,omitempty"`
 	// Verdict tells how the last question was answered, until the stop after it is left.
 	Verdict string `json:"verdict,omitempty"`
 	// Advice, at the last stop, opens the advice that Next has passed by.

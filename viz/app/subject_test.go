@@ -11,6 +11,7 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/draw"
+	"highwater/viz/theme"
 )
 
 // openSubjectLesson opens testdata/subject.lesson at a stop.
@@ -42,8 +43,8 @@ func TestOnlyTheSubjectHasLabels(t *testing.T) {
 	assert.NotContains(t, largestFirst(s), "bob")
 	assert.Contains(t, s.hitOf("orders-0/b1/1").Tip, "bob = 250", "a tile tells it on hover")
 	assert.Contains(t, s.Status().Tables[0].Rows[1].Cells, "bob", "the tables stay complete")
-	assert.Contains(t, s.Status().KeyColours, "alice")
-	assert.NotContains(t, s.Status().KeyColours, "bob")
+	assert.Equal(t, [][2]string{{"alice", theme.Light().Key(0).Edge.String()}},
+		s.Status().KeyColours)
 
 	do(t, s, s.Status().Picture.Line)
 	assert.Contains(t, largestFirst(s), "bob")

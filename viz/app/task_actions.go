@@ -69,7 +69,9 @@ func (s *Session) taskActions() []view.TaskAction {
 	}
 	if offered.key != key {
 		commands := commandsIn(task.Hints[len(task.Hints)-1].EN)
-		list := slices.Concat(s.objectActions(commands), s.timeActions(commands))
+		list := s.objectActions(commands)
+		// A small picture drops the last ones.
+		list = slices.Insert(list, min(len(list), 1), s.timeActions(commands)...)
 		*offered = offeredActions{key, list}
 	}
 	return offered.list

@@ -71,13 +71,32 @@ func onStage(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		odds(k, in, area)
 		return
 	}
-	if in.Cue.Subject != nil {
-		legible := *k.T
-		legible.Least = theme.Body
-		defer setTheme(in, k.T)
-		k.T = &legible
-		setTheme(in, k.T)
+	if in.Cue.Subject == nil {
+		picture(k, in, area, f)
+		return
 	}
+	legible := *k.T
+	legible.Least = theme.Body
+	defer setTheme(in, k.T)
+	k.T = &legible
+	setTheme(in, k.T)
+	zoom := magnification(in, area)
+	k.Scaled(draw.P(area.X, area.Y), zoom, func() {
+		picture(k, in, draw.B(area.X, area.Y, area.W/zoom, area.H/zoom), f)
+	})
+}
+
+// magnification fills a large stage with a picture that has a subject, and so few things.
+func magnification(in *view.Input, area draw.Box) float32 {
+	const width, height, most, steps = 820, 400, 1.75, 8
+	if in.Bare || in.Beside != nil {
+		return 1
+	}
+	return float32(int(min(max(min(area.W/width, area.H/height), 1), most)*steps)) / steps
+}
+
+// picture draws the screen, and under it the outcome and what the reader can move or press.
+func picture(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	rail, area := cutSlider(in, area)
 	rows, area := cutTaskRows(in, area)
 	band, area := cutOutcome(in, area)

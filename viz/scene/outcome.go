@@ -20,7 +20,7 @@ const (
 	outcomeTextMost           = 52
 	outcomeNoteRow            = 19
 	// A stage this high keeps the band free at stops without an outcome, so that nothing jumps.
-	steadyStage = 480
+	steadyStage = 400
 	// On a stage this wide for its height, the outcome stands beside the picture.
 	besideRatio, besideWidth, besideShare = 2.9, 900, 0.28
 )

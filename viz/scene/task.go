@@ -14,7 +14,7 @@ const (
 	taskGap     = 6
 	taskPadding = 12
 	// A stage narrower than this keeps two rows for them, if it is at least twoRowsHeight high.
-	twoRowsWidth, twoRowsHeight = 560, 400
+	twoRowsWidth, twoRowsHeight = 560, 330
 	// A stage lower than this keeps no row.
 	taskStageLeast = 230
 )
@@ -53,7 +53,7 @@ func taskButtons(k ui.Kit, in *view.Input, stage, rows draw.Box) {
 			continue
 		}
 		label := action.Name
-		if words.Width(label)+2*taskPadding > rows.W/2 {
+		if len(action.Objects) == 0 || words.Width(label)+2*taskPadding > rows.W {
 			label = action.Label
 		}
 		width := min(words.Width(label)+2*taskPadding, rows.W)

@@ -75,8 +75,8 @@ type Slider struct {
 
 // TaskAction is a button of a task.
 type TaskAction struct {
-	// Label is its text beside one of Objects, which are names of click targets. Name is its text
-	// anywhere else.
+	// Label is its text beside one of Objects, which are names of click targets. Name also says
+	// which object it is.
 	Label, Name string
 	Line        string
 	Objects     []string

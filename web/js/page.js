@@ -195,13 +195,13 @@ function now(s) {
   text($("why-all"), t("why-all", { n: why.length }));
   $("why-all").hidden = why.length < 2;
   part($("question"), [s.question ?? null, terms], ([q]) => q && ask(q, terms));
-  colourKeys(s.keyColours ?? {});
+  colourKeys(new Map(s.keyColours));
 }
 
 // colourKeys gives the keys that the texts name their colours in the picture.
 function colourKeys(colours) {
   for (const word of $("now").querySelectorAll("code")) {
-    const colour = Object.hasOwn(colours, word.textContent) ? colours[word.textContent] : "";
+    const colour = colours.get(word.textContent) ?? "";
     word.classList.toggle("key", colour !== "");
     if (word.style.getPropertyValue("--key") !== colour) word.style.setProperty("--key", colour);
   }

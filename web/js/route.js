@@ -36,6 +36,7 @@ export function showRoute(s) {
   }
   part(byID("part"), [s.part, s.route, s.lesson, done],
     () => s.route ? place(s.route, s.lesson) : s.part);
+  document.documentElement.toggleAttribute("data-opening", !!s.route?.opening);
   byID("route").hidden = !s.route;
   part(byID("route"), [s.route?.id, s.route?.title], () => s.route &&
     el("a", { href: `${home()}#route-${s.route.id}`, target }, s.route.title));
