@@ -21,5 +21,6 @@ export const program = () => functions;
 export function say(line) {
   if (!line) return;
   if (functions) functions.say(line);
-  else if (!walk(line)) waiting.push(line);
+  // The stills have shown the explanation, so a late answer does not move the reader on.
+  else if (!walk(line)) waiting.push(line.replace(/^(answer .*) play$/, "$1"));
 }

@@ -1,0 +1,71 @@
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+
+	"highwater/assets"
+)
+
+func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
+	for _, size := range []setup{{w: 1366, h: 650}, {w: 390, h: 844, touch: true}} {
+		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
+			size.soft = true
+			p := newTab(t, size).open("en/deleted-comes-back/#route=compaction-bug&at=back" +
+				"&opening=on&motion=none")
+			p.atRest()
+			p.assertOnScreen("#slider-range, #buttons .next")
+			assert.Equal(t, "alice = 100", status[string](p, "outcome"))
+			assert.True(t, p.visible("#slider-track .good") && p.visible("#slider-track .bad"))
+			assert.True(t, p.visible("#caption code.key"), "the key has its colour")
+
+			x, y := p.box("#slider-range").mid()
+			left, _ := p.box("#slider-track i").mid()
+			p.drag([][2]float64{{x, y}, {left, y}}, func(int) {})
+			p.await("the shortest outage", "highwater.last.slider.at === 0")
+			p.await("its picture", `!document.getElementById("still").textContent.includes("100")`)
+			p.await("the link", `location.hash.includes("set.outage=")`)
+
+			p.do(`document.getElementById("slider-range").focus()`)
+			p.press(kb.End)
+			p.await("the longest outage", `highwater.last.outcome === "alice = 100"`)
+			assert.Equal(t, "back", status[string](p, "stop"), "the key is the slider's alone")
+
+			p.clickAndWait("#buttons .next")
+			assert.Equal(t, "setting", status[string](p, "stop"))
+			assert.True(t, p.visible("#before a"), "prerequisites")
+			assert.False(t, p.visible("#slider"))
+		})
+	}
+}
+
+// BenchmarkSlider times each slider of the built-in lessons, from a move to its picture.
+func BenchmarkSlider(b *testing.B) {
+	p := newTab(b, setup{soft: true, pixels: true}).open("en/basics/#motion=none")
+	for b.Loop() {
+		slowest, slowestArrival := 0.0, 0.0
+		for _, name := range assets.LessonNames() {
+			for _, stop := range mirror(b, "lesson "+name).History().Stops {
+				if stop.Slider == "" {
+					continue
+				}
+				p.say("lesson " + name)
+				p.atRest()
+				arrival := p.timeToPicture("seek stop=" + stop.ID)
+				move := 0.0
+				for _, line := range status[[]string](p, "slider.positions.map((p) => p.line)") {
+					move = max(move, p.timeToPicture(line))
+				}
+				fmt.Printf("%s/%s: arrival %.0f ms, slowest move %.0f ms\n", name, stop.ID, arrival,
+					move)
+				slowest, slowestArrival = max(slowest, move), max(slowestArrival, arrival)
+			}
+		}
+		b.ReportMetric(slowest, "slowest-move-ms")
+		b.ReportMetric(slowestArrival, "slowest-arrival-ms")
+	}
+	b.ReportMetric(0, "ns/op")
+}
