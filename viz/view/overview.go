@@ -106,6 +106,7 @@ type seenRecord struct {
 	step        int
 	key, val    string
 	special     bool // not a plain value
+	internal    bool // of an internal topic, whose keys must not use up the colours
 }
 
 // scan notes the batches and outages of a step, and reports whether a log grows or loses a file.
@@ -137,7 +138,11 @@ func (c *Overview) read(w *world.World, step int, next map[[2]int32]int64, seen 
 		if end <= next[id] || len(seen) > decodeMax {
 			continue
 		}
-		cache.eachIn(rep.Log, next[id], end, func(r *Record) { seen = c.note(seen, step, id, r) })
+		internal := cluster.Topic(w, rep.Topic).Internal()
+		cache.eachIn(rep.Log, next[id], end, func(r *Record) {
+			seen = c.note(seen, step, id, r)
+			seen[len(seen)-1].internal = internal
+		})
 		next[id] = end
 	}
 	return seen
@@ -157,7 +162,7 @@ func (c *Overview) note(seen []seenRecord, step int, id [2]int32, r *Record) []s
 func (c *Overview) classify(seen []seenRecord) {
 	c.bursts(seen)
 	for i := range seen {
-		if r := &seen[i]; r.key != "" && !c.plain(r) {
+		if r := &seen[i]; r.key != "" && !r.internal && !c.plain(r) {
 			c.name(r.key)
 		}
 	}
