@@ -81,7 +81,7 @@ func (a attention) weight(e event.Event) float32 {
 		return namedWeight
 	case !a.draws(e):
 		return 0
-	case a.inFocus(e):
+	case a.inFocus(e), a.screen == "cluster" && e.Kind == event.Appended: // it crosses the stage
 		return namedWeight
 	}
 	return 1
