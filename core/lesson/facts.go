@@ -191,6 +191,9 @@ func find(w *world.World, run outage.Source, name string) (value, error) {
 	if run != nil && (who == "mirror" || who == "mirrormaker") {
 		return outageFact(run, who, name, what)
 	}
+	if v, ok, err := orderFact(w, who, what); ok {
+		return v, err
+	}
 	if list, state := groupFacts(w, who); state != "" && what == "state" {
 		return value{name: state}, nil
 	} else if list != nil {

@@ -24,7 +24,8 @@ func groupFacts(w *world.World, who string) (facts []named, state string) {
 			if g.Name == who && brokerNamed(w, who) == nil {
 				state = g.State
 				facts = []named{{"lag", g.Lag}, {"members", int64(g.Members)},
-					{"epoch", int64(g.Epoch)}, {"unprocessed", g.Unprocessed}}
+					{"epoch", int64(g.Epoch)}, {"unprocessed", g.Unprocessed},
+					{"idle", idleMembers(w, g)}}
 			}
 		}
 	}
