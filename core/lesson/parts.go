@@ -22,7 +22,8 @@ var (
 		"mirror-components", "mirror-metadata", "mirror-states", "offset-syncs", "producer-epochs",
 		"state-graph", "watermarks"}
 
-	clusterParts = []string{"broker-names", "client-details", "followers", "partition-names"}
+	clusterParts = []string{"acks", "broker-names", "client-details", "commits", "controller",
+		"followers", "partition-names", "positions"}
 )
 
 // partsOf returns the parts that a screen has.

@@ -30,19 +30,34 @@ func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat
 	for n := after.Step; n > after.Step-recentTicks && r.IsTick(n); n-- {
 		picture.Recent = append(picture.Recent, r.Timeline.Step(n))
 	}
-	if in.Screen = picture; r.Live() && r == s.run() {
+	if !r.Live() {
+		s.addLesson(in, &picture, r, beat)
+	}
+	in.Screen = picture
+	if r.Live() && r == s.run() {
 		in.Screen = s.sandboxBar(picture)
-	} else if !r.Live() {
-		if in.Overview, picture.Stop = r.Home().Overview(), picture.After; !r.Forked {
-			in.Cue = s.cue(r, beat)
-			picture.Stop = topology.Summarize(in.Cue.End)
-		}
-		if in.Cue.Question {
-			picture.Before = picture.Before.WithoutDamage()
-			picture.After = picture.After.WithoutDamage()
-			picture.Stop = picture.Stop.WithoutDamage()
-		}
-		in.Screen = picture
+	}
+}
+
+// addLesson tells the cluster screen about a lesson's stop. A flow stays when the learner acts,
+// whereas the grid then pins damaged records as it does in the sandbox.
+func (s *Session) addLesson(in *view.Input, picture *topology.Screen, r *player.Run, beat float32) {
+	cue, home := s.cue(r, beat), r.Home()
+	in.Overview, picture.Stop = r.Overview(), picture.After
+	switch {
+	case topology.Flows(&cue):
+		in.Cue = cue
+		picture.Last, picture.Reads = home.World(home.Timeline.Len()), topology.Reads(r.Timeline)
+	case r.Forked:
+		in.Cue.HasOutcome, in.Cue.LessonHasOutcome = cue.HasOutcome, cue.LessonHasOutcome
+	default:
+		in.Cue, picture.Stop = cue, topology.Summarize(cue.End)
+		in.Cue.Subject = nil // the grid needs its small text
+	}
+	if in.Cue.Question {
+		picture.Before = picture.Before.WithoutDamage()
+		picture.After = picture.After.WithoutDamage()
+		picture.Stop = picture.Stop.WithoutDamage()
 	}
 }
 

@@ -27,10 +27,6 @@ func InCluster(index int) string {
 }
 
 func (s *scene) brokers() {
-	if s.rows != nil {
-		s.leaders()
-		return
-	}
 	s.mirrors()
 	for i := range s.World.Clusters {
 		s.failureMarks(i)

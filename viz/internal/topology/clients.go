@@ -38,6 +38,13 @@ func (s *scene) client(b draw.Box, id api.NodeID, up bool, titles ...string) nod
 	return card
 }
 
+func acksOf(p *world.Producer) string {
+	if acks := p.Client.Config.Acks; acks >= 0 {
+		return "acks=" + number(int(acks))
+	}
+	return "acks=all"
+}
+
 func (s *scene) producer(b draw.Box, p *world.Producer) {
 	name, config := p.Client.Name, p.Client.Config
 	card := s.client(b, p.ID, !p.Client.Closed, s.in.Say("clients.producer", "name", name), name)
@@ -46,10 +53,7 @@ func (s *scene) producer(b draw.Box, p *world.Producer) {
 		card.Draw(s.Kit, b, b.Pad(5, 2), draw.Box{})
 		return
 	}
-	acks, mode := "acks=all", "cluster.not-idempotent"
-	if config.Acks >= 0 {
-		acks = "acks=" + number(int(config.Acks))
-	}
+	acks, mode := acksOf(p), "cluster.not-idempotent"
 	if config.TransactionalID != "" {
 		mode = "cluster.transactional"
 	} else if config.EnableIdempotence {
@@ -168,7 +172,7 @@ func (s *scene) group(b draw.Box, g *world.GroupDescription) {
 		return
 	}
 	unit := (rest.H - 16) / (s.groupLines(g) - groupTitleLines - s.unreadLines(g))
-	table := unit >= 13 && rest.W >= 170 && s.rows == nil
+	table := unit >= 13 && rest.W >= 170
 	if table {
 		head, rest = rest.CutTop(14, 2)
 		s.columns(head.Pad(6, 0), s.muted(theme.Tiny), protocolOf(list),
@@ -223,9 +227,6 @@ func Offset(n int64) string {
 // member draws a consumer with a line for each of its partitions or, in less room, their numbers.
 func (s *scene) member(b draw.Box, g *world.GroupDescription, a assignment, table bool) {
 	inner, count := b.Pad(6, 1.5), float32(len(a.partitions))
-	if s.rows != nil {
-		count = min(count, 1)
-	}
 	head, rest := inner.CutTop(max(min(inner.H*1.3/(count+1.3), inner.W/9, 30), 15), 0)
 	if m := a.member; m == nil {
 		s.label(head, s.T.Words(theme.Small).In(s.T.Gone.Edge), s.in.Say("cluster.unassigned"))
@@ -251,9 +252,7 @@ func (s *scene) member(b draw.Box, g *world.GroupDescription, a assignment, tabl
 		p, row := &g.Partitions[index], draw.B(rest.X, rest.Y+height*float32(i), rest.W, height)
 		name, short := s.World.PartName(p.TP.Topic, p.TP.Partition), "P"+number(p.TP.Partition)
 		numbers += short + " "
-		if s.rows != nil { // the pointers show the offsets
-			continue
-		} else if table {
+		if table {
 			s.columns(row, s.T.Data(theme.Small), name, Offset(p.Position), Offset(p.Committed),
 				Offset(p.Lag))
 			continue
@@ -264,7 +263,7 @@ func (s *scene) member(b draw.Box, g *world.GroupDescription, a assignment, tabl
 		s.label(row, s.T.Words(theme.Tiny), name+position+commit+lag, short+commit+lag, name+lag,
 			short+lag, short)
 	}
-	if (height < 13 || s.rows != nil) && count > 0 {
+	if height < 13 && count > 0 {
 		s.label(rest, s.T.Words(theme.Small), numbers[:len(numbers)-1],
 			view.Times(len(a.partitions)))
 	}

@@ -73,7 +73,7 @@ func (s *scene) counters(area draw.Box) draw.Box {
 	switch {
 	case area.H < 130:
 	case s.stop != nil:
-		if len(gauges)+len(s.shownGauges(s.stop)) > 0 && !s.leadersOnly() {
+		if len(gauges)+len(s.shownGauges(s.stop)) > 0 {
 			strip, area = area.CutBottom(16, 3)
 			s.gaugeLine(strip, gauges, theme.Tiny)
 		}

@@ -21,7 +21,6 @@ type layout struct {
 	// edges are where each partition begins along the flow, and the last one ends, from 0 to 1.
 	edges []float32
 
-	rows  []draw.Box          // of the partitions in shown, if only leaders are drawn
 	spare map[column]draw.Box // what the name and the note leave of each heading
 	bands []draw.Box          // for the mirror of each cluster after the first
 
@@ -66,14 +65,9 @@ func (s *scene) arrange(area draw.Box) {
 			heading = 31
 		}
 	}
-	leadersOnly, consumers := s.leadersOnly(), s.World
+	consumers := s.World
 	if s.in.Cue.End != nil {
 		consumers = s.in.Cue.End // their room is kept from the start of the transition
-	}
-	if leadersOnly && s.tall {
-		producers, groups, s.gutter = min(producers, 34), min(groups, 76), min(s.gutter, 10)
-	} else if leadersOnly {
-		groups = min(area.W*0.22, 240)
 	}
 	first, grid := s.flip(area).CutLeft(producers, s.gutter)
 	s.producerArea = s.flip(first)
@@ -81,10 +75,6 @@ func (s *scene) arrange(area draw.Box) {
 		var last draw.Box
 		last, grid = grid.CutRight(groups, s.gutter)
 		s.groupsArea = s.flip(last)
-	}
-	if leadersOnly {
-		s.placeRows(s.flip(grid))
-		return
 	}
 	s.dividePartitions(grid.W - s.head)
 	s.placeBrokers(grid, heading)

@@ -56,10 +56,6 @@ func (s *scene) route(from, to api.NodeID) (c curve, ok bool) {
 // links draws the links of producers to brokers, of consumers to their leaders, and all cut links.
 func (s *scene) links() {
 	w := s.World
-	if s.rows != nil {
-		s.rowLinks()
-		return
-	}
 	for _, p := range w.Producers {
 		for _, b := range cluster.BrokerList(w, p.Cluster) {
 			if b.Up && !cluster.Cut(w, p.ID, b.ID) {
@@ -137,13 +133,6 @@ func (s *scene) requests() {
 }
 
 func (s *scene) message(m *network.Message) {
-	if s.rows != nil { // only what carries records
-		if m.Request.Kind != api.Produce || m.Answer || len(m.Request.Parts) == 0 {
-			return
-		}
-		part := &m.Request.Parts[0]
-		s.through(m.To, api.TP{Topic: part.Topic, Partition: part.Partition})
-	}
 	path, ok := s.route(m.From, m.To)
 	if !ok || m.Arrived || m.Sent > s.now || m.Due < s.now {
 		return
@@ -217,10 +206,6 @@ func (s *scene) deliveries(step *event.Step, progress float32) {
 		if e.Kind != event.MemberFetched && e.Kind != event.OffsetCommitted {
 			continue
 		}
-		if s.rows != nil && e.Kind == event.OffsetCommitted {
-			continue // the pointer moves instead
-		}
-		s.through(e.Peer, api.TP{Topic: e.Topic, Partition: e.Part})
 		path, ok := s.route(e.Peer, e.Node)
 		l := cluster.Log(s.World, e.Peer, e.Topic, e.Part)
 		if ok && e.Kind == event.OffsetCommitted {

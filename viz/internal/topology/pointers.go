@@ -35,7 +35,7 @@ func (m *Summary) hasConsumers() bool {
 // pointers draws consumers under a leader's log. Without a row of their own they stand between the
 // offsets and have no labels, and a position before the window points to the left.
 func (s *scene) pointers(r *replica, w *window) {
-	list := logrow.Readers(s.in, r.id.Cluster(), r.tp.Topic, r.tp.Partition)
+	list := s.shownReaders(r.id.Cluster(), r.tp)
 	logrow.Explain(s.in, list)
 	placeOf := func(from, to int64) float32 {
 		return draw.Lerp(w.placeOf(from), w.placeOf(to), theme.InOut(s.change))

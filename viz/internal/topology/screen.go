@@ -73,6 +73,10 @@ type Screen struct {
 	Recent []event.Step
 	// Stop is the summary at the next stop of a lesson, and nil in the sandbox.
 	Stop *Summary
+	// Last is the world at the lesson's end, and Reads what consumers receive in the run. Only a
+	// flow needs them.
+	Last  *world.World
+	Reads []Read
 }
 
 // scene is the state of drawing one run.
@@ -130,7 +134,10 @@ func (sc Screen) drawRun(k ui.Kit, in *view.Input, area draw.Box, original *Summ
 			s.Summary = sc.Before
 		}
 	}
-	in.Need(area.H, 340)
+	flows := Flows(&in.Cue)
+	if !flows {
+		in.Need(area.H, 340)
+	}
 	if !cluster.Made(s.World) {
 		s.label(area, s.muted(theme.Lead).At(draw.Middle), in.Say("stage.empty"))
 		return s.Summary
@@ -139,6 +146,10 @@ func (sc Screen) drawRun(k ui.Kit, in *view.Input, area draw.Box, original *Summ
 		var title draw.Box
 		title, area = area.CutTop(20, 4)
 		s.label(title, s.T.Words(theme.Lead).Bold(), unmarked(in.Name))
+	}
+	if flows {
+		sc.drawFlow(s, area)
+		return s.Summary
 	}
 	k.At(draw.Boxes, func() {
 		s.arrange(s.counters(area))
@@ -155,6 +166,9 @@ func (sc Screen) drawRun(k ui.Kit, in *view.Input, area draw.Box, original *Summ
 func (s *scene) label(b draw.Box, w draw.Words, texts ...string) float32 {
 	return nodeview.Text{Forms: texts, Words: w}.Write(s.Kit, b)
 }
+
+// hides reports whether a lesson hides a part of the picture.
+func (s *scene) hides(part view.Detail) bool { return s.in.Cue.DetailsOff&part != 0 }
 
 func (s *scene) muted(px float32) draw.Words { return s.T.Words(px).In(s.T.Mute) }
 

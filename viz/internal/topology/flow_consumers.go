@@ -1,0 +1,328 @@
+package topology
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/story"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// Read is an event in which a consumer has received records.
+type Read struct {
+	step, index int
+	consumer    api.NodeID
+	tp          api.TP
+	from, to    int64
+}
+
+// Reads lists what the consumers of a run receive, in order.
+func Reads(run story.Source) (list []Read) {
+	for n := 1; n <= run.Len(); n++ {
+		events := run.Step(n).Events
+		for i := range events {
+			e := &events[i]
+			if (e.Kind == event.MemberFetched || e.Kind == event.ConsumerRead) && e.A > 0 {
+				list = append(list, Read{step: n, index: i, consumer: e.Node, tp: partitionOf(e),
+					from: e.From, to: e.To})
+			}
+		}
+	}
+	return list
+}
+
+// groupPanel is a group with the cards of its consumers, in lines.
+type groupPanel struct {
+	group string // empty for the consumers that have none
+	// Those that read have room for records. The idle ones follow them.
+	reading, idle []api.NodeID
+	box           draw.Box
+}
+
+// The sizes of a panel, in points.
+const (
+	panelMargin            = 4
+	idleCard, tallIdleCard = 26, 38
+	heldCellMost           = 72
+)
+
+// listPanels finds the consumers at the stop. One that has stopped without reading is left out.
+func (f *flow) listPanels() {
+	add := func(group string, id api.NodeID, owns, running bool) {
+		reads := owns || slices.ContainsFunc(f.reads,
+			func(r Read) bool { return r.consumer == id && r.step <= f.in.Cue.To })
+		if !reads && !running && !f.in.Cue.Subject.HasClient(f.end.Name(id)) {
+			return
+		}
+		i := slices.IndexFunc(f.panels, func(p *groupPanel) bool { return p.group == group })
+		if i < 0 {
+			i, f.panels = len(f.panels), append(f.panels, &groupPanel{group: group})
+		}
+		if p := f.panels[i]; reads || len(p.reading) < len(Partitions(f.end)) {
+			p.reading = append(p.reading, id)
+		} else {
+			p.idle = append(p.idle, id)
+		}
+	}
+	for i := range f.end.Members {
+		m := &f.end.Members[i]
+		add(m.Group, m.ID, len(m.Owned) > 0, m.Running)
+	}
+	for _, c := range cluster.ConsumerList(f.end) {
+		add(c.Group, c.ID, false, !c.Gone)
+	}
+}
+
+// groupInk is the colour of a group's name, links and pointers.
+func (f *flow) groupInk(group string) draw.RGBA {
+	inks := [...]draw.RGBA{f.T.Flight.Edge, f.T.Wait.Edge, f.T.State.Edge, f.T.Live.Edge}
+	i := slices.IndexFunc(f.panels, func(p *groupPanel) bool { return p.group == group })
+	return inks[max(i, 0)%len(inks)]
+}
+
+// cardLine is cards that stand side by side.
+type cardLine struct {
+	ids    []api.NodeID
+	height float32
+}
+
+func (f *flow) cardLines(p *groupPanel, cell float32) (lines []cardLine) {
+	reading, idle, idleHeight := 1, 1, float32(idleCard)
+	if f.tall {
+		reading, idle, idleHeight = max(3-len(f.panels), 1), 3, tallIdleCard
+	}
+	for ids := range slices.Chunk(p.reading, reading) {
+		lines = append(lines, cardLine{ids: ids, height: f.line() + min(cell, heldCellMost) + 5})
+	}
+	for ids := range slices.Chunk(p.idle, idle) {
+		lines = append(lines, cardLine{ids: ids, height: idleHeight})
+	}
+	return lines
+}
+
+func (f *flow) panelHeight(p *groupPanel, cell float32) float32 {
+	height := f.line()
+	for _, line := range f.cardLines(p, cell) {
+		height += line.height + panelMargin
+	}
+	return height
+}
+
+// panelsHeight is the height of all panels: stacked or, on a tall stage, side by side.
+func (f *flow) panelsHeight(cell float32) (height float32) {
+	for _, p := range f.panels {
+		if f.tall {
+			height = max(height, f.panelHeight(p, cell))
+		} else {
+			height += f.panelHeight(p, cell) + flowGap
+		}
+	}
+	return height
+}
+
+// placePanels places the groups and their cards, which shrink if the area is too low.
+func (f *flow) placePanels(area draw.Box) {
+	if area.H < idleCard {
+		f.panels = nil
+		return
+	}
+	cell := f.cell.Y
+	for cell > cellLeast && f.panelsHeight(cell) > area.H {
+		cell--
+	}
+	total := f.panelsHeight(cell)
+	scale := min(area.H/max(total, 1), 1)
+	top := area.Y + (area.H-total*scale+flowGap)/2
+	for i, p := range f.panels {
+		p.box = draw.B(area.X, top, area.W, f.panelHeight(p, cell)*scale)
+		top += p.box.H + flowGap*scale
+		if f.tall {
+			p.box = f.share(area, i, len(f.panels), area.W)
+		}
+		_, rest := p.box.Pad(panelMargin, 0).CutTop(f.line()*scale, 0)
+		for _, line := range f.cardLines(p, cell) {
+			var b draw.Box
+			b, rest = rest.CutTop(line.height*scale, panelMargin*scale)
+			pitch := (b.W + panelMargin) / float32(len(line.ids))
+			for j, id := range line.ids {
+				f.nodes[id] = draw.B(b.X+pitch*float32(j), b.Y, pitch-panelMargin, b.H)
+			}
+		}
+	}
+}
+
+func (f *flow) drawPanel(p *groupPanel) {
+	ids := slices.DeleteFunc(slices.Concat(p.reading, p.idle), func(id api.NodeID) bool {
+		return f.World.MemberByID(id) == nil && cluster.Consumer(f.World, id) == nil
+	})
+	if len(ids) > 0 && p.group != "" {
+		f.drawGroup(p)
+	}
+	for _, id := range ids {
+		f.drawConsumer(id, slices.Contains(p.reading, id))
+	}
+}
+
+// drawGroup draws a panel's ground, with the group's name above the first card.
+func (f *flow) drawGroup(p *groupPanel) {
+	title, ink := f.in.Say("cluster.group", "name", p.group), f.groupInk(p.group)
+	f.Rect(p.box, draw.Fill(f.T.Panel).Edged(ink, 1.2).Round(10))
+	first := f.nodes[slices.Concat(p.reading, p.idle)[0]]
+	head, _ := p.box.CutTop(first.Y-p.box.Y, 0)
+	f.target(head, "group:"+p.group, title)
+	head = head.Pad(10, 1)
+	words := f.T.Words(max(f.namePx, theme.Lead)).Bold().In(ink)
+	_, head = head.CutLeft(f.label(head, words, title, p.group), 8)
+	for i := range f.Groups {
+		if g := &f.Groups[i]; g.Name == p.group && f.draws("client-details") {
+			f.label(head, f.muted(theme.Body).At(draw.End), f.in.Say("cluster.lag-of", "n", g.Lag))
+		}
+	}
+}
+
+func (f *flow) drawConsumer(id api.NodeID, reading bool) {
+	b, name, m := f.nodes[id], f.World.Name(id), f.World.MemberByID(id)
+	card := f.client(b, id, m == nil || m.Running, f.in.Say("clients.consumer", "name", name))
+	card.Title = nodeview.Text{Forms: []string{name}, Words: f.T.Words(f.namePx).Bold()}
+	title, held := b.Pad(6, 2).CutTop(f.line()-1, 0)
+	status := title
+	if m != nil {
+		card.Status = f.memberStatus(m)
+	}
+	switch {
+	case !reading && b.H >= tallIdleCard-4:
+		title, status = b.Pad(6, 1).CutTop(b.H/2-1, 0)
+		card.Status.Words = card.Status.Words.At(draw.Start)
+	case !reading || b.H < cellLeast:
+		title, status = b.Pad(6, 1), b.Pad(6, 1)
+		reading = false
+	case held.H < cellLeast-1: // the records stand beside the name
+		title, held = b.Pad(6, 2).CutLeft(min(b.W/2, card.Title.Words.Width(name)+2), 4)
+		title, status = title.CutTop(title.H/2, 0)
+	default:
+		held.H--
+	}
+	card.Draw(f.Kit, b, title, status)
+	if reading {
+		f.drawHeld(held, f.heldBy(id))
+	}
+}
+
+// memberStatus says why a member does not read or, where no links show it, what it reads.
+func (f *flow) memberStatus(m *world.Member) nodeview.Text {
+	state, tone := MemberState(f.World, m)
+	words := f.T.Words(f.namePx).At(draw.End)
+	if state == "member.no-partitions" && m.Epoch == 0 { // it has yet to join its group
+		return nodeview.Text{Words: words}
+	}
+	if tone != view.ToneLive {
+		words = words.In(f.in.Pair(tone).Edge)
+		return nodeview.Text{Forms: []string{f.in.Say(state)}, Words: words}
+	}
+	if !f.tall || len(Partitions(f.end)) == 1 {
+		return nodeview.Text{Words: words}
+	}
+	var numbers []string
+	for _, p := range m.Owned {
+		numbers = append(numbers, number(p.Partition))
+	}
+	list := strings.Join(numbers, ", ")
+	return nodeview.Text{Words: words.In(f.groupInk(m.Group)),
+		Forms: []string{f.in.Say("cluster.reads", "n", len(numbers), "list", list),
+			"P" + strings.Join(numbers, " P")}}
+}
+
+// heldRecord is a record that a consumer has received, or is receiving.
+type heldRecord struct {
+	cell     logview.Cell
+	from     draw.Box // its place in the log
+	progress float32
+}
+
+// heldBy lists the latest records that a consumer has received, as far as the logs still have them.
+func (f *flow) heldBy(id api.NodeID) (held []heldRecord) {
+	const heldMax = 24
+	committedOnly := false
+	if m := f.World.MemberByID(id); m != nil {
+		committedOnly = m.Config.ReadCommitted
+	} else if c := cluster.Consumer(f.World, id); c != nil {
+		committedOnly = c.Committed
+	}
+	for _, read := range slices.Backward(f.reads) {
+		if read.consumer != id || read.step > f.in.Step.N || len(held) >= heldMax {
+			continue
+		}
+		progress := float32(1)
+		if read.step == f.in.Step.N {
+			progress = f.progress(read.index)
+		}
+		broker, l := longestLog(f.in.After, read.tp)
+		if p := f.in.After.Clusters[0].Partition(read.tp.Topic, read.tp.Partition); p != nil {
+			if leader := f.leaderLog(0, read.tp); leader != nil {
+				broker, l = p.Leader, leader
+			}
+		}
+		shared := f.sharedRow(&replica{id: broker, tp: read.tp, log: l})
+		row := f.rowOn(read.tp, broker)
+		for offset := read.to - 1; l != nil && offset >= max(read.from, read.to-heldMax); offset-- {
+			r := f.recordAt(l, offset)
+			if r == nil || r.Kind > view.KindTombstone || committedOnly && shared.Log.Aborted(r) {
+				continue
+			}
+			h := heldRecord{cell: shared.Cell(r), from: row.boxOf(offset),
+				progress: inTurn(progress, offset-read.from, read.to-read.from)}
+			h.cell.Marks &^= logview.Selected
+			held = append(held, h)
+		}
+	}
+	slices.Reverse(held)
+	return held
+}
+
+// drawHeld lines up a consumer's records. If they do not fit, the oldest tiles go first.
+func (f *flow) drawHeld(b draw.Box, held []heldRecord) {
+	const tileShare, gap, margins = 0.34, 2, 7
+	var least float32 // the width in which every key and value can be read
+	for _, h := range held {
+		if !h.cell.Quiet {
+			least = max(least, min(h.cell.Width(f.T, theme.Body)-margins, f.cell.X))
+		}
+	}
+	least = max(least, cellLeast)
+	units := func() (sum float32) {
+		for _, h := range held {
+			if h.cell.Quiet {
+				sum += tileShare
+			} else {
+				sum++
+			}
+		}
+		return sum
+	}
+	for len(held) > 1 && units()*least > b.W+gap {
+		oldest := max(slices.IndexFunc(held, func(h heldRecord) bool { return h.cell.Quiet }), 0)
+		held = slices.Delete(held, oldest, oldest+1)
+	}
+	unit := min((b.W+gap)/max(units(), 1), f.cell.X, max(b.H*1.3, 52))
+	for _, h := range held {
+		width := unit
+		if h.cell.Quiet {
+			width *= tileShare
+		}
+		var place draw.Box
+		place, b = b.CutLeft(width-gap, gap)
+		if h.progress == 1 {
+			h.cell.Draw(f.Kit, place)
+		} else if h.progress > 0 {
+			f.fly(h.cell, h.from, place, h.progress)
+		}
+	}
+}

@@ -1,0 +1,316 @@
+package topology
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/log"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/node"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// longestLog returns the replica of a partition that has come furthest, or nil if there is none.
+func longestLog(w *world.World, tp api.TP) (id api.NodeID, longest *log.Log) {
+	for b := range w.AllBrokers() {
+		r := b.Replica(tp.Topic, tp.Partition)
+		if r != nil && (longest == nil || r.Log.EndOffset > longest.EndOffset) {
+			id, longest = b.ID, r.Log
+		}
+	}
+	return id, longest
+}
+
+// subjectOffsets lists where a partition has records of the subject at the stop. Only the two ends
+// of a long log are searched.
+func (f *flow) subjectOffsets(tp api.TP) (offsets []int64) {
+	const searched = 64
+	_, l := longestLog(f.end, tp)
+	if l == nil {
+		return nil
+	}
+	if s := f.in.Cue.Subject; s == nil || s.All {
+		return []int64{max(l.EndOffset-1, 0)}
+	}
+	for offset := l.LogStart; offset < l.EndOffset; offset++ {
+		if offset == l.LogStart+searched {
+			offset = max(offset, l.EndOffset-searched)
+		}
+		if r := f.recordAt(l, offset); r != nil && f.in.Cue.About(tp.Topic, tp.Partition, r) {
+			offsets = append(offsets, offset)
+		}
+	}
+	return offsets
+}
+
+// headWidth is the room for the names at the start of every row.
+func (f *flow) headWidth() float32 {
+	const logName, names, wideStage = 42, 84, 1100
+	width := float32(logName)
+	if f.draws("followers") || f.draws("partition-names") || f.draws("broker-names") {
+		width = names
+	}
+	if f.in.W >= wideStage {
+		width *= 1.45
+	} else if !f.tall {
+		width += 6
+	}
+	return width
+}
+
+// drawRow draws a log with its name, its records and its consumers' pointers.
+func (f *flow) drawRow(row *logRow) {
+	tp := row.tp
+	p := f.World.Clusters[0].Partition(tp.Topic, tp.Partition)
+	if p == nil {
+		return
+	}
+	name, id := f.World.PartName(tp.Topic, tp.Partition), cmp.Or(row.broker, p.Leader)
+	if row.folded > 0 {
+		logview.Track(f.Kit, row.track, logview.Follower)
+		f.label(row.track.Pad(7, 1), f.muted(theme.Body),
+			name+" … "+f.end.PartName(tp.Topic, tp.Partition+row.folded))
+		return
+	}
+	head, cells := row.track.CutLeft(f.headWidth(), 0)
+	l := cluster.Log(f.in.After, id, tp.Topic, tp.Partition)
+	if l == nil {
+		logview.Track(f.Kit, row.track, logview.Offline)
+		f.label(head.Pad(7, 1), f.T.Words(theme.Body).Bold(), name, abbreviated(name))
+		f.label(cells, f.T.Words(theme.Body).In(f.T.Gone.Edge), f.in.Say("cluster.no-leader"))
+		f.target(row.track, "partition:"+name, name)
+		return
+	}
+	state := node.ReplicaOf(f.World, id, tp.Topic, tp.Partition)
+	ground := state.Track()
+	if ground == logview.Leader && row.broker == 0 {
+		ground = logview.Follower // there is nothing to tell it from
+	}
+	logview.Track(f.Kit, row.track, ground)
+	r := &replica{id: id, tp: tp, log: l, leads: id == p.Leader, object: name + "/" + id.String()}
+	f.replicaTarget(row.track, r)
+	f.drawHead(row, head, state)
+	cells.W -= trackMargin
+	row.window = f.windowOf(row, cells.Pad(0, trackMargin))
+	f.drawRecords(row, r)
+	if row.pointers.H > 0 {
+		f.drawPointers(row)
+	}
+}
+
+// drawHead names a row after its partition or, among replicas, after its broker.
+func (f *flow) drawHead(row *logRow, b draw.Box, state node.Replica) {
+	name := f.World.PartName(row.tp.Topic, row.tp.Partition)
+	broker := f.in.Say("stage.broker", "n", cluster.Number(state.ID))
+	inner, words := b.Pad(0, 1), f.T.Words(f.textPx())
+	_, inner = inner.CutLeft(7, 0)
+	first, second := inner.Pad(0, max(inner.H-2.6*words.Px, 0)/2).CutTop(
+		min(inner.H/2, 1.3*words.Px), 0)
+	title := []string{f.in.Say("cluster.log")}
+	if f.draws("partition-names") {
+		title = []string{name, abbreviated(name)}
+	}
+	switch {
+	case row.broker != 0:
+		if f.draws("partition-names") {
+			broker = abbreviated(name) + " · " + state.ID.String()
+		}
+		f.label(first, words.Bold(), broker)
+		state.State().Text(f.in, words.Size(max(words.Px-3, theme.Body))).Write(f.Kit, second)
+		f.target(b, state.ID.String(), broker)
+		f.highlightNode(b, state.ID)
+	case row.quiet:
+		f.label(inner, f.muted(theme.Body), title...)
+		f.target(b, "partition:"+name, name)
+	case f.draws("broker-names") && first.H >= theme.Lead:
+		f.label(first, words.Bold(), title...)
+		f.label(second, f.muted(theme.Body), broker)
+		f.target(first, "partition:"+name, name)
+		f.target(second, state.ID.String(), broker)
+	default:
+		f.label(inner, words.Bold(), title...)
+		f.target(b, "partition:"+name, name)
+	}
+}
+
+// windowOf chooses the offsets in view: those of the subject, and as many of the newest as fit.
+func (f *flow) windowOf(row *logRow, b draw.Box) *window {
+	w := &window{box: b, count: max(int64(b.W/f.cell.X+0.01), 1)}
+	w.box.W = min(b.W, float32(w.count)*f.cell.X)
+	end := endOffset(f.in.After, row.tp)
+	var newest []int64
+	for offset := max(end-w.count, 0); offset < end; offset++ {
+		newest = append(newest, offset)
+	}
+	var sets [][]*pin
+	for _, offset := range row.pinned[:min(len(row.pinned), int(w.count))] {
+		if offset < end && end > w.count {
+			sets = append(sets, []*pin{{DamagedRecord: world.DamagedRecord{Offset: offset}}})
+		}
+	}
+	w.slots = pinInto(int(w.count), sets, newest, end)
+	return w
+}
+
+// boxOf is the cell of an offset in a row. It is empty if the offset is not in view.
+func (row *logRow) boxOf(offset int64) draw.Box {
+	if row == nil || row.window == nil {
+		return draw.Box{}
+	}
+	i := slices.IndexFunc(row.window.slots,
+		func(x slot) bool { return x.offset == offset && x.gap == 0 })
+	if i < 0 {
+		return draw.Box{}
+	}
+	b, _ := row.window.at(float32(i))
+	return b.Pad(min(b.W/26, 4), 0)
+}
+
+// sharedRow gives a replica's records their marks and click targets.
+func (f *flow) sharedRow(r *replica) *logrow.Row {
+	return &logrow.Row{Kit: f.Kit, In: f.in, Log: &strip.Log{Node: r.id, Topic: r.tp.Topic,
+		Part: r.tp.Partition, Before: r.log, After: r.log, Now: r.log}}
+}
+
+func (f *flow) drawRecords(row *logRow, r *replica) {
+	shared := f.sharedRow(r)
+	for i, x := range row.window.slots {
+		if x.gap > 0 {
+			b, _ := row.window.at(float32(i))
+			f.label(b, f.muted(theme.Body).At(draw.Middle), "···")
+			continue
+		}
+		b, record := row.boxOf(x.offset), f.recordAt(r.log, x.offset)
+		if row.ruled && !row.quiet && f.hasArrived(row.tp, x.offset) {
+			ruler := draw.B(b.X, row.track.Y-f.ruler(), b.W, f.ruler())
+			logview.Offset(f.Kit, ruler, x.offset, x.offset+1, f.textPx())
+		}
+		if record == nil || x.offset < r.log.LogStart {
+			continue
+		}
+		c := shared.Cell(record)
+		from, progress := f.arrival(r, x.offset, b)
+		if progress < 0 {
+			continue
+		} else if progress < 1 {
+			f.fly(c, from, b, progress)
+			continue
+		}
+		if shared.Selects(&f.in.Cue.Focus, x.offset) {
+			c.Marks |= logview.Selected
+		}
+		f.in.DrawCell(f.Kit, c, b)
+		shared.Target(record, ui.Target(b), "")
+	}
+}
+
+// eventAt finds the event of the playing step that writes an offset, on one broker or, with 0, on
+// the leader. It returns -1 if there is none.
+func (f *flow) eventAt(broker api.NodeID, tp api.TP, offset int64) int {
+	if f.windows == nil {
+		return -1
+	}
+	return slices.IndexFunc(f.in.Step.Events, func(e event.Event) bool {
+		writes := e.Kind == event.Appended && (broker == 0 || e.Node == broker) ||
+			e.Kind == event.Fetched && e.Node == broker
+		return writes && partitionOf(&e) == tp && e.From <= offset && offset <= e.To
+	})
+}
+
+// hasArrived reports whether a record has reached the leader, and so has its offset.
+func (f *flow) hasArrived(tp api.TP, offset int64) bool {
+	i := f.eventAt(0, tp, offset)
+	return i < 0 || f.progress(i) == 1
+}
+
+// arrival tells where the record in a cell comes from, and how far it has come: less than 0 before
+// its turn, and 1 once it is there.
+func (f *flow) arrival(r *replica, offset int64, cell draw.Box) (from draw.Box, progress float32) {
+	i := f.eventAt(r.id, r.tp, offset)
+	if i < 0 {
+		return from, 1
+	}
+	if f.progress(i) == 0 {
+		return from, -1
+	}
+	e := &f.in.Step.Events[i]
+	if e.Kind == event.Appended {
+		from = f.outboxes[e.Peer.Process()]
+	} else if source := f.rowOn(r.tp, e.Peer); source != nil {
+		from = cell.Shift(0, source.track.Y+trackMargin-cell.Y)
+	}
+	return from, inTurn(f.progress(i), offset-e.From, e.To-e.From+1)
+}
+
+// shownReaders returns the pointers of a partition, without those of a hidden part.
+func (s *scene) shownReaders(index int, tp api.TP) []logrow.Reader {
+	return slices.DeleteFunc(logrow.Readers(s.in, index, tp.Topic, tp.Partition),
+		func(r logrow.Reader) bool {
+			if r.Committed() {
+				return !s.in.Cue.Parts.Draws("commits")
+			}
+			return !s.in.Cue.Parts.Draws("positions")
+		})
+}
+
+// drawPointers gives each group a line under a log, in the group's colour.
+func (f *flow) drawPointers(row *logRow) {
+	readers := f.shownReaders(0, row.tp)
+	logrow.Explain(f.in, readers)
+	for i, panel := range f.panels {
+		line := draw.B(row.pointers.X, row.pointers.Y, row.pointers.W, f.line())
+		line.Y += f.line() * float32(min(i, row.groups-1))
+		var position, commit *logrow.Reader
+		for j := range readers {
+			if r := &readers[j]; r.Group == panel.group && r.Committed() {
+				commit = r
+			} else if r.Group == panel.group {
+				position = r
+			}
+		}
+		f.drawGroupPointers(row, line, position, commit)
+	}
+}
+
+// drawGroupPointers draws a position and a committed offset, either of which may be nil. They have
+// labels unless groups share the line.
+func (f *flow) drawGroupPointers(row *logRow, line draw.Box, position, commit *logrow.Reader) {
+	size := f.namePx + 1
+	place := func(r *logrow.Reader) float32 {
+		w := row.window
+		at := draw.Lerp(w.placeOf(r.From), w.placeOf(r.Offset), theme.InOut(f.change))
+		b, _ := w.at(max(at, 0))
+		return min(b.X, line.Right()-size/2)
+	}
+	labelled := row.groups == len(f.panels)
+	free := line // left of what is drawn so far
+	if position != nil {
+		x, ink := place(position), f.groupInk(position.Group)
+		name, words := f.in.After.Name(position.Client), f.T.Words(f.namePx).Bold().In(ink)
+		f.Triangle(draw.P(x, line.Y+2), draw.Up, size, draw.Fill(ink))
+		f.Hit(draw.Hit{Box: ui.Target(draw.B(x, line.Y, 0, line.H)),
+			Say: f.in.Say("reader.at", "name", name, "n", position.Offset)})
+		_, after := line.CutLeft(x-line.X, size/2+3)
+		free.W = x - size/2 - 3 - line.X
+		if labelled && f.label(after, words, name) == 0 && commit == nil {
+			f.label(free, words.At(draw.End), name)
+		}
+	}
+	if commit == nil {
+		return
+	}
+	x, ink := min(place(commit), free.Right()-size/2+2), f.groupInk(commit.Group)
+	f.Triangle(draw.P(x, line.Y+2), draw.Up, size, draw.Fill(f.T.Card).Edged(ink, 1.5))
+	free.W = x - size/2 - 3 - line.X
+	if labelled {
+		f.label(free, f.T.Words(f.namePx).In(ink).At(draw.End), f.in.Say("cluster.commit"))
+	}
+}
