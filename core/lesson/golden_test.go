@@ -104,15 +104,19 @@ func TestEveryOfferedValuePlays(t *testing.T) {
 }
 
 // TestLessonsHaveTheirShape: a claim, three to twelve stops, one question, a check of what holds, a
-// sandbox at the end, and something to change, except in the basics.
+// sandbox at the end, and something to change, which in the basics can only be a slider.
 func TestLessonsHaveTheirShape(t *testing.T) {
 	for _, file := range lessonFiles(t) {
 		l := parseFile(t, file)
 		require.Equal(t, strings.TrimSuffix(l.Name, ".lesson"), l.ID)
 		require.NotEmpty(t, l.Claim.RU, l.ID)
-		require.Equal(t, l.Part == "basics", len(l.Params) == 0, l.ID)
 		r, err := l.Play("", nil)
 		require.NoError(t, err)
+		require.True(t, l.Part == "basics" || len(l.Params) > 0, l.ID)
+		for _, p := range l.Params {
+			slides := slices.ContainsFunc(r.Stops, func(s Stop) bool { return s.Slider == p.Name })
+			require.True(t, l.Part != "basics" || slides, "%s: %s is no slider", l.ID, p.Name)
+		}
 		asks := 0
 		for i, s := range r.Stops {
 			if s.Ask != nil {

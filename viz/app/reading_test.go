@@ -45,7 +45,7 @@ func TestAChoiceIsNotOfferedAsBothVariantAndParameter(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
 	for id, want := range map[string][]string{
 		"compaction":         {""},
-		"consumer-groups":    {""},
+		"consumer-groups":    {"", "uptime"},
 		"segments":           {"codec"},
 		"retention":          {"segment", "pace", "limit"},
 		"deleted-comes-back": {"", "retain"},

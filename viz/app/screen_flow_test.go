@@ -1,0 +1,73 @@
+package app
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+var flowStage, flowPhone = draw.P(760, 340), draw.P(390, 420)
+
+// placesOf returns where a stage has a text.
+func placesOf(s *Session, size draw.Pt, text string) (places []draw.Pt) {
+	for _, op := range s.Frame(size.X, size.Y).Ops {
+		if op.Kind == draw.KindText && op.Text == text {
+			places = append(places, op.Box().Mid())
+		}
+	}
+	return places
+}
+
+func TestARecordTravelsFromItsProducerAsOneCell(t *testing.T) {
+	const frames = 40
+	s := open(t, Options{Start: "basics", Chrome: Canvas, Lang: "en", Motion: "full"})
+	from, to := s.run().StopBeat(0), s.run().StopBeat(1)
+	var path []float32
+	for i := range frames + 1 {
+		do(t, s, fmt.Sprint("seek beat=", draw.Lerp(from, to, float32(i)/frames)))
+		places := placesOf(s, flowStage, "alice")
+		require.Len(t, places, 1, "frame %d", i)
+		if len(path) == 0 || places[0].X > path[len(path)-1]+1 {
+			path = append(path, places[0].X)
+		}
+	}
+	assert.Greater(t, len(path), 5, "it is seen on its way")
+}
+
+func TestConsumersKeepWhatTheyHaveRead(t *testing.T) {
+	s := open(t, Options{Start: "basics-consumers", Chrome: Canvas, Lang: "en", Motion: "none"})
+	for stop, copies := range map[string]int{"lag": 1, "resumed": 2, "groups": 2, "free": 3} {
+		do(t, s, "seek stop="+stop)
+		assert.Len(t, placesOf(s, flowStage, "paid"), copies, stop)
+		assert.Len(t, placesOf(s, flowPhone, "paid"), copies, stop)
+	}
+}
+
+func TestASmallStageKeepsTheValuesThatTellRecordsApart(t *testing.T) {
+	s := open(t, Options{Start: "partitions", Chrome: Canvas, Lang: "en", Motion: "none"})
+	do(t, s, "seek stop=order")
+	for _, size := range []draw.Pt{flowPhone, draw.P(320, 300)} {
+		assert.Len(t, placesOf(s, size, "sent"), 1, "in the log")
+		assert.Len(t, placesOf(s, size, "done"), 2, "in the log and in mail-2")
+	}
+}
+
+func TestTheLearnersActionKeepsTheFlowAndItsColours(t *testing.T) {
+	s := open(t, Options{Start: "consumer-groups", Chrome: Canvas, Lang: "en", Motion: "none"})
+	do(t, s, "seek stop=free", "send checkout orders key=#7 value=new")
+	texts := strings.Join(stageTexts(s, flowPhone), "|")
+	for _, text := range []string{"#7", "kim", "commit", "|0|"} {
+		assert.Contains(t, texts, text)
+	}
+	assert.NotContains(t, texts, "HW")
+	tints := s.run().Overview()
+	require.GreaterOrEqual(t, tints.Tint("#7"), 0)
+	for _, key := range []string{"ann", "bob", "gus", "kim", "eve", "fay"} {
+		assert.NotEqual(t, tints.Tint(key), tints.Tint("#7"), key)
+	}
+}
