@@ -11,9 +11,12 @@ import (
 const (
 	tileLeast    = 12
 	tileMost     = 44
-	pileWidth    = 52
+	pileWidth    = 44
+	markerLeast  = 30
 	subjectLeast = 44
-	subjectMost  = 150
+	// subjectEasy has room for the words of a gap, and tiles shrink to give it that.
+	subjectEasy = 86
+	subjectMost = 160
 	// tilesMost is how many tiles a log has before they are folded into piles.
 	tilesMost = 24
 )
@@ -21,28 +24,20 @@ const (
 // subjectAxis gives the subject's records wide columns and the others narrow ones. It reports false
 // if the subject alone is too long for that.
 func (y *Layout) subjectAxis(x, width float32) (Axis, bool) {
-	hi, _ := y.ends()
-	widths := y.subjectWidths(hi)
-	need := float32(subjectLeast)
-	for _, own := range widths {
-		need = max(need, own)
-	}
+	hi, final := y.ends()
 	room := width - tail(width)
-	spare := room - need*float32(len(widths))
-	for most := tilesMost; most >= 0; most-- {
-		a := Axis{X: x, Cols: y.subjectColumns(hi, widths, most)}
-		var tiles, piles float32
-		for _, c := range a.Cols {
-			a.quiet = append(a.quiet, !c.Single() || widths[c.From] == 0)
-			if !c.Single() {
-				piles++
-			} else if widths[c.From] == 0 {
-				tiles++
+	// Where the whole run fits with ease, its cells keep their size from stop to stop.
+	if a, ease := y.subjectColumns(x, room, final, tilesMost); ease >= 1 && hi > y.Lo {
+		n := a.column(hi-1) + 1
+		a.Cols, a.widths, a.quiet = a.Cols[:n], a.widths[:n], a.quiet[:n]
+		a.Cols[n-1].To = hi
+		return a, true
+	}
+	for _, wanted := range []float32{0.5, 0} {
+		for _, most := range []int{tilesMost, 12, 6, 0} {
+			if a, ease := y.subjectColumns(x, room, hi, most); ease >= wanted {
+				return a, true
 			}
-		}
-		if tiles <= tilesMost && tiles*tileLeast+piles*pileWidth <= spare {
-			a.share(room-piles*pileWidth, need, float32(len(widths)), tiles)
-			return a, true
 		}
 	}
 	return Axis{}, false
@@ -52,10 +47,15 @@ func (y *Layout) subjectAxis(x, width float32) (Axis, bool) {
 func (y *Layout) subjectWidths(hi int64) map[int64]float32 {
 	in, first, widths := y.In, y.Logs[0], map[int64]float32{}
 	add := func(r *view.Record) {
-		if r.Offset >= y.Lo && r.Offset < hi && in.Cue.About(first.Topic, first.Part, r) {
-			width := logview.Cell{Key: r.Key, Value: r.Value}.Width(in.Theme, theme.Body)
-			widths[r.Offset] = max(widths[r.Offset], min(width, subjectMost))
+		if r.Offset < y.Lo || r.Offset >= hi || !in.Cue.About(first.Topic, first.Part, r) {
+			return
 		}
+		width := float32(markerLeast)
+		if r.Kind <= view.KindTombstone {
+			cell := logview.Cell{Key: r.Key, Value: r.Value}
+			width = min(max(cell.Width(in.Theme, theme.Body), subjectLeast), pitchMost)
+		}
+		widths[r.Offset] = max(widths[r.Offset], width)
 	}
 	for _, l := range y.Logs {
 		for _, r := range l.Has {
@@ -65,38 +65,41 @@ func (y *Layout) subjectWidths(hi int64) map[int64]float32 {
 	if in.Copies != nil {
 		for i := range in.Copies.Held {
 			held := &in.Copies.Held[i]
-			if held.Step <= in.Step.N && held.Topic == first.Topic && held.Part == first.Part {
+			if held.Topic == first.Topic && held.Part == first.Part &&
+				held.Node.Cluster() == first.Node.Cluster() {
 				add(&held.Record)
 			}
 		}
 	}
 	partition := subject.Partition{Topic: first.Topic, Index: first.Part}
 	for offset := y.Lo; offset < hi; offset++ {
-		if in.Cue.Subject.HasOffset(partition, offset) {
-			widths[offset] = max(widths[offset], subjectLeast)
+		if widths[offset] == 0 && in.Cue.Subject.HasOffset(partition, offset) {
+			widths[offset] = subjectLeast
 		}
 	}
 	return widths
 }
 
-// subjectColumns gives each offset of the subject a column. A stretch of other offsets is one pile
-// if it is longer than most. Stretches end where a log or a mark does.
-func (y *Layout) subjectColumns(hi int64, widths map[int64]float32, most int) (columns []Column) {
+// subjectColumns gives each offset of the subject below hi a column. A stretch of other offsets is
+// one pile if it is longer than most. Stretches end where a log or a mark does. ease is that of
+// share.
+func (y *Layout) subjectColumns(x, room float32, hi int64, most int) (a Axis, ease float32) {
 	const pileLeast = pileWidth/tileLeast + 1
-	from := y.Lo
+	a.X = x
+	widths, from := y.subjectWidths(hi), y.Lo
 	for to := from + 1; to <= hi; to++ {
 		if to < hi && widths[to] == 0 && widths[to-1] == 0 && !y.Bound(to) && !y.logEndsAt(to) {
 			continue
 		}
 		if to-from > int64(most) && to-from >= pileLeast {
-			columns = append(columns, Column{from, to})
+			a.Cols = append(a.Cols, Column{from, to})
 			from = to
 		}
 		for ; from < to; from++ {
-			columns = append(columns, Column{from, from + 1})
+			a.Cols = append(a.Cols, Column{from, from + 1})
 		}
 	}
-	return columns
+	return a, a.share(room, widths)
 }
 
 func (y *Layout) logEndsAt(offset int64) bool {
@@ -108,22 +111,44 @@ func (y *Layout) logEndsAt(offset int64) bool {
 	return false
 }
 
-// share divides a width between the subject's columns, each of which needs some, and the tiles.
-func (a *Axis) share(room, need, subjects, tiles float32) {
-	const tileShare = 0.3 // of a column of the subject
-	a.Pitch = min(max(room/max(subjects+tiles*tileShare, 1), need), max(subjectMost, need))
-	tile := min((room-a.Pitch*subjects)/max(tiles, 1), tileMost)
-	if tiles > 0 && tile < tileLeast {
-		tile = tileLeast
-		a.Pitch = (room - tiles*tile) / max(subjects, 1)
-	}
+// share divides a width among the columns. They all grow together, from their least widths through
+// their easy ones to their greatest. The result is how far they get: 0, 1 and 2 stand for these
+// three, and it is negative if they do not fit.
+func (a *Axis) share(room float32, needs map[int64]float32) (ease float32) {
+	sizes := make([][3]float32, len(a.Cols))
+	var sums [3]float32
 	for i, c := range a.Cols {
-		width := a.Pitch
-		if !c.Single() {
-			width = pileWidth
-		} else if a.quiet[i] {
-			width = tile
+		need := needs[c.From]
+		switch {
+		case !c.Single():
+			sizes[i] = [3]float32{pileWidth, pileWidth, pileWidth + 12}
+		case need == 0:
+			sizes[i] = [3]float32{tileLeast, tileLeast + 2, tileMost}
+		case need == markerLeast:
+			sizes[i] = [3]float32{need, subjectEasy - 8, subjectMost * 0.75}
+		default:
+			sizes[i] = [3]float32{need, max(need, subjectEasy), max(need+20, subjectMost)}
 		}
-		a.widths = append(a.widths, width/a.Pitch)
+		a.quiet = append(a.quiet, need == 0)
+		for level, size := range sizes[i] {
+			sums[level] += size
+		}
 	}
+	if room < sums[0] {
+		return -1
+	}
+	level := 0
+	if room >= sums[1] {
+		level = 1
+	}
+	t := theme.Clamp((room - sums[level]) / max(sums[level+1]-sums[level], 1))
+	a.Pitch = subjectLeast
+	for _, size := range sizes {
+		width := size[level] + t*(size[level+1]-size[level])
+		a.widths, a.Pitch = append(a.widths, width), max(a.Pitch, width)
+	}
+	for i := range a.widths {
+		a.widths[i] /= a.Pitch
+	}
+	return float32(level) + t
 }

@@ -35,7 +35,7 @@ func (in *Input) DrawCell(k ui.Kit, c logview.Cell, b draw.Box) {
 			continue
 		}
 		in.Explain(m.symbol)
-		if c.Note == "" && m.note != "" {
+		if c.Note == "" && m.note != "" && (m.mark != logview.Removed || in.Cue.Subject == nil) {
 			c.Note = in.Say(m.note)
 		}
 	}

@@ -19,6 +19,8 @@ type Clients struct {
 	cards []clientCard
 	px    float32
 	tall  bool // the status has a line of its own
+	// beside is set if the cards stand in a column after the logs.
+	beside bool
 }
 
 type clientCard struct {
@@ -26,6 +28,7 @@ type clientCard struct {
 	title   string
 	notice  string
 	actions []*Action // the last one before the transition, then those in it
+	held    []heldCell // what a consumer has of the subject at the stop
 	rank    int
 	box     draw.Box
 }
@@ -45,6 +48,21 @@ const cardGap = 8
 // notice for each weakened rule, and returns the rest of the area.
 func LayClients(in *Input, area draw.Box, weakened []string,
 	filter func(*Action) bool) (*Clients, draw.Box) {
+	c := newClients(in, area)
+	for _, rule := range weakened {
+		c.cards = append(c.cards, clientCard{title: in.Say("clients.weakened"),
+			notice: in.Say("weakened." + rule), rank: cardNotice})
+	}
+	used := c.collect(filter, area)
+	if !used && len(weakened) == 0 || area.H < 150 && !in.Bare {
+		c.cards = nil
+		return c, area
+	}
+	_, rest := area.CutTop(c.place(area), 6)
+	return c, rest
+}
+
+func newClients(in *Input, area draw.Box) *Clients {
 	c := &Clients{in: in, px: theme.Tiny, tall: area.H >= 330}
 	if large(area) {
 		c.px = theme.Lead
@@ -54,21 +72,13 @@ func LayClients(in *Input, area draw.Box, weakened []string,
 	if in.Bare { // its height follows from the cards, and not the reverse
 		c.px, c.tall = theme.Tiny, area.W < 500
 	}
-	for _, rule := range weakened {
-		c.cards = append(c.cards, clientCard{title: in.Say("clients.weakened"),
-			notice: in.Say("weakened." + rule), rank: cardNotice})
-	}
-	used := c.collect(filter)
-	if !used && len(weakened) == 0 || area.H < 150 && !in.Bare {
-		c.cards = nil
-		return c, area
-	}
-	_, rest := area.CutTop(c.place(area), 6)
-	return c, rest
+	c.px = max(c.px, in.Theme.Least)
+	in.clients = c
+	return c
 }
 
 // collect makes the cards and reports whether the run has any at any time.
-func (c *Clients) collect(filter func(*Action) bool) (used bool) {
+func (c *Clients) collect(filter func(*Action) bool, area draw.Box) (used bool) {
 	cue := &c.in.Cue
 	for i := range cue.Actions {
 		a := &cue.Actions[i]
@@ -101,6 +111,10 @@ func (c *Clients) collect(filter func(*Action) bool) (used bool) {
 		}
 		card.actions = append(card.actions, a)
 	}
+	if cue.Subject != nil {
+		c.keepSubject(area)
+		return len(c.cards) > 0
+	}
 	if !cue.Parts.Draws("clients") {
 		c.cards = slices.DeleteFunc(c.cards, func(x clientCard) bool { return x.rank < cardRejected })
 		return len(c.cards) > 0
@@ -111,6 +125,9 @@ func (c *Clients) collect(filter func(*Action) bool) (used bool) {
 // width is wide enough for any error in the transition, and for the status at its end.
 func (c *Clients) width(card *clientCard) float32 {
 	w := c.in.Theme.Words(c.px)
+	if len(card.held) > 0 {
+		return w.Bold().Width(card.title) + c.heldWidth(card.held) + 22
+	}
 	status := w.Width(card.notice)
 	for i, a := range card.actions {
 		if i >= len(card.actions)-4 || a.Kind == Rejected {
@@ -127,9 +144,12 @@ func (c *Clients) width(card *clientCard) float32 {
 // place drops cards until the rest fits one row, or two if all of them matter, and returns the
 // height taken.
 func (c *Clients) place(area draw.Box) float32 {
-	h := float32(20)
+	h := max(20, c.in.Theme.Least+11)
 	if c.tall {
 		h = 2*c.px + 12
+	}
+	if slices.ContainsFunc(c.cards, func(x clientCard) bool { return len(x.held) > 0 }) {
+		h = max(h, heldRow)
 	}
 	for {
 		x, y, least := area.X, area.Y+2, 0
@@ -165,18 +185,26 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 	}
 	for i := range c.cards {
 		card := &c.cards[i]
-		var done *Action
+		var done, playing *Action
+		var way float32
 		for _, a := range card.actions {
 			if a.Step > c.in.Step.N {
 				break
 			}
 			if a.Step == c.in.Step.N && windows != nil && c.in.Phase < windows[a.Event].To {
-				if slot, ok := target(a); ok {
-					c.fly(k, card, a, slot, c.in.Phase/windows[a.Event].To)
-				}
+				playing, way = a, c.in.Phase/windows[a.Event].To
 				break
 			}
 			done = a
+		}
+		if card.id != 0 && c.in.Cue.Subject != nil {
+			c.drawSubjectCard(k, card, done, playing, way, target)
+			continue
+		}
+		if playing != nil {
+			if slot, ok := target(playing); ok {
+				c.fly(k, card, playing, slot, way)
+			}
 		}
 		switch {
 		case card.id == 0:
@@ -206,8 +234,16 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
 	}
 	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
 	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
-	if c.tall {
+	switch {
+	case c.beside && len(card.held) > 0:
+		first.H = c.px + 12
+	case c.beside && status != "":
+		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
+	case c.tall && (status != "" || c.in.Cue.Subject == nil):
 		first, second = first.CutTop(first.H/2, 0)
+	}
+	if len(card.held) > 0 || status == "" && c.in.Cue.Subject != nil {
+		part.Status.Forms = nil
 	}
 	k.At(draw.Boxes, func() { part.Draw(k, card.box, first, second) })
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/coordinate"
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/cluster"
@@ -18,6 +19,49 @@ type outlined struct {
 	topic, part int32
 	end         int64
 	needs       Need
+	step        int
+	look        replicaLook
+}
+
+// replicaLook is equal for two replicas that one row can stand for.
+type replicaLook struct {
+	up, paused, inSync, cut bool
+	end, unstable           int64
+	batches                 int
+	checksums               uint32
+	report                  coordinate.Report
+}
+
+func lookOf(w *world.World, r *cluster.Replica) replicaLook {
+	p := cluster.PartitionIn(w, r.Node.Cluster(), r.Topic, r.Part)
+	look := replicaLook{up: r.Up, paused: cluster.Paused(w, r.Node), end: r.Log.EndOffset,
+		inSync: p != nil && p.InSync(r.Node), cut: len(cluster.CutFrom(w, r.Node)) > 0,
+		unstable: r.Log.HW - r.Log.LastStableOffset()}
+	for i := range r.Log.Segments {
+		for j := range r.Log.Segments[i].Batches {
+			look.batches++
+			look.checksums += r.Log.Segments[i].Batches[j].CRC
+		}
+	}
+	if r.Agreed != nil {
+		look.report = r.Agreed.Report
+	}
+	return look
+}
+
+// Alike reports whether two replicas have the same records and state at every stop between two
+// steps.
+func (o Outline) Alike(a, b api.NodeID, topic, part int32, from, to int) bool {
+	looks := func(node api.NodeID) (list []replicaLook) {
+		for _, l := range o.logs {
+			if l.node == node && l.topic == topic && l.part == part && from <= l.step && l.step <= to {
+				list = append(list, l.look)
+			}
+		}
+		return list
+	}
+	own := looks(a)
+	return len(own) > 0 && slices.Equal(own, looks(b))
 }
 
 // Need is a set of things that a replica has to show at some stop.
@@ -37,8 +81,8 @@ func NewOutline(src Source, steps []int) Outline {
 	for _, n := range slices.Compact(append(slices.Clone(steps), src.Len())) {
 		w := src.World(min(n, src.Len()))
 		for _, r := range cluster.ReplicasIn(w, cluster.All) {
-			o.logs = append(o.logs, outlined{r.Node, r.Topic, r.Part, r.Log.EndOffset,
-				needsOf(w, &r)})
+			o.logs = append(o.logs, outlined{node: r.Node, topic: r.Topic, part: r.Part,
+				end: r.Log.EndOffset, needs: needsOf(w, &r), step: n, look: lookOf(w, &r)})
 		}
 	}
 	return o

@@ -1,6 +1,7 @@
 package logview
 
 import (
+	"cmp"
 	"fmt"
 
 	"highwater/viz/draw"
@@ -54,6 +55,8 @@ type Cell struct {
 	// Note is a word such as "missed". It replaces the value of an absent record, and is a third
 	// line in a cell that is high enough.
 	Note string
+	// Caption, if set, is two lines that replace the key and the value of an absent record.
+	Caption [2]string
 	// Px is the largest size of the text; if zero, it grows with the cell.
 	Px float32
 	// Quiet makes it a small neutral tile: the record is not the subject of the picture.
@@ -70,7 +73,8 @@ func Radius(b draw.Box) float32 { return min(theme.Clamp(b.W/20-1.2)*6+2, max(b.
 
 // Width is the width of a column that shows the whole key and value at a text size.
 func (c Cell) Width(t *theme.Theme, px float32) float32 {
-	return max(t.Words(px).Bold().Width(c.Key), t.Words(px).Width(c.Value)) + 14
+	first, second := cmp.Or(c.Caption[0], c.Key), cmp.Or(c.Caption[1], c.Value)
+	return max(t.Words(px).Bold().Width(first), t.Words(px).Width(second)) + 14
 }
 
 // Draw paints the cell into a box of any size. Text that does not fit is shortened or left out.
@@ -84,8 +88,11 @@ func (c Cell) Draw(k ui.Kit, b draw.Box) {
 	}
 	style, ink := c.style(k.T)
 	style = style.Round(Radius(b))
+	if c.Marks&Wrong != 0 && c.Kind == Value { // its own edge is the ring
+		style, c.Marks = style.Edged(k.T.Gone.Edge, 3), c.Marks&^Wrong
+	}
 	k.At(draw.Boxes, func() {
-		if word, _ := Sign(k.T, c.Kind); word != "" {
+		if word, _ := Sign(k.T, c.Kind); word != "" && c.Caption[0] == "" {
 			letter := word[:1]
 			if c.Note != "" && k.T.Words(theme.Tiny).Bold().Width(c.Note) <= b.W {
 				word = c.Note
@@ -191,7 +198,7 @@ func Diamond(k ui.Kit, letter, word string, b draw.Box, style draw.Style, ink dr
 	half := min(b.W/2, (b.H-under)/2)
 	k.Diamond(m, half, style)
 	k.At(draw.Labels, func() {
-		if half >= theme.Tiny-2 {
+		if half >= max(k.T.Least, theme.Tiny)-2 {
 			k.TextIn(draw.B(m.X-half, m.Y-half, 2*half, 2*half), letter, w.Size(min(half, 20)+2))
 		}
 		if under > 0 {
@@ -207,7 +214,7 @@ func Pile(k ui.Kit, b draw.Box, n int, style draw.Style, px float32) {
 			k.Rect(draw.B(b.X+float32(i), b.Y+float32(2*i), b.W-2, b.H-4), style)
 		}
 	})
-	if b.H >= theme.Tiny+6 {
+	if b.H >= max(k.T.Least, theme.Tiny)+6 {
 		Whole(k, draw.B(b.X+3, b.Y+4, b.W-4, b.H-4),
 			k.T.Words(min(px, b.H-6)).Bold().At(draw.Middle), fmt.Sprint("×", n))
 	}

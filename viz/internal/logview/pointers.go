@@ -87,10 +87,11 @@ func (p Pointer) Draw(k ui.Kit, row draw.Box) float32 {
 // beside writes the first text that fits a row at a gap from x, and returns where both end.
 func beside(k ui.Kit, row draw.Box, x, gap float32, w draw.Words, right bool,
 	texts ...string) float32 {
-	if row.H < theme.Tiny+2 {
+	least := max(w.Least, theme.Tiny)
+	if row.H < least+2 {
 		return x + gap
 	}
-	w.Px = max(min(w.Px, row.H-3), theme.Tiny)
+	w.Px = max(min(w.Px, row.H-3), least)
 	before := draw.B(row.X, row.Y, x-gap-row.X, row.H)
 	after := draw.B(x+gap, row.Y, row.Right()-x-gap, row.H)
 	for _, text := range texts {

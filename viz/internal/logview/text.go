@@ -78,6 +78,9 @@ type line struct {
 func (c Cell) lines(t *theme.Theme, room, px float32, ink draw.RGBA) []line {
 	lines := make([]line, 0, 3)
 	plain := t.Words(px).At(draw.Middle)
+	if c.Caption[0] != "" {
+		return c.captionLines(plain.Size(min(px, theme.Lead)).In(ink), room)
+	}
 	keyWords := Fitting(c.Key, room, plain.Bold().In(ink))
 	noteWords := Fitting(c.Note, room-2, plain.Size(max(px-4, theme.Tiny)).In(ink))
 	hasNote := c.Note != "" && noteWords.Width(c.Note) <= room-2
@@ -103,6 +106,19 @@ func (c Cell) lines(t *theme.Theme, room, px float32, ink draw.RGBA) []line {
 	}
 	if hasNote {
 		lines = append(lines, line{text: c.Note, words: noteWords})
+	}
+	return lines
+}
+
+// captionLines returns the lines of the caption or, if one does not fit, the other alone.
+func (c Cell) captionLines(w draw.Words, room float32) (lines []line) {
+	w = w.Bold()
+	for _, text := range c.Caption {
+		words := Fitting(text, room, w)
+		if text != "" && words.Width(text) <= room {
+			lines = append(lines, line{text: text, words: words})
+		}
+		w.Face = font.Sans
 	}
 	return lines
 }

@@ -72,6 +72,9 @@ func drawOne(k ui.Kit, c *view.Callout, object draw.Box, taken *occupied, stage 
 	if stage.W >= 1000 && stage.H >= 400 {
 		sizes = []float32{theme.Lead, theme.Small}
 	}
+	if k.T.Least > 0 && stage.W >= 700 {
+		sizes = []float32{theme.Lead, k.T.Least}
+	}
 	tint, gap := k.T.Wait, float32(0)
 	if object.W < 4*cellSize { // the line must show which of several cells is meant
 		gap = 4

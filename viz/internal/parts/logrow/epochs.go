@@ -10,7 +10,7 @@ import (
 // leader has written. Labels stay clear of a line that crosses the row at the offset cut.
 func (r *Row) DrawEpochs(row draw.Box, cut int64) {
 	const heightLeast, widthLeast = 15, 6 // an epoch in which nothing is written yet has that width
-	if row.H < heightLeast {
+	if row.H < max(heightLeast, r.T.Least+5) {
 		return
 	}
 	entries := r.Log.Now.Epochs.Entries

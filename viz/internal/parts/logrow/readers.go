@@ -83,6 +83,9 @@ func origin(p world.Pointer, tp api.TP, before []world.Pointer, events []event.E
 }
 
 func labels(in *view.Input, p world.Pointer) (label, short string) {
+	if p.Committed() && in.Cue.Subject != nil {
+		return fmt.Sprintf("%s: %d", p.Group, p.Offset), p.Group
+	}
 	if p.Committed() {
 		return in.Say("mirror.group", "name", p.Group, "n", p.Offset), p.Group
 	}
@@ -190,6 +193,9 @@ func drawTogether(k ui.Kit, in *view.Input, list []Reader, room draw.Box, px flo
 		_, room = room.CutLeft(right-room.X, 0)
 	}
 	label, short := sharedLabel(list)
+	if in.Cue.Subject != nil {
+		label, short = sharedLabel(withoutMembers(list))
+	}
 	labelled := slices.IndexFunc(list, func(r Reader) bool { return r.x == at })
 	for i, r := range list {
 		p := logview.Pointer{X: r.x, Committed: r.Committed(), Px: px + 1, Left: preferLeft}
@@ -224,4 +230,12 @@ func sharedLabel(list []Reader) (label, short string) {
 		long, brief = append(long, r.label), append(brief, r.short)
 	}
 	return strings.Join(long, " · "), strings.Join(slices.Compact(brief), " · ")
+}
+
+// withoutMembers leaves out the consumers that have only their names to add to their group's label.
+func withoutMembers(list []Reader) []Reader {
+	return slices.DeleteFunc(slices.Clone(list), func(r Reader) bool {
+		return !r.Committed() && r.label == r.short && slices.ContainsFunc(list,
+			func(group Reader) bool { return group.Committed() && group.Group == r.Group })
+	})
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/strip"
+	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -30,6 +31,8 @@ type Row struct {
 	// Pale is set if records that consumers cannot read yet are marked.
 	Pale    bool
 	Readers []Reader
+
+	explained bool // a gap of the row says that its record was removed
 }
 
 // Painter is what a screen adds to a row.
@@ -59,7 +62,11 @@ func (r *Row) x(m strip.Mark) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
 // Draw draws the track and its columns.
 func (r *Row) Draw(p Painter) {
 	b, l := r.Box, r.Log
-	logview.Track(r.Kit, draw.B(b.X-4, b.Y, max(r.TrackEnd()-b.X, 10)+8, b.H), r.Role)
+	track := logview.Track
+	if r.In.Cue.Subject != nil {
+		track = logview.Ground
+	}
+	track(r.Kit, draw.B(b.X-4, b.Y, max(r.TrackEnd()-b.X, 10)+8, b.H), r.Role)
 	for _, c := range r.Axis.Cols {
 		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
 		cell := logview.InColumn(column)
@@ -75,6 +82,9 @@ func (r *Row) Draw(p Painter) {
 			first := slices.IndexFunc(l.Has,
 				func(x *view.Record) bool { return x.Offset >= c.From })
 			r.Place(p, l.Has[first].Offset, cell)
+		case r.In.Cue.Subject != nil && !r.In.Cue.Subject.All:
+			quiet := draw.Fill(r.T.Card.Mix(r.T.Mute, 0.2)).Edged(r.T.Card, 1).Round(5)
+			r.Play.Pile(r.Kit, l, c, column.Pad(0, b.H/12), r.Fall, quiet, theme.Body)
 		default:
 			r.Play.Pile(r.Kit, l, c, column, r.Fall, r.T.Plain.Style(1, 5), r.Px)
 		}
@@ -106,11 +116,24 @@ func (r *Row) Place(p Painter, o int64, b draw.Box) {
 		}
 		r.Faded(1-out, func() { p.Record(had, gone) })
 	}
-	if has != nil && r.Still {
-		r.Faded(r.Play.Comes(r.Log, o), func() { p.Record(has, b) })
-	} else if has != nil {
-		strip.Arrive(r.Kit, b, r.Fall, r.Play.Comes(r.Log, o),
-			func(b draw.Box) { p.Record(has, b) })
+	if has != nil {
+		r.arrive(p, has, b)
+	}
+}
+
+// arrive draws a record that is coming to the log. One of the subject flies in from its producer.
+func (r *Row) arrive(p Painter, record *view.Record, b draw.Box) {
+	l := r.Log
+	t := r.Play.Comes(l, record.Offset)
+	card, sent := r.In.Sender(l.Node, l.Topic, l.Part, record.Offset)
+	switch {
+	case r.Still:
+		r.Faded(t, func() { p.Record(record, b) })
+	case sent && t > 0 && t < 1 && r.In.Cue.About(l.Topic, l.Part, record):
+		from := b.Shift(card.Mid().X-b.Mid().X, card.Mid().Y-b.Mid().Y)
+		view.InFlight(r.Kit, func() { p.Record(record, from.Lerp(b, t)) })
+	default:
+		strip.Arrive(r.Kit, b, r.Fall, t, func(b draw.Box) { p.Record(record, b) })
 	}
 }
 
@@ -166,7 +189,39 @@ func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string
 		c.Quiet = !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
 	}
 	c.Marks = mark
+	if r.In.Cue.Subject != nil && !c.Quiet {
+		r.caption(&c)
+	}
 	r.In.DrawCell(r.Kit, c, b)
+	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
+}
+
+// caption says in a gap of the subject what has happened to its tombstone or marker. Of a row's
+// removed values, only the first says so, and the others are their struck-out keys.
+func (r *Row) caption(c *logview.Cell) {
+	name, _ := logview.Sign(r.T, c.Kind)
+	missed := name
+	if c.Kind == logview.Tombstone {
+		name, missed = r.In.Say("cell.tombstone"), r.In.Say("cell.the-delete")
+	}
+	switch {
+	case name != "" && c.Marks&logview.Missed != 0:
+		c.Caption = [2]string{r.In.Say("cell.missed"), missed}
+	case c.Marks&logview.Removed == 0:
+	case name != "":
+		c.Caption = [2]string{name, r.In.Say("cell.expired")}
+	case r.explained:
+		c.Value = ""
+	default:
+		c.Note, r.explained = r.In.Say("replicas.cleaned"), true
+	}
+}
+
+// Gap draws the place of a removed record without words, since another row has them.
+func (r *Row) Gap(was *view.Record, b draw.Box, tip string) {
+	quiet := !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
+	r.In.DrawCell(r.Kit, logview.Cell{Marks: logview.Removed, Quiet: quiet}, b)
+	tip = r.In.TipOf(was) + "\n" + tip
 	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
 }
 

@@ -24,6 +24,9 @@ func (r *Row) Watermarks(transactional bool) (list []logview.Watermark) {
 	if open = open && lso.X < hw.X-2; open {
 		list = append(list, lso)
 	}
+	if r.In.Cue.Subject != nil && hw.X >= leo.X-2 && r.Role != logview.Offline {
+		return atEnd(list, hw, transactional, wanted && r.Role == logview.Leader)
+	}
 	switch behind := hw.X < leo.X-2; {
 	case behind && wanted:
 		return append(list, hw, leo)
@@ -34,6 +37,19 @@ func (r *Row) Watermarks(transactional bool) (list []logview.Watermark) {
 	}
 	if hw.Name = "HW · LEO"; transactional {
 		hw.Name = "LSO · HW · LEO"
+	}
+	return append(list, hw)
+}
+
+// atEnd adds the HW of a log that is committed to its end, in a picture with a subject. It has one
+// name, and follows an LSO only if both are wanted.
+func atEnd(list []logview.Watermark, hw logview.Watermark,
+	transactional, both bool) []logview.Watermark {
+	if len(list) > 0 && !both {
+		return list
+	}
+	if len(list) == 0 && transactional {
+		hw.Level = logview.LSO
 	}
 	return append(list, hw)
 }

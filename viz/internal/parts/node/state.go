@@ -1,6 +1,9 @@
 package node
 
 import (
+	"strconv"
+	"strings"
+
 	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -136,15 +139,19 @@ func (r Replica) Track() logview.Role {
 	return logview.Follower
 }
 
-// Label is the broker's name with the replica's state.
+// Label is the broker's name with the replica's state. That of a healthy follower is the part isr.
 func (r Replica) Label(in *view.Input, name string, px float32) nodeview.Label {
 	state := r.State()
 	forms := []string{in.Say(state.Key())}
 	if state == Frozen && r.Role != OutOfSync {
 		forms = []string{in.Say("replicas.paused-in-sync"), forms[0]}
 	}
+	say := name + " · " + forms[0]
+	if state == InSync && !in.Cue.Parts.Draws("isr") {
+		forms = nil
+	}
 	return nodeview.Label{Name: name, State: forms, Tint: state.Tint(in), Px: px,
-		Target: nodeview.Target{Object: r.ID.String(), Say: name + " · " + forms[0],
+		Target: nodeview.Target{Object: r.ID.String(), Say: say,
 			Selected: in.Select.Kind == view.SelectBroker && in.Select.Node == r.ID}}
 }
 
@@ -165,4 +172,31 @@ func (r Replica) Remark(in *view.Input, px float32) nodeview.Text {
 			in.Say("mirror.down-for", "time", since)}
 	}
 	return remark
+}
+
+// Merged is the label of replicas that one row stands for, such as "Brokers 1, 2". It says which of
+// them leads.
+func Merged(in *view.Input, replicas []Replica, px float32) nodeview.Label {
+	var numbers []string
+	var labels []nodeview.Label
+	for _, r := range replicas {
+		numbers = append(numbers, strconv.Itoa(cluster.Number(r.ID)))
+		labels = append(labels, r.Label(in, in.Say("stage.broker", "n", cluster.Number(r.ID)), px))
+	}
+	label := labels[0]
+	if len(replicas) == 1 {
+		return label
+	}
+	label.Name = in.Say("replicas.brokers", "list", strings.Join(numbers, ", "))
+	for i, r := range replicas {
+		if r.State() == Leader {
+			label.State = []string{in.Say("replicas.leader-is", "n", cluster.Number(r.ID))}
+			label.Tint = labels[i].Tint
+		}
+		if i > 0 {
+			label.Others = append(label.Others, labels[i].Target)
+			label.Selected = label.Selected || labels[i].Selected
+		}
+	}
+	return label
 }

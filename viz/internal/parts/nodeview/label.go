@@ -19,6 +19,20 @@ type Label struct {
 	Note  Text    // after the state, where there is room
 	// Area is the click target for Beside. If it is empty, the label itself is.
 	Area draw.Box
+	// Others are the nodes that the label also names. They share its click target.
+	Others []Target
+}
+
+// hit divides the click target among the label's nodes.
+func (l Label) hit(k ui.Kit, b draw.Box) {
+	width := b.W / float32(1+len(l.Others))
+	for i, target := range append([]Target{l.Target}, l.Others...) {
+		part := draw.B(b.X+float32(i)*width, b.Y, width, b.H)
+		if len(l.Others) > 0 {
+			part = ui.Target(part)
+		}
+		target.hit(k, part)
+	}
 }
 
 // Sizes of a label, in points.
@@ -48,18 +62,20 @@ func (l Label) Beside(k ui.Kit, b draw.Box, y, spare float32) (under draw.Box) {
 	row, tag := name.Px+8, state.Px+8
 	if row+tag+spare > b.H {
 		name = logview.Fitting(l.Name, b.W, name.Size(theme.Small))
-		state, row, tag = state.Size(theme.Tiny), shortLine, shortLine
+		row = max(shortLine, k.T.Least+4)
+		state, tag = state.Size(theme.Tiny), row
 	}
+	least := max(leastLine, k.T.Least+2)
 	switch {
-	case text == "" || b.H < 2*leastLine || spare > 0 && b.H < row+tag+theme.Tiny+4:
+	case text == "" || b.H < 2*least || spare > 0 && b.H < row+tag+theme.Tiny+4:
 		tag = 0
 	case b.H+1 < row+tag:
-		row, tag = leastLine+1, leastLine
+		row, tag = least+1, least
 	}
 	_, b = b.CutTop(max(min(y-(row+tag)/2-b.Y, b.H-row-tag-spare-2), 0), 0)
 	k.At(draw.Labels, func() {
 		k.TextIn(draw.B(b.X, b.Y, b.W, row-1), l.Name, name)
-		if tag >= shortLine && state.Width(text)+tagMargins-2 <= b.W {
+		if tag >= max(shortLine, k.T.Least+4) && state.Width(text)+tagMargins-2 <= b.W {
 			k.Tag(b.X, b.Y+row, tag, text, l.Tint, state)
 		} else if tag > 0 {
 			plain := k.T.Words(theme.Tiny).In(l.Tint.Edge)
