@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/log"
+	"highwater/core/record"
 	"highwater/core/world"
 )
 
@@ -42,22 +43,10 @@ func replicaKeyFact(l *log.Log, what string) (v value, ok bool, err error) {
 }
 
 func countKey(l *log.Log, key string) (count int64, err error) {
-	for i := range l.Segments {
-		for j := range l.Segments[i].Batches {
-			batch := &l.Segments[i].Batches[j]
-			if batch.Control() {
-				continue
-			}
-			records, err := batch.Records()
-			if err != nil {
-				return 0, err
-			}
-			for _, r := range records {
-				if string(r.Key) == key && r.Offset >= l.LogStart {
-					count++
-				}
-			}
+	err = eachKeyed(l, func(r record.Record) {
+		if string(r.Key) == key {
+			count++
 		}
-	}
-	return count, nil
+	})
+	return count, err
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // mirror is the same program beside the browser: it knows where in the picture things are.
-func mirror(t *testing.T, lines ...string) *app.Session {
+func mirror(t testing.TB, lines ...string) *app.Session {
 	t.Helper()
 	sources, err := parity.Sources()
 	require.NoError(t, err)
