@@ -1,6 +1,8 @@
 package strip
 
 import (
+	"slices"
+
 	"highwater/internal/subject"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -14,9 +16,10 @@ const (
 	pileWidth    = 44
 	markerLeast  = 30
 	subjectLeast = 44
+	gapLeast     = 70 // has room for the name of a marker
 	// subjectEasy has room for the words of a gap, and tiles shrink to give it that.
 	subjectEasy = 86
-	subjectMost = 160
+	subjectMost = 190
 	// tilesMost is how many tiles a log has before they are folded into piles.
 	tilesMost = 24
 )
@@ -27,7 +30,7 @@ func (y *Layout) subjectAxis(x, width float32) (Axis, bool) {
 	hi, final := y.ends()
 	room := width - tail(width)
 	// Where the whole run fits with ease, its cells keep their size from stop to stop.
-	if a, ease := y.subjectColumns(x, room, final, tilesMost); ease >= 1 && hi > y.Lo {
+	if a, ease := y.subjectColumns(x, room, final, tilesMost, false); ease >= 1 && hi > y.Lo {
 		n := a.column(hi-1) + 1
 		a.Cols, a.widths, a.quiet = a.Cols[:n], a.widths[:n], a.quiet[:n]
 		a.Cols[n-1].To = hi
@@ -35,9 +38,14 @@ func (y *Layout) subjectAxis(x, width float32) (Axis, bool) {
 	}
 	for _, wanted := range []float32{0.5, 0} {
 		for _, most := range []int{tilesMost, 12, 6, 0} {
-			if a, ease := y.subjectColumns(x, room, hi, most); ease >= wanted {
+			if a, ease := y.subjectColumns(x, room, hi, most, false); ease >= wanted {
 				return a, true
 			}
+		}
+	}
+	for _, most := range []int{12, 0} {
+		if a, ease := y.subjectColumns(x, room, hi, most, true); ease >= 0 {
+			return a, true
 		}
 	}
 	return Axis{}, false
@@ -54,6 +62,9 @@ func (y *Layout) subjectWidths(hi int64) map[int64]float32 {
 		if r.Kind <= view.KindTombstone {
 			cell := logview.Cell{Key: r.Key, Value: r.Value}
 			width = min(max(cell.Width(in.Theme, theme.Body), subjectLeast), pitchMost)
+		}
+		if r.Kind != view.KindValue && y.isGap(r) {
+			width = max(width, gapLeast)
 		}
 		widths[r.Offset] = max(widths[r.Offset], width)
 	}
@@ -81,9 +92,10 @@ func (y *Layout) subjectWidths(hi int64) map[int64]float32 {
 }
 
 // subjectColumns gives each offset of the subject below hi a column. A stretch of other offsets is
-// one pile if it is longer than most. Stretches end where a log or a mark does. ease is that of
-// share.
-func (y *Layout) subjectColumns(x, room float32, hi int64, most int) (a Axis, ease float32) {
+// one pile if it is longer than most. Stretches end where a log or a mark does. squeezed and ease
+// are those of share.
+func (y *Layout) subjectColumns(x, room float32, hi int64, most int,
+	squeezed bool) (a Axis, ease float32) {
 	const pileLeast = pileWidth/tileLeast + 1
 	a.X = x
 	widths, from := y.subjectWidths(hi), y.Lo
@@ -99,7 +111,14 @@ func (y *Layout) subjectColumns(x, room float32, hi int64, most int) (a Axis, ea
 			a.Cols = append(a.Cols, Column{from, from + 1})
 		}
 	}
-	return a, a.share(room, widths)
+	return a, a.share(room, widths, squeezed)
+}
+
+// isGap reports whether some log has gone past a record that it does not hold.
+func (y *Layout) isGap(r *view.Record) bool {
+	return slices.ContainsFunc(y.Logs, func(l *Log) bool {
+		return r.Offset < l.After.EndOffset && l.Has.At(r.Offset) == nil
+	})
 }
 
 func (y *Layout) logEndsAt(offset int64) bool {
@@ -113,8 +132,9 @@ func (y *Layout) logEndsAt(offset int64) bool {
 
 // share divides a width among the columns. They all grow together, from their least widths through
 // their easy ones to their greatest. The result is how far they get: 0, 1 and 2 stand for these
-// three, and it is negative if they do not fit.
-func (a *Axis) share(room float32, needs map[int64]float32) (ease float32) {
+// three, and it is negative if they do not fit. If squeezed, tiles may be slivers and gaps may
+// lose their words.
+func (a *Axis) share(room float32, needs map[int64]float32, squeezed bool) (ease float32) {
 	sizes := make([][3]float32, len(a.Cols))
 	var sums [3]float32
 	for i, c := range a.Cols {
@@ -124,10 +144,17 @@ func (a *Axis) share(room float32, needs map[int64]float32) (ease float32) {
 			sizes[i] = [3]float32{pileWidth, pileWidth, pileWidth + 12}
 		case need == 0:
 			sizes[i] = [3]float32{tileLeast, tileLeast + 2, tileMost}
+		case need == gapLeast: // its words matter more than the size of the other cells
+			sizes[i] = [3]float32{need, subjectEasy + 6, subjectMost}
 		case need == markerLeast:
 			sizes[i] = [3]float32{need, subjectEasy - 8, subjectMost * 0.75}
 		default:
 			sizes[i] = [3]float32{need, max(need, subjectEasy), max(need+20, subjectMost)}
+		}
+		if squeezed && need == gapLeast {
+			sizes[i][0] = markerLeast
+		} else if squeezed && c.Single() && need == 0 {
+			sizes[i][0] = tileLeast / 2
 		}
 		a.quiet = append(a.quiet, need == 0)
 		for level, size := range sizes[i] {

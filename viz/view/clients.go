@@ -27,7 +27,7 @@ type clientCard struct {
 	id      api.NodeID // 0 for the notice about a weakened rule
 	title   string
 	notice  string
-	actions []*Action // the last one before the transition, then those in it
+	actions []*Action  // the last one before the transition, then those in it
 	held    []heldCell // what a consumer has of the subject at the stop
 	rank    int
 	box     draw.Box
@@ -191,7 +191,8 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 			if a.Step > c.in.Step.N {
 				break
 			}
-			if a.Step == c.in.Step.N && windows != nil && c.in.Phase < windows[a.Event].To {
+			if a.Kind != Started && a.Step == c.in.Step.N && windows != nil &&
+				c.in.Phase < windows[a.Event].To {
 				playing, way = a, c.in.Phase/windows[a.Event].To
 				break
 			}
@@ -237,6 +238,9 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
 	switch {
 	case c.beside && len(card.held) > 0:
 		first.H = c.px + 12
+	case len(card.held) > 0:
+		first.W -= c.heldWidth(card.held)
+		part.Title.Forms = append(part.Title.Forms, c.in.After.Name(card.id))
 	case c.beside && status != "":
 		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
 	case c.tall && (status != "" || c.in.Cue.Subject == nil):

@@ -39,6 +39,9 @@ func LayClientsBeside(in *Input, area draw.Box, weakened []string,
 	}
 	c := newClients(in, area)
 	c.beside, c.tall = true, true
+	if area.W >= 1000 && area.H >= 380 {
+		c.px = theme.Head
+	}
 	c.collect(filter, area)
 	width := columnWidth * c.px
 	for i := range c.cards {
@@ -51,7 +54,7 @@ func LayClientsBeside(in *Input, area draw.Box, weakened []string,
 	return c, rest
 }
 
-// stack centres the cards in a column, and drops the least important ones that do not fit.
+// stack places the cards in a column, and drops the least important ones that do not fit.
 func (c *Clients) stack(column draw.Box) {
 	height := func(card *clientCard) float32 {
 		if len(card.held) > 0 {
@@ -72,7 +75,11 @@ func (c *Clients) stack(column draw.Box) {
 			c.cards = slices.Delete(c.cards, least, least+1)
 			continue
 		}
-		_, column = column.CutTop((column.H-total)/2, 0)
+		top := (column.H - total) / 2
+		if !slices.ContainsFunc(c.cards, func(x clientCard) bool { return len(x.held) > 0 }) {
+			top = min(top, column.H/10) // near the first log, which usually leads
+		}
+		_, column = column.CutTop(top, 0)
 		for i := range c.cards {
 			c.cards[i].box, column = column.CutTop(height(&c.cards[i]), cardGap)
 		}
@@ -98,24 +105,37 @@ func (c *Clients) keepSubject(area draw.Box) {
 				card.held = c.received(a, cue.End)
 			}
 		}
+		moves = moves && !cue.Repeated // an earlier stop has shown it
 		asked := card.rank == cardNamed || cue.Parts.Shows("clients") ||
 			card.id == TxnCoordinator || moves && !slices.Contains(cue.Parts.Hidden, "clients")
-		if card.id == 0 || rejected || asked && !compared {
+		if rejected || (card.id == 0 || asked) && !compared {
 			kept = append(kept, card)
 		}
 	}
 	c.cards = kept
 }
 
-// withoutFiller narrows each write to the subject's offsets, and drops those that have none.
+// withoutFiller narrows each write to the subject's offsets. One that has none is dropped, with the
+// attempts that led to it and its acknowledgement.
 func (c *Clients) withoutFiller(actions []*Action) (kept []*Action) {
+	var settled int // how many of the kept actions no later write can take back
+	var filler bool
 	for _, a := range actions {
-		if a.Kind != Wrote {
-			kept = append(kept, a)
-		} else if records := c.subjectRecords(a, c.in.Cue.End); len(records) > 0 {
+		switch {
+		case a.Kind == Wrote:
+			records := c.subjectRecords(a, c.in.Cue.End)
+			if filler = len(records) == 0; filler {
+				kept = kept[:settled]
+				continue
+			}
 			narrowed := *a
 			narrowed.First, narrowed.Last = records[0].Offset, records[len(records)-1].Offset
 			kept = append(kept, &narrowed)
+		case a.Kind != Acknowledged || !filler:
+			kept = append(kept, a)
+		}
+		if a.Kind != Sending && a.Kind != Rejected {
+			settled = len(kept)
 		}
 	}
 	return kept
@@ -194,7 +214,7 @@ func (c *Clients) heldWidth(held []heldCell) (width float32) {
 // hold draws the cells of a consumer's card, which have come the share t of their way from the log.
 func (c *Clients) hold(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t float32) {
 	held := c.received(a, c.in.After)
-	room, _ := card.box.Pad(4, 4).CutRight(c.heldWidth(card.held), 0)
+	room, _ := card.box.Pad(4, 4).CutRight(min(c.heldWidth(card.held), card.box.W-8), 0)
 	if c.beside {
 		_, room = card.box.Pad(6, 8).CutTop(c.px+8, 0)
 	}
@@ -252,11 +272,18 @@ func (c *Clients) arrow(k ui.Kit, card *clientCard, a *Action, slot draw.Box) {
 		start.Y = end.Y
 	}
 	path := []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
-	if !c.beside {
+	switch last := &c.cards[len(c.cards)-1]; {
+	case c.beside:
+	case card == last && card.box.Right()+head < slot.Right()-4:
+		turn, toCard = slot.Right()-4, draw.Left
+		start = draw.P(card.box.Right(), card.box.Mid().Y)
+		path = []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
+	default:
 		turn, toCard = slot.Right()-4, draw.Up
 		start = draw.P(min(max(turn, card.box.X+head), card.box.Right()-head), card.box.Bottom())
 		below := start.Y + head + 2
-		path = []draw.Pt{start, {X: start.X, Y: below}, {X: turn, Y: below}, {X: turn, Y: end.Y}, end}
+		path = []draw.Pt{start, {X: start.X, Y: below}, {X: turn, Y: below},
+			{X: turn, Y: end.Y}, end}
 	}
 	ink := k.T.Mute
 	if a.Kind == Rejected || a.Kind == Stalled {

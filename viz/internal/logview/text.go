@@ -79,7 +79,7 @@ func (c Cell) lines(t *theme.Theme, room, px float32, ink draw.RGBA) []line {
 	lines := make([]line, 0, 3)
 	plain := t.Words(px).At(draw.Middle)
 	if c.Caption[0] != "" {
-		return c.captionLines(plain.Size(min(px, theme.Lead)).In(ink), room)
+		return c.captionLines(plain.Size(min(px, theme.Title)).In(ink), room)
 	}
 	keyWords := Fitting(c.Key, room, plain.Bold().In(ink))
 	noteWords := Fitting(c.Note, room-2, plain.Size(max(px-4, theme.Tiny)).In(ink))

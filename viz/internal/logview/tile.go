@@ -21,7 +21,7 @@ func TileBox(b draw.Box) draw.Box {
 func (c Cell) drawTile(k ui.Kit, b draw.Box) {
 	t := k.T
 	b = TileBox(b)
-	style := draw.Fill(t.Card.Mix(t.Mute, 0.2))
+	style := draw.Fill(t.Card.Mix(t.Mute, 0.3))
 	switch {
 	case c.Marks&(Lost|Missed|Duplicate) != 0:
 		style, _ = c.style(t)

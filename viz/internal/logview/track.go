@@ -37,7 +37,7 @@ func Track(k ui.Kit, b draw.Box, role Role) {
 // Ground is a track without an edge, for a picture whose few cells have edges of their own. The
 // tracks whose edges say something keep them.
 func Ground(k ui.Kit, b draw.Box, role Role) {
-	fill := k.T.Paper.Mix(k.T.Line, 0.28)
+	fill := k.T.Paper.Mix(k.T.Line, 0.2)
 	switch {
 	case k.T.High || role == Offline || role == Mirrored:
 		Track(k, b, role)

@@ -83,7 +83,7 @@ func (r *Row) Draw(p Painter) {
 				func(x *view.Record) bool { return x.Offset >= c.From })
 			r.Place(p, l.Has[first].Offset, cell)
 		case r.In.Cue.Subject != nil && !r.In.Cue.Subject.All:
-			quiet := draw.Fill(r.T.Card.Mix(r.T.Mute, 0.2)).Edged(r.T.Card, 1).Round(5)
+			quiet := draw.Fill(r.T.Card.Mix(r.T.Mute, 0.25)).Edged(r.T.Card, 1).Round(5)
 			r.Play.Pile(r.Kit, l, c, column.Pad(0, b.H/12), r.Fall, quiet, theme.Body)
 		default:
 			r.Play.Pile(r.Kit, l, c, column, r.Fall, r.T.Plain.Style(1, 5), r.Px)
@@ -213,6 +213,7 @@ func (r *Row) caption(c *logview.Cell) {
 	case r.explained:
 		c.Value = ""
 	default:
+		c.Value = ""
 		c.Note, r.explained = r.In.Say("replicas.cleaned"), true
 	}
 }
