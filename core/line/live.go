@@ -1,6 +1,8 @@
 package line
 
 import (
+	"cmp"
+
 	"highwater/core/api"
 	"highwater/core/world"
 )
@@ -27,10 +29,11 @@ func liveVerbs() []Verb {
 			Args: []Spec{client, oneOf("action", "pause", "resume", "hang", "rewind", "skip")}},
 		{Name: "traffic", Help: "Starts, changes or stops a producer's background traffic: by " +
 			"default one record a second, with keys k0 to k5. keys=0 sends null keys. " +
-			"hot=80 gives 80% of the records one key.",
+			"hot=80 gives 80% of the records one key. steady traffic, at most one record an " +
+			"hour, goes on during a jump.",
 			Args: []Spec{client, topic, {Name: "every", Kind: IsSpan},
 				number("keys", 0, RecordsMax), number("hot", 0, 100), partition(),
-				{Name: "stop", Kind: IsFlag}}},
+				{Name: "stop", Kind: IsFlag}, {Name: "steady", Kind: IsFlag}}},
 		{Name: "add-broker", Help: "Adds an empty broker to a running cluster, up to 7 in all.",
 			Args: []Spec{{Name: "rack", Kind: IsName}, on()}},
 		{Name: "jump", Help: "Advances time in a single step. Background traffic is suspended, " +
@@ -55,7 +58,7 @@ func (l Line) live(c world.Command) world.Command {
 	case "poll":
 		c.Verb, c.How = world.ControlPoll, l.Value("action")
 	case "traffic":
-		c.Verb, c.How = world.SetTraffic, l.Value("stop")
+		c.Verb, c.How = world.SetTraffic, cmp.Or(l.Value("stop"), l.Value("steady"))
 		c.Span, c.Count = l.span("every", api.Second), l.Number("keys", defaultTrafficKeys)
 		c.HotPercent = l.Number("hot", 0)
 	case "add-broker":
@@ -82,7 +85,7 @@ func (b *builder) live(c world.Command) {
 	case world.SetTraffic:
 		b.words("traffic", c.Who, c.Topic).span("every", c.Span, api.Second)
 		b.number("keys", c.Count, defaultTrafficKeys).number("hot", c.HotPercent, 0)
-		b.part(c).flag("stop", c.How != "")
+		b.part(c).flag("stop", c.How == "stop").flag("steady", c.How == "steady")
 	case world.AddBroker:
 		if b.words("add-broker"); len(c.Racks) > 0 {
 			b.text("rack", c.Racks[0])

@@ -11,6 +11,7 @@ import (
 	"highwater/core/internal/trait"
 	"highwater/core/line"
 	"highwater/core/why"
+	"highwater/core/world"
 )
 
 // settleTime is how long a jump simulates every retry after a change, and before it ends. It
@@ -25,8 +26,9 @@ type jumper struct {
 	failures []event.Event
 }
 
-// jump advances time without background traffic. Once nothing has changed for settleTime, retry
-// loops run only at growing intervals. Retention, compaction and sessions keep their exact times.
+// jump advances time without background traffic, unless it is steady. Once nothing has changed for
+// settleTime, retry loops run only at growing intervals.
+// Retention, compaction and sessions keep their exact times.
 func (s *step) jump(span api.Span) error {
 	if span <= 0 {
 		return &line.Error{Key: line.ErrNoTime, Want: "jump 1h"}
@@ -53,7 +55,7 @@ func (s *step) jump(span api.Span) error {
 	if s.w.Now < end {
 		e.Why, e.A = why.TooMuchHappened, int64(s.fell)
 		s.shiftTraffic(api.Span(s.w.Now - end))
-	} else if len(s.w.Traffic) > 0 {
+	} else if slices.ContainsFunc(s.w.Traffic, func(t world.Traffic) bool { return !t.Steady }) {
 		e.Why = why.TrafficSuspended
 	}
 	s.emit(e)
@@ -63,6 +65,9 @@ func (s *step) jump(span api.Span) error {
 func (s *step) shiftTraffic(by api.Span) {
 	for i := range s.w.Traffic {
 		t := &s.w.Traffic[i]
+		if t.Steady {
+			continue
+		}
 		t.NextAt = max(t.NextAt, s.w.Now).Add(by)
 		s.alarm(t.Producer)
 	}

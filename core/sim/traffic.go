@@ -14,6 +14,8 @@ import (
 
 const (
 	trafficIntervalMin = 10 * api.Millisecond
+	// steadyIntervalMin keeps a jump fast, although it sends steady traffic.
+	steadyIntervalMin = api.Hour
 	// trafficRecordsMax bounds the memory that an unattended simulation can take.
 	trafficRecordsMax = 100_000
 )
@@ -44,13 +46,16 @@ func (s *step) setTraffic(c *world.Command) error {
 	case c.Span < trafficIntervalMin:
 		return &line.Error{Key: line.ErrRange, Got: c.Span.String(),
 			Want: "every >= " + trafficIntervalMin.String()}
+	case c.How == "steady" && c.Span < steadyIntervalMin:
+		return &line.Error{Key: line.ErrRange, Got: c.Span.String(),
+			Want: "every >= " + steadyIntervalMin.String()}
 	case at < 0:
 		at = len(s.w.Traffic)
 		s.w.Traffic = append(s.w.Traffic, world.Traffic{Producer: p.ID, NextAt: s.w.Now})
 	}
 	t := &s.w.Traffic[at]
 	t.Topic, t.Partition, t.Every, t.Keys = topic, c.Part, c.Span, c.Count
-	t.HotPercent = c.HotPercent
+	t.HotPercent, t.Steady = c.HotPercent, c.How == "steady"
 	t.NextAt = min(t.NextAt, s.w.Now.Add(t.Every))
 	e := event.Event{Kind: event.TrafficSet, Node: p.ID, Topic: topic, A: t.Every.MS()}
 	if p.Client.Config.TransactionalID != "" {

@@ -26,6 +26,8 @@ type Traffic struct {
 	NextAt api.Time
 	// HotPercent of the records have one and the same key.
 	HotPercent int64
+	// Steady traffic goes on during a jump.
+	Steady bool
 }
 
 // GroupDescription is what kafka-consumer-groups --describe shows.
@@ -181,6 +183,9 @@ func (w *World) mixGroups(k *key.Key) {
 		k.Time(int64(t.NextAt))
 		if t.HotPercent != 0 {
 			k.Int(t.HotPercent)
+		}
+		if t.Steady {
+			k.Int(-1)
 		}
 	}
 }

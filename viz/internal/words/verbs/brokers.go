@@ -197,7 +197,7 @@ func wait(a *action) string {
 }
 
 func jump(a *action) string {
-	if len(a.after.Traffic) > 0 {
+	if slices.ContainsFunc(a.after.Traffic, func(t world.Traffic) bool { return !t.Steady }) {
 		a.hint = a.format("sandbox.traffic-suspended")
 	}
 	return a.format("skip.done", "ms", api.Span(a.after.Now-a.before.Now).MS())
