@@ -15,8 +15,9 @@ var (
 
 	producerParts = []string{}
 
-	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "mtro", "mxro",
-		"page-cache", "producer-epochs", "table", "tombstones", "watermarks"}
+	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "fetches", "isr", "mtro",
+		"mxro", "page-cache", "producer-epochs", "reports", "table", "tombstones", "transactions",
+		"watermarks"}
 
 	mirrorParts = []string{"clients", "coordinator", "epoch-ruler", "epochs", "mirror-batches",
 		"mirror-components", "mirror-metadata", "mirror-states", "offset-syncs", "producer-epochs",

@@ -68,11 +68,31 @@ func (s *scene) waiting(l *lane) []promise {
 	return out
 }
 
+// subjectPromises keeps the promises about the subject, and adds the lost records: with a subject,
+// they have no row of their own.
+func (s *scene) subjectPromises(list []promise) []promise {
+	list = slices.DeleteFunc(list, func(p promise) bool {
+		held := s.copies.Last(s.topic, s.part, p.offset, s.in.Step.N)
+		return !s.in.Cue.Shows(view.AckRow) || held == nil ||
+			!s.in.Cue.About(s.topic, s.part, &held.Record)
+	})
+	if s.in.Cue.Question || !s.in.Cue.HasOutcome && !s.in.Cue.Shows(view.AckRow) {
+		return list
+	}
+	return append(list, s.lost()...)
+}
+
 // acks writes over the columns what producers know of them.
 func (s *scene) acks(b draw.Box) {
 	t := s.in.Theme
 	list := s.promises()
+	if s.focused() {
+		list = s.subjectPromises(list)
+	}
 	name, at := s.in.Say("replicas.acks"), draw.B(b.X, b.Y, s.room.side-14, b.H)
+	if s.focused() {
+		at.W = s.room.side
+	}
 	if s.room.side == 0 { // behind the last column
 		x := s.ax.Left(s.ax.End()) + 6
 		at = draw.B(x, b.Y, b.Right()-x, b.H)
@@ -83,7 +103,7 @@ func (s *scene) acks(b draw.Box) {
 		}
 	}
 	w := view.Fitting(name, at.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-	if w.Width(name) <= at.W {
+	if w.Width(name) <= at.W && (!s.focused() || len(list) > 0 && at.Y == b.Y) {
 		s.At(draw.Labels, func() { s.TextIn(at, name, w) })
 	}
 	for _, c := range s.ax.Cols {

@@ -7,6 +7,7 @@ import (
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -17,10 +18,36 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	if l.room.readers > 0 {
 		row.Readers = s.readers(l)
 	}
-	// A follower's HW always trails the leader's, which matters only at a stop about watermarks.
-	row.Pale = l.state == leads || l.deposed || s.in.Cue.Wants(view.Watermarks) ||
-		l.Now.LastStableOffset() < l.Now.HW
+	// A follower's HW always trails the leader's, so its records are pale where the leader's are.
+	row.Pale = l.state == leads || l.deposed || l.Now.LastStableOffset() < l.Now.HW
+	if s.focused() && !s.in.Cue.Shows(view.Watermarks) {
+		row.Pale = false
+	}
 	return row
+}
+
+// uncommitted reports whether a follower's record is one that the leader has above its HW.
+func (s *scene) uncommitted(l *lane, r *view.Record) bool {
+	leader := s.leading()
+	return leader != nil && l != leader && r.Kind == view.KindValue && !l.Undecided(r) &&
+		r.Offset >= leader.Now.HW && strip.Same(r, leader.Has.At(r.Offset)) &&
+		(!s.focused() || s.in.Cue.Shows(view.Watermarks))
+}
+
+// note is the word in a tombstone or a marker. With a subject, a lane does not repeat it.
+func (s *scene) note(l *lane, r *view.Record) string {
+	own := func(l *lane) string {
+		if fate := s.fate(l, r); fate != "" || !s.focused() || r.Kind != view.KindTombstone {
+			return fate
+		}
+		return s.in.Say("cell.tombstone")
+	}
+	if s.focused() && (r.Kind != view.KindTombstone || !s.first(l, func(above *lane) bool {
+		return above.Has.At(r.Offset) != nil && own(above) == own(l)
+	})) {
+		return ""
+	}
+	return own(l)
 }
 
 // log draws the records of a lane, and the places of those that it lacks.
@@ -42,7 +69,23 @@ func (s *scene) fall(l *lane) float32 {
 
 // record draws a record with what the other replicas tell about it.
 func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
+	if s.focused() && s.standsForGap(l, r) {
+		s.absent(l, row, strip.Column{From: r.Offset, To: r.Offset + 1}, b)
+		row.Target(r, ui.Target(b), "")
+		return
+	}
 	c := row.Cell(r)
+	if s.focused() && c.Quiet && !s.undead(l, r) { // a newer record has put it right
+		c.Marks &^= logview.Wrong
+	}
+	if s.uncommitted(l, r) {
+		c.Marks |= logview.Unreadable
+	}
+	for _, twin := range s.group(l) { // they lie under the lane's own target, for notes and rings
+		if twin != l {
+			s.rowOf(twin, row.Box).Target(r, ui.Target(b), "")
+		}
+	}
 	switch {
 	case r.Kind == view.KindEmpty:
 		if !s.in.Cue.Question &&
@@ -51,19 +94,29 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 			c.Marks |= logview.Wrong
 		}
 	case r.Kind != view.KindValue:
-		c.Note = s.fate(l, r)
+		c.Note = s.note(l, r)
 	case !s.in.Cue.Question && s.undead(l, r):
 		s.in.Explain(view.SymbolStale)
 		c.Marks |= logview.Wrong
 	}
 	row.Record(r, c, b, c.Note)
-	if s.marked && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone {
+	if s.marked && !c.Quiet && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone {
 		s.in.Explain(view.SymbolTransactional)
 		s.At(draw.Fx, func() {
 			s.Diamond(draw.P(b.Right()-b.W/14, b.Bottom()-b.W/14), 4+b.W/50,
 				draw.Fill(s.T.Ink).MayCross())
 		})
 	}
+}
+
+// standsForGap reports whether an empty batch is better drawn as the gap of the record that it had.
+// That of a marker stays, since it keeps a producer's epoch, unless the replica missed the marker.
+func (s *scene) standsForGap(l *lane, r *view.Record) bool {
+	if r.Kind != view.KindEmpty {
+		return false
+	}
+	was := s.copies.Last(s.topic, s.part, r.Offset, s.in.Step.N)
+	return was != nil && (was.Kind <= view.KindTombstone || s.misses(l, r.Offset, was))
 }
 
 // absent draws a record that was removed from a lane, or that the lane will never get.
@@ -74,13 +127,27 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 		was = &copied.Record
 	}
 	switch {
+	case was != nil && s.focused() && s.in.Cue.Question && s.misses(l, c.From, copied):
+		if c.From < l.After.EndOffset {
+			row.Gap(was, b, "")
+		}
 	case was != nil && !s.in.Cue.Question && s.misses(l, c.From, copied):
 		row.Absent(was, logview.Missed, b, s.in.Say("replicas.missed"))
+	case c.From < l.After.EndOffset && was != nil && s.focused() && s.repeatsGap(l, c.From, copied):
+		row.Gap(was, b, s.in.Say("replicas.cleaned"))
 	case c.From < l.After.EndOffset:
 		row.Absent(was, logview.Removed, b, s.in.Say("replicas.cleaned"))
 	case s.dropped(l, c) != nil:
 		row.Absent(s.dropped(l, c), logview.Lost, b, s.in.Say("cell.lost"))
 	}
+}
+
+// repeatsGap reports whether a lane above has the same gap, and with it the words.
+func (s *scene) repeatsGap(l *lane, offset int64, was *view.Copy) bool {
+	return !s.first(l, func(above *lane) bool {
+		return offset < above.After.EndOffset && above.Has.At(offset) == nil &&
+			!s.misses(above, offset, was)
+	})
 }
 
 // dropped is the record that a lane once held in a column after its present end, or nil.

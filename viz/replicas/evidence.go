@@ -104,11 +104,13 @@ func (s *scene) clean(l *lane, b draw.Box) {
 	}
 	h := b.H / float32(len(list))
 	for i, r := range list {
-		s.rail(&r, draw.B(b.X, b.Y+float32(i)*h, b.W, h))
+		s.rail(&r, draw.B(b.X, b.Y+float32(i)*h, b.W, h),
+			!s.focused() || s.first(l, func(*lane) bool { return true }))
 	}
 }
 
-func (s *scene) rail(r *rail, b draw.Box) {
+// rail draws one bar. explained adds to its number what it means.
+func (s *scene) rail(r *rail, b draw.Box, explained bool) {
 	t := s.in.Theme
 	pair := t.Live
 	if r.holds {
@@ -118,6 +120,9 @@ func (s *scene) rail(r *rail, b draw.Box) {
 	from := s.ax.At(s.lanes[0].After.LogStart)
 	bar := draw.B(s.ax.X+from*s.ax.Pitch+1, b.Y+2, (bound.Pos-from)*s.ax.Pitch-2, b.H-3)
 	text := s.in.Say(r.say, "n", bound.Off)
+	if !explained {
+		text = fmt.Sprint(r.name, " ", bound.Off)
+	}
 	w := t.Words(min(s.room.text, max(bar.H-3, theme.Tiny)))
 	if b.H < 14 { // no room for a label: the round has the number
 		if bar.W > 0 {
@@ -150,6 +155,9 @@ func (s *scene) rail(r *rail, b draw.Box) {
 		}
 		if in.Width(text) <= bar.W-2 {
 			s.TextIn(bar, text, in)
+		} else if s.focused() {
+			_, after := b.CutLeft(bar.Right()-b.X, 6)
+			view.Whole(s.Kit, after, w.In(pair.Edge), text)
 		}
 	})
 	say := s.in.Say(r.tip, "n", bound.Off)

@@ -1,18 +1,40 @@
 package replicas
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/view"
 )
 
-// misses tells that a replica lacks a tombstone or a marker for good: its log goes on behind it, or
-// no copy is left that it could get. A value that it never got has a newer one of its key behind
-// it.
+// misses tells that a replica lacks a tombstone or a marker for good, and is the worse for it: its
+// log goes on behind it, or no copy is left that it could get. A replica that never held what the
+// record was to end, such as a new one, misses nothing.
 func (s *scene) misses(l *lane, o int64, was *view.Copy) bool {
+	if was == nil || was.Kind == view.KindValue ||
+		l.Has.At(o) != nil && l.Has.At(o).Kind == was.Kind {
+		return false
+	}
 	step := s.in.Step.N
-	return was != nil && (s.copies.MissOf(l.Node, s.topic, s.part, o, step) != nil ||
-		was.Kind != view.KindValue && o < l.After.EndOffset && l.Has.At(o) == nil &&
-			!s.copies.Had(l.Node, s.topic, s.part, &was.Record, step))
+	if s.copies.MissOf(l.Node, s.topic, s.part, o, step) != nil {
+		return len(l.stale) > 0 || l.awaits(&was.Record)
+	}
+	return o < l.After.EndOffset && l.Has.At(o) == nil && l.awaits(&was.Record) &&
+		!s.copies.Had(l.Node, s.topic, s.part, &was.Record, step)
+}
+
+// awaits reports whether a lane holds what a tombstone or a marker was to end: the latest value of
+// its key, or a record of its transaction.
+func (l *lane) awaits(end *view.Record) bool {
+	return slices.ContainsFunc(l.Has, func(r *view.Record) bool {
+		if r.Offset >= end.Offset || r.Kind != view.KindValue {
+			return false
+		}
+		if end.Kind == view.KindTombstone {
+			return !r.NoKey && r.Key == end.Key && l.newest(r)
+		}
+		return r.Txn && r.Pid == end.Pid
+	})
 }
 
 // clash tells that two replicas hold different records at one offset: their histories part there.
@@ -38,7 +60,7 @@ func (s *scene) bands(area draw.Box) {
 		bad := c.Single() && s.clash(c.From)
 		for i := range s.lanes {
 			l := &s.lanes[i]
-			bad = bad || c.Single() &&
+			bad = bad || c.Single() && !s.focused() && // with a subject, the red cell is enough
 				s.misses(l, c.From, s.copies.Last(s.topic, s.part, c.From, s.in.Step.N))
 		}
 		if bad && !s.in.Cue.Question {

@@ -26,6 +26,8 @@ type lane struct {
 	dirty                table // what a read_uncommitted one gets
 	box                  draw.Box
 	room                 room     // the scene's, with this lane's own heights
+	shownBy              *lane    // the lane that stands for it; nil if it is drawn itself
+	afterName            draw.Box // the rest of the row that has its name
 	covered              bool     // a message lies over its table
 	roundBox             draw.Box // where its part of the coordination round is drawn
 }
@@ -60,4 +62,24 @@ func (s *scene) laneOf(r *cluster.Replica) lane {
 func (l *lane) logBox() draw.Box {
 	return draw.B(l.box.X+l.room.side, l.box.Y+l.room.name+l.room.flags, l.box.W-l.room.side,
 		l.room.box)
+}
+
+// group is a drawn lane with those that it stands for, in the order of the replicas.
+func (s *scene) group(l *lane) (group []*lane) {
+	for i := range s.lanes {
+		if other := &s.lanes[i]; other == l || other.shownBy == l {
+			group = append(group, other)
+		}
+	}
+	return group
+}
+
+// first reports whether no drawn lane above a lane passes a test.
+func (s *scene) first(l *lane, passes func(*lane) bool) bool {
+	for i := range s.lanes {
+		if other := &s.lanes[i]; other.shownBy == nil && other.box.Y < l.box.Y && passes(other) {
+			return false
+		}
+	}
+	return true
 }

@@ -25,7 +25,8 @@ func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
 		}
 	}
 	after := draw.B(x+30, row.Box.Y, right-x-30, row.Box.H)
-	if s.leading() == nil && s.room.reads+s.room.under == 0 && after.H >= 28 {
+	if s.leading() == nil && (!s.focused() || s.first(l, func(*lane) bool { return true })) &&
+		s.room.reads+s.room.under == 0 && after.H >= 28 {
 		var below draw.Box
 		after, below = after.Pad(0, max(after.H/2-20, 0)).CutTop(min(after.H/2, 20), 0)
 		view.Whole(s.Kit, below, s.T.Words(theme.Small).In(s.T.Mute),
@@ -43,7 +44,14 @@ func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
 func (s *scene) name(l *lane, row draw.Box) {
 	const memoryLine = 18
 	r := &l.room
-	label := l.status.Label(s.in, s.in.Say("stage.broker", "n", int(l.Node.Local())), r.text)
+	var replicas []node.Replica
+	for _, member := range s.group(l) {
+		replicas = append(replicas, member.status)
+	}
+	label := node.Merged(s.in, replicas, r.text)
+	if s.focused() {
+		label.Px = r.text - 2 // the name is larger than its tag
+	}
 	var rest draw.Box
 	if r.side > 0 {
 		var spare float32
@@ -59,7 +67,14 @@ func (s *scene) name(l *lane, row draw.Box) {
 		if l.state.Halted() && label.Note.Forms != nil {
 			label.Note.Forms = label.Note.Forms[1:] // the tag has the state
 		}
+		if row.Empty() {
+			return
+		}
+		if s.focused() && s.hasReports() {
+			label.Note.Forms = nil // the report takes its place
+		}
 		rest = label.Above(s.Kit, row)
+		l.afterName = rest
 	}
 	if s.forgot >= 0 {
 		s.At(draw.Labels, func() { s.memory(l, rest) })

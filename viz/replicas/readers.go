@@ -12,7 +12,12 @@ import (
 
 // isRead reports whether a lane has a pointer under it at any stop of the run, or at this one.
 func (s *scene) isRead(l *lane, thisStop bool) bool {
-	if i := s.laneAt(l.Node); thisStop {
+	i := s.laneAt(l.Node)
+	if s.focused() {
+		return i >= 0 && (len(s.readers(&s.lanes[i])) > 0 ||
+			!thisStop && l.Node == s.leader && s.in.Cue.Shows(view.Watermarks) && !s.hasTxnRows())
+	}
+	if thisStop {
 		start := cluster.Log(cmp.Or(s.in.Cue.Start, s.in.After), l.Node, s.topic, s.part)
 		return i >= 0 && (len(s.readers(&s.lanes[i])) > 0 || s.lanes[i].state == leads &&
 			start != nil && start.LastStableOffset() < start.EndOffset)
@@ -29,8 +34,16 @@ func (s *scene) pointers(l *lane) []logrow.Reader {
 	isDefault := s.laneAt(l.Node) == max(s.laneAt(s.leader), 0)
 	return slices.DeleteFunc(logrow.Readers(s.in, s.at, s.topic, s.part),
 		func(r logrow.Reader) bool {
-			return r.Broker != l.Node && (!isDefault || s.laneAt(r.Broker) >= 0)
+			return r.Broker != l.Node && (!isDefault || s.laneAt(r.Broker) >= 0) || !s.follows(r)
 		})
+}
+
+// follows reports whether a pointer is drawn. With a subject, only those of the groups and the
+// members that it names are: a single read has its card.
+func (s *scene) follows(r logrow.Reader) bool {
+	subject := s.in.Cue.Subject
+	return subject == nil || r.Group != "" && (subject.HasClient(r.Group) ||
+		!r.Committed() && subject.HasClient(s.in.After.Name(r.Client)))
 }
 
 // readers adds to a lane's pointers the place where consumers wait.
@@ -44,6 +57,9 @@ func (s *scene) readers(l *lane) []logrow.Reader {
 // blocked says where and why consumers stop before the end of the leader's log.
 func (s *scene) blocked(l *lane) (logrow.Reader, bool) {
 	now, say := l.Now, s.in.Say
+	if s.focused() && !s.in.Cue.Shows(view.Watermarks) {
+		return logrow.Reader{}, false
+	}
 	if s.in.Cue.Question || now.LastStableOffset() >= now.EndOffset {
 		return logrow.Reader{}, false
 	}

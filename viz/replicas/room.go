@@ -18,9 +18,11 @@ type room struct {
 	ruler, acks, lost  float32
 	name, flags, box   float32
 	readers, epochs    float32
-	rails              float32
+	rails, txns        float32
 	roundRow, under    float32 // the round and the table, where a lane is too narrow for columns
 	gap                float32
+	top                float32 // the margin that centres the lanes
+	merge              merging
 	// slim is set if followers that are identical to the leader are thin lines.
 	slim bool
 	// tight is set if only the lanes that have a pointer at this stop keep a row for it.
@@ -30,7 +32,7 @@ type room struct {
 }
 
 func (r *room) lane() float32 {
-	return r.name + r.flags + r.box + r.readers + r.epochs + r.rails + r.roundRow + r.under
+	return r.name + r.flags + r.box + r.readers + r.epochs + r.rails + r.txns + r.roundRow + r.under
 }
 
 // slimBox is the height of a follower that has given up its room.
@@ -40,6 +42,9 @@ const slimBox = 14
 func (r room) of(end *scene, l *lane) room {
 	if !end.isRead(l, r.tight) {
 		r.readers = 0
+	}
+	if end.focused() && r.tight && !end.hasFlags(l.Node) {
+		r.flags = 0
 	}
 	if r.slim && end.identical(l.Node) {
 		r.flags, r.box, r.readers, r.epochs, r.under = 0, slimBox, 0, 0, 0
@@ -52,10 +57,12 @@ func (r room) of(end *scene, l *lane) room {
 
 // height is that of all rows and lanes.
 func (r *room) height(end *scene, lanes []lane) float32 {
-	sum := r.ruler + r.acks + r.lost + float32(len(lanes)-1)*r.gap
+	sum := r.ruler + r.acks + r.lost - r.gap
 	for i := range lanes {
-		own := r.of(end, &lanes[i])
-		sum += own.lane()
+		if end.twinOf(lanes[i].Node, r.merge) == nil {
+			own := r.of(end, &lanes[i])
+			sum += own.lane() + r.gap
+		}
 	}
 	return sum
 }
@@ -95,6 +102,9 @@ func (s *scene) wish(width float32) room {
 	if s.in.Cue.Shows(view.EpochBars) {
 		r.epochs = 22
 	}
+	if s.hasTxnRows() {
+		r.txns = txnRow
+	}
 	r.reads = 160
 	if isolated {
 		r.reads = 246
@@ -119,6 +129,9 @@ func (s *scene) wish(width float32) room {
 		r.round, r.reads = 170, 0
 	case width >= 1000:
 		r.reads = max(r.reads, 214)
+	}
+	if !s.in.Cue.Parts.Draws(partReports) {
+		r.round, r.roundRow = 0, 0
 	}
 	if !s.hasTable(isolated) {
 		r.reads, r.under = 0, 0
@@ -157,9 +170,17 @@ func (s *scene) arrange(end *scene, area draw.Box) {
 	if len(s.lanes) > len(lanes) {
 		lanes = s.lanes
 	}
-	s.room = end.fit(area, lanes)
+	if s.focused() {
+		s.room = end.subjectFit(area, lanes)
+	} else {
+		s.room = end.fit(area, lanes)
+	}
 	for i := range s.lanes {
-		s.lanes[i].room = s.room.of(end, &s.lanes[i])
+		l := &s.lanes[i]
+		l.room = s.room.of(end, l)
+		if twin := end.twinOf(l.Node, s.room.merge); twin != nil && s.laneAt(twin.Node) >= 0 {
+			l.shownBy = &s.lanes[s.laneAt(twin.Node)]
+		}
 	}
 }
 
@@ -199,7 +220,8 @@ func (s *scene) fit(area draw.Box, lanes []lane) room {
 	for _, cut := range []func(){
 		shrink(theme.Lead, 24, 58, 28), shrink(theme.Body, 22, 48, 22),
 		shrink(theme.Small, 18, 40, 17), shrink(theme.Small, 18, 34, 4),
-		drop(&r.epochs, !cue.Wants(view.EpochBars)), shrink(theme.Small, 18, 32, 3),
+		drop(&r.txns, true), drop(&r.epochs, !cue.Wants(view.EpochBars)),
+		shrink(theme.Small, 18, 32, 3),
 		func() { r.tight = true },
 		func() { r.slim = true },
 		drop(&r.roundRow, !s.roundFirst()), drop(&r.under, rails > 0 && s.roundFirst()),

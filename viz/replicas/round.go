@@ -60,7 +60,10 @@ func (l *lane) settled() *coordinate.Coordinator { return cmp.Or(l.agreedBefore,
 // leader's result leads back to each follower.
 func (s *scene) round() {
 	lead, r, t := s.lead(), s.roundShown(), s.T
-	if lead == nil || lead.roundBox.Empty() {
+	if lead != nil && s.focused() && s.hasReports() {
+		s.reports(lead, r)
+	}
+	if lead == nil || lead.roundBox.Empty() || s.focused() {
 		return
 	}
 	minimum, result := s.roundSlots(lead)
@@ -72,18 +75,7 @@ func (s *scene) round() {
 			continue
 		}
 		report, limit := s.roundSlots(l)
-		heard, counted := s.reportOf(lead, l.Node)
-		text := s.in.Say("round.reports", "name", r.reportName, "n", boundText(r.report(heard)))
-		pair := t.Flight
-		switch {
-		case !counted:
-			text, pair = s.in.Say("round.ignored"), t.Gone
-		case r.report(heard) <= coordinate.Unset:
-			text, pair = s.in.Say("round.silent"), t.Plain
-		case s.holder(r.markers) == l.Node:
-			pair = t.Wait
-		}
-		s.chip(report, text, pair)
+		s.reportChip(lead, l, r, report)
 		s.roundArrow(report, minimum, draw.Right, t.Flight.Edge)
 		if known := r.limit(l.settled()); known > coordinate.Unset {
 			s.chip(limit, s.in.Say("round.receives", "name", r.limitName, "n", boundText(known)),
@@ -91,14 +83,61 @@ func (s *scene) round() {
 			s.roundArrow(result, limit, draw.Left, t.Live.Edge)
 		}
 		way := theme.InOut(s.in.Phase)
-		if next, _ := lead.agreed.ReportOf(l.Node); r.report(next) > r.report(heard) {
-			view.Token(s.Kit, report.Lerp(minimum, way).Mid(),
-				r.reportName+" "+boundText(r.report(next)), t.Flight, s.room.text)
+		s.roundTokens(lead, l, r, report.Lerp(minimum, way), result.Lerp(limit, way))
+	}
+}
+
+// reportChip says what the leader has heard from a follower.
+func (s *scene) reportChip(lead, l *lane, r round, b draw.Box) {
+	heard, counted := s.reportOf(lead, l.Node)
+	text := s.in.Say("round.reports", "name", r.reportName, "n", boundText(r.report(heard)))
+	pair := s.T.Flight
+	switch {
+	case !counted:
+		text, pair = s.in.Say("round.ignored"), s.T.Gone
+	case r.report(heard) <= coordinate.Unset:
+		text, pair = s.in.Say("round.silent"), s.T.Plain
+	case s.holder(r.markers) == l.Node:
+		pair = s.T.Wait
+	}
+	s.chip(b, text, pair)
+}
+
+// roundTokens draws a follower's report and the leader's limit, where they are on their way.
+func (s *scene) roundTokens(lead, l *lane, r round, report, limit draw.Box) {
+	heard, _ := s.reportOf(lead, l.Node)
+	if next, _ := lead.agreed.ReportOf(l.Node); r.report(next) > r.report(heard) {
+		view.Token(s.Kit, report.Mid(), r.reportName+" "+boundText(r.report(next)), s.T.Flight,
+			s.room.text)
+	}
+	if next := r.limit(l.agreed); next > r.limit(l.settled()) {
+		view.Token(s.Kit, limit.Mid(), r.limitName+" "+boundText(next), s.T.Live, s.room.text)
+	}
+}
+
+// reports is the round in a picture with a subject: one chip for each lane, after its log or its
+// name. The limit itself is the line through the logs that know it.
+func (s *scene) reports(lead *lane, r round) {
+	const height, width = 26, 160
+	slot := func(l *lane) draw.Box {
+		if s.room.round > 0 {
+			return draw.B(l.roundBox.X+16, l.logBox().Mid().Y-height/2, l.roundBox.W-16, height)
 		}
-		if next := r.limit(l.agreed); next > r.limit(l.settled()) {
-			view.Token(s.Kit, result.Lerp(limit, way).Mid(), r.limitName+" "+boundText(next),
-				t.Live, s.room.text)
+		b, _ := l.afterName.Pad(0, 1).CutRight(min(width, l.afterName.W), 0)
+		return b
+	}
+	minimum, way := slot(cmp.Or(lead.shownBy, lead)), theme.InOut(s.in.Phase)
+	s.chip(minimum, s.minimum(lead, r), s.T.Live)
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		if l == lead || l.agreed == nil || l.shownBy != nil || l == lead.shownBy {
+			continue
 		}
+		s.reportChip(lead, l, r, slot(l))
+		if s.room.round > 0 {
+			s.roundArrow(slot(l), minimum, draw.Right, s.T.Flight.Edge)
+		}
+		s.roundTokens(lead, l, r, slot(l).Lerp(minimum, way), minimum.Lerp(slot(l), way))
 	}
 }
 
@@ -134,7 +173,7 @@ func (s *scene) roundSlots(l *lane) (report, limit draw.Box) {
 }
 
 func (s *scene) chip(b draw.Box, text string, pair theme.Pair) {
-	if b.H < 13 {
+	if b.H < max(13, s.T.Least+4) || b.W < 40 {
 		return
 	}
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1, 4)) })
@@ -160,7 +199,8 @@ func (s *scene) roundArrow(from, to draw.Box, points draw.Side, ink draw.RGBA) {
 // round if the bar under the log is too thin for a label.
 func (s *scene) reportFlag(l *lane) (logview.Watermark, bool) {
 	rails := s.rails(l)
-	if s.room.rails >= 14*float32(len(rails)) || l.Now.LastStableOffset() < l.Now.HW ||
+	if s.focused() || s.room.rails >= 14*float32(len(rails)) ||
+		l.Now.LastStableOffset() < l.Now.HW ||
 		!s.in.Cue.Wants(view.TombstoneRound|view.MarkerRound) {
 		return logview.Watermark{}, false
 	}

@@ -51,7 +51,7 @@ func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 		return
 	}
 	other := drawOne(k, in.Beside, view.Named(k, in.Beside, second))
-	if one != nil && other != nil && second.Y > first.Y {
+	if one != nil && other != nil && second.Y > first.Y && !one.focused() {
 		one.parts(other, second.Y-8)
 	}
 }
@@ -166,43 +166,76 @@ func (s *scene) lay(area draw.Box) {
 	s.ax = layout.Axis(area.X+s.room.side, area.W-s.room.side-s.room.reads-s.room.round)
 }
 
+// layClients places the clients' cards, and returns the area that is left for the lanes.
+func (s *scene) layClients(area draw.Box) (*view.Clients, draw.Box) {
+	lay := view.LayClients
+	if s.focused() {
+		area = area.Pad(max(area.W-subjectWidthMost, 0)/2, 0)
+		cue := &s.in.Cue
+		crowded := s.in.Bare && cue.Parts.Shows(partTransactions) // a figure can grow in height
+		if !crowded && !cue.Parts.Shows(partReports) && !cue.Shows(view.ConsumerTable) {
+			lay = view.LayClientsBeside
+		}
+	}
+	return lay(s.in, area, cluster.Weakened(s.in.After, s.at),
+		func(a *view.Action) bool { return a.Broker.Cluster() == s.at })
+}
+
 // draw lays the lanes out and fills them.
 func (s *scene) draw(area draw.Box) {
-	clients, area := view.LayClients(s.in, area, cluster.Weakened(s.in.After, s.at),
-		func(a *view.Action) bool { return a.Broker.Cluster() == s.at })
+	clients, area := s.layClients(area)
 	s.lay(area)
 	r := &s.room
+	_, area = area.CutTop(r.top, 0)
 	ruler, rest := area.CutTop(r.ruler, 0)
 	lost, rest := rest.CutTop(r.lost, 0)
 	acks, rest := rest.CutTop(r.acks, 0)
-	s.bands(area)
+	y := s.placeLanes(rest) - r.gap
+	if s.focused() {
+		s.bands(draw.B(area.X, area.Y, area.W, y-area.Y+3))
+	} else {
+		s.bands(area)
+	}
 	s.ruler(ruler)
 	s.losses(lost)
 	if r.acks > 0 {
 		s.acks(acks)
 	}
-	y := rest.Y
-	for i := range s.lanes {
-		l := &s.lanes[i]
-		l.box = draw.B(area.X, y, area.W, l.room.lane())
-		y += l.box.H + r.gap
+	if s.in.Cue.Parts.Draws(partFetches) {
+		s.wires()
 	}
-	s.wires()
 	for i := range s.lanes {
-		s.lane(&s.lanes[i])
+		if s.lanes[i].shownBy == nil {
+			s.lane(&s.lanes[i])
+		}
 	}
 	s.cuts()
 	s.underlineUnflushed()
 	s.round()
 	if len(s.pids) > 0 {
-		y -= r.gap - 6
-		s.transactions(&s.lanes[0], draw.B(area.X, y, area.W, area.Bottom()-y))
+		s.transactions(&s.lanes[0], draw.B(area.X, y+6, area.W, area.Bottom()-y-6))
 	}
 	clients.Draw(s.Kit, func(a *view.Action) (draw.Box, bool) {
 		i := s.laneAt(cmp.Or(a.Broker, s.leader))
 		return s.ax.Slot(s.lanes[max(i, 0)].logBox()),
 			i >= 0 && a.Topic == s.topic && a.Part == s.part
 	})
+}
+
+// placeLanes stacks the lanes from the top of an area, and returns where another one would begin.
+// Merged lanes share the place of the first of them.
+func (s *scene) placeLanes(area draw.Box) (y float32) {
+	y = area.Y
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		drawn := cmp.Or(l.shownBy, l)
+		if drawn.box.Empty() {
+			drawn.box = draw.B(area.X, y, area.W, drawn.room.lane())
+			y += drawn.box.H + s.room.gap
+		}
+		l.box, l.room = drawn.box, drawn.room
+	}
+	return y
 }
 
 // laneAt is the index of a broker's lane, or -1.
@@ -251,6 +284,7 @@ func (s *scene) lane(l *lane) {
 	row.DrawReaders(next(r.readers))
 	row.DrawEpochs(next(r.epochs), 0)
 	s.clean(l, next(r.rails))
+	s.txnRow(l, next(r.txns))
 	if r.round == 0 {
 		l.roundBox, rest = rest.CutTop(r.roundRow, 0)
 	}
@@ -261,7 +295,7 @@ func (s *scene) lane(l *lane) {
 		}
 	}
 	switch {
-	case l.covered || r.box == slimBox:
+	case l.covered || r.box == slimBox || s.focused() && r.reads+r.under == 0:
 	case l.state == down && rest.H >= rowHeight:
 		view.Whole(s.Kit, rest.Pad(4, 0).Shift(0, 1), s.T.Words(theme.Tiny).In(s.T.Mute),
 			s.in.Say("replicas.unreadable"))

@@ -69,6 +69,10 @@ func (s *scene) compare() {
 			s.keys = append(s.keys, subject.Name)
 		}
 	}
+	if subject := s.in.Cue.Subject; subject != nil && len(subject.Keys) > 0 {
+		s.keys = slices.DeleteFunc(s.keys,
+			func(key string) bool { return !s.in.Cue.Names(view.SubjectKey, key) })
+	}
 	rank := func(key string) int {
 		return slices.Index([]bool{s.in.Cue.Names(view.SubjectKey, key), s.disputed[key],
 			deleted[key], true}, true)

@@ -25,7 +25,7 @@ func txnsOf(c strip.Content) []txn {
 	for _, r := range c {
 		i, known := open[r.Pid]
 		switch {
-		case !r.Txn:
+		case !r.Txn || r.Kind == view.KindEmpty:
 		case r.Kind == view.KindCommit || r.Kind == view.KindAbort:
 			if known {
 				out[i].end = r
@@ -50,11 +50,11 @@ const (
 // producers are the producer ids whose transactions are drawn: those of a single replica, which has
 // no other to be compared with.
 func (s *scene) producers() (pids []int64) {
-	if len(s.lanes) > 1 {
+	if len(s.lanes) > 1 || !s.in.Cue.Parts.Draws(partTransactions) {
 		return nil
 	}
 	for _, x := range txnsOf(s.lanes[0].Has) {
-		if !slices.Contains(pids, x.pid) {
+		if !slices.Contains(pids, x.pid) && s.hasSubject(&x) {
 			pids = append(pids, x.pid)
 		}
 	}
@@ -69,6 +69,9 @@ func (s *scene) transactions(l *lane, area draw.Box) {
 		list = txnsOf(l.Had)
 	}
 	h := min(area.H/float32(len(s.pids)), txnsMost)
+	if s.focused() {
+		h = min(h, txnsLeast+14)
+	}
 	if h < txnsLeast {
 		return
 	}
@@ -79,8 +82,12 @@ func (s *scene) transactions(l *lane, area draw.Box) {
 			head, row = row.CutTop(20, 0)
 		}
 		s.writers(pid, head)
+		if row.H < 34 { // too low for words under the bars
+			s.txnBars(l, list, pid, draw.B(row.X, row.Y, row.W, min(row.H, txnRow)))
+			continue
+		}
 		for _, x := range list {
-			if x.pid == pid {
+			if x.pid == pid && s.hasSubject(&x) {
 				s.txn(l, &x, row)
 			}
 		}
@@ -108,15 +115,21 @@ func (s *scene) writers(pid int64, b draw.Box) {
 			w = w.In(t.Gone.Edge).Struck()
 		}
 		list = append(list, w)
-		names = append(names, s.in.Say("replicas.writer", "name", s.in.After.Name(p.ID), "epoch",
-			int(id.Epoch)))
+		name := s.in.After.Name(p.ID)
+		if !s.focused() || s.in.Cue.Shows(view.ProducerEpochs) {
+			name = s.in.Say("replicas.writer", "name", name, "epoch", int(id.Epoch))
+		}
+		names = append(names, name)
 	}
 	s.At(draw.Labels, func() {
-		head := t.Words(min(s.room.text+1, theme.Lead)).Bold()
-		x := s.TextIn(draw.B(b.X, b.Y, b.W, 20), fmt.Sprintf("PID %d", pid), head) + 10
-		line := min(18, (b.H-19)/float32(max(len(list), 1)))
+		x, top := float32(0), float32(6)
+		if !s.focused() {
+			head := t.Words(min(s.room.text+1, theme.Lead)).Bold()
+			x, top = s.TextIn(draw.B(b.X, b.Y, b.W, 20), fmt.Sprintf("PID %d", pid), head)+10, 19
+		}
+		line := min(18, (b.H-top)/float32(max(len(list), 1)))
 		for i, w := range list {
-			at := draw.B(b.X, b.Y+19+float32(i)*line, b.W, line)
+			at := draw.B(b.X, b.Y+top+float32(i)*line, b.W, line)
 			if s.room.side == 0 {
 				at = draw.B(b.X+x, b.Y, b.W-x, 20)
 			}
@@ -129,14 +142,7 @@ func (s *scene) writers(pid int64, b draw.Box) {
 // txn draws one transaction as a bar over the columns of its records, with what became of it.
 func (s *scene) txn(l *lane, x *txn, row draw.Box) {
 	t := s.in.Theme
-	pair, say, end := t.Wait, "replicas.txn-open", l.Now.EndOffset
-	if x.end != nil {
-		end = x.end.Offset + 1
-		pair, say = t.Live, "replicas.txn-committed"
-		if x.end.Kind == view.KindAbort {
-			pair, say = t.Gone, "replicas.txn-aborted"
-		}
-	}
+	pair, say, end := s.txnLook(l, x)
 	left := s.ax.Left(x.records[0].Offset)
 	if s.ax.Left(end)-left < 10 { // all of it is folded into one column
 		return
@@ -211,5 +217,7 @@ func (s *scene) memory(l *lane, b draw.Box) {
 		w = w.In(t.Gone.Edge).Bold()
 	}
 	text := s.in.Say("replicas.remembers", "pid", s.forgot, "epoch", int(epoch))
-	view.Whole(s.Kit, b, w, text)
+	if b.H >= w.Px+2 {
+		view.Whole(s.Kit, b, w, text)
+	}
 }

@@ -14,7 +14,7 @@ func (s *scene) underlineUnflushed() {
 	for i := range s.lanes {
 		l, b := &s.lanes[i], s.lanes[i].logBox()
 		from, to := s.ax.Left(l.After.RecoveryPoint), s.ax.Left(l.After.EndOffset)
-		if from >= to || !cluster.Up(s.in.After, l.Node) {
+		if from >= to || l.shownBy != nil || !cluster.Up(s.in.After, l.Node) {
 			continue
 		}
 		s.in.Explain(view.SymbolUnflushed)

@@ -1,6 +1,8 @@
 package replicas
 
 import (
+	"slices"
+
 	"highwater/core/event"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -20,11 +22,12 @@ const messageWidth = 156
 func (s *scene) wires() {
 	for i := range s.lanes {
 		l := &s.lanes[i]
-		if s.leader == 0 || l.Node == s.leader {
+		if s.leader == 0 || l.Node == s.leader || l.shownBy != nil {
 			continue
 		}
 		gap, right := s.gapOf(i), s.gapOf(i).Right()
-		if gap.H < 17 || s.hasCuts(s.in.After) { // use the space after the follower's log
+		// Between two followers, a message would seem to go from one to the other.
+		if gap.H < 17 || s.hasCuts(s.in.After) || !s.nextToLeader(i) { // put it after the log
 			_, gap = gap.CutLeft(s.ax.Left(l.After.EndOffset)-gap.X+8, 0)
 			gap.Y, gap.H = l.logBox().Y+1, l.room.box-2
 			if gap.W < messageWidth && s.room.name > 0 && s.forgot < 0 { // or after its name
@@ -37,6 +40,14 @@ func (s *scene) wires() {
 		}
 		s.wire(l, gap, i > 0 && s.leaderAt() < i)
 	}
+}
+
+// nextToLeader reports whether no other lane is drawn between a lane and the leader's.
+func (s *scene) nextToLeader(i int) bool {
+	own, leader := s.lanes[i].box.Y, s.lanes[s.leaderAt()].box.Y
+	return !slices.ContainsFunc(s.lanes, func(l lane) bool {
+		return min(own, leader) < l.box.Y && l.box.Y < max(own, leader)
+	})
 }
 
 func (s *scene) leaderAt() int {
@@ -55,8 +66,8 @@ func (s *scene) wire(l *lane, gap draw.Box, below bool) {
 		for _, f := range after {
 			s.message(l, &f, gap, below, 0.5, 1)
 		}
-		if s.room.gap >= 17 && !s.in.Cue.Question && !s.hasCuts(s.in.After) {
-			s.last(l, gap)
+		if s.room.gap >= 17 && !s.in.Cue.Question && !s.hasCuts(s.in.After) && !s.focused() {
+			s.last(l, s.gapOf(s.laneAt(l.Node)))
 		}
 		return
 	}
@@ -133,7 +144,7 @@ func (s *scene) message(l *lane, f *cluster.Fetch, gap draw.Box, below bool, way
 	down := below == f.Answer
 	h := min(gap.H-2, s.room.text+13)
 	w := t.Words(min(s.room.text, h-4)).Bold().In(t.Flight.Edge)
-	if w.Px < theme.Tiny {
+	if w.Px < theme.Tiny || w.Px > h-3 {
 		return
 	}
 	width := w.Width(text) + 34
