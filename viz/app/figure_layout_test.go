@@ -96,7 +96,8 @@ func TestBareFigureSpellsItsOneLongValue(t *testing.T) {
 func TestStillHasNoMarksThatOnlyWorkLive(t *testing.T) {
 	s := builtinLesson(t, "committed-becomes-aborted")
 	s.chrome = Plate
-	require.NoError(t, s.Do("seek stop=aborted"))
+	do(t, s, "picture full", "seek stop=aborted")
+	s.figure.Hide = []string{"table"}
 	for _, size := range []draw.Pt{{X: 362, Y: 520}, {X: 760, Y: 460}} {
 		f := s.Frame(size.X, size.Y)
 		assert.Empty(t, draw.Check(f))

@@ -48,7 +48,7 @@ func TestAChoiceIsNotOfferedAsBothVariantAndParameter(t *testing.T) {
 		"consumer-groups":    {""},
 		"segments":           {"codec"},
 		"retention":          {"segment", "pace", "limit"},
-		"deleted-comes-back": {"", "retain"},
+		"deleted-comes-back": {"", "retain", "outage"},
 	} {
 		do(t, s, "lesson "+id, "experiment on")
 		var got []string

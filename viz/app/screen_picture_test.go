@@ -53,7 +53,7 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"price-of-safety", "way-out", []string{"ann", "ben", "cat"}, nil},
 		{"failover", "own", []string{"lost: 2"}, nil},
 	} {
-		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop)
+		do(t, s, "lesson "+c.lesson, "picture full", "seek stop="+c.stop)
 		for _, size := range stageSizes {
 			texts := stageTexts(s, size)
 			assert.Subset(t, texts, c.shown, "%s %s %v", c.lesson, c.stop, size)
@@ -66,7 +66,7 @@ func TestPicturesTellTheStory(t *testing.T) {
 
 func TestTableCountsEveryKey(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "seek stop=setting",
+	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=setting",
 		"produce app accounts count=100 key=k%d value=v", "end")
 	assert.Contains(t, stageTexts(s, stageSizes[0]), "98 more keys", "5 of 103 keys have a row")
 }
@@ -86,7 +86,7 @@ func TestKeysKeepTheirColours(t *testing.T) {
 // During catch-up, a record that is already in place holds still while a new one crosses the rows.
 func TestCatchUpMovesOnlyNewRecords(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas})
-	do(t, s, "lesson mxfo-mxro")
+	do(t, s, "lesson mxfo-mxro", "picture full")
 	stop := s.run().FindStop("joined")
 	places, heights := map[draw.Box]bool{}, []float32{}
 	for beat := s.run().StopBeat(stop-1) + 0.1; beat < s.run().StopBeat(stop); beat += 0.05 {
@@ -113,7 +113,7 @@ func TestCatchUpMovesOnlyNewRecords(t *testing.T) {
 
 func TestSingleRecordIsNotAPile(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "seek stop=free")
+	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=free")
 	texts := stageTexts(s, draw.P(320, 424))
 	assert.Contains(t, texts, "75")
 	assert.NotContains(t, texts, "×1")
@@ -121,7 +121,7 @@ func TestSingleRecordIsNotAPile(t *testing.T) {
 
 func TestFollowerAwaitsTheLeadersMTRO(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "seek stop=reports")
+	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=reports")
 	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"awaits MTRO", "awaits broker 2"})
 }
 

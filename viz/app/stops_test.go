@@ -110,15 +110,15 @@ func TestWhatIsAnnounced(t *testing.T) {
 // name.
 func TestTheSentenceLightsUpTheStage(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson deleted-comes-back", "seek stop=back")
-	assert.Equal(t, []string{"accounts-0/b3/0"}, s.lit())
+	do(t, s, "lesson deleted-comes-back", "seek stop=deleted")
+	assert.Equal(t, []string{"accounts-0/b1/2"}, s.lit())
 	plainOps := len(s.Frame(1440, 900).Ops)
 	assert.Contains(t, s.Status().Named, "alice")
 	do(t, s, "hover bob")
 	assert.Len(t, s.lit(), 3, "the key's record on every broker")
 	assert.Greater(t, len(s.Frame(1440, 900).Ops), plainOps)
 	do(t, s, "hover")
-	assert.Equal(t, []string{"accounts-0/b3/0"}, s.lit())
+	assert.Equal(t, []string{"accounts-0/b1/2"}, s.lit())
 	do(t, s, "hover accounts-0/b3/0")
 	assert.Contains(t, s.Over(), "alice")
 	do(t, s, "hover", "seek 2")

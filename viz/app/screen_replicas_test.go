@@ -1,0 +1,95 @@
+package app
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+var wideStage, phoneStage = draw.P(760, 340), draw.P(390, 420)
+
+// textsAt opens a lesson at a stop, after some commands, and returns the words of its picture.
+func textsAt(t *testing.T, size draw.Pt, lesson, stop string, commands ...string) []string {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	do(t, s, "lesson "+lesson)
+	do(t, s, append(commands, "seek stop="+stop)...)
+	return stageTexts(s, size)
+}
+
+func timesWritten(texts []string, text string) int {
+	return len(slices.DeleteFunc(slices.Clone(texts), func(x string) bool { return x != text }))
+}
+
+func TestAConsumerKeepsTheSubject(t *testing.T) {
+	texts := textsAt(t, wideStage, "deleted-comes-back", "back")
+	assert.Equal(t, 2, timesWritten(texts, "100"), "on broker 3 and in the consumer")
+	assert.Subset(t, texts, []string{"Consumer analytics", "missed", "the delete"})
+	assert.Equal(t, 1, timesWritten(texts, "expired"), "one of two equal gaps has words")
+	assert.NotContains(t, texts, "in ISR")
+
+	texts = textsAt(t, wideStage, "deleted-comes-back", "back", "set outage=12h")
+	assert.Contains(t, texts, "not found")
+	assert.NotContains(t, texts, "missed")
+}
+
+func TestTheSubjectFliesBetweenCardsAndLogs(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Lang: "en"})
+	do(t, s, "lesson deleted-comes-back")
+	rightwards := func(name string) float32 {
+		stop := s.run().FindStop(name)
+		var places []float32
+		for beat := s.run().StopBeat(stop - 1); beat < s.run().StopBeat(stop); beat += 0.02 {
+			s.rest(beat)
+			for _, op := range s.Frame(wideStage.X, wideStage.Y).Ops {
+				if op.Text == "alice" && op.Layer == draw.UI {
+					places = append(places, op.X)
+				}
+			}
+		}
+		require.NotEmpty(t, places, name)
+		return places[len(places)-1] - places[0]
+	}
+	assert.Less(t, rightwards("deleted"), -wideStage.X/4, "from the producer")
+	assert.Greater(t, rightwards("back"), wideStage.X/4, "to the consumer")
+}
+
+func TestReplicasThatAreAlikeShareARowOnAPhone(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	do(t, s, "lesson deleted-comes-back", "seek stop=free")
+	assert.Subset(t, stageTexts(s, phoneStage), []string{"Brokers 1, 2", "Broker 3"})
+	assert.NotEmpty(t, s.called("b2"), "each of them can be clicked")
+	do(t, s, "stop b2")
+	assert.NotContains(t, stageTexts(s, phoneStage), "Brokers 1, 2")
+}
+
+func TestAMissedMarkerJoinsTwoTransactions(t *testing.T) {
+	bars := func(commands ...string) (aborted, committed int) {
+		texts := textsAt(t, draw.P(1440, 644), "aborted-becomes-committed", "back", commands...)
+		return timesWritten(texts, "transaction aborted"),
+			timesWritten(texts, "transaction committed") + timesWritten(texts, "committed")
+	}
+	aborted, committed := bars()
+	assert.Equal(t, [2]int{1, 2}, [2]int{aborted, committed}, "broker 3 has a single bar")
+	aborted, committed = bars("variant early")
+	assert.Equal(t, [2]int{2, 2}, [2]int{aborted, committed})
+}
+
+func TestANewReplicaHasMissedNothing(t *testing.T) {
+	texts := textsAt(t, draw.P(1440, 644), "take-a-rule-away", "speed", "picture full")
+	assert.NotContains(t, texts, "missed")
+}
+
+func TestSteadyTrafficGoesOnDuringAJump(t *testing.T) {
+	written := func(traffic string) int64 {
+		s := open(t, Options{Motion: "none"})
+		require.NoError(t, s.OpenLesson(figure("replicas", twoReplicas+traffic+"\njump 25h", "")))
+		do(t, s, "end")
+		return s.playhead.World().Traffic[0].Sent
+	}
+	assert.EqualValues(t, 5, written("traffic p t every=6h steady"))
+	assert.LessOrEqual(t, written("traffic p t every=6h"), int64(1))
+}
