@@ -131,6 +131,7 @@ func (s *Session) cureControl() *Control {
 
 // cureNames names the current run and the cured one by what differs: the variant or the parameters.
 func (s *Session) cureNames(cure *lesson.Cure) (before, after string) {
+	const phraseWords = 4 // a label this long speaks for itself
 	r, lang := s.run(), string(s.lang)
 	cured := &player.Run{Lesson: r.Lesson, Variant: cure.Variant, Settings: cure.Set}
 	var names [2][]string
@@ -148,7 +149,10 @@ func (s *Session) cureNames(cure *lesson.Cure) (before, after string) {
 			if i := slices.Index(p.Values, value); i >= 0 {
 				label = cmp.Or(p.Labels[i].In(lang), label)
 			}
-			names[side] = append(names[side], plain(title+label))
+			if len(strings.Fields(label)) < phraseWords {
+				label = title + label
+			}
+			names[side] = append(names[side], plain(label))
 		}
 	}
 	if cure.Variant != r.Variant {

@@ -52,3 +52,15 @@ func (c *Overview) assignTint(key string) {
 		}
 	}
 }
+
+// Prefer hands the colours out again, to some keys before all others.
+func (c *Overview) Prefer(keys []string) {
+	others := slices.SortedFunc(maps.Keys(c.Keys),
+		func(a, b string) int { return c.Keys[a] - c.Keys[b] })
+	c.tints = nil
+	for _, key := range slices.Concat(keys, others) {
+		if _, has := c.tints[key]; !has {
+			c.assignTint(key)
+		}
+	}
+}

@@ -39,6 +39,7 @@ func (r *Run) Overview() *view.Overview {
 	d := &r.derived
 	if d.overview == nil {
 		d.overview = view.NewOverview(r.source(), r.caches.records)
+		d.overview.Prefer(r.subjectKeys())
 		if r.base != nil && !r.Live() {
 			r.base.nameAllKeys()
 			d.overview.KeepColours(r.base.Overview())

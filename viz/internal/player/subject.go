@@ -62,6 +62,18 @@ func (r *Run) resolve(s subject.Subject, w *world.World, actions []view.Action) 
 	return &s
 }
 
+// subjectKeys lists the keys that the run's subjects name.
+func (r *Run) subjectKeys() (keys []string) {
+	for i := range r.Stops {
+		if s := r.Stops[i].Picture.Subject; s != nil {
+			for _, key := range s.Keys {
+				keys = append(keys, key.Name)
+			}
+		}
+	}
+	return keys
+}
+
 // namesIn lists the keys and clients of a subject, for the screens to keep in view.
 func namesIn(s *subject.Subject) (names []view.Subject) {
 	for _, key := range s.Keys {
