@@ -173,6 +173,9 @@ func find(w *world.World, run outage.Source, name string) (value, error) {
 		return value{}, fmt.Errorf("fact %.40q: expected WHO.WHAT, such as b1.leo or c1.records",
 			name)
 	}
+	if v, ok, err := storageHistoryFact(w, run, name); ok {
+		return v, err
+	}
 	if p := w.Producer(who); p != nil {
 		return producerFact(w, p, name, what)
 	}
@@ -231,6 +234,9 @@ func replicaFact(cluster *world.Cluster, r *broker.Replica, name, what string) (
 		return v, nil
 	}
 	if v, ok := tombstoneFact(cluster, r, what); ok {
+		return v, nil
+	}
+	if v, ok := compressionFact(r.Log, what); ok {
 		return v, nil
 	}
 	if v, ok, err := replicaKeyFact(r.Log, what); ok {
