@@ -11,8 +11,6 @@ var (
 	commonParts = []string{"legend", "timers", "delivery-timer", "producer-id-timer",
 		"removal-timer", "retention-timer", "transaction-timer"}
 
-	storageParts = []string{"ages", "byte-scale", "dirty-ratio", "horizon", "table"}
-
 	producerParts = []string{}
 
 	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "mtro", "mxro",
@@ -27,7 +25,7 @@ var (
 
 // partsOf returns the parts that a screen has.
 func partsOf(screen string) []string {
-	own := storageParts
+	own := storagePartsOf(screen)
 	switch screen {
 	case "producer":
 		own = producerParts

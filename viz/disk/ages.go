@@ -16,6 +16,10 @@ type Calendar struct{}
 func (Calendar) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "retention.ms", func(s *scene, b draw.Box) {
 		switch c := s.now().Config; {
+		case !s.draws("time-axis"):
+			s.directory(b)
+		case c.Compact && s.hasSubject():
+			s.lifetime(b)
 		case c.Compact:
 			s.calendar(b)
 		case c.Delete && c.RetentionMs > 0:
@@ -44,19 +48,34 @@ func (s *scene) ages(b draw.Box, c *log.Config) {
 	t := s.in.Theme
 	a := scale{right: b.Right() - 12, width: b.W - 12, now: s.clockMS(),
 		span: c.RetentionMs * 8 / 5}
+	if s.hasSubject() {
+		a.span = c.RetentionMs * 2
+	}
 	line := a.at(a.now - c.RetentionMs)
 	head, rest := b.CutTop(s.px+12, 4)
 	foot, rows := rest.CutBottom(s.px+12, 4)
 	s.At(draw.Back, func() {
 		s.Rect(draw.B(b.X-6, head.Bottom(), line-b.X+6, foot.Y-head.Bottom()),
-			draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)))
-		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, foot.Y-head.Bottom()+10),
-			draw.Fill(t.Gone.Edge))
+			draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)).MayCross())
+		height := foot.Y - head.Bottom() + 10
+		if s.hasSubject() { // labels run across the rest
+			height = 6
+		}
+		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, height), draw.Fill(t.Gone.Edge))
 	})
 	text := s.in.Say("disk.retention", "ms", c.RetentionMs)
 	w := fitting(text, b.Right()-line+40, t.Words(s.px).Bold().In(t.Gone.Edge))
-	s.write(draw.B(line-34, head.Y, b.Right()-line+34, head.H-6), text, w)
 	s.ticks(foot, &a)
+	if s.hasSubject() {
+		title := draw.B(b.X, head.Y, b.W-12, head.H-6)
+		width := view.Whole(s.Kit, title, w.At(draw.Middle),
+			s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
+		title.W = (title.W-width)/2 - 24
+		view.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
+		s.agingRow(rows, line, &a)
+		return
+	}
+	s.write(draw.B(line-34, head.Y, b.Right()-line+34, head.H-6), text, w)
 	before, after := s.shelve(s.before, rows, single), s.shelve(s.after, rows, single)
 	for _, f := range s.list() {
 		row := s.rowOf(&f, &before, &after, &after)
@@ -147,6 +166,9 @@ func (s *scene) ticks(b draw.Box, a *scale) {
 	s.At(draw.Labels, func() {
 		s.TextIn(draw.B(a.right-70, b.Y+4, 82, b.H-4), s.in.Say("disk.now"), w.At(draw.End))
 		step := round(a.span, a.width, w.Width("000 000")+26)
+		if s.hasSubject() {
+			step = max(step, round(a.span, 1, 0.24))
+		}
 		for age := step; age < a.span; age += step {
 			x := a.at(a.now - age)
 			s.Rect(draw.B(x-0.5, b.Y-2, 1, 6), draw.Fill(t.Mute))

@@ -114,7 +114,7 @@ func (s *scene) life(g *view.Tombstone, b draw.Box, a *years) {
 		style = draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.35)).Edged(t.Gone.Edge, 1.4).Dashed(3, 5)
 	}
 	s.At(draw.Boxes, func() { s.Rect(bar, style.Round(min(7, bar.W/2))) })
-	line := s.recordLine(g)
+	line := s.recordLine(g.Offset)
 	s.mark(view.SelectRecord, g.Offset, bar)
 	if s.happened(g.Seen) && due.H >= s.px+8 {
 		s.promise(g, due, a)
@@ -266,6 +266,6 @@ func (s *scene) dates(b draw.Box, a *years, now float32) {
 	})
 }
 
-func (s *scene) recordLine(g *view.Tombstone) string {
-	return "select " + s.dir() + "/" + s.node.String() + "/" + strconv.FormatInt(g.Offset, 10)
+func (s *scene) recordLine(offset int64) string {
+	return "select " + s.dir() + "/" + s.node.String() + "/" + strconv.FormatInt(offset, 10)
 }

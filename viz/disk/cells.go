@@ -17,7 +17,7 @@ func (s *scene) cells(f *file, b, ruler draw.Box, k float32) {
 	if f.state == staged {
 		edge = t.State.Edge
 	}
-	if f.state != active && !f.fresh && f.size > 0 {
+	if f.state != active && !f.fresh && f.size > 0 && !s.hasSubject() {
 		s.Rect(draw.B(b.X, b.Y, float32(f.size)*k, b.H),
 			draw.Fill(t.Card).Edged(edge, 1.2).Round(7))
 	}
@@ -58,8 +58,12 @@ const least = 14
 func (s *scene) batch(b *record.Batch, at, ruler draw.Box) {
 	list := s.in.Cache.Batch(b).Records
 	w := at.W / float32(len(list))
-	if w < least {
-		s.Rect(at.Pad(min(1, at.W/10), 3), s.in.Theme.Plain.Style(1, min(4, at.W/3)))
+	if w < least && (!s.hasSubject() || len(list) != 1) {
+		tint := s.T.Plain
+		if s.hasSubject() {
+			tint = s.tintAt(b.BaseOffset)
+		}
+		s.Rect(at.Pad(min(1, at.W/10), 3), tint.Style(1, min(4, at.W/3)))
 		return
 	}
 	for i := range list {
@@ -71,8 +75,13 @@ func (s *scene) batch(b *record.Batch, at, ruler draw.Box) {
 // key is labelled with its size.
 func (s *scene) sized(of *record.Batch, r *view.Record, column, ruler draw.Box) {
 	b := column.Pad(min(2, column.W/10), min(3, column.H/10))
+	if s.hasSubject() {
+		s.plainRecord(r, b)
+		return
+	}
 	c, size := s.cellOf(r, b.W), i18n.Bytes(s.in.Lang, int64(of.Size()))
-	if r.NoKey && of.Count == 1 && r.Size > valueMax && s.T.Words(theme.Tiny).Width(size) < b.W-5 {
+	if r.NoKey && of.Count == 1 && r.Size > valueMax && s.draws("sizes") &&
+		s.T.Words(theme.Tiny).Width(size) < b.W-5 {
 		c.Value = size
 	}
 	s.record(c, r, b)

@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"slices"
 	"strings"
 
 	"highwater/core/cleaner"
@@ -18,6 +19,13 @@ type Checklist struct{}
 func (Checklist) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		list := s.checks()
+		if s.hasSubject() || !s.draws("checklist") {
+			s.log(s.dirtyRatio(s.gates(b, list), 0))
+			return
+		}
+		if in.Cue.Parts.Wants("dirty-ratio") && b.W >= asideLeast {
+			b = s.dirtyRatio(b, 0)
+		}
 		height := float32(len(list)+2) * (s.px + 8)
 		if b.W < asideLeast {
 			in.Need(b.H, height+min(s.needed(), filesMost)+11)
@@ -28,6 +36,40 @@ func (Checklist) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 			s.log(b)
 		}
 	})
+}
+
+// gates draws the four usual obstacles at the bottom of a box, and any other that blocks the
+// cleaner now. It returns the rest of the box.
+func (s *scene) gates(b draw.Box, list []cleaner.Check) draw.Box {
+	usual := []cleaner.Question{cleaner.AskActive, cleaner.AskTransaction, cleaner.AskLag,
+		cleaner.AskRatio}
+	list = slices.DeleteFunc(list, func(c cleaner.Check) bool {
+		return !slices.Contains(usual, c.Question) && c.Answer != cleaner.Red
+	})
+	if len(list) == 0 || !s.draws("checklist") {
+		return b
+	}
+	columns := 1
+	if b.W >= asideLeast {
+		columns = 2
+	}
+	rows := (len(list) + columns - 1) / columns
+	s.in.Need(b.H, float32(rows)*(s.px+12)+logLeast+30)
+	pitch := min((b.H-logLeast)/float32(rows), max(s.px+12, b.H/13))
+	if pitch < s.px+6 {
+		return b
+	}
+	table, rest := b.CutBottom(pitch*float32(rows), 4)
+	width := min(table.W/float32(columns), 520)
+	defer func(px float32) { s.px = px }(s.px)
+	if width < 440 { // room for a condition and its number
+		s.px = theme.Body
+	}
+	for i := range list {
+		x := table.Mid().X + width*(float32(i/rows)-float32(columns)/2)
+		s.check(draw.B(x, table.Y+float32(i%rows)*pitch, width-4, pitch-3), &list[i], "")
+	}
+	return rest
 }
 
 // asideLeast is the width from which a table stands beside the files.
@@ -153,6 +195,9 @@ func (s *scene) check(row draw.Box, c *cleaner.Check, do string) {
 		if c.Question == cleaner.AskTransaction {
 			number = s.number(key+".red", c)
 		}
+	}
+	if s.hasSubject() && c.Question == cleaner.AskActive {
+		number = ""
 	}
 	said := strings.TrimSpace(title + " · " + number)
 	s.Hit(draw.Hit{Box: row, Tip: said, Say: said})

@@ -16,4 +16,7 @@
 // stand, and Start what a broker reads when it starts. All are resolved between the worlds before
 // and after a step and hold no rule of Kafka: what is written is written as a whole, and a file
 // jumps from one name to the next.
+//
+// At a stop with a subject (subject*.go), only that has colour and labels, and the other parts are
+// drawn by name.
 package disk

@@ -7,15 +7,19 @@ import (
 )
 
 // dirtyRatio draws the gauge at the bottom of a box if the stop shows it or the height that the
-// rest needs leaves room, and returns that rest.
+// rest needs leaves room, and returns that rest. A long range of kept records leaves none.
 func (s *scene) dirtyRatio(b draw.Box, need float32) draw.Box {
 	cue, h := &s.in.Cue, s.px*2+14
-	shown := cue.Details&view.DirtyRatio != 0
-	if shown && s.now().Config.Compact {
-		s.in.Need(b.H, 3.6*h)
+	shown := cue.Details&view.DirtyRatio != 0 || s.hasSubject() && s.draws("dirty-ratio")
+	least := 3.6 * h
+	if s.hasSubject() {
+		least = h + 8 + s.logHeight(b.W)
 	}
-	if !s.now().Config.Compact || cue.DetailsOff&view.DirtyRatio != 0 || b.H < 3.6*h ||
-		!shown && b.H-h-10 < need {
+	if shown && s.now().Config.Compact {
+		s.in.Need(b.H, least)
+	}
+	if !s.now().Config.Compact || cue.DetailsOff&view.DirtyRatio != 0 || b.H < least ||
+		!shown && (b.H-h-10 < need || cue.Keep.To-cue.Keep.From > singlesMax) {
 		return b
 	}
 	gauge, rest := b.CutBottom(h, 8)
@@ -27,7 +31,8 @@ func (s *scene) dirtyRatio(b draw.Box, need float32) draw.Box {
 // returns the rest of it.
 func (s *scene) sizeLimit(b draw.Box) draw.Box {
 	start, end := s.ends()
-	if c := end.Config; !c.Delete || c.RetentionBytes < 0 || s.tiered() || b.H < 110 {
+	if c := end.Config; !c.Delete || c.RetentionBytes < 0 || s.tiered() || b.H < 110 ||
+		!s.draws("retention-size") || s.hasSubject() && b.H < s.px*2+18+s.logHeight(b.W) {
 		return b
 	}
 	gauge, rest := b.CutBottom(s.px*2+14, 4)
@@ -45,7 +50,9 @@ func (s *scene) sizeLimit(b draw.Box) draw.Box {
 			continue
 		}
 		pair, w := s.T.Plain, float32(f.size)*scale
-		if f.state == active {
+		if s.hasSubject() {
+			pair = s.T.Flight
+		} else if f.state == active {
 			pair = s.T.Live
 		}
 		s.At(draw.Boxes, func() {
@@ -77,8 +84,7 @@ func (s *scene) gauge(b draw.Box) {
 	if w.Width(say) > text.W {
 		say = s.outlook(c, "outlook.short")
 	}
-	w = fitting(say, text.W, w)
-	s.write(text, say, w)
+	view.Whole(s.Kit, text, w, say)
 	bar.H = min(bar.H-4, 14)
 	least := s.now().Config.MinCleanableDirtyPPM
 	part := func(ppm int64) float32 { return bar.W * float32(ppm) / 1_000_000 }

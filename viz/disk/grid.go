@@ -2,10 +2,13 @@ package disk
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -21,16 +24,19 @@ type grid struct {
 type packing struct {
 	dense bool // only the first offset of a line is written, in a margin on the left
 	tight bool // a short segment gets no extra room for its name
+	// noOffsets leaves out the offsets of a subject's records.
+	noOffsets bool
 }
 
 // slot is the place of one record, or of a pile of them.
 type slot struct {
 	view.Offsets
-	first  bool // of a segment
-	staged bool // in a .cleaned or .swap file
-	line   int
-	box    draw.Box // the column, as high as the track
-	reach  float32  // where the segment's label must end
+	first    bool // of a segment
+	staged   bool // in a .cleaned or .swap file
+	followed bool // a record of the subject
+	line     int
+	box      draw.Box // the column, as high as the track
+	reach    float32  // where the segment's label must end
 }
 
 // gridLine has the rows of a line, from top to bottom. Those that it does without are empty.
@@ -67,8 +73,14 @@ func (s *scene) byOffset() bool {
 
 // arrange returns the grid with the most unfolded records that fits a box, or nil.
 func (s *scene) arrange(b draw.Box) *grid {
+	if s.hasSubject() {
+		return s.subjectGrid(b)
+	}
+	_, end := s.ends()
 	for singles := singlesMax; singles >= 3; singles /= 2 {
-		slots := s.slots(singles)
+		slots := s.slots(singles, func(from, to int64) []int64 {
+			return s.unfolded(end, from, to, singles)
+		})
 		if slots == nil {
 			return nil
 		}
@@ -82,8 +94,9 @@ func (s *scene) arrange(b draw.Box) *grid {
 	return nil
 }
 
-// slots cuts the offsets into single records and piles. It returns nil for too many segments.
-func (s *scene) slots(singles int) []slot {
+// slots cuts the offsets into the single records that unfolded lists, and piles. A log that ends
+// below whole is drawn from offset 0. It returns nil for too many segments.
+func (s *scene) slots(whole int, unfolded func(from, to int64) []int64) []slot {
 	start, end := s.ends()
 	from, to := min(start.LogStart, s.before.LogStart), max(end.EndOffset, s.after.EndOffset)
 	var bases []int64
@@ -103,11 +116,11 @@ func (s *scene) slots(singles int) []slot {
 	for _, unread := range s.unread(s.in.AtStop()) {
 		cuts = append(cuts, unread.From)
 	}
-	if from = min(from, slices.Min(append(cuts, from))); to <= int64(singles) {
+	if from = min(from, slices.Min(append(cuts, from))); to <= int64(whole) {
 		from = 0
 	}
 	bases = append(bases, from)
-	for _, offset := range s.unfolded(end, from, to, singles) {
+	for _, offset := range unfolded(from, to) {
 		cuts = append(cuts, offset, offset+1)
 	}
 	if slices.Contains(bases, to) {
@@ -147,7 +160,8 @@ func (s *scene) unfolded(l *log.Log, from, to int64, count int) (offsets []int64
 	if keep.To == 0 && to-from <= int64(count) {
 		keep = view.Offsets{From: from, To: to}
 	}
-	for offset := keep.From; offset < min(keep.To, to, keep.From+keptMax); offset++ {
+	kept, end := int64(keptMax*count/singlesMax), min(keep.To, to, keep.From+keptMax)
+	for offset := max(keep.From, end-kept); offset < end; offset++ {
 		offsets = append(offsets, offset)
 	}
 	for i := len(l.Segments) - 1; i >= 0 && keep.To == 0; i-- {
@@ -170,8 +184,11 @@ func (s *scene) unfolded(l *log.Log, from, to int64, count int) (offsets []int64
 // bestGrid tries each number of columns, and returns the grid with the largest cells.
 func (s *scene) bestGrid(slots []slot, b draw.Box, p packing) (best *grid) {
 	var largest float32
-	cycle := s.keyCycle(slots)
-	for columns := max(cycle, int(b.W/150), 3); b.W/float32(columns) >= 34; columns += cycle {
+	cycle, least := s.keyCycle(slots), s.leastColumn(slots)
+	if b.W/float32(cycle) < least {
+		cycle = 1
+	}
+	for columns := max(cycle, int(b.W/150), 3); b.W/float32(columns) >= least; columns += cycle {
 		g := &grid{slots: slices.Clone(slots), packing: p}
 		pitch, wraps := g.flow(b, columns)
 		height := s.stackLines(g, b, pitch)
@@ -187,6 +204,24 @@ func (s *scene) bestGrid(slots []slot, b draw.Box, p packing) (best *grid) {
 		}
 	}
 	return best
+}
+
+// leastColumn is the width in which the kept records show their values, and their keys without the
+// first word, if all keys share it.
+func (s *scene) leastColumn(slots []slot) float32 {
+	const narrowest, widest, margins = 34, 80, 4
+	least := float32(narrowest)
+	for _, x := range slots {
+		if r := s.original(x.From); r != nil && s.in.Cue.Keep.Has(x.From) {
+			cell := logview.Cell{Key: r.Key, Value: s.valueOf(r)}
+			if start, rest, cut := strings.Cut(r.Key, "-"); cut &&
+				strings.HasPrefix(s.in.Overview.Prefix[s.topic][0], start+"-") {
+				cell.Key = rest
+			}
+			least = max(least, min(cell.Width(s.T, theme.Tiny)-margins, widest))
+		}
+	}
+	return least
 }
 
 // keyCycle is the number of keys that the kept records go through again and again, or 1. Lines of
@@ -248,6 +283,8 @@ func (s *scene) stackLines(g *grid, b draw.Box, pitch float32) float32 {
 	label, offsets, gap := s.px+5, s.px+2, float32(2)
 	if g.dense {
 		label, offsets = 15, 0
+	} else if g.noOffsets {
+		offsets = 0
 	}
 	for _, x := range g.slots {
 		if x.first {

@@ -33,13 +33,16 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 	}
 	dir := s.dir() + "/*.log"
 	name := t.Data(s.px + 1).Bold()
+	who := s.in.Say("stage.broker", "n", cluster.Number(s.node))
+	if s.hasSubject() || !s.draws("file-names") {
+		dir, name = who, t.Words(s.px).In(t.Mute)
+	}
 	width := min(name.Width(dir), row.Right()-x)
-	if width < 40 {
+	if width < 40 || dir == who && width < name.Width(who) {
 		return rest
 	}
 	box := draw.B(x, row.Y, width+1, row.H)
 	s.At(draw.Labels, func() { s.TextIn(box, dir, name) })
-	who := s.in.Say("stage.broker", "n", cluster.Number(s.node))
 	selected := s.in.Select.Kind == view.SelectBroker && s.in.Select.Node == s.node
 	target := nodeview.Target{Object: s.node.String(), Say: who, Tip: who, Selected: selected}
 	target.Mark(s.Kit, box.Pad(-4, 0))
@@ -61,13 +64,17 @@ func (s *scene) settings(shown string) []word {
 	front := len(out)
 	if topic := cluster.Topic(s.in.After, s.topic); topic != nil {
 		for _, set := range metadata.InForce(topic.Settings) {
-			if set.Key != shown && set.Key != s.in.Setting {
+			drawn := s.draws("configs") || set.Key == "segment.ms" && s.aboutAge()
+			if drawn && set.Key != shown && set.Key != s.in.Setting {
 				at := len(out)
 				if s.px < theme.Lead && s.in.Cue.Quotes(set.Key) {
 					at = front // a small stage drops the last ones
 					front++
 				}
 				style := w
+				if s.hasSubject() {
+					style = w.In(s.T.Ink)
+				}
 				if set.Key == "segment.ms" && s.aboutAge() {
 					style = w.Bold().In(s.T.Gone.Edge)
 				}
@@ -75,6 +82,9 @@ func (s *scene) settings(shown string) []word {
 					word{set.Key + "=" + s.value(set.Key, set.Value), style})
 			}
 		}
+	}
+	if s.hasSubject() && len(out) == 0 {
+		out = append(out, word{s.dir(), w})
 	}
 	return out
 }
@@ -92,7 +102,7 @@ func (s *scene) value(key, value string) string {
 
 // passing shows a clock that runs while time jumps, and says how much of it goes by.
 func (s *scene) passing(area draw.Box) {
-	if s.in.Phase >= 1 || s.in.Beat.Clock <= 0 || s.clock >= 1 {
+	if s.in.Phase >= 1 || s.in.Beat.Clock <= 0 || s.clock >= 1 || s.hasSubject() {
 		return
 	}
 	t := s.in.Theme

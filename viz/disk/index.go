@@ -21,7 +21,14 @@ type Index struct{}
 func (Index) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		s.indexed, s.search = true, s.searched()
-		tables, b := aside(b, 0.42, 320, 440, max(min(b.H*0.46, 9*(s.px+7)), 3*(s.px+8)+8))
+		var tables draw.Box
+		height := max(min(b.H*0.46, 9*(s.px+7)), 3*(s.px+8)+8)
+		switch byTime, byOffset := s.draws("time-index"), s.draws("offset-index"); {
+		case byTime && byOffset:
+			tables, b = aside(b, 0.42, 320, 440, height)
+		case byTime || byOffset:
+			tables, b = aside(b, 0.21, 170, 220, height)
+		}
 		s.indexes(tables)
 		if in.Need(b.H, 40); b.H >= 40 {
 			s.tape(b, draw.Box{})
@@ -68,10 +75,27 @@ func (s *scene) indexes(b draw.Box) {
 	for i, x := range seg.Index {
 		offsets[i] = [2]string{strconv.FormatInt(x.Offset, 10), i18n.Number(int64(x.Position))}
 	}
-	half := (b.W - 14) / 2
-	left, right := draw.B(b.X, b.Y, half, b.H), draw.B(b.X+half+14, b.Y, half, b.H)
-	s.entries(left, ".timeindex", [2]string{s.in.Say("index.when"), "offset"}, times, timeAt)
-	s.entries(right, ".index", [2]string{"offset", s.in.Say("index.position")}, offsets, at)
+	left, right := b, b
+	if s.draws("time-index") && s.draws("offset-index") {
+		left, right = b.CutLeft((b.W-14)/2, 14)
+	}
+	if s.draws("time-index") {
+		s.entries(left, ".timeindex", [2]string{s.in.Say("index.when"), "offset"}, times, timeAt)
+	}
+	if s.draws("offset-index") {
+		s.entries(right, ".index", [2]string{"offset", s.in.Say("index.position")}, offsets, at)
+	}
+}
+
+// scanned reports whether the search has read the batch at an offset by now.
+func (s *scene) scanned(offset int64) bool {
+	p := s.search
+	if p == nil || offset > p.e.To || offset < p.Segment {
+		return false
+	}
+	seg := &s.after.Segments[s.after.SegmentIndex(p.Segment)]
+	position := int64(seg.Positions[view.BatchAt(seg, offset)])
+	return position >= p.e.B && float32(position-p.e.B) < float32(p.e.A)*s.t
 }
 
 // entries is one index: as many of its entries as there is room for, with the one that was used.
@@ -88,7 +112,11 @@ func (s *scene) entries(b draw.Box, name string, head [2]string, rows [][2]strin
 	s.At(draw.Boxes, func() { s.Rect(box, draw.Fill(t.Card).Edged(t.Line, 1.2).Round(8)) })
 	in := box.Pad(10, 4)
 	row := func(i int) draw.Box { return draw.B(in.X, in.Y+float32(i)*line, in.W, line) }
-	s.pair(row(0), [2]string{name, i18n.Number(int64(len(rows)))}, t.Data(s.px).Bold())
+	if s.hasSubject() && last-first == len(rows) {
+		s.write(row(0), name, t.Data(s.px).Bold())
+	} else {
+		s.pair(row(0), [2]string{name, i18n.Number(int64(len(rows)))}, t.Data(s.px).Bold())
+	}
 	s.pair(row(1), head, t.Words(s.px).In(t.Mute))
 	for i := first; i < last; i++ {
 		r, w := row(i-first+2), t.Data(s.px)
@@ -120,6 +148,8 @@ func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
 	for i := range s.now().Segments {
 		seg := &s.now().Segments[i]
 		tape, ok := tapes[seg.BaseOffset]
+		ok = ok && (!s.hasSubject() || s.holdsSubject(seg) || s.search != nil &&
+			s.search.Segment == seg.BaseOffset)
 		for j := 0; ok && j < len(seg.Index); j++ {
 			at := draw.P(tape.X+float32(seg.Index[j].Position)*k, tape.Bottom()+4)
 			s.At(draw.Boxes, func() { s.Triangle(at, draw.Up, 9, draw.Fill(t.Wood)) })
@@ -128,8 +158,8 @@ func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
 				end = tape.X + float32(seg.Index[j+1].Position)*k - 6
 			}
 			if s.marksFit {
-				view.Whole(s.Kit, draw.B(at.X+6, at.Y-1, end-at.X-6, 13), t.Data(theme.Tiny),
-					strconv.FormatInt(seg.Index[j].Offset, 10))
+				view.Whole(s.Kit, draw.B(at.X+6, at.Y-2, end-at.X-6, indexMarks),
+					t.Data(theme.Tiny), strconv.FormatInt(seg.Index[j].Offset, 10))
 			}
 		}
 	}
@@ -140,7 +170,7 @@ func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
 	tape := tapes[p.Segment]
 	b := draw.B(tape.X+float32(p.e.B)*k, tape.Y-3, float32(p.e.A)*k*s.t, tape.H+6)
 	s.Faded(theme.Clamp(4*s.t)*0.99, func() {
-		s.At(draw.Fx, func() {
+		s.At(draw.Boxes, func() {
 			s.Rect(b, draw.Edge(t.Flight.Edge, 3).Round(6).MayCross())
 		})
 	})

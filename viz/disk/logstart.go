@@ -17,15 +17,11 @@ func (s *scene) logStart(list []column, at places, rows [2]draw.Box, between dra
 	for i > 0 && list[i].base > l.LogStart {
 		i--
 	}
-	end := l.EndOffset
-	if i+1 < len(list) {
-		end = list[i+1].base
-	}
 	c, place := &list[i], at[list[i].base]
 	if c.active {
 		place.w *= float32(c.size) / float32(max(l.Config.SegmentSize(), c.size))
 	}
-	below := place.w * theme.Clamp(float32(l.LogStart-c.base)/float32(max(end-c.base, 1)))
+	below := place.w * theme.Clamp(float32(l.LogStart-c.base)/float32(max(c.end-c.base, 1)))
 	x := place.x + below - 2
 	s.At(draw.Boxes, func() {
 		for row, present := range [2]float32{c.disk, c.store} {

@@ -156,6 +156,9 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 		s.plain = t.Live
 	}
 	small := s.px
+	if s.hasSubject() {
+		s.plain = s.segmentTint(v.seg.BaseOffset)
+	}
 	if small == theme.Lead && cells.H >= 70 {
 		s.px = theme.Head
 	}
@@ -212,8 +215,11 @@ func (s *scene) glassLabels(v *lens, head, foot draw.Box, x, zoom float32) {
 		return
 	}
 	_, head = head.CutRight(80, 0) // the zoom buttons
-	s.row(head, 10, word{s.in.Say("disk.loupe", "n", int64(zoom+0.5)),
-		s.T.Words(s.px).Bold().In(s.T.Wait.Edge)}, codec)
+	title := s.in.Say("disk.loupe", "n", int64(zoom+0.5))
+	if s.hasSubject() {
+		title = s.in.Say("disk.magnified")
+	}
+	s.row(head, 10, word{title, s.T.Words(s.px).Bold().In(s.T.Wait.Edge)}, codec)
 }
 
 // magnified is a batch in the loupe, record by record where they are wide enough. What reaches out
@@ -233,14 +239,18 @@ func (s *scene) magnified(b *record.Batch, at, glass draw.Box) {
 		case cell.X >= glass.X+2 && cell.Right() <= glass.Right()-2:
 			s.sized(b, &list[i], column, draw.B(at.X, at.Bottom(), at.W, s.px+2))
 		case cell.Right() > glass.X && cell.X < glass.Right():
-			s.At(draw.Boxes, func() { s.Rect(cell, s.tint(&list[i]).Style(1.6, 7)) })
+			tint := s.tint(&list[i])
+			if !s.follows(&list[i]) {
+				tint = s.plain
+			}
+			s.At(draw.Boxes, func() { s.Rect(cell, tint.Style(1.6, 7)) })
 		}
 	}
 }
 
 // summary says what is in a batch whose records are too many to be told apart.
 func (s *scene) summary(b *record.Batch, at draw.Box) {
-	if b.Count == 0 {
+	if b.Count == 0 || !s.draws("batches") {
 		return
 	}
 	w := s.in.Theme.Words(s.px).In(s.in.Theme.Ink)
@@ -287,7 +297,7 @@ func (s *scene) cone(v *lens, b draw.Box, tapes map[int64]draw.Box, scale float3
 // zooms are the buttons of the loupe.
 func (s *scene) zooms(b draw.Box) {
 	zoom := s.in.View.Zoom
-	if b.W < 330 || b.H < lowGlass || s.in.Chrome == view.Plate {
+	if b.W < 330 || b.H < lowGlass || s.in.Chrome == view.Plate || s.hasSubject() && zoom <= 1 {
 		return
 	}
 	s.At(draw.Back, func() {

@@ -24,6 +24,9 @@ func (s *scene) note(f *file) string {
 			}
 		}
 	}
+	if text := s.flushNote(f); text != "" {
+		return text
+	}
 	if text := s.deleteHorizon(f.seg); text != "" {
 		return text
 	}
@@ -62,6 +65,9 @@ func (s *scene) deleteHorizon(seg *log.Segment) string {
 // codecs lists the codecs in a segment. "Uncompressed" alone is worth saying only if the log ends
 // with a compressed batch.
 func (s *scene) codecs(seg *log.Segment) string {
+	if !s.draws("codecs") {
+		return ""
+	}
 	var names []string
 	plain := s.in.Say("disk.uncompressed")
 	for i := range seg.Batches {
@@ -74,7 +80,7 @@ func (s *scene) codecs(seg *log.Segment) string {
 		}
 	}
 	text := strings.Join(names, " + ")
-	if text == plain && s.lastCompressed(s.after.ActiveSegment()) == "" {
+	if text == plain && s.lastCompressed(s.after.ActiveSegment()) == "" && !s.hasSubject() {
 		return ""
 	}
 	return text
@@ -83,7 +89,7 @@ func (s *scene) codecs(seg *log.Segment) string {
 // lastCompressed describes the last batch of a segment if it is compressed.
 func (s *scene) lastCompressed(seg *log.Segment) string {
 	n := len(seg.Batches)
-	if n == 0 || seg.Batches[n-1].Codec() == record.None {
+	if n == 0 || !s.draws("codecs") || seg.Batches[n-1].Codec() == record.None {
 		return ""
 	}
 	b := &seg.Batches[n-1]

@@ -1,6 +1,8 @@
 package disk
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/view"
@@ -8,12 +10,30 @@ import (
 
 // pointers are those of the partition, in the step that an input plays.
 func (s *scene) pointers(in *view.Input) []logrow.Reader {
+	if !s.draws("pointers") {
+		return nil
+	}
+	all := s.allPointers(in)
+	if !s.hasSubject() {
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(p logrow.Reader) bool {
+		if !p.Committed() {
+			return !s.followsClient(in.After.Name(p.Client))
+		}
+		return !s.followsClient(p.Group) || slices.ContainsFunc(all, func(o logrow.Reader) bool {
+			return !o.Committed() && o.Group == p.Group // the consumer's own pointer says enough
+		})
+	})
+}
+
+func (s *scene) allPointers(in *view.Input) []logrow.Reader {
 	return logrow.Readers(in, s.node.Cluster(), s.topic, s.part)
 }
 
 // unread returns the offsets that were deleted before a group read them.
 func (s *scene) unread(in *view.Input) (list []view.Offsets) {
-	for _, p := range s.pointers(in) {
+	for _, p := range s.allPointers(in) {
 		if p.Deleted.From < p.Deleted.To {
 			list = append(list, view.Offsets(p.Deleted))
 		}

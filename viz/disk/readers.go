@@ -46,7 +46,8 @@ func (s *scene) readers() []reader {
 			named = append(named, r)
 		}
 	}
-	if named != nil && !s.in.Cue.NamesAny(view.SubjectKey) { // a named key is compared in all
+	// A named key is compared in all tables.
+	if named != nil && !s.in.Cue.NamesAny(view.SubjectKey) && !s.hasSubject() {
 		return named
 	}
 	return out
@@ -68,6 +69,8 @@ func (s *scene) readersBeside(b draw.Box) draw.Box {
 	list := s.readers()
 	n := float32(max(len(list), 1))
 	switch {
+	case s.hasSubject():
+		return s.reserveCards(b)
 	case !s.read() || s.in.Cue.Off&view.ConsumerTable != 0:
 		return b
 	case b.W >= 680:

@@ -2,7 +2,6 @@ package disk
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
 	"highwater/core/log"
@@ -97,16 +96,11 @@ func (g *grid) labelOf(x slot) draw.Box {
 
 // track draws the ground and the name of a file.
 func (s *scene) track(g *grid, f *file) {
-	l, to := s.after, int64(math.MaxInt64)
+	l := s.after
 	if f.is.is == deleted {
 		l = s.before
 	}
-	for i := range l.Segments {
-		if base := l.Segments[i].BaseOffset; base > f.base {
-			to = min(to, base)
-		}
-	}
-	slots := g.span(f.base, to, f.state == staged)
+	slots := g.span(f.base, segmentEnd(l, f.base), f.state == staged)
 	if next := slices.IndexFunc(slots, func(x slot) bool {
 		return x.first && x.From > f.base && x.From >= view.SegEnd(f.seg)
 	}); next > 0 && f.state == active {
@@ -126,16 +120,24 @@ func (s *scene) track(g *grid, f *file) {
 		s.mark(view.SelectSegment, f.base, b)
 	}
 	row := g.labelOf(slots[0])
+	if s.hasSubject() {
+		s.fileTarget(f, row.Meet(tracks(slots)[0].Pad(0, -row.H*3)))
+		s.row(row, 8, s.plainLabel(f, row.W, false)...)
+		return
+	}
 	s.fileTarget(f, row)
 	data, words := s.T.Data(min(s.px, row.H-4)), s.T.Words(min(s.px, row.H-4))
 	room := min(row.W, data.Width("…0000.log.cleaned")+9)
-	list := []word{{named(f, data, room), data.In(s.T.Mute)},
+	list := []word{{s.fileName(f, data, room), data.In(s.T.Mute)},
 		{s.note(f), words.In(s.T.Flight.Edge)}}
 	if f.state == active {
 		list = slices.Insert(list, 1,
 			word{s.in.Say("stage.active"), words.Bold().In(s.T.Live.Edge)})
 	}
-	s.row(row, 8, append(list, word{i18n.Size(s.in.Lang, f.size), words.In(s.T.Mute)})...)
+	if s.draws("sizes") {
+		list = append(list, word{i18n.Size(s.in.Lang, f.size), words.In(s.T.Mute)})
+	}
+	s.row(row, 8, list...)
 }
 
 func (s *scene) fileTarget(f *file, b draw.Box) {
@@ -149,7 +151,8 @@ func (s *scene) expired(g *grid, files []file) {
 	for _, o := range s.unread(s.in) {
 		unread = max(unread, min(o.To, s.now().LogStart)-o.From)
 	}
-	for _, x := range g.span(0, s.now().LogStart, false) {
+	slots := g.span(0, s.now().LogStart, false)
+	for i, x := range slots {
 		if !x.first || slices.ContainsFunc(files, func(f file) bool {
 			return f.base == x.From && f.seg != nil && f.state != deleted
 		}) {
@@ -160,8 +163,18 @@ func (s *scene) expired(g *grid, files []file) {
 			texts = []string{s.in.Say("disk.expired-unread", "n", unread),
 				s.in.Say("disk.unread-count", "n", unread), texts[1]}
 		}
-		view.Whole(s.Kit, g.labelOf(x), s.T.Words(min(s.px, g.labelOf(x).H-4)).Bold().
-			In(s.T.Gone.Edge), texts...)
+		label := g.labelOf(x)
+		if s.hasSubject() { // one label for all of them
+			for _, next := range slots {
+				if next.line == x.line {
+					label.W = next.reach - label.X
+				}
+			}
+		}
+		if i == 0 || !s.hasSubject() {
+			view.Whole(s.Kit, label, s.T.Words(min(s.px, label.H-4)).Bold().In(s.T.Gone.Edge),
+				texts...)
+		}
 		for i := range files {
 			if files[i].base == x.From {
 				s.fileTarget(&files[i], g.labelOf(x))
@@ -224,15 +237,22 @@ func (s *scene) slot(g *grid, i int) {
 	}
 	b = b.Pad(0, min(b.H-26, 0)/2) // and a low one to the value's line
 	b = b.Shift(0, (theme.Out(arrived)-1)*24)
-	if row := g.lines[x.line].offsets; !g.dense {
+	switch row := g.lines[x.line].offsets; {
+	case s.hasSubject() && (!x.followed || g.noOffsets):
+	case !g.dense:
 		logview.Offset(s.Kit, draw.B(x.box.X, row.Y, x.box.W, row.H), x.From,
 			min(x.To, max(s.upTo, x.From+1)), s.px-1)
-	} else if i == 0 || g.slots[i-1].line != x.line {
+	case i == 0 || g.slots[i-1].line != x.line:
 		logview.Offset(s.Kit, draw.B(x.box.X-offsetMargin, x.box.Y, offsetMargin, x.box.H), x.From,
 			x.From+1, theme.Tiny)
 	}
+	if x.followed && !x.staged {
+		s.spots[x.From] = b
+	}
 	s.Faded(arrived, func() {
 		switch {
+		case count > 0 && s.hasSubject() && !x.followed:
+			s.quietSlot(x, count, r, b)
 		case count > 0 && x.To > x.From+1:
 			s.in.Explain(view.SymbolFolded)
 			logview.Pile(s.Kit, b, count, s.T.Plain.Style(1.2, logview.Radius(b)), s.px+2)
@@ -246,6 +266,12 @@ func (s *scene) slot(g *grid, i int) {
 
 // gap draws the place of records that compaction or retention has removed.
 func (s *scene) gap(x *slot, b draw.Box) {
+	unread := x.From < s.now().LogStart &&
+		slices.ContainsFunc(s.unread(s.in), func(o view.Offsets) bool { return o.Has(x.From) })
+	if s.hasSubject() {
+		s.subjectGap(x, b, unread)
+		return
+	}
 	var c logview.Cell
 	if r := s.original(x.From); r != nil && x.To == x.From+1 {
 		c = s.cellOf(r, b.W)
@@ -256,7 +282,7 @@ func (s *scene) gap(x *slot, b draw.Box) {
 		return
 	}
 	c.Note = s.in.Say("disk.deleted")
-	if slices.ContainsFunc(s.unread(s.in), func(o view.Offsets) bool { return o.Has(x.From) }) {
+	if unread {
 		c.Marks, c.Note = c.Marks|logview.Skipped, s.in.Say("disk.unread")
 		s.in.Explain(view.SymbolSkipped)
 	}
@@ -287,6 +313,9 @@ func (s *scene) cellOf(r *view.Record, width float32) logview.Cell {
 	if r.Size > valueMax && s.T.Words(theme.Tiny).Width(c.Value) > width-5 {
 		c.Value = ""
 	}
+	if r.NoKey && s.hasSubject() {
+		c.Tint = s.T.Flight
+	}
 	if len(c.Prefix[0]) < 3 { // keys that share a letter by chance
 		c.Prefix[0] = ""
 	}
@@ -301,6 +330,9 @@ func (s *scene) valueOf(r *view.Record) string {
 	}
 	if h := s.history(); h.updates && h.versions[r.Offset] > 0 {
 		return fmt.Sprint("v", h.versions[r.Offset])
+	}
+	if !s.draws("sizes") {
+		return ""
 	}
 	return i18n.Size(s.in.Lang, int64(r.Size))
 }
@@ -327,6 +359,12 @@ func (s *scene) history() *history {
 			counts[c.Key]++
 			s.past.versions[c.Offset] = counts[c.Key]
 			s.past.updates = s.past.updates || counts[c.Key] > 1
+		}
+	}
+	if len(s.past.records) == 0 && s.hasSubject() { // the run is too long to be remembered
+		for i := range s.after.Segments {
+			s.in.Cache.Each(&s.after.Segments[i], 0, s.after.EndOffset,
+				func(r *view.Record) { s.past.records[r.Offset] = r })
 		}
 	}
 	return s.past

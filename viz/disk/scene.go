@@ -31,10 +31,11 @@ type scene struct {
 	search   *search
 	start    *start
 	plain    theme.Pair         // of a record without a key
-	spots    map[int64]draw.Box // where batches stand that a pass is about to move
+	spots    map[int64]draw.Box // where the batches or records stand that are about to move
 
-	cards bool     // consumers have their tables
-	past  *history // see history
+	cards   bool     // consumers have their tables
+	cardRow draw.Box // the room for them, in a picture with a subject
+	past    *history // see history
 }
 
 // besideLeast is the height in which two scenes can stand above each other.
@@ -66,6 +67,7 @@ func (s *scene) show(area draw.Box, shown string, do func(*scene, draw.Box)) {
 	}
 	s.Clipped(area.Pad(-12, -4), func() {
 		do(s, s.head(area, shown))
+		s.drawCards()
 		s.passing(area)
 	})
 }
@@ -75,6 +77,9 @@ func open(k ui.Kit, in *view.Input, area draw.Box) *scene {
 	s := &scene{Kit: k, in: in, t: 1, clock: 1, px: wordsIn(area), plain: in.Theme.Plain,
 		topic: cluster.FirstTopic(in.After),
 		spots: map[int64]draw.Box{}}
+	if s.hasSubject() {
+		s.px = subjectWordsIn(area)
+	}
 	if topic, part, ok := in.Cue.Partition(in.After); ok {
 		s.topic, s.part = topic, part
 	}
@@ -121,6 +126,17 @@ func wordsIn(b draw.Box) float32 {
 		return theme.Small
 	}
 	return theme.Tiny
+}
+
+// subjectWordsIn is the size of words in a picture with a subject, which has fewer of them.
+func subjectWordsIn(b draw.Box) float32 {
+	switch {
+	case b.W >= 1000 && b.H >= 400:
+		return theme.Head
+	case b.W >= 640 && b.H >= 220:
+		return theme.Lead
+	}
+	return theme.Body
 }
 
 // now is the log that is told in words: the later of the two as soon as it is near.

@@ -1,6 +1,8 @@
 package disk
 
 import (
+	"strings"
+
 	"highwater/core/metadata"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -17,8 +19,15 @@ type Settings struct{}
 func (Settings) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		places := s.places()
-		side, b := aside(b, 0.48, 350, 520, float32(len(places)+1)*(s.px+12))
-		s.ladder(side, in.Setting, places, s.keepers())
+		if s.draws("sources") {
+			var side draw.Box
+			height := float32(len(places)+1) * (s.px + 12)
+			if keepers := s.keepers(); s.hasSubject() && b.H > height+2*logLeast {
+				height += float32(len(keepers))*(s.px+14) + 12
+			}
+			side, b = aside(b, 0.48, 350, 520, min(height, b.H))
+			s.ladder(side, in.Setting, places, s.keepers())
+		}
 		if in.Need(b.H, 40); b.H >= 40 {
 			s.directory(b)
 		}
@@ -87,6 +96,9 @@ func (s *scene) placesIn(w *cluster.World) []place {
 
 // keepers say what keeps the values of the places that begin with one.
 func (s *scene) keepers() map[int]string {
+	if !s.draws("source-notes") {
+		return nil
+	}
 	return map[int]string{
 		int(metadata.OfTopic): "__cluster_metadata · " + s.in.Say("settings.running"),
 		int(metadata.OfFile):  s.in.Say("settings.disk"),
@@ -98,11 +110,14 @@ func (s *scene) keepers() map[int]string {
 // said over some of them.
 func (s *scene) ladder(b draw.Box, title string, list []place, over map[int]string) {
 	t := s.in.Theme
-	const leastRung = 16
-	line := s.px + 12
+	leastRung, line := max(16, s.T.Least+6), s.px+12
 	lines := float32(len(over) + 1)
-	if b.H < (float32(len(list))+lines)*(line+2) {
+	if b.H < (float32(len(list))+lines)*(line+2) && !s.hasSubject() ||
+		b.H < (float32(len(list))+lines)*(line-4) {
 		lines, over = 1, nil
+	}
+	if over != nil {
+		line = min(line, b.H/(float32(len(list))+lines)-1)
 	}
 	rest := b
 	if b.H-lines*line < float32(len(list))*leastRung {
@@ -117,7 +132,8 @@ func (s *scene) ladder(b draw.Box, title string, list []place, over map[int]stri
 		var row draw.Box
 		if text := over[i]; text != "" {
 			row, rest = rest.CutTop(line, 0)
-			s.write(row, text, fitting(text, row.W, t.Words(s.px-1).In(t.Mute)))
+			_, short, _ := strings.Cut(text, " · ")
+			view.Whole(s.Kit, row, t.Words(s.px-1).In(t.Mute), text, short)
 		}
 		row, rest = rest.CutTop(pitch, 0)
 		row.H -= min(5, pitch/6)
@@ -151,9 +167,13 @@ func (s *scene) place(row draw.Box, p *place) {
 	name := fitting(p.name, in.W*0.42, words)
 	left := name.Width(p.name) + 12
 	right := draw.B(in.X+left, in.Y, in.W-left, in.H)
+	if _, bare, named := strings.Cut(text, "="); named &&
+		fitting(text, right.W, data).Width(text) > right.W {
+		text = shortSetting(text, bare)
+	}
 	data = fitting(text, right.W, data).At(draw.End)
 	s.write(in, p.name, name)
-	s.write(right, text, data)
+	view.Whole(s.Kit, right, data, text)
 	if p.beaten {
 		width := data.Width(text)
 		y := row.Mid().Y
@@ -162,4 +182,12 @@ func (s *scene) place(row draw.Box, p *place) {
 				draw.P(right.Right(), y))
 		})
 	}
+}
+
+// shortSetting shortens key=value to the value, and keeps the unit that only the key names.
+func shortSetting(setting, value string) string {
+	if strings.HasSuffix(strings.TrimSuffix(setting, "="+value), ".ms") {
+		return value
+	}
+	return "…" + setting[max(strings.LastIndex(strings.TrimSuffix(setting, value), "."), 0):]
 }

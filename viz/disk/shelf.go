@@ -33,6 +33,8 @@ const (
 	rowUsual = 90 // three rows of this height are kept free, so that one more file moves nothing
 	colLeast = 64
 	colGap   = 14
+
+	subjectRowMost = 140
 )
 
 // way is how files are laid out.
@@ -48,6 +50,9 @@ const (
 func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
 	h := shelf{limit: l.Config.SegmentSize()}
 	most, doomed := h.limit, 0
+	if s.showsCodecs() && !s.draws("size-limit") {
+		most = s.largestSegment()
+	}
 	for i := range l.Segments {
 		h.keys = append(h.keys, key{l.Segments[i].BaseOffset, closed})
 		most = max(most, int64(l.Segments[i].Size))
@@ -82,6 +87,11 @@ func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
 	}
 	usual := min(max(int(area.H/rowUsual), 1), 3)
 	pitch := min((area.H-float32(doomed)*low)/float32(max(rows-doomed, usual)), rowMost)
+	if s.hasSubject() { // the rows stand in the middle
+		spare := area.H - float32(doomed)*low
+		pitch = min(spare/float32(max(rows-doomed, 1)), subjectRowMost)
+		area.Y += (spare - pitch*float32(rows-doomed)) / 2
+	}
 	y := area.Y
 	for i, k := range h.keys {
 		if i%rows == 0 {

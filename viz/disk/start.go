@@ -20,9 +20,16 @@ type Start struct{}
 func (Start) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
 		s.start = s.begins()
-		list := s.goesBy()
-		side, b := aside(b, 0.44, 340, 480, float32(len(list)+1)*(s.px+12))
-		s.ladder(side, in.Say("start.title"), list, nil)
+		list := slices.DeleteFunc(s.goesBy(), func(p place) bool {
+			return p.name == ".snapshot" && !s.draws("snapshot") ||
+				p.name == "recovery point" && !s.draws("recovery-point") ||
+				s.hasSubject() && p.given == "" && p.never == ""
+		})
+		if s.draws("startup") {
+			var side draw.Box
+			side, b = aside(b, 0.44, 340, 480, float32(len(list)+1)*(s.px+12))
+			s.ladder(side, in.Say("start.title"), list, nil)
+		}
 		if in.Need(b.H, 40); b.H >= 40 {
 			s.tape(b, draw.Box{})
 		}
@@ -87,6 +94,18 @@ func (s *scene) goesBy() []place {
 	return list
 }
 
+// flushNote says on which side of the recovery point a segment lies, if the stop shows that.
+func (s *scene) flushNote(f *file) string {
+	switch point := s.now().RecoveryPoint; {
+	case !s.hasSubject() || !s.in.Cue.Parts.Wants("recovery-point"):
+		return ""
+	case view.SegEnd(f.seg) <= point:
+		return s.in.Say("start.flushed")
+	default:
+		return s.in.Say("start.unflushed")
+	}
+}
+
 // checked rings the files that a start reads from end to end, and hatches a batch that is there
 // only in part.
 func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
@@ -116,7 +135,7 @@ func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
 		if n := s.lost(); n > 0 && i == len(files)-1 {
 			s.warn(tape, tape.X+float32(files[i].Size)*k+3, s.in.Say("replicas.lost", "n", n))
 		}
-		b := draw.B(tape.X-3, tape.Y-3, float32(files[i].Size)*k*s.t+6, tape.H+6)
+		b := draw.B(tape.X-3, tape.Y-1, float32(files[i].Size)*k*s.t+6, tape.H+2)
 		s.Faded(theme.Clamp(4*s.t)*0.99, func() {
 			s.At(draw.Fx, func() { s.Rect(b, draw.Edge(t.Flight.Edge, 3).Round(6).MayCross()) })
 		})

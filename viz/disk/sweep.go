@@ -167,7 +167,8 @@ func (s *scene) cleaner(track draw.Box, x float32, offset int64) {
 	say = s.in.Say("disk.cleaner", "text", say)
 	words := fitting(say, track.W-12, t.Words(s.px).Bold().In(t.Pale))
 	width := words.Width(say) + 12
-	plate := draw.B(max(min(x-1.5, track.Right()-width), track.X), track.Bottom()+2, width, s.px+8)
+	left := min(max(min(x-1.5, track.Right()-width), track.X), s.in.W-width-4)
+	plate := draw.B(left, track.Bottom()+2, width, s.px+8)
 	view.InFlight(s.Kit, func() {
 		s.Rect(plate, draw.Fill(ink).Round(5))
 		s.TextIn(plate.Pad(5, 0), say, words)

@@ -34,7 +34,7 @@ func (s *scene) directory(b draw.Box) {
 		s.in.Need(b.H, s.refusalHeight(b.W)+14+min(need, 130))
 	}
 	switch h := s.refusalHeight(b.W); {
-	case rejected && b.H >= h && b.H-h-14 < min(need, 130):
+	case rejected && (b.H >= h && b.H-h-14 < min(need, 130) || s.hasSubject()):
 		s.nothing(b)
 		return
 	case rejected && b.H >= h:
@@ -43,7 +43,7 @@ func (s *scene) directory(b draw.Box) {
 		glass = draw.Box{}
 	case s.byOffset() && s.records(b):
 		return
-	case !s.tiered() && !s.wide() && b.H >= 105:
+	case !s.tiered() && !s.wide() && b.H >= 105 && (s.draws("zoom") || s.in.View.Zoom > 1):
 		if v, ok := s.lensOf(s.in.After, s.after); ok && (v.next != nil || v.coming > 0) {
 			s.in.Need(b.H, min(need, filesMost)+lowGlass+10) // only the zoom box shows this batch
 		}
@@ -66,7 +66,7 @@ func (s *scene) zoomHeight(height, need float32) float32 {
 	switch spare := height - need - 10; {
 	case s.in.View.Zoom > 1, need > height && height >= 300:
 		return usual
-	case spare >= lowGlass, spare >= smallest && need < 3*s.namedRow(),
+	case s.hasSubject(), spare >= lowGlass, spare >= smallest && need < 3*s.namedRow(),
 		s.in.Select.Kind == view.SelectRecord,
 		s.in.Cue.Focus.Kind == view.SelectRecord && s.after.Config.Compact:
 		return max(min(usual, spare-s.px-12), smallest)
@@ -95,13 +95,16 @@ func (s *scene) wide() bool {
 	return s.in.Overview.MeanBatch(s.topic, s.part) >= s.after.Config.SegmentSize()/40
 }
 
+const mebibyte = 1 << 20
+
 // filesMost is the height that a bare figure gives to files before it puts them in columns.
 const filesMost = 330
 
 // tape draws the files, and the loupe over one of them.
 func (s *scene) tape(b, glass draw.Box) {
 	area := b
-	if s.in.Need(b.H, min(s.needed(), filesMost)+s.px+11); b.H >= s.needed()+s.px+11 {
+	s.in.Need(b.H, min(s.needed(), filesMost)+s.px+11)
+	if b.H >= s.needed()+s.px+11 && s.draws("size-limit") {
 		_, area = b.CutTop(s.px+9, 2)
 	}
 	before, after := s.shelve(s.before, area, lying), s.shelve(s.after, area, lying)
@@ -114,9 +117,15 @@ func (s *scene) tape(b, glass draw.Box) {
 	if area.Y > b.Y && !now.many {
 		t := s.in.Theme
 		x := area.X + float32(now.limit)*now.scale + 3
-		text := s.in.Say("disk.wall", "n", now.limit)
+		text, y := s.in.Say("disk.wall", "n", now.limit), b.Y
+		if s.hasSubject() {
+			y = draw.Lerp(before.rows[0].Y, after.rows[0].Y, s.shift()) - s.px - 9
+			if now.limit%mebibyte == 0 {
+				text = s.in.Say("disk.wall-mib", "n", now.limit/mebibyte)
+			}
+		}
 		w := fitting(text, x-area.X, t.Words(s.px).Bold().In(s.sizeLimitInk())).At(draw.End)
-		s.At(draw.Labels, func() { s.TextIn(draw.B(area.X, b.Y, x-area.X, s.px+9), text, w) })
+		s.At(draw.Labels, func() { s.TextIn(draw.B(area.X, y, x-area.X, s.px+9), text, w) })
 	}
 	tapes := map[int64]draw.Box{}
 	var above draw.Box
@@ -161,17 +170,17 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 	}
 	if s.indexed && box.H >= indexMarks+10 {
 		box.H, s.marksFit = box.H-indexMarks, true
-	} else if s.wide() && !s.indexed && box.H >= 28 {
+	} else if s.wide() && !s.indexed && box.H >= 28 && !s.hasSubject() {
 		ruler, box = box.CutTop(min(max(box.H/4, 13), s.px+3), 0)
 	}
 	tapes[f.base] = box
-	if !s.aboutAge() {
+	if !s.aboutAge() && s.draws("size-limit") {
 		s.in.Explain(view.SymbolSegmentLimit)
 	}
 	pair := t.Plain
 	s.At(draw.Boxes, func() {
 		end := float32(h.limit) * h.scale
-		if f.state == active {
+		if f.state == active && !s.showsCodecs() {
 			pair = t.Live
 			s.in.Explain(view.SymbolActive)
 			s.Rect(draw.B(box.X, box.Y, max(end, float32(f.size)*h.scale), box.H),
@@ -180,12 +189,20 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 		if f.fresh || f.state == staged {
 			pair = t.State
 		}
-		if s.wide() {
+		switch {
+		case s.showsCodecs():
+			s.codecBatches(f, box, h.scale)
+		case s.wide():
 			s.cells(f, box, ruler, h.scale)
-		} else {
+		case s.hasSubject():
+			s.run(f, box, h, s.segmentTint(f.base))
+			s.markNamedBatches(f, box, h.scale)
+		default:
 			s.run(f, box, h, pair)
 		}
-		s.Rect(draw.B(box.X+end, box.Y-4, 3, box.H+8), draw.Fill(s.sizeLimitInk()))
+		if s.draws("size-limit") {
+			s.Rect(draw.B(box.X+end, box.Y-4, 3, box.H+8), draw.Fill(s.sizeLimitInk()))
+		}
 	})
 	if f.old {
 		s.broom(f, box, h.scale)
@@ -235,13 +252,24 @@ func named(f *file, w draw.Words, room float32) string {
 	return ""
 }
 
+// fileName is like named, but empty where file names are hidden.
+func (s *scene) fileName(f *file, w draw.Words, room float32) string {
+	if !s.draws("file-names") {
+		return ""
+	}
+	return named(f, w, room)
+}
+
 // label writes a file's name, its size and what else there is to say of it, and returns where it
 // ends.
 func (s *scene) label(f *file, b draw.Box, more ...word) float32 {
-	t := s.in.Theme
+	t, gap := s.in.Theme, min(s.px+3, max(b.W/40, 8))
+	if s.hasSubject() {
+		return s.row(b, gap, s.plainLabel(f, b.W, !s.wide())...)
+	}
 	data, words := t.Data(s.px).Bold(), t.Words(s.px)
-	list := []word{{named(f, data, min(b.W, max(b.W*0.45, 130))), data}}
-	if b.W >= 130 {
+	list := []word{{s.fileName(f, data, min(b.W, max(b.W*0.45, 130))), data}}
+	if b.W >= 130 && s.draws("sizes") {
 		list = append(list, word{i18n.Bytes(s.in.Lang, f.size), words})
 	}
 	if note, w := s.note(f), words.In(t.Flight.Edge); w.Width(note) <= b.W-150 {
@@ -250,7 +278,7 @@ func (s *scene) label(f *file, b draw.Box, more ...word) float32 {
 	if f.state == active {
 		list = append(list, word{s.in.Say("stage.active"), words.Bold().In(t.Live.Edge)})
 	}
-	return s.row(b, min(s.px+3, max(b.W/40, 8)), append(list, more...)...)
+	return s.row(b, gap, append(list, more...)...)
 }
 
 // offsets tells the first and the last offset of a file.
@@ -331,7 +359,11 @@ func (s *scene) bin(f *file, b draw.Box, k float32) {
 	if w.Width(short) <= box.W-18 {
 		rest.W = 0
 	}
-	for _, text := range []string{full + soon, short + soon, short, log.SuffixDeleted} {
+	texts := []string{full + soon, short + soon, short, log.SuffixDeleted}
+	if !s.draws("file-names") {
+		texts = texts[3:]
+	}
+	for _, text := range texts {
 		for _, room := range []draw.Box{box.Pad(9, 0), rest} {
 			if w.Width(text) <= room.W {
 				s.At(draw.Labels, func() { s.TextIn(room, text, w) })

@@ -20,6 +20,7 @@ import (
 // above and in the object store below: here, there, or in both.
 type column struct {
 	base, size  int64
+	end         int64 // the offset after its last one
 	active      bool
 	disk, store float32 // how much of it is there, from 0 to 1
 	doomed      float32 // its file waits for deletion
@@ -53,9 +54,9 @@ func (s *scene) tiers(b draw.Box) {
 	down := cluster.StoreFails(s.world())
 	above, _ := disk.CutTop(title, 0)
 	under, _ := store.CutBottom(title, 0) // so that no way into the store crosses it
-	s.ground(disk, above, s.in.Say("tiers.disk", "n", int(s.node), "size", s.now().SizeInBytes()),
-		false)
-	text := s.in.Say("tiers.store", "size", stored(s.now()))
+	s.ground(disk, above, s.withSize(s.in.Say("tiers.disk", "n", int(s.node)),
+		s.now().SizeInBytes()), false)
+	text := s.withSize(s.in.Say("tiers.store"), stored(s.now()))
 	if down {
 		text = s.in.Say("tiers.fails")
 	}
@@ -70,6 +71,10 @@ func (s *scene) tiers(b draw.Box) {
 	}
 	for i := range list {
 		c := &list[i]
+		c.end = s.now().EndOffset
+		if i+1 < len(list) {
+			c.end = list[i+1].base
+		}
 		c.expired = i+1 < len(list) && list[i+1].base <= s.now().LogStart
 		at, had := before[c.base]
 		to, has := after[c.base]
@@ -85,8 +90,18 @@ func (s *scene) tiers(b draw.Box) {
 		s.column(c, at, rows)
 		before[c.base] = at
 	}
-	s.logStart(list, before, rows, draw.B(b.X, disk.Bottom(), b.W, between))
+	if s.draws("log-start") {
+		s.logStart(list, before, rows, draw.B(b.X, disk.Bottom(), b.W, between))
+	}
 	s.fetched(draw.B(b.X, disk.Bottom(), b.W, between), before, rows[1])
+}
+
+// withSize adds a size to a title, where sizes are drawn.
+func (s *scene) withSize(title string, size int64) string {
+	if !s.draws("sizes") {
+		return title
+	}
+	return title + " · " + i18n.Bytes(s.in.Lang, size)
 }
 
 // world is the later of the two worlds as soon as it is near.
@@ -228,8 +243,10 @@ func (s *scene) column(c *column, at span, rows [2]draw.Box) {
 			ghost = draw.Edge(t.Gone.Edge, 1.3).Round(6).Dashed(5, 4)
 		}
 		s.At(draw.Boxes, func() { s.Rect(here, ghost) })
-		if c.doomed > 0.5 && c.disk == 0 {
+		if c.doomed > 0.5 && c.disk == 0 && !s.hasSubject() {
 			s.stack(here, word{log.SuffixDeleted, t.Data(s.px).In(t.Gone.Edge)})
+		} else if c.doomed > 0.5 && c.disk == 0 && !c.expired {
+			s.stack(here, word{s.in.Say("disk.segment-deleted"), t.Words(s.px).In(t.Gone.Edge)})
 		}
 	}
 	s.shown(c.disk, func() { s.segment(c, here, words, pair) })
@@ -255,7 +272,12 @@ func (s *scene) shown(k float32, do func()) {
 // segment is a segment in one of the two places, with its name where there is room for it.
 func (s *scene) segment(c *column, b, room draw.Box, pair theme.Pair) {
 	t := s.in.Theme
-	if c.expired {
+	if s.hasSubject() {
+		pair = s.segmentTint(c.base)
+	}
+	if c.expired && s.followsSegment(c.base) {
+		pair = t.Gone
+	} else if c.expired {
 		pair = t.Grey()
 		s.in.Explain(view.SymbolBelowStart)
 	}
@@ -265,13 +287,23 @@ func (s *scene) segment(c *column, b, room draw.Box, pair theme.Pair) {
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.5, min(7, b.W/3))) })
 	s.mark(view.SelectSegment, c.base, b)
 	data := t.Data(s.px).Bold()
-	size := word{i18n.Bytes(s.in.Lang, c.size), t.Words(s.px)}
-	if c.active {
-		s.stack(room, word{named(f, data, room.W-8), data},
-			word{s.in.Say("stage.active"), t.Words(s.px).Bold().In(pair.Edge)}, size)
-		return
+	words := t.Words(s.px)
+	list := []word{{s.fileName(f, data, room.W-8), data}}
+	if s.followsSegment(c.base) && c.end > c.base {
+		list = append(list, fittingWord(room.W-8, words.Bold(),
+			s.in.Say("disk.offsets", "from", c.base, "to", c.end-1),
+			fmt.Sprintf("%d–%d", c.base, c.end-1), fmt.Sprint(c.base, "…")))
+		if c.expired {
+			list = append(list, word{s.in.Say("tiers.unreadable"), words})
+		}
 	}
-	s.stack(room, word{named(f, data, room.W-8), data}, size)
+	if c.active {
+		list = append(list, word{s.in.Say("stage.active"), words.Bold().In(t.Live.Edge)})
+	}
+	if s.draws("sizes") {
+		list = append(list, word{i18n.Bytes(s.in.Lang, c.size), words})
+	}
+	s.stack(room, list...)
 }
 
 // fetched shows what a reader has got from the store in this step, and its price; or that it has
@@ -285,6 +317,9 @@ func (s *scene) fetched(b draw.Box, at places, row draw.Box) {
 		}
 		pair := s.in.Theme.Flight
 		text := s.in.Say("tiers.price", "who", s.in.After.Name(e.Node), "size", e.A, "ms", e.B)
+		if !s.draws("sizes") {
+			text = s.in.Say("tiers.reads", "who", s.in.After.Name(e.Node))
+		}
 		if e.Kind == event.RemoteUnread {
 			pair = s.in.Theme.Gone
 			text = s.in.Say("tiers.nothing", "who", s.in.After.Name(e.Node))
@@ -299,6 +334,9 @@ func (s *scene) path(e *event.Event, b draw.Box, at places, row draw.Box, pair t
 	text string) {
 	w := fitting(text, b.W-40, s.in.Theme.Words(s.px).Bold().In(pair.Edge))
 	h := min(s.px+12, b.H-4)
+	if h < s.T.Least+5 {
+		return
+	}
 	chip := draw.B(b.X+8, b.Mid().Y-h/2, w.Width(text)+25, h)
 	line := draw.Edge(pair.Edge, 2.5).MayCross()
 	s.At(draw.Links, func() {

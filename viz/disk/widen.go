@@ -11,8 +11,12 @@ import (
 func (s *scene) widened(seg *log.Segment, row draw.Box, scale float32) []span {
 	out := make([]span, len(seg.Batches))
 	var tiny, rest float32
+	visible := float32(least)
+	if s.hasSubject() { // it has no words to make room for
+		visible = 3
+	}
 	for i := range out {
-		if out[i].w = float32(seg.Batches[i].Size()) * scale; out[i].w < least {
+		if out[i].w = float32(seg.Batches[i].Size()) * scale; out[i].w < visible {
 			tiny++
 		} else {
 			rest += out[i].w
@@ -22,7 +26,7 @@ func (s *scene) widened(seg *log.Segment, row draw.Box, scale float32) []span {
 	cell := min(90, max(room/float32(max(len(out), 1)), (room-rest)/max(tiny, 1)))
 	x := row.X
 	for i := range out {
-		if out[i].w < least {
+		if out[i].w < visible {
 			out[i].w = cell
 		} else {
 			out[i].w *= min((room-tiny*cell)/rest, 1)

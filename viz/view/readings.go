@@ -18,6 +18,7 @@ type Reading struct {
 	Topic, Part int32
 	From, To    int64 // offsets [From, To)
 	Records     int64
+	At          int64 // the time of the step, in ms
 	had, got    []Record
 }
 
@@ -40,7 +41,7 @@ func NewReadings(src Source, cache *Cache) []Reading {
 
 func readingOf(n int, e *event.Event, w *world.World, before []Reading, cache *Cache) Reading {
 	r := Reading{Step: n, Client: e.Node, Topic: e.Topic, Part: e.Part, From: e.From, To: e.To,
-		Records: e.A}
+		Records: e.A, At: w.Now.MS()}
 	l := cluster.Log(w, cluster.LeaderOf(w, e.Topic, e.Part), e.Topic, e.Part)
 	if l == nil || e.A > readingMax {
 		return r
