@@ -41,6 +41,10 @@ func checkNamed(t *testing.T, s *Session, where string) {
 	for _, size := range stageSizes {
 		f, cue := s.Frame(size.X, size.Y), s.cue(s.run(), s.playhead.Beat)
 		for _, subject := range cue.Subjects {
+			written := s.run().Overview().Written(subject.Name, cue.To)
+			if subject.Kind == view.SubjectKey && !written {
+				continue // a subject lists the keys of every variant
+			}
 			if !view.Spells(f.Ops, subject.Name) {
 				t.Errorf("%s %v: `%s` is not shown", where, size, subject.Name)
 			}
