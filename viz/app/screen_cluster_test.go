@@ -29,8 +29,15 @@ func TestKeptRecordsStayInViewThroughBothPasses(t *testing.T) {
 	for _, stop := range []string{"before", "guess", "pass", "read", "second"} {
 		do(t, s, "seek stop="+stop)
 		for _, size := range pageStages {
-			text := stageText(s, size)
-			assert.GreaterOrEqual(t, strings.Count(text, "key-3|"), 4, "%s %v", stop, size)
+			for picture, key := range map[string]string{"subject": "key-1|", "full": "key-3|"} {
+				do(t, s, "picture "+picture)
+				versions := 4
+				if picture == "full" && size.X < 400 { // the oldest fold, so that values stay whole
+					versions = 3
+				}
+				assert.GreaterOrEqual(t, strings.Count(stageText(s, size), key), versions,
+					"%s %v %s", stop, size, picture)
+			}
 		}
 	}
 }

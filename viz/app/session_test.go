@@ -350,7 +350,7 @@ func TestPointer(t *testing.T) {
 			y = h.Box.Mid().Y
 		}
 	}
-	s.Pointer(700, y, PointerDown)
+	s.Pointer(760, y, PointerDown) // between the marks of two stops
 	a := s.Status().Beat
 	s.Frame(1440, 900)
 	s.Pointer(900, y, PointerMove)

@@ -1,0 +1,116 @@
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// storageStop opens a stop of a lesson, after some commands that semicolons separate.
+func storageStop(t *testing.T, s *Session, lesson, setup, stop string) {
+	do(t, s, "lesson "+lesson, "picture subject")
+	if setup != "" {
+		do(t, s, strings.Split(setup, "; ")...)
+	}
+	do(t, s, "seek stop="+stop)
+}
+
+func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, c := range []struct {
+		lesson, setup, stop string
+		shown, absent       string // separated by commas
+	}{
+		{"segments", "", "setting", "active segment,1 MiB", ".log,zoom,5070"},
+		{"segments", "", "roll", "0206.log,914 B over the limit,a new segment", "zoom"},
+		{"segments", "", "three", "0000.log,0206.log,953 160 B,offset 206–411", "magnified"},
+		{"rolling", "", "future", "5 h ago,50 min ahead,segment.ms=", "retention.ms"},
+		{"rolling", "", "late", "first record: 10 min ago", ".log"},
+		{"index", "", "offset", "scanned 15–17,3 batches read", ".timeindex"},
+		{"codecs", "", "small", "97 B with gzip", "segment.bytes"},
+		{"codecs", "", "compared", "|uncompressed|,|lz4|,|gzip|,|zstd|", "offset"},
+		{"retention", "", "guess", "oldest record is 1 h 9 min old,is 52 min old", ".log"},
+		{"retention", "", "taken", "oldest record is 1 h 20 min old,kept for", "B|"},
+		{"retention", "", "size", "retention.bytes = 1.50 MB,log size: 2.09 MB", "e607"},
+		{"retention", "", "overtaken", "6 unread,billing skipped offset 601–606", "e607"},
+		{"compaction", "", "before", "|alice|v1|,|alice|v3|,|billing|", "bob,dave"},
+		{"compaction", "", "pass", "|alice|v1|,records left", "|removed|,billing"},
+		{"compaction", "variant short", "pass", "|biz-key-1|round3|,|biz-key-8|", "…"},
+		{"compaction", "variant short", "read", "|search|258 records|,biz-key-8", "fill"},
+		{"tombstone-calendar", "", "late", "offline for 35 d,removed after 30 d,|alice|100|",
+			"segment,search,dirty"},
+		{"tombstone-calendar", "set away=14d", "late", "offline for 14 d,is deleted", "100"},
+		{"policies", "", "left", "deleted by retention,is gone", "bob"},
+		{"tiers", "", "local", "log start offset 0,206–411", ".log"},
+		{"why-not-compacted", "", "list", "open at offset 8,cheese", "item-,offset map"},
+		{"why-not-compacted", "", "half", "50 %,no compaction", "cheese"},
+		{"configs", "", "fixed", "INVALID_REQUEST", ".log|"},
+		{"crash-while-cleaning", "", "killed", ".log.cleaned,offline", "bob"},
+		{"recovery", "", "down", "incomplete batch,missing", ".snapshot"},
+		{"recovery", "", "checked", "lost: 1", ".snapshot"},
+	} {
+		storageStop(t, s, c.lesson, c.setup, c.stop)
+		for _, size := range pageStages {
+			text := stageText(s, size)
+			for want := range strings.SplitSeq(c.shown, ",") {
+				assert.Contains(t, text, want, "%s %s %v", c.lesson, c.stop, size)
+			}
+			for unwanted := range strings.SplitSeq(c.absent, ",") {
+				assert.NotContains(t, text, unwanted, "%s %s %v", c.lesson, c.stop, size)
+			}
+		}
+	}
+}
+
+func TestFullStoragePictureHasEveryPartThatIsNotHidden(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, c := range []struct{ lesson, stop, part, text string }{
+		{"segments", "three", "file-names", "0412.log"},
+		{"segments", "three", "sizes", "953 160 B"},
+		{"segments", "three", "configs", "segment.ms="},
+		{"segments", "three", "size-limit", "segment.bytes ="},
+		{"segments", "setting", "zoom", "zoom"},
+		{"codecs", "compared", "codecs", "|lz4|"},
+		{"codecs", "sent", "batches", "52 records"},
+		{"retention", "guess", "time-axis", "is 20 min old"},
+		{"retention", "size", "retention-size", "log size"},
+		{"tombstone-calendar", "setting", "pointers", "group billing"},
+		{"compaction", "before", "table", "8 records"},
+		{"tiers", "local", "log-start", "log start offset"},
+		{"index", "offset", "time-index", ".timeindex"},
+		{"index", "offset", "offset-index", "|.index|"},
+		{"why-not-compacted", "list", "checklist", "offset map"},
+		{"configs", "file", "sources", "server.properties"},
+		{"configs", "file", "source-notes", "read at startup"},
+		{"recovery", "checked", "startup", "Startup"},
+		{"recovery", "checked", "snapshot", ".snapshot"},
+		{"recovery", "checked", "recovery-point", "recovery point"},
+	} {
+		s.figure.Hide = nil
+		storageStop(t, s, c.lesson, "picture full", c.stop)
+		assert.Contains(t, stageText(s, pageStages[0]), c.text, c.part)
+		s.figure.Hide = []string{c.part}
+		s.changed()
+		assert.NotContains(t, stageText(s, pageStages[0]), c.text, c.part)
+	}
+}
+
+func TestFillersDoNotFoldTheGoalOfCompaction(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	storageStop(t, s, "compaction", "", "free")
+	do(t, s, "produce app accounts count=100 key=new-%d size=5000", "end")
+	for _, size := range pageStages {
+		assert.Contains(t, stageText(s, size), "|dave|v1|")
+		assert.Contains(t, stageText(s, size), "|dave|v2|")
+		assert.NotContains(t, stageText(s, size), "new-")
+	}
+}
+
+func TestKeptRecordsAreFoldedBeforeTheirKeysAreCut(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	storageStop(t, s, "compaction", "variant short; picture full", "before")
+	phone := stageText(s, pageStages[2])
+	assert.Contains(t, phone, "key-1|round3|")
+	assert.NotContains(t, phone, "|…1|")
+}
