@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"highwater/viz/draw"
 )
 
 // storageStop opens a stop of a lesson, after some commands that semicolons separate.
@@ -109,8 +111,12 @@ func TestFillersDoNotFoldTheGoalOfCompaction(t *testing.T) {
 
 func TestKeptRecordsAreFoldedBeforeTheirKeysAreCut(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	storageStop(t, s, "compaction", "variant short; picture full", "before")
-	phone := stageText(s, pageStages[2])
-	assert.Contains(t, phone, "key-1|round3|")
-	assert.NotContains(t, phone, "|…1|")
+	for _, stop := range []string{"before", "guess"} {
+		storageStop(t, s, "compaction", "variant short; picture full", stop)
+		for _, phone := range []draw.Pt{{X: 390, Y: 424}, {X: 360, Y: 420}} {
+			text := stageText(s, phone)
+			assert.Contains(t, text, "key-3|round3|", "%s %v", stop, phone)
+			assert.NotRegexp(t, `\|…\d\||key-[1-6]\|\d\|`, text, "%s %v", stop, phone)
+		}
+	}
 }
