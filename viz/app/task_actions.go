@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/actions"
@@ -198,7 +199,7 @@ func (s *Session) entryThatDoes(wanted line.Line, objects []string) (view.TaskAc
 			}
 			item := s.menuItem(menuPage{}, a)
 			if item.Reason == "" && others < fewest {
-				best, fewest = s.taskAction(item, title, parent), others
+				best, fewest = s.taskAction(item, object, title, parent), others
 			}
 			if item.Reason == "" && item.Line == best.Line {
 				best.Objects = append(best.Objects, object)
@@ -207,23 +208,27 @@ func (s *Session) entryThatDoes(wanted line.Line, objects []string) (view.TaskAc
 	}
 	for i := 0; i < len(objects); i++ {
 		title, entries := s.menuTree(objects[i])
-		if objects[i] == indexMenu {
-			title = ""
-		}
 		search(objects[i], title, "", entries)
 	}
 	return best, best.Line != ""
 }
 
-// taskAction labels a menu entry for use outside its menu. A value needs its setting's name.
-func (s *Session) taskAction(item MenuItem, title, parent string) view.TaskAction {
+// taskAction labels a menu entry for use outside its menu. A value needs its setting's name, and
+// a broker is always named, since its neighbours look alike. A record's offset would say nothing.
+func (s *Session) taskAction(item MenuItem, object, title, parent string) view.TaskAction {
 	action := view.TaskAction{Label: item.Label, Line: item.Line}
 	l, _ := line.Parse(strings.TrimPrefix(item.Line, "do ")) // its menu has parsed it
 	if parent != "" && len(l.Extra()) > 0 {
 		action.Label = s.say("task.action", "object", parent, "action", item.Label)
 	}
-	if action.Name = action.Label; title != "" {
-		action.Name = s.say("task.action", "object", title, "action", action.Label)
+	action.Name = s.say("task.action", "object", title, "action", action.Label)
+	switch sel, _ := actions.ParseObject(object, s.playhead.World()); {
+	case object == indexMenu, sel.Kind == view.SelectRecord, sel.Kind == view.SelectSegment:
+		action.Name = action.Label
+	case sel.Kind == view.SelectBroker:
+		name := s.say("stage.broker", "n", cluster.Number(sel.Node))
+		action.Label = s.say("task.action", "object", name, "action", action.Label)
+		action.Name = action.Label
 	}
 	return action
 }
