@@ -166,7 +166,7 @@ func TestEachOfTwoVariantsHasItsSentence(t *testing.T) {
 // TestBothVariantsAtOnce: a comparison shows the rows of both, each with its own judgement.
 func TestBothVariantsAtOnce(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
-	do(t, s, "lesson lost-response", "compare idempotent", "seek stop=retry")
+	do(t, s, "lesson lost-response", "picture full", "compare idempotent", "seek stop=retry")
 	for _, size := range [][2]float32{{1440, 900}, {760, 460}, {390, 844}} {
 		f := s.Frame(size[0], size[1])
 		text := ""
@@ -174,7 +174,7 @@ func TestBothVariantsAtOnce(t *testing.T) {
 			text += f.Ops[i].Text + "\n"
 		}
 		assert.Contains(t, text, "duplicate: #42 paid\n", size)
-		assert.Contains(t, text, "order preserved\n", size)
+		assert.Contains(t, text, "no duplicates\n", size)
 		assert.Contains(t, text, "No idempotence\n", size)
 		assert.Contains(t, text, "Idempotent\n", size)
 	}

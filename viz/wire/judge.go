@@ -221,6 +221,10 @@ func (v *compared) word(in *view.Input) (string, view.Tone) {
 		return in.Say("order.none"), view.TonePlain
 	case waits > 0:
 		return in.Say("order.so-far", "n", waits), view.TonePlain
+	case slices.ContainsFunc(all.Decisions, func(d view.Decision) bool {
+		return d.Step <= step && isRepeat(&d.Event)
+	}):
+		return in.Say("order.once"), view.ToneLive
 	}
 	return in.Say("order.as-sent"), view.ToneLive
 }

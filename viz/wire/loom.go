@@ -214,6 +214,10 @@ func (l *loom) weaveIn(w *weave, b draw.Box) {
 	}
 	room := b.W - side
 	least := float32(32)
+	for i := range w.sent { // the value may be all that tells two records apart
+		cell := logview.Cell{Key: w.sent[i].rec.Key, Value: w.sent[i].rec.Value}
+		least = max(least, min(cell.Width(l.T, theme.Tiny)-4, 68))
+	}
 	if l.px >= projectorText && l.in.W >= projectorWidth {
 		least = 68
 	}

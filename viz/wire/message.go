@@ -374,5 +374,8 @@ func (s *scene) note(t *token, f *face, b draw.Box, w way, free float32) {
 			x = b.X - 9 - width
 		}
 	}
-	s.At(draw.Fx, func() { s.TextIn(draw.B(x, y, width+1, words.Px+4), text, words.MayCross()) })
+	if t.broken < 1 || s.up { // once it lies still, countdowns must keep off it
+		words = words.MayCross()
+	}
+	s.At(draw.Fx, func() { s.TextIn(draw.B(x, y, width+1, words.Px+4), text, words) })
 }

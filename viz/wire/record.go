@@ -68,7 +68,7 @@ func (s *scene) recName(topic int32, recs []view.SentRecord, w draw.Words, room 
 	key, val := cutPrefix(r.Key, p[0]), cutPrefix(r.Value, p[1])
 	var tries []string
 	if len(recs) == 1 {
-		tries = []string{one(r, r.Key, r.Value), one(r, key, val), r.Key, key, r.Value, val}
+		tries = []string{one(r, r.Key, r.Value), one(r, key, val), r.Value, val, r.Key, key}
 		if r.Null {
 			tries = tries[:2]
 		}

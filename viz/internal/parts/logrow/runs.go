@@ -10,7 +10,11 @@ import (
 // RunAxis lays out the offsets of a partition below end, with each run of plain records in one
 // column. It leaves room for the offsets below final, so that cells keep their size.
 func RunAxis(in *view.Input, topic, part int32, end, final int64, x, width float32) *strip.Axis {
-	const pitchLeast, pitchMost, columnsLeast = 32, 150, 4
+	const pitchMost, columnsLeast, narrow = 150, 4, 400
+	pitchLeast := float32(32)
+	if width < narrow { // a few records already fill it: fold the oldest before values are cut
+		pitchLeast = 52
+	}
 	runs, most := in.Overview.PlainIn(topic, part), max(int(width/pitchLeast), 2)
 	slots := min(max(len(runColumns(runs, max(end, final), most)), columnsLeast), most)
 	return &strip.Axis{Cols: runColumns(runs, end, most), X: x,
