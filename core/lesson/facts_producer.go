@@ -16,6 +16,8 @@ func producerFact(w *world.World, p *world.Producer, fact, what string) (value, 
 		return value{none: true}, nil
 	case "transaction":
 		return transactionState(w, p), nil
+	case "throughput":
+		return throughputFact(w, p)
 	}
 	var wire, queue, retrying, idempotent int64
 	for i := range p.Client.Partitions {

@@ -1,0 +1,54 @@
+package lesson
+
+import (
+	"fmt"
+
+	"highwater/core/api"
+	"highwater/core/line"
+	"highwater/core/sim"
+	"highwater/core/world"
+)
+
+// throughputRequests is how many requests a measurement sends.
+const throughputRequests = 50
+
+// throughputFact measures, on a copy of the world, how many requests a second a producer gets
+// acknowledged by the first partition when every batch is full. It is none if any of them fails.
+func throughputFact(w *world.World, p *world.Producer) (value, error) {
+	topic := ""
+	for _, t := range w.Topics() {
+		if topic == "" && !t.Internal() {
+			topic = t.Name
+		}
+	}
+	run, name, config := &sim.Run{W: w.Clone()}, p.Client.Name, &p.Client.Config
+	for _, text := range []string{
+		// With batch.size=0, one record fills a batch.
+		fmt.Sprintf("restart %s batch.size=0 acks=%d enable.idempotence=%t "+
+			"max.in.flight.requests.per.connection=%d",
+			name, config.Acks, config.EnableIdempotence, config.MaxInFlight),
+		fmt.Sprintf("produce %s %s partition=0 count=%d size=100", name, topic, throughputRequests),
+	} {
+		if err := give(run, text); err != nil {
+			return value{}, fmt.Errorf("fact %s.throughput: %w", name, err)
+		}
+	}
+	elapsed := int64(run.W.Now - w.Now)
+	if run.W.Producer(name).Acked-p.Acked < throughputRequests || elapsed <= 0 {
+		return value{none: true}, nil
+	}
+	return value{n: (throughputRequests*int64(api.Second) + elapsed/2) / elapsed}, nil
+}
+
+func give(run *sim.Run, text string) error {
+	parsed, err := line.Parse(text)
+	if err != nil {
+		return err
+	}
+	command, err := parsed.Command()
+	if err != nil {
+		return err
+	}
+	_, err = sim.Do(run, command)
+	return err
+}
