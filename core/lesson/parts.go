@@ -13,7 +13,8 @@ var (
 
 	storageParts = []string{"ages", "byte-scale", "dirty-ratio", "horizon", "table"}
 
-	producerParts = []string{}
+	producerParts = []string{"clients", "followers", "order", "producer", "producer-state",
+		"requests"}
 
 	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "mtro", "mxro",
 		"page-cache", "producer-epochs", "table", "tombstones", "watermarks"}

@@ -13,6 +13,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/requestlog"
 	"highwater/viz/theme"
 )
 
@@ -25,6 +26,7 @@ type Deliveries struct {
 	Lives     []Life            // in the order in which they began
 	Losses    []Loss            // in the order in which they happened
 	Decisions []Decision        // what brokers decided that wants a reason
+	Requests  requestlog.Log    // every attempt to write a batch
 	doomed    map[int64]float32 // how far messages had come when their loss was clear
 	shipped   map[shipping]shipment
 	writers   map[writer]bool
@@ -138,6 +140,7 @@ func newDeliveries(src Source, cache *Cache) *Deliveries {
 			}
 			t.read(n, &st.Events[i], at)
 		}
+		t.Requests.Read(&st, at)
 		if quiet(&st) {
 			t.burst(n, &st, at, cache)
 		}

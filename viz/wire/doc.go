@@ -8,6 +8,8 @@
 // A broker holds what arrives against what it remembers of the producer. Threads join the records
 // as they were sent with the records as they are read.
 //
+// The part "requests" replaces this picture by a time diagram: see diagram.
+//
 // Left is what a client knows, right what is true: neither side says anything of the other, and
 // nothing says what will happen.
 package wire

@@ -15,9 +15,18 @@ import (
 
 // look lays out the offsets of all partitions, and finds what is wrong in their logs.
 func (s *scene) look() {
-	s.axes, s.marks = map[partID]*strip.Axis{}, map[partID]map[int64]cellState{}
+	s.axes = map[partID]*strip.Axis{}
 	for _, id := range s.parts {
-		s.axes[id], s.marks[id] = s.axis(id), map[int64]cellState{}
+		s.axes[id] = s.axis(id)
+	}
+	s.findRepeats()
+}
+
+// findRepeats compares the leaders' logs with what was sent.
+func (s *scene) findRepeats() {
+	s.marks = map[partID]map[int64]cellState{}
+	for _, id := range s.parts {
+		s.marks[id] = map[int64]cellState{}
 		read := readIn(s.in, id)
 		for i, c := range compareOrder(sentIn(s.in, id), recordsOnly(read)).cells {
 			s.marks[id][read[i].Offset] = c.state
@@ -111,8 +120,8 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 	if l.leads > 0.5 && s.marks[l.partID][r.Offset] == cellAgain {
 		c.Marks |= logview.Duplicate
 	}
-	if l.leads <= 0.5 && s.room.trail < 32 && !r.NoKey { // low followers all show keys only
-		c.Value = ""
+	if l.leads <= 0.5 && s.room.trail < 32 { // keys without their values would look like duplicates
+		c.Quiet = true
 	}
 	if s.in.Bare && b.W > 36 && b.W < 50 { // it has no hover, so the margins go to the value
 		b = b.Pad(-2.5, 0)

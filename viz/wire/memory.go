@@ -55,18 +55,25 @@ func (s *scene) memory(h *host, l *lane, b draw.Box) {
 	w := s.world(h.node)
 	list := s.entries(w, h, l)
 	for i := range list {
-		row := draw.B(b.X, b.Y+float32(i)*s.room.slots, b.W, s.room.slots)
-		f := s.shelf(row)
-		name := s.T.Words(s.room.text).Bold()
-		text := s.in.Say("net.pid", "pid", list[i].ID)
-		text = s.fit(name, f.name.W, text, fmt.Sprint(list[i].ID))
-		s.At(draw.Labels, func() { s.TextIn(f.name, text, name) })
-		s.next(&list[i], f.next)
-		s.slots(h, l, &list[i], &f)
+		s.producerState(h, l, &list[i], draw.B(b.X, b.Y+float32(i)*s.room.slots, b.W, s.room.slots))
 	}
-	if len(list) > 0 {
-		return
+	if len(list) == 0 {
+		s.noProducerState(b)
 	}
+}
+
+// producerState draws the row of one producer.
+func (s *scene) producerState(h *host, l *lane, p *log.Producer, row draw.Box) {
+	f := s.shelf(row)
+	name := s.T.Words(s.room.text).Bold()
+	text := s.fit(name, f.name.W, s.in.Say("net.pid", "pid", p.ID), fmt.Sprint(p.ID))
+	s.At(draw.Labels, func() { s.TextIn(f.name, text, name) })
+	s.next(p, f.next)
+	s.slots(h, l, p, &f)
+}
+
+// noProducerState says why a leader remembers no producer.
+func (s *scene) noProducerState(b draw.Box) {
 	words := s.T.Words(s.room.text).In(s.T.Mute)
 	room := draw.B(b.X, b.Y, b.W, s.room.slots)
 	key := "net.remembers-plain"

@@ -80,7 +80,15 @@ func (s *scene) arrange(height float32) {
 		if s.slim {
 			r.text = min(r.text, theme.Body)
 		}
-		if s.room = r; i == wholeRoom {
+		if !s.in.Cue.Parts.Draws("followers") {
+			r.trail = 0
+		}
+		if !s.in.Cue.Parts.Draws("producer-state") {
+			r.slots, r.ruling = 0, 0
+		}
+		r.text = max(r.text, s.T.Least)
+		s.room = r
+		if i == wholeRoom {
 			s.in.Need(height, s.fill())
 		}
 		if s.fill() <= height {

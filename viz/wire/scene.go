@@ -62,6 +62,12 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		runs = append(runs, in.Beside)
 	}
 	zoom := zoomOf(area, len(runs))
+	if in.Cue.Parts.Shows("requests") {
+		if in.Cue.LessonHasOutcome && !in.Bare { // the same height with and without an outcome
+			area.H = min(area.H, in.H*outcomeShare)
+		}
+		zoom = diagramZoom(area, in.Bare)
+	}
 	k.Clipped(area.Pad(0, -2), func() {
 		k.Scaled(draw.P(area.X, area.Y), zoom, func() {
 			area.W, area.H = area.W/zoom, area.H/zoom
@@ -80,6 +86,15 @@ func zoomOf(area draw.Box, runs int) float32 {
 	return max(float32(int(k*8))/8, 1)
 }
 
+// diagramZoom is the same for the time diagram, which is whole in less room.
+func diagramZoom(area draw.Box, bare bool) float32 {
+	const w, h, most = 860, 270, 2.25
+	if bare { // its height follows from its content
+		return 1
+	}
+	return max(float32(int(min(area.W/w, area.H/h, most)*8))/8, 1)
+}
+
 func marginOf(f view.Form) float32 {
 	if f == view.FormFigure {
 		return 14
@@ -90,9 +105,17 @@ func marginOf(f view.Form) float32 {
 // besideLeast is the height in which two scenes can stand above each other.
 const besideLeast = 340
 
+// diagramWidthLeast is the width in which a time diagram can stand beside another one.
+const diagramWidthLeast = 316
+
 func drawRuns(k ui.Kit, runs []*view.Input, area draw.Box) {
 	var boxes [2]draw.Box
-	if boxes[0], boxes[1] = view.Halves(k, runs[0], area, besideLeast); boxes[1].Empty() {
+	least := float32(besideLeast)
+	if runs[0].Cue.Parts.Shows("requests") && area.W < 2*diagramWidthLeast {
+		least = acrossLeast // two logs alone
+	}
+	boxes[0], boxes[1] = view.Halves(k, runs[0], area, least)
+	if boxes[1].Empty() {
 		runs = runs[:1]
 	}
 	for i, in := range runs {
@@ -107,6 +130,10 @@ func (s *scene) draw(area draw.Box) {
 		s.At(draw.Labels, func() { s.TextIn(area, s.in.Say("stage.empty"), w) })
 		return
 	}
+	if s.in.Cue.Parts.Shows("requests") && len(s.parts) > 0 {
+		s.drawRequests(area)
+		return
+	}
 	s.up = area.W < phoneWidth
 	consumers, area := view.LayClients(s.in, area, nil, func(a *view.Action) bool {
 		return (a.Kind == view.Consumed || a.Kind == view.CommittedOffset) &&
@@ -119,13 +146,14 @@ func (s *scene) draw(area draw.Box) {
 		least *= 2
 	}
 	s.in.Need(area.H, max(least+loomLeast, bareLeast))
-	if area.H < least+loomLeast && (s.in.Name != "" || area.H < least) {
+	ordered := s.in.Cue.Parts.Draws("order")
+	if ordered && area.H < least+loomLeast && (s.in.Name != "" || area.H < least) {
 		l.draw(area) // there is room only for what comes of it, which is what a comparison is about
 		return
 	}
 	s.lay(area, l)
 	s.network()
-	if l.box.H >= loomLeast {
+	if ordered && l.box.H >= loomLeast {
 		l.draw(l.box)
 	}
 }
@@ -148,21 +176,26 @@ const leastNetwork = 84
 // lay finds the places of brokers, clients and threads: brokers have a side of their own, and
 // threads have what clients leave under them.
 func (s *scene) lay(area draw.Box, l *loom) {
-	if s.up {
-		s.slim = true
+	ordered, sender := s.in.Cue.Parts.Draws("order"), s.in.Cue.Parts.Draws("producer")
+	if s.up || !sender {
+		s.slim = s.up
 		strip, top := draw.Box{}, area
 		loomMost, wireMost := area.H, float32(92)
 		if s.in.Bare { // what they take would make the figure higher
 			loomMost, wireMost = 104, 48
 		}
-		if area.H >= 2*leastNetwork+loomLeast {
+		if ordered && area.H >= 2*leastNetwork+loomLeast {
 			strip, top = area.CutBottom(l.take(min(max(area.H*0.24, loomLeast), loomMost)), 8)
+		}
+		l.box = strip
+		if !sender {
+			s.layHosts(top)
+			return
 		}
 		head, rest := top.CutTop(phoneHead+phoneRow, 0)
 		wire := min(max(rest.H*0.2, 30), wireMost)
 		s.layHosts(draw.B(area.X, rest.Y+wire, area.W, rest.H-wire))
 		s.layCards(head)
-		l.box = strip
 		return
 	}
 	client, brokers := min(max(area.W*0.27, 168), 330), min(max(area.W*0.48, 300), 720)
@@ -170,7 +203,7 @@ func (s *scene) lay(area draw.Box, l *loom) {
 	s.layHosts(draw.B(area.Right()-brokers, area.Y, brokers, area.H))
 	left := area.H - l.least(area.H) - 14
 	s.dense = s.in.Name == "" && s.headHeight()+float32(s.unacknowledged())*rowLeast+2 > left
-	if left < leastNetwork || s.dense {
+	if left < leastNetwork || s.dense || !ordered {
 		left = area.H
 	}
 	s.layCards(draw.B(area.X, area.Y, client, left))

@@ -1,0 +1,88 @@
+package wire
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/event"
+	"highwater/viz/draw"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// In every scenario, an effect lies after its cause, no two cells of the producer overlap, and
+// each record of the log has exactly one place.
+func TestThePlotKeepsCausesAndRecords(t *testing.T) {
+	trips := 0
+	for _, tape := range tapes(t, "s0", "s1", "s2", "e1") {
+		for n := 1; n <= tape.Run.Len(); n += 3 {
+			in := tape.After(n)
+			s := newScene(ui.Kit{Pen: draw.On(&draw.Frame{}), T: in.Theme}, in)
+			p := s.newPlot(spacing{pitch: 70, slope: 20, tick: 8, pause: 50, tile: 8})
+			places, free := map[recordID]int{}, float32(0)
+			for _, trip := range p.trips {
+				trips++
+				half := p.widthOf(&trip.batchCells) / 2
+				require.GreaterOrEqual(t, trip.at-half+0.01, free, "%s step %d", tape.Name, n)
+				free = trip.at + half
+				require.Greater(t, trip.arrives, trip.at, "%s step %d", tape.Name, n)
+				require.True(t, !trip.closed || trip.returns > trip.arrives,
+					"%s step %d", tape.Name, n)
+				if v := &trip.Verdict; v.Kind == event.Appended && trip.Handled.Step <= n {
+					for offset := v.From; offset <= v.To; offset++ {
+						if !p.overwritten(trip, offset) {
+							places[recordID{trip.part, offset}]++
+						}
+					}
+				}
+			}
+			for _, run := range p.stored {
+				for _, r := range run.records {
+					places[recordID{run.part, r.Offset}]++
+				}
+			}
+			for id, log := range p.logs {
+				for _, r := range log.Has {
+					require.Equal(t, 1, places[recordID{id, r.Offset}], "%s step %d, offset %d",
+						tape.Name, n, r.Offset)
+				}
+			}
+		}
+	}
+	require.Greater(t, trips, 500)
+}
+
+// The broker's verdict on an attempt has the offset that its response brings to the producer.
+func TestAVerdictBelongsToItsRequest(t *testing.T) {
+	compared := 0
+	for _, tape := range tapes(t, "s0", "s1", "s2", "e1") {
+		deliveries := tape.After(0).Overview.Deliveries
+		for _, r := range deliveries.Requests.Requests {
+			b := deliveries.Find(view.BatchKey{Client: r.Client, Life: r.Life, Id: r.Batch})
+			if b != nil && b.Fate == view.FateAcked && b.Ended == r.Returned.Step && b.Offset >= 0 {
+				require.Equal(t, b.Offset, r.Verdict.From, "%s m%d", tape.Name, r.Message)
+				compared++
+			}
+		}
+	}
+	require.Greater(t, compared, 100)
+}
+
+func TestTheDiagramOfEveryScenarioIsSoundInMotion(t *testing.T) {
+	sizes := []draw.Box{draw.B(0, 0, 760, 250), draw.B(0, 0, 360, 330), draw.B(0, 0, 360, 120)}
+	for _, tape := range tapes(t, "s0", "s1", "s2", "e1") {
+		for n := 0; n < tape.Run.Len(); n += 4 {
+			beat, area, frame := tape.Plan.Beats[n], sizes[n%len(sizes)], &draw.Frame{}
+			in := tape.At(beat.Start + beat.Dur*0.8)
+			in.Cue.Parts.Shown = []string{"requests"}
+			frame.Reset(area.W, area.H, in.Theme.Paper)
+			kit := ui.Kit{Pen: draw.On(frame), T: in.Theme}
+			Screen{}.Draw(kit, in, area, view.FormFigure)
+			kit.Done()
+			for _, fault := range draw.Check(frame) {
+				require.NotEqual(t, draw.Broken, fault.Kind, "%s step %d: %v", tape.Name, n, fault)
+			}
+		}
+	}
+}
