@@ -50,6 +50,7 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 			return p
 		}
 		p.Hidden = nil
+		p.Shown = without(p.Shown, []string{"requests"}) // it would replace the full picture
 	}
 	for _, picture := range pictures {
 		if slices.Contains(picture.Show, "mtro") || slices.Contains(picture.Show, "mxro") {

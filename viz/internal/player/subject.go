@@ -59,7 +59,30 @@ func (r *Run) resolve(s subject.Subject, w *world.World, actions []view.Action) 
 				Partition: &subject.Partition{Topic: a.Topic, Index: a.Part}})
 		}
 	}
+	s.Keys = slices.Concat(s.Keys, r.ownSends())
 	return &s
+}
+
+// ownSendsMax is how many records the learner may send in a row, and have them join the subject.
+const ownSendsMax = 6
+
+// ownSends returns the records that the learner has sent without waiting for the result. They may
+// never get an offset.
+func (r *Run) ownSends() (keys []subject.Key) {
+	if !r.Forked || r.Lesson.Screen != "producer" {
+		return nil
+	}
+	deliveries, sent := r.Overview().Deliveries, map[int]int{}
+	for _, send := range deliveries.Sends {
+		sent[send.Step]++
+	}
+	for _, send := range deliveries.Sends {
+		if send.Step > r.ForkStep && sent[send.Step] <= ownSendsMax && !send.Record.NoKey {
+			keys = append(keys,
+				subject.Key{Name: send.Record.Key, Value: send.Record.Value, HasValue: true})
+		}
+	}
+	return keys
 }
 
 // namesIn lists the keys and clients of a subject, for the screens to keep in view.
