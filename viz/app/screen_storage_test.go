@@ -49,12 +49,12 @@ func TestStorageAndProducerStagesShowWhatCaptionsSay(t *testing.T) {
 		{"crash-while-cleaning", "", "killed", []string{".log.cleaned"}},
 		{"recovery", "", "down", []string{"incomplete batch", "|23|"}},
 		{"recovery", "", "checked", []string{"lost: 1"}},
-		{"lost-response", "", "sent", []string{"Broker 3", "leader"}},
+		{"lost-response", "", "sent", []string{"Broker 1", "acknowledgement"}},
 		{"reorder", "", "refused", []string{"|in ISR", "not in ISR", "NOT_ENOUGH_REPLICAS"}},
-		{"reorder", "", "order", []string{"|10|11|12|"}},
-		{"five-in-flight", "", "flight", []string{"seq 6", "seq 9", "seq 10", "next 6"}},
-		{"beyond-idempotence", "", "twice", []string{"send was called twice"}},
-		{"beyond-idempotence", "", "reread", []string{"same 6 records 2 times"}},
+		{"reorder", "", "order", []string{"shipped|", "paid|", "out of order"}},
+		{"five-in-flight", "", "flight", []string{"seq 6", "seq 9", "seq 10"}},
+		{"beyond-idempotence", "", "twice", []string{"seq 0", "seq 1", "written twice"}},
+		{"beyond-idempotence", "", "reread", []string{"billing", "read twice"}},
 	} {
 		do(t, s, "lesson "+c.lesson)
 		if c.variant != "" {

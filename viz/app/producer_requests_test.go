@@ -1,0 +1,120 @@
+package app
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
+	s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+	for _, c := range []struct {
+		lines         []string
+		shown, absent []string
+	}{
+		{[]string{"lesson lost-response", "seek stop=retry"},
+			[]string{"response lost", "|30 s|", "|timeout|", "|retry|", "written twice"}, nil},
+		{[]string{"lesson lost-response", "set delay=25s", "seek stop=retry"},
+			[]string{"|25 s|", "written once"}, []string{"timeout", "retry"}},
+		{[]string{"lesson lost-response", "set delay=35s", "seek stop=retry"},
+			[]string{"response too late", "written twice"}, nil},
+		{[]string{"lesson lost-response", "set moment=3ms", "seek stop=retry"},
+			[]string{"request lost", "written once"}, nil},
+		{[]string{"lesson lost-response", "variant idempotent", "seek stop=retry"},
+			[]string{"duplicate of offset 1", "written once"}, nil},
+		{[]string{"lesson first-sequence", "seek stop=lost"},
+			[]string{"3 retries", "gave up", "delivery.timeout.ms"}, nil},
+		{[]string{"lesson beyond-idempotence", "seek stop=restart"},
+			[]string{"|crash|", "|restart|", "PID 7", "PID 8"}, nil},
+		{[]string{"lesson beyond-idempotence", "seek stop=free", "network cut shop",
+			"send shop order_events key=#55 value=paid", "crash shop"}, []string{"#55"}, nil},
+		{[]string{"lesson reorder", "set flight=1", "seek stop=price"},
+			[]string{"in order,", "50 req/s"}, nil},
+		{[]string{"lesson reorder", "set flight=2", "seek stop=price"},
+			[]string{"out of order,", "98 req/s"}, nil},
+	} {
+		do(t, s, c.lines...)
+		for _, size := range []draw.Pt{{X: 760, Y: 340}, {X: 390, Y: 520}} {
+			text := stageText(s, size)
+			for _, want := range c.shown {
+				assert.Contains(t, text, want, "%v %v", c.lines, size)
+			}
+			for _, unwanted := range c.absent {
+				assert.NotContains(t, text, unwanted, "%v %v", c.lines, size)
+			}
+		}
+	}
+}
+
+func TestTheLogStaysInPlaceFromStopToStop(t *testing.T) {
+	s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+	do(t, s, "lesson lost-response")
+	for _, size := range []draw.Pt{{X: 760, Y: 460}, {X: 390, Y: 420}, {X: 1440, Y: 644}} {
+		places := map[draw.Pt]bool{}
+		for _, stop := range s.run().Stops {
+			do(t, s, "seek stop="+stop.ID)
+			for _, op := range s.Frame(size.X, size.Y).Ops {
+				if op.Text == "Broker 1" {
+					places[draw.P(op.X, op.Y)] = true
+				}
+			}
+		}
+		assert.Len(t, places, 1, size)
+	}
+}
+
+func TestEachPartOfTheProducerScreenCanBeHidden(t *testing.T) {
+	const script = `lesson id=own screen=producer
+en: Own
+
+cluster brokers=3
+topic orders replicas=3
+producer app linger.ms=0
+send app orders records=(a=1)
+wait until=quiet
+say at=all
+en: All.
+
+say at=fewer hide=(%s)
+en: Fewer.
+
+say at=subject subject=(key:a)
+en: The subject alone.
+`
+	size := draw.P(1000, 600)
+	for part, text := range map[string]string{"followers": "Broker 2", "order": "order preserved",
+		"producer": "Producer app", "producer-state": "|next 1|"} {
+		s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+		require.NoError(t, s.OpenLesson(Source{Name: "own", Text: fmt.Sprintf(script, part)}))
+		do(t, s, "seek stop=all")
+		require.Contains(t, stageText(s, size), text)
+		for _, stop := range []string{"fewer", "subject"} {
+			do(t, s, "seek stop="+stop)
+			assert.NotContains(t, stageText(s, size), text, stop)
+			assert.Contains(t, stageText(s, size), "Broker 1", stop)
+			assert.Empty(t, draw.Check(s.Frame(size.X, size.Y)), stop)
+		}
+	}
+}
+
+func TestACountdownKeepsOffALostResponse(t *testing.T) {
+	s := open(t, Options{Lang: "ru", UI: "bare", Motion: "none"})
+	do(t, s, "lesson lost-response", "picture full", "seek stop=lost")
+	var loss draw.Box
+	frame := s.Frame(720, s.FigureHeight(720))
+	for i := range frame.Ops {
+		if frame.Ops[i].Text == "ответ потерян" {
+			loss = frame.Ops[i].Box()
+		}
+	}
+	require.False(t, loss.Empty())
+	for i := range frame.Ops {
+		if op := &frame.Ops[i]; op.Layer == draw.Over && op.Kind == draw.KindRect {
+			assert.True(t, op.Box().Meet(loss).Empty(), op.Box())
+		}
+	}
+}
