@@ -10,7 +10,7 @@ import (
 // RunAxis lays out the offsets of a partition below end, with each run of plain records in one
 // column. It leaves room for the offsets below final, so that cells keep their size.
 func RunAxis(in *view.Input, topic, part int32, end, final int64, x, width float32) *strip.Axis {
-	const pitchMost, columnsLeast, narrow = 150, 4, 400
+	const pitchMost, columnsLeast, narrow = 150, 4, 320
 	pitchLeast := float32(32)
 	if width < narrow { // a few records already fill it: fold the oldest before values are cut
 		pitchLeast = 52
