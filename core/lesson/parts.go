@@ -11,7 +11,8 @@ var (
 	commonParts = []string{"legend", "timers", "delivery-timer", "producer-id-timer",
 		"removal-timer", "retention-timer", "transaction-timer"}
 
-	producerParts = []string{}
+	producerParts = []string{"clients", "followers", "order", "producer", "producer-state",
+		"requests"}
 
 	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "fetches", "isr", "mtro",
 		"mxro", "page-cache", "producer-epochs", "reports", "table", "tombstones", "transactions",
