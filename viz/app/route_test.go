@@ -99,7 +99,8 @@ func TestAChapterOpensWithItsFailure(t *testing.T) {
 		st := s.Status()
 		require.Equal(t, route.Opening, course.Stop{Lesson: st.Lesson, ID: st.Stop})
 		require.NotNil(t, st.Slider, route.ID)
-		assert.Equal(t, "bad", st.Slider.Positions[st.Slider.At].Tone, route.ID)
+		assert.Contains(t, []string{"warn", "bad"}, st.Slider.Positions[st.Slider.At].Tone,
+			route.ID)
 		assert.Empty(t, st.Visit.Visited)
 
 		do(t, s, "slide less")

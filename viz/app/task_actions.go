@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -94,6 +95,20 @@ func (s *Session) objectActions(commands []string) (list []view.TaskAction) {
 		})
 		if found && !listed && len(list) < objectActionsMax {
 			list = append(list, entry)
+		}
+	}
+	return toldApart(list)
+}
+
+// toldApart names the objects of actions that have the same label.
+func toldApart(list []view.TaskAction) []view.TaskAction {
+	uses := map[string]int{}
+	for _, a := range list {
+		uses[a.Label]++
+	}
+	for i, a := range list {
+		if uses[a.Label] > 1 {
+			list[i].Label = a.Name
 		}
 	}
 	return list
@@ -199,7 +214,7 @@ func (s *Session) entryThatDoes(wanted line.Line, objects []string) (view.TaskAc
 			}
 			item := s.menuItem(menuPage{}, a)
 			if item.Reason == "" && others < fewest {
-				best, fewest = s.taskAction(item, object, title, parent), others
+				best, fewest = s.taskAction(item, a.Alone, object, title, parent), others
 			}
 			if item.Reason == "" && item.Line == best.Line {
 				best.Objects = append(best.Objects, object)
@@ -215,10 +230,10 @@ func (s *Session) entryThatDoes(wanted line.Line, objects []string) (view.TaskAc
 
 // taskAction labels a menu entry for use outside its menu. A value needs its setting's name, and
 // a broker is always named, since its neighbours look alike. A record's offset would say nothing.
-func (s *Session) taskAction(item MenuItem, object, title, parent string) view.TaskAction {
-	action := view.TaskAction{Label: item.Label, Line: item.Line}
+func (s *Session) taskAction(item MenuItem, alone, object, title, parent string) view.TaskAction {
+	action := view.TaskAction{Label: cmp.Or(alone, item.Label), Line: item.Line}
 	l, _ := line.Parse(strings.TrimPrefix(item.Line, "do ")) // its menu has parsed it
-	if parent != "" && len(l.Extra()) > 0 {
+	if alone == "" && parent != "" && len(l.Extra()) > 0 {
 		action.Label = s.say("task.action", "object", parent, "action", item.Label)
 	}
 	action.Name = s.say("task.action", "object", title, "action", action.Label)

@@ -30,8 +30,9 @@ func (m *menu) crashWhileCleaning(id api.NodeID, hosted []partition) {
 	}
 	m.submenu("kill-cleaning", func(m *menu) {
 		for _, stage := range []string{"cleaned", "swap", "deleted"} {
-			m.addLabelled(stage, m.Say("menu.kill-cleaning-at", "suffix", stage),
+			a := m.addLabelled(stage, m.Say("menu.kill-cleaning-at", "suffix", stage),
 				fmt.Sprintf("kill %s cleaning=%s", id, stage))
+			a.Alone = m.Say("menu.kill-cleaning-alone", "suffix", stage)
 		}
 	})
 }
