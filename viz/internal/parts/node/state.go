@@ -1,7 +1,6 @@
 package node
 
 import (
-	"strconv"
 	"strings"
 
 	"highwater/core/api"
@@ -180,7 +179,7 @@ func Merged(in *view.Input, replicas []Replica, px float32) nodeview.Label {
 	var numbers []string
 	var labels []nodeview.Label
 	for _, r := range replicas {
-		numbers = append(numbers, strconv.Itoa(cluster.Number(r.ID)))
+		numbers = append(numbers, cluster.Number(r.ID))
 		labels = append(labels, r.Label(in, in.Say("stage.broker", "n", cluster.Number(r.ID)), px))
 	}
 	label := labels[0]
