@@ -232,11 +232,17 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
 	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
 		part.Object = c.in.After.Name(card.id)
 	}
+	if c.beside && len(card.held) > 0 { // the column may be too narrow for its group
+		part.Title.Forms = append(part.Title.Forms, part.Object)
+	}
 	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
 	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
 	switch {
 	case c.beside && len(card.held) > 0:
 		first.H = c.px + 12
+	case len(card.held) > 0:
+		first.W -= c.heldWidth(card.held)
+		part.Title.Forms = append(part.Title.Forms, c.in.After.Name(card.id))
 	case c.beside && status != "":
 		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
 	case c.tall && (status != "" || c.in.Cue.Subject == nil):
