@@ -93,6 +93,10 @@ func (r *runner) block(b *Block) ([]string, error) {
 	if kafkacli.Is(text) {
 		return r.tool(b, text)
 	}
+	// A command may exclude with "when" a value that it cannot take, such as count=0.
+	if v, ok := line.Find(b.Verb); ok && v.Group == line.OnWorld && !b.given(r.Lesson, r.Set) {
+		return nil, nil
+	}
 	ln, err := line.Parse(text)
 	if err != nil {
 		return nil, err
