@@ -18,9 +18,10 @@ var (
 	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "mtro", "mxro",
 		"page-cache", "producer-epochs", "table", "tombstones", "watermarks"}
 
-	mirrorParts = []string{"clients", "coordinator", "epoch-ruler", "epochs", "mirror-batches",
-		"mirror-components", "mirror-metadata", "mirror-states", "offset-syncs", "producer-epochs",
-		"state-graph", "watermarks"}
+	mirrorParts = []string{"clients", "coordinator", "costs", "epoch-ruler", "epochs", "fetches",
+		"followers", "losses", "mirror-batches", "mirror-components", "mirror-end",
+		"mirror-metadata", "mirror-states", "offset-syncs", "positions", "producer-epochs",
+		"retries", "state-graph", "watermarks"}
 
 	clusterParts = []string{"acks", "broker-names", "client-details", "commits", "controller",
 		"followers", "partition-names", "positions"}

@@ -16,11 +16,11 @@ import (
 func (s *scene) linkArrow(gap draw.Box, upper int) float32 {
 	texts, pair, broken := s.flow(gap.W)
 	if texts == nil {
-		if !s.linkCut(upper, upper+1) {
+		if !s.linkCut(upper, upper+1) || s.hasSubject() && s.marksEnd() {
 			return 0
 		}
 		texts, pair, broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
-		if s.ends != nil { // leave the room to the label of the mirror's end
+		if s.marksEnd() { // leave the room to the label of the mirror's end
 			texts = nil
 			s.in.Explain(view.SymbolCut)
 		}
@@ -37,7 +37,7 @@ func (s *scene) linkArrow(gap draw.Box, upper int) float32 {
 	}
 	w := s.T.Words(min(s.room.text, gap.H-4)).Bold().In(pair.Edge)
 	_, at := gap.CutLeft(28, 0)
-	if s.ends != nil && s.ax.Left(s.ends.Offset) > at.X-4 { // keep clear of the line at its end
+	if s.marksEnd() && s.ax.Left(s.ends.Offset) > at.X-4 { // keep clear of the line at its end
 		if left, right := at.CutLeft(s.ax.Left(s.ends.Offset)-at.X-4, 10); left.W >= right.W {
 			at = left
 		} else {
@@ -81,7 +81,8 @@ func (s *scene) flow(width float32) (texts []string, pair theme.Pair, broken boo
 		text, pair = say("mirror.held", "n", to.After.EndOffset), s.T.Wait
 	}
 	lag := source.Now.HW - to.Now.EndOffset
-	if s.in.Cue.Question || !source.made || lag < 0 || lag == 0 && broken {
+	if s.in.Cue.Question || !source.made || lag < 0 ||
+		lag == 0 && (broken || s.hasSubject()) {
 		return []string{text}, pair, broken
 	}
 	return []string{text + " · " + say("mirror.lag", "n", lag), text}, pair, broken

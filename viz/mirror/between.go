@@ -21,13 +21,17 @@ func (s *scene) between(area draw.Box, logs []draw.Box) {
 				i = min(s.link.Addressed(s.in.After), s.link.To, len(logs)-2)
 			}
 		}
-		gap.Y = area.Y + s.room.ruler + float32(i+1)*s.room.lane() + float32(i)*s.room.gap
+		gap.Y = area.Y + s.room.ruler - s.room.spared + float32(i+1)*s.room.lane() +
+			float32(i)*s.room.gap
 		_, gap = gap.CutLeft(s.linkArrow(gap, i), 0)
-		if s.link != nil {
+		if s.link != nil && s.in.Cue.Parts.Draws("fetches") {
 			free = s.wire(gap)
 		}
+		if s.hasSubject() && s.room.under == 0 {
+			free = min(free, s.lossIn(gap, logs))
+		}
 	}
-	if s.ends != nil {
+	if s.marksEnd() {
 		s.end(logs, gap, free)
 	}
 }
@@ -53,8 +57,12 @@ func (s *scene) end(logs []draw.Box, gap draw.Box, free float32) {
 	if s.in.Cue.Wants(view.EpochBars) {
 		keys[0] = "mirror.ended-epoch"
 	}
+	name := s.ends.name
+	if s.hasSubject() && s.link.Name == name { // there is no other to tell it from
+		name = s.in.Say("mirror.arrow")
+	}
 	for _, key := range keys {
-		text := s.in.Say(key, "name", s.ends.name, "n", s.ends.Offset, "epoch",
+		text := s.in.Say(key, "name", name, "n", s.ends.Offset, "epoch",
 			int(s.ends.Epoch))
 		w := t.Words(min(s.room.text, theme.Body, gap.H-6)).Bold().In(t.Pale)
 		width := w.Width(text) + 16

@@ -44,21 +44,13 @@ func (s *scene) compared(end *scene, area draw.Box) view.Target {
 		}
 	}
 	r := &s.room
-	*r = room{text: theme.Small, name: 18, groups: 18, scale: 82}
-	if area.W >= wideLeast {
-		r.name, r.side, r.scale = 0, 170, min(max(area.H/5, 44), 90)
-	}
-	if area.W >= 900 && area.H >= 320 {
-		r.text, r.side, r.groups = theme.Lead, 220, 26
-	}
-	s.in.Need(area.H, r.scale+rowCount*(r.name+r.groups+38))
-	for _, part := range []*float32{&r.scale, &r.groups} {
-		if (area.H-r.scale)/rowCount < r.name+r.groups+20 {
-			*part = 0
-		}
-	}
+	s.arrangeComparison(area)
 	table, rest := area.CutBottom(r.scale, 0)
 	pitch := min(rest.H/rowCount, 120)
+	if s.hasSubject() {
+		pitch = min(pitch, r.name+boxMost+labelRow)
+		area.Y += (rest.H - rowCount*pitch) / 2
+	}
 	for row := range c.boxes {
 		c.boxes[row] = draw.B(area.X+r.side, area.Y+float32(row)*pitch+r.name+1, area.W-r.side-22,
 			pitch-r.name-r.groups-2)
@@ -70,7 +62,7 @@ func (s *scene) compared(end *scene, area draw.Box) view.Target {
 			c.inflow(row)
 			continue
 		}
-		if row == sourceRow && c.extra == 0 && s.in.Cue.Wants(view.OffsetSyncs) {
+		if c.showsSyncs(row) {
 			c.offsetSyncs(c.column(row, 0))
 		} else {
 			c.blocks(row)
@@ -87,6 +79,38 @@ func (s *scene) compared(end *scene, area draw.Box) view.Target {
 			b = c.boxes[sourceRow]
 		}
 		return draw.B(b.Right()+2, b.Y, 18, b.H), a.Kind != view.Consumed || s.in.Phase < 1
+	}
+}
+
+// arrangeComparison divides an area among the three topics and the parts that fit.
+func (s *scene) arrangeComparison(area draw.Box) {
+	r := &s.room
+	*r = room{text: theme.Small, name: 18, groups: 18, scale: 82}
+	if area.W >= wideLeast {
+		r.name, r.side, r.scale = 0, 170, min(max(area.H/5, 44), 90)
+	}
+	if area.W >= 900 && area.H >= 320 {
+		r.text, r.side, r.groups = theme.Lead, 220, 26
+	}
+	if s.hasSubject() {
+		r.text, r.groups, r.scale = theme.Lead, labelRow+4, 3*labelRow+4
+		if r.side > 0 {
+			r.side = 184
+		} else {
+			r.text, r.name, r.scale = theme.Body, labelRow+3, 5*labelRow
+		}
+	}
+	if !s.in.Cue.Parts.Draws("costs") {
+		r.scale = 0
+	}
+	if !s.in.Cue.Parts.Draws("positions") {
+		r.groups = min(r.groups, partsApart)
+	}
+	s.in.Need(area.H, r.scale+rowCount*(r.name+r.groups+38))
+	for _, part := range []*float32{&r.scale, &r.groups} {
+		if (area.H-r.scale)/rowCount < r.name+r.groups+20 {
+			*part = 0
+		}
 	}
 }
 
@@ -112,11 +136,18 @@ func (c *comparison) title(row int) {
 		cluster.TopicName(c.in.AtStop().After, topic)
 	label := nodeview.Label{Name: name, State: []string{role}, Tint: pair, Px: c.room.text,
 		Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
+	if c.hasSubject() {
+		label.Px = theme.Body
+	}
 	if c.room.side == 0 {
-		label.Above(c.Kit, draw.B(b.X, b.Y-19, b.W+22, 18))
+		label.Above(c.Kit, draw.B(b.X, b.Y-c.room.name-1, b.W+22, c.room.name))
 	} else {
 		side := draw.B(b.X-c.room.side, b.Y, c.room.side-22, max(b.H+c.room.groups, 30))
-		label.Beside(c.Kit, side, b.Y, 0)
+		y := b.Y
+		if c.hasSubject() {
+			y = b.Mid().Y
+		}
+		label.Beside(c.Kit, side, y, 0)
 	}
 }
 
@@ -161,6 +192,13 @@ func (c *comparison) blocks(row int) {
 	t, was, now := c.T, c.was[row], c.now[row]
 	old, fresh := t.Plain.Style(1.4, 6), draw.Fill(t.Card).Edged(t.Live.Edge, 1.8).Round(6)
 	absent, gone := "mirror.block-missing", draw.Edge(t.Wait.Edge, 1.8)
+	lagging, arrived, echoed := old.Edged(t.Wait.Edge, 2.5), old, fresh
+	copied := "mirror.block-replicated"
+	if c.hasSubject() { // only the records that were not replicated in time have colour
+		old, copied = c.quiet(), ""
+		lagging = t.Wait.Style(1.8, 6)
+		arrived, echoed = lagging, fresh.Edged(t.Gone.Edge, 1.8)
+	}
 	if c.bill().Final {
 		absent, gone = "mirror.block-lost", t.Gone.Style(1.6, 0)
 		c.in.Explain(view.SymbolLost)
@@ -181,15 +219,15 @@ func (c *comparison) blocks(row int) {
 		style    draw.Style
 	}{
 		{was.replicated, now.replicated, c.column(row, 0), c.column(sourceRow, 0),
-			"mirror.block-replicated", old},
+			copied, old},
 		{was.stranded, now.stranded, c.column(row, 1), c.column(row, 1), "mirror.block-stranded",
-			old.Edged(t.Wait.Edge, 2.5)},
+			lagging},
 		{was.missing, now.missing, c.column(row, 1), c.column(row, 1), absent,
 			gone.Round(6).Dashed(4, 3)},
 		{was.fresh, now.fresh, own, c.column(max(row, mirrorRow), 2),
 			"mirror.block-fresh", fresh},
-		{was.late, now.late, late, c.column(sourceRow, 1), "mirror.block-late", old},
-		{was.echoed, now.echoed, echo, c.column(sourceRow, 2), "mirror.block-echoed", fresh},
+		{was.late, now.late, late, c.column(sourceRow, 1), "mirror.block-late", arrived},
+		{was.echoed, now.echoed, echo, c.column(sourceRow, 2), "mirror.block-echoed", echoed},
 	} {
 		if x.now > x.was && x.from != x.at {
 			view.InFlight(c.Kit, func() {
@@ -219,12 +257,21 @@ func (c *comparison) withheld(row int) {
 	view.Whole(c.Kit, b, w, text)
 }
 
+// showsSyncs reports whether a row has the offset syncs instead of its records.
+func (c *comparison) showsSyncs(row int) bool {
+	return row == sourceRow && c.extra == 0 && c.in.Cue.Wants(view.OffsetSyncs)
+}
+
 // offsetSyncs draws the source's log with a tick at each offset sync that MirrorMaker 2 keeps.
 func (c *comparison) offsetSyncs(b draw.Box) {
-	c.At(draw.Boxes, func() { c.Rect(b, c.T.Plain.Style(1.4, 6)) })
+	style := c.T.Plain.Style(1.4, 6)
+	if c.hasSubject() {
+		style = c.quiet()
+	}
+	c.At(draw.Boxes, func() { c.Rect(b, style) })
 	w, free := c.T.Words(theme.Small), b.X
 	if b.H >= 40 {
-		view.Whole(c.Kit, draw.B(b.X+6, b.Y+2, b.W-12, 16), w.Bold(), c.in.Say("mirror.syncs"))
+		view.Whole(c.Kit, draw.B(b.X+6, b.Y+1, b.W-12, 17), w.Bold(), c.in.Say("mirror.syncs"))
 	}
 	for _, offset := range c.relay.Syncs {
 		x := b.X + 2 + (b.W-4)*theme.Clamp(float32(offset)/float32(c.most))
@@ -237,18 +284,28 @@ func (c *comparison) offsetSyncs(b draw.Box) {
 		}
 		width := w.Width(text) + 1
 		if x = max(min(x-width/2, b.Right()-width-3), b.X+3); x >= free && b.H >= 24 {
-			free = x + 4 + view.Whole(c.Kit, draw.B(x, b.Bottom()-23, width, 16), w, text)
+			free = x + 4 + view.Whole(c.Kit, draw.B(x, b.Bottom()-23, width, 17), w, text)
 		}
 	}
 }
 
+// quiet is the look of records that are not the subject.
+func (c *comparison) quiet() draw.Style { return draw.Fill(c.T.Card.Mix(c.T.Mute, 0.12)).Round(6) }
+
+// block draws so many records. label is the key of the text under their count, and may be empty.
 func (c *comparison) block(b draw.Box, n int64, label string, style draw.Style) {
 	if n <= 0 || b.H < 16 {
 		return
 	}
 	c.At(draw.Boxes, func() { c.Rect(b, style) })
-	w, count, text := c.T.Words(c.room.text).At(draw.Middle), view.Times(n), c.in.Say(label)
-	if line := c.room.text + 3; b.H >= 2*line+4 {
+	w, count := c.T.Words(c.room.text).At(draw.Middle), view.Times(n)
+	if label == "" {
+		top, _ := b.Pad(6, 0).CutTop(min(labelRow, b.H), 0)
+		view.Whole(c.Kit, top, c.T.Words(theme.Body).In(c.T.Mute), count)
+		return
+	}
+	text := c.in.Say(label)
+	if line := w.Px + 3; b.H >= 2*line+4 {
 		top := draw.B(b.X+2, b.Mid().Y-line, b.W-4, line)
 		view.Whole(c.Kit, top, w.Bold(), count)
 		view.Whole(c.Kit, top.Shift(0, line), w, text)
@@ -262,18 +319,21 @@ func (c *comparison) block(b draw.Box, n int64, label string, style draw.Style) 
 // that it read a second time. The cost table adds up the same numbers.
 func (c *comparison) readers(row int) {
 	b := c.column(row, 0)
-	if c.room.groups == 0 {
+	if c.room.groups < labelRow-1 {
 		return
 	}
 	at := func(o int64) float32 { return b.X + b.W*theme.Clamp(float32(o)/float32(c.most)) }
 	free, y := b.X, b.Bottom()+2
 	for _, g := range c.progress(c.relay.From) {
 		text, again := c.reader(row, &g)
-		if text == "" {
+		if text == "" || !c.in.Cue.Subject.HasClient(g.Group) {
 			continue
 		}
 		x, ink := at(g.Offset), c.T.Flight.Edge
 		c.At(draw.Fx, func() {
+			if again == 0 && c.hasSubject() && b.H > labelRow && !c.showsSyncs(row) {
+				c.Line(draw.Edge(ink, 3).MayCross(), draw.P(x, b.Y+labelRow), draw.P(x, b.Bottom()))
+			}
 			if again == 0 {
 				c.in.Explain(view.SymbolCommitted)
 				logview.Pointer{X: x, Committed: true}.Draw(c.Kit, draw.B(x, y-5, 0, 10))
@@ -282,13 +342,17 @@ func (c *comparison) readers(row int) {
 			c.in.Explain(view.SymbolReadTwice)
 			from := min(at(g.Offset-again), x-12)
 			ink = c.T.Wait.Edge
+			if c.hasSubject() {
+				width := (x - from) * c.readSoFar(row, g.Group)
+				c.Rect(draw.B(from, b.Y, width, b.H), draw.Fill(ink.Fade(0.3)).MayCross())
+			}
 			logview.Cell{Marks: logview.ReadTwice}.Overlay(c.Kit,
 				draw.B(from-2, b.Y, (x-from)*c.readSoFar(row, g.Group)+4, b.H-2))
 		})
 		w := c.T.Words(c.room.text - 1).Bold().In(ink)
 		x = max(min(x-w.Width(text)/2, c.boxes[row].Right()-w.Width(text)-1), free)
 		free = x + 10 +
-			view.Whole(c.Kit, draw.B(x, y+2, c.boxes[row].Right()-x, c.room.groups-4), w, text)
+			view.Whole(c.Kit, draw.B(x, y+2, c.boxes[row].Right()-x, max(c.room.groups-4, w.Px+2)), w, text)
 	}
 }
 

@@ -41,7 +41,7 @@ func (s *scene) diagram(area draw.Box) (rest draw.Box) {
 // card draws a box with a bold title and as many of the following lines as fit.
 func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
-	lines = lines[:min(len(lines), max(int(b.H/15), 1))]
+	lines = lines[:min(len(lines), max(int(b.H/max(15, s.T.Least+4)), 1))]
 	pitch := min(b.H/float32(len(lines)), 22)
 	at := draw.B(b.X+4, b.Mid().Y-pitch*float32(len(lines))/2, b.W-8, pitch)
 	for i, text := range lines {

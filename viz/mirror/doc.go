@@ -11,4 +11,6 @@
 // The same offset stands in one column of all logs. What is written of the copy stands beside what
 // is being done about it, and the leader epochs of both clusters stand on one ruler. It decides
 // nothing: when an epoch is raised is asked of core/mirror, through viz/cluster.
+//
+// A picture with a subject has only the logs and the mirror's arrow, until a stop names more.
 package mirror

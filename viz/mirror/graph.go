@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"strings"
+
 	"highwater/core/mirror"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -25,11 +27,22 @@ var statePlaces = [...]struct {
 	mirror.Pausing:  {2, 2, []mirror.State{mirror.Paused}},
 }
 
+// stateName writes a state in a box, in two lines if it is too long for one.
+func (s *scene) stateName(b draw.Box, w draw.Words, name string) {
+	if view.Whole(s.Kit, b, w, name) > 0 || b.H < 2*w.Px+6 {
+		return
+	}
+	first, second, _ := strings.Cut(name, "_")
+	upper, lower := b.CutTop(b.H/2, 0)
+	view.Whole(s.Kit, upper, w, first+"_")
+	view.Whole(s.Kit, lower, w, second)
+}
+
 // stateGraph draws the state machine of a mirror partition, with the current state filled.
 func (s *scene) stateGraph(b draw.Box) {
 	box := func(state mirror.State) draw.Box {
 		cell := gridCell(b, 3, 3, statePlaces[state].column, statePlaces[state].row)
-		return cell.Pad(max(cell.W-170, 0)/2, max(cell.H-36, 4)/2)
+		return cell.Pad(max(cell.W-170, 0)/2, max(cell.H-40, 4)/2)
 	}
 	for i, place := range statePlaces {
 		state, ink := mirror.State(i), s.T.State.Edge
@@ -41,7 +54,7 @@ func (s *scene) stateGraph(b draw.Box) {
 			style, w = draw.Fill(ink), w.In(s.T.Pale)
 		}
 		s.At(draw.Boxes, func() { s.Rect(box(state), style.Round(6)) })
-		view.Whole(s.Kit, box(state).Pad(2, 0), w, state.String())
+		s.stateName(box(state).Pad(2, 0), w, state.String())
 		for _, next := range place.next {
 			from, to := box(state), box(next)
 			if other := statePlaces[next]; other.column != place.column {

@@ -80,7 +80,10 @@ func (s *scene) others(l *lane, before *cluster.World) {
 		}
 		l.followers = append(l.followers, f)
 	}
-	l.readers = logrow.Readers(s.in, l.at, s.topic, s.part)
+	l.readers = slices.DeleteFunc(logrow.Readers(s.in, l.at, s.topic, s.part),
+		func(r logrow.Reader) bool {
+			return !r.Committed() && !s.in.Cue.Subject.HasClient(s.in.After.Name(r.Client))
+		})
 }
 
 // writer is the cluster that has written what a lane has at an offset.
@@ -111,6 +114,9 @@ func (s *scene) endOf() *ended {
 	}
 	return e
 }
+
+// marksEnd reports whether the picture has a line where a copy was stopped.
+func (s *scene) marksEnd() bool { return s.ends != nil && s.in.Cue.Parts.Draws("mirror-end") }
 
 // span is the offsets that some cluster has, or has had a moment ago, or has cut off.
 func (s *scene) span() (lo, hi int64) {

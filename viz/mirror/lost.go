@@ -9,6 +9,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
+	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -42,7 +43,7 @@ func (s *scene) peer(l *lane) *lane {
 func (s *scene) lossesOf(l *lane) (kept, gone loss) {
 	lost := logrow.Lost(s.in, s.topic, s.part)
 	for _, r := range l.Has {
-		if s.differs(l, r) || slices.ContainsFunc(lost, func(run world.DamagedRun) bool {
+		if slices.ContainsFunc(lost, func(run world.DamagedRun) bool {
 			return slices.Equal(s.holders(&run, r.Offset), []int{l.at})
 		}) {
 			kept.add(r.Offset)
@@ -74,42 +75,64 @@ func (s *scene) holders(run *world.DamagedRun, offset int64) (list []int) {
 	return list
 }
 
-// differs reports whether the peer shows another record or none at a record's offset, although that
-// is no lag: the source has written it after the mirror stopped, or the mirror has brought it from
-// elsewhere. Such a record is not lost.
-func (s *scene) differs(l *lane, r *view.Record) bool {
-	peer := s.peer(l)
-	switch {
-	case peer == nil, !l.up, r.Kind > view.KindTombstone,
-		l.at == s.link.From && !s.link.Ended(),
-		l.at == s.link.To && (!peer.up || s.writer(l, r.Offset) == l.at):
-		return false
-	}
-	other := peer.Has.At(r.Offset)
-	return r.Offset >= peer.After.EndOffset ||
-		other != nil && other.Kind != view.KindEmpty && (other.Kind != r.Kind || other.Key != r.Key)
-}
-
 // losses frames the lost records of a log and counts them in the row under it. It reports whether
 // it has used that row.
 func (s *scene) losses(l *lane, box, row draw.Box) bool {
-	kept, gone := s.lossesOf(l)
-	if kept.records+gone.records == 0 || row.H < 15 || s.in.Cue.Question {
+	text, left, kept := s.lossLabel(l)
+	if text == "" || row.H < 15 && !s.hasSubject() {
 		return false
 	}
-	var texts []string
-	left := s.ax.Left(gone.From)
 	if kept.records > 0 {
-		if s.ends != nil && s.link != nil && s.link.Ended() && s.link.From == l.at {
+		from := s.ax.Left(kept.From)
+		frame := draw.B(from, box.Y, s.ax.Left(kept.To)-from, box.H)
+		s.At(draw.Fx, func() { s.Rect(frame, draw.Edge(s.T.Gone.Edge, 3).Round(6).MayCross()) })
+	}
+	if row.H >= 15 {
+		view.Badge(s.Kit, row.Pad(0, 1), left+2, text, s.T.Gone.Edge)
+	}
+	return true
+}
+
+// lossIn counts the lost records in the gap next to their log, for a picture that has no row under
+// it. It returns where the count begins.
+func (s *scene) lossIn(gap draw.Box, logs []draw.Box) (left float32) {
+	for i := range s.lanes {
+		text, left, _ := s.lossLabel(&s.lanes[i])
+		width := s.T.Words(theme.Body).Bold().Width(text) + 12
+		if text == "" || width > gap.W {
+			continue
+		}
+		row := draw.B(gap.X, gap.Y+2, gap.W, labelRow)
+		if logs[i].Y > gap.Y {
+			row.Y = gap.Bottom() - 2 - labelRow
+		}
+		view.Badge(s.Kit, row, left+2, text, s.T.Gone.Edge)
+		if gap.H >= 3*labelRow+8 { // the middle of the gap stays free
+			break
+		}
+		return max(min(left+2, gap.Right()-width), gap.X)
+	}
+	return gap.Right()
+}
+
+// lossLabel counts a log's lost records in words, and says where they begin and which of them the
+// log still has. The text is empty if none are marked.
+func (s *scene) lossLabel(l *lane) (text string, left float32, kept loss) {
+	if s.in.Cue.Question || !s.in.Cue.Parts.Draws("losses") {
+		return "", 0, kept
+	}
+	kept, gone := s.lossesOf(l)
+	var texts []string
+	left = s.ax.Left(gone.From)
+	if kept.records > 0 {
+		if !s.hasSubject() && s.ends != nil && s.link.Ended() && s.link.From == l.at {
 			kept.From = min(kept.From, s.ends.Offset) // with the markers, which are not counted
 		}
-		text := s.in.Say("replicas.lost", "n", kept.records)
+		text = s.in.Say("replicas.lost", "n", kept.records)
 		if peer := s.peer(l); l.up && peer != nil {
 			text = s.in.Say("mirror.missing", "cluster", cluster.Letter(peer.at), "n", kept.records)
 		}
 		texts, left = append(texts, text), s.ax.Left(kept.From)
-		frame := draw.B(left, box.Y, s.ax.Left(kept.To)-left, box.H)
-		s.At(draw.Fx, func() { s.Rect(frame, draw.Edge(s.T.Gone.Edge, 3).Round(6).MayCross()) })
 	}
 	if gone.records > 0 {
 		key := "replicas.lost"
@@ -119,6 +142,5 @@ func (s *scene) losses(l *lane, box, row draw.Box) bool {
 		}
 		texts = append(texts, s.in.Say(key, "n", gone.records))
 	}
-	view.Badge(s.Kit, row.Pad(0, 1), left+2, strings.Join(texts, " · "), s.T.Gone.Edge)
-	return true
+	return strings.Join(texts, " · "), left, kept
 }

@@ -22,7 +22,7 @@ import (
 func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	r := &s.room
 	name, rest := b.CutTop(r.name, 0)
-	flags, rest := rest.CutTop(r.flags, 0)
+	flags, rest := rest.CutTop(max(r.flags+b.H-r.lane(), 0), 0)
 	box, rest := rest.CutTop(r.box, 0)
 	groups, rest := rest.CutTop(r.groups, 0)
 	under, tails := rest.CutTop(r.under, 0)
@@ -32,6 +32,10 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	if r.side > 0 {
 		top := max(min(box.Y, b.Bottom()-44), b.Y) // a low lane still shows its role
 		name = draw.B(b.X, top, r.side-14, b.Bottom()-top)
+	}
+	if r.side > 0 && s.hasSubject() {
+		top := max(box.Mid().Y-boxLeast/2-2, b.Y)
+		name = draw.B(b.X, top, r.side-10, min(boxLeast+4, b.Bottom()+r.gap/2-top))
 	}
 	s.name(l, name)
 	if !l.made {
@@ -47,7 +51,9 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 		(s.in.Cue.Shows(view.EpochBars) || s.in.Cue.Wants(view.ProducerEpochs)) {
 		row.DrawEpochs(column(under), cmp.Or(s.ends, &ended{}).Offset)
 	}
-	row.DrawReaders(column(groups))
+	if s.in.Cue.Parts.Draws("positions") {
+		row.DrawReaders(column(groups))
+	}
 	s.tails(l, column(tails))
 	return column(box)
 }
@@ -84,9 +90,15 @@ func (s *scene) name(l *lane, b draw.Box) {
 	label.Say = label.Name + " · " + text
 	label.Note.Words = s.T.Words(min(s.room.text, theme.Body)).In(s.T.Mute)
 	if q := &s.in.Select; l.made {
-		label.Object, label.Note.Forms = fmt.Sprint("cluster:", l.at+1), []string{s.leads(l)}
+		label.Object = fmt.Sprint("cluster:", l.at+1)
+		if !s.hasSubject() {
+			label.Note.Forms = []string{s.leads(l)}
+		}
 		label.Selected = q.Kind == view.SelectBroker && q.Node == l.Node ||
 			q.Kind == view.SelectCluster && q.Node.Cluster() == l.at
+	}
+	if s.hasSubject() {
+		label.Px = theme.Body
 	}
 	if s.room.side > 0 {
 		label.Beside(s.Kit, b, b.Y, 0)
@@ -108,10 +120,13 @@ func (s *scene) leads(l *lane) string {
 
 // flags draws the watermarks of a log, and names the brokers in trouble before them.
 func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
-	if b.H == 0 {
+	if b.H < 1 {
 		return
 	}
 	list, free := row.Watermarks(false), b
+	if s.hasSubject() && l.copy == nil { // the source's are beside the point
+		list = nil
+	}
 	if len(list) > 0 {
 		free.W = list[0].X - b.X - 100 // its label may stand on the left
 	}
@@ -123,6 +138,9 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 
 // troubles names the brokers of a led partition that are not simply online, by state.
 func (s *scene) troubles(l *lane) (list []nodeview.Text) {
+	if !s.in.Cue.Parts.Draws("followers") {
+		return nil
+	}
 	ids := map[node.State][]string{}
 	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
 		if state := node.Condition(s.in.After, r.Node); l.up && state != node.Online {

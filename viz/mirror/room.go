@@ -22,6 +22,7 @@ type room struct {
 	tails, groups    float32 // of all followers, of the groups' positions
 	gap, space       float32 // between two logs, and above what is under them
 	notes, scale     float32 // what is written, the leader epochs
+	top, spared      float32 // free above it all; of flags, which the first log does without
 	abreast          bool    // these two are side by side
 }
 
@@ -79,19 +80,22 @@ func (s *scene) trim(r *room, insist, lost bool) {
 		cue.Wants(view.EpochBars) && r.gap >= 18)
 	keep(&r.groups, 17, true, cue.NamesAny(view.SubjectGroup))
 	keep(&r.scale, 46, cue.Shows(view.EpochRuler) && r.box >= 50, cue.Wants(view.EpochRuler))
-	keep(&r.notes, 24, cue.Shows(view.MirrorStates) || busy,
+	keep(&r.notes, 24, cue.Shows(view.MirrorStates) || busy && cue.Off&view.MirrorStates == 0,
 		cue.Wants(view.MirrorStates) || s.in.Select.Kind == view.SelectMirror)
 }
 
 // arrange divides an area: the most generous step that fits, whose logs get what is left.
 func (s *scene) arrange(area draw.Box) room {
+	if s.hasSubject() {
+		return s.arrangeSubject(area)
+	}
 	followers, ledger := 0, 0
 	needs, _ := s.in.Copies.Outline.Of(0, s.topic, s.part)
 	flags := needs&(view.NeedsWatermarks|view.NeedsFollowers) != 0 ||
 		s.in.Cue.Shows(view.Watermarks)
 	for i := range s.lanes {
 		flags = flags || len(s.troubles(&s.lanes[i])) > 0
-		if needs&view.NeedsFollowers != 0 {
+		if needs&view.NeedsFollowers != 0 && s.in.Cue.Parts.Draws("followers") {
 			followers = max(followers, len(s.lanes[i].followers))
 		}
 		if len(s.lanes[i].readers) > 0 ||

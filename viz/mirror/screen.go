@@ -45,7 +45,11 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 }
 
 func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
-	first, second := view.Halves(k, in, area, besideLeast)
+	least := float32(besideLeast)
+	if in.Cue.Subject != nil && area.W < wideLeast {
+		least = subjectsBesideLeast
+	}
+	first, second := view.Halves(k, in, area, least)
 	if drawOne(k, in, view.Named(k, in, first)); !second.Empty() {
 		drawOne(k, in.Beside, view.Named(k, in.Beside, second))
 	}
@@ -152,8 +156,13 @@ func (s *scene) draw(area draw.Box) {
 		return
 	}
 	end := s.atStop()
-	clients, rest := view.LayClients(s.in, area, end.weakened(),
-		func(*view.Action) bool { return true })
+	lay := view.LayClientsBeside
+	if end.relay != nil { // its logs are drawn to scale, and need the width
+		lay = view.LayClients
+	}
+	clients, rest := lay(s.in, area, end.weakened(), func(a *view.Action) bool {
+		return !s.hasSubject() || a.Kind != view.CommittedOffset // its pointer tells that
+	})
 	switch {
 	case end.relay == nil || s.relay == nil && end.link == nil:
 		clients.Draw(s.Kit, s.mirrored(end, rest))
@@ -196,15 +205,20 @@ func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
 		layout.Logs = append(layout.Logs, &end.lanes[i].Log)
 	}
 	s.ax = layout.Axis(area.X+r.side, area.W-r.side)
-	s.ruler(draw.B(area.X, area.Y, area.W, r.ruler))
-	y := area.Y + r.ruler
+	_, area = area.CutTop(r.top, 0)
+	if r.ruler > 0 {
+		s.ruler(draw.B(area.X, area.Y, area.W, r.ruler))
+	}
+	y, height := area.Y+r.ruler, r.lane()-r.spared
 	boxes := make([]draw.Box, len(s.lanes))
 	for i := range s.lanes {
-		boxes[i] = s.lane(&s.lanes[i], draw.B(area.X, y, area.W, r.lane()))
-		y += r.lane() + r.gap
+		boxes[i] = s.lane(&s.lanes[i], draw.B(area.X, y, area.W, height))
+		y, height = y+height+r.gap, r.lane()
 	}
 	s.between(area, boxes)
-	if s.link != nil {
+	if s.link != nil && s.hasSubject() {
+		s.namedParts(draw.B(area.X, y-r.gap, area.W, area.Bottom()-y+r.gap))
+	} else if s.link != nil {
 		notes, scale := s.instruments(draw.B(area.X, y-r.gap+r.space, area.W, r.notes+r.scale))
 		if r.notes > 0 {
 			s.written(notes, area)

@@ -203,6 +203,16 @@ func (s *scene) backoffs(attempts int16) string {
 	return strings.Join(delays, " → ")
 }
 
+// awaited is an offline follower without which the mirror cannot recover, or nil.
+func (s *scene) awaited() *follower {
+	for _, f := range s.lanes[s.link.To].followers {
+		if p := s.link.Copy; p != nil && p.State == mirror.ULERecovery && !f.up {
+			return &f
+		}
+	}
+	return nil
+}
+
 // does says what is being done about what is written.
 func (s *scene) does() string {
 	p, say := s.link.Copy, s.in.Say
@@ -221,10 +231,8 @@ func (s *scene) does() string {
 		}
 		return say("mirror.does-converge")
 	case mirror.ULERecovery:
-		for _, f := range s.lanes[s.link.To].followers {
-			if !f.up {
-				return say("mirror.does-await", "node", cluster.Number(f.node), "n", f.end)
-			}
+		if f := s.awaited(); f != nil {
+			return say("mirror.does-await", "node", cluster.Number(f.node), "n", f.end)
 		}
 		return say("mirror.does-converge")
 	case mirror.EpochFencing:
