@@ -14,18 +14,20 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 		{"epoch-ratchet", "guess", "B: epoch 10", "18"},
 		{"epoch-ratchet", "leap", "epoch 7", ""},
 		{"failover", "position", "STOPPING", "bump threshold"},
+		{"failover", "aborted", "STOPPED", "fenced in"},
+		{"pause-resume", "states", "PAUSING", "Cluster A"},
 		{"failback", "own", "LME 0", ""},
-		{"failback", "cut", "LOG_ALIGNMENT", ""},
-		{"failback", "switched", "STOPPED", "lost"},
+		{"failback", "cut", "LOG_ALIGNMENT", "EPOCH_FENCING"},
+		{"failback", "switched", "#510", "lost"},
 		{"unclean-source", "alone", "brokers 2, 3 offline", "missing"},
 		{"unclean-source", "guess", "#5", "missing"},
 		{"unclean-source", "decided", "the prototype truncates", ""},
 		{"wrong-address", "connected", "cluster ID mismatch", "missing"},
-		{"offsets-mm2", "back", "offset syncs", ""},
+		{"offsets-mm2", "price", "offset syncs", ""},
 		{"when-it-fails", "ladder", "offline", ""},
-		{"when-it-fails", "guess", "FAILED ×20", "no retries left"},
+		{"when-it-fails", "guess", "failed attempts: 20|", "no retries left"},
 		{"when-it-fails", "waits", "no retries left", ""},
-		{"when-it-fails", "ladder", "→", ""},
+		{"when-it-fails", "ladder", "failed attempts: 6 of 20", "×"},
 		{"drill", "guess", "|?|", "replicated"},
 		{"drill", "home", "duplicates", ""},
 	} {
@@ -42,7 +44,7 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 
 func TestMissingRecordsAreMarkedAfterTheAnswer(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson unclean-source", "seek stop=guess", "answer guess 0")
+	do(t, s, "lesson unclean-source", "picture full", "seek stop=guess", "answer guess 0")
 	for _, size := range stageSizes {
 		text := strings.Join(stageTexts(s, size), "|")
 		assert.Contains(t, text, "missing in A: 2", size)
@@ -54,4 +56,39 @@ func TestMirroredRecordIsSelectableAfterSourceTopicIsDeleted(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	do(t, s, "lesson when-it-fails", "seek stop=deleted", "select orders-0/2b1/0")
 	assert.Contains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), "CRC")
+}
+
+func TestMirrorSlidersFindTheirThresholds(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, c := range []struct{ lesson, stop, setting, outcome string }{
+		{"failover", "own", "late=0", "No orders lost"},
+		{"failover", "own", "late=6", "6 lost"},
+		{"when-it-fails", "waits", "outage=45m", "The mirror caught up"},
+		{"when-it-fails", "waits", "outage=1h", "The mirror gave up"},
+		{"migration", "read", "patience=10ms", "40 missing in B"},
+		{"migration", "read", "patience=30s", "40 read twice"},
+		{"migration", "read", "patience=1m", "No loss, no rereads"},
+		{"offsets-mm2", "price", "at=350", "349 read twice"},
+		{"offsets-mm2", "price", "at=700", "93 read twice"},
+	} {
+		do(t, s, "lesson "+c.lesson, "set "+c.setting, "seek stop="+c.stop)
+		assert.Contains(t, stageTexts(s, stageSizes[0]), c.outcome, "%s %s", c.lesson, c.setting)
+	}
+}
+
+func TestMirrorPartsWaitToBeNamed(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, c := range []struct{ lesson, stop, text string }{
+		{"failover", "guess", "FAILED"},
+		{"failover", "own", "stopped at"},
+		{"failover", "aborted", "lost: 2"},
+		{"migration", "stopped", "billing"},
+		{"drill", "lost", "missing at failover"},
+		{"unclean-source", "elected", "broker 1 offline"},
+	} {
+		do(t, s, "lesson "+c.lesson, "picture subject", "seek stop="+c.stop)
+		assert.NotContains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), c.text, c.stop)
+		do(t, s, "picture full")
+		assert.Contains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), c.text, c.stop)
+	}
 }
