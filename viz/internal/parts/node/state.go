@@ -1,6 +1,7 @@
 package node
 
 import (
+	"strconv"
 	"strings"
 
 	"highwater/core/api"
@@ -179,8 +180,8 @@ func Merged(in *view.Input, replicas []Replica, px float32) nodeview.Label {
 	var numbers []string
 	var labels []nodeview.Label
 	for _, r := range replicas {
-		numbers = append(numbers, cluster.Number(r.ID))
-		labels = append(labels, r.Label(in, in.Say("stage.broker", "n", cluster.Number(r.ID)), px))
+		numbers = append(numbers, strconv.Itoa(int(r.ID.Local())))
+		labels = append(labels, r.Label(in, in.Say("stage.broker", "n", int(r.ID.Local())), px))
 	}
 	label := labels[0]
 	if len(replicas) == 1 {
@@ -189,7 +190,7 @@ func Merged(in *view.Input, replicas []Replica, px float32) nodeview.Label {
 	label.Name = in.Say("replicas.brokers", "list", strings.Join(numbers, ", "))
 	for i, r := range replicas {
 		if r.State() == Leader {
-			label.State = []string{in.Say("replicas.leader-is", "n", cluster.Number(r.ID))}
+			label.State = []string{in.Say("replicas.leader-is", "n", int(r.ID.Local()))}
 			label.Tint = labels[i].Tint
 		}
 		if i > 0 {
