@@ -69,8 +69,11 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 }
 
 func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
-	row.Record(r, row.Cell(r), b,
-		s.in.Say("mirror.writer", "n", cluster.Letter(s.writer(l, r.Offset))))
+	cell := row.Cell(r)
+	if cell.Quiet {
+		cell.Marks &^= logview.Aborted // the stroke would be the only red in a row of tiles
+	}
+	row.Record(r, cell, b, s.in.Say("mirror.writer", "n", cluster.Letter(s.writer(l, r.Offset))))
 	if q := s.in.Cue.Focus; len(s.in.Lit) > 0 && q.Kind == view.SelectRecord &&
 		q.ID == r.Offset && q.Node != l.Node && q.Node.Cluster() == l.at {
 		// The focus is on a follower, and the leader's log stands for the whole cluster.

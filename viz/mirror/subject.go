@@ -76,31 +76,47 @@ func (r *room) height(logs float32) float32 {
 
 const partsApart = 8
 
-// arrangeSubject divides an area for a picture with a subject. Parts go before a cell loses its
-// value. The rows of parts are taken from the space between the logs, so that these hold still.
+// shrink makes a room smaller until it fits. The parts that the stop itself names go last.
+func (s *scene) shrink(r *room, fits func() bool) {
+	lower := func(size *float32, to float32) {
+		if !fits() {
+			*size = min(*size, to)
+			r.spared = min(r.spared, r.flags)
+		}
+	}
+	parts := []struct {
+		name string
+		size *float32
+	}{{"epochs", &r.under}, {"mirror-states", &r.notes}, {"watermarks", &r.flags},
+		{"epoch-ruler", &r.scale}, {"positions", &r.groups}}
+	lower(&r.gap, labelRow+3)
+	if !fits() && r.name > 0 { // names beside the logs take no height
+		r.name, r.side = 0, sideWidth-30
+	}
+	lower(&r.box, boxLeast-4)
+	for _, part := range parts {
+		if !s.in.Cue.Parts.Wants(part.name) {
+			lower(part.size, 0)
+		}
+	}
+	lower(&r.box, boxLast+8)
+	for _, part := range parts {
+		lower(part.size, 0)
+	}
+	lower(&r.ruler, 0)
+	lower(&r.gap, 4)
+	lower(&r.box, boxLast)
+}
+
+// arrangeSubject divides an area for a picture with a subject. The rows of parts are taken from the
+// space between the logs, so that these hold still.
 func (s *scene) arrangeSubject(area draw.Box) room {
 	area.H -= 2 // for the edge of the last log
 	r, logs := s.namedRoom(area.W), float32(len(s.lanes))
 	r.box = boxLeast + 6
 	s.in.Need(area.H, r.height(logs))
 	r.box = boxLeast
-	for _, shrink := range []func(){
-		func() { r.gap = labelRow + 3 },
-		func() { r.name, r.side = 0, sideWidth-30 },
-		func() { r.under = 0 },
-		func() { r.notes = 0 },
-		func() { r.flags, r.spared = 0, 0 },
-		func() { r.scale = 0 },
-		func() { r.groups = 0 },
-		func() { r.ruler = 0 },
-		func() { r.box = boxLast + 8 },
-		func() { r.gap = 4 },
-		func() { r.box = boxLast },
-	} {
-		if r.height(logs) > area.H {
-			shrink()
-		}
-	}
+	s.shrink(&r, func() bool { return r.height(logs) <= area.H })
 	rest := func() float32 { return max(area.H-r.height(logs), 0) }
 	gaps := max(logs-1, 1)
 	r.box += min(rest()/logs*0.6, boxMost-r.box)
