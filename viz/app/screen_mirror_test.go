@@ -16,6 +16,8 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 		{"failover", "position", "STOPPING", "bump threshold"},
 		{"failover", "aborted", "STOPPED", "fenced in"},
 		{"pause-resume", "states", "PAUSING", "Cluster A"},
+		{"first-mirror", "changed", "replicas", ""},
+		{"offsets-mm2", "batches", "MirrorMaker", ""},
 		{"failback", "own", "LME 0", ""},
 		{"failback", "cut", "LOG_ALIGNMENT", "EPOCH_FENCING"},
 		{"failback", "switched", "#510", "lost"},

@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"strings"
+
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -50,6 +52,26 @@ func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
 			w = w.Bold()
 		}
 		view.Whole(s.Kit, at.Shift(0, float32(i)*pitch), w, text)
+	}
+}
+
+// wrapped writes a text in a box. One that is too long is broken after a space, a dot or an
+// underscore, if two lines hold it.
+func (s *scene) wrapped(b draw.Box, w draw.Words, text string) {
+	if view.Whole(s.Kit, b, w, text) > 0 || b.H < 2*w.Px+6 {
+		return
+	}
+	upper, lower := b.Pad(0, max(b.H/2-w.Px-4, 0)).CutTop(min(b.H/2, w.Px+4), 0)
+	for i, letter := range text {
+		if !strings.ContainsRune(" ._", letter) {
+			continue
+		}
+		first, second := strings.TrimSpace(text[:i+1]), text[i+1:]
+		if max(w.Width(first), w.Width(second)) <= b.W {
+			view.Whole(s.Kit, upper, w, first)
+			view.Whole(s.Kit, lower, w, second)
+			return
+		}
 	}
 }
 

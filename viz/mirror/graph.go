@@ -1,12 +1,9 @@
 package mirror
 
 import (
-	"strings"
-
 	"highwater/core/mirror"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // statePlaces gives each state its column and row, and the states its arrows lead to. Stopping and
@@ -27,17 +24,6 @@ var statePlaces = [...]struct {
 	mirror.Pausing:  {2, 2, []mirror.State{mirror.Paused}},
 }
 
-// stateName writes a state in a box, in two lines if it is too long for one.
-func (s *scene) stateName(b draw.Box, w draw.Words, name string) {
-	if view.Whole(s.Kit, b, w, name) > 0 || b.H < 2*w.Px+6 {
-		return
-	}
-	first, second, _ := strings.Cut(name, "_")
-	upper, lower := b.CutTop(b.H/2, 0)
-	view.Whole(s.Kit, upper, w, first+"_")
-	view.Whole(s.Kit, lower, w, second)
-}
-
 // stateGraph draws the state machine of a mirror partition, with the current state filled.
 func (s *scene) stateGraph(b draw.Box) {
 	box := func(state mirror.State) draw.Box {
@@ -54,7 +40,7 @@ func (s *scene) stateGraph(b draw.Box) {
 			style, w = draw.Fill(ink), w.In(s.T.Pale)
 		}
 		s.At(draw.Boxes, func() { s.Rect(box(state), style.Round(6)) })
-		s.stateName(box(state).Pad(2, 0), w, state.String())
+		s.wrapped(box(state).Pad(2, 0), w, state.String())
 		for _, next := range place.next {
 			from, to := box(state), box(next)
 			if other := statePlaces[next]; other.column != place.column {

@@ -34,8 +34,8 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 		name = draw.B(b.X, top, r.side-14, b.Bottom()-top)
 	}
 	if r.side > 0 && s.hasSubject() {
-		top := max(box.Mid().Y-boxLeast/2-2, b.Y)
-		name = draw.B(b.X, top, r.side-10, min(boxLeast+4, b.Bottom()+r.gap/2-top))
+		top := max(box.Mid().Y-nameHeight/2, b.Y)
+		name = draw.B(b.X, top, r.side-10, min(nameHeight, b.Bottom()+trackEdge-top))
 	}
 	s.name(l, name)
 	if !l.made {

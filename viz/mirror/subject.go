@@ -17,6 +17,9 @@ const (
 	gapLeast   = 26
 	logsApart  = 72 // between two logs, with the rows of their parts
 	sideWidth  = 114
+	nameHeight = 44 // a name above its role
+	trackEdge  = 2  // kept free under the last log
+	partsApart = 8
 	statesRow  = 26
 	rulerRows  = 58
 	retriesRow = 58
@@ -74,8 +77,6 @@ func (r *room) height(logs float32) float32 {
 	return height
 }
 
-const partsApart = 8
-
 // shrink makes a room smaller until it fits. The parts that the stop itself names go last.
 func (s *scene) shrink(r *room, fits func() bool) {
 	lower := func(size *float32, to float32) {
@@ -111,7 +112,7 @@ func (s *scene) shrink(r *room, fits func() bool) {
 // arrangeSubject divides an area for a picture with a subject. The rows of parts are taken from the
 // space between the logs, so that these hold still.
 func (s *scene) arrangeSubject(area draw.Box) room {
-	area.H -= 2 // for the edge of the last log
+	area.H -= trackEdge
 	r, logs := s.namedRoom(area.W), float32(len(s.lanes))
 	r.box = boxLeast + 6
 	s.in.Need(area.H, r.height(logs))

@@ -10,7 +10,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // table draws rows of a label, the source's value and the destinations' values, under a heading
@@ -32,7 +31,7 @@ func (s *scene) table(b draw.Box, rows, earlier [][]string) {
 			}
 			cell := draw.B(b.X+float32(j)*width+4, line.Y, width-6, h)
 			if text != "" {
-				view.Whole(s.Kit, cell, w, text)
+				s.wrapped(cell, w, text)
 			}
 			if earlier != nil && text != earlier[i][j] && !s.in.Reduced {
 				logview.Flash(s.Kit, cell, s.play.T)
