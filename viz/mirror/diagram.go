@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"strings"
+
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -41,7 +43,7 @@ func (s *scene) diagram(area draw.Box) (rest draw.Box) {
 // card draws a box with a bold title and as many of the following lines as fit.
 func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
-	lines = lines[:min(len(lines), max(int(b.H/15), 1))]
+	lines = lines[:min(len(lines), max(int(b.H/max(15, s.T.Least+4)), 1))]
 	pitch := min(b.H/float32(len(lines)), 22)
 	at := draw.B(b.X+4, b.Mid().Y-pitch*float32(len(lines))/2, b.W-8, pitch)
 	for i, text := range lines {
@@ -50,6 +52,26 @@ func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
 			w = w.Bold()
 		}
 		view.Whole(s.Kit, at.Shift(0, float32(i)*pitch), w, text)
+	}
+}
+
+// wrapped writes a text in a box. One that is too long is broken after a space, a dot or an
+// underscore, if two lines hold it.
+func (s *scene) wrapped(b draw.Box, w draw.Words, text string) {
+	if view.Whole(s.Kit, b, w, text) > 0 || b.H < 2*w.Px+6 {
+		return
+	}
+	upper, lower := b.Pad(0, max(b.H/2-w.Px-4, 0)).CutTop(min(b.H/2, w.Px+4), 0)
+	for i, letter := range text {
+		if !strings.ContainsRune(" ._", letter) {
+			continue
+		}
+		first, second := strings.TrimSpace(text[:i+1]), text[i+1:]
+		if max(w.Width(first), w.Width(second)) <= b.W {
+			view.Whole(s.Kit, upper, w, first)
+			view.Whole(s.Kit, lower, w, second)
+			return
+		}
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"highwater/core/mirror"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // statePlaces gives each state its column and row, and the states its arrows lead to. Stopping and
@@ -29,7 +28,7 @@ var statePlaces = [...]struct {
 func (s *scene) stateGraph(b draw.Box) {
 	box := func(state mirror.State) draw.Box {
 		cell := gridCell(b, 3, 3, statePlaces[state].column, statePlaces[state].row)
-		return cell.Pad(max(cell.W-170, 0)/2, max(cell.H-36, 4)/2)
+		return cell.Pad(max(cell.W-170, 0)/2, max(cell.H-40, 4)/2)
 	}
 	for i, place := range statePlaces {
 		state, ink := mirror.State(i), s.T.State.Edge
@@ -41,7 +40,7 @@ func (s *scene) stateGraph(b draw.Box) {
 			style, w = draw.Fill(ink), w.In(s.T.Pale)
 		}
 		s.At(draw.Boxes, func() { s.Rect(box(state), style.Round(6)) })
-		view.Whole(s.Kit, box(state).Pad(2, 0), w, state.String())
+		s.wrapped(box(state).Pad(2, 0), w, state.String())
 		for _, next := range place.next {
 			from, to := box(state), box(next)
 			if other := statePlaces[next]; other.column != place.column {

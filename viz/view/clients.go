@@ -233,6 +233,9 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
 	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
 		part.Object = c.in.After.Name(card.id)
 	}
+	if c.beside && len(card.held) > 0 { // the column may be too narrow for its group
+		part.Title.Forms = append(part.Title.Forms, part.Object)
+	}
 	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
 	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
 	switch {
