@@ -106,3 +106,20 @@ func TestACaptionMayContinueWithTheWordOutcome(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "The marker stores the outcome of the transaction.", run.Stops[0].Say.EN)
 }
+
+func TestValuesOfKeysCanBeCompared(t *testing.T) {
+	run, err := playScene(`produce app accounts records=(carol=100)
+
+outcome same given=(b1.value.alice=b1.value.carol)
+en: same
+
+outcome same given=(b1.value.alice!=b1.value.carol)
+en: different
+
+say at=end outcome=same
+en: End.
+`)
+	require.NoError(t, err)
+	stop, tl := &run.Stops[0], run.Timeline
+	assert.Equal(t, "same", stop.OutcomeAt(tl.World(stop.Step), tl, stop.Step, "en").Text)
+}

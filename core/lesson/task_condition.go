@@ -111,7 +111,7 @@ func (c *taskCondition) bind(w *world.World, history outage.Source) error {
 	switch {
 	case operand == "start":
 		c.constant = start
-	case start.text && operand != "none":
+	case start.text && operand != "none" && !strings.Contains(operand, ".value."):
 		c.constant = value{name: operand}
 	case numeric && relative:
 		c.constant = value{n: start.n + amount}
