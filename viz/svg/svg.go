@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"highwater/assets"
+	"highwater/internal/vector"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 )
@@ -55,8 +56,8 @@ type printer struct {
 	id   string // goes before every id
 	f    *draw.Frame
 	open uint16 // the clip that what is written now is in
-	pts  []draw.Pt
 
+	shapes []vector.Shape
 	glyphs map[glyph]string // their ids, empty for blanks; nil unless text is outlined
 }
 
@@ -67,23 +68,13 @@ func (p *printer) say(s ...string) {
 }
 
 // num writes a number rounded to a tenth.
-func num(v float32) string { return string(appendNum(nil, v)) }
+func num(v float32) string { return string(vector.Round(v).Append(nil)) }
 
-func appendNum(b []byte, v float32) []byte {
-	tenths := int64(max(v, -v)*10 + 0.5)
-	if v < 0 && tenths > 0 {
-		b = append(b, '-')
-	}
-	b = strconv.AppendInt(b, tenths/10, 10)
-	if rest := tenths % 10; rest > 0 {
-		b = append(b, '.', byte('0'+rest))
-	}
-	return b
-}
+func (p *printer) attr(name string, v float32) { p.length(name, vector.Round(v)) }
 
-func (p *printer) attr(name string, v float32) {
+func (p *printer) length(name string, v vector.Tenths) {
 	p.say(" ", name, `="`)
-	p.out = append(appendNum(p.out, v), '"')
+	p.out = append(v.Append(p.out), '"')
 }
 
 func (p *printer) head(o Options) {
@@ -149,14 +140,12 @@ func (p *printer) style(fonts bool) {
 			if face.IsMono() {
 				rest = "monospace"
 			}
-			p.say(fmt.Sprintf(".%s{font-family:'%s',%s;font-weight:%d}\n", class(face),
+			p.say(fmt.Sprintf(".%s{font-family:'%s',%s;font-weight:%d}\n", vector.Class(face),
 				face.Family(), rest, face.Weight()))
 		}
 	}
 	p.say("</style>\n")
 }
-
-func class(f font.Face) string { return [...]string{"s", "sb", "m", "mb"}[f] }
 
 // clips defines the clips in use.
 func (p *printer) clips() {
@@ -169,7 +158,7 @@ func (p *printer) clips() {
 		done[c] = true
 		b := p.f.Boxes[c]
 		p.say(`<clipPath id="`, p.id, `c`, strconv.Itoa(int(c)), `"><rect`)
-		p.box(b)
+		p.box(vector.Box(vector.Clip, b))
 		p.say("/></clipPath>\n")
 	}
 }
@@ -187,11 +176,11 @@ func (p *printer) clip(c uint16) {
 	p.open = c
 }
 
-func (p *printer) box(b draw.Box) {
-	p.attr("x", b.X)
-	p.attr("y", b.Y)
-	p.attr("width", b.W)
-	p.attr("height", b.H)
+func (p *printer) box(s vector.Shape) {
+	p.length("x", s.X)
+	p.length("y", s.Y)
+	p.length("width", s.W)
+	p.length("height", s.H)
 }
 
 func (p *printer) colour(name string, c draw.RGBA) {
@@ -206,161 +195,59 @@ func (p *printer) colour(name string, c draw.RGBA) {
 	}
 	p.say(`"`)
 	if a := c.A; a < 255 {
-		p.say(" ", name, `-opacity="`, fraction(a), `"`)
+		p.say(" ", name, `-opacity="`, vector.Opacity(a), `"`)
 	}
-}
-
-// fraction writes a/255 with three places.
-func fraction(a uint8) string {
-	n := (int(a)*1000 + 127) / 255
-	return strings.TrimRight("0."+strconv.Itoa(1000 + n)[1:], "0")
-}
-
-// paint writes fill and edge.
-func (p *printer) paint(o *draw.Op) {
-	if o.Kind != draw.KindLine {
-		p.colour("fill", o.Fill)
-	} else {
-		p.say(` fill="none"`)
-	}
-	if o.Stroke <= 0 || o.Edge.A == 0 {
-		return
-	}
-	p.colour("stroke", o.Edge)
-	p.attr("stroke-width", o.Stroke)
-	if o.Kind != draw.KindRect {
-		p.say(` stroke-linejoin="round"`)
-	}
-	if o.Dash > 0 && o.Gap > 0 {
-		dash, gap := o.Dash, o.Gap
-		pts, closed := p.f.Outline(p.pts[:0], o)
-		p.pts = pts
-		if closed {
-			dash, gap = draw.FitDash(draw.Length(pts, true), dash, gap)
-		}
-		p.say(` stroke-dasharray="`, fine(dash), " ", fine(gap), `"`)
-	}
-}
-
-// fine writes a number rounded to a hundredth: an error in a dash adds up along the edge.
-func fine(v float32) string {
-	n := int64(v*100 + 0.5)
-	return strings.TrimRight(strings.TrimRight(fmt.Sprintf("%d.%02d", n/100, n%100), "0"), ".")
 }
 
 func (p *printer) op(o *draw.Op) {
-	switch o.Kind {
-	case draw.KindRect:
-		p.rect(o, draw.Box{X: o.X, Y: o.Y, W: o.W, H: o.H}, o.R)
-		p.paint(o)
-		p.say("/>\n")
-	case draw.KindLine, draw.KindPoly:
-		p.say(`<path d="`)
-		p.path(p.f.Points(o), o.Kind == draw.KindPoly)
-		p.say(`"`)
-		p.paint(o)
-		p.say("/>\n")
-	case draw.KindText:
-		p.text(o)
-	case draw.KindGlow:
-		p.glow(o)
-	case draw.KindHatch:
-		p.hatch(o)
-	}
-}
-
-func (p *printer) rect(o *draw.Op, b draw.Box, r float32) {
-	p.say("<rect")
-	p.box(b)
-	if r > 0 {
-		p.attr("rx", r)
-	}
-}
-
-func (p *printer) path(pts []draw.Pt, closed bool) {
-	for i, q := range pts {
-		p.say([...]string{"M", "L"}[min(i, 1)])
-		p.out = appendNum(append(appendNum(p.out, q.X), ' '), q.Y)
-	}
-	if closed {
-		p.say("Z")
-	}
-}
-
-func (p *printer) text(o *draw.Op) {
-	ink := o.Fill
-	if p.glyphs != nil {
+	outlined := p.glyphs != nil && o.Kind == draw.KindText
+	p.shapes = vector.AppendOp(p.shapes[:0], p.f, o)
+	if outlined {
 		p.outlines(o)
-		ink = draw.RGBA{}
+		p.shapes[0].Fill = draw.RGBA{}
 	}
-	p.say(`<text class="`, class(o.Face), `"`)
-	p.attr("x", o.X)
-	p.attr("y", o.Y)
-	p.attr("font-size", o.Px)
-	p.attr("textLength", o.W)
-	p.colour("fill", ink)
-	p.say(">", escape(o.Text), "</text>\n")
-	if o.Flags&draw.Strike != 0 {
-		p.rect(o, o.StrikeBox(), 0)
-		p.colour("fill", o.Fill)
-		p.say("/>\n")
+	for _, s := range p.shapes {
+		p.shape(s)
 	}
 }
 
-// glowSteps is how many boxes make a glow. Each adds what the ones around it lack.
-const glowSteps = 8
-
-func (p *printer) glow(o *draw.Op) {
-	outside := float32(0)
-	for i := range glowSteps {
-		d := o.Stroke * (float32(glowSteps-1-i) + 0.5) / glowSteps
-		want := draw.GlowAt(d, o.Stroke) * float32(o.Fill.A) / 255
-		c := o.Fill
-		c.A = uint8((want-outside)/(1-outside)*255 + 0.5)
-		if c.A == 0 {
-			continue
-		}
-		outside = want
-		p.rect(o, draw.Box{X: o.X, Y: o.Y, W: o.W, H: o.H}.Inset(-d), o.R+d)
-		p.colour("fill", c)
-		p.say("/>\n")
+func (p *printer) shape(s vector.Shape) {
+	p.say("<", string(s.Kind))
+	switch s.Kind {
+	case vector.Text:
+		p.say(` class="`, s.Face, `"`)
+		p.length("x", s.X)
+		p.length("y", s.Y)
+		p.length("font-size", s.Size)
+		p.length("textLength", s.Length)
+		p.colour("fill", s.Fill)
+		p.say(">", escape(s.Text), "</text>\n")
+		return
+	case vector.Path:
+		p.say(` d="`, s.Outline, `"`)
+	default:
+		p.box(s)
 	}
-}
-
-// hatch writes the stripes as polygons, cut to the rounded box.
-func (p *printer) hatch(o *draw.Op) {
-	outline, _ := p.f.Outline(p.pts[:0], o)
-	p.pts = outline
-	p.say(`<path d="`)
-	const diagonal = 1.41421356
-	for u := float32(0); u < o.W+o.H; u += draw.HatchPeriod * diagonal {
-		lo := o.X + o.Y + u
-		stripe := cut(outline, lo, 1)
-		stripe = cut(stripe, lo+draw.HatchWidth*diagonal, -1)
-		if len(stripe) > 2 {
-			p.path(stripe, true)
-		}
+	if s.Radius > 0 {
+		p.length("rx", s.Radius)
 	}
-	p.say(`"`)
-	p.colour("fill", o.Fill)
+	p.colour("fill", s.Fill)
+	p.stroke(s)
 	p.say("/>\n")
 }
 
-// cut keeps the part of a convex polygon where sign·(x + y − at) ≥ 0.
-func cut(pts []draw.Pt, at, sign float32) []draw.Pt {
-	var out []draw.Pt
-	for i, a := range pts {
-		b := pts[(i+1)%len(pts)]
-		da, db := sign*(a.X+a.Y-at), sign*(b.X+b.Y-at)
-		if da >= 0 {
-			out = append(out, a)
-		}
-		if da < 0 != (db < 0) {
-			t := da / (da - db)
-			out = append(out, draw.Pt{X: draw.Lerp(a.X, b.X, t), Y: draw.Lerp(a.Y, b.Y, t)})
-		}
+func (p *printer) stroke(s vector.Shape) {
+	if s.Stroke.A == 0 {
+		return
 	}
-	return out
+	p.colour("stroke", s.Stroke)
+	p.length("stroke-width", s.StrokeWidth)
+	if s.Kind == vector.Path {
+		p.say(` stroke-linejoin="round"`)
+	}
+	if s.Dashes != "" {
+		p.say(` stroke-dasharray="`, s.Dashes, `"`)
+	}
 }
 
 var escaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;")
