@@ -22,6 +22,8 @@ type FigureControl struct {
 	Name    string   `json:"name"`
 	Label   string   `json:"label"`
 	Choices []Choice `json:"choices"`
+	// Positions has the same values, each with its outcome at the figure's still.
+	Positions []SliderPosition `json:"positions"`
 }
 
 // readFigure applies a link's figure options to the open lesson. The playhead is at the link's
@@ -163,7 +165,8 @@ func (s *Session) figureStatus() *Figure {
 	}
 	if p := f.Controlled(r.Lesson); p != nil {
 		group := s.choiceGroup(p)
-		out.Control = &FigureControl{Name: p.Name, Label: group.Label, Choices: group.Options}
+		out.Control = &FigureControl{Name: p.Name, Label: group.Label, Choices: group.Options,
+			Positions: s.sliderPositions(p, out.Still)}
 	}
 	return out
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/internal/subject"
 	"highwater/viz/internal/player"
@@ -40,15 +41,19 @@ func (s *Session) slider() *Slider {
 		return nil
 	}
 	out := &Slider{Name: p.Name, Label: plain(p.Title.In(string(s.lang))), At: at}
-	if s.playhead.StopNow() != stop {
-		return out
-	}
-	outcomes := s.library.Outcomes(r, p, r.Stops[stop].ID, s.lang)
-	for i, c := range s.valueControls(p) {
-		out.Positions = append(out.Positions, SliderPosition{Label: c.Label, Line: c.Line,
-			Outcome: plain(outcomes[i].Text), Tone: string(outcomes[i].Tone)})
+	if s.playhead.StopNow() == stop {
+		out.Positions = s.sliderPositions(p, r.Stops[stop].ID)
 	}
 	return out
+}
+
+func (s *Session) sliderPositions(p *lesson.Param, stop string) (positions []SliderPosition) {
+	outcomes := s.library.Outcomes(s.run(), p, stop, s.lang)
+	for i, c := range s.valueControls(p) {
+		positions = append(positions, SliderPosition{Label: c.Label, Line: c.Line,
+			Outcome: plain(outcomes[i].Text), Tone: string(outcomes[i].Tone)})
+	}
+	return positions
 }
 
 // slide moves the slider to the position nearest to a number, or one further with less and more.

@@ -26,6 +26,8 @@ func (t *Theme) OnPage(c Page) *Theme {
 	t.Paper, t.Pale, t.Ink = ground, ground, text
 	t.Panel, t.Line = ground.Mix(text, 0.04), ground.Mix(text, 0.24)
 	t.Mute, t.Wood = text.Mix(ground, 0.24), text.Mix(ground, 0.26)
+	t.Hatch = draw.RGBA{R: text.R, G: text.G, B: text.B, A: t.Hatch.A}
+	t.Focus = t.Focus.Mix(text, 0.1) // a recording tells it from Flight only by its colour
 	t.Plain = Pair{Fill: ground.Mix(text, 0.09), Edge: t.Mute}
 	if c.Accent.A > 0 {
 		t.Focus, t.Wood = c.Accent, c.Accent

@@ -43,6 +43,8 @@ type Figure struct {
 	file   string   // the published lesson file, unless the lesson is built in
 	stills []still
 	files  map[string][]byte
+
+	recording string // the element's attribute; empty if the figure needs the simulator
 }
 
 // option is the value of a key, and its line.

@@ -65,7 +65,7 @@ func (f *Figure) draw(s *app.Session, link, images string) error {
 		f.stills = append(f.stills,
 			still{f.addFile("figures", ".svg", out.Bytes()), form.media, form.width, height})
 	}
-	return nil
+	return f.record(s, link)
 }
 
 func figureHeight(s *app.Session, width float32) float32 {

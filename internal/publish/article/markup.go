@@ -98,6 +98,7 @@ func (f *Figure) figure(root string, styled, withScript bool) string {
 	}
 	attribute("lang", f.lang)
 	attribute("stops", strings.Join(f.stops, " "))
+	attribute("recording", f.recording)
 	b.WriteString("><picture>")
 	for _, s := range f.stills {
 		if s.media != "" {

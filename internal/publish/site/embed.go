@@ -6,23 +6,36 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
-	"unicode/utf16"
+
+	"highwater/internal/vector"
 )
 
 // embedScript defines <highwater-figure>. It is the one script that an article includes.
 const embedScript = "embed.js"
 
-// figurePages are the frame of a bare figure, and the page that shows a link with ui=bare.
+// figureStyles reserves a figure's room before the script runs.
+const figureStyles = "figure.css"
+
+// figurePages are the frame that owns the figures' worker, and
+// the page that shows a link with ui=bare.
 var figurePages = []string{"picture.html", "figure.html"}
 
 var exportKeyword = regexp.MustCompile(`(?m)^export `)
 
 // joinEmbedScript joins the modules of web/embed into a classic script, which needs no CORS
 // headers. It is ASCII, because some hosts send no charset.
-func joinEmbedScript(modules map[string]string, texts string) ([]byte, error) {
-	words, err := guide{texts: texts}.words("embed.")
+func joinEmbedScript(modules map[string]string, src sources) ([]byte, error) {
+	words, err := guide{texts: src.texts}.words("embed.")
 	if err != nil {
 		return nil, err
+	}
+	for name, text := range modules {
+		modules[name] = strings.ReplaceAll(text, `"../js/shapes.js"`, `"./shapes.js"`)
+	}
+	modules["shapes.js"] = src.js["shapes.js"] // the lesson's page uses it too
+	for name, font := range src.fonts {
+		modules["fonts.js"] = strings.Replace(modules["fonts.js"], name,
+			site{}.asset(name, font), 1)
 	}
 	if modules["words.js"], err = wordsModule(words); err != nil {
 		return nil, err
@@ -37,11 +50,11 @@ func joinEmbedScript(modules map[string]string, texts string) ([]byte, error) {
 		body.WriteString(exportKeyword.ReplaceAllString(module, ""))
 	}
 	script := []byte("(() => {\n\"use strict\";\n")
-	for _, unit := range utf16.Encode([]rune(body.String())) {
-		if unit > unicode.MaxASCII {
-			script = fmt.Appendf(script, `\u%04x`, unit)
+	for _, char := range body.String() {
+		if char > unicode.MaxASCII {
+			script = vector.AppendEscaped(script, char)
 		} else {
-			script = append(script, byte(unit))
+			script = append(script, byte(char))
 		}
 	}
 	return append(script, "})();\n"...), nil

@@ -57,6 +57,7 @@ type sources struct {
 var plainFiles = map[string]string{
 	"docs/article.html": "docs/article.html",
 	"docs/article.css":  "docs/article.css",
+	figureStyles:        "web/embed/figure.css",
 }
 
 // fileReader remembers its first error, so that a series of reads needs one check.
@@ -116,7 +117,7 @@ func readSources(files fs.FS) (src sources, err error) {
 		src.texts, err = assets.ReadTexts(assetFiles)
 	}
 	if err == nil {
-		src.plain[embedScript], err = joinEmbedScript(embed, src.texts)
+		src.plain[embedScript], err = joinEmbedScript(embed, src)
 	}
 	return src, err
 }

@@ -1,0 +1,83 @@
+package recording
+
+import (
+	"encoding/json"
+	"unicode"
+
+	"highwater/internal/vector"
+)
+
+// Version is that of the format. A player refuses a later one.
+const Version = 1
+
+// FrameRate is in frames per second.
+const FrameRate = 30
+
+// Take is a figure's range at one width, with one value of its control.
+type Take struct {
+	Version int    `json:"version"`
+	Rate    int    `json:"rate"`
+	Lesson  string `json:"lesson"`
+	Title   string `json:"title"`
+	Still   string `json:"still"`
+	// Attributes are those of the element that was recorded. With others it needs the simulator.
+	Attributes map[string]string `json:"attributes,omitempty"`
+	Control    *Control          `json:"control,omitempty"`
+
+	Stops   []Stop   `json:"stops"`
+	Moments []Moment `json:"moments"`
+	// Pages has the usual ground and text colours of the light and the dark theme.
+	Pages [2]Page `json:"pages"`
+	// Colours tells what each colour in Frames stands for.
+	Colours map[string]Colour `json:"colours"`
+	// Frames are changes as package vector writes them.
+	Frames []json.RawMessage `json:"frames"`
+}
+
+// Stop is a frame at which the figure rests.
+type Stop struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+	Frame int    `json:"frame"`
+	Rest  int    `json:"rest"` // in frames, on the way through the range
+}
+
+// Moment is what the element's events say from a frame on.
+type Moment struct {
+	Frame   int    `json:"frame"`
+	Stop    string `json:"stop"`
+	Step    int    `json:"step"`
+	Caption string `json:"caption"`
+	Link    string `json:"link"`
+}
+
+// Control is the parameter that the reader can change. Only the first take has it.
+type Control struct {
+	Label     string     `json:"label"`
+	Positions []Position `json:"positions"`
+}
+
+// Position is a value of the control.
+type Position struct {
+	Label   string `json:"label"`
+	Line    string `json:"line"`
+	Outcome string `json:"outcome"`
+	Tone    string `json:"tone"`
+	// File is the take with this value, beside the first one. It is empty for that one itself.
+	File string `json:"file"`
+}
+
+const scriptPrefix = "document.currentScript.recording="
+
+func (t *Take) script() ([]byte, error) {
+	text, err := json.Marshal(t)
+	out := []byte(scriptPrefix)
+	for _, char := range string(text) {
+		if char > unicode.MaxASCII {
+			out = vector.AppendEscaped(out, char)
+		} else {
+			out = append(out, byte(char))
+		}
+	}
+	return append(out, '\n'), err
+}
