@@ -3,16 +3,15 @@
 package main
 
 import (
-	"bytes"
 	"reflect"
 	"strings"
 	"syscall/js"
 	"time"
 
 	"highwater/core/sweep"
+	"highwater/internal/vector"
 	"highwater/viz/app"
 	"highwater/viz/draw"
-	"highwater/viz/svg"
 )
 
 // bridge carries lines and pointers from the page to the session, and the status back. The
@@ -38,7 +37,7 @@ type bridge struct {
 	total    time.Duration // and that of all of them
 	pictures int
 	buf      []byte
-	markup   bytes.Buffer
+	shown    shownFrame
 }
 
 // viewport is the size of the picture in points, and the pixels per point.
@@ -71,7 +70,6 @@ func (b *bridge) connect() {
 		"status":  js.FuncOf(b.currentStatus),
 		"cost":    js.FuncOf(b.cost),
 
-		"renew":          js.FuncOf(b.renew),
 		"openLesson":     js.FuncOf(b.openLesson),
 		"edit":           js.FuncOf(b.edit),
 		"incidentReport": js.FuncOf(b.incidentReport),
@@ -111,28 +109,19 @@ func (b *bridge) openLink(link string) {
 	b.stir()
 }
 
-// renew replaces the session with a new one, for a worker that passes to another figure.
-func (b *bridge) renew(js.Value, []js.Value) any {
-	session, err := newSession(b.host.Call("options"))
-	if err != nil {
-		b.host.Call("fail", "program", err.Error())
-		return nil
-	}
-	b.session, b.sent = session, -1
-	b.stir()
-	return nil
-}
-
 // openLesson takes the name and the bytes of a lesson file, and returns its id or its errors.
 func (b *bridge) openLesson(_ js.Value, args []js.Value) any {
-	text := make([]byte, args[1].Length())
-	js.CopyBytesToGo(text, args[1])
-	err := b.session.OpenLesson(app.Source{Name: args[0].String(), Text: string(text)})
-	if err != nil {
+	if err := b.session.OpenLesson(lessonFile(args[0], args[1])); err != nil {
 		return map[string]any{"errors": err.Error()}
 	}
 	b.stir()
 	return map[string]any{"id": b.session.History().Lesson.ID}
+}
+
+func lessonFile(name, bytes js.Value) app.Source {
+	text := make([]byte, bytes.Length())
+	js.CopyBytesToGo(text, bytes)
+	return app.Source{Name: name.String(), Text: string(text)}
 }
 
 // incidentReport takes the page's address and returns the incident as Markdown.
@@ -197,14 +186,12 @@ func (b *bridge) system(_ js.Value, args []js.Value) any {
 	return nil
 }
 
-// picture is the moment as SVG, for print and wherever there is no canvas.
+// picture returns the changes that bring the page's SVG to the moment, for print.
 func (b *bridge) picture(js.Value, []js.Value) any {
-	text, err := b.svg(b.session.Frame(b.view.W, b.view.H))
-	if err != nil {
-		return ""
-	}
+	b.shown.frame = nil // the engine may have drawn into it since
+	changes := b.shown.changesTo(b.session.Frame(b.view.W, b.view.H))
 	b.repaint() // the session counts this frame as shown
-	return text
+	return changes
 }
 
 // cost reports, and forgets, how many pictures were painted and how long it took to build and issue
@@ -313,11 +300,11 @@ func (b *bridge) goStill(js.Value, []js.Value) any {
 	return nil
 }
 
-// stills is the loop without WebGL: the same session, each new frame a document of its own.
+// stills is the loop without WebGL: the same session, each new frame sent as its changes.
 // The page grants each turn, so that what nobody can see does not play on.
 func (b *bridge) stills() {
 	b.still = true
-	var shown *draw.Frame
+	b.shown.frame = nil
 	turn := make(chan struct{}, 1)
 	granted := js.FuncOf(func(js.Value, []js.Value) any {
 		turn <- struct{}{}
@@ -330,11 +317,8 @@ func (b *bridge) stills() {
 		now := time.Now()
 		b.session.Tick(now.Sub(last))
 		last = now
-		if f := b.session.Frame(b.view.W, b.view.H); f != shown {
-			shown = f
-			if text, err := b.svg(f); err == nil {
-				b.host.Call("show", text)
-			}
+		if changes := b.shown.changesTo(b.session.Frame(b.view.W, b.view.H)); changes != "" {
+			b.host.Call("show", changes)
 			b.painted(time.Since(now))
 		}
 		b.report(now)
@@ -346,9 +330,18 @@ func (b *bridge) stills() {
 	}
 }
 
-func (b *bridge) svg(f *draw.Frame) (string, error) {
-	b.markup.Reset()
-	// The page has the styles, and its policy forbids any in the document itself.
-	err := svg.Write(&b.markup, f, svg.Options{Bare: true})
-	return b.markup.String(), err
+// shownFrame is the frame that an SVG in the page shows.
+type shownFrame struct {
+	frame   *draw.Frame
+	encoder vector.Encoder
+	buf     []byte
+}
+
+// changesTo is empty if the session has built no new frame.
+func (s *shownFrame) changesTo(f *draw.Frame) string {
+	if f == s.frame {
+		return ""
+	}
+	s.frame, s.buf = f, s.encoder.Append(s.buf[:0], f)
+	return string(s.buf)
 }

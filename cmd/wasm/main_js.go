@@ -42,8 +42,11 @@ func newSession(ask js.Value) (*app.Session, error) {
 }
 
 func run(host js.Value) error {
-	restoreGC := postponeGC()
 	ask := host.Call("options")
+	if ask.Get("figures").Truthy() {
+		serveFigures(host, lessons(ask.Get("lessons")))
+	}
+	restoreGC := postponeGC()
 	session, err := newSession(ask)
 	if err != nil {
 		return err
@@ -51,8 +54,7 @@ func run(host js.Value) error {
 	b := newBridge(host, session)
 	b.started = restoreGC
 	b.connect()
-	// A page may have more bare figures than a browser has WebGL contexts, and shows through them.
-	if !ask.Get("webgl").Bool() || session.Status().Figure != nil {
+	if !ask.Get("webgl").Bool() {
 		b.stills()
 		return nil
 	}

@@ -1,35 +1,35 @@
-// A figure that is only a picture. Its controls belong to the page, and the frame, which
-// web/js/picture.js fills, only draws. A frame whose simulator gave way keeps its last picture
-// while it is near the viewport.
-import { create, reducedMotion, root, setAttributes, setText, word } from "./basics.js";
+// A figure that is only a picture, with controls that belong to the page. It plays its recording if
+// it has one that fits, and otherwise the simulator. One that has stopped keeps its last picture.
+import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { Controls } from "./controls.js";
 import { fragmentOf, keysOf } from "./place.js";
-import { refresh, touch } from "./schedule.js";
-import { backdrop, channels, hex } from "./theme.js";
+import { Recorded } from "./recorded.js";
+import { refresh } from "./schedule.js";
+import { Simulated } from "./simulated.js";
+import { Simulator } from "./simulator.js";
+import { backdrop, channels } from "./theme.js";
 import { View } from "./view.js";
-import { borrowWorker } from "./workers.js";
 
 /**
  * @typedef {import("./view.js").Message} Message
- * @typedef {import("../js/picture-worker.js").Report} Report
+ * @typedef {import("./engine.js").Report} Report
  */
 
 // The keys that mean nothing to the lesson's own page.
 const figureKeys = ["ui", "from", "to", "show", "hide", "control", "theme"];
 
-const seekLine = (/** @type {{id?: string, beat: number}} */ { id, beat }) =>
-  id ? `seek stop=${id}` : `seek beat=${beat.toFixed(3)}`;
+const lettersPerSecond = 22;
 
 export class Bare extends View {
+  /** @type {Recorded | Simulated | null} while it runs */ #engine = null;
   /** @type {Report | null} */ #status = null;
   /** It has had its one play, or the reader has taken over. */ #played = false;
   /** It left the viewport while playing. */ #interrupted = false;
-  /** @type {(() => void) | null} what the reader asked before the simulator was ready */
-  #pending = null;
+  /** @type {(() => void)[]} what the reader asked before the engine was ready */ #pending = [];
   /** The command that set the parameter. */ #choice = "";
-  /** The size and colours that the frame was last given. */ #look = "";
-  /** Counts commands. A status from before the last one is out of date. */ #serial = 0;
-  /** @type {import("./workers.js").WorkerHost | null} while it runs */ #worker = null;
+  /** The size and colours that the engine was last given, and those of the picture. */
+  #look = { sent: "", drawn: "" };
+  /** It shows something that its recording does not have. */ #edited = false;
 
   /**
    * @param {HTMLElement} element
@@ -41,42 +41,25 @@ export class Bare extends View {
     const { own } = this.still;
     if (own) Object.assign(own.style, { maxWidth: "100%", height: "auto" });
     this.controls = new Controls({
-      toggle: () => this.#act(() => this.#status?.playing ? this.#pause() : this.#play()),
+      toggle: () => this.#act(() => this.#status?.playing ? this.#pause() : this.#play(false)),
       scrub: (share) => this.#act(() => this.#scrub(share)),
       step: (by) => this.#step(by),
-      choose: (line) => this.#act(() => {
-        this.#run(this.#choice = line);
-        this.#played = false;
-      }),
+      choose: (line) => this.#act(() => this.#engine?.choose(this.#choice = line)),
+      approach: () => this.#engine instanceof Recorded && this.#engine.prepare(),
     });
     this.live = create("div", { className: "live", role: "img" });
     this.caption = create("p", { className: "caption" });
     this.probes = ["accent", "text"].map((name) =>
       create("i", { hidden: true }, `color:var(--highwater-${name},transparent)`));
     this.box.append(this.live);
-    shadow.append(this.controls.row, this.caption, ...this.probes);
+    shadow.append(this.controls.element, this.caption, ...this.probes);
     this.resizes = new ResizeObserver(refresh);
     for (const target of [element, own]) if (target) this.resizes.observe(target);
   }
 
-  get inView() { return this.share >= 0.6; }
-
-  get busy() {
-    const status = this.#status;
-    return !status || status.playing || this.#interrupted || this.#pending !== null ||
-      this.#willPlay || !this.#stillWillDo && this.#look !== JSON.stringify(this.#wantedLook());
-  }
-
-  /** Whether it has no frame, and the author's still shows where it stands. */
-  get #stillWillDo() {
-    const status = this.#status;
-    return !this.frame && !!this.still.own && !this.#choice && !!status &&
-      status.stops[status.position]?.id === status.still;
-  }
-
-  get #willPlay() {
+  get #reduced() {
     const motion = this.keys.get("motion");
-    return !this.#played && motion !== "none" && (motion === "full" || !reducedMotion.matches);
+    return motion === "none" || motion !== "full" && reducedMotion.matches;
   }
 
   get stops() {
@@ -98,16 +81,23 @@ export class Bare extends View {
     return at >= 0 ? at : (stops?.length ?? 2) - 1;
   }
 
-  /** The picture's size in points (a height of 0 follows the content), theme and colours. */
+  /** @returns {import("./engine.js").Look} */
   #wantedLook() {
     const { theme, element } = this;
     const { dark, ground } = backdrop(element);
     const [accent, text] = this.probes.map((probe) => channels(getComputedStyle(probe).color));
-    const colours = Object.entries({ accent, text, ground: dark === (theme === "dark") && ground })
-      .flatMap(([name, rgb]) => rgb ? [`${name}=${hex(rgb)}`] : []);
     const size = this.still.size ?? { width: this.box.clientWidth,
       height: Number(element.getAttribute("size")?.split("x")[1]) || 0 };
-    return { ...size, lines: [`theme ${theme}`, ["colours", ...colours].join(" ")] };
+    return { ...size, theme, accent, text, ground: dark === (theme === "dark") ? ground : null };
+  }
+
+  /** The recording for the still that the browser has chosen, if there is one. */
+  get #recording() {
+    const { still, element } = this;
+    if (this.#edited || !still.folder || !["light", "dark"].includes(this.theme)) return null;
+    const takes = (element.getAttribute("recording") ?? "").matchAll(/([^\s,]+) (\d+)w/g);
+    const name = [...takes].find(([, , width]) => Number(width) === still.size?.width)?.[1];
+    return name ? new URL(name, still.folder) : null;
   }
 
   update() {
@@ -119,22 +109,22 @@ export class Bare extends View {
     if (still.own) still.showOwn(theme === "dark");
     else still.showSite(keys, theme === "dark");
     super.update();
-    if (this.#worker?.frame.isConnected === false) this.stop(); // it left with another figure
-    if (this.frame && !this.running && !this.near && still.own) this.close(); // saves memory
+    const engine = this.#engine;
+    if (engine instanceof Recorded && engine.options.url.href !== this.#recording?.href) this.stop();
 
     const look = this.#wantedLook();
-    if (this.running && this.greeted && look.width && this.#look !== JSON.stringify(look)) {
-      this.#look = JSON.stringify(look);
-      this.post({ look });
+    const wanted = JSON.stringify(look);
+    if (this.#engine && look.width && this.#look.sent !== wanted) {
+      this.#look.sent = wanted;
+      this.#engine.setLook(look);
     }
-    const drawn = !!this.frame && !!this.#status && this.#look === JSON.stringify(look);
-    this.box.classList.toggle("drawn", drawn);
+    this.box.classList.toggle("drawn", this.#look.drawn === wanted);
     this.#layOut(look.height || this.#status?.height || 0);
     this.#showControls();
     if (this.ready) this.#followViewport();
   }
 
-  /** Lays the frame over the author's still, or else gives the box the picture's height. */
+  /** Lays the picture over the author's still, or else gives the box the picture's height. */
   #layOut(/** @type {number} */ height) {
     const { own, site } = this.still;
     const { box, live } = this;
@@ -147,7 +137,14 @@ export class Bare extends View {
     const [left, top, width] = [own.offsetLeft - box.offsetLeft, own.offsetTop, own.offsetWidth];
     Object.assign(live.style, { left: px(own.offsetLeft), top: px(top), width: px(width),
       height: px(own.offsetHeight) });
-    Object.assign(this.controls.row.style, { marginLeft: px(left), maxWidth: px(width) });
+    Object.assign(this.controls.element.style, { marginLeft: px(left), maxWidth: px(width) });
+  }
+
+  /** The line under the picture for a stop, or null if the figure has no lines. */
+  #lineOf(/** @type {string} */ stop) {
+    if (!this.element.hasAttribute("lines")) return null;
+    return this.element.getAttribute(`line-${stop}`) ??
+      this.#status?.stops.find(({ id }) => id === stop)?.title ?? "";
   }
 
   #showControls() {
@@ -160,69 +157,64 @@ export class Bare extends View {
     if (at && !keys.has("j")) keys.set("at", at);
     for (const key of figureKeys) keys.delete(key);
     const href = this.fileQuery === "?from=parent" ? "" : this.page + this.fileQuery + fragmentOf(keys);
+    const atStill = !status || stop?.id === status.still && !this.#choice;
+    const label = atStill && still.own?.alt || status?.caption.replace(/[`*]/g, "") ||
+      still.shown?.alt || "Highwater";
     this.controls.show({ language, position, href, count: this.stops?.length ?? 0,
-      title: stop?.title ?? "", playing: !!status?.playing, waiting: this.#pending !== null,
-      failed: !!this.failure, parameter: status?.control, endless: !!status?.endless });
-    const atStill = !status || stop?.id === status.still;
-    const label = atStill && still.own?.alt || status?.description || still.shown?.alt || "Highwater";
+      name: element.title || still.own?.alt || status?.title || label, title: stop?.title ?? "",
+      line: this.#lineOf(this.stops?.[Math.ceil(position)] ?? ""), playing: !!status?.playing,
+      waiting: this.#pending.length > 0, failed: !!this.failure, endless: !!status?.endless,
+      controlled: this.keys.has("control"), parameter: status?.control });
     setAttributes(this.live, { "aria-label": label });
-    setAttributes(this.controls.row,
-      { "aria-label": element.title || still.own?.alt || status?.title || label });
     setText(this.caption, element.getAttribute("caption") ?? "");
   }
 
   /** Plays once in view, and waits while out of it. */
   #followViewport() {
     const seen = this.visible && this.share > 0;
+    const resumes = this.#interrupted;
     if (this.#status?.playing && !seen) {
-      this.#pause();
       this.#interrupted = true;
-    } else if (seen && this.inView && (this.#interrupted || this.#willPlay)) {
-      this.#play(!this.#interrupted);
+      this.#pause();
+    } else if (seen && this.inView && (resumes || !this.#played && !this.#reduced)) {
       [this.#played, this.#interrupted] = [true, false];
+      this.#play(!resumes);
     }
   }
 
-  /** Does what the reader asked, as soon as the simulator can. */
+  /** Does what the reader asked, as soon as the engine can. */
   #act(/** @type {() => void} */ action) {
     if (this.failure) return;
-    [this.#played, this.#interrupted, this.warning] = [true, false, ""];
+    [this.#played, this.#interrupted] = [true, false];
     if (this.ready) action();
-    else this.#pending = action;
-    touch(this);
+    else this.#pending.push(action);
     refresh();
   }
 
-  #run(/** @type {string[]} */ ...lines) { this.post({ lines, serial: ++this.#serial }); }
-
-  /** From the end of the range, play starts again. */
-  #play(fromStart = false) {
+  /** @param {boolean} fromStart */
+  #play(fromStart) {
     const status = this.#status;
     if (!status || status.stops.length < 2 && !status.endless) return;
-    this.#run(...fromStart && !status.endless ? [seekLine(status.stops[status.stops.length - 1])] : [],
-      "play");
     status.playing = true;
+    this.#engine?.play(fromStart);
   }
 
   #pause() {
-    this.#run("pause");
     if (this.#status) this.#status.playing = false;
+    this.#engine?.pause();
   }
 
   #scrub(/** @type {number} */ share) {
-    if (!this.#status) return;
-    const { stops } = this.#status;
-    const position = this.#status.position = share * (stops.length - 1);
-    const [i, nearest] = [Math.floor(position), Math.round(position)];
-    if (Math.abs(position - nearest) < 0.015 * stops.length) return this.#seek(nearest);
-    const beat = stops[i].beat + (position - i) * (stops[i + 1].beat - stops[i].beat);
-    this.#run(seekLine({ beat }));
+    const count = this.#status?.stops.length ?? 0;
+    const position = share * (count - 1);
+    const snaps = Math.abs(position - Math.round(position)) < 0.015 * count;
+    this.#seek(snaps ? Math.round(position) : position);
   }
 
-  #seek(/** @type {number} */ index) {
-    if (!this.#status) return;
-    this.#status.position = index; // the next key may come before the next status
-    this.#run(seekLine(this.#status.stops[index]));
+  #seek(/** @type {number} */ position) {
+    if (!this.#status?.stops.length) return;
+    this.#status.position = position; // the next key may come before the next report
+    this.#engine?.seek(position);
   }
 
   #step(/** @type {number} */ by) {
@@ -238,7 +230,7 @@ export class Bare extends View {
     this.#act(() => {
       const index = this.stops?.indexOf(stop) ?? -1;
       if (index < 0) this.refuse(stop);
-      else if (index === this.#position + 1 && !this.#status?.playing) this.#run("next");
+      else if (index === this.#position + 1 && !this.#status?.playing) this.#engine?.next();
       else this.#seek(index);
     });
   }
@@ -247,69 +239,87 @@ export class Bare extends View {
   say(message) {
     if (message.lang) this.element.setAttribute("lang", message.lang);
     if (message.theme) this.element.setAttribute("theme", message.theme);
-    if (message.do) this.#act(() => this.#run(message.do));
+    if (message.do) {
+      this.#leaveRecording();
+      this.#act(() => this.#engine instanceof Simulated && this.#engine.run(message.do));
+    }
     if (message.moment) this.go(message.moment);
+  }
+
+  #leaveRecording() {
+    this.#edited = true;
+    if (this.#engine instanceof Recorded) this.stop();
+  }
+
+  /** Whether the element still has the attributes that were recorded. */
+  #covers(/** @type {Record<string, string>} */ attributes) {
+    const same = Object.entries(attributes).every(([name, value]) =>
+      (this.element.getAttribute(name) ?? "") === value || name === "at" && this.#played);
+    if (!same) this.#leaveRecording();
+    return same;
   }
 
   start() {
     super.start();
-    this.#worker = borrowWorker(this, this.shadow);
-    if (this.frame) return this.reconnect();
-    const page = `${root}picture.html`;
-    const frame = this.openFrame(page + this.fileQuery, word(this.language, "no-page", { page }));
-    frame.title = "Highwater";
-    this.live.append(frame);
+    const { language, site } = this;
+    const look = this.#wantedLook();
+    const resume = this.#status && { choice: this.#choice, report: this.#status };
+    const url = this.#recording;
+    this.#look.sent = JSON.stringify(look);
+    if (url) {
+      this.#engine = new Recorded(this, { url, look, resume, language, reduced: () => this.#reduced,
+        readingTime: (stop) => (this.#lineOf(stop)?.length ?? 0) / lettersPerSecond,
+        covers: (attributes) => this.#covers(attributes) });
+      return;
+    }
+    const keys = new URLSearchParams(this.keys);
+    keys.set("lang", language);
+    keys.set("theme", look.theme);
+    const simulator = Simulator.of(site, word(language, "no-page", { page: `${site}picture.html` }));
+    this.#engine = new Simulated(this, { simulator, look, resume, link: fragmentOf(keys),
+      file: this.#lessonFile(), reduced: reducedMotion.matches });
   }
 
-  /** Joins the frame to the worker, once both have loaded, and opens the figure there. */
-  reconnect() {
-    if (!this.greeted || !this.#worker?.greeted) return;
-    const keys = new URLSearchParams(this.keys);
-    keys.set("lang", this.language);
-    keys.set("theme", this.theme);
-    const look = this.#wantedLook();
-    this.#look = JSON.stringify(look);
-    const resume = this.#status ? [this.#choice, seekLine(this.#status)] : [];
-    const lines = resume.filter(Boolean);
-    const [reduced, serial] = [reducedMotion.matches, ++this.#serial];
-    const { port1, port2 } = new MessageChannel();
-    this.#worker.serve(port1);
-    this.post({ open: { link: fragmentOf(keys), look, lines, reduced, serial } }, [port2]);
+  /** The site fetches a file from its own origin, and the page any other. */
+  async #lessonFile() {
+    const src = this.file?.href;
+    return { src, blob: this.fileQuery === "?from=parent" ? await this.fetchFile() : undefined };
   }
 
   stop() {
     super.stop();
-    if (this.greeted) this.post({ sleep: true });
-    this.#worker?.release();
-    this.#worker = null;
+    this.#engine?.close();
+    this.#engine = null;
     if (this.#status?.playing) [this.#status.playing, this.#interrupted] = [false, true];
     refresh();
   }
 
   close() {
     super.close();
-    this.#look = "";
-    this.#pending = null;
+    this.live.replaceChildren();
+    this.#look.drawn = "";
+    this.#pending = [];
   }
 
   dispose() { this.resizes.disconnect(); }
 
-  /** @param {Message} message */
-  hear(message) {
-    if (message.type === "loading") return this.reconnect();
-    if (message.type !== "status") return this.emit(message);
-    if (!this.running || message.serial !== this.#serial) return;
-    const [before, first, pending] = [this.#status, !this.ready, this.#pending];
-    const status = this.#status = /** @type {Report} */ (message.status);
-    [this.ready, this.#pending] = [true, null];
-    const { lesson, stop, step, caption, link, own } = status;
-    pending?.();
-    this.update();
-    if (first || before?.playing !== status.playing || !status.playing) refresh();
+  /** @param {Report} status */
+  report(status) {
+    const before = this.#status;
+    const first = !this.ready;
+    const settled = first || !status.playing || this.#look.drawn !== this.#look.sent;
+    const { lesson, stop, step, caption, link, own = false } = status;
+    this.#status = status;
+    this.#look.drawn = this.#look.sent;
+    this.ready = true;
+    if (first && this.#engine) this.live.replaceChildren(this.#engine.svg);
+    if (settled) refresh();
+    this.#showControls();
     if (first) this.emit({ type: "ready", stops: this.stops });
     if (first || before?.link !== link || before?.stop !== stop) {
       this.emit({ type: "moment", lesson, stop, step, caption, link, own });
     }
+    while (this.ready && this.#pending.length) this.#pending.shift()?.();
   }
 
   /** @param {string} name of an attribute that was set */
@@ -321,10 +331,11 @@ export class Bare extends View {
       this.go(at);
     } else if (name === "theme") {
       this.keys.set(name, keys.get(name) ?? "auto");
-    } else if (!["size", "caption", "stops"].includes(name)) {
+    } else if (!["size", "caption", "stops", "lines"].includes(name)) {
       this.close();
       [this.keys, this.#status, this.#played, this.#interrupted] = [keys, null, false, false];
-      this.failure = this.warning = this.#choice = "";
+      this.failure = this.#choice = "";
+      this.#edited = true;
     }
     this.update();
   }

@@ -8,6 +8,9 @@ export const root = new URL(".", document.currentScript?.getAttribute("src")
 
 export const tagName = "highwater-figure";
 
+// How long after its load event a page of the site may take to greet, in milliseconds.
+export const greetingTime = 2000;
+
 /**
  * @template {keyof HTMLElementTagNameMap} K
  * @param {K} tag
@@ -50,3 +53,28 @@ export const word = (language, key, values = {}) =>
 
 export const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 export const systemDark = matchMedia("(prefers-color-scheme: dark)");
+
+/** @type {{createScriptURL: (url: string) => string} | undefined} */
+let policy;
+
+/**
+ * Runs a script of the site, which leaves its data on its own element. Unlike a fetch, that needs
+ * no CORS headers.
+ * @param {string} url
+ * @returns {Promise<HTMLScriptElement | null>} null if it is missing or forbidden
+ */
+export function loadScript(url) {
+  const script = create("script");
+  try {
+    policy ??= Reflect.get(window, "trustedTypes")
+      ?.createPolicy("highwater", { createScriptURL: String });
+  } catch {
+    policy = { createScriptURL: String }; // the page may still accept a plain string
+  }
+  return new Promise((resolve, reject) => {
+    script.onload = () => resolve(script);
+    script.onerror = reject;
+    script.src = policy?.createScriptURL(url) ?? url;
+    document.head.append(script);
+  }).catch(() => null).finally(() => script.remove());
+}

@@ -1,99 +1,113 @@
-// The row under a bare figure: play, a slider over the stops, one parameter, and the lesson.
+// The rows under a bare figure: the stop's line, the parameter, and play with the timeline.
 import { create, setAttributes, setText, word } from "./basics.js";
+import { Slider } from "./slider.js";
 
 /**
- * @typedef {{label: string, choices: {label: string, line: string, on: boolean}[]}} Parameter
+ * @typedef {import("./engine.js").Parameter} Parameter
  * @typedef {object} Actions
  * @property {() => void} toggle
  * @property {(share: number) => void} scrub to a share of the range
  * @property {(by: number) => boolean} step by stops; false if there is none in that direction
  * @property {(line: string) => void} choose
+ * @property {() => void} approach the reader may be about to choose
  * @typedef {object} State
  * @property {string} language
+ * @property {string} name of the figure
  * @property {number} count of stops; 0 while unknown
- * @property {number} position in stops: 1.5 is halfway from the second to the third
+ * @property {number} position in stops
  * @property {string} title of the last stop reached
+ * @property {string | null} line null if the figure has no such row
  * @property {boolean} playing
- * @property {boolean} waiting for the simulator to do what the reader asked
+ * @property {boolean} waiting to do what the reader asked
  * @property {boolean} failed
  * @property {boolean} endless its clock runs, so it has no range
  * @property {string} href the lesson; empty if it has no page
+ * @property {boolean} controlled it has a row for a parameter
  * @property {Parameter | undefined} parameter
  */
 
-/** @type {Record<string, number>} */
-const sliderKeys = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, End: Infinity,
-  Home: -Infinity };
+/** The colours of outcomes, which can be told apart on light and on dark pages. */
+const toneColours = new Map([["good", "#3f9455"], ["warn", "#dba02a"], ["bad", "#c8502a"]]);
+
+/** Gives each position the stretch of the track that is nearest to it. */
+function toneGradient(/** @type {Parameter} */ { positions }) {
+  const percent = (/** @type {number} */ at) => `${100 * at / Math.max(positions.length - 1, 1)}%`;
+  const stretches = positions.map(({ tone }, i) =>
+    `${toneColours.get(tone) ?? "var(--line)"} ${percent(i - 0.5)} ${percent(i + 0.5)}`);
+  return `linear-gradient(90deg, ${stretches.join(", ")})`;
+}
 
 export class Controls {
-  #choices = "";
+  /** @type {Parameter | undefined} */ #parameter;
+  #line = create("p", { className: "line" });
+  #label = create("span");
+  #value = create("b");
+  #link = create("a", window.parent === window ? {} : { target: "_blank" });
+  #parameterRow = create("div", { className: "parameter" });
+  #row = create("div", { className: "row" });
+  element = create("div", { className: "controls", role: "group" });
 
   /** @param {Actions} actions */
   constructor(actions) {
+    this.actions = actions;
     this.play = create("button", { type: "button", className: "play", onclick: actions.toggle });
-    this.track = create("div", { className: "track" });
-    // A range input would keep PageDown, with which slides are turned.
-    this.slider = create("div", { className: "slider", tabIndex: 0, role: "slider" });
-    this.slider.append(this.track);
-    this.select = document.createElement("select");
-    this.select.onchange = () => actions.choose(this.select.value);
-    this.name = create("span");
-    this.parameter = create("label");
-    this.parameter.append(this.name, this.select);
-    this.link = create("a", window.parent === window ? {} : { target: "_blank" });
-    this.row = create("div", { className: "row", role: "group" });
-    this.row.append(this.play, this.slider, this.parameter, this.link);
-    this.#wire(actions);
+    this.play.onkeydown = (e) => {
+      if (e.key === " " || e.key === "Enter") e.stopPropagation(); // they would turn a slide
+    };
+    this.timeline = new Slider(actions.scrub, actions.step);
+    this.values = new Slider(
+      (share) => this.#choose(Math.round(share * ((this.#parameter?.positions.length ?? 1) - 1))),
+      (by) => this.#choose((this.#parameter?.at ?? 0) + by));
+    const heading = create("p");
+    heading.append(this.#label, this.#value);
+    this.#parameterRow.append(heading, this.values.element);
+    for (const type of ["pointerenter", "focusin"]) {
+      this.element.addEventListener(type, actions.approach);
+    }
+    this.#row.append(this.play, this.timeline.element, this.#link);
+    this.element.append(this.#line, this.#parameterRow, this.#row);
   }
 
-  /** @param {Actions} actions */
-  #wire(actions) {
-    const { slider } = this;
-    const scrub = (/** @type {PointerEvent} */ e) => {
-      const { left, width } = this.track.getBoundingClientRect();
-      actions.scrub(Math.min(Math.max((e.clientX - left) / width, 0), 1));
-    };
-    slider.onpointerdown = (e) => {
-      if (e.button !== 0) return;
-      slider.setPointerCapture(e.pointerId);
-      if (e.pointerType !== "touch") scrub(e); // a finger may be about to scroll the page
-    };
-    slider.onpointermove = slider.onpointerup = (e) => {
-      if (slider.hasPointerCapture(e.pointerId)) scrub(e);
-    };
-    for (const type of ["pointerdown", "pointermove", "touchstart", "touchmove"]) {
-      slider.addEventListener(type, (e) => e.stopPropagation(), { passive: true }); // not a swipe
-    }
-    this.row.onkeydown = (e) => {
-      if (e.altKey || e.ctrlKey || e.metaKey) return;
-      const steps = e.target === slider && e.key in sliderKeys && actions.step(sliderKeys[e.key]);
-      if (steps) e.preventDefault();
-      const own = e.target === this.select ? /^(Arrow.*| |Enter)$/ : /^( |Enter)$/;
-      if (steps || e.target !== slider && own.test(e.key)) e.stopPropagation();
-    };
+  /** Tells whether the value has changed. */
+  #choose(/** @type {number} */ index) {
+    const parameter = this.#parameter;
+    const at = Math.min(Math.max(index, 0), (parameter?.positions.length ?? 0) - 1);
+    if (!parameter || at === parameter.at) return false;
+    this.#showParameter({ ...parameter, at });
+    this.actions.choose(parameter.positions[at].line);
+    return true;
   }
 
   /** @param {State} state */
-  show({ language, count, position, title, playing, waiting, failed, endless, href, parameter }) {
-    const { play, slider, link, select } = this;
-    const last = Math.max(count - 1, 1);
-    const n = Math.floor(position) + 1;
-    this.row.lang = language;
+  show(state) {
+    const { language, count, position, failed, endless, href } = state;
+    const { play, timeline } = this;
+    setAttributes(this.element, { lang: language, "aria-label": state.name });
     play.hidden = failed || count === 1 && !endless;
-    slider.hidden = play.hidden || endless;
-    setAttributes(play, { "aria-label": word(language, playing ? "pause" : "play"),
-      "data-state": waiting ? "waiting" : playing ? "playing" : null });
-    setAttributes(slider, { "aria-label": word(language, "timeline"), "aria-valuemin": 1,
-      "aria-valuemax": last + 1, "aria-valuenow": n,
-      "aria-valuetext": count ? `${word(language, "stop-of", { n, of: count })} ${title}`.trim() : null });
-    this.track.style.setProperty("--share", String(position / last));
-    this.track.style.setProperty("--gaps", String(last));
-    setText(link, word(language, "lesson"));
-    setAttributes(link, { href: href || null, hidden: href && !failed ? null : "" });
-    this.parameter.hidden = !parameter || failed;
-    if (!parameter || JSON.stringify(parameter) === this.#choices) return;
-    this.#choices = JSON.stringify(parameter);
-    setText(this.name, select.title = parameter.label.replaceAll("`", ""));
-    select.replaceChildren(...parameter.choices.map((c) => new Option(c.label, c.line, c.on, c.on)));
+    timeline.element.hidden = play.hidden || endless;
+    setAttributes(play, { "aria-label": word(language, state.playing ? "pause" : "play"),
+      "data-state": state.waiting ? "waiting" : state.playing ? "playing" : null });
+    const place = word(language, "stop-of", { n: Math.floor(position) + 1, of: count });
+    timeline.show(position, count, word(language, "timeline"),
+      count ? `${place} ${state.title}`.trim() : null);
+    setText(this.#link, word(language, "lesson"));
+    setAttributes(this.#link, { href: href || null, hidden: href && !failed ? null : "" });
+    this.#line.hidden = state.line === null;
+    setText(this.#line, state.line ?? "");
+    this.#parameterRow.hidden = !state.controlled;
+    this.#showParameter(failed ? undefined : state.parameter);
+  }
+
+  /** @param {Parameter | undefined} parameter */
+  #showParameter(parameter) {
+    const chosen = parameter?.positions[parameter.at];
+    this.#parameter = parameter;
+    this.values.element.hidden = !parameter;
+    setText(this.#label, parameter ? `${parameter.label}:` : "");
+    setText(this.#value, chosen?.label ?? "");
+    if (!parameter) return;
+    this.values.show(Math.max(parameter.at, 0), parameter.positions.length, parameter.label,
+      chosen ? [chosen.label, chosen.outcome].filter(Boolean).join(": ") : null);
+    this.values.track.style.setProperty("--tones", toneGradient(parameter));
   }
 }

@@ -3,9 +3,9 @@
 import { Bare } from "./bare.js";
 import { setAttributes, tagName } from "./basics.js";
 import { keyAttributes, keysOf } from "./place.js";
-import { Player } from "./player.js";
+import { listenToFrames, Player } from "./player.js";
 import { followReader, listenToProse } from "./prose.js";
-import { enrol, listenToFrames, refresh, touch, views, withdraw } from "./schedule.js";
+import { enrol, refresh, views, withdraw } from "./schedule.js";
 import { styles } from "./styles.js";
 import { watchPage } from "./theme.js";
 
@@ -13,7 +13,8 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);
 
 export class Figure extends HTMLElement {
-  static observedAttributes = [...keyAttributes, "set", "link", "src", "size", "caption", "stops"];
+  static observedAttributes = [...keyAttributes, "set", "link", "src", "size", "caption", "stops",
+    "lines", "site"];
 
   /** @type {Bare | Player | null} */
   view = null;
@@ -22,14 +23,11 @@ export class Figure extends HTMLElement {
   constructor() {
     super();
     this.#shadow.adoptedStyleSheets = [sheet];
-    for (const type of ["pointerenter", "focusin"]) {
-      this.addEventListener(type, () => this.view && touch(this.view));
-    }
   }
 
   get ready() { return this.view?.ready ?? false; }
 
-  get frame() { return this.view?.frame ?? null; }
+  get frame() { return this.view instanceof Player ? this.view.frame : null; }
 
   /** @param {import("./view.js").Message} message a command; see docs/embedding.md */
   say(message) { this.view?.say(message); }

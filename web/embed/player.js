@@ -1,7 +1,7 @@
 // A figure with the lesson's own controls: first a still with Back and Next, then the live page.
-import { create, setText, word } from "./basics.js";
+import { create, greetingTime, setText, word } from "./basics.js";
 import { fragmentOf, keysOf } from "./place.js";
-import { refresh, touch } from "./schedule.js";
+import { refresh, views } from "./schedule.js";
 import { View } from "./view.js";
 
 /** @typedef {import("./view.js").Message} Message */
@@ -10,7 +10,19 @@ const controlsHeight = 180;
 const buttonStyle = "font:inherit;color:inherit;background:none;border:1px solid;" +
   "border-radius:22px;min-height:44px;padding:0 22px;cursor:pointer";
 
+/** Passes each frame's messages to its player. */
+export function listenToFrames() {
+  addEventListener("message", ({ source, origin, data }) => {
+    for (const view of views.values()) {
+      const own = view instanceof Player && view.frame?.contentWindow === source;
+      if (own && origin === view.site.origin && data?.highwater === 1) view.receive(data);
+    }
+  });
+}
+
 export class Player extends View {
+  /** @type {HTMLIFrameElement | null} */ frame = null;
+  #greeted = false;
   /** It has left the place that the author's own still shows. */ #moved = false;
   #height = 0;
   #openedAt = "";
@@ -36,7 +48,6 @@ export class Player extends View {
     this.box.addEventListener("click", (e) => {
       if (e.ctrlKey || e.metaKey || e.shiftKey || this.failure) return;
       e.preventDefault();
-      touch(this);
     });
   }
 
@@ -84,8 +95,13 @@ export class Player extends View {
     keys.set("ui", "figure");
     keys.set("theme", this.#theme = this.theme);
     if (keys.has("lang")) keys.set("lang", this.language);
-    const frame = this.openFrame(this.page + this.fileQuery + fragmentOf(keys),
-      word(this.language, "unknown-lesson", { lesson: keys.get("lesson") ?? "open" }));
+    const src = this.page + this.fileQuery + fragmentOf(keys);
+    const frame = this.frame = create("iframe", { src, inert: true });
+    this.#greeted = false;
+    frame.onload = () => setTimeout(() => {
+      if (frame !== this.frame || this.#greeted || this.still.index) return;
+      this.fail(word(this.language, "unknown-lesson", { lesson: keys.get("lesson") ?? "open" }));
+    }, greetingTime);
     frame.title = this.element.title || this.still.shown?.alt || "Highwater";
     frame.allow = "fullscreen; clipboard-write";
     frame.style.cssText = "position:absolute;inset:0;width:100%;height:100%;max-width:none;" +
@@ -111,14 +127,32 @@ export class Player extends View {
 
   /** @param {Message} message */
   say(message) {
-    if (this.ready) this.post(message);
+    if (this.ready) this.#post(message);
+  }
+
+  /** @param {Message} message */
+  #post(message) {
+    this.frame?.contentWindow?.postMessage({ highwater: 1, ...message }, this.site.origin);
+  }
+
+  async #sendFile() {
+    const { frame } = this;
+    try {
+      const file = await this.fetchFile();
+      if (frame === this.frame) this.#post({ name: this.file?.pathname.slice(-80), file });
+    } catch (error) {
+      if (frame === this.frame) this.fail(/** @type {Error} */ (error).message);
+    }
   }
 
   /** @param {string} stop */
   go(stop) { this.element.setAttribute("at", stop); }
 
   /** @param {Message} message */
-  hear(message) {
+  receive(message) {
+    this.#greeted = true;
+    if (message.fatal) return this.fail(message.text);
+    if (message.type === "file") return this.#sendFile();
     if (message.type === "loading") return;
     if (message.type === "key") return this.#passKey(message);
     if (message.type === "ready" && this.frame) {
@@ -160,9 +194,8 @@ export class Player extends View {
   changed(name) {
     const wanted = keysOf(this.element);
     const value = wanted.get(name);
-    this.warning = "";
     this.#moved ||= name === "at" ? value !== this.keys.get(name)
-      : !["size", "theme", "lang", "caption", "stops"].includes(name);
+      : !["size", "theme", "lang", "caption", "stops", "lines"].includes(name);
     if (name === "theme") {
       this.keys.set(name, value ?? "auto");
     } else if (name === "lang" && value) {
@@ -170,7 +203,7 @@ export class Player extends View {
       this.say({ lang: this.language });
     } else if (name === "at" && value && this.ready) {
       this.say({ moment: value });
-    } else if (!["size", "caption", "stops"].includes(name)) {
+    } else if (!["size", "caption", "stops", "lines"].includes(name)) {
       this.keys = wanted;
       if (name !== "at" || !value) {
         [this.failure, this.#stops] = ["", null];

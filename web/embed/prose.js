@@ -1,7 +1,7 @@
 // Lets the text move the figures: links, buttons, and the paragraph that is being read. Nothing is
 // bound to an element, so text that the page adds later counts too.
 import { reducedMotion, tagName, word } from "./basics.js";
-import { touch, views } from "./schedule.js";
+import { views } from "./schedule.js";
 
 /** @typedef {import("./element.js").Figure} Figure */
 
@@ -61,8 +61,7 @@ function press(event) {
     return nearest?.warn(word(nearest.language, "no-figure", { id: id ?? "" }));
   }
   figure.view.go(stop);
-  touch(figure.view);
-  if (figure.view.share < 0.6) {
+  if (!figure.view.inView) {
     figure.scrollIntoView({ block: "nearest", behavior: reducedMotion.matches ? "instant" : "smooth" });
   }
 }

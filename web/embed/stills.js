@@ -1,5 +1,5 @@
 // A figure's still: the author's own image or <picture>, or one of the site's.
-import { create, root, setAttributes } from "./basics.js";
+import { create, loadScript, root, setAttributes } from "./basics.js";
 import { isCustom } from "./place.js";
 
 /**
@@ -8,36 +8,20 @@ import { isCustom } from "./place.js";
  * @typedef {{title: string, dark: boolean, stills: Entry[]}} Index
  */
 
-/** @type {Map<string, {script: HTMLScriptElement & {index?: Index}, loaded: Promise<unknown>}>} */
+/** @type {Map<string, {index?: Index, loaded: Promise<unknown>}>} */
 const indexes = new Map();
 
-/** @type {{createScriptURL: (url: string) => string} | undefined} */
-let policy;
-
 /**
- * Loads the list of a lesson's stills, unless the page's Trusted Types forbid it.
+ * Loads the list of a lesson's stills. Without it, a figure has no Back and Next on its still.
  * @param {string} page
  */
 function requestIndex(page) {
-  /** @type {HTMLScriptElement & {index?: Index}} */
-  const script = create("script");
-  const loaded = new Promise((resolve) => {
-    script.onload = script.onerror = resolve;
-    try {
-      policy ??= Reflect.get(window, "trustedTypes")
-        ?.createPolicy("highwater", { createScriptURL: String });
-    } catch {
-      policy = { createScriptURL: String }; // the page may still accept a plain string
-    }
-    try {
-      script.src = policy?.createScriptURL(`${page}stills.js`) ?? `${page}stills.js`;
-      document.head.append(script);
-    } catch {
-      resolve(null); // the figure works without Back and Next on its still
-    }
-  });
-  indexes.set(page, { script, loaded });
-  return { script, loaded };
+  /** @type {{index?: Index, loaded: Promise<unknown>}} */
+  const request = { loaded: loadScript(`${page}stills.js`).then((script) => {
+    request.index = Reflect.get(script ?? {}, "index");
+  }) };
+  indexes.set(page, request);
+  return request;
 }
 
 const darkQuery = /\(\s*prefers-color-scheme\s*:\s*dark\s*\)/;
@@ -62,6 +46,9 @@ export class Still {
     this.changed = changed;
     this.own = fromSite ? null : given;
     this.site = given && fromSite ? given : null;
+    /** Where the recordings lie. After client-side navigation, the script may be another post's. */
+    this.folder = this.own && figure.hasAttribute("recording")
+      ? new URL(".", /^https?:/.test(this.own.src) ? this.own.src : `${root}figures/`) : null;
     this.ownDisplay = this.own?.style.display ?? "";
     this.sources = [...this.own?.closest("picture")?.querySelectorAll("source") ?? []];
     for (const source of this.sources) source.dataset.media ??= source.media;
@@ -90,7 +77,7 @@ export class Still {
     const request = page ? indexes.get(page) ?? requestIndex(page) : null;
     if (page !== this.#page) request?.loaded.then(this.changed);
     this.#page = page;
-    this.index = request?.script.index;
+    this.index = request?.index;
     this.entries = this.index?.stills
       .filter((s) => !isCustom(keys) && s.variant.includes(keys.get("variant") ?? "")) ?? [];
     this.position = this.entries.findIndex((s) => s.stop.includes(keys.get("at") ?? ""));

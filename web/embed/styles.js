@@ -14,8 +14,7 @@ export const styles = `
 .message { box-sizing: border-box; margin: 0; padding: 8px 12px; border: 1px solid #c8552d;
   border-radius: 6px; background: #fdeee6; color: #4a1c0a; font: 14px/1.4 system-ui, sans-serif;
   text-align: left; white-space: pre-wrap; overflow-wrap: anywhere; }
-:is([data-still], .drawn, .player) > .message { position: absolute; z-index: 1;
-  inset: 8px 8px auto; }
+.player > .message { position: absolute; z-index: 1; inset: 8px 8px auto; }
 .player:not([data-still]) { min-height: 120px; }
 
 .bare:not([data-still], .sized) { min-height: 240px; }
@@ -25,22 +24,36 @@ export const styles = `
 .bare:not(.drawn) .live { visibility: hidden; }
 .drawn .live { opacity: 1; }
 .drawn slot { visibility: hidden; }
-/* A frame is transparent only if its color-scheme is that of its document. */
-.live iframe { display: block; width: 100%; height: 100%; border: 0; color-scheme: light; }
+.live > svg { display: block; width: 100%; height: 100%; }
+.live text { direction: ltr; white-space: pre; font-style: normal; font-weight: 400;
+  font-variant: none; font-feature-settings: "tnum", "calt" 0; font-kerning: none;
+  letter-spacing: 0; word-spacing: 0; text-transform: none; text-shadow: none;
+  text-rendering: geometricPrecision; }
+.live :is(.s, .sb) { font-family: "Highwater Sans", system-ui, sans-serif; }
+.live :is(.m, .mb) { font-family: "Highwater Mono", monospace; }
+.live :is(.sb, .mb) { font-weight: 600; }
 
-.row, .caption { color: var(--highwater-text, inherit); font-size: 14px; text-align: left; }
+/* figure.css reserves the heights of these rows. */
+.line { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden;
+  box-sizing: border-box; height: 44px; margin: 0; padding-top: 6px; line-height: 19px;
+  text-align: center; }
+.parameter { height: 56px; }
+.parameter p { display: flex; gap: 6px; margin: 0; height: 22px; line-height: 26px; white-space: nowrap; }
+.parameter span { overflow: hidden; text-overflow: ellipsis; }
+.parameter .slider { height: 34px; padding: 0 11px; }
+.parameter .track { background: none; }
+.parameter .track::before { inset: 13px -4px; border-radius: 4px; background: var(--tones); }
+.parameter .track::after { top: 6px; left: -11px; width: 22px; height: 22px; border: 3px solid;
+  background: var(--highwater-background, Canvas); }
+
+.controls, .caption { color: var(--highwater-text, inherit); font-size: 14px; text-align: left; }
 .caption { margin: 0; line-height: 1.45; }
-.row { --accent: var(--highwater-accent, currentColor);
-  display: flex; align-items: center; gap: 8px; height: 40px; line-height: 1.2; }
-.row :focus-visible { outline: 2px solid var(--accent); outline-offset: -2px; border-radius: 8px; }
+.controls { --accent: var(--highwater-accent, currentColor); }
+.row { display: flex; align-items: center; gap: 8px; height: 40px; line-height: 1.2; }
+.controls :focus-visible { outline: 2px solid var(--accent); outline-offset: -2px; border-radius: 8px; }
 .row a { margin-left: auto; padding: 12px 2px; color: inherit; font-size: 13px; white-space: nowrap;
   text-underline-offset: 2px; opacity: .8; }
 .row a:hover { opacity: 1; }
-label { display: flex; align-items: center; gap: 6px; min-width: 0; font-size: 13px; }
-label span { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-select { flex: none; max-width: 11em; height: 30px; font: inherit; color: inherit; background: none;
-  border: 1px solid color-mix(in srgb, currentColor 40%, transparent); border-radius: 6px; }
-option { color: CanvasText; background: Canvas; }
 
 .play { position: relative; flex: none; width: 40px; height: 40px; padding: 0; border: 0;
   background: none; color: inherit; cursor: pointer; }
@@ -79,7 +92,7 @@ option { color: CanvasText; background: Canvas; }
     inset: auto !important; min-height: 0 !important; background: none !important;
     break-inside: avoid; }
   .box.box { display: block; min-height: 0; background: none; color: inherit; }
-  .row, [data-still] > :is(slot, .live), .player ::slotted(:is(iframe, div)) {
+  .controls, [data-still] > :is(slot, .live), .player ::slotted(:is(iframe, div)) {
     display: none !important; }
   .player:not([data-still]) ::slotted(p) { display: block !important; }
   [data-still] > .printed { display: block; max-width: 100%; break-inside: avoid; }

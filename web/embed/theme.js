@@ -25,7 +25,8 @@ export function channels(colour) {
 export const hex = (/** @type {number[]} */ rgb) =>
   `#${rgb.map((c) => Math.round(c).toString(16).padStart(2, "0")).join("")}`;
 
-const brightness = (/** @type {number[]} */ [r, g, b]) => (0.299 * r + 0.587 * g + 0.114 * b) / 255;
+export const brightness = (/** @type {number[]} */ [r, g, b]) =>
+  (0.299 * r + 0.587 * g + 0.114 * b) / 255;
 
 /** @param {Element} element */
 function parentOf(element) {

@@ -7,17 +7,12 @@ import { backdrop } from "./theme.js";
 
 /** @typedef {Record<string, any>} Message to or from a frame; see docs/embedding.md */
 
-// How long after its load event a page of the site may take to greet, in milliseconds.
-const greetingTime = 2000;
-
 export class View {
-  /** @type {HTMLIFrameElement | null} */ frame = null;
-  greeted = false;
   running = false;
   ready = false;
   /** Why the figure cannot run. */ failure = "";
-  /** A mistake that does not stop it. */ warning = "";
   near = false;
+  far = false;
   /** The part of the figure that is in the viewport, or of the viewport that it fills. */ share = 0;
 
   /**
@@ -40,10 +35,7 @@ export class View {
     return this.element.checkVisibility?.({ checkOpacity: true, checkVisibilityCSS: true }) ?? true;
   }
 
-  get inView() { return this.share > 0; }
-
-  /** Whether it has a use for a simulator. */
-  get busy() { return true; }
+  get inView() { return this.share >= 0.6; }
 
   /** @returns {string[] | null} the stops that it can go to, if they are known yet */
   get stops() { return null; }
@@ -62,17 +54,25 @@ export class View {
     return src === null ? null : new URL(src, document.baseURI);
   }
 
+  /** The site that has the lesson's page and the simulator. */
+  get site() {
+    const named = this.element.getAttribute("site")?.replace(/\/?$/, "/");
+    const url = named && URL.canParse(named, document.baseURI) && new URL(named, document.baseURI);
+    if (url && /^https?:$/.test(url.protocol)) return url;
+    return this.still.folder ? new URL("..", this.still.folder) : root;
+  }
+
   /** The address of the lesson's page. */
   get page() {
     const lesson = this.file ? "open" : this.keys.get("lesson") ?? "";
-    return `${root}${this.language}/${encodeURIComponent(lesson)}/`;
+    return `${this.site}${this.language}/${encodeURIComponent(lesson)}/`;
   }
 
   /** Tells a frame where the lesson file is. It may fetch only from its own origin. */
   get fileQuery() {
     const { file } = this;
     if (!file) return "";
-    return file.origin === root.origin ? `?src=${encodeURIComponent(file.href)}` : "?from=parent";
+    return file.origin === this.site.origin ? `?src=${encodeURIComponent(file.href)}` : "?from=parent";
   }
 
   /** Brings the figure up to date with its state and with the page. */
@@ -81,7 +81,7 @@ export class View {
       this.failure = word(this.language, "no-lesson");
       queueMicrotask(() => this.emit({ type: "error", text: this.failure, fatal: true }));
     }
-    const text = this.failure || this.warning;
+    const text = this.still.shown ? "" : this.failure; // a reader is better off with the still
     setText(this.message, text && `Highwater: ${text.replaceAll("`", "")}`);
     setAttributes(this.box, { "data-still": this.still.shown ? "" : null });
     if (this.near) this.still.printed.loading = "eager"; // not every browser waits for it
@@ -91,37 +91,12 @@ export class View {
 
   stop() { this.running = this.ready = false; }
 
-  /** Stops, and removes the frame. */
-  close() {
-    this.frame?.remove();
-    this.frame = null;
-    this.stop();
-  }
-
-  /**
-   * @param {string} src
-   * @param {string} missing what to say if there is no such page
-   */
-  openFrame(src, missing) {
-    const frame = create("iframe", { src, inert: true });
-    frame.onload = () => setTimeout(() => {
-      if (frame === this.frame && !this.greeted && !this.still.index) this.fail(missing);
-    }, greetingTime);
-    this.greeted = false;
-    this.frame = frame;
-    return frame;
-  }
-
-  /**
-   * @param {Message} message
-   * @param {MessagePort[]} ports
-   */
-  post(message, ports = []) {
-    this.frame?.contentWindow?.postMessage({ highwater: 1, ...message }, root.origin, ports);
-  }
+  /** Stops, and removes the picture. */
+  close() { this.stop(); }
 
   /** @param {Message} message */
   emit(message) {
+    if (message.type === "error") console.error(`Highwater: ${message.text}`, this.element);
     const detail = { highwater: 1, ...message };
     this.element.dispatchEvent(new CustomEvent("highwater", { detail, bubbles: true }));
   }
@@ -135,39 +110,23 @@ export class View {
     this.emit({ type: "error", text, fatal: true });
   }
 
-  /** @param {string} text */
-  warn(text) {
-    this.warning = text;
-    this.update();
-    this.emit({ type: "error", text });
-  }
+  /** @param {string} text a mistake that does not stop the figure */
+  warn(text) { this.emit({ type: "error", text }); }
 
   /** @param {string} stop one that the figure does not have */
   refuse(stop) {
     this.warn(word(this.language, "no-stop", { stop, stops: this.stops?.join(", ") ?? "" }));
   }
 
-  /** @param {Message} message */
-  receive(message) {
-    this.greeted = true;
-    if (message.type === "file") this.sendFile();
-    else if (message.fatal) this.fail(message.text);
-    else this.hear(message);
-  }
-
-  /** @param {Message} message */
-  hear(message) { this.emit(message); }
-
-  async sendFile() {
-    const { frame, file } = this;
-    if (!file) return;
+  /** Fetches the lesson file for a site that may not. */
+  async fetchFile() {
+    const { file } = this;
     try {
-      const response = await fetch(file, { cache: "no-cache" });
+      const response = await fetch(file ?? "", { cache: "no-cache" });
       if (!response.ok) throw new Error(`HTTP ${response.status}`);
-      const blob = await response.blob();
-      if (frame === this.frame) this.post({ name: file.pathname.slice(-80), file: blob });
+      return await response.blob();
     } catch (error) {
-      if (frame === this.frame) this.fail(`${file}: ${/** @type {Error} */ (error).message}`);
+      throw new Error(`${file}: ${/** @type {Error} */ (error).message}`, { cause: error });
     }
   }
 }

@@ -18,10 +18,10 @@ import * as page from "./page.js";
 import { connect, disconnect, program, say } from "./program.js";
 import { search } from "./quest.js";
 import { languages, named, onSpeak, speak, t } from "./say.js";
+import { Shapes } from "./shapes.js";
 import { openShareDialog } from "./share.js";
 import * as side from "./side.js";
 import * as stage from "./stage.js";
-import { showSVG } from "./svg-view.js";
 import { follow, wanted } from "./system.js";
 import * as transport from "./transport.js";
 import { startWalkthrough } from "./walkthrough.js";
@@ -32,6 +32,7 @@ let picture = "";
 let lessons = [];
 let texts = "";
 let fonts = new Map();
+const shapes = new Shapes();
 
 const host = {
   options: () => ({ ...wanted(), webgl: picture === "canvas", lessons,
@@ -64,7 +65,7 @@ const host = {
   cursor: (name) => { $("stage").dataset.cursor = name; },
   over: page.over,
   turn,
-  show: (svg) => still(svg),
+  show: (changes) => still(changes),
   fallback: (why) => {
     dismiss();
     without("no-webgl", why);
@@ -91,9 +92,11 @@ function without(key, detail = "") {
   $("notice").hidden = !key || "framed" in html.dataset; // an article's reader can do nothing about it
 }
 
-// still puts a picture into the page. It is parsed as a document, so nothing in it can run.
-function still(svg) {
-  showSVG($("still"), svg);
+// still applies the changes to the page's SVG, which replaces the walkthrough's.
+function still(changes) {
+  shapes.apply(JSON.parse(changes));
+  shapes.draw();
+  if (!shapes.svg.isConnected) $("still").replaceChildren(shapes.svg);
 }
 
 function arrived() {
@@ -212,8 +215,7 @@ function wire() {
   }
   follow(program);
   window.addEventListener("beforeprint", () => {
-    const svg = program()?.picture();
-    if (svg && picture === "canvas") still(svg);
+    if (program()) still(program().picture());
   });
   page.wire();
   side.wire();

@@ -1,7 +1,6 @@
 // Lets a lesson be read before the simulator has loaded: the texts come with the page, and the
 // pictures are stills. The stop goes into the address, where the simulator finds it.
 import { record } from "./progress.js";
-import { showSVG } from "./svg-view.js";
 
 /**
  * @typedef {{text: string, line: string, right: boolean, chosen: boolean}} Answer
@@ -120,6 +119,6 @@ function loadPictures() {
 async function showPicture() {
   const picture = (await loadPictures())[index];
   if (!picture) return;
-  showSVG(byID("still"), picture);
+  byID("still").innerHTML = picture; // viz/svg has escaped every text in it
   byID("still").hidden = false;
 }

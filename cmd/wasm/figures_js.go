@@ -1,0 +1,96 @@
+//go:build js && wasm
+
+package main
+
+import (
+	"reflect"
+	"syscall/js"
+	"time"
+
+	"highwater/assets"
+	"highwater/viz/app"
+)
+
+// figures are the sessions of a page's bare figures, which share one worker. Each function takes a
+// session's number first. web/js/picture-worker.js calls them.
+type figures struct {
+	lessons []app.Source
+	open    map[int]*liveFigure
+	lastID  int
+}
+
+type liveFigure struct {
+	session *app.Session
+	shown   shownFrame
+}
+
+// serveFigures never returns.
+func serveFigures(host js.Value, lessons []app.Source) {
+	f := &figures{lessons: lessons, open: map[int]*liveFigure{}}
+	of := func(do func(*liveFigure, []js.Value) any) js.Func {
+		return js.FuncOf(func(_ js.Value, args []js.Value) any {
+			return do(f.open[args[0].Int()], args[1:])
+		})
+	}
+	host.Call("connect", map[string]any{
+		"open": js.FuncOf(f.add), "close": js.FuncOf(f.remove),
+		"say": of((*liveFigure).say), "turn": of((*liveFigure).turn),
+		"status": of((*liveFigure).status),
+	})
+	select {}
+}
+
+func (f *figures) add(_ js.Value, args []js.Value) any {
+	session, err := f.openSession(args[0])
+	if err != nil {
+		return map[string]any{"error": err.Error()}
+	}
+	f.lastID++
+	f.open[f.lastID] = &liveFigure{session: session}
+	return map[string]any{"id": f.lastID}
+}
+
+func (f *figures) openSession(ask js.Value) (*app.Session, error) {
+	session, err := app.New(app.Options{Lessons: f.lessons, Texts: assets.Texts, Chrome: app.Canvas,
+		Start: ask.Get("lesson").String(), DeferParsing: true, Lang: ask.Get("lang").String(),
+		Theme: "auto", Motion: "auto", SystemReduced: ask.Get("reduced").Bool()})
+	if err != nil {
+		return nil, err
+	}
+	link := ask.Get("link").String()
+	if file := ask.Get("file"); file.Truthy() {
+		if err := session.OpenLesson(lessonFile(file.Get("name"), file.Get("bytes"))); err != nil {
+			return nil, err
+		}
+		link += "&lesson=" + session.History().Lesson.ID
+	}
+	return session, session.OpenLink(link)
+}
+
+func (f *figures) remove(_ js.Value, args []js.Value) any {
+	delete(f.open, args[0].Int())
+	return nil
+}
+
+// say performs a command, and returns its error in the figure's language.
+func (f *liveFigure) say(args []js.Value) any {
+	if f.session.Do(args[0].String()) == nil {
+		return ""
+	}
+	return f.session.Status().Console.Error
+}
+
+// turn takes the milliseconds that have passed and the size. A height of 0 follows the content.
+func (f *liveFigure) turn(args []js.Value) any {
+	f.session.Tick(time.Duration(args[0].Float() * float64(time.Millisecond)))
+	width, height := number(args[1]), number(args[2])
+	if height == 0 {
+		height = f.session.FigureHeight(width)
+	}
+	changes := f.shown.changesTo(f.session.Frame(width, height))
+	return map[string]any{"changes": changes, "height": height, "idle": f.session.Idle()}
+}
+
+func (f *liveFigure) status([]js.Value) any {
+	return string(appendJSON(nil, reflect.ValueOf(f.session.Status())))
+}

@@ -1,0 +1,237 @@
+// Plays a bare figure from its recording; internal/publish/recording describes the format.
+import { Shapes } from "../js/shapes.js";
+import { loadScript, word } from "./basics.js";
+import { colourVariable, setColours } from "./colours.js";
+import { loadFonts } from "./fonts.js";
+
+/**
+ * @typedef {import("./engine.js").Look} Look
+ * @typedef {import("./engine.js").Position & {file: string}} RecordedPosition
+ * @typedef {object} Motion
+ * @property {number} version
+ * @property {number} rate
+ * @property {string} lesson
+ * @property {string} title
+ * @property {string} still
+ * @property {Record<string, string>} [attributes]
+ * @property {{label: string, positions: RecordedPosition[]}} [control]
+ * @property {{id: string, title: string, frame: number, rest: number}[]} stops
+ * @property {{frame: number, stop: string, step: number, caption: string, link: string}[]} moments
+ * @property {import("../js/shapes.js").Changes[]} frames
+ * @typedef {Motion & import("./colours.js").Palette} Take
+ *
+ * @typedef {object} RecordedOptions
+ * @property {URL} url of the first take
+ * @property {Look} look
+ * @property {import("./engine.js").Resume | null} resume
+ * @property {string} language
+ * @property {() => boolean} reduced motion
+ * @property {(stop: string) => number} readingTime of the stop's line, in seconds
+ * @property {(attributes: Record<string, string>) => boolean} covers called before the first report
+ */
+
+const formatVersion = 1;
+// In seconds.
+const [restLeast, turnMost, reportTime] = [0.7, 0.1, 0.1];
+
+export class Recorded {
+  #shapes = new Shapes((colour) => `var(${colourVariable(colour)})`);
+  svg = this.#shapes.svg;
+  /** @type {Map<string, Promise<Take>>} by file; the first take has no name */ #takes = new Map();
+  /** @type {Take | null} */ #take = null;
+  /** @type {Take["control"]} */ #control;
+  /** The position of the parameter. */ #chosen = -1;
+  /** The playhead, in frames. */ #frame = 0;
+  /** The last frame whose changes have been applied. */ #applied = -1;
+  /** @type {{until: number, rest: number, time: number, reported: number} | null} */
+  #playing = null;
+  #animation = 0;
+  #closed = false;
+
+  /**
+   * @param {import("./engine.js").Listener} listener
+   * @param {RecordedOptions} options
+   */
+  constructor(listener, options) {
+    this.listener = listener;
+    this.options = options;
+    this.#guard(this.#open());
+  }
+
+  /** @param {Promise<unknown>} work */
+  #guard(work) {
+    work.catch((error) => this.#closed || this.listener.fail(error.message));
+  }
+
+  /**
+   * @param {string} file
+   * @returns {Promise<Take>}
+   */
+  #load(file) {
+    const { language, url: first } = this.options;
+    const url = new URL(file, first).href;
+    const take = this.#takes.get(file) ?? loadScript(url).then((script) => {
+      const recording = Reflect.get(script ?? {}, "recording");
+      if (recording?.version === formatVersion) return recording;
+      this.#takes.delete(file);
+      throw new Error(word(language, recording ? "newer-recording" : "no-page", { page: url }));
+    });
+    this.#takes.set(file, take);
+    return take;
+  }
+
+  async #open() {
+    const { resume, covers } = this.options;
+    const [first] = await Promise.all([this.#load(""), loadFonts()]);
+    if (this.#closed || !covers(first.attributes ?? {})) return;
+    this.#control = first.control;
+    const positions = first.control?.positions ?? [];
+    const at = positions.findIndex((p) => resume?.choice ? p.line === resume.choice : !p.file);
+    const take = await this.#load(positions[at]?.file ?? "");
+    if (this.#closed) return;
+    this.#chosen = at;
+    this.#use(take);
+    this.seek(resume?.report.position ?? take.stops.findIndex(({ id }) => id === take.still));
+  }
+
+  /** @param {Take} take */
+  #use(take) {
+    this.#take = take;
+    this.#applied = Infinity;
+    setColours(this.svg, take, this.options.look);
+  }
+
+  get #stops() { return this.#take?.stops ?? []; }
+
+  /** The index of the last stop reached. */
+  get #stopIndex() { return this.#stops.findLastIndex(({ frame }) => frame <= this.#frame); }
+
+  /** @param {Look} look */
+  setLook(look) {
+    this.options.look = look;
+    if (!this.#take) return;
+    setColours(this.svg, this.#take, look);
+    this.#report();
+  }
+
+  /** Loads the other values of the parameter, because the reader is about to move it. */
+  prepare() {
+    // A file that fails is reported when it is chosen.
+    for (const { file } of this.#control?.positions ?? []) this.#load(file).catch(() => {});
+  }
+
+  /** The figure stays at its stop, so that the reader sees the outcome change. */
+  choose(/** @type {string} */ line) {
+    const positions = this.#control?.positions ?? [];
+    const at = this.#chosen = positions.findIndex((p) => p.line === line);
+    this.#guard(this.#load(positions[at].file).then((take) => {
+      if (this.#closed || at !== this.#chosen) return;
+      const index = this.#playing ? -1 : take.stops.findIndex(({ id }) =>
+        id === this.#stops[Math.ceil(this.#position)].id);
+      this.#use(take);
+      this.seek(index < 0 ? take.stops.findIndex(({ id }) => id === take.still) : index);
+    }));
+  }
+
+  get #position() {
+    const index = this.#stopIndex;
+    const [from, to] = this.#stops.slice(index, index + 2);
+    return index + (to ? (this.#frame - from.frame) / (to.frame - from.frame) : 0);
+  }
+
+  /** @param {number} position */
+  seek(position) {
+    const index = Math.min(Math.floor(position), this.#stops.length - 1);
+    const [from, to = from] = this.#stops.slice(index, index + 2);
+    this.#frame = Math.round(from.frame + (position - index) * (to.frame - from.frame));
+    this.pause();
+  }
+
+  /** @param {boolean} fromStart */
+  play(fromStart) {
+    const last = this.#stops[this.#stops.length - 1].frame;
+    const again = fromStart || this.#frame >= last;
+    if (again) this.#frame = 0;
+    this.#run(last, again ? this.#restAt(0) : 0);
+  }
+
+  next() { this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0); }
+
+  pause() {
+    cancelAnimationFrame(this.#animation);
+    this.#playing = null;
+    this.#draw();
+    this.#report();
+  }
+
+  close() {
+    this.#closed = true;
+    cancelAnimationFrame(this.#animation);
+  }
+
+  /** In seconds. */
+  #restAt(/** @type {number} */ index) {
+    const { id, rest } = this.#stops[index];
+    return Math.max(rest / (this.#take?.rate ?? 1), restLeast, this.options.readingTime(id));
+  }
+
+  /**
+   * @param {number} until a frame
+   * @param {number} rest before it moves, in seconds
+   */
+  #run(until, rest) {
+    cancelAnimationFrame(this.#animation);
+    this.#playing = { until, rest, time: NaN, reported: -Infinity };
+    this.#animation = requestAnimationFrame((time) => this.#turn(time / 1000));
+    this.#draw();
+    this.#report();
+  }
+
+  /** @param {number} time in seconds */
+  #turn(time) {
+    const playing = this.#playing;
+    if (!playing) return;
+    const elapsed = Math.min(time - playing.time || 0, turnMost);
+    playing.time = time;
+    playing.rest -= elapsed;
+    const arrived = playing.rest <= 0 && this.#advance(elapsed);
+    if (this.#frame >= playing.until) return this.pause();
+    if (arrived) playing.rest = this.#restAt(this.#stopIndex);
+    this.#animation = requestAnimationFrame((next) => this.#turn(next / 1000));
+    this.#draw();
+    if (arrived || playing.rest <= 0 && time - playing.reported >= reportTime) {
+      playing.reported = time;
+      this.#report();
+    }
+  }
+
+  /** Tells whether it has reached a stop. With reduced motion it goes there at once. */
+  #advance(/** @type {number} */ seconds) {
+    const next = this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame;
+    const frames = this.options.reduced() ? Infinity : seconds * (this.#take?.rate ?? 0);
+    this.#frame = Math.min(this.#frame + frames, next);
+    return this.#frame === next;
+  }
+
+  #draw() {
+    const frame = Math.floor(this.#frame);
+    if (!this.#take || frame === this.#applied) return;
+    if (frame < this.#applied) {
+      this.#shapes.clear();
+      this.#applied = -1;
+    }
+    while (this.#applied < frame) this.#shapes.apply(this.#take.frames[++this.#applied]);
+    this.#shapes.draw();
+  }
+
+  #report() {
+    if (!this.#take) return;
+    const { lesson, title, still, stops, moments } = this.#take;
+    const { stop, step, caption, link } =
+      moments.findLast(({ frame }) => frame <= this.#frame) ?? moments[0];
+    this.listener.report({ lesson, title, still, stops, stop, step, caption,
+      link: link.replace(/([#&]theme=)\w+/, `$1${this.options.look.theme}`),
+      position: this.#position, playing: !!this.#playing,
+      control: this.#control && { ...this.#control, at: this.#chosen } });
+  }
+}

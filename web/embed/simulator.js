@@ -1,0 +1,73 @@
+// The one simulator of a page's bare figures. The article's origin may not start the site's worker,
+// so that belongs to a hidden frame of the site: web/js/picture.js.
+import { create, greetingTime } from "./basics.js";
+
+// How long the simulator waits for another figure, in milliseconds.
+const idleTime = 30_000;
+
+/** @type {Map<string, Simulator>} by the site's address */
+const simulators = new Map();
+
+export class Simulator {
+  /** @type {Set<{fail: (text: string) => void}>} */ #users = new Set();
+  #timer = 0;
+  #greeted = false;
+  #greeting;
+
+  /**
+   * @param {URL} site
+   * @param {string} missing what to say if the site has no such frame
+   */
+  static of(site, missing) {
+    const running = simulators.get(site.href);
+    return running?.frame.isConnected ? running : new Simulator(site, missing);
+  }
+
+  /**
+   * @param {URL} site
+   * @param {string} missing
+   */
+  constructor(site, missing) {
+    this.site = site;
+    this.frame = create("iframe", { src: `${site}picture.html`, title: "Highwater" },
+      "display:none!important");
+    this.frame.onload = () => setTimeout(() => this.#greeted || this.#end(missing), greetingTime);
+    this.listening = new AbortController();
+    this.#greeting = new Promise((resolve) => {
+      addEventListener("message", ({ source, origin, data }) => {
+        if (source !== this.frame.contentWindow || origin !== site.origin) return;
+        this.#greeted = true;
+        if (data.type === "error") this.#end(data.text);
+        else resolve(null);
+      }, { signal: this.listening.signal });
+    });
+    simulators.set(site.href, this);
+    document.documentElement.append(this.frame); // client-side navigation replaces the body
+  }
+
+  /**
+   * Gives the worker one end of a figure's channel.
+   * @param {{fail: (text: string) => void}} user
+   * @param {MessagePort} port
+   * @param {Promise<{src?: string, blob?: Blob}>} file the figure's lesson file, if it has one
+   */
+  async join(user, port, file) {
+    clearTimeout(this.#timer);
+    this.#users.add(user);
+    const [source] = await Promise.all([file, this.#greeting]);
+    this.frame.contentWindow?.postMessage({ highwater: 1, ...source }, this.site.origin, [port]);
+  }
+
+  /** @param {{fail: (text: string) => void}} user */
+  leave(user) {
+    if (!this.#users.delete(user) || this.#users.size) return;
+    this.#timer = window.setTimeout(() => this.#end(""), idleTime);
+  }
+
+  /** @param {string} reason */
+  #end(reason) {
+    this.listening.abort();
+    this.frame.remove();
+    for (const user of this.#users) user.fail(reason);
+  }
+}

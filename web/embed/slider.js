@@ -1,0 +1,55 @@
+// A slider of a bare figure. A range input would keep PageDown, with which slides are turned.
+import { create, setAttributes } from "./basics.js";
+
+/** @type {Record<string, number>} */
+const sliderKeys = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, End: Infinity,
+  Home: -Infinity };
+
+export class Slider {
+  track = create("div", { className: "track" });
+  element = create("div", { className: "slider", tabIndex: 0, role: "slider" });
+
+  /**
+   * @param {(share: number) => void} drag to a share of the track
+   * @param {(by: number) => boolean} step false if there is no position in that direction
+   */
+  constructor(drag, step) {
+    const { element, track } = this;
+    element.append(track);
+    const follow = (/** @type {PointerEvent} */ e) => {
+      const { left, width } = track.getBoundingClientRect();
+      drag(Math.min(Math.max((e.clientX - left) / width, 0), 1));
+    };
+    element.onpointerdown = (e) => {
+      if (e.button !== 0) return;
+      element.setPointerCapture(e.pointerId);
+      if (e.pointerType !== "touch") follow(e); // a finger may be about to scroll the page
+    };
+    element.onpointermove = element.onpointerup = (e) => {
+      if (element.hasPointerCapture(e.pointerId)) follow(e);
+    };
+    for (const type of ["pointerdown", "pointermove", "touchstart", "touchmove"]) {
+      element.addEventListener(type, (e) => e.stopPropagation(), { passive: true }); // not a swipe
+    }
+    element.onkeydown = (e) => {
+      const modified = e.altKey || e.ctrlKey || e.metaKey;
+      if (modified || !(e.key in sliderKeys) || !step(sliderKeys[e.key])) return;
+      e.preventDefault();
+      e.stopPropagation();
+    };
+  }
+
+  /**
+   * @param {number} position from 0; it may lie between two
+   * @param {number} count of positions
+   * @param {string} label
+   * @param {string | null} valueText
+   */
+  show(position, count, label, valueText) {
+    const last = Math.max(count - 1, 1);
+    setAttributes(this.element, { "aria-label": label, "aria-valuemin": 1, "aria-valuemax": last + 1,
+      "aria-valuenow": Math.floor(position) + 1, "aria-valuetext": valueText });
+    this.track.style.setProperty("--share", String(position / last));
+    this.track.style.setProperty("--gaps", String(last));
+  }
+}
