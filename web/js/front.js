@@ -1,4 +1,4 @@
-// The front page: its picture, "Continue", the search, and the lines for an article. Without this
+// The front page: "Continue", the search, and the lines for an article. Without this
 // script the page is complete, but shows no progress.
 import { continuation } from "./marks.js";
 import { completed, lastPlace } from "./progress.js";
@@ -6,18 +6,6 @@ import { wireSearch } from "./search.js";
 import { snippet, wireCopy } from "./snippet.js";
 
 const $ = (id) => document.getElementById(id);
-
-// The picture plays a few times, and the button stops it or plays it again.
-function wirePicture() {
-  const button = $("play");
-  const play = (on) => {
-    $("story").classList.toggle("moving", on);
-    button.textContent = on ? button.dataset.stop : button.dataset.again;
-  };
-  button.hidden = false;
-  button.addEventListener("click", () => play(!$("story").matches(".moving")));
-  $("story").addEventListener("animationend", () => play(false));
-}
 
 // offerContinue turns "Learn" into "Continue" on the route that was followed last. Progress saved
 // by an earlier release has no route: then it is the chapter of the last completed lesson.
@@ -64,7 +52,6 @@ function builder() {
   choose();
 }
 
-wirePicture();
 offerContinue();
 wireSearch($("search"), $("results"), $("nothing"));
 builder();

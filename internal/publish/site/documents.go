@@ -95,6 +95,16 @@ func playArticles(src sources) (map[string]*article.Document, error) {
 			played[source] = doc
 		}
 	}
+	if src.forArticle || src.lessonIndex(opener) < 0 {
+		return played, nil
+	}
+	for _, lang := range languages {
+		doc, err := playFront(src, lang)
+		if err != nil {
+			return nil, err
+		}
+		played[frontSource(lang)] = doc
+	}
 	return played, nil
 }
 

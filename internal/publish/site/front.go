@@ -7,10 +7,14 @@ import (
 
 	"highwater/assets"
 	"highwater/core/why"
+	"highwater/internal/publish/article"
 )
 
 // opener is the lesson that link previews of the front page show.
 const opener = "deleted-comes-back"
+
+// frontBlock is the front page's figure: the compaction bug with its slider.
+const frontBlock = "```highwater\nlesson: " + opener + "\nat: back\ncontrol: outage\n```\n"
 
 // frontPage is what web/front.html is filled with: the way in, in one language.
 type frontPage struct {
@@ -18,6 +22,7 @@ type frontPage struct {
 	entryPoints
 	Languages []link
 	Opener    account
+	Figure    *article.Figure // nil if the site lacks the opener
 	Parts     []part
 	Terms     []term
 	Proof     proof
@@ -85,6 +90,12 @@ func (s site) addFront(t *template.Template, base sheet, list []account) error {
 			p.Opener = a
 		}
 	}
+	if doc := base.played[frontSource(p.Lang)]; doc != nil {
+		p.Figure = doc.Figures[0]
+		for name, content := range doc.Files() {
+			s.page(name, content)
+		}
+	}
 	if p.Lang == languages[0] {
 		if err := s.render(t, p, "index.html"); err != nil {
 			return err
@@ -93,6 +104,19 @@ func (s site) addFront(t *template.Template, base sheet, list []account) error {
 	p.Up = "../"
 	return s.render(t, p, path.Join(p.Lang, "index.html"))
 }
+
+func frontSource(lang string) string { return "front." + lang + ".md" }
+
+func playFront(src sources, lang string) (*article.Document, error) {
+	doc, err := article.Parse(frontSource(lang), []byte(frontBlock))
+	if err != nil {
+		return nil, err
+	}
+	return doc, doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+}
+
+// FigureHTML is the figure's element, which has no text but the lesson's own.
+func (p frontPage) FigureHTML() template.HTML { return template.HTML(p.Figure.Element(p.Up)) }
 
 // addFiles renders the page on which the reader opens files of his own.
 func (s site) addFiles(t *template.Template, base sheet, _ []account) error {
