@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -44,13 +45,17 @@ func (l *Lesson) parseCure(ln line.Line) (Variant, error) {
 	return v, nil
 }
 
+// checkCure checks cure= under every variant, since a parameter may name the cure.
 func (l *Lesson) checkCure(b *Block) error {
-	ln, err := line.Parse(b.Text)
-	if _, given := ln.Get("cure"); err != nil || !given {
-		return err
-	}
-	if _, err := l.parseCure(ln); err != nil {
-		return fmt.Errorf("cure=: %w", err)
+	for _, v := range append([]Variant{{}}, l.Variants...) {
+		text, _ := l.fill(b.Text, v.Set) // take has reported an unknown parameter
+		ln, err := line.Parse(cmp.Or(text, b.Text))
+		if _, given := ln.Get("cure"); err != nil || !given {
+			return err
+		}
+		if _, err := l.parseCure(ln); err != nil {
+			return fmt.Errorf("cure=: %w", err)
+		}
 	}
 	return nil
 }
@@ -62,6 +67,7 @@ func (r *runner) cure(ln line.Line) (offered *Cure, inEffect bool) {
 		return nil, false
 	}
 	v, _ := r.Lesson.parseCure(ln) // checkCure has accepted it
+	v.Set = slices.DeleteFunc(slices.Clone(v.Set), r.Lesson.renames)
 	if (len(v.Set) > 0 || v.ID == r.Variant.ID) && !slices.ContainsFunc(v.Set,
 		func(s Setting) bool { now, _ := r.Lesson.value(s.Name, r.Set); return now != s.Value }) {
 		return nil, true

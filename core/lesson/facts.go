@@ -17,6 +17,7 @@ import (
 	"highwater/core/outage"
 	"highwater/core/record"
 	"highwater/core/world"
+	"highwater/internal/brokerids"
 )
 
 // value is a fact: a number, a moment or span of time, or a name that Kafka gives.
@@ -117,6 +118,7 @@ func facts(w *world.World, run outage.Source, text, lang string) (string, error)
 		if !ok {
 			return "", fmt.Errorf("{%.20s: } is missing; %s", after, literalBrace)
 		}
+		name, brokers := brokerids.CutFact(name)
 		v, err := find(w, run, name)
 		if err != nil && (!strings.Contains(name, ".") || strings.ContainsAny(name, "\":, ")) {
 			err = fmt.Errorf("%w; %s", err, literalBrace)
@@ -124,7 +126,7 @@ func facts(w *world.World, run outage.Source, text, lang string) (string, error)
 		if err != nil {
 			return "", err
 		}
-		b.WriteString(v.words(lang))
+		b.WriteString(brokers.Numbers(v.words(lang)))
 		text = rest
 	}
 }

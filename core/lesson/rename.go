@@ -7,10 +7,12 @@ import (
 	"unicode"
 
 	"highwater/core/line"
+	"highwater/internal/brokerids"
 )
 
-// renameSetting gives topics, keys and clients other names: its value is "OLD=NEW, OLD=NEW". A
-// variant and a reader set it like a parameter, unless the lesson has a parameter of this name.
+// renameSetting gives topics, keys, clients, values and brokers other names: its value is
+// "OLD=NEW, value:OLD=NEW, broker:1=0". A variant and a reader set it like a parameter, unless the
+// lesson has a parameter of this name.
 const renameSetting = "rename"
 
 const (
@@ -33,6 +35,11 @@ func parseRenames(value string) ([]renaming, error) {
 	separates := func(r rune) bool { return r == ',' || unicode.IsSpace(r) }
 	for pair := range strings.FieldsFuncSeq(value, separates) {
 		from, to, _ := strings.Cut(pair, "=")
+		to = strings.TrimPrefix(to, renameKind(from))
+		if renameKind(from) == brokerids.Prefix && !isBrokerNumber(to) {
+			return nil, fmt.Errorf("rename %.40q: expected a number from 0 to 9999, as in "+
+				"broker:1=0", pair)
+		}
 		if from == "" || to == "" || len(to) > newNameLength ||
 			strings.ContainsFunc(to, func(r rune) bool { return !inName(r) && r != '.' }) {
 			return nil, fmt.Errorf("rename %.40q: expected OLD=NEW, with up to %d bytes of "+
@@ -65,38 +72,31 @@ func (l *Lesson) resolveRenames(set []Setting) error {
 		}
 		// A later rename sees the names that the earlier ones gave.
 		before := slices.Concat(set[:i], slices.DeleteFunc(slices.Clone(set[i:]), l.renames))
-		names, topics := l.names(before)
-		after, pairs := slices.Clone(names), []string{}
+		known := l.renamable(before)
+		if err := known.check(l.ID, list); err != nil {
+			return err
+		}
+		var pairs []string
 		for _, r := range list {
-			at := slices.Index(names, r.from)
-			if at < 0 {
-				return fmt.Errorf("rename: lesson %s has no topic, key or client %.40q; it has %s",
-					l.ID, r.from, strings.Join(names[:min(len(names), renamesMax)], ", "))
-			}
-			if after[at] = r.to; slices.Contains(topics, r.from) {
+			if slices.Contains(known.topics, r.from) {
 				r.from += topicMark
 			}
 			pairs = append(pairs, r.from+"="+r.to)
 		}
 		set[i].Value = strings.Join(pairs, " ")
-		for at, name := range after {
-			if other := slices.Index(after, name); other != at {
-				return fmt.Errorf("rename: %s and %s would both be %q",
-					names[other], names[at], name)
-			}
-		}
 	}
 	return nil
 }
 
-// names lists the topics, clients, groups and keys that the lesson's commands name.
-func (l *Lesson) names(set []Setting) (names, topics []string) {
-	seen := map[string]bool{"": true}
-	add := func(name string) {
+// renamable lists what the lesson's commands name.
+func (l *Lesson) renamable(set []Setting) (known renamable) {
+	seen := map[string]bool{"": true, valuePrefix: true}
+	add := func(list *[]string, name string) {
 		if !seen[name] && !line.IsNode(name) && !strings.ContainsAny(name, "%*") {
-			seen[name], names = true, append(names, name)
+			seen[name], *list = true, append(*list, name)
 		}
 	}
+	brokers := int64(0)
 	for i := range l.Blocks {
 		b := &l.Blocks[i]
 		if verb, _ := line.Find(b.Verb); verb.Group != line.OnWorld || !b.given(l, set) {
@@ -109,15 +109,28 @@ func (l *Lesson) names(set []Setting) (names, topics []string) {
 		if err != nil {
 			continue
 		}
-		topics = append(topics, c.Topic)
-		for _, name := range []string{c.Topic, c.Who, c.Group, c.Key} {
-			add(name)
+		switch b.Verb {
+		case "cluster":
+			brokers = max(brokers, ln.Number("brokers", 1))
+		case "add-broker":
+			brokers++
 		}
+		known.topics = append(known.topics, c.Topic)
+		for _, name := range []string{c.Topic, c.Who, c.Group, c.Key} {
+			add(&known.names, name)
+		}
+		add(&known.values, valuePrefix+ln.Value("value"))
 		for _, record := range c.Records {
-			add(record.Key)
+			add(&known.names, record.Key)
+			add(&known.values, valuePrefix+record.Value)
 		}
 	}
-	return names, topics
+	for i, number := range l.shownBrokers(set).List() {
+		if int64(i) < brokers {
+			add(&known.brokers, brokerids.Prefix+number)
+		}
+	}
+	return known
 }
 
 // fillCommand fills in the parameters of a command or a condition, and renames.
@@ -127,7 +140,8 @@ func (l *Lesson) fillCommand(text string, set []Setting) (string, error) {
 
 // fillText fills in the parameters of a text, and renames in its code spans and facts.
 func (l *Lesson) fillText(text string, set []Setting) (string, error) {
-	return l.fillWith(text, set, renameInText)
+	text, err := l.fillWith(text, set, renameInText)
+	return l.shownBrokers(set).Prose(text), err
 }
 
 func (l *Lesson) fillWith(text string, set []Setting,
@@ -145,6 +159,7 @@ func (l *Lesson) fillWith(text string, set []Setting,
 
 func renameInText(text string, list []renaming) string {
 	var out strings.Builder
+	text = renameValuesInText(text, list)
 	for {
 		start := strings.IndexAny(text, "`{")
 		if start < 0 {
@@ -170,6 +185,7 @@ var namesOfTheStory = []string{"at", "was", "outcome", "show", "hide", "why", "i
 
 // renameInCommand renames in a command's arguments, or anywhere in what is not a command.
 func renameInCommand(text string, list []renaming) string {
+	text = renameValuesInCommand(text, list)
 	name, _, hasArguments := strings.Cut(text, " ")
 	if _, isVerb := line.Find(name); !isVerb || !hasArguments {
 		return renameWords(text, list)
@@ -205,7 +221,9 @@ func renameWords(text string, list []renaming) string {
 			out.WriteString(text[:2]) // MirrorMaker 2 puts the cluster before a topic's name
 			text = text[2:]
 		}
-		i := slices.IndexFunc(list, func(r renaming) bool { return startsWithName(text, r.from) })
+		i := slices.IndexFunc(list, func(r renaming) bool {
+			return renameKind(r.from) == "" && startsWithName(text, r.from)
+		})
 		if i >= 0 {
 			out.WriteString(list[i].to)
 			text = text[len(strings.TrimSuffix(list[i].from, topicMark)):]

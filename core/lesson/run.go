@@ -78,7 +78,7 @@ func (l *Lesson) Play(variant string, own []Setting) (*Run, error) {
 	}
 	r.player = trace.NewPlayer(trace.Empty(j), 0)
 	if err := r.playBlocks(); err != nil {
-		return nil, err
+		return nil, l.blameRename(variant, own, err)
 	}
 	r.Timeline = r.player.Timeline()
 	return &r.Run, nil

@@ -4,12 +4,24 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"highwater/internal/brokerids"
 )
 
 // Texts is what a file of texts says.
 type Texts struct {
 	blocks []block
 	byKey  map[string]int
+
+	brokers brokerids.Shown
+}
+
+// WithBrokers returns texts that show brokers under other numbers.
+func (t *Texts) WithBrokers(shown brokerids.Shown) *Texts {
+	if t.brokers == shown {
+		return t
+	}
+	return &Texts{blocks: t.blocks, byKey: t.byKey, brokers: shown}
 }
 
 // block is one key with its languages.
@@ -186,7 +198,7 @@ func placeholder(s string) (part, error) {
 	case name == "":
 		return p, fmt.Errorf("a placeholder has a name, {%s} has none", s)
 	case format != "" && format != "id" && format != "bytes" && format != "size" &&
-		format != "ms" && format != "share":
+		format != "ms" && format != "share" && format != "broker":
 		return p, fmt.Errorf("{%s}: a format is id, bytes, size or ms, not %q", s, format)
 	}
 	return p, nil
@@ -233,7 +245,12 @@ func (t *Texts) Say(l Lang, key string, args ...any) string {
 	}
 	var out strings.Builder
 	for i := range parts {
-		out.WriteString(parts[i].fill(l, args))
+		text := parts[i].fill(l, args)
+		if t.brokers != "" && parts[i].name != "" &&
+			(parts[i].format == "broker" || i > 0 && brokerids.Follow(parts[i-1].text)) {
+			text = t.brokers.Numbers(text)
+		}
+		out.WriteString(text)
 	}
 	return out.String()
 }

@@ -6,9 +6,11 @@ import (
 	"unicode"
 
 	"highwater/core/lesson"
+	"highwater/internal/brokerids"
 )
 
-// RenameKey is the link key and the setting that renames topics, keys and clients.
+// RenameKey is the link key and the setting that renames topics, keys, clients, values and
+// brokers.
 const RenameKey = "rename"
 
 // SplitList cuts a list at commas and spaces.
@@ -31,10 +33,26 @@ func renamesIn(l *lesson.Lesson, settings []lesson.Setting) (list []renaming) {
 		}
 		for _, pair := range SplitList(set.Value) {
 			from, to, _ := strings.Cut(pair, "=")
+			for _, kind := range []string{"value:", brokerids.Prefix} {
+				if strings.HasPrefix(from, kind) {
+					to = kind + strings.TrimPrefix(to, kind)
+				}
+			}
 			list = append(list, renaming{from, to})
 		}
 	}
 	return list
+}
+
+// ShownBrokers returns the numbers that the variant and the reader have given to the brokers.
+func (r *Run) ShownBrokers() (shown brokerids.Shown) {
+	variant, _ := r.Lesson.Variant(r.Variant)
+	for _, set := range slices.Concat(variant.Set, r.Settings) {
+		if IsRename(r.Lesson, set) {
+			shown = shown.After(set.Value)
+		}
+	}
+	return shown
 }
 
 // carryRenames adapts a run's renames to a variant and parameters. Variants may call the
