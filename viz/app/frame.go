@@ -87,6 +87,7 @@ func (s *Session) input(r *player.Run, beat, w, h float32) *view.Input {
 		Chrome: s.chrome, Figure: s.figure.Layout == "figure", Cache: r.Records(),
 		Phase: phase, Reduced: s.display.reduced(), Screen: screenOf(r), View: s.view,
 		Select: s.selection()}
+	in.Texts = s.texts.WithBrokers(r.ShownBrokers())
 	if in.Bare = s.figure.IsBare(); in.Bare {
 		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
 	}

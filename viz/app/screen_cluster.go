@@ -147,7 +147,9 @@ func (d describer) partitionTable(summary *topology.Summary) Table {
 			}
 			name := w.PartName(tp.Topic, tp.Partition)
 			t.Rows = append(t.Rows, d.objectRow("partition:"+name+topology.InCluster(i), name,
-				leader, brokerNumbers(p.ISR), topology.Offset(hw), topology.Offset(end)))
+				d.say("stage.broker-numbers", "list", leader),
+				d.say("stage.broker-numbers", "list", brokerNumbers(p.ISR)),
+				topology.Offset(hw), topology.Offset(end)))
 		}
 	}
 	return t

@@ -114,6 +114,7 @@ func (s *Session) run() *player.Run { return s.playhead.Run }
 func (s *Session) changed() {
 	s.output.built, s.output.fresh = false, false
 	s.output.version++
+	s.texts = s.texts.WithBrokers(s.run().ShownBrokers())
 	s.playhead.Reduced = s.display.reduced()
 	s.journey.arrive(s.run(), s.playhead.Beat, s.reader.answers)
 }

@@ -102,7 +102,8 @@ func (s *scene) broker(id api.NodeID) {
 	s.card(state != node.Offline).Frame(s.Kit, box)
 	rows := textRows(head.Pad(3, 1), 2)
 	s.label(rows[0], s.T.Words(theme.Lead).Bold().At(draw.Middle),
-		s.in.Say("stage.broker", "n", number(id.Local())), number(id.Local()))
+		s.in.Say("stage.broker", "n", number(id.Local())),
+		s.in.Say("stage.broker-numbers", "list", id.Local()))
 	state.Text(s.in, s.T.Words(theme.Small).At(draw.Middle)).Write(s.Kit, rows[1])
 	s.target(head, id.String(), s.in.Say("stage.broker", "n", cluster.Number(id)))
 	s.highlightNode(box, id)
