@@ -51,6 +51,10 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 		}
 	}
 	slices.SortStableFunc(list, func(a, b logview.Watermark) int { return cmp.Compare(a.X, b.X) })
+	if s.focused() && len(s.in.Cue.Subject.Clients) > 0 { // a client's arrow turns behind the log
+		const clearance = 8
+		b.W = min(b.W, s.ax.Slot(l.logBox()).Right()-clearance-b.X)
+	}
 	row.DrawWatermarks(list, b)
 }
 
