@@ -11,8 +11,8 @@ var (
 	commonParts = []string{"legend", "timers", "delivery-timer", "producer-id-timer",
 		"removal-timer", "retention-timer", "transaction-timer"}
 
-	producerParts = []string{"clients", "followers", "order", "producer", "producer-state",
-		"requests"}
+	producerParts = []string{"clients", "followers", "order", "outbox", "producer",
+		"producer-state", "requests", "round-trips"}
 
 	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "fetches", "isr", "mtro",
 		"mxro", "page-cache", "producer-epochs", "reports", "table", "tombstones", "transactions",

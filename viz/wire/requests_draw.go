@@ -196,6 +196,12 @@ func (d *diagram) drawStored(s *stored) {
 		return
 	}
 	tiles := s.records[max(len(s.records)-tilesMost, 0):]
+	// A run inside the log is not counted in the pile of earlier records.
+	if had := d.logs[s.part].Had; len(had) > 0 && first.Offset > had[0].Offset {
+		for _, r := range s.records {
+			d.recordAt[recordID{s.part, r.Offset}] = logview.TileBox(d.leaderCell(s.part, s.at, 0, 1))
+		}
+	}
 	for i, r := range tiles {
 		at := s.at - s.width/2 + (float32(i)+0.5)*d.tile
 		b := logview.TileBox(d.leaderCell(s.part, at, 0, 1))

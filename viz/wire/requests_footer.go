@@ -49,6 +49,9 @@ func (d *diagram) footerRows() (rows []func(draw.Box)) {
 			rows = append(rows, d.drawFollowers)
 		}
 	}
+	if d.in.Cue.Parts.Shows("outbox") {
+		rows = append(rows, d.outboxRows()...)
+	}
 	if consumer := d.consumer(); consumer != 0 {
 		rows = append(rows, func(b draw.Box) { d.drawConsumer(consumer, b) })
 	}

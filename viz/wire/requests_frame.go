@@ -97,11 +97,15 @@ func (s *scene) cellWidth(oneLine bool) float32 {
 	const least, most = 60, 112
 	width, words := float32(least), s.T.Words(theme.Body).Bold()
 	for i := range s.in.Overview.Deliveries.Sends {
-		r := &s.in.Overview.Deliveries.Sends[i].Record
+		send := &s.in.Overview.Deliveries.Sends[i]
+		r, needed := &send.Record, float32(0)
 		if oneLine {
-			width = max(width, words.Width(r.Key+" "+r.Value)+8)
+			needed = words.Width(r.Key+" "+r.Value) + 8
 		} else {
-			width = max(width, logview.Cell{Key: r.Key, Value: r.Value}.Width(s.T, cellText))
+			needed = logview.Cell{Key: r.Key, Value: r.Value}.Width(s.T, cellText)
+		}
+		if needed <= most || send.Client == s.mainProducer() { // another's filler would not fit anyway
+			width = max(width, needed)
 		}
 	}
 	return min(width, most)

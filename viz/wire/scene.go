@@ -130,6 +130,10 @@ func (s *scene) draw(area draw.Box) {
 		s.At(draw.Labels, func() { s.TextIn(area, s.in.Say("stage.empty"), w) })
 		return
 	}
+	if s.in.Cue.Parts.Wants("round-trips") && len(s.parts) > 0 {
+		s.drawRoundTrips(area)
+		return
+	}
 	if s.in.Cue.Parts.Shows("requests") && len(s.parts) > 0 {
 		s.drawRequests(area)
 		return

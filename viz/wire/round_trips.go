@@ -1,0 +1,146 @@
+package wire
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/requestlog"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// roundTrips is the part "round-trips": the requests since the previous stop, with a row for each
+// of the first two producers that sent any. The rows have one scale, and start together.
+//
+//	1 request in flight    2 responses in 40 ms
+//	Producer  ╲      ╱✓╲      ╱✓
+//	Broker 1   ━━━━━━   ━━━━━━
+type roundTrips struct {
+	*diagram
+	axis   draw.Box
+	span   api.Span // of the whole axis
+	origin api.Time // of the row that is being drawn
+}
+
+// The sizes of the part, in points.
+const (
+	tripRowLeast, tripRowHeight, tripRowMost      = 54, 116, 150
+	tripHeadWidth, tripLine, tripCheck, tripApart = 84, 20, 6.5, 3.5
+)
+
+// tripRows groups the requests between two stops by producer, and returns the longest row's span.
+func tripRows(in *view.Input) (rows [][]*requestlog.Request, span api.Span) {
+	all := in.Overview.Deliveries.Requests.Requests
+	for i := range all {
+		r := &all[i]
+		if r.Sent.Step <= in.Cue.From || r.Sent.Step > in.Cue.To || r.ByHand {
+			continue
+		}
+		row := slices.IndexFunc(rows,
+			func(row []*requestlog.Request) bool { return row[0].Client == r.Client })
+		if row < 0 && len(rows) < 2 {
+			row, rows = len(rows), append(rows, nil)
+		}
+		if row >= 0 {
+			rows[row] = append(rows[row], r)
+			last := max(r.Arrived.At, r.Answered.At, r.Returned.At)
+			span = max(span, api.Span(last-rows[row][0].Sent.At))
+		}
+	}
+	return rows, span
+}
+
+func (s *scene) drawRoundTrips(area draw.Box) {
+	rows, span := tripRows(s.in)
+	count := float32(len(rows))
+	s.in.Need(area.H, count*tripRowHeight+tripLine)
+	if span == 0 || area.H < count*tripRowLeast+tripLine {
+		s.drawRequests(area)
+		return
+	}
+	height := min((area.H-tripLine)/count, tripRowMost)
+	t := roundTrips{diagram: &diagram{plot: &plot{scene: s}}, span: span,
+		axis: draw.B(area.X+tripHeadWidth, area.Y+count*height-bandPadding,
+			area.W-tripHeadWidth-2*tripCheck, tripLine)}
+	for i, row := range rows {
+		t.origin = row[0].Sent.At
+		t.drawRow(row, draw.B(area.X, area.Y+float32(i)*height, area.W, height-6))
+	}
+	words := s.T.Words(theme.Body).In(s.T.Mute)
+	s.At(draw.Labels, func() {
+		s.TextIn(t.axis, "0", words)
+		s.TextIn(t.axis, s.in.Say("requests.time"), words.At(draw.Middle))
+		s.TextIn(t.axis, i18n.Duration(s.in.Lang, span.MS()), words.At(draw.End))
+	})
+}
+
+func (t roundTrips) x(at api.Time) float32 {
+	return t.axis.X + t.axis.W*float32(at-t.origin)/float32(t.span)
+}
+
+// stretchOf returns where something begins and ends, and how much of it has happened by now.
+func (t roundTrips) stretchOf(begins, ends requestlog.Moment) (from, to, done float32) {
+	start, end := float64(begins.At.Since()), float64(ends.At.Since())
+	if begins.Step == 0 || ends.Step == 0 || start > t.clock {
+		return 0, 0, 0
+	}
+	done = theme.Clamp(float32((t.clock - start) / max(end-start, 1)))
+	return t.x(begins.At), t.x(ends.At), done
+}
+
+func (t roundTrips) drawRow(requests []*requestlog.Request, b draw.Box) {
+	t.At(draw.Back, func() { t.Rect(b, draw.Edge(t.T.Paper.Mix(t.T.Mute, 0.3), 1).Round(6)) })
+	title := draw.B(b.X+7, b.Y+2, b.W-14, tripLine)
+	inset := min(b.H/8, tripLine)
+	top, bottom := title.Bottom()+inset, b.Bottom()-inset
+	acknowledged, elapsed := 0, api.Span(0)
+	for i, r := range requests {
+		// Requests that leave together stand side by side.
+		together := i - slices.IndexFunc(requests,
+			func(o *requestlog.Request) bool { return o.Sent.At == r.Sent.At })
+		if from, to, done := t.stretchOf(r.Sent, r.Arrived); done > 0 {
+			shift := float32(together) * tripApart
+			start := draw.P(from+shift, top)
+			t.arrowLine(draw.Edge(t.T.State.Edge, 1.4), start,
+				between(start, draw.P(to+shift, bottom), done), done >= 1)
+		}
+		if from, to, done := t.stretchOf(r.Handled, r.Answered); done > 0 {
+			busy := draw.B(from, bottom, (to-from)*done, 5)
+			t.At(draw.Boxes, func() { t.Rect(busy, t.T.Wait.Style(1, 2).MayCross()) })
+		}
+		from, to, done := t.stretchOf(r.Answered, r.Returned)
+		if done <= 0 || r.Code != errcode.None {
+			continue
+		}
+		start, end := draw.P(from, bottom), draw.P(to, top)
+		t.arrowLine(draw.Edge(t.T.Live.Edge, 1.3).Dashed(5, 4), start,
+			between(start, end, done), false)
+		if done >= 1 {
+			acknowledged, elapsed = acknowledged+1, api.Span(r.Returned.At-t.origin)
+			t.At(draw.Fx, func() {
+				t.Circle(end, tripCheck, t.T.Live.Style(1.4, 0).MayCross())
+				t.Icon(ui.Check, end, tripCheck+1, t.T.Live.Edge)
+			})
+		}
+	}
+	words := t.T.Words(theme.Body).In(t.T.Mute)
+	if bottom-top >= tripLine {
+		leader := t.in.Say("stage.broker", "n", cluster.Number(requests[0].Broker))
+		head := draw.B(title.X, top-tripLine/2+2, tripHeadWidth-9, tripLine-4)
+		view.Whole(t.Kit, head, words, t.in.Say("requests.producer"))
+		view.Whole(t.Kit, head.Shift(0, bottom-top), words, leader)
+	}
+	limit := cluster.Producer(t.in.Cue.End, requests[0].Client).Client.Config.MaxInFlight
+	left, right := title.CutLeft(title.W*0.45, 0)
+	view.Whole(t.Kit, left, t.T.Words(theme.Body).Bold(),
+		t.in.Say("requests.in-flight", "n", int(limit)))
+	if acknowledged > 0 {
+		view.Whole(t.Kit, right, words.Bold().In(t.T.Live.Edge).At(draw.End),
+			t.in.Say("requests.acknowledged", "n", acknowledged, "time", elapsed.MS()))
+	}
+}
