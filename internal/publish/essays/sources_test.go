@@ -41,6 +41,7 @@ func openMoment(t *testing.T, place string) (m moment) {
 	keys := append(words[2:], "lesson="+words[0], "at="+words[1], "ui=bare", "lang=en")
 	require.NoError(t, s.OpenLink("#"+strings.Join(keys, "&")), place)
 	run := s.History()
+	require.Empty(t, run.Failed, place)
 	i := slices.IndexFunc(run.Stops, func(stop lesson.Stop) bool { return stop.ID == words[1] })
 	require.GreaterOrEqual(t, i, 0, "%s: no such stop", place)
 	m.world = run.Timeline.World(run.Stops[i].Step)
@@ -94,8 +95,9 @@ func (m moment) read(source string) (string, error) {
 // quote requires a text to be in one of some lines, with its numbers whole.
 func quote(lines []string, text string) (string, error) {
 	for _, line := range lines {
-		all := numbersIn(line)
-		if len(all)-len(withoutPhrase(numbersIn(line), line, text)) >= max(len(numbersIn(text)), 1) {
+		all := len(numbersIn(line))
+		quoted := all - len(withoutPhrase(numbersIn(line), line, text))
+		if strings.Contains(line, text) && quoted >= len(numbersIn(text)) {
 			return text, nil
 		}
 	}
