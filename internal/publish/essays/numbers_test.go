@@ -1,0 +1,147 @@
+package essays
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
+)
+
+var (
+	figureBlock = regexp.MustCompile("(?s)```highwater\n(.*?)```")
+	// figureWords matches the keys of a block whose values are prose.
+	figureWords = regexp.MustCompile(`(?m)^(alt|caption|line \S+): (.*)\n`)
+	linkTarget  = regexp.MustCompile(`\]\([^)]*\)`)
+	// numberOrName takes names with digits whole, such as lz4, #42 and KIP-405, to skip them.
+	numberOrName = regexp.MustCompile(`[\pL#][\pL\d#-]*|\d{1,3}(?: \d{3})+\b|\d+(?:[.,]\d+)*`)
+	anySpace     = regexp.MustCompile(`[\s\p{Zs}]+`)
+)
+
+// spelled are the English words that count as numbers.
+var spelled = map[string]string{"three": "3", "four": "4", "five": "5", "six": "6", "seven": "7",
+	"eight": "8", "nine": "9", "ten": "10", "eleven": "11", "twelve": "12", "twenty": "20",
+	"hundred": "100", "thousand": "1000", "tenth": "10", "twentieth": "20"}
+
+// number is a number in a text, without digit grouping.
+type number struct {
+	value  string
+	at     int
+	isWord bool
+}
+
+func numbersIn(text string) (list []number) {
+	for _, span := range numberOrName.FindAllStringIndex(text, -1) {
+		token := text[span[0]:span[1]]
+		if value, ok := spelled[strings.ToLower(token)]; ok {
+			list = append(list, number{value: value, at: span[0], isWord: true})
+		} else if token[0] >= '0' && token[0] <= '9' {
+			value := strings.NewReplacer(" ", "", ",", ".").Replace(token)
+			list = append(list, number{value: value, at: span[0]})
+		}
+	}
+	return list
+}
+
+func oneLine(text string) string { return strings.TrimSpace(anySpace.ReplaceAllString(text, " ")) }
+
+// readEssay returns the paragraphs, with the words of each figure as one, and the figures without
+// their words.
+func readEssay(t *testing.T, name, lang string) (paragraphs, figures []string) {
+	source, err := os.ReadFile("../../../web/articles/" + name + "." + lang + ".md")
+	require.NoError(t, err)
+	text := figureBlock.ReplaceAllStringFunc(string(source), func(block string) string {
+		figures = append(figures, figureWords.ReplaceAllString(block, "$1\n"))
+		words := "Figure:"
+		for _, m := range figureWords.FindAllStringSubmatch(block, -1) {
+			words += " " + m[2]
+		}
+		return words
+	})
+	text = strings.ReplaceAll(linkTarget.ReplaceAllString(text, ""), "[", "")
+	for paragraph := range strings.SplitSeq(text, "\n\n") {
+		paragraphs = append(paragraphs, oneLine(paragraph))
+	}
+	return paragraphs, figures
+}
+
+func forEachEssay(t *testing.T, test func(t *testing.T, name string)) {
+	for _, route := range course.Builtin() {
+		if route.Article != "" {
+			t.Run(route.Article, func(t *testing.T) { test(t, route.Article) })
+		}
+	}
+}
+
+func TestEssaysAgreeInBothLanguages(t *testing.T) {
+	digits := func(paragraph string) (list []string) {
+		for _, n := range numbersIn(paragraph) {
+			if !n.isWord {
+				list = append(list, n.value)
+			}
+		}
+		slices.Sort(list)
+		return slices.Compact(list)
+	}
+	forEachEssay(t, func(t *testing.T, name string) {
+		english, englishFigures := readEssay(t, name, "en")
+		russian, russianFigures := readEssay(t, name, "ru")
+		assert.Equal(t, englishFigures, russianFigures)
+		require.Equal(t, len(english), len(russian), "paragraphs")
+		for i := range english {
+			assert.Equal(t, digits(english[i]), digits(russian[i]), english[i])
+		}
+	})
+}
+
+// The format of the claims is in testdata/README.md.
+func TestEssayNumbersAreClaimed(t *testing.T) {
+	forEachEssay(t, func(t *testing.T, name string) {
+		paragraphs, _ := readEssay(t, name, "en")
+		essay := strings.Join(paragraphs, "\n")
+		file := "testdata/" + name + ".txt"
+		claims, err := os.ReadFile(file)
+		require.NoError(t, err)
+		unclaimed := numbersIn(essay)
+		var place moment
+		for i, line := range strings.Split(string(claims), "\n") {
+			if link, ok := strings.CutPrefix(line, "at "); ok && !strings.Contains(line, " | ") {
+				place = openMoment(t, link)
+			} else if line != "" && !strings.HasPrefix(line, "# ") {
+				phrase, sources, _ := strings.Cut(line, " | ")
+				where := fmt.Sprintf("%s:%d: %s", file, i+1, phrase)
+				if err := place.check(phrase, sources); err != nil {
+					t.Errorf("%s: %v", where, err)
+				}
+				before := len(unclaimed)
+				unclaimed = withoutPhrase(unclaimed, essay, phrase)
+				if len(unclaimed) == before {
+					t.Errorf("%s: claims no number of the essay", where)
+				}
+			}
+		}
+		for _, n := range unclaimed {
+			t.Errorf("%s is not claimed: …%s…", n.value,
+				essay[max(n.at-30, 0):min(n.at+30, len(essay))])
+		}
+	})
+}
+
+// withoutPhrase removes the numbers that stand in any occurrence of a phrase.
+func withoutPhrase(list []number, essay, phrase string) []number {
+	pattern := regexp.MustCompile("(?i)" + regexp.QuoteMeta(phrase))
+	for _, span := range pattern.FindAllStringIndex(essay, -1) {
+		for _, claimed := range numbersIn(phrase) {
+			list = slices.DeleteFunc(list, func(n number) bool {
+				return n.at == span[0]+claimed.at && n.value == claimed.value
+			})
+		}
+	}
+	return list
+}
