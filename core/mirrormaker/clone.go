@@ -57,7 +57,7 @@ func (c *Config) mix(k *key.Key) {
 	c.Topics.Mix(k)
 	c.Groups.Mix(k)
 	k.Two(c.OffsetLagMax, key.Flag(c.ReadCommitted)|key.Flag(c.ExactlyOnce)<<1|
-		key.Flag(c.SyncGroups)<<2|key.Flag(c.identity)<<3)
+		key.Flag(c.SyncGroups)<<2|key.Flag(c.identity)<<3|int64(c.Compression)<<4)
 	k.Two(int64(c.FlushEvery), int64(c.CheckpointEvery))
 	k.Two(int64(c.RefreshEvery), int64(c.SyncGroupsEvery))
 	k.Int(int64(c.RefreshTopicsEvery))

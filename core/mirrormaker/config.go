@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/filter"
+	"highwater/core/record"
 )
 
 // Property is a line of mm2.properties.
@@ -33,6 +34,8 @@ type Config struct {
 	// SyncGroups writes translated offsets into the groups at the target, every SyncGroupsEvery.
 	SyncGroups      bool
 	SyncGroupsEvery api.Span
+	// Compression is the codec of the producer that writes the copies.
+	Compression record.Codec
 	// identity keeps the names of topics (IdentityReplicationPolicy).
 	identity bool
 }
@@ -82,6 +85,7 @@ func (p *properties) config(source, target string) Config {
 		CheckpointEvery:    seconds("emit.checkpoints.interval.seconds", 60),
 		RefreshEvery:       seconds("refresh.groups.interval.seconds", 600),
 		RefreshTopicsEvery: seconds("refresh.topics.interval.seconds", 600),
+		Compression:        p.codec(target + ".producer.compression.type"),
 		identity:           p.isIdentity(connector(keyPolicy, defaultPolicy)),
 		SyncGroups:         connector("sync.group.offsets.enabled", "false") == "true",
 		SyncGroupsEvery:    seconds("sync.group.offsets.interval.seconds", 60)}
@@ -126,6 +130,16 @@ func (p *properties) number(key, value string) int64 {
 		p.wrong = &ConfigError{Key: key, Value: value}
 	}
 	return n
+}
+
+// codec reads a producer's compression.type, for which "uncompressed" is no value.
+func (p *properties) codec(key string) record.Codec {
+	value := p.get(key, record.None.String())
+	codec, err := record.ParseCodec(value)
+	if (err != nil || codec.String() != value) && p.wrong == nil {
+		p.wrong = &ConfigError{Key: key, Value: value}
+	}
+	return codec
 }
 
 // span reads a length of time, of which there is at least one unit.

@@ -37,6 +37,20 @@ func TestWhereASettingCounts(t *testing.T) {
 	require.Error(t, err)
 }
 
+func TestCompressionIsSetOnTheTargetsProducer(t *testing.T) {
+	for key, want := range map[string]string{"B.producer.compression.type": "zstd",
+		"A.producer.compression.type": "none", "compression.type": "none"} {
+		c, err := NewConfig("A", "B", []Property{{key, "zstd"}})
+		require.NoError(t, err)
+		require.Equal(t, want, c.Compression.String(), key)
+	}
+	for _, value := range []string{"zip", "uncompressed"} {
+		_, err := NewConfig("A", "B", []Property{{"B.producer.compression.type", value}})
+		require.EqualError(t, err,
+			"Invalid value "+value+" for configuration B.producer.compression.type")
+	}
+}
+
 // TestWhatIsMirrored: neither topics of Kafka's and MirrorMaker's own, nor what came from the
 // target.
 func TestWhatIsMirrored(t *testing.T) {

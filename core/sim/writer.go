@@ -78,6 +78,10 @@ func (s *step) makersProducer(m *world.MirrorMaker, which api.NodeID,
 	if len(settings) == 0 {
 		settings = []metadata.Setting{{Key: "enable.idempotence", Value: "false"}}
 	}
+	if which == copies || which == checkpoints { // Connect makes the producers of its tasks
+		settings = append(settings,
+			metadata.Setting{Key: "compression.type", Value: m.Worker.Config.Compression.String()})
+	}
 	config, err := clientConfig(append(settings,
 		metadata.Setting{Key: "delivery.timeout.ms", Value: "2147483647"},
 		metadata.Setting{Key: "max.block.ms", Value: "2147483647"},
