@@ -43,6 +43,25 @@ func (b *Broker) leadMirror(r *Replica, t *metadata.Topic) {
 	}
 }
 
+// MirrorFetchers groups the replicas that the broker is mirroring by their MirrorFetcherThread.
+// There is one thread for each mirror and source broker, as with mirror.num.replica.fetchers=1.
+func (b *Broker) MirrorFetchers() (threads [][]*Replica) {
+	for _, r := range b.Replicas {
+		if !b.Up || r.Mirror == nil || !r.Mirror.Copies() {
+			continue
+		}
+		i := slices.IndexFunc(threads, func(thread []*Replica) bool {
+			return thread[0].Mirror.Of == r.Mirror.Of && thread[0].Mirror.Source == r.Mirror.Source
+		})
+		if i < 0 {
+			threads = append(threads, []*Replica{r})
+		} else {
+			threads[i] = append(threads[i], r)
+		}
+	}
+	return threads
+}
+
 // mirror lets every copy that the broker leads do what there is to do now.
 func (b *Broker) mirror(now api.Time, e *effect.Effects) {
 	if !b.Up {

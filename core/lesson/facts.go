@@ -3,6 +3,7 @@ package lesson
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -163,12 +164,23 @@ func Fact(w *world.World, name string) (string, error) {
 	return v.String(), err
 }
 
+// dottedReplica matches a fact about a replica whose topic has a dot: 2b1/A.orders-0.size.
+var dottedReplica = regexp.MustCompile(`^([^./]+/.+?-\d+)\.(.*)$`)
+
+// cutFact divides the name of a fact into its subject and the rest.
+func cutFact(name string) (who, what string, ok bool) {
+	if parts := dottedReplica.FindStringSubmatch(name); parts != nil {
+		return parts[1], parts[2], true
+	}
+	return strings.Cut(name, ".")
+}
+
 // find returns a fact about a world or, unless run is nil, about the way there.
 func find(w *world.World, run outage.Source, name string) (value, error) {
 	if name == "clock" {
 		return value{n: int64(w.Now.Since()), time: true}, nil
 	}
-	who, what, ok := strings.Cut(name, ".")
+	who, what, ok := cutFact(name)
 	if !ok {
 		return value{}, fmt.Errorf("fact %.40q: expected WHO.WHAT, such as b1.leo or c1.records",
 			name)
@@ -210,6 +222,9 @@ func find(w *world.World, run outage.Source, name string) (value, error) {
 	}
 	if tp, ok := partitionNamed(w, who); ok {
 		return partitionFact(w, tp, name, what)
+	}
+	if b := brokerNamed(w, who); b != nil && what == "threads" {
+		return value{n: int64(len(b.MirrorFetchers()))}, nil
 	}
 	r, err := replicaOf(w, who)
 	if err != nil {
