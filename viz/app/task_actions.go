@@ -217,7 +217,11 @@ func (s *Session) entryThatDoes(wanted line.Line, objects []string) (view.TaskAc
 				best, fewest = s.taskAction(item, a.Alone, object, title, parent), others
 			}
 			if item.Reason == "" && item.Line == best.Line {
-				best.Objects = append(best.Objects, object)
+				at := len(best.Objects)
+				if l.Verb == "mirror" && slices.Contains(strings.Fields(a.Command), object) {
+					at = 0 // the mirror's arrow has more room beside it than a cluster's name
+				}
+				best.Objects = slices.Insert(best.Objects, at, object)
 			}
 		}
 	}

@@ -46,7 +46,7 @@ func (s *scene) linkArrow(gap draw.Box, upper int) float32 {
 	}
 	width := at.X - gap.X + view.Whole(s.Kit, at, w, texts...)
 	if s.link != nil && texts != nil {
-		s.press(draw.Hit{Box: draw.B(gap.X, gap.Y, width, gap.H), Line: "select " + s.link.Name,
+		s.press(draw.Hit{Box: draw.B(gap.X, gap.Y, width+4, gap.H), Line: "select " + s.link.Name,
 			Tip: texts[0], Say: texts[0]})
 	}
 	return width + 8
