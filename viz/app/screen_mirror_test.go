@@ -44,6 +44,33 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 	}
 }
 
+func TestMirrorDiagramsFollowTheSimulation(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, c := range []struct {
+		lesson, setting, stop string
+		times                 map[string]int
+	}{
+		{"offsets-mm2", "codec=none", "processes",
+			map[string]int{"Kafka Connect cluster": 1, "fetcher thread": 1, "A.orders": 1}},
+		{"offsets-mm2", "codec=none", "batches",
+			map[string]int{"zstd · 2630": 2, "zstd": 2, "writes uncompressed": 1}},
+		{"offsets-mm2", "codec=zstd", "batches",
+			map[string]int{"zstd · 2630": 2, "zstd": 3, "decompresses": 1, "compresses again": 1}},
+		{"first-mirror", "mirrors=1", "components",
+			map[string]int{"MirrorFetcherThread": 1, "ClusterMirrorCoordinator": 1}},
+		{"first-mirror", "mirrors=2", "threads", map[string]int{"MirrorFetcherThread": 3,
+			"its own credentials": 2, "bills-0, bills-1": 1, "ClusterMirrorCoordinator": 0}},
+	} {
+		do(t, s, "lesson "+c.lesson, "set "+c.setting, "seek stop="+c.stop)
+		for _, size := range stageSizes {
+			text := strings.Join(stageTexts(s, size), "|")
+			for label, n := range c.times {
+				assert.Equal(t, n, strings.Count(text, label), "%s, %v: %s", label, size, text)
+			}
+		}
+	}
+}
+
 func TestMissingRecordsAreMarkedAfterTheAnswer(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	do(t, s, "lesson unclean-source", "picture full", "seek stop=guess", "answer guess 0")

@@ -126,16 +126,18 @@ func (c *comparison) title(row int) {
 	l, b := &c.lanes[at], c.boxes[row]
 	role, pair := c.role(l)
 	thing := fmt.Sprint("cluster:", at+1)
+	var shorter []string
 	switch {
 	case row == makerRow:
-		topic, role, pair, thing = c.relay.Copy, "MirrorMaker 2", c.T.Flight, c.relay.Name
+		topic, role, pair, thing = c.relay.Copy, "MirrorMaker 2", c.T.Wait, c.relay.Name
 	case row == mirrorRow && c.link != nil:
-		role, thing = c.in.Say("mirror.bill-mirror")+" · "+role, c.link.Name
+		shorter = []string{c.in.Say("mirror.bill-mirror")}
+		role, thing = shorter[0]+" · "+role, c.link.Name
 	}
 	name := c.in.Say("mirror.cluster", "n", cluster.Letter(at)) + ": " +
 		cluster.TopicName(c.in.AtStop().After, topic)
-	label := nodeview.Label{Name: name, State: []string{role}, Tint: pair, Px: c.room.text,
-		Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
+	label := nodeview.Label{Name: name, State: append([]string{role}, shorter...), Tint: pair,
+		Px: c.room.text, Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
 	if c.hasSubject() {
 		label.Px = theme.Body
 	}

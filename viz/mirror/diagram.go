@@ -3,7 +3,6 @@ package mirror
 import (
 	"strings"
 
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -16,21 +15,24 @@ const diagramLeast = 118
 // On a small stage it takes their place.
 func (s *scene) diagram(area draw.Box) (rest draw.Box) {
 	var paint func(draw.Box)
+	height := float32(260)
 	switch cue := &s.in.Cue; {
 	case s.link == nil || s.link.Copy == nil:
 		return area
+	case cue.Wants(view.MirrorComponents) && s.relay != nil:
+		paint, height = s.processes, routesHeight(area)
 	case cue.Wants(view.MirrorComponents):
-		paint = s.components
+		paint, height = s.components, s.componentsHeight(area)
 	case cue.Wants(view.MirrorStateGraph):
 		paint = s.stateGraph
 	case cue.Wants(view.MirrorMetadata):
 		paint = s.metadata
 	case cue.Wants(view.MirrorBatches) && s.relay != nil:
-		paint = s.batches
+		paint, height = s.batches, routesHeight(area)
 	default:
 		return area
 	}
-	if s.in.Need(area.H, 260); area.H < diagramLeast {
+	if s.in.Need(area.H, height); area.H < diagramLeast {
 		return area
 	}
 	if area.H >= 450 && area.W >= wideLeast {
@@ -43,8 +45,16 @@ func (s *scene) diagram(area draw.Box) (rest draw.Box) {
 // card draws a box with a bold title and as many of the following lines as fit.
 func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
+	s.lines(b, lines...)
+}
+
+// The height of a line in a card, in points.
+const cardLine, cardLineMost = 17, 19
+
+// lines writes the text of a card.
+func (s *scene) lines(b draw.Box, lines ...string) {
 	lines = lines[:min(len(lines), max(int(b.H/max(15, s.T.Least+4)), 1))]
-	pitch := min(b.H/float32(len(lines)), 22)
+	pitch := min(b.H/float32(len(lines)), cardLineMost)
 	at := draw.B(b.X+4, b.Mid().Y-pitch*float32(len(lines))/2, b.W-8, pitch)
 	for i, text := range lines {
 		w := s.T.Words(min(theme.Body, max(pitch-5, theme.Tiny))).At(draw.Middle)
@@ -53,6 +63,18 @@ func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
 		}
 		view.Whole(s.Kit, at.Shift(0, float32(i)*pitch), w, text)
 	}
+}
+
+// frame draws the outline of a process or a cluster, and in a row of it the first name that fits.
+func (s *scene) frame(b, row draw.Box, pair theme.Pair, names ...string) {
+	s.At(draw.Back, func() { s.Rect(b, pair.Style(1.4, 10)) })
+	w := s.T.Words(theme.Body).Bold().In(pair.Edge).At(draw.Middle)
+	view.Whole(s.Kit, row.Pad(4, 0), w, names...)
+}
+
+// white is the look of a card that stands inside a frame.
+func (s *scene) white(pair theme.Pair) theme.Pair {
+	return theme.Pair{Fill: s.T.Card, Edge: pair.Edge}
 }
 
 // wrapped writes a text in a box. One that is too long is broken after a space, a dot or an
@@ -100,30 +122,4 @@ func gridCell(b draw.Box, columns, rows, column, row float32) draw.Box {
 	dx, dy := b.W/16, b.H/rows/3
 	w, h := (b.W+dx)/columns, (b.H+dy)/rows
 	return draw.B(b.X+column*w, b.Y+row*h, w-dx, h-dy)
-}
-
-// components draws the three parts of a destination broker, each beside what it works with.
-func (s *scene) components(b draw.Box) {
-	say, from := s.in.Say, cluster.Letter(s.link.From)
-	var parts [3]draw.Box
-	for i, row := range []struct{ name, job, peer, value string }{
-		{"MirrorFetcherThread", "mirror.job-fetcher", say("mirror.cluster", "n", from),
-			say("mirror.source")},
-		{"MirrorMetadataManager", "mirror.job-manager",
-			say("mirror.controller", "n", cluster.Letter(s.link.To)),
-			say("mirror.desired", "state", s.link.Desired.String())},
-		{"ClusterMirrorCoordinator", "mirror.job-coordinator", "__mirror_state",
-			s.link.Copy.State.String()},
-	} {
-		part, peer := gridCell(b, 1, 3, 0, float32(i)).CutLeft(b.W*0.54, b.W*0.05)
-		parts[i] = part
-		s.card(part, s.T.Flight, row.name, say(row.job))
-		s.card(peer, s.T.State, row.peer, row.value)
-		if i == len(parts)-1 { // the coordinator writes; the others read
-			part, peer = peer, part
-		}
-		s.arrow(peer, part, s.T.State.Edge)
-	}
-	s.arrow(parts[1], parts[0], s.T.Flight.Edge)
-	s.arrow(parts[1], parts[2], s.T.Flight.Edge)
 }

@@ -157,7 +157,8 @@ func (s *scene) draw(area draw.Box) {
 	}
 	end := s.atStop()
 	lay := view.LayClientsBeside
-	if end.relay != nil { // its logs are drawn to scale, and need the width
+	// Logs that are drawn to scale need the width, and a figure keeps no column for hidden cards.
+	if end.relay != nil || s.in.Bare && slices.Contains(s.in.Cue.Parts.Hidden, "clients") {
 		lay = view.LayClients
 	}
 	clients, rest := lay(s.in, area, end.weakened(), func(a *view.Action) bool {

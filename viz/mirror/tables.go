@@ -2,7 +2,6 @@ package mirror
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -88,31 +87,4 @@ func (s *scene) override(w *cluster.World, in int, key string) string {
 		}
 	}
 	return ""
-}
-
-// batches compares the first batch of the source, the mirror and MirrorMaker 2's topic.
-func (s *scene) batches(b draw.Box) {
-	w, say := s.in.After, s.in.Say
-	source := say("mirror.cluster", "n", cluster.Letter(s.link.From))
-	rows := [][]string{{"", source, say("mirror.bill-mirror"), "MirrorMaker 2"},
-		{say("mirror.row-codec")}, {say("mirror.row-bytes")}, {say("mirror.row-crc")}}
-	for _, at := range []struct {
-		cluster int
-		topic   int32
-	}{{s.link.From, s.topic}, {s.link.To, s.topic}, {s.relay.To, s.relay.Copy}} {
-		values := []string{"—", "—", "—"}
-		for r := range cluster.AssignedIn(w, at.cluster, at.topic, s.part) {
-			if len(r.Log.Segments) > 0 && len(r.Log.Segments[0].Batches) > 0 {
-				segment := &r.Log.Segments[0]
-				first := segment.Batches[0].Header
-				values = []string{first.Codec().String(),
-					say("mirror.bill-number", "n", int64(segment.Size)),
-					fmt.Sprintf("%08x", first.CRC)}
-			}
-		}
-		for i, value := range values {
-			rows[i+1] = append(rows[i+1], value)
-		}
-	}
-	s.table(b, rows, nil)
 }

@@ -1,0 +1,203 @@
+package mirror
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// The sizes in the diagram of a destination broker, in points.
+const (
+	framePadding = 6
+	titleRow     = labelRow + 4
+	controlGap   = 12 // above the manager and the coordinator, for an arrow
+	threadMost   = 46
+	brokerMost   = 560 // the width of the diagram
+)
+
+// thread is a MirrorFetcherThread.
+type thread struct {
+	source     api.NodeID
+	partitions []string
+}
+
+// pool is the threads of one mirror.
+type pool struct {
+	mirror  string
+	threads []thread
+}
+
+// pools lists up to so many threads of the destination's leader, and counts the others.
+func (s *scene) pools(most int) (list []pool, others int) {
+	w := s.in.After
+	all := w.Broker(s.lanes[s.link.To].Node).MirrorFetchers()
+	shown := min(most, len(all))
+	for _, replicas := range all[:shown] {
+		of := replicas[0].Mirror
+		t := thread{source: of.Source}
+		for _, r := range replicas {
+			t.partitions = append(t.partitions, w.PartName(r.Topic, r.Part))
+		}
+		i := slices.IndexFunc(list, func(p pool) bool { return p.mirror == of.Of })
+		if i < 0 {
+			i, list = len(list), append(list, pool{mirror: of.Of})
+		}
+		list[i].threads = append(list[i].threads, t)
+	}
+	return list, len(all) - shown
+}
+
+// destinationBroker names the broker that leads the mirror partition.
+func (s *scene) destinationBroker() string {
+	return s.in.Say("mirror.broker-of", "n", int(s.lanes[s.link.To].Node.Local()),
+		"cluster", cluster.Letter(s.link.To))
+}
+
+// brokerPlan is what the diagram of a destination broker has room for.
+type brokerPlan struct {
+	pools   []pool
+	others  int     // threads that are left out
+	heading float32 // the height of a pool's name and credentials
+	control bool    // the manager and the coordinator are drawn
+}
+
+// threadsMost is how many threads the diagram draws.
+const threadsMost = 6
+
+func (s *scene) fullPlan(area draw.Box) brokerPlan {
+	p := brokerPlan{heading: titleRow, control: s.in.Cue.Parts.Draws("mirror-states")}
+	if area.W < brokerMost {
+		p.heading += cardLine
+	}
+	p.pools, p.others = s.pools(threadsMost)
+	return p
+}
+
+// measure returns the number of cards, and the height of everything else.
+func (p *brokerPlan) measure() (cards, rest float32) {
+	rest = titleRow
+	for _, pool := range p.pools {
+		cards += float32(len(pool.threads))
+		rest += p.heading + float32(len(pool.threads)+1)*framePadding
+	}
+	if p.control {
+		cards, rest = cards+2, rest+2*controlGap
+	}
+	if p.others > 0 {
+		rest += labelRow
+	}
+	return cards, rest
+}
+
+func (s *scene) componentsHeight(area draw.Box) float32 {
+	p := s.fullPlan(area)
+	cards, rest := p.measure()
+	return cards*threadMost + rest
+}
+
+// fittedPlan leaves things out until every card has one line, and returns the height of a card.
+func (s *scene) fittedPlan(area draw.Box) (p brokerPlan, card float32) {
+	p = s.fullPlan(area)
+	for most := threadsMost; ; {
+		cards, rest := p.measure()
+		card = min((area.H-rest)/max(cards, 1), threadMost)
+		switch {
+		case card >= labelRow || most == 0:
+			return p, card
+		case p.heading > titleRow:
+			p.heading = titleRow
+		case p.control:
+			p.control = false
+		default:
+			most--
+			p.pools, p.others = s.pools(most)
+		}
+	}
+}
+
+// components draws a destination broker: the fetcher threads of each mirror and, as part of
+// mirror-states, what controls them. Each stands beside what it works with.
+func (s *scene) components(b draw.Box) {
+	p, card := s.fittedPlan(b)
+	cards, rest := p.measure()
+	b = b.Pad(max(b.W-brokerMost, 0)/2, max(b.H-cards*card-rest, 0)/2)
+	peers, broker := b.CutLeft(b.W*0.32, b.W*0.06)
+	title, free := broker.CutTop(titleRow, 0)
+	s.frame(broker, title, s.T.Plain, s.destinationBroker())
+	free = free.Pad(framePadding, 0)
+	sources := map[api.NodeID]draw.Box{}
+	for _, pool := range p.pools {
+		var frame draw.Box
+		height := p.heading + float32(len(pool.threads))*(card+framePadding)
+		frame, free = free.CutTop(height, framePadding)
+		row := s.poolFrame(frame, p.heading, pool.mirror)
+		row.H = card
+		for _, t := range pool.threads {
+			s.card(row, s.white(s.T.Flight), "MirrorFetcherThread",
+				strings.Join(t.partitions, ", "))
+			if _, drawn := sources[t.source]; !drawn {
+				sources[t.source] = draw.B(peers.X, row.Y, peers.W, card)
+				s.card(sources[t.source], s.T.Plain,
+					s.in.Say("stage.broker", "n", int(t.source.Local())),
+					s.in.Say("mirror.of-cluster", "n", cluster.Letter(t.source.Cluster())))
+			}
+			s.elbow(sources[t.source], row, (peers.Right()+broker.X)/2)
+			row.Y += card + framePadding
+		}
+	}
+	if p.others > 0 {
+		var row draw.Box
+		row, free = free.CutTop(labelRow, 0)
+		view.Whole(s.Kit, row, s.T.Words(theme.Body).At(draw.Middle),
+			s.in.Say("mirror.more-threads", "n", p.others))
+	}
+	if p.control {
+		s.control(draw.B(free.X, free.Y+controlGap-framePadding, free.W, card), peers)
+	}
+}
+
+// poolFrame draws the frame of a mirror's threads, and returns the room for them.
+func (s *scene) poolFrame(b draw.Box, heading float32, name string) draw.Box {
+	title, _ := b.CutTop(titleRow, 0)
+	name, credentials := s.in.Say("mirror.named", "name", name), s.in.Say("mirror.credentials")
+	if heading > titleRow {
+		s.frame(b, title, s.T.Flight, name)
+		view.Whole(s.Kit, draw.B(b.X, title.Bottom()-3, b.W, cardLine),
+			s.T.Words(theme.Body).At(draw.Middle), credentials)
+	} else {
+		s.frame(b, title, s.T.Flight, name+" · "+credentials, name)
+	}
+	_, inside := b.Pad(framePadding, 0).CutTop(heading, 0)
+	return inside
+}
+
+// elbow draws an arrow to a box on the right that changes its height at x.
+func (s *scene) elbow(from, to draw.Box, x float32) {
+	ink, a, b := s.T.Flight.Edge, draw.P(from.Right(), from.Mid().Y), draw.P(to.X, to.Mid().Y)
+	s.At(draw.Links, func() {
+		s.Line(draw.Edge(ink, 1.6), a, draw.P(x, a.Y), draw.P(x, b.Y), b)
+		s.Triangle(b, draw.Right, 7, draw.Fill(ink))
+	})
+}
+
+// control draws the manager in a box under the threads, and the coordinator under that.
+func (s *scene) control(manager, peers draw.Box) {
+	say, pair := s.in.Say, s.T.State
+	coordinator := manager.Shift(0, manager.H+controlGap)
+	controller := draw.B(peers.X, manager.Y, peers.W, manager.H)
+	topic := draw.B(peers.X, coordinator.Y, peers.W, manager.H)
+	s.card(manager, pair, "MirrorMetadataManager", say("mirror.job-manager"))
+	s.card(coordinator, pair, "ClusterMirrorCoordinator", say("mirror.job-coordinator"))
+	s.card(controller, s.T.Plain, say("mirror.controller"),
+		say("mirror.of-cluster", "n", cluster.Letter(s.link.To)))
+	s.card(topic, s.T.Plain, "__mirror_state", s.link.Copy.State.String())
+	s.arrow(controller, manager, pair.Edge)
+	s.arrow(manager, manager.Shift(0, -manager.H-controlGap), pair.Edge)
+	s.arrow(manager, coordinator, pair.Edge)
+	s.arrow(coordinator, topic, pair.Edge)
+}
