@@ -22,7 +22,8 @@ var furtherLessons = map[string][]string{
 	"producer": {"first-sequence"},
 	"compaction-bug": {"in-sync-is-safe", "mxfo-mxro", "new-leader", "new-replica",
 		"price-of-safety", "transactions"},
-	"mirroring": {"drill", "pause-resume", "when-it-fails", "wrong-address"},
+	"mirroring": {"drill", "epoch-ratchet", "pause-resume", "unclean-source", "when-it-fails",
+		"wrong-address"},
 }
 
 // manualPages are the pages of docs/ that the site publishes, as docs/NAME.html.
