@@ -14,10 +14,10 @@ func TestALearnerPredictsCuresAndCauses(t *testing.T) {
 			size.soft = true
 			p := newTab(t, size).open("en/rolling/#motion=none&at=guess")
 			p.atRest()
-			p.click(`[data-say="answer guess 2"]`)
-			p.await("the answer", "highwater.last.question.answered")
-			assert.Contains(t, p.text("#caption p:first-child"), "Free space does not help")
-			assert.Contains(t, p.text("#caption p:last-child"), "compares the timestamps")
+			p.click(`[data-say="answer guess 2 play"]`)
+			p.await("the answer to play", `highwater.last.stop !== "guess"`)
+			assert.Contains(t, status[string](p, "verdict"), "Free space does not help")
+			assert.Contains(t, p.text("#now"), "Free space does not help")
 
 			p.say("seek stop=cure")
 			p.await("the button", `!document.getElementById("cure").hidden`)
@@ -27,10 +27,8 @@ func TestALearnerPredictsCuresAndCauses(t *testing.T) {
 			p.await("both runs",
 				`document.getElementById("stage").innerHTML.includes("LogAppendTime")`)
 			p.clickAndWait("#buttons .next")
-			assert.Equal(t, "production", status[string](p, "stop"))
+			assert.Equal(t, "free", status[string](p, "stop"), "Next passes the advice")
 			assert.False(t, p.visible("#cure"))
-
-			p.clickAndWait("#buttons .next")
 			for hints := range 3 {
 				assert.Equal(t, hints, eval[int](p, `document.querySelectorAll("#goals p").length`))
 				p.clickAndWait(`[data-key="hint-free"]`)

@@ -21,6 +21,8 @@ const figureProbes = `
 	window.part = (id, selector) => document.getElementById(id).shadowRoot.querySelector(selector);
 	window.lastMoment = (id) => heard.findLast((m) => m.id === id && m.type === "moment");`
 
+const frameCount = `document.querySelectorAll("iframe").length`
+
 const tall = `<div style="height:300vh"></div>`
 
 func reducedMotion() map[string]string {
@@ -50,6 +52,7 @@ func (p *tab) awaitStop(id, stop string) {
 
 func (p *tab) awaitError(id, text string) {
 	p.t.Helper()
+	p.expect("Highwater: ")
 	p.await("an error of "+id, fmt.Sprintf(
 		`heard.some((m) => m.id === %q && m.type === "error" && m.text.includes(%q))`, id, text))
 }
@@ -125,14 +128,16 @@ func TestWrongNamesAreReported(t *testing.T) {
 	}
 	shown("nameless", "no lesson")
 	shown("absent", "nothing")
-	shown("f", "show=nonsense") // at a stop that has an alert of its own
+	p.awaitError("f", "show=nonsense") // at a stop that has an alert of its own
+	assert.Empty(t, eval[string](p, `part("f", "[role=alert]").innerText`), "over its still")
+	assert.True(t, p.visible("#f img"))
 	p.awaitError("player", "at=bakc")
 	p.do(`f.removeAttribute("show"); f.setAttribute("lesson", "nothing")`)
 	shown("f", "nothing")
 	p.do(`f.setAttribute("lesson", "deleted-comes-back"); nameless.remove(); absent.remove()`)
 	p.await("the corrected figure", `f.ready && !part("f", "[role=alert]").innerText`)
 	p.click("#link")
-	shown("f", "nobody")
+	p.awaitError("f", "nobody")
 }
 
 func TestFiguresUnderAStrictPolicy(t *testing.T) {
@@ -164,21 +169,22 @@ func TestVisibleSlideRunsAndKeysReachTheDeck(t *testing.T) {
 	}
 	p := hostPage(t, setup{w: 900, h: 700, media: reducedMotion()}, deck)
 	p.awaitStop("a", "production")
-	assert.False(t, eval[bool](p, `!!b.frame`), "an invisible figure has started")
+	assert.False(t, eval[bool](p, `b.ready`), "an invisible figure has started")
 	require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(880, 100)))
 	p.press(kb.PageDown)
 	p.awaitStop("a", "free")
 	p.press(kb.PageDown)
 	p.awaitStop("b", "hole")
 
-	p.do(`part("b", "[role=slider]").focus()`)
+	p.do(`part("b", ".row [role=slider]").focus()`)
 	p.press(kb.ArrowRight)
 	p.awaitStop("b", "back")
-	assert.False(t, eval[bool](p, `!!c.frame`), "the slider's key turned the slide")
+	assert.False(t, eval[bool](p, `c.ready`), "the slider's key turned the slide")
 	p.press(kb.ArrowRight)
 	p.awaitStop("c", "hole")
-	p.do(`part("c", "[role=slider]").focus()`)
+	p.do(`part("c", ".row [role=slider]").focus()`)
 	p.press(kb.PageDown)
 	p.awaitStop("d", "hole")
-	assert.Equal(t, 2, eval[int](p, `[a, b, c, d].filter((f) => f.ready).length`))
+	assert.Equal(t, 1, eval[int](p, `[a, b, c, d].filter((f) => f.ready).length`))
+	assert.Equal(t, 1, eval[int](p, frameCount), "the bare figures share a simulator")
 }

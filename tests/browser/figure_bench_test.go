@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/systeminfo"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
@@ -32,7 +33,7 @@ func compressingHost(b *testing.B, dir string, sent *atomic.Int64) string {
 		}
 		w.Header().Set("Cache-Control", "max-age=600")
 		w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(r.URL.Path)))
-		if ext := path.Ext(r.URL.Path); ext == ".gz" || ext == ".ttf" {
+		if ext := path.Ext(r.URL.Path); ext == ".gz" {
 			_, _ = countingWriter{w, sent}.Write(body)
 			return
 		}
@@ -63,62 +64,96 @@ func rendererMemory(b *testing.B) (total float64) {
 	return total
 }
 
-// twentyFigures takes the figures of the site's articles, with a paragraph before each. The first
-// is two screens down.
-func twentyFigures(b *testing.B) string {
-	var blocks []string
-	for _, name := range []string{"compaction-bug", "storage", "producer"} {
-		text, err := os.ReadFile("../../web/articles/" + name + ".en.md")
-		require.NoError(b, err)
-		blocks = append(blocks,
-			regexp.MustCompile("(?s)```highwater\n.*?```\n").FindAllString(string(text), -1)...)
+// benchmarkEssay publishes one of the site's essays, and returns a function that serves it afresh.
+// With stills, the page has no script.
+func benchmarkEssay(b *testing.B, name string, sent *atomic.Int64) func(stills bool) string {
+	essay, err := os.ReadFile("../../web/articles/" + name + ".en.md")
+	require.NoError(b, err)
+	const placeholder = "/assets/"
+	var assets string
+	post := convertArticle(b, string(essay), func(dir string) string {
+		assets = dir
+		return placeholder
+	})
+	return func(stills bool) string {
+		html := strings.ReplaceAll(post, placeholder, "")
+		if stills {
+			html = regexp.MustCompile(`<script.*?</script>`).ReplaceAllString(html, "")
+		}
+		require.NoError(b, os.WriteFile(filepath.Join(assets, "post.html"), []byte(
+			`<!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,">
+			<meta name="viewport" content="width=device-width"><body>`+html), 0o644))
+		sent.Store(0)
+		return compressingHost(b, assets, sent) + "post.html"
 	}
-	paragraph := "\n" + strings.Repeat("Some words about the next figure. ", 15) + "\n\n"
-	return `<div style="height:200vh"></div>` + "\n" + paragraph +
-		strings.Join(blocks[:20], paragraph)
 }
 
-// BenchmarkTwentyFigures reads an article down to its end and back, and lets every figure start.
-func BenchmarkTwentyFigures(b *testing.B) {
-	var sent atomic.Int64
-	var assets, url string
-	post := convertArticle(b, twentyFigures(b), func(dir string) string {
-		assets, url = dir, compressingHost(b, dir, &sent)
-		return url
-	})
-	for b.Loop() {
-		sent.Store(0)
-		blog := b.TempDir()
-		require.NoError(b, os.WriteFile(filepath.Join(blog, "post.html"), []byte(
-			`<!DOCTYPE html><link rel="icon" href="data:,"><body style="max-width:720px">`+
-				strings.ReplaceAll(post, url, compressingHost(b, assets, &sent))), 0o644))
-		idle := rendererMemory(b)
-		p := newTab(b, setup{soft: true, pixels: true, before: figureProbes})
-		p.visit(compressingHost(b, blog, &sent) + "post.html")
-		report := func(unit string) {
-			time.Sleep(time.Second)
-			b.ReportMetric(float64(sent.Load())/1e3, unit)
+const figureAt = `document.querySelectorAll("highwater-figure")[%d]`
+
+// playAll scrolls to each figure and, unless it is a still, waits until it has played.
+func (p *tab) playAll(stills bool) {
+	for i := range eval[int](p, `document.querySelectorAll("highwater-figure").length`) {
+		figure := fmt.Sprintf(figureAt, i)
+		p.do(figure + `.scrollIntoView({ block: "center" })`)
+		p.await("the still", figure+`.querySelector("img").naturalWidth`)
+		if stills {
+			continue
 		}
-		report("kB-at-load")
-		p.do(`for (const image of document.images) image.loading = "eager"`)
-		report("kB-with-all-stills")
-		peak := 0.0
-		for step := range 39 {
-			figure := fmt.Sprintf(`document.querySelectorAll("highwater-figure")[%d]`,
-				min(step, 38-step))
-			p.do(figure + `.scrollIntoView({ block: "center" })`)
-			if step < 20 {
-				p.await("the figure", figure+".ready")
-			}
-			if step == 0 {
-				report("kB-once-playing")
-			}
-			for range 5 {
-				time.Sleep(200 * time.Millisecond)
-				peak = max(peak, rendererMemory(b)-idle)
-			}
-		}
-		b.ReportMetric(peak, "MB-at-most")
-		b.ReportMetric(eval[float64](p, "shifts.reduce((a, b) => a + b, 0)"), "layout-shift")
+		p.await("the figure", figure+".ready")
+		time.Sleep(500 * time.Millisecond)
+		p.await("its end", "!"+figure+`.shadowRoot.querySelector("[data-state]")`)
 	}
+}
+
+// BenchmarkEssay reads each essay on a phone: what it downloads, and its memory above the same page
+// with stills.
+func BenchmarkEssay(b *testing.B) {
+	for _, name := range []string{"compaction-bug", "storage", "producer", "mirroring"} {
+		b.Run(name, func(b *testing.B) {
+			var sent atomic.Int64
+			serve := benchmarkEssay(b, name, &sent)
+			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, soft: true, pixels: true})
+			for b.Loop() {
+				memory := map[bool]float64{}
+				for _, stills := range []bool{true, false} {
+					p.visit(serve(stills))
+					p.playAll(stills)
+					memory[stills] = rendererMemory(b)
+				}
+				b.ReportMetric(float64(sent.Load())/1e3, "kB")
+				b.ReportMetric(memory[false]-memory[true], "MB-above-stills")
+			}
+			b.ReportMetric(0, "ns/op")
+		})
+	}
+}
+
+// timeFirstFigure notes when the first figure starts, and counts the page's frames while it plays.
+const timeFirstFigure = `
+	window.timed = { started: 0, frames: 0, ended: 0 };
+	const count = (now) => {
+		const figure = document.querySelector("highwater-figure");
+		if (figure && !figure.shown) figure.shown = !figure.scrollIntoView({ block: "center" });
+		const playing = figure?.shadowRoot?.querySelector("[data-state=playing]");
+		if (playing) [timed.started, timed.frames] = [timed.started || now, timed.frames + 1];
+		if (playing || !timed.started) requestAnimationFrame(count);
+		else timed.ended = now;
+	};
+	requestAnimationFrame(count);`
+
+// BenchmarkFirstFigureOnSlowPhone opens an essay with empty caches.
+func BenchmarkFirstFigureOnSlowPhone(b *testing.B) {
+	serve, p := benchmarkEssay(b, "compaction-bug", new(atomic.Int64)), slowPhone(b)
+	call(p, page.AddScriptToEvaluateOnNewDocument,
+		page.AddScriptToEvaluateOnNewDocumentParams{Source: timeFirstFigure})
+	var started, rate float64
+	for b.Loop() {
+		p.visit(serve(false))
+		p.await("the figure's end", "timed.ended")
+		started += eval[float64](p, "timed.started")
+		rate += eval[float64](p, "1000 * timed.frames / (timed.ended - timed.started)")
+	}
+	b.ReportMetric(started/float64(b.N), "ms-to-play")
+	b.ReportMetric(rate/float64(b.N), "frames/s")
+	b.ReportMetric(0, "ns/op")
 }

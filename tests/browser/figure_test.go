@@ -39,6 +39,16 @@ func convertArticle(t testing.TB, markdown string, serve func(dir string) string
 	return body.String()
 }
 
+func (p *tab) assertNoSimulator() {
+	p.t.Helper()
+	assert.Zero(p.t, eval[int](p, frameCount))
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, request := range p.requests {
+		assert.NotRegexp(p.t, `\.wasm|picture\.html|worker`, request)
+	}
+}
+
 func TestBareFigureFromAttributesAlone(t *testing.T) {
 	p := hostPage(t, setup{media: reducedMotion()}, `<title>Post</title><main><h1>Post</h1>
 		<p><a id="link" href="#at=first-pass">first pass</a></p>`+
@@ -53,19 +63,21 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 	assert.Less(t, p.box("#f").Y, 900.0, "the link shows its figure")
 	assert.Equal(t, []string{"deleted", "first-pass", "forgotten", "hole"},
 		eval[[]string](p, `heard.find((m) => m.id === "f").stops`))
-	assert.InDelta(t, 330, p.box("#f").H, 130, "the height follows the content")
+	assert.Equal(t, eval[float64](p, `part("f", "svg").viewBox.baseVal.height`),
+		eval[float64](p, `part("f", ".box").offsetHeight`), "the height follows the content")
+	assert.Equal(t, 1, eval[int](p, frameCount))
 	assert.Equal(t, "<b>K</b> stays", eval[string](p, `part("f", ".caption").innerText`))
 	assert.Regexp(t, `/en/deleted-comes-back/#lesson=[a-z-]+&variant=kafka&rename=alice%3DK&`+
 		`at=first-pass&lang=en$`, eval[string](p, `part("f", "a").href`))
 	assert.Contains(t, eval[string](p, `part("f", "[role=img]").ariaLabel`), "roker")
 
-	p.do(`part("f", "[role=slider]").focus()`)
+	p.do(`part("f", ".row [role=slider]").focus()`)
 	p.press(kb.ArrowRight + kb.ArrowRight) // past the question
 	p.awaitStop("f", "hole")
 	assert.Regexp(t, `^Stop 4 of 4\. \w`,
-		eval[string](p, `part("f", "[role=slider]").ariaValueText`))
-	p.do(`const select = part("f", "select");
-		select.selectedIndex = 1; select.dispatchEvent(new Event("change"))`)
+		eval[string](p, `part("f", ".row [role=slider]").ariaValueText`))
+	p.do(`part("f", ".parameter [role=slider]").focus()`)
+	p.press(kb.ArrowRight)
 	p.await("the parameter", `lastMoment("f").link.includes("set.retain=259200000")`)
 	p.do(`f.say({ moment: "back" })`)
 	p.awaitError("f", "deleted, first-pass")
@@ -83,20 +95,17 @@ func TestBareFigureInAnArticle(t *testing.T) {
 	p.visit(newStaticHost(t, t.TempDir()).post(`<style>.dark { color-scheme: dark;
 		background: #102030; --highwater-accent: #ff8000 }</style>` + post))
 
-	// More figures are in view than may run. Each plays once, and keeps its picture.
+	// Each figure plays once, without a simulator.
 	for _, id := range []string{"a", "b", "c"} {
 		p.await(id+" to play", `heard.some((m) => m.id === "`+id+`" && m.stop === "hole")`)
 	}
 	p.awaitStop("c", "back")
-	assert.Equal(t, 2, eval[int](p, `[a, b, c].filter((f) => f.ready).length`))
 	assert.True(t, eval[bool](p, `["a", "b", "c"].every((id) => part(id, ".drawn"))`))
-	assert.Equal(t, 2,
-		eval[int](p, `["a", "b", "c"].filter((id) => part(id, "iframe[hidden]")).length`),
-		"the third figure takes over a worker")
+	p.assertNoSimulator()
 	assert.Empty(t, eval[[]float64](p, "shifts"))
 	still := p.box("#a img")
 	assert.Equal(t, still.H+40, p.box("#a").H)
-	assert.InDelta(t, still.H, eval[float64](p, "a.frame.offsetHeight"), 1)
+	assert.InDelta(t, still.H, eval[float64](p, `part("a", ".live").offsetHeight`), 1)
 
 	p.do(`document.documentElement.className = "dark"`)
 	p.click(`a[href="#at=hole"]`)
@@ -112,7 +121,20 @@ func TestBareFigureInAnArticle(t *testing.T) {
 	p.resize(setup{w: 390, h: 844})
 	p.await("the narrow still",
 		`a.querySelector("img").currentSrc === a.querySelector("source").srcset &&
-		a.frame.offsetHeight === a.querySelector("img").offsetHeight`)
+		part("a", ".drawn svg")?.viewBox.baseVal.width === 360`)
+	p.awaitStop("a", "hole")
+	p.assertNoSimulator()
+
+	// The simulator takes over where the recording stands, and draws the same picture.
+	const picture = `[...part("a", "svg").querySelectorAll("text")].map((e) =>
+		[e.textContent, e.getAttribute("x"), e.getAttribute("y")].join())`
+	recorded := eval[[]string](p, picture)
+	p.do(`heard.length = 0; a.say({ do: "pause" }); b.setAttribute("rename", "alice=K")`)
+	p.awaitStop("a", "hole")
+	assert.Equal(t, recorded, eval[[]string](p, picture))
+	p.do(`b.scrollIntoView()`)
+	p.await("the new name", `lastMoment("b")?.link.includes("rename=")`)
+	assert.Equal(t, 1, eval[int](p, frameCount))
 }
 
 func TestBareLinkOpensAFigure(t *testing.T) {

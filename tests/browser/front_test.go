@@ -12,18 +12,21 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTheFrontPagesPictureMoves(t *testing.T) {
-	const moving = `document.getAnimations().length > 0`
-	p := newTab(t, setup{})
+func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
+	p := newTab(t, setup{before: figureProbes})
 	p.visit(siteURL + "en/")
-	require.True(t, eval[bool](p, moving))
-	p.click("#play")
-	assert.False(t, eval[bool](p, moving))
-	assert.Equal(t, "Replay", p.text("#play"))
-	p.click("#play")
-	assert.True(t, eval[bool](p, moving))
-
-	assert.False(t, eval[bool](newLearner(t, setup{}, "ru", nil), moving), "reduced motion")
+	p.do(firstFigure + `.id = "f"`)
+	const picture = `part("f", "svg").textContent`
+	p.await("the figure to play", `heard.some((m) => m.stop === "hole")`)
+	p.await("the outcome", picture+`.includes("The deleted key is back")`)
+	track := eval[[]float64](p, `(({ x, y, width }) => [x, y + 10, width])(
+		part("f", ".parameter .track").getBoundingClientRect())`)
+	p.drag([][2]float64{{track[0] + track[2]*0.8, track[1]}, {track[0], track[1]}}, func(int) {})
+	p.await("the shortest outage", `!`+picture+`.includes("100")`)
+	assert.Equal(t, "back", eval[string](p, `lastMoment("f").stop`))
+	assert.Contains(t, eval[string](p, `part("f", "a").href`), "set.outage=6h")
+	assert.Empty(t, eval[[]float64](p, "shifts"))
+	p.assertNoSimulator()
 }
 
 // TestFrontFits: no screen is too narrow for the front door.
@@ -92,8 +95,8 @@ func example(t *testing.T) string {
 const heard = `window.heard = []; window.addEventListener("highwater", (e) => window.heard.push(
 	{ lesson: e.target.getAttribute("lesson"), ...e.detail }))`
 
-// TestArticleLeads: the paragraph that is read leads the figure, no more than two figures run, and
-// one that gave way shows its last stop.
+// TestArticleLeads: the paragraph that is read leads the figure, and one that is far away has
+// stopped and shows its last stop.
 func TestArticleLeads(t *testing.T) {
 	p := newTab(t, setup{w: 1200, h: 800, before: heard})
 	p.visit(example(t))
@@ -109,13 +112,14 @@ func TestArticleLeads(t *testing.T) {
 
 	p.do(`document.querySelector('[lesson="retention"]').scrollIntoView({ block: "center" })`)
 	p.await("the last figure", `heard.some((m) => m.type === "ready" && m.lesson === "retention")`)
-	assert.LessOrEqual(t, eval[int](p, `document.querySelectorAll("iframe").length`), 2)
+	p.await("the first figure to stop", "!"+firstFigure+".frame")
 	assert.Regexp(t, `/en/deleted-comes-back/back\.svg$`, eval[string](p,
 		`document.querySelector('[lesson="deleted-comes-back"] img').src`))
 
 	p.do(`document.querySelector('[lesson="retention"]').say({ moment: "start" })`)
 	p.await("what it was told",
 		`heard.some((m) => m.stop === "start" && m.lesson === "retention")`)
+	p.expect("Highwater: ")
 	p.do(`document.querySelector('[lesson="retention"]').say({ do: "delete earlier records" })`)
 	p.await("its refusal", `heard.some((m) => m.type === "error" &&
 		m.text.includes("delete earlier records"))`)

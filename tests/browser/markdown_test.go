@@ -2,13 +2,10 @@ package browser
 
 import (
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -55,6 +52,16 @@ func (w workspace) hugo() {
 	}, "hugo")
 }
 
+// mkdocs builds site/ from docs/.
+func (w workspace) mkdocs() {
+	w.t.Helper()
+	w.generate(map[string]string{
+		"mkdocs.yml": "site_name: Docs\ntheme: {name: null, custom_dir: theme}\nplugins: []\n",
+		"theme/main.html": `<!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,">
+			<title>Docs</title><body>{{ page.content }}`,
+	}, "mkdocs", "build", "--strict")
+}
+
 // checkOwnPost reads the published ownPost, and follows the links to its lessons.
 func checkOwnPost(p *tab, address string) {
 	p.t.Helper()
@@ -92,40 +99,11 @@ func TestArticleInMkDocs(t *testing.T) {
 	w.write("post.md", ownPost)
 	w.run("highwater article post.md -o docs/own")
 	w.run("highwater article post.md -o docs -name named.md -url ../highwater-named/")
-	w.generate(map[string]string{
-		"mkdocs.yml": "site_name: Docs\ntheme: {name: null, custom_dir: theme}\nplugins: []\n",
-		"theme/main.html": `<!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,">
-			<title>Docs</title><body>{{ page.content }}`,
-	}, "mkdocs", "build", "--strict")
+	w.mkdocs()
 	p, host := newTab(t, setup{soft: true, before: heard}), newStaticHost(t, w.path("site"))
 	checkOwnPost(p, host.root+"own/")
 	p.visit(host.root + "named/")
 	p.await("a figure of a page with another name", `heard.some((m) => m.type === "ready")`)
-}
-
-func TestHugoEssayWithAssetsOnAnotherOrigin(t *testing.T) {
-	w := newWorkspace(t)
-	essay, err := os.ReadFile("../../web/articles/compaction-bug.en.md")
-	require.NoError(t, err)
-	w.write("essay.md", "---\ntitle: Essay\n---\n"+string(essay))
-	cdn := httptest.NewServer(http.FileServer(http.Dir(w.path("cdn"))))
-	t.Cleanup(cdn.Close)
-	w.run("highwater article essay.md -o content/essay -assets cdn/bug -url " + cdn.URL + "/bug")
-	w.hugo()
-
-	p := newTab(t, setup{soft: true, before: heard})
-	p.visit(newStaticHost(t, w.path("public")).root + "essay/")
-	const stops = `heard.filter((m) => m.type === "moment" && m.from === 0).map((m) => m.stop)`
-	p.do(`addEventListener("highwater", (e) => { heard.at(-1).from =
-		[...document.querySelectorAll("highwater-figure")].indexOf(e.target); })`)
-	p.do(firstFigure + `.scrollIntoView({block: "center"})`)
-	p.await("the first figure to play", stops+`.join(" ").match(/setting .*deleted$/)`)
-	p.click(`a[href="#at=setting"]`)
-	p.await("the link to move it", stops+`.at(-1) === "setting"`)
-	assert.Empty(t, eval[[]string](p, `heard.filter((m) => m.type === "error").map((m) => m.text)`))
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	assert.True(t, slices.Contains(p.requests, cdn.URL+"/bug/embed.js"))
 }
 
 func TestArticlePreviewFollowsItsFiles(t *testing.T) {

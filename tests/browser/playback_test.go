@@ -1,35 +1,37 @@
 package browser
 
 import (
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/performance"
 	"github.com/stretchr/testify/assert"
 )
 
-// compareFrames counts the SVG frames shown, and those that differ from a fresh parse.
-const compareFrames = `
-	window.compared = { frames: 0, wrong: 0 };
-	const show = highwater.host.show;
-	highwater.host.show = (svg) => {
-		show(svg);
-		const fresh = new DOMParser().parseFromString(svg.replaceAll(">\n", ">"), "image/svg+xml");
-		const [shown, ...stale] = document.getElementById("still").children;
-		compared.frames++;
-		if (stale.length || !fresh.documentElement.isEqualNode(shown)) compared.wrong++;
-	};`
+// pictureMarkup describes the page's SVG, whatever the order of its attributes.
+const pictureMarkup = `[...document.querySelectorAll("#still svg *")].map((e) => [e.tagName,
+	e.parentNode.getAttribute("viewBox"), e.children.length || e.textContent, e.style.fill,
+	e.style.stroke, ...[...e.attributes].filter((a) => a.name !== "style" && a.value !== "0")
+		.map((a) => a.name + "=" + a.value).sort()].join(" "))`
 
-func TestUpdatedSVGEqualsTheFullFrame(t *testing.T) {
+func TestAPictureMadeOfChangesEqualsAFreshOne(t *testing.T) {
 	p := newTab(t, setup{soft: true}).open("en/compaction/")
-	p.do(compareFrames)
-	lines := []string{"next", "end", "theme dark", "lesson failover", "next", "lang ru", "end"}
-	for _, line := range lines {
-		p.say("speed 4", line)
+	for _, lines := range [][]string{{"next", "next", "theme dark"},
+		{"lesson lost-response", "next", "next", "lang ru", "next"}} {
+		for _, line := range lines {
+			p.say("speed 4", line)
+			p.atRest()
+		}
+		changed := eval[[]string](p, pictureMarkup)
+		assert.Greater(t, len(changed), 10)
+		p.visit(eval[string](p, "location.href"))
+		p.await("the same moment", loaded)
 		p.atRest()
+		assert.Equal(t, eval[[]string](p, pictureMarkup), changed)
 	}
-	assert.GreaterOrEqual(t, eval[int](p, "compared.frames"), len(lines))
-	assert.Zero(t, eval[int](p, "compared.wrong"))
 }
 
 // keepPlaying continues past every stop and question, and starts again at the end.
@@ -46,8 +48,8 @@ const timeFrames = `
 	let previous = 0;
 	const { show, still } = highwater.host;
 	highwater.host.still = (yes) => { previous = 0; still(yes); };
-	highwater.host.show = (svg) => {
-		show(svg);
+	highwater.host.show = (changes) => {
+		show(changes);
 		const now = performance.now();
 		if (previous) { timed.frames++; timed.ms += now - previous; }
 		previous = now;
@@ -58,6 +60,15 @@ func slowPhone(b *testing.B) *tab {
 	p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, soft: true, pixels: true})
 	call(p, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
 	return p
+}
+
+// mainThreadTime is in seconds since the first call.
+func (p *tab) mainThreadTime() float64 {
+	call(p, performance.Enable, performance.EnableParams{})
+	metrics := call(p, performance.GetMetrics, cdp.Empty{}).Metrics
+	return metrics[slices.IndexFunc(metrics, func(m *performance.Metric) bool {
+		return m.Name == "TaskDuration"
+	})].Value
 }
 
 func BenchmarkPlaybackWithoutGPU(b *testing.B) {
@@ -76,7 +87,7 @@ func benchmarkPlayback(b *testing.B, open func(*testing.B) *tab) {
 			p := open(b).open("en/" + id + "/")
 			p.do(timeFrames + keepPlaying)
 			eval[map[string]float64](p, "highwater.cost()")
-			start := processorTime(b)
+			start, mainStart := processorTime(b), p.mainThreadTime()
 			for b.Loop() {
 				time.Sleep(10 * time.Second)
 			}
@@ -85,6 +96,7 @@ func benchmarkPlayback(b *testing.B, open func(*testing.B) *tab) {
 			b.ReportMetric(eval[float64](p, "1000 * timed.frames / timed.ms"), "frames/s")
 			b.ReportMetric(cost["mean"], "build-ms/frame")
 			b.ReportMetric(1000*(processorTime(b)-start)/cost["pictures"], "cpu-ms/frame")
+			b.ReportMetric(1000*(p.mainThreadTime()-mainStart)/cost["pictures"], "main-ms/frame")
 		})
 	}
 }

@@ -61,12 +61,12 @@ func TestAReaderSeesFewControls(t *testing.T) {
 					assert.LessOrEqual(t, len(controls), size.most, "%s: %q", at, controls)
 					assert.Subset(t, controls, []string{"Назад", "Далее", "playhead", "experiment"})
 					assert.Equal(t, !p.visible("#question .asked"), p.visible("#caption"), at)
-					advice := at == id+"/production" || at == "deleted-comes-back/too-late"
-					assert.Equal(t, advice, p.visible("#heading"), at)
+					assert.False(t, p.visible("#heading"), "%s: Next has led to advice", at)
 					assert.Empty(t, eval[[]string](p, cutText), at)
 					p.clickAndWait("#buttons .next")
 				}
-				p.assertOnScreen("#action-bar button, #undo, #share, #buttons .play")
+				assert.NotEmpty(t, status[string](p, "headline"), id)
+				assert.False(t, p.visible("#action-bar"), "a task offers its own actions")
 				assert.Empty(t, eval[[]string](p, cutText), id)
 			}
 		})

@@ -114,7 +114,7 @@ func TestTheFirstScreenHasAPictureAndThreeWays(t *testing.T) {
 			t.Run(fmt.Sprint(size.w, lang), func(t *testing.T) {
 				size.media = map[string]string{"prefers-color-scheme": theme}
 				p := newLearner(t, size, lang, nil)
-				p.assertOnScreen("#claim, #story svg, #ways a")
+				p.assertOnScreen("#claim, #story img, #ways a")
 				t.Log("length", eval[int](p, "document.documentElement.scrollHeight"))
 				p.look(fmt.Sprint("front-", size.w, lang))
 				p.click("#look-up")

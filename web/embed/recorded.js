@@ -20,6 +20,12 @@ import { loadFonts } from "./fonts.js";
  * @property {import("../js/shapes.js").Changes[]} frames
  * @typedef {Motion & import("./colours.js").Palette} Take
  *
+ * @typedef {object} Playing times are in seconds
+ * @property {number} until a frame
+ * @property {number} rest that is left before it moves
+ * @property {number} time of the last turn
+ * @property {number} reported when it last was
+ *
  * @typedef {object} RecordedOptions
  * @property {URL} url of the first take
  * @property {Look} look
@@ -43,9 +49,7 @@ export class Recorded {
   /** The position of the parameter. */ #chosen = -1;
   /** The playhead, in frames. */ #frame = 0;
   /** The last frame whose changes have been applied. */ #applied = -1;
-  /** @type {{until: number, rest: number, time: number, reported: number} | null} */
-  #playing = null;
-  #animation = 0;
+  /** @type {Playing | null} */ #playing = null;
   #closed = false;
 
   /**
@@ -158,7 +162,6 @@ export class Recorded {
   next() { this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0); }
 
   pause() {
-    cancelAnimationFrame(this.#animation);
     this.#playing = null;
     this.#draw();
     this.#report();
@@ -166,7 +169,7 @@ export class Recorded {
 
   close() {
     this.#closed = true;
-    cancelAnimationFrame(this.#animation);
+    this.#playing = null;
   }
 
   /** In seconds. */
@@ -180,24 +183,29 @@ export class Recorded {
    * @param {number} rest before it moves, in seconds
    */
   #run(until, rest) {
-    cancelAnimationFrame(this.#animation);
     this.#playing = { until, rest, time: NaN, reported: -Infinity };
-    this.#animation = requestAnimationFrame((time) => this.#turn(time / 1000));
+    this.#requestTurn(this.#playing);
     this.#draw();
     this.#report();
   }
 
-  /** @param {number} time in seconds */
-  #turn(time) {
-    const playing = this.#playing;
-    if (!playing) return;
+  /** @param {Playing} playing */
+  #requestTurn(playing) {
+    requestAnimationFrame((time) => playing === this.#playing && this.#turn(playing, time / 1000));
+  }
+
+  /**
+   * @param {Playing} playing
+   * @param {number} time
+   */
+  #turn(playing, time) {
     const elapsed = Math.min(time - playing.time || 0, turnMost);
     playing.time = time;
     playing.rest -= elapsed;
     const arrived = playing.rest <= 0 && this.#advance(elapsed);
     if (this.#frame >= playing.until) return this.pause();
     if (arrived) playing.rest = this.#restAt(this.#stopIndex);
-    this.#animation = requestAnimationFrame((next) => this.#turn(next / 1000));
+    this.#requestTurn(playing);
     this.#draw();
     if (arrived || playing.rest <= 0 && time - playing.reported >= reportTime) {
       playing.reported = time;
@@ -220,12 +228,16 @@ export class Recorded {
       this.#shapes.clear();
       this.#applied = -1;
     }
-    while (this.#applied < frame) this.#shapes.apply(this.#take.frames[++this.#applied]);
-    this.#shapes.draw();
+    try {
+      while (this.#applied < frame) this.#shapes.apply(this.#take.frames[++this.#applied]);
+      this.#shapes.draw();
+    } catch (error) {
+      this.listener.fail(`${this.options.url}: ${/** @type {Error} */ (error).message}`);
+    }
   }
 
   #report() {
-    if (!this.#take) return;
+    if (!this.#take || this.#closed) return;
     const { lesson, title, still, stops, moments } = this.#take;
     const { stop, step, caption, link } =
       moments.findLast(({ frame }) => frame <= this.#frame) ?? moments[0];

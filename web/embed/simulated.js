@@ -35,7 +35,6 @@ export class Simulated {
   /** @type {import("./engine.js").Stop[]} */ #stops = [];
   #endless = false;
   /** Counts requests. A status from before the last one is out of date. */ #serial = 0;
-  #animation = 0;
   #closed = false;
 
   /**
@@ -63,8 +62,7 @@ export class Simulated {
     if (this.#closed) return;
     if (message.type === "changes") {
       this.#shapes.apply(JSON.parse(message.changes));
-      cancelAnimationFrame(this.#animation);
-      this.#animation = requestAnimationFrame(() => this.#shapes.draw());
+      requestAnimationFrame(() => this.#shapes.draw()); // it has little to do a second time
     } else if (message.fatal) {
       this.fail(message.text);
     } else if (message.type === "error") {

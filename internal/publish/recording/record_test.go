@@ -152,7 +152,7 @@ func TestARunningClockIsNotRecorded(t *testing.T) {
 
 // Published recordings are played by later versions of the script, so the fields keep their names.
 func TestVersion1StillParses(t *testing.T) {
-	script, err := os.ReadFile("testdata/version-1.js")
+	script, err := os.ReadFile("testdata/version-1.txt")
 	require.NoError(t, err)
 	take := parse(t, script)
 	again, err := take.script()

@@ -1,0 +1,144 @@
+package browser
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// strictHost serves a directory under the strictest policy that allows a site's own files.
+func strictHost(t testing.TB, dir string) string {
+	files := http.FileServer(http.Dir(dir))
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Security-Policy", "default-src 'self'")
+		w.Header().Set("X-Frame-Options", "DENY")
+		files.ServeHTTP(w, r)
+	}))
+	t.Cleanup(server.Close)
+	return server.URL + "/"
+}
+
+const failures = `heard.filter((m) => m.type === "error").map((m) => m.text)`
+
+// showEveryFigure scrolls through a page until each figure has drawn its recording.
+func (p *tab) showEveryFigure() (count int) {
+	p.t.Helper()
+	count = eval[int](p, `document.querySelectorAll("highwater-figure").length`)
+	for i := range count {
+		figure := fmt.Sprintf(figureAt, i)
+		p.do(figure + `.scrollIntoView({ block: "center", behavior: "instant" })`)
+		p.await(figure, figure+`.shadowRoot.querySelector(".drawn svg text")`)
+	}
+	assert.Empty(p.t, eval[[]string](p, failures))
+	return count
+}
+
+func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
+	essays := []string{"storage", "producer", "compaction-bug", "mirroring"}
+	w := newWorkspace(t)
+	for _, name := range essays {
+		essay, err := os.ReadFile("../../web/articles/" + name + ".en.md")
+		require.NoError(t, err)
+		w.write(name+".md", "---\ntitle: Essay\n---\n"+string(essay))
+		w.run(fmt.Sprintf("highwater article %[1]s.md -o content/%[1]s -assets static/highwater "+
+			"-url /highwater/ -site %[2]s", name, siteURL))
+	}
+	for _, dir := range []string{"content", "static"} {
+		require.NoError(t, os.CopyFS(w.path("docs"), os.DirFS(w.path(dir))))
+	}
+	w.hugo()
+	w.mkdocs()
+	for dir, size := range map[string]setup{"public": {}, "site": {w: 390, h: 844, touch: true}} {
+		size.soft, size.before = true, figureProbes
+		p, host := newTab(t, size), strictHost(t, w.path(dir))
+		p.expect("'data:,'") // the theme's icon
+		for _, name := range essays {
+			p.visit(host + name + "/")
+			assert.Equal(t, 7, p.showEveryFigure(), name)
+			assert.Empty(t, eval[[]float64](p, "shifts"), name)
+			assert.Contains(t, eval[string](p, firstFigure+`.shadowRoot.querySelector("a").href`),
+				siteURL+"en/")
+		}
+		assert.True(t, eval[bool](p, `[...document.fonts].some((f) => f.status === "loaded")`))
+		p.assertNoSimulator()
+
+		// The policy forbids the simulator's frame, so the figure falls back to its still.
+		p.expect(strings.TrimSuffix(siteURL, "/"))
+		p.do(firstFigure + `.id = "f"; f.scrollIntoView(); f.say({ do: "next" })`)
+		p.awaitError("f", "picture.html")
+		assert.True(t, eval[bool](p, `!part("f", ".drawn") && !part("f", "[role=alert]").innerText`))
+	}
+}
+
+const twoStops = "```highwater\nlesson: %s\nat: %s\nid: f\n%s```\n"
+
+// Like MkDocs Material, the page fetches the next post, makes its addresses absolute, and keeps the
+// first post's script.
+func TestClientSideNavigationBetweenPosts(t *testing.T) {
+	host := func(dir string) string { return newStaticHost(t, dir).root }
+	first := convertArticle(t, fmt.Sprintf(twoStops, "reorder", "order", ""), host)
+	var assets string
+	second := convertArticle(t, fmt.Sprintf(twoStops, "retention", "taken",
+		"line taken: <b>Gone</b>\n"), func(dir string) string {
+		assets = host(dir)
+		return assets
+	})
+	p := newTab(t, setup{soft: true, before: figureProbes})
+	p.expect(".ttf") // these hosts send no CORS headers, so the page's own fonts stand in
+	p.visit(newStaticHost(t, t.TempDir()).post(first))
+	p.awaitStop("f", "order")
+	p.do(fmt.Sprintf(`history.pushState(null, "", "/second/"); document.body.innerHTML = %q`,
+		second))
+	p.awaitStop("f", "taken")
+	assert.Contains(t, eval[string](p, `part("f", "a").href`), assets+"en/retention/")
+	assert.Equal(t, "<b>Gone</b>", eval[string](p, `part("f", ".line").textContent`))
+	assert.Empty(t, eval[[]string](p, failures))
+	p.assertNoSimulator()
+}
+
+func TestStoredAndBrokenRecordings(t *testing.T) {
+	stored, err := os.ReadFile("../../internal/publish/recording/testdata/version-1.txt")
+	require.NoError(t, err)
+	host := newStaticHost(t, t.TempDir())
+	body := `<script src="` + siteURL + `embed.js"></script>`
+	for id, script := range map[string]string{"stored": string(stored), "missing": "",
+		"later": strings.Replace(string(stored), `"version":1`, `"version":2`, 1),
+		"wrong": strings.Replace(string(stored), `"k":"rect"`, `"k":"script"`, 1),
+		"still": `<svg xmlns="http://www.w3.org/2000/svg"/>`} {
+		name := id + ".js"
+		if id == "still" {
+			name = "still.svg"
+		} else {
+			body += fmt.Sprintf(`<highwater-figure id=%q ui="bare" lesson="lost-response" stops="a"
+				recording="%s 360w"><img src="still.svg" width="360" height="99" alt="Still">
+				</highwater-figure>`, id, name)
+		}
+		if script != "" {
+			require.NoError(t, os.WriteFile(filepath.Join(host.dir, name), []byte(script), 0o644))
+		}
+	}
+	p := newTab(t, setup{soft: true, before: figureProbes, media: reducedMotion()})
+	p.expect(".ttf")
+	p.expect("404")
+	p.visit(host.post(body))
+	p.awaitStop("stored", "retry")
+	assert.Contains(t, eval[string](p, `part("stored", "svg").textContent`), "written twice")
+	p.do(`part("stored", ".row [role=slider]").focus()`)
+	p.press(kb.Home)
+	p.awaitStop("stored", "timeout")
+	assert.NotContains(t, eval[string](p, `part("stored", "svg").textContent`), "written twice")
+	for id, text := range map[string]string{"missing": "missing.js", "later": "later version",
+		"wrong": "unknown shape"} {
+		p.awaitError(id, text)
+		assert.True(t, eval[bool](p, fmt.Sprintf(`!part(%q, ".drawn")`, id)), id)
+	}
+	p.assertNoSimulator()
+}
