@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -78,20 +79,19 @@ func (s *scene) wrapped(b draw.Box, w draw.Words, text string) {
 // arrow joins the facing sides of two boxes.
 func (s *scene) arrow(from, to draw.Box, ink draw.RGBA) {
 	a, b := from.Mid(), to.Mid()
-	side := draw.Up
 	switch {
 	case to.X > from.Right():
-		a.X, b.X, side = from.Right(), to.X, draw.Right
+		a.X, b.X = from.Right(), to.X
 	case to.Right() < from.X:
-		a.X, b.X, side = from.X, to.Right(), draw.Left
+		a.X, b.X = from.X, to.Right()
 	case to.Y > from.Y:
-		a.Y, b.Y, side = from.Bottom(), to.Y, draw.Down
+		a.Y, b.Y = from.Bottom(), to.Y
 	default:
 		a.Y, b.Y = from.Y, to.Bottom()
 	}
 	s.At(draw.Links, func() {
 		s.Line(draw.Edge(ink, 1.6), a, b)
-		s.Triangle(b, side, 7, draw.Fill(ink))
+		logview.Arrowhead(s.Kit, a, b, 7, draw.Fill(ink))
 	})
 }
 

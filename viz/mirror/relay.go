@@ -177,8 +177,8 @@ func (s *scene) arrows(c *line, b draw.Box, px float32, rows int) {
 		to := draw.P(c.at(g.Downstream), c.below.Y)
 		again := draw.B(to.X, c.below.Y, float32(g.Again)*c.pitch, c.below.H)
 		s.At(draw.Fx, func() {
-			s.Line(draw.Edge(pair.Edge, 2).MayCross(), from, draw.P(to.X, to.Y-7))
-			s.Triangle(draw.P(to.X, to.Y-1), draw.Down, 9, draw.Fill(pair.Edge).MayCross())
+			s.Line(draw.Edge(pair.Edge, 2).MayCross(), from, draw.P(to.X, to.Y-2))
+			logview.Arrowhead(s.Kit, from, draw.P(to.X, to.Y-1), 9, draw.Fill(pair.Edge).MayCross())
 			s.Rect(draw.B(again.X, again.Bottom()+1, max(again.W, 2), 3), draw.Fill(pair.Edge))
 		})
 		say := fmt.Sprint(g.Downstream)

@@ -7,6 +7,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -297,22 +298,16 @@ func lastWord(text string) string {
 
 // arrow stands for a flight where nothing may move.
 func (s *scene) arrow(w way, t *token, f *face, b draw.Box) {
-	from, to, side := w.client, w.broker, draw.Right
-	if s.up {
-		side = draw.Down
-	}
+	from, to := w.client, w.broker
 	if t.m.Answer {
-		from, to, side = to, from, draw.Left
-		if s.up {
-			side = draw.Up
-		}
+		from, to = to, from
 	}
 	if !s.up { // the trail already leads up to the message
 		from = draw.P(min(max(to.X, b.X), b.Right()), b.Mid().Y)
 	}
 	s.At(draw.Fx, func() {
 		s.Line(draw.Edge(f.pair.Edge, 1.8).MayCross(), from, to)
-		s.Triangle(to, side, 9, draw.Fill(f.pair.Edge).MayCross())
+		logview.Arrowhead(s.Kit, from, to, 9, draw.Fill(f.pair.Edge).MayCross())
 	})
 }
 

@@ -1,8 +1,6 @@
 package logview
 
 import (
-	"strings"
-
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/theme"
@@ -88,9 +86,6 @@ func (c Cell) lines(t *theme.Theme, room, px float32, ink draw.RGBA) []line {
 		keyWords = keyWords.Struck()
 	}
 	if key, _ := Shorten(keyWords, c.Key, c.Prefix[0], room); key != "" {
-		if key != c.Key && strings.HasSuffix(c.Key, key) && keyWords.Width("…"+key) <= room {
-			key = "…" + key // a bare number would look like an offset
-		}
 		lines = append(lines, line{text: key, words: keyWords})
 	}
 	if c.Marks&absent != 0 {
@@ -145,7 +140,8 @@ func Whole(k ui.Kit, b draw.Box, w draw.Words, texts ...string) (width float32) 
 }
 
 // Shorten shortens a name to a width: it leaves out parts of what all names begin with, from the
-// left, then cuts at the right. ok is false if not even one character fits.
+// left, then cuts at the right. An ellipsis marks the cut, unless only the name's own part fits. ok
+// is false if not even one character fits.
 func Shorten(w draw.Words, s, prefix string, room float32) (string, bool) {
 	if s == "" || w.Width(s) <= room {
 		return s, true
@@ -155,7 +151,11 @@ func Shorten(w draw.Words, s, prefix string, room float32) (string, bool) {
 			b := prefix[i-1]
 			last := i == len(prefix)
 			if !last && (b == '-' || b == '_' || b == '.' || b == '/') || last {
-				if t := s[i:]; t != "" && w.Width(t) <= room {
+				switch t := s[i:]; {
+				case t == "":
+				case w.Width("…"+t) <= room:
+					return "…" + t, true
+				case last && w.Width(t) <= room:
 					return t, true
 				}
 			}
