@@ -68,12 +68,10 @@ func TestReadmeLinksToEveryPage(t *testing.T) {
 func TestDocumentedLinksOpen(t *testing.T) {
 	example := regexp.MustCompile(`https://your\.host/[^\s"]*#[^\s"]+`)
 	s := session(t, app.Options{})
-	for _, name := range []string{"docs/links.md", "docs/embedding.md"} {
-		links := example.FindAllString(page(t, name), -1)
-		require.NotEmpty(t, links, name)
-		for _, link := range links {
-			require.NoError(t, s.OpenLink(link), "%s: %s", name, link)
-		}
+	links := example.FindAllString(page(t, "docs/figures.md"), -1)
+	require.NotEmpty(t, links)
+	for _, link := range links {
+		require.NoError(t, s.OpenLink(link), link)
 	}
 }
 

@@ -1,4 +1,4 @@
-// What a figure and the page around it say to each other; docs/embedding.md lists the messages.
+// What a figure and the page around it say to each other; docs/figures.md lists the messages.
 // Commands act on the figure's own simulation and on nothing else, so whoever shows the figure may
 // send them; only the page that holds the frame is listened to.
 import { say } from "./program.js";
