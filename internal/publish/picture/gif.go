@@ -18,6 +18,7 @@ import (
 
 const (
 	frameDelay       = 7 // hundredths of a second
+	coarseFrameDelay = 10
 	maxTransition    = 10.0
 	lettersPerSecond = 18
 	// maxTotalPixels bounds the memory of an animation, whose frames take a byte per pixel.
@@ -102,7 +103,10 @@ func planNarration(s *app.Session, from string) ([]keyframe, error) {
 // planFrames chooses the frames of a GIF. A loop is too short for a caption at each stop, so it
 // keeps the last one throughout.
 func planFrames(s *app.Session, o Options, limit int) ([]keyframe, error) {
-	end := s.Status()
+	end, delay := s.Status(), frameDelay
+	if o.Coarse {
+		delay = coarseFrameDelay
+	}
 	switch {
 	case o.Narrated:
 		return planNarration(s, o.From)
@@ -111,7 +115,7 @@ func planFrames(s *app.Session, o Options, limit int) ([]keyframe, error) {
 		if err != nil {
 			return nil, err
 		}
-		return planLoop(beats, limit), nil
+		return planLoop(beats, limit, delay), nil
 	}
 	beats, err := loopBeats(s, o.From)
 	if err != nil {
@@ -120,7 +124,7 @@ func planFrames(s *app.Session, o Options, limit int) ([]keyframe, error) {
 	if o.Caption == nil && end.Question == nil {
 		s.ReplaceCaption(end.Caption)
 	}
-	return planLoop(beats, limit), nil
+	return planLoop(beats, limit, delay), nil
 }
 
 func writeGIF(w io.Writer, s *app.Session, o Options) error {

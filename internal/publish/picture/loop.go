@@ -57,7 +57,7 @@ func rangeBeats(s *app.Session) ([]float64, error) {
 }
 
 // planLoop spreads at most limit frames over a loop that rests at each of the beats.
-func planLoop(beats []float64, limit int) []keyframe {
+func planLoop(beats []float64, limit, leastDelay int) []keyframe {
 	beats = slices.CompactFunc(beats,
 		func(a, b float64) bool { return math.Abs(a-b) < beatTolerance })
 	legs := len(beats) - 1
@@ -71,7 +71,7 @@ func planLoop(beats []float64, limit int) []keyframe {
 	}
 	rests := startHold + endHold + rest*float64(legs-1)
 	total := min(max(rests+motion, loopLeast+0.2), loopMost)
-	delay := max(frameDelay, int(math.Ceil(100*total/float64(limit))))
+	delay := max(leastDelay, int(math.Ceil(100*total/float64(limit))))
 	frames := make([]keyframe, int(100*total)/delay)
 	leg, starts := 0, startHold
 	for i := range frames {

@@ -22,7 +22,7 @@ func TestLoopLastsTenToTwentySecondsAndMostlyMoves(t *testing.T) {
 	}
 	for _, beats := range [][]float64{{0, 0.5}, {2, 2, 9, 10}, {0, 300}, many} {
 		for _, limit := range []int{100, 1000} {
-			frames := planLoop(slices.Clone(beats), limit)
+			frames := planLoop(slices.Clone(beats), limit, frameDelay)
 			length, still := 0, 0
 			for i, f := range frames {
 				if length += f.delay; i > 0 && f.beat == frames[i-1].beat {
@@ -40,8 +40,8 @@ func TestLoopLastsTenToTwentySecondsAndMostlyMoves(t *testing.T) {
 }
 
 func TestBareImages(t *testing.T) {
-	text := "lesson id=x screen=replicas\nen: X\n\ncluster\ntopic t\nproducer p\nsay at=a\nen: A\n\n" +
-		"produce p t key=k value=v\nsay at=b\nen: B"
+	text := "lesson id=x screen=replicas\nen: X\n\ncluster\ntopic t\nproducer p\n" +
+		"say at=a\nen: A\n\nproduce p t key=k value=v\nsay at=b\nen: B"
 	s, err := app.New(app.Options{Lessons: []app.Source{{Name: "x", Text: text}},
 		Texts: assets.Texts, Chrome: app.Plate})
 	require.NoError(t, err)

@@ -26,6 +26,8 @@ type Options struct {
 	From string
 	// Narrated makes a GIF hold each caption long enough to read, instead of being a short loop.
 	Narrated bool
+	// Coarse gives a loop 10 frames a second instead of 14, for a smaller file.
+	Coarse bool
 	// Caption, if set, replaces the lesson's captions; an empty one leaves them out.
 	Caption *string
 	// Opaque paints the ground of a bare figure. A GIF always has it.
