@@ -1,0 +1,11 @@
+// Package web embeds the sources of the figures' script, which `highwater article -site` writes
+// without a bundle. It is here, and not under internal, because Go can only embed files from a
+// package's own directory.
+package web
+
+import "embed"
+
+// Scripts holds the directories embed and js.
+//
+//go:embed embed js
+var Scripts embed.FS
