@@ -12,30 +12,35 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/core/inspect"
 	"highwater/internal/publish/article"
 	"highwater/internal/publish/site"
 )
 
 const articleHelp = `
-Plays the fenced highwater blocks of a Markdown file, and writes it as DIR/index.md with figures in
-their place. The stills and the player go to DIR/highwater. DIR can be a Hugo page bundle or a
-folder in the docs of MkDocs. If any block or #at= link is wrong, nothing is written.
+Plays the fenced highwater blocks of a Markdown or MDX file, and writes it as DIR/index.md with
+recorded figures in their place. Their files, and the lessons that they link to, go to
+DIR/highwater. DIR can be a Hugo page bundle or a folder in the docs of MkDocs. If any block or
+#at= link is wrong, nothing is written. Also prints the common claims that the lessons contradict.
 
   -o DIR           output directory
-  -name FILE       name of the Markdown file in DIR (default index.md)
-  -assets DIR      directory for the other files: new, empty or previously written for this article
+  -name FILE       name of the Markdown file in DIR (default index.md); FILE.mdx writes MDX
+  -assets DIR      directory for the other files, which the articles of a series can share
                    (default DIR/highwater, or DIR/highwater-NAME with -name NAME.md)
   -url URL         where readers get that directory (default: its path from the Markdown file)
+  -site URL        link to the lessons of a hosted site, and write no lesson pages or WebAssembly.
+                   A figure that cannot be recorded runs that site's simulator. A figure of your
+                   own lesson has a link only if the site is on the same origin as the assets
   -lang L          language of the figures, ru or en (default: from the front matter, or en)
-  -images FORMAT   write plain Markdown images and no player: png, or gif to animate ranges
+  -images FORMAT   write plain Markdown images that are legible on a phone, and no script: png, or
+                   gif to animate ranges
+  -wide            with -images: lay them out for a large screen instead
 
 Exit status: 0 success, 2 invalid flags, blocks, links or files.`
 
 const defaultArticleName = "index.md"
 
 func runArticle(args []string, out io.Writer) (int, error) {
-	var dir, name string
+	var dir, name, hosted string
 	play := article.Options{Texts: assets.Texts}
 	output := site.ArticleOutput{Bundle: webBundle, Log: flushingWriter{out}}
 	f := newFlags("article")
@@ -43,6 +48,8 @@ func runArticle(args []string, out io.Writer) (int, error) {
 	f.StringVar(&name, "name", defaultArticleName, "name of the Markdown file")
 	f.StringVar(&output.Assets, "assets", "", "directory for the other files")
 	f.StringVar(&output.URL, "url", "", "URL of the assets")
+	f.StringVar(&hosted, "site", "", "URL of a hosted site")
+	f.BoolVar(&play.Wide, "wide", false, "wide images")
 	f.StringVar(&play.Lang, "lang", "", "language of the figures")
 	f.StringVar(&play.Images, "images", "", "png or gif")
 	files, err := parseMixed(f, args)
@@ -60,13 +67,31 @@ func runArticle(args []string, out io.Writer) (int, error) {
 		return exitUsage, fmt.Errorf("-name %s: expected a file name such as post.md", name)
 	case !slices.Contains([]string{"", "png", "gif"}, play.Images):
 		return exitUsage, fmt.Errorf("-images %s: expected png or gif", play.Images)
+	case play.Wide && play.Images == "":
+		return exitUsage, errors.New("-wide requires -images")
+	case hosted != "" && play.Images != "":
+		return exitUsage, errors.New("-site cannot be used with -images: an image has no link")
+	}
+	if hosted, err = siteURL(hosted); err != nil {
+		return exitUsage, err
 	}
 	output.Markdown, output.Live = filepath.Join(dir, name), play.Images == ""
 	output.Assets = cmp.Or(output.Assets, filepath.Join(dir, assetsDirFor(name)))
-	return siteStatus(writeArticle(files[0], play, output))
+	return siteStatus(writeArticle(files[0], hosted, play, output))
 }
 
-func writeArticle(file string, play article.Options, output site.ArticleOutput) error {
+// siteURL refuses a relative address, which is more likely a host without its scheme.
+func siteURL(given string) (string, error) {
+	switch {
+	case given == "":
+		return "", nil
+	case !strings.HasPrefix(given, "/") && !strings.Contains(given, "://"):
+		return "", fmt.Errorf("-site %q: the address must begin with https://, http:// or /", given)
+	}
+	return site.ParseDirectoryURL("-site", given)
+}
+
+func writeArticle(file, hosted string, play article.Options, output site.ArticleOutput) error {
 	defer debug.SetGCPercent(debug.SetGCPercent(300)) // drawing allocates a lot and keeps little
 	if err := checkFigureLang(play.Lang); err != nil {
 		return err
@@ -75,28 +100,30 @@ func writeArticle(file string, play article.Options, output site.ArticleOutput) 
 	if err != nil {
 		return err
 	}
+	doc.Site, doc.MDX = hosted, doc.MDX || article.IsMDX(output.Markdown)
 	if play.Lessons, err = lessonSources(); err != nil {
 		return err
 	}
 	if err := doc.Play(play); err != nil {
 		return err
 	}
-	for _, warning := range doc.Warnings() {
-		fmt.Fprintln(output.Log, "warning:", inspect.Visible(warning))
+	for _, remark := range site.Remarks(doc) {
+		fmt.Fprintln(output.Log, remark)
 	}
 	return site.WriteArticle(doc, output)
 }
 
 // assetsDirFor lets articles with different names share a directory.
 func assetsDirFor(name string) string {
-	if name == defaultArticleName {
+	if name == defaultArticleName || name == defaultArticleName+"x" {
 		return "highwater"
 	}
 	return "highwater-" + strings.ReplaceAll(strings.TrimSuffix(name, filepath.Ext(name)), ".", "-")
 }
 
 func isMarkdown(name string) bool {
-	return slices.Contains([]string{".md", ".markdown"}, strings.ToLower(filepath.Ext(name)))
+	extension := strings.ToLower(filepath.Ext(name))
+	return slices.Contains([]string{".md", ".markdown", ".mdx"}, extension)
 }
 
 func checkFigureLang(lang string) error {

@@ -55,7 +55,7 @@ func parseFile(path string, src []byte) (*lesson.Lesson, error) {
 
 // playUpToError plays a lesson. With the errors of a file it returns the run of the lines before
 // them, if there is one. A file that takes too long is played again only if that is asked for.
-func playUpToError(name, variant string, evenIfSlow bool) (r *lesson.Run, err error) {
+func playUpToError(name, variant string, evenIfSlow bool) (*lesson.Run, error) {
 	if !isLessonFile(name) {
 		l, err := openLesson(name)
 		if err != nil {
@@ -67,6 +67,12 @@ func playUpToError(name, variant string, evenIfSlow bool) (r *lesson.Run, err er
 	if err != nil {
 		return nil, err
 	}
+	return playSource(name, src, variant, evenIfSlow)
+}
+
+// playSource is playUpToError for the content of a file.
+func playSource(name string, src []byte, variant string,
+	evenIfSlow bool) (r *lesson.Run, err error) {
 	play := func(src []byte) error {
 		l, err := parseFile(name, src)
 		if err == nil {

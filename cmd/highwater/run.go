@@ -21,6 +21,7 @@ import (
 	"highwater/internal/kafkacli"
 	"highwater/internal/lessonfile"
 	"highwater/internal/markup"
+	"highwater/internal/publish/article"
 	"highwater/viz/i18n"
 	steps "highwater/viz/story"
 )
@@ -29,6 +30,9 @@ const runHelp = `
 Plays a lesson and prints every step, its events and the captions. LESSON is a name from
 highwater lessons, a lesson file, or a file of console commands. A file with an error is played up
 to that line, and the output of show appears in the trace.
+
+With a Markdown file, plays each lesson that its highwater blocks hold, or the one with the id that
+follows the file's name.
 
   -link URL        open a link copied from the page instead of LESSON, and stop at its step
   -variant V       lesson variant (default: the first)
@@ -181,13 +185,62 @@ func runRun(args []string, out io.Writer) (int, error) {
 		}
 		return exitOK, nil
 	}
-	if len(rest) != 1 {
+	if len(rest) != 1 && (len(rest) != 2 || !isMarkdown(rest[0])) {
 		return exitUsage, errors.New("specify one lesson; `highwater lessons` lists them")
 	}
 	if *lang != "ru" && *lang != "en" {
 		return exitUsage, fmt.Errorf("-lang %s: expected ru or en", *lang)
 	}
-	r, broken := playUpToError(rest[0], *variant, *until != "")
+	o := runOptions{variant: *variant, until: *until, lang: *lang}
+	if isMarkdown(rest[0]) {
+		return o.runMarkdown(out, rest[0], strings.Join(rest[1:], ""))
+	}
+	return o.runLesson(out, rest[0])
+}
+
+// runOptions are the flags of run.
+type runOptions struct{ variant, until, lang string }
+
+func (o runOptions) runLesson(out io.Writer, name string) (int, error) {
+	r, broken := playUpToError(name, o.variant, o.until != "")
+	return o.print(out, name, r, broken)
+}
+
+// runMarkdown plays the lessons in a file's blocks, or only the one with an id. A file without
+// blocks is a lesson or a list of commands, whatever its name.
+func (o runOptions) runMarkdown(out io.Writer, name, id string) (status int, err error) {
+	doc, err := article.Read(name)
+	if id == "" && (err != nil || len(doc.Figures) == 0) {
+		return o.runLesson(out, name)
+	}
+	if err != nil {
+		return exitUsage, err
+	}
+	var ids []string
+	var errs []error
+	for _, held := range doc.Inlines() {
+		ids = append(ids, held.ID)
+		if id != "" && held.ID != id {
+			continue
+		}
+		fmt.Fprintln(out, "== lesson", inspect.Visible(held.ID))
+		r, broken := playSource(name, []byte(held.Text), o.variant, o.until != "")
+		one, err := o.print(out, name, r, broken)
+		status, errs = max(status, one), append(errs, err)
+	}
+	switch {
+	case ids == nil:
+		return exitUsage, fmt.Errorf("no block of %s holds a lesson; to play one that a block "+
+			"names, pass that name", name)
+	case errs == nil:
+		return exitUsage, fmt.Errorf("%s holds no lesson %q; it has %s", name, id,
+			strings.Join(ids, ", "))
+	}
+	return status, errors.Join(errs...)
+}
+
+// print prints the trace of a run, which is nil if not even its first lines could be played.
+func (o runOptions) print(out io.Writer, name string, r *lesson.Run, broken error) (int, error) {
 	if r == nil {
 		return exitUsage, broken
 	}
@@ -196,15 +249,15 @@ func runRun(args []string, out io.Writer) (int, error) {
 		if err != nil {
 			return exitUsage, err
 		}
-		printLines(out, r, texts, i18n.Lang(*lang))
-	} else if err := printTrace(out, r, r.Timeline.Len(), *until, *lang); err != nil {
+		printLines(out, r, texts, i18n.Lang(o.lang))
+	} else if err := printTrace(out, r, r.Timeline.Len(), o.until, o.lang); err != nil {
 		return exitUsage, cmp.Or(broken, err)
 	}
 	var warnings []*lesson.Error
-	if isLessonFile(rest[0]) && r.Lesson.ID != lesson.LinesID {
+	if isLessonFile(name) && r.Lesson.ID != lesson.LinesID {
 		warnings = r.Warnings
 	}
-	if broken != nil && (*until == "" || r.Lesson.ID == lesson.LinesID) {
+	if broken != nil && (o.until == "" || r.Lesson.ID == lesson.LinesID) {
 		reportRun(out, r.Failed, warnings)
 		return exitUsage, broken
 	}

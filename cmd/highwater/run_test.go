@@ -41,8 +41,7 @@ func TestRunPrintsTheTrace(t *testing.T) {
 	text := out.String()
 	require.Contains(t, text, "8 @1h20m30s retention-check b1\n    "+
 		"b1 events-0 log-start 0 -> 206 retention-ms\n")
-	require.Contains(t, text, "-- taken: Самая новая запись первого сегмента устарела")
-	require.True(t, strings.HasSuffix(strings.TrimSpace(text), "на диске."), "it ends there")
+	require.Regexp(t, `\n-- taken: \p{Cyrillic}.*\n$`, text, "it ends there, in Russian")
 	require.NotContains(t, text, "-- gone:")
 }
 

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,7 +29,7 @@ const (
 func play(t *testing.T, name, text string, o Options) (*Document, error) {
 	t.Helper()
 	o.Texts = assets.Texts
-	for _, id := range []string{"basics", "deleted-comes-back"} {
+	for _, id := range assets.LessonNames() {
 		body, err := fs.ReadFile(assets.Lessons(), id+".lesson")
 		require.NoError(t, err)
 		o.Lessons = append(o.Lessons, app.Source{Name: id + ".lesson", Text: string(body)})
@@ -51,6 +52,7 @@ var figureMarkup = regexp.MustCompile(`<figure .*?</figure>`)
 
 func TestOnlyTheBlocksChange(t *testing.T) {
 	const unchanged = ""
+	cache := &Cache{}
 	for source, want := range map[string]string{
 		"a  \n\n" + block + "\n\n\tb": "a  \n\nFIGURE\n\n\tb",
 		block:                         "FIGURE",
@@ -63,6 +65,12 @@ func TestOnlyTheBlocksChange(t *testing.T) {
 		"- a\n\n\t~~~highwater\n\tlesson: basics\n\t~~~\n":    "- a\n\n\tFIGURE\n",
 		"---\n\n" + block + "\n\n---\n":                       "---\n\nFIGURE\n\n---\n",
 
+		"!!! note\n\n    ~~~highwater\n    lesson: basics\n    ~~~\nb": "" +
+			"!!! note\n\n    FIGURE\n\nb",
+		"=== \"A\"\n\t~~~highwater\n\tlesson: basics\n\t~~~\n": "=== \"A\"\n\tFIGURE\n",
+		"<details><summary>a</summary>\n~~~highwater\n\nlesson: basics\n~~~\n</details>": "" +
+			"<details><summary>a</summary>\n\nFIGURE\n\n</details>",
+
 		"````md\n" + block + "\n````\n":                        unchanged,
 		"<!--\n" + block + "\n-->\n":                           unchanged,
 		"    ~~~highwater\n    lesson: no\n    ~~~\n":          unchanged,
@@ -74,7 +82,7 @@ func TestOnlyTheBlocksChange(t *testing.T) {
 			want = source
 		}
 		for _, newline := range []string{"\n", "\r\n", "\r"} {
-			got := convert(t, strings.ReplaceAll(source, "\n", newline), Options{})
+			got := convert(t, strings.ReplaceAll(source, "\n", newline), Options{Cache: cache})
 			assert.Equal(t, strings.ReplaceAll(want, "\n", newline),
 				figureMarkup.ReplaceAllString(got, "FIGURE"))
 		}
@@ -101,6 +109,11 @@ to: back ! already given on line 10
 caption: ! has no value
 theme: pink ! expected auto, light, dark
 some words ! expected
+line back: Too late ! the figure has no such stop; it has setting
+line	 deleted : Gone
+line deleted: Again ! line deleted is already given on line 21
+line a.b: Dotted ! only a stop named with
+lines: yes ! expected titles
 ~~~
 ~~~highwater
 lesson: deleted-comes-back
@@ -165,6 +178,8 @@ func TestLimits(t *testing.T) {
 		strings.Repeat("> - ", nestingMax):       "post.md:1: more than 100 nested",
 		strings.Repeat(block+"\n", figuresMax+1): "post.md:301: too many figures",
 
+		"~~~highwater\nline a: " + strings.Repeat("я", stopLineMax+1) + "\n~~~": "at most 90",
+
 		"~~~highwater\nalt: " + strings.Repeat("я", textMax+1) + "\n~~~": ":2: alt is too long",
 	} {
 		_, err := play(t, "post.md", text, Options{})
@@ -201,7 +216,9 @@ func TestAFigureHasItsStillsAndStops(t *testing.T) {
 	stills := regexp.MustCompile(`"https://example.org/a/([^"]+svg)"[^>]* width="(\d+)"`).
 		FindAllStringSubmatch(out, -1)
 	require.Len(t, stills, 8)
-	assert.Len(t, d.Files(), 8)
+	assert.Len(t, d.Files(), 2*(len(stillForms)+2), "the stills, and a take for each width")
+	assert.Equal(t, 1, strings.Count(out, `stylesheet" href="https://example.org/a/figure.css">`))
+	assert.NotContains(t, out, " style=")
 	for i, width := range []string{"360", "360", "720", "720"} {
 		assert.Equal(t, width, stills[i][2])
 		assert.Contains(t, string(d.Files()[stills[i][1]]), `viewBox="0 0 `+width)
@@ -261,6 +278,8 @@ func TestPlainImages(t *testing.T) {
 	loop, err := gif.DecodeAll(bytes.NewReader(d.Files()["02-deleted-comes-back.gif"]))
 	require.NoError(t, err)
 	assert.Greater(t, len(loop.Image), 10)
+	assert.Equal(t, 2*narrowWidth, loop.Config.Width)
+	assert.Equal(t, 10, slices.Min(loop.Delay))
 }
 
 func TestHeadingIDsKeepTheirWords(t *testing.T) {
@@ -273,7 +292,7 @@ func TestHeadingIDsKeepTheirWords(t *testing.T) {
 }
 
 func TestTheDocumentedBlocksPlay(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/articles.md")
+	manual, err := os.ReadFile("../../../docs/figures.md")
 	require.NoError(t, err)
 	examples := regexp.MustCompile("(?s)````markdown\n(.*?)````").FindAllSubmatch(manual, -1)
 	require.Len(t, examples, 2)

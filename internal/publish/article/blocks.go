@@ -11,15 +11,21 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+
+	"highwater/core/lesson"
 )
 
 // keys are those of a block. Play checks them in this order.
 var keys = []string{"lesson", "variant", "set", "rename", "from", "to", "at", "show", "hide",
-	"control", "ui", "theme", "lang", "id", "caption", "alt"}
+	"control", "ui", "theme", "lang", "id", "caption", "alt", "lines"}
+
+// linePrefix begins the key of a stop's line: "line STOP".
+const linePrefix = "line "
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{
 	"ui": {"bare"}, "theme": {"auto", "light", "dark"}, "lang": {"en", "ru"},
+	"lines": {"titles"},
 }
 
 // Figure is one fenced block. Play fills in the exported fields, except Source.
@@ -33,18 +39,19 @@ type Figure struct {
 	number     int // from 1
 	line, last int // of the fences
 	options    map[string]option
-	inline     string // a whole lesson
-	inlineAt   int    // its first line
+	inline     string  // a whole lesson
+	inlineAt   int     // its first line
+	holder     *Figure // the block that holds the lesson, if one does: this or an earlier one
 	problems   Problems
 	warnings   []string
 
 	lang   string
+	played *lesson.Lesson // nil if the lesson could not be played
+	source lessonSource
+	link   string   // empty if the block has mistakes
 	stops  []string // of the range; nil if the lesson could not be played
 	file   string   // the published lesson file, unless the lesson is built in
-	stills []still
-	files  map[string][]byte
-
-	recording string // the element's attribute; empty if the figure needs the simulator
+	drawing
 }
 
 // option is the value of a key, and its line.
@@ -80,9 +87,9 @@ func (d *Document) findBlocksAndLinks() {
 }
 
 var (
-	keyLine = regexp.MustCompile(`^([\pL\d_.-]+)\s*:(.*)$`)
+	keyLine = regexp.MustCompile(`^((?:line[\s\pZ]+)?[\pL\d_.-]+)[\s\pZ]*:(.*)$`)
 	// fenceLine splits a line into the marks of the quotes and lists around it, and its fence.
-	fenceLine = regexp.MustCompile("^([^`~]*)(`{3,}|~{3,})")
+	fenceLine = regexp.MustCompile("^(.*?)(`{3,}|~{3,})")
 	figureID  = regexp.MustCompile(`^[\pL\d_-]+$`)
 )
 
@@ -108,7 +115,8 @@ func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
 	for i, line := range lines {
 		line = strings.TrimSpace(line)
 		if m := keyLine.FindStringSubmatch(line); m != nil {
-			f.setOption(m[1], option{strings.TrimSpace(m[2]), f.line + 1 + i})
+			key := strings.Join(strings.Fields(m[1]), " ")
+			f.setOption(key, option{strings.TrimSpace(m[2]), f.line + 1 + i})
 		} else if words := strings.Fields(line); len(words) > 1 && words[0] == "lesson" {
 			f.inline, f.inlineAt = strings.Join(lines[i:], "\n")+"\n", f.line+1+i
 			break
@@ -142,13 +150,20 @@ func (d *Document) isClosed(f *Figure, fence string) bool {
 
 func (f *Figure) setOption(key string, o option) {
 	allowed, limited := choices[key]
+	stop, isLine := strings.CutPrefix(key, linePrefix)
 	switch earlier, given := f.options[key]; {
-	case !slices.Contains(keys, key):
-		f.problems.add(o.line, "unknown key %.40q; expected %s", key, strings.Join(keys, ", "))
+	case !isLine && !slices.Contains(keys, key):
+		f.problems.add(o.line, "unknown key %.40q; expected %s, line STOP", key,
+			strings.Join(keys, ", "))
+	case isLine && !figureID.MatchString(stop): // it becomes the name of an attribute
+		f.problems.add(o.line, "%.60q: only a stop named with letters, digits, - and _ can have "+
+			"a line", key)
 	case given:
 		f.problems.add(o.line, "%s is already given on line %d", key, earlier.line)
 	case o.value == "":
 		f.problems.add(o.line, "%s has no value; write it on the same line", key)
+	case isLine && utf8.RuneCountInString(o.value) > stopLineMax:
+		f.problems.add(o.line, "%s is too long: at most %d characters", key, stopLineMax)
 	case utf8.RuneCountInString(o.value) > textMax:
 		f.problems.add(o.line, "%s is too long: at most %d characters", key, textMax)
 	case limited && !slices.Contains(allowed, o.value):
@@ -162,3 +177,16 @@ func (f *Figure) setOption(key string, o option) {
 
 // lessonLine is where the block names or begins its lesson.
 func (f *Figure) lessonLine() int { return cmp.Or(f.inlineAt, f.options["lesson"].line, f.line) }
+
+// stopsWithLines returns the stops that the block gives a line, in alphabetical order.
+func (f *Figure) stopsWithLines() (stops []string) {
+	for key := range f.options {
+		if stop, isLine := strings.CutPrefix(key, linePrefix); isLine {
+			stops = append(stops, stop)
+		}
+	}
+	slices.Sort(stops)
+	return stops
+}
+
+func (f *Figure) hasLines() bool { return f.value("lines") != "" || f.stopsWithLines() != nil }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,10 +17,11 @@ import (
 
 // Limits of an article.
 const (
-	bytesMax   = 1 << 20
-	figuresMax = 100
-	textMax    = 1000 // characters in the value of a key
-	nestingMax = 100  // quotes and lists that one line opens
+	bytesMax    = 1 << 20
+	figuresMax  = 100
+	textMax     = 1000 // characters in the value of a key
+	stopLineMax = 90   // characters in the line of a stop
+	nestingMax  = 100  // quotes and lists that one line opens
 )
 
 const byteOrderMark = "\ufeff"
@@ -28,6 +30,10 @@ const byteOrderMark = "\ufeff"
 type Document struct {
 	Name    string // the path of the file; lesson files are relative to it
 	Figures []*Figure
+	// Site is the address of a hosted site, which then supplies the lessons and the simulator.
+	Site string
+	// MDX makes Markdown write the figures as JSX. Parse sets it for a file named so.
+	MDX bool
 
 	source []byte
 	// body has the offsets of source. Its front matter is blank, and its lines end in LF or CRLF.
@@ -37,7 +43,12 @@ type Document struct {
 	lang       string // from the front matter
 	links      []stopLink
 	problems   Problems
+	warnings   []string
+	images     string // as in Options
 }
+
+// IsMDX reports whether a file's name says that it is MDX.
+func IsMDX(name string) bool { return strings.EqualFold(filepath.Ext(name), ".mdx") }
 
 // Problem is a mistake at a line of the Markdown file.
 type Problem struct {
@@ -115,7 +126,7 @@ var deepNesting = regexp.MustCompile(
 // Parse fails only if the source cannot be read as a whole. Play reports the mistakes in blocks
 // and links.
 func Parse(name string, source []byte) (*Document, error) {
-	d := &Document{Name: name, source: source, body: bytes.Clone(source)}
+	d := &Document{Name: name, source: source, body: bytes.Clone(source), MDX: IsMDX(name)}
 	for i, c := range source {
 		if c == '\r' && !bytes.HasPrefix(source[i:], []byte("\r\n")) {
 			d.body[i] = '\n'
@@ -141,6 +152,10 @@ func Parse(name string, source []byte) (*Document, error) {
 		return nil, Problems{{name, d.Figures[figuresMax].line,
 			fmt.Sprintf("too many figures: at most %d", figuresMax)}}
 	}
+	for i, f := range d.Figures {
+		d.findHolder(f, d.Figures[:i])
+	}
+	d.warnOfSkippedBlocks()
 	return d, nil
 }
 
@@ -189,7 +204,7 @@ func (d *Document) Lang() string { return d.lang }
 func (d *Document) Lessons() []string {
 	var names []string
 	for _, f := range d.Figures {
-		if name := f.value("lesson"); name != "" && !isLessonFile(name) {
+		if name := f.value("lesson"); name != "" && !f.isOwn() {
 			names = append(names, name)
 		}
 	}

@@ -8,11 +8,15 @@ import (
 	"math"
 	"path"
 	"regexp"
+	"runtime"
+	"slices"
 	"strings"
 
+	"golang.org/x/sync/errgroup"
+
+	"highwater/internal/markup"
 	"highwater/internal/publish/picture"
 	"highwater/viz/app"
-	"highwater/viz/svg"
 )
 
 // The widths of the stills, in points.
@@ -39,16 +43,108 @@ var stillForms = []struct {
 	{wideWidth, "light", ""},
 }
 
-func (f *Figure) draw(s *app.Session, link, images string) error {
-	theme := strings.TrimPrefix(f.value("theme"), "auto")
-	link += "&lang=" + f.lang + "&theme=" + cmp.Or(theme, "light")
+// drawing is the slow part of a figure. Figures may share one, so it is never changed.
+type drawing struct {
+	caption string            // of the still, as plain text
+	titles  map[string]string // of the stops
+
+	stills     []still
+	files      map[string][]byte // the stills and the recordings
+	recording  string            // the element's attribute
+	unrecorded error             // why the figure needs the simulator
+
+	image  []byte // instead of all these, for Options.Images
+	format string
+}
+
+// drawingKey holds everything that a drawing depends on.
+type drawingKey struct {
+	lesson, texts, attributes, theme, images string
+	wide                                     bool
+}
+
+// Cache keeps the drawings of a document for its next version. It serves one Play at a time.
+type Cache struct {
+	Drawn    int // how many drawings the last Play had to make
+	drawings map[drawingKey]drawing
+}
+
+func (f *Figure) drawingKey(o Options) drawingKey {
+	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
+		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
+		images: o.Images, wide: o.Wide}
+}
+
+func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
+
+// drawFigures draws, on all processors, the figures that have no mistakes and are not in the cache.
+func (d *Document) drawFigures(o Options) {
+	cache := cmp.Or(o.Cache, &Cache{})
+	cache.Drawn = 0
+	figures := slices.DeleteFunc(slices.Clone(d.Figures), func(f *Figure) bool {
+		return f.link == ""
+	})
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for _, f := range figures {
+		var cached bool
+		f.drawing, cached = cache.drawings[f.drawingKey(o)]
+		if cached {
+			continue
+		}
+		cache.Drawn++
+		group.Go(func() error {
+			if err := f.draw(o); err != nil {
+				f.drawing = drawing{}
+				f.problems.add(f.line, "%v", err)
+			}
+			return nil
+		})
+	}
+	_ = group.Wait() // the errors are the figures' problems
+
+	// While the text has a mistake, its other blocks may be hidden or unplayable.
+	if cache.drawings == nil || d.err() == nil {
+		cache.drawings = map[drawingKey]drawing{}
+	}
+	for _, f := range figures {
+		if len(f.problems) == 0 {
+			f.Alt = cmp.Or(f.value("alt"), f.caption)
+			cache.drawings[f.drawingKey(o)] = f.drawing
+		}
+	}
+}
+
+// draw fills in the figure's drawing. It has a session of its own, so no other figure affects it.
+func (f *Figure) draw(o Options) error {
+	s, err := f.source.session(o.Texts)
+	if err == nil && f.isOwn() {
+		err = s.OpenLesson(f.source.own)
+	}
+	if err != nil {
+		return err
+	}
+	link := f.link + "&lang=" + f.lang + "&theme=" + cmp.Or(f.forcedTheme(), "light")
 	if err := s.OpenLink(link); err != nil {
 		return err
 	}
-	f.Alt = cmp.Or(f.value("alt"), s.Status().Description)
-	if images != "" {
-		return f.drawImage(s, images)
+	status := s.Status()
+	f.caption = cmp.Or(markup.Plain(status.Caption), status.Description)
+	f.titles, f.files = map[string]string{}, map[string][]byte{}
+	for _, stop := range status.Stops {
+		f.titles[stop.ID] = markup.Plain(stop.Title)
 	}
+	if o.Images != "" {
+		return f.drawImage(s, o)
+	}
+	if err := f.drawStills(s); err != nil {
+		return err
+	}
+	return f.record(s, link)
+}
+
+func (f *Figure) drawStills(s *app.Session) error {
+	theme := f.forcedTheme()
 	for _, form := range stillForms {
 		if theme != "" && form.theme == "dark" {
 			continue
@@ -56,44 +152,50 @@ func (f *Figure) draw(s *app.Session, link, images string) error {
 		if err := s.Do("theme " + cmp.Or(theme, form.theme)); err != nil {
 			return err
 		}
+		// A still that does not follow the page's theme brings its own background.
+		o := picture.Options{Format: "svg", Width: form.width, Height: figureHeight(s, form.width),
+			Opaque: theme != ""}
 		var out bytes.Buffer
-		height := figureHeight(s, form.width)
-		err := svg.Write(&out, s.Frame(form.width, height), svg.Options{Lang: f.lang, Glyphs: true})
-		if err != nil {
+		if err := picture.Write(&out, s, o); err != nil {
 			return err
 		}
-		f.stills = append(f.stills,
-			still{f.addFile("figures", ".svg", out.Bytes()), form.media, form.width, height})
+		name := hashedName("figures", f.Lesson, ".svg", out.Bytes())
+		f.files[name] = out.Bytes()
+		f.stills = append(f.stills, still{name: name, media: form.media, width: o.Width,
+			height: o.Height})
 	}
-	return f.record(s, link)
+	return nil
 }
 
 func figureHeight(s *app.Session, width float32) float32 {
 	return float32(math.Ceil(float64(s.FigureHeight(width))))
 }
 
-// drawImage names the file by the figure's number, for authors who upload the images by hand.
-func (f *Figure) drawImage(s *app.Session, format string) error {
-	// A plain image cannot follow the page's theme, so it brings its own background.
-	o := picture.Options{Format: format, Width: wideWidth, Scale: 2, Opaque: true}
+// drawImage draws a plain image, which can follow neither the page's theme nor its width.
+func (f *Figure) drawImage(s *app.Session, o Options) error {
+	image := picture.Options{Format: o.Images, Width: narrowWidth, Scale: 2, Opaque: true,
+		Coarse: true}
+	if o.Wide {
+		image.Width = wideWidth
+	}
 	if len(f.stops) < 2 {
-		o.Format = "png"
+		image.Format = "png"
 	}
 	var out bytes.Buffer
-	if err := picture.Write(&out, s, o); err != nil {
-		return err
-	}
-	name := fmt.Sprintf("%02d-%s.%s", f.number, fileName(f.Lesson), o.Format)
-	f.files[name], f.stills = out.Bytes(), []still{{name: name}}
-	return nil
+	err := picture.Write(&out, s, image)
+	f.image, f.format = out.Bytes(), image.Format
+	return err
 }
 
-// addFile names a file after its content, so that no cache can serve an older one.
-func (f *Figure) addFile(dir, extension string, body []byte) string {
+// imageName begins with the figure's number, for authors who upload the images by hand.
+func (f *Figure) imageName() string {
+	return fmt.Sprintf("%02d-%s.%s", f.number, fileName(f.Lesson), f.format)
+}
+
+// hashedName names a file after its content, so that no cache can serve an older one.
+func hashedName(dir, lesson, extension string, body []byte) string {
 	sum := sha256.Sum256(body)
-	name := path.Join(dir, fmt.Sprintf("%s-%x%s", fileName(f.Lesson), sum[:6], extension))
-	f.files[name] = body
-	return name
+	return path.Join(dir, fmt.Sprintf("%s-%x%s", fileName(lesson), sum[:6], extension))
 }
 
 // Hugo reads a language between dots, and some hosts ignore case.

@@ -7,16 +7,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
 )
-
-var markdown = goldmark.New(
-	goldmark.WithExtensions(extension.Strikethrough, extension.Footnote,
-		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignNone))),
-	goldmark.WithParserOptions(parser.WithAutoHeadingID()))
 
 // HTML renders the document without its raw HTML. The result of figure replaces each block that
 // has been drawn; a block with mistakes stays a code block. Call it once.

@@ -15,34 +15,38 @@ import (
 type stopLink struct {
 	fragment string
 	line     int
+	markup   []text.Segment // without these, only its words are left
 }
 
 var (
 	stopFragment = regexp.MustCompile(`^#(?:at|figure)=`)
-	htmlFragment = regexp.MustCompile(`(?i)<a\s[^>]*\bhref=["']?(#[^"'\s>]*)`)
+	htmlFragment = regexp.MustCompile(`(?i)<a(?:\s[^>]*)?(\shref=["']?(#[^"'\s>]*)["']?)`)
 )
 
 func (d *Document) findLinks(n ast.Node) {
-	add := func(destination []byte, offset int) {
+	add := func(destination []byte, markup ...text.Segment) {
 		if destination = util.ResolveEntityNames(destination); stopFragment.Match(destination) {
-			d.links = append(d.links, stopLink{string(destination), d.lineAt(offset)})
+			d.links = append(d.links, stopLink{fragment: string(destination),
+				line: d.lineAt(markup[0].Start), markup: markup})
 		}
 	}
 	html := text.NewSegments()
 	switch n := n.(type) {
 	case *ast.Link:
-		add(util.UnescapePunctuations(n.Destination), n.Pos())
+		tail, _ := n.AttributeString(tailAttribute)
+		add(util.UnescapePunctuations(n.Destination), text.NewSegment(n.Pos(), n.Pos()+len("[")),
+			tail.(text.Segment))
 	case *ast.RawHTML:
 		html = n.Segments
 	case *ast.HTMLBlock:
-		if n.HTMLBlockType >= ast.HTMLBlockType6 { // not a comment or a script
+		if holdsMarkup(n) {
 			html = n.Lines()
 		}
 	}
 	for _, segment := range html.Sliced(0, html.Len()) {
-		if line := segment.Value(d.body); !strings.HasPrefix(string(line), "<!--") {
-			for _, m := range htmlFragment.FindAllSubmatch(line, -1) {
-				add(m[1], segment.Start)
+		if line := d.body[segment.Start:segment.Stop]; !strings.HasPrefix(string(line), "<!--") {
+			for _, m := range htmlFragment.FindAllSubmatchIndex(line, -1) {
+				add(line[m[4]:m[5]], text.NewSegment(segment.Start+m[2], segment.Start+m[3]))
 			}
 		}
 	}

@@ -2,19 +2,14 @@ package article
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/yuin/goldmark/ast"
-)
-
-// The styles that a figure needs before embed.js arrives, whatever the theme of the page. The
-// padding is the room for the controls.
-const (
-	figureStyle  = "display:block;width:auto;max-width:720px;margin:1.5em auto;break-before:avoid"
-	elementStyle = "display:block;padding-bottom:40px"
-	imageStyle   = "display:block;width:100%;height:auto;margin:0"
 )
 
 // elementKeys become attributes of the element as they are written.
@@ -24,35 +19,95 @@ var elementKeys = []string{"id", "variant", "set", "rename", "from", "to", "at",
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
 func (d *Document) Markdown(root string) []byte {
-	var out bytes.Buffer
-	copied := 0
+	var edits []edit
 	for i, f := range d.Figures {
-		first, last := d.line(f.line), d.line(f.last)
-		start := d.lineStarts[f.line-1] + len(fenceLine.FindSubmatch(first)[1])
-		out.Write(d.source[copied:start])
-		copied = d.lineStarts[f.last-1] + len(bytes.TrimRight(last, "\r\n"))
-
-		// A fence needs no blank lines around it, but its replacement does.
-		indent := string(fenceLine.FindSubmatch(last)[1])
-		newline := string(first[len(bytes.TrimRight(first, "\r\n")):])
-		blank := newline + strings.TrimRight(indent, " \t")
-		if f.node.PreviousSibling() != nil && !isBlank(d.line(f.line-1)) {
-			out.WriteString(newline + indent)
+		paragraphs := []string{f.figure(page{root: root, site: d.Site, jsx: d.MDX, first: i == 0})}
+		if d.images != "" {
+			paragraphs = f.plainImage(root)
 		}
-		if len(f.stills) > 1 {
-			out.WriteString(f.figure(root, true, i == 0))
-		} else {
-			fmt.Fprintf(&out, "![%s](%s)", escape(f.Alt), root+f.stills[0].name)
-			if caption := f.value("caption"); caption != "" {
-				out.WriteString(blank + newline + indent + "*" + escape(caption) + "*")
+		edits = append(edits, d.replaceBlock(f, paragraphs))
+	}
+	for _, l := range d.links {
+		for _, part := range l.markup {
+			if d.images != "" { // nothing can follow the link
+				edits = append(edits, edit{start: part.Start, stop: part.Stop})
 			}
 		}
-		if !isBlank(d.line(f.last+1)) && !precedesListItem(f.node) {
-			out.WriteString(blank)
+	}
+	slices.SortFunc(edits, func(a, b edit) int { return a.start - b.start })
+	var out []byte
+	copied := 0
+	for _, e := range edits {
+		out = append(append(out, d.source[copied:e.start]...), e.text...)
+		copied = e.stop
+	}
+	return append(out, d.source[copied:]...)
+}
+
+// edit replaces the source between two offsets.
+type edit struct {
+	start, stop int
+	text        string
+}
+
+func (d *Document) replaceBlock(f *Figure, paragraphs []string) edit {
+	first, last := d.line(f.line), d.line(f.last)
+	indent := string(fenceLine.FindSubmatch(last)[1])
+	newline := string(first[len(bytes.TrimRight(first, "\r\n")):])
+	blank := newline + strings.TrimRight(indent, " \t")
+	text := strings.Join(paragraphs, blank+newline+indent)
+
+	// A fence needs no blank lines around it, but its replacement does.
+	if f.node.PreviousSibling() != nil && !isBlank(d.line(f.line-1)) {
+		text = newline + indent + text
+	}
+	if !isBlank(d.line(f.last+1)) && !precedesListItem(f.node) {
+		text += blank
+	}
+	return edit{start: d.lineStarts[f.line-1] + len(fenceLine.FindSubmatch(first)[1]),
+		stop: d.lineStarts[f.last-1] + len(bytes.TrimRight(last, "\r\n")), text: text}
+}
+
+// plainImage returns the image, the lines of the stops that it shows, and the caption.
+func (f *Figure) plainImage(root string) []string {
+	paragraphs := []string{fmt.Sprintf("![%s](%s)", escape(f.Alt), root+f.imageName())}
+	var lines []string
+	for _, stop := range f.stops {
+		if f.hasLines() && (f.format == "gif" || stop == f.Still) {
+			lines = append(lines, cmp.Or(f.value(linePrefix+stop), f.titles[stop]))
 		}
 	}
-	out.Write(d.source[copied:])
-	return out.Bytes()
+	for _, text := range []string{strings.Join(lines, " → "), f.value("caption")} {
+		if text != "" {
+			paragraphs = append(paragraphs, "*"+escape(text)+"*")
+		}
+	}
+	return paragraphs
+}
+
+// Resembles reports whether a file looks like the result of Markdown for some version of the
+// document: it has a figure from the same root, and most of its other lines are the document's.
+func (d *Document) Resembles(file []byte, root string) bool {
+	now := d.Markdown(root)
+	figure := regexp.MustCompile(` src="` + regexp.QuoteMeta(escapeAttribute(root)) + `figures/|` +
+		`\]\(` + regexp.QuoteMeta(root) + `(?:[\w-]+/)?\d+-[\w-]+\.(?:png|gif)\)`)
+	known := map[string]bool{}
+	for line := range bytes.Lines(slices.Concat(now, []byte("\n"), d.source)) {
+		known[string(bytes.TrimSpace(line))] = true
+	}
+	figures, same, other := 0, 0, 0
+	for line := range bytes.Lines(file) {
+		switch {
+		case isBlank(line):
+		case figure.Match(line):
+			figures++
+		case known[string(bytes.TrimSpace(line))]:
+			same++
+		default:
+			other++
+		}
+	}
+	return bytes.Equal(file, now) || figures > 0 && same >= other
 }
 
 func isBlank(line []byte) bool { return len(bytes.Trim(line, "> \t\r\n")) == 0 }
@@ -66,28 +121,34 @@ func precedesListItem(n ast.Node) bool {
 	return false
 }
 
-// Element returns the figure for a page that loads embed.js and has the styles itself.
-func (f *Figure) Element(root string) string { return f.figure(root, false, false) }
+// Element returns the figure for a page that loads embed.js and figure.css itself.
+func (f *Figure) Element(root string) string { return f.figure(page{root: root}) }
 
-// figure is one line of HTML.
-func (f *Figure) figure(root string, styled, withScript bool) string {
+// page is what a figure's markup depends on.
+type page struct {
+	root, site string
+	jsx        bool
+	first      bool // the figure brings the style sheet and the script
+}
+
+// figure is one line of HTML. It has no inline style or script, which a page's policy may forbid.
+func (f *Figure) figure(p page) string {
 	var b strings.Builder
 	attribute := func(name, value string) {
 		if value != "" {
 			fmt.Fprintf(&b, ` %s="%s"`, name, escapeAttribute(value))
 		}
 	}
-	open := func(tag, style string) {
-		if b.WriteString("<" + tag); styled {
-			attribute("style", style)
-		}
+	root, class, srcset, voidEnd := p.root, "class", "srcset", ">"
+	if p.jsx {
+		class, srcset, voidEnd = "className", "srcSet", " />"
 	}
-	open("figure", figureStyle)
-	b.WriteString(` class="highwater">`)
-	if withScript {
-		fmt.Fprintf(&b, `<script defer src="%sembed.js"></script>`, escapeAttribute(root))
+	fmt.Fprintf(&b, `<figure %s="highwater">`, class)
+	if p.first {
+		fmt.Fprintf(&b, `<link rel="stylesheet" href="%[1]sfigure.css"%[2]s`+
+			`<script defer src="%[1]sembed.js"></script>`, escapeAttribute(root), voidEnd)
 	}
-	open(`highwater-figure ui="bare"`, elementStyle)
+	b.WriteString(`<highwater-figure ui="bare"`)
 	if f.file != "" {
 		attribute("src", root+f.file)
 	} else {
@@ -99,18 +160,25 @@ func (f *Figure) figure(root string, styled, withScript bool) string {
 	attribute("lang", f.lang)
 	attribute("stops", strings.Join(f.stops, " "))
 	attribute("recording", f.recording)
+	attribute("site", p.site)
+	if f.hasLines() {
+		b.WriteString(` lines=""`)
+	}
+	for _, stop := range f.stopsWithLines() {
+		attribute("line-"+stop, f.value(linePrefix+stop))
+	}
 	b.WriteString("><picture>")
 	for _, s := range f.stills {
 		if s.media != "" {
 			b.WriteString("<source")
 			attribute("media", s.media)
-			attribute("srcset", root+s.name)
+			attribute(srcset, root+s.name)
 		} else {
-			open(`img loading="lazy"`, imageStyle)
+			b.WriteString(`<img loading="lazy"`)
 			attribute("src", root+s.name)
 			attribute("alt", f.Alt)
 		}
-		fmt.Fprintf(&b, ` width="%.0f" height="%.0f">`, s.width, s.height)
+		fmt.Fprintf(&b, ` width="%.0f" height="%.0f"%s`, s.width, s.height, voidEnd)
 	}
 	b.WriteString("</picture></highwater-figure>")
 	if caption := f.value("caption"); caption != "" {

@@ -26,25 +26,29 @@ type Options struct {
 	Lang    string // of the figures that name none; it overrides the front matter
 	// Images is "png" or "gif" for one plain image of each figure, instead of its stills.
 	Images string
+	Wide   bool   // plain images have the layout for a large screen
+	Cache  *Cache // optional
 }
 
 // Play checks every block and link, and draws the figures that have no mistakes. If there are
 // mistakes, its error is Problems.
 func (d *Document) Play(o Options) error {
-	o.Lang = cmp.Or(o.Lang, d.lang)
+	o.Lang, d.images = cmp.Or(o.Lang, d.lang), o.Images
 	byLesson := map[string][]*Figure{}
 	for i, f := range d.Figures {
 		f.number = i + 1
-		if f.inline != "" {
-			byLesson[fmt.Sprint("\n", i)] = []*Figure{f}
-		} else if name := f.value("lesson"); name != "" {
+		name := f.value("lesson")
+		if f.holder != nil {
+			name = fmt.Sprint("\n", f.holder.number)
+		}
+		if name != "" {
 			byLesson[name] = append(byLesson[name], f)
 		}
 	}
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for _, figures := range byLesson {
-		group.Go(func() error { return d.playLesson(figures, o) })
+		group.Go(func() error { return d.checkLesson(figures, o) })
 	}
 	if err := group.Wait(); err != nil {
 		return err
@@ -52,6 +56,10 @@ func (d *Document) Play(o Options) error {
 	for _, l := range d.links {
 		d.checkLink(l)
 	}
+	if o.Lang == "" {
+		d.warnOfLanguage()
+	}
+	d.drawFigures(o)
 	return d.err()
 }
 
@@ -60,52 +68,89 @@ func (d *Document) Files() map[string][]byte {
 	files := map[string][]byte{}
 	for _, f := range d.Figures {
 		maps.Copy(files, f.files)
+		if f.file != "" {
+			files[f.file] = []byte(f.source.published)
+		}
+		if f.image != nil {
+			files[f.imageName()] = f.image
+		}
 	}
 	return files
 }
 
-// playLesson plays the figures of one lesson in one session, which keeps the runs that they share.
-func (d *Document) playLesson(figures []*Figure, o Options) error {
-	name := figures[0].value("lesson")
-	own := figures[0].inline != "" || isLessonFile(name)
+// Played returns the lesson of each figure that Play could open.
+func (d *Document) Played() (lessons []*lesson.Lesson) {
+	for _, f := range d.Figures {
+		if f.played != nil {
+			lessons = append(lessons, f.played)
+		}
+	}
+	return lessons
+}
+
+// lessonSource is what a session needs to show a figure's lesson.
+type lessonSource struct {
+	builtin   app.Source // for an own lesson any one, since a session cannot start without
+	own       app.Source
+	published string // the text of an own lesson
+}
+
+func (l lessonSource) session(texts string) (*app.Session, error) {
+	return app.New(app.Options{Lessons: []app.Source{l.builtin}, Texts: texts, Chrome: app.Plate,
+		Theme: "light", Motion: "none"})
+}
+
+func (f *Figure) isOwn() bool { return f.holder != nil || isLessonFile(f.value("lesson")) }
+
+// checkLesson checks the figures of one lesson in one session, which keeps their runs.
+func (d *Document) checkLesson(figures []*Figure, o Options) error {
+	name, own := figures[0].value("lesson"), figures[0].isOwn()
 	builtin := slices.IndexFunc(o.Lessons, func(s app.Source) bool {
-		return own || s.Name == name+".lesson" // a session cannot start without a lesson
+		return own || s.Name == name+".lesson"
 	})
 	if builtin < 0 {
 		for _, f := range figures {
-			f.problems.add(f.lessonLine(), "there is no lesson %.40q; `highwater lessons` lists "+
-				"them, and the name of a lesson file ends in .lesson", name)
+			f.problems.add(f.lessonLine(), "there is no lesson %.40q; expected a name from "+
+				"`highwater lessons`, a .lesson file, or the id of a lesson in an earlier block",
+				name)
 		}
 		return nil
 	}
-	s, err := app.New(app.Options{Lessons: o.Lessons[builtin : builtin+1], Texts: o.Texts,
-		Chrome: app.Plate, Theme: "light", Motion: "none"})
+	source := lessonSource{builtin: o.Lessons[builtin]}
+	s, err := source.session(o.Texts)
 	if err != nil {
 		return err
 	}
-	var text string
 	if own {
-		if text, err = d.openOwnLesson(s, figures[0]); err != nil {
+		if err := d.openOwnLesson(s, figures[0], &source); err != nil {
 			d.addLessonError(figures[0], err)
 			return nil
 		}
 	}
 	l := s.History().Lesson
 	for _, f := range figures {
-		f.Lesson, f.files = l.ID, map[string][]byte{}
+		f.Lesson, f.played, f.source = l.ID, l, source
 		f.lang = cmp.Or(f.value("lang"), o.Lang, l.Language(), "en")
 		if own && o.Images == "" {
-			f.file = f.addFile("lessons", ".lesson", []byte(text))
+			f.file = hashedName("lessons", l.ID, ".lesson", []byte(source.published))
 		}
-		if link := f.check(s); len(f.problems) == 0 {
-			d.warnOfMissingParts(f, l)
-			if err := f.draw(s, link, o.Images); err != nil {
-				f.stills = nil
-				f.problems.add(f.line, "%v", err)
-			}
+		link := f.check(s)
+		f.checkLines()
+		if len(f.problems) == 0 {
+			f.link = link
+			d.warnOfMissingParts(f)
 		}
 	}
 	return nil
+}
+
+func (f *Figure) checkLines() {
+	for _, stop := range f.stopsWithLines() {
+		if f.stops != nil && !slices.Contains(f.stops, stop) {
+			f.problems.add(f.options[linePrefix+stop].line, "line %.40s: the figure has no such "+
+				"stop; it has %s", stop, cmp.Or(strings.Join(f.stops, ", "), "none"))
+		}
+	}
 }
 
 func isLessonFile(name string) bool { return strings.HasSuffix(name, ".lesson") }
@@ -119,23 +164,24 @@ func (d *Document) resolve(name string) string {
 }
 
 // openOwnLesson plays every variant of a figure's lesson, since its link leads to them all. It
-// returns the text to publish.
-func (d *Document) openOwnLesson(s *app.Session, f *Figure) (string, error) {
-	// The blank lines give a whole lesson the line numbers of the Markdown file.
-	source := app.Source{Name: d.Name, Text: strings.Repeat("\n", max(f.inlineAt-1, 0)) + f.inline}
-	text := lesson.Normalize([]byte(f.inline))
-	if f.inline == "" {
-		source.Name = d.resolve(f.value("lesson"))
-		body, err := readFile(source.Name, lesson.BytesMax)
+// completes the source.
+func (d *Document) openOwnLesson(s *app.Session, f *Figure, source *lessonSource) error {
+	if f.inline != "" {
+		source.own = app.Source{Name: d.Name, Text: f.held().Text}
+		source.published = lesson.Normalize([]byte(f.inline))
+	} else {
+		name := d.resolve(f.value("lesson"))
+		body, err := readFile(name, lesson.BytesMax)
 		if err != nil {
-			return "", err
+			return err
 		}
-		source.Text, text = string(body), lesson.Normalize(body)
+		source.own = app.Source{Name: name, Text: string(body)}
+		source.published = lesson.Normalize(body)
 	}
-	composed := lessonfile.Compose([]byte(source.Text))
-	l, err := lesson.Load(source.Name, composed)
+	composed := lessonfile.Compose([]byte(source.own.Text))
+	l, err := lesson.Load(source.own.Name, composed)
 	if err != nil {
-		return "", err
+		return err
 	}
 	f.warn(lessonfile.MissingGlyphs(l, composed))
 	var failed []error
@@ -151,35 +197,9 @@ func (d *Document) openOwnLesson(s *app.Session, f *Figure) (string, error) {
 		}
 	}
 	if err := errors.Join(failed...); err != nil {
-		return "", err
+		return err
 	}
-	return text, s.OpenLesson(source)
-}
-
-// warnOfMissingParts warns of the parts that a figure names and its lesson's screen lacks.
-func (d *Document) warnOfMissingParts(f *Figure, l *lesson.Lesson) {
-	separates := func(r rune) bool { return r == ',' || r == ' ' }
-	for _, err := range l.MissingParts(strings.FieldsFunc(f.value("show")+","+f.value("hide"),
-		separates)) {
-		f.warn([]*lesson.Error{{File: d.Name, Line: f.line, Err: err}})
-	}
-}
-
-// warn leaves out the warnings that another variant has already given.
-func (f *Figure) warn(warnings []*lesson.Error) {
-	for _, w := range warnings {
-		if !slices.Contains(f.warnings, w.Error()) {
-			f.warnings = append(f.warnings, w.Error())
-		}
-	}
-}
-
-// Warnings lists what Play found in the figures and their own lessons that does not prevent a figure.
-func (d *Document) Warnings() (list []string) {
-	for _, f := range d.Figures {
-		list = append(list, f.warnings...)
-	}
-	return list
+	return s.OpenLesson(source.own)
 }
 
 // addLessonError reports each line of err where it arose, or else where the figure names its

@@ -1,8 +1,8 @@
 package article
 
 import (
-	"errors"
 	"fmt"
+	"maps"
 	"path"
 	"strings"
 
@@ -15,9 +15,7 @@ import (
 var recordedKeys = []string{"variant", "set", "rename", "from", "to", "at", "show", "hide",
 	"control", "link"}
 
-// record stores the figure's motion beside its stills. A figure that cannot be recorded gets a
-// warning, and runs the simulator.
-func (f *Figure) record(s *app.Session, link string) error {
+func (f *Figure) recordedAttributes() map[string]string {
 	attributes := map[string]string{"lang": f.lang, "lesson": f.Lesson}
 	if f.file != "" {
 		attributes["lesson"] = ""
@@ -25,24 +23,35 @@ func (f *Figure) record(s *app.Session, link string) error {
 	for _, key := range recordedKeys {
 		attributes[key] = f.value(key)
 	}
+	return attributes
+}
+
+// record stores the figure's motion beside its stills. A figure that cannot be recorded in full
+// gets no take at all, and runs the simulator.
+func (f *Figure) record(s *app.Session, link string) error {
+	scripts := map[string][]byte{}
+	store := func(script []byte) string {
+		name := hashedName("figures", f.Lesson, ".js", script)
+		scripts[name] = script
+		return path.Base(name)
+	}
 	var takes []string
 	for _, width := range []float32{wideWidth, narrowWidth} {
 		if err := s.OpenLink(link); err != nil {
 			return err
 		}
-		name, err := recording.Record(s, recording.Options{Width: width,
-			Height: figureHeight(s, width), Attributes: attributes,
-			Store: func(script []byte) string {
-				return path.Base(f.addFile("figures", ".js", script))
-			}})
+		name, err := recordTakes(s, recording.Options{Width: width, Height: figureHeight(s, width),
+			Attributes: f.recordedAttributes(), Store: store})
 		if err != nil {
-			takes = nil
-			f.warnings = append(f.warnings, fmt.Sprintf(
-				"line %d: the figure needs the simulator, because %v", f.line, err))
-			break
+			f.unrecorded = err
+			return nil
 		}
 		takes = append(takes, fmt.Sprintf("%s %.0fw", name, width))
 	}
+	maps.Copy(f.files, scripts)
 	f.recording = strings.Join(takes, ", ")
-	return errors.Join(s.Do("colours"), s.Do("motion none"))
+	return nil
 }
+
+// recordTakes is a variable, so that a test can make a recording fail halfway.
+var recordTakes = recording.Record

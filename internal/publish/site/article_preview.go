@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"highwater/core/inspect"
 	"highwater/internal/publish/article"
 )
 
@@ -42,6 +43,35 @@ func (d *articleDraft) images() map[string]string {
 	return files
 }
 
+// previewed is what serve keeps from one version of an article to the next.
+type previewed struct {
+	file, lang string
+	drawings   article.Cache
+	told       []string // the warnings and notes of the last version
+}
+
+// tell prints the warnings and notes that the last version did not have.
+func (p *previewed) tell(log io.Writer, doc *article.Document) {
+	remarks := Remarks(doc)
+	for _, remark := range remarks {
+		if !slices.Contains(p.told, remark) {
+			fmt.Fprintln(log, remark)
+		}
+	}
+	p.told = remarks
+}
+
+// Remarks are the lines to print about a document that has been played.
+func Remarks(doc *article.Document) (lines []string) {
+	for _, warning := range doc.Warnings() {
+		lines = append(lines, "warning: "+inspect.Visible(warning))
+	}
+	for _, difference := range doc.Differences() {
+		lines = append(lines, "note: "+inspect.Visible(difference))
+	}
+	return lines
+}
+
 // serveArticle previews a Markdown file at the root of the site.
 func (b builder) serveArticle(addr, file, lang string) error {
 	if _, err := os.Stat(file); err != nil {
@@ -55,8 +85,9 @@ func (b builder) serveArticle(addr, file, lang string) error {
 	b.origin = compiledOnce{b.origin, sync.OnceValues(b.origin.modules)}
 	w := newWatcher([]string{file})
 	v, report := &server{watch: w}, newProgress(b.log)
+	p := &previewed{file: file, lang: lang}
 	rebuild := func() error {
-		built, paths, err := b.buildPreview(file, lang, report)
+		built, paths, err := b.buildPreview(p, report)
 		if err == nil {
 			w.paths = paths
 			v.current.Store(&built)
@@ -75,24 +106,27 @@ func (b builder) serveArticle(addr, file, lang string) error {
 
 // buildPreview succeeds even if the article has mistakes, which the page then shows. It also
 // returns the files to watch.
-func (b builder) buildPreview(file, lang string, report *progress) (site, []string, error) {
+func (b builder) buildPreview(p *previewed, report *progress) (site, []string, error) {
+	file := p.file
 	src, err := readSources(b.origin.files())
 	if err != nil {
 		return nil, nil, err
 	}
-	d := &articleDraft{given: lang}
+	d := &articleDraft{given: p.lang}
 	if d.doc, d.problems = article.Read(file); d.problems == nil {
-		d.problems = d.doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+		d.problems = d.doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts,
+			Lang: p.lang, Cache: &p.drawings})
 	} else if d.doc, err = article.Parse(file, nil); err != nil {
 		return nil, nil, err
 	}
 	if d.problems != nil {
 		printError(b.log, d.problems)
 	}
+	p.tell(b.log, d.doc)
 	b.draft = d
 	b.content = articleContent(slices.DeleteFunc(d.doc.Lessons(), func(name string) bool {
 		return src.lessonIndex(name) < 0
-	}))
+	}), d.doc.Played())
 	built, err := b.build(emptyCache(), report)
 	return built, append(d.doc.LessonFiles(), file), err
 }

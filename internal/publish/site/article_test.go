@@ -14,7 +14,7 @@ import (
 	"highwater/internal/publish/article"
 )
 
-const post = "# Title\n\n![own](pictures/a.svg)\n\n```highwater\nlesson: reorder\n```\n"
+const draftText = "# Title\n\n![own](pictures/a.svg)\n\n```highwater\nlesson: reorder\n```\n"
 
 func playedArticle(t testing.TB, name, text string) *article.Document {
 	t.Helper()
@@ -31,13 +31,18 @@ func outputIn(dir string, bundle []byte) ArticleOutput {
 		Assets: filepath.Join(dir, "highwater"), Live: true, Bundle: bundle, Log: io.Discard}
 }
 
-func TestAnArticleGetsOnlyTheFilesThatItNeeds(t *testing.T) {
+func stubBundle(t testing.TB) []byte {
+	t.Helper()
 	bundle, err := packBundle(os.DirFS("../../.."), stubModules, []byte("notices"))
 	require.NoError(t, err)
-	o := outputIn(t.TempDir(), bundle)
-	earlier := strings.Replace(post, "reorder", "basics", 1)
+	return bundle
+}
+
+func TestAnArticleGetsOnlyTheFilesThatItNeeds(t *testing.T) {
+	o := outputIn(t.TempDir(), stubBundle(t))
+	earlier := strings.Replace(draftText, "reorder", "basics", 1)
 	require.NoError(t, WriteArticle(playedArticle(t, "post.md", earlier), o))
-	require.NoError(t, WriteArticle(playedArticle(t, "post.md", post), o))
+	require.NoError(t, WriteArticle(playedArticle(t, "post.md", draftText), o))
 
 	names, err := readManifest(o.Assets)
 	require.NoError(t, err)
@@ -46,21 +51,37 @@ func TestAnArticleGetsOnlyTheFilesThatItNeeds(t *testing.T) {
 		body, err := os.ReadFile(filepath.Join(o.Assets, name))
 		require.NoError(t, err)
 		written.page(name, body)
-		assert.NotRegexp(t, `^index.html|basics|search-|reader\.|^(en|ru)/.*\.svg|articles/`, name)
+		assert.NotRegexp(t, `^index.html|basics|search-|reader\.|^(en|ru)/.*\.svg|articles/`+
+			`|finder|exporter|docs/`, name)
 	}
 	checkPages(t, written)
 	assert.Subset(t, names, []string{"embed.js", "en/reorder/index.html", NoticesFile})
 	assert.NoFileExists(t, filepath.Join(o.Assets, "en", "basics", "index.html"))
+
+	searching := strings.Replace(draftText, "reorder", "stuck-lso\nat: setting", 1)
+	require.NoError(t, WriteArticle(playedArticle(t, "post.md", searching), o))
+	assert.Regexp(t, `a/finder\..*docs/differences.html`, listed(t, o.Assets))
+}
+
+func TestAnEssayIsPreviewedByItsFirstParagraph(t *testing.T) {
+	p := documentPage{Body: "<h1>A</h1>\n<p>One <em>&lt;b&gt;</em>\ntwo.</p><p>Three.</p>"}
+	assert.Equal(t, "One <b> two.", p.Summary())
 }
 
 func TestThePreviewShowsTheTextAndItsMistakes(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, put(dir, "pictures/a.svg", []byte("<svg/>")))
 	require.NoError(t, put(dir, "pictures/b.svg", []byte("<svg/>")))
-	require.NoError(t, put(dir, "post.md", []byte(post+"```highwater\nlesson: <b>.lesson\n```\n")))
+	text := draftText + "```highwater\nlesson: <b>.lesson\n```\n"
+	require.NoError(t, put(dir, "post.md", []byte(text)))
 	file := filepath.Join(dir, "post.md")
-	s, watched, err := bundledBuilder(t, Content{}).buildPreview(file, "", newProgress(io.Discard))
+	b, p := bundledBuilder(t, Content{}), &previewed{file: file}
+	_, _, err := b.buildPreview(p, newProgress(io.Discard))
 	require.NoError(t, err)
+	assert.Equal(t, 1, p.drawings.Drawn)
+	s, watched, err := b.buildPreview(p, newProgress(io.Discard))
+	require.NoError(t, err)
+	assert.Zero(t, p.drawings.Drawn, "no block has changed")
 	assert.Equal(t, []string{filepath.Join(dir, "<b>.lesson"), file}, watched)
 	page := string(s["index.html"].body)
 	assert.Regexp(t, `(?s)post.md:9: .*&lt;b&gt;.lesson.*<h1 id="title">.*<highwater-figure`, page)

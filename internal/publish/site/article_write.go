@@ -1,8 +1,6 @@
 package site
 
 import (
-	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -10,54 +8,61 @@ import (
 	"maps"
 	"net/url"
 	"os"
-	"path"
 	"path/filepath"
+	"reflect"
+	"slices"
 	"strings"
 
-	"highwater/internal/course"
 	"highwater/internal/publish/article"
 )
 
 // ArticleOutput says where an author's article goes.
 type ArticleOutput struct {
 	Markdown string // the path of the file to write
-	Assets   string // the directory for everything else
+	Assets   string // the directory for everything else, which several articles may share
 	URL      string // of that directory; by default, the relative path to it
-	Live     bool   // the figures need the player
+	Live     bool   // the figures are elements, not plain images
 	Bundle   []byte
 	Log      io.Writer
 }
 
-// articleRecord, among the assets, names the article's source and the Markdown file written from
-// it. No other file is overwritten.
-const articleRecord = "highwater-article.txt"
-
 // WriteArticle writes a document that has been played, and the files that its figures need.
 func WriteArticle(doc *article.Document, o ArticleOutput) error {
-	root, record, err := o.check(doc)
+	root, back, err := o.locate()
 	if err != nil {
 		return err
 	}
-	files := site{}
-	if o.Live && len(doc.Figures) > 0 {
-		b, err := newBuilder(Options{Bundle: o.Bundle, Log: o.Log})
-		if err != nil {
-			return err
-		}
-		b.content, b.delivery = articleContent(doc.Lessons()), gzipOnly
-		if files, err = b.build(emptyCache(), newProgress(o.Log)); err != nil {
-			return err
-		}
-	}
-	for name, body := range doc.Files() {
-		files.page(name, body)
-	}
-	files.page(articleRecord, []byte(record))
-	if err := files.write(o.Assets); err != nil {
+	before, err := readSeries(o.Assets)
+	if err != nil {
 		return err
 	}
-	if err := put(filepath.Dir(o.Markdown), filepath.Base(o.Markdown),
-		doc.Markdown(root)); err != nil {
+	own, others := before.take(back)
+	if err := o.checkMarkdown(doc, own.Source, root); err != nil {
+		return err
+	}
+	files, err := o.ownFiles(doc, &own, len(others) > 0)
+	if err != nil {
+		return err
+	}
+	all := append(slices.Clone(others), own)
+	player, err := o.buildPlayer(all)
+	if err != nil {
+		return err
+	}
+	maps.Copy(files, player)
+	if now, err := readSeries(o.Assets); err != nil || !reflect.DeepEqual(now, before) {
+		return errors.Join(err, fmt.Errorf("another run has written to %s meanwhile; write the "+
+			"articles that share it one at a time", o.Assets))
+	}
+	if err := all.write(o.Assets, files); err != nil {
+		return err
+	}
+	folder := root
+	if !o.Live {
+		folder += own.Images
+	}
+	err = put(filepath.Dir(o.Markdown), filepath.Base(o.Markdown), doc.Markdown(folder))
+	if err != nil {
 		return err
 	}
 	fmt.Fprintf(o.Log, "wrote %s (figures: %d) and %s (files: %d), which it loads from %s\n",
@@ -65,71 +70,91 @@ func WriteArticle(doc *article.Document, o ArticleOutput) error {
 	return nil
 }
 
-func articleContent(lessons []string) Content {
-	if len(lessons) == 0 {
-		lessons = []string{course.DefaultLesson} // the player needs a lesson to start
+// ownFiles returns the files that do not depend on other articles, and describes the article anew.
+func (o ArticleOutput) ownFiles(doc *article.Document, p *post, shared bool) (site, error) {
+	if p.Source == "" && shared {
+		p.Images = "images-" + digest([]byte(p.Markdown))[:6] + "/"
 	}
-	return Content{Lessons: lessons, forArticle: true}
+	*p = post{Source: filepath.Base(doc.Name), Markdown: p.Markdown, Images: p.Images}
+	files, folder := site{}, ""
+	switch {
+	case !o.Live:
+		folder = p.Images
+	case len(doc.Figures) == 0:
+	case doc.Site == "":
+		content := articleContent(doc.Lessons(), doc.Played())
+		p.Lessons, p.Extras = content.Lessons, content.extras
+	default:
+		if err := files.addFigureScript(o.Bundle); err != nil {
+			return nil, err
+		}
+	}
+	for name, body := range doc.Files() {
+		files.page(folder+name, body)
+	}
+	p.Files = sorted(files)
+	return files, nil
 }
 
-// dropUnusedAssets removes the hashed files that no page leads to, such as the front page's.
-func (s site) dropUnusedAssets() {
-	unused := map[string]bool{}
-	var queue []*file
-	for name, f := range s {
-		if f.forever {
-			unused[name] = true
-		} else {
-			queue = append(queue, f)
-		}
+// buildPlayer builds one copy of the lesson pages and the simulator for all articles that need it.
+func (o ArticleOutput) buildPlayer(all series) (site, error) {
+	content := Content{forArticle: true}
+	for _, p := range all {
+		content.Lessons = append(content.Lessons, p.Lessons...)
+		content.extras = append(content.extras, p.Extras...)
 	}
-	for ; len(queue) > 0; queue = queue[1:] {
-		if !strings.HasPrefix(queue[0].mime, "text/") {
-			continue
-		}
-		for name := range unused {
-			if bytes.Contains(queue[0].body, []byte(path.Base(name))) {
-				delete(unused, name)
-				queue = append(queue, s[name])
-			}
-		}
+	if len(content.Lessons) == 0 {
+		return nil, nil
 	}
-	maps.DeleteFunc(s, func(name string, _ *file) bool { return unused[name] })
+	b, err := newBuilder(Options{Content: content, Bundle: o.Bundle, Log: o.Log})
+	if err != nil {
+		return nil, err
+	}
+	b.delivery = gzipOnly
+	return b.build(emptyCache(), newProgress(o.Log))
 }
 
-// check refuses to replace files that were not written from this document. It returns the address
-// of the assets and the content of articleRecord.
-func (o ArticleOutput) check(doc *article.Document) (root, record string, err error) {
-	dir, err1 := filepath.Abs(filepath.Dir(o.Markdown))
+// locate returns the address of the assets, and the path from them to the Markdown file.
+func (o ArticleOutput) locate() (root, back string, err error) {
+	markdown, err1 := filepath.Abs(o.Markdown)
 	assets, err2 := filepath.Abs(o.Assets)
-	relative, err3 := filepath.Rel(dir, assets)
-	_, err4 := readManifest(o.Assets)
-	root, err5 := assetsURL(o.URL, relative)
-	if err := cmp.Or(err1, err2, err3, err4, err5); err != nil {
+	relative, err3 := filepath.Rel(filepath.Dir(markdown), assets)
+	back, err4 := filepath.Rel(assets, markdown)
+	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return "", "", err
 	}
-	back, _ := filepath.Rel(assets, filepath.Join(dir, filepath.Base(o.Markdown)))
 	if filepath.IsLocal(back) {
 		return "", "", fmt.Errorf("%s would lie among the assets; choose another -assets",
 			o.Markdown)
 	}
-	record = fmt.Sprintf("%s\n%s\n", filepath.Base(doc.Name), filepath.ToSlash(back))
-	earlier, _ := os.ReadFile(filepath.Join(o.Assets, articleRecord))
-	ours := strings.ReplaceAll(string(earlier), "\r\n", "\n") == record
-	existing, err := os.Stat(o.Markdown)
-	switch _, used := os.Stat(filepath.Join(o.Assets, manifest)); {
-	case err != nil && !errors.Is(err, fs.ErrNotExist):
-		return "", "", err
-	case err == nil && isSameFile(existing, doc.Name):
-		return "", "", fmt.Errorf("%s is the input itself; choose another -o or -name", o.Markdown)
-	case err == nil && !ours:
-		return "", "", fmt.Errorf("%s exists and was not written from %s; remove it, or choose "+
-			"another -o or -name", o.Markdown, doc.Name)
-	case used == nil && !ours:
-		return "", "", fmt.Errorf("%s holds the files of a site or of another article; remove "+
-			"it, or choose another -o or -assets", o.Assets)
+	root = directoryURL(&url.URL{Path: filepath.ToSlash(relative)})
+	if o.URL != "" {
+		root, err = ParseDirectoryURL("-url", o.URL)
 	}
-	return root, record, nil
+	return root, filepath.ToSlash(back), err
+}
+
+// checkMarkdown refuses to replace a file that was not written from this document. Source is what
+// the assets name as the file's source; it is empty if they have been deleted.
+func (o ArticleOutput) checkMarkdown(doc *article.Document, source, root string) error {
+	existing, err := os.Stat(o.Markdown)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err != nil:
+		return err
+	case isSameFile(existing, doc.Name):
+		return fmt.Errorf("%s is the input itself; choose another -o or -name", o.Markdown)
+	case source == filepath.Base(doc.Name):
+		return nil
+	case source == "" && existing.Mode().IsRegular():
+		text, err := os.ReadFile(o.Markdown)
+		if err != nil || doc.Resembles(text, root) {
+			return err
+		}
+	}
+	return fmt.Errorf("%s exists and was not written from %s; remove it, or choose another -o or "+
+		"-name", o.Markdown, doc.Name)
 }
 
 func isSameFile(info fs.FileInfo, name string) bool {
@@ -137,19 +162,19 @@ func isSameFile(info fs.FileInfo, name string) bool {
 	return err == nil && os.SameFile(info, other)
 }
 
-// assetsURL returns an address that ends in a slash, and that can stand in a Markdown link and in
-// srcset.
-func assetsURL(given, relative string) (string, error) {
-	u := &url.URL{Path: filepath.ToSlash(relative)}
-	if given != "" {
-		var err error
-		u, err = url.Parse(given)
-		if err != nil || strings.ContainsAny(given, "?#") || u.Scheme != "" &&
-			(u.Scheme != "http" && u.Scheme != "https" || u.Host == "") {
-			return "", fmt.Errorf("-url %q: expected the address of the assets, such as "+
-				"https://cdn.example.org/post/ or /post/", given)
-		}
+// ParseDirectoryURL checks the value of a flag, and returns it with a slash at the end.
+func ParseDirectoryURL(flag, given string) (string, error) {
+	u, err := url.Parse(given)
+	if err != nil || strings.ContainsAny(given, "?#") || u.Scheme != "" &&
+		(u.Scheme != "http" && u.Scheme != "https" || u.Host == "") {
+		return "", fmt.Errorf("%s %q: expected the address of a directory, such as "+
+			"https://example.org/kafka/ or /kafka/", flag, given)
 	}
+	return directoryURL(u), nil
+}
+
+// directoryURL can stand in a Markdown link and in srcset.
+func directoryURL(u *url.URL) string {
 	escaped := strings.NewReplacer("(", "%28", ")", "%29", ",", "%2C").Replace(u.String())
-	return strings.TrimSuffix(escaped, "/") + "/", nil
+	return strings.TrimSuffix(escaped, "/") + "/"
 }

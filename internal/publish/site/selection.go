@@ -24,6 +24,7 @@ type Content struct {
 
 	// forArticle limits a site to what an author's figures and their links to the lessons need.
 	forArticle bool
+	extras     []string // those of allExtras that such a site has
 }
 
 // selection is Content with its lesson files read.

@@ -20,13 +20,17 @@ const manifest = "highwater-files.txt"
 // suffixes are how hosts name a file's compressed form beside it.
 var suffixes = map[string]string{"br": ".br", "gzip": ".gz"}
 
-// write puts the site into a folder for any host that serves files.
-func (s site) write(dir string) error {
+// write puts the site into a folder for any host that serves files. The files named in kept
+// stay from an earlier run.
+func (s site) write(dir string, kept ...string) error {
 	old, err := readManifest(dir)
 	if err != nil {
 		return err
 	}
 	written := map[string]bool{manifest: true}
+	for _, name := range kept {
+		written[name] = true
+	}
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for name, f := range s {
@@ -42,14 +46,29 @@ func (s site) write(dir string) error {
 		return err
 	}
 	for _, name := range old {
-		if !written[name] {
-			if err := os.Remove(filepath.Join(dir, filepath.FromSlash(name))); err != nil &&
-				!errors.Is(err, fs.ErrNotExist) {
-				return err
-			}
+		if written[name] {
+			continue
+		}
+		if err := remove(dir, name); err != nil {
+			return err
 		}
 	}
 	return put(dir, manifest, []byte(strings.Join(sorted(written), "\n")+"\n"))
+}
+
+// remove takes a file away, with the folders that this leaves empty.
+func remove(dir, name string) error {
+	name = filepath.Clean(filepath.FromSlash(name))
+	if err := os.Remove(filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for name = filepath.Dir(name); name != "."; name = filepath.Dir(name) {
+		folder := filepath.Join(dir, name)
+		if info, err := os.Lstat(folder); err != nil || !info.IsDir() || os.Remove(folder) != nil {
+			break // it is gone already, is a link, or has other files
+		}
+	}
+	return nil
 }
 
 // readManifest returns the files that an earlier run wrote into the folder.

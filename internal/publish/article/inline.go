@@ -1,0 +1,59 @@
+package article
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"highwater/assets"
+)
+
+// Inline is a whole lesson that a block holds.
+type Inline struct {
+	ID string
+	// Text begins with blank lines, which give it the line numbers of the Markdown file.
+	Text string
+}
+
+// lessonID also finds the id of a lesson that has errors.
+var lessonID = regexp.MustCompile(`\sid="?([^\s"]+)`)
+
+func (f *Figure) held() Inline {
+	held := Inline{Text: strings.Repeat("\n", f.inlineAt-1) + f.inline}
+	if m := lessonID.FindStringSubmatch(f.inline); m != nil {
+		held.ID = m[1]
+	}
+	return held
+}
+
+// Inlines returns the lessons that the blocks hold.
+func (d *Document) Inlines() (list []Inline) {
+	for _, f := range d.Figures {
+		if f.inline != "" {
+			list = append(list, f.held())
+		}
+	}
+	return list
+}
+
+// findHolder looks for a block's lesson in the block itself, and then in the nearest earlier one.
+// The name of a built-in lesson always means that lesson.
+func (d *Document) findHolder(f *Figure, before []*Figure) {
+	if f.inline != "" {
+		f.holder = f
+		return
+	}
+	named := f.options["lesson"]
+	for _, earlier := range slices.Backward(before) {
+		switch {
+		case earlier.inline == "" || named.value == "" || earlier.held().ID != named.value:
+			continue
+		case slices.Contains(assets.LessonNames(), named.value):
+			d.warn(named.line, "%s is the built-in lesson; to show the one on line %d, give that "+
+				"another id", named.value, earlier.inlineAt)
+		default:
+			f.holder = earlier
+		}
+		return
+	}
+}

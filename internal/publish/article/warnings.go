@@ -1,0 +1,148 @@
+package article
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/yuin/goldmark/ast"
+
+	"highwater/core/lesson"
+)
+
+func (d *Document) at(line int, format string, args ...any) string {
+	return fmt.Sprintf("%s:%d: %s", d.Name, line, fmt.Sprintf(format, args...))
+}
+
+func (d *Document) warn(line int, format string, args ...any) {
+	d.warnings = append(d.warnings, d.at(line, format, args...))
+}
+
+// warn leaves out the warnings that another variant has already given.
+func (f *Figure) warn(warnings []*lesson.Error) {
+	for _, w := range warnings {
+		if !slices.Contains(f.warnings, w.Error()) {
+			f.warnings = append(f.warnings, w.Error())
+		}
+	}
+}
+
+// Warnings lists what is suspicious in a document that has been played, but prevents no figure.
+func (d *Document) Warnings() []string {
+	list := slices.Clone(d.warnings)
+	for _, f := range d.Figures {
+		list = append(list, f.warnings...)
+		if f.unrecorded != nil {
+			where := "the simulator"
+			if d.Site != "" {
+				where += " of " + d.Site
+			}
+			list = append(list, d.at(f.line, "the figure is not recorded, because %v; readers "+
+				"will download %s to play it", f.unrecorded, where))
+		}
+		if control := f.options["control"]; control.value != "" && d.images != "" {
+			list = append(list, d.at(control.line, "an image has no control; it shows one value "+
+				"of %s, which `set` chooses", control.value))
+		}
+	}
+	if own := slices.IndexFunc(d.Figures, (*Figure).isOwn); own >= 0 && d.Site != "" {
+		list = append(list, d.at(d.Figures[own].line, "the figures of your own lessons link to "+
+			"their lesson only if %s is on the same origin as the assets", d.Site))
+	}
+	return list
+}
+
+// warnOfMissingParts warns of the parts that a figure names and its lesson's screen lacks.
+func (d *Document) warnOfMissingParts(f *Figure) {
+	separates := func(r rune) bool { return r == ',' || r == ' ' }
+	named := strings.FieldsFunc(f.value("show")+","+f.value("hide"), separates)
+	for _, err := range f.played.MissingParts(named) {
+		f.warn([]*lesson.Error{{File: d.Name, Line: f.line, Err: err}})
+	}
+}
+
+// looksLikeFigure matches a line that was probably meant to open a block.
+var looksLikeFigure = regexp.MustCompile(
+	"(?i)(```+|~~~+)[ \t{.]*highwater(?:[^\\w`~-][^`]*)?$")
+
+// warnOfSkippedBlocks names the blocks that stay source text, unless they are quoted on purpose.
+func (d *Document) warnOfSkippedBlocks() {
+	inFence, inComment := d.quotedLines()
+	for n := 1; n <= len(d.lineStarts); n++ {
+		m := looksLikeFigure.FindSubmatch(d.line(n))
+		if m == nil || inComment[n] || d.body[d.lineStarts[n-1]] == '\n' { // the last: front matter
+			continue
+		}
+		isFigure := slices.ContainsFunc(d.Figures, func(f *Figure) bool { return f.line == n })
+		switch outer := inFence[n]; {
+		case isFigure:
+		case outer == nil:
+			d.warn(n, "this block is published as text; to make it a figure, write only "+
+				"```highwater on its line, after a blank line and indented as the text around it")
+		case bytes.HasPrefix(m[1], outer):
+			d.warn(n, "this block is published as text, because a code block above it is not "+
+				"closed")
+		}
+	}
+}
+
+// quotedLines returns the fence around each line of fenced code, and the lines of HTML comments,
+// scripts and preformatted text.
+func (d *Document) quotedLines() (inFence map[int][]byte, inComment map[int]bool) {
+	inFence, inComment = map[int][]byte{}, map[int]bool{}
+	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+		if !entering || n.Type() != ast.TypeBlock || n.Lines().Len() == 0 {
+			return ast.WalkContinue, nil
+		}
+		first := d.lineAt(n.Lines().At(0).Start)
+		switch n.Kind() {
+		case ast.KindFencedCodeBlock:
+			fence := fenceLine.FindSubmatch(d.line(first - 1))[2]
+			for i := range n.Lines().Len() {
+				inFence[first+i] = fence
+			}
+		case ast.KindHTMLBlock:
+			for i := range n.Lines().Len() {
+				inComment[first+i] = !holdsMarkup(n)
+			}
+		}
+		return ast.WalkContinue, nil
+	})
+	return inFence, inComment
+}
+
+// warnOfLanguage warns if figures are in English for lack of a choice, and the text is Cyrillic.
+func (d *Document) warnOfLanguage() {
+	unchosen := slices.IndexFunc(d.Figures, func(f *Figure) bool {
+		return f.value("lang") == "" && f.played != nil && f.played.Language() == ""
+	})
+	if unchosen < 0 {
+		return
+	}
+	var prose strings.Builder
+	for _, f := range d.Figures {
+		prose.WriteString(f.value("caption") + f.value("alt"))
+	}
+	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+		if words, ok := n.(*ast.Text); ok && entering && n.Parent().Kind() != ast.KindCodeSpan {
+			prose.Write(words.Value(d.body))
+		}
+		return ast.WalkContinue, nil
+	})
+	letters, cyrillic := 0, 0
+	for _, r := range prose.String() {
+		if unicode.IsLetter(r) {
+			letters++
+		}
+		if unicode.Is(unicode.Cyrillic, r) {
+			cyrillic++
+		}
+	}
+	if cyrillic > letters/3 { // a Russian text about Kafka has many English terms
+		d.warn(d.Figures[unchosen].line, "the text is in Cyrillic, but the figures are in "+
+			"English; choose with -lang ru or -lang en, or with `language: ru` in front matter")
+	}
+}
