@@ -32,7 +32,7 @@ const tabs = {
     return iframe ? [copyable(iframe), el("p", {}, t("share-iframe"))]
       : [el("p", {}, t("share-local-file"))];
   },
-  image: imageTab,
+  ...document.documentElement.dataset.exporter && { image: imageTab }, // an article's copy may lack it
 };
 
 export function openShareDialog() {

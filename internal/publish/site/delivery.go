@@ -41,7 +41,7 @@ func (s site) addDownloads(src sources, a *hashed) (err error) {
 	}
 	a.names[loader] = s.asset(loader, files[loader])
 	for _, name := range downloads {
-		if name == reader && src.partial() {
+		if name == reader && src.partial() || src.omits(name) {
 			continue
 		}
 		body, gzipped := files[name], files[name+".gz"]

@@ -126,7 +126,7 @@ func (s site) addDocuments(t *template.Template, base sheet, lessons []account) 
 			return err
 		}
 	}
-	if base.Lang != "en" {
+	if base.Lang != "en" || base.omits(manual) {
 		return nil
 	}
 	for _, name := range manualPages {
