@@ -2,8 +2,10 @@ package site
 
 import (
 	"fmt"
+	"html"
 	"html/template"
 	"path"
+	"regexp"
 	"strings"
 )
 
@@ -26,6 +28,17 @@ func (p sheet) OpenGraph(title, description, lesson, stop string) template.HTML 
 		tag("twitter:card", "summary_large_image")
 	}
 	return template.HTML(b.String())
+}
+
+var (
+	firstParagraph = regexp.MustCompile(`(?s)<p>.*?</p>`)
+	anyTag         = regexp.MustCompile(`<[^>]*>`)
+)
+
+// Summary is the page's first paragraph as plain text.
+func (p documentPage) Summary() string {
+	text := anyTag.ReplaceAllString(firstParagraph.FindString(string(p.Body)), "")
+	return strings.Join(strings.Fields(html.UnescapeString(text)), " ")
 }
 
 // Previews lists the languages in which every stop has a page with a link preview.
