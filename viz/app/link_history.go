@@ -31,7 +31,11 @@ func (s *Session) restoreHistory(j trace.Journal, keys map[string]string,
 	}
 	var origin linkOrigin
 	if !marked || ownFrom > shared {
-		origin = s.findOrigin(j, keys["variant"], report)
+		versions := published.Lessons
+		if marked {
+			versions = published.AllLessons
+		}
+		origin = s.findOrigin(j, keys["variant"], versions, report)
 	}
 	// Versions 1 and 2 stored the lesson's own history whenever a parameter was set.
 	if len(j.Lines) == 0 || !marked && len(j.Set) > 0 && origin.identical {
@@ -72,8 +76,9 @@ type linkOrigin struct {
 }
 
 // findOrigin plays the released versions of the open lesson and picks the closest to a journal.
-func (s *Session) findOrigin(j trace.Journal, variant string, report reportFunc) linkOrigin {
-	versions, err := published.Lessons(s.run().Lesson.ID)
+func (s *Session) findOrigin(j trace.Journal, variant string,
+	released func(id string) ([]*lesson.Lesson, error), report reportFunc) linkOrigin {
+	versions, err := released(s.run().Lesson.ID)
 	if err != nil {
 		report("link.journal", "error", err.Error())
 	}

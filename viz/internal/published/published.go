@@ -12,12 +12,20 @@ var (
 	version1 string
 	//go:embed v2.txt
 	version2 string
+	//go:embed v4.txt
+	version4 string
 )
 
-// Lessons returns the released versions of a lesson, newest first. Their texts are placeholders.
-func Lessons(id string) ([]*lesson.Lesson, error) {
-	var out []*lesson.Lesson
-	for _, release := range []string{version2, version1} {
+// Lessons returns a lesson as links of versions 2 and 1 knew it. The texts are placeholders.
+func Lessons(id string) ([]*lesson.Lesson, error) { return find(id, version2, version1) }
+
+// AllLessons also has, first, the lesson of version 4, if its commands have changed since.
+func AllLessons(id string) ([]*lesson.Lesson, error) {
+	return find(id, version4, version2, version1)
+}
+
+func find(id string, releases ...string) (out []*lesson.Lesson, err error) {
+	for _, release := range releases {
 		for script := range strings.SplitSeq(strings.ReplaceAll(release, "\r", ""), "\n\n") {
 			if !strings.HasPrefix(script, "lesson id="+id+" ") {
 				continue

@@ -22,7 +22,7 @@ func TestReleasedNamesStillWork(t *testing.T) {
 			require.NoError(t, err)
 			current, err := lesson.Parse(id[1], text)
 			require.NoError(t, err)
-			versions, err := Lessons(id[1])
+			versions, err := AllLessons(id[1])
 			require.NoError(t, err)
 			require.NotEmpty(t, versions)
 			if old := versions[0].Variants; len(old) > 0 {
