@@ -44,7 +44,8 @@ func TestAReaderSeesFewControls(t *testing.T) {
 	for _, l := range u.session.Status().Lessons {
 		u.do(l.Line)
 		for _, stop := range u.session.Status().Stops {
-			if u.do("seek stop=" + stop.ID); u.session.Status().Experimenting {
+			u.do("seek stop=" + stop.ID)
+			if status := u.session.Status(); status.Experimenting || status.InTask {
 				continue
 			}
 			for size, limit := range limits {

@@ -82,7 +82,8 @@ func (a *App) drawTitle(b draw.Box) {
 	a.kit.TextIn(b, text, title)
 }
 
-// tools are the groups of buttons beside the menu, from right to left. A reader gets none.
+// tools are the groups of buttons beside the menu, from right to left. A reader gets
+// only the optional lessons, at the end.
 func (a *App) tools() [][]action {
 	status := a.session.Status()
 	switch {
@@ -91,7 +92,7 @@ func (a *App) tools() [][]action {
 	case a.screen == filesScreen:
 		return [][]action{a.inspectorTools()}
 	case !status.Experimenting && !a.panelVisible():
-		return nil
+		return a.optionalTool()
 	}
 	groups := [][]action{{{label: a.say("ui.undo"), icon: ui.Undo, run: a.command("undo"),
 		off: !status.CanUndo}, {label: a.say("page.share"), icon: ui.Share, run: a.showShare}}}
@@ -99,16 +100,20 @@ func (a *App) tools() [][]action {
 		groups = append(groups,
 			[]action{{label: c.Label, icon: ui.Split, on: c.On, run: a.command(c.Line)}})
 	}
-	if optional := a.optionalActions(); status.AtEnd && len(optional) > 0 {
-		label := a.say("route.optional-lessons")
-		groups = append(groups, []action{{label: label,
-			run: func() { a.showMenu(label, a.menuAnchor(), optional) }}})
-	}
+	groups = append(groups, a.optionalTool()...)
 	if status.Incident != nil {
 		groups = append(groups,
 			[]action{{label: a.say("front.differences"), run: a.showDifferences}})
 	}
 	return append(groups, a.panelActions())
+}
+
+func (a *App) optionalTool() [][]action {
+	optional, label := a.optionalActions(), a.say("route.optional-lessons")
+	if !a.session.Status().AtEnd || len(optional) == 0 {
+		return nil
+	}
+	return [][]action{{{label: label, run: func() { a.showMenu(label, a.menuAnchor(), optional) }}}}
 }
 
 func (a *App) command(text string) func() { return func() { a.do(text) } }
