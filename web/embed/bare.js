@@ -119,6 +119,9 @@ export class Bare extends View {
       this.#engine.setLook(look);
     }
     this.box.classList.toggle("drawn", this.#look.drawn === wanted);
+    // A forced theme needs its own ground on a page of the other kind.
+    const forced = backdrop(this.element).dark !== (theme === "dark");
+    setAttributes(this.live, { "data-ground": forced ? theme : null });
     this.#layOut(look.height || this.#status?.height || 0);
     this.#showControls();
     if (this.ready) this.#followViewport();

@@ -1,4 +1,4 @@
-// <highwater-figure> shows a lesson in an article; see docs/embedding.md. The site builder joins
+// <highwater-figure> shows a lesson in an article; see docs/figures.md. The site builder joins
 // the modules of this directory into embed.js, so their top-level names must differ.
 import { Bare } from "./bare.js";
 import { setAttributes, tagName } from "./basics.js";
@@ -29,7 +29,7 @@ export class Figure extends HTMLElement {
 
   get frame() { return this.view instanceof Player ? this.view.frame : null; }
 
-  /** @param {import("./view.js").Message} message a command; see docs/embedding.md */
+  /** @param {import("./view.js").Message} message a command; see docs/figures.md */
   say(message) { this.view?.say(message); }
 
   get #kind() { return keysOf(this).get("ui") === "bare" ? Bare : Player; }

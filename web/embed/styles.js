@@ -24,6 +24,8 @@ export const styles = `
 .bare:not(.drawn) .live { visibility: hidden; }
 .drawn .live { opacity: 1; }
 .drawn slot { visibility: hidden; }
+.live[data-ground="light"] { background: #fff; }
+.live[data-ground="dark"] { background: #1b1c1f; }
 .live > svg { display: block; width: 100%; height: 100%; }
 .live text { direction: ltr; white-space: pre; font-style: normal; font-weight: 400;
   font-variant: none; font-feature-settings: "tnum", "calt" 0; font-kerning: none;
