@@ -31,7 +31,7 @@ step's caption. An SVG carries the outlines of its letters, so it needs no font.
   -at STOP         stop name or step number (default: the first stop)
   -variant V       lesson variant (default: the first)
   -set NAME=VALUE  lesson parameter; can be repeated
-  -rename OLD=NEW  other names for topics, keys and clients, separated by commas
+  -rename OLD=NEW  other names, separated by commas: alice=K, value:paid=settled, broker:1=0
   -show PARTS      optional parts of the picture to draw, separated by commas
   -hide PARTS      optional parts to leave out
   -from STOP       first stop of a GIF or of a bare figure's range

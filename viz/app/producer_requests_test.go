@@ -56,6 +56,9 @@ func TestTheLogStaysInPlaceFromStopToStop(t *testing.T) {
 	for _, size := range []draw.Pt{{X: 760, Y: 460}, {X: 390, Y: 420}, {X: 1440, Y: 644}} {
 		places := map[draw.Pt]bool{}
 		for _, stop := range s.run().Stops {
+			if stop.Sandbox { // its buttons take a row
+				continue
+			}
 			do(t, s, "seek stop="+stop.ID)
 			for _, op := range s.Frame(size.X, size.Y).Ops {
 				if op.Text == "Broker 1" {

@@ -71,7 +71,7 @@ func TestWhoBreaksItIsTold(t *testing.T) {
 	require.NoError(t, s.Do("lesson deleted-comes-back"))
 	idle := s.say("find.title")
 	require.NoError(t, s.Do("end"))
-	require.NoError(t, s.Do("wait 1s"))
+	do(t, s, "wait 1s", "experiment on")
 	assert.Equal(t, idle, s.Status().QuestTitle, "the lesson itself had broken it")
 	do(t, s, "future", "seek stop=guess", "wait 1s", "start b3", "wait 1m")
 	assert.Equal(t, s.say("find.broke", "n", 3), s.Status().QuestTitle)

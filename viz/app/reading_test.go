@@ -71,6 +71,9 @@ func TestEachChoiceHasOneStopAndSurvivesItsOwnUse(t *testing.T) {
 			if s.Status().Experimenting {
 				continue
 			}
+			if slider := s.slider(); slider != nil && len(slider.Positions) > 0 {
+				seen[slider.Name] = 1
+			}
 			groups := s.choiceGroups()
 			require.LessOrEqual(t, len(groups), 1, "%s/%s", l.ID, stop.ID)
 			for _, group := range groups {

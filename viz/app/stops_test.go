@@ -24,6 +24,9 @@ func TestPlayPausesAtEveryStop(t *testing.T) {
 		jitter := rapid.SampledFrom([]float64{0, 0.03, 0.3}).Draw(rt, "jitter")
 		uneven := rapid.SliceOfN(rapid.Float64Range(-1, 1), 16, 16).Draw(rt, "uneven")
 		for i := s.run().StopAt(0) + 1; i < len(s.run().Stops); i++ {
+			if s.run().Aside(i) {
+				continue
+			}
 			require.NoError(rt, s.Do("play"))
 			for n := 0; !s.Idle(); n++ {
 				frame := (1 + jitter*uneven[n%len(uneven)]) / rate

@@ -14,7 +14,7 @@ const (
 	taskGap     = 6
 	taskPadding = 12
 	// A stage narrower than this keeps two rows for them, if it is at least twoRowsHeight high.
-	twoRowsWidth, twoRowsHeight = 560, 330
+	twoRowsWidth, twoRowsHeight = 560, 440
 	// A stage lower than this keeps no row.
 	taskStageLeast = 230
 )

@@ -81,6 +81,9 @@ func (d *diagram) drawFollowers(b draw.Box) {
 		name := d.in.Say("stage.broker", "n", cluster.Number(follower))
 		label := replica.Label(d.in, name, theme.Body)
 		label.Tip = d.in.Say("net.broker-tip")
+		if label.State == nil { // being in sync is what this part is about
+			label.State = []string{d.in.Say(replica.State().Key())}
+		}
 		label.Above(d.Kit, draw.B(b.X+7+float32(i)*width, b.Mid().Y-lowCell/2+3, width-2, lowCell))
 	}
 }
