@@ -24,7 +24,8 @@ type builder struct {
 	log      io.Writer
 }
 
-// build compiles the WebAssembly modules and assembles the site around them.
+// build compiles the WebAssembly modules and assembles the site around them. For the server, it
+// leaves whatever is slow to be built on request.
 func (b builder) build(cache *buildCache, report *progress) (built site, err error) {
 	src, err := readSources(b.origin.files())
 	if err == nil {
@@ -36,7 +37,10 @@ func (b builder) build(cache *buildCache, report *progress) (built site, err err
 	src.address, src.watched, src.delivery = b.address, b.watched, b.delivery
 	src.draft = b.draft
 	title := fmt.Sprintf("rendering the lessons (%d)", len(src.lessons))
-	if !b.bundled {
+	if b.delivery == served && !src.forArticle { // dropUnusedAssets needs all pages
+		src.schedule = schedule{onRequest: true, effort: b.effort}
+		title = fmt.Sprintf("reading the lessons (%d)", len(src.lessons))
+	} else if !b.bundled && b.delivery != served {
 		title = "compiling WebAssembly (slow the first time) and " + title
 	}
 	if err := report.stage(title, func() (err error) {
@@ -59,12 +63,20 @@ func (b builder) build(cache *buildCache, report *progress) (built site, err err
 }
 
 func (b builder) compileAndRender(src sources) (site, error) {
+	store, err := b.origin.modules()
+	if err != nil {
+		return nil, err
+	}
 	var compiled modules
 	var compiler errgroup.Group
-	compiler.Go(func() (err error) {
-		compiled, err = b.origin.modules()
-		return err
-	})
+	if b.delivery == served && store.compile != nil {
+		compiled, src.compiler = modules{loader: store.loader}, store
+	} else {
+		compiler.Go(func() (err error) {
+			compiled, err = store.all()
+			return err
+		})
+	}
 	lessons, err := renderLessons(src)
 	if err := errors.Join(compiler.Wait(), err); err != nil {
 		return nil, err
@@ -101,7 +113,8 @@ func assemble(src sources, lessons renderedLessons) (site, error) {
 		s.dropUnusedAssets()
 	}
 	s.page(buildFile, []byte(a.build))
-	return s, s.addKeeper(src.keeper, a)
+	build := func(to site) error { return to.addKeeper(src.keeper, a, s) }
+	return s, src.schedule.add(s, build, keeper)
 }
 
 // export writes the site to a directory, reusing what the previous build left there.

@@ -29,7 +29,11 @@ func MakeBundle(notices []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	compiled, err := c.modules()
+	store, err := c.modules()
+	if err != nil {
+		return nil, err
+	}
+	compiled, err := store.all()
 	if err != nil {
 		return nil, err
 	}
@@ -127,12 +131,12 @@ func (b bundle) files() fs.FS { return b.archive }
 
 func (b bundle) rendererDigest() (string, error) { return digest(b.data), nil }
 
-func (b bundle) modules() (modules, error) {
+func (b bundle) modules() (*moduleStore, error) {
 	r := fileReader{FS: b.archive}
 	all := r.glob("modules/*.gz")
 	unpacked, err := convertAll(all, gunzip)
 	for name, body := range unpacked {
 		all[strings.TrimSuffix(name, ".gz")] = body
 	}
-	return all, errors.Join(r.err, err)
+	return &moduleStore{files: all}, errors.Join(r.err, err)
 }

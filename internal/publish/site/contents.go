@@ -3,6 +3,7 @@ package site
 import (
 	"html/template"
 	"path"
+	"strings"
 )
 
 // Pages that lie beside the lessons, as LANG/NAME/.
@@ -10,6 +11,14 @@ const (
 	openPage     = "open"     // the player without a lesson, for lesson files
 	contentsPage = "contents" // a plain list of the lessons
 )
+
+func contentsPages(base sheet) []string {
+	pages := []string{path.Join(base.Lang, contentsPage, "index.html")}
+	if base.partial() {
+		pages = append(pages, frontPages(base)...)
+	}
+	return pages
+}
 
 // addContents renders the list of lessons. It is the front page of a partial site, and stands in
 // for the full front page offline.
@@ -21,21 +30,16 @@ func (s site) addContents(t *template.Template, base sheet, lessons []account) e
 	for _, lang := range languages {
 		p.Languages = append(p.Languages, link{lang, lang, lang + "/"})
 	}
-	pages := map[string]string{path.Join(p.Lang, contentsPage): "../../"}
 	if p.Partial() {
 		for _, name := range p.articles() {
 			if p.hasStills(p.Lang) {
 				p.Articles = append(p.Articles, p.docs.articleLink(name, p.Lang))
 			}
 		}
-		pages[p.Lang] = "../"
-		if p.Lang == languages[0] && !p.forArticle {
-			pages["."] = ""
-		}
 	}
-	for dir, up := range pages {
-		p.Up = up
-		if err := s.render(t, p, path.Join(dir, "index.html")); err != nil {
+	for _, name := range contentsPages(base) {
+		p.Up = strings.Repeat("../", strings.Count(name, "/"))
+		if err := s.render(t, p, name); err != nil {
 			return err
 		}
 	}

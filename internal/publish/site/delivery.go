@@ -3,6 +3,7 @@ package site
 import (
 	"encoding/json"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 )
@@ -31,6 +32,18 @@ func playerTexts(texts string) string {
 	}), mark)
 }
 
+// addCompiled adds a module that is compiled on request, and returns its name as asset does.
+func (s site) addCompiled(src sources, name string) string {
+	versioned := src.compiler.versioned(name)
+	target := path.Join(assetDir, versioned)
+	s[target] = &file{part: src.schedule.part(func(s site) error {
+		body, err := src.compiler.get(name)
+		s[target] = &file{body: body, mime: typeOf(name), forever: true}
+		return err
+	})}
+	return versioned
+}
+
 // addDownloads adds the lessons and the WebAssembly modules, and records their names and sizes.
 func (s site) addDownloads(src sources, a *hashed) (err error) {
 	files := modules{}
@@ -42,6 +55,10 @@ func (s site) addDownloads(src sources, a *hashed) (err error) {
 	a.names[loader] = s.asset(loader, files[loader])
 	for _, name := range downloads {
 		if name == reader && src.partial() {
+			continue
+		}
+		if src.compiler != nil && name != lessonsFile {
+			a.names[name] = s.addCompiled(src, name)
 			continue
 		}
 		body, gzipped := files[name], files[name+".gz"]

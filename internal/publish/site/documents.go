@@ -7,6 +7,7 @@ import (
 	"path"
 	"regexp"
 	"strings"
+	"sync"
 
 	"highwater/internal/lessonsearch"
 	"highwater/internal/publish/article"
@@ -76,26 +77,25 @@ type documentPage struct {
 	Version  string
 }
 
-// playArticles draws the figures of the site's article pages. The result is keyed by source.
-func playArticles(src sources) (map[string]*article.Document, error) {
-	played := map[string]*article.Document{}
+// playArticles returns, by source, functions that draw the figures of the site's article pages once.
+func playArticles(src sources) map[string]func() (*article.Document, error) {
+	played := map[string]func() (*article.Document, error){}
 	for _, name := range src.articles() {
 		for _, lang := range languages {
 			if !src.hasStills(lang) {
 				continue
 			}
 			source := articleSource(name, lang)
-			doc, err := src.docs.parse(source)
-			if err == nil {
-				err = doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
-			}
-			if err != nil {
-				return nil, err
-			}
-			played[source] = doc
+			played[source] = sync.OnceValues(func() (*article.Document, error) {
+				doc, err := src.docs.parse(source)
+				if err == nil {
+					err = doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+				}
+				return doc, err
+			})
 		}
 	}
-	return played, nil
+	return played
 }
 
 func (d documents) parse(source string) (*article.Document, error) {
@@ -103,21 +103,14 @@ func (d documents) parse(source string) (*article.Document, error) {
 }
 
 // addDocuments renders the article pages of one language. The manual exists only in English.
-func (s site) addDocuments(t *template.Template, base sheet, lessons []account) error {
+func (s site) addDocuments(t *template.Template, base sheet) error {
 	for _, name := range base.articles() {
-		source := articleSource(name, base.Lang)
-		doc := base.played[source]
-		if doc == nil { // this language has no stills
+		if !base.hasStills(base.Lang) {
 			continue
 		}
-		p := documentPage{sheet: base, Title: base.docs.title(source), Cover: cover(doc, lessons)}
-		for _, lang := range languages {
-			if base.hasStills(lang) {
-				p.Languages = append(p.Languages, base.docs.articleLink(name, lang))
-			}
-		}
 		target := base.docs.articleLink(name, base.Lang).Href + "index.html"
-		if err := s.addDocument(t, p, doc, target); err != nil {
+		build := func(s site) error { return s.addArticle(t, base, name, target) }
+		if err := base.schedule.add(s, build, target); err != nil {
 			return err
 		}
 	}
@@ -141,6 +134,25 @@ func (s site) addDocuments(t *template.Template, base sheet, lessons []account) 
 		}
 	}
 	return nil
+}
+
+func (s site) addArticle(t *template.Template, base sheet, name, target string) error {
+	source := articleSource(name, base.Lang)
+	doc, err := base.lessons.articles[source]()
+	if err != nil {
+		return err
+	}
+	lessons, err := base.lessons.accountsOf(base.Lang, doc.Lessons())
+	if err != nil {
+		return err
+	}
+	p := documentPage{sheet: base, Title: base.docs.title(source), Cover: cover(doc, lessons)}
+	for _, lang := range languages {
+		if base.hasStills(lang) {
+			p.Languages = append(p.Languages, base.docs.articleLink(name, lang))
+		}
+	}
+	return s.addDocument(t, p, doc, target)
 }
 
 // addDocument adds a page and the files of its figures.

@@ -28,7 +28,8 @@ func TestAFigureOfAMissingStopFailsTheBuild(t *testing.T) {
 	src, err := readSources(theCheckout(t).files())
 	require.NoError(t, err)
 	src.docs[articleSource("storage", "en")] = "```highwater\nlesson: segments\nat: nowhere\n```"
-	_, err = playArticles(src)
+	src.lessons = nil // only the articles are played
+	_, err = renderLessons(src)
 	assert.ErrorContains(t, err, "web/articles/storage.en.md:3: ")
 }
 

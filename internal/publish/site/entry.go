@@ -39,14 +39,17 @@ func (s site) addEntryPoints(base sheet, lessons []account) (e entryPoints, err 
 }
 
 func (s site) addSearchIndex(base sheet, lessons []account) (string, error) {
-	summaries := make([]summary, len(base.index.Places))
-	for i, place := range base.index.Places {
-		var err error
+	index, err := base.index()
+	if err != nil {
+		return "", err
+	}
+	summaries := make([]summary, len(index.Places))
+	for i, place := range index.Places {
 		if summaries[i], err = summarize(base.Lang, lessons, place); err != nil {
 			return "", fmt.Errorf("search index: %w", err)
 		}
 	}
-	body, err := json.Marshal(map[string]any{"index": base.index, "summaries": summaries})
+	body, err := json.Marshal(map[string]any{"index": index, "summaries": summaries})
 	return s.asset("search-"+base.Lang+".json", body), err
 }
 

@@ -95,7 +95,7 @@ func (s site) addFront(t *template.Template, base sheet, list []account) error {
 }
 
 // addFiles renders the page on which the reader opens files of his own.
-func (s site) addFiles(t *template.Template, base sheet, _ []account) error {
+func (s site) addFiles(t *template.Template, base sheet) error {
 	p := frontPage{sheet: base}
 	for _, lang := range languages {
 		p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, "files") + "/"})

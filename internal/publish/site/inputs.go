@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"strings"
+	"sync"
 
 	"highwater/assets"
 	"highwater/core/lesson"
@@ -23,31 +25,69 @@ const (
 // modules holds the compiled files by name. NAME.gz, if present, is NAME already compressed.
 type modules map[string][]byte
 
+// moduleStore keeps the modules of an origin. It is safe for concurrent use.
+type moduleStore struct {
+	loader []byte
+	// compile is nil if files is complete from the start.
+	compile func(name string) ([]byte, error)
+	// version stands for the hash in the name of a module that is not compiled yet. It is random,
+	// so that a browser never takes an earlier store's module for this one's.
+	version string
+
+	mu    sync.Mutex // one compiler at a time, since two would both compile the shared packages
+	files modules
+}
+
+func (m *moduleStore) get(name string) (body []byte, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.files[name] == nil {
+		m.files[name], err = m.compile(name)
+	}
+	return m.files[name], err
+}
+
+func (m *moduleStore) versioned(name string) string {
+	return strings.TrimSuffix(name, ".wasm") + "." + m.version + ".wasm"
+}
+
+// all compiles what is missing.
+func (m *moduleStore) all() (modules, error) {
+	for _, name := range sorted(builds) {
+		if _, err := m.get(name); err != nil {
+			return nil, err
+		}
+	}
+	return m.files, nil
+}
+
 // origin supplies the inputs of a build: a checkout, or the bundle inside a released program.
 type origin interface {
 	// files has the layout of the repository.
 	files() fs.FS
-	modules() (modules, error)
+	modules() (*moduleStore, error)
 	// rendererDigest changes whenever the same frame could produce a different PNG file.
 	rendererDigest() (string, error)
 }
 
 // sources are the inputs and settings of one build.
 type sources struct {
-	pages   map[string]string // templates, by file name
-	css     map[string]string
-	js      map[string]string
-	plain   map[string][]byte // files that keep their name, by their path in the site
-	keeper  string            // the service worker
-	fonts   map[string][]byte
-	lessons []app.Source // without comments and expected output
-	indexed []app.Source // the built-in lessons in full, for the search index
-	docs    documents
-	texts   string
-	modules modules
+	pages    map[string]string // templates, by file name
+	css      map[string]string
+	js       map[string]string
+	plain    map[string][]byte // files that keep their name, by their path in the site
+	keeper   string            // the service worker
+	fonts    map[string][]byte
+	lessons  []app.Source // without comments and expected output
+	indexed  []app.Source // the built-in lessons in full, for the search index
+	docs     documents
+	texts    string
+	modules  modules      // only the loader, if compiler is set
+	compiler *moduleStore // compiles each module when the server is first asked for it
 
 	selection
 	delivery delivery
+	schedule schedule
 	address  string // the public URL, if known
 	watched  bool   // pages reload themselves when a source changes
 	draft    *articleDraft

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"html/template"
 	"maps"
+	"path"
 	"runtime"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -12,62 +14,135 @@ import (
 	"highwater/internal/publish/article"
 )
 
-// renderedLessons is the part of the site that does not depend on the WebAssembly modules.
+// renderedLessons is what the site has without the WebAssembly modules. In the server, a lesson or
+// an article is played when it is first needed.
 type renderedLessons struct {
-	files    site                         // figures and link previews
-	accounts map[string][]account         // by language, in reading order
-	articles map[string]*article.Document // by source
+	files    site                                         // stills and link previews
+	byLang   map[string][]*renderedLesson                 // in reading order
+	articles map[string]func() (*article.Document, error) // by source
+	studios  int                                          // lesson i is drawn in studio i % studios
 }
 
-// renderLessons draws every stop of every lesson, on all processors.
+// renderedLesson is a lesson in one language.
+type renderedLesson struct {
+	link
+	id      string
+	folder  *lazyPart
+	account account // set when folder is built
+}
+
+func (l *renderedLesson) play() (account, error) {
+	if _, err := l.folder.files(); err != nil {
+		return account{}, err
+	}
+	return l.account, nil
+}
+
+// renderLessons draws every stop of every lesson and plays the articles, on all processors, unless
+// the schedule leaves that for later.
 func renderLessons(src sources) (renderedLessons, error) {
-	out := renderedLessons{files: site{}, accounts: map[string][]account{}}
-	page, err := template.New("moment.html").Parse(src.pages["moment.html"])
-	if err != nil {
-		return out, fmt.Errorf("web/moment.html: %w", err)
+	out, err := planLessons(src)
+	if err != nil || src.schedule.onRequest {
+		return out, err
 	}
-	for _, lang := range languages {
-		out.accounts[lang] = make([]account, len(src.lessons))
-	}
-	queue := make(chan int, len(src.lessons))
-	for i := range src.lessons {
-		queue <- i
-	}
-	close(queue)
-	parts := make([]site, runtime.GOMAXPROCS(0))
 	var group errgroup.Group
-	for worker := range parts {
-		files := site{}
-		parts[worker] = files
+	group.Go(func() error { return out.play(languages...) })
+	for _, play := range out.articles {
 		group.Go(func() error {
-			studio := guide{lessons: src.lessons, texts: src.texts}.studio()
-			studio.content, studio.onDemand = src.Content, src.delivery == served
-			for i := range queue {
-				parsed, err := lesson.Parse(src.lessons[i].Name, []byte(src.lessons[i].Text))
-				if err != nil {
-					return err
-				}
-				for _, lang := range languages {
-					a, err := files.account(studio, still{lang: lang, theme: "light",
-						lesson: parsed.ID, shape: wideShape})
-					if err == nil && src.address != "" && src.hasStills(lang) {
-						err = files.addPreviews(page, studio, src.address, lang, a)
-					}
-					if err != nil {
-						return err
-					}
-					out.accounts[lang][i] = a
-				}
-			}
-			return nil
+			_, err := play()
+			return err
 		})
 	}
 	if err := group.Wait(); err != nil {
 		return out, err
 	}
-	for _, files := range parts {
-		maps.Copy(out.files, files)
+	folders := out.files
+	out.files = site{}
+	for _, name := range sorted(folders) {
+		maps.Copy(out.files, *folders[name].part.built.Load())
 	}
-	out.articles, err = playArticles(src)
-	return out, err
+	return out, nil
+}
+
+// planLessons parses the lessons, and makes a part for the folder of each.
+func planLessons(src sources) (renderedLessons, error) {
+	out := renderedLessons{files: site{}, byLang: map[string][]*renderedLesson{},
+		articles: playArticles(src), studios: runtime.GOMAXPROCS(0)}
+	page, err := template.New("moment.html").Parse(src.pages["moment.html"])
+	if err != nil {
+		return out, fmt.Errorf("web/moment.html: %w", err)
+	}
+	studios := make([]*studio, out.studios)
+	for i := range studios {
+		studios[i] = guide{lessons: src.lessons, texts: src.texts}.studio()
+		studios[i].content, studios[i].onDemand = src.Content, src.schedule.onRequest
+	}
+	for i, source := range src.lessons {
+		parsed, err := lesson.Parse(source.Name, []byte(source.Text))
+		if err != nil {
+			return out, err
+		}
+		draw := studios[i%out.studios]
+		for _, lang := range languages {
+			l := &renderedLesson{id: parsed.ID,
+				link: link{lang, plain(parsed.Title.In(lang)), path.Join(lang, parsed.ID) + "/"}}
+			l.folder = src.schedule.part(func(s site) (err error) {
+				draw.mu.Lock()
+				defer draw.mu.Unlock()
+				l.account, err = s.account(draw, still{lang: lang, theme: "light", lesson: l.id,
+					shape: wideShape})
+				if err == nil && src.address != "" && src.hasStills(lang) {
+					err = s.addPreviews(page, draw, src.address, lang, l.account)
+				}
+				return err
+			})
+			out.files[l.Href] = &file{part: l.folder}
+			out.byLang[lang] = append(out.byLang[lang], l)
+		}
+	}
+	return out, nil
+}
+
+// play plays all lessons in some languages, with all studios at work.
+func (r renderedLessons) play(langs ...string) error {
+	var group errgroup.Group
+	for first := range r.studios {
+		group.Go(func() error {
+			for i := first; i < len(r.byLang[langs[0]]); i += r.studios {
+				for _, lang := range langs {
+					if _, err := r.byLang[lang][i].play(); err != nil {
+						return err
+					}
+				}
+			}
+			return nil
+		})
+	}
+	return group.Wait()
+}
+
+// accounts returns those of all lessons, in reading order.
+func (r renderedLessons) accounts(lang string) (list []account, err error) {
+	if err := r.play(lang); err != nil {
+		return nil, err
+	}
+	for _, l := range r.byLang[lang] {
+		list = append(list, l.account)
+	}
+	return list, nil
+}
+
+// accountsOf plays only the lessons with some ids.
+func (r renderedLessons) accountsOf(lang string, ids []string) (list []account, err error) {
+	for _, l := range r.byLang[lang] {
+		if !slices.Contains(ids, l.id) {
+			continue
+		}
+		a, err := l.play()
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, a)
+	}
+	return list, nil
 }

@@ -2,6 +2,7 @@ package site
 
 import (
 	"bytes"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -81,16 +82,15 @@ var packing = []string{"all=-l", "runtime=", "internal/...=", "strings=", "math=
 func (c checkout) files() fs.FS { return os.DirFS(c.root) }
 
 // builds lists the modules. The players get their fonts and texts from the page.
-var builds = []struct{ name, command, tags string }{
-	{program, "./cmd/wasm", "pageassets"},
-	{svgProgram, "./cmd/wasm", "pageassets,svgonly"},
-	{finder, "./cmd/wasm/finder", ""},
-	{reader, "./cmd/wasm/reader", ""},
-	{exporter, "./cmd/wasm/internal/exporter", "pageassets"},
+var builds = map[string]struct{ command, tags string }{
+	program:    {"./cmd/wasm", "pageassets"},
+	svgProgram: {"./cmd/wasm", "pageassets,svgonly"},
+	finder:     {"./cmd/wasm/finder", ""},
+	reader:     {"./cmd/wasm/reader", ""},
+	exporter:   {"./cmd/wasm/internal/exporter", "pageassets"},
 }
 
-// modules compiles the programs for the browser and strips them.
-func (c checkout) modules() (modules, error) {
+func (c checkout) modules() (*moduleStore, error) {
 	if c.borrowed() {
 		fmt.Fprintln(os.Stderr, "warning: an automatically downloaded Go toolchain makes "+
 			"highwater.wasm about a sixth larger; install the Go version named in go.mod")
@@ -99,19 +99,23 @@ func (c checkout) modules() (modules, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := modules{loader: script}
-	for _, b := range builds {
-		linked, err := c.compile(b.tags, b.command)
-		if err != nil {
-			return nil, err
-		}
-		if all[b.name], err = slim(linked); err != nil {
-			// An unknown toolchain: the module is larger, but works.
-			fmt.Fprintf(os.Stderr, "warning: cannot strip %s: %v\n", b.name, err)
-			all[b.name] = linked
-		}
+	return &moduleStore{loader: script, compile: c.module, version: digest([]byte(rand.Text())),
+		files: modules{loader: script}}, nil
+}
+
+// module compiles a program for the browser and strips it.
+func (c checkout) module(name string) ([]byte, error) {
+	linked, err := c.compile(builds[name].tags, builds[name].command)
+	if err != nil {
+		return nil, err
 	}
-	return all, nil
+	stripped, err := slim(linked)
+	if err != nil {
+		// An unknown toolchain: the module is larger, but works.
+		fmt.Fprintf(os.Stderr, "warning: cannot strip %s: %v\n", name, err)
+		return linked, nil
+	}
+	return stripped, nil
 }
 
 // compile builds a command for the browser and returns its bytes.

@@ -17,22 +17,31 @@ const keeper = "keeper.js"
 // buildFile holds the name of the build, by which a cached page detects that it is out of date.
 const buildFile = "build.txt"
 
-// addKeeper gives the service worker the list of files to cache. Any change to one of them changes
-// the script, which is how a browser learns of a new build.
-func (s site) addKeeper(script string, a hashed) error {
-	files, large := map[string]string{}, map[string]string{}
-	for name, f := range s {
-		if precached(name) {
+// addKeeper gives the service worker the list of the whole site's files to cache. Any change to one
+// of them changes the script, which is how a browser learns of a new build.
+func (s site) addKeeper(script string, a hashed, whole site) error {
+	files, large, ends := map[string]string{}, map[string]string{}, map[string]string{}
+	for name := range whole {
+		if !precached(name) && !isEndPage(name) {
+			continue
+		}
+		f, err := whole.find(name)
+		switch address := strings.TrimSuffix(name, "index.html"); {
+		case err != nil:
+			return err
+		case f == nil: // a partial site has no end pages
+		case isEndPage(name):
+			ends[address] = string(f.body)
+		default:
 			sum := sha256.Sum256(f.body)
-			files[strings.TrimSuffix(name, "index.html")] = "sha256-" +
-				base64.StdEncoding.EncodeToString(sum[:])
+			files[address] = "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
 		}
 	}
 	for key, name := range map[string]string{"lessons": lessonsFile, "canvas": program,
 		"svg": svgProgram} {
 		large[key] = path.Join(assetDir, a.names[name])
 	}
-	endPages, err := s.packEndPages()
+	endPages, err := s.packEndPages(ends)
 	if err != nil {
 		return err
 	}
@@ -45,14 +54,7 @@ func (s site) addKeeper(script string, a hashed) error {
 
 // packEndPages puts the routes' end pages into one compressed file for the offline copy, and
 // returns its path, or "" if there are none. One by one they are several times as large.
-func (s site) packEndPages() (string, error) {
-	pages := map[string]string{}
-	for name, f := range s {
-		if parts := strings.Split(name, "/"); len(parts) == 4 && parts[1] == reviewDir &&
-			parts[3] == "index.html" {
-			pages[strings.TrimSuffix(name, "index.html")] = string(f.body)
-		}
-	}
+func (s site) packEndPages(pages map[string]string) (string, error) {
 	if len(pages) == 0 {
 		return "", nil
 	}
@@ -62,6 +64,11 @@ func (s site) packEndPages() (string, error) {
 	}
 	body, err = gzipModule(body)
 	return path.Join(assetDir, s.asset("end-pages.json.gz", body)), err
+}
+
+func isEndPage(name string) bool {
+	parts := strings.Split(name, "/")
+	return len(parts) == 4 && parts[1] == reviewDir && parts[3] == "index.html"
 }
 
 // precached reports whether a file is cached on the first visit. Offline, the page for opening

@@ -51,7 +51,7 @@ func (f *file) pack(name string, e effort, cache *buildCache) (err error) {
 		f.body, err = cache.preview(name, f.frame)
 		return err
 	}
-	if e == uncompressed || f.render != nil {
+	if e == uncompressed || f.render != nil || f.part != nil {
 		return nil
 	}
 	f.packed = map[string][]byte{}

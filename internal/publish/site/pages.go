@@ -7,8 +7,8 @@ import (
 	"net/url"
 	"path"
 	"strings"
+	"sync"
 
-	"highwater/internal/lessonsearch"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
@@ -60,21 +60,28 @@ type lessonPage struct {
 }
 
 // addLessons renders the page of every lesson.
-func (s site) addLessons(t *template.Template, base sheet, list []account) error {
+func (s site) addLessons(t *template.Template, base sheet) error {
 	base.Up = "../../"
 	var all []link
-	for _, a := range list {
-		all = append(all, link{base.Lang, a.Title, path.Join(base.Lang, a.ID) + "/"})
+	for _, l := range base.lessons.byLang[base.Lang] {
+		all = append(all, l.link)
 	}
-	for _, a := range list {
-		p := lessonPage{sheet: base, account: a, Lessons: all}
-		if file := base.published[a.ID]; file != "" && base.Delivery == served {
+	for _, l := range base.lessons.byLang[base.Lang] {
+		p := lessonPage{sheet: base, Lessons: all}
+		if file := base.published[l.id]; file != "" && base.Delivery == served {
 			p.Draft = (&url.URL{Path: "/" + file}).EscapedPath()
 		}
 		for _, lang := range languages {
-			p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, a.ID) + "/"})
+			p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, l.id) + "/"})
 		}
-		if err := s.render(t, p, path.Join(base.Lang, a.ID, "index.html")); err != nil {
+		target := l.Href + "index.html"
+		build := func(s site) (err error) {
+			if p.account, err = l.play(); err != nil {
+				return err
+			}
+			return s.render(t, p, target)
+		}
+		if err := base.schedule.add(s, build, target); err != nil {
 			return err
 		}
 	}
@@ -83,28 +90,46 @@ func (s site) addLessons(t *template.Template, base sheet, list []account) error
 	return s.render(t, empty, path.Join(base.Lang, openPage, "index.html"))
 }
 
+// aboutAllLessons schedules some pages that need every lesson's account.
+func (s site) aboutAllLessons(add func(site, *template.Template, sheet, []account) error,
+	pages func(sheet) []string) func(*template.Template, sheet) error {
+	return func(t *template.Template, base sheet) error {
+		return base.schedule.add(s, func(s site) error {
+			list, err := base.lessons.accounts(base.Lang)
+			if err != nil {
+				return err
+			}
+			return add(s, t, base, list)
+		}, pages(base)...)
+	}
+}
+
+// frontPages are the paths of the front page in one language. The first language has the root too.
+func frontPages(base sheet) []string {
+	pages := []string{path.Join(base.Lang, "index.html")}
+	if base.Lang == languages[0] && !base.forArticle {
+		pages = append(pages, "index.html")
+	}
+	return pages
+}
+
 // addPages renders the lesson pages, the front page and the file inspector.
 func (s site) addPages(g guide, src sources, a hashed, lessons renderedLessons) error {
 	texts, err := i18n.Parse(g.texts)
 	if err != nil {
 		return fmt.Errorf("assets/texts: %w", err)
 	}
-	var index *lessonsearch.Index
-	if !src.partial() {
-		if index, err = g.searchIndex(); err != nil {
-			return err
-		}
-	}
+	index := sync.OnceValues(g.searchIndex)
 	for _, page := range []struct {
 		file, room string
-		add        func(*template.Template, sheet, []account) error
+		add        func(*template.Template, sheet) error
 	}{
 		{"index.html", "page.", s.addLessons},
-		{"front.html", "front.", s.addFront},
+		{"front.html", "front.", s.aboutAllLessons(site.addFront, frontPages)},
 		{"files.html", "front.", s.addFiles},
 		{"document.html", "front.", s.addDocuments},
-		{"contents.html", "front.", s.addContents},
-		{"review.html", "front.", s.addReviews},
+		{"contents.html", "front.", s.aboutAllLessons(site.addContents, contentsPages)},
+		{"review.html", "front.", s.aboutAllLessons(site.addReviews, reviewPages)},
 	} {
 		if src.partial() && (page.file == "front.html" || page.file == "files.html") {
 			continue
@@ -121,8 +146,8 @@ func (s site) addPages(g guide, src sources, a hashed, lessons renderedLessons) 
 			base := sheet{hashed: a, Lang: lang, Watch: src.watched,
 				selection: src.selection, Delivery: src.delivery, address: src.address,
 				words: words[lang], texts: texts, docs: src.docs, index: index,
-				played: lessons.articles, draft: src.draft}
-			if err := page.add(t, base, lessons.accounts[lang]); err != nil {
+				lessons: lessons, schedule: src.schedule, draft: src.draft}
+			if err := page.add(t, base); err != nil {
 				return err
 			}
 		}

@@ -32,6 +32,13 @@ func reviewPath(lang string, r *course.Route) string {
 	return path.Join(lang, reviewDir, r.ID) + "/"
 }
 
+func reviewPages(base sheet) (pages []string) {
+	for _, r := range course.Builtin() {
+		pages = append(pages, reviewPath(base.Lang, r)+"index.html")
+	}
+	return pages
+}
+
 func lessonPath(lang string, r *course.Route, lesson string) string {
 	return path.Join(lang, lesson) + "/#route=" + r.ID
 }

@@ -69,13 +69,12 @@ func newBuilder(o Options) (b builder, err error) {
 // compiledOnce is an origin whose modules do not change between builds.
 type compiledOnce struct {
 	origin
-	once func() (modules, error)
+	once func() (*moduleStore, error)
 }
 
-func (c compiledOnce) modules() (modules, error) { return c.once() }
+func (c compiledOnce) modules() (*moduleStore, error) { return c.once() }
 
 func (b builder) serve(addr string) error {
-	// Listen first, so that a busy port is reported before a minute of compiling.
 	l, err := listen(addr, addr == DefaultAddr)
 	if err != nil {
 		return err
@@ -91,9 +90,9 @@ func (b builder) serve(addr string) error {
 			w.paths = append(w.paths, filepath.Join(c.root, dir))
 		}
 		v.watch = w
-	} else {
-		b.origin = compiledOnce{b.origin, sync.OnceValues(b.origin.modules)}
 	}
+	sources := b.origin
+	b.origin = compiledOnce{sources, sync.OnceValues(sources.modules)}
 	stamp := w.stamp()
 	built, err := b.firstBuild()
 	if err != nil {
@@ -104,9 +103,19 @@ func (b builder) serve(addr string) error {
 	for _, file := range b.content.Files {
 		fmt.Fprintf(b.log, "Preview %s at http://%s/%s\n", file, l.Addr(), draftPage(file))
 	}
-	debug.FreeOSMemory()
+	go func(b builder) { // while the reader finds a lesson
+		if err := b.compilePlayer(newProgress(b.log)); err != nil {
+			printError(os.Stderr, err)
+		}
+	}(b)
 	if len(w.paths) > 0 {
 		go w.run(stamp, func() error {
+			if v.watch != nil {
+				b.origin = compiledOnce{sources, sync.OnceValues(sources.modules)}
+			}
+			if err := b.compilePlayer(newProgress(io.Discard)); err != nil {
+				return err
+			}
 			again, err := b.build(emptyCache(), newProgress(io.Discard))
 			if err == nil {
 				v.current.Store(&again)
@@ -115,6 +124,22 @@ func (b builder) serve(addr string) error {
 		})
 	}
 	return serveUntilInterrupt(&http.Server{Handler: v, ReadHeaderTimeout: 10 * time.Second}, l)
+}
+
+// compilePlayer compiles the module that most browsers ask for. The others share its packages.
+func (b builder) compilePlayer(report *progress) error {
+	store, err := b.origin.modules()
+	if err != nil || store.compile == nil {
+		return err
+	}
+	err = report.stage("compiling the simulator (slow the first time)", func() error {
+		_, err := store.get(program)
+		return err
+	})
+	if err == nil {
+		report.printf("the simulator is ready")
+	}
+	return err
 }
 
 func serveUntilInterrupt(h *http.Server, l net.Listener) error {

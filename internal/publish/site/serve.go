@@ -2,10 +2,13 @@ package site
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
+	"os"
 	"path"
 	"strconv"
 	"strings"
@@ -41,6 +44,7 @@ type server struct {
 	current atomic.Pointer[site]
 	watch   http.Handler // nil unless sources are watched
 	drafts  []string     // paths of lesson files
+	errors  io.Writer    // of what is built on request; standard error by default
 }
 
 // ServeHTTP knows GET and HEAD, folders and their index pages, and two compressed forms.
@@ -65,7 +69,14 @@ func (v *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if v.serveDraft(w, r, name) {
 		return
 	}
-	if f, ok := files[name]; ok {
+	f, err := files.find(name)
+	if err != nil {
+		err = fmt.Errorf("cannot build %s: %w", name, err)
+		printError(cmp.Or[io.Writer](v.errors, os.Stderr), err)
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	if f != nil {
 		f.serve(w, r)
 		return
 	}
@@ -77,14 +88,6 @@ func (v *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (f *file) serve(w http.ResponseWriter, r *http.Request) {
-	if f.render != nil {
-		body, err := f.render()
-		if err != nil {
-			http.Error(w, err.Error(), http.StatusInternalServerError)
-			return
-		}
-		f = &file{body: body, mime: f.mime}
-	}
 	h := w.Header()
 	h.Set("Content-Type", f.mime)
 	h.Set("Vary", "Accept-Encoding")

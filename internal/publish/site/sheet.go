@@ -9,7 +9,6 @@ import (
 
 	"highwater/internal/lessonsearch"
 	"highwater/internal/markup"
-	"highwater/internal/publish/article"
 	"highwater/viz/i18n"
 )
 
@@ -25,9 +24,10 @@ type sheet struct {
 	words    map[string]string
 	texts    *i18n.Texts
 	docs     documents
-	played   map[string]*article.Document
+	lessons  renderedLessons
+	schedule schedule
 	draft    *articleDraft
-	index    *lessonsearch.Index
+	index    func() (*lessonsearch.Index, error)
 }
 
 // T is a text of the page, for the template. One that is missing stops the build.

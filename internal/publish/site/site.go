@@ -22,6 +22,7 @@ type file struct {
 	packed  map[string][]byte      // content coding ("br", "gzip") → compressed body, if smaller
 	frame   *draw.Frame            // of a preview: pack renders it into body
 	render  func() ([]byte, error) // of a still that the server draws on request
+	part    *lazyPart              // stands for the file, or its folder, until it is asked for
 }
 
 // site is everything that is served: slash-separated path → file.

@@ -228,10 +228,10 @@ func TestNoPageMeetsAnotherProgram(t *testing.T) {
 	for name, f := range s {
 		changed[name] = f
 	}
-	require.NoError(t, changed.addKeeper("", hashed{}))
+	require.NoError(t, changed.addKeeper("", hashed{}, changed))
 	before := string(changed[keeper].body)
 	changed.page("en/open/index.html", []byte("another page"))
-	require.NoError(t, changed.addKeeper("", hashed{}))
+	require.NoError(t, changed.addKeeper("", hashed{}, changed))
 	now, _, _ := strings.Cut(string(changed[keeper].body), "\n")
 	assert.NotContains(t, before, now)
 }

@@ -1,0 +1,120 @@
+package site
+
+import (
+	"errors"
+	"io"
+	"net/http"
+	"path"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func serving(t *testing.T, b builder) (*server, site) {
+	t.Helper()
+	b.delivery = served
+	s, err := b.firstBuild()
+	require.NoError(t, err)
+	v := &server{}
+	v.current.Store(&s)
+	return v, s
+}
+
+func fetch(t *testing.T, v *server, name string) (status int, body string) {
+	t.Helper()
+	response := get(t, v, http.MethodGet, "/"+name, "")
+	text, err := io.ReadAll(response.Body)
+	require.NoError(t, err)
+	return response.StatusCode, string(text)
+}
+
+func builtParts(s site) (names []string) {
+	for _, name := range sorted(s) {
+		if p := s[name].part; p != nil && p.built.Load() != nil {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// fakeCompiler is an origin whose modules are not compiled yet.
+func fakeCompiler(from origin, compile func(string) ([]byte, error)) origin {
+	return compiledOnce{from, sync.OnceValues(func() (*moduleStore, error) {
+		return &moduleStore{compile: compile, version: "v1", files: modules{}}, nil
+	})}
+}
+
+func TestTheServerBuildsOnlyWhatIsAskedFor(t *testing.T) {
+	var compiled []string
+	b := bundledBuilder(t, Content{})
+	b.origin = fakeCompiler(b.origin, func(name string) ([]byte, error) {
+		compiled = append(compiled, name)
+		return stubModules[name], nil
+	})
+	v, s := serving(t, b)
+	assert.Empty(t, builtParts(s))
+
+	_, page := fetch(t, v, "ru/reorder/")
+	assert.Contains(t, page, `data-finder="../../a/finder.v1.wasm"`)
+	for name, want := range map[string]int{"a/finder.v1.wasm": 200, "a/finder.v0.wasm": 404,
+		"en/segments/index.svg": 200, "en/segments/nothing.svg": 404, "favicon.ico": 404,
+		"en/articles/storage": 301} {
+		for range 2 {
+			status, _ := fetch(t, v, name)
+			assert.Equal(t, want, status, name)
+		}
+	}
+	assert.Equal(t, []string{finder}, compiled)
+	assert.Equal(t, []string{"a/finder.v1.wasm", "en/segments/", "ru/reorder/",
+		"ru/reorder/index.html"}, builtParts(s))
+}
+
+// TestTheServerHasTheFilesOfACompleteBuild asks for the pages first, as a browser does.
+func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
+	content := Content{Articles: []string{"producer"}, Lang: "ru"}
+	if !testing.Short() {
+		content = Content{}
+	}
+	b := bundledBuilder(t, content)
+	src, err := readSources(b.origin.files())
+	require.NoError(t, err)
+	require.NoError(t, src.choose(content))
+	complete, err := b.compileAndRender(src)
+	require.NoError(t, err)
+	v, _ := serving(t, b)
+	for _, pages := range []bool{true, false} {
+		for _, name := range sorted(complete) {
+			if (path.Ext(name) == ".html" || name == keeper) == pages {
+				_, body := fetch(t, v, name)
+				require.True(t, body == string(complete[name].body), name)
+			}
+		}
+	}
+}
+
+func TestAFailedPartIsReportedAndTriedAgain(t *testing.T) {
+	broken := errors.New("main.go:3: undefined: x")
+	b := bundledBuilder(t, Content{Lessons: []string{"reorder"}})
+	b.effort = light
+	b.origin = fakeCompiler(b.origin, func(string) ([]byte, error) {
+		if broken != nil {
+			return nil, broken
+		}
+		return make([]byte, 1000), nil
+	})
+	v, _ := serving(t, b)
+	var terminal strings.Builder
+	v.errors = &terminal
+	status, body := fetch(t, v, "a/highwater.v1.wasm")
+	assert.Equal(t, http.StatusInternalServerError, status)
+	assert.Equal(t, "cannot build a/highwater.v1.wasm: main.go:3: undefined: x\n", body)
+	assert.Equal(t, body, terminal.String())
+
+	broken = nil
+	response := get(t, v, http.MethodGet, "/a/highwater.v1.wasm", "br")
+	assert.Equal(t, http.StatusOK, response.StatusCode)
+	assert.Equal(t, "br", response.Header.Get("Content-Encoding"))
+}
