@@ -51,6 +51,9 @@ async function get(url, type) {
   } catch (e) {
     throw new Failure(navigator.onLine === false ? "offline" : "network", String(e));
   }
+  if (response.status === 500 && response.headers.get("Content-Type")?.startsWith("text/plain")) {
+    throw new Failure("missing", await response.text()); // why the server could not compile it
+  }
   if (!response.ok) throw new Failure("missing", `${response.status} ${url}`);
   return response;
 }
@@ -60,7 +63,7 @@ async function get(url, type) {
 async function instantiate(response, go, size, progress) {
   const streams = WebAssembly.instantiateStreaming &&
     response.headers.get("Content-Type")?.split(";")[0].trim() === "application/wasm";
-  count(response.clone(), size, progress);
+  if (size) count(response.clone(), size, progress); // 0: the server compiles it on request
   try {
     if (streams) return await WebAssembly.instantiateStreaming(response, go.importObject);
     return await WebAssembly.instantiate(await response.arrayBuffer(), go.importObject);

@@ -75,9 +75,9 @@ func (c checkout) loader() ([]byte, error) {
 // packing tells the compiler not to copy small functions into their callers: a tenth of what every
 // reader downloads is such copies. It still does so where bytes, numbers and points are worked on.
 var packing = []string{"all=-l", "runtime=", "internal/...=", "strings=", "math=", "math/bits=",
-	"encoding/binary=", "github.com/hajimehoshi/ebiten/v2=", "highwater/core/record=",
-	"highwater/core/log=", "highwater/core/key=", "highwater/viz/raster=", "highwater/viz/font=",
-	"highwater/viz/draw=", "highwater/viz/ebit="}
+	"encoding/binary=", "hash/crc32=", "unicode/utf8=", "github.com/hajimehoshi/ebiten/v2=",
+	"highwater/core/record=", "highwater/core/log=", "highwater/core/key=",
+	"highwater/viz/raster=", "highwater/viz/font=", "highwater/viz/draw=", "highwater/viz/ebit="}
 
 func (c checkout) files() fs.FS { return os.DirFS(c.root) }
 
