@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"runtime/debug"
 	"syscall/js"
+	"time"
 
 	"highwater/assets"
 	"highwater/viz/app"
@@ -49,7 +50,12 @@ func run(host js.Value) error {
 		return err
 	}
 	b := newBridge(host, session)
-	b.started = restoreGC
+	session.DeferSlider(true)
+	b.started = func() {
+		restoreGC()
+		session.DeferSlider(false)
+		b.sentAt = time.Now() // the browser paints before the next status plays the slider
+	}
 	b.connect()
 	// A page may have more bare figures than a browser has WebGL contexts, and shows through them.
 	if !ask.Get("webgl").Bool() || session.Status().Figure != nil {

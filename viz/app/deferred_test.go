@@ -30,6 +30,24 @@ func TestADeferredLessonReportsItsErrorsWhenOpened(t *testing.T) {
 	}
 }
 
+func TestADeferredSliderKeepsItsRoomAndThenGetsItsPositions(t *testing.T) {
+	const link = "link #lesson=deleted-comes-back&at=back"
+	eager, deferred := open(t, Options{}), open(t, Options{})
+	deferred.DeferSlider(true)
+	do(t, eager, link)
+	do(t, deferred, link)
+	require.NotNil(t, deferred.Status().Slider)
+	assert.Empty(t, deferred.Status().Slider.Positions)
+
+	deferred.DeferSlider(false)
+	require.NotEmpty(t, deferred.Status().Slider.Positions)
+	assert.Equal(t, eager.Status().Slider, deferred.Status().Slider)
+
+	deferred.DeferSlider(true)
+	do(t, deferred, "slide 0")
+	assert.Zero(t, deferred.Status().Slider.At)
+}
+
 func BenchmarkStart(b *testing.B) {
 	for b.Loop() {
 		open(b, Options{Start: "compaction", Chrome: Canvas, DeferParsing: true}).Frame(390, 427)

@@ -64,6 +64,8 @@ type Session struct {
 	pointer      pointer
 	menu         menuState
 
+	sliderDeferred bool
+
 	reader   reader
 	journey  journey
 	progress taskProgress

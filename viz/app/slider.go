@@ -28,6 +28,15 @@ type SliderPosition struct {
 	Tone    string `json:"tone"` // "good", "warn", "bad" or ""
 }
 
+// DeferSlider leaves the slider without positions for as long as it is on. They cost a run of the
+// lesson each, for which a front end's first picture need not wait.
+func (s *Session) DeferSlider(on bool) {
+	s.sliderDeferred = on
+	if p, _ := s.run().SliderAhead(s.playhead.Beat); p != nil {
+		s.changed()
+	}
+}
+
 // slider is that of the current stop, or nil.
 func (s *Session) slider() *Slider {
 	r := s.run()
@@ -40,7 +49,7 @@ func (s *Session) slider() *Slider {
 		return nil
 	}
 	out := &Slider{Name: p.Name, Label: plain(p.Title.In(string(s.lang))), At: at}
-	if s.playhead.StopNow() != stop {
+	if s.playhead.StopNow() != stop || s.sliderDeferred {
 		return out
 	}
 	outcomes := s.library.Outcomes(r, p, r.Stops[stop].ID, s.lang)
@@ -53,6 +62,7 @@ func (s *Session) slider() *Slider {
 
 // slide moves the slider to the position nearest to a number, or one further with less and more.
 func (s *Session) slide(to string) error {
+	s.DeferSlider(false)
 	slider := s.slider()
 	if slider == nil || len(slider.Positions) == 0 {
 		return s.refuse("error.no-slider")
