@@ -5,6 +5,8 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"os/exec"
 	"regexp"
@@ -99,11 +101,44 @@ func serve() (stop func(), err error) {
 	for s := bufio.NewScanner(out); s.Scan(); {
 		if m := regexp.MustCompile(`http://[^/]+/`).FindString(s.Text()); m != "" {
 			siteURL = m
+			if err := requestModules(); err != nil {
+				stop()
+				return nil, err
+			}
 			return stop, nil
 		}
 	}
 	stop()
 	return nil, fmt.Errorf("cmd/wasm ended without telling an address")
+}
+
+// requestModules has the server compile every module now, which no test has the patience for.
+func requestModules() error {
+	for _, name := range []string{"en/open/", "en/files/"} {
+		page, err := httpBody(siteURL + name)
+		if err != nil {
+			return err
+		}
+		for _, module := range regexp.MustCompile(`a/[^"]+\.wasm`).FindAll(page, -1) {
+			if _, err := httpBody(siteURL + string(module)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func httpBody(url string) ([]byte, error) {
+	response, err := http.Get(url)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	if response.StatusCode != http.StatusOK {
+		return nil, fmt.Errorf("%s: %s\n%s", url, response.Status, body)
+	}
+	return body, err
 }
 
 func launch(chromium string) (context.Context, context.CancelFunc, error) {
