@@ -77,7 +77,7 @@ type documentPage struct {
 	Version  string
 }
 
-// playArticles returns, by source, functions that draw the figures of the site's article pages once.
+// playArticles returns, by source, a function that draws the figures of each article page once.
 func playArticles(src sources) map[string]func() (*article.Document, error) {
 	played := map[string]func() (*article.Document, error){}
 	for _, name := range src.articles() {
@@ -86,10 +86,11 @@ func playArticles(src sources) map[string]func() (*article.Document, error) {
 				continue
 			}
 			source := articleSource(name, lang)
+			options := article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang}
 			played[source] = sync.OnceValues(func() (*article.Document, error) {
 				doc, err := src.docs.parse(source)
 				if err == nil {
-					err = doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+					err = doc.Play(options)
 				}
 				return doc, err
 			})
