@@ -22,7 +22,7 @@ type frontPage struct {
 	entryPoints
 	Languages []link
 	Opener    account
-	Figure    *article.Figure // nil if the site lacks the opener
+	Figure    *article.Figure
 	Parts     []part
 	Terms     []term
 	Proof     proof
@@ -90,11 +90,13 @@ func (s site) addFront(t *template.Template, base sheet, list []account) error {
 			p.Opener = a
 		}
 	}
-	if doc := base.played[frontSource(p.Lang)]; doc != nil {
-		p.Figure = doc.Figures[0]
-		for name, content := range doc.Files() {
-			s.page(name, content)
-		}
+	doc, err := base.lessons.articles[frontSource(p.Lang)]()
+	if err != nil {
+		return err
+	}
+	p.Figure = doc.Figures[0]
+	for name, content := range doc.Files() {
+		s.page(name, content)
 	}
 	if p.Lang == languages[0] {
 		if err := s.render(t, p, "index.html"); err != nil {
@@ -119,7 +121,7 @@ func playFront(src sources, lang string) (*article.Document, error) {
 func (p frontPage) FigureHTML() template.HTML { return template.HTML(p.Figure.Element(p.Up)) }
 
 // addFiles renders the page on which the reader opens files of his own.
-func (s site) addFiles(t *template.Template, base sheet, _ []account) error {
+func (s site) addFiles(t *template.Template, base sheet) error {
 	p := frontPage{sheet: base}
 	for _, lang := range languages {
 		p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, "files") + "/"})
