@@ -92,13 +92,13 @@ func TestClientSideNavigationBetweenPosts(t *testing.T) {
 		return assets
 	})
 	p := newTab(t, setup{soft: true, before: figureProbes})
-	p.expect(".ttf") // these hosts send no CORS headers, so the page's own fonts stand in
 	p.visit(newStaticHost(t, t.TempDir()).post(first))
 	p.awaitStop("f", "order")
 	p.do(fmt.Sprintf(`history.pushState(null, "", "/second/"); document.body.innerHTML = %q`,
 		second))
 	p.awaitStop("f", "taken")
 	assert.Contains(t, eval[string](p, `part("f", "a").href`), assets+"en/retention/")
+	p.await("the fonts, without CORS headers", `[...document.fonts].length === 4`)
 	assert.Equal(t, "<b>Gone</b>", eval[string](p, `part("f", ".line").textContent`))
 	assert.Empty(t, eval[[]string](p, failures))
 	p.assertNoSimulator()
@@ -126,7 +126,6 @@ func TestStoredAndBrokenRecordings(t *testing.T) {
 		}
 	}
 	p := newTab(t, setup{soft: true, before: figureProbes, media: reducedMotion()})
-	p.expect(".ttf")
 	p.expect("404")
 	p.visit(host.post(body))
 	p.awaitStop("stored", "retry")

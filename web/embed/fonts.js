@@ -1,5 +1,5 @@
 // The fonts of the pictures. A shadow tree cannot declare fonts, so they are added to the page.
-import { root } from "./basics.js";
+import { loadScript, root } from "./basics.js";
 
 // The site builder replaces these file names by the hashed ones.
 const fontFiles = [
@@ -15,13 +15,24 @@ const fontTime = 400;
 /** @type {Promise<unknown> | undefined} */
 let fontsLoaded;
 
-/** Never rejects. Only the fonts that every picture uses are loaded ahead. */
-export function loadFonts() {
-  if (fontsLoaded) return fontsLoaded;
-  const faces = fontFiles.map(({ family, weight, file }) =>
-    new FontFace(family, `url("${root}a/${file}")`, { weight, display: "swap" }));
+/** Of the page's own files, only those that every picture uses are loaded ahead. */
+async function addFonts() {
+  const foreign = root.origin !== location.origin;
+  /** @type {Record<string, string> | undefined} */
+  const encoded = foreign && Reflect.get(await loadScript(`${root}figure-fonts.js`) ?? {}, "fonts");
+  if (foreign && !encoded) return;
+  const faces = fontFiles.map(({ family, weight, file }) => {
+    const source = encoded ? Uint8Array.from(atob(encoded[file]), (byte) => byte.charCodeAt(0))
+      : `url("${root}a/${file}")`;
+    return new FontFace(family, source, { weight, display: "swap" });
+  });
   for (const face of faces) document.fonts.add(face);
-  fontsLoaded = Promise.race([Promise.allSettled(faces.slice(0, 2).map((face) => face.load())),
+  await Promise.all(faces.slice(0, 2).map((face) => face.load()));
+}
+
+/** Never rejects: without its fonts, a picture is still right. */
+export function loadFonts() {
+  fontsLoaded ??= Promise.race([Promise.allSettled([addFonts()]),
     new Promise((resolve) => { setTimeout(resolve, fontTime); })]);
   return fontsLoaded;
 }

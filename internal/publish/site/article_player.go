@@ -58,6 +58,7 @@ func (s site) addFigureScript(bundle []byte) error {
 		src.fonts[name] = assets.Font(face.File())
 		s.asset(name, src.fonts[name])
 	}
+	s.page(figureFonts, fontsScript(src.fonts))
 	s.page(figureStyles, r.file("embed/"+figureStyles))
 	modules := texts(r.glob("embed/*.js"))
 	if r.err != nil {

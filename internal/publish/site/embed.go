@@ -1,6 +1,7 @@
 package site
 
 import (
+	"encoding/base64"
 	"fmt"
 	"html/template"
 	"regexp"
@@ -16,8 +17,21 @@ const embedScript = "embed.js"
 // figureStyles reserves a figure's room before the script runs.
 const figureStyles = "figure.css"
 
-// figurePages are the frame that owns the figures' worker, and
-// the page that shows a link with ui=bare.
+// figureFonts holds the fonts for pages on another origin, which could load the files themselves
+// only with CORS headers.
+const figureFonts = "figure-fonts.js"
+
+func fontsScript(fonts map[string][]byte) []byte {
+	script := []byte("document.currentScript.fonts={")
+	for _, name := range sorted(fonts) {
+		script = fmt.Appendf(script, "%q:%q,\n", site{}.asset(name, fonts[name]),
+			base64.StdEncoding.EncodeToString(fonts[name]))
+	}
+	return append(script, "}\n"...)
+}
+
+// figurePages are the frame that owns the figures' worker, and the page that shows a link with
+// ui=bare.
 var figurePages = []string{"picture.html", "figure.html"}
 
 var exportKeyword = regexp.MustCompile(`(?m)^export `)

@@ -139,6 +139,7 @@ func readSources(files fs.FS) (src sources, err error) {
 	if _, err := fs.Stat(files, NoticesFile); err == nil { // only a bundle has it
 		src.plain[NoticesFile] = r.file(NoticesFile)
 	}
+	src.plain[figureFonts] = fontsScript(src.fonts)
 	embed := texts(r.glob("web/embed/*.js"))
 	lessons := r.glob("assets/lessons/*.lesson")
 	for _, name := range ordered(lessons, string(r.file("assets/lessons/order.txt"))) {
