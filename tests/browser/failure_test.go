@@ -27,7 +27,7 @@ func TestWithoutWebGL(t *testing.T) {
 	p := newTab(t, setup{before: noWebGL}).open(lesson)
 	p.atRest()
 	require.False(t, eval[bool](p, `!!document.querySelector("canvas")`))
-	require.Greater(t, eval[int](p, `document.querySelectorAll("#still svg text").length`), 10)
+	require.Contains(t, p.text("#still"), "alice")
 	assert.NotEmpty(t, eval[string](p, `document.getElementById("notice").textContent`))
 	family := eval[string](p,
 		`getComputedStyle(document.querySelector("#still text.m, #still text.s")).fontFamily`)

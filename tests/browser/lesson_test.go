@@ -35,7 +35,7 @@ func TestSoftwareGL(t *testing.T) {
 	p := newTab(t, setup{soft: true}).open(lesson)
 	p.atRest()
 	require.False(t, eval[bool](p, `!!document.querySelector("canvas")`))
-	require.Greater(t, eval[int](p, `document.querySelectorAll("#still svg text").length`), 10)
+	require.Contains(t, p.text("#still"), "alice")
 	assert.True(t, eval[bool](p, `document.getElementById("notice").hidden`))
 	turns := eval[int](p, "highwater.turns()")
 	time.Sleep(time.Second)

@@ -74,9 +74,11 @@ export function navigation(s) {
   text($("experiment-label"), label);
   text($("experiment-short"), short);
 
-  $("picture").hidden = !s.picture;
-  setAttribute($("picture"), "aria-pressed", String(!!s.picture?.on));
-  text($("picture-label"), s.picture?.label ?? "");
+  for (const [button, name] of [["picture", "picture-label"], ["menu-picture", "menu-picture"]]) {
+    $(button).hidden = !s.picture;
+    setAttribute($(button), "aria-pressed", String(!!s.picture?.on));
+    text($(name), s.picture?.label ?? "");
+  }
 
   stops = s.stops.filter((stop) => !stop.aside);
   const [length, position] = reading() ? [stops.length - 1, stopPosition] : [s.beats, (beat) => beat];
