@@ -25,7 +25,7 @@ func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
 	p.await("the shortest outage", `!`+picture+`.includes("100")`)
 	assert.Equal(t, "back", eval[string](p, `lastMoment("f").stop`))
 	assert.Contains(t, eval[string](p, `part("f", "a").href`), "set.outage=6h")
-	assert.Empty(t, eval[[]float64](p, "shifts"))
+	assert.InDelta(t, p.box("#f img").H+56+40, p.box("#f").H, 1, "the room that figure.css keeps")
 	p.assertNoSimulator()
 }
 

@@ -80,8 +80,8 @@ func TestSpacePlays(t *testing.T) {
 	p.await("a step back", "highwater.last.step === 4")
 }
 
-// TestAnAnswer: it is marked by more than colour, announced, and what explains it can be read
-// whole; then there is a way on.
+// TestAnAnswer: it plays on, with its verdict in sight. Back at the question, it is marked by more
+// than colour, and what explains it can be read whole.
 func TestAnAnswer(t *testing.T) {
 	for _, z := range []setup{{soft: true}, {w: 390, h: 844, scale: 1, touch: true, soft: true},
 		{w: 760, h: 460, soft: true}} {
@@ -96,7 +96,11 @@ func TestAnAnswer(t *testing.T) {
 		p.look("ask-" + name)
 		assert.True(t, eval[bool](p, seen), "%s: the question is in sight", name)
 		p.do(`document.querySelector("#question .pills button").click()`)
-		p.await("the answer", "highwater.last.question.answered")
+		p.await("the next stop", `highwater.last.stop !== "guess" && !highwater.last.playing`)
+		p.assertOnScreen("#verdict")
+		assert.NotEmpty(t, p.text("#verdict"))
+		p.say("seek stop=guess")
+		p.await("the answer", "highwater.last.question?.answered")
 		p.look("answer-" + name)
 		assert.True(t, eval[bool](p, seen), "%s: the answer is in sight", name)
 		assert.Contains(t, eval[string](p, `getComputedStyle(

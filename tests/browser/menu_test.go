@@ -35,7 +35,7 @@ func TestMenuByPointer(t *testing.T) {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
 			size.soft = true
 			p := newTab(t, size).
-				open("#lesson=committed-becomes-aborted&at=free&lang=ru&motion=none")
+				open("#lesson=committed-becomes-aborted&at=free&lang=ru&motion=none").experiment()
 			p.atRest()
 			p.assertOnScreen("#action-bar button, #undo, #share, #buttons .play")
 			s := mirror(t, "lesson committed-becomes-aborted", "seek stop=free")
@@ -69,7 +69,7 @@ func TestMenuByPointer(t *testing.T) {
 
 func TestMenuByKeyboard(t *testing.T) {
 	p := newTab(t, setup{w: 1440, h: 900, soft: true}).
-		open("#lesson=high-watermark&at=free&lang=en&theme=dark&motion=none")
+		open("#lesson=high-watermark&at=free&lang=en&theme=dark&motion=none").experiment()
 	p.atRest()
 	p.do(`document.querySelector("[data-id=actions]").focus()`)
 	press := func(key, focused string) {

@@ -196,7 +196,10 @@ func TestOtherBrowsers(t *testing.T) {
 			r := start(t)
 			require.Contains(t, r.ask("navigator.userAgent"), name)
 			r.visit(siteURL + "en/")
-			r.await("the picture", "document.getAnimations().length > 0")
+			r.await("the recording to play", firstFigure+`.shadowRoot?.querySelector(".drawn text") &&
+				`+firstFigure+`.shadowRoot.querySelector("[data-state=playing]") !== null`)
+			assert.Regexp(t, `^rgb\(\d`, r.ask(`getComputedStyle(`+firstFigure+
+				`.shadowRoot.querySelector("text")).fill`), "a colour from a CSS variable")
 			r.visit(siteURL + "en/compaction/#at=before")
 			r.await("first picture", loaded)
 			assert.Equal(t, "before", r.ask("highwater.last.stop"))
