@@ -67,7 +67,11 @@ func TestAReaderSeesFewControls(t *testing.T) {
 				}
 				assert.NotEmpty(t, status[string](p, "headline"), id)
 				assert.False(t, p.visible("#action-bar"), "a task offers its own actions")
-				assert.Empty(t, eval[[]string](p, cutText), id)
+				if size.touch { // the task's picture comes first, and the takeaway needs scrolling
+					p.assertOnScreen("#caption, #goals button")
+				} else {
+					assert.Empty(t, eval[[]string](p, cutText), id)
+				}
 			}
 		})
 	}
@@ -105,16 +109,16 @@ func TestAnEmbeddedFigureShowsItsControlsOnRequest(t *testing.T) {
 }
 
 func TestStopsAndChoicesWhileReading(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/deleted-comes-back/#motion=none")
+	p := newTab(t, setup{soft: true}).open("en/retention/#motion=none")
 	assert.False(t, p.visible("#caption-choices"))
 	x, y := p.box("#ticks span:nth-child(7)").mid()
 	p.drag([][2]float64{{x + 20, y}}, func(int) {})
-	p.await("the nearest stop", `highwater.last.stop === "back"`)
-	assert.Contains(t, p.text("#caption-choices"), "delete.retention.ms")
+	p.await("the nearest stop", `highwater.last.stop === "size"`)
+	assert.Contains(t, p.text("#caption-choices"), "retention.bytes")
 	caption := p.text("#caption")
 	p.clickAndWait("#caption-choices [aria-pressed=false]")
 	assert.NotEqual(t, caption, p.text("#caption"))
-	assert.Equal(t, "back", status[string](p, "stop"))
+	assert.Equal(t, "size", status[string](p, "stop"))
 	assert.False(t, p.visible("#undo"))
 }
 
