@@ -106,7 +106,7 @@ func (f *flow) fly(c logview.Cell, from, to draw.Box, progress float32) {
 	}
 	b := from.Lerp(to, theme.InOut(progress))
 	if c.Quiet || c.Kind != logview.Value {
-		f.Faded(0.999, func() { c.Draw(f.Kit, b) })
+		view.InFlight(f.Kit, func() { c.Draw(f.Kit, b) })
 		return
 	}
 	if c.Tint == (theme.Pair{}) {
