@@ -216,7 +216,7 @@ func (f *flow) drawConsumer(id api.NodeID, reading bool) {
 	}
 }
 
-// memberStatus says why a member does not read or, where no links show it, what it reads.
+// memberStatus says why a member does not read, or else which of several partitions it reads.
 func (f *flow) memberStatus(m *world.Member) nodeview.Text {
 	state, tone := MemberState(f.World, m)
 	words := f.T.Words(f.namePx).At(draw.End)
@@ -227,7 +227,7 @@ func (f *flow) memberStatus(m *world.Member) nodeview.Text {
 		words = words.In(f.in.Pair(tone).Edge)
 		return nodeview.Text{Forms: []string{f.in.Say(state)}, Words: words}
 	}
-	if !f.tall || len(Partitions(f.end)) == 1 {
+	if len(Partitions(f.end)) == 1 {
 		return nodeview.Text{Words: words}
 	}
 	var numbers []string

@@ -300,8 +300,9 @@ func (f *flow) drawGroupPointers(row *logRow, line draw.Box, position, commit *l
 			Say: f.in.Say("reader.at", "name", name, "n", position.Offset)})
 		_, after := line.CutLeft(x-line.X, size/2+3)
 		free.W = x - size/2 - 3 - line.X
-		if labelled && f.label(after, words, name) == 0 && commit == nil {
-			f.label(free, words.At(draw.End), name)
+		full := name + " · " + f.in.Say("cluster.position") + " " + Offset(position.Offset)
+		if labelled && f.label(after, words, full, name) == 0 && commit == nil {
+			f.label(free, words.At(draw.End), full, name)
 		}
 	}
 	if commit == nil {
@@ -311,6 +312,7 @@ func (f *flow) drawGroupPointers(row *logRow, line draw.Box, position, commit *l
 	f.Triangle(draw.P(x, line.Y+2), draw.Up, size, draw.Fill(f.T.Card).Edged(ink, 1.5))
 	free.W = x - size/2 - 3 - line.X
 	if labelled {
-		f.label(free, f.T.Words(f.namePx).In(ink).At(draw.End), f.in.Say("cluster.commit"))
+		text := f.in.Say("cluster.commit")
+		f.label(free, f.T.Words(f.namePx).In(ink).At(draw.End), text+" "+Offset(commit.Offset), text)
 	}
 }
