@@ -24,7 +24,7 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		lesson, setup, stop string
 		shown, absent       string // separated by commas
 	}{
-		{"segments", "", "setting", "active segment,1 MiB", ".log,zoom,5070"},
+		{"segments", "", "setting", "0000.log,1 MiB,5 kB record", "zoom,5070"},
 		{"segments", "", "roll", "0206.log,914 B over the limit,a new segment", "zoom"},
 		{"segments", "", "three", "0000.log,0206.log,953 160 B,offset 206–411", "magnified"},
 		{"rolling", "", "future", "5 h ago,50 min ahead,segment.ms=", "retention.ms"},
@@ -35,22 +35,26 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		{"retention", "", "guess", "oldest record is 1 h 9 min old,is 52 min old", ".log"},
 		{"retention", "", "taken", "oldest record is 1 h 20 min old,kept for", "B|"},
 		{"retention", "", "size", "retention.bytes = 1.50 MB,log size: 2.09 MB", "e607"},
-		{"retention", "", "overtaken", "6 unread,billing skipped offset 601–606", "e607"},
-		{"compaction", "", "before", "|alice|v1|,|alice|v3|,|billing|", "bob,dave"},
+		{"retention", "", "overtaken", "6 unread,billing: 601,starts at 607", "e608"},
+		{"compaction", "", "setting", "accounts-0,cleanup.policy=compact", ".log"},
+		{"compaction", "", "before", "|alice|v1|,|alice|v3|,|billing|", "dave"},
 		{"compaction", "", "pass", "|alice|v1|,records left", "|removed|,billing"},
 		{"compaction", "variant short", "pass", "|biz-key-1|round3|,|biz-key-8|", "…"},
 		{"compaction", "variant short", "read", "|search|258 records|,biz-key-8", "fill"},
 		{"tombstone-calendar", "", "late", "offline for 35 d,removed after 30 d,|alice|100|",
 			"segment,search,dirty"},
 		{"tombstone-calendar", "set away=14d", "late", "offline for 14 d,is deleted", "100"},
-		{"policies", "", "left", "deleted by retention,is gone", "bob"},
+		{"policies", "", "left", "deleted by retention,is gone,|bob|", ".log"},
 		{"tiers", "", "local", "log start offset 0,206–411", ".log"},
-		{"why-not-compacted", "", "list", "open at offset 8,cheese", "item-,offset map"},
+		{"why-not-compacted", "", "list", "open at offset 8,coffee", "item-,cheese,offset map"},
 		{"why-not-compacted", "", "half", "50 %,no compaction", "cheese"},
 		{"configs", "", "fixed", "INVALID_REQUEST", ".log|"},
-		{"crash-while-cleaning", "", "killed", ".log.cleaned,offline", "bob"},
+		{"crash-while-cleaning", "", "killed", ".log.cleaned,offline,|bob|", "carol"},
 		{"recovery", "", "down", "incomplete batch,missing", ".snapshot"},
 		{"recovery", "", "checked", "lost: 1", ".snapshot"},
+		{"recovery", "", "producers", "replayed after .snapshot,|20|,|23|", "lost"},
+		{"recovery", "variant stopped", "producers", ".snapshot", "replayed"},
+		{"configs", "", "own", "records kept", "deleted by retention"},
 	} {
 		storageStop(t, s, c.lesson, c.setup, c.stop)
 		for _, size := range pageStages {
@@ -119,4 +123,10 @@ func TestKeptRecordsAreFoldedBeforeTheirKeysAreCut(t *testing.T) {
 			assert.NotRegexp(t, `\|…\d\||key-[1-6]\|\d\|`, text, "%s %v", stop, phone)
 		}
 	}
+}
+
+func TestANamedOffsetIsWrittenInABarThatIsHighEnough(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	storageStop(t, s, "segments", "", "three")
+	assert.Contains(t, stageText(s, pageStages[0]), "|300|")
 }

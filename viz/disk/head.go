@@ -47,8 +47,30 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 	target := nodeview.Target{Object: s.node.String(), Say: who, Tip: who, Selected: selected}
 	target.Mark(s.Kit, box.Pad(-4, 0))
 	x += width + 20
-	s.row(draw.B(x, row.Y, row.Right()-x, row.H), 16, s.settings(shown)...)
+	list, room := s.settings(shown), draw.B(x, row.Y, row.Right()-x, row.H)
+	s.row(room, settingsGap, list...)
+	if more := overflow(list, room.W); len(more) > 0 && s.hasSubject() && b.H >= twoRowHeadLeast {
+		row, rest = rest.CutTop(s.px+4, 6)
+		s.row(row, settingsGap, more...)
+	}
 	return rest
+}
+
+const (
+	settingsGap     = 16
+	twoRowHeadLeast = 300 // the height of a picture that can spare a second row for configs
+)
+
+// overflow returns the settings that do not fit a row.
+func overflow(list []word, width float32) []word {
+	for i, setting := range list {
+		width -= setting.w.Width(setting.text)
+		if width < -0.5 {
+			return list[i:]
+		}
+		width -= settingsGap
+	}
+	return nil
 }
 
 // settings are the topic's own as they are now, with their values as a person says them. What is
@@ -61,13 +83,19 @@ func (s *scene) settings(shown string) []word {
 	}
 	w := s.in.Theme.Data(s.px - 1).In(s.in.Theme.Mute)
 	w.Px = max(w.Px, theme.Tiny)
+	if s.hasSubject() {
+		out = append(out, word{s.dir(), w})
+	}
 	front := len(out)
 	if topic := cluster.Topic(s.in.After, s.topic); topic != nil {
 		for _, set := range metadata.InForce(topic.Settings) {
 			drawn := s.draws("configs") || set.Key == "segment.ms" && s.aboutAge()
+			if s.hasSubject() && set.Value == "-1" { // a limit that is off explains nothing
+				continue
+			}
 			if drawn && set.Key != shown && set.Key != s.in.Setting {
 				at := len(out)
-				if s.px < theme.Lead && s.in.Cue.Quotes(set.Key) {
+				if (s.px < theme.Lead || s.hasSubject()) && s.in.Cue.Quotes(set.Key) {
 					at = front // a small stage drops the last ones
 					front++
 				}
@@ -82,9 +110,6 @@ func (s *scene) settings(shown string) []word {
 					word{set.Key + "=" + s.value(set.Key, set.Value), style})
 			}
 		}
-	}
-	if s.hasSubject() && len(out) == 0 {
-		out = append(out, word{s.dir(), w})
 	}
 	return out
 }

@@ -21,9 +21,7 @@ func (s *scene) pointers(in *view.Input) []logrow.Reader {
 		if !p.Committed() {
 			return !s.followsClient(in.After.Name(p.Client))
 		}
-		return !s.followsClient(p.Group) || slices.ContainsFunc(all, func(o logrow.Reader) bool {
-			return !o.Committed() && o.Group == p.Group // the consumer's own pointer says enough
-		})
+		return !s.followsClient(p.Group)
 	})
 }
 

@@ -122,7 +122,8 @@ func (s *scene) track(g *grid, f *file) {
 	row := g.labelOf(slots[0])
 	if s.hasSubject() {
 		s.fileTarget(f, row.Meet(tracks(slots)[0].Pad(0, -row.H*3)))
-		s.row(row, 8, s.plainLabel(f, row.W, false)...)
+		withOffsets := slices.Contains(s.in.Cue.Subject.Segments, f.base)
+		s.row(row, 8, s.plainLabel(f, row.W, withOffsets)...)
 		return
 	}
 	s.fileTarget(f, row)

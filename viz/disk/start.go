@@ -22,6 +22,7 @@ func (Start) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		s.start = s.begins()
 		list := slices.DeleteFunc(s.goesBy(), func(p place) bool {
 			return p.name == ".snapshot" && !s.draws("snapshot") ||
+				p.name != ".snapshot" && s.aboutSnapshot() ||
 				p.name == "recovery point" && !s.draws("recovery-point") ||
 				s.hasSubject() && p.given == "" && p.never == ""
 		})
@@ -90,13 +91,20 @@ func (s *scene) goesBy() []place {
 	if n := len(snapshot); n > 0 {
 		list[4].given = s.in.Say("start.offset", "n", snapshot[n-1].Offset)
 	}
-	list[2].counts = true
+	list[2].counts, list[4].counts = true, s.aboutSnapshot()
 	return list
 }
 
-// flushNote says on which side of the recovery point a segment lies, if the stop shows that.
+// aboutSnapshot reports whether the stop is about restoring producer state.
+func (s *scene) aboutSnapshot() bool { return s.hasSubject() && s.in.Cue.Parts.Wants("snapshot") }
+
+// flushNote says on which side of the recovery point a segment lies, or that its batches were
+// replayed, if the stop shows that.
 func (s *scene) flushNote(f *file) string {
 	switch point := s.now().RecoveryPoint; {
+	case s.aboutSnapshot() && s.start != nil && !s.start.down && !s.start.clean &&
+		f.base >= s.now().Unflushed()[0].BaseOffset:
+		return s.in.Say("start.replayed")
 	case !s.hasSubject() || !s.in.Cue.Parts.Wants("recovery-point"):
 		return ""
 	case view.SegEnd(f.seg) <= point:
@@ -132,10 +140,14 @@ func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
 		if !ok {
 			continue
 		}
-		if n := s.lost(); n > 0 && i == len(files)-1 {
-			s.warn(tape, tape.X+float32(files[i].Size)*k+3, s.in.Say("replicas.lost", "n", n))
+		width := float32(files[i].Size) * k
+		if cells := s.widened(&files[i], tape, k); s.wide() && len(cells) > 0 {
+			width = cells[len(cells)-1].x + cells[len(cells)-1].w - tape.X
 		}
-		b := draw.B(tape.X-3, tape.Y-1, float32(files[i].Size)*k*s.t+6, tape.H+2)
+		if n := s.lost(); n > 0 && i == len(files)-1 && !s.aboutSnapshot() {
+			s.warn(tape, tape.X+width+3, s.in.Say("replicas.lost", "n", n))
+		}
+		b := draw.B(tape.X-3, tape.Y-1, width*s.t+6, tape.H+2)
 		s.Faded(theme.Clamp(4*s.t)*0.99, func() {
 			s.At(draw.Fx, func() { s.Rect(b, draw.Edge(t.Flight.Edge, 3).Round(6).MayCross()) })
 		})

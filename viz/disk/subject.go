@@ -85,8 +85,7 @@ func (s *scene) tintAt(offset int64) theme.Pair {
 	return s.quietTint()
 }
 
-// plainLabel names a segment in words, and adds the parts that are drawn. A segment outside the
-// subject has only those, and the word "active".
+// plainLabel names a segment in words, and adds the parts that are drawn.
 func (s *scene) plainLabel(f *file, room float32, withOffsets bool) []word {
 	words := s.T.Words(s.px)
 	note, noteWords := s.note(f), words.In(s.T.Flight.Edge)
@@ -107,16 +106,20 @@ func (s *scene) plainLabel(f *file, room float32, withOffsets bool) []word {
 	case f.state == active:
 		list = append(list, fittingWord(room-noteWords.Width(note)-12, green,
 			s.in.Say("disk.active-segment"), s.in.Say("stage.active")))
-	case s.holdsSubject(f.seg) || note != "" || s.byOffset():
+	default:
 		list = append(list, fittingWord(room-noteWords.Width(note)-12, words.In(s.T.Mute),
 			s.in.Say("disk.rolled-segment"), s.in.Say("disk.rolled")))
 	}
 	list = append(list, word{note, noteWords})
 	if s.draws("sizes") {
-		list = append(list, word{i18n.Bytes(s.in.Lang, f.size), words})
+		size := i18n.Bytes(s.in.Lang, f.size)
+		if s.byOffset() {
+			size = i18n.Size(s.in.Lang, f.size)
+		}
+		list = append(list, word{size, words})
 	}
-	if withOffsets && s.holdsSubject(f.seg) {
-		list = append(list, word{s.offsets(f), words})
+	if withOffsets {
+		list = append(list, word{s.offsets(f), words.In(s.T.Mute)})
 	}
 	return list
 }
@@ -132,7 +135,7 @@ func fittingWord(room float32, w draw.Words, texts ...string) word {
 }
 
 // plainRecord draws a record as wide as its bytes, in a picture with a subject. A marker, or one
-// without a key, is labelled with its offset.
+// without a key, is labelled with its offset, and so are those in a segment of the subject.
 func (s *scene) plainRecord(r *view.Record, b draw.Box) {
 	switch {
 	case s.follows(r) && !r.NoKey && r.Kind <= view.KindTombstone:
@@ -146,6 +149,9 @@ func (s *scene) plainRecord(r *view.Record, b draw.Box) {
 			tint = s.T.Flight
 		}
 		s.At(draw.Boxes, func() { s.Rect(b, tint.Style(1, min(6, b.W/4))) })
+		if tint == s.T.Flight && !s.indexed && b.H >= s.px+4 {
+			view.Whole(s.Kit, b.Pad(2, 0), s.T.Words(s.px).At(draw.Middle), fmt.Sprint(r.Offset))
+		}
 	}
 	s.mark(view.SelectRecord, r.Offset, b)
 	s.logRow().Target(r, b, "")
@@ -179,7 +185,11 @@ func (s *scene) markNamedBatches(f *file, bar draw.Box, scale float32) {
 		batch := &f.seg.Batches[i]
 		at := draw.B(bar.X+float32(f.seg.Positions[i])*scale, bar.Y,
 			max(float32(batch.Size())*scale, leastWidth), bar.H)
-		s.Rect(at, draw.Fill(s.T.Flight.Edge).Round(3))
+		if i == 0 { // the segment's label has its offset
+			s.Rect(at, draw.Fill(s.T.Flight.Edge).Round(3))
+		} else {
+			s.offsetCell(named.From, at)
+		}
 		s.batchTarget(batch, at)
 	}
 }

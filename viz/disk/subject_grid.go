@@ -16,6 +16,7 @@ const (
 	tileShare           = 0.3 // of a cell's width
 	pileWidth           = 52
 	activeWidth         = 72 // what the word "active" takes
+	narrowLog           = 400
 	// twoLineTrack holds a key above its value.
 	twoLineTrack = 40
 	// wholeLogMax is the length up to which the places of deleted records stay in the picture.
@@ -52,7 +53,11 @@ func (s *scene) subjectGrid(b draw.Box) *grid {
 // subjectSlots cuts the log into the subject's records, tiles, and piles of more than tilesMost.
 func (s *scene) subjectSlots(tilesMost int) (slots []slot) {
 	followed := s.followedOffsets()
-	for _, x := range s.slots(wholeLogMax, func(int64, int64) []int64 { return followed }) {
+	whole := wholeLogMax
+	if len(s.in.Cue.Subject.Segments) > 0 { // an earlier deletion would pass for this stop's
+		whole = 0
+	}
+	for _, x := range s.slots(whole, func(int64, int64) []int64 { return followed }) {
 		x.followed = slices.Contains(followed, x.From) && x.To == x.From+1
 		if x.To-x.From > int64(tilesMost) {
 			slots = append(slots, x)
@@ -82,7 +87,12 @@ func (s *scene) followedOffsets() (offsets []int64) {
 
 // largestCells tries each width of a cell. It returns the best grid and the height of its tracks.
 func (s *scene) largestCells(slots []slot, b draw.Box, p packing) (best *grid, track float32) {
-	const linePenalty, wrapPenalty = 60, 20
+	const wrapPenalty = 15
+	linePenalty, enough := float32(60), float32(cellMost)
+	// A narrow stage has height to spare, but a staged file must stay right under its original.
+	if b.W < narrowLog && !slices.ContainsFunc(slots, func(x slot) bool { return x.staged }) {
+		linePenalty, enough = 10, 84
+	}
 	need, cells := float32(cellLeast), 0
 	for _, x := range slots {
 		if r := s.original(x.From); x.followed && r != nil {
@@ -97,7 +107,7 @@ func (s *scene) largestCells(slots []slot, b draw.Box, p packing) (best *grid, t
 		g := &grid{slots: slices.Clone(slots), packing: p}
 		wraps := g.flowAround(b, width)
 		height := s.stackLines(g, b, width*0.75)
-		score := min(width, 1.6*height) + height/8 - linePenalty*float32(len(g.lines))
+		score := min(width, enough, 1.6*height) + height/8 - linePenalty*float32(len(g.lines))
 		if wraps {
 			score -= wrapPenalty
 		}

@@ -17,7 +17,7 @@ const (
 	cardName            = 96
 	cardCell            = 92
 	cardGap             = 14
-	heldMost            = 3 // cells
+	heldMost            = 5 // cells, in all cards together
 	// logLeast is the height that the cards leave to the log.
 	logLeast = 84
 )
@@ -57,7 +57,7 @@ func (s *scene) cardHolders() (list []*view.Reading) {
 // heldBy returns the subject's records in a consumer's table, once it has read up to an offset.
 func (s *scene) heldBy(r *view.Reading, upTo int64) []view.Record {
 	rows := slices.DeleteFunc(r.Table(upTo), func(row view.Record) bool { return !s.follows(&row) })
-	return rows[:min(len(rows), heldMost)]
+	return rows[:min(len(rows), heldMost/max(len(s.cardHolders()), 1))]
 }
 
 // drawCards draws the consumers in the reserved row, after the log from which their records come.

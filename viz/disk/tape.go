@@ -120,7 +120,7 @@ func (s *scene) tape(b, glass draw.Box) {
 		text, y := s.in.Say("disk.wall", "n", now.limit), b.Y
 		if s.hasSubject() {
 			y = draw.Lerp(before.rows[0].Y, after.rows[0].Y, s.shift()) - s.px - 9
-			if now.limit%mebibyte == 0 {
+			if now.limit%mebibyte == 0 && !s.draws("sizes") {
 				text = s.in.Say("disk.wall-mib", "n", now.limit/mebibyte)
 			}
 		}
@@ -265,7 +265,7 @@ func (s *scene) fileName(f *file, w draw.Words, room float32) string {
 func (s *scene) label(f *file, b draw.Box, more ...word) float32 {
 	t, gap := s.in.Theme, min(s.px+3, max(b.W/40, 8))
 	if s.hasSubject() {
-		return s.row(b, gap, s.plainLabel(f, b.W, !s.wide())...)
+		return s.row(b, gap, s.plainLabel(f, b.W, true)...)
 	}
 	data, words := t.Data(s.px).Bold(), t.Words(s.px)
 	list := []word{{s.fileName(f, data, min(b.W, max(b.W*0.45, 130))), data}}
