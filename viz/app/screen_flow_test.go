@@ -60,7 +60,8 @@ func TestASmallStageKeepsTheValuesThatTellRecordsApart(t *testing.T) {
 func TestTheLearnersActionKeepsTheFlowAndItsColours(t *testing.T) {
 	s := open(t, Options{Start: "consumer-groups", Chrome: Canvas, Lang: "en", Motion: "none"})
 	do(t, s, "seek stop=free", "send checkout orders key=#7 value=new")
-	texts := strings.Join(stageTexts(s, flowPhone), "|")
+	const taskRows = 76
+	texts := strings.Join(stageTexts(s, draw.P(flowPhone.X, flowPhone.Y+taskRows)), "|")
 	for _, text := range []string{"#7", "kim", "commit", "|0|"} {
 		assert.Contains(t, texts, text)
 	}
