@@ -26,6 +26,8 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 			[]string{"request lost", "written once"}, nil},
 		{[]string{"lesson lost-response", "variant idempotent", "seek stop=retry"},
 			[]string{"duplicate of offset 1", "written once"}, nil},
+		{[]string{"lesson reorder", "seek stop=setting"}, []string{"not idempotent"}, nil},
+		{[]string{"lesson first-sequence", "seek stop=setting"}, nil, []string{"not idempotent"}},
 		{[]string{"lesson first-sequence", "seek stop=lost"},
 			[]string{"3 retries", "gave up", "delivery.timeout.ms"}, nil},
 		{[]string{"lesson beyond-idempotence", "seek stop=restart"},

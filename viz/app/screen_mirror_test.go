@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"highwater/viz/draw"
 )
 
 func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
@@ -113,11 +115,20 @@ func TestMirrorPartsWaitToBeNamed(t *testing.T) {
 		{"failover", "aborted", "lost: 2"},
 		{"migration", "stopped", "billing"},
 		{"drill", "lost", "missing at failover"},
-		{"unclean-source", "elected", "broker 1 offline"},
+		{"unclean-source", "guess", "broker 1 offline"},
 	} {
 		do(t, s, "lesson "+c.lesson, "picture subject", "seek stop="+c.stop)
 		assert.NotContains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), c.text, c.stop)
 		do(t, s, "picture full")
 		assert.Contains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), c.text, c.stop)
+	}
+}
+
+func TestAMirrorOnAPhoneNamesItsTopicLagAndActivity(t *testing.T) {
+	s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+	do(t, s, "lesson pause-resume", "seek stop=copied")
+	text := stageText(s, draw.P(390, 520))
+	for _, want := range []string{"orders-0", "lag: 0", "replicating from offset 4"} {
+		assert.Contains(t, text, want)
 	}
 }

@@ -81,8 +81,7 @@ func (s *scene) flow(width float32) (texts []string, pair theme.Pair, broken boo
 		text, pair = say("mirror.held", "n", to.After.EndOffset), s.T.Wait
 	}
 	lag := source.Now.HW - to.Now.EndOffset
-	if s.in.Cue.Question || !source.made || lag < 0 ||
-		lag == 0 && (broken || s.hasSubject()) {
+	if s.in.Cue.Question || !source.made || lag < 0 || lag == 0 && broken {
 		return []string{text}, pair, broken
 	}
 	return []string{text + " · " + say("mirror.lag", "n", lag), text}, pair, broken

@@ -93,6 +93,8 @@ func (s *scene) name(l *lane, b draw.Box) {
 		label.Object = fmt.Sprint("cluster:", l.at+1)
 		if !s.hasSubject() {
 			label.Note.Forms = []string{s.leads(l)}
+		} else if s.room.side == 0 { // the ruler has no room for it
+			label.Note.Forms = []string{s.in.After.PartName(s.topic, s.part)}
 		}
 		label.Selected = q.Kind == view.SelectBroker && q.Node == l.Node ||
 			q.Kind == view.SelectCluster && q.Node.Cluster() == l.at
@@ -103,7 +105,7 @@ func (s *scene) name(l *lane, b draw.Box) {
 	if s.room.side > 0 {
 		label.Beside(s.Kit, b, b.Y, 0)
 	} else {
-		label.Px, label.Note.Words.Px = theme.Body, theme.Tiny
+		label.Px, label.Note.Words = theme.Body, s.T.Words(theme.Tiny).In(s.T.Mute)
 		label.Above(s.Kit, b)
 	}
 }

@@ -12,7 +12,7 @@ import (
 const (
 	labelRow   = 19 // one line of text
 	boxLeast   = 40 // a cell with its key and its value
-	boxMost    = 68
+	boxMost    = 88
 	boxLast    = 22 // a cell with one word
 	gapLeast   = 26
 	logsApart  = 72 // between two logs, with the rows of their parts
@@ -170,7 +170,5 @@ func (s *scene) currentState(b draw.Box) {
 		view.Whole(s.Kit, side, w, s.in.Say("mirror.state"))
 	}
 	_, b = b.CutLeft(s.chips(list, b, len(list)), 10)
-	if s.awaited() != nil {
-		view.Whole(s.Kit, b, w, s.does(), sentences(s.does(), 0, w))
-	}
+	view.Whole(s.Kit, b, w, s.does(), sentences(s.does(), 0, w))
 }

@@ -37,6 +37,9 @@ func (d *diagram) drawBands() {
 		}
 		if !p.Client.Closed && !p.Client.ProducerID.Valid() {
 			card.Status.Forms = nil
+			if !p.Client.Config.EnableIdempotence {
+				card.Status.Forms = []string{d.in.Say("requests.not-idempotent")}
+			}
 		}
 		d.band(card, d.sender, tone)
 		d.linkTarget(name)
