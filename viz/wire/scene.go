@@ -156,7 +156,7 @@ func (s *scene) draw(area draw.Box) {
 		return
 	}
 	s.lay(area, l)
-	s.network()
+	s.network(l.box)
 	if ordered && l.box.H >= loomLeast {
 		l.draw(l.box)
 	}
@@ -230,9 +230,9 @@ func (s *scene) unacknowledged() (most int) {
 }
 
 // network draws what lay has found places for.
-func (s *scene) network() {
+func (s *scene) network(order draw.Box) {
 	for i := range s.cards {
-		s.links(&s.cards[i])
+		s.links(&s.cards[i], order)
 	}
 	for i := range s.cards {
 		s.card(&s.cards[i])

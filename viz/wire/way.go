@@ -114,8 +114,9 @@ func (s *scene) lineOf(w *world.World, client, node api.NodeID) lineState {
 }
 
 // links draws the connections of a client to the brokers that lead, and says what is wrong with
-// them; a click between the two selects one.
-func (s *scene) links(c *card) {
+// them; a click between the two selects one. A healthy one is left out if it would run through the
+// order diagram.
+func (s *scene) links(c *card, order draw.Box) {
 	for i := range s.hosts {
 		h := &s.hosts[i]
 		if h.box.H == 0 || s.up && i > 0 {
@@ -126,12 +127,14 @@ func (s *scene) links(c *card) {
 		if !s.leadsAny(h) || s.up && !l.cut {
 			continue
 		}
+		w, _ := s.wayOf(view.BatchKey{Client: c.id}, h.node)
 		edge := s.T.Line
 		if l.tone == view.ToneGone || l.tone == view.ToneWait {
 			edge = s.in.Pair(l.tone).Edge
 			s.linkWord(c, h, &l)
+		} else if order.Has(w.at(0.5)) {
+			continue
 		}
-		w, _ := s.wayOf(view.BatchKey{Client: c.id}, h.node)
 		end := w.broker
 		if l.cut { // the cross stands where messages are lost
 			end = w.at(2*view.CutAt - 1)
