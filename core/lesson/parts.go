@@ -14,9 +14,9 @@ var (
 	producerParts = []string{"clients", "followers", "order", "outbox", "producer",
 		"producer-state", "requests", "round-trips"}
 
-	replicaParts = []string{"acks", "clients", "coordinator", "epochs", "fetches", "isr", "mtro",
-		"mxro", "page-cache", "producer-epochs", "reports", "table", "tombstones", "transactions",
-		"watermarks"}
+	replicaParts = []string{"acks", "clients", "configs", "coordinator", "epochs", "fetches", "isr",
+		"mtro", "mxro", "page-cache", "producer-epochs", "reports", "table", "tombstones",
+		"transactions", "watermarks"}
 
 	mirrorParts = []string{"clients", "coordinator", "costs", "epoch-ruler", "epochs", "fetches",
 		"followers", "losses", "mirror-batches", "mirror-components", "mirror-end",
