@@ -66,6 +66,31 @@ func TestReplicasThatAreAlikeShareARowOnAPhone(t *testing.T) {
 	assert.NotContains(t, stageTexts(s, phoneStage), "Brokers 1, 2")
 }
 
+func TestATallPhoneHasARowForEachReplica(t *testing.T) {
+	texts := textsAt(t, draw.P(390, 560), "deleted-comes-back", "forgotten")
+	assert.Subset(t, texts, []string{"Broker 1", "Broker 2", "Broker 3"})
+	assert.Equal(t, 2, timesWritten(texts, "expired"), "at a stop about tombstones, both gaps say so")
+}
+
+func TestConfigsAreDrawnOnlyAtTheStopThatShowsThem(t *testing.T) {
+	assert.Subset(t, textsAt(t, wideStage, "high-watermark", "setting", "set least=1"),
+		[]string{"Topic orders", "min.insync.replicas=1", "acks=1", "acks=all"})
+	assert.NotContains(t, textsAt(t, wideStage, "high-watermark", "appended"), "Topic orders")
+
+	const unclean = "unclean.leader.election.enable=true"
+	assert.Contains(t, textsAt(t, wideStage, "unclean-election", "setting"), unclean)
+	assert.NotContains(t,
+		textsAt(t, wideStage, "unclean-election", "setting", "set unclean=false"), unclean)
+}
+
+func TestReportsGoUpAndTheLimitComesBack(t *testing.T) {
+	assert.Subset(t, textsAt(t, wideStage, "mcco-mtro", "reports"),
+		[]string{"MTRO = min(7, 4, 6) = 4", "reported MCCO 4", "reported MCCO 6"})
+	assert.Equal(t, 2, timesWritten(textsAt(t, wideStage, "mcco-mtro", "limit"), "received MTRO 4"))
+	assert.Contains(t, textsAt(t, wideStage, "new-replica", "never-falls"), "min(5, 5, 0) = 0",
+		"the MTRO is not that minimum")
+}
+
 func TestAMissedMarkerJoinsTwoTransactions(t *testing.T) {
 	bars := func(commands ...string) (aborted, committed int) {
 		texts := textsAt(t, draw.P(1440, 644), "aborted-becomes-committed", "back", commands...)

@@ -99,11 +99,11 @@ func (s *scene) acks(b draw.Box) {
 		if width := t.Words(theme.Small).Width(name) + 1; width > at.W && s.forgot < 0 &&
 			(s.remark(&s.lanes[0]) == nil || b.W >= 350 && !s.lanes[0].deposed) {
 			// or at the end of the first broker's name row
-			at = draw.B(b.Right()-width, b.Bottom(), width, 14)
+			at = draw.B(b.Right()-width, b.Bottom(), width, max(14, t.Least+4))
 		}
 	}
 	w := view.Fitting(name, at.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-	if w.Width(name) <= at.W && (!s.focused() || len(list) > 0 && at.Y == b.Y) {
+	if w.Width(name) <= at.W && (!s.focused() || len(list) > 0) {
 		s.At(draw.Labels, func() { s.TextIn(at, name, w) })
 	}
 	for _, c := range s.ax.Cols {

@@ -134,7 +134,11 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 	case was != nil && !s.in.Cue.Question && s.misses(l, c.From, copied):
 		row.Absent(was, logview.Missed, b, s.in.Say("replicas.missed"))
 	case c.From < l.After.EndOffset && was != nil && s.focused() && s.repeatsGap(l, c.From, copied):
-		row.Gap(was, b, s.in.Say("replicas.cleaned"))
+		gap := row.Gap
+		if s.in.Cue.Details&view.Tombstones != 0 {
+			gap = row.Repeat
+		}
+		gap(was, b, s.in.Say("replicas.cleaned"))
 	case c.From < l.After.EndOffset:
 		row.Absent(was, logview.Removed, b, s.in.Say("replicas.cleaned"))
 	case s.dropped(l, c) != nil:

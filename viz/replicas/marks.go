@@ -23,7 +23,7 @@ func (s *scene) ruler(b draw.Box) {
 	if s.focused() {
 		forms = []string{s.in.Say("replicas.offset")}
 	}
-	if !s.focused() || len(s.ax.Cols) > 0 {
+	if !s.focused() || s.opening() && len(s.ax.Cols) > 0 {
 		view.Whole(s.Kit, draw.B(b.X, b.Y, r.side-2, b.H), w, forms...)
 	}
 	table, rest := b.CutRight(r.reads, 0)

@@ -32,6 +32,9 @@ func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
 		view.Whole(s.Kit, below, s.T.Words(theme.Small).In(s.T.Mute),
 			s.in.Say("replicas.unreadable"))
 	}
+	if s.focused() && l.state == down && !l.After.Config.Compact {
+		return // the tag says enough: only compaction makes the length of an outage matter
+	}
 	remark := l.status.Remark(s.in, min(s.room.text+1, after.H-3))
 	if s.room.side > 0 && remark.Write(s.Kit, after) == 0 && l.room.flags >= 14 &&
 		len(row.Watermarks(false))+len(s.rails(l)) == 0 {

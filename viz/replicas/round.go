@@ -67,7 +67,8 @@ func (s *scene) round() {
 		return
 	}
 	minimum, result := s.roundSlots(lead)
-	s.chip(minimum, s.minimum(lead, r), t.Flight)
+	formula, _ := s.minimum(lead, r)
+	s.chip(minimum, formula, t.Flight)
 	s.chip(result, r.limitName+" "+boundText(r.limit(lead.settled())), t.Live)
 	for i := range s.lanes {
 		l := &s.lanes[i]
@@ -118,7 +119,7 @@ func (s *scene) roundTokens(lead, l *lane, r round, report, limit draw.Box) {
 // reports is the round in a picture with a subject: one chip for each lane, after its log or its
 // name. The limit itself is the line through the logs that know it.
 func (s *scene) reports(lead *lane, r round) {
-	const height, width = 26, 160
+	const height, width = 26, 172
 	slot := func(l *lane) draw.Box {
 		if s.room.round > 0 {
 			return draw.B(l.roundBox.X+16, l.logBox().Mid().Y-height/2, l.roundBox.W-16, height)
@@ -127,18 +128,49 @@ func (s *scene) reports(lead *lane, r round) {
 		return b
 	}
 	minimum, way := slot(cmp.Or(lead.shownBy, lead)), theme.InOut(s.in.Phase)
-	s.chip(minimum, s.minimum(lead, r), s.T.Live)
+	formula, least := s.minimum(lead, r)
+	named := formula
+	if boundText(least) == boundText(r.limit(lead.settled())) {
+		named = r.limitName + " = " + formula
+	}
+	s.chip(minimum, named, s.T.Live, formula)
 	for i := range s.lanes {
 		l := &s.lanes[i]
 		if l == lead || l.agreed == nil || l.shownBy != nil || l == lead.shownBy {
 			continue
 		}
-		s.reportChip(lead, l, r, slot(l))
+		from, to, ink := slot(l), minimum, s.T.Flight.Edge
+		if s.justTold(lead, l, r) {
+			s.chip(from, s.in.Say("round.receives", "name", r.limitName,
+				"n", boundText(r.limit(l.settled()))), s.T.Live)
+			from, to, ink = to, from, s.T.Live.Edge
+		} else {
+			s.reportChip(lead, l, r, from)
+		}
 		if s.room.round > 0 {
-			s.roundArrow(slot(l), minimum, draw.Right, s.T.Flight.Edge)
+			s.roundArrow(from, to, draw.Right, ink)
 		}
 		s.roundTokens(lead, l, r, slot(l).Lerp(minimum, way), minimum.Lerp(slot(l), way))
 	}
+}
+
+// justTold reports whether a follower has received a higher limit since the previous stop, while
+// the leader has had no new report.
+func (s *scene) justTold(lead, l *lane, r round) bool {
+	start := cmp.Or(s.in.Cue.Start, s.in.After)
+	follower := cluster.ReplicaOf(start, l.Node, s.topic, s.part)
+	leader := cluster.ReplicaOf(start, lead.Node, s.topic, s.part)
+	if follower == nil || leader == nil || follower.Agreed == nil || leader.Agreed == nil {
+		return false
+	}
+	for i := range s.lanes {
+		before, _ := leader.Agreed.ReportOf(s.lanes[i].Node)
+		now, _ := lead.settled().ReportOf(s.lanes[i].Node)
+		if s.lanes[i].Node != lead.Node && r.report(before) != r.report(now) {
+			return false
+		}
+	}
+	return r.limit(l.settled()) > r.limit(follower.Agreed)
 }
 
 // reportOf is the leader's last report from a replica. Only a weakened rule leaves a replica out:
@@ -149,16 +181,16 @@ func (s *scene) reportOf(lead *lane, node api.NodeID) (report coordinate.Report,
 }
 
 // minimum spells out the leader's calculation, with the reports in the order of the lanes.
-func (s *scene) minimum(lead *lane, r round) string {
+func (s *scene) minimum(lead *lane, r round) (formula string, least coordinate.Bound) {
 	var terms []string
-	least := r.report(lead.settled().Report)
+	least = r.report(lead.settled().Report)
 	for i := range s.lanes {
 		if report, counted := s.reportOf(lead, s.lanes[i].Node); counted {
 			terms = append(terms, boundText(r.report(report)))
 			least = min(least, r.report(report))
 		}
 	}
-	return fmt.Sprintf("min(%s) = %s", strings.Join(terms, ", "), boundText(least))
+	return fmt.Sprintf("min(%s) = %s", strings.Join(terms, ", "), boundText(least)), least
 }
 
 // roundSlots are the places of a lane's report and of its removal offset.
@@ -172,13 +204,13 @@ func (s *scene) roundSlots(l *lane) (report, limit draw.Box) {
 	return report, report.Shift(0, h+2)
 }
 
-func (s *scene) chip(b draw.Box, text string, pair theme.Pair) {
+func (s *scene) chip(b draw.Box, text string, pair theme.Pair, shorter ...string) {
 	if b.H < max(13, s.T.Least+4) || b.W < 40 {
 		return
 	}
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1, 4)) })
 	w := s.T.Words(min(s.room.text, theme.Body, b.H-5)).Bold().In(pair.Edge).At(draw.Middle)
-	view.Whole(s.Kit, b.Pad(3, 0), w, text)
+	view.Whole(s.Kit, b.Pad(3, 0), w, append([]string{text}, shorter...)...)
 }
 
 // roundArrow joins two chips by a bracket whose arrowhead points to a side.

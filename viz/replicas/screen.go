@@ -170,7 +170,7 @@ func (s *scene) lay(area draw.Box) {
 func (s *scene) layClients(area draw.Box) (*view.Clients, draw.Box) {
 	lay := view.LayClients
 	if s.focused() {
-		area = area.Pad(max(area.W-subjectWidthMost, 0)/2, 0)
+		area = s.topicHeading(area.Pad(max(area.W-subjectWidthMost, 0)/2, 0))
 		cue := &s.in.Cue
 		crowded := s.in.Bare && cue.Parts.Shows(partTransactions) // a figure can grow in height
 		if !crowded && !cue.Parts.Shows(partReports) && !cue.Shows(view.ConsumerTable) {

@@ -12,6 +12,7 @@ import (
 
 // The parts that only this screen has, by their names in show= and hide=.
 const (
+	partConfigs      = "configs"
 	partFetches      = "fetches"
 	partReports      = "reports"
 	partTransactions = "transactions"
@@ -30,12 +31,16 @@ const (
 const (
 	subjectWideLeast = 440  // the width from which names stand beside the logs
 	subjectWidthMost = 1160 // a wider stage has margins
+	tallPhone        = 520  // the height from which a narrow stage has a lane for each replica
 	labelRow         = 18   // a row of labels
 	txnRow           = 23
 )
 
 // focused reports whether the picture has a subject.
 func (s *scene) focused() bool { return s.in.Cue.Subject != nil }
+
+// opening reports whether the transition leads to the first stop, which shows the setup.
+func (s *scene) opening() bool { return s.in.Cue.From <= 0 && !s.in.Cue.Repeated }
 
 // hasReports reports whether a picture with a subject has the replicas' reports.
 func (s *scene) hasReports() bool {
@@ -45,7 +50,7 @@ func (s *scene) hasReports() bool {
 // subjectWish is the room that a picture with a subject would like.
 func (s *scene) subjectWish(area draw.Box) room {
 	cue, rails := &s.in.Cue, float32(len(s.rails(&s.lanes[0])))
-	r := room{text: theme.Lead, ruler: 20, box: 54, gap: 12, side: 104, readers: 22,
+	r := room{text: theme.Lead, ruler: 20, box: 54, gap: 12, side: 120, readers: 22,
 		rails: (labelRow + 2) * rails}
 	show := func(part *float32, size float32, when bool) {
 		if when {
@@ -60,7 +65,6 @@ func (s *scene) subjectWish(area draw.Box) room {
 	show(&r.reads, 200, cue.Shows(view.ConsumerTable))
 	show(&r.reads, 310, r.reads > 0 && s.isolated)
 	show(&r.gap, 28, cue.Parts.Shows(partFetches) || s.hasCuts(s.in.After))
-	show(&r.side, 120, s.forgot >= 0 || r.txns > 0 || cue.Shows(view.ProducerEpochs))
 	if area.W >= 900 && area.H >= 380 {
 		r.text, r.side = theme.Head, 140
 	}
@@ -73,7 +77,8 @@ func (s *scene) subjectWish(area draw.Box) room {
 		r.text, r.side, r.round, r.name, r.ruler = theme.Body, 0, 0, 22, labelRow
 		r.box, r.gap, r.tight = 48, max(r.gap-4, 8), true
 	}
-	if r.txns > 0 || r.side == 0 && !s.hasReports() {
+	low := s.in.H < tallPhone || s.in.Bare || s.in.Name != ""
+	if r.txns > 0 && !s.opening() || r.side == 0 && low && !s.hasReports() {
 		r.merge = mergeForRun
 	}
 	return r
@@ -115,8 +120,9 @@ func (s *scene) subjectFit(area draw.Box, lanes []lane) room {
 		}
 	}
 	spare := max(area.H-r.height(s, lanes), 0)
-	box := min(spare/n*0.65, max(r.text*5.6-r.box, 0))
-	gap := min((spare-box*n)/n, max(r.text*2.6-r.gap, 0))
+	text := max(r.text, theme.Lead)
+	box := min(spare/n*0.65, max(text*5.6-r.box, 0))
+	gap := min((spare-box*n)/n, max(text*2.6-r.gap, 0))
 	r.box, r.gap = r.box+box, r.gap+gap
 	r.top = max(area.H-r.height(s, lanes), 0) / 2
 	return r

@@ -128,7 +128,7 @@ func (c *Clients) width(card *clientCard) float32 {
 	if len(card.held) > 0 {
 		return w.Bold().Width(card.title) + c.heldWidth(card.held) + 22
 	}
-	status := w.Width(card.notice)
+	status := max(w.Width(card.notice), w.Width(c.config(card)))
 	for i, a := range card.actions {
 		if i >= len(card.actions)-4 || a.Kind == Rejected {
 			text, _ := c.in.status(a)

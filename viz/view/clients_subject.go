@@ -105,7 +105,8 @@ func (c *Clients) keepSubject(area draw.Box) {
 				card.held = c.received(a, cue.End)
 			}
 		}
-		moves = moves && !cue.Repeated // an earlier stop has shown it
+		// An earlier stop has shown it, or this one is about the setup.
+		moves = moves && !cue.Repeated && !cue.Parts.Wants("configs")
 		asked := card.rank == cardNamed || cue.Parts.Shows("clients") ||
 			card.id == TxnCoordinator || moves && !slices.Contains(cue.Parts.Hidden, "clients")
 		if rejected || (card.id == 0 || asked) && !compared {
@@ -310,6 +311,9 @@ func (c *Clients) drawSubjectCard(k ui.Kit, card *clientCard, done, playing *Act
 	if done != nil && (done.Kind != Consumed || len(card.held) == 0) {
 		status, tone = c.in.status(done)
 	}
+	if config := c.config(card); config != "" && tone != ToneGone {
+		status = config
+	}
 	c.card(k, card, status, tone)
 	if playing != nil {
 		slot, shown := target(playing)
@@ -335,6 +339,20 @@ func (c *Clients) drawSubjectCard(k ui.Kit, card *clientCard, done, playing *Act
 	if shown && slices.Contains(joined, done.Kind) && c.isLatest(done) {
 		c.arrow(k, card, done, slot)
 	}
+}
+
+// config is a producer's main config, at a stop that shows configs; empty for any other card.
+func (c *Clients) config(card *clientCard) string {
+	p := cluster.Producer(c.in.Cue.End, card.id)
+	switch {
+	case p == nil || c.in.Cue.Subject == nil || !c.in.Cue.Parts.Wants("configs"):
+		return ""
+	case p.Client.Config.TransactionalID != "":
+		return "transactional.id=" + p.Client.Config.TransactionalID
+	case p.Client.Config.Acks < 0:
+		return "acks=all"
+	}
+	return fmt.Sprint("acks=", p.Client.Config.Acks)
 }
 
 // isLatest reports whether no client with a card has done anything since an action.

@@ -197,7 +197,7 @@ func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string
 }
 
 // caption says in a gap of the subject what has happened to its tombstone or marker. Of a row's
-// removed values, only the first says so, and the others are their struck-out keys.
+// removed values, only the first says so, and the others are struck out.
 func (r *Row) caption(c *logview.Cell) {
 	name, _ := logview.Sign(r.T, c.Kind)
 	missed := name
@@ -210,18 +210,29 @@ func (r *Row) caption(c *logview.Cell) {
 	case c.Marks&logview.Removed == 0:
 	case name != "":
 		c.Caption = [2]string{name, r.In.Say("cell.expired")}
-	case r.explained:
-		c.Value = ""
-	default:
+	case !r.explained:
 		c.Value = ""
 		c.Note, r.explained = r.In.Say("replicas.cleaned"), true
 	}
 }
 
-// Gap draws the place of a removed record without words, since another row has them.
-func (r *Row) Gap(was *view.Record, b draw.Box, tip string) {
-	quiet := !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
-	r.In.DrawCell(r.Kit, logview.Cell{Marks: logview.Removed, Quiet: quiet}, b)
+// Gap draws the place of a removed record without words.
+func (r *Row) Gap(was *view.Record, b draw.Box, tip string) { r.gap(logview.Cell{}, was, b, tip) }
+
+// Repeat draws a removed record that another row explains: a value as its key, and a tombstone or
+// a marker in one word.
+func (r *Row) Repeat(was *view.Record, b draw.Box, tip string) {
+	c := logview.Cell{Caption: [2]string{r.In.Say("cell.expired")}}
+	if was.Kind == view.KindValue {
+		c = r.In.Cell(r.Log.Topic, was)
+		c.Value = ""
+	}
+	r.gap(c, was, b, tip)
+}
+
+func (r *Row) gap(c logview.Cell, was *view.Record, b draw.Box, tip string) {
+	c.Marks, c.Quiet = logview.Removed, !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
+	r.In.DrawCell(r.Kit, c, b)
 	tip = r.In.TipOf(was) + "\n" + tip
 	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
 }
