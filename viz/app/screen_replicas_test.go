@@ -28,7 +28,7 @@ func TestAConsumerKeepsTheSubject(t *testing.T) {
 	texts := textsAt(t, wideStage, "deleted-comes-back", "back")
 	assert.Equal(t, 2, timesWritten(texts, "100"), "on broker 3 and in the consumer")
 	assert.Subset(t, texts, []string{"Consumer analytics", "missed", "the delete"})
-	assert.Equal(t, 1, timesWritten(texts, "expired"), "one of two equal gaps has words")
+	assert.Equal(t, 1, timesWritten(texts, "tombstone"), "one of two equal gaps is explained")
 	assert.NotContains(t, texts, "in ISR")
 
 	texts = textsAt(t, wideStage, "deleted-comes-back", "back", "set outage=12h")
