@@ -28,7 +28,7 @@ func TestAConsumerKeepsTheSubject(t *testing.T) {
 	texts := textsAt(t, wideStage, "deleted-comes-back", "back")
 	assert.Equal(t, 2, timesWritten(texts, "100"), "on broker 3 and in the consumer")
 	assert.Subset(t, texts, []string{"Consumer analytics", "missed", "the delete"})
-	assert.Equal(t, 1, timesWritten(texts, "expired"), "one of two equal gaps has words")
+	assert.Equal(t, 1, timesWritten(texts, "tombstone"), "one of two equal gaps is explained")
 	assert.NotContains(t, texts, "in ISR")
 
 	texts = textsAt(t, wideStage, "deleted-comes-back", "back", "set outage=12h")
@@ -64,6 +64,31 @@ func TestReplicasThatAreAlikeShareARowOnAPhone(t *testing.T) {
 	assert.NotEmpty(t, s.called("b2"), "each of them can be clicked")
 	do(t, s, "stop b2")
 	assert.NotContains(t, stageTexts(s, phoneStage), "Brokers 1, 2")
+}
+
+func TestATallPhoneHasARowForEachReplica(t *testing.T) {
+	texts := textsAt(t, draw.P(390, 560), "deleted-comes-back", "forgotten")
+	assert.Subset(t, texts, []string{"Broker 1", "Broker 2", "Broker 3"})
+	assert.Equal(t, 2, timesWritten(texts, "expired"), "at a stop about tombstones, both gaps say so")
+}
+
+func TestConfigsAreDrawnOnlyAtTheStopThatShowsThem(t *testing.T) {
+	assert.Subset(t, textsAt(t, wideStage, "high-watermark", "setting", "set least=1"),
+		[]string{"Topic orders", "min.insync.replicas=1", "acks=1", "acks=all"})
+	assert.NotContains(t, textsAt(t, wideStage, "high-watermark", "appended"), "Topic orders")
+
+	const unclean = "unclean.leader.election.enable=true"
+	assert.Contains(t, textsAt(t, wideStage, "unclean-election", "setting"), unclean)
+	assert.NotContains(t,
+		textsAt(t, wideStage, "unclean-election", "setting", "set unclean=false"), unclean)
+}
+
+func TestReportsGoUpAndTheLimitComesBack(t *testing.T) {
+	assert.Subset(t, textsAt(t, wideStage, "mcco-mtro", "reports"),
+		[]string{"MTRO = min(7, 4, 6) = 4", "reported MCCO 4", "reported MCCO 6"})
+	assert.Equal(t, 2, timesWritten(textsAt(t, wideStage, "mcco-mtro", "limit"), "received MTRO 4"))
+	assert.Contains(t, textsAt(t, wideStage, "new-replica", "never-falls"), "min(5, 5, 0) = 0",
+		"the MTRO is not that minimum")
 }
 
 func TestAMissedMarkerJoinsTwoTransactions(t *testing.T) {
