@@ -153,8 +153,12 @@ func runLessons(args []string, out io.Writer) (int, error) {
 			return exitUsage, err
 		}
 		fmt.Fprintf(out, "%-20s %2d stops  %s | %s", l.ID, len(stops), l.Title.RU, l.Title.EN)
-		for i, v := range l.Variants {
-			fmt.Fprintf(out, "%s%s", [...]string{"  variants: ", ", "}[min(i, 1)], v.ID)
+		separator := "  variants: "
+		for _, v := range l.Variants {
+			if v.ID != "" {
+				fmt.Fprint(out, separator, v.ID)
+				separator = ", "
+			}
 		}
 		fmt.Fprintln(out)
 	}

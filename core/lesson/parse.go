@@ -299,7 +299,10 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 
 func (l *Lesson) takeVariant(ln line.Line, say Say) error {
 	v := Variant{ID: ln.Value("name"), Title: say}
-	if known, ok := l.Variant(v.ID); ok && known.ID == v.ID {
+	if v.ID == "" && (len(l.Variants) > 0 || l.declaresClock) {
+		return fmt.Errorf("variant needs a name: only the first one of a lesson can have none")
+	}
+	if _, known := l.Variant(v.ID); known && v.ID != "" {
 		return fmt.Errorf("duplicate variant %q", v.ID)
 	}
 	flag, given := ln.Get("challenge")

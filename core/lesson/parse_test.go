@@ -58,6 +58,8 @@ func TestWrongFilesSayWhere(t *testing.T) {
 			"en: A")},
 		{`duplicate param "a"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("param a is=2", "ru: а", "en: a")},
+		{"variant needs a name", head + block("variant v", "ru: а", "en: a") +
+			block("variant", "ru: б", "en: b")},
 		{`duplicate variant "v"`, head + block("param a is=1", "ru: а", "en: a") +
 			block("variant v a=1", "ru: а", "en: a") + block("variant v a=2", "ru: а", "en: a")},
 		{`262145 bytes; the limit is 262144`, strings.Repeat("#", BytesMax+1)},

@@ -36,8 +36,8 @@ func storyVerbs() []Verb {
 		{Name: "variant", Group: OnStory,
 			Help: "Declares a named set of parameter values, or switches to it. challenge " +
 				"lists it among the challenges of a live scenario; unlisted keeps it for figures " +
-				"and links.",
-			Args: []Spec{place("name", IsName), {Name: "challenge", Kind: IsFlag},
+				"and links. Without a name, it is the first variant.",
+			Args: []Spec{optional(place("name", IsName)), {Name: "challenge", Kind: IsFlag},
 				{Name: "unlisted", Kind: IsFlag}}, Free: true},
 		{Name: "say", Group: OnStory,
 			Help: "Adds a stop with a caption. subject= is what the picture is about; outcome= " +

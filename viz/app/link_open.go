@@ -112,7 +112,9 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 
 func variantIDs(l *lesson.Lesson) (ids []string) {
 	for _, v := range l.Variants {
-		ids = append(ids, v.ID)
+		if v.ID != "" {
+			ids = append(ids, v.ID)
+		}
 	}
 	return ids
 }
