@@ -114,7 +114,10 @@ func TestTheFirstScreenHasAPictureAndThreeWays(t *testing.T) {
 			t.Run(fmt.Sprint(size.w, lang), func(t *testing.T) {
 				size.media = map[string]string{"prefers-color-scheme": theme}
 				p := newLearner(t, size, lang, nil)
-				p.assertOnScreen("#claim, #story img, #ways a")
+				p.await("the figure", `document.querySelector("highwater-figure").ready`)
+				p.assertOnScreen("#claim, #ways a")
+				assert.True(t, eval[bool](p, `document.querySelector("highwater-figure").shadowRoot
+					.querySelector(".live").getBoundingClientRect().bottom <= innerHeight`))
 				t.Log("length", eval[int](p, "document.documentElement.scrollHeight"))
 				p.look(fmt.Sprint("front-", size.w, lang))
 				p.click("#look-up")

@@ -127,6 +127,7 @@ func TestStoredAndBrokenRecordings(t *testing.T) {
 	}
 	p := newTab(t, setup{soft: true, before: figureProbes, media: reducedMotion()})
 	p.expect("404")
+	p.expect("missing.js")
 	p.visit(host.post(body))
 	p.awaitStop("stored", "retry")
 	assert.Contains(t, eval[string](p, `part("stored", "svg").textContent`), "written twice")

@@ -38,12 +38,18 @@ func (d *diagram) tag(cell draw.Box, shown float32, ink draw.RGBA, text string) 
 	b := draw.B(cell.Mid().X-width/2, cell.Y-tagHeight-2, width, tagHeight)
 	b.Y = max(b.Y, d.sender.Y)
 	b.X = min(b.X, d.window.Right()-width-bandPadding)
+	free := func(b draw.Box) bool {
+		return d.sender.Holds(b, 0) && d.window.Holds(b, 0) && !d.covers(b.Pad(-2, 1))
+	}
 	if d.up {
 		b = draw.B(cell.X-width-3, cell.Mid().Y-tagHeight/2, width, tagHeight)
 	}
+	if d.up && !free(b) {
+		b = draw.B(cell.Right()-width, cell.Y-tagHeight-2, width, tagHeight)
+	}
 	switch {
 	case text == "" || !d.window.Has(cell.Mid()) || d.margin == 0 && !d.up:
-	case d.sender.Holds(b, 0) && d.window.Holds(b, 0) && !d.covers(b.Pad(-2, 1)):
+	case free(b):
 		d.inView(b, shown, func() { view.Whole(d.Kit, b, words, text) })
 	case shown >= 1 && d.up:
 		d.say(draw.P(d.senderEdge()+width/2+bandPadding, cell.Mid().Y), ink, rankDetail, text)

@@ -257,7 +257,14 @@ func (d *diagram) drawResponse(t *trip, p *progress, width float32) {
 	}
 	from, to := d.point(t.arrives+d.tick, d.leaderEdge(t.part)), d.point(t.returns, d.senderEdge())
 	tip := between(from, to, p.back)
-	d.arrowLine(draw.Edge(ink, min(width, 1.6)).Dashed(5, 4), from, tip, p.back >= 1)
+	arrow := func() {
+		d.arrowLine(draw.Edge(ink, min(width, 1.6)).Dashed(5, 4), from, tip, p.back >= 1)
+	}
+	if p.back >= 1 && p.lost == 0 { // it scrolls out with its request, and leaves no stray head
+		d.inView(around(from, draw.Pt{}), 1, arrow)
+	} else {
+		arrow()
+	}
 	switch b := around(tip, draw.P(tokenSize+2, tokenSize+2)); {
 	case p.lost > 0 && t.late:
 		d.drawLoss(t, tip, p.lost, "requests.too-late")
