@@ -37,7 +37,7 @@ func TestTheBasicsFromTheStartScreenToTheChallenge(t *testing.T) {
 		u.readToTheEnd()
 		u.click(u.session.Status().Route.Next.Line)
 	}
-	assert.Contains(t, u.text(), "4 of 4 completed · 0 of 4")
+	assert.Contains(t, u.text(), "4 of 4 completed · Tasks solved: 0 of 4")
 	u.scrollTo("0 records")
 	u.click("0 records")
 	assert.Contains(t, u.text(), "Not quite. Reading does not remove records")

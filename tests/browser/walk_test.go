@@ -18,11 +18,9 @@ func TestKeysWalkTheStage(t *testing.T) {
 	p.press(kb.ArrowDown)
 	p.await("a thing", "highwater.last.selected?.kind === 'broker'")
 	p.press(kb.ArrowDown)
-	p.await("the consumer", "highwater.last.selected?.kind === 'client'")
-	p.press(kb.ArrowDown)
 	p.await("the segment", "highwater.last.selected?.kind === 'segment'")
 	p.await("its name", `document.getElementById("live").textContent === highwater.last.said`)
-	assert.Regexp(t, `\. 3 \S+ [0-9]+$`, status[string](p, "said"))
+	assert.Regexp(t, `\. 2 \S+ [0-9]+$`, status[string](p, "said"))
 
 	p.press(kb.Enter)
 	p.await("the menu", `document.getElementById("object-menu").contains(document.activeElement)`)

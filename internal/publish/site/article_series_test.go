@@ -134,6 +134,7 @@ func TestTheScriptForAHostedSiteIsTheSitesOwn(t *testing.T) {
 	want, got := site{}, site{}
 	want.page(embedScript, src.plain[embedScript])
 	want.page(figureStyles, src.plain[figureStyles])
+	want.page(figureFonts, src.plain[figureFonts])
 	for name, body := range src.fonts {
 		want.asset(name, body)
 	}

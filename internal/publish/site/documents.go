@@ -19,8 +19,8 @@ var articleNames = []string{"storage", "producer", "compaction-bug", "mirroring"
 // furtherLessons go with an article although none of its figures shows them. Published sites have
 // them, so a name may be added here but not removed.
 var furtherLessons = map[string][]string{
-	"storage":  {"index", "policies", "tombstone-calendar", "why-not-compacted"},
-	"producer": {"first-sequence"},
+	"storage":  {"configs", "index", "policies", "tombstone-calendar", "why-not-compacted"},
+	"producer": {"first-sequence", "five-in-flight"},
 	"compaction-bug": {"in-sync-is-safe", "mxfo-mxro", "new-leader", "new-replica",
 		"price-of-safety", "transactions"},
 	"mirroring": {"drill", "epoch-ratchet", "pause-resume", "unclean-source", "when-it-fails",

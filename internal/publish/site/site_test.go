@@ -59,6 +59,9 @@ var makeSite = sync.OnceValues(func() (site, error) {
 	return assemble(src, lessons)
 })
 
+// redpandaArticle is the only address outside the site that a page links to.
+const redpandaArticle = "https://www.redpanda.com/blog/kafka-log-compaction-bug-fix-streaming"
+
 var reference = regexp.MustCompile(`(?:href|src|srcset|data-program)="([^"]*)"`)
 
 // TestPagesReferToWhatIsThere: every page of every lesson and language leads only to files of
@@ -76,7 +79,8 @@ func checkPages(t *testing.T, s site) (pages int) {
 		pages++
 		for _, m := range reference.FindAllStringSubmatch(string(f.body), -1) {
 			ref, _, _ := strings.Cut(m[1], "#")
-			if ref == "" || strings.HasPrefix(ref, "data:") {
+			cites := strings.Contains(name, "/articles/") && ref == redpandaArticle
+			if ref == "" || strings.HasPrefix(ref, "data:") || cites {
 				continue
 			}
 			if own, found := strings.CutPrefix(ref, testAddress); found {
