@@ -109,7 +109,8 @@ func runShot(args []string, out io.Writer) (int, error) {
 	}
 	fmt.Fprintf(out, "%s: %s at %s, %.0f×%.0f\n", o.out, s.Status().Lesson, s.Status().Stop,
 		options.Width, cmp.Or(options.Height, s.FigureHeight(options.Width)))
-	named := strings.FieldsFunc(o.show+","+o.hide, func(r rune) bool { return r == ',' || r == ' ' })
+	named := strings.FieldsFunc(o.show+","+o.hide,
+		func(r rune) bool { return r == ',' || r == ' ' })
 	for _, warning := range s.History().Lesson.MissingParts(named) {
 		fmt.Fprintln(out, "warning:", warning)
 	}

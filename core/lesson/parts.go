@@ -56,7 +56,8 @@ func (l *Lesson) MissingParts(names []string) (warnings []error) {
 	for _, name := range names {
 		if slices.Contains(PictureParts(), name) && !slices.Contains(partsOf(l.Screen), name) {
 			warnings = append(warnings,
-				fmt.Errorf("the %s screen has no part %.40q, so naming it does nothing", l.Screen, name))
+				fmt.Errorf("the %s screen has no part %.40q, so naming it does nothing",
+					l.Screen, name))
 		}
 	}
 	return warnings

@@ -108,7 +108,8 @@ var (
 	assigned = regexp.MustCompile(`=[^\s,()=]+=?`)
 	// quotedValues are `VALUE`, `KEY VALUE`, `KEY=VALUE` and `KEY` = VALUE in a text.
 	quotedValues = regexp.MustCompile("`[^`]*`(?: = [\\pL\\d_#-]+(?:\\.\\d+)?)?")
-	lastValue    = regexp.MustCompile("^(`(?:([^\\s=`]+)(?: = | |=))?|`([^`]*)` = )([^\\s=`]+)(`?)$")
+	lastValue    = regexp.MustCompile(
+		"^(`(?:([^\\s=`]+)(?: = | |=))?|`([^`]*)` = )([^\\s=`]+)(`?)$")
 )
 
 func newValue(old string, list []renaming) string {

@@ -70,15 +70,16 @@ func TestAReaderRenamesWhatTheVariantHasNamed(t *testing.T) {
 
 func TestRenameSaysWhatIsWrong(t *testing.T) {
 	for names, want := range map[string]string{
-		"carol=x":                          `no topic, key or client "carol"; it has orders, app`,
-		"b1=x":                             `no topic, key or client "b1"`,
-		"value:9=x":                        `no value "value:9"; it has value:1, value:2, value:3`,
-		"3=x":                              "for the value, write value:3=NEW",
-		"b1=0":                             "for the broker, write broker:1=NEW",
-		"broker:2=0":                       `no broker "broker:2"; it has broker:1`,
-		"broker:1=b0":                      "expected a number from 0 to 9999",
-		"value:1=2":                        `value:1 and value:2 would both be "value:2"`,
-		"value:1=bob":                      `"bob" would be both a value and a topic, key or client`,
+		"carol=x":     `no topic, key or client "carol"; it has orders, app`,
+		"b1=x":        `no topic, key or client "b1"`,
+		"value:9=x":   `no value "value:9"; it has value:1, value:2, value:3`,
+		"3=x":         "for the value, write value:3=NEW",
+		"b1=0":        "for the broker, write broker:1=NEW",
+		"broker:2=0":  `no broker "broker:2"; it has broker:1`,
+		"broker:1=b0": "expected a number from 0 to 9999",
+		"value:1=2":   `value:1 and value:2 would both be "value:2"`,
+		"value:1=bob": `"bob" would be both a value and a topic, ` +
+			"key or client",
 		"value:1=x bob=x":                  `"x" would be both a value and`,
 		"alice=bob":                        `alice and bob would both be "bob"`,
 		"alice=a alice=b":                  "given twice",
@@ -107,7 +108,8 @@ func TestRenameChangesValuesAndBrokersOnlyWhereTheyAreMeant(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, r.Failed)
 	assert.Equal(t, "Brokers 0, 1 and 1003 have `a` = V at offset 1, and broker 0 leads. "+
-		"`a V`, `a=V`, `V`, `acks=1`, `stop b1`, V.", strings.Join(strings.Fields(r.Stops[0].Say.EN), " "))
+		"`a V`, `a=V`, `V`, `acks=1`, `stop b1`, V.",
+		strings.Join(strings.Fields(r.Stops[0].Say.EN), " "))
 	_, err = play("broker:1=2")
 	assert.ErrorContains(t, err, `broker:1 and broker:2 would both be "broker:2"`)
 }

@@ -18,8 +18,8 @@ type Route struct {
 	Assumes   []string // routes whose lessons come first
 	Article   string   // the article that it follows, if any
 	Challenge string   // a variant of the sandbox
-	// Opening is the failure that the chapter begins with; it may be empty. Picture is the stop that
-	// leads its end page: by default the same.
+	// Opening is the failure that the chapter begins with; it may be empty.
+	// Picture is the stop that leads its end page: by default the same.
 	Opening, Picture Stop
 	Lessons          []Lesson
 	Advice           []Advice

@@ -196,7 +196,8 @@ func TestOtherBrowsers(t *testing.T) {
 			r := start(t)
 			require.Contains(t, r.ask("navigator.userAgent"), name)
 			r.visit(siteURL + "en/")
-			r.await("the recording to play", firstFigure+`.shadowRoot?.querySelector(".drawn text") &&
+			r.await("the recording to play",
+				firstFigure+`.shadowRoot?.querySelector(".drawn text") &&
 				`+firstFigure+`.shadowRoot.querySelector("[data-state=playing]") !== null`)
 			assert.Regexp(t, `^rgb\(\d`, r.ask(`getComputedStyle(`+firstFigure+
 				`.shadowRoot.querySelector("text")).fill`), "a colour from a CSS variable")

@@ -74,7 +74,8 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 		p.expect(strings.TrimSuffix(siteURL, "/"))
 		p.do(firstFigure + `.id = "f"; f.scrollIntoView(); f.say({ do: "next" })`)
 		p.awaitError("f", "picture.html")
-		assert.True(t, eval[bool](p, `!part("f", ".drawn") && !part("f", "[role=alert]").innerText`))
+		assert.True(t, eval[bool](p,
+			`!part("f", ".drawn") && !part("f", "[role=alert]").innerText`))
 	}
 }
 

@@ -46,7 +46,8 @@ func TestRenamedBrokersAndValuesFollowAChangeOfVariant(t *testing.T) {
 
 func TestTheOutboxMarksOnlyAcknowledgedEvents(t *testing.T) {
 	s := sessionOf(t, "beyond-idempotence")
-	assert.Subset(t, figureLabels(t, s, "at=outbox"), []string{"marked as sent", "still to be sent"})
+	assert.Subset(t, figureLabels(t, s, "at=outbox"),
+		[]string{"marked as sent", "still to be sent"})
 	labels := figureLabels(t, s, "at=restart&show=outbox")
 	assert.Contains(t, labels, "marked as sent")
 	assert.NotContains(t, labels, "still to be sent")

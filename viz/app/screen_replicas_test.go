@@ -69,7 +69,8 @@ func TestReplicasThatAreAlikeShareARowOnAPhone(t *testing.T) {
 func TestATallPhoneHasARowForEachReplica(t *testing.T) {
 	texts := textsAt(t, draw.P(390, 560), "deleted-comes-back", "forgotten")
 	assert.Subset(t, texts, []string{"Broker 1", "Broker 2", "Broker 3"})
-	assert.Equal(t, 2, timesWritten(texts, "expired"), "at a stop about tombstones, both gaps say so")
+	assert.Equal(t, 2, timesWritten(texts, "expired"),
+		"at a stop about tombstones, both gaps say so")
 }
 
 func TestConfigsAreDrawnOnlyAtTheStopThatShowsThem(t *testing.T) {

@@ -60,7 +60,8 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		for _, size := range pageStages {
 			text := stageText(s, size)
 			for want := range strings.SplitSeq(c.shown, ",") {
-				assert.Contains(t, text+strings.ReplaceAll(text, "|", " "), want, "%s %s %v", c.lesson, c.stop, size)
+				assert.Contains(t, text+strings.ReplaceAll(text, "|", " "), want,
+					"%s %s %v", c.lesson, c.stop, size)
 			}
 			for unwanted := range strings.SplitSeq(c.absent, ",") {
 				assert.NotContains(t, text, unwanted, "%s %s %v", c.lesson, c.stop, size)

@@ -353,8 +353,9 @@ func (c *comparison) readers(row int) {
 		})
 		w := c.T.Words(c.room.text - 1).Bold().In(ink)
 		x = max(min(x-w.Width(text)/2, c.boxes[row].Right()-w.Width(text)-1), free)
+		height := max(c.room.groups-4, w.Px+2)
 		free = x + 10 +
-			view.Whole(c.Kit, draw.B(x, y+2, c.boxes[row].Right()-x, max(c.room.groups-4, w.Px+2)), w, text)
+			view.Whole(c.Kit, draw.B(x, y+2, c.boxes[row].Right()-x, height), w, text)
 	}
 }
 

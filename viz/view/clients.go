@@ -116,7 +116,8 @@ func (c *Clients) collect(filter func(*Action) bool, area draw.Box) (used bool) 
 		return len(c.cards) > 0
 	}
 	if !cue.Parts.Draws("clients") {
-		c.cards = slices.DeleteFunc(c.cards, func(x clientCard) bool { return x.rank < cardRejected })
+		c.cards = slices.DeleteFunc(c.cards,
+			func(x clientCard) bool { return x.rank < cardRejected })
 		return len(c.cards) > 0
 	}
 	return used

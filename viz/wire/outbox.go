@@ -34,7 +34,8 @@ func (d *diagram) outboxRows() (rows []func(draw.Box)) {
 	for i, event := range events {
 		rows = append(rows, func(b draw.Box) {
 			if i == 0 {
-				d.drawOutboxTable(draw.B(b.X, b.Y+bandPadding, b.W, b.H*float32(len(events))-bandPadding))
+				height := b.H*float32(len(events)) - bandPadding
+				d.drawOutboxTable(draw.B(b.X, b.Y+bandPadding, b.W, height))
 			}
 			d.drawOutboxEvent(event, marked[event.Record], b.Shift(0, bandPadding/2))
 		})

@@ -154,6 +154,9 @@ func (d *diagram) drawPlot() {
 	for i := range d.trips {
 		d.drawTrip(i)
 	}
+	for _, drawTag := range d.tags {
+		drawTag()
+	}
 	d.drawWaiting()
 	d.drawCut()
 }
@@ -202,7 +205,8 @@ func (d *diagram) drawStored(s *stored) {
 	// A run inside the log is not counted in the pile of earlier records.
 	if had := d.logs[s.part].Had; len(had) > 0 && first.Offset > had[0].Offset {
 		for _, r := range s.records {
-			d.recordAt[recordID{s.part, r.Offset}] = logview.TileBox(d.leaderCell(s.part, s.at, 0, 1))
+			tile := logview.TileBox(d.leaderCell(s.part, s.at, 0, 1))
+			d.recordAt[recordID{s.part, r.Offset}] = tile
 		}
 	}
 	for i, r := range tiles {

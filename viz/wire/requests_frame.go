@@ -29,6 +29,7 @@ type diagram struct {
 	taken    []draw.Box // what labels must not cover
 	arrows   []draw.Pt  // points on the arrows, which labels avoid
 	labels   []label
+	tags     []func()
 	recordAt map[recordID]draw.Box
 }
 
@@ -104,7 +105,8 @@ func (s *scene) cellWidth(oneLine bool) float32 {
 		} else {
 			needed = logview.Cell{Key: r.Key, Value: r.Value}.Width(s.T, cellText)
 		}
-		if needed <= most || send.Client == s.mainProducer() { // another's filler would not fit anyway
+		// Another producer's filler would not fit anyway.
+		if needed <= most || send.Client == s.mainProducer() {
 			width = max(width, needed)
 		}
 	}

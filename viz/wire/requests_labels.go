@@ -31,8 +31,13 @@ func (d *diagram) say(at draw.Pt, ink draw.RGBA, rank int, text string) {
 	d.labels = append(d.labels, label{at: at, forms: [][]string{{text}}, ink: ink, rank: rank})
 }
 
-// tag writes a word beside a cell of the producer or, if there is no room, as a label near it.
+// tag asks for a word at a cell of the producer. It is placed once all cells are drawn.
 func (d *diagram) tag(cell draw.Box, shown float32, ink draw.RGBA, text string) {
+	d.tags = append(d.tags, func() { d.drawTag(cell, shown, ink, text) })
+}
+
+// drawTag writes a word beside or above a cell or, if there is no room, as a label near it.
+func (d *diagram) drawTag(cell draw.Box, shown float32, ink draw.RGBA, text string) {
 	words := d.T.Words(theme.Body).In(ink).At(draw.Middle)
 	width := words.Width(text) + 1
 	b := draw.B(cell.Mid().X-width/2, cell.Y-tagHeight-2, width, tagHeight)

@@ -51,7 +51,8 @@ func startPath(lang string, r *course.Route) string {
 func routeCards(base sheet, lessons []account) ([]routeCard, error) {
 	var cards []routeCard
 	for _, r := range course.Builtin() {
-		card := routeCard{Route: r, Start: startPath(base.Lang, r), Review: reviewPath(base.Lang, r)}
+		card := routeCard{Route: r, Start: startPath(base.Lang, r),
+			Review: reviewPath(base.Lang, r)}
 		for _, id := range r.Assumes {
 			card.Before = append(card.Before, course.Builtin().Find(id))
 		}

@@ -1,4 +1,3 @@
-// Package vectortest applies changes as the page's script does, for tests.
 package vectortest
 
 import (

@@ -313,6 +313,7 @@ func (f *flow) drawGroupPointers(row *logRow, line draw.Box, position, commit *l
 	free.W = x - size/2 - 3 - line.X
 	if labelled {
 		text := f.in.Say("cluster.commit")
-		f.label(free, f.T.Words(f.namePx).In(ink).At(draw.End), text+" "+Offset(commit.Offset), text)
+		f.label(free, f.T.Words(f.namePx).In(ink).At(draw.End),
+			text+" "+Offset(commit.Offset), text)
 	}
 }
