@@ -59,6 +59,14 @@ func TestAnImageWarnsOfItsControl(t *testing.T) {
 	assert.Contains(t, d.Warnings()[0], "post.md:3: an image has no control")
 }
 
+func TestHidingWhatIsNotDrawnIsAWarning(t *testing.T) {
+	const figure = "lesson: idempotence\nat: repeat\nhide: "
+	warnings := played(t, fenced(figure+"followers"), Options{Images: "png"}).Warnings()
+	require.Len(t, warnings, 1)
+	assert.Contains(t, warnings[0], "hide: followers changes nothing")
+	assert.Empty(t, played(t, fenced(figure+"producer-state"), Options{Images: "png"}).Warnings())
+}
+
 func TestAForcedThemeHasItsBackground(t *testing.T) {
 	ground := regexp.MustCompile(`<rect[^>]* width="(720|360)"`)
 	for theme, opaque := range map[string]bool{"dark": true, "auto": false} {

@@ -138,7 +138,9 @@ func (d *Document) checkLesson(figures []*Figure, o Options) error {
 		f.checkLines()
 		if len(f.problems) == 0 {
 			f.link = link
-			d.warnOfMissingParts(f)
+			if err := d.warnOfParts(f, s); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

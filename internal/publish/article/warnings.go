@@ -2,6 +2,7 @@ package article
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"highwater/core/lesson"
+	"highwater/viz/app"
 )
 
 func (d *Document) at(line int, format string, args ...any) string {
@@ -55,13 +57,44 @@ func (d *Document) Warnings() []string {
 	return list
 }
 
-// warnOfMissingParts warns of the parts that a figure names and its lesson's screen lacks.
-func (d *Document) warnOfMissingParts(f *Figure) {
+// warnOfParts warns of the parts that a figure names and its lesson's screen lacks, and of a
+// hide that finds nothing to hide.
+func (d *Document) warnOfParts(f *Figure, s *app.Session) error {
 	separates := func(r rune) bool { return r == ',' || r == ' ' }
 	named := strings.FieldsFunc(f.value("show")+","+f.value("hide"), separates)
-	for _, err := range f.played.MissingParts(named) {
+	warnings := f.played.MissingParts(named)
+	if hidden := f.value("hide"); hidden != "" && len(warnings) == 0 {
+		with, err := f.picturesOfStops(s, f.link)
+		without, errWithout := f.picturesOfStops(s, hideKey.ReplaceAllString(f.link, ""))
+		if err := cmp.Or(err, errWithout); err != nil {
+			return err
+		}
+		if slices.Equal(with, without) {
+			warnings = append(warnings,
+				fmt.Errorf("hide: %.80s changes nothing at this figure's stops", hidden))
+		}
+	}
+	for _, err := range warnings {
 		f.warn([]*lesson.Error{{File: d.Name, Line: f.line, Err: err}})
 	}
+	return nil
+}
+
+var hideKey = regexp.MustCompile(`&hide=[^&]*`)
+
+// picturesOfStops describes the wide picture of a link at each of the figure's stops.
+func (f *Figure) picturesOfStops(s *app.Session, link string) (pictures []string, err error) {
+	if err := s.OpenLink(link); err != nil {
+		return nil, err
+	}
+	height := s.FigureHeight(wideWidth)
+	for _, stop := range f.stops {
+		if err := s.Do("seek stop=" + stop); err != nil {
+			return nil, err
+		}
+		pictures = append(pictures, s.Frame(wideWidth, height).String())
+	}
+	return pictures, nil
 }
 
 // looksLikeFigure matches a line that was probably meant to open a block.
