@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"slices"
@@ -76,7 +77,7 @@ func merge(runs []*Run, block int) string {
 	var b strings.Builder
 	for _, r := range runs {
 		if !same {
-			b.WriteString(r.Variant.ID + ":\n")
+			b.WriteString(cmp.Or(r.Variant.ID, "default") + ":\n")
 		}
 		for _, s := range r.Outputs[block] {
 			b.WriteString(s + "\n")

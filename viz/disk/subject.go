@@ -142,7 +142,7 @@ func (s *scene) plainRecord(r *view.Record, b draw.Box) {
 		s.record(s.cellOf(r, b.W), r, b)
 		return
 	case s.follows(r):
-		s.offsetCell(r.Offset, b)
+		s.offsetCell(r.Offset, b, !s.followsNeighbour(r))
 	default:
 		tint := s.tintAt(r.Offset)
 		if s.scanned(r.Offset) {
@@ -157,8 +157,18 @@ func (s *scene) plainRecord(r *view.Record, b draw.Box) {
 	s.logRow().Target(r, b, "")
 }
 
-// offsetCell draws a record that is known by its offset. A narrow cell swells around the number.
-func (s *scene) offsetCell(offset int64, b draw.Box) {
+// followsNeighbour reports whether a record like this one is of the subject at the next offset or
+// the previous one.
+func (s *scene) followsNeighbour(r *view.Record) bool {
+	before, after := *r, *r
+	before.Offset--
+	after.Offset++
+	return r.Kind == view.KindValue && (s.follows(&before) || s.follows(&after))
+}
+
+// offsetCell draws a record that is known by its offset. A narrow cell that stands alone swells
+// around the number.
+func (s *scene) offsetCell(offset int64, b draw.Box, alone bool) {
 	const narrowest = 7 // that has a number; shorter records may lie too close together
 	fill, number := draw.Fill(s.T.Flight.Edge), fmt.Sprint(offset)
 	s.At(draw.Boxes, func() { s.Rect(b, fill.Round(min(6, b.W/4))) })
@@ -166,7 +176,7 @@ func (s *scene) offsetCell(offset int64, b draw.Box) {
 		return
 	}
 	words := s.T.Words(s.px).Bold().In(s.T.Pale).At(draw.Middle)
-	if lacking := words.Width(number) + 8 - b.W; lacking > 0 {
+	if lacking := words.Width(number) + 8 - b.W; lacking > 0 && alone {
 		b = b.Pad(-lacking/2, (b.H-s.px-4)/2)
 		s.At(draw.Labels, func() { s.Rect(b, fill.Round(6)) })
 	}
@@ -188,7 +198,7 @@ func (s *scene) markNamedBatches(f *file, bar draw.Box, scale float32) {
 		if i == 0 { // the segment's label has its offset
 			s.Rect(at, draw.Fill(s.T.Flight.Edge).Round(3))
 		} else {
-			s.offsetCell(named.From, at)
+			s.offsetCell(named.From, at, true)
 		}
 		s.batchTarget(batch, at)
 	}
