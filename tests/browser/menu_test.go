@@ -38,7 +38,7 @@ func TestMenuByPointer(t *testing.T) {
 				open("#lesson=committed-becomes-aborted&at=free&lang=ru&motion=none").experiment()
 			p.atRest()
 			p.assertOnScreen("#action-bar button, #undo, #share, #buttons .play")
-			s := mirror(t, "lesson committed-becomes-aborted", "seek stop=free")
+			s := mirror(t, "lesson committed-becomes-aborted", "seek stop=free", "experiment on")
 
 			p.point(s, "select b3")
 			p.await("the menu", "highwater.last.menu")

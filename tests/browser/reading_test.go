@@ -109,7 +109,7 @@ func TestAnEmbeddedFigureShowsItsControlsOnRequest(t *testing.T) {
 }
 
 func TestStopsAndChoicesWhileReading(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/retention/#motion=none")
+	p := newTab(t, setup{soft: true}).open("en/retention/#at=written&motion=none")
 	assert.False(t, p.visible("#caption-choices"))
 	x, y := p.box("#ticks span:nth-child(7)").mid()
 	p.drag([][2]float64{{x + 20, y}}, func(int) {})
