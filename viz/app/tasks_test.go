@@ -30,7 +30,7 @@ func TestTasksAreSolvedThroughMenus(t *testing.T) {
 				if len(l.Variants) > 0 {
 					begin = slices.Insert(begin, 1, "variant "+l.Variants[i].ID)
 				}
-				t.Run(strings.Fields(begin[len(begin)-2])[1], func(t *testing.T) {
+				t.Run(begin[len(begin)-2], func(t *testing.T) {
 					do(t, s, begin...)
 					require.NotNil(t, s.taskStop(), "the lesson has no task")
 					tasks := s.taskStop().Tasks

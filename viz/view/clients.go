@@ -171,6 +171,11 @@ func (c *Clients) place(area draw.Box) float32 {
 			(area.H >= 260 || c.in.Bare) {
 			return height
 		}
+		notice := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.notice != "" })
+		if notice >= 0 && c.in.Cue.Subject != nil && c.cards[least].rank == cardNamed {
+			c.cards[notice].notice = "" // its title stays, and leaves room for the subject
+			continue
+		}
 		c.cards = slices.Delete(c.cards, least, least+1)
 	}
 }

@@ -25,9 +25,9 @@ func TestReleasedNamesStillWork(t *testing.T) {
 			versions, err := AllLessons(id[1])
 			require.NoError(t, err)
 			require.NotEmpty(t, versions)
-			was, _ := versions[0].Variant("")
-			is, _ := current.Variant("")
-			assert.Equal(t, was.ID, is.ID, "the default variant")
+			if old := versions[0].Variants; len(old) > 0 {
+				assert.Equal(t, old[0].ID, current.Variants[0].ID, "the default variant")
+			}
 			for _, old := range versions {
 				checkNames(t, old, current)
 			}
