@@ -24,6 +24,7 @@ type bridge struct {
 	wake    chan struct{} // the drawing loop without WebGL waits here
 	repaint func()        // makes the engine paint anew
 	started func()        // runs after the first picture
+	idle    *time.Timer   // for the next piece of work that can wait
 
 	sent     int       // version of the last status sent
 	sentAt   time.Time // and when
@@ -255,9 +256,25 @@ func (b *bridge) after(still bool) {
 	}
 }
 
+// idleAfter is the pause before each piece of work that can wait, in which the page takes input.
+const idleAfter = 150 * time.Millisecond
+
+// prepareWhenIdle works ahead for a slider, for as long as nothing moves.
+func (b *bridge) prepareWhenIdle() {
+	if b.idle != nil {
+		b.idle.Stop()
+	}
+	b.idle = time.AfterFunc(idleAfter, func() {
+		if b.isStill && b.session.PrepareSlider() {
+			b.prepareWhenIdle()
+		}
+	})
+}
+
 // rest tells the page, once, that nothing will move until it says something.
 func (b *bridge) rest() {
 	if !b.isStill {
+		b.prepareWhenIdle()
 		b.isStill = true
 		b.host.Call("still", true)
 	}

@@ -3,6 +3,7 @@ package browser
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -55,6 +56,7 @@ func BenchmarkSlider(b *testing.B) {
 				p.say("lesson " + name)
 				p.atRest()
 				arrival := p.timeToPicture("seek stop=" + stop.ID)
+				time.Sleep(4 * time.Second) // the reader looks at the picture first
 				move := 0.0
 				for _, line := range status[[]string](p, "slider.positions.map((p) => p.line)") {
 					move = max(move, p.timeToPicture(line))

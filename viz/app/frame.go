@@ -128,8 +128,9 @@ func (s *Session) track() *view.Track {
 }
 
 // lanes are what lasts in the run.
-func (s *Session) lanes() []view.TrackLane {
-	r := s.run()
+func (s *Session) lanes() []view.TrackLane { return s.lanesOf(s.run()) }
+
+func (s *Session) lanesOf(r *player.Run) []view.TrackLane {
 	return r.Lanes(player.LanesKey{Lang: s.lang, Cluster: s.shownCluster()},
 		func() []view.TrackLane { return screenOf(r).lanes(s, r) })
 }

@@ -198,10 +198,9 @@ func (s *Session) stopList() []StopItem {
 // transcript is the lesson as a text: what it says and asks, and every step, each with the line
 // that goes there. Of a long run it holds the neighbourhood.
 func (s *Session) transcript(now int) []TranscriptItem {
-	const around = 100
 	r := s.run()
 	var out []TranscriptItem
-	for n := max(0, now-around); n <= min(r.Timeline.Len(), now+around); n++ {
+	for n := max(0, now-transcriptReach); n <= min(r.Timeline.Len(), now+transcriptReach); n++ {
 		if n > 0 && (n == now || !r.IsTick(n) || len(r.Timeline.Step(n).Events) > 0) {
 			out = append(out, TranscriptItem{Step: n, Text: plain(s.tell(r, n)),
 				Line: "seek " + itoa(n), Link: s.linkTo(r.PlaceOf(n)), Current: n == now})
@@ -228,3 +227,6 @@ func (s *Session) stopText(st *lesson.Stop) string {
 	}
 	return text
 }
+
+// transcriptReach is how many steps the transcript lists on either side of the current one.
+const transcriptReach = 100

@@ -38,6 +38,30 @@ func (s *Session) DeferSlider(on bool) {
 	}
 }
 
+// PrepareSlider works out what the first picture of one more of the slider's values needs, and
+// reports whether there was one. A front end calls it while it is idle; nothing visible changes.
+func (s *Session) PrepareSlider() bool {
+	if slider := s.slider(); slider == nil || len(slider.Positions) == 0 {
+		return false
+	}
+	p, stop := s.run().SliderAhead(s.playhead.Beat)
+	r := s.library.NextUnprepared(s.run(), p)
+	if r == nil {
+		return false
+	}
+	r.Overview()
+	s.lanesOf(r)
+	if at := r.FindStop(s.run().Stops[stop].ID); at >= 0 {
+		step := r.Steps[at]
+		last := min(r.Timeline.Len(), step+transcriptReach)
+		for n := max(1, step-transcriptReach); n <= last; n++ {
+			s.tell(r, n)
+		}
+		screenOf(r).moment(&view.Input{}, r.State(step), r.State(step))
+	}
+	return true
+}
+
 // slider is that of the current stop, or nil.
 func (s *Session) slider() *Slider {
 	r := s.run()

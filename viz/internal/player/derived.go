@@ -32,6 +32,7 @@ type derived struct {
 	lanesKey LanesKey
 
 	judged, broke bool
+	prepared      bool // for a slider
 }
 
 // Overview is what the run as a whole tells. A learner's own run keeps the lesson's key colours.

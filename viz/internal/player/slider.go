@@ -23,6 +23,22 @@ func (r *Run) SliderAhead(beat float32) (*lesson.Param, int) {
 	return nil, i
 }
 
+// withValue plays a run with another value of a parameter.
+func (lib *Library) withValue(r *Run, p *lesson.Param, value string) (*Run, error) {
+	return lib.Play(r.Lesson, r.Variant, WithSetting(slices.Clone(r.Settings), p.Name, value))
+}
+
+// NextUnprepared returns, once, each run that a slider leads to, and then nil.
+func (lib *Library) NextUnprepared(r *Run, p *lesson.Param) *Run {
+	for _, value := range p.Values {
+		if other, err := lib.withValue(r, p, value); err == nil && !other.derived.prepared {
+			other.derived.prepared = true
+			return other
+		}
+	}
+	return nil
+}
+
 // Outcomes plays a run with each value of a parameter, and returns the outcome of each at a stop.
 // The runs stay in the library, so moving the slider then simulates nothing. A value that cannot be
 // played has no outcome; choosing it reports why.
@@ -30,8 +46,7 @@ func (lib *Library) Outcomes(r *Run, p *lesson.Param, stop string,
 	lang i18n.Lang) []subject.Outcome {
 	outcomes := make([]subject.Outcome, len(p.Values))
 	for i, value := range p.Values {
-		own := WithSetting(slices.Clone(r.Settings), p.Name, value)
-		other, err := lib.Play(r.Lesson, r.Variant, own)
+		other, err := lib.withValue(r, p, value)
 		if err != nil {
 			continue
 		}

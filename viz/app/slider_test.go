@@ -1,0 +1,28 @@
+package app
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestPreparingASliderChangesNothingVisible(t *testing.T) {
+	for lesson, stop := range map[string]string{"deleted-comes-back": "back", "failover": "own",
+		"retention": "taken", "lost-response": "retry"} {
+		prepared, plain := builtinLesson(t, lesson), builtinLesson(t, lesson)
+		assert.False(t, prepared.PrepareSlider(), "the first stop has no slider")
+		do(t, prepared, "seek stop="+stop)
+		do(t, plain, "seek stop="+stop)
+		positions := plain.Status().Slider.Positions
+		for range positions {
+			assert.True(t, prepared.PrepareSlider(), lesson)
+		}
+		assert.False(t, prepared.PrepareSlider(), "each value is prepared once")
+		for _, position := range positions {
+			assert.Equal(t, plain.Frame(760, 460).String(), prepared.Frame(760, 460).String())
+			assert.Equal(t, plain.Status(), prepared.Status())
+			do(t, prepared, position.Line)
+			do(t, plain, position.Line)
+		}
+	}
+}
