@@ -2,24 +2,31 @@ package subject
 
 import "slices"
 
-// Parts is what a run's stops have declared with show= and hide=, up to one of them.
+// Parts is what a run's stops have declared with show= and hide=, up to one of them. The zero value
+// is a full picture.
 type Parts struct {
 	// Wanted is what that stop shows. Shown also has the earlier stops' parts, unless hidden since.
 	Wanted, Shown, Hidden []string
-	// ByName is set in a picture with a subject, which starts from the logs alone.
+	// ByName is set if only the named parts are drawn. The full picture has all but the hidden ones.
 	ByName bool
 }
 
-// Draws reports whether to draw a part that the full picture has by default.
-func (p *Parts) Draws(name string) bool {
+// Shows reports whether to draw a part that stays once a stop has asked for it.
+func (p *Parts) Shows(name string) bool {
 	if p.ByName {
-		return p.Shows(name)
+		return p.Names(name)
 	}
 	return !slices.Contains(p.Hidden, name)
 }
 
-// Shows reports whether a stop has asked for a part, and none has hidden it since.
-func (p *Parts) Shows(name string) bool { return slices.Contains(p.Shown, name) }
+// ShowsHere reports whether to draw a part that a stop shows for itself alone.
+func (p *Parts) ShowsHere(name string) bool {
+	return p.Wants(name) || !p.ByName && p.Shows(name)
+}
 
-// Wants reports whether this stop asks for a part.
+// Names reports whether a stop has asked for a part, and none has hidden it since.
+func (p *Parts) Names(name string) bool { return slices.Contains(p.Shown, name) }
+
+// Wants reports whether this stop asks for a part. A small stage drops such parts last, and only
+// they may replace the picture.
 func (p *Parts) Wants(name string) bool { return slices.Contains(p.Wanted, name) }

@@ -10,8 +10,7 @@ import (
 // itemsMax is how many items subject= may list.
 const itemsMax = 16
 
-// Subject is what subject= declares. A nil Subject stands for the full picture, in which every
-// record and client has equal strength.
+// Subject is what subject= declares. A nil Subject has every record, like all.
 type Subject struct {
 	// All is set if every record belongs to the subject.
 	All     bool
@@ -114,9 +113,12 @@ func parseOffset(text string) int64 {
 	return offset
 }
 
+// HasAll reports whether every record belongs to the subject.
+func (s *Subject) HasAll() bool { return s == nil || s.All }
+
 // HasRecord reports whether a record is drawn with its colour and its labels.
 func (s *Subject) HasRecord(r Record) bool {
-	if s == nil || s.All || slices.Contains(s.ProducerIDs, r.ProducerID) {
+	if s.HasAll() || slices.Contains(s.ProducerIDs, r.ProducerID) {
 		return true
 	}
 	return s.HasOffset(r.Partition, r.Offset) || slices.ContainsFunc(s.Keys, func(k Key) bool {
@@ -131,12 +133,12 @@ func (s *Subject) HasOffset(p Partition, offset int64) bool {
 	})
 }
 
-// HasSegment reports whether the segment with a base offset is drawn at full strength.
+// HasSegment reports whether the subject names the segment with a base offset.
 func (s *Subject) HasSegment(base int64) bool {
-	return s == nil || slices.Contains(s.Segments, base)
+	return s != nil && slices.Contains(s.Segments, base)
 }
 
 // HasClient reports whether a client or a group is drawn even while it is idle.
 func (s *Subject) HasClient(name string) bool {
-	return s == nil || slices.Contains(s.Clients, name)
+	return s != nil && slices.Contains(s.Clients, name)
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/line"
 	"highwater/core/world"
+	"highwater/internal/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/internal/player"
@@ -128,7 +129,7 @@ func (s *Session) closeUpInput(in *view.Input, before, after *player.State) view
 	inner.moment(in, before, after)
 	in.Overview.SharedColours = r.Live()
 	in.Cue = view.Cue{From: before.Step, To: after.Step, Start: in.Before, End: in.After,
-		Place: s.closeUp.place, Pinned: true, Hidden: ^(view.TombstoneRound | view.ConsumerTable)}
+		Place: s.closeUp.place, Pinned: true, Subject: &subject.Subject{All: true}}
 	if r.Live() && s.zoomLevel() == levelReplicas {
 		place := &s.closeUp.place
 		in.Cue.Keep = after.Summary().Damaged(api.TP{Topic: place.Topic, Partition: place.Part})

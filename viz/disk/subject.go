@@ -17,7 +17,7 @@ import (
 func (s *scene) hasSubject() bool { return s.in.Cue.Subject != nil }
 
 // draws reports whether to draw a part that the full picture has by default.
-func (s *scene) draws(part string) bool { return s.in.Cue.Parts.Draws(part) }
+func (s *scene) draws(part string) bool { return s.in.Cue.Parts.Shows(part) }
 
 // follows reports whether a record has its colour and its labels.
 func (s *scene) follows(r *view.Record) bool { return s.in.Cue.About(s.topic, s.part, r) }

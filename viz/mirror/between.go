@@ -24,7 +24,7 @@ func (s *scene) between(area draw.Box, logs []draw.Box) {
 		gap.Y = area.Y + s.room.ruler - s.room.spared + float32(i+1)*s.room.lane() +
 			float32(i)*s.room.gap
 		_, gap = gap.CutLeft(s.linkArrow(gap, i), 0)
-		if s.link != nil && s.in.Cue.Parts.Draws("fetches") {
+		if s.link != nil && s.in.Cue.Parts.Shows("fetches") {
 			free = s.wire(gap)
 		}
 		if s.hasSubject() && s.room.under == 0 {

@@ -100,10 +100,10 @@ func (s *scene) arrangeComparison(area draw.Box) {
 			r.text, r.name, r.scale = theme.Body, labelRow+3, 5*labelRow
 		}
 	}
-	if !s.in.Cue.Parts.Draws("costs") {
+	if !s.in.Cue.Parts.Shows("costs") {
 		r.scale = 0
 	}
-	if !s.in.Cue.Parts.Draws("positions") {
+	if !s.in.Cue.Parts.Shows("positions") {
 		r.groups = min(r.groups, partsApart)
 	}
 	s.in.Need(area.H, r.scale+rowCount*(r.name+r.groups+38))

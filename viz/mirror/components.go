@@ -70,7 +70,7 @@ type brokerPlan struct {
 const threadsMost = 6
 
 func (s *scene) fullPlan(area draw.Box) brokerPlan {
-	p := brokerPlan{heading: titleRow, control: s.in.Cue.Parts.Draws("mirror-states")}
+	p := brokerPlan{heading: titleRow, control: s.in.Cue.Parts.Shows("mirror-states")}
 	if area.W < brokerMost {
 		p.heading += cardLine
 	}

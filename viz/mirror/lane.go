@@ -116,7 +116,7 @@ func (s *scene) endOf() *ended {
 }
 
 // marksEnd reports whether the picture has a line where a copy was stopped.
-func (s *scene) marksEnd() bool { return s.ends != nil && s.in.Cue.Parts.Draws("mirror-end") }
+func (s *scene) marksEnd() bool { return s.ends != nil && s.in.Cue.Parts.Shows("mirror-end") }
 
 // span is the offsets that some cluster has, or has had a moment ago, or has cut off.
 func (s *scene) span() (lo, hi int64) {

@@ -118,7 +118,7 @@ func (s *scene) lossIn(gap draw.Box, logs []draw.Box) (left float32) {
 // lossLabel counts a log's lost records in words, and says where they begin and which of them the
 // log still has. The text is empty if none are marked.
 func (s *scene) lossLabel(l *lane) (text string, left float32, kept loss) {
-	if s.in.Cue.Question || !s.in.Cue.Parts.Draws("losses") {
+	if s.in.Cue.Question || !s.in.Cue.Parts.Shows("losses") {
 		return "", 0, kept
 	}
 	kept, gone := s.lossesOf(l)

@@ -51,7 +51,7 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 		(s.in.Cue.Shows(view.EpochBars) || s.in.Cue.Wants(view.ProducerEpochs)) {
 		row.DrawEpochs(column(under), cmp.Or(s.ends, &ended{}).Offset)
 	}
-	if s.in.Cue.Parts.Draws("positions") {
+	if s.in.Cue.Parts.Shows("positions") {
 		row.DrawReaders(column(groups))
 	}
 	s.tails(l, column(tails))
@@ -140,7 +140,7 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 
 // troubles names the brokers of a led partition that are not simply online, by state.
 func (s *scene) troubles(l *lane) (list []nodeview.Text) {
-	if !s.in.Cue.Parts.Draws("followers") {
+	if !s.in.Cue.Parts.Shows("followers") {
 		return nil
 	}
 	ids := map[node.State][]string{}

@@ -95,7 +95,7 @@ func (s *scene) arrange(area draw.Box) room {
 		s.in.Cue.Shows(view.Watermarks)
 	for i := range s.lanes {
 		flags = flags || len(s.troubles(&s.lanes[i])) > 0
-		if needs&view.NeedsFollowers != 0 && s.in.Cue.Parts.Draws("followers") {
+		if needs&view.NeedsFollowers != 0 && s.in.Cue.Parts.Shows("followers") {
 			followers = max(followers, len(s.lanes[i].followers))
 		}
 		if len(s.lanes[i].readers) > 0 ||

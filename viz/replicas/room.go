@@ -130,7 +130,7 @@ func (s *scene) wish(width float32) room {
 	case width >= 1000:
 		r.reads = max(r.reads, 214)
 	}
-	if !s.in.Cue.Parts.Draws(partReports) {
+	if !s.in.Cue.Parts.Shows(partReports) {
 		r.round, r.roundRow = 0, 0
 	}
 	if !s.hasTable(isolated) {

@@ -201,7 +201,7 @@ func (s *scene) draw(area draw.Box) {
 	if r.acks > 0 {
 		s.acks(acks)
 	}
-	if s.in.Cue.Parts.Draws(partFetches) {
+	if s.in.Cue.Parts.Shows(partFetches) {
 		s.wires()
 	}
 	for i := range s.lanes {

@@ -50,7 +50,7 @@ const (
 // producers are the producer ids whose transactions are drawn: those of a single replica, which has
 // no other to be compared with.
 func (s *scene) producers() (pids []int64) {
-	if len(s.lanes) > 1 || !s.in.Cue.Parts.Draws(partTransactions) {
+	if len(s.lanes) > 1 || !s.in.Cue.Parts.Shows(partTransactions) {
 		return nil
 	}
 	for _, x := range txnsOf(s.lanes[0].Has) {

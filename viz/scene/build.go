@@ -86,13 +86,17 @@ func onStage(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	})
 }
 
-// magnification fills a large stage with a picture that has a subject, and so few things.
+// magnification fills a large stage with the picture.
 func magnification(in *view.Input, area draw.Box) float32 {
-	const width, height, most, steps = 820, 400, 1.75, 8
+	const most, steps = 1.75, 8
 	if in.Bare || in.Beside != nil {
 		return 1
 	}
-	return float32(int(min(max(min(area.W/width, area.H/height), 1), most)*steps)) / steps
+	needed := draw.P(820, 400)
+	if !in.Cue.Parts.ByName {
+		needed = draw.P(1280, 640) // for every part
+	}
+	return float32(int(min(max(min(area.W/needed.X, area.H/needed.Y), 1), most)*steps)) / steps
 }
 
 // picture draws the screen, and under it the outcome and what the reader can move or press.

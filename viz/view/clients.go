@@ -115,7 +115,7 @@ func (c *Clients) collect(filter func(*Action) bool, area draw.Box) (used bool) 
 		c.keepSubject(area)
 		return len(c.cards) > 0
 	}
-	if !cue.Parts.Draws("clients") {
+	if !cue.Parts.Shows("clients") {
 		c.cards = slices.DeleteFunc(c.cards,
 			func(x clientCard) bool { return x.rank < cardRejected })
 		return len(c.cards) > 0

@@ -135,7 +135,8 @@ type Cue struct {
 	Keep Offsets
 	// Quoted are the code spans of the caption, in both languages.
 	Quoted []string
-	// Subject is what the stop declares that it is about; nil in the full picture.
+	// Subject is what the stop is about: every record in the full picture. It is nil outside a
+	// lesson, and on the cluster screen's grid.
 	Subject *subject.Subject
 	// Parts are the optional parts, by name.
 	Parts subject.Parts

@@ -109,7 +109,7 @@ type legendEntry struct {
 // WithLegend draws a screen and a legend under it. The legend lists the subjects of the stop that
 // the screen had no room for, then the symbols that it drew.
 func WithLegend(k ui.Kit, in *Input, area draw.Box, screen func(draw.Box)) {
-	if area.H < legendStage && !in.Bare || !in.Cue.Parts.Draws("legend") {
+	if area.H < legendStage && !in.Bare || !in.Cue.Parts.Shows("legend") {
 		screen(area)
 		return
 	}

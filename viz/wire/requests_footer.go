@@ -34,7 +34,7 @@ func (d *diagram) footerRows() (rows []func(draw.Box)) {
 	if d.in.Name != "" { // two runs need the room
 		return nil
 	}
-	followers, state := d.in.Cue.Parts.Draws("followers"), d.in.Cue.Parts.Draws("producer-state")
+	followers, state := d.in.Cue.Parts.Shows("followers"), d.in.Cue.Parts.Shows("producer-state")
 	if followers && state && d.area.W >= headWidth+stateWidth+2*followerWidth-10 {
 		rows = append(rows, func(b draw.Box) {
 			right, left := b.CutRight(2*followerWidth-10, 0)
@@ -127,7 +127,7 @@ func (d *diagram) consumer() (id api.NodeID) {
 	cue := &d.in.Cue
 	for i := range cue.Actions {
 		a := &cue.Actions[i]
-		if a.Kind == view.Consumed && a.Step <= cue.To && (cue.Parts.Draws("clients") ||
+		if a.Kind == view.Consumed && a.Step <= cue.To && (cue.Parts.Shows("clients") ||
 			cue.Subject != nil && cue.Subject.HasClient(cue.End.Name(a.Client))) {
 			id = a.Client
 		}

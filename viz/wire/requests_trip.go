@@ -113,7 +113,7 @@ func (d *diagram) drawSender(i int, p *progress) {
 		marks = logview.Lost
 	}
 	box := d.drawBatch(&t.batchCells, marks, shown)
-	if t.Sent.Step < d.labelled && !d.in.Cue.Parts.Draws("producer-state") {
+	if t.Sent.Step < d.labelled && !d.in.Cue.Parts.Shows("producer-state") {
 		return
 	}
 	sequence := d.seqName(&row{seq: t.FirstSequence, last: t.LastSequence})

@@ -80,10 +80,10 @@ func (s *scene) arrange(height float32) {
 		if s.slim {
 			r.text = min(r.text, theme.Body)
 		}
-		if !s.in.Cue.Parts.Draws("followers") {
+		if !s.in.Cue.Parts.Shows("followers") {
 			r.trail = 0
 		}
-		if !s.in.Cue.Parts.Draws("producer-state") {
+		if !s.in.Cue.Parts.Shows("producer-state") {
 			r.slots, r.ruling = 0, 0
 		}
 		r.text = max(r.text, s.T.Least)

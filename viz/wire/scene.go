@@ -150,7 +150,7 @@ func (s *scene) draw(area draw.Box) {
 		least *= 2
 	}
 	s.in.Need(area.H, max(least+loomLeast, bareLeast))
-	ordered := s.in.Cue.Parts.Draws("order")
+	ordered := s.in.Cue.Parts.Shows("order")
 	if ordered && area.H < least+loomLeast && (s.in.Name != "" || area.H < least) {
 		l.draw(area) // there is room only for what comes of it, which is what a comparison is about
 		return
@@ -180,7 +180,7 @@ const leastNetwork = 84
 // lay finds the places of brokers, clients and threads: brokers have a side of their own, and
 // threads have what clients leave under them.
 func (s *scene) lay(area draw.Box, l *loom) {
-	ordered, sender := s.in.Cue.Parts.Draws("order"), s.in.Cue.Parts.Draws("producer")
+	ordered, sender := s.in.Cue.Parts.Shows("order"), s.in.Cue.Parts.Shows("producer")
 	if s.up || !sender {
 		s.slim = s.up
 		strip, top := draw.Box{}, area

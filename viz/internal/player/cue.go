@@ -32,15 +32,10 @@ func (f *Figure) Cue(r *Run, beat float32) view.Cue {
 	if cached.stop != i || cached.full != f.Full {
 		cached.stop, cached.full = i, f.Full
 		cached.last, cached.parts = r.cueOf(i), r.partsAt(i, f.Full)
-		if !f.Full {
-			r.addSubject(&cached.last, i)
-		}
-		if r.Forked && cached.last.To > r.ForkStep && !cached.parts.ByName {
-			cached.parts.Shown = append(cached.parts.Shown, "mirror-states")
-		}
+		r.addSubject(&cached.last, i, f.Full)
 	}
 	c := cached.last
-	if f.HasRange(r) && c.Subject == nil {
+	if f.HasRange(r) && !cached.parts.ByName {
 		c.Subjects = f.withEarlierKeys(r, i, &c)
 	}
 	applyParts(&c, f.override(cached.parts))

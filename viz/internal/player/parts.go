@@ -41,24 +41,16 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 		}
 	}
 	declared := r.stopInForce(stop)
-	if declared != nil && declared.Picture.Subject != nil {
-		if stop == len(r.Stops) { // the learner's own actions keep the picture
-			p.Wanted = declared.Picture.Show
-		}
-		if !full {
-			p.ByName = true
-			return p
-		}
+	if declared == nil || declared.Picture.Subject == nil {
+		return p
+	}
+	if stop == len(r.Stops) { // the learner's own actions keep the picture
+		p.Wanted = declared.Picture.Show
+	}
+	if full {
 		p.Hidden = nil
-		p.Shown = without(p.Shown, []string{"requests"}) // it would replace the full picture
 	}
-	for _, picture := range pictures {
-		if slices.Contains(picture.Show, "mtro") || slices.Contains(picture.Show, "mxro") {
-			return p
-		}
-	}
-	// A lesson that never introduces the coordination rounds takes them as known.
-	p.Shown = slices.Concat(p.Shown, without([]string{"mtro", "mxro"}, p.Hidden))
+	p.ByName = !full
 	return p
 }
 
@@ -66,19 +58,20 @@ func without(list, removed []string) []string {
 	return slices.DeleteFunc(list, func(name string) bool { return slices.Contains(removed, name) })
 }
 
+// applyParts gives a cue its optional parts.
 func applyParts(c *view.Cue, p subject.Parts) {
 	c.Parts = p
-	c.Wanted, c.Hidden = union(instruments, p.Wanted), ^union(instruments, p.Shown)
-	c.Details = union(details, p.Wanted)
-	c.Off, c.DetailsOff = union(instruments, p.Hidden), union(details, p.Hidden)
-	if p.ByName {
-		c.Off, c.DetailsOff = c.Hidden, ^union(details, p.Shown)
-	}
+	c.Wanted, c.Hidden = union(instruments, p.Wants), ^union(instruments, p.Shows)
+	c.Off = c.Hidden
+	c.Details, c.DetailsOff = union(details, p.ShowsHere), ^union(details, p.Shows)
 }
 
-func union[Set ~uint16](byName map[string]Set, names []string) (set Set) {
-	for _, name := range names {
-		set |= byName[name]
+// union returns the set of the parts whose names pass a test.
+func union[Set ~uint16](byName map[string]Set, test func(name string) bool) (set Set) {
+	for name, part := range byName {
+		if test(name) {
+			set |= part
+		}
 	}
 	return set
 }

@@ -23,8 +23,10 @@ func (r *Run) stopInForce(i int) *lesson.Stop {
 	return &r.Stops[min(i, len(r.Stops)-1)]
 }
 
-// addSubject tells a cue what its stop is about, and whether it has an outcome.
-func (r *Run) addSubject(c *view.Cue, stop int) {
+// addSubject tells a cue what its stop is about, and whether it has an outcome. The full picture,
+// and a stop without a subject, are about every record.
+func (r *Run) addSubject(c *view.Cue, stop int, full bool) {
+	c.Subject = &subject.Subject{All: true}
 	declared := r.stopInForce(stop)
 	if declared == nil {
 		return
@@ -34,6 +36,7 @@ func (r *Run) addSubject(c *view.Cue, stop int) {
 		func(s lesson.Stop) bool { return s.Outcome != "" })
 	if declared.Picture.Subject != nil {
 		c.Subject = r.resolve(*declared.Picture.Subject, c.End, c.Actions)
+		c.Subject.All = c.Subject.All || full
 		c.Subjects = namesIn(c.Subject)
 	}
 }

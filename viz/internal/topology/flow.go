@@ -40,7 +40,7 @@ func Flows(cue *view.Cue) bool {
 	if cue.Subject != nil {
 		return len(Partitions(w)) <= PartitionsMax
 	}
-	return !cue.Parts.Draws("followers") && len(Partitions(w)) <= rowsWithoutSubject
+	return !cue.Parts.Shows("followers") && len(Partitions(w)) <= rowsWithoutSubject
 }
 
 func (sc Screen) drawFlow(s *scene, area draw.Box) {
@@ -64,7 +64,7 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	f.drawAcknowledgements()
 }
 
-func (f *flow) draws(part string) bool { return f.in.Cue.Parts.Draws(part) }
+func (f *flow) draws(part string) bool { return f.in.Cue.Parts.Shows(part) }
 
 // line is the height of a consumer's name, a group's, or a row of pointers.
 func (f *flow) line() float32 { return f.namePx + 6 }

@@ -248,9 +248,9 @@ func (s *scene) shownReaders(index int, tp api.TP) []logrow.Reader {
 	return slices.DeleteFunc(logrow.Readers(s.in, index, tp.Topic, tp.Partition),
 		func(r logrow.Reader) bool {
 			if r.Committed() {
-				return !s.in.Cue.Parts.Draws("commits")
+				return !s.in.Cue.Parts.Shows("commits")
 			}
-			return !s.in.Cue.Parts.Draws("positions")
+			return !s.in.Cue.Parts.Shows("positions")
 		})
 }
 

@@ -147,7 +147,7 @@ func (r Replica) Label(in *view.Input, name string, px float32) nodeview.Label {
 		forms = []string{in.Say("replicas.paused-in-sync"), forms[0]}
 	}
 	say := name + " · " + forms[0]
-	if state == InSync && !in.Cue.Parts.Draws("isr") {
+	if state == InSync && !in.Cue.Parts.Shows("isr") {
 		forms = nil
 	}
 	return nodeview.Label{Name: name, State: forms, Tint: state.Tint(in), Px: px,
