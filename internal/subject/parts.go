@@ -19,6 +19,11 @@ func (p *Parts) Shows(name string) bool {
 	return !slices.Contains(p.Hidden, name)
 }
 
+// ShowsIf is like Shows, but a part that no stop has asked for must also have something to say.
+func (p *Parts) ShowsIf(name string, relevant bool) bool {
+	return p.Names(name) || relevant && p.Shows(name)
+}
+
 // ShowsHere reports whether to draw a part that a stop shows for itself alone.
 func (p *Parts) ShowsHere(name string) bool {
 	return p.Wants(name) || !p.ByName && p.Shows(name)

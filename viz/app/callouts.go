@@ -70,7 +70,8 @@ func drawnDeadlines(all []world.Deadline, p *subject.Parts) (picked []world.Dead
 			return o.Kind == d.Kind && d.Kind != world.BrokerFencing ||
 				o.Kind == world.BrokerFencing && o.Node == d.Node && d.Kind == world.ISRShrink
 		})
-		asked := routine && p.Shows(part) || !routine && p.Shows("timers")
+		// Some routine wait is always pending, so even the full picture has only the named ones.
+		asked := routine && p.Names(part) || !routine && p.Shows("timers")
 		if asked && !covered && len(picked) < countdownsMax {
 			picked = append(picked, d)
 		}

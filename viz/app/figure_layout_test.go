@@ -98,10 +98,10 @@ func TestStillHasNoMarksThatOnlyWorkLive(t *testing.T) {
 	s.chrome = Plate
 	do(t, s, "picture full", "seek stop=aborted")
 	s.figure.Hide = []string{"table"}
-	for _, size := range []draw.Pt{{X: 362, Y: 520}, {X: 760, Y: 460}} {
+	for _, size := range []draw.Pt{{X: 362, Y: 700}, {X: 760, Y: 580}} {
 		f := s.Frame(size.X, size.Y)
 		assert.Empty(t, draw.Check(f))
-		assert.Contains(t, f.String(), `"HW: high watermark"`, "the legend's last entry")
+		assert.Contains(t, f.String(), `"LSO: last stable offset"`, "the legend's last entry")
 		assert.NotRegexp(t, `"\d+ / \d+"`, f.String(), "the stop counter")
 	}
 }

@@ -23,7 +23,7 @@ var logFigures = []struct {
 	shown, hidden                   []string
 }{
 	{"a long value is whole", "replicas",
-		twoReplicas + "produce p t key=k value=SHOULD_NOT_SEE_THIS\nwait 1s", "",
+		twoReplicas + "produce p t key=k value=SHOULD_NOT_SEE_THIS\nwait 1s", "hide=(watermarks)",
 		[]string{"SHOULD_NOT_SEE_THIS"}, []string{"HW", "LEO"}},
 	{"a cut link holds consumers back", "replicas",
 		twoReplicas + "produce p t key=a value=1\nwait 1s\ncut b2 b1\nproduce p t key=b value=2", "",

@@ -25,21 +25,37 @@ func cuesOf(t *testing.T, stops ...string) (cues []view.Cue) {
 }
 
 func TestDeclaredPartsLastUntilTheyAreHidden(t *testing.T) {
-	cues := cuesOf(t, "say at=a\nen: The leader epoch changes.",
+	cues := cuesOf(t, "say at=a subject=all\nen: The leader epoch changes.",
 		"say at=b show=(epochs)\nru: Эпоха.",
 		"say at=c\nru: Дальше.", "say at=d hide=(epochs, table)\nru: Конец.")
 	assert.False(t, cues[0].Shows(view.EpochBars), "the caption's words do not count")
 	assert.True(t, cues[1].Shows(view.EpochBars) && cues[1].Wants(view.EpochBars))
 	assert.True(t, cues[2].Shows(view.EpochBars) && !cues[2].Wants(view.EpochBars))
 	assert.False(t, cues[3].Shows(view.EpochBars))
-	assert.Equal(t, view.EpochBars|view.ConsumerTable, cues[3].Off)
+}
+
+func TestALessonWithoutSubjectsHasEveryPartThatItDoesNotHide(t *testing.T) {
+	cues := cuesOf(t, "say at=a\nen: An election.", "say at=b hide=(epochs, table)\nen: Another.")
+	assert.True(t, cues[0].Subject.All)
+	assert.True(t, cues[0].Shows(view.EpochBars) && !cues[0].Wants(view.EpochBars))
+	assert.False(t, cues[1].Shows(view.EpochBars|view.ConsumerTable))
+	assert.True(t, cues[1].Shows(view.Watermarks))
+}
+
+func TestTheFullPictureHasEveryRecordAndKeepsTheOutcome(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	do(t, s, "lesson transactions", "seek stop=fenced")
+	assert.NotContains(t, stageTexts(s, stageSizes[0]), "carol")
+	do(t, s, "picture full")
+	assert.Subset(t, stageTexts(s, stageSizes[0]),
+		[]string{"carol", "leader epoch 0", "Zombie rejected"})
 }
 
 func TestALessonThatDeclaresNothingKeepsTheWordSearch(t *testing.T) {
 	cues := cuesOf(t, "say at=a\nen: An election.", "say at=b\nen: The leader epoch; a tombstone.")
-	assert.False(t, cues[0].Shows(view.EpochBars))
+	assert.False(t, cues[0].Wants(view.EpochBars))
 	assert.True(t, cues[1].Wants(view.EpochBars))
-	assert.Equal(t, view.Tombstones, cues[1].Details)
+	assert.True(t, cues[1].Parts.Wants("tombstones"))
 }
 
 func TestBuiltInLessonsDeclareTheirParts(t *testing.T) {

@@ -25,18 +25,16 @@ func TestPicturesTellTheStory(t *testing.T) {
 		lesson, stop  string
 		shown, hidden []string
 	}{
-		{"mcco-mtro", "deleted", []string{"tombstone"},
-			[]string{"no report yet", "leader epoch 0"}},
-		{"mcco-mtro", "reports", []string{"reported MCCO 6", "min(7, 4, 6) = 4"},
+		{"mcco-mtro", "deleted", []string{"tombstone"}, []string{"received MTRO 4"}},
+		{"mcco-mtro", "reports", []string{"reported MCCO 6", "MTRO = min(7, 4, 6) = 4"},
 			[]string{"received MTRO 4"}},
 		{"mcco-mtro", "limit", []string{"received MTRO 4"}, nil},
-		{"mxfo-mxro", "ended", []string{"Weakened rule", "received MXRO 4"}, nil},
-		{"mxfo-mxro", "real-rule", []string{"received MXRO 0"}, []string{"Weakened rule"}},
-		{"drill", "again", []string{"missing at failover", "report reread 349",
-			"billing reread 50", "399"}, []string{"lost for good"}},
-		{"drill", "cut", []string{"missing at failover", "lost for good"}, nil},
-		{"transactions", "fenced", []string{"INVALID_PRODUCER_EPOCH", "rejected"}, nil},
-		{"transactions", "ended", []string{"LSO · HW · LEO 5"}, nil},
+		{"mxfo-mxro", "ended", []string{"Weakened rule", "MXRO = min(4, 4) = 4"}, nil},
+		{"mxfo-mxro", "real-rule", []string{"MXRO = min(0, 0) = 0"}, []string{"Weakened rule"}},
+		{"drill", "again", []string{"report reread 349", "billing reread 50"},
+			[]string{"lost for good"}},
+		{"transactions", "fenced", []string{"INVALID_PRODUCER_EPOCH"}, nil},
+		{"transactions", "ended", []string{"LSO 5"}, nil},
 		{"new-replica", "never-falls", []string{"min(5, 5, 0) = 0", "MTRO 5"}, nil},
 		{"high-watermark", "copied", []string{"fetch from offset 5"}, nil},
 		{"power-loss", "acked", []string{"acknowledged"}, nil},
@@ -44,13 +42,12 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"in-sync-is-safe", "behind", []string{"frozen, in ISR"}, nil},
 		{"deleted-comes-back", "first-pass", []string{"removed by compaction"}, nil},
 		{"transactions", "open", []string{"Producer bank"}, nil},
-		{"stuck-lso", "cured", []string{"250", "never replicated"}, nil},
-		{"cure-lets-a-zombie-in", "fenced", []string{"Producer pid=1 epoch=0", "leader",
+		{"stuck-lso", "cured", []string{"250"}, nil},
+		{"cure-lets-a-zombie-in", "fenced", []string{"Producer pid=1 epoch=0", "leader: 1",
 			"INVALID_PRODUCER_EPOCH", "PID 1: epoch 0", "PID 1: epoch 1"}, nil},
 		{"cure-lets-a-zombie-in", "zombie", []string{"wrote offset 7"}, nil},
 		{"new-leader", "guess", []string{"min(?, 5, ?) = ?"}, []string{"not counted"}},
-		{"mxfo-mxro", "real-rule", []string{"transactional flag", "MXFO 0"}, nil},
-		{"price-of-safety", "way-out", []string{"ann", "ben", "cat"}, nil},
+		{"mxfo-mxro", "real-rule", []string{"MXFO 0"}, nil},
 		{"failover", "own", []string{"lost: 2"}, nil},
 	} {
 		do(t, s, "lesson "+c.lesson, "picture full", "seek stop="+c.stop)
@@ -61,6 +58,24 @@ func TestPicturesTellTheStory(t *testing.T) {
 				assert.NotContains(t, texts, text, "%s %s %v", c.lesson, c.stop, size)
 			}
 		}
+	}
+}
+
+// A small stage drops these, to keep the outcome and legible text.
+func TestALargeStageHasTheDetails(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, c := range []struct {
+		lesson, stop string
+		shown        []string
+	}{
+		{"drill", "again", []string{"missing at failover", "399"}},
+		{"drill", "cut", []string{"missing at failover", "lost for good"}},
+		{"stuck-lso", "cured", []string{"never replicated"}},
+		{"mxfo-mxro", "real-rule", []string{"transactional flag"}},
+		{"price-of-safety", "way-out", []string{"ann", "ben", "cat"}},
+	} {
+		do(t, s, "lesson "+c.lesson, "picture full", "seek stop="+c.stop)
+		assert.Subset(t, stageTexts(s, stageSizes[0]), c.shown, "%s %s", c.lesson, c.stop)
 	}
 }
 
@@ -86,14 +101,16 @@ func TestKeysKeepTheirColours(t *testing.T) {
 // During catch-up, a record that is already in place holds still while a new one crosses the rows.
 func TestCatchUpMovesOnlyNewRecords(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas})
-	do(t, s, "lesson mxfo-mxro", "picture full")
-	stop := s.run().FindStop("joined")
+	require.NoError(t, s.OpenLesson(figure("replicas", "cluster brokers=3\ntopic t replicas=3\n"+
+		"producer p\nstop b3\nproduce p t key=carol value=1\nwait 1s\n\n"+
+		"say at=behind why=none\nen: Broker 3 is behind.\n\nstart b3\nwait 5s", "")))
+	stop := s.run().FindStop("end")
 	places, heights := map[draw.Box]bool{}, []float32{}
 	for beat := s.run().StopBeat(stop-1) + 0.1; beat < s.run().StopBeat(stop); beat += 0.05 {
 		s.rest(beat)
 		f := s.Frame(1440, 560)
 		for _, hit := range f.Hits {
-			if hit.Line == "select accounts-0/b2/3" {
+			if hit.Line == "select t-0/b2/0" {
 				places[hit.Box] = true
 			}
 		}
@@ -121,7 +138,7 @@ func TestSingleRecordIsNotAPile(t *testing.T) {
 
 func TestFollowerAwaitsTheLeadersMTRO(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=reports")
+	do(t, s, "lesson mcco-mtro", "seek stop=reports")
 	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"awaits MTRO", "awaits broker 2"})
 }
 

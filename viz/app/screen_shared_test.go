@@ -17,13 +17,26 @@ var logScreens = []string{"stage", "producer", "replicas", "mirror", "cluster"}
 const threeReplicas = "cluster brokers=3\ntopic t replicas=3\nproducer p\n" +
 	"produce p t key=a value=1\nwait 1s\n"
 
+// subjectOptions are the options of a stop that give the pictures which readers see.
+var subjectOptions = map[string]string{"key": "subject=key:a", "all": "subject=all", "full": ""}
+
 // stageOps draws the world after some commands on a screen.
-func stageOps(t *testing.T, screen, commands string) []draw.Op {
+func stageOps(t *testing.T, screen, commands, options string) []draw.Op {
 	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
-	require.NoError(t, s.OpenLesson(figure(screen, commands, "hide=(timers)")))
+	require.NoError(t, s.OpenLesson(figure(screen, commands, "hide=(timers) "+options)))
 	frame := s.Frame(stageSizes[0].X, stageSizes[0].Y)
 	assert.Empty(t, draw.Check(frame), screen)
 	return frame.Ops
+}
+
+// inksOf lists the colours in which a picture writes some words.
+func inksOf(ops []draw.Op, words string) (inks []draw.RGBA) {
+	for _, op := range ops {
+		if strings.Contains(op.Text, words) {
+			inks = append(inks, op.Fill)
+		}
+	}
+	return slices.Compact(inks)
 }
 
 func TestScreensAgreeOnBrokers(t *testing.T) {
@@ -32,27 +45,31 @@ func TestScreensAgreeOnBrokers(t *testing.T) {
 	for _, c := range []struct {
 		commands, state string
 		tint            theme.Pair
-		screens         []string
+		ofFollower      bool
 	}{
-		{"kill b1\nwait 2s", "offline", colours.Gone, logScreens},
-		{"suspend b1\nwait 2s", "frozen", colours.Wait, logScreens},
-		{"cut b1 ctl", "isolated", colours.Wait, logScreens},
-		{"slow b1 by=1s", "slow", colours.Wait, logScreens},
-		{"quorum down\nkill b1\nstart b1", "starting", colours.Wait, logScreens},
+		{"kill b1\nwait 2s", "offline", colours.Gone, false},
+		{"suspend b1\nwait 2s", "frozen", colours.Wait, false},
+		{"cut b1 ctl", "isolated", colours.Wait, false},
+		{"slow b1 by=1s", "slow", colours.Wait, false},
+		{"quorum down\nkill b1\nstart b1", "starting", colours.Wait, false},
 		{"cut b3 b1\nproducer q acks=1\nproduce q t key=b value=2\nwait 1m", "not in ISR",
-			colours.Wait, withFollowers},
-		{"cut b1 ctl\nwait 15s", "still acts as leader", colours.Gone, withFollowers},
+			colours.Wait, true},
+		{"cut b1 ctl\nwait 15s", "still acts as leader", colours.Gone, true},
 	} {
-		for _, screen := range c.screens {
-			t.Run(c.state+"/"+screen, func(t *testing.T) {
-				var inks []draw.RGBA
-				for _, op := range stageOps(t, screen, threeReplicas+c.commands) {
-					if strings.Contains(op.Text, c.state) {
-						inks = append(inks, op.Fill)
-					}
+		screens := logScreens
+		if c.ofFollower {
+			screens = withFollowers
+		}
+		for _, screen := range screens {
+			for picture, options := range subjectOptions {
+				if c.ofFollower && screen != "replicas" {
+					options += " show=(followers)"
 				}
-				assert.Equal(t, []draw.RGBA{c.tint.Edge}, slices.Compact(inks))
-			})
+				t.Run(c.state+"/"+screen+"/"+picture, func(t *testing.T) {
+					ops := stageOps(t, screen, threeReplicas+c.commands, options)
+					assert.Equal(t, []draw.RGBA{c.tint.Edge}, inksOf(ops, c.state))
+				})
+			}
 		}
 	}
 }
@@ -65,9 +82,10 @@ func TestScreensAgreeOnMarks(t *testing.T) {
 	for symbol, commands := range map[string]string{"legend.open": "",
 		"legend.aborted": "txn p abort\nwait 1s"} {
 		for _, screen := range logScreens {
-			explained := slices.ContainsFunc(stageOps(t, screen, written+commands),
-				func(op draw.Op) bool { return op.Text == s.say(symbol) })
-			assert.True(t, explained, "%s on %s", symbol, screen)
+			for picture, options := range subjectOptions {
+				ops := stageOps(t, screen, written+commands, options+" show=(legend)")
+				assert.NotEmpty(t, inksOf(ops, s.say(symbol)), "%s on %s, %s", symbol, screen, picture)
+			}
 		}
 	}
 }

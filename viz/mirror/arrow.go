@@ -16,14 +16,10 @@ import (
 func (s *scene) linkArrow(gap draw.Box, upper int) float32 {
 	texts, pair, broken := s.flow(gap.W)
 	if texts == nil {
-		if !s.linkCut(upper, upper+1) || s.hasSubject() && s.marksEnd() {
+		if !s.linkCut(upper, upper+1) || s.marksEnd() {
 			return 0
 		}
 		texts, pair, broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
-		if s.marksEnd() { // leave the room to the label of the mirror's end
-			texts = nil
-			s.in.Explain(view.SymbolCut)
-		}
 	}
 	x := gap.X + 12
 	from, to := draw.P(x, gap.Y+1), draw.P(x, gap.Bottom()-1)
@@ -45,7 +41,7 @@ func (s *scene) linkArrow(gap draw.Box, upper int) float32 {
 		}
 	}
 	width := at.X - gap.X + view.Whole(s.Kit, at, w, texts...)
-	if s.link != nil && texts != nil {
+	if s.link != nil {
 		s.press(draw.Hit{Box: draw.B(gap.X, gap.Y, width+4, gap.H), Line: "select " + s.link.Name,
 			Tip: texts[0], Say: texts[0]})
 	}

@@ -27,7 +27,7 @@ func (s *scene) between(area draw.Box, logs []draw.Box) {
 		if s.link != nil && s.in.Cue.Parts.Shows("fetches") {
 			free = s.wire(gap)
 		}
-		if s.hasSubject() && s.room.under == 0 {
+		if s.room.under == 0 {
 			free = min(free, s.lossIn(gap, logs))
 		}
 	}
@@ -58,7 +58,7 @@ func (s *scene) end(logs []draw.Box, gap draw.Box, free float32) {
 		keys[0] = "mirror.ended-epoch"
 	}
 	name := s.ends.name
-	if s.hasSubject() && s.link.Name == name { // there is no other to tell it from
+	if s.link.Name == name { // there is no other to tell it from
 		name = s.in.Say("mirror.arrow")
 	}
 	for _, key := range keys {

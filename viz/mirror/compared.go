@@ -8,6 +8,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -46,11 +47,8 @@ func (s *scene) compared(end *scene, area draw.Box) view.Target {
 	r := &s.room
 	s.arrangeComparison(area)
 	table, rest := area.CutBottom(r.scale, 0)
-	pitch := min(rest.H/rowCount, 120)
-	if s.hasSubject() {
-		pitch = min(pitch, r.name+boxMost+labelRow)
-		area.Y += (rest.H - rowCount*pitch) / 2
-	}
+	pitch := min(rest.H/rowCount, 120, r.name+boxMost+labelRow)
+	area.Y += (rest.H - rowCount*pitch) / 2
 	for row := range c.boxes {
 		c.boxes[row] = draw.B(area.X+r.side, area.Y+float32(row)*pitch+r.name+1, area.W-r.side-22,
 			pitch-r.name-r.groups-2)
@@ -85,20 +83,9 @@ func (s *scene) compared(end *scene, area draw.Box) view.Target {
 // arrangeComparison divides an area among the three topics and the parts that fit.
 func (s *scene) arrangeComparison(area draw.Box) {
 	r := &s.room
-	*r = room{text: theme.Small, name: 18, groups: 18, scale: 82}
-	if area.W >= wideLeast {
-		r.name, r.side, r.scale = 0, 170, min(max(area.H/5, 44), 90)
-	}
-	if area.W >= 900 && area.H >= 320 {
-		r.text, r.side, r.groups = theme.Lead, 220, 26
-	}
-	if s.hasSubject() {
-		r.text, r.groups, r.scale = theme.Lead, labelRow+4, 3*labelRow+4
-		if r.side > 0 {
-			r.side = 184
-		} else {
-			r.text, r.name, r.scale = theme.Body, labelRow+3, 5*labelRow
-		}
+	*r = room{text: theme.Lead, side: 184, groups: labelRow + 4, scale: 3*labelRow + 4}
+	if area.W < wideLeast {
+		r.text, r.side, r.name, r.scale = theme.Body, 0, labelRow+3, 5*labelRow
 	}
 	if !s.in.Cue.Parts.Shows("costs") {
 		r.scale = 0
@@ -137,19 +124,12 @@ func (c *comparison) title(row int) {
 	name := c.in.Say("mirror.cluster", "n", cluster.Letter(at)) + ": " +
 		cluster.TopicName(c.in.AtStop().After, topic)
 	label := nodeview.Label{Name: name, State: append([]string{role}, shorter...), Tint: pair,
-		Px: c.room.text, Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
-	if c.hasSubject() {
-		label.Px = theme.Body
-	}
+		Px: theme.Body, Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
 	if c.room.side == 0 {
 		label.Above(c.Kit, draw.B(b.X, b.Y-c.room.name-1, b.W+22, c.room.name))
 	} else {
 		side := draw.B(b.X-c.room.side, b.Y, c.room.side-22, max(b.H+c.room.groups, 30))
-		y := b.Y
-		if c.hasSubject() {
-			y = b.Mid().Y
-		}
-		label.Beside(c.Kit, side, y, 0)
+		label.Beside(c.Kit, side, b.Mid().Y, 0)
 	}
 }
 
@@ -192,15 +172,10 @@ func (c *comparison) column(row, n int) draw.Box {
 // blocks draws the records of a row. Those that arrive by replication travel from their source.
 func (c *comparison) blocks(row int) {
 	t, was, now := c.T, c.was[row], c.now[row]
-	old, fresh := t.Plain.Style(1.4, 6), draw.Fill(t.Card).Edged(t.Live.Edge, 1.8).Round(6)
+	// Only the records that were not replicated in time have colour.
+	fresh, lagging := draw.Fill(t.Card).Edged(t.Live.Edge, 1.8).Round(6), t.Wait.Style(1.8, 6)
+	echoed := fresh.Edged(t.Gone.Edge, 1.8)
 	absent, gone := "mirror.block-missing", draw.Edge(t.Wait.Edge, 1.8)
-	lagging, arrived, echoed := old.Edged(t.Wait.Edge, 2.5), old, fresh
-	copied := "mirror.block-replicated"
-	if c.hasSubject() { // only the records that were not replicated in time have colour
-		old, copied = c.quiet(), ""
-		lagging = t.Wait.Style(1.8, 6)
-		arrived, echoed = lagging, fresh.Edged(t.Gone.Edge, 1.8)
-	}
 	if c.bill().Final {
 		absent, gone = "mirror.block-lost", t.Gone.Style(1.6, 0)
 		c.in.Explain(view.SymbolLost)
@@ -220,15 +195,14 @@ func (c *comparison) blocks(row int) {
 		label    string
 		style    draw.Style
 	}{
-		{was.replicated, now.replicated, c.column(row, 0), c.column(sourceRow, 0),
-			copied, old},
+		{was.replicated, now.replicated, c.column(row, 0), c.column(sourceRow, 0), "", c.quiet()},
 		{was.stranded, now.stranded, c.column(row, 1), c.column(row, 1), "mirror.block-stranded",
 			lagging},
 		{was.missing, now.missing, c.column(row, 1), c.column(row, 1), absent,
 			gone.Round(6).Dashed(4, 3)},
 		{was.fresh, now.fresh, own, c.column(max(row, mirrorRow), 2),
 			"mirror.block-fresh", fresh},
-		{was.late, now.late, late, c.column(sourceRow, 1), "mirror.block-late", arrived},
+		{was.late, now.late, late, c.column(sourceRow, 1), "mirror.block-late", lagging},
 		{was.echoed, now.echoed, echo, c.column(sourceRow, 2), "mirror.block-echoed", echoed},
 	} {
 		if x.now > x.was && x.from != x.at {
@@ -266,11 +240,7 @@ func (c *comparison) showsSyncs(row int) bool {
 
 // offsetSyncs draws the source's log with a tick at each offset sync that MirrorMaker 2 keeps.
 func (c *comparison) offsetSyncs(b draw.Box) {
-	style := c.T.Plain.Style(1.4, 6)
-	if c.hasSubject() {
-		style = c.quiet()
-	}
-	c.At(draw.Boxes, func() { c.Rect(b, style) })
+	c.At(draw.Boxes, func() { c.Rect(b, c.quiet()) })
 	w, free := c.T.Words(theme.Small), b.X
 	if b.H >= 40 {
 		view.Whole(c.Kit, draw.B(b.X+6, b.Y+1, b.W-12, 17), w.Bold(), c.in.Say("mirror.syncs"))
@@ -328,12 +298,12 @@ func (c *comparison) readers(row int) {
 	free, y := b.X, b.Bottom()+2
 	for _, g := range c.progress(c.relay.From) {
 		text, again := c.reader(row, &g)
-		if text == "" || !c.in.Cue.Subject.HasClient(g.Group) {
+		if text == "" || !logrow.FollowsAll(c.in) && !c.in.Cue.Subject.HasClient(g.Group) {
 			continue
 		}
 		x, ink := at(g.Offset), c.T.Flight.Edge
 		c.At(draw.Fx, func() {
-			if again == 0 && c.hasSubject() && b.H > labelRow && !c.showsSyncs(row) {
+			if again == 0 && b.H > labelRow && !c.showsSyncs(row) {
 				c.Line(draw.Edge(ink, 3).MayCross(), draw.P(x, b.Y+labelRow), draw.P(x, b.Bottom()))
 			}
 			if again == 0 {
@@ -344,12 +314,9 @@ func (c *comparison) readers(row int) {
 			c.in.Explain(view.SymbolReadTwice)
 			from := min(at(g.Offset-again), x-12)
 			ink = c.T.Wait.Edge
-			if c.hasSubject() {
-				width := (x - from) * c.readSoFar(row, g.Group)
-				c.Rect(draw.B(from, b.Y, width, b.H), draw.Fill(ink.Fade(0.3)).MayCross())
-			}
-			logview.Cell{Marks: logview.ReadTwice}.Overlay(c.Kit,
-				draw.B(from-2, b.Y, (x-from)*c.readSoFar(row, g.Group)+4, b.H-2))
+			width := (x - from) * c.readSoFar(row, g.Group)
+			c.Rect(draw.B(from, b.Y, width, b.H), draw.Fill(ink.Fade(0.3)).MayCross())
+			logview.Cell{Marks: logview.ReadTwice}.Overlay(c.Kit, draw.B(from-2, b.Y, width+4, b.H-2))
 		})
 		w := c.T.Words(c.room.text - 1).Bold().In(ink)
 		x = max(min(x-w.Width(text)/2, c.boxes[row].Right()-w.Width(text)-1), free)

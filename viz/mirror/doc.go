@@ -4,7 +4,6 @@
 //	            epoch 4    | epoch 5
 //	                 ┊ ▼ copies from 3              what is on its way; where a copy ended
 //	cluster B   [ a ][ b ][ c ]  ⚑ HW ⚑ LEO         pale: here, but nobody can read it yet
-//	            ▔▔▔▔▔▔▔▔▔▔  Broker 2                how far the followers are
 //
 //	__mirror_state: 1 LOG_ALIGNMENT 2 EPOCH_FENCING 3 MIRRORING      leader epochs ─●5─────●15─
 //
@@ -12,5 +11,5 @@
 // is being done about it, and the leader epochs of both clusters stand on one ruler. It decides
 // nothing: when an epoch is raised is asked of core/mirror, through viz/cluster.
 //
-// A picture with a subject has only the logs and the mirror's arrow, until a stop names more.
+// The picture has only the logs and the mirror's arrow, until a stop names more.
 package mirror

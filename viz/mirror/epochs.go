@@ -55,9 +55,6 @@ func (r *race) reach() (lo, hi float32) {
 // epochs draws the leader epochs of the source and of the copy on one ruler: the source's above,
 // the copy's below, and where the copy's is raised next, so that it stays ahead.
 func (s *scene) epochs(b draw.Box) {
-	if b.H < 44 {
-		return
-	}
 	t := s.in.Theme
 	from, to := &s.lanes[s.link.From], &s.lanes[s.link.To]
 	was, now := s.race(from.was, to.was), s.race(from.epoch, to.epoch)
@@ -65,21 +62,7 @@ func (s *scene) epochs(b draw.Box) {
 	if s.play.T < 0.5 {
 		told = was
 	}
-	if b.H >= 74 {
-		var title draw.Box
-		title, b = b.CutTop(18, 2)
-		text := s.in.Say("mirror.epochs")
-		if ahead := int(told.own - told.source); told.raise >= 0 && ahead >= 0 {
-			text = s.in.Say("mirror.epochs-gap", "n", ahead)
-		} else if told.raise >= 0 {
-			text = s.in.Say("mirror.epochs-behind", "n", -ahead)
-		}
-		s.At(draw.Labels, func() { s.TextIn(title, text, t.Words(theme.Small).In(t.Mute)) })
-	}
 	c := scale{Box: b.Pad(4, 0), line: b.Y + min(b.H/2, 28), pole: 9}
-	if b.H < 54 {
-		c.pole = 5
-	}
 	lo0, hi0 := was.reach()
 	lo1, hi1 := now.reach()
 	c.lo, c.hi = draw.Lerp(lo0, lo1, s.play.T), draw.Lerp(hi0, hi1, s.play.T)

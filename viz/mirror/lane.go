@@ -25,9 +25,9 @@ type lane struct {
 }
 
 type follower struct {
-	node     api.NodeID
-	up       bool
-	was, end int64
+	node api.NodeID
+	up   bool
+	end  int64
 }
 
 // noLog stands for that of a cluster which does not have the topic.
@@ -61,7 +61,7 @@ func (s *scene) laneOf(at int) lane {
 	}
 	l.Log = s.play.Log(node, s.topic, s.part, then, now)
 	l.copy = cluster.MirrorIn(w, at, s.topic, s.part)
-	s.others(&l, before)
+	s.others(&l)
 	if s.in.Mirrors != nil {
 		l.cutFrom, l.cutTo = s.in.Mirrors.CutOff(node, s.topic, s.part, s.in.Step.N)
 	}
@@ -69,20 +69,16 @@ func (s *scene) laneOf(at int) lane {
 }
 
 // others reads how far the followers are, and the consumers.
-func (s *scene) others(l *lane, before *cluster.World) {
+func (s *scene) others(l *lane) {
 	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
-		if r.Node == l.Node {
-			continue
+		if r.Node != l.Node {
+			l.followers = append(l.followers, follower{r.Node, r.Up, r.Log.EndOffset})
 		}
-		f := follower{r.Node, r.Up, r.Log.EndOffset, r.Log.EndOffset}
-		if x := cluster.Log(before, r.Node, s.topic, s.part); x != nil {
-			f.was = x.EndOffset
-		}
-		l.followers = append(l.followers, f)
 	}
 	l.readers = slices.DeleteFunc(logrow.Readers(s.in, l.at, s.topic, s.part),
 		func(r logrow.Reader) bool {
-			return !r.Committed() && !s.in.Cue.Subject.HasClient(s.in.After.Name(r.Client))
+			return !r.Committed() && !logrow.FollowsAll(s.in) &&
+				!s.in.Cue.Subject.HasClient(s.in.After.Name(r.Client))
 		})
 }
 

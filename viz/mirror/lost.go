@@ -79,7 +79,7 @@ func (s *scene) holders(run *world.DamagedRun, offset int64) (list []int) {
 // it has used that row.
 func (s *scene) losses(l *lane, box, row draw.Box) bool {
 	text, left, kept := s.lossLabel(l)
-	if text == "" || row.H < 15 && !s.hasSubject() {
+	if text == "" {
 		return false
 	}
 	if kept.records > 0 {
@@ -125,9 +125,6 @@ func (s *scene) lossLabel(l *lane) (text string, left float32, kept loss) {
 	var texts []string
 	left = s.ax.Left(gone.From)
 	if kept.records > 0 {
-		if !s.hasSubject() && s.ends != nil && s.link.Ended() && s.link.From == l.at {
-			kept.From = min(kept.From, s.ends.Offset) // with the markers, which are not counted
-		}
 		text = s.in.Say("replicas.lost", "n", kept.records)
 		if peer := s.peer(l); l.up && peer != nil {
 			text = s.in.Say("mirror.missing", "cluster", cluster.Letter(peer.at), "n", kept.records)

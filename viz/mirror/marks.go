@@ -25,15 +25,11 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	flags, rest := rest.CutTop(max(r.flags+b.H-r.lane(), 0), 0)
 	box, rest := rest.CutTop(r.box, 0)
 	groups, rest := rest.CutTop(r.groups, 0)
-	under, tails := rest.CutTop(r.under, 0)
+	under, _ := rest.CutTop(r.under, 0)
 	column := func(of draw.Box) draw.Box {
 		return draw.B(s.ax.X, of.Y, b.Right()-s.ax.X, of.H)
 	}
 	if r.side > 0 {
-		top := max(min(box.Y, b.Bottom()-44), b.Y) // a low lane still shows its role
-		name = draw.B(b.X, top, r.side-14, b.Bottom()-top)
-	}
-	if r.side > 0 && s.hasSubject() {
 		top := max(box.Mid().Y-nameHeight/2, b.Y)
 		name = draw.B(b.X, top, r.side-10, min(nameHeight, b.Bottom()+trackEdge-top))
 	}
@@ -54,7 +50,6 @@ func (s *scene) lane(l *lane, b draw.Box) draw.Box {
 	if s.in.Cue.Parts.Shows("positions") {
 		row.DrawReaders(column(groups))
 	}
-	s.tails(l, column(tails))
 	return column(box)
 }
 
@@ -82,30 +77,25 @@ func (s *scene) role(l *lane) (string, theme.Pair) {
 	return s.in.Say("mirror.own"), t.Live
 }
 
-// name draws the label of a cluster, and who leads the partition there.
+// name draws the label of a cluster. Its tooltip says who leads the partition there.
 func (s *scene) name(l *lane, b draw.Box) {
 	text, tint := s.role(l)
 	label := nodeview.Label{Name: s.in.Say("mirror.cluster", "n", cluster.Letter(l.at)),
-		State: []string{text}, Tint: tint, Px: s.room.text}
+		State: []string{text}, Tint: tint, Px: theme.Body}
 	label.Say = label.Name + " · " + text
-	label.Note.Words = s.T.Words(min(s.room.text, theme.Body)).In(s.T.Mute)
 	if q := &s.in.Select; l.made {
 		label.Object = fmt.Sprint("cluster:", l.at+1)
-		if !s.hasSubject() {
-			label.Note.Forms = []string{s.leads(l)}
-		} else if s.room.side == 0 { // the ruler has no room for it
+		label.Tip = s.leads(l)
+		if s.room.side == 0 { // the ruler has no room for it
 			label.Note.Forms = []string{s.in.After.PartName(s.topic, s.part)}
 		}
 		label.Selected = q.Kind == view.SelectBroker && q.Node == l.Node ||
 			q.Kind == view.SelectCluster && q.Node.Cluster() == l.at
 	}
-	if s.hasSubject() {
-		label.Px = theme.Body
-	}
 	if s.room.side > 0 {
 		label.Beside(s.Kit, b, b.Y, 0)
 	} else {
-		label.Px, label.Note.Words = theme.Body, s.T.Words(theme.Tiny).In(s.T.Mute)
+		label.Note.Words = s.T.Words(theme.Tiny).In(s.T.Mute)
 		label.Above(s.Kit, b)
 	}
 }
@@ -126,7 +116,7 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 		return
 	}
 	list, free := row.Watermarks(false), b
-	if s.hasSubject() && l.copy == nil { // the source's are beside the point
+	if l.copy == nil { // the source's are beside the point
 		list = nil
 	}
 	if len(list) > 0 {
@@ -138,14 +128,13 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	row.DrawWatermarks(list, b)
 }
 
-// troubles names the brokers of a led partition that are not simply online, by state.
+// troubles names the brokers of a led partition that are not simply online, by state. Followers are
+// a part of their own.
 func (s *scene) troubles(l *lane) (list []nodeview.Text) {
-	if !s.in.Cue.Parts.Shows("followers") {
-		return nil
-	}
 	ids := map[node.State][]string{}
 	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
-		if state := node.Condition(s.in.After, r.Node); l.up && state != node.Online {
+		shown := r.Node == l.Node || s.in.Cue.Parts.Shows("followers")
+		if state := node.Condition(s.in.After, r.Node); shown && l.up && state != node.Online {
 			ids[state] = append(ids[state], fmt.Sprint(int(r.Node.Local())))
 		}
 	}
@@ -192,36 +181,4 @@ func batchAt(l *lane, o int64) *record.Header {
 		}
 	}
 	return nil
-}
-
-// tails are the followers that are offline or differ from their leader, as thin bars.
-func (s *scene) tails(l *lane, b draw.Box) {
-	if s.room.tails == 0 {
-		return
-	}
-	t := s.in.Theme
-	for i, f := range l.followers {
-		if !l.up || f.up && (f.was == l.Before.EndOffset || f.end == l.After.EndOffset) {
-			continue
-		}
-		row := draw.B(b.X, b.Y+float32(i)*s.room.tail, b.W, s.room.tail)
-		x := s.ax.X + s.ax.At(l.After.LogStart)*s.ax.Pitch
-		end := s.ax.X + s.ax.Way(f.was, f.end, s.play.T).Pos*s.ax.Pitch
-		h := min(row.H-2, 4)
-		bar := draw.B(x, row.Mid().Y-h/2, max(end-x, 3), h)
-		style := draw.Fill(t.Line.Mix(t.Wood, 0.4))
-		if !f.up {
-			style = draw.Edge(t.Mute, 1).Dashed(3, 3)
-		}
-		s.At(draw.Boxes, func() { s.Rect(bar, style.Round(h/2)) })
-		s.in.Explain(view.SymbolFollower)
-		say := s.in.Say("mirror.follower", "node", int(f.node.Local()), "n", f.end)
-		s.Hit(draw.Hit{Box: draw.B(bar.X, row.Y, bar.W, row.H), Tip: say, Say: say})
-		if w := t.Words(theme.Tiny).In(t.Mute); row.H >= 13 {
-			s.At(draw.Labels, func() {
-				view.Whole(s.Kit, draw.B(bar.Right()+5, row.Y, b.Right()-bar.Right()-5, row.H), w,
-					s.in.Say("stage.broker", "n", int(f.node.Local())))
-			})
-		}
-	}
 }

@@ -3,7 +3,6 @@ package mirror
 import (
 	"slices"
 
-	"highwater/core/mirror"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/theme"
@@ -17,135 +16,159 @@ type room struct {
 	side             float32 // width of the names at the left, 0: they stand above
 	ruler            float32
 	name, flags, box float32
+	groups           float32 // the consumers' positions
 	under            float32 // the epochs of the records
-	tail             float32 // height of a follower
-	tails, groups    float32 // of all followers, of the groups' positions
-	gap, space       float32 // between two logs, and above what is under them
-	notes, scale     float32 // what is written, the leader epochs
+	gap              float32 // between two logs
+	notes, scale     float32 // the mirror's state; the leader epochs or the retries
 	top, spared      float32 // free above it all; of flags, which the first log does without
-	abreast          bool    // these two are side by side
+	abreast          bool    // the parts under the logs are indented like them
 }
 
-func (r *room) lane() float32 {
-	return r.name + r.flags + r.box + r.under + r.tails + r.groups
+// The sizes of the picture, in points.
+const (
+	wideLeast      = 620 // the width from which diagrams and comparisons have their wide form
+	sideNamesLeast = 440 // the width from which names stand beside the logs
+	labelRow       = 19  // one line of text
+	boxLeast       = 40  // a cell with its key and its value
+	boxMost        = 88
+	boxLast        = 22 // a cell with one word
+	gapLeast       = 26
+	logsApart      = 72 // between two logs, with the rows of their parts
+	sideWidth      = 114
+	nameHeight     = 44 // a name above its role
+	trackEdge      = 2  // kept free under the last log
+	partsApart     = 8
+	statesRow      = 26
+	scaleRows      = 58
+)
+
+func (r *room) lane() float32 { return r.name + r.flags + r.box + r.under + r.groups }
+
+// height is that of so many logs and of the parts under them.
+func (r *room) height(logs float32) float32 {
+	height := r.ruler + logs*r.lane() - r.spared + (logs-1)*r.gap
+	for _, part := range []float32{r.notes, r.scale} {
+		if part > 0 {
+			height += part + partsApart
+		}
+	}
+	return height
 }
 
-// apart is what is between the two things under the logs if they stand under each other.
-func (r *room) apart() float32 { return r.space / 2 }
-
-// wideLeast is the width from which names stand beside the logs.
-const wideLeast = 620
-
-// steps are the heights of the parts, from plenty of room to hardly any: what matters least shrinks
-// first, then goes.
-var steps = []room{
-	{text: theme.Lead, ruler: 24, flags: 26, box: 84, under: 22, tail: 14, groups: 20, gap: 52,
-		space: 26, notes: 74, scale: 84},
-	{text: theme.Body, ruler: 22, flags: 24, box: 64, under: 20, tail: 13, groups: 19, gap: 42,
-		space: 20, notes: 66, scale: 76},
-	{text: theme.Body, ruler: 20, flags: 22, box: 50, under: 18, tail: 6, groups: 18, gap: 36,
-		space: 14, notes: 62, scale: 77},
-	{text: theme.Small, ruler: 18, flags: 20, box: 40, under: 17, tail: 5, groups: 17, gap: 28,
-		space: 10, notes: 44, scale: 58},
-	{text: theme.Small, ruler: 18, flags: 19, box: 32, under: 0, tail: 4, groups: 17, gap: 24,
-		space: 8, notes: 44, scale: 57},
-	{text: theme.Small, ruler: 17, flags: 18, box: 30, under: 0, tail: 0, groups: 0, gap: 22,
-		space: 6, notes: 26, scale: 46},
-	{text: theme.Tiny, ruler: 16, flags: 18, box: 26, under: 0, tail: 0, groups: 0, gap: 18,
-		space: 4, notes: 20, scale: 0},
-	{text: theme.Tiny, ruler: 16, flags: 0, box: 24, under: 0, tail: 0, groups: 0, gap: 18,
-		space: 4, notes: 20, scale: 0},
-	{text: theme.Tiny, ruler: 15, flags: 0, box: 24, under: 0, tail: 0, groups: 0, gap: 4,
-		space: 4, notes: 18, scale: 0},
-}
-
-// wholeStep is the last of the steps that leaves nothing out.
-const wholeStep = 2
-
-// trim removes the instruments that the lesson has not introduced. If insist is set, it keeps room
-// for what the stop is about.
-func (s *scene) trim(r *room, insist, lost bool) {
+// wish has a row for each part that is shown. The logs have no height yet.
+func (s *scene) wish(width float32) room {
 	cue := &s.in.Cue
-	keep := func(part *float32, least float32, shown, wanted bool) {
-		if wanted && insist {
-			*part = max(*part, least)
-		} else if !shown {
-			*part = 0
-		}
+	r := room{text: theme.Lead, side: sideWidth, ruler: labelRow, gap: gapLeast, abreast: true}
+	if width < sideNamesLeast {
+		r.text, r.side, r.name, r.abreast = theme.Body, 0, labelRow+3, false
 	}
-	// A mirror that is not simply running or stopped has no arrow to explain itself.
-	busy := s.link != nil && s.link.Copy != nil && s.link.Copy.State != mirror.Mirroring &&
-		!s.link.Ended()
-	keep(&r.under, 18, cue.Shows(view.EpochBars), lost || s.in.Select.Kind == view.SelectRecord ||
-		cue.Wants(view.EpochBars) && r.gap >= 18)
-	keep(&r.groups, 17, true, cue.NamesAny(view.SubjectGroup))
-	keep(&r.scale, 46, cue.Shows(view.EpochRuler) && r.box >= 50, cue.Wants(view.EpochRuler))
-	keep(&r.notes, 24, cue.Shows(view.MirrorStates) || busy && cue.Off&view.MirrorStates == 0,
-		cue.Wants(view.MirrorStates) || s.in.Select.Kind == view.SelectMirror)
+	if cue.Shows(view.Watermarks) || cue.Parts.Shows("followers") || s.hasTroubles() {
+		r.flags = labelRow
+	}
+	if len(s.troubles(&s.lanes[0])) == 0 {
+		r.spared = r.flags
+	}
+	if cue.Shows(view.EpochBars|view.ProducerEpochs) || s.in.Select.Kind == view.SelectRecord {
+		r.under = labelRow + 4
+	}
+	if cue.Parts.ShowsIf("positions", s.isRead()) {
+		r.groups = labelRow + 2
+	}
+	if s.link == nil {
+		return r
+	}
+	if cue.Shows(view.MirrorStates) || s.in.Select.Kind == view.SelectMirror {
+		r.notes = statesRow
+	}
+	if cue.Shows(view.EpochRuler) || s.hasRetries() {
+		r.scale = scaleRows
+	}
+	return r
 }
 
-// arrange divides an area: the most generous step that fits, whose logs get what is left.
-func (s *scene) arrange(area draw.Box) room {
-	if s.hasSubject() {
-		return s.arrangeSubject(area)
-	}
-	followers, ledger := 0, 0
-	needs, _ := s.in.Copies.Outline.Of(0, s.topic, s.part)
-	flags := needs&(view.NeedsWatermarks|view.NeedsFollowers) != 0 ||
-		s.in.Cue.Shows(view.Watermarks)
-	for i := range s.lanes {
-		flags = flags || len(s.troubles(&s.lanes[i])) > 0
-		if needs&view.NeedsFollowers != 0 && s.in.Cue.Parts.Shows("followers") {
-			followers = max(followers, len(s.lanes[i].followers))
-		}
-		if len(s.lanes[i].readers) > 0 ||
-			logrow.IsRead(s.in, s.topic, s.part, true, logrow.Anywhere) {
-			ledger = 1
-		}
-	}
-	var r room
-	n := float32(len(s.lanes))
-	rest := float32(0)
-	lost := slices.ContainsFunc(s.lanes, func(l lane) bool {
-		kept, gone := s.lossesOf(&l)
-		return kept.records+gone.records > 0
+// hasTroubles reports whether some lane has a broker's state to name.
+func (s *scene) hasTroubles() bool {
+	return slices.ContainsFunc(s.lanes, func(l lane) bool { return len(s.troubles(&l)) > 0 })
+}
+
+// hasLosses reports whether some lane has lost records to count.
+func (s *scene) hasLosses() bool {
+	return slices.ContainsFunc(s.lanes, func(l lane) bool {
+		text, _, _ := s.lossLabel(&l)
+		return text != ""
 	})
-	for i := range len(steps) + 1 { // the last step is tried again without insisting
-		r = steps[min(i, len(steps)-1)]
-		if area.W >= wideLeast {
-			r.side, r.abreast = 150, true
-			if area.W < 900 {
-				r.side = 112
-			}
-		} else {
-			r.name, r.text = 20, min(r.text, theme.Small)
-		}
-		s.trim(&r, i < len(steps), lost)
-		r.tails = r.tail * float32(followers)
-		r.groups *= float32(ledger)
-		if r.flags = max(r.flags-3, 0); !flags {
-			r.flags = 0
-		}
-		used := r.ruler + n*r.lane() + (n-1)*r.gap
-		if s.link != nil && r.abreast {
-			used += r.space + max(r.notes, r.scale)
-		} else if s.link != nil {
-			used += r.space + r.notes + r.apart() + r.scale
-		}
-		if i == wholeStep {
-			s.in.Need(area.H, used)
-		}
-		if rest = area.H - used; rest >= 0 {
-			break
+}
+
+// isRead reports whether the partition has a consumer at any time in the run.
+func (s *scene) isRead() bool {
+	return slices.ContainsFunc(s.lanes, func(l lane) bool { return len(l.readers) > 0 }) ||
+		logrow.IsRead(s.in, s.topic, s.part, true, logrow.Anywhere)
+}
+
+// hasRetries reports whether the connection attempts take the place of the epoch ruler.
+func (s *scene) hasRetries() bool {
+	failing := s.link != nil && s.link.Copy != nil && s.link.Copy.Attempt > 0
+	return s.in.Cue.Parts.ShowsIf("retries", failing) && !s.in.Cue.Parts.Names("epoch-ruler")
+}
+
+// shrink makes a room smaller until it fits. The parts that no stop has named go first, and those
+// that this stop names last.
+func (s *scene) shrink(r *room, fits func() bool) {
+	lower := func(size *float32, to float32) {
+		if !fits() {
+			*size = min(*size, to)
+			r.spared = min(r.spared, r.flags)
 		}
 	}
-	if rest < 0 && r.name > 0 { // names beside the logs take no height
-		r.name, r.side = 0, 100
+	declared, selected := &s.in.Cue.Parts, s.in.Select.Kind
+	type part struct {
+		name   string
+		size   *float32
+		needed bool // for something other than the part of that name
 	}
-	if rest > 0 {
-		box := min(rest/n*0.8, max(140-r.box, 0))
-		r.box += box
-		r.gap += min((rest-box*n)/n, 30)
+	epochs := part{"epochs", &r.under,
+		declared.Names("producer-epochs") || selected == view.SelectRecord || s.hasLosses()}
+	states := part{"mirror-states", &r.notes, selected == view.SelectMirror}
+	flags := part{"watermarks", &r.flags, declared.Names("followers") || s.hasTroubles()}
+	ruler := part{"epoch-ruler", &r.scale, declared.Names("retries")}
+	parts := []part{epochs, states, flags, ruler, {name: "positions", size: &r.groups}}
+	lower(&r.gap, labelRow+3)
+	for _, part := range []part{ruler, epochs, flags, states} {
+		if !part.needed && !declared.Names(part.name) {
+			lower(part.size, 0)
+		}
 	}
+	if !fits() && r.name > 0 { // names beside the logs take no height
+		r.name, r.side = 0, sideWidth-30
+	}
+	lower(&r.box, boxLeast-4)
+	for _, part := range parts {
+		if !declared.Wants(part.name) && (part != epochs || !s.hasLosses()) { // that row counts them
+			lower(part.size, 0)
+		}
+	}
+	lower(&r.box, boxLast+8)
+	for _, part := range parts {
+		lower(part.size, 0)
+	}
+	lower(&r.ruler, 0)
+	lower(&r.gap, 4)
+	lower(&r.box, boxLast)
+}
+
+// arrange divides an area. The rows of parts are taken from the space between the logs, so that
+// these hold still.
+func (s *scene) arrange(area draw.Box) room {
+	area.H -= trackEdge
+	r, logs := s.wish(area.W), float32(len(s.lanes))
+	r.box = boxLeast + 6
+	s.in.Need(area.H, r.height(logs))
+	r.box = boxLeast
+	s.shrink(&r, func() bool { return r.height(logs) <= area.H })
+	rest := func() float32 { return max(area.H-r.height(logs), 0) }
+	gaps := max(logs-1, 1)
+	r.box += min(rest()/logs*0.6, boxMost-r.box)
+	r.gap += min(rest()/gaps, max(logsApart-(r.lane()-r.box)-r.gap, 10))
+	r.top = rest() / 2
 	return r
 }

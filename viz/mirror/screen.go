@@ -32,8 +32,8 @@ type scene struct {
 	room  room
 }
 
-// besideLeast is the height in which two scenes can stand above each other.
-const besideLeast = 420
+// The height in which two scenes can stand above each other, on a wide stage and on a narrow one.
+const besideLeast, besideLeastNarrow = 420, 270
 
 // Draw implements view.Screen.
 func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
@@ -46,8 +46,8 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 
 func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 	least := float32(besideLeast)
-	if in.Cue.Subject != nil && area.W < wideLeast {
-		least = subjectsBesideLeast
+	if area.W < wideLeast {
+		least = besideLeastNarrow
 	}
 	first, second := view.Halves(k, in, area, least)
 	if drawOne(k, in, view.Named(k, in, first)); !second.Empty() {
@@ -162,7 +162,7 @@ func (s *scene) draw(area draw.Box) {
 		lay = view.LayClients
 	}
 	clients, rest := lay(s.in, area, end.weakened(), func(a *view.Action) bool {
-		return !s.hasSubject() || a.Kind != view.CommittedOffset // its pointer tells that
+		return a.Kind != view.CommittedOffset // its pointer tells that
 	})
 	switch {
 	case end.relay == nil || s.relay == nil && end.link == nil:
@@ -217,14 +217,8 @@ func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
 		y, height = y+height+r.gap, r.lane()
 	}
 	s.between(area, boxes)
-	if s.link != nil && s.hasSubject() {
-		s.namedParts(draw.B(area.X, y-r.gap, area.W, area.Bottom()-y+r.gap))
-	} else if s.link != nil {
-		notes, scale := s.instruments(draw.B(area.X, y-r.gap+r.space, area.W, r.notes+r.scale))
-		if r.notes > 0 {
-			s.written(notes, area)
-		}
-		s.epochs(scale.Meet(area))
+	if s.link != nil {
+		s.underLogs(draw.B(area.X, y-r.gap, area.W, area.Bottom()-y+r.gap))
 	}
 	return func(a *view.Action) (draw.Box, bool) {
 		l := &s.lanes[a.Broker.Cluster()]
@@ -236,17 +230,23 @@ func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
 	}
 }
 
-// instruments divides what is left under the logs: side by side, or under each other.
-func (s *scene) instruments(b draw.Box) (notes, scale draw.Box) {
-	r := &s.room
-	if r.abreast && r.scale > 0 && r.notes > 0 {
-		b.H = max(r.notes, r.scale)
-		notes, scale = b.CutLeft(b.W*0.52-14, 28)
-		return notes, scale
+// underLogs draws the parts under the logs, from the top of a box.
+func (s *scene) underLogs(b draw.Box) {
+	if s.room.notes > 0 {
+		var row draw.Box
+		row, b = b.CutTop(s.room.notes+partsApart, 0)
+		_, row = row.CutTop(partsApart, 0)
+		s.state(row)
 	}
-	notes, scale = b.CutTop(r.notes, 0)
-	if r.abreast {
-		return notes, scale
+	b = draw.B(b.X, b.Y+partsApart, b.W, s.room.scale)
+	if s.room.abreast {
+		_, b = b.CutLeft(s.room.side, 0)
 	}
-	return notes, scale.Shift(0, r.apart())
+	switch {
+	case s.room.scale == 0:
+	case s.hasRetries():
+		s.retries(b)
+	default:
+		s.epochs(b)
+	}
 }

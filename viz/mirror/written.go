@@ -44,65 +44,42 @@ func (n note) failed() bool {
 	return n.Kind == event.MirrorState && mirror.State(n.To) == mirror.Failed
 }
 
-// written shows what stands in __mirror_state of the copy, the newest last, and what is being done
-// about it.
-func (s *scene) written(b, area draw.Box) {
-	t := s.in.Theme
-	does := s.does()
+// state draws the mirror's state, and what is being done about it. At a stop that names the part,
+// it follows the state that the mirror has passed on the way there; in a picture of every record,
+// all those that fit.
+func (s *scene) state(b draw.Box) {
 	list := s.notes(s.link)
-	w := t.Words(min(s.room.text, theme.Body))
-	if b.H < 40 { // one line, with room for a finger below
-		up := max(b.Y+finger+1-area.Bottom(), 0)
-		if up > s.room.space+3 { // it would lie on the last log
-			return
-		}
-		b.Y -= up
-		most := 1
-		if s.in.Cue.Wants(view.MirrorStates) && (s.room.abreast || s.room.scale > 0) {
-			most = 2 // a caption often names the state that has just ended
-		}
-		width := s.chips(list, draw.B(b.X, b.Y, b.W, b.H-2), most)
-		at := draw.B(b.X+width+8, b.Y, b.W-width-8, b.H-2)
-		text := sentences(does, at.W, w)
-		view.Whole(s.Kit, at, w, text)
+	if len(list) == 0 {
 		return
 	}
-	if b.H >= 60 {
-		title, rest := b.CutTop(18, 2)
-		text := s.in.Say("mirror.written", "n", cluster.Letter(s.link.To))
-		s.At(draw.Labels, func() {
-			s.Rich(title, text, t.Words(theme.Small).In(t.Mute), title.H, draw.RGBA{})
-		})
-		b = rest
+	first := len(list) - 1
+	if first > 0 && s.in.Cue.Wants(view.MirrorStates) && list[first-1].Step > s.in.Cue.From &&
+		s.in.Cue.From > 0 {
+		first--
 	}
-	row, rest := b.CutTop(24, 0)
-	s.chips(list, row, len(list))
-	at := draw.B(b.X+16, rest.Y, b.W-16, min(rest.H, 22))
-	s.At(draw.Labels, func() {
-		s.Triangle(draw.P(b.X+9, at.Mid().Y), draw.Right, 8, draw.Fill(t.State.Edge))
-		text := sentences(does, at.W, w)
-		view.Whole(s.Kit, at, w, text)
-	})
-	hit := draw.B(b.X, min(at.Y, area.Bottom()-finger), b.W, max(at.H, finger))
-	s.Hit(draw.Hit{Box: hit, Line: "select " + s.link.Name, Tip: does, Say: does})
-	if s.in.Select.Kind == view.SelectMirror {
-		s.At(draw.Fx, func() {
-			s.Rect(draw.B(b.X-6, row.Y-4, b.W+12, at.Bottom()-row.Y+6),
-				draw.Edge(t.Focus, 2).Round(8).MayCross())
-		})
+	if !s.in.Cue.Subject.HasAll() {
+		list = list[first:]
+		for i := range list {
+			list[i].times = 1
+		}
 	}
+	w := s.T.Words(theme.Body).In(s.T.Mute)
+	if s.room.abreast {
+		var side draw.Box
+		side, b = b.CutLeft(s.room.side, 0)
+		view.Whole(s.Kit, side, w, s.in.Say("mirror.state"))
+	}
+	chips := b
+	if s.in.Cue.Subject.HasAll() {
+		chips.W /= 2
+	}
+	_, b = b.CutLeft(s.chips(list, chips), 10)
+	view.Whole(s.Kit, b, w, s.does(), firstSentence(s.does()))
 }
 
-// sentences are as many of a text as there is room for, at least the first.
-func sentences(text string, room float32, w draw.Words) string {
-	for w.Size(theme.Tiny).Width(text) > room {
-		i := strings.LastIndex(text, ". ")
-		if i < 0 {
-			break
-		}
-		text = text[:i]
-	}
-	return text
+func firstSentence(text string) string {
+	first, _, _ := strings.Cut(text, ". ")
+	return first
 }
 
 // chip is what was written, as it is drawn.
@@ -113,14 +90,13 @@ type chip struct {
 	width     float32
 }
 
-// chips draws the last records that there is room for, at most as many as asked for, and returns
-// the width that they take.
-func (s *scene) chips(list []note, b draw.Box, most int) float32 {
+// chips draws the last records that there is room for, and returns the width that they take.
+func (s *scene) chips(list []note, b draw.Box) float32 {
 	t := s.in.Theme
 	const gap = 8
 	var row []chip
 	used := float32(0)
-	for i := len(list) - 1; i >= 0 && len(row) < most; i-- {
+	for i := len(list) - 1; i >= 0; i-- {
 		c := s.chip(list[i], i == len(list)-1, min(s.room.text, theme.Small))
 		if used+c.width > b.W-14 && len(row) > 0 {
 			break
@@ -129,7 +105,7 @@ func (s *scene) chips(list []note, b draw.Box, most int) float32 {
 		used += c.width + gap
 	}
 	x := b.X
-	if len(row) < len(list) && most > 1 {
+	if len(row) < len(list) {
 		s.At(draw.Labels, func() {
 			s.TextIn(draw.B(x, b.Y, 12, b.H), "…", t.Words(theme.Body).In(t.Mute))
 		})

@@ -35,7 +35,7 @@ func (s *scene) promises() []promise {
 		if a.Step > s.in.Step.N || a.Topic != s.topic || a.Part != s.part {
 			continue
 		}
-		// A lost record has a row of its own. Its key may be shortened.
+		// A lost record is listed as such. Its key may be shortened.
 		if j := slices.IndexFunc(lost, func(p promise) bool {
 			return p.offset == a.Offset && strings.HasPrefix(a.Key, strings.TrimSuffix(p.key, "…"))
 		}); j >= 0 {
@@ -68,15 +68,13 @@ func (s *scene) waiting(l *lane) []promise {
 	return out
 }
 
-// subjectPromises keeps the promises about the subject, and adds the lost records: with a subject,
-// they have no row of their own.
-func (s *scene) subjectPromises(list []promise) []promise {
-	list = slices.DeleteFunc(list, func(p promise) bool {
+// shownPromises are the promises about the subject, and the lost records.
+func (s *scene) shownPromises() []promise {
+	list := slices.DeleteFunc(s.promises(), func(p promise) bool {
 		held := s.copies.Last(s.topic, s.part, p.offset, s.in.Step.N)
-		return !s.in.Cue.Shows(view.AckRow) || held == nil ||
-			!s.in.Cue.About(s.topic, s.part, &held.Record)
+		return !s.hasAcks() || held == nil || !s.in.Cue.About(s.topic, s.part, &held.Record)
 	})
-	if s.in.Cue.Question || !s.in.Cue.HasOutcome && !s.in.Cue.Shows(view.AckRow) {
+	if s.in.Cue.Question || !s.hasLosses() {
 		return list
 	}
 	return append(list, s.lost()...)
@@ -85,25 +83,20 @@ func (s *scene) subjectPromises(list []promise) []promise {
 // acks writes over the columns what producers know of them.
 func (s *scene) acks(b draw.Box) {
 	t := s.in.Theme
-	list := s.promises()
-	if s.focused() {
-		list = s.subjectPromises(list)
-	}
-	name, at := s.in.Say("replicas.acks"), draw.B(b.X, b.Y, s.room.side-14, b.H)
-	if s.focused() {
-		at.W = s.room.side
-	}
+	list := s.shownPromises()
+	name, at := s.in.Say("replicas.acks"), draw.B(b.X, b.Y, s.room.side, b.H)
 	if s.room.side == 0 { // behind the last column
 		x := s.ax.Left(s.ax.End()) + 6
 		at = draw.B(x, b.Y, b.Right()-x, b.H)
 		if width := t.Words(theme.Small).Width(name) + 1; width > at.W && s.forgot < 0 &&
-			(s.remark(&s.lanes[0]) == nil || b.W >= 350 && !s.lanes[0].deposed) {
+			(s.remark(&s.lanes[0]) == nil && len(s.group(&s.lanes[0])) == 1 ||
+				b.W >= 350 && !s.lanes[0].deposed) {
 			// or at the end of the first broker's name row
 			at = draw.B(b.Right()-width, b.Bottom(), width, max(14, t.Least+4))
 		}
 	}
 	w := view.Fitting(name, at.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-	if w.Width(name) <= at.W && (!s.focused() || len(list) > 0) {
+	if w.Width(name) <= at.W && len(list) > 0 {
 		s.At(draw.Labels, func() { s.TextIn(at, name, w) })
 	}
 	for _, c := range s.ax.Cols {
@@ -111,6 +104,7 @@ func (s *scene) acks(b draw.Box) {
 			s.promise(p, draw.B(s.ax.Left(c.From), b.Y, s.ax.Width(c.From), b.H).Pad(4, 2))
 		}
 	}
+	s.countLosses(b)
 }
 
 func (s *scene) promise(p promise, b draw.Box) {

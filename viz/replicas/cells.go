@@ -20,7 +20,7 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	}
 	// A follower's HW always trails the leader's, so its records are pale where the leader's are.
 	row.Pale = l.state == leads || l.deposed || l.Now.LastStableOffset() < l.Now.HW
-	if s.focused() && !s.in.Cue.Shows(view.Watermarks) {
+	if !s.in.Cue.Shows(view.Watermarks) {
 		row.Pale = false
 	}
 	return row
@@ -31,20 +31,15 @@ func (s *scene) uncommitted(l *lane, r *view.Record) bool {
 	leader := s.leading()
 	return leader != nil && l != leader && r.Kind == view.KindValue && !l.Undecided(r) &&
 		r.Offset >= leader.Now.HW && strip.Same(r, leader.Has.At(r.Offset)) &&
-		(!s.focused() || s.in.Cue.Shows(view.Watermarks))
+		s.in.Cue.Shows(view.Watermarks)
 }
 
-// note is the word in a tombstone or a marker. With a subject, a lane does not repeat it.
+// note is the word in a tombstone. A lane does not repeat that of a lane above it.
 func (s *scene) note(l *lane, r *view.Record) string {
-	own := func(l *lane) string {
-		if fate := s.fate(l, r); fate != "" || !s.focused() || r.Kind != view.KindTombstone {
-			return fate
-		}
-		return s.in.Say("cell.tombstone")
-	}
-	if s.focused() && (r.Kind != view.KindTombstone || !s.first(l, func(above *lane) bool {
+	own := func(l *lane) string { return cmp.Or(s.fate(l, r), s.in.Say("cell.tombstone")) }
+	if r.Kind != view.KindTombstone || !s.first(l, func(above *lane) bool {
 		return above.Has.At(r.Offset) != nil && own(above) == own(l)
-	})) {
+	}) {
 		return ""
 	}
 	return own(l)
@@ -69,13 +64,13 @@ func (s *scene) fall(l *lane) float32 {
 
 // record draws a record with what the other replicas tell about it.
 func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
-	if s.focused() && s.standsForGap(l, r) {
+	if s.standsForGap(l, r) {
 		s.absent(l, row, strip.Column{From: r.Offset, To: r.Offset + 1}, b)
 		row.Target(r, ui.Target(b), "")
 		return
 	}
 	c := row.Cell(r)
-	if s.focused() && c.Quiet && !s.undead(l, r) { // a newer record has put it right
+	if c.Quiet && !s.undead(l, r) { // a newer record has put it right
 		c.Marks &^= logview.Wrong
 	}
 	if s.uncommitted(l, r) {
@@ -86,6 +81,7 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 			s.rowOf(twin, row.Box).Target(r, ui.Target(b), "")
 		}
 	}
+	var tip string
 	switch {
 	case r.Kind == view.KindEmpty:
 		if !s.in.Cue.Question &&
@@ -94,12 +90,12 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 			c.Marks |= logview.Wrong
 		}
 	case r.Kind != view.KindValue:
-		c.Note = s.note(l, r)
+		c.Note, tip = s.note(l, r), s.fate(l, r)
 	case !s.in.Cue.Question && s.undead(l, r):
 		s.in.Explain(view.SymbolStale)
 		c.Marks |= logview.Wrong
 	}
-	row.Record(r, c, b, c.Note)
+	row.Record(r, c, b, tip)
 	if s.marked && !c.Quiet && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone {
 		s.in.Explain(view.SymbolTransactional)
 		s.At(draw.Fx, func() {
@@ -127,13 +123,13 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 		was = &copied.Record
 	}
 	switch {
-	case was != nil && s.focused() && s.in.Cue.Question && s.misses(l, c.From, copied):
+	case was != nil && s.in.Cue.Question && s.misses(l, c.From, copied):
 		if c.From < l.After.EndOffset {
 			row.Gap(was, b, "")
 		}
 	case was != nil && !s.in.Cue.Question && s.misses(l, c.From, copied):
 		row.Absent(was, logview.Missed, b, s.in.Say("replicas.missed"))
-	case c.From < l.After.EndOffset && was != nil && s.focused() && s.repeatsGap(l, c.From, copied):
+	case c.From < l.After.EndOffset && was != nil && s.repeatsGap(l, c.From, copied):
 		gap := row.Gap
 		if s.in.Cue.Details&view.Tombstones != 0 {
 			gap = row.Repeat

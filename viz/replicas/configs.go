@@ -15,6 +15,7 @@ const (
 	configsRow   = 20
 	configsGap   = 16
 	configsLeast = 280 // the height of a stage that has room for it
+	configsSpare = 460 // the same, if the stop has not asked for it
 )
 
 // configs lists what decides the fate of a record: the rules of compaction in a compacted topic,
@@ -42,8 +43,11 @@ func (s *scene) configs() (list []string) {
 
 // topicHeading writes the topic's name and configs at the top of an area, and returns the rest.
 func (s *scene) topicHeading(area draw.Box) draw.Box {
-	if !s.in.Cue.Parts.Wants(partConfigs) || s.in.Name != "" ||
-		area.H < configsLeast && !s.in.Bare {
+	parts, least := &s.in.Cue.Parts, float32(configsSpare)
+	if parts.Wants(partConfigs) {
+		least = configsLeast
+	}
+	if !parts.ShowsHere(partConfigs) || s.in.Name != "" || area.H < least && !s.in.Bare {
 		return area
 	}
 	row, rest := area.CutTop(configsRow, 0)

@@ -12,6 +12,6 @@
 // never came. Tables, watermarks, epochs and messages are read from the worlds; nothing is computed
 // here that Kafka decides.
 //
-// A picture with a subject has a layout of its own (subject_room.go): only the parts that its stops
-// name, the clients beside the logs, and one lane for replicas that are alike where room is short.
+// The picture has the parts that its stops name, the clients beside the logs, and one lane for
+// replicas that are alike where room is short.
 package replicas

@@ -105,7 +105,7 @@ func (s *scene) clean(l *lane, b draw.Box) {
 	h := b.H / float32(len(list))
 	for i, r := range list {
 		s.rail(&r, draw.B(b.X, b.Y+float32(i)*h, b.W, h),
-			!s.focused() || s.first(l, func(*lane) bool { return true }))
+			s.first(l, func(*lane) bool { return true }))
 	}
 }
 
@@ -155,7 +155,7 @@ func (s *scene) rail(r *rail, b draw.Box, explained bool) {
 		}
 		if in.Width(text) <= bar.W-2 {
 			s.TextIn(bar, text, in)
-		} else if s.focused() {
+		} else {
 			_, after := b.CutLeft(bar.Right()-b.X, 6)
 			view.Whole(s.Kit, after, w.In(pair.Edge), text)
 		}

@@ -53,17 +53,11 @@ func (s *scene) clash(o int64) bool {
 	return false
 }
 
-// bands tint the columns in which replicas will not become equal by themselves.
+// bands tint the columns in which replicas hold different records.
 func (s *scene) bands(area draw.Box) {
 	t := s.in.Theme
 	for _, c := range s.ax.Cols {
-		bad := c.Single() && s.clash(c.From)
-		for i := range s.lanes {
-			l := &s.lanes[i]
-			bad = bad || c.Single() && !s.focused() && // with a subject, the red cell is enough
-				s.misses(l, c.From, s.copies.Last(s.topic, s.part, c.From, s.in.Step.N))
-		}
-		if bad && !s.in.Cue.Question {
+		if c.Single() && s.clash(c.From) && !s.in.Cue.Question {
 			b := draw.B(s.ax.Left(c.From), area.Y, s.ax.Width(c.From), area.H)
 			s.At(draw.Back, func() {
 				s.Rect(b, draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)).Round(8))

@@ -20,25 +20,17 @@ func (s *scene) lost() (list []promise) {
 	return list
 }
 
-// losses draws the lost records over the offsets they had, with their number.
-func (s *scene) losses(row draw.Box) {
-	list := s.lost()
-	if len(list) == 0 || row.Empty() || s.in.Cue.Question {
+// countLosses writes the number of lost records after the last column, unless an outcome tells it.
+func (s *scene) countLosses(row draw.Box) {
+	cue := &s.in.Cue
+	if !s.hasLosses() || cue.Question || cue.HasOutcome || !cue.Subject.HasAll() {
 		return
 	}
-	var span draw.Box
-	for _, c := range s.ax.Cols {
-		if p, ok := promiseIn(list, c); ok {
-			cell := draw.B(s.ax.Left(c.From), row.Y, s.ax.Width(c.From), row.H)
-			s.promise(p, cell.Pad(2, 2))
-			span = span.Join(cell)
-		}
+	text := s.in.Say("replicas.lost", "n", len(s.lost()))
+	left := s.ax.Left(s.ax.End()) + 2
+	if s.room.side > 0 && left+s.T.Words(theme.Body).Bold().Width(text)+14 <= row.Right() {
+		view.Badge(s.Kit, row.Pad(0, 2), left, text, s.T.Gone.Edge)
 	}
-	text := s.in.Say("replicas.lost", "n", len(list))
-	if span.X-row.X >= s.T.Words(theme.Body).Bold().Width(text)+14 {
-		row.W = span.X - row.X - 2
-	}
-	view.Badge(s.Kit, row.Pad(0, 2), span.Right()+2, text, s.T.Gone.Edge)
 }
 
 // promiseIn returns the latest promise in a column. In a folded column it stands for all of them.

@@ -25,14 +25,14 @@ func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
 		}
 	}
 	after := draw.B(x+30, row.Box.Y, right-x-30, row.Box.H)
-	if s.leading() == nil && (!s.focused() || s.first(l, func(*lane) bool { return true })) &&
-		s.room.reads+s.room.under == 0 && after.H >= 28 {
+	told := s.in.Cue.Subject.HasAll() || s.first(l, func(*lane) bool { return true })
+	if s.leading() == nil && told && s.room.reads+s.room.under == 0 && after.H >= 28 {
 		var below draw.Box
 		after, below = after.Pad(0, max(after.H/2-20, 0)).CutTop(min(after.H/2, 20), 0)
 		view.Whole(s.Kit, below, s.T.Words(theme.Small).In(s.T.Mute),
 			s.in.Say("replicas.unreadable"))
 	}
-	if s.focused() && l.state == down && !l.After.Config.Compact {
+	if l.state == down && !l.After.Config.Compact && !s.in.Cue.Subject.HasAll() {
 		return // the tag says enough: only compaction makes the length of an outage matter
 	}
 	remark := l.status.Remark(s.in, min(s.room.text+1, after.H-3))
@@ -52,16 +52,14 @@ func (s *scene) name(l *lane, row draw.Box) {
 		replicas = append(replicas, member.status)
 	}
 	label := node.Merged(s.in, replicas, r.text)
-	if s.focused() {
-		label.Px = r.text - 2 // the name is larger than its tag
-	}
+	label.Px = r.text - 2 // the name is larger than its tag
 	var rest draw.Box
 	if r.side > 0 {
 		var spare float32
 		if s.forgot >= 0 {
 			spare = memoryLine
 		}
-		side := draw.B(l.box.X, l.box.Y, r.side-8, l.box.H-r.under-r.roundRow)
+		side := draw.B(l.box.X, l.box.Y, r.side-8, l.box.H-r.under)
 		rest = label.Beside(s.Kit, side, l.logBox().Mid().Y, spare)
 		rest.H = min(rest.H, memoryLine+2)
 	} else {
@@ -73,13 +71,13 @@ func (s *scene) name(l *lane, row draw.Box) {
 		if row.Empty() {
 			return
 		}
-		if s.focused() && s.hasReports() {
+		if s.hasReports() {
 			label.Note.Forms = nil // the report takes its place
 		}
 		rest = label.Above(s.Kit, row)
 		l.afterName = rest
 	}
-	if s.forgot >= 0 {
+	if s.forgot >= 0 && (r.side > 0 || !s.hasReports()) {
 		s.At(draw.Labels, func() { s.memory(l, rest) })
 	}
 }

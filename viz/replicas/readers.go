@@ -1,10 +1,8 @@
 package replicas
 
 import (
-	"cmp"
 	"slices"
 
-	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/view"
@@ -13,19 +11,8 @@ import (
 // isRead reports whether a lane has a pointer under it at any stop of the run, or at this one.
 func (s *scene) isRead(l *lane, thisStop bool) bool {
 	i := s.laneAt(l.Node)
-	if s.focused() {
-		return i >= 0 && (len(s.readers(&s.lanes[i])) > 0 ||
-			!thisStop && l.Node == s.leader && s.in.Cue.Shows(view.Watermarks) && !s.hasTxnRows())
-	}
-	if thisStop {
-		start := cluster.Log(cmp.Or(s.in.Cue.Start, s.in.After), l.Node, s.topic, s.part)
-		return i >= 0 && (len(s.readers(&s.lanes[i])) > 0 || s.lanes[i].state == leads &&
-			start != nil && start.LastStableOffset() < start.EndOffset)
-	}
-	needs, _ := s.copies.Outline.Of(l.Node, s.topic, s.part)
-	return needs&view.NeedsPointer != 0 || len(s.pointers(l)) > 0 ||
-		logrow.IsRead(s.in, s.topic, s.part, l.Node == s.leader,
-			func(n api.NodeID) bool { return n == l.Node })
+	return i >= 0 && (len(s.readers(&s.lanes[i])) > 0 ||
+		!thisStop && l.Node == s.leader && s.in.Cue.Shows(view.Watermarks) && !s.hasTxnRows())
 }
 
 // pointers are those under a lane: the ones of its broker and, under the leader or else the first
@@ -38,11 +25,11 @@ func (s *scene) pointers(l *lane) []logrow.Reader {
 		})
 }
 
-// follows reports whether a pointer is drawn. With a subject, only those of the groups and the
-// members that it names are: a single read has its card.
+// follows reports whether a pointer is drawn. A single read has its card instead, unless the
+// picture has every client.
 func (s *scene) follows(r logrow.Reader) bool {
 	subject := s.in.Cue.Subject
-	return subject == nil || r.Group != "" && (subject.HasClient(r.Group) ||
+	return logrow.FollowsAll(s.in) || r.Group != "" && (subject.HasClient(r.Group) ||
 		!r.Committed() && subject.HasClient(s.in.After.Name(r.Client)))
 }
 
@@ -57,7 +44,7 @@ func (s *scene) readers(l *lane) []logrow.Reader {
 // blocked says where and why consumers stop before the end of the leader's log.
 func (s *scene) blocked(l *lane) (logrow.Reader, bool) {
 	now, say := l.Now, s.in.Say
-	if s.focused() && !s.in.Cue.Shows(view.Watermarks) {
+	if !s.in.Cue.Shows(view.Watermarks) {
 		return logrow.Reader{}, false
 	}
 	if s.in.Cue.Question || now.LastStableOffset() >= now.EndOffset {

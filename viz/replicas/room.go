@@ -1,13 +1,13 @@
 package replicas
 
 import (
+	"math"
 	"slices"
 
 	"highwater/core/api"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // room is how the area is divided: the rows above the lanes, the parts of a lane from top to
@@ -15,49 +15,59 @@ import (
 type room struct {
 	text               float32 // size of words
 	side, reads, round float32 // widths: broker names, the consumer's table, the coordination round
-	ruler, acks, lost  float32
+	ruler, acks        float32
 	name, flags, box   float32
 	readers, epochs    float32
 	rails, txns        float32
-	roundRow, under    float32 // the round and the table, where a lane is too narrow for columns
+	under              float32 // the table, where a lane is too narrow for its column
 	gap                float32
 	top                float32 // the margin that centres the lanes
 	merge              merging
-	// slim is set if followers that are identical to the leader are thin lines.
-	slim bool
-	// tight is set if only the lanes that have a pointer at this stop keep a row for it.
+	// tight is set if only the lanes that have a pointer or a flag at this stop keep a row for it.
 	tight bool
-	// values are the widths of the table's value columns, where they exceed their headings.
-	values [2]float32
 }
+
+// How far replicas that are alike share a lane.
+type merging uint8
+
+const (
+	mergeNone    merging = iota
+	mergeForRun          // those that are alike at every stop
+	mergeForStop         // those that are alike at both ends of the transition
+)
+
+// The sizes of the picture, in points.
+const (
+	wideLeast  = 440  // the width from which names stand beside the logs
+	widthMost  = 1160 // a wider stage has margins
+	sideLeast  = 90   // the width of the names where a narrow stage has no height to spare
+	tallPhone  = 520  // the height from which a narrow stage has a lane for each replica
+	tableLeast = 300  // the height from which a stage has room for a table that no stop asks for
+	laneLeast  = 84   // what the transactions of a single replica leave to its lane
+	labelRow   = 18   // a row of labels
+	txnRow     = 23
+	wireGap    = 28 // between two lanes, with a fetch or a cut link in it
+	wireLeast  = 21
+)
 
 func (r *room) lane() float32 {
-	return r.name + r.flags + r.box + r.readers + r.epochs + r.rails + r.txns + r.roundRow + r.under
+	return r.name + r.flags + r.box + r.readers + r.epochs + r.rails + r.txns + r.under
 }
-
-// slimBox is the height of a follower that has given up its room.
-const slimBox = 14
 
 // of is the room of one lane, as the scene at the stop sees it.
 func (r room) of(end *scene, l *lane) room {
 	if !end.isRead(l, r.tight) {
 		r.readers = 0
 	}
-	if end.focused() && r.tight && !end.hasFlags(l.Node) {
+	if r.tight && !end.hasFlags(l.Node) {
 		r.flags = 0
-	}
-	if r.slim && end.identical(l.Node) {
-		r.flags, r.box, r.readers, r.epochs, r.under = 0, slimBox, 0, 0, 0
-		if r.name == 0 {
-			r.flags = 2
-		}
 	}
 	return r
 }
 
 // height is that of all rows and lanes.
 func (r *room) height(end *scene, lanes []lane) float32 {
-	sum := r.ruler + r.acks + r.lost - r.gap
+	sum := r.ruler + r.acks - r.gap
 	for i := range lanes {
 		if end.twinOf(lanes[i].Node, r.merge) == nil {
 			own := r.of(end, &lanes[i])
@@ -67,114 +77,13 @@ func (r *room) height(end *scene, lanes []lane) float32 {
 	return sum
 }
 
-// identical reports whether a follower that the stop does not point at is in sync and has the
-// leader's records.
-func (s *scene) identical(node api.NodeID) bool {
-	i, leader := s.laneAt(node), s.leading()
-	return i >= 0 && leader != nil && s.in.Cue.Focus.Node != node && s.forgot < 0 &&
-		s.lanes[i].state == inSync && len(s.rails(leader)) == 0 &&
-		slices.EqualFunc(s.lanes[i].Has, leader.Has, strip.Same)
-}
-
-// wideLeast is the width from which names and tables stand beside the logs.
-const wideLeast = 620
-
-// sideLeast is the width of the broker names where a narrow stage has no height to spare.
-const sideLeast = 82
-
-// wish is the room that the scene would like in a width.
-func (s *scene) wish(width float32) room {
-	r := room{text: theme.Lead, ruler: 24, readers: 26, box: 84, gap: 40, side: 138}
-	rails := len(s.rails(&s.lanes[0]))
-	needs, _ := s.copies.Outline.Of(0, s.topic, s.part)
-	if needs&view.NeedsWatermarks != 0 || s.in.Cue.Shows(view.Watermarks) || rails > 0 {
-		r.flags, r.gap = 22, 24
-	}
-	isolated := s.isolated || needs&view.NeedsIsolation != 0
-	r.rails = 22 * float32(rails)
-	if s.in.Overview.Deliveries.Told() && s.in.Cue.Off&view.AckRow == 0 ||
-		s.in.Cue.Shows(view.AckRow) {
-		r.acks = 28
-	}
-	if len(s.lost()) > 0 {
-		r.lost = 26
-	}
-	if s.in.Cue.Shows(view.EpochBars) {
-		r.epochs = 22
-	}
-	if s.hasTxnRows() {
-		r.txns = txnRow
-	}
-	r.reads = 160
-	if isolated {
-		r.reads = 246
-	}
-	if s.in.Bare && isolated && !s.isolated { // the room is not kept for later stops
-		r.reads = 200
-	}
-	switch {
-	case width < wideLeast:
-		r.text, r.side, r.reads = theme.Small, 0, 0
-		r.name, r.flags, r.readers = 20, min(r.flags, 16), 18
-		r.box, r.gap, r.under = 50, 18, rowHeight+2
-		if s.isolated {
-			r.under += rowHeight
-		}
-		if rails > 0 {
-			r.roundRow = 22
-		}
-	case rails > 0 && width >= 1000:
-		r.round = 190
-	case rails > 0 && s.roundFirst():
-		r.round, r.reads = 170, 0
-	case width >= 1000:
-		r.reads = max(r.reads, 214)
-	}
-	if !s.in.Cue.Parts.Shows(partReports) {
-		r.round, r.roundRow = 0, 0
-	}
-	if !s.hasTable(isolated) {
-		r.reads, r.under = 0, 0
-	}
-	if r.side > 0 && width < 900 {
-		r.side, r.text = 104, theme.Body
-	}
-	if r.reads > 0 && s.isolated && len(s.keys) > 0 { // a short log leaves room for long names
-		lo, hi := s.span()
-		spare := width - r.side - r.round - max(float32(hi-lo)*70+110, 220)
-		if whole, values := s.wholeTable(); whole > r.reads && whole <= spare {
-			r.reads, r.values = whole, values
-		}
-	}
-	return r
-}
-
-// hasTable reports whether the consumer's table is drawn. Unasked, it appears only where
-// compaction or transactions make it differ from what the log shows.
-func (s *scene) hasTable(isolated bool) bool {
-	cue := &s.in.Cue
-	return cue.Off&view.ConsumerTable == 0 &&
-		(isolated || s.lanes[0].After.Config.Compact || cue.Shows(view.ConsumerTable))
-}
-
-// roundFirst reports whether the coordination round matters more than the consumer's table.
-func (s *scene) roundFirst() bool {
-	return s.in.Cue.Wants(view.TombstoneRound|view.MarkerRound) ||
-		!s.in.Cue.Wants(view.ConsumerTable) &&
-			!slices.ContainsFunc(s.keys, func(key string) bool { return s.disputed[key] })
-}
-
 // arrange divides an area among the lanes, as the scene at the stop needs it.
 func (s *scene) arrange(end *scene, area draw.Box) {
 	lanes := end.lanes
 	if len(s.lanes) > len(lanes) {
 		lanes = s.lanes
 	}
-	if s.focused() {
-		s.room = end.subjectFit(area, lanes)
-	} else {
-		s.room = end.fit(area, lanes)
-	}
+	s.room = end.fit(area, lanes)
 	for i := range s.lanes {
 		l := &s.lanes[i]
 		l.room = s.room.of(end, l)
@@ -184,72 +93,129 @@ func (s *scene) arrange(end *scene, area draw.Box) {
 	}
 }
 
-// fit makes room for the lanes. What matters least shrinks first, then goes.
-func (s *scene) fit(area draw.Box, lanes []lane) room {
-	r, cue := s.wish(area.W), &s.in.Cue
-	wire := float32(0) // the gap that a cut link or a fetch in flight needs
-	if s.hasCuts(s.in.After) || s.hasCuts(cue.Start) {
-		wire = 16
-	}
-	if slices.ContainsFunc(lanes, func(l lane) bool { return len(s.fetches(s.in.After, &l)) > 0 }) {
-		wire = 17
-	}
-	rails := float32(len(s.rails(&s.lanes[0])))
-	shrink := func(text, row, box, gap float32) func() {
-		return func() {
-			r.text, r.box, r.gap = min(r.text, text), min(r.box, box), max(min(r.gap, gap), wire)
-			r.flags, r.ruler = min(r.flags, row-3), min(r.ruler, row-2)
-			r.readers = min(r.readers, row)
-			r.acks, r.lost = min(r.acks, row+2), min(r.lost, row+2)
-			r.epochs, r.rails = min(r.epochs, row-2), min(r.rails, (row-2)*rails)
+// wish is the room that the picture would like.
+func (s *scene) wish(area draw.Box) room {
+	parts, rails := &s.in.Cue.Parts, float32(len(s.rails(&s.lanes[0])))
+	r := room{text: theme.Lead, ruler: 20, box: 54, gap: 12, side: 120, readers: 22,
+		rails: (labelRow + 2) * rails}
+	show := func(part *float32, size float32, when bool) {
+		if when {
+			*part = size
 		}
 	}
-	drop := func(part *float32, when bool) func() {
+	show(&r.flags, labelRow, parts.Shows(partWatermarks) || rails > 0)
+	show(&r.acks, 26, s.hasAcks() || s.hasLosses())
+	show(&r.epochs, labelRow+3, parts.Shows(partEpochs))
+	show(&r.txns, txnRow, s.hasTxnRows())
+	show(&r.round, 186, s.hasReports())
+	show(&r.reads, 200, s.hasTable())
+	show(&r.reads, 310, r.reads > 0 && s.isolated)
+	show(&r.gap, wireGap, parts.Shows(partFetches) || s.hasCuts(s.in.After))
+	if area.W >= 900 && area.H >= 380 {
+		r.text, r.side = theme.Head, 140
+	}
+	if area.W-r.reads-r.round < wideLeast {
+		show(&r.under, rowHeight+4, r.reads > 0)
+		show(&r.under, 2*rowHeight+4, r.reads > 0 && s.isolated)
+		r.reads = 0
+	}
+	if area.W-r.round < wideLeast {
+		r.text, r.side, r.round, r.name, r.ruler = theme.Body, 0, 0, 22, labelRow
+		r.box, r.gap, r.tight = 48, max(r.gap-4, 8), true
+	}
+	low := s.in.H < tallPhone || s.in.Bare || s.in.Name != ""
+	if parts.Names(partTransactions) && r.txns > 0 && !s.opening() ||
+		r.side == 0 && low && !s.hasReports() {
+		r.merge = mergeForRun
+	}
+	return r
+}
+
+// fit makes room for the lanes. Lanes are merged and rows are dropped before a cell gets too low
+// for its value, and the parts that no stop has asked for go first.
+func (s *scene) fit(area draw.Box, lanes []lane) room {
+	r, parts := s.wish(area), &s.in.Cue.Parts
+	if s.in.Bare {
+		r.tight, r.box = true, min(r.box, 50)
+		s.in.Need(area.H, r.height(s, lanes))
+	}
+	wire := float32(0)
+	if parts.Names(partFetches) || s.hasCuts(s.in.After) {
+		wire = wireLeast
+	}
+	shrink := func(box, gap float32) func() {
+		return func() { r.box, r.gap = min(r.box, box), min(r.gap, max(gap, wire)) }
+	}
+	dropIf := func(part *float32, when bool) func() {
 		return func() {
 			if when {
 				*part = 0
 			}
 		}
 	}
-	if s.in.Bare {
-		shrink(theme.Body, 22, 46, 17)()
-		drop(&r.roundRow, !s.roundFirst())() // as a wide stage, which has one column for both
-		drop(&r.under, rails > 0 && s.roundFirst())()
-		s.in.Need(area.H, r.height(s, lanes))
-	}
+	drop := func(part *float32) func() { return dropIf(part, true) }
 	for _, cut := range []func(){
-		shrink(theme.Lead, 24, 58, 28), shrink(theme.Body, 22, 48, 22),
-		shrink(theme.Small, 18, 40, 17), shrink(theme.Small, 18, 34, 4),
-		drop(&r.txns, true), drop(&r.epochs, !cue.Wants(view.EpochBars)),
-		shrink(theme.Small, 18, 32, 3),
-		func() { r.tight = true },
-		func() { r.slim = true },
-		drop(&r.roundRow, !s.roundFirst()), drop(&r.under, rails > 0 && s.roundFirst()),
-		func() { r.rails = min(r.rails, 5*rails) },
-		drop(&r.acks, r.lost > 0),
-		func() { r.name, r.side = 0, max(r.side, sideLeast) },
-		drop(&r.acks, true), drop(&r.flags, rails > 0 || r.epochs > 0), drop(&r.under, true),
-		shrink(theme.Tiny, 18, 26, 2), drop(&r.readers, true), drop(&r.flags, true),
-		drop(&r.epochs, true), drop(&r.roundRow, true), drop(&r.rails, true), drop(&r.lost, true),
-		drop(&r.gap, true),
+		dropIf(&r.epochs, !parts.Names(partEpochs)),
+		shrink(46, 8), func() { r.tight = true },
+		dropIf(&r.txns, !parts.Names(partTransactions)),
+		dropIf(&r.acks, !parts.Names(partAcks) && !s.hasLosses()),
+		shrink(40, 5), func() { r.merge = mergeForRun },
+		shrink(36, 4), func() { r.merge = mergeForStop },
+		drop(&r.readers), drop(&r.under), drop(&r.ruler),
+		func() { r.name, r.side = 0, max(r.side, sideLeast) }, drop(&r.epochs), shrink(32, 3),
+		drop(&r.acks), func() { r.rails = min(r.rails, 6) }, drop(&r.txns), drop(&r.flags),
+		func() { r.gap = 2 }, shrink(24, 2), drop(&r.rails),
 	} {
 		if r.height(s, lanes) <= area.H {
 			break
 		}
 		cut()
 	}
-	r.grow(area.H-r.height(s, lanes), float32(len(lanes)))
+	s.grow(&r, area.H, lanes)
 	return r
 }
 
-// grow gives what is left to the boxes and the wires between them.
-func (r *room) grow(rest, n float32) {
-	if rest <= 0 {
-		return
+// grow gives the height that is left to the cells, then to the gaps, and centres the lanes.
+func (s *scene) grow(r *room, height float32, lanes []lane) {
+	n := float32(0)
+	for i := range lanes {
+		if s.twinOf(lanes[i].Node, r.merge) == nil {
+			n++
+		}
 	}
-	box := min(rest/n*0.7, max(140-r.box, 0))
-	r.box += box
-	if n > 1 { // there is a wire between two
-		r.gap += min((rest-box*n)/n, max(72-r.gap, 0))
+	spare := max(height-r.height(s, lanes), 0)
+	text := max(r.text, theme.Lead)
+	box := min(spare/n*0.65, max(text*5.6-r.box, 0))
+	gap := min((spare-box*n)/n, max(text*2.6-r.gap, 0))
+	r.box, r.gap = r.box+box, r.gap+gap
+	r.top = max(height-r.height(s, lanes), 0) / 2
+}
+
+// twinOf is the lane that stands for a replica, or nil if it has its own. That is the leader's if
+// they are alike, and otherwise the first one that is.
+func (s *scene) twinOf(node api.NodeID, merge merging) *lane {
+	from, to, own := s.in.Cue.From, s.in.Cue.To, s.laneAt(node)
+	switch {
+	case merge == mergeNone || node == s.leader || own < 0:
+		return nil
+	case merge == mergeForRun:
+		from, to = 0, math.MaxInt
 	}
+	alike := func(l lane) bool {
+		return l.looksLike(&s.lanes[own]) &&
+			s.copies.Outline.Alike(l.Node, node, s.topic, s.part, from, to)
+	}
+	if l := s.leading(); l != nil && alike(*l) {
+		return l
+	}
+	if i := slices.IndexFunc(s.lanes, alike); i >= 0 && s.lanes[i].Node != node {
+		return &s.lanes[i]
+	}
+	return nil
+}
+
+// looksLike reports whether two lanes have the same records, and their brokers the same state.
+func (l *lane) looksLike(other *lane) bool {
+	return l.status.Condition == other.status.Condition && l.deposed == other.deposed &&
+		slices.EqualFunc(l.Has, other.Has, strip.Same)
 }

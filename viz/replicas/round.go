@@ -9,7 +9,6 @@ import (
 	"highwater/core/coordinate"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -56,38 +55,6 @@ func boundText(b coordinate.Bound) string {
 // settled is a replica's coordination state without the messages that are still in flight.
 func (l *lane) settled() *coordinate.Coordinator { return cmp.Or(l.agreedBefore, l.agreed) }
 
-// round draws the coordination round. Each follower's report leads to the leader's minimum, and the
-// leader's result leads back to each follower.
-func (s *scene) round() {
-	lead, r, t := s.lead(), s.roundShown(), s.T
-	if lead != nil && s.focused() && s.hasReports() {
-		s.reports(lead, r)
-	}
-	if lead == nil || lead.roundBox.Empty() || s.focused() {
-		return
-	}
-	minimum, result := s.roundSlots(lead)
-	formula, _ := s.minimum(lead, r)
-	s.chip(minimum, formula, t.Flight)
-	s.chip(result, r.limitName+" "+boundText(r.limit(lead.settled())), t.Live)
-	for i := range s.lanes {
-		l := &s.lanes[i]
-		if l == lead || l.agreed == nil {
-			continue
-		}
-		report, limit := s.roundSlots(l)
-		s.reportChip(lead, l, r, report)
-		s.roundArrow(report, minimum, draw.Right, t.Flight.Edge)
-		if known := r.limit(l.settled()); known > coordinate.Unset {
-			s.chip(limit, s.in.Say("round.receives", "name", r.limitName, "n", boundText(known)),
-				t.Live)
-			s.roundArrow(result, limit, draw.Left, t.Live.Edge)
-		}
-		way := theme.InOut(s.in.Phase)
-		s.roundTokens(lead, l, r, report.Lerp(minimum, way), result.Lerp(limit, way))
-	}
-}
-
 // reportChip says what the leader has heard from a follower.
 func (s *scene) reportChip(lead, l *lane, r round, b draw.Box) {
 	heard, counted := s.reportOf(lead, l.Node)
@@ -116,10 +83,14 @@ func (s *scene) roundTokens(lead, l *lane, r round, report, limit draw.Box) {
 	}
 }
 
-// reports is the round in a picture with a subject: one chip for each lane, after its log or its
-// name. The limit itself is the line through the logs that know it.
-func (s *scene) reports(lead *lane, r round) {
+// round draws the coordination round: one chip for each lane, after its log or its name. The limit
+// itself is the line through the logs that know it.
+func (s *scene) round() {
 	const height, width = 26, 172
+	lead, r := s.lead(), s.roundShown()
+	if lead == nil || !s.hasReports() {
+		return
+	}
 	slot := func(l *lane) draw.Box {
 		if s.room.round > 0 {
 			return draw.B(l.roundBox.X+16, l.logBox().Mid().Y-height/2, l.roundBox.W-16, height)
@@ -148,7 +119,7 @@ func (s *scene) reports(lead *lane, r round) {
 			s.reportChip(lead, l, r, from)
 		}
 		if s.room.round > 0 {
-			s.roundArrow(from, to, draw.Right, ink)
+			s.roundArrow(from, to, ink)
 		}
 		s.roundTokens(lead, l, r, slot(l).Lerp(minimum, way), minimum.Lerp(slot(l), way))
 	}
@@ -193,17 +164,6 @@ func (s *scene) minimum(lead *lane, r round) (formula string, least coordinate.B
 	return fmt.Sprintf("min(%s) = %s", strings.Join(terms, ", "), boundText(least)), least
 }
 
-// roundSlots are the places of a lane's report and of its removal offset.
-func (s *scene) roundSlots(l *lane) (report, limit draw.Box) {
-	b := l.roundBox
-	if s.room.round == 0 {
-		return b.Pad(4, 2).CutLeft(b.W/2-8, 8)
-	}
-	h := min(max(b.H/2-5, min(b.H/2-1, 16)), 26)
-	report = draw.B(b.X+14, b.Mid().Y-h-1, b.W-28, h)
-	return report, report.Shift(0, h+2)
-}
-
 func (s *scene) chip(b draw.Box, text string, pair theme.Pair, shorter ...string) {
 	if b.H < max(13, s.T.Least+4) || b.W < 40 {
 		return
@@ -213,30 +173,14 @@ func (s *scene) chip(b draw.Box, text string, pair theme.Pair, shorter ...string
 	view.Whole(s.Kit, b.Pad(3, 0), w, append([]string{text}, shorter...)...)
 }
 
-// roundArrow joins two chips by a bracket whose arrowhead points to a side.
-func (s *scene) roundArrow(from, to draw.Box, points draw.Side, ink draw.RGBA) {
-	x, out := from.X, float32(-12)
-	if points == draw.Left {
-		x, out = from.Right(), 12
-	}
+// roundArrow joins two chips by a bracket at their left.
+func (s *scene) roundArrow(from, to draw.Box, ink draw.RGBA) {
+	const out = -12
+	x := from.X
 	tip := draw.P(x, to.Mid().Y)
 	s.At(draw.Links, func() {
 		s.Line(draw.Edge(ink, 1.4), draw.P(x, from.Mid().Y), draw.P(x+out, from.Mid().Y),
 			draw.P(x+out, tip.Y), tip)
-		s.Triangle(tip, points, 7, draw.Fill(ink))
+		s.Triangle(tip, draw.Right, 7, draw.Fill(ink))
 	})
-}
-
-// reportFlag is a lane's MCCO or MXFO as a line. It replaces the watermarks at a stop about the
-// round if the bar under the log is too thin for a label.
-func (s *scene) reportFlag(l *lane) (logview.Watermark, bool) {
-	rails := s.rails(l)
-	if s.focused() || s.room.rails >= 14*float32(len(rails)) ||
-		l.Now.LastStableOffset() < l.Now.HW ||
-		!s.in.Cue.Wants(view.TombstoneRound|view.MarkerRound) {
-		return logview.Watermark{}, false
-	}
-	r := s.roundShown()
-	return s.limit(r.reportName, r.report(l.settled().Report), r.report(l.agreed.Report),
-		s.T.Wait.Edge), true
 }

@@ -51,7 +51,7 @@ func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 		return
 	}
 	other := drawOne(k, in.Beside, view.Named(k, in.Beside, second))
-	if one != nil && other != nil && second.Y > first.Y && !one.focused() {
+	if one != nil && other != nil && second.Y > first.Y && in.Cue.Subject.HasAll() {
 		one.parts(other, second.Y-8)
 	}
 }
@@ -156,7 +156,9 @@ func (s *scene) atStop() *scene {
 func (s *scene) lay(area draw.Box) {
 	end := s.atStop()
 	s.pids, s.keys, s.isolated, s.marked = end.producers(), end.keys, end.isolated, end.marked
-	area.H -= min((txnsLeast+6)*float32(len(s.pids)), max(area.H-84, 0))
+	spare := max(area.H-laneLeast, 0)
+	s.pids = s.pids[:min(len(s.pids), max(int(spare/txnsLeast), 1))]
+	area.H -= min((txnsLeast+6)*float32(len(s.pids)), spare)
 	s.arrange(end, area)
 	layout := strip.Layout{In: end.in, Bound: end.bound, Keep: end.unfolded()}
 	layout.Lo, layout.Hi = end.span()
@@ -168,14 +170,14 @@ func (s *scene) lay(area draw.Box) {
 
 // layClients places the clients' cards, and returns the area that is left for the lanes.
 func (s *scene) layClients(area draw.Box) (*view.Clients, draw.Box) {
-	lay := view.LayClients
-	if s.focused() {
-		area = s.topicHeading(area.Pad(max(area.W-subjectWidthMost, 0)/2, 0))
-		cue := &s.in.Cue
-		crowded := s.in.Bare && cue.Parts.Shows(partTransactions) // a figure can grow in height
-		if !crowded && !cue.Parts.Shows(partReports) && !cue.Shows(view.ConsumerTable) {
-			lay = view.LayClientsBeside
-		}
+	if !s.hasTable() {
+		area = area.Pad(max(area.W-widthMost, 0)/2, 0)
+	}
+	area = s.topicHeading(area)
+	parts, lay := &s.in.Cue.Parts, view.LayClientsBeside
+	crowded := s.in.Bare && parts.Names(partTransactions) // a figure can grow in height
+	if crowded || parts.ShowsIf(partReports, s.hasReports()) || s.hasTable() {
+		lay = view.LayClients
 	}
 	return lay(s.in, area, cluster.Weakened(s.in.After, s.at),
 		func(a *view.Action) bool { return a.Broker.Cluster() == s.at })
@@ -188,16 +190,10 @@ func (s *scene) draw(area draw.Box) {
 	r := &s.room
 	_, area = area.CutTop(r.top, 0)
 	ruler, rest := area.CutTop(r.ruler, 0)
-	lost, rest := rest.CutTop(r.lost, 0)
 	acks, rest := rest.CutTop(r.acks, 0)
 	y := s.placeLanes(rest) - r.gap
-	if s.focused() {
-		s.bands(draw.B(area.X, area.Y, area.W, y-area.Y+3))
-	} else {
-		s.bands(area)
-	}
+	s.bands(draw.B(area.X, area.Y, area.W, y-area.Y+3))
 	s.ruler(ruler)
-	s.losses(lost)
 	if r.acks > 0 {
 		s.acks(acks)
 	}
@@ -285,9 +281,6 @@ func (s *scene) lane(l *lane) {
 	row.DrawEpochs(next(r.epochs), 0)
 	s.clean(l, next(r.rails))
 	s.txnRow(l, next(r.txns))
-	if r.round == 0 {
-		l.roundBox, rest = rest.CutTop(r.roundRow, 0)
-	}
 	if r.reads > 0 {
 		_, rest = table.CutLeft(8, 0)
 		if len(s.lanes) > 1 { // all tables have the same rows
@@ -295,7 +288,7 @@ func (s *scene) lane(l *lane) {
 		}
 	}
 	switch {
-	case l.covered || r.box == slimBox || s.focused() && r.reads+r.under == 0:
+	case l.covered || r.reads+r.under == 0:
 	case l.state == down && rest.H >= rowHeight:
 		view.Whole(s.Kit, rest.Pad(4, 0).Shift(0, 1), s.T.Words(theme.Tiny).In(s.T.Mute),
 			s.in.Say("replicas.unreadable"))

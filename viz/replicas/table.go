@@ -69,7 +69,7 @@ func (s *scene) compare() {
 			s.keys = append(s.keys, subject.Name)
 		}
 	}
-	if subject := s.in.Cue.Subject; subject != nil && len(subject.Keys) > 0 {
+	if subject := s.in.Cue.Subject; !subject.HasAll() && len(subject.Keys) > 0 {
 		s.keys = slices.DeleteFunc(s.keys,
 			func(key string) bool { return !s.in.Cue.Names(view.SubjectKey, key) })
 	}
@@ -142,25 +142,12 @@ func (s *scene) headings() []string {
 	return []string{s.in.Say("replicas.reads")}
 }
 
-// wholeTable returns the width in which the table spells its first key with its values under both
-// isolation levels, and the widths of these two columns.
-func (s *scene) wholeTable() (width float32, values [2]float32) {
-	w, key := s.T.Words(theme.Tiny), s.keys[0]
-	for i, heading := range s.headings() {
-		values[i] = w.Width(heading) + 1
-		for _, l := range s.lanes {
-			values[i] = max(values[i], w.Width([2]table{l.reads, l.dirty}[i].value(key))+1)
-		}
-	}
-	return w.Bold().Width(key) + values[0] + values[1] + 32, values
-}
-
 // columns cuts a row of the table into the key's cell and one cell for each heading.
 func (s *scene) columns(row draw.Box) (key draw.Box, values []draw.Box) {
 	key = row.Pad(4, 0)
-	for i, heading := range slices.Backward(s.headings()) {
+	for _, heading := range slices.Backward(s.headings()) {
 		var cell draw.Box
-		cell, key = key.CutRight(max(s.T.Words(theme.Tiny).Width(heading)+1, s.room.values[i]), 7)
+		cell, key = key.CutRight(s.T.Words(theme.Tiny).Width(heading)+1, 7)
 		values = slices.Insert(values, 0, cell)
 	}
 	return key, values

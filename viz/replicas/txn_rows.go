@@ -9,11 +9,6 @@ import (
 	"highwater/viz/view"
 )
 
-// hasTxnRows reports whether each of several replicas has its transactions under its log.
-func (s *scene) hasTxnRows() bool {
-	return len(s.lanes) > 1 && s.in.Cue.Parts.Shows(partTransactions)
-}
-
 // txnRow draws the transactions as one replica knows them. Where it has missed a marker, two of
 // them are one bar.
 func (s *scene) txnRow(l *lane, row draw.Box) {

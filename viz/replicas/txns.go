@@ -1,7 +1,6 @@
 package replicas
 
 import (
-	"fmt"
 	"slices"
 
 	"highwater/viz/cluster"
@@ -43,7 +42,7 @@ func txnsOf(c strip.Content) []txn {
 
 // Heights of the transactions of one producer.
 const (
-	txnsMost  = 126
+	txnsMost  = 58
 	txnsLeast = 44
 )
 
@@ -69,9 +68,6 @@ func (s *scene) transactions(l *lane, area draw.Box) {
 		list = txnsOf(l.Had)
 	}
 	h := min(area.H/float32(len(s.pids)), txnsMost)
-	if s.focused() {
-		h = min(h, txnsLeast+14)
-	}
 	if h < txnsLeast {
 		return
 	}
@@ -94,7 +90,7 @@ func (s *scene) transactions(l *lane, area draw.Box) {
 	}
 }
 
-// writers names a producer id and the clients that have it: of two, only the later one may write.
+// writers names the clients that have a producer id: of two, only the later one may write.
 func (s *scene) writers(pid int64, b draw.Box) {
 	t := s.in.Theme
 	var list []draw.Words
@@ -116,17 +112,13 @@ func (s *scene) writers(pid int64, b draw.Box) {
 		}
 		list = append(list, w)
 		name := s.in.After.Name(p.ID)
-		if !s.focused() || s.in.Cue.Shows(view.ProducerEpochs) {
+		if s.in.Cue.Shows(view.ProducerEpochs) {
 			name = s.in.Say("replicas.writer", "name", name, "epoch", int(id.Epoch))
 		}
 		names = append(names, name)
 	}
 	s.At(draw.Labels, func() {
 		x, top := float32(0), float32(6)
-		if !s.focused() {
-			head := t.Words(min(s.room.text+1, theme.Lead)).Bold()
-			x, top = s.TextIn(draw.B(b.X, b.Y, b.W, 20), fmt.Sprintf("PID %d", pid), head)+10, 19
-		}
 		line := min(18, (b.H-top)/float32(max(len(list), 1)))
 		for i, w := range list {
 			at := draw.B(b.X, b.Y+top+float32(i)*line, b.W, line)

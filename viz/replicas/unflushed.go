@@ -6,9 +6,12 @@ import (
 	"highwater/viz/view"
 )
 
-// underlineUnflushed marks the records above each recovery point, at stops about the page cache.
+// underlineUnflushed marks the records above each recovery point. Unasked, it does so only
+// once records have been lost.
 func (s *scene) underlineUnflushed() {
-	if s.in.Cue.Details&view.PageCache == 0 || s.in.Phase < 1 {
+	parts := &s.in.Cue.Parts
+	if !parts.ShowsHere(partPageCache) || !parts.ShowsIf(partPageCache, len(s.lost()) > 0) ||
+		s.in.Phase < 1 {
 		return
 	}
 	for i := range s.lanes {

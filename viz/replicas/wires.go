@@ -66,9 +66,6 @@ func (s *scene) wire(l *lane, gap draw.Box, below bool) {
 		for _, f := range after {
 			s.message(l, &f, gap, below, 0.5, 1)
 		}
-		if s.room.gap >= 17 && !s.in.Cue.Question && !s.hasCuts(s.in.After) && !s.focused() {
-			s.last(l, s.gapOf(s.laneAt(l.Node)))
-		}
 		return
 	}
 	still := max(s.in.Beat.Still(), 0.3)
@@ -171,33 +168,5 @@ func (s *scene) message(l *lane, f *cluster.Fetch, gap draw.Box, below bool, way
 					Say: text})
 			}
 		})
-	})
-}
-
-// last says that the last copy is gone of something that a replica would still have to get.
-func (s *scene) last(l *lane, gap draw.Box) {
-	t := s.in.Theme
-	var m *view.Copy
-	for i := range s.copies.Misses {
-		if c := &s.copies.Misses[i]; c.Node == l.Node && c.Step <= s.in.Step.N &&
-			c.Topic == s.topic && c.Part == s.part && l.After.EndOffset <= c.Offset {
-			m = c
-		}
-	}
-	if m == nil {
-		return
-	}
-	text := s.in.Say("replicas.last")
-	h := min(gap.H-2, s.room.text+12)
-	w := view.Fitting(text, gap.W-24, t.Words(min(s.room.text, h-4)).Bold().In(t.Pale))
-	if w.Px < theme.Tiny || w.Width(text) > gap.W-16 {
-		return
-	}
-	width := w.Width(text) + 20
-	x := min(max(s.ax.Left(m.Offset)+s.ax.Width(m.Offset)/2-width/2, gap.X), gap.Right()-width)
-	b := draw.B(x, gap.Mid().Y-h/2, width, h)
-	s.At(draw.Fx, func() {
-		s.Rect(b, draw.Fill(t.Gone.Edge).Round(7))
-		s.TextIn(b.Pad(8, 0), text, w.At(draw.Middle))
 	})
 }

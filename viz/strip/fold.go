@@ -37,7 +37,7 @@ type Layout struct {
 // Axis lays the offsets out in a width, folding those that matter least. The result depends only on
 // the cue, so it is the same throughout a transition.
 func (y *Layout) Axis(x, width float32) Axis {
-	if s := y.In.Cue.Subject; s != nil && !s.All {
+	if !y.In.Cue.Subject.HasAll() {
 		if a, fits := y.subjectAxis(x, width); fits {
 			return a
 		}

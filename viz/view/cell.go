@@ -35,7 +35,7 @@ func (in *Input) DrawCell(k ui.Kit, c logview.Cell, b draw.Box) {
 			continue
 		}
 		in.Explain(m.symbol)
-		if c.Note == "" && m.note != "" && (m.mark != logview.Removed || in.Cue.Subject == nil) {
+		if c.Note == "" && m.note != "" {
 			c.Note = in.Say(m.note)
 		}
 	}
@@ -50,7 +50,7 @@ var markSymbols = []struct {
 }{
 	{logview.Lost, SymbolLost, "cell.lost"},
 	{logview.Missed, SymbolMissed, "replicas.missed"},
-	{logview.Removed, SymbolRemoved, "replicas.cleaned"},
+	{logview.Removed, SymbolRemoved, ""},
 	{logview.Duplicate, SymbolDuplicate, "cell.duplicate"},
 	{logview.Skipped, SymbolSkipped, ""},
 	{logview.ReadTwice, SymbolReadTwice, ""},

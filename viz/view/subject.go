@@ -48,7 +48,7 @@ const keySearchMax = 64
 // left neutral for want of colours.
 func (in *Input) keyTint(key string) theme.Pair {
 	tint := in.Overview.Tint(key)
-	if tint < 0 && in.Cue.Subject != nil && !in.Cue.Subject.All {
+	if tint < 0 && !in.Cue.Subject.HasAll() {
 		tint = subject.Colour(key)
 	}
 	return in.Theme.Key(tint)

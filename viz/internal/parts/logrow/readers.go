@@ -37,6 +37,11 @@ func IsRead(in *view.Input, topic, part int32, leads bool, at func(api.NodeID) b
 		})
 }
 
+// FollowsAll reports whether every consumer has its pointer, and not only those of the subject.
+func FollowsAll(in *view.Input) bool {
+	return in.Cue.Subject.HasAll() && in.Cue.Parts.Shows("clients")
+}
+
 // Anywhere passes every broker.
 func Anywhere(api.NodeID) bool { return true }
 
@@ -83,11 +88,11 @@ func origin(p world.Pointer, tp api.TP, before []world.Pointer, events []event.E
 }
 
 func labels(in *view.Input, p world.Pointer) (label, short string) {
-	if p.Committed() && in.Cue.Subject != nil {
-		return fmt.Sprintf("%s: %d", p.Group, p.Offset), p.Group
+	if p.Committed() && FollowsAll(in) { // among consumers, a group must be called one
+		return in.Say("mirror.group", "name", p.Group, "n", p.Offset), p.Group
 	}
 	if p.Committed() {
-		return in.Say("mirror.group", "name", p.Group, "n", p.Offset), p.Group
+		return fmt.Sprintf("%s: %d", p.Group, p.Offset), p.Group
 	}
 	name := in.After.Name(p.Client)
 	switch twice, skipped := view.Offsets(p.Reread), view.Offsets(p.Skipped); {
@@ -193,7 +198,7 @@ func drawTogether(k ui.Kit, in *view.Input, list []Reader, room draw.Box, px flo
 		_, room = room.CutLeft(right-room.X, 0)
 	}
 	label, short := sharedLabel(list)
-	if in.Cue.Subject != nil {
+	if !FollowsAll(in) {
 		label, short = sharedLabel(withoutMembers(list))
 	}
 	labelled := slices.IndexFunc(list, func(r Reader) bool { return r.x == at })

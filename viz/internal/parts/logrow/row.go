@@ -65,11 +65,7 @@ func (r *Row) x(m strip.Mark) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
 // Draw draws the track and its columns.
 func (r *Row) Draw(p Painter) {
 	b := r.Box
-	track := logview.Track
-	if r.In.Cue.Subject != nil {
-		track = logview.Ground
-	}
-	track(r.Kit, draw.B(b.X-4, b.Y, max(r.TrackEnd()-b.X, 10)+8, b.H), r.Role)
+	logview.Ground(r.Kit, draw.B(b.X-4, b.Y, max(r.TrackEnd()-b.X, 10)+8, b.H), r.Role)
 	r.columns(p)
 }
 
@@ -118,7 +114,7 @@ func (r *Row) columns(p Painter) {
 			first := slices.IndexFunc(l.Has,
 				func(x *view.Record) bool { return x.Offset >= c.From })
 			r.Place(p, l.Has[first].Offset, cell)
-		case r.In.Cue.Subject != nil && !r.In.Cue.Subject.All:
+		case !r.In.Cue.Subject.HasAll():
 			quiet := draw.Fill(r.T.Card.Mix(r.T.Mute, 0.25)).Edged(r.T.Card, 1).Round(5)
 			r.Play.Pile(r.Kit, l, c, column.Pad(0, b.H/12), r.Fall, quiet, theme.Body)
 		default:
@@ -219,13 +215,13 @@ func (r *Row) Target(record *view.Record, b draw.Box, more string) {
 
 // Absent draws a record that the log does not have; was is nil if it is unknown.
 func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string) {
-	c := logview.Cell{Quiet: r.In.Cue.Subject != nil}
+	c := logview.Cell{Quiet: !r.In.Cue.Subject.HasAll()}
 	if was != nil {
 		c, tip = r.In.Cell(r.Log.Topic, was), r.In.TipOf(was)+"\n"+tip
 		c.Quiet = !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
 	}
 	c.Marks = mark
-	if r.In.Cue.Subject != nil && !c.Quiet {
+	if was != nil && !c.Quiet {
 		r.caption(&c)
 	}
 	r.In.DrawCell(r.Kit, c, b)

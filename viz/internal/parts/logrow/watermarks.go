@@ -10,7 +10,7 @@ import (
 // Watermarks returns those that matter, from left to right: an LSO or a HW below the log end and,
 // at a stop about watermarks, all of them. transactional adds the LSO where it equals the HW.
 func (r *Row) Watermarks(transactional bool) (list []logview.Watermark) {
-	l, wanted := r.Log, r.In.Cue.Wants(view.Watermarks)
+	l, wanted := r.Log, r.In.Cue.Parts.ShowsHere("watermarks")
 	if r.In.Cue.Off&view.Watermarks != 0 {
 		return nil
 	}
@@ -21,28 +21,22 @@ func (r *Row) Watermarks(transactional bool) (list []logview.Watermark) {
 		r.Axis.Way(l.Before.LastStableOffset(), l.After.LastStableOffset(), r.Play.T))
 	hw, leo := at(logview.HW, r.Play.High(l, r.Axis)), at(logview.LEO, r.Play.End(l, r.Axis))
 	open := min(l.Before.LastStableOffset()-l.Before.HW, l.After.LastStableOffset()-l.After.HW) < 0
-	if open = open && lso.X < hw.X-2; open {
+	if open && lso.X < hw.X-2 {
 		list = append(list, lso)
 	}
-	if r.In.Cue.Subject != nil && hw.X >= leo.X-2 && r.Role != logview.Offline {
-		return atEnd(list, hw, transactional, wanted && r.Role == logview.Leader)
-	}
 	switch behind := hw.X < leo.X-2; {
+	case !behind && r.Role != logview.Offline:
+		return atEnd(list, hw, transactional, wanted && r.Role == logview.Leader)
 	case behind && wanted:
 		return append(list, hw, leo)
 	case behind && r.Pale:
 		return append(list, hw)
-	case !wanted || open || r.Role == logview.Offline:
-		return list
 	}
-	if hw.Name = "HW · LEO"; transactional {
-		hw.Name = "LSO · HW · LEO"
-	}
-	return append(list, hw)
+	return list
 }
 
-// atEnd adds the HW of a log that is committed to its end, in a picture with a subject. It has one
-// name, and follows an LSO only if both are wanted.
+// atEnd adds the HW of a log that is committed to its end. It has one name, and follows an LSO only
+// if both are wanted.
 func atEnd(list []logview.Watermark, hw logview.Watermark,
 	transactional, both bool) []logview.Watermark {
 	if len(list) > 0 && !both {

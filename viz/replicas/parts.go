@@ -1,0 +1,77 @@
+package replicas
+
+import (
+	"highwater/core/api"
+	"highwater/viz/view"
+)
+
+// The optional parts, by their names in show= and hide=.
+const (
+	partAcks         = "acks"
+	partConfigs      = "configs"
+	partEpochs       = "epochs"
+	partFetches      = "fetches"
+	partPageCache    = "page-cache"
+	partReports      = "reports"
+	partTable        = "table"
+	partTransactions = "transactions"
+	partWatermarks   = "watermarks"
+)
+
+// opening reports whether the transition leads to the first stop, which shows the setup.
+func (s *scene) opening() bool { return s.in.Cue.From <= 0 && !s.in.Cue.Repeated }
+
+// hasReports reports whether the picture has the replicas' reports.
+func (s *scene) hasReports() bool {
+	return s.in.Cue.Parts.Shows(partReports) && len(s.rails(&s.lanes[0])) > 0
+}
+
+// hasAcks reports whether the picture has what producers were told. Unasked, it does only if a
+// producer sends without waiting for the result.
+func (s *scene) hasAcks() bool {
+	return s.in.Cue.Parts.ShowsIf(partAcks, s.in.Overview.Deliveries.Told())
+}
+
+// hasLosses reports whether the row of acknowledgements has lost records to show.
+func (s *scene) hasLosses() bool {
+	return len(s.lost()) > 0 && (s.in.Cue.HasOutcome || s.in.Cue.Parts.Shows(partAcks))
+}
+
+// hasTable reports whether the picture has the consumer's table. Unasked, it does only where
+// compaction or transactions make it differ from what the log shows.
+func (s *scene) hasTable() bool {
+	needs, _ := s.copies.Outline.Of(0, s.topic, s.part)
+	differs := s.isolated || needs&view.NeedsIsolation != 0 || s.lanes[0].After.Config.Compact
+	return s.in.Cue.Parts.ShowsIf(partTable, differs && (s.in.H >= tableLeast || s.in.Bare))
+}
+
+// hasTxnRows reports whether each of several replicas has its transactions under its log.
+func (s *scene) hasTxnRows() bool {
+	return len(s.lanes) > 1 && s.in.Cue.Parts.ShowsIf(partTransactions, s.transactional())
+}
+
+// hasFlags reports whether a lane has a watermark or a limit to name.
+func (s *scene) hasFlags(node api.NodeID) bool {
+	i := s.laneAt(node)
+	if i < 0 {
+		return false
+	}
+	l := &s.lanes[i]
+	return s.showsWatermarks(l) || node == s.leader && len(s.rails(l)) > 0
+}
+
+// showsWatermarks reports whether a lane's watermarks say something: the leader's do, and those of
+// a follower that has an open transaction of its own, or whose HW the stop is about.
+func (s *scene) showsWatermarks(l *lane) bool {
+	parts, leader := &s.in.Cue.Parts, s.leading()
+	switch {
+	case !parts.Shows(partWatermarks):
+		return false
+	case leader == nil || l == leader:
+		return l == leader
+	}
+	open := l.After.LastStableOffset() < l.After.HW
+	return open && (parts.ShowsHere(partWatermarks) ||
+		l.After.LastStableOffset() != leader.After.LastStableOffset()) ||
+		parts.Shows(partFetches) && parts.Wants(partWatermarks) && !l.state.Halted()
+}
