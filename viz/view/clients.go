@@ -1,19 +1,14 @@
 package view
 
 import (
-	"fmt"
 	"slices"
 
 	"highwater/core/api"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/story"
 	"highwater/viz/theme"
-	"highwater/viz/ui"
 )
 
-// Clients is the row of cards above the logs: one for each client, with its latest request.
+// Clients is the cards above or beside the logs: one for each client, with its latest request.
 type Clients struct {
 	in    *Input
 	cards []clientCard
@@ -42,7 +37,16 @@ const (
 	cardNotice
 )
 
-const cardGap = 8
+// The sizes of the cards, in points.
+const (
+	cardGap       = 8
+	columnWidth   = 12.4 // in sizes of the text
+	columnGap     = 22
+	columnAreaMin = 660 // the width from which cards can stand beside the logs
+	heldRow       = 48  // the height of a card that has its cells after its title
+	comparedLeast = 300 // the height in which one of two runs keeps its cards
+	twoRowsLeast  = 560 // the height that has a second row for any card
+)
 
 // LayClients places the cards of the clients that pass the filter at the top of an area, after a
 // notice for each weakened rule, and returns the rest of the area.
@@ -53,12 +57,36 @@ func LayClients(in *Input, area draw.Box, weakened []string,
 		c.cards = append(c.cards, clientCard{title: in.Say("clients.weakened"),
 			notice: in.Say("weakened." + rule), rank: cardNotice})
 	}
-	used := c.collect(filter, area)
-	if !used && len(weakened) == 0 || area.H < 150 && !in.Bare {
+	c.collect(filter, area)
+	if len(c.cards) == 0 || area.H < 150 && !in.Bare {
 		c.cards = nil
 		return c, area
 	}
 	_, rest := area.CutTop(c.place(area), 6)
+	return c, rest
+}
+
+// LayClientsBeside is like LayClients, but a wide picture has its cards in a column after the
+// logs. The column is kept free at every stop, so that the logs hold still.
+func LayClientsBeside(in *Input, area draw.Box, weakened []string,
+	filter func(*Action) bool) (*Clients, draw.Box) {
+	if len(in.Cue.Actions) == 0 || area.W < columnAreaMin || len(weakened) > 0 {
+		return LayClients(in, area, weakened, filter)
+	}
+	c := newClients(in, area)
+	c.beside, c.tall = true, true
+	if area.W >= 1000 && area.H >= 380 {
+		c.px = theme.Head
+	}
+	c.collect(filter, area)
+	width := columnWidth * c.px
+	for i := range c.cards {
+		if card := &c.cards[i]; len(card.held) == 0 {
+			width = max(width, c.width(card))
+		}
+	}
+	column, rest := area.CutRight(min(width, area.W/3), columnGap)
+	c.stack(column)
 	return c, rest
 }
 
@@ -77,8 +105,8 @@ func newClients(in *Input, area draw.Box) *Clients {
 	return c
 }
 
-// collect makes the cards and reports whether the run has any at any time.
-func (c *Clients) collect(filter func(*Action) bool, area draw.Box) (used bool) {
+// collect makes the cards of the clients that have acted by the stop.
+func (c *Clients) collect(filter func(*Action) bool, area draw.Box) {
 	cue := &c.in.Cue
 	for i := range cue.Actions {
 		a := &cue.Actions[i]
@@ -86,7 +114,7 @@ func (c *Clients) collect(filter func(*Action) bool, area draw.Box) (used bool) 
 			a.Client == TxnCoordinator && cue.Off&CoordinatorCard != 0 {
 			continue
 		}
-		if used = true; a.Step > cue.To {
+		if a.Step > cue.To {
 			break
 		}
 		at := slices.IndexFunc(c.cards, func(x clientCard) bool {
@@ -111,16 +139,36 @@ func (c *Clients) collect(filter func(*Action) bool, area draw.Box) (used bool) 
 		}
 		card.actions = append(card.actions, a)
 	}
-	if cue.Subject != nil {
-		c.keepSubject(area)
-		return len(c.cards) > 0
+	c.keepSubject(area)
+}
+
+// keepSubject leaves the cards of the clients that the subject names, that write or read in the
+// transition, or whose last request was rejected in it. With the part clients, all of them stay.
+func (c *Clients) keepSubject(area draw.Box) {
+	cue := &c.in.Cue
+	compared := c.in.Name != "" && area.H < comparedLeast
+	var kept []clientCard
+	for _, card := range c.cards {
+		card.actions = c.withoutFiller(card.actions)
+		var moves, rejected bool
+		for _, a := range card.actions {
+			if a.Step > cue.From {
+				moves = moves || a.Kind == Wrote || a.Kind == Consumed
+				rejected = a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled
+			}
+			if a.Kind == Consumed {
+				card.held = c.received(a, cue.End)
+			}
+		}
+		// An earlier stop has shown it, or this one is about the setup.
+		moves = moves && !cue.Repeated && !cue.Parts.Wants("configs")
+		asked := card.rank == cardNamed || cue.Parts.Shows("clients") ||
+			card.id == TxnCoordinator || moves && !slices.Contains(cue.Parts.Hidden, "clients")
+		if rejected || (card.id == 0 || asked) && !compared {
+			kept = append(kept, card)
+		}
 	}
-	if !cue.Parts.Shows("clients") {
-		c.cards = slices.DeleteFunc(c.cards,
-			func(x clientCard) bool { return x.rank < cardRejected })
-		return len(c.cards) > 0
-	}
-	return used
+	c.cards = kept
 }
 
 // width is wide enough for any error in the transition, and for the status at its end.
@@ -142,8 +190,8 @@ func (c *Clients) width(card *clientCard) float32 {
 	return w.Bold().Width(card.title) + status + 26
 }
 
-// place drops cards until the rest fits one row, or two if all of them matter, and returns the
-// height taken.
+// place drops cards until the rest fits one row, or two if all of them matter or the area is high.
+// It returns the height taken.
 func (c *Clients) place(area draw.Box) float32 {
 	h := max(20, c.in.Theme.Least+11)
 	if c.tall {
@@ -167,12 +215,13 @@ func (c *Clients) place(area draw.Box) float32 {
 			}
 		}
 		height := y + h - area.Y
-		if height < 2*h || height < 3*h && c.cards[least].rank >= cardRejected &&
-			(area.H >= 260 || c.in.Bare) {
+		allMatter := c.cards[least].rank >= cardRejected && (area.H >= 260 || c.in.Bare)
+		roomy := area.H >= twoRowsLeast && !c.in.Bare
+		if height < 2*h || height < 3*h && (allMatter || roomy) {
 			return height
 		}
 		notice := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.notice != "" })
-		if notice >= 0 && c.in.Cue.Subject != nil && c.cards[least].rank == cardNamed {
+		if notice >= 0 && c.cards[least].rank == cardNamed {
 			c.cards[notice].notice = "" // its title stays, and leaves room for the subject
 			continue
 		}
@@ -180,131 +229,52 @@ func (c *Clients) place(area draw.Box) float32 {
 	}
 }
 
-// Target finds the slot after the end of the log that an action concerns; false if it is not shown.
-type Target func(a *Action) (slot draw.Box, ok bool)
-
-// Draw draws the cards, and the requests between them and the logs.
-func (c *Clients) Draw(k ui.Kit, target Target) {
-	var windows []story.Window
-	if c.in.Phase < 1 {
-		windows = story.Windows(c.in.Step, c.in.Beat, nil)
-	}
-	for i := range c.cards {
-		card := &c.cards[i]
-		var done, playing *Action
-		var way float32
-		for _, a := range card.actions {
-			if a.Step > c.in.Step.N {
-				break
-			}
-			if a.Kind != Started && a.Step == c.in.Step.N && windows != nil &&
-				c.in.Phase < windows[a.Event].To {
-				playing, way = a, c.in.Phase/windows[a.Event].To
-				break
-			}
-			done = a
+// stack places the cards in a column, and drops the least important ones that do not fit.
+func (c *Clients) stack(column draw.Box) {
+	height := func(card *clientCard) float32 {
+		if len(card.held) > 0 {
+			return 7.4 * c.px
 		}
-		if card.id != 0 && c.in.Cue.Subject != nil {
-			c.drawSubjectCard(k, card, done, playing, way, target)
+		return 2*c.px + 22
+	}
+	for len(c.cards) > 0 {
+		total, least := float32(-cardGap), 0
+		for i := range c.cards {
+			total += height(&c.cards[i]) + cardGap
+			if c.cards[i].rank < c.cards[least].rank {
+				least = i
+			}
+		}
+		c.in.Need(column.H, total)
+		if total > column.H {
+			c.cards = slices.Delete(c.cards, least, least+1)
 			continue
 		}
-		if playing != nil {
-			if slot, ok := target(playing); ok {
-				c.fly(k, card, playing, slot, way)
-			}
+		top := (column.H - total) / 2
+		if !slices.ContainsFunc(c.cards, func(x clientCard) bool { return len(x.held) > 0 }) {
+			top = min(top, column.H/10) // near the first log, which usually leads
 		}
-		switch {
-		case card.id == 0:
-			c.card(k, card, card.notice, ToneWait)
-		case done != nil:
-			text, tone := c.in.status(done)
-			if done.Step <= c.in.Cue.From && done.Kind != Sending {
-				tone = TonePlain
-			} else if slot, ok := target(done); ok {
-				c.connect(k, card, done, slot)
-			}
-			c.card(k, card, text, tone)
+		_, column = column.CutTop(top, 0)
+		for i := range c.cards {
+			c.cards[i].box, column = column.CutTop(height(&c.cards[i]), cardGap)
 		}
-	}
-}
-
-func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
-	tint, w, say := c.in.Pair(tone), k.T.Words(c.px), card.title+" "+status
-	if tone == TonePlain {
-		tint.Fill = k.T.Card
-	}
-	part := nodeview.Card{Tint: tint, Target: nodeview.Target{Say: say, Tip: say},
-		Title:  nodeview.Text{Forms: []string{card.title}, Words: w.Bold()},
-		Status: nodeview.Text{Forms: []string{status}, Words: w.In(tint.Edge)}}
-	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
-		part.Object = c.in.After.Name(card.id)
-	}
-	if c.beside && len(card.held) > 0 { // the column may be too narrow for its group
-		part.Title.Forms = append(part.Title.Forms, part.Object)
-	}
-	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
-	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
-	switch {
-	case c.beside && len(card.held) > 0:
-		first.H = c.px + 12
-	case len(card.held) > 0:
-		first.W -= c.heldWidth(card.held)
-		part.Title.Forms = append(part.Title.Forms, c.in.After.Name(card.id))
-	case c.beside && status != "":
-		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
-	case c.tall && (status != "" || c.in.Cue.Subject == nil):
-		first, second = first.CutTop(first.H/2, 0)
-	}
-	if len(card.held) > 0 || status == "" && c.in.Cue.Subject != nil {
-		part.Status.Forms = nil
-	}
-	k.At(draw.Boxes, func() { part.Draw(k, card.box, first, second) })
-}
-
-// connect joins a card to the log that its request is travelling to, was rejected by, or read.
-func (c *Clients) connect(k ui.Kit, card *clientCard, a *Action, slot draw.Box) {
-	symbol, pair := SymbolRequest, k.T.Flight
-	switch a.Kind {
-	case Rejected, Stalled:
-		symbol, pair = SymbolRejected, k.T.Gone
-	case Consumed:
-		symbol = SymbolRead
-	case Sending:
-	default:
 		return
 	}
-	c.in.Explain(symbol)
-	// The line comes down at the slot's right end, clear of any longer log above.
-	to, turn, bottom := draw.P(slot.X+9, slot.Mid().Y), slot.Right()-9, card.box.Bottom()
-	x := min(max(turn, card.box.X+10), card.box.Right()-10)
-	k.At(draw.Links, func() {
-		path := []draw.Pt{{X: x, Y: bottom}, {X: x, Y: bottom + 4}, {X: turn, Y: bottom + 4}}
-		if turn > to.X+1 {
-			path = append(path, draw.P(turn, to.Y))
-		}
-		k.Line(draw.Edge(pair.Edge, 1.4).Dashed(4, 3).MayCross(), append(path, to)...)
-	})
-	k.At(draw.Fx, func() { symbol.draw(k, draw.B(to.X-9, to.Y-9, 18, 18)) })
 }
 
-// fly draws a request or a response in flight. A rejected request bounces back with its error code.
-func (c *Clients) fly(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t float32) {
-	text, pair := "Produce", k.T.Flight
-	switch {
-	case a.Kind == Wrote, a.Kind == Replicated:
-	case a.Kind == Acknowledged:
-		text, pair, t = fmt.Sprint("offset ", a.First), k.T.Live, 1-t
-	case a.Kind != Rejected && a.Kind != Consumed:
-		return
-	case t < 0.5:
-		if t *= 2; cluster.Consumer(c.in.After, a.Client) != nil {
-			text = "Fetch"
-		}
-	case a.Kind == Rejected:
-		text, pair, t = a.Detail, k.T.Gone, 2-2*t
-	default:
-		text, t = Times(a.Records), 2-2*t
+// Sender returns the card of the client that writes an offset to a broker in the step that plays;
+// false if the picture has no such card.
+func (in *Input) Sender(broker api.NodeID, topic, part int32, offset int64) (draw.Box, bool) {
+	if in.clients == nil {
+		return draw.Box{}, false
 	}
-	slot.W = 18 // the end next to the log
-	Token(k, card.box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, c.px)
+	for _, card := range in.clients.cards {
+		if slices.ContainsFunc(card.actions, func(a *Action) bool {
+			return a.Kind == Wrote && a.Step == in.Step.N && a.Broker == broker &&
+				a.Topic == topic && a.Part == part && a.First <= offset && offset <= a.Last
+		}) {
+			return card.box, true
+		}
+	}
+	return draw.Box{}, false
 }

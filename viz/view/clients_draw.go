@@ -1,0 +1,204 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/story"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Target finds the slot after the end of the log that an action concerns; false if it is not shown.
+type Target func(a *Action) (slot draw.Box, ok bool)
+
+// Draw draws the cards, and the requests between them and the logs.
+func (c *Clients) Draw(k ui.Kit, target Target) {
+	var windows []story.Window
+	if c.in.Phase < 1 {
+		windows = story.Windows(c.in.Step, c.in.Beat, nil)
+	}
+	for i := range c.cards {
+		card := &c.cards[i]
+		var done, playing *Action
+		var way float32
+		for _, a := range card.actions {
+			if a.Step > c.in.Step.N {
+				break
+			}
+			if a.Kind != Started && a.Step == c.in.Step.N && windows != nil &&
+				c.in.Phase < windows[a.Event].To {
+				playing, way = a, c.in.Phase/windows[a.Event].To
+				break
+			}
+			done = a
+		}
+		if card.id == 0 {
+			c.card(k, card, card.notice, ToneWait)
+		} else {
+			c.drawClient(k, card, done, playing, way, target)
+		}
+	}
+}
+
+// drawClient draws a client's card. done is its latest finished action, and playing the one that
+// has come the share t of its way; either may be nil.
+func (c *Clients) drawClient(k ui.Kit, card *clientCard, done, playing *Action, t float32,
+	target Target) {
+	status, tone := "", TonePlain
+	if done != nil && (done.Kind != Consumed || len(card.held) == 0) {
+		status, tone = c.in.status(done)
+	}
+	if config := c.config(card); config != "" && tone != ToneGone {
+		status = config
+	}
+	c.card(k, card, status, tone)
+	if playing != nil {
+		slot, shown := target(playing)
+		switch {
+		case playing.Kind == Consumed && len(card.held) > 0:
+			c.hold(k, card, playing, slot, t)
+			return
+		case shown && playing.Kind != Wrote: // a written record flies as its own cell
+			c.fly(k, card, playing, slot, t)
+		}
+	}
+	if done == nil {
+		return
+	}
+	slot, shown := target(done)
+	if done.Kind == Consumed && len(card.held) > 0 {
+		c.hold(k, card, done, slot, 1)
+	}
+	joined := []ActionKind{Consumed, Rejected, Stalled, Sending}
+	if c.beside {
+		joined = append(joined, Wrote)
+	}
+	if shown && slices.Contains(joined, done.Kind) && c.isLatest(done) {
+		c.arrow(k, card, done, slot)
+	}
+}
+
+func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
+	tint, w, say := c.in.Pair(tone), k.T.Words(c.px), card.title+" "+status
+	if tone == TonePlain {
+		tint.Fill = k.T.Card
+	}
+	part := nodeview.Card{Tint: tint, Target: nodeview.Target{Say: say, Tip: say},
+		Title:  nodeview.Text{Forms: []string{card.title}, Words: w.Bold()},
+		Status: nodeview.Text{Forms: []string{status}, Words: w.In(tint.Edge)}}
+	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
+		part.Object = c.in.After.Name(card.id)
+	}
+	if c.beside && len(card.held) > 0 { // the column may be too narrow for its group
+		part.Title.Forms = append(part.Title.Forms, part.Object)
+	}
+	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
+	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
+	switch {
+	case c.beside && len(card.held) > 0:
+		first.H = c.px + 12
+	case len(card.held) > 0:
+		first.W -= c.heldWidth(card.held)
+		part.Title.Forms = append(part.Title.Forms, c.in.After.Name(card.id))
+	case c.beside && status != "":
+		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
+	case c.tall && status != "":
+		first, second = first.CutTop(first.H/2, 0)
+	}
+	if len(card.held) > 0 || status == "" {
+		part.Status.Forms = nil
+	}
+	k.At(draw.Boxes, func() { part.Draw(k, card.box, first, second) })
+}
+
+// config is a producer's main config, at a stop that shows configs; empty for any other card.
+func (c *Clients) config(card *clientCard) string {
+	p := cluster.Producer(c.in.Cue.End, card.id)
+	switch {
+	case p == nil || !c.in.Cue.Parts.Wants("configs"):
+		return ""
+	case p.Client.Config.TransactionalID != "":
+		return "transactional.id=" + p.Client.Config.TransactionalID
+	case p.Client.Config.Acks < 0:
+		return "acks=all"
+	}
+	return fmt.Sprint("acks=", p.Client.Config.Acks)
+}
+
+// arrow joins a card and a log, and points the way that the records have gone.
+func (c *Clients) arrow(k ui.Kit, card *clientCard, a *Action, slot draw.Box) {
+	const head = 9
+	end, turn := draw.P(slot.X+2, slot.Mid().Y), card.box.X-columnGap/2-2
+	start, toCard := draw.P(card.box.X, card.box.Mid().Y), draw.Right
+	if card.box.Y+head < end.Y && end.Y < card.box.Bottom()-head {
+		start.Y = end.Y
+	}
+	path := []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
+	switch last := &c.cards[len(c.cards)-1]; {
+	case c.beside:
+	case card == last && card.box.Right()+head < slot.Right()-4:
+		turn, toCard = slot.Right()-4, draw.Left
+		start = draw.P(card.box.Right(), card.box.Mid().Y)
+		path = []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
+	default:
+		turn, toCard = slot.Right()-4, draw.Up
+		start = draw.P(min(max(turn, card.box.X+head), card.box.Right()-head), card.box.Bottom())
+		below := start.Y + head + 2
+		path = []draw.Pt{start, {X: start.X, Y: below}, {X: turn, Y: below},
+			{X: turn, Y: end.Y}, end}
+	}
+	ink := k.T.Mute
+	if a.Kind == Rejected || a.Kind == Stalled {
+		ink = k.T.Gone.Edge
+	}
+	k.At(draw.Links, func() { k.Line(draw.Edge(ink, 1.8).MayCross(), path...) })
+	k.At(draw.Fx, func() {
+		switch a.Kind {
+		case Consumed:
+			k.Triangle(start, toCard, head, draw.Fill(ink))
+		case Rejected, Stalled:
+			c.in.Explain(SymbolRejected)
+			SymbolRejected.draw(k, draw.B(end.X-2, end.Y-head, 2*head, 2*head))
+		default:
+			k.Triangle(end, draw.Left, head, draw.Fill(ink))
+		}
+	})
+}
+
+// isLatest reports whether no client with a card has done anything since an action.
+func (c *Clients) isLatest(done *Action) bool {
+	for _, card := range c.cards {
+		if card.id != TxnCoordinator && slices.ContainsFunc(card.actions, func(a *Action) bool {
+			return done.Step < a.Step && a.Step <= c.in.Step.N && done.Kind != Rejected
+		}) {
+			return false
+		}
+	}
+	return done.Step > c.in.Cue.From || done.Kind == Consumed
+}
+
+// fly draws a request or a response in flight. A rejected request bounces back with its error code.
+func (c *Clients) fly(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t float32) {
+	text, pair := "Produce", k.T.Flight
+	switch {
+	case a.Kind == Wrote, a.Kind == Replicated:
+	case a.Kind == Acknowledged:
+		text, pair, t = fmt.Sprint("offset ", a.First), k.T.Live, 1-t
+	case a.Kind != Rejected && a.Kind != Consumed:
+		return
+	case t < 0.5:
+		if t *= 2; cluster.Consumer(c.in.After, a.Client) != nil {
+			text = "Fetch"
+		}
+	case a.Kind == Rejected:
+		text, pair, t = a.Detail, k.T.Gone, 2-2*t
+	default:
+		text, t = Times(a.Records), 2-2*t
+	}
+	slot.W = 18 // the end next to the log
+	Token(k, card.box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, c.px)
+}
