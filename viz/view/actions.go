@@ -9,6 +9,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/txn"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/readlog"
 )
 
 // ActionKind is what a client did, or what happened to its request.
@@ -124,6 +125,10 @@ func actionOf(e *event.Event) (a Action, ok bool) {
 		a.Client, a.Broker = e.Peer.Process(), e.Node
 	}
 	ok = a.Client.IsClient()
+	if read, isRead := readlog.Of(e); isRead && !read.Polled {
+		a.Kind, a.Last, a.Records, a.Detail = Consumed, read.To-1, read.Records, e.Group
+		return a, ok
+	}
 	switch e.Kind {
 	case event.ClientMade:
 		a.Kind, ok = Started, true
@@ -139,8 +144,6 @@ func actionOf(e *event.Event) (a Action, ok bool) {
 		a.Kind, a.Detail = Rejected, e.Code.String()
 	case event.ClientFailed, event.TxnCallDone:
 		a.Kind, a.Detail, ok = Failed, e.Code.String(), ok && e.Code != errcode.None
-	case event.ConsumerRead:
-		a.Kind, a.Last, a.Records, a.Detail = Consumed, e.To-1, e.A, e.Group
 	case event.OffsetCommitted:
 		a.Kind = CommittedOffset
 	case event.GroupOffset:

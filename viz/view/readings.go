@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/readlog"
 )
 
 // Reading is what a consumer got from a partition in a step, and what it knew before: one that goes
@@ -28,34 +28,31 @@ const readingMax = 600
 // NewReadings reads the consumers off a run.
 func NewReadings(src Source, cache *Cache) []Reading {
 	var out []Reading
-	for n := 1; n <= src.Len(); n++ {
-		st := src.Step(n)
-		for i := range st.Events {
-			if e := &st.Events[i]; e.Kind == event.ConsumerRead {
-				out = append(out, readingOf(n, e, src.World(n), out, cache))
-			}
+	for _, read := range readlog.Scan(src) {
+		if !read.Polled {
+			out = append(out, readingOf(read, src.World(read.Step), out, cache))
 		}
 	}
 	return out
 }
 
-func readingOf(n int, e *event.Event, w *world.World, before []Reading, cache *Cache) Reading {
-	r := Reading{Step: n, Client: e.Node, Topic: e.Topic, Part: e.Part, From: e.From, To: e.To,
-		Records: e.A, At: w.Now.MS()}
-	l := cluster.Log(w, cluster.LeaderOf(w, e.Topic, e.Part), e.Topic, e.Part)
-	if l == nil || e.A > readingMax {
+func readingOf(read readlog.Read, w *world.World, before []Reading, cache *Cache) Reading {
+	r := Reading{Step: read.Step, Client: read.Consumer, Topic: read.TP.Topic,
+		Part: read.TP.Partition, From: read.From, To: read.To, Records: read.Records, At: w.Now.MS()}
+	l := cluster.Log(w, cluster.LeaderOf(w, r.Topic, r.Part), r.Topic, r.Part)
+	if l == nil || r.Records > readingMax {
 		return r
 	}
 	for i := len(before) - 1; i >= 0; i-- {
-		if b := &before[i]; b.Client == e.Node {
-			if c := cluster.Consumer(w, e.Node); c != nil && c.Group != "" && b.Topic == e.Topic &&
-				b.Part == e.Part {
+		if b := &before[i]; b.Client == r.Client {
+			if c := cluster.Consumer(w, r.Client); c != nil && c.Group != "" && b.Topic == r.Topic &&
+				b.Part == r.Part {
 				r.had = b.Table(b.To)
 			}
 			break
 		}
 	}
-	cache.eachIn(l, e.From, e.To, func(x *Record) {
+	cache.eachIn(l, r.From, r.To, func(x *Record) {
 		if !x.NoKey && x.Kind <= KindTombstone && !Aborted(l, x) {
 			r.got = append(r.got, *x)
 		}

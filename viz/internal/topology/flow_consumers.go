@@ -5,39 +5,23 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/story"
+	"highwater/viz/internal/readlog"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// Read is an event in which a consumer has received records.
-type Read struct {
-	step, index int
-	consumer    api.NodeID
-	tp          api.TP
-	from, to    int64
-}
+// Read is a response to a consumer.
+type Read = readlog.Read
 
-// Reads lists what the consumers of a run receive, in order.
-func Reads(run story.Source) (list []Read) {
-	for n := 1; n <= run.Len(); n++ {
-		events := run.Step(n).Events
-		for i := range events {
-			e := &events[i]
-			if (e.Kind == event.MemberFetched || e.Kind == event.ConsumerRead) && e.A > 0 {
-				list = append(list, Read{step: n, index: i, consumer: e.Node, tp: partitionOf(e),
-					from: e.From, to: e.To})
-			}
-		}
-	}
-	return list
+// Reads lists the responses in which the consumers of a run receive records, in order.
+func Reads(run readlog.Run) []Read {
+	return slices.DeleteFunc(readlog.Scan(run), func(r Read) bool { return r.Records == 0 })
 }
 
 // groupPanel is a group with the cards of its consumers, in lines.
@@ -59,7 +43,7 @@ const (
 func (f *flow) listPanels() {
 	add := func(group string, id api.NodeID, owns, running bool) {
 		reads := owns || slices.ContainsFunc(f.reads,
-			func(r Read) bool { return r.consumer == id && r.step <= f.in.Cue.To })
+			func(r Read) bool { return r.Consumer == id && r.Step <= f.in.Cue.To })
 		if !reads && !running && !f.in.Cue.Subject.HasClient(f.end.Name(id)) {
 			return
 		}
@@ -258,28 +242,28 @@ func (f *flow) heldBy(id api.NodeID) (held []heldRecord) {
 		committedOnly = c.Committed
 	}
 	for _, read := range slices.Backward(f.reads) {
-		if read.consumer != id || read.step > f.in.Step.N || len(held) >= heldMax {
+		if read.Consumer != id || read.Step > f.in.Step.N || len(held) >= heldMax {
 			continue
 		}
 		progress := float32(1)
-		if read.step == f.in.Step.N {
-			progress = f.progress(read.index)
+		if read.Step == f.in.Step.N {
+			progress = f.progress(read.Event)
 		}
-		broker, l := longestLog(f.in.After, read.tp)
-		if p := f.in.After.Clusters[0].Partition(read.tp.Topic, read.tp.Partition); p != nil {
-			if leader := f.leaderLog(0, read.tp); leader != nil {
+		broker, l := longestLog(f.in.After, read.TP)
+		if p := f.in.After.Clusters[0].Partition(read.TP.Topic, read.TP.Partition); p != nil {
+			if leader := f.leaderLog(0, read.TP); leader != nil {
 				broker, l = p.Leader, leader
 			}
 		}
-		shared := f.rowOf(&replica{id: broker, tp: read.tp, log: l})
-		row := f.rowOn(read.tp, broker)
-		for offset := read.to - 1; l != nil && offset >= max(read.from, read.to-heldMax); offset-- {
+		shared := f.rowOf(&replica{id: broker, tp: read.TP, log: l})
+		row := f.rowOn(read.TP, broker)
+		for offset := read.To - 1; l != nil && offset >= max(read.From, read.To-heldMax); offset-- {
 			r := logrow.RecordAt(f.in, l, offset)
 			if r == nil || r.Kind > view.KindTombstone || committedOnly && shared.Log.Aborted(r) {
 				continue
 			}
 			h := heldRecord{cell: shared.Cell(r), from: row.boxOf(offset),
-				progress: inTurn(progress, offset-read.from, read.to-read.from)}
+				progress: inTurn(progress, offset-read.From, read.To-read.From)}
 			h.cell.Marks &^= logview.Selected
 			held = append(held, h)
 		}
