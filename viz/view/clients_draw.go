@@ -37,7 +37,7 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 			done = a
 		}
 		if card.id == 0 {
-			c.card(k, card, card.notice, ToneWait)
+			c.card(k, card, card.notice, ToneWait, nil)
 		} else {
 			c.drawClient(k, card, done, playing, way, target)
 		}
@@ -49,40 +49,40 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 func (c *Clients) drawClient(k ui.Kit, card *clientCard, done, playing *Action, t float32,
 	target Target) {
 	status, tone := "", TonePlain
-	if done != nil && (done.Kind != Consumed || len(card.held) == 0) {
+	fills := func(a *Action) bool { return a != nil && a.Kind == Consumed && len(card.held) > 0 }
+	if done != nil && !fills(done) {
 		status, tone = c.in.status(done)
 	}
 	if config := c.config(card); config != "" && tone != ToneGone {
 		status = config
 	}
-	c.card(k, card, status, tone)
-	if playing != nil {
-		slot, shown := target(playing)
-		switch {
-		case playing.Kind == Consumed && len(card.held) > 0:
-			c.hold(k, card, playing, slot, t)
-			return
-		case shown && playing.Kind != Wrote: // a written record flies as its own cell
+	var held []nodeview.Held
+	switch {
+	case fills(playing):
+		c.card(k, card, status, tone, c.arriving(k, playing, t, target))
+		return
+	case fills(done):
+		held = c.arriving(k, done, 1, target)
+	}
+	c.card(k, card, status, tone, held)
+	if playing != nil && playing.Kind != Wrote { // a written record flies as its own cell
+		if slot, shown := target(playing); shown {
 			c.fly(k, card, playing, slot, t)
 		}
 	}
 	if done == nil {
 		return
 	}
-	slot, shown := target(done)
-	if done.Kind == Consumed && len(card.held) > 0 {
-		c.hold(k, card, done, slot, 1)
-	}
 	joined := []ActionKind{Consumed, Rejected, Stalled, Sending}
 	if c.beside {
 		joined = append(joined, Wrote)
 	}
-	if shown && slices.Contains(joined, done.Kind) && c.isLatest(done) {
+	if slot, shown := target(done); shown && slices.Contains(joined, done.Kind) && c.isLatest(done) {
 		c.arrow(k, card, done, slot)
 	}
 }
 
-func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
+func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone, held []nodeview.Held) {
 	tint, w, say := c.in.Pair(tone), k.T.Words(c.px), card.title+" "+status
 	if tone == TonePlain {
 		tint.Fill = k.T.Card
@@ -93,24 +93,26 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone) {
 	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
 		part.Object = c.in.After.Name(card.id)
 	}
-	if c.beside && len(card.held) > 0 { // the column may be too narrow for its group
-		part.Title.Forms = append(part.Title.Forms, part.Object)
-	}
 	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
+	if len(card.held) > 0 {
+		part.Title.Forms = append(part.Title.Forms, part.Object) // without its role and group
+		part.Status.Forms = nil
+		consumer := nodeview.Consumer{Card: part, Held: held, Margin: 8, CellMost: card.box.W,
+			Reduced: c.in.Reduced}
+		if !c.beside {
+			consumer.Margin, consumer.NameWidth = 4, max(card.box.W-c.heldWidth(card.held)-12, 1)
+		}
+		consumer.Draw(k, card.box)
+		return
+	}
 	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
 	switch {
-	case c.beside && len(card.held) > 0:
-		first.H = c.px + 12
-	case len(card.held) > 0:
-		first.W -= c.heldWidth(card.held)
-		part.Title.Forms = append(part.Title.Forms, c.in.After.Name(card.id))
-	case c.beside && status != "":
-		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
-	case c.tall && status != "":
-		first, second = first.CutTop(first.H/2, 0)
-	}
-	if len(card.held) > 0 || status == "" {
+	case status == "":
 		part.Status.Forms = nil
+	case c.beside:
+		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
+	case c.tall:
+		first, second = first.CutTop(first.H/2, 0)
 	}
 	k.At(draw.Boxes, func() { part.Draw(k, card.box, first, second) })
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -118,35 +119,25 @@ func (c *Clients) tableCells(a *Action, rows []world.Row, w *world.World) (held 
 }
 
 // heldWidth is the width that cells need in a row.
-func (c *Clients) heldWidth(held []heldCell) (width float32) {
+func (c *Clients) heldWidth(held []heldCell) float32 {
+	width := float32(heldWidthLeast)
 	for _, h := range held {
-		width += max(h.cell.Width(c.in.Theme, theme.Body), heldWidthLeast)
+		width = max(width, h.cell.Width(c.in.Theme, theme.Body))
 	}
-	return width
+	return width * float32(len(held))
 }
 
-// hold draws the cells of a consumer's card, which have come the share t of their way from the log.
-func (c *Clients) hold(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t float32) {
-	held := c.received(a, c.in.After)
-	room, _ := card.box.Pad(4, 4).CutRight(min(c.heldWidth(card.held), card.box.W-8), 0)
-	if c.beside {
-		_, room = card.box.Pad(6, 8).CutTop(c.px+8, 0)
-	}
-	scale := room.W / max(c.heldWidth(held), 1)
-	for i, h := range held {
-		var place draw.Box
-		place, room = room.CutLeft(c.heldWidth(held[i:i+1])*scale, 0)
-		place = place.Pad(2, 0)
-		switch {
-		case t >= 1:
-			h.cell.Draw(k, place)
-		case h.offset < 0:
-			k.Faded(t, func() { h.cell.Draw(k, place) })
-		default:
-			from := c.cellBox(k, a, h.offset, slot)
-			InFlight(k, func() { h.cell.Draw(k, from.Lerp(place, theme.InOut(t))) })
+// arriving is what a consumer holds after a read that has come the share t of its way.
+func (c *Clients) arriving(k ui.Kit, a *Action, t float32, target Target) (list []nodeview.Held) {
+	for _, h := range c.received(a, c.in.After) {
+		held := nodeview.Held{Cell: h.cell, Progress: t}
+		if t < 1 && h.offset >= 0 {
+			slot, _ := target(a)
+			held.From = c.cellBox(k, a, h.offset, slot)
 		}
+		list = append(list, held)
 	}
+	return list
 }
 
 // cellBox is where the picture has a record of the log that an action concerns, or else the slot.

@@ -177,27 +177,21 @@ func (f *flow) drawConsumer(id api.NodeID, reading bool) {
 	b, name, m := f.nodes[id], f.World.Name(id), f.World.MemberByID(id)
 	card := f.client(b, id, m == nil || m.Running, f.in.Say("clients.consumer", "name", name))
 	card.Title = nodeview.Text{Forms: []string{name}, Words: f.T.Words(f.namePx).Bold()}
-	title, held := b.Pad(6, 2).CutTop(f.line()-1, 0)
-	status := title
 	if m != nil {
 		card.Status = f.memberStatus(m)
 	}
-	switch {
+	switch inner := b.Pad(6, 1); {
+	case reading && b.H >= cellLeast:
+		const margin, narrowest = 2, 52
+		cellMost := min(f.cell.X, max((b.H-f.line()-2*margin)*1.3, narrowest))
+		nodeview.Consumer{Card: card, Held: f.heldBy(id), Margin: margin, CellMost: cellMost,
+			Scrolls: true, Reduced: f.in.Reduced}.Draw(f.Kit, b)
 	case !reading && b.H >= tallIdleCard-4:
-		title, status = b.Pad(6, 1).CutTop(b.H/2-1, 0)
+		title, status := inner.CutTop(b.H/2-1, 0)
 		card.Status.Words = card.Status.Words.At(draw.Start)
-	case !reading || b.H < cellLeast:
-		title, status = b.Pad(6, 1), b.Pad(6, 1)
-		reading = false
-	case held.H < cellLeast-1: // the records stand beside the name
-		title, held = b.Pad(6, 2).CutLeft(min(b.W/2, card.Title.Words.Width(name)+2), 4)
-		title, status = title.CutTop(title.H/2, 0)
+		card.Draw(f.Kit, b, title, status)
 	default:
-		held.H--
-	}
-	card.Draw(f.Kit, b, title, status)
-	if reading {
-		f.drawHeld(held, f.heldBy(id))
+		card.Draw(f.Kit, b, inner, inner)
 	}
 }
 
@@ -225,15 +219,8 @@ func (f *flow) memberStatus(m *world.Member) nodeview.Text {
 			"P" + strings.Join(numbers, " P")}}
 }
 
-// heldRecord is a record that a consumer has received, or is receiving.
-type heldRecord struct {
-	cell     logview.Cell
-	from     draw.Box // its place in the log
-	progress float32
-}
-
 // heldBy lists the latest records that a consumer has received, as far as the logs still have them.
-func (f *flow) heldBy(id api.NodeID) (held []heldRecord) {
+func (f *flow) heldBy(id api.NodeID) (held []nodeview.Held) {
 	const heldMax = 24
 	committedOnly := false
 	if m := f.World.MemberByID(id); m != nil {
@@ -262,52 +249,12 @@ func (f *flow) heldBy(id api.NodeID) (held []heldRecord) {
 			if r == nil || r.Kind > view.KindTombstone || committedOnly && shared.Log.Aborted(r) {
 				continue
 			}
-			h := heldRecord{cell: shared.Cell(r), from: row.boxOf(offset),
-				progress: inTurn(progress, offset-read.From, read.To-read.From)}
-			h.cell.Marks &^= logview.Selected
+			h := nodeview.Held{Cell: shared.Cell(r), From: row.boxOf(offset),
+				Progress: inTurn(progress, offset-read.From, read.To-read.From)}
+			h.Cell.Marks &^= logview.Selected
 			held = append(held, h)
 		}
 	}
 	slices.Reverse(held)
 	return held
-}
-
-// drawHeld lines up a consumer's records. If they do not fit, the oldest tiles go first.
-func (f *flow) drawHeld(b draw.Box, held []heldRecord) {
-	const tileShare, gap, margins = 0.34, 2, 7
-	var least float32 // the width in which every key and value can be read
-	for _, h := range held {
-		if !h.cell.Quiet {
-			least = max(least, min(h.cell.Width(f.T, theme.Body)-margins, f.cell.X))
-		}
-	}
-	least = max(least, cellLeast)
-	units := func() (sum float32) {
-		for _, h := range held {
-			if h.cell.Quiet {
-				sum += tileShare
-			} else {
-				sum++
-			}
-		}
-		return sum
-	}
-	for len(held) > 1 && units()*least > b.W+gap {
-		oldest := max(slices.IndexFunc(held, func(h heldRecord) bool { return h.cell.Quiet }), 0)
-		held = slices.Delete(held, oldest, oldest+1)
-	}
-	unit := min((b.W+gap)/max(units(), 1), f.cell.X, max(b.H*1.3, 52))
-	for _, h := range held {
-		width := unit
-		if h.cell.Quiet {
-			width *= tileShare
-		}
-		var place draw.Box
-		place, b = b.CutLeft(width-gap, gap)
-		if h.progress == 1 {
-			h.cell.Draw(f.Kit, place)
-		} else if h.progress > 0 {
-			f.fly(h.cell, h.from, place, h.progress)
-		}
-	}
 }
