@@ -29,15 +29,13 @@ func TestKeptRecordsStayInViewThroughBothPasses(t *testing.T) {
 	for _, stop := range []string{"before", "guess", "pass", "read", "second"} {
 		do(t, s, "seek stop="+stop)
 		for _, size := range pageStages {
-			for picture, key := range map[string]string{"subject": "key-1|", "full": "key-3|"} {
+			for _, picture := range []string{"subject", "full"} {
 				do(t, s, "picture "+picture)
-				versions := 4
-				if picture == "full" && size.X < 400 { // the oldest fold, so that values stay whole
-					versions = 3
-				}
-				assert.GreaterOrEqual(t, strings.Count(stageText(s, size), key), versions,
+				assert.GreaterOrEqual(t, strings.Count(stageText(s, size), "key-1|round"), 4,
 					"%s %v %s", stop, size, picture)
 			}
 		}
+		assert.GreaterOrEqual(t, strings.Count(stageText(s, pageStages[0]), "key-3|round"), 4,
+			"at %s, the full picture also keeps a key that the subject does not name", stop)
 	}
 }

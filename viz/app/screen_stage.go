@@ -1,6 +1,10 @@
 package app
 
 import (
+	"slices"
+
+	"highwater/core/world"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
@@ -22,6 +26,25 @@ func (stageScreen) moment(in *view.Input, before, after *player.State) {
 	if !r.OnClusterScreen() { // too costly after every tick
 		in.Copies = r.Copies()
 	}
+}
+
+// tables adds what the picture has room for only in part: the consumers' tables, and the history of
+// compaction.
+func (sc stageScreen) tables(s *Session, w *world.World) []Table {
+	d := s.describer()
+	step, _ := s.playhead.Step()
+	diary, readings := s.run().Diary()
+	return slices.Concat(sc.usualScreen.tables(s, w), d.consumerTables(w, readings, diary, step),
+		d.compactionTable(w, diary, step))
+}
+
+// facts adds the ages of a segment's records.
+func (sc stageScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
+	found := sc.usualScreen.facts(s, w, sel, out)
+	if l := cluster.Log(w, sel.Node, sel.Topic, sel.Part); l != nil && sel.Kind == view.SelectSegment {
+		s.describer().segmentAges(l, sel.ID, out)
+	}
+	return found
 }
 
 func (stageScreen) runsOn() bool { return false }

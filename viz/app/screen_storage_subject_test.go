@@ -1,10 +1,12 @@
 package app
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"highwater/viz/draw"
 )
@@ -130,4 +132,76 @@ func TestANamedOffsetIsWrittenInABarThatIsHighEnough(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	storageStop(t, s, "segments", "", "three")
 	assert.Contains(t, stageText(s, pageStages[0]), "|300|")
+}
+
+func TestEveryStorageScreenSaysWhatIsWrongWithItsReplicas(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	for commands, state := range map[string]string{
+		"kill b1\nwait 2s":     "|Broker 1|offline|",
+		"slow b1 by=1s":        "|Broker 1|slow|",
+		"cut b1 ctl\nwait 15s": "|Broker 1: isolated|still acts as leader|",
+		"cut b3 b1\nproducer q acks=1\nproduce q t key=b value=2\nwait 1m": "|Broker 3: not in ISR|",
+	} {
+		for _, screen := range []string{"stage", "calendar", "checklist", "index", "settings", "start"} {
+			for _, options := range []string{"", "subject=(key:a)"} {
+				require.NoError(t, s.OpenLesson(figure(screen, threeReplicas+commands, options)))
+				for _, size := range []draw.Pt{{X: 760, Y: 140}, {X: 390, Y: 424}} {
+					assert.Contains(t, stageText(s, size), state, "%s %s %v", screen, options, size)
+				}
+			}
+		}
+	}
+}
+
+func TestARecordKeepsItsMarksWhenItIsDrawnInBytes(t *testing.T) {
+	const aborted = "cluster brokers=1\ntopic t\nproducer p transactional.id=x\ntxn p init\n" +
+		"txn p begin\nproduce p t count=2 size=100000\ntxn p abort\nwait 1s"
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	for _, options := range []string{"", "subject=(offset:1) show=(byte-scale, legend)"} {
+		require.NoError(t, s.OpenLesson(figure("stage", aborted, options)))
+		assert.Contains(t, stageText(s, pageStages[0]), s.say("legend.aborted"), options)
+	}
+}
+
+func TestALogTooLongToRememberShowsItsNewestAndSelectedRecords(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	require.NoError(t, s.OpenLesson(figure("stage", "cluster brokers=1\n"+
+		"topic t cleanup.policy=compact\nproducer p\nproduce p t count=5000 key=k%d value=v", "")))
+	require.Empty(t, s.run().Copies().Held)
+	for _, size := range pageStages {
+		do(t, s, "select")
+		assert.Contains(t, stageText(s, size), "|k4999|", size)
+		assert.NotContains(t, stageText(s, size), "|k70|", size)
+		do(t, s, "select t-0/b1/70")
+		assert.Contains(t, stageText(s, size), "|k70|", size)
+	}
+}
+
+func TestTablesHaveWhatTheStoragePictureLeavesOut(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	tablesAt := func(stop string) string {
+		storageStop(t, s, "tombstone-calendar", "", stop)
+		return strings.Join(strings.Fields(fmt.Sprint(s.Tables())), " ")
+	}
+	early, late := tablesAt("setting"), tablesAt("late")
+	for _, fact := range []string{"[alice 100 (the consumer missed the delete) 0]", "read up to 20",
+		"tombstone of alice written", "delete horizon of alice", "tombstone of alice removed",
+		"last write"} {
+		assert.Contains(t, late, fact)
+		assert.NotContains(t, early, fact)
+	}
+	assert.Contains(t, early, "[alice 100 0]")
+
+	storageStop(t, s, "retention", "", "guess")
+	do(t, s, "select events-0/b1/206.log")
+	assert.Regexp(t, `age of the newest record 35.min`, fmt.Sprint(s.Status().Selected))
+}
+
+func TestTheChecklistNamesARemedyOnceTheQuestionIsAnswered(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	const remedy = "min.cleanable.dirty.ratio=0.49"
+	storageStop(t, s, "why-not-compacted", "picture full", "guess")
+	assert.NotContains(t, s.Frame(1440, 900).String(), remedy)
+	do(t, s, "seek stop=half")
+	assert.Contains(t, stageText(s, draw.P(1440, 900)), remedy)
 }

@@ -1,6 +1,8 @@
 package disk
 
 import (
+	"cmp"
+
 	"highwater/core/log"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
@@ -18,12 +20,10 @@ func (Calendar) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		switch c := s.now().Config; {
 		case !s.draws("time-axis"):
 			s.directory(b)
-		case c.Compact && s.hasSubject():
-			s.lifetime(b)
 		case c.Compact:
-			s.calendar(b)
+			s.lifetime(b)
 		case c.Delete && c.RetentionMs > 0:
-			s.ages(b, c)
+			s.ages(s.sizeLimit(s.reserveCards(b)), c)
 		default:
 			s.directory(b)
 		}
@@ -46,117 +46,200 @@ func (a *scale) at(ms int64) float32 {
 // the line stands still.
 func (s *scene) ages(b draw.Box, c *log.Config) {
 	t := s.in.Theme
-	a := scale{right: b.Right() - 12, width: b.W - 12, now: s.clockMS(),
-		span: c.RetentionMs * 8 / 5}
-	if s.hasSubject() {
-		a.span = c.RetentionMs * 2
-	}
+	a := scale{right: b.Right() - 12, width: b.W - 12, now: s.clockMS(), span: c.RetentionMs * 2}
 	line := a.at(a.now - c.RetentionMs)
 	head, rest := b.CutTop(s.px+12, 4)
 	foot, rows := rest.CutBottom(s.px+12, 4)
 	s.At(draw.Back, func() {
 		s.Rect(draw.B(b.X-6, head.Bottom(), line-b.X+6, foot.Y-head.Bottom()),
 			draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)).MayCross())
-		height := foot.Y - head.Bottom() + 10
-		if s.hasSubject() { // labels run across the rest
-			height = 6
-		}
-		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, height), draw.Fill(t.Gone.Edge))
+		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, 6), draw.Fill(t.Gone.Edge))
 	})
 	text := s.in.Say("disk.retention", "ms", c.RetentionMs)
 	w := fitting(text, b.Right()-line+40, t.Words(s.px).Bold().In(t.Gone.Edge))
 	s.ticks(foot, &a)
-	if s.hasSubject() {
-		title := draw.B(b.X, head.Y, b.W-12, head.H-6)
-		width := view.Whole(s.Kit, title, w.At(draw.Middle),
-			s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
-		title.W = (title.W-width)/2 - 24
-		view.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
-		s.agingRow(rows, line, &a)
-		return
-	}
-	s.write(draw.B(line-34, head.Y, b.Right()-line+34, head.H-6), text, w)
-	before, after := s.shelve(s.before, rows, single), s.shelve(s.after, rows, single)
-	for _, f := range s.list() {
-		row := s.rowOf(&f, &before, &after, &after)
-		s.shown(f.here, func() { s.aging(&f, row, line, &a) })
-	}
+	title := draw.B(b.X, head.Y, b.W-12, head.H-6)
+	width := view.Whole(s.Kit, title, w.At(draw.Middle),
+		s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
+	title.W = (title.W-width)/2 - 24
+	view.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
+	s.agingRow(rows, line, &a)
 }
 
-// aging is one file on the axis of time. One that was taken waits behind the line.
-func (s *scene) aging(f *file, row draw.Box, line float32, a *scale) {
-	t := s.in.Theme
-	s.fileTarget(f, row)
-	if f.state == deleted {
-		s.bin(f, row, (line-row.X-4)/float32(max(f.size, 1)))
-		return
+// agingRow draws the segments end to end along the axis of age, in one row. The subject is labelled
+// with the ages of its oldest and newest records, and stays as an outline when it is deleted.
+func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
+	const rowMost, freedWidth = 120, 150
+	label := s.px + 12
+	s.in.Need(b.H, 2*label+56)
+	row := b.Pad(0, max((b.H-rowMost)/2, label))
+	labelled := row.H >= 8
+	if !labelled {
+		row = b
 	}
-	box := row
-	if row.H >= s.px+15 {
-		head, rest := row.CutTop(min(s.px+9, row.H-12), 2)
-		s.label(f, draw.B(head.X, head.Y, line-head.X-8, head.H))
-		box = rest
+	start, _ := s.ends()
+	end := line
+	if batches := s.now().Segments[0].Batches; len(batches) > 0 {
+		end = min(end, a.at(batches[0].MaxTimestamp))
 	}
-	if len(f.seg.Batches) == 0 || f.size == 0 {
-		s.At(draw.Boxes, func() {
-			s.Rect(draw.B(a.right-6, box.Y, 12, box.H), draw.Fill(t.Paper.Mix(t.Live.Fill, 0.5)).
-				Edged(t.Live.Edge, 1.5).Round(4).Dashed(4, 4))
-		})
-		s.beside(s.in.Say("disk.empty"), draw.B(a.right-6, box.Y, 12, box.H), line, a)
-		return
-	}
-	first, last := f.seg.Batches[0].MaxTimestamp, min(f.seg.LargestTimestamp(), a.now)
-	bar := draw.B(a.at(first), box.Y, max(a.at(last)-a.at(first), 8), box.H)
-	s.lived(f, bar, line)
-	if age := a.now - last; age >= 1000 {
-		text := s.in.Say("disk.newest", "ms", calm(age))
-		if !s.beside(text, bar, line, a) && box.Y > row.Y {
-			view.Whole(s.Kit, draw.B(line+8, row.Y, row.Right()-line-8, box.Y-row.Y-2),
-				t.Words(s.px), text)
+	freed, _ := draw.B(row.X, row.Y, end-row.X-4, row.H).CutRight(min(freedWidth, end-row.X-4), 0)
+	for i := range start.Doomed {
+		d := &start.Doomed[i]
+		if isLog(d) && s.followsSegment(d.Base) && !waited(s.now(), d) {
+			s.leftFile(freed, s.T.Mute, s.in.Say("disk.freed"))
 		}
 	}
-}
-
-// beside writes a text at the right of a bar or, where there is no room, at its left, and never
-// across the line. It reports whether the text fits.
-func (s *scene) beside(text string, bar draw.Box, line float32, a *scale) bool {
-	w := s.in.Theme.Words(s.px)
-	width := w.Width(text) + 1
-	x := bar.Right() + 12
-	if x < line+4 && x+width > line-4 {
-		x = line + 12
-	}
-	if x+width > a.right+8 {
-		x = bar.X - 12 - width
-	}
-	if x < line && x+width > line-6 || x < a.right-a.width || bar.H < s.px+2 {
-		return false
-	}
-	s.write(draw.B(x, bar.Y, width, bar.H), text, w)
-	return true
-}
-
-// lived is the bar of a file: what of it is older than the line has another colour.
-func (s *scene) lived(f *file, b draw.Box, line float32) {
-	t := s.in.Theme
-	pair := t.Plain
-	if f.state == active {
-		pair = t.Live
+	var firstDue int64
+	for _, f := range s.list() {
+		seg := f.seg
+		if seg == nil {
+			firstDue = cmp.Or(firstDue, f.due)
+		}
+		if seg == nil && f.due == firstDue { // those of a later check would stand on them
+			seg = segmentAt(f.base, s.before, start)
+		}
+		switch {
+		case seg != nil && len(seg.Batches) > 0 && f.size > 0:
+			s.shown(f.here, func() { s.agingBar(&f, seg, row, line, *a, labelled) })
+		case f.state == deleted && s.followsSegment(f.base) && f.here > 0.5:
+			s.leftFile(freed, s.T.Gone.Edge, log.SuffixDeleted)
+		}
 	}
 	s.At(draw.Boxes, func() {
-		s.Rect(b, pair.Style(1.6, min(6, b.W/2)))
-		if old := min(line, b.Right()) - b.X; old > 3 {
-			s.Rect(draw.B(b.X, b.Y, old, b.H), t.Gone.Style(1.6, min(6, old/2)))
+		s.Rect(draw.B(line-1.5, row.Y-2, 3, row.H+4), draw.Fill(s.T.Gone.Edge).MayCross())
+	})
+}
+
+// segmentAt returns the segment with a base offset in the first log that has one, or nil.
+func segmentAt(base int64, logs ...*log.Log) *log.Segment {
+	for _, l := range logs {
+		if i := l.SegmentIndex(base); i >= 0 && l.Segments[i].BaseOffset == base {
+			return &l.Segments[i]
 		}
-		for x := b.X + 7; x < b.Right()-3; x += 7 {
-			ink := pair
-			if x < line {
-				ink = t.Gone
-			}
-			s.Rect(draw.B(x, b.Y+3, 1, b.H-6), draw.Fill(ink.Fill.Mix(ink.Edge, 0.35)))
+	}
+	return nil
+}
+
+// leftFile is the place of a file that is no longer part of the log.
+func (s *scene) leftFile(b draw.Box, ink draw.RGBA, text string) {
+	s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(ink, 1.5).Round(6).Dashed(5, 4)) })
+	if b.H >= s.px+8 {
+		view.Whole(s.Kit, b.Pad(6, 0), s.T.Words(s.px).Bold().At(draw.Middle), text)
+	}
+}
+
+// agingBar draws a segment from its oldest record to its newest. A deleted one stands where it was
+// at its deletion.
+func (s *scene) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, a scale,
+	labelled bool) {
+	if f.state == deleted {
+		a.now = min(a.now, f.due-s.after.Config.FileDeleteDelayMs)
+	}
+	oldest, newest := seg.Batches[0].MaxTimestamp, min(seg.LargestTimestamp(), a.now)
+	bar := draw.B(a.at(oldest), row.Y, max(a.at(newest)-a.at(oldest), 8), row.H)
+	followed, tint := s.holdsSubject(seg), s.T.Flight
+	if !followed {
+		bar, tint = bar.Pad(1, row.H/5), s.quietTint()
+	}
+	style := tint.Style(1.6, min(6, bar.W/2))
+	if f.state == deleted {
+		if followed {
+			style = s.T.Gone.Style(2, style.R)
+		}
+		style = style.Dashed(5, 4)
+	}
+	over := min(line, bar.Right()) - bar.X
+	s.At(draw.Boxes, func() {
+		s.Rect(bar, style)
+		if followed && f.state != deleted && over > 3 {
+			s.Rect(draw.B(bar.X, bar.Y, over, bar.H), s.T.Gone.Style(1.6, min(6, over/2)))
 		}
 	})
-	s.mark(view.SelectSegment, f.base, b)
+	s.fileTarget(f, bar)
+	s.mark(view.SelectSegment, f.base, bar)
+	if !followed {
+		return
+	}
+	room := bar
+	if over > 0 && over < bar.W { // the line crosses it
+		old, young := bar.CutLeft(over, 0)
+		if room = young; old.W > young.W {
+			room = old
+		}
+	}
+	if room == bar || s.draws("file-names") {
+		s.stack(room.Pad(-1, -1), s.agingLabel(f, room.W, a.now-newest)...)
+	}
+	if !labelled || f.base != s.firstFollowed() {
+		return
+	}
+	above := draw.B(row.X, row.Y-s.px-10, row.W, s.px+6)
+	if a.now-oldest < 1000 && oldest == newest {
+		s.flag(above, bar.X, s.offsets(f), s.T.Flight.Edge)
+		return
+	}
+	s.ageFlag(above, bar.X, "disk.oldest", a.now-oldest)
+	if a.now-newest >= 1000 {
+		s.ageFlag(above.Shift(0, row.H+s.px+14), bar.Right(), "disk.newest", a.now-newest)
+	}
+}
+
+// agingLabel is the lines in a segment's bar: its name, its state and the parts that are drawn.
+func (s *scene) agingLabel(f *file, room float32, newestAge int64) []word {
+	words := s.T.Words(s.px)
+	list := []word{{s.in.Say("disk.segment"), words.Bold()}}
+	if data := s.T.Data(s.px).Bold(); s.draws("file-names") {
+		list[0] = word{named(f, data, room-8), data}
+	}
+	switch {
+	case f.state == deleted:
+		list = append(list, word{s.in.Say("disk.segment-deleted"), words.Bold()})
+	case f.state == active && s.draws("file-names"):
+		list = append(list, word{s.in.Say("stage.active"), words.Bold().In(s.T.Live.Edge)})
+	}
+	if s.draws("sizes") {
+		list = append(list, word{i18n.Bytes(s.in.Lang, f.size), words})
+	}
+	if s.draws("ages") && f.state != deleted && newestAge >= 1000 {
+		list = append(list, word{s.in.Say("disk.newest", "ms", calm(newestAge)), words})
+	}
+	return list
+}
+
+// firstFollowed is the base offset of the oldest segment of the subject, the one with labels.
+func (s *scene) firstFollowed() int64 {
+	first := s.after.EndOffset
+	for _, f := range s.list() {
+		if s.followsSegment(f.base) || f.seg != nil && s.holdsSubject(f.seg) {
+			first = min(first, f.base)
+		}
+	}
+	return first
+}
+
+// ageFlag tells the age of the record at x, in red if it is over the limit.
+func (s *scene) ageFlag(row draw.Box, x float32, key string, age int64) {
+	ink := s.T.Flight.Edge
+	if age > s.now().Config.RetentionMs {
+		ink = s.T.Gone.Edge
+	}
+	s.flag(row, x, s.in.Say(key, "ms", calm(age)), ink)
+}
+
+// flag writes a text in a row, beside a stroke at x: on its right if there is room.
+func (s *scene) flag(row draw.Box, x float32, text string, ink draw.RGBA) {
+	words := fitting(text, row.W, s.T.Words(s.px).Bold().In(ink))
+	width := words.Width(text) + 1
+	left := x + 6
+	if left+width > row.Right() {
+		left = x - 6 - width
+	}
+	if left >= row.X {
+		s.At(draw.Boxes, func() { s.Rect(draw.B(x-1, row.Y-4, 2, row.H+8), draw.Fill(ink)) })
+	} else {
+		left = min(max(x-width/2, row.X), row.Right()-width)
+	}
+	s.write(draw.B(left, row.Y, width, row.H), text, words)
 }
 
 // ticks writes ages under the axis.
@@ -165,10 +248,7 @@ func (s *scene) ticks(b draw.Box, a *scale) {
 	w := t.Words(s.px).In(t.Mute).At(draw.Middle)
 	s.At(draw.Labels, func() {
 		s.TextIn(draw.B(a.right-70, b.Y+4, 82, b.H-4), s.in.Say("disk.now"), w.At(draw.End))
-		step := round(a.span, a.width, w.Width("000 000")+26)
-		if s.hasSubject() {
-			step = max(step, round(a.span, 1, 0.24))
-		}
+		step := max(round(a.span, a.width, w.Width("000 000")+26), round(a.span, 1, 0.24))
 		for age := step; age < a.span; age += step {
 			x := a.at(a.now - age)
 			s.Rect(draw.B(x-0.5, b.Y-2, 1, 6), draw.Fill(t.Mute))

@@ -1,18 +1,197 @@
 package disk
 
 import (
-	"slices"
-	"strconv"
-
-	"highwater/core/api"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
-	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// years is an axis of time from the beginning of the run: as long as what has happened, and what is
-// known to be due.
+// The height of a bar on the time axis, in points.
+const laneLeast, laneMost = 26, 52
+
+// lifetime draws the log above the life of the subject's newest tombstone. A consumer's downtime
+// takes the log's place, unless the picture is about all records and has room for both.
+func (s *scene) lifetime(b draw.Box) {
+	g := s.followedTombstone()
+	away, known := s.downtime(g)
+	lanes := float32(2)
+	if known {
+		lanes++
+	}
+	least := lanes*laneLeast + s.px + 14
+	roomy := s.subject.All && b.H >= least+logLeast+cardLeast+16
+	if known && !roomy && s.asks("downtime") {
+		b = s.cardsAround(b, least)
+	} else if b = s.logAbove(b, g != nil, least); b.Empty() {
+		return
+	}
+	s.in.Need(b.H, least)
+	if g == nil || !s.happened(g.Written) || b.H < least {
+		return
+	}
+	lane := min((b.H-s.px-14)/lanes, laneMost)
+	b = b.Pad(0, (b.H-lanes*lane-s.px-14)/2)
+	a := s.axisOf(g, b, away, known)
+	foot, b := b.CutBottom(s.px+14, 0)
+	s.dates(foot, &a, a.at(s.clockMS()))
+	if known {
+		var row draw.Box
+		row, b = b.CutTop(lane, 0)
+		s.absence(row.Pad(0, 2), &a, away)
+	}
+	row, b := b.CutTop(lane, 0)
+	s.tombstoneBar(row.Pad(0, 2), &a, g)
+	if s.happened(g.Seen) {
+		b.H = min(b.H, s.px+16)
+		s.promise(g, b, &a)
+	}
+}
+
+// logAbove draws the log with its gauge and consumers, and returns the room for an axis of some
+// height under it. That is empty if there is no room, or nothing to put on the axis.
+func (s *scene) logAbove(b draw.Box, hasAxis bool, height float32) (axis draw.Box) {
+	if hasAxis {
+		s.reserved = height + 4
+	}
+	b = s.dirtyRatio(s.reserveCards(b))
+	s.in.Need(b.H, height+logLeast+16)
+	top, rest := b.CutTop(max(min(b.H-height-4, b.H/2), 0), 4)
+	if s.subject.All { // the log takes what the axis can spare
+		rest, top = b.CutBottom(max(height, min(b.H-s.needed(), b.H/3)), 4)
+	}
+	if !hasAxis && (s.subject.All || rest.H < height+logLeast) ||
+		rest.H < height+logLeast && top.H < logLeast-24 {
+		top, rest = b, draw.Box{}
+	}
+	s.log(top)
+	return rest
+}
+
+// cardsAround puts the consumer's card beside an axis of some height, or under it.
+func (s *scene) cardsAround(b draw.Box, height float32) draw.Box {
+	width := float32(cardName + cardCell + 8)
+	if s.subject.All {
+		width = max(width, min(b.W/3, width+2*cardCell))
+	}
+	if !s.draws("table") {
+		return b
+	}
+	if b.W < 3*width {
+		s.in.Need(b.H, height+cardLeast+6)
+		if b.H >= height+cardLeast+6 {
+			s.cardRow, b = b.CutBottom(min(b.H-height-6, b.H/3, cardMost), 6)
+		}
+		return b
+	}
+	side, b := b.CutRight(width, 12)
+	s.cardRow = side.Pad(0, max(side.H-cardMost, 0)/2)
+	return b
+}
+
+// followedTombstone is the subject's newest tombstone at the next stop, or nil. One that the subject
+// names comes before any other.
+func (s *scene) followedTombstone() (newest *view.Tombstone) {
+	for i := 0; s.in.Diary != nil && i < len(s.in.Diary.Tombstones); i++ {
+		g := &s.in.Diary.Tombstones[i]
+		if s.mine(g) && g.Written.Known(max(s.in.Cue.To, s.in.Step.N)) && s.follows(&g.Record) &&
+			(newest == nil || s.singlesOut(&g.Record) || !s.singlesOut(&newest.Record)) {
+			newest = g
+		}
+	}
+	return newest
+}
+
+// pause is the time between two reads of a consumer.
+type pause struct {
+	name     string
+	from, to int64 // ms
+	back     bool
+}
+
+// downtime finds the pause in which the subject's consumer was when a tombstone was written. A
+// consumer without a group starts anew, so it counts only if a stop asks.
+func (s *scene) downtime(g *view.Tombstone) (away pause, known bool) {
+	if g == nil || !s.draws("downtime") {
+		return away, false
+	}
+	var last *view.Reading
+	for i := range s.in.Readings {
+		r := &s.in.Readings[i]
+		switch {
+		case r.Topic != s.topic || r.Part != s.part:
+		case r.Step < g.Written.Step:
+			name, c := s.in.After.Name(r.Client), cluster.Consumer(s.in.After, r.Client)
+			resumes := c != nil && c.Group != "" || s.asks("downtime")
+			if s.subject.HasClient(name) || len(s.subject.Clients) == 0 && resumes {
+				last, away = r, pause{name: name, from: r.At, to: s.clockMS()}
+			}
+		case last != nil && r.Client == last.Client && r.Step <= s.in.Step.N:
+			away.to, away.back = r.At, true
+			return away, true
+		}
+	}
+	return away, last != nil
+}
+
+// axisOf spans a tombstone's life, its delete horizon and a downtime, if one is known.
+func (s *scene) axisOf(g *view.Tombstone, b draw.Box, away pause, known bool) years {
+	a := years{x: b.X, w: b.W, from: g.Written.At}
+	if known {
+		a.from = away.from
+	}
+	last := s.clockMS()
+	if s.happened(g.Seen) {
+		last = max(last, g.Horizon)
+	}
+	a.span = max(float32(last-a.from), 60_000) * 1.06
+	return a
+}
+
+// tombstoneBar is as long as a tombstone has been in the log.
+func (s *scene) tombstoneBar(row draw.Box, a *years, g *view.Tombstone) {
+	end, key := s.clockMS(), "calendar.there"
+	if s.happened(g.Gone) {
+		end, key = g.Gone.At, "calendar.gone"
+	}
+	tint, span := s.tint(&g.Record), s.in.Say(key, "ms", calm(end-g.Written.At))
+	style := draw.Fill(s.T.Paper.Mix(tint.Fill, 0.8)).Edged(tint.Edge, 2).Dashed(6, 4)
+	bar := s.spanBar(row, a.at(g.Written.At), a.at(end), style,
+		s.in.Say("calendar.tombstone", "key", g.Key, "span", span), span)
+	tip := s.in.TipOf(&g.Record)
+	s.Hit(draw.Hit{Box: bar, Tip: tip, Say: tip})
+}
+
+// absence is as long as a consumer has been away. A pointer marks its return.
+func (s *scene) absence(row draw.Box, a *years, away pause) {
+	end := a.at(away.to)
+	s.spanBar(row, a.at(away.from), end, s.T.Wait.Style(1.6, 0),
+		s.in.Say("calendar.away", "name", away.name, "ms", calm(away.to-away.from)))
+	if away.back {
+		s.At(draw.Fx, func() {
+			s.Triangle(draw.P(end, row.Bottom()+9), draw.Down, 11,
+				draw.Fill(s.T.Wait.Edge).MayCross())
+		})
+	}
+}
+
+// spanBar draws a bar in a row, with the first text that fits inside it or on its right.
+func (s *scene) spanBar(row draw.Box, from, to float32, style draw.Style,
+	texts ...string) draw.Box {
+	bar := draw.B(from, row.Y, max(to-from, 8), row.H)
+	s.At(draw.Boxes, func() { s.Rect(bar, style.Round(min(7, bar.W/2))) })
+	words := s.T.Words(s.px).Bold()
+	beside := draw.B(bar.Right()+12, row.Y, row.Right()-bar.Right()-12, row.H)
+	for _, text := range texts {
+		if view.Whole(s.Kit, bar.Pad(6, 0), words.At(draw.Middle), text) > 0 ||
+			view.Whole(s.Kit, beside, words, text) > 0 {
+			break
+		}
+	}
+	return bar
+}
+
+// years is an axis of time: as long as what has happened, and what is known to be due.
 type years struct {
 	x, w float32
 	from int64
@@ -21,129 +200,13 @@ type years struct {
 
 func (a *years) at(ms int64) float32 { return a.x + a.w*min(float32(ms-a.from)/a.span, 1) }
 
-// until is the latest moment that an axis has to show after a step.
-func (s *scene) until(now int64, step int) float32 {
-	last := now
-	for i := range s.in.Diary.Tombstones {
-		if g := &s.in.Diary.Tombstones[i]; s.mine(g) && g.Seen.Known(step) {
-			last = max(last, g.Horizon)
-		}
-	}
-	return max(float32(last-api.Start.MS()), 60_000) * 1.18
-}
-
 func (s *scene) mine(g *view.Tombstone) bool {
 	return g.Node == s.node && g.Topic == s.topic && g.Part == s.part
-}
-
-// calendar draws the lives of tombstones, and what moves them on: passes, and what is written.
-func (s *scene) calendar(b draw.Box) {
-	if b.H >= 380 && s.read() {
-		b = s.readersUnder(b, min(b.H*0.27, 4*(s.px+9)+14))
-	} else {
-		b = s.readersBeside(b)
-	}
-	lifeHeight, strip := 4*s.px+78, 3*s.px+43
-	b = s.dirtyRatio(b, lifeHeight+strip+40)
-	s.in.Need(b.H, lifeHeight+strip+40)
-	strip = max(strip, min(b.H-lifeHeight-30, b.H*0.45, 170))
-	if top, rest := b.CutTop(strip, 2); rest.H >= lifeHeight && s.byOffset() && s.records(top) {
-		b = rest
-	}
-	a := years{x: b.X, w: b.W, from: api.Start.MS()}
-	step := s.in.Step.N
-	a.span = s.until(s.in.After.Now.MS(), step)
-	if s.in.Phase < 1 {
-		a.span = draw.Lerp(s.until(s.in.Before.Now.MS(), step-1), a.span, s.clock)
-	}
-	foot, rest := b.CutBottom(s.px+14, 0)
-	now := a.at(s.clockMS())
-	s.dates(foot, &a, now)
-	lane, rest := rest.CutBottom(s.px+18, 0)
-	var list []*view.Tombstone
-	for i := range s.in.Diary.Tombstones {
-		if g := &s.in.Diary.Tombstones[i]; s.mine(g) && s.happened(g.Written) {
-			list = append(list, g)
-		}
-	}
-	most := max(int(rest.H/(3*s.px+54)), 1)
-	list = list[max(len(list)-most, 0):]
-	s.At(draw.Boxes, func() {
-		s.Rect(draw.B(now-1, rest.Y+s.px+10, 2, foot.Y-rest.Y-s.px-10), draw.Fill(s.in.Theme.Ink).
-			MayCross())
-	})
-	s.passes(draw.B(b.X, rest.Y+s.px+14, b.W, foot.Y-rest.Y-s.px-14), lane, &a, now)
-	h := min(rest.H/float32(max(len(list), 1)), 260)
-	for i, g := range list {
-		s.life(g, draw.B(rest.X, rest.Y+float32(i)*h, rest.W, h-6), &a)
-	}
 }
 
 // happened tells that something has happened by now: in the step that plays, once its clock stands.
 func (s *scene) happened(m view.Moment) bool {
 	return m.Known(s.in.Step.N) && (m.Step < s.in.Step.N || s.t >= 0.5)
-}
-
-// life is one tombstone: how long it has been in the log, and the time that it was promised.
-func (s *scene) life(g *view.Tombstone, b draw.Box, a *years) {
-	t := s.in.Theme
-	pair := s.tint(&g.Record)
-	end, say := s.clockMS(), "calendar.there"
-	if s.happened(g.Gone) {
-		end, say = g.Gone.At, "calendar.gone"
-	}
-	head, rest := b.CutTop(s.px+12, 2)
-	x0, x1 := a.at(g.Written.At), a.at(end)
-	due, rest := rest.CutBottom(s.px+14, 8)
-	bar := draw.B(min(x0, x1-8), rest.Y, max(x1-x0, 8), max(rest.H, 4))
-	list := []word{{g.Key + " ∅", t.Words(s.px + 2).Bold().In(pair.Edge)}}
-	reach := bar.Right()
-	if span := calm(end - g.Written.At); span >= 1000 && bar.H >= s.px+8 {
-		reach = s.tenure(s.in.Say(say, "ms", span), bar, b)
-	} else if span >= 1000 {
-		list = append(list, word{s.in.Say(say, "ms", span), t.Words(s.px)})
-	}
-	wide := float32(0)
-	for _, x := range list {
-		wide += x.w.Width(x.text) + 12
-	}
-	head.X = max(min(bar.X, b.Right()-wide), b.X) // over the beginning of its bar
-	s.row(draw.B(head.X, head.Y, wide, head.H), 12, list...)
-	style := draw.Fill(t.Paper.Mix(pair.Fill, 0.8)).Edged(pair.Edge, 2).Dashed(6, 4)
-	if say == "calendar.gone" {
-		style = draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.35)).Edged(t.Gone.Edge, 1.4).Dashed(3, 5)
-	}
-	s.At(draw.Boxes, func() { s.Rect(bar, style.Round(min(7, bar.W/2))) })
-	line := s.recordLine(g.Offset)
-	s.mark(view.SelectRecord, g.Offset, bar)
-	if s.happened(g.Seen) && due.H >= s.px+8 {
-		s.promise(g, due, a)
-		reach = max(reach, a.at(g.Horizon))
-	}
-	s.Hit(draw.Hit{Box: draw.B(head.X, b.Y, max(reach, head.X+wide)-head.X, b.H), Line: line,
-		Tip: s.in.TipOf(&g.Record), Say: s.in.TipOf(&g.Record)})
-}
-
-// tenure says how long a tombstone has been in the log, in its bar or beside a short one, and
-// returns how far both reach.
-func (s *scene) tenure(text string, bar, b draw.Box) float32 {
-	w := s.in.Theme.Words(s.px).Bold()
-	if s.px == theme.Lead {
-		w.Px = theme.Title
-	}
-	at, anchor := bar.Pad(12, 0), draw.Middle
-	if w = fitting(text, at.W, w); w.Width(text) > at.W || w.Px < s.px {
-		w.Px, anchor = s.px, draw.Start
-		at = draw.B(bar.Right()+12, bar.Y, b.Right()-bar.Right()-12, bar.H)
-		if w.Width(text) > at.W {
-			at = draw.B(bar.X-12-w.Width(text), bar.Y, w.Width(text)+1, bar.H)
-		}
-	}
-	if at.X < b.X || w.Width(text) > at.W {
-		return bar.Right()
-	}
-	s.write(at, text, w.At(anchor))
-	return max(bar.Right(), at.X+w.Width(text))
 }
 
 // promise is the time in which a consumer may still learn of the deletion, and the flag at its end.
@@ -170,77 +233,6 @@ func (s *scene) promise(g *view.Tombstone, b draw.Box, a *years) {
 	})
 }
 
-// passes are the strokes of the cleaner through the lives, and under them what was written: where
-// the lane is empty nobody wrote.
-func (s *scene) passes(b, lane draw.Box, a *years, now float32) {
-	t := s.in.Theme
-	w := t.Words(s.px).Bold().In(t.State.Edge)
-	text := s.in.Say("track.pass")
-	taken := []draw.Box{draw.B(now-1, lane.Y, 2, lane.H)}
-	for _, p := range s.in.Diary.Passes {
-		if p.Node != s.node || p.Topic != s.topic || !s.happened(p.Moment) {
-			continue
-		}
-		x := a.at(p.At)
-		s.At(draw.Boxes, func() {
-			s.Rect(draw.B(x-2, b.Y, 4, b.H), draw.Fill(t.State.Edge).MayCross())
-		})
-		for _, at := range []float32{x + 7, x - 7 - w.Width(text)} {
-			label := draw.B(at, lane.Y, w.Width(text)+1, lane.H-8)
-			if at >= lane.X && label.Right() <= lane.Right() && clear(label, taken) {
-				s.write(label, text, w)
-				taken = append(taken, label)
-				break
-			}
-		}
-	}
-	last, from, to := a.from, int64(0), int64(0)
-	for _, m := range append(s.writes(), s.clockMS()) {
-		if m-last > to-from {
-			from, to = last, m
-		}
-		last = m
-	}
-	s.idle(draw.B(a.at(from), lane.Y, a.at(to)-a.at(from), lane.H), taken, to-from)
-	for _, m := range s.writes() {
-		c := draw.P(a.at(m), lane.Bottom())
-		s.At(draw.Fx, func() { s.Circle(c, 5, t.Flight.Style(1.6, 5).MayCross()) })
-	}
-}
-
-// idle says how long nobody wrote, where that is long enough to be seen.
-func (s *scene) idle(b draw.Box, taken []draw.Box, ms int64) {
-	t := s.in.Theme
-	text := s.in.Say("calendar.idle", "ms", calm(ms))
-	w := t.Words(s.px).In(t.Mute)
-	width := w.Width(text) + 1
-	for _, x := range []float32{b.Mid().X - width/2, b.Right() - width - 14} {
-		at := draw.B(x, b.Y, width, b.H-8)
-		if x >= b.X+10 && at.Right() <= b.Right()-8 && clear(at, taken) {
-			s.write(at, text, w)
-			return
-		}
-	}
-}
-
-// clear tells that a label has room beside others.
-func clear(b draw.Box, taken []draw.Box) bool {
-	return !slices.ContainsFunc(taken, func(o draw.Box) bool {
-		return !o.Pad(-4, 0).Meet(b).Empty()
-	})
-}
-
-// writes are the moments at which something was written.
-func (s *scene) writes() []int64 {
-	var out []int64
-	for _, m := range s.in.Diary.Writes {
-		if m.Node == s.node && m.Topic == s.topic && s.happened(m.Moment) {
-			out = append(out, m.At)
-		}
-	}
-	return out
-}
-
 // dates writes the time since the beginning under the axis.
 func (s *scene) dates(b draw.Box, a *years, now float32) {
 	t := s.in.Theme
@@ -264,8 +256,4 @@ func (s *scene) dates(b draw.Box, a *years, now float32) {
 			}
 		}
 	})
-}
-
-func (s *scene) recordLine(offset int64) string {
-	return "select " + s.dir() + "/" + s.node.String() + "/" + strconv.FormatInt(offset, 10)
 }

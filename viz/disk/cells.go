@@ -1,6 +1,8 @@
 package disk
 
 import (
+	"fmt"
+
 	"highwater/core/record"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
@@ -11,16 +13,7 @@ import (
 
 // cells draws the batches of a file, each as long as it is and with what it says. One that is too
 // short to see is widened.
-func (s *scene) cells(f *file, b, ruler draw.Box, k float32) {
-	t := s.in.Theme
-	edge := t.Line
-	if f.state == staged {
-		edge = t.State.Edge
-	}
-	if f.state != active && !f.fresh && f.size > 0 && !s.hasSubject() {
-		s.Rect(draw.B(b.X, b.Y, float32(f.size)*k, b.H),
-			draw.Fill(t.Card).Edged(edge, 1.2).Round(7))
-	}
+func (s *scene) cells(f *file, b draw.Box, k float32) {
 	var widened []span
 	if !s.indexed {
 		widened = s.widened(f.seg, b, k)
@@ -46,7 +39,7 @@ func (s *scene) cells(f *file, b, ruler draw.Box, k float32) {
 			at.Y -= (1 - theme.Out(way)) * 30
 		}
 		if way > 0 {
-			s.Faded(way, func() { s.batch(batch, at, ruler) })
+			s.Faded(way, func() { s.batch(batch, at) })
 		}
 	}
 }
@@ -54,40 +47,102 @@ func (s *scene) cells(f *file, b, ruler draw.Box, k float32) {
 // least is the width of a cell that can be told from others.
 const least = 14
 
-// batch draws the records of a batch side by side, and their offsets into the row of a ruler.
-func (s *scene) batch(b *record.Batch, at, ruler draw.Box) {
+// batch draws the records of a batch side by side.
+func (s *scene) batch(b *record.Batch, at draw.Box) {
 	list := s.in.Cache.Batch(b).Records
 	w := at.W / float32(len(list))
-	if w < least && (!s.hasSubject() || len(list) != 1) {
-		tint := s.T.Plain
-		if s.hasSubject() {
-			tint = s.tintAt(b.BaseOffset)
-		}
-		s.Rect(at.Pad(min(1, at.W/10), 3), tint.Style(1, min(4, at.W/3)))
+	if w < least && len(list) != 1 {
+		s.Rect(at.Pad(min(1, at.W/10), 3), s.tintAt(b.BaseOffset).Style(1, min(4, at.W/3)))
 		return
 	}
 	for i := range list {
-		s.sized(b, &list[i], draw.B(at.X+float32(i)*w, at.Y, w, at.H), ruler)
+		s.sized(b, &list[i], draw.B(at.X+float32(i)*w, at.Y, w, at.H))
 	}
 }
 
-// sized draws a record in a column that is as wide as its bytes. A batch of one record without a
-// key is labelled with its size.
-func (s *scene) sized(of *record.Batch, r *view.Record, column, ruler draw.Box) {
+// sized draws a record in a column that is as wide as its bytes. One without a key and with a long
+// value is known by its offset, and so are those in a segment of the subject.
+func (s *scene) sized(of *record.Batch, r *view.Record, column draw.Box) {
 	b := column.Pad(min(2, column.W/10), min(3, column.H/10))
-	if s.hasSubject() {
-		s.plainRecord(r, b)
+	c, named := s.cellOf(r, b.W), s.singlesOut(r)
+	keyed := !r.NoKey && r.Kind <= view.KindTombstone
+	switch {
+	case c.Marks&^logview.Selected != 0, s.follows(r) && (keyed || !named && r.Size <= valueMax):
+		s.record(c, r, b)
+		return
+	case named:
+		s.offsetCell(r.Offset, b, !s.namesNeighbour(r))
+	default:
+		tint := s.tintAt(r.Offset)
+		if s.scanned(r.Offset) {
+			tint = s.T.Flight
+		}
+		s.At(draw.Boxes, func() { s.Rect(b, tint.Style(1, min(6, b.W/4))) })
+		words := s.T.Words(s.px)
+		size := word{w: words}
+		if s.follows(r) && of.Count == 1 && s.draws("sizes") {
+			size = fittingWord(b.W-6, words, i18n.Bytes(s.in.Lang, int64(of.Size())),
+				i18n.Size(s.in.Lang, int64(of.Size())))
+		}
+		if tint == s.T.Flight && !s.indexed {
+			s.stack(b.Pad(0, -1), word{fmt.Sprint(r.Offset), words}, size)
+		}
+	}
+	s.mark(view.SelectRecord, r.Offset, b)
+	s.logRow().Target(r, b, "")
+}
+
+// namesNeighbour reports whether the subject would name this record at the next offset or the
+// previous one.
+func (s *scene) namesNeighbour(r *view.Record) bool {
+	before, after := *r, *r
+	before.Offset--
+	after.Offset++
+	return r.Kind == view.KindValue && (s.singlesOut(&before) || s.singlesOut(&after))
+}
+
+// offsetCell draws a record that is known by its offset. A narrow cell that stands alone swells
+// around the number.
+func (s *scene) offsetCell(offset int64, b draw.Box, alone bool) {
+	const narrowest = 7 // that has a number; shorter records may lie too close together
+	fill, number := draw.Fill(s.T.Flight.Edge), fmt.Sprint(offset)
+	s.At(draw.Boxes, func() { s.Rect(b, fill.Round(min(6, b.W/4))) })
+	if b.H < s.px+4 || b.W < narrowest {
 		return
 	}
-	c, size := s.cellOf(r, b.W), i18n.Bytes(s.in.Lang, int64(of.Size()))
-	if r.NoKey && of.Count == 1 && r.Size > valueMax && s.draws("sizes") &&
-		s.T.Words(theme.Tiny).Width(size) < b.W-5 {
-		c.Value = size
+	words := s.T.Words(s.px).Bold().In(s.T.Pale).At(draw.Middle)
+	if lacking := words.Width(number) + 8 - b.W; lacking > 0 && alone {
+		b = b.Pad(-lacking/2, (b.H-s.px-4)/2)
+		s.At(draw.Labels, func() { s.Rect(b, fill.Round(6)) })
 	}
-	s.record(c, r, b)
-	if !ruler.Empty() {
-		logview.Offset(s.Kit, draw.B(column.X, ruler.Y, column.W, ruler.H), r.Offset, r.Offset+1,
-			s.px)
+	view.Whole(s.Kit, b.Pad(3, 0), words, s.in.Say("disk.offset", "n", offset), number)
+}
+
+// markNamedBatches draws the subject's batches in a bar whose batches are too short to be seen.
+func (s *scene) markNamedBatches(f *file, bar draw.Box, scale float32) {
+	const leastWidth = 7
+	for _, named := range s.namedOffsets() {
+		i := view.BatchAt(f.seg, named.From)
+		if i >= len(f.seg.Batches) || f.seg.Batches[i].BaseOffset > named.From ||
+			int64(f.seg.Positions[i]) >= f.size {
+			continue
+		}
+		batch := &f.seg.Batches[i]
+		at := draw.B(bar.X+float32(f.seg.Positions[i])*scale, bar.Y,
+			max(float32(batch.Size())*scale, leastWidth), bar.H)
+		if i == 0 { // the segment's label has its offset
+			s.Rect(at, draw.Fill(s.T.Flight.Edge).Round(3))
+		} else {
+			s.offsetCell(named.From, at, true)
+		}
+		s.batchTarget(batch, at)
+	}
+}
+
+// batchTarget lets a batch's first record be selected in a box.
+func (s *scene) batchTarget(batch *record.Batch, b draw.Box) {
+	if records := s.in.Cache.Batch(batch).Records; len(records) > 0 {
+		s.logRow().Target(&records[0], b, "")
 	}
 }
 
@@ -111,12 +166,4 @@ func (s *scene) stack(b draw.Box, list ...word) {
 // write sets one line on the layer of labels.
 func (s *scene) write(b draw.Box, text string, w draw.Words) {
 	s.At(draw.Labels, func() { s.TextIn(b, text, w) })
-}
-
-func (s *scene) tint(r *view.Record) theme.Pair {
-	if r.NoKey || r.Kind > view.KindTombstone {
-		return s.plain
-	}
-	s.in.ExplainKind(r.Kind)
-	return s.in.Cell(s.topic, r).Tint
 }

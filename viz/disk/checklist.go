@@ -11,41 +11,21 @@ import (
 	"highwater/viz/view"
 )
 
-// Checklist draws the directory of a partition, and beside it what has to hold before the cleaner
+// Checklist draws the directory of a partition, and under it what has to hold before the cleaner
 // takes it: each condition with its number, and what is missing with the smallest change.
 type Checklist struct{}
 
 // Draw implements view.Screen.
 func (Checklist) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
-		list := s.checks()
-		if s.hasSubject() || !s.draws("checklist") {
-			s.log(s.dirtyRatio(s.gates(b, list), 0))
-			return
-		}
-		if in.Cue.Parts.Wants("dirty-ratio") && b.W >= asideLeast {
-			b = s.dirtyRatio(b, 0)
-		}
-		height := float32(len(list)+2) * (s.px + 8)
-		if b.W < asideLeast {
-			in.Need(b.H, height+min(s.needed(), filesMost)+11)
-		}
-		side, b := aside(b, 0.46, 330, 480, min(height, max(b.H-s.needed()-11, 8*lowest)))
-		s.checklist(side, list)
-		if in.Need(b.H, 40); b.H >= 40 {
-			s.log(b)
-		}
+		s.log(s.dirtyRatio(s.gates(b, s.checks())))
 	})
 }
 
-// gates draws the four usual obstacles at the bottom of a box, and any other that blocks the
-// cleaner now. It returns the rest of the box.
+// gates draws the cleaner's conditions at the bottom of a box, and returns the rest of the box. A
+// picture of all records has every condition and the first remedy, while there is room. Any other
+// has the four usual obstacles, and whatever else blocks the cleaner now.
 func (s *scene) gates(b draw.Box, list []cleaner.Check) draw.Box {
-	usual := []cleaner.Question{cleaner.AskActive, cleaner.AskTransaction, cleaner.AskLag,
-		cleaner.AskRatio}
-	list = slices.DeleteFunc(list, func(c cleaner.Check) bool {
-		return !slices.Contains(usual, c.Question) && c.Answer != cleaner.Red
-	})
 	if len(list) == 0 || !s.draws("checklist") {
 		return b
 	}
@@ -53,24 +33,45 @@ func (s *scene) gates(b draw.Box, list []cleaner.Check) draw.Box {
 	if b.W >= asideLeast {
 		columns = 2
 	}
-	rows := (len(list) + columns - 1) / columns
-	s.in.Need(b.H, float32(rows)*(s.px+12)+logLeast+30)
-	pitch := min((b.H-logLeast)/float32(rows), max(s.px+12, b.H/13))
-	if pitch < s.px+6 {
+	rowsOf := func(list []cleaner.Check) int { return (len(list) + columns - 1) / columns }
+	whole := s.subject.All &&
+		b.H >= float32(rowsOf(list)+1)*(s.px+8)+min(s.needed(), filesMost)
+	lines := rowsOf(list) + 1
+	if !whole {
+		list = slices.DeleteFunc(list, func(c cleaner.Check) bool {
+			return !slices.Contains(usualObstacles, c.Question) && c.Answer != cleaner.Red
+		})
+		lines = rowsOf(list)
+	}
+	s.in.Need(b.H, float32(lines)*(s.px+12)+logLeast+30)
+	pitch := min((b.H-logLeast)/float32(lines), max(s.px+12, b.H/13))
+	if whole {
+		pitch = min(pitch, (b.H-min(s.needed(), filesMost))/float32(lines))
+	}
+	if pitch < s.px+6 || lines == 0 {
 		return b
 	}
-	table, rest := b.CutBottom(pitch*float32(rows), 4)
+	table, rest := b.CutBottom(pitch*float32(lines), 4)
 	width := min(table.W/float32(columns), 520)
+	table = table.Pad((table.W-width*float32(columns))/2, 0)
 	defer func(px float32) { s.px = px }(s.px)
 	if width < 440 { // room for a condition and its number
 		s.px = theme.Body
 	}
-	for i := range list {
-		x := table.Mid().X + width*(float32(i/rows)-float32(columns)/2)
-		s.check(draw.B(x, table.Y+float32(i%rows)*pitch, width-4, pitch-3), &list[i], "")
+	for i, rows := 0, rowsOf(list); i < len(list); i++ {
+		s.check(draw.B(table.X+width*float32(i/rows), table.Y+float32(i%rows)*pitch, width-4,
+			pitch-3), &list[i])
+	}
+	blocking := slices.IndexFunc(list, func(c cleaner.Check) bool { return s.remedies(&c) != nil })
+	if whole && blocking >= 0 {
+		row, _ := table.CutBottom(pitch, 0)
+		s.advise(row, s.remedies(&list[blocking]))
 	}
 	return rest
 }
+
+var usualObstacles = []cleaner.Question{cleaner.AskActive, cleaner.AskTransaction, cleaner.AskLag,
+	cleaner.AskRatio}
 
 // asideLeast is the width from which a table stands beside the files.
 const asideLeast = 680
@@ -100,59 +101,6 @@ func (s *scene) checks() []cleaner.Check {
 	return out
 }
 
-// lowest is the height of the lowest row that can be read.
-const lowest = 17
-
-// worth are as many conditions as there is room for: those that do not hold, and the first others.
-func worth(list []cleaner.Check, n int) []cleaner.Check {
-	spare := max(n, 1)
-	for i := range list {
-		if list[i].Answer == cleaner.Red {
-			spare--
-		}
-	}
-	var out []cleaner.Check
-	for i := range list {
-		red := list[i].Answer == cleaner.Red
-		if red || spare > 0 {
-			out = append(out, list[i])
-		}
-		if !red {
-			spare--
-		}
-	}
-	return out
-}
-
-// checklist writes the conditions under each other. Where rows are low, only the first that does
-// not hold says what to do, in a row of its own.
-func (s *scene) checklist(b draw.Box, list []cleaner.Check) {
-	if len(list) == 0 {
-		return
-	}
-	list = worth(list, int(b.H/lowest)-1)
-	pitch := min(b.H/float32(len(list)), 2*s.px+26)
-	tall := pitch >= 2*s.px+14
-	if !tall {
-		pitch = min(b.H/float32(len(list)+1), s.px+12)
-	}
-	y, advised := b.Y, false
-	for i := range list {
-		c := &list[i]
-		row := draw.B(b.X, y, b.W, pitch-min(4, pitch/6))
-		y += pitch
-		do := ""
-		if c.Answer == cleaner.Red && !s.asked() && !advised {
-			do = s.remedy(c, b.W-s.px-30)
-		}
-		if !tall && do != "" {
-			s.todo(row.Shift(0, pitch), do)
-			y, do, advised = y+pitch, "", true
-		}
-		s.check(row, c, do)
-	}
-}
-
 // undecided reports whether a condition does not block the cleaner, but cannot be ticked either:
 // it is unknown, has nothing to apply to, or fails only in the active segment.
 func (s *scene) undecided(c *cleaner.Check) bool {
@@ -174,8 +122,8 @@ func (s *scene) asked() bool {
 	return p != nil && p.Question != nil && !p.Question.Answered
 }
 
-// check is one condition: a mark, what has to hold, its number, and what would make it hold.
-func (s *scene) check(row draw.Box, c *cleaner.Check, do string) {
+// check is one condition: a mark, what has to hold and its number. Its tooltip adds the remedies.
+func (s *scene) check(row draw.Box, c *cleaner.Check) {
 	t := s.in.Theme
 	key := "checklist." + c.Question.String()
 	title, number := s.in.Say(key), s.number(key+"."+c.Answer.String(), c)
@@ -196,20 +144,14 @@ func (s *scene) check(row draw.Box, c *cleaner.Check, do string) {
 			number = s.number(key+".red", c)
 		}
 	}
-	if s.hasSubject() && c.Question == cleaner.AskActive {
+	said := strings.TrimSpace(title + " · " + number + "\n" + s.anyOf(s.remedies(c)))
+	s.Hit(draw.Hit{Box: row, Tip: said, Say: said})
+	if c.Question == cleaner.AskActive && !s.subject.All {
 		number = ""
 	}
-	said := strings.TrimSpace(title + " · " + number)
-	s.Hit(draw.Hit{Box: row, Tip: said, Say: said})
-	head := row
-	if do != "" {
-		var low draw.Box
-		head, low = row.CutTop(row.H/2, 0)
-		s.todo(draw.B(low.X, low.Y, low.W, low.H-3), do)
-	}
 	s.At(draw.Labels, func() {
-		s.Icon(icon, draw.P(row.X+s.px*0.5+6, head.Mid().Y), s.px*0.8, ink)
-		in := draw.B(row.X+s.px+12, head.Y, row.W-s.px-20, head.H)
+		s.Icon(icon, draw.P(row.X+s.px*0.5+6, row.Mid().Y), s.px*0.8, ink)
+		in := draw.B(row.X+s.px+12, row.Y, row.W-s.px-20, row.H)
 		w := fitting(title, in.W, words)
 		width := w.Width(title) + 1
 		s.TextIn(draw.B(in.X, in.Y, width, in.H), title, w)
@@ -227,31 +169,25 @@ func (s *scene) number(key string, c *cleaner.Check) string {
 	return s.in.Say(key, "have", c.Have, "want", c.Want)
 }
 
-// todo writes what to do, behind an arrow.
-func (s *scene) todo(b draw.Box, text string) {
-	t := s.in.Theme
-	x := b.X + s.px + 12
-	s.At(draw.Labels, func() {
-		s.Icon(ui.Right, draw.P(x+4, b.Mid().Y), s.px*0.6, t.Mute)
-		room := draw.B(x+14, b.Y, b.Right()-x-18, b.H)
-		s.TextIn(room, text, fitting(text, room.W, t.Words(s.px)))
-	})
+// advise writes all remedies, or else the first, behind an arrow.
+func (s *scene) advise(b draw.Box, remedies []string) {
+	arrow, room := b.CutLeft(s.px+12, 0)
+	if view.Whole(s.Kit, room, s.T.Words(s.px), s.anyOf(remedies), remedies[0]) > 0 {
+		s.At(draw.Labels, func() { s.Icon(ui.Right, arrow.Mid(), s.px*0.6, s.T.Mute) })
+	}
 }
 
-// remedy is what would make a condition hold: one change, or as many as a width takes.
-func (s *scene) remedy(c *cleaner.Check, room float32) string {
-	out := ""
-	for i := range c.Changes {
-		text := s.change(&c.Changes[i])
-		if i > 0 {
-			text = out + " " + s.in.Say("checklist.or") + " " + text
-		}
-		if i > 0 && s.in.Theme.Words(theme.Tiny).Width(text) > room {
-			break
-		}
-		out = text
+// remedies are the changes of which each would make a blocking condition hold. They are withheld
+// while a question is open.
+func (s *scene) remedies(c *cleaner.Check) (list []string) {
+	for i := 0; c.Answer == cleaner.Red && !s.asked() && i < len(c.Changes); i++ {
+		list = append(list, s.change(&c.Changes[i]))
 	}
-	return out
+	return list
+}
+
+func (s *scene) anyOf(remedies []string) string {
+	return strings.Join(remedies, " "+s.in.Say("checklist.or")+" ")
 }
 
 func (s *scene) change(x *cleaner.Change) string {

@@ -126,7 +126,7 @@ func TestTheCleanerComesWhenTheListIsGreen(t *testing.T) {
 				if c.Question == cleaner.AskRatio && len(c.Changes) == 0 {
 					continue // nothing to compare yet
 				}
-				assert.NotEmpty(t, s.remedy(&c, area.W), "%s %s", p.Name, c.Question)
+				assert.NotEmpty(t, s.remedies(&c), "%s %s", p.Name, c.Question)
 				if c.Changes[0].Kind != cleaner.WaitMs {
 					others++
 				}
@@ -167,7 +167,7 @@ func TestTablesAreWhatConsumersRead(t *testing.T) {
 	for _, p := range lessons(t, "compaction", "tombstone-calendar") {
 		in := p.History(p.After(p.Run.Len()))
 		s := open(ui.Kit{}, in, area)
-		list := s.readers()
+		list := s.readers(in.Step.N)
 		require.NotEmpty(t, list, p.Name)
 		for _, r := range list {
 			c := in.After.Consumer(in.After.Name(r.Client))

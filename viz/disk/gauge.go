@@ -6,33 +6,36 @@ import (
 	"highwater/viz/view"
 )
 
-// dirtyRatio draws the gauge at the bottom of a box if the stop shows it or the height that the
-// rest needs leaves room, and returns that rest. A long range of kept records leaves none.
-func (s *scene) dirtyRatio(b draw.Box, need float32) draw.Box {
-	cue, h := &s.in.Cue, s.px*2+14
-	shown := cue.Details&view.DirtyRatio != 0 || s.hasSubject() && s.draws("dirty-ratio")
-	least := 3.6 * h
-	if s.hasSubject() {
-		least = h + 8 + s.logHeight(b.W)
-	}
-	if shown && s.now().Config.Compact {
-		s.in.Need(b.H, least)
-	}
-	if !s.now().Config.Compact || cue.DetailsOff&view.DirtyRatio != 0 || b.H < least ||
-		!shown && (b.H-h-10 < need || cue.Keep.To-cue.Keep.From > singlesMax) {
+// dirtyRatio draws the gauge at the bottom of a box, if there is room, and returns the rest.
+func (s *scene) dirtyRatio(b draw.Box) draw.Box {
+	if !s.now().Config.Compact || !s.draws("dirty-ratio") {
 		return b
 	}
-	gauge, rest := b.CutBottom(h, 8)
+	height := s.px*2 + 14
+	least := height + 8 + s.leaveToLog("dirty-ratio", s.logHeight(b.W))
+	if s.in.Need(b.H, least); b.H < least {
+		return b
+	}
+	gauge, rest := b.CutBottom(height, 8)
 	s.gauge(gauge)
 	return rest
+}
+
+// logHeight is what a gauge leaves to the log: on a narrow stage, room for two lines.
+func (s *scene) logHeight(width float32) float32 {
+	if width < asideLeast {
+		return 2*(twoLineTrack+s.px) + 20
+	}
+	return logLeast
 }
 
 // sizeLimit draws the segments end to end against retention.bytes at the bottom of a box, and
 // returns the rest of it.
 func (s *scene) sizeLimit(b draw.Box) draw.Box {
 	start, end := s.ends()
-	if c := end.Config; !c.Delete || c.RetentionBytes < 0 || s.tiered() || b.H < 110 ||
-		!s.draws("retention-size") || s.hasSubject() && b.H < s.px*2+18+s.logHeight(b.W) {
+	if c := end.Config; !c.Delete || c.RetentionBytes < 0 || s.tiered() ||
+		!s.draws("retention-size") ||
+		b.H < s.px*2+18+s.leaveToLog("retention-size", s.logHeight(b.W)) {
 		return b
 	}
 	gauge, rest := b.CutBottom(s.px*2+14, 4)
@@ -49,14 +52,9 @@ func (s *scene) sizeLimit(b draw.Box) draw.Box {
 		if f.seg == nil || f.state == staged || f.fresh || f.size == 0 {
 			continue
 		}
-		pair, w := s.T.Plain, float32(f.size)*scale
-		if s.hasSubject() {
-			pair = s.T.Flight
-		} else if f.state == active {
-			pair = s.T.Live
-		}
+		w := float32(f.size) * scale
 		s.At(draw.Boxes, func() {
-			s.Rect(draw.B(x, bar.Y, max(w-2, 1), bar.H), pair.Style(1.3, min(4, w/2)))
+			s.Rect(draw.B(x, bar.Y, max(w-2, 1), bar.H), s.T.Flight.Style(1.3, min(4, w/2)))
 		})
 		x, total = x+w, total+f.size
 	}

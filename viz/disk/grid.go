@@ -1,9 +1,7 @@
 package disk
 
 import (
-	"math"
 	"slices"
-	"strings"
 
 	"highwater/core/log"
 	"highwater/viz/cluster"
@@ -13,19 +11,12 @@ import (
 	"highwater/viz/view"
 )
 
-// grid places a log as equal cells that flow in lines, grouped by segment. It is computed from the
+// grid places a log as cells that flow in lines, grouped by segment. It is computed from the
 // logs at both ends of a transition, so nothing moves while the transition plays.
 type grid struct {
 	slots []slot
 	lines []gridLine
-	packing
-}
-
-// packing says what a grid gives up to fit a small stage.
-type packing struct {
-	dense bool // only the first offset of a line is written, in a margin on the left
-	tight bool // a short segment gets no extra room for its name
-	// noOffsets leaves out the offsets of a subject's records.
+	// noOffsets leaves out the offsets above the cells, to fit a small stage.
 	noOffsets bool
 }
 
@@ -43,15 +34,18 @@ type slot struct {
 // gridLine has the rows of a line, from top to bottom. Those that it does without are empty.
 type gridLine struct{ label, offsets, track, pointers draw.Box }
 
+// The sizes of a grid, in points.
 const (
-	singlesMax   = 24 // a longer log is partly folded
-	keptMax      = 64 // of the records that a stop keeps in view
-	segmentsMax  = 12 // more are drawn as bars
-	labelWidth   = 66 // the least room for a segment's name
-	segmentGap   = 10
-	offsetMargin = 22
-	trackLeast   = 28
-	trackMost    = 104
+	cellLeast, cellMost   = 44, 124
+	tileLeast, tileMost   = 12, 34
+	tileShare             = 0.3 // of a cell's width
+	pileWidth             = 52
+	activeWidth           = 72 // what the word "active" takes
+	narrowLog             = 400
+	segmentGap            = 10
+	trackLeast, trackMost = 28, 104
+	// twoLineTrack holds a key above its value.
+	twoLineTrack = 40
 )
 
 // ends returns the log at the start and at the end of the transition.
@@ -65,217 +59,128 @@ func (s *scene) ends() (start, end *log.Log) {
 	return at(s.in.Cue.Start, s.before), at(s.in.Cue.End, s.after)
 }
 
-// byOffset reports whether the log is drawn as equal cells. Zooming in shows the bytes.
+// byOffset reports whether the log is drawn as cells. A compacted one is drawn in bytes only if the
+// stop asks for that, or a caller outside any lesson, or if the reader zooms in.
 func (s *scene) byOffset() bool {
 	cue := &s.in.Cue
-	return !s.tiered() && s.in.View.Zoom <= 1 && cue.Details&view.ByteScale == 0 &&
+	asked := cue.Parts.Wants("byte-scale") || cue.End == nil && cue.Details&view.ByteScale != 0
+	return !s.tiered() && s.in.View.Zoom <= 1 && !asked &&
 		(s.after.Config.Compact || cue.DetailsOff&view.ByteScale != 0)
 }
 
-// arrange returns the grid with the most unfolded records that fits a box, or nil.
+// arrange gives the subject's records whole cells and the others narrow tiles. Until the log fits a
+// box, it gives fewer records a cell, but drops the pointers before any record that the stop names.
+// It returns nil if the log never fits.
 func (s *scene) arrange(b draw.Box) *grid {
-	if s.hasSubject() {
-		return s.subjectGrid(b)
-	}
-	_, end := s.ends()
-	for singles := singlesMax; singles >= 3; singles /= 2 {
-		slots := s.slots(singles, 0, func(from, to int64) []int64 {
-			return s.unfolded(end, from, to, singles)
-		})
-		if slots == nil {
-			return nil
+	offsets, stressed := s.cellOffsets()
+	least := max(stressed, cellsLeast)
+	for count := len(offsets); ; {
+		g, whole := s.fit(b, offsets[:count])
+		switch {
+		case whole:
+			return g
+		case count > least:
+			count = max(count*3/4, least)
+		case !s.asks("pointers") && len(s.pointers(s.in.AtStop())) > 0:
+			s.pointersDropped = true
+		case g != nil || count <= cellsLeast:
+			return g
+		default:
+			count = count * 3 / 4
 		}
-		for _, p := range []packing{{}, {dense: true}, {tight: true}} {
-			if g := s.bestGrid(slots, b, p); g != nil {
-				return g
+	}
+}
+
+// fit returns the best grid in which some offsets have a cell, or nil, and whether those cells have
+// room for a key above its value. It folds long stretches of tiles, and then drops the offsets.
+func (s *scene) fit(b draw.Box, offsets []int64) (low *grid, whole bool) {
+	for _, noOffsets := range []bool{false, true} {
+		for _, tilesMost := range []int{12, 4} {
+			g, track := s.largestCells(s.slots(offsets, tilesMost), b, noOffsets)
+			if track >= twoLineTrack {
+				return g, true
+			}
+			if low == nil && track >= trackLeast {
+				low = g
 			}
 		}
 		s.in.Need(b.H, min(b.H+10, filesMost))
 	}
-	return nil
+	return low, false
 }
 
-// slots cuts the offsets into the single records that unfolded lists, and piles of more than tiles.
-// A log that ends below whole is drawn from offset 0. It returns nil for too many segments.
-func (s *scene) slots(whole, tiles int, unfolded func(from, to int64) []int64) []slot {
-	start, end := s.ends()
-	from, to := min(start.LogStart, s.before.LogStart), max(end.EndOffset, s.after.EndOffset)
-	var bases []int64
-	for _, l := range []*log.Log{start, end, s.before, s.after} {
-		for i := range l.Segments {
-			bases = append(bases, l.Segments[i].BaseOffset)
-		}
+// largestCells tries each width of a cell. It returns the best grid and the height of its tracks.
+func (s *scene) largestCells(slots []slot, b draw.Box, noOffsets bool) (best *grid, track float32) {
+	const wrapPenalty = 15
+	linePenalty, enough := float32(60), float32(cellMost)
+	// A narrow stage has height to spare, but a staged file must stay right under its original.
+	if b.W < narrowLog && !slices.ContainsFunc(slots, func(x slot) bool { return x.staged }) {
+		linePenalty, enough = 10, 84
 	}
-	slices.Sort(bases)
-	if bases = slices.Compact(bases); len(bases) > segmentsMax || len(bases) == 0 {
-		return nil
-	}
-	var cuts []int64
-	for _, p := range s.pointers(s.in.AtStop()) {
-		cuts = append(cuts, p.Offset)
-	}
-	for _, unread := range s.unread(s.in.AtStop()) {
-		cuts = append(cuts, unread.From)
-	}
-	if from = min(from, slices.Min(append(cuts, from))); to <= int64(whole) {
-		from = 0
-	}
-	bases = append(bases, from)
-	singles := unfolded(from, to)
-	if slices.Contains(bases, to) {
-		to++ // an empty active segment
-	}
-	fold := logview.Fold{From: from, To: to, Most: math.MaxInt}
-	fold.Keep(singles...)
-	fold.Cut(append(cuts, bases...)...)
-	fold.Spread(tiles)
-	var slots []slot
-	for _, offsets := range logview.Columns[view.Offsets](&fold) {
-		slots = append(slots, slot{Offsets: offsets, first: slices.Contains(bases, offsets.From)})
-	}
-	return append(slots, stagedSlots(slots, start, end, s.before, s.after)...)
-}
-
-// stagedSlots repeats the slots that a file left by an interrupted cleaner pass covers.
-func stagedSlots(slots []slot, logs ...*log.Log) (out []slot) {
-	i := slices.IndexFunc(logs, func(l *log.Log) bool { return len(l.Staged) > 0 })
-	for j := 0; i >= 0 && j < len(logs[i].Staged); j++ {
-		seg, count := &logs[i].Staged[j], len(out)
-		for _, x := range slots {
-			if x.To > seg.BaseOffset && x.From < max(view.SegEnd(seg), seg.BaseOffset+1) {
-				out = append(out, slot{Offsets: x.Offsets, staged: true, first: len(out) == count})
-			}
-		}
-	}
-	return out
-}
-
-// unfolded lists the offsets that get a cell of their own: those that the stop keeps or points at,
-// or else the newest records.
-func (s *scene) unfolded(l *log.Log, from, to int64, count int) (offsets []int64) {
-	keep := s.in.Cue.Keep
-	if keep.To == 0 && to-from <= int64(count) {
-		keep = view.Offsets{From: from, To: to}
-	}
-	kept, end := int64(keptMax*count/singlesMax), min(keep.To, to, keep.From+keptMax)
-	for offset := max(keep.From, end-kept); offset < end; offset++ {
-		offsets = append(offsets, offset)
-	}
-	for i := len(l.Segments) - 1; i >= 0 && keep.To == 0; i-- {
-		batches := l.Segments[i].Batches
-		for j := len(batches) - 1; j >= 0 && len(offsets) < count/2; j-- {
-			records := s.in.Cache.Batch(&batches[j]).Records
-			for _, r := range records[max(len(records)+len(offsets)-count/2, 0):] {
-				offsets = append(offsets, r.Offset)
-			}
-		}
-	}
-	for _, q := range []view.Selection{s.in.Select, s.in.Cue.Focus} {
-		if q.Kind == view.SelectRecord && q.ID < to {
-			offsets = append(offsets, q.ID)
-		}
-	}
-	return offsets
-}
-
-// bestGrid tries each number of columns, and returns the grid with the largest cells.
-func (s *scene) bestGrid(slots []slot, b draw.Box, p packing) (best *grid) {
-	var largest float32
-	cycle, least := s.keyCycle(slots), s.leastColumn(slots)
-	if b.W/float32(cycle) < least {
-		cycle = 1
-	}
-	for columns := max(cycle, int(b.W/150), 3); b.W/float32(columns) >= least; columns += cycle {
-		g := &grid{slots: slices.Clone(slots), packing: p}
-		pitch, wraps := g.flowEqual(b, columns)
-		height := s.stackLines(g, b, pitch)
-		size := min(pitch, 2.2*height) + height/8
-		if wraps {
-			size = min(size, 50) - 1/size // a segment in one line reads better than large cells
-		}
-		if height >= trackLeast && (wraps || !p.dense) && size > largest {
-			best, largest = g, size
-		}
-		if len(g.lines) == 1 {
-			break
-		}
-	}
-	return best
-}
-
-// leastColumn is the width in which the kept records show their values, and their keys without the
-// first word, if all keys share it.
-func (s *scene) leastColumn(slots []slot) float32 {
-	const narrowest, widest, margins = 34, 80, 4
-	least := float32(narrowest)
+	need, cells := float32(cellLeast), 0
 	for _, x := range slots {
-		if r := s.original(x.From); r != nil && s.in.Cue.Keep.Has(x.From) {
+		if r := s.original(x.From); x.followed && r != nil {
 			cell := logview.Cell{Key: r.Key, Value: s.valueOf(r)}
-			if start, rest, cut := strings.Cut(r.Key, "-"); cut &&
-				strings.HasPrefix(s.in.Overview.Prefix[s.topic][0], start+"-") {
-				cell.Key = rest
-			}
-			least = max(least, min(cell.Width(s.T, theme.Tiny)-margins, widest))
+			need = max(need, min(cell.Width(s.T, theme.Body), cellMost))
+			cells++
 		}
 	}
-	return least
-}
-
-// keyCycle is the number of keys that the kept records go through again and again, or 1. Lines of
-// that length put the versions of a key under each other.
-func (s *scene) keyCycle(slots []slot) int {
-	if first := s.original(slots[0].From); first != nil && s.in.Cue.Keep.To > 0 {
-		for n := 4; n <= 10 && 2*n < len(slots); n++ {
-			second, third := s.original(first.Offset+int64(n)), s.original(first.Offset+int64(2*n))
-			if second != nil && third != nil && second.Key == first.Key && third.Key == first.Key {
-				return n
-			}
+	noOffsets = noOffsets || cells == 0
+	var bestScore float32
+	for width := need; width <= cellMost && len(slots) > 0; width += 4 {
+		g := &grid{slots: slices.Clone(slots), noOffsets: noOffsets}
+		wraps := g.flow(b, width)
+		height := s.stackLines(g, b, width*0.75)
+		score := min(width, enough, 1.6*height) + height/8 - linePenalty*float32(len(g.lines))
+		if wraps {
+			score -= wrapPenalty
+		}
+		if height < twoLineTrack {
+			score -= 3 * cellMost
+		}
+		if best == nil || score > bestScore {
+			best, bestScore, track = g, score, height
 		}
 	}
-	return 1
+	return best, track
 }
 
-// flowEqual places slots of equal width. It returns that width, and whether a segment wraps.
-func (g *grid) flowEqual(b draw.Box, columns int) (pitch float32, wraps bool) {
-	if g.dense {
-		_, b = b.CutLeft(offsetMargin, 0)
+// width is that of a slot's column, beside cells of some width.
+func (x *slot) width(cell float32) float32 {
+	switch {
+	case x.followed:
+		return cell
+	case x.To > x.From+1:
+		return pileWidth
 	}
-	if pitch = b.W / float32(columns); pitch > 56 {
-		pitch -= 2 * segmentGap / float32(columns)
-	}
-	least := float32(labelWidth)
-	if g.tight {
-		least = 0
-	}
-	return pitch, g.flow(b, func(*slot) float32 { return pitch }, least, false)
+	return min(max(cell*tileShare, tileLeast), tileMost)
 }
 
-// flow gives each slot its line and its place. A segment takes at least some width, and starts a
-// new line unless it fits the current one. It reports whether a segment takes several lines.
-func (g *grid) flow(b draw.Box, widthOf func(*slot) float32, least float32,
-	centred bool) (wraps bool) {
+// flow gives each slot its line and its place, beside cells of some width. A segment starts a new
+// line unless it fits the current one. It reports whether a segment takes several lines.
+func (g *grid) flow(b draw.Box, cell float32) (wraps bool) {
 	x, right, line := b.X, b.X, 0
 	for from, to := 0, 0; from < len(g.slots); from = to {
-		width := widthOf(&g.slots[from])
+		width := g.slots[from].width(cell)
 		for to = from + 1; to < len(g.slots) && !g.slots[to].first; to++ {
-			width += widthOf(&g.slots[to])
+			width += g.slots[to].width(cell)
 		}
-		if centred && (to == len(g.slots) || g.slots[to].staged) {
+		if to == len(g.slots) || g.slots[to].staged {
 			width = max(width, activeWidth)
 		}
-		if from > 0 && (g.slots[from].staged || x+max(width, least) > b.Right()+0.5) {
+		if from > 0 && (g.slots[from].staged || x+width > b.Right()+0.5) {
 			x, line = b.X, line+1
 		}
 		right = max(right, min(x+width, b.Right()))
 		for i := from; i < to; i++ {
 			at := &g.slots[i]
-			if x+widthOf(at) > b.Right()+0.5 && i > from {
+			if x+at.width(cell) > b.Right()+0.5 && i > from {
 				x, line, wraps = b.X, line+1, true
 			}
-			at.line, at.box = line, draw.B(x, 0, widthOf(at), 0)
+			at.line, at.box = line, draw.B(x, 0, at.width(cell), 0)
 			x += at.box.W
 		}
-		x += max(least-width, 0) + segmentGap
+		x += segmentGap
 	}
 	g.lines = make([]gridLine, line+1)
 	reach := b.Right()
@@ -284,9 +189,7 @@ func (g *grid) flow(b draw.Box, widthOf func(*slot) float32, least float32,
 		if i+1 < len(g.slots) && g.slots[i+1].line != at.line {
 			reach = b.Right()
 		}
-		if centred {
-			at.box.X += (b.Right() - right) / 2
-		}
+		at.box.X += (b.Right() - right) / 2
 		at.reach = reach
 		if at.first {
 			reach = at.box.X - 6
@@ -298,9 +201,7 @@ func (g *grid) flow(b draw.Box, widthOf func(*slot) float32, least float32,
 // stackLines divides the height of a box among the lines, and returns the height of a track.
 func (s *scene) stackLines(g *grid, b draw.Box, pitch float32) float32 {
 	label, offsets, gap := s.px+5, s.px+2, float32(2)
-	if g.dense {
-		label, offsets = 15, 0
-	} else if g.noOffsets {
+	if g.noOffsets {
 		offsets = 0
 	}
 	for _, x := range g.slots {

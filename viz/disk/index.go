@@ -112,7 +112,7 @@ func (s *scene) entries(b draw.Box, name string, head [2]string, rows [][2]strin
 	s.At(draw.Boxes, func() { s.Rect(box, draw.Fill(t.Card).Edged(t.Line, 1.2).Round(8)) })
 	in := box.Pad(10, 4)
 	row := func(i int) draw.Box { return draw.B(in.X, in.Y+float32(i)*line, in.W, line) }
-	if s.hasSubject() && last-first == len(rows) {
+	if last-first == len(rows) {
 		s.write(row(0), name, t.Data(s.px).Bold())
 	} else {
 		s.pair(row(0), [2]string{name, i18n.Number(int64(len(rows)))}, t.Data(s.px).Bold())
@@ -148,8 +148,7 @@ func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
 	for i := range s.now().Segments {
 		seg := &s.now().Segments[i]
 		tape, ok := tapes[seg.BaseOffset]
-		ok = ok && (!s.hasSubject() || s.holdsSubject(seg) || s.search != nil &&
-			s.search.Segment == seg.BaseOffset)
+		ok = ok && (s.holdsSubject(seg) || s.search != nil && s.search.Segment == seg.BaseOffset)
 		for j := 0; ok && j < len(seg.Index); j++ {
 			at := draw.P(tape.X+float32(seg.Index[j].Position)*k, tape.Bottom()+4)
 			s.At(draw.Boxes, func() { s.Triangle(at, draw.Up, 9, draw.Fill(t.Wood)) })

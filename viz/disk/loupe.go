@@ -18,7 +18,6 @@ type lens struct {
 	limit    int64         // segment.bytes
 	next     *record.Batch // the first one of the next file, if it did not fit into this one
 	coming   int64         // size of a batch that is on its way to the end of the file
-	active   bool
 }
 
 // lastLeast is how many batches as long as the last one fit before the end of a file at most: it is
@@ -113,7 +112,6 @@ func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
 	if s.before != s.after || s.in.Phase < 1 {
 		hold := theme.Clamp(1 - 8*s.t)
 		v, ok := s.lensOf(s.in.Before, s.before)
-		v.active = ok && v.seg.BaseOffset == s.before.ActiveSegment().BaseOffset
 		if v.coming > 0 { // it comes down to the end of the file before anything is decided
 			hold = theme.Clamp(4 - 8*s.t)
 		}
@@ -125,7 +123,6 @@ func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
 		}
 	}
 	v, ok := s.lensOf(s.in.After, s.after)
-	v.active = ok && v.seg.BaseOffset == s.after.ActiveSegment().BaseOffset
 	if ok {
 		s.Faded(8*s.t-7, func() { s.glass(&v, b, tapes, scale, 0) })
 	}
@@ -151,18 +148,11 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 		lift = lane.H * 0.3
 	}
 	cells := draw.B(lane.X, lane.Y+lift, lane.W, lane.H-lift)
-	s.plain = t.Plain
-	if v.active {
-		s.plain = t.Live
-	}
 	small := s.px
-	if s.hasSubject() {
-		s.plain = s.segmentTint(v.seg.BaseOffset)
-	}
 	if small == theme.Lead && cells.H >= 70 {
 		s.px = theme.Head
 	}
-	defer func() { s.px, s.plain = small, t.Plain }()
+	defer func() { s.px = small }()
 	s.Clipped(draw.B(b.X+2, b.Y, b.W-4, b.H), func() {
 		for i := view.BatchAt(v.seg, 0); i < len(v.seg.Batches); i++ {
 			from, batch := int64(v.seg.Positions[i]), &v.seg.Batches[i]
@@ -215,9 +205,9 @@ func (s *scene) glassLabels(v *lens, head, foot draw.Box, x, zoom float32) {
 		return
 	}
 	_, head = head.CutRight(80, 0) // the zoom buttons
-	title := s.in.Say("disk.loupe", "n", int64(zoom+0.5))
-	if s.hasSubject() {
-		title = s.in.Say("disk.magnified")
+	title := s.in.Say("disk.magnified")
+	if s.subject.All {
+		title = s.in.Say("disk.loupe", "n", int64(zoom+0.5))
 	}
 	s.row(head, 10, word{title, s.T.Words(s.px).Bold().In(s.T.Wait.Edge)}, codec)
 }
@@ -226,9 +216,9 @@ func (s *scene) glassLabels(v *lens, head, foot draw.Box, x, zoom float32) {
 // of the loupe has no words.
 func (s *scene) magnified(b *record.Batch, at, glass draw.Box) {
 	list := s.in.Cache.Batch(b).Records
-	w := at.W / float32(max(len(list), 1))
+	w, plain := at.W/float32(max(len(list), 1)), s.tintAt(b.BaseOffset)
 	if len(list) == 0 || w < least {
-		s.At(draw.Boxes, func() { s.Rect(at.Pad(1, 3), s.plain.Style(1.6, min(7, at.W/3))) })
+		s.At(draw.Boxes, func() { s.Rect(at.Pad(1, 3), plain.Style(1.6, min(7, at.W/3))) })
 		s.summary(b, at.Meet(glass.Pad(4, 0)))
 		return
 	}
@@ -237,11 +227,11 @@ func (s *scene) magnified(b *record.Batch, at, glass draw.Box) {
 		cell := column.Pad(min(2, w/10), 3)
 		switch {
 		case cell.X >= glass.X+2 && cell.Right() <= glass.Right()-2:
-			s.sized(b, &list[i], column, draw.B(at.X, at.Bottom(), at.W, s.px+2))
+			s.sized(b, &list[i], column)
 		case cell.Right() > glass.X && cell.X < glass.Right():
-			tint := s.tint(&list[i])
-			if !s.follows(&list[i]) {
-				tint = s.plain
+			tint := plain
+			if s.follows(&list[i]) && !list[i].NoKey {
+				tint = s.tint(&list[i])
 			}
 			s.At(draw.Boxes, func() { s.Rect(cell, tint.Style(1.6, 7)) })
 		}
@@ -297,7 +287,7 @@ func (s *scene) cone(v *lens, b draw.Box, tapes map[int64]draw.Box, scale float3
 // zooms are the buttons of the loupe.
 func (s *scene) zooms(b draw.Box) {
 	zoom := s.in.View.Zoom
-	if b.W < 330 || b.H < lowGlass || s.in.Chrome == view.Plate || s.hasSubject() && zoom <= 1 {
+	if b.W < 330 || b.H < lowGlass || s.in.Chrome == view.Plate || !s.subject.All && zoom <= 1 {
 		return
 	}
 	s.At(draw.Back, func() {

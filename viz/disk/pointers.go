@@ -10,14 +10,10 @@ import (
 
 // pointers are those of the partition, in the step that an input plays.
 func (s *scene) pointers(in *view.Input) []logrow.Reader {
-	if !s.draws("pointers") {
+	if !s.draws("pointers") || s.pointersDropped {
 		return nil
 	}
-	all := s.allPointers(in)
-	if !s.hasSubject() {
-		return all
-	}
-	return slices.DeleteFunc(slices.Clone(all), func(p logrow.Reader) bool {
+	return slices.DeleteFunc(s.allPointers(in), func(p logrow.Reader) bool {
 		if !p.Committed() {
 			return !s.followsClient(in.After.Name(p.Client))
 		}
@@ -56,7 +52,7 @@ func (s *scene) drawPointers(g *grid) {
 	for _, p := range s.pointers(s.in) {
 		offset, partial := readUpTo(p.From, p.Offset, s.t)
 		line, x := g.boundary(offset)
-		if !p.Committed() && !s.cards {
+		if !p.Committed() && !s.hasCard(p.Client) {
 			p.Line = "select " + s.in.After.Name(p.Client)
 		}
 		lines[line] = append(lines[line], p)

@@ -1,6 +1,10 @@
 package disk
 
 import (
+	"fmt"
+	"slices"
+
+	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -9,213 +13,176 @@ import (
 	"highwater/viz/view"
 )
 
-// reader is a consumer at this moment: the table that it has built, and how far it has come.
-type reader struct {
-	*view.Reading
-	upTo int64
-	live bool // it reads just now
-}
+// The sizes of a consumer's card, in points.
+const (
+	cardLeast, cardMost     = 50, 84 // its height
+	cardName                = 96
+	cardCell, cellNarrowest = 92, 72
+	cardGap                 = 14
+	heldLeast               = 5 // the cells that all cards together have on any stage
+	// logLeast is the height that the cards leave to the log.
+	logLeast = 84
+)
 
-// readers are the consumers of the partition that have begun to read.
-func (s *scene) readers() []reader {
-	var out []reader
+// readers are the latest read of each consumer of the partition, up to a step.
+func (s *scene) readers(step int) (list []*view.Reading) {
 	for i := range s.in.Readings {
 		r := &s.in.Readings[i]
-		if r.Topic != s.topic || r.Part != s.part || r.Step > s.in.Step.N {
+		if r.Topic != s.topic || r.Part != s.part || r.Step > step {
 			continue
 		}
-		x := reader{Reading: r, upTo: r.To}
-		if r.Step == s.in.Step.N && s.t < 1 {
-			x.live = true
-			x.upTo, _ = readUpTo(r.From, r.To, s.t)
-		}
-		at := len(out)
-		for j := range out {
-			if out[j].Client == r.Client {
-				at = j
-			}
-		}
-		if at == len(out) {
-			out = append(out, x)
-		}
-		out[at] = x
-	}
-	var named []reader // a small stage has room for one whole table
-	for _, r := range out {
-		if s.px < theme.Lead && s.in.Cue.Names(view.SubjectClient, s.in.After.Name(r.Client)) {
-			named = append(named, r)
+		known := slices.IndexFunc(list, func(o *view.Reading) bool { return o.Client == r.Client })
+		if known >= 0 {
+			list[known] = r
+		} else {
+			list = append(list, r)
 		}
 	}
-	// A named key is compared in all tables.
-	if named != nil && !s.in.Cue.NamesAny(view.SubjectKey) && !s.hasSubject() {
-		return named
-	}
-	return out
+	return list
 }
 
-// read tells that somebody builds a table from this partition, sooner or later.
-func (s *scene) read() bool {
-	for i := range s.in.Readings {
-		if r := &s.in.Readings[i]; r.Topic == s.topic && r.Part == s.part &&
-			(r.Keyed() || r.Records == 0 && !s.tiered()) {
-			return true
-		}
+// reading reports whether a read plays now.
+func (s *scene) reading(r *view.Reading) bool { return r.Step == s.in.Step.N && s.t < 1 }
+
+// cardHolders are the consumers that have a card in a row of some width, at the next stop. One that
+// has read only records without keys has nothing to show.
+func (s *scene) cardHolders(width float32) []*view.Reading {
+	list := slices.DeleteFunc(s.readers(max(s.in.Cue.To, s.in.Step.N)), func(r *view.Reading) bool {
+		return !s.followsClient(s.in.AtStop().After.Name(r.Client)) ||
+			!r.Keyed() && (r.Records > 0 || s.tiered())
+	})
+	most := max(int(width/(cardName+2*cardCell)), 2)
+	if width < 2*(cardName+cellNarrowest)+cardGap && s.subject.All {
+		most = 1
 	}
-	return false
+	return list[max(len(list)-most, 0):]
 }
 
-// readersBeside draws consumers at the right of the files, or under them, and returns what is left.
-func (s *scene) readersBeside(b draw.Box) draw.Box {
-	list := s.readers()
-	n := float32(max(len(list), 1))
-	switch {
-	case s.hasSubject():
-		return s.reserveCards(b)
-	case !s.read() || s.in.Cue.Off&view.ConsumerTable != 0:
+// hasCard reports whether a consumer is drawn as a card.
+func (s *scene) hasCard(id api.NodeID) bool {
+	return !s.cardRow.Empty() && slices.ContainsFunc(s.cardHolders(s.cardRow.W),
+		func(r *view.Reading) bool { return r.Client == id })
+}
+
+// reserveCards takes the room for the consumers' cards from the bottom of a box.
+func (s *scene) reserveCards(b draw.Box) draw.Box {
+	if !s.draws("table") || len(s.cardHolders(b.W)) == 0 {
 		return b
-	case b.W >= 680:
-		side, rest := b.CutRight(min(212, b.W*0.24), 26)
-		y := side.Y
-		s.in.Need(side.H, float32(len(list))*(min(s.tableHeight(), 10/n*(s.px+9)+14)+14))
-		for i := range list {
-			y += s.reader(&list[i], draw.B(side.X, y, side.W, side.H/n-14)) + 14
-		}
-		return rest
-	case b.H < 300 && len(list) > 0:
-		s.in.Need(b.H, 300)
-	case b.H >= 300:
-		return s.readersUnder(b, min(s.tableHeight(), b.H/3))
 	}
+	left := s.leaveToLog("table", logLeast)
+	s.in.Need(b.H, left+cardLeast+30)
+	if b.H < left+cardLeast {
+		return b
+	}
+	height := min(b.H*0.3, cardMost)
+	if s.subject.All {
+		height = min(height, b.H-s.needed()-s.reserved)
+	}
+	s.cardRow, b = b.CutBottom(max(height, cardLeast), 6)
 	return b
 }
 
-// tableHeight is what the longest table of all consumers takes in one column.
-func (s *scene) tableHeight() float32 {
-	rows := 0
-	for _, r := range s.readers() {
-		rows = max(rows, len(r.Table(r.upTo)))
+// heldBy returns the subject's records in a consumer's table, once it has read up to an offset. If
+// there are more than some number, those that the stop names or that are deleted come first, and
+// the others are counted.
+func (s *scene) heldBy(r *view.Reading, upTo int64, most int) (rows []view.Record, omitted int) {
+	rows = slices.DeleteFunc(r.Table(upTo), func(row view.Record) bool { return !s.follows(&row) })
+	if len(rows) <= most {
+		return rows, 0
 	}
-	return float32(max(rows, 3)+1)*(s.px+9) + 14
+	rank := func(row view.Record) int {
+		switch {
+		case s.stressed(&row):
+			return 0
+		case row.Kind == view.KindTombstone || s.in.Diary.Missed(&row, s.in.Step.N):
+			return 1
+		}
+		return 2
+	}
+	slices.SortStableFunc(rows, func(a, b view.Record) int { return rank(a) - rank(b) })
+	return rows[:most], len(rows) - most
 }
 
-// readersUnder draws consumers in a row at the bottom and returns what is left.
-func (s *scene) readersUnder(b draw.Box, height float32) draw.Box {
-	list := s.readers()
-	row, rest := b.CutBottom(height, 14)
-	w := min(row.W/float32(max(len(list), 1)), 340)
-	for i := range list {
-		s.reader(&list[i], draw.B(row.X+float32(i)*w, row.Y, w-12, row.H))
+// drawCards draws the consumers in the reserved row, after the log from which their records come.
+func (s *scene) drawCards() {
+	row := s.cardRow
+	holders := s.cardHolders(row.W)
+	if row.Empty() || len(holders) == 0 {
+		return
 	}
-	return rest
+	fixed := float32(len(holders))*(cardName+cardGap+8) - cardGap
+	most := int((row.W - fixed) / cellNarrowest)
+	if !s.subject.All {
+		most = max(most, heldLeast)
+	}
+	most = max(most/len(holders), 1)
+	var cells []float32
+	var allCells float32
+	for _, r := range holders {
+		rows, _ := s.heldBy(r, r.To, most)
+		cells = append(cells, float32(len(rows)))
+		allCells += cells[len(cells)-1]
+	}
+	cell := min((row.W-fixed)/max(allCells, 1), cardCell)
+	_, row = row.CutLeft((row.W-fixed-cell*allCells)/2, 0)
+	readers := s.readers(s.in.Step.N)
+	for i, holder := range holders {
+		var box draw.Box
+		box, row = row.CutLeft(cardName+8+cell*cells[i], cardGap)
+		for _, r := range readers {
+			if r.Client == holder.Client {
+				s.card(r, cell, max(int(cells[i]), 1)).Draw(s.Kit, box)
+			}
+		}
+	}
 }
 
-// reader draws a consumer with its table, the last value of each key that it has read, and returns
-// its height.
-func (s *scene) reader(r *reader, b draw.Box) float32 {
-	t, line := s.in.Theme, s.px+9
-	if b.H < 2*line+12 {
-		return 0
+// card is a consumer with the subject's records, in at most some cells of a width.
+func (s *scene) card(r *view.Reading, cell float32, most int) nodeview.Consumer {
+	const margin = 6
+	name, status := s.in.After.Name(r.Client), s.in.Say("disk.consumer")
+	if c := cluster.Consumer(s.in.After, r.Client); c != nil && c.Group == "" && !s.reading(r) {
+		status = s.in.Say("disk.records", "n", r.Records)
 	}
-	rows := r.Table(r.upTo)
-	s.in.Overview.Sort(rows)
-	cols, room := 1, int((b.H-line-14)/line)
-	if len(rows) > room && b.W >= 260 {
-		cols = 2
-	}
-	if len(rows) > room*cols {
-		s.promote(rows)
-	}
-	room = min(room, (len(rows)+cols-1)/cols)
-	height := line + 14 + float32(room)*line
-	s.cards = true
-	in, client := b.Pad(12, 6), s.in.After.Name(r.Client)
-	progress := s.in.Say("disk.read", "n", r.upTo)
-	if c := cluster.Consumer(s.in.After, r.Client); !r.live &&
-		(len(rows) == 0 || c != nil && c.Group == "") {
-		progress = s.in.Say("disk.records", "n", r.Records)
-	}
-	card := nodeview.Card{
-		Title:  nodeview.Text{Forms: []string{client}, Words: t.Words(s.px).Bold()},
-		Status: nodeview.Text{Forms: []string{progress}, Words: t.Words(s.px).In(t.Mute)},
-		Target: nodeview.Target{Object: client, Say: s.in.Say("clients.consumer", "name", client),
-			Selected: s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client}}
-	if r.live {
-		card.Tint = theme.Pair{Fill: t.Card, Edge: t.Flight.Edge}
-	}
-	head, _ := in.CutTop(line, 0)
-	s.At(draw.Boxes, func() { card.Draw(s.Kit, draw.B(b.X, b.Y, b.W, height), head, head) })
-	w := in.W / float32(cols)
+	card := nodeview.Consumer{NameWidth: cardName - margin - 2, Margin: margin, CellMost: cell,
+		Reduced: s.in.Reduced}
+	card.Title = nodeview.Text{Forms: []string{name}, Words: s.T.Words(s.px).Bold()}
+	card.Status = nodeview.Text{Forms: []string{status}, Words: s.T.Words(theme.Body).In(s.T.Mute)}
+	card.Target = nodeview.Target{Object: name, Say: s.in.Say("clients.consumer", "name", name),
+		Selected: s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client}
+	earlier, _ := s.heldBy(r, r.From, most)
+	rows, omitted := s.heldBy(r, r.To, most)
 	for i := range rows {
-		if i == room*cols-1 && len(rows) > room*cols {
-			more := s.in.Say("replicas.more", "n", len(rows)-i)
-			s.row(draw.B(in.X+float32(i/room)*w, in.Y+float32(i%room+1)*line, w, line), 0,
-				word{more, t.Words(s.px).In(t.Mute)})
-			break
+		held := nodeview.Held{Cell: s.heldCell(&rows[i], cell), From: s.spots[rows[i].Offset],
+			Progress: s.wayToCard(r, rows[i].Offset)}
+		if i < len(earlier) {
+			replaced := s.heldCell(&earlier[i], cell)
+			held.Replaces = &replaced
 		}
-		at := draw.B(in.X+float32(i/room)*w, in.Y+float32(i%room+1)*line, w, line)
-		if cols > 1 && i/room == 0 {
-			at.W -= 14
-		}
-		s.known(&rows[i], at)
+		card.Held = append(card.Held, held)
 	}
-	return height
+	if omitted > 0 {
+		card.Status.Forms = []string{s.in.Say("replicas.more", "n", omitted), fmt.Sprint("+", omitted)}
+	}
+	return card
 }
 
-// promote moves deleted keys, and those that the stop names, to the top of a table.
-func (s *scene) promote(rows []view.Record) {
-	front := 0
-	for i, r := range rows {
-		if r.Kind == view.KindTombstone || s.in.Cue.Names(view.SubjectKey, r.Key) {
-			copy(rows[front+1:], rows[front:i])
-			rows[front] = r
-			front++
-		}
+// wayToCard is how far a record has come from the log to a consumer. They leave in order.
+func (s *scene) wayToCard(r *view.Reading, offset int64) float32 {
+	const flight = 0.45 // of the read's time
+	if !s.reading(r) || offset < r.From {
+		return 1
 	}
+	leaves := (1 - flight) * float32(offset-r.From) / float32(max(r.To-r.From, 1))
+	return theme.Clamp((s.t - leaves) / flight)
 }
 
-// known is what a consumer knows of a key.
-func (s *scene) known(r *view.Record, b draw.Box) {
-	t := s.in.Theme
-	kw := t.Words(s.px).Bold().In(s.tint(r).Edge)
-	vw := t.Words(s.px).At(draw.End)
-	value := s.valueOf(r)
-	if r.Kind == view.KindTombstone {
-		value, vw, kw = "–", vw.In(t.Mute), kw.In(t.Mute).Struck()
-	}
+// heldCell is a record in a consumer. It has a red ring once its deletion can no longer be read.
+func (s *scene) heldCell(r *view.Record, width float32) logview.Cell {
+	c := s.cellOf(r, width-4)
+	c.Marks = 0
 	if s.in.Diary.Missed(r, s.in.Step.N) {
-		s.At(draw.Boxes, func() { s.Rect(b.Pad(-5, 1), t.Gone.Style(1.5, 5)) })
-		kw, vw = kw.In(t.Gone.Edge), vw.In(t.Gone.Edge).Bold()
+		c.Marks = logview.Wrong
 	}
-	vw = fitting(value, b.W*0.6, vw)
-	value, _ = logview.Shorten(vw, value, s.in.Overview.Prefix[s.topic][1], b.W*0.6)
-	width := vw.Width(value)
-	key, _ := view.FitText(kw, r.Key, s.in.Overview.Prefix[s.topic][0], b.W-width-8)
-	s.At(draw.Labels, func() {
-		s.TextIn(draw.B(b.X, b.Y, b.W-width-8, b.H), key, kw)
-		s.TextIn(draw.B(b.Right()-width-1, b.Y, width+1, b.H), value, vw)
-	})
-}
-
-// walker shows where in the files a consumer reads just now.
-func (s *scene) walker(tapes map[int64]draw.Box, k float32) {
-	for _, r := range s.readers() {
-		i := s.after.SegmentIndex(r.upTo)
-		if !r.live || i < 0 {
-			continue
-		}
-		seg := &s.after.Segments[i]
-		tape, ok := tapes[seg.BaseOffset]
-		if !ok {
-			continue
-		}
-		at := float32(seg.Size)
-		if j := view.BatchAt(seg, r.upTo); j < len(seg.Positions) {
-			batch := &seg.Batches[j]
-			_, partial := readUpTo(r.From, r.To, s.t)
-			within := (float32(r.upTo-batch.BaseOffset) + partial) /
-				float32(batch.LastOffset()+1-batch.BaseOffset)
-			at = float32(seg.Positions[j]) + theme.Clamp(within)*float32(batch.Size())
-		}
-		s.cursor(tape, tape.X+at*k, s.T.Flight.Edge)
-	}
+	return c
 }

@@ -2,7 +2,9 @@ package disk
 
 import (
 	"fmt"
+	"math"
 	"slices"
+	"strconv"
 
 	"highwater/core/log"
 	"highwater/viz/cluster"
@@ -120,25 +122,8 @@ func (s *scene) track(g *grid, f *file) {
 		s.mark(view.SelectSegment, f.base, b)
 	}
 	row := g.labelOf(slots[0])
-	if s.hasSubject() {
-		s.fileTarget(f, row.Meet(tracks(slots)[0].Pad(0, -row.H*3)))
-		withOffsets := slices.Contains(s.in.Cue.Subject.Segments, f.base)
-		s.row(row, 8, s.plainLabel(f, row.W, withOffsets)...)
-		return
-	}
-	s.fileTarget(f, row)
-	data, words := s.T.Data(min(s.px, row.H-4)), s.T.Words(min(s.px, row.H-4))
-	room := min(row.W, data.Width("…0000.log.cleaned")+9)
-	list := []word{{s.fileName(f, data, room), data.In(s.T.Mute)},
-		{s.note(f), words.In(s.T.Flight.Edge)}}
-	if f.state == active {
-		list = slices.Insert(list, 1,
-			word{s.in.Say("stage.active"), words.Bold().In(s.T.Live.Edge)})
-	}
-	if s.draws("sizes") {
-		list = append(list, word{i18n.Size(s.in.Lang, f.size), words.In(s.T.Mute)})
-	}
-	s.row(row, 8, list...)
+	s.fileTarget(f, row.Meet(tracks(slots)[0].Pad(0, -row.H*3)))
+	s.row(row, 8, s.label(f, row.W, s.subject.HasSegment(f.base))...)
 }
 
 func (s *scene) fileTarget(f *file, b draw.Box) {
@@ -165,14 +150,12 @@ func (s *scene) expired(g *grid, files []file) {
 				s.in.Say("disk.unread-count", "n", unread), texts[1]}
 		}
 		label := g.labelOf(x)
-		if s.hasSubject() { // one label for all of them
+		if i == 0 { // one label for all of them
 			for _, next := range slots {
 				if next.line == x.line {
 					label.W = next.reach - label.X
 				}
 			}
-		}
-		if i == 0 || !s.hasSubject() {
 			view.Whole(s.Kit, label, s.T.Words(min(s.px, label.H-4)).Bold().In(s.T.Gone.Edge),
 				texts...)
 		}
@@ -238,56 +221,80 @@ func (s *scene) slot(g *grid, i int) {
 	}
 	b = b.Pad(0, min(b.H-26, 0)/2) // and a low one to the value's line
 	b = b.Shift(0, (theme.Out(arrived)-1)*24)
-	switch row := g.lines[x.line].offsets; {
-	case s.hasSubject() && (!x.followed || g.noOffsets):
-	case !g.dense:
-		logview.Offset(s.Kit, draw.B(x.box.X, row.Y, x.box.W, row.H), x.From,
-			min(x.To, max(s.upTo, x.From+1)), s.px-1)
-	case i == 0 || g.slots[i-1].line != x.line:
-		logview.Offset(s.Kit, draw.B(x.box.X-offsetMargin, x.box.Y, offsetMargin, x.box.H), x.From,
-			x.From+1, theme.Tiny)
+	if row := g.lines[x.line].offsets; x.followed && !g.noOffsets {
+		logview.Offset(s.Kit, draw.B(x.box.X, row.Y, x.box.W, row.H), x.From, x.To, s.px-1)
 	}
 	if x.followed && !x.staged {
 		s.spots[x.From] = b
 	}
 	s.Faded(arrived, func() {
 		switch {
-		case count > 0 && s.hasSubject() && !x.followed:
-			s.quietSlot(x, count, r, b)
-		case count > 0 && x.To > x.From+1:
-			s.in.Explain(view.SymbolFolded)
-			logview.Pile(s.Kit, b, count, s.T.Plain.Style(1.2, logview.Radius(b)), s.px+2)
-		case count == 1:
+		case count == 0:
+			s.gap(x, b)
+		case x.followed:
 			s.record(s.cellOf(r, b.W), r, b)
 		default:
-			s.gap(x, b)
+			s.quietSlot(x, count, r, b)
 		}
 	})
 }
 
-// gap draws the place of records that compaction or retention has removed.
+// quietSlot draws a slot without a cell that holds some records, the first of which is r.
+func (s *scene) quietSlot(x *slot, count int, r *view.Record, b draw.Box) {
+	tile, c := logview.TileBox(b), s.cellOf(r, b.W)
+	tint := s.tintAt(x.From)
+	if s.subject.All { // blue would pass for the colour of a key
+		tint = s.quietTint()
+	}
+	switch {
+	case x.To > x.From+1:
+		tile.X, tile.W = b.X, b.W
+		s.At(draw.Boxes, func() { s.Rect(tile, draw.Fill(tint.Fill).Round(5)) })
+		if tile.H >= theme.Body+3 {
+			view.Whole(s.Kit, tile.Pad(2, 0), s.T.Words(theme.Body).At(draw.Middle),
+				view.Times(count))
+		}
+		s.logRow().Target(r, b, s.in.Say("replicas.folded", "n", count, "from", x.From,
+			"to", x.To-1))
+	case tint == s.T.Flight && c.Marks&^logview.Selected == 0:
+		s.At(draw.Boxes, func() { s.Rect(tile, s.T.Flight.Style(1.2, min(5, tile.W/4))) })
+		s.mark(view.SelectRecord, r.Offset, tile)
+		s.logRow().Target(r, b, "")
+	default:
+		c.Quiet = true
+		s.record(c, r, b)
+	}
+}
+
+// gap draws the place of records that compaction or retention has removed. A record of the subject
+// stays readable there.
 func (s *scene) gap(x *slot, b draw.Box) {
 	unread := x.From < s.now().LogStart &&
 		slices.ContainsFunc(s.unread(s.in), func(o view.Offsets) bool { return o.Has(x.From) })
-	if s.hasSubject() {
-		s.subjectGap(x, b, unread)
-		return
-	}
-	var c logview.Cell
-	if r := s.original(x.From); r != nil && x.To == x.From+1 {
-		c = s.cellOf(r, b.W)
-	}
-	c.Marks = logview.Removed
 	if x.From >= s.now().LogStart {
-		s.in.DrawCell(s.Kit, c, b)
+		s.in.Explain(view.SymbolRemoved)
+	}
+	r := s.original(x.From)
+	if !x.followed || r == nil {
+		tile := logview.TileBox(b)
+		if x.To > x.From+1 {
+			tile.X, tile.W = b.X, b.W
+		}
+		style := draw.Edge(s.quietTint().Edge, 1)
+		if unread {
+			style = draw.Edge(s.T.Gone.Edge, 1.6)
+		}
+		s.At(draw.Boxes, func() { s.Rect(tile, style.Dashed(2, 3).Round(min(5, tile.W/4))) })
 		return
 	}
-	c.Note = s.in.Say("disk.deleted")
+	c := s.cellOf(r, b.W)
+	c.Marks = logview.Removed
 	if unread {
-		c.Marks, c.Note = c.Marks|logview.Skipped, s.in.Say("disk.unread")
-		s.in.Explain(view.SymbolSkipped)
+		c.Marks = logview.Lost
 	}
 	c.Draw(s.Kit, b)
+	tip := s.in.TipOf(r) + "\n" + s.in.Say("disk.deleted")
+	s.Hit(draw.Hit{Box: b, Line: s.recordLine(x.From), Tip: tip, Say: tip})
 }
 
 // logRow is the log that the cells and their marks come from.
@@ -308,13 +315,11 @@ const valueMax = 40
 // cellOf describes a record for a cell of a width. A size is written whole or not at all.
 func (s *scene) cellOf(r *view.Record, width float32) logview.Cell {
 	c := s.logRow().Cell(r)
-	if c.Value = s.valueOf(r); r.NoKey {
-		c.Tint = s.plain
-	}
+	c.Value = s.valueOf(r)
 	if r.Size > valueMax && s.T.Words(theme.Tiny).Width(c.Value) > width-5 {
 		c.Value = ""
 	}
-	if r.NoKey && s.hasSubject() {
+	if r.NoKey {
 		c.Tint = s.T.Flight
 	}
 	if len(c.Prefix[0]) < 3 { // keys that share a letter by chance
@@ -338,38 +343,16 @@ func (s *scene) valueOf(r *view.Record) string {
 	return i18n.Size(s.in.Lang, int64(r.Size))
 }
 
-// history is what this replica holds at any time in the run, by offset.
-type history struct {
-	records  map[int64]*view.Record
-	versions map[int64]int
-	updates  bool // some key has a second value
+// segmentEnd is the base offset of the segment after the one at a base, or the largest offset.
+func segmentEnd(l *log.Log, base int64) int64 {
+	for i := range l.Segments {
+		if next := l.Segments[i].BaseOffset; next > base {
+			return next
+		}
+	}
+	return math.MaxInt64
 }
 
-func (s *scene) history() *history {
-	if s.past != nil {
-		return s.past
-	}
-	s.past = &history{records: map[int64]*view.Record{}, versions: map[int64]int{}}
-	counts := map[string]int{}
-	for i := 0; s.in.Copies != nil && i < len(s.in.Copies.Held); i++ {
-		c := &s.in.Copies.Held[i]
-		if c.Node != s.node || c.Topic != s.topic || c.Part != s.part {
-			continue
-		}
-		if s.past.records[c.Offset] = &c.Record; !c.NoKey && c.Kind == view.KindValue {
-			counts[c.Key]++
-			s.past.versions[c.Offset] = counts[c.Key]
-			s.past.updates = s.past.updates || counts[c.Key] > 1
-		}
-	}
-	if len(s.past.records) == 0 && s.hasSubject() { // the run is too long to be remembered
-		for i := range s.after.Segments {
-			s.in.Cache.Each(&s.after.Segments[i], 0, s.after.EndOffset,
-				func(r *view.Record) { s.past.records[r.Offset] = r })
-		}
-	}
-	return s.past
+func (s *scene) recordLine(offset int64) string {
+	return "select " + s.dir() + "/" + s.node.String() + "/" + strconv.FormatInt(offset, 10)
 }
-
-// original is the record that was written at an offset, or nil if that is not known.
-func (s *scene) original(offset int64) *view.Record { return s.history().records[offset] }

@@ -1,9 +1,12 @@
 package disk
 
 import (
+	"cmp"
+
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
+	"highwater/internal/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -30,12 +33,15 @@ type scene struct {
 	marksFit bool // index entries have room for their offsets
 	search   *search
 	start    *start
-	plain    theme.Pair         // of a record without a key
 	spots    map[int64]draw.Box // where the batches or records stand that are about to move
 
-	cards   bool     // consumers have their tables
-	cardRow draw.Box // the room for them, in a picture with a subject
+	subject *subject.Subject
 	past    *history // see history
+
+	width           float32  // of the picture
+	reserved        float32  // the height of a time axis, which the parts that no stop has named leave free
+	cardRow         draw.Box // the room for the consumers' cards
+	pointersDropped bool
 }
 
 // besideLeast is the height in which two scenes can stand above each other.
@@ -68,18 +74,15 @@ func (s *scene) show(area draw.Box, shown string, do func(*scene, draw.Box)) {
 	s.Clipped(area.Pad(-12, -4), func() {
 		do(s, s.head(area, shown))
 		s.drawCards()
-		s.passing(area)
 	})
 }
 
 // open finds the partition that is looked at: that of the selected thing, else the first one.
 func open(k ui.Kit, in *view.Input, area draw.Box) *scene {
-	s := &scene{Kit: k, in: in, t: 1, clock: 1, px: wordsIn(area), plain: in.Theme.Plain,
+	s := &scene{Kit: k, in: in, t: 1, clock: 1, px: wordsIn(area), width: area.W,
 		topic: cluster.FirstTopic(in.After),
 		spots: map[int64]draw.Box{}}
-	if s.hasSubject() {
-		s.px = subjectWordsIn(area)
-	}
+	s.subject = cmp.Or(in.Cue.Subject, &subject.Subject{All: true})
 	if topic, part, ok := in.Cue.Partition(in.After); ok {
 		s.topic, s.part = topic, part
 	}
@@ -115,21 +118,8 @@ func open(k ui.Kit, in *view.Input, area draw.Box) *scene {
 	return s
 }
 
-// wordsIn is the size of words on a stage: readable from the last row of a room where there is one.
+// wordsIn is the size of words on a stage.
 func wordsIn(b draw.Box) float32 {
-	switch {
-	case b.W >= 860 && b.H >= 290:
-		return theme.Lead
-	case b.W >= 640 && b.H >= 200:
-		return theme.Body
-	case b.H >= 240:
-		return theme.Small
-	}
-	return theme.Tiny
-}
-
-// subjectWordsIn is the size of words in a picture with a subject, which has fewer of them.
-func subjectWordsIn(b draw.Box) float32 {
 	switch {
 	case b.W >= 1000 && b.H >= 400:
 		return theme.Head

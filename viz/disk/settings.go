@@ -22,7 +22,7 @@ func (Settings) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		if s.draws("sources") {
 			var side draw.Box
 			height := float32(len(places)+1) * (s.px + 12)
-			if keepers := s.keepers(); s.hasSubject() && b.H > height+2*logLeast {
+			if keepers := s.keepers(); b.H > height+2*logLeast {
 				height += float32(len(keepers))*(s.px+14) + 12
 			}
 			side, b = aside(b, 0.48, 350, 520, min(height, b.H))
@@ -112,8 +112,7 @@ func (s *scene) ladder(b draw.Box, title string, list []place, over map[int]stri
 	t := s.in.Theme
 	leastRung, line := max(16, s.T.Least+6), s.px+12
 	lines := float32(len(over) + 1)
-	if b.H < (float32(len(list))+lines)*(line+2) && !s.hasSubject() ||
-		b.H < (float32(len(list))+lines)*(line-4) {
+	if b.H < (float32(len(list))+lines)*(line-4) {
 		lines, over = 1, nil
 	}
 	if over != nil {

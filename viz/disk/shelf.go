@@ -28,22 +28,18 @@ type shelf struct {
 
 // Sizes of rows, in points.
 const (
-	rowMost  = 186
+	rowMost  = 140
 	rowGap   = 12
-	rowUsual = 90 // three rows of this height are kept free, so that one more file moves nothing
 	colLeast = 64
 	colGap   = 14
-
-	subjectRowMost = 140
 )
 
 // way is how files are laid out.
 type way uint8
 
 const (
-	lying  way = iota // those that wait for their deletion have low rows; many files take columns
-	tall              // all rows are equal
-	single            // there is one column, however many files there are
+	lying way = iota // those that wait for their deletion have low rows; many files take columns
+	tall             // all rows are equal
 )
 
 // shelve lays the files of a log out.
@@ -74,7 +70,7 @@ func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
 	if s.heightOf(l)+float32(doomed)*8 > area.H {
 		low = s.px + 7
 	}
-	for how != single && area.W/float32(cols+1) >= colLeast &&
+	for area.W/float32(cols+1) >= colLeast &&
 		(float32(n-doomed)*(s.px+11)+float32(doomed)*low)/float32(cols) > area.H {
 		cols++
 	}
@@ -85,13 +81,9 @@ func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
 	if how == tall || h.many || float32(doomed)*low > area.H/2 {
 		low, doomed = 0, 0
 	}
-	usual := min(max(int(area.H/rowUsual), 1), 3)
-	pitch := min((area.H-float32(doomed)*low)/float32(max(rows-doomed, usual)), rowMost)
-	if s.hasSubject() { // the rows stand in the middle
-		spare := area.H - float32(doomed)*low
-		pitch = min(spare/float32(max(rows-doomed, 1)), subjectRowMost)
-		area.Y += (spare - pitch*float32(rows-doomed)) / 2
-	}
+	spare := area.H - float32(doomed)*low
+	pitch := min(spare/float32(max(rows-doomed, 1)), rowMost)
+	area.Y += (spare - pitch*float32(rows-doomed)) / 2 // the rows stand in the middle
 	y := area.Y
 	for i, k := range h.keys {
 		if i%rows == 0 {
@@ -147,7 +139,11 @@ func (s *scene) needed() float32 {
 	}
 	l := cmp.Or(cluster.Log(s.in.AtStop().After, s.node, s.topic, s.part), s.after)
 	if s.byOffset() {
-		return float32(len(l.Segments)+len(l.Staged)) * (2*s.px + 40)
+		const usualCell = 76
+		keep, labels := s.kept(), min(len(l.Segments)+len(l.Staged), 2) // short ones share a line
+		kept := float32(min(keep.To, l.EndOffset) - keep.From)
+		lines := max(float32(labels), float32(int(kept*usualCell/s.width)+1))
+		return lines*(twoLineTrack+s.px+4) + float32(labels)*(2*s.px+10)
 	}
 	return s.heightOf(l)
 }

@@ -7,6 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -22,9 +23,9 @@ func (Start) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		s.start = s.begins()
 		list := slices.DeleteFunc(s.goesBy(), func(p place) bool {
 			return p.name == ".snapshot" && !s.draws("snapshot") ||
-				p.name != ".snapshot" && s.aboutSnapshot() ||
+				p.name != ".snapshot" && s.aboutSnapshot() && !s.subject.All ||
 				p.name == "recovery point" && !s.draws("recovery-point") ||
-				s.hasSubject() && p.given == "" && p.never == ""
+				p.given == "" && p.never == ""
 		})
 		if s.draws("startup") {
 			var side draw.Box
@@ -96,7 +97,7 @@ func (s *scene) goesBy() []place {
 }
 
 // aboutSnapshot reports whether the stop is about restoring producer state.
-func (s *scene) aboutSnapshot() bool { return s.hasSubject() && s.in.Cue.Parts.Wants("snapshot") }
+func (s *scene) aboutSnapshot() bool { return s.in.Cue.Parts.Wants("snapshot") }
 
 // flushNote says on which side of the recovery point a segment lies, or that its batches were
 // replayed, if the stop shows that.
@@ -105,7 +106,7 @@ func (s *scene) flushNote(f *file) string {
 	case s.aboutSnapshot() && s.start != nil && !s.start.down && !s.start.clean &&
 		f.base >= s.now().Unflushed()[0].BaseOffset:
 		return s.in.Say("start.replayed")
-	case !s.hasSubject() || !s.in.Cue.Parts.Wants("recovery-point"):
+	case !s.in.Cue.Parts.Wants("recovery-point"):
 		return ""
 	case view.SegEnd(f.seg) <= point:
 		return s.in.Say("start.flushed")
@@ -152,4 +153,20 @@ func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
 			s.At(draw.Fx, func() { s.Rect(b, draw.Edge(t.Flight.Edge, 3).Round(6).MayCross()) })
 		})
 	}
+}
+
+// lost counts the records that the cluster has lost.
+func (s *scene) lost() (n int64) {
+	for _, run := range logrow.Lost(s.in, s.topic, s.part) {
+		if run.Cluster == s.node.Cluster() {
+			n += run.Count
+		}
+	}
+	return n
+}
+
+// warn writes a warning in the free part of a segment's row, from x on.
+func (s *scene) warn(row draw.Box, x float32, text string) {
+	view.Whole(s.Kit, draw.B(x+8, row.Y, row.Right()-x-16, row.H),
+		s.T.Words(s.px).Bold().In(s.T.Gone.Edge), text)
 }

@@ -8,7 +8,6 @@ import (
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -23,55 +22,43 @@ func (Files) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "segment.bytes", (*scene).directory)
 }
 
-// directory divides the room among the files, a loupe where batches are too short to be read, what
-// the cleaner waits for, and the consumers that read.
+// directory divides the room among the files, a zoom box where batches are too short to be read,
+// the gauges and the consumers. A rejected config replaces them all.
 func (s *scene) directory(b draw.Box) {
-	need, cue := s.needed(), &s.in.Cue
-	b = s.sizeLimit(s.dirtyRatio(s.readersBeside(b), min(need, 260)))
-	var glass draw.Box
-	rejected := s.refused() != errcode.None && !cue.Repeated
-	if rejected {
+	need := s.needed()
+	b = s.sizeLimit(s.dirtyRatio(s.reserveCards(b)))
+	switch {
+	case s.refused() != errcode.None && !s.in.Cue.Repeated:
 		s.in.Need(b.H, s.refusalHeight(b.W)+14+min(need, 130))
-	}
-	switch h := s.refusalHeight(b.W); {
-	case rejected && (b.H >= h && b.H-h-14 < min(need, 130) || s.hasSubject()):
 		s.nothing(b)
-		return
-	case rejected && b.H >= h:
-		glass, b = b.CutBottom(h, 14)
-		s.refusal(glass)
-		glass = draw.Box{}
-	case s.byOffset() && s.records(b):
-		return
-	case !s.tiered() && !s.wide() && b.H >= 105 && (s.draws("zoom") || s.in.View.Zoom > 1):
-		if v, ok := s.lensOf(s.in.After, s.after); ok && (v.next != nil || v.coming > 0) {
-			s.in.Need(b.H, min(need, filesMost)+lowGlass+10) // only the zoom box shows this batch
-		}
-		if h := s.zoomHeight(b.H, need); h > 0 {
-			glass, b = b.CutBottom(h, 10)
-		}
-	}
-	if s.tiered() {
+	case s.tiered():
 		s.tiers(b)
-		return
+	case s.byOffset() && s.records(b):
+	default:
+		glass, rest := s.zoomBox(b, need)
+		s.tape(rest, glass)
 	}
-	s.tape(b, glass)
 }
 
-// zoomHeight is what the file names leave for the zoom box, or 0 if that is too little. The box
-// stays if it shows something that the reader or the lesson has picked.
-func (s *scene) zoomHeight(height, need float32) float32 {
-	const smallest = 62
-	usual := min(max(height*0.44, 84), 236)
-	switch spare := height - need - 10; {
-	case s.in.View.Zoom > 1, need > height && height >= 300:
-		return usual
-	case s.hasSubject(), spare >= lowGlass, spare >= smallest && need < 3*s.namedRow(),
-		s.in.Select.Kind == view.SelectRecord,
-		s.in.Cue.Focus.Kind == view.SelectRecord && s.after.Config.Compact:
-		return max(min(usual, spare-s.px-12), smallest)
+// zoomBox cuts the zoom box off the bottom of a box, if batches are too short to be read. It takes
+// the room that the file names leave, or more if the reader or the lesson has asked for it.
+func (s *scene) zoomBox(b draw.Box, need float32) (glass, rest draw.Box) {
+	const smallest, stageLeast, crowdedLeast = 62, 105, 300
+	zoomed := s.in.View.Zoom > 1
+	if s.wide() || b.H < stageLeast || !s.draws("zoom") && !zoomed {
+		return glass, b
 	}
-	return 0
+	if v, ok := s.lensOf(s.in.After, s.after); ok && (v.next != nil || v.coming > 0) {
+		s.in.Need(b.H, min(need, filesMost)+lowGlass+10) // only the zoom box shows this batch
+	}
+	usual := min(max(b.H*0.44, 84), 236)
+	switch spare := b.H - need - 10; {
+	case zoomed, need > b.H && b.H >= crowdedLeast:
+		return b.CutBottom(usual, 10)
+	case s.asks("zoom"), spare >= smallest, s.in.Select.Kind == view.SelectRecord:
+		return b.CutBottom(max(min(usual, spare-s.px-12), smallest), 10)
+	}
+	return glass, b
 }
 
 // aboutAge reports that the stop is about the age of segments, so that the limit that matters is
@@ -117,13 +104,11 @@ func (s *scene) tape(b, glass draw.Box) {
 	if area.Y > b.Y && !now.many {
 		t := s.in.Theme
 		x := area.X + float32(now.limit)*now.scale + 3
-		text, y := s.in.Say("disk.wall", "n", now.limit), b.Y
-		if s.hasSubject() {
-			y = draw.Lerp(before.rows[0].Y, after.rows[0].Y, s.shift()) - s.px - 9
-			if now.limit%mebibyte == 0 && !s.draws("sizes") {
-				text = s.in.Say("disk.wall-mib", "n", now.limit/mebibyte)
-			}
+		text := s.in.Say("disk.wall", "n", now.limit)
+		if now.limit%mebibyte == 0 && !s.draws("sizes") {
+			text = s.in.Say("disk.wall-mib", "n", now.limit/mebibyte)
 		}
+		y := draw.Lerp(before.rows[0].Y, after.rows[0].Y, s.shift()) - s.px - 9
 		w := fitting(text, x-area.X, t.Words(s.px).Bold().In(s.sizeLimitInk())).At(draw.End)
 		s.At(draw.Labels, func() { s.TextIn(draw.B(area.X, y, x-area.X, s.px+9), text, w) })
 	}
@@ -135,15 +120,7 @@ func (s *scene) tape(b, glass draw.Box) {
 			f.here = min(f.here, s.shift()) // it appears as the file before it makes room
 		}
 		above = row
-		do := func() { s.file(&f, row, &now, tapes) }
-		if f.here <= 0 {
-			continue
-		}
-		if f.here < 1 {
-			s.Faded(f.here*0.99, do)
-			continue
-		}
-		do()
+		s.shown(f.here, func() { s.file(&f, row, &now, tapes) })
 	}
 	s.walker(tapes, now.scale)
 	s.trail(tapes, now.scale)
@@ -155,50 +132,40 @@ func (s *scene) tape(b, glass draw.Box) {
 
 // file draws one file in its row: its name, its bytes, and the wall.
 func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) {
-	t := s.in.Theme
 	s.fileTarget(f, row)
 	if f.state == deleted {
 		s.bin(f, row, h.scale)
 		return
 	}
-	box, ruler := row, draw.Box{}
+	box := row
 	if spare := row.H - s.namedRow(); spare >= 0 {
 		head, rest := row.CutTop(s.px+min(4+spare/2, 8), 1)
 		head.W -= 8 // clear of the size limit
-		s.label(f, head, word{s.offsets(f), t.Words(s.px).In(t.Mute)})
+		s.row(head, min(s.px+3, max(head.W/40, 8)), s.label(f, head.W, true)...)
 		box = rest
 	}
 	if s.indexed && box.H >= indexMarks+10 {
 		box.H, s.marksFit = box.H-indexMarks, true
-	} else if s.wide() && !s.indexed && box.H >= 28 && !s.hasSubject() {
-		ruler, box = box.CutTop(min(max(box.H/4, 13), s.px+3), 0)
 	}
 	tapes[f.base] = box
 	if !s.aboutAge() && s.draws("size-limit") {
 		s.in.Explain(view.SymbolSegmentLimit)
 	}
-	pair := t.Plain
 	s.At(draw.Boxes, func() {
 		end := float32(h.limit) * h.scale
 		if f.state == active && !s.showsCodecs() {
-			pair = t.Live
 			s.in.Explain(view.SymbolActive)
 			s.Rect(draw.B(box.X, box.Y, max(end, float32(f.size)*h.scale), box.H),
-				draw.Fill(t.Paper.Mix(pair.Fill, 0.3)).Edged(pair.Edge, 1).Round(6).Dashed(4, 5))
-		}
-		if f.fresh || f.state == staged {
-			pair = t.State
+				s.freeSpace())
 		}
 		switch {
 		case s.showsCodecs():
 			s.codecBatches(f, box, h.scale)
 		case s.wide():
-			s.cells(f, box, ruler, h.scale)
-		case s.hasSubject():
+			s.cells(f, box, h.scale)
+		default:
 			s.run(f, box, h, s.segmentTint(f.base))
 			s.markNamedBatches(f, box, h.scale)
-		default:
-			s.run(f, box, h, pair)
 		}
 		if s.draws("size-limit") {
 			s.Rect(draw.B(box.X+end, box.Y-4, 3, box.H+8), draw.Fill(s.sizeLimitInk()))
@@ -208,6 +175,12 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 		s.broom(f, box, h.scale)
 	}
 	s.mark(view.SelectSegment, f.base, draw.B(box.X, box.Y, max(float32(f.size)*h.scale, 8), box.H))
+}
+
+// freeSpace is the look of the room that the active segment may still fill.
+func (s *scene) freeSpace() draw.Style {
+	live := s.T.Live
+	return draw.Fill(s.T.Paper.Mix(live.Fill, 0.3)).Edged(live.Edge, 1).Round(6).Dashed(4, 5)
 }
 
 // mark draws a ring around a thing that is selected.
@@ -224,76 +197,6 @@ func (s *scene) selects(k view.SelectKind, id int64) bool {
 
 func (s *scene) fileLine(base int64) string {
 	return fmt.Sprintf("select %s/%s/%d.log", s.dir(), s.node, base)
-}
-
-// name is what ls calls a file.
-func name(f *file) string {
-	out := fmt.Sprintf("%020d.log", f.base)
-	switch {
-	case f.state == deleted:
-		out += log.SuffixDeleted
-	case f.fresh:
-		out += log.SuffixCleaned
-	case f.state == staged:
-		out += f.seg.Suffix
-	}
-	return out
-}
-
-// named is a file's name, or as much of it as tells it apart in a width.
-func named(f *file, w draw.Words, room float32) string {
-	full := name(f)
-	short := fmt.Sprintf("…%04d%s", f.base, full[20:])
-	for _, try := range []string{full, short, fmt.Sprintf("…%04d", f.base), fmt.Sprint(f.base)} {
-		if w.Width(try) <= room {
-			return try
-		}
-	}
-	return ""
-}
-
-// fileName is like named, but empty where file names are hidden.
-func (s *scene) fileName(f *file, w draw.Words, room float32) string {
-	if !s.draws("file-names") {
-		return ""
-	}
-	return named(f, w, room)
-}
-
-// label writes a file's name, its size and what else there is to say of it, and returns where it
-// ends.
-func (s *scene) label(f *file, b draw.Box, more ...word) float32 {
-	t, gap := s.in.Theme, min(s.px+3, max(b.W/40, 8))
-	if s.hasSubject() {
-		return s.row(b, gap, s.plainLabel(f, b.W, true)...)
-	}
-	data, words := t.Data(s.px).Bold(), t.Words(s.px)
-	list := []word{{s.fileName(f, data, min(b.W, max(b.W*0.45, 130))), data}}
-	if b.W >= 130 && s.draws("sizes") {
-		list = append(list, word{i18n.Bytes(s.in.Lang, f.size), words})
-	}
-	if note, w := s.note(f), words.In(t.Flight.Edge); w.Width(note) <= b.W-150 {
-		list = append(list, word{note, w})
-	}
-	if f.state == active {
-		list = append(list, word{s.in.Say("stage.active"), words.Bold().In(t.Live.Edge)})
-	}
-	return s.row(b, gap, append(list, more...)...)
-}
-
-// offsets tells the first and the last offset of a file.
-func (s *scene) offsets(f *file) string {
-	i := sort.Search(len(f.seg.Positions), func(i int) bool {
-		return int64(f.seg.Positions[i]) >= f.size
-	})
-	if i == 0 {
-		return s.in.Say("disk.empty")
-	}
-	from, to := f.seg.Batches[0].BaseOffset, f.seg.Batches[i-1].LastOffset()
-	if from == to {
-		return s.in.Say("disk.offset", "n", from)
-	}
-	return s.in.Say("disk.offsets", "from", from, "to", to)
 }
 
 // run draws batches that are too short for words: a bar with a stroke between two of them.
@@ -370,5 +273,29 @@ func (s *scene) bin(f *file, b draw.Box, k float32) {
 				return
 			}
 		}
+	}
+}
+
+// walker shows where in the files a consumer reads just now.
+func (s *scene) walker(tapes map[int64]draw.Box, k float32) {
+	for _, r := range s.readers(s.in.Step.N) {
+		upTo, partial := readUpTo(r.From, r.To, s.t)
+		i := s.after.SegmentIndex(upTo)
+		if !s.reading(r) || i < 0 {
+			continue
+		}
+		seg := &s.after.Segments[i]
+		tape, ok := tapes[seg.BaseOffset]
+		if !ok {
+			continue
+		}
+		at := float32(seg.Size)
+		if j := view.BatchAt(seg, upTo); j < len(seg.Positions) {
+			batch := &seg.Batches[j]
+			within := (float32(upTo-batch.BaseOffset) + partial) /
+				float32(batch.LastOffset()+1-batch.BaseOffset)
+			at = float32(seg.Positions[j]) + theme.Clamp(within)*float32(batch.Size())
+		}
+		s.cursor(tape, tape.X+at*k, s.T.Flight.Edge)
 	}
 }

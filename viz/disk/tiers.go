@@ -223,12 +223,10 @@ func (s *scene) column(c *column, at span, rows [2]draw.Box) {
 	t := s.in.Theme
 	here := draw.B(at.x, rows[0].Y, at.w, rows[0].H)
 	there := draw.B(at.x, rows[1].Y, at.w, rows[1].H)
-	pair, words := t.Plain, here
+	words := here
 	if c.active {
-		pair = t.Live
 		s.in.Explain(view.SymbolActive)
-		slot := draw.Fill(t.Paper.Mix(pair.Fill, 0.3)).Edged(pair.Edge, 1).Round(6).Dashed(4, 5)
-		s.shown(c.disk, func() { s.At(draw.Boxes, func() { s.Rect(here, slot) }) })
+		s.shown(c.disk, func() { s.At(draw.Boxes, func() { s.Rect(here, s.freeSpace()) }) })
 		written, free := here.CutLeft(max(at.w*float32(c.size)/
 			float32(max(s.now().Config.SegmentSize(), c.size)), 3), 0)
 		here, words = written, written
@@ -243,19 +241,17 @@ func (s *scene) column(c *column, at span, rows [2]draw.Box) {
 			ghost = draw.Edge(t.Gone.Edge, 1.3).Round(6).Dashed(5, 4)
 		}
 		s.At(draw.Boxes, func() { s.Rect(here, ghost) })
-		if c.doomed > 0.5 && c.disk == 0 && !s.hasSubject() {
-			s.stack(here, word{log.SuffixDeleted, t.Data(s.px).In(t.Gone.Edge)})
-		} else if c.doomed > 0.5 && c.disk == 0 && !c.expired {
+		if c.doomed > 0.5 && c.disk == 0 && !c.expired {
 			s.stack(here, word{s.in.Say("disk.segment-deleted"), t.Words(s.px).In(t.Gone.Edge)})
 		}
 	}
-	s.shown(c.disk, func() { s.segment(c, here, words, pair) })
+	s.shown(c.disk, func() { s.segment(c, here, words) })
 	if c.comes {
 		from := draw.B(at.x, rows[0].Y, at.w, rows[0].H)
 		there = from.Lerp(there, theme.InOut(c.store))
 		c.store = min(4*c.store, 1)
 	}
-	s.shown(c.store, func() { s.segment(c, there, there, t.Plain) })
+	s.shown(c.store, func() { s.segment(c, there, there) })
 }
 
 // shown draws what is there in part half transparent.
@@ -270,11 +266,9 @@ func (s *scene) shown(k float32, do func()) {
 }
 
 // segment is a segment in one of the two places, with its name where there is room for it.
-func (s *scene) segment(c *column, b, room draw.Box, pair theme.Pair) {
+func (s *scene) segment(c *column, b, room draw.Box) {
 	t := s.in.Theme
-	if s.hasSubject() {
-		pair = s.segmentTint(c.base)
-	}
+	pair := s.segmentTint(c.base)
 	if c.expired && s.followsSegment(c.base) {
 		pair = t.Gone
 	} else if c.expired {
@@ -282,13 +276,15 @@ func (s *scene) segment(c *column, b, room draw.Box, pair theme.Pair) {
 		s.in.Explain(view.SymbolBelowStart)
 	}
 	f := &file{base: c.base, size: c.size}
-	tip := name(f) + " · " + i18n.Bytes(s.in.Lang, c.size)
-	s.Hit(draw.Hit{Box: ui.Target(b), Line: s.fileLine(c.base), Tip: tip, Say: tip})
+	s.fileTarget(f, b)
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.5, min(7, b.W/3))) })
 	s.mark(view.SelectSegment, c.base, b)
 	data := t.Data(s.px).Bold()
 	words := t.Words(s.px)
-	list := []word{{s.fileName(f, data, room.W-8), data}}
+	var list []word
+	if s.draws("file-names") {
+		list = append(list, word{named(f, data, room.W-8), data})
+	}
 	if s.followsSegment(c.base) && c.end > c.base {
 		list = append(list, fittingWord(room.W-8, words.Bold(),
 			s.in.Say("disk.offsets", "from", c.base, "to", c.end-1),

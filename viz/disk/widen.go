@@ -11,10 +11,7 @@ import (
 func (s *scene) widened(seg *log.Segment, row draw.Box, scale float32) []span {
 	out := make([]span, len(seg.Batches))
 	var tiny, rest float32
-	visible := float32(least)
-	if s.hasSubject() { // it has no words to make room for
-		visible = 3
-	}
+	const visible = 3
 	for i := range out {
 		if out[i].w = float32(seg.Batches[i].Size()) * scale; out[i].w < visible {
 			tiny++

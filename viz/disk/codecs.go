@@ -1,0 +1,90 @@
+package disk
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/viz/draw"
+)
+
+// showsCodecs reports whether the picture compares batches by their codecs. That replaces their
+// records, so a stop has to ask for it.
+func (s *scene) showsCodecs() bool { return s.asks("codecs") }
+
+// largestSegment is the size that fills a row when codecs are compared.
+func (s *scene) largestSegment() (size int64) {
+	_, end := s.ends()
+	for _, l := range []*log.Log{end, s.after} {
+		for i := range l.Segments {
+			size = max(size, int64(l.Segments[i].Size))
+		}
+	}
+	return size + size/50 + 1
+}
+
+// codecBatches draws each batch of a file in the colour of its codec, with what it holds.
+func (s *scene) codecBatches(f *file, row draw.Box, scale float32) {
+	const dividedFrom = 6 // a narrower batch joins its neighbour
+	codecs := s.codecs(f.seg)
+	for i := 0; i < len(f.seg.Batches) && int64(f.seg.Positions[i]) < f.size; i++ {
+		batch := &f.seg.Batches[i]
+		at := draw.B(row.X+float32(f.seg.Positions[i])*scale, row.Y, float32(batch.Size())*scale,
+			row.H)
+		for at.W < dividedFrom && i+1 < len(f.seg.Batches) &&
+			int64(f.seg.Positions[i+1]) < f.size && f.seg.Batches[i+1].Codec() == batch.Codec() {
+			i++
+			at.W += float32(f.seg.Batches[i].Size()) * scale
+		}
+		at.W = max(at.W-1.5, 3)
+		tint, codec := s.T.Wait, s.in.Say("disk.uncompressed")
+		if batch.Codec() != record.None {
+			tint, codec = s.T.Flight, batch.Codec().String()
+		}
+		s.Rect(at, tint.Style(1.2, min(6, at.W/3)))
+		s.batchTarget(batch, at)
+		if codec == codecs { // the segment's label says it
+			codec = ""
+		}
+		if s.draws("batches") {
+			words := s.T.Words(s.px)
+			s.stack(at, word{s.in.Say("disk.records", "n", int(batch.Count)), words.Bold()},
+				word{s.in.Say("disk.bytes", "n", batch.Size()), words}, word{codec, words})
+		}
+	}
+}
+
+// codecs lists the codecs in a segment. "Uncompressed" alone is worth saying only if codecs are
+// compared, or the log ends with a compressed batch.
+func (s *scene) codecs(seg *log.Segment) string {
+	if !s.draws("codecs") {
+		return ""
+	}
+	var names []string
+	plain := s.in.Say("disk.uncompressed")
+	for i := range seg.Batches {
+		name := plain
+		if c := seg.Batches[i].Codec(); c != record.None {
+			name = c.String()
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	text := strings.Join(names, " + ")
+	if text == plain && s.lastCompressed(s.after.ActiveSegment()) == "" && !s.showsCodecs() {
+		return ""
+	}
+	return text
+}
+
+// lastCompressed describes the last batch of a segment if it is compressed.
+func (s *scene) lastCompressed(seg *log.Segment) string {
+	n := len(seg.Batches)
+	if n == 0 || !s.draws("codecs") || seg.Batches[n-1].Codec() == record.None {
+		return ""
+	}
+	b := &seg.Batches[n-1]
+	return s.in.Say("disk.last-batch", "codec", b.Codec().String(), "n", b.Size())
+}

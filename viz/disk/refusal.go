@@ -1,0 +1,68 @@
+package disk
+
+import (
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// refused is the error with which a setting was refused, None if none was.
+func (s *scene) refused() errcode.Code {
+	for i := range s.in.Step.Events {
+		e := &s.in.Step.Events[i]
+		if e.Kind == event.ConfigRefused {
+			return e.Code
+		}
+	}
+	return errcode.None
+}
+
+// nothing says that there is no log yet, or what was refused.
+func (s *scene) nothing(area draw.Box) {
+	if s.refused() != errcode.None {
+		s.refusal(draw.B(area.X, area.Y+max((area.H-s.refusalHeight(area.W))*0.4, 0), area.W,
+			min(area.H, s.refusalHeight(area.W))))
+		return
+	}
+	w := s.in.Theme.Words(theme.Lead).In(s.in.Theme.Mute).At(draw.Middle)
+	s.At(draw.Labels, func() { s.TextIn(area, s.in.Say("stage.empty"), w) })
+}
+
+// refusalHeight is what a refused line and Kafka's words for it take.
+func (s *scene) refusalHeight(width float32) float32 {
+	lead := theme.Leading(s.px)
+	return 30 + draw.RichHeight(s.in.Step.Cause.Line, s.in.Theme.Data(s.px), width-66, lead) +
+		s.px + 24 + draw.RichHeight(s.in.Step.Words, s.in.Theme.Data(s.px), width-48, lead)
+}
+
+// refusal shows a line that was refused, with the error's name and Kafka's own words.
+func (s *scene) refusal(b draw.Box) {
+	t, lead := s.in.Theme, theme.Leading(s.px)
+	data := t.Data(s.px)
+	line := draw.RichHeight(s.in.Step.Cause.Line, data, b.W-66, lead)
+	words := draw.RichHeight(s.in.Step.Words, data, b.W-48, lead)
+	if b.H < 28+line+s.px+16 {
+		return
+	}
+	s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(t.Card).Edged(t.Gone.Edge, 1.6).Round(12)) })
+	say := func() {
+		s.At(draw.Labels, func() {
+			s.Icon(ui.Right, draw.P(b.X+26, b.Y+14+lead/2), 9, t.Mute)
+			s.Rich(draw.B(b.X+42, b.Y+14, b.W-66, line), s.in.Step.Cause.Line, data, lead,
+				draw.RGBA{})
+			y := b.Y + 14 + line + 8
+			s.Tag(b.X+24, y, s.px+12, s.refused().String(), t.Gone, data.Bold())
+			if y += s.px + 18; y+words <= b.Bottom()-4 {
+				s.Rich(draw.B(b.X+24, y, b.W-48, words), s.in.Step.Words, data.In(t.Mute), lead,
+					draw.RGBA{})
+			}
+		})
+	}
+	if s.t < 1 {
+		s.Faded(theme.Out(s.t*1.5), say)
+		return
+	}
+	say()
+}
