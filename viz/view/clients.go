@@ -193,6 +193,9 @@ func (c *Clients) width(card *clientCard) float32 {
 // place drops cards until the rest fits one row, or two if all of them matter or the area is high.
 // It returns the height taken.
 func (c *Clients) place(area draw.Box) float32 {
+	c.tall = c.tall || slices.ContainsFunc(c.cards, func(x clientCard) bool {
+		return x.rank == cardRejected && c.width(&x) > area.W // its error needs a line of its own
+	})
 	h := max(20, c.in.Theme.Least+11)
 	if c.tall {
 		h = 2*c.px + 12
