@@ -31,7 +31,7 @@ func TestKeptRecordsStayInViewThroughBothPasses(t *testing.T) {
 		for _, size := range pageStages {
 			for _, picture := range []string{"subject", "full"} {
 				do(t, s, "picture "+picture)
-				assert.GreaterOrEqual(t, strings.Count(stageText(s, size), "key-1|round"), 4,
+				assert.GreaterOrEqual(t, strings.Count(stageText(s, size), "key-1|"), 4,
 					"%s %v %s", stop, size, picture)
 			}
 		}

@@ -41,7 +41,8 @@ func (sc stageScreen) tables(s *Session, w *world.World) []Table {
 // facts adds the ages of a segment's records.
 func (sc stageScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
 	found := sc.usualScreen.facts(s, w, sel, out)
-	if l := cluster.Log(w, sel.Node, sel.Topic, sel.Part); l != nil && sel.Kind == view.SelectSegment {
+	l := cluster.Log(w, sel.Node, sel.Topic, sel.Part)
+	if l != nil && sel.Kind == view.SelectSegment {
 		s.describer().segmentAges(l, sel.ID, out)
 	}
 	return found

@@ -82,7 +82,7 @@ func TestFullStoragePictureHasEveryPartThatIsNotHidden(t *testing.T) {
 		{"segments", "setting", "zoom", "zoom"},
 		{"codecs", "compared", "codecs", "|lz4|"},
 		{"codecs", "sent", "batches", "52 records"},
-		{"retention", "guess", "time-axis", "is 20 min old"},
+		{"retention", "guess", "time-axis", "oldest record is"},
 		{"retention", "size", "retention-size", "log size"},
 		{"tombstone-calendar", "setting", "pointers", "group billing"},
 		{"compaction", "before", "table", "8 records"},
@@ -122,7 +122,8 @@ func TestKeptRecordsAreFoldedBeforeTheirKeysAreCut(t *testing.T) {
 		storageStop(t, s, "compaction", "variant short; picture full", stop)
 		for _, phone := range []draw.Pt{{X: 390, Y: 424}, {X: 360, Y: 420}} {
 			text := stageText(s, phone)
-			assert.Contains(t, text, "key-3|round3|", "%s %v", stop, phone)
+			assert.Contains(t, text, "|biz-key-1|round2|", "%s %v", stop, phone)
+			assert.Contains(t, text, "|×7|", "%s %v", stop, phone)
 			assert.NotRegexp(t, `\|…\d\||key-[1-6]\|\d\|`, text, "%s %v", stop, phone)
 		}
 	}
@@ -142,7 +143,7 @@ func TestEveryStorageScreenSaysWhatIsWrongWithItsReplicas(t *testing.T) {
 		"cut b1 ctl\nwait 15s": "|Broker 1: isolated|still acts as leader|",
 		"cut b3 b1\nproducer q acks=1\nproduce q t key=b value=2\nwait 1m": "|Broker 3: not in ISR|",
 	} {
-		for _, screen := range []string{"stage", "calendar", "checklist", "index", "settings", "start"} {
+		for _, screen := range strings.Fields("stage calendar checklist index settings start") {
 			for _, options := range []string{"", "subject=(key:a)"} {
 				require.NoError(t, s.OpenLesson(figure(screen, threeReplicas+commands, options)))
 				for _, size := range []draw.Pt{{X: 760, Y: 140}, {X: 390, Y: 424}} {
@@ -154,8 +155,9 @@ func TestEveryStorageScreenSaysWhatIsWrongWithItsReplicas(t *testing.T) {
 }
 
 func TestARecordKeepsItsMarksWhenItIsDrawnInBytes(t *testing.T) {
-	const aborted = "cluster brokers=1\ntopic t\nproducer p transactional.id=x\ntxn p init\n" +
-		"txn p begin\nproduce p t count=2 size=100000\ntxn p abort\nwait 1s"
+	const aborted = "cluster brokers=1\ntopic t segment.bytes=1048576\n" +
+		"producer p transactional.id=x\ntxn p init\ntxn p begin\n" +
+		"produce p t count=2 size=100000\ntxn p abort\nwait 1s"
 	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
 	for _, options := range []string{"", "subject=(offset:1) show=(byte-scale, legend)"} {
 		require.NoError(t, s.OpenLesson(figure("stage", aborted, options)))

@@ -2,6 +2,7 @@ package disk
 
 import (
 	"cmp"
+	"slices"
 
 	"highwater/core/log"
 	"highwater/viz/draw"
@@ -83,12 +84,10 @@ func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
 		end = min(end, a.at(batches[0].MaxTimestamp))
 	}
 	freed, _ := draw.B(row.X, row.Y, end-row.X-4, row.H).CutRight(min(freedWidth, end-row.X-4), 0)
-	for i := range start.Doomed {
-		d := &start.Doomed[i]
-		if isLog(d) && s.followsSegment(d.Base) && !waited(s.now(), d) {
-			s.leftFile(freed, s.T.Mute, s.in.Say("disk.freed"))
-		}
-	}
+	gone := slices.ContainsFunc(start.Doomed, func(d log.DoomedFile) bool {
+		return isLog(&d) && s.followsSegment(d.Base) && !waited(s.now(), &d)
+	})
+	var waits bool
 	var firstDue int64
 	for _, f := range s.list() {
 		seg := f.seg
@@ -102,8 +101,18 @@ func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
 		case seg != nil && len(seg.Batches) > 0 && f.size > 0:
 			s.shown(f.here, func() { s.agingBar(&f, seg, row, line, *a, labelled) })
 		case f.state == deleted && s.followsSegment(f.base) && f.here > 0.5:
-			s.leftFile(freed, s.T.Gone.Edge, log.SuffixDeleted)
+			waits = true
+		case f.state == active && s.followsSegment(f.base): // it is empty
+			empty := draw.B(a.right-6, row.Y, 12, row.H)
+			s.in.Explain(view.SymbolActive)
+			s.At(draw.Boxes, func() { s.Rect(empty, s.freeSpace()) })
+			s.fileTarget(&f, empty)
 		}
+	}
+	if waits {
+		s.leftFile(freed, s.T.Gone.Edge, log.SuffixDeleted)
+	} else if gone {
+		s.leftFile(freed, s.T.Mute, s.in.Say("disk.freed"))
 	}
 	s.At(draw.Boxes, func() {
 		s.Rect(draw.B(line-1.5, row.Y-2, 3, row.H+4), draw.Fill(s.T.Gone.Edge).MayCross())

@@ -89,8 +89,8 @@ func (s *scene) cardsAround(b draw.Box, height float32) draw.Box {
 	return b
 }
 
-// followedTombstone is the subject's newest tombstone at the next stop, or nil. One that the subject
-// names comes before any other.
+// followedTombstone is the subject's newest tombstone at the next stop, or nil. One that the
+// subject names comes before any other.
 func (s *scene) followedTombstone() (newest *view.Tombstone) {
 	for i := 0; s.in.Diary != nil && i < len(s.in.Diary.Tombstones); i++ {
 		g := &s.in.Diary.Tombstones[i]

@@ -29,7 +29,8 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 			_, row = row.CutLeft(s.Tag(row.X, row.Y+1, row.H-3, name, s.T.State, words), 12)
 		})
 	}
-	who, words := s.in.Say("stage.broker", "n", cluster.Number(s.node)), s.T.Words(s.px).In(s.T.Mute)
+	who := s.in.Say("stage.broker", "n", cluster.Number(s.node))
+	words := s.T.Words(s.px).In(s.T.Mute)
 	if words.Width(who) <= row.W {
 		var box draw.Box
 		box, row = row.CutLeft(words.Width(who)+1, 19)

@@ -162,7 +162,8 @@ func (s *scene) card(r *view.Reading, cell float32, most int) nodeview.Consumer 
 		card.Held = append(card.Held, held)
 	}
 	if omitted > 0 {
-		card.Status.Forms = []string{s.in.Say("replicas.more", "n", omitted), fmt.Sprint("+", omitted)}
+		card.Status.Forms = []string{s.in.Say("replicas.more", "n", omitted),
+			fmt.Sprint("+", omitted)}
 	}
 	return card
 }

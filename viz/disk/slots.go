@@ -149,8 +149,9 @@ func (s *scene) history() *history {
 		}
 	}
 	if len(s.past.records) == 0 { // the run is live, or too long to be remembered
-		s.recall(s.before)
-		s.recall(s.after)
+		start, end := s.ends()
+		s.recall(start)
+		s.recall(end)
 	}
 	return s.past
 }

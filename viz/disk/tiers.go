@@ -249,7 +249,9 @@ func (s *scene) column(c *column, at span, rows [2]draw.Box) {
 	if c.comes {
 		from := draw.B(at.x, rows[0].Y, at.w, rows[0].H)
 		there = from.Lerp(there, theme.InOut(c.store))
-		c.store = min(4*c.store, 1)
+		if c.store < 1 { // it passes over the original
+			c.store = min(4*c.store, 0.99)
+		}
 	}
 	s.shown(c.store, func() { s.segment(c, there, there) })
 }

@@ -77,7 +77,8 @@ func (c *Clients) drawClient(k ui.Kit, card *clientCard, done, playing *Action, 
 	if c.beside {
 		joined = append(joined, Wrote)
 	}
-	if slot, shown := target(done); shown && slices.Contains(joined, done.Kind) && c.isLatest(done) {
+	slot, shown := target(done)
+	if shown && slices.Contains(joined, done.Kind) && c.isLatest(done) {
 		c.arrow(k, card, done, slot)
 	}
 }

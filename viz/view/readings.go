@@ -38,15 +38,16 @@ func NewReadings(src Source, cache *Cache) []Reading {
 
 func readingOf(read readlog.Read, w *world.World, before []Reading, cache *Cache) Reading {
 	r := Reading{Step: read.Step, Client: read.Consumer, Topic: read.TP.Topic,
-		Part: read.TP.Partition, From: read.From, To: read.To, Records: read.Records, At: w.Now.MS()}
+		Part: read.TP.Partition, From: read.From, To: read.To, Records: read.Records,
+		At: w.Now.MS()}
 	l := cluster.Log(w, cluster.LeaderOf(w, r.Topic, r.Part), r.Topic, r.Part)
 	if l == nil || r.Records > readingMax {
 		return r
 	}
 	for i := len(before) - 1; i >= 0; i-- {
 		if b := &before[i]; b.Client == r.Client {
-			if c := cluster.Consumer(w, r.Client); c != nil && c.Group != "" && b.Topic == r.Topic &&
-				b.Part == r.Part {
+			if c := cluster.Consumer(w, r.Client); c != nil && c.Group != "" &&
+				b.Topic == r.Topic && b.Part == r.Part {
 				r.had = b.Table(b.To)
 			}
 			break

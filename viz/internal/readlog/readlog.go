@@ -1,5 +1,3 @@
-// Package readlog lists what the consumers of a run have read. The screens' cards, tables and
-// actions are views of that list.
 package readlog
 
 import (
@@ -20,8 +18,8 @@ type Read struct {
 
 // Of returns the read that an event tells of, without its place in the run.
 func Of(e *event.Event) (r Read, ok bool) {
-	r = Read{Consumer: e.Node, TP: api.TP{Topic: e.Topic, Partition: e.Part}, From: e.From, To: e.To,
-		Records: e.A, Polled: e.Kind == event.MemberFetched}
+	r = Read{Consumer: e.Node, TP: api.TP{Topic: e.Topic, Partition: e.Part}, From: e.From,
+		To: e.To, Records: e.A, Polled: e.Kind == event.MemberFetched}
 	return r, r.Polled || e.Kind == event.ConsumerRead
 }
 

@@ -17,7 +17,8 @@ func (s steps) Step(n int) event.Step { return event.Step{N: n, Events: s[n-1]} 
 func TestScanListsBothKindsOfConsumersInOrder(t *testing.T) {
 	run := steps{
 		{{Kind: event.Appended, To: 4}},
-		{{Kind: event.Fetched}, {Kind: event.MemberFetched, Node: 7, Part: 1, From: 2, To: 5, A: 3}},
+		{{Kind: event.Fetched},
+			{Kind: event.MemberFetched, Node: 7, Part: 1, From: 2, To: 5, A: 3}},
 		{{Kind: event.ConsumerRead, Node: 8, From: 5, To: 5}},
 	}
 	assert.Equal(t, []Read{
