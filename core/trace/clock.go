@@ -177,15 +177,31 @@ func (t *Timeline) ClockStart(n int) int {
 	return n
 }
 
+// WithBoundary returns the same history, in which FoldClock does not merge step n with later ones.
+func (t *Timeline) WithBoundary(n int) *Timeline {
+	at := t.Step(n).At
+	if slices.Contains(t.boundaries, at) {
+		return t
+	}
+	out := *t
+	out.boundaries = append(slices.Clip(t.boundaries), at)
+	return &out
+}
+
+func (t *Timeline) boundariesUpTo(n int) []api.Time {
+	return slices.DeleteFunc(slices.Clone(t.boundaries),
+		func(at api.Time) bool { return n == 0 || at > t.Step(n).At })
+}
+
 // FoldClock returns the timeline up to step end, with the clock steps that lead up to it merged
-// into one, except for the last keep of them.
+// into one, except for the last keep of them. It does not merge across a boundary.
 func (t *Timeline) FoldClock(end, keep int) *Timeline {
 	first, last := t.ClockStart(end), end-keep
 	if last <= first {
 		first = end
 	}
 	out, entries := *t, t.entriesBefore(first)
-	out.pinned = min(t.pinned, end)
+	out.pinned, out.boundaries = min(t.pinned, end), t.boundariesUpTo(end)
 	out.steps, out.commands = slices.Clone(t.steps[:first]), slices.Clone(t.commands[:entries])
 	out.journal.Lines = slices.Clone(t.journal.Lines[:entries])
 	out.snaps = slices.DeleteFunc(slices.Clone(t.snaps), func(s snap) bool { return s.at > first })
@@ -199,13 +215,15 @@ func (t *Timeline) FoldClock(end, keep int) *Timeline {
 			mergeStep(&merged, t.Step(n))
 			span += t.ClockSpan(n)
 		}
-		if n == last {
+		foldEnds := n == last || n < last && slices.Contains(t.boundaries, t.Step(n).At)
+		if foldEnds {
 			merged.Cause, merged.Hash = clockCause(span), t.Step(n).Hash
 			merged.Events = latestEvents(merged.Events)
 			out.appendClock(merged, span)
 			s = snap{at: n, run: t.run(n)}
+			merged, span = event.Step{}, 0
 		}
-		if n >= last && s.at == n {
+		if foldEnds || n > last && s.at == n {
 			out.snaps = append(out.snaps, snap{at: out.Len(), entry: len(out.commands), run: s.run})
 		}
 	}

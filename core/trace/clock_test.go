@@ -89,3 +89,32 @@ func TestSplitClockKeepsTheHistory(t *testing.T) {
 	require.Equal(t, end.Notables(), other.Notables())
 	require.Equal(t, end.Samples(), other.Samples())
 }
+
+func TestFoldingStopsAtABoundary(t *testing.T) {
+	const tick = 100 * api.Millisecond
+	p := NewPlayer(Empty(Journal{}), 0)
+	require.NoError(t, p.Do("cluster brokers=3", StepsMax))
+	start := p.Len()
+	for range 10 {
+		require.NoError(t, p.RunClock(tick))
+	}
+	whole := p.Timeline().WithBoundary(start + 3)
+	spans := func(tl *Timeline) (list []api.Span) {
+		for n := start + 1; n <= tl.Len(); n++ {
+			list = append(list, tl.ClockSpan(n))
+		}
+		return list
+	}
+
+	folded := whole.FoldClock(whole.Len(), 1)
+	require.Equal(t, []api.Span{3 * tick, 6 * tick, tick}, spans(folded))
+	require.Equal(t, whole.World(start+3).Hash(), folded.World(start+1).Hash())
+	require.Equal(t, whole.World(whole.Len()).Hash(), folded.World(folded.Len()).Hash())
+	require.Equal(t, []api.Span{3 * tick, 7 * tick}, spans(folded.FoldClock(folded.Len(), 0)))
+
+	other := NewPlayer(whole, start+2) // a history that leaves before the boundary
+	for range 2 {
+		require.NoError(t, other.RunClock(tick))
+	}
+	require.Equal(t, []api.Span{4 * tick}, spans(other.Timeline().FoldClock(other.Len(), 0)))
+}

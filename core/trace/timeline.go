@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"highwater/core/api"
 	"highwater/core/check"
 	"highwater/core/event"
 	"highwater/core/line"
@@ -36,6 +37,8 @@ type Timeline struct {
 	// clockWork is the work spent on clock steps.
 	clockWork int64
 	pinned    int // steps that are never folded
+	// boundaries are the times at which a clock step ends even after folding.
+	boundaries []api.Time
 }
 
 // Empty returns the timeline without a step.
@@ -132,6 +135,7 @@ func NewPlayer(t *Timeline, i int) *Player {
 	p.run.Steps, p.t.clockWork = i, t.clockWork // folding renumbers the steps of snapshots
 	p.t.journal.Lines = t.journal.Lines[:entry:entry]
 	p.t.commands = t.commands[:entry:entry]
+	p.t.boundaries = t.boundariesUpTo(i)
 	p.work, p.checked = p.t.snaps[snaps-1].run.Work, i
 	return p
 }
