@@ -42,7 +42,7 @@ func TestReleasedSandboxLinksSurviveEditedPresets(t *testing.T) {
 					assert.True(t, s.Status().Solved)
 				}
 				if link.State.Lang != "" { // copied from the page, not put together by a program
-					again = regexp.MustCompile(`&after=[^&]+`).ReplaceAllString(again, "")
+					again = regexp.MustCompile(`&(v|after)=[^&]+`).ReplaceAllString(again, "")
 					assert.Equal(t, link.Link[strings.Index(link.Link, "#"):], again,
 						"shared again")
 				}

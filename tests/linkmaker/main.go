@@ -2,6 +2,7 @@
 // only what every release since 8af55065 exports, so it also runs when copied into one of them.
 //
 //	linkmaker -count 70 -seed 1 > histories.jsonl
+//	linkmaker -tasks -count 35 [LESSON...] > tasks.jsonl
 package main
 
 import (
@@ -31,8 +32,16 @@ type history struct {
 func main() {
 	count := flag.Int("count", 70, "number of links")
 	seed := flag.Uint64("seed", 1, "seed of the random choices")
+	tasks := flag.Bool("tasks", false, "attempt the challenges and tasks, the given lessons' first")
 	flag.Parse()
-	if err := printHistories(*count, rand.New(rand.NewPCG(*seed, 0))); err != nil {
+	random := rand.New(rand.NewPCG(*seed, 0))
+	var err error
+	if *tasks {
+		err = printAttempts(*count, flag.Args(), random)
+	} else {
+		err = printHistories(*count, random)
+	}
+	if err != nil {
 		log.Fatal(err)
 	}
 }

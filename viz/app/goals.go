@@ -38,6 +38,7 @@ type taskProgress struct {
 	feedback taskFeedback
 	results  []taskResult // of the first tasks
 	offered  offeredActions
+	journals map[int]string // for links, by the step that completed a task
 }
 
 // taskResult is a task's result, with the hash of the step that completed the task.
@@ -64,20 +65,33 @@ func (s *Session) taskStop() *lesson.Stop {
 	return nil
 }
 
+// update examines the new steps of a run. A task's condition may hold only for a moment, so the
+// step that completed it is kept from being folded into later ones.
+func (p *taskProgress) update(stop *lesson.Stop, r *player.Run) {
+	if p.first != &stop.Tasks[0] {
+		*p = taskProgress{first: &stop.Tasks[0]}
+	}
+	if p.run == r && p.steps == r.Timeline.Len() {
+		return
+	}
+	if p.run != r {
+		p.journals = nil
+	}
+	p.Progress, p.run, p.steps = p.Advance(stop, r.Timeline), r, r.Timeline.Len()
+	for _, step := range p.DoneAt {
+		r.KeepBoundary(step)
+	}
+}
+
 // goals lists the current tasks. A task is ticked once playback reaches the step that completed it.
 func (s *Session) goals() []Goal {
 	stop, p := s.taskStop(), &s.progress
 	if stop == nil {
 		return nil
 	}
-	if p.first != &stop.Tasks[0] {
-		*p = taskProgress{first: &stop.Tasks[0]}
-	}
 	r, beat := s.comparison.Own(&s.playhead) // a replay leaves the learner's progress as it is
 	step := r.Complete(beat)
-	if p.run != r || p.steps != r.Timeline.Len() {
-		p.Progress, p.run, p.steps = p.Advance(stop, r.Timeline), r, r.Timeline.Len()
-	}
+	p.update(stop, r)
 	var out []Goal
 	for i, task := range stop.Tasks {
 		goal := Goal{ID: task.ID, Text: task.Text.In(string(s.lang)),

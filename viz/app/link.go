@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/published"
 )
 
 // Link names the present moment: "#lesson=…&at=…", with the journal if the learner has acted.
@@ -43,14 +44,18 @@ func (s *Session) linkTo(place string) string {
 			add(paramPrefix+o.Name, o.Value)
 		}
 	}
+	at := place
 	if r.Forked {
-		add("j", r.JournalLink())
+		var journal string
+		journal, at = s.journalUpTo(place)
+		add("j", journal)
 		add("own", itoa(r.OwnFrom))
+		add("v", itoa(published.VersionOf(r.Lesson)))
 		if i := r.FindStop(place); i >= 0 {
 			add("step", itoa(r.Steps[i])) // a later edit of the lesson may move the stop
 		}
 	}
-	add("at", place)
+	add("at", at)
 	if n, err := strconv.Atoi(place); err == nil && n > 0 && r.Forked {
 		add("after", player.StepAsTime(r.Timeline, n))
 	}
@@ -113,7 +118,7 @@ func (s *Session) OpenLink(link string) error {
 
 // linkNames are what a link may say; other names belong to the page and are let be.
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
-	"ui", "speed", "own", "step", "after", "view", "fix", "again", "guess", "route", "opening",
+	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route", "opening",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.

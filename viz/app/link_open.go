@@ -54,19 +54,8 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 	if err != nil {
 		return err
 	}
-	if names := keys[player.RenameKey]; names != "" {
-		keys[paramPrefix+player.RenameKey] = names
-	}
-	var journal trace.Journal
-	if text := keys["j"]; text != "" {
-		if journal, err = trace.ParseLink(text); err != nil {
-			report("link.journal", "error", err.Error())
-		}
-	}
-	for _, set := range journal.Set { // older links have their parameters only here
-		name, value, _ := strings.Cut(set, "=")
-		keys[paramPrefix+name] = value
-	}
+	journal := readJournal(keys, report)
+	l = linkedLesson(l, &journal, keys, report)
 	variant := keys["variant"]
 	if _, ok := l.Variant(variant); !ok {
 		notOneOf("variant", variantIDs(l))
@@ -80,9 +69,9 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 			report("figure.setting", "error", err.Error())
 		}
 	})
-	if err := s.open(id, variant, params); err != nil {
+	if err := s.openVersion(l, variant, params); err != nil {
 		report("link.journal", "error", err.Error())
-		if err := s.open(id, variant, nil); err != nil {
+		if err := s.openVersion(l, variant, nil); err != nil {
 			return err
 		}
 	}
@@ -104,10 +93,32 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 		notOneOf("at", s.run().StopIDs())
 		place = ""
 	}
+	if keys["v"] == "" {
+		s.restoreCompletions()
+	}
 	s.readFigure(keys, place, report)
 	s.openViews(keys, invalid)
 	s.menu.note = s.layoutNote(keys, report)
 	return nil
+}
+
+// readJournal returns a link's journal, and puts all its parameter values under their keys.
+func readJournal(keys map[string]string, report reportFunc) trace.Journal {
+	if names := keys[player.RenameKey]; names != "" {
+		keys[paramPrefix+player.RenameKey] = names
+	}
+	var journal trace.Journal
+	if text := keys["j"]; text != "" {
+		var err error
+		if journal, err = trace.ParseLink(text); err != nil {
+			report("link.journal", "error", err.Error())
+		}
+	}
+	for _, set := range journal.Set { // older links have their parameters only here
+		name, value, _ := strings.Cut(set, "=")
+		keys[paramPrefix+name] = value
+	}
+	return journal
 }
 
 func variantIDs(l *lesson.Lesson) (ids []string) {

@@ -17,10 +17,21 @@ func (s *Session) open(id, variant string, own []lesson.Setting) error {
 	if err != nil {
 		return err
 	}
-	r, err := s.library.Play(l, variant, own)
+	return s.openVersion(l, variant, own)
+}
+
+// openVersion is open for a lesson of the library, or for a kept file of one.
+func (s *Session) openVersion(l *lesson.Lesson, variant string, own []lesson.Setting) error {
+	library := s.library
+	if shown := s.run(); isKept(l) || shown != nil && isKept(shown.Lesson) {
+		// A library caches runs by the lesson's ID, and With starts a new cache.
+		library = library.With(library.Lessons[library.Index(l.ID)])
+	}
+	r, err := library.Play(l, variant, own)
 	if err != nil {
 		return err
 	}
+	s.library = library
 	s.comparison.Close(&s.playhead, player.Variants, player.Cure, player.Replayed)
 	s.figure.Reset()
 	s.quests.reset()
@@ -80,7 +91,7 @@ func (s *Session) OpenLesson(src Source) error {
 // openPreset starts a variant of the sandbox afresh. Undo returns to what the user had done.
 func (s *Session) openPreset(variant string) error {
 	old, beat := s.run(), s.playhead.Beat
-	if err := s.open(old.Lesson.ID, variant, nil); err != nil {
+	if err := s.openVersion(old.Lesson, variant, nil); err != nil {
 		return err
 	}
 	if old.Before != nil {

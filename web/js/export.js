@@ -6,7 +6,9 @@ import { language, t } from "./say.js";
 
 let content = {};
 
-/** @param {{lessons: object[], texts: string, fonts: Map<string, Uint8Array>}} downloaded */
+/**
+ * @param {{lessons: object[], texts: string, kept: object, fonts: Map<string, Uint8Array>}} downloaded
+ */
 export function setExportContent(downloaded) {
   content = downloaded;
 }

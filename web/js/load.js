@@ -21,15 +21,20 @@ export async function load(url, size, progress) {
 }
 
 /**
- * Downloads the lesson files and the interface texts.
+ * Downloads the lesson files and the interface texts. `kept` has the addresses of the lesson files
+ * of past releases, which the program downloads when a link needs one.
  * @param {string} url
- * @returns {Promise<{lessons: {Name: string, Text: string}[], texts: string}>}
+ * @returns {Promise<{lessons: {Name: string, Text: string}[], texts: string,
+ *   kept: Record<string, string>}>}
  */
 export async function loadLessons(url) {
   const response = await get(url, "application/json");
-  return response.json().catch((e) => {
+  const content = await response.json().catch((e) => {
     throw new Failure(e instanceof SyntaxError ? "damaged" : "network", String(e));
   });
+  const base = new URL(url, location.href);
+  for (const name in content.kept) content.kept[name] = new URL(content.kept[name], base).href;
+  return content;
 }
 
 /**

@@ -31,6 +31,7 @@ const html = document.documentElement;
 let picture = "";
 let lessons = [];
 let texts = "";
+let kept = {};
 let fonts = new Map();
 const shapes = new Shapes();
 
@@ -39,6 +40,7 @@ const host = {
     lesson: html.dataset.lesson }),
   address,
   texts: () => texts,
+  kept: () => kept,
   font: (name) => fonts.get(name),
   connect: (functions) => {
     connect(functions);
@@ -257,9 +259,10 @@ async function download(progress) {
   const file = loadLessonFile();
   const suffix = await downloadSuffix(url);
   let loaded;
-  [loaded, { lessons, texts }, fonts] = await Promise.all([load(url + suffix, Number(size), progress),
+  [loaded, { lessons, texts, kept }, fonts] = await Promise.all([
+    load(url + suffix, Number(size), progress),
     loadLessons(data.lessons + suffix), loadFonts(data.fonts.split(" ")), file]);
-  setExportContent({ lessons, texts, fonts });
+  setExportContent({ lessons, texts, kept, fonts });
   keep(data.root, player, suffix);
   return loaded;
 }

@@ -32,12 +32,12 @@ let timer = 0;
  */
 async function start(downloads) {
   await import(downloads.loader);
-  const [{ go, instance }, { lessons, texts }, fonts] = await Promise.all([
+  const [{ go, instance }, { lessons, texts, kept }, fonts] = await Promise.all([
     load(downloads.program, 0, () => {}), loadLessons(downloads.lessons),
     loadFonts(downloads.fonts)]);
   return new Promise((connect, reject) => {
     const host = { options: () => ({ figures: true, lessons }), texts: () => texts, connect,
-      font: (/** @type {string} */ name) => fonts.get(name) };
+      kept: () => kept, font: (/** @type {string} */ name) => fonts.get(name) };
     Object.assign(globalThis, { highwater: { host } });
     go.run(instance).finally(() => {
       const failure = new Failure("ended");

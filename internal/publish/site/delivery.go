@@ -48,7 +48,8 @@ func (s site) addCompiled(src sources, name string) string {
 func (s site) addDownloads(src sources, a *hashed) (err error) {
 	files := modules{}
 	maps.Copy(files, src.modules)
-	content := map[string]any{"lessons": src.lessons, "texts": playerTexts(src.texts)}
+	content := map[string]any{"lessons": src.lessons, "texts": playerTexts(src.texts),
+		"kept": s.addKeptLessons(src)}
 	if files[lessonsFile], err = json.Marshal(content); err != nil {
 		return err
 	}

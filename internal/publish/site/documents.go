@@ -31,12 +31,11 @@ var furtherLessons = map[string][]string{
 // manualPages are the pages of docs/ that the site publishes, as docs/NAME.html.
 var manualPages = []string{"differences", "mirroring", "search"}
 
-// mergedPages are those of manualPages that are now a section of another page. Releases have
-// published their addresses, so each serves its section.
-var mergedPages = map[string]struct{ page, heading string }{
-	"docs/mirroring.md": {"docs/differences.md", "KIP-1279"},
-	"docs/search.md":    {"docs/measurements.md", "Finding failures"},
-}
+// The sources of the manualPages whose text has moved. Releases have published their addresses.
+const (
+	searchSource    = "docs/search/README.md"
+	mirroringSource = "core/mirror/README.md" // follows the section of the known differences
+)
 
 // documents are Markdown sources, by their path in the checkout.
 type documents map[string]string
@@ -65,21 +64,32 @@ func readDocuments(files fs.FS) (documents, error) {
 }
 
 func readDocument(files fs.FS, name string) (string, error) {
-	from, merged := mergedPages[name]
-	if !merged {
-		text, err := fs.ReadFile(files, name)
-		return strings.NewReplacer("\r\n", "\n", "\ufeff", "").Replace(string(text)), err
+	switch name {
+	case "docs/search.md":
+		text, err := readDocument(files, searchSource)
+		return strings.ReplaceAll(text, "](../", "]("), err
+	case "docs/mirroring.md":
+		return readMirroring(files)
 	}
-	page, err := readDocument(files, from.page)
+	text, err := fs.ReadFile(files, name)
+	return strings.NewReplacer("\r\n", "\n", "\ufeff", "").Replace(string(text)), err
+}
+
+func readMirroring(files fs.FS) (string, error) {
+	const source, heading = "docs/differences.md", "KIP-1279"
+	page, err := readDocument(files, source)
 	if err != nil {
 		return "", err
 	}
-	_, section, found := strings.Cut(page, "\n## "+from.heading+"\n")
+	_, section, found := strings.Cut(page, "\n## "+heading+"\n")
 	if !found {
-		return "", fmt.Errorf("%s has no section %q", from.page, from.heading)
+		return "", fmt.Errorf("%s has no section %q", source, heading)
 	}
 	section, _, _ = strings.Cut(section, "\n## ")
-	return "# " + from.heading + "\n" + strings.ReplaceAll(section, "\n##", "\n#"), nil
+	notes, err := readDocument(files, mirroringSource)
+	_, tables, _ := strings.Cut(notes, "\n## ")
+	section = strings.ReplaceAll(section, "\n##", "\n#")
+	return "# " + heading + "\n" + section + "\n## " + tables, err
 }
 
 func (d documents) title(source string) string {

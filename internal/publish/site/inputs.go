@@ -78,8 +78,9 @@ type sources struct {
 	plain    map[string][]byte // files that keep their name, by their path in the site
 	keeper   string            // the service worker
 	fonts    map[string][]byte
-	lessons  []app.Source // without comments and expected output
-	indexed  []app.Source // the built-in lessons in full, for the search index
+	lessons  []app.Source      // without comments and expected output
+	indexed  []app.Source      // the built-in lessons in full, for the search index
+	kept     map[string][]byte // lesson files of past releases, by their path in keptDir
 	docs     documents
 	texts    string
 	modules  modules      // only the loader, if compiler is set
@@ -147,6 +148,7 @@ func readSources(files fs.FS) (src sources, err error) {
 		src.indexed = append(src.indexed, app.Source{Name: name, Text: text})
 		src.lessons = append(src.lessons, app.Source{Name: name, Text: quiet(text)})
 	}
+	src.kept = r.keptLessons()
 	if r.err != nil {
 		return src, r.err
 	}

@@ -1,7 +1,7 @@
-// Package published keeps the commands and stop names of the lessons of past releases.
+// Package published keeps the lesson files of past releases, for links to a reader's own history.
 //
-// Links of versions 1 and 2 store a whole history without saying which commands came from the
-// lesson, and they name moments by step number. Once a lesson is edited, such a link can only be
-// understood against the lesson it was made from. Later links describe themselves, but an
-// experiment finds the names of its stops only here, once its lesson has other commands.
+// Such a link holds the commands of the lesson as it was, and its stops, captions and tasks are
+// only in that lesson's file. Releases are numbered, and lessons/N has the files of version N whose
+// commands or tasks a later version has changed. A file also serves the earlier versions, back to
+// the next kept one.
 package published

@@ -1,57 +1,57 @@
 package published
 
 import (
-	_ "embed" // for the scripts
-	"strings"
+	"fmt"
+	"slices"
 
 	"highwater/core/lesson"
 )
 
-var (
-	//go:embed v1.txt
-	version1 string
-	//go:embed v2.txt
-	version2 string
-	//go:embed v4.txt
-	version4 string
-)
+// Version is the number of the next release. Links to a reader's own history carry it.
+const Version = 6
 
-// Lessons returns a lesson as links of versions 2 and 1 knew it. The texts are placeholders.
-func Lessons(id string) ([]*lesson.Lesson, error) { return find(id, version2, version1) }
+// keptName is the Name of a kept lesson.
+const keptName = "version %d of %s"
 
-// AllLessons also has, first, the lesson of version 4, if its commands have changed since.
-func AllLessons(id string) ([]*lesson.Lesson, error) {
-	return find(id, version4, version2, version1)
-}
-
-func find(id string, releases ...string) (out []*lesson.Lesson, err error) {
-	for _, release := range releases {
-		for script := range strings.SplitSeq(strings.ReplaceAll(release, "\r", ""), "\n\n") {
-			if !strings.HasPrefix(script, "lesson id="+id+" ") {
-				continue
-			}
-			l, err := lesson.Parse(id, lessonFile(script))
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, l)
+// Serving returns the version of the file that serves the links of a version: that of a kept file,
+// or Version for today's.
+func Serving(id string, version int) int {
+	for ; version < Version; version++ {
+		if isKept(id, version) {
+			return version
 		}
 	}
-	return out, nil
+	return Version
 }
 
-// lessonFile expands a script to the lesson file format.
-func lessonFile(script string) []byte {
-	var blocks []lesson.Told
-	for text := range strings.SplitSeq(strings.TrimSpace(script), "\n") {
-		switch verb, _, _ := strings.Cut(text, " "); verb {
-		case "":
-			blocks[len(blocks)-1].Line += "\n" + text
-		case "lesson", "param", "variant", "say", "sandbox":
-			blocks = append(blocks, lesson.Told{Line: text, Say: lesson.Say{RU: "-", EN: "-"}})
-		default:
-			blocks = append(blocks, lesson.Told{Line: text})
-		}
+// ServingAny is Serving for several versions. It keeps their order, and lists no file twice.
+func ServingAny(id string, versions ...int) []int {
+	var files []int
+	for _, version := range versions {
+		files = append(files, Serving(id, version))
 	}
-	return []byte(lesson.Write(blocks))
+	return slices.Compact(files)
 }
+
+// Lesson reads a kept file. In a browser, it downloads it.
+func Lesson(id string, version int) (*lesson.Lesson, error) {
+	name := fmt.Sprintf(keptName, version, id)
+	text, err := read(id, version)
+	if err != nil {
+		return nil, fmt.Errorf("cannot load %s: %w", name, err)
+	}
+	return lesson.Parse(name, text)
+}
+
+// VersionOf returns the version of a kept lesson, and Version for any other.
+func VersionOf(l *lesson.Lesson) int {
+	var version int
+	var id string
+	if _, err := fmt.Sscanf(l.Name, keptName, &version, &id); err != nil || id != l.ID {
+		return Version
+	}
+	return version
+}
+
+// fileName is the path of a kept file in the directory lessons.
+func fileName(id string, version int) string { return fmt.Sprintf("%d/%s.lesson", version, id) }

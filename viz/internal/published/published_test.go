@@ -1,9 +1,16 @@
 package published
 
 import (
+	"crypto/sha256"
+	"flag"
+	"fmt"
 	"io/fs"
-	"regexp"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -11,26 +18,192 @@ import (
 
 	"highwater/assets"
 	"highwater/core/lesson"
+	"highwater/core/line"
 )
 
-func TestReleasedNamesStillWork(t *testing.T) {
-	ids := regexp.MustCompile(`(?m)^lesson id=(\S+)`).FindAllStringSubmatch(version2, -1)
-	require.Len(t, ids, 47)
-	for _, id := range ids {
-		t.Run(id[1], func(t *testing.T) {
-			text, err := fs.ReadFile(assets.Lessons(), id[1]+".lesson")
-			require.NoError(t, err)
-			current, err := lesson.Parse(id[1], text)
-			require.NoError(t, err)
-			versions, err := AllLessons(id[1])
-			require.NoError(t, err)
-			require.NotEmpty(t, versions)
-			if old := versions[0].Variants; len(old) > 0 {
-				assert.Equal(t, old[0].ID, current.Variants[0].ID, "the default variant")
+var rewrite = flag.Bool("rewrite", false, "keep the released files of changed lessons; needs Git")
+
+// commits has the commit of each release, from version 1 on.
+var commits = []string{"32ed2ce", "8af55065", "3425614a", "bc47ebae", "0f2c8a04"}
+
+// digestsFile has the digest of each kept file, and of every lesson from version 5 on.
+const (
+	digestsFile  = "testdata/digests.txt"
+	digestFormat = "%d %s %s\n"
+	rewriteStep  = "go test ./viz/internal/published -args -rewrite"
+)
+
+type releasedLesson struct {
+	version    int
+	id, digest string
+}
+
+func readDigests(t *testing.T) (all []releasedLesson) {
+	text, err := os.ReadFile(digestsFile)
+	require.NoError(t, err)
+	for row := range strings.Lines(string(text)) {
+		var r releasedLesson
+		_, err := fmt.Sscanf(row, digestFormat, &r.version, &r.id, &r.digest)
+		require.NoError(t, err, row)
+		all = append(all, r)
+	}
+	return all
+}
+
+// digest covers what a link to a reader's own history depends on: the commands, the values that
+// they are filled with, and the tasks. Texts, pictures and other stops may change freely.
+func digest(l *lesson.Lesson) string {
+	sum := sha256.New()
+	for _, p := range l.Params {
+		fmt.Fprintln(sum, p.Name, p.Default)
+	}
+	for _, v := range l.Variants {
+		fmt.Fprintln(sum, v.ID, v.Set)
+	}
+	for _, b := range l.Blocks {
+		verb, known := line.Find(b.Verb)
+		switch {
+		case !known || verb.Group == line.OnWorld || b.Verb == "clock" || b.Verb == "interrupt":
+			fmt.Fprintln(sum, strings.Fields(b.Text))
+			for _, text := range b.Says {
+				fmt.Fprintln(sum, text.When)
 			}
-			for _, old := range versions {
-				checkNames(t, old, current)
-			}
+		case b.Verb == "sandbox" || b.Verb == "task":
+			fmt.Fprintln(sum, b.Verb, taskArguments(b.Text))
+		}
+	}
+	return fmt.Sprintf("%.6x", sum.Sum(nil))
+}
+
+// taskArguments picks the words that name a task and say when it is set and when it is done.
+func taskArguments(text string) (picked []string) {
+	depth, inPicked := 0, false
+	for _, word := range strings.Fields(text)[1:] {
+		if key, _, named := strings.Cut(word, "="); depth == 0 {
+			inPicked = !named || slices.Contains([]string{"at", "name", "until", "if", "back"}, key)
+		}
+		if inPicked {
+			picked = append(picked, word)
+		}
+		depth += strings.Count(word, "(") - strings.Count(word, ")")
+	}
+	return picked
+}
+
+func parse(t *testing.T, id string, text []byte) *lesson.Lesson {
+	l, err := lesson.Parse(id, text)
+	require.NoError(t, err)
+	return l
+}
+
+func current(t *testing.T, id string) *lesson.Lesson {
+	text, err := fs.ReadFile(assets.Lessons(), id+".lesson")
+	require.NoError(t, err, "a released lesson must stay")
+	return parse(t, id, text)
+}
+
+// serving returns the lesson that the links of a version open in.
+func serving(t *testing.T, id string, version int) *lesson.Lesson {
+	version = Serving(id, version)
+	if version == Version {
+		return current(t, id)
+	}
+	l, err := Lesson(id, version)
+	require.NoError(t, err)
+	require.Equal(t, version, VersionOf(l))
+	return l
+}
+
+func git(t *testing.T, args ...string) []byte {
+	out, err := exec.Command("git", args...).Output()
+	require.NoError(t, err, "git %s", args)
+	return out
+}
+
+func releasedFile(t *testing.T, id string, version int) []byte {
+	return git(t, "show", commits[version-1]+":assets/lessons/"+id+".lesson")
+}
+
+// addLatestRelease appends the digests of the latest release to digestsFile.
+func addLatestRelease(t *testing.T) {
+	text, err := os.ReadFile(digestsFile)
+	require.NoError(t, err)
+	version := len(commits)
+	names := git(t, "ls-tree", "--full-tree", "--name-only", commits[version-1]+":assets/lessons")
+	for name := range strings.FieldsSeq(string(names)) {
+		if id, isLesson := strings.CutSuffix(name, ".lesson"); isLesson {
+			sum := digest(parse(t, id, releasedFile(t, id, version)))
+			text = fmt.Appendf(text, digestFormat, version, id, sum)
+		}
+	}
+	require.NoError(t, os.WriteFile(digestsFile, text, 0o644))
+}
+
+func keep(t *testing.T, r releasedLesson) {
+	name := filepath.Join("lessons", fileName(r.id, r.version))
+	require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o755))
+	require.NoError(t, os.WriteFile(name, releasedFile(t, r.id, r.version), 0o644))
+}
+
+func TestChangedLessonsHaveTheirReleasedFilesKept(t *testing.T) {
+	require.Equal(t, len(commits)+1, Version, "Version is the one after the latest release")
+	all := readDigests(t)
+	if *rewrite && all[len(all)-1].version < len(commits) {
+		addLatestRelease(t)
+		all = readDigests(t)
+	}
+	require.Equal(t, len(commits), all[len(all)-1].version, "after a release, run %s", rewriteStep)
+	handled := map[string]string{} // the digest that a later version of the lesson has
+	for _, r := range slices.Backward(all) {
+		switch {
+		case handled[r.id] == r.digest || digest(serving(t, r.id, r.version)) == r.digest:
+		case *rewrite:
+			keep(t, r)
+		default:
+			t.Errorf("%s: its commands or tasks differ from those of release %s, whose links need "+
+				"that file. To keep it, run\n\t%s\nand commit lessons/%s", r.id,
+				commits[r.version-1], rewriteStep, fileName(r.id, r.version))
+		}
+		handled[r.id] = r.digest
+	}
+}
+
+func TestDigestCoversCommandsAndTasksOnly(t *testing.T) {
+	const text = "lesson id=a screen=stage\nen: A\n\nparam n is=2 values=(2, 5)\nen: N\n\n" +
+		"cluster\n\ntopic t\n\nproducer app\n\nproduce app t count=$n\n\nwait 1s\nwhen n=5\n\n" +
+		"say at=written\nen: Written.\n\nsandbox at=free focus=b1 until=(b1.leo>=3, b1.hw>=3)\n" +
+		"en: Write.\n"
+	for _, c := range []struct {
+		old, edited string
+		changes     bool
+	}{
+		{"topic t", "topic t retention.ms=60000", true},
+		{"is=2", "is=5", true},
+		{"when n=5", "when n=2", true},
+		{"b1.hw>=3", "b1.hw>=4", true},
+		{"en: Write.\n", "en: Write.\n\nwait 1s\n", true},
+		{"(2, 5)", "(2, 5, 9)", false},
+		{"at=written", "at=appended was=(written)", false},
+		{"focus=b1", "focus=app", false},
+		{"en: Write.", "en: Write a record.", false},
+	} {
+		edited := strings.Replace(text, c.old, c.edited, 1)
+		changed := digest(parse(t, "a", []byte(text))) != digest(parse(t, "a", []byte(edited)))
+		assert.Equal(t, c.changes, changed, c.edited)
+	}
+}
+
+// Links without a journal open today's lesson, so it needs the names of every kept file.
+func TestKeptFilesPlayAndTheirNamesStillWork(t *testing.T) {
+	names, err := fs.Glob(files, "lessons/*/*.lesson")
+	require.NoError(t, err)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		t.Run(strings.TrimPrefix(name, "lessons/"), func(t *testing.T) {
+			text, err := files.ReadFile(name)
+			require.NoError(t, err)
+			id := strings.TrimSuffix(path.Base(name), ".lesson")
+			checkNames(t, parse(t, id, text), current(t, id))
 		})
 	}
 }

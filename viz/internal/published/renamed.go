@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// renamedClients has, for each lesson, pairs of a client's released name and its current one.
+// renamedClients has, for each lesson, pairs of a client's name in version 2 and in version 3.
+// Versions 3 to 5 wrote the newer names into an old link that was shared again. The list is final.
 var renamedClients = map[string][][2]string{
 	"lost-response":      {{"orders", "shop"}},
 	"reorder":            {{"orders", "shop"}},
@@ -19,9 +20,9 @@ var renamedClients = map[string][][2]string{
 	"tiers":              {{"analytics", "report"}},
 }
 
-// WithCurrentNames returns a command of a released lesson with today's client names. Names are
-// exchanged, so that a client which the learner has added under a current name stays distinct.
-func WithCurrentNames(id, command string) string {
+// ExchangeNames returns a command with the older names of its clients in place of the newer ones,
+// and the other way round, so that a client which the learner has added stays distinct.
+func ExchangeNames(id, command string) string {
 	words, depth := strings.Split(command, " "), 0
 	for i, word := range words {
 		if depth == 0 { // a list may hold records, and is left alone

@@ -14,7 +14,7 @@ func TestOnlyClientNamesChange(t *testing.T) {
 		"txn app offsets of=orders": "txn app offsets of=shop",
 		"producer shop":             "producer orders",
 	} {
-		assert.Equal(t, want, WithCurrentNames("reorder", released))
-		assert.Equal(t, released, WithCurrentNames("segments", released))
+		assert.Equal(t, want, ExchangeNames("reorder", released))
+		assert.Equal(t, released, ExchangeNames("segments", released))
 	}
 }

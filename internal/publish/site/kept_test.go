@@ -1,0 +1,26 @@
+package site
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/lesson"
+)
+
+func TestSiteHasThePastVersionsOfItsOwnLessonsOnly(t *testing.T) {
+	src, err := readSources(theCheckout(t).files())
+	require.NoError(t, err)
+	require.NoError(t, src.choose(Content{Lessons: []string{"partitions"}}))
+	s := site{}
+	names := s.addKeptLessons(src)
+	assert.Contains(t, names, "4/partitions.lesson")
+	require.Len(t, s, len(names))
+	for name, f := range s {
+		assert.False(t, precached(name), "%s is downloaded on a first visit", name)
+		l, err := lesson.Parse(name, f.body)
+		require.NoError(t, err)
+		assert.Equal(t, "partitions", l.ID)
+	}
+}
