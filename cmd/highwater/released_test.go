@@ -49,6 +49,16 @@ func TestReleasedLinkKeys(t *testing.T) {
 	links := released.Links(t)
 	i := slices.IndexFunc(links, func(l released.Link) bool { return l.Name == "group-task" })
 	assert.Equal(t, 7, status(links[i].Link+"&at=removed-stop&step=7").Step)
+
+	opening := "#lesson=deleted-comes-back&route=compaction-bug&opening=on&"
+	assert.Contains(t, status(opening+"at=back").Link, opening)
+
+	i = slices.IndexFunc(links, func(l released.Link) bool {
+		return strings.Contains(l.Link, "variant=challenge-loss&j=")
+	})
+	require.GreaterOrEqual(t, i, 0)
+	assert.Contains(t, status(links[i].Link+"&again=acks%3Dall&guess=on").Link,
+		"&again=acks%3Dall&guess=on")
 }
 
 func TestReleasedNames(t *testing.T) {
@@ -56,30 +66,49 @@ func TestReleasedNames(t *testing.T) {
 		t.Skip("plays every variant of every lesson")
 	}
 	// The first directory's names are repeated in the second, with their former names.
-	for _, want := range released.Read[released.Lesson](t, "names.json", released.Dirs[1:]...) {
-		t.Run(want.Lesson, func(t *testing.T) {
-			l, err := openLesson(want.Lesson)
+	byLesson := map[string][]released.Lesson{}
+	for _, row := range released.Read[released.Lesson](t, "names.json", released.Dirs[1:]...) {
+		byLesson[row.Lesson] = append(byLesson[row.Lesson], row)
+	}
+	for id, releases := range byLesson {
+		t.Run(id, func(t *testing.T) {
+			l, err := openLesson(id)
 			require.NoError(t, err)
-			if len(want.Variants) == 0 {
-				want.Variants = []string{""}
-			} else {
-				assert.Equal(t, want.Variants[0], l.Variants[0].ID, "the default variant")
-			}
-			for _, variant := range want.Variants {
-				_, stops, err := l.Run(variant)
-				require.NoError(t, err)
-				for _, name := range slices.Concat(want.Stops, want.Former) {
-					named := func(s lesson.Stop) bool { return s.Named(name) }
-					assert.True(t, slices.ContainsFunc(stops, named), "%s: stop %s", variant, name)
-				}
-			}
-			for name, values := range want.Params {
-				for _, value := range values {
-					_, err := l.Settings("", []lesson.Setting{{Name: name, Value: value}})
-					assert.NoError(t, err)
-				}
+			played := map[string][]lesson.Stop{}
+			for _, want := range releases {
+				checkReleasedNames(t, l, want, played)
 			}
 		})
+	}
+}
+
+// checkReleasedNames plays only the variants whose stops are not in played yet.
+func checkReleasedNames(t *testing.T, l *lesson.Lesson, want released.Lesson,
+	played map[string][]lesson.Stop) {
+	namelessDefault := len(want.Variants) == len(want.Unlisted) && len(l.Variants) > 0 &&
+		l.Variants[0].ID == ""
+	if len(want.Variants) == 0 || namelessDefault {
+		want.Variants = append(want.Variants, "")
+	} else {
+		assert.Equal(t, want.Variants[0], l.Variants[0].ID, "the default variant")
+	}
+	for _, variant := range want.Variants {
+		if played[variant] == nil {
+			_, stops, err := l.Run(variant)
+			require.NoError(t, err)
+			played[variant] = stops
+		}
+		for _, name := range slices.Concat(want.Stops, want.Former) {
+			named := func(s lesson.Stop) bool { return s.Named(name) }
+			assert.True(t, slices.ContainsFunc(played[variant], named),
+				"%s: stop %s", variant, name)
+		}
+	}
+	for name, values := range want.Params {
+		for _, value := range values {
+			_, err := l.Settings("", []lesson.Setting{{Name: name, Value: value}})
+			assert.NoError(t, err)
+		}
 	}
 }
 

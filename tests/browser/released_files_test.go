@@ -1,0 +1,113 @@
+package browser
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/released"
+)
+
+// serveRecordedPost serves a post that a release wrote, after a later one has replaced the script,
+// the styles and the fonts in its assets folder.
+func serveRecordedPost(t *testing.T, dir string) string {
+	markdown, err := os.ReadFile(filepath.Join(dir, "index.md"))
+	require.NoError(t, err)
+	_, figures, _ := strings.Cut(string(markdown), "<figure")
+	mux, recorded := http.NewServeMux(), http.FileServer(http.Dir(dir))
+	mux.Handle("/kafka/figures/", recorded)
+	mux.Handle("/kafka/lessons/", recorded)
+	mux.HandleFunc("/kafka/{name...}", func(w http.ResponseWriter, r *http.Request) {
+		body, err := httpBody(siteURL + r.PathValue("name"))
+		if assert.NoError(t, err) {
+			http.ServeContent(w, r, path.Base(r.URL.Path), time.Time{}, bytes.NewReader(body))
+		}
+	})
+	mux.HandleFunc("/{$}", func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, `<!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,">
+			<body style="max-width:760px"><figure`+figures)
+	})
+	server := httptest.NewServer(mux)
+	t.Cleanup(server.Close)
+	return server.URL + "/"
+}
+
+func TestReleasedRecordingsPlay(t *testing.T) {
+	p := newTab(t, setup{soft: true, before: figureProbes, media: reducedMotion()})
+	p.visit(serveRecordedPost(t, released.Dir0f2c8a04+"/data/recorded"))
+	p.do(`document.querySelectorAll("highwater-figure").forEach((f, i) => { f.id = "f" + i; })`)
+	require.Equal(t, 3, p.showEveryFigure())
+	const line = `part(%q, ".line").textContent`
+	assert.Equal(t, "One broker misses the tombstone.", eval[string](p, fmt.Sprintf(line, "f0")))
+	assert.NotEmpty(t, eval[string](p, fmt.Sprintf(line, "f2")), "a stop's title is its line")
+	assert.Contains(t, eval[string](p, `part("f0", "a").href`),
+		"https://example.org/kafka/en/deleted-comes-back/")
+
+	for id, slider := range map[string]string{"f0": ".row", "f1": ".parameter", "f2": ".row"} {
+		picture := fmt.Sprintf(`part(%q, ".drawn svg").textContent`, id)
+		before := eval[string](p, picture)
+		p.do(fmt.Sprintf(`part(%q, "%s [role=slider]").focus()`, id, slider))
+		p.press(kb.Home)
+		p.await("another picture in "+id, fmt.Sprintf("%s !== %q", picture, before))
+	}
+	p.await("the first line", fmt.Sprintf(line+` === "All three brokers have the key."`, "f0"))
+	assert.Empty(t, eval[[]string](p, failures))
+	p.assertNoSimulator()
+}
+
+// lessonDownloads lists the lesson files that the tab has asked for.
+func (p *tab) lessonDownloads() []string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(p.requests),
+		func(request string) bool { return !strings.HasSuffix(request, ".lesson") })
+}
+
+func TestReleasedLessonIsDownloadedOnlyForItsLink(t *testing.T) {
+	rows, err := os.ReadFile(released.DirBc47ebae + "/tasks.jsonl")
+	require.NoError(t, err)
+	var old struct {
+		Link         string
+		Tasks, Stops []struct{ ID string }
+	}
+	for row := range strings.Lines(string(rows)) {
+		if strings.Contains(row, "#lesson=partitions&") {
+			require.NoError(t, json.Unmarshal([]byte(row), &old))
+		}
+	}
+	require.NotEmpty(t, old.Tasks)
+
+	p := newTab(t, setup{soft: true, before: heard, media: reducedMotion()})
+	p.open("#lesson=partitions&at=free")
+	p.say("do wait 3s")
+	p.await("the link to that history", `highwater.last.link.includes("&j=")`)
+	own := status[string](p, "link")
+	p.visit("about:blank")
+	p.open(own)
+	assert.Empty(t, p.lessonDownloads())
+
+	p.visit("about:blank")
+	p.open(old.Link)
+	p.await("the old lesson", `highwater.last.link.includes("&v=4&")`)
+	assert.Empty(t, status[string](p, "alert"))
+	assert.Equal(t, old.Tasks, status[[]struct{ ID string }](p, "goals"))
+	assert.Equal(t, old.Stops, status[[]struct{ ID string }](p, "stops"))
+	assert.Len(t, p.lessonDownloads(), 1)
+
+	p.visit("about:blank") // a bare figure runs the simulator in a worker
+	p.do(fmt.Sprintf("location.href = %q", siteURL+old.Link+"&ui=bare"))
+	p.await("the old lesson in a figure", `heard.some((m) => m.link?.includes("&v=4&"))`)
+}
