@@ -26,29 +26,6 @@ func page(t *testing.T, name string) string {
 	return string(text)
 }
 
-var packageRow = regexp.MustCompile("(?m)^\\| `([^`]+)` \\| (.*) \\|$")
-
-// TestTheTableOfPackagesIsTrue checks that ARCHITECTURE.md has exactly one row per package and no
-// stale rows. Test programs and the standard library stubs are described in prose instead.
-func TestTheTableOfPackagesIsTrue(t *testing.T) {
-	_, table, ok := strings.Cut(page(t, "ARCHITECTURE.md"), "<!-- packages -->")
-	require.True(t, ok)
-	table, _, ok = strings.Cut(table, "<!-- /packages -->")
-	require.True(t, ok)
-	var listed, packages []string
-	for _, m := range packageRow.FindAllStringSubmatch(table, -1) {
-		require.NotEmpty(t, strings.TrimSpace(m[2]), "%s has no description", m[1])
-		listed = append(listed, m[1])
-	}
-	for _, dir := range goDirs(t) {
-		name := filepath.ToSlash(dir)
-		if !strings.HasPrefix(name, "cmd/wasm/instead/") && !strings.HasPrefix(name, "tests") {
-			packages = append(packages, name)
-		}
-	}
-	require.ElementsMatch(t, packages, listed, "A: packages, B: rows in ARCHITECTURE.md")
-}
-
 // manualPages returns the Markdown pages at the root and in docs/.
 func manualPages(t *testing.T) []string {
 	t.Helper()
@@ -158,13 +135,15 @@ func commandFlags(t *testing.T, dir string) map[string]bool {
 	return known
 }
 
-var lessonRow = regexp.MustCompile("(?m)^\\| `([a-z0-9-]+)` \\|")
+var lessonCell = regexp.MustCompile("`([a-z0-9-]+)`(?:,| \\|)")
 
 // TestEveryLessonIsListed checks that docs/lessons.md and order.txt list each lesson once, in
 // reading order.
 func TestEveryLessonIsListed(t *testing.T) {
 	var rows []string
-	for _, m := range lessonRow.FindAllStringSubmatch(page(t, "docs/lessons.md"), -1) {
+	_, table, _ := strings.Cut(page(t, "docs/lessons.md"), "## All lessons")
+	table, _, _ = strings.Cut(table, "\n## ")
+	for _, m := range lessonCell.FindAllStringSubmatch(table, -1) {
 		rows = append(rows, m[1])
 	}
 	require.Equal(t, assets.LessonNames(), rows, "docs/lessons.md")

@@ -16,14 +16,15 @@ func TestCLIReferenceMatchesTheHelp(t *testing.T) {
 	intro, _, found := strings.Cut(string(page), marker)
 	require.True(t, found)
 
-	var table, sections strings.Builder
+	want := intro + marker
 	for _, c := range commands() {
 		_, help := highwater("help", c.name)
-		fmt.Fprintf(&table, "| [`%s`](#%[1]s) | %s |\n", c.name, c.about)
-		fmt.Fprintf(&sections, "\n### %s\n\n```text\n%s```\n", c.name, help)
+		_, statuses, found := strings.Cut(help, "\nExit status: ")
+		require.True(t, found, c.name)
+		statuses, _, _ = strings.Cut(strings.TrimSpace(statuses), "\n\n")
+		want += fmt.Sprintf("\n### %s\n\n%s%s. Exit status: %s\n", c.name,
+			strings.ToUpper(c.about[:1]), c.about[1:], statuses)
 	}
-	want := intro + marker + "\n| Command | Purpose |\n| --- | --- |\n" + table.String() +
-		sections.String()
 	if *rewrite {
 		require.NoError(t, os.WriteFile(path, []byte(want), 0o644))
 		return
