@@ -16,5 +16,5 @@
 // by a new leader or by another change, is fenced; where the copy stopped (Last) is written once.
 //
 // It sends nothing and has no log: that is the broker's. Where public texts say nothing or
-// contradict each other, docs/differences.md says what is done here.
+// contradict each other, README.md says what is done here.
 package mirror

@@ -7,7 +7,7 @@ import "slices"
 type Parts struct {
 	// Wanted is what that stop shows. Shown also has the earlier stops' parts, unless hidden since.
 	Wanted, Shown, Hidden []string
-	// ByName is set if only the named parts are drawn. The full picture has all but the hidden ones.
+	// ByName is set if only the named parts are drawn, and not all but the hidden ones.
 	ByName bool
 }
 

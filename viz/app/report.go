@@ -1,8 +1,6 @@
 package app
 
 import (
-	"slices"
-
 	"highwater/core/lesson"
 	"highwater/viz/view"
 )
@@ -155,7 +153,7 @@ func (s *Session) neighbour(by int) *LessonItem {
 			return nil
 		}
 	}
-	i := slices.Index(s.library.Lessons, s.run().Lesson)
+	i := s.library.Index(s.run().Lesson.ID)
 	if i < 0 || i+by < 0 || i+by >= len(s.library.Lessons) {
 		return nil
 	}

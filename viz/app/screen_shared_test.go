@@ -41,7 +41,7 @@ func inksOf(ops []draw.Op, words string) (inks []draw.RGBA) {
 
 func TestScreensAgreeOnBrokers(t *testing.T) {
 	colours := theme.Light()
-	withFollowers := []string{"producer", "replicas", "cluster"}
+	withFollowers := []string{"stage", "producer", "replicas", "cluster"}
 	for _, c := range []struct {
 		commands, state string
 		tint            theme.Pair
@@ -62,7 +62,7 @@ func TestScreensAgreeOnBrokers(t *testing.T) {
 		}
 		for _, screen := range screens {
 			for picture, options := range subjectOptions {
-				if c.ofFollower && screen != "replicas" {
+				if c.ofFollower && (screen == "producer" || screen == "cluster") {
 					options += " show=(followers)"
 				}
 				t.Run(c.state+"/"+screen+"/"+picture, func(t *testing.T) {
@@ -84,7 +84,8 @@ func TestScreensAgreeOnMarks(t *testing.T) {
 		for _, screen := range logScreens {
 			for picture, options := range subjectOptions {
 				ops := stageOps(t, screen, written+commands, options+" show=(legend)")
-				assert.NotEmpty(t, inksOf(ops, s.say(symbol)), "%s on %s, %s", symbol, screen, picture)
+				assert.NotEmpty(t, inksOf(ops, s.say(symbol)),
+					"%s on %s, %s", symbol, screen, picture)
 			}
 		}
 	}

@@ -316,7 +316,8 @@ func (c *comparison) readers(row int) {
 			ink = c.T.Wait.Edge
 			width := (x - from) * c.readSoFar(row, g.Group)
 			c.Rect(draw.B(from, b.Y, width, b.H), draw.Fill(ink.Fade(0.3)).MayCross())
-			logview.Cell{Marks: logview.ReadTwice}.Overlay(c.Kit, draw.B(from-2, b.Y, width+4, b.H-2))
+			logview.Cell{Marks: logview.ReadTwice}.Overlay(c.Kit,
+				draw.B(from-2, b.Y, width+4, b.H-2))
 		})
 		w := c.T.Words(c.room.text - 1).Bold().In(ink)
 		x = max(min(x-w.Width(text)/2, c.boxes[row].Right()-w.Width(text)-1), free)

@@ -143,7 +143,8 @@ func (s *scene) shrink(r *room, fits func() bool) {
 	}
 	lower(&r.box, boxLeast-4)
 	for _, part := range parts {
-		if !declared.Wants(part.name) && (part != epochs || !s.hasLosses()) { // that row counts them
+		countsLosses := part == epochs && s.hasLosses()
+		if !declared.Wants(part.name) && !countsLosses {
 			lower(part.size, 0)
 		}
 	}

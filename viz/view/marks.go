@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -18,14 +19,7 @@ func Whole(k ui.Kit, b draw.Box, w draw.Words, texts ...string) (width float32) 
 func Times[N int | int64](n N) string { return fmt.Sprint("×", n) }
 
 // InFlight lifts everything that do draws above the rest of the stage.
-func InFlight(k ui.Kit, do func()) {
-	ops, hits := len(k.Ops), len(k.Hits)
-	k.Faded(0.999, do)
-	for i := ops; i < len(k.Ops); i++ {
-		k.Ops[i].Layer = draw.UI
-	}
-	k.Hits = k.Hits[:hits]
-}
+func InFlight(k ui.Kit, do func()) { nodeview.InFlight(k, do) }
 
 // Token draws a message in flight, centred on a point.
 func Token(k ui.Kit, at draw.Pt, text string, pair theme.Pair, px float32) {

@@ -39,6 +39,11 @@ func (r *Run) addSubject(c *view.Cue, stop int, full bool) {
 		c.Subject.All = c.Subject.All || full
 		c.Subjects = namesIn(c.Subject)
 	}
+	if full { // its legend must not list the keys of other variants
+		c.Subjects = slices.DeleteFunc(c.Subjects, func(s view.Subject) bool {
+			return s.Kind == view.SubjectKey && !r.Overview().Written(s.Name, c.To)
+		})
+	}
 }
 
 // resolve finds a subject's transactions in a world, and adds the learner's own records to it.
