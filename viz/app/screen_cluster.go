@@ -40,25 +40,22 @@ func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat
 	}
 }
 
-// addLesson tells the cluster screen about a lesson's stop. A flow stays when the learner acts,
-// whereas the grid then pins damaged records as it does in the sandbox.
+// addLesson tells the cluster screen about a lesson's stop. A world that no flow can hold gets the
+// sandbox's grid, with all records in colour.
 func (s *Session) addLesson(in *view.Input, picture *topology.Screen, r *player.Run, beat float32) {
 	cue, home := s.cue(r, beat), r.Home()
-	in.Overview, picture.Stop = r.Overview(), picture.After
+	in.Overview = r.Overview()
 	switch {
 	case topology.Flows(&cue):
 		in.Cue = cue
 		picture.Last, picture.Reads = home.World(home.Timeline.Len()), topology.Reads(r.Timeline)
-	case r.Forked:
-		in.Cue.HasOutcome, in.Cue.LessonHasOutcome = cue.HasOutcome, cue.LessonHasOutcome
 	default:
-		in.Cue, picture.Stop = cue, topology.Summarize(cue.End)
+		in.Cue, picture.Full = cue, true
 		in.Cue.Subject = nil // the grid needs its small text
 	}
 	if in.Cue.Question {
 		picture.Before = picture.Before.WithoutDamage()
 		picture.After = picture.After.WithoutDamage()
-		picture.Stop = picture.Stop.WithoutDamage()
 	}
 }
 

@@ -72,3 +72,20 @@ func TestTheLearnersActionKeepsTheFlowAndItsColours(t *testing.T) {
 		assert.NotEqual(t, tints.Tint(key), tints.Tint("#7"), key)
 	}
 }
+
+func TestALessonHasTheGridOnlyIfNoFlowCanHoldIt(t *testing.T) {
+	for partitions, isGrid := range map[int]bool{1: false, 12: false, 13: true} {
+		s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+		require.NoError(t, s.OpenLesson(figure("cluster", fmt.Sprint("cluster brokers=3\n",
+			"topic t replicas=3 partitions=", partitions, "\nproducer p\n",
+			"produce p t key=a value=1\nkill b2\nwait 20s"), "")))
+		for _, size := range []draw.Pt{flowStage, flowPhone} {
+			text, where := stageText(s, size), fmt.Sprint(partitions, size)
+			assert.Equal(t, isGrid, strings.Contains(text, "|Cluster A|"), where)
+			assert.True(t, isGrid || strings.Contains(text, "|offline|"), where)
+			frame := s.Frame(size.X, size.Y)
+			assert.True(t, hasHit(frame, "select b2"), where)
+			assert.Empty(t, draw.Check(frame), where)
+		}
+	}
+}

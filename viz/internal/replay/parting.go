@@ -6,10 +6,8 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/lesson"
-	"highwater/core/log"
-	"highwater/core/producer"
-	"highwater/core/record"
 	"highwater/core/world"
+	"highwater/internal/counterpart"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 )
@@ -55,43 +53,43 @@ func describeDamage(w *world.World, d *world.Damage) phrase {
 
 // instead says where the damaged records are in the other run, as far as that is certain.
 func instead(original, fixed *world.World, d *world.Damage) []phrase {
-	l, first := leaderLog(fixed, d), d.Records[0]
+	runs := counterpart.Between(original, fixed)
 	switch d.Kind {
 	case "lost":
-		return whereabouts(original, fixed, d, d.Records, 0)
-	case "reordered":
-		return whereabouts(original, fixed, d, d.Records[:1], 1)
-	case "duplicated":
-		return whereabouts(original, fixed, d, d.Records[:1], 2)
+		return whereabouts(runs, d, d.Records)
+	case "reordered", "duplicated":
+		return whereabouts(runs, d, d.Records[:1])
 	case "resurrected":
-		tombstone := world.DamagedRecord{Key: first.Key, Tombstone: true}
-		replica := cluster.Log(fixed, d.Cause.Broker, d.Topic, d.Partition)
-		if at := offsetsOf(replica, tombstone); len(at) > 0 {
+		fate := runs.FateOf(d, d.Records[0])
+		if fate.State == counterpart.Intact && fate.Record.Related >= 0 {
 			return []phrase{say("fix.tombstone-kept", "broker", cluster.Number(d.Cause.Broker),
-				"offset", at[len(at)-1])}
+				"offset", fate.Record.Related)}
 		}
 	case "blocked":
 		state, err := lesson.Fact(fixed, d.Cause.Client+".transaction")
-		if err == nil && (state == "PrepareAbort" || state == "CompleteAbort") && l != nil {
+		if err != nil || state != "PrepareAbort" && state != "CompleteAbort" ||
+			d.Cluster >= len(fixed.Clusters) {
+			return nil
+		}
+		if leader := fixed.Clusters[d.Cluster].LeaderReplica(d.Topic, d.Partition); leader != nil {
 			return []phrase{say("fix.transaction-aborted", "name", d.Cause.Client,
-				"offset", l.LastStableOffset())}
+				"offset", leader.Log.LastStableOffset())}
 		}
 	}
 	return nil
 }
 
-// whereabouts looks for records by key and value. The original's leader has each of them a known
-// number of times, unless another record looks the same; such a record is left out.
-func whereabouts(original, fixed *world.World, d *world.Damage, records []world.DamagedRecord,
-	copies int) (phrases []phrase) {
+// whereabouts names the records that the other run's leader has, and those still with a producer.
+func whereabouts(runs *counterpart.Runs, d *world.Damage,
+	records []world.DamagedRecord) (phrases []phrase) {
 	var written, pending []world.DamagedRecord
 	for _, r := range records {
-		switch at := offsetsOf(leaderLog(fixed, d), r); {
-		case len(offsetsOf(leaderLog(original, d), r)) != copies:
-		case len(at) == 1:
-			r.Offset = at[0]
-			written = append(written, r)
-		case isPending(fixed, d, r):
+		switch fate := runs.FateOf(d, r); fate.State {
+		case counterpart.Written, counterpart.Intact:
+			if !fate.Leaderless {
+				written = append(written, fate.Record)
+			}
+		case counterpart.Pending:
 			pending = append(pending, r)
 		}
 	}
@@ -103,50 +101,6 @@ func whereabouts(original, fixed *world.World, d *world.Damage, records []world.
 		phrases = append(phrases, say("fix.pending", "n", n, "records", names(pending, n)))
 	}
 	return phrases
-}
-
-func leaderLog(w *world.World, d *world.Damage) *log.Log {
-	if d.Cluster < len(w.Clusters) {
-		if r := w.Clusters[d.Cluster].LeaderReplica(d.Topic, d.Partition); r != nil {
-			return r.Log
-		}
-	}
-	return nil
-}
-
-func matches(r *record.Record, wanted world.DamagedRecord) bool {
-	return string(r.Key) == wanted.Key && string(r.Value) == wanted.Value &&
-		(r.Value == nil) == wanted.Tombstone
-}
-
-// offsetsOf returns where a log, which may be nil, has a record.
-func offsetsOf(l *log.Log, wanted world.DamagedRecord) (offsets []int64) {
-	for i := 0; l != nil && i < len(l.Segments); i++ {
-		for j := range l.Segments[i].Batches {
-			batch := &l.Segments[i].Batches[j]
-			records, _ := batch.Records() // a damaged batch has no record to name
-			for k := range records {
-				if !batch.Control() && matches(&records[k], wanted) {
-					offsets = append(offsets, records[k].Offset)
-				}
-			}
-		}
-	}
-	return offsets
-}
-
-// isPending reports whether a producer is still waiting for a record to be acknowledged.
-func isPending(w *world.World, d *world.Damage, wanted world.DamagedRecord) bool {
-	same := func(s producer.Sent) bool { return matches(&s.Record, wanted) }
-	for _, p := range w.Producers {
-		for i := range p.Client.Batches {
-			if b := &p.Client.Batches[i]; b.TP == d.TP && b.Final == producer.Pending &&
-				slices.ContainsFunc(b.Records, same) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // names lists the first of count records as KEY=VALUE.

@@ -74,7 +74,7 @@ func (s *scene) partitionHeading(b draw.Box, index int, tp api.TP, online bool) 
 	}
 	if !online {
 		words, note = words.In(s.T.Gone.Edge), s.in.Say("cluster.no-leader")
-	} else if s.stop == nil && s.underMinISR(index, tp) {
+	} else if s.underMinISR(index, tp) {
 		words, note = words.In(s.T.Gone.Edge), s.in.Say("cluster.under-min-isr")
 	}
 	if b.W > 110 && b.H >= draw.TargetMin && s.in.Chrome != view.Plate {

@@ -239,7 +239,7 @@ func (s *scene) member(b draw.Box, g *world.GroupDescription, a assignment, tabl
 		state, tone := MemberState(s.World, m)
 		words, notes := s.T.Words(theme.Tiny).In(s.in.Pair(tone).Edge), s.memberNotes(m, state)
 		card.Status = nodeview.Text{Forms: notes, Words: words.At(draw.End)}
-		if !card.Draw(s.Kit, b, head, head) && count == 0 && s.stop == nil {
+		if !card.Draw(s.Kit, b, head, head) && count == 0 {
 			s.label(rest, words, notes...)
 		}
 		s.batchProgress(b, m)

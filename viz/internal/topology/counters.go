@@ -57,13 +57,6 @@ var counterNames = map[string]string{"lost": "cluster.lost", "duplicated": "clus
 	"reordered": "cluster.reordered", "skipped": "cluster.skipped", "reread": "cluster.reread",
 	"resurrected": "damage.counter.resurrected", "blocked": "damage.counter.blocked"}
 
-// shownGauges leaves out what is zero and, in a lesson, what indicates no problem.
-func (s *scene) shownGauges(m *Summary) []Gauge {
-	return slices.DeleteFunc(m.Gauges(s.in.Say), func(g Gauge) bool {
-		return g.Value == 0 || s.stop != nil && !g.alarm
-	})
-}
-
 // withMinISR adds each topic's min.insync.replicas: at the end or, while a partition is under it,
 // right after the counters of damage.
 func (s *scene) withMinISR(list []Gauge) []Gauge {
@@ -97,10 +90,8 @@ func (s *scene) withMinISR(list []Gauge) []Gauge {
 
 // counters draws the gauges in a line at the bottom of an area, and returns the rest of it.
 func (s *scene) counters(area draw.Box) draw.Box {
-	gauges := s.shownGauges(s.Summary)
-	if s.stop == nil {
-		gauges = s.withMinISR(gauges)
-	}
+	gauges := s.withMinISR(slices.DeleteFunc(s.Gauges(s.in.Say),
+		func(g Gauge) bool { return g.Value == 0 }))
 	var strip draw.Box
 	if hidden := len(s.Partitions) - PartitionsMax; hidden > 0 {
 		strip, area = area.CutBottom(16, 2)
@@ -108,11 +99,6 @@ func (s *scene) counters(area draw.Box) draw.Box {
 	}
 	switch {
 	case area.H < 130:
-	case s.stop != nil:
-		if len(gauges)+len(s.shownGauges(s.stop)) > 0 {
-			strip, area = area.CutBottom(16, 3)
-			s.gaugeLine(strip, gauges, theme.Tiny)
-		}
 	case area.H < 300 || area.W < 700:
 		strip, area = area.CutBottom(16, 5)
 		s.gaugeLine(strip, gauges, theme.Tiny)
@@ -136,14 +122,14 @@ func (s *scene) gaugeLine(b draw.Box, gauges []Gauge, px float32) draw.Box {
 		if g.alarm {
 			words = words.In(s.T.Gone.Edge)
 		}
-		if g.line != "" && g.alarm || s.stop != nil {
+		if g.line != "" && g.alarm {
 			words = words.Bold()
 		}
 		if g.Text != number(g.Value) {
 			hit.Tip += " " + s.in.Say("damage.help.internal")
 		}
 		pad := float32(0)
-		if g.line != "" && s.stop == nil {
+		if g.line != "" && s.in.Cue.End == nil { // a lesson has no list of incidents
 			hit.Line = g.line
 			if g.alarm {
 				pad = 7

@@ -2,8 +2,8 @@
 // and the consumer groups, the requests that travel among them, and the live counters. It also
 // draws the breadcrumb of the zoom levels and the deepest of them, the bytes of a batch.
 //
-// A lesson with a subject, or without followers, is drawn as a flow instead (flow*.go): one row for
-// each log, between producers and consumers that hold their records.
+// A lesson is drawn as a flow instead (flow*.go), if one can hold its world: one row for each log,
+// between producers and consumers that hold their records.
 //
 // A frame of the grid reads only the worlds around one step and the newest records of each log,
 // so its cost does not depend on how long the cluster has been running.

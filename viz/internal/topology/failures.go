@@ -163,5 +163,5 @@ func (s *scene) acrossSplit(x, y api.NodeID) bool {
 // displaced reports whether a broker has the preferred replica of a partition that another leads.
 // Lessons do not mark that.
 func (s *scene) displaced(id api.NodeID, replicas []api.NodeID, leader api.NodeID) bool {
-	return s.stop == nil && replicas[0] == id && leader != id && leader != 0
+	return replicas[0] == id && leader != id && leader != 0
 }

@@ -28,19 +28,18 @@ type flow struct {
 	cell     draw.Pt                 // the size of a record in a log
 	outboxes map[api.NodeID]draw.Box // where each producer's records start from
 	panels   []*groupPanel
+	// The brokers and the counters of damage may each have a line under the logs.
+	hasBrokers, hasDamage bool
+	brokerBox, damageBox  draw.Box
 }
 
-// Flows reports whether a stop is drawn as a flow, and not as the grid of brokers.
+// Flows reports whether a flow can hold the world of a lesson's stop.
 func Flows(cue *view.Cue) bool {
-	const rowsWithoutSubject = 6 // none of them can be folded
-	w := cue.End
-	if w == nil || len(w.Clusters) != 1 || len(Partitions(w)) == 0 {
+	if cue.End == nil || len(cue.End.Clusters) != 1 {
 		return false
 	}
-	if cue.Subject != nil {
-		return len(Partitions(w)) <= PartitionsMax
-	}
-	return !cue.Parts.Shows("followers") && len(Partitions(w)) <= rowsWithoutSubject
+	count := len(Partitions(cue.End))
+	return count > 0 && count <= PartitionsMax
 }
 
 func (sc Screen) drawFlow(s *scene, area draw.Box) {
@@ -56,6 +55,8 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 		for _, row := range f.rows {
 			f.drawRow(row)
 		}
+		f.drawBrokers()
+		f.drawDamage()
 		for _, panel := range f.panels {
 			f.drawPanel(panel)
 		}
@@ -65,6 +66,12 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 }
 
 func (f *flow) draws(part string) bool { return f.in.Cue.Parts.Shows(part) }
+
+// namesPartitions reports whether the rows have their partitions' names. Several need them.
+func (f *flow) namesPartitions() bool {
+	return f.draws("partition-names") ||
+		len(Partitions(f.end)) > 1 && !slices.Contains(f.in.Cue.Parts.Hidden, "partition-names")
+}
 
 // line is the height of a consumer's name, a group's, or a row of pointers.
 func (f *flow) line() float32 { return f.namePx + 6 }
@@ -141,6 +148,10 @@ func (f *flow) writeLink(producer api.NodeID, row *logRow, leader api.NodeID) {
 		from := leftOf(card)
 		x := row.track.X - tallGutter + 1
 		path = []draw.Pt{from, draw.P(x, from.Y), draw.P(x, to.Y), to}
+		if producer != f.end.Producers[0].ID { // under the cards before it
+			start, y := draw.P(card.Mid().X, card.Bottom()), card.Bottom()+flowGap/2
+			path = append([]draw.Pt{start, draw.P(start.X, y), draw.P(x, y)}, path[2:]...)
+		}
 	}
 	f.arrow(path, draw.Right, f.T.Mute, works)
 }

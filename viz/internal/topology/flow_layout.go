@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/node"
 	"highwater/viz/theme"
 )
 
@@ -18,6 +19,8 @@ const (
 
 	// The height of a cell: with key and value, in a figure, and on a large stage.
 	cellLeast, cellUsual, cellMost = 32, 50, 96
+	// lowestCell is a tile without words.
+	lowestCell = 12
 	// columnLeast is wide enough for a key of five letters.
 	columnLeast = 41
 
@@ -32,7 +35,7 @@ type logRow struct {
 	broker api.NodeID // 0 if the row shows whichever replica leads
 	folded int32      // the number of further partitions that it stands for
 	quiet  bool       // it is drawn low
-	// pinned are the offsets of the subject's records.
+	// pinned are the offsets of the records that the subject names.
 	pinned []int64
 	// ruled is set if it has offsets above it, and groups counts its lines of pointers.
 	ruled  bool
@@ -58,8 +61,9 @@ func (f *flow) rowHeight(r *logRow, cell float32) float32 {
 }
 
 // listRows makes a row for each partition at the stop or, with followers, for each replica.
-func (f *flow) listRows() {
+func (f *flow) listRows(followers bool) {
 	const replicaRowsMax = 6
+	f.rows = nil
 	partitions, groups := Partitions(f.end), 0
 	if f.draws("positions") || f.draws("commits") {
 		groups = len(f.panels)
@@ -67,7 +71,7 @@ func (f *flow) listRows() {
 	for _, tp := range partitions {
 		brokers := []api.NodeID{0}
 		replicas := f.end.Clusters[0].Partition(tp.Topic, tp.Partition).Replicas
-		if f.draws("followers") && len(partitions)*len(replicas) <= replicaRowsMax {
+		if followers && len(partitions)*len(replicas) <= replicaRowsMax {
 			brokers = replicas
 		}
 		pinned := f.subjectOffsets(tp)
@@ -79,12 +83,28 @@ func (f *flow) listRows() {
 			f.rows = append(f.rows, row)
 		}
 	}
+	if !f.in.Cue.Subject.HasAll() {
+		f.quietenAside()
+	}
+	f.hasBrokers = len(f.brokerNotes(f.end)) > 0
 }
 
-// isAside reports whether the stop is about other logs than a row's.
-func (f *flow) isAside(row *logRow) bool {
-	return len(row.pinned) == 0 && row.broker == 0 &&
-		slices.ContainsFunc(f.rows, func(r *logRow) bool { return len(r.pinned) > 0 })
+// quietenAside lowers the rows without a named record, if others have one.
+func (f *flow) quietenAside() {
+	if slices.ContainsFunc(f.rows, func(r *logRow) bool { return len(r.pinned) > 0 }) {
+		f.eachRow(func(r *logRow) { r.quiet = len(r.pinned) == 0 && r.broker == 0 })
+	}
+}
+
+// foldLastRows lets one row stand for the last partitions, until the others can be read.
+func (f *flow) foldLastRows(fits func() bool) {
+	const rowsLeast = 2
+	for i := len(f.rows) - 1; i >= rowsLeast && len(f.rows) > rowsLeast+1 && !fits(); i-- {
+		if i < len(f.rows) && f.rows[i].broker == 0 {
+			f.rows[i].quiet = true
+			f.foldQuietRows()
+		}
+	}
 }
 
 // foldQuietRows lets one row stand for neighbouring quiet partitions of a topic.
@@ -93,7 +113,7 @@ func (f *flow) foldQuietRows() {
 	for _, row := range f.rows {
 		last := len(rows) - 1
 		if row.quiet && last >= 0 && rows[last].quiet && rows[last].tp.Topic == row.tp.Topic {
-			rows[last].folded++
+			rows[last].folded += 1 + row.folded
 		} else {
 			rows = append(rows, row)
 		}
@@ -104,6 +124,12 @@ func (f *flow) foldQuietRows() {
 func (f *flow) rowsHeight(cell float32) (height float32) {
 	for _, row := range f.rows {
 		height += f.rowHeight(row, cell) + flowGap
+	}
+	if f.hasBrokers {
+		height += noteLine + flowGap
+	}
+	if f.hasDamage {
+		height += noteLine
 	}
 	return height
 }
@@ -123,19 +149,32 @@ func (f *flow) height(cell float32, senders bool) float32 {
 // fit gives up what matters least until cells with a key and a value fit a height. It reports
 // whether the producers remain.
 func (f *flow) fit(room float32) (senders bool) {
+	const oneLineCell = 22
 	senders = true
+	if !f.in.Cue.Parts.Names("followers") && f.height(cellLeast, senders) > room {
+		f.listRows(false)
+	}
 	for _, giveUp := range []func(){
+		f.quietenAside,
 		f.foldQuietRows,
+		func() { f.hasBrokers = f.hasBrokers && f.brokerNotes(f.end)[0].state != node.Online },
+		func() { f.hasDamage = f.hasDamage && !f.in.Cue.HasOutcome },
 		func() { senders = !f.tall || f.in.Name == "" }, // both runs of a comparison have the same
 		func() { f.rows = slices.DeleteFunc(f.rows, func(r *logRow) bool { return r.quiet }) },
 		func() { f.eachRow(func(r *logRow) { r.ruled = false }) },
 		func() { f.eachRow(func(r *logRow) { r.groups = min(r.groups, 1) }) },
 		func() { f.eachRow(func(r *logRow) { r.groups = 0 }) },
 		func() { senders = !f.tall },
+		func() { f.hasDamage = false },
+		func() { f.foldLastRows(func() bool { return f.height(oneLineCell, senders) <= room }) },
 	} {
 		if f.height(cellLeast, senders) > room {
 			giveUp()
 		}
+	}
+	f.hasBrokers = f.hasBrokers && f.rowsHeight(lowestCell) <= room+flowGap
+	for len(f.rows) > 1 && f.rowsHeight(lowestCell) > room+flowGap {
+		f.rows = f.rows[:len(f.rows)-1]
 	}
 	return senders
 }
@@ -148,7 +187,7 @@ func (f *flow) eachRow(do func(*logRow)) {
 
 // arrange places the producers, the rows and the consumers, centred in an area.
 func (f *flow) arrange(area draw.Box) {
-	const lowestCell, largeWidth, largeHeight = 12, 1000, 400
+	const largeWidth, largeHeight = 1000, 400
 	area = area.Pad(0, 3)
 	f.tall = area.W < tallFlowWidth
 	f.namePx = theme.Body
@@ -156,8 +195,8 @@ func (f *flow) arrange(area draw.Box) {
 		f.namePx = theme.Head
 	}
 	f.listPanels()
-	f.listRows()
-	f.eachRow(func(r *logRow) { r.quiet = f.isAside(r) })
+	f.listRows(f.draws("followers"))
+	f.hasDamage = f.isDamaged()
 	f.in.Need(area.H, max(f.height(cellUsual, true), f.panelsHeight(cellUsual)))
 	senders := f.fit(area.H)
 	producers, logs, consumers := f.divide(area)
@@ -208,7 +247,7 @@ func (f *flow) divide(area draw.Box) (producers, logs, consumers draw.Box) {
 	if !f.tall && readers > 0 {
 		consumers, logs = logs.CutRight(min(area.W*0.29, 400), gutter)
 	}
-	if f.draws("followers") {
+	if slices.ContainsFunc(f.rows, func(r *logRow) bool { return r.broker != 0 }) {
 		logs.W -= copyGutter
 	}
 	return producers, logs, consumers
@@ -226,7 +265,7 @@ func (f *flow) columns() float32 {
 	return float32(longest)
 }
 
-// placeRows stacks the rows from a height on, and returns where the next one would begin.
+// placeRows stacks the rows and the lines under them from a height on, and returns their end.
 func (f *flow) placeRows(logs draw.Box, top, air float32) float32 {
 	for _, row := range f.rows {
 		row.track = draw.B(logs.X, top, logs.W, f.rowHeight(row, f.cell.Y))
@@ -238,6 +277,14 @@ func (f *flow) placeRows(logs draw.Box, top, air float32) float32 {
 		if row.ruled {
 			_, row.track = row.track.CutTop(f.ruler(), 0)
 		}
+	}
+	if f.hasBrokers {
+		f.brokerBox = draw.B(logs.X+7, top-air, logs.W-7, noteLine)
+		top += noteLine + flowGap
+	}
+	if f.hasDamage {
+		f.damageBox = draw.B(logs.X+7, top-air-flowGap/2, logs.W-7, noteLine)
+		top += noteLine
 	}
 	return top
 }

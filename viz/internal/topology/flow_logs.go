@@ -30,23 +30,23 @@ func longestLog(w *world.World, tp api.TP) (id api.NodeID, longest *log.Log) {
 	return id, longest
 }
 
-// subjectOffsets lists where a partition has records of the subject at the stop. Only the two ends
-// of a long log are searched.
+// subjectOffsets lists where a partition has records that the subject names, at the stop. Only the
+// two ends of a long log are searched.
 func (f *flow) subjectOffsets(tp api.TP) (offsets []int64) {
 	const searched = 64
 	_, l := longestLog(f.end, tp)
-	if l == nil {
+	if l == nil || f.in.Cue.Subject == nil {
 		return nil
 	}
-	if s := f.in.Cue.Subject; s == nil || s.All {
-		return []int64{max(l.EndOffset-1, 0)}
-	}
+	named := *f.in.Cue.Subject
+	named.All = false
+	cue := view.Cue{Subject: &named}
 	for offset := l.LogStart; offset < l.EndOffset; offset++ {
 		if offset == l.LogStart+searched {
 			offset = max(offset, l.EndOffset-searched)
 		}
 		r := logrow.RecordAt(f.in, l, offset)
-		if r != nil && f.in.Cue.About(tp.Topic, tp.Partition, r) {
+		if r != nil && cue.About(tp.Topic, tp.Partition, r) {
 			offsets = append(offsets, offset)
 		}
 	}
@@ -57,7 +57,7 @@ func (f *flow) subjectOffsets(tp api.TP) (offsets []int64) {
 func (f *flow) headWidth() float32 {
 	const logName, names, wideStage = 42, 84, 1100
 	width := float32(logName)
-	if f.draws("followers") || f.draws("partition-names") || f.draws("broker-names") {
+	if f.draws("followers") || f.namesPartitions() || f.draws("broker-names") {
 		width = names
 	}
 	if f.in.W >= wideStage {
@@ -101,7 +101,11 @@ func (f *flow) drawRow(row *logRow) {
 	f.replicaTarget(row.track, r)
 	f.drawHead(row, head, state)
 	cells.W -= trackMargin
-	row.window = f.windowOf(row, cells.Pad(0, trackMargin))
+	margin := float32(trackMargin)
+	if row.quiet && f.in.Cue.Subject.HasAll() { // its cells need the height for a line of text
+		margin = 1
+	}
+	row.window = f.windowOf(row, cells.Pad(0, margin))
 	f.drawRecords(row, r)
 	if row.pointers.H > 0 {
 		f.drawPointers(row)
@@ -117,15 +121,24 @@ func (f *flow) drawHead(row *logRow, b draw.Box, state node.Replica) {
 	first, second := inner.Pad(0, max(inner.H-2.6*words.Px, 0)/2).CutTop(
 		min(inner.H/2, 1.3*words.Px), 0)
 	title := []string{f.in.Say("cluster.log")}
-	if f.draws("partition-names") {
+	if f.namesPartitions() {
 		title = []string{name, abbreviated(name)}
 	}
 	switch {
 	case row.broker != 0:
-		if f.draws("partition-names") {
-			broker = abbreviated(name) + " · " + f.in.Say("stage.node", "name", state.ID.String())
+		title = []string{broker}
+		if f.namesPartitions() && row.ruled {
+			above := draw.B(b.X, b.Y-f.ruler(), b.W, f.ruler())
+			_, text := above.CutLeft(7, 0)
+			f.label(text, f.muted(theme.Body).Bold(), name, abbreviated(name))
+			f.target(above, "partition:"+name, name)
+		} else if f.namesPartitions() && !f.rows[0].ruled && len(Partitions(f.end)) > 1 {
+			short := f.in.Say("stage.node", "name", state.ID.String())
+			title[0] = abbreviated(name) + " · " + short
 		}
-		f.label(first, words.Bold(), broker)
+		if f.label(first, words.Bold(), title...) == 0 { // one line, in the colour of the state
+			f.label(inner, words.Bold().In(state.State().Tint(f.in).Edge), title...)
+		}
 		state.State().Text(f.in, words.Size(max(words.Px-3, theme.Body))).Write(f.Kit, second)
 		f.target(b, state.ID.String(), broker)
 		f.highlightNode(b, state.ID)
@@ -148,7 +161,11 @@ func (f *flow) windowOf(row *logRow, b draw.Box) *window {
 	w := &window{box: b, count: max(int(b.W/f.cell.X+0.01), 1), end: endOffset(f.in.After, row.tp)}
 	w.box.W = min(b.W, float32(w.count)*f.cell.X)
 	var sets [][]int64
-	for _, offset := range row.pinned {
+	pinned := row.pinned
+	if len(pinned) == 0 && f.in.Cue.Subject.HasAll() {
+		pinned = []int64{max(endOffset(f.end, row.tp)-1, 0)}
+	}
+	for _, offset := range pinned {
 		if offset < w.end && w.end > int64(w.count) {
 			sets = append(sets, []int64{offset})
 		}
@@ -173,6 +190,7 @@ func (row *logRow) boxOf(offset int64) draw.Box {
 func (f *flow) drawRecords(row *logRow, r *replica) {
 	shared := f.rowOf(r)
 	shared.Axis, shared.Box, shared.CellBox = &row.window.Axis, row.window.box, flowCell
+	shared.Pale = f.draws("client-details")
 	shared.DrawWindow(1, logrow.Painter{
 		Record: func(record *view.Record, b draw.Box) { f.drawRecord(shared, r, record, b) },
 		Absent: func(c strip.Column, b draw.Box) {
@@ -261,33 +279,45 @@ func (f *flow) drawPointers(row *logRow) {
 	for i, panel := range f.panels {
 		line := draw.B(row.pointers.X, row.pointers.Y, row.pointers.W, f.line())
 		line.Y += f.line() * float32(min(i, row.groups-1))
+		var own []logrow.Reader
 		var position, commit *logrow.Reader
 		for j := range readers {
-			if r := &readers[j]; r.Group == panel.group && r.Committed() {
-				commit = r
-			} else if r.Group == panel.group {
-				position = r
+			switch r := &readers[j]; {
+			case r.Committed() && r.Group == panel.group:
+				commit, own = r, append(own, *r)
+			case slices.Contains(panel.reading, r.Client) || slices.Contains(panel.idle, r.Client):
+				position, own = r, append(own, *r)
 			}
 		}
-		f.drawGroupPointers(row, line, position, commit)
+		usual := len(own) < 2 || len(own) == 2 && commit != nil && commit.Offset <= position.Offset
+		if usual || row.groups < len(f.panels) {
+			f.drawGroupPointers(row, line, f.groupInk(panel.group), position, commit)
+			continue
+		}
+		logrow.DrawReaders(f.Kit, f.in, own, line, f.namePx, func(from, to int64) float32 {
+			return row.window.way(from, to, theme.InOut(f.change))
+		})
 	}
 }
 
 // drawGroupPointers draws a position and a committed offset, either of which may be nil. They have
 // labels unless groups share the line.
-func (f *flow) drawGroupPointers(row *logRow, line draw.Box, position, commit *logrow.Reader) {
+func (f *flow) drawGroupPointers(row *logRow, line draw.Box, ink draw.RGBA,
+	position, commit *logrow.Reader) {
 	size := f.namePx + 1
 	place := func(r *logrow.Reader) float32 {
 		return min(row.window.way(r.From, r.Offset, theme.InOut(f.change)), line.Right()-size/2)
 	}
+	describe := func(x float32, text string) {
+		f.Hit(draw.Hit{Box: ui.Target(draw.B(x, line.Y, 0, line.H)), Say: text, Tip: text})
+	}
 	labelled := row.groups == len(f.panels)
 	free := line // left of what is drawn so far
 	if position != nil {
-		x, ink := place(position), f.groupInk(position.Group)
+		x := place(position)
 		name, words := f.in.After.Name(position.Client), f.T.Words(f.namePx).Bold().In(ink)
 		f.Triangle(draw.P(x, line.Y+2), draw.Up, size, draw.Fill(ink))
-		f.Hit(draw.Hit{Box: ui.Target(draw.B(x, line.Y, 0, line.H)),
-			Say: f.in.Say("reader.at", "name", name, "n", position.Offset)})
+		describe(x, f.in.Say("reader.at", "name", name, "n", position.Offset))
 		_, after := line.CutLeft(x-line.X, size/2+3)
 		free.W = x - size/2 - 3 - line.X
 		full := name + " · " + f.in.Say("cluster.position") + " " + Offset(position.Offset)
@@ -298,8 +328,9 @@ func (f *flow) drawGroupPointers(row *logRow, line draw.Box, position, commit *l
 	if commit == nil {
 		return
 	}
-	x, ink := min(place(commit), free.Right()-size/2+2), f.groupInk(commit.Group)
+	x := min(place(commit), free.Right()-size/2+2)
 	f.Triangle(draw.P(x, line.Y+2), draw.Up, size, draw.Fill(f.T.Card).Edged(ink, 1.5))
+	describe(x, f.in.Say("mirror.group", "name", commit.Group, "n", commit.Offset))
 	free.W = x - size/2 - 3 - line.X
 	if labelled {
 		text := f.in.Say("cluster.commit")

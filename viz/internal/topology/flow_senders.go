@@ -18,21 +18,21 @@ import (
 
 // placeSenders places the producers, level with the logs, and the controller before or after them.
 func (f *flow) placeSenders(area draw.Box) {
-	const controllerHeight, tallWidth = 44, 210
+	const controllerHeight, producerLeast, tallWidth = 44, 80, 210
 	if area.Empty() || len(f.rows) == 0 {
 		return
 	}
 	controller := draw.Box{}
 	count := len(f.end.Producers)
 	size := float32(tallWidth)
-	if f.tall && f.in.Cue.Parts.Shows("controller") {
+	if f.tall && f.hasController(count <= 1) {
 		controller, area = area.CutRight(min(area.W*0.42, 140), flowGap)
 	} else if !f.tall {
 		size = min(f.cell.Y+4.4*f.textPx(), area.H)
 		middle := (f.rows[0].track.Y + f.rows[len(f.rows)-1].track.Bottom()) / 2
 		total := min(size*float32(count), area.H)
 		top := min(max(middle-total/2, area.Y), area.Bottom()-total)
-		if f.in.Cue.Parts.Shows("controller") {
+		if f.hasController(area.H >= controllerHeight+float32(count)*producerLeast) {
 			controller = draw.B(area.X, max(top-controllerHeight-2*flowGap, area.Y), area.W,
 				controllerHeight)
 			top = max(top, controller.Bottom()+flowGap)
@@ -48,6 +48,11 @@ func (f *flow) placeSenders(area draw.Box) {
 	}
 }
 
+// hasController reports whether the controller is drawn. Unless a stop names it, that takes room.
+func (f *flow) hasController(room bool) bool {
+	return f.in.Cue.Parts.Names("controller") || f.draws("controller") && room
+}
+
 func (f *flow) drawSenders() {
 	for _, p := range f.World.Producers {
 		if b := f.nodes[p.ID]; !b.Empty() {
@@ -59,7 +64,7 @@ func (f *flow) drawSenders() {
 	}
 }
 
-// drawController draws the controller, with the leader that it has chosen for the first row.
+// drawController draws the controller, with the leader that it has chosen for the only partition.
 func (f *flow) drawController(b draw.Box) {
 	title, words := f.in.Say("cluster.controller"), f.T.Words(theme.Body).At(draw.Middle)
 	card := nodeview.Card{Tint: f.T.State, Target: nodeview.Target{Object: "cluster:1", Say: title},
@@ -70,6 +75,13 @@ func (f *flow) drawController(b draw.Box) {
 		card.Status.Forms = []string{f.in.Say("cluster.leader-is", "n", cluster.Number(p.Leader))}
 	}
 	lines := textRows(b.Pad(2, 2), 2)
+	if f.World.Clusters[0].Controller.NoQuorum {
+		card.Down, card.Object = true, "quorum:1"
+		card.Status = nodeview.Text{Forms: []string{f.in.Say("cluster.no-quorum-short")},
+			Words: words.In(f.T.Gone.Edge)}
+	} else if len(Partitions(f.end)) > 1 {
+		card.Status.Forms, lines = nil, textRows(b.Pad(2, 2), 1)
+	}
 	card.Draw(f.Kit, b, lines[0], lines[1])
 }
 
@@ -89,7 +101,7 @@ func (f *flow) drawProducer(b draw.Box, p *world.Producer) {
 	card.Title = nodeview.Text{Forms: []string{name}, Words: words.Bold()}
 	card.Status = f.producerStatus(p, words.Size(max(words.Px-3, theme.Body)))
 	card.Draw(f.Kit, b, title, status)
-	if outbox.Empty() {
+	if min(outbox.W, outbox.H) < theme.Body {
 		f.outboxes[p.ID] = b
 		return
 	}
@@ -113,7 +125,7 @@ func (f *flow) producerStatus(p *world.Producer, words draw.Words) nodeview.Text
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
 	case acks && p.Sent > p.Acked:
 		return say(f.T.Wait.Edge, f.in.Say("cluster.waits"))
-	case acks && p.Acked > 0:
+	case acks && p.Acked > 0 && (f.in.Cue.Parts.Names("acks") || !f.draws("client-details")):
 		return say(f.T.Live.Edge, f.in.Say("cluster.acknowledged"))
 	case f.draws("client-details"):
 		return say(f.T.Mute, acksOf(p))

@@ -78,9 +78,9 @@ func (s *scene) unprocessed(b draw.Box, g *world.GroupDescription) draw.Box {
 	return rest
 }
 
-// unreadLines is the height of a group's bars of unread time, which only the sandbox has.
+// unreadLines is the height of a group's bars of unread time.
 func (s *scene) unreadLines(g *world.GroupDescription) float32 {
-	if s.stop != nil || s.longestUnread > 0 || !slices.ContainsFunc(g.Partitions,
+	if s.longestUnread > 0 || !slices.ContainsFunc(g.Partitions,
 		func(p world.GroupPartition) bool { return p.Unread > 0 }) {
 		return 0
 	}

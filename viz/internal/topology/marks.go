@@ -13,12 +13,9 @@ import (
 // pinned returns the records of a partition that stay in view.
 func (s *scene) pinned(tp api.TP) [][]*pin { return s.damageIn(tp).sets }
 
-// damageIn returns a partition's damage. A lesson chooses its own moments, and pins none.
+// damageIn returns a partition's damage.
 func (s *scene) damageIn(tp api.TP) *pins {
-	switch {
-	case s.stop != nil:
-		return &pins{}
-	case s.original != nil:
+	if s.original != nil {
 		return s.counterparts(tp)
 	}
 	return s.pinsOf(tp)

@@ -218,13 +218,13 @@ func (s *scene) deliveries(step *event.Step, progress float32) {
 	}
 }
 
-// token draws something in flight: a pill with a text, or else a dot. The sandbox has only dots
+// token draws something in flight: a pill with a text, or else a dot. There are only dots
 // where pills would cover the labels, and none in a key's colour beside affected records.
 func (s *scene) token(at draw.Pt, text string, tint theme.Pair) draw.Box {
 	const narrowGutter = 16
 	if s.focused && tint != s.T.Gone {
 		text, tint = "", s.T.Plain
-	} else if s.stop == nil && s.gutter < narrowGutter {
+	} else if s.gutter < narrowGutter {
 		text = ""
 	}
 	words, b := s.T.Words(theme.Small).Bold().At(draw.Middle), around(at, 8, 8)

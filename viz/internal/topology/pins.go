@@ -164,7 +164,7 @@ func (m *Summary) affected() bool {
 		func(tp api.TP) bool { return len(m.pinsOf(tp).sets) > 0 })
 }
 
-// lost returns the lost records of a partition. A lesson chooses its own moments, and pins none.
+// lost returns the lost records of a partition.
 func (s *scene) lost(tp api.TP) []world.DamagedRun {
 	if len(s.pinned(tp)) == 0 {
 		return nil

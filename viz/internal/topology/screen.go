@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/world"
+	"highwater/internal/counterpart"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/nodeview"
@@ -35,6 +36,7 @@ type Summary struct {
 	// compared is what the damage of another run's summary has become in this one.
 	compared struct {
 		with *Summary
+		runs *counterpart.Runs
 		pins map[api.TP]*pins
 	}
 }
@@ -75,8 +77,6 @@ type Screen struct {
 	Before, After *Summary
 	// Recent are the latest clock steps, if the step that plays is one.
 	Recent []event.Step
-	// Stop is the summary at the next stop of a lesson, and nil in the sandbox.
-	Stop *Summary
 	// Full keeps the colours and labels of the records that an incident has not affected.
 	Full bool
 	// Last is the world at the lesson's end, and Reads what consumers receive in the run. Only a
@@ -90,7 +90,6 @@ type scene struct {
 	ui.Kit
 	*Summary // of the world on display
 	layout
-	stop *Summary
 	// original is the first run of a comparison, while the second is drawn.
 	original *Summary
 	// focused is set if only the affected records have colours and labels.
@@ -113,14 +112,15 @@ func (sc Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 }
 
 func (sc Screen) drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
-	focused := sc.Stop == nil && !sc.Full && sc.After.affected()
+	flows := Flows(&in.Cue)
+	focused := !flows && !sc.Full && sc.After.affected()
 	if in.Beside == nil {
 		sc.drawRun(&scene{Kit: k, in: in, focused: focused}, area)
 		return
 	}
 	first, second := area.CutTop(area.H/2-4, 8)
 	// Long rows above each other show more pinned records than columns side by side.
-	if area.W > 1.5*area.H && (sc.Stop != nil || area.H < 440) {
+	if area.W > 1.5*area.H && (flows || area.H < 440) {
 		first, second = area.CutLeft(area.W/2-14, 28)
 	}
 	own := &scene{Kit: k, in: in, focused: focused}
@@ -129,7 +129,7 @@ func (sc Screen) drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 		sc.drawRun(own, first)
 		return
 	}
-	if sc.Stop == nil {
+	if !flows {
 		own.focused = focused || !sc.Full && other.After.affected()
 		own.longestUnread = unreadDifference(sc.After, other.After)
 	}
@@ -146,7 +146,7 @@ func margin(area draw.Box) float32 { return min(max(area.W/50, 10), 24) }
 // drawRun completes a scene that has its input, and draws it.
 func (sc Screen) drawRun(s *scene, area draw.Box) {
 	in := s.in
-	s.Summary, s.stop, s.recent = sc.After, sc.Stop, sc.Recent
+	s.Summary, s.recent = sc.After, sc.Recent
 	s.now, s.change = in.After.Now, 1
 	if in.Phase < 1 {
 		passed := float64(in.After.Now-in.Before.Now) * float64(in.Beat.Passed(in.Phase))

@@ -171,7 +171,7 @@ func (s *scene) widened(tp api.TP, row, pitch float32) (width float32) {
 				width = max(width, c.Width(s.T, theme.Tiny)-4)
 			}
 		}
-	case s.stop == nil: // background traffic numbers its values
+	default: // background traffic numbers its values
 		sent := int64(0)
 		for _, p := range s.World.Producers {
 			sent = max(sent, p.Sent)
