@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -121,5 +122,65 @@ func TestACountdownKeepsOffALostResponse(t *testing.T) {
 		if op := &frame.Ops[i]; op.Layer == draw.Over && op.Kind == draw.KindRect {
 			assert.True(t, op.Box().Meet(loss).Empty(), op.Box())
 		}
+	}
+}
+
+func TestTheDiagramShowsABrokersStateWithoutAnyPart(t *testing.T) {
+	for commands, state := range map[string]string{
+		"slow b1 by=1s":        "|slow|",
+		"cut b1 ctl":           "|isolated|",
+		"suspend b1\nwait 2s":  "|frozen|",
+		"kill b3\nwait 20s":    "|Broker 3|offline|",
+		"cut b1 ctl\nwait 15s": "|Broker 1|still acts as leader|",
+	} {
+		for _, screen := range []string{"producer", "cluster"} {
+			s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+			source := figure(screen, threeReplicas+commands, "subject=key:a")
+			require.NoError(t, s.OpenLesson(source))
+			for _, size := range stageSizes {
+				assert.Subset(t, strings.Split(stageText(s, size), "|"), strings.Split(state, "|"),
+					"%s %v", screen, size)
+			}
+		}
+	}
+}
+
+func TestAStopThatOneDiagramCannotTellIsAFlow(t *testing.T) {
+	const start = "cluster brokers=1\ntopic t partitions=3\nproducer p\nproducer q\n" +
+		"send p t partition=0 key=a value=1\n"
+	const twoProducers = start + "send q t partition=0 key=b value=2\nwait 1s"
+	const twoPartitions = start + "send p t partition=1 key=b value=2\nwait 1s"
+	const threePartitions = twoPartitions + "\nsend p t partition=2 key=c value=3\nwait 1s"
+	for _, c := range []struct {
+		commands, options string
+		diagramOf         string // empty for a flow
+	}{
+		{twoProducers, "", ""},
+		{twoProducers, "subject=all", ""},
+		{twoProducers, "subject=(key:a, client:q)", ""},
+		{twoProducers, "subject=key:b", "q"},
+		{twoProducers, "subject=client:q", "q"},
+		{twoProducers, "subject=all show=requests", "p"},
+		{twoPartitions, "", "p"},
+		{threePartitions, "", ""},
+		{threePartitions, "subject=key:c", "p"},
+		{strings.ReplaceAll(threePartitions, "send ", "produce "), "", ""},
+	} {
+		s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+		require.NoError(t, s.OpenLesson(figure("producer", c.commands, c.options)))
+		texts := stageTexts(s, draw.P(1000, 600))
+		if c.diagramOf == "" {
+			assert.Subset(t, texts, []string{"p", "q", "t-0", "t-2", "a"}, c)
+			assert.NotContains(t, texts, "time", c)
+		} else {
+			assert.Subset(t, texts, []string{"time", "Producer " + c.diagramOf}, c)
+		}
+		var selectable []string
+		for _, table := range s.Status().Tables {
+			for _, row := range table.Rows {
+				selectable = append(selectable, strings.TrimPrefix(row.Line, "select "))
+			}
+		}
+		assert.Subset(t, selectable, []string{"p", "q", "b1", "p/b1", "q/b1"}, c)
 	}
 }

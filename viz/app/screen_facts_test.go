@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -125,7 +126,7 @@ func drawnFacts(t *testing.T, frame *draw.Frame, leader api.NodeID) (f shownFact
 		require.Contains(t, h.Tip, m[1]+m[2])
 		cell, ok := cells[m[3]]
 		require.True(t, slices.ContainsFunc(frame.Ops, func(op draw.Op) bool {
-			const reach = 24 // the margin of a cell, and a committed offset's step aside
+			const reach = 27 // a cell's margin and a committed offset's step aside, magnified
 			x, hollow := op.Box().Mid().X, op.Stroke > 0
 			return op.Kind == draw.KindPoly && op.N == 3 && hollow == (m[1] != "") &&
 				!op.Box().Meet(h.Box).Empty() && (!ok || cell.X-reach <= x && x <= cell.X+2)
@@ -139,10 +140,11 @@ func drawnFacts(t *testing.T, frame *draw.Frame, leader api.NodeID) (f shownFact
 
 // marksOn recognizes the marks of damage around a cell by their colours and shapes.
 func marksOn(frame *draw.Frame, cell draw.Box) (kinds []string) {
+	const reach = 12 // a target may be smaller than its magnified cell
 	t := theme.Light()
 	for _, op := range frame.Ops {
 		switch {
-		case !cell.Inset(-6).Holds(op.Box(), 0) || op.W < cell.W/2:
+		case !cell.Inset(-reach).Holds(op.Box(), 0) || op.W < cell.W/2:
 		case op.Kind == draw.KindLine && op.Edge == t.Wait.Edge:
 			kinds = append(kinds, "reread")
 		case op.Kind == draw.KindLine && op.Edge == t.Gone.Edge && op.Dash > 0:
@@ -171,9 +173,30 @@ func requireSameFacts(t *testing.T, s *Session, history string) (want shownFacts
 		if screen == "stage" || screen == "producer" { // they have no place for a count
 			got.Lost = want.Lost
 		}
+		if screen == "producer" { // its axis is time, so a table has the pointers
+			got.Pointers = tabledPointers(s)
+		}
 		require.Equal(t, want, got, screen)
 	}
 	return want
+}
+
+// tabledPointers reads the producer screen's table of consumers.
+func tabledPointers(s *Session) (pointers []string) {
+	for _, table := range s.Tables() {
+		for _, row := range table.Rows {
+			if table.Title != s.say("requests.readers") {
+				continue
+			}
+			text := "Consumer " + row.Cells[0] + ": " + row.Cells[2]
+			if offset, ok := strings.CutPrefix(row.Cells[2], "commit "); ok {
+				text = "group " + row.Cells[0] + ": " + offset
+			}
+			pointers = append(pointers, text)
+		}
+	}
+	slices.Sort(pointers)
+	return pointers
 }
 
 func TestScreensShowTheCoresFacts(t *testing.T) {
@@ -203,7 +226,11 @@ func TestScreensShowBothKindsOfConsumers(t *testing.T) {
 	for _, screen := range partitionScreens {
 		require.NoError(t, s.OpenLesson(figure(screen, history, "hide=(byte-scale)")))
 		texts := strings.Join(stageTexts(s, draw.P(1440, 900)), "|")
-		require.Regexp(t, `\|(group g: 1|g) · once\|m\|`, texts, screen)
+		labels := cmp.Or(map[string]string{
+			"cluster":  `\|m · position 2\|commit 1\|once · position 1\|`,
+			"producer": `\|Consumer once\|.*\|Consumer m, group g\|.*position 2`,
+		}[screen], `\|(group g: 1|g) · once\|m\|`)
+		require.Regexp(t, labels, texts, screen)
 	}
 }
 

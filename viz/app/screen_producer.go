@@ -3,17 +3,51 @@ package app
 import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/player"
+	"highwater/viz/internal/senders"
+	"highwater/viz/internal/topology"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 	"highwater/viz/wire"
 )
 
-// producerScreen shows clients, the network and the brokers' answers (viz/wire).
+// producerScreen shows a producer's requests and the brokers' responses (viz/wire).
 type producerScreen struct {
 	wire.Screen
 	usualScreen
 }
 
 func (producerScreen) jumps() bool { return false }
+
+func (producerScreen) moment(in *view.Input, before, after *player.State) {
+	in.Screen = producerPicture{before: before, after: after}
+}
+
+// producerPicture is a moment's request diagram or, if one diagram cannot tell its stop, its flow.
+type producerPicture struct{ before, after *player.State }
+
+// Draw implements view.Screen.
+func (p producerPicture) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
+	parts := &in.Cue.Parts
+	if parts.Wants("requests") || parts.Wants("round-trips") || senders.Of(in).FitsDiagram() ||
+		!topology.Flows(&in.Cue) {
+		wire.Screen{}.Draw(k, in, area, f)
+		return
+	}
+	if in.Beside != nil {
+		if other, ok := in.Beside.Screen.(producerPicture); ok {
+			in.Beside.Screen = other.flow()
+		}
+	}
+	p.flow().Draw(k, in, area, f)
+}
+
+func (p producerPicture) flow() topology.Screen {
+	r, home := p.after.Run, p.after.Run.Home()
+	return topology.Screen{Before: p.before.Summary(), After: p.after.Summary(),
+		Last: home.World(home.Timeline.Len()), Reads: topology.Reads(r.Timeline)}
+}
 
 func (producerScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
 	ok := usualScreen{}.facts(s, w, sel, out)
@@ -23,7 +57,7 @@ func (producerScreen) facts(s *Session, w *world.World, sel *view.Selection, out
 	return ok
 }
 
-// tables are the picture in words, and under it the replicas.
+// tables are the picture in words, and under it the nodes and the replicas.
 func (producerScreen) tables(s *Session, w *world.World) []Table {
 	var out []Table
 	for _, t := range wire.Tables(s.still()) {
@@ -36,6 +70,9 @@ func (producerScreen) tables(s *Session, w *world.World) []Table {
 			table.Rows = append(table.Rows, row)
 		}
 		out = append(out, table)
+	}
+	if cluster.Made(w) {
+		out = append(out, s.describer().nodeTable(w))
 	}
 	return append(out, s.describer().replicaTables(w)...)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/disk"
 	"highwater/viz/draw"
@@ -115,25 +116,20 @@ func faultless(t *testing.T, list []*viewtest.Tape) {
 	}
 }
 
-// TestReducedMotionShowsArrows: nothing is on its way, every flight is an arrow.
-func TestReducedMotionShowsArrows(t *testing.T) {
-	p := tapes(t, "s01")[0]
+// Without motion, every message under way still has its place and its menu.
+func TestReducedMotionShowsEveryMessage(t *testing.T) {
+	p, seen := tapes(t, "s01")[0], 0
 	for n := 1; n <= p.Run.Len(); n++ {
 		in := p.After(n)
-		flying := 0
-		for _, m := range in.After.Messages() {
-			if !m.Arrived {
-				flying++
-			}
-		}
 		in.Reduced = true
-		arrows := 0
-		f := frameOf(in)
-		for i := range f.Ops {
-			if o := &f.Ops[i]; o.Kind == draw.KindPoly && o.N == 3 && o.Layer == draw.Fx {
-				arrows++
+		hits := frameOf(in).Hits
+		for _, m := range in.After.Messages() {
+			if !m.Internal() && m.Request.Kind == api.Produce && !m.Arrived {
+				selects := func(h draw.Hit) bool { return h.Line == fmt.Sprint("select m", m.ID) }
+				require.True(t, slices.ContainsFunc(hits, selects), "step %d: m%d", n, m.ID)
+				seen++
 			}
 		}
-		require.Equal(t, flying, arrows, "step %d", n)
 	}
+	require.Positive(t, seen)
 }

@@ -3,10 +3,9 @@ package wire
 import (
 	"highwater/core/api"
 	"highwater/core/why"
-	"highwater/viz/draw"
+	"highwater/core/world"
 	"highwater/viz/i18n"
-	"highwater/viz/theme"
-	"highwater/viz/view"
+	"highwater/viz/internal/parts/node"
 )
 
 // belief is what the client holds of a batch, in words.
@@ -111,16 +110,32 @@ func (s *scene) countdown(r *row) string {
 	return i18n.Duration(s.in.Lang, ms)
 }
 
-// ring draws how long a client still waits: silence runs round like the hand of a clock.
-func (s *scene) ring(r *row, c draw.Pt, radius float32, pair theme.Pair) {
-	part := theme.Clamp(float32(s.left(r)) / float32(r.span))
-	s.in.Explain(view.SymbolTimer)
-	wide := min(max(radius/4, 2.5), 5)
-	s.At(draw.Boxes, func() { s.Countdown(c, radius, part, pair.Edge) })
-	w := s.T.Words(min(s.room.text, radius*0.75)).Bold().In(pair.Edge).At(draw.Middle)
-	text := s.countdown(r)
-	if w.Px = max(w.Px, theme.Tiny); w.Width(text) <= 2*radius-wide-3 {
-		b := draw.B(c.X-radius, c.Y-radius, 2*radius, 2*radius)
-		s.At(draw.Labels, func() { s.TextIn(b, text, w) })
+// identity is how a client signs its batches, or what keeps it from sending.
+func (s *scene) identity(p *world.Producer) string {
+	c := &p.Client
+	var next []int32
+	for i := range c.Partitions {
+		q := &c.Partitions[i]
+		if q.Unresolved {
+			return s.in.Say("net.unresolved", "n", int(q.UnresolvedSeq))
+		}
+		if q.Partition >= 0 {
+			next = append(next, q.NextSeq)
+		}
 	}
+	switch {
+	case c.Closed:
+		return s.in.Say(node.Stopped.Key())
+	case len(c.Calls) > 0 && c.Calls[0].Blocked != why.None:
+		return s.in.Say("net.blocked")
+	case !c.Config.EnableIdempotence:
+		return s.in.Say("net.plain")
+	case !c.ProducerID.Valid():
+		return s.in.Say("net.no-pid")
+	}
+	text := s.in.Say("net.pid", "pid", c.ProducerID.PID)
+	if len(next) == 1 {
+		text += " · " + s.in.Say("net.next-seq", "n", int(next[0]))
+	}
+	return text
 }

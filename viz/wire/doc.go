@@ -1,15 +1,11 @@
-// Package wire draws producers: clients, the network, and what brokers make of it.
+// Package wire draws the producer screen: a time diagram of one producer's requests, their
+// responses, and what the leaders of up to two partitions write.
 //
-//	client     wire       brokers
-//	│ seq 1 ◔│ ━▶▢▷ ··· │ [0][1]  next 2 │   A batch has a row in the card of its client, and
-//	│ seq 2 ◔│ ·· ◁▢━━━ │ log ▢▢▢        │   what is under way of it is beside that row.
-//	 sent ▢▢▢  read ▢▢▢ │ log ▢▢▢        │
+//	Producer  [#42 paid]      ░░░░░░ timeout  [#42 paid]
+//	  time →        ╲   ✕     ░30 s░                ╲   ↗
+//	Broker 1      [#42 paid]  ░░░░░░              [#42 paid]
 //
-// A broker holds what arrives against what it remembers of the producer. Threads join the records
-// as they were sent with the records as they are read.
-//
-// The part "requests" replaces this picture by a time diagram: see diagram.
-//
-// Left is what a client knows, right what is true: neither side says anything of the other, and
-// nothing says what will happen.
+// Optional parts stand in rows under it. Tables has what the diagram leaves out: the state of each
+// batch and connection, the brokers' decisions, and the order sent against the order read.
+// Nothing says what will happen.
 package wire

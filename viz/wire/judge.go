@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/view"
@@ -57,6 +58,23 @@ func readIn(in *view.Input, id partID) []view.Record {
 	return out
 }
 
+// compare holds what a consumer may read of a partition against what was sent to it.
+func (s *scene) compare(id partID) compared {
+	return compareOrder(sentIn(s.in, id), recordsOnly(readIn(s.in, id)))
+}
+
+// findRepeats finds what is wrong with each record of the leaders' logs.
+func (s *scene) findRepeats() {
+	s.marks = map[partID]map[int64]cellState{}
+	for _, id := range s.parts {
+		s.marks[id] = map[int64]cellState{}
+		read := readIn(s.in, id)
+		for i, c := range compareOrder(sentIn(s.in, id), recordsOnly(read)).cells {
+			s.marks[id][read[i].Offset] = c.state
+		}
+	}
+}
+
 // recordsOnly are records without their places.
 func recordsOnly(list []view.Record) []view.SentRecord {
 	var out []view.SentRecord
@@ -71,7 +89,6 @@ type cellState uint8
 
 const (
 	cellThere     cellState = iota
-	cellMissing             // sent, not in the log
 	cellTwice               // read before
 	cellDisplaced           // read later than something that was sent after it
 	cellAgain               // the application sent the same before
@@ -222,7 +239,7 @@ func (v *compared) word(in *view.Input) (string, view.Tone) {
 	case waits > 0:
 		return in.Say("order.so-far", "n", waits), view.TonePlain
 	case slices.ContainsFunc(all.Decisions, func(d view.Decision) bool {
-		return d.Step <= step && isRepeat(&d.Event)
+		return d.Step <= step && d.Event.Kind == event.Duplicate
 	}):
 		return in.Say("order.once"), view.ToneLive
 	}

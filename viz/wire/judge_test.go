@@ -93,18 +93,3 @@ func TestJudgementOfAnyOrder(t *testing.T) {
 		require.Len(rt, v.twice, twice)
 	})
 }
-
-// TestRunsAreFolded: three or more records that nobody needs to tell apart are one knot.
-func TestRunsAreFolded(t *testing.T) {
-	s := &scene{in: &view.Input{Overview: &view.Overview{Keys: map[string]int{"k": 0}}}}
-	s.in.Overview.KeepColours(&view.Overview{}) // gives k its colour
-	var list []knot
-	for _, k := range strings.Fields("x1 x2 x3 x4 k x5 x6") {
-		list = append(list, knot{rec: view.SentRecord{Key: k, Value: "v"}})
-	}
-	got, to := s.foldKnots(list)
-	require.Len(t, got, 4)
-	require.Equal(t, 4, got[0].n)
-	require.Equal(t, "k", got[1].rec.Key)
-	require.Equal(t, []int{0, 0, 0, 0, 1, 2, 3}, to)
-}

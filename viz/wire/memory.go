@@ -2,12 +2,15 @@ package wire
 
 import (
 	"fmt"
+	"slices"
 
+	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/requestlog"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -23,72 +26,71 @@ type shelf struct {
 	pitch      float32
 }
 
-func (s *scene) shelf(b draw.Box) shelf {
-	px := s.room.text
-	name, rest := b.CutLeft(px*3.4, 4)
-	next := px * 4.6
-	if s.slim {
-		next = px * 4.4
-	} else if px >= projectorText {
-		next = px * 5.1
-	}
-	f := shelf{name: name, pitch: min((rest.W-next)/float32(slotsMax), px*3.4)}
+func newShelf(b draw.Box) shelf {
+	const nameWidth, pitchMost, nextWidth = 3.4 * theme.Body, 3.4 * theme.Body, 4.6 * theme.Body
+	name, rest := b.CutLeft(nameWidth, 4)
+	f := shelf{name: name, pitch: min((rest.W-nextWidth)/float32(slotsMax), pitchMost)}
 	f.first = draw.B(rest.X, rest.Y+2, f.pitch-4, b.H-5)
-	f.next = draw.B(rest.X+f.pitch*float32(slotsMax)+2, f.first.Y, next-4, f.first.H)
+	f.next = draw.B(rest.X+f.pitch*float32(slotsMax)+2, f.first.Y, nextWidth-4, f.first.H)
 	return f
 }
 
 func (f *shelf) slot(i float32) draw.Box { return f.first.Shift(i*f.pitch, 0) }
 
-// entries are the producers that a leader remembers, the newest as many as there is room for.
-func (s *scene) entries(w *world.World, h *host, l *lane) []log.Producer {
-	g := cluster.Log(w, h.node, l.topic, l.part)
-	if g == nil {
-		return nil
+// drawState is the part "producer-state": what the leader remembers of the newest producers.
+func (d *diagram) drawState(b draw.Box) {
+	const height, producersMost = 30, 2
+	id := d.currentPart()
+	leader := d.logs[id].Node
+	b = draw.B(b.X+7, b.Mid().Y-height/2+4, b.W-7, height)
+	var list []log.Producer
+	if l := cluster.Log(d.world(leader), leader, id.topic, id.part); l != nil {
+		list = l.Producers.Entries[max(len(l.Producers.Entries)-producersMost, 0):]
 	}
-	list := g.Producers.Entries
-	return list[max(len(list)-s.memories(l.partID), 0):]
-}
-
-// memory draws what a leader remembers of producers: numbers, no records.
-func (s *scene) memory(h *host, l *lane, b draw.Box) {
-	w := s.world(h.node)
-	list := s.entries(w, h, l)
-	for i := range list {
-		s.producerState(h, l, &list[i], draw.B(b.X, b.Y+float32(i)*s.room.slots, b.W, s.room.slots))
+	if len(list) > 1 && !slices.ContainsFunc(d.trips,
+		func(t *trip) bool { return t.ProducerID == list[0].ID }) {
+		list = list[1:] // the older one has sent none of these requests
 	}
+	words, name := d.T.Words(theme.Body).In(d.T.Mute), d.in.Say("requests.remembers")
 	if len(list) == 0 {
-		s.noProducerState(b)
+		view.Whole(d.Kit, b, words, d.in.Say("requests.no-state"), d.in.Say("net.remembers-none"))
+		return
+	}
+	if len(d.parts) > 1 {
+		name = d.partName(id)
+	}
+	if width := words.Width(name) + 8; b.W >= width+stateWidth-14 {
+		if !d.up {
+			width = headWidth - 7
+		}
+		var head draw.Box
+		head, b = b.CutLeft(width, 0)
+		view.Whole(d.Kit, head, words, name)
+	}
+	list = list[max(len(list)-max(int(b.W/stateWidth), 1), 0):]
+	width := min(b.W/float32(len(list)), stateWidth+60)
+	for i := range list {
+		p, f := &list[i], newShelf(draw.B(b.X+float32(i)*width, b.Y, width-4, b.H))
+		view.Whole(d.Kit, f.name, d.T.Words(theme.Body).Bold(), d.in.Say("net.pid", "pid", p.ID),
+			fmt.Sprint(p.ID))
+		d.next(p, f.next)
+		d.slots(leader, id, p, &f)
 	}
 }
 
-// producerState draws the row of one producer.
-func (s *scene) producerState(h *host, l *lane, p *log.Producer, row draw.Box) {
-	f := s.shelf(row)
-	name := s.T.Words(s.room.text).Bold()
-	text := s.fit(name, f.name.W, s.in.Say("net.pid", "pid", p.ID), fmt.Sprint(p.ID))
-	s.At(draw.Labels, func() { s.TextIn(f.name, text, name) })
-	s.next(p, f.next)
-	s.slots(h, l, p, &f)
-}
-
-// noProducerState says why a leader remembers no producer.
-func (s *scene) noProducerState(b draw.Box) {
-	words := s.T.Words(s.room.text).In(s.T.Mute)
-	room := draw.B(b.X, b.Y, b.W, s.room.slots)
-	key := "net.remembers-plain"
-	for _, p := range cluster.Producers(s.in.After) {
-		if p.Client.Config.EnableIdempotence {
-			key = "net.remembers-nothing"
+// currentPart is the partition that was last written to.
+func (d *diagram) currentPart() partID {
+	for _, t := range slices.Backward(d.trips) {
+		if d.reached(t.Handled) > 0 {
+			return t.part
 		}
 	}
-	text := s.fit(words, room.W, s.in.Say(key), s.in.Say("net.remembers-none"))
-	s.At(draw.Labels, func() { s.TextIn(room, text, words) })
+	return d.parts[0]
 }
 
 // next says which sequence the broker would write.
 func (s *scene) next(p *log.Producer, b draw.Box) {
-	w := s.T.Words(s.room.text).Bold().In(s.T.Live.Edge)
+	w := s.T.Words(theme.Body).Bold().In(s.T.Live.Edge)
 	n := int64(p.LastSequence()) + 1
 	text := s.in.Say("net.next", "n", n)
 	w = view.Fitting(text, b.W-4, w)
@@ -103,9 +105,9 @@ func (s *scene) hollow(b draw.Box) {
 
 // slots draws the remembered batches, the newest at the right; one that is forgotten in this step
 // slides out at the left and fades.
-func (s *scene) slots(h *host, l *lane, p *log.Producer, f *shelf) {
-	before, after := s.entry(s.in.Before, h, l, p.ID), s.entry(s.in.After, h, l, p.ID)
-	t := s.turn(h.node)
+func (s *scene) slots(leader api.NodeID, id partID, p *log.Producer, f *shelf) {
+	before, after := entry(s.in.Before, leader, id, p.ID), entry(s.in.After, leader, id, p.ID)
+	t := s.turn(leader)
 	if before == nil || after == nil {
 		before, after, t = p, p, 1
 	}
@@ -117,22 +119,22 @@ func (s *scene) slots(h *host, l *lane, p *log.Producer, f *shelf) {
 	s.Clipped(clip, func() {
 		for i, c := range before.Cached() {
 			if j := slotOf(after, c); j >= 0 {
-				s.slot(h, c, p.ID, f.slot(draw.Lerp(float32(i), float32(j), t)), 1)
+				s.slot(leader, c, p.ID, f.slot(draw.Lerp(float32(i), float32(j), t)), 1)
 			} else if t < 1 {
-				s.slot(h, c, p.ID, f.slot(float32(i)-t), 1-t)
+				s.slot(leader, c, p.ID, f.slot(float32(i)-t), 1-t)
 			}
 		}
 		for j, c := range after.Cached() {
 			if slotOf(before, c) < 0 && t > 0 {
-				s.slot(h, c, p.ID, f.slot(float32(j)+1-t), t)
+				s.slot(leader, c, p.ID, f.slot(float32(j)+1-t), t)
 			}
 		}
 	})
 }
 
 // entry finds what a broker remembers of a producer in a world.
-func (s *scene) entry(w *world.World, h *host, l *lane, pid int64) *log.Producer {
-	if g := cluster.Log(w, h.node, l.topic, l.part); g != nil {
+func entry(w *world.World, leader api.NodeID, id partID, pid int64) *log.Producer {
+	if g := cluster.Log(w, leader, id.topic, id.part); g != nil {
 		if p, ok := g.Producers.Producer(pid); ok {
 			return &p
 		}
@@ -150,10 +152,10 @@ func slotOf(p *log.Producer, c log.CachedBatch) int {
 }
 
 // slot is one remembered batch by its sequences. One that a repeat has just matched is lit.
-func (s *scene) slot(h *host, c log.CachedBatch, pid int64, b draw.Box, alpha float32) {
+func (s *scene) slot(leader api.NodeID, c log.CachedBatch, pid int64, b draw.Box, alpha float32) {
 	style := s.T.State.Style(1.3, 6)
-	w := s.T.Data(s.room.text).Bold().In(s.T.State.Edge).At(draw.Middle)
-	if d, lit := s.matched(h); lit > 0 && d.Event.C == pid && d.Event.B == int64(c.LastSequence) {
+	w := s.T.Data(theme.Body).Bold().In(s.T.State.Edge).At(draw.Middle)
+	if lit := s.matched(leader, pid, c.LastSequence); lit > 0 {
 		style, w = s.T.Wait.Style(1.3+2.2*lit, 6), w.In(s.T.Wait.Edge)
 	}
 	text := fmt.Sprint(c.LastSequence)
@@ -171,5 +173,23 @@ func (s *scene) slot(h *host, c log.CachedBatch, pid int64, b draw.Box, alpha fl
 	s.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
 }
 
-// isRepeat tells a decision that a batch is known.
-func isRepeat(e *event.Event) bool { return e.Kind == event.Duplicate }
+// matched is 1 while a leader's latest decision is that a cached batch was sent again. It rises
+// from 0 with that decision, and falls with the next.
+func (s *scene) matched(leader api.NodeID, pid int64, lastSequence int32) (lit float32) {
+	const fade = 0.3 // of a step
+	for _, d := range s.in.Overview.Deliveries.Decisions {
+		e := &d.Event
+		switch {
+		case e.Kind != event.Duplicate || e.Node != leader || e.C != pid ||
+			e.B != int64(lastSequence) || s.step < d.Step || s.step > d.Until:
+		case s.step == d.Step && s.in.Phase < 1:
+			index := max(slices.Index(s.in.Step.Events, *e), 0)
+			lit = max(lit, s.reached(requestlog.Moment{Step: d.Step, Event: index}))
+		case s.step == d.Until && d.Until > d.Step:
+			lit = max(lit, 1-theme.Clamp(s.in.Phase/fade))
+		default:
+			lit = 1
+		}
+	}
+	return lit
+}

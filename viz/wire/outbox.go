@@ -11,7 +11,7 @@ import (
 // outboxRows is the part "outbox": a table in the application's database with its latest events.
 // The application marks an event as sent when any send of it is acknowledged.
 func (d *diagram) outboxRows() (rows []func(draw.Box)) {
-	deliveries, client := d.in.Overview.Deliveries, d.mainProducer()
+	deliveries, client := d.in.Overview.Deliveries, d.client
 	step, _ := shownStep(d.in)
 	var events []*view.Send
 	marked := map[view.SentRecord]bool{}

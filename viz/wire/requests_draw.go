@@ -21,25 +21,20 @@ import (
 func (d *diagram) drawBands() {
 	if p := cluster.Producer(d.world(d.client), d.client); p != nil {
 		name := p.Client.Name
-		identity, tone := d.identity(p)
-		short := d.shortIdentity(p)
 		title := d.in.Say("clients.producer", "name", name)
 		card := nodeview.Card{Down: p.Client.Closed,
-			Title:  nodeview.Text{Forms: []string{title, name}},
-			Status: nodeview.Text{Forms: []string{short}},
+			Title: nodeview.Text{Forms: []string{title, name}},
 			Target: nodeview.Target{Object: name, Tip: d.in.Say("net.client-tip"),
-				Say:      d.in.Say("net.client", "name", name, "id", identity),
+				Say:      d.in.Say("net.client", "name", name, "id", d.identity(p)),
 				Selected: d.in.Select.Kind == view.SelectClient && d.in.Select.Node == p.ID}}
-		if p.Client.Closed {
-			card.Status.Forms = []string{identity}
-		} else {
-			tone = view.TonePlain
-		}
-		if !p.Client.Closed && !p.Client.ProducerID.Valid() {
-			card.Status.Forms = nil
-			if !p.Client.Config.EnableIdempotence {
-				card.Status.Forms = []string{d.in.Say("requests.not-idempotent")}
-			}
+		tone := view.TonePlain
+		switch c := &p.Client; {
+		case c.Closed:
+			card.Status, tone = node.Stopped.Text(d.in, draw.Words{}), node.Stopped.Tone()
+		case !c.Config.EnableIdempotence:
+			card.Status.Forms = []string{d.in.Say("requests.not-idempotent")}
+		case c.ProducerID.Valid():
+			card.Status.Forms = []string{d.in.Say("net.pid", "pid", c.ProducerID.PID)}
 		}
 		d.band(card, d.sender, tone)
 		d.linkTarget(name)
@@ -63,23 +58,46 @@ func (d *diagram) leaderCard(id partID) (nodeview.Card, view.Tone) {
 	card.Status.Forms = []string{d.in.Say("requests.log"), d.in.Say(node.Leader.Key())}
 	card.Tip = d.in.Say("net.broker-tip")
 	if len(d.parts) > 1 {
-		card.Title.Forms = []string{d.in.Say("order.part", "n", int(id.part))}
+		card.Title.Forms = []string{d.partName(id)}
 		card.Status.Forms = []string{name}
 	}
-	if state := replica.State(); state != node.Leader {
-		card.Status = state.Text(d.in, draw.Words{})
-		return card, state.Tone()
+	state := troubleOf(replica)
+	if state == node.Leader {
+		return card, view.TonePlain
 	}
-	return card, view.TonePlain
+	card.Status = state.Text(d.in, draw.Words{})
+	if len(d.parts) > 1 {
+		card.Status.Forms = slices.Insert(card.Status.Forms, 0, name+" · "+card.Status.Forms[0])
+	}
+	return card, state.Tone()
+}
+
+// troubleOf is the worst that can be said of a replica, which is its role if all is well.
+func troubleOf(r node.Replica) node.State {
+	switch {
+	case r.Condition.Halted():
+		return r.Condition
+	case r.Deposed:
+		return node.Deposed
+	case r.Condition != node.Online && r.Role != node.OutOfSync:
+		return r.Condition
+	}
+	return r.Role
 }
 
 // band draws a card that runs along the whole time axis, with its name at the beginning.
 func (d *diagram) band(card nodeview.Card, b draw.Box, tone view.Tone) {
-	const line = 17
 	head, _ := b.CutLeft(headWidth-bandPadding, 0)
 	if d.up {
 		head, _ = b.CutTop(headHeight, 0)
 	}
+	d.drawCard(card, b, head, tone)
+}
+
+// drawCard draws a card with its name and status in its head. A low head has the status only if
+// something is wrong.
+func (d *diagram) drawCard(card nodeview.Card, b, head draw.Box, tone view.Tone) {
+	line := min(tagHeight, head.H/2)
 	card.Title.Words = d.T.Words(cellText).Bold()
 	card.Status.Words = d.T.Words(theme.Body).In(d.T.Mute)
 	if tone != view.TonePlain {
@@ -88,10 +106,14 @@ func (d *diagram) band(card nodeview.Card, b draw.Box, tone view.Tone) {
 	d.At(draw.Back, func() { card.Frame(d.Kit, b) })
 	card.Mark(d.Kit, head)
 	title := draw.B(head.X+7, head.Mid().Y-line, head.W-8, line)
-	if head.H < 2*line {
-		title.Y += line / 2
-	} else {
+	switch {
+	case line == tagHeight || line >= theme.Body+2 && tone != view.TonePlain:
 		card.Status.Write(d.Kit, title.Shift(0, line))
+	case tone != view.TonePlain:
+		card.Status.Write(d.Kit, head.Pad(4, 0))
+		return
+	default:
+		title.Y, title.H = head.Mid().Y-tagHeight/2.0, tagHeight
 	}
 	card.Title.Write(d.Kit, title)
 }
@@ -103,12 +125,11 @@ func (d *diagram) linkTarget(client string) {
 	if min(b.W, b.H) < draw.TargetMin {
 		return
 	}
-	line := d.lineOf(d.world(d.client), d.client, leader)
 	d.At(draw.Back, func() {
 		d.Hit(draw.Hit{Box: b, Line: fmt.Sprintf("select %s/%s", client, leader),
 			Tip: d.in.Say("net.conn-tip"),
 			Say: d.in.Say("net.conn", "client", client, "n", int(leader),
-				"state", d.in.Say(line.key, "ms", line.ms))})
+				"state", d.connectionWords(d.world(d.client), d.client, leader))})
 	})
 	q := &d.in.Select
 	d.chosen(b.Inset(4), q.Kind == view.SelectLink && q.Node == d.client && q.ID == int64(leader))
@@ -271,12 +292,23 @@ func (d *diagram) logCell(id partID, r *view.Record) logview.Cell {
 	return c
 }
 
+// drawCell draws a cell, and lists its marks in the legend. A duplicate keeps its value in place of
+// the usual note.
+func (d *diagram) drawCell(c logview.Cell, b draw.Box) {
+	if c.Marks&logview.Duplicate == 0 {
+		d.in.DrawCell(d.Kit, c, b)
+		return
+	}
+	d.in.Explain(view.SymbolDuplicate)
+	c.Draw(d.Kit, b)
+}
+
 // drawRecord draws a record of a log, with its offset if it is the subject.
 func (d *diagram) drawRecord(id partID, r *view.Record, b draw.Box, shown float32) {
 	c := d.logCell(id, r)
 	d.recordAt[recordID{id, r.Offset}] = b
 	d.inView(b, shown, func() {
-		c.Draw(d.Kit, b)
+		d.drawCell(c, b)
 		d.logRow(id).Target(r, ui.Target(b.Inset(3)), "")
 		offset := draw.B(b.X, b.Bottom()+2, b.W, d.margin)
 		if d.up {

@@ -7,14 +7,8 @@ import (
 	"highwater/viz/theme"
 )
 
-// diagram is the part "requests": the producer on one side, the leader's log on the other, and
-// between them every request and response so far.
-//
-//	Producer  [#42 paid]      ░░░░░░ timeout  [#42 paid]
-//	  time →        ╲   ✕     ░30 s░                ╲   ↗
-//	Broker 1      [#42 paid]  ░░░░░░              [#42 paid]
-//
-// Time runs to the right or, on a narrow stage, down.
+// diagram has the producer on one side, the leader's log on the other, and between them every
+// request and response so far. Time runs to the right or, on a narrow stage, down.
 type diagram struct {
 	*plot
 	cell     draw.Pt // the size of a record
@@ -23,8 +17,7 @@ type diagram struct {
 	sender   draw.Box // the producer's band
 	bands    map[partID]draw.Box
 	window   draw.Box // the part of the area that the time axis runs through
-	footer   draw.Box
-	origin   float32 // where position 0 of the plot is on the stage
+	origin   float32  // where position 0 of the plot is on the stage
 	stretch  float32
 	taken    []draw.Box // what labels must not cover
 	arrows   []draw.Pt  // points on the arrows, which labels avoid
@@ -59,38 +52,45 @@ const (
 // outcomeShare is the part of a frame's height that is left above an outcome.
 const outcomeShare = 0.72
 
-// drawRequests fills an area with the diagram.
+// drawRequests fills an area with the diagram and the rows under it.
 func (s *scene) drawRequests(area draw.Box) {
 	d := &diagram{area: area, bands: map[partID]draw.Box{},
 		recordAt: map[recordID]draw.Box{}, plot: &plot{scene: s}}
-	s.up, s.room = area.W < phoneWidth, room{text: theme.Body, slots: 30, rows: 2}
+	s.up = area.W < phoneWidth
 	s.findRepeats()
 	whole, least := float32(acrossHeight), float32(acrossLeast)
 	if d.up {
 		whole, least = downHeight, downLeast
 	}
-	s.in.Need(area.H, whole)
-	if area.H < least {
+	s.in.Need(area.H, whole+unnamedHeight(s.in))
+	alone := area.H < least || s.hides("producer")
+	rows, rowHeight := d.footerRows(alone), d.footerRowHeight()
+	count := len(rows)
+	if s.in.Name == "" && !alone { // one row is always kept free, so that the log stays where it is
+		count = max(count, 1)
+	}
+	d.area.H -= float32(count) * rowHeight
+	if alone {
 		d.logsAlone()
-		return
-	}
-	rows := d.footerRows()
-	if s.in.Name == "" { // one row is always kept free, so that the log stays where it is
-		d.footer, d.area = area.CutBottom(float32(max(len(rows), 1))*d.footerRow(), 0)
-	}
-	if d.up {
-		d.plot = s.newPlot(d.layDown())
 	} else {
-		d.plot = s.newPlot(d.layAcross())
+		d.drawDiagram()
+	}
+	for i, row := range rows {
+		row.draw(draw.B(area.X, d.area.Bottom()+float32(i)*rowHeight, area.W, rowHeight))
+	}
+}
+
+func (d *diagram) drawDiagram() {
+	if d.up {
+		d.plot = d.newPlot(d.layDown())
+	} else {
+		d.plot = d.newPlot(d.layAcross())
 	}
 	d.aim()
 	d.drawBands()
-	s.Clipped(d.window, d.drawPlot)
+	d.Clipped(d.window, d.drawPlot)
 	d.drawEarlier()
 	d.drawLabels()
-	for i, row := range rows {
-		row(draw.B(d.footer.X, d.footer.Y+float32(i)*d.footerRow(), d.footer.W, d.footerRow()))
-	}
 }
 
 // cellWidth is the width in which every record that is sent can be read.
@@ -106,7 +106,7 @@ func (s *scene) cellWidth(oneLine bool) float32 {
 			needed = logview.Cell{Key: r.Key, Value: r.Value}.Width(s.T, cellText)
 		}
 		// Another producer's filler would not fit anyway.
-		if needed <= most || send.Client == s.mainProducer() {
+		if needed <= most || send.Client == s.client {
 			width = max(width, needed)
 		}
 	}
@@ -134,7 +134,7 @@ func (d *diagram) layAcross() spacing {
 	band := d.sender.Shift(0, height()+min(max(wire(), 0), wireMost))
 	for _, id := range d.parts {
 		d.bands[id] = band
-		d.area.H, d.footer.Y = band.Bottom()-d.area.Y, band.Bottom()
+		d.area.H = band.Bottom() - d.area.Y
 		band.Y += height() + bandPadding
 	}
 	_, d.window = d.area.CutLeft(headWidth, 0)
@@ -221,7 +221,7 @@ func (d *diagram) depth() float32 {
 // cellBox is cell i of n around a position of the plot.
 func (d *diagram) cellBox(at, across float32, i, n int) draw.Box {
 	shift := (float32(i) - float32(n-1)/2) * d.pitch
-	return around(d.point(at+shift/d.stretch, across), d.cell)
+	return around(d.point(at+shift/max(d.stretch, 1), across), d.cell)
 }
 
 func (d *diagram) senderCell(at float32, i, n int) draw.Box {

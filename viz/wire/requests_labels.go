@@ -16,6 +16,7 @@ type label struct {
 	ground draw.RGBA // without one, the label is a card
 	rank   int
 	band   draw.Box // is tried first, since it has no arrows to cover
+	fade   float32  // 1 hides it
 }
 
 // The ranks of labels. A lower one chooses its place first.
@@ -29,6 +30,13 @@ const (
 
 func (d *diagram) say(at draw.Pt, ink draw.RGBA, rank int, text string) {
 	d.labels = append(d.labels, label{at: at, forms: [][]string{{text}}, ink: ink, rank: rank})
+}
+
+// midStep is 0 at rest and at both ends of a step, and 1 in between. It hides a label that would
+// jump from place to place while its subject moves.
+func (d *diagram) midStep() float32 {
+	const still, fading = 0.02, 0.1
+	return theme.Phase(min(d.in.Phase, 1-d.in.Phase), still, fading)
 }
 
 // tag asks for a word at a cell of the producer. It is placed once all cells are drawn.
@@ -69,7 +77,7 @@ func (d *diagram) drawLabels() {
 	slices.SortStableFunc(d.labels, func(a, b label) int { return a.rank - b.rank })
 	for i := range d.labels {
 		l := &d.labels[i]
-		if !d.window.Has(l.at) {
+		if !d.window.Has(l.at) || l.fade >= 1 {
 			continue
 		}
 		fuller := l.forms[:max(len(l.forms)-1, 1)]
@@ -84,7 +92,7 @@ func (d *diagram) drawLabels() {
 func (d *diagram) fitLabel(l *label, within draw.Box, forms [][]string) bool {
 	for _, lines := range forms {
 		if b, ok := d.placeLabel(l.at, d.labelSize(lines), within); ok {
-			d.drawLabel(l, lines, b)
+			d.Faded(1-l.fade, func() { d.drawLabel(l, lines, b) })
 			return true
 		}
 	}

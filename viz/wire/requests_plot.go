@@ -30,7 +30,6 @@ type spacing struct {
 type plot struct {
 	*scene
 	spacing
-	client  api.NodeID
 	history *requestlog.Log
 	logs    map[partID]*strip.Log
 
@@ -120,7 +119,7 @@ const (
 func (s *scene) newPlot(sp spacing) *plot {
 	p := &plot{scene: s, spacing: sp, history: &s.in.Overview.Deliveries.Requests,
 		logs: map[partID]*strip.Log{}, leaders: map[partID]*rail{}, byRequest: map[int]*trip{},
-		placed: map[view.BatchKey]bool{}, labelled: s.in.Cue.From + 1, client: s.mainProducer()}
+		placed: map[view.BatchKey]bool{}, labelled: s.in.Cue.From + 1}
 	for _, id := range s.parts {
 		p.leaders[id], p.logs[id] = &rail{}, s.leaderLog(id)
 	}
@@ -135,16 +134,6 @@ func (s *scene) newPlot(sp spacing) *plot {
 	}
 	p.finish()
 	return p
-}
-
-// mainProducer is the producer that the subject names, or else the first one.
-func (s *scene) mainProducer() (id api.NodeID) {
-	for _, p := range cluster.Producers(s.in.After) {
-		if id == 0 || s.in.Cue.Names(view.SubjectClient, p.Client.Name) {
-			id = p.ID
-		}
-	}
-	return id
 }
 
 // leaderLog is the log of a partition's leader; an empty one if there is none.

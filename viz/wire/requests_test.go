@@ -75,7 +75,6 @@ func TestTheDiagramOfEveryScenarioIsSoundInMotion(t *testing.T) {
 		for n := 0; n < tape.Run.Len(); n += 4 {
 			beat, area, frame := tape.Plan.Beats[n], sizes[n%len(sizes)], &draw.Frame{}
 			in := tape.At(beat.Start + beat.Dur*0.8)
-			in.Cue.Parts.Shown = []string{"requests"}
 			frame.Reset(area.W, area.H, in.Theme.Paper)
 			kit := ui.Kit{Pen: draw.On(frame), T: in.Theme}
 			Screen{}.Draw(kit, in, area, view.FormFigure)

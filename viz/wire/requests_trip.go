@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -19,6 +20,10 @@ import (
 
 // progress is how far a trip has come, each part from 0 to 1.
 type progress struct{ sent, there, handled, back, lost float32 }
+
+// Labels change when an event is halfway, and make room for what it moves once that has landed.
+// They are then still at both ends of a step.
+const halfway, landed = 0.5, 0.95
 
 // tokenSize is that of a message without words.
 const tokenSize = 16
@@ -63,8 +68,8 @@ func (d *diagram) drawTrip(i int) {
 	tint := theme.Pair{Fill: d.T.Plain.Fill, Edge: d.T.Paper.Mix(d.T.Mute, 0.55)}
 	width := float32(1.3)
 	for j := range t.records {
-		if c := d.sentCell(&t.batchCells, j); !c.Quiet && c.Tint != (theme.Pair{}) {
-			tint, width = c.Tint, 2.2
+		if c := d.sentCell(&t.batchCells, j); !c.Quiet {
+			tint, width = cmp.Or(c.Tint, d.T.Plain), 2.2
 			break
 		}
 	}
@@ -76,7 +81,7 @@ func (d *diagram) drawTrip(i int) {
 	tip := between(from, to, p.there)
 	d.arrowLine(draw.Edge(tint.Edge, width), from, tip, p.there >= 1)
 	switch {
-	case p.lost > 0 && t.Response == 0:
+	case p.lost >= halfway && t.Response == 0:
 		d.drawLoss(t, tip, p.lost, "net.lost-request")
 	case p.handled == 0 && p.back == 0 && d.underWay(t):
 		d.drawToken(t, tip, tint)
@@ -161,7 +166,7 @@ func (d *diagram) handSequence(t *trip) string {
 	v := &t.Verdict
 	switch {
 	case v.Kind != event.Appended:
-		return d.verdict(&view.Decision{Event: *v}).seq
+		return d.verdict(v).seq
 	case v.D >= 0:
 		return seqs(v.D, v.D+v.To-v.From)
 	}
@@ -195,8 +200,8 @@ func (d *diagram) arrowLine(style draw.Style, from, to draw.Pt, arrived bool) {
 func (d *diagram) drawToken(t *trip, at draw.Pt, tint theme.Pair) {
 	b := around(at, draw.P(tokenSize, tokenSize))
 	alone := !slices.ContainsFunc(d.trips, func(o *trip) bool {
-		return o != t && d.reached(o.Returned)+d.reached(o.Lost) == 0 && !o.late &&
-			(d.underWay(o) || o.closed)
+		return o != t && d.reached(o.Sent) >= halfway && !o.late &&
+			d.reached(o.Returned)+d.reached(o.Lost) < halfway && (d.underWay(o) || o.closed)
 	})
 	var cell logview.Cell
 	if alone && len(t.records) == 1 && d.concerns(t) && !d.up {
@@ -219,10 +224,8 @@ func (d *diagram) messageTarget(id int64, b draw.Box) {
 	if m == nil || !d.window.Holds(ui.Target(b), 0) {
 		return
 	}
-	t := token{m: m, again: d.in.Overview.Deliveries.Again(m)}
-	f := d.faceOf(&t)
 	say := d.in.Say("net.message-say", "n", id, "from", d.in.After.Name(m.From),
-		"to", d.in.After.Name(m.To), "what", d.wordsOf(&t, &f))
+		"to", d.in.After.Name(m.To), "what", d.messageWords(m))
 	d.At(draw.Fx, func() {
 		d.Hit(draw.Hit{Box: ui.Target(b), Line: fmt.Sprintf("select m%d", id), Say: say, Tip: say})
 	})
@@ -231,7 +234,7 @@ func (d *diagram) messageTarget(id int64, b draw.Box) {
 
 // drawLoss crosses out a message where it was lost.
 func (d *diagram) drawLoss(t *trip, at draw.Pt, shown float32, text string) {
-	r, ink := 7*theme.Out(shown), d.T.Gone.Edge
+	r, ink := 7*theme.Out(theme.Phase(shown, halfway, 1)), d.T.Gone.Edge
 	if t.Sent.Step < d.labelled {
 		r, ink, text = r*0.6, d.T.Mute, ""
 	}
@@ -266,19 +269,21 @@ func (d *diagram) drawResponse(t *trip, p *progress, width float32) {
 		arrow()
 	}
 	switch b := around(tip, draw.P(tokenSize+2, tokenSize+2)); {
-	case p.lost > 0 && t.late:
+	case p.lost >= halfway && t.late:
 		d.drawLoss(t, tip, p.lost, "requests.too-late")
-	case p.lost > 0:
+	case p.lost >= halfway:
 		d.drawLoss(t, tip, p.lost, "net.lost-response")
 	case p.back < 1:
-		d.inView(b.Inset(-8), 1, func() {
+		const fadesFrom = 0.85 // only an arrival brings it this far
+		d.inView(b.Inset(-8), 1-theme.Phase(p.back, fadesFrom, landed), func() {
 			d.At(draw.Fx, func() {
 				d.Circle(tip, b.W/2, tint.Style(1.6, 0).MayCross())
 				d.Icon(icon, tip, 10, tint.Edge)
 			})
 			d.messageTarget(t.Response, b)
-			if t.Code == errcode.None && t.Sent.Step >= d.labelled && d.in.Phase >= 1 {
-				d.say(tip, tint.Edge, rankDetail, d.in.Say("requests.ack"))
+			if t.Code == errcode.None && t.Sent.Step >= d.labelled {
+				d.labels = append(d.labels, label{at: tip, ink: tint.Edge, rank: rankDetail,
+					forms: [][]string{{d.in.Say("requests.ack")}}, fade: d.midStep()})
 			}
 		})
 	}
@@ -316,9 +321,9 @@ func (d *diagram) drawVerdict(i int, door draw.Box, shown float32) {
 					draw.P(mid.X-5, mid.Y+dy), draw.P(mid.X+5, mid.Y+dy))
 			}
 		})
-		v := d.verdict(&view.Decision{Event: t.Verdict})
+		v := d.verdict(&t.Verdict)
 		d.Hit(draw.Hit{Box: ui.Target(cell), Tip: v.long, Say: v.text + " " + v.long})
-		if t.Handled.Step >= d.labelled && shown >= 1 {
+		if t.Handled.Step >= d.labelled && shown >= halfway {
 			d.nameVerdict(i, &v, mid)
 		}
 	})
@@ -328,7 +333,7 @@ func (d *diagram) drawVerdict(i int, door draw.Box, shown float32) {
 func (d *diagram) nameVerdict(i int, v *verdict, at draw.Pt) {
 	t, newest := d.trips[i], true
 	for _, later := range d.trips[i+1:] {
-		if d.progressOf(later).handled < 1 {
+		if d.progressOf(later).handled < halfway {
 			continue
 		}
 		if later.Verdict.Kind == t.Verdict.Kind && later.Verdict.Code == t.Verdict.Code {
@@ -379,7 +384,7 @@ func (d *diagram) drawWritten(t *trip, door draw.Box, shown float32) {
 				c.Marks = logview.Removed
 			}
 			d.inView(b, shown, func() { c.Draw(d.Kit, b) })
-		case shown < 1 && !d.in.Reduced:
+		case shown < landed && !d.in.Reduced:
 			c := d.logCell(t.part, r)
 			view.InFlight(d.Kit, func() { c.Draw(d.Kit, door.Lerp(b, theme.InOut(shown))) })
 		default:

@@ -1,8 +1,8 @@
 package wire
 
 import (
+	"cmp"
 	"slices"
-	"sort"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -10,49 +10,46 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/senders"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// scene is one moment of producers, wires and brokers.
-//
-//	┌ orders ────┐             ┌ Broker 1 · leader ─────────┐
-//	│ seq 1 #42 ◔│━━▶▢▷ ······ │ PID 7 [0][1][ ][ ]  next 2 │
-//	│ seq 2 #77 ◔│━━━━━━━━━━━▶ │            ▲ held against  │
-//	└────────────┘ ···· ◁▢━━━━ │ log   ▢▢▢▢                 │
-//	 sent  ▢ ▢ ▢ ▢             ├ Broker 2  ▢▢▢▢ ────────────┤
-//	       │  ╳                ├ Broker 3  ▢▢▢▢ ────────────┤
-//	 read  ▢ ▢ ▢ ▢             └────────────────────────────┘
+// scene is one moment of a run.
 type scene struct {
 	ui.Kit
-	in    *view.Input
-	play  strip.Play
-	step  int     // of the later world
-	clock float64 // microseconds since the start
-	up    bool    // clients stand above the brokers: a phone
-	slim  bool    // brokers have short names
-	dense bool    // batches in flight take the place of the order diagram
-	room  room
-	parts []partID
-	cards []card
-	hosts []host
-	axes  map[partID]*strip.Axis
-	marks map[partID]map[int64]cellState // what is wrong with a record, by its offset
+	in     *view.Input
+	play   strip.Play
+	step   int     // of the later world
+	clock  float64 // microseconds since the start
+	up     bool    // time runs down: a phone
+	client api.NodeID
+	parts  []partID
+	marks  map[partID]map[int64]cellState // what is wrong with a record, by its offset
 }
 
-// phoneWidth is the width under which clients stand above the brokers.
+// phoneWidth is the width under which time runs down.
 const phoneWidth = 520
 
+// newScene chooses the producer and the partitions of a diagram.
 func newScene(k ui.Kit, in *view.Input) *scene {
-	s := &scene{Kit: k, in: in, step: in.Step.N, clock: clockOf(in), room: rooms[0]}
-	s.play, s.parts = strip.Playing(in), partsOf(in)
-	return s
+	scope := senders.Of(in)
+	return &scene{Kit: k, in: in, play: strip.Playing(in), step: in.Step.N, clock: clockOf(in),
+		client: mainProducer(in, scope), parts: partsOf(in, scope, senders.DiagramPartitions)}
 }
 
-// Screen draws the clients and brokers of a run, or of two of them above each other, and the order
-// in which the records were sent and are read.
+// clockOf is the time now, between the worlds before and after, in microseconds since the start.
+func clockOf(in *view.Input) float64 {
+	a, b := view.SinceStart(in.Before.Now), view.SinceStart(in.After.Now)
+	if in.Phase >= 1 || a == b {
+		return b
+	}
+	return a + (b-a)*float64(in.Beat.Passed(in.Phase))
+}
+
+// Screen draws the request diagram of a run, or those of two runs.
 type Screen struct{}
 
 // Draw implements view.Screen.
@@ -61,13 +58,10 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	if in.Beside != nil {
 		runs = append(runs, in.Beside)
 	}
-	zoom := zoomOf(area, len(runs))
-	if in.Cue.Parts.Shows("requests") {
-		if in.Cue.LessonHasOutcome && !in.Bare { // the same height with and without an outcome
-			area.H = min(area.H, in.H*outcomeShare)
-		}
-		zoom = diagramZoom(area, in.Bare)
+	if in.Cue.LessonHasOutcome && !in.Bare { // the same height with and without an outcome
+		area.H = min(area.H, in.H*outcomeShare)
 	}
+	zoom := zoomOf(area, in)
 	k.Clipped(area.Pad(0, -2), func() {
 		k.Scaled(draw.P(area.X, area.Y), zoom, func() {
 			area.W, area.H = area.W/zoom, area.H/zoom
@@ -78,21 +72,13 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	})
 }
 
-// zoomOf is how much larger than in a usual window a scene is drawn: on a large screen words and
-// boxes grow together, in steps of an eighth.
-func zoomOf(area draw.Box, runs int) float32 {
-	const w, h, most = 1100, 640, 2.25
-	k := min(area.W/w, area.H/(h+float32(runs-1)*200), most)
-	return max(float32(int(k*8))/8, 1)
-}
-
-// diagramZoom is the same for the time diagram, which is whole in less room.
-func diagramZoom(area draw.Box, bare bool) float32 {
-	const w, h, most = 860, 270, 2.25
-	if bare { // its height follows from its content
+// zoomOf is how much a large stage magnifies the picture, in steps of an eighth.
+func zoomOf(area draw.Box, in *view.Input) float32 {
+	const width, height, most = 860, 270, 2.25
+	if in.Bare { // its height follows from its content
 		return 1
 	}
-	return max(float32(int(min(area.W/w, area.H/h, most)*8))/8, 1)
+	return max(float32(int(min(area.W/width, area.H/(height+unnamedHeight(in)), most)*8))/8, 1)
 }
 
 func marginOf(f view.Form) float32 {
@@ -111,7 +97,7 @@ const diagramWidthLeast = 316
 func drawRuns(k ui.Kit, runs []*view.Input, area draw.Box) {
 	var boxes [2]draw.Box
 	least := float32(besideLeast)
-	if runs[0].Cue.Parts.Shows("requests") && area.W < 2*diagramWidthLeast {
+	if area.W < 2*diagramWidthLeast {
 		least = acrossLeast // two logs alone
 	}
 	boxes[0], boxes[1] = view.Halves(k, runs[0], area, least)
@@ -125,143 +111,46 @@ func drawRuns(k ui.Kit, runs []*view.Input, area draw.Box) {
 
 // draw fills an area with a run.
 func (s *scene) draw(area draw.Box) {
-	if len(s.parts) == 0 && len(cluster.Producers(s.in.After)) == 0 {
+	switch {
+	case len(s.parts) == 0:
 		w := s.T.Words(theme.Lead).In(s.T.Mute).At(draw.Middle)
 		s.At(draw.Labels, func() { s.TextIn(area, s.in.Say("stage.empty"), w) })
-		return
-	}
-	if s.in.Cue.Parts.Wants("round-trips") && len(s.parts) > 0 {
+	case s.in.Cue.Parts.Wants("round-trips"):
 		s.drawRoundTrips(area)
-		return
-	}
-	if s.in.Cue.Parts.Shows("requests") && len(s.parts) > 0 {
+	default:
 		s.drawRequests(area)
-		return
-	}
-	s.up = area.W < phoneWidth
-	consumers, area := view.LayClients(s.in, area, nil, func(a *view.Action) bool {
-		return (a.Kind == view.Consumed || a.Kind == view.CommittedOffset) &&
-			(!s.up || a.Step <= s.in.Cue.To) // a phone cannot reserve the row
-	})
-	defer consumers.Draw(s.Kit, s.readFrom)
-	l := s.newLoom()
-	least := float32(leastNetwork)
-	if s.up {
-		least *= 2
-	}
-	s.in.Need(area.H, max(least+loomLeast, bareLeast))
-	ordered := s.in.Cue.Parts.Shows("order")
-	if ordered && area.H < least+loomLeast && (s.in.Name != "" || area.H < least) {
-		l.draw(area) // there is room only for what comes of it, which is what a comparison is about
-		return
-	}
-	s.lay(area, l)
-	s.network(l.box)
-	if ordered && l.box.H >= loomLeast {
-		l.draw(l.box)
 	}
 }
 
-// readFrom finds the end of the leader's log that a consumer is fetching from right now.
-func (s *scene) readFrom(a *view.Action) (draw.Box, bool) {
-	l := s.leaderLane(partID{a.Topic, a.Part})
-	if l == nil || s.in.Phase >= 1 || a.Step != s.step {
-		return draw.Box{}, false
+// mainProducer is the first producer of the subject, or else the first that sends, or else the
+// first of all. It is 0 if there is none.
+func mainProducer(in *view.Input, scope senders.Scope) api.NodeID {
+	producers := cluster.Producers(in.AtStop().After)
+	switch batches := in.Overview.Deliveries.Batches; {
+	case len(scope.Producers) > 0:
+		return scope.Producers[0]
+	case len(batches) > 0 && cluster.Producer(in.AtStop().After, batches[0].Client) != nil:
+		return batches[0].Client
+	case len(producers) > 0:
+		return producers[0].ID
 	}
-	return draw.B(l.box.Right()-18, l.box.Bottom()-s.room.lead, 18, s.room.lead), true
-}
-
-// bareLeast is the height in which a card has three rows above the order diagram.
-const bareLeast = 240
-
-// leastNetwork is the height that clients and brokers need beside each other.
-const leastNetwork = 84
-
-// lay finds the places of brokers, clients and threads: brokers have a side of their own, and
-// threads have what clients leave under them.
-func (s *scene) lay(area draw.Box, l *loom) {
-	ordered, sender := s.in.Cue.Parts.Shows("order"), s.in.Cue.Parts.Shows("producer")
-	if s.up || !sender {
-		s.slim = s.up
-		strip, top := draw.Box{}, area
-		loomMost, wireMost := area.H, float32(92)
-		if s.in.Bare { // what they take would make the figure higher
-			loomMost, wireMost = 104, 48
-		}
-		if ordered && area.H >= 2*leastNetwork+loomLeast {
-			strip, top = area.CutBottom(l.take(min(max(area.H*0.24, loomLeast), loomMost)), 8)
-		}
-		l.box = strip
-		if !sender {
-			s.layHosts(top)
-			return
-		}
-		head, rest := top.CutTop(phoneHead+phoneRow, 0)
-		wire := min(max(rest.H*0.2, 30), wireMost)
-		s.layHosts(draw.B(area.X, rest.Y+wire, area.W, rest.H-wire))
-		s.layCards(head)
-		return
-	}
-	client, brokers := min(max(area.W*0.27, 168), 330), min(max(area.W*0.48, 300), 720)
-	s.slim = brokers < 420
-	s.layHosts(draw.B(area.Right()-brokers, area.Y, brokers, area.H))
-	left := area.H - l.least(area.H) - 14
-	s.dense = s.in.Name == "" && s.headHeight()+float32(s.unacknowledged())*rowLeast+2 > left
-	if left < leastNetwork || s.dense || !ordered {
-		left = area.H
-	}
-	s.layCards(draw.B(area.X, area.Y, client, left))
-	y := area.Y
-	for i := range s.cards {
-		y = max(y, s.cards[i].box.Bottom())
-	}
-	rest := draw.B(area.X, y+14, area.W-brokers-26, area.Bottom()-y-14)
-	l.box, _ = rest.CutBottom(l.take(rest.H), 0)
-}
-
-// unacknowledged is the most batches that a producer holds, now or at the next stop.
-func (s *scene) unacknowledged() (most int) {
-	for _, w := range [...]*world.World{s.in.After, s.in.AtStop().After} {
-		for _, p := range cluster.Producers(w) {
-			most = max(most, len(p.Client.Batches))
-		}
-	}
-	return most
-}
-
-// network draws what lay has found places for.
-func (s *scene) network(order draw.Box) {
-	for i := range s.cards {
-		s.links(&s.cards[i], order)
-	}
-	for i := range s.cards {
-		s.card(&s.cards[i])
-	}
-	for i := range s.hosts {
-		s.host(&s.hosts[i])
-	}
-	for _, t := range s.tokens() {
-		s.message(&t)
-	}
+	return 0
 }
 
 // partID names a partition.
 type partID struct{ topic, part int32 }
 
-// partsMost is how many partitions are shown.
-const partsMost = 2
-
-// partsOf are the partitions that the run writes to, or else the first one.
-func partsOf(in *view.Input) []partID {
-	var out []partID
+// partsOf returns up to most partitions: those of the subject, then the others that the run writes
+// to, or else the first one.
+func partsOf(in *view.Input, scope senders.Scope, most int) (out []partID) {
 	add := func(id partID) {
-		if !slices.Contains(out, id) && len(out) < partsMost &&
+		if !slices.Contains(out, id) && len(out) < most &&
 			cluster.PartitionOf(in.After, id.topic, id.part) != nil {
 			out = append(out, id)
 		}
 	}
-	if topic, part, ok := in.Cue.Partition(in.After); ok {
-		add(partID{topic, part})
+	for _, tp := range scope.Partitions {
+		add(partID{tp.Topic, tp.Partition})
 	}
 	for i := range in.Overview.Deliveries.Sends {
 		s := &in.Overview.Deliveries.Sends[i]
@@ -270,14 +159,22 @@ func partsOf(in *view.Input) []partID {
 	if len(out) == 0 {
 		add(partID{cluster.FirstTopic(in.After), 0})
 	}
-	sort.Slice(out, func(i, j int) bool {
-		if out[i].topic != out[j].topic {
-			return out[i].topic < out[j].topic
-		}
-		return out[i].part < out[j].part
+	slices.SortFunc(out, func(a, b partID) int {
+		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.part, b.part))
 	})
 	return out
 }
+
+// partName is a partition's number, or its whole name among those of several topics.
+func (s *scene) partName(id partID) string {
+	if s.parts[0].topic != s.parts[len(s.parts)-1].topic {
+		return s.in.After.PartName(id.topic, id.part)
+	}
+	return s.in.Say("order.part", "n", int(id.part))
+}
+
+// hides reports whether a stop has hidden a part that is otherwise drawn without being named.
+func (s *scene) hides(part string) bool { return slices.Contains(s.in.Cue.Parts.Hidden, part) }
 
 // world is what a node shows now: the world before, until the step has come to it.
 func (s *scene) world(node api.NodeID) *world.World {

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -25,8 +26,7 @@ func tapes(t testing.TB, names ...string) []*viewtest.Tape {
 
 // rowsIn are the rows of the first client.
 func rowsIn(in *view.Input) []row {
-	s := quiet(in)
-	return s.rowsOf(in.After, s.step, s.cards[0].id)
+	return quiet(in).rowsOf(in.After, in.Step.N, in.After.Producers[0].ID)
 }
 
 // TestRowsFollowTheQueue: batches that wait in the queue stand in its order, even when a lost
@@ -54,51 +54,51 @@ func TestRowsFollowTheQueue(t *testing.T) {
 	require.Greater(t, seen, 50)
 }
 
-// TestOneTokenForEachMessage: every message between a client and a broker is seen once for each of
-// its parts, between the two.
-func TestOneTokenForEachMessage(t *testing.T) {
+// Every message between a producer and a broker has a row that says what it holds.
+func TestOneTableRowForEachMessage(t *testing.T) {
+	seen := 0
 	for _, p := range tapes(t, "s01", "s05", "s18") {
 		for n := 1; n <= p.Run.Len(); n++ {
-			s := quiet(p.After(n))
-			want, got := 0, 0
-			for _, m := range s.in.After.Messages() {
+			in, want := p.After(n), 0
+			for _, m := range in.After.Messages() {
 				if !m.Internal() {
-					want += max(len(m.Request.Parts), 1)
+					want++
 				}
 			}
-			for _, k := range s.tokens() {
-				require.GreaterOrEqual(t, k.pos, float32(0))
-				require.LessOrEqual(t, k.pos, float32(1))
-				if k.broken == 0 {
-					got++
-				}
+			rows := quiet(in).messages().Rows
+			require.Len(t, rows, want, "%s step %d", p.Name, n)
+			for _, r := range rows {
+				require.NotEmpty(t, r.Cells[3], "%s step %d: %s", p.Name, n, r.Thing)
 			}
-			require.Equal(t, want, got, "%s step %d", p.Name, n)
+			seen += want
 		}
 	}
+	require.Greater(t, seen, 50)
 }
 
-// TestAMessageKeepsItsOwner: whatever happens to its client or its connection, a response stays
-// beside the batch that was asked about, and one that answers a retry is known as such.
+// TestAMessageKeepsItsOwner: whatever happens to its client or its connection, a response belongs
+// to the batch that was asked about, and one that answers a retry is known as such.
 func TestAMessageKeepsItsOwner(t *testing.T) {
 	answers, again := 0, 0
 	for _, p := range tapes(t, "s02", "s03", "s05", "s16", "s25") {
-		owners, retries := map[int64]view.BatchKey{}, map[int64]bool{}
+		owners := map[int64]view.BatchKey{}
 		for n := 1; n <= p.Run.Len(); n++ {
-			for _, k := range quiet(p.After(n)).tokens() {
-				if k.part > 0 || k.m.Request.Kind != api.Produce {
+			in := p.After(n)
+			for _, m := range in.After.Messages() {
+				if m.Internal() || m.Request.Kind != api.Produce {
 					continue
 				}
-				old, known := owners[k.m.ID]
+				owner := in.Overview.Deliveries.Owner(&m, 0)
+				old, known := owners[m.ID]
 				if known {
-					require.Equal(t, old, k.key, "%s step %d: m%d", p.Name, n, k.m.ID)
+					require.Equal(t, old, owner, "%s step %d: m%d", p.Name, n, m.ID)
 				}
-				require.NotZero(t, k.key.Id)
-				owners[k.m.ID], retries[k.m.ID] = k.key, k.again
-				if k.m.Answer && !known {
+				require.NotZero(t, owner.Id)
+				owners[m.ID] = owner
+				if m.Answer && !known {
 					answers++
 				}
-				if k.again && !known {
+				if in.Overview.Deliveries.Again(&m) && !known {
 					again++
 				}
 			}
@@ -108,60 +108,18 @@ func TestAMessageKeepsItsOwner(t *testing.T) {
 	require.Greater(t, again, 4)
 }
 
-// TestALostMessageLiesWhereItBroke: as long as its client waits for the answer.
-func TestALostMessageLiesWhereItBroke(t *testing.T) {
-	for _, p := range tapes(t, "s03") {
-		require.NotEmpty(t, p.At(0).Overview.Deliveries.Losses)
-		l := p.At(0).Overview.Deliveries.Losses[0]
-		for n := l.Step; n < p.Run.Len(); n++ {
-			s := quiet(p.After(n))
-			broken := 0
-			for _, k := range s.remains() {
-				require.Equal(t, l.Pos, k.pos)
-				broken++
-			}
-			if n > l.Step && missed(s.in.After, &l) == 0 {
-				require.Zero(t, broken, "step %d", n)
-				return
-			}
-			require.Equal(t, 1, broken, "step %d", n)
+func TestTheTablesNameWhatWentWrong(t *testing.T) {
+	for story, texts := range map[string][]string{
+		"s02":         {"duplicate: ", "duplicate not detected: written again", "connection open"},
+		"s04":         {" before ", "gap not detected: written out of order"},
+		"s11-expired": {"missing: ", "(not in the log)", "failed: "},
+	} {
+		p := tapes(t, story)[0]
+		tables := fmt.Sprint(Tables(p.After(p.Run.Len())))
+		for _, text := range texts {
+			require.Contains(t, tables, text, story)
 		}
 	}
-}
-
-// TestThreads: a copy is a fork, a changed order a crossing, and what never arrives a loose end.
-func TestThreads(t *testing.T) {
-	ties := func(name string, which int) []tie {
-		p := tapes(t, name)[which]
-		s := quiet(p.After(p.Run.Len()))
-		return s.weave(s.parts[0]).ties
-	}
-	forks, from := 0, map[int]int{}
-	for _, k := range ties("s02", 0) {
-		if from[k.from]++; from[k.from] == 2 {
-			require.Equal(t, cellTwice, k.state)
-			forks++
-		}
-	}
-	require.Equal(t, 1, forks)
-	crossings := 0
-	list := ties("s04", 0)
-	for _, a := range list {
-		for _, b := range list {
-			if a.from < b.from && a.to > b.to {
-				crossings++
-			}
-		}
-	}
-	require.Positive(t, crossings)
-	loose := 0
-	for _, k := range ties("s11-expired", 0) {
-		if k.to < 0 {
-			require.False(t, k.waits)
-			loose++
-		}
-	}
-	require.Positive(t, loose)
 }
 
 // TestAWayOnlyGoesOn: a message never goes back, and one that breaks stops at its place.

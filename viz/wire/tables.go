@@ -2,11 +2,14 @@ package wire
 
 import (
 	"fmt"
+	"math"
 	"strings"
 
 	"highwater/core/api"
 	"highwater/viz/cluster"
-	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/senders"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -23,50 +26,122 @@ type TableRow struct {
 	Thing string
 }
 
-// quiet is a scene without a picture, for its words.
+// quiet is a scene without a picture, for its words. It has all partitions that are written to.
 func quiet(in *view.Input) *scene {
-	s := &scene{in: in, step: in.Step.N, clock: clockOf(in), room: rooms[0], parts: partsOf(in)}
-	for _, p := range cluster.Producers(in.After) {
-		s.cards = append(s.cards, card{id: p.ID})
-	}
-	for _, n := range cluster.Brokers(in.After) {
-		s.hosts = append(s.hosts, host{node: n, box: draw.B(0, 0, 1, 1)})
-	}
-	return s
+	return &scene{Kit: ui.Kit{T: in.Theme}, in: in, step: in.Step.N, clock: clockOf(in),
+		parts: partsOf(in, senders.Of(in), math.MaxInt)}
 }
 
 // Tables tells what a scene of producers shows at rest: what every client knows, what is on the
-// wire, what brokers remember, and the order in which records are read.
+// wire, what brokers remember and have decided, and the order in which records are read.
 func Tables(in *view.Input) []Table {
 	s := quiet(in)
 	var out []Table
-	for _, c := range s.cards {
-		out = append(out, s.beliefs(c.id))
+	for _, p := range cluster.Producers(in.After) {
+		out = append(out, s.beliefs(p.ID))
 	}
-	wire := Table{Title: in.Say("table.wire"), Columns: []string{in.Say("table.message"),
-		in.Say("table.from"), in.Say("table.to"), in.Say("table.holds")}}
-	for _, t := range s.tokens() {
-		if t.broken > 0 {
-			continue
-		}
-		f := s.faceOf(&t)
-		thing := fmt.Sprintf("m%d", t.m.ID)
-		wire.Rows = append(wire.Rows, TableRow{Cells: []string{thing, in.After.Name(t.m.From),
-			in.After.Name(t.m.To), s.wordsOf(&t, &f)}, Thing: thing})
-	}
-	out = append(out, wire)
+	out = append(out, s.messages())
 	for _, id := range s.parts {
 		out = append(out, s.remembered(id)...)
 	}
-	return append(out, s.orders())
+	out = append(out, s.orders())
+	for _, t := range []Table{s.connections(), s.decisions(), s.readers()} {
+		if len(t.Rows) > 0 {
+			out = append(out, t)
+		}
+	}
+	return out
+}
+
+// table begins a table with the texts of some keys.
+func (s *scene) table(title string, columns ...string) Table {
+	t := Table{Title: s.in.Say(title)}
+	for _, key := range columns {
+		t.Columns = append(t.Columns, s.in.Say(key))
+	}
+	return t
+}
+
+func (t *Table) add(thing string, cells ...string) {
+	t.Rows = append(t.Rows, TableRow{Cells: cells, Thing: thing})
+}
+
+// messages are the requests and responses between producers and brokers.
+func (s *scene) messages() Table {
+	t := s.table("table.wire", "table.message", "table.from", "table.to", "table.holds")
+	w := s.in.After
+	for _, m := range cluster.Messages(w) {
+		ofProducer := cluster.Producer(w, m.From) != nil || cluster.Producer(w, m.To) != nil
+		if ofProducer && !m.Internal() {
+			thing := fmt.Sprintf("m%d", m.ID)
+			t.add(thing, thing, w.Name(m.From), w.Name(m.To), s.messageWords(&m))
+		}
+	}
+	return t
+}
+
+// connections are those from each producer to each broker.
+func (s *scene) connections() Table {
+	t, w := s.table("requests.connections", "table.from", "table.to", "table.belief"), s.in.After
+	for _, p := range cluster.Producers(w) {
+		for _, broker := range cluster.Brokers(w) {
+			t.add(p.Client.Name+"/"+broker.String(), p.Client.Name,
+				s.in.Say("stage.broker", "n", cluster.Number(broker)),
+				s.connectionWords(w, p.ID, broker))
+		}
+	}
+	return t
+}
+
+// decisions are the latest batches that a broker rejected, recognised, or wrote in a wrong place.
+func (s *scene) decisions() Table {
+	const most = 10
+	t := s.table("requests.decisions", "cluster.partition", "table.judgement", "requests.reason")
+	for _, d := range s.in.Overview.Deliveries.Decisions {
+		e := &d.Event
+		switch {
+		case d.Step > s.step:
+		case d.Again != "":
+			t.add("", s.in.After.PartName(e.Topic, e.Part), s.in.Say("net.ruled-"+d.Again),
+				s.in.Say("net."+d.Again+"-text", "n", e.From, "at", d.First))
+		default:
+			v := s.verdict(e)
+			t.add("", s.in.After.PartName(e.Topic, e.Part), v.text, v.long)
+		}
+	}
+	t.Rows = t.Rows[max(len(t.Rows)-most, 0):]
+	return t
+}
+
+// readers are the consumers' positions and the groups' committed offsets.
+func (s *scene) readers() Table {
+	t := s.table("requests.readers", "cluster.consumer", "cluster.partition", "table.offset")
+	for _, id := range s.parts {
+		for _, r := range logrow.Readers(s.in, 0, id.topic, id.part) {
+			thing, name := "", r.Group
+			if !r.Committed() {
+				name = s.in.After.Name(r.Client)
+				thing = name
+			}
+			t.add(thing, name, s.in.After.PartName(id.topic, id.part), s.pointerWords(&r))
+		}
+	}
+	return t
+}
+
+// pointerWords is a position or a committed offset in words.
+func (s *scene) pointerWords(r *logrow.Reader) string {
+	if r.Committed() {
+		return fmt.Sprint(s.in.Say("cluster.commit"), " ", r.Offset)
+	}
+	return fmt.Sprint(s.in.Say("cluster.position"), " ", r.Offset)
 }
 
 // beliefs is what a client knows of its batches.
 func (s *scene) beliefs(client api.NodeID) Table {
 	in := s.in
 	p := cluster.Producer(in.After, client)
-	id, _ := s.identity(p)
-	t := Table{Title: in.Say("table.beliefs", "client", p.Client.Name, "id", id),
+	t := Table{Title: in.Say("table.beliefs", "client", p.Client.Name, "id", s.identity(p)),
 		Columns: []string{in.Say("table.batch"), in.Say("table.holds"), in.Say("table.belief")}}
 	for _, r := range s.rowsOf(in.After, s.step, client) {
 		t.Rows = append(t.Rows, TableRow{Cells: []string{fmt.Sprintf("B%d", r.key.Id), s.named(&r),
@@ -103,31 +178,38 @@ func (s *scene) orders() Table {
 	t := Table{Title: s.in.Say("order.title"), Columns: []string{"", s.in.Say("table.records"),
 		s.in.Say("table.judgement")}}
 	for _, id := range s.parts {
-		w := s.weave(id)
-		where := ""
+		where, result := "", s.compare(id)
 		if len(s.parts) > 1 {
-			where = s.in.Say("order.part", "n", int(id.part)) + ": "
+			where = s.partName(id) + ": "
 		}
-		t.Rows = append(t.Rows,
-			TableRow{Cells: []string{where + s.in.Say("order.sent"), s.listed(w.sent), ""}},
-			TableRow{Cells: []string{where + s.in.Say("order.read"), s.listed(w.read), w.word}})
+		var sent, read []string
+		for i, send := range sentIn(s.in, id) {
+			text := s.named(&row{seq: -1, recs: []view.SentRecord{send.Record}})
+			if !result.there[i] {
+				text += " (" + s.in.Say("net.not-in-log") + ")"
+			}
+			sent = append(sent, text)
+		}
+		for _, c := range result.cells {
+			read = append(read, s.named(&row{seq: -1, recs: []view.SentRecord{c.rec}}))
+		}
+		judgement := ""
+		if !s.in.Cue.Question { // it would give the answer away
+			judgement, _ = result.word(s.in)
+		}
+		t.add("", where+s.in.Say("order.sent"), newest(sent), "")
+		t.add("", where+s.in.Say("order.read"), newest(read), judgement)
 	}
 	return t
 }
 
-func (s *scene) listed(list []knot) string {
-	var out []string
-	for i := range list {
-		k := &list[i]
-		text := s.named(&row{seq: -1, recs: []view.SentRecord{k.rec}})
-		if k.n > 1 {
-			text = fmt.Sprintf("×%d", k.n)
-		} else if k.state == cellMissing {
-			text += " (" + s.in.Say("net.not-in-log") + ")"
-		}
-		out = append(out, text)
+// newest joins the last records of a list.
+func newest(records []string) string {
+	const most = 20
+	if len(records) > most {
+		return "…, " + strings.Join(records[len(records)-most:], ", ")
 	}
-	return strings.Join(out, ", ")
+	return strings.Join(records, ", ")
 }
 
 // BatchFacts are what a client holds of a batch.
@@ -155,9 +237,5 @@ func BatchFacts(in *view.Input, client api.NodeID, id int64) (title string, out 
 
 // MessageFacts are what a message carries.
 func MessageFacts(in *view.Input, m *cluster.Message) []view.Fact {
-	t := token{m: m, door: m.Arrived, busy: cluster.Busy(in.After, m.ID),
-		again: in.Overview.Deliveries.Again(m)}
-	s := quiet(in)
-	f := s.faceOf(&t)
-	return []view.Fact{{Name: in.Say("fact.carries"), Value: s.wordsOf(&t, &f)}}
+	return []view.Fact{{Name: in.Say("fact.carries"), Value: quiet(in).messageWords(m)}}
 }
