@@ -306,6 +306,9 @@ func (s *scene) logRow() *logrow.Row {
 // record draws the cell of a record that is in the log.
 func (s *scene) record(c logview.Cell, r *view.Record, b draw.Box) {
 	s.in.DrawCell(s.Kit, c, b)
+	if !c.Quiet { // tiles stand too close for that
+		b = b.Pad(0, min(b.H-draw.TargetMin, 0)/2)
+	}
 	s.logRow().Target(r, b, "")
 }
 

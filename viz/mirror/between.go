@@ -4,7 +4,7 @@ import (
 	"highwater/core/why"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/strip"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -87,29 +87,10 @@ func (s *scene) end(logs []draw.Box, gap draw.Box, free float32) {
 
 // wire draws the fetches between the clusters, and returns where they begin.
 func (s *scene) wire(gap draw.Box) float32 {
-	list := s.fetches(s.in.After)
-	if s.in.Phase >= 1 {
-		for i := range list {
-			return s.message(&list[i], gap, 0.5, 1)
-		}
-		return gap.Right()
-	}
-	from := gap.Right()
-	still := max(s.in.Beat.Still(), 0.3)
-	for _, f := range s.fetches(s.in.Before) {
-		if cluster.Travels(list, f.ID) {
-			from = s.message(&f, gap, 0.5, 1)
-		} else if p := theme.Clamp(s.in.Phase / still); p < 1 {
-			from = s.message(&f, gap, 0.5+theme.InOut(p)*0.5, 1-p*p)
-		}
-	}
-	for _, f := range list {
-		if !cluster.Travels(s.fetches(s.in.Before), f.ID) {
-			p := theme.Phase(s.in.Phase, 0.7, 1)
-			from = s.message(&f, gap, theme.Out(p)*0.5, p)
-		}
-	}
-	return from
+	wire := logrow.Wire{Kit: s.Kit, In: s.in, Gap: gap, Px: s.room.text,
+		Below: s.link.To > s.link.From,
+		Left:  func(at int64, _ float32) float32 { return s.ax.Left(at) + 8 }}
+	return wire.Draw(s.fetches(s.in.Before), s.fetches(s.in.After))
 }
 
 // fetches are those of the copy that travel between the clusters.
@@ -121,38 +102,4 @@ func (s *scene) fetches(w *cluster.World) []cluster.Fetch {
 		}
 	}
 	return out
-}
-
-// message is a card on its way: way is 0 at the sender and 1 at the receiver.
-func (s *scene) message(f *cluster.Fetch, gap draw.Box, way, alpha float32) float32 {
-	t := s.in.Theme
-	text, at := strip.Saying(s.in, f)
-	h := min(gap.H-2, s.room.text+13)
-	w := t.Words(min(s.room.text, h-4)).Bold().In(t.Flight.Edge)
-	if w.Px < theme.Tiny {
-		return gap.Right()
-	}
-	width := w.Width(text) + 34
-	if width > gap.W {
-		return gap.Right()
-	}
-	down := f.Answer == (s.link.To > s.link.From)
-	y := draw.Lerp(gap.Y+1, gap.Bottom()-1-h, way)
-	if !down {
-		y = draw.Lerp(gap.Bottom()-1-h, gap.Y+1, way)
-	}
-	b := draw.B(min(max(s.ax.Left(at)+8, gap.X), gap.Right()-width), y, width, h)
-	side, tip := draw.Down, draw.P(b.X+14, b.Mid().Y+5)
-	if !down {
-		side, tip = draw.Up, draw.P(b.X+14, b.Mid().Y-5)
-	}
-	s.Faded(alpha, func() {
-		s.At(draw.Fx, func() {
-			s.Rect(b, t.Flight.Style(1.6, 8))
-			s.Triangle(tip, side, 10, draw.Fill(t.Flight.Edge))
-			s.TextIn(draw.B(b.X+25, b.Y, width-27, h), text, w)
-		})
-	})
-	s.press(draw.Hit{Box: b, Line: "select " + cluster.MessageName(f.ID), Tip: text, Say: text})
-	return b.X
 }

@@ -87,7 +87,7 @@ func (s *scene) losses(l *lane, box, row draw.Box) bool {
 		frame := draw.B(from, box.Y, s.ax.Left(kept.To)-from, box.H)
 		s.At(draw.Fx, func() { s.Rect(frame, draw.Edge(s.T.Gone.Edge, 3).Round(6).MayCross()) })
 	}
-	if row.H >= 15 {
+	if row.H >= 15 && s.T.Words(theme.Body).Bold().Width(text)+12 <= row.W {
 		view.Badge(s.Kit, row.Pad(0, 1), left+2, text, s.T.Gone.Edge)
 	}
 	return true

@@ -96,7 +96,7 @@ func (s *scene) acks(b draw.Box) {
 		}
 	}
 	w := view.Fitting(name, at.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-	if w.Width(name) <= at.W && len(list) > 0 {
+	if !s.countLosses(at) && w.Width(name) <= at.W && len(list) > 0 {
 		s.At(draw.Labels, func() { s.TextIn(at, name, w) })
 	}
 	for _, c := range s.ax.Cols {
@@ -104,7 +104,6 @@ func (s *scene) acks(b draw.Box) {
 			s.promise(p, draw.B(s.ax.Left(c.From), b.Y, s.ax.Width(c.From), b.H).Pad(4, 2))
 		}
 	}
-	s.countLosses(b)
 }
 
 func (s *scene) promise(p promise, b draw.Box) {

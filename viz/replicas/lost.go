@@ -20,17 +20,16 @@ func (s *scene) lost() (list []promise) {
 	return list
 }
 
-// countLosses writes the number of lost records after the last column, unless an outcome tells it.
-func (s *scene) countLosses(row draw.Box) {
-	cue := &s.in.Cue
-	if !s.hasLosses() || cue.Question || cue.HasOutcome || !cue.Subject.HasAll() {
-		return
+// countLosses writes the number of lost records in a box, unless an outcome tells it. It reports
+// whether it has.
+func (s *scene) countLosses(b draw.Box) bool {
+	cue, text := &s.in.Cue, s.in.Say("replicas.lost", "n", len(s.lost()))
+	if !s.hasLosses() || cue.Question || cue.HasOutcome || !cue.Subject.HasAll() ||
+		s.T.Words(theme.Body).Bold().Width(text)+14 > b.W {
+		return false
 	}
-	text := s.in.Say("replicas.lost", "n", len(s.lost()))
-	left := s.ax.Left(s.ax.End()) + 2
-	if s.room.side > 0 && left+s.T.Words(theme.Body).Bold().Width(text)+14 <= row.Right() {
-		view.Badge(s.Kit, row.Pad(0, 2), left, text, s.T.Gone.Edge)
-	}
+	view.Badge(s.Kit, b.Pad(0, min(2, max(b.H-labelRow, 0)/2)), b.X, text, s.T.Gone.Edge)
+	return true
 }
 
 // promiseIn returns the latest promise in a column. In a folded column it stands for all of them.

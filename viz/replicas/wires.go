@@ -6,10 +6,9 @@ import (
 	"highwater/core/event"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/story"
-	"highwater/viz/strip"
 	"highwater/viz/theme"
-	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -61,31 +60,17 @@ func (s *scene) leaderAt() int {
 
 // wire shows the messages of one follower that travel now. below tells that it is under its leader.
 func (s *scene) wire(l *lane, gap draw.Box, below bool) {
-	after := s.fetches(s.in.After, l)
+	wire := logrow.Wire{Kit: s.Kit, In: s.in, Gap: gap, Px: s.room.text, Below: below,
+		Left: func(at int64, width float32) float32 {
+			return s.ax.Left(at) + s.ax.Width(at)/2 - width/2
+		}}
+	wire.Draw(s.fetches(s.in.Before, l), s.fetches(s.in.After, l))
 	if s.in.Phase >= 1 {
-		for _, f := range after {
-			s.message(l, &f, gap, below, 0.5, 1)
-		}
 		return
-	}
-	still := max(s.in.Beat.Still(), 0.3)
-	for _, f := range s.fetches(s.in.Before, l) {
-		if p := theme.Clamp(s.in.Phase / still); p < 1 || cluster.Travels(after, f.ID) {
-			if cluster.Travels(after, f.ID) {
-				p = 0
-			}
-			s.message(l, &f, gap, below, 0.5+theme.InOut(p)*0.5, 1-p*p)
-		}
-	}
-	for _, f := range after {
-		if !cluster.Travels(s.fetches(s.in.Before, l), f.ID) {
-			p := theme.Phase(s.in.Phase, 0.7, 1)
-			s.message(l, &f, gap, below, theme.Out(p)*0.5, p)
-		}
 	}
 	for _, n := range s.news(l) {
 		p := theme.Phase(s.in.Phase, n.win.From, n.win.To)
-		s.message(l, &n.Fetch, gap, below, p, min(1, 4*(1-p), 8*p))
+		wire.Card(&n.Fetch, p, min(1, 4*(1-p), 8*p))
 	}
 }
 
@@ -132,41 +117,4 @@ func (s *scene) news(l *lane) []news {
 			story.Window{From: 0.1, To: 0.6}})
 	}
 	return out
-}
-
-// message is a card on its way: way is 0 at the sender and 1 at the receiver.
-func (s *scene) message(l *lane, f *cluster.Fetch, gap draw.Box, below bool, way, alpha float32) {
-	t := s.in.Theme
-	text, at := strip.Saying(s.in, f)
-	down := below == f.Answer
-	h := min(gap.H-2, s.room.text+13)
-	w := t.Words(min(s.room.text, h-4)).Bold().In(t.Flight.Edge)
-	if w.Px < theme.Tiny || w.Px > h-3 {
-		return
-	}
-	width := w.Width(text) + 34
-	if width > gap.W {
-		return
-	}
-	y := draw.Lerp(gap.Y+1, gap.Bottom()-1-h, way)
-	if !down {
-		y = draw.Lerp(gap.Bottom()-1-h, gap.Y+1, way)
-	}
-	x := min(max(s.ax.Left(at)+s.ax.Width(at)/2-width/2, gap.X), gap.Right()-width)
-	b := draw.B(x, y, width, h)
-	side, tip := draw.Down, draw.P(b.X+14, b.Mid().Y+5)
-	if !down {
-		side, tip = draw.Up, draw.P(b.X+14, b.Mid().Y-5)
-	}
-	s.Faded(alpha, func() {
-		s.At(draw.Fx, func() {
-			s.Rect(b, t.Flight.Style(1.6, 8))
-			s.Triangle(tip, side, 10, draw.Fill(t.Flight.Edge))
-			s.TextIn(draw.B(b.X+25, b.Y, width-27, h), text, w)
-			if f.ID != 0 {
-				s.Hit(draw.Hit{Box: ui.Target(b), Line: "select " + cluster.MessageName(f.ID),
-					Say: text})
-			}
-		})
-	})
 }
