@@ -3,6 +3,9 @@
 // a test that was left out proves nothing.
 //
 //	go test -json ./... | go run ./tests/report
+//
+// With arguments, it runs them as a command and prints its CPU time. Given to `go test -exec`, it
+// so adds the cost of each package to the report.
 package main
 
 import (
@@ -27,15 +30,24 @@ type tally struct {
 	passed, failed  int
 	skipped, broken []string
 	times           timings
+	cpu             cpuTimes
+}
+
+func newTally(out io.Writer) *tally {
+	return &tally{out: out, said: map[string][]string{}, cpu: cpuTimes{}}
 }
 
 func main() {
-	t := tally{out: os.Stdout, said: map[string][]string{}}
+	if len(os.Args) > 1 {
+		os.Exit(runMeasured(os.Args[1:]))
+	}
+	t := newTally(os.Stdout)
 	if err := t.read(os.Stdin); err != nil {
 		fmt.Fprintln(os.Stderr, "report:", err)
 		os.Exit(1)
 	}
 	t.times.printSlowest(t.out)
+	t.cpu.print(t.out)
 	for _, name := range t.skipped {
 		fmt.Println("skipped, which is a failure here:", name)
 	}
@@ -73,6 +85,7 @@ func (t *tally) take(e event) {
 	key := e.Package + " " + e.Test
 	switch e.Action {
 	case "output":
+		t.cpu.record(e)
 		t.said[key] = append(t.said[key], e.Output)
 	case "build-output":
 		fmt.Fprint(t.out, e.Output)

@@ -10,7 +10,7 @@ import (
 // TestWhatAReportSays: a failure is repeated with its words, a skip is counted, a pass is not told.
 func TestWhatAReportSays(t *testing.T) {
 	var out strings.Builder
-	tally := tally{out: &out, said: map[string][]string{}}
+	tally := newTally(&out)
 	require.NoError(t, tally.read(strings.NewReader(
 		`{"Action":"output","Package":"p","Test":"TestA","Output":"fine\n"}
 {"Action":"pass","Package":"p","Test":"TestA"}

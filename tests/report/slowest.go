@@ -1,11 +1,8 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"io"
-	"maps"
-	"slices"
 	"strings"
 )
 
@@ -38,9 +35,7 @@ func (t *timings) record(e event) {
 }
 
 func (t *timings) printSlowest(out io.Writer) {
-	names := slices.SortedFunc(maps.Keys(t.seconds), func(a, b string) int {
-		return cmp.Or(cmp.Compare(t.seconds[b], t.seconds[a]), cmp.Compare(a, b))
-	})
+	names := largestFirst(t.seconds)
 	fmt.Fprintln(out, "slowest tests:")
 	for _, name := range names[:min(len(names), slowestCount)] {
 		fmt.Fprintf(out, "%7.1fs %s\n", t.seconds[name], name)
