@@ -126,11 +126,19 @@ func TestBacklogs(t *testing.T) {
 	o = outcomeAfter(t, "delete-topic t")
 	assert.Equal(t, o.Acknowledged, o.Deleted)
 
-	o = outcomeAfter(t, "add-mirror; wait 20s; network cut 1 2; wait 40s")
-	assert.InDelta(t, 40, o.Unmirrored.Records, 3)
-
 	o = outcomeAfter(t, "processing-time g 4s whole-group; wait 2m")
 	assert.InDelta(t, 120-2*120/4, o.Behind.Records, 12, "two members take 4 s for a record")
+}
+
+func TestOnlyAMirrorThatRunsHasABacklog(t *testing.T) {
+	for moves, records := range map[string]int{
+		"wait 40s":                     0,
+		"network cut 1 2; wait 40s":    40,
+		"mirror a-to-b stop; wait 40s": 0,
+	} {
+		o := outcomeAfter(t, "add-mirror; wait 20s; "+moves)
+		assert.InDelta(t, records, o.Unmirrored.Records, float64(records)/12, moves)
+	}
 }
 
 // Where real Kafka gave a new producer no acknowledgement, or hid its record, the outcome says so.
