@@ -5,11 +5,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/publish/site"
 	"highwater/tests/parity"
 )
 
@@ -29,12 +31,14 @@ func need(t *testing.T, tool string) {
 }
 
 // TestNativeEqualsWASM: the program in the browser computes what the one in the window computes —
-// every step, every file on a simulated disk, what every codec writes, words and pixels.
+// every step, every file on a simulated disk, what every codec writes, words and pixels. It is
+// compiled as the site compiles it.
 func TestNativeEqualsWASM(t *testing.T) {
 	need(t, "node")
 	t.Parallel()
 	wasm := filepath.Join(t.TempDir(), "parity.wasm")
-	build := exec.Command("go", "build", "-o", wasm, "./parity/run")
+	build := exec.Command("go", slices.Concat([]string{"build", "-o", wasm}, site.BuildFlags(),
+		[]string{"./parity/run"})...)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
 	out, err := build.CombinedOutput()
 	require.NoError(t, err, string(out))

@@ -155,9 +155,31 @@ func Sources() ([]app.Source, error) {
 	return list, nil
 }
 
-// pictures shows each lesson at its stops, and on the way between two of them, in words and pixels.
-func pictures(w io.Writer) error {
+// onePerScreen returns the first lesson that each screen draws.
+func onePerScreen() ([]app.Source, error) {
 	sources, err := Sources()
+	if err != nil {
+		return nil, err
+	}
+	var chosen []app.Source
+	screens := map[string]bool{}
+	for _, source := range sources {
+		l, err := lesson.Skim(source.Name, []byte(source.Text))
+		if err != nil {
+			return nil, err
+		}
+		if !screens[l.Screen] {
+			screens[l.Screen] = true
+			chosen = append(chosen, source)
+		}
+	}
+	return chosen, nil
+}
+
+// pictures shows a lesson of each screen at its stops, and on the way between two of them, in words
+// and pixels.
+func pictures(w io.Writer) error {
+	sources, err := onePerScreen()
 	if err != nil {
 		return err
 	}

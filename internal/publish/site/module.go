@@ -79,6 +79,17 @@ var packing = []string{"all=-l", "runtime=", "internal/...=", "strings=", "math=
 	"highwater/core/record=", "highwater/core/log=", "highwater/core/key=",
 	"highwater/viz/raster=", "highwater/viz/font=", "highwater/viz/draw=", "highwater/viz/ebit="}
 
+// BuildFlags are the flags of go build for a module that runs in the browser.
+func BuildFlags() []string {
+	// No version-control stamp: the build must not need git, and equal sources must give equal
+	// bytes, for the file's name is made from them.
+	flags := []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid="}
+	for _, p := range packing {
+		flags = append(flags, "-gcflags="+p)
+	}
+	return flags
+}
+
 func (c checkout) files() fs.FS { return os.DirFS(c.root) }
 
 // builds lists the modules. The players get their fonts and texts from the page.
@@ -126,12 +137,7 @@ func (c checkout) compile(tags, command string) ([]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 	out := filepath.Join(dir, "module.wasm")
-	// No version-control stamp: the build must not need git, and equal sources must give equal
-	// bytes, for the file's name is made from them.
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", out}
-	for _, p := range packing {
-		args = append(args, "-gcflags="+p)
-	}
+	args := append([]string{"build", "-o", out}, BuildFlags()...)
 	overlay, err := c.overlay(dir)
 	if err != nil {
 		return nil, err
