@@ -8,65 +8,39 @@ import (
 	"highwater/viz/app"
 )
 
-// TestFiguresAndCanvases checks the layout of the stage alone, as the page shows it between its own
-// controls, and of the bare figure in an article.
-func TestFiguresAndCanvases(t *testing.T) {
+// TestWhatLiesOverThePicture: questions that are answered, dialogs, things that are selected, a
+// second variant beside the first, a future of one's own: none of them spoils a text.
+func TestWhatLiesOverThePicture(t *testing.T) {
 	eachLesson(t, func(t *testing.T, name string) {
-		t.Run("canvas", func(t *testing.T) {
-			checkStops(t, name, app.Options{Chrome: app.Canvas},
-				[]size{{1440, 644}, {760, 320}, {390, 420}, {320, 300}})
-		})
-		t.Run("figure", func(t *testing.T) {
-			checkStops(t, name, app.Options{UI: "figure"},
-				[]size{{760, 460}, {390, 520}, {320, 480}})
-		})
-	})
-}
-
-// checkStops checks the layout of every stop of a lesson in the given sizes.
-func checkStops(t *testing.T, name string, o app.Options, sizes []size) {
-	s := session(t, o)
-	everyStop(t, s, name, func(m moment) {
-		for _, l := range looks(light, night) {
-			l.apply(t, s)
-			for _, z := range sizes {
-				checkFrame(t, m.String(), l, s, s.Frame(z.w, z.h))
+		s := session(t, app.Options{Start: name})
+		say(t, s, "lesson "+name)
+		compare, stops := len(s.Status().Variants) > 1, s.Status().Stops
+		shots := geometry(smallest, forms[0], forms[1], forms[2])
+		for _, lang := range languages {
+			say(t, s, "lang "+lang)
+			for i, stop := range stops {
+				list := overlays(s, stop.ID, compare)
+				if i == len(stops)-1 {
+					list = append(list, dialogs...)
+				}
+				for _, lines := range list {
+					say(t, s, "lesson "+name, "motion none", "seek stop="+stop.ID)
+					say(t, s, lines...)
+					checkShots(t, s, fmt.Sprint(name, "/", stop.ID, lines), lang, shots, nil)
+				}
 			}
 		}
 	})
 }
 
-// TestWhatLiesOverThePicture: questions that are answered, dialogs, things that are selected, a
-// second variant beside the first, a future of one's own: none of them spoils a text.
-func TestWhatLiesOverThePicture(t *testing.T) {
-	eachLesson(t, func(t *testing.T, name string) {
-		for _, l := range looks(light) {
-			t.Run(l.String(), func(t *testing.T) {
-				t.Parallel()
-				s := session(t, l.options())
-				say(t, s, "lesson "+name)
-				compare := len(s.Status().Variants) > 1
-				for _, st := range s.Status().Stops {
-					for _, lines := range overlays(s, st.ID, compare) {
-						say(t, s, "lesson "+name, "motion none", "seek stop="+st.ID)
-						say(t, s, lines...)
-						where := fmt.Sprint(name, "/", st.ID, lines)
-						for _, z := range append(forms[:], smallest) {
-							checkFrame(t, where, l, s, s.Frame(z.w, z.h))
-						}
-					}
-				}
-			})
-		}
-	})
-}
+// dialogs cover the picture, so they are laid out alike at every stop.
+var dialogs = [][]string{{"panel lessons"}, {"panel keys"}, {"panel link"}}
 
 // overlays are lines after which something more is to be seen at a stop.
 func overlays(s *app.Session, stop string, compare bool) [][]string {
 	_ = s.Do("seek stop=" + stop)
 	st := s.Status()
-	list := [][]string{{"panel lessons"}, {"panel keys"}, {"panel link"}, {"zoom in", "zoom in"},
-		{"wait 3s"}}
+	list := [][]string{{"zoom in", "zoom in"}, {"wait 3s"}}
 	if compare {
 		list = append(list, []string{"compare"})
 	}

@@ -20,6 +20,15 @@ type moment struct{ lesson, variant, stop string }
 
 func (m moment) String() string { return m.lesson + "/" + m.variant + "/" + m.stop }
 
+// show takes another session, which has the lesson open, to the moment.
+func (m moment) show(t testing.TB, s *app.Session) {
+	t.Helper()
+	if m.variant != "" {
+		say(t, s, "variant "+m.variant)
+	}
+	say(t, s, "seek stop="+m.stop)
+}
+
 // session offers all lessons, and parses each when it is opened.
 func session(t testing.TB, o app.Options) *app.Session {
 	t.Helper()
@@ -89,8 +98,9 @@ func (l look) String() string {
 	return l.lang + "-" + name
 }
 
-func (l look) options() app.Options {
-	return app.Options{Lang: l.lang, Theme: l.theme, SystemDark: l.dark}
+func (l look) in(lang string) look {
+	l.lang = lang
+	return l
 }
 
 // apply switches an open session, which is much cheaper than playing the lesson in a new one.
@@ -100,11 +110,14 @@ func (l look) apply(t testing.TB, s *app.Session) {
 	say(t, s, "lang "+l.lang, "theme "+l.theme)
 }
 
+// languages belong in the outer loop of a walk: a session caches the texts of only one.
+var languages = []string{"ru", "en"}
+
 func looks(themes ...look) []look {
 	var all []look
-	for _, lang := range [...]string{"ru", "en"} {
+	for _, lang := range languages {
 		for _, th := range themes {
-			all = append(all, look{lang, th.theme, th.dark})
+			all = append(all, th.in(lang))
 		}
 	}
 	return all

@@ -1,6 +1,7 @@
 package tests
 
 import (
+	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/tests/parity"
+	"highwater/assets"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )
@@ -40,36 +41,29 @@ func TestNeighbouringStopsDiffer(t *testing.T) {
 	}
 }
 
-// TestReasonsAreAskedFor: each reason that a lesson names for a stop stands under its sentence as a
-// question, in one variant at least.
-func TestReasonsAreAskedFor(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays every variant of every lesson")
-	}
-	named := regexp.MustCompile(`(?m)^say at=(\S+)(?:[^\n]|\\\n)*? why=\(?([^)\n]+)\)?$`)
-	sources, err := parity.Sources()
-	require.NoError(t, err)
-	s := session(t, app.Options{Lang: "en", Motion: "none"})
-	for _, src := range sources {
-		name := strings.TrimSuffix(src.Name, ".lesson")
-		stops := named.FindAllStringSubmatch(src.Text, -1)
-		if len(stops) == 0 {
-			continue
+// askedReasons are the reasons that stand as questions under the sentences of a lesson's stops.
+type askedReasons map[[2]string]bool
+
+func (asked askedReasons) add(stop string, questions []app.WhyItem) {
+	for _, w := range questions {
+		asked[[2]string{stop, w.Key}] = true
+		for _, cause := range w.Chain {
+			asked[[2]string{stop, cause.Reason}] = true
 		}
-		asked := map[string]bool{}
-		everyStop(t, s, name, func(m moment) {
-			for _, w := range s.Status().Why {
-				asked[m.stop+" "+w.Key] = true
-				for _, cause := range w.Chain {
-					asked[m.stop+" "+cause.Reason] = true
-				}
-			}
-		})
-		for _, st := range stops {
-			for key := range strings.SplitSeq(st[2], ", ") {
-				if key != "none" && !asked[st[1]+" "+key] {
-					t.Errorf("%s: nothing asks for %s at %s", name, key, st[1])
-				}
+	}
+}
+
+var namedReasons = regexp.MustCompile(`(?m)^say at=(\S+)(?:[^\n]|\\\n)*? why=\(?([^)\n]+)\)?$`)
+
+// check requires that each reason that the lesson names for a stop is asked for there, in one
+// variant at least.
+func (asked askedReasons) check(t *testing.T, lesson string) {
+	text, err := fs.ReadFile(assets.Lessons(), lesson+".lesson")
+	require.NoError(t, err)
+	for _, named := range namedReasons.FindAllStringSubmatch(string(text), -1) {
+		for key := range strings.SplitSeq(named[2], ", ") {
+			if key != "none" && !asked[[2]string{named[1], key}] {
+				t.Errorf("%s: nothing asks for %s at %s", lesson, key, named[1])
 			}
 		}
 	}

@@ -14,32 +14,68 @@ import (
 	"highwater/viz/svg"
 )
 
-// TestLayoutAndGoldenFiles walks each lesson once. At every stop of every variant, in four sizes,
-// four themes and two languages, it checks the layout, and it compares with the golden files:
+// shot is one way to look at a stop.
+type shot struct {
+	look
+	size size
+}
+
+// geometry has the shots that check where things are: one theme, in both languages.
+func geometry(sizes ...size) (shots []shot) {
+	for _, l := range looks(light) {
+		for _, z := range sizes {
+			shots = append(shots, shot{l, z})
+		}
+	}
+	return shots
+}
+
+// Themes differ only in colour, so each further theme is checked in one size and one language.
+var (
+	windowShots = append(geometry(smallest, forms[0], forms[1], forms[2]),
+		shot{dark.in("ru"), forms[1]}, shot{high.in("en"), forms[0]},
+		shot{night.in("ru"), forms[0]})
+	// The page shows the stage alone, between its own controls.
+	canvasShots = append(geometry(size{1440, 644}, size{760, 320}, size{390, 420}, size{320, 300}),
+		shot{night.in("en"), size{1440, 644}})
+	figureShots = append(geometry(size{760, 460}, size{390, 520}, size{320, 480}),
+		shot{night.in("ru"), size{760, 460}})
+	fullPictureShots = []shot{
+		{light.in("en"), size{1440, 644}}, {light.in("ru"), size{390, 420}}}
+)
+
+// TestLayoutAndGoldenFiles checks the layout at every stop of every variant: in a window, on the
+// page's stage, as a figure and as the full picture. It compares the window with the golden files:
 //   - the words: caption, question, reasons, tables and description;
-//   - a digest of the pixels in three sizes and two themes, and of the SVG in one.
+//   - a digest of the pictures.
 func TestLayoutAndGoldenFiles(t *testing.T) {
 	goldenWords, goldenDigests := keep(t, "words"), keep(t, "digests")
 	eachLesson(t, func(t *testing.T, name string) {
-		words := map[string]*strings.Builder{"ru": {}, "en": {}}
-		pictures := newDigest()
-		s := session(t, app.Options{})
-		everyStop(t, s, name, func(m moment) {
-			for _, l := range looks(light, dark, high, night) {
-				l.apply(t, s)
-				for _, z := range append([]size{smallest}, forms[:]...) {
-					frame := s.Frame(z.w, z.h)
-					pictures.add(m, l, z, frame)
-					checkFrame(t, m.String(), l, s, frame)
-				}
-				if l.theme == light.theme {
-					mirror(words[l.lang], m, s.Status())
-				}
-			}
-		})
-		for lang, text := range words {
-			goldenWords.text(t, name+"."+lang+".txt", text.String())
+		window := session(t, app.Options{Start: name})
+		canvas := session(t, app.Options{Start: name, Chrome: app.Canvas})
+		figure := session(t, app.Options{Start: name, UI: "figure"})
+		pictures, asked := newDigest(), askedReasons{}
+		for _, lang := range languages {
+			var words strings.Builder
+			everyStop(t, window, name, func(m moment) {
+				light.in(lang).apply(t, window)
+				status := window.Status()
+				mirror(&words, m, status)
+				asked.add(m.stop, status.Why)
+				checkShots(t, window, m.String(), lang, windowShots,
+					func(view shot, frame *draw.Frame) { pictures.add(m, view, frame) })
+
+				m.show(t, figure)
+				checkShots(t, figure, m.String()+" figure", lang, figureShots, nil)
+				m.show(t, canvas)
+				checkShots(t, canvas, m.String()+" canvas", lang, canvasShots, nil)
+				say(t, canvas, "picture full")
+				checkShots(t, canvas, m.String()+" full picture", lang, fullPictureShots, nil)
+				say(t, canvas, "picture subject")
+			})
+			goldenWords.text(t, name+"."+lang+".txt", words.String())
 		}
+		asked.check(t, name)
 		goldenDigests.text(t, name+".txt", fmt.Sprintf("%08x\n", pictures.sum.Sum32()))
 		if t.Failed() {
 			t.Log("to see what changed: go run ./tests/review", name)
@@ -47,30 +83,52 @@ func TestLayoutAndGoldenFiles(t *testing.T) {
 	})
 }
 
+// checkShots checks the layout of a session's moment in those shots that are in one language. It
+// first passes each frame to seen, which may be nil.
+func checkShots(t *testing.T, s *app.Session, where, lang string, shots []shot,
+	seen func(shot, *draw.Frame)) {
+	t.Helper()
+	var applied look
+	for _, view := range shots {
+		if view.lang != lang {
+			continue
+		}
+		if view.look != applied {
+			view.apply(t, s)
+			applied = view.look
+		}
+		frame := s.Frame(view.size.w, view.size.h)
+		if seen != nil {
+			seen(view, frame)
+		}
+		checkFrame(t, where, view.look, s, frame)
+	}
+}
+
 // digest is a checksum over the pictures of a lesson.
 type digest struct {
 	sum     hash.Hash32
 	painter soft.Painter
-	images  map[size]*image.RGBA
+	pixels  *image.RGBA
 }
+
+// paintedSize is the size in which the digest covers pixels.
+var paintedSize = forms[1]
 
 func newDigest() *digest {
-	d := &digest{sum: crc32.NewIEEE(), images: map[size]*image.RGBA{}}
-	for _, z := range forms {
-		d.images[z] = image.NewRGBA(image.Rect(0, 0, int(z.w), int(z.h)))
-	}
-	return d
+	bounds := image.Rect(0, 0, int(paintedSize.w), int(paintedSize.h))
+	return &digest{sum: crc32.NewIEEE(), pixels: image.NewRGBA(bounds)}
 }
 
-// add takes a frame in, if the digest covers its size and theme.
-func (d *digest) add(m moment, l look, z size, frame *draw.Frame) {
-	pixels := d.images[z]
-	if pixels == nil || l.theme == high.theme {
+// add takes in what tests/review shows: the SVG in three sizes, light and dark. Painting costs
+// more, so pixels are covered in one size, once light and once dark.
+func (d *digest) add(m moment, view shot, frame *draw.Frame) {
+	if view.size == smallest || view.theme == high.theme {
 		return
 	}
-	d.painter.Paint(pixels, frame, 1)
-	d.sum.Write(pixels.Pix)
-	if z == forms[1] && l.theme == light.theme {
-		fmt.Fprint(d.sum, m, svg.String(frame))
+	fmt.Fprint(d.sum, m, svg.String(frame))
+	if view.size == paintedSize && view.look != light.in("ru") {
+		d.painter.Paint(d.pixels, frame, 1)
+		d.sum.Write(d.pixels.Pix)
 	}
 }

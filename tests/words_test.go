@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -94,20 +95,18 @@ var (
 // lesson, and at what the console answers.
 func TestNoRawKeyReachesAReader(t *testing.T) {
 	eachLesson(t, func(t *testing.T, name string) {
-		for _, l := range looks(light) {
-			t.Run(l.lang, func(t *testing.T) {
-				t.Parallel()
-				s := session(t, l.options())
-				say(t, s, "lesson "+name)
-				for n := 0; n <= s.Status().Steps; n++ {
-					say(t, s, fmt.Sprintf("seek %d", n))
-					noRaw(t, s, fmt.Sprintf("%s step %d", name, n))
-				}
-				for _, lines := range overlays(s, s.Status().Stops[0].ID, false) {
-					say(t, s, lines...)
-					noRaw(t, s, fmt.Sprint(name, lines))
-				}
-			})
+		s := session(t, app.Options{Start: name})
+		for _, lang := range languages {
+			say(t, s, "lang "+lang, "lesson "+name)
+			for n := range s.Status().Steps + 1 {
+				say(t, s, fmt.Sprintf("seek %d", n))
+				noRaw(t, s, fmt.Sprintf("%s %s step %d", name, lang, n))
+			}
+			first := s.Status().Stops[0].ID
+			for _, lines := range slices.Concat(dialogs, overlays(s, first, false)) {
+				say(t, s, lines...)
+				noRaw(t, s, fmt.Sprint(name, " ", lang, lines))
+			}
 		}
 	})
 }
