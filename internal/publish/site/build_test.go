@@ -11,14 +11,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestExport writes the real site, with link previews.
+// TestExport writes a site with the real modules and link previews. One lesson is enough: madeSite
+// has the pages of the others.
 func TestExport(t *testing.T) {
 	if testing.Short() || os.Getenv("HIGHWATER_FULL") == "" {
 		t.Skip("slow: use tests/run, or set HIGHWATER_FULL=1")
 	}
 	dir := t.TempDir()
 	var log strings.Builder
-	b := builder{origin: theCheckout(t), effort: standard, address: testAddress, log: &log}
+	b := builder{origin: theCheckout(t), effort: standard, address: testAddress, log: &log,
+		content: Content{Lessons: []string{"compaction"}}}
 	require.NoError(t, b.export(dir))
 	assert.Regexp(t, `(?s)compiling.*rendering.*compressing.*writing.*done`, log.String())
 	find := func(pattern string) []string {

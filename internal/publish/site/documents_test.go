@@ -27,8 +27,9 @@ func TestArticlePagesShowTheSameFiguresInBothLanguages(t *testing.T) {
 func TestAFigureOfAMissingStopFailsTheBuild(t *testing.T) {
 	src, err := readSources(theCheckout(t).files())
 	require.NoError(t, err)
+	src.Content = Content{Articles: []string{"storage"}, Lang: "en"}
 	src.docs[articleSource("storage", "en")] = "```highwater\nlesson: segments\nat: nowhere\n```"
-	src.lessons = nil // only the articles are played
+	src.lessons = nil // only the article is played
 	_, err = renderLessons(src)
 	assert.ErrorContains(t, err, "web/articles/storage.en.md:3: ")
 }

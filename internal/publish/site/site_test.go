@@ -51,7 +51,7 @@ var makeSite = sync.OnceValues(func() (site, error) {
 	if err != nil {
 		return nil, err
 	}
-	src.address, src.delivery, src.modules = testAddress, gzipOnly, stubModules
+	src.address, src.modules = testAddress, stubModules
 	lessons, err := renderLessons(src)
 	if err != nil {
 		return nil, err
@@ -221,7 +221,7 @@ func TestNoPageMeetsAnotherProgram(t *testing.T) {
 		}
 		for _, m := range reference.FindAllSubmatch(page.body, -1) {
 			if _, file, asset := strings.Cut("/"+string(m[1]), "/"+assetDir+"/"); asset &&
-				!strings.HasSuffix(file, ".svg") && !strings.HasPrefix(file, reader) {
+				!strings.HasSuffix(file, ".svg") && !strings.HasPrefix(file, "reader.") {
 				assert.Contains(t, files, assetDir+"/"+file, name)
 			}
 		}
