@@ -32,26 +32,25 @@ func TestWhyIsAChain(t *testing.T) {
 // TestChainsLeadBack: after every step of every lesson each link of a chain is a line that leads to
 // an earlier step, and there is a command or a setting behind it.
 func TestChainsLeadBack(t *testing.T) {
-	for _, lang := range []string{"en", "ru"} {
-		s := open(t, Options{Motion: "none", Lang: lang})
-		chains := 0
-		for _, l := range sampleLessons(s) {
-			do(t, s, "lesson "+l.ID)
+	s, chains := open(t, Options{Motion: "none"}), map[string]int{}
+	for _, l := range sampleLessons(s) {
+		for _, lang := range []string{"en", "ru"} {
+			do(t, s, "lang "+lang, "lesson "+l.ID)
 			for n := 1; n <= s.run().Timeline.Len(); n++ {
 				do(t, s, "seek "+itoa(n))
-				for _, w := range s.Status().Why {
-					chains += len(w.Chain)
-					checkChain(t, s, &w)
+				for _, w := range s.whys() {
+					chains[lang] += len(w.Chain)
+					checkChain(t, n, &w)
 				}
 			}
 		}
-		assert.Greater(t, chains, 40)
 	}
+	assert.Greater(t, min(chains["en"], chains["ru"]), 40)
 }
 
-func checkChain(t *testing.T, s *Session, w *WhyItem) {
+func checkChain(t *testing.T, now int, w *WhyItem) {
 	assert.Equal(t, len(w.Chain) > 0, w.ChainLabel != "", w.Key)
-	now, ends := s.Status().Step, ""
+	ends := ""
 	for _, b := range w.Chain {
 		assert.LessOrEqual(t, b.Step, now, w.Key)
 		assert.NotContains(t, b.Text+b.Given, "{", w.Key)

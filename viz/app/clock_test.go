@@ -17,20 +17,15 @@ func TestTimesAreSinceTheBeginning(t *testing.T) {
 		"[0-9]{3}" + gap + "[0-9]{3}")
 	prefix := regexp.MustCompile("1" + gap + "70") // much faster: it starts with a literal
 	require.True(t, epoch.MatchString("1\u202f700\u202f000\u202f003\u202f100"))
-	for _, lang := range []string{"en", "ru"} {
-		s := open(t, Options{Motion: "none", Lang: lang})
-		for _, l := range sampleLessons(s) {
-			do(t, s, "lesson "+l.ID)
-			for n := 0; n <= s.run().Timeline.Len(); n++ {
+	s := open(t, Options{Motion: "none"})
+	for _, l := range sampleLessons(s) {
+		for _, lang := range []string{"en", "ru"} {
+			do(t, s, "lang "+lang, "lesson "+l.ID)
+			last := s.run().Timeline.Len()
+			for n := range last + 1 {
 				do(t, s, "seek "+itoa(n))
 				_ = s.walk(1) // where there is something
-				st := s.Status()
-				st.Link, st.Caused, st.Beat = "", "", 0 // data, not words
-				for i := range st.Transcript {
-					st.Transcript[i].Link = ""
-				}
-				text, err := json.Marshal(st)
-				require.NoError(t, err)
+				text := wordsOf(t, s.Status(), n == last)
 				if !prefix.Match(text) {
 					continue
 				}
@@ -40,6 +35,21 @@ func TestTimesAreSinceTheBeginning(t *testing.T) {
 			}
 		}
 	}
+}
+
+// wordsOf returns a status as JSON, without what is data. The lists that are the same at every step
+// are included only on request.
+func wordsOf(t *testing.T, st Status, withLists bool) []byte {
+	st.Link, st.Caused, st.Beat = "", "", 0
+	if !withLists {
+		st.Lessons, st.Keys = nil, nil
+	}
+	for i := range st.Transcript {
+		st.Transcript[i].Link = ""
+	}
+	text, err := json.Marshal(st)
+	require.NoError(t, err)
+	return text
 }
 
 // TestWithoutMotionThereAreOnlyStates: between two steps the picture is that of one of them.

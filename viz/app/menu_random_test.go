@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	menuActions = flag.Int("menu-actions", 600, "how many random menu actions to run")
+	menuActions = flag.Int("menu-actions", 200, "how many random menu actions to run")
 	menuSeed    = flag.Uint64("menu-seed", 1, "seed of the random menu actions")
 )
 

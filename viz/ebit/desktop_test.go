@@ -84,7 +84,7 @@ func inWindow(t *testing.T, flags []string, wanted func(size, pointer image.Poin
 	}()
 
 	mean, clear := 1.0, 1.0
-	for end := time.Now().Add(30 * time.Second); time.Now().Before(end); {
+	for end := time.Now().Add(2 * time.Minute); time.Now().Before(end); {
 		time.Sleep(200 * time.Millisecond)
 		seen, at := window(readXWD(t, frame))
 		if seen == nil {

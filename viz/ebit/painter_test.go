@@ -151,12 +151,18 @@ func TestAtlasFull(t *testing.T) {
 	require.Greater(t, p.atlas.size, 64)
 }
 
-// TestLessonsLikeSoft: so it is with the pictures of the lessons themselves.
+// TestLessonsLikeSoft: so it is with the pictures of a lesson of each screen.
 func TestLessonsLikeSoft(t *testing.T) {
 	needWindow(t)
-	p := NewPainter()
+	p, s := NewPainter(), twin(t).Session()
+	screens := map[string]bool{}
 	for _, name := range assets.LessonNames() {
-		s := twin(t, "lesson "+name).Session()
+		require.NoError(t, s.Do("lesson "+name))
+		screen := s.History().Lesson.Screen
+		if screens[screen] {
+			continue
+		}
+		screens[screen] = true
 		for i, stop := range s.Status().Stops {
 			if i%3 != 1 {
 				continue

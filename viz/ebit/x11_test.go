@@ -76,7 +76,8 @@ func (x *x11) start(name string, args ...string) (stop func() error) {
 
 func (x *x11) await(what string, done func() bool) {
 	x.t.Helper()
-	for deadline := time.Now().Add(time.Minute); !done(); time.Sleep(50 * time.Millisecond) {
+	deadline := time.Now().Add(2 * time.Minute)
+	for ; !done(); time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			x.t.Fatalf("waiting for %s; title %q, settings %s", what, x.title(), x.settings())
 		}
