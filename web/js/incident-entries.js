@@ -26,20 +26,15 @@ let following = true;
 let pressed = false;
 let lastAction = "";
 
-/** Where this file scrolled to, and at what size. The browser also scrolls when the size changes. */
+/** Where the list was last seen to stand, and how high its content was. */
 let scrolledTo = 0;
-let scrolledAt = "";
+let contentHeight = 0;
 
 const rewindOf = (/** @type {Element} */ entry) => childrenOf(entry)[0];
-const sizeOf = (/** @type {HTMLElement} */ log) => `${log.clientHeight}/${log.scrollHeight}`;
 
 export function wireEntries() {
   const log = byID("incident-log");
-  log.addEventListener("scroll", () => {
-    if (Math.abs(log.scrollTop - scrolledTo) < 1 || sizeOf(log) !== scrolledAt) return;
-    [scrolledTo, explained, following] = [log.scrollTop, null, currentInView()];
-    showNewer();
-  }, { passive: true });
+  log.addEventListener("scroll", noticeScroll, { passive: true });
   log.addEventListener("pointerdown", () => { pressed = true; });
   for (const type of ["pointerup", "pointercancel"]) {
     document.addEventListener(type, () => {
@@ -60,12 +55,16 @@ export function wireEntries() {
     if (current) rewindOf(current).focus({ preventScroll: true });
     reveal();
   });
-  new ResizeObserver(reveal).observe(log);
+  new ResizeObserver(() => {
+    noticeScroll();
+    reveal();
+  }).observe(log);
 }
 
 /** @param {{entries: Entry[], omitted: string}} incident */
 export function showEntries({ entries, omitted }) {
   const list = byID("incident-entries");
+  noticeScroll(); // its event may come only after this update
   part(byID("incident-note"), entries.length ? omitted : t("incident-empty"), rich);
   if (!keyed(list, entries, (entry) => entry.id, create, update)) return;
   const action = entries.findLast((entry) => entry.tone === "action")?.id ?? "";
@@ -115,6 +114,20 @@ function currentInView() {
   return end >= scrollTop && end <= scrollTop + clientHeight + 8;
 }
 
+/**
+ * Stops following if the user has scrolled away. The browser also scrolls by itself: when the lines
+ * wrap anew, and when a list that stands at its end gets more room.
+ */
+function noticeScroll() {
+  const { scrollTop, scrollHeight, clientHeight } = byID("incident-log");
+  const expected = Math.min(scrolledTo, scrollHeight - clientHeight);
+  const byUser = scrollHeight === contentHeight && Math.abs(scrollTop - expected) > 1;
+  [scrolledTo, contentHeight] = [scrollTop, scrollHeight];
+  if (!byUser) return;
+  [explained, following] = [null, currentInView()];
+  showNewer();
+}
+
 /** Scrolls as little as is needed, and not under a pressed button. */
 function reveal() {
   const log = byID("incident-log");
@@ -124,7 +137,7 @@ function reveal() {
     top = Math.min(Math.max(top, node.offsetTop + node.offsetHeight - log.clientHeight), node.offsetTop);
   }
   if (top !== log.scrollTop) log.scrollTop = top;
-  [scrolledTo, scrolledAt] = [log.scrollTop, sizeOf(log)];
+  [scrolledTo, contentHeight] = [log.scrollTop, log.scrollHeight];
   showNewer();
 }
 
