@@ -23,6 +23,8 @@ func TestChangesNameOnlyWhatDiffers(t *testing.T) {
 	label := draw.Op{Kind: draw.KindText, Text: "я<\"😀"}
 	moved := box
 	moved.X = -1.26
+	squeezed := box
+	squeezed.H = -1
 	var e vector.Encoder
 	for _, c := range []struct {
 		frame *draw.Frame
@@ -33,6 +35,7 @@ func TestChangesNameOnlyWhatDiffers(t *testing.T) {
 		{frameOf(moved), `[1,{"x":-1.3}]`},
 		{frameOf(label, moved), `[1,{"k":"text","t":"\u044f<\u0022\ud83d\ude00","c":"s"}]`},
 		{frameOf(label), `[2,-1]`},
+		{frameOf(label, squeezed), `[2,{"k":"rect","w":10,"f":"ff0000"}]`},
 	} {
 		assert.Equal(t, c.want, string(e.Append(nil, c.frame)))
 	}

@@ -98,6 +98,7 @@ func AppendOp(shapes []Shape, f *draw.Frame, op *draw.Op) []Shape {
 }
 
 func roundRect(b draw.Box, radius float32, fill draw.RGBA) Shape {
+	b.W, b.H = max(b.W, 0), max(b.H, 0) // a browser reports a negative size as an error
 	rect := Box(Rect, b)
 	rect.Radius, rect.Fill = Round(max(radius, 0)), fill
 	return rect
