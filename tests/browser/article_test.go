@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
@@ -13,17 +12,16 @@ import (
 )
 
 // article serves a page of somebody else with the figure in it.
-func article(t *testing.T, above int) string {
+func article(t *testing.T) string {
 	t.Helper()
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		fmt.Fprintf(w, `<!DOCTYPE html><title>Article</title><link rel="icon" href="data:,">
 			<body style="margin:0"><p><a id="before" href="#x">before</a></p>
-			<div style="height:%dpx"></div>
 			<iframe id="f" src="%sru/compaction/#lesson=compaction&ui=figure" title="Figure"
 				style="width:760px;height:460px;border:0;display:block"></iframe>
 			<p><a id="after" href="#y">after</a></p><div style="height:3000px"></div>`,
-			above, siteURL)
+			siteURL)
 	}))
 	t.Cleanup(s.Close)
 	return s.URL
@@ -33,6 +31,10 @@ func article(t *testing.T, above int) string {
 // before their own scripts. The figure's policy forbids eval, so the questions are few and fixed.
 const courier = `
 if (window.parent !== window) {
+	let seen = true;
+	addEventListener("load", () => new IntersectionObserver((list) => {
+		seen = list.at(-1).isIntersecting;
+	}).observe(document.getElementById("stage")));
 	window.addEventListener("message", (e) => {
 		if (e.data?.line) highwater.say(e.data.line);
 		if (e.data?.focus) document.getElementById(e.data.focus).focus();
@@ -44,6 +46,7 @@ if (window.parent !== window) {
 			step: window.highwater?.last?.step ?? -1,
 			beat: window.highwater?.last?.beat ?? -1,
 			playing: window.highwater?.last?.playing ?? false,
+			seen, resting: window.highwater?.resting?.() ?? false,
 			turns: window.highwater?.turns?.() ?? 0,
 			focus: document.hasFocus() ? document.activeElement.id ||
 				document.activeElement.dataset.key || document.activeElement.tagName : "",
@@ -79,22 +82,26 @@ func (p *tab) figure(more string) figure {
 }
 
 // openArticle shows the article and waits for the figure.
-func openArticle(t *testing.T, above int, touch bool) *tab {
+func openArticle(t *testing.T, canvas bool) *tab {
 	t.Helper()
-	p := newTab(t, setup{w: 1000, h: 800, touch: touch, before: courier})
-	p.visit(article(t, above))
-	if above < 800 {
-		for end := time.Now().Add(patience); !p.figure("").Loaded; {
-			require.True(t, time.Now().Before(end), "the figure does not come")
-			time.Sleep(50 * time.Millisecond)
-		}
-	}
+	p := newTab(t, setup{w: 1000, h: 800, canvas: canvas, before: courier})
+	p.visit(article(t))
+	p.await("the figure", "figure().then((f) => f.loaded)")
 	return p
 }
 
-// TestFigureFits: in an article the figure has its own form and needs no scrolling.
-func TestFigureFits(t *testing.T) {
-	f := openArticle(t, 0, false).figure("")
+// TestCanvasInAnArticle: left alone, the engine would take the keys, the wheel and every frame.
+func TestCanvasInAnArticle(t *testing.T) {
+	p := openArticle(t, true)
+	checkFigureFits(p)
+	checkTabLeaves(p)
+	checkUnseenFigureRests(p)
+	checkScrollPastFigure(p)
+}
+
+// checkFigureFits: in an article the figure has its own form and needs no scrolling.
+func checkFigureFits(p *tab) {
+	t, f := p.t, p.figure("")
 	assert.Equal(t, "figure", f.Form)
 	assert.False(t, f.Tall, "it scrolls up and down")
 	assert.False(t, f.Wide, "it scrolls sideways")
@@ -102,9 +109,9 @@ func TestFigureFits(t *testing.T) {
 	assert.False(t, f.Playing, "it plays by itself")
 }
 
-// TestTabLeaves: the keyboard goes through the figure and out of it, both ways.
-func TestTabLeaves(t *testing.T) {
-	p := openArticle(t, 0, false)
+// checkTabLeaves: the keyboard goes through the figure and out of it, both ways.
+func checkTabLeaves(p *tab) {
+	t := p.t
 	walk := func(from, to string, modifiers ...chromedp.Modifier) []string {
 		p.do(fmt.Sprintf(`document.getElementById(%q).focus()`, from))
 		var seen []string
@@ -127,42 +134,28 @@ func TestTabLeaves(t *testing.T) {
 	assert.ElementsMatch(t, seen, back)
 }
 
-// TestScrollPastFigure: wheel and swipe over the figure belong to the article.
-func TestScrollPastFigure(t *testing.T) {
-	p := openArticle(t, 0, false)
+// checkScrollPastFigure: wheel and swipe over the figure belong to the article.
+func checkScrollPastFigure(p *tab) {
 	p.wheel(300, 200, 150)
-	p.await("scrolling", "window.scrollY >= 100")
+	p.await("scrolling", "window.scrollY >= 150")
 	p.do("window.scrollTo(0, 0)")
+	p.resize(setup{w: 1000, h: 800, touch: true})
 	p.await("the top", "window.scrollY === 0")
-
-	q := openArticle(t, 0, true)
-	q.swipe(300, 400, -240)
-	q.await("swiping", "window.scrollY >= 100")
+	p.swipe(300, 400, -240)
+	p.await("swiping", "window.scrollY >= 100")
 }
 
-// TestUnseenFigureRests: a figure below the fold of an article gets no turn at all, even if it
+// checkUnseenFigureRests: a figure below the fold of an article gets no turn at all, even if it
 // was told to play, and goes on when it comes into view.
-func TestUnseenFigureRests(t *testing.T) {
-	p := openArticle(t, 0, false)
+func checkUnseenFigureRests(p *tab) {
+	p.await("the figure at rest", "figure().then((f) => f.seen && f.resting)")
 	p.do("window.scrollTo(0, 2500)")
-	time.Sleep(500 * time.Millisecond)
+	p.await("the figure out of view", "figure().then((f) => !f.seen)")
 	before := p.figure(`{ line: "play" }`)
-	for end := time.Now().Add(patience); ; { // turns that were under way when it left the screen
-		time.Sleep(time.Second)
-		now := p.figure("")
-		if now.Turns == before.Turns {
-			break
-		}
-		require.True(t, time.Now().Before(end), "it does not come to rest")
-		before = now
-	}
-	time.Sleep(2 * time.Second)
+	p.afterFrames(30)
 	after := p.figure("")
-	assert.Equal(t, before.Turns, after.Turns)
-	assert.Equal(t, before.Beat, after.Beat)
+	assert.Equal(p.t, before.Turns, after.Turns)
+	assert.Equal(p.t, before.Beat, after.Beat)
 	p.do("window.scrollTo(0, 0)")
-	for end := time.Now().Add(patience); p.figure("").Beat == after.Beat; {
-		require.True(t, time.Now().Before(end), "it does not go on")
-		time.Sleep(50 * time.Millisecond)
-	}
+	p.await("it to go on", fmt.Sprintf("figure().then((f) => f.beat !== %v)", after.Beat))
 }

@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"fmt"
 	"os"
 	"testing"
 
@@ -10,6 +11,31 @@ import (
 
 // axe looks for what keeps people from using a page, and names the rule and the first places.
 func (p *tab) axe(state string) {
+	p.t.Helper()
+	p.runAxe(state, "undefined")
+}
+
+// axeInBothThemes adds a check of the colours in the dark theme, which changes nothing else.
+func (p *tab) axeInBothThemes(state string) {
+	p.t.Helper()
+	p.axe(state)
+	p.prefer("dark")
+	p.runAxe(state+", dark", `["color-contrast", "link-in-text-block"]`)
+	p.prefer("light")
+}
+
+// prefer changes the system's colour scheme, and waits for the page to follow.
+func (p *tab) prefer(scheme string) {
+	p.t.Helper()
+	media := reducedMotion()
+	media["prefers-color-scheme"] = scheme
+	p.emulateMedia(media)
+	p.afterFrames(2)
+	p.await("the "+scheme+" theme", fmt.Sprintf(
+		"!window.highwater?.last || highwater.last.dark === %t", scheme == "dark"))
+}
+
+func (p *tab) runAxe(state, rules string) {
 	p.t.Helper()
 	script := os.Getenv("HIGHWATER_AXE")
 	if script == "" {
@@ -23,7 +49,7 @@ func (p *tab) axe(state string) {
 		require.NoError(p.t, err)
 		p.do(string(text))
 	}
-	assert.Empty(p.t, eval[[]string](p, `axe.run(document, { iframes: false,
+	assert.Empty(p.t, eval[[]string](p, `axe.run(document, { iframes: false, runOnly: `+rules+`,
 		resultTypes: ["violations"] }).then((r) => r.violations.map((v) => v.id + ": " + v.help +
 		v.nodes.slice(0, 4).map((n) => "\n  " + n.target + " " +
 			[...n.any, ...n.all, ...n.none].map((c) => c.message).join("; ")).join("")))`), state)
@@ -31,39 +57,34 @@ func (p *tab) axe(state string) {
 
 // TestAxe: the front door, a lesson in each of its states, and an article with figures.
 func TestAxe(t *testing.T) {
-	for _, theme := range []string{"light", "dark"} {
-		look := map[string]string{"prefers-color-scheme": theme, "prefers-reduced-motion": "reduce"}
-		p := newTab(t, setup{media: look})
-		p.visit(siteURL + "en/")
-		p.axe("front door, " + theme)
-		p.visit(siteURL + "ru/routes/basics/")
-		p.do(`document.querySelector("#questions .wrong").open = true`)
-		p.axe("a chapter's end, " + theme)
-
-		p.open("en/lost-response/")
-		for _, state := range []struct{ name, line string }{
-			{"a question", "seek stop=guess"}, {"its answer", "answer guess 1"},
-			{"a stop", "seek stop=lost"}, {"two variants", "compare idempotent"},
-			{"a selected thing", "select b1"}, {"an own future", "wait 3s"},
-			{"a refused line", "nonsense"}, {"the end", "end"},
-		} {
-			p.say(state.line)
-			p.atRest()
-			p.axe(state.name + ", " + theme)
-		}
-		p.say("lesson compaction")
-		p.say("seek stop=pass")
+	p := warm(t, setup{media: reducedMotion()}, "en/lost-response/")
+	for _, state := range []struct{ name, line string }{
+		{"a question", "seek stop=guess"}, {"its answer", "answer guess 1"},
+		{"a stop", "seek stop=lost"}, {"two variants", "compare idempotent"},
+		{"a selected thing", "select b1"}, {"an own future", "wait 3s"},
+		{"a refused line", "nonsense"}, {"the end", "end"},
+	} {
+		p.say(state.line)
 		p.atRest()
-		p.click("#why .ask")
-		p.axe("why, " + theme)
-		p.drawer(true)
-		p.do(`for (const d of document.querySelectorAll("#tables details")) d.open = true`)
-		p.axe("tables, transcript and console, " + theme)
-		p.resize(setup{w: 390, h: 844, touch: true})
-		p.atRest()
-		p.axe("a phone, " + theme)
+		p.axeInBothThemes(state.name)
 	}
-	p := newTab(t, setup{w: 1200, h: 800, before: heard})
+	p.say("lesson compaction", "seek stop=pass")
+	p.atRest()
+	p.click("#why .ask")
+	p.axeInBothThemes("why")
+	p.drawer(true)
+	p.do(`for (const d of document.querySelectorAll("#tables details")) d.open = true`)
+	p.axeInBothThemes("tables, transcript and console")
+	p.resize(setup{w: 390, h: 844, touch: true})
+	p.atRest()
+	p.axe("a phone")
+
+	p = newTab(t, setup{w: 1200, h: 800, before: heard, media: reducedMotion()})
+	p.visit(siteURL + "en/")
+	p.axeInBothThemes("front door")
+	p.visit(siteURL + "ru/routes/basics/")
+	p.do(`document.querySelector("#questions .wrong").open = true`)
+	p.axeInBothThemes("a chapter's end")
 	p.visit(example(t))
 	p.await("a figure", `heard.some((m) => m.type === "ready")`)
 	p.axe("an article")

@@ -11,8 +11,7 @@ func TestALearnerPredictsCuresAndCauses(t *testing.T) {
 	for _, size := range []setup{{w: 1366, h: 650}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}} {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
-			size.soft = true
-			p := newTab(t, size).open("en/rolling/#motion=none&at=guess")
+			p := warm(t, size, "en/rolling/#motion=none&at=guess")
 			p.atRest()
 			p.click(`[data-say="answer guess 2 play"]`)
 			p.await("the answer to play", `highwater.last.stop !== "guess"`)

@@ -31,7 +31,7 @@ func reducedMotion() map[string]string {
 
 // hostPage opens a page with figures, on another origin than the site's.
 func hostPage(t *testing.T, s setup, body string) *tab {
-	s.soft, s.before = true, figureProbes
+	s.before = figureProbes
 	p := newTab(t, s)
 	p.visit(newStaticHost(t, t.TempDir()).post(
 		`<script defer src="` + siteURL + `embed.js"></script>` + body))
@@ -145,7 +145,7 @@ func TestFiguresUnderAStrictPolicy(t *testing.T) {
 		`frame-src %[1]s; style-src-attr 'unsafe-inline'; `+
 		`require-trusted-types-for 'script'; trusted-types highwater`, siteURL)
 	host := newStaticHost(t, t.TempDir())
-	p := newTab(t, setup{soft: true, h: 1400, w: 800, before: figureProbes})
+	p := newTab(t, setup{h: 1400, w: 800, before: figureProbes})
 	p.visit(host.postWithHead(`<meta http-equiv="Content-Security-Policy" content="`+policy+`">`,
 		`<script src="`+siteURL+`embed.js"></script>`+figureTag("f", `ui="bare" at="hole"`)+
 			figureTag("player", `at="hole"`)))

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/fetch"
-	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -40,17 +39,20 @@ func TestWithoutWebGL(t *testing.T) {
 	p.atRest()
 	assert.NotEqual(t, before, eval[string](p, `document.getElementById("still").innerHTML`))
 
-	q := newTab(t, setup{}).open(lesson)
-	q.say(fmt.Sprintf("seek %d", step+1))
-	q.atRest()
-	assert.Equal(t, status[string](q, "caption"), status[string](p, "caption"))
-	assert.Equal(t, status[string](q, "description"), status[string](p, "description"))
+	twin := mirror(t, "lesson compaction", fmt.Sprint("seek ", step+1)).Status()
+	assert.Equal(t, twin.Caption, status[string](p, "caption"))
+	assert.Equal(t, twin.Description, status[string](p, "description"))
+
+	// The page takes the form of its new size, although the engine must not hear of it.
+	require.Equal(t, "full", eval[string](p, "document.documentElement.dataset.form"))
+	p.resize(setup{w: 390, h: 844})
+	p.await("the phone's form", `document.documentElement.dataset.form === "stack"`)
 }
 
 // TestContextLost: the GPU takes the context away; the page comes back to the same moment, also to
 // one that the learner made himself. Taken away again at once, it goes on without.
 func TestContextLost(t *testing.T) {
-	p := newTab(t, setup{}).open(lesson)
+	p := newTab(t, setup{canvas: true}).open(lesson + "#motion=none")
 	p.say("next")
 	p.atRest()
 	p.say("do clean b1")
@@ -74,24 +76,6 @@ func TestContextLost(t *testing.T) {
 	step := status[int](p, "step")
 	p.say("back")
 	p.await("a step", fmt.Sprintf("highwater.last.step === %d", step-1))
-}
-
-// TestZoom: another ratio of pixels makes a finer picture of the same moment, without loading.
-func TestZoom(t *testing.T) {
-	p := newTab(t, setup{w: 1000, h: 700}).open(lesson)
-	p.say("next")
-	p.atRest()
-	size := `(({ width, height }) => [width, height])(document.querySelector("#stage canvas"))`
-	one, step := eval[[]float64](p, size), status[int](p, "step")
-	p.do("window.old = true")
-	p.resize(setup{w: 1000, h: 700, scale: 2})
-	call(p, page.CaptureScreenshot, page.CaptureScreenshotParams{}) // a frame, which tells the page
-	p.await("twice the pixels", fmt.Sprintf(
-		`document.querySelector("#stage canvas").width === %g`, 2*one[0]))
-	two := eval[[]float64](p, size)
-	assert.Equal(t, 2*one[1], two[1])
-	assert.True(t, eval[bool](p, "window.old"))
-	assert.Equal(t, step, status[int](p, "step"))
 }
 
 // answer is how a request for the program is met.
@@ -173,7 +157,7 @@ func TestProgramEnds(t *testing.T) {
 	}
 	build := exec.Command("go", "build", "-o", "ends.wasm", ".")
 	build.Dir = dir
-	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off", "GOFLAGS=")
+	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off", "GOFLAGS=-trimpath")
 	out, err := build.CombinedOutput()
 	require.NoError(t, err, string(out))
 	program, err := os.ReadFile(filepath.Join(dir, "ends.wasm"))

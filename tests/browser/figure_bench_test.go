@@ -112,7 +112,7 @@ func BenchmarkEssay(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			var sent atomic.Int64
 			serve := benchmarkEssay(b, name, &sent)
-			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, soft: true, pixels: true})
+			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true})
 			for b.Loop() {
 				memory := map[bool]float64{}
 				for _, stills := range []bool{true, false} {

@@ -91,7 +91,7 @@ func TestBareFigureInAnArticle(t *testing.T) {
 	block := "```highwater\nlesson: deleted-comes-back\nfrom: hole\nto: back\nid: %s\n```\n\n"
 	post := convertArticle(t, fmt.Sprintf("[Gap](#at=hole)\n\n"+block+block+block+"End.\n",
 		"a", "b", "c"), func(dir string) string { return newStaticHost(t, dir).root })
-	p := newTab(t, setup{w: 800, h: 1400, soft: true, before: figureProbes})
+	p := newTab(t, setup{w: 800, h: 1400, before: figureProbes})
 	p.visit(newStaticHost(t, t.TempDir()).post(`<style>.dark { color-scheme: dark;
 		background: #102030; --highwater-accent: #ff8000 }</style>` + post))
 

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/dom"
 	"github.com/chromedp/cdproto/input"
@@ -84,13 +83,9 @@ func (p *tab) touch(text string) {
 
 // TestOwnFiles drops the directory of a partition on the page and goes down to a byte of a record.
 func TestOwnFiles(t *testing.T) {
-	p := newTab(t, setup{})
-	p.visit(siteURL + "en/files/")
-	p.await("the program", `"ready" in document.documentElement.dataset`)
-	begun := time.Now()
+	p := openFilesPage(t, setup{})
 	p.drop(segments + "transactional-0")
 	p.await("a picture", `document.querySelector("#desk svg")`)
-	t.Logf("the first picture came after %v", time.Since(begun))
 	p.read()
 	assert.Contains(t, eval[string](p, drawn), "00000000000000000012.log")
 	assert.Contains(t, eval[string](p, drawn), "Producer 1 has an open transaction")
@@ -146,14 +141,21 @@ func TestOwnDamagedFiles(t *testing.T) {
 	entries, err := os.ReadDir(segments + "damaged")
 	require.NoError(t, err)
 	require.NotEmpty(t, entries)
-	for _, e := range entries {
-		p.visit(siteURL + "ru/files/")
-		p.await("the program", `"ready" in document.documentElement.dataset`)
-		p.choose(segments + "damaged/" + e.Name())
+	p.visit(siteURL + "ru/files/")
+	p.await("the program", `"ready" in document.documentElement.dataset`)
+	for i, e := range entries {
+		p.do(said + ` = ""`)
+		if i == 0 {
+			p.choose(segments + "damaged/" + e.Name())
+		} else {
+			p.drop(segments + "damaged/" + e.Name())
+		}
+		p.await("a picture", said)
 		p.read()
 		text := eval[string](p, said)
 		assert.NotContains(t, text, "finding.", e.Name())
 		assert.Contains(t, text, "После сбоя", e.Name())
+		assert.True(t, i == 0 || strings.Contains(eval[string](p, drawn), e.Name()), e.Name())
 		if strings.Contains(e.Name(), "crc") {
 			p.look("files-" + e.Name())
 		}
@@ -169,9 +171,7 @@ func TestWholeLogDirectory(t *testing.T) {
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "cleaner-offset-checkpoint"),
 		[]byte("0\n1\ntransactional 0 12\n"), 0o644))
-	p := newTab(t, setup{})
-	p.visit(siteURL + "en/files/")
-	p.await("the program", `"ready" in document.documentElement.dataset`)
+	p := openFilesPage(t, setup{})
 	p.drop(dir)
 	p.await("the first partition", drawn+`.includes("plain-0")`)
 	p.read()
@@ -188,10 +188,7 @@ func TestWholeLogDirectory(t *testing.T) {
 func TestTenGigabytes(t *testing.T) {
 	segment, err := os.ReadFile(segments + "multi-segment-0/00000000000000000000.log")
 	require.NoError(t, err)
-	p := newTab(t, setup{})
-	p.visit(siteURL + "en/files/")
-	p.await("the program", `"ready" in document.documentElement.dataset`)
-	begun := time.Now()
+	p := openFilesPage(t, setup{})
 	p.do(fmt.Sprintf(`{
 		const bytes = Uint8Array.from(atob(%q), (c) => c.charCodeAt(0));
 		const some = new Blob(Array(1000).fill(bytes));
@@ -204,7 +201,6 @@ func TestTenGigabytes(t *testing.T) {
 		document.getElementById("some").dispatchEvent(new Event("change"));
 	}`, base64.StdEncoding.EncodeToString(segment)))
 	p.await("a picture", `document.querySelector("#desk svg")`)
-	t.Logf("the first picture came after %v", time.Since(begun))
 	p.touch("00000000000000003000.log")
 	p.await("its batches", drawn+`.includes("codec")`)
 	require.Equal(t, "true", eval[string](p, `document.getElementById("desk").ariaBusy`))
@@ -232,9 +228,7 @@ func TestSamplePartition(t *testing.T) {
 // TestTwoReplicas: the same partition of another broker lies beside the first by offset, what
 // readers get differently is named, and one goes from there to the bytes.
 func TestTwoReplicas(t *testing.T) {
-	p := newTab(t, setup{})
-	p.visit(siteURL + "en/files/")
-	p.await("the program", `"ready" in document.documentElement.dataset`)
+	p := openFilesPage(t, setup{})
 	p.click("#pair")
 	p.await("what differs", said+`.includes("The replicas have diverged: 2 differences")`)
 	assert.Contains(t, eval[string](p, said), "probably lacks an ABORT marker")
@@ -262,14 +256,10 @@ func TestTwoReplicas(t *testing.T) {
 
 // TestFilesAxe: the page of one's own files, before and after they are open.
 func TestFilesAxe(t *testing.T) {
-	for _, theme := range []string{"light", "dark"} {
-		p := newTab(t, setup{media: map[string]string{"prefers-color-scheme": theme}})
-		p.visit(siteURL + "en/files/")
-		p.await("the program", `"ready" in document.documentElement.dataset`)
-		p.axe("no files yet, " + theme)
-		p.click("#example")
-		p.await("the example", drawn+`.includes("carts-0")`)
-		p.read()
-		p.axe("files, " + theme)
-	}
+	p := openFilesPage(t, setup{})
+	p.axeInBothThemes("no files yet")
+	p.click("#example")
+	p.await("the example", drawn+`.includes("carts-0")`)
+	p.read()
+	p.axeInBothThemes("files")
 }

@@ -23,8 +23,7 @@ const otherControls = `[...document.querySelectorAll("button, select, input, sum
 func TestFirstScreenOfTheSandbox(t *testing.T) {
 	for _, size := range []setup{{w: 1440, h: 900}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}} {
-		size.soft = true
-		v := visitor{newTab(t, size).open("en/sandbox/#motion=none"), mirror(t, "motion none")}
+		v := visitor{warm(t, size, "en/sandbox/#motion=none"), mirror(t, "motion none")}
 		controls := eval[[]string](v.tab, otherControls)
 		for _, hit := range v.frame().Hits {
 			verb, _, _ := strings.Cut(hit.Line, " ")

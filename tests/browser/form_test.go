@@ -1,7 +1,6 @@
 package browser
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -11,18 +10,17 @@ import (
 // forms are the sizes that the page must suit, and the form it takes there.
 var forms = []struct {
 	w, h  int
-	scale float64
 	touch bool
 	form  string
 }{
-	{1440, 900, 1, false, "full"},
-	{900, 600, 1, false, "full"},
-	{3840, 2160, 1, false, "full"},
-	{760, 460, 1, false, "figure"},
-	{760, 1000, 1, false, "stack"},
-	{390, 844, 3, true, "stack"},
-	{320, 480, 2, true, "figure"},
-	{844, 390, 3, true, "figure"},
+	{1440, 900, false, "full"},
+	{900, 600, false, "full"},
+	{3840, 2160, false, "full"},
+	{760, 460, false, "figure"},
+	{760, 1000, false, "stack"},
+	{390, 844, true, "stack"},
+	{320, 480, true, "figure"},
+	{844, 390, true, "figure"},
 }
 
 // overlaps lists, in words, what is wrong with the boxes of the document: parts of the page that
@@ -91,48 +89,54 @@ const overlaps = `(() => {
 // everything can be reached. The first lesson is looked at in all sizes and both languages, each of
 // the others in two of them, in the language with the longer words.
 func TestForms(t *testing.T) {
-	for k, f := range forms {
-		t.Run(fmt.Sprintf("%dx%d", f.w, f.h), func(t *testing.T) {
-			p := newTab(t, setup{w: f.w, h: f.h, scale: f.scale, touch: f.touch})
-			p.open(lesson + "#lesson=compaction&motion=none")
-			require.Equal(t, f.form, eval[string](p, "document.documentElement.dataset.form"))
-			for i, id := range eval[[]string](p, "highwater.last.lessons.map((l) => l.id)") {
-				large := f.w*f.h > 2e6 // without a graphics card such a screen takes its time
-				if i > 0 && (large || i%4 != k%4) {
-					continue
-				}
-				p.lookAtStops(id, "ru", "on")
-				if i < 8 {
-					p.lookAtStops(id, "ru", "off")
-				}
-				if i == 0 {
-					p.lookAtStops(id, "en", "off")
-					p.lookAtStops(id, "en", "on")
-				}
+	p := warm(t, setup{}, lesson+"#motion=none")
+	// Lessons are the outer loop, so that each is simulated once.
+	for i, id := range eval[[]string](p, "highwater.last.lessons.map((l) => l.id)") {
+		for k, f := range forms {
+			large := f.w*f.h > 2e6 // such a screen has room for every lesson
+			if i > 0 && (large || i%4 != k%4) {
+				continue
 			}
-		})
+			p.resize(setup{w: f.w, h: f.h, touch: f.touch})
+			require.Equal(t, f.form, eval[string](p, "document.documentElement.dataset.form"))
+			p.lookAtStops(id, "ru", "on")
+			if i < 8 {
+				p.lookAtStops(id, "ru", "off")
+			}
+			if i == 0 {
+				p.lookAtStops(id, "en", "off")
+				p.lookAtStops(id, "en", "on")
+			}
+		}
 	}
 }
+
+// atEveryStop runs overlaps at each stop of the open lesson. It takes the status as soon as there
+// is one, and so spends no frames on the picture.
+const atEveryStop = `(() => {
+	const show = () => highwater.host.status(programFunctions.status());
+	show();
+	return highwater.last.stops.flatMap(({ id }) => {
+		highwater.say("seek stop=" + id);
+		show();
+		if (highwater.last.stop !== id) return [id + " is not reached"];
+		return ` + overlaps + `
+			.map((wrong) => innerWidth + "x" + innerHeight + " " + id + ": " + wrong);
+	});
+})()`
 
 // lookAtStops checks the boxes at every stop of a lesson.
 func (p *tab) lookAtStops(id, lang, experiment string) {
 	p.t.Helper()
-	version := status[int](p, "v")
 	p.say("lesson "+id, "lang "+lang, "experiment "+experiment)
-	p.await("the lesson", fmt.Sprintf(`highwater.last.v > %d && highwater.last.lesson === %q &&
-		highwater.last.lang === %q`, version, id, lang))
-	for _, stop := range eval[[]string](p, "highwater.last.stops.map((s) => s.id)") {
-		p.say("seek stop=" + stop)
-		p.await("the stop", fmt.Sprintf(
-			`highwater.last.stop === %q && !highwater.last.playing`, stop))
-		assert.Empty(p.t, eval[[]string](p, overlaps), "%s in %s at %s, experiment %s",
-			id, lang, stop, experiment)
-	}
+	assert.Empty(p.t, eval[[]string](p, atEveryStop), "%s in %s, experiment %s",
+		id, lang, experiment)
+	require.Equal(p.t, id+" "+lang, status[string](p, `lesson + " " + highwater.last.lang`))
 }
 
 // TestMorePanel: what the small form has no room for is behind one button, and Esc closes it.
 func TestMorePanel(t *testing.T) {
-	p := newTab(t, setup{w: 320, h: 480, scale: 2, touch: true}).open(lesson).experiment()
+	p := warm(t, setup{w: 320, h: 480, touch: true}, lesson).experiment()
 	hidden := `document.getElementById("side").checkVisibility()`
 	require.False(t, eval[bool](p, hidden))
 	p.click("#more")

@@ -31,9 +31,10 @@ func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
 
 // TestFrontFits: no screen is too narrow for the front door.
 func TestFrontFits(t *testing.T) {
+	p := newTab(t, setup{w: 320, h: 844})
+	p.visit(siteURL + "ru/")
 	for _, w := range []int{320, 390, 760, 1440} {
-		p := newTab(t, setup{w: w, h: 844})
-		p.visit(siteURL + "ru/")
+		p.resize(setup{w: w, h: 844})
 		assert.Empty(t, eval[string](p, `[...document.querySelectorAll("main *")]
 			.filter((e) => !e.closest("pre") && e.getBoundingClientRect().right > innerWidth + 1)
 			.map((e) => e.tagName + "#" + e.id + "." + e.className).join(" ")`),
@@ -127,9 +128,8 @@ func TestArticleLeads(t *testing.T) {
 
 // TestFigureScript: an article loads only one script for its figures.
 func TestFigureScript(t *testing.T) {
-	p := newTab(t, setup{})
-	p.visit(siteURL + "en/")
-	script := eval[string](p, `fetch("../embed.js").then((r) => r.text())`)
+	p := common(t)
+	script := eval[string](p, `fetch("`+siteURL+`embed.js").then((r) => r.text())`)
 	assert.Contains(t, script, "customElements.define")
 	assert.NotContains(t, script, "import ", "it stands alone")
 	assert.Empty(t, regexp.MustCompile(`[^[:ascii:]]`).FindString(script), "it needs no charset")

@@ -13,9 +13,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
-	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
@@ -155,6 +153,9 @@ func launch(chromium string) (context.Context, context.CancelFunc, error) {
 		chromedp.Flag("disable-features", "Translate,InitialWebUI,PreloadTopChromeWebUI,"+
 			"WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,WebUIReloadButton,"+
 			"SpareRendererForSitePerProcess"),
+		// Tabs in one process share a compiled module, which halves the cost of loading the player.
+		// Benchmarks measure what a reader pays.
+		chromedp.Flag("process-per-site", flag.Lookup("test.bench").Value.String() == ""),
 		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"),
 		chromedp.Flag("enable-unsafe-swiftshader", true),
 		chromedp.Flag("disable-quic", true), chromedp.WindowSize(1440, 900))
@@ -174,8 +175,9 @@ func launch(chromium string) (context.Context, context.CancelFunc, error) {
 
 // tab is one page in the browser, with what it said and asked for.
 type tab struct {
-	t   testing.TB
-	ctx context.Context
+	t     testing.TB
+	ctx   context.Context
+	close context.CancelFunc
 
 	mu       sync.Mutex
 	console  []string // errors and warnings
@@ -190,8 +192,8 @@ type setup struct {
 	touch  bool
 	media  map[string]string // "prefers-color-scheme": "dark"
 	before string            // script that runs before those of the page
-	soft   bool              // the browser tells that the processor computes its WebGL, as here
-	pixels bool              // WebGL fills the canvas; see emptyDraws
+	canvas bool              // the browser names a graphics card, so the page does not use SVG
+	pixels bool              // every frame is drawn, and WebGL fills the canvas; see emptyDraws
 }
 
 // hardware makes the browser name a graphics card, so that the page draws on its canvas.
@@ -201,43 +203,48 @@ const hardware = `
 		return name === 0x9246 ? "A graphics card" : ask.call(this, name);
 	};`
 
-// patience is how long anything may take before the page counts as stuck.
-const patience = 60 * time.Second
-
-// newTab opens an empty tab. At the end of the test it must not have complained about anything
-// nor have asked anybody else for anything.
+// newTab opens an empty tab, for a test of how a page loads; other tests use warm. At the end of
+// the test it must not have complained about anything nor have asked anybody else for anything.
 func newTab(t testing.TB, s setup) *tab {
+	t.Helper()
+	p := openTab(t, s)
+	t.Cleanup(func() {
+		p.check()
+		p.close()
+	})
+	return p
+}
+
+func openTab(t testing.TB, s setup) *tab {
 	t.Helper()
 	if absent != "" {
 		t.Skip("left out: ", absent)
 	}
-	ctx, cancel := chromedp.NewContext(browser)
-	p := &tab{t: t, ctx: ctx}
-	t.Cleanup(func() {
-		p.check()
-		if p != shared {
-			cancel()
-		}
-	})
-	require.NoError(t, chromedp.Do(ctx))
+	p := &tab{t: t}
+	p.ctx, p.close = chromedp.NewContext(browser)
+	require.NoError(t, chromedp.Do(p.ctx))
 	p.listen()
 	p.resize(s)
-	var features []*emulation.MediaFeature
-	for name, value := range s.media {
-		features = append(features, &emulation.MediaFeature{Name: name, Value: value})
-	}
-	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
-	if !s.soft {
+	p.emulateMedia(s.media)
+	if s.canvas {
 		s.before = hardware + s.before
 	}
 	if !s.pixels && os.Getenv("HIGHWATER_LOOK") == "" {
 		s.before = emptyDraws + lowFrameRate + s.before
 	}
-	if s.before != "" {
-		call(p, page.AddScriptToEvaluateOnNewDocument,
-			page.AddScriptToEvaluateOnNewDocumentParams{Source: s.before})
-	}
+	call(p, page.AddScriptToEvaluateOnNewDocument,
+		page.AddScriptToEvaluateOnNewDocumentParams{Source: frameCounter + s.before})
 	return p
+}
+
+// emulateMedia sets what the system prefers, also while the page is open.
+func (p *tab) emulateMedia(media map[string]string) {
+	p.t.Helper()
+	var features []*emulation.MediaFeature
+	for name, value := range media {
+		features = append(features, &emulation.MediaFeature{Name: name, Value: value})
+	}
+	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
 }
 
 func (p *tab) resize(s setup) {
@@ -252,6 +259,7 @@ func (p *tab) resize(s setup) {
 		Width: int64(s.w), Height: int64(s.h), DeviceScaleFactor: s.scale, Mobile: s.touch})
 	call(p, emulation.SetTouchEmulationEnabled,
 		emulation.SetTouchEmulationEnabledParams{Enabled: s.touch})
+	p.afterFrames(2)
 }
 
 func (p *tab) listen() {
@@ -299,6 +307,7 @@ func (p *tab) check() {
 	for _, r := range p.requests {
 		assert.Regexp(p.t, own, r, "a request left the origin")
 	}
+	p.console, p.requests, p.expected = nil, nil, nil
 }
 
 func (p *tab) isExpected(message string) bool {
@@ -323,28 +332,6 @@ func (p *tab) open(address string) *tab {
 	p.visit(siteURL + address)
 	p.await(`first picture`, loaded)
 	return p
-}
-
-// shared is a tab for the tests that need nothing special, so that they need not wait for the
-// program anew.
-var shared *tab
-
-// common is the lesson at its beginning, in Russian, on a large screen.
-func common(t *testing.T) *tab {
-	t.Helper()
-	if shared == nil {
-		p := newTab(t, setup{})
-		shared = p
-		return p.open(lesson)
-	}
-	shared.t = t
-	t.Cleanup(shared.check)
-	call(shared, page.BringToFront, cdp.Empty{})
-	shared.say("lesson compaction", "lang ru", "speed 1", "begin")
-	shared.do(`document.activeElement.blur(); document.getElementById("line").value = ""`)
-	shared.drawer(false)
-	shared.atRest()
-	return shared
 }
 
 // experiment presses the button that shows all controls, unless they are shown.
@@ -399,21 +386,6 @@ func (p *tab) do(script string) {
 	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.Evaluate[chromedp.Void](script)), script)
 }
 
-// await waits until the expression, or the promise that it returns, is true.
-func (p *tab) await(what, expression string) {
-	p.t.Helper()
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(30 * time.Millisecond) {
-		ok, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool](
-			"Promise.resolve("+expression+").then(Boolean)", chromedp.EvalAwaitPromise))
-		if err == nil && ok {
-			return
-		}
-	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	require.Failf(p.t, "waited in vain", "for %s: %s; console: %v", what, expression, p.console)
-}
-
 // status reads a field of the program's last status.
 func status[T any](p *tab, field string) T {
 	p.t.Helper()
@@ -428,11 +400,4 @@ func (p *tab) say(lines ...string) {
 		fmt.Fprintf(&script, "highwater.say(%q);", line)
 	}
 	p.do(script.String())
-}
-
-// atRest waits until nothing moves any more and the address names the moment.
-func (p *tab) atRest() {
-	p.t.Helper()
-	p.await("rest", `!highwater.last.playing && highwater.resting() &&
-		location.hash === highwater.last.link`)
 }

@@ -130,7 +130,7 @@ func TestFirstVisitStaysWithinItsSize(t *testing.T) {
 
 func TestFigureOnAPlainHost(t *testing.T) {
 	site, blog := publish(t, "compaction")
-	p := newTab(t, setup{w: 375, h: 800, soft: true, before: heard})
+	p := newTab(t, setup{w: 375, h: 800, before: heard})
 
 	stale := `<img src="` + site.root + `en/compaction/pass.svg">`
 	for figure, still := range map[string]string{
@@ -163,7 +163,7 @@ func TestFigureOnAPlainHost(t *testing.T) {
 func TestRedeployReachesReturningReaders(t *testing.T) {
 	w := newWorkspace(t)
 	h := newStaticHost(t, w.path("public"))
-	p := newTab(t, setup{soft: true})
+	p := newTab(t, setup{})
 	p.expect("404") // the cached page asks for files of the previous build
 	for _, caption := range []string{"Old", "New"} {
 		w.write("my.lesson", "lesson id=my screen=stage\nen: T\n\ncluster\nsay at=a\nen: "+caption)
@@ -195,7 +195,7 @@ func TestPageFallsBackToTheGzipCopies(t *testing.T) {
 		}
 	}))
 	t.Cleanup(server.Close)
-	p := newTab(t, setup{soft: true})
+	p := newTab(t, setup{})
 	p.visit(server.URL + "/en/reorder/")
 	p.await("the lesson", loaded)
 }

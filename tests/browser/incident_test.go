@@ -32,7 +32,7 @@ func (p *tab) awaitText(selector, text string) {
 }
 
 func TestIncidentPanelByPointer(t *testing.T) {
-	v := visitSandbox(t, setup{w: 1366, h: 650, before: fakeClipboard}, "en")
+	v := enterSandbox(t, setup{w: 1366, h: 650, before: fakeClipboard})
 	v.assertOnScreen("#incident-log")
 	assert.False(t, v.visible("#incident-open"))
 	v.choose("select b1", "kill")
@@ -69,7 +69,8 @@ func TestIncidentPanelByPointer(t *testing.T) {
 
 	v.click("#incident-newer")
 	v.await("the newest entry", inLog(".entry:last-child"))
-	v.wheel(x, y, -5000)
+	events := v.box("#incident-log") // its top moves down while other settings are ranked
+	v.wheel(events.X+events.W/4, events.Y+events.H-10, -5000)
 	v.await("the oldest entry", inLog(".entry:first-child"))
 	v.click(".entry:first-child .rewind")
 	v.await("the rewind", `!highwater.last.playing && document.querySelector(".entry.later")`)
@@ -93,10 +94,32 @@ func TestIncidentPanelByPointer(t *testing.T) {
 	v.await("the report to copy by hand", `getSelection().toString().includes("fenced")`)
 }
 
+// The panel changes its size by itself while a cluster runs. On a slow machine, that happens in the
+// very frame in which the reader scrolls.
+func TestScrollingTheEventsSurvivesAnUpdate(t *testing.T) {
+	p := warm(t, setup{w: 1366, h: 650}, "en/sandbox/#motion=none")
+	p.say("kill b1", "wait 10s", "kill b2", "wait 10s", "start b1", "start b2", "wait 10s", "pause")
+	p.await("the events", "highwater.last.incident.entries.length > 8")
+	for name, update := range map[string]string{
+		"a new size": `document.getElementById("incident-events").style.marginTop = "9px"`,
+		"a status":   `highwater.host.status(JSON.stringify(newer))`,
+	} {
+		p.atRest()
+		p.await("the newest entry", inLog(".entry:last-child"))
+		require.False(t, eval[bool](p, inLog(".entry:first-child")), "the list is too short")
+		p.do(`window.newer = structuredClone(highwater.last);
+			newer.incident.entries.at(-1).text += ".";
+			document.getElementById("incident-log").scrollTop = 0;` + update)
+		p.afterFrames(2)
+		assert.True(t, eval[bool](p, inLog(".entry:first-child")), name)
+		p.do(`document.getElementById("incident-events").style.marginTop = "";
+			document.getElementById("incident-newer").click()`)
+	}
+}
+
 func TestIncidentPanelOnSmallScreens(t *testing.T) {
 	for _, size := range []setup{{w: 760, h: 460}, {w: 390, h: 844, touch: true}} {
-		size.soft = true
-		p := newTab(t, size).open("ru/sandbox/#variant=challenge-loss&motion=none")
+		p := warm(t, size, "ru/sandbox/#variant=challenge-loss&motion=none")
 		p.say("cut b1 b2", "cut b1 b3", "wait 10s", "kill b1", "wait 20s", "pause")
 		p.await("the loss", "highwater.last.incident.damage.length && !highwater.last.playing")
 		assert.False(t, p.visible("#incident"))
@@ -125,7 +148,7 @@ func TestIncidentPanelOnSmallScreens(t *testing.T) {
 }
 
 func TestIncidentPanelKeepsItsPlaceWhileLoading(t *testing.T) {
-	for _, size := range []setup{{soft: true}, {w: 390, h: 844, touch: true, soft: true}} {
+	for _, size := range []setup{{}, {w: 390, h: 844, touch: true}} {
 		p := newTab(t, size)
 		release := p.holdSimulator()
 		p.visit(siteURL + "en/sandbox/")

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -35,12 +34,42 @@ func (p *tab) box(selector string) box {
 	})()`, selector))
 }
 
+// aimAt finds the middle of an element, once nothing covers it. If the page moves the element away
+// before the mouse arrives, as it may while a clock runs, the click is swallowed as missed.
+const aimAt = `((selector) => {
+	const target = document.querySelector(selector);
+	target.scrollIntoView({ block: "nearest" });
+	const r = target.getBoundingClientRect();
+	const aim = { X: r.x + r.width / 2, Y: r.y + r.height / 2, missed: false };
+	if (!target.contains(document.elementFromPoint(aim.X, aim.Y))) return false;
+	window.aim = aim;
+	const ended = new AbortController();
+	for (const type of ["pointerdown", "mousedown", "pointerup", "mouseup", "click"]) {
+		addEventListener(type, (event) => {
+			if (type === "pointerdown") aim.missed = !event.target.closest(selector);
+			if (!aim.missed || type === "click") ended.abort();
+			if (!aim.missed) return;
+			event.preventDefault();
+			event.stopImmediatePropagation();
+		}, { capture: true, signal: ended.signal });
+	}
+	return true;
+})`
+
 // click clicks the middle of an element with the mouse.
 func (p *tab) click(selector string) {
 	p.t.Helper()
-	p.do(fmt.Sprintf(`document.querySelector(%q).scrollIntoView({ block: "nearest" })`, selector))
-	x, y := p.box(selector).mid()
-	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.MouseClickXY(x, y)))
+	for end := time.Now().Add(patience); time.Now().Before(end); {
+		p.await("something to click", fmt.Sprintf("%s(%q)", aimAt, selector))
+		at := eval[box](p, "aim")
+		require.NoError(p.t, chromedp.Do(p.ctx, chromedp.MouseClickXY(at.X, at.Y)))
+		// An error means that the click has led to another page.
+		missed, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool]("aim.missed"))
+		if err != nil || !missed {
+			return
+		}
+	}
+	require.Fail(p.t, "it never stands still", selector)
 }
 
 func (p *tab) mouse(kind input.DispatchMouseEventType, x, y float64, buttons int64) {
@@ -89,7 +118,6 @@ func (p *tab) swipe(x, y, dy float64) {
 	const moves = 20
 	for i := 1; i <= moves; i++ {
 		touch("touchMove", &input.TouchPoint{X: x, Y: y + dy*float64(i)/moves})
-		time.Sleep(10 * time.Millisecond)
 	}
 	call(p, input.DispatchTouchEvent, input.DispatchTouchEventParams{
 		Type: "touchEnd", TouchPoints: []*input.TouchPoint{}})
@@ -133,10 +161,3 @@ func (p *tab) focused() string {
 }
 
 const tabKey = kb.Tab
-
-// emulate changes what the system says, while the page is open.
-func (p *tab) emulate(feature, value string) {
-	p.t.Helper()
-	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-		Features: []*emulation.MediaFeature{{Name: feature, Value: value}}})
-}

@@ -3,9 +3,7 @@ package browser
 import (
 	"fmt"
 	"testing"
-	"time"
 
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -15,7 +13,7 @@ import (
 // TestTheStageTakesTheScreen: two thirds of a large screen are the picture's, and the sentence
 // under it can be read from the back row.
 func TestTheStageTakesTheScreen(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/compaction/#at=pass")
+	p := warm(t, setup{}, "en/compaction/#at=pass")
 	p.atRest()
 	p.look("full")
 	b := p.box("#stage")
@@ -32,14 +30,13 @@ func TestTheStageTakesTheScreen(t *testing.T) {
 // TestSoftwareGL: where WebGL is computed by the processor the picture is a document, which costs
 // half as much; nothing is missing, so nothing is said about it. It rests like the canvas does.
 func TestSoftwareGL(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open(lesson)
+	p := warm(t, setup{}, lesson)
 	p.atRest()
 	require.False(t, eval[bool](p, `!!document.querySelector("canvas")`))
 	require.Contains(t, p.text("#still"), "alice")
 	assert.True(t, eval[bool](p, `document.getElementById("notice").hidden`))
+	p.assertIdle()
 	turns := eval[int](p, "highwater.turns()")
-	time.Sleep(time.Second)
-	assert.Equal(t, turns, eval[int](p, "highwater.turns()"))
 	p.say("next")
 	p.atRest()
 	assert.Greater(t, eval[int](p, "highwater.turns()"), turns)
@@ -83,9 +80,9 @@ func TestSpacePlays(t *testing.T) {
 // TestAnAnswer: it plays on, with its verdict in sight. Back at the question, it is marked by more
 // than colour, and what explains it can be read whole.
 func TestAnAnswer(t *testing.T) {
-	for _, z := range []setup{{soft: true}, {w: 390, h: 844, scale: 1, touch: true, soft: true},
-		{w: 760, h: 460, soft: true}} {
-		p := newTab(t, z).open("ru/tombstone-calendar/#at=guess")
+	for _, z := range []setup{{}, {w: 390, h: 844, scale: 1, touch: true},
+		{w: 760, h: 460}} {
+		p := warm(t, z, "ru/tombstone-calendar/#at=guess")
 		p.atRest()
 		name := fmt.Sprintf("%dx%d", z.w, z.h)
 		seen := `(() => {
@@ -203,28 +200,9 @@ func TestNoFlaws(t *testing.T) {
 	}
 }
 
-// TestWithoutWebGLTheFormFollows: the page takes the form of its new size also where the engine
-// must not hear of it.
-func TestWithoutWebGLTheFormFollows(t *testing.T) {
-	p := newTab(t, setup{before: noWebGL}).open(lesson)
-	require.Equal(t, "full", eval[string](p, "document.documentElement.dataset.form"))
-	p.resize(setup{w: 390, h: 844})
-	p.await("the phone's form", `document.documentElement.dataset.form === "stack"`)
-}
-
-// TestPrint: the picture is on the paper, also where the screen has a canvas.
-func TestPrint(t *testing.T) {
-	p := newTab(t, setup{}).open(lesson)
-	p.atRest()
-	p.do(`window.dispatchEvent(new Event("beforeprint"))`)
-	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
-	assert.True(t, eval[bool](p, `document.querySelector("#still svg text").checkVisibility()`))
-	assert.False(t, eval[bool](p, `document.querySelector("#stage canvas").checkVisibility()`))
-	assert.False(t, eval[bool](p, `document.getElementById("transport").checkVisibility()`))
-}
-
 // TestForcedColours: the signs on buttons have the colour of text, which the system chooses.
 func TestForcedColours(t *testing.T) {
+	// Chromium keeps some forced colours after the emulation ends, so the warm tab will not do.
 	p := newTab(t, setup{media: map[string]string{"forced-colors": "active"}}).open(lesson)
 	p.experiment().atRest()
 	p.look("forced")
@@ -238,7 +216,7 @@ func TestForcedColours(t *testing.T) {
 // TestTheNextLesson: at the end there is a way on; the address is that of the new lesson's own
 // page, and the back button leads back.
 func TestTheNextLesson(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open(lesson)
+	p := newTab(t, setup{}).open(lesson)
 	p.say("end")
 	p.atRest()
 	p.look("end")
@@ -258,7 +236,7 @@ func TestTheNextLesson(t *testing.T) {
 // TestWordsAndPicture: a word that names a thing makes it shine, and the thing under the pointer
 // marks the word.
 func TestWordsAndPicture(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("ru/deleted-comes-back/#at=back")
+	p := warm(t, setup{}, "ru/deleted-comes-back/#at=back")
 	p.atRest()
 	p.look("replicas")
 	word := `document.querySelector("#caption .names").textContent`

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var renderers = map[string]setup{"gpu": {}, "svg": {soft: true, pixels: true}}
+var renderers = map[string]setup{"gpu": {canvas: true}, "svg": {pixels: true}}
 
 func BenchmarkSiteFirstVisit(b *testing.B) {
 	site, _ := publish(b, "")

@@ -90,7 +90,7 @@ func TestArticleInAHugoPageBundle(t *testing.T) {
 	w.write("post.md", ownPost)
 	w.run("highwater article post.md -o content/posts/own")
 	w.hugo()
-	checkOwnPost(newTab(t, setup{soft: true, before: heard}),
+	checkOwnPost(newTab(t, setup{before: heard}),
 		newStaticHost(t, w.path("public")).root+"posts/own/")
 }
 
@@ -100,7 +100,7 @@ func TestArticleInMkDocs(t *testing.T) {
 	w.run("highwater article post.md -o docs/own")
 	w.run("highwater article post.md -o docs -name named.md -url ../highwater-named/")
 	w.mkdocs()
-	p, host := newTab(t, setup{soft: true, before: heard}), newStaticHost(t, w.path("site"))
+	p, host := newTab(t, setup{before: heard}), newStaticHost(t, w.path("site"))
 	checkOwnPost(p, host.root+"own/")
 	p.visit(host.root + "named/")
 	p.await("a figure of a page with another name", `heard.some((m) => m.type === "ready")`)
@@ -111,7 +111,7 @@ func TestArticlePreviewFollowsItsFiles(t *testing.T) {
 	const lesson = "lesson id=my screen=stage\nen: T\n\ncluster\nsay at=a\nen: A\n"
 	w.write("post.md", "```highwater\nlesson: my.lesson\n```\n")
 	address := w.preview("highwater serve post.md") // before the tab, so that it outlives the tab
-	p := newTab(t, setup{soft: true, before: heard})
+	p := newTab(t, setup{before: heard})
 	p.visit(address)
 	p.await("the error", `problems.textContent.startsWith("post.md:2: open my.lesson")`)
 	w.write("my.lesson", lesson)

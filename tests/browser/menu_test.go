@@ -33,9 +33,7 @@ func TestMenuByPointer(t *testing.T) {
 	for _, size := range []setup{{w: 1440, h: 900}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}} {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
-			size.soft = true
-			p := newTab(t, size).
-				open("#lesson=committed-becomes-aborted&at=free&lang=ru&motion=none").experiment()
+			p := warm(t, size, "ru/committed-becomes-aborted/#at=free&motion=none").experiment()
 			p.atRest()
 			p.assertOnScreen("#action-bar button, #undo, #share, #buttons .play")
 			s := mirror(t, "lesson committed-becomes-aborted", "seek stop=free", "experiment on")
@@ -68,8 +66,7 @@ func TestMenuByPointer(t *testing.T) {
 }
 
 func TestMenuByKeyboard(t *testing.T) {
-	p := newTab(t, setup{w: 1440, h: 900, soft: true}).
-		open("#lesson=high-watermark&at=free&lang=en&theme=dark&motion=none").experiment()
+	p := warm(t, setup{}, "en/high-watermark/#at=free&theme=dark&motion=none").experiment()
 	p.atRest()
 	p.do(`document.querySelector("[data-id=actions]").focus()`)
 	press := func(key, focused string) {

@@ -34,5 +34,4 @@ func TestLosingACluster(t *testing.T) {
 	p.look("cluster-cut")
 	p.say("select b-to-a")
 	p.await("why the log was cut", `highwater.last.why.some((w) => w.key === "mirror-aligned")`)
-	p.say("motion full")
 }

@@ -46,7 +46,7 @@ func (r *remote) ask(expression string) string {
 
 func (r *remote) await(what, expression string) {
 	r.t.Helper()
-	for end := time.Now().Add(2 * patience); time.Now().Before(end); time.Sleep(time.Second / 10) {
+	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(time.Second / 10) {
 		if r.ask("!!("+expression+")") == "true" {
 			return
 		}

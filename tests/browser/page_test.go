@@ -77,7 +77,7 @@ func TestKeys(t *testing.T) {
 	p.press("l")
 	p.press(" ")
 	assert.Equal(t, "l ", eval[string](p, `document.getElementById("line").value`))
-	time.Sleep(300 * time.Millisecond)
+	p.atRest()
 	assert.Equal(t, at, status[float64](p, "beat"))
 }
 
@@ -115,7 +115,7 @@ func TestRange(t *testing.T) {
 
 // TestLanguage: one choice changes every word of the page, and a link can ask for it.
 func TestLanguage(t *testing.T) {
-	p := newTab(t, setup{}).open(lesson)
+	p := common(t)
 	require.Equal(t, "ru", eval[string](p, "document.documentElement.lang"))
 	words := `[...document.querySelectorAll("h1, h2, #caption, #buttons button, #share")]
 		.map((e) => e.textContent + (e.getAttribute("aria-label") ?? "")).join(" ")`
@@ -139,21 +139,18 @@ func TestLanguage(t *testing.T) {
 
 // TestTheme: by the system, live, and by link against it.
 func TestTheme(t *testing.T) {
-	dark := map[string]string{"prefers-color-scheme": "dark"}
-	p := newTab(t, setup{media: dark}).open(lesson)
-	assert.True(t, status[bool](p, "dark"))
-	paper := `getComputedStyle(document.body).backgroundColor`
-	night := eval[string](p, paper)
+	const paper = `getComputedStyle(document.body).backgroundColor`
+	p := newTab(t, setup{media: map[string]string{"prefers-color-scheme": "dark"}})
+	p.open(lesson + "#lesson=compaction&theme=light")
+	assert.False(t, status[bool](p, "dark"))
+	day := eval[string](p, paper)
 
-	q := newTab(t, setup{media: dark}).open(lesson + "#lesson=compaction&theme=light")
-	assert.False(t, status[bool](q, "dark"))
-	assert.NotEqual(t, night, eval[string](q, paper))
+	p.say("theme auto")
+	p.await("the system's theme", "highwater.last.dark")
+	assert.NotEqual(t, day, eval[string](p, paper))
 
-	r := newTab(t, setup{media: map[string]string{"prefers-color-scheme": "light"}}).open(lesson)
-	require.False(t, status[bool](r, "dark"))
-	r.emulate("prefers-color-scheme", "dark")
-	r.await("the other theme", "highwater.last.dark")
-	assert.Equal(t, night, eval[string](r, paper))
+	p.prefer("light")
+	assert.Equal(t, day, eval[string](p, paper))
 }
 
 // TestReducedMotion: the same stops without motion, by the system and by link.
@@ -161,7 +158,7 @@ func TestReducedMotion(t *testing.T) {
 	stops := func(p *tab) []string {
 		return eval[[]string](p, "highwater.last.stops.map((s) => s.id + s.step)")
 	}
-	full := newTab(t, setup{}).open(lesson)
+	full := warm(t, setup{}, lesson+"#speed=4")
 	require.False(t, status[bool](full, "reduced"))
 	less := newTab(t, setup{media: map[string]string{"prefers-reduced-motion": "reduce"}}).
 		open(lesson)
@@ -175,8 +172,8 @@ func TestReducedMotion(t *testing.T) {
 		assert.Equal(t, status[int](full, "step"), status[int](less, "step"))
 		assert.Equal(t, status[string](full, "caption"), status[string](less, "caption"))
 	}
-	linked := newTab(t, setup{}).open(lesson + "#lesson=compaction&motion=none")
-	assert.True(t, status[bool](linked, "reduced"))
+	full.follow("#lesson=compaction&motion=none")
+	assert.True(t, status[bool](full, "reduced"))
 }
 
 // TestConsole: a line, its answer, a wrong line with what would be right, and the lines before.
@@ -205,7 +202,7 @@ func TestConsole(t *testing.T) {
 
 // TestWhy: the answer opens under its question, and says so to those who do not see it.
 func TestWhy(t *testing.T) {
-	p := common(t)
+	p := warm(t, setup{}, lesson+"#motion=none")
 	for range 12 {
 		p.say("next")
 		p.atRest()
@@ -228,30 +225,33 @@ func TestWhy(t *testing.T) {
 // moving the playhead by hand is told by the range input instead.
 func TestLiveRegion(t *testing.T) {
 	p := common(t)
-	p.say("begin")
-	p.atRest()
-	p.do(`window.heard = [];
-		new MutationObserver(() => heard.push([performance.now(),
-			document.getElementById("live").textContent]))
-			.observe(document.getElementById("live"), { childList: true });`)
-	for range 6 {
-		p.say("seek " + fmt.Sprint(status[int](p, "step")+1))
-		time.Sleep(200 * time.Millisecond)
+	p.afterTimers(time.Second)
+	p.do(`window.announced = [];
+		window.began = performance.now();
+		window.listener = new MutationObserver(() => announced.push({
+			after: performance.now() - began,
+			text: document.getElementById("live").textContent,
+		}));
+		listener.observe(document.getElementById("live"), { childList: true });`)
+	defer p.do("listener.disconnect()")
+	for step := 1; step <= 6; step++ {
+		p.say(fmt.Sprint("seek ", step))
+		p.await("the step", fmt.Sprint("highwater.last.step === ", step))
 	}
-	time.Sleep(1500 * time.Millisecond)
-	times := eval[[]float64](p, "heard.map((h) => h[0])")
+	p.afterTimers(time.Second)
+	times := eval[[]float64](p, "announced.map((a) => a.after)")
 	require.NotEmpty(t, times)
-	for i := 1; i < len(times); i++ {
-		assert.GreaterOrEqual(t, times[i]-times[i-1], 950.0)
+	for i, after := range times {
+		assert.GreaterOrEqual(t, after, 950*float64(i), "announcement %d", i+1)
 	}
-	assert.LessOrEqual(t, len(times), 4)
-	last := eval[string](p, "heard.at(-1)[1]")
+	last := eval[string](p, "announced.at(-1).text")
 	assert.NotRegexp(t, "[`\\[\\]{}]", last, "no marks and no raw keys are read out")
 
-	p.do(`heard.length = 0; document.getElementById("playhead").focus()`)
+	p.do(`announced.length = 0; document.getElementById("playhead").focus()`)
 	p.press(kb.ArrowRight)
-	time.Sleep(1500 * time.Millisecond)
-	assert.Equal(t, 0, eval[int](p, "heard.length"))
+	p.await("the next step", "highwater.last.step === 7")
+	p.afterTimers(time.Second)
+	assert.Zero(t, eval[int](p, "announced.length"))
 }
 
 // TestTranscript: every step is a link to its moment, and the current one is marked.

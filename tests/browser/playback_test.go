@@ -18,7 +18,7 @@ const pictureMarkup = `[...document.querySelectorAll("#still svg *")].map((e) =>
 		.map((a) => a.name + "=" + a.value).sort()].join(" "))`
 
 func TestAPictureMadeOfChangesEqualsAFreshOne(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/compaction/")
+	p := warm(t, setup{}, "en/compaction/")
 	for _, lines := range [][]string{{"next", "next", "theme dark"},
 		{"lesson lost-response", "next", "next", "lang ru", "next"}} {
 		for _, line := range lines {
@@ -57,7 +57,7 @@ const timeFrames = `
 
 // slowPhone is a tab of 390×844 without a GPU, whose processor is slowed four times.
 func slowPhone(b *testing.B) *tab {
-	p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, soft: true, pixels: true})
+	p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true})
 	call(p, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
 	return p
 }
@@ -73,7 +73,7 @@ func (p *tab) mainThreadTime() float64 {
 
 func BenchmarkPlaybackWithoutGPU(b *testing.B) {
 	benchmarkPlayback(b, func(b *testing.B) *tab {
-		return newTab(b, setup{soft: true, pixels: true})
+		return newTab(b, setup{pixels: true})
 	})
 }
 

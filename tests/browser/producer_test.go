@@ -20,7 +20,7 @@ func mirror(t testing.TB, lines ...string) *app.Session {
 	sources, err := parity.Sources()
 	require.NoError(t, err)
 	s, err := app.New(app.Options{Lessons: sources, Texts: assets.Texts, Lang: "ru",
-		Chrome: app.Canvas, Motion: "none"})
+		Chrome: app.Canvas, Motion: "none", DeferParsing: true})
 	require.NoError(t, err)
 	for _, l := range lines {
 		require.NoError(t, s.Do(l), l)
@@ -89,5 +89,4 @@ func TestLosingAResponse(t *testing.T) {
 	p.look("both")
 	p.click(`[data-say="compare"]`)
 	p.await("one", "!highwater.last.compare")
-	p.say("motion full")
 }

@@ -10,7 +10,7 @@ import (
 // plays it as the reader's own future, which has an address. A search can be stopped, and its
 // worker ends.
 func TestASearchRunsBesideThePage(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/deleted-comes-back/#at=free").experiment()
+	p := warm(t, setup{}, "en/deleted-comes-back/#at=free").experiment()
 	p.atRest()
 	steps := status[int](p, "steps")
 	p.click("#quest button")
@@ -32,9 +32,11 @@ func TestASearchRunsBesideThePage(t *testing.T) {
 
 // TestWithoutWorkers: the page says why it cannot search, and does everything else.
 func TestWithoutWorkers(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/deleted-comes-back/#at=free").experiment()
+	p := warm(t, setup{}, "en/deleted-comes-back/#at=free").experiment()
 	p.atRest()
-	p.do(`window.Worker = class { constructor() { throw new Error("not here") } }`)
+	p.do(`window.realWorker = Worker;
+		window.Worker = class { constructor() { throw new Error("not here") } }`)
+	defer p.do("window.Worker = realWorker")
 	p.click("#quest button")
 	p.await("an answer", `highwater.last.questTitle.includes("blocks Web Workers")`)
 	p.say("next")

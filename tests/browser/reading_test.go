@@ -49,8 +49,7 @@ func TestAReaderSeesFewControls(t *testing.T) {
 	}{{setup{w: 1440, h: 900}, 10}, {setup{w: 1366, h: 650}, 10}, {setup{w: 760, h: 460}, 10},
 		{setup{w: 390, h: 844, touch: true}, 8}} {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
-			size.soft = true
-			p := newTab(t, size.setup).open("ru/segments/#motion=none")
+			p := warm(t, size.setup, "ru/segments/#motion=none")
 			for _, id := range []string{"segments", "retention", "lost-response",
 				"deleted-comes-back", "drill"} {
 				p.say("lesson " + id)
@@ -78,7 +77,7 @@ func TestAReaderSeesFewControls(t *testing.T) {
 }
 
 func TestControlsAppearOnRequestAndAfterAnAction(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/deleted-comes-back/#at=back&motion=none")
+	p := warm(t, setup{}, "en/deleted-comes-back/#at=back&motion=none")
 	p.atRest()
 	const all = "#action-bar button, #undo, #share, #speed, #buttons button, #more"
 	next := p.box("#buttons .next")
@@ -97,7 +96,7 @@ func TestControlsAppearOnRequestAndAfterAnAction(t *testing.T) {
 }
 
 func TestAnEmbeddedFigureShowsItsControlsOnRequest(t *testing.T) {
-	p := newTab(t, setup{w: 390, h: 660, soft: true}).open("en/compaction/#at=pass&ui=figure")
+	p := newTab(t, setup{w: 390, h: 660}).open("en/compaction/#at=pass&ui=figure")
 	assert.LessOrEqual(t, len(eval[[]string](p, visibleControls)), 8)
 	p.resize(setup{w: 760, h: 660})
 	assert.LessOrEqual(t, len(eval[[]string](p, visibleControls)), 10)
@@ -109,7 +108,7 @@ func TestAnEmbeddedFigureShowsItsControlsOnRequest(t *testing.T) {
 }
 
 func TestStopsAndChoicesWhileReading(t *testing.T) {
-	p := newTab(t, setup{soft: true}).open("en/retention/#at=written&motion=none")
+	p := warm(t, setup{}, "en/retention/#at=written&motion=none")
 	assert.False(t, p.visible("#caption-choices"))
 	x, y := p.box("#ticks span:nth-child(7)").mid()
 	p.drag([][2]float64{{x + 20, y}}, func(int) {})
@@ -125,8 +124,7 @@ func TestStopsAndChoicesWhileReading(t *testing.T) {
 func TestSandboxTextIsNotCut(t *testing.T) {
 	for _, size := range []setup{{}, {w: 1366, h: 650}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}} {
-		size.soft = true
-		p := newTab(t, size).open("ru/sandbox/#motion=none")
+		p := warm(t, size, "ru/sandbox/#motion=none")
 		assert.False(t, p.visible("#quest") || p.visible("#buttons .start, #buttons .back"))
 		for _, line := range []string{"variant challenge-deleted-key", "jump 1h", "select b1"} {
 			p.say(line, "pause")
@@ -152,8 +150,8 @@ func (p *tab) holdSimulator() (release func()) {
 }
 
 func TestALessonCanBeReadBeforeTheSimulatorLoads(t *testing.T) {
-	for name, renderer := range map[string]setup{"canvas": {},
-		"phone": {w: 390, h: 844, touch: true, soft: true}} {
+	for name, renderer := range map[string]setup{"canvas": {canvas: true},
+		"phone": {w: 390, h: 844, touch: true}} {
 		t.Run(name, func(t *testing.T) {
 			p := newTab(t, renderer)
 			release := p.holdSimulator()
@@ -177,7 +175,7 @@ func TestALessonCanBeReadBeforeTheSimulatorLoads(t *testing.T) {
 			p.await("the simulator", loaded+" && highwater.last.question?.answered")
 			assert.Equal(t, "guess", status[string](p, "stop"))
 			assert.Equal(t, explanation, p.text("#caption"))
-			assert.Equal(t, renderer.soft, p.visible("#still"))
+			assert.Equal(t, !renderer.canvas, p.visible("#still"))
 			p.click("#buttons .next")
 			p.await("the next stop", `highwater.last.stop === "hole"`)
 		})
@@ -185,7 +183,7 @@ func TestALessonCanBeReadBeforeTheSimulatorLoads(t *testing.T) {
 }
 
 func TestStillsDoNotStandInForAnotherScenario(t *testing.T) {
-	p := newTab(t, setup{soft: true})
+	p := newTab(t, setup{})
 	release := p.holdSimulator()
 	p.visit(siteURL + "en/deleted-comes-back/#at=back&variant=coordinated")
 	p.await("the page's script", "window.highwater")

@@ -11,7 +11,7 @@ import (
 
 // newLearner opens the front page without motion, with the given contents of the browser's storage.
 func newLearner(t *testing.T, s setup, lang string, stored map[string]string) *tab {
-	if s.soft = true; s.media == nil {
+	if s.media == nil {
 		s.media = map[string]string{}
 	}
 	s.media["prefers-reduced-motion"] = "reduce"

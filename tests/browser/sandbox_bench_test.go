@@ -43,7 +43,7 @@ func (p *tab) meanFrameTime() float64 {
 }
 
 func BenchmarkSandboxActions(b *testing.B) {
-	p := newTab(b, setup{soft: true, pixels: true}).open("en/sandbox/")
+	p := newTab(b, setup{pixels: true}).open("en/sandbox/")
 	for b.Loop() {
 		p.say("lesson sandbox")
 		time.Sleep(2 * time.Second)
@@ -64,7 +64,7 @@ func BenchmarkSandboxActions(b *testing.B) {
 
 // BenchmarkSandboxHalfHour plays 30 simulated minutes at speed 8, which takes about four minutes.
 func BenchmarkSandboxHalfHour(b *testing.B) {
-	p := newTab(b, setup{soft: true, pixels: true, before: keepMemory}).open("en/sandbox/")
+	p := newTab(b, setup{pixels: true, before: keepMemory}).open("en/sandbox/")
 	for b.Loop() {
 		p.say("lesson sandbox", "stop b3", "start b3", "wait 30s")
 		p.meanFrameTime() // warms up the compiler
@@ -91,7 +91,7 @@ func BenchmarkSandboxHalfHour(b *testing.B) {
 
 // BenchmarkRunAgain opens a ten-minute history from its link, so nothing has been tried before.
 func BenchmarkRunAgain(b *testing.B) {
-	p := newTab(b, setup{soft: true, pixels: true}).open("en/sandbox/")
+	p := newTab(b, setup{pixels: true}).open("en/sandbox/")
 	p.say("kill b1", "wait 1m", "start b1", "wait 9m", "pause")
 	link := status[string](p, "link")
 	until := func(start time.Time, condition string) float64 {

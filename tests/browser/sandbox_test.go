@@ -20,14 +20,21 @@ type visitor struct {
 	twin *app.Session
 }
 
+const clockRuns = `window.highwater?.last?.link.includes("at=~")`
+
 func visitSandbox(t *testing.T, size setup, lang string) visitor {
-	size.soft = true
-	v := visitor{newTab(t, size), mirror(t, "motion full")}
-	v.visit(siteURL + lang + "/")
-	v.look(fmt.Sprint("sandbox-front-", size.w))
-	v.click("#sandbox a")
-	v.await("the running clock", `window.highwater?.last?.link.includes("at=~")`)
+	v := visitor{warm(t, size, lang+"/sandbox/"), mirror(t, "motion full")}
+	v.await("the running clock", clockRuns)
 	v.look(fmt.Sprint("sandbox-open-", size.w))
+	return v
+}
+
+// enterSandbox follows the front page's link, in a tab of its own.
+func enterSandbox(t *testing.T, size setup) visitor {
+	v := visitor{newTab(t, size), mirror(t, "motion full")}
+	v.visit(siteURL + "en/")
+	v.click("#sandbox a")
+	v.await("the running clock", clockRuns)
 	return v
 }
 
@@ -200,7 +207,8 @@ func TestSandboxOnAPhone(t *testing.T) {
 }
 
 func TestSandboxRunsInAnArticle(t *testing.T) {
-	p := openArticle(t, 0, false)
+	p := openArticle(t, false)
+	checkFigureFits(p)
 	p.figure(`{line: "lesson sandbox"}`)
 	p.await("the running clock", "figure().then((f) => f.playing && f.beat > 2)")
 	f := p.figure("")

@@ -64,7 +64,7 @@ func TestSearchOpensTheMatchingStop(t *testing.T) {
 }
 
 func TestNextBackAndDefinitionsByPointer(t *testing.T) {
-	p := newTab(t, setup{w: 390, h: 844}).open("en/high-watermark/#motion=none")
+	p := warm(t, setup{w: 390, h: 844}, "en/high-watermark/#motion=none")
 	p.atRest()
 	assert.Equal(t, "setting", status[string](p, "stop"))
 	p.click("#caption .term")

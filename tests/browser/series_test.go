@@ -57,7 +57,7 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 	w.hugo()
 	w.mkdocs()
 	for dir, size := range map[string]setup{"public": {}, "site": {w: 390, h: 844, touch: true}} {
-		size.soft, size.before = true, figureProbes
+		size.before = figureProbes
 		p, host := newTab(t, size), strictHost(t, w.path(dir))
 		p.expect("'data:,'") // the theme's icon
 		for _, name := range essays {
@@ -92,7 +92,7 @@ func TestClientSideNavigationBetweenPosts(t *testing.T) {
 		assets = host(dir)
 		return assets
 	})
-	p := newTab(t, setup{soft: true, before: figureProbes})
+	p := newTab(t, setup{before: figureProbes})
 	p.visit(newStaticHost(t, t.TempDir()).post(first))
 	p.awaitStop("f", "order")
 	p.do(fmt.Sprintf(`history.pushState(null, "", "/second/"); document.body.innerHTML = %q`,
@@ -126,7 +126,7 @@ func TestStoredAndBrokenRecordings(t *testing.T) {
 			require.NoError(t, os.WriteFile(filepath.Join(host.dir, name), []byte(script), 0o644))
 		}
 	}
-	p := newTab(t, setup{soft: true, before: figureProbes, media: reducedMotion()})
+	p := newTab(t, setup{before: figureProbes, media: reducedMotion()})
 	p.expect("404")
 	p.expect("missing.js")
 	p.visit(host.post(body))

@@ -50,7 +50,7 @@ func (p *tab) typeText(text string) {
 }
 
 func TestShareDialog(t *testing.T) {
-	p := newTab(t, setup{soft: true, before: captureDownloads})
+	p := newTab(t, setup{before: captureDownloads})
 	p.open("en/lost-response/#at=sent&variant=idempotent")
 	p.experiment().click("#share")
 	assert.Regexp(t, `/en/lost-response/#.*variant=idempotent&at=sent`, p.sharedText("link"))
@@ -93,7 +93,7 @@ func TestShareDialog(t *testing.T) {
 func TestMakeAFigure(t *testing.T) {
 	const caption = "Файлы *.log и *.index; 2*3*4 <b>"
 	const text = `document.querySelector("#figure-maker textarea").value`
-	p := newTab(t, setup{soft: true, before: captureDownloads})
+	p := newTab(t, setup{before: captureDownloads})
 	p.open("ru/lost-response/")
 	p.fromMenu("#menu-share")
 	p.click("[data-id=make]")

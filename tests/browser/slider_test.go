@@ -14,8 +14,7 @@ import (
 func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 	for _, size := range []setup{{w: 1366, h: 650}, {w: 390, h: 844, touch: true}} {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
-			size.soft = true
-			p := newTab(t, size).open("en/deleted-comes-back/#route=compaction-bug&at=back" +
+			p := warm(t, size, "en/deleted-comes-back/#route=compaction-bug&at=back"+
 				"&opening=on&motion=none")
 			p.atRest()
 			p.assertOnScreen("#slider-range, #buttons .next")
@@ -45,7 +44,7 @@ func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 
 // BenchmarkSlider times each slider of the built-in lessons, from a move to its picture.
 func BenchmarkSlider(b *testing.B) {
-	p := newTab(b, setup{soft: true, pixels: true}).open("en/basics/#motion=none")
+	p := newTab(b, setup{pixels: true}).open("en/basics/#motion=none")
 	for b.Loop() {
 		slowest, slowestArrival := 0.0, 0.0
 		for _, name := range assets.LessonNames() {

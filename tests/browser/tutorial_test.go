@@ -25,7 +25,7 @@ func TestTutorial(t *testing.T) {
 	require.NotContains(t, text, "en:")
 	w.write("acks.lesson", text)
 
-	p := newTab(t, setup{soft: true, before: heard})
+	p := newTab(t, setup{before: heard})
 	for _, command := range regexp.MustCompile(`(?m)^    highwater.*`).FindAllString(page, -1) {
 		switch {
 		case strings.Contains(command, " serve "):
@@ -65,7 +65,7 @@ func editWhilePreviewing(p *tab, w workspace, text string) {
 
 func TestDroppedLessonIsTextAndSurvivesReload(t *testing.T) {
 	const markup = `</text><img id="injected" src="x">&amp;`
-	p := newTab(t, setup{soft: true}).open(lesson)
+	p := newTab(t, setup{}).open(lesson)
 	drop := func(text string) {
 		p.do(fmt.Sprintf(`{ const dataTransfer = new DataTransfer();
 			dataTransfer.items.add(new File([%q], "my.lesson"));

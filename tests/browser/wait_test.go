@@ -1,0 +1,58 @@
+package browser
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+)
+
+// patience is how long anything may take before the page counts as stuck.
+const patience = 2 * time.Minute
+
+// await waits until the expression, or the promise that it returns, is true.
+func (p *tab) await(what, expression string) {
+	p.t.Helper()
+	var ok bool
+	var err error
+	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
+		ok, err = chromedp.Run(p.ctx, chromedp.Evaluate[bool](
+			"Promise.resolve("+expression+").then(Boolean)", chromedp.EvalAwaitPromise))
+		if err == nil && ok {
+			return
+		}
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	require.Failf(p.t, "waited in vain", "for %s: %s; error: %v; console: %v",
+		what, expression, err, p.console)
+}
+
+// atRest waits until nothing moves any more and the address names the moment.
+func (p *tab) atRest() {
+	p.t.Helper()
+	p.await("rest", `!highwater.last.playing && highwater.resting() &&
+		location.hash === highwater.last.link`)
+}
+
+// frameCounter keeps the browser's own requestAnimationFrame, which the page replaces.
+const frameCounter = `{
+	const request = window.requestAnimationFrame.bind(window);
+	window.afterFrames = async (count) => { while (count-- > 0) await new Promise(request); };
+}`
+
+// afterFrames waits until the browser has rendered some frames. Two deliver every pending scroll,
+// resize and media change. More give the page the chance to do what it must not do.
+func (p *tab) afterFrames(count int) {
+	p.t.Helper()
+	p.await("frames", fmt.Sprintf("window.afterFrames?.(%d).then(() => true) ?? true", count))
+}
+
+// afterTimers waits until the timers have fired that the page has set for up to the given delay.
+// Timers fire in order, however late.
+func (p *tab) afterTimers(delay time.Duration) {
+	p.t.Helper()
+	p.await("the page's timers",
+		fmt.Sprintf("new Promise((done) => setTimeout(done, %d, true))", delay.Milliseconds()))
+}
