@@ -46,7 +46,7 @@ func serveRecordedPost(t *testing.T, dir string) string {
 }
 
 func TestReleasedRecordingsPlay(t *testing.T) {
-	p := newTab(t, setup{soft: true, before: figureProbes, media: reducedMotion()})
+	p := newTab(t, setup{before: figureProbes, media: reducedMotion()})
 	p.visit(serveRecordedPost(t, released.Dir0f2c8a04+"/data/recorded"))
 	p.do(`document.querySelectorAll("highwater-figure").forEach((f, i) => { f.id = "f" + i; })`)
 	require.Equal(t, 3, p.showEveryFigure())
@@ -90,7 +90,7 @@ func TestReleasedLessonIsDownloadedOnlyForItsLink(t *testing.T) {
 	}
 	require.NotEmpty(t, old.Tasks)
 
-	p := newTab(t, setup{soft: true, before: heard, media: reducedMotion()})
+	p := newTab(t, setup{before: heard, media: reducedMotion()})
 	p.open("#lesson=partitions&at=free")
 	p.say("do wait 3s")
 	p.await("the link to that history", `highwater.last.link.includes("&j=")`)
