@@ -87,7 +87,7 @@ func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
 	gone := slices.ContainsFunc(start.Doomed, func(d log.DoomedFile) bool {
 		return isLog(&d) && s.followsSegment(d.Base) && !waited(s.now(), &d)
 	})
-	var waits bool
+	var waits, deletedBar bool
 	var firstDue int64
 	for _, f := range s.list() {
 		seg := f.seg
@@ -100,6 +100,7 @@ func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
 		switch {
 		case seg != nil && len(seg.Batches) > 0 && f.size > 0:
 			s.shown(f.here, func() { s.agingBar(&f, seg, row, line, *a, labelled) })
+			deletedBar = deletedBar || f.state == deleted && s.holdsSubject(seg)
 		case f.state == deleted && s.followsSegment(f.base) && f.here > 0.5:
 			waits = true
 		case f.state == active && s.followsSegment(f.base): // it is empty
@@ -109,9 +110,11 @@ func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
 			s.fileTarget(&f, empty)
 		}
 	}
-	if waits {
+	switch {
+	case waits && deletedBar: // the bar stands in that place, and says the same
+	case waits:
 		s.leftFile(freed, s.T.Gone.Edge, log.SuffixDeleted)
-	} else if gone {
+	case gone:
 		s.leftFile(freed, s.T.Mute, s.in.Say("disk.freed"))
 	}
 	s.At(draw.Boxes, func() {
