@@ -1,3 +1,5 @@
+//go:build !(js && pageassets)
+
 package published
 
 import (
