@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -57,6 +58,29 @@ func followLink(s *app.Session, link string, overrides []string) error {
 		}
 	}
 	return nil
+}
+
+// finishStudy measures all changes of "Run again with…", which a page does between its frames.
+func finishStudy(s *app.Session) {
+	const pieces = 1000
+	for s.Study(pieces) {
+	}
+}
+
+// printIncident prints the "What happened" panel of a sandbox's link as JSON.
+func printIncident(out io.Writer, link string, overrides []string) error {
+	s, err := openLink(link, app.Canvas, overrides)
+	if err != nil {
+		return err
+	}
+	finishStudy(s)
+	panel := s.Status().Incident
+	if panel == nil {
+		return errors.New("-json needs a link to the sandbox, or to another running cluster")
+	}
+	encoder := json.NewEncoder(out)
+	encoder.SetIndent("", "  ")
+	return encoder.Encode(panel)
 }
 
 // runLink prints the trace of a link's history up to the moment that it names, or up to a stop.

@@ -38,6 +38,8 @@ follows the file's name.
   -variant V       lesson variant (default: the first)
   -until STOP      end at this stop
   -lang L          caption language, ru or en (default en)
+  -json            with a link to the sandbox, print its outcome, its events and the measured
+                   changes of "Run again with…" as JSON, instead of the trace
 
 Exit status: 0 all expectations passed, 1 one failed, 2 invalid flags, names or lines.`
 
@@ -172,6 +174,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 	link := f.String("link", "", "link copied from the page")
 	until := f.String("until", "", "stop")
 	lang := f.String("lang", "en", "language of the sentences, ru or en")
+	asJSON := f.Bool("json", false, "print a sandbox's outcome as JSON")
 	rest, err := parseMixed(f, args)
 	if errors.Is(err, flag.ErrHelp) {
 		fmt.Fprintln(out, "usage: highwater run LESSON [flags]"+runHelp)
@@ -180,8 +183,13 @@ func runRun(args []string, out io.Writer) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
+	if *asJSON && (*link == "" || *until != "") {
+		return exitUsage, errors.New("-json needs -link, and cannot be combined with -until")
+	}
 	if *link != "" {
-		if err = checkLinkArgs(rest, *variant); err == nil {
+		if err = checkLinkArgs(rest, *variant); err == nil && *asJSON {
+			err = printIncident(out, *link, linkOverrides(f))
+		} else if err == nil {
 			err = runLink(out, *link, *until, linkOverrides(f))
 		}
 		if err != nil {

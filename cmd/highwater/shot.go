@@ -286,7 +286,11 @@ func shotSession(o *shotFlags) (*app.Session, error) {
 			return nil, fmt.Errorf("-set %s: %w", param, err)
 		}
 	}
-	return s, o.frameFigure(s)
+	if err := o.frameFigure(s); err != nil {
+		return s, err
+	}
+	finishStudy(s)
+	return s, nil
 }
 
 // frameFigure goes to the moment, and applies the flags that are keys of a link.

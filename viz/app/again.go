@@ -18,7 +18,7 @@ type whatIf struct {
 	replay.Study
 	// of is the timeline that the study has last been compared with.
 	of      studiedRun
-	offers  []replay.Offer
+	advice  []replay.Advice
 	tooLong bool
 	// guessing hides what settings do. revealed shows it for the comparison on screen.
 	guessing, revealed bool
@@ -56,24 +56,26 @@ func (s *Session) followHistory() {
 		return
 	}
 	study.of = now
-	h := replay.HistoryOf(r.Timeline)
+	h := historyOf(r)
 	if !study.Outdated(&h, now.running) {
 		return
 	}
-	end := r.World(now.steps)
-	outcome := end.Outcome()
-	study.offers = replay.Offers(end, &outcome)
-	if remedy := s.finalRemedy(); remedy != nil {
-		study.offers = append(study.offers,
-			replay.Offer{Change: replay.Change{Remedy: remedy}, Tried: true})
-	}
+	study.advice = replay.Advise(r.World(now.steps))
 	study.tooLong = h.Clocked > replay.ClockedMax
 	var changes []replay.Change
 	if !study.tooLong {
-		changes = replay.Likeliest(study.offers, &outcome)
+		changes = replay.Changes(study.advice)
 	}
 	study.Begin(h, changes)
 	s.incidentChanged()
+}
+
+func historyOf(r *player.Run) replay.History {
+	ownFrom := r.OwnFrom
+	if !r.Forked {
+		ownFrom = len(r.Timeline.Journal().Lines)
+	}
+	return replay.HistoryOf(r.Timeline, ownFrom)
 }
 
 func (s *Session) incidentChanged() {
@@ -153,7 +155,7 @@ func (s *Session) runAgain(c replay.Change) error {
 		s.playhead.Pause()
 	}
 	own, _ := s.comparison.Own(&s.playhead)
-	h := replay.HistoryOf(own.Timeline)
+	h := historyOf(own)
 	both, err := study.Replay(h, c, player.TickLength)
 	if errors.Is(err, replay.ErrNoCluster) {
 		return s.refuse("error.no-cluster-with")
@@ -165,6 +167,7 @@ func (s *Session) runAgain(c replay.Change) error {
 		study.revealed = false
 		study.Also(s.sliderChanges(c))
 	}
+	study.Also([]replay.Change{c})
 	study.of = studiedRun{}
 	s.comparison.OpenReplay(&s.playhead, both, s.Link())
 	s.comparison.Hidden = study.guessing && !study.revealed
@@ -226,8 +229,8 @@ func (s *Session) settingSlider() *Slider {
 		At: slices.Index(changes, shown)}
 	for _, c := range changes {
 		position := SliderPosition{Label: words.Value(c), Line: incident.Line(c)}
-		if e := s.incident.whatIf.Effect(c); e != nil {
-			position.Outcome, position.Tone = plain(words.Effect(e)), incident.Tone(e)
+		if e := s.incident.whatIf.Effect(c); e != nil && !e.Stale {
+			position.Outcome, position.Tone = plain(words.Effect(e)), incident.Tone(e, e.Worst())
 		}
 		out.Positions = append(out.Positions, position)
 	}

@@ -7,7 +7,7 @@ import "testing"
 func BenchmarkRunAgain(b *testing.B) {
 	for name, work := range map[string]func(*Session){
 		"first-comparison": func(s *Session) { perform(b, s, "again acks=1") },
-		"ranked-list":      func(s *Session) { study(s) },
+		"measured-list":    func(s *Session) { study(s) },
 	} {
 		b.Run(name, func(b *testing.B) {
 			s := operate(b, "kill b1; wait 1m; start b1; wait 9m; pause")

@@ -7,90 +7,74 @@ import (
 	"highwater/viz/internal/replay"
 )
 
-const (
-	// choicesShown is how many settings the list has until the others are asked for.
-	choicesShown = 3
-	// allSettings is the argument of why that shows the others.
-	allSettings = "settings"
-)
+// allSettings is the argument of why that shows the menu of all settings.
+const allSettings = "settings"
 
-// againList offers the settings, first those that change the outcome.
+// againList has the changes that suit the incident's causes and, on request, all other settings.
 func (s *Session) againList() *incident.Again {
 	study, words := &s.incident.whatIf, s.incidentWords()
 	list := &incident.Again{Title: s.say("again.title")}
 	button := func(key, line string) {
 		list.Buttons = append(list.Buttons, incident.Choice{Label: s.say(key), Line: line})
 	}
-	all := s.reader.opened[allSettings]
-	var listed []replay.Change
-	for i := range study.Effects {
-		e := &study.Effects[i]
-		leads := len(listed) < choicesShown && isNews(e, study.Effects[:i])
-		if study.guessing || !all && !leads {
-			continue
-		}
-		listed = append(listed, e.Change)
-		list.Choices = append(list.Choices, incident.Choice{Label: words.Change(e.Change),
-			Effect: words.Effect(e), Tone: incident.Tone(e), Line: incident.Line(e.Change)})
-	}
-	for _, offer := range s.offers() {
-		if !slices.Contains(listed, offer.Change) && (all || study.guessing) {
-			list.Choices = append(list.Choices, incident.Choice{Label: words.Change(offer.Change),
-				Line: incident.Line(offer.Change)})
-		}
-	}
-	switch {
-	case study.guessing:
+	if study.guessing { // the choice of settings would be a hint
+		list.Choices = s.settingsMenu(nil)
 		button("again.show-results", "guess off")
 		return list
-	case all:
+	}
+	ranked := study.Ranked(study.advice)
+	for i := range ranked {
+		list.Choices = append(list.Choices, words.Advice(&ranked[i]))
+	}
+	if s.reader.opened[allSettings] {
+		list.Choices = append(list.Choices, s.settingsMenu(replay.Changes(ranked))...)
 		button("again.fewer", "why "+allSettings)
-	default:
+	} else {
 		button("again.more", "why "+allSettings)
 	}
 	button("again.hide-results", "guess on")
-	switch {
-	case study.tooLong:
-		list.Note = s.say("again.too-long", "ms", replay.ClockedMax.MS())
-	case !study.Complete && study.Working():
-		list.Note = s.say("again.trying")
+	if list.Working = study.Working(); list.Working {
 		button("again.stop", "again stop")
-	case !study.Complete || len(study.Effects) == 0 || cures(&study.Effects[0]):
-	case study.Effects[0].Verdict >= replay.Worse || study.Effects[0].Lucky():
-		list.Note = s.say("again.nothing-helps", "n", len(study.Effects))
-	default:
-		list.Note = s.say("again.nothing-cures", "n", len(study.Effects))
 	}
+	list.Note = s.againNote(len(ranked))
 	return list
 }
 
-// offers are the settings for the history. They do not wait for the study.
-func (s *Session) offers() []replay.Offer {
-	if offers := s.incident.whatIf.offers; offers != nil {
-		return offers
+// againNote says how far a list of so many changes can be relied on.
+func (s *Session) againNote(listed int) string {
+	study := &s.incident.whatIf
+	done, all := study.Progress()
+	switch end := s.incidentWords().World.Now; {
+	case study.End() == 0: // no round has begun
+		return ""
+	case study.tooLong:
+		return s.say("again.too-long", "ms", replay.ClockedMax.MS())
+	case study.Working():
+		return s.say("again.trying", "n", done, "all", all)
+	case done < all:
+		return s.say("again.stopped")
+	case listed == 0:
+		return s.say("again.no-advice")
+	case all > 0 && study.End() < end:
+		return s.say("again.as-of", "clock", incident.Clock(study.End()))
 	}
-	own, _ := s.comparison.Own(&s.playhead)
-	end := own.World(own.Timeline.Len())
-	outcome := end.Outcome()
-	return replay.Offers(end, &outcome)
+	return ""
 }
 
-func cures(e *replay.Effect) bool { return e.EasesWorst() && !e.Lucky() }
-
-// isNews reports whether an effect changes the outcome, and not as a better ranked one with the
-// same setting does. Luck is no news, nor is a side benefit beside a cure, and a remedy only if no
-// single setting does as well.
-func isNews(e *replay.Effect, better []replay.Effect) bool {
-	cured := len(better) > 0 && cures(&better[0])
-	if len(e.Gains) > 0 && (e.Lucky() || cured && !cures(e)) {
-		return false
+// settingsMenu has a button for each setting of the history that is not listed already, and one for
+// the scenario's remedy.
+func (s *Session) settingsMenu(listed []replay.Change) (choices []incident.Choice) {
+	words := s.incidentWords()
+	changes := replay.Menu(words.World)
+	if remedy := s.finalRemedy(); remedy != nil {
+		changes = append(changes, replay.Change{Remedy: remedy})
 	}
-	return e.Verdict < replay.Same && !slices.ContainsFunc(better, func(b replay.Effect) bool {
-		if e.Change.Remedy != nil {
-			return slices.Equal(b.Gains, e.Gains)
+	for _, c := range changes {
+		if !slices.Contains(listed, c) {
+			choices = append(choices, incident.Choice{Label: words.Change(c), Line: incident.Line(c)})
 		}
-		return b.Change.Setting == e.Change.Setting && b.Verdict == e.Verdict
-	})
+	}
+	return choices
 }
 
 // comparisonTable is the result of the comparison on screen.
@@ -109,15 +93,19 @@ func (s *Session) comparisonTable() *incident.Table {
 func (s *Session) comparisonCaption() string {
 	both, words := s.comparison.Replay(), s.incidentWords()
 	if s.comparison.Hidden {
-		return s.say("again.guess", "with", words.With(both.Change))
+		return s.say("again.guess", "with", words.With(&both.Effect))
 	}
-	return words.Comparison(both, s.playhead.Told())
+	effect := s.incident.whatIf.Effect(both.Change)
+	if effect == nil || effect.Stale {
+		effect = &both.Effect
+	}
+	return words.Comparison(both, effect, s.playhead.Told())
 }
 
 // replayNames are the headings of the two pictures, each with the measure in which they part.
 func (s *Session) replayNames() (own, other string) {
 	both, words := s.comparison.Replay(), s.incidentWords()
-	own, other = s.say("fix.original"), words.With(both.Change)
+	own, other = s.say("fix.original"), words.With(&both.Effect)
 	if both.Measure == nil {
 		return own, other
 	}

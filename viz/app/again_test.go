@@ -45,9 +45,45 @@ func TestTheListShowsTheGainAndThePrice(t *testing.T) {
 	assert.Equal(t, "again acks=all", list.Choices[0].Line)
 	assert.Regexp(t, `^nothing lost, but writes waited 3\d s$`, spaced(list.Choices[0].Effect))
 
+	assert.Equal(t, "good", list.Choices[0].Tone)
+	assert.Contains(t, list.Choices[0].Price, "slowest in-sync replica")
+	assert.Equal(t, incident.Choice{Label: "Keep records in the application, so that it can resend them",
+		Effect: "not simulated", Price: list.Choices[1].Price}, list.Choices[1])
+	assert.Empty(t, list.Note)
+
 	list = studied(t, "rolling-restart async; wait 90s; pause").Status().Incident.Again
-	assert.Contains(t, list.Note, "None of the")
-	assert.Equal(t, "bad", list.Choices[0].Tone)
+	assert.Contains(t, list.Note, "Nothing in this outcome calls for a change")
+	assert.Empty(t, list.Choices)
+}
+
+func TestTheListSaysWhenItIsOutOfDate(t *testing.T) {
+	s := studied(t, lossInASplit)
+	perform(t, s, "wait 10s; pause")
+	require.True(t, s.Study(1))
+	list := s.Status().Incident.Again
+	assert.True(t, list.Working)
+	assert.Contains(t, list.Note, "Measuring: 0 of")
+	assert.True(t, list.Choices[0].Stale || list.Choices[0].Effect == "")
+	perform(t, s, "again stop")
+	assert.Contains(t, s.Status().Incident.Again.Note, "was stopped")
+}
+
+func TestAComparisonNamesEverySettingThatItChanges(t *testing.T) {
+	s := operate(t, lossInASplit+"; again enable.idempotence=true; end")
+	const both = "`enable.idempotence=true`, and so `acks=all`"
+	assert.Contains(t, s.Status().Incident.Table.Title, both)
+	assert.Contains(t, s.caption(), both)
+}
+
+func TestAComparisonTellsLuckFromAnEffect(t *testing.T) {
+	for _, start := range []string{"300ms", "600ms"} {
+		s := operate(t, "wait "+start+"; rolling-restart async; wait 70s; pause; again acks=1; end")
+		assert.Contains(t, s.caption(), "This is one run")
+		study(s)
+		assert.Regexp(t, `would be worse: \d+ records? lost \(in [1-4] of 5 runs\)`, s.caption())
+		assert.Contains(t, s.caption(), "the guarantees are weaker")
+		assert.NotContains(t, s.caption(), "This is one run")
+	}
 }
 
 func TestAComparisonGoesIntoTheLinkAndTheReport(t *testing.T) {
@@ -56,7 +92,8 @@ func TestAComparisonGoesIntoTheLinkAndTheReport(t *testing.T) {
 	perform(t, s, "again acks=all; 10s")
 	table := s.Status().Incident.Table
 	assert.Contains(t, table.Rows, incident.Row{Label: "Lost", Own: "6", Other: "0", Tone: "good"})
-	assert.Contains(t, s.IncidentReport(""), "| | Your run | With `acks=all` |\n")
+	assert.Contains(t, s.IncidentReport(""),
+		"| | Your run | With `acks=all`, and so `enable.idempotence=true` |\n")
 	assert.Contains(t, s.IncidentReport(""), "| Lost | 6 | 0 |\n")
 
 	other := open(t, Options{Chrome: Canvas, Start: sandboxLesson})
@@ -134,7 +171,7 @@ func TestAgainRefusesWhatItCannotRun(t *testing.T) {
 
 // Any setting can be chosen after any history, and everything that is said has words and fits.
 func TestRandomIncidentsRunAgain(t *testing.T) {
-	missing := regexp.MustCompile(`[{}]|outcome\.|obstacle\.|again\.[a-z]|[Bb]roker 0|` + "``")
+	missing := regexp.MustCompile(`[{}]|outcome\.|obstacle\.|again\.[a-z]|cure-(name|price)|[Bb]roker 0|` + "``")
 	starts := []string{"defaults", "mirroring", "restart-eager", "zones", "challenge-lso"}
 	seeds := uint64(15)
 	if testing.Short() {
@@ -157,8 +194,8 @@ func TestRandomIncidentsRunAgain(t *testing.T) {
 		}
 		perform(t, s, "panel incident")
 		check()
-		offers := s.offers()
-		perform(t, s, incident.Line(offers[random.IntN(len(offers))].Change)+"; 8s")
+		menu := s.settingsMenu(nil)
+		perform(t, s, menu[random.IntN(len(menu))].Line+"; 8s")
 		check()
 		perform(t, s, "panel incident; begin; 1s; end")
 		check()

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
-	"highwater/viz/internal/replay"
 )
 
 // loseWrites lets the leader of orders-0 acknowledge records alone, and kills it.
@@ -16,9 +15,11 @@ const loseWrites = "cut b1 b2; cut b1 b3; wait 5s; kill b1; wait 20s"
 // requireFixHelps demands that the caption says that the worst damage is gone.
 func requireFixHelps(t *testing.T, s *Session) {
 	both := s.comparison.Replay()
-	require.True(t, both.EasesWorst())
-	if worst := &replay.Measures[both.Gains[0]]; worst.Stall == nil {
-		require.Contains(t, s.caption(), "*"+s.say("outcome."+worst.ID+"-none"))
+	require.NotEmpty(t, both.Gains)
+	worst := both.Worst()
+	require.Equal(t, worst, both.Gains[0].Measure)
+	if worst.Stall == nil {
+		require.Contains(t, s.caption(), s.say("outcome."+worst.ID+"-none"))
 	}
 }
 
@@ -76,7 +77,7 @@ func TestFixThatPreventsWritesNamesThatPrice(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := operate(t, c.moves+"; fix; end")
-			assert.Contains(t, s.caption(), "but "+s.say("outcome.failed", "n", c.records))
+			assert.Contains(t, s.caption(), s.say("outcome.failed", "n", c.records))
 		})
 	}
 }

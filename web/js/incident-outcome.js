@@ -3,8 +3,10 @@ import { byID, childrenOf, el, keyed, part, rich, setAttribute, text } from "./d
 
 /**
  * @typedef {{headline: string, tone: string, totals: string, causes: string[]}} Card
- * @typedef {{label: string, effect: string, tone: string, line: string}} Choice
- * @typedef {{title: string, note: string, choices: Choice[], buttons: Choice[]}} Again
+ * @typedef {{label: string, effect: string, tone: string, line: string, price?: string,
+ *   stale?: boolean}} Choice
+ * @typedef {{title: string, note: string, working: boolean, choices: Choice[],
+ *   buttons: Choice[]}} Again
  * @typedef {{label: string, own: string, other: string, tone: string}} Row
  * @typedef {{title: string, own: string, other: string, rows: Row[], notes: string[],
  *   buttons: Choice[]}} Table
@@ -48,19 +50,26 @@ function showButtons(/** @type {HTMLElement} */ row, /** @type {Choice[]} */ but
   });
 }
 
+/** A change that cannot be simulated is no button. @param {Choice} choice */
+function choiceItem(choice) {
+  const parts = [el("b"), " ", el("span"), " ", el("small")];
+  return el("li", {}, choice.line ? el("button", { type: "button" }, parts) : el("p", {}, parts));
+}
+
 /** @param {Again} again */
 function showAgain(again) {
   text(byID("again-title"), again.title);
   text(byID("again-note"), again.note);
-  keyed(byID("again-choices"), again.choices, (choice) => choice.line,
-    () => el("li", {}, el("button", { type: "button" }, el("b"), " ", el("span"))),
-    (item, choice) => {
-      const [button] = childrenOf(item);
-      const [label, effect] = childrenOf(button);
+  setAttribute(byID("again-choices"), "aria-busy", String(again.working));
+  keyed(byID("again-choices"), again.choices, (choice) => choice.line || choice.label,
+    choiceItem, (item, choice) => {
+      const [entry] = childrenOf(item);
+      const [label, effect, price] = childrenOf(entry);
       part(label, choice.label, rich);
       part(effect, choice.effect, rich);
-      setAttribute(button, "class", choice.tone);
-      setAttribute(button, "data-say", choice.line);
+      part(price, choice.price ?? "", rich);
+      setAttribute(entry, "class", `choice ${choice.stale ? "stale" : choice.tone}`);
+      if (choice.line) setAttribute(entry, "data-say", choice.line);
     });
   showButtons(byID("again-buttons"), again.buttons);
 }

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/world"
 	"highwater/internal/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/replay"
@@ -14,10 +13,12 @@ import (
 
 // Again is the list of settings with which the history can run again.
 type Again struct {
-	Title   string   `json:"title"`
-	Note    string   `json:"note"` // how far the trying is, or that nothing has helped
+	Title string `json:"title"`
+	Note  string `json:"note"` // how far the measuring is, or why the list is empty
+	// Working is set while changes are being measured.
+	Working bool     `json:"working"`
 	Choices []Choice `json:"choices"`
-	// Buttons show the other settings, hide the results, and stop the trying.
+	// Buttons show all settings, hide the results, and stop the measuring.
 	Buttons []Choice `json:"buttons"`
 }
 
@@ -26,7 +27,23 @@ type Choice struct {
 	Label  string `json:"label"`
 	Effect string `json:"effect"`
 	Tone   string `json:"tone"` // "good", "warn", "bad" or ""
-	Line   string `json:"line"`
+	Line   string `json:"line"` // empty for a change that cannot be simulated
+	// Price is what the change costs every day, which no single run shows.
+	Price string `json:"price,omitempty"`
+	// Stale is set if Effect was measured on an earlier part of the history.
+	Stale bool `json:"stale,omitempty"`
+}
+
+// Text is a choice in one paragraph.
+func (c Choice) Text() string {
+	text := c.Label
+	if c.Effect != "" {
+		text += ": " + c.Effect
+	}
+	if c.Price != "" {
+		text += ". " + c.Price
+	}
+	return text
 }
 
 // Table sets the outcomes of two runs side by side.
@@ -60,12 +77,36 @@ func (w Words) Change(c replay.Change) string {
 	return "`" + c.Setting.Key + "=" + c.Value + "`"
 }
 
-// With is the heading of the run with a change.
-func (w Words) With(c replay.Change) string {
-	if c.Remedy != nil {
-		return w.Change(c)
+// name is that of an effect's change, with the other configs that it alters.
+func (w Words) name(e *replay.Effect) string {
+	if len(e.Implied) == 0 {
+		return w.Change(e.Change)
 	}
-	return w.say("again.with", "change", w.Change(c))
+	return w.say("again.implies", "change", w.Change(e.Change),
+		"others", "`"+strings.Join(e.Implied, "`, `")+"`")
+}
+
+// With is the heading of the run with a change.
+func (w Words) With(e *replay.Effect) string {
+	if e.Change.Remedy != nil {
+		return w.Change(e.Change)
+	}
+	return w.say("again.with", "change", w.name(e))
+}
+
+// Advice is an entry of the list.
+func (w Words) Advice(a *replay.Advice) Choice {
+	choice := Choice{Price: w.say("cure-price." + a.ID)}
+	if !a.Simulated() {
+		choice.Label, choice.Effect = w.say("cure-name."+a.ID), w.say("again.not-simulated")
+		return choice
+	}
+	choice.Label, choice.Line = w.Change(a.Change), Line(a.Change)
+	if e := a.Effect; e != nil {
+		choice.Label, choice.Effect, choice.Stale = w.name(e), w.Effect(e), e.Stale
+		choice.Tone = Tone(e, a.Measure)
+	}
+	return choice
 }
 
 // Value is the value of a numeric setting, as a person says it.
@@ -85,88 +126,12 @@ func Line(c replay.Change) string {
 	return "again " + c.Setting.Key + "=" + c.Value
 }
 
-// Tone colours an effect. A side benefit has no colour.
-func Tone(e *replay.Effect) string {
-	switch {
-	case e.Verdict == replay.Better && e.EasesWorst():
-		return string(subject.Good)
-	case e.Verdict == replay.TradeOff:
-		return string(subject.Warn)
-	case e.Verdict == replay.Worse:
-		return string(subject.Bad)
-	}
-	return ""
-}
-
-// effectMost is how many gains, and how many prices, a phrase names.
-const effectMost = 2
-
-// Effect is a phrase such as "nothing lost, but writes wait 30 s".
-func (w Words) Effect(e *replay.Effect) string {
-	list := func(measures []int) string {
-		var phrases []string
-		for _, i := range measures {
-			m := &replay.Measures[i]
-			minor := m.Seconds || m.ID == "reads" && !e.Other.Reads.Open
-			if len(phrases) == 0 || len(phrases) < effectMost && !minor {
-				phrases = append(phrases, w.changed(m, e))
-			}
-		}
-		return strings.Join(phrases, ", ")
-	}
-	switch {
-	case e.Verdict == replay.Impossible:
-		return w.say("again.impossible")
-	case e.Verdict == replay.Same:
-		return w.say("again.same")
-	case len(e.Gains) > 0 && len(e.Prices) > 0:
-		return w.say("again.but", "gains", list(e.Gains), "prices", list(e.Prices))
-	case e.Verdict == replay.TradeOff:
-		return w.say("again.but", "gains", list(e.Gains), "prices", w.say("again.weaker"))
-	case e.Verdict == replay.Worse:
-		return w.say("again.worse", "prices", list(e.Prices))
-	}
-	return list(e.Gains)
-}
-
-// changed is a measure in the run with a change, beside the user's own if neither is zero.
-func (w Words) changed(m *replay.Measure, e *replay.Effect) string {
-	own, other := m.Of(&e.Own), m.Of(&e.Other)
-	switch {
-	case m.ID == "failed" && e.Other.Pending > 0:
-		return w.say("again.unacknowledged", "n", other+e.Other.Pending)
-	case m.Stall != nil && m.Stall(&e.Other).Open:
-		key, stalled := "again."+m.ID+"-open", m.Stall(&e.Other).Partitions
-		if before := m.Stall(&e.Own); before.Open && len(before.Partitions) > len(stalled) {
-			key = "again." + m.ID + "-fewer"
-		}
-		return w.say(key, "parts", w.partitions(stalled))
-	case own == 0 || other == 0 || m.Stall != nil && m.Stall(&e.Own).Open:
-		return w.Measure(m, &e.Other)
-	}
-	return w.say("again.instead", "other", w.Measure(m, &e.Other), "own", w.cell(m, &e.Own))
-}
-
-// cell is a measure of a settled run, without its name.
-func (w Words) cell(m *replay.Measure, o *world.Outcome) string {
-	switch {
-	case m.Seconds:
-	case m.Stall == nil:
-		return i18n.Number(m.Of(o))
-	case m.Stall(o).Open:
-		return w.say("again.cell-open")
-	case m.Of(o) == 0:
-		return w.say("again.cell-none")
-	}
-	return w.seconds(m.Of(o))
-}
-
 // alwaysInTable are the measures that a table has even if they are zero in both runs.
 var alwaysInTable = []string{"lost", "duplicated", "failed", "writes", "reads"}
 
 // Table compares two runs. If the result is hidden, nothing in it depends on the second.
 func (w Words) Table(e *replay.Effect, hidden bool) *Table {
-	t := &Table{Title: w.With(e.Change), Own: w.say("fix.original"), Other: w.say("again.other")}
+	t := &Table{Title: w.With(e), Own: w.say("fix.original"), Other: w.say("again.other")}
 	other := &e.Other
 	if hidden {
 		other = &e.Own
@@ -185,9 +150,9 @@ func (w Words) Table(e *replay.Effect, hidden bool) *Table {
 		}
 		row := Row{Label: w.say("again.row-" + m.ID), Own: w.cell(m, &e.Own),
 			Other: w.cell(m, other)}
-		if slices.Contains(e.Gains, i) {
+		if sign := e.Compare(m); sign < 0 && e.Verdict != replay.Impossible {
 			row.Tone = string(subject.Good)
-		} else if slices.Contains(e.Prices, i) {
+		} else if sign > 0 && e.Verdict != replay.Impossible {
 			row.Tone = string(subject.Bad)
 		}
 		t.Rows = append(t.Rows, row)
@@ -219,9 +184,9 @@ func (w Words) skipped(commands []string) string {
 }
 
 // Comparison is the caption at a step of a replay: the verdict, and at their parting how the runs
-// differ.
-func (w Words) Comparison(r *replay.Replay, step int) string {
-	with := w.With(r.Change)
+// differ. e is the effect over all start times, or that of the replay until those are measured.
+func (w Words) Comparison(r *replay.Replay, e *replay.Effect, step int) string {
+	with := w.With(e)
 	var sentences []string
 	switch {
 	case step == r.Parting && step > 0:
@@ -232,7 +197,10 @@ func (w Words) Comparison(r *replay.Replay, step int) string {
 	if r.Change.Remedy != nil {
 		with = w.say("again.with-fix")
 	}
-	sentences = append(sentences, events.Capital(with)+": *"+w.Effect(&r.Effect)+".*")
+	sentences = append(sentences, events.Capital(with)+": *"+w.Effect(e)+".*")
+	if e.Runs == 1 && e.Verdict != replay.Impossible {
+		sentences = append(sentences, w.say("again.one-run"))
+	}
 	if len(r.Skipped) > 0 {
 		sentences = append(sentences, w.skipped(r.Skipped))
 	}

@@ -66,7 +66,7 @@ func effects(list *Again) (lines []string) {
 	}
 	for _, c := range list.Choices {
 		if c.Effect != "" {
-			lines = append(lines, c.Label+": "+c.Effect)
+			lines = append(lines, c.Text())
 		}
 	}
 	return lines

@@ -44,11 +44,10 @@ func (p painter) outcomeRows() (rows []row) {
 	add(row{kind: titleRow, text: p.Again.Title})
 	add(row{kind: noteRow, text: p.Again.Note})
 	for _, c := range p.Again.Choices {
-		text := c.Label
-		if c.Effect != "" {
-			text += ": " + c.Effect
+		if c.Stale {
+			c.Tone = ""
 		}
-		add(row{kind: choiceRow, text: text, line: c.Line, tone: c.Tone})
+		add(row{kind: choiceRow, text: c.Text(), line: c.Line, tone: c.Tone})
 	}
 	add(row{kind: buttonsRow, text: p.Again.Title})
 	return rows

@@ -31,6 +31,28 @@ func (c Change) weakens(w *world.World) bool {
 	})
 }
 
+// implied lists the producers' configs that differ between the ends of two runs, other than those
+// that the change names. Kafka rejects some pairs, and turns idempotence on or off to suit others.
+func (c Change) implied(own, other *world.World) (configs []string) {
+	if c.Setting == nil {
+		return nil
+	}
+	for _, key := range []string{"acks", "enable.idempotence", "retries",
+		"max.in.flight.requests.per.connection"} {
+		if c.Setting.Key == key {
+			continue
+		}
+		for _, changed := range other.Producers {
+			before, value := own.Producer(changed.Client.Name), producerValue(changed, key)
+			if config := key + "=" + value; before != nil && producerValue(before, key) != value &&
+				!slices.Contains(configs, config) {
+				configs = append(configs, config)
+			}
+		}
+	}
+	return configs
+}
+
 // configs are those that the change sets in a scope.
 func (c Change) configs(in scope) []lesson.Setting {
 	const strategy = "partition.assignment.strategy"

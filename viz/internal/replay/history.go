@@ -1,6 +1,8 @@
 package replay
 
 import (
+	"slices"
+
 	"highwater/core/api"
 	"highwater/core/trace"
 )
@@ -8,7 +10,9 @@ import (
 // History is the commands of a timeline with their times. The clock runs between them.
 type History struct {
 	actions []action
-	End     api.Time
+	// setup is how many of the actions are the scenario's, and not the user's.
+	setup int
+	End   api.Time
 	// Clocked is how long the clock has run, which is what a replay costs.
 	Clocked api.Span
 }
@@ -18,10 +22,10 @@ type action struct {
 	entry trace.Entry // without its step, which folding changes
 }
 
-// HistoryOf reads a whole timeline.
-func HistoryOf(tl *trace.Timeline) History {
+// HistoryOf reads a whole timeline, whose journal has the user's entries from ownFrom on.
+func HistoryOf(tl *trace.Timeline, ownFrom int) History {
 	h := History{End: endOf(tl, tl.Len())}
-	for _, entry := range tl.Journal().Lines {
+	for i, entry := range tl.Journal().Lines {
 		at := endOf(tl, entry.At)
 		if entry.IsClock() {
 			h.Clocked += api.Span(endOf(tl, entry.At+1) - at)
@@ -29,7 +33,20 @@ func HistoryOf(tl *trace.Timeline) History {
 		}
 		entry.At = 0
 		h.actions = append(h.actions, action{at, entry})
+		if i < ownFrom {
+			h.setup++
+		}
 	}
+	return h
+}
+
+// delayed returns the history in which the user begins later.
+func (h History) delayed(by api.Span) History {
+	h.actions = slices.Clone(h.actions)
+	for i := h.setup; i < len(h.actions); i++ {
+		h.actions[i].at = h.actions[i].at.Add(by)
+	}
+	h.End = h.End.Add(by)
 	return h
 }
 

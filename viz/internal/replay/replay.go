@@ -15,6 +15,7 @@ const window = 3 * slice
 // Replay is a history played twice, up to a little after the runs part: as it was, and with a
 // change.
 type Replay struct {
+	// Effect is that of these two runs alone.
 	Effect
 	Original, Changed *trace.Timeline
 	// Start is the step of Original from which it has ticks.
@@ -26,7 +27,7 @@ type Replay struct {
 }
 
 func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
-	r := &Replay{Effect: effectOf(other.change, own.result, other.result)}
+	r := &Replay{Effect: effectOf(other.change, []*result{own.result}, []*result{other.result})}
 	differs := r.difference()
 	var times []api.Time
 	for _, m := range slices.Concat(own.result.marks, other.result.marks) {
@@ -60,14 +61,10 @@ func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
 // difference. Records fail long after the stall that shows why, so they come last.
 func (r *Replay) difference() func(own, other *world.Outcome) bool {
 	sign := 0
-	differing := slices.Concat(r.Gains, r.Prices)
-	slices.Sort(differing)
-	for _, i := range slices.Backward(differing) {
-		if r.Measure == nil || Measures[i].ID != "failed" {
-			r.Measure, sign = &Measures[i], 1
-			if slices.Contains(r.Gains, i) {
-				sign = -1
-			}
+	for i := range slices.Backward(Measures) {
+		if m := &Measures[i]; r.Compare(m) != 0 && (r.Measure == nil || m.ID != "failed") &&
+			r.Verdict != Impossible {
+			r.Measure, sign = m, r.Compare(m)
 		}
 	}
 	return func(own, other *world.Outcome) bool {

@@ -34,50 +34,41 @@ type Setting struct {
 	// values are in ascending order if the setting is Numeric.
 	values  string
 	Numeric bool
-	// matters names the measures for which it is tried unasked. Without any, it always is.
-	matters string
 	// safer lists the values from the weakest guarantee to the strongest, if they differ in that.
-	// Stepping down to one of the lucky ones helps only by luck.
-	safer, lucky string
+	safer string
 }
 
 // settings are in the order in which they are offered.
 var settings = []Setting{
-	{Key: "acks", scope: ofProducer, values: "all 1 0", safer: "0 1 all", lucky: "0"},
+	{Key: "acks", scope: ofProducer, values: "all 1 0", safer: "0 1 all"},
 	{Key: "enable.idempotence", scope: ofProducer, values: "true false", safer: "false true"},
 	{Key: "min.insync.replicas", scope: ofTopic, values: "1 2 3", Numeric: true, safer: "1 2 3"},
-	{Key: factorKey, scope: ofTopic, values: "1 2 3 4 5", Numeric: true, safer: "1 2 3 4 5",
-		lucky: "1 2 3 4"},
+	{Key: factorKey, scope: ofTopic, values: "1 2 3 4 5", Numeric: true, safer: "1 2 3 4 5"},
 	{Key: "unclean.leader.election.enable", scope: ofTopic, values: "false true",
 		safer: "true false"},
 	{Key: protocolKey, scope: ofConsumer, values: "eager cooperative consumer"},
 	{Key: "compaction", scope: ofCluster, values: "kafka coordinated"},
 	{Key: "broker.session.timeout.ms", scope: ofCluster, values: "6000 9000 18000 30000",
-		Numeric: true, matters: "lost writes reads"},
+		Numeric: true},
 	{Key: "replica.lag.time.max.ms", scope: ofCluster, values: "5000 10000 30000 60000",
-		Numeric: true, matters: "writes unreadable"},
-	{Key: "request.timeout.ms", scope: ofProducer, values: "5000 10000 20000 30000",
-		Numeric: true, matters: "writes duplicated"},
+		Numeric: true},
+	{Key: "request.timeout.ms", scope: ofProducer, values: "5000 10000 20000 30000", Numeric: true},
 	{Key: "delivery.timeout.ms", scope: ofProducer, values: "35000 60000 120000 600000",
-		Numeric: true, matters: "failed"},
-	{Key: "retries", scope: ofProducer, values: "0 2147483647", matters: "failed"},
+		Numeric: true},
+	{Key: "retries", scope: ofProducer, values: "0 2147483647"},
 	{Key: "transaction.timeout.ms", scope: ofProducer, values: "10000 30000 60000 900000",
-		Numeric: true, matters: "unreadable reads failed"},
-	{Key: sessionKey, scope: ofConsumer, values: "6000 10000 20000 45000", Numeric: true,
-		matters: "reads"},
+		Numeric: true},
+	{Key: sessionKey, scope: ofConsumer, values: "6000 10000 20000 45000", Numeric: true},
 	{Key: "max.poll.interval.ms", scope: ofConsumer, values: "10000 30000 60000 300000",
-		Numeric: true, matters: "reads reread"},
-	{Key: "max.poll.records", scope: ofConsumer, values: "1 5 50 500", Numeric: true,
-		matters: "skipped reread behind"},
-	{Key: "enable.auto.commit", scope: ofConsumer, values: "true false", matters: "reread"},
-	{Key: "auto.offset.reset", scope: ofConsumer, values: "earliest latest",
-		matters: "skipped reread"},
-	{Key: "offsets.retention.minutes", scope: ofCluster, values: "1 60 1440 10080", Numeric: true,
-		matters: "skipped reread"},
+		Numeric: true},
+	{Key: "max.poll.records", scope: ofConsumer, values: "1 5 50 500", Numeric: true},
+	{Key: "enable.auto.commit", scope: ofConsumer, values: "true false"},
+	{Key: "auto.offset.reset", scope: ofConsumer, values: "earliest latest"},
+	{Key: "offsets.retention.minutes", scope: ofCluster, values: "1 60 1440 10080", Numeric: true},
 	{Key: "retention.ms", scope: ofTopic, values: "60000 3600000 86400000 604800000",
-		Numeric: true, matters: "skipped"},
+		Numeric: true},
 	{Key: "delete.retention.ms", scope: ofTopic, values: "60000 3600000 86400000 604800000",
-		Numeric: true, matters: "resurrected"},
+		Numeric: true},
 }
 
 // Find returns the setting with a key, or nil.
@@ -121,8 +112,7 @@ func (s *Setting) inEffect(w *world.World) (values []string) {
 	case ofProducer:
 		for _, p := range w.Producers {
 			if s.Key != "transaction.timeout.ms" || p.Client.Config.TransactionalID != "" {
-				value, _ := p.Client.Config.Get(s.Key) // a test checks that every key is known
-				values = append(values, strings.Replace(value, "-1", "all", 1))
+				values = append(values, producerValue(p, s.Key))
 			}
 		}
 	case ofConsumer:
@@ -153,6 +143,11 @@ func topicValue(t *metadata.Topic, key string) string {
 	return value
 }
 
+func producerValue(p *world.Producer, key string) string {
+	value, _ := p.Client.Config.Get(key) // a test checks that every key is known
+	return strings.Replace(value, "-1", "all", 1)
+}
+
 func memberValue(m *world.Member, key string) string {
 	if key == protocolKey {
 		return m.Config.Protocol()
@@ -160,47 +155,20 @@ func memberValue(m *world.Member, key string) string {
 	return actions.ConsumerValue(m, key)
 }
 
-// Offer is a change that makes a difference to a world's settings.
-type Offer struct {
-	Change
-	// Tried is set if it is worth trying unasked.
-	Tried bool
-}
-
-// Offers lists the changes for a world whose history has an outcome. Of the many values of a
-// timeout, it has only the lowest and the highest.
-func Offers(w *world.World, o *world.Outcome) (offers []Offer) {
+// Menu lists the changes that make a difference to a world's settings. Of the many values of a
+// timeout or a size, it has only the lowest and the highest.
+func Menu(w *world.World) (changes []Change) {
 	for i := range settings {
 		s := &settings[i]
 		current, values := s.inEffect(w), s.Values(w)
-		if s.Numeric && s.matters != "" {
+		if s.Numeric && s.safer == "" {
 			values = []string{values[0], values[len(values)-1]}
 		}
-		tried := s.matters == "" || slices.ContainsFunc(Measures, func(m Measure) bool {
-			return m.Of(o) > 0 && slices.Contains(strings.Fields(s.matters), m.ID)
-		})
 		for _, value := range values {
 			if slices.ContainsFunc(current, func(v string) bool { return v != value }) {
-				offers = append(offers, Offer{Change{Setting: s, Value: value}, tried})
+				changes = append(changes, Change{Setting: s, Value: value})
 			}
 		}
 	}
-	return offers
-}
-
-// Likeliest returns the changes that are worth trying, first those of a config that has held up
-// the writes or the reads.
-func Likeliest(offers []Offer, o *world.Outcome) []Change {
-	var first, others []Change
-	for _, offer := range offers {
-		switch s := offer.Setting; {
-		case !offer.Tried:
-		case s != nil && o.Lost == 0 &&
-			(s.Key == o.Writes.Obstacle.Config || s.Key == o.Reads.Obstacle.Config):
-			first = append(first, offer.Change)
-		default:
-			others = append(others, offer.Change)
-		}
-	}
-	return append(first, others...)
+	return changes
 }

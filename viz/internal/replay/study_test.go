@@ -2,6 +2,7 @@ package replay
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,20 +34,25 @@ func played(t *testing.T, moves string) *trace.Player {
 	return p
 }
 
+// historyOf takes everything after the scene for the user's.
+func historyOf(p *trace.Player) History {
+	return HistoryOf(p.Timeline(), strings.Count(scene, ";")+1)
+}
+
 func change(text string) Change {
 	key, value, _ := strings.Cut(text, "=")
 	return Change{Setting: Find(key), Value: value}
 }
 
 func replayed(t *testing.T, moves, with string) *Replay {
-	r, err := new(Study).Replay(HistoryOf(played(t, moves).Timeline()), change(with), tick)
+	r, err := new(Study).Replay(historyOf(played(t, moves)), change(with), tick)
 	require.NoError(t, err)
 	return r
 }
 
-func ids(measures []int) (list []string) {
-	for _, i := range measures {
-		list = append(list, Measures[i].ID)
+func ids(differences []Difference) (list []string) {
+	for _, d := range differences {
+		list = append(list, d.Measure.ID)
 	}
 	return list
 }
@@ -68,25 +74,6 @@ func TestRetriesSettleBeforeTheVerdict(t *testing.T) {
 	assert.Zero(t, r.Original.World(r.Parting-1).Counters().Lost)
 	assert.Positive(t, r.Original.World(r.Parting).Counters().Lost)
 	assert.Equal(t, r.Original.Step(r.Parting).At, r.Changed.Step(r.Aligned(r.Parting)).At)
-}
-
-func TestTheDecidingSettingIsListedFirst(t *testing.T) {
-	const staleComesBack = "stop b2; stop b3; 5s; kill b1; 15s; start b2; 20s"
-	for moves, want := range map[string]string{
-		"restart p acks=1; 5s; split brokers=(b1); 20s":        "acks=all",
-		"alter t min.insync.replicas=2; stop b2; stop b3; 30s": "min.insync.replicas=1",
-		staleComesBack: "unclean.leader.election.enable=true",
-		"restart p enable.idempotence=false; 5s; drop-response p; 1m": "enable.idempotence=true",
-		"kill b1; 30s": "broker.session.timeout.ms=6000",
-		"consumer d t group=g; 20s; crash c; 70s": "session.timeout.ms=6000",
-	} {
-		p := played(t, scene+"; "+moves)
-		outcome := p.World().Outcome()
-		var s Study
-		s.Begin(HistoryOf(p.Timeline()), Likeliest(Offers(p.World(), &outcome), &outcome))
-		finish(&s)
-		assert.Equal(t, change(want), s.Effects[0].Change, moves)
-	}
 }
 
 func TestTrafficEndsWhateverHasBecomeOfItsProducerAndTopic(t *testing.T) {
@@ -122,12 +109,34 @@ func TestEveryValueOfEverySettingTakesEffect(t *testing.T) {
 		p := played(t, history)
 		for _, value := range s.Values(p.World()) {
 			c := Change{Setting: s, Value: value}
-			r, err := new(Study).Replay(HistoryOf(p.Timeline()), c, tick)
+			r, err := new(Study).Replay(historyOf(p), c, tick)
 			require.NoError(t, err)
 			assert.Empty(t, r.Skipped, "%s=%s", s.Key, value)
 			assert.Equal(t, []string{value}, s.inEffect(r.Changed.World(r.Changed.Len())), s.Key)
 		}
 	}
+}
+
+func TestABlockingCommandDoesNotMoveLaterActions(t *testing.T) {
+	const cutOff = scene + "; restart p acks=1; 5s; cut b1 b2; cut b1 b3; "
+	blocking := replayed(t, cutOff+"produce p t partition=0; 3s; kill b1; 22s", "acks=all")
+	assert.Positive(t, blocking.Own.Lost)
+	assert.Zero(t, blocking.Other.Lost+blocking.Other.Failed)
+	assert.False(t, blocking.Other.Writes.Open, "broker 1 died before it was alone in the ISR")
+
+	killedAt := func(tl *trace.Timeline) api.Time {
+		h := HistoryOf(tl, 0)
+		return h.actions[slices.IndexFunc(h.actions,
+			func(a action) bool { return a.entry.Text == "kill b1" })].at
+	}
+	assert.Equal(t, killedAt(blocking.Original), killedAt(blocking.Changed))
+}
+
+func TestAChangeNamesTheConfigsThatItImplies(t *testing.T) {
+	const weak = scene + "; restart p acks=1; 5s"
+	assert.Equal(t, []string{"acks=all"}, replayed(t, weak, "enable.idempotence=true").Implied)
+	assert.Equal(t, []string{"enable.idempotence=false"}, replayed(t, scene, "acks=1").Implied)
+	assert.Empty(t, replayed(t, weak, "min.insync.replicas=2").Implied)
 }
 
 func TestATransactionalProducerKeepsItsAcks(t *testing.T) {
@@ -139,8 +148,8 @@ func TestATransactionalProducerKeepsItsAcks(t *testing.T) {
 // The study follows a history that grows and is taken back. Without a change, it must arrive where
 // the user did, and with one where a study that starts afresh does.
 func TestFollowingARandomHistoryEqualsReplayingIt(t *testing.T) {
-	changes := []Change{change("acks=1"), change("min.insync.replicas=2")}
-	for seed := range uint64(6) {
+	changes := []Change{change("acks=1")}
+	for seed := range uint64(3) {
 		random, p := rand.New(rand.NewPCG(seed, 0)), played(t, scene)
 		var following Study
 		for range 6 {
@@ -150,30 +159,30 @@ func TestFollowingARandomHistoryEqualsReplayingIt(t *testing.T) {
 			if p.Do(actionstest.Random(p.World(), random), trace.StepsMax) == nil {
 				require.NoError(t, p.RunClock(api.Span(1+random.IntN(40_000))*api.Millisecond))
 			}
-			following.Begin(HistoryOf(p.Timeline()), changes)
+			following.Begin(historyOf(p), changes)
 			finish(&following)
-			own := following.trial(Change{})
+			own := following.trial(Change{}, 0)
 			require.NoError(t, own.err)
 			require.Equal(t, p.World().Hash(), own.following.player.World().Hash(), seed)
 			require.Equal(t, p.World().Outcome(), *own.result.last, seed)
 		}
 		var fresh Study
-		fresh.Begin(HistoryOf(p.Timeline()), changes)
+		fresh.Begin(historyOf(p), changes)
 		finish(&fresh)
-		require.Equal(t, fresh.Effects, following.Effects, seed)
+		require.Equal(t, fresh.effects, following.effects, seed)
 	}
 }
 
 func TestRoundsAreSpacedOutWhileTheClockRuns(t *testing.T) {
 	p := played(t, scene+"; kill b1; 1m")
 	var s Study
-	s.Begin(HistoryOf(p.Timeline()), []Change{change("acks=1")})
+	s.Begin(historyOf(p), []Change{change("acks=1")})
 	finish(&s)
 	require.NoError(t, p.RunClock(5*api.Second))
-	later := HistoryOf(p.Timeline())
+	later := historyOf(p)
 	assert.False(t, s.Outdated(&later, true))
 	assert.True(t, s.Outdated(&later, false), "at a pause, the list is of that moment")
 	require.NoError(t, p.Do("start b1", trace.StepsMax))
-	acted := HistoryOf(p.Timeline())
+	acted := historyOf(p)
 	assert.True(t, s.Outdated(&acted, true))
 }

@@ -5,7 +5,6 @@ import (
 	"sort"
 
 	"highwater/core/api"
-	"highwater/core/line"
 	"highwater/core/trace"
 	"highwater/core/world"
 	"highwater/viz/cluster"
@@ -22,9 +21,6 @@ const (
 	settleTime = 50 * api.Second
 	retryTime  = 130 * api.Second
 )
-
-// creating are the verbs without which a run has nothing to compare.
-var creating = []string{"cluster", "topic", "producer", "consumer", "restart", "restart-group"}
 
 // cursor is how far a run has followed a history.
 type cursor struct {
@@ -64,7 +60,7 @@ func (c *cursor) step(h *History, change Change, length api.Span) error {
 	switch {
 	case c.next < len(h.actions) && c.reached >= until:
 		c.next++
-		return c.give(h.actions[c.next-1].entry, change)
+		return c.giveOnTime(h, change)
 	case c.atEnd(h) && c.last == nil:
 		return c.stopTraffic()
 	case c.atEnd(h):
@@ -76,24 +72,6 @@ func (c *cursor) step(h *History, change Change, length api.Span) error {
 	c.reached = min(from.Add(length-from.Since()%length), until)
 	if c.reached > now {
 		return c.player.RunClock(api.Span(c.reached - now))
-	}
-	return nil
-}
-
-func (c *cursor) give(entry trace.Entry, change Change) error {
-	if entry.RunOn {
-		return c.player.Again(entry, trace.StepsMax)
-	}
-	l, err := line.Parse(entry.Text)
-	if err != nil {
-		return err
-	}
-	if c.player.Do(change.apply(c.player.World(), l).String(), trace.StepsMax) != nil {
-		c.skipped = append(c.skipped, entry.Text)
-		c.incomplete = c.incomplete || slices.Contains(creating, l.Verb)
-	}
-	if len(c.player.World().Clusters) == 0 {
-		return ErrNoCluster
 	}
 	return nil
 }
@@ -141,6 +119,7 @@ type result struct {
 // trial plays a history with a change, a slice at a time, and follows it as it grows.
 type trial struct {
 	change Change
+	run    int // the index of its delay
 	// checkpoints are oldest first. The first one is before the first command.
 	checkpoints []*cursor
 	following   *cursor
@@ -150,9 +129,9 @@ type trial struct {
 	err    error
 }
 
-func newTrial(c Change) *trial {
+func newTrial(c Change, run int) *trial {
 	start := &cursor{player: trace.NewPlayer(trace.Empty(trace.Journal{}), 0), reached: api.Start}
-	return &trial{change: c, checkpoints: []*cursor{start}, following: start.fork()}
+	return &trial{change: c, run: run, checkpoints: []*cursor{start}, following: start.fork()}
 }
 
 // retarget takes a trial back to where a new history still agrees with the old one.

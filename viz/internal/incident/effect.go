@@ -1,0 +1,100 @@
+package incident
+
+import (
+	"strings"
+
+	"highwater/core/world"
+	"highwater/internal/subject"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/replay"
+)
+
+// Tone colours an effect. It is green only if it cures a measure in every run.
+func Tone(e *replay.Effect, m *replay.Measure) string {
+	switch {
+	case e.Cures(m):
+		return string(subject.Good)
+	case e.Verdict == replay.TradeOff:
+		return string(subject.Warn)
+	case e.Verdict == replay.Worse:
+		return string(subject.Bad)
+	}
+	return ""
+}
+
+// effectMost is how many gains, and how many prices, a phrase names. Harm is always named.
+const effectMost = 2
+
+// Effect is a phrase such as "nothing lost, but writes wait 30 s".
+func (w Words) Effect(e *replay.Effect) string {
+	if e.Verdict == replay.Impossible {
+		return w.say("again.impossible")
+	}
+	gains, prices := w.differences(e, e.Gains, false), w.differences(e, e.Prices, true)
+	if e.Weakens {
+		prices = append(prices, w.say("again.weaker"))
+	}
+	if e.Verdict == replay.Same {
+		gains = []string{w.say("again.same")}
+	}
+	switch gain, price := strings.Join(gains, ", "), strings.Join(prices, ", "); {
+	case e.Verdict == replay.Worse && gain != "":
+		return w.say("again.worse-though", "prices", price, "gains", gain)
+	case e.Verdict == replay.Worse:
+		return w.say("again.worse", "prices", price)
+	case price != "":
+		return w.say("again.but", "gains", gain, "prices", price)
+	default:
+		return gain
+	}
+}
+
+// differences words the most severe gains or prices, and says which of them depend on the timing.
+func (w Words) differences(e *replay.Effect, list []replay.Difference,
+	prices bool) (phrases []string) {
+	for _, d := range list {
+		minor := d.Measure.Seconds || d.Measure.ID == "reads" && !d.Other.Reads.Open
+		if len(phrases) > 0 && (minor || len(phrases) >= effectMost) && !(prices && d.Harm()) {
+			continue
+		}
+		phrase := w.changed(&d)
+		if d.Runs < e.Runs {
+			phrase = w.say("again.sometimes", "what", phrase, "n", d.Runs, "runs", e.Runs)
+		}
+		phrases = append(phrases, phrase)
+	}
+	return phrases
+}
+
+// changed is a measure in the run with a change, beside the user's own if neither is zero.
+func (w Words) changed(d *replay.Difference) string {
+	m := d.Measure
+	own, other := m.Of(&d.Own), m.Of(&d.Other)
+	switch {
+	case m.ID == "failed" && d.Other.Pending > 0:
+		return w.say("again.unacknowledged", "n", other+d.Other.Pending)
+	case m.Stall != nil && m.Stall(&d.Other).Open:
+		key, stalled := "again."+m.ID+"-open", m.Stall(&d.Other).Partitions
+		if before := m.Stall(&d.Own); before.Open && len(before.Partitions) > len(stalled) {
+			key = "again." + m.ID + "-fewer"
+		}
+		return w.say(key, "parts", w.partitions(stalled))
+	case own == 0 || other == 0 || m.Stall != nil && m.Stall(&d.Own).Open:
+		return w.Measure(m, &d.Other)
+	}
+	return w.say("again.instead", "other", w.Measure(m, &d.Other), "own", w.cell(m, &d.Own))
+}
+
+// cell is a measure of a settled run, without its name.
+func (w Words) cell(m *replay.Measure, o *world.Outcome) string {
+	switch {
+	case m.Seconds:
+	case m.Stall == nil:
+		return i18n.Number(m.Of(o))
+	case m.Stall(o).Open:
+		return w.say("again.cell-open")
+	case m.Of(o) == 0:
+		return w.say("again.cell-none")
+	}
+	return w.seconds(m.Of(o))
+}

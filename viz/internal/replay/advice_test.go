@@ -1,0 +1,134 @@
+package replay
+
+import (
+	"flag"
+	"math/rand/v2"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
+	"highwater/core/api"
+	"highwater/core/trace"
+	"highwater/core/world"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/actionstest"
+)
+
+// advised is the measured list for a history.
+func advised(p *trace.Player) []Advice {
+	var s Study
+	advice := Advise(p.World())
+	s.Begin(historyOf(p), Changes(advice))
+	finish(&s)
+	return s.Ranked(advice)
+}
+
+func TestTheCauseChoosesTheChanges(t *testing.T) {
+	for name, c := range map[string]struct{ moves, want string }{
+		"a split with acks=1":   {"restart p acks=1; 5s; split brokers=(b1); 20s", "acks-all outbox"},
+		"a split with acks=all": {"split brokers=(b1); 45s", "short-request redundant-network"},
+		"too few replicas": {"alter t min.insync.replicas=2; stop b2; stop b3; 30s",
+			"restore-replica lower-min-isr"},
+		"only a stale replica": {"stop b2; stop b3; 5s; kill b1; 15s; start b2; 20s",
+			"restore-replica higher-min-isr unclean-election"},
+		"a lost response": {"restart p enable.idempotence=false; 5s; drop-response p; 40s",
+			"idempotence deduplicate"},
+		"a killed broker":    {"kill b1; 30s", "short-broker-session spread-replicas"},
+		"a crashed consumer": {"consumer d t group=g; 20s; crash c; 55s", "short-session supervise"},
+		"a rebalance loop": {"restart-group g max.poll.interval.ms=10000; 10s; " +
+			"processing-time c 5s; 100s", "small-polls long-poll"},
+		"nothing": {"alter t retention.ms=86400000; 10s", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var listed []string
+			for _, a := range advised(played(t, scene+"; "+c.moves)) {
+				listed = append(listed, a.ID)
+			}
+			want := strings.Fields(c.want)
+			require.GreaterOrEqual(t, len(listed), len(want), listed)
+			assert.Equal(t, c.want, strings.Join(listed[:len(want)], " "), listed)
+			assert.Equal(t, len(want) == 0, len(listed) == 0)
+		})
+	}
+}
+
+func TestAWeakerGuaranteeNeverStandsAboveACure(t *testing.T) {
+	writes := &Measures[measureIndex("writes")]
+	stalled := world.Outcome{Writes: world.Stall{Length: 30 * api.Second}}
+	var s Study
+	var advice []Advice
+	for i, c := range []struct {
+		change  string
+		other   world.Outcome
+		weakens bool
+	}{
+		{"acks=1", world.Outcome{Lost: 1}, true},
+		{"retries=0", stalled, false},
+		{"min.insync.replicas=1", world.Outcome{}, true},
+		{"request.timeout.ms=5000", world.Outcome{}, false},
+	} {
+		e := judge([]Pair{{Own: stalled, Other: c.other}}, c.weakens)
+		e.Change = change(c.change)
+		s.effects = append(s.effects, e)
+		advice = append(advice,
+			Advice{ID: c.change, Change: e.Change, Measure: writes, cause: i, weakens: c.weakens})
+	}
+	var order []string
+	for _, a := range s.Ranked(advice) {
+		order = append(order, a.ID)
+	}
+	assert.Equal(t,
+		[]string{"request.timeout.ms=5000", "min.insync.replicas=1", "retries=0", "acks=1"}, order)
+	assert.Empty(t, s.Ranked(advice[:1]), "a change that loses records never comes first")
+}
+
+func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
+	texts, err := i18n.Parse(assets.Texts)
+	require.NoError(t, err)
+	obstacles := regexp.MustCompile(`(?m)^obstacle\.(\S+)`).FindAllStringSubmatch(assets.Texts, -1)
+	source, err := os.ReadFile("../../../core/internal/audit/damage.go")
+	require.NoError(t, err)
+	damage := regexp.MustCompile(`Reason = "(\S+)"`).FindAllStringSubmatch(string(source), -1)
+	require.NotEmpty(t, obstacles)
+	require.NotEmpty(t, damage)
+	for _, match := range append(obstacles, damage...) {
+		assert.Contains(t, []int{2, 3}, len(curesOf(match[1])), match[1])
+	}
+	for _, row := range causes {
+		for _, c := range row.cures {
+			assert.True(t, texts.Has("cure-price."+c.id), c.id)
+			assert.Equal(t, c.key == "", texts.Has("cure-name."+c.id), c.id)
+			assert.Equal(t, c.key == "", Find(c.key) == nil, c.id)
+		}
+	}
+}
+
+var incidents = flag.Uint64("incidents", 6, "how many random incidents to advise on")
+
+func TestNoFirstSuggestionLosesRecords(t *testing.T) {
+	var measured int
+	for seed := range *incidents {
+		random, p := rand.New(rand.NewPCG(seed, 7)), played(t, scene)
+		for actions := 0; actions < 3 || len(Advise(p.World())) == 0 && actions < 12; actions++ {
+			if p.Do(actionstest.Random(p.World(), random), trace.StepsMax) == nil {
+				require.NoError(t, p.RunClock(api.Span(1+random.IntN(15_000))*api.Millisecond))
+			}
+		}
+		list := advised(p)
+		if len(list) == 0 || !list[0].Simulated() {
+			continue
+		}
+		measured++
+		r, err := new(Study).Replay(historyOf(p), list[0].Change, slice)
+		require.NoError(t, err)
+		assert.LessOrEqual(t, r.Other.Lost, r.Own.Lost, "seed %d: %s", seed, list[0].ID)
+		assert.LessOrEqual(t, r.Other.Skipped, r.Own.Skipped, "seed %d: %s", seed, list[0].ID)
+	}
+	t.Logf("%d of %d first suggestions are simulated", measured, *incidents)
+	assert.Positive(t, measured)
+}

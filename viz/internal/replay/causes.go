@@ -1,0 +1,138 @@
+package replay
+
+// A cure is something that an engineer would change. Its ID is the key of its standing price, and
+// of its name if it has no setting: those cannot be simulated.
+type cure struct {
+	id string
+	// key is the setting, and value says what it becomes: a value, or one of the steps below.
+	key, value string
+}
+
+// How a numeric setting moves from the values in effect.
+const (
+	lowest  = "lowest"
+	highest = "highest"
+	oneLess = "one less"
+	oneMore = "one more"
+)
+
+var (
+	acksAll            = cure{"acks-all", "acks", "all"}
+	idempotence        = cure{"idempotence", "enable.idempotence", "true"}
+	higherMinISR       = cure{"higher-min-isr", "min.insync.replicas", "2"}
+	lowerMinISR        = cure{"lower-min-isr", "min.insync.replicas", oneLess}
+	moreReplicas       = cure{"more-replicas", factorKey, oneMore}
+	cleanElection      = cure{"clean-election", "unclean.leader.election.enable", "false"}
+	uncleanElection    = cure{"unclean-election", "unclean.leader.election.enable", "true"}
+	shortBrokerSession = cure{"short-broker-session", "broker.session.timeout.ms", lowest}
+	shortReplicaLag    = cure{"short-replica-lag", "replica.lag.time.max.ms", lowest}
+	shortRequest       = cure{"short-request", "request.timeout.ms", lowest}
+	longDelivery       = cure{"long-delivery", "delivery.timeout.ms", highest}
+	retries            = cure{"retries", "retries", highest}
+	shortTransaction   = cure{"short-transaction", "transaction.timeout.ms", lowest}
+	shortSession       = cure{"short-session", sessionKey, lowest}
+	shortPoll          = cure{"short-poll", "max.poll.interval.ms", lowest}
+	longPoll           = cure{"long-poll", "max.poll.interval.ms", highest}
+	smallPolls         = cure{"small-polls", "max.poll.records", lowest}
+	manualCommit       = cure{"manual-commit", "enable.auto.commit", "false"}
+	resetEarliest      = cure{"reset-earliest", "auto.offset.reset", "earliest"}
+	newProtocol        = cure{"new-protocol", protocolKey, "consumer"}
+	cooperative        = cure{"cooperative", protocolKey, "cooperative"}
+	longOffsets        = cure{"long-offsets", "offsets.retention.minutes", highest}
+	longRetention      = cure{"long-retention", "retention.ms", highest}
+	longTombstones     = cure{"long-tombstones", "delete.retention.ms", highest}
+	coordinated        = cure{"coordinated", "compaction", "coordinated"}
+
+	separatePower     = cure{id: "separate-power"}
+	flush             = cure{id: "flush"}
+	restoreReplica    = cure{id: "restore-replica"}
+	rebuildReplica    = cure{id: "rebuild-replica"}
+	repairFollower    = cure{id: "repair-follower"}
+	spreadReplicas    = cure{id: "spread-replicas"}
+	spreadControllers = cure{id: "spread-controllers"}
+	restoreQuorum     = cure{id: "restore-quorum"}
+	redundantNetwork  = cure{id: "redundant-network"}
+	drainMirror       = cure{id: "drain-mirror"}
+	switchClients     = cure{id: "switch-clients"}
+	outbox            = cure{id: "outbox"}
+	deduplicate       = cure{id: "deduplicate"}
+	lagAlert          = cure{id: "lag-alert"}
+	restrictAdmin     = cure{id: "restrict-admin"}
+	endTransactions   = cure{id: "end-transactions"}
+	abortHanging      = cure{id: "abort-hanging"}
+	moreConsumers     = cure{id: "more-consumers"}
+	morePartitions    = cure{id: "more-partitions"}
+	betterKey         = cure{id: "better-key"}
+	fasterProcessing  = cure{id: "faster-processing"}
+	staticMembers     = cure{id: "static-members"}
+	supervise         = cure{id: "supervise"}
+)
+
+// The causes that the core gives no reason for.
+const (
+	deliveryExpired = "delivery-expired"
+	sendRejected    = "send-rejected"
+	mirrorStalled   = "mirror-stalled"
+	// A deleted topic has the reason of its obstacle.
+	topicDeleted = "no-topic"
+)
+
+// causes gives the reasons of damage and of obstacles their cures, the likeliest first.
+var causes = []struct {
+	reasons string
+	cures   []cure
+}{
+	// Lost records.
+	{"never-written not-replicated stale-leader", []cure{acksAll, outbox}},
+	{"not-flushed", []cure{acksAll, separatePower, flush}},
+	{"only-copy", []cure{higherMinISR, moreReplicas, flush}},
+	{"unclean-config", []cure{cleanElection, higherMinISR, restoreReplica}},
+	{"unclean-forced", []cure{restoreReplica, higherMinISR}},
+	{"last-known-leader elected-after-loss", []cure{separatePower, flush}},
+	{"failover failback", []cure{drainMirror, outbox}},
+	{topicDeleted, []cure{restrictAdmin, outbox}},
+	{"missed-tombstone", []cure{longTombstones, rebuildReplica, coordinated}},
+
+	// Duplicated and reordered records.
+	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},
+
+	// Skipped records, and those read twice.
+	{"retention log-start", []cure{longRetention, lagAlert}},
+	{"delete-records", []cure{restrictAdmin, lagAlert}},
+	{"reset-latest beyond-end new-partition recreated-topic no-offset poll-throws",
+		[]cure{resetEarliest, lagAlert}},
+	{"offsets-expired", []cure{longOffsets, resetEarliest, lagAlert}},
+	{"rewritten", []cure{cleanElection, higherMinISR, restoreReplica}},
+	{"early-commit closed committed-ahead", []cure{manualCommit, smallPolls}},
+	{"crash session-timeout revoked uncommitted", []cure{manualCommit, deduplicate}},
+	{"poll-timeout slow-batch overdue", []cure{smallPolls, longPoll, fasterProcessing}},
+	{"seek offsets-reset reset-earliest other-cluster", []cure{deduplicate, restrictAdmin}},
+
+	// Writes that fail or wait.
+	{deliveryExpired, []cure{longDelivery, outbox}},
+	{sendRejected, []cure{retries, outbox}},
+	{"unfenced", []cure{shortBrokerSession, spreadReplicas}},
+	{"no-quorum no-election", []cure{restoreQuorum, spreadControllers}},
+	{"no-replica", []cure{moreReplicas, restoreReplica, spreadReplicas}},
+	{"no-broker", []cure{switchClients, outbox}},
+	{"no-clean-replica", []cure{restoreReplica, higherMinISR, uncleanElection}},
+	{"unclean-due", []cure{restoreReplica, higherMinISR}},
+	{"min-isr", []cure{restoreReplica, moreReplicas, lowerMinISR}},
+	{"follower-cut follower-slow", []cure{shortReplicaLag, repairFollower}},
+	{"no-response leader-moving", []cure{shortRequest, redundantNetwork}},
+	{"cut", []cure{redundantNetwork, outbox}},
+	{"read-only", []cure{switchClients, drainMirror}},
+	{mirrorStalled, []cure{redundantNetwork, lagAlert}},
+
+	// Reads that wait.
+	{"open-transaction", []cure{shortTransaction, endTransactions}},
+	{"no-marker", []cure{abortHanging, coordinated}},
+	{"session", []cure{shortSession, supervise}},
+	{"hung", []cure{shortPoll, supervise}},
+	{"no-members paused not-authorized", []cure{supervise, lagAlert}},
+	{"no-coordinator no-position", []cure{restoreReplica, redundantNetwork}},
+	{"rebalance-eager", []cure{newProtocol, cooperative, staticMembers}},
+	{"rebalance-cooperative rebalance-consumer", []cure{newProtocol, staticMembers}},
+	{"slow-consumer", []cure{moreConsumers, morePartitions, fasterProcessing}},
+	{"hot-key", []cure{betterKey, fasterProcessing}},
+}

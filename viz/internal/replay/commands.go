@@ -1,0 +1,88 @@
+package replay
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/line"
+	"highwater/core/trace"
+)
+
+// creating are the verbs without which a run has nothing to compare.
+var creating = []string{"cluster", "topic", "producer", "consumer", "restart", "restart-group"}
+
+// ownCallDelay is how long a producer's transactional call may hold up that producer's next call,
+// which would be rejected while the first one is under way.
+const ownCallDelay = 5 * api.Second
+
+// giveOnTime gives the action before c.next. If it now blocks past the time of the next one, it is
+// given in its asynchronous form instead, so that the user's later actions keep their times.
+func (c *cursor) giveOnTime(h *History, change Change) error {
+	entry := h.actions[c.next-1].entry
+	l, err := line.Parse(entry.Command())
+	if err != nil {
+		return err
+	}
+	async, blocks := asynchronous(l)
+	if !blocks {
+		return c.give(l, entry, change)
+	}
+	before := c.fork()
+	if err := c.give(l, entry, change); err != nil {
+		return err
+	}
+	due := h.until(c.next)
+	if l.Verb == "txn" && h.isCallOf(c.next, l.Value("client")) {
+		due = due.Add(ownCallDelay)
+	}
+	if c.player.World().Now <= due {
+		return nil
+	}
+	*c = *before
+	if async.Verb == "" {
+		return nil
+	}
+	return c.give(async, entry, change)
+}
+
+// asynchronous returns the form of a blocking command that takes no time. A wait has none: the
+// clock runs up to the next action anyway.
+func asynchronous(l line.Line) (async line.Line, blocks bool) {
+	async = l
+	switch _, isAsync := l.Get("async"); {
+	case l.Verb == "wait":
+		return line.Line{}, true
+	case l.Verb == "produce":
+		async.Verb = "send"
+		return async, true
+	case isAsync || !slices.Contains([]string{"txn", "rolling-restart", "remove-broker"}, l.Verb):
+		return l, false
+	}
+	async.Args = append(slices.Clip(l.Args), line.Arg{Key: "async"})
+	return async, true
+}
+
+// isCallOf reports whether an action is a call of a producer's API.
+func (h *History) isCallOf(index int, producer string) bool {
+	if index >= len(h.actions) {
+		return false
+	}
+	l, err := line.Parse(h.actions[index].entry.Command())
+	return err == nil && slices.Contains([]string{"txn", "send", "produce"}, l.Verb) &&
+		l.Value("client") == producer
+}
+
+// give runs the line of an entry with a change. One that has become impossible is left out.
+func (c *cursor) give(l line.Line, entry trace.Entry, change Change) error {
+	if entry.RunOn {
+		return c.player.Again(entry, trace.StepsMax)
+	}
+	if c.player.Do(change.apply(c.player.World(), l).String(), trace.StepsMax) != nil {
+		c.skipped = append(c.skipped, entry.Text)
+		c.incomplete = c.incomplete || slices.Contains(creating, l.Verb)
+	}
+	if len(c.player.World().Clusters) == 0 {
+		return ErrNoCluster
+	}
+	return nil
+}
