@@ -1,9 +1,12 @@
 package main
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"testing"
+
+	"highwater/viz/app"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -47,5 +50,39 @@ func TestBadLinksNameTheCause(t *testing.T) {
 		status, _, errs := runWith("run", "-link", link)
 		assert.Equal(t, exitUsage, status, link)
 		assert.Contains(t, errs, cause, link)
+	}
+}
+
+func TestRunPrintsASandboxsFinishedAdviceAsJSON(t *testing.T) {
+	s, err := newSession("sandbox", app.Canvas)
+	require.NoError(t, err)
+	for _, command := range []string{"restart app acks=1", "wait 10s", "split brokers=(b1)",
+		"wait 20s", "pause"} {
+		require.NoError(t, s.Do(command))
+	}
+	status, out, errs := runWith("run", "-json", "-link", s.Link())
+	require.Zero(t, status, errs)
+	var panel struct {
+		Again struct {
+			Working bool
+			Choices []struct{ Line, Effect string }
+		}
+	}
+	require.NoError(t, json.Unmarshal([]byte(out), &panel))
+	assert.False(t, panel.Again.Working)
+	assert.Equal(t, "again acks=all", panel.Again.Choices[0].Line)
+	assert.Contains(t, panel.Again.Choices[0].Effect, "nothing lost")
+
+	picture := filepath.Join(t.TempDir(), "f.svg")
+	status, _, errs = runWith("shot", "-link", s.Link(), "-o", picture)
+	require.Zero(t, status, errs)
+	drawn, err := os.ReadFile(picture)
+	require.NoError(t, err)
+	assert.Contains(t, string(drawn), "nothing lost")
+
+	for _, args := range [][]string{{"sandbox"}, {"-link", "#lesson=compaction"}} {
+		status, _, errs = runWith(append([]string{"run", "-json"}, args...)...)
+		assert.Equal(t, exitUsage, status)
+		assert.Contains(t, errs, "-json needs")
 	}
 }

@@ -28,6 +28,10 @@ func (s *step) count(e *event.Event) {
 		if p := s.client(e.Node); p.Client.Config.Acks != 0 {
 			s.w.EditAudit().Acked(p.ID, p.Cluster, tp, api.BatchID(e.From), e.B)
 		}
+	case e.Kind == event.SendDone && e.From != 0 && e.Node.IsClient():
+		if s.client(e.Node).Client.Config.TransactionalID == "" { // else they will be aborted
+			s.w.EditAudit().BatchFailed(e.Node, tp, api.BatchID(e.From))
+		}
 	case e.Kind == event.ClientMade && e.Node.IsClient():
 		s.w.EditAudit().Restarted(e.Node, s.w.Net.NextMessage)
 		for _, p := range s.w.Producers {
@@ -102,6 +106,22 @@ func (s *step) countRequest(client api.NodeID, message int64, r *api.Request) {
 	for i := range r.Parts {
 		s.w.EditAudit().SentWithoutAck(message, s.w.Name(client), s.w.ClusterOf(client),
 			r.Parts[i].TP, &r.Parts[i].Data)
+	}
+}
+
+// countBuffer notes the records that a producer takes with it when its process ends. Those in flight
+// may still be written.
+func (s *step) countBuffer(id api.NodeID) {
+	if s.uncounted || !id.IsClient() {
+		return
+	}
+	c := &s.client(id).Client
+	s.w.EditAudit().Dropped += int64(len(c.Calls))
+	for i := range c.Partitions {
+		for _, queued := range c.Partitions[i].Deque {
+			b := c.Batch(queued)
+			s.w.EditAudit().DiedInBuffer(id, b.TP, b.ID, int64(len(b.Records)))
+		}
 	}
 }
 

@@ -195,6 +195,8 @@ func (s *step) sampleAck(id api.NodeID, n *producer.Note) {
 	if !s.uncounted && id.IsClient() && n.Kind == producer.NoteCompleted &&
 		n.Why != why.DoneNoResponse {
 		s.w.Samples().Acknowledged(n.C, api.Span(s.w.Now-n.CreatedAt))
+		flow := audit.Flow{Client: s.client(id).Client.Name, TP: n.TP}
+		s.w.EditAudit().Answered(s.w.Now, flow, n.CreatedAt)
 	}
 }
 

@@ -224,6 +224,7 @@ func (s *step) leaveGroup(k *world.Consumer) error {
 
 // end is the end of a producer with its connections. It returns how many sends had no answer.
 func (s *step) end(id api.NodeID) (lost int64) {
+	s.countBuffer(id)
 	lost = s.client(id).Client.Crash()
 	for _, conn := range s.w.Net.OpenedBy(id) {
 		s.lose(s.w.Net.Conn(conn.ID), why.ClientIsGone)

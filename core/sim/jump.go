@@ -90,6 +90,26 @@ func (s *step) holdRetries(until api.Time) {
 	}
 }
 
+// firstAttemptTime is how long after its linger.ms a batch keeps its exact timers in a jump.
+const firstAttemptTime = 5 * api.Second
+
+// clientWakesInJump is a producer's next timer, postponed while a jump holds retries. A new batch
+// is no retry: it lingers and is sent on time.
+func (s *step) clientWakesInJump(id api.NodeID) api.Time {
+	at := s.clientWakes(id)
+	if at >= s.retriesAt {
+		return at
+	}
+	c := &s.client(id).Client
+	exact := api.Span(c.Config.LingerMS)*api.Millisecond + firstAttemptTime
+	for i := range c.Batches {
+		if b := &c.Batches[i]; b.Attempts == 0 && at <= b.CreatedAt.Add(exact) {
+			return at
+		}
+	}
+	return s.retriesAt
+}
+
 // moveFetchBackoffs reschedules the partitions whose fetch backoff lasts beyond a time. They need
 // no timer to retry, because they join the next fetch of the healthy partitions.
 func moveFetchBackoffs(b *broker.Broker, beyond, to api.Time) {

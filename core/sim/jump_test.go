@@ -1,10 +1,12 @@
 package sim_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"highwater/core/api"
 	"highwater/core/lesson"
@@ -56,6 +58,24 @@ func TestJumpEndsWhereWaitingDoes(t *testing.T) {
 			requireCheapJump(t, jumped)
 		})
 	}
+}
+
+func TestJumpSendsSteadyTrafficAsWaitingDoes(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		brokers := rapid.IntRange(1, 3).Draw(t, "brokers")
+		jumped := sim.NewRun()
+		endure(t, jumped, fmt.Sprint("cluster brokers=", brokers),
+			fmt.Sprint("topic t segment.ms=7200000 retention.ms=10800000 replicas=", brokers),
+			"producer p acks="+rapid.SampledFrom([]string{"1", "all"}).Draw(t, "acks")+
+				" linger.ms="+rapid.SampledFrom([]string{"0", "5", "20000"}).Draw(t, "linger"),
+			fmt.Sprintf("traffic p t every=%dm steady", rapid.IntRange(60, 150).Draw(t, "every")))
+		waited, span := jumped.Clone(), fmt.Sprint(rapid.IntRange(3, 9).Draw(t, "hours"), "h")
+		endure(t, jumped, "jump "+span)
+		endure(t, waited, "wait "+span)
+		require.Positive(t, waited.W.Counters().Acknowledged)
+		require.Equal(t, waited.W.Counters(), jumped.W.Counters())
+		require.Equal(t, lesson.Known(waited.W), lesson.Known(jumped.W))
+	})
 }
 
 // requireCheapJump bounds the work of a day, at two units per message or timer.

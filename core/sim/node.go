@@ -132,7 +132,7 @@ func (s *step) wake(id api.NodeID) (api.Time, event.TimerKind) {
 	case id.IsClient() && s.w.MemberByID(id) != nil:
 		return s.nextMemberTimer(s.w.MemberByID(id)), event.TimerConsumer
 	case produces(id):
-		return min(max(s.clientWakes(id), s.retriesAt), s.nextTraffic(id)), event.TimerClient
+		return min(s.clientWakesInJump(id), s.nextTraffic(id)), event.TimerClient
 	case id.IsController():
 		c := &s.w.Clusters[id.Cluster()]
 		if t := c.Maintenance; t.Phase != maintenance.Idle && t.CheckAt < c.Controller.Wake() {

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -22,7 +23,7 @@ func (w *World) SampleStalls(from, to api.Time) {
 			if b.Final == producer.Pending && !p.Client.Closed && !slices.Contains(seen, b.TP) {
 				seen = append(seen, b.TP)
 				w.EditAudit().Waiting(audit.Flow{Client: p.Client.Name, TP: b.TP}, b.CreatedAt, to,
-					span, w.writeObstacle(p, b.TP))
+					span, cmp.Or(w.writeObstacle(p, b.TP), w.staleLeader(p, b.TP)))
 			}
 		}
 	}
@@ -71,10 +72,41 @@ func (w *World) writeObstacle(p *Producer, tp api.TP) Obstacle {
 		return o
 	}
 	for _, n := range p.Client.Nodes {
-		if len(n.InFlight) > 0 && w.unanswered(p.ID, &n.InFlight[0]) {
+		switch {
+		case len(n.InFlight) == 0:
+		case w.awaitsFollowers(p, &n):
+			// Every request does that for a moment, and on a full connection it has queued first.
+			queued := len(n.InFlight) > 1 && len(n.InFlight) >= int(p.Client.Config.MaxInFlight)
+			if !queued && api.Span(w.Now-n.InFlight[0].SentAt) > api.Second+2*w.Net.Latency {
+				return Obstacle{Reason: "followers-late"}
+			}
+		case w.unanswered(p.ID, &n.InFlight[0]):
 			return Obstacle{Reason: "no-response", Config: "request.timeout.ms",
 				Value: p.Client.Config.RequestTimeoutMS}
 		}
+	}
+	return Obstacle{}
+}
+
+// awaitsFollowers reports whether a producer's oldest request to a broker is in that leader's log,
+// and above its high watermark.
+func (w *World) awaitsFollowers(p *Producer, n *producer.Node) bool {
+	request := &n.InFlight[0]
+	for i := range request.Parts {
+		leader, r := w.ActiveLeader(p.Cluster, request.Parts[i].TP)
+		if r != nil && leader.Local() == n.ID && request.Acks < 0 &&
+			w.ageFrom(r.Log, r.Log.HW) >= max(api.Span(w.Now-request.SentAt), 1) {
+			return true
+		}
+	}
+	return false
+}
+
+// staleLeader is the obstacle of a producer that has not heard of a partition's new leader.
+func (w *World) staleLeader(p *Producer, tp api.TP) Obstacle {
+	leader, _ := w.ActiveLeader(p.Cluster, tp)
+	if known := p.Client.Leader(tp).Node; known != leader.Local() {
+		return Obstacle{Reason: "leader-moving"}
 	}
 	return Obstacle{}
 }
@@ -161,7 +193,7 @@ func (w *World) readObstacle(g *consumer.Group, o consumer.Offset) (int64, Obsta
 	switch {
 	case r == nil:
 		return offset, w.leaderObstacle(g.Cluster, o.TP)
-	case max(offset, r.Log.LogStart) >= r.Log.HW:
+	case offset >= r.Log.HW, offset < 0 && r.Log.LogStart >= r.Log.HW: // deleted is not read
 		if w.observed.audit.WrittenFrom(g.Cluster, o.TP, max(offset, r.Log.HW)) > 0 {
 			return offset, w.watermarkObstacle(leader, r)
 		}

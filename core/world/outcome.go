@@ -14,12 +14,11 @@ import (
 )
 
 // Stall is at least 4 seconds in which a producer had records for a partition and got no
-// acknowledgement, or in which something kept a group from reading. Those of reads are measured in
-// whole seconds.
+// acknowledgement, or for which a record waited for its own, or in which something kept a group
+// from reading. Those of reads are measured in whole seconds.
 type Stall = audit.Stall
 
-// Obstacle is why records do not move. Its Reason is a stable key, and is empty if no fault
-// explains a wait.
+// Obstacle is why records do not move. Its Reason is a stable key, and is empty if nothing waits.
 type Obstacle = audit.Obstacle
 
 // Backlog is records that are in a log and do not get to where they are needed.
@@ -38,6 +37,11 @@ type Outcome struct {
 	// ones are still with a producer, and Abandoned ones were when its process ended.
 	Failed, Pending, Abandoned int64
 	Error                      errcode.Code
+	// FailedYetWritten are the Failed records that a leader has in its log. Dropped are the
+	// Abandoned ones that were still in the buffer, and in no log.
+	FailedYetWritten, Dropped int64
+	// Unread records were deleted before a group had read them. They become Skipped when it returns.
+	Unread int64
 	// Expired is set if the latest failure came at delivery.timeout.ms.
 	Expired bool
 	// Aborted counts the producers whose transaction has failed.
@@ -53,6 +57,10 @@ type Outcome struct {
 	Behind Backlog
 	// Unmirrored is what a mirror has long failed to copy.
 	Unmirrored Backlog
+	// Fragile partitions have lost replicas from their ISR, and stop at the next failure. NoQuorum is
+	// set while a cluster cannot answer any failure.
+	Fragile  []api.TP
+	NoQuorum bool
 	// Final is set if nothing is under way that can change the outcome without a command.
 	Final bool
 }
@@ -101,9 +109,53 @@ func (w *World) Outcome() Outcome {
 			}
 		}
 	}
+	w.addUnconfirmed(&o)
+	w.addRisks(&o)
+	for _, s := range []*Stall{&o.Writes, &o.Reads} {
+		if s.Length > 0 && s.Obstacle.Reason == "" { // no fault explains it
+			s.Obstacle.Reason = "slow-requests"
+		}
+	}
 	growing := o.Unreadable.Records+o.Behind.Records+o.Unmirrored.Records > 0
 	o.Final = !growing && !w.continues(o.Writes) && !w.continues(o.Reads) && w.isQuiet()
 	return o
+}
+
+// addUnconfirmed counts the records whose fate their application does not know.
+func (w *World) addUnconfirmed(o *Outcome) {
+	a := &w.observed.audit
+	logOf := func(cluster int, tp api.TP) *log.Log {
+		if _, r := w.ActiveLeader(cluster, tp); r != nil {
+			return r.Log
+		}
+		return nil
+	}
+	o.Dropped, o.FailedYetWritten = a.Dropped, a.FailedYetWritten(logOf)
+	for i := range w.Groups {
+		g := &w.Groups[i]
+		for _, offset := range g.Offsets {
+			if l := logOf(g.Cluster, offset.TP); l != nil && w.subscribes(g, offset.TP) {
+				o.Unread += a.DeletedUnread(g.Cluster, g.Name, offset.TP, l.LogStart)
+			}
+		}
+	}
+}
+
+// addRisks finds what would not survive the next failure.
+func (w *World) addRisks(o *Outcome) {
+	for i := range w.Clusters {
+		c := &w.Clusters[i]
+		o.NoQuorum = o.NoQuorum || c.Controller.NoQuorum
+		for t, topic := range c.Image().Topics {
+			for index := 0; index < len(topic.Parts) && !topic.Internal(); index++ {
+				p, tp := &topic.Parts[index], api.TP{Topic: int32(t), Partition: int32(index)}
+				if p.Leader != 0 && len(p.ISR) < len(p.Replicas) &&
+					len(p.ISR) == p.MinISR(topic.Config) && !slices.Contains(o.Fragile, tp) {
+					o.Fragile = append(o.Fragile, tp)
+				}
+			}
+		}
+	}
 }
 
 func pendingRecords(c *producer.Client) (n int64) {
@@ -197,6 +249,13 @@ func isSlow(m *Member) bool {
 	return m.Running && m.Processing > 0 && (m.Behind || long)
 }
 
+// mayFallBehind reports whether a member takes longer over a record than its topic's traffic takes
+// to bring the next one.
+func (w *World) mayFallBehind(m *Member) bool {
+	return m.Running && slices.ContainsFunc(w.Traffic,
+		func(t Traffic) bool { return t.Topic == m.Topic && m.Processing > t.Every })
+}
+
 // continues reports whether a client is still waiting in a stall.
 func (w *World) continues(s Stall) bool {
 	return s.Open && w.Now < s.From.Add(s.Length+quietTime)
@@ -217,13 +276,19 @@ func (w *World) isQuiet() bool {
 			return false
 		}
 	}
-	if slices.ContainsFunc(w.Members, func(m Member) bool { return m.StartsAt != 0 }) {
+	for b := range w.AllBrokers() {
+		if b.Up && b.Life.Phase != broker.Running { // a start or a shutdown is under way
+			return false
+		}
+	}
+	if slices.ContainsFunc(w.Members,
+		func(m Member) bool { return m.StartsAt != 0 || w.mayFallBehind(&m) }) {
 		return false
 	}
 	return !slices.ContainsFunc(w.Deadlines(), func(d Deadline) bool {
 		switch d.Kind {
 		case BrokerFencing, ISRShrink, SessionTimeout, RequestTimeout, RebalanceTimeout,
-			OffsetExpiry, RegistrationTimeout:
+			OffsetExpiry, RegistrationTimeout, UncleanElection:
 			return true
 		case PollTimeout:
 			m := w.MemberByID(d.Node)

@@ -30,7 +30,7 @@ func TestEveryIncidentHasAnOutcome(t *testing.T) {
 	for moves, want := range map[string]string{
 		"rolling-restart async; wait 90s": "^Nothing was lost; no write or read .* is final",
 		"kill b1; wait 30s":               `^Nothing was lost; writes waited 9 s.*session.timeout.ms=9000`,
-		underMinISR + "; wait 3m": `^\d+ sends failed; writes stopped for 3 min .* not final yet` +
+		underMinISR + "; wait 3m": `^Writes stopped for 3 min .*; \d+ sends failed .* not final yet` +
 			".*`min.insync.replicas=2`",
 		"alter orders min.insync.replicas=2; restart app acks=1; stop b2; stop b3; wait 40s": `` +
 			`\d\d records cannot be read`,

@@ -78,7 +78,7 @@ func (s *Session) incidentWords() incident.Words {
 // returns the outcome as a caption if that is the news: while clients are held up, and at the end.
 func (s *Session) addOutcome(p *incident.Panel, w *world.World) (caption string) {
 	o := w.Outcome()
-	card := incident.Words{Texts: s.texts, Lang: s.lang, World: w}.Card(&o)
+	card := incident.Words{Texts: s.texts, Lang: s.lang, World: w}.Card(&o, s.incident.Actions)
 	if s.replaying() {
 		p.Table = s.comparisonTable()
 	}

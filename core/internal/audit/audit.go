@@ -17,6 +17,8 @@ type Audit struct {
 	Failed    int64
 	LastError errcode.Code
 	Expired   bool
+	// Dropped records were in a producer's buffer, and in no log, when its process ended.
+	Dropped int64
 	// Unassigned is the sum of the gaps that have ended.
 	Unassigned api.Span
 
@@ -40,6 +42,7 @@ type Audit struct {
 	latestRun     *Run
 	visits        []Visit
 	usedGroups    []string
+	failedWrites  []*Write // of batches that were reported as failed
 
 	visit Visit // the one in progress
 }

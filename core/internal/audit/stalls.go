@@ -32,7 +32,8 @@ type Obstacle struct {
 	Value  int64
 }
 
-// Stall is a time in which a client had records to write or read, and made no progress.
+// Stall is a time in which a client had records to write or read, and made no progress, or the
+// longest time from a send to its acknowledgement.
 type Stall struct {
 	Client     string
 	Partitions []api.TP
@@ -60,6 +61,12 @@ type flowState struct {
 	// obstacles are those of the present wait, the latest one last. Clones share the list.
 	obstacles []heldBy
 	longest   Stall
+	// latest is the last obstacle that had a reason, seen at latestAt.
+	latest   Obstacle
+	latestAt api.Time
+	// slowest is the longest wait for an acknowledgement, and slowAt the end of the last long one.
+	slowest Stall
+	slowAt  api.Time
 }
 
 type heldBy struct {
@@ -92,6 +99,21 @@ func (a *Audit) SendDone(now api.Time, f Flow, code errcode.Code, expired bool) 
 	}
 }
 
+// Answered notes that a batch is acknowledged whose first record was sent at a time.
+func (a *Audit) Answered(now api.Time, f Flow, sentAt api.Time) {
+	wait := api.Span(now - sentAt)
+	if wait < StallLeast {
+		return
+	}
+	s := a.flow(f)
+	if s.slowAt = now; wait > s.slowest.Length {
+		s.slowest = Stall{From: sentAt, Length: wait, Times: 1}
+		if s.latestAt >= sentAt {
+			s.slowest.Obstacle = s.latest
+		}
+	}
+}
+
 // Abandoned notes that a producer's process has ended, and with it its waiting.
 func (a *Audit) Abandoned(producer string) {
 	for i := range a.flows {
@@ -106,6 +128,10 @@ func (a *Audit) Abandoned(producer string) {
 func (a *Audit) Waiting(f Flow, since, until api.Time, span api.Span, o Obstacle) {
 	s := a.flow(f)
 	s.wait(since, until)
+	if o.Reason == "" {
+		return
+	}
+	s.latest, s.latestAt = o, until
 	s.obstacles = slices.Clone(s.obstacles)
 	if i := slices.IndexFunc(s.obstacles, func(h heldBy) bool { return h.Obstacle == o }); i >= 0 {
 		span += s.obstacles[i].span
@@ -173,8 +199,26 @@ func (s *flowState) end() {
 	s.pausedAt, s.resumedAt = 0, 0
 }
 
-// worst is the open stall if there is one, and otherwise the longest.
+// worst is the open stall if there is one, and otherwise the longest wait. Records that queue behind
+// each other wait for longer than any gap between two acknowledgements.
 func (s flowState) worst(now api.Time, hindered func(Flow) bool) Stall {
+	gap := s.worstGap(now, hindered)
+	switch {
+	case gap.Open || s.slowest.Length <= gap.Length:
+		return gap
+	case gap.Length > 0 && s.slowest.From <= gap.From.Add(api.Second) && gap.From < s.slowest.end():
+		gap.Length = s.slowest.Length // the same stall
+		return gap
+	}
+	slow := s.slowest
+	slow.Times = max(gap.Times, 2)
+	return slow
+}
+
+func (s Stall) end() api.Time { return s.From.Add(s.Length) }
+
+// worstGap is the open time without progress if there is one, and otherwise the longest.
+func (s flowState) worstGap(now api.Time, hindered func(Flow) bool) Stall {
 	length := api.Span(s.until - s.since)
 	if length < StallLeast {
 		return s.longest
@@ -208,7 +252,7 @@ func (a *Audit) WorstStall(now api.Time, reads bool, hindered func(Flow) bool) (
 	for i := range a.flows {
 		f := &a.flows[i]
 		s := f.worst(now, hindered)
-		together := s.From < worst.From.Add(worst.Length) && worst.From < s.From.Add(s.Length) ||
+		together := s.From < worst.end() && worst.From < s.end() ||
 			worst.Times > 1 && s.Obstacle == worst.Obstacle
 		if f.Reads == reads && f.Client == worst.Client && s.Open == worst.Open && s.Length > 0 &&
 			together {
@@ -230,10 +274,13 @@ func (a *Audit) WrittenFrom(cluster int, tp api.TP, offset int64) (n int64) {
 	return n
 }
 
-// DamageGrewAt is when the latest damaged record was found, or 0.
+// DamageGrewAt is when the latest damaged or long delayed record was found, or 0.
 func (a *Audit) DamageGrewAt() (at api.Time) {
 	for i := range a.damage {
 		at = max(at, a.damage[i].grewAt)
+	}
+	for i := range a.flows {
+		at = max(at, a.flows[i].slowAt)
 	}
 	return at
 }

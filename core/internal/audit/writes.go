@@ -57,6 +57,7 @@ type stream struct {
 	maxBatch api.BatchID
 	maxOrder int64
 	retries  []retry
+	failed   []api.BatchID // the latest ones, of which a request may still arrive
 }
 
 // Retried notes that a producer is going to send a batch again.
@@ -129,6 +130,9 @@ func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, l *log.Log)
 	w.process, w.previous = sender, s.latest
 	s.latest, s.maxBatch, s.maxOrder = &w, max(s.maxBatch, w.Batch), max(s.maxOrder, w.Order)
 	a.reachedLog(&w)
+	if slices.Contains(s.failed, w.Batch) {
+		a.failedWrites = append(slices.Clip(a.failedWrites), &w)
+	}
 }
 
 // reportWrite remembers a write that repeats an earlier one, or that an earlier one overtook.

@@ -158,7 +158,8 @@ func (w Words) Table(e *replay.Effect, hidden bool) *Table {
 		t.Rows = append(t.Rows, row)
 	}
 	count("again.row-pending", e.Own.Pending, other.Pending)
-	count("again.row-abandoned", e.Own.Abandoned, other.Abandoned)
+	count("again.row-failed-written", e.Own.FailedYetWritten, other.FailedYetWritten)
+	count("again.row-abandoned", e.Own.Abandoned-e.Own.Dropped, other.Abandoned-other.Dropped)
 	if hidden {
 		for i := range t.Rows {
 			t.Rows[i].Other, t.Rows[i].Tone = "?", ""

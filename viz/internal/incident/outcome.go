@@ -20,54 +20,121 @@ type Card struct {
 	Totals   string `json:"totals"` // what the headline leaves out, and whether the result is final
 	// Causes say where records did not move, and why.
 	Causes []string `json:"causes"`
+
+	harmless bool
 }
 
 // headlineMost is how many phrases a headline has.
 const headlineMost = 2
 
-// Card describes an outcome of the world.
-func (w Words) Card(o *world.Outcome) *Card {
-	card := &Card{Tone: string(subject.Good), Causes: w.causes(o)}
-	var phrases []string
-	for i := range replay.Measures {
-		if m := &replay.Measures[i]; m.Of(o) > 0 && !(m.Seconds && o.Reads.Length > 0) {
-			phrases = append(phrases, w.Measure(m, o))
-			card.Tone = string(subject.Warn)
-		}
+// Card describes an outcome of the world, to which some actions of the user have led.
+func (w Words) Card(o *world.Outcome, actions []Action) *Card {
+	ongoing, past := harms(o)
+	card := &Card{Tone: string(subject.Good), harmless: len(ongoing)+len(past) == 0,
+		Causes: slices.Concat(w.causes(o), w.lastAction(o, actions), w.risks(o))}
+	if !card.harmless || o.NoQuorum || len(o.Fragile) > 0 {
+		card.Tone = string(subject.Warn)
 	}
-	if o.Lost+o.Deleted+o.Resurrected+o.Skipped+o.Duplicated+o.Reordered+o.Failed > 0 {
+	lost := o.Lost + o.Deleted + o.Resurrected + o.Skipped + o.Unread + o.Dropped + o.Failed
+	if lost+o.Duplicated+o.Reordered > 0 {
 		card.Tone = string(subject.Bad)
 	}
-	if len(phrases) == 0 {
+	// What still goes on comes first, but must not push damaged records out of the headline.
+	order := slices.Concat(ongoing, past)
+	if len(ongoing) > 1 && card.Tone == string(subject.Bad) {
+		order = slices.Concat(ongoing[:1], past[:1], ongoing[1:], past[1:])
+	}
+	var phrases []string
+	for _, m := range order {
+		phrases = append(phrases, w.Measure(m, o))
+	}
+	if card.harmless {
 		phrases = []string{w.say("outcome.no-stall")}
 	}
-	if o.Lost+o.Deleted+o.Resurrected+o.Skipped+o.Failed == 0 {
-		at := 0
-		if o.Writes.Open { // that is the news
-			at = len(phrases)
+	if lost == 0 {
+		at := len(ongoing)
+		if at == 0 && card.Tone == string(subject.Bad) {
+			at = 1
 		}
 		phrases = slices.Insert(phrases, at, w.say("outcome.no-loss"))
 	}
 	named := min(len(phrases), headlineMost)
 	card.Headline = events.Capital(strings.Join(phrases[:named], "; "))
-	totals := append([]string{w.say("outcome.acknowledged", "n", o.Acknowledged)},
-		phrases[named:]...)
+	card.Totals = w.totals(o, phrases[named:])
+	return card
+}
+
+// harms lists the measures that are above zero in order of severity, but a much longer stall
+// before the other.
+func harms(o *world.Outcome) (ongoing, past []*replay.Measure) {
+	for i := range replay.Measures {
+		m, list := &replay.Measures[i], &past
+		if m.Of(o) == 0 || m.Seconds && o.Reads.Length > 0 {
+			continue
+		}
+		if m.Backlog || m.Stall != nil && m.Stall(o).Open {
+			list = &ongoing
+		}
+		at := slices.IndexFunc(*list, func(other *replay.Measure) bool {
+			return m.Stall != nil && other.Stall != nil && m.Of(o) > 2*other.Of(o)
+		})
+		if at < 0 {
+			at = len(*list)
+		}
+		*list = slices.Insert(*list, at, m)
+	}
+	return ongoing, past
+}
+
+// totals has what the headline leaves out, and says whether the outcome is final.
+func (w Words) totals(o *world.Outcome, phrases []string) string {
+	totals := append([]string{w.say("outcome.acknowledged", "n", o.Acknowledged)}, phrases...)
 	if o.Writes.Open && o.Pending > 0 {
 		totals = append(totals, w.say("outcome.pending", "n", o.Pending))
 	}
-	if o.Abandoned > 0 {
-		totals = append(totals, w.say("outcome.abandoned", "n", o.Abandoned))
+	if o.FailedYetWritten > 0 {
+		totals = append(totals, w.say("outcome.failed-written", "n", o.FailedYetWritten))
+	}
+	if o.Abandoned > o.Dropped {
+		totals = append(totals, w.say("outcome.abandoned", "n", o.Abandoned-o.Dropped))
 	}
 	status := w.say("outcome.not-final")
 	if o.Final {
 		status = w.say("outcome.final")
 	}
-	card.Totals = events.Capital(strings.Join(totals, "; ")) + ". " + status
-	return card
+	return events.Capital(strings.Join(totals, "; ")) + ". " + status
+}
+
+// lastAction names what the user had done last when the first stall began.
+func (w Words) lastAction(o *world.Outcome, actions []Action) []string {
+	const underWay = 2 * api.Second // a record that was sent this much earlier is held up too
+	began := api.Never
+	for _, s := range []*world.Stall{&o.Writes, &o.Reads} {
+		if s.Length > 0 {
+			began = min(began, s.From)
+		}
+	}
+	for _, a := range slices.Backward(actions) {
+		if began != api.Never && a.At <= began.Add(underWay) && !PassesTime(a.Command) {
+			return []string{w.say("outcome.after-action", "clock", Clock(a.At), "action", a.Sentence)}
+		}
+	}
+	return nil
+}
+
+// risks says what would not survive the next failure.
+func (w Words) risks(o *world.Outcome) (sentences []string) {
+	if o.NoQuorum {
+		sentences = append(sentences, w.say("outcome.risk-quorum"))
+	}
+	if len(o.Fragile) > 0 {
+		sentences = append(sentences, w.say("outcome.risk-isr", "parts", w.partitions(o.Fragile)))
+	}
+	return sentences
 }
 
 // Harmless reports whether nothing at all has gone wrong.
-func (c *Card) Harmless() bool { return c.Tone == string(subject.Good) }
+func (c *Card) Harmless() bool { return c.harmless }
 
 // Measure is a phrase such as "6 records lost" or "writes waited 9 s".
 func (w Words) Measure(m *replay.Measure, o *world.Outcome) string {
@@ -76,6 +143,8 @@ func (w Words) Measure(m *replay.Measure, o *world.Outcome) string {
 	case n == 0:
 		return w.say("outcome." + m.ID + "-none")
 	case m.Seconds:
+	case m.ID == "skipped" && o.Skipped == 0:
+		return w.say("outcome.unread", "n", n)
 	case m.Stall == nil:
 		return w.say("outcome."+m.ID, "n", n)
 	case m.Stall(o).Open:
@@ -131,6 +200,12 @@ func (w Words) causes(o *world.Outcome) (paragraphs []string) {
 	backlog("outcome.where-behind", &o.Behind)
 	backlog("outcome.where-unmirrored", &o.Unmirrored)
 	stalls(false)
+	if o.Dropped > 0 {
+		add(world.Obstacle{}, w.say("outcome.where-dropped"))
+	}
+	if o.Unread > 0 {
+		add(world.Obstacle{}, w.say("outcome.where-unread"))
+	}
 	for i, obstacle := range obstacles {
 		if obstacle.Reason != "" {
 			paragraphs[i] += " " + w.obstacle(obstacle)

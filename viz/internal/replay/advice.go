@@ -58,9 +58,12 @@ func causesOf(w *world.World) (list []cause) {
 	}
 	damaged("lost", "lost")
 	add(o.Deleted > 0, topicDeleted, "deleted")
-	for _, kind := range []string{"resurrected", "skipped", "duplicated", "reordered"} {
-		damaged(kind, kind)
-	}
+	damaged("resurrected", "resurrected")
+	damaged("skipped", "skipped")
+	add(o.Unread > 0, deletedUnread, "skipped")
+	add(o.Dropped > noise, bufferDropped, "dropped")
+	damaged("duplicated", "duplicated")
+	damaged("reordered", "reordered")
 	damaged("blocked", "unreadable")
 	stalls(true)
 	add(o.Unreadable.Records > 0, string(o.Unreadable.Obstacle.Reason), "unreadable")
@@ -70,6 +73,7 @@ func causesOf(w *world.World) (list []cause) {
 	add(o.Failed > 0 && !o.Expired, sendRejected, "failed")
 	stalls(false)
 	damaged("reread", "reread")
+	add(o.Dropped > 0, bufferDropped, "dropped") // any restart can catch a lingering record
 	return list
 }
 

@@ -54,6 +54,7 @@ var (
 	redundantNetwork  = cure{id: "redundant-network"}
 	drainMirror       = cure{id: "drain-mirror"}
 	switchClients     = cure{id: "switch-clients"}
+	closeProducer     = cure{id: "close-producer"}
 	outbox            = cure{id: "outbox"}
 	deduplicate       = cure{id: "deduplicate"}
 	lagAlert          = cure{id: "lag-alert"}
@@ -73,6 +74,8 @@ const (
 	deliveryExpired = "delivery-expired"
 	sendRejected    = "send-rejected"
 	mirrorStalled   = "mirror-stalled"
+	bufferDropped   = "buffer-dropped"
+	deletedUnread   = "deleted-unread"
 	// A deleted topic has the reason of its obstacle.
 	topicDeleted = "no-topic"
 )
@@ -91,13 +94,14 @@ var causes = []struct {
 	{"last-known-leader elected-after-loss", []cure{separatePower, flush}},
 	{"failover failback", []cure{drainMirror, outbox}},
 	{topicDeleted, []cure{restrictAdmin, outbox}},
+	{bufferDropped, []cure{closeProducer, outbox}},
 	{"missed-tombstone", []cure{longTombstones, rebuildReplica, coordinated}},
 
 	// Duplicated and reordered records.
 	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},
 
 	// Skipped records, and those read twice.
-	{"retention log-start", []cure{longRetention, lagAlert}},
+	{"retention log-start " + deletedUnread, []cure{longRetention, lagAlert}},
 	{"delete-records", []cure{restrictAdmin, lagAlert}},
 	{"reset-latest beyond-end new-partition recreated-topic no-offset poll-throws",
 		[]cure{resetEarliest, lagAlert}},
@@ -120,6 +124,8 @@ var causes = []struct {
 	{"min-isr", []cure{restoreReplica, moreReplicas, lowerMinISR}},
 	{"follower-cut follower-slow", []cure{shortReplicaLag, repairFollower}},
 	{"no-response leader-moving", []cure{shortRequest, redundantNetwork}},
+	{"followers-late", []cure{repairFollower, shortReplicaLag}},
+	{"slow-requests", []cure{redundantNetwork, repairFollower}},
 	{"cut", []cure{redundantNetwork, outbox}},
 	{"read-only", []cure{switchClients, drainMirror}},
 	{mirrorStalled, []cure{redundantNetwork, lagAlert}},

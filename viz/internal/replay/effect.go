@@ -130,7 +130,7 @@ func (p Pair) Compare(m *Measure) int {
 	p.Other.Failed += p.Other.Pending
 	sign := m.compare(&p.Other, &p.Own)
 	switch {
-	case m.irreversible && m.Of(&p.Other) > m.Of(&p.Own): // no such record is noise
+	case m.Irreversible && m.Of(&p.Other) > m.Of(&p.Own): // no such record is noise
 		return 1
 	case m.ID == "reads" && sign < 0 && p.Compare(&Measures[measureIndex("writes")]) > 0:
 		return 0 // the consumers merely have nothing to read
@@ -146,7 +146,7 @@ func (d *Difference) lasts() bool {
 }
 
 // Harm reports whether a price is lost or skipped records, or a flow that stops for good.
-func (d *Difference) Harm() bool { return d.Measure.irreversible || d.lasts() }
+func (d *Difference) Harm() bool { return d.Measure.Irreversible || d.lasts() }
 
 // Harms reports whether any price is a Harm.
 func (e *Effect) Harms() bool {

@@ -15,28 +15,35 @@ type Measure struct {
 	Seconds bool
 	count   func(*world.Outcome) int64
 	Stall   func(*world.Outcome) *world.Stall
-	// irreversible is set if the records are gone, or wrong, for good.
-	irreversible bool
+	// Irreversible is set if the records are gone, or wrong, for good.
+	Irreversible bool
+	// Backlog is set if the records are still waiting.
+	Backlog bool
 }
 
 // Measures are in order of severity.
 var Measures = []Measure{
-	{ID: "lost", irreversible: true,
+	{ID: "lost", Irreversible: true,
 		count: func(o *world.Outcome) int64 { return o.Lost }},
-	{ID: "deleted", irreversible: true,
+	{ID: "deleted", Irreversible: true,
 		count: func(o *world.Outcome) int64 { return o.Deleted }},
-	{ID: "resurrected", irreversible: true,
+	{ID: "resurrected", Irreversible: true,
 		count: func(o *world.Outcome) int64 { return o.Resurrected }},
-	{ID: "skipped", irreversible: true,
-		count: func(o *world.Outcome) int64 { return o.Skipped }},
+	{ID: "skipped", Irreversible: true,
+		count: func(o *world.Outcome) int64 { return o.Skipped + o.Unread }},
+	{ID: "dropped", Irreversible: true,
+		count: func(o *world.Outcome) int64 { return o.Dropped }},
 	{ID: "duplicated", count: func(o *world.Outcome) int64 { return o.Duplicated }},
 	{ID: "reordered", count: func(o *world.Outcome) int64 { return o.Reordered }},
 	{ID: "failed", count: func(o *world.Outcome) int64 { return o.Failed }},
 	{ID: "aborted", count: func(o *world.Outcome) int64 { return o.Aborted }},
 	{ID: "writes", Stall: func(o *world.Outcome) *world.Stall { return &o.Writes }},
-	{ID: "unreadable", count: func(o *world.Outcome) int64 { return o.Unreadable.Records }},
-	{ID: "unmirrored", count: func(o *world.Outcome) int64 { return o.Unmirrored.Records }},
-	{ID: "behind", count: func(o *world.Outcome) int64 { return o.Behind.Records }},
+	{ID: "unreadable", Backlog: true,
+		count: func(o *world.Outcome) int64 { return o.Unreadable.Records }},
+	{ID: "unmirrored", Backlog: true,
+		count: func(o *world.Outcome) int64 { return o.Unmirrored.Records }},
+	{ID: "behind", Backlog: true,
+		count: func(o *world.Outcome) int64 { return o.Behind.Records }},
 	{ID: "reads", Stall: func(o *world.Outcome) *world.Stall { return &o.Reads }},
 	{ID: "unassigned", Seconds: true,
 		count: func(o *world.Outcome) int64 { return seconds(o.Unassigned) }},
