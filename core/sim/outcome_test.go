@@ -57,7 +57,7 @@ func TestStallsNameWhatDecidedThem(t *testing.T) {
 		{"crash a; wait 70s", "", "session group.consumer.session.timeout.ms"},
 		{"poll a hang; wait 30s", "", "open: hung max.poll.interval.ms"},
 		{"restart-group g max.poll.interval.ms=10000; processing-time g 5s whole-group; " +
-			"traffic p t every=250ms; wait 1m", "slow-requests", // the requests queue up
+			"traffic p t every=250ms; wait 1m", "followers-late", // the requests queue up
 			"open: overdue max.poll.interval.ms"},
 		{"close a; close b; wait 30s", "", "open: no-members"},
 		// A partition that gets no record for a while has not stalled.

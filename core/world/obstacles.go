@@ -75,9 +75,8 @@ func (w *World) writeObstacle(p *Producer, tp api.TP) Obstacle {
 		switch {
 		case len(n.InFlight) == 0:
 		case w.awaitsFollowers(p, &n):
-			// Every request does that for a moment, and on a full connection it has queued first.
-			queued := len(n.InFlight) > 1 && len(n.InFlight) >= int(p.Client.Config.MaxInFlight)
-			if !queued && api.Span(w.Now-n.InFlight[0].SentAt) > api.Second+2*w.Net.Latency {
+			// Every request does that for a moment.
+			if api.Span(w.Now-n.InFlight[0].SentAt) > api.Second+2*w.Net.Latency {
 				return Obstacle{Reason: "followers-late"}
 			}
 		case w.unanswered(p.ID, &n.InFlight[0]):

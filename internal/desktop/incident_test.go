@@ -27,7 +27,7 @@ func TestIncidentPanelByMouse(t *testing.T) {
 	u.size = draw.P(1366, 650)
 	u.find("Skip there")
 	assert.Contains(t, u.text(), "Run again with…")
-	u.size = draw.P(1366, 1100)
+	u.size = draw.P(1366, 900)
 	assert.Contains(t, u.text(), "Simulated values")
 	assert.NotContains(t, u.text(), "Events")
 	damage := u.session.Status().Incident.Damage[0]

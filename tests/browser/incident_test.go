@@ -52,7 +52,7 @@ func TestIncidentPanelByPointer(t *testing.T) {
 	v.say("wait 10s")
 	v.awaitText("#outcome-totals", "This is final")
 	v.awaitText("#again-choices", "broker.session.timeout.ms")
-	v.await("the whole list", `!document.getElementById("again-note").textContent`)
+	v.await("the whole list", `document.querySelector("#again-choices[aria-busy=false]")`)
 	v.do(fmt.Sprintf(`document.querySelector(%q).scrollIntoView({ block: "nearest" })`, why))
 	x, y := v.box(why).mid()
 	v.mouse(input.DispatchMouseEventTypeMousePressed, x, y, 1)

@@ -101,13 +101,13 @@ func BenchmarkRunAgain(b *testing.B) {
 		return float64(time.Since(start).Milliseconds())
 	}
 	const listed = `highwater.last.incident.again?.choices.length &&
-		!highwater.last.incident.again.note.includes("Trying")`
+		!highwater.last.incident.again.working`
 	reopen := func() {
 		p.say("variant zones", "kill b2", "wait 20s", "pause")
 		until(time.Now(), listed)
 		p.say("link " + link)
 		until(time.Now(), `highwater.last.variant === "defaults" &&
-			highwater.last.incident.again?.note.includes("Trying")`)
+			highwater.last.incident.again?.working`)
 	}
 	for b.Loop() {
 		reopen()

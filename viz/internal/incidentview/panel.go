@@ -31,6 +31,8 @@ const (
 	twoColumnWidth = 600
 	// entriesLeast is the height that everything else leaves to the entries.
 	entriesLeast = 120
+	// entriesShare is what a long outcome leaves to them, so that a trail of causes fits.
+	entriesShare = 0.33
 	// outcomeShare is what the outcome may take of a panel that is too low for that.
 	outcomeShare = 0.5
 )
@@ -60,11 +62,7 @@ func (panel Panel) Draw(k ui.Kit, in *view.Input, area draw.Box, _ view.Form) {
 		}
 		body = p.starters(body)
 		if area.W < twoColumnWidth {
-			soonest := p.Upcoming[:min(len(p.Upcoming), 1)]
-			needed := entriesLeast + p.upcomingHeight(soonest, body.W)
-			body = p.damage(body, max(body.H*outcomeShare, body.H-needed))
-			body = p.charts(body, needed)
-			p.entries(p.upcoming(body))
+			p.oneColumn(body)
 			return
 		}
 		left, right := body.CutLeft(body.W/2, 0)
@@ -72,6 +70,17 @@ func (panel Panel) Draw(k ui.Kit, in *view.Input, area draw.Box, _ view.Form) {
 		p.damage(left, left.H)
 		p.entries(p.upcoming(right))
 	})
+}
+
+// oneColumn stacks the parts. An outcome that has to scroll leaves no room for the charts.
+func (p painter) oneColumn(b draw.Box) {
+	soonest := p.upcomingHeight(p.Upcoming[:min(len(p.Upcoming), 1)], b.W)
+	most := max(b.H*outcomeShare, b.H-soonest-max(entriesLeast, b.H*entriesShare))
+	rest := p.damage(b, most)
+	if p.height(p.outcomeRows(), b.W) <= most {
+		rest = p.charts(rest, entriesLeast+soonest)
+	}
+	p.entries(p.upcoming(rest))
 }
 
 func (p painter) header(b draw.Box, coversPicture bool) {

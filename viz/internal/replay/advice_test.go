@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -85,6 +86,31 @@ func TestAWeakerGuaranteeNeverStandsAboveACure(t *testing.T) {
 	assert.Equal(t,
 		[]string{"request.timeout.ms=5000", "min.insync.replicas=1", "retries=0", "acks=1"}, order)
 	assert.Empty(t, s.Ranked(advice[:1]), "a change that loses records never comes first")
+}
+
+func TestAdviceIsRankedByWhatItDoesAndThenByItsCause(t *testing.T) {
+	lost := &Measures[measureIndex("lost")]
+	measured := func(id string, cause int, weakens bool, others ...world.Outcome) Advice {
+		var pairs []Pair
+		for _, other := range others {
+			pairs = append(pairs, Pair{Own: world.Outcome{Lost: 10}, Other: other})
+		}
+		effect := judge(pairs, weakens)
+		return Advice{ID: id, Measure: lost, Effect: &effect, cause: cause, weakens: weakens}
+	}
+	none, same, more := world.Outcome{}, world.Outcome{Lost: 10}, world.Outcome{Lost: 30}
+	want := []Advice{
+		measured("cures the gravest cause", 0, false, none),
+		measured("cures another", 1, false, none),
+		measured("cures in one run of two", 0, false, none, same),
+		measured("gives up a guarantee", 0, true, none),
+		measured("changes nothing", 0, false, same),
+		measured("harms", 0, false, more),
+	}
+	reversed := slices.Clone(want)
+	slices.Reverse(reversed)
+	assert.Equal(t, want, new(Study).Ranked(reversed))
+	assert.Empty(t, new(Study).Ranked(want[len(want)-1:]), "harm alone is no advice")
 }
 
 func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
