@@ -47,6 +47,9 @@ func (b *Broker) Mix(k *key.Key) {
 	}
 	k.Times(int64(b.Tasks.Started), int64(b.Tasks.CleanerPhase))
 	k.Times(int64(b.Tasks.Topics), int64(b.Tasks.Groups))
+	if b.Tasks.offsets != api.Never {
+		k.Time(int64(b.Tasks.offsets))
+	}
 	for _, at := range b.Tasks.due {
 		k.Time(int64(at))
 	}

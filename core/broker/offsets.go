@@ -134,3 +134,15 @@ func (b *Broker) ExpireOffset(now api.Time, id, topic string, partition int32, e
 		b.appended(now, tp, e)
 	}
 }
+
+func (b *Broker) holdsOffsets(tp api.TP) bool {
+	return b.Image.Topics[tp.Topic].Name == metadata.ConsumerOffsets
+}
+
+// CheckOffsets schedules the first check for expired offsets that is not before a time. The checks
+// until then would find nothing, and are left out.
+func (b *Broker) CheckOffsets(now, due api.Time) {
+	if b.Config.OffsetsRetention() > 0 {
+		b.Tasks.offsets = min(b.Tasks.offsets, b.Config.OffsetsCheckAfter(max(due-1, now)))
+	}
+}

@@ -63,6 +63,9 @@ func (b *Broker) append(now api.Time, in Incoming, parts []Verified, e *effect.E
 // appended is what follows an append on a leader: the high watermark may move, and followers that
 // wait for records get them.
 func (b *Broker) appended(now api.Time, tp api.TP, e *effect.Effects) {
+	if b.holdsOffsets(tp) {
+		b.CheckOffsets(now, now.Add(b.Config.OffsetsRetention()))
+	}
 	b.raiseHW(now, b.own(tp), e)
 	b.complete(now, tp, e)
 }

@@ -130,6 +130,9 @@ func (b *Broker) becomeLeader(now api.Time, r *Replica, p *metadata.Partition, e
 	if !b.Image.Topics[r.Topic].Copies() {
 		r.log().BecomeLeader(p.LeaderEpoch)
 	}
+	if b.holdsOffsets(r.TP()) && r.Log.EndOffset > 0 {
+		b.CheckOffsets(now, now)
+	}
 	r.Books = nil
 	b.keepBooks(now, r, p)
 	b.raiseHW(now, r, e)

@@ -27,10 +27,12 @@ type Tasks struct {
 	// Topics is when the sources of mirrors are asked what their topics are like, Groups when they
 	// are asked where their groups are.
 	Topics, Groups api.Time
+	// offsets is the next check at which a committed offset can expire.
+	offsets api.Time
 }
 
 func idleTasks() Tasks {
-	t := Tasks{Topics: api.Never, Groups: api.Never}
+	t := Tasks{Topics: api.Never, Groups: api.Never, offsets: api.Never}
 	for i := range t.due {
 		t.due[i] = api.Never
 	}

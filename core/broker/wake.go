@@ -44,6 +44,7 @@ func (b *Broker) WakeHoldingRetries(now, until api.Time,
 		}
 	}
 	w.consider(min(b.Tasks.Topics, b.Tasks.Groups), event.TimerMirror)
+	w.consider(b.Tasks.offsets, event.TimerOffsetExpiry)
 	for i, at := range b.Tasks.due {
 		w.consider(at, taskKinds[i])
 	}
@@ -184,6 +185,8 @@ func (b *Broker) Tick(now api.Time, kind event.TimerKind, e *effect.Effects) {
 		b.coordinate(now, e, func(c *txn.Coordinator) txn.Effects { return c.RunOnce(now) })
 	case event.TimerCopied:
 		b.finishCopies(now, e)
+	case event.TimerOffsetExpiry:
+		b.Tasks.offsets, e.OffsetsDue = api.Never, true
 	default:
 		b.task(now, kind, e)
 	}

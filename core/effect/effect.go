@@ -24,6 +24,9 @@ type Effects struct {
 	Wider []api.NodeID
 	// Groups are to go on in copies of other clusters' topics where they are there.
 	Groups []mirror.GroupOffset
+	// OffsetsDue says that committed offsets may have expired. Which ones depends on the members of
+	// their groups, and only the simulation knows those.
+	OffsetsDue bool
 	// Store is the object store with what the node has put there or deleted, nil if it has not.
 	Store *tier.Store
 	// Down says that the node ends its process.

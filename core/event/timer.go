@@ -56,6 +56,8 @@ const (
 	TimerConsumer
 	// TimerMaintenance is an operator's next look at a rolling restart or a removal.
 	TimerMaintenance
+	// TimerOffsetExpiry is a group coordinator's check for expired offsets.
+	TimerOffsetExpiry
 
 	timerEnd
 )
@@ -65,7 +67,7 @@ var timerKeys = [timerEnd]string{
 	"connect", "broker", "fetch-wait", "fetch", "isr-expiration", "heartbeat", "request",
 	"session", "unclean-election", "verify", "transaction",
 	"compaction", "mirror", "mirrormaker", "remote-log", "remote-copy", "leader-rebalance",
-	"consumer", "maintenance",
+	"consumer", "maintenance", "offset-expiry",
 }
 
 // String returns the timer's stable key.

@@ -11,6 +11,14 @@ import (
 // nothing. stable is false while a transaction is open that commits another one
 // (UNSTABLE_OFFSET_COMMIT).
 func Committed(l *log.Log, group, topic string, partition int32) (last Offset, stable bool) {
+	last, _, stable = Latest(l, group, topic, partition)
+	return last, stable
+}
+
+// Latest is Committed with the timestamp of the commit, or of the tombstone that has removed it.
+// The timestamp is 0 if the log has neither.
+func Latest(l *log.Log, group, topic string, partition int32) (last Offset, timestamp int64,
+	stable bool) {
 	var scratch record.Scratch
 	last = Offset{Topic: topic, Partition: partition, Offset: -1, Epoch: -1}
 	at := int64(-1)                 // where the record lies that counts
@@ -23,7 +31,7 @@ func Committed(l *log.Log, group, topic string, partition int32) (last Offset, s
 				// A commit of the group itself that lies behind the transaction's stands
 				// (OffsetMetadataManager.completeTransaction).
 				if ok && err == nil && c.Type == record.ControlCommit && p.at > at {
-					last, at = p.Offset, p.at
+					last, at, timestamp = p.Offset, p.at, p.timestamp
 				}
 				delete(pending, b.ProducerID)
 				continue
@@ -35,21 +43,21 @@ func Committed(l *log.Log, group, topic string, partition int32) (last Offset, s
 					return nil
 				}
 				if b.Transactional() {
-					pending[b.ProducerID] = position{o, r.Offset}
+					pending[b.ProducerID] = position{o, r.Offset, r.Timestamp}
 				} else {
-					last, at = o, r.Offset
+					last, at, timestamp = o, r.Offset, r.Timestamp
 				}
 				return nil
 			})
 		}
 	}
-	return last, len(pending) == 0
+	return last, timestamp, len(pending) == 0
 }
 
 // position is a committed offset and where its record lies.
 type position struct {
 	Offset
-	at int64
+	at, timestamp int64
 }
 
 // Commit is an offset with the group that has committed it.

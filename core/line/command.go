@@ -36,6 +36,7 @@ func (l Line) Command() (world.Command, error) {
 	case "consume":
 		c.Verb = world.Consume
 		c.Committed, c.Group = l.Value("isolation") == "read_committed", l.Value("group")
+		c.How = l.Value("auto.offset.reset")
 	case "delete-records":
 		c.Verb, c.Offset = world.DeleteRecords, l.Number("before", -1)
 	case "lookup":

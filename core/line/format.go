@@ -37,7 +37,7 @@ func Format(c world.Command) string {
 		if c.Committed {
 			b.text("isolation", "read_committed")
 		}
-		b.text("group", c.Group)
+		b.text("group", c.Group).text("auto.offset.reset", c.How)
 	case world.Configure:
 		b.words("configure")
 		if c.Node != 0 {

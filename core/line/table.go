@@ -130,7 +130,8 @@ func clusterVerbs() []Verb {
 			"beginning or from the group's committed offset. It takes no part in rebalances.",
 			Args: []Spec{place("client", IsName), place("topic", IsName), partition(),
 				choice("isolation", "read_uncommitted", "read_committed"),
-				{Name: "group", Kind: IsName}, on()}},
+				{Name: "group", Kind: IsName}, choice("auto.offset.reset", "earliest", "latest"),
+				on()}},
 		{Name: "commit", Help: "Commits a consumer's current offset for its group.",
 			Args: []Spec{place("client", IsName)}},
 		{Name: "reset-offsets", Help: "Sets a group's committed offset, like " +

@@ -91,7 +91,8 @@ func DefaultConfig() Config {
 		HeartbeatMS: 2000, SessionMS: 9000, UncleanCheckMS: 300_000, ELR: 1, FirstProducerID: 1,
 		JoinFromEpochStart: 1, TransactionVersion: 2, TxnLogPartitions: 1, TxnLogFactor: 3,
 		TxnLogMinISR:      2,
-		OffsetsPartitions: 1, OffsetsFactor: 3, Mirror: mirror.DefaultConfig(),
+		OffsetsPartitions: 1, OffsetsFactor: 3, OffsetsRetentionMinutes: 7 * 24 * 60,
+		Mirror:          mirror.DefaultConfig(),
 		TxnAbortCheckMS: 10_000, TxnIDExpiryMS: 604_800_000, TxnExpiryCheckMS: 3_600_000,
 		RemoteTaskMS: 30_000, RemoteWaitMS: 500, ImbalanceCheckSeconds: 300,
 		Log: topics}

@@ -54,13 +54,14 @@ func TestKafkaSaysTheSame(t *testing.T) {
 
 // comparable leaves out the topics of coordinators, which have fewer partitions here, and the
 // settings of tiered storage, leader rebalancing and replication throttles, the switch of the
-// cleaner and the size of a fetch, which were not recorded.
+// cleaner, the size of a fetch and the retention of offsets, which were not recorded.
 func comparable(lines []string) string {
 	var out []string
 	for _, line := range lines {
 		if !strings.Contains(line, ".num.partitions=") && !strings.Contains(line, "remote.") &&
 			!strings.Contains(line, "balance.") && !strings.Contains(line, ".throttled.") &&
 			!strings.Contains(line, "local.retention.") &&
+			!strings.Contains(line, "offsets.retention.") &&
 			!strings.Contains(line, "replica.fetch.max.bytes") &&
 			!strings.Contains(line, "log.cleaner.enable") {
 			out = append(out, line)

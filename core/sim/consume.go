@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -18,8 +19,8 @@ import (
 	"highwater/core/world"
 )
 
-// consume reads a partition to its end: from its beginning, as a new group with
-// auto.offset.reset=earliest does, or from what the group has committed.
+// consume reads a partition to its end: from what the group has committed, or else from where
+// auto.offset.reset says, by default from its beginning.
 func (s *step) consume(c *world.Command) error {
 	b, r, err := s.replica(c.Topic, c.Part)
 	if err != nil {
@@ -40,8 +41,8 @@ func (s *step) consume(c *world.Command) error {
 		return nil
 	}
 	s.w.EditAudit().BeginVisit()
-	at := world.Position{Offset: r.Log.LogStart, Epoch: log.UndefinedEpoch}
-	if c.Group != "" && !s.resumeGroup(id, c, b.ID, r, &at) {
+	at, found := s.startPosition(id, c, b.ID, r)
+	if !found {
 		return nil
 	}
 	nothing := world.Reading{From: at.Offset, Next: at.Offset}
@@ -83,34 +84,56 @@ func (s *step) consume(c *world.Command) error {
 	return nil
 }
 
-// resumeGroup moves a position to the group's committed offset, and validates it as a member with
-// auto.offset.reset=earliest would. It reports false if the coordinator gives no offset.
-func (s *step) resumeGroup(id api.NodeID, c *world.Command, leader api.NodeID, r *broker.Replica,
-	at *world.Position) bool {
-	s.makeInternal(metadata.ConsumerOffsets)
-	if s.groupCoordinator(c.Group) == nil {
-		s.emit(event.Event{Kind: event.Refused, Node: id, Topic: r.Topic, Part: r.Part, From: -1,
-			To: -1, Code: errcode.CoordinatorNotAvailable, Why: why.OffsetsOffline})
-		return false
+// startPosition validates the group's committed offset as a member would, and applies
+// auto.offset.reset if there is none. It reports false if a broker gives no answer.
+func (s *step) startPosition(id api.NodeID, c *world.Command, leader api.NodeID,
+	r *broker.Replica) (at world.Position, found bool) {
+	at = world.Position{Offset: -1, Epoch: log.UndefinedEpoch}
+	removed := false
+	if c.Group != "" {
+		if at, removed, found = s.fetchCommitted(id, c.Group, r); !found {
+			return at, false
+		}
 	}
-	last, stable := s.committed(c.Group, r.TP())
-	if !stable {
-		s.emit(unstableOffset(id, r.TP()))
-		return false
-	}
-	if last.Offset < 0 {
-		return true
-	}
-	at.Offset, at.Epoch = last.Offset, last.Epoch
-	config := consumer.Config{Reset: consumer.Earliest, ReadCommitted: c.Committed}
-	if to, reason := config.Validate(at, r.Log); reason != why.None && at.Epoch <= r.LeaderEpoch {
+	config := consumer.Config{Reset: cmp.Or(c.How, consumer.Earliest), ReadCommitted: c.Committed}
+	to, reason := config.Validate(&at, r.Log)
+	_, latestCode := r.LatestOffset()
+	switch {
+	case reason == why.None || at.Epoch > r.LeaderEpoch:
+		return at, true
+	case config.NeedsLatest(&at, r.Log) && latestCode != errcode.None:
+		s.emit(offsetNotAvailable(id, r))
+		return at, false
+	case c.Group != "" && (at.Offset >= 0 || removed || c.How != ""):
 		e := event.Event{Kind: event.PositionReset, Node: id, Peer: leader, Topic: r.Topic,
 			Part: r.Part, Group: c.Group, From: at.Offset, To: to, Why: reason}
 		s.countSkipped(&e, r.Log, c.Committed)
 		s.emit(e)
-		at.MoveTo(to, "")
 	}
-	return true
+	at.MoveTo(to, "")
+	return at, true
+}
+
+// fetchCommitted asks the coordinator for a group's offset, which is -1 if there is none. removed
+// says that the group has had one.
+func (s *step) fetchCommitted(id api.NodeID, name string,
+	r *broker.Replica) (at world.Position, removed, answered bool) {
+	s.makeInternal(metadata.ConsumerOffsets)
+	coordinator := s.groupCoordinator(name)
+	if coordinator == nil {
+		s.emit(event.Event{Kind: event.Refused, Node: id, Topic: r.Topic, Part: r.Part, From: -1,
+			To: -1, Code: errcode.CoordinatorNotAvailable, Why: why.OffsetsOffline})
+		return at, false, false
+	}
+	tp := s.offsetsPartition(s.at, name)
+	last, timestamp, stable := group.Latest(coordinator.Replica(tp.Topic, tp.Partition).Log, name,
+		s.topics()[r.Topic].Name, r.Part)
+	if !stable {
+		s.emit(unstableOffset(id, r.TP()))
+		return at, false, false
+	}
+	at = world.Position{Offset: last.Offset, Epoch: last.Epoch}
+	return at, last.Offset < 0 && timestamp != 0, true
 }
 
 // staleMetadata says that a consumer does not learn who leads: what its group has committed was

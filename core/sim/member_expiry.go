@@ -8,30 +8,20 @@ import (
 	"highwater/core/broker"
 	"highwater/core/effect"
 	"highwater/core/event"
+	"highwater/core/group"
 	"highwater/core/internal/audit"
 	"highwater/core/internal/consumer"
+	"highwater/core/metadata"
 	"highwater/core/why"
 	"highwater/core/world"
 )
-
-// offsetsRetention is 0 in a cluster in which committed offsets never expire.
-func (s *step) offsetsRetention(g *consumer.Group) api.Span {
-	return api.Span(s.w.Clusters[g.Cluster].Config.OffsetsRetentionMinutes) * api.Minute
-}
-
-// dateOffset notes the time of a commit, if it matters.
-func (s *step) dateOffset(g *consumer.Group, o *consumer.Offset) {
-	if s.offsetsRetention(g) > 0 {
-		o.CommittedAt = s.w.Now
-	}
-}
 
 // renewOffsets dates a member's offsets as if it had just committed them, because the commits
 // that repeat an offset are not simulated.
 func (s *step) renewOffsets(m *world.Member, commits bool) {
 	if g := s.groupOf(m); commits && s.canCommit(m) {
 		for _, p := range m.Owned {
-			s.dateOffset(g, g.Offset(m.TP(p.Partition)))
+			g.Offset(m.TP(p.Partition)).CommittedAt = s.w.Now
 		}
 	}
 }
@@ -41,7 +31,8 @@ func expires(o consumer.Offset) bool { return o.Committed >= 0 && !o.Pending }
 
 // scheduleExpiry finds the periodic check that removes an empty group's next offset.
 func (s *step) scheduleExpiry(g *consumer.Group) {
-	retention := s.offsetsRetention(g)
+	config := s.w.Clusters[g.Cluster].Config
+	retention := config.OffsetsRetention()
 	if retention == 0 || len(g.Sessions) > 0 {
 		return
 	}
@@ -55,28 +46,19 @@ func (s *step) scheduleExpiry(g *consumer.Group) {
 	if due == api.Never {
 		g.Expiry.At = 0
 	} else if g.Expiry.At < due {
-		check := api.Span(cmp.Or(s.w.Clusters[g.Cluster].Config.OffsetsCheckMS, 600_000))
-		g.Expiry.At = nextPeriod(0, check*api.Millisecond, max(due-1, s.w.Now))
+		g.Expiry.At = config.OffsetsCheckAfter(max(due-1, s.w.Now))
 	}
 }
 
 // expireOffsets writes tombstones for a group's expired offsets, and ends a group without offsets.
 func (s *step) expireOffsets(g *consumer.Group) {
-	retention := s.offsetsRetention(g)
+	retention := s.w.Clusters[g.Cluster].Config.OffsetsRetention()
 	g.Expiry.At = 0
 	for i := range g.Offsets {
 		o := &g.Offsets[i]
-		if !expires(*o) || g.RetainedFrom(o).Add(retention) > s.w.Now {
-			continue
+		if expires(*o) && g.RetainedFrom(o).Add(retention) <= s.w.Now {
+			s.expireOffset(g.Coordinator, g.Name, *o)
 		}
-		s.broker(g.Coordinator, func(b *broker.Broker, out *effect.Effects) {
-			b.ExpireOffset(s.w.Now, g.Name, s.w.Topics()[o.Topic].Name, o.Partition, out)
-		})
-		s.w.EditAudit().ShouldResume(g.Cluster, g.Name, o.TP, o.Committed,
-			audit.Cause{Reason: audit.OffsetsExpired, Config: "offsets.retention.minutes",
-				Value: itoa(int64(retention / api.Minute))})
-		s.emit(event.Event{Kind: event.OffsetExpired, Node: g.Coordinator, Topic: o.Topic,
-			Part: o.Partition, Group: g.Name, A: retention.MS(), Why: why.OffsetsRetention})
 	}
 	s.refreshGroup(g)
 	if !slices.ContainsFunc(g.Offsets,
@@ -84,4 +66,53 @@ func (s *step) expireOffsets(g *consumer.Group) {
 		g.Recreate(false)
 		g.Expiry.Dead = true
 	}
+}
+
+// expireOffset writes the tombstone for one committed offset.
+func (s *step) expireOffset(coordinator api.NodeID, name string, o consumer.Offset) {
+	cluster := coordinator.Cluster()
+	config := s.w.Clusters[cluster].Config
+	s.broker(coordinator, func(b *broker.Broker, out *effect.Effects) {
+		b.ExpireOffset(s.w.Now, name, s.w.Topics()[o.Topic].Name, o.Partition, out)
+	})
+	s.w.EditAudit().ShouldResume(cluster, name, o.TP, o.Committed,
+		audit.Cause{Reason: audit.OffsetsExpired, Config: "offsets.retention.minutes",
+			Value: itoa(config.OffsetsRetentionMinutes)})
+	s.emit(event.Event{Kind: event.OffsetExpired, Node: coordinator, Topic: o.Topic,
+		Part: o.Partition, Group: name, A: config.OffsetsRetention().MS(),
+		Why: why.OffsetsRetention})
+}
+
+// checkUnsubscribedOffsets is a coordinator's check of the offsets in topics that no member of
+// their group has subscribed to: those of consumers with assigned partitions, tools and mirrors.
+func (s *step) checkUnsubscribedOffsets(coordinator api.NodeID) {
+	image := s.w.Broker(coordinator).Image
+	offsets := image.TopicIndex(metadata.ConsumerOffsets)
+	for partition := range int32(len(image.Topics[offsets].Parts)) {
+		b := s.w.Broker(coordinator)
+		if !b.Leads(api.TP{Topic: offsets, Partition: partition}) {
+			continue
+		}
+		for _, c := range group.All(b.Replica(offsets, partition).Log) {
+			s.checkUnsubscribedOffset(coordinator, partition, c)
+		}
+	}
+}
+
+// checkUnsubscribedOffset removes an offset that was committed offsets.retention.minutes ago, or
+// schedules the check that will. The commit is in the given partition of __consumer_offsets.
+func (s *step) checkUnsubscribedOffset(coordinator api.NodeID, partition int32, c group.Commit) {
+	b, cluster := s.w.Broker(coordinator), coordinator.Cluster()
+	tp := api.TP{Topic: b.Image.TopicIndex(c.Topic), Partition: c.Partition}
+	if g := s.w.Group(cluster, c.Group); tp.Topic < 0 || g != nil && g.Offset(tp) != nil {
+		return
+	}
+	offsets := b.Replica(b.Image.TopicIndex(metadata.ConsumerOffsets), partition).Log
+	_, timestamp, stable := group.Latest(offsets, c.Group, c.Topic, c.Partition)
+	due := api.FromMS(timestamp).Add(b.Config.OffsetsRetention())
+	if _, blocked := s.underMinISR(cluster, c.Group); due <= s.w.Now && stable && !blocked {
+		s.expireOffset(coordinator, c.Group, consumer.Offset{TP: tp, Committed: c.Offset.Offset})
+		return
+	}
+	s.w.EditBroker(coordinator).CheckOffsets(s.w.Now, due)
 }

@@ -37,3 +37,55 @@ func TestWhichOffsetsExpire(t *testing.T) {
 		})
 	}
 }
+
+// The offset of a consumer with assigned partitions expires offsets.retention.minutes after its
+// commit, by default after seven days, and auto.offset.reset then decides where it resumes.
+func TestOffsetsOfAssignedPartitionsExpire(t *testing.T) {
+	const (
+		latest    = " auto.offset.reset=latest"
+		committed = 2
+		start     = 0
+		end       = 3
+	)
+	for name, c := range map[string]struct {
+		cluster, lines, reset string
+		from                  int64
+	}{
+		"within the default":      {"", "wait 6d23h", latest, committed},
+		"after the default":       {"", "wait 7d11m", "", start},
+		"reset to the latest":     {"", "wait 7d11m", latest, end},
+		"in a jump":               {"", "jump 7d11m", latest, end},
+		"a shorter retention":     {expiring, "wait 70s", "", start},
+		"a longer retention":      {" offsets.retention.minutes=20160", "jump 13d", "", committed},
+		"a commit renews it":      {"", "jump 5d;commit a;jump 5d", "", committed},
+		"until that one expires":  {"", "jump 5d;commit a;jump 8d", "", start},
+		"a new coordinator":       {"", "jump 5d;stop b1;jump 3d", "", start},
+		"all brokers restart":     {"", "outage begin;jump 8d;outage end;jump 1h", "", start},
+		"a member of other topic": {"", "topic u;consumer m u group=g;jump 8d", "", start},
+		"a member of this topic": {"", "consumer m t group=g enable.auto.commit=false;jump 8d", "",
+			committed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := sim.NewRun()
+			endure(t, r, "cluster brokers=3"+c.cluster, "topic t replicas=3 retention.ms=-1",
+				"producer p", "produce p t count=2", "consume a t group=g", "commit a",
+				"produce p t")
+			endure(t, r, strings.Split(c.lines, ";")...)
+			endure(t, r, "consume a t group=g"+c.reset)
+			require.Equal(t, c.from, r.W.Consumer("a").Reading.From)
+		})
+	}
+}
+
+func TestOffsetsOfAnEmptyGroupExpireByDefault(t *testing.T) {
+	r := sim.NewRun()
+	endure(t, r, "cluster brokers=1", "topic t retention.ms=-1",
+		"producer p enable.idempotence=false", "produce p t count=3",
+		"consumer a t group=g auto.offset.reset=earliest", "wait 10s", "close a", "wait 1m")
+	require.Empty(t, r.W.Deadlines(), "an expiry that is a week away is not pending")
+	endure(t, r, "jump 6d23h")
+	require.Len(t, r.W.Deadlines(), 1)
+	require.Equal(t, "Empty", r.W.Group(0, "g").State())
+	endure(t, r, "jump 2h")
+	require.Equal(t, "Dead", r.W.Group(0, "g").State())
+}

@@ -44,9 +44,9 @@ func (s *step) loadOffsets(g *consumer.Group, l *log.Log) {
 	g.LoadedTo = l.EndOffset
 	for i := range g.Offsets {
 		o := &g.Offsets[i]
-		last, stable := group.Committed(l, g.Name, s.w.Topics()[o.Topic].Name, o.Partition)
-		if last.Offset != o.Committed {
-			s.dateOffset(g, o)
+		last, timestamp, stable := group.Latest(l, g.Name, s.w.Topics()[o.Topic].Name, o.Partition)
+		if last.Offset >= 0 {
+			o.CommittedAt = max(o.CommittedAt, api.FromMS(timestamp))
 		}
 		o.Committed, o.Epoch, o.Pending = last.Offset, last.Epoch, !stable
 	}
@@ -96,8 +96,7 @@ func (s *step) commitPositions(m *world.Member) {
 				CommittedOffset: p.Offset, CommittedLeaderEpoch: p.Epoch}, out)
 		})
 		if e.Code == errcode.None {
-			o.Committed, o.Epoch = p.Offset, p.Epoch
-			s.dateOffset(g, o)
+			o.Committed, o.Epoch, o.CommittedAt = p.Offset, p.Epoch, s.w.Now
 		}
 		s.emit(e)
 	}

@@ -117,8 +117,9 @@ func TestRecordsWithoutACommittedOffsetAreCounted(t *testing.T) {
 		skipped, reread        int64
 		reason                 string
 	}{
-		"offsets are kept by default": {"", "", away, 0, 0, ""},
-		"expired, latest":             {expiring, "", away, 5, 0, "offsets-expired"},
+		"offsets are kept":   {" offsets.retention.minutes=20160", "", away, 0, 0, ""},
+		"expired by default": {"", "", away, 5, 0, "offsets-expired"},
+		"expired, latest":    {expiring, "", away, 5, 0, "offsets-expired"},
 		"expired, earliest": {expiring, " auto.offset.reset=earliest", away, 0, 7,
 			"offsets-expired"},
 		"new partition, latest":   {"", classic, added, 5, 0, "new-partition"},

@@ -272,6 +272,9 @@ func (s *step) take(node api.NodeID, e *effect.Effects) {
 		r := s.w.Broker(node).Replica(p.TP.Topic, p.TP.Partition)
 		s.broken = append(s.broken, check.Pass(node, r, p.Before, p.End, s.w.Now.MS())...)
 	}
+	if e.OffsetsDue {
+		s.checkUnsubscribedOffsets(node)
+	}
 	if e.Words != "" {
 		s.words = e.Words
 	}

@@ -29,7 +29,7 @@ const (
 	// Send is one call of send after another; what follows happens in time.
 	Send
 	// Consume reads from the log start, or from where its Group stands, to the end. Who, Topic,
-	// Part, Committed, Group.
+	// Part, Committed, Group, How (auto.offset.reset; earliest if empty).
 	Consume
 	// CommitOffset commits the position of consumer Who for its group.
 	CommitOffset

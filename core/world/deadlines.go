@@ -275,11 +275,11 @@ func (w *World) groupDeadlines(g *consumer.Group) (list []Deadline) {
 	if g.Coordinator == 0 {
 		return nil
 	}
-	if g.Expiry.At != 0 {
+	if w.awaitsExpiry(g) {
 		m := slices.IndexFunc(w.Members, func(m Member) bool { return m.Group == g.Name })
 		list = append(list, Deadline{Kind: OffsetExpiry, Node: w.Members[m].ID, TP: noPartition,
 			At: g.Expiry.At, Config: "offsets.retention.minutes",
-			Length: api.Span(w.Clusters[g.Cluster].Config.OffsetsRetentionMinutes) * api.Minute})
+			Length: w.Clusters[g.Cluster].Config.OffsetsRetention()})
 	}
 	if g.Classic.Deadline == 0 {
 		return list

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/internal/consumer"
 	"highwater/core/key"
+	"highwater/core/metadata"
 )
 
 // Member is a consumer that belongs to a group and polls continuously.
@@ -188,4 +189,12 @@ func (w *World) mixGroups(k *key.Key) {
 			k.Int(-1)
 		}
 	}
+}
+
+// awaitsExpiry reports whether the expiry of a group's offsets counts as a deadline. With the
+// default retention it does so only on its last day, or every stopped group would be pending.
+func (w *World) awaitsExpiry(g *consumer.Group) bool {
+	isRetention := func(s metadata.Setting) bool { return s.Key == "offsets.retention.minutes" }
+	return g.Expiry.At != 0 && (g.Expiry.At <= w.Now.Add(api.Day) ||
+		slices.ContainsFunc(w.Clusters[g.Cluster].Config.Settings, isRetention))
 }

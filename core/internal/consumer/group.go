@@ -22,7 +22,7 @@ type Group struct {
 	DescribesRevoking bool
 	// Classic is the state of the classic protocol, in which Epoch is the generation.
 	Classic Classic
-	// Expiry is zero unless the cluster has offsets.retention.minutes.
+	// Expiry is zero while the group has members.
 	Expiry Expiry
 }
 
@@ -52,7 +52,7 @@ type Offset struct {
 	Epoch     int32
 	// Pending is set while an open transaction commits another offset.
 	Pending bool
-	// CommittedAt is kept only in a cluster in which offsets expire.
+	// CommittedAt includes the commits that repeat the offset, which are not in the log.
 	CommittedAt api.Time
 }
 
