@@ -102,11 +102,16 @@ func (c *Controller) build(tp api.TP, x change) builder {
 
 func (b *builder) bumpsLeaderEpoch() bool { return b.next.Leader != b.old.Leader || b.lost() }
 
-// changes reports whether there is a record to write. Kafka fails an operation that would elect a
-// former replica, which the ELR may still list (ReplicationControlManager.LeaderAcceptor).
+// electsFormerReplica reports whether the leader would be a broker that only the ELR still lists.
+// Kafka fails such an operation (ReplicationControlManager.LeaderAcceptor).
+func (b *builder) electsFormerReplica() bool {
+	return b.next.Leader != 0 && !slices.Contains(b.old.Replicas, b.next.Leader)
+}
+
+// changes reports whether there is a record to write.
 func (b *builder) changes() bool {
 	old, next := b.old, &b.next
-	if next.Leader != 0 && !slices.Contains(old.Replicas, next.Leader) {
+	if b.electsFormerReplica() {
 		return false
 	}
 	return b.bumpsLeaderEpoch() || b.reassigned() || !slices.Equal(old.ISR, next.ISR) ||

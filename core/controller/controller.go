@@ -48,8 +48,11 @@ type Session struct {
 	MetadataOffset int64
 	// ShutdownOffset is the record after which its controlled shutdown may end; 0 if it has none.
 	ShutdownOffset int64
-	// Closed says that the shutdown was granted: the session is over.
+	// Closed says that there is no session: the first heartbeat is still to come, or the shutdown
+	// was granted.
 	Closed bool
+	// amendedAt is the offset of the record of a repeated registration, or 0.
+	amendedAt int64
 }
 
 // Fetch is a broker's fetch of __cluster_metadata that waits.

@@ -13,6 +13,9 @@ func (c *Controller) Mix(k *key.Key) {
 		k.Two(int64(s.Broker)<<8|key.Flag(s.Steady)|key.Flag(s.Closed)<<1, s.Incarnation)
 		k.Two(s.MetadataOffset, s.ShutdownOffset)
 		k.Time(int64(s.Contact))
+		if s.amendedAt != 0 {
+			k.Int(s.amendedAt)
+		}
 	}
 	for i := range c.Waiting {
 		f := &c.Waiting[i]

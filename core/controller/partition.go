@@ -48,6 +48,8 @@ func (c *Controller) mayAlter(r *api.AlterPartitionRequest, p *metadata.Partitio
 	switch {
 	case reg == nil || reg.Epoch != r.BrokerEpoch:
 		return errcode.StaleBrokerEpoch, why.ISRChangeStale
+	case p == nil && c.isDeleted(r.Topic):
+		return errcode.UnknownTopicID, why.ISRChangeStale
 	case p == nil:
 		return errcode.UnknownTopicOrPartition, why.ISRChangeStale
 	case r.LeaderEpoch < p.LeaderEpoch:
@@ -58,6 +60,8 @@ func (c *Controller) mayAlter(r *api.AlterPartitionRequest, p *metadata.Partitio
 		return errcode.InvalidUpdateVersion, why.ISRChangeStale
 	case !slices.Contains(r.ISR, r.Broker), len(except(r.ISR, p.Replicas)) > 0:
 		return errcode.InvalidRequest, why.ISRChangeIneligible
+	case !r.Recovered && (len(r.ISR) > 1 || !p.Recovering):
+		return errcode.InvalidRequest, why.ISRChangeIneligible
 	}
 	for i, id := range r.ISR {
 		reg := c.Image.Broker(id)
@@ -66,6 +70,10 @@ func (c *Controller) mayAlter(r *api.AlterPartitionRequest, p *metadata.Partitio
 		}
 	}
 	return errcode.None, why.None
+}
+
+func (c *Controller) isDeleted(topic int32) bool {
+	return topic >= 0 && int(topic) < len(c.Image.Topics) && c.Image.Topics[topic].Gone
 }
 
 // CanPlace tells whether a new partition would have a leader: Kafka's controller makes none while
@@ -158,14 +166,29 @@ func (c *Controller) SetTopic(index int32, t metadata.Topic) {
 // Elect is Admin.electLeaders: the first replica of the assignment if it is in the ISR, or anybody
 // who lives, where there is no leader. It tells whether anything changed.
 func (c *Controller) Elect(now api.Time, tp api.TP, how Election, e *effect.Effects) bool {
+	return c.electLeader(now, tp, how, e) == errcode.None
+}
+
+// electLeader is Elect with Kafka's error (ReplicationControlManager.electLeader).
+func (c *Controller) electLeader(now api.Time, tp api.TP, how Election,
+	e *effect.Effects) errcode.Code {
 	p := c.Image.Partition(tp)
-	if how == Unclean && p.Leader != 0 || how == Preferred && p.Leader == p.Replicas[0] {
-		return false
+	switch {
+	case p == nil:
+		return errcode.UnknownTopicOrPartition
+	case how == Unclean && p.Leader != 0, how == Preferred && p.Leader == p.Replicas[0]:
+		return errcode.ElectionNotNeeded
 	}
 	before := c.Image.Offset
 	c.change(tp, change{isr: p.ISR, election: how}, e)
 	c.publish(now, e)
-	return c.Image.Offset != before
+	switch {
+	case c.Image.Offset != before:
+		return errcode.None
+	case how == Preferred:
+		return errcode.PreferredLeaderNotAvailable
+	}
+	return errcode.EligibleLeadersNotAvailable
 }
 
 // electUncleanly looks for partitions without a leader whose topics allow any replica to lead

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/effect"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/metadata"
 )
@@ -13,19 +14,35 @@ import (
 // whole target is in sync, those that are not wanted any more leave. Another order of the same
 // replicas is one record. A nil target cancels the reassignment in progress.
 func (c *Controller) Reassign(now api.Time, tp api.TP, target []api.NodeID, e *effect.Effects) {
-	p := c.Image.Partition(tp)
-	if target != nil || c.mayCancel(tp) {
-		c.change(tp, change{isr: p.ISR, target: target, cancel: target == nil}, e)
+	if c.mayReassign(tp, target) == errcode.None {
+		c.change(tp, reassignment(c.Image.Partition(tp), target), e)
 	}
 	c.publish(now, e)
 }
 
-// mayCancel reports whether a reassignment is in progress that can be taken back: one of the
-// original replicas must be in sync, unless the topic allows unclean elections.
-func (c *Controller) mayCancel(tp api.TP) bool {
+func reassignment(p *metadata.Partition, target []api.NodeID) change {
+	return change{isr: p.ISR, target: target, cancel: target == nil}
+}
+
+// mayReassign returns Kafka's error for a reassignment. A target needs registered brokers. To
+// cancel, one of the original replicas must be in sync, unless the topic allows unclean elections.
+func (c *Controller) mayReassign(tp api.TP, target []api.NodeID) errcode.Code {
 	p := c.Image.Partition(tp)
-	return reassigning(p) &&
-		(len(except(p.ISR, p.Adding)) > 0 || c.Image.Topics[tp.Topic].Config.UncleanLeaderElection)
+	switch {
+	case p == nil:
+		return errcode.UnknownTopicOrPartition
+	case slices.ContainsFunc(target, func(id api.NodeID) bool { return c.Image.Broker(id) == nil }):
+		return errcode.InvalidReplicaAssignment
+	case target == nil && !reassigning(p):
+		return errcode.NoReassignmentInProgress
+	case target == nil && len(except(p.ISR, p.Adding)) == 0 &&
+		!c.Image.Topics[tp.Topic].Config.UncleanLeaderElection:
+		return errcode.InvalidReplicaAssignment
+	}
+	if b := c.build(tp, reassignment(p, target)); b.electsFormerReplica() {
+		return errcode.UnknownServerError
+	}
+	return errcode.None
 }
 
 func reassigning(p *metadata.Partition) bool { return len(p.Adding)+len(p.Removing) > 0 }

@@ -3,6 +3,7 @@ package controller
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strconv"
@@ -20,8 +21,8 @@ import (
 var recording = flag.String("recording", "testdata/histories.txt",
 	"histories of Kafka's controller, from tests/record/controller")
 
-// TestControllerMatchesKafka repeats the steps of Kafka 4.2's control managers, and compares every
-// broker and partition after each.
+// TestControllerMatchesKafka repeats the steps of Kafka 4.2's control managers, and compares the
+// error or reply, and every broker and partition, after each.
 func TestControllerMatchesKafka(t *testing.T) {
 	text, err := os.ReadFile(*recording)
 	require.NoError(t, err)
@@ -55,6 +56,11 @@ type replay struct {
 	t       *testing.T
 	now     api.Time
 	effects effect.Effects
+	brokers api.NodeID
+	// offsets has the last offset of the metadata at the start, and after each step.
+	offsets []int64
+	// processes counts the incarnations of brokers.
+	processes int64
 	// printed is the last state of each broker and partition, by name.
 	printed map[string]string
 }
@@ -68,107 +74,186 @@ func newReplay(t *testing.T, header string) *replay {
 		&config.ELR, &config.Log.MinInSyncReplicas)
 	require.NoError(t, err, header)
 	c := New(api.Controller(0), &config)
-	r := &replay{Controller: &c, t: t, now: api.Start, printed: map[string]string{}}
+	r := &replay{Controller: &c, t: t, now: api.Start, printed: map[string]string{},
+		brokers: brokers, processes: 1}
 	for id := range brokers {
 		c.Join(id+1, r.now)
+		c.session(id + 1).MetadataOffset = -1 // it has only just been unfenced
 	}
+	r.offsets = []int64{c.Image.Offset}
 	r.changes()
 	return r
 }
 
 // step takes the step that a line names, and returns the line that the model would record.
 func (r *replay) step(line string) string {
-	parts := strings.Split(line, " | ")
-	words := strings.Fields(parts[0])
-	recordedError := ""
-	if len(parts) > 1 && parts[1] == strings.ToUpper(parts[1]) {
-		recordedError = parts[1]
+	step, _, _ := strings.Cut(line, " | ")
+	out := []string{step}
+	if result := r.perform(strings.Fields(step)); result != errcode.None.String() {
+		out = append(out, result)
 	}
-	out := []string{parts[0]}
-	failure := r.perform(words[0], words[1], words[2:], recordedError)
-	if failure != "" && failure != errcode.None.String() {
-		out = append(out, failure)
-	}
+	r.offsets = append(r.offsets, r.Image.Offset)
 	return strings.Join(append(out, r.changes()...), " | ")
 }
 
-// perform returns the name of the error. The model has none for a rejected election or
-// cancellation: there it must only change nothing.
-func (r *replay) perform(verb, subject string, args []string, recordedError string) string {
-	before := r.Image
+// perform returns the name of the error, or the reply to a broker.
+func (r *replay) perform(words []string) string {
+	if words[0] == "failover" {
+		r.Activate(r.now)
+		return errcode.None.String()
+	}
+	verb, subject, args := words[0], words[1], words[2:]
+	code := errcode.None
 	switch verb {
 	case "create":
 		r.CreateTopic(int32(len(r.Image.Topics)),
 			metadata.Topic{Name: subject, Config: r.Image.ConfigOf(0, r.Config).Log.Frozen()},
 			int32(len(r.ids(args[0]))), r.ids(strings.Join(args, ",")))
+	case "add":
+		topic, replicas := r.tp(subject).Topic, r.ids(args[0])
+		r.CreateTopic(topic, r.Image.Topics[topic], int32(len(replicas)), replicas)
+	case "delete":
+		r.DeleteTopic(r.Image.TopicIndex(subject))
+		maps.DeleteFunc(r.printed, func(name, _ string) bool {
+			return strings.HasPrefix(name, subject+"-")
+		})
 	case "expire":
-		r.silence(r.ids(subject)[0])
-		r.RebalanceAt, r.UncleanAt = api.Never, api.Never
-		r.Tick(r.now, &r.effects)
+		r.expireSessions(r.ids(subject))
 	case "register":
-		return r.registerAs(r.ids(subject)[0], args[0]).String()
+		return r.registerAs(r.ids(subject)[0], args)
+	case "unregister":
+		r.Unregister(r.now, r.ids(subject)[0], &r.effects)
 	case "heartbeat", "shutdown":
-		broker := r.Image.Broker(r.ids(subject)[0])
-		return r.heartbeat(r.now, &api.HeartbeatRequest{Broker: broker.ID, Epoch: broker.Epoch,
-			MetadataOffset: r.Image.Offset, WantShutDown: verb == "shutdown"},
-			&r.effects).Code.String()
+		return r.sendHeartbeat(r.ids(subject)[0], verb == "shutdown", args)
 	case "isr":
-		return r.propose(r.tp(subject), r.ids(args[0]), strings.Join(args[1:], "")).String()
+		code = r.propose(r.tp(subject), r.ids(args[0]), strings.Join(args[1:], ""))
 	case "reassign":
-		r.Reassign(r.now, r.tp(subject), r.ids(args[0]), &r.effects)
+		code = r.move(r.tp(subject), r.ids(args[0]))
 	case "cancel":
-		r.Reassign(r.now, r.tp(subject), nil, &r.effects)
+		code = r.move(r.tp(subject), nil)
 	case "elect":
 		how := map[string]Election{"preferred": Preferred, "unclean": Unclean}[args[0]]
-		r.Elect(r.now, r.tp(subject), how, &r.effects)
+		code = r.electLeader(r.now, r.tp(subject), how, &r.effects)
 	case "timer":
 		r.fire(subject)
 	case "config":
-		return r.configure(subject,
-			metadata.Setting{Key: args[0], Value: args[1], Gone: args[1] == "deleted"}).String()
+		code = r.configure(subject,
+			metadata.Setting{Key: args[0], Value: args[1], Gone: args[1] == "deleted"})
 	default:
 		r.t.Fatalf("unknown step %q", verb)
 	}
-	if r.Image == before {
-		return recordedError
-	}
-	return ""
+	return code.String()
 }
 
-// silence lets a session timeout pass in which only one broker sends no heartbeat.
-func (r *replay) silence(id api.NodeID) {
+func (r *replay) move(tp api.TP, target []api.NodeID) errcode.Code {
+	code := r.mayReassign(tp, target)
+	r.Reassign(r.now, tp, target, &r.effects)
+	return code
+}
+
+// silence lets a session timeout pass in which some brokers, and all fenced ones, send no
+// heartbeat.
+func (r *replay) silence(ids ...api.NodeID) {
 	r.now = r.now.Add(api.Span(r.Config.SessionMS) * api.Millisecond)
 	for i := range r.Sessions {
 		s := &r.Sessions[i]
 		s.Steady = false
-		if s.Broker != id {
+		if !slices.Contains(ids, s.Broker) && !r.Image.Broker(s.Broker).Fenced {
 			s.Contact = r.now
 		}
 	}
 }
 
-func (r *replay) registerAs(id api.NodeID, how string) errcode.Code {
-	request := &api.RegisterBrokerRequest{Broker: id, PreviousEpoch: -1,
-		Incarnation: r.session(id).Incarnation}
-	if how == "clean" {
-		request.PreviousEpoch = r.Image.Broker(id).Epoch
+// expireSessions ends sessions one right after the other, since Kafka's order is that of a hash.
+func (r *replay) expireSessions(ids []api.NodeID) {
+	start := r.now
+	r.silence(ids...)
+	for i, id := range ids {
+		r.session(id).Contact = start.Add(api.Span(i + 1))
 	}
-	if how != "again" {
-		request.Incarnation++
-		r.silence(id)
+	r.RebalanceAt, r.UncleanAt = api.Never, api.Never
+	for range ids {
+		r.now++
+		r.Tick(r.now, &r.effects)
 	}
-	return r.register(r.now, request, &r.effects).Code
 }
 
-func (r *replay) propose(tp api.TP, isr []api.NodeID, stale string) errcode.Code {
-	p := r.Image.Partition(tp)
-	request := &api.AlterPartitionRequest{TP: tp, Broker: p.Leader, ISR: isr, Recovered: true,
-		BrokerEpoch: r.Image.Broker(p.Leader).Epoch, LeaderEpoch: p.LeaderEpoch,
-		PartitionEpoch: p.Epoch}
-	for _, id := range isr {
-		request.Epochs = append(request.Epochs, r.Image.Broker(id).Epoch)
+// epoch is a broker's epoch, or -1 if it is not registered.
+func (r *replay) epoch(id api.NodeID) int64 {
+	if broker := r.Image.Broker(id); broker != nil {
+		return broker.Epoch
 	}
-	switch stale {
+	return -1
+}
+
+// registerAs gives a new epoch as its distance from the end of the metadata, because the model
+// writes fewer records for topics and configs.
+func (r *replay) registerAs(id api.NodeID, args []string) string {
+	before := r.epoch(id)
+	r.processes++
+	request := &api.RegisterBrokerRequest{Broker: id, PreviousEpoch: -1, Incarnation: r.processes}
+	switch args[0] {
+	case "clean":
+		request.PreviousEpoch = before
+	case "old":
+		request.PreviousEpoch = max(before-1, -1)
+	case "again":
+		request.Incarnation = r.session(id).Incarnation
+	}
+	if !slices.Contains(args, "early") {
+		r.silence(id)
+	}
+	reply := r.register(r.now, request, &r.effects)
+	if reply.Code != errcode.None {
+		return reply.Code.String()
+	}
+	require.Equal(r.t, r.epoch(id), reply.Epoch)
+	if reply.Epoch == before {
+		return "epoch=kept"
+	}
+	return fmt.Sprint("epoch=end-", r.Image.Offset-reply.Epoch)
+}
+
+func (r *replay) sendHeartbeat(id api.NodeID, wantShutDown bool, args []string) string {
+	request := &api.HeartbeatRequest{Broker: id, Epoch: r.epoch(id), WantShutDown: wantShutDown,
+		MetadataOffset: r.Image.Offset, WantFence: slices.Contains(args, "want-fence")}
+	for _, arg := range args {
+		if count, isBehind := strings.CutPrefix(arg, "behind="); isBehind {
+			steps, err := strconv.Atoi(count)
+			require.NoError(r.t, err)
+			request.MetadataOffset = r.offsets[len(r.offsets)-1-steps]
+		} else if arg == "stale-epoch" {
+			request.Epoch--
+		}
+	}
+	reply := r.heartbeat(r.now, request, &r.effects)
+	if reply.Code != errcode.None {
+		return reply.Code.String()
+	}
+	text := "reply=unfenced"
+	if reply.Fenced {
+		text = "reply=fenced"
+	}
+	if reply.ShouldShutDown {
+		r.silence(id)
+		text += ",shut-down"
+	}
+	return text
+}
+
+func (r *replay) propose(tp api.TP, isr []api.NodeID, flag string) errcode.Code {
+	request := &api.AlterPartitionRequest{TP: tp, Broker: isr[0], ISR: isr, Recovered: true}
+	if p := r.Image.Partition(tp); p != nil {
+		request.Broker = p.Leader
+		request.LeaderEpoch, request.PartitionEpoch = p.LeaderEpoch, p.Epoch
+	}
+	request.BrokerEpoch = r.epoch(request.Broker)
+	for _, id := range isr {
+		request.Epochs = append(request.Epochs, r.epoch(id))
+	}
+	switch flag {
+	case "recovering":
+		request.Recovered = false
 	case "stale-leader-epoch":
 		request.LeaderEpoch--
 	case "stale-partition-epoch":
@@ -228,14 +313,16 @@ func (r *replay) changes() (list []string) {
 			list = append(list, name+" "+state)
 		}
 	}
-	for _, broker := range r.Image.Brokers {
-		switch {
+	for id := api.NodeID(1); id <= r.brokers; id++ {
+		switch broker := r.Image.Broker(id); {
+		case broker == nil:
+			note(id.String(), "unregistered")
 		case broker.Fenced:
-			note(broker.ID.String(), "fenced")
+			note(id.String(), "fenced")
 		case broker.ShuttingDown:
-			note(broker.ID.String(), "stopping")
+			note(id.String(), "stopping")
 		default:
-			note(broker.ID.String(), "active")
+			note(id.String(), "active")
 		}
 	}
 	for _, topic := range r.Image.Topics {
@@ -287,5 +374,9 @@ func (r *replay) tp(name string) api.TP {
 	topic, number, _ := strings.Cut(name, "-")
 	partition, err := strconv.Atoi(number)
 	require.NoError(r.t, err)
-	return api.TP{Topic: r.Image.TopicIndex(topic), Partition: int32(partition)}
+	index := len(r.Image.Topics) - 1 // the newest topic of that name, even if it is deleted
+	for r.Image.Topics[index].Name != topic {
+		index--
+	}
+	return api.TP{Topic: int32(index), Partition: int32(partition)}
 }

@@ -26,14 +26,15 @@ func (c *Controller) register(now api.Time, r *api.RegisterBrokerRequest,
 	old := c.Image.Broker(r.Broker)
 	if s != nil && s.Incarnation == r.Incarnation { // a retry: the broker keeps its epoch
 		c.Image = c.Image.WithBroker(*old)
-		s.Contact = now
+		s.amendedAt = c.Image.Offset
+		s.forgetProgress()
 		tell(e, event.Registered, r.Broker).A = old.Epoch
 		return &api.RegisterBrokerResponse{Epoch: old.Epoch}
 	}
 	epoch := c.Image.Offset + 1 // the next offset to be written, whatever record that will be
 
 	var left effect.Effects // what follows from the shutdown is written first and told last
-	if old != nil && r.PreviousEpoch != old.Epoch {
+	if old == nil || r.PreviousEpoch != old.Epoch {
 		c.leaveUncleanly(r.Broker, &left)
 	} else {
 		c.leaveISR(r.Broker, &left)
@@ -45,11 +46,14 @@ func (c *Controller) register(now api.Time, r *api.RegisterBrokerRequest,
 		slices.SortFunc(c.Sessions, func(a, b Session) int { return int(a.Broker - b.Broker) })
 		s = c.session(r.Broker)
 	}
-	*s = Session{Broker: r.Broker, Incarnation: r.Incarnation, Contact: now}
+	*s = Session{Broker: r.Broker, Incarnation: r.Incarnation, Contact: now, Closed: true}
 	tell(e, event.Registered, r.Broker).A = epoch
 	e.Events = append(e.Events, left.Events...)
 	return &api.RegisterBrokerResponse{Epoch: epoch}
 }
+
+// forgetProgress drops what Kafka keeps only in BrokerHeartbeatManager's memory.
+func (s *Session) forgetProgress() { s.MetadataOffset, s.ShutdownOffset = -1, 0 }
 
 // leaveUncleanly takes a broker that may have lost its tail out of every ISR and ELR
 // (handleUncleanBrokerShutdown). The records come before its registration, so it cannot be elected
@@ -101,6 +105,7 @@ func (c *Controller) expire(s *Session, e *effect.Effects) {
 // records of its partitions, then the one that fences it.
 func (c *Controller) fence(id api.NodeID, e *effect.Effects) {
 	c.leaveISR(id, e)
+	c.session(id).ShutdownOffset = 0
 	r := *c.Image.Broker(id)
 	r.Fenced, r.ShuttingDown = true, false
 	c.Image = c.Image.WithBroker(r)
@@ -137,8 +142,9 @@ func (c *Controller) heartbeat(now api.Time, r *api.HeartbeatRequest,
 	out := &api.HeartbeatResponse{}
 	switch {
 	case reg.Fenced && r.WantShutDown:
+		c.leaveISR(r.Broker, e) // it can be the last member of an ISR
 		out.ShouldShutDown = true
-	case reg.Fenced && !r.WantFence && r.MetadataOffset >= reg.Epoch:
+	case reg.Fenced && !r.WantFence && r.MetadataOffset >= max(reg.Epoch, s.amendedAt):
 		c.unfence(*reg, e)
 		s.MetadataOffset = -1 // unknown until the next heartbeat (BrokerHeartbeatManager.register)
 	case !reg.Fenced && r.WantShutDown:
@@ -169,14 +175,16 @@ func (c *Controller) unfence(r metadata.Registration, e *effect.Effects) {
 func (c *Controller) shutDown(s *Session, r metadata.Registration, e *effect.Effects) bool {
 	leads := c.leads(r.ID)
 	switch {
-	case !r.ShuttingDown && leads > 0:
-		r.ShuttingDown = true
-		c.Image = c.Image.WithBroker(r)
+	case s.ShutdownOffset == 0 && leads > 0:
+		if !r.ShuttingDown {
+			r.ShuttingDown = true
+			c.Image = c.Image.WithBroker(r)
+		}
 		tell(e, event.ShuttingDown, r.ID).A = int64(leads)
 		c.leaveISR(r.ID, e)
 		s.ShutdownOffset = c.Image.Offset
 		return false
-	case r.ShuttingDown && (leads > 0 || c.lowestOffset(r.ID) < s.ShutdownOffset):
+	case s.ShutdownOffset != 0 && (leads > 0 || c.lowestOffset(r.ID) < s.ShutdownOffset):
 		return false
 	}
 	x := tell(e, event.Fenced, r.ID)
@@ -201,7 +209,7 @@ func (c *Controller) lowestOffset(except api.NodeID) int64 {
 	lowest := int64(1)<<62 - 1
 	for i := range c.Sessions {
 		s := &c.Sessions[i]
-		if s.Broker == except || !c.Image.Broker(s.Broker).Active() {
+		if s.Broker == except || c.Image.Broker(s.Broker).Fenced || s.ShutdownOffset != 0 {
 			continue
 		}
 		lowest = min(lowest, s.MetadataOffset)
@@ -221,19 +229,29 @@ func (c *Controller) JoinRack(id api.NodeID, rack string, now api.Time) int64 {
 	return epoch
 }
 
-// Unregister forgets a broker that has no replicas (ReplicationControlManager.unregisterBroker).
+// Unregister takes a broker out of every ISR, and forgets it. It stays a replica, and in the ELR
+// (ReplicationControlManager.unregisterBroker).
 func (c *Controller) Unregister(now api.Time, id api.NodeID, e *effect.Effects) {
+	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
+		if p.InISR(id) || slices.Contains(p.ELR, id) {
+			c.change(tp, change{isr: metadata.Without(p.ISR, id), remove: id,
+				why: why.LeftWithBroker}, e)
+		}
+	})
 	c.Sessions = slices.DeleteFunc(c.Sessions, func(s Session) bool { return s.Broker == id })
 	c.Image = c.Image.WithoutBroker(id)
 	c.publish(now, e)
 }
 
 // Activate is a controller becoming active. It knows of no earlier heartbeat, so every unfenced
-// broker gets a whole session, even a dead one (ClusterControlManager.activate).
+// broker gets a whole session, even a dead one, and a fenced one has none
+// (ClusterControlManager.activate).
 func (c *Controller) Activate(now api.Time) {
 	c.NoQuorum = false
 	for i := range c.Sessions {
-		if s := &c.Sessions[i]; !c.Image.Broker(s.Broker).Fenced {
+		s := &c.Sessions[i]
+		s.forgetProgress()
+		if s.Closed = c.Image.Broker(s.Broker).Fenced; !s.Closed {
 			s.Contact = now
 		}
 	}

@@ -69,6 +69,8 @@ const (
 	UnsupportedVersion Code = 35
 	// InvalidReplicationFactor means more replicas than there are brokers to take them.
 	InvalidReplicationFactor Code = 38
+	// InvalidReplicaAssignment means replicas that the controller cannot assign.
+	InvalidReplicaAssignment Code = 39
 	// InvalidConfig means a configuration that was refused.
 	InvalidConfig Code = 40
 	// InvalidRequest means a request that contradicts itself.
@@ -111,6 +113,14 @@ const (
 	StaleBrokerEpoch Code = 77
 	// OffsetNotAvailable means that the leader does not know its high watermark yet.
 	OffsetNotAvailable Code = 78
+	// PreferredLeaderNotAvailable means that the first replica cannot be elected.
+	PreferredLeaderNotAvailable Code = 80
+	// EligibleLeadersNotAvailable means that an unclean election finds no live replica.
+	EligibleLeadersNotAvailable Code = 83
+	// ElectionNotNeeded means that the partition already has such a leader.
+	ElectionNotNeeded Code = 84
+	// NoReassignmentInProgress means that there is no reassignment to cancel.
+	NoReassignmentInProgress Code = 85
 	// FencedInstanceID means a static member that a newer one has replaced.
 	FencedInstanceID Code = 82
 	// UnstableOffsetCommit means that an open transaction commits another offset.
@@ -181,6 +191,7 @@ var table = [...]row{
 	{InvalidTimestamp, "INVALID_TIMESTAMP", false},
 	{UnsupportedVersion, "UNSUPPORTED_VERSION", false},
 	{InvalidReplicationFactor, "INVALID_REPLICATION_FACTOR", false},
+	{InvalidReplicaAssignment, "INVALID_REPLICA_ASSIGNMENT", false},
 	{InvalidConfig, "INVALID_CONFIG", false},
 	{InvalidRequest, "INVALID_REQUEST", false},
 	{UnsupportedForMessageFormat, "UNSUPPORTED_FOR_MESSAGE_FORMAT", false},
@@ -202,7 +213,11 @@ var table = [...]row{
 	{UnsupportedCompressionType, "UNSUPPORTED_COMPRESSION_TYPE", false},
 	{StaleBrokerEpoch, "STALE_BROKER_EPOCH", false},
 	{OffsetNotAvailable, "OFFSET_NOT_AVAILABLE", true},
+	{PreferredLeaderNotAvailable, "PREFERRED_LEADER_NOT_AVAILABLE", true},
 	{FencedInstanceID, "FENCED_INSTANCE_ID", false},
+	{EligibleLeadersNotAvailable, "ELIGIBLE_LEADERS_NOT_AVAILABLE", true},
+	{ElectionNotNeeded, "ELECTION_NOT_NEEDED", true},
+	{NoReassignmentInProgress, "NO_REASSIGNMENT_IN_PROGRESS", false},
 	{InvalidRecord, "INVALID_RECORD", false},
 	{UnstableOffsetCommit, "UNSTABLE_OFFSET_COMMIT", true},
 	{ProducerFenced, "PRODUCER_FENCED", false},

@@ -8,7 +8,7 @@ import org.apache.kafka.metadata.*;
 
 /** Histories COUNT SEED prints random histories of Kafka's controller. README.md has the format. */
 public final class Histories {
-    private static final int STEPS = 30;
+    private static final int STEPS = 40;
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String UNCLEAN = "unclean.leader.election.enable";
 
@@ -19,6 +19,9 @@ public final class Histories {
     private final Set<String> configured = new HashSet<>();
     /** Brokers that have asked to shut down: only a new process sends an ordinary heartbeat again. */
     private final Set<Integer> leaving = new HashSet<>();
+    /** The last offset of the metadata at the start, and after each step. */
+    private final List<Long> offsets = new ArrayList<>();
+    private final List<TopicPartition> deleted = new ArrayList<>();
     private final Map<String, String> printed = new HashMap<>();
     private final StringBuilder out = new StringBuilder();
 
@@ -38,9 +41,10 @@ public final class Histories {
         quorum = new Quorum(elr, minIsr);
         for (int broker : brokers) {
             quorum.register(broker, "unclean");
-            quorum.heartbeat(broker, false);
+            quorum.heartbeat(broker, false, quorum.offset, "");
             printed.put("b" + broker, "active");
         }
+        offsets.add(quorum.offset);
         out.append("history %d brokers=%d elr=%d min-isr=%d\n".formatted(seed, brokers.size(), elr ? 1 : 0, minIsr));
     }
 
@@ -56,11 +60,9 @@ public final class Histories {
         mix.addAll(Collections.nCopies(moves, this::reassign));
         mix.addAll(Collections.nCopies(2, this::elect));
         mix.addAll(Collections.nCopies(2, this::configure));
-        while (out.chars().filter(c -> c == '\n').count() <= STEPS) {
-            if (oneIn(60) && !printed.containsKey("u-0")) {
-                create("u");
-                continue;
-            }
+        mix.addAll(Collections.nCopies(random.nextInt(4), this::changeTopics));
+        mix.addAll(Collections.nCopies(random.nextInt(4), this::disturb));
+        while (offsets.size() <= STEPS) {
             try {
                 pick(mix).run();
             } catch (IllegalArgumentException e) {
@@ -77,58 +79,144 @@ public final class Histories {
     private void create(String topic) {
         int factor = oneIn(2) ? 3 : 1 + random.nextInt(brokers.size());
         var assignment = Stream.generate(() -> some(factor)).limit(oneIn(3) ? 2 : 1).toList();
-        if (!assignment.stream().allMatch(replicas -> replicas.stream().anyMatch(quorum.cluster::isActive))) {
-            return;
+        if (assignment.stream().allMatch(this::canPlace)) {
+            String lists = assignment.stream().map(Histories::list).collect(Collectors.joining(" "));
+            print("create " + topic + " " + lists, quorum.create(topic, assignment));
         }
-        String lists = assignment.stream().map(Histories::list).collect(Collectors.joining(" "));
-        print("create " + topic + " " + lists, quorum.create(topic, assignment));
+    }
+
+    private boolean canPlace(List<Integer> replicas) {
+        return replicas.stream().allMatch(this::isRegistered) && replicas.stream().anyMatch(quorum.cluster::isActive);
+    }
+
+    private boolean isRegistered(int broker) {
+        return quorum.cluster.registration(broker) != null;
+    }
+
+    private void changeTopics() {
+        String topic = pick(List.of("t", "u"));
+        var own = quorum.partitions.stream().filter(tp -> tp.topic().equals(topic)).toList();
+        if (own.isEmpty()) {
+            changeMissingTopic(topic);
+        } else if (own.size() < quorum.partitions.size() && oneIn(2)) {
+            deleted.addAll(own);
+            configured.removeAll(List.of(topic + MIN_ISR, topic + UNCLEAN));
+            own.forEach(tp -> printed.remove(tp.toString()));
+            print("delete " + topic, quorum.delete(topic));
+        } else if (own.size() < 3) {
+            var tp = new TopicPartition(topic, own.size());
+            var replicas = some(quorum.partition(own.get(0)).replicas.length);
+            if (canPlace(replicas)) {
+                print("add " + tp + " " + list(replicas), quorum.addPartition(tp, replicas));
+            }
+        }
+    }
+
+    /** Creates a topic, or sends a late request about its deleted predecessor. */
+    private void changeMissingTopic(String topic) {
+        var tp = new TopicPartition(topic, 0);
+        var broker = some(1);
+        switch (deleted.contains(tp) ? random.nextInt(5) : -1) {
+            case 0 -> print("isr " + tp + " " + list(broker), quorum.alter(tp, broker, ""));
+            case 1 -> print("reassign " + tp + " " + list(broker), quorum.reassign(tp, broker));
+            case 2 -> print("elect " + tp + " preferred", quorum.elect(tp, ElectionType.PREFERRED));
+            default -> create(topic);
+        }
+    }
+
+    /** Takes one of the steps that a healthy cluster seldom sees. */
+    private void disturb() {
+        int broker = pick(brokers);
+        switch (random.nextInt(6)) {
+            case 0, 1 -> print("failover", quorum.failOver());
+            case 2 -> heartbeat(broker, "stale-epoch");
+            case 3 -> register(broker, isRegistered(broker) && oneIn(3) ? "again" : "unclean", true);
+            case 4 -> expire(some(2));
+            default -> {
+                if (isRegistered(broker)) {
+                    print("unregister " + broker, quorum.unregister(broker));
+                }
+            }
+        }
     }
 
     private void fail() {
         int leader = quorum.partition(pick(quorum.partitions)).leader;
         int broker = leader > 0 && oneIn(3) ? leader : pick(brokers);
-        if (quorum.cluster.registration(broker).fenced()) {
+        if (!quorum.cluster.isUnfenced(broker)) {
             return;
         }
         switch (random.nextInt(12)) {
-            case 0 -> register(broker);
+            case 0 -> restart(broker);
             case 1, 2, 3, 4 -> shutDown(broker);
-            default -> print("expire " + broker, quorum.expire(broker));
+            default -> expire(List.of(broker));
+        }
+    }
+
+    private void expire(List<Integer> silent) {
+        if (silent.stream().allMatch(quorum.cluster::isUnfenced)) {
+            print("expire " + list(quorum.expire(silent)), "NONE");
         }
     }
 
     private void recover() {
         int broker = pick(brokers);
-        var registration = quorum.cluster.registration(broker);
-        if (registration.fenced()) {
+        if (quorum.cluster.isUnfenced(broker)) {
+            continueShutdown(broker);
+        } else if (leaving.contains(broker) && oneIn(4)) {
+            heartbeat(broker, "");
+        } else {
             if (leaving.contains(broker) || !oneIn(4)) {
-                register(broker);
+                restart(broker);
             }
             if (!oneIn(5)) {
-                print("heartbeat " + broker, quorum.heartbeat(broker, false));
+                heartbeat(broker, !quorum.cluster.isUnfenced(broker) && oneIn(10) ? "want-fence" : "");
             }
-        } else if (registration.inControlledShutdown()) {
-            for (int other : brokers) {
-                if (quorum.cluster.isActive(other) && !oneIn(8)) {
-                    print("heartbeat " + other, quorum.heartbeat(other, false));
-                }
-            }
-            shutDown(broker);
         }
+    }
+
+    private void continueShutdown(int broker) {
+        if (!leaving.contains(broker)) {
+            return;
+        }
+        for (int other : brokers) {
+            if (quorum.cluster.isActive(other) && !oneIn(8)) {
+                heartbeat(other, "");
+            }
+        }
+        heartbeat(broker, "");
     }
 
     private void shutDown(int broker) {
         leaving.add(broker);
-        print("shutdown " + broker, quorum.heartbeat(broker, true));
+        heartbeat(broker, "");
     }
 
-    private void register(int broker) {
-        String how = pick(List.of("clean", "unclean"));
-        leaving.remove(broker);
-        print("register " + broker + " " + how, quorum.register(broker, how));
+    /** Sends a heartbeat. Some come from a broker that lacks the records of the last few steps. */
+    private void heartbeat(int broker, String flag) {
+        int behind = oneIn(6) ? Math.min(1 + random.nextInt(4), offsets.size() - 1) : 0;
+        boolean wantShutDown = leaving.contains(broker);
+        String step = (wantShutDown ? "shutdown " : "heartbeat ") + broker + (behind > 0 ? " behind=" + behind : "") + " " + flag;
+        print(step.strip(), quorum.heartbeat(broker, wantShutDown, offsets.get(offsets.size() - 1 - behind), flag));
+    }
+
+    private void restart(int broker) {
+        register(broker, pick(List.of("clean", "clean", "unclean", "unclean", "old")), oneIn(5));
         if (oneIn(12)) {
-            print("register " + broker + " again", quorum.register(broker, "again"));
+            register(broker, "again", true);
         }
+    }
+
+    /** Registers a broker. Unless that is early, a session timeout passes first. */
+    private void register(int broker, String how, boolean early) {
+        if (!early) {
+            quorum.silence(List.of(broker));
+        }
+        String result = quorum.register(broker, how);
+        if (result.startsWith("epoch=end")) {
+            leaving.remove(broker);
+        }
+        print("register " + broker + " " + how + (early ? " early" : ""), result);
     }
 
     private void alter() {
@@ -149,8 +237,13 @@ public final class Histories {
         } else if (now.leaderRecoveryState == LeaderRecoveryState.RECOVERED) {
             return;
         }
-        String stale = oneIn(15) ? pick(List.of("leader-epoch", "partition-epoch", "broker-epoch", "replica-epoch")) : "";
-        print("isr " + tp + " " + list(isr) + (stale.isEmpty() ? "" : " stale-" + stale), quorum.alter(tp, isr, stale));
+        String flag = "";
+        if (oneIn(15)) {
+            flag = "stale-" + pick(List.of("leader-epoch", "partition-epoch", "broker-epoch", "replica-epoch"));
+        } else if (oneIn(now.leaderRecoveryState == LeaderRecoveryState.RECOVERING ? 3 : 20)) {
+            flag = "recovering";
+        }
+        print(("isr " + tp + " " + list(isr) + " " + flag).strip(), quorum.alter(tp, isr, flag));
     }
 
     private void reassign() {
@@ -193,15 +286,17 @@ public final class Histories {
         print("config " + scope + " " + key + " " + (value == null ? "deleted" : value), result);
     }
 
-    /** Prints a step, its error if any, and the brokers and partitions that it changed. */
-    private void print(String step, String error) {
+    /** Prints a step, its error or reply if any, and the brokers and partitions that it changed. */
+    private void print(String step, String result) {
+        offsets.add(quorum.offset);
         out.append(step);
-        if (!error.equals("NONE")) {
-            out.append(" | ").append(error);
+        if (!result.equals("NONE")) {
+            out.append(" | ").append(result);
         }
         for (int broker : brokers) {
             var now = quorum.cluster.registration(broker);
-            printChange("b" + broker, now.fenced() ? "fenced" : now.inControlledShutdown() ? "stopping" : "active");
+            printChange("b" + broker,
+                now == null ? "unregistered" : now.fenced() ? "fenced" : now.inControlledShutdown() ? "stopping" : "active");
         }
         for (var tp : quorum.partitions) {
             printChange(tp.toString(), describe(quorum.partition(tp)));

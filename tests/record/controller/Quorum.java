@@ -21,7 +21,7 @@ import org.apache.kafka.timeline.SnapshotRegistry;
 /**
  * Kafka's control managers without Raft: an operation's records are replayed at once. The class is
  * in Kafka's package because the managers' operations are package-private. Each operation returns
- * the name of Kafka's error code.
+ * the name of Kafka's error code or, for a broker's registration or heartbeat, the reply.
  */
 final class Quorum {
     private static final long SESSION_MS = 9000;
@@ -38,8 +38,10 @@ final class Quorum {
     final ClusterControlManager cluster;
     private final ReplicationControlManager replication;
     final List<TopicPartition> partitions = new ArrayList<>();
-    private long offset;
+    /** The offset of the last record. */
+    long offset;
     private long incarnations;
+    private final Map<String, Uuid> topicIds = new HashMap<>();
 
     private static final class Clock implements Time {
         private long ms = 1;
@@ -86,6 +88,8 @@ final class Quorum {
             switch (MetadataRecordType.fromId(message.apiKey())) {
                 case REGISTER_BROKER_RECORD -> cluster.replay((RegisterBrokerRecord) message, offset);
                 case BROKER_REGISTRATION_CHANGE_RECORD -> cluster.replay((BrokerRegistrationChangeRecord) message);
+                case UNREGISTER_BROKER_RECORD -> cluster.replay((UnregisterBrokerRecord) message);
+                case REMOVE_TOPIC_RECORD -> replication.replay((RemoveTopicRecord) message);
                 case TOPIC_RECORD -> replication.replay((TopicRecord) message);
                 case PARTITION_RECORD -> replication.replay((PartitionRecord) message);
                 case PARTITION_CHANGE_RECORD -> replication.replay((PartitionChangeRecord) message);
@@ -119,59 +123,100 @@ final class Quorum {
     }
 
     PartitionRegistration partition(TopicPartition tp) {
-        return replication.getPartition(replication.getTopicId(tp.topic()), tp.partition());
+        return replication.getPartition(topicIds.get(tp.topic()), tp.partition());
     }
 
-    /** Lets a session timeout pass in which only one broker is silent. */
-    private void silence(int broker) {
+    /** Returns a broker's epoch, or -1 if it is not registered. */
+    private long epoch(int broker) {
+        var registration = cluster.registration(broker);
+        return registration == null ? -1 : registration.epoch();
+    }
+
+    /**
+     * Lets a session timeout pass in which some brokers, and all fenced ones, are silent. Kafka would
+     * fence the fenced ones again. That is a known difference, so their sessions are dropped here.
+     */
+    void silence(List<Integer> brokers) {
+        long start = clock.nanoseconds();
         clock.sleep(SESSION_MS + 1);
-        for (var other : cluster.brokerRegistrations().values()) {
-            if (other.id() != broker && !other.fenced()) {
-                cluster.trackBrokerHeartbeat(other.id(), other.epoch());
+        var tracker = cluster.heartbeatManager().tracker();
+        Optional<BrokerIdAndEpoch> dropped;
+        do {
+            dropped = tracker.maybeRemoveExpired();
+        } while (dropped.isPresent());
+        for (var broker : cluster.brokerRegistrations().values()) {
+            if (!broker.fenced()) {
+                tracker.updateContactTime(new BrokerIdAndEpoch(broker.id(), broker.epoch()),
+                    brokers.contains(broker.id()) ? start : clock.nanoseconds());
             }
         }
     }
 
-    String expire(int broker) {
-        silence(broker);
+    /** Lets the sessions of some brokers expire, and returns those in the order of their fencing. */
+    List<Integer> expire(List<Integer> brokers) {
+        silence(brokers);
+        var fenced = new LinkedHashSet<Integer>();
         boolean more = true;
         while (more) {
             more = commit(replication.maybeFenceOneStaleBroker());
+            brokers.stream().filter(id -> !cluster.isUnfenced(id)).forEach(fenced::add);
         }
-        return "NONE";
+        return List.copyOf(fenced);
     }
 
-    /** Registers a new process after a "clean" or "unclean" shutdown, or the same one "again". */
+    /**
+     * Registers the same process "again", or a new one. That names its previous epoch after a "clean"
+     * shutdown, none after an "unclean" one, and an earlier epoch if its disk is "old".
+     */
     String register(int broker, String how) {
-        var old = cluster.registration(broker);
+        long before = epoch(broker);
         var request = new BrokerRegistrationRequestData().setBrokerId(broker).setClusterId(CLUSTER)
             .setLogDirs(List.of(new Uuid(1, broker)))
-            .setPreviousBrokerEpoch(how.equals("clean") ? old.epoch() : -1);
-        if (how.equals("again")) {
-            request.setIncarnationId(old.incarnationId());
-        } else {
-            silence(broker);
-            request.setIncarnationId(new Uuid(2, ++incarnations));
-        }
+            .setPreviousBrokerEpoch(how.equals("clean") ? before : how.equals("old") ? Math.max(before - 1, -1) : -1)
+            .setIncarnationId(how.equals("again") ? cluster.registration(broker).incarnationId() : new Uuid(2, ++incarnations));
         request.features().add(new BrokerRegistrationRequestData.Feature().setName(MetadataVersion.FEATURE_NAME)
             .setMinSupportedVersion(VERSION).setMaxSupportedVersion(VERSION));
         var finalized = new FinalizedControllerFeatures(Map.of(MetadataVersion.FEATURE_NAME, VERSION), offset);
-        commit(cluster.registerBroker(request, offset + 1, finalized, true));
+        try {
+            long epoch = commit(cluster.registerBroker(request, offset + 1, finalized, true)).epoch();
+            return epoch == before ? "epoch=kept" : "epoch=end-" + (offset - epoch);
+        } catch (ApiException e) {
+            return Errors.forException(e).name();
+        }
+    }
+
+    String unregister(int broker) {
+        commit(replication.unregisterBroker(broker));
         return "NONE";
     }
 
-    /** Sends the heartbeat of a broker that has read all metadata. */
-    String heartbeat(int broker, boolean wantShutDown) {
-        long epoch = cluster.registration(broker).epoch();
+    /** Another controller becomes active. It has all records, and nothing that was only in memory. */
+    String failOver() {
+        cluster.deactivate();
+        cluster.activate();
+        return "NONE";
+    }
+
+    /** Sends the heartbeat of a broker that has read the metadata up to an offset. */
+    String heartbeat(int broker, boolean wantShutDown, long read, String flag) {
+        long epoch = epoch(broker) - (flag.equals("stale-epoch") ? 1 : 0);
         cluster.trackBrokerHeartbeat(broker, epoch);
         var request = new BrokerHeartbeatRequestData().setBrokerId(broker).setBrokerEpoch(epoch)
-            .setCurrentMetadataOffset(offset).setWantShutDown(wantShutDown);
-        var result = replication.processBrokerHeartbeat(request, cluster.registerBrokerRecordOffset(broker).getAsLong());
-        if (commit(result).inControlledShutdown() && !result.records().isEmpty()) {
+            .setCurrentMetadataOffset(read).setWantShutDown(wantShutDown).setWantFence(flag.equals("want-fence"));
+        BrokerHeartbeatReply reply;
+        try {
+            reply = commit(replication.processBrokerHeartbeat(request, cluster.registerBrokerRecordOffset(broker).orElse(-1)));
+        } catch (ApiException e) {
+            return Errors.forException(e).name();
+        }
+        if (reply.inControlledShutdown()) {
             cluster.heartbeatManager().maybeUpdateControlledShutdownOffset(broker, offset);
         }
-        // Kafka's session outlives the shutdown. That is a known difference, so it is ended here.
-        return result.response().shouldShutDown() ? expire(broker) : "NONE";
+        if (reply.shouldShutDown()) {
+            // Kafka's session outlives the shutdown. That is a known difference, so it is ended here.
+            silence(List.of());
+        }
+        return "reply=" + (reply.isFenced() ? "fenced" : "unfenced") + (reply.shouldShutDown() ? ",shut-down" : "");
     }
 
     String create(String topic, List<List<Integer>> assignment) {
@@ -185,23 +230,46 @@ final class Quorum {
         var request = new CreateTopicsRequestData();
         request.topics().add(wanted);
         var response = commit(replication.createTopics(context(ApiKeys.CREATE_TOPICS), request, Set.of()));
+        topicIds.put(topic, response.topics().find(topic).topicId());
         return name(response.topics().find(topic).errorCode());
     }
 
-    /** Sends the leader's AlterPartition request, with the named epoch out of date. */
-    String alter(TopicPartition tp, List<Integer> isr, String stale) {
+    String addPartition(TopicPartition tp, List<Integer> replicas) {
+        var wanted = new CreatePartitionsRequestData.CreatePartitionsTopic().setName(tp.topic()).setCount(tp.partition() + 1)
+            .setAssignments(List.of(new CreatePartitionsRequestData.CreatePartitionsAssignment().setBrokerIds(replicas)));
+        var response = commit(replication.createPartitions(context(ApiKeys.CREATE_PARTITIONS), List.of(wanted)));
+        partitions.add(partitions.indexOf(new TopicPartition(tp.topic(), tp.partition() - 1)) + 1, tp);
+        return name(response.get(0).errorCode());
+    }
+
+    String delete(String topic) {
+        partitions.removeIf(tp -> tp.topic().equals(topic));
+        Uuid id = topicIds.get(topic);
+        return commit(replication.deleteTopics(context(ApiKeys.DELETE_TOPICS), List.of(id))).get(id).error().name();
+    }
+
+    /**
+     * Sends the leader's AlterPartition request. The flag names an epoch that is out of date, or is
+     * "recovering". For a deleted partition, the first broker of the ISR sends it.
+     */
+    String alter(TopicPartition tp, List<Integer> isr, String flag) {
         var now = partition(tp);
+        int leader = now == null ? isr.get(0) : now.leader;
+        var recovery = flag.equals("recovering") ? LeaderRecoveryState.RECOVERING : LeaderRecoveryState.RECOVERED;
         var change = new AlterPartitionRequestData.PartitionData().setPartitionIndex(tp.partition())
-            .setLeaderEpoch(now.leaderEpoch - (stale.equals("leader-epoch") ? 1 : 0))
-            .setPartitionEpoch(now.partitionEpoch - (stale.equals("partition-epoch") ? 1 : 0));
+            .setLeaderRecoveryState(recovery.value());
+        if (now != null) {
+            change.setLeaderEpoch(now.leaderEpoch - (flag.equals("stale-leader-epoch") ? 1 : 0))
+                .setPartitionEpoch(now.partitionEpoch - (flag.equals("stale-partition-epoch") ? 1 : 0));
+        }
         for (int id : isr) {
             change.newIsrWithEpochs().add(new AlterPartitionRequestData.BrokerState().setBrokerId(id)
-                .setBrokerEpoch(cluster.registration(id).epoch() - (stale.equals("replica-epoch") ? 1 : 0)));
+                .setBrokerEpoch(epoch(id) - (flag.equals("stale-replica-epoch") ? 1 : 0)));
         }
-        var request = new AlterPartitionRequestData().setBrokerId(now.leader)
-            .setBrokerEpoch(cluster.registration(now.leader).epoch() - (stale.equals("broker-epoch") ? 1 : 0))
+        var request = new AlterPartitionRequestData().setBrokerId(leader)
+            .setBrokerEpoch(epoch(leader) - (flag.equals("stale-broker-epoch") ? 1 : 0))
             .setTopics(List.of(new AlterPartitionRequestData.TopicData()
-                .setTopicId(replication.getTopicId(tp.topic())).setPartitions(List.of(change))));
+                .setTopicId(topicIds.get(tp.topic())).setPartitions(List.of(change))));
         try {
             var response = commit(replication.alterPartition(context(ApiKeys.ALTER_PARTITION), request));
             return name(response.topics().get(0).partitions().get(0).errorCode());
