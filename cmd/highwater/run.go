@@ -8,9 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"highwater/assets"
@@ -22,6 +20,7 @@ import (
 	"highwater/internal/lessonfile"
 	"highwater/internal/markup"
 	"highwater/internal/publish/article"
+	"highwater/internal/showtext"
 	"highwater/viz/i18n"
 	steps "highwater/viz/story"
 )
@@ -79,13 +78,8 @@ func printLines(out io.Writer, r *lesson.Run, texts *i18n.Texts, lang i18n.Lang)
 		fmt.Fprintln(out, "> "+text)
 		for _, line := range r.Outputs[i+1] {
 			fmt.Fprintln(out, line)
-			if !strings.HasPrefix(text, "show ") {
-				continue
-			}
-			if said := reason(texts, lang, line); said != "" {
-				for _, part := range inspect.Fold("    ", said) {
-					fmt.Fprintln(out, part)
-				}
+			if strings.HasPrefix(text, "show ") {
+				printSentence(out, "    ", line, texts, lang)
 			}
 		}
 		for n := r.Ends[i] + 1; n <= r.Ends[i+1]; n++ {
@@ -103,33 +97,11 @@ func printWarnings(out io.Writer, s event.Step, texts *i18n.Texts, lang i18n.Lan
 	}
 }
 
-// reasoned is a reason at the end of a line, with its numbers if it has some.
-var reasoned = regexp.MustCompile(`([a-z]+(?:-[a-z]+)+)(?: \((-?\d+), (-?\d+), (-?\d+)\))?$`)
-
-// reason says the reason of a line in words, "" if it has none, or not the numbers for them.
-func reason(texts *i18n.Texts, lang i18n.Lang, line string) string {
-	m := reasoned.FindStringSubmatch(line)
-	if m == nil || !texts.Has("why."+m[1]) {
-		return ""
+// printSentence explains a line of the output of show, if it has an explanation.
+func printSentence(out io.Writer, indent, line string, texts *i18n.Texts, lang i18n.Lang) {
+	if said := showtext.Sentence(texts, lang, line); said != "" {
+		fmt.Fprintln(out, strings.Join(inspect.Fold(indent, said), "\n"))
 	}
-	say := func(a, b, c int64) string {
-		text := texts.Say(lang, "why."+m[1], "a", a, "b", b, "c", c)
-		if strings.Contains(text, "{") {
-			return "" // the text needs more than the line's numbers
-		}
-		return markup.Plain(text)
-	}
-	if m[2] == "" {
-		if text := say(0, 0, 0); text == say(1, 2, 3) {
-			return text
-		}
-		return ""
-	}
-	var numbers [3]int64
-	for i := range numbers {
-		numbers[i], _ = strconv.ParseInt(m[i+2], 10, 64)
-	}
-	return say(numbers[0], numbers[1], numbers[2])
 }
 
 // runLessons lists the lessons: id, titles, number of stops, variants.
@@ -312,6 +284,9 @@ func printTrace(out io.Writer, r *lesson.Run, last int, until, lang string) erro
 			fmt.Fprintln(out, "> "+r.Lesson.Blocks[shows[0]].Text)
 			for _, line := range r.Outputs[shows[0]] {
 				fmt.Fprintln(out, "   ", line)
+				if r.Lesson.Blocks[shows[0]].Verb == "show" {
+					printSentence(out, "        ", line, texts, i18n.Lang(lang))
+				}
 			}
 		}
 		for len(stops) > 0 && stops[0].Step == n {

@@ -10,6 +10,7 @@ import (
 	"highwater/core/line"
 	"highwater/core/trace"
 	"highwater/core/world"
+	"highwater/internal/showtext"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/words/verbs"
 	"highwater/viz/story"
@@ -98,6 +99,7 @@ func (s *Session) inspect(l line.Line, whole string) error {
 		out = []string{s.help(l.Value("verb"))}
 	case "show":
 		out, err = lesson.Show(s.run().World(n), s.run().Timeline, n, l)
+		out = s.withSentences(out)
 	default:
 		err = &line.Error{Key: line.ErrNotWorld, Col: 1, Got: l.Verb}
 	}
@@ -107,6 +109,17 @@ func (s *Session) inspect(l line.Line, whole string) error {
 	s.notices.console = Console{Line: whole, Output: strings.Join(out, "\n")}
 	s.changed()
 	return nil
+}
+
+// withSentences puts the explanation of each line of show under it.
+func (s *Session) withSentences(lines []string) (out []string) {
+	for _, shown := range lines {
+		out = append(out, shown)
+		if said := showtext.Sentence(s.texts, s.lang, shown); said != "" {
+			out = append(out, "    "+said)
+		}
+	}
+	return out
 }
 
 // help is the table of verbs, or how one of them is used.
