@@ -180,6 +180,7 @@ func retentionFrom(l *log.Log) api.Time {
 // retain runs UnifiedLog.deleteOldSegments on a replica and tells what came of it.
 func (b *Broker) retain(now api.Time, i int, e *effect.Effects) {
 	r := b.Own(i)
+	firstBatches := firstBatchTimes(r.Log)
 	res := r.log().DeleteOldSegments(now.MS())
 	b.rolled(r, res.Rolls, e)
 	if res.LogStart != res.LogStartBefore {
@@ -197,10 +198,22 @@ func (b *Broker) retain(now api.Time, i int, e *effect.Effects) {
 		x := about(event.SegmentRemoved, b.ID, r)
 		x.From, x.To, x.Why = rm.Base, rm.Next-1, rm.Why
 		x.A, x.B, x.C, x.D = rm.A, rm.B, rm.C, rm.Size
+		x.Time = firstBatches[rm.Base]
 		e.Tell(x)
 	}
 	e.Work += int64(len(res.Removed))
 	b.Tasks.files(r)
+}
+
+// firstBatchTimes has the timestamp of each segment's first batch, by base offset.
+func firstBatchTimes(l *log.Log) map[int64]api.Time {
+	times := make(map[int64]api.Time, len(l.Segments))
+	for i := range l.Segments {
+		if s := &l.Segments[i]; len(s.Batches) > 0 {
+			times[s.BaseOffset] = api.FromMS(s.Batches[0].MaxTimestamp)
+		}
+	}
+	return times
 }
 
 // deleteFiles removes the .deleted files whose delay is over.

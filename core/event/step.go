@@ -26,6 +26,9 @@ type Event struct {
 	Code     errcode.Code
 	// Group is a consumer group by its name.
 	Group string
+	// Time is what a step that lasts long cannot tell. For SegmentRemoved it is the timestamp of
+	// the segment's first batch. For Appended and BrokerDown within a jump it is their moment.
+	Time api.Time
 }
 
 // CauseKind says what set a step off.

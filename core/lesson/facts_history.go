@@ -70,8 +70,8 @@ func segmentOf(w *world.World, e event.Event, base int64) *log.Segment {
 
 // expiryFact describes the first segment that retention.ms deleted: the age of its first batch at
 // that moment, or the limit.
-func expiryFact(run replayable, what string) value {
-	for step, e := range eventsOf(run, event.SegmentRemoved) {
+func expiryFact(run outage.Source, what string) value {
+	for _, e := range eventsOf(run, event.SegmentRemoved) {
 		if e.Why != why.RetentionMs {
 			continue
 		}
@@ -79,11 +79,10 @@ func expiryFact(run replayable, what string) value {
 		if what == "limit" {
 			return value{n: limit * int64(api.Millisecond), time: true}
 		}
-		segment := segmentOf(run.World(step-1), e, e.From)
-		if segment == nil || len(segment.Batches) == 0 { // written and deleted in one step
+		if e.Time == 0 { // compaction had emptied the segment
 			break
 		}
-		age := api.Span(newestAge+newest-segment.Batches[0].MaxTimestamp) * api.Millisecond
+		age := api.Span(api.FromMS(newest+newestAge) - e.Time)
 		unit := api.Second
 		if age >= 10*api.Minute {
 			unit = api.Minute

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -54,5 +55,38 @@ expect b1.newest=97 b1.bytes.gzip=97 b1.percent.gzip=132`,
 			require.NoError(t, err)
 			assert.Empty(t, run.Failed)
 		})
+	}
+}
+
+// A jump is one step, so a fact about the history must not depend on the worlds or the times of
+// steps.
+func TestHistoryFactsAreTheSameAfterJumpAndWait(t *testing.T) {
+	for _, c := range []struct{ lines, facts string }{
+		{`cluster brokers=1
+topic events retention.ms=345600000
+producer app linger.ms=0
+traffic app events every=1h steady
+PASS 12d`, "expired.age=11d expired.limit=4d"},
+		{`cluster brokers=1 mirror.version=1
+topic events
+producer app linger.ms=0
+produce app events
+add-mirror
+wait 1m
+outage begin on=1
+mirror a-to-b stop
+wait 1m
+producer standby on=2 linger.ms=0
+traffic standby events every=1h steady
+PASS 3h`, "mirror.silent=1m"},
+	} {
+		for _, verb := range []string{"wait", "jump"} {
+			text := strings.Replace(c.lines, "PASS", verb, 1) + "\nexpect " + c.facts
+			l, err := ParseLines("facts", []byte(text))
+			require.NoError(t, err)
+			run, err := l.Play("", nil)
+			require.NoError(t, err)
+			assert.Empty(t, run.Failed, verb)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package outage
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -62,7 +63,7 @@ func Read(src Source) []Bill {
 		was := t.Bill
 		was.Again = slices.Clone(t.Again)
 		for i := range st.Events {
-			t.take(st.At, &st.Events[i])
+			t.take(cmp.Or(st.Events[i].Time, st.At), &st.Events[i])
 		}
 		if !t.same(&was) {
 			t.Step = n

@@ -35,6 +35,8 @@ type step struct {
 	draining api.NodeID
 	// retriesAt is the time to which a jump postpones retries, or 0.
 	retriesAt api.Time
+	// jumping says that the step is a jump, whose end does not date its events.
+	jumping bool
 	// uncounted leaves the counters alone, to keep searches fast.
 	uncounted bool
 	// stopping is the broker whose controlled shutdown the step is waiting for.
@@ -122,6 +124,7 @@ func (s *step) command(c *world.Command) error {
 	case world.AddBroker:
 		return s.addBroker(c.Racks)
 	case world.Jump:
+		s.jumping = true
 		return s.jump(c.Span)
 	case world.Produce, world.Send:
 		return s.produce(c)
@@ -224,6 +227,9 @@ func (r *Run) finish(s *step, cause event.Cause) event.Step {
 // emit adds an event, unless it is the traffic of a burst, or what goes on in the log of an
 // internal topic or between the clients of a MirrorMaker: of that is told what it means.
 func (s *step) emit(e event.Event) {
+	if s.jumping && (e.Kind == event.Appended || e.Kind == event.BrokerDown) {
+		e.Time = s.w.Now
+	}
 	s.count(&e)
 	s.chronicle(&e)
 	if s.quiet && e.Kind == event.ClientAcked ||
