@@ -28,6 +28,8 @@ type Lesson struct {
 	Differs string
 	// ClockRuns is set if the clock starts by itself at the lesson's stop.
 	ClockRuns bool
+	// KeepOffsets plays a file of an earlier release, in which offsets did not expire by default.
+	KeepOffsets bool
 
 	declaresParts bool
 	declaresClock bool

@@ -72,7 +72,7 @@ func (l *Lesson) Play(variant string, own []Setting) (*Run, error) {
 	r.refusedTopics = map[string]*Error{}
 	r.outcomes = map[string]outcome{}
 	r.Variant, _ = l.Variant(variant)
-	j := trace.Journal{Lesson: l.ID, Variant: r.Variant.ID}
+	j := trace.Journal{Lesson: l.ID, Variant: r.Variant.ID, KeepOffsets: l.KeepOffsets}
 	for _, s := range own {
 		j.Set = append(j.Set, s.Name+"="+s.Value)
 	}

@@ -22,6 +22,8 @@ type Run struct {
 	Work int64
 	// History remembers what was acknowledged, what could be read, and who led.
 	History check.History
+	// KeepOffsets makes clusters keep committed offsets unless offsets.retention.minutes is set.
+	KeepOffsets bool
 
 	// waits are the members' current waits, which have been reported. Clones share the list.
 	waits []event.Event

@@ -34,7 +34,8 @@ type step struct {
 	// draining is the producer whose application waits for its results.
 	draining api.NodeID
 	// retriesAt is the time to which a jump postpones retries, or 0.
-	retriesAt api.Time
+	retriesAt   api.Time
+	keepOffsets bool // Run.KeepOffsets
 	// jumping says that the step is a jump, whose end does not date its events.
 	jumping bool
 	// uncounted leaves the counters alone, to keep searches fast.
@@ -50,7 +51,7 @@ func Do(r *Run, c world.Command) (event.Step, error) {
 	if len(r.W.Clusters) == 0 && c.Verb != world.MakeCluster {
 		return event.Step{}, &line.Error{Key: line.ErrFirst, Want: "cluster brokers=1"}
 	}
-	s := step{w: r.W, sent: &r.Sent}
+	s := step{w: r.W, sent: &r.Sent, keepOffsets: r.KeepOffsets, jumping: c.Verb == world.Jump}
 	if c.Verb == world.WaitFor {
 		if err := r.beginWait(c); err != nil {
 			return event.Step{}, err
@@ -124,7 +125,6 @@ func (s *step) command(c *world.Command) error {
 	case world.AddBroker:
 		return s.addBroker(c.Racks)
 	case world.Jump:
-		s.jumping = true
 		return s.jump(c.Span)
 	case world.Produce, world.Send:
 		return s.produce(c)

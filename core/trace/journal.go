@@ -23,6 +23,8 @@ type Journal struct {
 	// Set are the lesson's parameters as name=value that differ from the variant's.
 	Set   []string
 	Lines []Entry
+	// KeepOffsets is sim.Run.KeepOffsets. It comes from the lesson, and is not printed.
+	KeepOffsets bool
 }
 
 // Entry is one line with its moment: it was given when the timeline had At steps. RunOn is no line

@@ -44,7 +44,9 @@ type Timeline struct {
 // Empty returns the timeline without a step.
 func Empty(j Journal) *Timeline {
 	j.Lines = nil
-	return &Timeline{journal: j, snaps: []snap{{run: sim.NewRun()}}}
+	run := sim.NewRun()
+	run.KeepOffsets = j.KeepOffsets
+	return &Timeline{journal: j, snaps: []snap{{run: run}}}
 }
 
 // Len returns the number of steps.

@@ -10,6 +10,10 @@ import (
 // Version is the number of the next release. Links to a reader's own history carry it.
 const Version = 6
 
+// firstWithOffsetExpiry is the first version in which committed offsets expire by default. That
+// adds steps to a history, and the links of earlier versions count steps.
+const firstWithOffsetExpiry = 6
+
 // keptName is the Name of a kept lesson.
 const keptName = "version %d of %s"
 
@@ -40,7 +44,12 @@ func Lesson(id string, version int) (*lesson.Lesson, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot load %s: %w", name, err)
 	}
-	return lesson.Parse(name, text)
+	l, err := lesson.Parse(name, text)
+	if err != nil {
+		return nil, err
+	}
+	l.KeepOffsets = version < firstWithOffsetExpiry
+	return l, nil
 }
 
 // VersionOf returns the version of a kept lesson, and Version for any other.

@@ -230,3 +230,12 @@ func checkNames(t *testing.T, old, current *lesson.Lesson) {
 		assert.True(t, slices.ContainsFunc(stops, named), "stop %s", stop.ID)
 	}
 }
+
+// The numbers are those of release 0f2c8a04, for a lesson in which offsets would now expire.
+func TestKeptFilesHaveTheirReleasedSteps(t *testing.T) {
+	for version, want := range map[int]int{2: 22, 5: 24} {
+		timeline, _, err := serving(t, "tombstone-calendar", version).Run("")
+		require.NoError(t, err)
+		assert.Equal(t, want, timeline.Len(), "version %d", version)
+	}
+}
