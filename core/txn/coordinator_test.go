@@ -342,3 +342,11 @@ func TestARecordThatIsNotWritten(t *testing.T) {
 	d.take(d.c.RunOnce(d.c.Wake()))
 	assert.Equal(t, "CompleteCommit pid=7000 pe=1 last=0", d.state(), "the end is tried again")
 }
+
+func TestVersion2LooksForAPendingTransitionBeforeTheEpoch(t *testing.T) {
+	d, who := atState(t, Ongoing, 2)
+	d.holdLog = true
+	d.end(who, 2, true)
+	who.Epoch--
+	assert.Equal(t, errcode.ConcurrentTransactions, d.end(who, 2, true).Code)
+}

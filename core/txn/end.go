@@ -96,12 +96,12 @@ func (c *Coordinator) endV2(now api.Time, s *Shard, m *Metadata, a *ask, e *Effe
 		valid = current || again
 	}
 	switch {
+	case m.Pending != NoState:
+		a.refuse(errcode.ConcurrentTransactions, why.TxnPending, e)
 	case m.ProducerID != a.who.PID && !rotated:
 		a.refuse(errcode.InvalidProducerIDMapping, why.TxnForeignPID, e)
 	case !valid:
 		a.refuse(errcode.ProducerFenced, why.TxnFenced, e)
-	case m.Pending != NoState:
-		a.refuse(errcode.ConcurrentTransactions, why.TxnPending, e)
 	case m.State == Ongoing:
 		c.endIn(now, s, m, a, e)
 	case m.State == prepared(a.commit):
