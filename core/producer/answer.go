@@ -33,7 +33,7 @@ func (c *Client) OnResponse(now api.Time, r api.Response) Effects {
 		if c.transactional() {
 			c.onTxn(request, r, &e)
 		} else {
-			c.onProducerID(now, r, &e)
+			c.onProducerID(r, &e)
 		}
 	case api.FetchMetadata:
 		c.onMetadata(now, r, &e)
@@ -47,19 +47,17 @@ func (c *Client) OnResponse(now api.Time, r api.Response) Effects {
 // onProduce is Sender.handleProduceResponse. A partition that the answer leaves out counts as
 // UNKNOWN_SERVER_ERROR, so that no batch is forgotten.
 func (c *Client) onProduce(now api.Time, request api.Request, r api.Response, e *Effects) {
-	for _, part := range request.Parts {
-		answer := api.ResponsePart{
-			TP:             part.TP,
-			Code:           errcode.UnknownServerError,
-			BaseOffset:     api.NoOffset,
-			LogStartOffset: api.NoOffset,
+	left := slices.Clone(request.Parts)
+	for _, got := range r.Parts {
+		i := slices.IndexFunc(left, func(part api.RequestPart) bool { return part.TP == got.TP })
+		if i >= 0 {
+			c.answer(now, left[i], got, why.None, e)
+			left = slices.Delete(left, i, i+1)
 		}
-		for _, got := range r.Parts {
-			if got.TP == part.TP {
-				answer = got
-			}
-		}
-		c.answer(now, part, answer, why.None, e)
+	}
+	for _, part := range left {
+		c.answer(now, part, api.ResponsePart{TP: part.TP, Code: errcode.UnknownServerError,
+			BaseOffset: api.NoOffset, LogStartOffset: api.NoOffset}, why.None, e)
 	}
 }
 
@@ -173,6 +171,9 @@ func (c *Client) complete(p *Partition, b *Batch, a api.ResponsePart, how why.Wh
 	e.note(Note{Kind: NoteCompleted, TP: p.TP, Batch: b.ID, A: a.BaseOffset, B: int64(b.BaseSeq),
 		C: int64(b.Count()), Why: how, Code: a.Code, CreatedAt: b.CreatedAt})
 	for i, s := range b.Records {
+		if s.refused {
+			continue
+		}
 		o := Outcome{Send: s.Send, Batch: b.ID, TP: p.TP, Offset: api.NoOffset, Why: how}
 		if a.BaseOffset != api.NoOffset {
 			o.Offset = a.BaseOffset + int64(i)
@@ -211,19 +212,21 @@ func (c *Client) failBatch(p *Partition, b *Batch, code errcode.Code, reason why
 	e.note(Note{Kind: NoteFailed, TP: p.TP, Batch: b.ID, A: int64(b.BaseSeq), B: int64(b.Attempts),
 		C: int64(b.Count()), Why: reason, Code: code})
 	for _, s := range b.Records {
-		e.fail(Outcome{Send: s.Send, Batch: b.ID, TP: p.TP, Code: code, Why: reason})
+		if !s.refused {
+			e.fail(Outcome{Send: s.Send, Batch: b.ID, TP: p.TP, Code: code, Why: reason})
+		}
 	}
 }
 
-// failEverything is RecordAccumulator.abortBatches in the fatal state.
-func (c *Client) failEverything(e *Effects) {
+// failEverything is RecordAccumulator.abortBatches.
+func (c *Client) failEverything(code errcode.Code, e *Effects) {
 	for i := range c.Partitions {
 		p := &c.Partitions[i]
 		p.Deque, p.Net = nil, nil
 	}
 	for i := range c.Batches {
 		if b := &c.Batches[i]; b.Final == Pending {
-			c.failBatch(c.partition(b.TP), b, c.Fatal, why.FailDefinite, e)
+			c.failBatch(c.partition(b.TP), b, code, c.reasonOfError(why.FailDefinite), e)
 		}
 	}
 	for i := len(c.Batches) - 1; i >= 0; i-- {

@@ -2,6 +2,7 @@ package producer
 
 import (
 	"highwater/core/api"
+	"highwater/core/errcode"
 	"highwater/core/record"
 	"highwater/core/why"
 )
@@ -16,7 +17,13 @@ func (c *Client) append(now api.Time, call *Call, e *Effects) bool {
 			return false
 		}
 	}
-	c.joins(tp)
+	if code, refusal := c.mayNotSend(); code != errcode.None {
+		records := c.tail(tp).Records
+		records[len(records)-1].refused = true
+		e.fail(Outcome{Send: call.Send, TP: call.TP, Code: code, Why: refusal})
+	} else {
+		c.joins(tp)
+	}
 	if sticky {
 		c.produced(tp, int64(grown), c.tailFull(tp), e)
 	}

@@ -45,6 +45,9 @@ type Client struct {
 	NextSend    SendID
 	NextBatch   api.BatchID
 	NextRequest api.RequestID
+
+	wait      senderWait
+	initRetry bool // the next InitProducerId without a transactional.id is a retry
 }
 
 // Call is a send that the application has made, or would make next: the caller is one thread, so a
@@ -127,6 +130,8 @@ type Batch struct {
 type Sent struct {
 	Send   SendID
 	Record record.Record
+	// refused marks a record whose send threw after it was appended. It has had its outcome.
+	refused bool
 }
 
 // Count is the number of records, which is what sequences count.
@@ -162,6 +167,8 @@ type Node struct {
 	// ReadyAt and DrainedAt are NodeLatencyStats: when the node last had data ready, and when it
 	// last could take it (partitioner.availability.timeout.ms).
 	ReadyAt, DrainedAt api.Time
+
+	refused bool // the last attempt to connect was refused, and no metadata has come since
 }
 
 // Topic is what the client keeps for one topic: its size and the sticky partitioner's state.
@@ -173,6 +180,8 @@ type Topic struct {
 	Produced   int64 // bytes appended to it since it was chosen
 	Loads      []Load
 	RatioPPM   int64 // CompressionRatioEstimator, in millionths
+
+	used bool // the application has sent to it, so Kafka's client would ask about it
 }
 
 // Load is the weight of a partition for the adaptive sticky partitioner.
@@ -190,9 +199,11 @@ type Metadata struct {
 	Same      int32         // answers in a row that changed nothing
 	AllowedAt api.Time      // no update before: back-off after failures and fruitless answers
 	Wanted    bool          // an update was asked for
-	Again     bool          // and once more, while one was under way
+	Again     bool          // always false; kept for programs that read it
 	Request   api.RequestID // 0 when none is out
 	Node      int32         // where that request is
+
+	bootstrapping bool // the client knows only bootstrap.servers
 }
 
 // Clone is a deep copy: nothing done to one is seen in the other.

@@ -193,8 +193,10 @@ func decideEnd(kind class, b Belief) Decision {
 	switch {
 	case kind == endsTheBody:
 		d.Fatal = true
-	case kind == unknownPID:
+	case kind == unknownPID && b.Transactional:
 		d.Forget = true
+	case kind == unknownPID: // a kind of OutOfOrderSequenceException
+		d.Bump = why.BumpUnknownProducer
 	case b.Transactional:
 		d.Close = b.RetriesLeft
 	case kind == gap:

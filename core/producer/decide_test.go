@@ -87,7 +87,7 @@ var decisions = []struct {
 		Decision{Action: Retry, Why: why.RetryReopened}},
 	{"old broker forgot, retries used up", errcode.UnknownProducerID,
 		change(first, func(b *Belief) { b.RetriesLeft = false }),
-		Decision{Action: Fail, Forget: true, Why: why.FailRetries}},
+		Decision{Action: Fail, Bump: why.BumpUnknownProducer, Why: why.FailRetries}},
 	{"duplicate that the broker does not place", errcode.DuplicateSequenceNumber, first,
 		Decision{Action: Complete, Why: why.DoneDuplicate}},
 	{"retriable, retries used up: it may be written", errcode.NotEnoughReplicas,

@@ -14,7 +14,7 @@ func (c *Client) Bootstrap(brokers []int32) {
 	for _, id := range brokers {
 		c.addNode(api.Bootstrap(id))
 	}
-	c.Meta.Wanted = true
+	c.Meta.Wanted, c.Meta.bootstrapping = true, true
 }
 
 // Warm gives the client metadata and standing connections, as if it had been at work for long. The
@@ -22,10 +22,52 @@ func (c *Client) Bootstrap(brokers []int32) {
 func (c *Client) Warm(now api.Time, topics []api.TopicMeta, leaders []api.Leader, brokers []int32) {
 	for _, id := range brokers {
 		n := c.addNode(id)
-		n.Link, n.SetupBy = Connected, api.Never
+		n.Link, n.SetupBy, n.refused = Connected, api.Never, false
 	}
 	c.learn(topics, leaders)
 	c.Meta.UpdatedAt, c.Meta.TriedAt, c.Meta.Wanted = now, now, false
+	c.Meta.bootstrapping = false
+}
+
+// mayAsk tells whether a node is one to ask for metadata. A client with metadata uses an address of
+// bootstrap.servers only for a broker that it has never heard of.
+func (c *Client) mayAsk(n *Node) bool {
+	broker, channel := api.Address(n.ID)
+	if channel != api.BootstrapChannel {
+		return !c.Meta.bootstrapping
+	}
+	_, known := c.Node(broker)
+	return c.Meta.bootstrapping || !known
+}
+
+// rebootstrap is Metadata.rebootstrap (KIP-899): the client forgets all topics and leaders, so that
+// a send blocks, and turns to bootstrap.servers again. That lists every broker.
+func (c *Client) rebootstrap() {
+	var brokers []int32
+	for i := range c.Nodes {
+		broker, _ := api.Address(c.Nodes[i].ID)
+		brokers = append(brokers, broker)
+	}
+	c.Bootstrap(brokers)
+	for i := range c.Topics {
+		c.Topics[i].Known = false
+	}
+	c.Meta.Leaders = nil
+}
+
+// cutOff tells whether to rebootstrap. Kafka does when every node is in its reconnect backoff; here
+// an attempt to connect to each must have failed first. Kafka also draws its jitter anew at every
+// look, and so soon tries all nodes in a row: with jitter, it is enough that each has refused.
+func (c *Client) cutOff(now api.Time) bool {
+	for i := range c.Nodes {
+		n := &c.Nodes[i]
+		backsOff := n.Link == Disconnected && now < n.RetryAt && n.SetupFailures > 0
+		refuses := c.Config.Jitter && n.refused
+		if c.mayAsk(n) && !backsOff && !refuses {
+			return false
+		}
+	}
+	return true
 }
 
 // learn is Metadata.update. A partition that is not named has no leader any more: its topic was
@@ -51,12 +93,8 @@ func (c *Client) learn(topics []api.TopicMeta, leaders []api.Leader) (changed in
 	return changed
 }
 
-// wantMetadata is Metadata.requestUpdate: what is known may be wrong. An answer that is already
-// on its way may be as old, so another one is asked for after it.
-func (c *Client) wantMetadata() { c.Meta.Wanted, c.Meta.Again = true, c.Meta.Request != 0 }
-
-// lackMetadata asks for what is not known at all, which the answer on its way may bring.
-func (c *Client) lackMetadata() { c.Meta.Wanted = true }
+// wantMetadata is Metadata.requestUpdate. An answer that is already on its way satisfies it.
+func (c *Client) wantMetadata() { c.Meta.Wanted = true }
 
 // metadataAt is when the next update falls due (Metadata.timeToNextUpdate): at once when one is
 // wanted, else by age, but never within the back-off.
@@ -87,6 +125,9 @@ func (c *Client) updateMetadata(now api.Time, e *Effects) {
 	if !c.metadataDue(now) {
 		return
 	}
+	if c.cutOff(now) {
+		c.rebootstrap()
+	}
 	id := c.leastLoaded(now)
 	n, known := c.Node(id)
 	switch {
@@ -108,6 +149,7 @@ func (c *Client) metadataFailed(now api.Time) {
 	c.Meta.Request, c.Meta.Node = 0, api.NoNode
 	c.Meta.TriedAt = now
 	c.Meta.Attempts++
+	c.Meta.Same = 0
 	c.Meta.AllowedAt = now + api.Time(c.metadataBackoffMS(c.Meta.Attempts))*millisecond
 }
 
@@ -121,10 +163,17 @@ func (c *Client) onMetadata(now api.Time, r api.Response, e *Effects) {
 	for _, id := range r.Brokers {
 		c.addNode(id)
 	}
+	for i := range c.Nodes {
+		c.Nodes[i].refused = false
+	}
 	changed := c.learn(r.Topics, r.Leaders)
 	m := &c.Meta
 	m.Request, m.Node, m.Attempts = 0, api.NoNode, 0
-	m.UpdatedAt, m.TriedAt, m.Wanted, m.Again = now, now, m.Again, false
+	m.UpdatedAt, m.TriedAt, m.bootstrapping = now, now, false
+	m.Wanted = slices.ContainsFunc(r.Leaders, func(l api.Leader) bool {
+		t, known := c.Topic(l.TP.Topic)
+		return l.Node == api.NoNode && known && t.used // LEADER_NOT_AVAILABLE
+	})
 	if changed > 0 {
 		m.Same = 0
 	} else {
@@ -137,7 +186,7 @@ func (c *Client) onMetadata(now api.Time, r api.Response, e *Effects) {
 // onLeaderHint takes the leader that a NOT_LEADER_OR_FOLLOWER or FENCED_LEADER_EPOCH answer names
 // (KIP-951).
 func (c *Client) onLeaderHint(l api.Leader, e *Effects) {
-	if known := c.Leader(l.TP); l.Epoch <= known.Epoch {
+	if known := c.Leader(l.TP); known.Epoch < 0 || l.Epoch <= known.Epoch {
 		return
 	}
 	c.addNode(l.Node)

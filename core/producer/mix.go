@@ -66,7 +66,8 @@ func (m *mixing) client(c *Client) {
 	}
 	m.Two(c.BufferUsed, int64(c.InitNode)<<32|int64(uint16(c.Fatal)))
 	m.ID(m.requests, int64(c.InitRequest))
-	m.Time(int64(c.InitAfter))
+	m.Times(int64(c.InitAfter), int64(c.wait.readyBy))
+	m.Two(int64(c.wait.node), int64(c.wait.phase)<<1|key.Flag(c.initRetry))
 }
 
 func (m *mixing) batch(b *Batch) {
@@ -82,6 +83,7 @@ func (m *mixing) batch(b *Batch) {
 	for i := range b.Records {
 		m.ID(m.sends, int64(b.Records[i].Send))
 		b.Records[i].Record.Mix(m.Key)
+		m.Bool(b.Records[i].refused)
 	}
 	m.Int(int64(b.Final) | key.Flag(b.AppendsClosed)<<8 | key.Flag(b.Closed)<<9 |
 		key.Flag(b.InRetry)<<10 | key.Flag(b.Reopened)<<11)
@@ -109,14 +111,14 @@ func (m *mixing) metadata(d *Metadata) {
 	m.Times(int64(d.UpdatedAt), int64(d.TriedAt))
 	m.Time(int64(d.AllowedAt))
 	m.Two(int64(d.Attempts)<<32|int64(uint32(d.Same)),
-		int64(d.Node)<<32|key.Flag(d.Wanted)|key.Flag(d.Again)<<1)
+		int64(d.Node)<<32|key.Flag(d.Wanted)|key.Flag(d.Again)<<1|key.Flag(d.bootstrapping)<<2)
 	m.ID(m.requests, int64(d.Request))
 }
 
 func (m *mixing) topic(t *Topic) {
 	m.Two(int64(t.Index), int64(t.Partitions))
 	m.Two(int64(t.Sticky), t.Produced)
-	m.Two(t.RatioPPM, int64(len(t.Loads))<<1|key.Flag(t.Known))
+	m.Two(t.RatioPPM, int64(len(t.Loads))<<2|key.Flag(t.used)<<1|key.Flag(t.Known))
 	for _, l := range t.Loads {
 		m.Two(int64(l.Partition), l.UpTo)
 	}
@@ -148,6 +150,7 @@ func (m *mixing) node(n *Node) {
 	m.Times(int64(n.RetryAt), int64(n.SetupBy))
 	m.Times(int64(n.ReadyAt), int64(n.DrainedAt))
 	m.Time(int64(n.TriedAt))
+	m.Bool(n.refused)
 }
 
 func (c *Config) mix(k *key.Key) {
@@ -172,7 +175,8 @@ func (c *Config) mix(k *key.Key) {
 func (m *mixing) txn(t *Txn) {
 	m.Int(int64(t.State)<<32 | int64(uint16(t.LastError))<<16 | int64(uint16(t.Version)))
 	m.Int(key.Flag(t.V2) | key.Flag(t.BumpDue)<<1 | key.Flag(t.Started)<<2 | key.Flag(t.Lost)<<3 |
-		key.Flag(t.GroupLost)<<4 | key.Flag(t.Waiting)<<5 | key.Flag(t.Transition.Done)<<6)
+		key.Flag(t.GroupLost)<<4 | key.Flag(t.Waiting)<<5 | key.Flag(t.Transition.Done)<<6 |
+		key.Flag(t.poisoned)<<7 | key.Flag(t.reached)<<8)
 	for _, list := range [...][]api.TP{t.New, t.Pending, t.Added} {
 		m.Int(int64(len(list)))
 		for _, tp := range list {

@@ -36,7 +36,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Batches.LastAttemptAt", "Batches.DrainedAt", "Nodes.InFlight.SentAt",
 			"Nodes.TriedAt", "Nodes.RetryAt", "Nodes.SetupBy", "Nodes.ReadyAt", "Nodes.DrainedAt",
 			"Meta.UpdatedAt", "Meta.TriedAt", "Meta.AllowedAt",
-			"Txn.SleepUntil", "Txn.Call.StartedAt"},
+			"wait.readyBy", "Txn.SleepUntil", "Txn.Call.StartedAt"},
 		Except: map[string]string{
 			"NextSend":                      "the next id is a new one, whatever its number",
 			"NextBatch":                     "the next id is a new one, whatever its number",

@@ -31,9 +31,9 @@ func (c *Client) connect(now api.Time, n *Node, e *Effects) bool {
 	if n.Link != Disconnected || now < n.RetryAt {
 		return false
 	}
-	n.Link, n.TriedAt = Connecting, now
+	n.Link, n.TriedAt, n.refused = Connecting, now, false
 	setup := c.jittered(c.Config.SetupTimeoutMS, c.Config.SetupTimeoutMaxMS, n.SetupFailures)
-	n.SetupBy = now + api.Time(setup)*millisecond
+	n.SetupBy = now + api.Time(setup+1)*millisecond
 	e.Connect = append(e.Connect, n.ID)
 	e.note(Note{Kind: NoteConnect, Node: n.ID, A: int64(n.Failures)})
 	return true
@@ -60,7 +60,7 @@ func (c *Client) OnDisconnect(now api.Time, node int32) Effects {
 	}
 	reason := why.ConnectionLost
 	if n.Link == Connecting {
-		reason = why.ConnectionRefused
+		reason, n.refused = why.ConnectionRefused, true
 	}
 	c.disconnected(now, node, errcode.NetworkException, reason, &e)
 	c.runCalls(now, &e)
@@ -84,6 +84,7 @@ func (c *Client) disconnected(
 	}
 	n.Link, n.SetupBy = Disconnected, api.Never
 	n.Failures++
+	n.TriedAt = now
 	c.coordinatorLost(node)
 	wait := c.jittered(c.Config.ReconnectBackoffMS, c.Config.ReconnectBackoffMaxMS, n.Failures-1)
 	n.RetryAt = now + api.Time(wait)*millisecond
@@ -112,7 +113,7 @@ func (c *Client) cancel(now api.Time, r api.Request, code errcode.Code, e *Effec
 		if c.transactional() {
 			c.txnLost(r, code, e)
 		} else {
-			c.retryInit(now)
+			c.retryInit()
 		}
 	case api.FetchMetadata:
 		c.metadataFailed(now)
@@ -138,11 +139,6 @@ func (c *Client) poll(now api.Time, e *Effects) {
 			c.disconnected(now, n.ID, errcode.RequestTimedOut, why.RequestOverdue, e)
 		}
 	}
-	if c.FlushUpTo > 0 {
-		c.endFlush()
-	}
-	c.giveUpCall(now, e)
-	c.runCalls(now, e)
 }
 
 // overdue is InFlightRequests.hasExpiredRequest. All requests of a client have the same timeout, so
@@ -156,17 +152,14 @@ func deadline(r *api.Request) api.Time { return r.SentAt + api.Time(r.TimeoutMS+
 
 // leastLoaded is NetworkClient.leastLoadedNode: a connected node with the fewest requests, else one
 // that is being connected, else of those that may be connected the one that was tried longest ago,
-// so that a client finds the only broker that lives. The lowest id wins a tie. A bootstrap
-// address is asked only while its broker is unknown (metadata.recovery.strategy=rebootstrap).
+// so that a client finds the only broker that lives. The lowest id wins a tie.
 func (c *Client) leastLoaded(now api.Time) int32 {
 	const connecting, disconnected = 1 << 20, 1 << 21
 	best, least := api.NoNode, disconnected+1
 	var tried api.Time
 	for i := range c.Nodes {
-		if broker, channel := api.Address(c.Nodes[i].ID); channel == api.BootstrapChannel {
-			if _, known := c.Node(broker); known {
-				continue
-			}
+		if !c.mayAsk(&c.Nodes[i]) {
+			continue
 		}
 		n, load := &c.Nodes[i], disconnected+1
 		switch {

@@ -107,13 +107,9 @@ func TestReconnectBacksOffExponentially(t *testing.T) {
 		require.Equal(t, NoteDisconnect, e.Notes[0].Kind)
 		require.Equal(t, want, e.Notes[0].B)
 		n, _ := r.c.Node(1)
-		for n.Link == Disconnected {
-			for !r.c.RunOnce(r.now).None() {
-			}
-			if n.Link == Disconnected {
-				r.now = r.c.Wake(r.now)
-			}
-		}
+		r.now += api.Time(want) * millisecond
+		require.False(t, r.c.connect(r.now-millisecond, n, &e))
+		require.True(t, r.c.connect(r.now, n, &e))
 	}
 }
 
@@ -123,8 +119,8 @@ func TestConnectionThatNeverStands(t *testing.T) {
 	r.c.OnDisconnect(r.now, 1)
 	r.now += 50 * millisecond
 	require.Equal(t, []int32{1}, r.c.RunOnce(r.now).Connect)
-	require.Equal(t, r.now+10000*millisecond, r.c.Wake(r.now))
-	r.now += 10000 * millisecond
+	require.Equal(t, r.now+10001*millisecond, r.c.Wake(r.now))
+	r.now += 10001 * millisecond
 	e := r.c.RunOnce(r.now)
 	require.Equal(t, []int32{1}, e.Close)
 	require.Equal(t, why.ConnectionRefused, e.Notes[0].Why)

@@ -134,13 +134,14 @@ func TestTheLastEpochIsGivenUp(t *testing.T) {
 	assert.True(t, r.c.lacksProducerID())
 }
 
-// TestAForgottenProducerStartsOver: after UNKNOWN_PRODUCER_ID the partition's sequences are gone.
+// TestAForgottenProducerStartsOver: after UNKNOWN_PRODUCER_ID, a transactional producer forgets the
+// partition's sequences.
 func TestAForgottenProducerStartsOver(t *testing.T) {
-	r := primed(t, "retries=1")
-	r.send(1, 0)
+	r := openRig(t, 2, "retries=1")
+	r.write(0)
 	for len(r.wire) > 0 {
-		r.answer(errcode.UnknownProducerID, api.NoOffset)
-		r.pass(1000)
+		r.say(errcode.UnknownProducerID)
+		r.wait(1000)
 	}
 	var found []why.Why
 	for _, n := range r.notes {

@@ -57,22 +57,13 @@ func (c *Client) runCalls(now api.Time, e *Effects) {
 func (c *Client) runCall(now api.Time, call *Call, e *Effects) why.Why {
 	fail := func(code errcode.Code, reason why.Why) why.Why {
 		e.fail(Outcome{Send: call.Send, TP: call.TP, Code: code, Why: reason})
-		if c.Txn.State == InTransaction {
-			c.txnBatchFailed(
-				code,
-				e,
-			) // doSend catches an ApiException: the transaction lacks a record
-		}
+		// doSend catches an ApiException: the transaction lacks a record.
+		c.txnSendFailed(code, e)
 		return why.None
 	}
-	if code, reason := c.mayNotSend(); code != errcode.None {
-		return fail(code, reason)
-	}
-	if c.Fatal != errcode.None {
-		return fail(c.Fatal, why.FailDefinite)
-	}
-	topic, known := c.Topic(call.TP.Topic)
-	if !known || !topic.Known || call.TP.Partition >= topic.Partitions {
+	topic := c.topic(call.TP.Topic)
+	topic.used = true
+	if call.Blocked != why.WaitMemory && (!topic.Known || call.TP.Partition >= topic.Partitions) {
 		return c.awaitMetadata(now, call, fail)
 	}
 	if call.Record.Timestamp < 0 {
@@ -101,7 +92,7 @@ func (c *Client) awaitMetadata(
 ) why.Why {
 	topic := c.topic(call.TP.Topic)
 	if now < c.callDeadline(call) {
-		c.lackMetadata()
+		c.wantMetadata()
 		return why.WaitMetadata
 	}
 	if topic.Known {

@@ -15,26 +15,46 @@ func (c *Client) RunOnce(now api.Time) Effects {
 	if c.Closed {
 		return e
 	}
-	if c.idempotent() {
-		c.resolve(&e)
-		if c.Fatal != errcode.None {
-			c.failEverything(&e)
-			c.poll(now, &e)
-			return e
+	c.runSender(now, &e)
+	if c.FlushUpTo > 0 {
+		c.endFlush()
+	}
+	c.giveUpCall(now, &e)
+	c.runCalls(now, &e)
+	return e
+}
+
+// runSender goes round until the Sender thread has polled or sleeps.
+func (c *Client) runSender(now api.Time, e *Effects) {
+	for {
+		if c.wait.phase != notWaiting && c.continueWait(now, e) {
+			return
 		}
-		if c.transactional() && c.unauthorized(&e) {
-			c.poll(now, &e)
-			return e
+		produces := !c.idempotent() || !c.manageTransactions(now, e)
+		if produces {
+			c.sendProducerData(now, e)
 		}
-		c.bumpIfNeeded(&e)
-		if c.identifies(now, &e) {
-			c.poll(now, &e)
-			return e
+		if c.wait.phase == notWaiting {
+			c.poll(now, e)
+			return
 		}
 	}
-	c.sendProducerData(now, &e)
-	c.poll(now, &e)
-	return e
+}
+
+// manageTransactions is the TransactionManager's part of an iteration: true ends the iteration
+// before anything is produced.
+func (c *Client) manageTransactions(now api.Time, e *Effects) bool {
+	c.resolve(e)
+	if c.Fatal != errcode.None {
+		c.failEverything(c.Fatal, e)
+		return true
+	}
+	if !c.transactional() {
+		c.bumpIfNeeded(e)
+		return c.initProducerID(now, e)
+	}
+	c.unauthorized(e)
+	return c.sendTxn(now, e)
 }
 
 // sendProducerData is Sender.sendProducerData: drain what may go, expire what is too old, put
@@ -43,7 +63,7 @@ func (c *Client) RunOnce(now api.Time) Effects {
 func (c *Client) sendProducerData(now api.Time, e *Effects) {
 	r := c.ready(now)
 	if r.orphans {
-		c.lackMetadata()
+		c.wantMetadata()
 	}
 	type load struct {
 		node    int32
@@ -104,15 +124,6 @@ func (c *Client) send(now api.Time, r api.Request, e *Effects) api.RequestID {
 	return r.ID
 }
 
-// identifies is Sender.maybeSendAndPollTransactionalRequest: true ends the iteration before
-// anything is produced.
-func (c *Client) identifies(now api.Time, e *Effects) bool {
-	if c.transactional() {
-		return c.sendTxn(now, e)
-	}
-	return c.initProducerID(now, e)
-}
-
 // initProducerID is the non-transactional part of Sender.maybeSendAndPollTransactionalRequest: true
 // ends the iteration before anything is produced.
 func (c *Client) initProducerID(now api.Time, e *Effects) bool {
@@ -122,37 +133,30 @@ func (c *Client) initProducerID(now api.Time, e *Effects) bool {
 	if c.ProducerID.Valid() {
 		return false
 	}
-	if now < c.InitAfter {
-		return true
-	}
-	node := c.leastLoaded(now)
-	if node == api.NoNode {
-		c.lackMetadata()
-		return true
-	}
-	if c.usable(now, node, e) {
-		c.InitRequest = c.send(now, api.Request{Kind: api.InitProducerID, Node: node}, e)
-		c.InitNode = node
+	if node := c.leastLoaded(now); node != api.NoNode {
+		c.awaitNode(now, node, e)
+	} else {
+		c.putBack()
 	}
 	return true
 }
 
-// retryInit waits retry.backoff.ms before InitProducerId is asked for again.
-func (c *Client) retryInit(now api.Time) {
-	c.InitRequest, c.InitNode = 0, api.NoNode
-	c.InitAfter = now + api.Time(c.Config.RetryBackoffMS)*millisecond
+// retryInit has InitProducerId sent again, after retry.backoff.ms.
+func (c *Client) retryInit() {
+	c.InitRequest, c.InitNode, c.initRetry = 0, api.NoNode, true
 }
 
 // onProducerID is TransactionManager.InitProducerIdHandler.handleResponse.
-func (c *Client) onProducerID(now api.Time, r api.Response, e *Effects) {
+func (c *Client) onProducerID(r api.Response, e *Effects) {
+	c.InitRequest, c.InitNode, c.initRetry = 0, api.NoNode, false
 	switch {
 	case r.Code == errcode.None:
-		c.InitRequest, c.InitNode = 0, api.NoNode
 		c.identify(r.ProducerID, e)
 	case r.Code.Retriable():
-		c.retryInit(now)
+		c.retryInit()
+	case r.Code == errcode.ClusterAuthorizationFailed:
+		c.failEverything(r.Code, e) // and the producer asks again
 	default:
-		c.InitRequest, c.InitNode = 0, api.NoNode
 		c.Fatal = r.Code
 	}
 }
@@ -169,6 +173,7 @@ func (c *Client) identify(id api.PIDEpoch, e *Effects) {
 func (c *Client) Identify(pid int64) Effects {
 	var e Effects
 	if c.lacksProducerID() && c.InitRequest == 0 {
+		c.wait, c.initRetry = senderWait{}, false
 		c.identify(api.PIDEpoch{PID: pid}, &e)
 	}
 	return e

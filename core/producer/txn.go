@@ -105,7 +105,7 @@ type Txn struct {
 	// Lost and GroupLost tell that the connection to a coordinator has gone since it was found.
 	Lost, GroupLost bool
 
-	Queue   []TxnRequest // by priority, then in the order of their coming
+	Queue   []TxnRequest // a binary heap by priority; the first goes next
 	Current TxnRequest   // taken off the queue: waits for its node or its back-off; or is out
 	// Waiting tells that Current is not out yet, InFlight is its request when it is.
 	Waiting    bool
@@ -116,6 +116,9 @@ type Txn struct {
 	Transition Transition // PendingStateTransition
 	NextCall   TxnCallID
 	NextResult ResultID
+
+	reached  bool // a transaction coordinator has been ready for a request
+	poisoned bool // the last error is an invalid transition: an IllegalStateException
 }
 
 // TxnCall is a transactional call that has not returned.
@@ -219,8 +222,9 @@ func (c *Client) takeVersion(initial bool) {
 	}
 }
 
-// bumpsItself is needToTriggerEpochBumpFromClient; every coordinator since 2.5 can do it.
-func (x *Txn) bumpsItself() bool { return !x.V2 }
+// bumpsItself is needToTriggerEpochBumpFromClient; every coordinator since 2.5 can do it, which
+// the client knows once it has reached one.
+func (x *Txn) bumpsItself() bool { return !x.V2 && x.reached }
 
 func (x *Txn) clone() Txn {
 	y := *x

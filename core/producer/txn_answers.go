@@ -86,7 +86,8 @@ func (c *Client) fatalIn(q TxnRequest, code errcode.Code, e *Effects) {
 // abortableIn is TxnRequestHandler.abortableError. The answer to an abort cannot be aborted once
 // more: it would go round for ever (KAFKA-19367's successor of 4.1).
 func (c *Client) abortableIn(q TxnRequest, code errcode.Code, e *Effects) {
-	if c.Txn.State == AbortingTransaction && q.Kind == api.EndTxn {
+	if c.Txn.State == AbortingTransaction && q.Kind == api.EndTxn &&
+		code == errcode.TransactionAbortable {
 		c.fatalIn(q, code, e)
 		return
 	}

@@ -18,7 +18,7 @@ type Group struct {
 // InitTransactions is KafkaProducer.initTransactions.
 func (c *Client) InitTransactions(now api.Time) (TxnCallID, Effects) {
 	return c.txnCall(now, InitTransactions, func(call *TxnCall, e *Effects) {
-		if c.Txn.State != Uninitialized {
+		if !c.Txn.State.MayBecome(Initializing) {
 			c.txnReturn(call, errcode.InvalidTxnState, why.TxnWrongState, e)
 			return
 		}
@@ -106,6 +106,7 @@ func (c *Client) txnCall(
 		c.txnReturn(&call, errcode.UnknownServerError, why.FailClosed, &e)
 	case !c.transactional():
 		c.txnReturn(&call, errcode.InvalidTxnState, why.TxnWrongState, &e)
+	case op == InitTransactions && c.refusedByError(&call, &e):
 	case x.Call.Op != NoTxnOp || last.Op != NoTxnOp && last.Op != op:
 		c.txnReturn(&call, errcode.InvalidTxnState, why.TxnCallPending, &e)
 	case last.Op == op && last.Done:
@@ -133,7 +134,7 @@ func (c *Client) refusedByError(call *TxnCall, e *Effects) bool {
 	if !c.Txn.State.failed() {
 		return false
 	}
-	c.txnReturn(call, c.Txn.LastError, why.TxnInError, e)
+	c.txnReturn(call, c.Txn.LastError, c.reasonOfError(why.TxnInError), e)
 	return true
 }
 
@@ -178,15 +179,15 @@ func (c *Client) txnDeadline() api.Time {
 	return c.Txn.Call.StartedAt + api.Time(c.Config.MaxBlockMS)*millisecond
 }
 
-// mayNotSend is TransactionManager.maybeAddPartition's check: why a send is refused. The Java
-// client looks only after the record is in a batch; here a refused record stays outside.
+// mayNotSend is TransactionManager.maybeAddPartition's check: why a send is refused. It comes only
+// after the record is in a batch, which a later transaction may send and commit.
 func (c *Client) mayNotSend() (errcode.Code, why.Why) {
 	x := &c.Txn
 	switch {
 	case !c.transactional():
-		return errcode.None, why.None
+		return c.Fatal, why.FailDefinite
 	case x.State.failed():
-		return x.LastError, why.TxnInError
+		return x.LastError, c.reasonOfError(why.TxnInError)
 	case x.Transition.Op != NoTxnOp:
 		return errcode.InvalidTxnState, why.TxnCallPending
 	case x.State != InTransaction:

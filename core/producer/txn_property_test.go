@@ -87,6 +87,16 @@ func (r *stumbling) reply(t *rapid.T, code errcode.Code) {
 	r.say(code)
 }
 
+// deadEnd names the states that Kafka's client never leaves although they are not fatal:
+// initTransactions timed out and then failed, or a transaction's end has no request left.
+func deadEnd(x *Txn) bool {
+	if x.Transition.Op == InitTransactions {
+		return x.State == AbortableError
+	}
+	return x.Transition.Op == NoTxnOp && len(x.Queue) == 0 &&
+		(x.State == Initializing || x.State == AbortingTransaction)
+}
+
 // recover is what an application does after errors: it repeats what timed out, and aborts.
 func (r *stumbling) recover(t *rapid.T) {
 	for range 2000 {
@@ -98,7 +108,7 @@ func (r *stumbling) recover(t *rapid.T) {
 			r.now = max(r.c.Wake(r.now), r.now+1)
 			require.NotEqual(t, api.Never, r.now, "asleep in %s", x.State)
 			r.turn()
-		case x.State == FatalError || x.State == Ready && x.Transition.Op == NoTxnOp:
+		case x.State == FatalError || x.State == Ready && x.Transition.Op == NoTxnOp || deadEnd(x):
 			return
 		case x.Transition.Op != NoTxnOp:
 			r.do(x.Transition.Op)
@@ -111,8 +121,8 @@ func (r *stumbling) recover(t *rapid.T) {
 	t.Fatalf("neither ready nor fatal: %+v", r.c.Txn)
 }
 
-// TestTheApplicationFindsItsWay: whatever goes wrong, it gets to READY or FATAL_ERROR by legal
-// steps, and every send and call has one outcome.
+// TestTheApplicationFindsItsWay: whatever goes wrong, it gets to READY, FATAL_ERROR or one of
+// Kafka's dead ends by legal steps, and every send and call has one outcome.
 func TestTheApplicationFindsItsWay(t *testing.T) {
 	ready := tally.AtLeast(t, 30, "producers that recovered")
 	rapid.Check(t, func(rt *rapid.T) {
@@ -135,8 +145,14 @@ func TestTheApplicationFindsItsWay(t *testing.T) {
 		}
 		require.Len(rt, seen, int(r.c.Txn.NextCall))
 		if ready.If(r.c.Txn.State == Ready) {
-			require.Empty(rt, r.c.Batches)
-			require.Zero(rt, r.c.BufferUsed)
+			// Only the records of refused sends may be left, for the next transaction.
+			require.Zero(rt, r.c.Pending())
+			var held int64
+			for _, b := range r.c.Batches {
+				require.Equal(rt, Pending, b.Final)
+				held += b.Memory
+			}
+			require.Equal(rt, held, r.c.BufferUsed)
 			require.Len(rt, r.outcomes, int(r.c.NextSend-1))
 		}
 	})

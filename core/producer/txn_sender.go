@@ -26,14 +26,31 @@ func pick(v2 bool, one, two int16) int16 {
 	return one
 }
 
-// enqueue puts a request behind those of its priority.
+// enqueue adds a request to the binary heap. As in Java's PriorityQueue, requests of one priority
+// do not always leave in the order in which they came.
 func (c *Client) enqueue(r TxnRequest) {
-	q := c.Txn.Queue
-	i := len(q)
-	for i > 0 && q[i-1].priority() > r.priority() {
-		i--
+	q := append(c.Txn.Queue, r)
+	for i := len(q) - 1; i > 0 && q[i].priority() < q[(i-1)/2].priority(); i = (i - 1) / 2 {
+		q[i], q[(i-1)/2] = q[(i-1)/2], q[i]
 	}
-	c.Txn.Queue = slices.Insert(q, i, r)
+	c.Txn.Queue = q
+}
+
+// dequeue removes the first request of the heap.
+func (c *Client) dequeue() {
+	last := len(c.Txn.Queue) - 1
+	c.Txn.Queue[0] = c.Txn.Queue[last]
+	q := c.Txn.Queue[:last]
+	c.Txn.Queue = q
+	for parent, child := 0, 1; child < len(q); parent, child = child, 2*child+1 {
+		if child+1 < len(q) && q[child+1].priority() < q[child].priority() {
+			child++
+		}
+		if q[parent].priority() <= q[child].priority() {
+			return
+		}
+		q[parent], q[child] = q[child], q[parent]
+	}
 }
 
 // again is TxnRequestHandler.reenqueue.
@@ -139,20 +156,21 @@ func (c *Client) sendTxn(now api.Time, e *Effects) bool {
 	if x.State == AbortableError || x.State == AbortingTransaction {
 		c.dropUnsent(e)
 	}
-	// Each turn sends a request, waits, or puts FindCoordinator before the request at hand.
-	for range 2 {
-		if !x.Waiting && !c.nextTxn(e) {
-			return false
-		}
+	// A second turn takes the FindCoordinator that the first has put before its request.
+	for c.nextTxn(e) {
 		node, found := c.txnNode(now)
-		if !found {
+		switch {
+		case !found:
 			c.lookUp(x.Current, e)
 			continue
+		case node == api.NoNode:
+			c.putBack()
+		default:
+			c.awaitNode(now, node, e)
 		}
-		c.placeTxn(now, node, e)
 		return true
 	}
-	return true
+	return false
 }
 
 // nextTxn is TransactionManager.nextRequest.
@@ -166,7 +184,7 @@ func (c *Client) nextTxn(e *Effects) bool {
 		if head.Kind == api.EndTxn && c.incomplete() {
 			return false // not before every batch is final
 		}
-		x.Queue = slices.Delete(x.Queue, 0, 1)
+		c.dequeue()
 		lookup := x.State == AbortableError && head.Kind == api.FindCoordinator
 		switch {
 		case x.State.failed() && !lookup:
@@ -186,23 +204,33 @@ func (c *Client) incomplete() bool {
 	return slices.ContainsFunc(c.Batches, func(b Batch) bool { return b.Final == Pending })
 }
 
-// txnNode is where the current request goes; false when its coordinator is not known, or the
-// connection to it has just failed (NetworkClientUtils.awaitReady). NoNode: nobody can be asked.
+// txnNode is where the current request goes; false when its coordinator is not known. NoNode means
+// that nobody can be asked.
 func (c *Client) txnNode(now api.Time) (int32, bool) {
 	kind, needs := c.Txn.Current.needs()
 	if !needs {
 		return c.leastLoaded(now), true
 	}
-	node, lost := c.Txn.Coordinator, c.Txn.Lost
+	node := c.Txn.Coordinator
 	if kind == api.GroupCoordinator {
-		node, lost = c.Txn.GroupCoordinator, c.Txn.GroupLost
+		node = c.Txn.GroupCoordinator
 	}
-	n, known := c.Node(node)
-	return node, known && (!lost || n.Link != Disconnected || now >= n.RetryAt)
+	_, known := c.Node(node)
+	return node, known
+}
+
+// coordinatorIsLost tells whether the current request's coordinator has lost a connection since it
+// was found.
+func (c *Client) coordinatorIsLost() bool {
+	if kind, _ := c.Txn.Current.needs(); kind == api.GroupCoordinator {
+		return c.Txn.GroupLost
+	}
+	return c.Txn.Lost
 }
 
 // coordinatorLost remembers that a connection is gone. The Java client asks for the coordinator
-// again and again while the reconnect back-off holds; here it asks once for each loss.
+// again and again while the reconnect back-off holds; here it asks once for each loss, as
+// docs/differences.md says.
 func (c *Client) coordinatorLost(node int32) {
 	c.Txn.Lost = c.Txn.Lost || node == c.Txn.Coordinator
 	c.Txn.GroupLost = c.Txn.GroupLost || node == c.Txn.GroupCoordinator
@@ -233,33 +261,6 @@ func (c *Client) lookUpCoordinator(kind api.CoordinatorType, key string) {
 		Body: &api.FindCoordinatorRequest{Key: key, KeyType: kind}})
 }
 
-// placeTxn sends the current request once its connection stands and its back-off has passed; the
-// Sender thread sleeps that long.
-func (c *Client) placeTxn(now api.Time, node int32, e *Effects) {
-	x := &c.Txn
-	if node == api.NoNode {
-		c.lackMetadata()
-		return
-	}
-	if n, _ := c.Node(node); x.SleepUntil == 0 || n.Link != Connected {
-		if !c.usable(now, node, e) {
-			return
-		}
-	}
-	if x.SleepUntil == 0 {
-		x.SleepUntil = now
-		if x.Current.Retry {
-			x.SleepUntil += api.Time(c.txnBackoffMS(&x.Current)) * millisecond
-		}
-	}
-	if now < x.SleepUntil {
-		return
-	}
-	x.Waiting = false
-	x.InFlight = c.send(now, api.Request{Kind: x.Current.Kind, Node: node,
-		Body: x.Current.Body}, e)
-}
-
 // dropUnsent is RecordAccumulator.abortUndrainedBatches: what has no sequence will not be sent.
 func (c *Client) dropUnsent(e *Effects) {
 	code := c.Txn.LastError
@@ -284,9 +285,6 @@ func (c *Client) dropUnsent(e *Effects) {
 // wakeTxn is when the clock alone lets the TransactionManager go on.
 func (c *Client) wakeTxn(consider func(api.Time)) {
 	x := &c.Txn
-	if x.Waiting {
-		consider(x.SleepUntil)
-	}
 	if x.Call.Op != NoTxnOp {
 		consider(c.txnDeadline())
 	}

@@ -1,8 +1,6 @@
 package producer
 
 import (
-	"slices"
-
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/why"
@@ -12,20 +10,29 @@ import (
 // poisons the producer; the calls of the application look before.
 func (c *Client) txnTo(to TxnState, code errcode.Code, e *Effects) {
 	x := &c.Txn
-	from, reason := x.State, why.None
+	from, asked, reason := x.State, to, why.None
 	if !from.MayBecome(to) {
 		to, code = FatalError, errcode.InvalidTxnState
 	}
+	x.poisoned = !from.MayBecome(asked)
 	switch to {
 	case AbortableError:
 		reason = why.TxnAbortableError
 	case FatalError:
 		reason = why.TxnFatalError
 		c.Fatal = code
-		x.Queue, x.Waiting = nil, false // nobody will look at them again
+		x.Queue = nil // nobody will look at them again
 	}
 	x.State, x.LastError = to, code
 	e.note(Note{Kind: NoteTxnState, A: int64(from), B: int64(to), Why: reason, Code: code})
+}
+
+// reasonOfError is the reason for a failure that repeats the last error.
+func (c *Client) reasonOfError(usual why.Why) why.Why {
+	if c.Txn.poisoned {
+		return why.TxnWrongState
+	}
+	return usual
 }
 
 // txnAbortable is transitionToAbortableError: an abort under way is not disturbed.
@@ -62,6 +69,17 @@ func (c *Client) txnBatchFailed(code errcode.Code, e *Effects) {
 	c.txnAbortable(code, e)
 }
 
+// txnSendFailed is the same for a send that fails before its record is in a batch. The
+// application's thread poisons nothing: outside a transaction, only the epoch bump stays due.
+func (c *Client) txnSendFailed(code errcode.Code, e *Effects) {
+	x := &c.Txn
+	if x.State.MayBecome(AbortableError) {
+		c.txnBatchFailed(code, e)
+	} else if c.transactional() && x.bumpsItself() && !x.State.completing() {
+		x.BumpDue = true
+	}
+}
+
 // txnUnresolved is the transactional half of maybeResolveSequences: a batch that expired is
 // missing, or not; only an abort and a new epoch make that certain.
 func (c *Client) txnUnresolved(e *Effects) {
@@ -71,16 +89,12 @@ func (c *Client) txnUnresolved(e *Effects) {
 }
 
 // completeTransaction is TransactionManager.completeTransaction.
-//
-// An epoch bump that became due only while EndTxn was under way has no InitProducerId in the
-// queue. The Java client then stays in INITIALIZING; here the request is made up for.
+// An epoch bump that became due only after commitTransaction or abortTransaction began has no
+// InitProducerId in the queue, so the producer stays in INITIALIZING.
 func (c *Client) completeTransaction(e *Effects) {
 	x := &c.Txn
 	if x.BumpDue {
 		c.txnTo(Initializing, errcode.None, e)
-		if !slices.ContainsFunc(x.Queue, func(r TxnRequest) bool { return r.Bump }) {
-			c.askProducerID(c.ProducerID, true)
-		}
 	} else {
 		c.txnTo(Ready, errcode.None, e)
 	}
@@ -100,20 +114,19 @@ func (c *Client) resetSequences() {
 
 // unauthorized is Sender.shouldHandleAuthorizationError: an InitProducerId that was refused for
 // want of rights leaves the producer as it was made, so that initTransactions can be tried again.
-func (c *Client) unauthorized(e *Effects) bool {
+func (c *Client) unauthorized(e *Effects) {
 	x := &c.Txn
 	if x.State != AbortableError || x.LastError != errcode.TransactionalIDAuthorizationFailed &&
 		x.LastError != errcode.ClusterAuthorizationFailed {
-		return false
+		return
 	}
 	code := x.LastError
 	for _, r := range x.Queue {
 		c.done(r.Result, code, why.TxnInError, e)
 	}
 	x.Queue, x.Waiting = nil, false
-	c.dropUnsent(e)
+	c.failEverything(code, e)
 	c.txnTo(Uninitialized, errcode.None, e)
-	return true
 }
 
 // closeSequences is TransactionManager.adjustSequencesDueToFailedBatch: the numbers of a batch

@@ -33,8 +33,10 @@ func (c *Client) Wake(now api.Time) api.Time {
 		}
 	}
 	c.wakeNodes(busy, consider)
-	if c.lacksProducerID() && c.InitRequest == 0 {
-		consider(c.InitAfter)
+	if c.wait.phase == awaitingNode {
+		consider(c.wait.readyBy)
+	} else if c.wait.phase != notWaiting {
+		consider(*c.sleepEnd())
 	}
 	if len(c.Calls) > 0 {
 		consider(c.callDeadline(&c.Calls[0]))
@@ -141,8 +143,11 @@ func (c *Client) holdsNode(now api.Time, node int32) (why.Why, api.Time) {
 func (c *Client) Pending() int64 {
 	n := int64(len(c.Calls))
 	for i := range c.Batches {
-		if c.Batches[i].Final == Pending {
-			n += int64(c.Batches[i].Count())
+		b := &c.Batches[i]
+		for j := range b.Records {
+			if b.Final == Pending && !b.Records[j].refused {
+				n++
+			}
 		}
 	}
 	return n
@@ -162,7 +167,7 @@ func (c *Client) Crash() (lost int64) {
 		n := &c.Nodes[i]
 		n.InFlight, n.Link, n.SetupBy = nil, Disconnected, api.Never
 	}
-	c.Meta.Request, c.InitRequest = 0, 0
+	c.Meta.Request, c.InitRequest, c.wait = 0, 0, senderWait{}
 	c.Txn.Queue, c.Txn.Waiting, c.Txn.InFlight, c.Txn.Call = nil, false, 0, TxnCall{}
 	return lost
 }

@@ -59,6 +59,17 @@ func idle(c *producer.Client) bool {
 	return len(c.Batches) == 0 && len(c.Calls) == 0 && !c.InTxnCall()
 }
 
+// answered says that the application waits for nothing and that no batch is on the wire. Records of
+// sends that were refused outside a transaction may still be queued.
+func answered(c *producer.Client) bool {
+	for i := range c.Batches {
+		if c.Batches[i].Request != 0 {
+			return false
+		}
+	}
+	return c.Pending() == 0 && !c.InTxnCall()
+}
+
 // apply carries out what a client asks of the world, in its order.
 func (s *step) apply(id api.NodeID, e producer.Effects) {
 	for i := range e.Notes {
@@ -196,7 +207,8 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	isNew := len(p.Client.Nodes) == 0
 	bootstrapping := !isNew && p.Client.Meta.UpdatedAt == 0
 	s.noticePartitions(p, topic)
-	if t, ok := p.Client.Topic(topic); ok && t.Known || bootstrapping {
+	// A topic with partitions that is not known was forgotten in a rebootstrap.
+	if t, ok := p.Client.Topic(topic); ok && t.Partitions > 0 || bootstrapping {
 		return
 	}
 	topics, leaders, active := s.metadata(p.Cluster)
@@ -259,7 +271,7 @@ func (s *step) calm() bool {
 		}
 	}
 	for _, p := range s.w.Producers {
-		if !p.Client.Closed && !idle(&p.Client) {
+		if !p.Client.Closed && !answered(&p.Client) {
 			return false
 		}
 	}

@@ -109,7 +109,7 @@ func (s *step) call(id api.NodeID, tp api.TP, r record.Record) {
 func (s *step) drain(id api.NodeID) {
 	s.draining = id
 	limit := s.w.Now.Add(drainLimit)
-	for s.fell < fallsMax && !idle(&s.client(id).Client) {
+	for s.fell < fallsMax && !answered(&s.client(id).Client) {
 		at, ok := s.nextAt()
 		if !ok || at > limit {
 			return

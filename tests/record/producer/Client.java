@@ -1,0 +1,222 @@
+package org.apache.kafka.clients.producer;
+
+import java.lang.reflect.Proxy;
+import java.util.*;
+import java.util.concurrent.*;
+import java.util.function.*;
+import org.apache.kafka.clients.*;
+import org.apache.kafka.clients.producer.internals.*;
+import org.apache.kafka.common.*;
+import org.apache.kafka.common.internals.ClusterResourceListeners;
+import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.*;
+import org.slf4j.Logger;
+
+/** A real KafkaProducer and NetworkClient on a Wire, without jitter, random order or the system's clock. */
+final class Client implements Time {
+    /** The Sender is at rest after this many polls in which nothing happened. */
+    private static final int QUIET_POLLS = 4;
+
+    final Wire wire;
+    final KafkaProducer<byte[], byte[]> producer;
+    final NetworkClient network;
+    final Application application = new Application(this::milliseconds);
+    long now = 1_000_000;
+    boolean sleeping;
+    /** Whether one of Kafka's response handlers has thrown an exception, which the client only logs. */
+    boolean handlerFailed;
+    private final ProducerMetadata metadata;
+    private final ApiVersions versions = new ApiVersions();
+    private final NodeApiVersions brokerVersions;
+    private final CompletableFuture<Runnable> atRest = new CompletableFuture<>();
+    private int quietPolls;
+
+    Client(Map<String, Object> settings, int transactionVersion, Consumer<String> report) {
+        wire = new Wire(event -> {
+            quietPolls = 0;
+            report.accept(event);
+        });
+        brokerVersions = new NodeApiVersions(NodeApiVersions.create().allSupportedApiVersions().values(), List.of(),
+            List.of(new FinalizedFeatureKey().setName("transaction.version").setMaxVersionLevel((short) transactionVersion)), 1);
+        var serializer = new ByteArraySerializer();
+        var config = new ProducerConfig(ProducerConfig.appendSerializerToConfig(settings, serializer, serializer));
+        var listeners = new ClusterResourceListeners();
+        listeners.maybeAdd((ClusterResourceListener) resource -> sortPartitions());
+        metadata = new ProducerMetadata(config.getLong("retry.backoff.ms"), config.getLong("retry.backoff.max.ms"),
+            config.getLong("metadata.max.age.ms"), config.getLong("metadata.max.idle.ms"), new LogContext(), listeners, this) {
+            @Override
+            public Cluster fetch() {
+                Cluster cluster = super.fetch();
+                if (!(cluster.nodes() instanceof ArrayList)) {
+                    Fields.set(cluster, "nodes", new ArrayList<>(cluster.nodes())); // for sortNodes
+                }
+                return cluster;
+            }
+        };
+        metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
+        // The model asks for all topics at once, so none is new to it.
+        metadata.add(Brokers.TOPIC, now);
+        Fields.<Set<String>>get(metadata, "newTopics").clear();
+        network = newNetwork(config);
+        producer = new KafkaProducer<>(config, serializer, serializer, metadata, network, null, versions, this);
+        Fields.set(Fields.get(producer, "accumulator", "retryBackoff"), "jitter", 0.0);
+        Fields.set(Fields.get(producer, "accumulator", "free"), "lock", application.new PoolLock());
+        wire.onWakeup = this::replaceLatches;
+    }
+
+    /** Calls step on the Sender thread whenever that is at rest or asleep, until step throws Ended. */
+    void run(Runnable step) throws InterruptedException {
+        Thread sender = Fields.get(producer, "ioThread");
+        sender.setUncaughtExceptionHandler((thread, error) -> {
+            if (!(error instanceof Application.Ended)) {
+                error.printStackTrace();
+                System.exit(1);
+            }
+        });
+        atRest.complete(step);
+        sender.join();
+        application.stop();
+        producer.close(java.time.Duration.ZERO);
+    }
+
+    void accept(Wire.Connection connection) {
+        versions.update(connection.id, brokerVersions);
+        wire.accept(connection);
+    }
+
+    private NetworkClient newNetwork(ProducerConfig config) {
+        NetworkClient client = new NetworkClient(null, metadata, wire, "client",
+                config.getInt("max.in.flight.requests.per.connection"),
+                config.getLong("reconnect.backoff.ms"), config.getLong("reconnect.backoff.max.ms"), -1, -1,
+                config.getInt("request.timeout.ms"), config.getLong("socket.connection.setup.timeout.ms"),
+                config.getLong("socket.connection.setup.timeout.max.ms"), this, false, versions, null, watchedLog(),
+                new DefaultHostResolver(), null, config.getLong("metadata.recovery.rebootstrap.trigger.ms"),
+                MetadataRecoveryStrategy.forName(config.getString("metadata.recovery.strategy"))) {
+            @Override
+            public List<ClientResponse> poll(long timeout, long time) {
+                atRest.join();
+                Fields.set(this, "metadataRecoveryStrategy",
+                    everyAttemptFailed() ? MetadataRecoveryStrategy.REBOOTSTRAP : MetadataRecoveryStrategy.NONE);
+                List<ClientResponse> responses = super.poll(timeout, time);
+                if (application.resume()) {
+                    quietPolls = 0;
+                } else if (++quietPolls >= QUIET_POLLS) {
+                    step();
+                }
+                return responses;
+            }
+        };
+        Fields.set(Fields.get(metadata, "refreshBackoff"), "jitter", 0.0);
+        Fields.set(Fields.get(client, "connectionStates", "reconnectBackoff"), "jitter", 0.0);
+        Fields.set(Fields.get(client, "connectionStates", "connectionSetupTimeout"), "jitter", 0.0);
+        Fields.set(client, "randOffset", new Random() {
+            @Override
+            public int nextInt(int bound) {
+                sortNodes();
+                return 0;
+            }
+        });
+        return client;
+    }
+
+    private LogContext watchedLog() {
+        return new LogContext() {
+            @Override
+            public Logger logger(Class<?> owner) {
+                return (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(), new Class<?>[] {Logger.class},
+                    (self, method, args) -> {
+                        handlerFailed |= method.getName().equals("error");
+                        return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
+                    });
+            }
+        };
+    }
+
+    /** Whether Kafka reorders requests of one priority at every poll, while FindCoordinator has no broker to go to. */
+    boolean shufflesRequests() {
+        Object manager = Fields.get(producer, "transactionManager");
+        if (manager == null) {
+            return false;
+        }
+        Queue<?> requests = Fields.get(manager, "pendingRequests");
+        return requests.size() > 2 && requests.peek().getClass().getSimpleName().equals("FindCoordinatorHandler");
+    }
+
+    /** The model rebootstraps only after an attempt to connect to each broker has failed. */
+    private boolean everyAttemptFailed() {
+        Map<String, Object> states = Fields.get(network, "connectionStates", "nodeState");
+        return metadata.fetch().nodes().stream().map(node -> states.get(node.idString()))
+            .allMatch(state -> state != null && Fields.<Long>get(state, "failedConnectAttempts") > 0);
+    }
+
+    private void step() {
+        quietPolls = 0;
+        try {
+            atRest.join().run();
+        } catch (RuntimeException e) {
+            throw new AssertionError(e); // the Sender would swallow an exception
+        }
+    }
+
+    /** Lets the lowest broker win a tie in leastLoadedNode, which takes the last of those that are connecting. */
+    private void sortNodes() {
+        metadata.fetch().nodes().sort(Comparator.comparingInt(node -> {
+            Wire.Connection connection = wire.connections.get(node.idString());
+            return connection != null && !connection.open ? -node.port() : node.port();
+        }));
+    }
+
+    /** Kafka drains a broker's partitions in the order of their hashes, and the model in ascending order. */
+    private void sortPartitions() {
+        Map<Integer, List<PartitionInfo>> sorted = new HashMap<>();
+        for (Node node : metadata.fetch().nodes()) {
+            sorted.put(node.id(), metadata.fetch().partitionsForNode(node.id()).stream()
+                .sorted(Comparator.comparingInt(PartitionInfo::partition)).toList());
+        }
+        Fields.set(metadata.fetch(), "partitionsByNode", sorted);
+    }
+
+    /** Puts the results that a transactional call may wait for on this clock. */
+    private void replaceLatches() {
+        Object manager = Fields.get(producer, "transactionManager");
+        if (manager == null) {
+            return;
+        }
+        for (Object handler : Fields.<Collection<?>>get(manager, "pendingRequests")) {
+            Object result = Fields.get(handler, "result");
+            CountDownLatch latch = Fields.get(result, "latch");
+            if (!(latch instanceof Application.Latch)) {
+                Fields.set(result, "latch", application.new Latch(latch.getCount()));
+            }
+        }
+    }
+
+    @Override
+    public long milliseconds() {
+        return now;
+    }
+
+    @Override
+    public long nanoseconds() {
+        return TimeUnit.MILLISECONDS.toNanos(now);
+    }
+
+    @Override
+    public void sleep(long millis) {
+        sleeping = true;
+        for (long end = now + millis; now < end; ) {
+            application.resume();
+            step();
+        }
+        sleeping = false;
+    }
+
+    @Override
+    public void waitObject(Object monitor, Supplier<Boolean> condition, long deadline) {
+        // Every rebootstrap counts as an update, and would wake send() only to let it block again.
+        if (!application.await(monitor, () -> condition.get() && !metadata.fetch().isBootstrapConfigured(), deadline)) {
+            throw new org.apache.kafka.common.errors.TimeoutException();
+        }
+    }
+}
