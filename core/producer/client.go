@@ -160,7 +160,7 @@ type Node struct {
 	InFlight      []api.Request // sent and not answered, oldest first
 	Failures      int32         // disconnections in a row
 	SetupFailures int32         // attempts in a row that did not connect
-	TriedAt       api.Time      // the last attempt to connect
+	TriedAt       api.Time      // when the last attempt to connect began, or its connection ended
 	RetryAt       api.Time      // reconnect back-off: not usable before
 	SetupBy       api.Time      // Connecting: when the attempt is given up
 	DrainFrom     int32         // position of the drain walk on this node

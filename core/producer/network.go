@@ -84,7 +84,9 @@ func (c *Client) disconnected(
 	}
 	n.Link, n.SetupBy = Disconnected, api.Never
 	n.Failures++
-	n.TriedAt = now
+	if n.TriedAt != 0 { // a connection from Warm was never attempted
+		n.TriedAt = now
+	}
 	c.coordinatorLost(node)
 	wait := c.jittered(c.Config.ReconnectBackoffMS, c.Config.ReconnectBackoffMaxMS, n.Failures-1)
 	n.RetryAt = now + api.Time(wait)*millisecond

@@ -17,10 +17,6 @@ func (c *Client) onTxn(request api.Request, r api.Response, e *Effects) {
 	}
 	q := x.Current
 	x.Current, x.InFlight = TxnRequest{}, 0
-	if x.State == FatalError {
-		c.done(q.Result, x.LastError, why.TxnFatalError, e)
-		return
-	}
 	switch q.Kind {
 	case api.FindCoordinator:
 		c.onCoordinator(q, r, e)

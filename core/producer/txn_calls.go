@@ -51,7 +51,7 @@ func (c *Client) CommitTransaction(now api.Time) (TxnCallID, Effects) {
 			c.txnReturn(call, errcode.InvalidTxnState, why.TxnWrongState, e)
 		default:
 			c.txnTo(CommittingTransaction, errcode.None, e)
-			call.Result = c.beginCompleting(true)
+			call.Result = c.beginCompleting(true, e)
 		}
 	})
 }
@@ -67,7 +67,7 @@ func (c *Client) AbortTransaction(now api.Time) (TxnCallID, Effects) {
 		default:
 			c.txnTo(AbortingTransaction, errcode.None, e)
 			c.Txn.New = nil
-			call.Result = c.beginCompleting(false)
+			call.Result = c.beginCompleting(false, e)
 		}
 	})
 }

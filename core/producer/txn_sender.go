@@ -81,7 +81,7 @@ func (c *Client) askProducerID(id api.PIDEpoch, bump bool) ResultID {
 
 // beginCompleting is TransactionManager.beginCompletingTransaction. The caller waits for EndTxn,
 // or for the new epoch where one is due.
-func (c *Client) beginCompleting(commit bool) ResultID {
+func (c *Client) beginCompleting(commit bool, e *Effects) ResultID {
 	x := &c.Txn
 	if len(x.New) > 0 {
 		c.enqueue(c.addPartitions())
@@ -92,10 +92,13 @@ func (c *Client) beginCompleting(commit bool) ResultID {
 		ProducerEpoch: c.ProducerID.Epoch, Committed: commit,
 		Version: pick(x.V2, endTxnV1, endTxnV2)}})
 	c.takeVersion(false)
-	if x.BumpDue {
-		result = c.askProducerID(c.ProducerID, true)
+	if !x.BumpDue {
+		return result
 	}
-	return result
+	if !c.ProducerID.Valid() { // an abort after initTransactions failed: there is no epoch to bump
+		c.txnTo(Initializing, errcode.None, e)
+	}
+	return c.askProducerID(c.ProducerID, c.ProducerID.Valid())
 }
 
 // addPartitions is addPartitionsToTransactionHandler: all that are not in the transaction yet.

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// drainLimit is how long a burst waits after its last record for the answers.
+	// drainLimit is how long a burst waits for the answers after its last send has returned.
 	drainLimit = 10 * api.Minute
 	// burstLimit is how long a burst may take from its first record to its last: all that falls due
 	// in it is a part of its one step.
@@ -114,7 +114,11 @@ func (s *step) drain(id api.NodeID) {
 		if !ok || at > limit {
 			return
 		}
+		blocked := len(s.client(id).Client.Calls)
 		s.runUntil(at)
+		if len(s.client(id).Client.Calls) < blocked { // each send may block for max.block.ms
+			limit = s.w.Now.Add(drainLimit)
+		}
 	}
 }
 
