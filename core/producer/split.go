@@ -17,7 +17,10 @@ func (c *Client) split(p *Partition, id api.BatchID, e *Effects) {
 	c.topic(p.Topic).RatioPPM = max(million, big.ratio())
 	target := int(c.batchSize())
 	if big.Parent != 0 {
-		target = max(big.MaxRecord, big.Size/2)
+		target = big.Size / 2
+		for i := range big.Records { // ProducerBatch.maxRecordSize is an upper bound
+			target = max(target, sizeUpperBound(&big.Records[i].Record))
+		}
 	}
 	pieces := c.cut(&big, target)
 	seq := big.BaseSeq
