@@ -77,10 +77,12 @@ func causesOf(w *world.World) (list []cause) {
 	return list
 }
 
-func curesOf(reason string) []cure {
-	for _, row := range causes {
-		if slices.Contains(strings.Fields(row.reasons), reason) {
-			return row.cures
+func curesOf(c cause) []cure {
+	for _, key := range []string{c.reason + "/" + c.measure, c.reason} {
+		for _, row := range causes {
+			if slices.Contains(strings.Fields(row.reasons), key) {
+				return row.cures
+			}
 		}
 	}
 	return nil
@@ -91,7 +93,7 @@ func curesOf(reason string) []cure {
 func Advise(w *world.World) (list []Advice) {
 	for rank, c := range causesOf(w) {
 		first := len(list) == 0
-		for _, cure := range curesOf(c.reason) {
+		for _, cure := range curesOf(c) {
 			change, applies := cure.change(w)
 			if !applies {
 				continue
@@ -112,7 +114,7 @@ func Advise(w *world.World) (list []Advice) {
 func (c cure) change(w *world.World) (change Change, applies bool) {
 	s := Find(c.key)
 	if s == nil {
-		return change, true
+		return change, c != moreConsumers || lacksMembers(w)
 	}
 	current, values := s.inEffect(w), s.Values(w)
 	if len(current) == 0 {
@@ -141,6 +143,11 @@ func (c cure) change(w *world.World) (change Change, applies bool) {
 	return change, differs && slices.Contains(values, change.Value)
 }
 
+// lacksMembers reports whether a consumer owns several partitions, so that a new one could take one.
+func lacksMembers(w *world.World) bool {
+	return slices.ContainsFunc(w.Members, func(m world.Member) bool { return len(m.Owned) > 1 })
+}
+
 // number is 0 for a value that is none.
 func number(value string) int64 {
 	n, _ := strconv.ParseInt(value, 10, 64)
@@ -151,8 +158,8 @@ func byNumber(a, b string) int { return cmp.Compare(number(a), number(b)) }
 
 // The standings of advice, in the order in which it is listed.
 const (
-	sound     = iota // it cures, or is not measured
-	partial          // it helps in some runs, or at a more severe price
+	sound     = iota // it helps in most runs, or is not measured
+	partial          // it helps in few runs, or at a more severe price
 	weaker           // it gives up a guarantee
 	unhelpful        // in this history
 	harmful
@@ -166,7 +173,7 @@ func (a *Advice) standing() int {
 		return unhelpful
 	case a.weakens:
 		return weaker
-	case e != nil && !e.Cures(a.Measure):
+	case e != nil && (e.Verdict != Better || 2*e.gain(a.Measure).Runs <= e.Runs):
 		return partial
 	}
 	return sound

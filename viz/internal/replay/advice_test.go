@@ -39,11 +39,14 @@ func TestTheCauseChoosesTheChanges(t *testing.T) {
 			"restore-replica higher-min-isr unclean-election"},
 		"a lost response": {"restart p enable.idempotence=false; 5s; drop-response p; 40s",
 			"idempotence deduplicate"},
-		"a killed broker":    {"kill b1; 30s", "short-broker-session spread-replicas"},
+		"a killed broker":    {"kill b1; 30s", "short-broker-session stop-cleanly"},
 		"a crashed consumer": {"consumer d t group=g; 20s; crash c; 55s", "short-session supervise"},
 		"a rebalance loop": {"restart-group g max.poll.interval.ms=10000; 10s; " +
 			"processing-time c 5s; 100s", "small-polls long-poll"},
-		"nothing": {"alter t retention.ms=86400000; 10s", ""},
+		"a seek to the end": {"poll c pause; 5s; poll c skip; poll c resume; 10s", "rewind-group"},
+		"a paused consumer": {"poll c pause; 20s", "resume-consumer lag-alert"},
+		"no consumer":       {"close c; 20s", "spare-consumer supervise"},
+		"nothing":           {"alter t retention.ms=86400000; 10s", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var listed []string
@@ -123,7 +126,7 @@ func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
 	require.NotEmpty(t, obstacles)
 	require.NotEmpty(t, damage)
 	for _, match := range append(obstacles, damage...) {
-		assert.Contains(t, []int{2, 3}, len(curesOf(match[1])), match[1])
+		assert.Contains(t, []int{2, 3}, len(curesOf(cause{reason: match[1]})), match[1])
 	}
 	for _, row := range causes {
 		for _, c := range row.cures {

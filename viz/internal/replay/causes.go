@@ -29,6 +29,7 @@ var (
 	shortRequest       = cure{"short-request", "request.timeout.ms", lowest}
 	longDelivery       = cure{"long-delivery", "delivery.timeout.ms", highest}
 	retries            = cure{"retries", "retries", highest}
+	oneInFlight        = cure{"one-in-flight", inFlightKey, "1"}
 	shortTransaction   = cure{"short-transaction", "transaction.timeout.ms", lowest}
 	shortSession       = cure{"short-session", sessionKey, lowest}
 	shortPoll          = cure{"short-poll", "max.poll.interval.ms", lowest}
@@ -67,6 +68,12 @@ var (
 	fasterProcessing  = cure{id: "faster-processing"}
 	staticMembers     = cure{id: "static-members"}
 	supervise         = cure{id: "supervise"}
+	stopCleanly       = cure{id: "stop-cleanly"}
+	finishBatch       = cure{id: "finish-batch"}
+	rewindGroup       = cure{id: "rewind-group"}
+	resumeConsumer    = cure{id: "resume-consumer"}
+	spareConsumer     = cure{id: "spare-consumer"}
+	restoreAccess     = cure{id: "restore-access"}
 )
 
 // The causes that the core gives no reason for.
@@ -80,7 +87,8 @@ const (
 	topicDeleted = "no-topic"
 )
 
-// causes gives the reasons of damage and of obstacles their cures, the likeliest first.
+// causes gives the reasons of damage and of obstacles their cures, the likeliest first. A reason
+// with a measure after a slash holds where it has raised that measure.
 var causes = []struct {
 	reasons string
 	cures   []cure
@@ -99,6 +107,7 @@ var causes = []struct {
 
 	// Duplicated and reordered records.
 	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},
+	{"retry/reordered late-request/reordered", []cure{idempotence, oneInFlight}},
 
 	// Skipped records, and those read twice.
 	{"retention log-start " + deletedUnread, []cure{longRetention, lagAlert}},
@@ -107,15 +116,18 @@ var causes = []struct {
 		[]cure{resetEarliest, lagAlert}},
 	{"offsets-expired", []cure{longOffsets, resetEarliest, lagAlert}},
 	{"rewritten", []cure{cleanElection, higherMinISR, restoreReplica}},
-	{"early-commit closed committed-ahead", []cure{manualCommit, smallPolls}},
+	{"closed", []cure{finishBatch, smallPolls}},
+	{"early-commit committed-ahead", []cure{manualCommit, smallPolls}},
 	{"crash session-timeout revoked uncommitted", []cure{manualCommit, deduplicate}},
 	{"poll-timeout slow-batch overdue", []cure{smallPolls, longPoll, fasterProcessing}},
 	{"seek offsets-reset reset-earliest other-cluster", []cure{deduplicate, restrictAdmin}},
+	{"seek/skipped", []cure{rewindGroup, lagAlert}},
+	{"offsets-reset/skipped other-cluster/skipped", []cure{rewindGroup, restrictAdmin}},
 
 	// Writes that fail or wait.
 	{deliveryExpired, []cure{longDelivery, outbox}},
 	{sendRejected, []cure{retries, outbox}},
-	{"unfenced", []cure{shortBrokerSession, spreadReplicas}},
+	{"unfenced", []cure{shortBrokerSession, stopCleanly}},
 	{"no-quorum no-election", []cure{restoreQuorum, spreadControllers}},
 	{"no-replica", []cure{moreReplicas, restoreReplica, spreadReplicas}},
 	{"no-broker", []cure{switchClients, outbox}},
@@ -135,10 +147,12 @@ var causes = []struct {
 	{"no-marker", []cure{abortHanging, coordinated}},
 	{"session", []cure{shortSession, supervise}},
 	{"hung", []cure{shortPoll, supervise}},
-	{"no-members paused not-authorized", []cure{supervise, lagAlert}},
+	{"no-members", []cure{spareConsumer, supervise}},
+	{"paused", []cure{resumeConsumer, lagAlert}},
+	{"not-authorized", []cure{restoreAccess, lagAlert}},
 	{"no-coordinator no-position", []cure{restoreReplica, redundantNetwork}},
 	{"rebalance-eager", []cure{newProtocol, cooperative, staticMembers}},
 	{"rebalance-cooperative rebalance-consumer", []cure{newProtocol, staticMembers}},
-	{"slow-consumer", []cure{moreConsumers, morePartitions, fasterProcessing}},
+	{"slow-consumer", []cure{moreConsumers, fasterProcessing, morePartitions}},
 	{"hot-key", []cure{betterKey, fasterProcessing}},
 }

@@ -161,6 +161,17 @@ func (e *Effect) gain(m *Measure) *Difference {
 	return nil
 }
 
+// Leading returns the effect with its gain in a measure first.
+func (e Effect) Leading(m *Measure) *Effect {
+	if gain := e.gain(m); gain != nil {
+		rest := slices.DeleteFunc(slices.Clone(e.Gains), func(d Difference) bool {
+			return d.Measure == m
+		})
+		e.Gains = append([]Difference{*gain}, rest...)
+	}
+	return &e
+}
+
 // Cures reports whether the change is better, and improves a measure in every run.
 func (e *Effect) Cures(m *Measure) bool {
 	gain := e.gain(m)

@@ -23,6 +23,7 @@ const (
 // The keys of settings that are not written into a command as they are.
 const (
 	factorKey   = "replication.factor"
+	inFlightKey = "max.in.flight.requests.per.connection"
 	protocolKey = "group.protocol"
 	sessionKey  = "session.timeout.ms"
 )
@@ -55,6 +56,7 @@ var settings = []Setting{
 	{Key: "request.timeout.ms", scope: ofProducer, values: "5000 10000 20000 30000", Numeric: true},
 	{Key: "delivery.timeout.ms", scope: ofProducer, values: "35000 60000 120000 600000",
 		Numeric: true},
+	{Key: inFlightKey, scope: ofProducer, values: "1 5"},
 	{Key: "retries", scope: ofProducer, values: "0 2147483647"},
 	{Key: "transaction.timeout.ms", scope: ofProducer, values: "10000 30000 60000 900000",
 		Numeric: true},
