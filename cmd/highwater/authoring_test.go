@@ -126,7 +126,8 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 func TestDeclaredPartsDoNotDependOnTheLanguage(t *testing.T) {
 	picture := func(lang, args string) string {
 		_, svg := drawn(t, exitOK, "-lang", "en", writeDraft(t, twoBrokers+"produce p t key=a\n"+
-			"elect t next\nwait 1s\nproduce p t key=b\n\nsay at=a "+args+"\n"+lang+": A.\n"))
+			"elect t next\nwait 1s\nproduce p t key=b\n\nsay at=a subject=(all) "+args+"\n"+
+			lang+": A.\n"))
 		return svg
 	}
 	assert.Equal(t, picture("en", "show=(epochs)"), picture("ru", "show=(epochs)"))
