@@ -109,8 +109,8 @@ func (s *step) countRequest(client api.NodeID, message int64, r *api.Request) {
 	}
 }
 
-// countBuffer notes the records that a producer takes with it when its process ends. Those in flight
-// may still be written.
+// countBuffer notes the records that a producer takes with it when its process ends. Those in
+// flight may still be written.
 func (s *step) countBuffer(id api.NodeID) {
 	if s.uncounted || !id.IsClient() {
 		return

@@ -40,7 +40,8 @@ type Outcome struct {
 	// FailedYetWritten are the Failed records that a leader has in its log. Dropped are the
 	// Abandoned ones that were still in the buffer, and in no log.
 	FailedYetWritten, Dropped int64
-	// Unread records were deleted before a group had read them. They become Skipped when it returns.
+	// Unread records were deleted before a group had read them. They become Skipped when it
+	// returns.
 	Unread int64
 	// Expired is set if the latest failure came at delivery.timeout.ms.
 	Expired bool
@@ -57,8 +58,8 @@ type Outcome struct {
 	Behind Backlog
 	// Unmirrored is what a mirror has long failed to copy.
 	Unmirrored Backlog
-	// Fragile partitions have lost replicas from their ISR, and stop at the next failure. NoQuorum is
-	// set while a cluster cannot answer any failure.
+	// Fragile partitions have lost replicas from their ISR, and stop at the next failure. NoQuorum
+	// is set while a cluster cannot answer any failure.
 	Fragile  []api.TP
 	NoQuorum bool
 	// Final is set if nothing is under way that can change the outcome without a command.

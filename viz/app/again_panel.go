@@ -71,7 +71,8 @@ func (s *Session) settingsMenu(listed []replay.Change) (choices []incident.Choic
 	}
 	for _, c := range changes {
 		if !slices.Contains(listed, c) {
-			choices = append(choices, incident.Choice{Label: words.Change(c), Line: incident.Line(c)})
+			choices = append(choices,
+				incident.Choice{Label: words.Change(c), Line: incident.Line(c)})
 		}
 	}
 	return choices

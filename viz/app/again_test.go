@@ -47,7 +47,8 @@ func TestTheListShowsTheGainAndThePrice(t *testing.T) {
 
 	assert.Equal(t, "good", list.Choices[0].Tone)
 	assert.Contains(t, list.Choices[0].Price, "slowest in-sync replica")
-	assert.Equal(t, incident.Choice{Label: "Keep records in the application, so that it can resend them",
+	assert.Equal(t, incident.Choice{
+		Label:  "Keep records in the application, so that it can resend them",
 		Effect: "not simulated", Price: list.Choices[1].Price}, list.Choices[1])
 	assert.Empty(t, list.Note)
 
@@ -171,7 +172,8 @@ func TestAgainRefusesWhatItCannotRun(t *testing.T) {
 
 // Any setting can be chosen after any history, and everything that is said has words and fits.
 func TestRandomIncidentsRunAgain(t *testing.T) {
-	missing := regexp.MustCompile(`[{}]|outcome\.|obstacle\.|again\.[a-z]|cure-(name|price)|[Bb]roker 0|` + "``")
+	missing := regexp.MustCompile(
+		`[{}]|outcome\.|obstacle\.|again\.[a-z]|cure-(name|price)|[Bb]roker 0|` + "``")
 	starts := []string{"defaults", "mirroring", "restart-eager", "zones", "challenge-lso"}
 	seeds := uint64(15)
 	if testing.Short() {

@@ -23,9 +23,11 @@ func TestTheCardNeverReassuresFalsely(t *testing.T) {
 			`^Reads stopped for 3 min`, "", "warn"},
 		"slow writes are waits": {"slow b1 by=2s; wait 5m",
 			`writes waited up to 1\d s`, "a slow follower, broker 1", "warn"},
-		"records die in a buffer": {underMinISR + "; wait 20s; restart app; start b2; start b3; wait 1m",
+		"records die in a buffer": {underMinISR +
+			"; wait 20s; restart app; start b2; start b3; wait 1m",
 			`^6\d records lost in a producer’s buffer`, "", "bad"},
-		"records are deleted unread": {groupAway, `\d\d records deleted unread`, "not final", "bad"},
+		"records are deleted unread": {groupAway,
+			`\d\d records deleted unread`, "not final", "bad"},
 		"a deletion does not end a stall": {groupAway + "; restart billing-1; wait 30s",
 			`reads waited 1 h`, "", "bad"},
 		"failed records can be in the log": {"alter orders min.insync.replicas=3; kill b3; " +
@@ -101,14 +103,16 @@ func TestAFinalCardStaysAndEveryStallHasACause(t *testing.T) {
 		perform(t, s, "wait 20s; pause")
 		o, card := s.playhead.World().Outcome(), s.Status().Incident.Outcome
 		if o.Writes.Length+o.Reads.Length > 0 {
-			assert.Contains(t, strings.Join(card.Causes, " "), "Cause: ", "seed %d: %q", seed, moves)
+			assert.Contains(t, strings.Join(card.Causes, " "), "Cause: ",
+				"seed %d: %q", seed, moves)
 		}
 		if card == nil || !o.Final {
 			continue
 		}
 		finals++
 		perform(t, s, "wait 6m; pause")
-		assert.Equal(t, card.Headline, s.Status().Incident.Outcome.Headline, "seed %d: %q", seed, moves)
+		assert.Equal(t, card.Headline, s.Status().Incident.Outcome.Headline,
+			"seed %d: %q", seed, moves)
 	}
 	require.Positive(t, finals)
 }

@@ -199,8 +199,8 @@ func (s *flowState) end() {
 	s.pausedAt, s.resumedAt = 0, 0
 }
 
-// worst is the open stall if there is one, and otherwise the longest wait. Records that queue behind
-// each other wait for longer than any gap between two acknowledgements.
+// worst is the open stall if there is one, and otherwise the longest wait. Records that queue
+// behind each other wait for longer than any gap between two acknowledgements.
 func (s flowState) worst(now api.Time, hindered func(Flow) bool) Stall {
 	gap := s.worstGap(now, hindered)
 	switch {

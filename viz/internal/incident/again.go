@@ -103,7 +103,8 @@ func (w Words) Advice(a *replay.Advice) Choice {
 	}
 	choice.Label, choice.Line = w.Change(a.Change), Line(a.Change)
 	if e := a.Effect; e != nil {
-		choice.Label, choice.Effect, choice.Stale = w.name(e), w.Effect(e.Leading(a.Measure)), e.Stale
+		choice.Label, choice.Stale = w.name(e), e.Stale
+		choice.Effect = w.Effect(e.Leading(a.Measure))
 		choice.Tone = Tone(e, a.Measure)
 	}
 	return choice

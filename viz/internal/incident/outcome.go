@@ -116,7 +116,8 @@ func (w Words) lastAction(o *world.Outcome, actions []Action) []string {
 	}
 	for _, a := range slices.Backward(actions) {
 		if began != api.Never && a.At <= began.Add(underWay) && !PassesTime(a.Command) {
-			return []string{w.say("outcome.after-action", "clock", Clock(a.At), "action", a.Sentence)}
+			return []string{w.say("outcome.after-action", "clock", Clock(a.At),
+				"action", a.Sentence)}
 		}
 	}
 	return nil

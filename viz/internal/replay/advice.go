@@ -36,7 +36,9 @@ type cause struct{ reason, measure string }
 // going on, then what is over.
 func causesOf(w *world.World) (list []cause) {
 	o, damage := w.Outcome(), w.Damage()
-	slices.SortStableFunc(damage, func(a, b world.Damage) int { return cmp.Compare(b.Count, a.Count) })
+	slices.SortStableFunc(damage, func(a, b world.Damage) int {
+		return cmp.Compare(b.Count, a.Count)
+	})
 	add := func(when bool, reason, measure string) {
 		known := slices.ContainsFunc(list, func(c cause) bool { return c.reason == reason })
 		if when && reason != "" && !known {
@@ -143,7 +145,7 @@ func (c cure) change(w *world.World) (change Change, applies bool) {
 	return change, differs && slices.Contains(values, change.Value)
 }
 
-// lacksMembers reports whether a consumer owns several partitions, so that a new one could take one.
+// lacksMembers reports whether a consumer has a partition to spare for a new one.
 func lacksMembers(w *world.World) bool {
 	return slices.ContainsFunc(w.Members, func(m world.Member) bool { return len(m.Owned) > 1 })
 }

@@ -31,7 +31,8 @@ func advised(p *trace.Player) []Advice {
 
 func TestTheCauseChoosesTheChanges(t *testing.T) {
 	for name, c := range map[string]struct{ moves, want string }{
-		"a split with acks=1":   {"restart p acks=1; 5s; split brokers=(b1); 20s", "acks-all outbox"},
+		"a split with acks=1": {"restart p acks=1; 5s; split brokers=(b1); 20s",
+			"acks-all outbox"},
 		"a split with acks=all": {"split brokers=(b1); 45s", "short-request redundant-network"},
 		"too few replicas": {"alter t min.insync.replicas=2; stop b2; stop b3; 30s",
 			"restore-replica lower-min-isr"},
@@ -39,8 +40,9 @@ func TestTheCauseChoosesTheChanges(t *testing.T) {
 			"restore-replica higher-min-isr unclean-election"},
 		"a lost response": {"restart p enable.idempotence=false; 5s; drop-response p; 40s",
 			"idempotence deduplicate"},
-		"a killed broker":    {"kill b1; 30s", "short-broker-session stop-cleanly"},
-		"a crashed consumer": {"consumer d t group=g; 20s; crash c; 55s", "short-session supervise"},
+		"a killed broker": {"kill b1; 30s", "short-broker-session stop-cleanly"},
+		"a crashed consumer": {"consumer d t group=g; 20s; crash c; 55s",
+			"short-session supervise"},
 		"a rebalance loop": {"restart-group g max.poll.interval.ms=10000; 10s; " +
 			"processing-time c 5s; 100s", "small-polls long-poll"},
 		"a seek to the end": {"poll c pause; 5s; poll c skip; poll c resume; 10s", "rewind-group"},

@@ -50,7 +50,8 @@ func TestVerdicts(t *testing.T) {
 		"a second is noise": {own: outcome{Writes: waited(9)}, other: outcome{Writes: waited(8)},
 			want: Same},
 	} {
-		assert.Equal(t, c.want, judge([]Pair{{Own: c.own, Other: c.other}}, c.weakens).Verdict, name)
+		e := judge([]Pair{{Own: c.own, Other: c.other}}, c.weakens)
+		assert.Equal(t, c.want, e.Verdict, name)
 	}
 }
 

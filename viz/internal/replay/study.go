@@ -86,7 +86,9 @@ func (s *Study) setHistory(h History) {
 
 // Also adds changes to the present round, before the others, and resumes it.
 func (s *Study) Also(changes []Change) {
-	others := slices.DeleteFunc(s.wanted, func(c Change) bool { return slices.Contains(changes, c) })
+	others := slices.DeleteFunc(s.wanted, func(c Change) bool {
+		return slices.Contains(changes, c)
+	})
 	s.wanted = slices.Concat(changes, others)
 	s.working = s.working || len(changes) > 0
 }
