@@ -257,6 +257,16 @@ func (s *step) reassign(c *world.Command) error {
 			return &line.Error{Key: line.ErrTwice, Got: id.String()}
 		}
 	}
+	unregistered := func(id api.NodeID) bool { return s.home().Image().Broker(id) == nil }
+	if slices.ContainsFunc(c.Replicas, unregistered) {
+		if s.noQuorum(s.at) {
+			return &line.Error{Key: line.ErrNoQuorum}
+		}
+		s.emit(event.Event{Kind: event.Refused, Node: s.speaker(), Topic: tp.Topic,
+			Part: tp.Partition, From: -1, To: -1, Code: errcode.InvalidReplicaAssignment,
+			Why: why.NoQuorumRegistration})
+		return nil
+	}
 	s.controller(s.at, func(ctl *controller.Controller, e *effect.Effects) {
 		ctl.Reassign(s.w.Now, tp, c.Replicas, e)
 	})
