@@ -42,6 +42,7 @@ const (
 	cardGap       = 8
 	columnWidth   = 12.4 // in sizes of the text
 	columnGap     = 22
+	namePadding   = 6
 	columnAreaMin = 660 // the width from which cards can stand beside the logs
 	heldRow       = 48  // the height of a card that has its cells after its title
 	comparedLeast = 300 // the height in which one of two runs keeps its cards
@@ -175,7 +176,7 @@ func (c *Clients) keepSubject(area draw.Box) {
 func (c *Clients) width(card *clientCard) float32 {
 	w := c.in.Theme.Words(c.px)
 	if len(card.held) > 0 {
-		return w.Bold().Width(card.title) + c.heldWidth(card.held) + 22
+		return w.Bold().Width(card.title) + c.heldWidth(card.held...) + 22
 	}
 	status := max(w.Width(card.notice), w.Width(c.config(card)))
 	for i, a := range card.actions {

@@ -101,7 +101,8 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone, hel
 		consumer := nodeview.Consumer{Card: part, Held: held, Margin: 8, CellMost: card.box.W,
 			Reduced: c.in.Reduced}
 		if !c.beside {
-			consumer.Margin, consumer.NameWidth = 4, max(card.box.W-c.heldWidth(card.held)-12, 1)
+			name := w.Bold().Width(part.Object) + namePadding // the records give way to it
+			consumer.Margin, consumer.NameWidth = 4, max(card.box.W-c.heldWidth(card.held...)-12, name)
 		}
 		consumer.Draw(k, card.box)
 		return

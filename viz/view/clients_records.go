@@ -119,18 +119,17 @@ func (c *Clients) tableCells(a *Action, rows []world.Row, w *world.World) (held 
 }
 
 // heldWidth is the width that cells need in a row.
-func (c *Clients) heldWidth(held []heldCell) float32 {
-	width := float32(heldWidthLeast)
+func (c *Clients) heldWidth(held ...heldCell) (width float32) {
 	for _, h := range held {
-		width = max(width, h.cell.Width(c.in.Theme, theme.Body))
+		width += max(h.cell.Width(c.in.Theme, theme.Body), heldWidthLeast)
 	}
-	return width * float32(len(held))
+	return width
 }
 
 // arriving is what a consumer holds after a read that has come the share t of its way.
 func (c *Clients) arriving(k ui.Kit, a *Action, t float32, target Target) (list []nodeview.Held) {
 	for _, h := range c.received(a, c.in.After) {
-		held := nodeview.Held{Cell: h.cell, Progress: t}
+		held := nodeview.Held{Cell: h.cell, Progress: t, Share: c.heldWidth(h) / heldWidthLeast}
 		if t < 1 && h.offset >= 0 {
 			slot, _ := target(a)
 			held.From = c.cellBox(k, a, h.offset, slot)

@@ -26,6 +26,8 @@ type Consumer struct {
 
 // Held is a record that a consumer has received, or is receiving.
 type Held struct {
+	// Share is its width beside the others; 0 stands for that of a whole cell or a tile.
+	Share    float32
 	Cell     logview.Cell
 	From     draw.Box // its place in the log; empty if the picture has none
 	Progress float32  // of its way from there, from 0 to 1
@@ -81,9 +83,12 @@ func (c Consumer) divide(b draw.Box) (title, status, held draw.Box) {
 // units is the width of some records, in that of a whole cell.
 func units(held []Held) (sum float32) {
 	for _, h := range held {
-		if h.Cell.Quiet {
+		switch {
+		case h.Share > 0:
+			sum += h.Share
+		case h.Cell.Quiet:
 			sum += tileShare
-		} else {
+		default:
 			sum++
 		}
 	}
