@@ -68,6 +68,7 @@ var (
 	fasterProcessing  = cure{id: "faster-processing"}
 	staticMembers     = cure{id: "static-members"}
 	supervise         = cure{id: "supervise"}
+	startBrokers      = cure{id: "start-brokers"}
 	stopCleanly       = cure{id: "stop-cleanly"}
 	finishBatch       = cure{id: "finish-batch"}
 	rewindGroup       = cure{id: "rewind-group"}
@@ -130,7 +131,7 @@ var causes = []struct {
 	{"unfenced", []cure{shortBrokerSession, stopCleanly}},
 	{"no-quorum no-election", []cure{restoreQuorum, spreadControllers}},
 	{"no-replica", []cure{moreReplicas, restoreReplica, spreadReplicas}},
-	{"no-broker", []cure{switchClients, outbox}},
+	{"no-broker", []cure{startBrokers, separatePower, outbox}},
 	{"no-clean-replica", []cure{restoreReplica, higherMinISR, uncleanElection}},
 	{"unclean-due", []cure{restoreReplica, higherMinISR}},
 	{"min-isr", []cure{restoreReplica, moreReplicas, lowerMinISR}},
