@@ -127,6 +127,7 @@ func TestIncidentPanelOnSmallScreens(t *testing.T) {
 		stage := p.box("#stage")
 
 		p.click("#incident-open")
+		p.await("the panel", `document.getElementById("incident").checkVisibility()`)
 		p.awaitText("#incident-damage", "acks=1")
 		p.assertOnScreen("#incident-damage .what, #incident-copy, #buttons .play")
 		p.click("#incident-damage [aria-expanded]")
