@@ -102,7 +102,8 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone, hel
 			Reduced: c.in.Reduced}
 		if !c.beside {
 			name := w.Bold().Width(part.Object) + namePadding // the records give way to it
-			consumer.Margin, consumer.NameWidth = 4, max(card.box.W-c.heldWidth(card.held...)-12, name)
+			consumer.Margin = 4
+			consumer.NameWidth = max(card.box.W-c.heldWidth(card.held...)-12, name)
 		}
 		consumer.Draw(k, card.box)
 		return
