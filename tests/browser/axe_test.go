@@ -73,7 +73,7 @@ func TestAxe(t *testing.T) {
 	p.click("#why .ask")
 	p.axeInBothThemes("why")
 	p.drawer(true)
-	p.do(`for (const d of document.querySelectorAll("#tables details")) d.open = true`)
+	p.openTables()
 	p.axeInBothThemes("tables, transcript and console")
 	p.resize(setup{w: 390, h: 844, touch: true})
 	p.atRest()

@@ -195,7 +195,7 @@ func TestNoFlaws(t *testing.T) {
 		p.atRest()
 		assert.Empty(t, eval[[]string](p, flaws), at)
 		p.drawer(true)
-		p.do(`document.querySelectorAll("#tables details").forEach((d) => { d.open = true; })`)
+		p.openTables()
 		assert.Empty(t, eval[[]string](p, flaws), at)
 	}
 }

@@ -13,6 +13,9 @@ import (
 // warmTab has the SVG player loaded, and serves every test that is not about loading it.
 var warmTab *tab
 
+// tablesOpened is set once the warm tab remembers open tables, which nothing makes it forget.
+var tablesOpened bool
+
 // keepFunctions keeps what the program gives to the page, as programFunctions.
 const keepFunctions = `Object.defineProperty(window, "highwater", { configurable: true, set(page) {
 	Object.defineProperty(window, "highwater", { value: page, writable: true });
@@ -75,6 +78,13 @@ func (p *tab) follow(link string) {
 	p.afterFrames(2)
 }
 
+// openTables unfolds the tables of all replicas.
+func (p *tab) openTables() {
+	p.t.Helper()
+	tablesOpened = tablesOpened || p == warmTab
+	p.do(`for (const table of document.querySelectorAll("#tables details")) table.open = true`)
+}
+
 // leaveWarm stops the clock for the next test. After a failure the tab's state is unknown, so it
 // is closed.
 func (p *tab) leaveWarm(t *testing.T) {
@@ -83,8 +93,8 @@ func (p *tab) leaveWarm(t *testing.T) {
 	}
 	p.t = t
 	p.check()
-	if t.Failed() {
-		warmTab = nil
+	if t.Failed() || tablesOpened {
+		warmTab, tablesOpened = nil, false
 		p.close()
 		return
 	}
