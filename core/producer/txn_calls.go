@@ -190,7 +190,7 @@ func (c *Client) mayNotSend() (errcode.Code, why.Why) {
 		return x.LastError, c.reasonOfError(why.TxnInError)
 	case x.Transition.Op != NoTxnOp:
 		return errcode.InvalidTxnState, why.TxnCallPending
-	case x.State != InTransaction:
+	case x.State != InTransaction, !c.ProducerID.Valid():
 		return errcode.InvalidTxnState, why.TxnWrongState
 	}
 	return errcode.None, why.None
