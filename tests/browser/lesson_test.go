@@ -124,13 +124,16 @@ func TestFocusStays(t *testing.T) {
 	p.say("seek stop=pass")
 	p.atRest()
 	p.drawer(true)
-	p.click("#tables summary")
-	p.await("the table", `document.querySelector("#tables details").open`)
-	files := `[...document.querySelectorAll("#tables .files button")]`
-	name := eval[string](p, files+`.find((b) => b.textContent.endsWith(".log")).textContent`)
-	p.do(files + `.find((b) => b.textContent.endsWith(".log")).focus()`)
-	p.say("select b1")
-	p.await("a selection", "highwater.last.selected")
+	// The next status arrives before the table's toggle event, as it can on a busy machine.
+	name := eval[string](p, `(() => {
+		document.querySelector("#tables summary").click();
+		const file = [...document.querySelectorAll("#tables .files button")]
+			.find((b) => b.textContent.endsWith(".log"));
+		file.focus();
+		highwater.say("select accounts-0/b1/3");
+		highwater.host.status(programFunctions.status());
+		return file.textContent;
+	})()`)
 	p.say("select accounts-0/b1/8.log")
 	p.await("the files marked", `document.querySelector("#tables .files [aria-pressed=true]")`)
 	assert.Equal(t, name, eval[string](p, "document.activeElement.textContent"))

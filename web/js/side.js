@@ -29,6 +29,8 @@ export function side(s) {
 
 // atRest writes what nobody could read while it changes, and the program sends only at rest.
 function atRest(s) {
+  // A toggle event can arrive after the next status, so the tables themselves are asked.
+  for (const shown of $("tables").children) unfolded.set(shown.firstChild.textContent, shown.open);
   part($("tables"), s.tables, (list) => list.map(table));
   if (part($("transcript"), s.incident ? [] : s.transcript, transcript)) keepInView();
 }
@@ -66,8 +68,7 @@ const unfolded = new Map();
 
 // table is the state of one replica: watermarks, records, files.
 function table(r) {
-  return el("details", { class: "replica", open: unfolded.get(r.title),
-    ontoggle: (e) => unfolded.set(r.title, e.target.open) },
+  return el("details", { class: "replica", open: unfolded.get(r.title) },
     el("summary", { "data-key": r.title }, r.title),
     r.watermarks.length ? el("ul", { class: "marks" }, r.watermarks.map(([name, value]) =>
       el("li", {}, el("b", {}, name), " ", value))) : null,
