@@ -73,11 +73,11 @@ var cyrillic = regexp.MustCompile(`\p{Cyrillic}`)
 // some moment, and if it is not the one that was meant, a sentence says what could not be read.
 func TestDamagedLinksOpenTheNearestThing(t *testing.T) {
 	s := session(t, app.Options{Lang: "ru"})
-	say(t, s, "lesson segments", "variant snappy", "set codec=lz4", "seek stop=full",
-		"produce app events count=3 size=100", "theme dark", "motion none")
+	say(t, s, "lesson lost-response", "variant idempotent", "set delay=1m", "seek stop=retry",
+		"produce shop order_events count=3 size=100", "theme dark", "motion none")
 	settle(t, s)
 	good := s.Status().Link
-	o := session(t, app.Options{})
+	o := session(t, app.Options{Start: "lost-response"})
 	open := func(link string) {
 		err := o.OpenLink(link)
 		st := o.Status()

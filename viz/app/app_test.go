@@ -23,7 +23,7 @@ func sources(t testing.TB) []Source {
 }
 
 func open(t testing.TB, o Options) *Session {
-	o.Lessons, o.Texts = sources(t), assets.Texts
+	o.Lessons, o.Texts, o.DeferParsing = sources(t), assets.Texts, true
 	s, err := New(o)
 	require.NoError(t, err)
 	return s

@@ -33,7 +33,7 @@ func TestWhyIsAChain(t *testing.T) {
 // an earlier step, and there is a command or a setting behind it.
 func TestChainsLeadBack(t *testing.T) {
 	s, chains := open(t, Options{Motion: "none"}), map[string]int{}
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		for _, lang := range []string{"en", "ru"} {
 			do(t, s, "lang "+lang, "lesson "+l.ID)
 			for n := 1; n <= s.run().Timeline.Len(); n++ {

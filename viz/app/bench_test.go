@@ -14,7 +14,7 @@ import (
 // everyStop opens every lesson in every variant at every stop.
 func everyStop(t testing.TB, o Options, do func(name string, s *Session)) {
 	s := open(t, o)
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		require.NoError(t, s.Do("lesson "+l.ID))
 		variants := []string{""}
 		for _, v := range l.Variants {

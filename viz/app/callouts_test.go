@@ -79,7 +79,7 @@ func TestTheNotesOfTheLessonsFindRoom(t *testing.T) {
 	notes := 0
 	for _, lang := range []string{"en", "ru"} {
 		s := open(t, Options{Lang: lang, Motion: "none", UI: "figure"})
-		for _, l := range s.library.Lessons {
+		for _, l := range allLessons(t, s) {
 			do(t, s, "lesson "+l.ID)
 			for _, stop := range s.run().Stops {
 				note := strings.ReplaceAll(stop.Picture.Note.In(lang), "\u00a0", " ")

@@ -18,7 +18,7 @@ func TestTimesAreSinceTheBeginning(t *testing.T) {
 	prefix := regexp.MustCompile("1" + gap + "70") // much faster: it starts with a literal
 	require.True(t, epoch.MatchString("1\u202f700\u202f000\u202f003\u202f100"))
 	s := open(t, Options{Motion: "none"})
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		for _, lang := range []string{"en", "ru"} {
 			do(t, s, "lang "+lang, "lesson "+l.ID)
 			last := s.run().Timeline.Len()

@@ -85,7 +85,7 @@ func TestCureShowsBothOutcomesAndTheStoryGoesOn(t *testing.T) {
 // TestCuresAreDrawnWhole opens the comparison of each built-in cure at the usual sizes.
 func TestCuresAreDrawnWhole(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		t.Run(l.ID, func(t *testing.T) {
 			do(t, s, "lesson "+l.ID)
 			for _, stop := range s.run().Stops {

@@ -26,7 +26,7 @@ var (
 func TestRandomMenuActions(t *testing.T) {
 	s := open(t, Options{})
 	var lessons []string
-	for _, l := range s.library.Lessons {
+	for _, l := range allLessons(t, s) {
 		if lessons = append(lessons, l.ID); l.ID == "sandbox" {
 			lessons = append(lessons, slices.Repeat([]string{l.ID}, 9)...)
 		}

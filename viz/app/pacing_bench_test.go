@@ -37,7 +37,7 @@ func BenchmarkStillness(b *testing.B) {
 	s := open(b, Options{Chrome: Canvas, Motion: "full"})
 	for b.Loop() {
 		still, all := 0, 0
-		for _, l := range s.library.Lessons {
+		for _, l := range allLessons(b, s) {
 			require.NoError(b, s.Do("lesson "+l.ID))
 			for i, r := 1, s.run(); i < len(r.Stops) && !r.Live(); i++ {
 				if r.Steps[i] > r.Steps[i-1] {

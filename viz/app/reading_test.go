@@ -60,7 +60,7 @@ func TestAChoiceIsNotOfferedAsBothVariantAndParameter(t *testing.T) {
 
 func TestEachChoiceHasOneStopAndSurvivesItsOwnUse(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		do(t, s, "lesson "+l.ID)
 		if s.run().Live() {
 			continue

@@ -19,7 +19,7 @@ var stageSizes = []draw.Pt{{X: 1440, Y: 560}, {X: 760, Y: 250}, {X: 390, Y: 440}
 //	go test ./viz/app -run TestNamedThingsAreVisible/failover
 func TestNamedThingsAreVisible(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		t.Run(l.ID, func(t *testing.T) {
 			do(t, s, "lesson "+l.ID)
 			for i := range max(len(l.Variants), 1) {

@@ -60,7 +60,7 @@ func TestALessonThatDeclaresNothingKeepsTheWordSearch(t *testing.T) {
 
 func TestBuiltInLessonsDeclareTheirParts(t *testing.T) {
 	s := open(t, Options{})
-	for _, l := range s.library.Lessons {
+	for _, l := range allLessons(t, s) {
 		do(t, s, "lesson "+l.ID)
 		assert.True(t, s.run().Stops[0].Declares, l.ID)
 	}

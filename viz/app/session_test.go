@@ -80,7 +80,7 @@ func TestStepsAndStops(t *testing.T) {
 // TestEveryStopIsReached: stepping by stops visits all of them, also those at one step.
 func TestEveryStopIsReached(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		do(t, s, "lesson "+l.ID, "begin")
 		var visited, want []string
 		for _, st := range s.Status().Stops {

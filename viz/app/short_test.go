@@ -3,14 +3,25 @@ package app
 import (
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"highwater/core/lesson"
 )
 
 // isSampled selects all lessons by their index, or every eighth with -short.
 func isSampled(i int) bool { return !testing.Short() || i%8 == 2 }
 
-func sampleLessons(s *Session) (sample []*lesson.Lesson) {
-	for i, l := range s.library.Lessons {
+// allLessons parses the lessons that the session has only skimmed.
+func allLessons(t testing.TB, s *Session) []*lesson.Lesson {
+	for _, l := range s.library.Lessons {
+		_, err := s.library.Find(l.ID)
+		require.NoError(t, err)
+	}
+	return s.library.Lessons
+}
+
+func sampleLessons(t testing.TB, s *Session) (sample []*lesson.Lesson) {
+	for i, l := range allLessons(t, s) {
 		if isSampled(i) {
 			sample = append(sample, l)
 		}

@@ -15,7 +15,7 @@ import (
 func TestPlayPausesAtEveryStop(t *testing.T) {
 	s := open(t, Options{})
 	rapid.Check(t, func(rt *rapid.T) {
-		l := rapid.SampledFrom(s.library.Lessons).Draw(rt, "lesson")
+		l := rapid.SampledFrom(allLessons(t, s)).Draw(rt, "lesson")
 		require.NoError(rt, s.Do("lesson "+l.ID))
 		require.NoError(rt, s.Do("begin"))
 		speed := rapid.SampledFrom([]string{"1/2", "1", "4"}).Draw(rt, "speed")
@@ -132,7 +132,7 @@ func TestTheSentenceLightsUpTheStage(t *testing.T) {
 // chapter, or the chapter's end page.
 func TestTheLessonGoesOn(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	for _, l := range s.library.Lessons {
+	for _, l := range allLessons(t, s) {
 		do(t, s, "lesson "+l.ID)
 		st := s.Status()
 		assert.Equal(t, len(st.Stops) == 1, st.AtEnd, l.ID)

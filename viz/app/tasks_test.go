@@ -20,7 +20,7 @@ const clicksMax = 12
 // TestTasksAreSolvedThroughMenus finds the commands of each task's last hint in the menus.
 func TestTasksAreSolvedThroughMenus(t *testing.T) {
 	s := open(t, Options{Motion: "none", Lang: "en"})
-	for _, l := range sampleLessons(s) {
+	for _, l := range sampleLessons(t, s) {
 		if l.ClockRuns {
 			continue // its challenges have tests of their own
 		}
