@@ -18,7 +18,8 @@ func TestCoreIsDeterministic(t *testing.T) {
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes |
 			packages.NeedTypesInfo | packages.NeedImports,
 	}
-	loaded, err := packages.Load(cfg, "./core/...", "./internal/counterpart")
+	loaded, err := packages.Load(cfg, "./core/...", "./internal/counterpart",
+		"./internal/interval")
 	require.NoError(t, err)
 	require.NotEmpty(t, loaded)
 	for _, p := range loaded {

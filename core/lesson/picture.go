@@ -22,6 +22,8 @@ type Picture struct {
 	NoteAt string
 	// Subject is what the latest subject= up to this stop declares; nil for the full picture.
 	Subject *subject.Subject
+	// Time is the items of the latest time= up to this stop: the intervals of its time strip.
+	Time []string
 }
 
 // noteLengthMax is how many characters a note may have.
@@ -39,6 +41,9 @@ func parsePicture(ln line.Line) (p Picture, err error) {
 		if slices.Contains(p.Show, name) {
 			return p, fmt.Errorf("%q is in both show= and hide=", name)
 		}
+	}
+	if p.Time, err = parseTime(ln); err != nil {
+		return p, err
 	}
 	if p.NoteAt = ln.Value("note"); p.NoteAt == "" {
 		p.NoteAt = ln.Value("focus")

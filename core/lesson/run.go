@@ -60,6 +60,7 @@ type runner struct {
 	outcomes       map[string]outcome // by name
 	subject        *subject.Subject   // the latest one declared
 	subjectClients []subjectClient
+	time           []string // the latest time= declared
 }
 
 // Play plays the lesson under a variant with the reader's own values for some parameters.
@@ -216,9 +217,9 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	c := b.say(r.Lesson, r.Set)
 	picture, invalid := parsePicture(ln)
 	if shown {
-		invalid = cmp.Or(invalid, r.followSubject(b, ln))
+		invalid = cmp.Or(invalid, r.followSubject(b, ln), r.followTime(picture.Time, w))
 	}
-	picture.Subject = r.subject
+	picture.Subject, picture.Time = r.subject, r.time
 	s := Stop{ID: ln.Value("at"), Step: step, Focus: ln.Value("focus"), Picture: picture,
 		Declares: r.Lesson.declaresParts, Pace: int(ln.Number("pace", 100)),
 		Sandbox: ln.Verb == "sandbox"}

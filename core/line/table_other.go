@@ -13,7 +13,8 @@ func storyVerbs() []Verb {
 		return append([]Spec{must("at", IsName), {Name: "focus", Kind: IsText},
 			{Name: "show", Kind: IsList}, {Name: "hide", Kind: IsList},
 			{Name: "keep", Kind: IsText}, {Name: "note", Kind: IsText},
-			{Name: "subject", Kind: IsList}, {Name: "outcome", Kind: IsName}}, more...)
+			{Name: "subject", Kind: IsList}, {Name: "outcome", Kind: IsName},
+			{Name: "time", Kind: IsList}}, more...)
 	}
 	return []Verb{
 		{Name: "lesson", Group: OnStory,
@@ -45,6 +46,7 @@ func storyVerbs() []Verb {
 		{Name: "say", Group: OnStory,
 			Help: "Adds a stop with a caption. subject= is what the picture is about; outcome= " +
 				"names its outcome, and slider= the parameter to move against it; " +
+				"time= lists the intervals of its time strip; " +
 				"why=(A, B) lists the reasons to explain; was= " +
 				"lists former stop names, for old links; if= limits the stop to certain " +
 				"parameter values; back= places it that many steps earlier; advice heads it " +
@@ -179,7 +181,8 @@ func sessionVerbs() []Verb {
 			place("question", IsName), at(must2(number("choice", 0, 9))),
 			Spec{Name: "play", Kind: IsFlag}),
 		session("slide", "Moves the stop's slider to a position, counted from 0, or one position "+
-			"to either side with less and more.", place("to", IsText)),
+			"to either side with less and more. share= is a place on its axis, from 0 to 1.",
+			optional(place("to", IsText)), Spec{Name: "share", Kind: IsText}),
 		session("select", "Selects an element, such as b1, t-0/b1/412 or m12. With no argument, "+
 			"clears the selection.",
 			optional(place("thing", IsText))),

@@ -1,0 +1,151 @@
+package interval
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/why"
+)
+
+func (h history) absences(name Name) []Interval {
+	reads := h.at(name, event.ConsumerRead)
+	return h.pair(pairing{starts: reads, ends: reads})
+}
+
+func (h history) committedOffsets(name Name) []Interval {
+	c := h.world.Consumer(name.Of)
+	if c == nil {
+		return nil
+	}
+	return h.pair(pairing{starts: h.at(name, event.OffsetCommitted),
+		ends: func(e *event.Event) bool {
+			return e.Kind == event.OffsetExpired && e.Group == c.Group
+		},
+		config: "offsets.retention.minutes"})
+}
+
+func (h history) fetchesRecords(name Name) match {
+	return h.at(name, event.MemberFetched).and(func(e *event.Event) bool { return e.A > 0 })
+}
+
+func (h history) exits(name Name) match {
+	return h.at(name, event.PollChanged).and(func(e *event.Event) bool {
+		return e.Why == why.ConsumerCrashed || e.Why == why.ConsumerClosed
+	})
+}
+
+func (h history) runsAfterRead(name Name) []Interval {
+	return h.pair(pairing{starts: h.fetchesRecords(name), ends: h.exits(name)})
+}
+
+func (h history) autoCommits(name Name) []Interval {
+	return h.pair(pairing{starts: h.fetchesRecords(name), ends: h.at(name, event.OffsetCommitted),
+		cancels: h.exits(name), config: "auto.commit.interval.ms"})
+}
+
+func (h history) sessions(name Name) []Interval {
+	return h.pair(pairing{starts: h.exits(name), ends: h.at(name, event.MemberLeft),
+		cancels: h.at(name, event.MemberJoined)})
+}
+
+// produceRequest is a Produce request of one producer, with the messages that carry it.
+type produceRequest struct {
+	Interval
+	correlation int64
+	due         map[int64]api.Time // by message
+	faulted     bool
+}
+
+func (h history) produceRequests(name Name) (all []produceRequest) {
+	client := h.node(name)
+	for moment, e := range h.events() {
+		isProduce := e.A == int64(api.Produce) || e.Kind == event.Faulted // whose A is a delay
+		if e.Msg == 0 || !isProduce || e.Node != client && e.Peer != client {
+			continue
+		}
+		isResponse := e.D == 1
+		if e.Kind == event.Sent && !isResponse {
+			all = append(all, produceRequest{Interval: Interval{Node: client, From: moment},
+				correlation: e.B, due: map[int64]api.Time{}})
+		}
+		for i := range slices.Backward(all) { // a restarted producer counts from the start again
+			if all[i].correlation == e.B {
+				all[i].note(moment, e)
+				break
+			}
+		}
+	}
+	return all
+}
+
+func (r *produceRequest) note(moment Moment, e *event.Event) {
+	isResponse := e.D == 1
+	switch {
+	case e.Kind == event.Sent:
+		r.due[e.Msg] = api.Time(e.C)
+	case e.Kind == event.Faulted:
+		r.faulted = true
+		if e.Why == why.DelayedByCommand && isResponse {
+			r.To = Moment{r.due[e.Msg].Add(api.Span(e.A)), moment.Step}
+		}
+	case e.Kind == event.Arrived && isResponse && r.To.Step == 0:
+		r.To = moment
+	}
+}
+
+// responses are the waits for the requests whose messages were delayed or dropped. A delayed
+// response ends its wait when it is due, even if the producer has given up by then.
+func (h history) responses(name Name) (all []Interval) {
+	for _, r := range h.produceRequests(name) {
+		if r.faulted {
+			all = append(all, r.Interval)
+		}
+	}
+	return all
+}
+
+func (h history) requestTimeouts(name Name) (all []Interval) {
+	p := h.world.Producer(name.Of)
+	if p == nil {
+		return nil
+	}
+	timeout := api.Span(p.Client.Config.RequestTimeoutMS) * api.Millisecond
+	for _, r := range h.produceRequests(name) {
+		all = append(all, Interval{Node: p.ID, From: r.From, Config: "request.timeout.ms",
+			To: Moment{r.From.At.Add(timeout), r.From.Step}})
+	}
+	return all
+}
+
+// remoteRequests calls do with the start of each read from remote storage, the time that one of its
+// requests takes, and the broker's limit for that.
+func (h history) remoteRequests(name Name, do func(from Moment, takes, limit api.Span)) {
+	reads := h.at(name, event.RemoteRead, event.RemoteUnread)
+	for moment, e := range h.events() {
+		if !reads(e) || e.Why == why.StoreFails {
+			continue
+		}
+		limit := api.Span(h.world.Broker(e.Peer).Config.RemoteWaitMS) * api.Millisecond
+		takes := api.Span(e.A) * api.Millisecond
+		if e.Kind == event.RemoteRead {
+			takes = api.Span(e.B/max(e.C, 1)) * api.Millisecond
+		}
+		do(Moment{moment.At.Add(-min(takes, limit)), moment.Step}, takes, limit)
+	}
+}
+
+func (h history) remoteReads(name Name) (all []Interval) {
+	h.remoteRequests(name, func(from Moment, takes, _ api.Span) {
+		all = append(all, Interval{From: from, To: Moment{from.At.Add(takes), from.Step}})
+	})
+	return all
+}
+
+func (h history) remoteWaits(name Name) (all []Interval) {
+	h.remoteRequests(name, func(from Moment, _, limit api.Span) {
+		all = append(all, Interval{From: from, To: Moment{from.At.Add(limit), from.Step},
+			Config: "remote.fetch.max.wait.ms"})
+	})
+	return all
+}

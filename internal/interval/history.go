@@ -1,0 +1,119 @@
+package interval
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/world"
+)
+
+type history struct {
+	trace Trace
+	world *world.World
+}
+
+// events yields every event, except those of internal topics.
+func (h history) events() iter.Seq2[Moment, *event.Event] {
+	topics := h.world.Topics()
+	return func(yield func(Moment, *event.Event) bool) {
+		for n := 1; n <= h.trace.Len(); n++ {
+			step := h.trace.Step(n)
+			for i := range step.Events {
+				e, at := &step.Events[i], step.At
+				if e.Topic >= 0 && int(e.Topic) < len(topics) && topics[e.Topic].Internal() {
+					continue
+				}
+				if e.Kind == event.Appended || e.Kind == event.BrokerDown {
+					at = cmp.Or(e.Time, at)
+				}
+				if !yield(Moment{at, n}, e) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// node is the broker or client that a name is about, or 0.
+func (h history) node(name Name) api.NodeID { return NodeOf(h.world, name) }
+
+// NodeOf returns the broker or client that a name is about, or 0 if the world has none.
+func NodeOf(w *world.World, name Name) api.NodeID {
+	switch name.Kind.Argument() {
+	case BrokerArgument:
+		for b := range w.AllBrokers() {
+			if b.ID.String() == name.Of {
+				return b.ID
+			}
+		}
+	case ClientArgument:
+		if p := w.Producer(name.Of); p != nil {
+			return p.ID
+		}
+		if c := w.Consumer(name.Of); c != nil {
+			return c.ID
+		}
+		if m := w.Member(name.Of); m != nil {
+			return m.ID
+		}
+	}
+	return 0
+}
+
+type match func(*event.Event) bool
+
+// at matches events of some kinds at the node that a name is about, or at any if it names none.
+func (h history) at(name Name, kinds ...event.Kind) match {
+	node := h.node(name)
+	return func(e *event.Event) bool {
+		return slices.Contains(kinds, e.Kind) && (name.Of == "" || e.Node == node)
+	}
+}
+
+func (m match) and(other match) match {
+	return func(e *event.Event) bool { return m(e) && other(e) }
+}
+
+// pairing says which events make an interval. One event can end an interval and start the next.
+type pairing struct {
+	starts, ends match
+	// cancels and marks may be nil. A new start cancels too.
+	cancels, marks match
+	// perNode keeps the intervals of different nodes apart.
+	perNode bool
+	config  string
+}
+
+func (h history) pair(p pairing) (all []Interval) {
+	var open []int
+	for moment, e := range h.events() {
+		starts := p.starts(e)
+		open = slices.DeleteFunc(open, func(i int) bool {
+			v := &all[i]
+			if p.perNode && v.Node != e.Node {
+				return false
+			}
+			if p.marks != nil && !starts && p.marks(e) {
+				v.Marks = append(v.Marks, moment)
+			}
+			switch {
+			case p.ends(e):
+				v.To = moment
+			case starts, p.cancels != nil && p.cancels(e):
+				v.Cancelled = moment
+			default:
+				return false
+			}
+			return true
+		})
+		if starts {
+			open = append(open, len(all))
+			all = append(all, Interval{Node: e.Node, From: moment, Config: p.config,
+				Stalled: e.Kind == event.BrokerPaused})
+		}
+	}
+	return all
+}

@@ -1,0 +1,51 @@
+package interval
+
+import (
+	"slices"
+
+	"highwater/core/event"
+	"highwater/core/mirror"
+)
+
+func isMirrorFetch(e *event.Event) bool {
+	return e.Kind == event.Fetched && e.Node.Cluster() != e.Peer.Cluster()
+}
+
+func stopsMirror(e *event.Event) bool {
+	return e.Kind == event.MirrorAsked && e.To == int64(mirror.Ended)
+}
+
+func isClientWrite(e *event.Event) bool { return e.Kind == event.Appended && e.Peer.IsClient() }
+
+// retries last from a mirror's first failure to its last permitted attempt.
+func (h history) retries(Name) []Interval {
+	allowed := func(cluster int) int64 {
+		return h.world.Clusters[min(cluster, len(h.world.Clusters)-1)].Config.Mirror.Attempts
+	}
+	fails := match(func(e *event.Event) bool {
+		return e.Kind == event.MirrorState && e.To == int64(mirror.Failed) && e.C > 0
+	})
+	all := h.pair(pairing{marks: fails, cancels: isMirrorFetch,
+		starts: fails.and(func(e *event.Event) bool { return e.C == 1 }),
+		ends:   fails.and(func(e *event.Event) bool { return e.C >= allowed(e.Node.Cluster()) }),
+		config: "mirror.failed.retry.max.attempts"})
+	for i := range all {
+		v := &all[i]
+		v.Marks, v.MarksMax = slices.Insert(v.Marks, 0, v.From), allowed(v.Node.Cluster())
+	}
+	return all
+}
+
+func (h history) cutovers(Name) []Interval {
+	return slices.DeleteFunc(h.pair(pairing{starts: isClientWrite, ends: stopsMirror}),
+		func(v Interval) bool { return v.To.Step == 0 })
+}
+
+func (h history) mirrorings(Name) []Interval {
+	return h.pair(pairing{starts: isClientWrite, ends: isMirrorFetch, cancels: stopsMirror})
+}
+
+func (h history) offsetSyncs(name Name) []Interval {
+	return h.pair(pairing{starts: h.at(name, event.OffsetCommitted),
+		ends: h.at(name, event.GroupOffset), cancels: stopsMirror})
+}
