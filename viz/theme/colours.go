@@ -4,8 +4,8 @@ import "highwater/viz/draw"
 
 // The tints of keys are the eight hues of Okabe and Ito, which people with any kind of colour
 // vision tell apart, lightened (or darkened) for the fill; the edge is the same hue, moved away
-// from its fill until words in it can be read. Order: green, purple, blue, orange, sky,
-// vermillion, yellow, grey.
+// from its fill until words in it can be read. Green and vermillion come late, because
+// they look like verdicts.
 
 var light = Theme{
 	Name:   "light",
@@ -27,13 +27,13 @@ var light = Theme{
 	State:  Pair{draw.Hex(0xE3DAF0), draw.Hex(0x6A4B98)},
 	Plain:  Pair{draw.Hex(0xECE4D2), draw.Hex(0x6B5C44)},
 	keys: [8]Pair{
-		{draw.Hex(0xB2E0CF), draw.Hex(0x00654A)}, // green
-		{draw.Hex(0xF0D5DE), draw.Hex(0x824D6A)}, // purple
 		{draw.Hex(0xB2D3E2), draw.Hex(0x005788)}, // blue
+		{draw.Hex(0xF0D5DE), draw.Hex(0x824D6A)}, // purple
 		{draw.Hex(0xF8E1AC), draw.Hex(0x825900)}, // orange
-		{draw.Hex(0xCCE7F2), draw.Hex(0x306683)}, // sky
-		{draw.Hex(0xF2CDAC), draw.Hex(0x904000)}, // vermillion
 		{draw.Hex(0xF8F2A5), draw.Hex(0x706B20)}, // yellow
+		{draw.Hex(0xCCE7F2), draw.Hex(0x306683)}, // sky
+		{draw.Hex(0xB2E0CF), draw.Hex(0x00654A)}, // green
+		{draw.Hex(0xF2CDAC), draw.Hex(0x904000)}, // vermillion
 		{draw.Hex(0xEEECE5), draw.Hex(0x37322B)}, // grey
 	},
 }
@@ -58,13 +58,13 @@ var dark = Theme{
 	State:  Pair{draw.Hex(0x352B45), draw.Hex(0xC3ABE6)},
 	Plain:  Pair{draw.Hex(0x3A342A), draw.Hex(0xC9BCA4)},
 	keys: [8]Pair{
-		{draw.Hex(0x1F4535), draw.Hex(0x62C3A9)}, // green
-		{draw.Hex(0x543C42), draw.Hex(0xDCABC7)}, // purple
 		{draw.Hex(0x1F3A45), draw.Hex(0x70B0D3)}, // blue
+		{draw.Hex(0x543C42), draw.Hex(0xDCABC7)}, // purple
 		{draw.Hex(0x5B4517), draw.Hex(0xEFB843)}, // orange
-		{draw.Hex(0x354B54), draw.Hex(0x82C8EF)}, // sky
-		{draw.Hex(0x563517), draw.Hex(0xE7A26C)}, // vermillion
 		{draw.Hex(0x4E4825), draw.Hex(0xF0E442)}, // yellow
+		{draw.Hex(0x354B54), draw.Hex(0x82C8EF)}, // sky
+		{draw.Hex(0x1F4535), draw.Hex(0x62C3A9)}, // green
+		{draw.Hex(0x563517), draw.Hex(0xE7A26C)}, // vermillion
 		{draw.Hex(0x3D3831), draw.Hex(0xEDE6DA)}, // grey
 	},
 }
@@ -89,13 +89,13 @@ var high = Theme{
 	State:  Pair{draw.Hex(0xFFFFFF), draw.Hex(0x4B2A85)},
 	Plain:  Pair{draw.Hex(0xFFFFFF), draw.Hex(0x303030)},
 	keys: [8]Pair{
-		{draw.Hex(0xFFFFFF), draw.Hex(0x006248)}, // green
-		{draw.Hex(0xFFFFFF), draw.Hex(0x764761)}, // purple
 		{draw.Hex(0xFFFFFF), draw.Hex(0x005A8C)}, // blue
+		{draw.Hex(0xFFFFFF), draw.Hex(0x764761)}, // purple
 		{draw.Hex(0xFFFFFF), draw.Hex(0x724F00)}, // orange
-		{draw.Hex(0xFFFFFF), draw.Hex(0x2C5A73)}, // sky
-		{draw.Hex(0xFFFFFF), draw.Hex(0x8C3E00)}, // vermillion
 		{draw.Hex(0xFFFFFF), draw.Hex(0x5B5619)}, // yellow
+		{draw.Hex(0xFFFFFF), draw.Hex(0x2C5A73)}, // sky
+		{draw.Hex(0xFFFFFF), draw.Hex(0x006248)}, // green
+		{draw.Hex(0xFFFFFF), draw.Hex(0x8C3E00)}, // vermillion
 		{draw.Hex(0xFFFFFF), draw.Hex(0x5A554E)}, // grey
 	},
 }
@@ -120,13 +120,13 @@ var night = Theme{
 	State:  Pair{draw.Hex(0x000000), draw.Hex(0xD9C2FF)},
 	Plain:  Pair{draw.Hex(0x000000), draw.Hex(0xD8D8D8)},
 	keys: [8]Pair{
-		{draw.Hex(0x000000), draw.Hex(0x24AD87)}, // green
-		{draw.Hex(0x000000), draw.Hex(0xCF81AD)}, // purple
 		{draw.Hex(0x000000), draw.Hex(0x53A0CC)}, // blue
+		{draw.Hex(0x000000), draw.Hex(0xCF81AD)}, // purple
 		{draw.Hex(0x000000), draw.Hex(0xE69F00)}, // orange
-		{draw.Hex(0x000000), draw.Hex(0x56B4E9)}, // sky
-		{draw.Hex(0x000000), draw.Hex(0xDD8137)}, // vermillion
 		{draw.Hex(0x000000), draw.Hex(0xF0E442)}, // yellow
+		{draw.Hex(0x000000), draw.Hex(0x56B4E9)}, // sky
+		{draw.Hex(0x000000), draw.Hex(0x24AD87)}, // green
+		{draw.Hex(0x000000), draw.Hex(0xDD8137)}, // vermillion
 		{draw.Hex(0x000000), draw.Hex(0xD0CABC)}, // grey
 	},
 }
