@@ -76,7 +76,7 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 	p.awaitStop("f", "hole")
 	assert.Regexp(t, `^Stop 4 of 4\. \w`,
 		eval[string](p, `part("f", ".row [role=slider]").ariaValueText`))
-	p.do(`part("f", ".parameter [role=slider]").focus()`)
+	p.do(`part("f", ".overlay [role=slider]").focus()`)
 	p.press(kb.ArrowRight)
 	p.await("the parameter", `lastMoment("f").link.includes("set.retain=259200000")`)
 	p.do(`f.say({ moment: "back" })`)

@@ -20,12 +20,12 @@ func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
 	p.await("the figure to play", `heard.some((m) => m.stop === "hole")`)
 	p.await("the outcome", picture+`.includes("The deleted key is back")`)
 	track := eval[[]float64](p, `(({ x, y, width }) => [x, y + 10, width])(
-		part("f", ".parameter .track").getBoundingClientRect())`)
+		part("f", ".overlay .track").getBoundingClientRect())`)
 	p.drag([][2]float64{{track[0] + track[2]*0.8, track[1]}, {track[0], track[1]}}, func(int) {})
 	p.await("the shortest outage", `!`+picture+`.includes("100")`)
 	assert.Equal(t, "back", eval[string](p, `lastMoment("f").stop`))
 	assert.Contains(t, eval[string](p, `part("f", "a").href`), "set.outage=6h")
-	assert.InDelta(t, p.box("#f img").H+56+40, p.box("#f").H, 1, "the room that figure.css keeps")
+	assert.InDelta(t, p.box("#f img").H+40, p.box("#f").H, 1, "the room that figure.css keeps")
 	p.assertNoSimulator()
 }
 

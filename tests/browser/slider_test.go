@@ -11,20 +11,27 @@ import (
 	"highwater/assets"
 )
 
+// aboveTick is the point of the strip's bar over the label of a value.
+func aboveTick(label string) string {
+	return fmt.Sprintf(`[...document.querySelectorAll("#still text")]
+		.filter((text) => text.textContent.replace(/\s/g, " ") === %q)
+		.map((text) => text.getBoundingClientRect())
+		.map((r) => [r.left + r.width / 3, r.top - r.height])[0]`, label)
+}
+
 func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 	for _, size := range []setup{{w: 1366, h: 650}, {w: 390, h: 844, touch: true}} {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
 			p := warm(t, size, "en/deleted-comes-back/#route=compaction-bug&at=back"+
 				"&opening=on&motion=none")
 			p.atRest()
-			p.assertOnScreen("#slider-range, #buttons .next")
+			p.assertOnScreen("#stage, #buttons .next")
 			assert.Equal(t, "alice = 100", status[string](p, "outcome"))
-			assert.True(t, p.visible("#slider-track .good") && p.visible("#slider-track .bad"))
 			assert.True(t, p.visible("#caption code.key"), "the key has its colour")
 
-			x, y := p.box("#slider-range").mid()
-			left, _ := p.box("#slider-track i").mid()
-			p.drag([][2]float64{{x, y}, {left, y}}, func(int) {})
+			p.await("the strip", aboveTick("2 days"))
+			p.drag([][2]float64{eval[[2]float64](p, aboveTick("2 days")),
+				eval[[2]float64](p, aboveTick("6 hours"))}, func(int) {})
 			p.await("the shortest outage", "highwater.last.slider.at === 0")
 			p.await("its picture", `!document.getElementById("still").textContent.includes("100")`)
 			p.await("the link", `location.hash.includes("set.outage=")`)

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
+	"highwater/internal/interval"
 	"highwater/internal/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
@@ -38,17 +39,20 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 		}
 	}
 	// While only time passes, the waits are those before the step.
-	at, now := r.State(in.Step.N), in.After.Now
-	if passed := in.Beat.Passed(in.Phase); in.Phase < 1 && passed < 1 {
-		now = in.Before.Now + api.Time(float64(now-in.Before.Now)*float64(passed))
+	at, now := r.State(in.Step.N), clockOf(in)
+	if in.Phase < 1 && in.Beat.Passed(in.Phase) < 1 {
 		at = r.State(in.Step.N - 1)
 	}
 	parts := s.figure.Parts(r, s.playhead.Beat)
 	if s.questionOpen() { // a countdown from an earlier stop would tell what is about to happen
 		parts.Shown = parts.Wanted
 	}
+	inStrip := s.figure.Intervals(r, r.StopAhead(s.playhead.Beat))
 	for _, d := range drawnDeadlines(at.Deadlines(), &parts) {
-		list = append(list, s.countdown(d, now))
+		if in.Strip == nil || !slices.ContainsFunc(inStrip,
+			func(v interval.Interval) bool { return v.Config == d.Config }) {
+			list = append(list, s.countdown(d, now))
+		}
 	}
 	return append(list, s.transitionCallouts(in, now)...)
 }

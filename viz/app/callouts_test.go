@@ -30,7 +30,7 @@ func calloutText(t *testing.T, s *Session, w, h float32) string {
 
 func TestTheTombstoneCountsDown(t *testing.T) {
 	s := open(t, Options{Lang: "en", Motion: "full", UI: "figure"})
-	do(t, s, "lesson deleted-comes-back", "seek stop=deleted")
+	do(t, s, "link #lesson=deleted-comes-back&ui=figure&hide=time-axis&at=deleted") // no strip
 	assert.NotContains(t, calloutText(t, s, 760, 460), "tombstone kept")
 	do(t, s, "seek stop=first-pass")
 	for _, size := range calloutSizes {

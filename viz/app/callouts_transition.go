@@ -38,7 +38,7 @@ func (s *Session) passingTime(in *view.Input, now api.Time) []view.Callout {
 		from, to = in.Cue.Start.Now, in.Cue.End.Now
 	}
 	total := api.Span(to - from)
-	if total <= 0 {
+	if total <= 0 || in.Strip != nil { // a strip grows instead
 		return nil
 	}
 	ms := rounded(total).MS()

@@ -48,7 +48,7 @@ func init() { // the rows refer back to the table
 		"variant": {do: withValue("name", (*Session).setVariant), closesReplay: true},
 		"set":     {do: (*Session).set, closesReplay: true},
 		"compare": {do: withValue("variant", (*Session).compare), closesReplay: true},
-		"slide":   {do: withValue("to", (*Session).slide)},
+		"slide":   {do: (*Session).slide},
 		"cure":    {do: withoutArguments((*Session).toggleCure)},
 		"fix":     {do: (*Session).fix, errorInCaption: true},
 		"again":   {do: (*Session).again, errorInCaption: true},
@@ -130,6 +130,9 @@ func byStop(direction int) handler {
 	return func(s *Session, _ line.Line) error {
 		if s.atOpening() && direction > 0 {
 			return s.leaveOpening()
+		}
+		if direction > 0 && s.playhead.Finish() {
+			return nil
 		}
 		s.playhead.Settle()
 		s.changed() // the stop that is being left counts as visited

@@ -24,6 +24,15 @@ type FigureControl struct {
 	Choices []Choice `json:"choices"`
 	// Positions has the same values, each with its outcome at the figure's still.
 	Positions []SliderPosition `json:"positions"`
+	Handle    *Handle          `json:"handle,omitempty"` // as of the last frame
+}
+
+// Handle is where a picture draws a slider, so that a page can lay its own control over it.
+type Handle struct {
+	// Rail is the left, top, width and height of the axis, in shares of the picture.
+	Rail [4]float32 `json:"rail"`
+	// Places has the share of the axis at which each value stands.
+	Places []float32 `json:"places"`
 }
 
 // readFigure applies a link's figure options to the open lesson. The playhead is at the link's
@@ -156,17 +165,15 @@ func (s *Session) figureStatus() *Figure {
 	const usualWidth = 720 // before the first frame
 	out := &Figure{Height: float64(s.FigureHeight(cmp.Or(s.output.size.X, usualWidth)))}
 	for _, i := range f.Span(r).Stops {
-		if out.Stops = append(out.Stops, r.Stops[i].ID); i == r.FindStop(f.Still) {
-			out.Still = r.Stops[i].ID
-		}
+		out.Stops = append(out.Stops, r.Stops[i].ID)
 	}
-	if out.Still == "" && len(out.Stops) > 0 {
-		out.Still = out.Stops[len(out.Stops)-1]
+	if still := f.StillStop(r); still >= 0 {
+		out.Still = r.Stops[still].ID
 	}
 	if p := f.Controlled(r.Lesson); p != nil {
 		group := s.choiceGroup(p)
 		out.Control = &FigureControl{Name: p.Name, Label: group.Label, Choices: group.Options,
-			Positions: s.sliderPositions(p, out.Still)}
+			Positions: s.sliderPositions(p, out.Still), Handle: s.output.handle}
 	}
 	return out
 }

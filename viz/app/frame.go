@@ -1,9 +1,10 @@
 package app
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/player"
-	"highwater/viz/scene"
 	"highwater/viz/view"
 )
 
@@ -14,6 +15,8 @@ type output struct {
 	front  int
 	size   draw.Pt
 	built  bool // the front frame is up to date
+	handle *Handle
+	stage  staging
 
 	status  Status
 	fresh   bool // status is up to date
@@ -28,16 +31,17 @@ func (s *Session) Frame(w, h float32) *draw.Frame {
 	if s.output.built && s.output.size == size {
 		return s.output.frame()
 	}
-	in := s.frameInput(w, h)
-	if in.Chrome == Plate {
-		in.Room.LegendRows = s.legendRows(w, h)
+	next, bare := &s.output.frames[1-s.output.front], s.figure.IsBare()
+	if from, to, ok := s.run().Restaging(s.playhead.Beat); ok && !s.display.reduced() {
+		s.restage(next, from, to, size)
+	} else {
+		s.noteHandle(s.build(next, s.playhead.Beat, size).Strip, size)
 	}
 	s.output.front = 1 - s.output.front
-	scene.Build(s.output.frame(), in)
-	if in.Bare {
+	if bare {
 		s.output.frame().Title, s.output.frame().Say = s.title(), s.caption()
 	}
-	if s.output.size.X == 0 || in.Bare && s.output.size.X != w {
+	if s.output.size.X == 0 || bare && s.output.size.X != w {
 		s.output.fresh = false // what the sentence names, and the figure's height, can be told now
 		s.output.version++
 	}
@@ -62,6 +66,8 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 	}
 	in.NoHeader = s.display.noHeader
 	in.Hover, in.Tip, in.Lit = s.pointer.at, s.pointer.tip, s.lit()
+	in.Lit = slices.Concat(in.Lit, s.hoveredTaskObjects(in.Panel))
+	in.Strip = s.strip(in)
 	in.Callouts = s.callouts(in)
 	if other, beat := s.comparison.Moment(&s.playhead); other != nil {
 		in.Beside = s.input(other, beat, w, h)

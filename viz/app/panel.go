@@ -79,7 +79,7 @@ func (s *Session) panelOf() *view.Panel {
 // addReadingAids adds what only a frame with controls has: the slider, the task, the verdict on an
 // answer, and the ways to the full picture, the advice and the prerequisites.
 func (s *Session) addReadingAids(p *view.Panel) {
-	p.Slider, p.InTask, p.TaskActions = s.drawnSlider(), s.inTask(), s.taskActions()
+	p.Slider, p.InTask, p.TaskActions = s.comparisonSlider(), s.inTask(), s.taskActions()
 	if s.taskStop() != nil {
 		p.Takeaway = s.takeaway()
 	}

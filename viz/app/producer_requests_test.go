@@ -20,7 +20,7 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 		{[]string{"lesson lost-response", "seek stop=retry"},
 			[]string{"response lost", "|30 s|", "|timeout|", "|retry|", "written twice"}, nil},
 		{[]string{"lesson lost-response", "set delay=25s", "seek stop=retry"},
-			[]string{"|25 s|", "written once"}, []string{"timeout", "retry"}},
+			[]string{"|25 s|", "written once"}, []string{"|timeout|", "retry"}},
 		{[]string{"lesson lost-response", "set delay=35s", "seek stop=retry"},
 			[]string{"response too late", "written twice"}, nil},
 		{[]string{"lesson lost-response", "set moment=3ms", "seek stop=retry"},
@@ -59,7 +59,7 @@ func TestTheLogStaysInPlaceFromStopToStop(t *testing.T) {
 	for _, size := range []draw.Pt{{X: 760, Y: 460}, {X: 390, Y: 420}, {X: 1440, Y: 644}} {
 		places := map[draw.Pt]bool{}
 		for _, stop := range s.run().Stops {
-			if stop.Sandbox { // its buttons take a row
+			if stop.Sandbox || len(stop.Picture.Time) > 0 { // buttons and a strip take room
 				continue
 			}
 			do(t, s, "seek stop="+stop.ID)

@@ -51,7 +51,7 @@ func TestConsumersKeepWhatTheyHaveRead(t *testing.T) {
 func TestASmallStageKeepsTheValuesThatTellRecordsApart(t *testing.T) {
 	s := open(t, Options{Start: "partitions", Chrome: Canvas, Lang: "en", Motion: "none"})
 	do(t, s, "seek stop=order")
-	for _, size := range []draw.Pt{flowPhone, draw.P(320, 300)} {
+	for _, size := range []draw.Pt{flowPhone, draw.P(320, 300+sliderRoom)} {
 		assert.Len(t, placesOf(s, size, "sent"), 1, "in the log")
 		assert.Len(t, placesOf(s, size, "done"), 2, "in the log and in mail-2")
 	}

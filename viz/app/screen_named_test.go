@@ -39,7 +39,7 @@ func TestNamedThingsAreVisible(t *testing.T) {
 
 func checkNamed(t *testing.T, s *Session, where string) {
 	for _, size := range stageSizes {
-		f, cue := s.Frame(size.X, size.Y), s.cue(s.run(), s.playhead.Beat)
+		f, cue := stageFrame(s, size), s.cue(s.run(), s.playhead.Beat)
 		for _, subject := range cue.Subjects {
 			written := s.run().Overview().Written(subject.Name, cue.To)
 			if subject.Kind == view.SubjectKey && !written {

@@ -10,8 +10,18 @@ import (
 )
 
 // stageTexts lists what the stage says at a size.
+// sliderRoom is the height that a page adds to its stage at a stop with a slider.
+const sliderRoom = 68
+
+func stageFrame(s *Session, size draw.Pt) *draw.Frame {
+	if p, _ := s.run().SliderAhead(s.playhead.Beat); p != nil {
+		size.Y += sliderRoom
+	}
+	return s.Frame(size.X, size.Y)
+}
+
 func stageTexts(s *Session, size draw.Pt) (texts []string) {
-	for _, op := range s.Frame(size.X, size.Y).Ops {
+	for _, op := range stageFrame(s, size).Ops {
 		if op.Kind == draw.KindText {
 			texts = append(texts, op.Text)
 		}

@@ -44,7 +44,7 @@ func TestTheSubjectFliesBetweenCardsAndLogs(t *testing.T) {
 		var places []float32
 		for beat := s.run().StopBeat(stop - 1); beat < s.run().StopBeat(stop); beat += 0.02 {
 			s.rest(beat)
-			for _, op := range s.Frame(wideStage.X, wideStage.Y).Ops {
+			for _, op := range s.Frame(wideStage.X, wideStage.Y+sliderRoom).Ops {
 				if op.Text == "alice" && op.Layer == draw.UI {
 					places = append(places, op.X)
 				}

@@ -35,7 +35,7 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		{"codecs", "", "small", "97 B with gzip", "segment.bytes"},
 		{"codecs", "", "compared", "|uncompressed|,|lz4|,|gzip|,|zstd|", "offset"},
 		{"retention", "", "guess", "oldest record is 1 h 9 min old,is 52 min old", ".log"},
-		{"retention", "", "taken", "oldest record is 1 h 20 min old,kept for", "B|"},
+		{"retention", "", "taken", "oldest record is 1 h 20 min old,kept for", " MB|"},
 		{"retention", "", "size", "retention.bytes = 1.50 MB,log size: 2.09 MB", "e607"},
 		{"retention", "", "overtaken", "6 unread,billing: 601,starts at 607", "e608"},
 		{"compaction", "", "setting", "accounts-0,cleanup.policy=compact", ".log"},
@@ -43,9 +43,9 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		{"compaction", "", "pass", "|alice|v1|,records left", "|removed|,billing"},
 		{"compaction", "variant short", "pass", "|biz-key-1|round3|,|biz-key-8|", "…"},
 		{"compaction", "variant short", "read", "|search|258 records|,biz-key-8", "fill"},
-		{"tombstone-calendar", "", "late", "offline for 35 d,removed after 30 d,|alice|100|",
-			"segment,search,dirty"},
-		{"tombstone-calendar", "set away=14d", "late", "offline for 14 d,is deleted", "100"},
+		{"tombstone-calendar", "", "late", "|35 days|,Tombstone is in the log,|alice|100|",
+			"search,dirty"},
+		{"tombstone-calendar", "set away=14d", "late", "|14 days|,is deleted", "= 100"},
 		{"policies", "", "left", "deleted by retention,is gone,|bob|", ".log"},
 		{"tiers", "", "local", "log start offset 0,206–411", ".log"},
 		{"why-not-compacted", "", "list", "open at offset 8,coffee", "item-,cheese,offset map"},
@@ -120,7 +120,7 @@ func TestKeptRecordsAreFoldedBeforeTheirKeysAreCut(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	for _, stop := range []string{"before", "guess"} {
 		storageStop(t, s, "compaction", "variant short; picture full", stop)
-		for _, phone := range []draw.Pt{{X: 390, Y: 424}, {X: 360, Y: 420}} {
+		for _, phone := range []draw.Pt{{X: 390, Y: 324}, {X: 360, Y: 320}} {
 			text := stageText(s, phone)
 			assert.Contains(t, text, "|biz-key-1|round2|", "%s %v", stop, phone)
 			assert.Contains(t, text, "|×7|", "%s %v", stop, phone)

@@ -114,6 +114,12 @@ func (s *Session) run() *player.Run { return s.playhead.Run }
 
 // changed notes that the picture and the status are out of date.
 func (s *Session) changed() {
+	s.output.stage.forget()
+	s.moved()
+}
+
+// moved is changed, where only the moment has.
+func (s *Session) moved() {
 	s.output.built, s.output.fresh = false, false
 	s.output.version++
 	s.texts = s.texts.WithBrokers(s.run().ShownBrokers())
@@ -136,7 +142,7 @@ func (s *Session) Tick(elapsed time.Duration) {
 	moved, err := s.playhead.Advance(seconds, s.lang)
 	s.noteClock(err)
 	if moved {
-		s.changed()
+		s.moved()
 	}
 }
 

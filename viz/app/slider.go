@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -92,8 +93,10 @@ func (s *Session) sliderPositions(p *lesson.Param, stop string) (positions []Sli
 	return positions
 }
 
-// slide moves the slider to the position nearest to a number, or one further with less and more.
-func (s *Session) slide(to string) error {
+// slide moves the slider to the position nearest to a number or to a share of its axis, or one
+// further with less and more.
+func (s *Session) slide(l line.Line) error {
+	to := cmp.Or(l.Value("to"), l.Value("share"))
 	s.DeferSlider(false)
 	slider := s.slider()
 	if slider == nil || len(slider.Positions) == 0 {
@@ -107,6 +110,8 @@ func (s *Session) slide(to string) error {
 		position = float64(slider.At + 1)
 	case err != nil || math.IsNaN(position):
 		return &line.Error{Key: line.ErrChoice, Got: to, Want: "less, more, 0, 1, 2"}
+	case l.Value("to") == "":
+		position = float64(s.stripNow().Nearest(float32(position)))
 	}
 	at := int(min(max(position+0.5, 0), float64(len(slider.Positions)-1)))
 	if at == slider.At {
@@ -120,12 +125,12 @@ func (s *Session) slide(to string) error {
 	return s.replay(s.run().Variant, own)
 }
 
-// drawnSlider is the slider of a frame that draws its own controls.
-func (s *Session) drawnSlider() *view.Slider {
-	slider := s.slider()
-	if slider == nil {
+// comparisonSlider is the slider of a replay, in a frame that draws its own controls.
+func (s *Session) comparisonSlider() *view.Slider {
+	if !s.replaying() || s.slider() == nil {
 		return nil
 	}
+	slider := s.slider()
 	drawn := &view.Slider{Label: slider.Label, At: slider.At}
 	for _, position := range slider.Positions {
 		drawn.Values = append(drawn.Values, position.Label)

@@ -11,6 +11,7 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/draw"
+	"highwater/viz/internal/timestrip"
 	"highwater/viz/theme"
 )
 
@@ -81,7 +82,7 @@ func TestSliderTrackComesFromTheSimulation(t *testing.T) {
 	assert.Equal(t, "3 lost", s.Status().Outcome)
 	assert.Equal(t, "3 lost", reopenLink(t, s).Status().Outcome)
 
-	rail := hitOf(t, s, "slide")
+	rail := hitOf(t, s, timestrip.SlideLine)
 	s.Pointer(rail.X, rail.Y, PointerDown)
 	s.Pointer(0, rail.Y, PointerMove)
 	assert.Equal(t, "1 lost", s.Status().Outcome, "while it is dragged")

@@ -17,9 +17,6 @@ import (
 	"highwater/viz/view"
 )
 
-// objectActionsMax is how many actions a task offers on objects at a time.
-const objectActionsMax = 3
-
 // offeredActions caches a task's actions, because finding them searches every menu.
 type offeredActions struct {
 	key  offeredKey
@@ -28,6 +25,7 @@ type offeredActions struct {
 
 type offeredKey struct {
 	run  *player.Run
+	task *lesson.Task
 	step int
 	lang i18n.Lang
 	full bool
@@ -58,44 +56,55 @@ func (s *Session) headline() string {
 	return goals[len(goals)-1].Result
 }
 
-// taskActions are the menu entries and time jumps that the open task's last hint uses, as far as
-// they are possible now. Those that the learner has not tried yet come first.
+// taskActions are the menu entries and time jumps that the open task's last hint uses, always in
+// the same order. One that is not possible now has no line, and while something plays none has.
 func (s *Session) taskActions() []view.TaskAction {
-	if !s.inTask() || !s.Idle() || s.cannotAct() != "" {
+	task := s.openTask()
+	if !s.inTask() || task == nil || len(task.Hints) == 0 {
 		return nil
 	}
 	offered := &s.progress.offered
-	task, key := s.openTask(), offeredKey{s.run(), s.playhead.Told(), s.lang, s.figure.Full}
-	if task == nil || len(task.Hints) == 0 {
-		return nil
-	}
-	if offered.key != key {
+	key := offeredKey{s.run(), task, s.playhead.Told(), s.lang, s.figure.Full}
+	ready := s.Idle() && s.cannotAct() == ""
+	if offered.key != key && (ready || offered.key.task != task || offered.key.lang != s.lang) {
 		commands := commandsIn(task.Hints[len(task.Hints)-1].EN)
-		list := s.objectActions(commands)
-		// A small picture drops the last ones.
-		list = slices.Insert(list, min(len(list), 1), s.timeActions(commands)...)
+		list := append(s.objectActions(commands), s.timeActions(commands)...)
 		*offered = offeredActions{key, list}
 	}
-	return offered.list
+	if ready {
+		return offered.list
+	}
+	list := slices.Clone(offered.list)
+	for i := range list {
+		list[i].Line = ""
+	}
+	return list
 }
 
+// objectActions has an action for each distinct command. One that no menu offers now is named by
+// the command itself.
 func (s *Session) objectActions(commands []string) (list []view.TaskAction) {
 	objects := s.clickableObjects()
-	for _, command := range s.untriedFirst(commands) {
-		if _, passesTime := timeIn(command); passesTime {
+	var seen []line.Line
+	for _, text := range commands {
+		command, _ := line.Parse(text) // commandsIn has parsed it
+		once, _ := actions.OneClick(command)
+		repeats := slices.ContainsFunc(seen, func(earlier line.Line) bool {
+			others, does := actions.Does(earlier, once)
+			return does && others == 0
+		})
+		if _, passesTime := timeIn(command); passesTime || repeats {
 			continue
 		}
+		seen = append(seen, once)
 		entry, found := s.entryThatDoes(command, objects)
 		if !found {
-			once, _ := actions.OneClick(command)
 			entry, found = s.entryThatDoes(once, objects)
 		}
-		listed := slices.ContainsFunc(list, func(a view.TaskAction) bool {
-			return a.Line == entry.Line
-		})
-		if found && !listed && len(list) < objectActionsMax {
-			list = append(list, entry)
+		if !found {
+			entry = view.TaskAction{Label: text, Name: text}
 		}
+		list = append(list, entry)
 	}
 	return toldApart(list)
 }
@@ -112,36 +121,6 @@ func toldApart(list []view.TaskAction) []view.TaskAction {
 		}
 	}
 	return list
-}
-
-// untriedFirst parses commands, and moves those that the learner has given for the open task to the
-// end.
-func (s *Session) untriedFirst(commands []string) []line.Line {
-	since := s.taskStop().Step
-	if done := s.progress.DoneAt; len(done) > 0 {
-		since = done[len(done)-1]
-	}
-	var given, untried, tried []line.Line
-	for _, entry := range s.run().Timeline.Journal().Lines {
-		if l, err := line.Parse(entry.Text); err == nil && !entry.RunOn && entry.At >= since {
-			given = append(given, l)
-		}
-	}
-	for _, command := range commands {
-		wanted, _ := line.Parse(command) // commandsIn has parsed it
-		once, _ := actions.OneClick(wanted)
-		i := slices.IndexFunc(given, func(l line.Line) bool {
-			_, does := actions.Does(l, once)
-			return does
-		})
-		if i < 0 {
-			untried = append(untried, wanted)
-			continue
-		}
-		given = slices.Delete(given, i, i+1)
-		tried = append(tried, wanted)
-	}
-	return append(untried, tried...)
 }
 
 // timeIn returns the time that a command lets pass, if that is all it does.
@@ -217,11 +196,7 @@ func (s *Session) entryThatDoes(wanted line.Line, objects []string) (view.TaskAc
 				best, fewest = s.taskAction(item, a.Alone, object, title, parent), others
 			}
 			if item.Reason == "" && item.Line == best.Line {
-				at := len(best.Objects)
-				if l.Verb == "mirror" && slices.Contains(strings.Fields(a.Command), object) {
-					at = 0 // the mirror's arrow has more room beside it than a cluster's name
-				}
-				best.Objects = slices.Insert(best.Objects, at, object)
+				best.Objects = append(best.Objects, object)
 			}
 		}
 	}
@@ -252,11 +227,25 @@ func (s *Session) taskAction(item MenuItem, alone, object, title, parent string)
 	return action
 }
 
+// hoveredTaskObjects names the object of the task's button under the pointer.
+func (s *Session) hoveredTaskObjects(p *view.Panel) []string {
+	if h := s.under(); h != nil && s.pointer.in && h.Line != "" {
+		for _, a := range p.TaskActions {
+			if a.Line == h.Line {
+				return a.Objects[:min(len(a.Objects), 1)]
+			}
+		}
+	}
+	return nil
+}
+
 // taskControls are the task's actions for the keyboard and for screen readers.
 func (s *Session) taskControls() (list []Control) {
 	for i, a := range s.taskActions() {
-		list = append(list, Control{ID: "task-action-" + itoa(i+1), Label: a.Name, Short: a.Label,
-			Line: a.Line})
+		if a.Line != "" {
+			list = append(list, Control{ID: "task-action-" + itoa(i+1), Label: a.Name,
+				Short: a.Label, Line: a.Line})
+		}
 	}
 	return list
 }

@@ -7,22 +7,21 @@ import (
 	"highwater/core/log"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/timestrip"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
 // Calendar draws a partition along time: files on their way to the moment at which retention takes
-// them, or the life of a tombstone. Where nothing depends on time it draws bytes.
+// them. Any other log is drawn as it lies on disk.
 type Calendar struct{}
 
 // Draw implements view.Screen.
 func (Calendar) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	each(k, in, area, f, "retention.ms", func(s *scene, b draw.Box) {
 		switch c := s.now().Config; {
-		case !s.draws("time-axis"):
+		case !s.draws("time-axis"), c.Compact:
 			s.directory(b)
-		case c.Compact:
-			s.lifetime(b)
 		case c.Delete && c.RetentionMs > 0:
 			s.ages(s.sizeLimit(s.reserveCards(b)), c)
 		default:
@@ -260,7 +259,7 @@ func (s *scene) ticks(b draw.Box, a *scale) {
 	w := t.Words(s.px).In(t.Mute).At(draw.Middle)
 	s.At(draw.Labels, func() {
 		s.TextIn(draw.B(a.right-70, b.Y+4, 82, b.H-4), s.in.Say("disk.now"), w.At(draw.End))
-		step := max(round(a.span, a.width, w.Width("000 000")+26), round(a.span, 1, 0.24))
+		step := timestrip.RoundStep(a.span, max((w.Width("000 000")+26)/a.width, 0.24))
 		for age := step; age < a.span; age += step {
 			x := a.at(a.now - age)
 			s.Rect(draw.B(x-0.5, b.Y-2, 1, 6), draw.Fill(t.Mute))
@@ -271,17 +270,4 @@ func (s *scene) ticks(b draw.Box, a *scale) {
 			}
 		}
 	})
-}
-
-// round is the least time that people count in whose stretch on an axis is as wide as asked for.
-func round(span int64, width, least float32) int64 {
-	const minute, hour, day = 60_000, 3_600_000, 86_400_000
-	for _, step := range [...]int64{1000, 5000, 15_000, minute, 5 * minute, 15 * minute,
-		30 * minute,
-		hour, 3 * hour, 6 * hour, 12 * hour, day, 2 * day, 5 * day, 10 * day, 30 * day, 90 * day} {
-		if float32(step)/float32(span)*width >= least {
-			return step
-		}
-	}
-	return max(span/2, 1)
 }

@@ -20,7 +20,7 @@ func (s *scene) leaveToLog(part string, least float32) float32 {
 	if s.asks(part) {
 		return least
 	}
-	return max(least, min(s.needed(), filesMost)+s.px+11) + s.reserved
+	return max(least, min(s.needed(), filesMost)+s.px+11)
 }
 
 // follows reports whether a record has its colour and its labels.

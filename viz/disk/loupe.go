@@ -18,6 +18,7 @@ type lens struct {
 	limit    int64         // segment.bytes
 	next     *record.Batch // the first one of the next file, if it did not fit into this one
 	coming   int64         // size of a batch that is on its way to the end of the file
+	nextAt   draw.Box      // where glass has drawn the outline of next
 }
 
 // lastLeast is how many batches as long as the last one fit before the end of a file at most: it is
@@ -103,29 +104,61 @@ func (s *scene) coming(w *cluster.World) int64 {
 	return 0
 }
 
-// loupe draws the stretch before the step, then the one after it; what happens in between is too
-// fast to be read.
+// loupe draws the stretch before the step, then the one after it. What happens in between is too
+// fast to be read, unless it is one batch that does not fit: that one is followed to its file.
 func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
 	t := s.in.Theme
 	s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(t.Card).Edged(t.Wait.Edge, 1.5).Round(10)) })
 	s.zooms(b)
+	after, ok := s.lensOf(s.in.After, s.after)
 	if s.before != s.after || s.in.Phase < 1 {
 		hold := theme.Clamp(1 - 8*s.t)
-		v, ok := s.lensOf(s.in.Before, s.before)
+		v, had := s.lensOf(s.in.Before, s.before)
+		if had && ok && v.coming > 0 && after.next != nil {
+			s.overflow(&v, &after, b, tapes, scale)
+			return
+		}
 		if v.coming > 0 { // it comes down to the end of the file before anything is decided
 			hold = theme.Clamp(4 - 8*s.t)
 		}
-		if ok && hold > 0 {
+		if had && hold > 0 {
 			s.Faded(hold, func() { s.glass(&v, b, tapes, scale, theme.Clamp(3*s.t)) })
 		}
 		if s.t < 0.875 {
 			return
 		}
 	}
-	v, ok := s.lensOf(s.in.After, s.after)
 	if ok {
-		s.Faded(8*s.t-7, func() { s.glass(&v, b, tapes, scale, 0) })
+		s.Faded(8*s.t-7, func() { s.glass(&after, b, tapes, scale, 0) })
 	}
+}
+
+// overflow draws a batch that comes down on the limit, and then moves on to the new file. It leaves
+// its outline behind, and takes the scale of the file only as it arrives.
+func (s *scene) overflow(before, after *lens, b draw.Box, tapes map[int64]draw.Box, scale float32) {
+	way := s.fallen(after.next.BaseOffset)
+	tape, rolled := tapes[after.next.BaseOffset]
+	if way == 0 || !rolled {
+		s.glass(before, b, tapes, scale, theme.Clamp(3*s.t))
+		return
+	}
+	s.glass(after, b, tapes, scale, 0)
+	if way == 1 {
+		return
+	}
+	size := float32(after.next.Size())
+	from := after.nextAt
+	arrived := draw.B(tape.X, tape.Y, from.W, tape.H)
+	const travel = 0.75 // of the way; the rest is for the change of scale
+	at := from.Lerp(arrived, theme.InOut(theme.Clamp(way/travel)))
+	at.W = draw.Lerp(from.W, size*scale, theme.Clamp((way-travel)/(1-travel)))
+	words := s.T.Words(s.px).Bold().In(s.T.Flight.Edge).At(draw.Middle).MayCross()
+	s.At(draw.Fx, func() {
+		s.Rect(at, s.T.Flight.Style(2, 7).MayCross())
+		if text := s.in.Say("disk.bytes", "n", after.next.Size()); words.Width(text) <= at.W {
+			s.TextIn(at, text, words)
+		}
+	})
 }
 
 // lowGlass is the height below which a loupe has no heading.
@@ -171,7 +204,7 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 		over, under := "", draw.B(x(size), foot.Y, x(v.limit)-x(size), foot.H)
 		if v.next != nil {
 			at := draw.B(x(size), cells.Y, float32(v.next.Size())*k, cells.H)
-			over = s.tooLong(v, at, x(v.limit), b)
+			over, v.nextAt = s.tooLong(v, at, x(v.limit), b), at.Pad(2, 3)
 		}
 		if over != "" {
 			view.Whole(s.Kit, draw.B(under.X-20, foot.Y+5, b.Right()-under.X+14, foot.H-5),

@@ -76,7 +76,7 @@ func (s *scene) reserveCards(b draw.Box) draw.Box {
 	}
 	height := min(b.H*0.3, cardMost)
 	if s.subject.All {
-		height = min(height, b.H-s.needed()-s.reserved)
+		height = min(height, b.H-s.needed())
 	}
 	s.cardRow, b = b.CutBottom(max(height, cardLeast), 6)
 	return b

@@ -39,7 +39,6 @@ type scene struct {
 	past    *history // see history
 
 	width           float32  // of the picture
-	reserved        float32  // for a time axis; the parts that no stop has named leave it free
 	cardRow         draw.Box // the room for the consumers' cards
 	pointersDropped bool
 }

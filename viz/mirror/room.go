@@ -19,7 +19,7 @@ type room struct {
 	groups           float32 // the consumers' positions
 	under            float32 // the epochs of the records
 	gap              float32 // between two logs
-	notes, scale     float32 // the mirror's state; the leader epochs or the retries
+	notes, scale     float32 // the mirror's state; the leader epochs
 	top, spared      float32 // free above it all; of flags, which the first log does without
 	abreast          bool    // the parts under the logs are indented like them
 }
@@ -80,7 +80,7 @@ func (s *scene) wish(width float32) room {
 	if cue.Shows(view.MirrorStates) || s.in.Select.Kind == view.SelectMirror {
 		r.notes = statesRow
 	}
-	if cue.Shows(view.EpochRuler) || s.hasRetries() {
+	if cue.Shows(view.EpochRuler) {
 		r.scale = scaleRows
 	}
 	return r
@@ -105,12 +105,6 @@ func (s *scene) isRead() bool {
 		logrow.IsRead(s.in, s.topic, s.part, true, logrow.Anywhere)
 }
 
-// hasRetries reports whether the connection attempts take the place of the epoch ruler.
-func (s *scene) hasRetries() bool {
-	failing := s.link != nil && s.link.Copy != nil && s.link.Copy.Attempt > 0
-	return s.in.Cue.Parts.ShowsIf("retries", failing) && !s.in.Cue.Parts.Names("epoch-ruler")
-}
-
 // shrink makes a room smaller until it fits. The parts that no stop has named go first, and those
 // that this stop names last.
 func (s *scene) shrink(r *room, fits func() bool) {
@@ -130,7 +124,7 @@ func (s *scene) shrink(r *room, fits func() bool) {
 		declared.Names("producer-epochs") || selected == view.SelectRecord || s.hasLosses()}
 	states := part{"mirror-states", &r.notes, selected == view.SelectMirror}
 	flags := part{"watermarks", &r.flags, declared.Names("followers") || s.hasTroubles()}
-	ruler := part{"epoch-ruler", &r.scale, declared.Names("retries")}
+	ruler := part{name: "epoch-ruler", size: &r.scale}
 	parts := []part{epochs, states, flags, ruler, {name: "positions", size: &r.groups}}
 	lower(&r.gap, labelRow+3)
 	for _, part := range []part{ruler, epochs, flags, states} {

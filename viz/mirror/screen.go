@@ -242,11 +242,7 @@ func (s *scene) underLogs(b draw.Box) {
 	if s.room.abreast {
 		_, b = b.CutLeft(s.room.side, 0)
 	}
-	switch {
-	case s.room.scale == 0:
-	case s.hasRetries():
-		s.retries(b)
-	default:
+	if s.room.scale > 0 {
 		s.epochs(b)
 	}
 }

@@ -124,11 +124,10 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 	}
 	switch {
 	case was != nil && s.in.Cue.Question && s.misses(l, c.From, copied):
-		if c.From < l.After.EndOffset {
-			row.Gap(was, b, "")
-		}
+		row.Gap(was, b, "")
 	case was != nil && !s.in.Cue.Question && s.misses(l, c.From, copied):
 		row.Absent(was, logview.Missed, b, s.in.Say("replicas.missed"))
+	case c.From >= l.Now.EndOffset && c.From < l.After.EndOffset: // its fetch is on its way
 	case c.From < l.After.EndOffset && was != nil && s.repeatsGap(l, c.From, copied):
 		gap := row.Gap
 		if s.in.Cue.Details&view.Tombstones != 0 {

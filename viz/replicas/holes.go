@@ -8,10 +8,10 @@ import (
 )
 
 // misses tells that a replica lacks a tombstone or a marker for good, and is the worse for it: its
-// log goes on behind it, or no copy is left that it could get. A replica that never held what the
-// record was to end, such as a new one, misses nothing.
+// fetch has passed that offset. A replica that never held what the record was to end, such as a new
+// one, misses nothing.
 func (s *scene) misses(l *lane, o int64, was *view.Copy) bool {
-	if was == nil || was.Kind == view.KindValue ||
+	if was == nil || was.Kind == view.KindValue || o >= l.Now.EndOffset ||
 		l.Has.At(o) != nil && l.Has.At(o).Kind == was.Kind {
 		return false
 	}
@@ -19,7 +19,7 @@ func (s *scene) misses(l *lane, o int64, was *view.Copy) bool {
 	if s.copies.MissOf(l.Node, s.topic, s.part, o, step) != nil {
 		return len(l.stale) > 0 || l.awaits(&was.Record)
 	}
-	return o < l.After.EndOffset && l.Has.At(o) == nil && l.awaits(&was.Record) &&
+	return l.Has.At(o) == nil && l.awaits(&was.Record) &&
 		!s.copies.Had(l.Node, s.topic, s.part, &was.Record, step)
 }
 

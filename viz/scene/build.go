@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/callout"
+	"highwater/viz/internal/timestrip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -99,18 +99,43 @@ func magnification(in *view.Input, area draw.Box) float32 {
 	return float32(int(min(max(min(area.W/needed.X, area.H/needed.Y), 1), most)*steps)) / steps
 }
 
-// picture draws the screen, and under it the outcome and what the reader can move or press.
+// picture draws the screen with its outcome, and under them the strip and a task's buttons.
 func picture(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	rail, area := cutSlider(in, area)
-	rows, area := cutTaskRows(in, area)
-	band, area := cutOutcome(in, area)
-	in.Screen.Draw(k, in, area, f)
-	in.Room.Crowded = !callout.Draw(k, in.Callouts, area.Pad(4, 0))
-	outcomes(k, in, band)
-	taskButtons(k, in, area.Pad(4, 0), rows)
-	if !rail.Empty() {
-		parameterSlider(k, in.Panel.Slider, rail)
+	buttons, area := cutTaskRows(in, area)
+	strip := stripOf(in, area)
+	var band draw.Box
+	if strip != nil {
+		band, area = area.CutBottom(strip.Height(area.W), stripGap)
 	}
+	stage, outcome := cutOutcome(in, area)
+	outcomes(k, in, underPicture(outcome, stage, composed(k, in, stage, f)))
+	if strip != nil {
+		strip.Draw(k, band)
+	}
+	taskButtons(k, in, buttons)
+}
+
+// The gap over a strip, and the heights that it leaves to the picture and its outcome.
+const stripGap, overStrip, overSlider = 6, 185, 160
+
+// stripOf is as much of the strip as a stage has room for. A slider is the last to go.
+func stripOf(in *view.Input, area draw.Box) *timestrip.Strip {
+	strip := in.Strip
+	if in.Panel != nil && in.Panel.Slider != nil {
+		s := in.Panel.Slider
+		strip = timestrip.Listed(s.Label, s.Values, s.Tones, s.At)
+	}
+	switch {
+	case strip == nil, in.Bare, area.H-strip.Height(area.W) >= overStrip:
+		return strip
+	case strip.Slider == nil:
+		return nil
+	case area.H-strip.Height(area.W) >= overSlider:
+		return strip
+	case area.H-strip.Shortened().Height(area.W) >= overSlider-outcomeLeast:
+		return strip
+	}
+	return nil
 }
 
 func setTheme(in *view.Input, t *theme.Theme) {

@@ -13,40 +13,52 @@ import (
 
 // The room of an outcome, in points.
 const (
-	outcomeLeast, outcomeMost = 40, 104 // the height of its band
-	outcomeShare              = 0.23    // of the stage's height
-	outcomeBare               = 72      // in a figure, whose height follows from its content
+	outcomeLeast, outcomeMost = 36, 66 // its height
+	outcomeShare              = 0.19   // of the stage's height
+	outcomeBare               = 60     // in a figure, whose height follows from its content
 	outcomeMargin             = 14
-	outcomeTextMost           = 52
+	outcomeTextMost           = 36
 	outcomeNoteRow            = 19
-	// A stage this high keeps the band free at stops without an outcome, so that nothing jumps.
+	outcomeGap                = 6
+	// On a stage this high, the picture has the same size at stops without an outcome.
 	steadyStage = 400
 	// On a stage this wide for its height, the outcome stands beside the picture.
 	besideRatio, besideWidth, besideShare = 2.9, 900, 0.28
+	besideOverStrip                       = 290 // over a strip, only below this height
 )
 
 // cutOutcome takes the room for the outcome from a stage.
-func cutOutcome(in *view.Input, area draw.Box) (band, rest draw.Box) {
+func cutOutcome(in *view.Input, area draw.Box) (stage, outcome draw.Box) {
 	steady := in.Cue.LessonHasOutcome && area.H >= steadyStage && !in.Bare
 	if !in.Cue.HasOutcome && !steady {
-		return draw.Box{}, area
+		return area, draw.Box{}
 	}
-	if in.Beside == nil && !in.Bare && area.W >= besideWidth && area.W > besideRatio*area.H {
-		band, rest = area.CutRight(area.W*besideShare, 0)
-		return band.Pad(outcomeMargin, max(band.H-1.5*outcomeMost, 0)/2), rest
+	low := area.W > besideRatio*area.H && (in.Strip == nil || area.H < besideOverStrip)
+	if in.Beside == nil && !in.Bare && area.W >= besideWidth && low {
+		outcome, stage = area.CutRight(area.W*besideShare, 0)
+		return stage, outcome.Pad(outcomeGap, max(outcome.H-2*outcomeMost, 0)/2)
 	}
 	height := min(max(area.H*outcomeShare, outcomeLeast), outcomeMost)
 	if in.Bare {
 		height = outcomeBare
 	}
-	band, rest = area.CutBottom(height, 6)
-	return band.Pad(outcomeMargin, 0), rest
+	outcome, stage = area.CutBottom(height, outcomeGap)
+	return stage, outcome.Pad(outcomeMargin, 0)
+}
+
+// underPicture moves an outcome's room up to what the screen and its callouts have drawn.
+func underPicture(outcome, stage, drawn draw.Box) draw.Box {
+	const apart = 14
+	if outcome.Y > stage.Bottom() && !drawn.Empty() {
+		outcome.Y = min(outcome.Y, drawn.Bottom()+apart)
+	}
+	return outcome
 }
 
 // outcomes draws the outcome of a run, or those of two runs side by side.
 func outcomes(k ui.Kit, in *view.Input, band draw.Box) {
 	if in.Beside == nil {
-		outcomeCard(k, in, in.Outcome, band)
+		outcomeWords(k, in.Outcome, band)
 		return
 	}
 	const gap = 8
@@ -54,43 +66,45 @@ func outcomes(k ui.Kit, in *view.Input, band draw.Box) {
 	for i, run := range []*view.Input{in, in.Beside} {
 		named := run.Outcome
 		named.Note = run.Name
-		outcomeCard(k, run, named, []draw.Box{first, second}[i])
+		outcomeWords(k, named, []draw.Box{first, second}[i])
 	}
 }
 
-// outcomeCard draws an outcome as large as a box allows, under its note.
-func outcomeCard(k ui.Kit, in *view.Input, o subject.Outcome, b draw.Box) {
+// outcomeWords draws an outcome as large as a box allows, with its note over it or, in a low box,
+// before it.
+func outcomeWords(k ui.Kit, o subject.Outcome, b draw.Box) {
 	if o.Text == "" || b.Empty() {
 		return
 	}
-	const padding, noteFrom = 12, 56
-	ink := toneInk(k.T, o.Tone)
+	const noteOverFrom, noteGap = 44, 10
 	note, noteWords := markup.Plain(o.Note), k.T.Words(theme.Lead).In(k.T.Mute).At(draw.Middle)
-	inside := b.Pad(padding, 4)
-	noteWords = view.Fitting(note, inside.W, noteWords)
+	words, whole := k.T.Words(0).Bold().In(toneInk(k.T, o.Tone)), b
+	noteWords = view.Fitting(note, b.W, noteWords)
+	noteHeight := draw.RichHeight(note, noteWords, b.W, outcomeNoteRow)
 	var noteBox draw.Box
-	if note != "" && b.H >= noteFrom && noteWords.Width(note) <= inside.W {
-		noteBox, inside = inside.CutTop(outcomeNoteRow, 0)
+	switch width := noteWords.Width(note) + 1; {
+	case note == "":
+	case b.H-noteHeight >= noteOverFrom-outcomeNoteRow:
+		noteBox, b = b.CutTop(noteHeight, 0)
+	case 2*width <= b.W:
+		_, large := fitOutcome(markup.Pieces(o.Text), b, words)
+		line := min(large.Width(markup.Plain(o.Text))+4, b.W-width-noteGap)
+		noteBox, b = b.Pad((b.W-width-noteGap-line)/2, 0).CutLeft(width, noteGap)
+		noteBox = noteBox.Pad(0, (b.H-outcomeNoteRow)/2)
 	}
-	lines, words := fitOutcome(markup.Pieces(o.Text), inside, k.T.Words(0).Bold().In(ink))
-	width := noteWords.Width(note)
-	for _, line := range lines {
-		width = max(width, words.Width(joined(line)))
-	}
-	card := b.Pad(max(b.W-width-6*padding, 0)/2, 0)
-	k.At(draw.Boxes, func() { k.Rect(card, draw.Fill(k.T.Card).Edged(ink, 2).Round(12)) })
+	lines, words := fitOutcome(markup.Pieces(o.Text), b, words)
 	k.At(draw.Labels, func() {
 		if !noteBox.Empty() {
-			k.TextIn(noteBox, note, noteWords)
+			k.Rich(noteBox, note, noteWords, outcomeNoteRow, draw.RGBA{})
 		}
-		row := min(inside.H/float32(len(lines)), words.Px*1.3)
-		top := inside.Mid().Y - row*float32(len(lines))/2
+		row := min(b.H/float32(len(lines)), words.Px*1.3)
+		top := b.Y + min(b.H-row*float32(len(lines)), outcomeGap)/2
 		for i, line := range lines {
-			outcomeLine(k, in, line, draw.B(inside.X, top+float32(i)*row, inside.W, row), words)
+			text := draw.B(b.X, top+float32(i)*row, b.W, row)
+			k.TextIn(text, joined(line), words.At(draw.Middle))
 		}
 	})
-	said := strings.TrimSpace(note + " " + markup.Plain(o.Text))
-	k.Hit(draw.Hit{Box: card, Say: said})
+	k.Hit(draw.Hit{Box: whole, Say: strings.TrimSpace(note + " " + markup.Plain(o.Text))})
 }
 
 func toneInk(t *theme.Theme, tone subject.Tone) draw.RGBA {
@@ -143,29 +157,4 @@ func joined(line []markup.Piece) (text string) {
 		text += piece.Text
 	}
 	return text
-}
-
-// outcomeLine centres a line in a box. A key in it has its own colour.
-func outcomeLine(k ui.Kit, in *view.Input, line []markup.Piece, b draw.Box, w draw.Words) {
-	keyed := false
-	for _, piece := range line {
-		_, isKey := in.KeyInk(piece.Text)
-		keyed = keyed || piece.Code && isKey
-	}
-	if !keyed || w.Width(joined(line)) > b.W {
-		k.TextIn(b, joined(line), w.At(draw.Middle))
-		return
-	}
-	x := b.Mid().X - w.Width(joined(line))/2
-	for _, piece := range line {
-		own := w
-		if ink, isKey := in.KeyInk(piece.Text); isKey && piece.Code {
-			own = w.In(ink)
-		}
-		text := strings.TrimLeft(piece.Text, " ") // spaces at an end are lost in SVG
-		lead := w.Width(piece.Text[:len(piece.Text)-len(text)])
-		k.Text(x+lead, draw.Baseline(b, w.Face, w.Px), strings.TrimRight(text, " "), own)
-		x += w.Width(piece.Text)
-		w.Flags |= draw.Joined
-	}
 }

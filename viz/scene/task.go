@@ -2,7 +2,6 @@ package scene
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/callout"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -10,59 +9,67 @@ import (
 
 // The sizes of a task's buttons, in points.
 const (
-	taskButton  = 32 // their height
-	taskGap     = 6
-	taskPadding = 12
-	// A stage narrower than this keeps two rows for them, if it is at least twoRowsHeight high.
-	twoRowsWidth, twoRowsHeight = 560, 440
-	// A stage lower than this keeps no row.
-	taskStageLeast = 230
+	taskButton                    = 36 // their height
+	taskGap, taskPadding          = 6, 6
+	taskWidthLeast, taskWidthMost = 150, 240
+	taskLeading                   = 16
+	// The rows leave this height to the picture, or else there are fewer of them.
+	overTaskRows = 150
 )
 
-// cutTaskRows takes the room for the buttons that belong to no object, or find no place at theirs.
-func cutTaskRows(in *view.Input, area draw.Box) (rows, rest draw.Box) {
-	if in.Panel == nil || !in.Panel.InTask || area.H < taskStageLeast {
-		return draw.Box{}, area
-	}
-	height := float32(taskButton)
-	if area.W < twoRowsWidth && area.H >= twoRowsHeight {
-		height += taskGap + taskButton
-	}
-	rows, rest = area.CutBottom(height, taskGap)
-	return rows.Pad(outcomeMargin, 0), rest
+// taskGrid is how many rows and columns of buttons a stage has. It depends on their number alone,
+// so that no button moves when its words change.
+func taskGrid(count int, area draw.Box) (rows, columns int) {
+	fitting := max(int((area.W-2*outcomeMargin+taskGap)/(taskWidthLeast+taskGap)), 1)
+	rows = max((count+fitting-1)/fitting, 1)
+	rows = min(rows, max(int((area.H-overTaskRows)/(taskButton+taskGap)), 1))
+	return rows, max((count+rows-1)/rows, 1)
 }
 
-// taskButtons draws a task's actions beside their objects, and the rest in the rows kept for them.
-func taskButtons(k ui.Kit, in *view.Input, stage, rows draw.Box) {
-	if in.Panel == nil {
-		return
+// cutTaskRows takes the room for a task's buttons, and returns the box of each.
+func cutTaskRows(in *view.Input, area draw.Box) (buttons []draw.Box, rest draw.Box) {
+	if in.Panel == nil || !in.Panel.InTask || area.H < overTaskRows+taskButton {
+		return nil, area
 	}
-	words := k.T.Words(theme.Body).Bold().In(k.T.Pale).At(draw.Middle)
-	button := func(b draw.Box, label string, action view.TaskAction) {
+	rows, columns := taskGrid(len(in.Panel.TaskActions), area)
+	band, rest := area.CutBottom(float32(rows)*(taskButton+taskGap)-taskGap, taskGap)
+	pitch := min((band.W-2*outcomeMargin+taskGap)/float32(columns), taskWidthMost)
+	left := band.Mid().X - (float32(pitch*float32(columns))-taskGap)/2
+	for i := range in.Panel.TaskActions {
+		buttons = append(buttons, draw.B(left+float32(float32(i%columns)*pitch),
+			band.Y+float32(i/columns*(taskButton+taskGap)), pitch-taskGap, taskButton))
+	}
+	return buttons, rest
+}
+
+// taskButtons draws a task's actions. One that is not possible now keeps its place.
+func taskButtons(k ui.Kit, in *view.Input, buttons []draw.Box) {
+	for i, b := range buttons {
+		action := in.Panel.TaskActions[i]
+		words := k.T.Words(theme.Body).Bold().In(k.T.Pale).At(draw.Middle)
+		style := draw.Fill(k.T.Wood)
+		if action.Line == "" {
+			words, style = words.In(k.T.Mute), draw.Edge(k.T.Line, 1.5)
+		}
 		k.At(draw.UI, func() {
-			k.Rect(b, draw.Fill(k.T.Wood).Round(b.H/2))
-			k.TextIn(b.Pad(taskPadding-2, 0), label, words)
+			k.Rect(b, style.Round(taskLeading/2))
+			taskLabel(k, action, b.Pad(taskPadding, 0), words)
 			k.Hit(draw.Hit{Box: b, Line: action.Line, Say: action.Name, Tip: action.Name})
 		})
 	}
-	x, y := rows.X, rows.Y
-	for _, action := range in.Panel.TaskActions {
-		size := draw.P(words.Width(action.Label)+2*taskPadding, taskButton)
-		if b, ok := callout.Beside(k, action.Objects, size, stage, k.T.Wood); ok {
-			button(b, action.Label, action)
-			continue
-		}
-		label := action.Name
-		if len(action.Objects) == 0 || words.Width(label)+2*taskPadding > rows.W {
-			label = action.Label
-		}
-		width := min(words.Width(label)+2*taskPadding, rows.W)
-		if x+width > rows.Right()+0.5 {
-			x, y = rows.X, y+taskButton+taskGap
-		}
-		if !rows.Empty() && y+taskButton <= rows.Bottom()+0.5 {
-			button(draw.B(x, y, width, taskButton), label, action)
-			x += width + taskGap
+}
+
+// taskLabel writes the fullest name of an action that fits in two lines.
+func taskLabel(k ui.Kit, action view.TaskAction, b draw.Box, words draw.Words) {
+	names := []string{action.Name, action.Label}
+	if len(action.Objects) == 0 { // a time jump is told best by its sign
+		names = names[1:]
+	}
+	for _, text := range names {
+		if height := draw.RichHeight(text, words, b.W, taskLeading); height <= b.H {
+			k.Rich(b.Pad(0, (b.H-height)/2), text, words, taskLeading, draw.RGBA{})
+			return
 		}
 	}
+	k.TextIn(b, action.Label, words)
 }

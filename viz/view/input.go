@@ -7,6 +7,7 @@ import (
 	"highwater/internal/subject"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/timestrip"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -82,6 +83,8 @@ type Input struct {
 
 	// Outcome is what has come of the subject so far.
 	Outcome subject.Outcome
+	// Strip is the time strip under the picture, or nil.
+	Strip *timestrip.Strip
 
 	// Cue is the stop that the moment belongs to.
 	Cue   Cue

@@ -53,7 +53,7 @@ type Panel struct {
 	Slider  *Slider
 	Picture Button   // switches to the full picture and back; has no line if there is only one
 	Links   []Button // to the lesson's advice or its prerequisites
-	// InTask keeps room for TaskActions, which are empty while something plays.
+	// InTask keeps room for TaskActions. One without a line is not possible now.
 	InTask      bool
 	TaskActions []TaskAction
 
@@ -75,8 +75,8 @@ type Slider struct {
 
 // TaskAction is a button of a task.
 type TaskAction struct {
-	// Label is its text beside one of Objects, which are names of click targets. Name also says
-	// which object it is.
+	// Label is its text, and Name also says which object it is about. Objects are the click targets
+	// whose menus have it.
 	Label, Name string
 	Line        string
 	Objects     []string

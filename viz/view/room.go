@@ -6,6 +6,10 @@ type Room struct {
 	LegendRows int     // kept free under a picture with the Plate chrome
 	Lacking    float32 // height, in points
 	Crowded    bool    // a note or a countdown found no room for its words
+	// Shift is how far the picture is moved to stand in the middle. Unless Settled is set, drawing
+	// measures it. A transition settles on that of its stop, so that the picture holds still.
+	Shift   float32
+	Settled bool
 }
 
 // Need records that a part of the picture has one height and needs another to be whole.

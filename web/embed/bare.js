@@ -51,7 +51,7 @@ export class Bare extends View {
     this.caption = create("p", { className: "caption" });
     this.probes = ["accent", "text"].map((name) =>
       create("i", { hidden: true }, `color:var(--highwater-${name},transparent)`));
-    this.box.append(this.live);
+    this.box.append(this.live, this.controls.overlay);
     shadow.append(this.controls.element, this.caption, ...this.probes);
     this.resizes = new ResizeObserver(refresh);
     for (const target of [element, own]) if (target) this.resizes.observe(target);
@@ -138,8 +138,10 @@ export class Bare extends View {
     if (!own) return;
     // Offsets, unlike client rectangles, ignore the scale of a slide.
     const [left, top, width] = [own.offsetLeft - box.offsetLeft, own.offsetTop, own.offsetWidth];
-    Object.assign(live.style, { left: px(own.offsetLeft), top: px(top), width: px(width),
-      height: px(own.offsetHeight) });
+    for (const { style } of [live, this.controls.overlay]) {
+      Object.assign(style, { left: px(own.offsetLeft), top: px(top), width: px(width),
+        height: px(own.offsetHeight) });
+    }
     Object.assign(this.controls.element.style, { marginLeft: px(left), maxWidth: px(width) });
   }
 
@@ -167,7 +169,7 @@ export class Bare extends View {
       name: element.title || still.own?.alt || status?.title || label, title: stop?.title ?? "",
       line: this.#lineOf(this.stops?.[Math.ceil(position)] ?? ""), playing: !!status?.playing,
       waiting: this.#pending.length > 0, failed: !!this.failure, endless: !!status?.endless,
-      controlled: this.keys.has("control"), parameter: status?.control });
+      parameter: status?.control });
     setAttributes(this.live, { "aria-label": label });
     setText(this.caption, element.getAttribute("caption") ?? "");
   }

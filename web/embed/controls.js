@@ -1,4 +1,5 @@
-// The rows under a bare figure: the stop's line, the parameter, and play with the timeline.
+// The controls of a bare figure: the stop's line, the parameter, and play with the timeline. The
+// parameter's slider lies over its handle in the picture. A recording without one gets a row.
 import { create, setAttributes, setText, word } from "./basics.js";
 import { Slider } from "./slider.js";
 
@@ -22,7 +23,6 @@ import { Slider } from "./slider.js";
  * @property {boolean} failed
  * @property {boolean} endless its clock runs, so it has no range
  * @property {string} href the lesson; empty if it has no page
- * @property {boolean} controlled it has a row for a parameter
  * @property {Parameter | undefined} parameter
  */
 
@@ -46,6 +46,7 @@ export class Controls {
   #parameterRow = create("div", { className: "parameter" });
   #row = create("div", { className: "row" });
   element = create("div", { className: "controls", role: "group" });
+  /** It covers the picture. */ overlay = create("div", { className: "overlay" });
 
   /** @param {Actions} actions */
   constructor(actions) {
@@ -55,17 +56,36 @@ export class Controls {
       if (e.key === " " || e.key === "Enter") e.stopPropagation(); // they would turn a slide
     };
     this.timeline = new Slider(actions.scrub, actions.step);
-    this.values = new Slider(
-      (share) => this.#choose(Math.round(share * ((this.#parameter?.positions.length ?? 1) - 1))),
+    this.values = new Slider((share) => this.#choose(this.#nearest(share)),
       (by) => this.#choose((this.#parameter?.at ?? 0) + by));
     const heading = create("p");
     heading.append(this.#label, this.#value);
-    this.#parameterRow.append(heading, this.values.element);
+    this.#parameterRow.append(heading);
     for (const type of ["pointerenter", "focusin"]) {
       this.element.addEventListener(type, actions.approach);
+      this.overlay.addEventListener(type, actions.approach);
     }
     this.#row.append(this.play, this.timeline.element, this.#link);
     this.element.append(this.#line, this.#parameterRow, this.#row);
+  }
+
+  /** The value that is nearest to a share of the slider. */
+  #nearest(/** @type {number} */ share) {
+    const { positions = [], handle } = this.#parameter ?? {};
+    const distances = positions.map((_, i) =>
+      Math.abs((handle?.places[i] ?? i / Math.max(positions.length - 1, 1)) - share));
+    return distances.indexOf(Math.min(...distances));
+  }
+
+  /** Puts the slider over its handle, or else into its row. */
+  #placeSlider(/** @type {Parameter | undefined} */ parameter) {
+    const { element } = this.values;
+    const handle = parameter?.handle;
+    const parent = handle ? this.overlay : this.#parameterRow;
+    if (element.parentNode !== parent) parent.append(element);
+    this.#parameterRow.hidden = !parameter || !!handle;
+    const [left, top, width, height] = handle?.rail.map((share) => `${100 * share}%`) ?? [];
+    Object.assign(element.style, { left, top, width, height });
   }
 
   /** Tells whether the value has changed. */
@@ -94,7 +114,6 @@ export class Controls {
     setAttributes(this.#link, { href: href || null, hidden: href && !failed ? null : "" });
     this.#line.hidden = state.line === null;
     setText(this.#line, state.line ?? "");
-    this.#parameterRow.hidden = !state.controlled;
     this.#showParameter(failed ? undefined : state.parameter);
   }
 
@@ -103,6 +122,7 @@ export class Controls {
     const chosen = parameter?.positions[parameter.at];
     this.#parameter = parameter;
     this.values.element.hidden = !parameter;
+    this.#placeSlider(parameter);
     setText(this.#label, parameter ? `${parameter.label}:` : "");
     setText(this.#value, chosen?.label ?? "");
     if (!parameter) return;

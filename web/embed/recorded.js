@@ -14,7 +14,8 @@ import { loadFonts } from "./fonts.js";
  * @property {string} title
  * @property {string} still
  * @property {Record<string, string>} [attributes]
- * @property {{label: string, positions: RecordedPosition[]}} [control]
+ * @property {{label: string, positions: RecordedPosition[],
+ *   handle?: import("./engine.js").Handle}} [control]
  * @property {{id: string, title: string, frame: number, rest: number}[]} stops
  * @property {{frame: number, stop: string, step: number, caption: string, link: string}[]} moments
  * @property {import("../js/shapes.js").Changes[]} frames

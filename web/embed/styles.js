@@ -39,6 +39,10 @@ export const styles = `
 .line { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden;
   box-sizing: border-box; height: 44px; margin: 0; padding-top: 6px; line-height: 19px;
   text-align: center; }
+.overlay { position: absolute; inset: 0; pointer-events: none; }
+.overlay .slider { position: absolute; box-sizing: content-box; margin-left: -12px; padding: 0 12px;
+  border-radius: 22px; cursor: grab; pointer-events: auto; }
+.overlay .track { visibility: hidden; }
 .parameter { height: 56px; }
 .parameter p { display: flex; gap: 6px; margin: 0; height: 22px; line-height: 26px; white-space: nowrap; }
 .parameter span { overflow: hidden; text-overflow: ellipsis; }

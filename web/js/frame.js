@@ -37,9 +37,8 @@ let requested = 0;
 // askForRoom requests enough height for the live picture to show all that its still does.
 function askForRoom() {
   const page = document.documentElement;
-  // A slider takes its room from the picture, so that the article does not move.
-  const [stage, slider] = ["stage", "slider"].map((id) => document.getElementById(id).offsetHeight);
-  const missing = page.dataset.form === "figure" ? Math.max(stageHeight - stage - slider, 0) : 0;
+  const stage = document.getElementById("stage").offsetHeight;
+  const missing = page.dataset.form === "figure" ? Math.max(stageHeight - stage, 0) : 0;
   const height = page.scrollHeight + missing;
   if (!last || height <= window.innerHeight || height === requested) return;
   requested = height;

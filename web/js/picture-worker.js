@@ -177,6 +177,7 @@ class Session {
       position: way > reached ? i + way : i, title: s.title.replace(marks, ""),
       endless: !!s.incident,
       control: control && { label: control.label, positions: control.positions,
+        handle: control.handle,
         at: control.choices.findIndex((/** @type {{on: boolean}} */ choice) => choice.on) } };
   }
 }

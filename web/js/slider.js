@@ -1,4 +1,5 @@
-// The slider of a stop: a parameter's values on a track, each in the tone of its outcome.
+// A slider's control. The picture draws a stop's slider, so this one then serves only the keyboard
+// and screen readers. Under a comparison's table it shows its values on a track.
 import { byID, el, part, setAttribute, text } from "./dom.js";
 import { say } from "./program.js";
 

@@ -48,7 +48,7 @@ func Record(s *app.Session, o Options) (string, error) {
 		return "", err
 	}
 	first.Attributes = o.Attributes
-	if control := status.Figure.Control; control != nil {
+	if control := s.Status().Figure.Control; control != nil {
 		if first.Control, err = r.otherValues(control); err != nil {
 			return "", err
 		}
@@ -65,7 +65,7 @@ func (r *recorder) store(t *Take) (string, error) {
 }
 
 func (r *recorder) otherValues(control *app.FigureControl) (*Control, error) {
-	recorded := &Control{Label: markup.Plain(control.Label)}
+	recorded := &Control{Label: markup.Plain(control.Label), Handle: control.Handle}
 	for i, p := range control.Positions {
 		position := Position{Label: p.Label, Line: p.Line, Outcome: p.Outcome, Tone: p.Tone}
 		if !control.Choices[i].On {

@@ -5,6 +5,7 @@ import (
 	"unicode"
 
 	"highwater/internal/vector"
+	"highwater/viz/app"
 )
 
 // Version is that of the format. A player refuses a later one.
@@ -55,6 +56,8 @@ type Moment struct {
 type Control struct {
 	Label     string     `json:"label"`
 	Positions []Position `json:"positions"`
+	// Handle is where the frames draw the slider. Without it, the player adds a track.
+	Handle *app.Handle `json:"handle,omitempty"`
 }
 
 // Position is a value of the control.

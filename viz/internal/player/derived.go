@@ -22,6 +22,9 @@ type derived struct {
 	readings []view.Reading
 	cues     *cues
 	followed *followed
+
+	intervals foundIntervals
+
 	outcomes map[outcomeKey]subject.Outcome
 	chains   map[chain.Ref][]chain.Link
 

@@ -82,6 +82,19 @@ func (f *Figure) Span(r *Run) Span {
 	return sp
 }
 
+// StillStop is the stop that stands for the figure: the one named, or else the last of its range.
+// It is -1 if the range has none.
+func (f *Figure) StillStop(r *Run) int {
+	stops := f.Span(r).Stops
+	if named := r.FindStop(f.Still); slices.Contains(stops, named) {
+		return named
+	}
+	if len(stops) == 0 {
+		return -1
+	}
+	return stops[len(stops)-1]
+}
+
 // Has reports whether a moment lies in the span.
 func (sp Span) Has(beat float32) bool {
 	return sp.First-Reached <= beat && beat <= sp.Last+Reached

@@ -53,6 +53,41 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 	return story.MakeFocused(r.Timeline, paces, r.Steps, transitions)
 }
 
+// leadIn is how long the picture takes to change from one stop's layout to the next one's, before
+// anything happens in it.
+const leadIn = 0.3
+
+// addLeadIns gives each transition of the lesson's own steps its lead-in.
+func (r *Run) addLeadIns() {
+	if r.Live() || len(r.Steps) == 0 {
+		return
+	}
+	last := r.Steps[len(r.Steps)-1]
+	if r.Forked {
+		last = r.ForkStep
+	}
+	for _, step := range slices.Compact(slices.Clone(r.Steps)) {
+		if step > 0 && step < last {
+			r.Plan.Beats[step-1].Rest += leadIn
+		}
+	}
+}
+
+// Restaging reports whether a moment lies in the rest after a stop, where only the layout changes.
+// It returns that stop's moment and the first one with the next layout.
+func (r *Run) Restaging(beat float32) (from, to float32, ok bool) {
+	i := r.StopAt(beat)
+	if i < 0 || r.Steps[i] == 0 {
+		return 0, 0, false
+	}
+	step := r.Plan.Beats[r.Steps[i]-1]
+	from, to = r.StopBeat(i), step.End()+step.Rest+Reached
+	if i+1 < len(r.Stops) && r.Steps[i+1] == r.Steps[i] {
+		to = r.StopBeat(i + 1)
+	}
+	return from, to, beat > from+Reached && beat < to-Reached
+}
+
 // learnsLeaders reports whether a Metadata response in the steps from < n ≤ to has any news.
 func (r *Run) learnsLeaders(from, to int) bool {
 	for n := from + 1; n <= to; n++ {
@@ -81,6 +116,8 @@ func (a attention) weight(e event.Event) float32 {
 		return namedWeight
 	case !a.draws(e):
 		return 0
+	case e.Kind == event.LimitsRaised && e.Peer == 0: // the leader's line moves
+		return namedWeight
 	case a.inFocus(e), a.screen == "cluster" && e.Kind == event.Appended: // it crosses the stage
 		return namedWeight
 	}
@@ -124,9 +161,12 @@ func (a attention) draws(e event.Event) bool {
 		return network || a.screen == "cluster"
 	case event.Fetched: // the mirror screen shows a follower only as its progress
 		return !mirror || e.Node.Cluster() != e.Peer.Cluster()
-	case event.CleanStarted, event.MapBuilt, event.RecordRemoved, event.RecordKept,
-		event.CleanDone: // the mirror screen draws only the result of a pass
+	case event.RecordRemoved, event.RecordKept: // the mirror screen draws only a pass's result
 		return !mirror
+	case event.CleanStarted, event.MapBuilt, event.CleanDone:
+		return !mirror && a.screen != "replicas"
+	case event.Rolled, event.GroupSwapped: // replicas are drawn without their segments
+		return a.screen != "replicas"
 	case event.FileGone, event.FileSettled:
 		return a.showsFiles()
 	case event.Fenced, event.Unfenced, event.ISRChanged, event.LeaderChanged,

@@ -130,6 +130,18 @@ func (p *Playhead) Settle() {
 	}
 }
 
+// Finish ends a transition that is visibly under way at the stop that it leads to, and reports
+// whether there was one.
+func (p *Playhead) Finish() bool {
+	r := p.Run
+	i := r.StopAt(p.Beat)
+	if !p.aim.on || p.aim.beat <= p.Beat || i >= 0 && p.Beat <= r.StopBeat(i)+3*Reached {
+		return false
+	}
+	p.Settle()
+	return true
+}
+
 // Abandon ends a move that is under way where it is.
 func (p *Playhead) Abandon() { p.aim = aim{} }
 

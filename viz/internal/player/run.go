@@ -64,6 +64,7 @@ func (r *Run) finish() {
 		r.Steps = append(r.Steps, stop.Step)
 	}
 	r.Plan = planOf(r, paces)
+	r.addLeadIns()
 	r.paceClock()
 	r.derived = derived{}
 }

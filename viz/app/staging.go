@@ -1,0 +1,97 @@
+package app
+
+import (
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/morph"
+	"highwater/viz/internal/player"
+	"highwater/viz/internal/timestrip"
+	"highwater/viz/scene"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// staging keeps what all frames of one transition share. Anything but the passing of time drops it.
+type staging struct {
+	shift    float32
+	shiftFor stagedMoment
+
+	ends    [2]draw.Frame // before and after a change of layout
+	endsFor stagedMoment
+}
+
+type stagedMoment struct {
+	run  *player.Run
+	beat float32
+	size draw.Pt
+}
+
+func (st *staging) forget() { st.shiftFor, st.endsFor = stagedMoment{}, stagedMoment{} }
+
+// build draws a moment of the run on screen, and returns what it was drawn from.
+func (s *Session) build(f *draw.Frame, beat float32, size draw.Pt) *view.Input {
+	defer func(now float32) { s.playhead.Beat = now }(s.playhead.Beat)
+	s.playhead.Beat = beat
+	in := s.frameInput(size.X, size.Y)
+	if in.Chrome == Plate {
+		in.Room.LegendRows = s.legendRows(size.X, size.Y)
+	}
+	s.settle(in, size)
+	scene.Build(f, in)
+	return in
+}
+
+// buildAtRest is build for a stop, whose note is drawn only at rest.
+func (s *Session) buildAtRest(f *draw.Frame, stop float32, size draw.Pt) *view.Input {
+	defer func(moving player.Playhead) { s.playhead = moving }(s.playhead)
+	s.playhead.Rest(stop)
+	return s.build(f, s.playhead.Beat, size)
+}
+
+// settle gives a moment between stops the place of the picture at the stop ahead. After the last
+// one, the picture stays where it was there.
+func (s *Session) settle(in *view.Input, size draw.Pt) {
+	r, st := s.run(), &s.output.stage
+	if r.Live() || len(r.Stops) == 0 {
+		return
+	}
+	stop := s.playhead.Clamp(r.StopBeat(min(r.StopAhead(s.playhead.Beat), len(r.Stops)-1)))
+	if max(stop-s.playhead.Beat, s.playhead.Beat-stop) <= player.Reached {
+		return
+	}
+	if key := (stagedMoment{r.Home(), stop, size}); st.shiftFor != key {
+		st.shift, st.shiftFor = s.buildAtRest(new(draw.Frame), stop, size).Room.Shift, key
+	}
+	in.Room.Shift, in.Room.Settled = st.shift, true
+}
+
+// restage draws the way from the picture of one moment to that of the next.
+func (s *Session) restage(f *draw.Frame, from, to float32, size draw.Pt) {
+	st := &s.output.stage
+	if key := (stagedMoment{s.run(), from, size}); st.endsFor != key {
+		s.buildAtRest(&st.ends[0], from, size)
+		s.build(&st.ends[1], to, size)
+		st.endsFor = key
+	}
+	morph.Blend(f, &st.ends[0], &st.ends[1], theme.InOut((s.playhead.Beat-from)/(to-from)))
+}
+
+// noteHandle remembers where a bare figure has drawn its slider, for the status.
+func (s *Session) noteHandle(strip *timestrip.Strip, size draw.Pt) {
+	if !s.figure.IsBare() || strip == nil || strip.Rail.Empty() {
+		s.output.handle = nil
+		return
+	}
+	rail := strip.Rail
+	handle := &Handle{Rail: [4]float32{rail.X / size.X, rail.Y / size.Y, rail.W / size.X,
+		rail.H / size.Y}}
+	for _, tick := range strip.Ticks {
+		handle.Places = append(handle.Places, tick.At)
+	}
+	if old := s.output.handle; old == nil || old.Rail != handle.Rail ||
+		!slices.Equal(old.Places, handle.Places) {
+		s.output.handle, s.output.fresh = handle, false
+		s.output.version++
+	}
+}

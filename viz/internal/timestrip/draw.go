@@ -1,0 +1,291 @@
+package timestrip
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/internal/subject"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// The sizes of a strip, in points.
+const (
+	widthMost = 860
+	margin    = 14
+	// From this width on, a lane's name stands beside it, in a share of the width.
+	besideFrom, nameShare = 600, 0.3
+	barHeight, barThin    = 18, 10 // beside its name, and under it
+	laneGap               = 4
+	textRow, tickRow      = 17, 20
+	handleRadius          = 12
+	signSize              = 4
+	labelGap              = 8
+)
+
+// SlideLine is the command of the handle, which a share of the axis completes.
+const SlideLine = "slide share="
+
+// Height is the room that a strip needs in a width.
+func (s *Strip) Height(width float32) (height float32) {
+	for i := range s.Lanes {
+		height += s.laneHeight(i, width >= besideFrom)
+	}
+	return height + tickRow
+}
+
+// Shortened is the strip without the lanes of its limits.
+func (s *Strip) Shortened() *Strip {
+	s.Lanes = s.Lanes[len(s.Lanes)-1:]
+	return s
+}
+
+func (s *Strip) hasHandle(lane int) bool { return s.Slider != nil && lane == len(s.Lanes)-1 }
+
+func (s *Strip) laneHeight(lane int, beside bool) float32 {
+	switch {
+	case s.hasHandle(lane) && beside:
+		return 2*handleRadius + laneGap
+	case s.hasHandle(lane):
+		return 2*handleRadius + textRow - 2
+	case beside:
+		return barHeight + laneGap
+	}
+	return barThin + textRow + laneGap
+}
+
+type painter struct {
+	ui.Kit
+	*Strip
+	axis   draw.Box // has the left end and the width
+	words  draw.Words
+	beside bool
+}
+
+// Draw paints the strip at the top of a box, in the middle of its width.
+func (s *Strip) Draw(k ui.Kit, b draw.Box) {
+	p := painter{Kit: k, Strip: s, words: k.T.Words(theme.Body), beside: b.W >= besideFrom}
+	b = b.Pad(max((b.W-widthMost)/2, margin), 0)
+	p.axis = b
+	if p.beside {
+		_, p.axis = b.CutLeft(b.W*nameShare, 0)
+	}
+	if s.Slider != nil {
+		p.axis = p.axis.Pad(handleRadius, 0)
+	}
+	var tracks []draw.Box
+	for i := range s.Lanes {
+		var row draw.Box
+		row, b = b.CutTop(s.laneHeight(i, p.beside), 0)
+		tracks = append(tracks, p.lane(i, row))
+	}
+	for i, lane := range s.Lanes {
+		if lane.Limit > 0 {
+			p.limit(lane.Limit, tracks[i:])
+		}
+	}
+	b.H = tickRow
+	p.ticks(b)
+	if s.Slider != nil {
+		p.handle(tracks[len(tracks)-1])
+	}
+}
+
+func (p *painter) x(share float32) float32 { return p.axis.X + float32(share*p.axis.W) }
+
+// lane draws a lane in a row, and returns the box of its bars.
+func (p *painter) lane(i int, row draw.Box) draw.Box {
+	lane, name, height := &p.Lanes[i], draw.Box{}, float32(barHeight)
+	if p.beside {
+		name = draw.B(row.X, row.Y, row.W*nameShare-labelGap, row.H)
+	} else {
+		name, row = row.CutTop(textRow, 0)
+		height = barThin
+	}
+	track := draw.B(p.axis.X, row.Mid().Y-height/2, p.axis.W, height)
+	p.At(draw.Links, func() {
+		p.Rect(track.Pad(0, height/2-0.5), draw.Fill(p.T.Line).MayCross())
+	})
+	end := track.X
+	for _, bar := range lane.Bars {
+		p.bar(bar, track)
+		end = max(end, p.x(bar.To))
+	}
+	for _, m := range lane.Marks {
+		p.mark(m, track)
+	}
+	words := p.words
+	if p.hasHandle(i) {
+		words = words.Bold()
+	}
+	if p.beside {
+		words = words.At(draw.End)
+	}
+	p.At(draw.Labels, func() {
+		_, rest := name.CutLeft(p.name(lane.Name, name, words), labelGap)
+		if p.beside {
+			rest = draw.B(end+labelGap, row.Y, track.Right()-end-labelGap, row.H)
+		}
+		p.details(lane, rest, draw.B(track.X, track.Y, end-track.X, track.H))
+	})
+	p.Hit(draw.Hit{Box: name, Say: strings.Join(append([]string{lane.Name},
+		lane.Details[:min(len(lane.Details), 1)]...), ": ")})
+	return track
+}
+
+// name writes a lane's name, in two lines if it must and can, and returns its width.
+func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
+	const leading = 14
+	words = logview.Fitting(text, b.W, words)
+	if words.Width(text) > b.W && draw.RichHeight(text, words, b.W, leading) <= b.H {
+		b.H += 2 // for the letters that reach below the line
+		p.Rich(b, text, words, leading, draw.RGBA{})
+		return b.W
+	}
+	return p.TextIn(b, text, words)
+}
+
+// details writes the fullest text that fits after the bars or, on a ground of its own, in them.
+func (p *painter) details(lane *Lane, after, bars draw.Box) {
+	for _, text := range lane.Details {
+		width := p.words.Width(text) + 1
+		if width <= after.W {
+			after.W = width
+			p.Rect(after.Pad(-2, 2), draw.Fill(p.T.Paper))
+			p.TextIn(after, text, p.words.In(p.T.Mute))
+			return
+		}
+		if p.beside && width+4*labelGap <= bars.W && len(lane.Marks) < 2 {
+			inside := draw.B(bars.Right()-width-labelGap, bars.Y, width, bars.H)
+			p.Rect(inside.Pad(-4, 1), draw.Fill(p.T.Card).Round(4))
+			p.TextIn(inside.Pad(0, -2), text, p.words)
+			return
+		}
+	}
+}
+
+func (p *painter) bar(bar Bar, track draw.Box) {
+	const widthLeast, radius = 3, 3
+	if bar.Look == Foreseen && bar.To <= bar.From {
+		return
+	}
+	b := draw.B(p.x(bar.From), track.Y, max(p.x(bar.To)-p.x(bar.From), widthLeast), track.H)
+	t := p.T
+	style := [...]draw.Style{
+		Elapsed:  draw.Fill(t.Wood),
+		Allowed:  t.Flight.Style(1.2, 0),
+		Foreseen: draw.Fill(t.Paper).Edged(t.Flight.Edge, 1.2).Dashed(4, 3),
+		Overhang: t.Gone.Style(1.6, 0),
+		Missing:  draw.Fill(t.Paper).Edged(t.Gone.Edge, 1.6).Dashed(4, 3),
+	}[bar.Look]
+	p.At(draw.Boxes, func() {
+		p.Rect(b, style.Round(radius))
+		if bar.Look == Overhang || bar.Look == Missing {
+			p.Hatch(b, radius, t.Gone.Edge)
+		}
+	})
+}
+
+func (p *painter) mark(m Mark, track draw.Box) {
+	ink, b := p.T.Flight.Edge, draw.B(p.x(m.At)-1, track.Y, 2, track.H)
+	if !m.Reached {
+		ink, b = p.T.Mute, b.Pad(0.5, track.H/4)
+	}
+	p.At(draw.Boxes, func() { p.Rect(b, draw.Fill(ink).MayCross()) })
+}
+
+// limit draws a line down the tracks. Where names stand between them, it passes behind those.
+func (p *painter) limit(share float32, tracks []draw.Box) {
+	if p.beside {
+		tracks = []draw.Box{tracks[0].Join(tracks[len(tracks)-1])}
+	}
+	p.At(draw.Boxes, func() {
+		for _, track := range tracks {
+			p.Rect(draw.B(p.x(share)-1, track.Y-2, 2, track.H+6), draw.Fill(p.T.Ink).MayCross())
+		}
+	})
+}
+
+// ticks labels as many ticks as fit: the value in effect, the ends, those at which the outcome
+// changes, and then the rest.
+func (p *painter) ticks(row draw.Box) {
+	if len(p.Ticks) == 0 {
+		return
+	}
+	var order []int
+	if p.Slider != nil && p.Slider.Ready {
+		order = append(order, p.Slider.At)
+	}
+	order = append(order, 0, len(p.Ticks)-1)
+	for i := 1; i < len(p.Ticks); i++ {
+		if p.Ticks[i].Tone != p.Ticks[i-1].Tone {
+			order = append(order, i-1, i)
+		}
+	}
+	for i := range p.Ticks {
+		order = append(order, i)
+		p.At(draw.Boxes, func() {
+			p.Rect(draw.B(p.x(p.Ticks[i].At)-0.5, row.Y-2, 1, 4), draw.Fill(p.T.Mute))
+		})
+	}
+	var taken []draw.Box
+	for rank, i := range order {
+		tick, words := p.Ticks[i], p.words.In(p.T.Mute)
+		if rank == 0 && p.Slider != nil && p.Slider.Ready {
+			words = p.words.Bold()
+		}
+		sign := float32(0)
+		if tick.Tone != subject.Plain {
+			sign = 2*signSize + 4
+		}
+		width := words.Width(tick.Label) + sign + 1
+		b := draw.B(min(max(p.x(tick.At)-width/2, row.X), row.Right()-width), row.Y+3, width,
+			row.H-3)
+		if slices.ContainsFunc(taken, func(o draw.Box) bool { return !o.Meet(b).Empty() }) {
+			continue
+		}
+		taken = append(taken, b.Pad(-labelGap/2, 0))
+		p.At(draw.Labels, func() {
+			p.sign(tick.Tone, draw.P(b.X+signSize, b.Mid().Y))
+			p.TextIn(draw.B(b.X+sign, b.Y, b.W-sign, b.H), tick.Label, words)
+		})
+	}
+}
+
+// sign tells a tone by its shape: a tick, a triangle or a cross.
+func (p *painter) sign(tone subject.Tone, c draw.Pt) {
+	const r, stroke = signSize, 2
+	switch tone {
+	case subject.Good:
+		p.Line(draw.Edge(p.T.Live.Edge, stroke), draw.P(c.X-r, c.Y), draw.P(c.X-1, c.Y+r-1),
+			draw.P(c.X+r, c.Y-r))
+	case subject.Warn:
+		p.Triangle(draw.P(c.X, c.Y-r), draw.Up, 2*r, draw.Fill(p.T.Wait.Edge))
+	case subject.Bad:
+		cross := draw.Edge(p.T.Gone.Edge, stroke)
+		p.Line(cross, draw.P(c.X-r, c.Y-r), draw.P(c.X+r, c.Y+r))
+		p.Line(cross, draw.P(c.X-r, c.Y+r), draw.P(c.X+r, c.Y-r))
+	}
+}
+
+func (p *painter) handle(track draw.Box) {
+	const reach, arrow = 44, 4 // the height that takes a finger; the size of the two arrows
+	p.Rail = draw.B(track.X, track.Mid().Y-reach/2, track.W, reach)
+	if !p.Slider.Ready {
+		return
+	}
+	c, ink := draw.P(p.x(p.Ticks[p.Slider.At].At), track.Mid().Y), draw.Edge(p.T.Ink, 1.6)
+	beyond := 2 * handleRadius / track.W // the handle stands out at both ends
+	p.At(draw.UI, func() {
+		p.Circle(c, handleRadius-1, draw.Fill(p.T.Card).Edged(p.T.Ink, 2.2))
+		for _, side := range []float32{-1, 1} {
+			base := c.X + float32(side*2)
+			p.Line(ink, draw.P(base, c.Y-arrow), draw.P(base+float32(side*arrow), c.Y),
+				draw.P(base, c.Y+arrow))
+		}
+		p.Hit(draw.Hit{Box: p.Rail.Pad(-handleRadius, 0), Line: SlideLine, Say: p.Slider.Label,
+			Drag: draw.DragX, Lo: -beyond / 2, Hi: 1 + beyond/2})
+	})
+}
