@@ -209,7 +209,7 @@ func (r *Race) attempts(v *interval.Interval) string {
 
 // details tells how long an interval is up to a time, and the config that decides it.
 func (r *Race) details(v *interval.Interval, end api.Time) []string {
-	length := i18n.Duration(r.Lang, twoUnits(api.Span(end-v.From.At)).MS())
+	length := i18n.Duration(r.Lang, rounded(api.Span(end-v.From.At)).MS())
 	switch {
 	case v.Config == "", v.MarksMax > 0, !r.showsEnd(v):
 		return []string{length}
@@ -222,9 +222,12 @@ func (r *Race) details(v *interval.Interval, end api.Time) []string {
 	return []string{length + " · " + v.Config, length}
 }
 
-// twoUnits rounds a time, so that a growing one can be read.
-func twoUnits(span api.Span) api.Span {
-	for _, unit := range []api.Span{api.Day, api.Hour, api.Minute, api.Second} {
+// rounded leaves one unit of a time, so that a growing one can be read.
+func rounded(span api.Span) api.Span {
+	if span >= 5*api.Day { // people count the days that are over
+		return span - span%api.Day
+	}
+	for _, unit := range []api.Span{api.Hour, api.Minute, api.Second} {
 		if span >= 5*unit {
 			return (span + unit/2) / unit * unit
 		}
