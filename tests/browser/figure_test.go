@@ -63,8 +63,8 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 	assert.Less(t, p.box("#f").Y, 900.0, "the link shows its figure")
 	assert.Equal(t, []string{"deleted", "first-pass", "forgotten", "hole"},
 		eval[[]string](p, `heard.find((m) => m.id === "f").stops`))
-	assert.Equal(t, eval[float64](p, `part("f", "svg").viewBox.baseVal.height`),
-		eval[float64](p, `part("f", ".box").offsetHeight`), "the height follows the content")
+	p.await("the height of the content",
+		`part("f", "svg").viewBox.baseVal.height === part("f", ".box").offsetHeight`)
 	assert.Equal(t, 1, eval[int](p, frameCount))
 	assert.Equal(t, "<b>K</b> stays", eval[string](p, `part("f", ".caption").innerText`))
 	assert.Regexp(t, `/en/deleted-comes-back/#lesson=[a-z-]+&variant=kafka&rename=alice%3DK&`+
