@@ -11,14 +11,14 @@ import (
 // assertOnScreen checks that elements are wholly inside the window, with nothing over them.
 func (p *tab) assertOnScreen(selector string) {
 	p.t.Helper()
-	assert.True(p.t, eval[bool](p, fmt.Sprintf(`(() => {
+	p.await(selector+" on screen", fmt.Sprintf(`(() => {
 		const all = [...document.querySelectorAll(%q)];
 		return all.length > 0 && all.every((e) => {
 			const r = e.getBoundingClientRect();
 			return r.x >= 0 && r.y >= 0 && r.right <= innerWidth && r.bottom <= innerHeight &&
 				e.contains(document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2));
 		});
-	})()`, selector)), selector)
+	})()`, selector))
 }
 
 func (p *tab) clickMenuItem(id string) {

@@ -100,7 +100,7 @@ func TestAnEmbeddedFigureShowsItsControlsOnRequest(t *testing.T) {
 	assert.LessOrEqual(t, len(eval[[]string](p, visibleControls)), 8)
 	p.resize(setup{w: 760, h: 660})
 	assert.LessOrEqual(t, len(eval[[]string](p, visibleControls)), 10)
-	p.clickAndWait("#experiment")
+	p.experiment()
 	p.assertOnScreen("#action-bar button, #undo, #share, #speed, #buttons .play, #more")
 	p.open("en/compaction/#at=pass&ui=lab")
 	p.assertOnScreen("#action-bar button, #undo, #share, #speed, #buttons .play")
