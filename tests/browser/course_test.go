@@ -26,16 +26,16 @@ func TestALearnerPredictsCuresAndCauses(t *testing.T) {
 			p.await("both runs",
 				`document.getElementById("stage").innerHTML.includes("LogAppendTime")`)
 			p.clickAndWait("#buttons .next")
-			assert.Equal(t, "free", status[string](p, "stop"), "Next passes the advice")
-			assert.False(t, p.visible("#cure"))
+			assertStatus(p, "free", "stop", "Next passes the advice")
+			p.assertHidden("#cure")
 			for hints := range 3 {
-				assert.Equal(t, hints, eval[int](p, `document.querySelectorAll("#goals p").length`))
+				assertValue[int](p, hints, `document.querySelectorAll("#goals p").length`)
 				p.clickAndWait(`[data-key="hint-free"]`)
 			}
 			p.clickAndWait(`#goals [data-say="do jump 1h"]`)
 			p.clickAndWait(`#goals [data-say="do produce app visits"]`)
 			assert.Contains(t, p.text("#caption"), "opened a new segment")
-			assert.True(t, p.visible("#goals .done"))
+			p.assertVisible("#goals .done")
 		})
 	}
 }

@@ -130,7 +130,7 @@ func TestWrongNamesAreReported(t *testing.T) {
 	shown("absent", "nothing")
 	p.awaitError("f", "show=nonsense") // at a stop that has an alert of its own
 	assert.Empty(t, eval[string](p, `part("f", "[role=alert]").innerText`), "over its still")
-	assert.True(t, p.visible("#f img"))
+	p.assertVisible("#f img")
 	p.awaitError("player", "at=bakc")
 	p.do(`f.removeAttribute("show"); f.setAttribute("lesson", "nothing")`)
 	shown("f", "nothing")
@@ -150,7 +150,7 @@ func TestFiguresUnderAStrictPolicy(t *testing.T) {
 		`<script src="`+siteURL+`embed.js"></script>`+figureTag("f", `ui="bare" at="hole"`)+
 			figureTag("player", `at="hole"`)))
 	p.await("both figures", `f.ready && player.ready`)
-	assert.Equal(t, 40, eval[int](p, `part("f", ".row").offsetHeight`), "its styles apply")
+	assertValue[int](p, 40, `part("f", ".row").offsetHeight`, "its styles apply")
 	assert.Contains(t, eval[string](p, `player.querySelector("img").alt`), "roker 3")
 }
 
@@ -169,7 +169,7 @@ func TestVisibleSlideRunsAndKeysReachTheDeck(t *testing.T) {
 	}
 	p := hostPage(t, setup{w: 900, h: 700, media: reducedMotion()}, deck)
 	p.awaitStop("a", "production")
-	assert.False(t, eval[bool](p, `b.ready`), "an invisible figure has started")
+	assertValue(p, false, `b.ready`, "an invisible figure has started")
 	require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(880, 100)))
 	p.press(kb.PageDown)
 	p.awaitStop("a", "free")
@@ -179,12 +179,12 @@ func TestVisibleSlideRunsAndKeysReachTheDeck(t *testing.T) {
 	p.do(`part("b", ".row [role=slider]").focus()`)
 	p.press(kb.ArrowRight)
 	p.awaitStop("b", "back")
-	assert.False(t, eval[bool](p, `c.ready`), "the slider's key turned the slide")
+	assertValue(p, false, `c.ready`, "the slider's key turned the slide")
 	p.press(kb.ArrowRight)
 	p.awaitStop("c", "hole")
 	p.do(`part("c", ".row [role=slider]").focus()`)
 	p.press(kb.PageDown)
 	p.awaitStop("d", "hole")
-	assert.Equal(t, 1, eval[int](p, `[a, b, c, d].filter((f) => f.ready).length`))
-	assert.Equal(t, 1, eval[int](p, frameCount), "the bare figures share a simulator")
+	assertValue[int](p, 1, `[a, b, c, d].filter((f) => f.ready).length`)
+	assertValue[int](p, 1, frameCount, "the bare figures share a simulator")
 }

@@ -40,8 +40,8 @@ func TestWithoutWebGL(t *testing.T) {
 	assert.NotEqual(t, before, eval[string](p, `document.getElementById("still").innerHTML`))
 
 	twin := mirror(t, "lesson compaction", fmt.Sprint("seek ", step+1)).Status()
-	assert.Equal(t, twin.Caption, status[string](p, "caption"))
-	assert.Equal(t, twin.Description, status[string](p, "description"))
+	assertStatus(p, twin.Caption, "caption")
+	assertStatus(p, twin.Description, "description")
 
 	// The page takes the form of its new size, although the engine must not hear of it.
 	require.Equal(t, "full", eval[string](p, "document.documentElement.dataset.form"))
@@ -66,13 +66,13 @@ func TestContextLost(t *testing.T) {
 	p.do(lose)
 	p.await("a new page", `!window.old && `+loaded)
 	p.atRest()
-	assert.Equal(t, want, eval[string](p, `JSON.stringify([highwater.last.lesson,
+	assertValue(p, want, `JSON.stringify([highwater.last.lesson,
 		highwater.last.step, highwater.last.steps, highwater.last.caption,
-		highwater.last.fork.lines])`))
+		highwater.last.fork.lines])`)
 
 	p.do(lose)
 	p.await("the picture as a document", `document.querySelector("#still svg")`)
-	assert.True(t, eval[bool](p, "window.old"), "it does not load again and again")
+	assertValue(p, true, "window.old", "it does not load again and again")
 	step := status[int](p, "step")
 	p.say("back")
 	p.await("a step", fmt.Sprintf("highwater.last.step === %d", step-1))
@@ -113,7 +113,7 @@ func TestFailures(t *testing.T) {
 			said := eval[string](p, `document.getElementById("failure-text").textContent`)
 			assert.Contains(t, said, a.says)
 			assert.NotContains(t, said, "`")
-			assert.True(t, eval[bool](p, `document.getElementById("retry").offsetHeight > 0`))
+			assertValue(p, true, `document.getElementById("retry").offsetHeight > 0`)
 			link := eval[string](p, `document.getElementById("failure-link").href`)
 			assert.True(t, strings.HasSuffix(link, "#lesson=compaction&at=5"), link)
 		})
@@ -168,6 +168,6 @@ func TestProgramEnds(t *testing.T) {
 	p.await("a sentence", `!document.getElementById("failure").hidden`)
 	assert.Contains(t, eval[string](p, `document.getElementById("failure-text").textContent`),
 		"Симулятор остановился")
-	assert.True(t, eval[bool](p, `document.querySelector("#poster img").offsetHeight > 0`),
+	assertValue(p, true, `document.querySelector("#poster img").offsetHeight > 0`,
 		"the poster stays")
 }

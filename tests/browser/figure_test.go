@@ -59,14 +59,14 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 	history := eval[int](p, "history.length")
 	p.click("#link") // the nearer figure lacks the stop
 	p.awaitStop("f", "first-pass")
-	assert.Equal(t, history, eval[int](p, "history.length"))
+	assertValue[int](p, history, "history.length")
 	assert.Less(t, p.box("#f").Y, 900.0, "the link shows its figure")
-	assert.Equal(t, []string{"deleted", "first-pass", "forgotten", "hole"},
-		eval[[]string](p, `heard.find((m) => m.id === "f").stops`))
+	assertValue(p, []string{"deleted", "first-pass", "forgotten", "hole"},
+		`heard.find((m) => m.id === "f").stops`)
 	p.await("the height of the content",
 		`part("f", "svg").viewBox.baseVal.height === part("f", ".box").offsetHeight`)
-	assert.Equal(t, 1, eval[int](p, frameCount))
-	assert.Equal(t, "<b>K</b> stays", eval[string](p, `part("f", ".caption").innerText`))
+	assertValue[int](p, 1, frameCount)
+	assertValue(p, "<b>K</b> stays", `part("f", ".caption").innerText`)
 	assert.Regexp(t, `/en/deleted-comes-back/#lesson=[a-z-]+&variant=kafka&rename=alice%3DK&`+
 		`at=first-pass&lang=en$`, eval[string](p, `part("f", "a").href`))
 	assert.Contains(t, eval[string](p, `part("f", "[role=img]").ariaLabel`), "roker")
@@ -81,7 +81,7 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 	p.await("the parameter", `lastMoment("f").link.includes("set.retain=259200000")`)
 	p.do(`f.say({ moment: "back" })`)
 	p.awaitError("f", "deleted, first-pass")
-	assert.Equal(t, 1, eval[int](p, `heard.filter((m) => m.id === "other" && m.link).length`),
+	assertValue[int](p, 1, `heard.filter((m) => m.id === "other" && m.link).length`,
 		"it plays although motion is reduced")
 	p.do(`document.documentElement.lang = "en"`)
 	p.axe("bare figures")
@@ -100,7 +100,7 @@ func TestBareFigureInAnArticle(t *testing.T) {
 		p.await(id+" to play", `heard.some((m) => m.id === "`+id+`" && m.stop === "hole")`)
 	}
 	p.awaitStop("c", "back")
-	assert.True(t, eval[bool](p, `["a", "b", "c"].every((id) => part(id, ".drawn"))`))
+	assertValue(p, true, `["a", "b", "c"].every((id) => part(id, ".drawn"))`)
 	p.assertNoSimulator()
 	assert.Empty(t, eval[[]float64](p, "shifts"))
 	still := p.box("#a img")
@@ -113,8 +113,8 @@ func TestBareFigureInAnArticle(t *testing.T) {
 	p.await("the dark theme", `lastMoment("a").link.includes("theme=dark") &&
 		a.querySelector("img").currentSrc === a.querySelectorAll("source")[2].srcset`)
 	assert.Equal(t, color.RGBA{0x10, 0x20, 0x30, 0xff}, p.colourAt(still.X+still.W-2, still.Y+2))
-	assert.Equal(t, "rgb(255, 128, 0)",
-		eval[string](p, `getComputedStyle(part("a", "button"), "::after").backgroundColor`))
+	assertValue(p, "rgb(255, 128, 0)",
+		`getComputedStyle(part("a", "button"), "::after").backgroundColor`)
 	assert.Equal(t, []string{eval[string](p, `a.querySelector("img").src.split("/").pop()`)},
 		p.onPaper("a"))
 
@@ -131,10 +131,10 @@ func TestBareFigureInAnArticle(t *testing.T) {
 	recorded := eval[[]string](p, picture)
 	p.do(`heard.length = 0; a.say({ do: "pause" }); b.setAttribute("rename", "alice=K")`)
 	p.awaitStop("a", "hole")
-	assert.Equal(t, recorded, eval[[]string](p, picture))
+	assertValue[[]string](p, recorded, picture)
 	p.do(`b.scrollIntoView()`)
 	p.await("the new name", `lastMoment("b")?.link.includes("rename=")`)
-	assert.Equal(t, 1, eval[int](p, frameCount))
+	assertValue[int](p, 1, frameCount)
 }
 
 func TestBareLinkOpensAFigure(t *testing.T) {

@@ -29,8 +29,8 @@ func TestFilesSayWhetherTheTextWasCopied(t *testing.T) {
 	p.touch("Copy as text")
 	p.await("the failure", drawn+`.includes("Could not copy")`)
 	assert.NotContains(t, eval[string](p, drawn), "Copied.")
-	assert.Equal(t, written, eval[string](p, `(({ value, selectionStart, selectionEnd }) =>
-		value.slice(selectionStart, selectionEnd))(document.activeElement)`))
+	assertValue(p, written, `(({ value, selectionStart, selectionEnd }) =>
+		value.slice(selectionStart, selectionEnd))(document.activeElement)`)
 	p.look("files-copy-by-hand")
 	p.click("#by-hand button")
 	p.await("the dialog closes", `!document.getElementById("by-hand").open`)

@@ -35,7 +35,7 @@ func TestFirstScreenOfTheSandbox(t *testing.T) {
 		assert.Subset(t, controls, []string{"menu * add", "menu * scenarios", "Time"})
 
 		if size.w < 1024 {
-			assert.Equal(t, "Try an incident", v.text("#incident-open"))
+			v.assertText("Try an incident", "#incident-open")
 			v.clickAndWait("#incident-open")
 		}
 		v.assertOnScreen("#starters button")
@@ -43,14 +43,14 @@ func TestFirstScreenOfTheSandbox(t *testing.T) {
 		v.click("#starters [data-key=lose-writes]")
 		v.await("the loss", "highwater.last.incident.damage.length && highwater.last.playing")
 		v.assertOnScreen("#stage, #undo")
-		assert.False(t, v.visible("#starters"))
+		v.assertHidden("#starters")
 		v.click("#undo")
 		v.await("the incidents", "highwater.last.incident.starters?.length === 3")
 
 		if size.touch {
 			v.fromMenu("#menu-console")
 		} else {
-			assert.Equal(t, "Console", v.text("#more"))
+			v.assertText("Console", "#more")
 			v.click("#more")
 		}
 		v.assertOnScreen("#line")

@@ -141,7 +141,7 @@ func TestMorePanel(t *testing.T) {
 	require.False(t, eval[bool](p, hidden))
 	p.click("#more")
 	require.True(t, eval[bool](p, hidden))
-	assert.Equal(t, "true", eval[string](p, `document.getElementById("more").ariaExpanded`))
+	assertValue(p, "true", `document.getElementById("more").ariaExpanded`)
 	p.press("\x1b")
 	require.False(t, eval[bool](p, hidden))
 	assert.Equal(t, "more", p.focused())

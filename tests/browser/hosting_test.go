@@ -157,7 +157,7 @@ func TestFigureOnAPlainHost(t *testing.T) {
 
 	p.visit(site.root + "en/compaction/#at=pass&ui=figure#?secret=WordPress")
 	p.await("a figure", loaded+` && document.documentElement.dataset.form === "figure"`)
-	assert.Equal(t, "pass", status[string](p, "stop"))
+	assertStatus(p, "pass", "stop")
 }
 
 func TestRedeployReachesReturningReaders(t *testing.T) {

@@ -18,9 +18,9 @@ func TestTheStageTakesTheScreen(t *testing.T) {
 	p.look("full")
 	b := p.box("#stage")
 	assert.Greater(t, b.W*b.H, 1440*900*2/3.0)
-	assert.Equal(t, "20px", eval[string](p,
-		`getComputedStyle(document.getElementById("caption")).fontSize`))
-	assert.False(t, eval[bool](p, `document.getElementById("drawer").checkVisibility()`))
+	assertValue(p, "20px",
+		`getComputedStyle(document.getElementById("caption")).fontSize`)
+	assertValue(p, false, `document.getElementById("drawer").checkVisibility()`)
 	p.experiment().click("#more")
 	p.await("the tables", `document.getElementById("tables").checkVisibility()`)
 	p.look("drawer")
@@ -34,7 +34,7 @@ func TestSoftwareGL(t *testing.T) {
 	p.atRest()
 	require.False(t, eval[bool](p, `!!document.querySelector("canvas")`))
 	require.Contains(t, p.text("#still"), "alice")
-	assert.True(t, eval[bool](p, `document.getElementById("notice").hidden`))
+	assertValue(p, true, `document.getElementById("notice").hidden`)
 	p.assertIdle()
 	turns := eval[int](p, "highwater.turns()")
 	p.say("next")
@@ -91,7 +91,7 @@ func TestAnAnswer(t *testing.T) {
 			return r.top >= 0 && r.bottom <= t.top + 1;
 		})()`
 		p.look("ask-" + name)
-		assert.True(t, eval[bool](p, seen), "%s: the question is in sight", name)
+		assertValue(p, true, seen, "%s: the question is in sight", name)
 		p.do(`document.querySelector("#question .pills button").click()`)
 		p.await("the next stop", `highwater.last.stop !== "guess" && !highwater.last.playing`)
 		p.assertOnScreen("#verdict")
@@ -99,10 +99,10 @@ func TestAnAnswer(t *testing.T) {
 		p.say("seek stop=guess")
 		p.await("the answer", "highwater.last.question?.answered")
 		p.look("answer-" + name)
-		assert.True(t, eval[bool](p, seen), "%s: the answer is in sight", name)
+		assertValue(p, true, seen, "%s: the answer is in sight", name)
 		assert.Contains(t, eval[string](p, `getComputedStyle(
 			document.querySelector("#question .right"), "::before").content`), "✓")
-		assert.True(t, eval[bool](p, `(() => {
+		assertValue(p, true, `(() => {
 			const c = document.getElementById("caption");
 			const t = document.getElementById("transport").getBoundingClientRect();
 			const { answers, reveal } = highwater.last.question;
@@ -110,7 +110,7 @@ func TestAnAnswer(t *testing.T) {
 			return reply !== "" && c.textContent.replace("\n", "") ===
 				(reply + reveal).replace(/[\x60*]/g, "") &&
 				c.getBoundingClientRect().bottom <= t.top;
-		})()`), "%s: the explanation is in sight", name)
+		})()`, "%s: the explanation is in sight", name)
 		p.await("the announcement", `document.getElementById("live").textContent.length > 30`)
 		p.click("#buttons .next")
 		p.await("the way on", "!highwater.last.question")
@@ -136,13 +136,13 @@ func TestFocusStays(t *testing.T) {
 	})()`)
 	p.say("select accounts-0/b1/8.log")
 	p.await("the files marked", `document.querySelector("#tables .files [aria-pressed=true]")`)
-	assert.Equal(t, name, eval[string](p, "document.activeElement.textContent"))
+	assertValue(p, name, "document.activeElement.textContent")
 	p.click("#tables summary")
 	p.await("closed", `!document.querySelector("#tables details").open`)
 	p.say("back")
 	p.atRest()
-	assert.False(t, eval[bool](p, `document.querySelector("#tables details").open`))
-	assert.Equal(t, "SUMMARY", eval[string](p, "document.activeElement.tagName"))
+	assertValue(p, false, `document.querySelector("#tables details").open`)
+	assertValue(p, "SUMMARY", "document.activeElement.tagName")
 }
 
 // TestFewStopsForTheKeyboard: the transport comes soon after the picture, and the whole page is
@@ -209,11 +209,11 @@ func TestForcedColours(t *testing.T) {
 	p := newTab(t, setup{media: map[string]string{"forced-colors": "active"}}).open(lesson)
 	p.experiment().atRest()
 	p.look("forced")
-	assert.True(t, eval[bool](p, `(() => {
+	assertValue(p, true, `(() => {
 		const b = document.querySelector("#buttons .play");
 		const fill = getComputedStyle(b.querySelector("svg")).fill;
 		return fill === getComputedStyle(b).color && fill !== getComputedStyle(b).backgroundColor;
-	})()`))
+	})()`)
 }
 
 // TestTheNextLesson: at the end there is a way on; the address is that of the new lesson's own
@@ -227,11 +227,11 @@ func TestTheNextLesson(t *testing.T) {
 	p.click("#next a")
 	p.await("the next lesson", fmt.Sprintf("highwater.last.lesson === %q", next))
 	p.atRest()
-	assert.Equal(t, "/ru/"+next+"/", eval[string](p, "location.pathname"))
+	assertValue(p, "/ru/"+next+"/", "location.pathname")
 	p.do("history.back()")
 	p.await("the lesson before", `highwater.last.lesson === "compaction"`)
 	p.atRest()
-	assert.Equal(t, "/ru/compaction/", eval[string](p, "location.pathname"))
+	assertValue(p, "/ru/compaction/", "location.pathname")
 	p.fromMenu(`#around [data-key="before"]`)
 	p.await("the one before that", `highwater.last.lesson !== "compaction"`)
 }

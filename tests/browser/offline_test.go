@@ -89,14 +89,14 @@ func TestWithoutANetwork(t *testing.T) {
 	h.Close()
 	p.expect(".svg") // pictures are not kept
 	assert.Equal(t, first, open("/ru/transactions/"))
-	assert.Equal(t, "transactions", status[string](p, "lesson"))
+	assertStatus(p, "transactions", "lesson")
 	p.say("next")
 	p.atRest()
 	open("/ru/failover/own/") // the address that Share gives
-	assert.Equal(t, "own", status[string](p, "stop"))
+	assertStatus(p, "own", "stop")
 	p.visit(site + "/ru/routes/basics/")
-	assert.Equal(t, "ru /ru/routes/basics/ true", eval[string](p, `[document.documentElement.lang,
-		location.pathname, /[а-я]/.test(document.querySelector("h1").textContent)].join(" ")`))
+	assertValue(p, "ru /ru/routes/basics/ true", `[document.documentElement.lang,
+		location.pathname, /[а-я]/.test(document.querySelector("h1").textContent)].join(" ")`)
 	p.visit(site + "/")
 	p.await("the front door", `document.querySelector(".cards [data-lesson]")`)
 }

@@ -36,9 +36,9 @@ func TestClick(t *testing.T) {
 	p.visit(address)
 	p.await("first picture", loaded)
 	p.atRest()
-	assert.Equal(t, start+1, status[int](p, "step"))
-	assert.Equal(t, "compaction", status[string](p, "lesson"))
-	assert.Equal(t, caption, eval[string](p, `document.getElementById("caption").textContent`))
+	assertStatus[int](p, start+1, "step")
+	assertStatus(p, "compaction", "lesson")
+	assertValue(p, caption, `document.getElementById("caption").textContent`)
 }
 
 // TestKeys: the keys act while the figure has the focus, by where they lie and not by what they
@@ -76,9 +76,9 @@ func TestKeys(t *testing.T) {
 	p.press(kb.ArrowLeft)
 	p.press("l")
 	p.press(" ")
-	assert.Equal(t, "l ", eval[string](p, `document.getElementById("line").value`))
+	assertValue(p, "l ", `document.getElementById("line").value`)
 	p.atRest()
-	assert.Equal(t, at, status[float64](p, "beat"))
+	assertStatus[float64](p, at, "beat")
 }
 
 // TestRange: the range input is the playhead: dragged both ways, and moved by keys.
@@ -127,14 +127,14 @@ func TestLanguage(t *testing.T) {
 		s.dispatchEvent(new Event("change", { bubbles: true }));
 	})()`)
 	p.await("English", `highwater.last.lang === "en"`)
-	assert.Equal(t, "en", eval[string](p, "document.documentElement.lang"))
+	assertValue(p, "en", "document.documentElement.lang")
 	assert.NotRegexp(t, `[а-яё]`, eval[string](p, words))
-	assert.Equal(t, step, status[int](p, "step"))
+	assertStatus[int](p, step, "step")
 	p.atRest()
 	assert.Contains(t, eval[string](p, "location.hash"), "lang=en")
 
 	q := newTab(t, setup{}).open("#lesson=compaction&lang=ru")
-	assert.Equal(t, "ru", status[string](q, "lang"))
+	assertStatus(q, "ru", "lang")
 }
 
 // TestTheme: by the system, live, and by link against it.
@@ -142,7 +142,7 @@ func TestTheme(t *testing.T) {
 	const paper = `getComputedStyle(document.body).backgroundColor`
 	p := newTab(t, setup{media: map[string]string{"prefers-color-scheme": "dark"}})
 	p.open(lesson + "#lesson=compaction&theme=light")
-	assert.False(t, status[bool](p, "dark"))
+	assertStatus(p, false, "dark")
 	day := eval[string](p, paper)
 
 	p.say("theme auto")
@@ -150,7 +150,7 @@ func TestTheme(t *testing.T) {
 	assert.NotEqual(t, day, eval[string](p, paper))
 
 	p.prefer("light")
-	assert.Equal(t, day, eval[string](p, paper))
+	assertValue(p, day, paper)
 }
 
 // TestReducedMotion: the same stops without motion, by the system and by link.
@@ -169,11 +169,11 @@ func TestReducedMotion(t *testing.T) {
 			p.say("next")
 			p.atRest()
 		}
-		assert.Equal(t, status[int](full, "step"), status[int](less, "step"))
-		assert.Equal(t, status[string](full, "caption"), status[string](less, "caption"))
+		assertStatus[int](less, status[int](full, "step"), "step")
+		assertStatus(less, status[string](full, "caption"), "caption")
 	}
 	full.follow("#lesson=compaction&motion=none")
-	assert.True(t, status[bool](full, "reduced"))
+	assertStatus(full, true, "reduced")
 }
 
 // TestConsole: a line, its answer, a wrong line with what would be right, and the lines before.
@@ -190,11 +190,11 @@ func TestConsole(t *testing.T) {
 	enter("stepp")
 	wrong := eval[string](p, `document.getElementById("answer").textContent`)
 	assert.Contains(t, wrong, "step", "it says what would be right")
-	assert.Equal(t, "true", eval[string](p, `document.getElementById("line").ariaInvalid`))
+	assertValue(p, "true", `document.getElementById("line").ariaInvalid`)
 	p.press(kb.ArrowUp)
-	assert.Equal(t, "stepp", eval[string](p, `document.getElementById("line").value`))
+	assertValue(p, "stepp", `document.getElementById("line").value`)
 	p.press(kb.ArrowUp)
-	assert.Equal(t, "help step", eval[string](p, `document.getElementById("line").value`))
+	assertValue(p, "help step", `document.getElementById("line").value`)
 	p.press(kb.ArrowDown)
 	p.press(kb.ArrowDown)
 	assert.Empty(t, eval[string](p, `document.getElementById("line").value`))
@@ -268,7 +268,7 @@ func TestTranscript(t *testing.T) {
 	require.Equal(t, "compaction", at.Get("lesson"))
 	p.click("#transcript li:first-child a")
 	p.await("the first step", `highwater.last.transcript[0].current`)
-	assert.Equal(t, 1, eval[int](p, current))
+	assertValue[int](p, 1, current)
 }
 
 // TestDamagedLinks open the nearest sensible thing and say what could not be read.

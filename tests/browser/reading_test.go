@@ -26,7 +26,7 @@ const cutText = `["now", "deeds"].filter((id) => {
 
 func (p *tab) visible(selector string) bool {
 	p.t.Helper()
-	return eval[bool](p, fmt.Sprintf(`!!document.querySelector(%q)?.checkVisibility()`, selector))
+	return eval[bool](p, visibility(selector))
 }
 
 func (p *tab) text(selector string) string {
@@ -60,12 +60,12 @@ func TestAReaderSeesFewControls(t *testing.T) {
 					assert.LessOrEqual(t, len(controls), size.most, "%s: %q", at, controls)
 					assert.Subset(t, controls, []string{"Назад", "Далее", "playhead", "experiment"})
 					assert.Equal(t, !p.visible("#question .asked"), p.visible("#caption"), at)
-					assert.False(t, p.visible("#heading"), "%s: Next has led to advice", at)
+					p.assertHidden("#heading", "%s: Next has led to advice", at)
 					assert.Empty(t, eval[[]string](p, cutText), at)
 					p.clickAndWait("#buttons .next")
 				}
 				assert.NotEmpty(t, status[string](p, "headline"), id)
-				assert.False(t, p.visible("#action-bar"), "a task offers its own actions")
+				p.assertHidden("#action-bar", "a task offers its own actions")
 				if size.touch { // the task's picture comes first, and the takeaway needs scrolling
 					p.assertOnScreen("#caption, #goals button")
 				} else {
@@ -85,7 +85,7 @@ func TestControlsAppearOnRequestAndAfterAnAction(t *testing.T) {
 	p.assertOnScreen(all)
 	assert.Equal(t, next, p.box("#buttons .next"), "Next stays under the pointer")
 	p.clickAndWait("#experiment")
-	assert.False(t, p.visible("#undo"))
+	p.assertHidden("#undo")
 
 	p.atRest()
 	p.point(mirror(t, "lesson deleted-comes-back", "seek stop=back"), "select b1")
@@ -104,12 +104,12 @@ func TestAnEmbeddedFigureShowsItsControlsOnRequest(t *testing.T) {
 	p.assertOnScreen("#action-bar button, #undo, #share, #speed, #buttons .play, #more")
 	p.open("en/compaction/#at=pass&ui=lab")
 	p.assertOnScreen("#action-bar button, #undo, #share, #speed, #buttons .play")
-	assert.False(t, p.visible("#experiment"))
+	p.assertHidden("#experiment")
 }
 
 func TestStopsAndChoicesWhileReading(t *testing.T) {
 	p := warm(t, setup{}, "en/retention/#at=written&motion=none")
-	assert.False(t, p.visible("#caption-choices"))
+	p.assertHidden("#caption-choices")
 	x, y := p.box("#ticks span:nth-child(7)").mid()
 	p.drag([][2]float64{{x + 20, y}}, func(int) {})
 	p.await("the nearest stop", `highwater.last.stop === "size"`)
@@ -117,8 +117,8 @@ func TestStopsAndChoicesWhileReading(t *testing.T) {
 	caption := p.text("#caption")
 	p.clickAndWait("#caption-choices [aria-pressed=false]")
 	assert.NotEqual(t, caption, p.text("#caption"))
-	assert.Equal(t, "size", status[string](p, "stop"))
-	assert.False(t, p.visible("#undo"))
+	assertStatus(p, "size", "stop")
+	p.assertHidden("#undo")
 }
 
 func TestSandboxTextIsNotCut(t *testing.T) {
@@ -162,19 +162,19 @@ func TestALessonCanBeReadBeforeTheSimulatorLoads(t *testing.T) {
 			assert.NotEqual(t, caption, p.text("#caption"))
 			assert.NotEqual(t, picture, p.text("#still"))
 			p.press(kb.PageDown)
-			assert.Equal(t, caption, p.text("#caption"))
+			p.assertText(caption, "#caption")
 			p.look("still-" + name)
 			p.click("#buttons .next")
 			p.click("#buttons .next")
 			p.click("#question button")
 			explanation := p.text("#caption")
-			assert.True(t, p.visible("#question .right"))
+			p.assertVisible("#question .right")
 			require.False(t, eval[bool](p, "!!highwater.last"))
 
 			release()
 			p.await("the simulator", loaded+" && highwater.last.question?.answered")
-			assert.Equal(t, "guess", status[string](p, "stop"))
-			assert.Equal(t, explanation, p.text("#caption"))
+			assertStatus(p, "guess", "stop")
+			p.assertText(explanation, "#caption")
 			assert.Equal(t, !renderer.canvas, p.visible("#still"))
 			p.click("#buttons .next")
 			p.await("the next stop", `highwater.last.stop === "hole"`)
@@ -190,5 +190,5 @@ func TestStillsDoNotStandInForAnotherScenario(t *testing.T) {
 	assert.False(t, p.visible("#caption") || p.visible("#still") || p.visible("#poster"))
 	release()
 	p.await("the simulator", loaded)
-	assert.Equal(t, "coordinated", status[string](p, "variant"))
+	assertStatus(p, "coordinated", "variant")
 }

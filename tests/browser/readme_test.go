@@ -18,11 +18,11 @@ func TestEmbeddingGuideIframe(t *testing.T) {
 	require.NotNil(t, m, "the guide has no iframe")
 	p := newTab(t, setup{w: 760, h: 460}).open(string(m[1]))
 	p.atRest()
-	assert.Equal(t, "compaction", status[string](p, "lesson"))
-	assert.Equal(t, "pass", status[string](p, "stop"))
-	assert.Equal(t, "en", status[string](p, "lang"))
+	assertStatus(p, "compaction", "lesson")
+	assertStatus(p, "pass", "stop")
+	assertStatus(p, "en", "lang")
 	assert.Empty(t, status[string](p, "alert"))
-	assert.Equal(t, "figure", eval[string](p, "document.documentElement.dataset.form"))
+	assertValue(p, "figure", "document.documentElement.dataset.form")
 }
 
 // TestKeysOfAFreshPage: the keys act before anything has the focus, until Escape gives them back.
@@ -38,5 +38,5 @@ func TestKeysOfAFreshPage(t *testing.T) {
 	p.await("outside", `document.activeElement.id !== "stage"`)
 	p.press(kb.ArrowRight)
 	p.atRest()
-	assert.Equal(t, start+1, status[int](p, "step"), "Escape gave the keys to the page")
+	assertStatus[int](p, start+1, "step", "Escape gave the keys to the page")
 }

@@ -51,7 +51,7 @@ func TestReleasedRecordingsPlay(t *testing.T) {
 	p.do(`document.querySelectorAll("highwater-figure").forEach((f, i) => { f.id = "f" + i; })`)
 	require.Equal(t, 3, p.showEveryFigure())
 	const line = `part(%q, ".line").textContent`
-	assert.Equal(t, "One broker misses the tombstone.", eval[string](p, fmt.Sprintf(line, "f0")))
+	assertValue(p, "One broker misses the tombstone.", fmt.Sprintf(line, "f0"))
 	assert.NotEmpty(t, eval[string](p, fmt.Sprintf(line, "f2")), "a stop's title is its line")
 	assert.Contains(t, eval[string](p, `part("f0", "a").href`),
 		"https://example.org/kafka/en/deleted-comes-back/")
@@ -103,8 +103,8 @@ func TestReleasedLessonIsDownloadedOnlyForItsLink(t *testing.T) {
 	p.open(old.Link)
 	p.await("the old lesson", `highwater.last.link.includes("&v=4&")`)
 	assert.Empty(t, status[string](p, "alert"))
-	assert.Equal(t, old.Tasks, status[[]struct{ ID string }](p, "goals"))
-	assert.Equal(t, old.Stops, status[[]struct{ ID string }](p, "stops"))
+	assertStatus[[]struct{ ID string }](p, old.Tasks, "goals")
+	assertStatus[[]struct{ ID string }](p, old.Stops, "stops")
 	assert.Len(t, p.lessonDownloads(), 1)
 
 	p.visit("about:blank") // a bare figure runs the simulator in a worker

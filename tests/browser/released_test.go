@@ -45,11 +45,11 @@ func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 
 func TestReleasedProgressIsKept(t *testing.T) {
 	p := newLearner(t, setup{}, "en", map[string]string{"highwater.read": "rolling compaction"})
-	assert.Equal(t, "2 of 9 completed", p.text("#route-storage [data-count]"))
+	p.assertText("2 of 9 completed", "#route-storage [data-count]")
 	p.enterLesson("#learn", "segments")
 	p.readToTheEnd()
-	assert.Equal(t, "rolling compaction segments",
-		eval[string](p, `localStorage.getItem("highwater.read")`))
+	assertValue(p, "rolling compaction segments",
+		`localStorage.getItem("highwater.read")`)
 	p.do("localStorage.clear()")
 }
 
@@ -57,7 +57,7 @@ func TestReleasedPlaceAndVisitedStopsAreKept(t *testing.T) {
 	p := newLearner(t, setup{}, "en", map[string]string{"highwater.place": "tour segments full",
 		"highwater.visited": "compaction/pass"})
 	p.enterLesson("#learn", "segments")
-	assert.Equal(t, "full", status[string](p, "stop"))
+	assertStatus(p, "full", "stop")
 	assert.Contains(t, eval[string](p, `localStorage.getItem("highwater.visited")`),
 		"compaction/pass")
 	p.do("localStorage.clear()")

@@ -193,7 +193,7 @@ func TestSandboxOnAPhone(t *testing.T) {
 		v.tap("view " + level[1])
 	}
 	v.await("the cluster", `!highwater.last.link.includes("view=")`)
-	assert.Equal(t, clock, status[string](v.tab, "clock"))
+	assertStatus(v.tab, clock, "clock")
 
 	v.solve("loss", func() {
 		v.assertOnScreen("#goals li")

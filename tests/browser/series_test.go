@@ -67,15 +67,15 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 			assert.Contains(t, eval[string](p, firstFigure+`.shadowRoot.querySelector("a").href`),
 				siteURL+"en/")
 		}
-		assert.True(t, eval[bool](p, `[...document.fonts].some((f) => f.status === "loaded")`))
+		assertValue(p, true, `[...document.fonts].some((f) => f.status === "loaded")`)
 		p.assertNoSimulator()
 
 		// The policy forbids the simulator's frame, so the figure falls back to its still.
 		p.expect(strings.TrimSuffix(siteURL, "/"))
 		p.do(firstFigure + `.id = "f"; f.scrollIntoView(); f.say({ do: "next" })`)
 		p.awaitError("f", "picture.html")
-		assert.True(t, eval[bool](p,
-			`!part("f", ".drawn") && !part("f", "[role=alert]").innerText`))
+		assertValue(p, true,
+			`!part("f", ".drawn") && !part("f", "[role=alert]").innerText`)
 	}
 }
 
@@ -100,7 +100,7 @@ func TestClientSideNavigationBetweenPosts(t *testing.T) {
 	p.awaitStop("f", "taken")
 	assert.Contains(t, eval[string](p, `part("f", "a").href`), assets+"en/retention/")
 	p.await("the fonts, without CORS headers", `[...document.fonts].length === 4`)
-	assert.Equal(t, "<b>Gone</b>", eval[string](p, `part("f", ".line").textContent`))
+	assertValue(p, "<b>Gone</b>", `part("f", ".line").textContent`)
 	assert.Empty(t, eval[[]string](p, failures))
 	p.assertNoSimulator()
 }
@@ -139,7 +139,7 @@ func TestStoredAndBrokenRecordings(t *testing.T) {
 	for id, text := range map[string]string{"missing": "missing.js", "later": "later version",
 		"wrong": "unknown shape"} {
 		p.awaitError(id, text)
-		assert.True(t, eval[bool](p, fmt.Sprintf(`!part(%q, ".drawn")`, id)), id)
+		assertValue(p, true, fmt.Sprintf(`!part(%q, ".drawn")`, id), id)
 	}
 	p.assertNoSimulator()
 }

@@ -125,7 +125,7 @@ func TestMakeAFigure(t *testing.T) {
 	p.do("window.stale = true; location.reload()")
 	p.await("the text after a reload",
 		`!window.stale && document.querySelector("#figure-maker textarea")`)
-	assert.Equal(t, written, eval[string](p, text))
+	assertValue(p, written, text)
 	p.click("[data-id=finish]")
 	block := eval[string](p, `document.querySelector(".copyable pre").textContent`)
 	assert.Equal(t, "```highwater\n"+written+"```", block)

@@ -80,6 +80,6 @@ func TestDroppedLessonIsTextAndSurvivesReload(t *testing.T) {
 	p.await("its address", `location.hash.includes("at=b")`)
 	p.do(`window.old = true; location.reload()`)
 	p.await("the reload", `!window.old && `+loaded)
-	assert.Equal(t, markup, eval[string](p, `document.getElementById("caption").textContent`))
-	assert.False(t, eval[bool](p, `!!document.getElementById("injected")`))
+	assertValue(p, markup, `document.getElementById("caption").textContent`)
+	assertValue(p, false, `!!document.getElementById("injected")`)
 }

@@ -25,7 +25,7 @@ func TestKeysWalkTheStage(t *testing.T) {
 	p.press(kb.Enter)
 	p.await("the menu", `document.getElementById("object-menu").contains(document.activeElement)`)
 	p.press(kb.ArrowDown)
-	assert.Equal(t, "segment", status[string](p, "selected.kind"), "arrows move in the menu")
+	assertStatus(p, "segment", "selected.kind", "arrows move in the menu")
 	p.press(kb.Escape)
 	p.await("no menu", "highwater.last.panel === ''")
 	p.press(kb.Escape)
