@@ -18,6 +18,9 @@ import (
 // from reading. Those of reads are measured in whole seconds.
 type Stall = audit.Stall
 
+// Period is a stretch of time.
+type Period = audit.Period
+
 // Obstacle is why records do not move. Its Reason is a stable key, and is empty if nothing waits.
 type Obstacle = audit.Obstacle
 
@@ -49,6 +52,8 @@ type Outcome struct {
 	Aborted int64
 	// Writes and Reads are the worst stalls: an open one, or else the longest.
 	Writes, Reads Stall
+	// WritesStood and ReadsStood are all periods with a stall, in order.
+	WritesStood, ReadsStood []Period
 	// Unassigned is for how long partitions were between two owners, summed over the partitions.
 	Unassigned api.Span
 	// Unreadable records were acknowledged, and have long been above the high watermark or behind
@@ -86,6 +91,8 @@ func (w *World) Outcome() Outcome {
 		Unassigned: a.Unassigned, Behind: w.behind(),
 		Writes: a.WorstStall(w.Now, false, w.hindered),
 		Reads:  a.WorstStall(w.Now, true, w.hindered)}
+	o.WritesStood = a.Stood(w.Now, false, w.hindered)
+	o.ReadsStood = a.Stood(w.Now, true, w.hindered)
 	for _, p := range w.Producers {
 		pending := pendingRecords(&p.Client)
 		o.Pending += pending

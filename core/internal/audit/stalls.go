@@ -61,6 +61,7 @@ type flowState struct {
 	// obstacles are those of the present wait, the latest one last. Clones share the list.
 	obstacles []heldBy
 	longest   Stall
+	stood     []Period // the stalls that have ended
 	// latest is the last obstacle that had a reason, seen at latestAt.
 	latest   Obstacle
 	latestAt api.Time
@@ -183,6 +184,9 @@ func (s *flowState) end() {
 		if h.span > most {
 			most, ended.Obstacle = h.span, h.Obstacle
 		}
+	}
+	if ended.Length >= StallLeast {
+		s.remember(ended)
 	}
 	again := ended.Obstacle == s.longest.Obstacle
 	if ended.Length >= StallLeast && again {
