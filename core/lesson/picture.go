@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/line"
+	"highwater/core/world"
 	"highwater/internal/subject"
 )
 
@@ -24,6 +25,8 @@ type Picture struct {
 	Subject *subject.Subject
 	// Time is the items of the latest time= up to this stop: the intervals of its time strip.
 	Time []string
+	// Owner is the consumer in whose card the outcome stands, or empty.
+	Owner string
 }
 
 // noteLengthMax is how many characters a note may have.
@@ -44,6 +47,9 @@ func parsePicture(ln line.Line) (p Picture, err error) {
 	}
 	if p.Time, err = parseTime(ln); err != nil {
 		return p, err
+	}
+	if p.Owner = ln.Value("owner"); p.Owner != "" && ln.Value("outcome") == "" {
+		return p, errors.New("owner= needs an outcome: add outcome= to the stop")
 	}
 	if p.NoteAt = ln.Value("note"); p.NoteAt == "" {
 		p.NoteAt = ln.Value("focus")
@@ -108,6 +114,14 @@ func (l *Lesson) checkPicture(b *Block) error {
 		return errors.New("a note needs an object to point at: add note= or focus= to the stop")
 	case !hasNote && ln.Value("note") != "":
 		return errors.New("note= needs its text in a note ru: or note en: line")
+	}
+	return nil
+}
+
+// checkOwner requires that the owner of a stop's outcome is a consumer.
+func checkOwner(name string, w *world.World) error {
+	if name != "" && w.Consumer(name) == nil {
+		return fmt.Errorf("owner=: this stop has no consumer %.40q", name)
 	}
 	return nil
 }

@@ -36,6 +36,7 @@ func TestMistakesInAPicture(t *testing.T) {
 		"say at=a keep=7":                "expected the first and last offset",
 		"say at=a keep=7..3":             "expected the first and last offset",
 		"say at=a note=b1":               "note= needs its text",
+		"say at=a owner=app":             "owner= needs an outcome",
 		"say at=a\nnote en: Here":        "a note needs an object",
 
 		"say at=a note=b1\nnote en: " + strings.Repeat("я", 61): "61 characters; the limit is 60",
@@ -44,4 +45,10 @@ func TestMistakesInAPicture(t *testing.T) {
 		require.ErrorContains(t, err, want)
 		require.ErrorContains(t, err, "x.lesson:8:")
 	}
+}
+
+func TestTheOwnerOfAnOutcomeIsAConsumer(t *testing.T) {
+	_, err := stopsOf("producer app\n\noutcome end\nen: {b1.leo}\n\n" +
+		"say at=a outcome=end owner=app\nen: Text.\n")
+	require.ErrorContains(t, err, `owner=: this stop has no consumer "app"`)
 }

@@ -217,7 +217,8 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	c := b.say(r.Lesson, r.Set)
 	picture, invalid := parsePicture(ln)
 	if shown {
-		invalid = cmp.Or(invalid, r.followSubject(b, ln), r.followTime(picture.Time, w))
+		invalid = cmp.Or(invalid, r.followSubject(b, ln), r.followTime(picture.Time, w),
+			checkOwner(picture.Owner, w))
 	}
 	picture.Subject, picture.Time = r.subject, r.time
 	s := Stop{ID: ln.Value("at"), Step: step, Focus: ln.Value("focus"), Picture: picture,

@@ -14,7 +14,7 @@ func storyVerbs() []Verb {
 			{Name: "show", Kind: IsList}, {Name: "hide", Kind: IsList},
 			{Name: "keep", Kind: IsText}, {Name: "note", Kind: IsText},
 			{Name: "subject", Kind: IsList}, {Name: "outcome", Kind: IsName},
-			{Name: "time", Kind: IsList}}, more...)
+			{Name: "owner", Kind: IsName}, {Name: "time", Kind: IsList}}, more...)
 	}
 	return []Verb{
 		{Name: "lesson", Group: OnStory,
