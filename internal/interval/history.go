@@ -13,6 +13,8 @@ import (
 type history struct {
 	trace Trace
 	world *world.World
+	// since and stop are the steps of the stop before, and of the one that is asked about.
+	since, stop int
 }
 
 // events yields every event, except those of internal topics.
@@ -35,6 +37,18 @@ func (h history) events() iter.Seq2[Moment, *event.Event] {
 			}
 		}
 	}
+}
+
+// waits has the time from the previous stop to this one.
+func (h history) waits(Name) []Interval {
+	if h.since >= h.stop {
+		return nil
+	}
+	from := Moment{At: api.Start, Step: max(h.since, 1)}
+	if h.since > 0 {
+		from.At = h.trace.Step(h.since).At
+	}
+	return []Interval{{From: from, To: Moment{h.trace.Step(h.stop).At, h.stop}}}
 }
 
 // node is the broker or client that a name is about, or 0.

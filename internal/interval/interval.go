@@ -52,6 +52,8 @@ func (v *Interval) Length() (api.Span, bool) {
 type Query struct {
 	Names       []Name
 	After, Stop int
+	// Previous is the step of the stop before.
+	Previous int
 	// World is the world after step Stop, which has the clients and their configs.
 	World *world.World
 }
@@ -59,7 +61,7 @@ type Query struct {
 // Find returns an interval for each name. The first is the latest of its kind, and the others are
 // those that begin nearest to it. Their ends may lie after the stop.
 func Find(trace Trace, q Query) []Interval {
-	h := history{trace, q.World}
+	h := history{trace: trace, world: q.World, since: q.Previous, stop: q.Stop}
 	found := make([]Interval, len(q.Names))
 	for i, name := range q.Names {
 		all := slices.DeleteFunc(name.Kind.rule().find(h, name), func(v Interval) bool {

@@ -63,6 +63,7 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 		{"tiers/price", "latency=600ms", "remote-read:report remote-wait:report",
 			100 * api.Millisecond, []int64{6, 5}},
 		{"when-it-fails/waits", "outage=1h", "offline:b1 retries", api.Minute, []int64{60, 46}},
+		{"rolling/closed", "type=CreateTime", "segment roll", api.Minute, []int64{300, 30}},
 		{"migration/read", "patience=1m", "cutover mirroring offset-sync", api.Second,
 			[]int64{60, 0, 55}},
 	} {

@@ -29,6 +29,9 @@ const (
 	Cutover        Kind = "cutover"
 	Mirroring      Kind = "mirroring"
 	OffsetSync     Kind = "offset-sync"
+	Segment        Kind = "segment"
+	Roll           Kind = "roll"
+	Wait           Kind = "wait"
 )
 
 // Argument is what follows a kind's colon.
@@ -63,22 +66,30 @@ type rule struct {
 func rules() []rule {
 	return []rule{
 		{kind: Offline, argument: BrokerArgument, find: history.outages},
-		{Fencing, BrokerArgument, deadline, true, history.fencings},
-		{Tombstone, OffsetArgument, deadline, false, history.tombstones},
-		{Horizon, OffsetArgument, deadline, false, history.horizons},
+		{kind: Fencing, argument: BrokerArgument, role: deadline, foreseeable: true,
+			find: history.fencings},
+		{kind: Tombstone, argument: OffsetArgument, role: deadline, find: history.tombstones},
+		{kind: Horizon, argument: OffsetArgument, role: deadline, find: history.horizons},
 		{kind: Away, argument: ClientArgument, find: history.absences},
-		{Offsets, ClientArgument, deadline, true, history.committedOffsets},
+		{kind: Offsets, argument: ClientArgument, role: deadline, foreseeable: true,
+			find: history.committedOffsets},
 		{kind: Running, argument: ClientArgument, find: history.runsAfterRead},
-		{AutoCommit, ClientArgument, awaited, true, history.autoCommits},
-		{Session, ClientArgument, plain, true, history.sessions},
+		{kind: AutoCommit, argument: ClientArgument, role: awaited, foreseeable: true,
+			find: history.autoCommits},
+		{kind: Session, argument: ClientArgument, foreseeable: true, find: history.sessions},
 		{kind: Response, argument: ClientArgument, find: history.responses},
-		{RequestTimeout, ClientArgument, deadline, true, history.requestTimeouts},
+		{kind: RequestTimeout, argument: ClientArgument, role: deadline, foreseeable: true,
+			find: history.requestTimeouts},
 		{kind: RemoteRead, argument: ClientArgument, find: history.remoteReads},
-		{RemoteWait, ClientArgument, deadline, true, history.remoteWaits},
-		{Retries, NoArgument, deadline, true, history.retries},
+		{kind: RemoteWait, argument: ClientArgument, role: deadline, foreseeable: true,
+			find: history.remoteWaits},
+		{kind: Retries, role: deadline, foreseeable: true, find: history.retries},
 		{kind: Cutover, find: history.cutovers},
-		{Mirroring, NoArgument, awaited, true, history.mirrorings},
-		{OffsetSync, NoArgument, awaited, true, history.offsetSyncs},
+		{kind: Mirroring, role: awaited, foreseeable: true, find: history.mirrorings},
+		{kind: OffsetSync, role: awaited, foreseeable: true, find: history.offsetSyncs},
+		{kind: Segment, find: history.activeSegments},
+		{kind: Roll, role: deadline, foreseeable: true, find: history.rollTimes},
+		{kind: Wait, find: history.waits},
 	}
 }
 
