@@ -19,7 +19,7 @@ func TestPicturesShowOneSubject(t *testing.T) {
 	t.Parallel()
 	s := session(t, app.Options{Chrome: app.Canvas, UI: "figure", Lang: "en", Motion: "none"})
 	var labels []int
-	var presses, unchanged, sliders int
+	var presses, unchanged, sliders, centredWide, centredPhone int
 	colours := keyColours{}
 	for _, name := range assets.LessonNames() {
 		if name == course.Sandbox {
@@ -44,6 +44,12 @@ func TestPicturesShowOneSubject(t *testing.T) {
 				unchanged++
 			}
 			previous = picture
+			if isCentred(s.Frame(1440, 644)) {
+				centredWide++
+			}
+			if isCentred(s.Frame(390, 520)) {
+				centredPhone++
+			}
 			checkPhone(t, s, where)
 			colours.check(t, name, s.Status().KeyColours)
 			if slider := s.Status().Slider; slider != nil {
@@ -56,10 +62,24 @@ func TestPicturesShowOneSubject(t *testing.T) {
 	median, high := labels[len(labels)/2], labels[len(labels)*95/100]
 	t.Logf("%d stops: median %d labels, 95th percentile %d; %d of %d presses change nothing; "+
 		"%d sliders", len(labels), median, high, unchanged, presses, sliders)
+	t.Logf("centred: %d on a wide stage, %d on a phone", centredWide, centredPhone)
+	assert.GreaterOrEqual(t, 10*min(centredWide, centredPhone), 9*len(labels), "centred stops")
 	assert.LessOrEqual(t, median, 25, "median number of labels")
 	assert.LessOrEqual(t, high, 50, "95th percentile")
 	assert.Less(t, 100*unchanged, 15*presses, "presses of Next that change nothing")
 	assert.GreaterOrEqual(t, sliders, 12)
+}
+
+// isCentred reports whether the middle of all that is drawn is within 5 % of the stage's middle.
+func isCentred(frame *draw.Frame) bool {
+	left, right := frame.W, float32(0)
+	for _, op := range frame.Ops {
+		if b := op.Box().Inset(-1).Meet(frame.Boxes[op.Clip]); !b.Empty() {
+			left, right = min(left, b.X), max(right, b.Right())
+		}
+	}
+	off := (left+right)/2 - frame.W/2
+	return max(off, -off) <= frame.W/20
 }
 
 func textsOf(frame *draw.Frame) (texts []draw.Op) {

@@ -25,6 +25,10 @@ type Subject struct {
 
 	// ProducerIDs are those of Transactions, once a world has resolved them.
 	ProducerIDs []int64
+	// OneHue gives all numbered keys, such as #1 and #2, the same colour.
+	OneHue bool
+	// Since is the step up to which a diagram leaves out the requests that are over.
+	Since int
 }
 
 // Key is the records of a key, or only those with one value.

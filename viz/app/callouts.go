@@ -38,11 +38,8 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 				Forms: wrappings(p.Note.In(string(s.lang)))})
 		}
 	}
-	// While only time passes, the waits are those before the step.
-	at, now := r.State(in.Step.N), clockOf(in)
-	if in.Phase < 1 && in.Beat.Passed(in.Phase) < 1 {
-		at = r.State(in.Step.N - 1)
-	}
+	// A countdown appears once the step that starts it is complete.
+	at, now := r.State(in.Told()), clockOf(in)
 	parts := s.figure.Parts(r, s.playhead.Beat)
 	if s.questionOpen() { // a countdown from an earlier stop would tell what is about to happen
 		parts.Shown = parts.Wanted
@@ -54,7 +51,7 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 			list = append(list, s.countdown(d, now))
 		}
 	}
-	return append(list, s.transitionCallouts(in, now)...)
+	return append(list, s.transitionCallouts(in)...)
 }
 
 // drawnDeadlines picks the earliest deadline of each kind that is asked for, those after a fault

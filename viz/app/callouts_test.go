@@ -98,11 +98,11 @@ func TestTheNotesOfTheLessonsFindRoom(t *testing.T) {
 	assert.Greater(t, notes, 100)
 }
 
-func TestATransitionShowsTheWaitAndThenTheNewLeader(t *testing.T) {
+func TestATransitionPointsAtTheOldAndTheNewLeader(t *testing.T) {
 	const text = "lesson id=x screen=replicas\nen: X\n\ncluster brokers=2\n\ntopic t replicas=2\n\n" +
 		"kill b1\n\nsay at=a\nen: One.\n\nwait 10s\n\nsay at=b\nen: Two.\n"
 	for motion, want := range map[string][]string{"none": nil,
-		"full": {"waiting 10\u00a0s", "t-0/b1", "t-0/b2"}} {
+		"full": {"t-0/b1", "t-0/b2"}} {
 		s, err := New(Options{Texts: assets.Texts, Lang: "en", Motion: motion,
 			Lessons: []Source{{"x", text}}})
 		require.NoError(t, err)
@@ -110,10 +110,7 @@ func TestATransitionShowsTheWaitAndThenTheNewLeader(t *testing.T) {
 		for i := range 200 {
 			beat := draw.Lerp(s.run().StopBeat(0), s.run().StopBeat(1), float32(i)/200)
 			for _, c := range s.callouts(s.input(s.run(), beat, 760, 460)) {
-				switch {
-				case len(c.Objects) == 0:
-					seen = append(seen, c.Forms[0][0])
-				case c.Highlight > 0:
+				if c.Highlight > 0 {
 					seen = append(seen, c.Objects[slices.IndexFunc(c.Objects,
 						func(name string) bool { return strings.HasPrefix(name, "t-0/") })])
 				}

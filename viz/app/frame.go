@@ -35,7 +35,7 @@ func (s *Session) Frame(w, h float32) *draw.Frame {
 	if from, to, ok := s.run().Restaging(s.playhead.Beat); ok && !s.display.reduced() {
 		s.restage(next, from, to, size)
 	} else {
-		s.noteHandle(s.build(next, s.playhead.Beat, size).Strip, size)
+		s.noteHandle(s.build(next, s.playhead.Beat, size), size)
 	}
 	s.output.front = 1 - s.output.front
 	if bare {
@@ -72,6 +72,7 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 	if other, beat := s.comparison.Moment(&s.playhead); other != nil {
 		in.Beside = s.input(other, beat, w, h)
 		in.Name, in.Beside.Name = s.sideNames()
+		in.Cue.Owner, in.Beside.Cue.Owner = "", "" // their outcomes stand side by side
 	}
 	return in
 }

@@ -21,6 +21,7 @@ type incidentState struct {
 	whatIf   whatIf
 	of       incidentMoment
 	panel    *incident.Panel
+	outcome  world.Outcome
 	headline string
 	// reasons are those of the entries that have been asked about, by their ID and text.
 	reasons map[string][]string
@@ -63,8 +64,9 @@ func (s *Session) account() *incidentState {
 	a.Update(s.texts, s.lang, h)
 	w := r.World(at.told)
 	a.of, a.panel = at, s.incidentAt(at.told, w)
-	a.headline = a.Headline(at.told, w, damage.Headline(s.texts, s.lang, w),
-		s.addOutcome(a.panel, w))
+	a.outcome = w.Outcome()
+	s.addOutcome(a.panel, w, &a.outcome)
+	a.headline = a.Headline(at.told, w, damage.Headline(s.texts, s.lang, w))
 	return a
 }
 
@@ -74,25 +76,17 @@ func (s *Session) incidentWords() incident.Words {
 	return incident.Words{Texts: s.texts, Lang: s.lang, World: r.World(r.Timeline.Len())}
 }
 
-// addOutcome gives a panel the outcome and the other settings, once something has happened. It
-// returns the outcome as a caption if that is the news: while clients are held up, and at the end.
-func (s *Session) addOutcome(p *incident.Panel, w *world.World) (caption string) {
-	o := w.Outcome()
-	card := incident.Words{Texts: s.texts, Lang: s.lang, World: w}.Card(&o, s.incident.Actions)
+// addOutcome gives a panel the outcome and the other settings, once something has happened.
+func (s *Session) addOutcome(p *incident.Panel, w *world.World, o *world.Outcome) {
+	card := incident.Words{Texts: s.texts, Lang: s.lang, World: w}.Card(o, s.incident.Actions)
 	if s.replaying() {
 		p.Table = s.comparisonTable()
 	}
 	acted := slices.ContainsFunc(s.incident.Actions,
 		func(a incident.Action) bool { return a.At <= w.Now })
-	if !acted && card.Harmless() {
-		return ""
+	if acted || !card.Harmless() {
+		p.Outcome, p.Again = card, s.againList()
 	}
-	p.Outcome, p.Again = card, s.againList()
-	backlog := o.Unreadable.Records + o.Behind.Records + o.Unmirrored.Records
-	if o.Final || o.Writes.Open || o.Reads.Open || backlog > 0 {
-		return card.Summary()
-	}
-	return ""
 }
 
 func (s *Session) incidentAt(told int, w *world.World) *incident.Panel {

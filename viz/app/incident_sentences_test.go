@@ -66,7 +66,7 @@ func TestALeaderlessPartitionNamesTheUncleanElection(t *testing.T) {
 
 	s := operate(t, staleComesBack)
 	assert.NotEmpty(t, saying(s, setting))
-	assert.Contains(t, s.Status().Caption, "`unclean.leader.election.enable=false`")
+	assert.Contains(t, cardOf(s), "`unclean.leader.election.enable=false`")
 	perform(t, s, "alter orders unclean.leader.election.enable=true; 20s")
 	next := s.Status().Incident.Upcoming
 	require.Len(t, next, 2)
@@ -94,7 +94,7 @@ func TestTheHotKeyIsNamed(t *testing.T) {
 	s := operate(t, hotKeyTraffic)
 	assert.Contains(t, entryAbout(t, s, "began sending").Text, "80% of them with the key `hot`")
 	assert.Contains(t, entryAbout(t, s, "cannot keep up").Text, "`hot`, and all go to `orders-0`")
-	assert.Regexp(t, "pile up in `orders-0`. Cause: a hot key", s.Status().Caption)
+	assert.Regexp(t, "pile up in `orders-0`. Cause: a hot key", cardOf(s))
 	s = operate(t, strings.Replace(hotKeyTraffic, "every=1s keys=7 hot=80", "every=250ms", 1))
 	assert.NotContains(t, entryAbout(t, s, "cannot keep up").Text, "hot")
 }

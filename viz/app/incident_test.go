@@ -56,14 +56,38 @@ func TestRepeatedRejectionsAreOneEntry(t *testing.T) {
 	assert.Len(t, rejections, 1, listed(s))
 }
 
-func TestCaptionStaysWithAnOutage(t *testing.T) {
+// cardOf is what the outcome's card shows unfolded: its headline and its first cause.
+func cardOf(s *Session) string {
+	card := s.Status().Incident.Outcome
+	return card.Headline + ". " + strings.Join(card.Causes[:min(len(card.Causes), 1)], "")
+}
+
+func TestTheCardStaysWithAnOutageAndTheCaptionDoesNotRepeatIt(t *testing.T) {
 	s := operate(t, "alter orders min.insync.replicas=3; stop b1; wait 20s; crash billing-1; 1s")
 	assert.Equal(t, "Consumer `billing-1` crashed.", s.Status().Caption)
 	perform(t, s, "wait 3m")
-	assert.Contains(t, s.Status().Caption, "fewer in-sync replicas than `min.insync.replicas=3`")
-	assert.Contains(t, s.Status().Caption, "so far")
+	assert.Contains(t, cardOf(s), "fewer in-sync replicas than `min.insync.replicas=3`")
+	assert.Contains(t, cardOf(s), "so far")
+	assert.NotContains(t, s.Status().Caption, s.Status().Incident.Outcome.Headline)
 	perform(t, s, "start b1; wait 10s")
-	assert.NotContains(t, s.Status().Caption, "so far")
+	assert.NotContains(t, cardOf(s), "so far")
+}
+
+func TestTheStripShowsEveryStallAfterItsAction(t *testing.T) {
+	assert.Nil(t, operate(t, "5s").incidentStrip(), "nothing has happened")
+
+	s := operate(t, "kill b1; wait 30s; start b1; wait 30s; kill b2; wait 30s")
+	actions, writes := s.incidentStrip().Lanes[0], s.incidentStrip().Lanes[1]
+	require.Len(t, actions.Marks, 3)
+	require.Len(t, writes.Bars, 2)
+	assert.InDelta(t, actions.Marks[0].At, writes.Bars[0].From, 0.03)
+	assert.InDelta(t, actions.Marks[2].At, writes.Bars[1].From, 0.03)
+
+	perform(t, s, "again broker.session.timeout.ms=6000")
+	lanes := s.incidentStrip().Lanes
+	assert.Equal(t, []string{"Writes stood: as it was", "Writes stood: with the change"},
+		[]string{lanes[1].Name, lanes[2].Name})
+	assert.Less(t, lanes[2].Bars[0].To, lanes[1].Bars[0].To, "a shorter session ends it sooner")
 }
 
 func TestCaptionCountsAllDamageOfItsKind(t *testing.T) {

@@ -35,7 +35,7 @@ func TestLagChallenges(t *testing.T) {
 		require.Contains(t, openGoal(t, s).Feedback, rightNowWait)
 		perform(t, s, "wait 2m; 2s")
 		entryAbout(t, s, "More members cannot help")
-		require.Contains(t, s.caption(), "a hot key")
+		require.Contains(t, cardOf(s), "a hot key")
 		require.Empty(t, openGoal(t, s).Feedback)
 		perform(t, s, answer+"; 1s")
 		waitUntilSolved(t, s)

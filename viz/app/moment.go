@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/internal/markup"
@@ -169,6 +170,9 @@ func (s *Session) valueLabel(p *lesson.Param, v string) string {
 		if c, err := l.Command(); err == nil && c.Span > 0 {
 			return i18n.Duration(s.lang, c.Span.MS())
 		}
+	}
+	if span, err := api.ParseSpan(v); err == nil && span == 0 {
+		return "0" // in any unit
 	}
 	return v
 }

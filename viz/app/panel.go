@@ -79,7 +79,10 @@ func (s *Session) panelOf() *view.Panel {
 // addReadingAids adds what only a frame with controls has: the slider, the task, the verdict on an
 // answer, and the ways to the full picture, the advice and the prerequisites.
 func (s *Session) addReadingAids(p *view.Panel) {
-	p.Slider, p.InTask, p.TaskActions = s.comparisonSlider(), s.inTask(), s.taskActions()
+	p.InTask, p.TaskActions = s.inTask(), s.taskActions()
+	if s.chrome == Full { // a page has it under the comparison's table
+		p.Slider = s.comparisonSlider()
+	}
 	if s.taskStop() != nil {
 		p.Takeaway = s.takeaway()
 	}

@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -53,24 +54,34 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 	}
 }
 
-func TestTheLogStaysInPlaceFromStopToStop(t *testing.T) {
+// Between stops, the picture moves up or down to make room for an outcome, a note or a strip.
+func TestTheLogStaysInItsColumnFromStopToStop(t *testing.T) {
 	s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
 	do(t, s, "lesson lost-response")
 	for _, size := range []draw.Pt{{X: 760, Y: 460}, {X: 390, Y: 420}, {X: 1440, Y: 644}} {
-		places := map[draw.Pt]bool{}
+		places := map[float32]bool{}
 		for _, stop := range s.run().Stops {
-			if stop.Sandbox || len(stop.Picture.Time) > 0 { // buttons and a strip take room
-				continue
-			}
 			do(t, s, "seek stop="+stop.ID)
 			for _, op := range s.Frame(size.X, size.Y).Ops {
 				if op.Text == "Broker 1" {
-					places[draw.P(op.X, op.Y)] = true
+					places[op.X] = true
 				}
 			}
 		}
 		assert.Len(t, places, 1, size)
 	}
+}
+
+func TestATaskAboutNewRecordsStartsWithAnEmptyNetwork(t *testing.T) {
+	arrows := func(ops []draw.Op) int {
+		return len(slices.DeleteFunc(slices.Clone(ops),
+			func(op draw.Op) bool { return op.Layer != draw.Links }))
+	}
+	s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
+	do(t, s, "lesson lost-response", "seek stop=free")
+	assert.Zero(t, arrows(s.Frame(760, 460).Ops))
+	do(t, s, "send shop order_events records=(#43=paid)")
+	assert.Positive(t, arrows(s.Frame(760, 460).Ops))
 }
 
 func TestEachPartOfTheProducerScreenCanBeHidden(t *testing.T) {

@@ -16,7 +16,10 @@ type journey struct {
 	cameBy  string              // the route that a link named, while the lesson is on it
 	visited map[string][]string // stops, by lesson
 	opening bool                // the route's opening is on screen
-	asking  [2]string           // the lesson and stop of an open question
+	// begunWith is the lesson that the route's opening has led into. The route then goes on from
+	// its own beginning, and passes over that lesson.
+	begunWith string
+	asking    [2]string // the lesson and stop of an open question
 }
 
 func newJourney(library *player.Library) journey {
@@ -34,7 +37,7 @@ func newJourney(library *player.Library) journey {
 func (j *journey) arrive(r *player.Run, beat float32, answers map[string]int) {
 	id := r.Lesson.ID
 	if route := j.routes.Find(j.cameBy); route != nil && route.Index(id) < 0 {
-		j.cameBy = ""
+		j.cameBy, j.begunWith = "", ""
 	}
 	i := r.StopAt(beat)
 	atStop := i >= 0 && beat <= r.StopBeat(i)+player.Reached
@@ -102,7 +105,7 @@ func (s *Session) routeStatus() *course.Place {
 		item := s.routeItem(route, id)
 		return course.Step{Lesson: id, Label: s.say(key, "title", item.Title), Line: item.Line}
 	}
-	next, skipped := route.Neighbour(id, 1)
+	next, skipped := s.journey.after(route, id)
 	p.Next = course.Step{Label: s.say("route.to-review"), Line: "panel " + reviewPanel}
 	if next != "" {
 		p.Next = step("ui.next-lesson", next)
@@ -119,6 +122,19 @@ func (s *Session) routeStatus() *course.Place {
 	return p
 }
 
+// after returns the lesson that follows one on a route, and the optional ones before it.
+func (j *journey) after(route *course.Route, id string) (next string, skipped []string) {
+	first := route.Required()[0]
+	if id == j.begunWith && id != first {
+		return first, nil
+	}
+	if next, skipped = route.Neighbour(id, 1); next != "" && next == j.begunWith {
+		beyond, more := route.Neighbour(next, 1)
+		return beyond, append(skipped, more...)
+	}
+	return next, skipped
+}
+
 // atOpening reports whether the failure that opens a chapter is on screen.
 func (s *Session) atOpening() bool { return s.journey.opening }
 
@@ -130,11 +146,11 @@ func (s *Session) openingCaption() string {
 	return s.say(s.currentRoute().OpeningKey())
 }
 
-// leaveOpening goes on to the first lesson of the chapter.
+// leaveOpening starts the story that the opening is from.
 func (s *Session) leaveOpening() error {
-	route := s.currentRoute()
-	s.journey.opening = false
-	return s.openLesson(route.Required()[0])
+	id := s.run().Lesson.ID
+	s.journey.opening, s.journey.begunWith = false, id
+	return s.openLesson(id)
 }
 
 // linkedRoute returns the route that a link names, nil if it names none that the session has.

@@ -108,8 +108,15 @@ func TestAChapterOpensWithItsFailure(t *testing.T) {
 
 		do(t, s, "next")
 		st = s.Status()
-		assert.Equal(t, []any{route.Required()[0], 0, route.ID, false},
-			[]any{st.Lesson, st.StopIndex, st.Route.ID, st.Route.Opening})
+		assert.Equal(t, []any{route.Opening.Lesson, 0, route.ID, false},
+			[]any{st.Lesson, st.StopIndex, st.Route.ID, st.Route.Opening}, "the same story")
+
+		read := []string{st.Lesson}
+		for next := st.Route.Next; next.Lesson != ""; next = s.Status().Route.Next {
+			do(t, s, next.Line)
+			read = append(read, next.Lesson)
+		}
+		assert.ElementsMatch(t, route.Required(), read, "and then each of the others, once")
 	}
 }
 

@@ -2,6 +2,7 @@ package app
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -26,14 +27,38 @@ func timesWritten(texts []string, text string) int {
 
 func TestAConsumerKeepsTheSubject(t *testing.T) {
 	texts := textsAt(t, wideStage, "deleted-comes-back", "back")
-	assert.Equal(t, 2, timesWritten(texts, "100"), "on broker 3 and in the consumer")
+	assert.Equal(t, 1, timesWritten(texts, "100"), "on broker 3")
+	assert.Equal(t, 1, timesWritten(texts, "alice = 100"), "the consumer's value is the outcome")
 	assert.Subset(t, texts, []string{"Consumer analytics", "missed", "the delete"})
 	assert.Equal(t, 1, timesWritten(texts, "tombstone"), "one of two equal gaps is explained")
 	assert.NotContains(t, texts, "in ISR")
 
 	texts = textsAt(t, wideStage, "deleted-comes-back", "back", "set outage=12h")
-	assert.Contains(t, texts, "not found")
+	assert.Contains(t, strings.Join(texts, " "), "alice stays deleted")
 	assert.NotContains(t, texts, "missed")
+}
+
+func TestAnOutcomeStandsInItsOwner(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "none"})
+	for lesson, stop := range map[string]string{"deleted-comes-back": "back",
+		"tombstone-calendar": "late"} {
+		do(t, s, "lesson "+lesson, "seek stop="+stop)
+		owner := s.run().Stops[s.run().FindStop(stop)].Picture.Owner
+		for _, size := range []draw.Pt{{X: 1440, Y: 644}, {X: 390, Y: 460}} {
+			f := s.Frame(size.X, size.Y)
+			card := slices.IndexFunc(f.Hits,
+				func(h draw.Hit) bool { return h.Line == "select "+owner })
+			text := slices.IndexFunc(f.Ops,
+				func(op draw.Op) bool { return op.Text == "alice = 100" })
+			assert.True(t, f.Hits[card].Box.Holds(f.Ops[text].Box(), 0), "%s at %v", lesson, size)
+		}
+	}
+}
+
+func TestAMissedMarkerIsNeverLabelledAsPresent(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Lang: "ru", Motion: "none"})
+	do(t, s, "lesson aborted-becomes-committed", "seek stop=back")
+	assert.Subset(t, stageTexts(s, phoneStage), []string{"нет", "ABORT"})
 }
 
 func TestTheSubjectFliesBetweenCardsAndLogs(t *testing.T) {
@@ -53,7 +78,7 @@ func TestTheSubjectFliesBetweenCardsAndLogs(t *testing.T) {
 		require.NotEmpty(t, places, name)
 		return places[len(places)-1] - places[0]
 	}
-	assert.Less(t, rightwards("deleted"), -wideStage.X/4, "from the producer")
+	assert.Greater(t, rightwards("deleted"), wideStage.X/4, "from the producer")
 	assert.Greater(t, rightwards("back"), wideStage.X/4, "to the consumer")
 }
 

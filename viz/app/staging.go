@@ -6,7 +6,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/timestrip"
 	"highwater/viz/scene"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -14,8 +13,8 @@ import (
 
 // staging keeps what all frames of one transition share. Anything but the passing of time drops it.
 type staging struct {
-	shift    float32
-	shiftFor stagedMoment
+	placement view.Placement
+	placedFor stagedMoment
 
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
@@ -27,7 +26,7 @@ type stagedMoment struct {
 	size draw.Pt
 }
 
-func (st *staging) forget() { st.shiftFor, st.endsFor = stagedMoment{}, stagedMoment{} }
+func (st *staging) forget() { st.placedFor, st.endsFor = stagedMoment{}, stagedMoment{} }
 
 // build draws a moment of the run on screen, and returns what it was drawn from.
 func (s *Session) build(f *draw.Frame, beat float32, size draw.Pt) *view.Input {
@@ -60,10 +59,11 @@ func (s *Session) settle(in *view.Input, size draw.Pt) {
 	if max(stop-s.playhead.Beat, s.playhead.Beat-stop) <= player.Reached {
 		return
 	}
-	if key := (stagedMoment{r.Home(), stop, size}); st.shiftFor != key {
-		st.shift, st.shiftFor = s.buildAtRest(new(draw.Frame), stop, size).Room.Shift, key
+	if key := (stagedMoment{r.Home(), stop, size}); st.placedFor != key {
+		st.placement = s.buildAtRest(new(draw.Frame), stop, size).Room.Placement
+		st.placedFor = key
 	}
-	in.Room.Shift, in.Room.Settled = st.shift, true
+	in.Room.Placement, in.Room.Settled = st.placement, true
 }
 
 // restage draws the way from the picture of one moment to that of the next.
@@ -78,12 +78,12 @@ func (s *Session) restage(f *draw.Frame, from, to float32, size draw.Pt) {
 }
 
 // noteHandle remembers where a bare figure has drawn its slider, for the status.
-func (s *Session) noteHandle(strip *timestrip.Strip, size draw.Pt) {
-	if !s.figure.IsBare() || strip == nil || strip.Rail.Empty() {
+func (s *Session) noteHandle(in *view.Input, size draw.Pt) {
+	strip, rail := in.Strip, in.Room.Rail
+	if !s.figure.IsBare() || strip == nil || rail.Empty() {
 		s.output.handle = nil
 		return
 	}
-	rail := strip.Rail
 	handle := &Handle{Rail: [4]float32{rail.X / size.X, rail.Y / size.Y, rail.W / size.X,
 		rail.H / size.Y}}
 	for _, tick := range strip.Ticks {

@@ -15,10 +15,13 @@ import (
 
 // strip is the time strip of the moment on display, or nil.
 func (s *Session) strip(in *view.Input) *timestrip.Strip {
+	r := s.run()
+	if r.Live() && s.compared() != player.Variants {
+		return s.incidentStrip()
+	}
 	if s.compared() != player.NoComparison || in.Odds != nil {
 		return nil
 	}
-	r := s.run()
 	p, stop := s.stripSlider()
 	race := timestrip.Race{Intervals: s.figure.Intervals(r, stop), Step: s.playhead.Told(),
 		Now: clockOf(in), End: r.TimeAfter(r.StopStep(stop)), Texts: s.texts, Lang: s.lang,

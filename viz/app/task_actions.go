@@ -81,8 +81,8 @@ func (s *Session) taskActions() []view.TaskAction {
 	return list
 }
 
-// objectActions has an action for each distinct command. One that no menu offers now is named by
-// the command itself.
+// objectActions has an action for each distinct command. One that no menu offers now has only its
+// name.
 func (s *Session) objectActions(commands []string) (list []view.TaskAction) {
 	objects := s.clickableObjects()
 	var seen []line.Line
@@ -102,7 +102,8 @@ func (s *Session) objectActions(commands []string) (list []view.TaskAction) {
 			entry, found = s.entryThatDoes(once, objects)
 		}
 		if !found {
-			entry = view.TaskAction{Label: text, Name: text}
+			entry.Label = s.laterLabel(text, command)
+			entry.Name = entry.Label
 		}
 		list = append(list, entry)
 	}

@@ -53,10 +53,10 @@ func (s *scene) ages(b draw.Box, c *log.Config) {
 	s.At(draw.Back, func() {
 		s.Rect(draw.B(b.X-6, head.Bottom(), line-b.X+6, foot.Y-head.Bottom()),
 			draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)).MayCross())
-		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, 6), draw.Fill(t.Gone.Edge))
+		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, 6), draw.Fill(t.Ink))
 	})
 	text := s.in.Say("disk.retention", "ms", c.RetentionMs)
-	w := fitting(text, b.Right()-line+40, t.Words(s.px).Bold().In(t.Gone.Edge))
+	w := fitting(text, b.Right()-line+40, t.Words(s.px).Bold())
 	s.ticks(foot, &a)
 	title := draw.B(b.X, head.Y, b.W-12, head.H-6)
 	width := view.Whole(s.Kit, title, w.At(draw.Middle),
@@ -112,12 +112,12 @@ func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
 	switch {
 	case waits && deletedBar: // the bar stands in that place, and says the same
 	case waits:
-		s.leftFile(freed, s.T.Gone.Edge, log.SuffixDeleted)
+		s.leftFile(freed, s.T.Ink, log.SuffixDeleted)
 	case gone:
 		s.leftFile(freed, s.T.Mute, s.in.Say("disk.freed"))
 	}
 	s.At(draw.Boxes, func() {
-		s.Rect(draw.B(line-1.5, row.Y-2, 3, row.H+4), draw.Fill(s.T.Gone.Edge).MayCross())
+		s.Rect(draw.B(line-1.5, row.Y-2, 3, row.H+4), draw.Fill(s.T.Ink).MayCross())
 	})
 }
 
@@ -206,7 +206,7 @@ func (s *scene) agingLabel(f *file, room float32, newestAge int64) []word {
 	case f.state == deleted:
 		list = append(list, word{s.in.Say("disk.segment-deleted"), words.Bold()})
 	case f.state == active && s.draws("file-names"):
-		list = append(list, word{s.in.Say("stage.active"), words.Bold().In(s.T.Live.Edge)})
+		list = append(list, word{s.in.Say("stage.active"), words.Bold()})
 	}
 	if s.draws("sizes") {
 		list = append(list, word{i18n.Bytes(s.in.Lang, f.size), words})

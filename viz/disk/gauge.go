@@ -3,6 +3,7 @@ package disk
 import (
 	"highwater/core/why"
 	"highwater/viz/draw"
+	"highwater/viz/i18n"
 	"highwater/viz/view"
 )
 
@@ -60,12 +61,36 @@ func (s *scene) sizeLimit(b draw.Box) draw.Box {
 	}
 	at := bar.X + float32(limit)*scale
 	s.At(draw.Boxes, func() {
-		s.Rect(draw.B(at, text.Y+2, 3, gauge.H-2), draw.Fill(s.T.Gone.Edge).MayCross())
+		s.Rect(draw.B(at, text.Y+2, 3, gauge.H-2), draw.Fill(s.T.Ink).MayCross())
 	})
 	left, right := text.CutLeft(at-text.X-4, 12)
 	view.Whole(s.Kit, left, s.T.Words(s.px), s.in.Say("disk.log-size", "n", total))
-	view.Whole(s.Kit, right, s.T.Words(s.px).Bold().In(s.T.Gone.Edge),
+	view.Whole(s.Kit, right, s.T.Words(s.px).Bold(),
 		s.in.Say("disk.size-limit", "n", limit), "retention.bytes")
+	return rest
+}
+
+// fillLevel draws how full the active segment is at the bottom of a box, under a log of equal cells
+// whose stop has asked for the size limit. It returns the rest of the box.
+func (s *scene) fillLevel(b draw.Box) draw.Box {
+	const barHeight = 12
+	height := s.px + 9 + barHeight
+	if !s.byOffset() || !s.asks("size-limit") || b.H < height+logLeast {
+		return b
+	}
+	gauge, rest := b.CutBottom(height, 6)
+	text, bar := gauge.CutTop(s.px+6, 3)
+	size, limit := int64(s.now().ActiveSegment().Size), s.now().Config.SegmentSize()
+	filled := float32(bar.W * min(float32(size)/float32(limit), 1))
+	s.At(draw.Boxes, func() {
+		s.Rect(bar, s.freeSpace().Round(4))
+		s.Rect(draw.B(bar.X, bar.Y, max(filled, 2), bar.H), s.T.Flight.Style(1.3, min(4, filled/2)))
+		s.Rect(draw.B(bar.Right()-3, bar.Y-2, 3, bar.H+4), draw.Fill(s.T.Ink))
+	})
+	words := s.T.Words(s.px)
+	_, text = text.CutLeft(view.Whole(s.Kit, text, words, s.in.Say("disk.fill", "n", size)), 8)
+	view.Whole(s.Kit, text, words.Bold().At(draw.End),
+		"segment.bytes = "+i18n.Size(s.in.Lang, limit), i18n.Size(s.in.Lang, limit))
 	return rest
 }
 
@@ -91,7 +116,7 @@ func (s *scene) gauge(b draw.Box) {
 		if x := part(c.RatioPPM()); x >= 2 {
 			s.Rect(draw.B(bar.X, bar.Y, x, bar.H), t.Wait.Style(1.3, min(5, x/2)))
 		}
-		s.Rect(draw.B(bar.X+min(part(least), bar.W-3), bar.Y-4, 3, bar.H+8), draw.Fill(t.Gone.Edge))
+		s.Rect(draw.B(bar.X+min(part(least), bar.W-3), bar.Y-4, 3, bar.H+8), draw.Fill(t.Ink))
 	})
 }
 

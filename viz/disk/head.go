@@ -31,10 +31,11 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 	}
 	who := s.in.Say("stage.broker", "n", cluster.Number(s.node))
 	words := s.T.Words(s.px).In(s.T.Mute)
-	if words.Width(who) <= row.W {
+	shape := node.Condition(s.in.Current(), s.node).Shape()
+	if width := shape.Width(s.px) + words.Width(who) + 1; width <= row.W {
 		var box draw.Box
-		box, row = row.CutLeft(words.Width(who)+1, 19)
-		s.write(box, who, words)
+		box, row = row.CutLeft(width, 19)
+		s.write(shape.Before(s.Kit, box, s.px), who, words)
 		selected := s.in.Select.Kind == view.SelectBroker && s.in.Select.Node == s.node
 		target := nodeview.Target{Object: s.node.String(), Say: who, Tip: who, Selected: selected}
 		target.Mark(s.Kit, box.Pad(-4, 0))
@@ -52,7 +53,7 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 // troubles tell what is wrong with the broker whose log is drawn, and then with the partition's
 // other replicas.
 func (s *scene) troubles() (list []word) {
-	w := s.in.After
+	w := s.in.Current()
 	ids := []api.NodeID{s.node}
 	if p := cluster.PartitionIn(w, s.node.Cluster(), s.topic, s.part); p != nil {
 		ids = append(ids, p.Replicas...)
@@ -121,7 +122,7 @@ func (s *scene) settings(shown string) []word {
 		}
 		setting := word{set.Key + "=" + s.value(set.Key, set.Value), data}
 		if stressed {
-			setting.w = data.Bold().In(s.T.Gone.Edge)
+			setting.w = data.Bold()
 		}
 		if s.in.Cue.Quotes(set.Key) {
 			quoted = append(quoted, setting)

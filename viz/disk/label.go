@@ -8,14 +8,30 @@ import (
 	"highwater/core/log"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/view"
 )
+
+// fileLabel writes a segment's label in a row, after the shape of a file if that costs no word.
+func (s *scene) fileLabel(f *file, row draw.Box, gap float32, withOffsets bool) {
+	list := s.label(f, row.W, withOffsets)
+	width := nodeview.File.Width(s.px) - gap
+	for _, w := range list {
+		if w.text != "" {
+			width += w.w.Width(w.text) + gap
+		}
+	}
+	if width <= row.W && row.H >= s.px {
+		row = nodeview.File.Before(s.Kit, row, s.px)
+	}
+	s.row(row, gap, list...)
+}
 
 // label names a segment, and adds the parts that are drawn. What does not fit is dropped from the
 // end.
 func (s *scene) label(f *file, room float32, withOffsets bool) (list []word) {
 	words := s.T.Words(s.px)
-	green := words.Bold().In(s.T.Live.Edge)
+	bold := words.Bold()
 	note := word{s.note(f), words.In(s.T.Flight.Edge)}
 	if s.showsCodecs() {
 		note.w, withOffsets = words.Bold(), false
@@ -24,17 +40,19 @@ func (s *scene) label(f *file, room float32, withOffsets bool) (list []word) {
 	switch {
 	case s.draws("file-names"):
 		data := s.T.Data(s.px).Bold()
+		short := data.Width("…0000.log.cleaned") + 9
 		if s.byOffset() { // the digits that tell files apart are enough
-			room = min(room, data.Width("…0000.log.cleaned")+9)
+			room = min(room, short)
 		}
-		list = append(list, word{named(f, data, min(room, max(room*0.45, 170))), data})
+		list = append(list, word{named(f, data, min(room, max(room*0.45, 170, short))), data})
 		if f.state == active {
-			list = append(list, word{s.in.Say("stage.active"), green})
+			list = append(list, word{s.in.Say("stage.active"), bold})
 		}
 	case s.showsCodecs():
 	case f.state == active:
-		list = append(list, fittingWord(spare, green, s.in.Say("disk.active-segment"),
+		list = append(list, fittingWord(spare, bold, s.in.Say("disk.active-segment"),
 			s.in.Say("stage.active")))
+	case f.here < 0.5: // it is being created, and not active yet
 	default:
 		list = append(list, fittingWord(spare, words.In(s.T.Mute), s.in.Say("disk.rolled-segment"),
 			s.in.Say("disk.rolled")))

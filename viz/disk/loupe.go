@@ -112,16 +112,12 @@ func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
 	s.zooms(b)
 	after, ok := s.lensOf(s.in.After, s.after)
 	if s.before != s.after || s.in.Phase < 1 {
-		hold := theme.Clamp(1 - 8*s.t)
 		v, had := s.lensOf(s.in.Before, s.before)
 		if had && ok && v.coming > 0 && after.next != nil {
 			s.overflow(&v, &after, b, tapes, scale)
 			return
 		}
-		if v.coming > 0 { // it comes down to the end of the file before anything is decided
-			hold = theme.Clamp(4 - 8*s.t)
-		}
-		if had && hold > 0 {
+		if hold := theme.Clamp(7 - 8*s.t); had && hold > 0 {
 			s.Faded(hold, func() { s.glass(&v, b, tapes, scale, theme.Clamp(3*s.t)) })
 		}
 		if s.t < 0.875 {
@@ -133,13 +129,17 @@ func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
 	}
 }
 
+// landsAt is the share of its flight after which a batch is down, so that it is seen not to fit
+// before the segment rolls.
+const landsAt = 0.5
+
 // overflow draws a batch that comes down on the limit, and then moves on to the new file. It leaves
 // its outline behind, and takes the scale of the file only as it arrives.
 func (s *scene) overflow(before, after *lens, b draw.Box, tapes map[int64]draw.Box, scale float32) {
 	way := s.fallen(after.next.BaseOffset)
 	tape, rolled := tapes[after.next.BaseOffset]
 	if way == 0 || !rolled {
-		s.glass(before, b, tapes, scale, theme.Clamp(3*s.t))
+		s.glass(before, b, tapes, scale, theme.Phase(s.in.Phase, 0, s.in.Beat.Still()*landsAt))
 		return
 	}
 	s.glass(after, b, tapes, scale, 0)
@@ -197,8 +197,7 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 		size := int64(v.seg.Size)
 		if v.limit < v.to {
 			s.At(draw.Fx, func() {
-				s.Rect(draw.B(x(v.limit), lane.Y-6, 4, lane.H+12),
-					draw.Fill(t.Gone.Edge).MayCross())
+				s.Rect(draw.B(x(v.limit), lane.Y-6, 4, lane.H+12), draw.Fill(t.Ink).MayCross())
 			})
 		}
 		over, under := "", draw.B(x(size), foot.Y, x(v.limit)-x(size), foot.H)
@@ -216,6 +215,9 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 		if v.coming > 0 {
 			at := draw.B(x(size), cells.Y-lift*(1-landed), float32(v.coming)*k, cells.H).Pad(2, 3)
 			s.At(draw.Boxes, func() { s.Rect(at, t.Flight.Style(2, 7)) })
+			if over := size + v.coming - v.limit; landed >= 1 && over > 0 {
+				s.overhang(at.Pad(-2, -3), x(v.limit), over, b)
+			}
 			w := t.Words(s.px).In(t.Flight.Edge)
 			if v.limit < v.to {
 				at.W = min(at.W, x(v.limit)-at.X-2)
@@ -282,17 +284,24 @@ func (s *scene) summary(b *record.Batch, at draw.Box) {
 		word{s.in.Say("disk.offsets", "from", b.BaseOffset, "to", b.LastOffset()), w})
 }
 
-// tooLong shows the batch that did not fit: what would have stood over the wall. It returns
-// the text for that if there is no room for it beside the batch.
+// tooLong shows the outline of the batch that did not fit, and returns what overhang does.
 func (s *scene) tooLong(v *lens, at draw.Box, wall float32, glass draw.Box) string {
 	t := s.in.Theme
-	over := int64(v.seg.Size) + int64(v.next.Size()) - v.limit
 	s.At(draw.Boxes, func() {
 		s.Rect(at.Pad(2, 3), draw.Fill(t.Card).Edged(t.Flight.Edge, 1.8).Round(7).Dashed(6, 5))
-		s.Rect(draw.B(wall+4, at.Y+3, at.Right()-wall-6, at.H-6), t.Gone.Style(1.8, 4))
 	})
 	s.stack(draw.B(at.X, at.Y, wall-at.X, at.H),
 		word{s.in.Say("disk.bytes", "n", v.next.Size()), t.Words(s.px).In(t.Flight.Edge)})
+	return s.overhang(at, wall, int64(v.seg.Size)+int64(v.next.Size())-v.limit, glass)
+}
+
+// overhang marks the bytes of a batch that are over the wall. It returns the text for that if there
+// is no room for it beside the batch.
+func (s *scene) overhang(at draw.Box, wall float32, over int64, glass draw.Box) string {
+	t := s.in.Theme
+	s.At(draw.Boxes, func() {
+		s.Rect(draw.B(wall+4, at.Y+3, at.Right()-wall-6, at.H-6), t.Gone.Style(1.8, 4))
+	})
 	text := s.in.Say("disk.over", "n", over)
 	w := fitting(text, glass.Right()-at.Right()-14, t.Words(s.px+1).Bold().In(t.Gone.Edge))
 	if w.Width(text) <= glass.Right()-at.Right()-12 {

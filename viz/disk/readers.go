@@ -75,11 +75,37 @@ func (s *scene) reserveCards(b draw.Box) draw.Box {
 		return b
 	}
 	height := min(b.H*0.3, cardMost)
+	if s.cardOwns = s.hasOwner(b, left); s.cardOwns {
+		height = nodeview.OwnerLow
+	}
 	if s.subject.All {
 		height = min(height, b.H-s.needed())
 	}
 	s.cardRow, b = b.CutBottom(max(height, cardLeast), 6)
 	return b
+}
+
+// hasOwner reports whether the only card is the owner's, and a box has room for the outcome in it.
+func (s *scene) hasOwner(b draw.Box, logHeight float32) bool {
+	holders := s.cardHolders(b.W)
+	if len(holders) != 1 || s.in.AtStop().After.Name(holders[0].Client) != s.in.Cue.Owner {
+		return false
+	}
+	s.in.Need(b.H, logHeight+nodeview.OwnerLow+30)
+	return b.H >= logHeight+nodeview.OwnerLow || s.in.Bare
+}
+
+// drawOwner draws the card that holds the outcome, once its consumer has read anything.
+func (s *scene) drawOwner(owner api.NodeID) {
+	const cells = 2
+	box, _ := s.cardRow.CutRight(min(s.cardRow.W, 2*nodeview.OwnerWidth), 0)
+	s.in.Room.Outcome = box
+	for _, r := range s.readers(s.in.Step.N) {
+		if r.Client == owner {
+			s.in.Room.Outcome = s.card(r, cardCell, cells).DrawOwner(s.Kit, box,
+				s.in.Outcome.Text != "")
+		}
+	}
 }
 
 // heldBy returns the subject's records in a consumer's table, once it has read up to an offset. If
@@ -103,11 +129,16 @@ func (s *scene) heldBy(r *view.Reading, upTo int64, most int) (rows []view.Recor
 	return rows[:most], len(rows) - most
 }
 
-// drawCards draws the consumers in the reserved row, after the log from which their records come.
+// drawCards draws the consumers at the right of the reserved row, after the log
+// from which their records come.
 func (s *scene) drawCards() {
 	row := s.cardRow
 	holders := s.cardHolders(row.W)
 	if row.Empty() || len(holders) == 0 {
+		return
+	}
+	if s.cardOwns {
+		s.drawOwner(holders[0].Client)
 		return
 	}
 	fixed := float32(len(holders))*(cardName+cardGap+8) - cardGap
@@ -124,7 +155,7 @@ func (s *scene) drawCards() {
 		allCells += cells[len(cells)-1]
 	}
 	cell := min((row.W-fixed)/max(allCells, 1), cardCell)
-	_, row = row.CutLeft((row.W-fixed-cell*allCells)/2, 0)
+	_, row = row.CutLeft(row.W-fixed-cell*allCells, 0)
 	readers := s.readers(s.in.Step.N)
 	for i, holder := range holders {
 		var box draw.Box
@@ -146,7 +177,8 @@ func (s *scene) card(r *view.Reading, cell float32, most int) nodeview.Consumer 
 	}
 	card := nodeview.Consumer{NameWidth: cardName - margin - 2, Margin: margin, CellMost: cell,
 		Reduced: s.in.Reduced}
-	card.Title = nodeview.Text{Forms: []string{name}, Words: s.T.Words(s.px).Bold()}
+	card.Title = nodeview.Text{Forms: []string{name}, Words: s.T.Words(s.px).Bold(),
+		Shape: nodeview.Client}
 	card.Status = nodeview.Text{Forms: []string{status}, Words: s.T.Words(theme.Body).In(s.T.Mute)}
 	card.Target = nodeview.Target{Object: name, Say: s.in.Say("clients.consumer", "name", name),
 		Selected: s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client}
@@ -182,7 +214,7 @@ func (s *scene) wayToCard(r *view.Reading, offset int64) float32 {
 func (s *scene) heldCell(r *view.Record, width float32) logview.Cell {
 	c := s.cellOf(r, width-4)
 	c.Marks = 0
-	if s.in.Diary.Missed(r, s.in.Step.N) {
+	if s.in.Diary.Missed(r, s.in.Told()) {
 		c.Marks = logview.Wrong
 	}
 	return c

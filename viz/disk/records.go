@@ -117,13 +117,33 @@ func (s *scene) track(g *grid, f *file) {
 	} else if f.state == staged {
 		role = logview.Mirrored
 	}
-	for _, b := range tracks(slots) {
-		logview.Track(s.Kit, b, role)
+	lines := tracks(slots)
+	for i, b := range lines {
+		s.wrappedTrack(b, role, i > 0, i < len(lines)-1)
 		s.mark(view.SelectSegment, f.base, b)
 	}
 	row := g.labelOf(slots[0])
 	s.fileTarget(f, row.Meet(tracks(slots)[0].Pad(0, -row.H*3)))
-	s.row(row, 8, s.label(f, row.W, s.subject.HasSegment(f.base))...)
+	s.fileLabel(f, row, 8, s.subject.HasSegment(f.base))
+}
+
+// wrappedTrack draws one line of a file's ground. It is open where the file goes on in another.
+func (s *scene) wrappedTrack(b draw.Box, role logview.Role, continued, continues bool) {
+	const beyond, overhang = 24, 8
+	if !continued && !continues {
+		logview.Track(s.Kit, b, role)
+		return
+	}
+	whole, seen := b, b.Inset(-2)
+	if continued {
+		whole = whole.Join(b.Shift(-beyond, 0))
+		seen = seen.Join(seen.Shift(-overhang, 0))
+	}
+	if continues {
+		whole = whole.Join(b.Shift(beyond, 0))
+		seen = seen.Join(seen.Shift(overhang, 0))
+	}
+	s.Clipped(seen, func() { logview.Track(s.Kit, whole, role) })
 }
 
 func (s *scene) fileTarget(f *file, b draw.Box) {

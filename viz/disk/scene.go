@@ -40,6 +40,7 @@ type scene struct {
 
 	width           float32  // of the picture
 	cardRow         draw.Box // the room for the consumers' cards
+	cardOwns        bool     // its only card holds the outcome
 	pointersDropped bool
 }
 

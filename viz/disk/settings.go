@@ -150,7 +150,7 @@ func (s *scene) place(row draw.Box, p *place) {
 	switch {
 	case p.counts:
 		words, data = t.Words(s.px).Bold(), t.Data(s.px).Bold()
-		style = t.Live.Style(1.6, 6)
+		style = t.Active().Style(1.6, 6)
 	case p.never != "":
 		text, data, style = p.never, words, style.Dashed(4, 5)
 	case text == "":

@@ -158,7 +158,7 @@ func (s *scene) cleaner(track draw.Box, x float32, offset int64) {
 	}
 	ink, say := t.State.Edge, s.in.Say("stage.map-read")
 	if w.build >= 1 {
-		ink, say = t.Gone.Edge, s.in.Say("stage.sweep")
+		ink, say = t.Wood, s.in.Say("stage.sweep")
 		if e := w.fates[offset]; e != nil && s.in.Texts.Has("sweep."+e.Why.Key()) {
 			say = s.in.Say("sweep."+e.Why.Key(), "off", e.From, "a", e.A)
 		}

@@ -26,7 +26,7 @@ func (Files) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 // the gauges and the consumers. A rejected config replaces them all.
 func (s *scene) directory(b draw.Box) {
 	need := s.needed()
-	b = s.sizeLimit(s.dirtyRatio(s.reserveCards(b)))
+	b = s.fillLevel(s.sizeLimit(s.dirtyRatio(s.reserveCards(b))))
 	switch {
 	case s.refused() != errcode.None && !s.in.Cue.Repeated:
 		s.in.Need(b.H, s.refusalHeight(b.W)+14+min(need, 130))
@@ -71,7 +71,7 @@ func (s *scene) sizeLimitInk() draw.RGBA {
 	if s.aboutAge() {
 		return s.T.Mute
 	}
-	return s.T.Gone.Edge
+	return s.T.Ink
 }
 
 // tiered tells that the partition has a part in an object store.
@@ -141,7 +141,7 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 	if spare := row.H - s.namedRow(); spare >= 0 {
 		head, rest := row.CutTop(s.px+min(4+spare/2, 8), 1)
 		head.W -= 8 // clear of the size limit
-		s.row(head, min(s.px+3, max(head.W/40, 8)), s.label(f, head.W, true)...)
+		s.fileLabel(f, head, min(s.px+3, max(head.W/40, 8)), true)
 		box = rest
 	}
 	if s.indexed && box.H >= indexMarks+10 {
@@ -179,8 +179,7 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 
 // freeSpace is the look of the room that the active segment may still fill.
 func (s *scene) freeSpace() draw.Style {
-	live := s.T.Live
-	return draw.Fill(s.T.Paper.Mix(live.Fill, 0.3)).Edged(live.Edge, 1).Round(6).Dashed(4, 5)
+	return draw.Fill(s.T.Card).Edged(s.T.Wood, 1).Round(6).Dashed(4, 5)
 }
 
 // mark draws a ring around a thing that is selected.

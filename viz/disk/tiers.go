@@ -296,7 +296,7 @@ func (s *scene) segment(c *column, b, room draw.Box) {
 		}
 	}
 	if c.active {
-		list = append(list, word{s.in.Say("stage.active"), words.Bold().In(t.Live.Edge)})
+		list = append(list, word{s.in.Say("stage.active"), words.Bold()})
 	}
 	if s.draws("sizes") {
 		list = append(list, word{i18n.Bytes(s.in.Lang, c.size), words})

@@ -73,7 +73,7 @@ func (s *scene) flow(width float32) (texts []string, pair theme.Pair, broken boo
 		text, pair, broken = s.trouble(width), s.T.Gone, true
 	case p.State == mirror.Paused || p.State == mirror.Pausing:
 		text, pair = say("mirror.arrow-paused"), s.T.Wait
-	case s.link.Held:
+	case s.link.Held && to.Now.EndOffset == to.After.EndOffset: // once the quota is seen used up
 		text, pair = say("mirror.held", "n", to.After.EndOffset), s.T.Wait
 	}
 	lag := source.Now.HW - to.Now.EndOffset
@@ -116,5 +116,6 @@ func (s *scene) trouble(width float32) string {
 
 // linkCut reports whether the link between the leaders in two clusters is cut.
 func (s *scene) linkCut(a, b int) bool {
-	return max(a, b) < len(s.lanes) && cluster.Cut(s.in.After, s.lanes[a].Node, s.lanes[b].Node)
+	return max(a, b) < len(s.lanes) &&
+		cluster.Cut(s.in.Current(), s.lanes[a].Node, s.lanes[b].Node)
 }

@@ -83,7 +83,8 @@ func (s *scene) compared(end *scene, area draw.Box) view.Target {
 // arrangeComparison divides an area among the three topics and the parts that fit.
 func (s *scene) arrangeComparison(area draw.Box) {
 	r := &s.room
-	*r = room{text: theme.Lead, side: 184, groups: labelRow + 4, scale: 3*labelRow + 4}
+	*r = room{text: theme.Lead, side: 184 + nodeview.RackRoom, groups: labelRow + 4,
+		scale: 3*labelRow + 4}
 	if area.W < wideLeast {
 		r.text, r.side, r.name, r.scale = theme.Body, 0, labelRow+3, 5*labelRow
 	}
@@ -124,7 +125,8 @@ func (c *comparison) title(row int) {
 	name := c.in.Say("mirror.cluster", "n", cluster.Letter(at)) + ": " +
 		cluster.TopicName(c.in.AtStop().After, topic)
 	label := nodeview.Label{Name: name, State: append([]string{role}, shorter...), Tint: pair,
-		Px: theme.Body, Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
+		Px: theme.Body, Shape: l.shape(),
+		Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
 	if c.room.side == 0 {
 		label.Above(c.Kit, draw.B(b.X, b.Y-c.room.name-1, b.W+22, c.room.name))
 	} else {
@@ -151,12 +153,33 @@ func (c *comparison) inflow(row int) {
 	if row == mirrorRow && runs && c.link.To == c.relay.From { // a failback
 		from, to = to, from
 	}
-	if cut {
+	switch {
+	case cut:
 		c.in.Explain(view.SymbolCut)
 		logview.CutLink(c.Kit, from, to)
-	} else if runs && c.lanes[c.relay.From].up {
+	case !runs || !c.lanes[c.relay.From].up:
+	case row == makerRow:
+		c.bypass()
+	default:
 		c.shaft(from, to, c.T.Flight.Edge)
 	}
+}
+
+// bypass draws MirrorMaker 2's arrow, which leads from the source past the mirror's row.
+func (c *comparison) bypass() {
+	const out, head = 21, 10
+	source, copied, ink := c.boxes[sourceRow], c.boxes[makerRow], c.T.Wait.Edge
+	edge, side, direction := source.X, draw.Right, float32(-1)
+	if c.room.side == 0 {
+		edge, side, direction = source.Right(), draw.Left, 1
+	}
+	turn := edge + float32(direction*out)
+	tip := draw.P(edge+direction, copied.Mid().Y)
+	c.At(draw.Links, func() {
+		c.Line(draw.Edge(ink, 2), draw.P(edge+direction, source.Mid().Y),
+			draw.P(turn, source.Mid().Y), draw.P(turn, tip.Y), tip)
+		c.Triangle(tip, side, head, draw.Fill(ink))
+	})
 }
 
 // column is the place of a block: the replicated records, then three narrower columns.
@@ -173,7 +196,7 @@ func (c *comparison) column(row, n int) draw.Box {
 func (c *comparison) blocks(row int) {
 	t, was, now := c.T, c.was[row], c.now[row]
 	// Only the records that were not replicated in time have colour.
-	fresh, lagging := draw.Fill(t.Card).Edged(t.Live.Edge, 1.8).Round(6), t.Wait.Style(1.8, 6)
+	fresh, lagging := draw.Fill(t.Card).Edged(t.Flight.Edge, 1.8).Round(6), t.Wait.Style(1.8, 6)
 	echoed := fresh.Edged(t.Gone.Edge, 1.8)
 	absent, gone := "mirror.block-missing", draw.Edge(t.Wait.Edge, 1.8)
 	if c.bill().Final {

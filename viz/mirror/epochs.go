@@ -14,6 +14,7 @@ type scale struct {
 	draw.Box
 	lo, hi float32
 	line   float32 // y
+	px     float32 // the size of its labels
 	pole   float32 // from the line to what stands over it or under it
 }
 
@@ -53,32 +54,45 @@ func (r *race) reach() (lo, hi float32) {
 }
 
 // epochs draws the leader epochs of the source and of the copy on one ruler: the source's above,
-// the copy's below, and where the copy's is raised next, so that it stays ahead.
-func (s *scene) epochs(b draw.Box) {
+// the copy's below, and where the copy's is raised next, so that it stays ahead. The ruler has the
+// reach that it needs at the end of the transition.
+func (s *scene) epochs(end *scene, b draw.Box) {
 	t := s.in.Theme
 	from, to := &s.lanes[s.link.From], &s.lanes[s.link.To]
 	was, now := s.race(from.was, to.was), s.race(from.epoch, to.epoch)
 	told := now
-	if s.play.T < 0.5 {
+	if s.play.T < 1 {
 		told = was
 	}
-	c := scale{Box: b.Pad(4, 0), line: b.Y + min(b.H/2, 28), pole: 9}
-	lo0, hi0 := was.reach()
-	lo1, hi1 := now.reach()
-	c.lo, c.hi = draw.Lerp(lo0, lo1, s.play.T), draw.Lerp(hi0, hi1, s.play.T)
+	c := scale{Box: b.Pad(4, 0), line: b.Mid().Y, pole: 9, px: min(s.room.text, theme.Small)}
+	if b.H >= scaleLarge {
+		c.pole, c.px = 14, theme.Head
+	} else if s.aboutEpochs() {
+		c.pole, c.px = 8, theme.Lead
+	}
+	atStop := s.race(end.lanes[s.link.From].epoch, end.lanes[s.link.To].epoch)
+	c.lo, c.hi = atStop.reach()
+	for _, r := range []race{was, now} { // an epoch may pass through a value outside it
+		c.lo, c.hi = min(c.lo, float32(r.source), float32(r.own)), max(c.hi, float32(r.own))
+	}
 	source := c.at(draw.Lerp(float32(was.source), float32(now.source), s.play.T))
 	own := c.at(draw.Lerp(float32(was.own), float32(now.own), s.play.T))
 	s.ticks(&c)
 	s.At(draw.Boxes, func() {
 		if told.raise >= 0 {
 			x := c.at(float32(told.raise))
-			s.Rect(draw.B(x, c.line-5, max(own-x, 2), 10), t.Wait.Style(1.2, 2))
+			s.Rect(draw.B(x, c.line-5, max(c.at(float32(told.own))-x, 2), 10), t.Wait.Style(1.2, 2))
 		}
 		s.Line(draw.Edge(t.Wood, 3), draw.P(min(source, own), c.line),
 			draw.P(max(source, own), c.line))
 	})
-	above := s.tag(&c, source, from.at, int(told.source), true)
-	below := s.tag(&c, own, to.at, int(told.own), false)
+	const arrived = 0.9 // an epoch leaps, so it has no value in between
+	named := was
+	if s.play.T >= arrived {
+		named = now
+	}
+	above := s.tag(&c, source, from.at, int(named.source), true)
+	below := s.tag(&c, own, to.at, int(named.own), false)
 	if told.raise >= 0 && (s.link.Copy == nil || s.link.Copy.State != mirror.Stopping) {
 		s.next(&c, &told, above, below)
 	}
@@ -108,7 +122,7 @@ func (s *scene) tag(c *scale, x float32, of, epoch int, above bool) draw.Box {
 	if above {
 		pair = s.T.Plain
 	}
-	w := s.T.Words(min(s.room.text, theme.Small)).Bold().In(s.T.Pale)
+	w := s.T.Words(c.px).Bold().In(s.T.Pale)
 	text := s.in.Say("mirror.epoch-of", "cluster", cluster.Letter(of), "n", epoch)
 	width := w.Width(text) + 14
 	b := draw.B(min(max(x-width/2, c.X-4), c.Right()+4-width), c.line+c.pole, width, w.Px+6)
@@ -131,7 +145,7 @@ func (s *scene) tag(c *scale, x float32, of, epoch int, above bool) draw.Box {
 // next says at which epoch of the source that of the copy is raised, and to what.
 func (s *scene) next(c *scale, r *race, above, below draw.Box) {
 	t := s.in.Theme
-	w := t.Words(min(s.room.text, theme.Small)).In(t.Wait.Edge).Bold()
+	w := t.Words(min(c.px, theme.Lead)).In(t.Wait.Edge).Bold()
 	text := s.in.Say("mirror.raise-at", "n", int(r.raise))
 	width := w.Width(text) + 1
 	at := draw.B(max(c.at(float32(r.raise))-4, above.Right()+8), above.Y, width, above.H)
@@ -158,3 +172,6 @@ func (s *scene) next(c *scale, r *race, above, below draw.Box) {
 	say := s.in.Say("mirror.raise-tip", "n", int(r.raise), "to", int(r.target))
 	s.Hit(draw.Hit{Box: draw.B(ghost.X-4, ghost.Y-3, ghost.W+8, 24), Tip: say, Say: say})
 }
+
+// aboutEpochs reports whether the lesson has asked for the ruler, which is then large.
+func (s *scene) aboutEpochs() bool { return s.in.Cue.Parts.Names("epoch-ruler") }

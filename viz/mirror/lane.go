@@ -45,7 +45,7 @@ func (s *scene) laneOf(at int) lane {
 		return l
 	}
 	node := p.Leader
-	l.made, l.up, l.was, l.epoch = true, cluster.Up(w, node), p.Epoch, p.Epoch
+	l.made, l.up, l.was, l.epoch = true, cluster.Up(s.in.Current(), node), p.Epoch, p.Epoch
 	if node == 0 && len(p.Replicas) > 0 {
 		node = p.Replicas[0]
 	}
@@ -60,7 +60,7 @@ func (s *scene) laneOf(at int) lane {
 		then = x
 	}
 	l.Log = s.play.Log(node, s.topic, s.part, then, now)
-	l.copy = cluster.MirrorIn(w, at, s.topic, s.part)
+	l.copy = cluster.MirrorIn(s.in.Current(), at, s.topic, s.part)
 	s.others(&l)
 	if s.in.Mirrors != nil {
 		l.cutFrom, l.cutTo = s.in.Mirrors.CutOff(node, s.topic, s.part, s.in.Step.N)

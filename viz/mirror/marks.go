@@ -72,16 +72,23 @@ func (s *scene) role(l *lane) (string, theme.Pair) {
 	case l.copy != nil && !l.copy.Ended():
 		return s.in.Say("mirror.copy"), t.State
 	case s.link != nil && !s.link.Ended() && s.link.From == l.at:
-		return s.in.Say("mirror.source"), t.Live
+		return s.in.Say("mirror.source"), t.Active()
 	}
-	return s.in.Say("mirror.own"), t.Live
+	return s.in.Say("mirror.own"), t.Active()
+}
+
+func (l *lane) shape() nodeview.Shape {
+	if l.made && !l.up {
+		return nodeview.DarkServer
+	}
+	return nodeview.Server
 }
 
 // name draws the label of a cluster. Its tooltip says who leads the partition there.
 func (s *scene) name(l *lane, b draw.Box) {
 	text, tint := s.role(l)
 	label := nodeview.Label{Name: s.in.Say("mirror.cluster", "n", cluster.Letter(l.at)),
-		State: []string{text}, Tint: tint, Px: theme.Body}
+		State: []string{text}, Tint: tint, Px: theme.Body, Shape: l.shape()}
 	label.Say = label.Name + " · " + text
 	if q := &s.in.Select; l.made {
 		label.Object = fmt.Sprint("cluster:", l.at+1)

@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -34,12 +35,14 @@ const (
 	boxLast        = 22 // a cell with one word
 	gapLeast       = 26
 	logsApart      = 72 // between two logs, with the rows of their parts
-	sideWidth      = 114
+	sideWidth      = 114 + nodeview.RackRoom
+	sideLeast      = 84
 	nameHeight     = 44 // a name above its role
 	trackEdge      = 2  // kept free under the last log
 	partsApart     = 8
 	statesRow      = 26
 	scaleRows      = 58
+	scaleLarge     = 80 // the ruler of epochs at a stop that is about it
 )
 
 func (r *room) lane() float32 { return r.name + r.flags + r.box + r.under + r.groups }
@@ -133,7 +136,7 @@ func (s *scene) shrink(r *room, fits func() bool) {
 		}
 	}
 	if !fits() && r.name > 0 { // names beside the logs take no height
-		r.name, r.side = 0, sideWidth-30
+		r.name, r.side = 0, sideLeast
 	}
 	lower(&r.box, boxLeast-4)
 	for _, part := range parts {
@@ -162,6 +165,9 @@ func (s *scene) arrange(area draw.Box) room {
 	s.shrink(&r, func() bool { return r.height(logs) <= area.H })
 	rest := func() float32 { return max(area.H-r.height(logs), 0) }
 	gaps := max(logs-1, 1)
+	if r.scale > 0 && s.aboutEpochs() && rest() >= scaleLarge-r.scale {
+		r.scale = scaleLarge
+	}
 	r.box += min(rest()/logs*0.6, boxMost-r.box)
 	r.gap += min(rest()/gaps, max(logsApart-(r.lane()-r.box)-r.gap, 10))
 	r.top = rest() / 2

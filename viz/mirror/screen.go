@@ -218,7 +218,7 @@ func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
 	}
 	s.between(area, boxes)
 	if s.link != nil {
-		s.underLogs(draw.B(area.X, y-r.gap, area.W, area.Bottom()-y+r.gap))
+		s.underLogs(end, draw.B(area.X, y-r.gap, area.W, area.Bottom()-y+r.gap))
 	}
 	return func(a *view.Action) (draw.Box, bool) {
 		l := &s.lanes[a.Broker.Cluster()]
@@ -231,7 +231,7 @@ func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
 }
 
 // underLogs draws the parts under the logs, from the top of a box.
-func (s *scene) underLogs(b draw.Box) {
+func (s *scene) underLogs(end *scene, b draw.Box) {
 	if s.room.notes > 0 {
 		var row draw.Box
 		row, b = b.CutTop(s.room.notes+partsApart, 0)
@@ -239,10 +239,10 @@ func (s *scene) underLogs(b draw.Box) {
 		s.state(row)
 	}
 	b = draw.B(b.X, b.Y+partsApart, b.W, s.room.scale)
-	if s.room.abreast {
+	if s.room.abreast && !s.aboutEpochs() {
 		_, b = b.CutLeft(s.room.side, 0)
 	}
 	if s.room.scale > 0 {
-		s.epochs(b)
+		s.epochs(end, b)
 	}
 }

@@ -151,7 +151,7 @@ func (s *scene) repeatsGap(l *lane, offset int64, was *view.Copy) bool {
 
 // dropped is the record that a lane once held in a column after its present end, or nil.
 func (s *scene) dropped(l *lane, c strip.Column) *view.Record {
-	if c.From < l.After.EndOffset || !c.Single() || s.in.Cue.Question {
+	if c.From < l.After.EndOffset || !c.Single() || s.in.Cue.Question || l.added {
 		return nil
 	}
 	return logrow.Held(s.in, &l.Log, c.From)

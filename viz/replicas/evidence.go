@@ -20,8 +20,11 @@ type rail struct {
 	symbol   view.Symbol
 	before   int64 // the bound before the step that plays, and after it
 	after    int64
-	own      int64 // what the log itself shows: the rest it was told
-	holds    bool  // it keeps the limit of all from rising
+	moved    float32 // the share of the way between them
+	// heard is how far the leader knows it to reach, before the step and after it.
+	heard [2]int64
+	own   int64 // what the log itself shows: the rest it was told
+	holds bool  // it keeps the limit of all from rising
 }
 
 // lead is the lane of the leader where replicas agree on what may go; nil if they do not.
@@ -44,7 +47,7 @@ func (s *scene) rails(l *lane) []rail {
 	}
 	list := []rail{{name: "MCCO", say: "replicas.clean", tip: "replicas.clean-tip",
 		symbol: view.SymbolMCCO, before: int64(was.MCCO), after: int64(l.agreed.MCCO),
-		own: int64(l.agreed.Measured.MCCO), holds: s.holds(l, false)}}
+		own: int64(l.agreed.Measured.MCCO), holds: s.holds(l, false), heard: s.heard(l, false)}}
 	if !s.in.Cue.Shows(view.TombstoneRound) {
 		list = nil
 	}
@@ -52,10 +55,29 @@ func (s *scene) rails(l *lane) []rail {
 		list = append(list, rail{name: "MXFO", say: "replicas.free", tip: "replicas.free-tip",
 			symbol: view.SymbolMXFO, before: int64(was.MXFO),
 			after: int64(l.agreed.MXFO), own: int64(l.agreed.Measured.MXFO),
-			holds: s.holds(l, true)})
+			holds: s.holds(l, true), heard: s.heard(l, true)})
 	}
 	return list
 }
+
+// heard is a replica's report as the leader has it, before the step and after it.
+func (s *scene) heard(l *lane, markers bool) (bounds [2]int64) {
+	lead := s.lead()
+	if lead == nil {
+		lead = l
+	}
+	for i, known := range []*coordinate.Coordinator{lead.settled(), lead.agreed} {
+		report := known.Report
+		if l != lead {
+			report, _ = known.ReportOf(l.Node)
+		}
+		bounds[i] = max(int64(roundFor(markers).report(report)), 0)
+	}
+	return bounds
+}
+
+// reportsFor is the share of a step in which a report arrives. The limit moves only after that.
+const reportsFor = 0.5
 
 // bound tells that something ends before an offset: what is clean, or what may go.
 func (s *scene) bound(o int64) bool {
@@ -104,19 +126,21 @@ func (s *scene) clean(l *lane, b draw.Box) {
 	}
 	h := b.H / float32(len(list))
 	for i, r := range list {
+		r.moved = s.play.Scanned(&l.Log)
 		s.rail(&r, draw.B(b.X, b.Y+float32(i)*h, b.W, h),
 			s.first(l, func(*lane) bool { return true }))
 	}
 }
 
-// rail draws one bar. explained adds to its number what it means.
+// rail draws one bar, filled as far as the leader has heard of it. explained adds to its number
+// what it means.
 func (s *scene) rail(r *rail, b draw.Box, explained bool) {
 	t := s.in.Theme
-	pair := t.Live
+	pair := t.Flight
 	if r.holds {
 		pair = t.Wait
 	}
-	bound := s.ax.Way(max(r.before, 0), max(r.after, 0), s.play.T)
+	bound := s.ax.Way(max(r.before, 0), max(r.after, 0), r.moved)
 	from := s.ax.At(s.lanes[0].After.LogStart)
 	bar := draw.B(s.ax.X+from*s.ax.Pitch+1, b.Y+2, (bound.Pos-from)*s.ax.Pitch-2, b.H-3)
 	text := s.in.Say(r.say, "n", bound.Off)
@@ -138,7 +162,12 @@ func (s *scene) rail(r *rail, b draw.Box, explained bool) {
 		return
 	}
 	s.At(draw.Boxes, func() {
-		s.Rect(bar, pair.Style(1.2, 4))
+		s.Rect(bar, draw.Fill(t.Card).Round(4))
+		heard := s.ax.Way(r.heard[0], r.heard[1], theme.Phase(s.play.T, 0, reportsFor))
+		if known := min((heard.Pos-from)*s.ax.Pitch-2, bar.W); known > 0 {
+			s.Rect(draw.B(bar.X, bar.Y, known, bar.H), draw.Fill(pair.Fill).Round(4))
+		}
+		s.Rect(bar, draw.Edge(pair.Edge, 1.2).Round(4))
 		if told := s.ax.At(max(r.own, 0)); r.own < r.after && told < bound.Pos {
 			x := s.ax.X + told*s.ax.Pitch
 			s.Hatch(draw.B(max(x, bar.X), bar.Y, bar.Right()-max(x, bar.X), bar.H), 3, t.Hatch)
@@ -175,10 +204,10 @@ func (s *scene) limits() (list []logview.Watermark) {
 		return nil
 	}
 	if was := lead.settled(); s.in.Cue.Shows(view.TombstoneRound) {
-		list = append(list, s.limit("MTRO", was.MTRO, lead.agreed.MTRO, s.T.Live.Edge))
+		list = append(list, s.limit("MTRO", was.MTRO, lead.agreed.MTRO, s.T.State.Edge))
 	}
 	if s.marked {
-		m := s.limit("MXRO", lead.settled().MXRO, lead.agreed.MXRO, s.T.State.Edge)
+		m := s.limit("MXRO", lead.settled().MXRO, lead.agreed.MXRO, s.T.Ink)
 		if len(list) > 0 && list[0].X == m.X {
 			list[0].Name = "MTRO · MXRO"
 		} else {
@@ -192,7 +221,7 @@ func (s *scene) limits() (list []logview.Watermark) {
 
 // limit is a line on its way from one bound to another.
 func (s *scene) limit(name string, from, to coordinate.Bound, ink draw.RGBA) logview.Watermark {
-	m := s.ax.Way(int64(max(from, 0)), int64(max(to, 0)), s.play.T)
+	m := s.ax.Way(int64(max(from, 0)), int64(max(to, 0)), theme.Phase(s.play.T, reportsFor, 1))
 	return logview.Watermark{Name: name, X: s.ax.X + m.Pos*s.ax.Pitch, Offset: m.Off, Ink: ink}
 }
 

@@ -15,7 +15,7 @@ func (s *scene) misses(l *lane, o int64, was *view.Copy) bool {
 		l.Has.At(o) != nil && l.Has.At(o).Kind == was.Kind {
 		return false
 	}
-	step := s.in.Step.N
+	step := s.in.Told()
 	if s.copies.MissOf(l.Node, s.topic, s.part, o, step) != nil {
 		return len(l.stale) > 0 || l.awaits(&was.Record)
 	}
@@ -71,7 +71,7 @@ func (s *scene) bands(area draw.Box) {
 func (s *scene) undead(l *lane, r *view.Record) bool {
 	for i := range s.copies.Misses {
 		m := &s.copies.Misses[i]
-		if m.Step > s.in.Step.N || m.Node != l.Node || m.Topic != s.topic || m.Part != s.part ||
+		if m.Step > s.in.Told() || m.Node != l.Node || m.Topic != s.topic || m.Part != s.part ||
 			r.Offset >= m.Offset || r.Kind != view.KindValue {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/strip"
 	"highwater/viz/view"
+	"slices"
 )
 
 // lane is one replica before and after the step that plays.
@@ -17,6 +18,7 @@ type lane struct {
 	state  node.State // the one in its label
 	// deposed is set if it still acts as the leader, although the controller has replaced it.
 	deposed bool
+	added   bool           // the step that plays assigns the replica
 	stale   []*view.Record // whose tombstone or marker the replica has missed
 	// agreed is the part that the replica has in what all agree on before evidence may go, and
 	// cleaning are the rules of its cleaner.
@@ -46,8 +48,11 @@ func (s *scene) laneOf(r *cluster.Replica) lane {
 	if b := cluster.ReplicaOf(s.in.Before, r.Node, r.Topic, r.Part); b != nil && s.in.Phase < 1 {
 		before, l.agreedBefore = b.Log, b.Agreed
 	}
+	p := cluster.PartitionIn(s.in.Before, s.at, r.Topic, r.Part)
+	l.added = s.in.Phase < 1 && p != nil && (!slices.Contains(p.Replicas, r.Node) ||
+		cluster.ReplicaOf(s.in.Before, r.Node, r.Topic, r.Part) == nil)
 	l.Log = s.play.Log(r.Node, r.Topic, r.Part, before, r.Log)
-	l.status = node.ReplicaOf(s.in.After, r.Node, r.Topic, r.Part)
+	l.status = node.ReplicaOf(s.in.Current(), r.Node, r.Topic, r.Part)
 	l.state, l.deposed = l.status.State(), l.status.Deposed
 	for _, record := range l.Has {
 		if s.undead(&l, record) {

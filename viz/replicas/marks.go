@@ -42,6 +42,7 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 		} else if m.Offset <= l.After.EndOffset && s.knows(l, m.Offset) {
 			m.Line(s.Kit, row.Box.Pad(0, -3))
 		}
+		s.carry(l, m)
 	}
 	slices.SortStableFunc(list, func(a, b logview.Watermark) int { return cmp.Compare(a.X, b.X) })
 	if s.in.Cue.NamesAny(view.SubjectClient) { // a client's arrow turns behind the log
@@ -49,6 +50,17 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 		b.W = min(b.W, s.ax.Slot(l.logBox()).Right()-clearance-b.X)
 	}
 	row.DrawWatermarks(list, b)
+}
+
+// carry stands a limit on a lane's bar with a small wedge, since the shortest bar decides it.
+func (s *scene) carry(l *lane, m logview.Watermark) {
+	const size = 9
+	if r := &l.room; r.rails >= labelRow {
+		top := l.logBox().Bottom() + r.readers + r.epochs
+		s.At(draw.Fx, func() {
+			s.Triangle(draw.P(m.X, top+size/2), draw.Down, size, draw.Fill(m.Ink).MayCross())
+		})
+	}
 }
 
 // knows reports whether a follower has been told of a removal limit.

@@ -4,6 +4,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/node"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -19,7 +20,7 @@ func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
 	}
 	x := max(row.TrackEnd(), s.ax.Left(l.After.EndOffset))
 	for _, c := range s.ax.Cols {
-		if s.copies.MissOf(l.Node, s.topic, s.part, c.From, s.in.Step.N) != nil ||
+		if s.copies.MissOf(l.Node, s.topic, s.part, c.From, s.in.Told()) != nil ||
 			s.dropped(l, c) != nil {
 			x = max(x, s.ax.Left(c.To))
 		}
@@ -45,7 +46,7 @@ func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
 
 // name draws the label of a lane at its left or, on a narrow stage, in a row above it.
 func (s *scene) name(l *lane, row draw.Box) {
-	const memoryLine = 18
+	const memoryLine, shapeFrom = 18, 330
 	r := &l.room
 	var replicas []node.Replica
 	for _, member := range s.group(l) {
@@ -73,6 +74,9 @@ func (s *scene) name(l *lane, row draw.Box) {
 		}
 		if s.hasReports() {
 			label.Note.Forms = nil // the report takes its place
+		}
+		if row.W < shapeFrom {
+			label.Shape = nodeview.NoShape
 		}
 		rest = label.Above(s.Kit, row)
 		l.afterName = rest

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 )
@@ -113,6 +114,9 @@ func (s *scene) wish(area draw.Box) room {
 	show(&r.gap, wireGap, parts.Shows(partFetches) || s.hasCuts(s.in.After))
 	if area.W >= 900 && area.H >= 380 {
 		r.text, r.side = theme.Head, 140
+	}
+	if !s.in.Cue.Subject.HasAll() || r.text == theme.Head { // else the cells need the width
+		r.side += nodeview.RackRoom
 	}
 	if area.W-r.reads-r.round < wideLeast {
 		show(&r.under, rowHeight+4, r.reads > 0)

@@ -61,7 +61,7 @@ func (s *scene) reportChip(lead, l *lane, r round, b draw.Box) {
 	text := s.in.Say("round.reports", "name", r.reportName, "n", boundText(r.report(heard)))
 	pair := s.T.Flight
 	switch {
-	case !counted:
+	case !counted && !l.added:
 		text, pair = s.in.Say("round.ignored"), s.T.Gone
 	case r.report(heard) <= coordinate.Unset:
 		text, pair = s.in.Say("round.silent"), s.T.Plain
@@ -71,17 +71,25 @@ func (s *scene) reportChip(lead, l *lane, r round, b draw.Box) {
 	s.chip(b, text, pair)
 }
 
-// roundTokens draws a follower's report and the leader's limit, where they are on their way.
-func (s *scene) roundTokens(lead, l *lane, r round, report, limit draw.Box) {
+// roundTokens draws a follower's report and the leader's limit as dots on the bracket between their
+// chips.
+func (s *scene) roundTokens(lead, l *lane, r round, follower, leader draw.Box) {
+	const radius = 6
+	dot := func(from, to draw.Box, t float32, tint theme.Pair) {
+		at := draw.P(from.X+bracketOut, draw.Lerp(from.Mid().Y, to.Mid().Y, t))
+		view.InFlight(s.Kit, func() { s.Circle(at, radius, draw.Fill(tint.Edge)) })
+	}
 	heard, _ := s.reportOf(lead, l.Node)
 	if next, _ := lead.agreed.ReportOf(l.Node); r.report(next) > r.report(heard) {
-		view.Token(s.Kit, report.Mid(), r.reportName+" "+boundText(r.report(next)), s.T.Flight,
-			s.room.text)
+		dot(follower, leader, theme.Phase(s.play.T, 0, reportsFor), s.T.Flight)
 	}
-	if next := r.limit(l.agreed); next > r.limit(l.settled()) {
-		view.Token(s.Kit, limit.Mid(), r.limitName+" "+boundText(next), s.T.Live, s.room.text)
+	if r.limit(l.agreed) > r.limit(l.settled()) {
+		dot(leader, follower, theme.InOut(s.in.Phase), s.T.State)
 	}
 }
+
+// bracketOut is where the bracket between the chips runs, from their left edge.
+const bracketOut = -12
 
 // round draws the coordination round: one chip for each lane, after its log or its name. The limit
 // itself is the line through the logs that know it.
@@ -98,13 +106,13 @@ func (s *scene) round() {
 		b, _ := l.afterName.Pad(0, 1).CutRight(min(width, l.afterName.W), 0)
 		return b
 	}
-	minimum, way := slot(cmp.Or(lead.shownBy, lead)), theme.InOut(s.in.Phase)
+	minimum := slot(cmp.Or(lead.shownBy, lead))
 	formula, least := s.minimum(lead, r)
 	named := formula
 	if boundText(least) == boundText(r.limit(lead.settled())) {
 		named = r.limitName + " = " + formula
 	}
-	s.chip(minimum, named, s.T.Live, formula)
+	s.chip(minimum, named, s.T.State, formula, "min = "+boundText(least))
 	for i := range s.lanes {
 		l := &s.lanes[i]
 		if l == lead || l.agreed == nil || l.shownBy != nil || l == lead.shownBy {
@@ -113,15 +121,15 @@ func (s *scene) round() {
 		from, to, ink := slot(l), minimum, s.T.Flight.Edge
 		if s.justTold(lead, l, r) {
 			s.chip(from, s.in.Say("round.receives", "name", r.limitName,
-				"n", boundText(r.limit(l.settled()))), s.T.Live)
-			from, to, ink = to, from, s.T.Live.Edge
+				"n", boundText(r.limit(l.settled()))), s.T.State)
+			from, to, ink = to, from, s.T.State.Edge
 		} else {
 			s.reportChip(lead, l, r, from)
 		}
 		if s.room.round > 0 {
 			s.roundArrow(from, to, ink)
 		}
-		s.roundTokens(lead, l, r, slot(l).Lerp(minimum, way), minimum.Lerp(slot(l), way))
+		s.roundTokens(lead, l, r, slot(l), minimum)
 	}
 }
 
@@ -175,12 +183,11 @@ func (s *scene) chip(b draw.Box, text string, pair theme.Pair, shorter ...string
 
 // roundArrow joins two chips by a bracket at their left.
 func (s *scene) roundArrow(from, to draw.Box, ink draw.RGBA) {
-	const out = -12
 	x := from.X
 	tip := draw.P(x, to.Mid().Y)
 	s.At(draw.Links, func() {
-		s.Line(draw.Edge(ink, 1.4), draw.P(x, from.Mid().Y), draw.P(x+out, from.Mid().Y),
-			draw.P(x+out, tip.Y), tip)
+		s.Line(draw.Edge(ink, 1.4), draw.P(x, from.Mid().Y), draw.P(x+bracketOut, from.Mid().Y),
+			draw.P(x+bracketOut, tip.Y), tip)
 		s.Triangle(tip, draw.Right, 7, draw.Fill(ink))
 	})
 }

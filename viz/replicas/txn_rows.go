@@ -85,9 +85,9 @@ func (s *scene) txnLook(l *lane, x *txn) (pair theme.Pair, say string, end int64
 	case x.end == nil:
 		return s.T.Wait, "replicas.txn-open", l.Now.EndOffset
 	case x.end.Kind == view.KindAbort:
-		return s.T.Gone, "replicas.txn-aborted", x.end.Offset + 1
+		return s.T.Active(), "replicas.txn-aborted", x.end.Offset + 1
 	}
-	return s.T.Live, "replicas.txn-committed", x.end.Offset + 1
+	return s.T.Flight, "replicas.txn-committed", x.end.Offset + 1
 }
 
 // hasSubject reports whether a record or the marker of a transaction belongs to the subject.

@@ -102,38 +102,60 @@ func magnification(in *view.Input, area draw.Box) float32 {
 // picture draws the screen with its outcome, and under them the strip and a task's buttons.
 func picture(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	buttons, area := cutTaskRows(in, area)
-	strip := stripOf(in, area)
-	var band draw.Box
-	if strip != nil {
-		band, area = area.CutBottom(strip.Height(area.W), stripGap)
+	var strips []*timestrip.Strip
+	var bands []draw.Box
+	for _, strip := range []*timestrip.Strip{settingSlider(in), in.Strip} {
+		if strip = fittingStrip(in, strip, area); strip != nil {
+			var band draw.Box
+			band, area = area.CutBottom(strip.Height(area.W), stripGap)
+			strips, bands = append(strips, strip), append(bands, band)
+		}
 	}
-	stage, outcome := cutOutcome(in, area)
-	outcomes(k, in, underPicture(outcome, stage, composed(k, in, stage, f)))
-	if strip != nil {
-		strip.Draw(k, band)
+	if owner := in.Cue.Owner; owner == "" || !withOwner(k, in, area, f) {
+		in.Cue.Owner = ""
+		stage, outcome := cutOutcome(in, area)
+		outcomes(k, in, underPicture(outcome, stage, composed(k, in, stage, f)))
+		in.Cue.Owner = owner
+	}
+	for i, strip := range strips {
+		if rail := strip.Draw(k, bands[i]); !rail.Empty() {
+			in.Room.Rail = rail
+		}
 	}
 	taskButtons(k, in, buttons)
 }
 
 // The gap over a strip, and the heights that it leaves to the picture and its outcome.
-const stripGap, overStrip, overSlider = 6, 185, 160
+const stripGap, overStrip, overSlider, overSandboxStrip = 6, 185, 160, 300
 
-// stripOf is as much of the strip as a stage has room for. A slider is the last to go.
-func stripOf(in *view.Input, area draw.Box) *timestrip.Strip {
-	strip := in.Strip
-	if in.Panel != nil && in.Panel.Slider != nil {
-		s := in.Panel.Slider
-		strip = timestrip.Listed(s.Label, s.Values, s.Tones, s.At)
+// settingSlider is the strip of the setting in which two runs differ, or nil.
+func settingSlider(in *view.Input) *timestrip.Strip {
+	if in.Panel == nil || in.Panel.Slider == nil {
+		return nil
+	}
+	s := in.Panel.Slider
+	return timestrip.Listed(s.Label, s.Values, s.Tones, s.At)
+}
+
+// fittingStrip is as much of a strip as a stage has room for. A slider is the last to go.
+func fittingStrip(in *view.Input, strip *timestrip.Strip, area draw.Box) *timestrip.Strip {
+	least := float32(overStrip)
+	switch {
+	case strip == nil || strip.Slider != nil:
+	case in.Cue.Subject == nil: // a grid needs more
+		least = overSandboxStrip
+	case len(strip.Lanes) == 1: // a bar that races nothing yields to the picture
+		least += outcomeLeast
 	}
 	switch {
-	case strip == nil, in.Bare, area.H-strip.Height(area.W) >= overStrip:
+	case strip == nil, in.Bare, area.H-strip.Height(area.W) >= least:
 		return strip
 	case strip.Slider == nil:
 		return nil
 	case area.H-strip.Height(area.W) >= overSlider:
 		return strip
 	case area.H-strip.Shortened().Height(area.W) >= overSlider-outcomeLeast:
-		return strip
+		return strip.Shortened()
 	}
 	return nil
 }

@@ -20,17 +20,37 @@ const (
 	outcomeTextMost           = 36
 	outcomeNoteRow            = 19
 	outcomeGap                = 6
-	// On a stage this high, the picture has the same size at stops without an outcome.
-	steadyStage = 400
 	// On a stage this wide for its height, the outcome stands beside the picture.
 	besideRatio, besideWidth, besideShare = 2.9, 900, 0.28
 	besideOverStrip                       = 290 // over a strip, only below this height
 )
 
-// cutOutcome takes the room for the outcome from a stage.
+// withOwner draws the picture with the outcome in its owner's card. If there is no such card, it
+// draws nothing and reports false.
+func withOwner(k ui.Kit, in *view.Input, area draw.Box, f view.Form) bool {
+	start, room := lengthsOf(k.Frame), in.Room
+	in.Room.Outcome = draw.Box{}
+	if composed(k, in, area, f); !in.Room.Outcome.Empty() {
+		return true
+	}
+	start.rewind(k.Frame)
+	room.Lacking = in.Room.Lacking // with more height, a figure has the card
+	in.Room = room
+	return false
+}
+
+// ownedOutcome draws an outcome in the middle of the place that its owner keeps for it.
+func ownedOutcome(k ui.Kit, o subject.Outcome, b draw.Box) {
+	start := lengthsOf(k.Frame)
+	outcomeWords(k, o, b)
+	if drawn := extent(k.Frame, start.ops, true); !drawn.Empty() {
+		start.shiftRest(k.Frame, draw.P(0, float32(int(b.Mid().Y-drawn.Mid().Y))))
+	}
+}
+
+// cutOutcome takes the room for an outcome without an owner from a stage.
 func cutOutcome(in *view.Input, area draw.Box) (stage, outcome draw.Box) {
-	steady := in.Cue.LessonHasOutcome && area.H >= steadyStage && !in.Bare
-	if !in.Cue.HasOutcome && !steady {
+	if !in.Cue.HasOutcome {
 		return area, draw.Box{}
 	}
 	low := area.W > besideRatio*area.H && (in.Strip == nil || area.H < besideOverStrip)

@@ -16,16 +16,22 @@ type Transition struct {
 	Weight func(event.Event) float32
 	// Travels reports whether the screen draws a message on its way before the step's events.
 	Travels func(event.Step) bool
+	// ClockWeight, if above 1, scales the time in which only the clock runs.
+	ClockWeight float32
 }
+
+// Aside is the weight of an event that is drawn, but is not what its stop is about. A step with
+// only such events is over in a moment.
+const Aside = 0.2
 
 const (
 	// idleSeconds keeps a step with nothing to see apart on the axis, so that it can be sought.
 	idleSeconds = 0.005
 	// changeSeconds is how long the changes of state in one step play, however many they are.
 	changeSeconds = 0.35
-	// longWait is the shortest wait that is shown for its own sake. A lesson uses shorter ones to
+	// LongWait is the shortest wait that is shown for its own sake. A lesson uses shorter ones to
 	// let the cluster settle.
-	longWait = 2 * api.Minute
+	LongWait = 2 * api.Minute
 )
 
 // MakeFocused is Make for a lesson: within the transitions, time goes only to the events that are
@@ -78,8 +84,8 @@ func (t Transition) focus(src Source, beats []Beat, weights [][]float32, awaited
 			last++
 		}
 		wait, clock := passed(src, first-1, last), float32(0)
-		if awaited[first] || wait >= longWait || !eventful {
-			clock = clockSeconds(wait)
+		if awaited[first] || wait >= LongWait || !eventful {
+			clock = float32(clockSeconds(wait) * max(t.ClockWeight, 1))
 		}
 		for n := first; n <= last; n++ {
 			step, b := src.Step(n), Beat{}
@@ -87,7 +93,7 @@ func (t Transition) focus(src Source, beats []Beat, weights [][]float32, awaited
 				b.Clock = clock * float32(passed(src, n-1, n)) / float32(wait)
 			}
 			if plain := beats[n-1]; t.Travels(step) {
-				b.Fly = plain.Fly
+				b.Fly = float32(plain.Fly * hurry(weights[n]))
 			}
 			b.Dur = max(b.Clock+b.Fly+b.share(step, weights[n]), idleSeconds)
 			beats[n-1] = b
@@ -127,5 +133,13 @@ func (b *Beat) share(step event.Step, weights []float32) float32 {
 		total += shares[i]
 	}
 	b.shares = &shares
-	return min(max(total, leastSeconds), mostSeconds)
+	return min(max(total, float32(leastSeconds*hurry(weights))), mostSeconds)
+}
+
+// hurry is the share of its usual least time that a step with some weights takes.
+func hurry(weights []float32) float32 {
+	if len(weights) > 0 && slices.Max(weights) <= Aside {
+		return Aside
+	}
+	return 1
 }

@@ -47,7 +47,7 @@ type Log struct {
 	Node          api.NodeID
 	Topic, Part   int32
 	Before, After *log.Log
-	Now           *log.Log // what is told in words: the later of the two as soon as it is near
+	Now           *log.Log // what is told in words: the later of the two once the step is complete
 	Had, Has      Content
 }
 
@@ -74,7 +74,7 @@ func Playing(in *view.Input) Play {
 // Log reads what a log holds in both worlds.
 func (p *Play) Log(node api.NodeID, topic, part int32, before, after *log.Log) Log {
 	l := Log{Node: node, Topic: topic, Part: part, Before: before, After: after, Now: after}
-	if p.T < 0.5 {
+	if p.T < 1 {
 		l.Now = before
 	}
 	l.Has = p.content(after)
@@ -114,7 +114,29 @@ func (p *Play) Goes(l *Log, o int64) float32 {
 	if to, t := p.Cut(l); o >= to {
 		return t
 	}
+	if scan, shown := p.scan(l); shown {
+		return theme.InOut(story.Window{From: scan.To, To: 1}.Ease(p.in.Phase))
+	}
 	return p.T
+}
+
+// Scanned is how far the cleaner has read a log in the step that plays. It removes records only
+// after that.
+func (p *Play) Scanned(l *Log) float32 {
+	if scan, shown := p.scan(l); shown {
+		return theme.InOut(scan.Ease(p.in.Phase))
+	}
+	return p.T
+}
+
+// scan is when the cleaner builds its offset map, if the step gives time to that and to the rest.
+func (p *Play) scan(l *Log) (window story.Window, shown bool) {
+	for i, w := range p.Wins {
+		if e := &p.in.Step.Events[i]; e.Kind == event.MapBuilt && l.About(e) {
+			return w, w.From < w.To && w.To < 1
+		}
+	}
+	return window, false
 }
 
 // Cut is where a log is cut off in the step that plays, and how far that is.

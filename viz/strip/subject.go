@@ -22,6 +22,8 @@ const (
 	subjectMost = 190
 	// tilesMost is how many tiles a log has before they are folded into piles.
 	tilesMost = 24
+	// pileLarge is the number of records from which a pile grows with the cells.
+	pileLarge = 100
 )
 
 // subjectAxis gives the subject's records wide columns and the others narrow ones. It reports false
@@ -129,6 +131,8 @@ func (a *Axis) share(room float32, needs map[int64]float32, squeezed bool) (ease
 	for i, c := range a.Cols {
 		need := needs[c.From]
 		switch {
+		case c.To-c.From >= pileLarge: // it must not look smaller than one record
+			sizes[i] = [3]float32{pileWidth, subjectEasy, 3 * subjectMost}
 		case !c.Single():
 			sizes[i] = [3]float32{pileWidth, pileWidth, pileWidth + 12}
 		case need == 0:

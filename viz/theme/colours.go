@@ -2,10 +2,9 @@ package theme
 
 import "highwater/viz/draw"
 
-// The tints of keys are the eight hues of Okabe and Ito, which people with any kind of colour
-// vision tell apart, lightened (or darkened) for the fill; the edge is the same hue, moved away
-// from its fill until words in it can be read. Green and vermillion come late, because
-// they look like verdicts.
+// The tints of keys are hues that people with any kind of colour vision tell apart, lightened (or
+// darkened) for the fill; the edge is the same hue, moved away from its fill until words in it can
+// be read. Most are Okabe and Ito's. None is green or red, which are for verdicts.
 
 var light = Theme{
 	Name:   "light",
@@ -32,8 +31,8 @@ var light = Theme{
 		{draw.Hex(0xF8E1AC), draw.Hex(0x825900)}, // orange
 		{draw.Hex(0xF8F2A5), draw.Hex(0x706B20)}, // yellow
 		{draw.Hex(0xCCE7F2), draw.Hex(0x306683)}, // sky
-		{draw.Hex(0xB2E0CF), draw.Hex(0x00654A)}, // green
-		{draw.Hex(0xF2CDAC), draw.Hex(0x904000)}, // vermillion
+		{draw.Hex(0xC4BEF2), draw.Hex(0x35279E)}, // indigo
+		{draw.Hex(0xD3C2A8), draw.Hex(0x55401E)}, // brown
 		{draw.Hex(0xEEECE5), draw.Hex(0x37322B)}, // grey
 	},
 }
@@ -63,8 +62,8 @@ var dark = Theme{
 		{draw.Hex(0x5B4517), draw.Hex(0xEFB843)}, // orange
 		{draw.Hex(0x4E4825), draw.Hex(0xF0E442)}, // yellow
 		{draw.Hex(0x354B54), draw.Hex(0x82C8EF)}, // sky
-		{draw.Hex(0x1F4535), draw.Hex(0x62C3A9)}, // green
-		{draw.Hex(0x563517), draw.Hex(0xE7A26C)}, // vermillion
+		{draw.Hex(0x2B2566), draw.Hex(0xADA3FF)}, // indigo
+		{draw.Hex(0x46351F), draw.Hex(0xCDAE80)}, // brown
 		{draw.Hex(0x3D3831), draw.Hex(0xEDE6DA)}, // grey
 	},
 }
@@ -94,8 +93,8 @@ var high = Theme{
 		{draw.Hex(0xFFFFFF), draw.Hex(0x724F00)}, // orange
 		{draw.Hex(0xFFFFFF), draw.Hex(0x5B5619)}, // yellow
 		{draw.Hex(0xFFFFFF), draw.Hex(0x2C5A73)}, // sky
-		{draw.Hex(0xFFFFFF), draw.Hex(0x006248)}, // green
-		{draw.Hex(0xFFFFFF), draw.Hex(0x8C3E00)}, // vermillion
+		{draw.Hex(0xFFFFFF), draw.Hex(0x35279E)}, // indigo
+		{draw.Hex(0xFFFFFF), draw.Hex(0x43300F)}, // brown
 		{draw.Hex(0xFFFFFF), draw.Hex(0x5A554E)}, // grey
 	},
 }
@@ -125,8 +124,8 @@ var night = Theme{
 		{draw.Hex(0x000000), draw.Hex(0xE69F00)}, // orange
 		{draw.Hex(0x000000), draw.Hex(0xF0E442)}, // yellow
 		{draw.Hex(0x000000), draw.Hex(0x56B4E9)}, // sky
-		{draw.Hex(0x000000), draw.Hex(0x24AD87)}, // green
-		{draw.Hex(0x000000), draw.Hex(0xDD8137)}, // vermillion
+		{draw.Hex(0x000000), draw.Hex(0xA08FFF)}, // indigo
+		{draw.Hex(0x000000), draw.Hex(0xB8996B)}, // brown
 		{draw.Hex(0x000000), draw.Hex(0xD0CABC)}, // grey
 	},
 }

@@ -32,8 +32,8 @@ type Theme struct {
 	Shade draw.RGBA // shadow of callouts
 	Focus draw.RGBA // ring around what has the keyboard
 
-	Live   Pair // active, committed, healthy
-	Gone   Pair // removed, aborted, broken invariant
+	Live   Pair // a good verdict: acknowledged, intact, right
+	Gone   Pair // a bad verdict or a fault: lost, rejected, over a limit
 	Flight Pair // messages
 	Wait   Pair // retry, catching up
 	State  Pair // states of coordinators and mirrors
@@ -112,3 +112,14 @@ func Night() *Theme { return &dark }
 
 // Grey is the tint of data that is still stored but can no longer be read.
 func (t *Theme) Grey() Pair { return Pair{t.Paper.Mix(draw.Hex(0x808088), 0.4), t.Mute} }
+
+// Active is the tint of what takes the writes: a leader, an active segment, a writable cluster.
+func (t *Theme) Active() Pair { return Pair{t.Plain.Fill, t.Ink} }
+
+// Off is the dark tint of what is offline. Its edge can be read only on its own fill.
+func (t *Theme) Off() Pair {
+	if t.Dark {
+		return Pair{t.Paper.Mix(draw.Hex(0x000000), 0.8), t.Ink}
+	}
+	return Pair{t.Ink.Mix(t.Paper, 0.22), t.Pale}
+}

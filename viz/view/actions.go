@@ -50,6 +50,7 @@ type Action struct {
 	Rereads        int    // how many identical reads directly precede this one
 	identity       string // of a rawProducer: its producer ID and epoch
 	Pending        bool   // written, but the producer is still waiting for the response
+	lastEvent      int    // of the writes that were merged into this one
 }
 
 // Group is the consumer group whose position the action changes, if any.
@@ -112,7 +113,7 @@ func (a *Action) absorbs(next *Action) bool {
 	}
 	if a.Kind == Wrote && next.Kind == Wrote && a.Broker == next.Broker &&
 		a.Topic == next.Topic && a.Part == next.Part && next.First == a.Last+1 {
-		a.Last = next.Last
+		a.Last, a.lastEvent = next.Last, next.Event
 		return true
 	}
 	return a.Kind == Rejected && next.Kind == Failed && a.Detail == next.Detail

@@ -3,7 +3,6 @@ package view
 // Callout is a countdown, a note or a highlight that is attached to an object in the picture.
 type Callout struct {
 	// Objects are names of click targets. The first one that is drawn gets the callout.
-	// Without any, it is about the whole picture and stands in a corner.
 	Objects []string
 	// Forms are its lines of text, from the fullest to the shortest. The first that fits is drawn.
 	Forms [][]string

@@ -4,18 +4,22 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 )
 
-// Clients is the cards above or beside the logs: one for each client, with its latest request.
+// Clients is the cards around the logs: one for each client, with its latest request. Those that
+// write stand on the left, and consumers on the right.
 type Clients struct {
 	in    *Input
 	cards []clientCard
 	px    float32
 	tall  bool // the status has a line of its own
-	// beside is set if the cards stand in a column after the logs.
+	// beside is set if the cards stand in columns, and logs is then the area between those.
 	beside bool
+	logs   draw.Box
 }
 
 type clientCard struct {
@@ -26,6 +30,8 @@ type clientCard struct {
 	held    []heldCell // what a consumer has of the subject at the stop
 	rank    int
 	box     draw.Box
+	// reads is set for a consumer, and owner for the one that holds the outcome.
+	reads, owner bool
 }
 
 // The ranks of cards. Lower ranks are dropped first.
@@ -44,10 +50,15 @@ const (
 	columnGap     = 22
 	namePadding   = 6
 	columnAreaMin = 660 // the width from which cards can stand beside the logs
+	logsLeast     = 520 // the width that two columns leave to the logs
+	overOwner     = 150 // the height that the owner's card leaves to the logs above it
 	heldRow       = 48  // the height of a card that has its cells after its title
 	comparedLeast = 300 // the height in which one of two runs keeps its cards
 	twoRowsLeast  = 560 // the height that has a second row for any card
 )
+
+// The least heights of an area that has cards above its logs.
+const cardsAreaLeast, noticeAreaLeast = 150, 120
 
 // LayClients places the cards of the clients that pass the filter at the top of an area, after a
 // notice for each weakened rule, and returns the rest of the area.
@@ -59,16 +70,50 @@ func LayClients(in *Input, area draw.Box, weakened []string,
 			notice: in.Say("weakened." + rule), rank: cardNotice})
 	}
 	c.collect(filter, area)
-	if len(c.cards) == 0 || area.H < 150 && !in.Bare {
-		c.cards = nil
+	owner, area := c.takeOwner(area)
+	least := float32(cardsAreaLeast)
+	if len(weakened) > 0 { // without its notice, the picture would pass for Kafka's behaviour
+		least = noticeAreaLeast
+	}
+	if len(c.cards) == 0 || area.H < least && !in.Bare {
+		c.cards = owner
 		return c, area
 	}
 	_, rest := area.CutTop(c.place(area), 6)
+	c.alignReaders(area)
+	c.cards = append(c.cards, owner...)
 	return c, rest
 }
 
-// LayClientsBeside is like LayClients, but a wide picture has its cards in a column after the
-// logs. The column is kept free at every stop, so that the logs hold still.
+// takeOwner moves the owner's card out of the others, to the bottom of an area that has the room.
+func (c *Clients) takeOwner(area draw.Box) (owner []clientCard, rest draw.Box) {
+	i := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.owner })
+	if i < 0 {
+		return nil, area
+	}
+	if area.H < nodeview.OwnerLow+overOwner && !c.in.Bare {
+		c.cards[i].owner = false
+		return nil, area
+	}
+	card := c.cards[i]
+	c.cards = slices.Delete(c.cards, i, i+1)
+	card.box, rest = area.CutBottom(nodeview.OwnerLow, columnGap/2)
+	card.box, _ = card.box.CutRight(min(area.W, 2*nodeview.OwnerWidth), 0)
+	return []clientCard{card}, rest
+}
+
+// alignReaders moves the consumers of the last row to its right end.
+func (c *Clients) alignReaders(area draw.Box) {
+	last := c.cards[len(c.cards)-1].box
+	for i := range c.cards {
+		if card := &c.cards[i]; card.reads && card.box.Y == last.Y {
+			card.box.X += area.Right() - last.Right()
+		}
+	}
+}
+
+// LayClientsBeside is like LayClients, but a wide picture has its cards in columns before and after
+// the logs. One column is kept free at every stop, so that the cells keep their size.
 func LayClientsBeside(in *Input, area draw.Box, weakened []string,
 	filter func(*Action) bool) (*Clients, draw.Box) {
 	if len(in.Cue.Actions) == 0 || area.W < columnAreaMin || len(weakened) > 0 {
@@ -86,9 +131,31 @@ func LayClientsBeside(in *Input, area draw.Box, weakened []string,
 			width = max(width, c.width(card))
 		}
 	}
-	column, rest := area.CutRight(min(width, area.W/3), columnGap)
-	c.stack(column)
-	return c, rest
+	if slices.ContainsFunc(c.cards, func(x clientCard) bool { return x.owner }) {
+		width = max(width, nodeview.OwnerWidth)
+	}
+	width = min(width, area.W/3)
+	split := len(c.cards)
+	if i := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.reads }); i >= 0 {
+		split = i
+	}
+	writers, readers := c.cards[:split:split], c.cards[split:]
+	narrow := len(writers) > 0 && len(readers) > 0 && area.W-2*(width+columnGap) < logsLeast
+	switch {
+	case narrow && area.H >= comparedLeast:
+		return LayClients(in, area, weakened, filter)
+	case narrow && in.Cue.Subject.HasAll(): // every record needs its width, and no row fits above
+		writers, readers = nil, c.cards
+	}
+	var left, right draw.Box
+	if c.logs = area; len(writers) > 0 {
+		left, c.logs = c.logs.CutLeft(width, columnGap)
+	}
+	if len(readers) > 0 || len(writers) == 0 {
+		right, c.logs = c.logs.CutRight(width, columnGap)
+	}
+	c.cards = append(c.stack(writers, left), c.stack(readers, right)...)
+	return c, c.logs
 }
 
 func newClients(in *Input, area draw.Box) *Clients {
@@ -123,7 +190,10 @@ func (c *Clients) collect(filter func(*Action) bool, area draw.Box) {
 		})
 		if at < 0 {
 			at = len(c.cards)
-			c.cards = append(c.cards, clientCard{id: a.Client, title: c.in.clientTitle(a)})
+			reads := cue.End.MemberByID(a.Client) != nil ||
+				cluster.Consumer(cue.End, a.Client) != nil
+			c.cards = append(c.cards, clientCard{id: a.Client, title: c.in.clientTitle(a),
+				reads: reads, owner: reads && cue.End.Name(a.Client) == cue.Owner})
 		}
 		card := &c.cards[at]
 		switch {
@@ -148,7 +218,7 @@ func (c *Clients) collect(filter func(*Action) bool, area draw.Box) {
 func (c *Clients) keepSubject(area draw.Box) {
 	cue := &c.in.Cue
 	compared := c.in.Name != "" && area.H < comparedLeast
-	var kept []clientCard
+	var writers, readers []clientCard
 	for _, card := range c.cards {
 		card.actions = c.withoutFiller(card.actions)
 		var moves, rejected bool
@@ -165,18 +235,34 @@ func (c *Clients) keepSubject(area draw.Box) {
 		moves = moves && !cue.Repeated && !cue.Parts.Wants("configs")
 		asked := card.rank == cardNamed || cue.Parts.Shows("clients") ||
 			card.id == TxnCoordinator || moves && !slices.Contains(cue.Parts.Hidden, "clients")
-		if rejected || (card.id == 0 || asked) && !compared {
-			kept = append(kept, card)
+		switch {
+		case !rejected && !card.owner && (card.id != 0 && !asked || compared):
+		case card.reads:
+			readers = append(readers, card)
+		default:
+			writers = append(writers, card)
 		}
 	}
-	c.cards = kept
+	c.cards = append(writers, readers...)
+}
+
+// shape is the sign before a card's title. A notice has none.
+func (card *clientCard) shape() nodeview.Shape {
+	switch card.id {
+	case 0:
+		return nodeview.NoShape
+	case TxnCoordinator:
+		return nodeview.Server
+	}
+	return nodeview.Client
 }
 
 // width is wide enough for any error in the transition, and for the status at its end.
 func (c *Clients) width(card *clientCard) float32 {
 	w := c.in.Theme.Words(c.px)
+	title := card.shape().Width(c.px) + w.Bold().Width(card.title)
 	if len(card.held) > 0 {
-		return w.Bold().Width(card.title) + c.heldWidth(card.held...) + 22
+		return title + c.heldWidth(card.held...) + 22
 	}
 	status := max(w.Width(card.notice), w.Width(c.config(card)))
 	for i, a := range card.actions {
@@ -186,9 +272,9 @@ func (c *Clients) width(card *clientCard) float32 {
 		}
 	}
 	if c.tall {
-		return max(w.Bold().Width(card.title), status) + 18
+		return max(title, status) + 18
 	}
-	return w.Bold().Width(card.title) + status + 26
+	return title + status + 26
 }
 
 // place drops cards until the rest fits one row, or two if all of them matter or the area is high.
@@ -233,37 +319,41 @@ func (c *Clients) place(area draw.Box) float32 {
 	}
 }
 
-// stack places the cards in a column, and drops the least important ones that do not fit.
-func (c *Clients) stack(column draw.Box) {
+// stack places cards in a column, and returns them without the least important that do not fit.
+func (c *Clients) stack(cards []clientCard, column draw.Box) []clientCard {
 	height := func(card *clientCard) float32 {
-		if len(card.held) > 0 {
+		switch {
+		case card.owner:
+			return nodeview.OwnerTall
+		case len(card.held) > 0:
 			return 7.4 * c.px
 		}
 		return 2*c.px + 22
 	}
-	for len(c.cards) > 0 {
+	for len(cards) > 0 {
 		total, least := float32(-cardGap), 0
-		for i := range c.cards {
-			total += height(&c.cards[i]) + cardGap
-			if c.cards[i].rank < c.cards[least].rank {
+		for i := range cards {
+			total += height(&cards[i]) + cardGap
+			if cards[i].rank < cards[least].rank {
 				least = i
 			}
 		}
 		c.in.Need(column.H, total)
 		if total > column.H {
-			c.cards = slices.Delete(c.cards, least, least+1)
+			cards = slices.Delete(cards, least, least+1)
 			continue
 		}
 		top := (column.H - total) / 2
-		if !slices.ContainsFunc(c.cards, func(x clientCard) bool { return len(x.held) > 0 }) {
+		if !slices.ContainsFunc(cards, func(x clientCard) bool { return len(x.held) > 0 }) {
 			top = min(top, column.H/10) // near the first log, which usually leads
 		}
 		_, column = column.CutTop(top, 0)
-		for i := range c.cards {
-			c.cards[i].box, column = column.CutTop(height(&c.cards[i]), cardGap)
+		for i := range cards {
+			cards[i].box, column = column.CutTop(height(&cards[i]), cardGap)
 		}
-		return
+		break
 	}
+	return cards
 }
 
 // Sender returns the card of the client that writes an offset to a broker in the step that plays;

@@ -30,7 +30,7 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 				break
 			}
 			if a.Kind != Started && a.Step == c.in.Step.N && windows != nil &&
-				c.in.Phase < windows[a.Event].To {
+				c.in.Phase < windows[max(a.Event, a.lastEvent)].To {
 				playing, way = a, c.in.Phase/windows[a.Event].To
 				break
 			}
@@ -89,17 +89,21 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone, hel
 		tint.Fill = k.T.Card
 	}
 	part := nodeview.Card{Tint: tint, Target: nodeview.Target{Say: say, Tip: say},
-		Title:  nodeview.Text{Forms: []string{card.title}, Words: w.Bold()},
+		Title:  nodeview.Text{Forms: []string{card.title}, Words: w.Bold(), Shape: card.shape()},
 		Status: nodeview.Text{Forms: []string{status}, Words: w.In(tint.Edge)}}
 	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
 		part.Object = c.in.After.Name(card.id)
 	}
 	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
-	if len(card.held) > 0 {
+	if len(card.held) > 0 || card.owner {
 		part.Title.Forms = append(part.Title.Forms, part.Object) // without its role and group
 		part.Status.Forms = nil
 		consumer := nodeview.Consumer{Card: part, Held: held, Margin: 8, CellMost: card.box.W,
 			Reduced: c.in.Reduced}
+		if card.owner {
+			c.in.Room.Outcome = consumer.DrawOwner(k, card.box, c.in.Outcome.Text != "")
+			return
+		}
 		if !c.beside {
 			name := w.Bold().Width(part.Object) + namePadding // the records give way to it
 			consumer.Margin = 4
@@ -134,28 +138,42 @@ func (c *Clients) config(card *clientCard) string {
 	return fmt.Sprint("acks=", p.Client.Config.Acks)
 }
 
+// arrowHead is the length of an arrow's head, in points.
+const arrowHead = 9
+
+// route returns the way from a card to a log, and where heads point at its two ends. A writer
+// beside the logs is joined to the broker's name, and any other card to the slot after the log.
+func (c *Clients) route(card *clientCard, slot draw.Box) (path []draw.Pt, toCard, toLog draw.Side) {
+	b, end := card.box, draw.P(slot.X+2, slot.Mid().Y)
+	level := b.Mid().Y
+	if b.Y+arrowHead < end.Y && end.Y < b.Bottom()-arrowHead {
+		level = end.Y
+	}
+	bent := func(start draw.Pt, turn float32) []draw.Pt {
+		return []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
+	}
+	turn := slot.Right() - 4
+	over := min(max(turn, b.X+arrowHead), b.Right()-arrowHead)
+	switch {
+	case c.beside && b.X < c.logs.X:
+		end.X = c.logs.X - 3
+		return bent(draw.P(b.Right(), level), b.Right()+4), draw.Left, draw.Right
+	case c.beside:
+		return bent(draw.P(b.X, level), b.X-columnGap/2-2), draw.Right, draw.Left
+	case card.owner:
+		path = bent(draw.P(over, b.Y-arrowHead-1), turn)
+		return slices.Insert(path, 0, draw.P(over, b.Y)), draw.Down, draw.Left
+	case card == &c.cards[len(c.cards)-1] && b.Right()+arrowHead < turn:
+		return bent(draw.P(b.Right(), b.Mid().Y), turn), draw.Left, draw.Left
+	}
+	path = bent(draw.P(over, b.Bottom()+arrowHead+2), turn)
+	return slices.Insert(path, 0, draw.P(over, b.Bottom())), draw.Up, draw.Left
+}
+
 // arrow joins a card and a log, and points the way that the records have gone.
 func (c *Clients) arrow(k ui.Kit, card *clientCard, a *Action, slot draw.Box) {
-	const head = 9
-	end, turn := draw.P(slot.X+2, slot.Mid().Y), card.box.X-columnGap/2-2
-	start, toCard := draw.P(card.box.X, card.box.Mid().Y), draw.Right
-	if card.box.Y+head < end.Y && end.Y < card.box.Bottom()-head {
-		start.Y = end.Y
-	}
-	path := []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
-	switch last := &c.cards[len(c.cards)-1]; {
-	case c.beside:
-	case card == last && card.box.Right()+head < slot.Right()-4:
-		turn, toCard = slot.Right()-4, draw.Left
-		start = draw.P(card.box.Right(), card.box.Mid().Y)
-		path = []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
-	default:
-		turn, toCard = slot.Right()-4, draw.Up
-		start = draw.P(min(max(turn, card.box.X+head), card.box.Right()-head), card.box.Bottom())
-		below := start.Y + head + 2
-		path = []draw.Pt{start, {X: start.X, Y: below}, {X: turn, Y: below},
-			{X: turn, Y: end.Y}, end}
-	}
+	path, toCard, toLog := c.route(card, slot)
+	start, end := path[0], path[len(path)-1]
 	ink := k.T.Mute
 	if a.Kind == Rejected || a.Kind == Stalled {
 		ink = k.T.Gone.Edge
@@ -164,12 +182,15 @@ func (c *Clients) arrow(k ui.Kit, card *clientCard, a *Action, slot draw.Box) {
 	k.At(draw.Fx, func() {
 		switch a.Kind {
 		case Consumed:
-			k.Triangle(start, toCard, head, draw.Fill(ink))
+			k.Triangle(start, toCard, arrowHead, draw.Fill(ink))
 		case Rejected, Stalled:
 			c.in.Explain(SymbolRejected)
-			SymbolRejected.draw(k, draw.B(end.X-2, end.Y-head, 2*head, 2*head))
+			if toLog == draw.Right {
+				end.X -= 2*arrowHead - 4
+			}
+			SymbolRejected.draw(k, draw.B(end.X-2, end.Y-arrowHead, 2*arrowHead, 2*arrowHead))
 		default:
-			k.Triangle(end, draw.Left, head, draw.Fill(ink))
+			k.Triangle(end, toLog, arrowHead, draw.Fill(ink))
 		}
 	})
 }

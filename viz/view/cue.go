@@ -142,6 +142,8 @@ type Cue struct {
 	Parts subject.Parts
 	// HasOutcome is set if the stop declares an outcome, and LessonHasOutcome if any stop does.
 	HasOutcome, LessonHasOutcome bool
+	// Owner is the consumer whose card is to hold the outcome, or empty.
+	Owner string
 }
 
 // Quotes reports whether the caption has a name in backticks, alone or with a value.

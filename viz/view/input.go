@@ -137,5 +137,22 @@ type Selection struct {
 	Name        string // of a consumer group or a rack
 }
 
+// Told is the last step that is complete. A mark of what a step has done appears only then.
+func (in *Input) Told() int {
+	if in.Phase < 1 {
+		return in.Step.N - 1
+	}
+	return in.Step.N
+}
+
+// Current is the world whose states are shown: the earlier one until the step's events have begun.
+func (in *Input) Current() *world.World {
+	const begun = 0.1 // of the events' time
+	if still := in.Beat.Still(); in.Phase < still+float32(begun*(1-still)) {
+		return in.Before
+	}
+	return in.After
+}
+
 // Say looks up a text: a key, then names and values of its placeholders.
 func (in *Input) Say(key string, args ...any) string { return in.Texts.Say(in.Lang, key, args...) }

@@ -256,9 +256,9 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 	case SymbolTombstone:
 		Null(k, m, r-2)
 	case SymbolCommit:
-		k.Diamond(m, r, t.Live.Style(1.2, 0))
+		k.Diamond(m, r, t.Flight.Style(1.2, 0))
 	case SymbolAbort:
-		k.Diamond(m, r, t.Gone.Style(1.2, 0))
+		k.Diamond(m, r, t.Active().Style(1.2, 0))
 	case SymbolReset:
 		k.Diamond(m, r, t.State.Style(1.2, 0))
 	case SymbolFolded:
@@ -269,7 +269,7 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 	case SymbolEmpty:
 		k.Rect(b, draw.Fill(t.Card).Edged(t.Mute, 1.4).Round(3))
 	case SymbolMCCO, SymbolMXFO:
-		k.Rect(b.Pad(0, r-1.5), draw.Fill(t.Live.Edge))
+		k.Rect(b.Pad(0, r-1.5), draw.Fill(t.Flight.Edge))
 	case SymbolUnflushed:
 		k.Rect(b.Pad(0, r-2), draw.Fill(t.Wait.Edge))
 	case SymbolCompacted:
@@ -289,7 +289,7 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 	case SymbolFollower:
 		k.Rect(b.Pad(0, 4.5), draw.Fill(t.Line.Mix(t.Wood, 0.4)).Round(2))
 	case SymbolSegmentLimit:
-		k.Rect(b.Pad(5, 0), draw.Fill(t.Gone.Edge))
+		k.Rect(b.Pad(5, 0), draw.Fill(t.Ink))
 	default:
 		k.Rect(b, s.style(t))
 	}
@@ -305,7 +305,7 @@ func (s Symbol) style(t *theme.Theme) draw.Style {
 	case SymbolBelowStart:
 		return t.Grey().Style(1, 3)
 	case SymbolActive:
-		return draw.Fill(t.Paper.Mix(t.Live.Fill, 0.3)).Edged(t.Live.Edge, 1).Round(3).Dashed(3, 2)
+		return draw.Fill(t.Card).Edged(t.Wood, 1).Round(3).Dashed(3, 2)
 	case SymbolOrigin:
 		return t.Key(2).Style(1.2, 3)
 	}

@@ -1,15 +1,29 @@
 package view
 
+import "highwater/viz/draw"
+
 // Room is how a picture that takes its height from its content negotiates it. A screen that is
 // drawn with too little raises the fields, and is then drawn again.
 type Room struct {
 	LegendRows int     // kept free under a picture with the Plate chrome
 	Lacking    float32 // height, in points
 	Crowded    bool    // a note or a countdown found no room for its words
-	// Shift is how far the picture is moved to stand in the middle. Unless Settled is set, drawing
-	// measures it. A transition settles on that of its stop, so that the picture holds still.
-	Shift   float32
-	Settled bool
+	// Placement is found by drawing, unless Settled is set. A transition settles on that of its
+	// stop, so that the picture holds still.
+	Placement Placement
+	Settled   bool
+	// Outcome is the place that the owner's card keeps for the outcome; empty if there is none.
+	Outcome draw.Box
+	// Rail is where the axis of a slider was drawn; empty if there is none.
+	Rail draw.Box
+}
+
+// Placement is where a picture stands on its stage.
+type Placement struct {
+	// Shift is how far it is moved to stand in the middle.
+	Shift draw.Pt
+	// Above and Below are the heights of the lanes that are kept free for a note.
+	Above, Below float32
 }
 
 // Need records that a part of the picture has one height and needs another to be whole.

@@ -47,6 +47,9 @@ const keySearchMax = 64
 // keyTint is the colour of a key. In a picture with a subject, few keys have any, so none is
 // left neutral for want of colours.
 func (in *Input) keyTint(key string) theme.Pair {
+	if s := in.Cue.Subject; !s.HasAll() && s.OneHue && strings.TrimRight(key, "0123456789") != key {
+		return in.Theme.Key(0)
+	}
 	tint := in.Overview.Tint(key)
 	if tint < 0 && !in.Cue.Subject.HasAll() {
 		tint = subject.Colour(key)

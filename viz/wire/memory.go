@@ -90,12 +90,12 @@ func (d *diagram) currentPart() partID {
 
 // next says which sequence the broker would write.
 func (s *scene) next(p *log.Producer, b draw.Box) {
-	w := s.T.Words(theme.Body).Bold().In(s.T.Live.Edge)
+	w := s.T.Words(theme.Body).Bold().In(s.T.Flight.Edge)
 	n := int64(p.LastSequence()) + 1
 	text := s.in.Say("net.next", "n", n)
 	w = view.Fitting(text, b.W-4, w)
 	text = s.fit(w, b.W-4, text, fmt.Sprint(n))
-	s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(s.T.Live.Edge, 1.3).Round(6).Dashed(4, 3)) })
+	s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(s.T.Flight.Edge, 1.3).Round(6).Dashed(4, 3)) })
 	s.At(draw.Labels, func() { s.TextIn(b.Pad(1, 0), text, w.At(draw.Middle)) })
 }
 

@@ -21,9 +21,9 @@ import (
 func (d *diagram) drawBands() {
 	if p := cluster.Producer(d.world(d.client), d.client); p != nil {
 		name := p.Client.Name
-		title := d.in.Say("clients.producer", "name", name)
 		card := nodeview.Card{Down: p.Client.Closed,
-			Title: nodeview.Text{Forms: []string{title, name}},
+			Title: nodeview.Text{Forms: []string{d.in.Say("clients.producer", "name", name), name},
+				Shape: nodeview.Client},
 			Target: nodeview.Target{Object: name, Tip: d.in.Say("net.client-tip"),
 				Say:      d.in.Say("net.client", "name", name, "id", d.identity(p)),
 				Selected: d.in.Select.Kind == view.SelectClient && d.in.Select.Node == p.ID}}
@@ -53,12 +53,12 @@ func (d *diagram) leaderCard(id partID) (nodeview.Card, view.Tone) {
 	name := d.in.Say("stage.broker", "n", cluster.Number(leader))
 	card := nodeview.Card{Down: replica.Condition == node.Offline,
 		Target: replica.Label(d.in, name, theme.Body).Target,
-		Title:  nodeview.Text{Forms: []string{name}},
+		Title:  nodeview.Text{Forms: []string{name}, Shape: replica.Condition.Shape()},
 	}
 	card.Status.Forms = []string{d.in.Say("requests.log"), d.in.Say(node.Leader.Key())}
 	card.Tip = d.in.Say("net.broker-tip")
 	if len(d.parts) > 1 {
-		card.Title.Forms = []string{d.partName(id)}
+		card.Title = nodeview.Text{Forms: []string{d.partName(id)}}
 		card.Status.Forms = []string{name}
 	}
 	state := troubleOf(replica)
@@ -97,9 +97,12 @@ func (d *diagram) band(card nodeview.Card, b draw.Box, tone view.Tone) {
 // drawCard draws a card with its name and status in its head. A low head has the status only if
 // something is wrong.
 func (d *diagram) drawCard(card nodeview.Card, b, head draw.Box, tone view.Tone) {
-	line := min(tagHeight, head.H/2)
+	line, troubled := min(tagHeight, head.H/2), card.Down || tone != view.TonePlain
 	card.Title.Words = d.T.Words(cellText).Bold()
 	card.Status.Words = d.T.Words(theme.Body).In(d.T.Mute)
+	if card.Down {
+		card.Status.Words = card.Status.Words.In(d.T.Ink)
+	}
 	if tone != view.TonePlain {
 		card.Status.Words = card.Status.Words.In(d.in.Pair(tone).Edge)
 	}
@@ -107,9 +110,9 @@ func (d *diagram) drawCard(card nodeview.Card, b, head draw.Box, tone view.Tone)
 	card.Mark(d.Kit, head)
 	title := draw.B(head.X+7, head.Mid().Y-line, head.W-8, line)
 	switch {
-	case line == tagHeight || line >= theme.Body+2 && tone != view.TonePlain:
+	case line == tagHeight || line >= theme.Body+2 && troubled:
 		card.Status.Write(d.Kit, title.Shift(0, line))
-	case tone != view.TonePlain:
+	case troubled:
 		card.Status.Write(d.Kit, head.Pad(4, 0))
 		return
 	default:
@@ -415,7 +418,7 @@ func (d *diagram) drawWaiting() {
 		step--
 	}
 	lost := slices.ContainsFunc(d.trips, func(t *trip) bool {
-		return d.reached(t.Lost) > 0 && d.last == t.Lost
+		return d.reached(t.Lost) >= 1 && d.last == t.Lost
 	})
 	long := len(d.pauses) > 0 && d.pauses[len(d.pauses)-1].step == d.step
 	for _, r := range d.rowsOf(w, step, d.client) {

@@ -207,7 +207,8 @@ func (d *diagram) drawFollowers(b draw.Box) {
 	}
 	width := float32(0)
 	for _, r := range list {
-		width = max(width, words.Width(name(r)+d.in.Say(troubleOf(r).Key()))+tagMargins)
+		text := words.Width(name(r) + d.in.Say(troubleOf(r).Key()))
+		width = max(width, nodeview.Server.Width(theme.Body)+text+tagMargins)
 	}
 	most := max(int((b.W-7)/width), 1)
 	if most == 1 && !slices.ContainsFunc(list, inTrouble) {

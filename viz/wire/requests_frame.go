@@ -33,7 +33,7 @@ type recordID struct {
 
 // The sizes of a diagram, in points.
 const (
-	headWidth, headHeight = 122, 38
+	headWidth, headHeight = 140, 38
 	bandPadding           = 4
 	tagHeight             = 17
 	tallCell, lowCell     = 40, 24
@@ -48,9 +48,6 @@ const (
 	// acrossLeast and downLeast are those under which only the logs are drawn.
 	acrossLeast, downLeast = 104, 168
 )
-
-// outcomeShare is the part of a frame's height that is left above an outcome.
-const outcomeShare = 0.72
 
 // drawRequests fills an area with the diagram and the rows under it.
 func (s *scene) drawRequests(area draw.Box) {
@@ -249,7 +246,11 @@ func (d *diagram) inView(b draw.Box, shown float32, paint func()) {
 	if d.up {
 		out = max(d.window.Y-b.Y, b.Bottom()-d.window.Bottom())
 	}
-	if alpha := shown * theme.Clamp(1-out/scrollFade); alpha > 0 {
+	inside := theme.Clamp(1 - out/scrollFade)
+	if d.in.Phase >= 1 { // at rest nothing is half there
+		inside = float32(int(inside + 0.5))
+	}
+	if alpha := shown * inside; alpha > 0 {
 		d.taken = append(d.taken, b)
 		d.Faded(alpha, paint)
 	}

@@ -166,10 +166,17 @@ func (s *scene) reached(m requestlog.Moment) float32 {
 
 // draws reports whether a mark belongs to the diagram. It counts the retries that it leaves out.
 func (p *plot) draws(m *requestlog.Mark) bool {
+	since := 0
+	if subject := p.in.Cue.Subject; subject != nil {
+		since = subject.Since
+	}
 	if m.Kind > requestlog.Ended {
-		return m.Client == p.client && (len(p.trips) > 0 || !p.inSetup(m.Step))
+		return m.Client == p.client && m.Step > since && (len(p.trips) > 0 || !p.inSetup(m.Step))
 	}
 	r := &p.history.Requests[m.Request]
+	if ended := max(r.Returned.Step, r.Lost.Step); ended > 0 && ended <= since {
+		return false
+	}
 	if r.Client != p.client && !r.ByHand || p.leaders[partOf(r)] == nil {
 		return false
 	}
@@ -352,7 +359,8 @@ func (p *plot) addSign(m *requestlog.Mark) {
 		if b.Client == p.client && b.Ended == m.Step && b.Fate != view.FateSplit &&
 			b.Fate != view.FateAcked {
 			cells := batchCells{key: b.BatchKey, part: partID{b.Topic, b.Part}, records: b.Records}
-			p.hold(unsent{batchCells: cells, lost: true, step: m.Step, shown: 1})
+			lost := m.Step <= p.in.Told()
+			p.hold(unsent{batchCells: cells, lost: lost, step: m.Step, shown: 1})
 		}
 	}
 	p.holdCalls(func(b *requestlog.Blocked) bool { return b.Lost && b.Until == m.Step })
@@ -392,7 +400,7 @@ func (p *plot) holdCalls(pick func(*requestlog.Blocked) bool) {
 			NoKey: b.Record.Key == nil, Null: b.Record.Value == nil}
 		cells := batchCells{key: view.BatchKey{Id: api.BatchID(-1 - i)},
 			part: partID{b.TP.Topic, b.TP.Partition}, records: []view.SentRecord{record}}
-		p.hold(unsent{batchCells: cells, blocked: true, lost: b.Lost && b.Until <= p.step,
+		p.hold(unsent{batchCells: cells, blocked: true, lost: b.Lost && b.Until <= p.in.Told(),
 			step: b.Until, shown: 1})
 	}
 }

@@ -25,6 +25,9 @@ type progress struct{ sent, there, handled, back, lost float32 }
 // They are then still at both ends of a step.
 const halfway, landed = 0.5, 0.95
 
+// A message that is lost goes on for this share of that event, and gets so far on its way.
+const dies, lostAt = 0.7, 0.75
+
 // tokenSize is that of a message without words.
 const tokenSize = 16
 
@@ -34,15 +37,23 @@ func (d *diagram) progressOf(t *trip) progress {
 		return progress{sent: theme.Phase(all, 0, 0.15), there: theme.Phase(all, 0.15, 0.5),
 			handled: theme.Phase(all, 0.5, 0.7), back: theme.Phase(all, 0.7, 1)}
 	}
-	return progress{sent: d.reached(t.Sent), handled: d.reached(t.Handled), lost: d.reached(t.Lost),
-		there: d.wayOfMessage(t.Message, t.Sent, t.Arrived),
-		back:  d.wayOfMessage(t.Response, t.Answered, t.Returned)}
+	p := progress{sent: d.reached(t.Sent), handled: d.reached(t.Handled), lost: d.reached(t.Lost),
+		there: d.wayOfMessage(t.Message, t.Sent, t.Arrived, false),
+		back:  d.wayOfMessage(t.Response, t.Answered, t.Returned, true)}
+	way := &p.there
+	if t.Response != 0 {
+		way = &p.back
+	}
+	if p.lost > 0 && *way > 0 {
+		*way = draw.Lerp(*way, max(*way, lostAt), theme.Phase(p.lost, 0, dies))
+	}
+	return p
 }
 
 // wayOfMessage is how far a message is drawn on its way. It starts clear of its sender, and stays
 // short of its receiver until it has arrived.
-func (d *diagram) wayOfMessage(id int64, sent, arrived requestlog.Moment) float32 {
-	const first, last = 0.25, 0.8
+func (d *diagram) wayOfMessage(id int64, sent, arrived requestlog.Moment, response bool) float32 {
+	const first, last = 0.2, 0.8
 	deliveries, way := d.in.Overview.Deliveries, float32(1)
 	for _, w := range [...]*world.World{d.in.After, d.in.Before} {
 		if m := cluster.MessageNamed(w, id); m != nil && !m.Arrived {
@@ -55,6 +66,9 @@ func (d *diagram) wayOfMessage(id int64, sent, arrived requestlog.Moment) float3
 			(loss.Step < d.step || d.in.Phase >= 1) {
 			way = loss.Pos
 		}
+	}
+	if response { // it sets off slowly, and so is seen to leave its broker
+		way = theme.In(way)
 	}
 	return draw.Lerp(draw.Lerp(first, last, way)*d.reached(sent), 1, d.reached(arrived))
 }
@@ -81,7 +95,7 @@ func (d *diagram) drawTrip(i int) {
 	tip := between(from, to, p.there)
 	d.arrowLine(draw.Edge(tint.Edge, width), from, tip, p.there >= 1)
 	switch {
-	case p.lost >= halfway && t.Response == 0:
+	case p.lost >= dies && t.Response == 0:
 		d.drawLoss(t, tip, p.lost, "net.lost-request")
 	case p.handled == 0 && p.back == 0 && d.underWay(t):
 		d.drawToken(t, tip, tint)
@@ -234,14 +248,14 @@ func (d *diagram) messageTarget(id int64, b draw.Box) {
 
 // drawLoss crosses out a message where it was lost.
 func (d *diagram) drawLoss(t *trip, at draw.Pt, shown float32, text string) {
-	r, ink := 7*theme.Out(theme.Phase(shown, halfway, 1)), d.T.Gone.Edge
+	r, ink := 9*theme.Out(theme.Phase(shown, dies, 1)), d.T.Gone.Edge
 	if t.Sent.Step < d.labelled {
 		r, ink, text = r*0.6, d.T.Mute, ""
 	}
-	d.inView(around(at, draw.P(18, 18)), 1, func() {
+	d.inView(around(at, draw.P(22, 22)), 1, func() {
 		d.At(draw.Fx, func() {
-			d.Line(draw.Edge(ink, r/2).MayCross(), draw.P(at.X-r, at.Y-r), draw.P(at.X+r, at.Y+r))
-			d.Line(draw.Edge(ink, r/2).MayCross(), draw.P(at.X+r, at.Y-r), draw.P(at.X-r, at.Y+r))
+			d.Line(draw.Edge(ink, r/2.5).MayCross(), draw.P(at.X-r, at.Y-r), draw.P(at.X+r, at.Y+r))
+			d.Line(draw.Edge(ink, r/2.5).MayCross(), draw.P(at.X+r, at.Y-r), draw.P(at.X-r, at.Y+r))
 		})
 		if text != "" {
 			d.say(at, ink, rankFault, d.in.Say(text))
@@ -269,9 +283,9 @@ func (d *diagram) drawResponse(t *trip, p *progress, width float32) {
 		arrow()
 	}
 	switch b := around(tip, draw.P(tokenSize+2, tokenSize+2)); {
-	case p.lost >= halfway && t.late:
+	case p.lost >= dies && t.late:
 		d.drawLoss(t, tip, p.lost, "requests.too-late")
-	case p.lost >= halfway:
+	case p.lost >= dies:
 		d.drawLoss(t, tip, p.lost, "net.lost-response")
 	case p.back < 1:
 		const fadesFrom = 0.85 // only an arrival brings it this far

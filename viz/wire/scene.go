@@ -58,9 +58,6 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	if in.Beside != nil {
 		runs = append(runs, in.Beside)
 	}
-	if in.Cue.LessonHasOutcome && !in.Bare { // the same height with and without an outcome
-		area.H = min(area.H, in.H*outcomeShare)
-	}
 	zoom := zoomOf(area, in)
 	k.Clipped(area.Pad(0, -2), func() {
 		k.Scaled(draw.P(area.X, area.Y), zoom, func() {

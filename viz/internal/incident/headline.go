@@ -14,9 +14,8 @@ import (
 const headlineTime = 4 * api.Second
 
 // Headline is the caption for the moment after step n, whose world is w: what the user has just
-// done, else the worst damage, else what has just changed, else the outcome, else the latest
-// news. It may be empty.
-func (a *Account) Headline(n int, w *world.World, damage, outcome string) string {
+// done, else the worst damage, else the latest news. It may be empty.
+func (a *Account) Headline(n int, w *world.World, damage string) string {
 	past := a.Items
 	for len(past) > 0 && past[len(past)-1].After(n, w) {
 		past = past[:len(past)-1]
@@ -32,10 +31,7 @@ func (a *Account) Headline(n int, w *world.World, damage, outcome string) string
 	if news != nil && news.Step > 0 {
 		text = cmp.Or(failureAfterAction(past), text)
 	}
-	if news != nil && news.weight() == 2 && w.Now < news.At.Add(headlineTime) {
-		outcome = ""
-	}
-	return cmp.Or(damage, outcome, text)
+	return cmp.Or(damage, text)
 }
 
 // failureAfterAction returns the latest failure that has followed the last action, if any.

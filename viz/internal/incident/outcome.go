@@ -228,12 +228,3 @@ func (w Words) obstacle(o world.Obstacle) string {
 		"broker", int64(o.Broker.Local()), "client", o.Client, "n", o.Value,
 		"setting", o.Config+"="+strconv.FormatInt(o.Value, 10)))
 }
-
-// Summary is the card in a sentence or three, for a caption.
-func (c *Card) Summary() string {
-	text := "*" + c.Headline + ".*"
-	if len(c.Causes) > 0 {
-		text += " " + c.Causes[0]
-	}
-	return text
-}

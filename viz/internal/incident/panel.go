@@ -12,7 +12,8 @@ type Panel struct {
 	Entries  []Entry    `json:"entries"`  // oldest first
 	Omitted  string     `json:"omitted"`  // says that older entries were dropped, if they were
 	Upcoming []Upcoming `json:"upcoming"` // soonest first
-	Charts   []Chart    `json:"charts"`
+	// Charts are for programs that read the status; no front end draws them.
+	Charts []Chart `json:"charts"`
 	// Marks are the user's actions, as indexes into the values of every chart.
 	Marks []int `json:"marks"`
 

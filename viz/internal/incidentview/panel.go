@@ -66,21 +66,16 @@ func (panel Panel) Draw(k ui.Kit, in *view.Input, area draw.Box, _ view.Form) {
 			return
 		}
 		left, right := body.CutLeft(body.W/2, 0)
-		left = p.charts(left, p.height(p.outcomeRows(), left.W))
 		p.damage(left, left.H)
 		p.entries(p.upcoming(right))
 	})
 }
 
-// oneColumn stacks the parts. An outcome that has to scroll leaves no room for the charts.
+// oneColumn stacks the parts.
 func (p painter) oneColumn(b draw.Box) {
 	soonest := p.upcomingHeight(p.Upcoming[:min(len(p.Upcoming), 1)], b.W)
 	most := max(b.H*outcomeShare, b.H-soonest-max(entriesLeast, b.H*entriesShare))
-	rest := p.damage(b, most)
-	if p.height(p.outcomeRows(), b.W) <= most {
-		rest = p.charts(rest, entriesLeast+soonest)
-	}
-	p.entries(p.upcoming(rest))
+	p.entries(p.upcoming(p.damage(b, most)))
 }
 
 func (p painter) header(b draw.Box, coversPicture bool) {

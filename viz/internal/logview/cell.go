@@ -27,7 +27,7 @@ type Mark uint16
 
 // The marks. With Removed, Missed or Lost, the record is not in the log.
 const (
-	Removed    Mark = 1 << iota // by compaction or retention: dotted, struck out
+	Removed    Mark = 1 << iota // by compaction or retention: a small dotted hole
 	Missed                      // this replica never received it: red, dashed
 	Lost                        // written, then truncated or overwritten: red ground, struck out
 	Duplicate                   // a red second card behind it
@@ -86,6 +86,9 @@ func (c Cell) Draw(k ui.Kit, b draw.Box) {
 		c.drawTile(k, b)
 		return
 	}
+	if c.Marks&Removed != 0 {
+		c, b = c.hole(k.T, b)
+	}
 	style, ink := c.style(k.T)
 	style = style.Round(Radius(b))
 	if c.Marks&Wrong != 0 && c.Kind == Value { // its own edge is the ring
@@ -112,6 +115,20 @@ func (c Cell) Draw(k ui.Kit, b draw.Box) {
 	k.At(draw.Fx, func() { c.Overlay(k, b) })
 }
 
+// hole returns a removed record as it is drawn, and the least part of its box that holds its words.
+func (c Cell) hole(t *theme.Theme, b draw.Box) (Cell, draw.Box) {
+	const widthLeast, oneLine, twoLines = 30, 24, 38
+	height := float32(twoLines)
+	switch word, _ := Sign(t, c.Kind); {
+	case c.Caption[1] != "", word != "" && c.Caption[0] == "":
+	case c.Caption[0] != "", c.Note == "" && c.Value == "" && c.Kind == Value:
+		height = oneLine
+	}
+	c.Px = theme.Body
+	width := max(c.Width(t, c.Px), t.Words(c.Px).Width(c.Note)+14, widthLeast)
+	return c, b.Pad(max(b.W-width, 0)/2, max(b.H-height, 0)/2)
+}
+
 // style returns the look of the cell's shape and the colour of its key.
 func (c Cell) style(t *theme.Theme) (draw.Style, draw.RGBA) {
 	style, ink := c.Tint.Style(1.6, 0), c.Tint.Edge
@@ -120,9 +137,9 @@ func (c Cell) style(t *theme.Theme) (draw.Style, draw.RGBA) {
 	case c.Marks&Lost != 0:
 		return t.Gone.Style(1.6, 0).Dashed(4, 3), t.Gone.Edge
 	case c.Marks&Missed != 0:
-		return draw.Edge(t.Gone.Edge, 2.2).Dashed(4, 4), t.Gone.Edge
+		return draw.Fill(t.Paper).Edged(t.Gone.Edge, 2.2).Dashed(4, 4), t.Gone.Edge
 	case c.Marks&Removed != 0:
-		return draw.Edge(t.Mute, 1.1).Dashed(2, 3), t.Mute
+		return draw.Fill(t.Paper).Edged(t.Mute, 1.1).Dashed(2, 3), t.Mute
 	case word != "":
 		return sign.Style(1.8, 0), sign.Edge
 	case c.Kind == Empty:
@@ -152,8 +169,7 @@ func (c Cell) Overlay(k ui.Kit, b draw.Box) {
 	}
 	if c.Marks&Aborted != 0 {
 		y, rise := b.Mid().Y, min(7, b.H/4)
-		k.Line(draw.Edge(t.Gone.Edge, 2).MayCross(), draw.P(b.X-2, y+rise),
-			draw.P(b.Right()+2, y-rise))
+		k.Line(draw.Edge(t.Ink, 2).MayCross(), draw.P(b.X-2, y+rise), draw.P(b.Right()+2, y-rise))
 	}
 	if c.Marks&ReadTwice != 0 {
 		line(draw.Edge(t.Wait.Edge, 2), b.Bottom()-1)
@@ -177,9 +193,9 @@ func (c Cell) Overlay(k ui.Kit, b draw.Box) {
 func Sign(t *theme.Theme, kind Kind) (string, theme.Pair) {
 	switch kind {
 	case Commit:
-		return "COMMIT", t.Live
+		return "COMMIT", t.Flight
 	case Abort:
-		return "ABORT", t.Gone
+		return "ABORT", t.Active()
 	case Reset:
 		return "RESET", t.State
 	}

@@ -20,7 +20,7 @@ func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
 	if b.H < least+4 || c.Quiet {
 		return
 	}
-	room := b.W - 2 - 3*theme.Clamp((b.W-30)/10)
+	room := textRoom(b)
 	px := c.Px
 	if px == 0 {
 		px = float32(int(max(min(b.H/3.2, b.W/4.2, largestText), theme.Body)))
@@ -57,6 +57,14 @@ func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
 			}
 		}
 	})
+}
+
+// textRoom is the width that a cell has for its words.
+func textRoom(b draw.Box) float32 { return b.W - 2 - 3*theme.Clamp((b.W-30)/10) }
+
+// Holds reports whether a cell in a box has room for a word in its first line.
+func Holds(t *theme.Theme, b draw.Box, word string) bool {
+	return t.Words(theme.Tiny).Bold().Width(word) <= textRoom(b)
 }
 
 // absentNull is the sign of a tombstone that is not in the log. It is struck out, as a value is.

@@ -27,6 +27,7 @@ func (c Cell) drawTile(k ui.Kit, b draw.Box) {
 		style, _ = c.style(t)
 	case c.Marks&Removed != 0:
 		style = draw.Edge(t.Card.Mix(t.Mute, 0.5), 1).Dashed(2, 3)
+		b = b.Pad(0, max(b.H-b.W, 0)/2)
 	case c.Kind == Tombstone:
 		style = draw.Edge(t.Mute, 1.4).Dashed(4, 3)
 	case c.Marks&Unreadable != 0 || c.Kind == Empty:

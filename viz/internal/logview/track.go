@@ -25,11 +25,11 @@ func Track(k ui.Kit, b draw.Box, role Role) {
 	style := draw.Fill(t.Card).Edged(t.Line, 1.4)
 	switch role {
 	case Leader:
-		style = draw.Fill(t.Paper.Mix(t.Live.Fill, 0.4)).Edged(t.Live.Edge, 1.6)
+		style = style.Edged(t.Wood, 1.8)
 	case Mirrored:
 		style = style.Edged(t.State.Edge, 1.6)
 	case Offline:
-		style = draw.Fill(t.Paper.Mix(t.Panel, 0.6)).Edged(t.Gone.Edge, 1.4).Dashed(7, 5)
+		style = draw.Fill(t.Off().Fill).Edged(t.Mute, 1.4).Dashed(7, 5)
 	}
 	k.At(draw.Boxes, func() { k.Rect(b, style.Round(min(10, b.H/4))) })
 }
@@ -37,15 +37,12 @@ func Track(k ui.Kit, b draw.Box, role Role) {
 // Ground is a track without an edge, for a picture whose few cells have edges of their own. The
 // tracks whose edges say something keep them.
 func Ground(k ui.Kit, b draw.Box, role Role) {
-	fill := k.T.Paper.Mix(k.T.Line, 0.2)
-	switch {
-	case k.T.High || role == Offline || role == Mirrored:
+	if k.T.High || role != Follower {
 		Track(k, b, role)
 		return
-	case role == Leader:
-		fill = k.T.Paper.Mix(k.T.Live.Fill, 0.5)
 	}
-	k.At(draw.Boxes, func() { k.Rect(b, draw.Fill(fill).Round(min(10, b.H/4))) })
+	fill := draw.Fill(k.T.Paper.Mix(k.T.Line, 0.2))
+	k.At(draw.Boxes, func() { k.Rect(b, fill.Round(min(10, b.H/4))) })
 }
 
 // Offset writes the offsets [from, to) of a column into a box above or below it.

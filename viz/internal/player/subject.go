@@ -31,13 +31,21 @@ func (r *Run) addSubject(c *view.Cue, stop int, full bool) {
 	if declared == nil {
 		return
 	}
-	c.HasOutcome = declared.Outcome != ""
+	if c.HasOutcome = declared.Outcome != ""; !full {
+		c.Owner = declared.Picture.Owner
+	}
 	c.LessonHasOutcome = slices.ContainsFunc(r.Home().Stops,
 		func(s lesson.Stop) bool { return s.Outcome != "" })
 	if declared.Picture.Subject != nil {
 		c.Subject = r.resolve(*declared.Picture.Subject, c.End, c.Actions)
 		c.Subject.All = c.Subject.All || full
 		c.Subjects = namesIn(c.Subject)
+		if named := declared.Picture.Subject; declared.Sandbox && !c.Subject.All &&
+			len(named.Keys)+len(named.Offsets) == 0 { // a task about new records starts afresh
+			c.Subject.Since = declared.Step
+		}
+		// On these screens a record is followed by its offset, and its key decides nothing.
+		c.Subject.OneHue = r.Lesson.Screen == "replicas" || r.Lesson.Screen == "mirror"
 	}
 	if full { // its legend must not list the keys of other variants
 		c.Subjects = slices.DeleteFunc(c.Subjects, func(s view.Subject) bool {

@@ -38,8 +38,7 @@ func (s *Strip) Height(width float32) (height float32) {
 
 // Shortened is the strip without the lanes of its limits.
 func (s *Strip) Shortened() *Strip {
-	s.Lanes = s.Lanes[len(s.Lanes)-1:]
-	return s
+	return &Strip{Lanes: s.Lanes[len(s.Lanes)-1:], Ticks: s.Ticks, Slider: s.Slider}
 }
 
 func (s *Strip) hasHandle(lane int) bool { return s.Slider != nil && lane == len(s.Lanes)-1 }
@@ -64,8 +63,9 @@ type painter struct {
 	beside bool
 }
 
-// Draw paints the strip at the top of a box, in the middle of its width.
-func (s *Strip) Draw(k ui.Kit, b draw.Box) {
+// Draw paints the strip at the top of a box, in the middle of its width. It returns the place of a
+// slider's axis.
+func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 	p := painter{Kit: k, Strip: s, words: k.T.Words(theme.Body), beside: b.W >= besideFrom}
 	b = b.Pad(max((b.W-widthMost)/2, margin), 0)
 	p.axis = b
@@ -89,8 +89,9 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) {
 	b.H = tickRow
 	p.ticks(b)
 	if s.Slider != nil {
-		p.handle(tracks[len(tracks)-1])
+		rail = p.handle(tracks[len(tracks)-1])
 	}
+	return rail
 }
 
 func (p *painter) x(share float32) float32 { return p.axis.X + float32(share*p.axis.W) }
@@ -119,6 +120,8 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 	words := p.words
 	if p.hasHandle(i) {
 		words = words.Bold()
+	} else if len(lane.Bars)+len(lane.Marks) == 0 { // it has not happened
+		words = words.In(p.T.Mute)
 	}
 	if p.beside {
 		words = words.At(draw.End)
@@ -130,7 +133,7 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 		}
 		p.details(lane, rest, draw.B(track.X, track.Y, end-track.X, track.H))
 	})
-	p.Hit(draw.Hit{Box: name, Say: strings.Join(append([]string{lane.Name},
+	p.Hit(draw.Hit{Box: ui.Target(name), Say: strings.Join(append([]string{lane.Name},
 		lane.Details[:min(len(lane.Details), 1)]...), ": ")})
 	return track
 }
@@ -193,7 +196,13 @@ func (p *painter) mark(m Mark, track draw.Box) {
 	if !m.Reached {
 		ink, b = p.T.Mute, b.Pad(0.5, track.H/4)
 	}
-	p.At(draw.Boxes, func() { p.Rect(b, draw.Fill(ink).MayCross()) })
+	p.At(draw.Boxes, func() {
+		p.Rect(b, draw.Fill(ink).MayCross())
+		if m.Tip != "" {
+			p.Circle(b.Mid(), signSize, draw.Fill(ink))
+			p.Hit(draw.Hit{Box: ui.Target(b), Tip: m.Tip, Say: m.Tip})
+		}
+	})
 }
 
 // limit draws a line down the tracks. Where names stand between them, it passes behind those.
@@ -270,11 +279,11 @@ func (p *painter) sign(tone subject.Tone, c draw.Pt) {
 	}
 }
 
-func (p *painter) handle(track draw.Box) {
+func (p *painter) handle(track draw.Box) (rail draw.Box) {
 	const reach, arrow = 44, 4 // the height that takes a finger; the size of the two arrows
-	p.Rail = draw.B(track.X, track.Mid().Y-reach/2, track.W, reach)
+	rail = draw.B(track.X, track.Mid().Y-reach/2, track.W, reach)
 	if !p.Slider.Ready {
-		return
+		return rail
 	}
 	c, ink := draw.P(p.x(p.Ticks[p.Slider.At].At), track.Mid().Y), draw.Edge(p.T.Ink, 1.6)
 	beyond := 2 * handleRadius / track.W // the handle stands out at both ends
@@ -285,7 +294,8 @@ func (p *painter) handle(track draw.Box) {
 			p.Line(ink, draw.P(base, c.Y-arrow), draw.P(base+float32(side*arrow), c.Y),
 				draw.P(base, c.Y+arrow))
 		}
-		p.Hit(draw.Hit{Box: p.Rail.Pad(-handleRadius, 0), Line: SlideLine, Say: p.Slider.Label,
+		p.Hit(draw.Hit{Box: rail.Pad(-handleRadius, 0), Line: SlideLine, Say: p.Slider.Label,
 			Drag: draw.DragX, Lo: -beyond / 2, Hi: 1 + beyond/2})
 	})
+	return rail
 }

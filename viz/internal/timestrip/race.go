@@ -177,7 +177,7 @@ func (r *Race) racingLane(a axis) Lane {
 func (r *Race) marks(v *interval.Interval, a axis) (marks []Mark) {
 	for _, m := range v.Marks {
 		if m.Known(r.Step) || r.showsEnd(v) {
-			marks = append(marks, Mark{a.at(m.At), m.Known(r.Step)})
+			marks = append(marks, Mark{At: a.at(m.At), Reached: m.Known(r.Step)})
 		}
 	}
 	return marks

@@ -2,7 +2,6 @@ package timestrip
 
 import (
 	"highwater/internal/subject"
-	"highwater/viz/draw"
 )
 
 // Strip is lanes over one axis. Places are shares of that axis, from 0 to 1.
@@ -12,8 +11,6 @@ type Strip struct {
 	Ticks []Tick
 	// Slider is nil if nothing can be dragged. Otherwise there is a tick for each of its values.
 	Slider *Slider
-	// Rail is where Draw has put the axis of a slider.
-	Rail draw.Box
 }
 
 // Lane is one row.
@@ -49,6 +46,7 @@ type Bar struct {
 type Mark struct {
 	At      float32
 	Reached bool
+	Tip     string // what happened then; may be empty
 }
 
 // Tick is a labelled place on the axis. That of a slider's value has the tone of its outcome.

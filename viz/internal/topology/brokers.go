@@ -111,14 +111,21 @@ func (s *scene) broker(id api.NodeID) {
 	box, head := s.nodes[id], s.headOf(id)
 	state := node.Condition(s.World, id)
 	s.card(state != node.Offline).Frame(s.Kit, box)
-	rows := textRows(head.Pad(3, 1), 2)
+	rows, ink, status := textRows(head.Pad(3, 1), 2), s.T.Ink, state.Ink(s.in)
+	if state == node.Offline {
+		s.Rect(head.Inset(1), draw.Fill(s.T.Off().Fill).Round(min(9, head.H/4)))
+		ink, status = s.T.Off().Edge, s.T.Off().Edge
+	}
 	short := s.in.Say("stage.broker-numbers", "list", id.Local())
-	used := s.label(rows[0], s.T.Words(theme.Lead).Bold().At(draw.Middle),
+	used := s.label(rows[0], s.T.Words(theme.Lead).Bold().In(ink).At(draw.Middle),
 		s.in.Say("stage.broker", "n", number(id.Local())), short)
 	if used == 0 && len(short) > 1 { // a user's own ID
-		s.label(rows[0], s.T.Words(theme.Tiny).At(draw.Middle), short, "…"+short[len(short)/2:])
+		s.label(rows[0], s.T.Words(theme.Tiny).In(ink).At(draw.Middle), short,
+			"…"+short[len(short)/2:])
 	}
-	state.Text(s.in, s.T.Words(theme.Small).At(draw.Middle)).Write(s.Kit, rows[1])
+	text := state.Text(s.in, s.T.Words(theme.Small).At(draw.Middle))
+	text.Words = text.Words.In(status)
+	text.Write(s.Kit, rows[1])
 	s.target(head, id.String(), s.in.Say("stage.broker", "n", cluster.Number(id)))
 	s.highlightNode(box, id)
 	for i, tp := range s.shown {
@@ -156,7 +163,7 @@ func (s *scene) replica(b draw.Box, id api.NodeID, tp api.TP, l *log.Log) {
 		preferred := s.in.Say("cluster.preferred", "role", role.Forms[0])
 		role.Forms = slices.Insert(role.Forms, 0, preferred)
 		s.Diamond(draw.P(b.X+1, b.Y+1), min(b.H/5, 6),
-			draw.Fill(s.T.Live.Edge).Edged(s.T.Card, 1).MayCross())
+			draw.Fill(s.T.Ink).Edged(s.T.Card, 1).MayCross())
 	}
 	s.inside(b.Pad(min(b.W/20, 8), min(b.H/20, 7)), r, role)
 }

@@ -130,7 +130,7 @@ func (s *scene) placeFields(area draw.Box, fields []Field, px float32) (boxes []
 func (s *scene) field(b draw.Box, f Field, px float32) {
 	tint := s.T.Flight
 	if f.record >= 0 {
-		tint = s.T.Live
+		tint = s.T.State
 	}
 	name, rest := b.CutTop(b.H*0.3, 0)
 	value, digits := rest.CutBottom(b.H*0.3, 0)

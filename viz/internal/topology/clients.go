@@ -34,7 +34,8 @@ func (s *scene) client(b draw.Box, id api.NodeID, up bool, titles ...string) nod
 	s.highlightNode(b, id)
 	card := s.card(up)
 	card.Object, card.Say = s.World.Name(id), titles[0]
-	card.Title = nodeview.Text{Forms: titles, Words: s.T.Words(theme.Body).Bold()}
+	card.Title = nodeview.Text{Forms: titles, Words: s.T.Words(theme.Body).Bold(),
+		Shape: nodeview.Client}
 	return card
 }
 

@@ -174,7 +174,7 @@ func (f *flow) copyLink(row *logRow, leader api.NodeID) {
 	}
 	from, to := rightOf(source.track), rightOf(row.track)
 	x := from.X + copyGutter - 2
-	f.arrow([]draw.Pt{from, draw.P(x, from.Y), draw.P(x, to.Y), to}, draw.Left, f.T.Live.Edge,
+	f.arrow([]draw.Pt{from, draw.P(x, from.Y), draw.P(x, to.Y), to}, draw.Left, f.T.Mute,
 		!cluster.Cut(f.World, row.broker, leader))
 }
 

@@ -68,7 +68,7 @@ func (f *flow) listPanels() {
 
 // groupInk is the colour of a group's name, links and pointers.
 func (f *flow) groupInk(group string) draw.RGBA {
-	inks := [...]draw.RGBA{f.T.Flight.Edge, f.T.Wait.Edge, f.T.State.Edge, f.T.Live.Edge}
+	inks := [...]draw.RGBA{f.T.Flight.Edge, f.T.Wait.Edge, f.T.State.Edge, f.T.Ink}
 	i := slices.IndexFunc(f.panels, func(p *groupPanel) bool { return p.group == group })
 	return inks[max(i, 0)%len(inks)]
 }
@@ -176,7 +176,8 @@ func (f *flow) drawGroup(p *groupPanel) {
 func (f *flow) drawConsumer(id api.NodeID, reading bool) {
 	b, name, m := f.nodes[id], f.World.Name(id), f.World.MemberByID(id)
 	card := f.client(b, id, m == nil || m.Running, f.in.Say("clients.consumer", "name", name))
-	card.Title = nodeview.Text{Forms: []string{name}, Words: f.T.Words(f.namePx).Bold()}
+	card.Title = nodeview.Text{Forms: []string{name}, Words: f.T.Words(f.namePx).Bold(),
+		Shape: nodeview.Client}
 	if m != nil {
 		card.Status = f.memberStatus(m)
 	}

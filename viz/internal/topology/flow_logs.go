@@ -13,6 +13,7 @@ import (
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/node"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -60,6 +61,9 @@ func (f *flow) headWidth() float32 {
 	if f.draws("followers") || f.namesPartitions() || f.draws("broker-names") {
 		width = names
 	}
+	if f.draws("followers") && !f.tall {
+		width += nodeview.Server.Width(theme.Title)
+	}
 	if f.in.W >= wideStage {
 		width *= 1.45
 	} else if !f.tall {
@@ -85,7 +89,7 @@ func (f *flow) drawRow(row *logRow) {
 	head, cells := row.track.CutLeft(f.headWidth(), 0)
 	l := cluster.Log(f.in.After, id, tp.Topic, tp.Partition)
 	if l == nil {
-		logview.Track(f.Kit, row.track, logview.Offline)
+		nodeview.Card{Down: true}.Frame(f.Kit, row.track)
 		f.label(head.Pad(7, 1), f.T.Words(theme.Body).Bold(), name, abbreviated(name))
 		f.label(cells, f.T.Words(theme.Body).In(f.T.Gone.Edge), f.in.Say("cluster.no-leader"))
 		f.target(row.track, "partition:"+name, name)
@@ -96,7 +100,12 @@ func (f *flow) drawRow(row *logRow) {
 	if ground == logview.Leader && row.broker == 0 {
 		ground = logview.Follower // there is nothing to tell it from
 	}
-	logview.Track(f.Kit, row.track, ground)
+	if ground == logview.Offline { // only the log goes dark, so that its name can be read
+		nodeview.Card{Down: true}.Frame(f.Kit, row.track)
+		logview.Track(f.Kit, cells, ground)
+	} else {
+		logview.Track(f.Kit, row.track, ground)
+	}
 	r := &replica{id: id, tp: tp, log: l, leads: id == p.Leader, object: name + "/" + id.String()}
 	f.replicaTarget(row.track, r)
 	f.drawHead(row, head, state)
@@ -136,8 +145,9 @@ func (f *flow) drawHead(row *logRow, b draw.Box, state node.Replica) {
 			short := f.in.Say("stage.node", "name", state.ID.String())
 			title[0] = abbreviated(name) + " · " + short
 		}
-		if f.label(first, words.Bold(), title...) == 0 { // one line, in the colour of the state
-			f.label(inner, words.Bold().In(state.State().Tint(f.in).Edge), title...)
+		named := nodeview.Text{Forms: title, Words: words.Bold(), Shape: state.State().Shape()}
+		if named.Write(f.Kit, first) == 0 { // one line, in the colour of the state
+			f.label(inner, words.Bold().In(state.State().Ink(f.in)), title...)
 		}
 		state.State().Text(f.in, words.Size(max(words.Px-3, theme.Body))).Write(f.Kit, second)
 		f.target(b, state.ID.String(), broker)

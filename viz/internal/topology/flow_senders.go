@@ -98,7 +98,7 @@ func (f *flow) drawProducer(b draw.Box, p *world.Producer) {
 		outbox = outbox.Pad(max(outbox.W-f.cell.X+6, 0)/2, max(outbox.H-f.cell.Y, 0)/2)
 	}
 	title, status := text.CutTop(text.H/2, 0)
-	card.Title = nodeview.Text{Forms: []string{name}, Words: words.Bold()}
+	card.Title = nodeview.Text{Forms: []string{name}, Words: words.Bold(), Shape: nodeview.Client}
 	card.Status = f.producerStatus(p, words.Size(max(words.Px-3, theme.Body)))
 	card.Draw(f.Kit, b, title, status)
 	if min(outbox.W, outbox.H) < theme.Body {

@@ -2,5 +2,5 @@
 //
 // It finds an object by its click target, and puts the words in the nearest place where they cover
 // no text and no cell. If there is none it tries a shorter form, down to a countdown's ring alone.
-// It never changes the layout.
+// It never changes the layout, but tells the scene when a note needs a lane.
 package callout

@@ -16,42 +16,42 @@ const (
 	arrowSize = 7
 )
 
-// Draw adds the callouts whose objects are in the picture, and reports whether their words fit.
-func Draw(k ui.Kit, callouts []view.Callout, stage draw.Box) (fit bool) {
-	if fit = true; len(callouts) == 0 {
-		return fit
+// Result is what has gone wrong with the callouts of a picture.
+type Result struct {
+	Crowded bool // some words found no room
+	// NoteCost is 0 if the note, if any, has a place of its own and a clear way to its object.
+	NoteCost float32
+}
+
+// Draw adds the callouts whose objects are in the picture.
+func Draw(k ui.Kit, callouts []view.Callout, stage draw.Box) (result Result) {
+	if len(callouts) == 0 {
+		return result
 	}
 	atRest := slices.ContainsFunc(callouts, func(c view.Callout) bool { return isNote(&c) })
 	taken := occupiedIn(k.Frame, stage, atRest)
 	for i := range callouts {
 		c := &callouts[i]
 		switch object, found := find(k.Frame, c.Objects); {
-		case len(c.Objects) == 0:
-			k.At(draw.Over, func() { drawInCorner(k, c, &taken, stage) })
 		case found && c.Highlight > 0:
 			k.At(draw.Fx, func() {
 				k.Rect(object.Inset(-2-6*c.Highlight).Meet(stage),
 					draw.Edge(k.T.Focus.Fade(1-c.Highlight*c.Highlight), 3).Round(10).MayCross())
 			})
 		case found:
-			k.At(draw.Over, func() { fit = drawOne(k, c, object, &taken, stage) && fit })
+			k.At(draw.Over, func() {
+				at, worded := drawOne(k, c, object, &taken, stage)
+				result.Crowded = result.Crowded || !worded
+				if isNote(c) {
+					result.NoteCost += at.cost
+				}
+			})
 		}
 	}
-	return fit
+	return result
 }
 
 func isNote(c *view.Callout) bool { return !c.Countdown && c.Highlight == 0 }
-
-// drawInCorner draws a callout as near to the top right corner as there is room.
-func drawInCorner(k ui.Kit, c *view.Callout, taken *occupied, stage draw.Box) {
-	for _, lines := range c.Forms {
-		l := label{lines: lines, words: k.T.Words(theme.Small).In(k.T.Ink), ring: c.Countdown}
-		if at, ok := taken.anywhere(draw.B(stage.Right(), stage.Y, 0, 0), l.size(), stage); ok {
-			l.draw(k, at.box, theme.Pair{Fill: k.T.Card, Edge: k.T.Mute}, c.Left)
-			return
-		}
-	}
-}
 
 // find returns the click target of the first name that has one.
 func find(f *draw.Frame, names []string) (draw.Box, bool) {
@@ -66,8 +66,10 @@ func find(f *draw.Frame, names []string) (draw.Box, bool) {
 	return draw.Box{}, false
 }
 
-// drawOne reports whether it found room for any words.
-func drawOne(k ui.Kit, c *view.Callout, object draw.Box, taken *occupied, stage draw.Box) bool {
+// drawOne returns the place of a callout, and whether that has room for any words. A note tries all
+// its forms for a place of its own before it covers a line.
+func drawOne(k ui.Kit, c *view.Callout, object draw.Box, taken *occupied,
+	stage draw.Box) (spot, bool) {
 	sizes := []float32{theme.Small, theme.Tiny}
 	if stage.W >= 1000 && stage.H >= 400 {
 		sizes = []float32{theme.Lead, theme.Small}
@@ -82,26 +84,31 @@ func drawOne(k ui.Kit, c *view.Callout, object draw.Box, taken *occupied, stage 
 	if !c.Countdown {
 		tint, gap = theme.Pair{Fill: k.T.Card, Edge: k.T.Focus}, arrowSize+6
 	}
-	searches := []func(size draw.Pt) (spot, bool){
-		func(size draw.Pt) (spot, bool) { return taken.place(object, size, gap, stage) }}
+	near := func(size draw.Pt) (spot, bool) { return taken.place(object, size, gap, stage) }
+	searches := []func(size draw.Pt) (spot, bool){near}
 	if !c.Countdown {
-		searches = append(searches,
-			func(size draw.Pt) (spot, bool) { return taken.anywhere(object, size, stage) })
+		own := func(size draw.Pt) (spot, bool) {
+			at, ok := near(size)
+			return at, ok && at.cost == 0
+		}
+		searches = []func(size draw.Pt) (spot, bool){own, near,
+			func(size draw.Pt) (spot, bool) { return taken.anywhere(object, size, stage) }}
 	}
 	for _, search := range searches {
 		for _, lines := range c.Forms {
 			for _, px := range sizes {
 				l := label{lines: lines, words: k.T.Words(px).In(tint.Edge), ring: c.Countdown}
 				if at, ok := search(l.size()); ok {
+					crosses := taken.crossing(at.from, at.to) > 0
 					taken.texts = append(taken.texts, at.box.Inset(-margin))
-					pointer(k, at, tint.Edge, !c.Countdown)
+					pointer(k, at, tint.Edge, !c.Countdown, crosses)
 					l.draw(k, at.box, tint, c.Left)
-					return len(lines) > 0
+					return at, len(lines) > 0
 				}
 			}
 		}
 	}
-	return false
+	return spot{cost: missing}, false
 }
 
 // label is a few lines, the first in bold, with a countdown's ring before them.
@@ -157,17 +164,22 @@ func (l *label) draw(k ui.Kit, b draw.Box, tint theme.Pair, left float32) {
 	}
 }
 
-// pointer draws the line from a label to its object.
-func pointer(k ui.Kit, at spot, ink draw.RGBA, arrow bool) {
+// pointer draws the line from a label to its object, dashed if it crosses something.
+func pointer(k ui.Kit, at spot, ink draw.RGBA, arrow, crosses bool) {
 	dx, dy := at.to.X-at.from.X, at.to.Y-at.from.Y
 	length := float32(math.Sqrt(float64(float32(dx*dx) + float32(dy*dy))))
 	if length < 1 {
 		return
 	}
-	k.Line(draw.Edge(ink, 1.5), at.from, at.to)
+	line := draw.Edge(ink, 1.5)
+	if crosses {
+		line = line.Dashed(3, 3).MayCross()
+	}
+	k.Line(line, at.from, at.to)
 	if arrow {
 		dx, dy = dx/length*arrowSize, dy/length*arrowSize
-		k.Poly(draw.Fill(ink), at.to, draw.P(at.to.X-dx-dy/2, at.to.Y-dy+dx/2),
+		head := draw.Style{Fill: ink, Flags: line.Flags}
+		k.Poly(head, at.to, draw.P(at.to.X-dx-dy/2, at.to.Y-dy+dx/2),
 			draw.P(at.to.X-dx+dy/2, at.to.Y-dy-dx/2))
 	}
 }

@@ -33,7 +33,7 @@ func occupiedIn(f *draw.Frame, stage draw.Box, atRest bool) (o occupied) {
 		}
 		b = b.Meet(f.Boxes[op.Clip])
 		switch {
-		case b.Meet(stage).Empty():
+		case b.Meet(stage).Empty(), !atRest && op.Layer == draw.UI && op.Flags&draw.Fading != 0:
 		case op.Flags&draw.MayCross != 0:
 			if atRest && op.Kind == draw.KindText {
 				o.texts = append(o.texts, b.Inset(-3*margin))
@@ -82,7 +82,13 @@ func (o *occupied) covers(b draw.Box) bool { return overlaps(o.shapes, b) || ove
 type spot struct {
 	box      draw.Box
 	from, to draw.Pt
+	// cost is the sum of what is wrong with it.
+	cost float32
 }
+
+// What a place costs, as a detour in points: a line of the picture under the label, its own line
+// across a shape or a text, and having no place.
+const coversLine, crossesShape, crossesText, missing = 150, 100, 400, 2000
 
 // offsets are the grid's points within reach, the nearest first.
 var offsets = func() (list []draw.Pt) {
@@ -117,33 +123,36 @@ func (o *occupied) place(object draw.Box, size draw.Pt, gap float32, stage draw.
 		}
 		onRule := overlaps(o.rules, s.box)
 		if s.from, s.to = shortestLine(s.box, object); onRule && foundAt >= 0 ||
-			o.crosses(s.from, s.to) {
+			o.crossing(s.from, s.to) > 0 {
 			continue
 		}
 		if !onRule {
 			return s, true
 		}
 		nearest, foundAt = s, i
+		nearest.cost = coversLine
 	}
 	return nearest, foundAt >= 0
 }
 
-// anywhere finds the free spot of the whole stage that is nearest to an object. It has a line only
-// if that crosses nothing.
+// anywhere finds the free spot of the whole stage whose distance from an object and whose cost are
+// least together.
 func (o *occupied) anywhere(object draw.Box, size draw.Pt, stage draw.Box) (best spot, found bool) {
-	var nearest float32
 	for y := stage.Y; y+size.Y <= stage.Bottom(); y += grid / 4 {
 		for x := stage.X; x+size.X <= stage.Right(); x += 2 * grid {
 			s := spot{box: draw.B(x, y, size.X, size.Y)}
 			s.from, s.to = shortestLine(s.box, object)
-			distance := abs(s.to.X-s.from.X) + abs(s.to.Y-s.from.Y)
-			if (!found || distance < nearest) && !o.covers(s.box) {
-				best, nearest, found = s, distance, true
+			s.cost = abs(s.to.X-s.from.X) + abs(s.to.Y-s.from.Y)
+			if s.cost < arrowSize || found && s.cost >= best.cost || o.covers(s.box) {
+				continue
+			}
+			if s.cost += o.crossing(s.from, s.to); overlaps(o.rules, s.box) {
+				s.cost += coversLine
+			}
+			if !found || s.cost < best.cost {
+				best, found = s, true
 			}
 		}
-	}
-	if nearest < arrowSize || nearest > reach || o.crosses(best.from, best.to) {
-		best.to = best.from
 	}
 	return best, found
 }
@@ -165,12 +174,16 @@ func shortestLine(a, b draw.Box) (from, to draw.Pt) {
 	return from, to
 }
 
-// crosses reports whether a line runs through a text or a cell.
-func (o *occupied) crosses(from, to draw.Pt) bool {
+// crossing is the cost of a line that runs through a text or a cell, and otherwise 0.
+func (o *occupied) crossing(from, to draw.Pt) float32 {
 	const free = 4 * margin // a line may start and end on a shape
-	length := max(abs(to.X-from.X), abs(to.Y-from.Y))
-	return length > 2*margin && hits(o.texts, from, to, margin/length) ||
-		length > 2*free+margin && hits(o.shapes, from, to, (free+margin)/length)
+	switch length := max(abs(to.X-from.X), abs(to.Y-from.Y)); {
+	case length > 2*margin && hits(o.texts, from, to, margin/length):
+		return crossesText
+	case length > 2*free+margin && hits(o.shapes, from, to, (free+margin)/length):
+		return crossesShape
+	}
+	return 0
 }
 
 // hits reports whether a line meets one of the boxes, leaving out a share of it at each end.

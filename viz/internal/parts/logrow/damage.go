@@ -14,9 +14,9 @@ var DamageMarks = map[string]logview.Mark{"lost": logview.Lost, "duplicated": lo
 	"reordered": logview.Wrong, "resurrected": logview.Wrong, "skipped": logview.Skipped,
 	"reread": logview.ReadTwice, "blocked": logview.Unreadable}
 
-// shown is the world whose damage is marked: it changes halfway through a step.
+// shown is the world whose damage is marked: it changes once a step is complete.
 func shown(in *view.Input) *world.World {
-	if in.Phase < 0.5 {
+	if in.Phase < 1 {
 		return in.Before
 	}
 	return in.After

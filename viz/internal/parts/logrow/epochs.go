@@ -16,6 +16,9 @@ func (r *Row) DrawEpochs(row draw.Box, cut int64) {
 	entries := r.Log.Now.Epochs.Entries
 	for i, e := range entries {
 		from, to := r.Axis.Left(e.StartOffset), r.End()
+		if r.Log.Now != r.Log.After { // a record on its way may bring another epoch
+			to = min(to, r.Axis.Left(r.Log.Now.EndOffset))
+		}
 		if i+1 < len(entries) {
 			to = min(r.Axis.Left(entries[i+1].StartOffset), to)
 		}

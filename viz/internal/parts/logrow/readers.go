@@ -61,12 +61,24 @@ func Readers(in *view.Input, cluster int, topic, part int32) (list []Reader) {
 	for _, p := range pointers(in, in.After, cluster, tp) {
 		r := Reader{Pointer: p, From: p.Offset}
 		if in.Phase < 1 {
-			r.From = origin(p, tp, pointers(in, in.Before, cluster, tp), in.Step.Events)
+			before := pointers(in, in.Before, cluster, tp)
+			r.From = origin(p, tp, before, in.Step.Events)
+			p.Skipped = earlier(p, before).Skipped // a jump is named once it is made
 		}
 		r.label, r.short = labels(in, p)
 		list = append(list, r)
 	}
 	return list
+}
+
+// earlier is the same consumer's pointer before the step, or zero if it had none.
+func earlier(p world.Pointer, before []world.Pointer) world.Pointer {
+	for _, old := range before {
+		if old.Client == p.Client && old.Group == p.Group {
+			return old
+		}
+	}
+	return world.Pointer{}
 }
 
 // origin is the offset from which a pointer moves in a step: where its read began, or where it was.

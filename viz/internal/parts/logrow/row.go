@@ -1,6 +1,7 @@
 package logrow
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -64,9 +65,20 @@ func (r *Row) x(m strip.Mark) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
 
 // Draw draws the track and its columns.
 func (r *Row) Draw(p Painter) {
-	b := r.Box
-	logview.Ground(r.Kit, draw.B(b.X-4, b.Y, max(r.TrackEnd()-b.X, 10)+8, b.H), r.Role)
+	const widthLeast, emptyWidth = 10, 90
+	b, width := r.Box, max(r.TrackEnd()-r.Box.X, widthLeast)
+	if len(r.Axis.Cols) == 0 {
+		width = min(emptyWidth, b.W)
+	}
+	ground := draw.B(b.X-4, b.Y, width+8, b.H)
+	logview.Ground(r.Kit, ground, r.Role)
+	if len(r.Axis.Cols) == 0 { // a note about an empty log has nothing else to point at
+		name := r.In.After.PartName(r.Log.Topic, r.Log.Part)
+		r.Hit(draw.Hit{Box: ui.Target(ground), Line: "select " + name + "/" + r.Log.Node.String(),
+			Say: name})
+	}
 	r.columns(p)
+	r.drawJump()
 }
 
 // DrawWindow draws the columns of a log of any length, without a track. It reads only the offsets
@@ -138,19 +150,29 @@ func (r *Row) Place(p Painter, o int64, b draw.Box) {
 		r.Faded(r.Play.Comes(r.Log, o), absent)
 	case same:
 		absent()
-	case has == nil:
-		r.Faded(out, absent)
+	case has == nil && out > goneAt:
+		r.Faded(theme.Phase(out, goneAt, 1), absent)
 	}
-	if had != nil && out < 1 {
-		gone := b
-		if to, _ := r.Play.Cut(r.Log); o >= to { // it falls off with the end of the log
-			gone.Y += out * b.H / 2
-		}
-		r.Faded(1-out, func() { p.Record(had, gone) })
+	if had != nil && out < goneAt {
+		r.leave(p, had, b, out/goneAt)
 	}
 	if has != nil {
 		r.arrive(p, has, b)
 	}
+}
+
+// goneAt is the share of its time in which a record leaves. Only then does its hole appear.
+const goneAt = 0.85
+
+// leave draws a record that falls off with the end of the log, or else shrinks into its hole.
+func (r *Row) leave(p Painter, record *view.Record, b draw.Box, t float32) {
+	const fall, shrink = 0.7, 0.2 // of the cell's size
+	if to, _ := r.Play.Cut(r.Log); record.Offset >= to {
+		b.Y += t * b.H * fall
+	} else {
+		b = b.Pad(t*b.W*shrink, t*b.H*shrink)
+	}
+	r.Faded(min(1-theme.In(t), 0.999), func() { p.Record(record, b) })
 }
 
 // arrive draws a record that is coming to the log. One of the subject flies in from its producer.
@@ -197,6 +219,10 @@ func (r *Row) Selects(q *view.Selection, offset int64) bool {
 
 // Record draws the cell of a record with its click target. more is added to its tooltip.
 func (r *Row) Record(record *view.Record, c logview.Cell, b draw.Box, more string) {
+	if word, _ := logview.Sign(r.T, c.Kind); word != "" && !c.Quiet && r.Role == logview.Offline {
+		plate := draw.Fill(r.T.Paper).Round(logview.Radius(b)) // a marker's name has no ground
+		r.At(draw.Boxes, func() { r.Rect(b, plate) })
+	}
 	r.In.DrawCell(r.Kit, c, b)
 	r.Target(record, ui.Target(b), more)
 }
@@ -222,7 +248,7 @@ func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string
 	}
 	c.Marks = mark
 	if was != nil && !c.Quiet {
-		r.caption(&c)
+		r.caption(&c, b)
 	}
 	r.In.DrawCell(r.Kit, c, b)
 	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
@@ -230,15 +256,18 @@ func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string
 
 // caption says in a gap of the subject what has happened to its tombstone or marker. Of a row's
 // removed values, only the first says so, and the others are struck out.
-func (r *Row) caption(c *logview.Cell) {
-	name, _ := logview.Sign(r.T, c.Kind)
-	missed := name
+func (r *Row) caption(c *logview.Cell, b draw.Box) {
+	sign, _ := logview.Sign(r.T, c.Kind)
+	name, missed := sign, sign
 	if c.Kind == logview.Tombstone {
 		name, missed = r.In.Say("cell.tombstone"), r.In.Say("cell.the-delete")
 	}
 	switch {
 	case name != "" && c.Marks&logview.Missed != 0:
 		c.Caption = [2]string{r.In.Say("cell.missed"), missed}
+		if !logview.Holds(r.T, b, c.Caption[0]) { // a marker's name alone would say the opposite
+			c.Caption = [2]string{r.In.Say("cell.missed-short"), cmp.Or(sign, "∅")}
+		}
 	case c.Marks&logview.Removed == 0:
 	case name != "":
 		c.Caption = [2]string{name, r.In.Say("cell.expired")}

@@ -38,15 +38,15 @@ var looks = [...]struct {
 	// lasting says for how long. A broker in such a state serves nothing, so its role is secondary.
 	lasting string
 }{
-	Online:    {text: "cluster.online", tone: view.ToneLive},
-	Offline:   {text: "stage.down", tone: view.ToneGone, lasting: "replicas.down-for"},
+	Online:    {text: "cluster.online"},
+	Offline:   {text: "stage.down", lasting: "replicas.down-for"},
 	Frozen:    {text: "replicas.paused", tone: view.ToneWait, lasting: "replicas.paused-for"},
 	Isolated:  {text: "cluster.isolated", tone: view.ToneWait},
 	Stopping:  {text: "cluster.stopping", tone: view.ToneWait},
 	Starting:  {text: "cluster.starting", tone: view.ToneWait},
 	Slow:      {text: "cluster.slow", tone: view.ToneWait},
-	Leader:    {text: "replicas.leader", tone: view.ToneLive},
-	InSync:    {text: "replicas.in-sync", tone: view.ToneLive},
+	Leader:    {text: "replicas.leader"},
+	InSync:    {text: "replicas.in-sync"},
 	OutOfSync: {text: "replicas.out", tone: view.ToneWait},
 	Deposed:   {text: "replicas.deposed", short: "cluster.deposed-short", tone: view.ToneGone},
 	Stopped:   {text: "clients.stopped", tone: view.ToneGone},
@@ -80,18 +80,39 @@ func (s State) Tone() view.Tone { return looks[s].tone }
 // Halted reports whether a broker in this state serves nothing.
 func (s State) Halted() bool { return looks[s].lasting != "" }
 
-// Tint is the colour of the state. An in-sync follower is hollow, so that the leader stands out.
+// Tint is the colour of the state's tag. An in-sync follower is hollow, so that the leader stands
+// out.
 func (s State) Tint(in *view.Input) theme.Pair {
-	tint := in.Pair(s.Tone())
-	if s == InSync {
-		tint.Fill = in.Theme.Card
+	switch s {
+	case Leader:
+		return in.Theme.Active()
+	case InSync:
+		return theme.Pair{Fill: in.Theme.Card, Edge: in.Theme.Mute}
+	case Offline:
+		return in.Theme.Off()
 	}
-	return tint
+	return in.Pair(s.Tone())
+}
+
+// Ink is the colour of the state's words outside a tag.
+func (s State) Ink(in *view.Input) draw.RGBA {
+	if s == Offline {
+		return in.Theme.Ink
+	}
+	return s.Tint(in).Edge
+}
+
+// Shape is that of a broker in this state.
+func (s State) Shape() nodeview.Shape {
+	if s == Offline {
+		return nodeview.DarkServer
+	}
+	return nodeview.Server
 }
 
 // Text is the state in its colour, and otherwise in the style of words.
 func (s State) Text(in *view.Input, words draw.Words) nodeview.Text {
-	text := nodeview.Text{Forms: []string{in.Say(s.Key())}, Words: words.In(s.Tint(in).Edge)}
+	text := nodeview.Text{Forms: []string{in.Say(s.Key())}, Words: words.In(s.Ink(in))}
 	if short := looks[s].short; short != "" {
 		text.Forms = append(text.Forms, in.Say(short))
 	}
@@ -151,6 +172,7 @@ func (r Replica) Label(in *view.Input, name string, px float32) nodeview.Label {
 		forms = nil
 	}
 	return nodeview.Label{Name: name, State: forms, Tint: state.Tint(in), Px: px,
+		Shape: state.Shape(),
 		Target: nodeview.Target{Object: r.ID.String(), Say: say,
 			Selected: in.Select.Kind == view.SelectBroker && in.Select.Node == r.ID}}
 }
@@ -166,7 +188,7 @@ func (r Replica) Remark(in *view.Input, px float32) nodeview.Text {
 	case !r.Condition.Halted():
 		return r.Condition.Text(in, words)
 	}
-	remark := nodeview.Text{Words: words.In(r.Condition.Tint(in).Edge)}
+	remark := nodeview.Text{Words: words.In(r.Condition.Ink(in))}
 	if since := in.Outage(r.ID); since != "" {
 		remark.Forms = []string{in.Say(looks[r.Condition].lasting, "time", since),
 			in.Say("mirror.down-for", "time", since)}

@@ -45,6 +45,8 @@ func Ring(k ui.Kit, b draw.Box, selected bool) {
 type Text struct {
 	Forms []string // longest first
 	Words draw.Words
+	// Shape stands before the text, if that still has room for its longest form.
+	Shape Shape
 }
 
 // Write writes the first form that fits a box, and returns its width; 0 if none fits.
@@ -53,7 +55,14 @@ func (t Text) Write(k ui.Kit, b draw.Box) float32 {
 	if t.Words.Px < max(t.Words.Least, theme.Tiny) {
 		return 0
 	}
-	return logview.Whole(k, b, t.Words, t.Forms...)
+	shape := t.Shape.Width(t.Words.Px)
+	if shape == 0 || len(t.Forms) == 0 || shape+t.Words.Width(t.Forms[0]) > b.W {
+		return logview.Whole(k, b, t.Words, t.Forms...)
+	}
+	if t.Words.Anchor == draw.Middle {
+		b = b.Pad((b.W-shape-t.Words.Width(t.Forms[0]))/2-0.5, 0)
+	}
+	return shape + logview.Whole(k, t.Shape.Before(k, b, t.Words.Px), t.Words, t.Forms[0])
 }
 
 // Card is a client, or the box around a broker's logs.
@@ -61,17 +70,26 @@ type Card struct {
 	Target
 	Title, Status Text
 	Tint          theme.Pair // the ground and the edge; neutral if zero
-	Down          bool       // a red, dashed edge
+	Down          bool       // darker, with a dashed edge
 }
 
 // lowCard is the height under which a card has tighter corners.
 const lowCard = 50
 
+// dimmed is how dark a card can get while the words on it can still be read.
+func dimmed(t *theme.Theme) float32 {
+	if t.Dark {
+		return 1
+	}
+	return 0.12
+}
+
 // Frame draws the box alone, on the current layer.
 func (c Card) Frame(k ui.Kit, b draw.Box) {
 	style, radius := c.Tint.Style(1.2, 0), float32(10)
 	if c.Down {
-		style = draw.Fill(k.T.Panel).Edged(k.T.Gone.Edge, 1.5).Dashed(6, 4)
+		ground := k.T.Card.Mix(k.T.Off().Fill, dimmed(k.T))
+		style = draw.Fill(ground).Edged(k.T.Mute, 1.5).Dashed(6, 4)
 	} else if c.Tint == (theme.Pair{}) {
 		style = draw.Fill(k.T.Card).Edged(k.T.Line, 1.2)
 	}

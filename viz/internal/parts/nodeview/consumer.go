@@ -44,6 +44,10 @@ const (
 func (c Consumer) Draw(k ui.Kit, b draw.Box) {
 	title, status, room := c.divide(b)
 	k.At(draw.Boxes, func() { c.Card.Draw(k, b, title, status) })
+	c.drawHeld(k, room)
+}
+
+func (c Consumer) drawHeld(k ui.Kit, room draw.Box) {
 	gap, held := min(c.Margin, 4), c.Held
 	if c.Scrolls {
 		held = c.latest(k.T, room.W+gap)
@@ -59,6 +63,25 @@ func (c Consumer) Draw(k ui.Kit, b draw.Box) {
 	}
 }
 
+// The sizes of a card that holds an outcome, in points.
+const (
+	OwnerWidth          = 214
+	OwnerTall, OwnerLow = 130, 88 // its height beside the logs, and under them
+)
+
+// DrawOwner draws a card whose records become the outcome once they have arrived, if it is known by
+// then. It returns the place for the outcome.
+func (c Consumer) DrawOwner(k ui.Kit, b draw.Box, known bool) (outcome draw.Box) {
+	const side, top, recordMost = 10, 4, 64
+	title, outcome := b.Pad(side, top).CutTop(c.Title.Words.Px+top+2, 0)
+	k.At(draw.Boxes, func() { c.Card.Draw(k, b, title, draw.Box{}) })
+	if !known {
+		room := outcome.Pad(max(outcome.W-OwnerWidth, 0)/2, max((outcome.H-recordMost)/2, top))
+		c.drawHeld(k, room)
+	}
+	return outcome
+}
+
 // divide returns the boxes of the title, the status and the records.
 func (c Consumer) divide(b draw.Box) (title, status, held draw.Box) {
 	const side = 6
@@ -69,7 +92,8 @@ func (c Consumer) divide(b draw.Box) (title, status, held draw.Box) {
 		return title.Pad(indent, 0), title.Pad(indent, 0), held
 	}
 	if nameWidth == 0 {
-		nameWidth = min(b.W/2, c.Title.Words.Width(c.Title.Forms[0])+indent+2)
+		name := c.Title.Shape.Width(c.Title.Words.Px) + c.Title.Words.Width(c.Title.Forms[0])
+		nameWidth = min(b.W/2, name+indent+2)
 	}
 	title, held = inner.CutLeft(nameWidth, 4)
 	_, title = title.CutLeft(indent, 0)

@@ -164,6 +164,7 @@ var table = []row{
 	{kind: event.TrafficStopped},
 	{kind: event.Appended, outcome: 170, seconds: 0.5},
 	{kind: event.TxnState, outcome: 60, seconds: 0.7, state: true, variants: of(
+		short("txn-unchanged", Event.unmoved),
 		long("txn-timed-out", because(why.TxnTimedOut), Warning),
 		long("txn-fenced", because(why.TxnFencing), Warning),
 		long("txn-committed", becomes(txn.PrepareCommit), Plain))},

@@ -1,0 +1,147 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/event"
+	"highwater/core/lesson"
+	"highwater/viz/draw"
+	"highwater/viz/internal/player"
+	"highwater/viz/story"
+)
+
+// watchedStep is a step that takes long enough to be seen, on the way to a stop.
+type watchedStep struct {
+	*Session
+	where string
+	step  event.Step
+	beat  story.Beat
+	stop  int
+}
+
+// textsAt are the words on the stage at a phase of the step. At 0, it has not begun.
+func (w watchedStep) textsAt(phase float32) []draw.Op {
+	w.rest(w.beat.Start + max(phase*w.beat.Dur, 0))
+	return slices.DeleteFunc(slices.Clone(w.Frame(760, 460).Ops),
+		func(op draw.Op) bool { return op.Kind != draw.KindText })
+}
+
+func (w watchedStep) has(kinds ...event.Kind) bool {
+	return slices.ContainsFunc(w.step.Events,
+		func(e event.Event) bool { return slices.Contains(kinds, e.Kind) })
+}
+
+func TestEveryTransitionKeepsTheRulesOfMotion(t *testing.T) {
+	const seen = 0.2 // seconds
+	s := open(t, Options{Chrome: Canvas, Lang: "en", Theme: "light", Motion: "full"})
+	for _, l := range sampleLessons(t, s) {
+		do(t, s, "lesson "+l.ID)
+		r := s.run()
+		for stop := 1; stop < len(r.Stops) && !r.Live(); stop++ {
+			var places map[string]draw.Pt
+			for n := r.Steps[stop-1] + 1; n <= r.Steps[stop]; n++ {
+				w := watchedStep{Session: s, step: r.Timeline.Step(n), beat: r.Plan.Beats[n-1],
+					stop: stop, where: fmt.Sprintf("%s/%s, step %d", l.ID, r.Stops[stop].ID, n)}
+				if w.beat.Dur < seen {
+					continue
+				}
+				checkNoVerdictBeforeItsCause(t, w)
+				midway := w.textsAt(0.5)
+				checkOneActiveSegment(t, w, midway)
+				checkFetchedRecordsStayWhole(t, w, midway)
+				places = checkNamesHoldStill(t, w, midway, places)
+			}
+		}
+	}
+}
+
+// Red words and the outcome are verdicts. None may appear in the first instant of its step.
+func checkNoVerdictBeforeItsCause(t *testing.T, w watchedStep) {
+	const instant = 3 * player.Reached
+	if w.step.N == w.run().Steps[w.stop-1]+1 { // the layout of the stop ahead has its own parts
+		return
+	}
+	before, outcome := w.textsAt(0), w.Status().Outcome
+	red := w.display.colours().Gone.Edge
+	for _, op := range w.textsAt(instant / w.beat.Dur) {
+		known := slices.ContainsFunc(before, func(o draw.Op) bool { return o.Text == op.Text })
+		assert.True(t, known || op.Fill != red, "%s: %q comes too early", w.where, op.Text)
+	}
+	assert.Equal(t, outcome, w.Status().Outcome, w.where)
+}
+
+func checkOneActiveSegment(t *testing.T, w watchedStep, texts []draw.Op) {
+	active := slices.DeleteFunc(slices.Clone(texts), func(op draw.Op) bool {
+		return op.Text != "active" && op.Text != "active segment"
+	})
+	assert.LessOrEqual(t, len(active), 1, "%s: active segments", w.where)
+}
+
+// A record that a replica fetches travels there. It does not fade in.
+func checkFetchedRecordsStayWhole(t *testing.T, w watchedStep, texts []draw.Op) {
+	const opaque = 250
+	if !w.has(event.Fetched) || w.has(event.Appended, event.Truncated, event.RecordRemoved) {
+		return
+	}
+	for _, op := range texts {
+		if _, isKey := w.run().Overview().Keys[op.Text]; isKey {
+			assert.GreaterOrEqual(t, int(op.Fill.A), opaque, "%s: %q fades", w.where, op.Text)
+		}
+	}
+}
+
+// The names of brokers and clusters keep their columns throughout a transition.
+func checkNamesHoldStill(t *testing.T, w watchedStep, texts []draw.Op,
+	earlier map[string]draw.Pt) map[string]draw.Pt {
+	places := map[string]draw.Pt{}
+	for _, op := range texts {
+		isName := strings.HasPrefix(op.Text, "Broker ") || strings.HasPrefix(op.Text, "Cluster ")
+		if _, twice := places[op.Text]; isName && !twice && len(strings.Fields(op.Text)) == 2 {
+			places[op.Text] = draw.P(op.X, op.Y)
+			if at, known := earlier[op.Text]; known && w.run().Lesson.Screen != "producer" {
+				assert.InDelta(t, at.X, op.X, 1, "%s: %q shifts", w.where, op.Text)
+			}
+		}
+	}
+	return places
+}
+
+func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Lang: "en", Theme: "light", Motion: "full"})
+	for _, c := range []struct{ lesson, stop, first, then string }{
+		{"pause-resume", "throttled", "#8", "throttled at offset 8"},
+		{"pause-resume", "throttled", "#10", "wrote offsets 6–9"},
+		{"lost-response", "lost", "response lost", "waiting"},
+		{"mcco-mtro", "clean", "MCCO 4", "removed"},
+	} {
+		do(t, s, "lesson "+c.lesson)
+		first, then := firstSeen(t, s, c.stop, c.first), firstSeen(t, s, c.stop, c.then)
+		assert.Less(t, first, then, "%s/%s: %q, then %q", c.lesson, c.stop, c.first, c.then)
+	}
+}
+
+// firstSeen is the first frame of the transition to a stop with a text that starts with some words.
+func firstSeen(t *testing.T, s *Session, stopID, words string) int {
+	const frames = 80
+	r := s.run()
+	stop := slices.IndexFunc(r.Stops, func(stop lesson.Stop) bool { return stop.ID == stopID })
+	require.Positive(t, stop, stopID)
+	last := r.Plan.Beats[r.Steps[stop]-1]
+	from, to := r.Plan.Beats[r.Steps[stop-1]].Start, last.Start+last.Dur
+	for frame := 1; frame <= frames; frame++ {
+		s.rest(from + (to-from)*float32(frame)/frames)
+		if slices.ContainsFunc(s.Frame(760, 460).Ops, func(op draw.Op) bool {
+			return op.Kind == draw.KindText && strings.HasPrefix(op.Text, words)
+		}) {
+			return frame
+		}
+	}
+	require.Failf(t, "never drawn", "%q on the way to %s", words, stopID)
+	return 0
+}

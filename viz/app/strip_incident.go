@@ -1,0 +1,45 @@
+package app
+
+import (
+	"highwater/core/world"
+	"highwater/viz/internal/incident"
+	"highwater/viz/internal/timestrip"
+)
+
+// incidentStrip shows the user's actions in a sandbox, and when writes and reads stood. It is nil
+// until something has happened, and in a close-up.
+func (s *Session) incidentStrip() *timestrip.Strip {
+	a := s.account()
+	if a.panel.Outcome == nil || s.zoomLevel() != levelCluster {
+		return nil
+	}
+	own, beat := s.comparison.Own(&s.playhead)
+	history := timestrip.History{Now: own.TimeAfter(own.Complete(beat)), Clock: incident.Clock,
+		Lang: s.lang, ActionsName: s.say("strip.actions")}
+	for _, action := range a.Actions {
+		if action.At <= history.Now && !incident.PassesTime(action.Command) {
+			history.Actions = append(history.Actions,
+				timestrip.Action{At: action.At, Text: plain(action.Sentence)})
+		}
+	}
+	history.Flows = []timestrip.Flow{{Name: s.say("strip.writes"), Stood: a.outcome.WritesStood},
+		{Name: s.say("strip.reads"), Stood: a.outcome.ReadsStood}}
+	if s.replaying() && !s.comparison.Hidden {
+		both := s.comparison.Replay()
+		history.Flows = append(s.bothFlows("strip.writes", both.Own.WritesStood,
+			both.Other.WritesStood), s.bothFlows("strip.reads", both.Own.ReadsStood,
+			both.Other.ReadsStood)...)
+	}
+	return timestrip.OfHistory(history)
+}
+
+// bothFlows are the lanes of writes or reads in two runs, unless they stood in neither.
+func (s *Session) bothFlows(key string, own, other []world.Period) []timestrip.Flow {
+	if len(own)+len(other) == 0 {
+		return nil
+	}
+	return []timestrip.Flow{
+		{Name: s.say("strip.own-run", "flow", s.say(key)), Stood: own},
+		{Name: s.say("strip.other-run", "flow", s.say(key)), Stood: other},
+	}
+}

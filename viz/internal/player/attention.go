@@ -1,0 +1,217 @@
+package player
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/lesson"
+	"highwater/core/why"
+	"highwater/core/world"
+	"highwater/internal/subject"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/words/events"
+	"highwater/viz/story"
+	"highwater/viz/view"
+)
+
+// How much longer than usual an event plays: one that its stop's focus= or why= names, and one that
+// moves the subject or is the turn of the story.
+const namedWeight, subjectWeight = 2, 3
+
+// attention decides what is worth watching on the way to a stop.
+type attention struct {
+	screen     string       // as the lesson declares it
+	world      *world.World // at the end of the run, when every topic is known
+	stop       *lesson.Stop
+	focus      *view.Selection // nil if the stop has none
+	newLeaders bool
+	truncated  []api.NodeID // in each cluster, the first broker that truncates its log
+	inFlight   []bool       // by step: see clientMessagesInFlight
+
+	subject *subject.Subject    // nil if every record belongs to it
+	asked   map[logOffset]int64 // see fetchOffsets
+	records *view.Cache
+}
+
+func (a attention) weight(e event.Event) float32 {
+	switch {
+	case a.draws(e) && a.isTurn(e):
+		return subjectWeight
+	case slices.Contains(a.stop.Why, e.Why) && e.Why != why.None:
+		return namedWeight
+	case !a.draws(e):
+		return 0
+	case a.followsOffsets() && movesRecords(e.Kind) && !a.mayMoveSubject(&e):
+		return story.Aside
+	case a.followsOffsets() && movesRecords(e.Kind):
+		return namedWeight
+	case a.followsOffsets() && a.accompanies(e.Kind):
+		return story.Aside
+	case e.Kind == event.Faulted && e.Why == why.DroppedByCommand: // the loss itself comes later
+		return story.Aside
+	case a.inFocus(e), a.screen == "cluster" && e.Kind == event.Appended: // it crosses the stage
+		return namedWeight
+	}
+	return 1
+}
+
+// clockWeight is how much longer than usual time passes: it is the cause where it is drawn.
+func (a attention) clockWeight() float32 {
+	if a.screen == "calendar" || len(a.stop.Picture.Time) > 0 {
+		return namedWeight
+	}
+	return 1
+}
+
+// isTurn reports whether an event is one that a whole stop leads up to, wherever it happens.
+func (a attention) isTurn(e event.Event) bool {
+	switch e.Kind {
+	case event.Truncated:
+		return e.To < e.From
+	case event.Lost:
+		return a.screen == "producer"
+	case event.PositionReset: // a consumer jumps over records
+		return e.C > 0
+	case event.LimitsRaised: // the leader's line moves
+		return e.Peer == 0
+	case event.LeaderChanged: // a mirror bumps its epoch
+		return a.screen == "mirror" && e.From == e.To && e.Node.Cluster() > 0
+	case event.Fetched:
+		_, skips := a.asked[logOffsetOf(&e, e.From)]
+		return skips && a.followsOffsets() && a.mayMoveSubject(&e)
+	}
+	return false
+}
+
+// followsOffsets reports whether the screen draws a subject among other records, in several logs.
+func (a attention) followsOffsets() bool {
+	return a.subject != nil && (a.screen == "replicas" || a.screen == "mirror")
+}
+
+// accompanies reports whether a kind follows every write, and the stop is not about it.
+func (a attention) accompanies(kind event.Kind) bool {
+	switch kind {
+	case event.HighWatermarkMoved, event.LastStableMoved, event.ClientAcked, event.SendDone:
+		return !slices.Contains(a.stop.Picture.Show, "watermarks")
+	}
+	return false
+}
+
+func movesRecords(kind event.Kind) bool {
+	return kind == event.Appended || kind == event.Fetched || kind == event.RecordRemoved ||
+		kind == event.RecordKept || kind == event.HorizonSet || kind == event.BatchEmptied
+}
+
+// mayMoveSubject reports whether an event is about a record of the subject, or about one that is no
+// longer there at the end of the run and so cannot be told.
+func (a attention) mayMoveSubject(e *event.Event) bool {
+	const searched = 64 // records
+	from, to := e.From, max(e.From, e.To)+1
+	if asked, skips := a.asked[logOffsetOf(e, e.From)]; skips && e.Kind == event.Fetched {
+		from = asked
+	}
+	l := cluster.Log(a.world, e.Node, e.Topic, e.Part)
+	if l == nil || to-from > searched {
+		return true
+	}
+	cue, others := view.Cue{Subject: a.subject}, int64(0)
+	for i := range l.Segments {
+		a.records.Each(&l.Segments[i], from, to, func(r *view.Record) {
+			if !cue.About(e.Topic, e.Part, r) {
+				others++
+			}
+		})
+	}
+	return others < to-from
+}
+
+// inFocus reports whether an event happens to the message, record or node that the stop points at.
+func (a attention) inFocus(e event.Event) bool {
+	switch f := a.focus; {
+	case f == nil:
+		return false
+	case f.Kind == view.SelectMessage:
+		return e.Msg == f.ID
+	case f.Kind == view.SelectRecord:
+		return e.Node == f.Node && e.Topic == f.Topic && e.Part == f.Part &&
+			e.From <= f.ID && f.ID <= max(e.From, e.To)
+	default:
+		return f.Node != 0 && e.Node == f.Node
+	}
+}
+
+// draws reports whether the screen shows an event. A kind that is not listed is shown.
+func (a attention) draws(e event.Event) bool {
+	if t := cluster.Topic(a.world, e.Topic); t != nil && t.Internal() && e.Group == "" &&
+		e.Kind != event.TxnState {
+		return a.focus != nil && a.focus.Topic == e.Topic
+	}
+	network, mirror := a.screen == "producer", a.screen == "mirror"
+	switch e.Kind {
+	case event.Sent, event.Arrived:
+		return network && (a.newLeaders || !events.Of(e).IsMetadata())
+	case event.ClientMetadata:
+		return network && events.Of(e).HasNewLeaders()
+	case event.ClientConnecting, event.ClientConnected, event.Connected, event.TxnLoaded,
+		event.ClientCoordinator, event.Registered,
+		event.FetchRefused: // the fetch is repeated once the metadata has arrived
+		return false
+	case event.Disconnected, event.ClientDisconnected, event.ClientAppended, event.ClientDrained,
+		event.ClientPartition, event.ClientEpoch, event.ClientRetry, event.ClientMade,
+		event.ClientGone, event.Lost:
+		return network || a.screen == "cluster"
+	case event.Fetched: // the mirror screen shows a follower only as its progress
+		return !mirror || e.Node.Cluster() != e.Peer.Cluster()
+	case event.Truncated: // and of a cluster's truncations, that of its leader, which comes first
+		return !mirror || !slices.ContainsFunc(a.truncated, func(first api.NodeID) bool {
+			return first != e.Node && first.Cluster() == e.Node.Cluster()
+		})
+	case event.RecordRemoved, event.RecordKept: // the mirror screen draws only a pass's result
+		return !mirror
+	case event.MapBuilt: // replicas draw it as the growth of an MCCO
+		return !mirror && (a.screen != "replicas" || a.hasMCCO(e))
+	case event.CleanStarted, event.CleanDone:
+		return !mirror && a.screen != "replicas"
+	case event.Rolled, event.GroupSwapped: // replicas are drawn without their segments
+		return a.screen != "replicas"
+	case event.FileGone, event.FileSettled:
+		return a.showsFiles()
+	case event.Fenced, event.Unfenced, event.ISRChanged, event.LeaderChanged,
+		event.TxnState: // the storage screens have no coordinator; they draw the marker
+		return !a.showsFiles()
+	}
+	return true
+}
+
+// hasMCCO reports whether an event's replica takes part in coordinated compaction.
+func (a attention) hasMCCO(e event.Event) bool {
+	r := cluster.ReplicaOf(a.world, e.Node, e.Topic, e.Part)
+	return r != nil && r.Agreed != nil
+}
+
+func (a attention) showsFiles() bool {
+	return slices.Contains([]string{"stage", "calendar", "checklist", "index", "start"}, a.screen)
+}
+
+// travels reports whether the screen shows a message on its way in the time before a step.
+func (a attention) travels(step event.Step) bool {
+	shows := func(match func(event.Kind) bool) bool {
+		return slices.ContainsFunc(step.Events,
+			func(e event.Event) bool { return match(e.Kind) && a.weight(e) > 0 })
+	}
+	switch a.screen {
+	case "producer": // requests are also in flight during a short wait
+		return a.inFlight[step.N] && (step.Cause.Kind == event.CauseLine ||
+			shows(func(k event.Kind) bool { return k != event.Waited }))
+	case "replicas": // fetches of __transaction_state are not drawn
+		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k != event.TxnState })
+	case "mirror": // only fetches between the clusters are drawn
+		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k == event.Fetched })
+	}
+	return false
+}
+
+func isFetch(c event.Cause) bool {
+	return c.Kind == event.CauseMessage && c.Msg == 0 && c.API == api.Fetch
+}
