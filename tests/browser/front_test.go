@@ -23,7 +23,7 @@ func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
 		part("f", ".overlay .track").getBoundingClientRect())`)
 	p.drag([][2]float64{{track[0] + track[2]*0.8, track[1]}, {track[0], track[1]}}, func(int) {})
 	p.await("the shortest outage", `!`+picture+`.includes("100")`)
-	assert.Equal(t, "back", eval[string](p, `lastMoment("f").stop`))
+	assertValue(p, "back", `lastMoment("f").stop`)
 	assert.Contains(t, eval[string](p, `part("f", "a").href`), "set.outage=6h")
 	assert.InDelta(t, p.box("#f img").H+40, p.box("#f").H, 1, "the room that figure.css keeps")
 	p.assertNoSimulator()
@@ -49,9 +49,9 @@ func TestLinkFromAnywhere(t *testing.T) {
 		p.visit(siteURL + from + "#lesson=compaction&at=pass&lang=ru")
 		p.await("first picture", loaded)
 		p.atRest()
-		assert.Equal(t, "/ru/compaction/", eval[string](p, "location.pathname"))
-		assert.Equal(t, "pass", status[string](p, "stop"))
-		assert.Equal(t, "ru", status[string](p, "lang"))
+		assertValue(p, "/ru/compaction/", "location.pathname")
+		assertStatus(p, "pass", "stop")
+		assertStatus(p, "ru", "lang")
 	}
 }
 

@@ -34,7 +34,7 @@ func (p *tab) awaitText(selector, text string) {
 func TestIncidentPanelByPointer(t *testing.T) {
 	v := enterSandbox(t, setup{w: 1366, h: 650, before: fakeClipboard})
 	v.assertOnScreen("#incident-log")
-	assert.False(t, v.visible("#incident-open"))
+	v.assertHidden("#incident-open")
 	v.choose("select b1", "kill")
 	v.awaitText("#incident-upcoming", "broker.session.timeout.ms")
 	v.awaitText("#live", "kill b1")
@@ -63,9 +63,9 @@ func TestIncidentPanelByPointer(t *testing.T) {
 	v.await("more entries", fmt.Sprint("highwater.last.incident.entries.length > 4 + ", entries))
 	v.mouse(input.DispatchMouseEventTypeMouseReleased, x, y, 0)
 	v.awaitText(".entry.warning .chain", "kill b1")
-	assert.True(t, status[bool](v.tab, "playing"))
-	assert.True(t, eval[bool](v.tab, fmt.Sprintf("document.activeElement.matches(%q)", why)))
-	assert.True(t, eval[bool](v.tab, inLog(".entry.warning")), "the explanation stays in view")
+	assertStatus(v.tab, true, "playing")
+	assertValue(v.tab, true, fmt.Sprintf("document.activeElement.matches(%q)", why))
+	assertValue(v.tab, true, inLog(".entry.warning"), "the explanation stays in view")
 
 	v.click("#incident-newer")
 	v.await("the newest entry", inLog(".entry:last-child"))
@@ -74,18 +74,16 @@ func TestIncidentPanelByPointer(t *testing.T) {
 	v.await("the oldest entry", inLog(".entry:first-child"))
 	v.click(".entry:first-child .rewind")
 	v.await("the rewind", `!highwater.last.playing && document.querySelector(".entry.later")`)
-	assert.Equal(t, v.text(".entry.action span"), v.text("#caption"))
+	v.assertText(v.text(".entry.action span"), "#caption")
 	v.press(kb.ArrowDown + kb.Enter)
 	v.awaitText("#caption", "leader")
-	assert.False(t, v.visible("#why button"))
-
-	v.say("begin", "next") // in a low window, the charts give way to an outcome
-	v.await("the charts", `document.querySelector("#incident-charts li")?.checkVisibility()`)
-	x, y = v.box("#incident-charts li").mid()
-	v.mouse(input.DispatchMouseEventTypeMouseMoved, x, y, 0)
-	v.assertOnScreen("#incident-charts li:hover p")
+	v.assertHidden("#why button")
 
 	v.say("end")
+	v.assertHidden("#outcome-totals")
+	v.click("#outcome-more summary")
+	v.await("the folded totals", `document.getElementById("outcome-totals").checkVisibility()`)
+
 	v.click("#incident-copy")
 	v.awaitText("#incident-copy", "Copied")
 	assert.Contains(t, eval[string](v.tab, "copied"), siteURL+"en/sandbox/#lesson=sandbox")
@@ -111,7 +109,7 @@ func TestScrollingTheEventsSurvivesAnUpdate(t *testing.T) {
 			newer.incident.entries.at(-1).text += ".";
 			document.getElementById("incident-log").scrollTop = 0;` + update)
 		p.afterFrames(2)
-		assert.True(t, eval[bool](p, inLog(".entry:first-child")), name)
+		assertValue(p, true, inLog(".entry:first-child"), name)
 		p.do(`document.getElementById("incident-events").style.marginTop = "";
 			document.getElementById("incident-newer").click()`)
 	}
@@ -122,7 +120,7 @@ func TestIncidentPanelOnSmallScreens(t *testing.T) {
 		p := warm(t, size, "ru/sandbox/#variant=challenge-loss&motion=none")
 		p.say("cut b1 b2", "cut b1 b3", "wait 10s", "kill b1", "wait 20s", "pause")
 		p.await("the loss", "highwater.last.incident.damage.length && !highwater.last.playing")
-		assert.False(t, p.visible("#incident"))
+		p.assertHidden("#incident")
 		assert.Empty(t, eval[[]string](p, cutText))
 		stage := p.box("#stage")
 

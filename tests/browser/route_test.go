@@ -48,28 +48,28 @@ func TestTheBasicsFromTheFrontPageToTheChallenge(t *testing.T) {
 	for i, id := range []string{"basics", "basics-consumers", "basics-partitions",
 		"basics-replicas"} {
 		p.enterLesson(way, id)
-		assert.Equal(t, fmt.Sprintf("%d of 4", i+1), p.text("#part .position"))
+		p.assertText(fmt.Sprintf("%d of 4", i+1), "#part .position")
 		p.readToTheEnd()
-		assert.Equal(t, i+1, eval[int](p, `document.querySelectorAll(".pips .done").length`))
+		assertValue[int](p, i+1, `document.querySelectorAll(".pips .done").length`)
 		way = "#next .go"
 	}
 	p.click(way)
 	p.await("the end page",
 		`document.querySelector("[data-count]")?.textContent === "4 of 4 completed"`)
-	assert.Equal(t, "/en/routes/basics/", eval[string](p, "location.pathname"))
+	assertValue(p, "/en/routes/basics/", "location.pathname")
 	assert.Contains(t, p.text("#checklist"), "min.insync.replicas=2")
 	p.click("#checklist label")
-	assert.True(t, eval[bool](p, `document.querySelector("#checklist input").checked`))
+	assertValue(p, true, `document.querySelector("#checklist input").checked`)
 
 	p.click("#questions .wrong summary")
 	assert.Contains(t, p.text("#questions [open]"), "Reading does not remove records")
 	p.press(kb.Tab + kb.Tab + kb.Enter)
 	assert.Contains(t, p.text("#questions [open]"), "Correct.")
 	p.enterLesson("#questions [open] a", "basics-consumers")
-	assert.Equal(t, "groups", status[string](p, "stop"))
+	assertStatus(p, "groups", "stop")
 	p.visit(siteURL + "en/routes/basics/")
 	p.enterLesson("#challenge a", "sandbox")
-	assert.Equal(t, "challenge-loss", status[string](p, "variant"))
+	assertStatus(p, "challenge-loss", "variant")
 }
 
 func TestContinueKeepsTheRouteAndTheVisitedStops(t *testing.T) {
@@ -82,26 +82,26 @@ func TestContinueKeepsTheRouteAndTheVisitedStops(t *testing.T) {
 	p.visit(siteURL + "en/")
 	require.Equal(t, "Continue", p.text("#learn strong"))
 	p.enterLesson("#learn", "segments")
-	assert.Equal(t, "full", status[string](p, "stop"))
+	assertStatus(p, "full", "stop")
 	p.readToTheEnd()
 	p.enterLesson("#next .go", "compaction")
 	p.fromMenu("#route a")
 	p.await("the route", `document.querySelector("#route-tour details")?.open`)
-	assert.Equal(t, "1 of 5 completed", p.text("#route-tour [data-count]"))
-	assert.True(t, p.visible(`#route-tour [data-lesson="segments"] .read`))
+	p.assertText("1 of 5 completed", "#route-tour [data-count]")
+	p.assertVisible(`#route-tour [data-lesson="segments"] .read`)
 }
 
 func TestOptionalLessonsAreOfferedBesideNext(t *testing.T) {
 	p := newLearner(t, setup{}, "en", nil).open("en/rolling/#at=free")
 	assert.Contains(t, p.text("#next .go"), "Retention")
 	p.enterLesson("#next .optional", "index")
-	assert.Equal(t, "optional", p.text("#part .position"))
+	p.assertText("optional", "#part .position")
 }
 
 func TestDamagedProgressIsIgnored(t *testing.T) {
 	p := newLearner(t, setup{}, "en", map[string]string{"highwater.read": `{"] \ segments <b>`,
 		"highwater.visited": "[null", "highwater.place": `"] gone <i>`})
-	assert.Equal(t, "1 of 5 completed", p.text("#route-tour [data-count]"))
+	p.assertText("1 of 5 completed", "#route-tour [data-count]")
 	p.enterLesson("#learn", "rolling")
 	p.readToTheEnd()
 	assert.Regexp(t, "segments .* rolling$", eval[string](p, savedLessons))
@@ -116,8 +116,8 @@ func TestTheFirstScreenHasAPictureAndThreeWays(t *testing.T) {
 				p := newLearner(t, size, lang, nil)
 				p.await("the figure", `document.querySelector("highwater-figure").ready`)
 				p.assertOnScreen("#claim, #ways a")
-				assert.True(t, eval[bool](p, `document.querySelector("highwater-figure").shadowRoot
-					.querySelector(".live").getBoundingClientRect().bottom <= innerHeight`))
+				assertValue(p, true, `document.querySelector("highwater-figure").shadowRoot
+					.querySelector(".live").getBoundingClientRect().bottom <= innerHeight`)
 				t.Log("length", eval[int](p, "document.documentElement.scrollHeight"))
 				p.look(fmt.Sprint("front-", size.w, lang))
 				p.click("#look-up")
@@ -127,4 +127,12 @@ func TestTheFirstScreenHasAPictureAndThreeWays(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestSeeWhyStartsTheStoryOfTheFrontPage(t *testing.T) {
+	p := newLearner(t, setup{w: 1366, h: 650}, "en", nil)
+	p.assertOnScreen("#see-why")
+	p.enterLesson("#see-why", "deleted-comes-back")
+	assertStatus(p, "setting", "stop")
+	assertStatus(p, "compaction-bug", "route.id")
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp/kb"
-	"github.com/stretchr/testify/assert"
 
 	"highwater/assets"
 )
@@ -26,8 +25,8 @@ func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 				"&opening=on&motion=none")
 			p.atRest()
 			p.assertOnScreen("#stage, #buttons .next")
-			assert.Equal(t, "alice = 100", status[string](p, "outcome"))
-			assert.True(t, p.visible("#caption code.key"), "the key has its colour")
+			assertStatus(p, "alice = 100", "outcome")
+			p.assertVisible("#caption code.key", "the key has its colour")
 
 			p.await("the strip", aboveTick("2 days"))
 			p.drag([][2]float64{eval[[2]float64](p, aboveTick("2 days")),
@@ -39,12 +38,12 @@ func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 			p.do(`document.getElementById("slider-range").focus()`)
 			p.press(kb.End)
 			p.await("the longest outage", `highwater.last.outcome === "alice = 100"`)
-			assert.Equal(t, "back", status[string](p, "stop"), "the key is the slider's alone")
+			assertStatus(p, "back", "stop", "the key is the slider's alone")
 
 			p.clickAndWait("#buttons .next")
-			assert.Equal(t, "setting", status[string](p, "stop"))
-			assert.True(t, p.visible("#before a"), "prerequisites")
-			assert.False(t, p.visible("#slider"))
+			assertStatus(p, "setting", "stop")
+			p.assertVisible("#before a", "prerequisites")
+			p.assertHidden("#slider")
 		})
 	}
 }

@@ -65,6 +65,7 @@ export class Controls {
       this.element.addEventListener(type, actions.approach);
       this.overlay.addEventListener(type, actions.approach);
     }
+    this.#link.part.add("lesson");
     this.#row.append(this.play, this.timeline.element, this.#link);
     this.element.append(this.#line, this.#parameterRow, this.#row);
   }

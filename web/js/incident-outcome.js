@@ -10,7 +10,8 @@ import { byID, childrenOf, el, keyed, part, rich, setAttribute, text } from "./d
  * @typedef {{label: string, own: string, other: string, tone: string}} Row
  * @typedef {{title: string, own: string, other: string, rows: Row[], notes: string[],
  *   buttons: Choice[]}} Table
- * @typedef {{outcome: Card | null, again: Again | null, table: Table | null}} Result
+ * @typedef {{outcome: Card | null, again: Again | null, table: Table | null,
+ *   damage: unknown[] | null}} Result
  */
 
 /** While two runs are compared, the slider stands under their table. */
@@ -20,11 +21,11 @@ export function placeSlider(/** @type {boolean} */ comparing) {
 }
 
 /** @param {Result} result */
-export function showOutcome({ outcome, again, table }) {
+export function showOutcome({ outcome, again, table, damage }) {
   byID("outcome").hidden = !outcome;
   byID("again").hidden = !again;
   byID("comparison").hidden = !table;
-  if (outcome) showCard(outcome);
+  if (outcome) showCard(outcome, damage?.length ? 0 : 1);
   if (again) showAgain(again);
   if (table) showTable(table);
 }
@@ -34,12 +35,16 @@ function showParagraphs(list, paragraphs) {
   keyed(list, paragraphs, (_, i) => i, () => el("li"), (item, words) => part(item, words, rich));
 }
 
-/** @param {Card} card */
-function showCard(card) {
+/**
+ * The first few causes are in view, and the rest is folded. Damage brings a cause of its own.
+ * @param {Card} card @param {number} few
+ */
+function showCard(card, few) {
   setAttribute(byID("outcome"), "class", card.tone);
   text(byID("outcome-headline"), card.headline);
   text(byID("outcome-totals"), card.totals);
-  showParagraphs(byID("outcome-causes"), card.causes);
+  showParagraphs(byID("outcome-causes"), card.causes.slice(0, few));
+  showParagraphs(byID("outcome-other-causes"), card.causes.slice(few));
 }
 
 /** A button stays in place when its label changes, and so keeps the focus. */

@@ -1,8 +1,7 @@
-// The "What happened" panel of a running cluster: the outcome, the events, what comes next and the
-// charts. The status arrives ten times a second, so nodes are updated in place: a click that has
-// begun must find its button still there.
+// The "What happened" panel of a running cluster: the outcome, the events and what comes next. The
+// status arrives ten times a second, so nodes are updated in place: a click that has begun must
+// find its button still there.
 import { around, byID, childrenOf, el, keyed, part, rich, setAttribute, text } from "./dom.js";
-import { showCharts } from "./incident-charts.js";
 import { showEntries, wireEntries } from "./incident-entries.js";
 import { placeSlider, showOutcome } from "./incident-outcome.js";
 import { showStarters } from "./incident-starters.js";
@@ -23,8 +22,6 @@ import { copyText } from "./snippet.js";
  * @property {import("./incident-entries.js").Entry[]} entries
  * @property {string} omitted
  * @property {Item[]} upcoming
- * @property {import("./incident-charts.js").Chart[]} charts
- * @property {number[]} marks
  * @property {import("./incident-starters.js").Starter[]} [starters]
  */
 
@@ -83,7 +80,6 @@ export function showIncident(next) {
     showDamage(incident.damage);
   }
   keyed(byID("incident-upcoming"), incident.upcoming, (_, i) => i, createUpcoming, updateUpcoming);
-  showCharts(incident);
   showEntries(incident);
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/why"
+	"highwater/internal/course"
 	"highwater/internal/publish/article"
 )
 
@@ -115,6 +116,11 @@ func playFront(src sources, lang string) (*article.Document, error) {
 		return nil, err
 	}
 	return doc, doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+}
+
+// Story is the path to the beginning of the lesson that the figure is from.
+func (p frontPage) Story() string {
+	return path.Join(p.Lang, opener) + "/#route=" + course.Builtin().Of(opener, "").ID
 }
 
 // FigureHTML is the figure's element, which has no text but the lesson's own.
