@@ -121,5 +121,6 @@ func (t *Theme) Off() Pair {
 	if t.Dark {
 		return Pair{t.Paper.Mix(draw.Hex(0x000000), 0.8), t.Ink}
 	}
-	return Pair{t.Ink.Mix(t.Paper, 0.22), t.Pale}
+	// A recording tells the edge from the page's ground only by its colour.
+	return Pair{t.Ink.Mix(t.Paper, 0.22), t.Pale.Mix(t.Ink, 0.06)}
 }
