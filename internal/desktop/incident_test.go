@@ -28,7 +28,7 @@ func TestIncidentPanelByMouse(t *testing.T) {
 	u.find("Skip there")
 	assert.Contains(t, u.text(), "Run again with…")
 	u.size = draw.P(1366, 900)
-	assert.Contains(t, u.text(), "Simulated values")
+	assert.Contains(t, u.text(), "Writes stood", "the time strip")
 	assert.NotContains(t, u.text(), "Events")
 	damage := u.session.Status().Incident.Damage[0]
 
