@@ -25,7 +25,7 @@ type Subject struct {
 
 	// ProducerIDs are those of Transactions, once a world has resolved them.
 	ProducerIDs []int64
-	// OneHue gives all numbered keys, such as #1 and #2, the same colour.
+	// OneHue gives the numbered keys of a series, such as #1 and #2, one colour.
 	OneHue bool
 	// Since is the step up to which a diagram leaves out the requests that are over.
 	Since int

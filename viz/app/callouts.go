@@ -39,7 +39,7 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 		}
 	}
 	// A countdown appears once the step that starts it is complete.
-	at, now := r.State(in.Told()), clockOf(in)
+	at, now := r.State(in.Told()), in.Clock()
 	parts := s.figure.Parts(r, s.playhead.Beat)
 	if s.questionOpen() { // a countdown from an earlier stop would tell what is about to happen
 		parts.Shown = parts.Wanted

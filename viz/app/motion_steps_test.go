@@ -119,6 +119,7 @@ func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
 		{"pause-resume", "throttled", "#10", "wrote offsets 6–9"},
 		{"lost-response", "lost", "response lost", "waiting"},
 		{"mcco-mtro", "clean", "MCCO 4", "removed"},
+		{"crash-while-cleaning", "killed", "…0000.log.cleaned", "offline"},
 	} {
 		do(t, s, "lesson "+c.lesson)
 		first, then := firstSeen(t, s, c.stop, c.first), firstSeen(t, s, c.stop, c.then)

@@ -3,7 +3,6 @@ package app
 import (
 	"slices"
 
-	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/internal/interval"
 	"highwater/internal/subject"
@@ -24,7 +23,7 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 	}
 	p, stop := s.stripSlider()
 	race := timestrip.Race{Intervals: s.figure.Intervals(r, stop), Step: s.playhead.Told(),
-		Now: clockOf(in), End: r.TimeAfter(r.StopStep(stop)), Texts: s.texts, Lang: s.lang,
+		Now: in.Clock(), End: r.TimeAfter(r.StopStep(stop)), Texts: s.texts, Lang: s.lang,
 		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
 	if p != nil {
 		s.addSlider(&race, p, stop)
@@ -83,15 +82,6 @@ func (s *Session) nameInStrip(in *view.Input, v interval.Interval) string {
 		return in.After.Name(v.Node)
 	}
 	return s.say("strip.any-broker")
-}
-
-// clockOf is the time on display, which runs while only time passes in a step.
-func clockOf(in *view.Input) api.Time {
-	if in.Phase >= 1 {
-		return in.After.Now
-	}
-	passed := float64(in.After.Now-in.Before.Now) * float64(in.Beat.Passed(in.Phase))
-	return in.Before.Now + api.Time(passed)
 }
 
 // stripNow is the strip of the current moment, for a command.

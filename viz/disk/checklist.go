@@ -93,7 +93,7 @@ func (s *scene) checks() []cleaner.Check {
 		return nil
 	}
 	var out []cleaner.Check
-	for _, c := range b.Checklist(w.Now, r) {
+	for _, c := range b.Checklist(s.in.Clock(), r) {
 		if c.Question != cleaner.AskDirty {
 			out = append(out, c)
 		}

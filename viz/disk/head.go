@@ -31,7 +31,7 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 	}
 	who := s.in.Say("stage.broker", "n", cluster.Number(s.node))
 	words := s.T.Words(s.px).In(s.T.Mute)
-	shape := node.Condition(s.in.Current(), s.node).Shape()
+	shape := node.Condition(s.current(), s.node).Shape()
 	if width := shape.Width(s.px) + words.Width(who) + 1; width <= row.W {
 		var box draw.Box
 		box, row = row.CutLeft(width, 19)
@@ -50,10 +50,20 @@ func (s *scene) head(b draw.Box, shown string) draw.Box {
 	return rest
 }
 
+// current is the world whose broker states are shown. A broker that dies in a pass is online until
+// the files of that pass are seen.
+func (s *scene) current() *cluster.World {
+	const diesAt = 0.75 // of the step
+	if len(s.after.Staged) > len(s.before.Staged) && s.t < diesAt {
+		return s.in.Before
+	}
+	return s.in.Current()
+}
+
 // troubles tell what is wrong with the broker whose log is drawn, and then with the partition's
 // other replicas.
 func (s *scene) troubles() (list []word) {
-	w := s.in.Current()
+	w := s.current()
 	ids := []api.NodeID{s.node}
 	if p := cluster.PartitionIn(w, s.node.Cluster(), s.topic, s.part); p != nil {
 		ids = append(ids, p.Replicas...)

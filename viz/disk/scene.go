@@ -24,8 +24,8 @@ type scene struct {
 	topic, part   int32
 	before, after *log.Log
 	wins          []story.Window
-	// t is how far the step has come without its clock, clock how far the clock has run.
-	t, clock float32
+	// t is how far the step has come without its clock.
+	t        float32
 	upTo     int64   // the offset up to which all batches lie in their files
 	px       float32 // the size of words
 	sweep    *sweep
@@ -79,7 +79,7 @@ func (s *scene) show(area draw.Box, shown string, do func(*scene, draw.Box)) {
 
 // open finds the partition that is looked at: that of the selected thing, else the first one.
 func open(k ui.Kit, in *view.Input, area draw.Box) *scene {
-	s := &scene{Kit: k, in: in, t: 1, clock: 1, px: wordsIn(area), width: area.W,
+	s := &scene{Kit: k, in: in, t: 1, px: wordsIn(area), width: area.W,
 		topic: cluster.FirstTopic(in.After),
 		spots: map[int64]draw.Box{}}
 	s.subject = cmp.Or(in.Cue.Subject, &subject.Subject{All: true})
@@ -109,10 +109,6 @@ func open(k ui.Kit, in *view.Input, area draw.Box) *scene {
 	}
 	s.wins = story.Windows(in.Step, in.Beat, nil)
 	s.t = story.Window{From: in.Beat.Still(), To: 1}.Ease(in.Phase)
-	s.clock = s.t
-	if in.Beat.Clock > 0 {
-		s.clock = theme.InOut(theme.Clamp(in.Phase * in.Beat.Dur / in.Beat.Clock))
-	}
 	s.upTo = s.end()
 	s.sweep = s.swept()
 	return s
@@ -137,15 +133,8 @@ func (s *scene) now() *log.Log {
 	return s.after
 }
 
-// clockMS is the broker's clock, running between the worlds before and after.
-func (s *scene) clockMS() int64 {
-	b := s.in.After.Now.MS()
-	if s.in.Phase >= 1 {
-		return b
-	}
-	a := s.in.Before.Now.MS()
-	return a + int64(float64(b-a)*float64(s.clock))
-}
+// clockMS is the broker's clock.
+func (s *scene) clockMS() int64 { return s.in.Clock().MS() }
 
 // about tells that an event happened to the log.
 func (s *scene) about(e *event.Event) bool {

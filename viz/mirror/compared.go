@@ -376,6 +376,8 @@ func (c *comparison) reader(row int, g *cluster.Position) (text string, again in
 		switch {
 		case a.Group() != g.Group || a.Topic != topic || a.Step > c.in.Step.N ||
 			a.Broker.Cluster() != c.relay.To:
+		case a.Kind == view.Consumed && a.Step > c.in.Told(): // the count comes after the read
+			return text, again
 		case a.Kind == view.Consumed:
 			return c.in.Say("mirror.reread", "name", g.Group, "n", again), again
 		default:

@@ -149,7 +149,7 @@ func (s *scene) next(c *scale, r *race, above, below draw.Box) {
 	text := s.in.Say("mirror.raise-at", "n", int(r.raise))
 	width := w.Width(text) + 1
 	at := draw.B(max(c.at(float32(r.raise))-4, above.Right()+8), above.Y, width, above.H)
-	if r.source < r.raise && at.Right() <= c.Right()+4 {
+	if r.source <= r.raise && at.Right() <= c.Right()+4 {
 		s.At(draw.Labels, func() { s.TextIn(at, text, w) })
 	}
 	if r.own <= mirror.Raised(0, 0) { // the next bump is predicted only after one has been seen

@@ -25,9 +25,13 @@ func (s *scene) notes(m *cluster.Mirror) []note {
 	if s.in.Mirrors == nil {
 		return nil
 	}
+	step := s.in.Step.N
+	if s.in.Current() != s.in.After { // as for the link itself
+		step--
+	}
 	for i := range s.in.Mirrors.Notes {
 		n := note{&s.in.Mirrors.Notes[i], 1}
-		if n.Step <= s.in.Step.N && n.Topic == s.topic && n.Part == s.part &&
+		if n.Step <= step && n.Topic == s.topic && n.Part == s.part &&
 			n.Node.Cluster() == m.To && n.Kind != event.Truncated &&
 			(n.Kind != event.MirrorState || n.From != n.To || n.failed() || len(out) == 0) {
 			if last := len(out) - 2; last >= 0 && n.failed() && out[last].failed() &&
@@ -74,6 +78,11 @@ func (s *scene) state(b draw.Box) {
 		chips.W /= 2
 	}
 	_, b = b.CutLeft(s.chips(list, chips), 10)
+	last, leader := list[len(list)-1], s.link.Copy
+	if s.in.Phase < 1 && leader != nil && last.Kind == event.MirrorState &&
+		mirror.State(last.To) != leader.State {
+		return // the leader has not read the new state yet
+	}
 	view.Whole(s.Kit, b, w, s.does(), firstSentence(s.does()))
 }
 
@@ -232,8 +241,8 @@ func (s *scene) does() string {
 		if p.RetryAt == api.Never {
 			return say("mirror.does-fail", "why", reason)
 		}
-		return say("mirror.does-retry", "ms", p.RetryAt.MS()-s.in.After.Now.MS(), "why", reason,
-			"delays", s.backoffs(p.Attempt))
+		left := max(p.RetryAt.MS()-s.in.Clock().MS(), 0)
+		return say("mirror.does-retry", "ms", left, "why", reason, "delays", s.backoffs(p.Attempt))
 	}
 	return say("mirror.does-read")
 }

@@ -45,6 +45,9 @@ func (s *scene) clash(o int64) bool {
 		if r == nil || r.Kind == view.KindEmpty {
 			continue
 		}
+		if l := &s.lanes[i]; l.Had.At(o) == nil && s.play.Comes(&l.Log, o) < 1 {
+			continue // it is still on its way
+		}
 		if first != nil && (first.Key != r.Key || first.Value != r.Value || first.Kind != r.Kind) {
 			return true
 		}

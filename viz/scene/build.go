@@ -140,12 +140,8 @@ func settingSlider(in *view.Input) *timestrip.Strip {
 // fittingStrip is as much of a strip as a stage has room for. A slider is the last to go.
 func fittingStrip(in *view.Input, strip *timestrip.Strip, area draw.Box) *timestrip.Strip {
 	least := float32(overStrip)
-	switch {
-	case strip == nil || strip.Slider != nil:
-	case in.Cue.Subject == nil: // a grid needs more
+	if in.Cue.Subject == nil && strip != nil && strip.Slider == nil { // a grid needs more
 		least = overSandboxStrip
-	case len(strip.Lanes) == 1: // a bar that races nothing yields to the picture
-		least += outcomeLeast
 	}
 	switch {
 	case strip == nil, in.Bare, area.H-strip.Height(area.W) >= least:

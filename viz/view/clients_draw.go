@@ -92,7 +92,7 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone, hel
 		Title:  nodeview.Text{Forms: []string{card.title}, Words: w.Bold(), Shape: card.shape()},
 		Status: nodeview.Text{Forms: []string{status}, Words: w.In(tint.Edge)}}
 	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
-		part.Object = c.in.After.Name(card.id)
+		part.Object = c.in.Cue.End.Name(card.id)
 	}
 	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
 	if len(card.held) > 0 || card.owner {

@@ -137,6 +137,15 @@ type Selection struct {
 	Name        string // of a consumer group or a rack
 }
 
+// Clock is the time on display, which runs while only time passes in a step.
+func (in *Input) Clock() api.Time {
+	if in.Phase >= 1 {
+		return in.After.Now
+	}
+	passed := float64(in.After.Now-in.Before.Now) * float64(in.Beat.Passed(in.Phase))
+	return in.Before.Now + api.Time(passed)
+}
+
 // Told is the last step that is complete. A mark of what a step has done appears only then.
 func (in *Input) Told() int {
 	if in.Phase < 1 {

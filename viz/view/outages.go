@@ -15,10 +15,7 @@ type downtime struct {
 // Outage says for how long a broker has been offline or frozen, in its two largest units. It is
 // empty during the first second. The caller knows whether the broker is back.
 func (in *Input) Outage(node api.NodeID) string {
-	now := in.After.Now.MS()
-	if in.Phase < 1 {
-		now -= int64(float64(now-in.Before.Now.MS()) * float64(1-in.Phase))
-	}
+	now := in.Clock().MS()
 	ms := int64(0)
 	for _, o := range in.Overview.outages {
 		if o.node == node && o.step <= in.Step.N {

@@ -23,6 +23,7 @@ type Source interface {
 // key keeps its colour and a column its width from the first step to the last.
 type Overview struct {
 	Keys       map[string]int         // order of first appearance
+	series     []string               // the first names that keys share before their numbers
 	tints      map[string]int         // of the first keys
 	counts     map[string]int         // how often it was written
 	firstStep  map[string]int         // when it was first sent or written
@@ -181,10 +182,17 @@ func (c *Overview) classify(seen []seenRecord) {
 	}
 }
 
+// seriesMax is how many series of numbered keys get colours of their own.
+const seriesMax = 3
+
 // name gives a key its number, once.
 func (c *Overview) name(key string) {
 	if _, ok := c.Keys[key]; !ok {
 		c.Keys[key] = len(c.Keys)
+		series := seriesOf(key)
+		if series != key && len(c.series) < seriesMax && !slices.Contains(c.series, series) {
+			c.series = append(c.series, series)
+		}
 		c.assignTint(key)
 	}
 }

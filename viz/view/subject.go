@@ -44,11 +44,14 @@ func (in *Input) KeyInk(span string) (ink draw.RGBA, ok bool) {
 // keySearchMax is how many of a log's newest records KeyInk looks at.
 const keySearchMax = 64
 
+// seriesOf is a key without the number at its end.
+func seriesOf(key string) string { return strings.TrimRight(key, "0123456789") }
+
 // keyTint is the colour of a key. In a picture with a subject, few keys have any, so none is
 // left neutral for want of colours.
 func (in *Input) keyTint(key string) theme.Pair {
-	if s := in.Cue.Subject; !s.HasAll() && s.OneHue && strings.TrimRight(key, "0123456789") != key {
-		return in.Theme.Key(0)
+	if s := in.Cue.Subject; !s.HasAll() && s.OneHue && seriesOf(key) != key {
+		return in.Theme.Key(max(slices.Index(in.Overview.series, seriesOf(key)), 0))
 	}
 	tint := in.Overview.Tint(key)
 	if tint < 0 && !in.Cue.Subject.HasAll() {

@@ -147,10 +147,8 @@ func margin(area draw.Box) float32 { return min(max(area.W/50, 10), 24) }
 func (sc Screen) drawRun(s *scene, area draw.Box) {
 	in := s.in
 	s.Summary, s.recent = sc.After, sc.Recent
-	s.now, s.change = in.After.Now, 1
+	s.now, s.change = in.Clock(), 1
 	if in.Phase < 1 {
-		passed := float64(in.After.Now-in.Before.Now) * float64(in.Beat.Passed(in.Phase))
-		s.now = in.Before.Now + api.Time(passed)
 		s.change = story.Window{From: in.Beat.Still(), To: 1}.Ease(in.Phase)
 		if s.change == 0 || len(sc.Recent) > 0 {
 			s.Summary = sc.Before

@@ -156,7 +156,9 @@ func (r *Row) Place(p Painter, o int64, b draw.Box) {
 	if had != nil && out < goneAt {
 		r.leave(p, had, b, out/goneAt)
 	}
-	if has != nil {
+	if cut, _ := r.Play.Cut(r.Log); has != nil && had != nil && o < cut { // rewritten in place
+		r.Faded(out, func() { p.Record(has, b) })
+	} else if has != nil {
 		r.arrive(p, has, b)
 	}
 }
