@@ -186,9 +186,9 @@ func TestReleasedInvocations(t *testing.T) {
 
 func checkInvocations(t *testing.T, dir string) {
 	type invocation struct {
-		Args, JSON, File, Has string
-		Exit                  int
-		Stops                 []string
+		Args, JSON, Shape, File, Has string
+		Exit                         int
+		Stops                        []string
 	}
 	all, outDir := released.Read[invocation](t, "runs.json", dir), t.TempDir()
 	t.Chdir(dir)
@@ -207,6 +207,9 @@ func checkInvocations(t *testing.T, dir string) {
 			old, err := os.ReadFile(want.JSON)
 			require.NoError(t, err)
 			assert.Empty(t, jsonBreaks(decodeAll(t, string(old)), decodeAll(t, out), ""), want.Args)
+		case want.Shape != "":
+			assert.Subset(t, jsonShape(decodeAll(t, out)[0], ""),
+				released.Read[string](t, want.Shape, "."), want.Args)
 		case want.Stops != nil:
 			assert.Equal(t, want.Stops, stopsIn(out), want.Args)
 		case want.File != "":

@@ -112,7 +112,10 @@ func (l Link) Check(t testing.TB, got app.Status) {
 	}
 	assert.Equal(t, want.Stop, got.Stop)
 	if want.Step != nil {
-		assert.Equal(t, []int{*want.Step, *want.Steps}, []int{got.Step, got.Steps}, "step, steps")
+		assert.Equal(t, *want.Step, got.Step, "step")
+	}
+	if want.Steps != nil {
+		assert.Equal(t, *want.Steps, got.Steps, "steps")
 	}
 	if want.Solved != nil {
 		assert.Equal(t, *want.Solved, got.Solved, "solved")

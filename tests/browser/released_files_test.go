@@ -68,6 +68,21 @@ func TestReleasedRecordingsPlay(t *testing.T) {
 	p.assertNoSimulator()
 }
 
+func TestReleasedRecordingWithASliderOnTheStripPlays(t *testing.T) {
+	p := newTab(t, setup{before: figureProbes, media: reducedMotion()})
+	p.visit(serveRecordedPost(t, released.Dir1ce5c472+"/data/recorded"))
+	p.do(`document.querySelector("highwater-figure").id = "race"`)
+	require.Equal(t, 1, p.showEveryFigure())
+	const line = `part("race", ".line").textContent`
+	assert.Contains(t, eval[string](p, line), "only the leader is in sync")
+
+	p.do(`part("race", ".overlay [role=slider]").focus()`)
+	p.press(kb.Home)
+	p.await("the line of the other outcome", line+`.includes("the ISR still has 2")`)
+	assert.Empty(t, eval[[]string](p, failures))
+	p.assertNoSimulator()
+}
+
 // lessonDownloads lists the lesson files that the tab has asked for.
 func (p *tab) lessonDownloads() []string {
 	p.mu.Lock()

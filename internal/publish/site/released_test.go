@@ -33,7 +33,8 @@ func TestReleasedRoutes(t *testing.T) {
 			routes = append(routes, path.Join(lang, page, "index.html"))
 		}
 		for _, l := range lessons {
-			files := []string{"index.html", "index.svg", "index.dark.svg", "stills.js"}
+			files := []string{"index.html", "index.svg", "index.dark.svg", "stills.js",
+				"sheet.html"}
 			for _, stop := range l.Stops {
 				if !slices.Contains(stopsWithoutPages, l.Lesson+"/"+stop) {
 					files = append(files, stop+"/index.html", stop+"/preview.png",
