@@ -91,25 +91,45 @@ func (b *Broker) appendCopied(now api.Time, r *Replica, got *api.FetchedPart, e 
 }
 
 // charge counts what a copy has fetched. When the second has had its bytes, all copies of the
-// broker wait for the next one.
+// broker wait until later seconds have paid for the excess.
 func (b *Broker) charge(now api.Time, r *Replica, bytes int64, e *effect.Effects) {
 	ends := next(b.Tasks.Started, 1000, now)
 	if b.Quota.Charge(bytes, b.Config.Mirror.Rate, ends) {
 		return
 	}
+	b.delayMirrors(b.quotaPaidAt())
+	x := about(event.MirrorThrottled, b.ID, r)
+	x.A, x.B, x.Why = b.Quota.Charged, (b.quotaPaidAt() - now).MS(), why.MirrorThrottled
+	e.Tell(x)
+}
+
+// quotaPaidAt is the start of the first second that has bytes left, once the quota is used up.
+func (b *Broker) quotaPaidAt() api.Time {
+	further := max(b.Quota.Charged/b.Config.Mirror.Rate-1, 0)
+	return b.Quota.Ends.Add(api.Span(further) * api.Second)
+}
+
+func (b *Broker) delayMirrors(to api.Time) {
 	for i := range b.Replicas {
 		if b.Replicas[i].Mirror != nil {
-			b.Own(i).DelayedTo = ends
+			b.Own(i).DelayedTo = to
 		}
 	}
-	x := about(event.MirrorThrottled, b.ID, r)
-	x.A, x.B, x.Why = b.Quota.Charged, (ends - now).MS(), why.MirrorThrottled
-	e.Tell(x)
+}
+
+// mirrorFetchBytes bounds a partition's fetch from another cluster, so that a throttled mirror
+// advances in small steps. A larger batch still comes by itself.
+func (b *Broker) mirrorFetchBytes() int64 {
+	const seconds = 2
+	if rate := b.Config.Mirror.Rate; rate < b.Config.FetchMaxBytes/seconds {
+		return rate * seconds
+	}
+	return b.Config.FetchMaxBytes
 }
 
 // Throttled tells that copies wait because the second has had its bytes.
 func (b *Broker) Throttled(now api.Time) bool {
-	return b.Quota.Ends > now && b.Quota.Charged >= b.Config.Mirror.Rate
+	return b.Quota.Charged >= b.Config.Mirror.Rate && b.quotaPaidAt() > now
 }
 
 // overtaken begins a copy anew where the source begins now: retention there was quicker.

@@ -110,6 +110,9 @@ func (b *Broker) ask(now api.Time, leader api.NodeID) (api.RequestKind, *api.Fet
 		}
 		ask := replica.Ask(r.Log, r.TP(), r.sourceEpoch())
 		ask.MaxBytes = b.Config.FetchMaxBytes
+		if b.outsider(leader) {
+			ask.MaxBytes = b.mirrorFetchBytes()
+		}
 		r.sayClean(&ask)
 		if r.Truncating && kind == api.Fetch {
 			kind, q.Parts = api.OffsetForLeaderEpoch, nil

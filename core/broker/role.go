@@ -49,7 +49,11 @@ func (b *Broker) configure(now api.Time) {
 	if c == was {
 		return
 	}
+	throttled := b.Throttled(now)
 	b.Config = c
+	if throttled && c.Mirror.Rate != was.Mirror.Rate {
+		b.delayMirrors(max(b.quotaPaidAt(), next(b.Tasks.Started, 1000, now)))
+	}
 	if c.Log.CleanerEnabled && (c.CleanerBackoffMS != was.CleanerBackoffMS ||
 		c.CleanerThreads != was.CleanerThreads || c.DedupeBuffer != was.DedupeBuffer) {
 		b.Tasks.wakeCleaner(now)

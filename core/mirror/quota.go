@@ -4,7 +4,7 @@ import "highwater/core/api"
 
 // Quota holds the copies of a broker to mirror.replication.throttled.rate. Once a second has had
 // its bytes, nothing more is fetched in it; what a fetch brought beyond them is a charge on the
-// next.
+// following ones.
 type Quota struct {
 	Charged int64
 	// Ends is when the second ends that is charged.

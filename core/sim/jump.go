@@ -114,7 +114,7 @@ func (s *step) clientWakesInJump(id api.NodeID) api.Time {
 // no timer to retry, because they join the next fetch of the healthy partitions.
 func moveFetchBackoffs(b *broker.Broker, beyond, to api.Time) {
 	for i, r := range b.Replicas {
-		if r.DelayedTo > beyond {
+		if r.DelayedTo > beyond && (r.Mirror == nil || !b.Throttled(to)) {
 			b.Own(i).DelayedTo = to
 		}
 	}
