@@ -99,6 +99,7 @@ func (s *step) endBatch(m *world.Member) {
 		return
 	}
 	s.tellBehind(m, &done)
+	s.commitProcessed(m)
 	commits := nextPeriod(m.StartedAt, max(m.Config.CommitInterval, api.Millisecond),
 		done.Start) <= s.w.Now
 	switch {

@@ -86,6 +86,7 @@ func (s *step) poll(m *world.Member) {
 	} else {
 		m.Trend = consumer.Trend{}
 	}
+	s.commitProcessed(m)
 }
 
 // fetchRecords returns the number of records that it has delivered.

@@ -76,6 +76,13 @@ func (s *step) autoCommit(m *world.Member) {
 	}
 }
 
+// commitProcessed is the commitSync of an application that has processed all that it has polled.
+func (s *step) commitProcessed(m *world.Member) {
+	if m.Config.CommitSync && !m.Busy() && s.canCommit(m) {
+		s.commitPositions(m)
+	}
+}
+
 // commitPositions writes the positions that have changed to __consumer_offsets.
 func (s *step) commitPositions(m *world.Member) {
 	g := s.groupOf(m)

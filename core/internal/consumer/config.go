@@ -35,6 +35,9 @@ const (
 	NoReset  = "none"
 )
 
+// CommitSyncKey is a setting of the simulated application, which Kafka does not have.
+const CommitSyncKey = "highwater.commit.sync"
+
 // Config holds the consumer configs that are modelled.
 type Config struct {
 	Reset           string   // auto.offset.reset
@@ -51,6 +54,8 @@ type Config struct {
 	MetadataAge    api.Span // metadata.max.age.ms
 	MaxPollRecords int64    // max.poll.records
 	InstanceID     string   // group.instance.id
+	// CommitSync is set if the application commits each batch once it is processed.
+	CommitSync bool
 }
 
 // Protocol names the way in which the member rebalances: eager, cooperative or consumer (KIP-848).
@@ -136,6 +141,9 @@ func (c *Config) Set(name, value string) (err error) {
 		return oneOf(value, Earliest, Latest, NoReset)
 	case "enable.auto.commit":
 		c.AutoCommit = lower == "true"
+		return oneOf(lower, "true", "false")
+	case CommitSyncKey:
+		c.CommitSync = lower == "true"
 		return oneOf(lower, "true", "false")
 	case "isolation.level":
 		c.ReadCommitted = value == "read_committed"
