@@ -235,8 +235,12 @@ func (r *recount) logAt(i int, broker api.NodeID, tp api.TP) *decodedLog {
 }
 
 // covers reports whether a log has a record, or had it before it was compacted. A replica that
-// copied a compacted log can lack the record's whole epoch.
+// copied a compacted log can lack the record's whole epoch. After a failover, another record can
+// have the same offset and epoch.
 func (l *decodedLog) covers(x recordAt) bool {
+	if y, taken := l.at(x.offset); taken && y.id != x.id {
+		return false
+	}
 	epochs := log.EpochCache{Entries: l.epochs}
 	epoch, _ := epochs.EpochAt(x.offset)
 	latest, _ := epochs.Latest()
