@@ -96,7 +96,7 @@ func (w *Worker) assign(now api.Time, at *Groups) {
 	w.read(Target, sawCheckpoints, w.Config.CheckpointsTopic(), 0)
 }
 
-func (w *Worker) mirrored(p Position) bool { return w.Config.mirrors(p.Topic) }
+func (w *Worker) mirrored(p Position) bool { return w.Config.Mirrors(p.Topic) }
 
 // loadCheckpoints reads the checkpoints of the task before, then the syncs.
 func (w *Worker) loadCheckpoints(got *Fetched) {

@@ -143,6 +143,9 @@ func mixRecords(k *key.Key, list []Record) {
 		r := &list[i]
 		r.Partition.mix(k)
 		k.Int(r.Offset)
+		if r.LeaderEpoch != 0 {
+			k.Int(int64(r.LeaderEpoch))
+		}
 		k.Millis(r.Timestamp)
 		k.Bytes(r.Key)
 		k.Bytes(r.Value)

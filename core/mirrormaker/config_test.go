@@ -59,10 +59,10 @@ func TestWhatIsMirrored(t *testing.T) {
 	for topic, want := range map[string]bool{"orders": true, "A.orders": true, "B.orders": false,
 		"__consumer_offsets": false, "mm2-offset-syncs.B.internal": false,
 		"C.checkpoints.internal": false} {
-		require.Equal(t, want, c.mirrors(topic), topic)
+		require.Equal(t, want, c.Mirrors(topic), topic)
 	}
 	c, err = NewConfig("A", "B", []Property{{"topics", "o.*, payments"}})
 	require.NoError(t, err)
-	require.True(t, c.mirrors("payments"))
-	require.False(t, c.mirrors("invoices"))
+	require.True(t, c.Mirrors("payments"))
+	require.False(t, c.Mirrors("invoices"))
 }

@@ -41,9 +41,9 @@ func (c *Config) Original(remote string) string {
 	return strings.TrimPrefix(remote, c.Source+".")
 }
 
-// mirrors tells whether a topic of the source is copied. One that came from the target is not: it
+// Mirrors tells whether a topic of the source is copied. One that came from the target is not: it
 // would go round for ever. Only its name can tell (MirrorSourceConnector.isCycle).
-func (c *Config) mirrors(topic string) bool {
+func (c *Config) Mirrors(topic string) bool {
 	cycle := !c.keepsName(topic) && strings.HasPrefix(topic, c.Target+".")
 	return c.Topics.Takes(topic) && !cycle && !strings.HasSuffix(topic, ".checkpoints.internal")
 }

@@ -13,6 +13,8 @@ type Record struct {
 	Partition
 	Offset, Timestamp int64
 	Key, Value        []byte
+	// LeaderEpoch is the one in which a fetched record was written.
+	LeaderEpoch int32
 }
 
 // Checkpoint says where a group that has committed Upstream at the source goes on at the target.

@@ -83,7 +83,7 @@ func (w *Worker) assignTopics(now api.Time, at *Topics) {
 // toCopy are the partitions that are to be copied, and their topics.
 func (w *Worker) toCopy(at *Topics) (found []Partition, topics []Topic) {
 	for _, t := range at.Topics {
-		if w.Config.mirrors(t.Name) {
+		if w.Config.Mirrors(t.Name) {
 			topics = append(topics, t)
 			for i := range t.Partitions {
 				found = append(found, Partition{t.Name, i})

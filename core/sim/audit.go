@@ -42,7 +42,7 @@ func (s *step) count(e *event.Event) {
 	case e.Kind == event.TopicDeleted:
 		s.w.EditAudit().TopicDeleted(e.Node.Cluster(), e.Topic)
 	case e.Kind == event.MirrorState:
-		s.w.EditAudit().Mirrored(e.Topic)
+		s.noteMirror(e)
 		switch {
 		case e.From == e.To:
 		case mirror.State(e.To) == mirror.Stopped:
@@ -54,6 +54,7 @@ func (s *step) count(e *event.Event) {
 		s.w.EditAudit().Retried(e.Node, tp, api.BatchID(e.From), e.Code)
 	default:
 		s.w.Meter(e)
+		s.noteCopies(e, tp)
 		s.noteReplicas(e, tp)
 		s.noteReaders(e, tp)
 	}
@@ -80,9 +81,7 @@ func (s *step) countAppend(e *event.Event, tp api.TP) {
 		w.Sender = audit.Sender{Producer: s.w.Name(e.Peer), Acks: m.Request.Acks,
 			MaxInFlight: s.client(e.Peer).Client.Config.MaxInFlight}
 		s.w.EditAudit().Appended(s.w.Now, e.Peer, w, r.Log)
-		if s.w.MakerOf(e.Peer) == nil {
-			s.w.EditAudit().WroteIn(w.Cluster, tp, w.Epoch)
-		}
+		s.w.EditAudit().WroteIn(w.Cluster, tp, w.Epoch)
 		if len(r.Books) == 0 { // without followers, the high watermark moves without an event
 			s.noteCommit(e, w.To)
 		}

@@ -125,6 +125,7 @@ func (s *step) request(id api.NodeID, r api.Request) {
 	}
 	m := s.w.Net.Send(s.w.Now, c.ID, r)
 	s.countRequest(id, m.ID, &r)
+	s.noteMakerRequest(id, m.ID, &r)
 	s.tellMessage(event.Sent, m.From, m.To, m)
 }
 

@@ -246,9 +246,10 @@ func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch) *mirrormaker
 				got.AtEnd = false
 				return false
 			}
+			epoch, _ := l.Epochs.EpochAt(r.Offset)
 			got.Records = append(got.Records, mirrormaker.Record{Partition: from.Partition,
 				Offset: r.Offset, Timestamp: r.Timestamp, Key: bytes.Clone(r.Key),
-				Value: bytes.Clone(r.Value)})
+				Value: bytes.Clone(r.Value), LeaderEpoch: epoch})
 			return true
 		}
 		got.Next[i].Offset = world.Poll(l, b.ReadCommitted, from.Offset, take)

@@ -243,10 +243,12 @@ func (w *World) openTransaction(p *Producer) *txn.Metadata {
 	return nil
 }
 
+// memberDeadlines leaves out the old sessions of members that have moved to another cluster.
 func (w *World) memberDeadlines() (list []Deadline) {
 	for _, g := range w.Groups {
 		for _, s := range g.Sessions {
-			if s.ExpiresAt != api.Never && g.Coordinator != 0 {
+			if s.ExpiresAt != api.Never && g.Coordinator != 0 &&
+				w.ClusterOf(s.Client) == g.Cluster {
 				d := Deadline{Kind: SessionTimeout, Node: s.Client, TP: noPartition,
 					At: s.ExpiresAt}
 				d.Length, d.Config = s.Timeout()
@@ -275,8 +277,9 @@ func (w *World) groupDeadlines(g *consumer.Group) (list []Deadline) {
 	if g.Coordinator == 0 {
 		return nil
 	}
-	if w.awaitsExpiry(g) {
-		m := slices.IndexFunc(w.Members, func(m Member) bool { return m.Group == g.Name })
+	m := slices.IndexFunc(w.Members,
+		func(m Member) bool { return m.Group == g.Name && m.Cluster == g.Cluster })
+	if m >= 0 && w.awaitsExpiry(g) {
 		list = append(list, Deadline{Kind: OffsetExpiry, Node: w.Members[m].ID, TP: noPartition,
 			At: g.Expiry.At, Config: "offsets.retention.minutes",
 			Length: w.Clusters[g.Cluster].Config.OffsetsRetention()})
@@ -285,7 +288,8 @@ func (w *World) groupDeadlines(g *consumer.Group) (list []Deadline) {
 		return list
 	}
 	for _, s := range g.Awaited() {
-		if s.ExpiresAt != api.Never && s.ExpiresAt > g.Classic.Deadline {
+		if s.ExpiresAt != api.Never && s.ExpiresAt > g.Classic.Deadline &&
+			w.ClusterOf(s.Client) == g.Cluster {
 			list = append(list, Deadline{Kind: RebalanceTimeout, Node: s.Client, TP: noPartition,
 				At: g.Classic.Deadline, Length: g.RebalanceTimeout(),
 				Config: "max.poll.interval.ms"})

@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/key"
-	"highwater/core/log"
 	"highwater/core/mirrormaker"
 	"highwater/core/record"
 )
@@ -101,8 +100,8 @@ func (w *World) Translations(m *MirrorMaker) []Translation {
 	var out []Translation
 	for _, c := range m.Worker.Checkpoints() {
 		t := Translation{Checkpoint: c, Again: -1}
-		p := mirrormaker.Partition{Topic: m.Worker.Config.Original(c.Topic), Number: c.Number}
-		if l := w.Clusters[m.Ends[mirrormaker.Source]].anyLog(p); l != nil && c.Since >= 0 {
+		source := w.findTopic(m.Ends[mirrormaker.Source], m.Worker.Config.Original(c.Topic))
+		if l := w.side(source, c.Number).Log; l != nil && c.Since >= 0 {
 			t.Again = 0
 			Poll(l, false, c.Since, func(r *record.Record) bool {
 				if r.Offset < c.Upstream {
@@ -114,21 +113,6 @@ func (w *World) Translations(m *MirrorMaker) []Translation {
 		out = append(out, t)
 	}
 	return out
-}
-
-// anyLog is the log of a partition's leader or, if there is none, of its first replica: what lies
-// on a disk can be counted.
-func (c *Cluster) anyLog(p mirrormaker.Partition) *log.Log {
-	topic := c.Image().TopicIndex(p.Topic)
-	if r := c.LeaderReplica(topic, p.Number); r != nil {
-		return r.Log
-	}
-	for _, b := range c.Brokers {
-		if r := b.Replica(topic, p.Number); r != nil {
-			return r.Log
-		}
-	}
-	return nil
 }
 
 // makersClient finds a producer of a MirrorMaker.

@@ -43,12 +43,13 @@ func (w *World) SampleStalls(from, to api.Time) {
 	}
 }
 
-// subscribes reports whether a group has a member, running or not, for a partition that exists.
+// subscribes reports whether a group has a member, running or not, for a partition that exists,
+// and has not left it for the other cluster.
 func (w *World) subscribes(g *consumer.Group, tp api.TP) bool {
 	return w.Clusters[g.Cluster].Partition(tp.Topic, tp.Partition) != nil &&
 		slices.ContainsFunc(w.Members, func(m Member) bool {
 			return m.Cluster == g.Cluster && m.Group == g.Name && m.Topic == tp.Topic
-		})
+		}) && !w.hasMoved(g, tp)
 }
 
 // hindered reports whether a running producer could not write, were it to try.

@@ -9,7 +9,6 @@ import (
 	"highwater/core/internal/audit"
 	"highwater/core/internal/maintenance"
 	"highwater/core/log"
-	"highwater/core/mirror"
 	"highwater/core/producer"
 )
 
@@ -61,8 +60,11 @@ type Outcome struct {
 	Unreadable Backlog
 	// Behind is what a group with a slow member has not processed.
 	Behind Backlog
-	// Unmirrored is what a mirror has long failed to copy.
+	// Unmirrored is what a mirror or MirrorMaker 2 cannot copy, or has long failed to. Stranded
+	// records are in one cluster, and nothing brings them to the other. Both sum up Mirroring.
 	Unmirrored Backlog
+	Stranded   int64
+	Mirroring  []Mirroring
 	// Fragile partitions have lost replicas from their ISR, and stop at the next failure. NoQuorum
 	// is set while a cluster cannot answer any failure.
 	Fragile  []api.TP
@@ -113,18 +115,20 @@ func (w *World) Outcome() Outcome {
 	for b := range w.AllBrokers() {
 		for _, r := range b.Replicas {
 			if id, _ := w.ActiveLeader(b.ID.Cluster(), r.TP()); id == b.ID {
-				w.addBacklogs(&o, id, r)
+				w.addUnreadable(&o, id, r)
 			}
 		}
 	}
 	w.addUnconfirmed(&o)
 	w.addRisks(&o)
+	w.addMirroring(&o)
 	for _, s := range []*Stall{&o.Writes, &o.Reads} {
 		if s.Length > 0 && s.Obstacle.Reason == "" { // no fault explains it
 			s.Obstacle.Reason = "slow-requests"
 		}
 	}
-	growing := o.Unreadable.Records+o.Behind.Records+o.Unmirrored.Records > 0
+	growing := o.Unreadable.Records+o.Behind.Records+o.Unmirrored.Records > 0 ||
+		o.Stranded > 0 && len(w.Traffic) > 0
 	o.Final = !growing && !w.continues(o.Writes) && !w.continues(o.Reads) && w.isQuiet()
 	return o
 }
@@ -190,8 +194,8 @@ func (b *Backlog) add(tp api.TP, records int64, o Obstacle) {
 	}
 }
 
-// addBacklogs counts what is stuck in a leader's log, or has not reached it from a mirror's source.
-func (w *World) addBacklogs(o *Outcome, leader api.NodeID, r *broker.Replica) {
+// addUnreadable counts what is stuck in a leader's log.
+func (w *World) addUnreadable(o *Outcome, leader api.NodeID, r *broker.Replica) {
 	tp := r.TP()
 	if w.Topics()[tp.Topic].Internal() {
 		return
@@ -200,12 +204,18 @@ func (w *World) addBacklogs(o *Outcome, leader api.NodeID, r *broker.Replica) {
 		o.Unreadable.add(tp, w.observed.audit.WrittenFrom(leader.Cluster(), tp, r.Log.HW),
 			w.watermarkObstacle(leader, r))
 	}
-	if r.Mirror == nil || r.Mirror.State == mirror.Stopped || r.Mirror.At >= len(w.Clusters) {
-		return
-	}
-	source := w.Clusters[r.Mirror.At].LeaderReplica(tp.Topic, tp.Partition)
-	if source != nil && w.ageFrom(source.Log, r.Log.EndOffset) >= unmirroredAfter {
-		o.Unmirrored.add(tp, source.Log.HW-r.Log.EndOffset, Obstacle{})
+}
+
+// addMirroring counts what has not reached the other cluster.
+func (w *World) addMirroring(o *Outcome) {
+	o.Mirroring = w.Mirroring()
+	for _, m := range o.Mirroring {
+		o.Stranded += m.StrandedInSource + m.StrandedInTarget
+		for _, p := range m.Partitions {
+			if p.StrandedInSource == 0 && (p.Obstacle.Reason != "" || p.Age >= unmirroredAfter) {
+				o.Unmirrored.add(p.Source.TP, p.Lag, p.Obstacle)
+			}
+		}
 	}
 }
 

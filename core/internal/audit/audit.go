@@ -33,12 +33,15 @@ type Audit struct {
 	histories []history
 	damage    []Damage
 
+	routes       []route
+	makerBatches []MakerBatch
+
 	progress []progress
 	fetches  []Fetch
 	flows    []flowState
 	// Clones share these lists.
 	subscriptions []subscription
-	mirrored      []int32
+	mirrors       []Mirror
 	latestRun     *Run
 	visits        []Visit
 	usedGroups    []string
@@ -58,6 +61,7 @@ type Range struct {
 func (a Audit) Clone() Audit {
 	a.processes, a.streams = slices.Clone(a.processes), slices.Clone(a.streams)
 	a.unwritten, a.written = slices.Clone(a.unwritten), slices.Clone(a.written)
+	a.routes, a.makerBatches = slices.Clone(a.routes), slices.Clone(a.makerBatches)
 	a.groups = slices.Clone(a.groups)
 	for i := range a.groups {
 		g := &a.groups[i]

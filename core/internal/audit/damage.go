@@ -104,6 +104,9 @@ const (
 	lateRequest      Reason = "late-request"      // it arrived over an abandoned connection
 	newProducerEpoch Reason = "new-epoch"         // the retry had another producer ID or epoch
 	noProducerState  Reason = "no-producer-state" // the leader could not check the sequence
+	makerRestarted   Reason = "maker-restart"     // MirrorMaker 2 went on from its stored offsets
+	makerRetried     Reason = "maker-retry"       // its producer is not idempotent
+	makerLoop        Reason = "maker-loop"        // two of them copy a topic back and forth
 )
 
 // Reasons for skipped records. So are Crashed, Seeked, offsetsReset and otherCluster.
@@ -118,6 +121,7 @@ const (
 	noOffset       Reason = "no-offset"        // it had been reading, without a commit
 	earlyCommit    Reason = "early-commit"     // a crash after a KIP-848 client's auto-commit
 	closedInBatch  Reason = "closed"           // before it had processed its batch
+	notSynced      Reason = "not-synced"       // it moved to the other end of MirrorMaker 2
 	rewritten      Reason = "rewritten"        // other records took offsets that it had passed
 	committedAhead Reason = "committed-ahead"  // none of the above explains the group's offset
 	OffsetsExpired Reason = "offsets-expired"  // also of re-read records
@@ -136,6 +140,7 @@ const (
 	offsetsReset    Reason = "offsets-reset"
 	ResetToEarliest Reason = "reset-earliest"
 	otherCluster    Reason = "other-cluster"
+	translated      Reason = "translated" // it moved to the other end of MirrorMaker 2
 	uncommitted     Reason = "uncommitted"
 )
 

@@ -49,13 +49,22 @@ func (a *Audit) Unowned(now api.Time, cluster int, group string, tp api.TP) {
 	}
 }
 
-// Owned notes that a partition has an owner.
+// Owned notes that a partition has an owner. It was not without one while the group read it in
+// another cluster.
 func (a *Audit) Owned(now api.Time, cluster int, group string, tp api.TP) {
 	if g := a.gap(cluster, group, tp); g != nil && g.open {
+		for _, other := range a.gaps {
+			if other.open && a.isOtherEnd(g.groupPartition, other.groupPartition) {
+				g.changedAt = max(g.changedAt, other.changedAt)
+			}
+		}
 		g.last = api.Span(now - g.changedAt)
 		g.changedAt, g.open, g.total = now, false, g.total+g.last
 		a.Unassigned += g.last
 	}
+	here := groupPartition{cluster: cluster, group: group, tp: tp}
+	a.gaps = slices.DeleteFunc(a.gaps,
+		func(g gap) bool { return g.open && a.isOtherEnd(here, g.groupPartition) })
 }
 
 // JustUnread returns the length of a gap that has ended at this instant, or 0.

@@ -76,6 +76,8 @@ func (a *Audit) watch(next writtenRange) {
 
 // FindUnwritten counts as lost the records under acks=0 whose request is gone and reached no log.
 func (a *Audit) FindUnwritten(now api.Time, exists func(message int64) bool) {
+	a.makerBatches = slices.DeleteFunc(a.makerBatches,
+		func(b MakerBatch) bool { return !exists(b.Message) })
 	a.unwritten = slices.DeleteFunc(a.unwritten, func(u unwritten) bool {
 		gone := !exists(u.message)
 		if gone {
@@ -114,6 +116,9 @@ func (a *Audit) FindLosses(now api.Time, leaderOf func(cluster int, tp api.TP) L
 			missing := r.Range
 			if !r.deposed || r.From >= l.LogStart {
 				missing.From, r.deposed = r.keptTo(l), false
+			}
+			if r.cluster != r.origin && r.displacedIn(l) {
+				missing.From = r.From
 			}
 			if missing.From < missing.To {
 				duplicates = append(duplicates, a.lose(now, &r, missing, leader)...)

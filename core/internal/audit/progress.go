@@ -53,6 +53,16 @@ func (p *progress) settledIn(epoch epochID) *offsetSet {
 	return &p.settled[len(p.settled)-1].offsets
 }
 
+// settledAt is settledIn for a query, which must change nothing.
+func (p *progress) settledAt(epoch epochID) offsetSet {
+	for _, s := range slices.Backward(p.settled) {
+		if s.epoch == epoch {
+			return s.offsets
+		}
+	}
+	return nil
+}
+
 func (p *progress) settle(r epochRange) {
 	p.settledIn(r.epoch).add(r.from, r.to)
 	p.offsets.add(r.from, r.to)
@@ -68,16 +78,8 @@ func (p *progress) sinceOrigin(r epochRange) epochRange {
 	return r
 }
 
-// Mirrored notes that a topic has the same offsets and leader epochs in the clusters that have it.
-// Otherwise, as with MirrorMaker 2, a group that moves to another cluster is new there.
-func (a *Audit) Mirrored(topic int32) {
-	if !slices.Contains(a.mirrored, topic) {
-		a.mirrored = append(slices.Clip(a.mirrored), topic)
-	}
-}
-
 func (a *Audit) sameLog(topic int32, cluster, other int) bool {
-	return cluster == other || slices.Contains(a.mirrored, topic)
+	return cluster == other || a.isMirrored(topic)
 }
 
 // progressOf returns nil until a group has had a position.
@@ -142,7 +144,7 @@ func (a *Audit) begin(at groupPartition, l *log.Log, offset int64) *progress {
 		a.progress = append(a.progress, progress{groupPartition: at, origin: offset})
 		p = &a.progress[len(a.progress)-1]
 		p.firstLog = a.epochRanges(at.cluster, at.tp, l, 0, offset)
-		if a.appeared(at) != "" {
+		if a.appeared(at) != "" || len(a.elsewhere(at)) > 0 {
 			p.origin = 0
 		}
 	}

@@ -75,15 +75,20 @@ func (a *Audit) Rewound(group string, tp api.TP, cause Cause) {
 
 // Delivered notes that a consumer got a record.
 func (a *Audit) Delivered(now api.Time, c *Consumer, tp api.TP, got *record.Record, epoch int32) {
-	if a.reads(c.Group, tp, a.epochID(c.Cluster, tp, epoch)).add(got.Offset, got.Offset+1) > 0 {
+	isNew := a.reads(c.Group, tp, a.epochID(c.Cluster, tp, epoch)).add(got.Offset, got.Offset+1) > 0
+	if isNew && !a.receivedElsewhere(groupPartition{cluster: c.Cluster, group: c.Group, tp: tp},
+		Origin{Offset: got.Offset, Epoch: epoch}) {
 		return
 	}
 	a.Reread++
 	last := a.reader(c, tp)
 	cause := last.cause
-	if last.Cluster != c.Cluster {
+	switch {
+	case isNew:
+		cause = Cause{Reason: translated}
+	case last.Cluster != c.Cluster:
 		cause = Cause{Reason: otherCluster}
-	} else if cause.Reason == "" {
+	case cause.Reason == "":
 		cause.Reason = uncommitted
 	}
 	cause.Group = c.Group

@@ -54,7 +54,7 @@ func (a *Audit) Runs(tp api.TP) (list []Run) {
 	for r := a.latestRun; r != nil; r = r.previous {
 		if r.TP == tp {
 			run := *r
-			run.mirrored = slices.Contains(a.mirrored, tp.Topic)
+			run.mirrored = a.isMirrored(tp.Topic)
 			run.previous = nil
 			list = append(list, run)
 		}

@@ -59,6 +59,8 @@ func (a *Audit) Started(now api.Time, at *Position) {
 		if at.Offset < from {
 			a.Rewound(at.Group, at.TP, cause)
 		}
+	case p == nil && len(a.elsewhere(at.key())) > 0:
+		cause.Reason = notSynced
 	case p == nil:
 		cause.Reason = a.appeared(at.key())
 	case p.cluster != at.Cluster:
@@ -143,8 +145,10 @@ func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 		for _, gap := range a.openIn(p, p.sinceOrigin(r)) {
 			epoch, _ := l.Epochs.EpochAt(gap.from)
 			at.Read(gap.from, func(x *record.Record) bool {
-				if x.Offset < gap.to {
+				if x.Offset < gap.to &&
+					!a.settledElsewhere(p, Origin{Offset: x.Offset, Epoch: epoch}) {
 					a.skipRecord(now, p, Describe(x, epoch), causeOf(x.Offset))
+					p.settle(epochRange{interval{x.Offset, x.Offset + 1}, r.epoch})
 				}
 				return x.Offset+1 < gap.to
 			})
@@ -159,7 +163,7 @@ func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 func (a *Audit) openIn(p *progress, r epochRange) []interval {
 	covered := p.offsets
 	if r.epoch != anyEpoch {
-		covered = *p.settledIn(r.epoch)
+		covered = p.settledAt(r.epoch)
 	}
 	if len(covered.gaps(r.from, r.to)) == 0 {
 		return nil
@@ -176,14 +180,35 @@ func (a *Audit) openIn(p *progress, r epochRange) []interval {
 	return covered.gaps(r.from, r.to)
 }
 
+// openBelow returns the deleted offsets below one that a group has not dealt with in any cluster.
+func (a *Audit) openBelow(p *progress, to int64) []interval {
+	gaps := a.openIn(p, epochRange{interval{p.origin, to}, anyEpoch})
+	if len(a.elsewhere(p.groupPartition)) == 0 {
+		return gaps
+	}
+	var open offsetSet
+	for _, gap := range gaps {
+		for offset := gap.from; offset < gap.to; offset++ {
+			x := Origin{Offset: offset, Epoch: log.UndefinedEpoch}
+			if a.heldRecord(p.place(), offset) && !a.settledElsewhere(p, x) {
+				open.add(offset, offset+1)
+			}
+		}
+	}
+	return open
+}
+
 // skipDeleted counts offsets, because the log no longer says which of them held records.
 func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
 	cause.Group = p.group
-	for _, gap := range a.openIn(p, epochRange{interval{p.origin, to}, anyEpoch}) {
+	for _, gap := range a.openBelow(p, to) {
 		a.Skipped += p.offsets.add(gap.from, gap.to)
 		a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now,
 			Count: gap.to - gap.from, From: gap.from, To: gap.to}, log.UndefinedEpoch,
 			func(n int64) []Record { return a.lastWritten(p.cluster, p.tp, gap.from, n) })
+	}
+	for _, gap := range a.openIn(p, epochRange{interval{p.origin, to}, anyEpoch}) {
+		p.offsets.add(gap.from, gap.to) // the group has read them in the other cluster
 	}
 }
 

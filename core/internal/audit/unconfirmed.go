@@ -60,7 +60,7 @@ func (a *Audit) DeletedUnread(cluster int, group string, tp api.TP, logStart int
 	if p == nil || p.cluster != cluster || logStart <= p.origin {
 		return 0
 	}
-	for _, gap := range a.openIn(p, epochRange{interval{p.origin, logStart}, anyEpoch}) {
+	for _, gap := range a.openBelow(p, logStart) {
 		n += gap.to - gap.from
 	}
 	return n

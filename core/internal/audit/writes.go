@@ -177,7 +177,16 @@ func (w *Write) sentAfter(other *Write) bool {
 // keptIn reports whether a log has a write, or had it. A log that starts behind a deposed leader's
 // write is no evidence that it ever had it.
 func (w *Write) keptIn(l *log.Log) bool {
-	return w.keptTo(l) == w.To && (!w.Deposed || w.From >= l.LogStart)
+	return w.keptTo(l) == w.To && (!w.Deposed || w.From >= l.LogStart) && !w.displacedIn(l)
+}
+
+// displacedIn reports whether a log has something else where an application's records begin. A
+// stopped mirror writes its markers in an epoch of its own, whose number the source may have used.
+func (r *Range) displacedIn(l *log.Log) bool {
+	for b := range batchesIn(l, r.From, r.From+1) {
+		return b.Control() || b.LeaderEpoch != r.Epoch
+	}
+	return false
 }
 
 // keptTo returns the offset from which a log lacks the range. Retention and compaction are no loss.
@@ -192,11 +201,8 @@ func (r *Range) keptTo(l *log.Log) int64 {
 
 // hasBatchIn reports whether a log has a batch, of any epoch, at the range's offsets.
 func (r *Range) hasBatchIn(l *log.Log) bool {
-	for i := max(l.SegmentIndex(r.From), 0); i < len(l.Segments); i++ {
-		s := &l.Segments[i]
-		if next := s.Find(r.From); next < s.BatchCount() {
-			return s.Batch(next).BaseOffset < r.To
-		}
+	for range batchesIn(l, r.From, r.To) {
+		return true
 	}
 	return false
 }

@@ -1,0 +1,144 @@
+package audit
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/log"
+)
+
+// Side is a partition with the log that stands for it. Log is nil if the cluster has none.
+type Side struct {
+	Place
+	Log *log.Log
+}
+
+// Surplus is the records that one log has and another lacks, without markers and aborted records.
+type Surplus struct {
+	Records int64
+	// Uncommitted of them are above the high watermark, and Lost ones count as lost in the other
+	// cluster.
+	Uncommitted, Lost int64
+	// Since is the timestamp of the first one.
+	Since api.Time
+	// Passed is set if MirrorMaker 2 has gone on behind the first one.
+	Passed bool
+}
+
+// Surplus compares two logs. What the other has deleted by retention or compaction, it does not
+// lack.
+func (a *Audit) Surplus(here, there Side) (s Surplus) {
+	l := here.Log
+	if l == nil {
+		return s
+	}
+	gaps := a.shared(here, there).gaps(l.LogStart, l.EndOffset)
+	if len(gaps) == 0 {
+		return s
+	}
+	lost, txns := a.lostBy(there.Cluster, here), abortedIn(l)
+	for _, gap := range gaps {
+		for b := range batchesIn(l, gap.from, gap.to) {
+			n := recordsOf(b, gap.from, gap.to)
+			if n == 0 || b.Control() || txns.has(b) {
+				continue
+			}
+			if s.Records == 0 {
+				s.Since = api.FromMS(b.MaxTimestamp)
+				s.Passed = a.passed(here.Place, there.Place, max(b.BaseOffset, gap.from))
+			}
+			s.Records += n
+			if b.BaseOffset >= l.HW {
+				s.Uncommitted += n
+			}
+			if lost.has(b.LastOffset()) {
+				s.Lost += n
+			}
+		}
+	}
+	return s
+}
+
+// shared returns the offsets of one log whose records the other has, or had until they expired.
+func (a *Audit) shared(here, there Side) offsetSet {
+	if there.Log == nil {
+		return nil
+	}
+	var parts []interval
+	txns := abortedIn(there.Log)
+	// A mirror's run spans whole transactions, and its copy of a record stays a copy when a
+	// failover aborts that.
+	mirrored := here.TP == there.TP && a.isMirrored(here.Topic)
+	copiedThere := !mirrored && a.copies(here.Place, there.Place)
+	a.pairs(here.Place, there.Place, func(own, other Range) {
+		if !copiedThere || !txns.at(other.From) {
+			kept := min(own.keptTo(here.Log)-own.From, other.keptTo(there.Log)-other.From)
+			parts = append(parts, interval{own.From, own.From + kept})
+		}
+	})
+	return union(parts)
+}
+
+func union(parts []interval) (set offsetSet) {
+	slices.SortFunc(parts, func(x, y interval) int { return cmp.Compare(x.from, y.from) })
+	for _, x := range parts {
+		set.add(x.from, x.to)
+	}
+	return set
+}
+
+// lostBy returns the offsets of a log whose records count as lost in another cluster.
+func (a *Audit) lostBy(cluster int, here Side) offsetSet {
+	var parts []interval
+	for r := a.latestRun; r != nil && a.isMirrored(here.Topic); r = r.previous {
+		if r.Kind == Lost && r.Cluster == cluster && r.TP == here.TP {
+			parts = append(parts, interval{r.From, r.keptTo(here.Log)})
+		}
+	}
+	return union(parts)
+}
+
+func (a *Audit) passed(source, target Place, offset int64) bool {
+	return slices.ContainsFunc(a.routes, func(r route) bool {
+		return r.translates && r.source == source && r.target == target &&
+			offset < r.latest.source.To
+	})
+}
+
+// Repeated counts the records of a log that are a further copy of one of a source's.
+func (a *Audit) Repeated(source Place, target Side) (n int64) {
+	i := slices.IndexFunc(a.routes,
+		func(r route) bool { return r.source == source && r.target == target.Place })
+	l := target.Log
+	if i < 0 || l == nil {
+		return 0
+	}
+	for run := a.routes[i].latest; run != nil; run = run.previous {
+		if !run.repeated || abortedIn(l).at(run.target.From) {
+			continue
+		}
+		from, to := max(run.target.From, l.LogStart), run.target.keptTo(l)
+		for b := range batchesIn(l, from, to) {
+			n += recordsOf(b, from, to)
+		}
+	}
+	return n
+}
+
+// Damaged counts the records of some partitions that have suffered a kind of damage.
+func (a *Audit) Damaged(kind Kind, places ...Place) (n int64) {
+	for r := a.latestRun; r != nil; r = r.previous {
+		if r.Kind == kind && slices.Contains(places, Place{Cluster: r.Cluster, TP: r.TP}) {
+			n += r.Count
+		}
+	}
+	return n
+}
+
+// HasWritten reports whether any process of a producer has written to a topic, in any cluster.
+func (a *Audit) HasWritten(producer api.NodeID, topic int32) bool {
+	return slices.ContainsFunc(a.streams, func(s stream) bool {
+		return s.producer == producer && s.tp.Topic == topic && s.latest != nil
+	})
+}

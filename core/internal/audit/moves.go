@@ -1,0 +1,83 @@
+package audit
+
+import (
+	"slices"
+
+	"highwater/core/log"
+)
+
+func (at groupPartition) place() Place { return Place{Cluster: at.cluster, TP: at.tp} }
+
+// elsewhere returns the partitions that MirrorMaker 2 copies this one to or from, and that the
+// group has read. Under a mirror, both clusters share one progress instead.
+func (a *Audit) elsewhere(at groupPartition) (list []groupPartition) {
+	for i := range a.routes {
+		r := &a.routes[i]
+		other := r.source
+		if other == at.place() {
+			other = r.target
+		} else if r.target != at.place() {
+			continue
+		}
+		there := groupPartition{cluster: other.Cluster, group: at.group, tp: other.TP}
+		if r.translates && a.progressOf(there) != nil {
+			list = append(list, there)
+		}
+	}
+	return list
+}
+
+// receivedElsewhere reports whether a group has received a record in another cluster.
+func (a *Audit) receivedElsewhere(at groupPartition, x Origin) bool {
+	for _, other := range a.elsewhere(at) {
+		for _, twin := range a.twins(at.place(), other.place(), x) {
+			epoch := a.epochID(other.cluster, other.tp, twin.Epoch)
+			if a.reads(at.group, other.tp, epoch).has(twin.Offset) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// settledElsewhere reports whether a group that has moved has dealt with a record in the other
+// cluster, or with another copy of it in this one.
+func (a *Audit) settledElsewhere(p *progress, x Origin) bool {
+	for _, other := range a.elsewhere(p.groupPartition) {
+		for _, twin := range a.twins(p.place(), other.place(), x) {
+			if a.isSettled(other, twin) ||
+				slices.ContainsFunc(a.twins(other.place(), p.place(), twin), func(y Origin) bool {
+					return y.Offset != x.Offset && a.isSettled(p.groupPartition, y)
+				}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isSettled reports whether a record was processed or counted, is in a batch, or precedes a group.
+func (a *Audit) isSettled(at groupPartition, x Origin) bool {
+	p := a.progressOf(at)
+	r := epochRange{interval{x.Offset, x.Offset + 1}, a.epochID(at.cluster, at.tp, x.Epoch)}
+	return len(a.openIn(p, p.sinceOrigin(r))) == 0
+}
+
+// heldRecord tells a deleted offset that had a record from one of MirrorMaker's own markers.
+func (a *Audit) heldRecord(at Place, offset int64) bool {
+	isCopy := false
+	for i := range a.routes {
+		if r := &a.routes[i]; r.target == at {
+			isCopy = true
+			if len(a.twins(at, r.source, Origin{Offset: offset, Epoch: log.UndefinedEpoch})) > 0 {
+				return true
+			}
+		}
+	}
+	return !isCopy || len(a.writesIn(at.TP, offset, offset+1)) > 0
+}
+
+// isOtherEnd reports whether a group reads the same records in two partitions.
+func (a *Audit) isOtherEnd(x, y groupPartition) bool {
+	return x.group == y.group && (a.copies(x.place(), y.place()) || a.copies(y.place(), x.place()))
+}
