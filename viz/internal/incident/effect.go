@@ -57,7 +57,7 @@ func (w Words) differences(e *replay.Effect, list []replay.Difference,
 		if len(phrases) > 0 && (minor || len(phrases) >= effectMost) && !(prices && d.Harm()) {
 			continue
 		}
-		phrase := w.changed(&d)
+		phrase := w.changed(e, &d)
 		if d.Runs < e.Runs {
 			phrase = w.say("again.sometimes", "what", phrase, "n", d.Runs, "runs", e.Runs)
 		}
@@ -66,8 +66,9 @@ func (w Words) differences(e *replay.Effect, list []replay.Difference,
 	return phrases
 }
 
-// changed is a measure in the run with a change, beside the user's own if neither is zero.
-func (w Words) changed(d *replay.Difference) string {
+// changed is a measure in the run with a change, beside the user's own if neither is zero. A
+// baseline that is not the number on the card is named as such.
+func (w Words) changed(e *replay.Effect, d *replay.Difference) string {
 	m := d.Measure
 	own, other := m.Of(&d.Own), m.Of(&d.Other)
 	switch {
@@ -82,7 +83,15 @@ func (w Words) changed(d *replay.Difference) string {
 	case own == 0 || other == 0 || m.Stall != nil && m.Stall(&d.Own).Open:
 		return w.Measure(m, &d.Other)
 	}
-	return w.say("again.instead", "other", w.Measure(m, &d.Other), "own", w.cell(m, &d.Own))
+	key, baseline := "again.instead", &e.Own
+	switch against := (replay.Pair{Own: e.Own, Other: d.Other}); {
+	case m.Of(&e.Own) == 0 || against.Compare(m) != d.Compare(m) ||
+		m.Stall != nil && m.Stall(&e.Own).Open:
+		key, baseline = "again.instead-shifted", &d.Own
+	case m.Of(&e.Own) != m.Of(&e.Unsettled):
+		key = "again.instead-settled"
+	}
+	return w.say(key, "other", w.Measure(m, &d.Other), "own", w.cell(m, baseline))
 }
 
 // cell is a measure of a settled run, without its name.

@@ -30,8 +30,9 @@ const headlineMost = 2
 // Card describes an outcome of the world, to which some actions of the user have led.
 func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 	ongoing, past := harms(o)
-	card := &Card{Tone: string(subject.Good), harmless: len(ongoing)+len(past) == 0,
-		Causes: slices.Concat(w.causes(o), w.lastAction(o, actions), w.risks(o))}
+	card := &Card{Tone: string(subject.Good),
+		harmless: len(ongoing)+len(past) == 0 && !isUncounted(o),
+		Causes:   slices.Concat(w.mirroring(o), w.causes(o), w.lastAction(o, actions), w.risks(o))}
 	if !card.harmless || o.NoQuorum || len(o.Fragile) > 0 {
 		card.Tone = string(subject.Warn)
 	}
@@ -51,7 +52,10 @@ func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 	if card.harmless {
 		phrases = []string{w.say("outcome.no-stall")}
 	}
-	if lost == 0 {
+	if isUncounted(o) {
+		phrases = append(phrases, w.say("outcome.copy-unread"))
+	}
+	if lost == 0 && !mayBeLost(o) {
 		at := len(ongoing)
 		if at == 0 && card.Tone == string(subject.Bad) {
 			at = 1
@@ -199,7 +203,9 @@ func (w Words) causes(o *world.Outcome) (paragraphs []string) {
 	stalls(true)
 	backlog("outcome.where-unreadable", &o.Unreadable)
 	backlog("outcome.where-behind", &o.Behind)
-	backlog("outcome.where-unmirrored", &o.Unmirrored)
+	if !failoverLoses(o) { // the offer to fail over says the same
+		backlog("outcome.where-unmirrored", &o.Unmirrored)
+	}
 	stalls(false)
 	if o.Dropped > 0 {
 		add(world.Obstacle{}, w.say("outcome.where-dropped"))

@@ -32,8 +32,8 @@ func (a *Advice) Simulated() bool { return a.Change.Setting != nil }
 // cause is a reason of the core, and the ID of the measure that it has raised.
 type cause struct{ reason, measure string }
 
-// causesOf lists why a world has its outcome, the gravest first: wrong data, then what is still
-// going on, then what is over.
+// causesOf lists why a world has its outcome, the gravest first: a failover that is due, wrong
+// data, what is still going on, then what is over.
 func causesOf(w *world.World) (list []cause) {
 	o, damage := w.Outcome(), w.Damage()
 	slices.SortStableFunc(damage, func(a, b world.Damage) int {
@@ -58,19 +58,28 @@ func causesOf(w *world.World) (list []cause) {
 		add(o.Reads.Open == open, string(o.Reads.Obstacle.Reason), "reads")
 		writes()
 	}
+	for _, m := range o.Mirroring {
+		add(m.CanFailOver, standbyReady, "writes")
+	}
 	damaged("lost", "lost")
 	add(o.Deleted > 0, topicDeleted, "deleted")
 	damaged("resurrected", "resurrected")
 	damaged("skipped", "skipped")
 	add(o.Unread > 0, deletedUnread, "skipped")
 	add(o.Dropped > noise, bufferDropped, "dropped")
+	for _, m := range o.Mirroring {
+		add(m.StrandedInTarget > 0, leftInTarget, "stranded")
+		add(m.StrandedInSource > 0, string(m.StrandedBy.Reason), "stranded")
+		add(len(m.Uncounted) > 0, copyUnread, "skipped")
+	}
 	damaged("duplicated", "duplicated")
 	damaged("reordered", "reordered")
 	damaged("blocked", "unreadable")
 	stalls(true)
 	add(o.Unreadable.Records > 0, string(o.Unreadable.Obstacle.Reason), "unreadable")
 	add(o.Behind.Records > 0, string(o.Behind.Obstacle.Reason), "behind")
-	add(o.Unmirrored.Records > 0, mirrorStalled, "unmirrored")
+	add(o.Unmirrored.Records > 0, cmp.Or(string(o.Unmirrored.Obstacle.Reason), mirrorStalled),
+		"unmirrored")
 	add(o.Failed > 0 && o.Expired, deliveryExpired, "failed")
 	add(o.Failed > 0 && !o.Expired, sendRejected, "failed")
 	stalls(false)
@@ -116,7 +125,7 @@ func Advise(w *world.World) (list []Advice) {
 func (c cure) change(w *world.World) (change Change, applies bool) {
 	s := Find(c.key)
 	if s == nil {
-		return change, c != moreConsumers || lacksMembers(w)
+		return change, c.suits(w)
 	}
 	current, values := s.inEffect(w), s.Values(w)
 	if len(current) == 0 {
@@ -143,6 +152,17 @@ func (c cure) change(w *world.World) (change Change, applies bool) {
 	}
 	differs := slices.ContainsFunc(current, func(v string) bool { return v != change.Value })
 	return change, differs && slices.Contains(values, change.Value)
+}
+
+// suits reports whether a world has what a cure without a setting needs.
+func (c cure) suits(w *world.World) bool {
+	switch c {
+	case moreConsumers:
+		return lacksMembers(w)
+	case readBoth:
+		return len(w.Makers) > 0
+	}
+	return true
 }
 
 // lacksMembers reports whether a consumer has a partition to spare for a new one.

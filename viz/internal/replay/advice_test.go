@@ -163,3 +163,39 @@ func TestNoFirstSuggestionLosesRecords(t *testing.T) {
 	t.Logf("%d of %d first suggestions are simulated", measured, *incidents)
 	assert.Positive(t, measured)
 }
+
+func TestMoreConsumersAreAdvisedOnlyForASparePartition(t *testing.T) {
+	for members, want := range map[string]string{
+		"":                       "more-consumers",
+		"consumer d t group=g; ": "more-consumers",
+		"consumer d t group=g; consumer e t group=g; ": "faster-processing",
+	} {
+		p := played(t, scene+"; "+members+"20s; processing-time g 8s whole-group; 2m")
+		assert.Equal(t, want, Advise(p.World())[0].ID, members)
+	}
+}
+
+func TestWithoutAutoCommitTheApplicationCommitsWhatItHasProcessed(t *testing.T) {
+	for pace, mostReread := range map[string]int64{"": 0, "processing-time c 1500ms; ": 10} {
+		r := replayed(t, scene+"; "+pace+"24s; crash c; restart c; 60s", "enable.auto.commit=false")
+		require.NotEqual(t, Impossible, r.Verdict)
+		assert.Positive(t, r.Own.Reread+r.Own.Skipped, pace)
+		assert.Zero(t, r.Other.Skipped, pace)
+		assert.LessOrEqual(t, r.Other.Reread, mostReread, pace)
+	}
+}
+
+func TestAChangeIsNotChargedWithARestartsBuffer(t *testing.T) {
+	const busy = scene + "; traffic p t every=400ms keys=1; 2200ms; "
+	const oneInFlight = inFlightKey + "=1"
+	assert.Positive(t, replayed(t, busy+"crash p; 5s", oneInFlight).Other.Dropped)
+	assert.Zero(t, replayed(t, busy+"restart p acks=1; 5s", oneInFlight).Other.Dropped)
+}
+
+func TestSyncedOffsetsSaveAGroupThatMovesToMirrorMakersCopy(t *testing.T) {
+	r := replayed(t, scene+"; cluster brokers=1; mirrormaker mm from=1 on=2 topics=(t); 70s; "+
+		"close c; 10s; consumer d A.t group=g on=2; 10s", groupSyncKey+"=true")
+	assert.Positive(t, r.Own.Skipped)
+	assert.Zero(t, r.Other.Skipped)
+	assert.Equal(t, []string{"reread"}, ids(r.Prices))
+}

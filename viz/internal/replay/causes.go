@@ -35,7 +35,7 @@ var (
 	shortPoll          = cure{"short-poll", "max.poll.interval.ms", lowest}
 	longPoll           = cure{"long-poll", "max.poll.interval.ms", highest}
 	smallPolls         = cure{"small-polls", "max.poll.records", lowest}
-	manualCommit       = cure{"manual-commit", "enable.auto.commit", "false"}
+	manualCommit       = cure{"manual-commit", autoCommitKey, "false"}
 	resetEarliest      = cure{"reset-earliest", "auto.offset.reset", "earliest"}
 	newProtocol        = cure{"new-protocol", protocolKey, "consumer"}
 	cooperative        = cure{"cooperative", protocolKey, "cooperative"}
@@ -43,6 +43,7 @@ var (
 	longRetention      = cure{"long-retention", "retention.ms", highest}
 	longTombstones     = cure{"long-tombstones", "delete.retention.ms", highest}
 	coordinated        = cure{"coordinated", "compaction", "coordinated"}
+	syncGroups         = cure{"sync-groups", groupSyncKey, "true"}
 
 	separatePower     = cure{id: "separate-power"}
 	flush             = cure{id: "flush"}
@@ -75,6 +76,16 @@ var (
 	resumeConsumer    = cure{id: "resume-consumer"}
 	spareConsumer     = cure{id: "spare-consumer"}
 	restoreAccess     = cure{id: "restore-access"}
+	failOver          = cure{id: "fail-over"}
+	moveTogether      = cure{id: "move-together"}
+	copyBack          = cure{id: "copy-back"}
+	rescueRecords     = cure{id: "rescue-records"}
+	resumeCopying     = cure{id: "resume-copying"}
+	raiseThrottle     = cure{id: "raise-throttle"}
+	exactlyOnce       = cure{id: "exactly-once"}
+	prefixTopics      = cure{id: "prefix-topics"}
+	frequentSyncs     = cure{id: "frequent-syncs"}
+	readBoth          = cure{id: "read-both"}
 )
 
 // The causes that the core gives no reason for.
@@ -82,6 +93,9 @@ const (
 	deliveryExpired = "delivery-expired"
 	sendRejected    = "send-rejected"
 	mirrorStalled   = "mirror-stalled"
+	standbyReady    = "standby-ready"
+	leftInTarget    = "left-in-target"
+	copyUnread      = "copy-unread"
 	bufferDropped   = "buffer-dropped"
 	deletedUnread   = "deleted-unread"
 	// A deleted topic has the reason of its obstacle.
@@ -141,7 +155,21 @@ var causes = []struct {
 	{"slow-requests", []cure{redundantNetwork, repairFollower}},
 	{"cut", []cure{redundantNetwork, outbox}},
 	{"read-only", []cure{switchClients, drainMirror}},
-	{mirrorStalled, []cure{redundantNetwork, lagAlert}},
+
+	// Two clusters.
+	{standbyReady, []cure{failOver, restoreReplica}},
+	{"source-offline target-offline", []cure{restoreReplica, lagAlert}},
+	{"clusters-cut " + mirrorStalled, []cure{redundantNetwork, lagAlert}},
+	{"maker-down mirror-paused mirror-failed", []cure{resumeCopying, lagAlert}},
+	{"mirror-throttled", []cure{raiseThrottle, lagAlert}},
+	{"mirror-stopped", []cure{moveTogether, rescueRecords}},
+	{"maker-passed", []cure{rescueRecords, cleanElection}},
+	{leftInTarget, []cure{copyBack, readBoth, rescueRecords}},
+	{copyUnread, []cure{readBoth, syncGroups}},
+	{"maker-restart maker-retry", []cure{exactlyOnce, deduplicate}},
+	{"maker-loop", []cure{prefixTopics, deduplicate}},
+	{"not-synced", []cure{syncGroups, resetEarliest, rewindGroup}},
+	{"translated", []cure{syncGroups, frequentSyncs, deduplicate}},
 
 	// Reads that wait.
 	{"open-transaction", []cure{shortTransaction, endTransactions}},

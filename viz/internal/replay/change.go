@@ -60,9 +60,12 @@ func (c Change) configs(in scope) []lesson.Setting {
 	switch {
 	case c.Remedy != nil:
 		return [...][]lesson.Setting{ofCluster: c.Remedy.Cluster, ofTopic: c.Remedy.Topic,
-			ofProducer: c.Remedy.Producer, ofConsumer: nil}[in]
+			ofProducer: c.Remedy.Producer, ofConsumer: nil, ofMaker: nil}[in]
 	case c.Setting == nil || c.Setting.scope != in:
 		return nil
+	case c.Setting.Key == autoCommitKey: // without it, the application has to commit
+		return []lesson.Setting{{Name: autoCommitKey, Value: c.Value},
+			{Name: "highwater.commit.sync", Value: strconv.FormatBool(c.Value == "false")}}
 	case c.Setting.Key == sessionKey: // under KIP-848, the broker decides it
 		return []lesson.Setting{classic, {Name: sessionKey, Value: c.Value}}
 	case c.Setting.Key == protocolKey && c.Value == "eager":
@@ -86,6 +89,8 @@ func (c Change) apply(w *world.World, l line.Line) line.Line {
 		configs = c.configs(ofProducer)
 	case "consumer", "restart-group":
 		configs = c.configs(ofConsumer)
+	case "mirrormaker":
+		configs = c.configs(ofMaker)
 	case "restart":
 		switch name := l.Value("client"); {
 		case len(l.Extra()) == 0: // it keeps its configs
@@ -135,6 +140,8 @@ func conflicts(s lesson.Setting, key, value string) bool {
 	switch {
 	case key == "enable.idempotence" && value == "true" && endsIdempotence(s):
 		return true
+	case s.Name == groupSyncKey: // it may have the prefix of a flow
+		return strings.HasSuffix(key, groupSyncKey)
 	case s.Name == protocolKey && s.Value == "consumer":
 		return slices.Contains([]string{protocolKey, "partition.assignment.strategy", sessionKey,
 			"heartbeat.interval.ms"}, key)

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/line"
 	"highwater/core/trace"
+	"highwater/core/world"
 )
 
 // creating are the verbs without which a run has nothing to compare.
@@ -22,6 +23,11 @@ func (c *cursor) giveOnTime(h *History, change Change) error {
 	l, err := line.Parse(entry.Command())
 	if err != nil {
 		return err
+	}
+	if change != (Change{}) && l.Verb == "restart" && len(l.Extra()) > 0 {
+		if err := c.flush(l.Value("client")); err != nil {
+			return err
+		}
 	}
 	async, blocks := asynchronous(l)
 	if !blocks {
@@ -43,6 +49,40 @@ func (c *cursor) giveOnTime(h *History, change Change) error {
 		return nil
 	}
 	return c.give(async, entry, change)
+}
+
+// A producer that is restarted with other settings has flushTime to send what it has buffered.
+const (
+	flushTime = 3 * api.Second
+	flushStep = 50 * api.Millisecond
+)
+
+// flush runs the clock until a producer's buffer is empty, so that a change is not charged with the
+// records that the restart happens to catch. It does nothing if the producer is stalled.
+func (c *cursor) flush(name string) error {
+	before := c.fork()
+	for waited := api.Span(0); hasBuffered(c.player.World().Producer(name)); waited += flushStep {
+		if waited >= flushTime {
+			*c = *before
+			return nil
+		}
+		if err := c.player.RunClock(flushStep); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func hasBuffered(p *world.Producer) bool {
+	if p == nil || p.Client.Closed {
+		return false
+	}
+	for i := range p.Client.Partitions {
+		if len(p.Client.Partitions[i].Deque) > 0 {
+			return true
+		}
+	}
+	return len(p.Client.Calls) > 0
 }
 
 // asynchronous returns the form of a blocking command that takes no time. A wait has none: the

@@ -40,6 +40,8 @@ type Effect struct {
 	// Runs is at how many start times it was measured. Pair has the user's own.
 	Runs int
 	Pair
+	// Unsettled is the user's outcome at the end of the history, as the card has it.
+	Unsettled world.Outcome
 	// Gains and Prices are in order of severity. One measure can be both, in different runs.
 	Gains, Prices []Difference
 	// Weakens is set if the change gives up a guarantee.
@@ -61,6 +63,7 @@ func effectOf(c Change, own, other []*result) Effect {
 	}
 	e := judge(pairs, c.weakens(own[0].end))
 	e.Change, e.Skipped = c, other[0].skipped
+	e.Unsettled = *own[0].last
 	e.Implied = c.implied(own[0].end, other[0].end)
 	if other[0].incomplete {
 		e.Verdict, e.Gains, e.Prices = Impossible, nil, nil
@@ -132,6 +135,8 @@ func (p Pair) Compare(m *Measure) int {
 	switch {
 	case m.Irreversible && m.Of(&p.Other) > m.Of(&p.Own): // no such record is noise
 		return 1
+	case m.ID == "dropped" && m.Of(&p.Own) <= noise:
+		return 0 // any restart can catch a lingering record
 	case m.ID == "reads" && sign < 0 && p.Compare(&Measures[measureIndex("writes")]) > 0:
 		return 0 // the consumers merely have nothing to read
 	}

@@ -33,6 +33,8 @@ var Measures = []Measure{
 		count: func(o *world.Outcome) int64 { return o.Skipped + o.Unread }},
 	{ID: "dropped", Irreversible: true,
 		count: func(o *world.Outcome) int64 { return o.Dropped }},
+	{ID: "stranded", Backlog: true,
+		count: func(o *world.Outcome) int64 { return o.Stranded }},
 	{ID: "duplicated", count: func(o *world.Outcome) int64 { return o.Duplicated }},
 	{ID: "reordered", count: func(o *world.Outcome) int64 { return o.Reordered }},
 	{ID: "failed", count: func(o *world.Outcome) int64 { return o.Failed }},

@@ -21,14 +21,17 @@ const (
 	ofTopic
 	ofProducer
 	ofConsumer
+	ofMaker
 )
 
 // The keys of settings that are not written into a command as they are.
 const (
-	factorKey   = "replication.factor"
-	inFlightKey = "max.in.flight.requests.per.connection"
-	protocolKey = "group.protocol"
-	sessionKey  = "session.timeout.ms"
+	autoCommitKey = "enable.auto.commit"
+	groupSyncKey  = "sync.group.offsets.enabled"
+	factorKey     = "replication.factor"
+	inFlightKey   = "max.in.flight.requests.per.connection"
+	protocolKey   = "group.protocol"
+	sessionKey    = "session.timeout.ms"
 )
 
 // Setting is something that a history can run again with.
@@ -72,7 +75,7 @@ var settings = []Setting{
 		Numeric: true, within: "1s..1d"},
 	{Key: "max.poll.records", scope: ofConsumer, values: "1 5 50 500",
 		Numeric: true, within: "1..100000"},
-	{Key: "enable.auto.commit", scope: ofConsumer, values: "true false"},
+	{Key: autoCommitKey, scope: ofConsumer, values: "true false"},
 	{Key: "auto.offset.reset", scope: ofConsumer, values: "earliest latest"},
 	{Key: "offsets.retention.minutes", scope: ofCluster, values: "1 60 1440 10080",
 		Numeric: true, within: "1..525600"},
@@ -80,6 +83,7 @@ var settings = []Setting{
 		Numeric: true, within: "1s..3650d"},
 	{Key: "delete.retention.ms", scope: ofTopic, values: "60000 3600000 86400000 604800000",
 		Numeric: true, within: "0..3650d"},
+	{Key: groupSyncKey, scope: ofMaker, values: "false true"},
 }
 
 // Find returns the setting with a key, or nil.
@@ -157,6 +161,10 @@ func (s *Setting) inEffect(w *world.World) (values []string) {
 			if s.Key != "transaction.timeout.ms" || p.Client.Config.TransactionalID != "" {
 				values = append(values, producerValue(p, s.Key))
 			}
+		}
+	case ofMaker:
+		for _, m := range w.Makers {
+			values = append(values, strconv.FormatBool(m.Worker.Config.SyncGroups))
 		}
 	case ofConsumer:
 		for i := range w.Members {

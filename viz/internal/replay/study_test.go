@@ -100,6 +100,7 @@ func TestEveryValueOfEverySettingTakesEffect(t *testing.T) {
 	const moves = "cluster brokers=5; topic t assignment=(b2:b3, b5:b1) cleanup.policy=compact; " +
 		"producer p acks=all enable.idempotence=true; consumer c t group=g; 1s; " +
 		"restart c enable.auto.commit=false; restart p enable.idempotence=true linger.ms=1; " +
+		"cluster brokers=1; mirrormaker mm from=1 on=2 topics=(none); " +
 		"alter t min.insync.replicas=2; restart-group g group.protocol=classic; 1s"
 	for i := range settings {
 		s, history := &settings[i], moves

@@ -12,6 +12,8 @@ const (
 	// unread leaves the group's offset before two records.
 	unread   = "; wait 2s;" + first + "wait 6s; close c1;" + two
 	mirrored = orders + "producer app; add-mirror;" + first + "wait 20s;"
+	copied   = orders + reading + "; cluster brokers=1; mirrormaker mm from=1 on=2 topics=(orders);" +
+		first + "wait 20s;"
 
 	// slow leaves a consumer in its second batch, of offsets 3 to 5, before it has finished any.
 	slow = " processing=10s max.poll.records=3; wait 5s;" +
@@ -86,6 +88,16 @@ var incidents = []struct {
 	{"failback", mirrored + "mirror a-to-b stop; wait 20s;" + two +
 		"mirror b-to-a start from=2 on=1 topics=(orders); wait 30s",
 		[]string{lostTwo, "Cluster A became a mirror"}},
+	{"MirrorMaker restarts", copied + "crash mm; restart mm; wait 20s",
+		[]string{"A.orders-0 in cluster B has 1 duplicate", "resumed from its stored offsets"}},
+	{"MirrorMaker retries", copied + "suspend 2b1;" + two + "wait 70s; resume 2b1; wait 30s",
+		[]string{"A.orders-0 in cluster B has", "its producer is not idempotent"}},
+	{"offsets not synced", copied + "close c1;" + two +
+		"wait 5s; consumer c2 A.orders group=billing on=2; wait 9s",
+		[]string{"skipped 2 records of A.orders-0", "had not synced its offsets"}},
+	{"other offsets", copied + "close c1; consumer c2 A.orders group=billing on=2 " +
+		"auto.offset.reset=earliest; wait 9s",
+		[]string{"read 1 record of A.orders-0 in cluster B again", "have other offsets"}},
 	{"other cluster", orders + reading +
 		" auto.commit.interval.ms=60000; add-mirror; wait 2s;" + first +
 		"wait 20s; outage begin; mirror a-to-b stop; wait 20s; restart c1 on=2; " +

@@ -1,0 +1,87 @@
+package incident
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/words/events"
+)
+
+// mirroring has a paragraph for each pair of clusters that differ by more than a mirror's lag, or
+// that call for a failover.
+func (w Words) mirroring(o *world.Outcome) (paragraphs []string) {
+	for i := range o.Mirroring {
+		m := &o.Mirroring[i]
+		if sentences := w.differing(m); len(sentences) > 0 {
+			paragraphs = append(paragraphs, strings.Join(append(sentences, w.sites(m)...), " "))
+		}
+	}
+	return paragraphs
+}
+
+func (w Words) differing(m *world.Mirroring) (sentences []string) {
+	add := func(key string, args ...any) {
+		args = append(args, "source", cluster.Letter(m.Source), "target", cluster.Letter(m.Target))
+		sentences = append(sentences, w.say(key, args...))
+	}
+	switch {
+	case m.CanFailOver && m.OnlyInSource > 0:
+		add("outcome.can-fail-over", "n", m.OnlyInSource)
+	case m.CanFailOver:
+		add("outcome.can-fail-over-whole")
+	}
+	switch {
+	case m.OnlyInTarget > 0 && m.OnlyInSource > 0 && (m.Stopped || m.StrandedInSource > 0):
+		add("outcome.diverged", "n", m.OnlyInSource, "other", m.OnlyInTarget)
+	case m.OnlyInTarget > 0:
+		add("outcome.only-in", "n", m.OnlyInTarget, "cluster", cluster.Letter(m.Target))
+	case m.StrandedInSource > 0:
+		add("outcome.only-in", "n", m.OnlyInSource, "cluster", cluster.Letter(m.Source))
+	}
+	if o := m.StrandedBy; o.Reason != "" {
+		sentences = append(sentences, w.obstacle(o))
+	}
+	if m.StrandedInTarget > 0 {
+		add("outcome.no-way-back")
+	}
+	for _, group := range m.Uncounted {
+		add("outcome.uncounted", "group", group)
+	}
+	return sentences
+}
+
+// sites says in which cluster the running clients are.
+func (w Words) sites(m *world.Mirroring) (sentences []string) {
+	for _, site := range []int{m.Source, m.Target} {
+		var names []string
+		for _, c := range m.Clients {
+			if c.Running && c.Cluster == site {
+				names = append(names, "`"+c.Name+"`")
+			}
+		}
+		if len(names) > 0 {
+			sentences = append(sentences, w.say("outcome.clients-in", "cluster",
+				cluster.Letter(site), "list", events.List(w.Texts, w.Lang, names)))
+		}
+	}
+	return sentences
+}
+
+// isUncounted reports whether a group may miss records that no number of the outcome has.
+func isUncounted(o *world.Outcome) bool {
+	return slices.ContainsFunc(o.Mirroring,
+		func(m world.Mirroring) bool { return len(m.Uncounted) > 0 })
+}
+
+// mayBeLost reports whether records are out of their consumers' reach, perhaps for good.
+func mayBeLost(o *world.Outcome) bool {
+	return o.Stranded > 0 || isUncounted(o) || failoverLoses(o)
+}
+
+// failoverLoses reports whether an offline source has records that its standby lacks.
+func failoverLoses(o *world.Outcome) bool {
+	return slices.ContainsFunc(o.Mirroring,
+		func(m world.Mirroring) bool { return m.CanFailOver && m.OnlyInSource > 0 })
+}
