@@ -79,11 +79,24 @@ func (s *scene) flow(width float32) (texts []string, pair theme.Pair, broken boo
 	case s.link.Held && to.Now.EndOffset == to.After.EndOffset: // once the quota is seen used up
 		text, pair = say("mirror.held", "n", to.After.EndOffset), s.T.Wait
 	}
-	lag := source.Now.HW - to.Now.EndOffset
-	if s.in.Cue.Question || !source.made || lag < 0 || lag == 0 && broken {
+	lag := s.lag()
+	if s.in.Cue.Question || !source.made || lag == 0 && broken {
 		return []string{text}, pair, broken
 	}
 	return []string{text + " · " + say("mirror.lag", "n", lag), text}, pair, broken
+}
+
+// lag is that of the partition's mirror.
+func (s *scene) lag() int64 {
+	for _, m := range s.in.Current().Mirroring() {
+		for _, p := range m.Partitions {
+			if !m.MirrorMaker && m.Target == s.link.To &&
+				p.Target.TP == (api.TP{Topic: s.topic, Partition: s.part}) {
+				return p.Lag
+			}
+		}
+	}
+	return 0
 }
 
 // trouble says why the mirror cannot go on; it is empty if it can.

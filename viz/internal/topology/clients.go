@@ -21,11 +21,26 @@ func (s *scene) producers() {
 		s.producer(s.share(s.producerArea, i, count, size), p)
 	}
 	for i, m := range w.Makers {
-		b := s.share(s.producerArea, len(w.Producers)+i, count, size)
-		card := s.client(b, m.ID, m.Up, "MirrorMaker 2", m.Name)
-		card.Title.Words = card.Title.Words.At(draw.Middle)
-		card.Draw(s.Kit, b, b.Inset(3), draw.Box{})
+		s.maker(s.share(s.producerArea, len(w.Producers)+i, count, size), m)
 	}
+}
+
+func (s *scene) maker(b draw.Box, m *world.MirrorMaker) {
+	card := s.client(b, m.ID, m.Up, "MirrorMaker 2", m.Name)
+	card.Title.Words = card.Title.Words.At(draw.Middle)
+	small := s.muted(theme.Small).At(draw.Middle)
+	for _, link := range s.mirroring {
+		if link.MirrorMaker && link.Name == m.Name {
+			lag := s.in.Say("cluster.lag-of", "n", link.Lag)
+			way := cluster.Letter(link.Source) + " → " + cluster.Letter(link.Target)
+			card.Status = nodeview.Text{Forms: []string{way + " · " + lag, lag}, Words: small}
+		}
+	}
+	if !m.Up {
+		card.Status = node.Stopped.Text(s.in, small)
+	}
+	rows := textRows(b.Inset(3), 2)
+	card.Draw(s.Kit, b, rows[0], rows[1])
 }
 
 // client returns the card of a client, and registers its box for links.

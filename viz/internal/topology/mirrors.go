@@ -1,7 +1,11 @@
 package topology
 
 import (
+	"slices"
+
+	"highwater/core/api"
 	"highwater/core/network"
+	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -19,52 +23,85 @@ func (s *scene) betweenClusters(index int) (cuts []network.Cut) {
 	return cuts
 }
 
-// mirrorLink sums up the mirrored partitions between a cluster and the earlier ones.
-type mirrorLink struct {
-	from, to int
-	lag      int64
-	running  bool
+// mirrorAt returns what joins a cluster to an earlier one, or nil. Of several, it is the one whose
+// clusters differ most.
+func (s *scene) mirrorAt(index int) (found *world.Mirroring) {
+	trouble := func(m *world.Mirroring) int64 {
+		const usualLag = 5 // so that the label does not flicker between two healthy ones
+		return max(m.Lag, usualLag) + m.StrandedInSource + m.StrandedInTarget
+	}
+	for i := range s.mirroring {
+		m := &s.mirroring[i]
+		if max(m.Source, m.Target) == index && (found == nil || trouble(m) > trouble(found)) {
+			found = m
+		}
+	}
+	return found
 }
 
-// mirrorAt prefers a running mirror to the stopped one of an earlier failover.
-func (s *scene) mirrorAt(index int) (link mirrorLink, found bool) {
-	for to := range s.World.Clusters {
-		for _, tp := range s.shown {
-			m := cluster.MirrorIn(s.World, to, tp.Topic, tp.Partition)
-			if m == nil || m.From < 0 || max(m.From, to) != index || link.running && m.Ended() {
-				continue
-			}
-			link.from, link.to, link.running, found = m.From, to, !m.Ended(), true
-			source, copied := s.leaderLog(m.From, tp), s.leaderLog(to, tp)
-			if link.running && source != nil && copied != nil {
-				link.lag += max(source.HW-copied.EndOffset, 0)
+// mirrorLabels returns the texts of an arrow between clusters, longest first.
+func (s *scene) mirrorLabels(m *world.Mirroring) []string {
+	name, state := "cluster.mirror", s.in.Say("cluster.lag-of", "n", m.Lag)
+	if m.MirrorMaker {
+		name = "cluster.maker"
+	}
+	only := func(site int, n int64) string {
+		if n == 0 {
+			return ""
+		}
+		return " · " + s.in.Say("cluster.only-in", "cluster", cluster.Letter(site), "n", n)
+	}
+	difference := only(m.Target, m.OnlyInTarget)
+	if m.Stopped {
+		state = s.in.Say("cluster.mirror-stopped")
+		difference = only(m.Source, m.OnlyInSource) + difference
+	}
+	title := s.in.Say(name, "from", cluster.Letter(m.Source), "to", cluster.Letter(m.Target))
+	return []string{title + " · " + state + difference, state + difference, state}
+}
+
+// makerLinks joins each MirrorMaker 2 to the leaders that it reads from and writes to.
+func (s *scene) makerLinks() {
+	for _, m := range s.mirroring {
+		maker := s.World.Maker(m.Name)
+		if !m.MirrorMaker || !maker.Up {
+			continue
+		}
+		var leaders []api.NodeID
+		for _, p := range m.Partitions {
+			source, _ := s.World.ActiveLeader(m.Source, p.Source.TP)
+			target, _ := s.World.ActiveLeader(m.Target, p.Target.TP)
+			leaders = append(leaders, source, target)
+		}
+		slices.Sort(leaders)
+		for _, id := range slices.Compact(leaders) {
+			if id != 0 && !cluster.Cut(s.World, maker.ID, id) {
+				s.link(maker.ID, id, false)
 			}
 		}
 	}
-	return link, found
 }
 
 // mirrors draws, in the band before each further cluster, its mirror and the cut to it.
 func (s *scene) mirrors() {
 	for i, band := range s.bands {
-		link, mirrored := s.mirrorAt(i + 1)
+		link := s.mirrorAt(i + 1)
 		cuts := s.betweenClusters(i + 1)
-		ink, text, short := s.T.State.Edge, "", ""
 		_, band = band.CutLeft(min(s.head, band.W/8), 0)
-		if mirrored {
-			if short = s.in.Say("cluster.lag-of", "n", link.lag); !link.running {
-				ink, short = s.T.Mute, s.in.Say("cluster.mirror-stopped")
+		if link != nil {
+			ink := s.T.State.Edge
+			if link.Stopped {
+				ink = s.T.Mute
 			}
-			text = s.in.Say("cluster.mirror", "from", cluster.Letter(link.from), "to",
-				cluster.Letter(link.to)) + " · " + short
 			if s.tall { // the producers' links pass behind it
 				s.Rect(band, draw.Fill(s.T.Paper).MayCross())
 			}
 			var arrow draw.Box
 			arrow, band = band.CutLeft(34, 6)
-			s.arrow(arrow, link.from < link.to, ink)
+			s.arrow(arrow, link.Source < link.Target, ink)
+			words := s.T.Words(theme.Body).Bold().In(ink)
+			_, band = band.CutLeft(s.label(band, words, s.mirrorLabels(link)...), 12)
 		}
-		_, band = band.CutLeft(s.label(band, s.T.Words(theme.Body).Bold().In(ink), text, short), 12)
 		if len(cuts) > 0 {
 			mark, rest := band.CutLeft(40, 6)
 			logview.CutLink(s.Kit, draw.P(mark.Mid().X-11, mark.Mid().Y),

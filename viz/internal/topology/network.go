@@ -64,6 +64,7 @@ func (s *scene) links() {
 			}
 		}
 	}
+	s.makerLinks()
 	for i := range w.Members {
 		m := &w.Members[i]
 		for _, owned := range m.Owned {

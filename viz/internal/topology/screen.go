@@ -29,6 +29,7 @@ type Summary struct {
 	Metrics    world.Metrics // of the first cluster
 	Damage     []world.Damage
 
+	mirroring []world.Mirroring
 	// stuck are the partitions with acknowledged records that cannot be read.
 	stuck    []api.TP
 	internal world.Metrics // the share of internal topics in Metrics
@@ -44,7 +45,7 @@ type Summary struct {
 // WithoutDamage returns the summary as it is shown while a question is open.
 func (m *Summary) WithoutDamage() *Summary {
 	return &Summary{World: m.World, Partitions: m.Partitions, Groups: m.Groups, Metrics: m.Metrics,
-		internal: m.internal, pins: map[api.TP]*pins{},
+		mirroring: m.mirroring, internal: m.internal, pins: map[api.TP]*pins{},
 		Counters: world.Counters{Acknowledged: m.Counters.Acknowledged, Lag: m.Counters.Lag}}
 }
 
@@ -53,10 +54,11 @@ func Summarize(w *world.World) *Summary {
 	if !cluster.Made(w) {
 		return &Summary{World: w}
 	}
+	outcome := w.Outcome()
 	return &Summary{World: w, Partitions: Partitions(w), Groups: w.DescribeGroups(),
 		Counters: w.Counters(), Metrics: w.Metrics(0), Damage: w.Damage(),
-		stuck: w.Outcome().Unreadable.Partitions, internal: w.InternalMetrics(0),
-		pins: map[api.TP]*pins{}}
+		stuck: outcome.Unreadable.Partitions, internal: w.InternalMetrics(0),
+		mirroring: outcome.Mirroring, pins: map[api.TP]*pins{}}
 }
 
 // Partitions lists the partitions of the users' topics. A mirrored partition counts once.
