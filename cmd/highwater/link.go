@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -67,20 +66,19 @@ func finishStudy(s *app.Session) {
 	}
 }
 
-// printIncident prints the "What happened" panel of a sandbox's link as JSON.
+// printIncident prints the "What happened" panel of a sandbox's link, and its numbers, as JSON.
 func printIncident(out io.Writer, link string, overrides []string) error {
 	s, err := openLink(link, app.Canvas, overrides)
 	if err != nil {
 		return err
 	}
 	finishStudy(s)
-	panel := s.Status().Incident
-	if panel == nil {
+	status := s.Status()
+	if status.Incident == nil {
 		return errors.New("-json needs a link to the sandbox, or to another running cluster")
 	}
-	encoder := json.NewEncoder(out)
-	encoder.SetIndent("", "  ")
-	return encoder.Encode(panel)
+	outcome := s.History().Timeline.World(status.Step).Outcome()
+	return printJSON(out, joinedObjects{runJSON(&outcome), status.Incident})
 }
 
 // runLink prints the trace of a link's history up to the moment that it names, or up to a stop.

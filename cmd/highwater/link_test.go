@@ -86,3 +86,31 @@ func TestRunPrintsASandboxsFinishedAdviceAsJSON(t *testing.T) {
 		assert.Contains(t, errs, "-json needs")
 	}
 }
+
+func TestRunPrintsTheNumbersOfTwoClusters(t *testing.T) {
+	s, err := newSession("sandbox", app.Canvas)
+	require.NoError(t, err)
+	for _, command := range []string{"variant mirroring", "traffic app orders stop", "wait 10s",
+		"network cut 1 2", "produce app orders count=3", "mirror a-to-b stop", "wait 10s",
+		"produce app orders count=2", "restart app on=2", "wait 5s", "pause"} {
+		require.NoError(t, s.Do(command))
+	}
+	status, out, errs := runWith("run", "-json", "-link", s.Link())
+	require.Zero(t, status, errs)
+	var report struct {
+		Schema    int
+		Totals    struct{ Lost, Stranded int }
+		Mirroring json.RawMessage
+	}
+	require.NoError(t, json.Unmarshal([]byte(out), &report))
+	assert.Equal(t, 1, report.Schema)
+	assert.Equal(t, 3, report.Totals.Lost)
+	assert.Equal(t, 2, report.Totals.Stranded)
+	assert.JSONEq(t, `[{"name": "a-to-b", "tool": "mirror", "source": "A", "target": "B",
+		"stopped": true, "onlyInSource": 5, "onlyInTarget": 0, "twiceInTarget": 0, "lag": 0,
+		"strandedInSource": 2, "strandedInTarget": 0, "skipped": 0, "reread": 0,
+		"uncountedGroups": [], "clients": [
+			{"name": "app", "group": "", "cluster": "B", "running": true},
+			{"name": "billing-1", "group": "billing", "cluster": "A", "running": true}]}]`,
+		string(report.Mirroring))
+}

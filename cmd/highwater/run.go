@@ -37,8 +37,8 @@ follows the file's name.
   -variant V       lesson variant (default: the first)
   -until STOP      end at this stop
   -lang L          caption language, ru or en (default en)
-  -json            with a link to the sandbox, print its outcome, its events and the measured
-                   changes of "Run again with…" as JSON, instead of the trace
+  -json            with a link to the sandbox, print its outcome in numbers and words, its events
+                   and the measured changes of "Run again with…" as JSON, instead of the trace
 
 Exit status: 0 all expectations passed, 1 one failed, 2 invalid flags, names or lines.`
 
