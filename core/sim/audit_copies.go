@@ -36,6 +36,25 @@ func (s *step) noteCopies(e *event.Event, tp api.TP) {
 	}
 }
 
+// endsOf returns the partition that MirrorMaker 2 copies to one of its target's, and that one.
+func (s *step) endsOf(m *world.MirrorMaker, tp api.TP) (source, target audit.Place) {
+	source = audit.Place{Cluster: m.Ends[mirrormaker.Source], TP: tp}
+	name := m.Worker.Config.Original(s.w.Topics()[tp.Topic].Name)
+	source.Topic = s.w.Clusters[source.Cluster].Image().TopicIndex(name)
+	return source, audit.Place{Cluster: m.Ends[mirrormaker.Target], TP: tp}
+}
+
+// noteMakerTopic tells the audit of a topic that MirrorMaker 2 has asked for.
+func (s *step) noteMakerTopic(m *world.MirrorMaker, t *mirrormaker.Topic) {
+	topic := s.home().Image().TopicIndex(t.Name)
+	if s.uncounted || topic < 0 || s.topics()[topic].Internal() {
+		return
+	}
+	for n := range t.Partitions {
+		s.w.EditAudit().MakerAssigned(s.endsOf(m, api.TP{Topic: topic, Partition: n}))
+	}
+}
+
 // noteMakerRequest tells the audit which records of its source a request of MirrorMaker 2 carries.
 func (s *step) noteMakerRequest(client api.NodeID, message int64, r *api.Request) {
 	if s.uncounted || !client.IsMaker() || r.Kind != api.Produce {
@@ -49,13 +68,9 @@ func (s *step) noteMakerRequest(client api.NodeID, message int64, r *api.Request
 		if topic.Internal() || batch == nil {
 			continue
 		}
-		source := api.TP{Partition: part.TP.Partition,
-			Topic: s.w.Clusters[m.Ends[mirrormaker.Source]].Image().TopicIndex(
-				m.Worker.Config.Original(topic.Name))}
 		sent := audit.MakerBatch{Message: message, Maker: m.Name, Data: part.Data.Bytes,
-			Source: audit.Place{Cluster: m.Ends[mirrormaker.Source], TP: source},
-			Target: audit.Place{Cluster: m.Ends[mirrormaker.Target], TP: part.TP},
-			Retry:  batch.Attempts > 0}
+			Retry: batch.Attempts > 0}
+		sent.Source, sent.Target = s.endsOf(m, part.TP)
 		for _, x := range batch.Records {
 			sent.Origins = append(sent.Origins, originOf(m, client, int64(x.Send)))
 		}

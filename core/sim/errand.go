@@ -217,6 +217,7 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 		e.Answer = listTopics(s.home())
 	case *mirrormaker.CreateTopic:
 		s.createFor(m, b)
+		s.noteMakerTopic(m, &b.Topic)
 	case *mirrormaker.ListGroups:
 		e.Answer = &mirrormaker.Groups{Groups: s.groups()}
 	case *mirrormaker.FetchOffsets:

@@ -42,8 +42,8 @@ type MirrorCounts struct {
 	// Lag is OnlyInSource without what a running leader has not committed, and 0 after a stop.
 	Lag int64
 	// StrandedInSource is what a stopped mirror has left there, or what cannot follow the clients
-	// to the target. StrandedInTarget is what the clients have left there. Neither includes records
-	// that count as lost.
+	// to the target. StrandedInTarget is what the clients have left there. Both have only records
+	// that were reported as written, and do not count as lost.
 	StrandedInSource, StrandedInTarget int64
 	// Skipped and Reread count what groups have suffered so far, in either cluster.
 	Skipped, Reread int64
@@ -137,7 +137,7 @@ func (w *World) comparePartition(r *route, n int32, clients routeClients) Mirror
 	p.Obstacle = w.copyObstacle(r, &p, ahead.Passed)
 	switch {
 	case p.Obstacle.Reason == mirrorStopped:
-		p.StrandedInSource = ahead.Records - ahead.Lost
+		p.StrandedInSource = ahead.Promised
 	case w.leaderOf(source.Place) != 0:
 		p.Lag = ahead.Records - ahead.Uncommitted
 	default:
@@ -145,13 +145,13 @@ func (w *World) comparePartition(r *route, n int32, clients routeClients) Mirror
 	}
 	if p.Lag > 0 && p.Obstacle.Reason != "" && p.Obstacle.Reason != mirrorThrottled &&
 		clients.haveLeft(r.source) {
-		p.StrandedInSource = ahead.Records - ahead.Lost
+		p.StrandedInSource = ahead.Promised
 	}
 	for _, at := range []clusterTopic{r.target, r.own} {
 		extra := a.Surplus(w.side(at, n), source)
 		p.OnlyInTarget += extra.Records
 		if clients.haveLeft(at) && !r.returns {
-			p.StrandedInTarget += extra.Records - extra.Lost
+			p.StrandedInTarget += extra.Promised
 		}
 	}
 	return p

@@ -92,6 +92,9 @@ func (s *scene) lag() int64 {
 		for _, p := range m.Partitions {
 			if !m.MirrorMaker && m.Target == s.link.To &&
 				p.Target.TP == (api.TP{Topic: s.topic, Partition: s.part}) {
+				if s.link.Desired == mirror.Ended { // it is stopping
+					return p.OnlyInSource
+				}
 				return p.Lag
 			}
 		}

@@ -84,7 +84,8 @@ func (a *Audit) twins(here, there Place, x Origin) (list []Origin) {
 	a.pairs(here, there, func(own, other Range) {
 		if own.From <= x.Offset && x.Offset < own.To &&
 			(x.Epoch == own.Epoch || x.Epoch == log.UndefinedEpoch) {
-			list = append(list, Origin{Offset: other.From + x.Offset - own.From, Epoch: other.Epoch})
+			list = append(list,
+				Origin{Offset: other.From + x.Offset - own.From, Epoch: other.Epoch})
 		}
 	})
 	return list
@@ -136,6 +137,9 @@ type MakerBatch struct {
 	Retry bool
 }
 
+// MakerAssigned notes that MirrorMaker 2 copies one partition to another, though it may be empty.
+func (a *Audit) MakerAssigned(source, target Place) { a.route(source, target, true) }
+
 // MakerSent notes a batch that is on its way.
 func (a *Audit) MakerSent(b MakerBatch) { a.makerBatches = append(a.makerBatches, b) }
 
@@ -178,7 +182,7 @@ func (a *Audit) firstCopy(r *route, x Origin, l *log.Log) int64 {
 	return -1
 }
 
-// copies reports whether records have been copied from one partition to another.
+// copies reports whether one partition is copied to another, or has been.
 func (a *Audit) copies(source, target Place) bool {
 	return slices.ContainsFunc(a.routes,
 		func(r route) bool { return r.source == source && r.target == target })

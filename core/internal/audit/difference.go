@@ -17,9 +17,9 @@ type Side struct {
 // Surplus is the records that one log has and another lacks, without markers and aborted records.
 type Surplus struct {
 	Records int64
-	// Uncommitted of them are above the high watermark, and Lost ones count as lost in the other
-	// cluster.
-	Uncommitted, Lost int64
+	// Uncommitted of them are above the high watermark. Promised ones were reported as written, and
+	// do not count as lost.
+	Uncommitted, Promised int64
 	// Since is the timestamp of the first one.
 	Since api.Time
 	// Passed is set if MirrorMaker 2 has gone on behind the first one.
@@ -37,7 +37,7 @@ func (a *Audit) Surplus(here, there Side) (s Surplus) {
 	if len(gaps) == 0 {
 		return s
 	}
-	lost, txns := a.lostBy(there.Cluster, here), abortedIn(l)
+	promised, txns := a.promised(here), abortedIn(l)
 	for _, gap := range gaps {
 		for b := range batchesIn(l, gap.from, gap.to) {
 			n := recordsOf(b, gap.from, gap.to)
@@ -52,8 +52,8 @@ func (a *Audit) Surplus(here, there Side) (s Surplus) {
 			if b.BaseOffset >= l.HW {
 				s.Uncommitted += n
 			}
-			if lost.has(b.LastOffset()) {
-				s.Lost += n
+			if promised.has(b.LastOffset()) {
+				s.Promised += n
 			}
 		}
 	}
@@ -88,11 +88,12 @@ func union(parts []interval) (set offsetSet) {
 	return set
 }
 
-// lostBy returns the offsets of a log whose records count as lost in another cluster.
-func (a *Audit) lostBy(cluster int, here Side) offsetSet {
+// promised returns the offsets of a log whose records were reported as written, and are not lost.
+func (a *Audit) promised(here Side) offsetSet {
 	var parts []interval
-	for r := a.latestRun; r != nil && a.isMirrored(here.Topic); r = r.previous {
-		if r.Kind == Lost && r.Cluster == cluster && r.TP == here.TP {
+	for i := range a.written {
+		r := &a.written[i]
+		if r.TP == here.TP && (r.origin == here.Cluster || r.cluster == here.Cluster) {
 			parts = append(parts, interval{r.From, r.keptTo(here.Log)})
 		}
 	}
@@ -102,7 +103,7 @@ func (a *Audit) lostBy(cluster int, here Side) offsetSet {
 func (a *Audit) passed(source, target Place, offset int64) bool {
 	return slices.ContainsFunc(a.routes, func(r route) bool {
 		return r.translates && r.source == source && r.target == target &&
-			offset < r.latest.source.To
+			r.latest != nil && offset < r.latest.source.To
 	})
 }
 

@@ -119,8 +119,8 @@ func (s *offsetSet) add(from, to int64) (added int64) {
 }
 
 func (s offsetSet) has(offset int64) bool {
-	return slices.ContainsFunc(s,
-		func(x interval) bool { return x.from <= offset && offset < x.to })
+	i := sort.Search(len(s), func(i int) bool { return s[i].to > offset })
+	return i < len(s) && s[i].from <= offset
 }
 
 // gaps returns the offsets from one up to another that the set lacks.

@@ -37,7 +37,7 @@ func (w Words) differing(m *world.Mirroring) (sentences []string) {
 		add("outcome.diverged", "n", m.OnlyInSource, "other", m.OnlyInTarget)
 	case m.OnlyInTarget > 0:
 		add("outcome.only-in", "n", m.OnlyInTarget, "cluster", cluster.Letter(m.Target))
-	case m.StrandedInSource > 0:
+	case m.StrandedInSource > 0, m.Stopped && m.OnlyInSource > 0:
 		add("outcome.only-in", "n", m.OnlyInSource, "cluster", cluster.Letter(m.Source))
 	}
 	if o := m.StrandedBy; o.Reason != "" {

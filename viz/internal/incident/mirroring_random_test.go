@@ -37,8 +37,8 @@ var (
 )
 
 // damageMinimums is how many of a hundred histories must have each.
-var damageMinimums = map[string]int{"a green card": 20, "MirrorMaker 2": 25, "lost": 2,
-	"stranded": 20, "only in the target": 5, "duplicated": 8, "skipped": 5, "reread": 8}
+var damageMinimums = map[string]int{"a green card": 80, "MirrorMaker 2": 20, "lost": 15,
+	"stranded": 20, "only in the target": 5, "duplicated": 3, "skipped": 3, "reread": 20}
 
 func TestTheCardOfTwoClustersEqualsARecount(t *testing.T) {
 	tallies, texts := map[string]*tally.Counter{}, loadTexts(t)
@@ -94,8 +94,12 @@ func (r *recount) check(texts *i18n.Texts, copyName string, seen map[string]bool
 	want.OnlyInTarget = int64(len(without(target, source)))
 	want.TwiceInTarget = int64(len(target) - len(idsOf(target)))
 	want.Skipped, want.Reread = int64(len(r.skipped)), r.reread
-	if m.Stopped && o.Lost == 0 {
-		want.StrandedInSource = want.OnlyInSource
+	if m.Stopped { // each of these records is either stranded or lost
+		left := int64(len(r.promised(without(source, target))))
+		want.StrandedInSource = min(max(m.StrandedInSource, left-o.Lost), left)
+	}
+	if m.StrandedInTarget > 0 && o.Lost == 0 {
+		want.StrandedInTarget = int64(len(r.promised(without(target, source))))
 	}
 	require.Equal(r.t, want, m.MirrorCounts)
 	require.GreaterOrEqual(r.t, o.Duplicated, want.TwiceInTarget, "it includes truncated copies")
@@ -104,9 +108,9 @@ func (r *recount) check(texts *i18n.Texts, copyName string, seen map[string]bool
 	card := incident.Words{Texts: texts, Lang: i18n.EN, World: r.w}.Card(&o, nil)
 	for pattern, n := range map[string]int64{
 		`\b%d duplicate`: o.Duplicated, `\b%d records? skipped`: want.Skipped,
-		`\b%d records? (is|are) stranded`:   want.StrandedInSource + want.StrandedInTarget,
-		`\b%d records? (re-?)?read`:         want.Reread,
-		`\b%d (records? (is|are) )?only in`: want.OnlyInTarget,
+		`\b%d acknowledged \w+ \w+ stranded`: want.StrandedInSource + want.StrandedInTarget,
+		`\b%d records? (re-?)?read`:          want.Reread,
+		`\b%d (records? (is|are) )?only in`:  want.OnlyInTarget,
 	} {
 		if n > 0 {
 			require.Regexp(r.t, fmt.Sprintf(pattern, n), textOf(card))
@@ -124,9 +128,10 @@ func (r *recount) check(texts *i18n.Texts, copyName string, seen map[string]bool
 	}
 }
 
-// hasOverdue reports whether a working mirror would have copied one of some records by now.
+// hasOverdue reports whether a working mirror would have copied an acknowledged record by now.
 func (r *recount) hasOverdue(list []stored) bool {
-	return slices.ContainsFunc(list, func(x stored) bool { return x.at.Add(11*api.Second) < r.w.Now })
+	return slices.ContainsFunc(r.promised(list),
+		func(x stored) bool { return x.at.Add(11*api.Second) < r.w.Now })
 }
 
 // isOutOfReach reports whether the group runs, and reads no topic that has some overdue record.

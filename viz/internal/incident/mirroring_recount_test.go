@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/record"
@@ -27,9 +28,10 @@ type recount struct {
 	t require.TestingT
 	w *world.World
 	// received has where the group got each record.
-	received map[string][]position
-	skipped  map[string]bool
-	reread   int64
+	received     map[string][]position
+	skipped      map[string]bool
+	reread       int64
+	acknowledged []stored
 }
 
 type position struct {
@@ -68,28 +70,37 @@ func (r *recount) decode(l *log.Log, from, to int64) (list []stored) {
 	return slices.DeleteFunc(list, func(x stored) bool { return x.aborted })
 }
 
-// topic returns the records of a topic's leaders, or of the longest logs of offline partitions.
+// logOf is the leader's log, or the longest one of an offline partition.
+func logOf(c *world.Cluster, topic, partition int32) *log.Log {
+	if leader := c.LeaderReplica(topic, partition); leader != nil {
+		return leader.Log
+	}
+	l := &log.Log{}
+	for _, b := range c.Brokers {
+		if x := b.Replica(topic, partition); x != nil && x.Log.EndOffset > l.EndOffset {
+			l = x.Log
+		}
+	}
+	return l
+}
+
 func (r *recount) topic(cluster int, name string) (list []stored) {
 	c := &r.w.Clusters[cluster]
 	topic := c.Image().TopicIndex(name)
 	for n := int32(0); c.Partition(topic, n) != nil; n++ {
-		l := &log.Log{}
-		for _, b := range c.Brokers {
-			if x := b.Replica(topic, n); x != nil && x.Log.EndOffset > l.EndOffset {
-				l = x.Log
-			}
-		}
-		if leader := c.LeaderReplica(topic, n); leader != nil {
-			l = leader.Log
-		}
+		l := logOf(c, topic, n)
 		list = append(list, r.decode(l, 0, l.EndOffset)...)
 	}
 	return list
 }
 
-// observe follows the group, which began at the start of the topic.
+// observe follows the producer, and the group, which began at the start of the topic.
 func (r *recount) observe(step event.Step) {
 	for _, e := range step.Events {
+		if e.Kind == event.SendDone && e.Code == errcode.None {
+			l := logOf(r.w.Of(e.Node), e.Topic, e.Part)
+			r.acknowledged = append(r.acknowledged, r.decode(l, e.B, e.B+1)...)
+		}
 		if e.Kind != event.MemberFetched && e.Kind != event.PositionReset {
 			continue
 		}
@@ -130,4 +141,8 @@ func idsOf(list []stored) map[string]bool {
 func without(list, others []stored) []stored {
 	known := idsOf(others)
 	return slices.DeleteFunc(slices.Clone(list), func(x stored) bool { return known[x.id] })
+}
+
+func (r *recount) promised(list []stored) []stored {
+	return without(list, without(list, r.acknowledged))
 }

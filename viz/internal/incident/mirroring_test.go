@@ -82,13 +82,19 @@ var twoClusters = []struct {
 	tone, says, advice string
 }{
 	{name: "a healthy mirror", commands: mirrored + three, tone: "good"},
-	{name: "the source dies", commands: mirrored + "network cut 1 2; " + three + "outage begin on=1; ",
-		counts: world.MirrorCounts{OnlyInSource: 3, Lag: 3},
-		tone:   "warn", says: "fail over to cluster B, which lacks 3 records", advice: "fail-over"},
+	{name: "the source dies",
+		commands: mirrored + "network cut 1 2; " + three + "outage begin on=1; ",
+		counts:   world.MirrorCounts{OnlyInSource: 3, Lag: 3},
+		tone:     "warn", says: "fail over to cluster B, which lacks 3 records", advice: "fail-over"},
 	{name: "lost records are not stranded too",
 		commands: mirrored + "network cut 1 2; " + three + "mirror a-to-b stop; ",
 		counts:   world.MirrorCounts{OnlyInSource: 3},
 		tone:     "bad", says: "3 records lost", advice: "drain-mirror"},
+	{name: "nor are those that were never acknowledged",
+		commands: mirrored + "network cut 1 2; " + three +
+			"drop-response p; send p t; wait 1s; crash p; mirror a-to-b stop; ",
+		counts: world.MirrorCounts{OnlyInSource: 4},
+		tone:   "bad", says: "4 records are only in cluster A", advice: "drain-mirror"},
 	{name: "a planned move", commands: failedOver + "restart p on=2; " + three,
 		counts: world.MirrorCounts{OnlyInTarget: 3},
 		tone:   "good", says: "3 records are only in cluster B"},
@@ -97,13 +103,14 @@ var twoClusters = []struct {
 		tone:   "warn", says: "Clients in A: `p`. Clients in B: `c`.", advice: "move-together"},
 	{name: "the mirror is deleted as well", commands: failedOver + "mirror a-to-b delete; " + three,
 		counts: world.MirrorCounts{OnlyInSource: 3, StrandedInSource: 3},
-		tone:   "warn", says: "3 records are stranded", advice: "move-together"},
+		tone:   "warn", says: "3 acknowledged records are stranded", advice: "move-together"},
 	{name: "a return without a reverse mirror",
 		commands: failedOver + "restart p on=2; " + three +
 			"restart p on=1; restart c on=1; produce p t; ",
 		counts: world.MirrorCounts{OnlyInSource: 1, OnlyInTarget: 3, StrandedInSource: 1,
 			StrandedInTarget: 3},
-		tone: "warn", says: "diverged: 1 record is only in A, and 3 only in B", advice: "copy-back"},
+		tone: "warn", says: "diverged: 1 record is only in A, and 3 only in B",
+		advice: "copy-back"},
 	{name: "a return with one", tone: "good",
 		commands: failedOver + "restart p on=2; " + three +
 			"mirror b-to-a create from=2 on=1 groups=(g); mirror b-to-a start topics=(t); " +
@@ -124,14 +131,21 @@ var twoClusters = []struct {
 	{name: "a group moves without offsets", commands: copied + "close c; " + three + toCopy + "; ",
 		counts: world.MirrorCounts{Skipped: 3},
 		tone:   "bad", says: "3 records skipped", advice: "sync-groups"},
+	{name: "a group moves to a partition of which nothing was copied",
+		commands: "cluster brokers=1; topic t; consumer c t group=g; cluster brokers=1; " +
+			"mirrormaker mm from=1 on=2 topics=(t); wait 6s; producer p on=2; " +
+			"produce p A.t count=2; close c; " + toCopy + "; ",
+		counts: world.MirrorCounts{OnlyInTarget: 2, Skipped: 2},
+		tone:   "bad", advice: "sync-groups"},
 	{name: "a group starts over", commands: copied + "close c; " + toCopy +
 		" auto.offset.reset=earliest; ",
 		counts: world.MirrorCounts{Reread: 5}, tone: "warn", advice: "sync-groups"},
 	{name: "a group returns after what it read in the copy has expired", tone: "good",
 		commands: copied + "close c; " + toCopy + "; wait 6s; " + three +
 			"alter t retention.ms=1000; wait 40s; close d; restart c; "},
-	{name: "a group overlooks the copy", commands: copied + "topic t on=2; restart c on=2; " + three,
-		tone: "warn", says: "What it misses there is not counted", advice: "read-both"},
+	{name: "a group overlooks the copy",
+		commands: copied + "topic t on=2; restart c on=2; " + three,
+		tone:     "warn", says: "What it misses there is not counted", advice: "read-both"},
 }
 
 func TestTheCardAndTheAdviceFollowBothClusters(t *testing.T) {
