@@ -114,3 +114,19 @@ func TestRunPrintsTheNumbersOfTwoClusters(t *testing.T) {
 			{"name": "billing-1", "group": "billing", "cluster": "A", "running": true}]}]`,
 		string(report.Mirroring))
 }
+
+// Release 1ce5c472 made this link. It copied a backlog of 20 records in one step of a long wait.
+func TestAReleasedLinkWithAThrottledMirrorKeepsItsWaits(t *testing.T) {
+	const link = "#lesson=pause-resume&variant=pause&j=alJLPquM8DMX3fgpB-eBe-Fr8t51Z-GHcRG3NTewg" +
+		"OS3dzLMPaZxCc8sMsxKRdeLzO9Ylni-3UJBAQ4fMOfkhjIxbQh57hGugGFKZm0JC0408TR8pfyGxN9" +
+		"CFgqm5e9Uz9JEo0-6KxDEnr4T6V4GGkofYQKYWiYFw6GIT2BthYKDcjg0S8CUP0MV0Rtr17KWwy9l8" +
+		"9BQ3mVr2HxvlE97-h42u1dRqp_oJeEW6e8XCVUMQtiVvj9AQhoJwotx7BTl5LfarES6Bymya_cd886" +
+		"c4wC3EAo7hSBFPQh1Wskee32Tqx6zTi06rV-rt8eHiBV7rF_pp5Bu_lA9Soc1fknI1mf0qGW1nZ-rp" +
+		"bJ1VXZg1kt6vojAampxO8TwSzjB1Cepbl5jTrlwol9Jhu6NQ0CsphXlvvcljKt7CKRIXf4AvvPvNfy" +
+		"1cQzfiBLEwSNmzMAvG9LUYcnPPLA0r3z2WsAp-PQZ_9izsMw9h3R-Maflyv92_TU3YQ_23m6acqWsg" +
+		"Wbi3uy2cqwJtexZ7ueyN-B0AAP__&own=20&v=6&at=61&after=30~0s"
+	status, out, errs := runWith("run", "-link", link)
+	require.Zero(t, status, errs)
+	assert.Contains(t, out, "@43s377ms wait 20s")
+	assert.Contains(t, out, "@45s405ms wait 2s")
+}

@@ -19,6 +19,7 @@ func (s *Session) restoreHistory(j trace.Journal, keys map[string]string,
 	}
 	j = withLinkedBrokers(s.withLessonNames(j), keys["brokers"], report)
 	s.renumber(&j, keys)
+	s.finishThrottledCommands(&j, keys)
 	shared := player.CommonPrefix(s.run().Timeline.Journal().Lines, j.Lines, player.SameEntry)
 	ownFrom, _ := ownEntries(j, keys)
 	if ownFrom <= shared || s.replayOtherVersion(j.Lines[:ownFrom], report) {

@@ -3,6 +3,7 @@ package app
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"highwater/core/trace"
 	"highwater/viz/internal/player"
@@ -46,5 +47,25 @@ func (s *Session) renumber(j *trace.Journal, keys map[string]string) {
 		default:
 			keys[key] = itoa(moved(step))
 		}
+	}
+}
+
+// firstWithFullThrottle is the first version in which a throttled mirror keeps to its rate.
+const firstWithFullThrottle = 7
+
+// finishThrottledCommands lets each of the reader's commands run to its end, once an older link has
+// throttled a mirror. Copying now takes more steps, so the link's numbers would cut waits short.
+func (s *Session) finishThrottledCommands(j *trace.Journal, keys map[string]string) {
+	throttle := slices.IndexFunc(j.Lines, func(e trace.Entry) bool {
+		return strings.Contains(e.Text, "mirror.replication.throttled.rate=")
+	})
+	version, _ := strconv.Atoi(keys["v"]) // the oldest links have none
+	if throttle < 0 || version >= firstWithFullThrottle || s.run().Live() {
+		return // the steps of a running clock do not depend on what happens in them
+	}
+	ownFrom, _ := ownEntries(*j, keys)
+	shared := player.CommonPrefix(s.run().Timeline.Journal().Lines, j.Lines, player.SameEntry)
+	for i := max(throttle, ownFrom, shared) + 1; i < len(j.Lines); i++ {
+		j.Lines[i].At = trace.StepsMax
 	}
 }
