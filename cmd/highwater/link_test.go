@@ -86,3 +86,47 @@ func TestRunPrintsASandboxsFinishedAdviceAsJSON(t *testing.T) {
 		assert.Contains(t, errs, "-json needs")
 	}
 }
+
+func TestRunPrintsTheNumbersOfTwoClusters(t *testing.T) {
+	s, err := newSession("sandbox", app.Canvas)
+	require.NoError(t, err)
+	for _, command := range []string{"variant mirroring", "traffic app orders stop", "wait 10s",
+		"network cut 1 2", "produce app orders count=3", "mirror a-to-b stop", "wait 10s",
+		"produce app orders count=2", "restart app on=2", "wait 5s", "pause"} {
+		require.NoError(t, s.Do(command))
+	}
+	status, out, errs := runWith("run", "-json", "-link", s.Link())
+	require.Zero(t, status, errs)
+	var report struct {
+		Schema    int
+		Totals    struct{ Lost, Stranded int }
+		Mirroring json.RawMessage
+	}
+	require.NoError(t, json.Unmarshal([]byte(out), &report))
+	assert.Equal(t, 1, report.Schema)
+	assert.Equal(t, 3, report.Totals.Lost)
+	assert.Equal(t, 2, report.Totals.Stranded)
+	assert.JSONEq(t, `[{"name": "a-to-b", "tool": "mirror", "source": "A", "target": "B",
+		"stopped": true, "onlyInSource": 5, "onlyInTarget": 0, "twiceInTarget": 0, "lag": 0,
+		"strandedInSource": 2, "strandedInTarget": 0, "skipped": 0, "reread": 0,
+		"uncountedGroups": [], "clients": [
+			{"name": "app", "group": "", "cluster": "B", "running": true},
+			{"name": "billing-1", "group": "billing", "cluster": "A", "running": true}]}]`,
+		string(report.Mirroring))
+}
+
+// Release 1ce5c472 made this link. It copied a backlog of 20 records in one step of a long wait.
+func TestAReleasedLinkWithAThrottledMirrorKeepsItsWaits(t *testing.T) {
+	const link = "#lesson=pause-resume&variant=pause&j=alJLPquM8DMX3fgpB-eBe-Fr8t51Z-GHcRG3NTewg" +
+		"OS3dzLMPaZxCc8sMsxKRdeLzO9Ylni-3UJBAQ4fMOfkhjIxbQh57hGugGFKZm0JC0408TR8pfyGxN9" +
+		"CFgqm5e9Uz9JEo0-6KxDEnr4T6V4GGkofYQKYWiYFw6GIT2BthYKDcjg0S8CUP0MV0Rtr17KWwy9l8" +
+		"9BQ3mVr2HxvlE97-h42u1dRqp_oJeEW6e8XCVUMQtiVvj9AQhoJwotx7BTl5LfarES6Bymya_cd886" +
+		"c4wC3EAo7hSBFPQh1Wskee32Tqx6zTi06rV-rt8eHiBV7rF_pp5Bu_lA9Soc1fknI1mf0qGW1nZ-rp" +
+		"bJ1VXZg1kt6vojAampxO8TwSzjB1Cepbl5jTrlwol9Jhu6NQ0CsphXlvvcljKt7CKRIXf4AvvPvNfy" +
+		"1cQzfiBLEwSNmzMAvG9LUYcnPPLA0r3z2WsAp-PQZ_9izsMw9h3R-Maflyv92_TU3YQ_23m6acqWsg" +
+		"Wbi3uy2cqwJtexZ7ueyN-B0AAP__&own=20&v=6&at=61&after=30~0s"
+	status, out, errs := runWith("run", "-link", link)
+	require.Zero(t, status, errs)
+	assert.Contains(t, out, "@43s377ms wait 20s")
+	assert.Contains(t, out, "@45s405ms wait 2s")
+}

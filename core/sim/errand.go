@@ -217,6 +217,7 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 		e.Answer = listTopics(s.home())
 	case *mirrormaker.CreateTopic:
 		s.createFor(m, b)
+		s.noteMakerTopic(m, &b.Topic)
 	case *mirrormaker.ListGroups:
 		e.Answer = &mirrormaker.Groups{Groups: s.groups()}
 	case *mirrormaker.FetchOffsets:
@@ -246,9 +247,10 @@ func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch) *mirrormaker
 				got.AtEnd = false
 				return false
 			}
+			epoch, _ := l.Epochs.EpochAt(r.Offset)
 			got.Records = append(got.Records, mirrormaker.Record{Partition: from.Partition,
 				Offset: r.Offset, Timestamp: r.Timestamp, Key: bytes.Clone(r.Key),
-				Value: bytes.Clone(r.Value)})
+				Value: bytes.Clone(r.Value), LeaderEpoch: epoch})
 			return true
 		}
 		got.Next[i].Offset = world.Poll(l, b.ReadCommitted, from.Offset, take)
