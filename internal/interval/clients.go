@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/core/world"
 )
 
 func (h history) absences(name Name) []Interval {
@@ -23,6 +24,10 @@ func (h history) committedOffsets(name Name) []Interval {
 			return e.Kind == event.OffsetExpired && e.Group == c.Group
 		},
 		config: "offsets.retention.minutes"})
+}
+
+func readOffsetsRetention(v *Interval, w *world.World) {
+	v.Configured = w.Clusters[v.start.Peer.Cluster()].Config.OffsetsRetention()
 }
 
 func (h history) fetchesRecords(name Name) match {
@@ -43,6 +48,16 @@ func (h history) autoCommits(name Name) []Interval {
 	return h.pair(pairing{starts: h.fetchesRecords(name), ends: h.at(name, event.OffsetCommitted),
 		cancels: h.exits(name), config: "auto.commit.interval.ms"})
 }
+
+func readCommitInterval(v *Interval, w *world.World) {
+	for i := range w.Members {
+		if m := &w.Members[i]; m.ID == v.Node {
+			v.Configured = m.Config.CommitInterval
+		}
+	}
+}
+
+func readMemberSession(v *Interval, w *world.World) { v.readDeadline(w, world.SessionTimeout) }
 
 func (h history) sessions(name Name) []Interval {
 	return h.pair(pairing{starts: h.exits(name), ends: h.at(name, event.MemberLeft),
@@ -113,7 +128,7 @@ func (h history) requestTimeouts(name Name) (all []Interval) {
 	timeout := api.Span(p.Client.Config.RequestTimeoutMS) * api.Millisecond
 	for _, r := range h.produceRequests(name) {
 		all = append(all, Interval{Node: p.ID, From: r.From, Config: "request.timeout.ms",
-			To: Moment{r.From.At.Add(timeout), r.From.Step}})
+			Configured: timeout, To: Moment{r.From.At.Add(timeout), r.From.Step}})
 	}
 	return all
 }
@@ -145,7 +160,7 @@ func (h history) remoteReads(name Name) (all []Interval) {
 func (h history) remoteWaits(name Name) (all []Interval) {
 	h.remoteRequests(name, func(from Moment, _, limit api.Span) {
 		all = append(all, Interval{From: from, To: Moment{from.At.Add(limit), from.Step},
-			Config: "remote.fetch.max.wait.ms"})
+			Config: "remote.fetch.max.wait.ms", Configured: limit})
 	})
 	return all
 }

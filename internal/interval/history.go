@@ -19,13 +19,12 @@ type history struct {
 
 // events yields every event, except those of internal topics.
 func (h history) events() iter.Seq2[Moment, *event.Event] {
-	topics := h.world.Topics()
 	return func(yield func(Moment, *event.Event) bool) {
 		for n := 1; n <= h.trace.Len(); n++ {
 			step := h.trace.Step(n)
 			for i := range step.Events {
 				e, at := &step.Events[i], step.At
-				if e.Topic >= 0 && int(e.Topic) < len(topics) && topics[e.Topic].Internal() {
+				if h.isInternal(e) {
 					continue
 				}
 				if e.Kind == event.Appended || e.Kind == event.BrokerDown {
@@ -37,6 +36,11 @@ func (h history) events() iter.Seq2[Moment, *event.Event] {
 			}
 		}
 	}
+}
+
+func (h history) isInternal(e *event.Event) bool {
+	topics := h.world.Topics()
+	return e.Topic >= 0 && int(e.Topic) < len(topics) && topics[e.Topic].Internal()
 }
 
 // waits has the time from the previous stop to this one.
@@ -101,32 +105,34 @@ type pairing struct {
 	config  string
 }
 
+// note applies an event to an open interval, and reports whether that is over.
+func (p *pairing) note(v *Interval, moment Moment, e *event.Event) bool {
+	if p.perNode && v.Node != e.Node {
+		return false
+	}
+	starts := p.starts(e)
+	if p.marks != nil && !starts && p.marks(e) {
+		v.Marks = append(v.Marks, moment)
+	}
+	switch {
+	case p.ends(e):
+		v.To = moment
+	case starts, p.cancels != nil && p.cancels(e):
+		v.Cancelled = moment
+	default:
+		return false
+	}
+	return true
+}
+
 func (h history) pair(p pairing) (all []Interval) {
 	var open []int
 	for moment, e := range h.events() {
-		starts := p.starts(e)
-		open = slices.DeleteFunc(open, func(i int) bool {
-			v := &all[i]
-			if p.perNode && v.Node != e.Node {
-				return false
-			}
-			if p.marks != nil && !starts && p.marks(e) {
-				v.Marks = append(v.Marks, moment)
-			}
-			switch {
-			case p.ends(e):
-				v.To = moment
-			case starts, p.cancels != nil && p.cancels(e):
-				v.Cancelled = moment
-			default:
-				return false
-			}
-			return true
-		})
-		if starts {
+		open = slices.DeleteFunc(open, func(i int) bool { return p.note(&all[i], moment, e) })
+		if p.starts(e) {
 			open = append(open, len(all))
 			all = append(all, Interval{Node: e.Node, From: moment, Config: p.config,
-				Stalled: e.Kind == event.BrokerPaused})
+				Stalled: e.Kind == event.BrokerPaused, pairing: &p, start: e})
 		}
 	}
 	return all

@@ -12,6 +12,7 @@ import (
 type Trace interface {
 	Len() int
 	Step(n int) event.Step
+	World(n int) *world.World
 }
 
 // Moment is a time, and the step from which it is known. That step can come long before the time.
@@ -27,20 +28,28 @@ func (m Moment) Known(step int) bool { return m.Step > 0 && m.Step <= step }
 type Interval struct {
 	Kind Kind
 	Node api.NodeID
-	// From is zero if the interval does not begin, and To if the trace has no end for it.
+	// From is zero if the interval does not begin, and To if no event or timer ends it.
 	From, To Moment
 	// Cancelled is when it ceased to matter, without reaching its end.
 	Cancelled Moment
-	// Marks are moments within it: failed attempts, or the pass that set a delete horizon.
-	// MarksMax is how many attempts are allowed.
+	// AtStop is the time of the stop that was asked about.
+	AtStop Moment
+	// Marks are the failed attempts within it, and MarksMax is how many are allowed.
 	Marks    []Moment
 	MarksMax int64
 	// Config is the setting that determines the length, and Configured its value, if it is a time.
 	Config     string
 	Configured api.Span
+	// Timer is when Configured begins to count, in a limit of two parts. It is zero in others.
+	Timer Moment
+	// Postponed says that compaction had passed the record before, without starting its timer.
+	Postponed bool
 	// Stalled says that an offline broker's process is only suspended, and Marker that the record
 	// is a transaction marker and not a tombstone.
 	Stalled, Marker bool
+
+	pairing *pairing     // the events that delimit it; may be nil
+	start   *event.Event // the event that began it; may be nil
 }
 
 // Length is the time from its start to its end, if it has both.
@@ -76,6 +85,8 @@ func Find(trace Trace, q Query) []Interval {
 			found[i] = latest(all, q.Stop)
 		}
 		found[i].Kind = name.Kind
+		found[i].AtStop = Moment{At: q.World.Now, Step: q.Stop}
+		h.complete(&found[i])
 	}
 	return found
 }
@@ -98,20 +109,4 @@ func nearest(all []Interval, at api.Time) Interval {
 		}
 	}
 	return best
-}
-
-// Foresee completes a limit that its own run never reached, from another run that did. It reports
-// whether it could.
-func (v *Interval) Foresee(other *Interval) bool {
-	length, ended := other.Length()
-	if !ended || v.From.Step == 0 || v.To.Step > 0 || !v.Kind.Foreseeable() {
-		return false
-	}
-	const never = 1 << 30 // a step that no trace has
-	v.To = Moment{At: v.From.At.Add(length), Step: never}
-	v.Marks = slices.Clone(v.Marks)
-	for _, m := range other.Marks[min(len(v.Marks), len(other.Marks)):] {
-		v.Marks = append(v.Marks, Moment{At: v.From.At + m.At - other.From.At, Step: never})
-	}
-	return true
 }

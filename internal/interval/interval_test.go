@@ -11,7 +11,9 @@ import (
 
 	"highwater/assets"
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/core/lesson"
+	"highwater/core/trace"
 	"highwater/internal/interval"
 )
 
@@ -51,7 +53,9 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 		{"in-sync-is-safe/caught", "pause=15s", "offline:b3 fencing:b3", api.Second,
 			[]int64{16, 8}},
 		{"in-sync-is-safe/caught", "pause=1s", "offline:b3 fencing:b3", api.Second,
-			[]int64{2, open}},
+			[]int64{2, 8}},
+		{"in-sync-is-safe/caught", "pause=4s", "until-cleaner:b3", api.Second, []int64{4}},
+		{"deleted-comes-back/back", "outage=2d", "fencing:b3", api.Second, []int64{0}},
 		{"lost-response/retry", "delay=35s", "response:shop request-timeout:shop", api.Second,
 			[]int64{35, 30}},
 		{"lost-response/retry", "delay=365d", "response:shop", api.Second, []int64{open}},
@@ -63,7 +67,8 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 		{"tiers/price", "latency=600ms", "remote-read:report remote-wait:report",
 			100 * api.Millisecond, []int64{6, 5}},
 		{"when-it-fails/waits", "outage=1h", "offline:b1 retries", api.Minute, []int64{60, 46}},
-		{"rolling/closed", "type=CreateTime", "segment roll", api.Minute, []int64{300, 30}},
+		// Both begin as a burst of 2 s ends, but segment.ms counts from its first timestamp.
+		{"rolling/closed", "type=CreateTime", "segment roll", api.Minute, []int64{300, 29}},
 		{"migration/read", "patience=1m", "cutover mirroring offset-sync", api.Second,
 			[]int64{60, 0, 55}},
 	} {
@@ -84,18 +89,71 @@ func TestAMarkerIsToldFromATombstone(t *testing.T) {
 	assert.Equal(t, []bool{true, false}, []bool{found[0].Marker, found[1].Marker})
 }
 
-func TestALimitThatWasNotReachedIsTakenFromAnotherRun(t *testing.T) {
-	short := find(t, "when-it-fails/waits", "outage=5m", "retries")[0]
-	long := find(t, "when-it-fails/waits", "outage=2h", "retries")[0]
-	made := len(short.Marks)
-	require.Less(t, made, 20)
-	require.True(t, short.Foresee(&long))
-	want, _ := long.Length()
-	got, _ := short.Length()
-	assert.Equal(t, want, got)
-	assert.Len(t, short.Marks, 20)
-	assert.False(t, short.Marks[made].Known(100_000), "a foreseen attempt is never made")
-	assert.False(t, long.Foresee(&short), "it has an end of its own")
+func TestAnUnreachedLimitEndsWhereALongerRunReachesIt(t *testing.T) {
+	for _, c := range []struct{ place, item, short, long string }{
+		{"when-it-fails/waits", "retries", "outage=5m", "outage=2h"},
+		{"when-it-fails/waits", "retries", "outage=45m", "outage=2h"},
+		{"in-sync-is-safe/caught", "fencing:b3", "pause=1s", "pause=30s"},
+		{"consumer-groups/reread", "auto-commit:billing-2", "uptime=0s", "uptime=5s"},
+		{"migration/read", "mirroring", "patience=1ms", "patience=1m"},
+		{"migration/read", "offset-sync", "patience=1s", "patience=1m"},
+	} {
+		short, long := find(t, c.place, c.short, c.item)[0], find(t, c.place, c.long, c.item)[0]
+		require.False(t, short.To.Known(short.AtStop.Step), c.item)
+		require.True(t, long.To.Known(long.AtStop.Step), c.item)
+		assert.Equal(t, long.To.At, short.To.At, c.item)
+		require.Len(t, short.Marks, len(long.Marks), c.item)
+		if n := len(short.Marks); n > 0 {
+			assert.False(t, short.Marks[n-1].Known(100_000), "a foreseen attempt is never made")
+		}
+	}
+}
+
+func TestARetentionTimerStartsAtTheCleanersPass(t *testing.T) {
+	for _, c := range []struct {
+		place, setting, item string
+		wait, retention      api.Span
+		postponed            bool
+	}{
+		{"deleted-comes-back/back", "outage=2d", "horizon:2", api.Hour, api.Day, false},
+		{"deleted-comes-back/back", "retain=259200000", "horizon", api.Hour, 3 * api.Day, false},
+		{"stuck-lso/stuck", "outage=2d", "horizon:2", 2 * api.Hour, api.Day, true},
+	} {
+		v := find(t, c.place, c.setting, c.item)[0]
+		assert.InDelta(t, int64(c.wait), int64(v.Timer.At-v.From.At), float64(2*api.Minute), c)
+		assert.Equal(t, c.retention, v.Configured, c)
+		assert.Equal(t, v.Timer.At.Add(c.retention), v.To.At, c)
+		assert.Equal(t, c.postponed, v.Postponed, c)
+	}
+}
+
+func TestTheLimitThatBeginsNearestIsRaced(t *testing.T) {
+	timeline := trace.Empty(trace.Journal{})
+	player := trace.NewPlayer(timeline, 0)
+	require.NoError(t, player.Do("cluster brokers=3", 100))
+	brokers := []string{"b1", "b2", "b3"}
+	for _, b := range brokers {
+		for _, command := range []string{"suspend " + b, "wait 2s", "resume " + b, "wait 1m"} {
+			require.NoError(t, player.Do(command, 100))
+		}
+	}
+	for _, b := range brokers {
+		names := []interval.Name{{Kind: interval.Offline, Of: b}, {Kind: interval.Fencing}}
+		found := interval.Find(player.Timeline(),
+			interval.Query{Names: names, Stop: player.Len(), World: player.World()})
+		assert.Equal(t, b, found[1].Node.String())
+	}
+}
+
+func TestADeletionFollowsOnlyItsReplica(t *testing.T) {
+	for replica, want := range map[api.NodeID]int{0: 1, 1: 1, 2: 2, 3: 0} {
+		d := interval.Deletion{Replica: replica, Offset: 5}
+		for step, broker := range []api.NodeID{1, 2} {
+			d.Note(interval.Moment{Step: step + 1},
+				&event.Event{Kind: event.RecordRemoved, Node: broker, From: 5, To: 5})
+		}
+		assert.Equal(t, want, d.Removed.Step, replica)
+	}
 }
 
 func TestWrongItemsAreNamed(t *testing.T) {

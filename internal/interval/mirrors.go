@@ -11,9 +11,9 @@ func isMirrorFetch(e *event.Event) bool {
 	return e.Kind == event.Fetched && e.Node.Cluster() != e.Peer.Cluster()
 }
 
-func stopsMirror(e *event.Event) bool {
-	return e.Kind == event.MirrorAsked && e.To == int64(mirror.Ended)
-}
+// stopsMirror is when the end of the copy is recorded. Records can still arrive just after an
+// operator asks for the stop.
+func stopsMirror(e *event.Event) bool { return e.Kind == event.MirrorEnds }
 
 func isClientWrite(e *event.Event) bool { return e.Kind == event.Appended && e.Peer.IsClient() }
 

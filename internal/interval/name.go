@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"highwater/core/world"
 )
 
 // Kind is a kind of interval, as time= spells it.
@@ -32,6 +34,7 @@ const (
 	Segment        Kind = "segment"
 	Roll           Kind = "roll"
 	Wait           Kind = "wait"
+	UntilCleaner   Kind = "until-cleaner"
 )
 
 // Argument is what follows a kind's colon.
@@ -61,22 +64,25 @@ type rule struct {
 	// foreseeable says that a timer fixes the end from the start.
 	foreseeable bool
 	find        func(history, Name) []Interval
+	// readSetting, which may be nil, gets the world at the start of an interval.
+	readSetting func(*Interval, *world.World)
 }
 
 func rules() []rule {
 	return []rule{
 		{kind: Offline, argument: BrokerArgument, find: history.outages},
 		{kind: Fencing, argument: BrokerArgument, role: deadline, foreseeable: true,
-			find: history.fencings},
+			find: history.fencings, readSetting: readBrokerSession},
 		{kind: Tombstone, argument: OffsetArgument, role: deadline, find: history.tombstones},
 		{kind: Horizon, argument: OffsetArgument, role: deadline, find: history.horizons},
 		{kind: Away, argument: ClientArgument, find: history.absences},
 		{kind: Offsets, argument: ClientArgument, role: deadline, foreseeable: true,
-			find: history.committedOffsets},
+			find: history.committedOffsets, readSetting: readOffsetsRetention},
 		{kind: Running, argument: ClientArgument, find: history.runsAfterRead},
 		{kind: AutoCommit, argument: ClientArgument, role: awaited, foreseeable: true,
-			find: history.autoCommits},
-		{kind: Session, argument: ClientArgument, foreseeable: true, find: history.sessions},
+			find: history.autoCommits, readSetting: readCommitInterval},
+		{kind: Session, argument: ClientArgument, foreseeable: true, find: history.sessions,
+			readSetting: readMemberSession},
 		{kind: Response, argument: ClientArgument, find: history.responses},
 		{kind: RequestTimeout, argument: ClientArgument, role: deadline, foreseeable: true,
 			find: history.requestTimeouts},
@@ -88,8 +94,10 @@ func rules() []rule {
 		{kind: Mirroring, role: awaited, foreseeable: true, find: history.mirrorings},
 		{kind: OffsetSync, role: awaited, foreseeable: true, find: history.offsetSyncs},
 		{kind: Segment, find: history.activeSegments},
-		{kind: Roll, role: deadline, foreseeable: true, find: history.rollTimes},
+		{kind: Roll, role: deadline, foreseeable: true, find: history.activeSegments,
+			readSetting: readAgeLimit},
 		{kind: Wait, find: history.waits},
+		{kind: UntilCleaner, argument: BrokerArgument, find: history.outagesUntilCleaner},
 	}
 }
 

@@ -3,6 +3,7 @@ package interval
 import (
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/world"
 )
 
 // activeSegments last from the first write to a segment of the first log that is written until its
@@ -19,7 +20,7 @@ func (h history) activeSegments(Name) (all []Interval) {
 		}
 		switch {
 		case e.Kind == event.Appended && !isOpen:
-			all, isOpen = append(all, Interval{From: moment}), true
+			all, isOpen = append(all, Interval{From: moment, start: e}), true
 		case e.Kind == event.Rolled && isOpen:
 			all[len(all)-1].To, isOpen = moment, false
 		}
@@ -30,18 +31,31 @@ func (h history) activeSegments(Name) (all []Interval) {
 	return all
 }
 
-// rollTimes last for segment.ms from the first write to a segment.
-func (h history) rollTimes(name Name) (all []Interval) {
-	for _, e := range h.events() {
-		if e.Kind != event.Appended || int(e.Topic) >= len(h.world.Topics()) {
-			continue
-		}
-		length := api.Span(h.world.Topics()[e.Topic].Config.SegmentMs) * api.Millisecond
-		for _, v := range h.activeSegments(name) {
-			all = append(all, Interval{From: v.From, Config: "segment.ms",
-				To: Moment{v.From.At.Add(length), v.From.Step}})
-		}
-		break
+// readAgeLimit ends a segment's interval at the age limit. Kafka counts that from the timestamp of
+// the first batch, which need not be the time of its write.
+func readAgeLimit(v *Interval, w *world.World) {
+	const skewLeast = api.Second // less is the time that a batch takes to arrive
+	write := v.start
+	replica := w.Broker(write.Node).Replica(write.Topic, write.Part)
+	if replica == nil {
+		return
 	}
-	return all
+	config := replica.Log.Config
+	v.Config, v.Configured = "segment.ms", api.Span(config.MaxSegmentMs())*api.Millisecond
+	if config.MaxSegmentMs() < config.SegmentMs {
+		v.Config = "max.compaction.lag.ms"
+	}
+	dated, jitter := v.From, api.Span(0)
+	for _, segment := range replica.Log.Segments {
+		if ms, ok := segment.FirstTimestamp(); ok && segment.BaseOffset == write.C {
+			dated.At, jitter = api.FromMS(ms), api.Span(segment.RollJitter)*api.Millisecond
+		}
+	}
+	switch skew := api.Span(dated.At - v.From.At); {
+	case skew >= skewLeast:
+		v.Timer = dated
+	case skew > -skewLeast:
+		dated = v.From
+	}
+	v.To = Moment{At: max(dated.At.Add(v.Configured-jitter), v.From.At), Step: v.From.Step}
 }

@@ -3,13 +3,11 @@ package player
 import (
 	"slices"
 
-	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/world"
 	"highwater/internal/interval"
 	"highwater/internal/subject"
 	"highwater/viz/cluster"
-	"highwater/viz/story"
 )
 
 // partOfInterval names the optional parts that stand for intervals of the time strip.
@@ -47,13 +45,10 @@ func (f *Figure) Intervals(r *Run, stop int) []interval.Interval {
 	if stop > 0 {
 		previous = r.Steps[stop-1]
 	}
-	if len(names) == 0 && !f.Full && r.showsWait(declared, previous, step) {
-		names = []interval.Name{{Kind: interval.Wait}}
-	}
 	names = slices.DeleteFunc(names, func(name interval.Name) bool {
 		return slices.Contains(parts.Hidden, partOfInterval[name.Kind])
 	})
-	if len(names) == 0 {
+	if len(names) == 0 || len(names) == 1 && names[0].Kind == interval.Wait { // it races nothing
 		return nil
 	}
 	found := &r.derived.intervals
@@ -68,13 +63,6 @@ func (f *Figure) Intervals(r *Run, stop int) []interval.Interval {
 		return nil
 	}
 	return found.list
-}
-
-// showsWait reports whether the way from one step to a stop's takes so long that the strip shows
-// it. A calendar has its own axis of time, and a slider or a task needs the room.
-func (r *Run) showsWait(stop *lesson.Stop, from, to int) bool {
-	return from > 0 && api.Span(r.TimeAfter(to)-r.TimeAfter(from)) >= story.LongWait &&
-		r.Lesson.Screen != "calendar" && stop.Slider == "" && !stop.Sandbox
 }
 
 // intervalsOfParts is the strip of a stop without time=, which its optional parts ask for.

@@ -1,6 +1,8 @@
 package timestrip
 
 import (
+	"slices"
+
 	"highwater/core/api"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
@@ -40,11 +42,16 @@ func through(from api.Time, ends []api.Time, last api.Time) axis {
 	if !crowded {
 		return a
 	}
+	return even(from, ends, last)
+}
+
+// even spaces the ends of a slider's bar evenly.
+func even(from api.Time, ends []api.Time, last api.Time) axis {
 	count := len(ends)
 	if last > ends[count-1] {
 		count++
 	}
-	a = a[:1]
+	a := axis{{from, 0}}
 	for i, end := range ends {
 		a = append(a, knot{end, evenShare(i, count)})
 	}
@@ -52,6 +59,67 @@ func through(from api.Time, ends []api.Time, last api.Time) axis {
 		a = append(a, knot{last, 1})
 	}
 	return a
+}
+
+// The shares of the axis that the two parts of a limit need for their labels.
+const waitShare, settingShare = 0.29, 0.45
+
+// twoParts is the time in which all limits wait for their timers to start, up to firstTimer, and
+// the time in which all those timers run.
+type twoParts struct{ from, firstTimer, lastTimer, to api.Time }
+
+// widened gives each part of a limit the room for its label, and takes that from the rest of the
+// time. An axis that has the room stays to scale.
+func (a axis) widened(limit twoParts) axis {
+	from, to := a.at(limit.from), a.at(limit.to)
+	firstTimer, lastTimer := a.at(limit.firstTimer), a.at(limit.lastTimer)
+	wait, setting := firstTimer-from, to-lastTimer
+	if wait >= waitShare && setting >= settingShare || wait <= 0 || setting <= 0 {
+		return a
+	}
+	const restMost = 1 - waitShare - settingShare
+	rest := 1 - wait - setting
+	shrink := restMost / max(rest, restMost)
+	both := 1 - min(rest, restMost)
+	wait = min(max(wait, waitShare), both-settingShare)
+	start, end := float32(from*shrink), 1-float32((1-to)*shrink)
+	before := []float32{0, from, firstTimer, lastTimer, to, 1}
+	after := []float32{0, start, start + wait, end - (both - wait), end, 1}
+
+	times := []api.Time{limit.from, limit.firstTimer, limit.lastTimer, limit.to}
+	for _, k := range a {
+		times = append(times, k.time)
+	}
+	slices.Sort(times)
+	var wide axis
+	for _, time := range slices.Compact(times) {
+		wide = append(wide, knot{time, moved(a.at(time), before, after)})
+	}
+	return wide
+}
+
+// moved is where a share lies once some ascending shares have gone to new places.
+func moved(share float32, before, after []float32) float32 {
+	for i := 1; i < len(before); i++ {
+		if share < before[i] {
+			return draw.Lerp(after[i-1], after[i], (share-before[i-1])/(before[i]-before[i-1]))
+		}
+	}
+	return 1
+}
+
+// bends are the knots between the ends of a slider's bar, with the values that would end there.
+func (a axis) bends(ticks []Tick, ends []api.Time) (bends []Tick) {
+	for _, k := range a {
+		i, isEnd := slices.BinarySearch(ends, k.time)
+		if isEnd || i == 0 || i == len(ends) {
+			continue
+		}
+		part := float64(k.time-ends[i-1]) / float64(ends[i]-ends[i-1])
+		value := ticks[i-1].Value + int64(part*float64(ticks[i].Value-ticks[i-1].Value))
+		bends = append(bends, Tick{At: k.share, Value: value})
+	}
+	return bends
 }
 
 // ticks labels a linear axis with the time since its start.

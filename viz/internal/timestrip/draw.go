@@ -2,7 +2,6 @@ package timestrip
 
 import (
 	"slices"
-	"strings"
 
 	"highwater/internal/subject"
 	"highwater/viz/draw"
@@ -23,6 +22,9 @@ const (
 	handleRadius          = 12
 	signSize              = 4
 	labelGap              = 8
+	// Below this width, the labels of a limit's parts take two lines, in a taller bar.
+	oneLineFrom, barTall = 720, 31
+	leading              = 14
 )
 
 // SlideLine is the command of the handle, which a share of the axis completes.
@@ -30,29 +32,45 @@ const SlideLine = "slide share="
 
 // Height is the room that a strip needs in a width.
 func (s *Strip) Height(width float32) (height float32) {
+	if s.Above != nil {
+		height = s.Above.Height(width) + laneGap
+	}
 	for i := range s.Lanes {
-		height += s.laneHeight(i, width >= besideFrom)
+		height += s.laneHeight(i, width)
 	}
 	return height + tickRow
 }
 
 // Shortened is the strip without the lanes of its limits.
 func (s *Strip) Shortened() *Strip {
-	return &Strip{Lanes: s.Lanes[len(s.Lanes)-1:], Ticks: s.Ticks, Slider: s.Slider}
+	return &Strip{Lanes: s.Lanes[len(s.Lanes)-1:], Ticks: s.Ticks, Slider: s.Slider, bends: s.bends}
 }
 
 func (s *Strip) hasHandle(lane int) bool { return s.Slider != nil && lane == len(s.Lanes)-1 }
 
-func (s *Strip) laneHeight(lane int, beside bool) float32 {
-	switch {
+func (s *Strip) laneHeight(lane int, width float32) float32 {
+	bar := s.Lanes[lane].barHeight(width)
+	switch beside := width >= besideFrom; {
 	case s.hasHandle(lane) && beside:
 		return 2*handleRadius + laneGap
 	case s.hasHandle(lane):
 		return 2*handleRadius + textRow - 2
 	case beside:
-		return barHeight + laneGap
+		return bar + laneGap
+	case s.Lanes[lane].room == forSetting:
+		return bar + 2*textRow + laneGap
 	}
-	return barThin + textRow + laneGap
+	return bar + textRow + laneGap
+}
+
+func (l *Lane) barHeight(width float32) float32 {
+	switch {
+	case l.room == forParts && width < oneLineFrom:
+		return barTall
+	case width < besideFrom:
+		return barThin
+	}
+	return barHeight
 }
 
 type painter struct {
@@ -60,6 +78,7 @@ type painter struct {
 	*Strip
 	axis   draw.Box // has the left end and the width
 	words  draw.Words
+	width  float32 // of the whole box
 	beside bool
 	labels []label // those of the axis so far
 }
@@ -73,7 +92,13 @@ type label struct {
 // Draw paints the strip at the top of a box, in the middle of its width. It returns the place of a
 // slider's axis.
 func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
-	p := painter{Kit: k, Strip: s, words: k.T.Words(theme.Body), beside: b.W >= besideFrom}
+	if s.Above != nil {
+		var above draw.Box
+		above, b = b.CutTop(s.Above.Height(b.W), laneGap)
+		s.Above.Draw(k, above)
+	}
+	p := painter{Kit: k, Strip: s, words: k.T.Words(theme.Body), width: b.W,
+		beside: b.W >= besideFrom}
 	b = b.Pad(max((b.W-widthMost)/2, margin), 0)
 	p.axis = b
 	if p.beside {
@@ -85,7 +110,7 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 	var tracks []draw.Box
 	for i := range s.Lanes {
 		var row draw.Box
-		row, b = b.CutTop(s.laneHeight(i, p.beside), 0)
+		row, b = b.CutTop(s.laneHeight(i, p.width), 0)
 		tracks = append(tracks, p.lane(i, row))
 	}
 	for i, lane := range s.Lanes {
@@ -105,12 +130,16 @@ func (p *painter) x(share float32) float32 { return p.axis.X + float32(share*p.a
 
 // lane draws a lane in a row, and returns the box of its bars.
 func (p *painter) lane(i int, row draw.Box) draw.Box {
-	lane, name, height := &p.Lanes[i], draw.Box{}, float32(barHeight)
+	lane := &p.Lanes[i]
+	height := lane.barHeight(p.width)
+	var name, settingRow draw.Box
 	if p.beside {
 		name = draw.B(row.X, row.Y, row.W*nameShare-labelGap, row.H)
 	} else {
 		name, row = row.CutTop(textRow, 0)
-		height = barThin
+		if lane.room == forSetting {
+			settingRow, row = row.CutTop(textRow, 0)
+		}
 	}
 	track := draw.B(p.axis.X, row.Mid().Y-height/2, p.axis.W, height)
 	p.At(draw.Links, func() {
@@ -135,19 +164,26 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 	}
 	p.At(draw.Labels, func() {
 		_, rest := name.CutLeft(p.name(lane.Name, name, words), labelGap)
-		if p.beside {
-			rest = draw.B(end+labelGap, row.Y, track.Right()-end-labelGap, row.H)
+		switch {
+		case p.parts(lane.Parts, track):
+		case p.beside || lane.room == forParts:
+			p.detailsOnTrack(lane, track, end)
+		case lane.room == forSetting:
+			p.detailsInRow(lane, settingRow)
+		default:
+			p.detailsInRow(lane, rest)
 		}
-		p.details(lane, rest, draw.B(track.X, track.Y, end-track.X, track.H))
 	})
-	p.Hit(draw.Hit{Box: ui.Target(name), Say: strings.Join(append([]string{lane.Name},
-		lane.Details[:min(len(lane.Details), 1)]...), ": ")})
+	spoken := lane.Name
+	if len(lane.Details) > 0 {
+		spoken += ": " + oneLine(lane.Details[0])
+	}
+	p.Hit(draw.Hit{Box: ui.Target(name), Say: spoken})
 	return track
 }
 
 // name writes a lane's name, in two lines if it must and can, and returns its width.
 func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
-	const leading = 14
 	words = logview.Fitting(text, b.W, words)
 	if words.Width(text) > b.W && draw.RichHeight(text, words, b.W, leading) <= b.H {
 		b.H += 2 // for the letters that reach below the line
@@ -155,25 +191,6 @@ func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
 		return b.W
 	}
 	return p.TextIn(b, text, words)
-}
-
-// details writes the fullest text that fits after the bars or, on a ground of its own, in them.
-func (p *painter) details(lane *Lane, after, bars draw.Box) {
-	for _, text := range lane.Details {
-		width := p.words.Width(text) + 1
-		if width <= after.W {
-			after.W = width
-			p.Rect(after.Pad(-2, 2), draw.Fill(p.T.Paper))
-			p.TextIn(after, text, p.words.In(p.T.Mute))
-			return
-		}
-		if p.beside && width+4*labelGap <= bars.W && len(lane.Marks) < 2 {
-			inside := draw.B(bars.Right()-width-labelGap, bars.Y, width, bars.H)
-			p.Rect(inside.Pad(-4, 1), draw.Fill(p.T.Card).Round(4))
-			p.TextIn(inside.Pad(0, -2), text, p.words)
-			return
-		}
-	}
 }
 
 func (p *painter) bar(bar Bar, track draw.Box) {
@@ -184,11 +201,12 @@ func (p *painter) bar(bar Bar, track draw.Box) {
 	b := draw.B(p.x(bar.From), track.Y, max(p.x(bar.To)-p.x(bar.From), widthLeast), track.H)
 	t := p.T
 	style := [...]draw.Style{
-		Elapsed:  draw.Fill(t.Wood),
-		Allowed:  t.Flight.Style(1.2, 0),
-		Foreseen: draw.Fill(t.Paper).Edged(t.Flight.Edge, 1.2).Dashed(4, 3),
-		Overhang: t.Gone.Style(1.6, 0),
-		Missing:  draw.Fill(t.Paper).Edged(t.Gone.Edge, 1.6).Dashed(4, 3),
+		Elapsed:    draw.Fill(t.Wood),
+		Allowed:    t.Flight.Style(1.2, 0),
+		Foreseen:   draw.Fill(t.Paper).Edged(t.Flight.Edge, 1.2).Dashed(4, 3),
+		Overhang:   t.Gone.Style(1.6, 0),
+		Missing:    draw.Fill(t.Paper).Edged(t.Gone.Edge, 1.6).Dashed(4, 3),
+		Configured: draw.Fill(t.Flight.Edge).Edged(t.Flight.Edge, 1.2),
 	}[bar.Look]
 	p.At(draw.Boxes, func() {
 		p.Rect(b, style.Round(radius))

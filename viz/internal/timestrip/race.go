@@ -1,7 +1,6 @@
 package timestrip
 
 import (
-	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -31,37 +30,51 @@ type Race struct {
 	Lang  i18n.Lang
 }
 
-// Of lays out a race. A slider that does not lengthen its first interval is drawn without it.
+// Of lays out a race. A slider that does not lengthen its first interval gets an axis of its own.
 func Of(r Race) *Strip {
-	r.Intervals = slices.Clone(r.Intervals)
 	ends := r.sliderEnds()
 	if r.Slider != nil && ends == nil {
-		s := Plain(*r.Slider, r.Ticks)
-		for i := 1; r.Others == nil && i < len(r.Intervals); i++ {
-			s.Lanes = slices.Insert(s.Lanes, 0, Lane{Name: r.name(i)})
-		}
-		return s
+		return r.withPlainSlider()
 	}
-	for i := 1; i < len(r.Intervals); i++ {
-		for _, other := range r.Others {
-			r.Intervals[i].Foresee(&other[i])
-		}
-	}
-	first, last := r.extent()
-	s, a := &Strip{Slider: r.Slider, Ticks: r.Ticks}, linear(first, last)
+	s := &Strip{Slider: r.Slider, Ticks: r.Ticks}
+	a := r.axis(ends)
 	if r.Slider == nil {
-		s.Ticks = a.ticks(r.Lang)
-	} else {
-		a = through(first, ends, last)
-		for i := range s.Ticks {
-			s.Ticks[i].At = a.at(ends[i])
-		}
+		s.Ticks = r.timeTicks(a)
 	}
+	for i, end := range ends {
+		s.Ticks[i].At = a.at(end)
+	}
+	s.bends = a.bends(s.Ticks, ends)
 	for i := len(r.Intervals) - 1; i > 0; i-- {
 		s.Lanes = append(s.Lanes, r.limitLane(i, a))
 	}
-	s.Lanes = append(s.Lanes, r.racingLane(a))
+	if r.isLimit(0) {
+		s.Lanes = append(s.Lanes, r.limitLane(0, a))
+	} else {
+		s.Lanes = append(s.Lanes, r.racingLane(a))
+	}
 	return s
+}
+
+func (r *Race) withPlainSlider() *Strip {
+	s := Plain(*r.Slider, r.Ticks)
+	if r.Others != nil && len(r.Intervals) > 0 {
+		alone := *r
+		alone.Slider, alone.Ticks, alone.Others = nil, nil, nil
+		s.Above = Of(alone)
+		return s
+	}
+	for i := 1; i < len(r.Intervals); i++ {
+		s.Lanes = slices.Insert(s.Lanes, 0, r.emptyLane(i))
+	}
+	return s
+}
+
+// isLimit reports whether an interval is drawn as a limit. The first is, if it races nothing and a
+// setting fixes its length.
+func (r *Race) isLimit(i int) bool {
+	return i > 0 ||
+		len(r.Intervals) == 1 && r.Slider == nil && roomFor(&r.Intervals[0]) != forLength
 }
 
 // sliderEnds is where the first interval would end with each of the slider's values. It is nil
@@ -71,16 +84,77 @@ func (r *Race) sliderEnds() (ends []api.Time) {
 		if len(other) == 0 || len(other) != len(r.Intervals) || other[0].From.Step == 0 {
 			return nil
 		}
-		end := api.Never
-		if length, ended := other[0].Length(); ended {
-			end = r.Intervals[0].From.At.Add(length)
-		}
+		end := r.handleTime(&other[0])
 		if i > 0 && end <= ends[i-1] {
 			return nil
 		}
 		ends = append(ends, end)
 	}
 	return ends
+}
+
+// handleTime is where the slider's bar ends for the first interval of some run. If not even the
+// least value ends that interval, the slider moves how long it has lasted by the stop.
+func (r *Race) handleTime(v *interval.Interval) api.Time {
+	start := r.Intervals[0].From.At
+	if length, ended := v.Length(); ended {
+		return start.Add(length)
+	}
+	if _, ended := r.Others[0][0].Length(); !ended {
+		return start + v.AtStop.At - v.From.At
+	}
+	return api.Never
+}
+
+func (r *Race) axis(ends []api.Time) axis {
+	first, last := r.extent()
+	limit, widens := r.limitToWiden()
+	switch {
+	case widens && r.Slider != nil:
+		return even(first, ends, last).widened(limit)
+	case widens:
+		return linear(first, last).widened(limit)
+	case r.Slider != nil:
+		return through(first, ends, last)
+	}
+	return linear(first, last)
+}
+
+// limitToWiden is what the limits of two parts have in common. A tombstone that outlives its
+// horizon stays to scale, to show by how much. So does an axis that would move under the handle.
+func (r *Race) limitToWiden() (common twoParts, ok bool) {
+	common = twoParts{firstTimer: api.Never, to: api.Never}
+	for i := range r.Intervals {
+		v := &r.Intervals[i]
+		if !r.isLimit(i) || !v.Timer.Known(v.AtStop.Step) {
+			continue
+		}
+		differs := func(other []interval.Interval) bool { return other[i].To.At != v.To.At }
+		if slices.ContainsFunc(r.Others, differs) {
+			return common, false
+		}
+		common.from = max(common.from, v.From.At)
+		common.firstTimer = min(common.firstTimer, v.Timer.At)
+		common.lastTimer = max(common.lastTimer, v.Timer.At)
+		common.to = min(common.to, v.To.At)
+		ok = true
+	}
+	outlived := r.Intervals[0].Kind == interval.Tombstone && r.End > common.to
+	return common, ok && !outlived
+}
+
+// timeTicks labels an axis without a slider. One that is not to scale is labelled where it bends.
+func (r *Race) timeTicks(a axis) []Tick {
+	if len(a) == 2 {
+		return a.ticks(r.Lang)
+	}
+	ticks := []Tick{{Label: "0"}}
+	for _, k := range a[1:] {
+		if k.share >= gapLeast {
+			ticks = append(ticks, Tick{At: k.share, Label: r.length(a[0].time, k.time)})
+		}
+	}
+	return ticks
 }
 
 // extent is the time that the intervals take by the stop.
@@ -92,7 +166,7 @@ func (r *Race) extent() (first, last api.Time) {
 			continue
 		}
 		end := r.End
-		if v.To.Step > 0 && (v.To.At < end || i > 0 && !r.hidesEnd(v)) {
+		if v.To.Known(v.AtStop.Step) || r.isLimit(i) && r.foresees(v) {
 			end = v.To.At
 		} else if v.Cancelled.Step > 0 {
 			end = min(end, v.Cancelled.At)
@@ -105,9 +179,10 @@ func (r *Race) extent() (first, last api.Time) {
 	return min(first, r.End), last
 }
 
-// hidesEnd reports whether the end of a limit must not be shown before it comes.
-func (r *Race) hidesEnd(v *interval.Interval) bool {
-	return v.Kind == interval.Tombstone || r.Slider == nil && v.MarksMax > 0
+// foresees reports whether the end of a limit is shown before it comes. An open question is not
+// told how many attempts are allowed.
+func (r *Race) foresees(v *interval.Interval) bool {
+	return v.To.Step > 0 && v.Kind.Foreseeable() && (v.MarksMax == 0 || !r.Undecided)
 }
 
 // reached is how far an interval has come.
@@ -123,23 +198,44 @@ func (r *Race) reached(v *interval.Interval) api.Time {
 
 // showsEnd reports whether the end of a limit is in view.
 func (r *Race) showsEnd(v *interval.Interval) bool {
-	foreseen := v.To.Step > 0 && v.Kind.Foreseeable() && !r.hidesEnd(v)
-	return v.From.Known(r.Step) && (v.To.Known(r.Step) || foreseen)
+	return v.From.Known(r.Step) && (v.To.Known(r.Step) || r.foresees(v))
+}
+
+func roomFor(limit *interval.Interval) room {
+	switch {
+	case limit.Kind == interval.Horizon, limit.Timer.Step > 0:
+		return forParts
+	case limit.Configured > 0:
+		return forSetting
+	}
+	return forLength
+}
+
+func (r *Race) emptyLane(i int) Lane {
+	return Lane{Name: r.name(i), room: roomFor(&r.Intervals[i])}
 }
 
 func (r *Race) limitLane(i int, a axis) Lane {
-	v := &r.Intervals[i]
-	lane := Lane{Name: r.name(i)}
+	v, lane := &r.Intervals[i], r.emptyLane(i)
 	if !v.From.Known(r.Step) {
 		return lane
 	}
-	end := r.reached(v)
-	lane.Bars = []Bar{{a.at(v.From.At), a.at(end), Allowed}}
-	if r.showsEnd(v) {
-		lane.Bars = append(lane.Bars, Bar{a.at(end), a.at(v.To.At), Foreseen})
-		lane.Limit, end = a.at(v.To.At), v.To.At
+	from, reached := a.at(v.From.At), a.at(r.reached(v))
+	lane.Bars, lane.Marks = []Bar{{from, reached, Allowed}}, r.marks(v, a, r.showsEnd(v))
+	if !r.showsEnd(v) {
+		lane.Details = r.openLimitDetails(v)
+		return lane
 	}
-	lane.Marks, lane.Details = r.marks(v, a), r.details(v, end)
+	lane.Limit = a.at(v.To.At)
+	if v.Timer.Step == 0 {
+		lane.Bars = append(lane.Bars, Bar{reached, lane.Limit, Foreseen})
+		lane.Details = r.limitDetails(v)
+		return lane
+	}
+	timer := a.at(v.Timer.At)
+	lane.Bars = []Bar{{from, timer, Allowed}, {timer, lane.Limit, Configured}}
+	lane.Parts = []Part{{lane.Bars[0], r.waitLabel(v)}, {lane.Bars[1], r.settingLabel(v)}}
+	lane.Details = sumOf(lane.Parts)
 	return lane
 }
 
@@ -153,88 +249,45 @@ func (r *Race) racingLane(a axis) Lane {
 		return lane
 	}
 	end := r.reached(v)
-	if r.Slider != nil && r.Now >= r.End { // the bar ends in the handle, however far ahead that is
-		end = cmp.Or(v.To.At, api.Never)
+	switch atStop := r.Now >= r.End; { // there, the bar has its whole length, even past the clock
+	case atStop && r.Slider != nil:
+		end = r.handleTime(v)
+	case atStop && v.To.Known(r.Step):
+		end = v.To.At
 	}
-	lane.Bars, lane.Marks = []Bar{{a.at(v.From.At), a.at(end), Elapsed}}, r.marks(v, a)
+	lane.Bars, lane.Marks = []Bar{{a.at(v.From.At), a.at(end), Elapsed}}, r.marks(v, a, false)
 	if len(lane.Marks) > 0 { // they need a light bar
 		lane.Bars[0].Look = Allowed
 	}
 	if r.Slider == nil {
-		lane.Details = r.details(v, end)
+		lane.Details = []string{r.elapsed(v, end)}
 	}
-	for i := 1; i < len(r.Intervals) && len(lane.Bars) == 1 && !r.Harmless && !r.Undecided; i++ {
-		switch limit := &r.Intervals[i]; {
-		case !r.showsEnd(limit):
-		case limit.Kind.IsDeadline() && end > limit.To.At && limit.To.At > v.From.At:
-			lane.Bars = append(lane.Bars, Bar{a.at(limit.To.At), a.at(end), Overhang})
-		case limit.Kind.IsAwaited() && v.To.Known(r.Step) && end < limit.To.At:
-			lane.Bars = append(lane.Bars, Bar{a.at(end), a.at(limit.To.At), Missing})
-		}
+	if bar, missed := r.miss(end, a); missed && !r.Harmless && !r.Undecided {
+		lane.Bars = append(lane.Bars, bar)
 	}
 	return lane
 }
 
-func (r *Race) marks(v *interval.Interval, a axis) (marks []Mark) {
+// miss is the time by which the first interval misses the earliest limit that it does miss.
+func (r *Race) miss(end api.Time, a axis) (bar Bar, missed bool) {
+	v, earliest := &r.Intervals[0], api.Never
+	for i := 1; i < len(r.Intervals); i++ {
+		switch limit := &r.Intervals[i]; {
+		case !r.showsEnd(limit), limit.To.At >= earliest:
+		case limit.Kind.IsDeadline() && end > limit.To.At && limit.To.At > v.From.At:
+			bar, earliest = Bar{a.at(limit.To.At), a.at(end), Overhang}, limit.To.At
+		case limit.Kind.IsAwaited() && v.To.Known(r.Step) && end < limit.To.At:
+			bar, earliest = Bar{a.at(end), a.at(limit.To.At), Missing}, limit.To.At
+		}
+	}
+	return bar, earliest != api.Never
+}
+
+func (r *Race) marks(v *interval.Interval, a axis, withForeseen bool) (marks []Mark) {
 	for _, m := range v.Marks {
-		if m.Known(r.Step) || r.showsEnd(v) {
+		if m.Known(r.Step) || withForeseen {
 			marks = append(marks, Mark{At: a.at(m.At), Reached: m.Known(r.Step)})
 		}
 	}
 	return marks
-}
-
-func (r *Race) name(i int) string {
-	v := &r.Intervals[i]
-	key := "strip." + string(v.Kind)
-	switch {
-	case v.MarksMax > 0 && v.From.Known(r.Step):
-		return r.attempts(v)
-	case v.Marker:
-		key += "-marker"
-	case v.Kind == interval.Offline && v.Stalled:
-		key += "-stalled"
-	}
-	return r.Texts.Say(r.Lang, key, "name", r.Names[i])
-}
-
-// attempts counts those that have failed. An open question is not told how many are allowed.
-func (r *Race) attempts(v *interval.Interval) string {
-	failed := slices.DeleteFunc(slices.Clone(v.Marks),
-		func(m interval.Moment) bool { return !m.Known(r.Step) })
-	if r.Undecided {
-		return r.Texts.Say(r.Lang, "mirror.attempts", "n", len(failed))
-	}
-	return r.Texts.Say(r.Lang, "mirror.attempts-of", "n", len(failed), "limit", v.MarksMax)
-}
-
-// details tells how long an interval is up to a time, and the config that decides it.
-func (r *Race) details(v *interval.Interval, end api.Time) []string {
-	length := i18n.Duration(r.Lang, rounded(api.Span(end-v.From.At)).MS())
-	switch {
-	case v.Config == "", v.MarksMax > 0, !r.showsEnd(v):
-		return []string{length}
-	case v.Kind.IsAwaited(): // it is the rest of a period, and not the config's value
-		return []string{v.Config}
-	case v.Configured > 0:
-		setting := v.Config + " = " + i18n.Duration(r.Lang, v.Configured.MS())
-		return []string{length + " · " + setting, setting, length}
-	}
-	return []string{length + " · " + v.Config, length}
-}
-
-// rounded leaves one unit of a time, so that a growing one can be read.
-func rounded(span api.Span) api.Span {
-	if span >= 5*api.Day { // people count the days that are over
-		return span - span%api.Day
-	}
-	for _, unit := range []api.Span{api.Hour, api.Minute, api.Second} {
-		if span >= 5*unit {
-			return (span + unit/2) / unit * unit
-		}
-	}
-	if span >= api.Second {
-		return span - span%(100*api.Millisecond)
-	}
-	return span
 }

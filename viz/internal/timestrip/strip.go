@@ -1,7 +1,9 @@
 package timestrip
 
 import (
+	"cmp"
 	"math"
+	"slices"
 
 	"highwater/internal/quantity"
 	"highwater/internal/subject"
@@ -15,6 +17,11 @@ type Strip struct {
 	Ticks []Tick
 	// Slider is nil if nothing can be dragged. Otherwise there is a tick for each of its values.
 	Slider *Slider
+	// Above has the intervals, on their own axis, of a slider that does not lengthen them.
+	Above *Strip
+
+	// bends are the slider's values between its ticks at which the scale of the axis changes.
+	bends []Tick
 }
 
 // Lane is one row.
@@ -26,6 +33,25 @@ type Lane struct {
 	Marks   []Mark
 	// Limit is where a line crosses the lanes below; 0 if there is none.
 	Limit float32
+	// Parts label the two parts of a limit. Where they do not fit, Details stand in for them.
+	Parts []Part
+
+	room room
+}
+
+// room is what a lane keeps space for, even before it has anything to show.
+type room uint8
+
+const (
+	forLength room = iota
+	forSetting
+	forParts
+)
+
+// Part is a stretch of a limit. Its label has a line break where it may be wrapped.
+type Part struct {
+	Bar
+	Label string
 }
 
 // Look is what a bar stands for.
@@ -33,11 +59,12 @@ type Look uint8
 
 // The looks.
 const (
-	Elapsed  Look = iota // time that has passed
-	Allowed              // the same, of a limit
-	Foreseen             // the rest of a limit
-	Overhang             // time past a deadline
-	Missing              // time that was needed and not waited for
+	Elapsed    Look = iota // time that has passed
+	Allowed                // the same, of a limit
+	Foreseen               // the rest of a limit
+	Overhang               // time past a deadline
+	Missing                // time that was needed and not waited for
+	Configured             // the part of a limit that a setting fixes
 )
 
 // Bar is a stretch of a lane.
@@ -97,26 +124,35 @@ func Listed(label string, values []string, tones []subject.Tone, at int) *Strip 
 
 func evenShare(i, count int) float32 { return (float32(i) + 0.5) / (float32(count) - 0.5) }
 
-// place is where a slider's value lies, in proportion between its ticks.
+// scale has the places between which a slider's values lie in proportion.
+func (s *Strip) scale() []Tick {
+	scale := slices.Concat(s.Ticks, s.bends)
+	slices.SortStableFunc(scale, func(a, b Tick) int { return cmp.Compare(a.At, b.At) })
+	return scale
+}
+
+// place is where a slider's value lies.
 func (s *Strip) place(value int64) float32 {
-	for i := 1; i < len(s.Ticks); i++ {
-		if left, right := s.Ticks[i-1], s.Ticks[i]; value < right.Value {
+	scale := s.scale()
+	for i := 1; i < len(scale); i++ {
+		if left, right := scale[i-1], scale[i]; value < right.Value {
 			part := float32(value-left.Value) / float32(right.Value-left.Value)
 			return draw.Lerp(left.At, right.At, max(part, 0))
 		}
 	}
-	return s.Ticks[len(s.Ticks)-1].At
+	return scale[len(scale)-1].At
 }
 
 // valueAt is the inverse of place.
 func (s *Strip) valueAt(at float32) int64 {
-	for i := 1; i < len(s.Ticks); i++ {
-		if left, right := s.Ticks[i-1], s.Ticks[i]; at < right.At {
+	scale := s.scale()
+	for i := 1; i < len(scale); i++ {
+		if left, right := scale[i-1], scale[i]; at < right.At {
 			part := max(at-left.At, 0) / (right.At - left.At)
 			return left.Value + int64(math.Round(float64(part)*float64(right.Value-left.Value)))
 		}
 	}
-	return s.Ticks[len(s.Ticks)-1].Value
+	return scale[len(scale)-1].Value
 }
 
 // Nearest is the index of the tick that is nearest to a place.

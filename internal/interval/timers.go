@@ -1,0 +1,79 @@
+package interval
+
+import (
+	"highwater/core/api"
+	"highwater/core/sim"
+	"highwater/core/world"
+)
+
+// unreached is the step of a moment that a timer was set for, but that the trace does not have.
+const unreached = 1 << 30
+
+// How far a timer is followed. A limit that takes more stays open.
+const (
+	timerSpanMax  = 365 * api.Day
+	timerStepsMax = 2000
+)
+
+// complete adds what only the world at an interval's start knows: its setting, and the end of a
+// limit that the trace does not reach.
+func (h history) complete(v *Interval) {
+	if v.From.Step == 0 {
+		return
+	}
+	rule := v.Kind.rule()
+	if rule.readSetting != nil {
+		rule.readSetting(v, h.trace.World(v.From.Step))
+	}
+	if !rule.foreseeable || v.pairing == nil || v.To.Step > 0 || v.Cancelled.Step == v.From.Step {
+		return
+	}
+	lastSeen := h.trace.Step(h.trace.Len()).At
+	if v.Cancelled.Step > 0 {
+		lastSeen = v.Cancelled.At
+	}
+	timed := h.runTimers(v)
+	// A last attempt takes longer to succeed than to fail.
+	const slack = api.Second
+	if timed.To.Step == 0 || timed.To.At.Add(slack) < lastSeen { // a command has changed the timer
+		return
+	}
+	v.To = timed.To
+	v.Marks = append(v.Marks, timed.Marks[min(len(v.Marks), len(timed.Marks)):]...)
+}
+
+// runTimers returns an interval as it goes on if only time passes after its start. The simulator
+// decides when each timer fires, so no timeout or backoff is calculated here.
+func (h history) runTimers(v *Interval) Interval {
+	timed := Interval{Node: v.Node, From: v.From}
+	for _, mark := range v.Marks {
+		if mark.Known(v.From.Step) {
+			timed.Marks = append(timed.Marks, mark)
+		}
+	}
+	w := h.trace.World(v.From.Step).Clone()
+	run := &sim.Run{W: w,
+		Wait: sim.Wait{Kind: world.WaitTime, From: w.Now, Until: w.Now.Add(timerSpanMax)}}
+	for range timerStepsMax {
+		step, ok := sim.Next(run)
+		if !ok {
+			break
+		}
+		for i := range step.Events {
+			e := &step.Events[i]
+			if !h.isInternal(e) && v.pairing.note(&timed, Moment{step.At, unreached}, e) {
+				return timed
+			}
+		}
+	}
+	return timed
+}
+
+// readDeadline takes the setting from a countdown of the interval's node, if that is running.
+func (v *Interval) readDeadline(w *world.World, kind world.DeadlineKind) {
+	for _, d := range w.Deadlines() {
+		if d.Kind == kind && d.Node == v.Node {
+			v.Config, v.Configured = d.Config, d.Length
+		}
+	}
+}

@@ -1,0 +1,99 @@
+package timestrip
+
+import (
+	"strings"
+
+	"highwater/viz/draw"
+)
+
+// The space at each side of a label, in its part and on a ground of its own.
+const partPadding, groundPadding = 2, 4
+
+// fit returns a label in one line or, if the box is tall, in two, and its width. There are no lines
+// if it does not fit.
+func (p *painter) fit(label string, b draw.Box) (lines []string, width float32) {
+	for _, lines := range [][]string{{oneLine(label)}, strings.Split(label, "\n")} {
+		width = 0
+		for _, line := range lines {
+			width = max(width, p.words.Width(line)+1)
+		}
+		if width <= b.W && float32(len(lines)*leading) <= b.H {
+			return lines, width
+		}
+	}
+	return nil, 0
+}
+
+// write puts lines in the middle of a box's height.
+func (p *painter) write(lines []string, b draw.Box, words draw.Words) {
+	const overshoot = 3 // for the letters that reach beyond a line
+	y := b.Mid().Y - float32(len(lines)*leading)/2
+	for _, line := range lines {
+		p.TextIn(draw.B(b.X, y, b.W, leading).Pad(0, -overshoot), line, words)
+		y += leading
+	}
+}
+
+// parts writes each label inside its part, and reports false if there are none or one does not fit.
+func (p *painter) parts(parts []Part, track draw.Box) bool {
+	boxes, labels := make([]draw.Box, len(parts)), make([][]string, len(parts))
+	for i, part := range parts {
+		left, right := p.x(part.From)+partPadding, p.x(part.To)-partPadding
+		boxes[i] = draw.B(left, track.Y, right-left, track.H)
+		if labels[i], _ = p.fit(part.Label, boxes[i]); labels[i] == nil {
+			return false
+		}
+	}
+	for i, part := range parts {
+		ink := p.T.Flight.Edge
+		if part.Look == Configured {
+			ink = p.T.Card
+		}
+		p.write(labels[i], boxes[i], p.words.In(ink).At(draw.Middle))
+	}
+	return len(parts) > 0
+}
+
+// detailsInRow writes the fullest text that fits a row above the bars.
+func (p *painter) detailsInRow(lane *Lane, row draw.Box) {
+	for _, text := range lane.Details {
+		if lines, _ := p.fit(text, row); lines != nil {
+			p.write(lines, row, p.words.In(p.T.Mute))
+			return
+		}
+	}
+}
+
+// detailsOnTrack writes the fullest text that fits after the end of the bars, or in them. At worst,
+// it covers that end.
+func (p *painter) detailsOnTrack(lane *Lane, track draw.Box, end float32) {
+	bars, after := track.CutLeft(end-track.X, labelGap)
+	for _, text := range lane.Details {
+		if lines, width := p.fit(text, after); lines != nil {
+			after.W = width
+			p.Rect(after.Pad(-partPadding, 0), draw.Fill(p.T.Paper))
+			p.write(lines, after, p.words.In(p.T.Mute))
+			return
+		}
+		if len(lane.Marks) < 2 && p.overBars(text, bars.Pad(labelGap, 0)) {
+			return
+		}
+	}
+	for _, text := range lane.Details {
+		if p.overBars(text, track.Pad(labelGap, 0)) {
+			return
+		}
+	}
+}
+
+// overBars writes a text on a ground of its own at the right of a box, if it fits.
+func (p *painter) overBars(text string, b draw.Box) bool {
+	lines, width := p.fit(text, b)
+	if lines == nil {
+		return false
+	}
+	b = draw.B(b.Right()-width, b.Y, width, b.H)
+	p.Rect(b.Pad(-groundPadding, 0.5), draw.Fill(p.T.Card).Round(partPadding))
+	p.write(lines, b, p.words)
+	return true
+}

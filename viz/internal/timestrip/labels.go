@@ -1,0 +1,138 @@
+package timestrip
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/internal/interval"
+	"highwater/viz/i18n"
+)
+
+// A bare number is always the whole length of its bar. A setting's value stands only after its name
+// and an equals sign, and a length that still grows says so.
+
+func (r *Race) name(i int) string {
+	v := &r.Intervals[i]
+	key := "strip." + string(v.Kind)
+	switch {
+	case v.MarksMax > 0 && v.From.Known(r.Step):
+		return r.attempts(v)
+	case v.Kind == interval.Horizon && r.Intervals[0].Kind == interval.Tombstone:
+		key += "-only" // the record is kept for longer, as the other lane shows
+	case v.Marker:
+		key += "-marker"
+	case v.Kind == interval.Offline && v.Stalled:
+		key += "-stalled"
+	}
+	return r.Texts.Say(r.Lang, key, "name", r.Names[i])
+}
+
+// attempts counts those that have failed. An open question is not told how many are allowed.
+func (r *Race) attempts(v *interval.Interval) string {
+	failed := slices.DeleteFunc(slices.Clone(v.Marks),
+		func(m interval.Moment) bool { return !m.Known(r.Step) })
+	if r.Undecided {
+		return r.Texts.Say(r.Lang, "mirror.attempts", "n", len(failed))
+	}
+	return r.Texts.Say(r.Lang, "mirror.attempts-of", "n", len(failed), "limit", v.MarksMax)
+}
+
+func (r *Race) length(from, to api.Time) string {
+	return i18n.Duration(r.Lang, rounded(api.Span(max(to-from, 0))).MS())
+}
+
+// elapsed tells how long an interval is up to a time, and whether that is all of it.
+func (r *Race) elapsed(v *interval.Interval, end api.Time) string {
+	length := r.length(v.From.At, end)
+	switch {
+	case v.To.Known(r.Step) && end >= v.To.At:
+		return length
+	case v.Cancelled.Known(r.Step):
+		return r.Texts.Say(r.Lang, "strip.cut-short", "length", length)
+	}
+	return r.Texts.Say(r.Lang, "strip.so-far", "length", length)
+}
+
+// openLimitDetails describes a limit whose end is not known.
+func (r *Race) openLimitDetails(v *interval.Interval) []string {
+	switch {
+	case v.Kind != interval.Horizon:
+		return []string{r.elapsed(v, r.reached(v))}
+	case v.Cancelled.Known(r.Step): // the record was removed without a horizon
+		return []string{r.length(v.From.At, v.Cancelled.At)}
+	}
+	return []string{r.Texts.Say(r.Lang, "strip.no-horizon")}
+}
+
+// limitDetails describes a limit of one part.
+func (r *Race) limitDetails(v *interval.Interval) []string {
+	length := r.length(v.From.At, v.To.At)
+	switch {
+	case v.MarksMax > 0:
+		return []string{r.Texts.Say(r.Lang, "strip.all-attempts", "length", length),
+			r.Texts.Say(r.Lang, "strip.up-to", "length", length)}
+	case v.Configured == 0:
+		return []string{length}
+	}
+	const precision = 100 // a length within a hundredth of the value is that value
+	setting := oneLine(r.settingLabel(v))
+	whole, _ := v.Length()
+	var key string
+	switch excess := whole - v.Configured; {
+	case excess < -v.Configured/precision:
+		key = "strip.rest-of"
+	case excess > v.Configured/precision:
+		key = "strip.and-delay"
+	default:
+		return []string{setting, v.Config}
+	}
+	return []string{r.Texts.Say(r.Lang, key, "setting", setting),
+		r.Texts.Say(r.Lang, key, "setting", v.Config), v.Config}
+}
+
+func (r *Race) settingLabel(v *interval.Interval) string {
+	return v.Config + "\n= " + i18n.Duration(r.Lang, v.Configured.MS())
+}
+
+// waitLabel describes the first part of a limit. It may wrap before its last word.
+func (r *Race) waitLabel(v *interval.Interval) string {
+	key := "strip.until-compaction"
+	switch {
+	case v.Kind == interval.Roll:
+		key = "strip.until-timestamp"
+	case v.Postponed:
+		key = "strip.until-timer"
+	}
+	label := r.Texts.Say(r.Lang, key, "length", r.length(v.From.At, v.Timer.At))
+	if i := strings.LastIndex(label, " "); i >= 0 {
+		return label[:i] + "\n" + label[i+1:]
+	}
+	return label
+}
+
+// sumOf writes two parts as one label.
+func sumOf(parts []Part) []string {
+	return []string{oneLine(parts[0].Label) + "\n+ " + oneLine(parts[1].Label)}
+}
+
+func oneLine(label string) string { return strings.ReplaceAll(label, "\n", " ") }
+
+// rounded leaves a time within a twentieth of itself, so that a growing one can be read.
+func rounded(span api.Span) api.Span {
+	if span >= 20*api.Day { // people count the days that are over
+		return span - span%api.Day
+	}
+	for _, r := range []struct{ from, step api.Span }{
+		{from: 2 * api.Day, step: api.Hour},
+		{from: 2 * api.Hour, step: 10 * api.Minute},
+		{from: 10 * api.Minute, step: api.Minute},
+		{from: 10 * api.Second, step: api.Second},
+		{from: api.Second, step: 100 * api.Millisecond},
+	} {
+		if span >= r.from {
+			return (span + r.step/2) / r.step * r.step
+		}
+	}
+	return span
+}

@@ -1,0 +1,178 @@
+package timestrip
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"highwater/assets"
+	"highwater/core/api"
+	"highwater/internal/interval"
+	"highwater/viz/draw"
+	"highwater/viz/i18n"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+const stopStep = 5
+
+// known is a moment that the stop knows of, and later one that it does not.
+func known(span api.Span) interval.Moment {
+	return interval.Moment{At: api.Start.Add(span), Step: 1}
+}
+
+func later(span api.Span) interval.Moment {
+	return interval.Moment{At: api.Start.Add(span), Step: stopStep + 1}
+}
+
+func outage(to interval.Moment) interval.Interval {
+	return interval.Interval{Kind: interval.Offline, From: known(0), To: to}
+}
+
+func horizon(wait, retention api.Span) interval.Interval {
+	return interval.Interval{Kind: interval.Horizon, From: known(0), Timer: known(wait),
+		To: known(wait + retention), Config: "delete.retention.ms", Configured: retention}
+}
+
+func fencing(after api.Span) interval.Interval {
+	return interval.Interval{Kind: interval.Fencing, From: known(0), To: later(after),
+		Config: "broker.session.timeout.ms", Configured: 9 * api.Second}
+}
+
+var raceTexts, raceTextsErr = i18n.Parse(assets.Texts)
+
+// raceAt is a race at its stop.
+func raceAt(t require.TestingT, now api.Span, intervals ...interval.Interval) Race {
+	require.NoError(t, raceTextsErr)
+	at := api.Start.Add(now)
+	for i := range intervals {
+		intervals[i].AtStop = interval.Moment{At: at, Step: stopStep}
+	}
+	return Race{Intervals: intervals, Names: []string{"b3", "b3", "b3"}, Step: stopStep, Now: at,
+		End: at, Texts: raceTexts, Lang: i18n.EN}
+}
+
+// sliding is the race with one value of a slider.
+func sliding(with func(api.Span) Race, value api.Span, ticks ...api.Span) Race {
+	r := with(value)
+	r.Slider = &Slider{Label: "Outage", Handle: Tick{Value: value.MS()}, Ready: true}
+	for _, tick := range ticks {
+		r.Ticks = append(r.Ticks, Tick{Value: tick.MS()})
+		r.Others = append(r.Others, with(tick).Intervals)
+	}
+	return r
+}
+
+// painted draws a strip without a fault, and returns its texts.
+func painted(t *testing.T, s *Strip, width float32) string {
+	var frame draw.Frame
+	frame.Reset(width, s.Height(width)+2*margin, theme.Light().Paper)
+	k := ui.Kit{Pen: draw.On(&frame), T: theme.Light()}
+	s.Draw(k, draw.B(0, margin, width, s.Height(width)))
+	k.Done()
+	assert.Empty(t, draw.Check(&frame), width)
+	var words []string
+	for _, op := range frame.Ops {
+		words = append(words, strings.Fields(op.Text)...)
+	}
+	return strings.Join(words, " ")
+}
+
+func TestALabelSaysWhatItsNumberIs(t *testing.T) {
+	const second = api.Second
+	unstarted := horizon(api.Hour, api.Day)
+	unstarted.Timer, unstarted.To = later(api.Hour), later(25*api.Hour)
+	for want, intervals := range map[string][]interval.Interval{
+		"2 s":               {outage(known(2 * second))},
+		"10 s":              {outage(known(10 * second))},
+		"3 s so far":        {outage(later(10 * second))},
+		"stopped after 1 s": {{Kind: interval.Mirroring, From: known(0), Cancelled: known(second)}},
+
+		"no removal time yet":                         {outage(later(api.Day)), unstarted},
+		"broker.session.timeout.ms = 9 s":             {fencing(9 * second)},
+		"the rest of broker.session.timeout.ms = 9 s": {fencing(8 * second)},
+		"broker.session.timeout.ms = 9 s + a delay":   {fencing(12 * second)},
+	} {
+		got := Of(raceAt(t, 3*second, intervals...)).Lanes[0].Details[0]
+		assert.Equal(t, want, strings.ReplaceAll(got, i18n.NBSP, " "))
+	}
+}
+
+func TestALimitNamesItsPartsAndItsSettingAtEveryWidth(t *testing.T) {
+	for lang, want := range map[i18n.Lang]string{
+		i18n.EN: "1 h until compaction delete.retention.ms = 24 h",
+		i18n.RU: "1 ч до компакции delete.retention.ms = 24 ч",
+	} {
+		for _, width := range []float32{360, 390, 599, 600, 719, 720, 1440} {
+			r := sliding(func(away api.Span) Race {
+				return raceAt(t, away, outage(known(away)), horizon(api.Hour, api.Day))
+			}, 2*api.Day, 6*api.Hour, 2*api.Day, 4*api.Day)
+			r.Lang = lang
+			assert.Contains(t, painted(t, Of(r), width), want, width)
+
+			r = raceAt(t, 16*api.Second, outage(known(16*api.Second)), fencing(8*api.Second))
+			r.Lang = lang
+			assert.Contains(t, painted(t, Of(r), width), "broker.session.timeout.ms", width)
+		}
+	}
+}
+
+func TestPartsTooNarrowForTheirLabelsAreWrittenAsASum(t *testing.T) {
+	life := interval.Interval{Kind: interval.Tombstone, From: known(0)}
+	s := Of(raceAt(t, 25*api.Day, life, horizon(api.Hour, api.Day)))
+	assert.InDelta(t, 1.0/24, s.Lanes[0].Limit, 0.001, "it is to scale")
+	for _, width := range []float32{320, 600, 900} {
+		assert.Contains(t, painted(t, s, width),
+			"1 h until compaction + delete.retention.ms = 24 h")
+	}
+}
+
+func TestTheHandleIsPastTheLimitExactlyWhenTheOutageIs(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		hours := func(name string, least, most int) api.Span {
+			return api.Span(rapid.IntRange(least, most).Draw(t, name)) * api.Hour
+		}
+		wait, retention, away := hours("wait", 1, 30), hours("keep", 1, 99), hours("away", 6, 96)
+		s := Of(sliding(func(away api.Span) Race {
+			return raceAt(t, away, outage(known(away)), horizon(wait, retention))
+		}, away, 6*api.Hour, api.Day, 30*api.Hour, 4*api.Day))
+		bars := s.Lanes[1].Bars
+		assert.InDelta(t, bars[0].To, s.place(away.MS()), 0.001)
+		assert.InEpsilon(t, away.MS(), s.valueAt(bars[0].To), 0.001)
+		assert.Equal(t, away > wait+retention, bars[0].To > s.Lanes[0].Limit)
+		assert.Equal(t, away > wait+retention, bars[len(bars)-1].Look == Overhang)
+	})
+}
+
+func TestTheOverhangBeginsAtTheEarliestLimit(t *testing.T) {
+	early, late := horizon(api.Hour, api.Day), horizon(2*api.Hour, api.Day)
+	for _, limits := range [][2]interval.Interval{{early, late}, {late, early}} {
+		lanes := Of(raceAt(t, 2*api.Day, outage(known(2*api.Day)), limits[0], limits[1])).Lanes
+		assert.Equal(t, min(lanes[0].Limit, lanes[1].Limit), lanes[2].Bars[1].From)
+	}
+}
+
+func TestASliderKeepsTheIntervalsOfItsStop(t *testing.T) {
+	const short, long = 4 * api.Second, 20 * api.Second
+	unfinished := Of(sliding(func(stall api.Span) Race {
+		return raceAt(t, stall, outage(interval.Moment{}), fencing(8*api.Second))
+	}, short, short, long))
+	require.Len(t, unfinished.Lanes, 2)
+	assert.InDelta(t, 0.4, unfinished.Lanes[0].Limit, 0.001)
+	assert.InDelta(t, 0.2, unfinished.Lanes[1].Bars[0].To, 0.001)
+
+	ofTheLimit := Of(sliding(func(retention api.Span) Race {
+		return raceAt(t, 2*api.Day, outage(known(2*api.Day)), horizon(api.Hour, retention))
+	}, api.Day, api.Day, 3*api.Day))
+	assert.Regexp(t, "retention.ms = 24 h b3 is offline 2 d .* Outage", painted(t, ofTheLimit, 900))
+}
+
+func TestARoundedLengthStaysWithinATwentieth(t *testing.T) {
+	for span := api.Millisecond; span < 400*api.Day; span += span / 50 {
+		require.InEpsilon(t, int64(span), int64(rounded(span)), 0.05, fmt.Sprint(span))
+	}
+}
