@@ -3,6 +3,7 @@ package view
 import (
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/internal/interval"
 	"highwater/viz/cluster"
 )
 
@@ -12,6 +13,8 @@ type Diary struct {
 	Tombstones []Tombstone
 	Passes     []Entry
 	Writes     []Entry
+
+	deletions []interval.Deletion // one for each tombstone
 }
 
 // Moment is a step and its time in ms; step 0 has not come.
@@ -54,7 +57,7 @@ func NewDiary(src Source, cache *Cache) *Diary {
 			case event.CleanDone:
 				d.Passes = append(d.Passes, Entry{m, e.Node, e.Topic, e.Part})
 			case event.HorizonSet, event.RecordRemoved:
-				d.passed(m, e)
+				d.passed(interval.Moment{At: st.At, Step: n}, e)
 			}
 		}
 	}
@@ -78,22 +81,20 @@ func (d *Diary) wrote(src Source, m Moment, e *event.Event, cache *Cache) {
 		if r.Kind == KindTombstone {
 			d.Tombstones = append(d.Tombstones, Tombstone{Record: *r, Node: e.Node,
 				Topic: e.Topic, Part: e.Part, Written: m})
+			d.deletions = append(d.deletions, interval.Deletion{Replica: e.Node,
+				TP: api.TP{Topic: e.Topic, Partition: e.Part}, Offset: r.Offset})
 		}
 	})
 }
 
 // passed notes what a pass did to a tombstone.
-func (d *Diary) passed(m Moment, e *event.Event) {
-	for i := range d.Tombstones {
-		g := &d.Tombstones[i]
-		switch {
-		case g.Node != e.Node || g.Topic != e.Topic || g.Part != e.Part || g.Offset < e.From ||
-			g.Offset > e.To:
-		case e.Kind == event.HorizonSet && g.Seen.Step == 0:
-			g.Seen, g.Horizon = m, e.A
-		case e.Kind == event.RecordRemoved && g.Offset == e.From && g.Gone.Step == 0:
-			g.Gone = m
-		}
+func (d *Diary) passed(moment interval.Moment, e *event.Event) {
+	for i := range d.deletions {
+		life, tombstone := &d.deletions[i], &d.Tombstones[i]
+		life.Note(moment, e)
+		tombstone.Seen = Moment{Step: life.Pass.Step, At: life.Pass.At.MS()}
+		tombstone.Gone = Moment{Step: life.Removed.Step, At: life.Removed.At.MS()}
+		tombstone.Horizon = life.Horizon.At.MS()
 	}
 }
 
