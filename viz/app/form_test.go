@@ -21,7 +21,7 @@ func TestDraggingBetweenTicksKeepsTheAxisAndCrossesTheThreshold(t *testing.T) {
 	threshold := before.Slider.Thresholds[0]
 	assert.Equal(t, "≥ 25 h", plainSpaces(threshold.Label))
 	values := map[int64]bool{}
-	for percent := 0; percent <= 100; percent += 4 {
+	for percent := 0; percent <= 100; percent += 3 {
 		do(t, s, fmt.Sprint("slide share=", float64(percent)/100))
 		now := stripNow(s)
 		handle := now.Slider.Handle
@@ -49,8 +49,8 @@ func TestEveryThresholdIsMarked(t *testing.T) {
 }
 
 func TestAlternatingThresholdsAreLabelledAllOrNotAtAll(t *testing.T) {
-	s := builtinLesson(t, "offsets-mm2")
-	do(t, s, "seek stop=price")
+	s := builtinLesson(t, "idempotence")
+	do(t, s, "seek stop=verdict")
 	for s.Study(1) {
 	}
 	require.Greater(t, len(stripNow(s).Slider.Thresholds), 2)

@@ -85,17 +85,20 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	}
 }
 
-// thresholds are those found so far. One between two ticks with no value between them needs no
-// mark.
+// thresholds are those found so far. A count needs no marks if its ticks show every change. Else it
+// gets them all, or one would seem to hold across another.
 func (s *Session) thresholds(p *lesson.Param, stop string) (marks []timestrip.Tick) {
 	search, unit := s.library.Search(s.run(), p, stop), p.Range.Unit
-	for i := 0; search != nil && i < len(search.Found); i++ {
-		t := search.Found[i]
+	needsMark := func(t lesson.Threshold) bool {
+		return unit != quantity.Count || !slices.Contains(p.Values, unit.Text(t.Above))
+	}
+	if search == nil || !slices.ContainsFunc(search.Found, needsMark) {
+		return nil
+	}
+	for _, t := range search.Found {
 		sign, value := t.Edge(unit)
-		if unit != quantity.Count || !slices.Contains(p.Values, unit.Text(t.Above)) {
-			marks = append(marks, timestrip.Tick{Value: value, Tone: t.Tone,
-				Label: sign + i18n.NBSP + unit.Words(amount.Lang(s.lang), value)})
-		}
+		marks = append(marks, timestrip.Tick{Value: value, Tone: t.Tone,
+			Label: sign + i18n.NBSP + unit.Words(amount.Lang(s.lang), value)})
 	}
 	return marks
 }

@@ -3,11 +3,13 @@ package app
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/assets"
 	"highwater/internal/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/timestrip"
@@ -57,6 +59,95 @@ func TestEveryValueMovesTheBarAndARaceAgreesWithItsOutcome(t *testing.T) {
 				"%s: the outcome must flip at the limit", where)
 		}
 	})
+}
+
+// limitsPassed counts the limits that the slider's bar has gone beyond.
+func limitsPassed(strip *timestrip.Strip) (count int) {
+	last := len(strip.Lanes) - 1
+	for _, lane := range strip.Lanes[:last] {
+		if lane.Limit > 0 && strip.Lanes[last].Bars[0].To > lane.Limit {
+			count++
+		}
+	}
+	return count
+}
+
+func TestBetweenTheTicksAnOutcomeFlipsAtADrawnLimit(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	for _, l := range sampleLessons(t, s) {
+		do(t, s, "lesson "+l.ID)
+		for _, stop := range s.run().Stops {
+			if stop.Slider != "" && len(stop.Picture.Time) > 0 {
+				t.Run(l.ID+"/"+stop.ID, func(t *testing.T) { checkFlips(t, l.ID, stop.ID) })
+			}
+		}
+	}
+}
+
+// checkFlips requires one more limit to be passed just above each threshold than just below it.
+func checkFlips(t *testing.T, lesson, stop string) {
+	s := builtinLesson(t, lesson)
+	do(t, s, "seek stop="+stop)
+	for s.Study(1) {
+	}
+	p, _ := s.stripSlider()
+	passedAt := func(value int64) int {
+		do(t, s, "set "+p.Name+"="+p.Range.Unit.Text(value), "seek stop="+stop)
+		return limitsPassed(stripNow(s))
+	}
+	found := s.library.Search(s.run(), p, stop).Found
+	require.NotEmpty(t, found)
+	for i, threshold := range found {
+		margin := max(threshold.Below/200, 1)
+		assert.Equal(t, i, passedAt(threshold.Below-margin), "below %v", threshold)
+		assert.Equal(t, i+1, passedAt(threshold.Above+margin), "above %v", threshold)
+	}
+}
+
+func TestStillsLabelTheirIntervals(t *testing.T) {
+	for link, want := range map[string][]string{
+		"tiers&at=price&set.latency=10s": {"remote.fetch.max.wait.ms = 500 ms", "10 s"},
+		"deleted-comes-back&at=deleted":  {"no removal time yet", "2 s so far"},
+		"migration&at=cure":              {"55 s", "19 ms", "16 ms"},
+		"rolling&at=late": {
+			"50 min until timestamp + segment.ms = 30 min", "1 h so far"},
+		"in-sync-is-safe&at=caught&set.pause=8s": {
+			"the rest of broker.session.timeout.ms = 9 s", "8.2 s"},
+		"committed-becomes-aborted&at=leads&set.retain=3h&set.outage=4h30m": {
+			"1 h until compaction + delete.retention.ms = 3 h", "4 h 30 min"},
+	} {
+		s := open(t, Options{Motion: "none"})
+		require.NoError(t, s.OpenLink("#ui=bare&lang=en&lesson="+link))
+		var got []string
+		for _, lane := range stripNow(s).Lanes {
+			got = append(got, strings.Join(strings.Fields(lane.Details[0]), " "))
+		}
+		assert.Equal(t, want, got, link)
+	}
+}
+
+func TestASliderOverASteadyChangeHasNoThreshold(t *testing.T) {
+	for lesson, stop := range map[string]string{"retention": "taken", "codecs": "compared",
+		"offsets-mm2": "price"} {
+		s := builtinLesson(t, lesson)
+		do(t, s, "seek stop="+stop)
+		for s.Study(1) {
+		}
+		assert.Empty(t, stripNow(s).Slider.Thresholds, lesson)
+	}
+}
+
+func TestAWaitIsDrawnOnlyAgainstALimit(t *testing.T) {
+	const text = "lesson id=idle screen=stage\nen: Idle\n\ncluster\ntopic a\nproducer app\n" +
+		"produce app a\n\nsay at=first\nen: A\n\nwait 1h\n\nsay at=later %s\nen: B\n"
+	for time, drawn := range map[string]bool{"": false, "time=wait": false,
+		"time=(wait, roll)": true} {
+		s, err := New(Options{Texts: assets.Texts, Lang: "en", Motion: "none",
+			Lessons: []Source{{Name: "idle", Text: fmt.Sprintf(text, time)}}})
+		require.NoError(t, err)
+		do(t, s, "seek stop=later")
+		assert.Equal(t, drawn, stripNow(s) != nil, time)
+	}
 }
 
 func TestTheOutageGrowsPastTheDeleteHorizon(t *testing.T) {
