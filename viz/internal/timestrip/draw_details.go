@@ -75,7 +75,7 @@ func (p *painter) detailsOnTrack(lane *Lane, track draw.Box, end float32) {
 			p.write(lines, after, p.words.In(p.T.Mute))
 			return
 		}
-		if len(lane.Marks) < 2 && p.overBars(text, bars.Pad(labelGap, 0)) {
+		if len(lane.Marks) < 2 && p.overBars(text, p.clearOfOverhang(lane, text, bars)) {
 			return
 		}
 	}
@@ -84,6 +84,20 @@ func (p *painter) detailsOnTrack(lane *Lane, track draw.Box, end float32) {
 			return
 		}
 	}
+}
+
+// clearOfOverhang is the room for a text in a lane's bars. It is at their start if they end in an
+// overhang, which the text would hide or seem to measure, and if it fits before that.
+func (p *painter) clearOfOverhang(lane *Lane, text string, bars draw.Box) draw.Box {
+	bars = bars.Pad(labelGap, 0)
+	_, width := p.fit(text, bars)
+	for _, bar := range lane.Bars {
+		if bar.Look == Overhang && lane.Bars[0].Look == Elapsed &&
+			bars.X+width+labelGap <= p.x(bar.From) {
+			bars.W = width
+		}
+	}
+	return bars
 }
 
 // overBars writes a text on a ground of its own at the right of a box, if it fits.

@@ -148,9 +148,10 @@ func (r *Race) timeTicks(a axis) []Tick {
 	if len(a) == 2 {
 		return a.ticks(r.Lang)
 	}
+	const apart = 0.2 // of the axis; the end of the axis must not crowd out the limit
 	ticks := []Tick{{Label: "0"}}
 	for _, k := range a[1:] {
-		if k.share >= gapLeast {
+		if k.share-ticks[len(ticks)-1].At >= apart {
 			ticks = append(ticks, Tick{At: k.share, Label: r.length(a[0].time, k.time)})
 		}
 	}

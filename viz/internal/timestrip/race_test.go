@@ -156,6 +156,12 @@ func TestTheOverhangBeginsAtTheEarliestLimit(t *testing.T) {
 	}
 }
 
+func TestANarrowlyMissedLimitKeepsItsTick(t *testing.T) {
+	const away = 4*api.Hour + 30*api.Minute
+	s := Of(raceAt(t, away, outage(known(away)), horizon(api.Hour, 3*api.Hour)))
+	assert.Contains(t, painted(t, s, 880), "b3 is offline 4 h 30 min 0 4 h 1 h")
+}
+
 func TestASliderKeepsTheIntervalsOfItsStop(t *testing.T) {
 	const short, long = 4 * api.Second, 20 * api.Second
 	unfinished := Of(sliding(func(stall api.Span) Race {
