@@ -152,7 +152,7 @@ func (b *Broker) setISR(now api.Time, r *Replica, isr []api.NodeID, epoch int32,
 // be, or has kept up and may join. Since Kafka 3.7 it stands still while the ISR is below its
 // minimum (Partition.maybeIncrementLeaderHW, KAFKA-15583).
 func (b *Broker) raiseHW(now api.Time, r *Replica, e *effect.Effects) {
-	if r.Role != Leader || b.heldByMinISR(r) {
+	if r.Role != Leader || b.HeldByMinISR(r) {
 		return
 	}
 	hw := r.Log.EndOffset
@@ -170,6 +170,7 @@ func (b *Broker) raiseHW(now api.Time, r *Replica, e *effect.Effects) {
 	if len(r.Books) > 0 {
 		x := about(event.HighWatermarkMoved, b.ID, r)
 		x.From, x.To = before, r.Log.HW
+		x.A = int64(r.LeaderEpoch)
 		e.Tell(x)
 	}
 	if now := r.Log.LastStableOffset(); now != stable && (stable != before || now != r.Log.HW) {
@@ -181,8 +182,8 @@ func (b *Broker) raiseHW(now api.Time, r *Replica, e *effect.Effects) {
 	b.serveOutsiders(now, r.TP(), e)
 }
 
-// heldByMinISR reports whether a leader's ISR is too small for its high watermark to advance.
-func (b *Broker) heldByMinISR(r *Replica) bool {
+// HeldByMinISR reports whether a leader's ISR is too small for its high watermark to advance.
+func (b *Broker) HeldByMinISR(r *Replica) bool {
 	return len(r.ISR) < b.minISR(r) && !r.config().Rules.OldMinISR
 }
 

@@ -89,7 +89,7 @@ func (b *Broker) giveUp(d *DelayedProduce, i int, code errcode.Code, reason why.
 		x.A, x.B = int64(b.minISR(r)), int64(len(r.ISR))
 	case why.ReplicasTooSlow:
 		x.A, x.B = n.Offset, r.Log.HW
-		if b.heldByMinISR(r) {
+		if b.HeldByMinISR(r) {
 			x.Why, x.A, x.B = why.HeldByMinISR, int64(b.minISR(r)), int64(len(r.ISR))
 		}
 	case why.LeaderMoved:

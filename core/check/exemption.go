@@ -110,9 +110,9 @@ func (p *promise) noteTruncation(w *world.World, e *event.Event) {
 }
 
 // noteCommit accounts for a leader that does not know yet that an unclean election has replaced it.
-func (p *promise) noteCommit(w *world.World, e *event.Event) {
-	rep := w.Broker(e.Node).Replica(e.Topic, e.Part)
-	if rep != nil && rep.LeaderEpoch < p.lossEpoch {
+// The epoch is the event's, because the replica may learn the new one later in the same step.
+func (p *promise) noteCommit(e *event.Event) {
+	if epoch := int32(e.A); epoch < p.lossEpoch {
 		p.staleAcksTo = max(p.staleAcksTo, e.To)
 	}
 }

@@ -231,7 +231,7 @@ func (h *History) takes(r *report, w *world.World, at place, e *event.Event) {
 		p.falls = true
 	case event.HighWatermarkMoved:
 		p.committed = max(p.committed, e.To)
-		p.noteCommit(w, e)
+		p.noteCommit(e)
 	case event.Appended, event.Fetched:
 		p.copy.admits(r, w, e)
 	case event.GroupOffset:

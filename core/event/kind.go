@@ -43,7 +43,7 @@ const (
 	// Rolled: From the new segment's base, To the old one's. A, B, C numbers of the reason Why,
 	// D size of the old segment.
 	Rolled
-	// HighWatermarkMoved: From..To.
+	// HighWatermarkMoved: From..To; A is the leader epoch in which it moved.
 	HighWatermarkMoved
 	// LastStableMoved: From..To.
 	LastStableMoved

@@ -23,15 +23,28 @@ var lossMoves = []string{"send p t key=a", "send p t count=3 key=k%d", "send p t
 func TestLegalLossesBreakNoInvariant(t *testing.T) {
 	cleaned := tally.AtLeast(t, 20, "histories with compaction and a failover")
 	rapid.Check(t, func(t *rapid.T) {
-		draw := api.Rand(rapid.Uint64().Draw(t, "seed"))
-		pick := func(from ...string) string { return from[draw.Below(int64(len(from)))] }
-		w := newLossyCluster(t, pick("3.9", "4.2"), pick("1", "2"))
-		for range 40 {
-			w.say(strings.Replace(pick(lossMoves...), "NODE", pick("b1", "b2", "b3"), 1))
-		}
+		w := playLosses(t, rapid.Uint64().Draw(t, "seed"))
 		leader := w.run.W.LeaderReplica(0, 0)
 		cleaned.If(leader != nil && leader.LeaderEpoch > 0 && leader.Log.CleanerCheckpoint > 0)
 	})
+}
+
+// In this history, a leader that an unclean election has replaced acknowledges five records, learns
+// of the election and truncates them, all in one step.
+func TestADeposedLeaderMayLoseWhatItAcknowledges(t *testing.T) {
+	w := playLosses(t, 0x1595f94a)
+	require.Contains(t, w.lines, "elect t unclean")
+}
+
+// playLosses makes random moves, and requires that none breaks an invariant.
+func playLosses(t require.TestingT, seed uint64) *weather {
+	draw := api.Rand(seed)
+	pick := func(from ...string) string { return from[draw.Below(int64(len(from)))] }
+	w := newLossyCluster(t, pick("3.9", "4.2"), pick("1", "2"))
+	for range 40 {
+		w.say(strings.Replace(pick(lossMoves...), "NODE", pick("b1", "b2", "b3"), 1))
+	}
+	return w
 }
 
 func newLossyCluster(t require.TestingT, version, minISR string) *weather {
