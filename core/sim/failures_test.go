@@ -62,7 +62,7 @@ func TestFailureCommandsAreRefused(t *testing.T) {
 func TestSpreadingEvensOutBrokers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r, racks := sim.NewRun(), []string{"a", "b", "c"}[:rapid.IntRange(1, 3).Draw(t, "racks")]
-		s := &randomSandbox{T: t, run: r, observe: func(event.Step) {}}
+		s := &randomSandbox{TB: t, run: r, observe: func(event.Step) {}}
 		factor := rapid.IntRange(1, 3).Draw(t, "factor")
 		s.must("cluster brokers=3 racks=(a)", fmt.Sprintf("topic t partitions=%d replicas=%d",
 			rapid.IntRange(1, 12).Draw(t, "partitions"), factor))

@@ -18,54 +18,73 @@ import (
 	"highwater/internal/tally"
 )
 
+var faultMoves = append(slices.Clone(sandboxMoves), "jump 1h", "produce p t count=3",
+	"alter t cleanup.policy=compact delete.retention.ms=5000", "traffic x t every=2s",
+	"restart p highwater.cold=true", "add-mirror", "add-mirror", "network cut 1 2",
+	"kill 2BROKER", "restart MEMBER on=2", "restart q on=2", "mirror a-to-b stop topic=t on=2",
+	"zone RACK down", "zone RACK up", "add-broker rack=RACK", "add-broker rack=RACK",
+	"rolling-restart async", "rolling-restart", "remove-broker BROKER async", "spread-replicas",
+	"remove-broker BROKER", "elect-preferred", "slow BROKER by=2s", "slow BROKER by=50s",
+	"split brokers=(BROKER, BROKER)", "split brokers=()", "quorum down", "quorum up",
+	"quorum down on=2")
+
 // Once every fault is healed and the timeouts have passed, nothing hangs.
 func TestHealedSandboxMakesProgress(t *testing.T) {
 	caughtUp := tally.AtLeast(t, 100, "positions at the end of the log")
 	waiting := tally.AtLeast(t, 8, "positions with a reason to wait")
 	mirrored := tally.AtLeast(t, 10, "mirror partitions that have caught up")
-	moves := append(slices.Clone(sandboxMoves), "jump 1h", "produce p t count=3",
-		"alter t cleanup.policy=compact delete.retention.ms=5000", "traffic x t every=2s",
-		"restart p highwater.cold=true", "add-mirror", "add-mirror", "network cut 1 2",
-		"kill 2BROKER", "restart MEMBER on=2", "restart q on=2", "mirror a-to-b stop topic=t on=2",
-		"zone RACK down", "zone RACK up", "add-broker rack=RACK", "add-broker rack=RACK",
-		"rolling-restart async", "rolling-restart", "remove-broker BROKER async", "spread-replicas",
-		"remove-broker BROKER", "elect-preferred", "slow BROKER by=2s", "slow BROKER by=50s",
-		"split brokers=(BROKER, BROKER)", "split brokers=()", "quorum down", "quorum up",
-		"quorum down on=2")
 	rapid.Check(t, func(t *rapid.T) {
-		s := newRandomSandbox(t)
-		s.play(moves)
-		s.heal()
-		w := s.run.W
-		for i := range w.Clusters {
-			require.Zero(t, w.Clusters[i].Maintenance, "a restart or a removal hangs")
-			for index, topic := range w.Clusters[i].Image().Topics {
-				for n := range topic.Parts {
-					tp := api.TP{Topic: int32(index), Partition: int32(n)}
-					requireWholeISR(t, w, &w.Clusters[i], tp)
-					mirrored.If(requireMirrorCaughtUp(t, w, &w.Clusters[i], tp))
-				}
-			}
+		partitions, positions := newRandomSandbox(t).requireProgress()
+		for _, mirrors := range partitions {
+			mirrored.If(mirrors)
 		}
-		for i := range w.Members {
-			m := &w.Members[i]
-			if m.Polling() && !m.Rejected {
-				requireInGroup(t, w, m)
-			}
-			for _, p := range m.Owned {
-				caughtUp.If(!waiting.If(requireCaughtUpOrWaiting(t, w, m, p)))
-			}
-		}
-		for _, name := range placeholders["PRODUCER"] {
-			s.requireProducerWorks(name)
+		for _, waits := range positions {
+			caughtUp.If(!waiting.If(waits))
 		}
 	})
+}
+
+// In this history, a consumer is in a batch of 17 minutes when the faults are healed.
+func TestAConsumerRejoinsAfterALongBatch(t *testing.T) {
+	_, positions := seededSandbox(t, 0xaf).requireProgress()
+	require.Contains(t, positions, false, "a consumer has caught up")
+}
+
+// requireProgress makes faults, heals them and requires that nothing hangs. It reports which
+// partitions are mirroring, and which consumers' positions have a reason to wait.
+func (s *randomSandbox) requireProgress() (mirrored, waiting []bool) {
+	s.play(faultMoves)
+	s.heal()
+	w := s.run.W
+	for i := range w.Clusters {
+		require.Zero(s, w.Clusters[i].Maintenance, "a restart or a removal hangs")
+		for index, topic := range w.Clusters[i].Image().Topics {
+			for n := range topic.Parts {
+				tp := api.TP{Topic: int32(index), Partition: int32(n)}
+				requireWholeISR(s, w, &w.Clusters[i], tp)
+				mirrored = append(mirrored, requireMirrorCaughtUp(s, w, &w.Clusters[i], tp))
+			}
+		}
+	}
+	for i := range w.Members {
+		m := &w.Members[i]
+		if m.Polling() && !m.Rejected {
+			requireInGroup(s, w, m)
+		}
+		for _, p := range m.Owned {
+			waiting = append(waiting, requireCaughtUpOrWaiting(s, w, m, p))
+		}
+	}
+	for _, name := range placeholders["PRODUCER"] {
+		s.requireProducerWorks(name)
+	}
+	return mirrored, waiting
 }
 
 // requireWholeISR allows one exception, which Kafka has too. If a diverged follower ends at the
 // leader's log start, and that lies inside a batch, it cannot append the batch and stops fetching
 // (Partition.appendRecordsToFollowerOrFutureReplica).
-func requireWholeISR(t *rapid.T, w *world.World, c *world.Cluster, tp api.TP) {
+func requireWholeISR(t rapid.TB, w *world.World, c *world.Cluster, tp api.TP) {
 	p, name := c.Partition(tp.Topic, tp.Partition), w.PartName(tp.Topic, tp.Partition)
 	require.NotZero(t, p.Leader, "%s has no leader", name)
 	leader := c.LeaderReplica(tp.Topic, tp.Partition).Log
@@ -81,7 +100,7 @@ func requireWholeISR(t *rapid.T, w *world.World, c *world.Cluster, tp api.TP) {
 
 // requireMirrorCaughtUp reports whether a partition is mirroring. One that is not has stopped, or
 // has failed for a stated reason that no retry cures.
-func requireMirrorCaughtUp(t *rapid.T, w *world.World, c *world.Cluster, tp api.TP) bool {
+func requireMirrorCaughtUp(t rapid.TB, w *world.World, c *world.Cluster, tp api.TP) bool {
 	r := c.LeaderReplica(tp.Topic, tp.Partition)
 	switch m := r.Mirror; {
 	case m == nil || m.State == mirror.Stopped:
@@ -110,7 +129,7 @@ func (s *randomSandbox) requireProducerWorks(name string) {
 	require.Greater(s, s.run.W.Producer(name).Acked, acked, "%s cannot write", name)
 }
 
-func requireInGroup(t *rapid.T, w *world.World, m *world.Member) {
+func requireInGroup(t rapid.TB, w *world.World, m *world.Member) {
 	g := w.Group(m.Cluster, m.Group)
 	require.NotNil(t, g.Session(m), m.Name)
 	require.Equal(t, "Stable", g.State())
@@ -118,7 +137,7 @@ func requireInGroup(t *rapid.T, w *world.World, m *world.Member) {
 }
 
 // requireCaughtUpOrWaiting reports whether a reason is stated, and checks it against the logs.
-func requireCaughtUpOrWaiting(t *rapid.T, w *world.World, m *world.Member, p world.Position) bool {
+func requireCaughtUpOrWaiting(t rapid.TB, w *world.World, m *world.Member, p world.Position) bool {
 	c := &w.Clusters[m.Cluster]
 	leader := c.LeaderReplica(m.Topic, p.Partition)
 	offsets := c.LeaderReplica(c.Image().TopicIndex(metadata.ConsumerOffsets), 0).Log

@@ -67,7 +67,7 @@ var placeholder = regexp.MustCompile(`[A-Z]{4,}`)
 // randomSandbox is a running cluster that a random user acts on. Record number n of a producer has
 // the value vn, and a key that begins with the producer's name or, in traffic, with k or h.
 type randomSandbox struct {
-	*rapid.T
+	rapid.TB
 	run  *sim.Run
 	draw api.Rand
 	// observe sees every step.
@@ -75,7 +75,11 @@ type randomSandbox struct {
 }
 
 func newRandomSandbox(t *rapid.T) *randomSandbox {
-	return &randomSandbox{T: t, run: sim.NewRun(), draw: api.Rand(rapid.Uint64().Draw(t, "seed")),
+	return seededSandbox(t, rapid.Uint64().Draw(t, "seed"))
+}
+
+func seededSandbox(t rapid.TB, seed uint64) *randomSandbox {
+	return &randomSandbox{TB: t, run: sim.NewRun(), draw: api.Rand(seed),
 		observe: func(event.Step) {}}
 }
 
@@ -174,7 +178,13 @@ func (s *randomSandbox) heal() {
 			s.must("processing-time " + m.Name + " 0s")
 		}
 	}
-	s.must("traffic p t stop", "wait 8m")
+	s.must("traffic p t stop")
+	for i := range w.Members {
+		if m := &w.Members[i]; m.Busy() && m.Batch.End > w.Now { // it keeps its old pace
+			s.must("wait " + api.Span(m.Batch.End-w.Now).String())
+		}
+	}
+	s.must("wait 8m")
 }
 
 func (s *randomSandbox) healBrokers() {
