@@ -207,41 +207,64 @@ func TestALinkIsTheMoment(t *testing.T) {
 		for range rapid.IntRange(1, 10).Draw(rt, "moves") {
 			move(rt, walk)
 		}
-		calm(rt, walk)
-		want := walk.Status()
-		fresh := session(t, app.Options{})
-		require.NoError(rt, fresh.OpenLink(want.Link), want.Link)
-		answers(want, fresh)
-		got := fresh.Status()
-		if tl := walk.History().Timeline; tl.ClockSpan(tl.Len()) > 0 {
-			// A link folds the last clock steps into one, so the timelines differ.
-			require.Equal(rt, tl.World(want.Step).Hash(),
-				fresh.History().Timeline.World(got.Step).Hash())
-			require.Equal(rt, []any{want.Link, want.Clock, want.Tables},
-				[]any{got.Link, got.Clock, got.Tables})
-			return
-		}
-		want.Version, got.Version = 0, 0
-		want.Said, want.SaidID = got.Said, got.SaidID // what was announced on the way is over
-		want.Named, got.Named = nil, nil              // nor is a pointer in a link
-		want.Visit.Visited = got.Visit.Visited        // nor the stops seen on the way
-		// A link names a moment, not the way back from it.
-		wayBack := want.CanUndo != got.CanUndo
-		if wayBack {
-			want.CanUndo, want.Left, want.Settings = got.CanUndo, got.Left, got.Settings
-		}
-		want.Console, got.Console = app.Console{}, app.Console{}
-		require.Equal(rt, want, got)
-		for _, z := range forms[:2] {
-			if wayBack {
-				break // its button is in the picture
-			}
-			a, b := walk.Frame(z.w, z.h), fresh.Frame(z.w, z.h)
-			require.Equal(rt, a.Ops, b.Ops)
-			require.Equal(rt, a.Hits, b.Hits)
-			require.Equal(rt, a.Pts, b.Pts)
-		}
+		requireLinkShowsTheSame(rt, walk, session(t, app.Options{}))
 	})
+}
+
+func TestALinkIsTheMomentInKnownCases(t *testing.T) {
+	const send = "send shop orders records=(a=1)"
+	for name, lines := range map[string][]string{
+		"a command before a task":    {"seek stop=appended", "future", send},
+		"a task after an experiment": {"wait 5s", "future", "seek stop=appended", send},
+		"a verdict":                  {"seek stop=guess", "answer guess 1", "seek stop=appended"},
+		"an answered question":       {"seek stop=guess", "answer guess 1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			walk := session(t, app.Options{})
+			say(t, walk, "lesson basics")
+			say(t, walk, lines...)
+			requireLinkShowsTheSame(t, walk, session(t, app.Options{}))
+		})
+	}
+}
+
+// requireLinkShowsTheSame opens the link of one session in a fresh one, and compares the two.
+func requireLinkShowsTheSame(rt require.TestingT, walk, fresh *app.Session) {
+	calm(rt, walk)
+	skipQuestions(rt, walk)
+	want := walk.Status()
+	require.NoError(rt, fresh.OpenLink(want.Link), want.Link)
+	skipQuestions(rt, fresh)
+	answers(want, fresh)
+	got := fresh.Status()
+	if tl := walk.History().Timeline; tl.ClockSpan(tl.Len()) > 0 {
+		// A link folds the last clock steps into one, so the timelines differ.
+		require.Equal(rt, tl.World(want.Step).Hash(),
+			fresh.History().Timeline.World(got.Step).Hash())
+		require.Equal(rt, []any{want.Link, want.Clock, want.Tables},
+			[]any{got.Link, got.Clock, got.Tables})
+		return
+	}
+	want.Version, got.Version = 0, 0
+	want.Said, want.SaidID = got.Said, got.SaidID // what was announced on the way is over
+	want.Named, got.Named = nil, nil              // nor is a pointer in a link
+	want.Visit.Visited = got.Visit.Visited        // nor the stops seen on the way
+	// A link names a moment, not the way back from it.
+	wayBack := want.CanUndo != got.CanUndo
+	if wayBack {
+		want.CanUndo, want.Left, want.Settings = got.CanUndo, got.Left, got.Settings
+	}
+	want.Console, got.Console = app.Console{}, app.Console{}
+	require.Equal(rt, want, got)
+	for _, z := range forms[:2] {
+		if wayBack {
+			break // its button is in the picture
+		}
+		a, b := walk.Frame(z.w, z.h), fresh.Frame(z.w, z.h)
+		require.Equal(rt, a.Ops, b.Ops)
+		require.Equal(rt, a.Hits, b.Hits)
+		require.Equal(rt, a.Pts, b.Pts)
+	}
 }
 
 // move does one thing that a person might do.
@@ -283,7 +306,7 @@ func move(rt *rapid.T, s *app.Session) {
 
 // calm puts away what a link does not carry: the selection, dialogs, zoom, speed, a second variant,
 // opened reasons, the controls for experiments, and the middle of a step.
-func calm(rt *rapid.T, s *app.Session) {
+func calm(rt require.TestingT, s *app.Session) {
 	s.Pointer(0, 0, app.PointerLeave)
 	for _, l := range []string{"pause", "speed 1", "zoom fit", "ui player"} {
 		require.NoError(rt, s.Do(l))
@@ -293,7 +316,9 @@ func calm(rt *rapid.T, s *app.Session) {
 	if s.Status().Compare {
 		require.NoError(rt, s.Do("compare"))
 	}
-	if s.Status().Fork == nil {
+	// Elsewhere, hiding the controls would also leave the reader's own history.
+	stops := s.History().Stops
+	if s.Status().Fork == nil || len(stops) > 0 && len(stops[len(stops)-1].Tasks) > 0 {
 		require.NoError(rt, s.Do("experiment off"))
 	}
 	st := s.Status()
@@ -314,13 +339,23 @@ func calm(rt *rapid.T, s *app.Session) {
 	}
 }
 
+// skipQuestions withdraws the answers to all questions but the one on screen: no link has them.
+func skipQuestions(rt require.TestingT, s *app.Session) {
+	shown := s.Status().Question
+	for _, stop := range s.History().Stops {
+		if stop.Ask != nil && (shown == nil || shown.ID != stop.ID) {
+			require.NoError(rt, s.Do("answer "+stop.ID+" 0"))
+		}
+	}
+}
+
 // answers gives the answer that was given.
 func answers(want app.Status, s *app.Session) {
 	if q := want.Question; q != nil && q.Answered {
 		line := q.Skip
 		for _, a := range q.Answers {
 			if a.Chosen {
-				line = a.Line
+				line = strings.TrimSuffix(a.Line, " play")
 			}
 		}
 		_ = s.Do(line)
