@@ -57,7 +57,7 @@ func (c *Client) rebootstrap() {
 
 // cutOff tells whether to rebootstrap. Kafka does when every node is in its reconnect backoff; here
 // an attempt to connect to each must have failed first. Kafka also draws its jitter anew at every
-// look, and so soon tries all nodes in a row: with jitter, it is enough that each has refused.
+// look, and so in time tries all nodes in a row: with jitter, it is enough that each has refused.
 func (c *Client) cutOff(now api.Time) bool {
 	for i := range c.Nodes {
 		n := &c.Nodes[i]

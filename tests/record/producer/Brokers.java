@@ -36,6 +36,8 @@ final class Brokers {
     private static final class Partition {
         int leader;
         int leaderEpoch;
+        /** The leader epoch in the latest Metadata response. */
+        int announcedEpoch;
         long endOffset;
         int producerEpoch = -1;
         int nextSequence;
@@ -45,11 +47,14 @@ final class Brokers {
     final Map<Integer, Health> health = new TreeMap<>();
     private final List<Partition> partitions = new ArrayList<>();
     private final Random random;
+    /** Draws what should make no difference to the producer, and so leaves the other draws alone. */
+    private final Random noise;
     private final int errorPercent;
     private short producerEpoch = -1;
 
-    Brokers(Random random, int brokers, int partitionCount, int errorPercent) {
+    Brokers(Random random, Random noise, int brokers, int partitionCount, int errorPercent) {
         this.random = random;
+        this.noise = noise;
         this.errorPercent = errorPercent;
         IntStream.rangeClosed(1, brokers).forEach(id -> health.put(id, Health.UP));
         for (int i = 0; i < partitionCount; i++) {
@@ -64,6 +69,15 @@ final class Brokers {
 
     List<Integer> live() {
         return health.keySet().stream().filter(id -> health.get(id) == Health.UP).toList();
+    }
+
+    List<String> addresses() {
+        return health.keySet().stream().map(id -> HOST + ":" + port(id)).toList();
+    }
+
+    /** Gives all partitions their first leader. */
+    void lead(int broker) {
+        partitions.forEach(partition -> partition.leader = broker);
     }
 
     /** Moves one partition at random if asked to, and those whose leader is gone. */
@@ -172,6 +186,7 @@ final class Brokers {
                 .setLeaderId(partition.leader)
                 .setLeaderEpoch(partition.leaderEpoch)
                 .setErrorCode((partition.leader < 0 ? LEADER_NOT_AVAILABLE : NONE).code()));
+            partition.announcedEpoch = partition.leaderEpoch;
             text.append(" " + partition.leader + "/" + partition.leaderEpoch);
         }
         return new Answer(text.toString(), data);
@@ -191,23 +206,34 @@ final class Brokers {
                 error = offset < 0 ? OUT_OF_ORDER_SEQUENCE_NUMBER : error;
                 response.setBaseOffset(error == NONE ? offset : -1);
             }
+            boolean misdirected = error == NOT_LEADER_OR_FOLLOWER;
+            if (misdirected && noise.nextBoolean()) {
+                error = FENCED_LEADER_EPOCH;
+            }
             String text = error == NONE ? "@" + response.baseOffset() : error.name();
             if (error == UNKNOWN_PRODUCER_ID) {
                 response.setLogStartOffset(new long[] {-1, 0, partition.endOffset}[random.nextInt(3)]);
                 text += ":" + response.logStartOffset();
             }
             if (partition.leader != broker && live().contains(partition.leader) && random.nextBoolean()) {
-                response.currentLeader().setLeaderId(partition.leader).setLeaderEpoch(partition.leaderEpoch);
-                if (data.nodeEndpoints().find(partition.leader) == null) {
-                    data.nodeEndpoints().add(new ProduceResponseData.NodeEndpoint()
-                        .setNodeId(partition.leader).setHost(HOST).setPort(port(partition.leader)));
-                }
-                text += ":" + partition.leader + "/" + partition.leaderEpoch;
+                text += hint(data, response, partition.leader, partition.leaderEpoch);
+            } else if (misdirected && noise.nextBoolean()) {
+                int staleEpoch = Math.max(partition.announcedEpoch - noise.nextInt(2), 0);
+                text += hint(data, response, 1 + noise.nextInt(health.size()), staleEpoch);
             }
             topic.partitionResponses().add(response.setErrorCode(error.code()));
             texts.add(text);
         });
         return new Answer(String.join(" ", texts), data);
+    }
+
+    /** Names a partition's leader in a Produce response (KIP-951), and returns the text for it. */
+    private static String hint(ProduceResponseData data, ProduceResponseData.PartitionProduceResponse response, int leader, int epoch) {
+        response.currentLeader().setLeaderId(leader).setLeaderEpoch(epoch);
+        if (data.nodeEndpoints().find(leader) == null) {
+            data.nodeEndpoints().add(new ProduceResponseData.NodeEndpoint().setNodeId(leader).setHost(HOST).setPort(port(leader)));
+        }
+        return ":" + leader + "/" + epoch;
     }
 
     private Errors produceError(RecordBatch batch) {

@@ -13,7 +13,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.*;
 import org.slf4j.Logger;
 
-/** A real KafkaProducer and NetworkClient on a Wire, without jitter, random order or the system's clock. */
+/** A real KafkaProducer and NetworkClient on a Wire, without random order or the system's clock, and by default without jitter. */
 final class Client implements Time {
     /** The Sender is at rest after this many polls in which nothing happened. */
     private static final int QUIET_POLLS = 4;
@@ -31,6 +31,7 @@ final class Client implements Time {
     private final NodeApiVersions brokerVersions;
     private final CompletableFuture<Runnable> atRest = new CompletableFuture<>();
     private int quietPolls;
+    private boolean jittered;
 
     Client(Map<String, Object> settings, int transactionVersion, Consumer<String> report) {
         wire = new Wire(event -> {
@@ -80,6 +81,30 @@ final class Client implements Time {
         producer.close(java.time.Duration.ZERO);
     }
 
+    /** Restores the jitter, from a seeded source, and Kafka's own rule for a rebootstrap. Every poll is then followed by a step. */
+    void restoreJitter(Random random) {
+        jittered = true;
+        addJitter(metadata, "refreshBackoff", random);
+        addJitter(Fields.get(network, "connectionStates"), "reconnectBackoff", random);
+        addJitter(Fields.get(producer, "accumulator"), "retryBackoff", random);
+    }
+
+    private static void addJitter(Object owner, String field, Random random) {
+        ExponentialBackoff plain = Fields.get(owner, field);
+        long max = Fields.get(plain, "maxInterval");
+        double jitter = CommonClientConfigs.RETRY_BACKOFF_JITTER;
+        Fields.set(owner, field, new ExponentialBackoff(plain.initialInterval(), 2, max, 0) {
+            @Override
+            public long backoff(long attempts) {
+                return Math.min((long) (plain.backoff(attempts) * random.nextDouble(1 - jitter, 1 + jitter)), max);
+            }
+        });
+    }
+
+    boolean bootstrapping() {
+        return metadata.fetch().isBootstrapConfigured();
+    }
+
     void accept(Wire.Connection connection) {
         versions.update(connection.id, brokerVersions);
         wire.accept(connection);
@@ -97,11 +122,11 @@ final class Client implements Time {
             public List<ClientResponse> poll(long timeout, long time) {
                 atRest.join();
                 Fields.set(this, "metadataRecoveryStrategy",
-                    everyAttemptFailed() ? MetadataRecoveryStrategy.REBOOTSTRAP : MetadataRecoveryStrategy.NONE);
+                    jittered || everyAttemptFailed() ? MetadataRecoveryStrategy.REBOOTSTRAP : MetadataRecoveryStrategy.NONE);
                 List<ClientResponse> responses = super.poll(timeout, time);
                 if (application.resume()) {
                     quietPolls = 0;
-                } else if (++quietPolls >= QUIET_POLLS) {
+                } else if (jittered || ++quietPolls >= QUIET_POLLS) {
                     step();
                 }
                 return responses;

@@ -44,13 +44,13 @@ public final class Histories {
         int transactionVersion = oneOf(1, 2);
         partitions = oneOf(1, 2, 3);
         faultWeight = oneOf(0, 1, 2, 4);
-        brokers = new Brokers(random, brokerCount, partitions, oneOf(0, 10, 20, 35));
+        brokers = new Brokers(random, new Random(new SplittableRandom(-seed).nextLong()), brokerCount, partitions, oneOf(0, 10, 20, 35));
         Map<String, Object> settings = settings();
         transactional = settings.containsKey("transactional.id");
         out.append("history " + seed + " brokers=" + brokerCount + " transaction.version=" + transactionVersion);
         settings.forEach((name, value) -> out.append(" " + name + "=" + value));
         out.append("\nstart");
-        settings.put("bootstrap.servers", brokers.live().stream().map(id -> Brokers.HOST + ":" + Brokers.port(id)).toList());
+        settings.put("bootstrap.servers", brokers.addresses());
         settings.put("metric.reporters", "");
         settings.put("enable.metrics.push", "false");
         client = new Client(settings, transactionVersion, events::add);

@@ -44,6 +44,8 @@ final class Wire implements Selectable {
     final Map<String, Connection> connections = new TreeMap<>();
     /** Runs on the application's thread, just before a call blocks. */
     Runnable onWakeup = () -> {};
+    /** How long a real selector would have slept in the latest poll. */
+    long idleMillis;
     private final Consumer<String> report;
     private Events next = new Events();
     private Events polled = new Events();
@@ -100,6 +102,8 @@ final class Wire implements Selectable {
 
     @Override
     public void poll(long timeout) {
+        boolean idle = next.sent.isEmpty() && next.received.isEmpty() && next.connected.isEmpty() && next.disconnected.isEmpty();
+        idleMillis = idle ? timeout : 0;
         polled = next;
         next = new Events();
     }
