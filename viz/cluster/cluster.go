@@ -41,6 +41,17 @@ func Replicas(w *world.World) iter.Seq[Replica] {
 	}
 }
 
+// HeldByMinISR reports whether a leader's ISR is too small for its high watermark to advance, and
+// how many replicas it needs.
+func HeldByMinISR(w *world.World, leader api.NodeID, topic, part int32) (needs int, held bool) {
+	b := w.Broker(leader)
+	r := b.Replica(topic, part)
+	if r == nil || r.Role != broker.Leader {
+		return 0, false
+	}
+	return b.Image.Partition(r.TP()).MinISR(r.Log.Config), b.HeldByMinISR(r)
+}
+
 // ReplicaOf finds a partition on a broker, nil if it has none.
 func ReplicaOf(w *world.World, node api.NodeID, topic, part int32) *Replica {
 	b := w.Broker(node)

@@ -52,12 +52,12 @@ func (s *scene) blocked(l *lane) (logrow.Reader, bool) {
 	}
 	label, short := say("reader.copying"), say("reader.waits")
 	p := cluster.PartitionIn(s.in.After, s.at, s.topic, s.part)
-	switch least := now.Config.MinInSyncReplicas; {
+	switch needs, held := cluster.HeldByMinISR(s.in.After, l.Node, s.topic, s.part); {
 	case now.LastStableOffset() < now.HW:
 		label = say("reader.open", "level", "read_committed")
 		short = say("reader.open-short", "level", "read_committed")
-	case int64(len(p.ISR)) < min(least, int64(len(p.Replicas))):
-		short = say("reader.few", "n", len(p.ISR), "min", least)
+	case held:
+		short = say("reader.few", "n", len(p.ISR), "min", needs)
 		label = say("reader.waits") + ": " + short
 	}
 	from, to := l.Before.LastStableOffset(), l.After.LastStableOffset()

@@ -7,6 +7,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/viz/cluster"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/view"
 )
 
@@ -60,7 +61,14 @@ func readIn(in *view.Input, id partID) []view.Record {
 
 // compare holds what a consumer may read of a partition against what was sent to it.
 func (s *scene) compare(id partID) compared {
-	return compareOrder(sentIn(s.in, id), recordsOnly(readIn(s.in, id)))
+	v := compareOrder(sentIn(s.in, id), recordsOnly(readIn(s.in, id)))
+	for _, run := range logrow.Lost(s.in, id.topic, id.part) {
+		v.lostCount += run.Count
+	}
+	_, w := shownStep(s.in)
+	v.intact = v.lostCount == 0 &&
+		!slices.ContainsFunc(w.Producers, func(p *world.Producer) bool { return p.Failed > 0 })
+	return v
 }
 
 // findRepeats finds what is wrong with each record of the leaders' logs.
@@ -113,6 +121,11 @@ type compared struct {
 	anew  []view.SentRecord // sent again after a restart
 	lost  []view.Send       // sent earlier than something that is read, and not there
 	rest  []view.Send       // sent later than all that is read
+
+	lostCount int64 // acknowledged records that the core counts as lost
+	// intact is set if the core counts no lost or failed record. One that is not read has then
+	// been removed by retention or compaction, or lies before the records that are compared.
+	intact bool
 }
 
 // compareOrder pairs every record that is read with the first send that it can be.
@@ -203,7 +216,7 @@ func (v *compared) word(in *view.Input) (string, view.Tone) {
 		switch {
 		case all.Pending(&s, step):
 			waits++
-		case all.Failed(&s, step) || slices.Contains(v.lost, s):
+		case all.Failed(&s, step) || !v.intact && slices.Contains(v.lost, s):
 			gone = append(gone, s.Record)
 		}
 	}
@@ -223,6 +236,8 @@ func (v *compared) word(in *view.Input) (string, view.Tone) {
 	}
 	if len(gone) > 0 {
 		add(view.ToneGone, "order.missing", "what", names(gone))
+	} else if v.lostCount > 0 {
+		add(view.ToneGone, "order.lost", "n", v.lostCount)
 	}
 	if len(v.late) > 0 {
 		add(view.ToneGone, "order.before", "what", names(v.ahead), "late", names(v.late))

@@ -123,8 +123,10 @@ func (f *flow) producerStatus(p *world.Producer, words draw.Words) nodeview.Text
 		return node.Stopped.Text(f.in, words)
 	case p.Failed > 0:
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
-	case acks && p.Sent > p.Acked:
+	case acks && p.Pending() > 0:
 		return say(f.T.Wait.Edge, f.in.Say("cluster.waits"))
+	case acks && p.Abandoned() > 0:
+		return say(f.T.Gone.Edge, f.in.Say("cluster.abandoned", "n", p.Abandoned()))
 	case acks && p.Acked > 0 && (f.in.Cue.Parts.Names("acks") || !f.draws("client-details")):
 		return say(f.T.Live.Edge, f.in.Say("cluster.acknowledged"))
 	case f.draws("client-details"):
