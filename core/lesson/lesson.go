@@ -139,6 +139,8 @@ type Question struct {
 	Because Say
 	// Replies has, for each wrong answer, what is said to the learner who chose it.
 	Replies []Say
+	// Result names the stop whose picture shows the right answer; "" stands for the next one.
+	Result string
 }
 
 // Answer is one of the choices.

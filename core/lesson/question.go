@@ -141,6 +141,17 @@ func (r *runner) bindHolds(conditions []taskCondition, w *world.World, atQuestio
 	return nil
 }
 
+// resultStop names the latest stop after a question, except advice, which Next may pass by. It
+// names none if nothing has happened since and the question names no outcome.
+func (r *runner) resultStop(q *openQuestion) string {
+	for _, s := range slices.Backward(r.Stops[q.stop+1:]) {
+		if !s.Advice && (s.Step > q.step || q.outcome != "") {
+			return s.ID
+		}
+	}
+	return ""
+}
+
 // judgeAnswers checks the open questions for which w, the world after a step, is the outcome.
 func (r *runner) judgeAnswers(w *world.World, step int, due func(*openQuestion) bool) (err error) {
 	r.asked = slices.DeleteFunc(r.asked, func(q openQuestion) bool {
@@ -151,6 +162,7 @@ func (r *runner) judgeAnswers(w *world.World, step int, due func(*openQuestion) 
 			err = fmt.Errorf("the question in line %d: %w", q.block.At, caseErr)
 			return true
 		}
+		r.Stops[q.stop].Ask.Result = r.resultStop(&q)
 		for i, conditions := range q.conditions {
 			if bindErr := r.bindHolds(conditions, w, false); bindErr != nil {
 				err = fmt.Errorf("holds: of the question in line %d: %w", q.block.At, bindErr)

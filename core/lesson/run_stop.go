@@ -35,6 +35,7 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	s := Stop{ID: ln.Value("at"), Step: step, Focus: ln.Value("focus"), Picture: picture,
 		Declares: r.Lesson.declaresParts, Pace: int(ln.Number("pace", 100)),
 		Sandbox: ln.Verb == "sandbox", Forecast: ln.Value("forecast")}
+	_, s.Advice = ln.Get("advice")
 	cure, cured := r.cure(ln)
 	if shown || cured {
 		invalid = cmp.Or(invalid, r.bindOutcome(&s, ln, w))
@@ -65,7 +66,6 @@ func (r *runner) showStop(b *Block, ln line.Line, w *world.World, earlier error)
 	if s.Step == r.player.Len() {
 		r.warnIfEarly(b)
 	}
-	_, s.Advice = ln.Get("advice")
 	s.Aliases, r.skipped = append(r.skipped, stopNames(ln)[1:]...), nil
 	var unknown, unbound error
 	s.Why, unknown = asked(ln)

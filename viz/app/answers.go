@@ -21,10 +21,11 @@ func (s *Session) answer(l line.Line) error {
 					Want: fmt.Sprintf("0 to %d", len(st.Ask.Answers))}
 			}
 			s.reader.answers[id] = choice
-			s.announceAnswer(st.Ask, choice)
 			if _, play := l.Get("play"); play && s.playhead.StopNow() == i {
 				s.changed() // the question counts as visited
 				s.playhead.StopBy(1, s.lang)
+			} else {
+				s.announceAnswer(st.Ask, choice)
 			}
 			return nil
 		}
@@ -34,18 +35,7 @@ func (s *Session) answer(l line.Line) error {
 
 // announceAnswer says to those who do not see the marks what was right.
 func (s *Session) announceAnswer(q *lesson.Question, choice int) {
-	lang, right := string(s.lang), ""
-	for i, a := range q.Answers {
-		if a.Right {
-			right = plain(a.Say.In(lang))
-			if i+1 == choice {
-				s.announce("answer.right", "text", plain(q.Because.In(lang)))
-				return
-			}
-		}
-	}
-	s.announce("answer.wrong", "right", right, "text",
-		plain(strings.TrimSpace(replyTo(q, choice, lang)+" "+q.Because.In(lang))))
+	s.announce("follow.said", "text", plain(s.judge(q, choice)+" "+q.Because.In(string(s.lang))))
 }
 
 // question is the prediction that is asked for at this moment, nil if there is none.
@@ -60,6 +50,9 @@ func (s *Session) question() *Question {
 	out := &Question{ID: r.Stops[i].ID, Text: q.Ask.In(lang), Skip: "answer " + r.Stops[i].ID +
 		" 0"}
 	chosen, answered := s.reader.answers[r.Stops[i].ID]
+	if answered && !s.Idle() { // its marks would come before the result
+		return nil
+	}
 	out.Answered = answered
 	for k, a := range q.Answers {
 		x := Answer{Text: a.Say.In(lang),
@@ -68,7 +61,7 @@ func (s *Session) question() *Question {
 			x.Chosen, x.Right = chosen == k+1, a.Right
 		}
 		if x.Chosen {
-			x.Reply = replyTo(q, chosen, lang)
+			x.Reply = s.replyTo(q, chosen)
 		}
 		out.Answers = append(out.Answers, x)
 	}
@@ -78,53 +71,74 @@ func (s *Session) question() *Question {
 	return out
 }
 
-// answeredBefore returns the question that the moment's transition or stop follows, and the answer
-// chosen. The question is nil if there is none, or if it was skipped.
-func (s *Session) answeredBefore() (*lesson.Question, int) {
+// prediction returns the latest answered question whose result the moment has not passed, the
+// answer chosen, and whether the picture shows that result. The question is nil if there is none.
+func (s *Session) prediction() (q *lesson.Question, choice int, shown bool) {
 	r := s.run()
-	i := r.StopAhead(s.playhead.Beat) - 1
-	if i < 0 || i+1 >= len(r.Stops) || r.Stops[i].Ask == nil || s.figure.IsBare() {
-		return nil, 0
+	if s.figure.IsBare() {
+		return nil, 0, false
 	}
-	choice := s.reader.answers[r.Stops[i].ID]
-	if choice < 1 || choice > len(r.Stops[i].Ask.Answers) {
-		return nil, 0
+	ahead := r.StopAhead(s.playhead.Beat)
+	for i := ahead - 1; i >= 0; i-- {
+		q, choice = r.Stops[i].Ask, s.reader.answers[r.Stops[i].ID]
+		if q == nil || choice < 1 || choice > len(q.Answers) {
+			continue
+		}
+		result := i + 1
+		if q.Result != "" {
+			result = r.FindStop(q.Result)
+		}
+		if ahead <= result && result < len(r.Stops) {
+			return q, choice, r.StopAt(s.playhead.Beat) == result
+		}
 	}
-	return r.Stops[i].Ask, choice
+	return nil, 0, false
 }
 
-// verdict says whether the answer was right, and replies to a wrong one.
+// verdict repeats the chosen answer until the picture shows the result, and then judges it.
 func (s *Session) verdict() string {
-	q, choice := s.answeredBefore()
-	if q == nil {
+	q, choice, shown := s.prediction()
+	switch {
+	case q == nil:
 		return ""
+	case shown:
+		return s.judge(q, choice)
 	}
-	lang := string(s.lang)
-	right := slices.IndexFunc(q.Answers, func(a lesson.Answer) bool { return a.Right })
-	if right+1 == choice {
-		return s.say("answer.was-right", "right", q.Answers[right].Say.In(lang))
-	}
-	return strings.TrimSpace(s.say("answer.was-wrong", "right", q.Answers[right].Say.In(lang),
-		"reply", replyTo(q, choice, lang)))
+	return s.quoteAnswer(q, choice, s.say("answer.pending"))
 }
 
-// answerWhy offers the explanation of the question before this stop.
+// judge says whether an answer is right. The reply to a wrong one comes before the right one.
+func (s *Session) judge(q *lesson.Question, choice int) string {
+	i := slices.IndexFunc(q.Answers, func(a lesson.Answer) bool { return a.Right })
+	right := q.Answers[i].Say.In(string(s.lang))
+	if i+1 == choice {
+		return s.say("answer.was-right", "right", right)
+	}
+	return s.say("answer.was-wrong", "chosen", s.replyTo(q, choice), "right", right)
+}
+
+// answerWhy offers the explanation of the question whose result this stop shows.
 func (s *Session) answerWhy() []WhyItem {
 	const key = "answer"
-	q, _ := s.answeredBefore()
-	if q == nil || q.Because == (lesson.Say{}) || !s.Idle() {
+	q, _, shown := s.prediction()
+	if !shown || q.Because == (lesson.Say{}) || !s.Idle() {
 		return nil
 	}
 	return []WhyItem{{Key: key, Title: s.say("answer.why"), Text: q.Because.In(string(s.lang)),
 		Line: "why " + key, Open: s.reader.opened[key], Chain: []Because{}}}
 }
 
-// replyTo is what a question says to the learner who chose an answer, counted from 1.
-func replyTo(q *lesson.Question, choice int, lang string) string {
-	if choice < 1 || choice > len(q.Replies) {
+// replyTo quotes a wrong answer, counted from 1, with the question's reply to it.
+func (s *Session) replyTo(q *lesson.Question, choice int) string {
+	if choice < 1 || q.Answers[choice-1].Right {
 		return ""
 	}
-	return q.Replies[choice-1].In(lang)
+	return s.quoteAnswer(q, choice, q.Replies[choice-1].In(string(s.lang)))
+}
+
+func (s *Session) quoteAnswer(q *lesson.Question, choice int, reply string) string {
+	chosen := q.Answers[choice-1].Say.In(string(s.lang))
+	return strings.TrimSpace(s.say("answer.chosen", "chosen", chosen, "reply", reply))
 }
 
 // questionOpen reports that the moment is at a question without an answer, or on the way to it.

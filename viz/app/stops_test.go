@@ -99,9 +99,9 @@ func TestTheComparisonIsInTheLink(t *testing.T) {
 func TestWhatIsAnnounced(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	do(t, s, "lesson segments", "seek stop=guess", "answer guess 1")
-	assert.Regexp(t, `^Not quite. Correct answer: .+\. .+`, s.Status().Said)
+	assert.Regexp(t, `^Not quite. Your answer: .+\. The right answer: .+\. .+`, s.Status().Said)
 	do(t, s, "answer guess 3")
-	assert.Regexp(t, `^Correct\. .+`, s.Status().Said)
+	assert.Regexp(t, `^Correct: .+\. .+`, s.Status().Said)
 	do(t, s, "produce app events count=3 size=100")
 	said := s.Status().Said
 	assert.Contains(t, said, "You ran produce app events count=3 size=100.")

@@ -98,9 +98,8 @@ func TestAnsweringStartsTheAnimation(t *testing.T) {
 	settle(t, s)
 	st := s.Status()
 	assert.Equal(t, "lost", st.Stop)
-	assert.Equal(t,
-		"*Not quite. The right answer:* Records are lost. The follower lacks the last records.",
-		st.Verdict)
+	assert.Contains(t, st.Verdict,
+		"The follower lacks the last records. *The right answer:* Records are lost.")
 	assert.Equal(t, "Only the leader had them.", st.Why[0].Text)
 	assert.Contains(t, st.Visit.Visited, "guess")
 	do(t, s, "next")

@@ -9,6 +9,7 @@ import (
 
 	"highwater/viz/app"
 	"highwater/viz/draw"
+	"highwater/viz/i18n"
 	"highwater/viz/svg"
 )
 
@@ -49,8 +50,9 @@ type still struct {
 // it.
 type studio struct {
 	guide
-	open    map[app.Chrome]*sitting
-	content Content
+	open        map[app.Chrome]*sitting
+	content     Content
+	parsedTexts func() (*i18n.Texts, error)
 	// onDemand leaves the figures' stills to be drawn by the server, under mu.
 	onDemand bool
 	mu       sync.Mutex
@@ -62,7 +64,10 @@ type sitting struct {
 	lesson, variant string
 }
 
-func (g guide) studio() *studio { return &studio{guide: g, open: map[app.Chrome]*sitting{}} }
+func (g guide) studio() *studio {
+	return &studio{guide: g, open: map[app.Chrome]*sitting{},
+		parsedTexts: sync.OnceValues(func() (*i18n.Texts, error) { return i18n.Parse(g.texts) })}
+}
 
 // at opens the moment of a still.
 func (s *studio) at(p still) (*app.Session, error) {

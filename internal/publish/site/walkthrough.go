@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"highwater/viz/app"
+	"highwater/viz/i18n"
 	"highwater/viz/svg"
 )
 
@@ -111,6 +112,10 @@ func (s *studio) walkthrough(p still) (w walkthrough, err error) {
 	if err != nil {
 		return w, err
 	}
+	texts, err := s.parsedTexts()
+	if err != nil {
+		return w, err
+	}
 	first := session.Status()
 	w = walkthrough{Variant: first.Variant, Experimenting: first.Experimenting,
 		Experiment: first.Experiment, Themes: []string{},
@@ -124,7 +129,10 @@ func (s *studio) walkthrough(p still) (w walkthrough, err error) {
 			q.Reveal = ask.Because.In(p.lang)
 			for k := range q.Answers {
 				q.Answers[k].Right = ask.Answers[k].Right
-				q.Answers[k].Reply = ask.Replies[k].In(p.lang)
+				if !ask.Answers[k].Right {
+					q.Answers[k].Reply = texts.Say(i18n.Lang(p.lang), "answer.chosen",
+						"chosen", q.Answers[k].Text, "reply", ask.Replies[k].In(p.lang))
+				}
 			}
 		}
 		w.Stops = append(w.Stops, walkthroughStop{ID: stop.ID, Line: stop.Line, Heading: st.Heading,
