@@ -111,7 +111,8 @@ func runShot(args []string, out io.Writer) (int, error) {
 		options.Width, cmp.Or(options.Height, s.FigureHeight(options.Width)))
 	named := strings.FieldsFunc(o.show+","+o.hide,
 		func(r rune) bool { return r == ',' || r == ' ' })
-	for _, warning := range s.History().Lesson.MissingParts(named) {
+	shown := s.History()
+	for _, warning := range append(shown.Lesson.MissingParts(named), shown.IgnoredSettings()...) {
 		fmt.Fprintln(out, "warning:", warning)
 	}
 	return reportDrawn(out, o.lesson, s)

@@ -30,12 +30,35 @@ func (s *Session) choiceGroups() []ChoiceGroup {
 	}
 	var groups []ChoiceGroup
 	for _, o := range s.reader.offers {
+		if o.param != nil && r.Lesson.Ignores(r.Variant, o.param.Name) {
+			continue
+		}
 		if s.experimenting() || s.Idle() && s.playhead.StopNow() >= 0 &&
 			s.playhead.StopNow() == r.FindStop(o.stop) && !slides(r, o.param) {
 			groups = append(groups, s.choiceGroup(o.param))
 		}
 	}
 	return groups
+}
+
+// obeyedParams are the parameters that the reader can change in the open variant.
+func (s *Session) obeyedParams() []lesson.Param {
+	r := s.run()
+	return slices.DeleteFunc(slices.Clone(r.Lesson.Params), func(p lesson.Param) bool {
+		return len(p.Values) == 0 || r.Lesson.Ignores(r.Variant, p.Name)
+	})
+}
+
+// ignoredNote follows the caption if a link or a command has set what the variant ignores. For a
+// bare figure, its author is warned instead.
+func (s *Session) ignoredNote() (note string) {
+	r := s.run()
+	for _, own := range r.Settings {
+		if !s.figure.IsBare() && r.Lesson.Ignores(r.Variant, own.Name) {
+			note += " " + s.say("link.ignored", "name", own.Name, "value", own.Value)
+		}
+	}
+	return note
 }
 
 // slides reports whether a parameter has a slider, which then is the reader's way to change it.

@@ -130,7 +130,7 @@ func (s *Session) lessonEntries() []actions.Action {
 	}
 	entries := s.groupControls(commands)
 	parameters := actions.Action{ID: "parameters", Label: s.say("menu.parameters")}
-	for _, p := range s.run().Lesson.Params {
+	for _, p := range s.obeyedParams() {
 		if values := s.valueControls(&p); len(values) > 0 {
 			parameters.Children = append(parameters.Children, actions.Action{ID: p.Name,
 				Label: plain(p.Title.In(string(s.lang))), Children: s.groupControls(values)})

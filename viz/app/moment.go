@@ -28,7 +28,7 @@ func (s *Session) caption() string {
 	one := s.captionOf(s.run(), s.playhead.Beat)
 	beside := s.comparison.Beside()
 	if beside == nil {
-		return one
+		return one + s.ignoredNote()
 	}
 	other := s.captionOf(s.comparison.Moment(&s.playhead))
 	if one == other {
@@ -125,7 +125,7 @@ func (s *Session) left() string {
 
 // tryControls are the values of the lesson's parameters that the reader may choose.
 func (s *Session) tryControls() (out []Control) {
-	for _, p := range s.run().Lesson.Params {
+	for _, p := range s.obeyedParams() {
 		if !p.Unlisted {
 			out = append(out, s.valueControls(&p)...)
 		}
@@ -173,8 +173,8 @@ func (s *Session) valueLabel(p *lesson.Param, v string) string {
 }
 
 func (s *Session) tryTitle() string {
-	for _, p := range s.run().Lesson.Params {
-		if len(p.Values) > 0 && !p.Unlisted {
+	for _, p := range s.obeyedParams() {
+		if !p.Unlisted {
 			return plain(p.Title.In(string(s.lang)))
 		}
 	}

@@ -112,9 +112,12 @@ func (s *Session) setVariant(id string) error {
 	return s.replay(id, notOf(r.Lesson, v, r.Settings))
 }
 
-// notOf leaves out the learner's own values that a variant sets: he has chosen the variant's.
+// notOf leaves out the learner's own values that a variant sets or ignores.
 func notOf(l *lesson.Lesson, v lesson.Variant, own []lesson.Setting) []lesson.Setting {
 	return slices.DeleteFunc(slices.Clone(own), func(o lesson.Setting) bool {
+		if l.Ignores(v.ID, o.Name) {
+			return true
+		}
 		return !player.IsRename(l, o) && slices.ContainsFunc(v.Set, func(set lesson.Setting) bool {
 			return set.Name == o.Name
 		})

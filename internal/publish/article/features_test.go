@@ -63,6 +63,14 @@ func TestHidingWhatIsNotDrawnIsAWarning(t *testing.T) {
 	assert.Empty(t, played(t, fenced(figure+"producer-state"), Options{Images: "png"}).Warnings())
 }
 
+func TestSettingWhatTheVariantIgnoresIsAWarning(t *testing.T) {
+	const figure = "lesson: aborted-becomes-committed\nat: forgotten\nset: retain=604800000"
+	warnings := played(t, fenced(figure+"\nvariant: article"), Options{Images: "png"}).Warnings()
+	require.Len(t, warnings, 1)
+	assert.Contains(t, warnings[0], "variant article ignores retain")
+	assert.Empty(t, played(t, fenced(figure), Options{Images: "png"}).Warnings())
+}
+
 func TestAForcedThemeHasItsBackground(t *testing.T) {
 	ground := regexp.MustCompile(`<rect[^>]* width="(720|360)"`)
 	for theme, opaque := range map[string]bool{"dark": true, "auto": false} {

@@ -46,6 +46,9 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 	if err := s.OpenLink(f.link); err != nil {
 		return err
 	}
+	for _, ignored := range s.History().IgnoredSettings() {
+		f.warnAt(d.Name, "set", "set: %w", ignored)
+	}
 	if at := s.Status().StopIndex; at >= 0 {
 		f.stillLine = f.shownLine(s.History(), &s.History().Stops[at])
 	}

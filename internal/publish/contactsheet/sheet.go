@@ -31,6 +31,7 @@ type Variant struct {
 	Set       string // the values that it gives, as NAME=VALUE
 	// Weakened are the keys of the texts that name the rules which it switches off.
 	Weakened []string
+	Ignores  []string // the parameters that change nothing in it
 	Stops    []Stop
 }
 
@@ -88,6 +89,11 @@ func New(source string, runs []Run, lang string) Sheet {
 	for i, run := range runs {
 		v := Variant{ID: run.Variant.ID, Title: say(run.Variant.Title), Set: settings(run.Variant),
 			Weakened: run.weakened}
+		for _, p := range sheet.Params {
+			if l.Ignores(v.ID, p.Name) {
+				v.Ignores = append(v.Ignores, p.Name)
+			}
+		}
 		head := "lesson: " + source + "\n"
 		if i > 0 {
 			head += "variant: " + v.ID + "\n"

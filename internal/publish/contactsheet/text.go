@@ -41,6 +41,9 @@ func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 		for _, rule := range v.Weakened {
 			fmt.Fprintf(&b, "  %s: %s\n", say("weakened"), texts.Say(lang, rule))
 		}
+		for _, name := range v.Ignores {
+			fmt.Fprintf(&b, "  %s %s\n", say("ignores"), name)
+		}
 		for _, stop := range v.Stops {
 			mark := ""
 			if stop.Slider != "" {
