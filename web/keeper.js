@@ -23,18 +23,28 @@ async function install() {
     .map((key) => site.downloads[key])
     .map((file) => (query.has("gz") && !file.endsWith(".gz") ? `${file}.gz` : file));
   await Promise.all([...site.files, ...downloads].map(async (file) => {
-    const response = await caches.match(root + file) ??
-      await fetch(root + file, { cache: "force-cache" });
-    if (!response.ok) throw new Error(`${file}: HTTP ${response.status}`);
-    await cache.put(root + file, response);
+    await cache.put(root + file, await download(file));
   }));
   await cachePages(cache);
   await self.skipWaiting();
 }
 
+// Some hosts answer for a missing file with their fallback page and status 200. No asset is a page.
+/** @param {Response | undefined} response */
+function isAsset(response) {
+  return response?.status === 200 && !/html/i.test(response.headers.get("Content-Type") ?? "");
+}
+
+/** Returns an asset, from a cache if a good copy is there. @param {string} file */
+async function download(file) {
+  let response = await caches.match(root + file) ?? await fetch(root + file, { cache: "force-cache" });
+  if (!isAsset(response)) response = await fetch(root + file, { cache: "reload" });
+  if (isAsset(response)) return response;
+  throw new Error(`${file}: HTTP ${response.status}, ${response.headers.get("Content-Type")}`);
+}
+
 async function cachePages(cache) {
-  const response = await fetch(root + site.pages);
-  if (!response.ok) throw new Error(`${site.pages}: HTTP ${response.status}`);
+  const response = await download(site.pages);
   const bytes = new Uint8Array(await response.arrayBuffer());
   const { body } = new Response(bytes); // a host may have had the browser decompress it
   const json = bytes[0] === 0x1f ? body.pipeThrough(new DecompressionStream("gzip")) : body;
@@ -57,7 +67,7 @@ async function asset(e) {
   const cached = await cache.match(url) ?? await cache.match(url.replace(/\.gz$/, ""));
   if (cached) return cached;
   const response = await fetch(e.request).catch(() => Response.error());
-  if (response.status === 200) e.waitUntil(cache.put(url, response.clone()));
+  if (isAsset(response)) e.waitUntil(cache.put(url, response.clone()));
   return response;
 }
 

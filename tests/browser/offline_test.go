@@ -21,6 +21,8 @@ import (
 type host struct {
 	*httptest.Server
 	newer atomic.Bool
+	// missing, if set, begins the names of the assets for which it sends a page with status 200.
+	missing atomic.Pointer[string]
 }
 
 var programName = regexp.MustCompile(`highwater\.[a-z0-9]+\.wasm`)
@@ -58,6 +60,12 @@ func newHost(t *testing.T) *host {
 	h.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if h.newer.Load() && strings.HasSuffix(r.URL.Path, "/keeper.js") {
 			http.Error(w, "not yet there", http.StatusNotFound)
+			return
+		}
+		if name := h.missing.Load(); name != nil && strings.HasPrefix(r.URL.Path, "/a/"+*name) {
+			w.Header().Set("Cache-Control", "max-age=3600")
+			_, err := io.WriteString(w, "<!DOCTYPE html><title>Home</title>")
+			assert.NoError(t, err)
 			return
 		}
 		proxy.ServeHTTP(w, r)
@@ -99,4 +107,26 @@ func TestWithoutANetwork(t *testing.T) {
 		location.pathname, /[а-я]/.test(document.querySelector("h1").textContent)].join(" ")`)
 	p.visit(site + "/")
 	p.await("the front door", `document.querySelector(".cards [data-lesson]")`)
+}
+
+func TestAFallbackPageIsNotKeptAsAnAsset(t *testing.T) {
+	p := newTab(t, setup{})
+	h := newHost(t)
+	site := strings.Replace(h.URL, "127.0.0.1", "highwater.localhost", 1)
+	install := func(want string) {
+		t.Helper()
+		p.do(`void navigator.serviceWorker.register("/keeper.js?player=svg")
+			.then((r) => { window.worker = r.installing; })`)
+		p.await("a worker that is "+want, `window.worker?.state === "`+want+`"`)
+	}
+	p.visit(site + "/en/compaction/sheet.html")
+	h.missing.Store(new("lessons."))
+	install("redundant")
+	h.missing.Store(new("later."))
+	install("activated")
+
+	p.visit(site + "/en/compaction/sheet.html")
+	p.do(`void fetch("/a/later.js").then((r) => r.text()).then((text) => { window.got = text; })`)
+	p.await("the fallback page", `window.got?.includes("Home")`)
+	p.await("no copy of it", `caches.match("/a/later.js").then((r) => !r)`)
 }

@@ -19,9 +19,10 @@ func (w webFiles) add(dir string, files map[string]string) {
 	}
 }
 
-// oldestBrowsers keep the minifier from writing newer syntax than the sources use.
-var oldestBrowsers = []api.Engine{{Name: api.EngineChrome, Version: "111"},
-	{Name: api.EngineFirefox, Version: "115"}, {Name: api.EngineSafari, Version: "16.4"}}
+// oldestBrowsers are the minimum that docs/figures.md states. Firefox needs its version for :has(),
+// and the others for the scripting media query and URL.canParse.
+var oldestBrowsers = []api.Engine{{Name: api.EngineChrome, Version: "120"},
+	{Name: api.EngineFirefox, Version: "121"}, {Name: api.EngineSafari, Version: "17"}}
 
 // join returns an entry with all that it imports, minified. A script comes out as a classic one,
 // which also runs as a module. Fonts has the hashed names of those that a style sheet may name.
@@ -40,7 +41,7 @@ func (w webFiles) join(entry string, fonts map[string]string, charset api.Charse
 		Plugins:           []api.Plugin{w.plugin(fonts)},
 	})
 	var problems []error
-	for _, m := range result.Errors {
+	for _, m := range append(result.Errors, result.Warnings...) { // CSS syntax errors only warn
 		if at := m.Location; at != nil {
 			file := strings.TrimPrefix(at.File, webNamespace+":")
 			m.Text = fmt.Sprintf("web/%s:%d: %s", file, at.Line, m.Text)

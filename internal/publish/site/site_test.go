@@ -181,10 +181,12 @@ func TestSourcesThatDoNotFit(t *testing.T) {
 	files := webFiles{
 		"js/imports.js": "\nimport './gone.js';",
 		"js/names.js":   "import { x } from './empty.js'; alert(x);",
+		"css/open.css":  "p { color: red;",
 		"js/empty.js":   "export {};",
 		"css/font.css":  `@font-face { src: url("../fonts/No.ttf"); }`,
 	}
 	for entry, want := range map[string]string{
+		"css/open.css":  `web/css/open.css:1: Expected "}"`,
 		"js/gone.js":    "web/js/gone.js does not exist",
 		"js/imports.js": "web/js/imports.js:2: web/js/gone.js does not exist",
 		"js/names.js":   "web/js/names.js:1: No matching export",
@@ -192,6 +194,16 @@ func TestSourcesThatDoNotFit(t *testing.T) {
 	} {
 		_, err := files.join(entry, nil, api.CharsetUTF8)
 		assert.ErrorContains(t, err, want)
+	}
+}
+
+func TestTheManualNamesTheOldestBrowsers(t *testing.T) {
+	manual, err := os.ReadFile("../../../docs/figures.md")
+	require.NoError(t, err)
+	names := map[api.EngineName]string{api.EngineChrome: "Chrome", api.EngineFirefox: "Firefox",
+		api.EngineSafari: "Safari"}
+	for _, browser := range oldestBrowsers {
+		assert.Contains(t, string(manual), names[browser.Name]+" "+browser.Version)
 	}
 }
 
