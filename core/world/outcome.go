@@ -94,9 +94,8 @@ func (w *World) Outcome() Outcome {
 	o.WritesStood = a.Stood(w.Now, false, w.hindered)
 	o.ReadsStood = a.Stood(w.Now, true, w.hindered)
 	for _, p := range w.Producers {
-		pending := pendingRecords(&p.Client)
-		o.Pending += pending
-		o.Abandoned += p.Sent - p.Acked - p.Failed - pending
+		o.Pending += p.Pending()
+		o.Abandoned += p.Abandoned()
 		if state := p.Client.Txn.State; p.Client.Config.TransactionalID != "" &&
 			(state == producer.FatalError || state == producer.AbortableError) {
 			o.Aborted++
@@ -164,18 +163,6 @@ func (w *World) addRisks(o *Outcome) {
 			}
 		}
 	}
-}
-
-func pendingRecords(c *producer.Client) (n int64) {
-	if c.Closed {
-		return 0
-	}
-	for i := range c.Batches {
-		if c.Batches[i].Final == producer.Pending {
-			n += int64(len(c.Batches[i].Records))
-		}
-	}
-	return n + int64(len(c.Calls))
 }
 
 func (b *Backlog) add(tp api.TP, records int64, o Obstacle) {
