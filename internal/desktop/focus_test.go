@@ -135,7 +135,7 @@ func TestDigitsAnswerAtAQuestionAndSetTheSpeedElsewhere(t *testing.T) {
 	u.press("Digit4")
 	assert.False(t, u.session.Status().Question.Answered, "there are three answers")
 	u.press("Digit2")
-	assert.Contains(t, u.text(), "Your answer: Once broker 3 is the leader")
+	assert.Contains(t, u.text(), "Your answer: “Once broker 3 is the leader”")
 	assert.NotContains(t, u.text(), "Correct")
 	u.nextUntil(func(s app.Status) bool { return s.Stop == "back" })
 	assert.Contains(t, u.text(), "Correct: Once broker 3 is the leader")

@@ -42,7 +42,7 @@ func TestALessonIsAnnouncedAndKeepsTheFocus(t *testing.T) {
 	assert.Equal(t, "verdict", p.focusedID())
 
 	p.pressOn("#buttons .next")
-	p.awaitAnnounced("Not quite. Your answer: As soon as broker 3 catches up.")
+	p.awaitAnnounced("Not quite. Your answer: “As soon as broker 3 catches up”.")
 	p.awaitAnnounced("Outcome: alice = 100")
 	p.awaitAnnounced("There is a slider here")
 	p.do(`document.getElementById("slider-range").focus()`)

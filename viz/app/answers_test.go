@@ -9,11 +9,11 @@ import (
 )
 
 func TestAReplyFollowsTheAnswerThatItRefutes(t *testing.T) {
-	for _, lang := range []string{"en", "ru"} {
+	for lang, quote := range map[string]string{"en": "”", "ru": "»"} {
 		s := open(t, Options{Lang: lang, Motion: "none"})
 		do(t, s, "lesson basics", "seek stop=guess", "answer guess 1")
 		q := s.run().Stops[s.playhead.StopNow()].Ask
-		refuted := q.Answers[0].Say.In(lang) + ". " + q.Replies[0].In(lang)
+		refuted := q.Answers[0].Say.In(lang) + quote + ". " + q.Replies[0].In(lang)
 		assert.Contains(t, s.Status().Said, plain(refuted))
 		assert.Contains(t, s.questionCard().Because, refuted)
 		do(t, s, "next")
