@@ -117,6 +117,8 @@ var noteFormats = map[string]string{
 	kafkaconfig.NoteLines:      "%s: lines not understood: %s",
 	kafkaconfig.NoteTopics:     "%s: other topics, not used: %s",
 	kafkaconfig.NoteOverridden: "%s: overridden: %s",
+	kafkaconfig.NoteConverted:  "%s: not in the form that Kafka itself accepts, read as: %s",
+	kafkaconfig.NoteTopicOnly:  "%s: a broker ignores these names of topic settings: %s",
 	kafkaconfig.NoteVersion:    "version %s is modelled with the nearest rules, those of Kafka %s",
 	kafkaconfig.NoteSmallSegment: "%s: %s is used, but Kafka 4.1 and later reject it; pass the " +
 		"broker's version, as in -kafka 3.9",

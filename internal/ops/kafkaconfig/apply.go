@@ -26,8 +26,14 @@ func (r *Result) apply(key string, e *entry) error {
 		slices.Index(synonyms, e.key) > 0 {
 		return fmt.Errorf("a running broker rejects this setting; use %s", synonyms[0])
 	}
-	value, err := log.TopicValue(e.key, e.value)
+	value, err := kafkaValue(e.key, e.value)
 	if err != nil {
+		return err
+	}
+	if value != e.value && e.level != levelOverride {
+		r.note(NoteConverted, e.file, e.key+"="+value)
+	}
+	if value, err = log.TopicValue(e.key, value); err != nil {
 		return err
 	}
 	if n, err := strconv.ParseInt(value, 10, 64); err == nil && n < 0 &&

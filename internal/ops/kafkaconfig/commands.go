@@ -149,6 +149,7 @@ func (r *lineReader) arguments(t tool, args arguments, s scope) bool {
 		r.add(s, r.line, keyPolicy, "compact")
 	}
 	for _, a := range args {
+		r.count(s.topic, a.name, a.value)
 		isFile := a.is(t.include) || a.is(t.setList) && t.positionalTopics &&
 			!strings.Contains(a.value, "=")
 		switch hidden := expansion.FindString(a.value); {

@@ -124,7 +124,7 @@ func TestErrorsNameTheCause(t *testing.T) {
 	for _, c := range [][2]string{
 		{"\nretension.ms=1", "file0:2 retension.ms=1: unknown setting; did you mean retention.ms?"},
 		{"retention.hours=1", "did you mean log.retention.hours?"},
-		{"log.retention.hours=30d", "Not a number"},
+		{"log.retention.hours=90 min", "Not a number"},
 		{"log.cleaner.enable=no", "expected true or false"},
 		{"Topic: visits\tConfigs:", "another topic (visits), not orders"},
 		{"a: &a\n  b: *a\n", "too deeply nested"},

@@ -82,6 +82,7 @@ type File struct {
 	entries []entry
 	// topics holds the topics that the file names: true if it lists all their overrides.
 	topics map[string]bool
+	counts map[string]Counts
 	// skipped holds the numbers of the lines that were not understood.
 	skipped []string
 	// isScript is set if the file has commands that create or alter topics.
@@ -107,7 +108,7 @@ var (
 
 // Parse detects the form of a file and reads it. The name is used in sources and errors.
 func Parse(name string, data []byte) (*File, error) {
-	f := &File{name: name, topics: map[string]bool{}}
+	f := &File{name: name, topics: map[string]bool{}, counts: map[string]Counts{}}
 	text, err := decode(data)
 	text = decoration.ReplaceAllString(plainText.Replace(text), "")
 	switch {
@@ -120,6 +121,7 @@ func Parse(name string, data []byte) (*File, error) {
 		err = f.readYAML(text)
 	default:
 		f.readLines(text, 0, scope{})
+		f.markBrokerFile()
 	}
 	if f.commandArguments > maxArguments {
 		err = fmt.Errorf("commands with more than %d arguments in all", maxArguments)

@@ -98,6 +98,7 @@ func (r *lineReader) header(line string) bool {
 	if r.section.topic != "" {
 		r.topics[r.section.topic] = true
 	}
+	r.describedCounts(line)
 	r.list(r.section, r.line, list)
 	return true
 }
@@ -183,7 +184,11 @@ func (r *lineReader) row(line string) bool {
 		r.list(r.section, r.line, list)
 		return true
 	}
-	return partitionRow.MatchString(line) || rpkLayout.MatchString(line)
+	if rpkLayout.MatchString(line) {
+		r.describedCounts(line)
+		return true
+	}
+	return partitionRow.MatchString(line)
 }
 
 func (r *lineReader) property(text string) {

@@ -136,6 +136,7 @@ func (r *resolver) selectTopic(files []*File) error {
 	}
 	r.described = topics[r.topic]
 	for _, f := range files {
+		r.Counts = f.counts[r.topic].or(r.Counts)
 		r.note(NoteTopics, f.name, slices.DeleteFunc(slices.Sorted(maps.Keys(f.topics)),
 			func(name string) bool { return name == r.topic || name == "" })...)
 	}
@@ -166,12 +167,14 @@ func (r *resolver) consider(e entry) error {
 	case e.level == levelOverride && r.tooNew(key):
 		return e.invalid(fmt.Errorf("not a setting of Kafka %s; for a newer broker, pass "+
 			"-kafka 4.4", r.Config.Rules.Version))
+	case (e.level == levelStaticBroker || e.altered && e.topic == "") && !isBrokerKey(e.key) &&
+		len(log.Synonyms(key)) > 0:
+		r.note(NoteUnknown, e.file, e.key)
+		r.note(NoteTopicOnly, e.file, e.key)
+		return nil
 	case e.owner == otherComponent, r.VersionSource != "" && r.tooNew(key),
-		(e.level == levelStaticBroker || e.altered && e.topic == "") && !isBrokerKey(e.key) &&
-			len(log.Synonyms(key)) > 0,
 		e.topic != "" && key != e.key:
-		// Brokers ignore topic-level names and those of later versions, and topics do not take
-		// broker-level names.
+		// Brokers ignore the names of later versions, and topics do not take broker-level names.
 		r.note(NoteUnknown, e.file, e.key)
 		return nil
 	case e.level != levelUnknown:

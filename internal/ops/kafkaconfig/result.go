@@ -35,6 +35,8 @@ const (
 	NoteVersion      = "version"
 	NoteNewSetting   = "new-setting"
 	NoteNoSettings   = "no-settings"
+	NoteConverted    = "converted"
+	NoteTopicOnly    = "topic-only"
 )
 
 // Note reports input that was not used as given.
@@ -60,6 +62,7 @@ type Result struct {
 	Config log.Config
 	// MapBytes is one cleaner thread's share of log.cleaner.dedupe.buffer.size.
 	MapBytes int64
+	Counts   Counts
 	Notes    []Note
 	// VersionSource is "-kafka" or the FILE:LINE that states the version, or "" if it is assumed.
 	VersionSource string

@@ -58,6 +58,8 @@ func (r *terraformReader) nest(token string) {
 		for i := r.first; i < len(r.entries); i++ {
 			r.entries[i].topic = r.topic
 		}
+		r.counts[r.topic] = r.counts[pendingTopic]
+		delete(r.counts, pendingTopic)
 		delete(r.topics, pendingTopic)
 		r.topics[r.topic], r.resource = true, ""
 	}
@@ -69,6 +71,9 @@ func (r *terraformReader) statement(words []string) {
 	}
 	key, value := strings.Trim(words[0], `"`), strings.Join(words[min(2, len(words)):], " ")
 	expression := !terraformLiteral.MatchString(value)
+	if r.resource != "" && r.depth == 1 {
+		r.count(pendingTopic, key, value)
+	}
 	switch inTopic := r.resource != ""; {
 	case r.depth == 0 && key == "resource" && value != "" && strings.HasSuffix(words[1], `_topic"`):
 		r.resource, r.first = strings.Trim(value, `"`), len(r.entries)

@@ -165,6 +165,9 @@ func (r *treeReader) mapping(n *yaml.Node, s scope) {
 		s.topic = cmp.Or(field(spec, "topicName", "name").Value,
 			field(field(n, "metadata"), "name").Value)
 		r.topics[s.topic] = true
+		for i := 0; i+1 < len(spec.Content); i += 2 {
+			r.count(s.topic, spec.Content[i].Value, spec.Content[i+1].Value)
+		}
 		r.container(field(spec, configFields...), s)
 		r.configMapRefs(spec, s)
 		return
@@ -222,6 +225,7 @@ func (r *treeReader) configMapRefs(spec *yaml.Node, s scope) {
 
 func (r *treeReader) pair(name, value *yaml.Node, s scope) {
 	key := name.Value
+	r.count(s.topic, key, value.Value)
 	scalar := value.Kind == yaml.ScalarNode && value.Style != yaml.LiteralStyle
 	switch {
 	case key == "<<" || strings.HasPrefix(key, "x-"): // templates count where they are merged
