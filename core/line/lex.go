@@ -1,6 +1,7 @@
 package line
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"unicode"
@@ -32,7 +33,12 @@ type Arg struct {
 	List bool
 	// Col is the column at which it stands, counted in characters from 1.
 	Col int
+	// typed is what stood in the parentheses, if Text spaces it differently.
+	typed string
 }
+
+// Typed returns the value as it was typed, for one in which a comma separates nothing: (1,5 h).
+func (a Arg) Typed() string { return cmp.Or(a.typed, a.Text()) }
 
 // Word says that the argument is a word without a value.
 func (a Arg) Word() bool { return a.Vals == nil }
@@ -141,9 +147,15 @@ func (x *lexer) arg() (Arg, error) {
 		return a, nil
 	}
 	a.List = true
+	open := x.pos
 	var err error
-	a.Vals, err = x.list()
-	return a, err
+	if a.Vals, err = x.list(); err != nil {
+		return a, err
+	}
+	if typed := strings.Trim(x.text[open+1:x.pos-1], " "); typed != a.Text() {
+		a.typed = typed
+	}
+	return a, nil
 }
 
 // list reads (a, b, c); parentheses inside a value must be paired.

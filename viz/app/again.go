@@ -111,7 +111,7 @@ func (s *Session) again(l line.Line) error {
 			Want: strings.Join(replay.Keys(), ", ")}
 	}
 	own, _ := s.comparison.Own(&s.playhead)
-	value, err := setting.Read(own.World(own.Timeline.Len()), given[0].Text())
+	value, err := setting.Read(own.World(own.Timeline.Len()), given[0].Typed())
 	if err != nil {
 		return err
 	}

@@ -125,7 +125,7 @@ func notOf(l *lesson.Lesson, v lesson.Variant, own []lesson.Setting) []lesson.Se
 func (s *Session) set(l line.Line) error {
 	own := append([]lesson.Setting(nil), s.run().Settings...)
 	for _, a := range l.Args {
-		own = player.WithSetting(own, a.Key, a.Text())
+		own = player.WithSetting(own, a.Key, a.Typed())
 	}
 	return s.replay(s.run().Variant, own)
 }
