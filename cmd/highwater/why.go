@@ -24,15 +24,19 @@ cleanup.policy includes delete or is unknown, also shows what retention deletes 
 keeps the rest. Reads checkpoint files from the parent directory. Never modifies files. An unknown
 policy is assumed to be compact, unless the newest segment has records without a key.
 
-Without DIR, simulates the given settings and forecasts how long records stay, how large the
-partition gets, when deletes take effect, and how long a consumer or a broker can be away.
+Without DIR, says what the given settings guarantee and what is typical: how long records stay, how
+large a partition gets, when deletes take effect, and how long a consumer or a broker can be away.
 ` + configHelp + `
   -now TIME        the broker's clock: a date, or Unix seconds or milliseconds (default: now)
   -dirty OFFSET    first dirty offset, -1 for none (default: from cleaner-offset-checkpoint)
   -hw OFFSET       high watermark (default: from replication-offset-checkpoint, else the log end)
   -start OFFSET    log start offset (default: from log-start-offset-checkpoint, else 0)
   -map SLOTS       size of the cleaner's offset map (default: from the settings, else 5592405)
-  -rate RATE       without DIR: writes to one partition, such as 10GB/day, or 0 (default: 1kB/s)
+  -messages RATE   without DIR: messages to the whole topic, such as 200/s, or 0 (default: a quiet
+                   and a busy topic)
+  -rate RATE       without DIR: instead of -messages, bytes to one partition, such as 10GB/day
+  -partitions N    without DIR: number of partitions (default: from the settings, else 1)
+  -replicas N      without DIR: replication factor (default: from the settings, else 1)
   -record SIZE     without DIR: size of a record on disk (default: 1kB)
   -live SIZE       without DIR: size of a compacted partition's newest values (default: 100MB)
   -json            print JSON; see docs/cli.md
@@ -48,7 +52,7 @@ type asking struct {
 	cleaning
 	json bool
 	// workload holds the flags of a forecast, which is what the command prints without a directory.
-	workload forecast.Topic
+	workload []forecast.Entry
 	// forecasts is set if there is no directory.
 	forecasts bool
 }
@@ -63,7 +67,10 @@ func parseWhy(args []string) (*asking, error) {
 	if err != nil {
 		return nil, err
 	}
-	a.forecasts = len(rest) == 0 && givenFlag(f, "config", "set", "rate", "record", "live") != ""
+	a.forecasts = len(rest) == 0 && (a.workload != nil || givenFlag(f, "config", "set") != "")
+	if givenFlag(f, forecast.Rate) != "" && givenFlag(f, forecast.Messages) != "" {
+		return nil, errors.New("specify either -messages or -rate")
+	}
 	if a.forecasts {
 		return a, refuseFlags(f, "needs a partition directory",
 			"now", "dirty", "hw", "start", "map")

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -9,19 +10,25 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/core/amount"
 	"highwater/core/inspect"
 	"highwater/internal/forecast"
+	"highwater/internal/form"
 	"highwater/internal/ops/kafkaconfig"
 	"highwater/internal/ops/pastedtopic"
 	"highwater/internal/quantity"
 )
 
 // workloadFields are also the names of their flags.
-var workloadFields = []string{forecast.Rate, forecast.RecordSize, forecast.LiveData}
+var workloadFields = []string{forecast.Messages, forecast.Rate, forecast.RecordSize,
+	forecast.Partitions, forecast.Replicas, forecast.LiveData}
 
 func (a *asking) workloadFlags(f *flag.FlagSet) {
 	for _, name := range workloadFields {
-		f.Func(name, "", func(text string) error { return a.workload.Set(name, text) })
+		f.Func(name, "", func(text string) error {
+			a.workload = append(a.workload, forecast.Entry{Name: name, Text: text})
+			return nil
+		})
 	}
 }
 
@@ -42,37 +49,9 @@ func refuseFlags(f *flag.FlagSet, reason string, names ...string) error {
 	return nil
 }
 
-// forecastReport is the output of `highwater why` without a directory.
-type forecastReport struct {
-	Schema      int              `json:"schema"`
-	Topic       string           `json:"topic"`
-	Answers     []forecastAnswer `json:"answers"`
-	Skipped     []string         `json:"skipped"`
-	Assumptions []string         `json:"assumptions"`
-	Scale       int64            `json:"scale"`
-	Coarsened   bool             `json:"coarsened"`
-	NotModelled []string         `json:"notModelled"`
-	Settings    *settingsReport  `json:"settings"`
-}
-
-type forecastAnswer struct {
-	Kind         forecast.Kind `json:"kind"`
-	Unit         forecast.Unit `json:"unit"`
-	Min          int64         `json:"min"`
-	Max          int64         `json:"max"`
-	Never        bool          `json:"never"`
-	Tolerance    int64         `json:"tolerance"`
-	Setting      string        `json:"setting"`
-	LimitSetting string        `json:"limitSetting"`
-	Limit        int64         `json:"limit"`
-	Value        string        `json:"value"`
-	Why          string        `json:"why"`
-	Assumptions  []string      `json:"assumptions"`
-}
-
 // forecast is `highwater why` without a directory.
 func (a *asking) forecast(out io.Writer) (int, error) {
-	reading, err := a.readTopic()
+	reading, warnings, err := a.readTopic()
 	if err != nil {
 		return exitUsage, err
 	}
@@ -81,6 +60,7 @@ func (a *asking) forecast(out io.Writer) (int, error) {
 		return exitUsage, err
 	}
 	report := newForecastReport(reading, result)
+	report.Warnings = english(append(warnings, result.Warning))
 	report.Settings = a.forecastSettings(reading)
 	if a.json {
 		err = printJSON(out, report)
@@ -93,23 +73,34 @@ func (a *asking) forecast(out io.Writer) (int, error) {
 	return exitOK, nil
 }
 
-func (a *asking) readTopic() (pastedtopic.Reading, error) {
+// readTopic also returns a warning for each flag whose value is ambiguous.
+func (a *asking) readTopic() (reading pastedtopic.Reading, warnings []forecast.Text, err error) {
 	q, err := a.request()
 	if err != nil {
-		return pastedtopic.Reading{}, err
+		return reading, nil, err
 	}
 	q.Topic = a.topic
-	for i, pair := range q.Overrides { // retention.ms=4d
+	for i, pair := range q.Overrides { // kafkaconfig would reject what is ambiguous
 		key, value, _ := strings.Cut(pair, "=")
-		if n, ok := quantity.OfConfig(key).Parse(value); ok {
+		unit := quantity.OfConfig(key)
+		if n, ok := unit.Parse(value); ok && unit.OtherReading(value) != "" {
 			q.Overrides[i] = key + "=" + strconv.FormatInt(n, 10)
+			warnings = append(warnings, forecast.Say("forecast.ambiguous", "name", key,
+				"typed", strconv.Quote(value), "read", unit.Words(amount.EN, n),
+				"other", unit.OtherReading(value)))
 		}
 	}
-	reading, err := pastedtopic.Read(q, a.workload)
+	reading, err = pastedtopic.Read(q, forecast.Topic{})
 	if _, ok := errors.AsType[*kafkaconfig.TopicError](err); ok {
 		err = fmt.Errorf("%w; pass -topic NAME to choose one", err)
 	}
-	return reading, err
+	for _, entry := range a.workload {
+		err = cmp.Or(err, reading.Topic.Set(entry.Name, entry.Text))
+		if ambiguity, ok := entry.Ambiguity(); ok {
+			warnings = append(warnings, ambiguity.Warning)
+		}
+	}
+	return reading, warnings, err
 }
 
 // forecastSettings lists the settings that matter for the topic's policy as used.
@@ -119,7 +110,7 @@ func (a *asking) forecastSettings(r pastedtopic.Reading) *settingsReport {
 	for _, f := range forecast.Fields() {
 		i := slices.IndexFunc(r.Settings,
 			func(s kafkaconfig.Setting) bool { return s.Key == f.Name })
-		if i >= 0 && f.Matters(r.Topic.Policy()) {
+		if i >= 0 && f.Matters(r.Topic.Policy()) && (!f.Rare || r.Topic.Has(f.Name)) {
 			report.Used = append(report.Used, r.Settings[i])
 		}
 	}
@@ -130,78 +121,22 @@ func (a *asking) forecastSettings(r pastedtopic.Reading) *settingsReport {
 	return report
 }
 
-func newForecastReport(reading pastedtopic.Reading, result forecast.Result) *forecastReport {
-	r := &forecastReport{Schema: jsonSchema, Topic: reading.Topic.String(), Skipped: []string{},
-		Assumptions: english(result.Assumptions), Scale: result.Scale, Coarsened: result.Coarsened,
-		NotModelled: append([]string{}, reading.NotModelled...)}
-	for _, q := range result.Questions {
-		if q.Skipped.EN != "" {
-			r.Skipped = append(r.Skipped, q.Skipped.EN)
-		}
-		for _, a := range q.Answers {
-			r.Answers = append(r.Answers, newForecastAnswer(a))
-		}
-	}
-	return r
-}
-
-func newForecastAnswer(a forecast.Answer) forecastAnswer {
-	const absent = -1
-	if a.Never {
-		a.Min, a.Max = absent, absent
-	}
-	if a.LimitSetting == "" {
-		a.Limit = absent
-	}
-	return forecastAnswer{Kind: a.Kind, Unit: a.Unit, Min: a.Min, Max: a.Max, Never: a.Never,
-		Tolerance: a.Tolerance, Setting: a.Setting, LimitSetting: a.LimitSetting, Limit: a.Limit,
-		Value: plainSpaces.Replace(a.Value.EN), Why: plainSpaces.Replace(a.Why.EN),
-		Assumptions: english(a.Assumptions)}
-}
-
-var plainSpaces = strings.NewReplacer("\u00a0", " ", "\u202f", " ")
-
-func english(texts []forecast.Text) []string {
-	list := []string{}
-	for _, t := range texts {
-		list = append(list, plainSpaces.Replace(t.EN))
-	}
-	return list
-}
-
-// toleranceNote shows a tolerance of more than one percent.
-func toleranceNote(a forecast.Answer) string {
-	if !a.IsRough() {
-		return ""
-	}
-	return " (give or take " + a.Unit.About(a.Tolerance).EN + ")"
-}
-
 func (r *forecastReport) lines(result forecast.Result) []string {
 	var lines []string
-	row := func(text string) { lines = append(lines, settingsRow(plainSpaces.Replace(text))...) }
+	for _, warning := range r.Warnings {
+		lines = append(lines, inspect.Fold("", "Warning: "+warning)...)
+	}
 	if len(r.NotModelled) > 0 {
-		lines = inspect.Fold("", "Not modelled, so the answers may be wrong: "+
-			strings.Join(r.NotModelled, ", ")+".")
+		note := forecast.Say("forecast.not-modelled", "items", strings.Join(r.NotModelled, ", "))
+		lines = append(lines, inspect.Fold("", note.EN)...)
 	}
-	assumptions := english(result.Assumptions)
-	for _, q := range result.Questions {
-		lines = append(lines, q.Title.EN)
-		for _, a := range q.Answers {
-			row(a.Lane.EN + ": " + a.Value.EN + toleranceNote(a) + ". " + a.Why.EN)
-			for _, text := range english(a.Assumptions) {
-				if !slices.Contains(assumptions, text) {
-					assumptions = append(assumptions, text)
-				}
-			}
-		}
-		if q.Skipped.EN != "" {
-			row(q.Skipped.EN)
+	lines = append(lines, forecast.Say("forecast.guaranteed").EN)
+	for _, section := range form.Answers(result, amount.EN, "") {
+		lines = append(lines, section.Title)
+		for _, text := range section.Lines {
+			lines = append(lines, settingsRow(plainSpaces.Replace(text))...)
 		}
 	}
-	lines = append(lines, "Assumptions (set the workload with -rate, -record and -live):")
-	for _, text := range append(assumptions, result.Scaling.EN) {
-		row(text)
-	}
+	lines = append(lines, "Set the workload with -messages, -record, -partitions, -replicas and -live.")
 	return append(lines, r.Settings.lines()...)
 }

@@ -42,7 +42,7 @@ func (d *formDialog) fields() (fields []form.Field) {
 	f := d.session.Status().Form
 	for i := 0; f != nil && i < len(f.Fields); i++ {
 		item := f.Fields[i]
-		if d.shown[item.Name] != item.Value {
+		if d.inputs[item.Name] == nil || d.shown[item.Name] != item.Value {
 			if d.inputs[item.Name] == nil {
 				d.inputs[item.Name] = &field{}
 			}
@@ -57,12 +57,32 @@ func (d *formDialog) fields() (fields []form.Field) {
 }
 
 func (d *formDialog) actions() []action {
-	actions := []action{{label: d.say("desktop.form-apply"), run: d.submit, on: true}}
+	var actions []action
+	if q := d.question(); q != nil {
+		for _, option := range q.Options {
+			actions = append(actions, action{label: option.Label, run: func() { d.choose(option) }})
+		}
+	} else {
+		actions = append(actions, action{label: d.say("desktop.form-apply"), run: d.submit, on: true})
+	}
 	if f := d.session.Status().Form; f != nil && f.Topic {
 		actions = append(actions, action{label: d.say("page.topic-paste"), run: d.App.paste},
 			action{label: d.say("page.topic-advanced"), run: d.toggleAdvanced})
 	}
 	return actions
+}
+
+// question is what the form asks about an ambiguous value, or nil.
+func (d *formDialog) question() *form.Question {
+	if f := d.session.Status().Form; f != nil {
+		return f.Question
+	}
+	return nil
+}
+
+func (d *formDialog) choose(option form.Option) {
+	d.do(option.Line)
+	d.moveTo(len(d.fields()))
 }
 
 // toggleAdvanced shows or hides the other fields. The keyboard stays on its button, the last one.
@@ -121,16 +141,24 @@ func (d *formDialog) pick(item form.Field, choice string) {
 func (d *formDialog) apply() bool {
 	for i, item := range d.fields() {
 		input := d.inputs[item.Name]
-		if text := input.String(); text != item.Value && d.session.Do(item.Command(text)) != nil {
+		if input.String() == item.Value {
+			continue
+		}
+		if d.session.Do(item.Command(input.String())) != nil {
 			d.moveTo(i)
 			return false
 		}
+		input.set(item.Value) // fields replaces it, unless the text meant the same value
 	}
 	return true
 }
 
 func (d *formDialog) submit() {
-	if d.apply() {
+	switch {
+	case !d.apply():
+	case d.question() != nil:
+		d.moveTo(len(d.fields()))
+	default:
 		d.closeDialog()
 	}
 }
@@ -162,6 +190,9 @@ func (d *formDialog) draw(c *column) {
 		c.verbatim(f.Problem, words.In(c.kit.T.Gone.Edge))
 	} else if !f.Topic {
 		c.verbatim(d.say("desktop.form-range", "range", f.Fields[0].Hint), words.In(c.kit.T.Mute))
+	}
+	if f.Question != nil {
+		c.verbatim(f.Question.Text, words.Bold())
 	}
 	boxes = append(boxes, c.buttons(d.actions()...)...)
 	focused := boxes[min(d.position(), len(boxes)-1)]

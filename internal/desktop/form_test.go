@@ -26,7 +26,7 @@ func TestYourTopicByKeyboardAndByPasting(t *testing.T) {
 	u := launch(t, Options{Lesson: "retention", Lang: "en"})
 	u.do("seek stop=free")
 	u.click("Try your own topic", "Edit the topic…")
-	u.press("Tab")
+	u.press("Tab", "Tab", "Tab", "Tab")
 	u.enter("4 days")
 	assert.Contains(t, u.session.Link(), "topic=retention.ms%3A4d")
 	assert.Contains(t, u.text(), "decided by segment.ms")
@@ -39,6 +39,16 @@ func TestYourTopicByKeyboardAndByPasting(t *testing.T) {
 	assert.Contains(t, u.text(), "Tombstone is gone")
 	u.click("Back to the lesson")
 	assert.True(t, u.session.Status().InTask)
+}
+
+func TestYourTopicAsksWhichValueWasMeant(t *testing.T) {
+	u := launch(t, Options{Lesson: "retention", At: "free", Lang: "en"})
+	u.click("Try your own topic", "Edit the topic…")
+	u.enter("2.000")
+	assert.Contains(t, u.text(), "Which did you mean?")
+	u.press("Tab", "Enter", "Enter")
+	assert.Nil(t, u.dialog)
+	assert.Contains(t, u.session.Link(), "messages%3A2000/s")
 }
 
 func TestYourTopicsChoicesAndButtonsTakeKeys(t *testing.T) {

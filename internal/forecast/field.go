@@ -1,13 +1,14 @@
 package forecast
 
 import (
+	"math"
 	"slices"
 
 	"highwater/core/log"
 	"highwater/core/metadata"
 )
 
-// The names of the fields. All but the last three are Kafka's.
+// The names of the fields that are Kafka's configs.
 const (
 	CleanupPolicy    = "cleanup.policy"
 	RetentionMs      = "retention.ms"
@@ -22,9 +23,26 @@ const (
 	RetentionCheck   = "log.retention.check.interval.ms"
 	CleanerBackoff   = "log.cleaner.backoff.ms"
 	OffsetsRetention = "offsets.retention.minutes"
-	Rate             = "rate"
-	RecordSize       = "record"
-	LiveData         = "live"
+	CleanerEnable    = "log.cleaner.enable"
+	CleanerThreads   = "log.cleaner.threads"
+	CleanerBuffer    = "log.cleaner.dedupe.buffer.size"
+	RemoteStorage    = "remote.storage.enable"
+	SegmentJitter    = "segment.jitter.ms"
+	IndexBytes       = "segment.index.bytes"
+	IndexInterval    = "index.interval.bytes"
+	InternalSegment  = "internal.segment.bytes"
+	Preallocate      = "preallocate"
+)
+
+// The names of the workload's fields. Messages go to the whole topic, and Rate is the bytes to one
+// partition. A topic has at most one of the two.
+const (
+	Messages   = "messages"
+	Partitions = "partitions"
+	Replicas   = "replicas"
+	Rate       = "rate"
+	RecordSize = "record"
+	LiveData   = "live"
 )
 
 // Unit says what a field or an answer counts.
@@ -32,12 +50,15 @@ type Unit string
 
 // The units.
 const (
-	Milliseconds Unit = "ms"
-	Minutes      Unit = "minutes"
-	Bytes        Unit = "bytes"
-	BytesPerDay  Unit = "bytes/day"
-	Millionths   Unit = "ppm"
-	PolicyBits   Unit = "policy"
+	Milliseconds   Unit = "ms"
+	Minutes        Unit = "minutes"
+	Bytes          Unit = "bytes"
+	BytesPerDay    Unit = "bytes/day"
+	Millionths     Unit = "ppm"
+	PolicyBits     Unit = "policy"
+	MessagesPerDay Unit = "messages/day"
+	Count          Unit = "count"
+	Switch         Unit = "switch"
 )
 
 // Policy is a value of cleanup.policy.
@@ -80,7 +101,16 @@ type Field struct {
 	Workload bool
 	// Policies are those for which the field matters.
 	Policies []Policy
-	Title    Text
+	// Rare marks a field that is shown only if it differs from its default.
+	Rare bool
+}
+
+// Title names the field in plain words.
+func (f Field) Title() Text {
+	if f.Rare && f.Name != CleanerEnable {
+		return Say("forecast.field-unmodelled")
+	}
+	return Say("forecast.field." + f.Name)
 }
 
 // Matters reports whether the field can change an answer under a policy.
@@ -98,58 +128,63 @@ var (
 	brokerDefaults = metadata.DefaultConfig()
 )
 
-const fieldCount = 16
+const fieldCount = 28
 
 // Links leave out default values, so a default must never change.
 var fields = [fieldCount]Field{
 	{Name: CleanupPolicy, Unit: PolicyBits, Default: int64(Delete), Min: int64(Delete),
-		Max: int64(CompactDelete), Main: true, Policies: always,
-		Title: Text{"Cleanup policy", "Политика очистки"}},
+		Max: int64(CompactDelete), Main: true, Policies: always},
+	{Name: Messages, Unit: MessagesPerDay, Max: 5e6 * (day / second),
+		Main: true, Workload: true, Policies: always},
 	{Name: Rate, Unit: BytesPerDay, Default: 1000 * (day / second), Max: rateMax,
-		Main: true, Workload: true, Policies: always,
-		Title: Text{"Writes to one partition", "Запись в одну партицию"}},
-	{Name: RetentionMs, Unit: Milliseconds, Default: topicDefaults.RetentionMs, Max: timerMax,
-		Optional: true, Main: true, Policies: deleting,
-		Title: Text{"Retention time", "Срок хранения"}},
-	{Name: RetentionBytes, Unit: Bytes, Default: topicDefaults.RetentionBytes, Max: sizeMax,
-		Optional: true, Main: true, Policies: deleting,
-		Title: Text{"Retention size", "Лимит размера"}},
-	{Name: SegmentMs, Unit: Milliseconds, Default: topicDefaults.SegmentMs, Min: 1, Max: timerMax,
-		Optional: true, Main: true, Policies: always,
-		Title: Text{"Segment time", "Время сегмента"}},
-	{Name: SegmentBytes, Unit: Bytes, Default: topicDefaults.SegmentBytes, Min: 14, Max: 1<<31 - 1,
-		Main: true, Policies: always,
-		Title: Text{"Segment size", "Размер сегмента"}},
-	{Name: DeleteRetention, Unit: Milliseconds, Default: topicDefaults.DeleteRetentionMs,
-		Max: timerMax, Main: true, Policies: compacting,
-		Title: Text{"Tombstone retention", "Срок хранения tombstone"}},
-	{Name: LiveData, Unit: Bytes, Default: 100e6, Min: 1, Max: sizeMax,
-		Main: true, Workload: true, Policies: compacting,
-		Title: Text{"Live data", "Актуальные данные"}},
-	{Name: DirtyRatio, Unit: Millionths, Default: topicDefaults.MinCleanableDirtyPPM, Max: million,
-		Policies: compacting,
-		Title:    Text{"Dirty ratio", "Доля неочищенных данных"}},
-	{Name: MinLag, Unit: Milliseconds, Default: topicDefaults.MinCompactionLagMs, Max: timerMax,
-		Policies: compacting,
-		Title:    Text{"Minimum compaction lag", "Мин. задержка компакции"}},
-	{Name: MaxLag, Unit: Milliseconds, Default: Unlimited, Min: 1, Max: timerMax,
-		Optional: true, Policies: compacting,
-		Title: Text{"Maximum compaction lag", "Макс. задержка компакции"}},
+		Workload: true, Policies: always},
 	{Name: RecordSize, Unit: Bytes, Default: 1000, Min: 10, Max: 100 << 20,
-		Workload: true, Policies: always,
-		Title: Text{"Record size", "Размер записи"}},
+		Main: true, Workload: true, Policies: always},
+	{Name: Partitions, Unit: Count, Default: 1, Min: 1, Max: million,
+		Main: true, Workload: true, Policies: always},
+	{Name: Replicas, Unit: Count, Default: 1, Min: 1, Max: math.MaxInt16,
+		Main: true, Workload: true, Policies: always},
+	{Name: RetentionMs, Unit: Milliseconds, Default: topicDefaults.RetentionMs, Max: timerMax,
+		Optional: true, Main: true, Policies: deleting},
+	{Name: RetentionBytes, Unit: Bytes, Default: topicDefaults.RetentionBytes, Max: sizeMax,
+		Optional: true, Main: true, Policies: deleting},
+	{Name: SegmentMs, Unit: Milliseconds, Default: topicDefaults.SegmentMs, Min: 1, Max: timerMax,
+		Optional: true, Main: true, Policies: always},
+	{Name: SegmentBytes, Unit: Bytes, Default: topicDefaults.SegmentBytes, Min: 14, Max: 1<<31 - 1,
+		Main: true, Policies: always},
+	{Name: DeleteRetention, Unit: Milliseconds, Default: topicDefaults.DeleteRetentionMs,
+		Max: timerMax, Optional: true, Main: true, Policies: compacting},
+	{Name: LiveData, Unit: Bytes, Default: 100e6, Min: 1, Max: sizeMax,
+		Main: true, Workload: true, Policies: compacting},
+	{Name: DirtyRatio, Unit: Millionths, Default: topicDefaults.MinCleanableDirtyPPM, Max: million,
+		Policies: compacting},
+	{Name: MinLag, Unit: Milliseconds, Default: topicDefaults.MinCompactionLagMs, Max: timerMax,
+		Optional: true, Policies: compacting},
+	{Name: MaxLag, Unit: Milliseconds, Default: Unlimited, Min: 1, Max: timerMax,
+		Optional: true, Policies: compacting},
 	{Name: FileDeleteDelay, Unit: Milliseconds, Default: topicDefaults.FileDeleteDelayMs,
-		Max: timerMax, Policies: always,
-		Title: Text{"File deletion delay", "Задержка удаления файлов"}},
+		Max: timerMax, Optional: true, Policies: always},
 	{Name: RetentionCheck, Unit: Milliseconds, Default: brokerDefaults.RetentionCheckMS, Min: 1,
-		Max: year, Policies: []Policy{Delete},
-		Title: Text{"Retention check interval", "Интервал проверки хранения"}},
+		Max: year, Policies: []Policy{Delete}},
 	{Name: CleanerBackoff, Unit: Milliseconds, Default: brokerDefaults.CleanerBackoffMS, Max: year,
-		Policies: compacting,
-		Title:    Text{"Cleaner backoff", "Пауза cleaner"}},
+		Policies: compacting},
 	{Name: OffsetsRetention, Unit: Minutes, Default: brokerDefaults.OffsetsRetentionMinutes, Min: 1,
-		Max: 1<<31 - 1, Policies: always,
-		Title: Text{"Offsets retention", "Срок хранения offset"}},
+		Max: 1<<31 - 1, Policies: always},
+	{Name: CleanerEnable, Unit: Switch, Default: 1, Max: 1, Rare: true, Policies: compacting},
+	{Name: CleanerThreads, Unit: Count, Default: 1, Max: math.MaxInt32,
+		Rare: true, Policies: compacting},
+	{Name: CleanerBuffer, Unit: Bytes, Default: 128 << 20, Max: sizeMax,
+		Rare: true, Policies: compacting},
+	{Name: RemoteStorage, Unit: Switch, Max: 1, Rare: true, Policies: always},
+	{Name: SegmentJitter, Unit: Milliseconds, Max: timerMax, Optional: true,
+		Rare: true, Policies: always},
+	{Name: IndexBytes, Unit: Bytes, Default: topicDefaults.SegmentIndexBytes, Max: math.MaxInt32,
+		Rare: true, Policies: always},
+	{Name: IndexInterval, Unit: Bytes, Default: topicDefaults.IndexIntervalBytes,
+		Max: math.MaxInt32, Rare: true, Policies: always},
+	{Name: InternalSegment, Unit: Bytes, Default: Unlimited, Max: math.MaxInt32, Optional: true,
+		Rare: true, Policies: always},
+	{Name: Preallocate, Unit: Switch, Max: 1, Rare: true, Policies: always},
 }
 
 // fieldIndex is the position of a field in fields, or -1.

@@ -1,12 +1,5 @@
 package forecast
 
-import (
-	"cmp"
-
-	"highwater/core/api"
-	"highwater/core/metadata"
-)
-
 // Kind says what an answer measures.
 type Kind string
 
@@ -19,7 +12,7 @@ const (
 	// ValueGone and TombstoneGone count from the delete of a key.
 	ValueGone     Kind = "value-gone"
 	TombstoneGone Kind = "tombstone-gone"
-	// ConsumerAway and BrokerAway are safe up to Min. After Max, a miss is certain.
+	// ConsumerAway and BrokerAway are safe up to Min, which equals Max. They are never simulated.
 	ConsumerAway Kind = "consumer-away"
 	BrokerAway   Kind = "broker-away"
 )
@@ -28,6 +21,8 @@ const (
 type Result struct {
 	// Questions are always three: how long records stay, deletes, and being away.
 	Questions []Question
+	// Workload says for which writes the typical ranges hold. Warning doubts it, or is empty.
+	Workload, Warning Text
 	// Assumptions hold for all answers.
 	Assumptions []Text
 	// Scale is the most real records that one simulated record stood for; 1 if nothing was scaled.
@@ -46,14 +41,18 @@ type Question struct {
 	Skipped Text
 }
 
-// Answer is one measured range.
+// Answer is a range that the settings guarantee or, in Typical, one that was measured.
 type Answer struct {
 	Kind Kind
 	// Unit is Milliseconds or Bytes.
 	Unit     Unit
 	Min, Max int64
-	// Never says that there is no upper end. Min and Max are then 0.
+	// Never says that there is no upper end. Max is then 0.
 	Never bool
+	// Forever says that an end is even ruled out. Min is then 0 too.
+	Forever bool
+	// Withheld says that there is no range, because Setting is not modelled.
+	Withheld bool
 	// Tolerance is how far scaling and timing may have moved Min and Max.
 	Tolerance int64
 	// Setting is the field that decides the answer.
@@ -66,6 +65,14 @@ type Answer struct {
 	// Lane names the answer in a few words, Value gives the range, and Why is one sentence.
 	Lane, Value, Why Text
 	Assumptions      []Text
+	// Total is a size for all partitions and replicas, if there is more than one.
+	Total Text
+	// Typical has the range at the reader's rate, or else those of a quiet and a busy topic.
+	Typical []Answer
+	// NoTypical names the setting for which they are withheld, or is empty.
+	NoTypical Text
+	// Workload is "given", "quiet" or "busy" in a typical range.
+	Workload string
 }
 
 // IsRough reports whether the tolerance is more than one percent, and so worth telling.
@@ -83,142 +90,97 @@ func (r Result) Answer(kind Kind) (Answer, bool) {
 	return Answer{}, false
 }
 
-// Forecast simulates the topic. An error is an *Error.
+// Forecast answers for the topic. An error is an *Error.
 func (t Topic) Forecast() (Result, error) {
-	if t.compacts() {
-		return t.forecast(compactResolution)
-	}
-	return t.forecast(deleteResolution)
-}
-
-func (t Topic) forecast(r resolution) (Result, error) {
-	if err := t.check(); err != nil {
+	if err := t.checkConfigs(); err != nil {
 		return Result{}, err
 	}
-	m := measure(t, r)
-	age := t.recordAge(m.age)
-	stay := Question{Title: titleStay, Answers: []Answer{age}}
-	if t.idle() {
-		stay.Skipped = skippedSize
-	} else {
-		stay.Answers = append(stay.Answers, t.partitionSize(m.size))
+	simulations, err := t.simulations()
+	if err != nil {
+		return Result{}, err
 	}
-	deletes, away := Question{Title: titleDeletes}, Question{Title: titleAway}
+	answers := func(kinds ...Kind) (list []Answer) {
+		for _, kind := range kinds {
+			list = append(list, t.answer(kind, simulations))
+		}
+		return list
+	}
+	stay := Question{Title: Say("forecast.title-stay"), Answers: answers(RecordAge, PartitionSize)}
+	if t.steady().idle() {
+		stay.Answers, stay.Skipped = answers(RecordAge), Say("forecast.skipped-size")
+	}
+	deletes := Question{Title: Say("forecast.title-deletes")}
+	away := Question{Title: Say("forecast.title-away")}
 	if t.compacts() {
-		tombstone := t.deleted(TombstoneGone, m.tombstone, m.tombstone.tombstone, DeleteRetention)
-		deletes.Answers = []Answer{t.deleted(ValueGone, m.value, m.value.value, MaxLag), tombstone}
-		away.Answers = []Answer{t.consumerAway(tombstone), t.away(BrokerAway, tombstone)}
+		deletes.Answers = answers(ValueGone, TombstoneGone)
+		away.Answers = answers(ConsumerAway, BrokerAway)
 	} else {
-		deletes.Skipped = skippedDeletes
-		away.Title, away.Skipped = titleAwayRecords, skippedBroker
-		away.Answers = []Answer{t.consumerAway(age)}
+		deletes.Skipped = Say("forecast.skipped-deletes")
+		away = Question{Title: Say("forecast.title-away-records"), Answers: answers(ConsumerAway),
+			Skipped: Say("forecast.skipped-broker")}
 	}
 	result := Result{Questions: []Question{stay, deletes, away}, Scale: 1}
-	for _, o := range []observation{m.age, m.value, m.tombstone} {
-		result.Scale = max(result.Scale, divUp(o.plan.unit, t.Value(RecordSize)))
-		result.Coarsened = result.Coarsened || o.plan.unit > t.segmentFill()
+	for _, s := range simulations {
+		result.Scale = max(result.Scale, s.scale)
+		result.Coarsened = result.Coarsened || s.coarsened
 	}
 	t.describe(&result)
 	return result, nil
 }
 
-// toleranceSteps is the error of scaling, in simulated records.
-const toleranceSteps = 3
+// expectedLimits are the fields that people expect to decide each answer.
+var expectedLimits = map[Kind]string{RecordAge: RetentionMs, PartitionSize: RetentionBytes,
+	ValueGone: MaxLag, TombstoneGone: DeleteRetention, ConsumerAway: DeleteRetention,
+	BrokerAway: DeleteRetention}
 
-// newAnswer begins an answer with a measured time, and the limit that people expect.
-func (t Topic) newAnswer(kind Kind, o observation, m measured, limit string) Answer {
-	a := Answer{Kind: kind, Unit: Milliseconds, Min: m.min, Max: m.max, Never: m.never}
+// blank is an answer with only its unit and the limit that people expect.
+func (t Topic) blank(kind Kind) Answer {
+	a := Answer{Kind: kind, Unit: Milliseconds}
+	if kind == PartitionSize {
+		a.Unit = Bytes
+	}
+	limit := expectedLimits[kind]
+	if kind == ConsumerAway && !t.compacts() {
+		limit = RetentionMs
+	}
 	if t.limit(limit) != endless {
-		a.LimitSetting, a.Limit = limit, t.Value(limit)
-	}
-	if o.plan.unit > t.Value(RecordSize) {
-		a.Tolerance = t.timeFor(toleranceSteps * o.plan.unit)
-	}
-	if t.compacts() {
-		a.Tolerance += t.Value(CleanerBackoff)
-	}
-	if m.never {
-		a.Min, a.Max, a.Tolerance = 0, 0, 0
+		a.LimitSetting, a.Limit, a.LimitWords = limit, t.Value(limit), t.words(limit)
 	}
 	return a
 }
 
-// overhangs reports whether a value exceeds a limit by more than a tenth.
-func overhangs(value, limit int64) bool { return value-limit > limit/10 }
-
-func (t Topic) recordAge(o observation) Answer {
-	if t.retentionSpan() >= endless {
-		a := t.newAnswer(RecordAge, o, measured{never: true}, RetentionMs)
-		a.Setting = RetentionMs
-		if t.Policy() == Compact {
-			a.Setting = CleanupPolicy
-		}
+func (t Topic) answer(kind Kind, simulations []simulation) Answer {
+	a := t.blank(kind)
+	a.Lane = Say("forecast.name." + string(kind))
+	if setting := t.voidsGuarantee(kind); setting != "" {
+		a.Withheld, a.Setting = true, setting
+		a.Value = Say("forecast.withheld")
+		a.Why = Say("forecast.rule.withheld", "setting", t.shown(setting))
 		return a
 	}
-	a := t.newAnswer(RecordAge, o, o.age, RetentionMs)
-	if !t.compacts() && t.limit(RetentionBytes) == endless { // each segment keeps its real times
-		a.Tolerance = min(a.Tolerance, toleranceSteps*t.segmentSpan())
+	g := t.guarantee(kind)
+	t.describeGuarantee(&a, g)
+	a.Setting = g.setting
+	a.Never, a.Forever = g.most >= endless, g.least >= endless
+	if a.Forever { // the workload makes no difference
+		return a
 	}
-	a.Setting = o.age.removedBy
-	if a.Never || a.Setting == RetentionMs && overhangs(a.Max, a.Limit) {
-		a.Setting = o.age.waitedFor
+	a.Min = g.least
+	if !a.Never {
+		a.Max = g.most
 	}
-	return a
-}
-
-func (t Topic) partitionSize(o observation) Answer {
-	size := o.size
-	cleaned := t.compacts() && o.value.removedBy == ""
-	size.never = o.age.never && (!t.compacts() || o.value.never)
-	a := t.newAnswer(PartitionSize, o, size, RetentionBytes)
-	a.Unit, a.Tolerance = Bytes, t.bytesIn(a.Tolerance)
-	switch {
-	case cleaned:
-		a.Setting = o.value.waitedFor
-	case a.Never:
-		a.Setting = RetentionBytes
-	case o.age.removedBy == RetentionMs && overhangs(o.age.max, t.Value(RetentionMs)),
-		o.age.removedBy == RetentionBytes && overhangs(a.Max, a.Limit):
-		a.Setting = o.age.waitedFor
-	default:
-		a.Setting = cmp.Or(o.age.removedBy, o.value.removedBy)
-	}
-	return a
-}
-
-func (t Topic) deleted(kind Kind, o observation, m measured, limit string) Answer {
-	a := t.newAnswer(kind, o, m, limit)
-	a.Setting = cmp.Or(m.removedBy, m.waitedFor)
-	if kind == TombstoneGone && a.Min > a.Limit && a.Min-a.Tolerance <= a.Limit {
-		a.Min = a.Limit // a margin that may come from scaling must not count as safe
-	}
-	return a
-}
-
-// away turns the time for which a record or tombstone can be read into a safe absence.
-func (t Topic) away(kind Kind, readable Answer) Answer {
-	readable.Kind = kind
-	if !readable.Never && readable.LimitSetting != "" && readable.Min >= readable.Limit &&
-		!overhangs(readable.Min, readable.Limit) {
-		readable.Setting = readable.LimitSetting
-	}
-	return readable
-}
-
-// consumerAway also ends when the coordinator drops the offsets of the empty group.
-func (t Topic) consumerAway(readable Answer) Answer {
-	a := t.away(ConsumerAway, readable)
-	var coordinator metadata.Config
-	earliest := t.Value(OffsetsRetention) * minute
-	latest := earliest + coordinator.OffsetsCheckAfter(api.Time(0)).MS()
-	if a.Never || earliest < a.Min {
-		a.Min, a.Setting = earliest, OffsetsRetention
-	}
-	if a.Setting == OffsetsRetention && latest < a.Max-a.Tolerance {
-		a.Tolerance = 0
-	}
-	if a.Never || latest < a.Max {
-		a.Max, a.Never = latest, false
+	for _, s := range simulations {
+		typical, ok := s.answers[kind]
+		if !ok {
+			continue
+		}
+		if setting := t.voidsTypical(); setting != "" {
+			a.NoTypical = Say("forecast.typical-withheld", "setting", setting)
+			break
+		}
+		typical.keepWithin(g)
+		s.describeTypical(&typical)
+		a.Typical = append(a.Typical, typical)
 	}
 	return a
 }

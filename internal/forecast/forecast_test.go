@@ -30,34 +30,29 @@ var scenarios = []struct {
 		PartitionSize, "1.07 GB to 1.91 GB", SegmentBytes},
 	{"no limit", "retention.ms:-1",
 		PartitionSize, "grows without limit", RetentionBytes},
-	{"offsets expire before records", "retention.ms:30d",
-		ConsumerAway, "up to 7 d", OffsetsRetention},
-	{"records expire before offsets", "rate:1MB/s,retention.ms:3d",
-		ConsumerAway, "up to 3 d", RetentionMs},
 
-	{"compaction keeps the newest record", compacted,
-		RecordAge, "with no time limit", CleanupPolicy},
 	{"nothing rolls without writes", compacted + "rate:0,max.compaction.lag.ms:1h",
 		ValueGone, "never", SegmentMs},
 	{"a tombstone needs two passes", compacted,
 		TombstoneGone, "7 d to 14 d", SegmentMs},
 	{"the log doubles between passes", compacted + "rate:5MB/s,live:10GB",
 		PartitionSize, "10.0 GB to 20.8 GB", DirtyRatio},
-	{"a busy topic protects a tombstone for a day", compacted + "rate:5MB/s,live:10GB",
-		BrokerAway, "up to 24 h", DeleteRetention},
 	{"the maximum lag overrides the ratio", compacted + "live:1TB,max.compaction.lag.ms:1d",
 		ValueGone, "5 min 56 s to 24 h 6 min", MaxLag},
 	{"the minimum lag holds a value back", compacted + "rate:5MB/s,min.compaction.lag.ms:12h",
 		ValueGone, "12 h to 12 h 4 min", MinLag},
-	{"a ratio of 1 is never exceeded", compacted + "min.cleanable.dirty.ratio:1",
-		ValueGone, "never", DirtyRatio},
 
 	{"retention removes an idle tombstone", "cleanup.policy:compact_delete,rate:0",
 		TombstoneGone, "about 7 d", RetentionMs},
 	{"a segment expires before it can merge", "cleanup.policy:compact_delete,retention.ms:4d",
 		RecordAge, "4 d to 11 d", SegmentMs},
 	{"merging renews a record's age", "cleanup.policy:compact_delete,retention.ms:30d",
-		RecordAge, "with no time limit", CleanupPolicy},
+		RecordAge, "no end in sight", CleanupPolicy},
+	{"merges end when keys are distinct", both + "retention.ms:1h,segment.ms:10min",
+		RecordAge, "1 h to 3 h 1 min", CleanupPolicy},
+	{"a merge can come just before the expiry", both + "retention.ms:20s,segment.ms:20s," +
+		"rate:100kB/s,record:10kB,live:3MB,log.cleaner.backoff.ms:1s",
+		RecordAge, "20.6 s to 1 min 2 s", CleanupPolicy},
 }
 
 func forecastOf(t testing.TB, text string) Result {
@@ -68,11 +63,10 @@ func forecastOf(t testing.TB, text string) Result {
 	return result
 }
 
-func TestScenarios(t *testing.T) {
+func TestTypicalRanges(t *testing.T) {
 	for _, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {
-			a, ok := forecastOf(t, s.topic).Answer(s.kind)
-			require.True(t, ok)
+			a := answerOf(t, "rate:1kB/s,"+s.topic, s.kind).Typical[0]
 			require.Equal(t, s.value+" by "+s.setting, plain(a.Value.EN)+" by "+a.Setting)
 		})
 	}
@@ -91,20 +85,43 @@ func TestAnAnswerHasItsLimitAndItsReason(t *testing.T) {
 
 func TestTheResultSaysHowItWasScaled(t *testing.T) {
 	require.EqualValues(t, 1, forecastOf(t, "rate:1kB/h").Scale)
-	trickle, flood := forecastOf(t, ""), forecastOf(t, "rate:50MB/s")
+	trickle, flood := forecastOf(t, "rate:1kB/s"), forecastOf(t, "rate:50MB/s")
 	require.Greater(t, trickle.Scale, int64(100))
 	require.False(t, trickle.Coarsened)
 	require.True(t, flood.Coarsened)
 }
 
+func TestWithoutARateAQuietAndABusyTopicAreShown(t *testing.T) {
+	typical := answerOf(t, "retention.ms:4d", RecordAge).Typical
+	require.Len(t, typical, 2)
+	require.InDelta(t, 11*day, typical[0].Max, hour)
+	require.InDelta(t, 4*day, typical[1].Max, hour)
+	require.Len(t, answerOf(t, "rate:1kB/s", RecordAge).Typical, 1)
+}
+
+func TestMessagesAreSpreadOverThePartitions(t *testing.T) {
+	// 1200 × 500 B × 7 d is 363 GB, or 30.2 GB a partition and 1.09 TB with three replicas.
+	size := answerOf(t, "messages:1200,record:500,partitions:12,replicas:3", PartitionSize).Typical[0]
+	require.InEpsilon(t, 30.24e9, size.Min, 0.01)
+	require.Contains(t, plain(size.Total.EN), "12 × 3: 1.09 TB to")
+}
+
+func TestOneShortMessageASecondKeepsTheActiveSegment(t *testing.T) {
+	const topic = "retention.ms:10s,log.retention.check.interval.ms:1s,"
+	require.InDelta(t, 7*day, answerOf(t, topic+"rate:1 msg/s", RecordAge).Typical[0].Max, hour)
+	require.Contains(t, forecastOf(t, topic+"rate:75B/s").Warning.EN, "Check the message size")
+	require.Empty(t, forecastOf(t, topic+"rate:75B/s,record:75").Warning)
+}
+
 func BenchmarkForecast(b *testing.B) {
 	for _, c := range []struct{ name, topic string }{
 		{"defaults", ""},
+		{"no-rate", both},
 		{"year", "rate:50MB/s,retention.ms:365d"},
 		{"compact", compacted + "rate:5MB/s,live:10GB"},
 		{"compact-delete", "cleanup.policy:compact_delete,rate:5MB/s,live:10GB"},
 		{"most-passes", "cleanup.policy:compact_delete,segment.bytes:14,record:10,live:400GB," +
-			"min.cleanable.dirty.ratio:0"},
+			"rate:1kB/s,min.cleanable.dirty.ratio:0"},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			for b.Loop() {

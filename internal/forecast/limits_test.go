@@ -13,6 +13,9 @@ import (
 func extremeTopic(t *testing.T, random *rand.Rand) Topic {
 	var topic Topic
 	for _, f := range fields {
+		if f.Rare && random.IntN(10) > 0 || f.Name == Rate && random.IntN(4) == 0 {
+			continue
+		}
 		n := max(f.Min, (f.Min+random.Int64N(f.Max-f.Min+1))>>random.IntN(44))
 		n = []int64{f.Min, f.Max, f.Default, f.Default, f.Default, n, n, n}[random.IntN(8)]
 		if f.Unit == PolicyBits {
@@ -57,6 +60,10 @@ func TestAnyTopicGetsSoundAnswersOrAReason(t *testing.T) {
 		for _, q := range result.Questions {
 			for _, a := range q.Answers {
 				checkAnswer(t, topic, a)
+				for _, typical := range a.Typical {
+					checkAnswer(t, topic, typical)
+					checkTypical(t, topic.steady(), a, typical)
+				}
 			}
 		}
 	}
@@ -64,16 +71,26 @@ func TestAnyTopicGetsSoundAnswersOrAReason(t *testing.T) {
 
 func checkAnswer(t *testing.T, topic Topic, a Answer) {
 	about := string(a.Kind) + " of " + topic.String()
-	require.True(t, 0 <= a.Min && a.Min <= a.Max && a.Max < endless, about)
+	require.True(t, 0 <= a.Min && (a.Never || a.Min <= a.Max) && a.Max < endless, about)
 	require.True(t, fields[fieldIndex(a.Setting)].Matters(topic.Policy()), about)
 	for _, lang := range []amount.Lang{amount.EN, amount.RU} {
 		require.Contains(t, a.Why.In(lang), a.Setting, about)
 		require.NotEmpty(t, a.Value.In(lang), about)
+		require.NotRegexp(t, `[\[{]`, a.Value.In(lang)+a.Why.In(lang), about)
+	}
+}
+
+func checkTypical(t *testing.T, topic Topic, guaranteed, a Answer) {
+	about := string(a.Kind) + " of " + topic.String()
+	if a.Unit == Milliseconds {
+		require.True(t, a.Never || a.Min >= guaranteed.Min, about)
+		require.True(t, guaranteed.Never || !a.Never && a.Max <= guaranteed.Max, about)
 	}
 	switch {
 	case a.Kind == RecordAge && !topic.compacts():
 		require.Equal(t, topic.retentionSpan() >= endless, a.Never, about)
-	case a.Kind == TombstoneGone && !topic.idle() && topic.Value(DirtyRatio) < million:
+	case a.Kind == TombstoneGone && !topic.idle() && topic.Value(DirtyRatio) < million &&
+		topic.horizonGuarantee().least < endless:
 		require.False(t, a.Never, about)
 	}
 }

@@ -20,17 +20,18 @@ func measure(t Topic, r resolution) measurements {
 	var m measurements
 	retention := t.retentionSpan()
 	if retention < endless {
-		m.age = observe(newPlan(t, retention, true, r))
+		m.age = observePhases(newPlan(t, retention, true, r))
 	}
 	// Only the cleaner matters if it comes long before retention, or if retention never came.
-	within := func(span int64, retained measured) observation {
+	within := func(span int64, retained measured, play func(plan) observation) observation {
 		if runSpans*span < retention || retained.never {
-			return observe(newPlan(t, span, false, r))
+			return play(newPlan(t, span, false, r))
 		}
 		return m.age
 	}
-	m.value = within(t.cleaningSpan(), m.age.value)
-	m.tombstone = within(t.cleaningSpan()+t.Value(DeleteRetention), m.age.tombstone)
+	m.value = within(t.cleaningSpan(), m.age.value, observe)
+	m.tombstone = within(t.cleaningSpan()+t.delay(DeleteRetention), m.age.tombstone,
+		observePhases)
 	if early := m.age.tombstone; early.never && early.seen { // retention took only some
 		m.tombstone.tombstone.add(early.min, early.min)
 	}
@@ -75,25 +76,62 @@ func observeChecks(p plan, early int64) observation {
 
 func observe(p plan) observation { return newRun(p, p.Value(RetentionCheck), start).play() }
 
-// check refuses a topic that Kafka would refuse, or that is beyond the limits.
-func (t Topic) check() error {
+// observePhases adds the unlucky phase of the cleaner's timer. A pass that comes just after a delete
+// horizon or a segment's expiry could as well come just before it. The tombstone then waits for one
+// more pass, and the segment is merged. So a second run moves both limits by one backoff.
+func observePhases(p plan) observation {
+	o := observe(p)
+	if p.idle() || !o.closeCall {
+		return o
+	}
+	if ratio := p.Value(DirtyRatio); p.retains && ratio < million {
+		p.put(DirtyRatio, ratio-ratio/100) // two real segments are never of quite one size
+	}
+	for _, name := range []string{DeleteRetention, RetentionMs} {
+		if p.limit(name) != endless {
+			p.put(name, p.Value(name)+p.Value(CleanerBackoff))
+		}
+	}
+	unlucky := observe(p)
+	o.age.widen(unlucky.age)
+	o.tombstone.widen(unlucky.tombstone)
+	o.size.widen(unlucky.size)
+	return o
+}
+
+// checkConfigs refuses a topic that Kafka would refuse.
+func (t Topic) checkConfigs() error {
+	conflict := func(key, name, other string) error {
+		return &Error{Field: name, Text: Say(key, "setting", t.shown(name), "other", t.shown(other))}
+	}
+	switch {
+	case t.Value(RecordSize) > t.Value(SegmentBytes):
+		return conflict("forecast.record-too-large", RecordSize, SegmentBytes)
+	case t.limit(MinLag) > t.limit(MaxLag):
+		return conflict("forecast.lags-conflict", MinLag, MaxLag)
+	}
+	return nil
+}
+
+// checkRate refuses a rate at which a run would be beyond the limits.
+func (t Topic) checkRate() error {
 	span := t.segmentSpan()
 	if t.compacts() {
-		span = t.cleaningSpan() + t.Value(DeleteRetention)
+		span = t.cleaningSpan() + t.delay(DeleteRetention)
 	}
 	if t.limit(RetentionMs) != endless || t.limit(RetentionBytes) != endless && !t.idle() {
 		span = max(span, t.retentionSpan())
 	}
+	var problem Text
 	switch {
-	case t.Value(RecordSize) > t.Value(SegmentBytes):
-		return &Error{RecordSize, textRecordTooLarge.with(t.shown(RecordSize),
-			t.shown(SegmentBytes))}
-	case t.compacts() && t.Value(MinLag) > t.limit(MaxLag):
-		return &Error{MinLag, textLagsConflict.with(t.shown(MinLag), t.shown(MaxLag))}
+	case t.Value(Rate) > rateMax:
+		problem = Say("forecast.too-fast", "high", BytesPerDay.words(rateMax))
 	case span > spanMax:
-		return &Error{Rate, textTooLong}
+		problem = Say("forecast.too-long")
 	case t.bytesIn(span) > writtenMax:
-		return &Error{Rate, textTooLarge}
+		problem = Say("forecast.too-large")
+	default:
+		return nil
 	}
-	return nil
+	return &Error{Field: t.rateField, Text: problem}
 }

@@ -16,6 +16,8 @@ type observation struct {
 	// age ends when retention deletes a record. value and tombstone count from a delete.
 	age, value, tombstone measured
 	size                  measured
+	// closeCall says that something went which a slightly other timing might have kept.
+	closeCall bool
 }
 
 // measured is a range, and the cause of its upper end.
@@ -46,6 +48,14 @@ func (m *measured) add(low, high int64) bool {
 	return raised
 }
 
+// widen includes what another run measured.
+func (m *measured) widen(other measured) {
+	raised := other.seen && m.add(other.min, other.max)
+	if !m.never && (raised || other.never) {
+		m.never, m.cause = other.never, other.cause
+	}
+}
+
 // cohort is the records written to one segment. Retention and the cleaner treat them alike.
 type cohort struct {
 	base int64
@@ -71,6 +81,8 @@ type observer struct {
 	// renewed says that the cleaner merged a cohort with newer records, which delayed its deletion.
 	// How often that repeats depends on keys that a topic's settings say nothing about.
 	renewed bool
+	// rolledAt and expiredAt are the times of the latest roll and of the latest deleted segment.
+	rolledAt, expiredAt int64
 }
 
 // noteWrite reports whether a record opened a segment.
@@ -85,6 +97,10 @@ func (r *run) noteWrite(result *log.AppendResult, stamp int64, watched bool) boo
 			r.rolledBy = MaxLag
 		}
 	}
+	if len(result.Rolls) > 0 {
+		r.rolledAt = r.now
+		r.noteRace(r.expiredAt)
+	}
 	opened := result.First == r.log().ActiveSegment().BaseOffset
 	if opened {
 		r.active = &cohort{base: result.First, first: r.now}
@@ -94,6 +110,13 @@ func (r *run) noteWrite(result *log.AppendResult, stamp int64, watched bool) boo
 	}
 	r.active.last = stamp
 	return opened
+}
+
+// noteRace marks the run if an earlier moment is within one turn of the cleaner.
+func (r *run) noteRace(earlier int64) {
+	if r.now-earlier <= r.Value(CleanerBackoff) {
+		r.observed.closeCall = true
+	}
 }
 
 func (r *run) noteDelete(offset int64) { r.active.probe = offset }
@@ -156,8 +179,13 @@ func (r *run) noteEvent(e *event.Event) {
 	case event.RecordRemoved:
 		if c := r.cohortOf(e.From); c != nil && (e.From == c.probe || e.From == c.probe+1) {
 			r.noteProbeGone(c, e.From > c.probe, "")
+			if e.From > c.probe {
+				r.noteRace(c.horizon)
+			}
 		}
 	case event.SegmentRemoved:
+		r.expiredAt = r.now
+		r.noteRace(r.rolledAt)
 		for _, c := range r.cohorts {
 			if c.base <= e.To && !c.expired {
 				r.noteExpired(c, e)
@@ -230,8 +258,11 @@ func (r *run) waiting() bool {
 func (r *run) finish() observation {
 	o := &r.observed
 	o.plan = r.plan
+	if r.renewed {
+		o.age.waitedFor = CleanupPolicy
+	}
 	for _, c := range slices.Backward(r.cohorts) {
-		if !c.expired || r.renewed {
+		if !c.expired {
 			o.age.never, o.age.cause = true, cause{waitedFor: CleanupPolicy}
 		}
 		if !c.valueGone {

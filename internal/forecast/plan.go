@@ -28,6 +28,13 @@ var (
 	compactResolution = resolution{records: 500, segments: 64, keys: 128}
 )
 
+func (t Topic) resolution() resolution {
+	if t.compacts() {
+		return compactResolution
+	}
+	return deleteResolution
+}
+
 // plan is the length and the scale of one run. The estimates behind it are never an answer.
 type plan struct {
 	Topic
@@ -104,6 +111,9 @@ func (t Topic) limit(name string) int64 {
 	return t.Value(name)
 }
 
+// delay is how long a run waits for a timer. A short run shows that an unlimited one never ends.
+func (t Topic) delay(name string) int64 { return max(t.Value(name), 0) }
+
 func (t Topic) bytesIn(ms int64) int64    { return mulDiv(ms, t.Value(Rate), day) }
 func (t Topic) timeFor(bytes int64) int64 { return mulDiv(bytes, day, t.Value(Rate)) }
 
@@ -169,5 +179,5 @@ func (t Topic) cleaningSpan() int64 {
 	if t.idle() || ratio == million && wait == endless { // a short run shows that it never comes
 		wait = 0
 	}
-	return wait + t.Value(MinLag) + t.segmentSpan()
+	return wait + t.delay(MinLag) + t.segmentSpan()
 }

@@ -68,9 +68,9 @@ func (r *run) logConfig() log.Config {
 	}
 	c.SegmentMs = r.limit(SegmentMs)
 	c.SegmentBytes = min(r.segmentRecords*r.batchBytes+r.batchBytes/2, math.MaxInt32)
-	c.DeleteRetentionMs = r.Value(DeleteRetention)
+	c.DeleteRetentionMs = r.limit(DeleteRetention)
 	c.MinCleanableDirtyPPM = r.dirtyRatio()
-	c.MinCompactionLagMs = r.Value(MinLag)
+	c.MinCompactionLagMs = r.limit(MinLag)
 	c.MaxCompactionLagMs = r.limit(MaxLag)
 	c.FileDeleteDelayMs = 0 // the answers count until a segment leaves the log
 	c.TimestampAfterMaxMs = math.MaxInt64

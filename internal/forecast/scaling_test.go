@@ -52,13 +52,12 @@ func TestScaledAnswersEqualUnscaledOnes(t *testing.T) {
 	outliers, coarsened := 0, 0
 	for done := 0; done < topics; {
 		topic := smallTopic(t, random, always[done%len(always)])
-		scaled, err := topic.Forecast()
-		require.NoError(t, err)
-		if scaled.Scale == 1 {
+		scaled := topic.simulate("given", topic.resolution())
+		if scaled.scale == 1 {
 			continue
 		}
 		done++
-		if scaled.Coarsened {
+		if scaled.coarsened {
 			coarsened++
 		}
 		if !withinTolerance(t, topic, scaled) {
@@ -70,24 +69,21 @@ func TestScaledAnswersEqualUnscaledOnes(t *testing.T) {
 	require.Greater(t, coarsened, topics/10)
 }
 
-func withinTolerance(t *testing.T, topic Topic, scaled Result) bool {
-	full, err := topic.forecast(everyRecord)
-	require.NoError(t, err)
-	require.EqualValues(t, 1, full.Scale)
-	value, _ := full.Answer(ValueGone)
+func withinTolerance(t *testing.T, topic Topic, scaled simulation) bool {
+	full := topic.simulate("given", everyRecord)
+	require.EqualValues(t, 1, full.scale)
+	value := full.answers[ValueGone]
 	within := true
-	for _, q := range full.Questions {
-		for _, want := range q.Answers {
-			got, _ := scaled.Answer(want.Kind)
-			onePass := value.Max // 0 without compaction
-			if want.Unit == Bytes {
-				onePass = topic.bytesIn(onePass)
-			}
-			off := max(got.Min-want.Min, want.Min-got.Min, got.Max-want.Max, want.Max-got.Max)
-			assert.Equal(t, want.Never, got.Never, "%s of %s", want.Kind, topic)
-			assert.LessOrEqual(t, off, got.Tolerance+onePass, "%s of %s", want.Kind, topic)
-			within = within && off <= got.Tolerance
+	for kind, want := range full.answers {
+		got := scaled.answers[kind]
+		onePass := value.Max // 0 without compaction
+		if want.Unit == Bytes {
+			onePass = topic.bytesIn(onePass)
 		}
+		off := max(got.Min-want.Min, want.Min-got.Min, got.Max-want.Max, want.Max-got.Max)
+		assert.Equal(t, want.Never, got.Never, "%s of %s", want.Kind, topic)
+		assert.LessOrEqual(t, off, got.Tolerance+onePass, "%s of %s", want.Kind, topic)
+		within = within && off <= got.Tolerance
 	}
 	return within
 }

@@ -1,9 +1,12 @@
 package forecast
 
 import (
-	"strings"
+	"slices"
+	"sync"
 
+	"highwater/assets"
 	"highwater/core/amount"
+	"highwater/viz/i18n"
 )
 
 // Text is a phrase in both languages.
@@ -17,17 +20,24 @@ func (t Text) In(lang amount.Lang) string {
 	return t.EN
 }
 
-// with replaces each {} with the next argument.
-func (t Text) with(args ...Text) Text {
+var texts = sync.OnceValue(func() *i18n.Texts {
+	parsed, err := i18n.Parse(assets.Texts)
+	if err != nil {
+		panic(err) // they ship with the program, and its tests parse them
+	}
+	return parsed
+})
+
+// Say fills in a text of assets/texts. Arguments are pairs of a name and a value, such as a Text.
+func Say(key string, args ...any) Text {
 	return inBoth(func(lang amount.Lang) string {
-		var out strings.Builder
-		rest := t.In(lang)
-		for _, arg := range args {
-			before, after, _ := strings.Cut(rest, "{}")
-			out.WriteString(before + arg.In(lang))
-			rest = after
+		local := slices.Clone(args)
+		for i, arg := range local {
+			if text, ok := arg.(Text); ok {
+				local[i] = text.In(lang)
+			}
 		}
-		return out.String() + rest
+		return texts().Say(i18n.Lang(lang), key, local...)
 	})
 }
 

@@ -1,16 +1,19 @@
 package forecast
 
 import (
+	"strconv"
 	"strings"
 
 	"highwater/core/amount"
 )
 
-// Topic is a topic's storage configs and the workload of one partition. The zero value has
-// Kafka's defaults, and topics with the same values are equal.
+// Topic is a topic's storage configs and its workload. The zero value has Kafka's defaults
+// and no rate, and topics with the same values are equal.
 type Topic struct {
 	// changes holds each field's difference from its default.
 	changes [fieldCount]int64
+	// rateField is Rate or Messages, or "" if the reader has given neither.
+	rateField string
 }
 
 // Value returns a field in its unit, or 0 for an unknown name.
@@ -25,27 +28,69 @@ func (t Topic) Value(name string) int64 {
 // Policy returns cleanup.policy.
 func (t Topic) Policy() Policy { return Policy(t.Value(CleanupPolicy)) }
 
-// Set reads a field's value as people write it. An error is an *Error and changes nothing.
+// Has reports whether a field differs from its default or, for a rate, whether it was given.
+func (t Topic) Has(name string) bool {
+	if isRate(name) {
+		return t.rateField == name
+	}
+	i := fieldIndex(name)
+	return i >= 0 && t.changes[i] != 0
+}
+
+// Set reads a field's value as people write it. A Rate in messages sets Messages, and an empty
+// rate removes it. An error is an *Error and changes nothing.
 func (t *Topic) Set(name, text string) error {
+	f, n, err := read(name, text)
+	switch {
+	case isRate(name) && strings.TrimSpace(text) == "":
+		if t.Has(name) {
+			t.chooseRate("")
+		}
+		return nil
+	case err != nil:
+		return err
+	case isRate(name):
+		t.chooseRate(f.Name)
+	}
+	t.put(f.Name, n)
+	return nil
+}
+
+// read returns the field that a text sets, and its value.
+func read(name, text string) (*Field, int64, error) {
+	if name == Rate && countsMessages(text) {
+		name = Messages
+	}
 	i := fieldIndex(name)
 	if i < 0 {
-		unknown := Text{"unknown setting {}", "неизвестная настройка {}"}
-		return &Error{name, unknown.with(quoted(name))}
+		return nil, 0, &Error{Field: name, Text: Say("forecast.unknown-setting", "name", quoted(name))}
 	}
 	f := &fields[i]
 	n, ok := f.parse(text)
 	if !ok {
-		refused := Text{"{} cannot be {}: expected {}", "{} не может быть {}: нужно {}"}
-		return &Error{name, refused.with(verbatim(name), quoted(text), f.Range())}
+		return nil, 0, &Error{Field: name,
+			Text: Say("forecast.bad-value", "name", name, "typed", quoted(text), "range", f.Range())}
 	}
-	t.changes[i] = n - f.Default
-	return nil
+	return f, n, nil
+}
+
+func (t *Topic) put(name string, n int64) {
+	i := fieldIndex(name)
+	t.changes[i] = n - fields[i].Default
+}
+
+func isRate(name string) bool { return name == Rate || name == Messages }
+
+func (t *Topic) chooseRate(name string) {
+	t.changes[fieldIndex(Rate)] = 0
+	t.changes[fieldIndex(Messages)] = 0
+	t.rateField = name
 }
 
 // Words returns a field's exact value for a reader. Set reads it back.
 func (t Topic) Words(name string, lang amount.Lang) string {
 	i := fieldIndex(name)
-	if i < 0 {
+	if i < 0 || isRate(name) && !t.Has(name) {
 		return ""
 	}
 	return fields[i].Unit.words(t.Value(name)).In(lang)
@@ -56,7 +101,7 @@ func (t Topic) Words(name string, lang amount.Lang) string {
 func (t Topic) String() string {
 	var pairs []string
 	for i := range fields {
-		if f := &fields[i]; t.changes[i] != 0 {
+		if f := &fields[i]; t.Has(f.Name) {
 			pairs = append(pairs, f.Name+":"+f.Unit.linkText(t.Value(f.Name)))
 		}
 	}
@@ -66,13 +111,28 @@ func (t Topic) String() string {
 // Parse reads what String writes. An error is an *Error.
 func Parse(text string) (Topic, error) {
 	var t Topic
-	for pair := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' }) {
-		name, value, _ := strings.Cut(pair, ":")
-		if err := t.Set(name, value); err != nil {
+	for _, e := range Entries(text) {
+		if err := t.Set(e.Name, e.Text); err != nil {
 			return Topic{}, err
 		}
 	}
 	return t, nil
+}
+
+// Entry is a field's value as somebody typed it.
+type Entry struct{ Name, Text string }
+
+// Entries splits what String writes. A rate without a unit is in bytes there, and gets that unit.
+func Entries(text string) (entries []Entry) {
+	for pair := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' }) {
+		name, value, _ := strings.Cut(pair, ":")
+		size, period, _ := strings.Cut(value, "/")
+		if _, err := strconv.ParseUint(size, 10, 63); name == Rate && err == nil && period != "" {
+			value = size + "B/" + period
+		}
+		entries = append(entries, Entry{Name: name, Text: value})
+	}
+	return entries
 }
 
 // quoted shows the beginning of a reader's text.
@@ -81,5 +141,5 @@ func quoted(text string) Text {
 	if runes := []rune(text); len(runes) > runesMax {
 		text = string(runes[:runesMax]) + "…"
 	}
-	return Text{`"` + text + `"`, "«" + text + "»"}
+	return Say("forecast.quoted", "text", text)
 }

@@ -1,21 +1,33 @@
 package forecast
 
 import (
-	"math"
 	"slices"
 	"strings"
 
 	"highwater/internal/quantity"
 )
 
-var unlimitedSpellings = []string{"-1", "−1", "unlimited", "none", "never", "forever", "∞",
-	"без лимита", "нет", "никогда"}
+var (
+	// noneSpellings switch off a limit. For a delay they could as well mean 0.
+	noneSpellings = []string{"none", "never", "нет", "никогда"}
+	delays        = []string{DeleteRetention, MinLag, FileDeleteDelay, SegmentJitter}
 
-// parse reads a value and checks its range.
+	messageSpellings = []string{"messages", "message", "msgs", "msg", "records", "record", "events",
+		"event", "сообщений", "сообщения", "сообщение", "сообщ.", "сообщ", "записей"}
+	perSpellings = strings.NewReplacer(" per ", "/", " a ", "/", " every ", "/", " в ", "/",
+		" за ", "/")
+	switchSpellings = []string{"false", "true"}
+)
+
+// bare is a value without what may surround it.
+func bare(text string) string { return strings.TrimLeft(quantity.Bare(text), "~≈") }
+
+// parse reads a value and checks its range. A limit beyond that range is as good as none.
 func (f *Field) parse(text string) (int64, bool) {
-	text = strings.ToLower(strings.TrimLeft(strings.TrimSpace(text), "~≈"))
+	text = strings.ToLower(bare(text))
 	n, ok := f.Unit.parse(text)
-	if f.Optional && (slices.Contains(unlimitedSpellings, text) || ok && n == math.MaxInt64) {
+	none := slices.Contains(noneSpellings, text) && !slices.Contains(delays, f.Name)
+	if f.Optional && (none || quantity.IsUnlimited(text) || ok && (n == Unlimited || n > f.Max)) {
 		return Unlimited, true
 	}
 	return n, ok && n >= f.Min && n <= f.Max
@@ -26,76 +38,98 @@ func (u Unit) parse(text string) (int64, bool) {
 	case Milliseconds:
 		return quantity.Milliseconds.Parse(text)
 	case Minutes:
-		return parseMinutes(text)
+		return quantity.ParseMinutes(text)
 	case BytesPerDay:
 		return parseRate(text)
 	case Millionths:
-		return parseRatio(text)
+		return quantity.ParseMillionths(text)
+	case MessagesPerDay:
+		return parseMessages(text)
+	case Count:
+		return quantity.Count.Parse(text)
+	case Switch:
+		i := slices.Index(switchSpellings, text)
+		return int64(i), i >= 0
 	case PolicyBits:
 		return parsePolicy(text)
 	}
 	return quantity.Bytes.Parse(text)
 }
 
-// parseMinutes reads a number of minutes, or a time with a unit.
-func parseMinutes(text string) (int64, bool) {
-	if n, ok := quantity.Count.Parse(text); ok {
-		return n, true
-	}
-	ms, ok := quantity.Time.Parse(text)
-	return ms / minute, ok && ms%minute == 0
+// cutRate splits a rate into its amount and its period.
+func cutRate(text string) (amount, period string, found bool) {
+	amount, period, found = strings.Cut(perSpellings.Replace(text), "/")
+	return strings.TrimSpace(amount), period, found
 }
 
-// parseRate reads 5 MB/s, 1 KiB per hour, 1 ГБ в сутки, 1 kB/10 min or 0, as bytes per day.
+// parsePeriod reads s, hour or 10 min.
+func parsePeriod(text string) (int64, bool) {
+	if _, unitless := quantity.Count.Parse(text); unitless {
+		return 0, false
+	}
+	ms, ok := quantity.Time.Parse(text)
+	if !ok {
+		ms, ok = quantity.Time.Parse("1 " + text)
+	}
+	return ms, ok && ms > 0
+}
+
+// parseRate reads 5 MB/s, 1 KiB per hour, 1 kB/10 min or 0, as bytes per day.
 func parseRate(text string) (int64, bool) {
-	text = strings.NewReplacer(" per ", "/", " a ", "/", " every ", "/", " в ", "/", " за ", "/").
-		Replace(text)
-	size, period, found := strings.Cut(text, "/")
+	size, period, found := cutRate(text)
 	bytes, ok := quantity.Bytes.Parse(size)
 	if !ok || bytes < 0 || !found {
 		return 0, ok && bytes == 0
 	}
-	if _, unitless := quantity.Count.Parse(period); unitless {
-		return 0, false
-	}
-	ms, ok := quantity.Time.Parse(period)
-	if !ok {
-		ms, ok = quantity.Time.Parse("1 " + period)
-	}
-	if !ok || ms <= 0 {
-		return 0, false
-	}
+	ms, ok := parsePeriod(period)
 	perDay := mulDiv(bytes, day, ms)
-	return perDay, perDay > 0 || bytes == 0
+	return perDay, ok && (perDay > 0 || bytes == 0)
 }
 
-// parseRatio reads 0.5, 0,5 or 50 %. Like the simulator, it drops digits after the sixth.
-func parseRatio(text string) (int64, bool) {
-	text, percent := strings.CutSuffix(text, "%")
-	whole, fraction, _ := strings.Cut(strings.Replace(strings.TrimSpace(text), ",", ".", 1), ".")
-	if whole+fraction == "" || strings.Trim(whole+fraction, "0123456789") != "" {
-		return 0, false
-	}
-	places := 6
-	if percent {
-		places = 4
-	}
-	return quantity.Count.Parse(whole + (fraction + "000000")[:places])
-}
-
-// parsePolicy reads compact and delete in any order, with brackets or quotes.
-func parsePolicy(text string) (int64, bool) {
-	var p Policy
-	separates := func(r rune) bool { return strings.ContainsRune(`,_+ []"'`, r) }
-	for word := range strings.FieldsFuncSeq(text, separates) {
-		switch word {
-		case "delete":
-			p |= Delete
-		case "compact":
-			p |= Compact
-		default:
-			return 0, false
+func cutMessageWord(amount string) (number string, found bool) {
+	for _, word := range messageSpellings {
+		if number, found = strings.CutSuffix(amount, word); found {
+			break
 		}
 	}
-	return int64(p), true
+	return strings.TrimSpace(number), found
+}
+
+func countsMessages(rate string) bool {
+	amount, _, _ := cutRate(strings.ToLower(rate))
+	_, found := cutMessageWord(amount)
+	return found
+}
+
+// parseMessages reads 200, 0.5, 10k or 5 msg/min, as messages per day. The default period is 1 s.
+func parseMessages(text string) (int64, bool) {
+	amount, period, found := cutRate(text)
+	if !found {
+		period = "s"
+	}
+	number, _ := cutMessageWord(amount)
+	number, thousands := strings.CutSuffix(number, "k")
+	millionths, ok := quantity.ParseMillionths(number)
+	if whole, isWhole := quantity.Count.Parse(number); isWhole {
+		millionths, ok = mulDiv(whole, million, 1), whole >= 0
+	}
+	if thousands {
+		millionths = mulDiv(millionths, 1000, 1)
+	}
+	ms, isPeriod := parsePeriod(period)
+	perDay := mulDiv(millionths, day, mulDiv(ms, million, 1))
+	return perDay, ok && isPeriod && millionths < endless && !strings.Contains(number, "%") &&
+		(perDay > 0 || millionths == 0)
+}
+
+func parsePolicy(text string) (int64, bool) {
+	var p Policy
+	words, ok := quantity.ParsePolicy(text)
+	if slices.Contains(words, "delete") {
+		p |= Delete
+	}
+	if slices.Contains(words, "compact") {
+		p |= Compact
+	}
+	return int64(p), ok
 }

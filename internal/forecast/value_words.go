@@ -1,6 +1,7 @@
 package forecast
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -13,27 +14,42 @@ func (p Policy) String() string {
 	return [...]string{"", "delete", "compact", "compact,delete"}[p&CompactDelete]
 }
 
+// Choices are all values of a field that has only a few, or else nil.
+func (f Field) Choices() []string {
+	switch f.Unit {
+	case PolicyBits:
+		return []string{Delete.String(), Compact.String(), CompactDelete.String()}
+	case Switch:
+		return slices.Clone(switchSpellings)
+	}
+	return nil
+}
+
 // Range says which values the field takes.
 func (f Field) Range() Text {
 	low, high := f.Unit.words(f.Min), f.Unit.words(f.Max)
-	switch {
-	case f.Unit == PolicyBits:
-		return Text{"delete, compact or compact,delete", "delete, compact или compact,delete"}
+	switch choices := f.Choices(); {
+	case choices != nil:
+		last := len(choices) - 1
+		return Say("forecast.range-choice", "others", strings.Join(choices[:last], ", "),
+			"last", choices[last])
 	case f.Unit == BytesPerDay:
-		return Text{"a size per time, such as 5 MB/s, from 0 to {}",
-			"объём за время, например 5 МБ/с, от 0 до {}"}.with(high)
+		return Say("forecast.range-rate", "high", high)
+	case f.Unit == MessagesPerDay:
+		return Say("forecast.range-messages", "high", high)
 	case f.Optional:
-		return Text{"a value from {} to {}, or -1 for no limit",
-			"значение от {} до {} или -1 (без лимита)"}.with(low, high)
+		return Say("forecast.range-optional", "low", low, "high", high)
 	}
-	return Text{"a value from {} to {}", "значение от {} до {}"}.with(low, high)
+	return Say("forecast.range", "low", low, "high", high)
 }
 
 // words writes a value exactly.
 func (u Unit) words(n int64) Text {
 	switch {
+	case u == Switch:
+		return verbatim(switchSpellings[n])
 	case n == Unlimited:
-		return Text{"unlimited", "без лимита"}
+		return Say("forecast.unlimited")
 	case n == 0:
 		return verbatim("0")
 	case u == PolicyBits:
@@ -44,7 +60,10 @@ func (u Unit) words(n int64) Text {
 		return Milliseconds.words(n * minute)
 	case u == BytesPerDay:
 		bytes, period := splitRate(n)
-		return verbatim("{}/{}").with(Bytes.words(bytes), period)
+		return Say("forecast.per."+period, "amount", Bytes.words(bytes))
+	case u == MessagesPerDay:
+		count, period := splitRate(n)
+		return Say("forecast.per."+period, "amount", Say("forecast.messages", "n", count))
 	}
 	return inBoth(func(lang amount.Lang) string { return quantity.Unit(u).Words(lang, n) })
 }
@@ -52,6 +71,8 @@ func (u Unit) words(n int64) Text {
 // linkText writes a value exactly, in ASCII without spaces or commas.
 func (u Unit) linkText(n int64) string {
 	switch {
+	case u == Switch:
+		return switchSpellings[n]
 	case n <= 0:
 		return strconv.FormatInt(n, 10)
 	case u == PolicyBits:
@@ -60,9 +81,9 @@ func (u Unit) linkText(n int64) string {
 		return ratioText(n)
 	case u == Milliseconds:
 		return quantity.Time.Text(n)
-	case u == BytesPerDay:
-		bytes, period := splitRate(n)
-		return strconv.FormatInt(bytes, 10) + "/" + period.EN
+	case u == BytesPerDay, u == MessagesPerDay:
+		count, period := splitRate(n)
+		return strconv.FormatInt(count, 10) + "/" + period
 	}
 	return strconv.FormatInt(n, 10)
 }
@@ -74,15 +95,15 @@ func ratioText(ppm int64) string {
 
 var ratePeriods = []struct {
 	ms   int64
-	name Text
+	name string
 }{
-	{minute, Text{"min", "мин"}}, {hour, Text{"h", "ч"}}, {day, Text{"day", "сут"}},
+	{minute, "min"}, {hour, "h"}, {day, "day"},
 }
 
 // splitRate picks seconds if the rate is whole in them, or else the period with the fewest digits.
-func splitRate(perDay int64) (bytes int64, period Text) {
+func splitRate(perDay int64) (bytes int64, period string) {
 	if perDay%(day/second) == 0 {
-		return perDay / (day / second), Text{"s", "с"}
+		return perDay / (day / second), "s"
 	}
 	fewest := 0
 	for _, p := range ratePeriods {

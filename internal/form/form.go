@@ -8,6 +8,8 @@ type Form struct {
 	Fields []Field `json:"fields"`
 	// Problem says why the latest value was refused.
 	Problem string `json:"problem"`
+	// Question asks what an ambiguous value means. It may be nil.
+	Question *Question `json:"question,omitempty"`
 	// Topic is set if the form is the reader's topic, which also takes pasted configs.
 	Topic bool `json:"topic"`
 	// Answers has in words what the picture draws, and what it assumes.
@@ -25,6 +27,18 @@ type Field struct {
 	// Choices are all its values, if it has only a few.
 	Choices  []string `json:"choices,omitempty"`
 	Advanced bool     `json:"advanced"`
+}
+
+// Question offers the meanings of a value.
+type Question struct {
+	Text    string   `json:"text"`
+	Options []Option `json:"options"`
+}
+
+// Option is one meaning, and the command that chooses it.
+type Option struct {
+	Label string `json:"label"`
+	Line  string `json:"line"`
 }
 
 // Section is a heading and its paragraphs.

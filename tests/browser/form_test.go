@@ -40,6 +40,10 @@ func TestYourTopicByMouse(t *testing.T) {
 			p.atRest()
 			p.clickAndWait("#topic")
 			p.awaitDrawn("7 d to 14 d")
+			p.enter("retention.ms", "6M")
+			p.await("the question", `!!document.querySelector("#form-question button")`)
+			p.clickAndWait("#form-question button:last-child")
+			p.awaitDrawn("180 d to 187 d")
 			p.enter("retention.ms", "4 days")
 			p.awaitDrawn("4 d to 11 d")
 			p.await("the link", `location.hash.includes("topic=retention.ms%3A4d")`)
@@ -54,13 +58,16 @@ func TestYourTopicTakesPastedConfigs(t *testing.T) {
 	p := newTab(t, setup{w: 1440, h: 900}).open("en/retention/#at=free&topic=&motion=none")
 	p.click("#form-extras summary")
 	p.click("#form-pasted")
-	p.typeText("cleanup.policy=compact\nsegment.ms=3600000\nsegment.jitter.ms=5\n")
+	p.typeText("cleanup.policy=compact\nsegment.ms=3600000\nsegment.jitter.ms=600000\n")
 	p.click("#form-read")
 	p.await("the configs",
 		`document.querySelector('#form [name="segment.ms"]').value === "1\u00a0h"`)
 	assert.Contains(t, eval[string](p, `document.getElementById("form-note").textContent`),
-		"may be wrong: segment.jitter.ms=5")
+		"Not modelled: segment.jitter.ms=600000")
 	p.awaitDrawn("Tombstone is gone")
+	p.enter("messages", "50")
+	p.await("the link", `location.hash.includes("messages") && location.hash.includes("jitter")`)
+	p.awaitDrawn("No typical range")
 }
 
 // BenchmarkYourTopic times a changed field, up to the picture of its answers.

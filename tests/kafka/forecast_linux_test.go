@@ -75,6 +75,21 @@ func (c *cluster) createForecastTopic(name string, topic forecast.Topic) {
 	c.waitForISR(1, name)
 }
 
+// checkGuarantee leaves out the size, whose guarantee holds only right after a check.
+func checkGuarantee(t *testing.T, a forecast.Answer, seen spread) {
+	if a.Unit == forecast.Bytes {
+		return
+	}
+	if seen.count > 0 {
+		assert.False(t, a.Forever, a.Kind)
+		assert.GreaterOrEqual(t, seen.min, a.Min-pollEvery.Milliseconds(), a.Kind)
+	}
+	if !a.Never {
+		assert.False(t, seen.never, a.Kind)
+		assert.LessOrEqual(t, seen.max, a.Max+lateness.Milliseconds(), a.Kind)
+	}
+}
+
 // compareForecast wants each observed end inside the predicted range, and near the predicted end.
 // A short run does not meet every timing of the checks, so it may fall short by one interval.
 func compareForecast(t *testing.T, w *workload) {
@@ -84,6 +99,11 @@ func compareForecast(t *testing.T, w *workload) {
 	for kind, seen := range w.observed() {
 		want, ok := result.Answer(kind)
 		require.True(t, ok, kind)
+		checkGuarantee(t, want, seen)
+		if want.Forever {
+			continue
+		}
+		want = want.Typical[0]
 		t.Logf("%s: predicted %d to %d %s (never: %t), observed %d to %d (never: %t)",
 			kind, want.Min, want.Max, want.Unit, want.Never, seen.min, seen.max, seen.never)
 		if !assert.Equal(t, want.Never, seen.never, kind) || want.Never {

@@ -64,27 +64,29 @@ func (s *Session) forecast(l line.Line) error {
 		s.reader.topicShown = false
 		return nil
 	}
-	var topic forecast.Topic
-	values := l.Extra()
+	entries := form.Entries(l.Extra())
 	if s.reader.topic != nil {
-		topic = s.reader.topic.Topic
-	} else if policy := s.topicPolicy(); policy != "" {
-		first := line.Arg{Key: forecast.CleanupPolicy, Vals: []string{policy}}
-		values = append([]line.Arg{first}, values...)
+		return s.showTopic(s.reader.topic, entries)
 	}
-	topic, err := form.With(topic, values)
-	if err != nil {
-		return err
-	}
-	return s.showTopic(topic)
+	policy := forecast.Entry{Name: forecast.CleanupPolicy, Text: s.topicPolicy()}
+	return s.showTopic(&form.Topic{}, append([]forecast.Entry{policy}, entries...))
 }
 
-func (s *Session) showTopic(topic forecast.Topic) error {
+// showLinkedTopic shows the topic that a link holds.
+func (s *Session) showLinkedTopic(text string) error {
+	return s.showTopic(&form.Topic{}, forecast.Entries(text))
+}
+
+func (s *Session) showTopic(before *form.Topic, entries []forecast.Entry) error {
 	if s.topicPolicy() == "" {
 		return s.refuse("error.no-topic-here")
 	}
+	topic, err := form.Edit(before, entries)
+	if err != nil {
+		return err
+	}
 	s.playhead.Settle()
-	s.reader.topic, s.reader.topicShown, s.selectedName = form.NewTopic(topic), true, ""
+	s.reader.topic, s.reader.topicShown, s.selectedName = topic, true, ""
 	return nil
 }
 
@@ -101,8 +103,13 @@ func (s *Session) topicControl() *Control {
 
 // topicCaption stands under the answers.
 func (s *Session) topicCaption() string {
-	if topic := s.shownTopic(); topic != nil {
-		return s.say("topic.caption", "scaling", topic.Result.Scaling.In(amount.Lang(s.lang)))
+	topic := s.shownTopic()
+	if topic == nil {
+		return ""
 	}
-	return ""
+	lang := amount.Lang(s.lang)
+	if s.chrome == Canvas { // the page has the form, with its question, under the caption
+		return form.Caption(topic, lang)
+	}
+	return form.Warnings(topic, lang) + form.Caption(topic, lang)
 }

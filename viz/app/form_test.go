@@ -102,11 +102,51 @@ func TestYourTopicGoesIntoTheLink(t *testing.T) {
 		"rate cannot be")
 }
 
+func TestYourTopicAgreesWithItsLessonAndTellsEachCauseOnce(t *testing.T) {
+	s := builtinLesson(t, "deleted-comes-back")
+	do(t, s, "seek stop=free", "forecast")
+	text := plainSpaces(s.Status().Description)
+	assert.Contains(t, text, "Broker can be away: up to 24 h")
+	assert.Equal(t, 1, strings.Count(text, "rolls only at segment.ms"))
+}
+
+func TestAWithheldAnswerSurvivesAnEditAndTheLink(t *testing.T) {
+	s, other := builtinLesson(t, "retention"), builtinLesson(t, "retention")
+	do(t, s, "seek stop=free", "forecast remote.storage.enable=true", "forecast messages=50")
+	require.NoError(t, other.OpenLink(s.Link()))
+	assert.Contains(t, s.Status().Description, "Partition size: no answer")
+	assert.Contains(t, other.Status().Description, "Partition size: no answer")
+}
+
+func TestTheFormAsksUntilAnAmbiguousValueIsSettled(t *testing.T) {
+	s := builtinLesson(t, "retention")
+	require.NoError(t, s.OpenLink("#lesson=retention&at=free&topic=retention.ms:6M"))
+	do(t, s, "forecast messages=50")
+	assert.Contains(t, s.Link(), "retention.ms%3A6m")
+	s.chrome = Full
+	assert.Contains(t, s.topicCaption(), `"6M" was read as`)
+	require.NotNil(t, s.Status().Form.Question)
+	do(t, s, s.Status().Form.Question.Options[1].Line)
+	assert.Contains(t, s.Link(), "retention.ms%3A180d")
+	assert.Nil(t, s.Status().Form.Question)
+}
+
+func TestAnErrorQuotesAValueAsTyped(t *testing.T) {
+	s := builtinLesson(t, "deleted-comes-back")
+	assert.ErrorContains(t, s.Do("set outage=(1,5 ч)"), "1,5 ч")
+	do(t, s, "seek stop=free")
+	assert.ErrorContains(t, s.Do("forecast record=(1,5 ч)"), "1,5 ч")
+	s = builtinLesson(t, "sandbox")
+	do(t, s, "kill b1", "wait 1s")
+	assert.ErrorContains(t, s.Do("again request.timeout.ms=(1,5 ч)"), "1,5 ч")
+}
+
 func TestAnswersForYourTopicFitEveryStage(t *testing.T) {
 	s := builtinLesson(t, "tombstone-calendar")
 	do(t, s, "seek stop=free")
 	for _, values := range []string{"", "rate=0", "cleanup.policy=(compact, delete) rate=(5 MB/s)",
-		"cleanup.policy=delete retention.bytes=25GiB", "record=10MB segment.bytes=1MiB"} {
+		"cleanup.policy=delete retention.bytes=25GiB partitions=12", "segment.jitter.ms=1d",
+		"remote.storage.enable=true", "record=10MB segment.bytes=1MiB"} {
 		do(t, s, "forecast "+values)
 		for _, lang := range []string{"en", "ru"} {
 			do(t, s, "lang "+lang)

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"slices"
+
 	"highwater/core/amount"
 	"highwater/internal/forecast"
 	"highwater/viz/draw"
@@ -14,10 +16,13 @@ import (
 // The sizes of the answers for a reader's topic, in points.
 const (
 	answerWidthLeast, answerWidthMost  = 240, 590
-	answerHeightFull, answerHeightMost = 135, 190
+	answerHeightFull, answerHeightMost = 190, 250
 	answerMargin                       = 14 // that of a strip
 	answerValueRow, answerValueSize    = 32, 24
 	answerNameRow                      = 20
+	answerLine, answerPartGap          = 17, 6
+	// In a lower box, the name and the guarantee share a line.
+	answerHeightHeaded = answerNameRow + answerValueRow + 2*answerLine + answerPartGap
 )
 
 // answers draws those for a reader's topic: a column for each question, or one list.
@@ -47,32 +52,81 @@ func answers(k ui.Kit, in *view.Input, area draw.Box) {
 		rest, area = area.CutLeft(width, 0)
 		for _, a := range column {
 			b, rest = rest.CutTop(height, 0)
-			answer(k, in, a, b)
+			answer(k, amount.Lang(in.Lang), a, b)
 		}
 	}
 }
 
-// answer draws a value over its strip, and its reason if there is room. In a low box the strip
-// has the value, and the deciding setting in place of its ticks.
-func answer(k ui.Kit, in *view.Input, a forecast.Answer, b draw.Box) {
-	lang := amount.Lang(in.Lang)
-	name, value := a.Lane.In(lang), a.Value.In(lang)
-	strip := timestrip.OfAnswer(a, lang, in.Texts.Say(in.Lang, "topic.decides", "name", a.Setting))
-	if b.H < answerNameRow+answerValueRow+strip.Height(b.W) {
-		strip.Ticks = []timestrip.Tick{{Label: strip.Lanes[0].Name}}
-		strip.Lanes[0].Name = name + ": " + value
-		strip.Draw(k, b)
+// answer draws the guarantee, its rule, and the typical ranges. As room runs out, the ranges lose
+// their bars, and then the rule goes.
+func answer(k ui.Kit, lang amount.Lang, a forecast.Answer, b draw.Box) {
+	c := answerCard{Kit: k, rest: b.Pad(answerMargin, 0)}
+	c.heading(a.Lane.In(lang), a.Value.In(lang))
+	words := k.T.Words(theme.Body)
+	rule := []string{a.Why.In(lang), a.Total.In(lang)}
+	strip := timestrip.OfAnswer(a, lang)
+	ranges := []string{a.NoTypical.In(lang)}
+	hasBars := len(a.Typical) > 0
+	for i, typical := range a.Typical {
+		name, total := strip.Lanes[i].Name, typical.Total.In(lang)
+		ranges = append(ranges, name, total)
+		hasBars = hasBars && total == "" && words.Width(name) <= c.rest.W
+	}
+	if c.height(words, slices.Concat(rule, ranges)...)+answerPartGap <= c.rest.H {
+		c.write(words.In(k.T.Mute), rule...)
+		_, c.rest = c.rest.CutTop(answerPartGap, 0)
+	}
+	if hasBars && strip.Height(b.W)+answerPartGap <= c.rest.H {
+		strip.Draw(k, c.rest.Pad(-answerMargin, 0))
+	} else {
+		c.write(words, ranges...)
+	}
+}
+
+// answerCard fills the box of one answer from the top.
+type answerCard struct {
+	ui.Kit
+	rest draw.Box
+}
+
+func (c *answerCard) heading(name, value string) {
+	large := logview.Fitting(value, c.rest.W, c.T.Words(answerValueSize).Bold())
+	if c.rest.H < answerHeightHeaded || large.Width(value) > c.rest.W {
+		text, words := name+": "+value, c.T.Words(theme.Body).Bold()
+		if c.height(words, text) <= c.rest.H {
+			c.write(words, text)
+		} else { // the guarantee is never left out
+			c.TextIn(c.rest, text, logview.Fitting(text, c.rest.W, words))
+			c.rest.H = 0
+		}
 		return
 	}
-	nameRow, b := b.CutTop(answerNameRow, 0)
-	valueRow, b := b.CutTop(answerValueRow, 0)
-	band, b := b.CutTop(strip.Height(b.W), stripGap)
-	k.TextIn(nameRow.Pad(answerMargin, 0), name, k.T.Words(theme.Lead))
-	valueRow = valueRow.Pad(answerMargin, 0)
-	k.TextIn(valueRow, value, logview.Fitting(value, valueRow.W, k.T.Words(answerValueSize).Bold()))
-	strip.Draw(k, band)
-	why, words, b := a.Why.In(lang), k.T.Words(theme.Body).In(k.T.Mute), b.Pad(answerMargin, 0)
-	if leading := theme.Leading(words.Px); draw.RichHeight(why, words, b.W, leading) <= b.H {
-		k.Rich(b, why, words, leading, draw.RGBA{})
+	nameRow, rest := c.rest.CutTop(answerNameRow, 0)
+	valueRow, rest := rest.CutTop(answerValueRow, 0)
+	c.TextIn(nameRow, name, c.T.Words(theme.Lead))
+	c.TextIn(valueRow, value, large)
+	c.rest = rest
+}
+
+func (c *answerCard) height(words draw.Words, paragraphs ...string) (height float32) {
+	for _, text := range paragraphs {
+		if text != "" {
+			height += draw.RichHeight(text, words, c.rest.W, answerLine)
+		}
+	}
+	return height
+}
+
+// write adds paragraphs until one does not fit.
+func (c *answerCard) write(words draw.Words, paragraphs ...string) {
+	for _, text := range paragraphs {
+		height := c.height(words, text)
+		if height > c.rest.H {
+			return
+		}
+		if text != "" {
+			c.Rich(c.rest, text, words, answerLine, draw.RGBA{})
+			_, c.rest = c.rest.CutTop(height, 0)
+		}
 	}
 }

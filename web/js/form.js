@@ -8,8 +8,9 @@ import { t } from "./say.js";
  * @typedef {{name: string, label: string, value: string, hint: string, verb: string,
  *   choices?: string[], advanced: boolean}} Field
  * @typedef {{title: string, lines: string[]}} Section
+ * @typedef {{text: string, options: {label: string, line: string}[]}} Question
  * @typedef {{title: string, fields: Field[], problem: string, topic: boolean,
- *   answers?: Section[]}} Form
+ *   question?: Question, answers?: Section[]}} Form
  */
 
 let reading = new AbortController();
@@ -37,6 +38,9 @@ export function showForm({ form, topic }) {
   showFields(byID("form-fields"), form.fields.filter((f) => !f.advanced));
   showFields(byID("form-advanced"), form.fields.filter((f) => f.advanced));
   part(byID("form-problem"), form.problem, () => rich(form.problem));
+  const { question } = form;
+  part(byID("form-question"), question ?? "", () => question ? [el("span", {}, question.text),
+    question.options.map(({ label, line }) => el("button", { type: "button", "data-say": line }, label))] : []);
   part(byID("form-answers"), form.answers ?? [], () => form.answers?.map(({ title, lines }) =>
     [el("h4", {}, title), lines.map((line) => el("p", {}, rich(line)))]));
 }

@@ -2,6 +2,7 @@ package pastedtopic
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"highwater/core/amount"
@@ -10,22 +11,9 @@ import (
 	"highwater/internal/ops/kafkaconfig"
 )
 
-var (
-	saysRead        = forecast.Text{EN: "Read: ", RU: "Прочитано: "}
-	saysNotModelled = forecast.Text{EN: "Not modelled, so the answers may be wrong: ",
-		RU: "Не моделируется, поэтому ответы могут быть неверны: "}
-	saysNothing = forecast.Text{EN: "The text has no setting that decides how long records stay.",
-		RU: "В тексте нет настроек, от которых зависит срок хранения записей."}
-)
-
-// saysNote begins the notes on input that was not used. The others do not bear on a forecast.
-var saysNote = map[string]forecast.Text{
-	kafkaconfig.NoteUnknown: {EN: "Ignored, with anything in their values: ",
-		RU: "Пропущено, со всем содержимым: "},
-	kafkaconfig.NoteLines:      {EN: "Skipped lines: ", RU: "Пропущенные строки: "},
-	kafkaconfig.NoteTopics:     {EN: "Other topics, ignored: ", RU: "Пропущены другие топики: "},
-	kafkaconfig.NoteOverridden: {EN: "Overridden: ", RU: "Переопределено: "},
-}
+// toldNotes are the kinds of notes that bear on a forecast.
+var toldNotes = []string{kafkaconfig.NoteUnknown, kafkaconfig.NoteLines, kafkaconfig.NoteTopics,
+	kafkaconfig.NoteOverridden, kafkaconfig.NoteConverted, kafkaconfig.NoteTopicOnly}
 
 // Command returns the player's command that takes over pasted configs, and a note on what they
 // held.
@@ -40,21 +28,27 @@ func Command(text string, lang amount.Lang) (command, note string, err error) {
 			read = append(read, s.Key+"="+s.Value)
 		}
 	}
+	for _, name := range reading.Counted {
+		read = append(read, name+"="+reading.Topic.Words(name, lang))
+	}
+	say := func(key string, items ...string) {
+		notes = append(notes, forecast.Say(key, "items", strings.Join(items, ", ")).In(lang))
+	}
 	if read != nil {
-		notes = append(notes, saysRead.In(lang)+strings.Join(read, ", ")+".")
+		say("forecast.paste-read", read...)
 	} else {
-		notes = append(notes, saysNothing.In(lang))
+		say("forecast.paste-nothing")
 	}
 	if reading.NotModelled != nil {
-		notes = append(notes, saysNotModelled.In(lang)+strings.Join(reading.NotModelled, ", ")+".")
+		say("forecast.not-modelled", reading.NotModelled...)
 	}
 	for _, n := range reading.Resolved.Notes {
-		if label, ok := saysNote[n.Kind]; ok {
-			notes = append(notes, label.In(lang)+n.Summary()+".")
+		if slices.Contains(toldNotes, n.Kind) {
+			say("forecast.paste."+n.Kind, n.Summary())
 		}
 	}
 	if note = strings.Join(notes, " "); read == nil { // the reader's fields stay as they are
 		return "", "", errors.New(note)
 	}
-	return form.PasteCommand(reading.Topic), note, nil
+	return form.PasteCommand(reading.Topic, reading.Counted...), note, nil
 }

@@ -17,18 +17,18 @@ func TestCommandReplacesTheConfigsAndKeepsTheWorkload(t *testing.T) {
 		"min.cleanable.dirty.ratio=0.05\nsegment.jitter.ms=5\ncreate.topics=t\n",
 		amount.EN)
 	require.NoError(t, err)
-	assert.Contains(t, note, "may be wrong: segment.jitter.ms=5")
+	assert.Contains(t, note, "Not modelled: segment.jitter.ms=5")
 	assert.Contains(t, note, "Ignored, with anything in their values: create.topics.")
 	ln, err := line.Parse(command)
 	require.NoError(t, err)
 	before, err := forecast.Parse("rate:5/s,segment.ms:1h")
 	require.NoError(t, err)
-	after, err := form.With(before, ln.Extra())
+	after, err := form.Edit(&form.Topic{Topic: before}, form.Entries(ln.Extra()))
 	require.NoError(t, err)
 	want, err := forecast.Parse("rate:5/s,cleanup.policy:compact_delete," +
-		"retention.bytes:26843545601,min.cleanable.dirty.ratio:0.05")
+		"retention.bytes:26843545601,min.cleanable.dirty.ratio:0.05,segment.jitter.ms:5")
 	require.NoError(t, err)
-	assert.Equal(t, want, after)
+	assert.Equal(t, want, after.Topic)
 }
 
 func TestCommandRefusesATextWithoutStorageConfigs(t *testing.T) {

@@ -1,6 +1,7 @@
 package pastedtopic
 
 import (
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -12,9 +13,9 @@ import (
 var brokerTimers = []string{forecast.RetentionCheck, forecast.CleanerBackoff,
 	forecast.OffsetsRetention}
 
-// unmodelled are the settings that can change how long records stay, but not a forecast.
+// unmodelled are the settings that can change how long records stay, but are not simulated.
 var unmodelled = []string{"index.interval.bytes", "internal.segment.bytes", "local.retention.bytes",
-	"local.retention.ms", "log.cleaner.dedupe.buffer.size", "log.cleaner.enable",
+	"local.retention.ms", "log.cleaner.dedupe.buffer.size",
 	"log.cleaner.threads", "preallocate", "remote.storage.enable", "segment.index.bytes",
 	"segment.jitter.ms"}
 
@@ -24,8 +25,10 @@ type Reading struct {
 	// Settings says where each config of the topic came from.
 	Settings []kafkaconfig.Setting
 	// NotModelled lists, as KEY=VALUE, the storage settings that differ from Kafka's defaults and
-	// that a forecast ignores.
+	// that a forecast does not simulate.
 	NotModelled []string
+	// Counted names those of the fields for partitions and replicas that the configs gave.
+	Counted []string
 	// Resolved is the whole configuration, with the notes on input that was not used.
 	Resolved *kafkaconfig.Result
 }
@@ -53,13 +56,17 @@ func Read(q kafkaconfig.Request, workload forecast.Topic) (Reading, error) {
 			continue
 		}
 		s := resolved.Get(f.Name)
-		if s.Source == kafkaconfig.SourceDefault && s.Value == "" {
+		if s.Value == "null" || s.Source == kafkaconfig.SourceDefault && s.Value == "" {
 			s.Value = strconv.FormatInt(f.Default, 10)
 		}
 		if err := r.Topic.Set(f.Name, fieldValue(f, s.Value)); err != nil {
 			return Reading{}, fmt.Errorf("%s: %w", s.Source, err)
 		}
 		r.Settings = append(r.Settings, s)
+	}
+	if err := errors.Join(r.count(forecast.Partitions, resolved.Counts.Partitions),
+		r.count(forecast.Replicas, resolved.Counts.Replicas)); err != nil {
+		return Reading{}, err
 	}
 	defaults, err := kafkaconfig.Resolve(kafkaconfig.Request{})
 	if err != nil {
@@ -73,9 +80,17 @@ func Read(q kafkaconfig.Request, workload forecast.Topic) (Reading, error) {
 	return r, nil
 }
 
-// fieldValue reads a negative or huge limit as none, which is what operators mean by it.
+func (r *Reading) count(name string, n int) error {
+	if n == 0 {
+		return nil
+	}
+	r.Counted = append(r.Counted, name)
+	return r.Topic.Set(name, strconv.Itoa(n))
+}
+
+// fieldValue reads any negative limit as none, as Kafka does.
 func fieldValue(f forecast.Field, value string) string {
-	if n, err := strconv.ParseInt(value, 10, 64); err == nil && f.Optional && (n < 0 || n > f.Max) {
+	if n, err := strconv.ParseInt(value, 10, 64); err == nil && f.Optional && n < 0 {
 		return strconv.Itoa(forecast.Unlimited)
 	}
 	return value

@@ -23,6 +23,9 @@ func TestPastedForms(t *testing.T) {
 		{"terraform", "resource \"kafka_topic\" \"t\" {\n  name = \"t\"\n  config = {\n" +
 			"    \"retention.bytes\" = \"1000000\"\n  }\n}\n",
 			"retention.bytes:1000000"},
+		{"counts", "Topic: t\tPartitionCount: 6\tReplicationFactor: 3\tConfigs:\n",
+			"partitions:6,replicas:3"},
+		{"no cleaner", "log.cleaner.enable=false\n", "log.cleaner.enable:false"},
 		{"a limit beyond all time", "retention.ms=9999999999999\n", "retention.ms:-1"},
 	} {
 		r, err := Paste(c.text, forecast.Topic{})
@@ -37,7 +40,7 @@ func TestAPasteReplacesConfigsAndKeepsTheWorkload(t *testing.T) {
 	require.NoError(t, err)
 	r, err := Paste("retention.ms=1000\nsegment.jitter.ms=5\npreallocate=false\n", before)
 	require.NoError(t, err)
-	require.Equal(t, "rate:0,retention.ms:1s", r.Topic.String())
+	require.Equal(t, "rate:0,retention.ms:1s,segment.jitter.ms:5ms", r.Topic.String())
 	require.Equal(t, []string{"segment.jitter.ms=5"}, r.NotModelled)
 }
 
