@@ -86,7 +86,7 @@ func (a *asking) readTopic() (reading pastedtopic.Reading, warnings []forecast.T
 		if n, ok := unit.Parse(value); ok && unit.OtherReading(value) != "" {
 			q.Overrides[i] = key + "=" + strconv.FormatInt(n, 10)
 			warnings = append(warnings, forecast.Say("forecast.ambiguous", "name", key,
-				"typed", strconv.Quote(value), "read", unit.Words(amount.EN, n),
+				"typed", value, "read", unit.Words(amount.EN, n),
 				"other", unit.OtherReading(value)))
 		}
 	}
@@ -137,6 +137,7 @@ func (r *forecastReport) lines(result forecast.Result) []string {
 			lines = append(lines, settingsRow(plainSpaces.Replace(text))...)
 		}
 	}
-	lines = append(lines, "Set the workload with -messages, -record, -partitions, -replicas and -live.")
+	lines = append(lines,
+		"Set the workload with -messages, -record, -partitions, -replicas and -live.")
 	return append(lines, r.Settings.lines()...)
 }

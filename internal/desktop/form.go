@@ -63,7 +63,8 @@ func (d *formDialog) actions() []action {
 			actions = append(actions, action{label: option.Label, run: func() { d.choose(option) }})
 		}
 	} else {
-		actions = append(actions, action{label: d.say("desktop.form-apply"), run: d.submit, on: true})
+		actions = append(actions,
+			action{label: d.say("desktop.form-apply"), run: d.submit, on: true})
 	}
 	if f := d.session.Status().Form; f != nil && f.Topic {
 		actions = append(actions, action{label: d.say("page.topic-paste"), run: d.App.paste},

@@ -29,7 +29,7 @@ func (e Entry) Ambiguity() (Ambiguity, bool) {
 	}
 	taken, other := f.Unit.words(n), otherField.Unit.words(otherValue)
 	return Ambiguity{Readings: [2]Text{taken, other}, Warning: Say("forecast.ambiguous",
-		"name", e.Name, "typed", quoted(e.Text), "read", taken, "other", other)}, true
+		"name", e.Name, "typed", clipped(e.Text), "read", taken, "other", other)}, true
 }
 
 func (u Unit) otherReading(text string) string {

@@ -69,7 +69,8 @@ func (a *attacker) broken(percent int64) (bounds []string) {
 // Each of the 100 cases attacks one topic of each policy.
 func TestNoWorkloadBreaksAGuarantee(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), rapid.Uint64().Draw(t, "stream")))
+		seed := rapid.Uint64().Draw(t, "seed")
+		random := rand.New(rand.NewPCG(seed, rapid.Uint64().Draw(t, "stream")))
 		for _, policy := range always {
 			a := attackRandomTopic(t, random, policy)
 			require.Empty(t, a.broken(0), "%s\nleast %v\nmost %v", a.topic, a.least, a.most)

@@ -101,7 +101,8 @@ func TestWithoutARateAQuietAndABusyTopicAreShown(t *testing.T) {
 
 func TestMessagesAreSpreadOverThePartitions(t *testing.T) {
 	// 1200 × 500 B × 7 d is 363 GB, or 30.2 GB a partition and 1.09 TB with three replicas.
-	size := answerOf(t, "messages:1200,record:500,partitions:12,replicas:3", PartitionSize).Typical[0]
+	const topic = "messages:1200,record:500,partitions:12,replicas:3"
+	size := answerOf(t, topic, PartitionSize).Typical[0]
 	require.InEpsilon(t, 30.24e9, size.Min, 0.01)
 	require.Contains(t, plain(size.Total.EN), "12 × 3: 1.09 TB to")
 }

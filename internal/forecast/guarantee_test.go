@@ -73,7 +73,8 @@ func TestRealBrokersStayedWithinTheGuarantees(t *testing.T) {
 		typical bool
 	}{
 		{name: "a pass just before the horizon", kind: TombstoneGone, least: 20_500, most: 61_100,
-			topic:   compacted + steady + "live:3MB,max.compaction.lag.ms:20s,delete.retention.ms:20s",
+			topic: compacted + steady +
+				"live:3MB,max.compaction.lag.ms:20s,delete.retention.ms:20s",
 			typical: true},
 		{name: "a merge just before the expiry", kind: RecordAge, most: 64_000,
 			topic: both + steady + "live:3MB,segment.ms:20s,retention.ms:20s"},
@@ -125,7 +126,8 @@ func TestWhatAnUnmodelledSettingDecidesIsWithheld(t *testing.T) {
 		{both + "segment.index.bytes:96", ValueGone, whole},
 		{compacted + "log.cleaner.threads:4", ValueGone, nothing},
 		{compacted + "log.cleaner.threads:4,live:2GB", ValueGone, typical},
-		{compacted + "log.cleaner.dedupe.buffer.size:1MB,max.compaction.lag.ms:1d", ValueGone, whole},
+		{compacted + "log.cleaner.dedupe.buffer.size:1MB,max.compaction.lag.ms:1d",
+			ValueGone, whole},
 	} {
 		a := answerOf(t, c.topic+",messages:1", c.kind)
 		assert.Equal(t, c.withheld == whole, a.Withheld, c.topic)

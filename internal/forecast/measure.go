@@ -76,9 +76,9 @@ func observeChecks(p plan, early int64) observation {
 
 func observe(p plan) observation { return newRun(p, p.Value(RetentionCheck), start).play() }
 
-// observePhases adds the unlucky phase of the cleaner's timer. A pass that comes just after a delete
-// horizon or a segment's expiry could as well come just before it. The tombstone then waits for one
-// more pass, and the segment is merged. So a second run moves both limits by one backoff.
+// observePhases adds the unlucky phase of the cleaner's timer. A pass that comes just after a
+// delete horizon or a segment's expiry could as well come just before it. The tombstone then waits
+// for one more pass, and the segment is merged. So a second run moves both limits by one backoff.
 func observePhases(p plan) observation {
 	o := observe(p)
 	if p.idle() || !o.closeCall {
@@ -102,7 +102,8 @@ func observePhases(p plan) observation {
 // checkConfigs refuses a topic that Kafka would refuse.
 func (t Topic) checkConfigs() error {
 	conflict := func(key, name, other string) error {
-		return &Error{Field: name, Text: Say(key, "setting", t.shown(name), "other", t.shown(other))}
+		return &Error{Field: name,
+			Text: Say(key, "setting", t.shown(name), "other", t.shown(other))}
 	}
 	switch {
 	case t.Value(RecordSize) > t.Value(SegmentBytes):

@@ -63,13 +63,15 @@ func read(name, text string) (*Field, int64, error) {
 	}
 	i := fieldIndex(name)
 	if i < 0 {
-		return nil, 0, &Error{Field: name, Text: Say("forecast.unknown-setting", "name", quoted(name))}
+		return nil, 0, &Error{Field: name,
+			Text: Say("forecast.unknown-setting", "typed", clipped(name))}
 	}
 	f := &fields[i]
 	n, ok := f.parse(text)
 	if !ok {
 		return nil, 0, &Error{Field: name,
-			Text: Say("forecast.bad-value", "name", name, "typed", quoted(text), "range", f.Range())}
+			Text: Say("forecast.bad-value", "name", name, "typed", clipped(text),
+				"range", f.Range())}
 	}
 	return f, n, nil
 }
@@ -135,11 +137,11 @@ func Entries(text string) (entries []Entry) {
 	return entries
 }
 
-// quoted shows the beginning of a reader's text.
-func quoted(text string) Text {
+// clipped is the beginning of a reader's text.
+func clipped(text string) string {
 	const runesMax = 40
 	if runes := []rune(text); len(runes) > runesMax {
 		text = string(runes[:runesMax]) + "…"
 	}
-	return Say("forecast.quoted", "text", text)
+	return text
 }

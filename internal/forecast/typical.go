@@ -28,7 +28,8 @@ func (t Topic) steady() Topic {
 	if !t.Has(Messages) {
 		return t
 	}
-	return t.with(Rate, divUp(mulDiv(t.Value(Messages), t.Value(RecordSize), 1), t.Value(Partitions)))
+	bytes := mulDiv(t.Value(Messages), t.Value(RecordSize), 1)
+	return t.with(Rate, divUp(bytes, t.Value(Partitions)))
 }
 
 // simulations play the reader's rate, or else a quiet and a busy topic.
@@ -58,7 +59,8 @@ func (t Topic) simulate(workload string, r resolution) simulation {
 		return s
 	}
 	m := measure(t, r)
-	s.answers = map[Kind]Answer{RecordAge: t.recordAge(m.age), PartitionSize: t.partitionSize(m.size)}
+	s.answers = map[Kind]Answer{RecordAge: t.recordAge(m.age),
+		PartitionSize: t.partitionSize(m.size)}
 	if t.compacts() {
 		s.answers[ValueGone] = t.deleted(ValueGone, m.value, m.value.value)
 		s.answers[TombstoneGone] = t.deleted(TombstoneGone, m.tombstone, m.tombstone.tombstone)

@@ -111,7 +111,8 @@ func (t Topic) conditions(kind Kind, g guarantee) (list []Text) {
 		list = append(list, Say("forecast.assume-not-overwritten"))
 	}
 	if g.least < endless && t.Value(FileDeleteDelay) != 0 {
-		list = append(list, Say("forecast.assume-files-linger", "setting", t.shown(FileDeleteDelay)))
+		list = append(list,
+			Say("forecast.assume-files-linger", "setting", t.shown(FileDeleteDelay)))
 	}
 	return list
 }

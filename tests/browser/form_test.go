@@ -42,6 +42,7 @@ func TestYourTopicByMouse(t *testing.T) {
 			p.awaitDrawn("7 d to 14 d")
 			p.enter("retention.ms", "6M")
 			p.await("the question", `!!document.querySelector("#form-question button")`)
+			p.look(fmt.Sprint("topic-question-", size.w))
 			p.clickAndWait("#form-question button:last-child")
 			p.awaitDrawn("180 d to 187 d")
 			p.enter("retention.ms", "4 days")
@@ -68,6 +69,7 @@ func TestYourTopicTakesPastedConfigs(t *testing.T) {
 	p.enter("messages", "50")
 	p.await("the link", `location.hash.includes("messages") && location.hash.includes("jitter")`)
 	p.awaitDrawn("No typical range")
+	p.look("topic-withheld")
 }
 
 // BenchmarkYourTopic times a changed field, up to the picture of its answers.

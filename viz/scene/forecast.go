@@ -25,7 +25,7 @@ const (
 	answerHeightHeaded = answerNameRow + answerValueRow + 2*answerLine + answerPartGap
 )
 
-// answers draws those for a reader's topic: a column for each question, or one list.
+// answers draws those for a reader's topic: a column for each question, one list, or one row.
 func answers(k ui.Kit, in *view.Input, area draw.Box) {
 	var columns [][]forecast.Answer
 	var all []forecast.Answer
@@ -42,6 +42,8 @@ func answers(k ui.Kit, in *view.Input, area draw.Box) {
 	}
 	if int(area.W/answerWidthLeast) < len(columns) || int(area.H/answerHeightFull) >= len(all) {
 		columns, rows = [][]forecast.Answer{all}, float32(len(all))
+	} else if area.H < rows*answerHeightFull && int(area.W/answerWidthLeast) >= len(all) {
+		columns, rows = slices.Collect(slices.Chunk(all, 1)), 1
 	}
 	width := min(area.W/float32(len(columns)), answerWidthMost)
 	height := min(area.H/rows, answerHeightMost)

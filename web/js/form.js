@@ -39,8 +39,11 @@ export function showForm({ form, topic }) {
   showFields(byID("form-advanced"), form.fields.filter((f) => f.advanced));
   part(byID("form-problem"), form.problem, () => rich(form.problem));
   const { question } = form;
-  part(byID("form-question"), question ?? "", () => question ? [el("span", {}, question.text),
+  const asking = byID("form-question");
+  const asked = asking.textContent;
+  part(asking, question ?? "", () => question ? [el("span", {}, question.text),
     question.options.map(({ label, line }) => el("button", { type: "button", "data-say": line }, label))] : []);
+  if (question && asking.textContent !== asked) asking.scrollIntoView({ block: "nearest" });
   part(byID("form-answers"), form.answers ?? [], () => form.answers?.map(({ title, lines }) =>
     [el("h4", {}, title), lines.map((line) => el("p", {}, rich(line)))]));
 }

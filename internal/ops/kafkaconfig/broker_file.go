@@ -13,7 +13,9 @@ var brokerIdentity = []string{"broker.id", "node.id", "process.roles", "log.dir"
 // names of topic settings there.
 func (f *File) markBrokerFile() {
 	unscoped := func(e entry) bool { return e.scope == scope{} }
-	identifies := func(e entry) bool { return unscoped(e) && slices.Contains(brokerIdentity, e.key) }
+	identifies := func(e entry) bool {
+		return unscoped(e) && slices.Contains(brokerIdentity, e.key)
+	}
 	if !strings.HasSuffix(f.name, "server.properties") &&
 		!slices.ContainsFunc(f.entries, identifies) {
 		return

@@ -22,7 +22,7 @@ func (c Counts) or(other Counts) Counts {
 
 // count records a field or option of a topic, if it is one of its counts in any tool's spelling.
 func (f *File) count(topic, name, value string) {
-	n, err := strconv.Atoi(strings.Trim(value, `"`))
+	n, err := strconv.Atoi(exactInteger(strings.Trim(value, `"`)))
 	if topic == "" || err != nil || n <= 0 { // -1 asks for the broker's default
 		return
 	}

@@ -61,6 +61,7 @@ func TestPartitionsAndReplicasInEveryForm(t *testing.T) {
 			"Topic: visits\tPartitionCount: 5\tReplicationFactor: 1\tConfigs:\n",
 		"SUMMARY\n=======\nNAME  orders\nPARTITIONS  12\nREPLICAS  3\n",
 		"kafka-topics.sh --create --topic orders --partitions 12 --replication-factor 3",
+		`{"name": "orders", "partitions": 12.0, "replicationFactor": "3", "config": {}}`,
 		"rpk topic create orders -p 12 -r 3",
 		"kind: KafkaTopic\nmetadata:\n  name: orders\nspec:\n  partitions: 12\n  replicas: 3\n",
 		"meta:\n  name: orders\nspec:\n  partitions: 12\n  replicationFactor: 3\n" +

@@ -23,7 +23,8 @@ func OfAnswer(a forecast.Answer, lang amount.Lang) *Strip {
 	at := func(n int64) float32 { return float32(n) / float32(end) }
 	s := &Strip{Ticks: []Tick{last}}
 	if a.LimitSetting != "" {
-		s.Ticks = []Tick{{At: at(a.Limit), Label: a.LimitSetting + " " + a.LimitWords.In(lang)}, last}
+		limit := Tick{At: at(a.Limit), Label: a.LimitSetting + " " + a.LimitWords.In(lang)}
+		s.Ticks = []Tick{limit, last}
 	}
 	isCeiling := a.LimitSetting != "" && a.Kind != forecast.TombstoneGone
 	for _, typical := range a.Typical {
