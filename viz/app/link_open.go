@@ -9,7 +9,6 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/core/trace"
-	"highwater/internal/forecast"
 	"highwater/viz/internal/player"
 )
 
@@ -159,11 +158,7 @@ func (s *Session) openViews(keys map[string]string, invalid func(key string), re
 		}
 	}
 	if v, given := keys["topic"]; given {
-		topic, err := forecast.Parse(v)
-		if err == nil {
-			err = s.showTopic(topic)
-		}
-		if err != nil {
+		if err := s.showLinkedTopic(v); err != nil {
 			invalid("topic")
 			report("link.cause", "text", s.words(err))
 		}
