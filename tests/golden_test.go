@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 	"highwater/viz/soft"
 )
@@ -47,7 +48,7 @@ func keep(t *testing.T, dir string) *keeper {
 
 // partialRun reports whether some subtests may not run. Their golden files must not count as stale.
 func partialRun() bool {
-	return testing.Short() || flag.Lookup("test.skip").Value.String() != "" ||
+	return !suite.Full || flag.Lookup("test.skip").Value.String() != "" ||
 		strings.Contains(flag.Lookup("test.run").Value.String(), "/")
 }
 
@@ -182,3 +183,5 @@ func TestGoldenPictures(t *testing.T) {
 		})
 	}
 }
+
+func lines(text string) []string { return strings.Split(strings.TrimSuffix(text, "\n"), "\n") }

@@ -14,6 +14,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/trace"
+	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 )
 
@@ -92,7 +93,7 @@ func TestDamagedLinksOpenTheNearestThing(t *testing.T) {
 		}
 	}
 	for n := range good {
-		if testing.Short() && n%16 != 0 {
+		if !suite.Full && n%16 != 0 {
 			continue
 		}
 		open(good[:n])

@@ -12,6 +12,7 @@ import (
 	"highwater/viz/app"
 	"highwater/viz/draw"
 
+	"highwater/internal/testutil/suite"
 	"highwater/tests/parity"
 )
 
@@ -49,16 +50,10 @@ func say(t testing.TB, s *app.Session, lines ...string) {
 	}
 }
 
-// shortLessons are the lessons that the exhaustive tests cover with -short.
-var shortLessons = []string{"compaction", "lost-response", "deleted-comes-back"}
-
 // eachLesson runs a parallel subtest for each lesson, so that -run 'Test/^LESSON$' selects one.
 func eachLesson(t *testing.T, test func(t *testing.T, name string)) {
-	for _, name := range assets.LessonNames() {
+	for _, name := range suite.Lessons() {
 		t.Run(name, func(t *testing.T) {
-			if testing.Short() && !slices.Contains(shortLessons, name) {
-				t.Skip("-short covers only a sample of the lessons")
-			}
 			t.Parallel()
 			test(t, name)
 		})

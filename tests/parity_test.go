@@ -1,3 +1,5 @@
+//go:build full
+
 package tests
 
 import (
@@ -6,7 +8,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -15,26 +16,10 @@ import (
 	"highwater/tests/parity"
 )
 
-// need leaves a test out when a tool is not here, unless HIGHWATER_FULL demands everything.
-func need(t *testing.T, tool string) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("-short uses no tool but Go")
-	}
-	if _, err := exec.LookPath(tool); err == nil {
-		return
-	}
-	if os.Getenv("HIGHWATER_FULL") != "" {
-		t.Fatalf("HIGHWATER_FULL is set and there is no %s here", tool)
-	}
-	t.Skipf("left out: there is no %s here (tests/run installs it)", tool)
-}
-
 // TestNativeEqualsWASM: the program in the browser computes what the one in the window computes —
 // every step, every file on a simulated disk, what every codec writes, words and pixels. It is
 // compiled as the site compiles it.
 func TestNativeEqualsWASM(t *testing.T) {
-	need(t, "node")
 	t.Parallel()
 	wasm := filepath.Join(t.TempDir(), "parity.wasm")
 	build := exec.Command("go", slices.Concat([]string{"build", "-o", wasm}, site.BuildFlags(),
@@ -72,5 +57,3 @@ func agree(t *testing.T, here, there []string) {
 		}
 	}
 }
-
-func lines(text string) []string { return strings.Split(strings.TrimSuffix(text, "\n"), "\n") }

@@ -38,21 +38,24 @@ func goEnv(name string) string {
 	return strings.TrimSpace(string(out))
 }
 
+// ignored matches the paths that .gitignore lists, and Git's own.
+var ignored = regexp.MustCompile(
+	`^(\.git|dist)$|\.(test|prof)$|(^|/)(testdata/rapid|node_modules)$`)
+
 // files lists what the project consists of: everything git would keep.
-func files(t *testing.T) []string {
-	cmd := exec.Command("git", "ls-files", "--cached", "--others", "--exclude-standard")
-	cmd.Dir = root
-	out, err := cmd.Output()
-	if err != nil && testing.Short() {
-		t.Skip("needs Git and a clone: ", err)
-	}
-	require.NoError(t, err, "git ls-files")
-	var list []string
-	for _, f := range strings.Split(strings.TrimSpace(string(out)), "\n") {
-		if _, err := os.Stat(filepath.Join(root, f)); err == nil {
-			list = append(list, f)
+func files(t *testing.T) (list []string) {
+	err := fs.WalkDir(os.DirFS(root), ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case ignored.MatchString(name) && entry.IsDir():
+			return fs.SkipDir
+		case !ignored.MatchString(name) && !entry.IsDir():
+			list = append(list, name)
 		}
-	}
+		return nil
+	})
+	require.NoError(t, err)
 	require.NotEmpty(t, list)
 	return list
 }

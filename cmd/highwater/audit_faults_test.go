@@ -4,7 +4,6 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -43,19 +42,6 @@ func TestAuditNeverCountsAFailedReplicaAsConsistent(t *testing.T) {
 		})
 		m.expect(exitNotChecked, want)
 	}
-}
-
-func TestAuditGivesUpOnLaggingAndUnreachableReplicas(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for two timeouts")
-	}
-	m := newMockCluster(t, auditLog("A=1 B=2"), auditLog("A=1"))
-	m.expect(exitNotChecked, "broker 3: the replica stops at offset 1 of 2", "-timeout", "3s")
-	m = healthyMock(t)
-	m.intercept = func(broker int32, req kmsg.Request, _ kmsg.Response) bool {
-		return broker != 2 || req.Key() != int16(kmsg.Fetch)
-	}
-	m.expect(exitNotChecked, `"reason": "unreachable", "broker": 2`, "-timeout", "3s", "-json")
 }
 
 func TestAuditSurvivesALeaderChange(t *testing.T) {
@@ -194,18 +180,4 @@ func TestAuditKeepsFindingsWhenCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	interruptLastTopic(m, cancel)
 	m.expectIn(ctx, exitFailed, `"interrupted": true`, "-json")
-}
-
-func TestAuditPrintsPartialResultsOnCtrlC(t *testing.T) {
-	if runtime.GOOS == "windows" {
-		t.Skip("a process cannot interrupt itself")
-	}
-	self, err := os.FindProcess(os.Getpid())
-	require.NoError(t, err)
-	m := healthyMock(t)
-	interruptLastTopic(m, func() { assert.NoError(t, self.Signal(os.Interrupt)) })
-	status, out, _ := runWith("audit", "-bootstrap-server", m.address)
-	assert.Equal(t, exitNotChecked, status)
-	assert.Contains(t, out, "-0: consistent")
-	assert.Contains(t, out, "last-0: not checked (brokers 1, 2, 3)\n  the audit was interrupted")
 }

@@ -135,17 +135,6 @@ func TestAuditKeepsFindingsBesideADamagedBatch(t *testing.T) {
 	}
 }
 
-func TestAuditKeepsFindingsBesideAnOversizedBatch(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compresses a batch of 257 MiB")
-	}
-	huge := record.Build(record.NewSpec(record.Zstd),
-		[]record.Record{{Key: []byte("H"), Value: make([]byte, 257<<20)}}).WithOffset(2)
-	m := newMockCluster(t, []record.Batch{huge}, append(auditLog("K=1"), huge))
-	out := m.expect(exitFailed, "the batch at offset 2 was not compared")
-	assert.Contains(t, out, `at offset 0, key "K"`)
-}
-
 func TestAuditReadsANamedTopicOfAnyPolicy(t *testing.T) {
 	named := func(common, third []record.Batch) *mockCluster {
 		m := newMockCluster(t, common, third)

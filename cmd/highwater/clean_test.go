@@ -13,6 +13,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/internal/testutil/suite"
 )
 
 const began = 1_700_000_000_000
@@ -159,7 +160,7 @@ func TestCleanSurvivesEveryDamagedByte(t *testing.T) {
 	files, err := readDirectory(dir)
 	require.NoError(t, err)
 	tried, stride := 0, 1
-	if testing.Short() {
+	if !suite.Full {
 		stride = 11
 	}
 	for _, f := range files {

@@ -1,3 +1,5 @@
+//go:build full
+
 package main
 
 import (
@@ -12,9 +14,6 @@ import (
 
 // TestExportedTestsRun: moments of lessons as Go tests compile, pass, and fail for another history.
 func TestExportedTestsRun(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compiles another module")
-	}
 	clone, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	t.Chdir(t.TempDir()) // another module, set up as the exported file says

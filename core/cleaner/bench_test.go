@@ -56,9 +56,6 @@ func large(size int64, perBatch, repeats int, codec record.Codec) *log.Log {
 }
 
 func benchmarkClean(b *testing.B, size int64, perBatch int, codec record.Codec) {
-	if testing.Short() {
-		size /= 16
-	}
 	l := large(size, perBatch, 4, codec)
 	b.SetBytes(l.SizeInBytes())
 	b.ReportAllocs()

@@ -13,6 +13,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/log"
+	"highwater/internal/testutil/suite"
 )
 
 var mutations = flag.Uint64("mutations", 100, "mutated copies of each recorded directory")
@@ -50,7 +51,7 @@ func TestInspectAndLoadAgreeOnMutatedDirectories(t *testing.T) {
 		original, opt := load(t, dir), options(t, dir)
 		intact := inspect.Directory(dir, original, opt)
 		for seed := range *mutations {
-			if testing.Short() && seed == 20 {
+			if !suite.Full && seed == 20 {
 				break
 			}
 			random, files := rand.New(rand.NewPCG(seed, uint64(n))), slices.Clone(original)

@@ -1,4 +1,4 @@
-//go:build !js
+//go:build full && !js
 
 package record_test
 
@@ -15,15 +15,6 @@ import (
 
 // TestWASM runs the vectors and the list of codec bytes under js/wasm.
 func TestWASM(t *testing.T) {
-	if testing.Short() {
-		t.Skip("-short uses no tool but Go")
-	}
-	if _, err := exec.LookPath("node"); err != nil {
-		if os.Getenv("HIGHWATER_FULL") != "" {
-			t.Fatal("HIGHWATER_FULL is set and there is no node here")
-		}
-		t.Skip("left out: no node on this machine")
-	}
 	goroot, err := exec.Command("go", "env", "GOROOT").Output()
 	require.NoError(t, err)
 	runner := filepath.Join(strings.TrimSpace(string(goroot)), "lib", "wasm", "go_js_wasm_exec")

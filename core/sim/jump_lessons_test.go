@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/sim"
+	"highwater/internal/testutil/suite"
 )
 
 func TestJumpIsCheapAtTheEndOfEveryLesson(t *testing.T) {
 	files, err := filepath.Glob("../../assets/lessons/*.lesson")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	if testing.Short() {
+	if !suite.Full {
 		files = files[:3]
 	}
 	for _, file := range files {

@@ -12,6 +12,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/sim"
 	"highwater/core/why"
+	"highwater/internal/testutil/suite"
 )
 
 func TestLiveStories(t *testing.T) {
@@ -64,7 +65,7 @@ func TestGroupsRecoverFromRandomFaults(t *testing.T) {
 		"cut B ctl;heal B ctl;cut b1 B;heal b1 B;acl M deny t;acl M allow t;add-broker;"+
 		"alter t partitions=5;restart p;produce p t;wait 7s;wait 50s;jump 1h", ";")
 	seeds := 30
-	if testing.Short() {
+	if !suite.Full {
 		seeds = 3
 	}
 	for seed := range seeds {

@@ -1,9 +1,8 @@
 package markup
 
 import (
-	"encoding/json"
+	"cmp"
 	"io/fs"
-	"os/exec"
 	"strings"
 	"testing"
 
@@ -40,29 +39,9 @@ func shown(pieces []Piece) (out string) {
 	return out
 }
 
-func TestTheRuleIsTheSameInGoAndInThePage(t *testing.T) {
-	var texts []string
-	for text := range examples {
-		texts = append(texts, text)
-	}
-	input, err := json.Marshal(texts)
-	require.NoError(t, err)
-	output, err := exec.Command("node", "--input-type=module", "-e", `
-		import { readFileSync } from "node:fs";
-		const source = readFileSync("../../web/js/markup.js", "base64");
-		const { pieces } = await import("data:text/javascript;base64," + source);
-		console.log(JSON.stringify(JSON.parse(process.argv[1]).map((text) => pieces(text))));`,
-		string(input)).Output()
-	require.NoError(t, err)
-	var inPage [][]Piece
-	require.NoError(t, json.Unmarshal(output, &inPage))
-	for i, text := range texts {
-		want := examples[text]
-		if want == "" {
-			want = text
-		}
-		assert.Equal(t, want, shown(Pieces(text)))
-		assert.Equal(t, want, shown(inPage[i]))
+func TestPieces(t *testing.T) {
+	for text, want := range examples {
+		assert.Equal(t, cmp.Or(want, text), shown(Pieces(text)))
 	}
 }
 

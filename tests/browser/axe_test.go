@@ -1,3 +1,5 @@
+//go:build full
+
 package browser
 
 import (
@@ -37,13 +39,7 @@ func (p *tab) prefer(scheme string) {
 
 func (p *tab) runAxe(state, rules string) {
 	p.t.Helper()
-	script := os.Getenv("HIGHWATER_AXE")
-	if script == "" {
-		if os.Getenv("HIGHWATER_FULL") != "" {
-			require.Fail(p.t, "HIGHWATER_AXE does not name axe.min.js; tests/run fetches it")
-		}
-		p.t.Skip("left out: HIGHWATER_AXE does not name axe.min.js")
-	}
+	const script = "../tools/node_modules/axe-core/axe.min.js" // from tests/tools/install npm
 	if !eval[bool](p, "!!window.axe") {
 		text, err := os.ReadFile(script)
 		require.NoError(p.t, err)

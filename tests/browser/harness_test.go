@@ -1,3 +1,5 @@
+//go:build full
+
 package browser
 
 import (
@@ -22,28 +24,19 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// siteURL and browser serve all tests; absent says why there is none of them.
+// siteURL and browser serve all tests.
 var (
 	siteURL string
 	browser context.Context
-	absent  string
 )
 
 func TestMain(m *testing.M) { os.Exit(run(m)) }
 
 func run(m *testing.M) int {
-	if flag.Parse(); testing.Short() {
-		absent = "-short runs no browser"
-		return m.Run()
-	}
 	chromium := find("chromium", "chromium-browser", "google-chrome")
 	if chromium == "" {
-		absent = "there is no Chromium here"
-		if os.Getenv("HIGHWATER_FULL") != "" {
-			fmt.Fprintln(os.Stderr, absent, "(apt-get install chromium)")
-			return 1
-		}
-		return m.Run()
+		fmt.Fprintln(os.Stderr, "there is no Chromium here; run tests/tools/install")
+		return 1
 	}
 	stop, err := serve()
 	if err != nil {
@@ -217,9 +210,6 @@ func newTab(t testing.TB, s setup) *tab {
 
 func openTab(t testing.TB, s setup) *tab {
 	t.Helper()
-	if absent != "" {
-		t.Skip("left out: ", absent)
-	}
 	p := &tab{t: t}
 	p.ctx, p.close = chromedp.NewContext(browser)
 	require.NoError(t, chromedp.Do(p.ctx))

@@ -1,3 +1,5 @@
+//go:build full
+
 package browser
 
 import (
@@ -10,7 +12,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -53,8 +54,10 @@ func newStaticHost(t testing.TB, dir string) *staticHost {
 }
 
 // named is the host under a name, for which pages register the service worker.
-func (h *staticHost) named() string {
-	return strings.Replace(h.root, "127.0.0.1", "highwater.localhost", 1)
+func (h *staticHost) named() string { return withHostName(h.root) }
+
+func withHostName(address string) string {
+	return strings.Replace(address, "127.0.0.1", "highwater.localhost", 1)
 }
 
 // post publishes an article and returns its address.
@@ -114,18 +117,13 @@ func stepThroughStills(p *tab, site, blog *staticHost) (sent int64, gate chan st
 // files cached for offline use.
 func firstVisit(p *tab, site *staticHost) int64 {
 	h := newStaticHost(site.t, site.dir) // a new origin has empty caches
-	p.visit(h.named() + "ru/compaction/")
-	p.await("the lesson, and its offline copy", loaded+" && "+workerActive)
+	visitWithOfflineCopy(p, h.named())
 	return h.sent.Load()
 }
 
-// The limit is there to catch an accidental dependency. The player for a GPU is the larger one.
-func TestFirstVisitStaysWithinItsSize(t *testing.T) {
-	site, _ := publish(t, "")
-	sent := firstVisit(newTab(t, renderers["gpu"]), site)
-	t.Logf("%d bytes", sent)
-	assert.Greater(t, sent, int64(1_000_000), "the player was not counted")
-	assert.LessOrEqual(t, sent, int64(6_500_000), "look for a new dependency of cmd/wasm")
+func visitWithOfflineCopy(p *tab, root string) {
+	p.visit(root + "ru/compaction/")
+	p.await("the lesson, and its offline copy", loaded+" && "+workerActive)
 }
 
 func TestFigureOnAPlainHost(t *testing.T) {

@@ -1,3 +1,5 @@
+//go:build full
+
 package browser
 
 import (
@@ -71,9 +73,6 @@ type workspace struct {
 
 func newWorkspace(t testing.TB) workspace {
 	t.Helper()
-	if absent != "" {
-		t.Skip("left out: ", absent)
-	}
 	require.NoError(t, buildRelease())
 	return workspace{t, t.TempDir(), filepath.Join(releaseDir, archiveName)}
 }

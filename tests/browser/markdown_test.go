@@ -1,3 +1,5 @@
+//go:build full
+
 package browser
 
 import (
@@ -26,9 +28,6 @@ const ownPost = "---\ntitle: Post\n---\nFirst [the delete](#at=deleted).\n" +
 // generate runs a site generator in the workspace.
 func (w workspace) generate(files map[string]string, tool string, args ...string) {
 	w.t.Helper()
-	if find(tool) == "" && os.Getenv("HIGHWATER_FULL") == "" {
-		w.t.Skip("left out: there is no ", tool)
-	}
 	for name, text := range files {
 		require.NoError(w.t, os.MkdirAll(filepath.Dir(w.path(name)), 0o755))
 		w.write(name, text)

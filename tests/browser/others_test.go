@@ -1,3 +1,5 @@
+//go:build full
+
 package browser
 
 import (
@@ -70,12 +72,7 @@ func begin(t *testing.T, env []string, name string, args ...string) {
 func needs(t *testing.T, names ...string) string {
 	t.Helper()
 	path := find(names...)
-	if path == "" && os.Getenv("HIGHWATER_FULL") != "" {
-		require.Fail(t, "there is no "+names[0], "tests/run installs it")
-	}
-	if path == "" {
-		t.Skip("left out: there is no ", names[0])
-	}
+	require.NotEmpty(t, path, "there is no %s; run tests/tools/install", names[0])
 	return path
 }
 
@@ -186,9 +183,6 @@ func webkit(t *testing.T) *remote {
 // TestOtherBrowsers: in every engine the front door opens, a lesson plays to its next stop, and a
 // figure comes to life in an article.
 func TestOtherBrowsers(t *testing.T) {
-	if absent != "" {
-		t.Skip("left out: ", absent) // who serves the site is started with it
-	}
 	for name, start := range map[string]func(*testing.T) *remote{
 		"Firefox/": firefox, "AppleWebKit/": webkit,
 	} {

@@ -1,3 +1,5 @@
+//go:build full
+
 package kafka
 
 import (
@@ -84,9 +86,6 @@ type cluster struct {
 
 // installKafka returns a cluster that can run Kafka's tools but has no brokers yet.
 func installKafka(t testing.TB) *cluster {
-	if os.Getenv("HIGHWATER_FULL") != "1" || testing.Short() {
-		t.Skip("starts Kafka; set HIGHWATER_FULL=1")
-	}
 	c := &cluster{t: t, dir: t.TempDir(), ca: testcert.New(t, "ca", nil),
 		processes: map[int32]*exec.Cmd{}, properties: func(int32) string { return "" }}
 	c.libs = strings.TrimSpace(c.run(exec.Command("bash", "../tools/install", "kafka")))

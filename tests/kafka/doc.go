@@ -1,4 +1,4 @@
 // Package kafka tests `highwater audit` against three real Kafka brokers on loopback, and
-// `highwater explain` against Kafka's error table. It runs on Linux with HIGHWATER_FULL=1.
+// `highwater explain` against Kafka's error table. It runs on Linux, with the build tag full.
 // The long runs are benchmarks; see docs/audit.md.
 package kafka

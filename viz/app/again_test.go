@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/testutil/suite"
 	"highwater/viz/draw"
 	"highwater/viz/internal/actionstest"
 	"highwater/viz/internal/incident"
@@ -177,7 +178,7 @@ func TestRandomIncidentsRunAgain(t *testing.T) {
 		`[{}]|outcome\.|obstacle\.|again\.[a-z]|cure-(name|price)|[Bb]roker 0|` + "``")
 	starts := []string{"defaults", "mirroring", "restart-eager", "zones", "challenge-lso"}
 	seeds := uint64(15)
-	if testing.Short() {
+	if !suite.Full {
 		seeds = 3
 	}
 	for seed := range seeds {

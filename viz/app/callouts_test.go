@@ -71,33 +71,6 @@ func TestANoteStaysAtItsStop(t *testing.T) {
 	assert.Empty(t, calloutText(t, s, 760, 460))
 }
 
-func TestTheNotesOfTheLessonsFindRoom(t *testing.T) {
-	if testing.Short() {
-		t.Skip("draws every lesson")
-	}
-	t.Parallel()
-	notes := 0
-	for _, lang := range []string{"en", "ru"} {
-		s := open(t, Options{Lang: lang, Motion: "none", UI: "figure"})
-		for _, l := range allLessons(t, s) {
-			do(t, s, "lesson "+l.ID)
-			for _, stop := range s.run().Stops {
-				note := strings.ReplaceAll(stop.Picture.Note.In(lang), "\u00a0", " ")
-				if note == "" {
-					continue
-				}
-				notes++
-				do(t, s, "seek stop="+stop.ID)
-				for _, size := range calloutSizes {
-					assert.Contains(t, calloutText(t, s, size.X, size.Y), note,
-						"%s/%s, %v", l.ID, stop.ID, size)
-				}
-			}
-		}
-	}
-	assert.Greater(t, notes, 100)
-}
-
 func TestATransitionPointsAtTheOldAndTheNewLeader(t *testing.T) {
 	const text = "lesson id=x screen=replicas\nen: X\n\ncluster brokers=2\n\ntopic t replicas=2\n\n" +
 		"kill b1\n\nsay at=a\nen: One.\n\nwait 10s\n\nsay at=b\nen: Two.\n"

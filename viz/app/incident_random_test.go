@@ -1,3 +1,5 @@
+//go:build full
+
 package app
 
 import (
@@ -182,9 +184,6 @@ func checkSentence(t *testing.T, s *Session, n *world.Notable, matched map[strin
 }
 
 func TestEntriesOfRandomIncidents(t *testing.T) {
-	if testing.Short() {
-		t.Skip("needs all its incidents to meet the rare events")
-	}
 	starts := []string{"variant defaults", "variant mirroring", "variant challenge-reorder",
 		"variant storage", "variant challenge-lso"}
 	matched := map[string]int{}

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
+	"highwater/internal/testutil/suite"
 	"highwater/viz/internal/published"
 )
 
@@ -66,11 +67,11 @@ func ticks(s *Session) []tick {
 }
 
 func TestReleasedLinksKeepTasksAndCaptions(t *testing.T) {
-	const shortSample = 5
+	const quickSample = 5
 	s := open(t, Options{Chrome: Canvas})
 	for version := 1; version < published.Version; version++ {
 		for i, want := range readAttempts(t, version) {
-			if testing.Short() && i%shortSample != 0 {
+			if !suite.Full && i%quickSample != 0 {
 				continue
 			}
 			t.Run(fmt.Sprint(version, "/", i+1), func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/line"
+	"highwater/internal/testutil/suite"
 	"highwater/viz/draw"
 )
 
@@ -33,7 +34,7 @@ func TestRandomMenuActions(t *testing.T) {
 	}
 	total := *menuActions
 	length := min(max(total/len(lessons), 1), 40)
-	if testing.Short() {
+	if !suite.Full {
 		total = 2 * length
 	}
 	for round := 0; round*length < total; round++ {

@@ -1,3 +1,5 @@
+//go:build full
+
 package ebit
 
 import (
@@ -71,7 +73,6 @@ func TestDesktopWindow(t *testing.T) {
 // where the pointer stands in it.
 func inWindow(t *testing.T, flags []string, wanted func(size, pointer image.Point) *draw.Frame) {
 	t.Helper()
-	needWindow(t)
 	display, frame := ownDisplay(t)
 	cmd := exec.Command(buildDesktop(t, ""), flags...)
 	cmd.Env = append(os.Environ(), "DISPLAY="+display, "XDG_CONFIG_HOME="+t.TempDir())
@@ -170,7 +171,6 @@ func window(screen *image.RGBA) (*image.RGBA, image.Point) {
 // TestDesktopInput: keys, mouse and another size of the window reach the session, and each
 // picture is the software painter's.
 func TestDesktopInput(t *testing.T) {
-	needWindow(t)
 	guest := startGuest(t)
 	at := func(s *desktop.App, w, h int, x, y float64) {
 		t.Helper()

@@ -1,3 +1,5 @@
+//go:build full
+
 package ebit
 
 import (
@@ -116,7 +118,6 @@ func like(t *testing.T, name string, p *Painter, f *draw.Frame, scale float32) {
 
 // TestLikeSoft: the GPU's picture is the software painter's, in every theme and at every scale.
 func TestLikeSoft(t *testing.T) {
-	needWindow(t)
 	p := NewPainter()
 	for _, name := range theme.All() {
 		th, ok := theme.Named(name)
@@ -144,7 +145,6 @@ func TestDifferenceSees(t *testing.T) {
 
 // TestAtlasFull: more glyphs than fit make the atlas larger and lose no letter.
 func TestAtlasFull(t *testing.T) {
-	needWindow(t)
 	p := NewPainter()
 	p.atlas = newAtlas(64)
 	like(t, "atlas", p, sample(theme.Light()), 1)
@@ -153,7 +153,6 @@ func TestAtlasFull(t *testing.T) {
 
 // TestLessonsLikeSoft: so it is with the pictures of a lesson of each screen.
 func TestLessonsLikeSoft(t *testing.T) {
-	needWindow(t)
 	p, s := NewPainter(), twin(t).Session()
 	screens := map[string]bool{}
 	for _, name := range assets.LessonNames() {
@@ -176,9 +175,6 @@ func TestLessonsLikeSoft(t *testing.T) {
 
 // BenchmarkCollect is the work of the processor for one full picture: from the frame to triangles.
 func BenchmarkCollect(b *testing.B) {
-	if noWindow != nil {
-		b.Skip("left out, there is no window here: ", noWindow)
-	}
 	p := NewPainter()
 	p.scale = 2
 	f := drawtest.Crowd(theme.Light(), 1440, 900, 1200, 30)
@@ -192,7 +188,6 @@ func BenchmarkCollect(b *testing.B) {
 // TestNothingAllocated: a picture that was painted once costs no new memory but what the engine's
 // own call takes.
 func TestNothingAllocated(t *testing.T) {
-	needWindow(t)
 	p := NewPainter()
 	p.scale = 1
 	f := sample(theme.Light())

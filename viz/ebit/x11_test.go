@@ -1,3 +1,5 @@
+//go:build full
+
 package ebit
 
 import (
@@ -26,14 +28,10 @@ type x11 struct {
 }
 
 func newX11(t *testing.T) *x11 {
-	needWindow(t)
 	x := &x11{t: t, home: t.TempDir()}
 	// PATH gets only these tools, so the app falls back to its own file dialog.
 	for _, tool := range []string{"xdotool", "xclip", "setxkbmap", "openbox"} {
 		path, err := exec.LookPath(tool)
-		if os.Getenv("HIGHWATER_FULL") == "" {
-			skipWithout(t, err)
-		}
 		require.NoError(t, err, "run tests/tools/install")
 		require.NoError(t, os.Symlink(path, filepath.Join(x.home, tool)))
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/internal/testutil/suite"
 	"highwater/viz/cluster"
 	"highwater/viz/disk"
 	"highwater/viz/draw"
@@ -97,7 +98,7 @@ func faultless(t *testing.T, list []*viewtest.Tape) {
 	t.Helper()
 	for _, p := range list {
 		for n := 0; n <= p.Run.Len(); n++ {
-			if testing.Short() && n%7 != 0 {
+			if !suite.Full && n%7 != 0 {
 				continue
 			}
 			in := p.After(n)

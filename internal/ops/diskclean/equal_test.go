@@ -19,6 +19,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/internal/tally"
+	"highwater/internal/testutil/suite"
 )
 
 const now = 1_700_000_000_000
@@ -182,7 +183,7 @@ func TestSameAsInMemoryAfterASplit(t *testing.T) {
 // pass that the case compares with Kafka.
 func TestRecordedCases(t *testing.T) {
 	group := "*"
-	if testing.Short() {
+	if !suite.Full {
 		group = "cleaner"
 	}
 	paths, err := filepath.Glob("../../../tests/testdata/cases/" + group + "/*.case")

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"html"
 	"image/png"
-	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -215,27 +213,4 @@ func TestAFailedRecordingLeavesNoTake(t *testing.T) {
 	d.Site = "https://example.org/"
 	assert.Equal(t, []string{"post.md:1: the figure is not recorded, because it is too narrow; " +
 		"readers will download the simulator of https://example.org/ to play it"}, d.Warnings())
-}
-
-// compileMDX prints the code for the MDX on its standard input.
-const compileMDX = `import { compile } from "@mdx-js/mdx"; import { readFileSync } from "node:fs";
-	console.log(String(await compile(readFileSync(0, "utf8"))));`
-
-func TestMDXCompiles(t *testing.T) {
-	const tools, text = "../../../tests/tools", "a <b> {c} *d* & \"e\" ![f](g) \\"
-	if _, err := os.Stat(tools + "/node_modules/@mdx-js/mdx"); err != nil &&
-		os.Getenv("HIGHWATER_FULL") == "" {
-		t.Skip("needs `bash tests/tools/install npm`")
-	}
-	d, err := play(t, "post.mdx", "import A from './a'\n\nSee [a](#at=a).\n"+
-		fenced("caption: "+text+"\nalt: "+text+"\nline a: "+text+"\n"+twoStops)+
-		"<A>\n"+fenced("lesson: mine")+"</A>\n\n- ~~~highwater\n  lesson: mine\n  ~~~\n", Options{})
-	require.NoError(t, err)
-	cmd := exec.Command("node", "--input-type=module", "-e", compileMDX)
-	cmd.Dir, cmd.Stdin = tools, strings.NewReader(string(d.Markdown("x/")))
-	code, err := cmd.CombinedOutput()
-	require.NoError(t, err, "%s", code)
-	assert.Equal(t, 3, strings.Count(string(code), `className: "highwater"`))
-	assert.Equal(t, 3, strings.Count(string(code), `"a <b> {c} *d* & \"e\" ![f](g) \\"`))
-	assert.Equal(t, 1, strings.Count(string(code), "(_components.p,"), "no figure in a paragraph")
 }

@@ -14,6 +14,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/world"
+	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 )
 
@@ -145,7 +146,7 @@ func TestAZoomedScreenIsKept(t *testing.T) {
 func TestAnyMomentOfAnyLessonCanBeEdited(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for i, id := range assets.LessonNames() {
-		if testing.Short() && i%10 != 0 {
+		if !suite.Full && i%10 != 0 {
 			continue
 		}
 		e := open(t, id)

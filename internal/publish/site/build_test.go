@@ -1,3 +1,5 @@
+//go:build full
+
 package site
 
 import (
@@ -14,9 +16,6 @@ import (
 // TestExport writes a site with the real modules and link previews. One lesson is enough: madeSite
 // has the pages of the others.
 func TestExport(t *testing.T) {
-	if testing.Short() || os.Getenv("HIGHWATER_FULL") == "" {
-		t.Skip("slow: use tests/run, or set HIGHWATER_FULL=1")
-	}
 	dir := t.TempDir()
 	var log strings.Builder
 	b := builder{origin: theCheckout(t), effort: standard, address: testAddress, log: &log,

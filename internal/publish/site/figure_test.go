@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 )
 
@@ -32,7 +33,7 @@ func TestLiveFigureShowsEveryObjectOfItsStill(t *testing.T) {
 	}
 	compared := 0
 	for i, article := range articleNames {
-		if testing.Short() && i != 1 {
+		if !suite.Full && i != 1 {
 			continue
 		}
 		doc, err := src.docs.parse(articleSource(article, "ru"))

@@ -1,3 +1,5 @@
+//go:build full
+
 package site
 
 import (
@@ -16,9 +18,7 @@ import (
 func TestOnlyTheEngineGoesWithout(t *testing.T) {
 	place, err := findCheckout()
 	require.NoError(t, err)
-	if place.borrowed() {
-		t.Skip("left out: nothing stands in where the toolchain lies among the modules")
-	}
+	require.False(t, place.borrowed(), "install the Go version that go.mod names")
 	overlay, err := place.overlay(t.TempDir())
 	require.NoError(t, err)
 	replace := map[string]string{}

@@ -4,22 +4,17 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
-	"fmt"
-	"image/png"
 	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/evanw/esbuild/pkg/api"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"highwater/internal/course"
 )
 
 // theCheckout is this repository, seen from this folder.
@@ -32,50 +27,14 @@ func theCheckout(t *testing.T) checkout {
 
 const testAddress = "https://example.org/highwater/"
 
-// madeSite is the whole site with a stand-in for the program, whose compilation other tests pay
-// for.
-func madeSite(t *testing.T) site {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("draws every stop of every lesson")
-	}
-	s, err := makeSite()
-	require.NoError(t, err)
-	return s
-}
-
 var stubModules = modules{loader: []byte("loader"), program: []byte(wasmHeader + "canvas"),
 	svgProgram: []byte(wasmHeader + "svg"), finder: []byte(wasmHeader), reader: []byte(wasmHeader),
 	exporter: []byte(wasmHeader)}
-
-var makeSite = sync.OnceValues(func() (site, error) {
-	place, err := findCheckout()
-	if err != nil {
-		return nil, err
-	}
-	src, err := readSources(place.files())
-	if err != nil {
-		return nil, err
-	}
-	src.address, src.modules = testAddress, stubModules
-	lessons, err := renderLessons(src)
-	if err != nil {
-		return nil, err
-	}
-	return assemble(src, lessons)
-})
 
 // redpandaArticle is the only address outside the site that a page links to.
 const redpandaArticle = "https://www.redpanda.com/blog/kafka-log-compaction-bug-fix-streaming"
 
 var reference = regexp.MustCompile(`(?:href|src|srcset|data-program)="([^"]*)"`)
-
-// TestPagesReferToWhatIsThere: every page of every lesson and language leads only to files of
-// the site, from wherever the site is put.
-func TestPagesReferToWhatIsThere(t *testing.T) {
-	assert.GreaterOrEqual(t, checkPages(t, madeSite(t)), 1+2*4,
-		"one for each lesson and language, and the bare address")
-}
 
 func checkPages(t *testing.T, s site) (pages int) {
 	for name, f := range s {
@@ -110,29 +69,6 @@ func checkPages(t *testing.T, s site) (pages int) {
 		}
 	}
 	return pages
-}
-
-// TestPreview: a link to a stop can be shown by sites that never run the program.
-func TestPreview(t *testing.T) {
-	s := madeSite(t)
-	const folder = "en/compaction/pass/"
-	page := string(s[folder+"index.html"].body)
-	assert.Contains(t, page,
-		`<meta property="og:image" content="`+testAddress+folder+`preview.png">`)
-	assert.Contains(t, page, "url=../#at=pass", "a reader goes on to the lesson")
-	require.NoError(t, s[folder+"preview.png"].pack("preview.png", light, emptyCache()))
-	picture, err := png.DecodeConfig(bytes.NewReader(s[folder+"preview.png"].body))
-	require.NoError(t, err)
-	assert.Equal(t, []int{1200, 630}, []int{picture.Width, picture.Height})
-
-	var card struct {
-		Version, Type, HTML string
-		Width, Height       int
-	}
-	require.NoError(t, json.Unmarshal(s[folder+"oembed.json"].body, &card))
-	assert.Equal(t, "1.0 rich 760 660",
-		fmt.Sprint(card.Version, " ", card.Type, " ", card.Width, " ", card.Height))
-	assert.Contains(t, card.HTML, testAddress+"en/compaction/#at=pass")
 }
 
 // TestAddressOfTheSite: what cannot be the address of a folder is refused.
@@ -222,37 +158,6 @@ func TestNotInTheCheckout(t *testing.T) {
 	require.ErrorContains(t, err, "the go command is not in PATH")
 }
 
-// TestNoPageMeetsAnotherProgram: what a page needs is kept together with it, under a name that
-// every change changes.
-func TestNoPageMeetsAnotherProgram(t *testing.T) {
-	s := madeSite(t)
-	files := kept(t, s)
-	for name := range files {
-		page, ok := s[name+"index.html"]
-		if !ok {
-			continue
-		}
-		for _, m := range reference.FindAllSubmatch(page.body, -1) {
-			if _, file, asset := strings.Cut("/"+string(m[1]), "/"+assetDir+"/"); asset &&
-				!strings.HasSuffix(file, ".svg") && !strings.HasPrefix(file, "reader.") {
-				assert.Contains(t, files, assetDir+"/"+file, name)
-			}
-		}
-	}
-	assert.Contains(t, files, "en/open/")
-	assert.Contains(t, files, "en/contents/")
-	changed := site{}
-	for name, f := range s {
-		changed[name] = f
-	}
-	require.NoError(t, changed.addKeeper("", hashed{}, changed))
-	before := string(changed[keeper].body)
-	changed.page("en/open/index.html", []byte("another page"))
-	require.NoError(t, changed.addKeeper("", hashed{}, changed))
-	now, _, _ := strings.Cut(string(changed[keeper].body), "\n")
-	assert.NotContains(t, before, now)
-}
-
 // kept is the list in the script that keeps the site.
 func kept(t *testing.T, s site) map[string]string {
 	t.Helper()
@@ -272,27 +177,4 @@ func kept(t *testing.T, s site) map[string]string {
 		files[name] = ""
 	}
 	return files
-}
-
-func TestEveryOpeningIsRecorded(t *testing.T) {
-	s := madeSite(t)
-	for _, route := range course.Builtin() {
-		if route.Opening.Lesson == "" {
-			continue
-		}
-		for _, lang := range languages {
-			page := string(s[lang+"/"+route.Opening.Lesson+"/index.html"].body)
-			take := regexp.MustCompile(` recording="(\S+) `).FindStringSubmatch(page)
-			require.NotNil(t, take, route.ID)
-			assert.Contains(t, string(s["figures/"+take[1]].body), `"handle":`, "its slider")
-		}
-	}
-}
-
-func TestAContactSheetShowsEveryStopWithItsStill(t *testing.T) {
-	s := madeSite(t)
-	page := string(s["ru/unclean-source/"+contactSheetFile].body)
-	assert.Contains(t, page, "Правило изменено намеренно")
-	assert.Contains(t, page, "lesson: unclean-source\nvariant: automatic\nat: truncated")
-	assert.Contains(t, page, `src="truncated.automatic.svg"`)
 }

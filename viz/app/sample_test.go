@@ -6,10 +6,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
+	"highwater/internal/testutil/suite"
 )
 
-// isSampled selects all lessons by their index, or every eighth with -short.
-func isSampled(i int) bool { return !testing.Short() || i%8 == 2 }
+// isSampled selects all lessons by their index, or every eighth in the quick suite.
+func isSampled(i int) bool { return suite.Full || i%8 == 2 }
 
 // allLessons parses the lessons that the session has only skimmed.
 func allLessons(t testing.TB, s *Session) []*lesson.Lesson {

@@ -1,0 +1,3 @@
+package main
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package cleaner
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package coordinate
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package key
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package mirrormaker
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package producer
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package record
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package txn
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package tests
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package draw_test
+
+import _ "highwater/internal/testutil/fixedseed"

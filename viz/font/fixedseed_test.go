@@ -1,0 +1,3 @@
+package font_test
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package scene
+
+import _ "highwater/internal/testutil/fixedseed"

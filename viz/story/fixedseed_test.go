@@ -1,0 +1,3 @@
+package story
+
+import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package strip
+
+import _ "highwater/internal/testutil/fixedseed"
