@@ -20,7 +20,6 @@ import (
 	"highwater/internal/lessonfile"
 	"highwater/internal/markup"
 	"highwater/internal/publish/article"
-	"highwater/internal/showtext"
 	"highwater/viz/i18n"
 	steps "highwater/viz/story"
 )
@@ -80,12 +79,7 @@ func openLesson(name string) (*lesson.Lesson, error) {
 func printLines(out io.Writer, r *lesson.Run, texts *i18n.Texts, lang i18n.Lang) {
 	for i, text := range r.Lesson.Lines() {
 		fmt.Fprintln(out, "> "+text)
-		for _, line := range r.Outputs[i+1] {
-			fmt.Fprintln(out, line)
-			if strings.HasPrefix(text, "show ") {
-				printSentence(out, "    ", line, texts, lang)
-			}
-		}
+		printOutput(out, "", r, i+1, texts, lang)
 		for n := r.Ends[i] + 1; n <= r.Ends[i+1]; n++ {
 			printWarnings(out, r.Timeline.Step(n), texts, lang)
 		}
@@ -101,10 +95,19 @@ func printWarnings(out io.Writer, s event.Step, texts *i18n.Texts, lang i18n.Lan
 	}
 }
 
-// printSentence explains a line of the output of show, if it has an explanation.
-func printSentence(out io.Writer, indent, line string, texts *i18n.Texts, lang i18n.Lang) {
-	if said := showtext.Sentence(texts, lang, line); said != "" {
-		fmt.Fprintln(out, strings.Join(inspect.Fold(indent, said), "\n"))
+// printOutput prints the output of a block, and under each line of a show its explanation.
+func printOutput(out io.Writer, indent string, r *lesson.Run, block int, texts *i18n.Texts,
+	lang i18n.Lang) {
+	say := func(key string, values ...any) string { return texts.Say(lang, key, values...) }
+	explained, isShow := r.Shown[block]
+	for i, line := range r.Outputs[block] {
+		fmt.Fprintln(out, indent+line)
+		if !isShow {
+			continue
+		}
+		if said := explained[i].Sentence(say); said != "" {
+			fmt.Fprintln(out, strings.Join(inspect.Fold(indent+"    ", said), "\n"))
+		}
 	}
 }
 
@@ -292,12 +295,7 @@ func printTrace(out io.Writer, r *lesson.Run, last int, until, lang string) erro
 		}
 		for ; len(shows) > 0 && r.Ends[shows[0]] == n; shows = shows[1:] {
 			fmt.Fprintln(out, "> "+r.Lesson.Blocks[shows[0]].Text)
-			for _, line := range r.Outputs[shows[0]] {
-				fmt.Fprintln(out, "   ", line)
-				if r.Lesson.Blocks[shows[0]].Verb == "show" {
-					printSentence(out, "        ", line, texts, i18n.Lang(lang))
-				}
-			}
+			printOutput(out, "    ", r, shows[0], texts, i18n.Lang(lang))
 		}
 		for len(stops) > 0 && stops[0].Step == n {
 			caption := inspect.Visible(markup.Plain(stops[0].Say.In(lang)))

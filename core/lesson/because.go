@@ -9,11 +9,12 @@ import (
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/model/shown"
 )
 
 // because prints the chain behind the latest event that is of a kind or has a reason, both by their
 // keys; without either the latest that has a reason at all.
-func because(w *world.World, t *trace.Timeline, n int, key string) ([]string, error) {
+func because(w *world.World, t *trace.Timeline, n int, key string) ([]shown.Line, error) {
 	for ; n > 0; n-- {
 		events := t.Step(n).Events
 		for i := len(events) - 1; i >= 0; i-- {
@@ -26,7 +27,7 @@ func because(w *world.World, t *trace.Timeline, n int, key string) ([]string, er
 	}
 	known := askable()
 	if slices.Contains(known, key) {
-		return []string{key + ": no event has this reason yet"}, nil
+		return shown.Plain(key + ": no event has this reason yet"), nil
 	}
 	return nil, &line.Error{Key: line.ErrChoice, Got: clip(key), Want: "refuse, roll, segment-full",
 		Hint: line.Nearest(key, known)}
@@ -44,19 +45,19 @@ func askable() []string {
 	return keys
 }
 
-func links(w *world.World, list []chain.Link) []string {
-	var out []string
+func links(w *world.World, list []chain.Link) []shown.Line {
+	var out []shown.Line
 	for i := range list {
 		l := &list[i]
-		out = append(out, w.Lines([]event.Event{l.Event})...)
+		out = append(out, shown.Event(w.Lines([]event.Event{l.Event})[0], &l.Event))
 		switch s := &l.Setting; {
 		case s.Key != "" && s.Line != "":
-			out = append(out, "  "+s.Key+"="+s.Value+" by: "+s.Line)
+			out = append(out, shown.Line{Codes: "  " + s.Key + "=" + s.Value + " by: " + s.Line})
 		case s.Key != "":
-			out = append(out, "  "+s.Key+"="+s.Value+" by default")
+			out = append(out, shown.Line{Codes: "  " + s.Key + "=" + s.Value + " by default"})
 		}
 		if l.Line != "" {
-			out = append(out, "  done by: "+l.Line)
+			out = append(out, shown.Line{Codes: "  done by: " + l.Line})
 		}
 	}
 	return out

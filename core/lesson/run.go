@@ -13,6 +13,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/kafkacli"
+	"highwater/internal/model/shown"
 	"highwater/internal/subject"
 )
 
@@ -35,6 +36,8 @@ type Run struct {
 	Ends []int
 	// Warnings are lines that play, but probably not as their author expects.
 	Warnings []*Error
+	// Shown has the output of each show with its facts, by the index of its block.
+	Shown map[int][]shown.Line
 }
 
 // Run plays the lesson under a variant ("" is the first).
@@ -79,6 +82,7 @@ func (l *Lesson) playUntil(until, variant string, own []Setting) (*Run, error) {
 	}
 	own = l.Spelled(own)
 	r := runner{Run: Run{Lesson: l, Set: set}, own: own, until: until}
+	r.Shown = map[int][]shown.Line{}
 	r.refusedTopics = map[string]*Error{}
 	r.outcomes = map[string]outcome{}
 	r.Variant, _ = l.Variant(variant)
@@ -152,7 +156,7 @@ func (r *runner) block(b *Block) ([]string, error) {
 		r.stepLimit = int(ln.Number("steps", 1))
 		return nil, nil
 	case "show":
-		return Show(r.player.World(), r.player.Timeline(), r.player.Len(), ln)
+		return r.show(ln)
 	case "expect":
 		return nil, r.expect(b, ln)
 	case "check":
@@ -162,6 +166,12 @@ func (r *runner) block(b *Block) ([]string, error) {
 	default:
 		return nil, nil
 	}
+}
+
+func (r *runner) show(ln line.Line) ([]string, error) {
+	lines, err := ShowFacts(r.player.World(), r.player.Timeline(), r.player.Len(), ln)
+	r.Shown[len(r.Outputs)] = lines
+	return shown.Codes(lines), err
 }
 
 // command gives a line to the world and prints the steps that it made.

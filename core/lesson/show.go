@@ -6,12 +6,12 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
-	"highwater/core/cleaner"
 	"highwater/core/line"
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/core/trace"
 	"highwater/core/world"
+	"highwater/internal/model/shown"
 )
 
 // linesMax is how many lines one show prints.
@@ -21,48 +21,74 @@ const linesMax = 200
 // partition, a consumer's table, what the cleaner thinks of a partition, the whole world; or why
 // the latest event of a kind or for a reason came about.
 func Show(w *world.World, t *trace.Timeline, n int, ln line.Line) ([]string, error) {
-	what, subject := ln.Value("what"), ln.Value("subject")
-	if what == "why" {
+	lines, err := ShowFacts(w, t, n, ln)
+	return shown.Codes(lines), err
+}
+
+// ShowFacts is Show with the facts behind each line.
+func ShowFacts(w *world.World, t *trace.Timeline, n int, ln line.Line) ([]shown.Line, error) {
+	var codes []string
+	var err error
+	switch subject := ln.Value("subject"); ln.Value("what") {
+	case "why":
 		return because(w, t, n, subject)
-	}
-	if what == "world" {
-		return strings.Split(strings.TrimSuffix(w.String(), "\n"), "\n"), nil
-	}
-	switch what {
-	case "table":
-		return table(w, subject)
 	case "client":
 		return showClient(w, subject)
+	case "world":
+		codes = strings.Split(strings.TrimSuffix(w.String(), "\n"), "\n")
+	case "table":
+		codes, err = table(w, subject)
 	case "wire":
-		return w.WireLines(), nil
+		return wireLines(w), nil
 	case "traffic":
-		return w.TrafficLines(), nil
+		codes = w.TrafficLines()
 	case "configs":
-		return configs(w, subject, ln)
+		codes, err = configs(w, subject, ln)
+	default:
+		return showReplica(w, subject, ln)
 	}
-	r, err := shown(w, ln, subject)
+	return shown.Plain(codes...), err
+}
+
+// wireLines has the connections, and then a line for each message.
+func wireLines(w *world.World) []shown.Line {
+	lines := shown.Plain(w.WireLines()...)
+	messages := w.Messages()
+	first := len(lines) - len(messages)
+	for i := range messages {
+		if m := &messages[i]; !m.Arrived {
+			lines[first+i] = shown.Because(lines[first+i].Codes, m.Lost)
+		}
+	}
+	return lines
+}
+
+func showReplica(w *world.World, topic string, ln line.Line) ([]shown.Line, error) {
+	r, err := namedReplica(w, ln, topic)
 	if err != nil {
 		return nil, err
 	}
-	switch what {
-	case "files":
-		return files(r.Log), nil
-	case "state":
-		return append(world.StateLines(r), world.LimitLines(r)...), nil
+	var codes []string
+	switch what := ln.Value("what"); what {
 	case "cleaner":
-		return append(cleaner.Explain(r.Log, r.Cleaning(), w.Now.MS(), r.Uncleanable),
-			world.LimitLines(r)...), nil
+		return append(shown.Cleaner(r, w.Now.MS()), shown.Plain(world.LimitLines(r)...)...), nil
 	case "checklist":
 		return checklist(w, r), nil
 	case "retention":
 		return retention(r.Log, w.Now.MS()), nil
+	case "files":
+		codes = files(r.Log)
+	case "state":
+		codes = append(world.StateLines(r), world.LimitLines(r)...)
+	default:
+		codes = contents(r.Log, what == "records", ln.Number("from", 0), ln.Number("to", 1<<62))
 	}
-	return contents(r.Log, what == "records", ln.Number("from", 0), ln.Number("to", 1<<62)), nil
+	return shown.Plain(codes...), nil
 }
 
-// shown finds the replica that is meant: of a topic and partition, the leader's unless a broker is
-// named.
-func shown(w *world.World, ln line.Line, topic string) (*broker.Replica, error) {
+// namedReplica finds the replica that is meant: of a topic and partition, the leader's unless a
+// broker is named.
+func namedReplica(w *world.World, ln line.Line, topic string) (*broker.Replica, error) {
 	index, name, in := int32(0), ln.Value("broker"), w.Home()
 	if b := brokerNamed(w, name); b != nil {
 		in = &w.Clusters[b.ID.Cluster()]
@@ -107,7 +133,7 @@ func configs(w *world.World, subject string, ln line.Line) ([]string, error) {
 	if subject == "" {
 		return home.Image().Describe(home.Config, nil, 0, all), nil
 	}
-	r, err := shown(w, ln, subject)
+	r, err := namedReplica(w, ln, subject)
 	if err != nil {
 		return nil, err
 	}

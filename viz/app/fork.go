@@ -10,7 +10,6 @@ import (
 	"highwater/core/line"
 	"highwater/core/trace"
 	"highwater/core/world"
-	"highwater/internal/showtext"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/words/verbs"
 	"highwater/viz/story"
@@ -98,8 +97,7 @@ func (s *Session) inspect(l line.Line, whole string) error {
 	case "help":
 		out = []string{s.help(l.Value("verb"))}
 	case "show":
-		out, err = lesson.Show(s.run().World(n), s.run().Timeline, n, l)
-		out = s.withSentences(out)
+		out, err = s.showWithSentences(n, l)
 	default:
 		err = &line.Error{Key: line.ErrNotWorld, Col: 1, Got: l.Verb}
 	}
@@ -111,15 +109,16 @@ func (s *Session) inspect(l line.Line, whole string) error {
 	return nil
 }
 
-// withSentences puts the explanation of each line of show under it.
-func (s *Session) withSentences(lines []string) (out []string) {
+// showWithSentences runs show after step n, and puts the explanation of each line under it.
+func (s *Session) showWithSentences(n int, l line.Line) (out []string, err error) {
+	lines, err := lesson.ShowFacts(s.run().World(n), s.run().Timeline, n, l)
 	for _, shown := range lines {
-		out = append(out, shown)
-		if said := showtext.Sentence(s.texts, s.lang, shown); said != "" {
+		out = append(out, shown.Codes)
+		if said := shown.Sentence(s.say); said != "" {
 			out = append(out, "    "+said)
 		}
 	}
-	return out
+	return out, err
 }
 
 // help is the table of verbs, or how one of them is used.

@@ -1,4 +1,4 @@
-package showtext
+package shown_test
 
 import (
 	"strings"
@@ -12,8 +12,7 @@ import (
 	"highwater/viz/i18n"
 )
 
-// Each situation has one obstacle to compaction. The lines come from the simulator, so a change of
-// their form fails here.
+// Each situation has one obstacle to compaction.
 func TestEveryLineOfTheCleanerHasASentence(t *testing.T) {
 	const (
 		compacted = "cluster;topic t cleanup.policy=compact segment.ms=1000"
@@ -21,6 +20,9 @@ func TestEveryLineOfTheCleanerHasASentence(t *testing.T) {
 	)
 	texts, err := i18n.Parse(assets.Texts)
 	require.NoError(t, err)
+	in := func(lang i18n.Lang) func(string, ...any) string {
+		return func(key string, values ...any) string { return texts.Say(lang, key, values...) }
+	}
 	for _, c := range []struct{ lines, says string }{
 		{compacted, "No open transaction"},
 		{"cluster;topic t" + rolled, "Set cleanup.policy=compact."},
@@ -44,12 +46,12 @@ func TestEveryLineOfTheCleanerHasASentence(t *testing.T) {
 		run, err := l.Play("", nil)
 		require.NoError(t, err)
 		var english string
-		for _, output := range run.Outputs[len(run.Outputs)-2:] {
+		for _, output := range run.Shown {
 			for _, line := range output {
 				for _, lang := range []i18n.Lang{i18n.EN, i18n.RU} {
-					assert.Regexp(t, `^[^{\[]+\.$`, Sentence(texts, lang, line), line)
+					assert.Regexp(t, `^[^{\[]+\.$`, line.Sentence(in(lang)), line.Codes)
 				}
-				english += Sentence(texts, i18n.EN, line)
+				english += line.Sentence(in(i18n.EN))
 			}
 		}
 		assert.Contains(t, english, c.says, c.lines)
