@@ -78,7 +78,7 @@ func TestLayoutAndGoldenFiles(t *testing.T) {
 		asked.check(t, name)
 		goldenDigests.text(t, name+".txt", fmt.Sprintf("%08x\n", pictures.sum.Sum32()))
 		if t.Failed() {
-			t.Log("to see what changed: go run ./tests/review", name)
+			t.Log("to see what changed: go run ./tests/review -changed", name)
 		}
 	})
 }

@@ -1,10 +1,12 @@
-// Review writes a page that shows every changed lesson stop and golden PNG before and after. It
-// compares the working tree with a Git revision. Run it from the repository root:
+// Review writes a page that shows the working tree beside a Git revision. Run it from the
+// repository root:
 //
-//	go run ./tests/review [-base REVISION] [LESSON...]
+//	go run ./tests/review LESSON                every stop and transition, beside the release
+//	go run ./tests/review [-changed LESSON...]  every picture that differs from HEAD
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -15,27 +17,45 @@ import (
 )
 
 const (
-	outputDir = "dist/review"
-	renderer  = "tests/review/render"
-	goldenPNG = "tests/golden/png"
+	outputDir     = "dist/review"
+	renderer      = "tests/review/render"
+	latestRelease = "1ce5c472"
 )
+
+// request is the command line.
+type request struct {
+	base, variant, lang, theme string
+	onlyChanged                bool
+	lessons                    []string
+}
 
 func main() {
 	log.SetFlags(0)
-	base := flag.String("base", "HEAD", "compare the working tree with this `revision`")
+	var r request
+	flag.StringVar(&r.base, "base", "", "compare the working tree with this `revision`")
+	flag.BoolVar(&r.onlyChanged, "changed", false, "show the changed pictures of all variants")
+	flag.StringVar(&r.variant, "variant", "", "the lesson's variant")
+	flag.StringVar(&r.lang, "lang", "en", "the lesson's language: en or ru")
+	flag.StringVar(&r.theme, "theme", "light", "the lesson's theme: light, dark or contrast")
 	flag.Parse()
-	if err := review(*base, flag.Args()); err != nil {
+	r.lessons = flag.Args()
+	if r.onlyChanged || len(r.lessons) != 1 {
+		r.onlyChanged = true
+		r.base = cmp.Or(r.base, "HEAD")
+	}
+	r.base = cmp.Or(r.base, latestRelease)
+	if err := r.review(); err != nil {
 		log.Fatal("review: ", err)
 	}
 }
 
-func review(base string, lessons []string) error {
+func (r request) review() error {
 	if _, err := os.Stat(renderer); err != nil {
 		return errors.New("run this command from the repository root")
 	}
-	for _, lesson := range lessons {
+	for _, lesson := range r.lessons {
 		if _, err := os.Stat("assets/lessons/" + lesson + ".lesson"); err != nil {
-			return fmt.Errorf("unknown lesson %q", lesson)
+			return fmt.Errorf("unknown lesson %q; flags go before the lessons", lesson)
 		}
 	}
 	old, err := os.MkdirTemp("", "highwater-review-")
@@ -43,7 +63,7 @@ func review(base string, lessons []string) error {
 		return err
 	}
 	defer os.RemoveAll(old)
-	if err := checkOut(base, old); err != nil {
+	if err := checkOut(r.base, old); err != nil {
 		return err
 	}
 	out, err := filepath.Abs(outputDir)
@@ -53,21 +73,25 @@ func review(base string, lessons []string) error {
 	if err := os.RemoveAll(out); err != nil {
 		return err
 	}
-	fmt.Println("rendering", base, "and the working tree")
+	fmt.Println("rendering", r.base, "and the working tree")
 	before := make(chan error)
-	go func() { before <- render(old, filepath.Join(out, "before"), lessons) }()
-	if err := errors.Join(render(".", filepath.Join(out, "after"), lessons), <-before); err != nil {
+	go func() { before <- r.render(old, filepath.Join(out, "before")) }()
+	if err := errors.Join(r.render(".", filepath.Join(out, "after")), <-before); err != nil {
 		return err
 	}
-	changes, err := compare(os.DirFS(out))
+	list := storyboard
+	if r.onlyChanged {
+		list = changedStops
+	}
+	stops, err := list(os.DirFS(out))
 	if err != nil {
 		return err
 	}
 	page := filepath.Join(out, "index.html")
-	if err := writePage(page, base, changes); err != nil {
+	if err := writePage(page, r, stops); err != nil {
 		return err
 	}
-	fmt.Printf("%d changed: %s\n", len(changes), page)
+	fmt.Printf("%d stops: %s\n", len(stops), page)
 	return nil
 }
 
@@ -83,12 +107,12 @@ func checkOut(revision, dir string) error {
 	return os.CopyFS(filepath.Join(dir, renderer), os.DirFS(renderer))
 }
 
-func render(source, out string, lessons []string) error {
-	args := append([]string{"run", "-trimpath", "./" + renderer, out}, lessons...)
-	if err := run(source, "go", args...); err != nil {
-		return err
+func (r request) render(source, out string) error {
+	args := append([]string{"pictures", out}, r.lessons...)
+	if !r.onlyChanged {
+		args = []string{"storyboard", out, r.lessons[0], r.variant, r.lang, r.theme}
 	}
-	return os.CopyFS(filepath.Join(out, "golden"), os.DirFS(filepath.Join(source, goldenPNG)))
+	return run(source, "go", append([]string{"run", "-trimpath", "./" + renderer}, args...)...)
 }
 
 func run(dir, name string, args ...string) error {

@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// change lists what differs at one stop, or among the golden PNG files.
+// change lists the files of one stop, or of the moments.
 type change struct {
 	Name             string
 	Captions, Images []pair
@@ -21,8 +21,30 @@ type change struct {
 // pair holds two captions or two image paths. A side is empty if the file does not exist there.
 type pair struct{ Name, Before, After string }
 
-// compare finds the files that differ between before/STOP/ and after/STOP/.
-func compare(dir fs.FS) ([]change, error) {
+func changedStops(dir fs.FS) ([]change, error) { return compare(dir, false) }
+
+// storyboard lists all stops in the order of the story, and then those that it no longer has.
+func storyboard(dir fs.FS) ([]change, error) {
+	var order []string
+	for _, side := range []string{"after", "before"} {
+		names, err := fs.ReadFile(dir, side+"/stops.txt")
+		if err != nil {
+			return nil, err
+		}
+		order = append(order, strings.Fields(string(names))...)
+	}
+	if len(order) == 0 {
+		return nil, errors.New("the lesson has no such variant")
+	}
+	stops, err := compare(dir, true)
+	slices.SortFunc(stops, func(a, b change) int {
+		return slices.Index(order, a.Name) - slices.Index(order, b.Name)
+	})
+	return stops, err
+}
+
+// compare pairs the files of before/STOP/ and after/STOP/.
+func compare(dir fs.FS, withEqual bool) ([]change, error) {
 	names, err := fs.Glob(dir, "*/*/*")
 	if err != nil {
 		return nil, err
@@ -42,7 +64,7 @@ func compare(dir fs.FS) ([]change, error) {
 				return nil, err
 			}
 		}
-		if bodies[0] == bodies[1] {
+		if bodies[0] == bodies[1] && !withEqual {
 			continue
 		}
 		stop, file, _ := strings.Cut(name, "/")
@@ -62,10 +84,11 @@ func compare(dir fs.FS) ([]change, error) {
 //go:embed page.html
 var pageTemplate string
 
-func writePage(name, base string, changes []change) error {
+func writePage(name string, r request, changes []change) error {
 	var out bytes.Buffer
 	page := template.Must(template.New("page").Parse(pageTemplate))
-	if err := page.Execute(&out, map[string]any{"Base": base, "Changes": changes}); err != nil {
+	data := map[string]any{"Base": r.base, "Changes": changes, "Unfolded": !r.onlyChanged}
+	if err := page.Execute(&out, data); err != nil {
 		return err
 	}
 	return os.WriteFile(name, out.Bytes(), 0o644)

@@ -19,7 +19,7 @@ func TestPageShowsOnlyChanges(t *testing.T) {
 	} {
 		dir[name] = &fstest.MapFile{Data: []byte(text)}
 	}
-	changes, err := compare(dir)
+	changes, err := changedStops(dir)
 	require.NoError(t, err)
 	require.Equal(t, []change{
 		{Name: "added", Images: []pair{{"en.svg", "", "after/added/en.svg"}}},
@@ -29,9 +29,26 @@ func TestPageShowsOnlyChanges(t *testing.T) {
 	}, changes)
 
 	name := filepath.Join(t.TempDir(), "index.html")
-	require.NoError(t, writePage(name, "HEAD", changes))
+	require.NoError(t, writePage(name, request{base: "HEAD"}, changes))
 	page, err := os.ReadFile(name)
 	require.NoError(t, err)
 	require.Contains(t, string(page), `src="before/edited/en.svg"`)
 	require.Contains(t, string(page), "&lt;new&gt;")
+}
+
+func TestStoryboardHasEveryStopInOrder(t *testing.T) {
+	dir := fstest.MapFS{
+		"before/stops.txt": {Data: []byte("same removed")},
+		"after/stops.txt":  {Data: []byte("same added")},
+	}
+	for _, stop := range []string{"before/same", "after/same", "before/removed", "after/added"} {
+		dir[stop+"/stop.png"] = &fstest.MapFile{Data: []byte("a")}
+	}
+	stops, err := storyboard(dir)
+	require.NoError(t, err)
+	var names []string
+	for _, stop := range stops {
+		names = append(names, stop.Name)
+	}
+	require.Equal(t, []string{"same", "added", "removed"}, names)
 }
