@@ -20,8 +20,8 @@ func TestReleasedSandboxLinksSurviveEditedPresets(t *testing.T) {
 	for name, edit := range map[string][2]string{
 		"first command":   {`(?m)^(cluster .*latency)=\w+`, "$1=100ms"},
 		"other traffic":   {`(?m)^(traffic .*every)=\w+`, "$1=700ms"},
-		"command added":   {`(?m)^sandbox at=`, "wait 3s\n----\n\n$0"},
-		"command removed": {`(?ms)^wait .*?\n\n`, ""},
+		"command added":   {`(?m)^sandbox at=`, "wait 3s\n\n$0"},
+		"command removed": {`(?m)^wait .*\n(when .*\n)*`, ""},
 	} {
 		edited := regexp.MustCompile(edit[0]).ReplaceAllString(string(text), edit[1])
 		require.NotEqual(t, string(text), edited, name)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/golden"
 )
 
 func TestCLIReferenceMatchesTheHelp(t *testing.T) {
@@ -25,9 +27,5 @@ func TestCLIReferenceMatchesTheHelp(t *testing.T) {
 		want += fmt.Sprintf("\n### %s\n\n%s%s. Exit status: %s\n", c.name,
 			strings.ToUpper(c.about[:1]), c.about[1:], statuses)
 	}
-	if *rewrite {
-		require.NoError(t, os.WriteFile(path, []byte(want), 0o644))
-		return
-	}
-	require.Equal(t, want, string(page), "run this test with -rewrite to update docs/cli.md")
+	golden.File(t, path, want)
 }

@@ -1,9 +1,9 @@
 // Package lesson reads lessons: text files that teach, play and test themselves.
 //
-//	block := line, ru:/en: texts, ----, output of the program
+//	block := line, ru:/en: texts, and optionally ---- and recorded output
 //
 // A lesson is played into a timeline by the same lines that a reader types, that a link carries and
-// that tests use. What stands under ---- is what the program printed, so a lesson is also a golden
+// that tests use. What a built-in lesson prints is kept in tests/golden/traces, so it is also a
 // test of everything below it. The language is described in LESSONS.md.
 //
 // Invariants: parsing then printing gives the same bytes; a lesson that parses plays without a

@@ -2,18 +2,26 @@ package lesson
 
 import (
 	"cmp"
+	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/golden"
 )
 
 // folder is where the lessons of the program are.
 const folder = "../../assets/lessons"
+
+// traces has what each of them prints.
+const traces = "../../tests/golden/traces"
+
+var _ = flag.Bool("rewrite", false, "write the golden traces and the tables of LESSONS.md")
 
 func lessonFiles(t testing.TB) []string {
 	files, err := filepath.Glob(filepath.Join(folder, "*.lesson"))
@@ -42,9 +50,9 @@ func variants(l *Lesson) []string {
 	return ids
 }
 
-// TestLessonsPrintWhatTheirFilesSay plays every lesson under every variant. To accept a new
+// TestLessonsPrintTheirGoldenTraces plays every lesson under every variant. To accept a new
 // output run it with -args -rewrite, then read the change as you would read code.
-func TestLessonsPrintWhatTheirFilesSay(t *testing.T) {
+func TestLessonsPrintTheirGoldenTraces(t *testing.T) {
 	for _, file := range lessonFiles(t) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			l := parseFile(t, file)
@@ -55,16 +63,19 @@ func TestLessonsPrintWhatTheirFilesSay(t *testing.T) {
 				require.Empty(t, r.Failed, "variant %q", v)
 				runs = append(runs, r)
 			}
-			block := 0
-			datadriven.RunTest(t, file, func(t *testing.T, d *datadriven.TestData) string {
-				require.Equal(t, l.Blocks[block].Verb, d.Cmd, "blocks must be cut alike")
-				out := merge(runs, block)
-				block++
-				return out
-			})
-			require.Equal(t, len(l.Blocks), block)
+			var trace strings.Builder
+			for i, b := range l.Blocks {
+				require.Empty(t, b.Output, "line %d: the trace belongs in %s", b.At, traces)
+				if output := merge(runs, i); output != "" {
+					fmt.Fprintf(&trace, "> %s\n%s\n", b.Text, output)
+				}
+			}
+			golden.File(t, filepath.Join(traces, l.ID+".txt"), trace.String())
 		})
 	}
+	stored, err := os.ReadDir(traces)
+	require.NoError(t, err)
+	require.Len(t, stored, len(lessonFiles(t)), "a trace has no lesson")
 }
 
 // merge prints what the variants print: once if they agree, else each under its name.

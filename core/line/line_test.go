@@ -1,8 +1,6 @@
 package line
 
 import (
-	"flag"
-	"os"
 	"strings"
 	"testing"
 
@@ -14,6 +12,7 @@ import (
 
 	"highwater/core/world"
 	"highwater/internal/tally"
+	"highwater/internal/testutil/golden"
 )
 
 // TestWrongLinesSayWhatWouldBeRight pins the column, the mistake, the remedy and the guess.
@@ -250,19 +249,7 @@ func TestLinesAreDatadriven(t *testing.T) {
 // TestEveryVerbIsDocumented holds the table of LESSONS.md to the table of verbs. After a change of
 // a verb run it with -args -rewrite.
 func TestEveryVerbIsDocumented(t *testing.T) {
-	const file, begin, end = "../../LESSONS.md", "<!-- verbs -->\n", "<!-- end of verbs -->\n"
-	page, err := os.ReadFile(file)
-	require.NoError(t, err)
-	head, rest, ok := strings.Cut(string(page), begin)
-	require.True(t, ok)
-	_, tail, ok := strings.Cut(rest, end)
-	require.True(t, ok)
-	want := head + begin + verbTables() + end + tail
-	if f := flag.Lookup("rewrite"); f != nil && f.Value.String() == "true" {
-		require.NoError(t, os.WriteFile(file, []byte(want), 0o644))
-		return
-	}
-	require.Equal(t, want, string(page))
+	golden.Section(t, "../../LESSONS.md", "verbs", verbTables())
 }
 
 // verbTables prints the verbs as tables of Markdown, one a group.

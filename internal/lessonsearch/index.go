@@ -132,11 +132,12 @@ func (x *Index) addLesson(l *lesson.Lesson, texts *i18n.Texts) error {
 				continue
 			}
 			seen[s.Texts.Say] = true
-			x.addPlace(Place{Lesson: l.ID, Variant: variant, Stop: s.Stop}, owner)
+			place := Place{Lesson: l.ID, Variant: variant, Stop: s.Stop}
+			x.addPlace(place, owner)
 			x.addTexts(captionWeight, s.Texts.Say)
 			x.addTexts(detailWeight, s.Texts.Why, s.Texts.Because)
-			x.addNames(commandWeight, configName, s.Commands)
-			x.addNames(detailWeight, errorName, s.Output)
+			x.add(commandWeight, configNames(s.Commands))
+			x.add(detailWeight, errorCodesAt(place))
 		}
 	}
 	return nil
@@ -175,13 +176,10 @@ func (x *Index) addScenarios(l *lesson.Lesson, texts *i18n.Texts) error {
 	return nil
 }
 
-var (
-	configName = regexp.MustCompile(`[a-z]+(\.[a-z]+)+`)
-	errorName  = regexp.MustCompile(`[A-Z]+(_[A-Z]+)+`)
-)
+var configName = regexp.MustCompile(`[a-z]+(\.[a-z]+)+`)
 
-func (x *Index) addNames(weight int, name *regexp.Regexp, lines []string) {
-	x.add(weight, strings.Join(name.FindAllString(strings.Join(lines, " "), -1), " "))
+func configNames(commands []string) string {
+	return strings.Join(configName.FindAllString(strings.Join(commands, " "), -1), " ")
 }
 
 // add indexes the words of a text for the latest place; a repeated one counts once. The parts of a

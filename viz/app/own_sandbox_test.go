@@ -47,7 +47,7 @@ func TestSandboxWorksUnderOtherNames(t *testing.T) {
 
 // undeclared is the sandbox without anything that its first release could not declare.
 func undeclared(t *testing.T) string {
-	text := regexp.MustCompile(`(?ms)^(remedy|feedback|section|incident) .*?^----\n| clock=running| remedy=\w+`).
+	text := regexp.MustCompile(`(?ms)^(remedy|feedback|section|incident) .*?(\n\n|\z)| clock=running| remedy=\w+`).
 		ReplaceAllString(sandboxSource(t), "")
 	return strings.ReplaceAll(text, " challenge scene=", " scene=")
 }

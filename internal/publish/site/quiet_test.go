@@ -1,23 +1,29 @@
 package site
 
 import (
-	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/assets"
 	"highwater/core/lesson"
 )
 
-// TestQuietLessonsSayTheSame: they are shorter, and nothing of what is told or done is missing.
+// TestQuietLessonsSayTheSame: they lack comments and output, and nothing that is told or done.
 func TestQuietLessonsSayTheSame(t *testing.T) {
-	for _, name := range assets.LessonNames() {
-		text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
+	released, err := filepath.Glob("../../../" + keptDir + "*/*.lesson")
+	require.NoError(t, err)
+	require.NotEmpty(t, released)
+	current, err := filepath.Glob("../../../assets/lessons/*.lesson")
+	require.NoError(t, err)
+	for _, name := range slices.Concat(released, current) {
+		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 		short := quiet(string(text))
-		assert.Less(t, len(short), len(text), name)
+		assert.NotContains(t, "\n"+short, "\n#", name)
 		whole, err := lesson.Parse(name, text)
 		require.NoError(t, err)
 		told, err := lesson.Parse(name, []byte(short))
@@ -26,6 +32,7 @@ func TestQuietLessonsSayTheSame(t *testing.T) {
 		for i := range told.Blocks {
 			a, b := whole.Blocks[i], told.Blocks[i]
 			assert.Equal(t, a.Text, b.Text, name)
+			assert.Empty(t, b.Output, name)
 			assert.Equal(t, a.Says, b.Says, name)
 		}
 	}
