@@ -5,7 +5,6 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -35,16 +34,9 @@ func manualPages(t *testing.T) []string {
 	return append(names, "README.md", "README.ru.md", "ARCHITECTURE.md", "LESSONS.md")
 }
 
-// movedTo matches a file that only keeps a released address working.
-var movedTo = regexp.MustCompile(
-	`^# Moved\n\nThis page is now part of \[[^]]+\]\(([^)#]+)[^)]*\)\.\n$`)
-
 func TestReadmeLinksToEveryPage(t *testing.T) {
 	readme := page(t, "README.md")
 	for _, name := range manualPages(t) {
-		if target := movedTo.FindStringSubmatch(page(t, name)); target != nil {
-			name = path.Join("docs", target[1])
-		}
 		assertOK(t, name == "README.md" || strings.Contains(readme, "]("+name+")"),
 			"README.md does not link to %s", name)
 	}

@@ -21,7 +21,7 @@ const NoticesFile = "THIRD-PARTY-NOTICES.txt"
 // bundled are the files of a checkout that readSources needs.
 var bundled = []string{"web/*.*", "web/*/*.*", "docs/*.md", "docs/article.*", "assets/fonts/*.ttf",
 	"assets/lessons/*.*", "assets/texts/*.txt", keptDir + "*/*.lesson", searchSource,
-	mirroringSource}
+	mirroringSource, lessonsSource}
 
 // MakeBundle compiles the web modules of the current checkout and returns a reproducible zip file
 // with everything needed to build the site without Go.

@@ -2,11 +2,9 @@ package site
 
 import (
 	"bytes"
-	"fmt"
 	"html/template"
 	"io/fs"
 	"path"
-	"regexp"
 	"strings"
 	"sync"
 
@@ -28,15 +26,6 @@ var furtherLessons = map[string][]string{
 		"when-it-fails", "wrong-address"},
 }
 
-// manualPages are the pages of docs/ that the site publishes, as docs/NAME.html.
-var manualPages = []string{"differences", "mirroring", "search"}
-
-// The sources of the manualPages whose text has moved. Releases have published their addresses.
-const (
-	searchSource    = "docs/search/README.md"
-	mirroringSource = "core/mirror/README.md" // follows the section of the known differences
-)
-
 // documents are Markdown sources, by their path in the checkout.
 type documents map[string]string
 
@@ -44,7 +33,7 @@ func articleSource(name, lang string) string { return "web/articles/" + name + "
 
 func readDocuments(files fs.FS) (documents, error) {
 	var names []string
-	for _, name := range manualPages {
+	for _, name := range (Content{}).manualPages() {
 		names = append(names, "docs/"+name+".md")
 	}
 	for _, name := range articleNames {
@@ -61,35 +50,6 @@ func readDocuments(files fs.FS) (documents, error) {
 		docs[name] = text
 	}
 	return docs, nil
-}
-
-func readDocument(files fs.FS, name string) (string, error) {
-	switch name {
-	case "docs/search.md":
-		text, err := readDocument(files, searchSource)
-		return strings.ReplaceAll(text, "](../", "]("), err
-	case "docs/mirroring.md":
-		return readMirroring(files)
-	}
-	text, err := fs.ReadFile(files, name)
-	return strings.NewReplacer("\r\n", "\n", "\ufeff", "").Replace(string(text)), err
-}
-
-func readMirroring(files fs.FS) (string, error) {
-	const source, heading = "docs/differences.md", "KIP-1279"
-	page, err := readDocument(files, source)
-	if err != nil {
-		return "", err
-	}
-	_, section, found := strings.Cut(page, "\n## "+heading+"\n")
-	if !found {
-		return "", fmt.Errorf("%s has no section %q", source, heading)
-	}
-	section, _, _ = strings.Cut(section, "\n## ")
-	notes, err := readDocument(files, mirroringSource)
-	_, tables, _ := strings.Cut(notes, "\n## ")
-	section = strings.ReplaceAll(section, "\n##", "\n#")
-	return "# " + heading + "\n" + section + "\n## " + tables, err
 }
 
 func (d documents) title(source string) string {
@@ -167,18 +127,7 @@ func (s site) addDocuments(t *template.Template, base sheet) error {
 	if base.Lang != "en" || base.omits(manual) {
 		return nil
 	}
-	for _, name := range manualPages {
-		source := "docs/" + name + ".md"
-		doc, err := base.docs.parse(source)
-		if err == nil {
-			p := documentPage{sheet: base, Title: base.docs.title(source)}
-			err = s.addDocument(t, p, doc, "docs/"+name+".html")
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	return s.addManual(t, base)
 }
 
 func (s site) addArticle(t *template.Template, base sheet, name, target string) error {
@@ -213,7 +162,7 @@ func (s site) addDocument(t *template.Template, p documentPage, doc *article.Doc
 		return err
 	}
 	if p.Version == "" {
-		body = siteLinks(body)
+		body = siteLinks(body, p.manualPages())
 	}
 	for name, content := range doc.Files() {
 		s.page(name, content)
@@ -231,20 +180,4 @@ func cover(doc *article.Document, lessons []account) *article.Figure {
 		}
 	}
 	return nil
-}
-
-var (
-	publishedLink = regexp.MustCompile(`href="(` + strings.Join(manualPages, "|") + `)\.md`)
-	relativeLink  = regexp.MustCompile(`(?s)<a href="[^":#][^":]*">(.*?)</a>`)
-)
-
-// siteLinks points links at the published manual pages. Links to other files of the checkout become
-// plain text.
-func siteLinks(html string) string {
-	return relativeLink.ReplaceAllStringFunc(html, func(a string) string {
-		if publishedLink.MatchString(a) {
-			return publishedLink.ReplaceAllString(a, `href="$1.html`)
-		}
-		return relativeLink.ReplaceAllString(a, "$1")
-	})
 }

@@ -1,0 +1,131 @@
+package site
+
+import (
+	"fmt"
+	"html/template"
+	"io/fs"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// The sources of the pages that are not docs/NAME.md.
+const (
+	searchSource    = "docs/search/README.md"
+	mirroringSource = "core/mirror/README.md" // follows the section of the known differences
+	lessonsSource   = "LESSONS.md"
+)
+
+// movedPages has the former pages of the manual, and where their text is now.
+var movedPages = map[string]string{
+	"articles":        "publishing.html",
+	"console":         "sandbox-reference.html#the-console",
+	"consumer-groups": "sandbox-reference.html#consumer-groups",
+	"directories":     "files.html",
+	"embedding":       "figures.html",
+	"evidence":        "files.html",
+	"explain":         "on-call.html#explaining-log-messages",
+	"failures":        "sandbox-reference.html#failures-and-maintenance",
+	"json":            "cli.html#json-output",
+	"links":           "figures.html#links",
+	"menus":           "sandbox-reference.html#menus",
+	"screens":         "lesson-reference.html#screens",
+	"settings":        "files.html#topic-and-broker-settings",
+	"speed":           "measurements.html",
+}
+
+const redirectPage = `<!DOCTYPE html>
+<html lang="en">
+<meta charset="utf-8">
+<title>Moved · Highwater</title>
+<link rel="icon" href="data:,">
+<meta http-equiv="refresh" content="0; url=%[1]s">
+<p><a href="%[1]s">This page has moved.</a></p>
+</html>
+`
+
+// manualPages are published as docs/NAME.html: those that lessons link to, and in the whole site
+// also those that a moved page leads to.
+func (c Content) manualPages() []string {
+	names := []string{"differences", "mirroring", "search"}
+	if !c.partial() {
+		for _, target := range movedPages {
+			name, _, _ := strings.Cut(target, ".html")
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+func (s site) addManual(t *template.Template, base sheet) error {
+	for _, name := range base.manualPages() {
+		source, target := "docs/"+name+".md", "docs/"+name+".html"
+		build := func(s site) error {
+			doc, err := base.docs.parse(source)
+			if err != nil {
+				return err
+			}
+			page := documentPage{sheet: base, Title: base.docs.title(source)}
+			return s.addDocument(t, page, doc, target)
+		}
+		if err := base.schedule.add(s, build, target); err != nil {
+			return err
+		}
+	}
+	if !base.partial() {
+		for name, target := range movedPages {
+			s.page("docs/"+name+".html", fmt.Appendf(nil, redirectPage, target))
+		}
+	}
+	return nil
+}
+
+func readDocument(files fs.FS, name string) (string, error) {
+	switch name {
+	case "docs/search.md":
+		text, err := readDocument(files, searchSource)
+		return strings.ReplaceAll(text, "](../", "]("), err
+	case "docs/lesson-reference.md":
+		text, err := readDocument(files, lessonsSource)
+		return strings.ReplaceAll(text, "](docs/", "]("), err
+	case "docs/mirroring.md":
+		return readMirroring(files)
+	}
+	text, err := fs.ReadFile(files, name)
+	return strings.NewReplacer("\r\n", "\n", "\ufeff", "").Replace(string(text)), err
+}
+
+func readMirroring(files fs.FS) (string, error) {
+	const source, heading = "docs/differences.md", "KIP-1279"
+	page, err := readDocument(files, source)
+	if err != nil {
+		return "", err
+	}
+	_, section, found := strings.Cut(page, "\n## "+heading+"\n")
+	if !found {
+		return "", fmt.Errorf("%s has no section %q", source, heading)
+	}
+	section, _, _ = strings.Cut(section, "\n## ")
+	notes, err := readDocument(files, mirroringSource)
+	_, tables, _ := strings.Cut(notes, "\n## ")
+	section = strings.ReplaceAll(section, "\n##", "\n#")
+	return "# " + heading + "\n" + section + "\n## " + tables, err
+}
+
+var relativeLink = regexp.MustCompile(`(?s)<a href="([^":#]+)(#[^":]*)?">(.*?)</a>`)
+
+// siteLinks points links at the published manual pages. Links to other files of the checkout become
+// plain text.
+func siteLinks(html string, published []string) string {
+	return relativeLink.ReplaceAllStringFunc(html, func(a string) string {
+		name := strings.TrimSuffix(relativeLink.FindStringSubmatch(a)[1], ".md")
+		if name+".md" == "../"+lessonsSource {
+			name = "lesson-reference"
+		}
+		if slices.Contains(published, name) {
+			return relativeLink.ReplaceAllString(a, `<a href="`+name+`.html$2">$3</a>`)
+		}
+		return relativeLink.ReplaceAllString(a, "$3")
+	})
+}
