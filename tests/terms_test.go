@@ -27,6 +27,7 @@ func russian(t *testing.T, f func(where, text string)) {
 		l, err := openLesson(name)
 		require.NoError(t, err)
 		say := func(where string, s lesson.Say) { f(name+": "+where, s.RU) }
+		names := namesIn(l)
 		say("title", l.Title)
 		say("claim", l.Claim)
 		for _, v := range l.Variants {
@@ -47,6 +48,9 @@ func russian(t *testing.T, f func(where, text string)) {
 				say(at, s.Watch)
 				say(at, s.Why)
 				say(at, s.Cured)
+				say(at, s.Line)
+				say(at, withoutNames(s.Note, names))
+				say(at, withoutNames(s.Next, names))
 				for _, text := range slices.Concat(s.Hints, s.Replies) {
 					say(at, text)
 				}
@@ -56,6 +60,30 @@ func russian(t *testing.T, f func(where, text string)) {
 			}
 		}
 	}
+}
+
+// namesIn returns the words of a lesson's commands and code spans.
+func namesIn(l *lesson.Lesson) (names []string) {
+	for _, b := range l.Blocks {
+		spans := code.FindAllString(strings.Join(b.Input, " "), -1)
+		names = append(names, latinWord.FindAllString(b.Text+" "+strings.Join(spans, " "), -1)...)
+	}
+	return names
+}
+
+// withoutNames takes the names out of a label, which is plain text and cannot mark them as code.
+func withoutNames(label lesson.Say, names []string) lesson.Say {
+	label.RU = latinWord.ReplaceAllStringFunc(withoutCode(label.RU), func(word string) string {
+		if slices.Contains(names, strings.TrimRight(word, ".-")) {
+			return ""
+		}
+		return word
+	})
+	return label
+}
+
+func withoutCode(text string) string {
+	return placeholder.ReplaceAllString(code.ReplaceAllString(text, ""), "0")
 }
 
 // terms reads terms.txt: words in Latin letters that Russian texts may use, and words that they
@@ -97,7 +125,7 @@ func TestRussianTextsAreRussian(t *testing.T) {
 	latin, _ := terms(t)
 	used := map[string]bool{}
 	russian(t, func(where, text string) {
-		text = placeholder.ReplaceAllString(code.ReplaceAllString(text, ""), "0")
+		text = withoutCode(text)
 		for _, w := range latinWord.FindAllString(text, -1) {
 			w = strings.TrimRight(w, ".-")
 			used[w], used[strings.ToLower(w)] = true, true
@@ -120,7 +148,7 @@ func TestOneWordForOneThing(t *testing.T) {
 	_, avoid := terms(t)
 	require.NotEmpty(t, avoid)
 	russian(t, func(where, text string) {
-		text = placeholder.ReplaceAllString(code.ReplaceAllString(text, ""), "0")
+		text = withoutCode(text)
 		text = latinWord.ReplaceAllStringFunc(text, func(w string) string {
 			if nameLike.MatchString(strings.TrimRight(w, ".-")) {
 				return ""
