@@ -1,51 +1,31 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 )
 
-// The optional parts of each screen, by their names in show= and hide=. LESSONS.md describes them.
-var (
-	commonParts = []string{"legend", "notes", "outcome", "timers", "delivery-timer",
-		"producer-id-timer", "removal-timer", "retention-timer", "transaction-timer"}
-
-	producerParts = []string{"clients", "followers", "order", "outbox", "producer",
-		"producer-state", "requests", "round-trips"}
-
-	replicaParts = []string{"acks", "clients", "configs", "coordinator", "epochs", "fetches", "isr",
-		"mtro", "mxro", "page-cache", "producer-epochs", "reports", "table", "tombstones",
-		"transactions", "watermarks"}
-
-	mirrorParts = []string{"clients", "coordinator", "costs", "epoch-ruler", "epochs", "fetches",
-		"followers", "losses", "mirror-batches", "mirror-components", "mirror-end",
-		"mirror-metadata", "mirror-states", "offset-syncs", "positions", "producer-epochs",
-		"retries", "state-graph", "watermarks"}
-
-	clusterParts = []string{"acks", "broker-names", "client-details", "commits", "controller",
-		"followers", "partition-names", "positions"}
-)
-
 // partsOf returns the parts that a screen has.
-func partsOf(screen string) []string {
-	own := storagePartsOf(screen)
-	switch screen {
-	case "producer":
-		own = producerParts
-	case "replicas":
-		own = replicaParts
-	case "mirror":
-		own = mirrorParts
-	case "cluster":
-		own = clusterParts
+func partsOf(screen string) (names []string) {
+	for _, group := range partsByScreen {
+		if group.screens == nil || slices.Contains(group.screens, cmp.Or(screen, "stage")) {
+			for _, p := range group.parts {
+				names = append(names, p.name)
+			}
+		}
 	}
-	return slices.Concat(commonParts, own)
+	return names
 }
 
 // PictureParts returns the names that show= and hide= accept. LESSONS.md describes them.
 func PictureParts() []string {
-	names := slices.Concat(commonParts, storageParts, producerParts, replicaParts, mirrorParts,
-		clusterParts)
+	var names []string
+	for _, group := range partsByScreen {
+		for _, p := range group.parts {
+			names = append(names, p.name)
+		}
+	}
 	slices.Sort(names)
 	return slices.Compact(names)
 }
