@@ -27,7 +27,7 @@ func TestImports(t *testing.T) {
 		pkg := filepath.ToSlash(dir)
 		r, known := findRule(rules, pkg)
 		if !known {
-			t.Errorf("%s: not in tests/rules.txt, so it may import nothing: add a line", pkg)
+			t.Errorf("%s: needs exactly one rule in tests/rules.txt, its own or its layer's", pkg)
 			continue
 		}
 		for file, imports := range importsOf(t, dir) {
@@ -43,13 +43,18 @@ func TestImports(t *testing.T) {
 // TestEveryGrantIsUsed: rules.txt allows nothing that nobody needs, so that a new import is a
 // decision of its own.
 func TestEveryGrantIsUsed(t *testing.T) {
+	dirs := goDirs(t)
 	for pkg, r := range readRules(t) {
 		if len(r.allow) == 1 && r.allow[0] == "*" {
 			continue
 		}
 		var imports []string
-		for _, list := range importsOf(t, filepath.FromSlash(pkg)) {
-			imports = append(imports, list...)
+		for _, dir := range dirs {
+			if covers(pkg, filepath.ToSlash(dir)) {
+				for _, list := range importsOf(t, dir) {
+					imports = append(imports, list...)
+				}
+			}
 		}
 		for _, word := range r.own {
 			one := rule{allow: []string{word}}
@@ -86,20 +91,33 @@ func readRules(t *testing.T) map[string]rule {
 			std = r.allow
 			continue
 		}
+		if layer, isLayer := strings.CutSuffix(name, layerSuffix); isLayer && r.allow[0] != "*" {
+			r.allow = append(r.allow, layer)
+		}
 		rules[name] = r
 	}
 	return rules
 }
 
-// findRule gives the line of the package itself, or else of its nearest listed parent
-// that is a wildcard for its children (cmd, tests).
-func findRule(rules map[string]rule, pkg string) (rule, bool) {
-	if r, ok := rules[pkg]; ok {
-		return r, true
+// layerSuffix ends the name of a rule for a directory and everything under it.
+const layerSuffix = "/..."
+
+// covers reports whether the rule of that name is for a package.
+func covers(name, pkg string) bool {
+	layer, isLayer := strings.CutSuffix(name, layerSuffix)
+	return pkg == layer || isLayer && strings.HasPrefix(pkg, layer+"/")
+}
+
+// findRule gives the rule of a package or of its layer. It must have exactly one.
+func findRule(rules map[string]rule, pkg string) (found rule, ok bool) {
+	count := 0
+	for name, r := range rules {
+		if covers(name, pkg) {
+			found = r
+			count++
+		}
 	}
-	top, _, _ := strings.Cut(pkg, "/")
-	r, ok := rules[top]
-	return r, ok && len(r.allow) == 1 && r.allow[0] == "*"
+	return found, count == 1
 }
 
 func (r rule) allows(path string) bool {
