@@ -1,3 +1,3 @@
 // Package fixedseed makes the property tests of a package that imports it draw the same cases in
-// every run. RAPID_SEED or -rapid.seed chooses others.
+// every run, and fewer of them in the quick suite. RAPID_SEED and RAPID_CHECKS choose others.
 package fixedseed

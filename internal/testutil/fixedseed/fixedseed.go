@@ -2,17 +2,31 @@ package fixedseed
 
 import (
 	"flag"
+	"os"
 
-	_ "pgregory.net/rapid" // defines the flag, with RAPID_SEED as its default
+	_ "pgregory.net/rapid" // defines the flags
+
+	"highwater/internal/testutil/suite"
+)
+
+const (
+	fixedSeed  = "1"
+	quickCases = "20" // rapid's own default is 100
 )
 
 func init() {
-	const random, fixed = "0", "1"
-	seed := flag.Lookup("rapid.seed").Value
-	if seed.String() != random {
+	setDefault("rapid.seed", "RAPID_SEED", fixedSeed)
+	if !suite.Full {
+		setDefault("rapid.checks", "RAPID_CHECKS", quickCases)
+	}
+}
+
+// setDefault sets a flag before the command line is read, unless its variable has set it.
+func setDefault(name, variable, value string) {
+	if os.Getenv(variable) != "" {
 		return
 	}
-	if err := seed.Set(fixed); err != nil {
+	if err := flag.Set(name, value); err != nil {
 		panic(err)
 	}
 }
