@@ -41,7 +41,7 @@ func (w workspace) generate(files map[string]string, tool string, args ...string
 // hugo builds public/ with the settings of the manual.
 func (w workspace) hugo() {
 	w.t.Helper()
-	manual, err := os.ReadFile("../../docs/figures.md")
+	manual, err := os.ReadFile("../../docs/publishing.md")
 	require.NoError(w.t, err)
 	settings := regexp.MustCompile("(?s)```toml\n(.*?)```").FindSubmatch(manual)[1]
 	w.generate(map[string]string{

@@ -294,6 +294,9 @@ func TestHeadingIDsKeepTheirWords(t *testing.T) {
 func TestTheDocumentedBlocksPlay(t *testing.T) {
 	manual, err := os.ReadFile("../../../docs/figures.md")
 	require.NoError(t, err)
+	guide, err := os.ReadFile("../../../docs/publishing.md")
+	require.NoError(t, err)
+	manual = append(manual, guide...)
 	examples := regexp.MustCompile("(?s)````markdown\n(.*?)````").FindAllSubmatch(manual, -1)
 	require.Len(t, examples, 2)
 	for _, example := range examples {

@@ -19,8 +19,8 @@ func (w webFiles) add(dir string, files map[string]string) {
 	}
 }
 
-// oldestBrowsers are the minimum that docs/figures.md states. Firefox needs its version for :has(),
-// and the others for the scripting media query and URL.canParse.
+// oldestBrowsers are the minimum that docs/publishing.md states. Firefox needs its version for
+// :has(), and the others for the scripting media query and URL.canParse.
 var oldestBrowsers = []api.Engine{{Name: api.EngineChrome, Version: "120"},
 	{Name: api.EngineFirefox, Version: "121"}, {Name: api.EngineSafari, Version: "17"}}
 

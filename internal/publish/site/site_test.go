@@ -134,7 +134,7 @@ func TestSourcesThatDoNotFit(t *testing.T) {
 }
 
 func TestTheManualNamesTheOldestBrowsers(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/figures.md")
+	manual, err := os.ReadFile("../../../docs/publishing.md")
 	require.NoError(t, err)
 	names := map[api.EngineName]string{api.EngineChrome: "Chrome", api.EngineFirefox: "Firefox",
 		api.EngineSafari: "Safari"}
