@@ -18,8 +18,7 @@ func TestCoreIsDeterministic(t *testing.T) {
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes |
 			packages.NeedTypesInfo | packages.NeedImports,
 	}
-	loaded, err := packages.Load(cfg, "./core/...", "./internal/counterpart",
-		"./internal/interval")
+	loaded, err := packages.Load(cfg, "./core/...", "./internal/model/...")
 	require.NoError(t, err)
 	require.NotEmpty(t, loaded)
 	for _, p := range loaded {

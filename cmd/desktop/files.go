@@ -10,7 +10,7 @@ import (
 	"github.com/hajimehoshi/ebiten/v2"
 
 	"highwater/assets"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/app"
 	"highwater/viz/ebit"
 	"highwater/viz/inspector"

@@ -20,7 +20,7 @@ import (
 	"github.com/hajimehoshi/ebiten/v2"
 
 	"highwater/internal/desktop"
-	"highwater/internal/wildcard"
+	"highwater/internal/ops/wildcard"
 	"highwater/viz/ebit"
 )
 

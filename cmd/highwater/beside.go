@@ -7,7 +7,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/survey"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 // Checkpoint files of a log directory, which lie beside its partitions.

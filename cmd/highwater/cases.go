@@ -13,7 +13,7 @@ import (
 
 	"highwater/core/casefile"
 	"highwater/core/history"
-	"highwater/internal/wildcard"
+	"highwater/internal/ops/wildcard"
 )
 
 // expectFile says what is in a directory of recorded segments.

@@ -19,9 +19,9 @@ import (
 	"highwater/core/cleaner"
 	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/diskclean"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/i18n"
 )
 

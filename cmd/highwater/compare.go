@@ -12,8 +12,8 @@ import (
 
 	"highwater/core/compare"
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 const compareHelp = `

@@ -13,7 +13,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/record"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 
 	"highwater/core/compare"
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 var errTooFewReplicas = errors.New("specify two replicas of one partition, or more, as in " +

@@ -18,7 +18,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
-	counter "highwater/internal/tally"
+	counter "highwater/internal/testutil/tally"
 )
 
 // randomLog writes a random log: plain or compacted, with or without transactions.

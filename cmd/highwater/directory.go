@@ -12,7 +12,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 // mapFrom is the size from which a file is mapped instead of read: a partition may be larger than

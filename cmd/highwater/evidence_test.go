@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/log"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/survey"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 const inspectHelp = `

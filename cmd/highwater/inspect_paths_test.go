@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 func TestInspectSeveralPaths(t *testing.T) {

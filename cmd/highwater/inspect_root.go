@@ -12,8 +12,8 @@ import (
 	"text/tabwriter"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 // scanWorkersMax keeps a scan from taking over a broker's host.

@@ -10,8 +10,8 @@ import (
 	"sync"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 // inspectSettings are the settings with which directories are checked.

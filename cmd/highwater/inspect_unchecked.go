@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 // absent returns the partitions that checkpoints list without a directory. It ignores the log

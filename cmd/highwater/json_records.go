@@ -10,7 +10,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/payload"
 	"highwater/core/record"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 type jsonHeader struct {

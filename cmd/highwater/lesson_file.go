@@ -14,7 +14,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/lesson"
 	"highwater/internal/course"
-	"highwater/internal/lessonfile"
+	"highwater/internal/course/lessonfile"
 	"highwater/internal/publish/article"
 	"highwater/viz/app"
 )

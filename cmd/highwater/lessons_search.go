@@ -11,7 +11,7 @@ import (
 	"highwater/assets"
 	"highwater/core/inspect"
 	"highwater/core/lesson"
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 )
 
 // findLessons prints the contact sheet of the lesson that a query names, and then the matches.

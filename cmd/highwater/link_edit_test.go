@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 	"highwater/viz/app"
 )
 

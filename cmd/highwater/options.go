@@ -9,7 +9,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/wildcard"
+	"highwater/internal/ops/wildcard"
 )
 
 // wallClock is the clock of this machine in ms, for who gives no -now.

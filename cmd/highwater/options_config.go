@@ -12,7 +12,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/wildcard"
+	"highwater/internal/ops/wildcard"
 )
 
 const configHelp = `

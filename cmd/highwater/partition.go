@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 // partition is a snapshot of a directory, or of one file with the others of its segment.

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"highwater/internal/testutil/golden"
+	"highwater/viz/app"
 )
 
 func TestTheReferenceListsEveryJSONField(t *testing.T) {
@@ -30,6 +31,8 @@ func TestTheReferenceListsEveryJSONField(t *testing.T) {
 		{"why", jsonWhy{}},
 		{"why without a directory", forecastReport{}},
 		{"explain", jsonExplain{}},
+		{"run, the numbers", jsonRun{}},
+		{"run, the sentences in the same object", app.Status{}.Incident},
 	} {
 		fmt.Fprintf(&page, "## %s\n\n| Object | Fields |\n| --- | --- |\n", report.title)
 		listed := map[reflect.Type]string{}

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 )
 
 func TestReleasedNames(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 )
 
 // jsonShape lists the path and type of every field, and the values of those that are identifiers.

@@ -6,8 +6,8 @@ import (
 	"io"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/diskclean"
+	"highwater/internal/ops/logdir"
 )
 
 // heldOutput is how much output is buffered, so that a failed attempt can be discarded.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/diskclean"
+	"highwater/internal/ops/logdir"
 )
 
 func TestRetryAfterATruncation(t *testing.T) {

@@ -13,9 +13,9 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/survey"
-	"highwater/internal/forecast"
-	"highwater/internal/logdir"
+	"highwater/internal/model/forecast"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 const whyHelp = `

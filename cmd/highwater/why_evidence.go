@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 // evidence is what qualifies an answer of why or clean.

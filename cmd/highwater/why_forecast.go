@@ -12,11 +12,11 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/inspect"
-	"highwater/internal/forecast"
-	"highwater/internal/form"
+	"highwater/internal/model/forecast"
+	"highwater/internal/model/quantity"
 	"highwater/internal/ops/kafkaconfig"
 	"highwater/internal/ops/pastedtopic"
-	"highwater/internal/quantity"
+	"highwater/internal/ui/form"
 )
 
 // workloadFields are also the names of their flags.

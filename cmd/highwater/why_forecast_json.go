@@ -3,7 +3,7 @@ package main
 import (
 	"strings"
 
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 	"highwater/internal/ops/pastedtopic"
 )
 

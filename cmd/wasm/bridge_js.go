@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"highwater/core/sweep"
-	"highwater/internal/vector"
+	"highwater/internal/ui/vector"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )

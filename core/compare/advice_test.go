@@ -14,7 +14,7 @@ import (
 	"highwater/core/compare"
 	"highwater/core/inspect"
 	"highwater/internal/ops/clusteraudit"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // coverage counts what the random histories exercised. The numbers are the minimum per 100 cases.

@@ -14,7 +14,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 const start = 1_700_000_000_000

@@ -9,7 +9,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // TestOutcomesEqualLoad: where the streaming reader says that a load ends or fails, loading the

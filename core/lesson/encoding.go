@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"highwater/internal/charset"
+	"highwater/internal/base/charset"
 )
 
 // Normalize converts a file to UTF-8 with LF line endings, no byte order mark and no trailing

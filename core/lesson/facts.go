@@ -18,7 +18,7 @@ import (
 	"highwater/core/outage"
 	"highwater/core/record"
 	"highwater/core/world"
-	"highwater/internal/brokerids"
+	"highwater/internal/base/brokerids"
 )
 
 // value is a fact: a number, a moment or span of time, or a name that Kafka gives.

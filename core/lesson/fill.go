@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/api"
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 )
 
 // textMax bounds a text or a line with its parameters filled in: each may stand there thousands of

@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/line"
 	"highwater/core/world"
-	"highwater/internal/interval"
+	"highwater/internal/model/interval"
 )
 
 // parseTime reads the items of time=, which are nil if the line has none.

@@ -2,7 +2,7 @@ package lesson
 
 import (
 	"highwater/core/why"
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 )
 
 // Say is a text in the two languages.

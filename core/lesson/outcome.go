@@ -10,7 +10,7 @@ import (
 	"highwater/core/line"
 	"highwater/core/trace"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // outcomeLengthMax is how many characters an outcome may have at its stop. It is drawn large.

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 const outcomeScene = `lesson id=x part=storage screen=stage

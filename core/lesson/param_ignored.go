@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/line"
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 )
 
 // Ignores reports whether a variant runs none of the commands that depend on a parameter, whatever

@@ -9,7 +9,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/line"
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 )
 
 // takeRange reads unit= and range= of a parameter. Without range=, the listed values span it.

@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/check"
 	"highwater/core/line"
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 )
 
 // Limits of a lesson file.

@@ -9,7 +9,7 @@ import (
 
 	"highwater/core/line"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // Picture is what a stop declares about its picture.

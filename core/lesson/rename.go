@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/line"
-	"highwater/internal/brokerids"
+	"highwater/internal/base/brokerids"
 )
 
 // renameSetting gives topics, keys, clients, values and brokers other names: its value is

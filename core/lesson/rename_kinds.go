@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"highwater/core/line"
-	"highwater/internal/brokerids"
+	"highwater/internal/base/brokerids"
 )
 
 // valuePrefix marks the pair of a record's value in a rename, as in value:paid=settled.

@@ -12,9 +12,9 @@ import (
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
-	"highwater/internal/kafkacli"
+	"highwater/internal/base/subject"
+	"highwater/internal/model/kafkacli"
 	"highwater/internal/model/shown"
-	"highwater/internal/subject"
 )
 
 // Run is a lesson that was played.

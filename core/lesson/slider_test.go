@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // randomValue lies between two listed values, or anywhere in the range, each half of the time.

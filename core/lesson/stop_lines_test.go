@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/markup"
-	"highwater/internal/subject"
+	"highwater/internal/base/markup"
+	"highwater/internal/base/subject"
 )
 
 // lineMax characters fit in two rows under a figure on a phone.

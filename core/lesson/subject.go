@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"highwater/core/line"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // subjectClient is a client that a subject= names. It may be created after that stop.

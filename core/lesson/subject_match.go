@@ -8,7 +8,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // subjectItem is one item of a subject=, as a subject of its own.

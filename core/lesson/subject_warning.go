@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"highwater/core/line"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // subjectSearch carries the items without a match through the other runs of a lesson.

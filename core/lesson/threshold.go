@@ -1,9 +1,10 @@
 package lesson
 
 import (
-	"highwater/internal/quantity"
-	"highwater/internal/subject"
 	"slices"
+
+	"highwater/internal/base/subject"
+	"highwater/internal/model/quantity"
 )
 
 // Threshold is a place at which the tone of an outcome changes, and the tone above it.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"highwater/core/line"
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 )
 
 // takeTool checks a block that is a command of one of Kafka's tools.

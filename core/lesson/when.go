@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // What a condition can name besides parameters and facts.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // The record expires after an hour, and the next check, within five minutes, deletes it.

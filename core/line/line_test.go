@@ -11,8 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/world"
-	"highwater/internal/tally"
 	"highwater/internal/testutil/golden"
+	"highwater/internal/testutil/tally"
 )
 
 // TestWrongLinesSayWhatWouldBeRight pins the column, the mistake, the remedy and the guess.

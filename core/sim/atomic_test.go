@@ -12,7 +12,7 @@ import (
 	"highwater/core/producer"
 	"highwater/core/sim"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // transfers are transactions that write the same number to two topics, on a cluster with faults.

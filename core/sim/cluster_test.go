@@ -18,7 +18,7 @@ import (
 	"highwater/core/sim"
 	"highwater/core/why"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // cluster is a network with more brokers, whose steps are looked at one by one.

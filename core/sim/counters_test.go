@@ -13,7 +13,7 @@ import (
 	"highwater/core/group"
 	"highwater/core/metadata"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // recountThemes each add moves to the sandbox's, often enough that they meet. A move can be several

@@ -12,7 +12,7 @@ import (
 	"highwater/core/internal/audit"
 	"highwater/core/sim"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // requireDamage checks that the listed records add up to the counters, and that each of them is one

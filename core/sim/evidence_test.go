@@ -11,7 +11,7 @@ import (
 	"highwater/core/check"
 	"highwater/core/producer"
 	"highwater/core/sim"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // newCoordinated is a compacted partition whose replicas agree on what may go, on four brokers. Its

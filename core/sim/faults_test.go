@@ -16,7 +16,7 @@ import (
 	"highwater/core/line"
 	"highwater/core/sim"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // network is a world with one producer and one partition of three replicas, driven by lines.

@@ -13,7 +13,7 @@ import (
 	wire "highwater/core/network"
 	"highwater/core/sim"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 func keyOf(w *world.World) key.Sum {

@@ -9,7 +9,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/sim"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 var lossMoves = []string{"send p t key=a", "send p t count=3 key=k%d", "send p t records=(a)",

@@ -15,7 +15,7 @@ import (
 	"highwater/core/sim"
 	"highwater/core/why"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // weather is two clusters that copy a topic from each other in turn, in a random history.

@@ -15,7 +15,7 @@ import (
 	"highwater/core/record"
 	"highwater/core/why"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 var faultMoves = append(slices.Clone(sandboxMoves), "jump 1h", "produce p t count=3",

@@ -12,7 +12,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/core/sim"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // topicMoves are what may happen to topics that come and go in two clusters. Most of them are not

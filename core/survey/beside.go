@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/charset"
+	"highwater/internal/base/charset"
 )
 
 // Checkpoint files of a log directory, which lie beside its partitions: up to where each is clean,

@@ -9,7 +9,7 @@ import (
 
 	"highwater/core/check"
 	"highwater/core/line"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // TestRandomHistoriesKeepEveryInvariant draws lines that a curious reader might type, in any order,

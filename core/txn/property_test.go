@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/errcode"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // chance is a coordinator to which anything may happen: requests with right and wrong identities,

@@ -8,8 +8,8 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/course"
-	"highwater/internal/lessonsearch"
-	"highwater/internal/scroll"
+	"highwater/internal/course/lessonsearch"
+	"highwater/internal/ui/scroll"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/theme"

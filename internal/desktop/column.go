@@ -3,7 +3,7 @@ package desktop
 import (
 	"strings"
 
-	"highwater/internal/scroll"
+	"highwater/internal/ui/scroll"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/theme"

@@ -7,8 +7,8 @@ import (
 
 	"highwater/core/line"
 	"highwater/core/world"
-	"highwater/internal/kafkacli"
-	"highwater/internal/scroll"
+	"highwater/internal/model/kafkacli"
+	"highwater/internal/ui/scroll"
 	"highwater/viz/cluster"
 )
 

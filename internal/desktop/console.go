@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/trace"
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/i18n"

@@ -1,7 +1,7 @@
 package desktop
 
 import (
-	"highwater/internal/scroll"
+	"highwater/internal/ui/scroll"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

@@ -3,7 +3,7 @@ package desktop
 import (
 	"time"
 
-	"highwater/internal/scroll"
+	"highwater/internal/ui/scroll"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

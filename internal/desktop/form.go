@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"highwater/core/amount"
-	"highwater/internal/form"
 	"highwater/internal/ops/pastedtopic"
+	"highwater/internal/ui/form"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )

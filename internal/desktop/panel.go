@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/trace"
-	"highwater/internal/scroll"
+	"highwater/internal/ui/scroll"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/theme"

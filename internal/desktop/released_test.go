@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 )
 
 func TestReleasedSettingsAreUsedAndKept(t *testing.T) {

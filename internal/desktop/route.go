@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/internal/course"
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/theme"

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/course"
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 	"highwater/viz/draw"
 )
 

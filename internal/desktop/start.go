@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/internal/course"
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )

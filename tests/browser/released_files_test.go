@@ -20,7 +20,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 )
 
 // serveRecordedPost serves a post that a release wrote, after a later one has replaced the script,

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 	"highwater/viz/app"
 )
 

@@ -19,7 +19,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"highwater/internal/testcert"
+	"highwater/internal/testutil/testcert"
 )
 
 // patience bounds every wait. It is reached only when a test fails.

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 )
 
 const forecastBroker = "log.retention.check.interval.ms:2000,log.cleaner.backoff.ms:1000,"

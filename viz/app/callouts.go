@@ -7,8 +7,8 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
-	"highwater/internal/interval"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
+	"highwater/internal/model/interval"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/internal/player"

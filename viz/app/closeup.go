@@ -8,7 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/line"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/internal/player"

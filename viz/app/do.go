@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/line"
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"

@@ -8,7 +8,7 @@ import (
 	"highwater/core/amount"
 	"highwater/core/line"
 	"highwater/core/trace"
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 )

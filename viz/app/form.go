@@ -3,8 +3,8 @@ package app
 import (
 	"highwater/core/amount"
 	"highwater/core/line"
-	"highwater/internal/forecast"
-	"highwater/internal/form"
+	"highwater/internal/model/forecast"
+	"highwater/internal/ui/form"
 )
 
 // form is what the reader can type now: their topic, or the value of a slider. It may be nil.

@@ -3,7 +3,7 @@ package app
 import (
 	"slices"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"

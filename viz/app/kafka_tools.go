@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 	"highwater/viz/internal/player"
 )
 

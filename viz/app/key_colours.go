@@ -3,7 +3,7 @@ package app
 import (
 	"strings"
 
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 )
 
 // keyColours pairs each code span of some texts that names a key of the subject with its colour.

@@ -10,7 +10,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/line"
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 )

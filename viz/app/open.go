@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
-	"highwater/internal/lessonfile"
+	"highwater/internal/course/lessonfile"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/lesson"
-	"highwater/internal/form"
+	"highwater/internal/ui/form"
 	"highwater/viz/internal/player"
 )
 

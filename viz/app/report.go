@@ -2,8 +2,8 @@ package app
 
 import (
 	"highwater/core/lesson"
-	"highwater/internal/picturetext"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
+	"highwater/internal/ui/picturetext"
 	"highwater/viz/draw"
 	"highwater/viz/scene"
 	"highwater/viz/view"

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 )
 
 // besideBeat is the moment that is shown of the second run.

@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/timestrip"
 	"highwater/viz/view"

@@ -2,7 +2,7 @@ package app
 
 import (
 	"highwater/internal/course"
-	"highwater/internal/form"
+	"highwater/internal/ui/form"
 	"highwater/viz/internal/incident"
 )
 

@@ -5,9 +5,9 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/lesson"
-	"highwater/internal/interval"
-	"highwater/internal/quantity"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
+	"highwater/internal/model/interval"
+	"highwater/internal/model/quantity"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/timestrip"
 )

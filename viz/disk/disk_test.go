@@ -13,7 +13,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/why"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/ui"

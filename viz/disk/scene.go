@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 )
 
 // Span is a stretch of a line in one face.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/brokerids"
+	"highwater/internal/base/brokerids"
 )
 
 // Texts is what a file of texts says.

@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/survey"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 // overview is the list of all directories in the user's input.

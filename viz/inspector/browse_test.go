@@ -11,7 +11,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/draw"
 	"highwater/viz/inspector"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"highwater/core/compare"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 // comparison is a background job's work. Its new snapshots stay private until it has finished.

@@ -11,7 +11,7 @@ import (
 	"highwater/assets"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 )
 
 // writeReplica replaces the partition t-0 with one that has a single record.

@@ -9,8 +9,8 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/survey"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 // Directory is a partition as a broker has it on its disk.

@@ -13,7 +13,7 @@ import (
 	"highwater/core/compare"
 	"highwater/core/inspect"
 	"highwater/core/lesson"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/inspector"

@@ -13,7 +13,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/theme"

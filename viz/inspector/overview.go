@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/theme"

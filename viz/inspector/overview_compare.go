@@ -7,8 +7,8 @@ import (
 
 	"highwater/core/compare"
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ops/logdir"
 )
 
 // agreement is the result of comparing all listed replicas of a partition, worst first. Its value

@@ -14,7 +14,7 @@ import (
 	"highwater/assets"
 	"highwater/core/inspect"
 	"highwater/core/record"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/inspector"
 )
 

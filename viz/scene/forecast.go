@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/amount"
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/timestrip"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/markup"
-	"highwater/internal/subject"
+	"highwater/internal/base/markup"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

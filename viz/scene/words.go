@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/scroll"
+	"highwater/internal/ui/scroll"
 	"highwater/viz/draw"
 	"highwater/viz/internal/column"
 	"highwater/viz/theme"

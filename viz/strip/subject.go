@@ -3,7 +3,7 @@ package strip
 import (
 	"slices"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/internal/vector"
+	"highwater/internal/ui/vector"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 )

@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 )

@@ -3,7 +3,7 @@ package view
 import (
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/internal/interval"
+	"highwater/internal/model/interval"
 	"highwater/viz/cluster"
 )
 

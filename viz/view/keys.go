@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 )
 
 // meet notes that a key was sent or written in a step.

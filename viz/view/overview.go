@@ -7,7 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 )
 

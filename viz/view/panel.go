@@ -1,7 +1,7 @@
 package view
 
 import (
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/internal/column"
 	"highwater/viz/ui"
 )

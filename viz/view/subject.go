@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"

@@ -1,5 +1,5 @@
 // Applies the changes between frames to an <svg>. They come from a running simulator or from a
-// recording; internal/vector describes them.
+// recording; internal/ui/vector describes them.
 
 /**
  * @typedef {Record<string, string | number>} Fields

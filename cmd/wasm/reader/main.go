@@ -18,7 +18,7 @@ import (
 	"highwater/assets"
 	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/logdir"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/font"
 	"highwater/viz/inspector"
 	"highwater/viz/svg"

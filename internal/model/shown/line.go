@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/core/why"
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 )
 
 // Line is one line of output.

@@ -14,7 +14,7 @@ import (
 	"github.com/youmark/pkcs8"
 	"software.sslmate.com/src/go-pkcs12"
 
-	"highwater/internal/testcert"
+	"highwater/internal/testutil/testcert"
 )
 
 const (

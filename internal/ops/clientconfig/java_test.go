@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"software.sslmate.com/src/go-pkcs12"
 
-	"highwater/internal/testcert"
+	"highwater/internal/testutil/testcert"
 )
 
 // dial connects to a server of its own on loopback, under a host name.

@@ -12,8 +12,8 @@ import (
 	"golang.org/x/time/rate"
 
 	"highwater/core/inspect"
-	"highwater/internal/logdir"
 	"highwater/internal/ops/clientconfig"
+	"highwater/internal/ops/logdir"
 )
 
 const (

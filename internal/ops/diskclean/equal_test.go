@@ -18,8 +18,8 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/internal/tally"
 	"highwater/internal/testutil/suite"
+	"highwater/internal/testutil/tally"
 )
 
 const now = 1_700_000_000_000

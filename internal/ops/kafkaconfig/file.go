@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/charset"
+	"highwater/internal/base/charset"
 )
 
 // The limits of one file.

@@ -11,7 +11,7 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"highwater/internal/charset"
+	"highwater/internal/base/charset"
 )
 
 // Properties reads a Java properties file in UTF-8 or UTF-16. Like Kafka, it trims the values.

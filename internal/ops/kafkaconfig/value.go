@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 )
 
 // kafkaValue spells a value as Kafka takes it. It reads what the fields of a form read, such as

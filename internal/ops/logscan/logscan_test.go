@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/encoding/unicode"
 
-	"highwater/internal/archive"
+	"highwater/internal/ops/archive"
 )
 
 func sample(t testing.TB, name string) string {

@@ -10,8 +10,8 @@ import (
 	"io/fs"
 	"os"
 
-	"highwater/internal/archive"
-	"highwater/internal/charset"
+	"highwater/internal/base/charset"
+	"highwater/internal/ops/archive"
 )
 
 // Limits on the input. Compressed text is read to its end unless it is both longer than

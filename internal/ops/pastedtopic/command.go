@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"highwater/core/amount"
-	"highwater/internal/forecast"
-	"highwater/internal/form"
+	"highwater/internal/model/forecast"
 	"highwater/internal/ops/kafkaconfig"
+	"highwater/internal/ui/form"
 )
 
 // toldNotes are the kinds of notes that bear on a forecast.

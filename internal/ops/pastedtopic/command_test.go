@@ -8,8 +8,8 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/line"
-	"highwater/internal/forecast"
-	"highwater/internal/form"
+	"highwater/internal/model/forecast"
+	"highwater/internal/ui/form"
 )
 
 func TestCommandReplacesTheConfigsAndKeepsTheWorkload(t *testing.T) {

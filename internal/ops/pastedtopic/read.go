@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 	"highwater/internal/ops/kafkaconfig"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 )
 
 func TestPastedForms(t *testing.T) {

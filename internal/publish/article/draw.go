@@ -15,7 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"highwater/core/lesson"
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 )
 
 // linePrefix begins the key of a stop's line: "line STOP", or "line STOP TONE" for one outcome.

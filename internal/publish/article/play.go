@@ -16,7 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"highwater/core/lesson"
-	"highwater/internal/lessonfile"
+	"highwater/internal/course/lessonfile"
 	"highwater/viz/app"
 )
 

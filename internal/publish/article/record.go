@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 	"highwater/internal/publish/recording"
 	"highwater/viz/app"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
 	"highwater/internal/publish/claims"
 )
 

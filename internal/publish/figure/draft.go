@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
-	"highwater/internal/lessonfile"
+	"highwater/internal/course/lessonfile"
 )
 
 // PreviewID replaces a draft's id in the player, so that typing one replaces no other lesson.

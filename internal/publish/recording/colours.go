@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"highwater/internal/vector"
+	"highwater/internal/ui/vector"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"highwater/core/lesson"
-	"highwater/internal/markup"
-	"highwater/internal/vector"
+	"highwater/internal/base/markup"
+	"highwater/internal/ui/vector"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )

@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/vector"
-	"highwater/internal/vector/vectortest"
+	"highwater/internal/ui/vector"
+	"highwater/internal/ui/vector/vectortest"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/theme"

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"unicode"
 
-	"highwater/internal/vector"
+	"highwater/internal/ui/vector"
 	"highwater/viz/app"
 )
 

@@ -5,7 +5,7 @@ import (
 	"html/template"
 
 	"highwater/internal/course"
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/contactsheet"
 	"highwater/viz/app"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/article"
 )
 

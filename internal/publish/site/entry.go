@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"highwater/core/lesson"
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 	"highwater/viz/app"
 )
 

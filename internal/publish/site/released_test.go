@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/released"
+	"highwater/internal/testutil/released"
 )
 
 // stopsWithoutPages were published with stills only, because the default variant skips them.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"highwater/internal/course"
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 )
 
 // reviewDir holds the routes' end pages, as LANG/routes/ID/.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/internal/lessonfile"
+	"highwater/internal/course/lessonfile"
 	"highwater/viz/app"
 )
 

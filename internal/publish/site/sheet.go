@@ -7,8 +7,8 @@ import (
 	"path"
 	"strings"
 
-	"highwater/internal/lessonsearch"
-	"highwater/internal/markup"
+	"highwater/internal/base/markup"
+	"highwater/internal/course/lessonsearch"
 	"highwater/viz/i18n"
 )
 

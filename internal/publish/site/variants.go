@@ -7,7 +7,7 @@ import (
 	"path"
 	"slices"
 
-	"highwater/internal/lessonsearch"
+	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/contactsheet"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/replay"
 	"highwater/viz/internal/words/events"

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/replay"
 )

@@ -12,7 +12,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
-	"highwater/internal/tally"
+	"highwater/internal/testutil/tally"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/incident"
 )

@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/replay"
 	"highwater/viz/internal/words/events"

@@ -1,7 +1,7 @@
 package incidentview
 
 import (
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/column"
 	"highwater/viz/internal/incident"

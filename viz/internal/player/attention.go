@@ -9,7 +9,7 @@ import (
 	"highwater/core/mirror"
 	"highwater/core/why"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/words/events"
 	"highwater/viz/story"

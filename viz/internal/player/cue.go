@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/view"

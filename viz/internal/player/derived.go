@@ -6,7 +6,7 @@ import (
 	"highwater/core/chain"
 	"highwater/core/check"
 	"highwater/core/event"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/story"
 	"highwater/viz/view"

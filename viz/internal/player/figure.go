@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/lesson"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

@@ -5,8 +5,8 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
-	"highwater/internal/interval"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
+	"highwater/internal/model/interval"
 	"highwater/viz/cluster"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/view"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
-	"highwater/internal/brokerids"
+	"highwater/internal/base/brokerids"
 )
 
 // RenameKey is the link key and the setting that renames topics, keys, clients, values and

@@ -12,7 +12,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/trace"
 	"highwater/core/world"
-	"highwater/internal/brokerids"
+	"highwater/internal/base/brokerids"
 	"highwater/viz/internal/words/verbs"
 	"highwater/viz/story"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"highwater/core/lesson"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 )
 

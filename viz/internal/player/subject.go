@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/view"
 )

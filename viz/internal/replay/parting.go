@@ -7,7 +7,7 @@ import (
 	"highwater/core/amount"
 	"highwater/core/lesson"
 	"highwater/core/world"
-	"highwater/internal/counterpart"
+	"highwater/internal/model/counterpart"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 )

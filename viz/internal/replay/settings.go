@@ -9,7 +9,7 @@ import (
 	"highwater/core/line"
 	"highwater/core/metadata"
 	"highwater/core/world"
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 )

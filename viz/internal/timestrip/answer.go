@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/amount"
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 )
 
 // OfAnswer draws the typical ranges of an answer about a reader's topic, against the limit that

@@ -3,7 +3,7 @@ package timestrip
 import (
 	"slices"
 
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/internal/interval"
+	"highwater/internal/model/interval"
 	"highwater/viz/i18n"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/internal/interval"
+	"highwater/internal/model/interval"
 	"highwater/viz/i18n"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/api"
-	"highwater/internal/interval"
+	"highwater/internal/model/interval"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/theme"

@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"highwater/internal/quantity"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
+	"highwater/internal/model/quantity"
 	"highwater/viz/draw"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
-	"highwater/internal/counterpart"
+	"highwater/internal/model/counterpart"
 	"highwater/viz/internal/logview"
 )
 

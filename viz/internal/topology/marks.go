@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"highwater/core/api"
-	"highwater/internal/subject"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"

@@ -7,7 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/world"
-	"highwater/internal/counterpart"
+	"highwater/internal/model/counterpart"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/nodeview"

@@ -20,7 +20,7 @@ func TestTheRuleIsTheSameInGoAndInThePage(t *testing.T) {
 	require.NoError(t, err)
 	output, err := exec.Command("node", "--input-type=module", "-e", `
 		import { readFileSync } from "node:fs";
-		const source = readFileSync("../../web/js/markup.js", "base64");
+		const source = readFileSync("../../../web/js/markup.js", "base64");
 		const { pieces } = await import("data:text/javascript;base64," + source);
 		console.log(JSON.stringify(JSON.parse(process.argv[1]).map((text) => pieces(text))));`,
 		string(input)).Output()

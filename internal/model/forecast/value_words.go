@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/amount"
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 )
 
 // String spells the policy as Kafka does.

@@ -3,7 +3,7 @@ package forecast
 import (
 	"strings"
 
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 )
 
 // Ambiguity is a typed value with two likely meanings. Topic.Set takes the first.

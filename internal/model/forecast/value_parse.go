@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/quantity"
+	"highwater/internal/model/quantity"
 )
 
 var (

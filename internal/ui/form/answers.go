@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/amount"
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 )
 
 // Answers tells a forecast in words, with each cause and each assumption once. The guarantees stand

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/vector"
-	"highwater/internal/vector/vectortest"
+	"highwater/internal/ui/vector"
+	"highwater/internal/ui/vector/vectortest"
 	"highwater/viz/draw"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/archive"
+	"highwater/internal/ops/archive"
 )
 
 // ErrNoSegments means that the input holds no partition.

@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/amount"
 	"highwater/core/line"
-	"highwater/internal/forecast"
+	"highwater/internal/model/forecast"
 )
 
 // TopicVerb is the command that sets the fields of a topic.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/trace"
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 )
 
 // simulation plays commands of both kinds.

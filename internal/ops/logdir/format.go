@@ -7,8 +7,8 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/record"
-	"highwater/internal/archive"
-	"highwater/internal/charset"
+	"highwater/internal/base/charset"
+	"highwater/internal/ops/archive"
 )
 
 // Format is a kind of file that is not a Kafka segment.

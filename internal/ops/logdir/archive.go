@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/archive"
+	"highwater/internal/ops/archive"
 )
 
 // Limits of the archives in one input. Preallocated indexes make up most of a small broker's

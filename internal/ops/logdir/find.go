@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/internal/wildcard"
+	"highwater/internal/ops/wildcard"
 )
 
 // depthMax is how many levels below a path partitions are looked for.

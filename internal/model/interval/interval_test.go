@@ -14,7 +14,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/trace"
-	"highwater/internal/interval"
+	"highwater/internal/model/interval"
 )
 
 // find returns the intervals at a stop of a built-in lesson, played with a setting.

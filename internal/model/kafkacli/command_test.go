@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/kafkacli"
+	"highwater/internal/model/kafkacli"
 )
 
 func TestCommandsAreReadAsPeoplePasteThem(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"maps"
 
-	"highwater/internal/vector"
+	"highwater/internal/ui/vector"
 	"highwater/viz/draw"
 )
 

@@ -1,0 +1,3 @@
+package timestrip
+
+import _ "highwater/internal/testutil/fixedseed"
