@@ -74,6 +74,7 @@ var (
 // these subcommands and flags, and so do the files and folders that they mention.
 func TestTheDocumentsNameWhatIsThere(t *testing.T) {
 	commands := 0
+	subcommands := commandFlags(t, "cmd/highwater")
 	for _, name := range manualPages(t) {
 		text := page(t, name)
 		for _, m := range goRun.FindAllStringSubmatch(text, -1) {
@@ -88,8 +89,7 @@ func TestTheDocumentsNameWhatIsThere(t *testing.T) {
 			}
 		}
 		for _, m := range highwater.FindAllStringSubmatch(text, -1) {
-			known := commandFlags(t, "cmd/highwater")
-			assertOK(t, known["run "+m[1]], "%s: no highwater %s", name, m[1])
+			assertOK(t, subcommands["run "+m[1]], "%s: no highwater %s", name, m[1])
 		}
 		for _, m := range places.FindAllStringSubmatch(text, -1) {
 			if strings.Contains(m[1], "NAME") || strings.Contains(m[1], "node_modules") {

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -58,5 +59,11 @@ func checkReleasedNames(t *testing.T, l *lesson.Lesson, want released.Lesson,
 			_, err := l.Settings("", []lesson.Setting{{Name: name, Value: value}})
 			assert.NoError(t, err)
 		}
+	}
+}
+
+func TestReleasedInvocations(t *testing.T) {
+	for _, dir := range released.Dirs {
+		t.Run(filepath.Base(dir), func(t *testing.T) { checkInvocations(t, dir) })
 	}
 }

@@ -1,3 +1,5 @@
+//go:build full
+
 package main
 
 import (
@@ -12,14 +14,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/testutil/released"
-	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 )
 
 // Each release's own code made these links to random histories; see tests/linkmaker. Corrections
 // may change what happens in them, but every command must still be played.
 func TestReleasedHistoriesOpenWhole(t *testing.T) {
-	const quickSample = 10
 	s, err := newSession("", app.Canvas)
 	require.NoError(t, err)
 	total := 0
@@ -28,9 +28,6 @@ func TestReleasedHistoriesOpenWhole(t *testing.T) {
 		require.NoError(t, err)
 		for i, row := range strings.Split(strings.TrimSpace(string(text)), "\n") {
 			total++
-			if !suite.Full && i%quickSample != 0 {
-				continue
-			}
 			t.Run(fmt.Sprint(filepath.Base(dir), "/", i+1), func(t *testing.T) {
 				checkHistory(t, s, row)
 			})

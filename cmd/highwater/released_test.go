@@ -127,12 +127,6 @@ func TestReleasedLessonFiles(t *testing.T) {
 	}
 }
 
-func TestReleasedInvocations(t *testing.T) {
-	for _, dir := range released.Dirs {
-		t.Run(filepath.Base(dir), func(t *testing.T) { checkInvocations(t, dir) })
-	}
-}
-
 func checkInvocations(t *testing.T, dir string) {
 	type invocation struct {
 		Args, JSON, Shape, File, Has string
@@ -143,9 +137,6 @@ func checkInvocations(t *testing.T, dir string) {
 	t.Chdir(dir)
 	for _, want := range all {
 		args := strings.Fields(want.Args)
-		if !suite.Full && args[0] == "article" { // it compiles the site's modules
-			continue
-		}
 		for i := range args {
 			args[i] = strings.Replace(args[i], "OUT", outDir, 1)
 		}

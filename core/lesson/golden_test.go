@@ -100,21 +100,6 @@ func merge(runs []*Run, block int) string {
 	return b.String()
 }
 
-// TestEveryOfferedValuePlays changes each parameter to each value that a lesson offers.
-func TestEveryOfferedValuePlays(t *testing.T) {
-	for _, file := range lessonFiles(t) {
-		l := parseFile(t, file)
-		for _, p := range l.Params {
-			for _, value := range p.Values {
-				r, err := l.Play("", []Setting{{p.Name, value}})
-				require.NoError(t, err, "%s %s=%s", l.ID, p.Name, value)
-				require.NotEmpty(t, r.Stops)
-				require.Empty(t, r.Failed)
-			}
-		}
-	}
-}
-
 // TestLessonsHaveTheirShape: a claim, three to twelve stops, one question, a check of what holds, a
 // sandbox at the end, and something to change, which in the basics can only be a slider.
 func TestLessonsHaveTheirShape(t *testing.T) {

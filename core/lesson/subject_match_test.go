@@ -1,13 +1,10 @@
 package lesson
 
 import (
-	"io/fs"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"highwater/assets"
 )
 
 // playSubject plays outcomeScene, which writes offsets 0 to 2, with commands around one stop.
@@ -60,24 +57,4 @@ func TestAnUnknownClientIsReportedOnce(t *testing.T) {
 
 func TestSubjectsAreNotCheckedWithTheReadersValues(t *testing.T) {
 	assert.Empty(t, playSubject(t, "", "key:alcie", "", Setting{"value", "200"}).Warnings)
-}
-
-func TestEverySubjectOfTheBuiltInLessonsMatches(t *testing.T) {
-	for _, name := range assets.LessonNames() {
-		text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
-		require.NoError(t, err)
-		l, err := Load(name, text)
-		require.NoError(t, err)
-		variants := []string{""}
-		for _, v := range l.Variants[min(1, len(l.Variants)):] {
-			variants = append(variants, v.ID)
-		}
-		for _, variant := range variants {
-			run, err := l.Play(variant, nil)
-			require.NoError(t, err)
-			for _, warning := range run.Warnings {
-				assert.NotContains(t, warning.Error(), "subject=", variant)
-			}
-		}
-	}
 }

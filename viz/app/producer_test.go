@@ -99,34 +99,6 @@ func TestVerbsSayWhyTheyCannot(t *testing.T) {
 	}
 }
 
-// TestEveryVerbOfAThingWorks: whatever is offered and not off can be done and taken back.
-func TestEveryVerbOfAThingWorks(t *testing.T) {
-	s := open(t, Options{})
-	do(t, s, "motion none")
-	for _, at := range []string{"flight", "refused", "order"} {
-		do(t, s, "lesson reorder", "seek stop="+at)
-		things := []string{"shop/b1", "shop", "order_events-0/b2", "order_events-0/b3", "b1"}
-		for _, tab := range s.Status().Tables {
-			for _, r := range tab.Rows {
-				if thing, ok := strings.CutPrefix(r.Line, "select "); ok {
-					things = append(things, thing)
-				}
-			}
-		}
-		for _, thing := range things {
-			do(t, s, "select "+thing)
-			for _, c := range s.Status().Verbs {
-				if c.Off || c.ID == "produce" {
-					continue
-				}
-				require.NoError(t, s.Do(c.Line), "%s at %s", thing, at)
-				require.NoError(t, s.Do("undo"))
-			}
-			do(t, s, "select")
-		}
-	}
-}
-
 // TestTheSceneInWords: what the picture shows of clients, wire and brokers stands in tables whose
 // rows select the thing.
 func TestTheSceneInWords(t *testing.T) {

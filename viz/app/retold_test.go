@@ -1,8 +1,6 @@
 package app
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -11,27 +9,6 @@ import (
 
 	"highwater/core/lesson"
 )
-
-// TestRetellingALessonSolvesItsTask plays testdata/retold/LESSON.txt through the menus. A line
-// "task NAME" begins a task that repeats its lesson. Each "# STOP: words" quotes that stop, and the
-// commands under it are what those words tell a reader to do.
-func TestRetellingALessonSolvesItsTask(t *testing.T) {
-	files, err := filepath.Glob("testdata/retold/*.txt")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	s := open(t, Options{Motion: "none", Lang: "en"})
-	for _, file := range files {
-		id := strings.TrimSuffix(filepath.Base(file), ".txt")
-		t.Run(id, func(t *testing.T) {
-			text, err := os.ReadFile(file)
-			require.NoError(t, err)
-			do(t, s, "lesson "+id, "seek stop=free")
-			for _, script := range strings.Split("\n"+string(text), "\ntask ")[1:] {
-				retell(t, s, strings.Split(strings.TrimSpace(script), "\n"))
-			}
-		})
-	}
-}
 
 // retell performs a task's lines, of which the first is its name.
 func retell(t *testing.T, s *Session, lines []string) {

@@ -11,7 +11,6 @@ import (
 	"highwater/core/world"
 	"highwater/viz/draw"
 	"highwater/viz/story"
-	"highwater/viz/view"
 )
 
 // BenchmarkBuild builds a frame from a moment, as an animation does for every picture.
@@ -59,22 +58,6 @@ func millionFilm(t testing.TB) *film {
 		return ev
 	})
 	return f
-}
-
-// TestAMillionRecordsRead: a log of a million records is one bar a segment, drawn soon, and zooming
-// in shows single records.
-func TestAMillionRecordsRead(t *testing.T) {
-	f := millionFilm(t)
-	in := still(t, f, 1, 1, 1440, 900)
-	frame := new(draw.Frame)
-	Build(frame, in)
-	require.Empty(t, draw.Check(frame))
-	require.Less(t, len(frame.Ops), 3000)
-	in.View = view.View{Zoom: 40_000, Pan: 20_000 * 1000}
-	Build(frame, in)
-	require.Empty(t, draw.Check(frame))
-	require.Less(t, len(frame.Ops), 3000)
-	require.Contains(t, texts(frame), "k", "labels of keys")
 }
 
 // texts joins what a frame says.

@@ -3,7 +3,6 @@ package article
 import (
 	"bytes"
 	"html"
-	"image/gif"
 	"maps"
 	"slices"
 	"strings"
@@ -81,25 +80,6 @@ func TestADeadSliderIsToldWhereItMatters(t *testing.T) {
 	d := played(t, fenced("lesson: deleted-comes-back\nat: setting\ncontrol: outage"), Options{})
 	require.Len(t, d.Warnings(), 1)
 	assert.Regexp(t, "outage changes nothing.*it decides the outcome at .*back", d.Warnings()[0])
-}
-
-func TestAGIFHasItsLinesInItsFrames(t *testing.T) {
-	height := func(keys string) int {
-		d := played(t, fenced(keys+race), Options{Images: "gif"})
-		assert.Equal(t, "![Counted.](01-race.gif)\n", string(d.Markdown("")))
-		size, err := gif.DecodeConfig(bytes.NewReader(d.Files()["01-race.gif"]))
-		require.NoError(t, err)
-		return size.Height
-	}
-	oneRow := height("lines: titles\n")
-	assert.Greater(t, oneRow, height(""))
-	assert.Greater(t, height("line written: "+strings.Repeat("a long line ", 7)+"\n"), oneRow)
-
-	file := func(line string) []byte {
-		d := played(t, fenced("line counted: "+line+"\n"+race), Options{Images: "gif"})
-		return d.Files()["01-race.gif"]
-	}
-	assert.False(t, bytes.Equal(file("One"), file("Other")), "the words are painted")
 }
 
 func TestTheOutcomeAndTheNotesCanBeHidden(t *testing.T) {

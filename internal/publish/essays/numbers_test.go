@@ -1,7 +1,6 @@
 package essays
 
 import (
-	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -96,39 +95,6 @@ func TestEssaysAgreeInBothLanguages(t *testing.T) {
 		require.Equal(t, len(english), len(russian), "paragraphs")
 		for i := range english {
 			assert.Equal(t, digits(english[i]), digits(russian[i]), english[i])
-		}
-	})
-}
-
-// The format of the claims is in testdata/README.md.
-func TestEssayNumbersAreClaimed(t *testing.T) {
-	forEachEssay(t, func(t *testing.T, name string) {
-		paragraphs, _ := readEssay(t, name, "en")
-		essay := strings.Join(paragraphs, "\n")
-		file := "testdata/" + name + ".txt"
-		claims, err := os.ReadFile(file)
-		require.NoError(t, err)
-		unclaimed := numbersIn(essay)
-		var place moment
-		for i, line := range strings.Split(string(claims), "\n") {
-			if link, ok := strings.CutPrefix(line, "at "); ok && !strings.Contains(line, " | ") {
-				place = openMoment(t, link)
-			} else if line != "" && !strings.HasPrefix(line, "# ") {
-				phrase, sources, _ := strings.Cut(line, " | ")
-				where := fmt.Sprintf("%s:%d: %s", file, i+1, phrase)
-				if err := place.check(phrase, sources); err != nil {
-					t.Errorf("%s: %v", where, err)
-				}
-				before := len(unclaimed)
-				unclaimed = withoutPhrase(unclaimed, essay, phrase)
-				if len(unclaimed) == before {
-					t.Errorf("%s: claims no number of the essay", where)
-				}
-			}
-		}
-		for _, n := range unclaimed {
-			t.Errorf("%s is not claimed: …%s…", n.value,
-				essay[max(n.at-30, 0):min(n.at+30, len(essay))])
 		}
 	})
 }

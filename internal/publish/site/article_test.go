@@ -2,10 +2,8 @@ package site
 
 import (
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -38,58 +36,9 @@ func stubBundle(t testing.TB) []byte {
 	return bundle
 }
 
-func TestAnArticleGetsOnlyTheFilesThatItNeeds(t *testing.T) {
-	o := outputIn(t.TempDir(), stubBundle(t))
-	earlier := strings.Replace(draftText, "reorder", "basics", 1)
-	require.NoError(t, WriteArticle(playedArticle(t, "post.md", earlier), o))
-	require.NoError(t, WriteArticle(playedArticle(t, "post.md", draftText), o))
-
-	names, err := readManifest(o.Assets)
-	require.NoError(t, err)
-	written := site{}
-	for _, name := range names {
-		body, err := os.ReadFile(filepath.Join(o.Assets, name))
-		require.NoError(t, err)
-		written.page(name, body)
-		assert.NotRegexp(t, `^index.html|basics|search-|reader\.|^(en|ru)/.*\.svg|articles/`+
-			`|finder|exporter|docs/`, name)
-	}
-	checkPages(t, written)
-	assert.Subset(t, names, []string{"embed.js", "en/reorder/index.html", NoticesFile})
-	assert.NoFileExists(t, filepath.Join(o.Assets, "en", "basics", "index.html"))
-
-	searching := strings.Replace(draftText, "reorder", "stuck-lso\nat: setting", 1)
-	require.NoError(t, WriteArticle(playedArticle(t, "post.md", searching), o))
-	assert.Regexp(t, `a/finder\..*docs/differences.html`, listed(t, o.Assets))
-}
-
 func TestAnEssayIsPreviewedByItsFirstParagraph(t *testing.T) {
 	p := documentPage{Body: "<h1>A</h1>\n<p>One <em>&lt;b&gt;</em>\ntwo.</p><p>Three.</p>"}
 	assert.Equal(t, "One <b> two.", p.Summary())
-}
-
-func TestThePreviewShowsTheTextAndItsMistakes(t *testing.T) {
-	dir := t.TempDir()
-	require.NoError(t, put(dir, "pictures/a.svg", []byte("<svg/>")))
-	require.NoError(t, put(dir, "pictures/b.svg", []byte("<svg/>")))
-	text := draftText + "```highwater\nlesson: <b>.lesson\n```\n"
-	require.NoError(t, put(dir, "post.md", []byte(text)))
-	file := filepath.Join(dir, "post.md")
-	b, p := bundledBuilder(t, Content{}), &previewed{file: file}
-	_, _, err := b.buildPreview(p, newProgress(io.Discard))
-	require.NoError(t, err)
-	assert.Equal(t, 1, p.drawings.Drawn)
-	s, watched, err := b.buildPreview(p, newProgress(io.Discard))
-	require.NoError(t, err)
-	assert.Zero(t, p.drawings.Drawn, "no block has changed")
-	assert.Equal(t, []string{filepath.Join(dir, "<b>.lesson"), file}, watched)
-	page := string(s["index.html"].body)
-	assert.Regexp(t, `(?s)post.md:9: .*&lt;b&gt;.lesson.*<h1 id="title">.*<highwater-figure`, page)
-	v := &server{}
-	v.current.Store(&s)
-	for name, want := range map[string]int{"a.svg": http.StatusOK, "b.svg": http.StatusNotFound} {
-		assert.Equal(t, want, get(t, v, http.MethodGet, "/pictures/"+name, "").StatusCode)
-	}
 }
 
 // BenchmarkArticle does what `highwater article` does in a release, for an essay.

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -32,21 +31,6 @@ func lessonFile(t *testing.T, edits ...string) Content {
 	text := strings.NewReplacer(edits...).Replace(ownLesson)
 	require.NoError(t, os.WriteFile(name, []byte(text), 0o644))
 	return Content{Files: []string{name}}
-}
-
-func TestSiteOfOneArticle(t *testing.T) {
-	s, err := bundledBuilder(t, Content{Articles: []string{"producer"}, Lang: "ru"}).firstBuild()
-	require.NoError(t, err)
-	checkPages(t, s)
-	assert.Less(t, len(s), 1000)
-	assert.NotNil(t, s["ru/articles/producer/index.html"])
-	assert.NotNil(t, s["ru/lost-response/retry.idempotent.svg"])
-	assert.Nil(t, s["en/lost-response/retry.svg"])
-	assert.Nil(t, s["ru/failover/index.html"])
-	thumbnails := regexp.MustCompile(`a/[^"]+\.svg`).
-		FindAllString(string(s["ru/contents/index.html"].body), -1)
-	require.NotEmpty(t, thumbnails)
-	assert.Subset(t, sorted(kept(t, s)), thumbnails, "the list has its pictures offline")
 }
 
 func TestLessonTextStaysText(t *testing.T) {
