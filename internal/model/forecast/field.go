@@ -83,8 +83,8 @@ const (
 	million = 1_000_000
 
 	timerMax = 100 * year
-	sizeMax  = 1e15
-	rateMax  = 10e9 * (day / second)
+	sizeMax  = 1_000_000_000_000_000
+	rateMax  = 10_000_000_000 * (day / second)
 )
 
 // Field describes one input.
@@ -134,7 +134,7 @@ const fieldCount = 28
 var fields = [fieldCount]Field{
 	{Name: CleanupPolicy, Unit: PolicyBits, Default: int64(Delete), Min: int64(Delete),
 		Max: int64(CompactDelete), Main: true, Policies: always},
-	{Name: Messages, Unit: MessagesPerDay, Max: 5e6 * (day / second),
+	{Name: Messages, Unit: MessagesPerDay, Max: 5_000_000 * (day / second),
 		Main: true, Workload: true, Policies: always},
 	{Name: Rate, Unit: BytesPerDay, Default: 1000 * (day / second), Max: rateMax,
 		Workload: true, Policies: always},

@@ -3,7 +3,7 @@ package forecast
 // The limits of a forecast: of the time that a record may stay, and of the bytes written in it.
 const (
 	spanMax    = 1000 * year
-	writtenMax = 100e15
+	writtenMax = 100_000_000_000_000_000
 )
 
 // measurements holds the run that answers each question best. One scale does not suit a value

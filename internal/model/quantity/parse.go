@@ -41,7 +41,7 @@ var sizeSpellings = []spelling{
 	{1e3, "kb кб"}, {1e6, "mb мб"}, {1e9, "gb гб"}, {1e12, "tb тб"}, {1e15, "pb пб"},
 	{1 << 10, "k ki kib киб"}, {1 << 20, "m mi mib миб"}, {1 << 30, "g gi gib гиб"},
 	{1 << 40, "t ti tib тиб"}, {1 << 50, "pi pib пиб"},
-	{1e3 / 8, "kbit кбит"}, {1e6 / 8, "mbit мбит"}, {1e9 / 8, "gbit гбит"},
+	{125, "kbit кбит"}, {125_000, "mbit мбит"}, {125_000_000, "gbit гбит"},
 }
 
 // Parse reads a value: 3d, 1h 30min, 1,5 ч, 259 200 000 or 1 GiB. A number alone counts
