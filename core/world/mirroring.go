@@ -54,6 +54,9 @@ type MirroredPartition struct {
 	// Target's topic is -1 until MirrorMaker 2 has created it.
 	Source, Target audit.Place
 	MirrorCounts
+	// Unfetched is the lag that a mirror can see. It leaves out the records at whose offsets the
+	// target has others.
+	Unfetched int64
 	// Age is that of the first record that is only in the source.
 	Age api.Span
 	// Obstacle is what keeps records from being copied, if anything does.
@@ -142,6 +145,10 @@ func (w *World) comparePartition(r *route, n int32, clients routeClients) Mirror
 		p.Lag = ahead.Records - ahead.Uncommitted
 	default:
 		p.Lag = ahead.Records
+	}
+	p.Unfetched = p.Lag
+	if r.maker == nil {
+		p.Unfetched = max(p.Lag-ahead.Displaced, 0)
 	}
 	if p.Lag > 0 && p.Obstacle.Reason != "" && p.Obstacle.Reason != mirrorThrottled &&
 		clients.haveLeft(r.source) {

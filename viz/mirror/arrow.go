@@ -95,7 +95,7 @@ func (s *scene) lag() int64 {
 				if s.link.Desired == mirror.Ended { // it is stopping
 					return p.OnlyInSource
 				}
-				return p.Lag
+				return p.Unfetched
 			}
 		}
 	}

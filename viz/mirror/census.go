@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/view"
 )
@@ -47,7 +48,7 @@ func (s *scene) censuses(relay *cluster.Relay) (rows [rowCount]census) {
 		}
 	}
 	source, maker := &rows[sourceRow], &rows[makerRow]
-	source.stranded = max(source.replicated-rows[mirrorRow].replicated, 0)
+	source.stranded = min(s.onlyIn(relay.From), source.replicated)
 	source.replicated -= source.stranded
 	rows[mirrorRow].missing = bill.Mirror.Lost
 	if source.stranded == 0 {
@@ -66,6 +67,23 @@ func (s *scene) censuses(relay *cluster.Relay) (rows [rowCount]census) {
 		maker.replicated -= maker.echoed
 	}
 	return rows
+}
+
+// onlyIn counts the partition's records that one end of its mirror has, and the other lacks.
+func (s *scene) onlyIn(site int) int64 {
+	tp := api.TP{Topic: s.topic, Partition: s.part}
+	for _, m := range s.in.After.Mirroring() {
+		for _, p := range m.Partitions {
+			switch {
+			case m.MirrorMaker || p.Source.TP != tp:
+			case m.Source == site:
+				return p.OnlyInSource
+			case m.Target == site:
+				return p.OnlyInTarget
+			}
+		}
+	}
+	return 0
 }
 
 // progress lists how far each consumer group has read in the source cluster, slowest first.

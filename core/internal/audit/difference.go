@@ -20,6 +20,8 @@ type Surplus struct {
 	// Uncommitted of them are above the high watermark. Promised ones were reported as written, and
 	// do not count as lost.
 	Uncommitted, Promised int64
+	// Displaced of them are at offsets below the end of the other log.
+	Displaced int64
 	// Since is the timestamp of the first one.
 	Since api.Time
 	// Passed is set if MirrorMaker 2 has gone on behind the first one.
@@ -49,6 +51,9 @@ func (a *Audit) Surplus(here, there Side) (s Surplus) {
 				s.Passed = a.passed(here.Place, there.Place, max(b.BaseOffset, gap.from))
 			}
 			s.Records += n
+			if there.Log != nil && b.LastOffset() < there.Log.EndOffset {
+				s.Displaced += n
+			}
 			if b.BaseOffset >= l.HW {
 				s.Uncommitted += n
 			}
