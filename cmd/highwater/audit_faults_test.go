@@ -1,3 +1,5 @@
+//go:build full
+
 package main
 
 import (
@@ -180,4 +182,14 @@ func TestAuditKeepsFindingsWhenCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	interruptLastTopic(m, cancel)
 	m.expectIn(ctx, exitFailed, `"interrupted": true`, "-json")
+}
+
+func TestAuditGivesUpOnLaggingAndUnreachableReplicas(t *testing.T) {
+	m := newMockCluster(t, auditLog("A=1 B=2"), auditLog("A=1"))
+	m.expect(exitNotChecked, "broker 3: the replica stops at offset 1 of 2", "-timeout", "3s")
+	m = healthyMock(t)
+	m.intercept = func(broker int32, req kmsg.Request, _ kmsg.Response) bool {
+		return broker != 2 || req.Key() != int16(kmsg.Fetch)
+	}
+	m.expect(exitNotChecked, `"reason": "unreachable", "broker": 2`, "-timeout", "3s", "-json")
 }

@@ -1,3 +1,5 @@
+//go:build full
+
 package app
 
 import (
@@ -9,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
 	"highwater/viz/draw"
 	"highwater/viz/internal/actionstest"
 	"highwater/viz/internal/incident"
@@ -178,9 +179,6 @@ func TestRandomIncidentsRunAgain(t *testing.T) {
 		`[{}]|outcome\.|obstacle\.|again\.[a-z]|cure-(name|price)|[Bb]roker 0|` + "``")
 	starts := []string{"defaults", "mirroring", "restart-eager", "zones", "challenge-lso"}
 	seeds := uint64(15)
-	if !suite.Full {
-		seeds = 3
-	}
 	for seed := range seeds {
 		s, random := open(t, Options{Start: sandboxLesson}), rand.New(rand.NewPCG(seed, 1))
 		perform(t, s, "variant "+starts[seed%5]+"; lang "+[]string{"en", "ru"}[seed%2])

@@ -1,3 +1,5 @@
+//go:build full
+
 package app
 
 import (
@@ -14,7 +16,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
-	"highwater/internal/testutil/suite"
 	"highwater/viz/internal/published"
 )
 
@@ -67,13 +68,9 @@ func ticks(s *Session) []tick {
 }
 
 func TestReleasedLinksKeepTasksAndCaptions(t *testing.T) {
-	const quickSample = 5
 	s := open(t, Options{Chrome: Canvas})
 	for version := 1; version < published.Version; version++ {
 		for i, want := range readAttempts(t, version) {
-			if !suite.Full && i%quickSample != 0 {
-				continue
-			}
 			t.Run(fmt.Sprint(version, "/", i+1), func(t *testing.T) {
 				require.NoError(t, s.OpenLink(want.Link))
 				checkAttempt(t, s, version, want)

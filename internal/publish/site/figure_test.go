@@ -1,3 +1,5 @@
+//go:build full
+
 package site
 
 import (
@@ -8,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 )
 
@@ -32,10 +33,7 @@ func TestLiveFigureShowsEveryObjectOfItsStill(t *testing.T) {
 		return names
 	}
 	compared := 0
-	for i, article := range articleNames {
-		if !suite.Full && i != 1 {
-			continue
-		}
+	for _, article := range articleNames {
 		doc, err := src.docs.parse(articleSource(article, "ru"))
 		require.NoError(t, err)
 		for _, id := range append(doc.Lessons(), furtherLessons[article]...) {

@@ -1,3 +1,5 @@
+//go:build full
+
 package site
 
 import (
@@ -6,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -84,4 +87,19 @@ func TestADraftWithErrorsIsStillServed(t *testing.T) {
 		require.NoError(t, err)
 		assert.Contains(t, string(body), want, path)
 	}
+}
+
+func TestSiteOfOneArticle(t *testing.T) {
+	s, err := bundledBuilder(t, Content{Articles: []string{"producer"}, Lang: "ru"}).firstBuild()
+	require.NoError(t, err)
+	checkPages(t, s)
+	assert.Less(t, len(s), 1000)
+	assert.NotNil(t, s["ru/articles/producer/index.html"])
+	assert.NotNil(t, s["ru/lost-response/retry.idempotent.svg"])
+	assert.Nil(t, s["en/lost-response/retry.svg"])
+	assert.Nil(t, s["ru/failover/index.html"])
+	thumbnails := regexp.MustCompile(`a/[^"]+\.svg`).
+		FindAllString(string(s["ru/contents/index.html"].body), -1)
+	require.NotEmpty(t, thumbnails)
+	assert.Subset(t, sorted(kept(t, s)), thumbnails, "the list has its pictures offline")
 }

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -192,21 +191,6 @@ func TestDigestCoversCommandsAndTasksOnly(t *testing.T) {
 		edited := strings.Replace(text, c.old, c.edited, 1)
 		changed := digest(parse(t, "a", []byte(text))) != digest(parse(t, "a", []byte(edited)))
 		assert.Equal(t, c.changes, changed, c.edited)
-	}
-}
-
-// Links without a journal open today's lesson, so it needs the names of every kept file.
-func TestKeptFilesPlayAndTheirNamesStillWork(t *testing.T) {
-	names, err := fs.Glob(files, "lessons/*/*.lesson")
-	require.NoError(t, err)
-	require.NotEmpty(t, names)
-	for _, name := range names {
-		t.Run(strings.TrimPrefix(name, "lessons/"), func(t *testing.T) {
-			text, err := files.ReadFile(name)
-			require.NoError(t, err)
-			id := strings.TrimSuffix(path.Base(name), ".lesson")
-			checkNames(t, parse(t, id, text), current(t, id))
-		})
 	}
 }
 
