@@ -34,7 +34,8 @@ func TestALessonIsAnnouncedAndKeepsTheFocus(t *testing.T) {
 	p := warm(t, setup{w: 1366, h: 650}, "en/deleted-comes-back/#at=setting&motion=none")
 	p.atRest()
 	p.collectAnnouncements()
-	for _, words := range []string{"The producer deletes key alice", "Compaction removes the old",
+	for _, words := range []string{"The producer deletes key alice",
+		"An hour later, compaction removes the old",
 		"Outcome: The delete is forgotten", "that value? 1: As soon as broker 3 catches up. 2:"} {
 		p.pressOn("#buttons .next")
 		p.awaitAnnounced(words)

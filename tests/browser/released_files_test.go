@@ -122,7 +122,7 @@ func TestReleasedLessonIsDownloadedOnlyForItsLink(t *testing.T) {
 	assert.Empty(t, status[string](p, "alert"))
 	assertStatus[[]struct{ ID string }](p, old.Tasks, "goals")
 	assertStatus[[]struct{ ID string }](p, old.Stops, "stops")
-	assert.Len(t, p.lessonDownloads(), 1)
+	assert.Len(t, p.lessonDownloads(), 2, "a link without v tries version 5 before its own")
 
 	p.visit("about:blank") // a bare figure runs the simulator in a worker
 	p.do(fmt.Sprintf("location.href = %q", siteURL+old.Link+"&ui=bare"))

@@ -46,9 +46,6 @@ func TestReleasedRoutes(t *testing.T) {
 			for _, stop := range slices.Concat(l.Stops, l.Former) {
 				files = append(files, stop+".svg", stop+".dark.svg")
 				for _, variant := range l.Variants {
-					if slices.Contains(l.Unlisted, variant) {
-						continue
-					}
 					files = append(files, stop+"."+variant+".svg", stop+"."+variant+".dark.svg")
 				}
 			}

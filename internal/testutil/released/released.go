@@ -48,7 +48,7 @@ type Lesson struct {
 	Lesson          string
 	Variants, Stops []string
 	Former          []string // earlier names of stops
-	Unlisted        []string // variants that no menu offers, and that have no stills
+	Unlisted        []string // variants that no menu offers
 	Params          map[string][]string
 }
 
