@@ -22,14 +22,20 @@ import (
 // storedGzipped matches the files that `highwater site` writes compressed.
 var storedGzipped = regexp.MustCompile(`\.wasm$|/lessons\.\w+\.json$`)
 
+// storedLevel is the level of gzip that it uses.
+const storedLevel = 8
+
 // publishedSize is the size of a served file in a published site.
 func publishedSize(path string, body []byte) (int64, error) {
 	if !storedGzipped.MatchString(path) {
 		return int64(len(body)), nil
 	}
 	var packed bytes.Buffer
-	w := gzip.NewWriter(&packed)
-	_, err := w.Write(body)
+	w, err := gzip.NewWriterLevel(&packed, storedLevel)
+	if err != nil {
+		return 0, err
+	}
+	_, err = w.Write(body)
 	err = errors.Join(err, w.Close())
 	return int64(packed.Len()), err
 }

@@ -3,6 +3,7 @@ package site
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -40,6 +41,7 @@ func (s site) addKeeper(script string, a hashed, whole site) error {
 			}
 		}
 	}
+	maps.DeleteFunc(files, func(name string, _ bool) bool { return !usedOffline(name, pages) })
 	for key, name := range map[string]string{"lessons": lessonsFile, "canvas": program,
 		"svg": svgProgram} {
 		large[key] = path.Join(assetDir, a.names[name])
@@ -53,6 +55,19 @@ func (s site) addKeeper(script string, a hashed, whole site) error {
 	s.page(keeper, fmt.Appendf(nil, "const version = %q;\nconst site = %s;\n%s", digest(list), list,
 		script))
 	return err
+}
+
+// usedOffline is false for a script or style sheet that only pages outside the offline copy load.
+func usedOffline(name string, pages map[string]string) bool {
+	if ext := path.Ext(name); path.Dir(name) != assetDir || ext != ".js" && ext != ".css" {
+		return true
+	}
+	for _, page := range pages {
+		if strings.Contains(page, path.Base(name)) {
+			return true
+		}
+	}
+	return false
 }
 
 // thumbnailRef finds the pictures in a partial site's list of lessons.
