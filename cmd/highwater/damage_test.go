@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"flag"
 	"fmt"
 	"maps"
 	"os"
@@ -204,6 +205,22 @@ func (d *damage) covers(u jsonUnchecked, offset int64) bool {
 	return false
 }
 
+// cutMarkers returns the offsets of the markers that a cut has removed after a changed offset.
+// Consumers never see a marker: its loss shows at the records of its transaction.
+func (d *damage) cutMarkers(whole []byte, changed int64) (offsets []int64) {
+	const lengthAt, lengthEnd, flagsAt, controlFlag = 8, 12, 22, 0x20
+	if path.Ext(d.file) != ".log" {
+		return nil
+	}
+	for at := 0; at < len(whole); at += lengthEnd + int(number(whole, at+lengthAt, 4)) {
+		offset := number(whole, at, 8)
+		if at >= len(d.data) && whole[at+flagsAt]&controlFlag != 0 && offset > changed {
+			offsets = append(offsets, offset)
+		}
+	}
+	return offsets
+}
+
 // differences returns the offsets of the observations that only one of two consumers made.
 func differences(a, b []observation) (offsets []int64) {
 	for _, x := range slices.Concat(a, b) {
@@ -246,10 +263,37 @@ func verdictOn(t *rapid.T, d *damage, offsets []int64, dir, intact, policy strin
 // An intact directory is healthy. After any damage to one file that a consumer can see, inspect
 // reports a problem, or names a limit that fits both the kind of damage and its offsets.
 func TestVisibleDamageIsReportedOrNamedAsALimit(t *testing.T) {
-	intact, damaged := filepath.Join(t.TempDir(), "a"), filepath.Join(t.TempDir(), "b")
 	verdicts := map[string]int{}
 	visible := counter.AtLeast(t, 300, "damaged files that change what a consumer sees")
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(t, damageProperty(t, verdicts, visible))
+	named := 0
+	for _, verdict := range slices.Sorted(maps.Keys(verdicts)) {
+		t.Log(verdicts[verdict], verdict)
+		if strings.HasPrefix(verdict, "only named") {
+			named += verdicts[verdict]
+		}
+	}
+	require.Less(t, 10*named, verdicts["reported by inspect"], "limits must stay the exception")
+}
+
+// In this case a segment loses a COMMIT, and no record with it.
+func TestACutMarkerIsNamedAsAGap(t *testing.T) {
+	for name, value := range map[string]string{"seed": "34827425540218", "checks": "1"} {
+		setting := flag.Lookup("rapid." + name).Value
+		before := setting.String()
+		require.NoError(t, setting.Set(value))
+		t.Cleanup(func() { require.NoError(t, setting.Set(before)) })
+	}
+	verdicts := map[string]int{}
+	rapid.Check(t, damageProperty(t, verdicts, &counter.Counter{}))
+	require.Contains(t, fmt.Sprint(verdicts), "as gaps")
+}
+
+// damageProperty damages ten files of a random log, one at a time, and counts the verdicts.
+func damageProperty(t *testing.T, verdicts map[string]int,
+	visible *counter.Counter) func(*rapid.T) {
+	intact, damaged := filepath.Join(t.TempDir(), "a"), filepath.Join(t.TempDir(), "b")
+	return func(t *rapid.T) {
 		h := drawLog(t)
 		files := h.files(rapid.Bool().Draw(t, "stale checkpoints"))
 		writeFiles(t, intact, files)
@@ -268,6 +312,7 @@ func TestVisibleDamageIsReportedOrNamedAsALimit(t *testing.T) {
 				verdicts["not visible"]++
 				continue
 			}
+			offsets = append(offsets, d.cutMarkers(files[d.file], slices.Min(offsets))...)
 			file := filepath.Join(damaged, d.file)
 			require.NoError(t, os.Remove(file))
 			if d.data != nil {
@@ -277,13 +322,5 @@ func TestVisibleDamageIsReportedOrNamedAsALimit(t *testing.T) {
 				filepath.Join(intact, "t-0"), policy[h.log.Config.Compact])]++
 			require.NoError(t, os.WriteFile(file, files[d.file], 0o600))
 		}
-	})
-	named := 0
-	for _, verdict := range slices.Sorted(maps.Keys(verdicts)) {
-		t.Log(verdicts[verdict], verdict)
-		if strings.HasPrefix(verdict, "only named") {
-			named += verdicts[verdict]
-		}
 	}
-	require.Less(t, 10*named, verdicts["reported by inspect"], "limits must stay the exception")
 }
