@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"flag"
 	"fmt"
 	"maps"
 	"os"
@@ -19,6 +18,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/internal/testutil/fixedseed"
 	counter "highwater/internal/testutil/tally"
 )
 
@@ -278,14 +278,8 @@ func TestVisibleDamageIsReportedOrNamedAsALimit(t *testing.T) {
 
 // In this case a segment loses a COMMIT, and no record with it.
 func TestACutMarkerIsNamedAsAGap(t *testing.T) {
-	for name, value := range map[string]string{"seed": "34827425540218", "checks": "1"} {
-		setting := flag.Lookup("rapid." + name).Value
-		before := setting.String()
-		require.NoError(t, setting.Set(value))
-		t.Cleanup(func() { require.NoError(t, setting.Set(before)) })
-	}
 	verdicts := map[string]int{}
-	rapid.Check(t, damageProperty(t, verdicts, &counter.Counter{}))
+	fixedseed.Replay(t, "34827425540218", damageProperty(t, verdicts, &counter.Counter{}))
 	require.Contains(t, fmt.Sprint(verdicts), "as gaps")
 }
 

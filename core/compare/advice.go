@@ -138,7 +138,7 @@ func (r *Report) blocker() (action Action, blocked bool) {
 func (r *Report) canRebuild(replica int) bool {
 	own, other := &r.Sides[replica], &r.Sides[1-replica]
 	if r.contested || !r.Complete() || own.Start < other.Start || own.End > other.End ||
-		own.Keyless > 0 {
+		own.Keyless > 0 || r.guessedDelete[replica] {
 		return false
 	}
 	return !slices.ContainsFunc(r.Found, func(d Divergence) bool {

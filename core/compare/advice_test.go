@@ -14,6 +14,7 @@ import (
 	"highwater/core/compare"
 	"highwater/core/inspect"
 	"highwater/internal/ops/clusteraudit"
+	"highwater/internal/testutil/fixedseed"
 	"highwater/internal/testutil/tally"
 )
 
@@ -244,9 +245,18 @@ func (c *cluster) inSync() bool {
 
 // Findings and steps are judged by the producers' own record of what they committed.
 func TestAdviceBlamesNoCorrectReplicaAndLosesNoLiveValue(t *testing.T) {
+	rapid.Check(t, adviceProperty(newCoverage(t)))
+}
+
+// In this case a lagging replica has the last copy of a value, and then a tombstone whose ABORT the
+// other replica has lost.
+func TestAnUndecidedDeleteForbidsARebuild(t *testing.T) {
+	fixedseed.Replay(t, "34827425536753", adviceProperty(nil))
+}
+
+func adviceProperty(seen coverage) func(*rapid.T) {
 	const historiesPerCase = 10
-	seen := newCoverage(t)
-	rapid.Check(t, func(t *rapid.T) {
+	return func(t *rapid.T) {
 		seed := rapid.SliceOfN(rapid.Byte(), 32, 32).Draw(t, "seed")
 		random := rand.New(rand.NewChaCha8([32]byte(seed)))
 		for i := range historiesPerCase {
@@ -267,7 +277,7 @@ func TestAdviceBlamesNoCorrectReplicaAndLosesNoLiveValue(t *testing.T) {
 				c.checkAudit(seen)
 			}
 		}
-	})
+	}
 }
 
 // described adds the history to a failure.

@@ -87,6 +87,10 @@ func (d *differing) one(side int, x *item) {
 			d.c.sides[side].Keyless++
 		}
 	}
+	own, other := d.c.sides[side], d.c.sides[1-side]
+	if x.null && x.transactional && x.offset >= own.Stable && own.End < other.End {
+		d.c.report.guessedDelete[side] = true
+	}
 	if !x.keyless || d.c.opt.Uncompacted {
 		d.note(side, x)
 	}
