@@ -189,7 +189,7 @@ func TestHealthyReplicasAreTheSame(t *testing.T) {
 	behind := tally.AtLeast(t, 31, "pairs with different log ends")
 	rapid.Check(t, func(t *rapid.T) {
 		p := newPartition(t)
-		for range rapid.IntRange(10, 120).Draw(t, "steps") {
+		for range rapid.IntRange(40, 120).Draw(t, "steps") {
 			p.step(t)
 		}
 		opt := compare.Options{Keys: rapid.SampledFrom([]int{0, 1, 2}).Draw(t, "keys held")}
