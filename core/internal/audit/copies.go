@@ -98,6 +98,7 @@ func (a *Audit) MirrorFetched(source int, target Place, l *log.Log, from, to int
 		same := Range{TP: target.TP, From: b.BaseOffset, To: b.LastOffset() + 1,
 			Epoch: b.LeaderEpoch}
 		r.add(copyRun{source: same, target: same})
+		a.copiedEpoch(source, target, b.LeaderEpoch)
 	}
 }
 

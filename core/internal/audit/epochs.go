@@ -34,6 +34,29 @@ func (a *Audit) WroteIn(cluster int, tp api.TP, epoch int32) {
 	}
 }
 
+// copiedEpoch notes that a mirror has appended records of an epoch. If both clusters have written
+// in one of that number, the target has truncated its own, and the number now means the source's.
+func (a *Audit) copiedEpoch(source int, target Place, epoch int32) {
+	n := int64(epoch)
+	owns := func(cluster int) bool {
+		for i := range a.histories {
+			if h := &a.histories[i]; h.cluster == cluster && h.tp == target.TP {
+				return h.ownEpochs.has(n)
+			}
+		}
+		return false
+	}
+	if !owns(target.Cluster) || !owns(source) {
+		return
+	}
+	h := a.history(target.Cluster, target.TP)
+	var kept offsetSet
+	for _, own := range h.ownEpochs {
+		kept = append(kept, offsetSet{{n, n + 1}}.gaps(own.from, own.to)...)
+	}
+	h.ownEpochs = kept
+}
+
 // epochID identifies an epoch of a cluster's log, which may have been copied from another cluster.
 func (a *Audit) epochID(cluster int, tp api.TP, epoch int32) epochID {
 	writer := 0

@@ -12,6 +12,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
+	"highwater/internal/testutil/fixedseed"
 	"highwater/internal/testutil/tally"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/incident"
@@ -45,7 +46,16 @@ func TestTheCardOfTwoClustersEqualsARecount(t *testing.T) {
 	for _, what := range slices.Sorted(maps.Keys(damageMinimums)) {
 		tallies[what] = tally.AtLeast(t, damageMinimums[what], "histories with "+what)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(t, recountProperty(texts, tallies))
+}
+
+// In this history both clusters write in epoch 1, and a reverse mirror replaces A's with B's.
+func TestRecordsOfAnEpochWithTheSameNumberAreNotReread(t *testing.T) {
+	fixedseed.Replay(t, "30990992581103", recountProperty(loadTexts(t), nil))
+}
+
+func recountProperty(texts *i18n.Texts, tallies map[string]*tally.Counter) func(*rapid.T) {
+	return func(t *rapid.T) {
 		draw := api.Rand(rapid.Uint64().Draw(t, "seed"))
 		pick := func(from ...string) string { return from[draw.Below(int64(len(from)))] }
 		h, seen := newHistory(t), map[string]bool{}
@@ -77,7 +87,7 @@ func TestTheCardOfTwoClustersEqualsARecount(t *testing.T) {
 		for what, counter := range tallies {
 			counter.If(seen[what])
 		}
-	})
+	}
 }
 
 // check compares the account and the card with the recount.
