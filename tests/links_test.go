@@ -229,6 +229,14 @@ func TestALinkIsTheMomentInKnownCases(t *testing.T) {
 	}
 }
 
+// Drawing a lesson gives colours to the keys that only another cluster holds.
+func TestALinkHasTheColoursOfALessonThatWasDrawn(t *testing.T) {
+	walk := session(t, app.Options{Start: "wrong-address"})
+	walk.Frame(forms[0].w, forms[0].h)
+	say(t, walk, "seek stop=connected", "wait 5s")
+	requireLinkShowsTheSame(t, walk, session(t, app.Options{}))
+}
+
 // requireLinkShowsTheSame opens the link of one session in a fresh one, and compares the two.
 func requireLinkShowsTheSame(rt require.TestingT, walk, fresh *app.Session) {
 	calm(rt, walk)

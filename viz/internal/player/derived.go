@@ -54,7 +54,7 @@ func (r *Run) Overview() *view.Overview {
 
 // nameAllKeys adds to the overview the keys that only some replicas held, if the screen has them.
 func (r *Run) nameAllKeys() {
-	if r.Lesson.Screen == "replicas" {
+	if r.Lesson.Screen == "replicas" || r.Lesson.Screen == "mirror" {
 		r.Copies()
 	}
 }
