@@ -57,6 +57,7 @@ type Op struct {
 	Px         float32 // size of the text
 	Fill, Edge RGBA
 	Text       string
+	Group      uint16 // index into Frame.Groups
 }
 
 // Box returns the op's box; of a text, that of its glyphs' ink.
@@ -122,6 +123,8 @@ type Frame struct {
 	// Transparent leaves the ground unpainted where the format allows it. Ground is then the colour
 	// that the picture expects behind it.
 	Transparent bool
+	// Groups are the things that the ops show; [0] is the frame itself.
+	Groups []Group
 
 	spare []Op // memory of sort
 }
@@ -132,6 +135,7 @@ func (f *Frame) Reset(w, h float32, ground RGBA) {
 	f.Transparent = false
 	f.Ops, f.Hits, f.Pts = f.Ops[:0], f.Hits[:0], f.Pts[:0]
 	f.Boxes = append(f.Boxes[:0], Box{0, 0, w, h})
+	f.Groups = append(f.Groups[:0], Group{Box: f.Boxes[0]})
 }
 
 // New makes an empty frame.

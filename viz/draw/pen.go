@@ -20,6 +20,7 @@ type Pen struct {
 	clip, in uint16
 	alpha    float32
 	flags    Flags
+	group    uint16
 }
 
 // On starts to write the frame.
@@ -88,6 +89,7 @@ func (p *Pen) arena(b Box) uint16 {
 func (p *Pen) add(o Op) {
 	o.Layer, o.Clip, o.In = p.layer, p.clip, p.in
 	o.Flags |= p.flags
+	o.Group = p.group
 	if p.alpha < 1 {
 		o.Fill, o.Edge = o.Fill.Fade(p.alpha), o.Edge.Fade(p.alpha)
 	}

@@ -4,7 +4,7 @@ package draw
 // fits in the small fits in the large. Layers and clips around it stay as they are.
 func (p *Pen) Scaled(at Pt, k float32, do func()) {
 	ops, hits, pts, boxes := len(p.Ops), len(p.Hits), len(p.Pts), len(p.Boxes)
-	clip := p.clip
+	clip, groups := p.clip, len(p.Groups)
 	if k != 1 { // a box of its own, so that no clip of before is taken for one of within
 		p.Boxes = append(p.Boxes, p.Boxes[clip].about(at, 1/k))
 		p.clip = uint16(len(p.Boxes) - 1)
@@ -23,6 +23,9 @@ func (p *Pen) Scaled(at Pt, k float32, do func()) {
 	}
 	for i := hits; i < len(p.Hits); i++ {
 		p.Hits[i].Box = p.Hits[i].Box.about(at, k)
+	}
+	for i := groups; i < len(p.Groups); i++ {
+		p.Groups[i].Box = p.Groups[i].Box.about(at, k)
 	}
 	for i := pts; i < len(p.Pts); i++ {
 		p.Pts[i] = Pt{at.X + (p.Pts[i].X-at.X)*k, at.Y + (p.Pts[i].Y-at.Y)*k}

@@ -7,24 +7,39 @@ import (
 	"highwater/viz/font"
 )
 
-// Blend writes the picture that is a share t of the way from one to another. An op that both have
-// moves; any other fades, and follows the object that it belongs to.
+// Blend writes the picture that is a share t of the way from one to another. A group that both
+// have moves; any other fades, and follows the group around it.
 func Blend(out, from, to *draw.Frame, t float32) {
 	out.Reset(to.W, to.H, to.Ground)
 	out.Title, out.Say, out.Transparent = to.Title, to.Say, to.Transparent
 	out.Hits = append(out.Hits, to.Hits...)
 	b := blend{out: out, from: sideOf(from), to: sideOf(to), t: t}
+	out.Groups = append(out.Groups[:0], to.Groups...)
+	for i, name := range b.to.names {
+		if twin, ok := b.from.groups[name]; ok {
+			out.Groups[i].Box = from.Groups[twin].Box.Lerp(to.Groups[i].Box, t)
+		}
+	}
 	partners := b.partners()
-	for i := range from.Ops {
-		if !slices.Contains(partners, i) {
+	paired := make([]bool, len(from.Ops))
+	for _, i := range partners {
+		if i >= 0 {
+			paired[i] = true
+		}
+	}
+	// What leaves is painted right after the op that it followed, so that it stays on its ground.
+	leaveAfter := func(i int) {
+		for i++; i < len(paired) && !paired[i]; i++ {
 			b.alone(&b.from, &b.to, i, t)
 		}
 	}
+	leaveAfter(-1)
 	for j, i := range partners {
 		if i < 0 {
 			b.alone(&b.to, &b.from, j, 1-t)
 		} else {
 			b.both(&from.Ops[i], &to.Ops[j])
+			leaveAfter(i)
 		}
 	}
 	draw.On(out).Done()
@@ -36,77 +51,79 @@ type blend struct {
 	t        float32
 }
 
-// side is a picture with the object of each op: the smallest click target around it, or nil.
+// side is a picture, with a name for each group that no other group of it has.
 type side struct {
 	*draw.Frame
-	owners []*draw.Hit
+	names  []groupName
+	groups map[groupName]int
+}
+
+// groupName tells apart the groups that have one path, such as those of two runs.
+type groupName struct {
+	path   string
+	role   draw.Role
+	repeat int
 }
 
 func sideOf(f *draw.Frame) side {
-	const slack = 3 // an outline may stand out of its object
-	s := side{f, make([]*draw.Hit, len(f.Ops))}
-	for i := range f.Ops {
-		box := f.Ops[i].Box()
-		for k := range f.Hits {
-			h, best := &f.Hits[k], s.owners[i]
-			if h.Line != "" && h.Box.Holds(box, slack) &&
-				(best == nil || h.Box.W*h.Box.H < best.Box.W*best.Box.H) {
-				s.owners[i] = h
-			}
+	s := side{Frame: f, groups: map[groupName]int{}}
+	for i, g := range f.Groups {
+		name := groupName{path: f.Path(i), role: g.Role}
+		for s.groups[name] > 0 {
+			name.repeat++
 		}
+		s.names = append(s.names, name)
+		s.groups[name] = i
 	}
 	return s
 }
 
-func (s *side) owner(i int) string {
-	if s.owners[i] == nil {
-		return ""
+// boxes returns where the group of an op stands in its own picture and in the other. One that the
+// other lacks goes with the group around it.
+func (s *side) boxes(op *draw.Op, other *side) (here, there draw.Box) {
+	for group := op.Group; group > 0; group = s.Groups[group].Parent {
+		if twin, ok := other.groups[s.names[group]]; ok {
+			return s.Groups[group].Box, other.Groups[twin].Box
+		}
 	}
-	return s.owners[i].Line
+	return draw.Box{}, draw.Box{}
 }
 
-// partners returns, for each op of the later picture, its op in the earlier one or -1. Ops that
-// have not changed find each other first.
-func (b *blend) partners() []int {
-	partners, taken := make([]int, len(b.to.Ops)), make([]bool, len(b.from.Ops))
-	for j := range partners {
-		partners[j] = -1
+// opName is equal for two ops that are the same stroke of one thing.
+type opName struct {
+	group  groupName
+	kind   draw.Kind
+	layer  draw.Layer
+	face   font.Face
+	points int32
+	text   string
+	place  draw.Box // only in a group that stays where it is
+}
+
+func (s *side) nameOf(op *draw.Op, other *side) opName {
+	name := opName{group: s.names[op.Group], kind: op.Kind, layer: op.Layer, face: op.Face,
+		points: op.N, text: op.Text}
+	if here, there := s.boxes(op, other); here == there {
+		name.place = draw.B(op.X, op.Y, op.W, op.H)
 	}
-	for _, reach := range []float32{1, b.to.W + b.to.H} {
-		for j := range partners {
-			if partners[j] >= 0 {
-				continue
-			}
-			nearest := reach
-			for i := range taken {
-				if taken[i] || !b.alike(i, j) {
-					continue
-				}
-				if d := distance(&b.from.Ops[i], &b.to.Ops[j]); d < nearest {
-					partners[j], nearest = i, d
-				}
-			}
-			if partners[j] >= 0 {
-				taken[partners[j]] = true
-			}
+	return name
+}
+
+// partners returns, for each op of the later picture, its op in the earlier one or -1.
+func (b *blend) partners() []int {
+	waiting := map[opName][]int{}
+	for i := range b.from.Ops {
+		name := b.from.nameOf(&b.from.Ops[i], &b.to)
+		waiting[name] = append(waiting[name], i)
+	}
+	partners := slices.Repeat([]int{-1}, len(b.to.Ops))
+	for j := range partners {
+		if name := b.to.nameOf(&b.to.Ops[j], &b.from); len(waiting[name]) > 0 {
+			partners[j] = waiting[name][0]
+			waiting[name] = waiting[name][1:]
 		}
 	}
 	return partners
-}
-
-// alike reports whether two ops can be the same thing. Outside any object, only their look tells.
-func (b *blend) alike(i, j int) bool {
-	x, y := &b.from.Ops[i], &b.to.Ops[j]
-	if x.Kind != y.Kind || x.Layer != y.Layer || x.N != y.N || x.Text != y.Text ||
-		x.Face != y.Face || b.from.owner(i) != b.to.owner(j) {
-		return false
-	}
-	return b.to.owners[j] != nil || x.Fill == y.Fill && x.Edge == y.Edge
-}
-
-func distance(x, y *draw.Op) float32 {
-	abs := func(v float32) float32 { return max(v, -v) }
-	return abs(x.X-y.X) + abs(x.Y-y.Y) + (abs(x.W-y.W)+abs(x.H-y.H))/2
 }
 
 func (b *blend) both(x, y *draw.Op) {
@@ -148,13 +165,10 @@ func (b *blend) alone(own, other *side, i int, away float32) {
 	if opacity <= 0 {
 		return
 	}
-	op, shift := own.Ops[i], draw.Pt{}
-	if k := slices.IndexFunc(other.Hits, func(h draw.Hit) bool {
-		return h.Line != "" && h.Line == own.owner(i)
-	}); k >= 0 {
-		here, there := own.owners[i].Box.Mid(), other.Hits[k].Box.Mid()
-		shift = draw.P((there.X-here.X)*away, (there.Y-here.Y)*away)
-	}
+	op := own.Ops[i]
+	here, there := own.boxes(&op, other)
+	shift := draw.P(draw.Lerp(0, there.X-here.X, away), draw.Lerp(0, there.Y-here.Y, away))
+	op.Group = uint16(b.to.groups[own.names[op.Group]])
 	op.X, op.Y = op.X+shift.X, op.Y+shift.Y
 	op.Fill, op.Edge = op.Fill.Fade(opacity), op.Edge.Fade(opacity)
 	op.From = int32(len(b.out.Pts))

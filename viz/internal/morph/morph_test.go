@@ -14,7 +14,7 @@ var (
 	words       = draw.Words{Px: 13, Colour: blue}
 )
 
-// record is a cell of a picture: its name as a click target, its place and its label.
+// record is a cell of a picture: its id, its place and its label.
 type record struct {
 	name  string
 	x     float32
@@ -25,9 +25,10 @@ func picture(records ...record) *draw.Frame {
 	pen := draw.On(draw.New(400, 100, white))
 	for _, r := range records {
 		b := draw.B(r.x, 10, 60, 30)
-		pen.Rect(b, draw.Fill(blue))
-		pen.TextIn(b, r.label, words)
-		pen.Hit(draw.Hit{Box: b, Line: "select " + r.name})
+		pen.Group(draw.Group{ID: r.name, Role: draw.RoleRecord, Box: b}, func() {
+			pen.Rect(b, draw.Fill(blue))
+			pen.TextIn(b, r.label, words)
+		})
 	}
 	return pen.Frame
 }
@@ -61,5 +62,14 @@ func TestAChangedLabelFadesOnItsMovingObject(t *testing.T) {
 				assert.Equal(t, blue.Fade(0.5), op.Fill)
 			}
 		}
+	}
+}
+
+func TestALookAlikeWithAnotherIDDoesNotMove(t *testing.T) {
+	ops := blended(picture(record{"0", 0, "a"}), picture(record{"1", 100, "a"}), 0.25)
+	require.Len(t, ops, 2)
+	for _, op := range ops {
+		assert.Zero(t, op.X)
+		assert.Equal(t, blue.Fade(0.5), op.Fill)
 	}
 }

@@ -1,0 +1,53 @@
+package draw
+
+import "math"
+
+// Role is the kind of thing that a group of ops shows.
+type Role uint8
+
+// The roles. The first six are the parts from which every screen is drawn.
+const (
+	RoleClient Role = iota + 1
+	RoleBroker
+	RoleLog
+	RoleRecord
+	RoleMarker
+	RoleBar
+	RoleMessage // a request, a response or an attempt
+	RoleOutcome
+	RoleControl
+	RoleNote // any other words
+)
+
+// Group is one thing in a picture. Groups nest, as a broker holds a log and a log its records.
+type Group struct {
+	// ID is the same in every frame that shows the thing. It need only differ from its siblings'.
+	ID   string
+	Role Role
+	// Say tells the thing in words, without a full stop. A note without one says its own labels.
+	Say string
+	// Box is its place.
+	Box Box
+	// Parent is an index into Frame.Groups, which the pen sets.
+	Parent uint16
+}
+
+// Group makes all that do writes one thing, inside the group that is open.
+func (p *Pen) Group(g Group, do func()) {
+	g.Parent = p.group
+	if len(p.Groups) <= math.MaxUint16 {
+		p.group = uint16(len(p.Groups))
+		p.Groups = append(p.Groups, g)
+	}
+	do()
+	p.group = g.Parent
+}
+
+// Path joins the ID of a group to those of the groups around it, as in b1/orders-0/7.
+func (f *Frame) Path(group int) string {
+	g := &f.Groups[group]
+	if g.Parent == 0 {
+		return g.ID
+	}
+	return f.Path(int(g.Parent)) + "/" + g.ID
+}
