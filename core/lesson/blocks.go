@@ -71,7 +71,8 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 		word, _, _ := strings.Cut(text, " ")
 		verb, known := line.Find(word)
 		// Older files may start a line of prose with one of these words.
-		if slices.Contains([]string{"feedback", "remedy", "outcome", "section", "incident"}, word) {
+		later := []string{"feedback", "remedy", "outcome", "section", "incident", "scene"}
+		if slices.Contains(later, word) {
 			known = strings.Contains(text, "=")
 		}
 		if known && verb.Group != line.OnSession || word == "#" {

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"highwater/core/why"
+	"highwater/internal/base/subject"
 	"highwater/internal/model/quantity"
 )
 
@@ -36,6 +37,7 @@ type Lesson struct {
 
 	declaresParts bool
 	declaresClock bool
+	sceneScreens  []string
 	// Claim is what the lesson shows, in one or two sentences.
 	Claim    Say
 	Variants []Variant
@@ -125,6 +127,9 @@ type Stop struct {
 	Outcome, Slider string
 	// Forecast is the cleanup.policy with which the stop takes the reader's topic, if it does.
 	Forecast string
+	// Scene is the one that the stop belongs to, and Claim what that scene shows, if it says so.
+	Scene subject.Scene
+	Claim Say
 
 	outcome outcome
 	tone    string // of the outcome, as conditions name it

@@ -93,6 +93,7 @@ func (r *runner) playBlocks() error {
 	}
 	r.reportRefusal()
 	r.checkSubjectClients()
+	r.resolveCasts()
 	r.warnOfUnmatchedSubjects()
 	if len(found.list) == 0 {
 		found.add(l.Blocks[len(l.Blocks)-1].At, r.judgeAnswers(r.player.World(), r.player.Len(),

@@ -29,25 +29,45 @@ type outcomeCase struct {
 	conditions []taskCondition // bound at a stop
 	tone       subject.Tone
 	text, note Say
+	owner      string
 }
 
 // OutcomeAt returns the stop's outcome in w, the world after a step of a timeline: the last case
-// whose conditions hold there, with its facts. It is zero if there is none.
+// whose conditions hold there, with its facts. It is zero if there is none. Of several owners, the
+// first one counts.
 func (s *Stop) OutcomeAt(w *world.World, tl *trace.Timeline, step int,
 	lang string) subject.Outcome {
-	history := timelinePrefix{tl, step}
-	for _, c := range slices.Backward(s.outcome.cases) {
-		if !allHold(c.conditions, w, history, s.outcome.since) {
+	if all := s.OutcomesAt(w, tl, step, lang); len(all) > 0 && all[0].Text != "" {
+		return all[0]
+	}
+	return subject.Outcome{}
+}
+
+// OutcomesAt is OutcomeAt for each owner. One for which no case holds has no text.
+func (s *Stop) OutcomesAt(w *world.World, tl *trace.Timeline, step int,
+	lang string) (all []subject.Outcome) {
+	for _, c := range s.outcome.cases {
+		if !slices.ContainsFunc(all, func(o subject.Outcome) bool { return o.Owner == c.owner }) {
+			all = append(all, s.outcome.of(c.owner, w, timelinePrefix{tl, step}, lang))
+		}
+	}
+	return all
+}
+
+func (o *outcome) of(owner string, w *world.World, history timelinePrefix,
+	lang string) subject.Outcome {
+	for _, c := range slices.Backward(o.cases) {
+		if c.owner != owner || !allHold(c.conditions, w, history, o.since) {
 			continue
 		}
 		text, textErr := facts(w, history, c.text.In(lang), lang)
 		note, noteErr := facts(w, history, c.note.In(lang), lang)
 		// A text fails if the learner has removed what one of its facts is about.
 		if textErr == nil && noteErr == nil {
-			return subject.Outcome{Text: text, Note: note, Tone: c.tone}
+			return subject.Outcome{Text: text, Note: note, Tone: c.tone, Owner: owner}
 		}
 	}
-	return subject.Outcome{}
+	return subject.Outcome{Owner: owner}
 }
 
 // checkOutcomes requires that every outcome= names an outcome above it, and that every outcome
@@ -100,23 +120,26 @@ func (l *Lesson) checkStopOutcome(ln line.Line, declared []string) error {
 	if slider == "" {
 		return nil
 	}
-	return l.checkSlider(slider, name != "")
+	err := l.checkValues("slider", slider)
+	if err == nil && name == "" {
+		return errors.New("slider= needs outcome=, which colours its track")
+	}
+	return err
 }
 
 // sliderValuesMax bounds the runs that a slider's track needs.
 const sliderValuesMax = 16
 
-func (l *Lesson) checkSlider(name string, hasOutcome bool) error {
+// checkValues requires that the reader can step through the parameter that an argument names.
+func (l *Lesson) checkValues(argument, name string) error {
 	p := l.param(name)
 	switch {
 	case p == nil:
-		return fmt.Errorf("slider=: the lesson has no param %.40q", name)
+		return fmt.Errorf("%s=: the lesson has no param %.40q", argument, name)
 	case len(p.Values) < 2 || len(p.Values) > sliderValuesMax:
-		return fmt.Errorf("slider=: param %s needs 2 to %d values=", name, sliderValuesMax)
+		return fmt.Errorf("%s=: param %s needs 2 to %d values=", argument, name, sliderValuesMax)
 	case !slices.Contains(p.Values, p.Default):
-		return fmt.Errorf("slider=: the values= of param %s must include its default", name)
-	case !hasOutcome:
-		return errors.New("slider= needs outcome=, which colours its track")
+		return fmt.Errorf("%s=: the values= of param %s must include its default", argument, name)
 	}
 	return nil
 }
@@ -136,7 +159,7 @@ func (r *runner) declareOutcome(b *Block, ln line.Line) error {
 		o = outcome{name: name, since: r.player.Len()}
 	}
 	o.cases = append(o.cases, outcomeCase{given: given.Vals, text: text, note: note,
-		tone: subject.Tone(ln.Value("tone"))})
+		tone: subject.Tone(ln.Value("tone")), owner: ln.Value("owner")})
 	r.outcomes[name] = o
 	return cmp.Or(textErr, noteErr)
 }
@@ -151,12 +174,15 @@ func (r *runner) bindOutcome(s *Stop, ln line.Line, w *world.World) error {
 	s.outcome.cases = slices.Clone(s.outcome.cases)
 	history := timelinePrefix{r.player.Timeline(), s.Step}
 	for i := range s.outcome.cases {
-		if err := s.outcome.cases[i].bind(w, history); err != nil {
+		c := &s.outcome.cases[i]
+		c.owner = cmp.Or(c.owner, s.Picture.Owner)
+		if err := cmp.Or(c.bind(w, history), r.checkOwner(c.owner, w)); err != nil {
 			return fmt.Errorf("outcome %s: %w", s.Outcome, err)
 		}
 	}
 	for _, c := range slices.Backward(s.outcome.cases) {
-		if allHold(c.conditions, w, history, s.outcome.since) {
+		counts := c.owner == s.outcome.cases[0].owner
+		if counts && allHold(c.conditions, w, history, s.outcome.since) {
 			s.tone = cmp.Or(string(c.tone), plainTone)
 			break
 		}

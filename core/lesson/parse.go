@@ -208,6 +208,8 @@ func (l *Lesson) take(b *Block, i int) error {
 	switch {
 	case err != nil:
 		return err
+	case ln.Verb == "scene" && len(b.Says) == 0: // its claim is optional
+		return nil
 	case v.Group == line.OnStory && !isTiming(ln):
 		return l.takeStory(b, ln)
 	}

@@ -33,11 +33,17 @@ func PictureParts() []string {
 // MissingParts returns a warning for each of the named parts that the lesson's screen lacks.
 func (l *Lesson) MissingParts(names []string) (warnings []error) {
 	for _, name := range names {
-		if slices.Contains(PictureParts(), name) && !slices.Contains(partsOf(l.Screen), name) {
+		if slices.Contains(PictureParts(), name) && !l.hasPart(name) {
 			warnings = append(warnings,
 				fmt.Errorf("the %s screen has no part %.40q, so naming it does nothing",
 					l.Screen, name))
 		}
 	}
 	return warnings
+}
+
+// hasPart reports whether the lesson's screen has a part, or that of one of its scenes.
+func (l *Lesson) hasPart(name string) bool {
+	return slices.ContainsFunc(append([]string{l.Screen}, l.sceneScreens...),
+		func(screen string) bool { return slices.Contains(partsOf(screen), name) })
 }

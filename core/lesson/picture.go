@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"highwater/core/line"
-	"highwater/core/world"
 	"highwater/internal/base/subject"
 )
 
@@ -25,7 +24,7 @@ type Picture struct {
 	Subject *subject.Subject
 	// Time is the items of the latest time= up to this stop: the intervals of its time strip.
 	Time []string
-	// Owner is the consumer in whose card the outcome stands, or empty.
+	// Owner is the client, broker or topic inside which the outcome stands, or empty.
 	Owner string
 }
 
@@ -114,14 +113,6 @@ func (l *Lesson) checkPicture(b *Block) error {
 		return errors.New("a note needs an object to point at: add note= or focus= to the stop")
 	case !hasNote && ln.Value("note") != "":
 		return errors.New("note= needs its text in a note ru: or note en: line")
-	}
-	return nil
-}
-
-// checkOwner requires that the owner of a stop's outcome is a consumer.
-func checkOwner(name string, w *world.World) error {
-	if name != "" && w.Consumer(name) == nil {
-		return fmt.Errorf("owner=: this stop has no consumer %.40q", name)
 	}
 	return nil
 }

@@ -67,6 +67,7 @@ type runner struct {
 	subjectClients []subjectClient
 	unmatched      []subjectItem
 	time           []string // the latest time= declared
+	scenes         []markedScene
 }
 
 // Play plays the lesson under a variant with the reader's own values for some parameters.
@@ -122,16 +123,7 @@ func (r *runner) block(b *Block) ([]string, error) {
 		return nil, nil
 	}
 	if v.Group == line.OnWorld {
-		_, brief := ln.Get("brief")
-		if ln.Verb == "consume" {
-			r.warnIfEarly(b)
-		}
-		before := r.player.Len()
-		out, err := r.command(ln, text, brief)
-		if err == nil {
-			r.noteCommand(b, ln, r.player.Last(before))
-		}
-		return out, err
+		return r.act(b, ln, text)
 	}
 	switch ln.Verb {
 	case "say", "ask", "sandbox":
@@ -139,6 +131,8 @@ func (r *runner) block(b *Block) ([]string, error) {
 			return nil, err
 		}
 		return nil, r.task(b, ln)
+	case "scene":
+		return nil, r.beginScene(b, ln)
 	case "task":
 		return nil, r.task(b, ln)
 	case "feedback":
@@ -166,6 +160,20 @@ func (r *runner) block(b *Block) ([]string, error) {
 	default:
 		return nil, nil
 	}
+}
+
+// act plays a block that changes the cluster.
+func (r *runner) act(b *Block, ln line.Line, text string) ([]string, error) {
+	_, brief := ln.Get("brief")
+	if ln.Verb == "consume" {
+		r.warnIfEarly(b)
+	}
+	before := r.player.Len()
+	out, err := r.command(ln, text, brief)
+	if err == nil {
+		r.noteCommand(b, ln, r.player.Last(before))
+	}
+	return out, err
 }
 
 func (r *runner) show(ln line.Line) ([]string, error) {

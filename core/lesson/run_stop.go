@@ -29,7 +29,7 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	picture, invalid := parsePicture(ln)
 	if shown {
 		invalid = cmp.Or(invalid, r.followSubject(b, ln), r.followTime(picture.Time, w),
-			checkOwner(picture.Owner, w))
+			r.checkOwner(picture.Owner, w))
 	}
 	picture.Subject, picture.Time = r.subject, r.time
 	s := Stop{ID: ln.Value("at"), Step: step, Focus: ln.Value("focus"), Picture: picture,
@@ -38,7 +38,7 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	_, s.Advice = ln.Get("advice")
 	cure, cured := r.cure(ln)
 	if shown || cured {
-		invalid = cmp.Or(invalid, r.bindOutcome(&s, ln, w))
+		invalid = cmp.Or(invalid, r.bindOutcome(&s, ln, w), r.joinScene(&s))
 	}
 	if s.Cure = cure; shown {
 		r.Stops = append(r.Stops, s) // conditions can now test its outcome

@@ -32,7 +32,7 @@ func (r *Run) TrySliders() (warnings []*Error) {
 						"the slider's %s=%s cannot be played: %s", own.Name, value, first)})
 				}
 			}
-			if other != nil && other.toneAt(stop.ID) == noOutcome {
+			if other != nil && stop.Outcome != "" && other.toneAt(stop.ID) == noOutcome {
 				warnings = append(warnings, &Error{l.Name, at, fmt.Errorf(
 					"the slider's %s=%s has no outcome here: no case of outcome %s holds",
 					own.Name, value, stop.Outcome)})

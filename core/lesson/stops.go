@@ -40,6 +40,7 @@ func (l *Lesson) checkStops(found *problems) {
 	}
 	l.checkTasks(found)
 	l.checkOutcomes(found)
+	l.checkScenes(found)
 }
 
 func (l *Lesson) checkStop(b *Block, seen map[string]bool) error {

@@ -14,7 +14,7 @@ func storyVerbs() []Verb {
 			{Name: "show", Kind: IsList}, {Name: "hide", Kind: IsList},
 			{Name: "keep", Kind: IsText}, {Name: "note", Kind: IsText},
 			{Name: "subject", Kind: IsList}, {Name: "outcome", Kind: IsName},
-			{Name: "owner", Kind: IsName}, {Name: "time", Kind: IsList}}, more...)
+			{Name: "owner", Kind: IsText}, {Name: "time", Kind: IsList}}, more...)
 	}
 	return []Verb{
 		{Name: "lesson", Group: OnStory,
@@ -23,14 +23,13 @@ func storyVerbs() []Verb {
 				"scenario. version= is accepted and ignored.",
 			Args: []Spec{optional(at(must("lesson", IsName))), {Name: "id", Kind: IsName},
 				{Name: "part", Kind: IsName},
-				choice("screen", "stage", "calendar", "checklist", "index", "producer",
-					"replicas", "mirror", "settings", "start", "cluster"),
+				screenSpec(),
 				{Name: "find", Kind: IsName}, {Name: "study", Kind: IsName},
 				choice("differs", "apache-kafka", "redpanda", "kip-1279"),
 				choice("clock", "running"), {Name: "version", Kind: IsText}}},
 		{Name: "claim", Group: OnStory,
 			Help: "States the lesson's takeaway in one or two sentences."},
-		paramVerb(),
+		paramVerb(), sceneVerb(),
 		{Name: "variant", Group: OnStory,
 			Help: "Declares a named set of parameter values, or switches to it. challenge " +
 				"lists it among the challenges of a live scenario; unlisted keeps it for figures " +
@@ -56,7 +55,8 @@ func storyVerbs() []Verb {
 			Help: "Adds a case to the outcome NAME, which a stop draws with outcome=NAME. The " +
 				"last case whose given= conditions hold is shown.",
 			Args: []Spec{place("name", IsName), {Name: "given", Kind: IsList},
-				choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList}}},
+				choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList},
+				{Name: "owner", Kind: IsText}}},
 		{Name: "clock", Group: OnStory,
 			Help: "Lets time pass as the running clock does: in a few steps, however much happens.",
 			Args: []Spec{place("time", IsSpan)}},

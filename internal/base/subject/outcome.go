@@ -16,4 +16,6 @@ type Outcome struct {
 	// Text is the large line. Note is the small one above it, and may be empty.
 	Text, Note string
 	Tone       Tone
+	// Owner is the client, broker or topic inside which it stands, or empty.
+	Owner string
 }
