@@ -33,12 +33,8 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 	}
 	r := s.run()
 	parts := s.figure.Parts(r, s.playhead.Beat)
-	hasNotes := !s.questionOpen() && !slices.Contains(parts.Hidden, "notes")
-	if i := s.playhead.RestingStop(s.Idle()); i >= 0 && hasNotes {
-		if p := r.Stops[i].Picture; p.Note.In(string(s.lang)) != "" {
-			list = append(list, view.Callout{Objects: s.objectsNamed(p.NoteAt),
-				Forms: wrappings(p.Note.In(string(s.lang)))})
-		}
+	if !s.questionOpen() {
+		list = s.note(s.playhead.RestingStop(s.Idle()))
 	}
 	// A countdown appears once the step that starts it is complete.
 	at, now := r.State(in.Told()), in.Clock()
@@ -53,6 +49,19 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 		}
 	}
 	return append(list, s.transitionCallouts(in)...)
+}
+
+// note returns that of a stop, if it has one. The stop may be -1.
+func (s *Session) note(stop int) []view.Callout {
+	r := s.run()
+	if stop < 0 || slices.Contains(s.figure.Parts(r, s.playhead.Beat).Hidden, "notes") {
+		return nil
+	}
+	p := &r.Stops[stop].Picture
+	if text := p.Note.In(string(s.lang)); text != "" {
+		return []view.Callout{{Objects: s.objectsNamed(p.NoteAt), Forms: wrappings(text)}}
+	}
+	return nil
 }
 
 // drawnDeadlines picks the earliest deadline of each kind that is asked for, those after a fault

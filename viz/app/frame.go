@@ -3,7 +3,6 @@ package app
 import (
 	"slices"
 
-	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
@@ -18,6 +17,7 @@ type output struct {
 	built  bool // the front frame is up to date
 	handle *Handle
 	stage  staging
+	scenes map[sceneKey]*view.Scene
 
 	status  Status
 	fresh   bool // status is up to date
@@ -79,7 +79,9 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 		in.Beside = s.input(other, beat, w, h)
 		in.Name, in.Beside.Name = s.sideNames()
 		in.Cue.Owner, in.Beside.Cue.Owner = "", "" // their outcomes stand side by side
+		in.Outcomes, in.Beside.Outcomes = nil, nil
 	}
+	s.addScene(in)
 	return in
 }
 
@@ -93,12 +95,13 @@ func (s *Session) ReplaceCaption(text string) {
 // input is a run's moment as the scene needs it.
 func (s *Session) input(r *player.Run, beat, w, h float32) *view.Input {
 	n, phase := r.Plan.At(beat)
-	if phase < 1 && s.display.reduced() && screenOf(r).jumps() {
+	drawnBy := screens[r.ScreenAt(r.StopAhead(beat))]
+	if phase < 1 && s.display.reduced() && drawnBy.jumps() {
 		n, phase = n-1+int(phase+0.5), 1 // without motion there are only states
 	}
 	in := &view.Input{W: w, H: h, Theme: s.display.colours(), Texts: s.texts, Lang: s.lang,
 		Chrome: s.chrome, Figure: s.figure.Layout == "figure", Cache: r.Records(),
-		Phase: phase, Reduced: s.display.reduced(), Screen: screenOf(r), View: s.view,
+		Phase: phase, Reduced: s.display.reduced(), Screen: drawnBy, View: s.view,
 		Select: s.selection()}
 	in.Texts = s.texts.WithBrokers(r.ShownBrokers())
 	if in.Bare = s.figure.IsBare(); in.Bare {
@@ -113,18 +116,27 @@ func (s *Session) input(r *player.Run, beat, w, h float32) *view.Input {
 		}
 	}
 	in.Before, in.After = before.World, after.World
-	in.Outcome = r.OutcomeAt(beat, s.lang)
-	if phase < 1 && in.Current() == in.After && r.OutcomeAt(in.Beat.End(), s.lang) != in.Outcome {
-		in.Outcome = subject.Outcome{} // the old one is no longer true, and the new one is not yet
-	}
-	if r.OnClusterScreen() {
+	if _, isCluster := drawnBy.(clusterScreen); isCluster {
 		s.clusterInput(in, before, after, beat)
-		return in
+	} else {
+		in.Overview = r.Overview()
+		drawnBy.moment(in, before, after)
+		in.Cue = s.cue(r, beat)
 	}
-	in.Overview = r.Overview()
-	screenOf(r).moment(in, before, after)
-	in.Cue = s.cue(r, beat)
+	s.addOutcomes(in, r, beat)
 	return in
+}
+
+func (s *Session) addOutcomes(in *view.Input, r *player.Run, beat float32) {
+	outcomes := r.OutcomesAt(beat, s.lang)
+	if in.Phase < 1 && in.Current() == in.After &&
+		!slices.Equal(r.OutcomesAt(in.Beat.End(), s.lang), outcomes) {
+		return // the old one is no longer true, and the new one is not yet
+	}
+	in.Outcome = r.OutcomeAt(beat, s.lang)
+	if !slices.Contains(in.Cue.Parts.Hidden, "outcome") {
+		in.Outcomes = outcomes
+	}
 }
 
 // track is the timeline: its lanes are made once for a run and language.

@@ -2,8 +2,6 @@ package app
 
 import (
 	"highwater/core/lesson"
-	"highwater/internal/base/subject"
-	"highwater/internal/ui/picturetext"
 	"highwater/viz/draw"
 	"highwater/viz/scene"
 	"highwater/viz/view"
@@ -31,9 +29,9 @@ func (s *Session) Status() Status {
 	return st
 }
 
-// description puts the picture into words. One with a subject is read from its own labels.
+// description puts the picture into words. That of a lesson joins the sentences of its groups.
 func (s *Session) description(st *Status) (text string) {
-	const width, height = 1000, 460 // room for the labels in full
+	const width, height = 1000, 640 // room for the labels in full
 	if s.shownTopic() != nil {
 		return plain(st.Form.Text())
 	}
@@ -45,10 +43,11 @@ func (s *Session) description(st *Status) (text string) {
 		return text + s.describer().describe(s.playhead.World())
 	}
 	in.Chrome, in.Bare, in.Panel, in.View = Canvas, false, &view.Panel{}, view.View{Zoom: 1}
-	in.Outcome, in.Cue.Owner = subject.Outcome{}, ""
+	s.addScene(in)
+	in.Strip = s.strip(in)
 	var f draw.Frame
 	scene.Build(&f, in)
-	return text + picturetext.Read(&f, s.say("describe.gone"))
+	return text + describeGroups(&f)
 }
 
 func (s *Session) reportDisplay(st *Status) {

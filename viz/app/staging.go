@@ -13,9 +13,6 @@ import (
 
 // staging keeps what all frames of one transition share. Anything but the passing of time drops it.
 type staging struct {
-	placement view.Placement
-	placedFor stagedMoment
-
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
 }
@@ -26,7 +23,7 @@ type stagedMoment struct {
 	size draw.Pt
 }
 
-func (st *staging) forget() { st.placedFor, st.endsFor = stagedMoment{}, stagedMoment{} }
+func (st *staging) forget() { st.endsFor = stagedMoment{} }
 
 // build draws a moment of the run on screen, and returns what it was drawn from.
 func (s *Session) build(f *draw.Frame, beat float32, size draw.Pt) *view.Input {
@@ -36,7 +33,6 @@ func (s *Session) build(f *draw.Frame, beat float32, size draw.Pt) *view.Input {
 	if in.Chrome == Plate {
 		in.Room.LegendRows = s.legendRows(size.X, size.Y)
 	}
-	s.settle(in, size)
 	scene.Build(f, in)
 	return in
 }
@@ -46,24 +42,6 @@ func (s *Session) buildAtRest(f *draw.Frame, stop float32, size draw.Pt) *view.I
 	defer func(moving player.Playhead) { s.playhead = moving }(s.playhead)
 	s.playhead.Rest(stop)
 	return s.build(f, s.playhead.Beat, size)
-}
-
-// settle gives a moment between stops the place of the picture at the stop ahead. After the last
-// one, the picture stays where it was there.
-func (s *Session) settle(in *view.Input, size draw.Pt) {
-	r, st := s.run(), &s.output.stage
-	if r.Live() || len(r.Stops) == 0 {
-		return
-	}
-	stop := s.playhead.Clamp(r.StopBeat(min(r.StopAhead(s.playhead.Beat), len(r.Stops)-1)))
-	if max(stop-s.playhead.Beat, s.playhead.Beat-stop) <= player.Reached {
-		return
-	}
-	if key := (stagedMoment{r.Home(), stop, size}); st.placedFor != key {
-		st.placement = s.buildAtRest(new(draw.Frame), stop, size).Room.Placement
-		st.placedFor = key
-	}
-	in.Room.Placement, in.Room.Settled = st.placement, true
 }
 
 // restage draws the way from the picture of one moment to that of the next.

@@ -63,7 +63,8 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 		return
 	}
 	// While the slider is deferred, the other runs can wait, but the lanes need their room.
-	ready := !s.sliderDeferred && (s.figure.IsBare() || s.playhead.StopNow() == stop)
+	ready := !s.sliderDeferred && (s.figure.IsBare() || s.playhead.StopNow() == stop ||
+		r.SceneAt(stop).Control != "")
 	tick := func(value string) timestrip.Tick {
 		t := timestrip.Tick{Label: s.valueLabel(p, value),
 			Value: int64(slices.Index(p.Values, value))}

@@ -102,8 +102,8 @@ func (s *scene) drawOwner(owner api.NodeID) {
 	s.in.Room.Outcome = box
 	for _, r := range s.readers(s.in.Step.N) {
 		if r.Client == owner {
-			s.in.Room.Outcome = s.card(r, cardCell, cells).DrawOwner(s.Kit, box,
-				s.in.Outcome.Text != "")
+			room := s.card(r, cardCell, cells).DrawOwner(s.Kit, box, s.in.Outcome.Text != "")
+			s.in.DrawOutcome(s.Kit, room, s.in.Cue.Owner)
 		}
 	}
 }

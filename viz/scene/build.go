@@ -76,52 +76,40 @@ func onStage(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	defer setTheme(in, k.T)
 	k.T = &legible
 	setTheme(in, k.T)
-	zoom := magnification(in, area)
+	zoom, area := magnification(in, area)
 	k.Scaled(draw.P(area.X, area.Y), zoom, func() {
 		picture(k, in, draw.B(area.X, area.Y, area.W/zoom, area.H/zoom), f)
 	})
 }
 
-// magnification fills a large stage with the picture.
-func magnification(in *view.Input, area draw.Box) float32 {
-	const most, steps = 1.75, 8
+// The size of the stage that a picture is designed for, and the largest that it fills. The full
+// picture has more parts.
+var (
+	stageUsual, stageMost         = draw.P(780, 460), draw.P(920, 640)
+	fullStageUsual, fullStageMost = draw.P(1280, 640), draw.P(1440, 900)
+)
+
+// magnification makes the labels on a large stage as large as the prose, and larger only for an
+// audience. It returns the part of the area that the picture then gets.
+func magnification(in *view.Input, area draw.Box) (zoom float32, used draw.Box) {
+	const likeProse, forAudience, steps = 1.25, 3, 8
 	if in.Bare || in.Beside != nil {
-		return 1
+		return 1, area
 	}
-	needed := draw.P(820, 400)
+	usual, most := stageUsual, stageMost
 	if !in.Cue.Parts.ByName {
-		needed = draw.P(1280, 640) // for every part
+		usual, most = fullStageUsual, fullStageMost
 	}
-	return float32(int(min(max(min(area.W/needed.X, area.H/needed.Y), 1), most)*steps)) / steps
+	zoom = min(max(min(area.W/usual.X, area.H/usual.Y), 1), forAudience)
+	if !in.Presenting {
+		zoom = min(zoom, likeProse)
+	}
+	zoom = float32(int(zoom*steps)) / steps
+	margin := func(has, fills float32) float32 {
+		return float32(int(max(has-float32(fills*zoom), 0) / 2))
+	}
+	return zoom, area.Pad(margin(area.W, most.X), margin(area.H, most.Y))
 }
-
-// picture draws the screen with its outcome, and under them the strip and a task's buttons.
-func picture(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	if in.Topic != nil {
-		answers(k, in, area)
-		return
-	}
-	buttons, area := cutTaskRows(in, area)
-	var strips []*timestrip.Strip
-	var bands []draw.Box
-	for _, strip := range []*timestrip.Strip{settingSlider(in), in.Strip} {
-		if strip = fittingStrip(in, strip, area); strip != nil {
-			var band draw.Box
-			band, area = area.CutBottom(strip.Height(area.W), stripGap)
-			strips, bands = append(strips, strip), append(bands, band)
-		}
-	}
-	withOutcome(k, in, area, f)
-	for i, strip := range strips {
-		if rail := strip.Draw(k, bands[i]); !rail.Empty() {
-			in.Room.Rail = rail
-		}
-	}
-	taskButtons(k, in, buttons)
-}
-
-// The gap over a strip, and the heights that it leaves to the picture and its outcome.
-const stripGap, overStrip, overSlider, overSandboxStrip = 6, 185, 160, 300
 
 // settingSlider is the strip of the setting in which two runs differ, or nil.
 func settingSlider(in *view.Input) *timestrip.Strip {
@@ -130,25 +118,6 @@ func settingSlider(in *view.Input) *timestrip.Strip {
 	}
 	s := in.Panel.Slider
 	return timestrip.Listed(s.Label, s.Values, s.Tones, s.At)
-}
-
-// fittingStrip is as much of a strip as a stage has room for. A slider is the last to go.
-func fittingStrip(in *view.Input, strip *timestrip.Strip, area draw.Box) *timestrip.Strip {
-	least := float32(overStrip)
-	if in.Cue.Subject == nil && strip != nil && strip.Slider == nil { // a grid needs more
-		least = overSandboxStrip
-	}
-	switch {
-	case strip == nil, in.Bare, area.H-strip.Height(area.W) >= least:
-		return strip
-	case strip.Slider == nil:
-		return nil
-	case area.H-strip.Height(area.W) >= overSlider:
-		return strip
-	case area.H-strip.Shortened().Height(area.W) >= overSlider-outcomeLeast:
-		return strip.Shortened()
-	}
-	return nil
 }
 
 func setTheme(in *view.Input, t *theme.Theme) {

@@ -14,38 +14,40 @@ const (
 	taskWidthLeast, taskWidthMost = 150, 240
 	taskLeading                   = 16
 	// The rows leave this height to the picture, or else there are fewer of them.
-	overTaskRows = 150
+	overTaskRows = 185
 )
 
-// taskGrid is how many rows and columns of buttons a stage has. It depends on their number alone,
+// taskRows is how many rows some buttons would like in a width. It depends on their number alone,
 // so that no button moves when its words change.
-func taskGrid(count int, area draw.Box) (rows, columns int) {
-	fitting := max(int((area.W-2*outcomeMargin+taskGap)/(taskWidthLeast+taskGap)), 1)
-	rows = max((count+fitting-1)/fitting, 1)
-	rows = min(rows, max(int((area.H-overTaskRows)/(taskButton+taskGap)), 1))
-	return rows, max((count+rows-1)/rows, 1)
+func taskRows(count int, width float32) int {
+	fitting := max(int((width-2*outcomeMargin+taskGap)/(taskWidthLeast+taskGap)), 1)
+	return max((count+fitting-1)/fitting, 1)
 }
 
-// cutTaskRows takes the room for a task's buttons, and returns the box of each.
-func cutTaskRows(in *view.Input, area draw.Box) (buttons []draw.Box, rest draw.Box) {
-	if in.Panel == nil || !in.Panel.InTask || area.H < overTaskRows+taskButton {
-		return nil, area
+// taskHeight is the room for a task's buttons on a stage.
+func taskHeight(in *view.Input, area draw.Box) float32 {
+	if in.Panel == nil || !in.Panel.InTask {
+		return 0
 	}
-	rows, columns := taskGrid(len(in.Panel.TaskActions), area)
-	band, rest := area.CutBottom(float32(rows)*(taskButton+taskGap)-taskGap, taskGap)
-	pitch := min((band.W-2*outcomeMargin+taskGap)/float32(columns), taskWidthMost)
-	left := band.Mid().X - (float32(pitch*float32(columns))-taskGap)/2
-	for i := range in.Panel.TaskActions {
-		buttons = append(buttons, draw.B(left+float32(float32(i%columns)*pitch),
-			band.Y+float32(i/columns*(taskButton+taskGap)), pitch-taskGap, taskButton))
-	}
-	return buttons, rest
+	rows := min(taskRows(len(in.Panel.TaskActions), area.W),
+		max(int((area.H-overTaskRows)/(taskButton+taskGap)), 1))
+	return float32(rows*(taskButton+taskGap) - taskGap)
 }
 
 // taskButtons draws a task's actions. One that is not possible now keeps its place.
-func taskButtons(k ui.Kit, in *view.Input, buttons []draw.Box) {
-	for i, b := range buttons {
-		action := in.Panel.TaskActions[i]
+func (m moment) taskButtons(band draw.Box) {
+	k, panel := m.Kit, m.in.Panel
+	if panel == nil || !panel.InTask {
+		return
+	}
+	count := len(panel.TaskActions)
+	rows := min(taskRows(count, band.W), max(int(band.H+taskGap+1)/(taskButton+taskGap), 1))
+	columns := max((count+rows-1)/rows, 1)
+	pitch := min((band.W-2*outcomeMargin+taskGap)/float32(columns), taskWidthMost)
+	left := band.Mid().X - (float32(pitch*float32(columns))-taskGap)/2
+	for i, action := range panel.TaskActions {
+		b := draw.B(left+float32(float32(i%columns)*pitch),
+			band.Y+float32(i/columns*(taskButton+taskGap)), pitch-taskGap, taskButton)
 		words := k.T.Words(theme.Body).Bold().In(k.T.Pale).At(draw.Middle)
 		style := draw.Fill(k.T.Wood)
 		if action.Line == "" {

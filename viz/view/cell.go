@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"highwater/viz/draw"
@@ -12,7 +13,8 @@ import (
 
 // Cell returns the cell of a record in the colour of its key.
 func (in *Input) Cell(topic int32, r *Record) logview.Cell {
-	c := logview.Cell{Key: r.Key, Value: r.Value, Kind: logview.Kind(r.Kind)}
+	c := logview.Cell{Key: r.Key, Value: r.Value, Kind: logview.Kind(r.Kind),
+		ID: strconv.FormatInt(r.Offset, 10)}
 	if in.Overview != nil { // a live run has none
 		c.Prefix = in.Overview.Prefix[topic]
 	}
@@ -39,7 +41,33 @@ func (in *Input) DrawCell(k ui.Kit, c logview.Cell, b draw.Box) {
 			c.Note = in.Say(m.note)
 		}
 	}
+	if c.Say == "" && !c.Quiet {
+		c.Say = in.sentence(&c)
+	}
 	c.Draw(k, b)
+}
+
+// sentence tells a cell with its marks.
+func (in *Input) sentence(c *logview.Cell) string {
+	text := c.Words()
+	for _, m := range spokenMarks {
+		if c.Marks&m.mark != 0 && c.Note == "" && c.Caption[1] == "" {
+			text += " (" + in.Say(m.text) + ")"
+		}
+	}
+	return text
+}
+
+// spokenMarks are those that a cell shows without a word.
+var spokenMarks = []struct {
+	mark logview.Mark
+	text string
+}{
+	{logview.Removed, "describe.removed"},
+	{logview.Open, "describe.undecided"},
+	{logview.Aborted, "describe.aborted"},
+	{logview.Skipped, "describe.skipped"},
+	{logview.ReadTwice, "describe.read-twice"},
 }
 
 // markSymbols gives each mark its symbol in the legend and its word inside a cell.

@@ -101,7 +101,8 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone, hel
 		consumer := nodeview.Consumer{Card: part, Held: held, Margin: 8, CellMost: card.box.W,
 			Reduced: c.in.Reduced}
 		if card.owner {
-			c.in.Room.Outcome = consumer.DrawOwner(k, card.box, c.in.Outcome.Text != "")
+			c.in.DrawOutcome(k, consumer.DrawOwner(k, card.box, c.in.Outcome.Text != ""),
+				part.Object)
 			return
 		}
 		if !c.beside {

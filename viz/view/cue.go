@@ -104,8 +104,8 @@ type Subject struct {
 	Name string
 }
 
-// Cue describes a stop and the transition that leads to it. Screens derive their layout from it, so
-// the layout holds still while the transition plays. The zero Cue is a moment outside any lesson.
+// Cue describes a stop and the transition that leads to it. The zero Cue is a moment outside any
+// lesson. Its bit sets repeat Parts, which is what the screens read.
 type Cue struct {
 	// The transition plays the steps in (From, To], from the world Start to the world End.
 	From, To   int
@@ -135,7 +135,7 @@ type Cue struct {
 	Keep Offsets
 	// Quoted are the code spans of the caption, in both languages.
 	Quoted []string
-	// Subject is what the stop is about: every record in the full picture. It is nil outside a
+	// Subject is what the scene is about: every record in the full picture. It is nil outside a
 	// lesson, and on the cluster screen's grid.
 	Subject *subject.Subject
 	// Parts are the optional parts, by name.
@@ -144,6 +144,10 @@ type Cue struct {
 	HasOutcome, LessonHasOutcome bool
 	// Owner is the consumer whose card is to hold the outcome, or empty.
 	Owner string
+	// Scene is what the stop's scene declares.
+	Scene subject.Scene
+	// Spotlight is the part of Subject that this stop is about; the rest of it is dimmed.
+	Spotlight *subject.Subject
 }
 
 // Quotes reports whether the caption has a name in backticks, alone or with a value.

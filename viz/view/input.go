@@ -84,6 +84,14 @@ type Input struct {
 
 	// Outcome is what has come of the subject so far.
 	Outcome subject.Outcome
+	// Outcomes has it for each owner. Until it is known, one has no text.
+	Outcomes []subject.Outcome
+	// Scene is nil outside a lesson.
+	Scene *Scene
+	// Dropped is filled by drawing: the parts that a stop names, and that found no room.
+	Dropped []string
+	// Presenting lets the picture grow with the stage.
+	Presenting bool
 	// Topic is the reader's own, whose answers take the place of the picture; it may be nil.
 	Topic *form.Topic
 	// Strip is the time strip under the picture, or nil.

@@ -13,12 +13,21 @@ import (
 // About reports whether a record of a partition is drawn with its colour and its labels. In the
 // full picture, every record is.
 func (c *Cue) About(topic, part int32, r *Record) bool {
+	return c.Subject.HasRecord(inSubject(topic, part, r))
+}
+
+// Dims reports whether a record is not what this stop is about.
+func (c *Cue) Dims(topic, part int32, r *Record) bool {
+	return !c.Spotlight.HasRecord(inSubject(topic, part, r))
+}
+
+func inSubject(topic, part int32, r *Record) subject.Record {
 	record := subject.Record{Partition: subject.Partition{Topic: topic, Index: part},
 		Offset: r.Offset, Key: r.Key, Value: r.Value, ProducerID: -1}
 	if r.Txn || r.Kind == KindEmpty {
 		record.ProducerID = r.Pid
 	}
-	return c.Subject.HasRecord(record)
+	return record
 }
 
 // KeyInk returns the colour of a code span such as alice or alice=100, if that key is part of the

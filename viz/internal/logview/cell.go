@@ -3,6 +3,7 @@ package logview
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -27,7 +28,7 @@ type Mark uint16
 
 // The marks. With Removed, Missed or Lost, the record is not in the log.
 const (
-	Removed    Mark = 1 << iota // by compaction or retention: a small dotted hole
+	Removed    Mark = 1 << iota // by compaction or retention: dotted and struck out
 	Missed                      // this replica never received it: red, dashed
 	Lost                        // written, then truncated or overwritten: red ground, struck out
 	Duplicate                   // a red second card behind it
@@ -61,6 +62,35 @@ type Cell struct {
 	Px float32
 	// Quiet makes it a small neutral tile: the record is not the subject of the picture.
 	Quiet bool
+	// Dim keeps its name and size, but makes it pale: this stop is about other records.
+	Dim bool
+	// ID and Say are those of its group. Without them, its words stand in.
+	ID, Say string
+}
+
+// The usual size of a record, and the least height that holds its key and its value, in points.
+const (
+	RecordWidth, RecordHeight = 64, 48
+	RecordHeightLeast         = 32
+)
+
+// Words tells what is written on the cell.
+func (c Cell) Words() string {
+	sign, _ := Sign(theme.Light(), c.Kind)
+	first, second := cmp.Or(sign, c.Key), c.Value
+	switch {
+	case c.Caption[0] != "":
+		return strings.TrimSpace(c.Caption[0] + " " + c.Caption[1])
+	case sign != "":
+		second = ""
+	case c.Kind == Tombstone:
+		second = "tombstone"
+	}
+	text := strings.TrimSpace(first + " " + second)
+	if c.Note != "" {
+		return text + " (" + c.Note + ")"
+	}
+	return text
 }
 
 // InColumn is the box of a cell in its column of a track.
@@ -79,15 +109,20 @@ func (c Cell) Width(t *theme.Theme, px float32) float32 {
 
 // Draw paints the cell into a box of any size. Text that does not fit is shortened or left out.
 func (c Cell) Draw(k ui.Kit, b draw.Box) {
+	if c.Say == "" && !c.Quiet {
+		c.Say = c.Words()
+	}
+	group := draw.Group{ID: cmp.Or(c.ID, c.Say), Role: draw.RoleRecord, Say: c.Say, Box: b}
+	k.Group(group, func() { c.paint(k, b) })
+}
+
+func (c Cell) paint(k ui.Kit, b draw.Box) {
 	if c.Tint == (theme.Pair{}) {
 		c.Tint = k.T.Plain
 	}
 	if c.Quiet {
 		c.drawTile(k, b)
 		return
-	}
-	if c.Marks&Removed != 0 {
-		c, b = c.hole(k.T, b)
 	}
 	style, ink := c.style(k.T)
 	style = style.Round(Radius(b))
@@ -115,20 +150,6 @@ func (c Cell) Draw(k ui.Kit, b draw.Box) {
 	k.At(draw.Fx, func() { c.Overlay(k, b) })
 }
 
-// hole returns a removed record as it is drawn, and the least part of its box that holds its words.
-func (c Cell) hole(t *theme.Theme, b draw.Box) (Cell, draw.Box) {
-	const widthLeast, oneLine, twoLines = 30, 24, 38
-	height := float32(twoLines)
-	switch word, _ := Sign(t, c.Kind); {
-	case c.Caption[1] != "", word != "" && c.Caption[0] == "":
-	case c.Caption[0] != "", c.Note == "" && c.Value == "" && c.Kind == Value:
-		height = oneLine
-	}
-	c.Px = theme.Body
-	width := max(c.Width(t, c.Px), t.Words(c.Px).Width(c.Note)+14, widthLeast)
-	return c, b.Pad(max(b.W-width, 0)/2, max(b.H-height, 0)/2)
-}
-
 // style returns the look of the cell's shape and the colour of its key.
 func (c Cell) style(t *theme.Theme) (draw.Style, draw.RGBA) {
 	style, ink := c.Tint.Style(1.6, 0), c.Tint.Edge
@@ -139,7 +160,7 @@ func (c Cell) style(t *theme.Theme) (draw.Style, draw.RGBA) {
 	case c.Marks&Missed != 0:
 		return draw.Fill(t.Paper).Edged(t.Gone.Edge, 2.2).Dashed(4, 4), t.Gone.Edge
 	case c.Marks&Removed != 0:
-		return draw.Fill(t.Paper).Edged(t.Mute, 1.1).Dashed(2, 3), t.Mute
+		return draw.Fill(t.Card).Edged(t.Mute, 1.1).Dashed(2, 3), t.Mute
 	case word != "":
 		return sign.Style(1.8, 0), sign.Edge
 	case c.Kind == Empty:
@@ -148,6 +169,8 @@ func (c Cell) style(t *theme.Theme) (draw.Style, draw.RGBA) {
 		style = draw.Fill(t.Card).Edged(ink, 2).Dashed(6, 4)
 	case c.Marks&Unreadable != 0:
 		style = draw.Fill(t.Card.Mix(c.Tint.Fill, 0.2)).Edged(t.Card.Mix(ink, 0.5), 1)
+	case c.Dim:
+		style = draw.Fill(t.Card.Mix(c.Tint.Fill, 0.55)).Edged(t.Card.Mix(ink, 0.35), 1)
 	}
 	if c.Marks&Duplicate != 0 {
 		style = style.Edged(t.Gone.Edge, 2)
@@ -193,9 +216,9 @@ func (c Cell) Overlay(k ui.Kit, b draw.Box) {
 func Sign(t *theme.Theme, kind Kind) (string, theme.Pair) {
 	switch kind {
 	case Commit:
-		return "COMMIT", t.Flight
+		return "COMMIT", theme.Pair{Fill: t.Card, Edge: t.Ink}
 	case Abort:
-		return "ABORT", t.Active()
+		return "ABORT", theme.Pair{Fill: t.Ink, Edge: t.Ink}
 	case Reset:
 		return "RESET", t.State
 	}
@@ -207,7 +230,7 @@ func Diamond(k ui.Kit, letter, word string, b draw.Box, style draw.Style, ink dr
 	m := b.Mid()
 	w := Fitting(word, b.W, k.T.Words(theme.Small).Bold().In(ink)).At(draw.Middle)
 	under := float32(0)
-	if b.H >= 44 && w.Width(word) <= b.W {
+	if b.H >= 38 && w.Width(word) <= b.W {
 		under = 15
 	}
 	m.Y -= under / 2
@@ -215,7 +238,11 @@ func Diamond(k ui.Kit, letter, word string, b draw.Box, style draw.Style, ink dr
 	k.Diamond(m, half, style)
 	k.At(draw.Labels, func() {
 		if half >= max(k.T.Least, theme.Tiny)-2 {
-			k.TextIn(draw.B(m.X-half, m.Y-half, 2*half, 2*half), letter, w.Size(min(half, 20)+2))
+			inside := w.Size(min(half+2, theme.Lead))
+			if style.Fill == ink {
+				inside = inside.In(k.T.Paper)
+			}
+			k.TextIn(draw.B(m.X-half, m.Y-half, 2*half, 2*half), letter, inside)
 		}
 		if under > 0 {
 			k.TextIn(draw.B(b.X, b.Bottom()-under, b.W, under), word, w)

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	largestText = 26 // the size of a key in a very large cell
+	largestText = 19 // the size of a key in a very large cell
 	lineGap     = 2  // the least room between a key and its value
 )
 

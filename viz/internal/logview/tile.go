@@ -7,8 +7,8 @@ import (
 
 // The size of a tile: its greatest width in points, and its share of a cell's height.
 const (
-	tileWidthMost = 36
-	tileHeight    = 0.62
+	tileWidthMost = RecordWidth
+	tileHeight    = 0.92
 )
 
 // TileBox is where a quiet cell is drawn in the box of a full one.
@@ -16,7 +16,7 @@ func TileBox(b draw.Box) draw.Box {
 	return b.Pad(max(b.W-tileWidthMost, 0)/2, b.H*(1-tileHeight)/2)
 }
 
-// drawTile draws a record that is not the subject: small, neutral and without words. It keeps the
+// drawTile draws a record that is not the subject: neutral and without words. It keeps the
 // shape of its kind, and the marks of damage.
 func (c Cell) drawTile(k ui.Kit, b draw.Box) {
 	t := k.T
@@ -27,7 +27,6 @@ func (c Cell) drawTile(k ui.Kit, b draw.Box) {
 		style, _ = c.style(t)
 	case c.Marks&Removed != 0:
 		style = draw.Edge(t.Card.Mix(t.Mute, 0.5), 1).Dashed(2, 3)
-		b = b.Pad(0, max(b.H-b.W, 0)/2)
 	case c.Kind == Tombstone:
 		style = draw.Edge(t.Mute, 1.4).Dashed(4, 3)
 	case c.Marks&Unreadable != 0 || c.Kind == Empty:

@@ -37,7 +37,11 @@ type attention struct {
 }
 
 func (a attention) weight(e event.Event) float32 {
-	switch {
+	switch play := a.stop.Scene.Play; {
+	case play != nil && (!slices.Contains(play, e.Kind.String()) || !a.isOnStage(e)):
+		return 0
+	case play != nil && !a.draws(e):
+		return 1
 	case a.draws(e) && a.isTurn(e):
 		return subjectWeight
 	case slices.Contains(a.stop.Why, e.Why) && e.Why != why.None:
@@ -56,6 +60,13 @@ func (a attention) weight(e event.Event) float32 {
 		return namedWeight
 	}
 	return 1
+}
+
+// isOnStage reports whether an event is about no topic, or about one that the scene can show.
+func (a attention) isOnStage(e event.Event) bool {
+	t := cluster.Topic(a.world, e.Topic)
+	return t == nil || a.draws(e) && t.Internal() ||
+		!t.Internal() && a.stop.Scene.Cast.Topics.Allows(cluster.TopicName(a.world, e.Topic))
 }
 
 // clockWeight is how much longer than usual time passes: it is the cause where it is drawn.

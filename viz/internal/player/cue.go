@@ -15,8 +15,9 @@ import (
 // cues caches what the screens are told about the stops of a run.
 type cues struct {
 	actions []view.Action
-	stop    int  // the index that last belongs to
-	full    bool // whether it is of the full picture
+	stop    int   // the index that last belongs to
+	full    bool  // whether it is of the full picture
+	shown   []int // the stops that share its layout
 	last    view.Cue
 	parts   subject.Parts
 }
@@ -29,10 +30,11 @@ func (f *Figure) Cue(r *Run, beat float32) view.Cue {
 		r.derived.cues = &cues{actions: view.NewActions(r.walk), stop: -1}
 	}
 	i, cached := r.StopAhead(beat), r.derived.cues
-	if cached.stop != i || cached.full != f.Full {
-		cached.stop, cached.full = i, f.Full
+	shown := f.ShownStops(r.Home(), r.SceneAt(i).Name)
+	if cached.stop != i || cached.full != f.Full || !slices.Equal(cached.shown, shown) {
+		cached.stop, cached.full, cached.shown = i, f.Full, shown
 		cached.last, cached.parts = r.cueOf(i), r.partsAt(i, f.Full)
-		r.addSubject(&cached.last, i, f.Full)
+		r.addSubject(&cached.last, i, shown, f.Full)
 	}
 	c := cached.last
 	if f.HasRange(r) && !cached.parts.ByName {
@@ -52,6 +54,10 @@ func (r *Run) cueOf(stop int) view.Cue {
 		if step < c.To {
 			c.From = step
 		}
+	}
+	c.Scene = r.SceneAt(stop)
+	if c.Scene.From < c.To {
+		c.From = max(c.From, c.Scene.From)
 	}
 	c.Start, c.End = r.World(c.From), r.World(c.To)
 	for i := range min(stop+1, len(r.Stops)) {

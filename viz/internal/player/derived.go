@@ -25,7 +25,7 @@ type derived struct {
 
 	intervals foundIntervals
 
-	outcomes map[outcomeKey]subject.Outcome
+	outcomes map[outcomeKey][]subject.Outcome
 	chains   map[chain.Ref][]chain.Link
 
 	sentences    map[int]string // by step

@@ -2,7 +2,6 @@ package player
 
 import (
 	"math"
-	"slices"
 
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
@@ -38,7 +37,7 @@ func (f *Figure) Fit(lib *Library, d Drawing, input func(r *Run, beat float32) *
 	d.caption = f.Caption
 	if f.fitFor != d {
 		var moments []*view.Input
-		for _, r := range f.controlledRuns(lib, d.Run) {
+		for _, r := range f.RunsOf(lib, d.Run, f.Controls(d.Run, "")...) {
 			for _, beat := range f.Span(r).Rests(r) {
 				moments = append(moments, input(r, beat))
 			}
@@ -71,23 +70,4 @@ func fitAll(moments []*view.Input) Fit {
 		}
 	}
 	return fit
-}
-
-// controlledRuns are the runs between which the reader can switch.
-func (f *Figure) controlledRuns(lib *Library, r *Run) []*Run {
-	p := f.Controlled(r.Lesson)
-	if p == nil {
-		return []*Run{r}
-	}
-	var runs []*Run
-	for _, value := range f.Values(r, p) {
-		// A value that cannot be played is reported when it is chosen.
-		if other, err := lib.withValue(r, p, value); err == nil {
-			runs = append(runs, other)
-		}
-	}
-	if r.Forked || !slices.Contains(f.Values(r, p), r.ValueOf(p.Name, p.Default)) || runs == nil {
-		runs = append(runs, r)
-	}
-	return runs
 }

@@ -33,7 +33,8 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 	asked := r.fetchOffsets()
 	for i := range r.Stops {
 		if stop := &r.Stops[i]; stop.Step > from {
-			a := attention{screen: r.Lesson.Screen, world: w, stop: stop, inFlight: inFlight,
+			from = max(from, stop.Scene.From)
+			a := attention{screen: r.ScreenAt(i), world: w, stop: stop, inFlight: inFlight,
 				records: r.caches.records, asked: asked, truncated: r.truncating(from, stop.Step),
 				newLeaders: r.learnsLeaders(from, stop.Step), parts: r.partsAt(i, false)}
 			if declared := stop.Picture.Subject; declared != nil && !declared.All {
@@ -47,7 +48,19 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 			from = stop.Step
 		}
 	}
-	return story.MakeFocused(r.Timeline, paces, r.Steps, transitions)
+	plan := story.MakeFocused(r.Timeline, paces, r.Steps, transitions)
+	r.skipSetUps(&plan)
+	return plan
+}
+
+// skipSetUps takes the time from the steps between one scene's last stop and the next one's mark.
+func (r *Run) skipSetUps(plan *story.Plan) {
+	const instant = 2.5 * Reached // keeps a step apart from the next, so that it can be sought
+	for i := 1; i < len(r.Stops); i++ {
+		for n := r.Steps[i-1]; n < r.Stops[i].Scene.From; n++ {
+			plan.Beats[n] = story.Beat{Dur: instant, Rest: plan.Beats[n].Rest}
+		}
+	}
 }
 
 // leadIn is how long the picture takes to change from one stop's layout to the next one's, before
@@ -81,6 +94,8 @@ func (r *Run) Restaging(beat float32) (from, to float32, ok bool) {
 	from, to = r.StopBeat(i), step.End()+step.Rest+Reached
 	if i+1 < len(r.Stops) && r.Steps[i+1] == r.Steps[i] {
 		to = r.StopBeat(i + 1)
+	} else if mark := r.SceneAt(i + 1).From; mark > r.Steps[i] {
+		to = r.Plan.Beat(mark)
 	}
 	return from, to, beat > from+Reached && beat < to-Reached
 }

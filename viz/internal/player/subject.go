@@ -25,7 +25,7 @@ func (r *Run) stopInForce(i int) *lesson.Stop {
 
 // addSubject tells a cue what its stop is about, and whether it has an outcome. The full picture,
 // and a stop without a subject, are about every record.
-func (r *Run) addSubject(c *view.Cue, stop int, full bool) {
+func (r *Run) addSubject(c *view.Cue, stop int, scene []int, full bool) {
 	c.Subject = &subject.Subject{All: true}
 	declared := r.stopInForce(stop)
 	if declared == nil {
@@ -37,21 +37,36 @@ func (r *Run) addSubject(c *view.Cue, stop int, full bool) {
 	c.LessonHasOutcome = slices.ContainsFunc(r.Home().Stops,
 		func(s lesson.Stop) bool { return s.Outcome != "" })
 	if declared.Picture.Subject != nil {
-		c.Subject = r.resolve(*declared.Picture.Subject, c.End, c.Actions)
+		c.Spotlight = r.resolve(*declared.Picture.Subject, c.End, c.Actions)
+		c.Spotlight.All = c.Spotlight.All || full
+		c.Subject = r.resolve(r.subjectOf(scene, declared), c.End, c.Actions)
 		c.Subject.All = c.Subject.All || full
-		c.Subjects = namesIn(c.Subject)
-		if named := declared.Picture.Subject; declared.Sandbox && !c.Subject.All &&
+		c.Subject.Since = c.Scene.From
+		c.Subjects = namesIn(c.Spotlight)
+		if named := declared.Picture.Subject; declared.Sandbox && !c.Spotlight.All &&
 			len(named.Keys)+len(named.Offsets) == 0 { // a task about new records starts afresh
 			c.Subject.Since = declared.Step
 		}
 		// On these screens a record is followed by its offset, and its key decides nothing.
-		c.Subject.OneHue = r.Lesson.Screen == "replicas" || r.Lesson.Screen == "mirror"
+		c.Subject.OneHue = r.ScreenAt(stop) == "replicas" || r.ScreenAt(stop) == "mirror"
 	}
 	if full { // its legend must not list the keys of other variants
 		c.Subjects = slices.DeleteFunc(c.Subjects, func(s view.Subject) bool {
 			return s.Kind == view.SubjectKey && !r.Overview().Written(s.Name, c.To)
 		})
 	}
+}
+
+// subjectOf is all that the stops of a scene are about, so that a record keeps its name and size.
+func (r *Run) subjectOf(scene []int, own *lesson.Stop) subject.Subject {
+	all := subject.Subject{Clients: own.Scene.Cast.Clients}
+	for _, i := range scene {
+		if declared := r.Home().Stops[i].Picture.Subject; declared != nil {
+			all.Add(declared)
+		}
+	}
+	all.Add(own.Picture.Subject)
+	return all
 }
 
 // resolve finds a subject's transactions in a world, and adds the learner's own records to it.
@@ -131,24 +146,34 @@ type outcomeKey struct {
 	lang       i18n.Lang
 }
 
-// OutcomeAt is the outcome to draw at a moment. It appears once its stop is reached, so that it
-// gives nothing away. From there on it follows the simulation, until a stop declares another.
+// OutcomeAt is the first owner's outcome at a moment.
 func (r *Run) OutcomeAt(beat float32, lang i18n.Lang) subject.Outcome {
+	if all := r.OutcomesAt(beat, lang); len(all) > 0 && all[0].Text != "" {
+		return all[0]
+	}
+	return subject.Outcome{}
+}
+
+// OutcomesAt is the outcome to draw at a moment, for each owner. It appears once its stop is
+// reached, so that it gives nothing away. From there on it follows the simulation, until a stop
+// declares another.
+func (r *Run) OutcomesAt(beat float32, lang i18n.Lang) []subject.Outcome {
 	i, step := r.StopAhead(beat), r.Complete(beat)
 	stop := r.stopInForce(i)
 	if stop == nil || stop.Outcome == "" {
-		return subject.Outcome{}
+		return nil
 	}
-	continues := i == len(r.Stops) || i > 0 && r.Stops[i-1].Outcome == stop.Outcome
+	continues := i == len(r.Stops) || i > 0 && r.Stops[i-1].Outcome == stop.Outcome &&
+		r.Stops[i-1].Scene.Name == stop.Scene.Name
 	if !continues && step < r.Steps[i] {
-		return subject.Outcome{}
+		return nil
 	}
 	d, key := &r.derived, outcomeKey{i, step, lang}
 	if d.outcomes == nil {
-		d.outcomes = map[outcomeKey]subject.Outcome{}
+		d.outcomes = map[outcomeKey][]subject.Outcome{}
 	}
 	if _, known := d.outcomes[key]; !known {
-		d.outcomes[key] = stop.OutcomeAt(r.World(step), r.Timeline, step, string(lang))
+		d.outcomes[key] = stop.OutcomesAt(r.World(step), r.Timeline, step, string(lang))
 	}
 	return d.outcomes[key]
 }

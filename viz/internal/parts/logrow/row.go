@@ -198,6 +198,7 @@ func (r *Row) Cell(record *view.Record) logview.Cell {
 	l := r.Log
 	c := r.In.Cell(l.Topic, record)
 	c.Quiet = !r.In.Cue.About(l.Topic, l.Part, record)
+	c.Dim = r.In.Cue.Dims(l.Topic, l.Part, record)
 	mark := func(m logview.Mark, when bool) {
 		if when {
 			c.Marks |= m

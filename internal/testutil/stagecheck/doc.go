@@ -1,0 +1,2 @@
+// Package stagecheck finds what moves on the stage of a scene.
+package stagecheck

@@ -1,0 +1,93 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
+	"highwater/viz/view"
+)
+
+// scenesMax is how many scenes a session keeps the layouts of.
+const scenesMax = 8
+
+// sceneKey is all that the stops of a scene are drawn from, besides the viewport and the theme.
+type sceneKey struct {
+	run      *player.Run
+	steps    int
+	scene    string
+	lang     i18n.Lang
+	selected view.Selection
+	figure   string
+	// The modes that add to the stage, or take from it.
+	deferred, experimenting bool
+}
+
+// addScene gives a moment of the run on screen the stops that it shares its layout with. Without
+// one, as for two runs or a close-up, a picture is laid out for its own stop.
+func (s *Session) addScene(in *view.Input) {
+	r, f := s.run(), &s.figure
+	if r.Live() || len(r.Stops) == 0 || in.Cue.End == nil || in.Beside != nil ||
+		r.OnClusterScreen() && s.zoomLevel() != levelCluster {
+		return
+	}
+	key := sceneKey{run: r, steps: r.Timeline.Len(), scene: in.Cue.Scene.Name, lang: s.lang,
+		selected: in.Select, deferred: s.sliderDeferred, experimenting: s.reader.experiment,
+		figure: fmt.Sprintln(f.Layout, f.Full, f.From, f.To, f.Still, f.Show, f.Hide, f.Control,
+			f.ControlValue)}
+	known := &s.output.scenes
+	if in.Scene = (*known)[key]; in.Scene != nil {
+		return
+	}
+	if *known == nil || len(*known) >= scenesMax {
+		*known = map[sceneKey]*view.Scene{}
+	}
+	in.Scene = s.sceneNamed(key.scene)
+	(*known)[key] = in.Scene
+}
+
+func (s *Session) sceneNamed(name string) *view.Scene {
+	r, scene := s.run(), &view.Scene{}
+	runs := []*player.Run{r.Home()}
+	if !s.sliderDeferred {
+		runs = s.figure.RunsOf(&s.library, r.Home(), s.figure.Controls(r.Home(), name)...)
+	}
+	for _, run := range runs {
+		for _, stop := range s.figure.ShownStops(run, name) {
+			scene.Stops = append(scene.Stops, s.stopInput(run, run.StopBeat(stop)))
+		}
+	}
+	hasEnd := r.SceneAt(len(r.Stops)).Name == name && slices.Max(r.Steps) < r.Timeline.Len() &&
+		(!s.figure.IsBare() || r.StopAhead(s.figure.Span(r).Last) == len(r.Stops))
+	if hasEnd || len(scene.Stops) == 0 {
+		scene.Stops = append(scene.Stops, s.stopInput(r, r.Plan.Total))
+	}
+	for _, stop := range scene.Stops {
+		stop.Scene = scene
+	}
+	return scene
+}
+
+// stopInput is a moment at rest with all that takes room on the stage, and nothing held back.
+func (s *Session) stopInput(r *player.Run, beat float32) *view.Input {
+	defer func(now player.Playhead) { s.playhead = now }(s.playhead)
+	selected := s.selection()
+	s.playhead.Run = r
+	s.playhead.Rest(beat)
+	in := s.input(r, beat, 0, 0)
+	in.Cue.Question, in.View, in.Select = false, view.View{Zoom: 1}, selected
+	in.Strip = s.strip(in)
+	in.Callouts = s.note(r.StopAt(beat))
+	if in.Panel = new(view.Panel); s.inTask() && s.chrome != Plate {
+		in.Panel.InTask, in.Panel.TaskActions = true, s.taskActions()
+	}
+	return in
+}
+
+// DroppedParts names what the current scene asks for, and a viewport has no room for.
+func (s *Session) DroppedParts(w, h float32) []string {
+	dropped := s.build(new(draw.Frame), s.playhead.Beat, draw.P(w, h)).Dropped
+	return slices.Compact(slices.Sorted(slices.Values(dropped)))
+}

@@ -1,0 +1,44 @@
+package logview
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/ui"
+)
+
+// LogPadding is the space between a log's edge and its records, and RecordGap that between two.
+const LogPadding, RecordGap = 6, 6
+
+// Log is the ground of some records: a partition's, or one segment's. Its right end is open.
+type Log struct {
+	// ID and Say are those of its group. Say may be empty, as for the only log of a broker.
+	ID, Say string
+	Role    Role
+	Closed  bool // a rolled segment
+	Expired bool // dashed: it is deleted, or about to be
+}
+
+// Draw draws the ground, and then what lies on it.
+func (l Log) Draw(k ui.Kit, b draw.Box, records func()) {
+	const radius, stroke = 8, 1.2
+	t := k.T
+	style := draw.Fill(t.Card).Edged(t.Wood, stroke)
+	switch {
+	case l.Expired:
+		style = draw.Edge(t.Wait.Edge, 1.5*stroke).Dashed(6, 4)
+	case l.Role == Mirrored:
+		style = style.Edged(t.State.Edge, stroke)
+	case l.Role == Offline:
+		style.Fill = t.Off().Fill.Mix(draw.Hex(0x000000), 0.3)
+	}
+	style = style.Round(min(radius, b.H/4))
+	k.Group(draw.Group{ID: l.ID, Role: draw.RoleLog, Say: l.Say, Box: b}, func() {
+		k.At(draw.Back, func() {
+			if l.Closed || l.Expired {
+				k.Rect(b, style)
+			} else {
+				k.OpenBox(b, style)
+			}
+		})
+		records()
+	})
+}

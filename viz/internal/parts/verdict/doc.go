@@ -1,0 +1,2 @@
+// Package verdict draws the outcome of a scene.
+package verdict

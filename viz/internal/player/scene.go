@@ -1,0 +1,92 @@
+package player
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/lesson"
+	"highwater/internal/base/subject"
+)
+
+// SceneAt is the scene on the way to a stop, which may be the one after the last.
+func (r *Run) SceneAt(stop int) subject.Scene {
+	if declared := r.stopInForce(stop); declared != nil {
+		return declared.Scene
+	}
+	return subject.Scene{}
+}
+
+// ScreenAt names the screen that draws the way to a stop.
+func (r *Run) ScreenAt(stop int) string { return cmp.Or(r.SceneAt(stop).Screen, r.Lesson.Screen) }
+
+// StopsOf lists the stops of a scene.
+func (r *Run) StopsOf(scene string) (stops []int) {
+	for i := range r.Stops {
+		if r.Stops[i].Scene.Name == scene {
+			stops = append(stops, i)
+		}
+	}
+	return stops
+}
+
+// Climax is the stop whose outcome a control is judged by, seen from one of its scene's stops: the
+// last one of the story that has an outcome and the same control.
+func (r *Run) Climax(stop int) int {
+	scene := r.SceneAt(stop)
+	if scene.Control == "" {
+		return stop
+	}
+	for _, i := range slices.Backward(r.StopsOf(scene.Name)) {
+		if InStory(&r.Stops[i]) && r.Stops[i].Outcome != "" {
+			return i
+		}
+	}
+	return stop
+}
+
+// ShownStops are those stops of a scene whose pictures the figure can show.
+func (f *Figure) ShownStops(r *Run, scene string) []int {
+	stops := r.StopsOf(scene)
+	if !f.HasRange(r) {
+		return stops
+	}
+	span := f.Span(r)
+	first, last := r.StopAhead(span.First), r.StopAhead(span.Last)
+	return slices.DeleteFunc(stops, func(i int) bool { return i < first || i > last })
+}
+
+// Controls are the parameters that the reader can change within a scene.
+func (f *Figure) Controls(r *Run, scene string) (params []*lesson.Param) {
+	for i := range r.Lesson.Params {
+		p := &r.Lesson.Params[i]
+		slides := slices.ContainsFunc(r.Stops, func(stop lesson.Stop) bool {
+			return stop.Scene.Name == scene && stop.Slider == p.Name
+		})
+		if f.IsBare() && p.Name == f.Control || !f.IsBare() && slides {
+			params = append(params, p)
+		}
+	}
+	return params
+}
+
+// RunsOf returns the runs between which some controls switch, the given one among them. Their order
+// does not depend on the value in effect.
+func (f *Figure) RunsOf(lib *Library, r *Run, controls ...*lesson.Param) (runs []*Run) {
+	included := false
+	for _, p := range controls {
+		for _, value := range f.Values(r, p) {
+			if value == r.ValueOf(p.Name, p.Default) && !r.Forked {
+				runs, included = append(runs, r), true
+				continue
+			}
+			// A value that cannot be played is reported when it is chosen.
+			if other, err := lib.withValue(r, p, value); err == nil {
+				runs = append(runs, other)
+			}
+		}
+	}
+	if !included {
+		runs = append(runs, r)
+	}
+	return runs
+}
