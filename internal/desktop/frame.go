@@ -112,6 +112,7 @@ func embed(dst, src *draw.Frame, area draw.Box) {
 	for _, op := range src.Ops {
 		op.X, op.Y = op.X+area.X, op.Y+area.Y
 		op.Clip, op.In, op.From = op.Clip+boxes, op.In+boxes, op.From+points
+		op.Group = 0 // the groups stay in src
 		dst.Ops = append(dst.Ops, op)
 	}
 	for _, hit := range src.Hits {

@@ -2,6 +2,7 @@ package app
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -33,6 +34,8 @@ type Handle struct {
 	Rail [4]float32 `json:"rail"`
 	// Places has the share of the axis at which each value stands.
 	Places []float32 `json:"places"`
+	// Form is "switch" or "buttons" for a control that is pressed, and fills Rail evenly.
+	Form string `json:"form,omitempty"`
 }
 
 // readFigure applies a link's figure options to the open lesson. The playhead is at the link's
@@ -49,6 +52,9 @@ func (s *Session) readFigure(keys map[string]string, place string, report report
 			report("figure.shown-and-hidden", "name", name)
 		}
 	}
+	if keys["scene"] != "" {
+		keys = s.readScene(keys, place, report)
+	}
 	if !s.figure.IsBare() {
 		return
 	}
@@ -61,12 +67,40 @@ func (s *Session) readFigure(keys map[string]string, place string, report report
 	if name := keys["control"]; slices.Contains(offered, name) {
 		f.Control = name
 		f.ControlValue = s.run().ValueOf(name, f.Controlled(s.run().Lesson).Default)
-	} else if name != "" {
+	} else if name != "" && name != noControl {
 		reportChoice(report, "control", name, offered)
 	}
 	if s.playhead.HasRange() {
 		s.readRange(keys, place, report)
 	}
+}
+
+// noControl takes the control from a scene's figure.
+const noControl = "none"
+
+// readScene goes to the start of a link's scene, unless the link has a place. It returns the keys
+// with the scene's range and control, where they have none of their own.
+func (s *Session) readScene(keys map[string]string, place string,
+	report reportFunc) map[string]string {
+	r := s.run()
+	stops := r.StopsOf(keys["scene"])
+	if len(stops) == 0 {
+		reportChoice(report, "scene", keys["scene"], r.SceneNames())
+		return keys
+	}
+	if place == "" {
+		s.rest(r.StopBeat(stops[0]))
+	}
+	isAside := func(i int) bool { return !player.InStory(&r.Stops[i]) }
+	if story := slices.DeleteFunc(slices.Clone(stops), isAside); len(story) > 0 {
+		stops = story
+	}
+	first, last := &r.Stops[stops[0]], &r.Stops[stops[len(stops)-1]]
+	keys = maps.Clone(keys)
+	keys["from"] = cmp.Or(keys["from"], first.ID)
+	keys["to"] = cmp.Or(keys["to"], last.ID)
+	keys["control"] = cmp.Or(keys["control"], last.Slider)
+	return keys
 }
 
 // fullPicture, among the parts to show, asks for the picture without a subject.

@@ -32,7 +32,8 @@ func (s *Session) valueForm() *form.Form {
 		field.Value = s.incidentWords().Value(c)
 		return &form.Form{Title: field.Name, Fields: []form.Field{field}}
 	}
-	if p == nil || p.Range.Unit == "" || s.playhead.StopNow() != stop || s.slider() == nil {
+	if p == nil || p.Range.Unit == "" || s.playhead.StopNow() != stop || s.slider() == nil ||
+		s.run().Climax(stop) != stop {
 		return nil
 	}
 	field.Verb, field.Name, field.Hint = "set", p.Name, p.Range.String()

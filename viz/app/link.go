@@ -123,6 +123,7 @@ func (s *Session) OpenLink(link string) error {
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
 	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route", "opening",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
+	"scene",
 	"topic"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.

@@ -57,6 +57,7 @@ func (s *Session) sceneNamed(name string) *view.Scene {
 	for _, run := range runs {
 		for _, stop := range s.figure.ShownStops(run, name) {
 			scene.Stops = append(scene.Stops, s.stopInput(run, run.StopBeat(stop)))
+			scene.Asks = scene.Asks || run.Stops[stop].Ask != nil || run.Stops[stop].Sandbox
 		}
 	}
 	hasEnd := r.SceneAt(len(r.Stops)).Name == name && slices.Max(r.Steps) < r.Timeline.Len() &&

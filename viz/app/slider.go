@@ -79,9 +79,14 @@ func (s *Session) slider() *Slider {
 		return nil
 	}
 	out := &Slider{Name: p.Name, Label: plain(p.Title.In(string(s.lang))), At: at}
-	if s.playhead.StopNow() == stop && !s.sliderDeferred {
-		out.Positions = s.sliderPositions(p, r.Stops[stop].ID)
+	if s.sliderDeferred || s.playhead.StopNow() != stop && r.SceneAt(stop).Control == "" {
+		return out
 	}
+	judgedAt := "" // before the climax, no outcome is told
+	if climax := r.Climax(stop); r.StopAt(s.playhead.Beat) >= climax {
+		judgedAt = r.Stops[climax].ID
+	}
+	out.Positions = s.sliderPositions(p, judgedAt)
 	return out
 }
 

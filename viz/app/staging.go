@@ -3,6 +3,7 @@ package app
 import (
 	"slices"
 
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
 	"highwater/viz/internal/player"
@@ -64,6 +65,9 @@ func (s *Session) noteHandle(in *view.Input, size draw.Pt) {
 	}
 	handle := &Handle{Rail: [4]float32{rail.X / size.X, rail.Y / size.Y, rail.W / size.X,
 		rail.H / size.Y}}
+	if form := strip.Slider.Form; form != subject.Handle {
+		handle.Form = string(form)
+	}
 	for _, tick := range strip.Ticks {
 		handle.Places = append(handle.Places, tick.At)
 	}

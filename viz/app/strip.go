@@ -41,7 +41,7 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 }
 
 // stripSlider returns the parameter that the strip lets the reader move, which may be nil, and the
-// stop whose intervals it shows. A figure's control has one strip for the whole range.
+// stop whose intervals it shows. A control has one strip for its whole scene or range.
 func (s *Session) stripSlider() (*lesson.Param, int) {
 	r := s.run()
 	if p := s.figure.Controlled(r.Lesson); p != nil && s.playhead.HasRange() {
@@ -52,6 +52,9 @@ func (s *Session) stripSlider() (*lesson.Param, int) {
 	p, stop := r.SliderAhead(s.playhead.Beat)
 	if s.chrome == Plate || s.figure.IsBare() {
 		return nil, stop
+	}
+	if p != nil {
+		stop = r.Climax(stop)
 	}
 	return p, stop
 }
@@ -65,19 +68,25 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	// While the slider is deferred, the other runs can wait, but the lanes need their room.
 	ready := !s.sliderDeferred && (s.figure.IsBare() || s.playhead.StopNow() == stop ||
 		r.SceneAt(stop).Control != "")
+	// Before its climax, a lesson does not tell what each value leads to.
+	judged := ready && (s.figure.IsBare() || r.StopAt(s.playhead.Beat) >= stop)
+	race.Harmless = r.OutcomeAt(r.StopBeat(stop), s.lang).Tone == subject.Good
 	tick := func(value string) timestrip.Tick {
 		t := timestrip.Tick{Label: s.valueLabel(p, value),
 			Value: int64(slices.Index(p.Values, value))}
 		if p.Range.Unit != "" {
 			t.Value = p.Number(value)
 		}
-		if ready {
+		if judged {
 			t.Tone = s.library.OutcomeWith(r, p, value, id, s.lang).Tone
 		}
 		return t
 	}
 	race.Slider = &timestrip.Slider{Label: plain(p.Title.In(string(s.lang))), Handle: tick(own),
-		Thresholds: s.thresholds(p, id), Ready: ready}
+		Ready: ready, Form: r.FormOf(p, stop)}
+	if judged {
+		race.Slider.Thresholds = s.thresholds(p, id)
+	}
 	for _, value := range s.figure.Ticks(r, p) {
 		race.Ticks = append(race.Ticks, tick(value))
 	}
@@ -108,7 +117,7 @@ func (s *Session) thresholds(p *lesson.Param, stop string) (marks []timestrip.Ti
 func (s *Session) studySlider(pieces int) bool {
 	p, stop := s.stripSlider()
 	if p == nil || s.sliderDeferred || !s.Idle() || s.compared() != player.NoComparison ||
-		!s.figure.IsBare() && s.playhead.StopNow() != stop {
+		!s.figure.IsBare() && s.playhead.StopNow() < stop {
 		return false
 	}
 	search := s.library.Search(s.run(), p, s.run().Stops[stop].ID)

@@ -15,7 +15,8 @@ const (
 	RoleBar
 	RoleMessage // a request, a response or an attempt
 	RoleOutcome
-	RoleControl
+	RoleControl // a switch or buttons
+	RoleHandle
 	RoleNote // any other words
 )
 

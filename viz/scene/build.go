@@ -89,10 +89,10 @@ var (
 	fullStageUsual, fullStageMost = draw.P(1280, 640), draw.P(1440, 900)
 )
 
-// magnification makes the labels on a large stage as large as the prose, and larger only for an
-// audience. It returns the part of the area that the picture then gets.
+// magnification makes the labels on a large stage as large as the prose; a presentation is
+// enlarged as a whole. It returns the part of the area that the picture then gets.
 func magnification(in *view.Input, area draw.Box) (zoom float32, used draw.Box) {
-	const likeProse, forAudience, steps = 1.25, 3, 8
+	const likeProse, steps = 1.25, 8
 	if in.Bare || in.Beside != nil {
 		return 1, area
 	}
@@ -100,10 +100,7 @@ func magnification(in *view.Input, area draw.Box) (zoom float32, used draw.Box) 
 	if !in.Cue.Parts.ByName {
 		usual, most = fullStageUsual, fullStageMost
 	}
-	zoom = min(max(min(area.W/usual.X, area.H/usual.Y), 1), forAudience)
-	if !in.Presenting {
-		zoom = min(zoom, likeProse)
-	}
+	zoom = min(max(min(area.W/usual.X, area.H/usual.Y), 1), likeProse)
 	zoom = float32(int(zoom*steps)) / steps
 	margin := func(has, fills float32) float32 {
 		return float32(int(max(has-float32(fills*zoom), 0) / 2))

@@ -23,11 +23,14 @@ const (
 	underWidth      = 900
 	figureWidth     = 560
 	incidentWidth   = 1024 // of a frame with room for the incident beside the stage
+	// A low frame has no room for a question under the stage.
+	lowBesideWidth, lowHeight = 740, 540
 )
 
 // The column's width beside the stage, and the stage's margins.
 const (
 	wordsShare, wordsLeast, wordsMost = 0.28, 300, 440
+	wordsLow                          = 240
 	stageOver, stageUnder             = 12, 8
 )
 
@@ -47,7 +50,7 @@ func arrange(k ui.Kit, in *view.Input) plan {
 		p.words = all
 		return p
 	case !beside(in):
-		p.words, all = all.CutBottom(min(wordsHeight(k, in), wordsMostUnder(in, all.H)), 0)
+		p.words, all = all.CutBottom(wordsUnder(k, in, all.H), 0)
 	case !running(in):
 		p.words, all = all.CutLeft(wordsWidth(in), 0)
 	}
@@ -57,14 +60,14 @@ func arrange(k ui.Kit, in *view.Input) plan {
 	return p
 }
 
-// wordsMostUnder is how much of a height the column may take under the stage. In a low frame it
-// leaves more to the picture, unless the lesson asks for something.
-func wordsMostUnder(in *view.Input, height float32) float32 {
-	const share, stageWanted, least = 0.45, 256, 88
-	if p := in.Panel; p != nil && !running(in) && (p.Question != nil || len(p.Goals) > 0) {
-		return height * share
+// wordsUnder is how much of a height the column takes under the stage. It is the same throughout a
+// scene. In a low frame it leaves more to the picture, unless the scene asks for something.
+func wordsUnder(k ui.Kit, in *view.Input, height float32) float32 {
+	const share, stageWanted, least, asking = 0.45, 256, 88, 264
+	if in.Scene != nil && in.Scene.Asks {
+		return min(height*share, asking)
 	}
-	return min(height*share, max(height-stageWanted, least))
+	return min(wordsHeight(k, in), height*share, max(height-stageWanted, least))
 }
 
 func formOf(in *view.Input) view.Form {
@@ -82,6 +85,9 @@ func formOf(in *view.Input) view.Form {
 }
 
 func wordsWidth(in *view.Input) float32 {
+	if in.W < underWidth {
+		return wordsLow
+	}
 	return min(max(float32(int(in.W*wordsShare)), wordsLeast), wordsMost)
 }
 
@@ -106,7 +112,8 @@ func beside(in *view.Input) bool {
 	if running(in) {
 		return in.W >= incidentWidth
 	}
-	return in.W >= underWidth && in.Chrome == view.Full
+	low := in.W >= lowBesideWidth && in.H < lowHeight
+	return (in.W >= underWidth || low) && in.Chrome == view.Full
 }
 
 // covered reports whether the column takes the stage's place, for a list or an incident.

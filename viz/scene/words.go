@@ -32,7 +32,7 @@ func newPanel(k ui.Kit, in *view.Input, b draw.Box) panel {
 		c.Column = new(column.Column)
 	}
 	margin := float32(wordsMargin)
-	if in.W < figureWidth || running(in) {
+	if in.W < figureWidth || running(in) || b.W < wordsLeast {
 		margin = scroll.BarWidth
 	}
 	c.Kit, c.Body, c.Paper = k, k.T.Words(theme.Body), in.Chrome == view.Plate
@@ -42,7 +42,7 @@ func newPanel(k ui.Kit, in *view.Input, b draw.Box) panel {
 		c.lead = c.Body
 	case beside(in) && b.W >= largeTypeFrom:
 		c.lead, c.Body = k.T.Words(theme.Title), k.T.Words(theme.Head)
-	case beside(in):
+	case beside(in) && b.W >= wordsLeast:
 		c.lead, c.Body = k.T.Words(theme.Head), k.T.Words(theme.Lead)
 	}
 	return c
@@ -97,7 +97,7 @@ func (c panel) incident() {
 }
 
 // wordsHeight is the height of a column under the stage. It keeps room for the longest caption and
-// a row of buttons, and none for what is selected, so that the stage seldom changes its size.
+// a row of buttons, and none for what is selected, so that the stage keeps its size.
 func wordsHeight(k ui.Kit, in *view.Input) float32 {
 	const buttonRow = 36
 	if in.Panel == nil {
@@ -111,6 +111,9 @@ func wordsHeight(k ui.Kit, in *view.Input) float32 {
 			c.Paragraph(in.Panel.LongestCaption, c.lead)
 		})
 		height = max(longest+buttonRow, height+max(c.Height(c.offered), buttonRow))
+		if in.Scene != nil { // what is longer scrolls
+			height = longest + 2*buttonRow
+		}
 	}
 	return height + 2*wordsOver - column.Gap
 }

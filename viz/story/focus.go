@@ -18,6 +18,8 @@ type Transition struct {
 	Travels func(event.Step) bool
 	// ClockWeight, if above 1, scales the time in which only the clock runs.
 	ClockWeight float32
+	// ClockUnseen says that nothing in the picture shows time passing.
+	ClockUnseen bool
 }
 
 // Aside is the weight of an event that is drawn, but is not what its stop is about. A step with
@@ -84,7 +86,7 @@ func (t Transition) focus(src Source, beats []Beat, weights [][]float32, awaited
 			last++
 		}
 		wait, clock := passed(src, first-1, last), float32(0)
-		if awaited[first] || wait >= LongWait || !eventful {
+		if !t.ClockUnseen && (awaited[first] || wait >= LongWait || !eventful) {
 			clock = float32(clockSeconds(wait) * max(t.ClockWeight, 1))
 		}
 		for n := first; n <= last; n++ {

@@ -90,8 +90,6 @@ type Input struct {
 	Scene *Scene
 	// Dropped is filled by drawing: the parts that a stop names, and that found no room.
 	Dropped []string
-	// Presenting lets the picture grow with the stage.
-	Presenting bool
 	// Topic is the reader's own, whose answers take the place of the picture; it may be nil.
 	Topic *form.Topic
 	// Strip is the time strip under the picture, or nil.

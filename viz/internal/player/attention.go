@@ -77,6 +77,19 @@ func (a attention) clockWeight() float32 {
 	return 1
 }
 
+// clockParts are the parts that move or count while time passes.
+var clockParts = []string{"ages", "delivery-timer", "downtime", "producer-id-timer",
+	"removal-timer", "retention-timer", "retries", "time-axis", "timers", "transaction-timer"}
+
+// drawsClock reports whether a wait can be seen. A scene's play= can say so too.
+func (a attention) drawsClock() bool {
+	if slices.Contains(a.stop.Scene.Play, event.Waited.String()) {
+		return true
+	}
+	return a.screen == "producer" || len(a.stop.Picture.Time) > 0 ||
+		slices.ContainsFunc(clockParts, a.parts.Shows)
+}
+
 // isTurn reports whether an event is one that a whole stop leads up to, wherever it happens.
 func (a attention) isTurn(e event.Event) bool {
 	switch e.Kind {

@@ -44,7 +44,8 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 				a.focus = &focus
 			}
 			transitions = append(transitions, story.Transition{From: from, To: stop.Step,
-				Weight: a.weight, Travels: a.travels, ClockWeight: a.clockWeight()})
+				Weight: a.weight, Travels: a.travels, ClockWeight: a.clockWeight(),
+				ClockUnseen: !a.drawsClock()})
 			from = stop.Step
 		}
 	}

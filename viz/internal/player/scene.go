@@ -19,6 +19,16 @@ func (r *Run) SceneAt(stop int) subject.Scene {
 // ScreenAt names the screen that draws the way to a stop.
 func (r *Run) ScreenAt(stop int) string { return cmp.Or(r.SceneAt(stop).Screen, r.Lesson.Screen) }
 
+// SceneNames lists the scenes that have a mark.
+func (r *Run) SceneNames() (names []string) {
+	for i := range r.Stops {
+		if name := r.Stops[i].Scene.Name; name != "" {
+			names = append(names, name)
+		}
+	}
+	return slices.Compact(names)
+}
+
 // StopsOf lists the stops of a scene.
 func (r *Run) StopsOf(scene string) (stops []int) {
 	for i := range r.Stops {
@@ -42,6 +52,14 @@ func (r *Run) Climax(stop int) int {
 		}
 	}
 	return stop
+}
+
+// FormOf is the look of a parameter's control at a stop.
+func (r *Run) FormOf(p *lesson.Param, stop int) subject.Form {
+	if scene := r.SceneAt(stop); scene.Control == p.Name {
+		return scene.Form
+	}
+	return subject.Handle
 }
 
 // ShownStops are those stops of a scene whose pictures the figure can show.

@@ -1,6 +1,7 @@
 package timestrip
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/internal/base/subject"
@@ -16,10 +17,11 @@ const (
 	margin    = 14
 	// From this width on, a lane's name stands beside it, in a share of the width.
 	besideFrom, nameShare = 600, 0.3
-	barHeight, barThin    = 18, 10 // beside its name, and under it
+	barHeight, barThin    = logview.BarHeight, 10 // beside its name, and under it
 	laneGap               = 4
 	textRow, tickRow      = 17, 20
 	handleRadius          = 12
+	railHeight            = 4
 	signSize              = 4
 	labelGap              = 8
 	// Below this width, the labels of a limit's parts take two lines, in a taller bar.
@@ -34,6 +36,9 @@ const SlideLine = "slide share="
 func (s *Strip) Height(width float32) (height float32) {
 	if s.Above != nil {
 		height = s.Above.Height(width) + laneGap
+	}
+	if s.Slider.isPressed() {
+		return height + s.pressedHeight(width)
 	}
 	for i := range s.Lanes {
 		height += s.laneHeight(i, width)
@@ -97,6 +102,9 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 		above, b = b.CutTop(s.Above.Height(b.W), laneGap)
 		s.Above.Draw(k, above)
 	}
+	if s.Slider.isPressed() {
+		return s.drawPressed(k, b)
+	}
 	p := painter{Kit: k, Strip: s, words: k.T.Words(theme.Body), width: b.W,
 		beside: b.W >= besideFrom}
 	b = b.Pad(max((b.W-widthMost)/2, margin), 0)
@@ -111,7 +119,8 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 	for i := range s.Lanes {
 		var row draw.Box
 		row, b = b.CutTop(s.laneHeight(i, p.width), 0)
-		tracks = append(tracks, p.lane(i, row))
+		group := draw.Group{ID: s.Lanes[i].Name, Role: draw.RoleBar, Say: s.sentence(i), Box: row}
+		k.Group(group, func() { tracks = append(tracks, p.lane(i, row)) })
 	}
 	for i, lane := range s.Lanes {
 		if lane.Limit > 0 {
@@ -142,12 +151,20 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 		}
 	}
 	track := draw.B(p.axis.X, row.Mid().Y-height/2, p.axis.W, height)
+	rule := float32(1)
+	if p.hasHandle(i) {
+		rule = railHeight
+	}
 	p.At(draw.Links, func() {
-		p.Rect(track.Pad(0, height/2-0.5), draw.Fill(p.T.Line).MayCross())
+		p.Rect(track.Pad(0, (height-rule)/2), draw.Fill(p.T.Line).Round(rule/2).MayCross())
 	})
 	end := track.X
+	late := ""
+	if p.hasHandle(i) { // any other lane has its length there
+		late = lane.Late
+	}
 	for _, bar := range lane.Bars {
-		p.bar(bar, track)
+		p.bar(bar, track, late)
 		end = max(end, p.x(bar.To))
 	}
 	for _, m := range lane.Marks {
@@ -174,12 +191,19 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 			p.detailsInRow(lane, rest)
 		}
 	})
-	spoken := lane.Name
-	if len(lane.Details) > 0 {
-		spoken += ": " + oneLine(lane.Details[0])
-	}
-	p.Hit(draw.Hit{Box: ui.Target(name), Say: spoken})
+	p.Hit(draw.Hit{Box: ui.Target(name), Say: cmp.Or(p.sentence(i), lane.Name)})
 	return track
+}
+
+// sentence tells a lane with its length, or is empty if that has not begun.
+func (s *Strip) sentence(i int) string {
+	switch lane := &s.Lanes[i]; {
+	case s.hasHandle(i):
+		return lane.Name + ": " + s.Slider.Handle.Label
+	case len(lane.Details) > 0:
+		return lane.Name + ": " + oneLine(lane.Details[0])
+	}
+	return ""
 }
 
 // name writes a lane's name, in two lines if it must and can, and returns its width.
@@ -193,27 +217,27 @@ func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
 	return p.TextIn(b, text, words)
 }
 
-func (p *painter) bar(bar Bar, track draw.Box) {
+func (p *painter) bar(bar Bar, track draw.Box, late string) {
 	const widthLeast, radius = 3, 3
 	if bar.Look == Foreseen && bar.To <= bar.From {
 		return
 	}
 	b := draw.B(p.x(bar.From), track.Y, max(p.x(bar.To)-p.x(bar.From), widthLeast), track.H)
 	t := p.T
-	style := [...]draw.Style{
-		Elapsed:    draw.Fill(t.Wood),
-		Allowed:    t.Flight.Style(1.2, 0),
-		Foreseen:   draw.Fill(t.Paper).Edged(t.Flight.Edge, 1.2).Dashed(4, 3),
-		Overhang:   t.Gone.Style(1.6, 0),
-		Missing:    draw.Fill(t.Paper).Edged(t.Gone.Edge, 1.6).Dashed(4, 3),
-		Configured: draw.Fill(t.Flight.Edge).Edged(t.Flight.Edge, 1.2),
+	part := [...]logview.Bar{
+		Elapsed:    {ID: "elapsed", Tint: theme.Pair{Edge: t.Wood}, Solid: true},
+		Allowed:    {ID: "allowed"},
+		Foreseen:   {ID: "foreseen", Foreseen: true},
+		Overhang:   {ID: "overhang", Tint: t.Gone},
+		Missing:    {ID: "missing", Tint: t.Gone, Foreseen: true},
+		Configured: {ID: "configured", Solid: true},
 	}[bar.Look]
-	p.At(draw.Boxes, func() {
-		p.Rect(b, style.Round(radius))
-		if bar.Look == Overhang || bar.Look == Missing {
-			p.Hatch(b, radius, t.Gone.Edge)
-		}
-	})
+	if bar.Look == Overhang && late != "" && p.words.Bold().Width(late)+labelGap+handleRadius <= b.W {
+		part.Labels = []string{late}
+	}
+	if labelled := part.Draw(p.Kit, b); !labelled && part.Tint == t.Gone {
+		p.At(draw.Boxes, func() { p.Hatch(b, radius, t.Gone.Edge) })
+	}
 }
 
 func (p *painter) mark(m Mark, track draw.Box) {
@@ -323,7 +347,8 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 	}
 	c, ink := draw.P(p.x(p.place(p.Slider.Handle.Value)), track.Mid().Y), draw.Edge(p.T.Ink, 1.6)
 	beyond := 2 * handleRadius / track.W // the handle stands out at both ends
-	p.At(draw.UI, func() {
+	knob := draw.B(c.X, c.Y, 0, 0).Inset(-handleRadius)
+	paint := func() {
 		p.Circle(c, handleRadius-1, draw.Fill(p.T.Card).Edged(p.T.Ink, 2.2))
 		for _, side := range []float32{-1, 1} {
 			base := c.X + float32(side*2)
@@ -332,6 +357,8 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 		}
 		p.Hit(draw.Hit{Box: rail.Pad(-handleRadius, 0), Line: SlideLine, Say: p.Slider.Label,
 			Drag: draw.DragX, Lo: -beyond / 2, Hi: 1 + beyond/2})
-	})
+	}
+	p.Group(draw.Group{ID: "handle", Role: draw.RoleHandle, Box: knob},
+		func() { p.At(draw.UI, paint) })
 	return rail
 }

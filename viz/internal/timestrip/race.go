@@ -33,7 +33,7 @@ type Race struct {
 // Of lays out a race. A slider that does not lengthen its first interval gets an axis of its own.
 func Of(r Race) *Strip {
 	ends := r.sliderEnds()
-	if r.Slider != nil && ends == nil {
+	if r.Slider != nil && ends == nil || r.Slider.isPressed() {
 		return r.withPlainSlider()
 	}
 	s := &Strip{Slider: r.Slider, Ticks: r.Ticks}
@@ -58,7 +58,7 @@ func Of(r Race) *Strip {
 
 func (r *Race) withPlainSlider() *Strip {
 	s := Plain(*r.Slider, r.Ticks)
-	if r.Others != nil && len(r.Intervals) > 0 {
+	if (r.Others != nil || r.Slider.isPressed()) && len(r.Intervals) > 0 {
 		alone := *r
 		alone.Slider, alone.Ticks, alone.Others = nil, nil, nil
 		s.Above = Of(alone)
@@ -265,6 +265,7 @@ func (r *Race) racingLane(a axis) Lane {
 	}
 	if bar, missed := r.miss(end, a); missed && !r.Harmless && !r.Undecided {
 		lane.Bars = append(lane.Bars, bar)
+		lane.Late = r.Texts.Say(r.Lang, "strip.too-late")
 	}
 	return lane
 }

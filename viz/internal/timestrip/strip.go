@@ -35,6 +35,8 @@ type Lane struct {
 	Limit float32
 	// Parts label the two parts of a limit. Where they do not fit, Details stand in for them.
 	Parts []Part
+	// Late labels its overhang.
+	Late string
 
 	room room
 }
@@ -96,6 +98,8 @@ type Slider struct {
 	Handle     Tick
 	Thresholds []Tick
 	Ready      bool
+	// Form is a handle if empty.
+	Form subject.Form
 }
 
 // Plain returns the strip of a slider whose value is no interval: a bar up to evenly spaced values.
