@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/timestrip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -106,15 +105,6 @@ func magnification(in *view.Input, area draw.Box) (zoom float32, used draw.Box) 
 		return float32(int(max(has-float32(fills*zoom), 0) / 2))
 	}
 	return zoom, area.Pad(margin(area.W, most.X), margin(area.H, most.Y))
-}
-
-// settingSlider is the strip of the setting in which two runs differ, or nil.
-func settingSlider(in *view.Input) *timestrip.Strip {
-	if in.Panel == nil || in.Panel.Slider == nil {
-		return nil
-	}
-	s := in.Panel.Slider
-	return timestrip.Listed(s.Label, s.Values, s.Tones, s.At)
 }
 
 func setTheme(in *view.Input, t *theme.Theme) {

@@ -29,13 +29,17 @@ func picture(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	start.shiftRest(k.Frame, st.Shift)
 	in.Room.Crowded = callout.Draw(k, in.Callouts, st.callouts).Crowded
 	in.Report(st.rows.Shortage)
-	st.rows.Table[1:].Draw(moment{k, in}, st.below)
+	if footOf(in, area.W, area.H).lacksTime {
+		in.Dropped = append(in.Dropped, "time")
+	}
+	st.rows.Table[1:].Draw(moment{k, in, area.H}, st.below)
 }
 
 // moment is what the rows under a screen draw.
 type moment struct {
 	ui.Kit
-	in *view.Input
+	in          *view.Input
+	stageHeight float32
 }
 
 // hasLooseOutcome reports whether a moment that has been drawn has an outcome that no actor took.
@@ -73,22 +77,4 @@ func looseOutcomes(in *view.Input) []subject.Outcome {
 		list[i].Note = list[i].Owner
 	}
 	return list
-}
-
-// strip draws the time strip at the bottom of its row, so that a slider keeps its place.
-func (m moment) strip(row draw.Box) {
-	strip := m.in.Strip
-	if strip != nil && strip.Height(row.W) > row.H+1 {
-		strip = sliderOf(strip)
-	}
-	if strip != nil {
-		row, _ = row.CutBottom(strip.Height(row.W), 0)
-		m.in.Room.Rail = strip.Draw(m.Kit, row)
-	}
-}
-
-func (m moment) setting(row draw.Box) {
-	if strip := settingSlider(m.in); strip != nil {
-		m.in.Room.Rail = strip.Draw(m.Kit, row)
-	}
 }

@@ -56,6 +56,8 @@ func arrange(k ui.Kit, in *view.Input) plan {
 	}
 	if p.stage = all; p.form != view.FormFigure {
 		p.stage = draw.B(all.X, all.Y+stageOver, all.W, all.H-stageOver-stageUnder)
+	} else if beside(in) {
+		p.stage = all.Pad(0, stageUnder/2)
 	}
 	return p
 }

@@ -5,7 +5,6 @@ import (
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/parts/callout"
 	"highwater/viz/internal/parts/verdict"
-	"highwater/viz/internal/timestrip"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -105,52 +104,28 @@ func divide(in *view.Input, area draw.Box, withOutcome bool, lanes view.Placemen
 // stageRows is the table of a stage's parts, each as high as any stop needs it.
 func stageRows(in *view.Input, area draw.Box, withOutcome bool) fit.Table[moment] {
 	screen := fit.Part[moment]{Size: screenUsual, Least: screenLeast, Priority: fit.Essential}
-	outcome := fit.Part[moment]{Name: "outcome", Priority: 2, Draw: moment.outcomes}
-	strip := fit.Part[moment]{Name: "time", Priority: 1, Draw: moment.strip}
-	setting := fit.Part[moment]{Name: "setting", Priority: 3, Draw: moment.setting}
-	buttons := fit.Part[moment]{Name: "task", Priority: 4, Draw: moment.taskButtons}
-	beside := float32(besideStrip)
-	if in.Cue.Subject == nil {
-		beside = gridLeast
-	}
+	outcome := fit.Part[moment]{Name: "outcome", Priority: 1, Draw: moment.outcomes}
+	foot := fit.Part[moment]{Name: "control", Priority: 2, Draw: moment.foot}
 	for _, stop := range in.Stops() {
 		if withOutcome && stop.Cue.HasOutcome {
 			outcome.Size = max(outcome.Size, outcomeHeight(stop, area.W))
 		}
-		shown := stop.Strip
-		if shown != nil && !in.Bare && area.H-shown.Height(area.W) < beside {
-			shown = sliderOf(shown)
-		}
-		if shown != nil {
-			strip.Size = max(strip.Size, shown.Height(area.W))
-		}
-		if slider := settingSlider(stop); slider != nil {
-			setting.Size = slider.Height(area.W)
-		}
-		buttons.Size = max(buttons.Size, taskHeight(stop, area))
+		foot.Size = max(foot.Size, footOf(stop, area.W, area.H).height())
 	}
-	if in.Beside == nil && area.H-strip.Size-buttons.Size-outcome.Size < beside {
+	if in.Beside == nil && area.H-foot.Size-outcome.Size < besideStrip {
 		outcome.Least = outcomeLeast
 	}
 	if in.Bare { // the screen itself says what it lacks
 		screen.Size = screenLeast / 2
 	}
 	rows := fit.Table[moment]{screen}
-	for _, row := range []fit.Part[moment]{outcome, strip, setting, buttons} {
+	for _, row := range []fit.Part[moment]{outcome, foot} {
 		if row.Named = true; row.Size > 0 {
 			gap := fit.Part[moment]{Size: air, Least: airLeast, Priority: fit.Essential}
 			rows = append(rows, gap, row)
 		}
 	}
 	return rows
-}
-
-// sliderOf is a strip without its intervals, or nil if it has no slider.
-func sliderOf(strip *timestrip.Strip) *timestrip.Strip {
-	if strip.Slider == nil {
-		return nil
-	}
-	return strip.Shortened()
 }
 
 func outcomeHeight(in *view.Input, width float32) (height float32) {

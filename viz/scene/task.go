@@ -37,9 +37,6 @@ func taskHeight(in *view.Input, area draw.Box) float32 {
 // taskButtons draws a task's actions. One that is not possible now keeps its place.
 func (m moment) taskButtons(band draw.Box) {
 	k, panel := m.Kit, m.in.Panel
-	if panel == nil || !panel.InTask {
-		return
-	}
 	count := len(panel.TaskActions)
 	rows := min(taskRows(count, band.W), max(int(band.H+taskGap+1)/(taskButton+taskGap), 1))
 	columns := max((count+rows-1)/rows, 1)

@@ -1,0 +1,77 @@
+package scene
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/internal/timestrip"
+	"highwater/viz/view"
+)
+
+// foot is what a moment has at the bottom of its stage. A scene keeps room for the highest.
+type foot struct {
+	width   float32
+	strips  []*timestrip.Strip
+	buttons float32 // the height of a task's
+	// lacksTime is set if the stage is too low for the stop's intervals.
+	lacksTime bool
+}
+
+func footOf(in *view.Input, width, stageHeight float32) foot {
+	f := foot{width: width, buttons: taskHeight(in, draw.B(0, 0, width, stageHeight))}
+	if setting := settingSlider(in); setting != nil {
+		f.strips = append(f.strips, setting)
+	}
+	strip, rest := in.Strip, float32(besideStrip)
+	if in.Cue.Subject == nil {
+		rest = gridLeast
+	}
+	switch {
+	case strip == nil:
+	case in.Bare || stageHeight-f.height()-strip.Height(width) >= rest:
+		f.strips = append(f.strips, strip)
+	case strip.Slider != nil:
+		f.strips = append(f.strips, strip.Shortened())
+		f.lacksTime = len(strip.Lanes) > 1 || strip.Above != nil
+	default:
+		f.lacksTime = true
+	}
+	return f
+}
+
+func (f foot) height() float32 {
+	height := f.buttons
+	for _, strip := range f.strips {
+		if height > 0 {
+			height += taskGap
+		}
+		height += strip.Height(f.width)
+	}
+	return height
+}
+
+// foot draws from the bottom up, so that a control keeps its place.
+func (m moment) foot(row draw.Box) {
+	var band draw.Box
+	f := footOf(m.in, row.W, m.stageHeight)
+	if f.buttons > 0 {
+		band, row = row.CutBottom(f.buttons, taskGap)
+		m.taskButtons(band)
+	}
+	for _, strip := range f.strips {
+		if strip.Height(row.W) > row.H+1 { // a learner's history has one that no stop has
+			return
+		}
+		band, row = row.CutBottom(strip.Height(row.W), taskGap)
+		if rail := strip.Draw(m.Kit, band); !rail.Empty() {
+			m.in.Room.Rail = rail
+		}
+	}
+}
+
+// settingSlider is the strip of the setting in which two runs differ, or nil.
+func settingSlider(in *view.Input) *timestrip.Strip {
+	if in.Panel == nil || in.Panel.Slider == nil {
+		return nil
+	}
+	s := in.Panel.Slider
+	return timestrip.Listed(s.Label, s.Values, s.Tones, s.At)
+}
