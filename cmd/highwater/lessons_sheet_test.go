@@ -16,7 +16,7 @@ func TestALessonsSheetHasBlocksThatBuild(t *testing.T) {
 	status, out, _ := runWith("lessons", "deleted-comes-back", "-lang", "ru")
 	require.Zero(t, status)
 	assert.Regexp(t, `outage +.*2d.* 2h\.\.90d`, out)
-	assert.Regexp(t, `\n  back +\p{Cyrillic}.*\[control: outage\]`, out)
+	assert.Regexp(t, `\nСцена \S+: \p{Cyrillic}.*\[control: outage\]`, out)
 	blocks := regexp.MustCompile("(?s)```highwater.*?\n```").FindAllString(out, -1)
 	require.Len(t, blocks, 4)
 	assert.Contains(t, blocks[2], "variant: article\n")
@@ -37,7 +37,7 @@ func TestASheetOfAFileWhateverTheCaseOfItsName(t *testing.T) {
 	text := "lesson id=my screen=stage\nen: Mine\n\ncluster\nsay at=only\nen: One stop\n"
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 	_, out, errs := runWith("lessons", file)
-	assert.Contains(t, out, "at: only", errs)
+	assert.Contains(t, out, "to: only", errs)
 }
 
 func TestASheetWarnsBeforeTheTextIsWritten(t *testing.T) {

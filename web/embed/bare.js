@@ -16,7 +16,7 @@ import { View } from "./view.js";
  */
 
 // The keys that mean nothing to the lesson's own page.
-const figureKeys = ["ui", "from", "to", "show", "hide", "control", "theme", "motion"];
+const figureKeys = ["ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"];
 
 const lettersPerSecond = 22;
 

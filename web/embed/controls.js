@@ -1,6 +1,7 @@
 // The controls of a bare figure: the stop's line, the parameter, and play with the timeline. The
 // parameter's slider lies over its handle in the picture. A recording without one gets a row.
 import { create, setAttributes, setText, word } from "./basics.js";
+import { Buttons } from "./buttons.js";
 import { Slider } from "./slider.js";
 
 /**
@@ -58,6 +59,7 @@ export class Controls {
     this.timeline = new Slider(actions.scrub, actions.step);
     this.values = new Slider((share) => this.#choose(this.#nearest(share)),
       (by) => this.#choose((this.#parameter?.at ?? 0) + by));
+    this.buttons = new Buttons((at) => this.#choose(at));
     const heading = create("p");
     heading.append(this.#label, this.#value);
     this.#parameterRow.append(heading);
@@ -78,10 +80,11 @@ export class Controls {
     return distances.indexOf(Math.min(...distances));
   }
 
-  /** Puts the slider over its handle, or else into its row. */
+  /** Puts the control over its drawing, or else into its row. */
   #placeSlider(/** @type {Parameter | undefined} */ parameter) {
-    const { element } = this.values;
     const handle = parameter?.handle;
+    const { element } = handle?.form ? this.buttons : this.values;
+    (handle?.form ? this.values : this.buttons).element.remove();
     const parent = handle ? this.overlay : this.#parameterRow;
     if (element.parentNode !== parent) parent.append(element);
     this.#parameterRow.hidden = !parameter || !!handle;
@@ -126,7 +129,10 @@ export class Controls {
     this.#placeSlider(parameter);
     setText(this.#label, parameter ? `${parameter.label}:` : "");
     setText(this.#value, chosen?.label ?? "");
+    // Beside a control, the timeline is only dots, so that the figure has one handle.
+    this.#row.classList.toggle("dots", !!parameter);
     if (!parameter) return;
+    this.buttons.show(parameter);
     this.values.show(Math.max(parameter.at, 0), parameter.positions.length, parameter.label,
       chosen ? [chosen.label, chosen.outcome].filter(Boolean).join(": ") : null);
     this.values.track.style.setProperty("--tones", toneGradient(parameter));

@@ -6,7 +6,7 @@ import { loadFonts } from "./fonts.js";
 
 /**
  * @typedef {import("./engine.js").Look} Look
- * @typedef {import("./engine.js").Position & {file: string}} RecordedPosition
+ * @typedef {import("./engine.js").Position & {file: string, stills?: string}} RecordedPosition
  * @typedef {object} Motion
  * @property {number} version
  * @property {number} rate
@@ -55,6 +55,8 @@ export class Recorded {
   /** The playhead, in frames. */ #frame = 0;
   /** The last frame whose changes have been applied. */ #applied = -1;
   /** @type {Playing | null} */ #playing = null;
+  /** The file with the motion that the take on screen lacks, if it lacks any. */ #motion = "";
+  /** Counts the pauses, so that one cancels a play that waits for its motion. */ #pauses = 0;
   #closed = false;
 
   /**
@@ -129,18 +131,21 @@ export class Recorded {
   /** Loads the other values of the parameter, because the reader is about to move it. */
   prepare() {
     // A file that fails is reported when it is chosen.
-    return Promise.allSettled(this.#control?.positions.map(({ file }) => this.#load(file)) ?? []);
+    const positions = this.#control?.positions ?? [];
+    return Promise.allSettled(positions.map(({ file, stills }) => this.#load(stills ?? file)));
   }
 
   /** The figure stays at its stop, so that the reader sees the outcome change. */
   choose(/** @type {string} */ line) {
     const positions = this.#control?.positions ?? [];
     const at = this.#chosen = positions.findIndex((p) => p.line === line);
-    this.#guard(this.#load(positions[at].file).then((take) => {
+    const { file, stills } = positions[at];
+    this.#guard(this.#load(stills ?? file).then((take) => {
       if (this.#closed || at !== this.#chosen) return;
       const index = this.#playing ? -1 : take.stops.findIndex(({ id }) =>
         id === this.#stops[Math.ceil(this.#position)].id);
       this.#use(take);
+      this.#motion = stills ? file : "";
       this.seek(index < 0 ? take.stops.findIndex(({ id }) => id === take.still) : index);
     }, (error) => {
       if (this.#closed || at !== this.#chosen) return;
@@ -164,17 +169,43 @@ export class Recorded {
     this.pause();
   }
 
+  /** Replaces the stills of a value with its whole take, and then plays. */
+  #loadMotion(/** @type {() => void} */ play) {
+    const pauses = this.#pauses;
+    const cancelled = () => this.#closed || pauses !== this.#pauses || this.#chosen !== this.#shown;
+    this.#guard(this.#load(this.#motion).then((take) => {
+      if (cancelled()) return;
+      const position = this.#position;
+      this.#motion = "";
+      this.#use(take);
+      this.seek(position);
+      play();
+    }, (error) => {
+      if (cancelled()) return;
+      this.listener.refuseChoice(error.message, this.#control?.positions[this.#shown].line ?? "");
+      this.#report(); // the next press tries again
+    }));
+  }
+
   /** @param {boolean} fromStart */
   play(fromStart) {
+    if (this.#motion) {
+      this.#loadMotion(() => this.play(fromStart));
+      return;
+    }
     const last = this.#stops[this.#stops.length - 1].frame;
     const again = fromStart || this.#frame >= last;
     if (again) this.#frame = 0;
     this.#run(last, again ? this.#restAt(0) : 0);
   }
 
-  next() { this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0); }
+  next() {
+    if (this.#motion) this.#loadMotion(() => this.next());
+    else this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0);
+  }
 
   pause() {
+    this.#pauses++;
     this.#playing = null;
     this.#draw();
     this.#report();

@@ -50,6 +50,6 @@ export class Slider {
     setAttributes(this.element, { "aria-label": label, "aria-valuemin": 1, "aria-valuemax": last + 1,
       "aria-valuenow": Math.floor(position) + 1, "aria-valuetext": valueText });
     this.track.style.setProperty("--share", String(position / last));
-    this.track.style.setProperty("--gaps", String(last));
+    this.element.style.setProperty("--gaps", String(last));
   }
 }

@@ -46,6 +46,10 @@ export const styles = `
 .overlay .slider:focus-visible::before { content: ""; position: absolute; inset: 22% 0;
   border: 2px solid; border-radius: 14px; }
 .overlay .track { visibility: hidden; }
+.buttons { position: absolute; display: flex; pointer-events: auto; }
+.buttons button { flex: 1 1 0; padding: 0; border: 0; border-radius: 10px; background: none;
+  color: inherit; cursor: pointer; forced-color-adjust: none; }
+.buttons :focus-visible { outline: 2px solid; outline-offset: 1px; }
 .parameter { height: 56px; }
 .parameter p { display: flex; gap: 6px; margin: 0; height: 22px; line-height: 26px; white-space: nowrap; }
 .parameter span { overflow: hidden; text-overflow: ellipsis; }
@@ -86,6 +90,11 @@ export const styles = `
   transparent 0) 0 0 / calc((100% - 2px) / var(--gaps)) 100%; }
 .track::after { top: 13px; left: -7px; width: 14px; height: 14px; border-radius: 50%;
   background: var(--accent); translate: calc(var(--share) * 100cqw); }
+.dots .slider { flex: 0 1 calc(var(--gaps) * 26px); min-width: 26px; }
+.dots .track { background: none; }
+.dots .track::before { inset: 16px -4px; background: radial-gradient(circle at 4px, var(--line) 3.5px,
+  transparent 4px) 0 0 / calc((100% - 8px) / var(--gaps)) 100%; }
+.dots .track::after { top: 15px; left: -5px; width: 10px; height: 10px; }
 @media (prefers-reduced-motion: no-preference) {
   .play[data-state="waiting"]::before { animation: turn 1s linear infinite; }
   [data-state="playing"] + * .track { transition: background-size .1s linear; }

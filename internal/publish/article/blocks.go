@@ -16,8 +16,8 @@ import (
 )
 
 // keys are those of a block. Play checks them in this order.
-var keys = []string{"lesson", "variant", "set", "rename", "from", "to", "at", "show", "hide",
-	"control", "ui", "theme", "lang", "id", "caption", "alt", "lines"}
+var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
+	"hide", "control", "ui", "theme", "lang", "id", "caption", "alt", "lines"}
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{

@@ -30,23 +30,22 @@ func (f *Figure) controlledRuns(s *app.Session) (runs []*lesson.Run, choices []s
 // stops at which it does.
 func (f *Figure) warnOfControl(name string, s *app.Session, runs []*lesson.Run,
 	choices []string) {
-	control := f.value("control")
+	control := s.Status().Figure.Control.Name
 	decided, hasOutcome := decidedStops(runs, control), false
 	for _, stop := range runs[0].Stops {
 		hasOutcome = hasOutcome || stop.Outcome != "" && slices.Contains(f.stops, stop.ID)
 	}
-	if slices.ContainsFunc(decided, func(id string) bool { return slices.Contains(f.stops, id) }) {
-		return
-	}
+	decides := slices.ContainsFunc(decided,
+		func(id string) bool { return slices.Contains(f.stops, id) })
 	advice := "remove it"
-	if len(decided) > 0 {
+	if len(decided) > 0 && !decides {
 		advice = "it decides the outcome at " + strings.Join(decided, ", ")
 	}
 	switch {
 	case !f.controlMoves(s, choices):
 		f.warnAt(name, "control", "control: %s changes nothing at this figure's stops; %s", control,
 			advice)
-	case hasOutcome && len(decided) > 0:
+	case hasOutcome && len(decided) > 0 && !decides:
 		f.warnAt(name, "control", "control: %s does not change this figure's outcome; %s", control,
 			advice)
 	}
@@ -58,7 +57,8 @@ func decidedStops(runs []*lesson.Run, param string) (ids []string) {
 	for _, run := range runs {
 		for _, stop := range run.Stops {
 			tones[stop.ID] = cmp.Or(tones[stop.ID], stop.Tone())
-			isDecided := tones[stop.ID] != stop.Tone() || stop.Slider == param
+			isDecided := tones[stop.ID] != stop.Tone() ||
+				stop.Slider == param && stop.Outcome != "" && stop.Cure == nil
 			if isDecided && !stop.Sandbox && !slices.Contains(ids, stop.ID) {
 				ids = append(ids, stop.ID)
 			}
@@ -71,7 +71,7 @@ var controlKey = regexp.MustCompile(`&control=[^&]*`)
 
 // controlMoves reports whether two values draw different pictures, apart from the slider itself.
 func (f *Figure) controlMoves(s *app.Session, choices []string) bool {
-	link := controlKey.ReplaceAllString(f.link, "")
+	link := controlKey.ReplaceAllString(f.link, "") + "&control=none"
 	var first []string
 	for _, choice := range choices {
 		pictures, err := f.picturesOfStops(s, link, choice)

@@ -33,6 +33,21 @@ func splitLineKey(key string) (stop, tone string) {
 
 func (f *Figure) hasLines() bool { return f.value("lines") != "" || len(f.lineKeys()) > 0 }
 
+// lineReplacesOutcome reports whether the outcome would only repeat the line. That of a scene is
+// its point, and that of a control is what the reader watches.
+func (f *Figure) lineReplacesOutcome() bool {
+	return f.hasLines() && f.value("scene")+f.value("control") == "" &&
+		!strings.Contains(f.value("show")+f.value("hide"), "outcome")
+}
+
+// published is the value of a key in the figure's link and element.
+func (f *Figure) published(key string) string {
+	if key == "hide" && f.lineReplacesOutcome() {
+		return strings.TrimPrefix(f.value(key)+", outcome", ", ")
+	}
+	return f.value(key)
+}
+
 // isFixed reports whether a line is the same in every run. Such a line is an attribute of the
 // element; the others are in the recordings.
 func (f *Figure) isFixed(key string) bool {

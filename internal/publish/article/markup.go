@@ -12,8 +12,8 @@ import (
 )
 
 // elementKeys become attributes of the element as they are written.
-var elementKeys = []string{"id", "variant", "set", "rename", "from", "to", "at", "show", "hide",
-	"control", "theme"}
+var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "to", "at", "show",
+	"hide", "control", "theme"}
 
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
@@ -170,7 +170,7 @@ func (f *Figure) figure(p page) string {
 		attribute("lesson", f.Lesson)
 	}
 	for _, key := range elementKeys {
-		attribute(key, f.value(key))
+		attribute(key, f.published(key))
 	}
 	attribute("lang", f.lang)
 	attribute("stops", strings.Join(f.stops, " "))

@@ -229,9 +229,9 @@ func (p linkPart) String() string {
 
 func (f *Figure) linkParts() (parts []linkPart) {
 	for _, key := range keys[1:slices.Index(keys, "ui")] {
-		o, given := f.options[key]
-		if given && key != "set" {
-			parts = append(parts, linkPart{key, o.value, o.line})
+		o := f.options[key]
+		if value := f.published(key); value != "" && key != "set" {
+			parts = append(parts, linkPart{key, value, o.line})
 			continue
 		}
 		var names []string
@@ -293,7 +293,7 @@ func (f *Figure) check(s *app.Session) string {
 	}
 	lost := false // the stops depend on the variant and the parameters
 	for _, p := range parts {
-		if lost && slices.Contains([]string{"from", "to", "at"}, p.key) {
+		if lost && slices.Contains([]string{"scene", "from", "to", "at"}, p.key) {
 			continue
 		}
 		if err := open(link + p.String()); err != nil {

@@ -15,7 +15,7 @@ import (
 
 // recordedKeys are the attributes that decide what a figure shows. An element that has other values
 // than its recording runs the simulator.
-var recordedKeys = []string{"variant", "set", "rename", "from", "to", "at", "show", "hide",
+var recordedKeys = []string{"variant", "set", "rename", "scene", "from", "to", "at", "show", "hide",
 	"control", "link"}
 
 func (f *Figure) recordedAttributes() map[string]string {
@@ -24,7 +24,7 @@ func (f *Figure) recordedAttributes() map[string]string {
 		attributes["lesson"] = ""
 	}
 	for _, key := range recordedKeys {
-		attributes[key] = f.value(key)
+		attributes[key] = f.published(key)
 	}
 	return attributes
 }

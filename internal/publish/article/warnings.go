@@ -35,7 +35,7 @@ func (f *Figure) warn(warnings []*lesson.Error) {
 // warnAt warns of the value of a block's key, in the file with a name.
 func (f *Figure) warnAt(name, key, format string, args ...any) {
 	err := fmt.Errorf(format, args...)
-	f.warn([]*lesson.Error{{File: name, Line: f.options[key].line, Err: err}})
+	f.warn([]*lesson.Error{{File: name, Line: cmp.Or(f.options[key].line, f.line), Err: err}})
 }
 
 // review looks for what is suspicious in a figure without mistakes.
@@ -51,6 +51,10 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 	}
 	if at := s.Status().StopIndex; at >= 0 {
 		f.stillLine = f.shownLine(s.History(), &s.History().Stops[at])
+	}
+	f.warnOfScenes(d.Name, s.History())
+	if err := f.warnOfDropped(d.Name, s); err != nil {
+		return err
 	}
 	runs, choices := f.controlledRuns(s)
 	if len(runs) == 0 {
@@ -83,7 +87,8 @@ func (d *Document) Warnings() []string {
 			list = append(list, d.at(f.line, "a recording of this figure has %.1f MB; choose "+
 				"fewer stops with from and to", float64(size)/1e6))
 		}
-		if control := f.options["control"]; control.value != "" && d.images != "" {
+		if control := f.options["control"]; cmp.Or(control.value, "none") != "none" &&
+			d.images != "" {
 			list = append(list, d.at(control.line, "an image has no control; it shows one value "+
 				"of %s, which `set` chooses", control.value))
 		}
@@ -113,8 +118,12 @@ func (d *Document) warnOfParts(f *Figure, s *app.Session) error {
 	named := strings.FieldsFunc(f.value("show")+","+f.value("hide"), separates)
 	warnings := f.played.MissingParts(named)
 	if hidden := f.value("hide"); hidden != "" && len(warnings) == 0 {
+		implied := ""
+		if f.lineReplacesOutcome() {
+			implied = "&hide=outcome"
+		}
 		with, err := f.picturesOfStops(s, f.link)
-		without, errWithout := f.picturesOfStops(s, hideKey.ReplaceAllString(f.link, ""))
+		without, errWithout := f.picturesOfStops(s, hideKey.ReplaceAllString(f.link, implied))
 		if err := cmp.Or(err, errWithout); err != nil {
 			return err
 		}

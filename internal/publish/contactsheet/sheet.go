@@ -1,7 +1,7 @@
 package contactsheet
 
 import (
-	"cmp"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -32,18 +32,25 @@ type Variant struct {
 	// Weakened are the keys of the texts that name the rules which it switches off.
 	Weakened []string
 	Ignores  []string // the parameters that change nothing in it
-	Stops    []Stop
+	Scenes   []Scene
+}
+
+// Scene is a finished figure. That of a file without marks has no name.
+type Scene struct {
+	Name, Claim string
+	Control     string // the parameter that its reader changes, if it has one
+	Stops       []Stop
+	// Block is empty for a scene with no stop of the story, such as a task.
+	Block string
+	// Keys say the same as the block, for a link.
+	Keys url.Values
 }
 
 // Stop is a moment that a figure can show.
 type Stop struct {
 	ID, Line string
-	Slider   string // the parameter that decides its outcome, if one does
-	Block    string // a figure that plays up to it
 	// InStory is false for a question, advice, a cure or a task, which a range plays through.
 	InStory bool
-	// HasOutcome is set if its picture states a result.
-	HasOutcome bool
 }
 
 // Run is what a sheet needs of a variant's run. It leaves out the timeline, which is large.
@@ -98,11 +105,7 @@ func New(source string, runs []Run, lang string) Sheet {
 		if i > 0 {
 			head += "variant: " + v.ID + "\n"
 		}
-		for _, stop := range run.Stops {
-			v.Stops = append(v.Stops, Stop{ID: stop.ID, Line: say(stop.Line), Slider: stop.Slider,
-				Block: block(head, &stop), HasOutcome: stop.Outcome != "",
-				InStory: stop.Ask == nil && !stop.Advice && !stop.Sandbox && stop.Cure == nil})
-		}
+		v.Scenes = scenesOf(run.Stops, head, say)
 		sheet.Variants = append(sheet.Variants, v)
 	}
 	return sheet
@@ -116,30 +119,44 @@ func settings(v lesson.Variant) string {
 	return strings.Join(pairs, " ")
 }
 
-func block(head string, stop *lesson.Stop) string {
-	text := "```highwater\n" + head + "at: " + stop.ID + "\n"
-	if stop.Slider != "" {
-		text += "control: " + stop.Slider + "\n"
+func scenesOf(stops []lesson.Stop, head string, say func(lesson.Say) string) (scenes []Scene) {
+	for i, stop := range stops {
+		if i == 0 || stop.Scene.Name != stops[i-1].Scene.Name {
+			scenes = append(scenes, Scene{Name: stop.Scene.Name, Claim: say(stop.Claim)})
+		}
+		scene := &scenes[len(scenes)-1]
+		inStory := stop.Ask == nil && !stop.Advice && !stop.Sandbox && stop.Cure == nil
+		scene.Stops = append(scene.Stops, Stop{ID: stop.ID, Line: say(stop.Line), InStory: inStory})
+		if inStory {
+			scene.Control = stop.Slider
+			scene.Keys = keysUpTo(&stop)
+			scene.Block = scene.block(head)
+		}
 	}
-	if stop.Line != (lesson.Say{}) {
+	return scenes
+}
+
+// keysUpTo name the scene that ends at a stop.
+func keysUpTo(stop *lesson.Stop) url.Values {
+	if stop.Scene.Name != "" {
+		return url.Values{"scene": {stop.Scene.Name}}
+	}
+	keys := url.Values{"to": {stop.ID}}
+	if stop.Slider != "" {
+		keys.Set("control", stop.Slider)
+	}
+	return keys
+}
+
+func (s *Scene) block(head string) string {
+	text := "```highwater\n" + head
+	for _, key := range []string{"scene", "to", "control"} {
+		if s.Keys.Has(key) {
+			text += key + ": " + s.Keys.Get(key) + "\n"
+		}
+	}
+	if slices.ContainsFunc(s.Stops, func(stop Stop) bool { return stop.Line != "" }) {
 		text += "lines: titles\n"
 	}
 	return text + "```"
-}
-
-// Climax is the stop that stands for a variant: the first with a slider, or else the last of the
-// story with an outcome, or else the last of the story.
-func (v Variant) Climax() (climax Stop) {
-	if at := slices.IndexFunc(v.Stops, func(s Stop) bool { return s.Slider != "" }); at >= 0 {
-		return v.Stops[at]
-	}
-	for _, stop := range v.Stops {
-		if stop.InStory && (stop.HasOutcome || !climax.HasOutcome) {
-			climax = stop
-		}
-	}
-	if len(v.Stops) == 0 {
-		return climax
-	}
-	return cmp.Or(climax, v.Stops[0])
 }

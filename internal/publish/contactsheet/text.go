@@ -7,7 +7,7 @@ import (
 	"highwater/viz/i18n"
 )
 
-// Listing writes the sheet for a terminal, with one block for each variant.
+// Listing writes the sheet for a terminal, with one block for each scene of each variant.
 func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 	var b strings.Builder
 	say := func(key string) string { return texts.Say(lang, "sheet."+key) }
@@ -44,19 +44,34 @@ func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 		for _, name := range v.Ignores {
 			fmt.Fprintf(&b, "  %s %s\n", say("ignores"), name)
 		}
-		for _, stop := range v.Stops {
-			mark := ""
-			if stop.Slider != "" {
-				mark = "control: " + stop.Slider
-			} else if !stop.InStory {
-				mark = say("aside")
-			}
-			row := fmt.Sprintf("  %-14s %s %s", stop.ID, stop.Line, bracketed(mark))
-			b.WriteString(strings.TrimRight(row, " ") + "\n")
+		for _, scene := range v.Scenes {
+			scene.list(&b, say)
 		}
-		fmt.Fprintf(&b, "\n%s\n", v.Climax().Block)
 	}
 	return b.String()
+}
+
+func (s Scene) list(b *strings.Builder, say func(key string) string) {
+	row := func(format, name, text, mark string) {
+		b.WriteString(strings.TrimRight(fmt.Sprintf(format, name, text, bracketed(mark)), " :") + "\n")
+	}
+	control := ""
+	if s.Control != "" {
+		control = "control: " + s.Control
+	}
+	if s.Name != "" {
+		row("\n%s: %s %s", say("scene")+" "+s.Name, s.Claim, control)
+	}
+	for _, stop := range s.Stops {
+		mark := ""
+		if !stop.InStory {
+			mark = say("aside")
+		}
+		row("  %-14s %s %s", stop.ID, stop.Line, mark)
+	}
+	if s.Block != "" {
+		fmt.Fprintf(b, "\n%s\n", s.Block)
+	}
 }
 
 func bracketed(text string) string {

@@ -150,6 +150,9 @@ func writeGIF(w io.Writer, s *app.Session, o Options, fitted bool) error {
 		colours = colours.OnPage(theme.Page{})
 	}
 	band := newLineBand(s, o, frames, colours)
+	if s.Status().Figure != nil { // a loop of the player keeps its length
+		band.hold(frames)
+	}
 	if !fitted {
 		band.height = min(band.height, float32(int(o.Height/2)))
 		o.Height -= band.height

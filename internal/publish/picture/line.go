@@ -1,7 +1,9 @@
 package picture
 
 import (
+	"math"
 	"slices"
+	"unicode/utf8"
 
 	"highwater/core/lesson"
 	"highwater/viz/app"
@@ -42,6 +44,23 @@ func newLineBand(s *app.Session, o Options, frames []keyframe, t *theme.Theme) (
 		}
 	}
 	return b
+}
+
+// hold lengthens the rest at each stop until its line can be read, as a recorded figure does.
+func (b lineBand) hold(frames []keyframe) {
+	const lettersInSecond = 22
+	for i, line := range b.lines {
+		lacking, last := 100*utf8.RuneCountInString(line)/lettersInSecond, -1
+		for n, frame := range frames {
+			if math.Abs(frame.beat-b.beats[i]) < beatTolerance {
+				lacking -= frame.delay
+				last = n
+			}
+		}
+		if last >= 0 {
+			frames[last].delay += max(lacking, 0)
+		}
+	}
 }
 
 // under returns a copy of a frame with the line of the stop that it shows or is on the way to.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"highwater/core/lesson"
 	"highwater/viz/app"
@@ -79,6 +80,10 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 func (o Options) frame(s *app.Session) *draw.Frame {
 	f := *s.Frame(o.Width, o.Height)
 	f.Transparent = f.Transparent && !o.Opaque && o.Format != "gif"
+	if o.Format != "svg" && s.FigureHeight(o.Width) > 0 { // only an SVG is a live figure's still
+		f.Ops = slices.DeleteFunc(slices.Clone(f.Ops),
+			func(op draw.Op) bool { return f.Groups[op.Group].Role == draw.RoleHandle })
+	}
 	return &f
 }
 

@@ -77,8 +77,7 @@ func (r *recorder) otherValues(control *app.FigureControl) (*Control, error) {
 	for i, p := range control.Positions {
 		position := Position{Label: p.Label, Line: p.Line, Outcome: p.Outcome, Tone: p.Tone}
 		if !control.Choices[i].On {
-			var err error
-			if position.File, err = r.takeAfter(p.Line); err != nil {
+			if err := r.recordValue(&position); err != nil {
 				return nil, fmt.Errorf("%s: %w", p.Line, err)
 			}
 		}
@@ -87,15 +86,39 @@ func (r *recorder) otherValues(control *app.FigureControl) (*Control, error) {
 	return recorded, nil
 }
 
-func (r *recorder) takeAfter(command string) (string, error) {
-	if err := r.session.Do(command); err != nil {
-		return "", err
+func (r *recorder) recordValue(p *Position) error {
+	if err := r.session.Do(p.Line); err != nil {
+		return err
 	}
 	t, err := r.take()
 	if err != nil {
-		return "", err
+		return err
 	}
-	return r.store(t)
+	if p.File, err = r.store(t); err != nil || len(t.Frames) == len(t.Stops) {
+		return err
+	}
+	if err := r.keepStops(t); err != nil {
+		return err
+	}
+	p.Stills, err = r.store(t)
+	return err
+}
+
+// keepStops takes the motion out of a take.
+func (r *recorder) keepStops(t *Take) error {
+	var encoder vector.Encoder
+	t.Frames, t.Moments, t.Colours = nil, nil, map[string]Colour{}
+	for i := range t.Stops {
+		if err := r.session.Do("seek stop=" + t.Stops[i].ID); err != nil {
+			return err
+		}
+		if err := r.addFrame(t, &encoder); err != nil {
+			return err
+		}
+		t.Stops[i].Frame = i
+		t.addMoment(r.session.Status())
+	}
+	return nil
 }
 
 func (r *recorder) frame() *draw.Frame { return r.session.Frame(r.Width, r.Height) }

@@ -68,6 +68,9 @@ type Position struct {
 	Tone    string `json:"tone"`
 	// File is the take with this value, beside the first one. It is empty for that one itself.
 	File string `json:"file"`
+	// Stills is the same take with only the frames of its stops, which is all that moving the
+	// control needs.
+	Stills string `json:"stills,omitempty"`
 }
 
 const scriptPrefix = "document.currentScript.recording="

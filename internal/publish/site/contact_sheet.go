@@ -1,9 +1,9 @@
 package site
 
 import (
+	"fmt"
 	"html/template"
 	"path"
-	"slices"
 
 	"highwater/internal/publish/contactsheet"
 )
@@ -26,12 +26,35 @@ func (p contactSheetPage) How() (template.HTML, error) {
 	return rich(text), err
 }
 
-// Still is the file of a stop in the variant with an index, or "" if the site lacks the theme.
-func (p contactSheetPage) Still(variant int, stop, theme string) string {
-	if !slices.Contains(p.stillThemes(), theme) {
-		return ""
+// sceneWidths are those of a published figure, in points.
+var sceneWidths = []int{720, 360}
+
+// Widths are those of a scene's stills.
+func (contactSheetPage) Widths() []int { return sceneWidths }
+
+// Still is the file of a scene in the default variant. It is named after its first stop.
+func (contactSheetPage) Still(scene contactsheet.Scene, width int) string {
+	return fmt.Sprintf("%s.scene.%d.svg", scene.Stops[0].ID, width)
+}
+
+// addSceneStills draws the scenes of a lesson's default variant as bare figures.
+func (s site) addSceneStills(draw *studio, p still, run contactsheet.Run) error {
+	sheet := contactsheet.New(p.lesson, []contactsheet.Run{run}, p.lang)
+	for _, scene := range sheet.Variants[0].Scenes {
+		if scene.Block == "" {
+			continue
+		}
+		for _, width := range sceneWidths {
+			f, err := draw.file(".svg", func() ([]byte, error) {
+				return draw.bare(p, scene.Keys.Encode(), float32(width))
+			})
+			if err != nil {
+				return err
+			}
+			s[path.Join(p.lang, p.lesson, contactSheetPage{}.Still(scene, width))] = &f
+		}
 	}
-	return stillName(stop, p.Variants[variant].ID, theme)
+	return nil
 }
 
 // addContactSheets renders the contact sheet of every lesson.

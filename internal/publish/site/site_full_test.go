@@ -120,10 +120,14 @@ func TestEveryOpeningIsRecorded(t *testing.T) {
 	}
 }
 
-func TestAContactSheetShowsEveryStopWithItsStill(t *testing.T) {
+func TestAContactSheetShowsEverySceneWideAndNarrow(t *testing.T) {
 	s := madeSite(t)
 	page := string(s["ru/unclean-source/"+contactSheetFile].body)
 	assert.Contains(t, page, "Правило изменено намеренно")
-	assert.Contains(t, page, "lesson: unclean-source\nvariant: automatic\nat: truncated")
-	assert.Contains(t, page, `src="truncated.automatic.svg"`)
+	assert.Contains(t, page, "lesson: unclean-source\nvariant: automatic\nscene: ")
+	for _, width := range []string{"720", "360"} {
+		name := "setting.scene." + width + ".svg"
+		assert.Contains(t, page, `src="`+name+`"`)
+		assert.Contains(t, string(s["ru/unclean-source/"+name].body), `viewBox="0 0 `+width+" ")
+	}
 }

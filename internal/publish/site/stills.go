@@ -108,6 +108,23 @@ func (s *studio) svg(p still) ([]byte, error) {
 	return out.Bytes(), err
 }
 
+// bare is the still of the bare figure that some keys of a link describe.
+func (s *studio) bare(p still, keys string, width float32) ([]byte, error) {
+	p.shape, p.theme, p.variant, p.stop = figureShape, "light", "", ""
+	session, err := s.at(p)
+	if err != nil {
+		return nil, err
+	}
+	s.open[p.shape.chrome].lesson = "" // the next still opens it afresh
+	if err := session.OpenLink("#ui=bare&lesson=" + p.lesson + "&" + keys); err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	frame := session.Frame(width, session.FigureHeight(width))
+	err = svg.Write(&out, frame, svg.Options{Lang: p.lang})
+	return out.Bytes(), err
+}
+
 // frame returns a copy of what a still paints; the session reuses its own frame.
 func (s *studio) frame(p still) (*draw.Frame, error) {
 	session, err := s.at(p)

@@ -85,6 +85,11 @@ func (s site) addStills(draw *studio, p still, a *account) error {
 			}
 		}
 	}
+	if draw.content.hasStills(p.lang) {
+		if err := s.addSceneStills(draw, p, a.runs[0]); err != nil {
+			return err
+		}
+	}
 	body, err := json.Marshal(index)
 	s.page(path.Join(p.lang, p.lesson, "stills.js"),
 		fmt.Appendf([]byte("\ufeff"), "document.currentScript.index = %s;\n", body))

@@ -1,0 +1,44 @@
+package article
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/viz/app"
+)
+
+// warnOfScenes warns of a block with at alone that opens on the end of another story.
+func (f *Figure) warnOfScenes(name string, run *lesson.Run) {
+	if f.value("at") == "" || f.value("scene")+f.value("from")+f.value("to") != "" {
+		return
+	}
+	var scenes []string
+	for i := range run.Stops {
+		if slices.Contains(f.stops, run.Stops[i].ID) {
+			scenes = append(scenes, run.Stops[i].Scene.Name)
+		}
+	}
+	if scenes = slices.Compact(scenes); len(scenes) > 1 {
+		f.warnAt(name, "at", "at: the figure opens on %s, which ends another scene; write "+
+			"`scene: %s` instead", f.stops[0], scenes[len(scenes)-1])
+	}
+}
+
+// warnOfDropped warns of the named parts for which even the highest figure on a phone has no room.
+func (f *Figure) warnOfDropped(name string, s *app.Session) error {
+	if err := s.OpenLink(f.link + "&lang=" + f.lang); err != nil {
+		return err
+	}
+	height := s.FigureHeight(narrowWidth)
+	for _, stop := range f.stops {
+		if err := s.Do("seek stop=" + stop); err != nil {
+			return err
+		}
+		if dropped := s.DroppedParts(narrowWidth, height); len(dropped) > 0 {
+			f.warnAt(name, "show", "on a phone, the figure has no room for %s; hide a part, or "+
+				"put fewer brokers on stage", strings.Join(dropped, ", "))
+		}
+	}
+	return s.OpenLink(f.link)
+}
