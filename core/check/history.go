@@ -158,7 +158,7 @@ func (h *History) Step(w *world.World, events, acks []event.Event) []event.Viola
 	for i := range events {
 		e := &events[i]
 		if e.Kind == event.TopicDeleted {
-			h.forget(w.ClusterOf(e.Node), e.Topic)
+			h.forget(w, w.ClusterOf(e.Node), e.Topic)
 		}
 		if e.Topic < 0 || !h.notes(e) || e.Kind == event.GroupOffset && logChanges(w, events[i:]) {
 			continue
@@ -206,11 +206,18 @@ func logChanges(w *world.World, events []event.Event) bool {
 }
 
 // forget lets go of what was promised of a topic that was deleted: it may come back as the copy of
-// another cluster's.
-func (h *History) forget(cluster int, topic int32) {
+// another cluster's. A broker that has not heard of the deletion still holds the old records.
+func (h *History) forget(w *world.World, cluster int, topic int32) {
 	h.parts = slices.DeleteFunc(slices.Clone(h.parts), func(p promise) bool {
 		return p.cluster == cluster && p.tp.Topic == topic
 	})
+	for _, b := range w.Clusters[cluster].Brokers {
+		for _, replica := range b.Replicas {
+			if replica.Topic == topic {
+				h.part(place{cluster: cluster, tp: replica.TP()}).diverged.add(b.ID)
+			}
+		}
+	}
 }
 
 // takes goes on with one event.

@@ -73,7 +73,9 @@ func (s *step) countAppend(e *event.Event, tp api.TP) {
 		w := audit.Write{Cluster: e.Node.Cluster(), Batch: part.Batch, Message: m.ID,
 			Range: audit.Range{TP: tp, From: e.From, To: e.To + 1, Epoch: r.LeaderEpoch}}
 		p := s.w.Of(e.Node).Partition(e.Topic, e.Part)
-		w.Deposed = p != nil && p.Leader != 0 && p.Leader != e.Node
+		// Losing a leader raises the epoch once. Any more, and another has led in between.
+		w.Deposed = p != nil && p.Leader != e.Node &&
+			(p.Leader != 0 || p.LeaderEpoch > r.LeaderEpoch+1)
 		if b := s.client(e.Peer).Client.Batch(part.Batch); b != nil && len(b.Records) > 0 {
 			w.Order = int64(b.Records[0].Send)
 		}

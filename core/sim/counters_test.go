@@ -13,6 +13,7 @@ import (
 	"highwater/core/group"
 	"highwater/core/metadata"
 	"highwater/core/world"
+	"highwater/internal/testutil/fixedseed"
 	"highwater/internal/testutil/tally"
 )
 
@@ -122,7 +123,17 @@ func TestCountersEqualARecount(t *testing.T) {
 	for _, what := range slices.Sorted(maps.Keys(recountMinimums)) {
 		tallies[what] = tally.AtLeast(t, recountMinimums[what], "histories with "+what)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(t, recountProperty(tallies))
+}
+
+// A frozen leader wakes up while its successor is down, and acknowledges records at offsets that
+// the successor has long deleted.
+func TestAStaleLeaderOfAnOfflinePartitionLosesItsWrites(t *testing.T) {
+	fixedseed.Replay(t, "22366852798855", recountProperty(nil))
+}
+
+func recountProperty(tallies map[string]*tally.Counter) func(*rapid.T) {
+	return func(t *rapid.T) {
 		s := newRandomSandbox(t)
 		r := newRecount(s.run.W)
 		seen := reached{}
@@ -151,7 +162,7 @@ func TestCountersEqualARecount(t *testing.T) {
 		for what, counter := range tallies {
 			counter.If(seen[what])
 		}
-	})
+	}
 }
 
 func requireCounters(t *rapid.T, r *recount) {

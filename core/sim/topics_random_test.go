@@ -12,6 +12,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/core/sim"
+	"highwater/internal/testutil/fixedseed"
 	"highwater/internal/testutil/tally"
 )
 
@@ -35,7 +36,15 @@ var topicMoves = []string{
 func TestTopicsComeAndGo(t *testing.T) {
 	deletions := tally.AtLeast(t, 80, "topics deleted")
 	moves := tally.AtLeast(t, 1000, "moves accepted")
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(t, topicsProperty(deletions, moves))
+}
+
+func TestAFrozenBrokerMissesTheDeletionOfAMirroredTopic(t *testing.T) {
+	fixedseed.Replay(t, "26501559603963", topicsProperty(&tally.Counter{}, &tally.Counter{}))
+}
+
+func topicsProperty(deletions, moves *tally.Counter) func(*rapid.T) {
+	return func(t *rapid.T) {
 		setup := []string{"cluster brokers=3 mirror.version=1",
 			"cluster brokers=3 mirror.version=1", "topic orders replicas=3",
 			"producer app delivery.timeout.ms=40000", "producer pay transactional.id=pay",
@@ -51,7 +60,7 @@ func TestTopicsComeAndGo(t *testing.T) {
 		require.Empty(t, check.All(w.run.W), w.story())
 		deletions.Add(strings.Count(w.story(), "delete-topic"))
 		moves.Add(len(w.lines) - len(setup))
-	})
+	}
 }
 
 // begin gives a line to a world, and returns the first step that comes of it.
