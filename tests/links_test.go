@@ -215,10 +215,12 @@ func TestALinkIsTheMoment(t *testing.T) {
 func TestALinkIsTheMomentInKnownCases(t *testing.T) {
 	const send = "send shop orders records=(a=1)"
 	for name, lines := range map[string][]string{
-		"a command before a task":    {"seek stop=appended", "future", send},
-		"a task after an experiment": {"wait 5s", "future", "seek stop=appended", send},
-		"a verdict":                  {"seek stop=guess", "answer guess 1", "seek stop=appended"},
-		"an answered question":       {"seek stop=guess", "answer guess 1"},
+		"a command before a task":        {"seek stop=appended", "future", send},
+		"a task after an experiment":     {"wait 5s", "future", "seek stop=appended", send},
+		"a verdict":                      {"seek stop=guess", "answer guess 1", "seek stop=appended"},
+		"an answered question":           {"seek stop=guess", "answer guess 1"},
+		"the first of three hints":       {"lesson index", "seek stop=free", "why hint-free"},
+		"before a close-up's log exists": {"view segments orders-0/b1", "begin"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			walk := session(t, app.Options{})
@@ -301,6 +303,7 @@ func move(rt *rapid.T, s *app.Session) {
 	case 1:
 		f := s.Frame(1440, 900)
 		h := f.Hits[rapid.IntRange(0, len(f.Hits)-1).Draw(rt, "hit")]
+		rt.Logf("click on %q", h.Line)
 		s.Pointer(h.Box.Mid().X, h.Box.Mid().Y, app.PointerDown)
 		s.Pointer(h.Box.Mid().X, h.Box.Mid().Y, app.PointerUp)
 		s.Pointer(0, 0, app.PointerLeave)
@@ -336,9 +339,10 @@ func calm(rt require.TestingT, s *app.Session) {
 		place = "seek stop=" + st.Stop
 	}
 	require.NoError(rt, s.Do(place))
-	for _, goal := range s.Status().Goals {
-		if goal.Hint != "" {
-			require.NoError(rt, s.Do(goal.HintLine))
+	for i := range s.Status().Goals {
+		for presses := 0; s.Status().Goals[i].Hint != ""; presses++ { // the last closes them all
+			require.Less(rt, presses, 10)
+			require.NoError(rt, s.Do(s.Status().Goals[i].HintLine))
 		}
 	}
 	for _, w := range s.Status().Why {

@@ -107,8 +107,13 @@ func runShot(args []string, out io.Writer) (int, error) {
 	if err := os.WriteFile(o.out, image.Bytes(), 0o666); err != nil {
 		return exitUsage, plain(err)
 	}
+	height := cmp.Or(options.Height, s.FigureHeight(options.Width))
 	fmt.Fprintf(out, "%s: %s at %s, %.0f×%.0f\n", o.out, s.Status().Lesson, s.Status().Stop,
-		options.Width, cmp.Or(options.Height, s.FigureHeight(options.Width)))
+		options.Width, height)
+	if dropped := s.DroppedParts(options.Width, height); len(dropped) > 0 {
+		fmt.Fprintf(out, "warning: this size has no room for %s; give it more height\n",
+			strings.Join(dropped, ", "))
+	}
 	named := strings.FieldsFunc(o.show+","+o.hide,
 		func(r rune) bool { return r == ',' || r == ' ' })
 	shown := s.History()

@@ -49,6 +49,9 @@ func (s *Session) addScene(in *view.Input) {
 }
 
 func (s *Session) sceneNamed(name string) *view.Scene {
+	// A close-up may be waiting for its log, which exists at the stops.
+	defer func(now closeUp) { s.closeUp = now }(s.closeUp)
+	s.closeUp = closeUp{}
 	r, scene := s.run(), &view.Scene{}
 	runs := []*player.Run{r.Home()}
 	if !s.sliderDeferred {

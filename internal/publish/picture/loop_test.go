@@ -6,6 +6,7 @@ import (
 	"image/gif"
 	"image/png"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -13,6 +14,7 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/app"
+	"highwater/viz/draw"
 )
 
 func TestLoopLastsTenToTwentySecondsAndMostlyMoves(t *testing.T) {
@@ -69,4 +71,24 @@ func TestBareImages(t *testing.T) {
 	last := loop.Image[len(loop.Image)-1].Bounds()
 	assert.Equal(t, image.Pt(360, loop.Config.Height), last.Max, "the bar reaches the corner")
 	assert.Equal(t, progressHeight, last.Dy(), "and is all that moves at the end")
+}
+
+func TestALineIsHeldUntilItCanBeRead(t *testing.T) {
+	frames := []keyframe{{0, 10}, {0, 10}, {1, 10}, {2, 300}}
+	lineBand{lines: []string{strings.Repeat("я", 66), "Short"}, beats: []float64{0, 2}}.hold(frames)
+	assert.Equal(t, []keyframe{{0, 10}, {0, 290}, {1, 10}, {2, 300}}, frames)
+}
+
+func TestOnlyTheStillOfALiveFigureHasAHandle(t *testing.T) {
+	text := "lesson id=x screen=replicas\nen: X\n\nparam n is=1 values=(1, 2)\nen: N\n\n" +
+		"cluster brokers=$n\nsay at=a\nen: A"
+	s, err := app.New(app.Options{Lessons: []app.Source{{Name: "x", Text: text}},
+		Texts: assets.Texts, Chrome: app.Plate})
+	require.NoError(t, err)
+	require.NoError(t, s.OpenLink("#ui=bare&control=n"))
+	for format, want := range map[string]bool{"svg": true, "png": false, "gif": false} {
+		f := Options{Format: format, Width: 360, Height: 300}.frame(s)
+		assert.Equal(t, want, slices.ContainsFunc(f.Ops,
+			func(op draw.Op) bool { return f.Groups[op.Group].Role == draw.RoleHandle }), format)
+	}
 }
