@@ -9,10 +9,11 @@ import (
 	"highwater/viz/view"
 )
 
-// Ruler writes the offsets over their columns, except those outside the subject.
+// Ruler writes the offsets over their columns, except narrow ones outside the subject.
 func (a *Axis) Ruler(k ui.Kit, row draw.Box, px float32) {
+	const quietLeast = 22
 	for i, c := range a.Cols {
-		if a.quiet != nil && a.quiet[i] {
+		if a.quiet != nil && a.quiet[i] && (!c.Single() || a.Width(c.From) < quietLeast) {
 			continue
 		}
 		logview.Offset(k, draw.B(a.Left(c.From), row.Y, a.Width(c.From), row.H), c.From, c.To, px)

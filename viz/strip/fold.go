@@ -1,6 +1,8 @@
 package strip
 
 import (
+	"slices"
+
 	"highwater/viz/cluster"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -20,10 +22,7 @@ const (
 	splitFocus
 )
 
-// slotsLeast is how many columns a log has room for, however short it is.
-const slotsLeast = 4
-
-// Layout is what an axis is made from: the logs as they will be at the next stop.
+// Layout is the logs at one stop.
 type Layout struct {
 	In     *view.Input
 	Logs   []*Log
@@ -32,79 +31,114 @@ type Layout struct {
 	Bound func(o int64) bool
 	// Keep holds the offsets that deserve a cell of their own.
 	Keep map[int64]bool
+	// Notes are what the screen would like to write in cells.
+	Notes []string
 }
 
-// Axis lays the offsets out in a width, folding those that matter least. The result depends only on
-// the cue, so it is the same throughout a transition.
-func (y *Layout) Axis(x, width float32) Axis {
-	if !y.In.Cue.Subject.HasAll() {
-		if a, fits := y.subjectAxis(x, width); fits {
+// Axis is that of a scene with this stop alone.
+func (y *Layout) Axis(x, width float32) Axis { return Scene{*y}.Axis(x, width) }
+
+// Scene is the stops that share an axis. It has at least one.
+type Scene []Layout
+
+// Widths returns the width in which the records are legible, and the greatest that they use.
+func (s Scene) Widths() (legible, easy float32) {
+	const columnsLegible = 7
+	if !s.hasAll() {
+		sums := s.subjectColumns(s.namedWidths(), tilesUsual).sums
+		return sums[equalWidth], sums[easyWidth]
+	}
+	lo, hi := s.span()
+	_, fine := s.pitches()
+	return float32(min(hi-lo, columnsLegible)) * min(fine, namedEasy),
+		float32(hi-lo) * max(fine, namedEasy)
+}
+
+// Axis lays the offsets of all stops out in a width, folding those that matter least.
+func (s Scene) Axis(x, width float32) Axis {
+	if !s.hasAll() {
+		if a, fits := s.subjectAxis(x, width); fits {
 			return a
 		}
 	}
-	least, _ := y.pitches()
-	return y.widen(y.columns(x, width, max(int((width-tail(width))/least), 3)), width)
+	least, _ := s.pitches()
+	return s.widen(s.columns(x, width, max(int(width/least), 3)), width)
+}
+
+func (s Scene) hasAll() bool {
+	return slices.ContainsFunc(s, func(y Layout) bool { return y.In.Cue.Subject.HasAll() })
+}
+
+func (s Scene) span() (lo, hi int64) {
+	lo = s[0].Lo
+	for i := range s {
+		lo, hi = min(lo, s[i].Lo), max(hi, s[i].end())
+	}
+	return lo, max(lo, hi)
+}
+
+func (s Scene) pitches() (least, fine float32) {
+	for i := range s {
+		ownLeast, ownFine := s[i].pitches()
+		least, fine = max(least, ownLeast), max(fine, ownFine)
+	}
+	return least, fine
 }
 
 // columns lays the offsets out in at most so many equal columns.
-func (y *Layout) columns(x, width float32, most int) Axis {
-	hi, final := y.ends()
-	_, fine := y.pitches()
-	room := width - tail(width)
-	if hi-y.Lo <= int64(most) {
-		a := Fit(y.Lo, hi, x, width, nil, nil)
-		// Leave room for the whole lesson, so that cells keep their size. A log that is still far
-		// shorter than that is enlarged in steps of two.
-		n, slots := int64(max(len(a.Cols), 1)), max(final-y.Lo, slotsLeast)
-		for slots > 2*n && slots > slotsLeast+1 {
-			slots = (slots + 1) / 2
-		}
-		a.Pitch = min(max(room/float32(slots), min(fine, room/float32(n))), pitchMost)
-		return a
+func (s Scene) columns(x, width float32, most int) Axis {
+	lo, hi := s.span()
+	_, fine := s.pitches()
+	fold := logview.Fold{From: lo, To: hi, Most: most}
+	fold.Cut(lo)
+	if hi-lo <= int64(most) {
+		fold.Spread(most)
+	} else {
+		s.cutByWeight(&fold, max(int(width/fine), 3))
 	}
+	a := Axis{X: x, Cols: logview.Columns[Column](&fold)}
+	a.Pitch = min(width/float32(max(len(a.Cols), 1)), max(fine, namedEasy))
+	return a
+}
+
+// cutByWeight splits a fold where that matters most. Records that are merely recent get a column
+// only up to the given number of columns.
+func (s Scene) cutByWeight(fold *logview.Fold, recentMost int) {
 	var byWeight [splitFocus + 1][]int64
-	var earlier []int64
-	for _, l := range y.Logs {
-		earlier = append(earlier, y.earlierEnd(l))
+	for _, y := range slices.Backward(s) {
+		var earlier []int64
+		for _, l := range y.Logs {
+			earlier = append(earlier, y.earlierEnd(l))
+		}
+		for o := y.end(); o > y.Lo; o-- {
+			weight := y.weight(o, earlier)
+			byWeight[weight] = append(byWeight[weight], o)
+		}
 	}
-	for o := hi - 1; o > y.Lo; o-- {
-		weight := y.weight(o, earlier)
-		byWeight[weight] = append(byWeight[weight], o)
-	}
-	fold := logview.Fold{From: y.Lo, To: hi, Most: most}
-	fold.Cut(y.Lo)
 	for weight := splitFocus; weight > splitNever; weight-- {
 		if weight == splitRecent {
-			fold.Most = min(most, max(int(room/fine), 3))
+			fold.Most = min(fold.Most, recentMost)
 		}
 		for _, o := range byWeight[weight] {
 			fold.Cut(o)
 		}
 	}
-	a := Axis{X: x, Cols: logview.Columns[Column](&fold)}
-	a.Pitch = min(room/float32(len(a.Cols)), max(room/slotsLeast, fine), pitchMost)
-	return a
 }
 
-// ends returns the highest log end offset of the transition, and of the whole run.
-func (y *Layout) ends() (transition, run int64) {
-	cue, first := &y.In.Cue, y.Logs[0]
-	if transition = y.Hi; y.In.Copies != nil {
-		_, run = y.In.Copies.Outline.Of(0, first.Topic, first.Part)
-	}
+// end is the highest log end offset on the way to the stop.
+func (y *Layout) end() int64 {
+	cue, first, end := &y.In.Cue, y.Logs[0], y.Hi
 	for _, l := range y.Logs {
-		transition = max(transition, y.earlierEnd(l))
+		end = max(end, y.earlierEnd(l))
 	}
 	for i := range cue.Actions {
 		a := &cue.Actions[i]
-		if a.Kind != view.Wrote || a.Topic != first.Topic || a.Part != first.Part {
-			continue
-		}
-		if run = max(run, a.Last+1); a.Step > cue.From && a.Step <= cue.To {
-			transition = max(transition, a.Last+1)
+		if a.Kind == view.Wrote && a.Topic == first.Topic && a.Part == first.Part &&
+			a.Step > cue.From && a.Step <= cue.To {
+			end = max(end, a.Last+1)
 		}
 	}
-	return transition, max(run, transition)
+	return end
 }
 
 // earlierEnd is where a log ended at the previous stop.

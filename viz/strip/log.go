@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
+	"highwater/viz/draw"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -102,10 +103,34 @@ func (p *Play) Comes(l *Log, o int64) float32 {
 		e := &p.in.Step.Events[i]
 		if (e.Kind == event.Appended || e.Kind == event.Fetched) && l.About(e) && e.From <= o &&
 			o <= e.To {
-			return theme.InOut(p.Wins[i].Ease(p.in.Phase))
+			return theme.InOut(p.motion(i).Ease(p.in.Phase))
 		}
 	}
 	return p.T
+}
+
+// motion is the part of an event's time in which its records move. The rest is for the markers.
+func (p *Play) motion(i int) story.Window {
+	const share = 0.8
+	w := p.Wins[i]
+	return story.Window{From: w.From, To: draw.Lerp(w.From, w.To, share)}
+}
+
+// Settled is how far a log's markers have moved in the step that plays. They start once the records
+// of its partition have landed or gone.
+func (p *Play) Settled(l *Log) float32 {
+	var landed float32
+	for i := range p.Wins {
+		e := &p.in.Step.Events[i]
+		moves := e.Kind == event.Appended || e.Kind == event.Fetched || e.Kind == event.RecordRemoved
+		if moves && e.Topic == l.Topic && e.Part == l.Part {
+			landed = max(landed, p.motion(i).To)
+		}
+	}
+	if landed == 0 {
+		return p.T
+	}
+	return theme.InOut(story.Window{From: landed, To: 1}.Ease(p.in.Phase))
 }
 
 // Goes is how far the records of an offset have left a log in the step that plays: with the end of
@@ -114,8 +139,10 @@ func (p *Play) Goes(l *Log, o int64) float32 {
 	if to, t := p.Cut(l); o >= to {
 		return t
 	}
-	if scan, shown := p.scan(l); shown {
-		return theme.InOut(story.Window{From: scan.To, To: 1}.Ease(p.in.Phase))
+	for i := range p.Wins {
+		if e := &p.in.Step.Events[i]; e.Kind == event.RecordRemoved && l.About(e) && e.From == o {
+			return theme.InOut(p.motion(i).Ease(p.in.Phase))
+		}
 	}
 	return p.T
 }
@@ -181,13 +208,7 @@ func (p *Play) End(l *Log, ax *Axis) Mark {
 
 // High is the high watermark that the log's broker knows.
 func (p *Play) High(l *Log, ax *Axis) Mark {
-	t := p.T
-	for i := range p.Wins {
-		if e := &p.in.Step.Events[i]; e.Kind == event.HighWatermarkMoved && l.About(e) {
-			t = p.Wins[i].Ease(p.in.Phase)
-		}
-	}
-	return ax.Way(l.Before.HW, l.After.HW, theme.InOut(t))
+	return ax.Way(l.Before.HW, l.After.HW, p.Settled(l))
 }
 
 // Undecided tells that a record belongs to a transaction that is still open on this replica.

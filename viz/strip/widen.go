@@ -18,19 +18,19 @@ const (
 
 // widen gives the only long record of an axis a column in which it is whole, if the others can
 // spare the room. A bare figure folds other records for that, since it has no hover.
-func (y *Layout) widen(a Axis, width float32) Axis {
-	offset, need := y.longRecord(&a)
+func (s Scene) widen(a Axis, width float32) Axis {
+	offset, need := s.longRecord(&a)
 	if need <= a.Pitch {
 		return a
 	}
-	rest := width - tail(width) - need
+	rest := width - need
 	pitch := func(a *Axis) float32 { return min(a.Pitch, rest/float32(max(len(a.Cols)-1, 1))) }
 	out := a
-	if y.In.Bare && pitch(&a) < easyPitch && len(a.Cols) > foldedLeast {
-		out = y.columns(a.X, width, max(int(rest/easyPitch)+1, foldedLeast))
+	if s[0].In.Bare && pitch(&a) < easyPitch && len(a.Cols) > foldedLeast {
+		out = s.columns(a.X, width, max(int(rest/easyPitch)+1, foldedLeast))
 	}
-	if kept, _ := y.longRecord(&out); kept != offset || pitch(&out) < besideWide ||
-		!y.In.Bare && pitch(&out) < min(a.Pitch, easyPitch) {
+	if kept, _ := s.longRecord(&out); kept != offset || pitch(&out) < besideWide ||
+		!s[0].In.Bare && pitch(&out) < min(a.Pitch, easyPitch) {
 		return a
 	}
 	out.Pitch = pitch(&out)
@@ -41,15 +41,19 @@ func (y *Layout) widen(a Axis, width float32) Axis {
 
 // longRecord returns the offset and the width of the one long record that has a column of its own,
 // or -1 and 0 if there is none or several.
-func (y *Layout) longRecord(a *Axis) (offset int64, need float32) {
+func (s Scene) longRecord(a *Axis) (offset int64, need float32) {
+	var logs []*Log
+	for i := range s {
+		logs = append(logs, s[i].Logs...)
+	}
 	offset = -1
 	for _, c := range a.Cols {
-		for _, l := range y.Logs {
+		for _, l := range logs {
 			r := l.Has.At(c.From)
 			if r == nil || !c.Single() {
 				continue
 			}
-			width := logview.Cell{Key: r.Key, Value: r.Value}.Width(y.In.Theme, theme.Tiny)
+			width := logview.Cell{Key: r.Key, Value: r.Value}.Width(s[0].In.Theme, theme.Tiny)
 			if width < longValue {
 				continue
 			}

@@ -51,6 +51,11 @@ type Action struct {
 	identity       string // of a rawProducer: its producer ID and epoch
 	Pending        bool   // written, but the producer is still waiting for the response
 	lastEvent      int    // of the writes that were merged into this one
+	deleted        string // the key, if all that it wrote of the subject is one tombstone
+}
+
+func (a *Action) failed() bool {
+	return a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled
 }
 
 // Group is the consumer group whose position the action changes, if any.
@@ -170,6 +175,9 @@ func (in *Input) status(a *Action) (string, Tone) {
 	case Wrote, Replicated:
 		if a.Pending {
 			return in.Say("clients.pending", "n", a.Last), ToneWait
+		}
+		if a.deleted != "" {
+			return in.Say("clients.deleted", "key", a.deleted), TonePlain
 		}
 		if a.First == a.Last {
 			return in.Say("clients.wrote-one", "n", a.First), TonePlain

@@ -1,362 +1,233 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/world"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/theme"
+	"highwater/viz/i18n"
 )
 
-// Clients is the cards around the logs: one for each client, with its latest request. Those that
-// write stand on the left, and consumers on the right.
+// Clients is the cards around the logs at one moment: one for each client of the scene, with its
+// latest request.
 type Clients struct {
-	in    *Input
-	cards []clientCard
-	px    float32
-	tall  bool // the status has a line of its own
-	// beside is set if the cards stand in columns, and logs is then the area between those.
-	beside bool
-	logs   draw.Box
+	in           *Input
+	cards        []clientCard
+	weakened     []string
+	notice, logs draw.Box
 }
 
+// clientCard is a client as the whole scene needs it.
 type clientCard struct {
-	id      api.NodeID // 0 for the notice about a weakened rule
-	title   string
-	notice  string
-	actions []*Action  // the last one before the transition, then those in it
-	held    []heldCell // what a consumer has of the subject at the stop
-	rank    int
-	box     draw.Box
-	// reads is set for a consumer, and owner for the one that holds the outcome.
-	reads, owner bool
+	id          api.NodeID
+	name, group string
+	title, role string
+	reads       bool
+	rank        cardRank
+	// statuses are all that it says, and heldWidth is the width of the most records that it holds.
+	statuses  []string
+	heldWidth float32
+
+	side   draw.Side // of the logs
+	inline bool      // its status follows its name
+	// box is its place, and body the size that it keeps there for records or an outcome.
+	box  draw.Box
+	body draw.Pt
+
+	actions []*Action // up to the stop ahead; only a moment's cards have them
 }
 
-// The ranks of cards. Lower ranks are dropped first.
+// cardRank is why a client is on stage. Lower ranks are dropped first.
+type cardRank uint8
+
 const (
-	cardIdle = iota
+	cardAbsent cardRank = iota
+	cardIdle
 	cardActive
 	cardRejected
 	cardNamed
-	cardNotice
+	cardOwner
 )
 
-// The sizes of the cards, in points.
-const (
-	cardGap       = 8
-	columnWidth   = 12.4 // in sizes of the text
-	columnGap     = 22
-	namePadding   = 6
-	columnAreaMin = 660 // the width from which cards can stand beside the logs
-	logsLeast     = 520 // the width that two columns leave to the logs
-	overOwner     = 150 // the height that the owner's card leaves to the logs above it
-	heldRow       = 48  // the height of a card that has its cells after its title
-	comparedLeast = 300 // the height in which one of two runs keeps its cards
-	twoRowsLeast  = 560 // the height that has a second row for any card
-)
-
-// The least heights of an area that has cards above its logs.
-const cardsAreaLeast, noticeAreaLeast = 150, 120
-
-// LayClients places the cards of the clients that pass the filter at the top of an area, after a
-// notice for each weakened rule, and returns the rest of the area.
+// LayClients places the cards of the clients that pass the filter above and below the logs, after
+// a notice for each weakened rule, and returns the rest of the area.
 func LayClients(in *Input, area draw.Box, weakened []string,
 	filter func(*Action) bool) (*Clients, draw.Box) {
-	c := newClients(in, area)
-	if in.Bare && !in.Cue.Parts.Names("notes") { // its author is told instead
-		weakened = nil
-	}
-	for _, rule := range weakened {
-		c.cards = append(c.cards, clientCard{title: in.Say("clients.weakened"),
-			notice: in.Say("weakened." + rule), rank: cardNotice})
-	}
-	c.collect(filter, area)
-	owner, area := c.takeOwner(area)
-	least := float32(cardsAreaLeast)
-	if len(weakened) > 0 { // without its notice, the picture would pass for Kafka's behaviour
-		least = noticeAreaLeast
-	}
-	if len(c.cards) == 0 || area.H < least && !in.Bare {
-		c.cards = owner
-		return c, area
-	}
-	_, rest := area.CutTop(c.place(area), 6)
-	c.alignReaders(area)
-	c.cards = append(c.cards, owner...)
-	return c, rest
+	return PlanClients(in, area, area.W, weakened, filter).within(in, area, weakened)
 }
 
-// takeOwner moves the owner's card out of the others, to the bottom of an area that has the room.
-func (c *Clients) takeOwner(area draw.Box) (owner []clientCard, rest draw.Box) {
-	i := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.owner })
-	if i < 0 {
-		return nil, area
-	}
-	if area.H < nodeview.OwnerLow+overOwner && !c.in.Bare {
-		c.cards[i].owner = false
-		return nil, area
-	}
-	card := c.cards[i]
-	c.cards = slices.Delete(c.cards, i, i+1)
-	card.box, rest = area.CutBottom(nodeview.OwnerLow, columnGap/2)
-	card.box, _ = card.box.CutRight(min(area.W, 2*nodeview.OwnerWidth), 0)
-	return []clientCard{card}, rest
-}
-
-// alignReaders moves the consumers of the last row to its right end.
-func (c *Clients) alignReaders(area draw.Box) {
-	last := c.cards[len(c.cards)-1].box
-	for i := range c.cards {
-		if card := &c.cards[i]; card.reads && card.box.Y == last.Y {
-			card.box.X += area.Right() - last.Right()
-		}
-	}
-}
-
-// LayClientsBeside is like LayClients, but a wide picture has its cards in columns before and after
-// the logs. One column is kept free at every stop, so that the cells keep their size.
+// LayClientsBeside is like LayClients, but a wide picture has its cards beside the logs.
 func LayClientsBeside(in *Input, area draw.Box, weakened []string,
 	filter func(*Action) bool) (*Clients, draw.Box) {
-	if len(in.Cue.Actions) == 0 || area.W < columnAreaMin || len(weakened) > 0 {
-		return LayClients(in, area, weakened, filter)
-	}
-	c := newClients(in, area)
-	c.beside, c.tall = true, true
-	if area.W >= 1000 && area.H >= 380 {
-		c.px = theme.Head
-	}
-	c.collect(filter, area)
-	width := columnWidth * c.px
-	for i := range c.cards {
-		if card := &c.cards[i]; len(card.held) == 0 {
-			width = max(width, c.width(card))
-		}
-	}
-	if slices.ContainsFunc(c.cards, func(x clientCard) bool { return x.owner }) {
-		width = max(width, nodeview.OwnerWidth)
-	}
-	width = min(width, area.W/3)
-	split := len(c.cards)
-	if i := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.reads }); i >= 0 {
-		split = i
-	}
-	writers, readers := c.cards[:split:split], c.cards[split:]
-	narrow := len(writers) > 0 && len(readers) > 0 && area.W-2*(width+columnGap) < logsLeast
-	switch {
-	case narrow && area.H >= comparedLeast:
-		return LayClients(in, area, weakened, filter)
-	case narrow && in.Cue.Subject.HasAll(): // every record needs its width, and no row fits above
-		writers, readers = nil, c.cards
-	}
-	var left, right draw.Box
-	if c.logs = area; len(writers) > 0 {
-		left, c.logs = c.logs.CutLeft(width, columnGap)
-	}
-	if len(readers) > 0 || len(writers) == 0 {
-		right, c.logs = c.logs.CutRight(width, columnGap)
-	}
-	c.cards = append(c.stack(writers, left), c.stack(readers, right)...)
-	return c, c.logs
+	const logsWidth = 480
+	return PlanClients(in, area, logsWidth, weakened, filter).within(in, area, weakened)
 }
 
-func newClients(in *Input, area draw.Box) *Clients {
-	c := &Clients{in: in, px: theme.Tiny, tall: area.H >= 330}
-	if large(area) {
-		c.px = theme.Lead
-	} else if area.H >= 400 && area.W >= 900 {
-		c.px = theme.Body
-	}
-	if in.Bare { // its height follows from the cards, and not the reverse
-		c.px, c.tall = theme.Tiny, area.W < 500
-	}
-	c.px = max(c.px, in.Theme.Least)
-	in.clients = c
-	return c
-}
-
-// collect makes the cards of the clients that have acted by the stop.
-func (c *Clients) collect(filter func(*Action) bool, area draw.Box) {
-	cue := &c.in.Cue
-	for i := range cue.Actions {
-		a := &cue.Actions[i]
-		if a.Kind == MovedOffset || !filter(a) ||
-			a.Client == TxnCoordinator && cue.Off&CoordinatorCard != 0 {
-			continue
-		}
-		if a.Step > cue.To {
-			break
-		}
-		at := slices.IndexFunc(c.cards, func(x clientCard) bool {
-			return x.id == a.Client && x.actions[0].identity == a.identity
-		})
-		if at < 0 {
-			at = len(c.cards)
-			reads := cue.End.MemberByID(a.Client) != nil ||
-				cluster.Consumer(cue.End, a.Client) != nil
-			c.cards = append(c.cards, clientCard{id: a.Client, title: c.in.clientTitle(a),
-				reads: reads, owner: reads && cue.End.Name(a.Client) == cue.Owner})
-		}
-		card := &c.cards[at]
-		switch {
-		case a.Step <= cue.From:
-			card.actions = card.actions[:0]
-		case a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled || a.Client == rawProducer:
-			card.rank = max(card.rank, cardRejected)
-		case a.Kind != Started:
-			card.rank = max(card.rank, cardActive)
-		}
-		if a.Client == TxnCoordinator && cue.Wants(CoordinatorCard) ||
-			a.Client > 0 && cue.Names(SubjectClient, cue.End.Name(a.Client)) {
-			card.rank = cardNamed
-		}
-		card.actions = append(card.actions, a)
-	}
-	c.keepSubject(area)
-}
-
-// keepSubject leaves the cards of the clients that the subject names, that write or read in the
-// transition, or whose last request was rejected in it. With the part clients, all of them stay.
-func (c *Clients) keepSubject(area draw.Box) {
-	cue := &c.in.Cue
-	compared := c.in.Name != "" && area.H < comparedLeast
-	var writers, readers []clientCard
-	for _, card := range c.cards {
-		card.actions = c.withoutFiller(card.actions)
-		var moves, rejected bool
-		for _, a := range card.actions {
-			if a.Step > cue.From {
-				moves = moves || a.Kind == Wrote || a.Kind == Consumed
-				rejected = a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled
+// castClients lists the clients that some stop of the scene shows, the writers first.
+func castClients(in *Input, filter func(*Action) bool) []clientCard {
+	var cards []clientCard
+	for _, stop := range in.Stops() {
+		for _, c := range stop.clientHistories() {
+			if !slices.ContainsFunc(c.all, filter) {
+				continue
 			}
-			if a.Kind == Consumed {
-				card.held = c.received(a, cue.End)
+			at := slices.IndexFunc(cards, func(card clientCard) bool { return card.name == c.name })
+			if at < 0 {
+				at = len(cards)
+				cards = append(cards, stop.newCard(c.all[0]))
 			}
+			cards[at].include(stop, passing(c.shown, filter))
 		}
-		// An earlier stop has shown it, or this one is about the setup.
-		moves = moves && !cue.Repeated && !cue.Parts.Wants("configs")
-		asked := card.rank == cardNamed || cue.Parts.Shows("clients") ||
-			card.id == TxnCoordinator || moves && !slices.Contains(cue.Parts.Hidden, "clients")
-		switch {
-		case !rejected && !card.owner && (card.id != 0 && !asked || compared):
-		case card.reads:
+	}
+	cards = slices.DeleteFunc(cards, func(c clientCard) bool { return c.rank == cardAbsent })
+	writers, readers := byRole(cards)
+	return append(writers, readers...)
+}
+
+func byRole(cards []clientCard) (writers, readers []clientCard) {
+	for _, card := range cards {
+		if card.reads {
 			readers = append(readers, card)
-		default:
+		} else {
 			writers = append(writers, card)
 		}
 	}
-	c.cards = append(writers, readers...)
+	return writers, readers
 }
 
-// shape is the sign before a card's title. A notice has none.
-func (card *clientCard) shape() nodeview.Shape {
-	switch card.id {
-	case 0:
-		return nodeview.NoShape
+func passing(actions []*Action, filter func(*Action) bool) []*Action {
+	return slices.DeleteFunc(slices.Clone(actions), func(a *Action) bool { return !filter(a) })
+}
+
+func (in *Input) newCard(a *Action) clientCard {
+	w := in.Cue.End
+	card := clientCard{id: a.Client, name: in.clientName(a), title: in.clientTitle(a),
+		role: in.Say("clients.role-producer")}
+	if m := w.MemberByID(a.Client); m != nil {
+		card.reads, card.group = true, m.Group
+	} else if c := cluster.Consumer(w, a.Client); c != nil {
+		card.reads, card.group = true, c.Group
+	}
+	switch {
+	case card.hasGroup():
+		card.role = in.Say("clients.role-member", "group", card.group)
+	case card.reads:
+		card.role = in.Say("clients.role-consumer")
+	case a.Client == TxnCoordinator:
+		card.role = ""
+	case a.Client > 0 && a.Client.IsMaker():
+		card.role = "MirrorMaker 2"
+	}
+	return card
+}
+
+func (card *clientCard) hasGroup() bool { return card.group != "" && card.group != card.name }
+
+func (in *Input) clientName(a *Action) string {
+	switch a.Client {
+	case rawProducer:
+		return cmp.Or(a.identity, "raw")
 	case TxnCoordinator:
-		return nodeview.Server
+		return in.Say("clients.coordinator")
 	}
-	return nodeview.Client
+	return in.Cue.End.Name(a.Client)
 }
 
-// width is wide enough for any error in the transition, and for the status at its end.
-func (c *Clients) width(card *clientCard) float32 {
-	w := c.in.Theme.Words(c.px)
-	title := card.shape().Width(c.px) + w.Bold().Width(card.title)
-	if len(card.held) > 0 {
-		return title + c.heldWidth(card.held...) + 22
+// include makes a card ready for what its client shows at a stop, and on the way there.
+func (card *clientCard) include(stop *Input, actions []*Action) {
+	const measured = 4 // of the latest actions
+	card.rank = max(card.rank, card.rankAt(stop, actions))
+	card.statuses = append(card.statuses, stop.clientConfig(card.id))
+	actions = actions[max(len(actions)-measured, 0):]
+	for i, a := range actions {
+		if i < len(actions)-1 && (a.Step <= stop.Cue.From || a.failed()) {
+			continue
+		}
+		if held := stop.received(a, stop.Cue.End); len(held) > 0 {
+			card.heldWidth = max(card.heldWidth, stop.heldWidth(held...))
+			continue
+		}
+		status, _ := stop.status(a)
+		card.statuses = append(card.statuses, status)
 	}
-	status := max(w.Width(card.notice), w.Width(c.config(card)))
-	for i, a := range card.actions {
-		if i >= len(card.actions)-4 || a.Kind == Rejected {
-			text, _ := c.in.status(a)
-			status = max(status, w.Width(text))
+}
+
+func (card *clientCard) rankAt(stop *Input, actions []*Action) cardRank {
+	cue := &stop.Cue
+	var moves, rejected bool
+	for _, a := range actions {
+		if a.Step > cue.From {
+			moves = moves || a.Kind == Wrote || a.Kind == Consumed
+			rejected = a.failed()
 		}
 	}
-	if c.tall {
-		return max(title, status) + 18
+	cast := cue.Scene.Cast.Clients
+	inCast := slices.Contains(cast, card.name) || slices.Contains(cast, card.group)
+	_, owns := stop.outcomeOf([]string{card.name, card.group})
+	switch {
+	case owns && stop.Name == "":
+		return cardOwner
+	case card.id == TxnCoordinator && cue.Parts.Wants("coordinator"):
+		return cardNamed
+	case card.id == TxnCoordinator && cue.Parts.Shows("coordinator"):
+		return cardIdle
+	case rejected:
+		return cardRejected
+	case card.id == TxnCoordinator, card.id > 0 && cast != nil && !inCast && cue.Parts.ByName:
+		return cardAbsent
+	case cue.Names(SubjectClient, card.name):
+		return cardNamed
+	case slices.Contains(cue.Parts.Hidden, "clients"):
+		return cardAbsent
+	case inCast, moves && !cue.Repeated && !cue.Parts.Wants("configs"):
+		return cardActive
+	case cue.Parts.Shows("clients"):
+		return cardIdle
 	}
-	return title + status + 26
+	return cardAbsent
 }
 
-// place drops cards until the rest fits one row, or two if all of them matter or the area is high.
-// It returns the height taken.
-func (c *Clients) place(area draw.Box) float32 {
-	c.tall = c.tall || slices.ContainsFunc(c.cards, func(x clientCard) bool {
-		return x.rank == cardRejected && c.width(&x) > area.W // its error needs a line of its own
+// clientHistory is what a client has done by a stop. The actions that are shown belong to the
+// stop's scene and subject.
+type clientHistory struct {
+	name       string
+	all, shown []*Action
+}
+
+func (in *Input) clientHistories() []clientHistory {
+	type key struct {
+		end       *world.World
+		spotlight *subject.Subject
+		from, to  int
+		lang      i18n.Lang
+	}
+	cue := &in.Cue
+	stop := key{end: cue.End, spotlight: cue.Spotlight, from: cue.Scene.From, to: cue.To,
+		lang: in.Lang}
+	return Memo(in.Cache, stop, func() (list []clientHistory) {
+		for i := range cue.Actions {
+			a := &cue.Actions[i]
+			if a.Step > cue.To || a.Kind == MovedOffset {
+				continue
+			}
+			name := in.clientName(a)
+			at := slices.IndexFunc(list, func(c clientHistory) bool { return c.name == name })
+			if at < 0 {
+				at = len(list)
+				list = append(list, clientHistory{name: name})
+			}
+			list[at].all = append(list[at].all, a)
+		}
+		inScene := func(a *Action) bool { return a.Step > cue.Scene.From }
+		for i := range list {
+			list[i].shown = in.withoutFiller(passing(list[i].all, inScene))
+		}
+		return list
 	})
-	h := max(20, c.in.Theme.Least+11)
-	if c.tall {
-		h = 2*c.px + 12
-	}
-	if slices.ContainsFunc(c.cards, func(x clientCard) bool { return len(x.held) > 0 }) {
-		h = max(h, heldRow)
-	}
-	for {
-		x, y, least := area.X, area.Y+2, 0
-		for i := range c.cards {
-			card := &c.cards[i]
-			w := min(c.width(card), area.W)
-			if x+w > area.Right()+0.5 {
-				x, y = area.X, y+h+4
-			}
-			card.box = draw.B(x, y, w, h)
-			x += w + cardGap
-			if card.rank < c.cards[least].rank {
-				least = i
-			}
-		}
-		height := y + h - area.Y
-		allMatter := c.cards[least].rank >= cardRejected && (area.H >= 260 || c.in.Bare)
-		roomy := area.H >= twoRowsLeast && !c.in.Bare
-		if height < 2*h || height < 3*h && (allMatter || roomy) {
-			return height
-		}
-		notice := slices.IndexFunc(c.cards, func(x clientCard) bool { return x.notice != "" })
-		if notice >= 0 && c.cards[least].rank == cardNamed {
-			c.cards[notice].notice = "" // its title stays, and leaves room for the subject
-			continue
-		}
-		c.cards = slices.Delete(c.cards, least, least+1)
-	}
-}
-
-// stack places cards in a column, and returns them without the least important that do not fit.
-func (c *Clients) stack(cards []clientCard, column draw.Box) []clientCard {
-	height := func(card *clientCard) float32 {
-		switch {
-		case card.owner:
-			return nodeview.OwnerTall
-		case len(card.held) > 0:
-			return 7.4 * c.px
-		}
-		return 2*c.px + 22
-	}
-	for len(cards) > 0 {
-		total, least := float32(-cardGap), 0
-		for i := range cards {
-			total += height(&cards[i]) + cardGap
-			if cards[i].rank < cards[least].rank {
-				least = i
-			}
-		}
-		c.in.Need(column.H, total)
-		if total > column.H {
-			cards = slices.Delete(cards, least, least+1)
-			continue
-		}
-		top := (column.H - total) / 2
-		if !slices.ContainsFunc(cards, func(x clientCard) bool { return len(x.held) > 0 }) {
-			top = min(top, column.H/10) // near the first log, which usually leads
-		}
-		_, column = column.CutTop(top, 0)
-		for i := range cards {
-			cards[i].box, column = column.CutTop(height(&cards[i]), cardGap)
-		}
-		break
-	}
-	return cards
 }
 
 // Sender returns the card of the client that writes an offset to a broker in the step that plays;

@@ -3,16 +3,20 @@ package view
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/parts/verdict"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
-// Target finds the slot after the end of the log that an action concerns; false if it is not shown.
+// Target finds the box of the broker or the log that an action concerns; false if it is not shown.
 type Target func(a *Action) (slot draw.Box, ok bool)
 
 // Draw draws the cards, and the requests between them and the logs.
@@ -21,6 +25,7 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 	if c.in.Phase < 1 {
 		windows = story.Windows(c.in.Step, c.in.Beat, nil)
 	}
+	c.drawNotice(k)
 	for i := range c.cards {
 		card := &c.cards[i]
 		var done, playing *Action
@@ -36,11 +41,7 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 			}
 			done = a
 		}
-		if card.id == 0 {
-			c.card(k, card, card.notice, ToneWait, nil)
-		} else {
-			c.drawClient(k, card, done, playing, way, target)
-		}
+		c.drawClient(k, card, done, playing, way, target)
 	}
 }
 
@@ -48,88 +49,113 @@ func (c *Clients) Draw(k ui.Kit, target Target) {
 // has come the share t of its way; either may be nil.
 func (c *Clients) drawClient(k ui.Kit, card *clientCard, done, playing *Action, t float32,
 	target Target) {
-	status, tone := "", TonePlain
-	fills := func(a *Action) bool { return a != nil && a.Kind == Consumed && len(card.held) > 0 }
-	if done != nil && !fills(done) {
-		status, tone = c.in.status(done)
+	held := c.arriving(k, playing, t)
+	flies := playing != nil && playing.Kind != Wrote && held == nil // else its records do
+	kept := c.arriving(k, done, 1)
+	if held == nil {
+		held = kept
 	}
-	if config := c.config(card); config != "" && tone != ToneGone {
-		status = config
+	status, ink := "", k.T.Ink
+	if done != nil && kept == nil {
+		status, ink = c.statusOf(done)
 	}
-	var held []nodeview.Held
-	switch {
-	case fills(playing):
-		c.card(k, card, status, tone, c.arriving(k, playing, t, target))
-		return
-	case fills(done):
-		held = c.arriving(k, done, 1, target)
+	if config := c.in.clientConfig(card.id); config != "" && (done == nil || !done.failed()) {
+		status, ink = config, k.T.Focus
 	}
-	c.card(k, card, status, tone, held)
-	if playing != nil && playing.Kind != Wrote { // a written record flies as its own cell
+	c.card(k, card, status, ink, held)
+	if flies {
 		if slot, shown := target(playing); shown {
 			c.fly(k, card, playing, slot, t)
 		}
 	}
-	if done == nil {
-		return
-	}
-	joined := []ActionKind{Consumed, Rejected, Stalled, Sending}
-	if c.beside {
-		joined = append(joined, Wrote)
-	}
-	slot, shown := target(done)
-	if shown && slices.Contains(joined, done.Kind) && c.isLatest(done) {
-		c.arrow(k, card, done, slot)
+	joined := []ActionKind{Consumed, Rejected, Stalled, Sending, Wrote}
+	if done != nil && slices.Contains(joined, done.Kind) && c.isLatest(done) {
+		if slot, shown := target(done); shown {
+			group := draw.Group{ID: card.name + " request", Role: draw.RoleMessage}
+			k.Group(group, func() { c.arrow(k, card, done, slot) })
+		}
 	}
 }
 
-func (c *Clients) card(k ui.Kit, card *clientCard, status string, tone Tone, held []nodeview.Held) {
-	tint, w, say := c.in.Pair(tone), k.T.Words(c.px), card.title+" "+status
+func (c *Clients) statusOf(a *Action) (string, draw.RGBA) {
+	status, tone := c.in.status(a)
 	if tone == TonePlain {
-		tint.Fill = k.T.Card
+		return status, c.in.Theme.Ink
 	}
-	part := nodeview.Card{Tint: tint, Target: nodeview.Target{Say: say, Tip: say},
-		Title:  nodeview.Text{Forms: []string{card.title}, Words: w.Bold(), Shape: card.shape()},
-		Status: nodeview.Text{Forms: []string{status}, Words: w.In(tint.Edge)}}
-	if card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
-		part.Object = c.in.Cue.End.Name(card.id)
+	return status, c.in.Pair(tone).Edge
+}
+
+// card draws a client. Its records give way to its outcome.
+func (c *Clients) card(k ui.Kit, card *clientCard, status string, ink draw.RGBA, held []arrival) {
+	actor := nodeview.Actor{ID: card.name, Say: strings.TrimSuffix(card.title+", "+status, ", ")}
+	tone, judged := c.in.OutcomeTone(card.name, card.group)
+	if judged = judged && card.rank == cardOwner; judged {
+		actor.Edge, held = verdict.Ink(k.T, tone), nil
 	}
-	part.Selected = c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id
-	if len(card.held) > 0 || card.owner {
-		part.Title.Forms = append(part.Title.Forms, part.Object) // without its role and group
-		part.Status.Forms = nil
-		consumer := nodeview.Consumer{Card: part, Held: held, Margin: 8, CellMost: card.box.W,
-			Reduced: c.in.Reduced}
-		if card.owner {
-			c.in.DrawOutcome(k, consumer.DrawOwner(k, card.box, c.in.Outcome.Text != ""),
-				part.Object)
+	target := nodeview.Target{Say: actor.Say, Tip: actor.Say,
+		Selected: c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id}
+	exists := slices.ContainsFunc(c.in.clientHistories(),
+		func(h clientHistory) bool { return h.name == card.name })
+	if exists && card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
+		target.Object = card.name
+	}
+	head, body := card.divide()
+	actor.Draw(k, card.box, func(k ui.Kit) {
+		target.Mark(k, card.box)
+		card.write(k, head, status, ink)
+		c.drawHeld(k, held, body)
+		if card.rank == cardOwner {
+			c.in.DrawOutcome(k, body, card.name, card.group)
+		}
+	})
+}
+
+func (card *clientCard) inColumn() bool { return card.side == draw.Left || card.side == draw.Right }
+
+func (card *clientCard) divide() (head, body draw.Box) {
+	head = card.box.Pad(nodeview.Padding, cardPadding)
+	switch {
+	case card.body.X == 0:
+	case card.inColumn():
+		body, head = head.CutBottom(card.body.Y+2*cardPadding, 0)
+	default:
+		body, head = head.CutRight(card.body.X, cardGap)
+	}
+	return head, body
+}
+
+// write writes the name, the role and the status.
+func (card *clientCard) write(k ui.Kit, b draw.Box, status string, ink draw.RGBA) {
+	name := nodeview.Text{Forms: []string{card.name}, Shape: nodeview.Client,
+		Words: k.T.Words(nodeview.NameSize).Bold()}
+	if card.id == TxnCoordinator {
+		name.Shape = nodeview.Server
+	}
+	row, rest := b.CutTop(cardName, 0)
+	if width := name.Write(k, row); card.inline {
+		_, rest = row.Pad(0, (cardName-cardLine)/2.0).CutLeft(width, cardGap)
+	}
+	write := func(text string, words draw.Words) {
+		lines := cardLines(text, words, rest.W)
+		if float32(len(lines)*cardLine) > rest.H+1 { // it passes between two stops
 			return
 		}
-		if !c.beside {
-			name := w.Bold().Width(part.Object) + namePadding // the records give way to it
-			consumer.Margin = 4
-			consumer.NameWidth = max(card.box.W-c.heldWidth(card.held...)-12, name)
+		for _, line := range lines {
+			row, rest = rest.CutTop(cardLine, 0)
+			Whole(k, row, words, line)
 		}
-		consumer.Draw(k, card.box)
-		return
 	}
-	first, second := card.box.Pad(8, 2), card.box.Pad(8, 2)
-	switch {
-	case status == "":
-		part.Status.Forms = nil
-	case c.beside:
-		first, second = first.Pad(0, 3).CutTop(first.H/2-3, 0)
-	case c.tall:
-		first, second = first.CutTop(first.H/2, 0)
+	if status == "" || card.inColumn() || card.hasGroup() {
+		write(card.role, k.T.Words(theme.Body).In(k.T.Mute))
 	}
-	k.At(draw.Boxes, func() { part.Draw(k, card.box, first, second) })
+	write(status, k.T.Words(theme.Body).In(ink))
 }
 
-// config is a producer's main config, at a stop that shows configs; empty for any other card.
-func (c *Clients) config(card *clientCard) string {
-	p := cluster.Producer(c.in.Cue.End, card.id)
+// clientConfig is a producer's main config, at a stop that shows configs; otherwise empty.
+func (in *Input) clientConfig(id api.NodeID) string {
+	p := cluster.Producer(in.Cue.End, id)
 	switch {
-	case p == nil || !c.in.Cue.Parts.Wants("configs"):
+	case p == nil || !in.Cue.Parts.Wants("configs"):
 		return ""
 	case p.Client.Config.TransactionalID != "":
 		return "transactional.id=" + p.Client.Config.TransactionalID
@@ -142,62 +168,67 @@ func (c *Clients) config(card *clientCard) string {
 // arrowHead is the length of an arrow's head, in points.
 const arrowHead = 9
 
-// route returns the way from a card to a log, and where heads point at its two ends. A writer
-// beside the logs is joined to the broker's name, and any other card to the slot after the log.
-func (c *Clients) route(card *clientCard, slot draw.Box) (path []draw.Pt, toCard, toLog draw.Side) {
-	b, end := card.box, draw.P(slot.X+2, slot.Mid().Y)
-	level := b.Mid().Y
-	if b.Y+arrowHead < end.Y && end.Y < b.Bottom()-arrowHead {
-		level = end.Y
-	}
-	bent := func(start draw.Pt, turn float32) []draw.Pt {
+// route is the way from a card to the edge of a broker. It goes around the other brokers.
+func (c *Clients) route(card *clientCard, broker draw.Box) []draw.Pt {
+	const (
+		indent, gutter = 16, 7
+		// A broker that is nearer to the edge of the logs has no other one before it.
+		nearTop, nearBottom = 50, 30
+	)
+	b := card.box
+	if card.inColumn() {
+		start, end := draw.P(b.Right(), b.Mid().Y), draw.P(c.logs.X, broker.Mid().Y)
+		if card.side == draw.Right {
+			start.X, end.X = b.X, c.logs.Right()
+		}
+		if top, bottom := max(b.Y, broker.Y), min(b.Bottom(), broker.Bottom()); bottom-top > 2*indent {
+			return []draw.Pt{{X: start.X, Y: (top + bottom) / 2}, {X: end.X, Y: (top + bottom) / 2}}
+		}
+		turn := (start.X + end.X) / 2
 		return []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
 	}
-	turn := slot.Right() - 4
-	over := min(max(turn, b.X+arrowHead), b.Right()-arrowHead)
-	switch {
-	case c.beside && b.X < c.logs.X:
-		end.X = c.logs.X - 3
-		return bent(draw.P(b.Right(), level), b.Right()+4), draw.Left, draw.Right
-	case c.beside:
-		return bent(draw.P(b.X, level), b.X-columnGap/2-2), draw.Right, draw.Left
-	case card.owner:
-		path = bent(draw.P(over, b.Y-arrowHead-1), turn)
-		return slices.Insert(path, 0, draw.P(over, b.Y)), draw.Down, draw.Left
-	case card == &c.cards[len(c.cards)-1] && b.Right()+arrowHead < turn:
-		return bent(draw.P(b.Right(), b.Mid().Y), turn), draw.Left, draw.Left
+	start, edge, turn := draw.P(b.X+indent, b.Bottom()), broker.Y, b.Bottom()+cardPadding
+	direct := broker.Y-c.logs.Y < nearTop
+	if card.side == draw.Down {
+		start.Y, edge, turn = b.Y, broker.Bottom(), b.Y-arrowHead-1
+		direct = c.logs.Bottom()-broker.Bottom() < nearBottom
 	}
-	path = bent(draw.P(over, b.Bottom()+arrowHead+2), turn)
-	return slices.Insert(path, 0, draw.P(over, b.Bottom())), draw.Up, draw.Left
+	if direct {
+		return []draw.Pt{start, {X: start.X, Y: edge}}
+	}
+	x, y := c.logs.X-gutter, broker.Mid().Y
+	return []draw.Pt{start, {X: start.X, Y: turn}, {X: x, Y: turn}, {X: x, Y: y},
+		{X: x + arrowHead, Y: y}}
 }
 
-// arrow joins a card and a log, and points the way that the records have gone.
-func (c *Clients) arrow(k ui.Kit, card *clientCard, a *Action, slot draw.Box) {
-	path, toCard, toLog := c.route(card, slot)
-	start, end := path[0], path[len(path)-1]
-	ink := k.T.Mute
-	if a.Kind == Rejected || a.Kind == Stalled {
+// arrow joins a card and a broker, and points the way that the records have gone.
+func (c *Clients) arrow(k ui.Kit, card *clientCard, a *Action, broker draw.Box) {
+	path, ink := c.route(card, broker), k.T.Ink
+	if a.failed() {
 		ink = k.T.Gone.Edge
+	} else if a.Kind == Consumed {
+		slices.Reverse(path)
 	}
-	k.At(draw.Links, func() { k.Line(draw.Edge(ink, 1.8).MayCross(), path...) })
+	from, tip := path[len(path)-2], path[len(path)-1]
+	k.At(draw.Links, func() { k.Line(draw.Edge(ink, 1.6).MayCross(), path...) })
 	k.At(draw.Fx, func() {
-		switch a.Kind {
-		case Consumed:
-			k.Triangle(start, toCard, arrowHead, draw.Fill(ink))
-		case Rejected, Stalled:
-			c.in.Explain(SymbolRejected)
-			if toLog == draw.Right {
-				end.X -= 2*arrowHead - 4
-			}
-			SymbolRejected.draw(k, draw.B(end.X-2, end.Y-arrowHead, 2*arrowHead, 2*arrowHead))
-		default:
-			k.Triangle(end, toLog, arrowHead, draw.Fill(ink))
+		if !a.failed() {
+			logview.Arrowhead(k, from, tip, arrowHead, draw.Fill(ink))
+			return
 		}
+		c.in.Explain(SymbolRejected)
+		if from.X == tip.X && from.Y < tip.Y { // clear of the broker's name
+			tip.Y -= arrowHead
+		}
+		SymbolRejected.draw(k, draw.B(tip.X-arrowHead, tip.Y-arrowHead, 2*arrowHead, 2*arrowHead))
 	})
 }
 
 // isLatest reports whether no client with a card has done anything since an action.
 func (c *Clients) isLatest(done *Action) bool {
+	if done.deleted != "" { // the story is about what becomes of it
+		return true
+	}
 	for _, card := range c.cards {
 		if card.id != TxnCoordinator && slices.ContainsFunc(card.actions, func(a *Action) bool {
 			return done.Step < a.Step && a.Step <= c.in.Step.N && done.Kind != Rejected
@@ -226,6 +257,5 @@ func (c *Clients) fly(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t fl
 	default:
 		text, t = Times(a.Records), 2-2*t
 	}
-	slot.W = 18 // the end next to the log
-	Token(k, card.box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, c.px)
+	Token(k, card.box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, theme.Body)
 }

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
+	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 )
@@ -20,6 +21,8 @@ type Copies struct {
 	Acks []Copy
 	// Misses are the records whose last copy went while a replica that needs them was away.
 	Misses []Copy
+	// Attempts are the cleaners' rulings by an MTRO or an MXRO, in order.
+	Attempts []Attempt
 	// Outline is set by a caller that knows the stops of the run.
 	Outline Outline
 }
@@ -30,6 +33,13 @@ type Copy struct {
 	Node        api.NodeID
 	Topic, Part int32
 	Record
+}
+
+// Attempt is a tombstone or a marker that a cleaner has removed below a limit, or has had to keep.
+type Attempt struct {
+	Step int
+	// Event has its offset in From, and the limit in B.
+	Event event.Event
 }
 
 // copiesMax bounds how many copies are remembered. Of a run with more nothing is told: half a
@@ -45,6 +55,10 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 		var w *world.World
 		for i := range st.Events {
 			e := &st.Events[i]
+			switch e.Why {
+			case why.TombstoneAboveLimit, why.MarkerAboveLimit, why.TombstoneAgreed, why.MarkerAgreed:
+				c.Attempts = append(c.Attempts, Attempt{Step: n, Event: *e})
+			}
 			switch e.Kind {
 			case event.Appended, event.Fetched, event.RecordRemoved:
 			default:
@@ -157,7 +171,7 @@ func (c *Copies) In(at int) *Copies {
 		return slices.DeleteFunc(slices.Clone(list), elsewhere)
 	}
 	return &Copies{Held: only(c.Held), Acks: only(c.Acks), Misses: only(c.Misses),
-		Outline: c.Outline}
+		Attempts: c.Attempts, Outline: c.Outline}
 }
 
 // Last is the record that was the last to come to an offset up to a step, nil if none did.

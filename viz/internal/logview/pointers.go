@@ -3,6 +3,7 @@ package logview
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -30,35 +31,41 @@ type Watermark struct {
 	Ink draw.RGBA
 }
 
-func (m Watermark) style(t *theme.Theme) draw.Style {
-	if m.Ink.A > 0 {
-		return draw.Edge(m.Ink, 3)
-	}
-	switch m.Level {
-	case LSO:
-		return draw.Edge(t.State.Edge, 3).Dashed(5, 2)
-	case HW:
-		return draw.Edge(t.Flight.Edge, 3)
-	}
-	return draw.Edge(t.Mute, 1.5).Dashed(2, 2)
-}
-
 // Line draws the watermark from the top of a box to its bottom.
 func (m Watermark) Line(k ui.Kit, b draw.Box) {
 	k.At(draw.Fx, func() {
-		k.Line(m.style(k.T).MayCross(), draw.P(m.X, b.Y), draw.P(m.X, b.Bottom()))
+		k.Line(draw.Edge(m.Marker(k.T).Tint.Edge, poleWidth).MayCross(), draw.P(m.X, b.Y), draw.P(m.X, b.Bottom()))
 	})
 }
 
-// Label writes the name and the offset beside the line, within a row, and returns where the two
-// end. It prefers the left side unless right is set.
-func (m Watermark) Label(k ui.Kit, row draw.Box, px float32, right bool) float32 {
-	name := m.Name
-	if name == "" {
-		name = [...]string{"LSO", "HW", "LEO"}[m.Level]
+// Marker is the watermark's name and offset, in its colour.
+func (m Watermark) Marker(t *theme.Theme) Marker {
+	name := [...]string{"LSO", "HW", "LEO"}[m.Level]
+	tint := [...]theme.Pair{t.State, t.Flight, {Fill: t.Card, Edge: t.Mute}}[m.Level]
+	return Marker{ID: name, Label: fmt.Sprint(name, " ", m.Offset), Tint: tint,
+		Hollow: m.Level == LEO}
+}
+
+// Flag is a marker with the place of its pole.
+type Flag struct {
+	Marker
+	X float32
+}
+
+// Flags draws flags, given from left to right, whose poles reach through an area. Their labels make
+// way for each other.
+func Flags(k ui.Kit, flags []Flag, area draw.Box) {
+	const gap = 2
+	starts, right := make([]float32, len(flags)), area.Right()
+	for i, f := range slices.Backward(flags) {
+		starts[i] = min(f.X-poleWidth/2.0, right-f.Width(k.T))
+		right = starts[i] - gap
 	}
-	w := k.T.Words(px).Bold().In(m.style(k.T).Edge)
-	return beside(k, row, m.X, 5, w, right, fmt.Sprint(name, " ", m.Offset), name)
+	left := area.X - poleWidth/2.0
+	for i, f := range flags {
+		own := draw.B(max(starts[i], left), area.Y, f.Width(k.T), area.H)
+		left = f.Flag(k, f.X, own).Right() + gap
+	}
 }
 
 // Pointer is a consumer's position, or its committed offset, under a log.

@@ -1,6 +1,9 @@
 package logrow
 
 import (
+	"fmt"
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -22,17 +25,16 @@ func (r *Row) DrawEpochs(row draw.Box, cut int64) {
 		if i+1 < len(entries) {
 			to = min(r.Axis.Left(entries[i+1].StartOffset), to)
 		}
-		bar := draw.B(from+1, row.Y+2, max(to-from-2, widthLeast), row.H-3)
-		tint := [2]theme.Pair{{Fill: r.T.Panel, Edge: r.T.Mute}, r.T.State}[i%2]
-		r.At(draw.Boxes, func() { r.Rect(bar, tint.Style(1, 4)) })
+		bar := draw.B(from+1, row.Y+3, max(to-from-2, widthLeast), row.H-3)
+		epoch := logview.Bar{ID: fmt.Sprint("epoch ", e.Epoch),
+			Tint: [2]theme.Pair{r.T.Flight, r.T.State}[i%2],
+			Say:  r.In.Say("replicas.epoch", "n", int(e.Epoch))}
+		epoch.Labels = []string{epoch.Say, r.In.Say("mirror.epoch", "n", int(e.Epoch))}
 		if x := r.Axis.Left(cut); bar.X < x && x < bar.Right() {
-			bar.W = x - bar.X
+			epoch.Labels = slices.DeleteFunc(epoch.Labels, func(label string) bool {
+				return bar.X+logview.Marker{Label: label}.Width(r.T) > x
+			})
 		}
-		w := r.T.Words(min(r.Px, max(bar.H-2, theme.Tiny))).In(tint.Edge).At(draw.Middle)
-		text := r.In.Say("replicas.epoch", "n", int(e.Epoch))
-		if w.Width(text) > bar.W-4 {
-			text = r.In.Say("mirror.epoch", "n", int(e.Epoch))
-		}
-		logview.Whole(r.Kit, bar.Pad(2, 0), w, text)
+		epoch.Draw(r.Kit, bar)
 	}
 }

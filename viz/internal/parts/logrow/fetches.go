@@ -1,6 +1,8 @@
 package logrow
 
 import (
+	"fmt"
+
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
@@ -61,13 +63,14 @@ func (w Wire) Card(f *cluster.Fetch, way, alpha float32) (left float32) {
 	}
 	b := draw.B(min(max(w.Left(offset, width), gap.X), gap.Right()-width),
 		draw.Lerp(gap.Y+1, gap.Bottom()-1-height, way), width, height)
-	w.Faded(alpha, func() {
-		w.At(draw.Fx, func() {
-			w.Rect(b, ink.Style(1.6, 8))
-			w.Triangle(draw.P(b.X+arrowAt, b.Mid().Y+tip), side, 10, draw.Fill(ink.Edge))
-			w.TextIn(draw.B(b.X+textAt, b.Y, width-textAt-2, height), text, words)
-		})
-	})
+	paint := func() {
+		w.Rect(b, ink.Style(1.6, 8))
+		w.Triangle(draw.P(b.X+arrowAt, b.Mid().Y+tip), side, 10, draw.Fill(ink.Edge))
+		w.TextIn(draw.B(b.X+textAt, b.Y, width-textAt-2, height), text, words)
+	}
+	group := draw.Group{ID: fmt.Sprint("fetch ", f.Follower, f.ID), Role: draw.RoleMessage, Say: text,
+		Box: b}
+	w.Group(group, func() { w.Faded(alpha, func() { w.At(draw.Fx, paint) }) })
 	if f.ID != 0 {
 		w.Hit(draw.Hit{Box: ui.Target(b), Line: "select " + cluster.MessageName(f.ID), Tip: text,
 			Say: text})

@@ -142,7 +142,7 @@ func Explain(in *view.Input, readers []Reader) {
 // DrawReaders draws the pointers in the row under the log.
 func (r *Row) DrawReaders(row draw.Box) {
 	DrawReaders(r.Kit, r.In, r.Readers, row, r.Px, func(from, to int64) float32 {
-		return r.x(r.Axis.Way(from, to, r.Play.T))
+		return r.x(r.Axis.Way(from, to, r.Play.Settled(r.Log)))
 	})
 }
 
@@ -219,7 +219,12 @@ func drawTogether(k ui.Kit, in *view.Input, list []Reader, room draw.Box, px flo
 		if i == labelled {
 			p.Label, p.Short = label, short
 		}
-		end = max(end, p.Draw(k, room))
+		group := draw.Group{ID: fmt.Sprint("pointer ", r.Group, r.Client), Role: draw.RoleMarker,
+			Say: r.label, Box: draw.B(r.x-apart/2, room.Y, apart, room.H)}
+		if r.Client != 0 && r.label == r.short {
+			group.Say = in.Say("reader.at", "name", r.label, "n", r.Offset)
+		}
+		k.Group(group, func() { end = max(end, p.Draw(k, room)) })
 		if r.Committed() {
 			in.Explain(view.SymbolCommitted)
 		}

@@ -30,7 +30,7 @@ type Row struct {
 	Fall float32
 	// Still is set if new records fade in where they stand.
 	Still bool
-	// CellBox, if set, replaces logview.InColumn.
+	// CellBox, if set, places a cell in its column.
 	CellBox func(column draw.Box) draw.Box
 	// Pale is set if records that consumers cannot read yet are marked.
 	Pale    bool
@@ -63,22 +63,29 @@ func (r *Row) TrackEnd() float32 {
 
 func (r *Row) x(m strip.Mark) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
 
-// Draw draws the track and its columns.
+// Ground is the box of the log. It has room for all columns of the axis.
+func (r *Row) Ground() draw.Box {
+	const margin, widthLeast = 3, 90
+	width := max(r.Axis.Left(r.Axis.End())-r.Box.X, min(widthLeast, r.Box.W))
+	return draw.B(r.Box.X-margin, r.Box.Y, width+2*margin, r.Box.H)
+}
+
+// Draw draws the log and its columns.
 func (r *Row) Draw(p Painter) {
-	const widthLeast, emptyWidth = 10, 90
-	b, width := r.Box, max(r.TrackEnd()-r.Box.X, widthLeast)
-	if len(r.Axis.Cols) == 0 {
-		width = min(emptyWidth, b.W)
-	}
-	ground := draw.B(b.X-4, b.Y, width+8, b.H)
-	logview.Ground(r.Kit, ground, r.Role)
-	if len(r.Axis.Cols) == 0 { // a note about an empty log has nothing else to point at
-		name := r.In.After.PartName(r.Log.Topic, r.Log.Part)
+	name, ground := r.In.After.PartName(r.Log.Topic, r.Log.Part), r.Ground()
+	logview.Log{ID: name, Role: r.Role}.Draw(r.Kit, ground, func() { r.columns(p) })
+	if len(r.Log.Has) == 0 { // a note about an empty log has nothing else to point at
 		r.Hit(draw.Hit{Box: ui.Target(ground), Line: "select " + name + "/" + r.Log.Node.String(),
 			Say: name})
 	}
-	r.columns(p)
 	r.drawJump()
+}
+
+// cellIn is the box of a cell in its column. The margins give way before the words do.
+func cellIn(column draw.Box) draw.Box {
+	const tight, roomy, low, high = 66, 90, 44, 58
+	return column.Pad(draw.Lerp(1.25, logview.RecordGap/2, theme.Phase(column.W, tight, roomy)),
+		draw.Lerp(3, logview.LogPadding-1, theme.Phase(column.H, low, high)))
 }
 
 // DrawWindow draws the columns of a log of any length, without a track. It reads only the offsets
@@ -111,11 +118,9 @@ func (r *Row) columns(p Painter) {
 	b, l := r.Box, r.Log
 	for _, c := range r.Axis.Cols {
 		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
-		cell := logview.InColumn(column)
+		cell := cellIn(column)
 		if r.CellBox != nil {
 			cell = r.CellBox(column)
-		} else if c.From == l.After.EndOffset && c.From >= l.Before.EndOffset {
-			_, cell = cell.CutLeft(4, 0) // clear of the track's edge
 		}
 		switch had, has := l.Had.Within(c), l.Has.Within(c); {
 		case c.Single():
@@ -222,7 +227,12 @@ func (r *Row) Selects(q *view.Selection, offset int64) bool {
 
 // Record draws the cell of a record with its click target. more is added to its tooltip.
 func (r *Row) Record(record *view.Record, c logview.Cell, b draw.Box, more string) {
-	if word, _ := logview.Sign(r.T, c.Kind); word != "" && !c.Quiet && r.Role == logview.Offline {
+	const diamondLeast = 38 // the height of a diamond with its name under it
+	switch word, _ := logview.Sign(r.T, c.Kind); {
+	case word == "" || c.Quiet:
+	case b.H < diamondLeast && logview.Holds(r.T, b, word):
+		c.Kind, c.Key, c.Tint = logview.Value, word, theme.Pair{Fill: r.T.Card, Edge: r.T.Ink}
+	case r.Role == logview.Offline:
 		plate := draw.Fill(r.T.Paper).Round(logview.Radius(b)) // a marker's name has no ground
 		r.At(draw.Boxes, func() { r.Rect(b, plate) })
 	}
@@ -261,9 +271,6 @@ func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string
 // removed values, only the first says so, and the others are struck out.
 func (r *Row) caption(c *logview.Cell, b draw.Box) {
 	sign, _ := logview.Sign(r.T, c.Kind)
-	if sign != "" && !logview.Holds(r.T, b, sign) {
-		sign = sign[:1] // as in the marker's diamond
-	}
 	name, missed := sign, sign
 	if c.Kind == logview.Tombstone {
 		name, missed = r.In.Say("cell.tombstone"), r.In.Say("cell.the-delete")
@@ -276,12 +283,10 @@ func (r *Row) caption(c *logview.Cell, b draw.Box) {
 		}
 	case c.Marks&logview.Removed == 0:
 	case name != "":
-		if !logview.Holds(r.T, b, name) {
-			name = cmp.Or(sign, "∅")
+		if logview.Holds(r.T, b, name) {
+			c.Kind, c.Key, c.Note = logview.Value, name, r.In.Say("cell.expired")
 		}
-		c.Caption = [2]string{name, r.In.Say("cell.expired")}
 	case !r.explained:
-		c.Value = ""
 		c.Note, r.explained = r.In.Say("replicas.cleaned"), true
 	}
 }

@@ -3,7 +3,6 @@ package logrow
 import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
-	"highwater/viz/strip"
 	"highwater/viz/view"
 )
 
@@ -11,22 +10,29 @@ import (
 // at a stop about watermarks, all of them. transactional adds the LSO where it equals the HW.
 func (r *Row) Watermarks(transactional bool) (list []logview.Watermark) {
 	l, wanted := r.Log, r.In.Cue.Parts.ShowsHere("watermarks")
-	if r.In.Cue.Off&view.Watermarks != 0 {
+	if !r.In.Cue.Parts.Shows("watermarks") {
 		return nil
 	}
-	at := func(level logview.Level, m strip.Mark) logview.Watermark {
+	moved := r.Play.Settled(l)
+	at := func(level logview.Level, from, to int64) logview.Watermark {
+		m := r.Axis.Way(from, to, moved)
 		return logview.Watermark{Level: level, X: min(r.x(m), r.End()), Offset: m.Off}
 	}
-	lso := at(logview.LSO,
-		r.Axis.Way(l.Before.LastStableOffset(), l.After.LastStableOffset(), r.Play.T))
-	hw, leo := at(logview.HW, r.Play.High(l, r.Axis)), at(logview.LEO, r.Play.End(l, r.Axis))
+	lso := at(logview.LSO, l.Before.LastStableOffset(), l.After.LastStableOffset())
+	hw := at(logview.HW, l.Before.HW, l.After.HW)
+	leo := at(logview.LEO, l.Before.EndOffset, l.After.EndOffset)
 	open := min(l.Before.LastStableOffset()-l.Before.HW, l.After.LastStableOffset()-l.After.HW) < 0
 	if open && lso.X < hw.X-2 {
 		list = append(list, lso)
 	}
 	switch behind := hw.X < leo.X-2; {
 	case !behind && r.Role != logview.Offline:
-		return atEnd(list, hw, transactional, wanted && r.Role == logview.Leader)
+		if len(list) == 0 && transactional {
+			return append(list, lso)
+		}
+		if len(list) == 0 || wanted && r.Role == logview.Leader {
+			return append(list, hw)
+		}
 	case behind && wanted:
 		return append(list, hw, leo)
 	case behind && r.Pale:
@@ -35,31 +41,13 @@ func (r *Row) Watermarks(transactional bool) (list []logview.Watermark) {
 	return list
 }
 
-// atEnd adds the HW of a log that is committed to its end. It has one name, and follows an LSO only
-// if both are wanted.
-func atEnd(list []logview.Watermark, hw logview.Watermark,
-	transactional, both bool) []logview.Watermark {
-	if len(list) > 0 && !both {
-		return list
-	}
-	if len(list) == 0 && transactional {
-		hw.Level = logview.LSO
-	}
-	return append(list, hw)
-}
-
-// DrawWatermarks draws a line through the log for each, and its label in the row above.
+// DrawWatermarks draws each as a flag in a row above the log, with its pole through the log.
 func (r *Row) DrawWatermarks(list []logview.Watermark, row draw.Box) {
-	from := row.X
-	for i, m := range list {
-		m.Line(r.Kit, draw.B(0, row.Y+min(row.H, 3), 0, r.Box.Bottom()+2-row.Y-min(row.H, 3)))
-		if m.Ink.A == 0 {
-			r.In.Explain([...]view.Symbol{view.SymbolLSO, view.SymbolHW, view.SymbolLEO}[m.Level])
-		}
-		to, last := row.Right(), i == len(list)-1
-		if !last {
-			to = list[i+1].X - 4
-		}
-		from = m.Label(r.Kit, draw.B(from, row.Y, to-from, row.H), r.Px, last)
+	var flags []logview.Flag
+	for _, m := range list {
+		r.In.Explain([...]view.Symbol{view.SymbolLSO, view.SymbolHW, view.SymbolLEO}[m.Level])
+		flags = append(flags, logview.Flag{Marker: m.Marker(r.T), X: m.X})
 	}
+	top := min(row.Y, r.Box.Y-logview.MarkerHeight)
+	logview.Flags(r.Kit, flags, draw.B(row.X, top, row.W, r.Box.Bottom()-top))
 }

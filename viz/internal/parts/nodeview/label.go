@@ -38,15 +38,10 @@ func (l Label) hit(k ui.Kit, b draw.Box) {
 
 // Sizes of a label, in points.
 const (
-	tagMargins = 14
-	shortLine  = 15
-	leastLine  = 13
-	noteLine   = 15
+	tagMargins                  = 14
+	nameLine, tagLine, noteLine = 20, 19, 16
 	// RackRoom is what the shape takes of the width beside a log.
-	RackRoom = rackWidth + 7
-
-	rackWidth, rackHeight = 22, 30
-	nameLeast             = 100 // what the shape leaves to the name and the state
+	RackRoom = NameSize + shapeGap
 )
 
 // state is the longest form of the state that fits a tag of a width, or else the shortest.
@@ -54,53 +49,44 @@ func (l Label) state(t *theme.Theme, width float32) string {
 	return logview.FirstFitting(t.Words(theme.Tiny).Bold(), width-tagMargins, l.State...)
 }
 
-// Beside draws the name above the state, as near to the height y as a box allows. It leaves the
-// height spare under them if it can, and returns what is left there.
+// Width is what Beside needs for the longest forms.
+func (l Label) Width(t *theme.Theme) float32 {
+	return 1 + max(l.Shape.Width(NameSize)+t.Words(NameSize).Bold().Width(l.Name),
+		t.Words(theme.Body).Bold().Width(cmp.Or(l.State...))+tagMargins,
+		l.Note.Words.Width(cmp.Or(l.Note.Forms...)))
+}
+
+// Beside draws the name above the state and the note, as near to the height y as a box allows. It
+// leaves the height spare under the state if it can, and returns what is left there.
 func (l Label) Beside(k ui.Kit, b draw.Box, y, spare float32) (under draw.Box) {
-	whole := b
-	if l.Shape != NoShape && b.W-RackRoom >= max(nameLeast, k.T.Words(0).Bold().Width(l.Name)) {
-		_, b = b.CutLeft(RackRoom, 0)
+	const both = nameLine + tagLine
+	_, b = b.CutTop(max(min(y-both/2.0-b.Y, b.H-both-spare), 0), 0)
+	row, under := b.CutTop(min(max(b.H-noteLine, noteLine), nameLine, b.H), 0)
+	Text{Forms: []string{l.Name}, Words: k.T.Words(NameSize).Bold(), Shape: l.Shape}.Write(k, row)
+	if len(l.State) > 0 {
+		row, under = under.CutTop(min(under.H, tagLine), 0)
+		l.drawState(k, row)
 	}
-	text := l.state(k.T, b.W)
-	name := logview.Fitting(l.Name, b.W, k.T.Words(min(l.Px+3, b.H/3)).Bold())
-	state := logview.Fitting(text, b.W-tagMargins, k.T.Words(l.Px).Bold().In(l.Tint.Edge))
-	row, tag := name.Px+8, state.Px+8
-	if row+tag+spare > b.H {
-		name = logview.Fitting(l.Name, b.W, name.Size(theme.Small))
-		row = max(shortLine, k.T.Least+4)
-		state, tag = state.Size(theme.Tiny), row
-	}
-	least := max(leastLine, k.T.Least+2)
-	switch {
-	case text == "" || b.H < 2*least || spare > 0 && b.H < row+tag+theme.Tiny+4:
-		tag = 0
-	case b.H+1 < row+tag:
-		row, tag = least+1, least
-	}
-	_, b = b.CutTop(max(min(y-(row+tag)/2-b.Y, b.H-row-tag-spare-2), 0), 0)
-	if size := min(row+tag-2, rackHeight); b.X > whole.X {
-		l.Shape.Draw(k, draw.B(whole.X, b.Y+(row+tag-size)/2, rackWidth, size))
-	}
-	k.At(draw.Labels, func() {
-		k.TextIn(draw.B(b.X, b.Y, b.W, row-1), l.Name, name)
-		if tag >= max(shortLine, k.T.Least+4) && state.Width(text)+tagMargins-2 <= b.W {
-			k.Tag(b.X, b.Y+row, tag, text, l.Tint, state)
-		} else if tag > 0 {
-			plain := k.T.Words(theme.Tiny).In(l.Tint.Edge)
-			if l.Tint == k.T.Off() {
-				plain = plain.In(k.T.Ink)
-			}
-			logview.Whole(k, draw.B(b.X, b.Y+row-1, b.W, tag), plain, text)
-		}
-	})
-	top, height := min(b.Y, b.Bottom()-draw.TargetMin), row+tag+2
-	_, under = b.CutTop(row+tag, min(tag, 2))
 	if note, rest := under.CutTop(min(under.H, noteLine), 0); l.Note.Write(k, note) > 0 {
-		height, under = height+note.H, rest
+		under = rest
 	}
-	l.hit(k, cmp.Or(l.Area, draw.B(whole.X, top, whole.W, max(height, draw.TargetMin))))
-	Ring(k, draw.B(whole.X, b.Y, whole.W, height).Pad(-4, -1), l.Selected)
+	b.H = under.Y - b.Y
+	l.hit(k, cmp.Or(l.Area, ui.Target(b)))
+	Ring(k, b.Pad(-4, -1), l.Selected)
 	return under
+}
+
+// drawState draws the state as a tag or, in a small row, as plain words.
+func (l Label) drawState(k ui.Kit, row draw.Box) {
+	text, words := l.state(k.T, row.W), k.T.Words(theme.Body).In(l.Tint.Edge)
+	if row.H >= tagLine-2 && words.Bold().Width(text)+tagMargins <= row.W {
+		k.At(draw.Labels, func() { k.Tag(row.X, row.Y, row.H, text, l.Tint, words.Bold()) })
+		return
+	}
+	if l.Tint.Fill == k.T.Off().Fill {
+		words = words.In(k.T.Ink)
+	}
+	Text{Forms: l.State, Words: words}.Write(k, row)
 }
 
 // Above draws the name and the state in a row, and returns the rest of the row.
