@@ -65,7 +65,7 @@ func (s *scene) producer(b draw.Box, p *world.Producer) {
 	name, config := p.Client.Name, p.Client.Config
 	card := s.client(b, p.ID, !p.Client.Closed, s.in.Say("clients.producer", "name", name), name)
 	card.Title.Words = s.T.Words(theme.Lead).Bold().At(draw.Middle)
-	if s.hides(view.ClientDetails) && !p.Client.Closed {
+	if s.hides(partDetails) && !p.Client.Closed {
 		card.Draw(s.Kit, b, b.Pad(5, 2), draw.Box{})
 		return
 	}
@@ -176,7 +176,7 @@ func (s *scene) group(b draw.Box, g *world.GroupDescription) {
 	head = head.Pad(6, 0)
 	_, head = head.CutLeft(s.label(head, s.T.Words(theme.Lead).Bold(), title, g.Name), 8)
 	lag := s.in.Say("cluster.lag-of", "n", g.Lag)
-	if !s.hides(view.ClientDetails) {
+	if !s.hides(partDetails) {
 		s.label(head, s.muted(theme.Small).At(draw.End), g.State+" · "+lag, lag)
 	}
 	rest = s.unread(s.unprocessed(rest, g), g)
@@ -260,7 +260,7 @@ func (s *scene) member(b draw.Box, g *world.GroupDescription, a assignment, tabl
 		}
 		s.batchProgress(b, m)
 	}
-	if s.hides(view.ClientDetails) {
+	if s.hides(partDetails) {
 		return
 	}
 	height, numbers := rest.H/max(count, 1), ""

@@ -4,287 +4,365 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/node"
+	"highwater/viz/internal/fit"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // The sizes of a flow, in points.
 const (
-	tallFlowWidth = 560 // a narrower stage has the producers above the logs and the consumers below
-	tallGutter    = 14  // left of the logs, for the producers' arrows
-	copyGutter    = 18  // right of the logs, for the followers' arrows
-	flowGap       = 6
+	flowGap  = 8 // between boxes, and inside a broker's or a client's
+	textLine = 18
 
-	// The height of a cell: with key and value, in a figure, and on a large stage.
-	cellLeast, cellUsual, cellMost = 32, 50, 96
-	// lowestCell is a tile without words.
-	lowestCell = 12
-	// columnLeast is wide enough for a key of five letters.
-	columnLeast = 41
+	tallFlowWidth = 480 // a narrower stage has the producers above the logs
+	threeAbreast  = 640 // from here on, producers, logs and consumers can stand side by side
+	linkGutter    = 34  // between boxes, for arrows
+	edgeGutter    = 16  // for arrows that run along the boxes
 
-	trackMargin = 4
-	quietRow    = 24 // the height of a log without any record of the subject
-	senderRow   = 38
+	cellNarrowest, cellWidest = 38, 110
+	cellGap                   = 4
+	poleGap                   = 12 // between records, for the pole of a flag
+	heldTile                  = 16 // a record outside the subject, in a consumer
+
+	cardNarrowest, cardUsual = 120, 230
+	idleNarrowest            = 96
+	outcomeWidth             = 160 // beside records
 )
 
-// logRow is one log, or several neighbouring ones of which none holds a record of the subject.
-type logRow struct {
-	tp     api.TP
-	broker api.NodeID // 0 if the row shows whichever replica leads
-	folded int32      // the number of further partitions that it stands for
-	quiet  bool       // it is drawn low
-	// pinned are the offsets of the records that the subject names.
-	pinned []int64
-	// ruled is set if it has offsets above it, and groups counts its lines of pointers.
-	ruled  bool
-	groups int
+// sendersAt is where the producers stand.
+type sendersAt uint8
 
-	track, pointers draw.Box
-	window          *window // nil until it is drawn, and if it has no log
+const (
+	sendersLeft sendersAt = iota
+	sendersAbove
+	sendersOff
+)
+
+// readersAt is where the consumers stand.
+type readersAt uint8
+
+const (
+	readersRight   readersAt = iota
+	readersAbreast           // under the brokers, side by side
+	readersStacked           // under the brokers, one under another
+)
+
+// arrangement is one way to put the clients around the brokers.
+type arrangement struct {
+	sendersAt sendersAt
+	readersAt readersAt
 }
 
-// follows reports whether the row shows another replica than that of a leader.
-func (r *logRow) follows(leader api.NodeID) bool { return r.broker != 0 && r.broker != leader }
+// flowLayout is where everything stands throughout a scene.
+type flowLayout struct {
+	arrangement
+	partitions []api.TP
+	cell       draw.Pt // the size of every named record
+	recordGap  float32 // between two records of a log
+	// A log has its name at its start, and may have its broker's outcome at its end.
+	nameWidth, hostOutcomeWidth float32
 
-// rowHeight is the height of a row with cells of a given height.
-func (f *flow) rowHeight(r *logRow, cell float32) float32 {
-	if r.quiet {
-		return quietRow
-	}
-	height := cell + 2*trackMargin + f.line()*float32(r.groups)
-	if r.ruled {
-		height += f.ruler()
-	}
-	return height
+	hosts   []host
+	senders []sender
+	panels  []panel
+	// The controller, the line of brokers without a box, and that of the damage may each be empty.
+	controller, brokerLine, damageLine draw.Box
+
+	shortage fit.Shortage
 }
 
-// listRows makes a row for each partition at the stop or, with followers, for each replica.
-func (f *flow) listRows(followers bool) {
-	const replicaRowsMax = 6
-	f.rows = nil
-	partitions, groups := Partitions(f.end), 0
-	if f.draws("positions") || f.draws("commits") {
-		groups = len(f.panels)
-	}
-	for _, tp := range partitions {
-		brokers := []api.NodeID{0}
-		replicas := f.end.Clusters[0].Partition(tp.Topic, tp.Partition).Replicas
-		if followers && len(partitions)*len(replicas) <= replicaRowsMax {
-			brokers = replicas
-		}
-		pinned := f.subjectOffsets(tp)
-		for i, id := range brokers {
-			row := &logRow{tp: tp, broker: id, pinned: pinned, ruled: i == 0}
-			if i == len(brokers)-1 {
-				row.groups = groups
-			}
-			f.rows = append(f.rows, row)
-		}
-	}
-	if !f.in.Cue.Subject.HasAll() {
-		f.quietenAside()
-	}
-	f.hasBrokers = len(f.brokerNotes(f.end)) > 0
+// draft is a layout in the making. It has its widths first, and its heights once it is fitted.
+type draft struct {
+	flowLayout
+	in   *view.Input
+	cast *cast
+	// The columns of the three kinds of actors reach over the whole height.
+	senderColumn, hostColumn, readerColumn draw.Box
+	brokerWidth                            float32 // of a broker's name, left of its logs
+	// The heights of the parts. The consumers have their own if they stand beside the logs.
+	heights, readerHeights flowTable
 }
 
-// quietenAside lowers the rows without a named record, if others have one.
-func (f *flow) quietenAside() {
-	if slices.ContainsFunc(f.rows, func(r *logRow) bool { return len(r.pinned) > 0 }) {
-		f.eachRow(func(r *logRow) { r.quiet = len(r.pinned) == 0 && r.broker == 0 })
+// layOutFlow chooses the first arrangement that has room for all that the scene names. If none has,
+// fewer partitions get a row.
+func layOutFlow(in *view.Input, area draw.Box) *flowLayout {
+	const edge, rowsUsual = 2, 4
+	area = area.Pad(0, edge)
+	c := castOf(in)
+	rows := len(c.partitions)
+	best := c.bestDraft(in, area, rows)
+	lacking := best.shortage.Lacking
+	for rows > rowsUsual && len(best.shortage.Dropped) > 0 ||
+		rows > 1 && best.heights.Size(rowRecords) < textLine {
+		rows--
+		best = c.bestDraft(in, area, rows)
 	}
-}
-
-// foldLastRows lets one row stand for the last partitions, until the others can be read.
-func (f *flow) foldLastRows(fits func() bool) {
-	const rowsLeast = 2
-	for i := len(f.rows) - 1; i >= rowsLeast && len(f.rows) > rowsLeast+1 && !fits(); i-- {
-		if i < len(f.rows) && f.rows[i].broker == 0 {
-			f.rows[i].quiet = true
-			f.foldQuietRows()
-		}
-	}
-}
-
-// foldQuietRows lets one row stand for neighbouring quiet partitions of a topic.
-func (f *flow) foldQuietRows() {
-	var rows []*logRow
-	for _, row := range f.rows {
-		last := len(rows) - 1
-		if row.quiet && last >= 0 && rows[last].quiet && rows[last].tp.Topic == row.tp.Topic {
-			rows[last].folded += 1 + row.folded
-		} else {
-			rows = append(rows, row)
+	best.place()
+	best.shortage.Lacking = lacking
+	for _, p := range c.partitions {
+		best.partitions = append(best.partitions, p.tp)
+		if p.pointedAt && best.countRows(func(r logRow) bool { return r.mayShow(p.tp) }) == 0 {
+			best.shortage.Dropped = append(best.shortage.Dropped, p.name)
 		}
 	}
-	f.rows = rows
+	return &best.flowLayout
 }
 
-func (f *flow) rowsHeight(cell float32) (height float32) {
-	for _, row := range f.rows {
-		height += f.rowHeight(row, cell) + flowGap
+func (c *cast) bestDraft(in *view.Input, area draw.Box, rowsMost int) *draft {
+	choices := [][]host{c.leaderHosts(rowsMost)}
+	if replicas := c.replicaHosts(); replicas != nil && c.names(partFollowers) {
+		choices[0] = replicas
+	} else if replicas != nil && c.shows(partFollowers) {
+		choices = slices.Insert(choices, 0, replicas)
 	}
-	if f.hasBrokers {
-		height += noteLine + flowGap
-	}
-	if f.hasDamage {
-		height += noteLine
-	}
-	return height
-}
-
-// height is that of the whole picture with cells of a given height.
-func (f *flow) height(cell float32, senders bool) float32 {
-	if !f.tall {
-		return f.rowsHeight(cell)
-	}
-	height := f.rowsHeight(cell) + f.panelsHeight(cell)
-	if senders {
-		height += senderRow + flowGap
-	}
-	return height
-}
-
-// fit gives up what matters least until cells with a key and a value fit a height. It reports
-// whether the producers remain.
-func (f *flow) fit(room float32) (senders bool) {
-	const oneLineCell = 22
-	senders = true
-	if !f.in.Cue.Parts.Names("followers") && f.height(cellLeast, senders) > room {
-		f.listRows(false)
-	}
-	for _, giveUp := range []func(){
-		f.quietenAside,
-		f.foldQuietRows,
-		func() { f.hasBrokers = f.hasBrokers && f.brokerNotes(f.end)[0].state != node.Online },
-		func() { f.hasDamage = f.hasDamage && !f.in.Cue.HasOutcome },
-		func() { senders = !f.tall || f.in.Name == "" }, // both runs of a comparison have the same
-		func() { f.rows = slices.DeleteFunc(f.rows, func(r *logRow) bool { return r.quiet }) },
-		func() { f.eachRow(func(r *logRow) { r.ruled = false }) },
-		func() { f.eachRow(func(r *logRow) { r.groups = min(r.groups, 1) }) },
-		func() { f.eachRow(func(r *logRow) { r.groups = 0 }) },
-		func() { senders = !f.tall },
-		func() { f.hasDamage = false },
-		func() { f.foldLastRows(func() bool { return f.height(oneLineCell, senders) <= room }) },
-	} {
-		if f.height(cellLeast, senders) > room {
-			giveUp()
+	var drafts []*draft
+	var tables []flowTable
+	for _, hosts := range choices {
+		for _, a := range c.arrangements(area.W) {
+			d := &draft{flowLayout: flowLayout{arrangement: a, hosts: hosts}, in: in, cast: c}
+			d.divide(area)
+			drafts = append(drafts, d)
+			tables = append(tables, d.table())
 		}
 	}
-	f.hasBrokers = f.hasBrokers && f.rowsHeight(lowestCell) <= room+flowGap
-	for len(f.rows) > 1 && f.rowsHeight(lowestCell) > room+flowGap {
-		f.rows = f.rows[:len(f.rows)-1]
+	demands := fit.Demands{Named: in.Demands().Named} // large records are as high as they are wide
+	plan, index := fit.First(area.H, demands, tables...)
+	d := drafts[index]
+	d.heights, d.readerHeights, d.shortage = plan.Table, plan.Table, plan.Shortage
+	if d.readersAt == readersRight {
+		side := d.readerTable().Fit(area.H, demands)
+		d.readerHeights = side.Table
+		d.shortage.Lacking = max(d.shortage.Lacking, side.Lacking)
+		d.shortage.Dropped = append(d.shortage.Dropped, side.Dropped...)
 	}
-	return senders
+	return d
 }
 
-func (f *flow) eachRow(do func(*logRow)) {
-	for _, row := range f.rows {
-		do(row)
+// arrangements lists those that a width allows, the clearest first. Members that share partitions
+// are best beside the logs, where an arrow can lead from each log to its reader.
+func (c *cast) arrangements(width float32) []arrangement {
+	beside := arrangement{sendersAt: sendersLeft, readersAt: readersRight}
+	below := arrangement{sendersAt: sendersLeft, readersAt: readersAbreast}
+	stacked := arrangement{sendersAt: sendersAbove, readersAt: readersStacked}
+	abreast := arrangement{sendersAt: sendersAbove, readersAt: readersAbreast}
+	if width < threeAbreast {
+		beside.sendersAt = sendersOff
 	}
+	records, _ := c.held()
+	crowded := float32(len(c.groups))*cardNarrowest > width
+	holdsAll := c.readingCards()*cardWidthFor(records, 0, c.leastCell()) <= width
+	shared := slices.ContainsFunc(c.groups, func(g castGroup) bool { return g.framed() })
+	switch tall := width < tallFlowWidth; {
+	case tall && crowded:
+		return []arrangement{stacked}
+	case tall && (holdsAll || len(c.groups) == 1):
+		return []arrangement{abreast}
+	case tall:
+		return []arrangement{stacked, abreast}
+	case len(c.groups) == 0:
+		return []arrangement{below}
+	case crowded, shared && width >= threeAbreast:
+		return []arrangement{beside}
+	}
+	return []arrangement{below, beside}
 }
 
-// arrange places the producers, the rows and the consumers, centred in an area.
-func (f *flow) arrange(area draw.Box) {
-	const largeWidth, largeHeight = 1000, 400
-	area = area.Pad(0, 3)
-	f.tall = area.W < tallFlowWidth
-	f.namePx = theme.Body
-	if area.W >= largeWidth && area.H >= largeHeight {
-		f.namePx = theme.Head
+// readingCards counts the consumers that need room for records.
+func (c *cast) readingCards() (n float32) {
+	for _, g := range c.groups {
+		reading, _ := g.split()
+		n += float32(max(len(reading), 1))
 	}
-	f.listPanels()
-	f.listRows(f.draws("followers"))
-	f.hasDamage = f.isDamaged()
-	f.in.Need(area.H, max(f.height(cellUsual, true), f.panelsHeight(cellUsual)))
-	senders := f.fit(area.H)
-	producers, logs, consumers := f.divide(area)
-	head, columns := f.headWidth(), f.columns()
-	column := max((logs.W-head-trackMargin)/columns, columnLeast)
-	most := float32(cellMost)
-	if len(f.rows) > 1 { // rows come and go, and cells should not change much with them
-		most = min(max(f.in.H/6, cellUsual), most)
-	}
-	f.cell = draw.P(column, min(max(column*0.95, cellUsual), most))
-	if len(f.panels) == 0 && !consumers.Empty() { // only the empty end of the logs gives way later
-		logs.W = consumers.Right() - logs.X
-	}
-	for f.cell.Y > lowestCell && f.height(f.cell.Y, senders) > area.H {
-		f.cell.Y--
-	}
-	f.cell.X = min(column, max(f.cell.Y*1.6, 64))
-	// The gaps share a part of the height that is left over.
-	spare := max(area.H-f.height(f.cell.Y, senders), 0)
-	air := min(spare/float32(len(f.rows)+3), f.cell.Y/3)
-	top := area.Y + (spare-air*float32(len(f.rows)-1)+flowGap)/2
-	if f.tall {
-		top -= air
-	}
-	if f.tall && senders {
-		producers = draw.B(logs.X, top, logs.W, senderRow)
-		top += senderRow + flowGap + air
-	}
-	bottom := f.placeRows(logs, top, air)
-	if f.tall {
-		height := min(f.panelsHeight(f.cell.Y), area.Bottom()-bottom)
-		consumers = draw.B(area.X, bottom, area.W, height)
-	}
-	f.placeSenders(producers)
-	f.placePanels(consumers)
+	return n
 }
 
-// divide shares the width. On a tall stage the logs have all of it. Consumers count from the
-// lesson's first stop on, so that the records stay where they are.
-func (f *flow) divide(area draw.Box) (producers, logs, consumers draw.Box) {
-	gutter := min(max(area.W/24, 26), 56)
-	if f.tall {
-		_, logs = area.CutLeft(tallGutter, 0)
-	} else {
-		producers, logs = area.CutLeft(min(max(area.W*0.14, 100), 170), gutter)
-	}
-	readers := len(f.panels) + len(f.last.Members) + len(cluster.ConsumerList(f.last))
-	if !f.tall && readers > 0 {
-		consumers, logs = logs.CutRight(min(area.W*0.29, 400), gutter)
-	}
-	if slices.ContainsFunc(f.rows, func(r *logRow) bool { return r.broker != 0 }) {
-		logs.W -= copyGutter
-	}
-	return producers, logs, consumers
+// leastCell is the width in which every named record can be read.
+func (c *cast) leastCell() float32 {
+	const margins = 6
+	return min(max(c.textWidth+margins, cellNarrowest), cellWidest)
 }
 
-// columns is how many records the longest log has at the stop or at the lesson's end.
-func (f *flow) columns() float32 {
-	longest := int64(3)
-	for _, row := range f.rows {
-		longest = max(longest, endOffset(f.end, row.tp), endOffset(f.last, row.tp))
-	}
-	if len(f.panels)+len(f.last.Members) == 0 && !f.tall {
-		longest += 2 // for the learner's records
-	}
-	return float32(longest)
+// cardWidthFor is the width of a consumer's card that holds some records and tiles.
+func cardWidthFor(records, tiles, cell float32) float32 {
+	return float32(records*(cell+cellGap)) + float32(tiles*(heldTile+cellGap)) + 2*flowGap
 }
 
-// placeRows stacks the rows and the lines under them from a height on, and returns their end.
-func (f *flow) placeRows(logs draw.Box, top, air float32) float32 {
-	for _, row := range f.rows {
-		row.track = draw.B(logs.X, top, logs.W, f.rowHeight(row, f.cell.Y))
-		top += row.track.H + flowGap + air
-		if row.quiet {
-			continue
+// usualCell is the size of a record where there is room.
+func (d *draft) usualCell() draw.Pt {
+	const largeWidth, largeHeight = 88, 70
+	size := draw.P(logview.RecordWidth, logview.RecordHeight)
+	if slices.Contains(d.in.Cue.Scene.Large, rowRecords) {
+		size = draw.P(largeWidth, largeHeight)
+	}
+	return draw.P(max(size.X, d.cast.leastCell()), size.Y)
+}
+
+// divide shares the width among the producers, the brokers and the consumers, and sizes a record.
+func (d *draft) divide(area draw.Box) {
+	const readersShare, upright = 0.38, 0.95
+	usual, left, right := d.usualCell(), float32(0), float32(0)
+	switch {
+	case len(d.cast.producers) == 0 && !d.cast.shows(partController):
+		d.sendersAt = sendersOff
+	case d.sendersAt == sendersLeft:
+		left = d.senderWidth(area.W) + linkGutter
+	case d.sendersAt == sendersAbove:
+		left = edgeGutter
+	}
+	if d.byBroker() {
+		right = edgeGutter
+	}
+	readers := d.readersWidth(usual.X)
+	if d.readersAt == readersRight {
+		readers = min(readers, area.W*readersShare)
+		right += readers + linkGutter
+	}
+	d.recordGap = cellGap
+	if d.cast.names(partLSO) {
+		d.recordGap = poleGap
+	}
+	margins := d.hostMargins(area.W)
+	hosts := margins + float32(d.columnsWanted()*(usual.X+d.recordGap))
+	whole := area.Pad(max(area.W-max(left+hosts+right, readers, tallFlowWidth), 0)/2, 0)
+	d.hostColumn = draw.B(whole.X+left, whole.Y, whole.W-left-right, whole.H)
+	d.senderColumn, d.readerColumn = d.hostColumn, whole
+	if d.sendersAt == sendersLeft {
+		d.senderColumn, _ = whole.CutLeft(left-linkGutter, 0)
+	}
+	switch d.readersAt {
+	case readersRight:
+		d.readerColumn, _ = whole.CutRight(readers, 0)
+	case readersStacked:
+		_, d.readerColumn = whole.CutLeft(left, linkGutter-flowGap)
+	}
+	width := min(usual.X, (d.hostColumn.W-margins)/max(d.cast.columns, 1)-d.recordGap)
+	if records, _ := d.cast.held(); len(d.cast.groups) > 0 {
+		width = min(width, (d.cardWidth()-cardWidthFor(records, 0, 0))/records)
+	}
+	d.cell.X = max(width, min(d.cast.leastCell(), (d.hostColumn.W-margins)/2))
+	d.cell.Y = min(usual.Y, max(d.cell.X*upright, logview.RecordHeight))
+}
+
+// columnsWanted leaves a log an open end and, in a task, room for the learner's records.
+func (d *draft) columnsWanted() float32 {
+	const openEnd, withLabel, least, inTask = 0.8, 2.2, 3, 6
+	columns := max(d.cast.columns, least)
+	if d.cast.anyStop(func(stop *view.Input) bool { return stop.Panel != nil && stop.Panel.InTask }) {
+		columns = max(columns, inTask)
+	}
+	if len(d.cast.groups) > 0 && d.cast.shows(partPositions) {
+		return columns + withLabel
+	}
+	return columns + openEnd
+}
+
+func (d *draft) senderWidth(stage float32) float32 {
+	const usual, withTransaction, share = 116, 166, 0.25
+	width := float32(usual)
+	if d.cast.names(partLSO) || d.cast.hasRemark() {
+		width = withTransaction
+	}
+	for _, name := range d.cast.producers {
+		width = max(width, d.nameRoom(name)+2*flowGap, d.in.OutcomeRoom(outcomeWidth, name).X+flowGap)
+	}
+	return min(width, stage*share)
+}
+
+// nameRoom is the width of an actor's name with its shape.
+func (d *draft) nameRoom(name string) float32 {
+	return nodeview.Client.Width(nodeview.NameSize) +
+		d.in.Theme.Words(nodeview.NameSize).Bold().Width(name) + 1
+}
+
+// hostMargins sizes what a broker's box has left and right of its records, and returns the sum.
+func (d *draft) hostMargins(stage float32) float32 {
+	const logName, nameShare, brokerNarrow, brokerWide = 40, 0.3, 76, 100
+	d.nameWidth = logName
+	if d.byBroker() {
+		d.nameWidth, d.brokerWidth = cellGap, brokerWide
+		if stage < tallFlowWidth {
+			d.brokerWidth = brokerNarrow
 		}
-		row.pointers, row.track = row.track.CutBottom(f.line()*float32(row.groups), 0)
-		if row.ruled {
-			_, row.track = row.track.CutTop(f.ruler(), 0)
+	}
+	for _, h := range d.hosts {
+		if room := d.in.OutcomeRoom(outcomeWidth, h.owners...); h.broker != 0 && room.X > 0 &&
+			stage >= threeAbreast && d.readersAt != readersRight {
+			d.hostOutcomeWidth = outcomeWidth + flowGap
 		}
 	}
-	if f.hasBrokers {
-		f.brokerBox = draw.B(logs.X+7, top-air, logs.W-7, noteLine)
-		top += noteLine + flowGap
+	if len(d.cast.partitions) > 1 || d.cast.shows(partPartitionNames) ||
+		d.cast.shows(partBrokerNames) {
+		for _, p := range d.cast.partitions {
+			width := max(d.in.Theme.Data(theme.Body).Width(p.name), logview.RecordWidth)
+			d.nameWidth = max(d.nameWidth, min(width+flowGap+cellGap, stage*nameShare))
+		}
 	}
-	if f.hasDamage {
-		f.damageBox = draw.B(logs.X+7, top-air-flowGap/2, logs.W-7, noteLine)
-		top += noteLine
+	return d.brokerWidth + d.nameWidth + d.hostOutcomeWidth + 2*flowGap + cellGap
+}
+
+// readersWidth is the width that the consumers would like.
+func (d *draft) readersWidth(cell float32) float32 {
+	records, tiles := d.cast.held()
+	card := cardWidthFor(records, tiles, cell)
+	if d.readersAt == readersAbreast && d.in.OutcomeRoom(outcomeWidth, d.cardOwners()...).X > 0 {
+		card += outcomeWidth
 	}
-	return top
+	card = max(card, cardUsual) + 2*flowGap
+	if d.readersAt == readersAbreast {
+		return card * d.cast.readingCards()
+	}
+	for _, g := range d.cast.groups {
+		_, idle := g.split()
+		card = max(card, float32(len(idle)*(idleNarrowest+flowGap)))
+	}
+	return card
+}
+
+// cardOwners are all names whose outcome would stand in a consumer's card.
+func (d *draft) cardOwners() (names []string) {
+	for _, g := range d.cast.groups {
+		for _, m := range g.members {
+			names = append(names, g.owners(m.name)...)
+		}
+	}
+	return names
+}
+
+// panelWidth is the width of every group.
+func (d *draft) panelWidth() float32 {
+	if d.readersAt != readersAbreast {
+		return d.readerColumn.W
+	}
+	return equalColumn(d.readerColumn, 0, len(d.cast.groups), flowGap).W
+}
+
+// cardLines breaks a group's cards into lines.
+func (d *draft) cardLines(g *castGroup) (reading, idle [][]string) {
+	abreast := 1
+	if d.readersAt == readersAbreast {
+		abreast = max(int(d.panelWidth()/cardNarrowest), 1)
+	}
+	withRecords, others := g.split()
+	return slices.Collect(slices.Chunk(withRecords, abreast)),
+		slices.Collect(slices.Chunk(others, max(int(d.panelWidth()/(idleNarrowest-flowGap)), 1)))
+}
+
+// cardWidth is that of the narrowest card with records.
+func (d *draft) cardWidth() float32 {
+	width := d.panelWidth()
+	for _, g := range d.cast.groups {
+		if reading, _ := d.cardLines(&g); g.framed() && len(reading) > 0 {
+			width = min(width, (d.panelWidth()-panelMargin)/float32(len(reading[0]))-panelMargin)
+		}
+	}
+	return width
+}
+
+// equalColumn is the i-th of n equal columns of a box.
+func equalColumn(b draw.Box, i, n int, gap float32) draw.Box {
+	pitch := (b.W + gap) / float32(max(n, 1))
+	return draw.B(b.X+float32(pitch*float32(i)), b.Y, pitch-gap, b.H)
 }

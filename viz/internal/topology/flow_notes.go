@@ -7,9 +7,11 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/words/damage"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // noteLine is the height of a line under the logs: that of the brokers, and that of the damage.
@@ -23,20 +25,36 @@ type brokerNote struct {
 
 // brokerNotes lists the brokers whose trouble no row tells, and after them, with the part
 // "followers", the healthy ones that have no row of their own.
-func (f *flow) brokerNotes(w *world.World) (notes []brokerNote) {
+func (l *flowLayout) brokerNotes(w *world.World, cue *view.Cue) (notes []brokerNote) {
 	var healthy []brokerNote
 	for _, id := range cluster.Brokers(w) {
 		state := worstState(w, id)
-		hasRow := slices.ContainsFunc(f.rows, func(r *logRow) bool { return r.broker == id })
+		hasRow := slices.ContainsFunc(l.hosts, func(h host) bool { return h.broker == id })
 		switch {
+		case !cue.Scene.Cast.Brokers.Allows(id.String()):
 		case hasRow && (state == node.Online || state == node.OutOfSync || state.Halted()):
 		case state != node.Online:
 			notes = append(notes, brokerNote{id: id, state: state})
-		case f.draws("followers"):
+		case cue.Parts.Shows(partFollowers):
 			healthy = append(healthy, brokerNote{id: id, state: state})
 		}
 	}
 	return append(notes, healthy...)
+}
+
+func (d *draft) listsBrokers(stop *view.Input) bool {
+	return len(d.brokerNotes(stop.After, &stop.Cue)) > 0
+}
+
+// brokersPriority is that of the line of brokers, which matters only if one is in trouble.
+func (d *draft) brokersPriority() int {
+	for _, stop := range d.cast.stops {
+		notes := d.brokerNotes(stop.After, &stop.Cue)
+		if len(notes) > 0 && notes[0].state != node.Online {
+			return keepBrokers
+		}
+	}
+	return keepQuiet
 }
 
 // worstState is the worst that can be said of a broker and its replicas.
@@ -56,53 +74,59 @@ func worstState(w *world.World, id api.NodeID) node.State {
 	return state
 }
 
-// drawBrokers writes as many brokers as fit in their line. A narrow one names only bad states.
 func (f *flow) drawBrokers() {
-	const gap, nameGap = 16, 5
-	line, words := f.brokerBox, f.T.Words(theme.Body)
-	if line.Empty() {
-		return
+	if !f.brokerLine.Empty() {
+		logview.Note(f.Kit, "broker-states", f.brokerLine, f.writeBrokers)
 	}
-	notes := f.brokerNotes(f.World)
+}
+
+// writeBrokers writes as many brokers as fit in their line. A narrow one names only bad states.
+func (f *flow) writeBrokers() {
+	const gap, nameGap = 16, 5
+	line, words := f.brokerLine, f.T.Words(theme.Body)
+	notes := f.brokerNotes(f.World, &f.in.Cue)
 	usual := words.Bold().Width(f.in.Say("stage.broker", "n", 1)+f.in.Say(node.Online.Key())) +
 		nameGap + gap
 	narrow := line.W < usual*float32(len(notes))
 	for _, note := range notes {
 		name := f.in.Say("stage.broker", "n", cluster.Number(note.id))
-		width := words.Bold().Width(name) + 1
-		if width > line.W {
+		nameWidth, stateWidth := words.Bold().Width(name)+1, float32(0)
+		state := note.state.Text(f.in, words)
+		if !narrow || note.state != node.Online {
+			room := line.W - nameWidth - nameGap - 1
+			stateWidth = nameGap + words.Width(logview.FirstFitting(words, room, state.Forms...)) + 1
+		}
+		if nameWidth+stateWidth > line.W {
 			return
 		}
-		if !narrow || note.state != node.Online {
-			_, rest := line.CutLeft(width, nameGap)
-			stateWidth := note.state.Text(f.in, words).Write(f.Kit, rest)
-			if stateWidth == 0 {
-				return
-			}
-			width += nameGap + stateWidth
-		}
 		var b draw.Box
-		b, line = line.CutLeft(width, gap)
+		b, line = line.CutLeft(nameWidth+stateWidth, gap)
+		_, rest := b.CutLeft(nameWidth, nameGap)
 		f.label(b, words.Bold(), name)
+		state.Write(f.Kit, rest)
 		f.target(b, note.id.String(), name)
 		f.highlightNode(b.Pad(-3, 0), note.id)
 	}
 }
 
 // isDamaged reports whether the stop has counters of damage to show.
-func (f *flow) isDamaged() bool {
-	if !f.draws("client-details") || f.in.Cue.Question {
+func isDamaged(stop *view.Input) bool {
+	if !stop.Cue.Parts.Shows(partDetails) {
 		return false
 	}
-	counters, all := f.end.Counters(), f.end.Damage()
+	counters, all := stop.After.Counters(), stop.After.Damage()
 	return slices.ContainsFunc(damage.Kinds[:],
 		func(kind string) bool { return damage.Total(counters, all, kind) > 0 })
 }
 
 // drawDamage counts the damaged records by kind.
 func (f *flow) drawDamage() {
-	if !f.damageBox.Empty() {
-		f.gaugeLine(f.damageBox, slices.DeleteFunc(f.Gauges(f.in.Say),
-			func(g Gauge) bool { return g.line == "" || g.Value == 0 }), theme.Body)
+	if f.damageLine.Empty() || !f.draws(partDetails) {
+		return
 	}
+	gauges := slices.DeleteFunc(f.Gauges(f.in.Say),
+		func(g Gauge) bool { return g.line == "" || g.Value == 0 })
+	logview.Note(f.Kit, rowDamage, f.damageLine, func() {
+		f.At(draw.Boxes, func() { f.gaugeLine(f.damageLine, gauges, theme.Body) })
+	})
 }

@@ -1,6 +1,7 @@
 package topology
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -9,155 +10,162 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// placeSenders places the producers, level with the logs, and the controller before or after them.
-func (f *flow) placeSenders(area draw.Box) {
-	const controllerHeight, producerLeast, tallWidth = 44, 80, 210
-	if area.Empty() || len(f.rows) == 0 {
-		return
-	}
-	controller := draw.Box{}
-	count := len(f.end.Producers)
-	size := float32(tallWidth)
-	if f.tall && f.hasController(count <= 1) {
-		controller, area = area.CutRight(min(area.W*0.42, 140), flowGap)
-	} else if !f.tall {
-		size = min(f.cell.Y+4.4*f.textPx(), area.H)
-		middle := (f.rows[0].track.Y + f.rows[len(f.rows)-1].track.Bottom()) / 2
-		total := min(size*float32(count), area.H)
-		top := min(max(middle-total/2, area.Y), area.Bottom()-total)
-		if f.hasController(area.H >= controllerHeight+float32(count)*producerLeast) {
-			controller = draw.B(area.X, max(top-controllerHeight-2*flowGap, area.Y), area.W,
-				controllerHeight)
-			top = max(top, controller.Bottom()+flowGap)
+// senderOf returns the place of a producer, or nil if it is not on stage.
+func (f *flow) senderOf(id api.NodeID) *sender {
+	for i := range f.senders {
+		if p := f.in.After.Producer(f.senders[i].name); p != nil && p.ID == id.Process() {
+			return &f.senders[i]
 		}
-		area = draw.B(area.X, top, area.W, min(total, area.Bottom()-top))
 	}
-	if f.tall {
-		area.W = min(area.W, size*float32(count))
-	}
-	f.nodes[api.Controller(0)] = controller
-	for i, p := range f.end.Producers {
-		f.nodes[p.ID] = f.share(area, i, count, size)
-	}
-}
-
-// hasController reports whether the controller is drawn. Unless a stop names it, that takes room.
-func (f *flow) hasController(room bool) bool {
-	return f.in.Cue.Parts.Names("controller") || f.draws("controller") && room
+	return nil
 }
 
 func (f *flow) drawSenders() {
-	for _, p := range f.World.Producers {
-		if b := f.nodes[p.ID]; !b.Empty() {
-			f.drawProducer(b, p)
-		}
+	for i := range f.senders {
+		f.drawProducer(&f.senders[i])
 	}
-	if b := f.nodes[api.Controller(0)]; !b.Empty() {
-		f.drawController(b)
+	if !f.controller.Empty() && !slices.Contains(f.in.Cue.Parts.Hidden, partController) {
+		f.drawController()
 	}
 }
 
 // drawController draws the controller, with the leader that it has chosen for the only partition.
-func (f *flow) drawController(b draw.Box) {
-	title, words := f.in.Say("cluster.controller"), f.T.Words(theme.Body).At(draw.Middle)
-	card := nodeview.Card{Tint: f.T.State, Target: nodeview.Target{Object: "cluster:1", Say: title},
-		Title:  nodeview.Text{Forms: []string{title}, Words: words.Bold().In(f.T.State.Edge)},
-		Status: nodeview.Text{Forms: []string{f.in.Say("cluster.no-leader")}, Words: words}}
-	tp := f.rows[0].tp
-	if p := f.World.Clusters[0].Partition(tp.Topic, tp.Partition); p != nil && p.Leader != 0 {
-		card.Status.Forms = []string{f.in.Say("cluster.leader-is", "n", cluster.Number(p.Leader))}
+func (f *flow) drawController() {
+	title, object, status := f.in.Say("cluster.controller"), "cluster:1", ""
+	down := f.World.Clusters[0].Controller.NoQuorum
+	if down {
+		object, status = "quorum:1", f.in.Say("cluster.no-quorum-short")
+	} else if len(f.partitions) == 1 {
+		status = f.in.Say("cluster.no-leader")
+		tp := f.partitions[0]
+		if p := f.World.Clusters[0].Partition(tp.Topic, tp.Partition); p != nil && p.Leader != 0 {
+			status = f.in.Say("cluster.leader-is", "n", cluster.Number(p.Leader))
+		}
 	}
-	lines := textRows(b.Pad(2, 2), 2)
-	if f.World.Clusters[0].Controller.NoQuorum {
-		card.Down, card.Object = true, "quorum:1"
-		card.Status = nodeview.Text{Forms: []string{f.in.Say("cluster.no-quorum-short")},
-			Words: words.In(f.T.Gone.Edge)}
-	} else if len(Partitions(f.end)) > 1 {
-		card.Status.Forms, lines = nil, textRows(b.Pad(2, 2), 1)
-	}
-	card.Draw(f.Kit, b, lines[0], lines[1])
+	actor := nodeview.Actor{ID: partController, Say: sentence(title, status), Broker: true, Down: down}
+	actor.Draw(f.Kit, f.controller, func(k ui.Kit) {
+		lines := textRows(f.controller.Pad(flowGap, 1), 2)
+		drawName(k, lines[0], nodeview.Server, k.T.Ink, title)
+		words := k.T.Words(theme.Body).Bold().In(k.T.State.Edge)
+		nodeview.Text{Forms: []string{status}, Words: words}.Write(k, lines[1])
+		f.target(f.controller, object, title)
+	})
+}
+
+// drawAbsent draws the place of a client that has not been started.
+func (f *flow) drawAbsent(name, title string, box, nameLine, statusLine draw.Box) {
+	status := f.in.Say("flow.not-started")
+	actor := nodeview.Actor{ID: name, Say: sentence(title, status), Down: true}
+	actor.Draw(f.Kit, box, func(k ui.Kit) {
+		rest := drawName(k, nameLine, nodeview.Client, k.T.Mute, name)
+		if f.label(statusLine, f.muted(theme.Body), status) == 0 {
+			f.label(rest, f.muted(theme.Body).At(draw.End), status)
+		}
+	})
 }
 
 // drawProducer draws a producer with the oldest record that it has yet to get into a log.
-func (f *flow) drawProducer(b draw.Box, p *world.Producer) {
-	name, words := p.Client.Name, f.T.Words(f.textPx())
-	card := f.client(b, p.ID, !p.Client.Closed, f.in.Say("clients.producer", "name", name), name)
-	var text, outbox draw.Box
-	if f.tall {
-		outbox, text = b.Pad(6, 4).CutRight(min(f.cell.X-3, 56, b.W/3), 2)
-	} else {
-		words = words.At(draw.Middle)
-		text, outbox = b.Pad(4, 5).CutTop(min(2.7*words.Px, b.H-10), 2)
-		outbox = outbox.Pad(max(outbox.W-f.cell.X+6, 0)/2, max(outbox.H-f.cell.Y, 0)/2)
-	}
-	title, status := text.CutTop(text.H/2, 0)
-	card.Title = nodeview.Text{Forms: []string{name}, Words: words.Bold(), Shape: nodeview.Client}
-	card.Status = f.producerStatus(p, words.Size(max(words.Px-3, theme.Body)))
-	card.Draw(f.Kit, b, title, status)
-	if min(outbox.W, outbox.H) < theme.Body {
-		f.outboxes[p.ID] = b
+func (f *flow) drawProducer(s *sender) {
+	p, title := f.World.Producer(s.name), f.in.Say("clients.producer", "name", s.name)
+	if p == nil {
+		f.drawAbsent(s.name, title, s.box, s.title, s.status)
 		return
 	}
-	f.outboxes[p.ID] = outbox
-	if c, waits := f.unwritten(p.ID); waits {
-		c.Draw(f.Kit, outbox)
-	} else {
-		f.Rect(outbox, draw.Edge(f.T.Line, 1).Dashed(3, 3).Round(logview.Radius(outbox)))
-	}
+	status := f.producerStatus(p, f.T.Words(theme.Body))
+	actor := nodeview.Actor{ID: s.name, Say: sentence(title, cmp.Or(status.Forms...)),
+		Down: p.Client.Closed, Edge: f.verdictEdge(s.name)}
+	actor.Draw(f.Kit, s.box, func(k ui.Kit) {
+		drawName(k, s.title, nodeview.Client, k.T.Ink, s.name, abbreviated(s.name))
+		if status.Write(k, s.status) == 0 {
+			f.label(s.status, f.muted(theme.Body), f.in.Say("cluster.producer"))
+		}
+		f.drawRemark(s)
+		f.target(s.box, s.name, title)
+		f.highlightNode(s.box, p.ID)
+		if !s.outbox.Empty() {
+			f.drawOutbox(s.outbox, p.ID)
+		}
+		f.in.DrawOutcome(k, s.outcome, s.name)
+	})
 }
 
-func (f *flow) producerStatus(p *world.Producer, words draw.Words) nodeview.Text {
-	say := func(ink draw.RGBA, forms ...string) nodeview.Text {
-		return nodeview.Text{Forms: forms, Words: words.In(ink)}
-	}
-	acks := f.in.Cue.Parts.Shows("acks")
-	switch {
-	case p.Client.Closed:
-		return node.Stopped.Text(f.in, words)
-	case p.Failed > 0:
-		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
-	case acks && p.Pending() > 0:
-		return say(f.T.Wait.Edge, f.in.Say("cluster.waits"))
-	case acks && p.Abandoned() > 0:
-		return say(f.T.Gone.Edge, f.in.Say("cluster.abandoned", "n", p.Abandoned()))
-	case acks && p.Acked > 0 && (f.in.Cue.Parts.Names("acks") || !f.draws("client-details")):
-		return say(f.T.Live.Edge, f.in.Say("cluster.acknowledged"))
-	case f.draws("client-details"):
-		return say(f.T.Mute, acksOf(p))
-	}
-	return say(f.T.Mute, f.in.Say("cluster.producer"))
-}
-
-// unwritten returns a producer's oldest record that has not left for its log.
-func (f *flow) unwritten(id api.NodeID) (c logview.Cell, waits bool) {
+func (f *flow) drawOutbox(b draw.Box, id api.NodeID) {
 	w := f.in.After
 	write := slices.IndexFunc(f.in.Step.Events,
 		func(e event.Event) bool { return e.Kind == event.Appended && e.Peer.Process() == id })
 	if write >= 0 && f.progress(write) == 0 {
 		w = f.in.Before
 	}
-	p := cluster.Producer(w, id)
-	for i := 0; p != nil && !p.Client.Closed && i < len(p.Client.Batches); i++ {
-		b := &p.Client.Batches[i]
-		if len(b.Records) == 0 || isWritten(w, b) {
+	batch := unwritten(w, id)
+	if batch == nil {
+		f.drawVacancy(b)
+		return
+	}
+	first := &batch.Records[0].Record
+	r := view.Record{Key: string(first.Key), Value: string(first.Value), NoKey: first.Key == nil}
+	if first.Value == nil {
+		r.Kind = view.KindTombstone
+	}
+	f.in.DrawCell(f.Kit, f.in.Cell(batch.TP.Topic, &r), b)
+}
+
+// transactionTexts tell a producer's transaction by the coordinator's state.
+var transactionTexts = map[string]string{
+	"Ongoing":        "flow.txn-open",
+	"PrepareCommit":  "flow.txn-commit",
+	"CompleteCommit": "flow.txn-commit",
+	"PrepareAbort":   "flow.txn-abort",
+	"CompleteAbort":  "flow.txn-abort",
+}
+
+// transactionState is that of a producer at its coordinator; empty if none knows it.
+func transactionState(w *world.World, p *world.Producer) string {
+	for b := range w.AllBrokers() {
+		if !b.Up || b.Txn == nil {
 			continue
 		}
-		first := &b.Records[0].Record
-		r := view.Record{Key: string(first.Key), Value: string(first.Value),
-			NoKey: first.Key == nil}
-		if first.Value == nil {
-			r.Kind = view.KindTombstone
+		for _, shard := range b.Txn.Shards {
+			for _, t := range shard.Txns {
+				if t.ID == p.Client.Config.TransactionalID {
+					return t.State.String()
+				}
+			}
 		}
-		return f.in.Cell(b.TP.Topic, &r), true
 	}
-	return c, false
+	return ""
+}
+
+func (f *flow) producerStatus(p *world.Producer, words draw.Words) nodeview.Text {
+	say := func(ink draw.RGBA, forms ...string) nodeview.Text {
+		return nodeview.Text{Forms: forms, Words: words.In(ink)}
+	}
+	acks := f.draws(partAcks)
+	transaction := transactionTexts[transactionState(f.World, p)]
+	switch {
+	case p.Client.Closed:
+		return node.Stopped.Text(f.in, words)
+	case p.Failed > 0:
+		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
+	case f.in.Cue.Parts.Names(partLSO) && transaction != "":
+		return nodeview.Text{Words: words.Bold().In(f.T.State.Edge),
+			Forms: []string{f.in.Say(transaction), f.in.Say(transaction + "-short")}}
+	case acks && p.Pending() > 0:
+		return say(f.T.Wait.Edge, f.in.Say("cluster.waits"))
+	case acks && p.Abandoned() > 0:
+		return say(f.T.Gone.Edge, f.in.Say("cluster.abandoned", "n", p.Abandoned()))
+	case acks && p.Acked > 0 && (f.in.Cue.Parts.Names(partAcks) || !f.draws(partDetails)):
+		return say(f.T.Live.Edge, f.in.Say("cluster.acknowledged"))
+	case f.draws(partDetails):
+		return say(f.T.Mute, acksOf(p))
+	}
+	return say(f.T.Mute)
 }
 
 // isWritten reports whether a log has a batch that its producer still keeps.
@@ -176,24 +184,13 @@ func isWritten(w *world.World, b *producer.Batch) bool {
 	return false
 }
 
-// drawAcknowledgements draws those that are on their way from a leader to a producer.
-func (f *flow) drawAcknowledgements() {
-	if !f.in.Cue.Parts.Shows("acks") || f.in.Reduced {
-		return
-	}
-	for i := range f.windows {
-		e, progress := &f.in.Step.Events[i], f.progress(i)
-		if e.Kind != event.ClientAcked || progress == 0 || progress == 1 {
-			continue
-		}
-		p := f.World.Clusters[0].Partition(e.Topic, e.Part)
-		if p == nil {
-			continue
-		}
-		from, to := f.rowOn(partitionOf(e), p.Leader).boxOf(e.A), f.nodes[e.Node.Process()]
-		if !from.Empty() && !to.Empty() {
-			view.Token(f.Kit, from.Lerp(to, theme.InOut(progress)).Mid(),
-				f.in.Say("cluster.acknowledged"), f.T.Live, theme.Body)
+// unwritten returns a producer's oldest batch that has not left for its log, or nil.
+func unwritten(w *world.World, id api.NodeID) *producer.Batch {
+	p := cluster.Producer(w, id)
+	for i := 0; p != nil && !p.Client.Closed && i < len(p.Client.Batches); i++ {
+		if b := &p.Client.Batches[i]; len(b.Records) > 0 && !isWritten(w, b) {
+			return b
 		}
 	}
+	return nil
 }

@@ -53,7 +53,7 @@ func (s *scene) batchProgress(b draw.Box, m *world.Member) {
 // unprocessedHeight is the room for the records that a group's lag leaves out. A group with a slow
 // member always has it, so that its rows do not jump.
 func (s *scene) unprocessedHeight(g *world.GroupDescription) float32 {
-	if s.hides(view.ClientDetails) || !slices.ContainsFunc(s.World.Members,
+	if s.hides(partDetails) || !slices.ContainsFunc(s.World.Members,
 		func(m world.Member) bool {
 			return m.Group == g.Name && m.Cluster == g.Cluster && (m.Processing > 0 || m.Busy())
 		}) {

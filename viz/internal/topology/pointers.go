@@ -79,3 +79,14 @@ func (s *scene) lastStable(l *log.Log, w *window) {
 		s.in.Explain(view.SymbolLSO)
 	}
 }
+
+// shownReaders returns the pointers of a partition, without those of a hidden part.
+func (s *scene) shownReaders(index int, tp api.TP) []logrow.Reader {
+	return slices.DeleteFunc(logrow.Readers(s.in, index, tp.Topic, tp.Partition),
+		func(r logrow.Reader) bool {
+			if r.Committed() {
+				return !s.in.Cue.Parts.Shows("commits")
+			}
+			return !s.in.Cue.Parts.Shows("positions")
+		})
+}

@@ -195,7 +195,7 @@ func (s *scene) label(b draw.Box, w draw.Words, texts ...string) float32 {
 }
 
 // hides reports whether a lesson hides a part of the picture.
-func (s *scene) hides(part view.Detail) bool { return s.in.Cue.DetailsOff&part != 0 }
+func (s *scene) hides(part string) bool { return !s.in.Cue.Parts.Shows(part) }
 
 func (s *scene) muted(px float32) draw.Words { return s.T.Words(px).In(s.T.Mute) }
 

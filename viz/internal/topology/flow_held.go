@@ -1,0 +1,136 @@
+package topology
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/readlog"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// Read is a response to a consumer.
+type Read = readlog.Read
+
+// Reads lists the responses in which the consumers of a run receive records, in order.
+func Reads(run readlog.Run) []Read {
+	return slices.DeleteFunc(readlog.Scan(run), func(r Read) bool { return r.Records == 0 })
+}
+
+// heldRecord is a record that a consumer has received, or is receiving.
+type heldRecord struct {
+	cell      logview.Cell
+	from      draw.Box // its place in the log; empty if the picture has none
+	progress  float32  // of its way from there
+	undecided bool     // its transaction is still open
+	// replaces, if set, stands in its place until it has arrived.
+	replaces *logview.Cell
+}
+
+// heldMost is how many of a consumer's latest records are looked up.
+const heldMost = 24
+
+// heldBy lists the latest records that a consumer has received, as far as the logs still have them.
+func (f *flow) heldBy(r reader) (held []heldRecord) {
+	for _, read := range slices.Backward(f.reads) {
+		if read.Consumer == r.id && read.Step <= f.in.Step.N && len(held) < heldMost &&
+			slices.Contains(f.partitions, read.TP) {
+			held = append(f.received(read, r.readCommitted), held...)
+		}
+	}
+	if f.in.Cue.Parts.Names(partTable) {
+		return lastValues(held)
+	}
+	return held
+}
+
+// received lists the records of a response that have left their log.
+func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
+	progress := float32(1)
+	if read.Step == f.in.Step.N {
+		progress = f.progress(read.Event)
+	}
+	source := replica{tp: read.TP}
+	source.id, source.log = longestLog(f.in.After, read.TP)
+	if l := f.leaderLog(0, read.TP); l != nil {
+		source.id, source.log = cluster.LeaderOf(f.in.After, read.TP.Topic, read.TP.Partition), l
+	}
+	if source.log == nil {
+		return nil
+	}
+	row := f.rowOf(&source)
+	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
+		r := logrow.RecordAt(f.in, source.log, offset)
+		turn := inTurn(progress, offset-read.From, read.To-read.From)
+		if turn == 0 || r == nil || r.Kind > view.KindTombstone || committedOnly && row.Log.Aborted(r) {
+			continue
+		}
+		h := heldRecord{cell: row.Cell(r), from: f.leading(read.TP).boxOf(offset), progress: turn,
+			undecided: row.Log.Undecided(r)}
+		h.cell.ID = fmt.Sprint(read.Step, "-", read.Event, "-", offset)
+		// A consumer's copy says nothing about its transaction.
+		h.cell.Marks &^= logview.Selected | logview.Open | logview.Aborted
+		held = append(held, h)
+	}
+	return held
+}
+
+// lastValues keeps the last record of each key, in the place of its first.
+func lastValues(held []heldRecord) (table []heldRecord) {
+	for _, h := range held {
+		i := slices.IndexFunc(table, func(old heldRecord) bool { return old.cell.Key == h.cell.Key })
+		if i < 0 {
+			table = append(table, h)
+			continue
+		}
+		old := table[i].cell
+		h.replaces = &old
+		table[i] = h
+	}
+	return table
+}
+
+func (f *flow) heldWidth(held ...heldRecord) (sum float32) {
+	for _, h := range held {
+		if h.cell.Quiet {
+			sum += heldTile + cellGap
+		} else {
+			sum += f.cell.X + cellGap
+		}
+	}
+	return sum - cellGap
+}
+
+// drawHeld draws as many records as fit. Tiles give way first, and dots stand for earlier records.
+func (f *flow) drawHeld(held []heldRecord, room draw.Box) {
+	const dotsWidth = 12
+	if room.Empty() {
+		return
+	}
+	var dots draw.Box
+	for len(held) > 0 && f.heldWidth(held...) > room.W {
+		oldest := slices.IndexFunc(held, func(h heldRecord) bool { return h.cell.Quiet })
+		if oldest < 0 && dots.Empty() {
+			dots, room = room.CutLeft(dotsWidth, 2)
+			logview.Gap(f.Kit, dots, 0, f.muted(theme.Body))
+		}
+		oldest = max(oldest, 0)
+		held = slices.Delete(held, oldest, oldest+1)
+	}
+	for _, h := range held {
+		var place draw.Box
+		place, room = room.CutLeft(f.heldWidth(h), cellGap)
+		if h.progress == 1 {
+			f.in.DrawCell(f.Kit, h.cell, place)
+			continue
+		}
+		if h.replaces != nil {
+			f.in.DrawCell(f.Kit, *h.replaces, place)
+		}
+		f.fly(h.cell, h.from, place, h.progress)
+	}
+}

@@ -1,0 +1,154 @@
+package topology
+
+import (
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// drawLSO draws the flag of a log's last stable offset. The first flag says what it means.
+func (f *flow) drawLSO(l *shownLog, role logview.Role) {
+	now := l.in(f.settled.World)
+	lso := now.LastStableOffset()
+	x := l.window.way(l.in(f.in.Before).LastStableOffset(), l.log.LastStableOffset(), f.afterWrites())
+	meaning := "flow.lso"
+	if lso < now.HW {
+		meaning = "flow.lso-stops"
+	}
+	if lso < now.HW && role != logview.Offline && !f.isGrowing(l, now.EndOffset) {
+		_, free := l.row.box.CutLeft(l.window.Left(now.EndOffset)-l.row.box.X, cellGap)
+		f.label(free, f.T.Words(theme.Body).Bold().In(f.T.Wait.Edge), f.in.Say("flow.undecided"))
+	}
+	if l.row.above.Empty() {
+		logview.Watermark{Level: logview.LSO, X: x}.Line(f.Kit, l.row.box)
+		return
+	}
+	area := l.row.above.Join(l.row.box)
+	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: f.in.Say(meaning)}
+	if l != f.logs[0] || flag.Width(f.T) > area.W {
+		flag.Label = "LSO"
+	}
+	flag.Flag(f.Kit, x, area)
+}
+
+// isGrowing reports whether the place after a log's end is about to be taken.
+func (f *flow) isGrowing(l *shownLog, end int64) bool {
+	i := f.eventAt(l.id, l.tp, end)
+	return i >= 0 && f.progress(i) > 0
+}
+
+// pointerLine is the line of one group's pointers under a log.
+type pointerLine struct {
+	ui.Kit
+	in       *view.Input
+	box      draw.Box
+	window   *window
+	ink      draw.RGBA
+	progress float32
+}
+
+const pointerSize = 14
+
+// drawPointers gives each group a line under a log, in the group's colour.
+func (f *flow) drawPointers(k ui.Kit, l *shownLog) {
+	if l.row.pointers.Empty() {
+		return
+	}
+	readers, lines := f.shownReaders(0, l.tp), stack{l.row.pointers}
+	logrow.Explain(f.in, readers)
+	for i := range f.panels {
+		p := &f.panels[i]
+		line := pointerLine{Kit: k, in: f.in, window: l.window, ink: f.groupInk(k.T, p),
+			box: lines.take(l.row.pointers.H / float32(len(f.panels))), progress: f.afterReads(l.tp)}
+		line.draw(slices.DeleteFunc(slices.Clone(readers), func(r logrow.Reader) bool {
+			if r.Committed() {
+				return r.Group != p.group
+			}
+			return p.card(f.in.After.Name(r.Client)) == nil
+		}))
+	}
+}
+
+// draw labels a position to the right, and a committed offset to the left.
+func (l *pointerLine) draw(readers []logrow.Reader) {
+	var position, commit *logrow.Reader
+	for i := range readers {
+		if r := &readers[i]; r.Committed() {
+			commit = r
+		} else {
+			position = r
+		}
+	}
+	if len(readers) > 2 || len(readers) == 2 && (commit == nil || commit.Offset > position.Offset) {
+		logrow.DrawReaders(l.Kit, l.in, readers, l.box, theme.Body, l.place)
+		return
+	}
+	free := l.box // left of what is drawn so far
+	if position != nil {
+		free = l.drawPosition(position, commit == nil)
+	}
+	if commit != nil {
+		l.drawCommit(commit, free)
+	}
+}
+
+func (l *pointerLine) place(from, to int64) float32 {
+	return min(l.window.way(from, to, l.progress), l.box.Right()-pointerSize/2)
+}
+
+// offset is the number on a pointer, which changes once it has arrived.
+func (l *pointerLine) offset(r *logrow.Reader) int64 {
+	if l.progress < 1 {
+		return r.From
+	}
+	return r.Offset
+}
+
+// sides returns the room left and right of a pointer.
+func (l *pointerLine) sides(x float32) (left, right draw.Box) {
+	const half = pointerSize/2 + 3
+	return l.box.CutLeft(x-half-l.box.X, 2*half)
+}
+
+// drawPosition returns the room that is left of the pointer.
+func (l *pointerLine) drawPosition(r *logrow.Reader, alone bool) draw.Box {
+	x, name := l.place(r.From, r.Offset), l.in.After.Name(r.Client)
+	left, right := l.sides(x)
+	position := l.in.Say("cluster.position") + " " + Offset(l.offset(r))
+	label := nodeview.Text{Forms: []string{name + " · " + position, name},
+		Words: l.T.Words(theme.Body).Bold().In(l.ink)}
+	say := l.in.Say("reader.at", "name", name, "n", l.offset(r))
+	l.pointer("position-"+name, say, x, draw.Fill(l.ink), func() {
+		if label.Write(l.Kit, right) == 0 && alone {
+			label.Words = label.Words.At(draw.End)
+			label.Write(l.Kit, left)
+		}
+	})
+	return left
+}
+
+func (l *pointerLine) drawCommit(r *logrow.Reader, free draw.Box) {
+	x := min(l.place(r.From, r.Offset), free.Right()-pointerSize/2+2)
+	left, _ := l.sides(x)
+	word := l.in.Say("cluster.commit")
+	label := nodeview.Text{Forms: []string{word + " " + Offset(l.offset(r)), word},
+		Words: l.T.Words(theme.Body).In(l.ink).At(draw.End)}
+	say := l.in.Say("mirror.group", "name", r.Group, "n", l.offset(r))
+	l.pointer("commit-"+r.Group, say, x, draw.Fill(l.T.Card).Edged(l.ink, 1.5),
+		func() { label.Write(l.Kit, left) })
+}
+
+func (l *pointerLine) pointer(id, say string, x float32, style draw.Style, label func()) {
+	b := draw.B(x-pointerSize/2, l.box.Y, pointerSize, l.box.H)
+	l.Group(draw.Group{ID: id, Role: draw.RoleMarker, Say: say, Box: b}, func() {
+		l.At(draw.Boxes, func() { l.Triangle(draw.P(x, b.Y+2), draw.Up, pointerSize, style) })
+		l.Hit(draw.Hit{Box: ui.Target(b), Say: say, Tip: say})
+		label()
+	})
+}
