@@ -7,6 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/timestrip"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -18,17 +19,11 @@ type Calendar struct{}
 
 // Draw implements view.Screen.
 func (Calendar) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	each(k, in, area, f, "retention.ms", func(s *scene, b draw.Box) {
-		switch c := s.now().Config; {
-		case !s.draws("time-axis"), c.Compact:
-			s.directory(b)
-		case c.Delete && c.RetentionMs > 0:
-			s.ages(s.sizeLimit(s.reserveCards(b)), c)
-		default:
-			s.directory(b)
-		}
-	})
+	screen{timeAxis: true}.draw(k, in, area)
 }
+
+// The heights of a log along time, in points.
+const agesHeight, agesLeast = 210, 130
 
 // scale is an axis of time: now is at the right, what is older further left.
 type scale struct {
@@ -44,34 +39,38 @@ func (a *scale) at(ms int64) float32 {
 
 // ages draws each file from its oldest to its newest record. All of it grows older, to the left;
 // the line stands still.
-func (s *scene) ages(b draw.Box, c *log.Config) {
+func (s *shot) ages(b draw.Box, c *log.Config) {
 	t := s.in.Theme
 	a := scale{right: b.Right() - 12, width: b.W - 12, now: s.clockMS(), span: c.RetentionMs * 2}
 	line := a.at(a.now - c.RetentionMs)
-	head, rest := b.CutTop(s.px+12, 4)
-	foot, rows := rest.CutBottom(s.px+12, 4)
+	head, rest := b.CutTop(s.px+10, 0)
+	foot, rows := rest.CutBottom(s.px+8, 0)
 	s.At(draw.Back, func() {
-		s.Rect(draw.B(b.X-6, head.Bottom(), line-b.X+6, foot.Y-head.Bottom()),
-			draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)).MayCross())
+		field := draw.B(b.X, head.Bottom(), b.W, foot.Y-head.Bottom())
+		s.Rect(field, draw.Fill(t.Card).MayCross())
+		field.W = line - b.X
+		s.Rect(field, draw.Fill(t.Card.Mix(t.Wait.Fill, 0.45)).MayCross())
 		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, 6), draw.Fill(t.Ink))
 	})
 	text := s.in.Say("disk.retention", "ms", c.RetentionMs)
 	w := fitting(text, b.Right()-line+40, t.Words(s.px).Bold())
 	s.ticks(foot, &a)
 	title := draw.B(b.X, head.Y, b.W-12, head.H-6)
-	width := view.Whole(s.Kit, title, w.At(draw.Middle),
-		s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
+	var width float32
+	logview.Note(s.Kit, "retention", title, func() {
+		width = view.Whole(s.Kit, title, w.At(draw.Middle),
+			s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
+	})
 	title.W = (title.W-width)/2 - 24
-	view.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
+	view.Whole(s.Kit, title, t.Words(s.px).In(t.Wait.Edge), s.in.Say("disk.too-old"))
 	s.agingRow(rows, line, &a)
 }
 
 // agingRow draws the segments end to end along the axis of age, in one row. The subject is labelled
 // with the ages of its oldest and newest records, and stays as an outline when it is deleted.
-func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
+func (s *shot) agingRow(b draw.Box, line float32, a *scale) {
 	const rowMost, freedWidth = 120, 150
 	label := s.px + 12
-	s.in.Need(b.H, 2*label+56)
 	row := b.Pad(0, max((b.H-rowMost)/2, label))
 	labelled := row.H >= 8
 	if !labelled {
@@ -112,9 +111,9 @@ func (s *scene) agingRow(b draw.Box, line float32, a *scale) {
 	switch {
 	case waits && deletedBar: // the bar stands in that place, and says the same
 	case waits:
-		s.leftFile(freed, s.T.Ink, log.SuffixDeleted)
+		s.leftFile(freed, log.SuffixDeleted)
 	case gone:
-		s.leftFile(freed, s.T.Mute, s.in.Say("disk.freed"))
+		s.leftFile(freed, s.in.Say("disk.freed"))
 	}
 	s.At(draw.Boxes, func() {
 		s.Rect(draw.B(line-1.5, row.Y-2, 3, row.H+4), draw.Fill(s.T.Ink).MayCross())
@@ -132,16 +131,17 @@ func segmentAt(base int64, logs ...*log.Log) *log.Segment {
 }
 
 // leftFile is the place of a file that is no longer part of the log.
-func (s *scene) leftFile(b draw.Box, ink draw.RGBA, text string) {
-	s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(ink, 1.5).Round(6).Dashed(5, 4)) })
-	if b.H >= s.px+8 {
-		view.Whole(s.Kit, b.Pad(6, 0), s.T.Words(s.px).Bold().At(draw.Middle), text)
-	}
+func (s *shot) leftFile(b draw.Box, text string) {
+	logview.Log{ID: "deleted", Say: text, Expired: true}.Draw(s.Kit, b, func() {
+		if b.H >= s.px+8 {
+			view.Whole(s.Kit, b.Pad(6, 0), s.T.Words(s.px).Bold().At(draw.Middle), text)
+		}
+	})
 }
 
 // agingBar draws a segment from its oldest record to its newest. A deleted one stands where it was
 // at its deletion.
-func (s *scene) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, a scale,
+func (s *shot) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, a scale,
 	labelled bool) {
 	if f.state == deleted {
 		a.now = min(a.now, f.due-s.after.Config.FileDeleteDelayMs)
@@ -155,16 +155,22 @@ func (s *scene) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, 
 	style := tint.Style(1.6, min(6, bar.W/2))
 	if f.state == deleted {
 		if followed {
-			style = s.T.Gone.Style(2, style.R)
+			style = s.T.Wait.Style(2, style.R)
 		}
 		style = style.Dashed(5, 4)
 	}
 	over := min(line, bar.Right()) - bar.X
-	s.At(draw.Boxes, func() {
-		s.Rect(bar, style)
-		if followed && f.state != deleted && over > 3 {
-			s.Rect(draw.B(bar.X, bar.Y, over, bar.H), s.T.Gone.Style(1.6, min(6, over/2)))
-		}
+	group := draw.Group{ID: name(&file{base: f.base}), Role: draw.RoleLog, Box: bar}
+	if followed {
+		group.Say = sentence(s.agingLabel(f, row.W, a.now-newest))
+	}
+	s.Group(group, func() {
+		s.At(draw.Boxes, func() {
+			s.Rect(bar, style)
+			if followed && f.state != deleted && over > 3 {
+				s.Rect(draw.B(bar.X, bar.Y, over, bar.H), s.T.Wait.Style(1.6, min(6, over/2)))
+			}
+		})
 	})
 	s.fileTarget(f, bar)
 	s.mark(view.SelectSegment, f.base, bar)
@@ -181,22 +187,26 @@ func (s *scene) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, 
 	if room == bar || s.draws("file-names") {
 		s.stack(room.Pad(-1, -1), s.agingLabel(f, room.W, a.now-newest)...)
 	}
-	if !labelled || f.base != s.firstFollowed() {
-		return
+	if labelled && f.base == s.firstFollowed() {
+		logview.Note(s.Kit, "ages", row, func() { s.ageFlags(f, bar, row, a.now-oldest, a.now-newest) })
 	}
+}
+
+// ageFlags tells the ages of the oldest and the newest record at the ends of a segment's bar.
+func (s *shot) ageFlags(f *file, bar, row draw.Box, oldest, newest int64) {
 	above := draw.B(row.X, row.Y-s.px-10, row.W, s.px+6)
-	if a.now-oldest < 1000 && oldest == newest {
+	if oldest < 1000 && oldest == newest {
 		s.flag(above, bar.X, s.offsets(f), s.T.Flight.Edge)
 		return
 	}
-	s.ageFlag(above, bar.X, "disk.oldest", a.now-oldest)
-	if a.now-newest >= 1000 {
-		s.ageFlag(above.Shift(0, row.H+s.px+14), bar.Right(), "disk.newest", a.now-newest)
+	s.ageFlag(above, bar.X, "disk.oldest", oldest)
+	if newest >= 1000 {
+		s.ageFlag(above.Shift(0, row.H+s.px+14), bar.Right(), "disk.newest", newest)
 	}
 }
 
 // agingLabel is the lines in a segment's bar: its name, its state and the parts that are drawn.
-func (s *scene) agingLabel(f *file, room float32, newestAge int64) []word {
+func (s *shot) agingLabel(f *file, room float32, newestAge int64) []word {
 	words := s.T.Words(s.px)
 	list := []word{{s.in.Say("disk.segment"), words.Bold()}}
 	if data := s.T.Data(s.px).Bold(); s.draws("file-names") {
@@ -218,7 +228,7 @@ func (s *scene) agingLabel(f *file, room float32, newestAge int64) []word {
 }
 
 // firstFollowed is the base offset of the oldest segment of the subject, the one with labels.
-func (s *scene) firstFollowed() int64 {
+func (s *shot) firstFollowed() int64 {
 	first := s.after.EndOffset
 	for _, f := range s.list() {
 		if s.followsSegment(f.base) || f.seg != nil && s.holdsSubject(f.seg) {
@@ -228,17 +238,17 @@ func (s *scene) firstFollowed() int64 {
 	return first
 }
 
-// ageFlag tells the age of the record at x, in red if it is over the limit.
-func (s *scene) ageFlag(row draw.Box, x float32, key string, age int64) {
+// ageFlag tells the age of the record at x, in amber if it is over the limit.
+func (s *shot) ageFlag(row draw.Box, x float32, key string, age int64) {
 	ink := s.T.Flight.Edge
 	if age > s.now().Config.RetentionMs {
-		ink = s.T.Gone.Edge
+		ink = s.T.Wait.Edge
 	}
 	s.flag(row, x, s.in.Say(key, "ms", calm(age)), ink)
 }
 
 // flag writes a text in a row, beside a stroke at x: on its right if there is room.
-func (s *scene) flag(row draw.Box, x float32, text string, ink draw.RGBA) {
+func (s *shot) flag(row draw.Box, x float32, text string, ink draw.RGBA) {
 	words := fitting(text, row.W, s.T.Words(s.px).Bold().In(ink))
 	width := words.Width(text) + 1
 	left := x + 6
@@ -254,7 +264,7 @@ func (s *scene) flag(row draw.Box, x float32, text string, ink draw.RGBA) {
 }
 
 // ticks writes ages under the axis.
-func (s *scene) ticks(b draw.Box, a *scale) {
+func (s *shot) ticks(b draw.Box, a *scale) {
 	t := s.in.Theme
 	w := t.Words(s.px).In(t.Mute).At(draw.Middle)
 	s.At(draw.Labels, func() {

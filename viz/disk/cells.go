@@ -13,7 +13,7 @@ import (
 
 // cells draws the batches of a file, each as long as it is and with what it says. One that is too
 // short to see is widened.
-func (s *scene) cells(f *file, b draw.Box, k float32) {
+func (s *shot) cells(f *file, b draw.Box, k float32) {
 	var widened []span
 	if !s.indexed {
 		widened = s.widened(f.seg, b, k)
@@ -49,31 +49,50 @@ func (s *scene) cells(f *file, b draw.Box, k float32) {
 // fallHeight is how far above its place a written batch appears.
 const fallHeight = 30
 
-// rollingBatch draws the batch that rolls a segment. It stands at the end of the old file until the
-// new one exists, and then moves there.
-func (s *scene) rollingBatch(tapes map[int64]draw.Box, scale float32) {
+// rollingBatch draws the batch that rolls a segment. The old segment refuses it, so it waits outside
+// until the new one exists, and then moves in.
+func (s *shot) rollingBatch(rows *shelf) {
 	for i := 1; i < len(s.after.Segments); i++ {
 		old, next := &s.after.Segments[i-1], &s.after.Segments[i]
 		offered, way := s.offered(next.BaseOffset), s.fallen(next.BaseOffset)
-		at, drawn := tapes[old.BaseOffset]
-		if !drawn || offered <= way || len(next.Batches) == 0 {
+		refusing, drawn := s.tapes[old.BaseOffset]
+		row, placed := rows.of(key{next.BaseOffset, closed})
+		if !drawn || !placed || offered <= way || len(next.Batches) == 0 {
 			continue
 		}
-		at.X, at.W = at.X+float32(old.Size)*scale, float32(next.Batches[0].Size())*scale
-		at.Y -= (1 - theme.Out(offered)) * fallHeight
-		if to, made := tapes[next.BaseOffset]; made {
-			to.W = at.W
-			at = at.Lerp(to, theme.InOut(way))
-		}
-		view.InFlight(s.Kit, func() { s.Faded(offered, func() { s.batch(&next.Batches[0], at) }) })
+		_, to := s.divideRow(row)
+		to.W = s.widened(next, to, s.scale)[0].w
+		waiting := to
+		waiting.X = min(max(to.X+s.length(old, refusing), row.Mid().X), row.Right()-to.W)
+		waiting.X = draw.Lerp(row.Right()-to.W, waiting.X, theme.Out(offered))
+		view.InFlight(s.Kit, func() {
+			if x := waiting.Mid().X; offered >= 1 && way == 0 {
+				logview.Refusal(s.Kit, draw.P(x, waiting.Y),
+					draw.P(x, refusing.Bottom()+tapePadding), s.T.Wait.Edge)
+			}
+			s.Faded(offered, func() { s.batch(&next.Batches[0], waiting.Lerp(to, theme.InOut(way))) })
+		})
 	}
+}
+
+// block draws a record or a batch that is as wide as its bytes, with the lines that fit.
+func (s *shot) block(offset int64, b draw.Box, tint theme.Pair, lines ...word) {
+	const spokenLeast = 30 // the width under which it has no words
+	group := draw.Group{ID: fmt.Sprint(offset), Role: draw.RoleRecord, Box: b}
+	if b.W >= spokenLeast {
+		group.Say = sentence(lines)
+	}
+	s.Group(group, func() {
+		s.At(draw.Boxes, func() { s.Rect(b, tint.Style(1.2, min(6, b.W/4))) })
+		s.stack(b.Pad(0, -1), lines...)
+	})
 }
 
 // least is the width of a cell that can be told from others.
 const least = 14
 
 // batch draws the records of a batch side by side.
-func (s *scene) batch(b *record.Batch, at draw.Box) {
+func (s *shot) batch(b *record.Batch, at draw.Box) {
 	list := s.in.Cache.Batch(b).Records
 	w := at.W / float32(len(list))
 	if w < least && len(list) != 1 {
@@ -87,7 +106,7 @@ func (s *scene) batch(b *record.Batch, at draw.Box) {
 
 // sized draws a record in a column that is as wide as its bytes. One without a key and with a long
 // value is known by its offset, and so are those in a segment of the subject.
-func (s *scene) sized(of *record.Batch, r *view.Record, column draw.Box) {
+func (s *shot) sized(of *record.Batch, r *view.Record, column draw.Box) {
 	b := column.Pad(min(2, column.W/10), min(3, column.H/10))
 	sought := s.search != nil && s.search.e.To == r.Offset && !s.scanned(r.Offset)
 	c, named := s.cellOf(r, b.W), s.singlesOut(r) && !sought // the scan finds it first
@@ -104,16 +123,20 @@ func (s *scene) sized(of *record.Batch, r *view.Record, column draw.Box) {
 		if s.scanned(r.Offset) {
 			tint = s.T.Flight
 		}
-		s.At(draw.Boxes, func() { s.Rect(b, tint.Style(1, min(6, b.W/4))) })
+		if tint == s.quietTint() && s.follows(r) && !sought {
+			tint = s.dimTint()
+		}
 		words := s.T.Words(s.px)
 		size := word{w: words}
 		if s.follows(r) && of.Count == 1 && s.draws("sizes") {
 			size = fittingWord(b.W-6, words, i18n.Bytes(s.in.Lang, int64(of.Size())),
 				i18n.Size(s.in.Lang, int64(of.Size())))
 		}
-		if tint == s.T.Flight && !s.indexed {
-			s.stack(b.Pad(0, -1), word{fmt.Sprint(r.Offset), words}, size)
+		var lines []word
+		if tint != s.quietTint() && !s.indexed {
+			lines = []word{{fmt.Sprint(r.Offset), words}, size}
 		}
+		s.block(r.Offset, b, tint, lines...)
 	}
 	s.mark(view.SelectRecord, r.Offset, b)
 	s.logRow().Target(r, b, "")
@@ -121,7 +144,7 @@ func (s *scene) sized(of *record.Batch, r *view.Record, column draw.Box) {
 
 // namesNeighbour reports whether the subject would name this record at the next offset or the
 // previous one.
-func (s *scene) namesNeighbour(r *view.Record) bool {
+func (s *shot) namesNeighbour(r *view.Record) bool {
 	before, after := *r, *r
 	before.Offset--
 	after.Offset++
@@ -130,7 +153,13 @@ func (s *scene) namesNeighbour(r *view.Record) bool {
 
 // offsetCell draws a record that is known by its offset. A narrow cell that stands alone swells
 // around the number.
-func (s *scene) offsetCell(offset int64, b draw.Box, alone bool) {
+func (s *shot) offsetCell(offset int64, b draw.Box, alone bool) {
+	group := draw.Group{ID: fmt.Sprint(offset), Role: draw.RoleRecord, Box: b,
+		Say: s.in.Say("disk.offset", "n", offset)}
+	s.Group(group, func() { s.paintOffset(offset, b, alone) })
+}
+
+func (s *shot) paintOffset(offset int64, b draw.Box, alone bool) {
 	const narrowest = 7 // that has a number; shorter records may lie too close together
 	fill, number := draw.Fill(s.T.Flight.Edge), fmt.Sprint(offset)
 	s.At(draw.Boxes, func() { s.Rect(b, fill.Round(min(6, b.W/4))) })
@@ -146,7 +175,7 @@ func (s *scene) offsetCell(offset int64, b draw.Box, alone bool) {
 }
 
 // markNamedBatches draws the subject's batches in a bar whose batches are too short to be seen.
-func (s *scene) markNamedBatches(f *file, bar draw.Box, scale float32) {
+func (s *shot) markNamedBatches(f *file, bar draw.Box, scale float32) {
 	const leastWidth = 7
 	for _, named := range s.namedOffsets() {
 		i := view.BatchAt(f.seg, named.From)
@@ -167,7 +196,7 @@ func (s *scene) markNamedBatches(f *file, bar draw.Box, scale float32) {
 }
 
 // batchTarget lets a batch's first record be selected in a box.
-func (s *scene) batchTarget(batch *record.Batch, b draw.Box) {
+func (s *shot) batchTarget(batch *record.Batch, b draw.Box) {
 	if records := s.in.Cache.Batch(batch).Records; len(records) > 0 {
 		s.logRow().Target(&records[0], b, "")
 	}
@@ -175,7 +204,7 @@ func (s *scene) batchTarget(batch *record.Batch, b draw.Box) {
 
 // stack writes words under each other in the middle of a box, the first ones first where there is
 // no room for all.
-func (s *scene) stack(b draw.Box, list ...word) {
+func (s *shot) stack(b draw.Box, list ...word) {
 	line := s.px + 6
 	var fit []word
 	for _, x := range list {
@@ -191,6 +220,6 @@ func (s *scene) stack(b draw.Box, list ...word) {
 }
 
 // write sets one line on the layer of labels.
-func (s *scene) write(b draw.Box, text string, w draw.Words) {
+func (s *shot) write(b draw.Box, text string, w draw.Words) {
 	s.At(draw.Labels, func() { s.TextIn(b, text, w) })
 }

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/cleaner"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -17,75 +18,79 @@ type Checklist struct{}
 
 // Draw implements view.Screen.
 func (Checklist) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
-		s.log(s.dirtyRatio(s.gates(b, s.checks())))
+	screen{panel: (*shot).checklistPart}.draw(k, in, area)
+}
+
+// The heights of a row of a panel, in points.
+const panelRow, panelRowLeast = 28, 20
+
+// checklistPart has the four usual obstacles, and whatever else blocks the cleaner now. A picture
+// of all records has every condition and the first remedy, while there is room.
+func (s *shot) checklistPart() part {
+	list := s.checks()
+	if len(list) == 0 || !s.draws("checklist") {
+		return part{}
+	}
+	rows := s.checkRows(obstacles(list))
+	p := part{Name: "checklist", Size: float32(rows)*panelRow + lineGap,
+		Least: float32(rows) * panelRowLeast, Priority: panelPriority, Named: true,
+		Draw: (*shot).checklist}
+	if s.named.All {
+		p.Size = float32(s.checkRows(list)+1) * panelRow
+	}
+	return p
+}
+
+func obstacles(list []cleaner.Check) []cleaner.Check {
+	return slices.DeleteFunc(slices.Clone(list), func(c cleaner.Check) bool {
+		return !slices.Contains(usualObstacles, c.Question) && c.Answer != cleaner.Red
 	})
 }
 
-// gates draws the cleaner's conditions at the bottom of a box, and returns the rest of the box. A
-// picture of all records has every condition and the first remedy, while there is room. Any other
-// has the four usual obstacles, and whatever else blocks the cleaner now.
-func (s *scene) gates(b draw.Box, list []cleaner.Check) draw.Box {
-	if len(list) == 0 || !s.draws("checklist") {
-		return b
+// checkColumns is how many conditions stand side by side.
+func (s *shot) checkColumns() int {
+	const twoFrom = 660
+	if s.layout.innerWidth() >= twoFrom {
+		return 2
 	}
-	columns := 1
-	if b.W >= asideLeast {
-		columns = 2
-	}
-	rowsOf := func(list []cleaner.Check) int { return (len(list) + columns - 1) / columns }
-	whole := s.subject.All &&
-		b.H >= float32(rowsOf(list)+1)*(s.px+8)+min(s.needed(), filesMost)
-	lines := rowsOf(list) + 1
+	return 1
+}
+
+func (s *shot) checkRows(list []cleaner.Check) int {
+	return (len(list) + s.checkColumns() - 1) / s.checkColumns()
+}
+
+// checklist draws the cleaner's conditions.
+func (s *shot) checklist(b draw.Box) {
+	list := s.checks()
+	lines := s.checkRows(list) + 1
+	whole := s.named.All && b.H >= float32(lines)*panelRowLeast
 	if !whole {
-		list = slices.DeleteFunc(list, func(c cleaner.Check) bool {
-			return !slices.Contains(usualObstacles, c.Question) && c.Answer != cleaner.Red
-		})
-		lines = rowsOf(list)
+		list = obstacles(list)
+		lines = s.checkRows(list)
 	}
-	s.in.Need(b.H, float32(lines)*(s.px+12)+logLeast+30)
-	pitch := min((b.H-logLeast)/float32(lines), max(s.px+12, b.H/13))
-	if whole {
-		pitch = min(pitch, (b.H-min(s.needed(), filesMost))/float32(lines))
+	if len(list) == 0 || !s.draws("checklist") {
+		return
 	}
-	if pitch < s.px+6 || lines == 0 {
-		return b
-	}
-	table, rest := b.CutBottom(pitch*float32(lines), 4)
-	width := min(table.W/float32(columns), 520)
-	table = table.Pad((table.W-width*float32(columns))/2, 0)
-	defer func(px float32) { s.px = px }(s.px)
-	if width < 440 { // room for a condition and its number
-		s.px = theme.Body
-	}
-	for i, rows := 0, rowsOf(list); i < len(list); i++ {
-		s.check(draw.B(table.X+width*float32(i/rows), table.Y+float32(i%rows)*pitch, width-4,
-			pitch-3), &list[i])
+	pitch := min(b.H/float32(lines), panelRow)
+	b, _ = b.CutBottom(pitch*float32(lines), 0)
+	rows, width := s.checkRows(list), b.W/float32(s.checkColumns())
+	for i := range list {
+		row := draw.B(b.X+width*float32(i/rows), b.Y+float32(i%rows)*pitch, width-4, pitch-2)
+		s.check(row, &list[i])
 	}
 	blocking := slices.IndexFunc(list, func(c cleaner.Check) bool { return s.remedies(&c) != nil })
 	if whole && blocking >= 0 {
-		row, _ := table.CutBottom(pitch, 0)
-		s.advise(row, s.remedies(&list[blocking]))
+		row, _ := b.CutBottom(pitch, 0)
+		logview.Note(s.Kit, "remedy", row, func() { s.advise(row, s.remedies(&list[blocking])) })
 	}
-	return rest
 }
 
 var usualObstacles = []cleaner.Question{cleaner.AskActive, cleaner.AskTransaction, cleaner.AskLag,
 	cleaner.AskRatio}
 
-// asideLeast is the width from which a table stands beside the files.
-const asideLeast = 680
-
-// aside cuts off the room for a table: a bounded share of the width, or a height under the files.
-func aside(b draw.Box, share, least, most, height float32) (side, rest draw.Box) {
-	if b.W >= asideLeast {
-		return b.CutRight(min(max(b.W*share, least), most), 26)
-	}
-	return b.CutBottom(height, 10)
-}
-
 // checks are the conditions at this moment, without the one that only sums the others up.
-func (s *scene) checks() []cleaner.Check {
+func (s *shot) checks() []cleaner.Check {
 	w := s.world()
 	b := w.Broker(s.node)
 	r := b.Replica(s.topic, s.part)
@@ -103,7 +108,7 @@ func (s *scene) checks() []cleaner.Check {
 
 // undecided reports whether a condition does not block the cleaner, but cannot be ticked either:
 // it is unknown, has nothing to apply to, or fails only in the active segment.
-func (s *scene) undecided(c *cleaner.Check) bool {
+func (s *shot) undecided(c *cleaner.Check) bool {
 	switch c.Question {
 	case cleaner.AskTransaction, cleaner.AskReplicas:
 		return c.Have < c.Want
@@ -117,17 +122,17 @@ func (s *scene) undecided(c *cleaner.Check) bool {
 }
 
 // asked tells that a question waits for its answer, which the stage keeps to itself.
-func (s *scene) asked() bool {
+func (s *shot) asked() bool {
 	p := s.in.Panel
 	return p != nil && p.Question != nil && !p.Question.Answered
 }
 
 // check is one condition: a mark, what has to hold and its number. Its tooltip adds the remedies.
-func (s *scene) check(row draw.Box, c *cleaner.Check) {
+func (s *shot) check(row draw.Box, c *cleaner.Check) {
 	t := s.in.Theme
 	key := "checklist." + c.Question.String()
 	title, number := s.in.Say(key), s.number(key+"."+c.Answer.String(), c)
-	icon, ink, words := ui.Check, t.Live.Edge, t.Words(s.px)
+	icon, ink, words := ui.Check, t.Live.Edge, t.Words(theme.Body)
 	switch {
 	case c.Answer == cleaner.Red && s.asked(): // the reader is to say it
 		icon, ink, number = ui.Minus, t.Mute, ""
@@ -149,20 +154,26 @@ func (s *scene) check(row draw.Box, c *cleaner.Check) {
 	if c.Question == cleaner.AskActive && !s.subject.All {
 		number = ""
 	}
-	s.At(draw.Labels, func() {
-		s.Icon(icon, draw.P(row.X+s.px*0.5+6, row.Mid().Y), s.px*0.8, ink)
-		in := draw.B(row.X+s.px+12, row.Y, row.W-s.px-20, row.H)
-		w := fitting(title, in.W, words)
-		width := w.Width(title) + 1
-		s.TextIn(draw.B(in.X, in.Y, width, in.H), title, w)
-		if short, _, _ := strings.Cut(number, ", "); number != "" {
-			view.Whole(s.Kit, draw.B(in.X+width+8, in.Y, in.W-width-8, in.H),
-				t.Words(w.Px).In(ink).At(draw.End), number, short)
-		}
+	group := draw.Group{ID: key, Role: draw.RoleNote, Box: row}
+	if icon == ui.Cross {
+		group.Say = s.in.Say("disk.unmet", "text", sentence([]word{{text: title}, {text: number}}))
+	}
+	s.Group(group, func() {
+		s.At(draw.Labels, func() {
+			s.Icon(icon, draw.P(row.X+s.px*0.5+6, row.Mid().Y), s.px*0.8, ink)
+			in := draw.B(row.X+s.px+12, row.Y, row.W-s.px-20, row.H)
+			w := fitting(title, in.W, words)
+			width := w.Width(title) + 1
+			s.TextIn(draw.B(in.X, in.Y, width, in.H), title, w)
+			if short, _, _ := strings.Cut(number, ", "); number != "" {
+				view.Whole(s.Kit, draw.B(in.X+width+8, in.Y, in.W-width-8, in.H),
+					t.Words(w.Px).In(ink).At(draw.End), number, short)
+			}
+		})
 	})
 }
 
-func (s *scene) number(key string, c *cleaner.Check) string {
+func (s *shot) number(key string, c *cleaner.Check) string {
 	if !s.in.Texts.Has(key) {
 		return ""
 	}
@@ -170,7 +181,7 @@ func (s *scene) number(key string, c *cleaner.Check) string {
 }
 
 // advise writes all remedies, or else the first, behind an arrow.
-func (s *scene) advise(b draw.Box, remedies []string) {
+func (s *shot) advise(b draw.Box, remedies []string) {
 	arrow, room := b.CutLeft(s.px+12, 0)
 	if view.Whole(s.Kit, room, s.T.Words(s.px), s.anyOf(remedies), remedies[0]) > 0 {
 		s.At(draw.Labels, func() { s.Icon(ui.Right, arrow.Mid(), s.px*0.6, s.T.Mute) })
@@ -179,18 +190,18 @@ func (s *scene) advise(b draw.Box, remedies []string) {
 
 // remedies are the changes of which each would make a blocking condition hold. They are withheld
 // while a question is open.
-func (s *scene) remedies(c *cleaner.Check) (list []string) {
+func (s *shot) remedies(c *cleaner.Check) (list []string) {
 	for i := 0; c.Answer == cleaner.Red && !s.asked() && i < len(c.Changes); i++ {
 		list = append(list, s.change(&c.Changes[i]))
 	}
 	return list
 }
 
-func (s *scene) anyOf(remedies []string) string {
+func (s *shot) anyOf(remedies []string) string {
 	return strings.Join(remedies, " "+s.in.Say("checklist.or")+" ")
 }
 
-func (s *scene) change(x *cleaner.Change) string {
+func (s *shot) change(x *cleaner.Change) string {
 	key, n := "checklist."+x.Kind.String(), x.Value
 	if minute := int64(60_000); n > 10*minute && x.Kind != cleaner.WriteBytes {
 		n = (n + minute - 1) / minute * minute // long waits are told in whole minutes

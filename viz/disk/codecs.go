@@ -11,12 +11,11 @@ import (
 
 // showsCodecs reports whether the picture compares batches by their codecs. That replaces their
 // records, so a stop has to ask for it.
-func (s *scene) showsCodecs() bool { return s.asks("codecs") }
+func (s *shot) showsCodecs() bool { return s.asks("codecs") }
 
 // largestSegment is the size that fills a row when codecs are compared.
-func (s *scene) largestSegment() (size int64) {
-	_, end := s.ends()
-	for _, l := range []*log.Log{end, s.after} {
+func (s *shot) largestSegment() (size int64) {
+	for _, l := range append(logsOf(s.layout.stops), s.after) {
 		for i := range l.Segments {
 			size = max(size, int64(l.Segments[i].Size))
 		}
@@ -25,7 +24,7 @@ func (s *scene) largestSegment() (size int64) {
 }
 
 // codecBatches draws each batch of a file in the colour of its codec, with what it holds.
-func (s *scene) codecBatches(f *file, row draw.Box, scale float32) {
+func (s *shot) codecBatches(f *file, row draw.Box, scale float32) {
 	const dividedFrom = 6 // a narrower batch joins its neighbour
 	codecs := s.codecs(f.seg)
 	for i := 0; i < len(f.seg.Batches) && int64(f.seg.Positions[i]) < f.size; i++ {
@@ -42,22 +41,22 @@ func (s *scene) codecBatches(f *file, row draw.Box, scale float32) {
 		if batch.Codec() != record.None {
 			tint, codec = s.T.Flight, batch.Codec().String()
 		}
-		s.Rect(at, tint.Style(1.2, min(6, at.W/3)))
 		s.batchTarget(batch, at)
 		if codec == codecs { // the segment's label says it
 			codec = ""
 		}
-		if s.draws("batches") {
-			words := s.T.Words(s.px)
-			s.stack(at, word{s.in.Say("disk.records", "n", int(batch.Count)), words.Bold()},
-				word{s.in.Say("disk.bytes", "n", batch.Size()), words}, word{codec, words})
+		var lines []word
+		if words := s.T.Words(s.px); s.draws("batches") {
+			lines = []word{{s.in.Say("disk.records", "n", int(batch.Count)), words.Bold()},
+				{s.in.Say("disk.bytes", "n", batch.Size()), words}, {codec, words}}
 		}
+		s.block(batch.BaseOffset, at, tint, lines...)
 	}
 }
 
 // codecs lists the codecs in a segment. "Uncompressed" alone is worth saying only if codecs are
 // compared, or the log ends with a compressed batch.
-func (s *scene) codecs(seg *log.Segment) string {
+func (s *shot) codecs(seg *log.Segment) string {
 	if !s.draws("codecs") {
 		return ""
 	}
@@ -80,7 +79,7 @@ func (s *scene) codecs(seg *log.Segment) string {
 }
 
 // lastCompressed describes the last batch of a segment if it is compressed.
-func (s *scene) lastCompressed(seg *log.Segment) string {
+func (s *shot) lastCompressed(seg *log.Segment) string {
 	n := len(seg.Batches)
 	if n == 0 || !s.draws("codecs") || seg.Batches[n-1].Codec() == record.None {
 		return ""

@@ -17,6 +17,6 @@
 // step and hold no rule of Kafka: what is written is written as a whole, and a file jumps from one
 // name to the next.
 //
-// Only the stop's subject has colour and labels (follow.go). When room is short, the parts that no
-// stop has named go first, in this order: the zoom box, the gauges, the consumers, the time axis.
+// Only the stop's subject has full colour (follow.go). A scene is laid out once, from the table of
+// parts in layout.go. If its cast has several topics, each gets a box with the same layout.
 package disk

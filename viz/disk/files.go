@@ -36,7 +36,7 @@ type file struct {
 }
 
 // list pairs the files of both logs; those that are on their way out come first.
-func (s *scene) list() []file {
+func (s *shot) list() []file {
 	a, b := s.before, s.after
 	var out []file
 	for i := range a.Segments {
@@ -60,7 +60,7 @@ func (s *scene) list() []file {
 
 // staged are the files that a pass had written when its broker died, and those that the broker has
 // thrown away at its start.
-func (s *scene) staged() []file {
+func (s *shot) staged() []file {
 	var out []file
 	a, b := s.before, s.after
 	add := func(seg *log.Segment, here float32) {
@@ -90,7 +90,7 @@ func becomes(s, x *log.Segment) bool {
 }
 
 // loaded tells that a broker starts in the step that plays, and puts its files in order.
-func (s *scene) loaded() bool {
+func (s *shot) loaded() bool {
 	return slices.ContainsFunc(s.in.Step.Events, func(e event.Event) bool {
 		return e.Kind == event.BrokerUp && e.Node == s.node
 	})
@@ -107,7 +107,7 @@ func same(l *log.Log, s *log.Segment) int {
 }
 
 // stays is a file of the later log.
-func (s *scene) stays(seg *log.Segment) file {
+func (s *shot) stays(seg *log.Segment) file {
 	k := key{seg.BaseOffset, closed}
 	f := file{seg: seg, base: seg.BaseOffset, was: k, is: k, here: 1, size: s.written(seg)}
 	if s.before == s.after || same(s.before, seg) >= 0 {
@@ -132,13 +132,13 @@ func (s *scene) stays(seg *log.Segment) file {
 const offeredAt = 0.5
 
 // rolled is how far the roll that makes a segment has come.
-func (s *scene) rolled(base int64) float32 {
+func (s *shot) rolled(base int64) float32 {
 	return s.when(event.Rolled, func(e *event.Event) bool { return e.From == base })
 }
 
 // offered is how far a batch that the step writes has come into view. One that rolls the segment
 // does so before the roll.
-func (s *scene) offered(offset int64) float32 {
+func (s *shot) offered(offset int64) float32 {
 	rolls := slices.ContainsFunc(s.in.Step.Events, func(e event.Event) bool {
 		return e.Kind == event.Rolled && s.about(&e) && e.From == offset
 	})
@@ -149,7 +149,7 @@ func (s *scene) offered(offset int64) float32 {
 }
 
 // leaves is a file of the earlier log that retention takes or a pass replaces.
-func (s *scene) leaves(seg *log.Segment) file {
+func (s *shot) leaves(seg *log.Segment) file {
 	f := file{seg: seg, base: seg.BaseOffset, here: 1, size: int64(seg.Size),
 		was: key{seg.BaseOffset, closed}, is: key{seg.BaseOffset, deleted}}
 	if s.loaded() { // nobody reads it, so that it goes at once
@@ -172,7 +172,7 @@ func (s *scene) leaves(seg *log.Segment) file {
 }
 
 // doomed are the files that wait for file.delete.delay.ms, and those whose time is over just now.
-func (s *scene) doomed() []file {
+func (s *shot) doomed() []file {
 	var out []file
 	for i := range s.after.Doomed {
 		d := &s.after.Doomed[i]
@@ -195,7 +195,7 @@ func (s *scene) doomed() []file {
 }
 
 // leaving tells that the file of a base is drawn on its way out.
-func (s *scene) leaving(base int64) bool {
+func (s *shot) leaving(base int64) bool {
 	i := s.before.SegmentIndex(base)
 	if i < 0 {
 		return false
@@ -217,7 +217,7 @@ func waited(l *log.Log, d *log.DoomedFile) bool {
 }
 
 // fallen is how far a batch has come that the step writes; 1 if it was there before.
-func (s *scene) fallen(offset int64) float32 {
+func (s *shot) fallen(offset int64) float32 {
 	if offset < s.before.EndOffset {
 		return 1
 	}
@@ -231,12 +231,12 @@ func (s *scene) fallen(offset int64) float32 {
 }
 
 // falling is the phase for what is written: all of it has landed shortly before the step is over.
-func (s *scene) falling() float32 { return min(s.in.Phase/0.985, 1) }
+func (s *shot) falling() float32 { return min(s.in.Phase/0.985, 1) }
 
 func arrives(e *event.Event) bool { return e.Kind == event.Appended || e.Kind == event.Fetched }
 
 // end is the offset up to which all batches have landed.
-func (s *scene) end() int64 {
+func (s *shot) end() int64 {
 	end := s.after.EndOffset
 	for i, win := range s.wins {
 		e := &s.in.Step.Events[i]
@@ -248,7 +248,7 @@ func (s *scene) end() int64 {
 }
 
 // written is how many bytes of a file have been written: whole batches.
-func (s *scene) written(seg *log.Segment) int64 {
+func (s *shot) written(seg *log.Segment) int64 {
 	if i := view.BatchAt(seg, s.upTo); i < len(seg.Positions) {
 		return int64(seg.Positions[i])
 	}
@@ -257,7 +257,7 @@ func (s *scene) written(seg *log.Segment) int64 {
 
 // shift is how far the files have moved to their new rows: as those go that make room, and at once
 // where none does.
-func (s *scene) shift() float32 {
+func (s *shot) shift() float32 {
 	all := story.Window{From: 2}
 	for i, win := range s.wins {
 		k := s.in.Step.Events[i].Kind
@@ -275,7 +275,7 @@ func (s *scene) shift() float32 {
 }
 
 // rowOf is where a file stands now, between its rows before, during and after the step.
-func (s *scene) rowOf(f *file, a, mid, b *shelf) draw.Box {
+func (s *shot) rowOf(f *file, a, mid, b *shelf) draw.Box {
 	p, had := a.of(f.was)
 	q, has := b.of(f.is)
 	m, _ := mid.of(f.is)

@@ -1,23 +1,32 @@
 package disk
 
 import (
+	"iter"
 	"slices"
 
-	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// grid places a log as cells that flow in lines, grouped by segment. It is computed from the
-// logs at both ends of a transition, so nothing moves while the transition plays.
+// grid places a log as cells that flow in lines, grouped by segment. It has a place for every
+// record of the scene, so nothing moves. Until it is placed, its corner is at zero.
 type grid struct {
 	slots []slot
 	lines []gridLine
-	// noOffsets leaves out the offsets above the cells, to fit a small stage.
-	noOffsets bool
+	// cell is the usual size of a record. padding is the space around those of a segment.
+	cell    draw.Pt
+	padding float32
+	width   float32
+	// bin is the row of a file that waits for deletion on an offline broker.
+	bin draw.Box
+
+	wraps        bool // a segment takes several lines
+	foldsNamed   bool // a record that the scene names has no cell
+	sharedLabels bool
 }
 
 // slot is the place of one record, or of a pile of them.
@@ -31,208 +40,284 @@ type slot struct {
 	reach    float32  // where the segment's label must end
 }
 
-// gridLine has the rows of a line, from top to bottom. Those that it does without are empty.
-type gridLine struct{ label, offsets, track, pointers draw.Box }
+// gridLine has the rows of a line, from top to bottom. Those that it does without are empty. under
+// is free for arrows and notes.
+type gridLine struct{ label, offsets, track, pointers, under draw.Box }
 
 // The sizes of a grid, in points.
 const (
-	cellLeast, cellMost   = 44, 124
-	tileLeast, tileMost   = 12, 34
-	tileShare             = 0.3 // of a cell's width
-	pileWidth             = 52
-	activeWidth           = 72 // what the word "active" takes
-	narrowLog             = 400
-	segmentGap            = 10
-	trackLeast, trackMost = 28, 104
-	// twoLineTrack holds a key above its value.
-	twoLineTrack = 40
+	cellLeast, cellUsual, cellMost = 42, 76, 124
+	cellShape                      = 0.72 // its height, as a share of its width
+	tileShare                      = 0.3  // of a cell's width
+	pileWidth                      = 46
+	activeWidth                    = 62 // what the word "active" takes
+	segmentGap                     = 6
+	labelHeight, offsetsHeight     = 19, 16
+	pointersHeight, noteHeight     = 20, 38
+	lineGap                        = 6
+	trackLeast                     = logview.RecordHeightLeast + 6
 )
 
-// ends returns the log at the start and at the end of the transition.
-func (s *scene) ends() (start, end *log.Log) {
-	at := func(w *cluster.World, fallback *log.Log) *log.Log {
-		if w != nil && cluster.Log(w, s.node, s.topic, s.part) != nil {
-			return cluster.Log(w, s.node, s.topic, s.part)
+func (l *layout) cellStops() []*shot {
+	return slices.DeleteFunc(slices.Clone(l.stops), func(s *shot) bool { return s.form() != asCells })
+}
+
+// grids yields grids in which ever fewer records have a cell. The others are tiles or piles.
+func (l *layout) grids() iter.Seq[*grid] {
+	const tilesMost, tilesFew = 12, 3 // in a row; more become a pile
+	return func(yield func(*grid) bool) {
+		stops := l.cellStops()
+		frame, fits := outlineOf(stops)
+		if !fits {
+			return
 		}
-		return fallback
-	}
-	return at(s.in.Cue.Start, s.before), at(s.in.Cue.End, s.after)
-}
-
-// byOffset reports whether the log is drawn as cells. A compacted one is drawn in bytes only if the
-// stop asks for that, or a caller outside any lesson, or if the reader zooms in.
-func (s *scene) byOffset() bool {
-	cue := &s.in.Cue
-	asked := cue.Parts.Wants("byte-scale") || cue.End == nil && cue.Details&view.ByteScale != 0
-	return !s.tiered() && s.in.View.Zoom <= 1 && !asked &&
-		(s.after.Config.Compact || cue.DetailsOff&view.ByteScale != 0)
-}
-
-// arrange gives the subject's records whole cells and the others narrow tiles. Until the log fits a
-// box, it gives fewer records a cell, but drops the pointers before any record that the stop names.
-// It returns nil if the log never fits.
-func (s *scene) arrange(b draw.Box) *grid {
-	offsets, stressed := s.cellOffsets()
-	least := max(stressed, cellsLeast)
-	for count := len(offsets); ; {
-		g, whole := s.fit(b, offsets[:count])
-		switch {
-		case whole:
-			return g
-		case count > least:
-			count = max(count*3/4, least)
-		case !s.asks("pointers") && len(s.pointers(s.in.AtStop())) > 0:
-			s.pointersDropped = true
-		case g != nil || count <= cellsLeast:
-			return g
-		default:
-			count = count * 3 / 4
+		offsets, named := cellOffsets(stops)
+		if len(offsets) == 0 && !yield(l.gridOf(frame.slots(nil, tilesMost))) {
+			return
 		}
-	}
-}
-
-// fit returns the best grid in which some offsets have a cell, or nil, and whether those cells have
-// room for a key above its value. It folds long stretches of tiles, and then drops the offsets.
-func (s *scene) fit(b draw.Box, offsets []int64) (low *grid, whole bool) {
-	for _, noOffsets := range []bool{false, true} {
-		for _, tilesMost := range []int{12, 4} {
-			g, track := s.largestCells(s.slots(offsets, tilesMost), b, noOffsets)
-			if track >= twoLineTrack {
-				return g, true
+		for count := len(offsets); ; {
+			cells := offsets[:count]
+			g := l.gridOf(frame.slots(cells, tilesMost), frame.slots(cells, tilesFew))
+			g.foldsNamed = count < named
+			if !yield(g) || count <= cellsLeast {
+				return
 			}
-			if low == nil && track >= trackLeast {
-				low = g
+			if count > named {
+				count = max(count*3/4, named)
+			} else {
+				count = count * 3 / 4
 			}
 		}
-		s.in.Need(b.H, min(b.H+10, filesMost))
 	}
-	return low, false
 }
 
-// largestCells tries each width of a cell. It returns the best grid and the height of its tracks.
-func (s *scene) largestCells(slots []slot, b draw.Box, noOffsets bool) (best *grid, track float32) {
-	const wrapPenalty = 15
-	linePenalty, enough := float32(60), float32(cellMost)
-	// A narrow stage has height to spare, but a staged file must stay right under its original.
-	if b.W < narrowLog && !slices.ContainsFunc(slots, func(x slot) bool { return x.staged }) {
-		linePenalty, enough = 10, 84
+// gridOf tries each width of a cell for some ways to cut the log, and returns the best grid.
+func (l *layout) gridOf(cuts ...[]slot) (best *grid) {
+	const step, narrowPadding = 2, 4
+	least := l.most(func(s *shot) float32 { return s.cellWidth(cuts[0]) })
+	most, padding := max(least, cellUsual), float32(logview.LogPadding)
+	if slices.Contains(l.stops[0].in.Cue.Scene.Large, recordsRow) {
+		most = cellMost
 	}
-	need, cells := float32(cellLeast), 0
+	if !l.wide {
+		padding = narrowPadding
+	}
+	for _, slots := range cuts {
+		for width := most; width > least-step; width -= step {
+			g := &grid{slots: slices.Clone(slots), padding: padding}
+			g.cell.X = max(width, least)
+			g.cell.Y = max(min(width, cellUsual)*cellShape, logview.RecordHeight-padding)
+			g.flow(l.logWidth())
+			if best == nil || g.cost() < best.cost() {
+				best = g
+			}
+		}
+	}
+	best.sharedLabels = len(best.lines) == 1 && l.inStep()
+	for _, s := range l.cellStops() {
+		s.reserveRows(best)
+	}
+	return best
+}
+
+// cost weighs lines and broken segments against cells that are smaller than usual.
+func (g *grid) cost() float32 {
+	const perLine, perWrap = 60, 25
+	cost := float32(len(g.lines))*perLine - min(g.cell.X, logview.RecordWidth)
+	if g.wraps {
+		cost += perWrap
+	}
+	return cost
+}
+
+// cellWidth is the least in which the records of some slots can be read.
+func (s *shot) cellWidth(slots []slot) float32 {
+	const spare = 7 // of the margins of a column
+	width := float32(cellLeast)
 	for _, x := range slots {
 		if r := s.original(x.From); x.followed && r != nil {
 			cell := logview.Cell{Key: r.Key, Value: s.valueOf(r)}
-			need = max(need, min(cell.Width(s.T, theme.Body), cellMost))
-			cells++
+			if sign, _ := logview.Sign(s.T, logview.Kind(r.Kind)); sign != "" {
+				cell.Key = sign
+			}
+			width = max(width, cell.Width(s.T, theme.Body)-spare)
 		}
 	}
-	noOffsets = noOffsets || cells == 0
-	var bestScore float32
-	for width := need; width <= cellMost && len(slots) > 0; width += 4 {
-		g := &grid{slots: slices.Clone(slots), noOffsets: noOffsets}
-		wraps := g.flow(b, width)
-		height := s.stackLines(g, b, width*0.75)
-		score := min(width, enough, 1.6*height) + height/8 - linePenalty*float32(len(g.lines))
-		if wraps {
-			score -= wrapPenalty
-		}
-		if height < twoLineTrack {
-			score -= 3 * cellMost
-		}
-		if best == nil || score > bestScore {
-			best, bestScore, track = g, score, height
-		}
-	}
-	return best, track
+	return min(width, cellMost)
 }
 
-// width is that of a slot's column, beside cells of some width.
-func (x *slot) width(cell float32) float32 {
+// widthOf is that of a slot's column.
+func (g *grid) widthOf(x *slot) float32 {
 	switch {
 	case x.followed:
-		return cell
+		return g.cell.X + g.padding
 	case x.To > x.From+1:
 		return pileWidth
 	}
-	return min(max(cell*tileShare, tileLeast), tileMost)
+	return float32(g.cell.X*tileShare) + g.padding
 }
 
-// flow gives each slot its line and its place, beside cells of some width. A segment starts a new
-// line unless it fits the current one. It reports whether a segment takes several lines.
-func (g *grid) flow(b draw.Box, cell float32) (wraps bool) {
-	x, right, line := b.X, b.X, 0
-	for from, to := 0, 0; from < len(g.slots); from = to {
-		width := g.slots[from].width(cell)
-		for to = from + 1; to < len(g.slots) && !g.slots[to].first; to++ {
-			width += g.slots[to].width(cell)
+// segmentsOf cuts slots where a segment begins.
+func segmentsOf(slots []slot) (segments [][]slot) {
+	from := 0
+	for i := range slots {
+		if i+1 == len(slots) || slots[i+1].first {
+			segments = append(segments, slots[from:i+1])
+			from = i + 1
 		}
-		if to == len(g.slots) || g.slots[to].staged {
+	}
+	return segments
+}
+
+// flow gives each slot its line and its place in a width. A segment starts a new line unless it
+// fits the current one.
+func (g *grid) flow(room float32) {
+	var x float32
+	line, segments := 0, segmentsOf(g.slots)
+	for n, slots := range segments {
+		width := g.padding
+		for i := range slots {
+			width += g.widthOf(&slots[i])
+		}
+		if n+1 == len(segments) || segments[n+1][0].staged {
 			width = max(width, activeWidth)
 		}
-		if from > 0 && (g.slots[from].staged || x+width > b.Right()+0.5) {
-			x, line = b.X, line+1
+		if n > 0 && (slots[0].staged || x+width > room) {
+			x, line = 0, line+1
 		}
-		right = max(right, min(x+width, b.Right()))
-		for i := from; i < to; i++ {
-			at := &g.slots[i]
-			if x+at.width(cell) > b.Right()+0.5 && i > from {
-				x, line, wraps = b.X, line+1, true
+		g.width = max(g.width, min(x+width, room))
+		for i := range slots {
+			at := &slots[i]
+			if x+g.widthOf(at)+g.padding > room && i > 0 {
+				x, line, g.wraps = 0, line+1, true
 			}
-			at.line, at.box = line, draw.B(x, 0, at.width(cell), 0)
+			at.line, at.box = line, draw.B(x+g.padding/2, 0, g.widthOf(at), 0)
 			x += at.box.W
 		}
-		x += segmentGap
+		x += g.padding + segmentGap
 	}
 	g.lines = make([]gridLine, line+1)
+}
+
+// reserveRows gives each line the rows that a stop needs, in their usual heights.
+func (s *shot) reserveRows(g *grid) {
+	under := func(line int, height float32) {
+		g.lines[line].under.H = max(g.lines[line].under.H, height)
+	}
+	for _, x := range g.slots {
+		line := &g.lines[x.line]
+		line.track.H = g.cell.Y + 2*g.padding
+		under(x.line, lineGap)
+		if g.sharedLabels {
+			under(x.line, offsetsHeight)
+			continue
+		}
+		if x.first {
+			line.label.H = labelHeight
+		}
+		if x.followed {
+			line.offsets.H = offsetsHeight
+		}
+		if !x.staged && s.hasCallout(x.From) {
+			under(x.line, noteHeight)
+		}
+	}
+	for _, p := range s.pointers() {
+		line, _ := g.boundary(p.Offset)
+		g.lines[line].pointers.H = pointersHeight
+	}
+	for _, a := range s.arrows(g) {
+		under(g.slots[a.newer].line, a.depth()+lineGap)
+	}
+	if len(s.after.Doomed) > 0 && !cluster.Up(s.in.After, s.node) {
+		g.bin.H = labelHeight + lineGap
+	}
+}
+
+// hasCallout reports whether a stop of a scene has a note at a record.
+func (s *shot) hasCallout(offset int64) bool {
+	return s.in.Scene != nil && slices.ContainsFunc(s.in.Callouts, func(c view.Callout) bool {
+		return len(c.Objects) > 0 && "select "+c.Objects[0] == s.recordLine(offset)
+	})
+}
+
+// table lists the rows of all lines. Drawing it gives each its box.
+func (g *grid) table() (rows fit.Table[*grid]) {
+	add := func(row *draw.Box, name string, least float32, priority int) {
+		rows = append(rows, fit.Part[*grid]{Name: name, Size: row.H, Least: min(least, row.H),
+			Priority: priority, Draw: func(_ *grid, b draw.Box) { *row = b }})
+	}
+	for i := range g.lines {
+		line := &g.lines[i]
+		add(&line.label, "", labelHeight, fit.Essential)
+		add(&line.offsets, "", offsetsHeight, 0)
+		add(&line.track, recordsRow, trackLeast, fit.Essential)
+		add(&line.pointers, "", pointersHeight, fit.Essential)
+		add(&line.under, "", 2, fit.Essential)
+	}
+	add(&g.bin, "", labelHeight, fit.Essential)
+	return rows
+}
+
+// heights are the usual one, and the least one without offsets.
+func (g *grid) heights() (usual, least float32) {
+	for _, row := range g.table() {
+		usual += row.Size
+		if row.Priority == fit.Essential {
+			least += row.Least
+		}
+	}
+	return usual, least
+}
+
+// stack divides a height among the rows. Wide cells take what is spare.
+func (g *grid) stack(height float32) {
+	var demands fit.Demands
+	if g.cell.X > cellUsual {
+		demands.Large = []string{recordsRow}
+	}
+	plan := g.table().Fit(height, demands)
+	clear(g.lines)
+	plan.Draw(g, draw.Box{})
+}
+
+// placed returns a copy of the grid in a box.
+func (g grid) placed(b draw.Box) *grid {
+	g.slots, g.lines = slices.Clone(g.slots), slices.Clone(g.lines)
+	place := func(rows ...*draw.Box) {
+		for _, row := range rows {
+			*row = draw.B(b.X, b.Y+row.Y, b.W, row.H)
+		}
+	}
+	place(&g.bin)
+	for i := range g.lines {
+		line := &g.lines[i]
+		place(&line.label, &line.offsets, &line.track, &line.pointers, &line.under)
+	}
 	reach := b.Right()
 	for i := len(g.slots) - 1; i >= 0; i-- {
 		at := &g.slots[i]
 		if i+1 < len(g.slots) && g.slots[i+1].line != at.line {
 			reach = b.Right()
 		}
-		at.box.X += (b.Right() - right) / 2
+		track := g.lines[at.line].track
+		at.box = draw.B(b.X+at.box.X, track.Y, at.box.W, track.H)
 		at.reach = reach
 		if at.first {
-			reach = at.box.X - 6
+			reach = at.box.X - segmentGap
 		}
 	}
-	return wraps
+	return &g
 }
 
-// stackLines divides the height of a box among the lines, and returns the height of a track.
-func (s *scene) stackLines(g *grid, b draw.Box, pitch float32) float32 {
-	label, offsets, gap := s.px+5, s.px+2, float32(2)
-	if g.noOffsets {
-		offsets = 0
-	}
-	for _, x := range g.slots {
-		if x.first {
-			g.lines[x.line].label.H = label
-		}
-	}
-	for _, p := range s.pointers(s.in.AtStop()) {
-		line, _ := g.boundary(p.Offset)
-		g.lines[line].pointers.H = label
-	}
-	n, spare := float32(len(g.lines)), b.H
-	for _, l := range g.lines {
-		spare -= l.label.H + offsets + l.pointers.H + gap
-	}
-	track := min(spare/n, trackMost, max(pitch*1.1, 44))
-	spare -= track * n
-	gap += min(spare/n, 14)
-	_, b = b.CutTop(max(spare-14*n, 0)*0.4, 0)
-	for i := range g.lines {
-		l := &g.lines[i]
-		l.label, b = b.CutTop(l.label.H, 0)
-		l.offsets, b = b.CutTop(offsets, 0)
-		l.track, b = b.CutTop(track, 0)
-		l.pointers, b = b.CutTop(l.pointers.H, gap)
-	}
-	for i := range g.slots {
-		x := &g.slots[i]
-		x.box.Y, x.box.H = g.lines[x.line].track.Y, track
-	}
-	return track
+// cellBox is the place of a record in its column. A low track gives its padding to the record.
+func (g *grid) cellBox(x *slot) draw.Box {
+	return x.box.Pad(g.padding/2, min(g.padding, (x.box.H-logview.RecordHeightLeast)/2))
+}
+
+// cellAt is the index of the cell of an offset, or -1.
+func (g *grid) cellAt(offset int64) int {
+	return slices.IndexFunc(g.slots, func(x slot) bool { return x.followed && x.From == offset })
 }
 
 // boundary is the place just before an offset, or else the end of the last slot.

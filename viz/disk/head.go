@@ -1,7 +1,6 @@
 package disk
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -10,49 +9,97 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/fit"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// head writes whose log it is, what is wrong with its replicas and the topic's configs, and returns
-// what is left below. A low picture has it only if something is wrong.
-func (s *scene) head(b draw.Box, shown string) draw.Box {
-	troubles := s.troubles()
-	if b.H < headLeast && len(troubles) == 0 {
-		return view.Named(s.Kit, s.in, b)
+// headParts measure the broker's name with its troubles, and the further lines of its configs.
+func (l *layout) headParts() (head, configs part) {
+	const air = 6
+	head = part{Name: headRow, Priority: fit.Essential}
+	if l.topics > 1 {
+		if !l.wide {
+			head.Size, head.Least = nodeview.NameHeight+2, labelHeight+1
+		}
+		return head, configs
 	}
-	row, rest := b.CutTop(max(s.px+11, 24), 4)
-	if name := s.in.Name; name != "" {
-		words := fitting(name, row.W*0.5, s.T.Words(s.px).Bold())
-		s.At(draw.Labels, func() {
-			_, row = row.CutLeft(s.Tag(row.X, row.Y+1, row.H-3, name, s.T.State, words), 12)
-		})
+	height := func(s *shot, list []word) float32 {
+		return nodeview.NameHeight + float32(len(s.headLines(list, l.headWidth()))-1)*labelHeight
 	}
-	who := s.in.Say("stage.broker", "n", cluster.Number(s.node))
-	words := s.T.Words(s.px).In(s.T.Mute)
-	shape := node.Condition(s.current(), s.node).Shape()
-	if width := shape.Width(s.px) + words.Width(who) + 1; width <= row.W {
-		var box draw.Box
-		box, row = row.CutLeft(width, 19)
-		s.write(shape.Before(s.Kit, box, s.px), who, words)
-		selected := s.in.Select.Kind == view.SelectBroker && s.in.Select.Node == s.node
-		target := nodeview.Target{Object: s.node.String(), Say: who, Tip: who, Selected: selected}
-		target.Mark(s.Kit, box.Pad(-4, 0))
+	head.Least = l.most(func(s *shot) float32 { return height(s, s.troubles()) })
+	if l.outcomeInHead() {
+		head.Least = max(head.Least, l.outcome.Y)
 	}
-	list := slices.Concat(troubles, s.settings(shown))
-	s.row(row, settingsGap, list...)
-	more := overflow(list, row.W)
-	if len(more) > 0 && b.H >= twoRowHeadLeast || len(list)-len(more) < len(troubles) {
-		row, rest = rest.CutTop(s.px+4, 6)
-		s.row(row, settingsGap, more...)
+	head.Size = head.Least + air
+	whole := l.most(func(s *shot) float32 { return height(s, append(s.troubles(), s.settings()...)) })
+	configs = part{Name: "configs", Size: max(whole-head.Least, 0), Least: labelHeight,
+		Priority: configsPriority}
+	return head, configs
+}
+
+// headWidth is what the outcome leaves of the broker's head.
+func (l *layout) headWidth() float32 {
+	if l.outcomeInHead() && l.outcome.X > 0 {
+		return l.innerWidth() - l.outcome.X - settingsGap
 	}
-	return rest
+	return l.innerWidth()
+}
+
+func (s *shot) nameWords() draw.Words { return s.T.Words(nodeview.NameSize).Bold() }
+
+func (s *shot) nameWidth() float32 {
+	return nodeview.Server.Width(nodeview.NameSize) + s.nameWords().Width(s.brokerName()) + 1
+}
+
+// headLines breaks the words after the broker's name into lines of a width.
+func (s *shot) headLines(list []word, width float32) [][]word {
+	lines := [][]word{nil}
+	x := s.nameWidth() + settingsGap
+	for _, w := range list {
+		length := w.w.Width(w.text)
+		if x+length > width {
+			lines, x = append(lines, nil), 0
+		}
+		lines[len(lines)-1] = append(lines[len(lines)-1], w)
+		x += length + settingsGap
+	}
+	return lines
+}
+
+// head writes whose log it is, what is wrong with its replicas and the topic's configs.
+func (s *shot) head() {
+	if s.layout.topics > 1 {
+		s.drawTitle()
+		return
+	}
+	b := s.rowBox(headRow)
+	b.W = s.layout.headWidth()
+	b.H += s.layout.rows.Size("configs")
+	row, rest := b.CutTop(nodeview.NameHeight, 0)
+	name, row := row.CutLeft(s.nameWidth(), settingsGap)
+	s.write(nodeview.Server.Before(s.Kit, name, nodeview.NameSize), s.brokerName(), s.nameWords())
+	s.brokerTarget(name)
+	for _, line := range s.headLines(append(s.troubles(), s.settings()...), b.W) {
+		s.row(row, settingsGap, line...)
+		if rest.H < labelHeight-1 {
+			break
+		}
+		row, rest = rest.CutTop(labelHeight, 0)
+	}
+}
+
+func (s *shot) brokerTarget(name draw.Box) {
+	target := nodeview.Target{Object: s.node.String(), Say: s.brokerName(), Tip: s.brokerName(),
+		Selected: s.in.Select.Kind == view.SelectBroker && s.in.Select.Node == s.node}
+	target.Mark(s.Kit, name.Pad(-4, 0))
 }
 
 // current is the world whose broker states are shown. A broker that dies in a pass is online until
 // the files of that pass are seen.
-func (s *scene) current() *cluster.World {
+func (s *shot) current() *cluster.World {
 	const diesAt = 0.75 // of the step
 	if len(s.after.Staged) > len(s.before.Staged) && s.t < diesAt {
 		return s.in.Before
@@ -62,7 +109,7 @@ func (s *scene) current() *cluster.World {
 
 // troubles tell what is wrong with the broker whose log is drawn, and then with the partition's
 // other replicas.
-func (s *scene) troubles() (list []word) {
+func (s *shot) troubles() (list []word) {
 	w := s.current()
 	ids := []api.NodeID{s.node}
 	if p := cluster.PartitionIn(w, s.node.Cluster(), s.topic, s.part); p != nil {
@@ -100,32 +147,21 @@ func statesOf(r node.Replica) (states []node.State) {
 	return states
 }
 
-const (
-	headLeast       = 130 // the height of a picture that can spare a row for its head
-	settingsGap     = 16
-	twoRowHeadLeast = 300 // the height of a picture that can spare a second row for configs
-)
-
-// overflow returns the settings that do not fit a row.
-func overflow(list []word, width float32) []word {
-	for i, setting := range list {
-		width -= setting.w.Width(setting.text)
-		if width < -0.5 {
-			return list[i:]
-		}
-		width -= settingsGap
-	}
-	return nil
-}
+const settingsGap = 14
 
 // settings are the partition's name and the topic's own configs, with their values as a person says
-// them. Those that the caption quotes come first, because a small stage drops the last ones.
-func (s *scene) settings(shown string) []word {
-	data := s.T.Data(s.px - 1)
+// them. Those that a caption quotes come first, because a small stage drops the last ones.
+func (s *shot) settings() []word {
+	shown := "segment.bytes" // the picture has it
+	if s.timeAxis {
+		shown = "retention.ms"
+	}
+	data := s.T.Data(theme.Body)
 	quoted := []word{{s.dir(), data.In(s.T.Mute)}}
 	var others []word
 	for _, set := range metadata.InForce(cluster.Topic(s.in.After, s.topic).Settings) {
-		stressed := set.Key == "segment.ms" && s.aboutAge()
+		stressed := set.Key == "segment.ms" && s.aboutAge() ||
+			set.Key == "cleanup.policy" && s.layout.byPolicy()
 		off := set.Value == "-1" && !s.subject.All // a limit that is off explains nothing
 		if !s.draws("configs") && !stressed || off || set.Key == shown || set.Key == s.in.Setting {
 			continue
@@ -134,7 +170,7 @@ func (s *scene) settings(shown string) []word {
 		if stressed {
 			setting.w = data.Bold()
 		}
-		if s.in.Cue.Quotes(set.Key) {
+		if s.layout.anyStop(func(stop *shot) bool { return stop.in.Cue.Quotes(set.Key) }) {
 			quoted = append(quoted, setting)
 		} else {
 			others = append(others, setting)
@@ -143,7 +179,7 @@ func (s *scene) settings(shown string) []word {
 	return append(quoted, others...)
 }
 
-func (s *scene) value(key, value string) string {
+func (s *shot) value(key, value string) string {
 	n, err := strconv.ParseInt(value, 10, 64)
 	switch {
 	case err != nil || n < 0:
@@ -156,7 +192,7 @@ func (s *scene) value(key, value string) string {
 
 // calm keeps a running clock readable: three digits are enough.
 func calm(ms int64) int64 {
-	for _, unit := range [...]int64{86_400_000, 3_600_000, 60_000, 1000} {
+	for _, unit := range [...]int64{dayMS, hourMS, minuteMS, 1000} {
 		if ms >= 10*unit {
 			return ms / unit * unit
 		}

@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"slices"
 	"strconv"
 
 	"highwater/core/api"
@@ -8,6 +9,7 @@ import (
 	"highwater/core/log"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -19,21 +21,65 @@ type Index struct{}
 
 // Draw implements view.Screen.
 func (Index) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
-		s.indexed, s.search = true, s.searched()
-		var tables draw.Box
-		height := max(min(b.H*0.46, 9*(s.px+7)), 3*(s.px+8)+8)
-		switch byTime, byOffset := s.draws("time-index"), s.draws("offset-index"); {
-		case byTime && byOffset:
-			tables, b = aside(b, 0.42, 320, 440, height)
-		case byTime || byOffset:
-			tables, b = aside(b, 0.21, 170, 220, height)
-		}
-		s.indexes(tables)
-		if in.Need(b.H, 40); b.H >= 40 {
-			s.tape(b, draw.Box{})
-		}
+	screen{inBytes: true, indexed: true, panel: (*shot).indexPart,
+		panelWidth: (*shot).indexWidth}.draw(k, in, area)
+}
+
+// The sizes of the indexes, in points.
+const (
+	indexWidth, indexGap = 156, 22
+	entryHeight          = 21
+	requestHeight        = logview.MarkerHeight + 10
+)
+
+// The shares of a search's time at which it reaches the time index, the offset index and the file.
+const reachesTimes, reachesOffsets, reachesFile = 0.2, 0.4, 0.6
+
+// bothIndexes reports whether the scene needs room for two.
+func (s *shot) bothIndexes() bool {
+	return s.layout.anyStop(func(stop *shot) bool {
+		return stop.draws("time-index") && stop.draws("offset-index")
 	})
+}
+
+func (s *shot) indexWidth() float32 {
+	if s.bothIndexes() {
+		return 2*indexWidth + indexGap
+	}
+	return indexWidth
+}
+
+func (s *shot) indexPart() part {
+	const entriesMost = 6
+	if !s.draws("time-index") && !s.draws("offset-index") {
+		return part{}
+	}
+	seg := s.indexedSegment()
+	entries := min(max(len(seg.Index), len(seg.TimeIndex), 1), entriesMost)
+	return part{Name: "offset-index", Size: indexHeight(entries) + s.requestRoom(),
+		Least: indexHeight(1) + s.requestRoom(), Priority: panelPriority, Named: true,
+		Draw: (*shot).indexes}
+}
+
+// indexHeight is that of an index with its two headings and some entries.
+func indexHeight(entries int) float32 { return float32(entries+2)*entryHeight + 8 }
+
+// requestRoom is the height above the indexes for what is searched.
+func (s *shot) requestRoom() float32 {
+	if s.layout.anyStop(func(stop *shot) bool { return stop.search != nil }) {
+		return requestHeight
+	}
+	return lineGap
+}
+
+// indexedSegment is the one that is searched, or else the first of the subject.
+func (s *shot) indexedSegment() *log.Segment {
+	if s.search != nil {
+		return &s.after.Segments[s.after.SegmentIndex(s.search.Segment)]
+	}
+	segments := s.now().Segments
+	first := slices.IndexFunc(segments, func(seg log.Segment) bool { return s.holdsSubject(&seg) })
+	return &segments[max(first, 0)]
 }
 
 // search is a search for a record, and the way to it.
@@ -43,7 +89,10 @@ type search struct {
 }
 
 // searched is the search of the step that plays or has just been played, nil if it has none.
-func (s *scene) searched() *search {
+func (s *shot) searched() *search {
+	if s.in.Step.N <= s.in.Cue.Scene.From { // it belongs to the scene before
+		return nil
+	}
 	for i := range s.in.Step.Events {
 		e := &s.in.Step.Events[i]
 		if e.Kind != event.LookedUp || !s.about(e) || e.To < 0 {
@@ -58,12 +107,15 @@ func (s *scene) searched() *search {
 	return nil
 }
 
-// indexes writes the entries of both indexes of the file that was searched, or else of the first.
-func (s *scene) indexes(b draw.Box) {
-	seg := &s.now().Segments[0]
+// indexes writes the entries of a segment's indexes, and the way of a search through them.
+func (s *shot) indexes(b draw.Box) {
+	request, b := b.CutTop(s.requestRoom(), 0)
+	if b.H < indexHeight(1)-1 {
+		return
+	}
+	seg := s.indexedSegment()
 	at, timeAt := -1, -1
 	if p := s.search; p != nil {
-		seg = &s.after.Segments[s.after.SegmentIndex(p.Segment)]
 		at, timeAt = p.Entry, p.Time
 	}
 	times := make([][2]string, len(seg.TimeIndex))
@@ -76,60 +128,142 @@ func (s *scene) indexes(b draw.Box) {
 		offsets[i] = [2]string{strconv.FormatInt(x.Offset, 10), i18n.Number(int64(x.Position))}
 	}
 	left, right := b, b
-	if s.draws("time-index") && s.draws("offset-index") {
-		left, right = b.CutLeft((b.W-14)/2, 14)
+	if s.bothIndexes() {
+		left, right = b.CutLeft((b.W-indexGap)/2, indexGap)
 	}
+	var byTime, byOffset draw.Box
 	if s.draws("time-index") {
-		s.entries(left, ".timeindex", [2]string{s.in.Say("index.when"), "offset"}, times, timeAt)
+		byTime = s.entries(right, indexFile{name: ".timeindex", rows: times, used: timeAt,
+			head: [2]string{s.in.Say("index.when"), "offset"}, reached: s.t >= reachesTimes})
 	}
 	if s.draws("offset-index") {
-		s.entries(right, ".index", [2]string{"offset", s.in.Say("index.position")}, offsets, at)
+		byOffset = s.entries(left, indexFile{name: ".index", rows: offsets, used: at,
+			head: [2]string{"offset", s.in.Say("index.position")}, reached: s.t >= reachesOffsets})
+	}
+	if s.search == nil {
+		return
+	}
+	asked := left
+	if s.search.e.From < 0 {
+		asked = right
+	}
+	s.request(draw.B(asked.X, request.Y, asked.W, request.H))
+	s.searchWay(byTime, byOffset)
+}
+
+// request says what is searched, above the index that is asked first.
+func (s *shot) request(b draw.Box) {
+	e := s.search.e
+	badge := logview.Marker{ID: "request", Tint: s.T.Flight,
+		Label: s.in.Say("index.find-offset", "n", e.From)}
+	if e.From < 0 {
+		badge.Label = s.in.Say("index.find-time", "ms", e.D-api.Start.MS())
+	}
+	if b.H >= requestHeight {
+		x := min(b.Mid().X, b.Right()-badge.Width(s.T)/2)
+		box := badge.Badge(s.Kit, draw.P(x, b.Y+logview.MarkerHeight/2))
+		s.lead(1, draw.P(x, box.Bottom()), draw.P(x, b.Bottom()))
 	}
 }
 
+// searchWay leads from the entry of one index to that of the other, and on to the file. The box of
+// an index that was not used is empty.
+func (s *shot) searchWay(byTime, byOffset draw.Box) {
+	const gutter = 9
+	tape, drawn := s.tapes[s.search.Segment]
+	if byOffset.Empty() || !drawn {
+		return
+	}
+	y := byOffset.Mid().Y
+	if !byTime.Empty() {
+		s.lead(theme.Phase(s.t, reachesTimes, reachesOffsets), draw.P(byTime.X, byTime.Mid().Y),
+			draw.P(byOffset.Right(), y))
+	}
+	if s.marksFit {
+		x, under := tape.X+float32(float32(s.search.e.B)*s.scale), tape.Bottom()+indexMarks+lineGap
+		s.lead(theme.Phase(s.t, reachesOffsets, reachesFile), draw.P(byOffset.X, y),
+			draw.P(byOffset.X-gutter, y), draw.P(byOffset.X-gutter, under), draw.P(x, under),
+			draw.P(x, tape.Bottom()+tapePadding))
+	}
+}
+
+// lead draws an arrow through some points, as far as it has come.
+func (s *shot) lead(progress float32, points ...draw.Pt) {
+	if progress <= 0 {
+		return
+	}
+	reached := progress * float32(len(points)-1)
+	leg := min(int(reached), len(points)-2)
+	from, to, share := points[leg], points[leg+1], reached-float32(leg)
+	tip := draw.P(draw.Lerp(from.X, to.X, share), draw.Lerp(from.Y, to.Y, share))
+	s.At(draw.Fx, func() {
+		s.Line(draw.Edge(s.T.Flight.Edge, 2).MayCross(), append(points[:leg+1:leg+1], tip)...)
+		if tip != from {
+			logview.Arrowhead(s.Kit, from, tip, arrowHead, draw.Fill(s.T.Flight.Edge))
+		}
+	})
+}
+
+// scan is how far a search has come in the file.
+func (s *shot) scan() float32 { return theme.Phase(s.t, reachesFile, 1) }
+
 // scanned reports whether the search has read the batch at an offset by now.
-func (s *scene) scanned(offset int64) bool {
+func (s *shot) scanned(offset int64) bool {
 	p := s.search
 	if p == nil || offset > p.e.To || offset < p.Segment {
 		return false
 	}
 	seg := &s.after.Segments[s.after.SegmentIndex(p.Segment)]
 	position := int64(seg.Positions[view.BatchAt(seg, offset)])
-	return position >= p.e.B && float32(position-p.e.B) < float32(p.e.A)*s.t
+	return position >= p.e.B && float32(position-p.e.B) < float32(p.e.A)*s.scan()
 }
 
-// entries is one index: as many of its entries as there is room for, with the one that was used.
-func (s *scene) entries(b draw.Box, name string, head [2]string, rows [][2]string, at int) {
-	t := s.in.Theme
-	line := s.px + 8
-	room := max(int((b.H-8)/line)-2, 1)
+// indexFile is the entries of an index. used is the one that a search takes, or -1.
+type indexFile struct {
+	name    string
+	head    [2]string
+	rows    [][2]string
+	used    int
+	reached bool
+}
+
+// entries draws as many entries as there is room for, and returns the box of the one that is used.
+func (s *shot) entries(b draw.Box, index indexFile) (used draw.Box) {
+	t, rows := s.T, index.rows
+	room := max(int((b.H+1-indexHeight(0))/entryHeight), 1)
 	first := 0
-	if at >= room {
-		first = min(at-room/2, len(rows)-room)
+	if index.used >= room {
+		first = min(index.used-room/2, len(rows)-room)
 	}
 	last := min(first+room, len(rows))
-	box := draw.B(b.X, b.Y, b.W, float32(last-first+2)*line+8)
-	s.At(draw.Boxes, func() { s.Rect(box, draw.Fill(t.Card).Edged(t.Line, 1.2).Round(8)) })
-	in := box.Pad(10, 4)
-	row := func(i int) draw.Box { return draw.B(in.X, in.Y+float32(i)*line, in.W, line) }
-	if last-first == len(rows) {
-		s.write(row(0), name, t.Data(s.px).Bold())
-	} else {
-		s.pair(row(0), [2]string{name, i18n.Number(int64(len(rows)))}, t.Data(s.px).Bold())
+	b.H = indexHeight(last - first)
+	in := b.Pad(10, 4)
+	row := func(i int) draw.Box { return draw.B(in.X, in.Y+float32(i)*entryHeight, in.W, entryHeight) }
+	title := [2]string{index.name}
+	if last-first < len(rows) {
+		title[1] = i18n.Number(int64(len(rows)))
 	}
-	s.pair(row(1), head, t.Words(s.px).In(t.Mute))
-	for i := first; i < last; i++ {
-		r, w := row(i-first+2), t.Data(s.px)
-		if i == at {
-			w = w.Bold().In(t.Flight.Edge)
-			s.At(draw.Boxes, func() { s.Rect(r.Pad(-5, 1), t.Flight.Style(1.2, 5)) })
+	logview.Note(s.Kit, index.name, b, func() {
+		s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(t.Card).Edged(t.Wood, 1.2).Round(8)) })
+		s.pair(row(0), title, t.Data(s.px).Bold())
+		s.pair(row(1), index.head, t.Words(s.px).In(t.Mute))
+		for i := first; i < last; i++ {
+			r, w := row(i-first+2), t.Data(s.px)
+			if i == index.used {
+				used = r.Pad(-5, 1)
+			}
+			if i == index.used && index.reached {
+				w = w.Bold().In(t.Flight.Edge)
+				s.At(draw.Boxes, func() { s.Rect(used, t.Flight.Style(1.2, 5)) })
+			}
+			s.pair(r, rows[i], w)
 		}
-		s.pair(r, rows[i], w)
-	}
+	})
+	return used
 }
 
 // pair writes two texts at the ends of a line.
-func (s *scene) pair(b draw.Box, text [2]string, w draw.Words) {
+func (s *shot) pair(b draw.Box, text [2]string, w draw.Words) {
 	w = fitting(text[0]+"  "+text[1], b.W, w)
 	s.write(b, text[0], w)
 	s.write(b, text[1], w.At(draw.End))
@@ -140,24 +274,24 @@ const indexMarks = 15
 
 // trail marks where the entries of the offset index point, and what a search has read of a file:
 // from where the index led it to the record.
-func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
+func (s *shot) trail() {
 	if !s.indexed {
 		return
 	}
 	t := s.in.Theme
 	for i := range s.now().Segments {
 		seg := &s.now().Segments[i]
-		tape, ok := tapes[seg.BaseOffset]
+		tape, ok := s.tapes[seg.BaseOffset]
 		ok = ok && (s.holdsSubject(seg) || s.search != nil && s.search.Segment == seg.BaseOffset)
 		for j := 0; ok && j < len(seg.Index); j++ {
-			at := draw.P(tape.X+float32(seg.Index[j].Position)*k, tape.Bottom()+4)
+			at := draw.P(tape.X+float32(seg.Index[j].Position)*s.scale, tape.Bottom()+4)
 			s.At(draw.Boxes, func() { s.Triangle(at, draw.Up, 9, draw.Fill(t.Wood)) })
 			end := tape.Right() + 10
 			if j+1 < len(seg.Index) {
-				end = tape.X + float32(seg.Index[j+1].Position)*k - 6
+				end = tape.X + float32(seg.Index[j+1].Position)*s.scale - 6
 			}
 			if s.marksFit {
-				view.Whole(s.Kit, draw.B(at.X+6, at.Y-2, end-at.X-6, indexMarks),
+				view.Whole(s.Kit, draw.B(at.X+6, at.Y, end-at.X-6, indexMarks),
 					t.Data(theme.Tiny), strconv.FormatInt(seg.Index[j].Offset, 10))
 			}
 		}
@@ -166,9 +300,9 @@ func (s *scene) trail(tapes map[int64]draw.Box, k float32) {
 	if p == nil {
 		return
 	}
-	tape := tapes[p.Segment]
-	b := draw.B(tape.X+float32(p.e.B)*k, tape.Y-3, float32(p.e.A)*k*s.t, tape.H+6)
-	s.Faded(theme.Clamp(4*s.t)*0.99, func() {
+	tape := s.tapes[p.Segment]
+	b := draw.B(tape.X+float32(p.e.B)*s.scale, tape.Y-3, float32(p.e.A)*s.scale*s.scan(), tape.H+6)
+	s.Faded(theme.Clamp(4*s.scan())*0.99, func() {
 		s.At(draw.Boxes, func() {
 			s.Rect(b, draw.Edge(t.Flight.Edge, 3).Round(6).MayCross())
 		})

@@ -10,11 +10,10 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/view"
 )
 
 // fileLabel writes a segment's label in a row, after the shape of a file if that costs no word.
-func (s *scene) fileLabel(f *file, row draw.Box, gap float32, withOffsets bool) {
+func (s *shot) fileLabel(f *file, row draw.Box, gap float32, withOffsets bool) {
 	list := s.label(f, row.W, withOffsets)
 	width := nodeview.File.Width(s.px) - gap
 	for _, w := range list {
@@ -30,7 +29,7 @@ func (s *scene) fileLabel(f *file, row draw.Box, gap float32, withOffsets bool) 
 
 // label names a segment, and adds the parts that are drawn. What does not fit is dropped from the
 // end.
-func (s *scene) label(f *file, room float32, withOffsets bool) (list []word) {
+func (s *shot) label(f *file, room float32, withOffsets bool) (list []word) {
 	words := s.T.Words(s.px)
 	bold := words.Bold()
 	note := word{s.note(f), words.In(s.T.Flight.Edge)}
@@ -42,7 +41,7 @@ func (s *scene) label(f *file, room float32, withOffsets bool) (list []word) {
 	case s.draws("file-names"):
 		data := s.T.Data(s.px).Bold()
 		short := data.Width("…0000.log.cleaned") + 9
-		if s.byOffset() { // the digits that tell files apart are enough
+		if s.form() == asCells { // the digits that tell files apart are enough
 			room = min(room, short)
 		}
 		list = append(list, word{named(f, data, min(room, max(room*0.45, 170, short))), data})
@@ -61,7 +60,7 @@ func (s *scene) label(f *file, room float32, withOffsets bool) (list []word) {
 	list = append(list, note)
 	if s.draws("sizes") {
 		size := i18n.Bytes(s.in.Lang, f.size)
-		if s.byOffset() {
+		if s.form() == asCells {
 			size = i18n.Size(s.in.Lang, f.size)
 		}
 		list = append(list, word{size, words})
@@ -82,7 +81,7 @@ func fittingWord(room float32, w draw.Words, texts ...string) word {
 
 // note is the highlighted part of a segment's label: the offsets that a lookup scanned, its side of
 // the recovery point, the delete horizon, the age that segment.ms is compared with, or the codecs.
-func (s *scene) note(f *file) string {
+func (s *shot) note(f *file) string {
 	if f.size == 0 || len(f.seg.Batches) == 0 {
 		return ""
 	}
@@ -101,7 +100,7 @@ func (s *scene) note(f *file) string {
 }
 
 // firstAge tells the age of a segment's first record, where ages are drawn.
-func (s *scene) firstAge(f *file) string {
+func (s *shot) firstAge(f *file) string {
 	if f.size == 0 || len(f.seg.Batches) == 0 || !s.draws("ages") || s.after.Config.Compact {
 		return ""
 	}
@@ -119,8 +118,8 @@ func (s *scene) firstAge(f *file) string {
 }
 
 // deleteHorizon says when the segment's first stamped batch expires, where that is drawn.
-func (s *scene) deleteHorizon(seg *log.Segment) string {
-	if s.in.Cue.Details&view.DeleteHorizon == 0 {
+func (s *shot) deleteHorizon(seg *log.Segment) string {
+	if !s.in.Cue.Parts.ShowsHere("horizon") {
 		return ""
 	}
 	for i := range seg.Batches {
@@ -156,7 +155,7 @@ func named(f *file, w draw.Words, room float32) string {
 }
 
 // offsets tells the first and the last offset of a file.
-func (s *scene) offsets(f *file) string {
+func (s *shot) offsets(f *file) string {
 	i := sort.Search(len(f.seg.Positions), func(i int) bool {
 		return int64(f.seg.Positions[i]) >= f.size
 	})

@@ -5,13 +5,13 @@ import (
 
 	"highwater/core/event"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // logStart labels the log start offset of a tiered partition and greys the part of a segment that
 // lies below it. The label goes between the rows unless a remote read is shown there.
-func (s *scene) logStart(list []column, at places, rows [2]draw.Box, between draw.Box) {
+func (s *shot) logStart(list []column, at places, rows [2]draw.Box, between draw.Box) {
 	l := s.now()
 	i := len(list) - 1
 	for i > 0 && list[i].base > l.LogStart {
@@ -29,13 +29,13 @@ func (s *scene) logStart(list []column, at places, rows [2]draw.Box, between dra
 				s.Rect(draw.B(place.x, rows[row].Y, below, rows[row].H), draw.Fill(s.T.Grey().Fill))
 			}
 		}
-		s.Line(draw.Edge(s.T.Wood, 2.5).MayCross(), draw.P(x, rows[0].Y),
+		s.Line(draw.Edge(s.T.State.Edge, 3).MayCross(), draw.P(x, rows[0].Y),
 			draw.P(x, rows[1].Bottom()))
 	})
 	if between.H >= 18 && !slices.ContainsFunc(s.in.Step.Events, func(e event.Event) bool {
 		return e.Kind == event.RemoteRead || e.Kind == event.RemoteUnread
 	}) {
-		view.Badge(s.Kit, between.Pad(0, between.H/2-9), x-1,
-			s.in.Say("tiers.log-start", "n", l.LogStart), s.T.Wood)
+		marker := logview.Marker{ID: "log-start", Label: s.in.Say("tiers.log-start", "n", l.LogStart)}
+		marker.Flag(s.Kit, x, between.Pad(0, (between.H-logview.MarkerHeight)/2))
 	}
 }

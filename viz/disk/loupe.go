@@ -6,6 +6,7 @@ import (
 	"highwater/core/why"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -27,7 +28,7 @@ const lastLeast = 6
 
 // lensOf chooses the stretch: around the selected record, where the learner has gone, or the end of
 // the file that is written. Just after a roll that is the end of the file that was closed.
-func (s *scene) lensOf(w *cluster.World, l *log.Log) (v lens, ok bool) {
+func (s *shot) lensOf(w *cluster.World, l *log.Log) (v lens, ok bool) {
 	v = lens{limit: l.Config.SegmentSize()}
 	q := &s.in.Select
 	if q.Kind != view.SelectRecord && s.in.View.Zoom <= 1 && l.Config.Compact {
@@ -90,7 +91,7 @@ func (v *lens) travel(l *log.Log, to view.View, width float32) bool {
 }
 
 // coming is the size of the batch that travels to this partition, 0 if there is none.
-func (s *scene) coming(w *cluster.World) int64 {
+func (s *shot) coming(w *cluster.World) int64 {
 	for _, m := range cluster.Messages(w) {
 		if m.Answer || m.Lost != why.None {
 			continue
@@ -104,9 +105,28 @@ func (s *scene) coming(w *cluster.World) int64 {
 	return 0
 }
 
+// zoomPart is the zoom box, for batches that are too short to be read in their file.
+func (s *shot) zoomPart() part {
+	const usual, least = 148, 72
+	zoomed := s.in.View.Zoom > 1
+	if s.inBytes || s.form() != asBytes || s.showsRefusal() || s.wide() ||
+		!s.draws("zoom") && !zoomed {
+		return part{}
+	}
+	return part{Name: "zoom", Size: usual, Least: least, Priority: zoomPriority,
+		Named: zoomed || s.in.Select.Kind == view.SelectRecord, Draw: (*shot).zoomBox}
+}
+
+func (s *shot) zoomBox(b draw.Box) {
+	if s.zoomPart().Size > 0 {
+		_, b = b.CutTop(lineGap, 0)
+		logview.Note(s.Kit, "zoom", b, func() { s.loupe(b) })
+	}
+}
+
 // loupe draws the stretch before the step, then the one after it. What happens in between is too
 // fast to be read, unless it is one batch that does not fit: that one is followed to its file.
-func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
+func (s *shot) loupe(b draw.Box) {
 	t := s.in.Theme
 	s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(t.Card).Edged(t.Wait.Edge, 1.5).Round(10)) })
 	s.zooms(b)
@@ -114,18 +134,18 @@ func (s *scene) loupe(b draw.Box, tapes map[int64]draw.Box, scale float32) {
 	if s.before != s.after || s.in.Phase < 1 {
 		v, had := s.lensOf(s.in.Before, s.before)
 		if had && ok && v.coming > 0 && after.next != nil {
-			s.overflow(&v, &after, b, tapes, scale)
+			s.overflow(&v, &after, b)
 			return
 		}
 		if hold := theme.Clamp(7 - 8*s.t); had && hold > 0 {
-			s.Faded(hold, func() { s.glass(&v, b, tapes, scale, theme.Clamp(3*s.t)) })
+			s.Faded(hold, func() { s.glass(&v, b, theme.Clamp(3*s.t)) })
 		}
 		if s.t < 0.875 {
 			return
 		}
 	}
 	if ok {
-		s.Faded(8*s.t-7, func() { s.glass(&after, b, tapes, scale, 0) })
+		s.Faded(8*s.t-7, func() { s.glass(&after, b, 0) })
 	}
 }
 
@@ -135,14 +155,14 @@ const landsAt = 0.5
 
 // overflow draws a batch that comes down on the limit, and then moves on to the new file. It leaves
 // its outline behind, and takes the scale of the file only as it arrives.
-func (s *scene) overflow(before, after *lens, b draw.Box, tapes map[int64]draw.Box, scale float32) {
+func (s *shot) overflow(before, after *lens, b draw.Box) {
 	way := s.fallen(after.next.BaseOffset)
-	tape, rolled := tapes[after.next.BaseOffset]
+	tape, rolled := s.tapes[after.next.BaseOffset]
 	if way == 0 || !rolled {
-		s.glass(before, b, tapes, scale, theme.Phase(s.in.Phase, 0, s.in.Beat.Still()*landsAt))
+		s.glass(before, b, theme.Phase(s.in.Phase, 0, s.in.Beat.Still()*landsAt))
 		return
 	}
-	s.glass(after, b, tapes, scale, 0)
+	s.glass(after, b, 0)
 	if way == 1 {
 		return
 	}
@@ -151,7 +171,7 @@ func (s *scene) overflow(before, after *lens, b draw.Box, tapes map[int64]draw.B
 	arrived := draw.B(tape.X, tape.Y, from.W, tape.H)
 	const travel = 0.75 // of the way; the rest is for the change of scale
 	at := from.Lerp(arrived, theme.InOut(theme.Clamp(way/travel)))
-	at.W = draw.Lerp(from.W, size*scale, theme.Clamp((way-travel)/(1-travel)))
+	at.W = draw.Lerp(from.W, size*s.scale, theme.Clamp((way-travel)/(1-travel)))
 	words := s.T.Words(s.px).Bold().In(s.T.Flight.Edge).At(draw.Middle).MayCross()
 	s.At(draw.Fx, func() {
 		s.Rect(at, s.T.Flight.Style(2, 7).MayCross())
@@ -165,27 +185,22 @@ func (s *scene) overflow(before, after *lens, b draw.Box, tapes map[int64]draw.B
 const lowGlass = 120
 
 // glass draws what is in the loupe. landed is how far a batch that is coming has come down.
-func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, landed float32) {
+func (s *shot) glass(v *lens, b draw.Box, landed float32) {
 	t := s.in.Theme
 	k := (b.W - 28) / float32(v.to-v.from)
 	x := func(at int64) float32 { return b.X + 14 + float32(at-v.from)*k }
-	s.cone(v, b, tapes, scale)
+	s.cone(v, b)
 	head, rest := b.Pad(14, 0).CutTop(s.px+14, 0)
 	if b.H < lowGlass {
 		head, rest = draw.Box{}, b.Pad(14, 5)
 	}
 	foot, lane := rest.CutBottom(s.px+10, 0)
-	s.glassLabels(v, head, foot, x(int64(v.seg.Size)), k/scale)
+	s.glassLabels(v, head, foot, x(int64(v.seg.Size)), k/s.scale)
 	lift := float32(0)
 	if v.coming > 0 {
 		lift = lane.H * 0.3
 	}
 	cells := draw.B(lane.X, lane.Y+lift, lane.W, lane.H-lift)
-	small := s.px
-	if small == theme.Lead && cells.H >= 70 {
-		s.px = theme.Head
-	}
-	defer func() { s.px = small }()
 	s.Clipped(draw.B(b.X+2, b.Y, b.W-4, b.H), func() {
 		for i := view.BatchAt(v.seg, 0); i < len(v.seg.Batches); i++ {
 			from, batch := int64(v.seg.Positions[i]), &v.seg.Batches[i]
@@ -207,9 +222,9 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 		}
 		if over != "" {
 			view.Whole(s.Kit, draw.B(under.X-20, foot.Y+5, b.Right()-under.X+14, foot.H-5),
-				t.Words(small).Bold().In(t.Gone.Edge).At(draw.End), over)
+				t.Words(s.px).Bold().In(t.Gone.Edge).At(draw.End), over)
 		} else if v.limit < v.to && v.limit > size && size >= v.from {
-			view.Whole(s.Kit, under, t.Words(small).At(draw.Middle),
+			view.Whole(s.Kit, under, t.Words(s.px).At(draw.Middle),
 				s.in.Say("disk.free", "n", v.limit-size))
 		}
 		if v.coming > 0 {
@@ -229,7 +244,7 @@ func (s *scene) glass(v *lens, b draw.Box, tapes map[int64]draw.Box, scale, land
 }
 
 // glassLabels writes the zoom factor and the codec of the last batch, which ends at x.
-func (s *scene) glassLabels(v *lens, head, foot draw.Box, x, zoom float32) {
+func (s *shot) glassLabels(v *lens, head, foot draw.Box, x, zoom float32) {
 	codec := word{w: s.T.Words(s.px).In(s.T.Flight.Edge)}
 	if v.limit >= v.to && v.to > int64(v.seg.Size) {
 		codec.text = s.lastCompressed(v.seg)
@@ -249,7 +264,7 @@ func (s *scene) glassLabels(v *lens, head, foot draw.Box, x, zoom float32) {
 
 // magnified is a batch in the loupe, record by record where they are wide enough. What reaches out
 // of the loupe has no words.
-func (s *scene) magnified(b *record.Batch, at, glass draw.Box) {
+func (s *shot) magnified(b *record.Batch, at, glass draw.Box) {
 	list := s.in.Cache.Batch(b).Records
 	w, plain := at.W/float32(max(len(list), 1)), s.tintAt(b.BaseOffset)
 	if len(list) == 0 || w < least {
@@ -274,7 +289,7 @@ func (s *scene) magnified(b *record.Batch, at, glass draw.Box) {
 }
 
 // summary says what is in a batch whose records are too many to be told apart.
-func (s *scene) summary(b *record.Batch, at draw.Box) {
+func (s *shot) summary(b *record.Batch, at draw.Box) {
 	if b.Count == 0 || !s.draws("batches") {
 		return
 	}
@@ -285,7 +300,7 @@ func (s *scene) summary(b *record.Batch, at draw.Box) {
 }
 
 // tooLong shows the outline of the batch that did not fit, and returns what overhang does.
-func (s *scene) tooLong(v *lens, at draw.Box, wall float32, glass draw.Box) string {
+func (s *shot) tooLong(v *lens, at draw.Box, wall float32, glass draw.Box) string {
 	t := s.in.Theme
 	s.At(draw.Boxes, func() {
 		s.Rect(at.Pad(2, 3), draw.Fill(t.Card).Edged(t.Flight.Edge, 1.8).Round(7).Dashed(6, 5))
@@ -297,7 +312,7 @@ func (s *scene) tooLong(v *lens, at draw.Box, wall float32, glass draw.Box) stri
 
 // overhang marks the bytes of a batch that are over the wall. It returns the text for that if there
 // is no room for it beside the batch.
-func (s *scene) overhang(at draw.Box, wall float32, over int64, glass draw.Box) string {
+func (s *shot) overhang(at draw.Box, wall float32, over int64, glass draw.Box) string {
 	t := s.in.Theme
 	s.At(draw.Boxes, func() {
 		s.Rect(draw.B(wall+4, at.Y+3, at.Right()-wall-6, at.H-6), t.Gone.Style(1.8, 4))
@@ -312,22 +327,24 @@ func (s *scene) overhang(at draw.Box, wall float32, over int64, glass draw.Box) 
 }
 
 // cone leads from the place in the file to the loupe.
-func (s *scene) cone(v *lens, b draw.Box, tapes map[int64]draw.Box, scale float32) {
-	tape, ok := tapes[v.seg.BaseOffset]
+func (s *shot) cone(v *lens, b draw.Box) {
+	tape, ok := s.tapes[v.seg.BaseOffset]
 	if !ok {
 		return
 	}
 	t := s.in.Theme
-	x0 := tape.X + float32(v.from)*scale
-	x1 := min(tape.X+float32(v.to)*scale, tape.Right())
+	x0 := tape.X + float32(v.from)*s.scale
+	x1 := min(tape.X+float32(v.to)*s.scale, tape.Right())
+	beam := t.Wait.Edge
+	beam.A = 22 // the files between show through
 	s.At(draw.Back, func() {
-		s.Poly(draw.Fill(t.Paper.Mix(t.Wait.Fill, 0.6)), draw.P(x0, tape.Bottom()),
+		s.Poly(draw.Fill(beam), draw.P(x0, tape.Bottom()),
 			draw.P(max(x1, x0+4), tape.Bottom()), draw.P(b.Right()-8, b.Y), draw.P(b.X+8, b.Y))
 	})
 }
 
 // zooms are the buttons of the loupe.
-func (s *scene) zooms(b draw.Box) {
+func (s *shot) zooms(b draw.Box) {
 	zoom := s.in.View.Zoom
 	if b.W < 330 || b.H < lowGlass || s.in.Chrome == view.Plate || !s.subject.All && zoom <= 1 {
 		return

@@ -10,31 +10,31 @@ import (
 	"highwater/viz/view"
 )
 
-// pointers are those of the partition, in the step that an input plays.
-func (s *scene) pointers(in *view.Input) []logrow.Reader {
-	if !s.draws("pointers") || s.pointersDropped {
+// pointers are those of the partition, in the step that plays.
+func (s *shot) pointers() []logrow.Reader {
+	if !s.draws("pointers") {
 		return nil
 	}
-	return slices.DeleteFunc(s.allPointers(in), func(p logrow.Reader) bool {
+	return slices.DeleteFunc(s.allPointers(), func(p logrow.Reader) bool {
 		if !p.Committed() {
-			return !s.followsClient(in.After.Name(p.Client))
+			return !s.followsClient(s.in.After.Name(p.Client))
 		}
 		return !s.followsClient(p.Group)
 	})
 }
 
-func (s *scene) allPointers(in *view.Input) []logrow.Reader {
-	return logrow.Readers(in, s.node.Cluster(), s.topic, s.part)
+func (s *shot) allPointers() []logrow.Reader {
+	return logrow.Readers(s.in, s.node.Cluster(), s.topic, s.part)
 }
 
 // unread returns the offsets that were deleted before a group read them.
-func (s *scene) unread(in *view.Input) (list []view.Offsets) {
-	for _, p := range s.allPointers(in) {
+func (s *shot) unread() (list []view.Offsets) {
+	for _, p := range s.allPointers() {
 		if p.Deleted.From < p.Deleted.To {
 			list = append(list, view.Offsets(p.Deleted))
 		}
 	}
-	for _, run := range logrow.Damage(in, s.topic, s.part) {
+	for _, run := range logrow.Damage(s.in, s.topic, s.part) {
 		if run.Kind == "skipped" && run.Cluster == s.node.Cluster() {
 			list = append(list, view.Offsets{From: run.From, To: run.To})
 		}
@@ -49,7 +49,7 @@ func readUpTo(from, to int64, t float32) (offset int64, partial float32) {
 }
 
 // pointerAt is readUpTo for a pointer now. One that is reset first passes what it will never read.
-func (s *scene) pointerAt(from, to int64) (offset int64, partial float32) {
+func (s *shot) pointerAt(from, to int64) (offset int64, partial float32) {
 	for i, win := range s.wins {
 		if e := &s.in.Step.Events[i]; e.Kind == event.PositionReset && e.From >= 0 && e.To == from {
 			if way := win.Ease(s.in.Phase); way < 1 {
@@ -62,9 +62,9 @@ func (s *scene) pointerAt(from, to int64) (offset int64, partial float32) {
 }
 
 // drawPointers draws the pointers under their lines, and a cursor where a consumer reads.
-func (s *scene) drawPointers(g *grid) {
+func (s *shot) drawPointers(g *grid) {
 	lines := make([][]logrow.Reader, len(g.lines))
-	for _, p := range s.pointers(s.in) {
+	for _, p := range s.pointers() {
 		offset, partial := s.pointerAt(p.From, p.Offset)
 		line, x := g.boundary(offset)
 		if !p.Committed() && !s.hasCard(p.Client) {
@@ -91,7 +91,7 @@ func (s *scene) drawPointers(g *grid) {
 }
 
 // cursor is a line that moves along a track.
-func (s *scene) cursor(track draw.Box, x float32, ink draw.RGBA) {
+func (s *shot) cursor(track draw.Box, x float32, ink draw.RGBA) {
 	view.InFlight(s.Kit, func() {
 		s.Rect(draw.B(x-1.5, track.Y-4, 3, track.H+8), draw.Fill(ink).MayCross())
 	})

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"highwater/core/log"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
@@ -18,50 +17,36 @@ import (
 	"highwater/viz/view"
 )
 
-// log draws the partition as equal cells, or in bytes if that is asked for or the cells do not fit.
-func (s *scene) log(b draw.Box) {
-	if !s.byOffset() || !s.records(b) {
-		s.tape(b, draw.Box{})
-	}
-}
-
-// records draws the log as equal cells in their segments, and reports whether they fit.
-func (s *scene) records(b draw.Box) bool {
-	var strip draw.Box
-	if start, end := s.ends(); s.in.Cue.End != nil && (s.leftOver(s.in.Cue.Start, start) ||
-		s.leftOver(s.in.Cue.End, end)) {
-		strip, b = b.CutBottom(s.px+10, 4)
-	}
-	g := s.arrange(b)
-	if g == nil {
-		return false
-	}
-	files := s.list()
-	for i := range files {
-		switch f := &files[i]; {
-		case f.state == deleted && f.base >= s.now().LogStart && !strip.Empty() && !f.old:
-			s.Faded(f.here, func() { s.bin(f, strip, strip.W/float32(max(f.size, 1))) })
-			strip = draw.Box{}
-		case f.seg != nil && f.state != deleted && f.here > 0 && s.stands(f):
-			s.Faded(f.here, func() { s.track(g, f) })
+// records draws the log as equal cells in their segments.
+func (s *shot) records(g *grid) {
+	drawn := make([]bool, len(g.slots))
+	cells := func(slots []slot) {
+		for i := range g.slots {
+			if !drawn[i] && slices.Contains(slots, g.slots[i]) {
+				drawn[i] = true
+				s.slot(g, i)
+			}
 		}
 	}
-	s.expired(g, files)
-	for i := range g.slots {
-		s.slot(g, i)
+	files, bin := s.list(), g.bin
+	s.expired(g, files, cells)
+	for i := range files {
+		switch f := &files[i]; {
+		case f.state == deleted && f.base >= s.now().LogStart && !bin.Empty() && !f.old:
+			s.Faded(f.here, func() { s.bin(f, bin, bin.W/float32(max(f.size, 1))) })
+			bin = draw.Box{}
+		case f.seg != nil && f.state != deleted && f.here > 0 && s.stands(f):
+			s.track(g, f, cells)
+		}
 	}
+	cells(g.slots) // those that wait for their segment, or whose segment is fading
+	s.drawArrows(g)
 	s.drawPointers(g)
 	s.sweepCells(g)
-	return true
-}
-
-// leftOver reports whether a broker that is down has a file that waits for deletion.
-func (s *scene) leftOver(w *cluster.World, l *log.Log) bool {
-	return w != nil && len(l.Doomed) > 0 && !cluster.Up(w, s.node)
 }
 
 // stands picks one of two files with the same offsets: the old one until it is swapped out.
-func (s *scene) stands(f *file) bool {
+func (s *shot) stands(f *file) bool {
 	if f.fresh {
 		return s.sweep.swap >= 0.5
 	}
@@ -79,8 +64,9 @@ func (g *grid) span(from, to int64, staged bool) (slots []slot) {
 }
 
 // tracks joins the slots of each line.
-func tracks(slots []slot) (boxes []draw.Box) {
+func (g *grid) tracks(slots []slot) (boxes []draw.Box) {
 	for i, x := range slots {
+		x.box = x.box.Pad(-g.padding/2, 0)
 		if i > 0 && slots[i-1].line == x.line {
 			boxes[len(boxes)-1] = boxes[len(boxes)-1].Join(x.box)
 		} else {
@@ -96,8 +82,8 @@ func (g *grid) labelOf(x slot) draw.Box {
 	return draw.B(x.box.X, row.Y, x.reach-x.box.X, row.H)
 }
 
-// track draws the ground and the name of a file.
-func (s *scene) track(g *grid, f *file) {
+// track draws a file with its name and its cells.
+func (s *shot) track(g *grid, f *file, cells func([]slot)) {
 	l := s.after
 	if f.is.is == deleted {
 		l = s.before
@@ -111,84 +97,112 @@ func (s *scene) track(g *grid, f *file) {
 	if len(slots) == 0 {
 		return
 	}
-	role := logview.Follower
-	if f.state == active {
-		role = logview.Leader
-	} else if f.state == staged {
-		role = logview.Mirrored
+	if f.here < 1 {
+		cells = func([]slot) {}
 	}
-	lines := tracks(slots)
-	for i, b := range lines {
-		s.wrappedTrack(b, role, i > 0, i < len(lines)-1)
-		s.mark(view.SelectSegment, f.base, b)
-	}
-	row := g.labelOf(slots[0])
-	s.fileTarget(f, row.Meet(tracks(slots)[0].Pad(0, -row.H*3)))
-	s.fileLabel(f, row, 8, s.subject.HasSegment(f.base))
+	s.shown(f.here, func() {
+		s.segmentLines(g, s.ground(f), slots, cells)
+		for _, b := range g.tracks(slots) {
+			s.mark(view.SelectSegment, f.base, b)
+		}
+		if row := g.labelOf(slots[0]); !row.Empty() {
+			s.fileTarget(f, row.Meet(g.tracks(slots)[0].Pad(0, -row.H*3)))
+			row.W = labelReach(slots) - row.X
+			s.fileLabel(f, row, 8, s.named.HasSegment(f.base))
+		}
+	})
 }
 
-// wrappedTrack draws one line of a file's ground. It is open where the file goes on in another.
-func (s *scene) wrappedTrack(b draw.Box, role logview.Role, continued, continues bool) {
-	const beyond, overhang = 24, 8
-	if !continued && !continues {
-		logview.Track(s.Kit, b, role)
-		return
+// labelReach is where the label of a segment ends. It may pass the places of segments that the
+// cleaner has merged into it.
+func labelReach(slots []slot) (reach float32) {
+	for _, x := range slots {
+		if x.line == slots[0].line {
+			reach = x.reach
+		}
 	}
-	whole, seen := b, b.Inset(-2)
-	if continued {
-		whole = whole.Join(b.Shift(-beyond, 0))
-		seen = seen.Join(seen.Shift(-overhang, 0))
-	}
-	if continues {
-		whole = whole.Join(b.Shift(beyond, 0))
-		seen = seen.Join(seen.Shift(overhang, 0))
-	}
-	s.Clipped(seen, func() { logview.Track(s.Kit, whole, role) })
+	return reach
 }
 
-func (s *scene) fileTarget(f *file, b draw.Box) {
+// ground is the shared part that draws a file.
+func (s *shot) ground(f *file) logview.Log {
+	const anyWidth = 10_000
+	ground := logview.Log{ID: name(f), Say: sentence(s.label(f, anyWidth, true)),
+		Closed: f.state != active}
+	if f.state == staged {
+		ground.Role = logview.Mirrored
+	}
+	return ground
+}
+
+// segmentLines draws a segment's ground around its cells. It is open where it goes on in another
+// line.
+func (s *shot) segmentLines(g *grid, ground logview.Log, slots []slot, cells func([]slot)) {
+	tracks := g.tracks(slots)
+	for i, b := range tracks {
+		line := ground
+		line.Closed = ground.Closed && i == len(tracks)-1
+		if i > 0 {
+			line.ID, line.Say = fmt.Sprint(ground.ID, "+", i), ""
+		}
+		line.Draw(s.Kit, b, func() {
+			cells(slices.DeleteFunc(slices.Clone(slots),
+				func(x slot) bool { return x.line != slots[0].line+i }))
+		})
+	}
+}
+
+func (s *shot) fileTarget(f *file, b draw.Box) {
 	tip := name(f) + " · " + i18n.Bytes(s.in.Lang, f.size)
 	s.Hit(draw.Hit{Box: ui.Target(b), Line: s.fileLine(f.base), Tip: tip, Say: tip})
 }
 
-// expired names the offsets below the log start, and those of them that a group has not read.
-func (s *scene) expired(g *grid, files []file) {
+// expired draws the outlines of the segments that retention has deleted, under one label.
+func (s *shot) expired(g *grid, files []file, cells func([]slot)) {
+	end := s.now().LogStart
+	for i := range files {
+		if f := &files[i]; f.seg != nil && f.state != deleted {
+			end = min(end, f.base)
+		}
+	}
+	gone := g.span(0, end, false)
+	if len(gone) == 0 {
+		return
+	}
+	texts := s.expiredLabels()
+	for _, slots := range segmentsOf(gone) {
+		ground := logview.Log{ID: name(&file{base: slots[0].From}), Say: texts[0], Expired: true}
+		s.segmentLines(g, ground, slots, cells)
+		for i := range files {
+			if files[i].base == slots[0].From && !g.sharedLabels {
+				s.fileTarget(&files[i], g.labelOf(slots[0]))
+			}
+		}
+	}
+	if g.sharedLabels {
+		s.expiredBadge(g.tracks(gone)[0], g.lines[0].under)
+		return
+	}
+	label := g.labelOf(gone[0])
+	label.W = labelReach(gone) - label.X
+	view.Whole(s.Kit, label, s.T.Words(s.px).Bold().In(s.T.Wait.Edge), texts...)
+}
+
+// expiredLabels also count the deleted records that a group has not read. The fullest is first.
+func (s *shot) expiredLabels() []string {
 	var unread int64
-	for _, o := range s.unread(s.in) {
+	for _, o := range s.unread() {
 		unread = max(unread, min(o.To, s.now().LogStart)-o.From)
 	}
-	slots := g.span(0, s.now().LogStart, false)
-	for i, x := range slots {
-		if !x.first || slices.ContainsFunc(files, func(f file) bool {
-			return f.base == x.From && f.seg != nil && f.state != deleted
-		}) {
-			continue
-		}
-		texts := []string{s.in.Say("disk.expired"), s.in.Say("disk.deleted")}
-		if unread > 0 {
-			texts = []string{s.in.Say("disk.expired-unread", "n", unread),
-				s.in.Say("disk.unread-count", "n", unread), texts[1]}
-		}
-		label := g.labelOf(x)
-		if i == 0 { // one label for all of them
-			for _, next := range slots {
-				if next.line == x.line {
-					label.W = next.reach - label.X
-				}
-			}
-			view.Whole(s.Kit, label, s.T.Words(min(s.px, label.H-4)).Bold().In(s.T.Gone.Edge),
-				texts...)
-		}
-		for i := range files {
-			if files[i].base == x.From {
-				s.fileTarget(&files[i], g.labelOf(x))
-			}
-		}
+	if unread == 0 {
+		return []string{s.in.Say("disk.expired"), s.in.Say("disk.deleted")}
 	}
+	return []string{s.in.Say("disk.expired-unread", "n", unread),
+		s.in.Say("disk.unread-count", "n", unread), s.in.Say("disk.deleted")}
 }
 
 // held returns how many records the slot has at this moment, and the first of them.
-func (s *scene) held(g *grid, i int) (count int, first *view.Record) {
+func (s *shot) held(g *grid, i int) (count int, first *view.Record) {
 	x, l := &g.slots[i], s.now()
 	if x.From >= s.before.EndOffset || s.sweep == nil && s.before.LogStart == s.after.LogStart &&
 		x.To > s.before.EndOffset {
@@ -228,21 +242,16 @@ func (s *scene) held(g *grid, i int) (count int, first *view.Record) {
 }
 
 // slot draws a record, a pile or a gap, with its offsets.
-func (s *scene) slot(g *grid, i int) {
+func (s *shot) slot(g *grid, i int) {
 	x := &g.slots[i]
 	count, r := s.held(g, i)
 	arrived := s.offered(x.From)
 	if x.From >= s.after.EndOffset || arrived <= 0 || x.staged && count == 0 {
 		return
 	}
-	b := logview.InColumn(x.box)
-	if x.box.W < 64 { // a narrow column gives its margins to the key
-		b = draw.B(x.box.X+2, b.Y, x.box.W-4, b.H)
-	}
-	b = b.Pad(0, min(b.H-26, 0)/2) // and a low one to the value's line
-	b = b.Shift(0, (theme.Out(arrived)-1)*24)
-	if row := g.lines[x.line].offsets; x.followed && !g.noOffsets {
-		logview.Offset(s.Kit, draw.B(x.box.X, row.Y, x.box.W, row.H), x.From, x.To, s.px-1)
+	b := g.cellBox(x).Shift(0, (theme.Out(arrived)-1)*fallHeight)
+	if row := g.lines[x.line].offsets; x.followed && !row.Empty() && s.fallen(x.From) >= 1 {
+		logview.Offset(s.Kit, draw.B(x.box.X, row.Y, x.box.W, row.H), x.From, x.To, theme.Body)
 	}
 	if x.followed && !x.staged {
 		s.spots[x.From] = b
@@ -260,7 +269,7 @@ func (s *scene) slot(g *grid, i int) {
 }
 
 // quietSlot draws a slot without a cell that holds some records, the first of which is r.
-func (s *scene) quietSlot(x *slot, count int, r *view.Record, b draw.Box) {
+func (s *shot) quietSlot(x *slot, count int, r *view.Record, b draw.Box) {
 	tile, c := logview.TileBox(b), s.cellOf(r, b.W)
 	tint := s.tintAt(x.From)
 	if s.subject.All { // blue would pass for the colour of a key
@@ -269,15 +278,13 @@ func (s *scene) quietSlot(x *slot, count int, r *view.Record, b draw.Box) {
 	switch {
 	case x.To > x.From+1:
 		tile.X, tile.W = b.X, b.W
-		s.At(draw.Boxes, func() { s.Rect(tile, draw.Fill(tint.Fill).Round(5)) })
-		if tile.H >= theme.Body+3 {
-			view.Whole(s.Kit, tile.Pad(2, 0), s.T.Words(theme.Body).At(draw.Middle),
-				view.Times(count))
-		}
-		s.logRow().Target(r, b, s.in.Say("replicas.folded", "n", count, "from", x.From,
-			"to", x.To-1))
-	case tint == s.T.Flight && c.Marks&^logview.Selected == 0:
-		s.At(draw.Boxes, func() { s.Rect(tile, s.T.Flight.Style(1.2, min(5, tile.W/4))) })
+		say := s.in.Say("replicas.folded", "n", count, "from", x.From, "to", x.To-1)
+		s.Group(draw.Group{ID: c.ID, Role: draw.RoleRecord, Say: say, Box: tile}, func() {
+			logview.Pile(s.Kit, tile, count, tint.Style(1, 5), theme.Body)
+		})
+		s.logRow().Target(r, b, say)
+	case tint != s.quietTint() && c.Marks&^logview.Selected == 0:
+		logview.Cell{ID: c.ID, Tint: tint}.Draw(s.Kit, tile)
 		s.mark(view.SelectRecord, r.Offset, tile)
 		s.logRow().Target(r, b, "")
 	default:
@@ -288,9 +295,9 @@ func (s *scene) quietSlot(x *slot, count int, r *view.Record, b draw.Box) {
 
 // gap draws the place of records that compaction or retention has removed. A record of the subject
 // stays readable there.
-func (s *scene) gap(x *slot, b draw.Box) {
+func (s *shot) gap(x *slot, b draw.Box) {
 	unread := x.From < s.now().LogStart &&
-		slices.ContainsFunc(s.unread(s.in), func(o view.Offsets) bool { return o.Has(x.From) })
+		slices.ContainsFunc(s.unread(), func(o view.Offsets) bool { return o.Has(x.From) })
 	if x.From >= s.now().LogStart {
 		s.in.Explain(view.SymbolRemoved)
 	}
@@ -309,6 +316,7 @@ func (s *scene) gap(x *slot, b draw.Box) {
 	}
 	c := s.cellOf(r, b.W)
 	c.Marks = logview.Removed
+	c.Say = c.Words() + " (" + s.in.Say("describe.removed") + ")"
 	if unread {
 		c.Marks = logview.Lost
 	}
@@ -318,13 +326,13 @@ func (s *scene) gap(x *slot, b draw.Box) {
 }
 
 // logRow is the log that the cells and their marks come from.
-func (s *scene) logRow() *logrow.Row {
+func (s *shot) logRow() *logrow.Row {
 	return &logrow.Row{Kit: s.Kit, In: s.in, Log: &strip.Log{Node: s.node, Topic: s.topic,
 		Part: s.part, Before: s.before, After: s.after, Now: s.now()}}
 }
 
 // record draws the cell of a record that is in the log.
-func (s *scene) record(c logview.Cell, r *view.Record, b draw.Box) {
+func (s *shot) record(c logview.Cell, r *view.Record, b draw.Box) {
 	s.in.DrawCell(s.Kit, c, b)
 	if !c.Quiet { // tiles stand too close for that
 		b = b.Pad(0, min(b.H-draw.TargetMin, 0)/2)
@@ -336,11 +344,14 @@ func (s *scene) record(c logview.Cell, r *view.Record, b draw.Box) {
 const valueMax = 40
 
 // cellOf describes a record for a cell of a width. A size is written whole or not at all.
-func (s *scene) cellOf(r *view.Record, width float32) logview.Cell {
+func (s *shot) cellOf(r *view.Record, width float32) logview.Cell {
 	c := s.logRow().Cell(r)
 	c.Value = s.valueOf(r)
 	if r.Size > valueMax && s.T.Words(theme.Tiny).Width(c.Value) > width-5 {
 		c.Value = ""
+	}
+	if !s.draws("pointers") && s.in.Cue.Scene.Name != "" { // nothing says who has read it
+		c.Marks &^= logview.Skipped | logview.ReadTwice
 	}
 	if r.NoKey {
 		c.Tint = s.T.Flight
@@ -353,7 +364,7 @@ func (s *scene) cellOf(r *view.Record, width float32) logview.Cell {
 
 // valueOf is a record's value. A long one is called by its version, "v2" for the second value of
 // its key, or by its size in a log where no key is ever updated.
-func (s *scene) valueOf(r *view.Record) string {
+func (s *shot) valueOf(r *view.Record) string {
 	if r.Size <= valueMax {
 		return r.Value
 	}
@@ -376,6 +387,6 @@ func segmentEnd(l *log.Log, base int64) int64 {
 	return math.MaxInt64
 }
 
-func (s *scene) recordLine(offset int64) string {
+func (s *shot) recordLine(offset int64) string {
 	return "select " + s.dir() + "/" + s.node.String() + "/" + strconv.FormatInt(offset, 10)
 }

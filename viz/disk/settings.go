@@ -7,6 +7,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -17,20 +18,30 @@ type Settings struct{}
 
 // Draw implements view.Screen.
 func (Settings) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
-		places := s.places()
-		if s.draws("sources") {
-			var side draw.Box
-			height := float32(len(places)+1) * (s.px + 12)
-			if keepers := s.keepers(); b.H > height+2*logLeast {
-				height += float32(len(keepers))*(s.px+14) + 12
+	screen{panel: (*shot).sourcesPart, panelWidth: (*shot).ladderWidth}.draw(k, in, area)
+}
+
+func (s *shot) ladderWidth() float32 { return 380 }
+
+// ladderPart is the panel of a title, some places, and notes that may be left out.
+func ladderPart(name string, places, notes int, paint func(*shot, draw.Box)) part {
+	const air = 4
+	return part{Name: name, Priority: panelPriority, Named: true,
+		Size:  float32(places+1)*(panelRow+air) + float32(notes)*panelRow,
+		Least: float32(places) * panelRowLeast,
+		Draw: func(s *shot, b draw.Box) {
+			if s.draws(name) {
+				logview.Note(s.Kit, name, b, func() { paint(s, b) })
 			}
-			side, b = aside(b, 0.48, 350, 520, min(height, b.H))
-			s.ladder(side, in.Setting, places, s.keepers())
-		}
-		if in.Need(b.H, 40); b.H >= 40 {
-			s.directory(b)
-		}
+		}}
+}
+
+func (s *shot) sourcesPart() part {
+	if !s.draws("sources") {
+		return part{}
+	}
+	return ladderPart("sources", len(s.places()), len(s.keepers()), func(s *shot, b draw.Box) {
+		s.ladder(b, s.in.Setting, s.places(), s.keepers())
 	})
 }
 
@@ -46,7 +57,7 @@ type place struct {
 }
 
 // places are all of them, those first that count before others.
-func (s *scene) places() []place {
+func (s *shot) places() []place {
 	list := s.placesIn(s.in.After)
 	if s.t >= 1 || !cluster.Made(s.in.Before) {
 		return list
@@ -62,7 +73,7 @@ func (s *scene) places() []place {
 	return list
 }
 
-func (s *scene) placesIn(w *cluster.World) []place {
+func (s *shot) placesIn(w *cluster.World) []place {
 	key, fixed := s.in.Setting, ""
 	topic := cluster.Topic(w, s.topic)
 	if !cluster.OfTopics(key) {
@@ -95,7 +106,7 @@ func (s *scene) placesIn(w *cluster.World) []place {
 }
 
 // keepers say what keeps the values of the places that begin with one.
-func (s *scene) keepers() map[int]string {
+func (s *shot) keepers() map[int]string {
 	if !s.draws("source-notes") {
 		return nil
 	}
@@ -108,9 +119,12 @@ func (s *scene) keepers() map[int]string {
 
 // ladder writes places under each other, with a title above them and, where there is room, what is
 // said over some of them.
-func (s *scene) ladder(b draw.Box, title string, list []place, over map[int]string) {
+func (s *shot) ladder(b draw.Box, title string, list []place, over map[int]string) {
 	t := s.in.Theme
 	leastRung, line := max(16, s.T.Least+6), s.px+12
+	if b.H < float32(len(list))*leastRung {
+		return
+	}
 	lines := float32(len(over) + 1)
 	if b.H < (float32(len(list))+lines)*(line-4) {
 		lines, over = 1, nil
@@ -124,15 +138,15 @@ func (s *scene) ladder(b draw.Box, title string, list []place, over map[int]stri
 	} else {
 		var head draw.Box
 		head, rest = b.CutTop(line, 0)
-		s.write(head, title, fitting(title, b.W, t.Data(s.px+2).Bold()))
+		s.write(head, title, fitting(title, b.W, t.Data(theme.Lead).Bold()))
 	}
-	pitch := min((b.H-lines*line)/float32(len(list)), 2*s.px+14)
+	pitch := min((b.H-lines*line)/float32(len(list)), panelRow+8)
 	for i := range list {
 		var row draw.Box
 		if text := over[i]; text != "" {
 			row, rest = rest.CutTop(line, 0)
 			_, short, _ := strings.Cut(text, " · ")
-			view.Whole(s.Kit, row, t.Words(s.px-1).In(t.Mute), text, short)
+			view.Whole(s.Kit, row, t.Words(theme.Body).In(t.Mute), text, short)
 		}
 		row, rest = rest.CutTop(pitch, 0)
 		row.H -= min(5, pitch/6)
@@ -142,15 +156,15 @@ func (s *scene) ladder(b draw.Box, title string, list []place, over map[int]stri
 
 // place is one rung: where a value stands, and the value. That which counts is lit, those below it
 // are struck out; while a question waits, the picture does not say.
-func (s *scene) place(row draw.Box, p *place) {
+func (s *shot) place(row draw.Box, p *place) {
 	t := s.in.Theme
 	words, data := t.Words(s.px).In(t.Mute), t.Data(s.px).In(t.Mute)
-	style := draw.Edge(t.Line, 1).Round(6)
+	style := draw.Fill(t.Card).Edged(t.Line, 1).Round(6)
 	text := p.given
 	switch {
 	case p.counts:
 		words, data = t.Words(s.px).Bold(), t.Data(s.px).Bold()
-		style = t.Active().Style(1.6, 6)
+		style = t.Flight.Style(1.6, 6)
 	case p.never != "":
 		text, data, style = p.never, words, style.Dashed(4, 5)
 	case text == "":

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"highwater/core/log"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 )
 
@@ -28,10 +27,11 @@ type shelf struct {
 
 // Sizes of rows, in points.
 const (
-	rowMost  = 140
-	rowGap   = 12
-	colLeast = 64
-	colGap   = 14
+	rowMost   = 110
+	rowGrowth = 44 // from the least height of a row to the usual one
+	rowGap    = 8
+	colLeast  = 64
+	colGap    = 14
 )
 
 // way is how files are laid out.
@@ -43,7 +43,7 @@ const (
 )
 
 // shelve lays the files of a log out.
-func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
+func (s *shot) shelve(l *log.Log, area draw.Box, how way) shelf {
 	h := shelf{limit: l.Config.SegmentSize()}
 	most, doomed := h.limit, 0
 	if s.showsCodecs() && !s.draws("size-limit") {
@@ -83,7 +83,9 @@ func (s *scene) shelve(l *log.Log, area draw.Box, how way) shelf {
 	}
 	spare := area.H - float32(doomed)*low
 	pitch := min(spare/float32(max(rows-doomed, 1)), rowMost)
-	area.Y += (spare - pitch*float32(rows-doomed)) / 2 // the rows stand in the middle
+	if s.layout != nil && !h.many { // the files that are still to come keep their rows
+		pitch = min(pitch, max(area.H/s.layout.most((*shot).fileCount), s.namedPitch()))
+	}
 	y := area.Y
 	for i, k := range h.keys {
 		if i%rows == 0 {
@@ -111,7 +113,7 @@ func (h *shelf) of(k key) (draw.Box, bool) {
 func isLog(d *log.DoomedFile) bool { return strings.HasSuffix(d.Name, ".log"+log.SuffixDeleted) }
 
 // namedRow is the lowest row that holds a file's name above its batches.
-func (s *scene) namedRow() float32 {
+func (s *shot) namedRow() float32 {
 	if s.indexed {
 		return s.px + 20 + indexMarks
 	}
@@ -122,8 +124,8 @@ func (s *scene) namedRow() float32 {
 }
 
 // heightOf is the height in which all files of a log stand in one column with their names.
-func (s *scene) heightOf(l *log.Log) float32 {
-	h := float32(len(l.Segments)+len(l.Staged)) * (s.namedRow() + 0.1) * 8 / 7
+func (s *shot) heightOf(l *log.Log) float32 {
+	h := float32(len(l.Segments)+len(l.Staged)) * s.namedPitch()
 	for i := range l.Doomed {
 		if isLog(&l.Doomed[i]) {
 			h += s.px + 7
@@ -132,18 +134,7 @@ func (s *scene) heightOf(l *log.Log) float32 {
 	return h
 }
 
-// needed is the height that the files need at the next stop. Instruments share the rest.
-func (s *scene) needed() float32 {
-	if s.tiered() {
-		return 130
-	}
-	l := cmp.Or(cluster.Log(s.in.AtStop().After, s.node, s.topic, s.part), s.after)
-	if s.byOffset() {
-		const usualCell = 76
-		keep, labels := s.kept(), min(len(l.Segments)+len(l.Staged), 2) // short ones share a line
-		kept := float32(min(keep.To, l.EndOffset) - keep.From)
-		lines := max(float32(labels), float32(int(kept*usualCell/s.width)+1))
-		return lines*(twoLineTrack+s.px+4) + float32(labels)*(2*s.px+10)
-	}
-	return s.heightOf(l)
-}
+// namedPitch is namedRow with the gap under it.
+func (s *shot) namedPitch() float32 { return (s.namedRow() + 0.1) * 8 / 7 }
+
+func (s *shot) fileCount() float32 { return float32(len(s.after.Segments) + len(s.after.Staged)) }

@@ -13,51 +13,60 @@ const (
 	cellsLeast, cellsMax = 3, 24 // the records that get a cell, unless the stop keeps more
 	keptMax              = 64    // of the records that a stop keeps in view
 	segmentsMax          = 12    // more are drawn as bars
-	// wholeLogMax is the length up to which the places of deleted records stay in the picture.
-	wholeLogMax = 40
 )
 
-// cellOffsets lists the offsets of the subject that may get a cell, also those of removed records.
-// The first ones are dropped last: those that are pointed at, those that the stop names, those that
-// it keeps, and then the newest. stressed counts the first two kinds.
-func (s *scene) cellOffsets() (offsets []int64, stressed int) {
-	_, end := s.ends()
+// cellOffsets lists the offsets of a scene's subject that may get a cell, also those of removed
+// records. The first ones are dropped last: those that are pointed at, those that a stop names,
+// those that it keeps, and then the newest. stressed counts the first two kinds.
+func cellOffsets(stops []*shot) (offsets []int64, stressed int) {
 	var pointed, named, kept, others []int64
-	keep, pointedAt := s.kept(), s.pointedAt()
-	for offset, r := range s.history().records {
-		switch {
-		case offset >= max(end.EndOffset, s.after.EndOffset) || !s.follows(r):
-		case slices.Contains(pointedAt, offset):
-			pointed = append(pointed, offset)
-		case s.stressed(r):
-			named = append(named, offset)
-		case keep.Has(offset):
-			kept = append(kept, offset)
-		default:
-			others = append(others, offset)
+	for _, s := range stops {
+		keep, pointedAt := s.kept(), s.pointedAt()
+		earlier := map[int64]bool{} // removed before the scene
+		for _, r := range s.replacedIn(0, s.in.Cue.Scene.From) {
+			earlier[r.Offset] = !keep.Has(r.Offset)
+		}
+		for offset, r := range s.history().records {
+			switch {
+			case offset >= s.after.EndOffset || !s.follows(r) || earlier[offset]:
+			case slices.Contains(pointedAt, offset):
+				pointed = append(pointed, offset)
+			case s.stressed(r):
+				named = append(named, offset)
+			case keep.Has(offset):
+				kept = append(kept, offset)
+			default:
+				others = append(others, offset)
+			}
 		}
 	}
-	stressing := newest(named, cellsMax)
-	offsets = slices.Concat(newest(pointed, cellsMax), stressing, newest(kept, keptMax))
-	return append(offsets, newest(others, cellsMax-len(offsets))...), len(pointed) + len(stressing)
+	offsets = withNewest(withNewest(nil, pointed, cellsMax), named, cellsMax)
+	stressed = len(offsets)
+	offsets = withNewest(offsets, kept, keptMax)
+	return withNewest(offsets, others, cellsMax-len(offsets)), stressed
 }
 
-// newest returns at most some of the highest offsets, in descending order.
-func newest(offsets []int64, most int) []int64 {
+// withNewest adds to a list at most some of the highest offsets that it lacks, in descending order.
+func withNewest(list, offsets []int64, most int) []int64 {
 	slices.Sort(offsets)
-	slices.Reverse(offsets)
-	return offsets[:max(min(len(offsets), most), 0)]
+	for _, offset := range slices.Backward(offsets) {
+		if most > 0 && !slices.Contains(list, offset) {
+			list = append(list, offset)
+			most--
+		}
+	}
+	return list
 }
 
 // kept is the offsets that the stop keeps in view.
-func (s *scene) kept() view.Offsets {
+func (s *shot) kept() view.Offsets {
 	keep := s.in.Cue.Keep
 	keep.To = min(keep.To, keep.From+keptMax)
 	return keep
 }
 
 // pointedAt lists the offsets of the selected record and of the one in focus.
-func (s *scene) pointedAt() (offsets []int64) {
+func (s *shot) pointedAt() (offsets []int64) {
 	for _, q := range []view.Selection{s.in.Select, s.in.Cue.Focus} {
 		if q.Kind == view.SelectRecord {
 			offsets = append(offsets, q.ID)
@@ -66,47 +75,57 @@ func (s *scene) pointedAt() (offsets []int64) {
 	return offsets
 }
 
-// slots cuts the log into cells for some offsets, tiles, and piles of more than some tiles. It
-// returns nil for too many segments.
-func (s *scene) slots(singles []int64, tiles int) []slot {
-	start, end := s.ends()
-	from, to := min(start.LogStart, s.before.LogStart), max(end.EndOffset, s.after.EndOffset)
-	var bases []int64
-	for _, l := range []*log.Log{start, end, s.before, s.after} {
+// outline is the offsets that a log has in a scene, and where a column must begin.
+type outline struct {
+	view.Offsets
+	logs        []*log.Log
+	bases, cuts []int64
+}
+
+// outlineOf reports false without stops, and for too many segments.
+func outlineOf(stops []*shot) (o outline, fits bool) {
+	o.logs = logsOf(stops)
+	for _, l := range o.logs {
+		o.To = max(o.To, l.EndOffset)
+		o.cuts = append(o.cuts, l.LogStart)
 		for i := range l.Segments {
-			bases = append(bases, l.Segments[i].BaseOffset)
+			o.bases = append(o.bases, l.Segments[i].BaseOffset)
 		}
 	}
-	slices.Sort(bases)
-	if bases = slices.Compact(bases); len(bases) > segmentsMax || len(bases) == 0 {
-		return nil
+	slices.Sort(o.bases)
+	o.bases = slices.Compact(o.bases)
+	if len(o.bases) > segmentsMax || len(o.bases) == 0 {
+		return o, false
 	}
-	var cuts []int64
-	for _, p := range s.pointers(s.in.AtStop()) {
-		cuts = append(cuts, p.Offset)
+	for _, s := range stops {
+		for _, p := range s.pointers() {
+			o.cuts = append(o.cuts, p.Offset)
+		}
+		for _, unread := range s.unread() {
+			if unread.From < s.after.LogStart {
+				o.cuts = append(o.cuts, unread.From)
+			}
+		}
 	}
-	for _, unread := range s.unread(s.in.AtStop()) {
-		cuts = append(cuts, unread.From)
+	o.From = slices.Min(o.cuts)
+	o.bases = append(o.bases, o.From)
+	if slices.Contains(o.bases, o.To) {
+		o.To++ // an empty active segment
 	}
-	from = slices.Min(append(cuts, from))
-	// Beside a segment of the subject, an earlier deletion would pass for this stop's.
-	if to <= wholeLogMax && len(s.subject.Segments) == 0 {
-		from = 0
-	}
-	bases = append(bases, from)
-	if slices.Contains(bases, to) {
-		to++ // an empty active segment
-	}
-	fold := logview.Fold{From: from, To: to, Most: math.MaxInt}
+	return o, true
+}
+
+// slots cuts the log into cells for some offsets, tiles, and piles of more than some tiles.
+func (o *outline) slots(singles []int64, tiles int) (slots []slot) {
+	fold := logview.Fold{From: o.From, To: o.To, Most: math.MaxInt}
 	fold.Keep(singles...)
-	fold.Cut(append(cuts, bases...)...)
+	fold.Cut(slices.Concat(o.cuts, o.bases)...)
 	fold.Spread(tiles)
-	var slots []slot
 	for _, offsets := range logview.Columns[view.Offsets](&fold) {
-		slots = append(slots, slot{Offsets: offsets, first: slices.Contains(bases, offsets.From),
+		slots = append(slots, slot{Offsets: offsets, first: slices.Contains(o.bases, offsets.From),
 			followed: offsets.To == offsets.From+1 && slices.Contains(singles, offsets.From)})
 	}
-	return append(slots, stagedSlots(slots, start, end, s.before, s.after)...)
+	return append(slots, stagedSlots(slots, o.logs...)...)
 }
 
 // stagedSlots repeats the slots that a file left by an interrupted cleaner pass covers.
@@ -131,7 +150,7 @@ type history struct {
 	updates  bool // some key has a second value
 }
 
-func (s *scene) history() *history {
+func (s *shot) history() *history {
 	if s.past != nil {
 		return s.past
 	}
@@ -157,11 +176,11 @@ func (s *scene) history() *history {
 }
 
 // original is the record that was written at an offset, or nil if that is not known.
-func (s *scene) original(offset int64) *view.Record { return s.history().records[offset] }
+func (s *shot) original(offset int64) *view.Record { return s.history().records[offset] }
 
 // recall adds to the history the records of a log that may get a cell: the newest ones of the
 // subject, and those that the stop keeps or points at. It reads no more of the log than that takes.
-func (s *scene) recall(l *log.Log) {
+func (s *shot) recall(l *log.Log) {
 	found := 0
 	add := func(r *view.Record) {
 		if s.past.records[r.Offset] = r; s.follows(r) {

@@ -7,6 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -19,22 +20,25 @@ type Start struct{}
 
 // Draw implements view.Screen.
 func (Start) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	each(k, in, area, f, "segment.bytes", func(s *scene, b draw.Box) {
-		s.start = s.begins()
-		list := slices.DeleteFunc(s.goesBy(), func(p place) bool {
-			return p.name == ".snapshot" && !s.draws("snapshot") ||
-				p.name != ".snapshot" && s.aboutSnapshot() && !s.subject.All ||
-				p.name == "recovery point" && !s.draws("recovery-point") ||
-				p.given == "" && p.never == ""
-		})
-		if s.draws("startup") {
-			var side draw.Box
-			side, b = aside(b, 0.44, 340, 480, float32(len(list)+1)*(s.px+12))
-			s.ladder(side, in.Say("start.title"), list, nil)
-		}
-		if in.Need(b.H, 40); b.H >= 40 {
-			s.tape(b, draw.Box{})
-		}
+	screen{inBytes: true, startup: true, panel: (*shot).startupPart,
+		panelWidth: (*shot).ladderWidth}.draw(k, in, area)
+}
+
+func (s *shot) startupPart() part {
+	if !s.draws("startup") {
+		return part{}
+	}
+	return ladderPart("startup", len(s.startupRows()), 0, func(s *shot, b draw.Box) {
+		s.ladder(b, s.in.Say("start.title"), s.startupRows(), nil)
+	})
+}
+
+// startupRows are those that the stop shows, and that have something to say.
+func (s *shot) startupRows() []place {
+	return slices.DeleteFunc(s.goesBy(), func(p place) bool {
+		return p.name == ".snapshot" && !s.draws("snapshot") ||
+			p.name == "recovery point" && !s.draws("recovery-point") ||
+			p.given == "" && p.never == ""
 	})
 }
 
@@ -46,7 +50,7 @@ type start struct {
 }
 
 // begins is what the moment has of a start; nil while the broker runs.
-func (s *scene) begins() *start {
+func (s *shot) begins() *start {
 	w := s.world()
 	if !cluster.Up(w, s.node) {
 		return &start{down: true, clean: cluster.Clean(w, s.node)}
@@ -60,7 +64,7 @@ func (s *scene) begins() *start {
 }
 
 // goesBy are the marks on the disk, and what comes of them.
-func (s *scene) goesBy() []place {
+func (s *shot) goesBy() []place {
 	l := s.now()
 	list := []place{
 		{name: ".kafka_cleanshutdown", never: s.in.Say("start.running")},
@@ -92,16 +96,16 @@ func (s *scene) goesBy() []place {
 	if n := len(snapshot); n > 0 {
 		list[4].given = s.in.Say("start.offset", "n", snapshot[n-1].Offset)
 	}
-	list[2].counts, list[4].counts = true, s.aboutSnapshot()
+	list[2].counts, list[4].counts = !s.aboutSnapshot(), s.aboutSnapshot()
 	return list
 }
 
 // aboutSnapshot reports whether the stop is about restoring producer state.
-func (s *scene) aboutSnapshot() bool { return s.in.Cue.Parts.Wants("snapshot") }
+func (s *shot) aboutSnapshot() bool { return s.in.Cue.Parts.Wants("snapshot") }
 
 // flushNote says on which side of the recovery point a segment lies, or that its batches were
 // replayed, if the stop shows that.
-func (s *scene) flushNote(f *file) string {
+func (s *shot) flushNote(f *file) string {
 	switch point := s.now().RecoveryPoint; {
 	case s.aboutSnapshot() && s.start != nil && !s.start.down && !s.start.clean &&
 		f.base >= s.now().Unflushed()[0].BaseOffset:
@@ -117,14 +121,14 @@ func (s *scene) flushNote(f *file) string {
 
 // checked rings the files that a start reads from end to end, and hatches a batch that is there
 // only in part.
-func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
+func (s *shot) checked() {
 	t := s.in.Theme
 	l := s.now()
 	for i := range l.Segments {
 		seg := &l.Segments[i]
-		if tape, ok := tapes[seg.BaseOffset]; ok && len(seg.Tail) > 0 {
-			from := float32(int(seg.Size)-len(seg.Tail)) * k
-			torn := draw.B(tape.X+from+2, tape.Y+2, float32(len(seg.Tail))*k-2, tape.H-4)
+		if tape, ok := s.tapes[seg.BaseOffset]; ok && len(seg.Tail) > 0 {
+			from := float32(int(seg.Size)-len(seg.Tail)) * s.scale
+			torn := draw.B(tape.X+from+2, tape.Y+2, float32(len(seg.Tail))*s.scale-2, tape.H-4)
 			s.At(draw.Boxes, func() {
 				s.Rect(torn, t.Gone.Style(1, 3).Dashed(3, 3))
 				s.Hatch(torn, 3, t.Gone.Edge)
@@ -137,14 +141,11 @@ func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
 	}
 	files := l.Unflushed()
 	for i := range files {
-		tape, ok := tapes[files[i].BaseOffset]
+		tape, ok := s.tapes[files[i].BaseOffset]
 		if !ok {
 			continue
 		}
-		width := float32(files[i].Size) * k
-		if cells := s.widened(&files[i], tape, k); s.wide() && len(cells) > 0 {
-			width = cells[len(cells)-1].x + cells[len(cells)-1].w - tape.X
-		}
+		width := s.length(&files[i], tape)
 		if n := s.lost(); n > 0 && i == len(files)-1 && !s.aboutSnapshot() {
 			s.warn(tape, tape.X+width+3, s.in.Say("replicas.lost", "n", n))
 		}
@@ -156,7 +157,7 @@ func (s *scene) checked(tapes map[int64]draw.Box, k float32) {
 }
 
 // lost counts the records that the cluster has lost.
-func (s *scene) lost() (n int64) {
+func (s *shot) lost() (n int64) {
 	for _, run := range logrow.Lost(s.in, s.topic, s.part) {
 		if run.Cluster == s.node.Cluster() {
 			n += run.Count
@@ -166,7 +167,9 @@ func (s *scene) lost() (n int64) {
 }
 
 // warn writes a warning in the free part of a segment's row, from x on.
-func (s *scene) warn(row draw.Box, x float32, text string) {
-	view.Whole(s.Kit, draw.B(x+8, row.Y, row.Right()-x-16, row.H),
-		s.T.Words(s.px).Bold().In(s.T.Gone.Edge), text)
+func (s *shot) warn(row draw.Box, x float32, text string) {
+	b := draw.B(x+8, row.Y, row.Right()-x-16, row.H)
+	logview.Note(s.Kit, "warning", b, func() {
+		view.Whole(s.Kit, b, s.T.Words(s.px).Bold().In(s.T.Gone.Edge), text)
+	})
 }

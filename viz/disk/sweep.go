@@ -6,6 +6,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -23,7 +24,7 @@ type sweep struct {
 }
 
 // swept reads a pass out of the step's events, nil if there is none.
-func (s *scene) swept() *sweep {
+func (s *shot) swept() *sweep {
 	w := &sweep{from: -1, fates: map[int64]*event.Event{}, starts: map[int64]float32{}}
 	var build, line, swap story.Window
 	for i, win := range s.wins {
@@ -70,7 +71,7 @@ func (w *sweep) holds(base int64) bool { return w.from <= base && base <= w.to }
 func (w *sweep) wake() float32 { return w.bytes * 0.1 }
 
 // passed is how far the record of an offset is on its way out or into the new file.
-func (s *scene) passed(offset int64) float32 {
+func (s *shot) passed(offset int64) float32 {
 	w := s.sweep
 	i := s.before.SegmentIndex(offset)
 	if i < 0 {
@@ -85,7 +86,7 @@ func (s *scene) passed(offset int64) float32 {
 }
 
 // moved is how many bytes of a new file a pass has written.
-func (s *scene) moved(seg *log.Segment) int64 {
+func (s *shot) moved(seg *log.Segment) int64 {
 	for i := range seg.Batches {
 		if s.passed(seg.Batches[i].BaseOffset) < 1 {
 			return int64(seg.Positions[i])
@@ -95,7 +96,7 @@ func (s *scene) moved(seg *log.Segment) int64 {
 }
 
 // broom draws where the cleaner is in a file that is drawn to scale.
-func (s *scene) broom(f *file, b draw.Box, k float32) {
+func (s *shot) broom(f *file, b draw.Box, k float32) {
 	w := s.sweep
 	at := float32(f.size) * w.build
 	if w.build >= 1 {
@@ -112,7 +113,7 @@ func (s *scene) broom(f *file, b draw.Box, k float32) {
 }
 
 // sweptSlots returns the range of the slots that the pass reads, from an offset on.
-func (s *scene) sweptSlots(g *grid, from int64) (first, end int) {
+func (s *shot) sweptSlots(g *grid, from int64) (first, end int) {
 	for i, x := range g.slots {
 		if at := s.before.SegmentIndex(x.From); x.staged || at >= 0 &&
 			s.before.Segments[at].BaseOffset > s.sweep.to {
@@ -126,13 +127,13 @@ func (s *scene) sweptSlots(g *grid, from int64) (first, end int) {
 }
 
 // sweptPast reports whether the cleaner has passed the middle of a slot.
-func (s *scene) sweptPast(g *grid, i int) bool {
+func (s *shot) sweptPast(g *grid, i int) bool {
 	first, end := s.sweptSlots(g, s.sweep.from)
 	return s.sweep.line*float32(end-first) > float32(i-first)+0.5
 }
 
 // sweepCells draws where the cleaner is among equal cells. It takes as long for each of them.
-func (s *scene) sweepCells(g *grid) {
+func (s *shot) sweepCells(g *grid) {
 	w := s.sweep
 	if w == nil {
 		return
@@ -151,7 +152,7 @@ func (s *scene) sweepCells(g *grid) {
 
 // cleaner draws the line that builds the offset map and then the one that rewrites the segment,
 // with the reason for what happens to the record under it.
-func (s *scene) cleaner(track draw.Box, x float32, offset int64) {
+func (s *shot) cleaner(track draw.Box, x float32, offset int64) {
 	w, t := s.sweep, s.in.Theme
 	if w.build <= 0 || w.line >= 1 {
 		return
@@ -159,18 +160,17 @@ func (s *scene) cleaner(track draw.Box, x float32, offset int64) {
 	ink, say := t.State.Edge, s.in.Say("stage.map-read")
 	if w.build >= 1 {
 		ink, say = t.Wood, s.in.Say("stage.sweep")
-		if e := w.fates[offset]; e != nil && s.in.Texts.Has("sweep."+e.Why.Key()) {
+		if e := w.fates[offset]; e != nil && !s.layout.sharesLabels() &&
+			s.in.Texts.Has("sweep."+e.Why.Key()) {
 			say = s.in.Say("sweep."+e.Why.Key(), "off", e.From, "a", e.A)
 		}
 	}
 	s.cursor(track, x, ink)
 	say = s.in.Say("disk.cleaner", "text", say)
-	words := fitting(say, track.W-12, t.Words(s.px).Bold().In(t.Pale))
-	width := words.Width(say) + 12
-	left := min(max(min(x-1.5, track.Right()-width), track.X), s.in.W-width-4)
-	plate := draw.B(left, track.Bottom()+2, width, s.px+8)
+	badge := logview.Marker{ID: "sweep", Label: say, Tint: theme.Pair{Edge: ink}}
+	half := badge.Width(t) / 2
+	x = max(min(x, s.box.Right()-half), s.box.X+half)
 	view.InFlight(s.Kit, func() {
-		s.Rect(plate, draw.Fill(ink).Round(5))
-		s.TextIn(plate.Pad(5, 0), say, words)
+		badge.Badge(s.Kit, draw.P(x, track.Y-logview.MarkerHeight/2))
 	})
 }

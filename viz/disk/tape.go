@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"sort"
 
-	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -19,66 +19,24 @@ type Files struct{}
 
 // Draw implements view.Screen.
 func (Files) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	each(k, in, area, f, "segment.bytes", (*scene).directory)
-}
-
-// directory divides the room among the files, a zoom box where batches are too short to be read,
-// the gauges and the consumers. A rejected config replaces them all.
-func (s *scene) directory(b draw.Box) {
-	need := s.needed()
-	b = s.fillLevel(s.sizeLimit(s.dirtyRatio(s.reserveCards(b))))
-	switch {
-	case s.refused() != errcode.None && !s.in.Cue.Repeated:
-		s.in.Need(b.H, s.refusalHeight(b.W)+14+min(need, 130))
-		s.nothing(b)
-	case s.tiered():
-		s.tiers(b)
-	case s.byOffset() && s.records(b):
-	default:
-		glass, rest := s.zoomBox(b, need)
-		s.tape(rest, glass)
-	}
-}
-
-// zoomBox cuts the zoom box off the bottom of a box, if batches are too short to be read. It takes
-// the room that the file names leave, or more if the reader or the lesson has asked for it.
-func (s *scene) zoomBox(b draw.Box, need float32) (glass, rest draw.Box) {
-	const smallest, stageLeast, crowdedLeast = 62, 105, 300
-	zoomed := s.in.View.Zoom > 1
-	if s.wide() || b.H < stageLeast || !s.draws("zoom") && !zoomed {
-		return glass, b
-	}
-	if v, ok := s.lensOf(s.in.After, s.after); ok && (v.next != nil || v.coming > 0) {
-		s.in.Need(b.H, min(need, filesMost)+lowGlass+10) // only the zoom box shows this batch
-	}
-	usual := min(max(b.H*0.44, 84), 236)
-	switch spare := b.H - need - 10; {
-	case zoomed, need > b.H && b.H >= crowdedLeast:
-		return b.CutBottom(usual, 10)
-	case s.asks("zoom"), spare >= smallest, s.in.Select.Kind == view.SelectRecord:
-		return b.CutBottom(max(min(usual, spare-s.px-12), smallest), 10)
-	}
-	return glass, b
+	screen{}.draw(k, in, area)
 }
 
 // aboutAge reports that the stop is about the age of segments, so that the limit that matters is
 // segment.ms and not segment.bytes.
-func (s *scene) aboutAge() bool {
-	return s.in.Cue.Wants(view.SegmentAges) && !s.after.Config.Compact
+func (s *shot) aboutAge() bool {
+	return s.in.Cue.Parts.Wants("ages") && !s.after.Config.Compact
 }
 
-func (s *scene) sizeLimitInk() draw.RGBA {
+func (s *shot) sizeLimitInk() draw.RGBA {
 	if s.aboutAge() {
 		return s.T.Mute
 	}
 	return s.T.Ink
 }
 
-// tiered tells that the partition has a part in an object store.
-func (s *scene) tiered() bool { return s.now().Config.Tiered() || len(s.now().Remote) > 0 }
-
 // wide tells that the batches of a run are long enough to be read in the file itself.
-func (s *scene) wide() bool {
+func (s *shot) wide() bool {
 	return s.in.Overview.MeanBatch(s.topic, s.part) >= s.after.Config.SegmentSize()/40
 }
 
@@ -87,12 +45,25 @@ const mebibyte = 1 << 20
 // filesMost is the height that a bare figure gives to files before it puts them in columns.
 const filesMost = 330
 
-// tape draws the files, and the loupe over one of them.
-func (s *scene) tape(b, glass draw.Box) {
-	area := b
-	s.in.Need(b.H, min(s.needed(), filesMost)+s.px+11)
-	if b.H >= s.needed()+s.px+11 && s.draws("size-limit") {
-		_, area = b.CutTop(s.px+9, 2)
+// tapeHeights are the usual height of the files in bytes, and the least with all their names.
+func (s *shot) tapeHeights() (usual, least float32) {
+	for _, l := range s.logs() {
+		least = max(least, s.heightOf(l))
+		usual = max(usual, s.heightOf(l)+float32(len(l.Segments))*rowGrowth)
+	}
+	if s.draws("size-limit") {
+		usual += labelHeight
+		least += labelHeight
+	}
+	return min(usual, filesMost), min(least, filesMost)
+}
+
+// tape draws the files in bytes.
+func (s *shot) tape(b draw.Box) {
+	area := b.Pad(tapePadding, 0)
+	hasTitle := s.layout.anyStop(func(stop *shot) bool { return stop.draws("size-limit") })
+	if hasTitle && b.H >= s.heightOf(s.after)+labelHeight-1 {
+		_, area = area.CutTop(labelHeight, 0)
 	}
 	before, after := s.shelve(s.before, area, lying), s.shelve(s.after, area, lying)
 	mid := after
@@ -101,18 +72,10 @@ func (s *scene) tape(b, glass draw.Box) {
 	}
 	now := after
 	now.scale = draw.Lerp(before.scale, after.scale, s.shift())
-	if area.Y > b.Y && !now.many {
-		t := s.in.Theme
-		x := area.X + float32(now.limit)*now.scale + 3
-		text := s.in.Say("disk.wall", "n", now.limit)
-		if now.limit%mebibyte == 0 && !s.draws("sizes") {
-			text = s.in.Say("disk.wall-mib", "n", now.limit/mebibyte)
-		}
-		y := draw.Lerp(before.rows[0].Y, after.rows[0].Y, s.shift()) - s.px - 9
-		w := fitting(text, x-area.X, t.Words(s.px).Bold().In(s.sizeLimitInk())).At(draw.End)
-		s.At(draw.Labels, func() { s.TextIn(draw.B(area.X, y, x-area.X, s.px+9), text, w) })
+	s.scale = now.scale
+	if area.Y > b.Y && !now.many && s.draws("size-limit") {
+		s.limitTitle(draw.B(area.X, b.Y, float32(now.limit)*now.scale+3, labelHeight), now.limit)
 	}
-	tapes := map[int64]draw.Box{}
 	var above draw.Box
 	for _, f := range s.list() {
 		row := s.rowOf(&f, &before, &mid, &after)
@@ -120,59 +83,87 @@ func (s *scene) tape(b, glass draw.Box) {
 			f.here = min(f.here, s.shift()) // it appears as the file before it makes room
 		}
 		above = row
-		s.shown(f.here, func() { s.file(&f, row, &now, tapes) })
+		s.shown(f.here, func() { s.file(&f, row, &now) })
 	}
 	if s.wide() && !s.showsCodecs() {
-		s.rollingBatch(tapes, now.scale)
+		s.rollingBatch(&after)
 	}
-	s.walker(tapes, now.scale)
-	s.trail(tapes, now.scale)
-	s.checked(tapes, now.scale)
-	if !glass.Empty() {
-		s.loupe(glass, tapes, now.scale)
-	}
+	s.walker()
+	s.trail()
+	s.checked()
 }
 
-// file draws one file in its row: its name, its bytes, and the wall.
-func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) {
+// limitTitle names the size limit at the right end of a row.
+func (s *shot) limitTitle(row draw.Box, limit int64) {
+	text := s.in.Say("disk.wall", "n", limit)
+	if limit%mebibyte == 0 && !s.draws("sizes") {
+		text = s.in.Say("disk.wall-mib", "n", limit/mebibyte)
+	}
+	words := s.T.Words(s.px).Bold().In(s.sizeLimitInk()).At(draw.End)
+	logview.Note(s.Kit, "size-limit", row, func() { s.write(row, text, fitting(text, row.W, words)) })
+}
+
+// tapePadding is the space between a segment's edge and its bytes.
+const tapePadding = 3
+
+// divideRow returns the places of a file's label, which may be empty, and of its bytes.
+func (s *shot) divideRow(row draw.Box) (label, bytes draw.Box) {
+	if spare := row.H - s.namedRow(); spare >= 0 {
+		label, row = row.CutTop(s.px+min(4+spare/2, 8), 1)
+		label.W -= 8 // clear of the size limit
+	}
+	if s.indexed && row.H >= indexMarks+10 {
+		row.H, s.marksFit = row.H-indexMarks, true
+	}
+	return label, row.Pad(0, tapeMargin(row))
+}
+
+func tapeMargin(b draw.Box) float32 { return tapePadding * theme.Clamp(b.H/labelHeight-1) }
+
+// length is how far the batches of a segment reach in its row.
+func (s *shot) length(seg *log.Segment, row draw.Box) float32 {
+	if !s.wide() || s.indexed || s.showsCodecs() || len(seg.Batches) == 0 {
+		return float32(seg.Size) * s.scale
+	}
+	last := s.widened(seg, row, s.scale)[len(seg.Batches)-1]
+	return last.x + last.w - row.X
+}
+
+// file draws one file in its row: its name, its bytes, and the size limit.
+func (s *shot) file(f *file, row draw.Box, h *shelf) {
 	s.fileTarget(f, row)
 	if f.state == deleted {
 		s.bin(f, row, h.scale)
 		return
 	}
-	box := row
-	if spare := row.H - s.namedRow(); spare >= 0 {
-		head, rest := row.CutTop(s.px+min(4+spare/2, 8), 1)
-		head.W -= 8 // clear of the size limit
-		s.fileLabel(f, head, min(s.px+3, max(head.W/40, 8)), true)
-		box = rest
-	}
-	if s.indexed && box.H >= indexMarks+10 {
-		box.H, s.marksFit = box.H-indexMarks, true
-	}
-	tapes[f.base] = box
+	label, box := s.divideRow(row)
+	s.tapes[f.base] = box
 	if !s.aboutAge() && s.draws("size-limit") {
 		s.in.Explain(view.SymbolSegmentLimit)
 	}
-	s.At(draw.Boxes, func() {
-		end := float32(h.limit) * h.scale
-		if f.state == active && !s.showsCodecs() {
-			s.in.Explain(view.SymbolActive)
-			s.Rect(draw.B(box.X, box.Y, max(end, float32(f.size)*h.scale), box.H),
-				s.freeSpace())
+	end := float32(h.limit) * h.scale
+	ground := draw.B(box.X, box.Y, s.length(f.seg, box), box.H)
+	if f.state == active && !s.showsCodecs() {
+		ground.W = max(ground.W, end)
+	}
+	s.ground(f).Draw(s.Kit, ground.Pad(-tapePadding, -tapeMargin(box)), func() {
+		if !label.Empty() {
+			s.fileLabel(f, label, min(s.px+3, max(label.W/40, 8)), true)
 		}
-		switch {
-		case s.showsCodecs():
-			s.codecBatches(f, box, h.scale)
-		case s.wide():
-			s.cells(f, box, h.scale)
-		default:
-			s.run(f, box, h, s.segmentTint(f.base))
-			s.markNamedBatches(f, box, h.scale)
-		}
-		if s.draws("size-limit") {
-			s.Rect(draw.B(box.X+end, box.Y-4, 3, box.H+8), draw.Fill(s.sizeLimitInk()))
-		}
+		s.At(draw.Boxes, func() {
+			switch {
+			case s.showsCodecs():
+				s.codecBatches(f, box, h.scale)
+			case s.wide():
+				s.cells(f, box, h.scale)
+			default:
+				s.run(f, box, h, s.segmentTint(f.base))
+				s.markNamedBatches(f, box, h.scale)
+			}
+			if s.draws("size-limit") {
+				s.Rect(draw.B(box.X+end, box.Y-4, 3, box.H+8), draw.Fill(s.sizeLimitInk()))
+			}
+		})
 	})
 	if f.old {
 		s.broom(f, box, h.scale)
@@ -181,28 +172,28 @@ func (s *scene) file(f *file, row draw.Box, h *shelf, tapes map[int64]draw.Box) 
 }
 
 // freeSpace is the look of the room that the active segment may still fill.
-func (s *scene) freeSpace() draw.Style {
+func (s *shot) freeSpace() draw.Style {
 	return draw.Fill(s.T.Card).Edged(s.T.Wood, 1).Round(6).Dashed(4, 5)
 }
 
 // mark draws a ring around a thing that is selected.
-func (s *scene) mark(k view.SelectKind, id int64, b draw.Box) {
+func (s *shot) mark(k view.SelectKind, id int64, b draw.Box) {
 	if s.selects(k, id) {
 		nodeview.Ring(s.Kit, b.Inset(-2), true)
 	}
 }
 
-func (s *scene) selects(k view.SelectKind, id int64) bool {
+func (s *shot) selects(k view.SelectKind, id int64) bool {
 	q := &s.in.Select
 	return q.Kind == k && q.ID == id && q.Node == s.node && q.Topic == s.topic && q.Part == s.part
 }
 
-func (s *scene) fileLine(base int64) string {
+func (s *shot) fileLine(base int64) string {
 	return fmt.Sprintf("select %s/%s/%d.log", s.dir(), s.node, base)
 }
 
 // run draws batches that are too short for words: a bar with a stroke between two of them.
-func (s *scene) run(f *file, b draw.Box, h *shelf, pair theme.Pair) {
+func (s *shot) run(f *file, b draw.Box, h *shelf, pair theme.Pair) {
 	k := h.scale
 	if f.size > 0 {
 		w := max(float32(f.size)*k, 2)
@@ -244,7 +235,7 @@ func (s *scene) run(f *file, b draw.Box, h *shelf, pair theme.Pair) {
 }
 
 // bin is a file that waits for its deletion: it takes its room on the disk until then.
-func (s *scene) bin(f *file, b draw.Box, k float32) {
+func (s *shot) bin(f *file, b draw.Box, k float32) {
 	t := s.in.Theme
 	s.in.Explain(view.SymbolDeleted)
 	box := draw.B(b.X, b.Y, min(max(float32(f.size)*k, 6), b.W), b.H)
@@ -271,7 +262,7 @@ func (s *scene) bin(f *file, b draw.Box, k float32) {
 	for _, text := range texts {
 		for _, room := range []draw.Box{box.Pad(9, 0), rest} {
 			if w.Width(text) <= room.W {
-				s.At(draw.Labels, func() { s.TextIn(room, text, w) })
+				logview.Note(s.Kit, full, box, func() { s.write(room, text, w) })
 				return
 			}
 		}
@@ -279,7 +270,7 @@ func (s *scene) bin(f *file, b draw.Box, k float32) {
 }
 
 // walker shows where in the files a consumer reads just now.
-func (s *scene) walker(tapes map[int64]draw.Box, k float32) {
+func (s *shot) walker() {
 	for _, r := range s.readers(s.in.Step.N) {
 		upTo, partial := readUpTo(r.From, r.To, s.t)
 		i := s.after.SegmentIndex(upTo)
@@ -287,7 +278,7 @@ func (s *scene) walker(tapes map[int64]draw.Box, k float32) {
 			continue
 		}
 		seg := &s.after.Segments[i]
-		tape, ok := tapes[seg.BaseOffset]
+		tape, ok := s.tapes[seg.BaseOffset]
 		if !ok {
 			continue
 		}
@@ -298,6 +289,6 @@ func (s *scene) walker(tapes map[int64]draw.Box, k float32) {
 				float32(batch.LastOffset()+1-batch.BaseOffset)
 			at = float32(seg.Positions[j]) + theme.Clamp(within)*float32(batch.Size())
 		}
-		s.cursor(tape, tape.X+at*k, s.T.Flight.Edge)
+		s.cursor(tape, tape.X+at*s.scale, s.T.Flight.Edge)
 	}
 }

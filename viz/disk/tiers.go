@@ -10,6 +10,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -35,36 +36,78 @@ type span struct{ x, w float32 }
 
 // Sizes of the two rows, in points.
 const (
-	columnGap  = 10
-	columnMost = 150 // height
-	columnsMin = 4   // so many full segments have room before anything moves
+	columnGap             = 10
+	tierHeight, tierLeast = 80, 34
+	tierGap, tierGapLeast = 44, 24 // between the broker and remote storage
+	columnsMin            = 4      // so many full segments have room before anything moves
 )
 
-// tiers draws a tiered partition.
-func (s *scene) tiers(b draw.Box) {
-	title := s.px + 10
-	between := max(title+14, min(b.H*0.16, 46))
-	h := min((b.H-between-2*title-20)/2, columnMost)
-	if h < s.px+4 {
-		title, between = 0, 10
-		h = (b.H - between - 20) / 2
+// remotePart is remote storage under the broker, with the space between them.
+func (s *shot) remotePart() part {
+	if s.form() != asTiers {
+		return part{}
 	}
-	disk := draw.B(b.X, b.Y, b.W, title+h+10)
-	store := disk.Shift(0, disk.H+between)
-	down := cluster.StoreFails(s.world())
-	above, _ := disk.CutTop(title, 0)
-	under, _ := store.CutBottom(title, 0) // so that no way into the store crosses it
-	s.ground(disk, above, s.withSize(s.in.Say("tiers.disk", "n", int(s.node)),
-		s.now().SizeInBytes()), false)
-	text := s.withSize(s.in.Say("tiers.store"), stored(s.now()))
-	if down {
-		text = s.in.Say("tiers.fails")
+	const frame = nodeview.NameHeight + lineGap
+	return part{Name: remoteRow, Size: tierGap + tierHeight + frame,
+		Least: tierGapLeast + tierLeast + frame, Priority: outcomePriority + 1, Named: true,
+		Draw: (*shot).remoteTier}
+}
+
+// localTier draws the segments on the broker's disk.
+func (s *shot) localTier(b draw.Box) {
+	list, at := s.placedColumns()
+	ground := logview.Log{ID: "local",
+		Say: s.withSize(s.in.Say("tiers.disk", "n", int(s.node)), s.now().SizeInBytes())}
+	ground.Draw(s.Kit, b, func() {
+		for i := range list {
+			s.localSegment(&list[i], at[list[i].base].in(tierRow(b)))
+		}
+	})
+}
+
+// tierRow is the place of the segments on their ground.
+func tierRow(ground draw.Box) draw.Box {
+	return ground.Pad(logview.LogPadding, min(logview.LogPadding, ground.H/10))
+}
+
+func (p span) in(row draw.Box) draw.Box { return draw.B(p.x, row.Y, p.w, row.H) }
+
+// remoteTier draws remote storage, with each segment under its place on the disk. Its name is at
+// the bottom, so that no upload crosses it.
+func (s *shot) remoteTier(b draw.Box) {
+	if s.form() != asTiers || s.idle {
+		return
 	}
-	s.ground(store, under, text, down)
-	rows := [2]draw.Box{draw.B(b.X+8, disk.Y+title+1, b.W-16, h),
-		draw.B(b.X+8, store.Y+9, b.W-16, h)}
-	list := s.columns()
-	before, after := along(s.before, rows[0]), along(s.after, rows[0])
+	sizes := s.remotePart()
+	between, box := b.CutTop(draw.Lerp(tierGapLeast, tierGap, theme.Phase(b.H, sizes.Least, sizes.Size)), 0)
+	title, ground := box.Pad(s.layout.padding, 0).CutBottom(nodeview.NameHeight, 0)
+	_, ground = ground.CutTop(lineGap, 0)
+	rows := [2]draw.Box{tierRow(s.logBox()), tierRow(ground)}
+	list, at := s.placedColumns()
+	store := nodeview.Actor{ID: "remote:" + s.dir(), Broker: true, Down: cluster.StoreFails(s.world()),
+		Say: s.withSize(s.in.Say("tiers.store"), stored(s.now()))}
+	if store.Down {
+		store.Say = s.in.Say("tiers.fails")
+	}
+	store.Draw(s.Kit, box, func(onStore ui.Kit) {
+		view.Whole(onStore, title, onStore.T.Words(nodeview.NameSize).Bold(), store.Say,
+			s.in.Say("tiers.store"))
+		logview.Log{ID: s.dir()}.Draw(s.Kit, ground, func() {
+			for _, c := range list {
+				s.remoteSegment(c, at[c.base].in(rows[0]), at[c.base].in(rows[1]))
+			}
+		})
+	})
+	if s.draws("log-start") && !s.showsRefusal() {
+		s.logStart(list, at, rows, between)
+	}
+	s.fetched(between, at, rows[1])
+}
+
+// placedColumns are the segments, and where each stands at this moment.
+func (s *shot) placedColumns() ([]column, places) {
+	list, row := s.columns(), tierRow(s.logBox())
+	before, after := along(s.before, row), along(s.after, row)
 	moved := theme.Clamp(2 * s.t)
 	if slices.ContainsFunc(list, func(c column) bool { return after[c.base] == span{} }) {
 		moved = theme.Clamp(2*s.t - 1) // once there is room
@@ -87,29 +130,17 @@ func (s *scene) tiers(b draw.Box) {
 			k := theme.InOut(moved)
 			at = span{draw.Lerp(at.x, to.x, k), draw.Lerp(at.w, to.w, k)}
 		}
-		s.column(c, at, rows)
 		before[c.base] = at
 	}
-	if s.draws("log-start") {
-		s.logStart(list, before, rows, draw.B(b.X, disk.Bottom(), b.W, between))
-	}
-	s.fetched(draw.B(b.X, disk.Bottom(), b.W, between), before, rows[1])
+	return list, before
 }
 
 // withSize adds a size to a title, where sizes are drawn.
-func (s *scene) withSize(title string, size int64) string {
+func (s *shot) withSize(title string, size int64) string {
 	if !s.draws("sizes") {
 		return title
 	}
 	return title + " · " + i18n.Bytes(s.in.Lang, size)
-}
-
-// world is the later of the two worlds as soon as it is near.
-func (s *scene) world() *cluster.World {
-	if s.t < 0.5 {
-		return s.in.Before
-	}
-	return s.in.After
 }
 
 // stored is the size of what the object store has of a log.
@@ -121,23 +152,8 @@ func stored(l *log.Log) int64 {
 	return size
 }
 
-// ground is that on which segments lie, with its name.
-func (s *scene) ground(b, title draw.Box, text string, fails bool) {
-	t := s.in.Theme
-	style, ink := draw.Fill(t.Card).Edged(t.Line, 1.2).Round(10), t.Ink
-	if fails {
-		style, ink = draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)).Edged(t.Gone.Edge, 1.6).Round(10).
-			Dashed(7, 5), t.Gone.Edge
-	}
-	s.At(draw.Back, func() { s.Rect(b, style) })
-	if title.H > 0 {
-		w := fitting(text, title.W-20, t.Words(s.px).Bold().In(ink))
-		s.At(draw.Labels, func() { s.TextIn(title.Pad(10, 0), text, w) })
-	}
-}
-
 // columns pairs the segments of both worlds and both places.
-func (s *scene) columns() []column {
+func (s *shot) columns() []column {
 	known := map[int64]*column{}
 	at := func(base, size int64) *column {
 		if known[base] == nil {
@@ -218,16 +234,14 @@ func along(l *log.Log, b draw.Box) places {
 	return out
 }
 
-// column draws a segment where it is. One that is copied comes down from the disk.
-func (s *scene) column(c *column, at span, rows [2]draw.Box) {
-	t := s.in.Theme
-	here := draw.B(at.x, rows[0].Y, at.w, rows[0].H)
-	there := draw.B(at.x, rows[1].Y, at.w, rows[1].H)
+// localSegment draws a segment on the disk, or the place that it has left.
+func (s *shot) localSegment(c *column, here draw.Box) {
+	t := s.T
 	words := here
 	if c.active {
 		s.in.Explain(view.SymbolActive)
 		s.shown(c.disk, func() { s.At(draw.Boxes, func() { s.Rect(here, s.freeSpace()) }) })
-		written, free := here.CutLeft(max(at.w*float32(c.size)/
+		written, free := here.CutLeft(max(here.W*float32(c.size)/
 			float32(max(s.now().Config.SegmentSize(), c.size)), 3), 0)
 		here, words = written, written
 		if free.W > written.W {
@@ -238,37 +252,29 @@ func (s *scene) column(c *column, at span, rows [2]draw.Box) {
 		ghost := draw.Edge(t.Line, 1.2).Round(6).Dashed(3, 5)
 		if c.doomed > 0.5 {
 			s.in.Explain(view.SymbolDeleted)
-			ghost = draw.Edge(t.Gone.Edge, 1.3).Round(6).Dashed(5, 4)
+			ghost = draw.Edge(t.Wait.Edge, 1.3).Round(6).Dashed(5, 4)
 		}
 		s.At(draw.Boxes, func() { s.Rect(here, ghost) })
 		if c.doomed > 0.5 && c.disk == 0 && !c.expired {
-			s.stack(here, word{s.in.Say("disk.segment-deleted"), t.Words(s.px).In(t.Gone.Edge)})
+			s.stack(here, word{s.in.Say("disk.segment-deleted"), t.Words(s.px).In(t.Wait.Edge)})
 		}
 	}
 	s.shown(c.disk, func() { s.segment(c, here, words) })
+}
+
+// remoteSegment draws a segment in remote storage. One that is uploaded comes from the disk.
+func (s *shot) remoteSegment(c column, from, there draw.Box) {
 	if c.comes {
-		from := draw.B(at.x, rows[0].Y, at.w, rows[0].H)
 		there = from.Lerp(there, theme.InOut(c.store))
 		if c.store < 1 { // it passes over the original
 			c.store = min(4*c.store, 0.99)
 		}
 	}
-	s.shown(c.store, func() { s.segment(c, there, there) })
-}
-
-// shown draws what is there in part half transparent.
-func (s *scene) shown(k float32, do func()) {
-	switch {
-	case k <= 0:
-	case k < 1:
-		s.Faded(k*0.99, do)
-	default:
-		do()
-	}
+	s.shown(c.store, func() { s.segment(&c, there, there) })
 }
 
 // segment is a segment in one of the two places, with its name where there is room for it.
-func (s *scene) segment(c *column, b, room draw.Box) {
+func (s *shot) segment(c *column, b, room draw.Box) {
 	t := s.in.Theme
 	pair := s.segmentTint(c.base)
 	if c.expired && s.followsSegment(c.base) {
@@ -279,7 +285,6 @@ func (s *scene) segment(c *column, b, room draw.Box) {
 	}
 	f := &file{base: c.base, size: c.size}
 	s.fileTarget(f, b)
-	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.5, min(7, b.W/3))) })
 	s.mark(view.SelectSegment, c.base, b)
 	data := t.Data(s.px).Bold()
 	words := t.Words(s.px)
@@ -287,7 +292,7 @@ func (s *scene) segment(c *column, b, room draw.Box) {
 	if s.draws("file-names") {
 		list = append(list, word{named(f, data, room.W-8), data})
 	}
-	if s.followsSegment(c.base) && c.end > c.base {
+	if s.segmentTint(c.base) != s.quietTint() && c.end > c.base {
 		list = append(list, fittingWord(room.W-8, words.Bold(),
 			s.in.Say("disk.offsets", "from", c.base, "to", c.end-1),
 			fmt.Sprintf("%d–%d", c.base, c.end-1), fmt.Sprint(c.base, "…")))
@@ -301,12 +306,15 @@ func (s *scene) segment(c *column, b, room draw.Box) {
 	if s.draws("sizes") {
 		list = append(list, word{i18n.Bytes(s.in.Lang, c.size), words})
 	}
-	s.stack(room, list...)
+	s.Group(draw.Group{ID: name(f), Role: draw.RoleLog, Say: sentence(list), Box: b}, func() {
+		s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.5, min(7, b.W/3))) })
+		s.stack(room, list...)
+	})
 }
 
 // fetched shows what a reader has got from the store in this step, and its price; or that it has
 // got nothing.
-func (s *scene) fetched(b draw.Box, at places, row draw.Box) {
+func (s *shot) fetched(b draw.Box, at places, row draw.Box) {
 	for i := range s.in.Step.Events {
 		e := &s.in.Step.Events[i]
 		if e.Kind != event.RemoteRead && e.Kind != event.RemoteUnread || e.Peer != s.node ||
@@ -322,13 +330,15 @@ func (s *scene) fetched(b draw.Box, at places, row draw.Box) {
 			pair = s.in.Theme.Gone
 			text = s.in.Say("tiers.nothing", "who", s.in.After.Name(e.Node))
 		}
-		s.shown(theme.Clamp(2*s.t), func() { s.path(e, b, at, row, pair, text) })
+		s.Group(draw.Group{ID: "read", Role: draw.RoleMessage, Say: text, Box: b}, func() {
+			s.shown(theme.Clamp(2*s.t), func() { s.path(e, b, at, row, pair, text) })
+		})
 		return
 	}
 }
 
 // path leads from the segments that were read, or would have been, to the reader.
-func (s *scene) path(e *event.Event, b draw.Box, at places, row draw.Box, pair theme.Pair,
+func (s *shot) path(e *event.Event, b draw.Box, at places, row draw.Box, pair theme.Pair,
 	text string) {
 	w := fitting(text, b.W-40, s.in.Theme.Words(s.px).Bold().In(pair.Edge))
 	h := min(s.px+12, b.H-4)

@@ -8,7 +8,7 @@ import (
 // widened returns the places of a segment's batches in a row. A batch too
 // small to see, such as a tombstone, gets a cell of its own in offset order; the others shrink if
 // they must.
-func (s *scene) widened(seg *log.Segment, row draw.Box, scale float32) []span {
+func (s *shot) widened(seg *log.Segment, row draw.Box, scale float32) []span {
 	out := make([]span, len(seg.Batches))
 	var tiny, rest float32
 	const visible = 3

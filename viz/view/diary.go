@@ -3,6 +3,7 @@ package view
 import (
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/why"
 	"highwater/internal/model/interval"
 	"highwater/viz/cluster"
 )
@@ -13,6 +14,8 @@ type Diary struct {
 	Tombstones []Tombstone
 	Passes     []Entry
 	Writes     []Entry
+	// Replacements are the first records that passes removed for newer ones.
+	Replacements []Replacement
 
 	deletions []interval.Deletion // one for each tombstone
 }
@@ -31,6 +34,12 @@ type Entry struct {
 	Moment
 	Node        api.NodeID
 	Topic, Part int32
+}
+
+// Replacement is the removal of the record at an offset, because the one at By has the same key.
+type Replacement struct {
+	Entry
+	Offset, By int64
 }
 
 // Tombstone is a deletion on one replica: when it was written, when a pass saw it and set its
@@ -58,14 +67,18 @@ func NewDiary(src Source, cache *Cache) *Diary {
 				d.Passes = append(d.Passes, Entry{m, e.Node, e.Topic, e.Part})
 			case event.HorizonSet, event.RecordRemoved:
 				d.passed(interval.Moment{At: st.At, Step: n}, e)
+				if e.Why == why.RecordSuperseded && len(d.Replacements) < replacementsMax {
+					d.Replacements = append(d.Replacements,
+						Replacement{Entry: Entry{m, e.Node, e.Topic, e.Part}, Offset: e.From, By: e.A})
+				}
 			}
 		}
 	}
 	return d
 }
 
-// diaryMax bounds how many tombstones are remembered.
-const diaryMax = 64
+// How many tombstones and replacements are remembered.
+const diaryMax, replacementsMax = 64, 1024
 
 func (d *Diary) wrote(src Source, m Moment, e *event.Event, cache *Cache) {
 	x := Entry{m, e.Node, e.Topic, e.Part}

@@ -35,6 +35,9 @@ const (
 	Roll           Kind = "roll"
 	Wait           Kind = "wait"
 	UntilCleaner   Kind = "until-cleaner"
+	Age            Kind = "age"
+	Compaction     Kind = "compaction"
+	Retention      Kind = "retention"
 )
 
 // Argument is what follows a kind's colon.
@@ -98,6 +101,9 @@ func rules() []rule {
 			readSetting: readAgeLimit},
 		{kind: Wait, find: history.waits},
 		{kind: UntilCleaner, argument: BrokerArgument, find: history.outagesUntilCleaner},
+		{kind: Age, find: history.ages},
+		{kind: Compaction, foreseeable: true, find: history.compactions},
+		{kind: Retention, foreseeable: true, find: history.retentions},
 	}
 }
 

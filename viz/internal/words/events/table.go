@@ -172,7 +172,7 @@ var table = []row{
 	{kind: event.Fetched, outcome: 210, seconds: 0.7},
 	{kind: event.ConsumerRead, seconds: 0.7},
 	{kind: event.OffsetsListed, seconds: 0.5},
-	{kind: event.LookedUp, seconds: 0.5, variants: of(short("not-found", Event.foundNothing))},
+	{kind: event.LookedUp, seconds: 1.5, variants: of(short("not-found", Event.foundNothing))},
 	{kind: event.MemberFetched, outcome: 180, seconds: 0.9},
 	{kind: event.ClientRetry, outcome: 160, ask: 110, seconds: 0.5},
 	{kind: event.ClientRewritten, ask: 240, seconds: 0.5},

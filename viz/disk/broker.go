@@ -1,0 +1,135 @@
+package disk
+
+import (
+	"strings"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/ui"
+)
+
+// drawBroker draws the broker's box with all that is in it.
+func (s *shot) drawBroker() {
+	l := s.layout
+	box, _ := s.box.CutTop(l.brokerHeight(), 0)
+	actor := nodeview.Actor{ID: s.node.String(), Say: s.brokerSentence(), Broker: true,
+		Down: !cluster.Up(s.current(), s.node)}
+	if l.topics > 1 {
+		actor.ID += ":" + s.dir()
+	}
+	actor.Draw(s.Kit, box, func(onBroker ui.Kit) {
+		words := *s
+		words.Kit = onBroker
+		words.head()
+		if s.idle {
+			return
+		}
+		if actor.Down {
+			s.diskGround()
+		}
+		l.rows.Table[:l.inside].Draw(s, box.Pad(l.padding, 0))
+		words.outcome()
+	})
+}
+
+// diskGround keeps the files of an offline broker on a light ground: they are still there.
+func (s *shot) diskGround() {
+	const margin, radius = 4, 8
+	b := s.rowBox(recordsRow)
+	if s.layout.inColumns() {
+		b = s.logBox()
+	}
+	b.H = s.rowBox(outcomeRow).Y - b.Y
+	s.At(draw.Back, func() { s.Rect(b.Pad(-margin, -1), draw.Fill(s.T.Panel).Round(radius)) })
+}
+
+func (s *shot) brokerName() string { return s.in.Say("stage.broker", "n", cluster.Number(s.node)) }
+
+func (s *shot) brokerSentence() string {
+	return sentence(append([]word{{text: s.brokerName()}}, append(s.troubles(), s.settings()...)...))
+}
+
+// sentence joins the texts of some words.
+func sentence(list []word) string {
+	var texts []string
+	for _, w := range list {
+		if w.text != "" {
+			texts = append(texts, w.text)
+		}
+	}
+	return strings.Join(texts, ", ")
+}
+
+// form is how a log is drawn.
+type form uint8
+
+const (
+	asBytes form = iota
+	asCells
+	asAges
+	asTiers
+)
+
+// form draws a compacted log in bytes only if the stop asks for that, or the reader zooms in.
+func (s *shot) form() form {
+	c := s.now().Config
+	switch {
+	case s.inBytes:
+		return asBytes
+	case s.timeAxis && s.draws("time-axis") && !c.Compact && c.Delete && c.RetentionMs > 0:
+		return asAges
+	case c.Tiered() || len(s.now().Remote) > 0:
+		return asTiers
+	case s.in.View.Zoom > 1 || s.in.Cue.Parts.Wants("byte-scale"):
+		return asBytes
+	case c.Compact || !s.draws("byte-scale"):
+		return asCells
+	}
+	return asBytes
+}
+
+// logPart measures the log at a stop. Unless it has cells, it may be squeezed to some height.
+func (s *shot) logPart(l *layout, squeezed float32) part {
+	p := part{Name: recordsRow, Priority: fit.Essential, Draw: (*shot).drawLog}
+	switch form := s.form(); {
+	case s.showsRefusal():
+		p.Size = s.refusalHeight(l.logWidth()) + refusalMargin
+		p.Least = p.Size
+	case form == asCells && l.grid != nil:
+		p.Size, p.Least = l.grid.heights()
+		return p
+	case form == asAges:
+		p.Size, p.Least = agesHeight, agesLeast
+	case form == asTiers:
+		p.Size, p.Least = tierHeight, tierLeast
+	default:
+		p.Size, p.Least = s.tapeHeights()
+	}
+	p.Least = min(p.Least, squeezed)
+	return p
+}
+
+// drawLog draws the log in its form, and the panel beside it. A rejected config replaces the log.
+func (s *shot) drawLog(row draw.Box) {
+	l, b := s.layout, s.logBox()
+	s.Group(draw.Group{ID: s.dir(), Role: draw.RoleLog, Box: b}, func() {
+		switch form := s.form(); {
+		case s.showsRefusal():
+			s.nothing(b)
+		case form == asCells && l.grid != nil:
+			s.records(l.grid.placed(b))
+		case form == asAges:
+			s.ages(b, s.now().Config)
+		case form == asTiers:
+			s.localTier(b)
+		default:
+			s.tape(b)
+		}
+	})
+	if l.panelBeside() {
+		side, _ := row.CutRight(l.right-columnSpace, 0)
+		l.panel.Draw(s, side)
+	}
+}

@@ -1,0 +1,273 @@
+package disk
+
+import (
+	"iter"
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// layout is where things stand throughout a scene. Several topics share one.
+type layout struct {
+	stops  []*shot // of every log at every stop
+	topics int
+	wide   bool
+
+	// box is that of the first topic. Its first rows, as many as inside says, are in the broker.
+	box    draw.Box
+	rows   fit.Plan[*shot]
+	inside int
+
+	// padding is inside the broker's edge. left and right are the columns beside the log.
+	padding, left, right float32
+	outcome              draw.Pt
+	panel                part
+
+	grid  *grid // nil if no stop has cells, or they do not fit
+	cards cardLayout
+}
+
+// The sizes of a layout, in points.
+const (
+	topicGap      = 6
+	columnSpace   = 18
+	brokerLeast   = 580 // its width around a short log
+	narrowPadding = 7
+	logTight      = 60 // the height to which a named part may squeeze a log in bytes
+)
+
+// The names of the rows that show= does not know.
+const (
+	headRow    = "head"
+	recordsRow = "records"
+	outcomeRow = "outcome"
+	remoteRow  = "remote"
+)
+
+type layoutKey struct {
+	area        draw.Box
+	topic, part int32
+	zoomed      bool
+}
+
+// layoutFor returns the layout of the scene's stops that show the same logs as some shots.
+func (sc screen) layoutFor(shots []*shot, area draw.Box) *layout {
+	first := shots[0]
+	in := first.in
+	key := layoutKey{area: area, topic: first.topic, part: first.part, zoomed: in.View.Zoom > 1}
+	l := view.Once(in, key, func() *layout {
+		var stops []*shot
+		for _, shared := range in.Stops() {
+			stop := *shared
+			stop.View = in.View
+			list := sc.shots(ui.Kit{T: first.T}, &stop, area)
+			if len(list) > 0 && list[0].topic == key.topic && list[0].part == key.part {
+				stops = append(stops, list...)
+			}
+		}
+		if len(stops) == 0 {
+			return nil
+		}
+		return layOut(stops, len(shots), area)
+	})
+	if l == nil { // the log exists only between two stops
+		return layOut(shots, len(shots), area)
+	}
+	return l
+}
+
+func layOut(stops []*shot, topics int, area draw.Box) *layout {
+	l := &layout{stops: stops, topics: topics, box: area, wide: area.W >= wideLeast,
+		padding: narrowPadding}
+	if l.wide {
+		l.padding = nodeview.Padding + 2
+	}
+	for _, s := range stops {
+		s.layout = l
+	}
+	l.divideWidth()
+	*l = l.bestFit()
+	if l.grid != nil {
+		l.grid.stack(l.rows.Size(recordsRow))
+	}
+	return l
+}
+
+// divideWidth sets aside the columns beside the log.
+func (l *layout) divideWidth() {
+	sc := l.stops[0].screen
+	l.outcome = l.outcomeRoom()
+	if sc.panel != nil {
+		l.panel = l.largest(sc.panel)
+	}
+	switch {
+	case l.inColumns():
+		l.left = l.most((*shot).titleWidth) + columnSpace
+		l.right = l.outcome.X + l.padding
+	case l.panelBeside():
+		l.right = min(l.most(sc.panelWidth), l.innerWidth()/2) + columnSpace
+	}
+}
+
+// inColumns reports whether a topic's name and outcome stand beside its log.
+func (l *layout) inColumns() bool { return l.wide && l.topics > 1 }
+
+func (l *layout) panelBeside() bool {
+	return l.wide && l.topics == 1 && l.panel.Size > 0 && l.stops[0].panelWidth != nil
+}
+
+func (l *layout) innerWidth() float32   { return l.box.W - 2*l.padding }
+func (l *layout) logWidth() float32     { return l.innerWidth() - l.left - l.right }
+func (l *layout) brokerHeight() float32 { return l.rows.Table[:l.inside].Total() }
+
+// bestFit takes the first arrangement that keeps all named parts. A named part goes before a named
+// record does.
+func (l *layout) bestFit() layout {
+	var best layout
+	var lacking float32
+	for next := range l.arrangements() {
+		isFirst := best.stops == nil
+		if isFirst {
+			lacking = next.rows.Lacking
+		}
+		cramped := slices.Contains(best.rows.Dropped, recordsRow)
+		if !isFirst && !cramped && next.foldsNamed() {
+			break
+		}
+		if isFirst || cramped || len(next.rows.Dropped) < len(best.rows.Dropped) {
+			best = next
+		}
+		if len(best.rows.Dropped) == 0 {
+			break
+		}
+	}
+	if best.foldsNamed() && len(l.cellStops()) > 0 && lacking > 0 {
+		best.rows.Dropped = append(best.rows.Dropped, recordsRow)
+	}
+	best.rows.Lacking = lacking * float32(l.topics)
+	return best
+}
+
+// foldsNamed reports whether a record that the scene names has lost its cell.
+func (l *layout) foldsNamed() bool {
+	if l.grid == nil {
+		return len(l.cellStops()) > 0
+	}
+	return l.grid.foldsNamed
+}
+
+// arrangements yields the ways to draw the scene, the roomiest first.
+func (l *layout) arrangements() iter.Seq[layout] {
+	return func(yield func(layout) bool) {
+		for g := range l.grids() {
+			if !yield(l.fitted(g, l.box.H)) {
+				return
+			}
+		}
+		for _, squeezed := range []float32{filesMost, min(logTight, l.box.H/4/float32(l.topics))} {
+			if !yield(l.fitted(nil, squeezed)) {
+				return
+			}
+		}
+	}
+}
+
+// fitted is the layout with a grid, which may be nil. Any other log may shrink to some height.
+func (l layout) fitted(g *grid, squeezed float32) layout {
+	l.grid = g
+	l.cards = l.layOutCards()
+	if g != nil && len(l.cellStops()) == len(l.stops) && l.panel.Size == 0 {
+		around := l.box.W - l.logWidth()
+		width := min(max(g.width+around, l.cards.width, brokerLeast), l.box.W)
+		l.box = l.box.Pad((l.box.W-width)/2, 0)
+	}
+	if l.sharesLabels() {
+		_, l.box = l.box.CutTop(labelHeight, 2)
+	}
+	inside, outside := l.table(squeezed)
+	shown := min(l.topics, max(int(l.box.H/topicLeast)+1, 1))
+	room := (l.box.H+topicGap)/float32(shown) - topicGap
+	l.inside = len(inside)
+	l.rows = append(inside, outside...).Fit(room, l.stops[0].in.Demands())
+	l.box.H = l.rows.Total()
+	return l
+}
+
+// table lists the parts in the broker, and those under it.
+func (l *layout) table(squeezed float32) (inside, outside fit.Table[*shot]) {
+	edge := part{Size: l.padding, Least: 3, Priority: fit.Essential}
+	head, configs := l.headParts()
+	log := l.largest(func(s *shot) part { return s.logPart(l, squeezed) })
+	panel := l.panel
+	if l.panelBeside() {
+		log.Size = max(log.Size, panel.Size)
+		log.Least = max(log.Least, min(panel.Least, squeezed))
+		panel = part{}
+	}
+	top, bottom := edge, edge
+	top.Size = narrowPadding
+	if l.topics > 1 {
+		bottom.Size = bottom.Least
+	}
+	inside = fit.Table[*shot]{
+		top,
+		head,
+		configs,
+		log,
+		l.largest((*shot).zoomPart),
+		l.gaugePart("size-limit", (*shot).hasFillLevel, (*shot).fillLevel),
+		l.gaugePart("retention-size", (*shot).hasSizeLimit, (*shot).sizeLimit),
+		l.gaugePart("dirty-ratio", (*shot).hasDirtyRatio, (*shot).dirtyRatio),
+		panel,
+		l.outcomePart(),
+		bottom,
+	}
+	return inside, fit.Table[*shot]{l.largest((*shot).remotePart), l.cards.part}
+}
+
+// The priorities of the parts: the lowest is dropped first.
+const (
+	configsPriority = iota
+	zoomPriority
+	gaugePriority
+	cardsPriority
+	panelPriority
+	outcomePriority
+)
+
+// largest is a part with room for every stop.
+func (l *layout) largest(measure func(*shot) part) (all part) {
+	for _, s := range l.stops {
+		if p := measure(s); p.Size > 0 {
+			p.Size = max(p.Size, all.Size)
+			p.Least = max(p.Least, all.Least)
+			p.Named = p.Named || all.Named || s.asks(p.Name)
+			all = p
+		}
+	}
+	return all
+}
+
+func (l *layout) most(measure func(*shot) float32) (most float32) {
+	for _, s := range l.stops {
+		most = max(most, measure(s))
+	}
+	return most
+}
+
+func (l *layout) anyStop(holds func(*shot) bool) bool { return slices.ContainsFunc(l.stops, holds) }
+
+// rowBox is the place of a part, inside the broker's padding.
+func (s *shot) rowBox(name string) draw.Box {
+	return s.layout.rows.Row(name, s.box.Pad(s.layout.padding, 0))
+}
+
+// logBox is the place of the log, between the columns beside it.
+func (s *shot) logBox() draw.Box {
+	b := s.rowBox(recordsRow)
+	return draw.B(b.X+s.layout.left, b.Y, s.layout.logWidth(), b.H)
+}

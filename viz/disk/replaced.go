@@ -1,0 +1,109 @@
+package disk
+
+import (
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// The sizes of the arrows from a record to those that it has replaced, in points.
+const (
+	arrowDrop, arrowPitch = 8, 5
+	arrowHead             = 8
+	arrowLanes            = 3
+)
+
+// replacedIn lists what the cleaner has replaced in this log in the steps from < n ≤ to.
+func (s *shot) replacedIn(from, to int) (list []view.Replacement) {
+	if s.in.Diary == nil {
+		return nil
+	}
+	for _, r := range s.in.Diary.Replacements {
+		if r.Node == s.node && r.Topic == s.topic && r.Part == s.part && from < r.Step &&
+			r.Step <= to {
+			list = append(list, r)
+		}
+	}
+	return list
+}
+
+// justReplaced lists what the cleaner replaces on the way to the stop, up to a step.
+func (s *shot) justReplaced(step int) []view.Replacement {
+	return s.replacedIn(max(s.in.Cue.From, s.in.Cue.Scene.From), step)
+}
+
+// arrow leads from the slot of a record to that of an older one with its key.
+type arrow struct {
+	newer, older int
+	step, lane   int
+}
+
+// arrows are those between two cells of one line. Each newer record has a lane of its own.
+func (s *shot) arrows(g *grid) (list []arrow) {
+	lanes := map[int][]int{} // by line
+	for _, r := range s.justReplaced(s.in.Cue.To) {
+		a := arrow{newer: g.cellAt(r.By), older: g.cellAt(r.Offset), step: r.Step}
+		if a.newer < 0 || a.older < 0 || g.slots[a.newer].line != g.slots[a.older].line {
+			continue
+		}
+		line := g.slots[a.newer].line
+		if !slices.Contains(lanes[line], a.newer) {
+			lanes[line] = append(lanes[line], a.newer)
+		}
+		if a.lane = slices.Index(lanes[line], a.newer); a.lane < arrowLanes {
+			list = append(list, a)
+		}
+	}
+	return list
+}
+
+// depth is how far under its track the arrow runs.
+func (a arrow) depth() float32 { return arrowDrop + float32(a.lane)*arrowPitch }
+
+// drawArrows shows why each record goes, from the moment at which the cleaner reaches it.
+func (s *shot) drawArrows(g *grid) {
+	for _, a := range s.arrows(g) {
+		reached := a.step <= s.in.Told() ||
+			a.step == s.in.Step.N && s.sweep != nil && s.sweptPast(g, a.older-1) && s.sweep.line > 0
+		newer, older := &g.slots[a.newer], &g.slots[a.older]
+		line := &g.lines[newer.line]
+		record := s.original(newer.From)
+		if !reached || record == nil || line.under.H < a.depth()/2 {
+			continue
+		}
+		ink := s.tint(record).Edge
+		from, to := g.cellBox(newer), g.cellBox(older)
+		y := line.track.Bottom() + min(a.depth(), line.under.H)
+		turn, tip := draw.P(to.Mid().X, y), draw.P(to.Mid().X, to.Bottom())
+		s.At(draw.Fx, func() {
+			s.Line(draw.Edge(ink, 1.8).MayCross(), draw.P(from.Mid().X, from.Bottom()),
+				draw.P(from.Mid().X, y), turn, draw.P(tip.X, tip.Y+arrowHead/2))
+			logview.Arrowhead(s.Kit, turn, tip, arrowHead, draw.Fill(ink))
+		})
+	}
+}
+
+// cleanerNote says in a box that the cleaner has just removed old values, if it has.
+func (s *shot) cleanerNote(b draw.Box) {
+	const broom, gap = 18, 6
+	if len(s.justReplaced(s.in.Told())) == 0 {
+		return
+	}
+	ink := s.T.Wait.Edge
+	text, words := s.in.Say("disk.old-removed"), s.T.Words(theme.Body).Bold().In(ink)
+	b = b.Pad(max(b.W-words.Width(text)-broom-2*gap, 0)/2, 0)
+	sign, room := b.CutLeft(broom, gap)
+	height := draw.RichHeight(text, words, room.W, labelHeight)
+	if height > room.H {
+		return
+	}
+	s.Group(draw.Group{ID: "cleaner", Role: draw.RoleNote, Say: text, Box: b}, func() {
+		s.At(draw.Labels, func() {
+			logview.Broom(s.Kit, sign.Pad(0, (sign.H-broom)/2), ink)
+			s.Rich(room.Pad(0, (room.H-height)/2), text, words, labelHeight, draw.RGBA{})
+		})
+	})
+}
