@@ -49,7 +49,7 @@ func (s *shot) ages(b draw.Box, c *log.Config) {
 		field := draw.B(b.X, head.Bottom(), b.W, foot.Y-head.Bottom())
 		s.Rect(field, draw.Fill(t.Card).MayCross())
 		field.W = line - b.X
-		s.Rect(field, draw.Fill(t.Card.Mix(t.Wait.Fill, 0.45)).MayCross())
+		s.Rect(field, draw.Fill(t.Card.Mix(t.Gone.Fill, 0.35)).MayCross())
 		s.Rect(draw.B(line-1.5, head.Bottom()-6, 3, 6), draw.Fill(t.Ink))
 	})
 	text := s.in.Say("disk.retention", "ms", c.RetentionMs)
@@ -62,7 +62,7 @@ func (s *shot) ages(b draw.Box, c *log.Config) {
 			s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
 	})
 	title.W = (title.W-width)/2 - 24
-	view.Whole(s.Kit, title, t.Words(s.px).In(t.Wait.Edge), s.in.Say("disk.too-old"))
+	view.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
 	s.agingRow(rows, line, &a)
 }
 
@@ -155,7 +155,7 @@ func (s *shot) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, a
 	style := tint.Style(1.6, min(6, bar.W/2))
 	if f.state == deleted {
 		if followed {
-			style = s.T.Wait.Style(2, style.R)
+			style = s.T.Gone.Style(2, style.R)
 		}
 		style = style.Dashed(5, 4)
 	}
@@ -168,7 +168,7 @@ func (s *shot) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, a
 		s.At(draw.Boxes, func() {
 			s.Rect(bar, style)
 			if followed && f.state != deleted && over > 3 {
-				s.Rect(draw.B(bar.X, bar.Y, over, bar.H), s.T.Wait.Style(1.6, min(6, over/2)))
+				s.Rect(draw.B(bar.X, bar.Y, over, bar.H), s.T.Gone.Style(1.6, min(6, over/2)))
 			}
 		})
 	})
@@ -238,11 +238,11 @@ func (s *shot) firstFollowed() int64 {
 	return first
 }
 
-// ageFlag tells the age of the record at x, in amber if it is over the limit.
+// ageFlag tells the age of the record at x, in red if it is over the limit.
 func (s *shot) ageFlag(row draw.Box, x float32, key string, age int64) {
 	ink := s.T.Flight.Edge
 	if age > s.now().Config.RetentionMs {
-		ink = s.T.Wait.Edge
+		ink = s.T.Gone.Edge
 	}
 	s.flag(row, x, s.in.Say(key, "ms", calm(age)), ink)
 }

@@ -21,7 +21,9 @@ func (s *shot) drawBroker() {
 	}
 	actor.Draw(s.Kit, box, func(onBroker ui.Kit) {
 		words := *s
-		words.Kit = onBroker
+		in := *s.in
+		in.Theme = onBroker.T
+		words.Kit, words.in = onBroker, &in
 		words.head()
 		if s.idle {
 			return
@@ -30,7 +32,7 @@ func (s *shot) drawBroker() {
 			s.diskGround()
 		}
 		l.rows.Table[:l.inside].Draw(s, box.Pad(l.padding, 0))
-		words.outcome()
+		s.outcome(onBroker)
 	})
 }
 

@@ -49,7 +49,7 @@ func (c *cardLayout) widthOf(of card) float32 {
 
 // consumers lists those that show their records or own an outcome at some stop.
 func (l *layout) consumers() (cards []card) {
-	outcomeWidth := min(l.box.W-cardName-3*cardPadding, cardOutcome)
+	outcomeWidth := min(l.box.W-cardName-4*cardPadding, cardOutcome)
 	for _, s := range l.stops {
 		for _, r := range s.readers(s.in.Step.N) {
 			own := card{name: s.in.After.Name(r.Client)}
@@ -139,7 +139,7 @@ func (c *cardLayout) divideCard(own card, b draw.Box) (name, records, outcome dr
 	name, records = inner.CutLeft(cardName, 0)
 	switch {
 	case c.widthOf(own) <= b.W+1:
-		outcome, records = records.CutRight(own.outcome.X, 0)
+		outcome, records = records.CutRight(own.outcome.X+cardPadding, 0)
 	case inner.H >= head+logview.RecordHeightLeast:
 		outcome, records = inner.CutTop(head, 0)
 		name, outcome = outcome.CutLeft(cardName, 0)

@@ -123,7 +123,7 @@ func (s *shot) sized(of *record.Batch, r *view.Record, column draw.Box) {
 		if s.scanned(r.Offset) {
 			tint = s.T.Flight
 		}
-		if tint == s.quietTint() && s.follows(r) && !sought {
+		if tint == s.quietTint() && s.follows(r) && !s.indexed {
 			tint = s.dimTint()
 		}
 		words := s.T.Words(s.px)

@@ -7,7 +7,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
-	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -33,7 +32,6 @@ func (l *layout) gaugePart(name string, has func(*shot) bool, read func(*shot) g
 type gauge struct {
 	amounts     []int64
 	limit, most int64
-	tint        theme.Pair
 	// labels and limitLabels are its words, the fullest first.
 	labels, limitLabels []string
 }
@@ -48,7 +46,7 @@ func (s *shot) drawGauge(g gauge, b draw.Box) {
 	for i, amount := range g.amounts {
 		width := min(float32(amount)*scale, bar.Right()-x)
 		if amount > 0 {
-			logview.Bar{ID: strconv.Itoa(i), Tint: g.tint}.Draw(s.Kit,
+			logview.Bar{ID: strconv.Itoa(i)}.Draw(s.Kit,
 				draw.B(x, bar.Y, max(width-1, 2), bar.H))
 		}
 		x += width
@@ -78,7 +76,7 @@ func (s *shot) dirtyRatio() gauge {
 	const whole = 1_000_000
 	c := s.cleaning()
 	return gauge{amounts: []int64{c.RatioPPM()}, limit: s.now().Config.MinCleanableDirtyPPM,
-		most: whole, tint: s.T.Wait,
+		most:   whole,
 		labels: []string{s.outlook(c, "outlook.ratio"), s.outlook(c, "outlook.short")}}
 }
 

@@ -54,6 +54,7 @@ const (
 	segmentGap                     = 6
 	labelHeight, offsetsHeight     = 19, 16
 	pointersHeight, noteHeight     = 20, 38
+	countdownHeight                = 54
 	lineGap                        = 6
 	trackLeast                     = logview.RecordHeightLeast + 6
 )
@@ -201,6 +202,7 @@ func (g *grid) flow(room float32) {
 
 // reserveRows gives each line the rows that a stop needs, in their usual heights.
 func (s *shot) reserveRows(g *grid) {
+	callouts := make([]float32, len(g.lines))
 	under := func(line int, height float32) {
 		g.lines[line].under.H = max(g.lines[line].under.H, height)
 	}
@@ -219,15 +221,20 @@ func (s *shot) reserveRows(g *grid) {
 			line.offsets.H = offsetsHeight
 		}
 		if !x.staged && s.hasCallout(x.From) {
-			under(x.line, noteHeight)
+			callouts[x.line] = max(callouts[x.line], noteHeight)
 		}
+		if s.hasCountdown(x.From) {
+			callouts[x.line] = countdownHeight
+		}
+		under(x.line, callouts[x.line])
 	}
 	for _, p := range s.pointers() {
 		line, _ := g.boundary(p.Offset)
 		g.lines[line].pointers.H = pointersHeight
 	}
 	for _, a := range s.arrows(g) {
-		under(g.slots[a.newer].line, a.depth()+lineGap)
+		line := g.slots[a.newer].line
+		under(line, a.depth()+max(callouts[line]-lineGap, lineGap))
 	}
 	if len(s.after.Doomed) > 0 && !cluster.Up(s.in.After, s.node) {
 		g.bin.H = labelHeight + lineGap
@@ -239,6 +246,12 @@ func (s *shot) hasCallout(offset int64) bool {
 	return s.in.Scene != nil && slices.ContainsFunc(s.in.Callouts, func(c view.Callout) bool {
 		return len(c.Objects) > 0 && "select "+c.Objects[0] == s.recordLine(offset)
 	})
+}
+
+// hasCountdown reports whether a stop counts down to a tombstone's removal, unless its strip does.
+func (s *shot) hasCountdown(offset int64) bool {
+	r := s.original(offset)
+	return r != nil && r.Kind == view.KindTombstone && s.asks("removal-timer") && s.in.Strip == nil
 }
 
 // table lists the rows of all lines. Drawing it gives each its box.

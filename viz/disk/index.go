@@ -90,7 +90,7 @@ type search struct {
 
 // searched is the search of the step that plays or has just been played, nil if it has none.
 func (s *shot) searched() *search {
-	if s.in.Step.N <= s.in.Cue.Scene.From { // it belongs to the scene before
+	if n := s.in.Step.N; n <= s.in.Cue.Scene.From && n < s.in.Cue.To { // it belongs to the scene before
 		return nil
 	}
 	for i := range s.in.Step.Events {

@@ -4,12 +4,13 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/ui"
 )
 
 // The room of an outcome: its width beside one of several logs, in points, and its greatest share
 // of the broker's head.
 const (
-	outcomeColumn = 140
+	outcomeColumn = 124
 	outcomeShare  = 0.5
 )
 
@@ -64,11 +65,12 @@ func (s *shot) outcomeBox() (b draw.Box) {
 	switch l := s.layout; {
 	case l.outcome.Y == 0:
 	case l.inColumns():
-		b, _ = s.rowBox(recordsRow).CutRight(l.outcome.X, 0)
+		b, _ = s.besideLog().CutRight(l.outcome.X, 0)
 	case !l.outcomeInHead():
 		b = s.rowBox(outcomeRow)
 	case l.topics > 1:
 		_, b = s.rowBox(headRow).CutLeft(l.most((*shot).titleWidth), 0)
+		b = b.Pad(0, (b.H-labelHeight)/2) // no larger than the name
 	default:
 		b, _ = s.rowBox(headRow).CutRight(l.outcome.X, 0)
 	}
@@ -76,10 +78,10 @@ func (s *shot) outcomeBox() (b draw.Box) {
 }
 
 // outcome draws the box's outcome. Until it has one, that room tells what the cleaner has done.
-func (s *shot) outcome() {
+func (s *shot) outcome(k ui.Kit) {
 	b := s.outcomeBox()
-	s.in.DrawOutcome(s.Kit, b, s.owners()...)
-	if !s.in.Cue.HasOutcome && !b.Empty() {
+	s.in.DrawOutcome(k, b, s.owners()...)
+	if !s.in.Cue.HasOutcome && !b.Empty() && cluster.Up(s.current(), s.node) {
 		s.cleanerNote(b)
 	}
 }

@@ -108,6 +108,9 @@ func (s *shot) track(g *grid, f *file, cells func([]slot)) {
 		if row := g.labelOf(slots[0]); !row.Empty() {
 			s.fileTarget(f, row.Meet(g.tracks(slots)[0].Pad(0, -row.H*3)))
 			row.W = labelReach(slots) - row.X
+			if f.state == active {
+				row.W = g.lines[slots[0].line].label.Right() - row.X
+			}
 			s.fileLabel(f, row, 8, s.named.HasSegment(f.base))
 		}
 	})
@@ -139,6 +142,10 @@ func (s *shot) ground(f *file) logview.Log {
 // line.
 func (s *shot) segmentLines(g *grid, ground logview.Log, slots []slot, cells func([]slot)) {
 	tracks := g.tracks(slots)
+	if last := slots[len(slots)-1]; !ground.Closed && !ground.Expired && last == g.slots[len(g.slots)-1] {
+		open := &tracks[len(tracks)-1] // no segment follows it in this scene
+		open.W = max(open.W, last.reach-open.X)
+	}
 	for i, b := range tracks {
 		line := ground
 		line.Closed = ground.Closed && i == len(tracks)-1

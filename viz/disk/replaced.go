@@ -79,7 +79,7 @@ func (s *shot) drawArrows(g *grid) {
 		y := line.track.Bottom() + min(a.depth(), line.under.H)
 		turn, tip := draw.P(to.Mid().X, y), draw.P(to.Mid().X, to.Bottom())
 		s.At(draw.Fx, func() {
-			s.Line(draw.Edge(ink, 1.8).MayCross(), draw.P(from.Mid().X, from.Bottom()),
+			s.Line(draw.Edge(ink, 1.8), draw.P(from.Mid().X, from.Bottom()),
 				draw.P(from.Mid().X, y), turn, draw.P(tip.X, tip.Y+arrowHead/2))
 			logview.Arrowhead(s.Kit, turn, tip, arrowHead, draw.Fill(ink))
 		})

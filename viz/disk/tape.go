@@ -47,9 +47,13 @@ const filesMost = 330
 
 // tapeHeights are the usual height of the files in bytes, and the least with all their names.
 func (s *shot) tapeHeights() (usual, least float32) {
+	growth := float32(rowGrowth)
+	if s.showsCodecs() && s.draws("batches") { // a batch has three lines
+		growth += 2 * labelHeight
+	}
 	for _, l := range s.logs() {
 		least = max(least, s.heightOf(l))
-		usual = max(usual, s.heightOf(l)+float32(len(l.Segments))*rowGrowth)
+		usual = max(usual, s.heightOf(l)+float32(len(l.Segments))*growth)
 	}
 	if s.draws("size-limit") {
 		usual += labelHeight

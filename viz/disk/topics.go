@@ -41,7 +41,7 @@ func (l *layout) byPolicy() bool {
 
 // title names one of several topics.
 func (s *shot) title() word {
-	title := word{cluster.TopicName(s.in.After, s.topic), s.T.Data(s.px).Bold()}
+	title := word{cluster.TopicName(s.in.After, s.topic), s.nameWords()}
 	if s.layout.byPolicy() {
 		title.text = s.policy()
 	}
@@ -58,7 +58,7 @@ func (s *shot) titleWidth() float32 {
 func (s *shot) drawTitle() {
 	b := s.rowBox(headRow)
 	if s.layout.inColumns() {
-		b = s.rowBox(recordsRow)
+		b = s.besideLog()
 	}
 	b.W = s.titleWidth()
 	title := s.title()
@@ -129,4 +129,13 @@ func (s *shot) expiredBadge(track, under draw.Box) {
 	if badge.Width(s.T) <= track.W && under.H >= theme.Tiny {
 		badge.Badge(s.Kit, draw.P(track.Mid().X, track.Bottom()+logview.MarkerHeight/4))
 	}
+}
+
+// besideLog is the row in which words stand level with the records of one of several topics.
+func (s *shot) besideLog() draw.Box {
+	b := s.rowBox(recordsRow)
+	if s.layout.sharesLabels() {
+		b.H = min(b.H, max(s.layout.grid.lines[0].track.H, s.layout.outcome.Y))
+	}
+	return b
 }
