@@ -50,7 +50,7 @@ func (l *Lesson) checkScenes(found *problems) {
 		case l.declaresClock:
 			err = errors.New("a lesson with clock=running has no scenes")
 		}
-		found.add(b.At, err)
+		found.add(b.At, cmp.Or(err, l.checkShownIf(b, ln)))
 		names = append(names, scene.Name)
 		l.sceneScreens = append(l.sceneScreens, cmp.Or(scene.Screen, l.Screen))
 	}
@@ -109,6 +109,10 @@ func (l *Lesson) checkControl(scene *subject.Scene) error {
 
 // beginScene plays a scene mark.
 func (r *runner) beginScene(b *Block, ln line.Line) error {
+	markedIf, err := stopConditions(ln)
+	if err != nil || !r.now().all(markedIf) {
+		return err
+	}
 	scene, err := r.Lesson.parseScene(ln)
 	scene.From = r.player.Len()
 	cast, _ := ln.Get("cast")

@@ -9,7 +9,8 @@ func sceneVerb() Verb {
 	return Verb{Name: "scene", Group: OnStory,
 		Help: "Begins a scene, whose stops share one layout. cast= is who is on stage, large= " +
 			"the parts that get the spare room, play= the events that get playback time, and " +
-			"control= the parameter that the reader changes.",
+			"control= the parameter that the reader changes. if= limits the mark to certain " +
+			"conditions.",
 		Args: []Spec{
 			place("name", IsName),
 			screenSpec(),
@@ -18,5 +19,6 @@ func sceneVerb() Verb {
 			{Name: "play", Kind: IsList},
 			{Name: "control", Kind: IsName},
 			choice("as", "handle", "switch", "buttons"),
+			{Name: "if", Kind: IsList},
 		}}
 }
