@@ -24,14 +24,13 @@ func (producerScreen) moment(in *view.Input, before, after *player.State) {
 	in.Screen = producerPicture{before: before, after: after}
 }
 
-// producerPicture is a moment's request diagram or, if one diagram cannot tell its stop, its flow.
+// producerPicture is a moment's request diagram or, if one diagram cannot tell its scene, its flow.
 type producerPicture struct{ before, after *player.State }
 
 // Draw implements view.Screen.
 func (p producerPicture) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	parts := &in.Cue.Parts
-	if parts.Wants("requests") || parts.Wants("round-trips") || senders.Of(in).FitsDiagram() ||
-		!topology.Flows(&in.Cue) {
+	scope := senders.Of(in)
+	if scope.FitsDiagram() || !topology.Flows(&view.Cue{End: scope.End}) {
 		wire.Screen{}.Draw(k, in, area, f)
 		return
 	}

@@ -1,11 +1,12 @@
-// Package wire draws the producer screen: a time diagram of one producer's requests, their
-// responses, and what the leaders of up to two partitions write.
+// Package wire draws the producer screen: one producer's requests, their responses, and what the
+// leaders of up to two partitions remember and write.
 //
-//	Producer  [#42 paid]      ░░░░░░ timeout  [#42 paid]
-//	  time →        ╲   ✕     ░30 s░                ╲   ↗
-//	Broker 1      [#42 paid]  ░░░░░░              [#42 paid]
+//	shop       [alice paid] no response for 30 s [alice paid]
+//	time →            ╲  ✕                              ╲  ↗
+//	Broker 1         (seq 0) ═══════ seen before ═════ (seq 0)
+//	log           [alice paid]                           ┴
 //
-// Optional parts stand in rows under it. Tables has what the diagram leaves out: the state of each
-// batch and connection, the brokers' decisions, and the order sent against the order read.
-// Nothing says what will happen.
+// A plot puts the history into columns, a layout fits the plots of all a scene's stops, and a diagram
+// draws one moment. Tables has what the diagram leaves out: the state of each batch and connection,
+// the brokers' decisions, and the order sent against the order read.
 package wire

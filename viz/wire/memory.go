@@ -4,194 +4,187 @@ import (
 	"fmt"
 	"slices"
 
-	"highwater/core/api"
-	"highwater/core/event"
 	"highwater/core/log"
-	"highwater/core/world"
+	"highwater/core/record"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
-	"highwater/viz/internal/requestlog"
-	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // slotsMax is how many batches of a producer a broker remembers.
 const slotsMax = len(log.Producer{}.Batches)
 
-// shelf is the places of what is remembered of one producer: its name, its last batches, and the
-// sequence that must come next.
-type shelf struct {
-	name, next draw.Box
-	first      draw.Box // the first of the places
-	pitch      float32
+// slot is the number of a batch in the log, above its records.
+type slot struct {
+	*record.Batch
+	box       draw.Box
+	forgotten bool
+	lit       bool // the stop is about it
 }
 
-func newShelf(b draw.Box) shelf {
-	const nameWidth, pitchMost, nextWidth = 3.4 * theme.Body, 3.4 * theme.Body, 4.6 * theme.Body
-	name, rest := b.CutLeft(nameWidth, 4)
-	f := shelf{name: name, pitch: min((rest.W-nextWidth)/float32(slotsMax), pitchMost)}
-	f.first = draw.B(rest.X, rest.Y+2, f.pitch-4, b.H-5)
-	f.next = draw.B(rest.X+f.pitch*float32(slotsMax)+2, f.first.Y, nextWidth-4, f.first.H)
-	return f
+// hasNumbers reports whether the producer numbers its batches, or a leader remembers any.
+func (s *scene) hasNumbers() bool {
+	p := cluster.Producer(s.in.After, s.client)
+	return p != nil && p.Client.Config.EnableIdempotence ||
+		slices.ContainsFunc(s.parts, func(id partID) bool {
+			l := s.leaderLog(id).After
+			return l != nil && len(l.Producers.Entries) > 0
+		})
 }
 
-func (f *shelf) slot(i float32) draw.Box { return f.first.Shift(i*f.pitch, 0) }
+func (d *diagram) showsMemory(id partID) bool {
+	return !d.leader(id).memory.Empty() && d.tellsMemory()
+}
 
-// drawState is the part "producer-state": what the leader remembers of the newest producers.
-func (d *diagram) drawState(b draw.Box) {
-	const height, producersMost = 30, 2
-	id := d.currentPart()
-	leader := d.logs[id].Node
-	b = draw.B(b.X+7, b.Mid().Y-height/2+4, b.W-7, height)
-	var list []log.Producer
-	if l := cluster.Log(d.world(leader), leader, id.topic, id.part); l != nil {
-		list = l.Producers.Entries[max(len(l.Producers.Entries)-producersMost, 0):]
+// tellsMemory is true throughout a scene in which a leader remembers something, and otherwise only at
+// a stop that asks.
+func (d *diagram) tellsMemory() bool {
+	return d.numbers && !d.hides("producer-state") || d.in.Cue.Parts.Wants("producer-state")
+}
+
+func (d *diagram) slotRow(id partID) draw.Box {
+	const height, below = 32, 7
+	row := d.leader(id).memory
+	row.H = min(height, row.H-below)
+	return row
+}
+
+// remembering is the leader's log as far as its memory has followed: once a write has landed.
+func (d *diagram) remembering(id partID) *log.Log {
+	l := d.logs[id]
+	if slices.ContainsFunc(d.trips, func(t *trip) bool {
+		return t.part == id && t.Handled.Step == d.step && d.progressOf(t).handled < landed
+	}) || d.world(l.Node) != d.in.After {
+		return l.Before
 	}
-	if len(list) > 1 && !slices.ContainsFunc(d.trips,
-		func(t *trip) bool { return t.ProducerID == list[0].ID }) {
-		list = list[1:] // the older one has sent none of these requests
+	return l.After
+}
+
+// memoryWords tell what a leader remembers of its newest producer, and which sequence it expects.
+func (d *diagram) memoryWords(id partID) (remembered, next string) {
+	l := d.remembering(id)
+	if l == nil || len(l.Producers.Entries) == 0 {
+		return d.in.Say("requests.no-state"), ""
 	}
-	words, name := d.T.Words(theme.Body).In(d.T.Mute), d.in.Say("requests.remembers")
-	if len(list) == 0 {
-		view.Whole(d.Kit, b, words, d.in.Say("requests.no-state"), d.in.Say("net.remembers-none"))
-		return
+	p := &l.Producers.Entries[len(l.Producers.Entries)-1]
+	if p.Count == 0 {
+		return d.in.Say("requests.no-state"), ""
 	}
-	if len(d.parts) > 1 {
-		name = d.partName(id)
+	last := int64(p.LastSequence())
+	if !d.hides("next-sequence") {
+		next = d.in.Say("net.next", "n", last+1)
 	}
-	if width := words.Width(name) + 8; b.W >= width+stateWidth-14 {
-		if !d.up {
-			width = headWidth - 7
+	return d.in.Say("requests.remembers") + " " +
+		d.in.Say("requests.seq", "n", seqs(int64(p.Batches[0].FirstSequence()), last)), next
+}
+
+// badge is the marker of some sequences. In a narrow column it has only the numbers.
+func (d *diagram) badge(id, sequences string, width float32, hollow bool) logview.Marker {
+	const overhang = 2
+	text := d.in.Say("requests.seq", "n", sequences)
+	m := logview.Marker{ID: "seq of " + id, Label: text, Say: text, Hollow: hollow}
+	if m.Width(d.T) > width+d.gap+overhang {
+		m.Label = sequences
+	}
+	return m
+}
+
+// slots finds the numbered batches in view. A forgotten one counts if it has a column of its own.
+func (d *diagram) slots(id partID) (list []slot) {
+	l, row := d.remembering(id), d.slotRow(id)
+	for _, r := range d.logs[id].Has {
+		at, placed := d.recordAt[recordID{id, r.Offset}]
+		if !placed || d.visible(at) < 1 || r.Offset >= l.EndOffset {
+			continue
 		}
-		var head draw.Box
-		head, b = b.CutLeft(width, 0)
-		view.Whole(d.Kit, head, words, name)
-	}
-	list = list[max(len(list)-max(int(b.W/stateWidth), 1), 0):]
-	width := min(b.W/float32(len(list)), stateWidth+60)
-	for i := range list {
-		p, f := &list[i], newShelf(draw.B(b.X+float32(i)*width, b.Y, width-4, b.H))
-		view.Whole(d.Kit, f.name, d.T.Words(theme.Body).Bold(), d.in.Say("net.pid", "pid", p.ID),
-			fmt.Sprint(p.ID))
-		d.next(p, f.next)
-		d.slots(leader, id, p, &f)
-	}
-}
-
-// currentPart is the partition that was last written to.
-func (d *diagram) currentPart() partID {
-	for _, t := range slices.Backward(d.trips) {
-		if d.reached(t.Handled) > 0 {
-			return t.part
+		b := batchAt(l, r.Offset)
+		if b == nil || b.BaseSequence < 0 {
+			continue
+		}
+		s := slot{Batch: b, box: draw.B(at.X, row.Y, at.W, row.H),
+			lit: d.in.Cue.About(id.topic, id.part, r) && !d.in.Cue.Dims(id.topic, id.part, r)}
+		p, _ := l.Producers.Producer(b.ProducerID)
+		s.forgotten = !slices.ContainsFunc(p.Cached(),
+			func(c log.CachedBatch) bool { return c.FirstOffset() == b.BaseOffset })
+		shared := d.recordAt[recordID{id, b.BaseOffset - 1}] == at ||
+			d.recordAt[recordID{id, b.LastOffset() + 1}] == at
+		if n := len(list); n > 0 && list[n-1].BaseOffset == b.BaseOffset {
+			list[n-1].box = list[n-1].box.Join(s.box)
+		} else if !shared {
+			list = append(list, s)
 		}
 	}
-	return d.parts[0]
+	return list
 }
 
-// next says which sequence the broker would write.
-func (s *scene) next(p *log.Producer, b draw.Box) {
-	w := s.T.Words(theme.Body).Bold().In(s.T.Flight.Edge)
-	n := int64(p.LastSequence()) + 1
-	text := s.in.Say("net.next", "n", n)
-	w = view.Fitting(text, b.W-4, w)
-	text = logview.FirstFitting(w, b.W-4, text, fmt.Sprint(n))
-	s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(s.T.Flight.Edge, 1.3).Round(6).Dashed(4, 3)) })
-	s.At(draw.Labels, func() { s.TextIn(b.Pad(1, 0), text, w.At(draw.Middle)) })
-}
-
-func (s *scene) hollow(b draw.Box) {
-	s.At(draw.Back, func() { s.Rect(b, draw.Edge(s.T.Line, 1.2).Round(6).Dashed(2, 3)) })
-}
-
-// slots draws the remembered batches, the newest at the right; one that is forgotten in this step
-// slides out at the left and fades.
-func (s *scene) slots(leader api.NodeID, id partID, p *log.Producer, f *shelf) {
-	before, after := entry(s.in.Before, leader, id, p.ID), entry(s.in.After, leader, id, p.ID)
-	t := s.turn(leader)
-	if before == nil || after == nil {
-		before, after, t = p, p, 1
+// drawMemory is the part "producer-state": the numbers that a leader remembers.
+func (d *diagram) drawMemory(id partID) (slots []slot) {
+	b := d.leader(id)
+	if d.tellsMemory() && !d.hasNumbers() && !d.layout.narrow {
+		at := b.gate.Join(b.memory).Meet(d.window).Mid()
+		d.annotate(id, at, d.T.Mute, d.in.Say("requests.no-state"))
 	}
-	t = theme.InOut(t)
-	for i := range slotsMax {
-		s.hollow(f.slot(float32(i)))
+	if !d.showsMemory(id) {
+		return nil
 	}
-	clip := draw.B(f.first.X-3, f.first.Y-4, f.pitch*float32(slotsMax)+3, f.first.H+8)
-	s.Clipped(clip, func() {
-		for i, c := range before.Cached() {
-			if j := slotOf(after, c); j >= 0 {
-				s.slot(leader, c, p.ID, f.slot(draw.Lerp(float32(i), float32(j), t)), 1)
-			} else if t < 1 {
-				s.slot(leader, c, p.ID, f.slot(float32(i)-t), 1-t)
-			}
-		}
-		for j, c := range after.Cached() {
-			if slotOf(before, c) < 0 && t > 0 {
-				s.slot(leader, c, p.ID, f.slot(float32(j)+1-t), t)
-			}
+	slots = d.slots(id)
+	group := draw.Group{ID: "memory", Role: draw.RoleMarker, Box: b.memory}
+	if len(slots) > 0 {
+		group.Say = d.in.Say("requests.remembers")
+	}
+	d.Group(group, func() {
+		d.drawFrames(slots)
+		for i := range slots {
+			d.drawSlot(id, slots, i)
 		}
 	})
+	return slots
 }
 
-// entry finds what a broker remembers of a producer in a world.
-func entry(w *world.World, leader api.NodeID, id partID, pid int64) *log.Producer {
-	if g := cluster.Log(w, leader, id.topic, id.part); g != nil {
-		if p, ok := g.Producers.Producer(pid); ok {
-			return &p
+// drawFrames puts one frame around each run of neighbouring slots of one producer.
+func (d *diagram) drawFrames(slots []slot) {
+	const radius, stroke = 6, 1.8
+	slots = slices.DeleteFunc(slices.Clone(slots), func(s slot) bool { return s.forgotten })
+	for len(slots) > 0 {
+		frame, n := slots[0].box, 1
+		for n < len(slots) && slots[n].ProducerID == slots[0].ProducerID &&
+			slots[n].box.X <= frame.Right()+d.gap+1 && slots[n].box.X > frame.X {
+			frame = frame.Join(slots[n].box)
+			n++
 		}
+		frame = frame.Pad(-min(d.gap/2, 3), 0)
+		d.taken = append(d.taken, frame)
+		d.At(draw.Boxes, func() {
+			d.Rect(frame, draw.Fill(d.T.Card).Edged(d.T.State.Edge, stroke).Round(radius))
+			for _, s := range slots[1:n] {
+				x := s.box.X - d.gap/2
+				d.Line(draw.Edge(d.T.Card.Mix(d.T.State.Edge, 0.5), 1),
+					draw.P(x, frame.Y), draw.P(x, frame.Bottom()))
+			}
+		})
+		slots = slots[n:]
 	}
-	return nil
 }
 
-func slotOf(p *log.Producer, c log.CachedBatch) int {
-	for i, q := range p.Cached() {
-		if q == c {
-			return i
-		}
+func (d *diagram) drawSlot(id partID, slots []slot, i int) {
+	s := &slots[i]
+	m := d.badge(fmt.Sprint(s.BaseOffset), seqs(int64(s.BaseSequence), int64(s.LastSequence())),
+		s.box.W, !s.lit)
+	if m.Gone = s.forgotten; m.Gone {
+		m.Say += " (" + d.in.Say("requests.forgotten") + ")"
 	}
-	return -1
-}
-
-// slot is one remembered batch by its sequences. One that a repeat has just matched is lit.
-func (s *scene) slot(leader api.NodeID, c log.CachedBatch, pid int64, b draw.Box, alpha float32) {
-	style := s.T.State.Style(1.3, 6)
-	w := s.T.Data(theme.Body).Bold().In(s.T.State.Edge).At(draw.Middle)
-	if lit := s.matched(leader, pid, c.LastSequence); lit > 0 {
-		style, w = s.T.Wait.Style(1.3+2.2*lit, 6), w.In(s.T.Wait.Edge)
+	if m.Width(d.T) <= s.box.W+2*logview.LogPadding {
+		d.taken = append(d.taken, m.Badge(d.Kit, s.box.Mid()))
 	}
-	text := fmt.Sprint(c.LastSequence)
-	if first := c.FirstSequence(); first != c.LastSequence {
-		long := fmt.Sprintf("%d–%d", first, c.LastSequence)
-		w = view.Fitting(long, b.W-3, w)
-		text = logview.FirstFitting(w, b.W-3, long, text)
+	tip := d.in.Say("net.slot-tip", "from", int(s.BaseSequence), "to", int(s.LastSequence()),
+		"offset", s.LastOffset())
+	d.Hit(draw.Hit{Box: s.box, Tip: tip, Say: tip})
+	under := draw.P(s.box.Mid().X, s.box.Bottom()+textLine/2)
+	switch {
+	case s.forgotten && (i+1 == len(slots) || !slots[i+1].forgotten):
+		d.annotate(id, under, d.T.Wait.Edge, d.in.Say("requests.forgotten"))
+	case !s.forgotten && slots[0].ProducerID != slots[len(slots)-1].ProducerID &&
+		(i == 0 || slots[i-1].ProducerID != s.ProducerID):
+		d.annotate(id, under, d.T.Mute, d.in.Say("net.pid", "pid", s.ProducerID))
 	}
-	s.Faded(alpha, func() {
-		s.At(draw.Boxes, func() { s.Rect(b, style) })
-		shown := logview.FirstFitting(w, b.W-2, text, "")
-		s.At(draw.Labels, func() { s.TextIn(b.Pad(1, 0), shown, w) })
-	})
-	tip := s.in.Say("net.slot-tip", "from", int(c.FirstSequence()), "to", int(c.LastSequence),
-		"offset", c.LastOffset)
-	s.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
-}
-
-// matched is 1 while a leader's latest decision is that a cached batch was sent again. It rises
-// from 0 with that decision, and falls with the next.
-func (s *scene) matched(leader api.NodeID, pid int64, lastSequence int32) (lit float32) {
-	const fade = 0.3 // of a step
-	for _, d := range s.in.Overview.Deliveries.Decisions {
-		e := &d.Event
-		switch {
-		case e.Kind != event.Duplicate || e.Node != leader || e.C != pid ||
-			e.B != int64(lastSequence) || s.step < d.Step || s.step > d.Until:
-		case s.step == d.Step && s.in.Phase < 1:
-			index := max(slices.Index(s.in.Step.Events, *e), 0)
-			lit = max(lit, s.reached(requestlog.Moment{Step: d.Step, Event: index}))
-		case s.step == d.Until && d.Until > d.Step:
-			lit = max(lit, 1-theme.Clamp(s.in.Phase/fade))
-		default:
-			lit = 1
-		}
-	}
-	return lit
 }

@@ -1,23 +1,27 @@
 package wire
 
 import (
-	"slices"
-
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// outboxRows is the part "outbox": a table in the application's database with its latest events.
-// The application marks an event as sent when any send of it is acknowledged.
-func (d *diagram) outboxRows() (rows []func(draw.Box)) {
-	deliveries, client := d.in.Overview.Deliveries, d.client
+// outboxWidth is the width in which the outbox has its two events side by side, in points.
+const outboxWidth = 560
+
+// outboxEvents returns the application's last two events. It marks an event as sent when any send
+// of it is acknowledged.
+func (d *diagram) outboxEvents() (events []*view.Send, marked map[view.SentRecord]bool) {
+	const most = 2
+	deliveries := d.in.Overview.Deliveries
 	step, _ := shownStep(d.in)
-	var events []*view.Send
-	marked := map[view.SentRecord]bool{}
+	marked = map[view.SentRecord]bool{}
 	for i := range deliveries.Sends {
 		s := &deliveries.Sends[i]
-		if s.Client != client || s.Step > d.in.Cue.To {
+		if s.Client != d.client || s.Step > d.in.Cue.To {
 			continue
 		}
 		if _, known := marked[s.Record]; !known {
@@ -26,51 +30,39 @@ func (d *diagram) outboxRows() (rows []func(draw.Box)) {
 		marked[s.Record] = marked[s.Record] ||
 			s.Step <= step && !deliveries.Pending(s, step) && !deliveries.Failed(s, step)
 	}
-	most := 2
-	if d.area.H < acrossHeight-2*bandPadding {
-		most = 1
-	}
-	events = slices.Delete(events, 0, max(len(events)-most, 0))
-	for i, event := range events {
-		rows = append(rows, func(b draw.Box) {
-			if i == 0 {
-				height := b.H*float32(len(events)) - bandPadding
-				d.drawOutboxTable(draw.B(b.X, b.Y+bandPadding, b.W, height))
-			}
-			d.drawOutboxEvent(event, marked[event.Record], b.Shift(0, bandPadding/2))
-		})
-	}
-	return rows
+	return events[max(len(events)-most, 0):], marked
 }
 
-// outboxHead is the width of the table's name.
-func (d *diagram) outboxHead() float32 {
-	if d.up {
-		return 68
+// drawOutbox is the part "outbox": a table in the application's database.
+func (d *diagram) drawOutbox(row draw.Box) {
+	if d.hides("outbox") {
+		return
 	}
-	return headWidth
-}
-
-func (d *diagram) drawOutboxTable(b draw.Box) {
-	d.At(draw.Back, func() { d.Rect(b, draw.Edge(d.T.Mute, 1.2).Round(6)) })
-	name := draw.B(b.X+7, b.Mid().Y-tagHeight/2, d.outboxHead()-8, tagHeight)
-	if b.H >= 2*tagHeight+bandPadding {
-		name.Y -= tagHeight / 2
-		view.Whole(d.Kit, name.Shift(0, tagHeight), d.T.Words(theme.Body).In(d.T.Mute),
-			d.in.Say("requests.outbox-table"))
-	}
-	view.Whole(d.Kit, name, d.T.Words(cellText).Bold(), d.in.Say("requests.outbox"))
+	b, h := underGap(row), heading{name: d.in.Say("requests.outbox"), shape: nodeview.File}
+	events, marked := d.outboxEvents()
+	nodeview.Actor{ID: "outbox table", Say: h.name}.Draw(d.Kit, b, func(k ui.Kit) {
+		left := max(d.drawHeading(k, h, b, nameRow(b)).Right()+nodeview.Padding, d.window.X)
+		_, rest := b.Pad(0, 2).CutLeft(left-b.X, 0)
+		var places [2]draw.Box
+		if b.W < outboxWidth {
+			places[0], places[1] = rest.CutTop(rest.H/2, 0)
+		} else {
+			places[0], places[1] = rest.CutLeft(rest.W/2, 0)
+		}
+		for i, event := range events {
+			d.drawOutboxEvent(event, marked[event.Record], places[i])
+		}
+	})
 }
 
 func (d *diagram) drawOutboxEvent(event *view.Send, marked bool, b draw.Box) {
-	_, b = b.CutLeft(d.outboxHead(), 0)
-	place, status := b.CutLeft(d.cellWidth(true), 8)
-	cell := d.in.Cell(event.Topic, &view.Record{Key: event.Record.Key, Value: event.Record.Value})
-	cell.Px = cellText
-	cell.Draw(d.Kit, around(place.Mid(), draw.P(place.W, lowCell)))
-	key, ink := "requests.unmarked", d.T.Gone.Edge
+	state, ink := d.in.Say("requests.unmarked"), d.T.Wait.Edge
 	if marked {
-		key, ink = "requests.marked", d.T.Live.Edge
+		state, ink = d.in.Say("requests.marked"), d.T.Mute
 	}
-	view.Whole(d.Kit, status, d.T.Words(theme.Body).Bold().In(ink), d.in.Say(key))
+	cell := d.in.Cell(event.Topic, &view.Record{Key: event.Record.Key, Value: event.Record.Value})
+	cell.ID, cell.Say = cell.Words(), cell.Words()+" ("+state+")"
+	place, rest := b.CutLeft(d.lineWidth(cell), logview.RecordGap)
+	cell.Draw(d.Kit, around(place.Mid(), draw.P(place.W, min(lowCell, b.H-2))))
+	view.Whole(d.Kit, rest, d.T.Words(theme.Body).Bold().In(ink), state)
 }

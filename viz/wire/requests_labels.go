@@ -1,162 +1,175 @@
 package wire
 
 import (
+	"cmp"
+	"math"
 	"slices"
+	"strings"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
-// label is words about a point of the diagram. Labels are placed after everything else, by rank.
+// label is words about a point of the diagram. Labels are placed after everything else, by rank,
+// where they cover neither a shape nor an arrow. The groups that they label say the same in full.
 type label struct {
-	at     draw.Pt
-	forms  [][]string // the lines, from the fullest form to the shortest
-	ink    draw.RGBA
-	ground draw.RGBA // without one, the label is a card
-	rank   int
-	band   draw.Box // is tried first, since it has no arrows to cover
-	fade   float32  // 1 hides it
+	at    draw.Pt
+	forms [][]string // the lines, from the fullest form to the shortest
+	ink   draw.RGBA
+	plain bool // its first line is not bold
+	rank  int
+	lanes []draw.Box // where it may stand
+	// reasons, if set, is the leader whose row takes it when the lanes have no room.
+	reasons *leaderBoxes
+	card    bool // it has a ground and an edge
 }
 
 // The ranks of labels. A lower one chooses its place first.
 const (
-	rankFault = iota
-	rankVerdict
-	rankPause
+	rankVerdict = iota
+	rankFault
 	rankOlder
 	rankDetail
 )
 
+// labelReach is how far from its point a label may begin, in points.
+const labelReach = 46
+
+// say labels a point of the network.
 func (d *diagram) say(at draw.Pt, ink draw.RGBA, rank int, text string) {
-	d.labels = append(d.labels, label{at: at, forms: [][]string{{text}}, ink: ink, rank: rank})
+	d.labels = append(d.labels, label{at: at, forms: oneOrTwoLines(text), ink: ink, rank: rank,
+		plain: ink == d.T.Mute, lanes: []draw.Box{d.layout.network}})
 }
 
-// midStep is 0 at rest and at both ends of a step, and 1 in between. It hides a label that would
-// jump from place to place while its subject moves.
-func (d *diagram) midStep() float32 {
-	const still, fading = 0.02, 0.1
-	return theme.Phase(min(d.in.Phase, 1-d.in.Phase), still, fading)
+// tag labels something that the producer holds.
+func (d *diagram) tag(b draw.Box, ink draw.RGBA, text string) {
+	inside := d.sender.name.Join(d.sender.tags).Join(d.sender.cells).Pad(narrowMargin, -1)
+	d.labels = append(d.labels, label{at: draw.P(b.Mid().X, b.Y), forms: oneOrTwoLines(text),
+		ink: ink, rank: rankDetail, plain: ink != d.T.State.Edge,
+		lanes: []draw.Box{inside, d.layout.network}})
 }
 
-// tag asks for a word at a cell of the producer. It is placed once all cells are drawn.
-func (d *diagram) tag(cell draw.Box, shown float32, ink draw.RGBA, text string) {
-	d.tags = append(d.tags, func() { d.drawTag(cell, shown, ink, text) })
+func oneOrTwoLines(text string) [][]string {
+	if i := strings.LastIndex(text, " "); i > 0 {
+		return [][]string{{text}, {text[:i], text[i+1:]}}
+	}
+	return [][]string{{text}}
 }
 
-// drawTag writes a word beside or above a cell or, if there is no room, as a label near it.
-func (d *diagram) drawTag(cell draw.Box, shown float32, ink draw.RGBA, text string) {
-	words := d.T.Words(theme.Body).In(ink).At(draw.Middle)
-	width := words.Width(text) + 1
-	b := draw.B(cell.Mid().X-width/2, cell.Y-tagHeight-2, width, tagHeight)
-	b.Y = max(b.Y, d.sender.Y)
-	b.X = min(b.X, d.window.Right()-width-bandPadding)
-	free := func(b draw.Box) bool {
-		return d.sender.Holds(b, 0) && d.window.Holds(b, 0) && !d.covers(b.Pad(-2, 1))
+// freeStretches are the parts of a row, from left to right, that nothing is drawn in.
+func (d *diagram) freeStretches(row draw.Box) (free []draw.Box) {
+	const margin, arrowMargin = 5, 7
+	var blocked [][2]float32
+	for _, b := range d.taken {
+		if b.Y < row.Bottom() && row.Y < b.Bottom() {
+			blocked = append(blocked, [2]float32{b.X - margin, b.Right() + margin})
+		}
 	}
-	if d.up {
-		b = draw.B(cell.X-width-3, cell.Mid().Y-tagHeight/2, width, tagHeight)
+	for _, arrow := range d.arrows {
+		from, to := arrow[0], arrow[1]
+		if min(from.Y, to.Y) < row.Bottom() && row.Y < max(from.Y, to.Y) {
+			top := between(from, to, theme.Clamp((row.Y-from.Y)/(to.Y-from.Y))).X
+			bottom := between(from, to, theme.Clamp((row.Bottom()-from.Y)/(to.Y-from.Y))).X
+			blocked = append(blocked,
+				[2]float32{min(top, bottom) - arrowMargin, max(top, bottom) + arrowMargin})
+		}
 	}
-	if d.up && !free(b) {
-		b = draw.B(cell.Right()-width, cell.Y-tagHeight-2, width, tagHeight)
+	slices.SortFunc(blocked, func(a, b [2]float32) int { return cmp.Compare(a[0], b[0]) })
+	x := row.X
+	for _, span := range append(blocked, [2]float32{row.Right(), row.Right()}) {
+		if end := min(span[0], row.Right()); end > x {
+			free = append(free, draw.B(x, row.Y, end-x, row.H))
+		}
+		x = max(x, span[1])
 	}
-	switch {
-	case text == "" || !d.window.Has(cell.Mid()) || d.margin == 0 && !d.up:
-	case free(b):
-		d.inView(b, shown, func() { view.Whole(d.Kit, b, words, text) })
-	case shown >= 1 && d.up:
-		d.say(draw.P(d.senderEdge()+width/2+bandPadding, cell.Mid().Y), ink, rankDetail, text)
-	}
-}
-
-func (d *diagram) covers(b draw.Box) bool {
-	return slices.ContainsFunc(d.taken, func(o draw.Box) bool { return !o.Meet(b).Empty() })
+	return free
 }
 
 func (d *diagram) drawLabels() {
 	slices.SortStableFunc(d.labels, func(a, b label) int { return a.rank - b.rank })
+	var homeless []*label
 	for i := range d.labels {
-		l := &d.labels[i]
-		if !d.window.Has(l.at) || l.fade >= 1 {
-			continue
+		if l := &d.labels[i]; !d.fitLabel(l, labelReach) && l.reasons != nil {
+			homeless = append(homeless, l)
 		}
-		fuller := l.forms[:max(len(l.forms)-1, 1)]
-		fitted := !l.band.Empty() && d.fitLabel(l, l.band.Meet(d.window), fuller)
-		if !fitted {
-			d.fitLabel(l, d.window, l.forms)
+	}
+	for _, l := range homeless {
+		d.missing.reasons = true
+		l.lanes = []draw.Box{l.reasons.reasons.Pad(logview.LogPadding, 0)}
+		if len(homeless) > 1 { // each gets a line
+			l.forms = l.forms[len(l.forms)-1:]
 		}
+		d.fitLabel(l, d.window.W)
 	}
 }
 
-// fitLabel draws the first form of a label that finds a place within a box.
-func (d *diagram) fitLabel(l *label, within draw.Box, forms [][]string) bool {
-	for _, lines := range forms {
-		if b, ok := d.placeLabel(l.at, d.labelSize(lines), within); ok {
-			d.Faded(1-l.fade, func() { d.drawLabel(l, lines, b) })
+// fitLabel draws the first form of a label that finds a place.
+func (d *diagram) fitLabel(l *label, reach float32) bool {
+	for _, lines := range l.forms {
+		if b := d.placeLabel(l, d.labelSize(l, lines), reach); !b.Empty() {
+			d.drawLabel(l, lines, b)
 			return true
 		}
 	}
 	return false
 }
 
-// labelLine is the height of a line of a label.
-const labelLine = 16
-
-func (d *diagram) labelSize(lines []string) draw.Pt {
-	width := d.T.Words(theme.Body).Bold().Width(lines[0])
-	for _, text := range lines[1:] {
-		width = max(width, d.T.Words(theme.Body).Width(text))
+func (d *diagram) labelWords(l *label, line int) draw.Words {
+	words := d.T.Words(theme.Body).In(l.ink).At(draw.Middle)
+	if l.plain || l.card && line > 0 {
+		return words
 	}
-	return draw.P(width+8, float32(len(lines))*labelLine+3)
+	if !l.card && !d.stacked && !d.layout.narrow {
+		words = words.Size(theme.Lead)
+	}
+	return words.Bold()
 }
 
-// placeLabel finds the free place within a box that is nearest to a point. It prefers the network,
-// and the right side.
-func (d *diagram) placeLabel(at, size draw.Pt, within draw.Box) (best draw.Box, found bool) {
-	const step, reach = 3, 42
-	least, network := float32(reach*reach), d.wholeWire()
-	for y := max(at.Y-reach-size.Y, within.Y); y <= at.Y+reach; y += step / 2.0 {
-		for x := max(at.X-reach-size.X, within.X); x <= at.X+reach; x += step {
-			b := draw.B(x, y, size.X, size.Y)
-			dx, dy := max(b.X-at.X, at.X-b.Right(), 0), max(b.Y-at.Y, at.Y-b.Bottom(), 0)
-			off := draw.P(b.Mid().X-at.X, b.Mid().Y-at.Y)
-			cost := dx*dx + dy*dy + (off.X*off.X/64+off.Y*off.Y)/4
-			if off.X < -step {
-				cost += step * step
-			}
-			if !network.Holds(b, 0) {
-				cost += reach * reach / 8
-			}
-			if cost >= least || !within.Holds(b, 0) || d.covers(b.Inset(-1)) {
+func (d *diagram) labelSize(l *label, lines []string) (size draw.Pt) {
+	const cardSides, cardEnds = 10, 3
+	for i, text := range lines {
+		size = draw.P(max(size.X, d.labelWords(l, i).Width(text)+1), size.Y+textLine)
+	}
+	return draw.P(size.X+when(l.card, cardSides), size.Y+when(l.card, cardEnds))
+}
+
+// placeLabel finds the free place that is nearest to a label's point, and rather at its right.
+func (d *diagram) placeLabel(l *label, size draw.Pt, reach float32) (best draw.Box) {
+	const step, leftCost = 2, 8
+	least := float32(math.MaxFloat32)
+	for _, lane := range l.lanes {
+		for y := lane.Y; y+size.Y <= lane.Bottom(); y += step {
+			rise := max(y+size.Y/2-l.at.Y, l.at.Y-y-size.Y/2)
+			if rise >= least {
 				continue
 			}
-			if slices.ContainsFunc(d.arrows, b.Has) {
-				cost += reach * reach / 4
-			}
-			if cost < least {
-				best, least, found = b, cost, true
+			for _, free := range d.freeStretches(draw.B(lane.X, y, lane.W, size.Y)) {
+				x := min(max(l.at.X-size.X/2, free.X), free.Right()-size.X)
+				away := max(x-l.at.X, l.at.X-x-size.X, 0)
+				cost := away + rise + when(x+size.X < l.at.X, leftCost)
+				if free.W >= size.X && away <= reach && cost < least {
+					best, least = draw.B(x, y, size.X, size.Y), cost
+				}
 			}
 		}
 	}
-	return best, found
+	return best
 }
 
 func (d *diagram) drawLabel(l *label, lines []string, b draw.Box) {
+	const radius = 7
 	d.taken = append(d.taken, b)
-	style := draw.Fill(l.ground)
-	if l.ground.A == 0 {
-		style = draw.Fill(d.T.Card).Edged(d.T.Card.Mix(l.ink, 0.4), 1)
-	}
-	d.At(draw.Labels, func() {
-		d.Rect(b, style.Round(5))
-		words := d.T.Words(theme.Body).In(l.ink).At(draw.Middle)
-		for i, text := range lines {
-			row := draw.B(b.X, b.Y+1+float32(i)*labelLine, b.W, labelLine).Pad(0, -1)
-			if i == 0 {
-				d.TextIn(row, text, words.Bold())
-			} else {
-				d.TextIn(row, text, words)
+	d.Group(draw.Group{ID: "label " + l.forms[0][0], Role: draw.RoleMessage, Box: b}, func() {
+		d.At(draw.Labels, func() {
+			if l.card {
+				d.Rect(b, draw.Fill(d.T.Card.Mix(l.ink, 0.08)).Edged(l.ink, 1).Round(radius))
 			}
-		}
+			row := draw.B(b.X, b.Mid().Y-float32(len(lines))*textLine/2, b.W, textLine)
+			for i, text := range lines {
+				d.TextIn(row.Pad(0, -1), text, d.labelWords(l, i))
+				row.Y += textLine
+			}
+		})
 	})
 }

@@ -1,43 +1,103 @@
 package wire
 
 import (
+	"cmp"
+	"math"
 	"slices"
 
 	"highwater/core/event"
+	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/requestlog"
 	"highwater/viz/view"
 )
 
+// stored is records that no drawn request has brought: one of the subject, or a run of others.
+type stored struct {
+	column
+	part    partID
+	records []*view.Record
+}
+
+// storeEarlier begins the plot with what the logs had before the first request or event.
+func (p *plot) storeEarlier() {
+	for _, id := range p.parts {
+		end := int64(math.MaxInt64)
+		if i := slices.IndexFunc(p.history.Requests, func(r requestlog.Request) bool {
+			return p.onStage(&r) && partOf(&r) == id
+		}); i >= 0 {
+			end = p.history.Requests[i].LogEnd
+		}
+		p.store(id, end)
+	}
+}
+
 // store places the records below an offset that no request of the diagram writes.
 func (p *plot) store(id partID, end int64) {
-	r := p.leaders[id]
-	if r == nil || end <= r.next {
+	l := p.logs[id]
+	if l.After == nil || end <= p.unplaced[id] {
 		return
 	}
-	var run []*view.Record
-	flush := func(width float32) {
-		if len(run) > 0 {
-			from := p.align(width)
-			p.stored = append(p.stored,
-				stored{part: id, records: run, at: from + width/2, width: width})
-		}
-		run = nil
-	}
-	tiles := func() float32 { return float32(min(len(run), tilesMost)) * p.tile }
-	for _, record := range p.logs[id].Has {
-		switch {
-		case record.Offset < r.next || record.Offset >= end || p.requested(id, record.Offset):
-		case p.in.Cue.About(id.topic, id.part, record):
-			flush(tiles())
-			run = append(run, record)
-			flush(p.pitch)
-		default:
-			run = append(run, record)
+	var records []*view.Record
+	for _, r := range l.Has {
+		if p.unplaced[id] <= r.Offset && r.Offset < end && !p.requested(id, r.Offset) {
+			records = append(records, r)
 		}
 	}
-	flush(tiles())
-	if log := p.logs[id].After; log != nil {
-		r.next = min(end, log.EndOffset)
+	p.unplaced[id] = min(end, l.After.EndOffset)
+	starts := p.numberedBatches(l.After, records)
+	for len(records) > 0 {
+		n, named := 1, p.in.Cue.About(id.topic, id.part, records[0])
+		for !named && n < len(records) && !p.in.Cue.About(id.topic, id.part, records[n]) &&
+			!slices.Contains(starts, records[n].Offset) {
+			n++
+		}
+		p.placeStored(stored{part: id, records: records[:n]}, named)
+		records = records[n:]
 	}
+}
+
+func (p *plot) placeStored(s stored, named bool) {
+	s.column = column{from: p.free, width: p.tile}
+	if named {
+		s.width = p.cell
+	}
+	leading := p.free+p.slope <= p.lead+p.gap+1 && len(p.trips) == 0
+	p.free = s.end() + p.gap
+	if leading && (!named || p.in.Cue.Subject.HasAll()) {
+		p.lead = s.end() + p.slope
+	}
+	p.reach(s.end()+p.slope, 1)
+	p.stored = append(p.stored, s)
+}
+
+// numberedBatches returns the first offsets of the last batches among some records, as many as a
+// leader remembers of one producer.
+func (p *plot) numberedBatches(l *log.Log, records []*view.Record) (starts []int64) {
+	var newest *record.Batch
+	for _, r := range slices.Backward(records) {
+		b := batchAt(l, r.Offset)
+		newest = cmp.Or(newest, b)
+		if !p.numbers || b == nil || b.BaseSequence < 0 || b.ProducerID != newest.ProducerID ||
+			len(starts) == slotsMax {
+			break
+		}
+		if b.BaseOffset == r.Offset {
+			starts = append(starts, r.Offset)
+		}
+	}
+	return starts
+}
+
+// batchAt is the batch that holds an offset, or nil.
+func batchAt(l *log.Log, offset int64) *record.Batch {
+	if segment := l.Holding(offset); segment != nil {
+		if i := segment.Find(offset); 0 <= i && i < segment.BatchCount() {
+			return segment.Batch(i)
+		}
+	}
+	return nil
 }
 
 // requested reports whether a request of the diagram writes an offset.
@@ -45,7 +105,7 @@ func (p *plot) requested(id partID, offset int64) bool {
 	for i := range p.history.Requests {
 		r := &p.history.Requests[i]
 		if v := &r.Verdict; v.Kind == event.Appended && v.From <= offset && offset <= v.To &&
-			partOf(r) == id && (r.Client == p.client || r.ByHand) && r.Handled.Step <= p.step {
+			partOf(r) == id && p.onStage(r) && r.Handled.Step <= p.step {
 			return true
 		}
 	}
@@ -62,22 +122,22 @@ func (p *plot) overwritten(t *trip, offset int64) bool {
 	})
 }
 
-// concerns reports whether a request carries a record of the subject.
-func (p *plot) concerns(t *trip) bool {
-	for i := range t.records {
-		if p.about(&t.batchCells, i) {
-			return true
-		}
+// sentCell is the cell of a record that the producer holds. It is the subject by its key or by the
+// offset that it gets, and always if its call is blocked.
+func (p *plot) sentCell(b *batchCells, i int) logview.Cell {
+	if i >= len(b.records) { // made by hand
+		return logview.Cell{Quiet: true}
 	}
-	return false
-}
-
-// about reports whether a record of a batch is the subject, by its key or by the offset it gets.
-// That of a blocked call always is.
-func (p *plot) about(b *batchCells, i int) bool {
-	record := view.Record{Key: b.records[i].Key, Value: b.records[i].Value, Offset: -1}
+	r := &b.records[i]
+	record := view.Record{Key: r.Key, Value: r.Value, NoKey: r.NoKey, Offset: -1}
+	if r.Null {
+		record.Kind = view.KindTombstone
+	}
 	if batch := p.in.Overview.Deliveries.Find(b.key); batch != nil && batch.Fate == view.FateAcked {
 		record.Offset = batch.Offset + int64(i)
 	}
-	return b.key.Id < 0 || p.in.Cue.About(b.part.topic, b.part.part, &record)
+	c := p.in.Cell(b.part.topic, &record)
+	c.Quiet = b.key.Id >= 0 && !p.in.Cue.About(b.part.topic, b.part.part, &record)
+	c.Dim = p.in.Cue.Dims(b.part.topic, b.part.part, &record)
+	return c
 }

@@ -3,11 +3,9 @@ package wire
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 
 	"highwater/core/errcode"
-	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -21,15 +19,14 @@ import (
 // progress is how far a trip has come, each part from 0 to 1.
 type progress struct{ sent, there, handled, back, lost float32 }
 
-// Labels change when an event is halfway, and make room for what it moves once that has landed.
-// They are then still at both ends of a step.
+// Labels change when an event is halfway, and markers once what it moves has landed.
 const halfway, landed = 0.5, 0.95
 
-// A message that is lost goes on for this share of that event, and gets so far on its way.
-const dies, lostAt = 0.7, 0.75
+// A message that is lost goes on for this share of that event.
+const dies = 0.7
 
-// tokenSize is that of a message without words.
-const tokenSize = 16
+// tokenSize is that of the sign on a response in flight, and of the cross on a lost message.
+const tokenSize = 18
 
 func (d *diagram) progressOf(t *trip) progress {
 	if t.ByHand { // all of it happens in one event
@@ -45,7 +42,7 @@ func (d *diagram) progressOf(t *trip) progress {
 		way = &p.back
 	}
 	if p.lost > 0 && *way > 0 {
-		*way = draw.Lerp(*way, max(*way, lostAt), theme.Phase(p.lost, 0, dies))
+		*way = draw.Lerp(*way, d.midNetwork(t, t.Response != 0), theme.Phase(p.lost, 0, dies))
 	}
 	return p
 }
@@ -53,7 +50,7 @@ func (d *diagram) progressOf(t *trip) progress {
 // wayOfMessage is how far a message is drawn on its way. It starts clear of its sender, and stays
 // short of its receiver until it has arrived.
 func (d *diagram) wayOfMessage(id int64, sent, arrived requestlog.Moment, response bool) float32 {
-	const first, last = 0.2, 0.8
+	const first, last = 0.42, 0.8
 	deliveries, way := d.in.Overview.Deliveries, float32(1)
 	for _, w := range [...]*world.World{d.in.After, d.in.Before} {
 		if m := cluster.MessageNamed(w, id); m != nil && !m.Arrived {
@@ -73,169 +70,133 @@ func (d *diagram) wayOfMessage(id int64, sent, arrived requestlog.Moment, respon
 	return draw.Lerp(draw.Lerp(first, last, way)*d.reached(sent), 1, d.reached(arrived))
 }
 
+// midNetwork is the share of its way after which a message is in the middle of the network.
+func (d *diagram) midNetwork(t *trip, response bool) float32 {
+	top := d.sender.cells.Bottom()
+	share := (d.layout.network.Mid().Y - top) / (d.door(t).Y - top)
+	if response {
+		return 1 - share
+	}
+	return share
+}
+
+// door is where a request reaches its leader: at its memory if it has a number, or else at the log.
+func (d *diagram) door(t *trip) draw.Pt {
+	b := d.leader(t.part)
+	at := draw.P(d.leaderBox(t.arrives, b.log).Mid().X, b.log.Y)
+	if d.showsMemory(t.part) && d.sequenceOf(t) != "" {
+		at.Y = b.memory.Y
+	} else if !t.writes() {
+		const aboveLog = 6
+		at.Y -= aboveLog * d.reached(t.Arrived)
+	}
+	return at
+}
+
+// isOld reports whether a moment of a trip was over at the previous stop, and others have followed.
+func (d *diagram) isOld(step int) bool {
+	return 0 < step && step <= d.in.Cue.From && d.trips[len(d.trips)-1].Sent.Step > step
+}
+
+// drawNetwork draws all that lies between the producer and the leaders.
+func (d *diagram) drawNetwork() {
+	d.linkTarget()
+	for i, t := range d.trips {
+		if shown := d.visible(d.box(t.column, d.sender.cells)); shown > 0 && d.hasArrows(t) {
+			d.Faded(shown, func() { d.drawTrip(i) })
+		}
+	}
+	d.drawCut()
+	if !d.byBatch && !d.timed {
+		d.drawTimeArrow()
+	}
+}
+
+// hasArrows is false for a trip that is over, where no time axis would tell it from a new one.
+func (d *diagram) hasArrows(t *trip) bool {
+	return !t.replaced && !(d.byBatch && t.writes() && d.isOld(lastStep(t.Request)))
+}
+
+// pen is the style of a message whose way has ended in a step.
+func (d *diagram) pen(ink draw.RGBA, ended int) draw.Style {
+	if d.isOld(ended) {
+		return draw.Edge(d.T.Paper.Mix(d.T.Mute, 0.5), 1.4)
+	}
+	return draw.Edge(ink, 2.2)
+}
+
 func (d *diagram) drawTrip(i int) {
 	t := d.trips[i]
-	if d.along(max(t.arrives, t.returns)+d.widthOf(&t.batchCells)) < 0 {
-		return
-	}
 	p := d.progressOf(t)
-	tint := theme.Pair{Fill: d.T.Plain.Fill, Edge: d.T.Paper.Mix(d.T.Mute, 0.55)}
-	width := float32(1.3)
-	for j := range t.records {
-		if c := d.sentCell(&t.batchCells, j); !c.Quiet {
-			tint, width = cmp.Or(c.Tint, d.T.Plain), 2.2
-			break
+	from, to := draw.P(d.origin+t.middle(), d.sender.cells.Bottom()), d.door(t)
+	tip, lost := between(from, to, p.there), p.lost >= dies && t.Response == 0
+	group := draw.Group{ID: fmt.Sprint("request ", t.index), Role: draw.RoleMessage,
+		Say: d.tellTrip(t, &p), Box: around(tip, draw.P(tokenSize, tokenSize))}
+	d.Group(group, func() {
+		d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), from, tip, !lost)
+		if lost {
+			d.drawLoss(i, tip, p.lost)
+		} else if p.handled == 0 && p.back == 0 {
+			d.arrows = append(d.arrows, [2]draw.Pt{from, to})
+			d.messageTarget(t.Message, group.Box)
 		}
-	}
-	if t.ByHand {
-		tint, width = d.T.State, 2.2
-	}
-	d.drawSender(i, &p)
-	from, to := d.point(t.at, d.senderEdge()), d.point(t.arrives, d.leaderEdge(t.part))
-	tip := between(from, to, p.there)
-	d.arrowLine(draw.Edge(tint.Edge, width), from, tip, p.there >= 1)
+		if p.back > 0 && !(t.writes() && d.exceedsLimit(t)) {
+			d.drawResponse(i, &p)
+		}
+	})
+	beside := between(from, to, d.midNetwork(t, false))
 	switch {
-	case p.lost >= dies && t.Response == 0:
-		d.drawLoss(t, tip, p.lost, "net.lost-request")
-	case p.handled == 0 && p.back == 0 && d.underWay(t):
-		d.drawToken(t, tip, tint)
-	case p.handled > 0:
-		d.drawVerdict(i, around(to, draw.P(tokenSize, tokenSize)), p.handled)
-	}
-	if p.back > 0 {
-		d.drawResponse(t, &p, width)
+	case t.ByHand && !d.exceedsLimit(t):
+		d.say(beside, d.T.Flight.Edge, rankDetail, d.in.Say("requests.by-hand"))
+	case t.Previous >= 0 && (i == 0 || d.trips[i-1].Previous < 0 || d.trips[i-1].key == t.key):
+		d.say(beside, d.T.Flight.Edge, rankFault, d.in.Say("requests.retry"))
 	}
 }
 
-// underWay reports whether a request has neither been answered nor dropped with its connection.
-func (d *diagram) underWay(t *trip) bool {
-	return t.Sent.Step == d.step || cluster.MessageNamed(d.in.Before, t.Message) != nil
-}
-
-// drawSender draws the batch that a request carries, with its sequences.
-func (d *diagram) drawSender(i int, p *progress) {
-	t := d.trips[i]
-	if t.ByHand {
-		b, c := d.senderCell(t.at, 0, 1), logview.Cell{Key: "raw", Tint: d.T.State, Px: cellText}
-		if sequence := d.handSequence(t); sequence != "" {
-			c.Key = "seq " + sequence
-		}
-		d.inView(b, p.sent, func() { c.Draw(d.Kit, b) })
-		d.tag(b, p.sent, d.T.State.Edge, d.in.Say("requests.by-hand"))
-		return
-	}
-	shown, marks := float32(1), logview.Mark(0)
+// tellTrip is the sentence of a request: what it carries, and what has become of it.
+func (d *diagram) tellTrip(t *trip, p *progress) string {
+	kind, fate := "requests.say-request", d.in.Say("requests.say-under-way")
 	if t.Previous >= 0 {
-		shown = p.sent
+		kind = "requests.say-retry"
 	}
-	if d.neverWritten(t) {
-		marks = logview.Lost
-	}
-	box := d.drawBatch(&t.batchCells, marks, shown)
-	if t.Sent.Step < d.labelled && !d.in.Cue.Parts.Shows("producer-state") {
-		return
-	}
-	sequence := d.seqName(&row{seq: t.FirstSequence, last: t.LastSequence})
-	retry := d.in.Say("requests.retry")
 	switch {
-	case t.Sent.Step < d.labelled:
-		d.tag(box, p.sent, d.T.Mute, sequence)
-		return
-	case t.Previous >= 0 && sequence == "":
-		d.tag(box, p.sent, d.T.Wait.Edge, retry)
-	case t.Previous >= 0 && !d.up && i > 0 && d.trips[i-1].Previous < 0:
-		d.tag(box, p.sent, d.T.Wait.Edge, retry+", "+sequence)
-	case t.Previous >= 0:
-		d.tag(box, p.sent, d.T.Wait.Edge, sequence)
-	case sequence != "":
-		d.tag(box, p.sent, d.T.Ink, sequence)
+	case p.handled > 0 && t.writes():
+		fate = d.in.Say("requests.say-written", "n", t.Verdict.From)
+	case p.handled > 0:
+		fate = d.verdict(&t.Verdict).text
 	}
-	if d.changesProducerID(i) {
-		at := between(d.point(t.at, d.senderEdge()), d.point(t.arrives, d.leaderEdge(t.part)), 0.3)
-		d.say(at, d.T.State.Edge, rankDetail, d.in.Say("net.pid", "pid", t.ProducerID))
-	}
-}
-
-// neverWritten reports whether the producer has given up a batch that no attempt has written.
-func (d *diagram) neverWritten(t *trip) bool {
-	b := d.in.Overview.Deliveries.Find(t.key)
-	step, _ := shownStep(d.in)
-	return b != nil && b.Fate == view.FateFailed && b.Ended <= step &&
-		!slices.ContainsFunc(d.trips, func(o *trip) bool {
-			return o.key == t.key && o.Verdict.Kind == event.Appended
-		})
-}
-
-// changesProducerID reports whether a request is next to a labelled one with another producer ID.
-func (d *diagram) changesProducerID(i int) bool {
-	id := d.trips[i].ProducerID
-	return id >= 0 && slices.ContainsFunc(d.trips[max(i-1, 0):min(i+2, len(d.trips))],
-		func(t *trip) bool {
-			return t.Sent.Step >= d.labelled && t.ProducerID >= 0 && t.ProducerID != id
-		})
-}
-
-// handSequence is the sequences of a batch made by hand, as far as the broker's verdict tells them.
-func (d *diagram) handSequence(t *trip) string {
-	v := &t.Verdict
 	switch {
-	case v.Kind != event.Appended:
-		return d.verdict(v).seq
-	case v.D >= 0:
-		return seqs(v.D, v.D+v.To-v.From)
+	case p.lost > 0 && p.handled == 0:
+		fate = d.lossWords(t)
+	case p.lost > 0:
+		fate += "; " + d.lossWords(t)
+	case p.back > 0 && t.Code != errcode.None && fate != t.Code.String():
+		fate += "; " + t.Code.String()
 	}
-	return ""
+	what := d.named(&row{seq: t.FirstSequence, last: t.LastSequence, recs: t.records})
+	return d.in.Say(kind, "what", cmp.Or(what, d.in.Say("requests.by-hand"))) + ": " + fate
 }
 
-// arrowLine draws the way that a message has made, with a head if it has arrived.
-func (d *diagram) arrowLine(style draw.Style, from, to draw.Pt, arrived bool) {
+// drawArrow draws the way that a message has made, and keeps labels off it.
+func (d *diagram) drawArrow(style draw.Style, from, to draw.Pt, withHead bool) {
 	const head = 9
-	length := float32(math.Hypot(float64(to.X-from.X), float64(to.Y-from.Y)))
+	length := draw.Length([]draw.Pt{from, to}, false)
 	if length < head {
 		return
 	}
-	for t := float32(0); t < length; t += labelLine / 2 {
-		d.arrows = append(d.arrows, between(from, to, t/length))
-	}
+	d.arrows = append(d.arrows, [2]draw.Pt{from, to})
 	d.At(draw.Links, func() {
-		if !arrived {
-			d.Line(style, from, to)
-			return
+		d.Line(style, from, between(to, from, (head-1)/length))
+		if withHead {
+			logview.Arrowhead(d.Kit, from, to, head, draw.Fill(style.Edge))
 		}
-		base := between(to, from, head/length)
-		dx, dy := (to.X-base.X)*0.45, (to.Y-base.Y)*0.45
-		d.Line(style, from, base)
-		d.Poly(draw.Fill(style.Edge), to,
-			draw.P(base.X-dy, base.Y+dx), draw.P(base.X+dy, base.Y-dx))
-	})
-}
-
-// drawToken draws a request on its way. It names its record if it travels alone.
-func (d *diagram) drawToken(t *trip, at draw.Pt, tint theme.Pair) {
-	b := around(at, draw.P(tokenSize, tokenSize))
-	alone := !slices.ContainsFunc(d.trips, func(o *trip) bool {
-		return o != t && d.reached(o.Sent) >= halfway && !o.late &&
-			d.reached(o.Returned)+d.reached(o.Lost) < halfway && (d.underWay(o) || o.closed)
-	})
-	var cell logview.Cell
-	if alone && len(t.records) == 1 && d.concerns(t) && !d.up {
-		cell = d.sentCell(&t.batchCells, 0)
-		b = around(at, draw.P(d.cellWidth(true)+8, lowCell))
-	}
-	d.inView(b, 1, func() {
-		d.At(draw.Fx, func() { d.Rect(b, tint.Style(1.6, 5).MayCross()) })
-		if cell.Key+cell.Value != "" {
-			words := d.T.Words(theme.Body).Bold().In(tint.Edge).At(draw.Middle).MayCross()
-			d.At(draw.Fx, func() { d.TextIn(b, cell.Key+" "+cell.Value, words) })
-		}
-		d.messageTarget(t.Message, b)
 	})
 }
 
 // messageTarget lets a message be selected while it is under way.
 func (d *diagram) messageTarget(id int64, b draw.Box) {
 	m := cluster.MessageNamed(d.in.After, id)
-	if m == nil || !d.window.Holds(ui.Target(b), 0) {
+	if m == nil {
 		return
 	}
 	say := d.in.Say("net.message-say", "n", id, "from", d.in.After.Name(m.From),
@@ -246,163 +207,126 @@ func (d *diagram) messageTarget(id int64, b draw.Box) {
 	d.chosen(b, d.in.Select.Kind == view.SelectMessage && d.in.Select.ID == id)
 }
 
-// drawLoss crosses out a message where it was lost.
-func (d *diagram) drawLoss(t *trip, at draw.Pt, shown float32, text string) {
-	r, ink := 9*theme.Out(theme.Phase(shown, dies, 1)), d.T.Gone.Edge
-	if t.Sent.Step < d.labelled {
-		r, ink, text = r*0.6, d.T.Mute, ""
+func (d *diagram) lossWords(t *trip) string {
+	switch {
+	case t.Response == 0:
+		return d.in.Say("net.lost-request")
+	case t.late:
+		return d.in.Say("requests.too-late")
 	}
-	d.inView(around(at, draw.P(22, 22)), 1, func() {
-		d.At(draw.Fx, func() {
-			d.Line(draw.Edge(ink, r/2.5).MayCross(), draw.P(at.X-r, at.Y-r), draw.P(at.X+r, at.Y+r))
-			d.Line(draw.Edge(ink, r/2.5).MayCross(), draw.P(at.X+r, at.Y-r), draw.P(at.X-r, at.Y+r))
-		})
-		if text != "" {
-			d.say(at, ink, rankFault, d.in.Say(text))
-		}
-	})
+	return d.in.Say("net.lost-response")
 }
 
-func (d *diagram) drawResponse(t *trip, p *progress, width float32) {
-	tint, icon := d.T.Live, ui.Check
+// drawLoss crosses out a message where it was lost. Of several in a row, the last one says so.
+func (d *diagram) drawLoss(i int, at draw.Pt, shown float32) {
+	const radius = 6.5
+	t, r, ink := d.trips[i], radius*theme.Out(theme.Phase(shown, dies, 1)), d.T.Ink
+	d.taken = append(d.taken, around(at, draw.P(tokenSize, tokenSize)))
+	d.At(draw.Boxes, func() {
+		d.Line(draw.Edge(ink, r/2.2), draw.P(at.X-r, at.Y-r), draw.P(at.X+r, at.Y+r))
+		d.Line(draw.Edge(ink, r/2.2), draw.P(at.X+r, at.Y-r), draw.P(at.X-r, at.Y+r))
+	})
+	switch {
+	case i+1 < len(d.trips) && d.reached(d.trips[i+1].Lost) >= dies:
+	case i > 0 && d.reached(d.trips[i-1].Lost) >= dies && !t.late &&
+		min(t.Response, d.trips[i-1].Response) > 0:
+		d.say(at, ink, rankFault, d.in.Say("requests.responses-lost"))
+	default:
+		d.say(at, ink, rankFault, d.lossWords(t))
+	}
+}
+
+func (d *diagram) drawResponse(i int, p *progress) {
+	t, tint, icon := d.trips[i], d.T.Flight, ui.Check
 	if t.Code != errcode.None {
 		tint, icon = d.T.Gone, ui.Cross
 	}
-	ink := tint.Edge
-	if t.Answered.Step < d.labelled {
-		ink = d.T.Paper.Mix(d.T.Mute, 0.55)
+	from, to := d.door(t), draw.P(d.origin+t.returns, d.sender.cells.Bottom())
+	from.X += turnaround
+	tip, style := between(from, to, p.back), d.pen(tint.Edge, lastStep(t.Request))
+	style.Stroke = min(style.Stroke, 1.6)
+	d.drawArrow(style.Dashed(5, 4), from, tip, p.lost < dies)
+	if p.lost >= dies {
+		d.drawLoss(i, tip, p.lost)
+		return
 	}
-	from, to := d.point(t.arrives+d.tick, d.leaderEdge(t.part)), d.point(t.returns, d.senderEdge())
-	tip := between(from, to, p.back)
-	arrow := func() {
-		d.arrowLine(draw.Edge(ink, min(width, 1.6)).Dashed(5, 4), from, tip, p.back >= 1)
+	b := around(tip, draw.P(tokenSize, tokenSize))
+	if p.back < 1 {
+		d.messageTarget(t.Response, b)
 	}
-	if p.back >= 1 && p.lost == 0 { // it scrolls out with its request, and leaves no stray head
-		d.inView(around(from, draw.Pt{}), 1, arrow)
-	} else {
-		arrow()
-	}
-	switch b := around(tip, draw.P(tokenSize+2, tokenSize+2)); {
-	case p.lost >= dies && t.late:
-		d.drawLoss(t, tip, p.lost, "requests.too-late")
-	case p.lost >= dies:
-		d.drawLoss(t, tip, p.lost, "net.lost-response")
-	case p.back < 1:
-		const fadesFrom = 0.85 // only an arrival brings it this far
-		d.inView(b.Inset(-8), 1-theme.Phase(p.back, fadesFrom, landed), func() {
-			d.At(draw.Fx, func() {
-				d.Circle(tip, b.W/2, tint.Style(1.6, 0).MayCross())
-				d.Icon(icon, tip, 10, tint.Edge)
-			})
-			d.messageTarget(t.Response, b)
-			if t.Code == errcode.None && t.Sent.Step >= d.labelled {
-				d.labels = append(d.labels, label{at: tip, ink: tint.Edge, rank: rankDetail,
-					forms: [][]string{{d.in.Say("requests.ack")}}, fade: d.midStep()})
-			}
-		})
+	if p.back < 1 && !d.byBatch {
+		d.drawToken(b, tint, icon, p.back)
+		if t.Code == errcode.None && d.in.Phase >= 1 && i+1 == len(d.trips) {
+			d.say(draw.P(b.Right()+tokenSize/2, tip.Y), tint.Edge, rankDetail, d.in.Say("requests.ack"))
+		}
 	}
 }
 
-// drawVerdict draws what the leader did with a request that came through a door.
-func (d *diagram) drawVerdict(i int, door draw.Box, shown float32) {
-	t := d.trips[i]
-	if t.Verdict.Kind == event.Appended {
-		d.drawWritten(t, door, shown)
-		return
-	}
-	tint := d.T.Gone
-	if t.Verdict.Kind == event.Duplicate {
-		tint = d.T.Wait
-	}
-	if t.Handled.Step < d.labelled {
-		tint = d.T.Plain
-	}
-	cell := d.leaderCell(t.part, t.arrives, 0, 1)
-	if d.up {
-		cell.W = lowCell
-	}
-	cell.H = min(cell.H, lowCell)
-	mid := cell.Mid()
-	d.inView(around(mid, draw.P(lowCell, lowCell)), shown, func() {
-		d.At(draw.Boxes, func() {
-			d.Circle(mid, lowCell/2-1, tint.Style(1.6, 0))
-			if t.Verdict.Kind == event.Refused {
-				d.Icon(ui.Cross, mid, 12, tint.Edge)
-				return
-			}
-			for _, dy := range [...]float32{-2.5, 2.5} { // an equals sign
-				d.Line(draw.Edge(tint.Edge, 2),
-					draw.P(mid.X-5, mid.Y+dy), draw.P(mid.X+5, mid.Y+dy))
-			}
+// drawToken marks a response that has come some of its way as a success or an error.
+func (d *diagram) drawToken(b draw.Box, tint theme.Pair, icon ui.Icon, way float32) {
+	const fadesFrom, iconSize, ring = 0.85, 10, 6 // only an arrival brings it that far
+	d.taken = append(d.taken, b.Inset(-ring))
+	d.Faded(1-theme.Phase(way, fadesFrom, landed), func() {
+		d.At(draw.Fx, func() {
+			d.Circle(b.Mid(), b.W/2, tint.Style(1.6, 0).MayCross())
+			d.Icon(icon, b.Mid(), iconSize, tint.Edge)
 		})
-		v := d.verdict(&t.Verdict)
-		d.Hit(draw.Hit{Box: ui.Target(cell), Tip: v.long, Say: v.text + " " + v.long})
-		if t.Handled.Step >= d.labelled && shown >= halfway {
-			d.nameVerdict(i, &v, mid)
-		}
 	})
 }
 
-// nameVerdict labels the last of several equal verdicts. Only the newest one gets its reason.
-func (d *diagram) nameVerdict(i int, v *verdict, at draw.Pt) {
-	t, newest := d.trips[i], true
-	for _, later := range d.trips[i+1:] {
-		if d.progressOf(later).handled < halfway {
-			continue
-		}
-		if later.Verdict.Kind == t.Verdict.Kind && later.Verdict.Code == t.Verdict.Code {
-			return
-		}
-		newest = newest && !later.ByHand && later.Verdict.Kind == event.Appended
+// linkTarget lets the network between the producer and the first leader be selected.
+func (d *diagram) linkTarget() {
+	client, leader := d.clientName(), d.logs[d.parts[0]].Node
+	b := ui.Target(d.layout.network.Meet(d.window))
+	if cluster.Producer(d.world(d.client), d.client) == nil {
+		return
 	}
-	l := label{at: at, ink: v.pair.Edge, rank: rankVerdict, band: d.bands[t.part]}
-	code := t.Verdict.Code.String()
-	switch {
-	case t.Verdict.Kind == event.Duplicate:
-		l.forms = [][]string{{v.short, d.in.Say("requests.not-written")}, {v.short}}
-	case newest && v.text != code:
-		l.forms = [][]string{{code, v.text}, {code, v.short}, {code}, {v.short}}
-	default:
-		l.forms = [][]string{{code}}
-	}
-	if !newest {
-		l.rank = rankOlder
-	}
-	d.labels = append(d.labels, l)
+	d.At(draw.Back, func() {
+		d.Hit(draw.Hit{Box: b, Line: fmt.Sprintf("select %s/%s", client, leader),
+			Tip: d.in.Say("net.conn-tip"),
+			Say: d.in.Say("net.conn", "client", client, "n", int(leader),
+				"state", d.connectionWords(d.world(d.client), d.client, leader))})
+	})
+	q := &d.in.Select
+	d.chosen(b.Inset(4), q.Kind == view.SelectLink && q.Node == d.client && q.ID == int64(leader))
 }
 
-// drawWritten moves the records of a request into the log. Those that the leader no longer has are
-// lost.
-func (d *diagram) drawWritten(t *trip, door draw.Box, shown float32) {
-	n, count := t.cellCount(), int(t.Verdict.To-t.Verdict.From)+1
-	for i := range n {
-		b := d.leaderCell(t.part, t.arrives, i, n)
-		r := d.logs[t.part].Has.At(t.Verdict.From + int64(i))
-		switch {
-		case count != n:
-			for offset := t.Verdict.From; offset <= t.Verdict.To; offset++ {
-				d.recordAt[recordID{t.part, offset}] = b
-			}
-			d.inView(b, shown, func() {
-				logview.Pile(d.Kit, b, count, d.T.Plain.Style(1, 5), cellText)
-			})
-		case r == nil || d.overwritten(t, r.Offset) ||
-			!t.ByHand && i < len(t.records) && view.RecordAs(r) != t.records[i]:
-			c := logview.Cell{}
-			if i < len(t.records) {
-				c = d.sentCell(&t.batchCells, i)
-			}
-			c.Marks = logview.Lost
-			log := d.logs[t.part].After
-			if r == nil && log != nil && t.Verdict.From < log.EndOffset {
-				c.Marks = logview.Removed
-			}
-			d.inView(b, shown, func() { c.Draw(d.Kit, b) })
-		case shown < landed && !d.in.Reduced:
-			c := d.logCell(t.part, r)
-			view.InFlight(d.Kit, func() { c.Draw(d.Kit, door.Lerp(b, theme.InOut(shown))) })
-		default:
-			d.drawRecord(t.part, r, b, shown)
-		}
+// drawTimeArrow shows in which direction time runs, beside the plot.
+func (d *diagram) drawTimeArrow() {
+	const length, gap = 30, 8
+	if d.layout.narrow {
+		return
 	}
+	network := d.layout.network
+	b := draw.B(network.X+gap, network.Mid().Y-textLine/2, d.window.X-network.X-gap, textLine)
+	width := logview.Whole(d.Kit, b, d.T.Words(theme.Body).In(d.T.Mute), d.in.Say("requests.time"))
+	from := draw.P(b.X+width+gap, b.Mid().Y)
+	d.drawArrow(draw.Edge(d.T.Mute, 1.2), from, draw.P(from.X+length, from.Y), true)
+	b.W = width + gap + length
+	d.taken = append(d.taken, b)
+}
+
+// drawCut marks a cut link to a leader, under the last record that could not be sent over it.
+func (d *diagram) drawCut() {
+	i := slices.IndexFunc(d.parts, func(id partID) bool {
+		return cluster.Cut(d.world(d.client), d.client, d.logs[id].Node)
+	})
+	if i < 0 {
+		return
+	}
+	at := max(d.free, 0) + d.cell/2
+	if n := len(d.unsent); n > 0 {
+		at = d.unsent[n-1].middle()
+	}
+	x := min(max(d.origin+at+d.slope/2, d.window.X), d.window.Right()-tokenSize/2)
+	from, to := draw.P(x, d.layout.network.Y), draw.P(x, d.layout.network.Bottom())
+	b := around(between(from, to, 0.5), draw.P(tokenSize, tokenSize))
+	text := d.in.Say("net.conn-cut-short")
+	if len(d.parts) > 1 {
+		text = d.in.Say("requests.cut-from", "n", cluster.Number(d.logs[d.parts[i]].Node))
+	}
+	d.Group(draw.Group{ID: "cut", Role: draw.RoleMessage, Say: text, Box: b},
+		func() { logview.CutLink(d.Kit, from, to) })
+	d.taken, d.arrows = append(d.taken, b), append(d.arrows, [2]draw.Pt{from, to})
+	d.say(b.Mid(), d.T.Gone.Edge, rankFault, text)
 }

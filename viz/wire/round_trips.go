@@ -8,6 +8,9 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/fit"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/internal/requestlog"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -29,7 +32,7 @@ type roundTrips struct {
 
 // The sizes of the part, in points.
 const (
-	tripRowLeast, tripRowHeight, tripRowMost      = 54, 116, 150
+	tripRowLeast, tripRowHeight                   = 54, 130
 	tripHeadWidth, tripLine, tripCheck, tripApart = 84, 20, 6.5, 3.5
 )
 
@@ -57,20 +60,24 @@ func tripRows(in *view.Input) (rows [][]*requestlog.Request, span api.Span) {
 
 func (s *scene) drawRoundTrips(area draw.Box) {
 	rows, span := tripRows(s.in)
-	count := float32(len(rows))
-	s.in.Need(area.H, count*tripRowHeight+tripLine)
-	if span == 0 || area.H < count*tripRowLeast+tripLine {
+	t := roundTrips{diagram: &diagram{plot: &plot{scene: s}}, span: span}
+	var table fit.Table[roundTrips]
+	for _, row := range rows {
+		name := s.in.Cue.End.Name(row[0].Client)
+		outcome := s.in.OutcomeRoom(area.W, name).Y
+		table = append(table, fit.Part[roundTrips]{Name: "round-trips", Priority: fit.Essential,
+			Size: tripRowHeight + outcome, Least: tripRowLeast + outcome,
+			Draw: func(t roundTrips, b draw.Box) { t.drawSender(name, row, b) }})
+	}
+	plan := table.Fit(area.H-tripLine, s.in.Demands())
+	s.in.Report(plan.Shortage)
+	if span == 0 || len(plan.Dropped) > 0 {
 		s.drawRequests(area)
 		return
 	}
-	height := min((area.H-tripLine)/count, tripRowMost)
-	t := roundTrips{diagram: &diagram{plot: &plot{scene: s}}, span: span,
-		axis: draw.B(area.X+tripHeadWidth, area.Y+count*height-bandPadding,
-			area.W-tripHeadWidth-2*tripCheck, tripLine)}
-	for i, row := range rows {
-		t.origin = row[0].Sent.At
-		t.drawRow(row, draw.B(area.X, area.Y+float32(i)*height, area.W, height-6))
-	}
+	t.axis = draw.B(area.X+tripHeadWidth, area.Y+plan.Total()-footerGap,
+		area.W-tripHeadWidth-2*tripCheck, tripLine)
+	plan.Draw(t, area)
 	words := s.T.Words(theme.Body).In(s.T.Mute)
 	s.At(draw.Labels, func() {
 		s.TextIn(t.axis, "0", words)
@@ -93,8 +100,18 @@ func (t roundTrips) stretchOf(begins, ends requestlog.Moment) (from, to, done fl
 	return t.x(begins.At), t.x(ends.At), done
 }
 
+func (t roundTrips) drawSender(name string, requests []*requestlog.Request, b draw.Box) {
+	t.origin = requests[0].Sent.At
+	b.H -= logview.RecordGap
+	actor := nodeview.Actor{ID: name, Say: t.in.Say("clients.producer", "name", name)}
+	actor.Draw(t.Kit, b, func(k ui.Kit) {
+		outcome, rest := b.CutBottom(t.in.OutcomeRoom(b.W, name).Y, 0)
+		logview.Note(k, "round trips", rest, func() { t.drawRow(requests, rest) })
+		t.in.DrawOutcome(k, outcome.Shift(0, -2), name)
+	})
+}
+
 func (t roundTrips) drawRow(requests []*requestlog.Request, b draw.Box) {
-	t.At(draw.Back, func() { t.Rect(b, draw.Edge(t.T.Paper.Mix(t.T.Mute, 0.3), 1).Round(6)) })
 	title := draw.B(b.X+7, b.Y+2, b.W-14, tripLine)
 	inset := min(b.H/8, tripLine)
 	top, bottom := title.Bottom()+inset, b.Bottom()-inset
@@ -106,7 +123,7 @@ func (t roundTrips) drawRow(requests []*requestlog.Request, b draw.Box) {
 		if from, to, done := t.stretchOf(r.Sent, r.Arrived); done > 0 {
 			shift := float32(together) * tripApart
 			start := draw.P(from+shift, top)
-			t.arrowLine(draw.Edge(t.T.State.Edge, 1.4), start,
+			t.drawArrow(draw.Edge(t.T.Flight.Edge, 1.4), start,
 				between(start, draw.P(to+shift, bottom), done), done >= 1)
 		}
 		if from, to, done := t.stretchOf(r.Handled, r.Answered); done > 0 {
@@ -118,7 +135,7 @@ func (t roundTrips) drawRow(requests []*requestlog.Request, b draw.Box) {
 			continue
 		}
 		start, end := draw.P(from, bottom), draw.P(to, top)
-		t.arrowLine(draw.Edge(t.T.Live.Edge, 1.3).Dashed(5, 4), start,
+		t.drawArrow(draw.Edge(t.T.Live.Edge, 1.3).Dashed(5, 4), start,
 			between(start, end, done), false)
 		if done >= 1 {
 			acknowledged, elapsed = acknowledged+1, api.Span(r.Returned.At-t.origin)

@@ -11,6 +11,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/requestlog"
 	"highwater/viz/internal/senders"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
@@ -25,21 +26,17 @@ type scene struct {
 	play   strip.Play
 	step   int     // of the later world
 	clock  float64 // microseconds since the start
-	up     bool    // time runs down: a phone
 	client api.NodeID
 	parts  []partID
 	marks  map[partID]map[int64]cellState // what is wrong with a record, by its offset
 }
-
-// phoneWidth is the width under which time runs down.
-const phoneWidth = 520
 
 // newScene chooses the producer and the partitions of a diagram.
 func newScene(k ui.Kit, in *view.Input) *scene {
 	scope := senders.Of(in)
 	return &scene{Kit: k, in: in, play: strip.Playing(in), step: in.Step.N,
 		clock:  view.SinceStart(in.Clock()),
-		client: mainProducer(in, scope), parts: partsOf(in, scope, senders.DiagramPartitions)}
+		client: scope.Main, parts: partsOf(scope, senders.DiagramPartitions)}
 }
 
 // Screen draws the request diagram of a run, or those of two runs.
@@ -47,36 +44,20 @@ type Screen struct{}
 
 // Draw implements view.Screen.
 func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	zoom := zoomOf(area, in)
-	k.Clipped(area.Pad(0, -2), func() {
-		k.Scaled(draw.P(area.X, area.Y), zoom, func() {
-			area.W, area.H = area.W/zoom, area.H/zoom
-			view.WithLegend(k, in, area.Pad(f.Margin(), 0), func(b draw.Box) {
-				drawRuns(k, in, b)
-			})
-		})
-	})
-}
-
-// zoomOf is how much a large stage magnifies the picture, in steps of an eighth.
-func zoomOf(area draw.Box, in *view.Input) float32 {
-	const width, height, most = 860, 270, 2.25
-	if in.Bare { // its height follows from its content
-		return 1
+	margin := f.Margin()
+	if area.W < narrowWidth {
+		margin = narrowMargin
 	}
-	return max(float32(int(min(area.W/width, area.H/(height+unnamedHeight(in)), most)*8))/8, 1)
+	view.WithLegend(k, in, area.Pad(margin, 1), func(b draw.Box) { drawRuns(k, in, b) })
 }
-
-// besideLeast is the height in which two scenes can stand above each other.
-const besideLeast = 340
-
-// diagramWidthLeast is the width in which a time diagram can stand beside another one.
-const diagramWidthLeast = 316
 
 func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
-	least := float32(besideLeast)
-	if area.W < 2*diagramWidthLeast {
-		least = acrossLeast // two logs alone
+	// Two runs stand above each other in the first height. Where they cannot stand side by side,
+	// the second one will do, which has room for two logs alone.
+	const twoDiagrams, twoLogs, besideWidth = 520, 170, 632
+	least := float32(twoDiagrams)
+	if area.W < besideWidth {
+		least = twoLogs
 	}
 	first, second := view.Halves(k, in, area, least)
 	newScene(k, in).draw(view.Named(k, in, first))
@@ -90,49 +71,23 @@ func (s *scene) draw(area draw.Box) {
 	switch {
 	case len(s.parts) == 0:
 		logview.Placeholder(s.Kit, area, s.in.Say("stage.empty"))
-	case s.in.Cue.Parts.Wants("round-trips"):
+	case s.in.Cue.Parts.Wants("round-trips"),
+		s.in.Cue.Scene.Name != "" && s.in.Cue.Parts.Names("round-trips"): // until the scene ends
 		s.drawRoundTrips(area)
 	default:
 		s.drawRequests(area)
 	}
 }
 
-// mainProducer is the first producer of the subject, or else the first that sends, or else the
-// first of all. It is 0 if there is none.
-func mainProducer(in *view.Input, scope senders.Scope) api.NodeID {
-	producers := cluster.Producers(in.AtStop().After)
-	switch batches := in.Overview.Deliveries.Batches; {
-	case len(scope.Producers) > 0:
-		return scope.Producers[0]
-	case len(batches) > 0 && cluster.Producer(in.AtStop().After, batches[0].Client) != nil:
-		return batches[0].Client
-	case len(producers) > 0:
-		return producers[0].ID
-	}
-	return 0
-}
-
 // partID names a partition.
 type partID struct{ topic, part int32 }
 
-// partsOf returns up to most partitions: those of the subject, then the others that the run writes
-// to, or else the first one.
-func partsOf(in *view.Input, scope senders.Scope, most int) (out []partID) {
-	add := func(id partID) {
-		if !slices.Contains(out, id) && len(out) < most &&
-			cluster.PartitionOf(in.After, id.topic, id.part) != nil {
+// partsOf returns up to most partitions of a scope, in the order of their names.
+func partsOf(scope senders.Scope, most int) (out []partID) {
+	for _, tp := range slices.Concat(scope.Partitions, scope.Others) {
+		if id := (partID{tp.Topic, tp.Partition}); len(out) < most && !slices.Contains(out, id) {
 			out = append(out, id)
 		}
-	}
-	for _, tp := range scope.Partitions {
-		add(partID{tp.Topic, tp.Partition})
-	}
-	for i := range in.Overview.Deliveries.Sends {
-		s := &in.Overview.Deliveries.Sends[i]
-		add(partID{s.Topic, s.Part})
-	}
-	if len(out) == 0 {
-		add(partID{cluster.FirstTopic(in.After), 0})
 	}
 	slices.SortFunc(out, func(a, b partID) int {
 		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.part, b.part))
@@ -140,10 +95,18 @@ func partsOf(in *view.Input, scope senders.Scope, most int) (out []partID) {
 	return out
 }
 
+// since is the step after which the picture's history begins.
+func (s *scene) since() int {
+	if subject := s.in.Cue.Subject; subject != nil {
+		return max(subject.Since, s.in.Cue.Scene.From)
+	}
+	return s.in.Cue.Scene.From
+}
+
 // partName is a partition's number, or its whole name among those of several topics.
 func (s *scene) partName(id partID) string {
 	if s.parts[0].topic != s.parts[len(s.parts)-1].topic {
-		return s.in.After.PartName(id.topic, id.part)
+		return senders.Of(s.in).End.PartName(id.topic, id.part)
 	}
 	return s.in.Say("order.part", "n", int(id.part))
 }
@@ -182,3 +145,29 @@ func (s *scene) time() api.Time { return api.Start + api.Time(s.clock) }
 
 // chosen draws the ring around what is selected.
 func (s *scene) chosen(b draw.Box, on bool) { nodeview.Ring(s.Kit, b.Inset(-2.5), on) }
+
+// reached is how far an event has played: 0 before it, and 1 after it.
+func (s *scene) reached(m requestlog.Moment) float32 {
+	switch {
+	case m.Step == 0 || m.Step > s.step:
+		return 0
+	case m.Step < s.step || m.Event >= len(s.play.Wins):
+		return 1
+	}
+	return s.play.Wins[m.Event].Ease(s.in.Phase)
+}
+
+// leaderLog is the log of a partition's leader; an empty one if there is none.
+func (s *scene) leaderLog(id partID) *strip.Log {
+	leader := cluster.LeaderOf(s.in.After, id.topic, id.part)
+	after := cluster.Log(s.in.After, leader, id.topic, id.part)
+	if after == nil {
+		return &strip.Log{Node: leader, Topic: id.topic, Part: id.part}
+	}
+	before := cluster.Log(s.in.Before, leader, id.topic, id.part)
+	if before == nil || s.in.Phase >= 1 {
+		before = after
+	}
+	log := s.play.Log(leader, id.topic, id.part, before, after)
+	return &log
+}

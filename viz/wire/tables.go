@@ -30,7 +30,7 @@ type TableRow struct {
 func quiet(in *view.Input) *scene {
 	return &scene{Kit: ui.Kit{T: in.Theme}, in: in, step: in.Step.N,
 		clock: view.SinceStart(in.Clock()),
-		parts: partsOf(in, senders.Of(in), math.MaxInt)}
+		parts: partsOf(senders.Of(in), math.MaxInt)}
 }
 
 // Tables tells what a scene of producers shows at rest: what every client knows, what is on the

@@ -1,0 +1,225 @@
+package wire
+
+import (
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// The sizes of a layout, in points.
+const (
+	// Under narrowWidth, an actor's name has a row instead of a column.
+	narrowWidth, narrowMargin = 470, 3
+	headWidth                 = 124
+	widthUsual                = 660
+	outcomeWidth              = 250
+	textLine                  = 16
+	tileLeast                 = 36
+	lowCell                   = 24
+)
+
+// layout is where things stand throughout a scene.
+type layout struct {
+	spacing
+	needs
+	rows   fit.Plan[*diagram]
+	area   draw.Box
+	narrow bool
+	// window is the part of the area that the plot runs through, and skipped how much of the plot's
+	// beginning is left out once there are requests.
+	window  draw.Box
+	skipped float32
+
+	sender  senderBoxes
+	network draw.Box
+	leaders []leaderBoxes
+}
+
+// needs is what any stop of a scene has to show.
+type needs struct {
+	inFlight bool // the part "in-flight"
+	timed    bool // a strip measures the time
+	open     bool // the learner can add to the history
+	footer
+	overflow
+}
+
+// overflow is what finds no free place among the columns, and so needs a row.
+type overflow struct{ reasons, senderOutcome, leaderOutcome bool }
+
+type senderBoxes struct{ whole, name, limit, tags, cells, outcome draw.Box }
+
+// leaderBoxes are those of a broker. Requests come in through the gate.
+type leaderBoxes struct {
+	whole, gate, memory, log, cells, offsets, reasons, outcome, name draw.Box
+}
+
+// layOut finds the layout for all the stops of the scene.
+func (s *scene) layOut(area draw.Box) *layout {
+	var stops []*scene
+	for _, stop := range s.in.Stops() {
+		moment := *stop // a rehearsal must leave no trace in it
+		stops = append(stops, newScene(s.Kit, &moment))
+	}
+	l := &layout{narrow: area.W < narrowWidth && len(s.parts) == 1}
+	l.survey(stops)
+	l.arrange(stops, area)
+	if !l.logsAlone && slices.Contains(l.rows.Dropped, "records") {
+		lacking := l.rows.Lacking
+		l.logsAlone, l.inFlight, l.overflow = true, false, overflow{}
+		l.arrange(stops, area)
+		l.rows.Lacking = lacking
+		l.rows.Dropped = append(l.rows.Dropped, "producer")
+	}
+	return l
+}
+
+func (l *layout) survey(stops []*scene) {
+	l.logsAlone = true
+	for _, s := range stops {
+		parts := &s.in.Cue.Parts
+		l.logsAlone = l.logsAlone && (s.hides("producer") || s.client == 0)
+		l.inFlight = l.inFlight || parts.Names("in-flight")
+		l.numbers = l.numbers || parts.Shows("producer-state") && s.hasNumbers()
+		l.timed = l.timed || s.in.Strip != nil && len(s.in.Strip.Lanes) > 1
+		l.open = l.open || s.in.Panel != nil && s.in.Panel.InTask
+		l.footer.survey(s)
+	}
+}
+
+// arrange makes the picture as wide as its columns. What finds no place among those gets more width
+// if that helps, and otherwise a row.
+func (l *layout) arrange(stops []*scene, area draw.Box) {
+	margins := area.W - l.windowIn(area).W
+	width := max(l.chooseSpacing(stops, area.W-margins)+margins, widthUsual)
+	if l.open || stops[0].in.Scene == nil {
+		width = area.W
+	}
+	l.place(stops[0], area, width)
+	missing := l.rehearse(stops)
+	if missing != (overflow{}) && width < area.W {
+		l.place(stops[0], area, width+outcomeWidth)
+		if wider := l.rehearse(stops); wider != missing {
+			missing, width = wider, width+outcomeWidth
+		}
+	}
+	for {
+		l.overflow = missing
+		l.place(stops[0], area, width)
+		if missing == (overflow{}) {
+			return
+		}
+		if missing = l.rehearse(stops); missing == l.overflow { // else a row has crowded another
+			return
+		}
+	}
+}
+
+func (l *layout) windowIn(area draw.Box) draw.Box {
+	const narrowPadding, shortHead = 7, 100
+	if l.narrow {
+		return area.Pad(narrowPadding, 0)
+	}
+	head := float32(headWidth)
+	if area.W < narrowWidth {
+		head = shortHead
+	}
+	return draw.B(area.X+head, area.Y, area.W-head-nodeview.Padding, area.H)
+}
+
+// chooseSpacing takes the roomiest spacing in which every stop fits a width, and returns the width
+// that it needs. A time axis gives way to a column for each batch, and only then does the plot scroll.
+func (l *layout) chooseSpacing(stops []*scene, width float32) float32 {
+	least, usual := cellWidths(stops)
+	for _, byBatch := range []bool{false, true} {
+		if l.inFlight && !byBatch {
+			continue
+		}
+		for _, room := range []float32{1, 0.75, 0.5, 0.25, 0} {
+			l.space(draw.Lerp(least, usual, room), room, byBatch)
+			extent, lead := l.measure(stops)
+			l.skipped = min(max(extent-width, 0), lead)
+			if extent <= width || room == 0 && extent-lead <= width {
+				return extent
+			}
+		}
+	}
+	return width
+}
+
+// space sets the distances between the tightest, with room 0, and the usual ones, with room 1.
+func (sp *spacing) space(cell, room float32, byBatch bool) {
+	const gapLeast, gapUsual, slopeLeast, slopeUsual, waitUsual = 2, 10, 8, 30, 186
+	sp.cell, sp.byBatch, sp.stacked = cell, byBatch, room < 0.75
+	sp.gap = draw.Lerp(gapLeast, gapUsual, room)
+	sp.slope = draw.Lerp(slopeLeast, slopeUsual, room)
+	sp.wait = draw.Lerp(waitWidthLeast, waitUsual, room)
+	sp.tile = draw.Lerp(tileLeast, logview.RecordWidth, room)
+	if byBatch || sp.logsAlone {
+		sp.slope = 0
+	}
+}
+
+// measure returns the end of the longest plot, and how much of its beginning is not the story.
+func (l *layout) measure(stops []*scene) (extent, lead float32) {
+	for _, s := range stops {
+		if p := s.newPlot(l.spacing); p.extent > extent {
+			extent, lead = p.extent, max(p.lead-p.slope+p.gap, 0)
+		}
+	}
+	return extent, lead
+}
+
+// cellWidths are the least and the usual width in which the subject's records can be read.
+func cellWidths(stops []*scene) (least, usual float32) {
+	const narrowest, widest, spareMargin, large = 52, 112, 8.9, 1.3
+	least, usual = narrowest, logview.RecordWidth
+	seen := map[[2]string]bool{}
+	for _, s := range stops {
+		add := func(id partID, r *view.Record) {
+			if words := [2]string{r.Key, r.Value}; !seen[words] &&
+				s.in.Cue.About(id.topic, id.part, r) {
+				seen[words] = true
+				c := logview.Cell{Key: r.Key, Value: r.Value}
+				least = max(least, c.Width(s.T, theme.Body)-spareMargin)
+				usual = max(usual, c.Width(s.T, theme.Lead))
+			}
+		}
+		for _, id := range s.parts {
+			for _, r := range s.leaderLog(id).Has {
+				add(id, r)
+			}
+			for _, send := range sentIn(s.in, id) {
+				add(id, &view.Record{Key: send.Record.Key, Value: send.Record.Value, Offset: -1})
+			}
+		}
+	}
+	if slices.Contains(stops[0].in.Cue.Scene.Large, "records") {
+		usual *= large
+	}
+	return min(least, widest), min(usual, widest)
+}
+
+// rehearse draws the stops that have an outcome or a verdict, and returns what needs a row.
+func (l *layout) rehearse(stops []*scene) overflow {
+	var frame draw.Frame
+	missing := l.overflow
+	for _, s := range stops {
+		judged := slices.ContainsFunc(s.in.Overview.Deliveries.Decisions,
+			func(d view.Decision) bool { return s.since() < d.Step && d.Step <= s.step })
+		if judged || len(s.in.Outcomes) > 0 {
+			frame.Reset(s.in.W, s.in.H, s.T.Paper)
+			s.Pen = draw.On(&frame)
+			d := s.newDiagram(l)
+			d.missing = missing
+			d.drawActors()
+			missing = d.missing
+		}
+	}
+	return missing
+}

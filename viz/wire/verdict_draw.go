@@ -1,0 +1,152 @@
+package wire
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/core/event"
+	"highwater/core/why"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/ui"
+)
+
+// annotate labels a point of a leader above its log.
+func (d *diagram) annotate(id partID, at draw.Pt, ink draw.RGBA, text string) {
+	d.labels = append(d.labels, label{at: at, forms: oneOrTwoLines(text), ink: ink,
+		rank: rankDetail, plain: ink == d.T.Mute, lanes: []draw.Box{d.aboveLog(id)}})
+}
+
+func (d *diagram) aboveLog(id partID) draw.Box {
+	b := d.leader(id)
+	return b.gate.Join(b.memory).Pad(narrowMargin, 1)
+}
+
+// drawVerdicts draws what a leader has done with each request.
+func (d *diagram) drawVerdicts(id partID, slots []slot) {
+	for i, t := range d.trips {
+		shown := d.progressOf(t).handled * d.visible(d.box(t.arrives, d.leader(id).log))
+		if t.part != id || shown == 0 || !d.hasArrows(t) {
+			continue
+		}
+		group := draw.Group{ID: fmt.Sprint("verdict ", t.index), Role: draw.RoleMessage,
+			Box: d.leaderBox(t.arrives, d.aboveLog(id))}
+		d.Group(group, func() {
+			if !t.writes() {
+				d.Faded(shown, func() { d.drawRefusal(i, slots) })
+			} else if shown >= landed && d.door(t).Y < d.leader(id).log.Y {
+				d.drawAdmission(t, slots)
+			}
+		})
+	}
+}
+
+// drawAdmission leads a batch from its slot into the log. The latest one says what its number did.
+func (d *diagram) drawAdmission(t *trip, slots []slot) {
+	b := d.leaderBox(t.arrives, d.slotRow(t.part))
+	d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), draw.P(b.Mid().X, b.Bottom()),
+		draw.P(b.Mid().X, d.leader(t.part).cells.Y), true)
+	switch {
+	case t != d.trips[len(d.trips)-1] || t.Handled.Step <= d.in.Cue.From:
+	case d.exceedsLimit(t) && len(slots) > 0 && slots[0].forgotten:
+		d.annotate(t.part, draw.P(b.Mid().X-turnaround, b.Y-textLine), d.T.State.Edge,
+			d.in.Say("requests.pushes-out"))
+	case d.byBatch:
+	case t.Verdict.Why == why.SequenceNext:
+		d.annotate(t.part, draw.P(b.Right(), b.Mid().Y), d.T.State.Edge, d.in.Say("requests.in-order"))
+	case t.Verdict.Why == why.SequenceFirst:
+		d.annotate(t.part, draw.P(b.Right(), b.Mid().Y), d.T.State.Edge, d.in.Say("requests.first"))
+	}
+}
+
+// drawRefusal stops a batch above the log.
+func (d *diagram) drawRefusal(i int, slots []slot) {
+	const barWidth, barAbove = 28, 4
+	t := d.trips[i]
+	boxes, door, ink := d.leader(t.part), d.door(t), d.T.Gone.Edge
+	if t.Verdict.Kind == event.Duplicate {
+		ink = d.T.Ink
+	}
+	bar := draw.P(door.X, boxes.log.Y-barAbove)
+	from, at := draw.P(bar.X, bar.Y-1), door
+	below := slices.IndexFunc(slots, func(s slot) bool { return s.box.Inset(-1).Has(door) })
+	if door.Y == boxes.memory.Y && d.showsMemory(t.part) {
+		at.Y = d.slotRow(t.part).Mid().Y
+		from.Y = at.Y + logview.MarkerHeight/2
+		bar.Y = min(bar.Y, from.Y+textLine)
+		if below < 0 {
+			m := d.badge("refused", d.sequenceOf(t), t.width, t.Verdict.Kind == event.Refused)
+			m.Say = d.in.Say("requests.say-not-written", "what", m.Say)
+			badge := m.Badge(d.Kit, at)
+			d.taken = append(d.taken, badge)
+			at = d.drawMatch(t, badge, slots)
+		}
+	}
+	stop := draw.B(bar.X-barWidth/2, from.Y-2, barWidth, bar.Y-from.Y+barAbove)
+	if below < 0 || !slots[below].forgotten {
+		logview.Refusal(d.Kit, from, bar, ink)
+		d.taken = append(d.taken, stop)
+	}
+	v := d.verdict(&t.Verdict)
+	d.Hit(draw.Hit{Box: ui.Target(stop), Tip: v.long, Say: v.text + " " + v.long})
+	if d.progressOf(t).handled >= halfway {
+		d.nameVerdict(i, &v, at)
+	}
+}
+
+// drawMatch joins the number of a duplicate to the slot that has it: by a long equals sign, or
+// around the slots between them. It returns the point that the verdict is about.
+func (d *diagram) drawMatch(t *trip, badge draw.Box, slots []slot) draw.Pt {
+	const gap, apart = 7, 3
+	i := slices.IndexFunc(slots, func(s slot) bool { return s.BaseOffset == t.Verdict.From })
+	if t.Verdict.Kind != event.Duplicate || i < 0 {
+		return badge.Mid()
+	}
+	known, pen := slots[i].box, draw.Edge(d.T.State.Edge, 1.8)
+	b := draw.B(known.Right()+gap, badge.Mid().Y-apart, badge.X-known.Right()-2*gap, 2*apart)
+	blocked := slices.ContainsFunc(d.taken, func(o draw.Box) bool { return !o.Meet(b).Empty() })
+	d.At(draw.Links, func() {
+		if blocked || b.W < gap {
+			b = draw.B(known.Mid().X, known.Y-gap, badge.X+gap-known.Mid().X, gap)
+			d.Line(pen, draw.P(b.X, b.Bottom()), draw.P(b.X, b.Y), draw.P(b.Right(), b.Y),
+				draw.P(b.Right(), badge.Y))
+			return
+		}
+		d.Line(pen, draw.P(b.X, b.Y), draw.P(b.Right(), b.Y))
+		d.Line(pen, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Bottom()))
+	})
+	d.taken = append(d.taken, b.Pad(0, -apart))
+	return draw.P(b.Mid().X, b.Y)
+}
+
+// nameVerdict labels the last of several equal verdicts. Only the newest one gets its reason.
+func (d *diagram) nameVerdict(i int, v *verdict, at draw.Pt) {
+	t, boxes := d.trips[i], d.leader(d.trips[i].part)
+	l := label{at: at, ink: v.pair.Edge, rank: rankVerdict, reasons: boxes, card: true,
+		lanes: []draw.Box{d.aboveLog(t.part), d.layout.network.Pad(0, 1), boxes.log.Inset(2)}}
+	for _, later := range d.trips[i+1:] {
+		if d.progressOf(later).handled < halfway {
+			continue
+		}
+		if later.Verdict.Kind == t.Verdict.Kind && later.Verdict.Code == t.Verdict.Code {
+			return
+		}
+		if !later.writes() {
+			l.rank = rankOlder
+		}
+	}
+	if d.inFlight && t.Verdict.Kind == event.Refused { // the code stands beside its response
+		l.at = draw.P(at.X+turnaround, d.layout.network.Mid().Y)
+	}
+	switch code := t.Verdict.Code.String(); {
+	case t.Verdict.Kind == event.Duplicate && d.showsMemory(t.part):
+		l.forms, l.ink, l.card = oneOrTwoLines(d.in.Say("requests.seen")), d.T.State.Edge, false
+	case t.Verdict.Kind == event.Duplicate:
+		l.forms = [][]string{{v.short, d.in.Say("requests.not-written")}, {v.short}}
+	case l.rank == rankVerdict && v.text != code && !d.inFlight:
+		l.forms = [][]string{{code, v.text}, {code, v.short}, {code}}
+	default:
+		l.forms = [][]string{{code}}
+	}
+	d.labels = append(d.labels, l)
+}
