@@ -38,6 +38,8 @@ type attention struct {
 
 func (a attention) weight(e event.Event) float32 {
 	switch play := a.stop.Scene.Play; {
+	case a.isCopyOffStage(e):
+		return 0
 	case play != nil && (!slices.Contains(play, e.Kind.String()) || !a.isOnStage(e)):
 		return 0
 	case play != nil && !a.draws(e):
@@ -67,6 +69,12 @@ func (a attention) isOnStage(e event.Event) bool {
 	t := cluster.Topic(a.world, e.Topic)
 	return t == nil || a.draws(e) && t.Internal() ||
 		!t.Internal() && a.stop.Scene.Cast.Topics.Allows(cluster.TopicName(a.world, e.Topic))
+}
+
+// isCopyOffStage reports whether an event changes a replica that has no row of its own.
+func (a attention) isCopyOffStage(e event.Event) bool {
+	return a.screen == "replicas" && (movesRecords(e.Kind) || e.Kind == event.MapBuilt) &&
+		e.Kind != event.Appended && !a.stop.Scene.Cast.Brokers.Allows(e.Node.String())
 }
 
 // clockWeight is how much longer than usual time passes: it is the cause where it is drawn.
