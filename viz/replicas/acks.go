@@ -1,11 +1,12 @@
 package replicas
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -80,60 +81,46 @@ func (s *scene) shownPromises() []promise {
 	return append(list, s.lost()...)
 }
 
-// acks writes over the columns what producers know of them.
-func (s *scene) acks(b draw.Box) {
-	t := s.in.Theme
+// drawAcks writes over the columns what producers know of them.
+func (s *scene) drawAcks(row draw.Box) {
 	list := s.shownPromises()
-	name, at := s.in.Say("replicas.acks"), draw.B(b.X, b.Y, s.room.side, b.H)
-	if s.room.side == 0 { // behind the last column
-		x := s.ax.Left(s.ax.End()) + 6
-		at = draw.B(x, b.Y, b.Right()-x, b.H)
-		if width := t.Words(theme.Small).Width(name) + 1; width > at.W && s.forgot < 0 &&
-			(s.remark(&s.lanes[0]) == nil && len(s.group(&s.lanes[0])) == 1 ||
-				b.W >= 350 && !s.lanes[0].deposed) {
-			// or at the end of the first broker's name row
-			at = draw.B(b.Right()-width, b.Bottom(), width, max(14, t.Least+4))
-		}
+	if len(list) == 0 {
+		return
 	}
-	w := view.Fitting(name, at.W, t.Words(min(s.room.text, theme.Body)).In(t.Mute))
-	if !s.countLosses(at) && w.Width(name) <= at.W && len(list) > 0 {
-		s.At(draw.Labels, func() { s.TextIn(at, name, w) })
+	badges, heading := row.CutBottom(flagRow, 0)
+	if s.side > 0 {
+		heading, _ = row.CutLeft(s.side+s.edge()/2, 0)
 	}
+	words, name := s.T.Words(theme.Body).In(s.T.Mute).At(draw.End), s.in.Say("replicas.acks")
+	if cue := &s.in.Cue; s.hasLosses() && !cue.Question && !cue.HasOutcome && cue.Subject.HasAll() {
+		words, name = words.Bold().In(s.T.Gone.Edge), s.in.Say("replicas.lost", "n", len(s.lost()))
+	}
+	if s.side == 0 {
+		heading.W = max(s.ax.Left(s.ax.End())-heading.X, words.Width(name))
+	}
+	view.Whole(s.Kit, heading, words, name)
 	for _, c := range s.ax.Cols {
 		if p, ok := promiseIn(list, c); ok {
-			s.promise(p, draw.B(s.ax.Left(c.From), b.Y, s.ax.Width(c.From), b.H).Pad(4, 2))
+			s.drawPromise(p, draw.B(s.ax.Left(c.From), badges.Y, s.ax.Width(c.From), badges.H))
 		}
 	}
 }
 
-func (s *scene) promise(p promise, b draw.Box) {
-	t := s.in.Theme
-	pair, icon, say := t.Live, ui.Check, "replicas.acked"
+func (s *scene) drawPromise(p promise, column draw.Box) {
+	tint, sign, say := s.T.Flight, "✓", "replicas.acked"
 	switch p.fate {
 	case waits:
-		pair, icon, say = t.Wait, ui.Clock, "replicas.waits"
+		tint, sign, say = s.T.Wait, "?", "replicas.waits"
 	case broken:
-		pair, icon, say = t.Gone, ui.Cross, "replicas.broken"
+		tint, sign, say = s.T.Gone, "✗", "replicas.broken"
 	}
-	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.2, b.H/2)) })
-	w := view.Fitting(p.key, b.W-30, t.Words(s.room.text).Bold().In(pair.Edge))
-	text, ok := p.key, w.Width(p.key) <= b.W-24 && b.W >= 44
-	if p.fate == broken {
-		w = w.Struck()
-	}
-	s.At(draw.Labels, func() {
-		if !ok && p.fate == broken && view.Whole(s.Kit, b.Pad(3, 0), w.At(draw.Middle), text) > 0 {
+	tip := s.in.Say(say, "key", p.key, "offset", p.offset)
+	badge := logview.Marker{ID: fmt.Sprint("ack ", p.offset), Say: strings.ReplaceAll(tip, "`", ""),
+		Tint: tint, Hollow: true}
+	for _, badge.Label = range []string{strings.TrimSpace(sign + " " + p.key), sign} {
+		if badge.Width(s.T) <= column.W {
+			s.Hit(draw.Hit{Box: ui.Target(badge.Badge(s.Kit, column.Mid())), Tip: tip, Say: tip})
 			return
 		}
-		if !ok || text == "" {
-			s.Icon(icon, b.Mid(), min(b.H*0.5, 12), pair.Edge)
-			return
-		}
-		x := b.Mid().X - (w.Width(text)+18)/2
-		s.Icon(icon, draw.P(x+6, b.Mid().Y), min(b.H*0.5, 12), pair.Edge)
-		s.TextIn(draw.B(x+18, b.Y, w.Width(text)+1, b.H), text, w)
-	})
-	tip := s.in.Say(say, "key", p.key, "offset", p.offset, "topic",
-		cluster.TopicName(s.in.After, s.topic))
-	s.Hit(draw.Hit{Box: ui.Target(b), Tip: tip, Say: tip})
+	}
 }

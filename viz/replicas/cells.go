@@ -2,11 +2,14 @@ package replicas
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
+	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -14,13 +17,10 @@ import (
 // rowOf is a lane's log in a box.
 func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	row := &logrow.Row{Kit: s.Kit, In: s.in, Play: &s.play, Axis: &s.ax, Log: &l.Log, Box: b,
-		Px: s.room.text, Fall: s.fall(l), Role: l.status.Track()}
-	if l.room.readers > 0 {
-		row.Readers = s.readers(l)
-	}
+		Px: theme.Body, Fall: s.fall(l), Role: l.status.Track()}
 	// A follower's HW always trails the leader's, so its records are pale where the leader's are.
 	row.Pale = l.state == leads || l.deposed || l.Now.LastStableOffset() < l.Now.HW
-	if !s.in.Cue.Shows(view.Watermarks) {
+	if !s.in.Cue.Parts.Shows(partWatermarks) {
 		row.Pale = false
 	}
 	return row
@@ -31,35 +31,67 @@ func (s *scene) uncommitted(l *lane, r *view.Record) bool {
 	leader := s.leading()
 	return leader != nil && l != leader && r.Kind == view.KindValue && !l.Undecided(r) &&
 		r.Offset >= leader.Now.HW && strip.Same(r, leader.Has.At(r.Offset)) &&
-		s.in.Cue.Shows(view.Watermarks)
+		s.in.Cue.Parts.Shows(partWatermarks)
 }
 
-// note is the word in a tombstone. A lane does not repeat that of a lane above it.
-func (s *scene) note(l *lane, r *view.Record) string {
-	own := func(l *lane) string { return cmp.Or(s.fate(l, r), s.in.Say("cell.tombstone")) }
-	if r.Kind != view.KindTombstone || !s.first(l, func(above *lane) bool {
-		return above.Has.At(r.Offset) != nil && own(above) == own(l)
-	}) {
+// note is the word in a tombstone: what it waits for, if its cell has room for that.
+func (s *scene) note(l *lane, r *view.Record, b draw.Box) string {
+	const margins = 7
+	if r.Kind != view.KindTombstone {
 		return ""
 	}
-	return own(l)
+	name := s.in.Say("cell.tombstone")
+	return logview.FirstFitting(s.T.Words(theme.Body), b.W-margins, cmp.Or(s.fate(l, r), name), name)
 }
 
-// log draws the records of a lane, and the places of those that it lacks.
-func (s *scene) log(l *lane, row *logrow.Row) {
-	row.Draw(logrow.Painter{
-		Record: func(r *view.Record, b draw.Box) { s.record(l, row, r, b) },
-		Absent: func(c strip.Column, b draw.Box) { s.absent(l, row, c, b) },
+// drawLog draws the records of a replica, and the places of those that it lacks.
+func (b *broker) drawLog(row draw.Box) {
+	l := b.lane
+	b.row.Draw(logrow.Painter{
+		Record: func(r *view.Record, cell draw.Box) { b.record(l, b.row, r, cell) },
+		Absent: func(c strip.Column, cell draw.Box) { b.absent(l, b.row, c, cell) },
+	})
+	for _, c := range b.ax.Cols {
+		if c.Single() && l.Has.At(c.From) != nil && !b.byEpoch && b.clash(c.From) &&
+			!b.in.Cue.Question {
+			column := draw.B(b.ax.Left(c.From), row.Y, b.ax.Width(c.From), row.H).Pad(0, 1)
+			b.At(draw.Back, func() { b.Rect(column, draw.Fill(b.T.Gone.Fill)) })
+		}
+	}
+	if b.leading() == nil && l.state == down && !b.hasTable() && !b.transactional() &&
+		!l.After.Config.Compact && logrow.Held(b.in, &l.Log, l.After.EndOffset) == nil {
+		_, rest := b.row.Ground().CutLeft(b.row.TrackEnd()-row.X, sideGap)
+		b.drawUnreadable(rest)
+	}
+}
+
+func (b *broker) drawUnreadable(box draw.Box) {
+	logview.Note(b.words, "unavailable", box, func() {
+		b.write(box, b.words.T.Mute, b.in.Say("replicas.unreadable"))
 	})
 }
 
 // fall is the distance to the row from which a lane fetches; 0 if its records come from a client.
 func (s *scene) fall(l *lane) float32 {
-	from := s.laneAt(cmp.Or(s.play.Source(&l.Log), s.leader))
-	if from < 0 {
+	from := s.seatOf(cmp.Or(s.play.Source(&l.Log), s.leader))
+	if from == nil {
 		return 0
 	}
-	return s.lanes[from].logBox().Y - l.logBox().Y
+	return s.logBox(from).Y - s.logBox(s.seatOf(l.Node)).Y
+}
+
+// inOddEpoch reports whether a record lies over an epoch bar of the second colour.
+func (l *lane) inOddEpoch(r *view.Record) (odd bool) {
+	log := l.After
+	if l.Has.At(r.Offset) != r {
+		log = l.Before
+	}
+	for i, e := range log.Epochs.Entries {
+		if e.StartOffset <= r.Offset {
+			odd = i%2 == 1
+		}
+	}
+	return odd
 }
 
 // record draws a record with what the other replicas tell about it.
@@ -70,15 +102,19 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 		return
 	}
 	c := row.Cell(r)
-	if c.Quiet && !s.undead(l, r) { // a newer record has put it right
+	c.Dim = c.Dim && !s.in.Cue.Parts.Shows(partWatermarks) // there, pale means unreadable
+	if c.Quiet && !s.undead(l, r) {                        // a newer record has put it right
 		c.Marks &^= logview.Wrong
 	}
 	if s.uncommitted(l, r) {
 		c.Marks |= logview.Unreadable
 	}
-	for _, twin := range s.group(l) { // they lie under the lane's own target, for notes and rings
-		if twin != l {
-			s.rowOf(twin, row.Box).Target(r, ui.Target(b), "")
+	if s.byEpoch && l.inOddEpoch(r) {
+		c.Tint = s.T.State
+	}
+	for _, id := range s.seatOf(l.Node).nodes { // under the lane's own target, for notes and rings
+		if i := s.laneAt(id); i >= 0 && id != l.Node {
+			s.rowOf(&s.lanes[i], row.Box).Target(r, ui.Target(b), "")
 		}
 	}
 	var tip string
@@ -90,7 +126,7 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 			c.Marks |= logview.Wrong
 		}
 	case r.Kind != view.KindValue:
-		c.Note, tip = s.note(l, r), s.fate(l, r)
+		c.Note, tip = s.note(l, r, b), s.fate(l, r)
 	case !s.in.Cue.Question && s.undead(l, r):
 		s.in.Explain(view.SymbolStale)
 		c.Marks |= logview.Wrong
@@ -128,24 +164,44 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 	case was != nil && !s.in.Cue.Question && s.misses(l, c.From, copied):
 		row.Absent(was, logview.Missed, b, s.in.Say("replicas.missed"))
 	case c.From >= l.Now.EndOffset && c.From < l.After.EndOffset: // its fetch is on its way
-	case c.From < l.After.EndOffset && was != nil && s.repeatsGap(l, c.From, copied):
-		gap := row.Gap
-		if s.in.Cue.Details&view.Tombstones != 0 {
-			gap = row.Repeat
-		}
-		gap(was, b, s.in.Say("replicas.cleaned"))
 	case c.From < l.After.EndOffset:
 		row.Absent(was, logview.Removed, b, s.in.Say("replicas.cleaned"))
 	case s.dropped(l, c) != nil:
 		row.Absent(s.dropped(l, c), logview.Lost, b, s.in.Say("cell.lost"))
+	case was != nil && l.state == down && s.isUnaware(l, was):
+		s.drawUnaware(was, b)
 	}
 }
 
-// repeatsGap reports whether a lane above has the same gap, and with it the words.
-func (s *scene) repeatsGap(l *lane, offset int64, was *view.Copy) bool {
-	return !s.first(l, func(above *lane) bool {
-		return offset < above.After.EndOffset && above.Has.At(offset) == nil &&
-			!s.misses(above, offset, was)
+// isUnaware reports whether a tombstone or a marker of the subject would change a replica that has
+// not fetched it yet.
+func (s *scene) isUnaware(l *lane, r *view.Record) bool {
+	if r.Kind == view.KindValue || s.in.Cue.Question || !s.in.Cue.About(s.topic, s.part, r) {
+		return false
+	}
+	endsEarlier := func(c view.Copy) bool {
+		return c.Topic == s.topic && c.Part == s.part && c.Kind > view.KindTombstone &&
+			c.Pid == r.Pid && l.After.EndOffset <= c.Offset && c.Offset < r.Offset
+	}
+	if r.Kind != view.KindTombstone && slices.ContainsFunc(s.copies.Held, endsEarlier) {
+		return false
+	}
+	return s.copies.Last(s.topic, s.part, r.Offset, s.in.Told()) != nil && l.awaits(r)
+}
+
+// drawUnaware says in an offline log what has been written without it.
+func (s *scene) drawUnaware(r *view.Record, cell draw.Box) {
+	const line = 16
+	sign, _ := logview.Sign(s.T, logview.Kind(r.Kind))
+	what, words := cmp.Or(sign, s.in.Say("cell.the-delete")), s.T.Words(theme.Body).In(s.T.Off().Edge)
+	if words.Width(what) > cell.W || cell.H < 2*line {
+		return
+	}
+	first, second := cell.Pad(0, cell.H/2-line).CutTop(line, 0)
+	logview.Note(s.Kit, fmt.Sprint(r.Offset), cell, func() {
+		view.Whole(s.Kit, first, words.At(draw.Middle), s.in.Say("cell.missed"),
+			s.in.Say("cell.missed-short"))
+		view.Whole(s.Kit, second, words.At(draw.Middle), what)
 	})
 }
 

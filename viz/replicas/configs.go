@@ -6,16 +6,9 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
-)
-
-// The heading with the topic's configs, in points.
-const (
-	configsRow   = 20
-	configsGap   = 16
-	configsLeast = 280 // the height of a stage that has room for it
-	configsSpare = 460 // the same, if the stop has not asked for it
 )
 
 // configs lists what decides the fate of a record: the rules of compaction in a compacted topic,
@@ -41,27 +34,34 @@ func (s *scene) configs() (list []string) {
 	return list
 }
 
-// topicHeading writes the topic's name and configs at the top of an area, and returns the rest.
-func (s *scene) topicHeading(area draw.Box) draw.Box {
-	parts, least := &s.in.Cue.Parts, float32(configsSpare)
-	if parts.Wants(partConfigs) {
-		least = configsLeast
+// setConfigs places the topic's name and configs in rows, and returns the height taken.
+func (s *scene) setConfigs(area draw.Box, write func(draw.Box, string, draw.Words)) float32 {
+	const gap, below = 14, 4
+	if !s.in.Cue.Parts.ShowsHere(partConfigs) || s.in.Name != "" {
+		return 0
 	}
-	if !parts.ShowsHere(partConfigs) || s.in.Name != "" || area.H < least && !s.in.Bare {
-		return area
-	}
-	row, rest := area.CutTop(configsRow, 0)
-	write := func(text string, words draw.Words) {
+	name := s.in.Say("object.topic", "name", cluster.TopicName(s.in.After, s.topic))
+	row, words := draw.B(area.X, area.Y, area.W, textRow), s.T.Words(theme.Body).Bold()
+	for _, text := range append([]string{name}, s.configs()...) {
 		if words.Width(text) > row.W && row.X > area.X {
-			row, rest = rest.CutTop(configsRow, 0)
+			row = draw.B(area.X, row.Bottom(), area.W, textRow)
 		}
-		_, row = row.CutLeft(view.Whole(s.Kit, row, words, text), configsGap)
+		write(row, text, words)
+		_, row = row.CutLeft(words.Width(text), gap)
+		words = s.T.Words(theme.Body).In(s.T.Focus)
 	}
-	write(s.in.Say("object.topic", "name", cluster.TopicName(s.in.After, s.topic)),
-		s.T.Words(theme.Lead).Bold())
-	for _, config := range s.configs() {
-		write(config, s.T.Words(theme.Lead).In(s.T.Focus))
-	}
-	_, rest = rest.CutTop(4, 0)
-	return rest
+	return row.Bottom() + below - area.Y
+}
+
+func (s *scene) configsHeight(width float32) float32 {
+	return s.setConfigs(draw.Box{W: width}, func(draw.Box, string, draw.Words) {})
+}
+
+func (s *scene) drawConfigs(row draw.Box) {
+	row.W = s.area.Right() - row.X
+	logview.Note(s.Kit, partConfigs, row, func() {
+		s.setConfigs(row, func(b draw.Box, text string, words draw.Words) {
+			view.Whole(s.Kit, b, words, text)
+		})
+	})
 }

@@ -1,6 +1,7 @@
 package replicas
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -30,20 +32,23 @@ func (s *scene) cuts() {
 				peers = append(peers, s.nodeName(peer))
 			}
 		}
-		if peers == nil {
+		seat := s.seatOf(l.Node)
+		if peers == nil || seat == nil {
 			continue
 		}
-		gap := s.gapOf(i)
+		gap := s.gapOf(seat)
 		_, gap = gap.CutLeft(used[gap.Y]+12, 0)
-		if gap.H < 14 || gap.W < 24 {
-			gap = draw.B(s.ax.Left(l.After.EndOffset)+16, l.logBox().Y, 0, l.room.box)
+		if gap.H < textRow || gap.W < 24 {
+			gap = draw.B(seat.box.Right()-2, seat.box.Y, 0, seat.box.H)
 		}
 		logview.CutLink(s.Kit, draw.P(gap.X, gap.Y), draw.P(gap.X, gap.Bottom()))
 		ends := s.nodeName(l.Node) + " – " + strings.Join(peers, ", ")
 		_, gap = gap.CutLeft(14, 0)
-		width := view.Whole(s.Kit, gap,
-			s.T.Words(min(s.room.text, gap.H-3)).Bold().In(s.T.Gone.Edge),
-			s.in.Say("link.cut")+": "+ends, ends)
+		var width float32
+		logview.Note(s.Kit, "cut "+l.Node.String(), gap, func() {
+			width = view.Whole(s.Kit, gap, s.T.Words(theme.Body).Bold().In(s.T.Gone.Edge),
+				s.in.Say("link.cut")+": "+ends, ends)
+		})
 		if used[gap.Y] += width + 36; width == 0 {
 			s.in.Explain(view.SymbolCut)
 		}
@@ -60,12 +65,12 @@ func (s *scene) nodeName(node api.NodeID) string {
 	return s.in.After.Name(node)
 }
 
-// gapOf is the space next to a lane, on the side of the leader.
-func (s *scene) gapOf(i int) draw.Box {
-	b := s.lanes[i].box
-	gap := draw.B(s.ax.X, b.Bottom(), b.Right()-s.room.reads-s.room.round-s.ax.X, s.room.gap)
-	if i > 0 && (s.leaderAt() < i || i == len(s.lanes)-1) {
-		gap.Y = b.Y - gap.H
+// gapOf is the space next to a seat, on the side of the leader.
+func (s *scene) gapOf(seat *seat) draw.Box {
+	gap := draw.B(s.ax.X, seat.box.Bottom(), seat.box.Right()-s.ax.X, s.gap)
+	leader := cmp.Or(s.seatOf(s.leader), &s.seats[0])
+	if leader.box.Y < seat.box.Y || seat == &s.seats[len(s.seats)-1] {
+		gap.Y = seat.box.Y - gap.H
 	}
 	return gap
 }

@@ -12,6 +12,6 @@
 // never came. Tables, watermarks, epochs and messages are read from the worlds; nothing is computed
 // here that Kafka decides.
 //
-// The picture has the parts that its stops name, the clients beside the logs, and one lane for
-// replicas that are alike where room is short.
+// A scene is laid out once (layout.go) from the table of its rows (rows.go). Each broker has a seat
+// there, which replicas that are alike share where room is short or the cast says so.
 package replicas

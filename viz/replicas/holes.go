@@ -3,7 +3,6 @@ package replicas
 import (
 	"slices"
 
-	"highwater/viz/draw"
 	"highwater/viz/view"
 )
 
@@ -56,19 +55,6 @@ func (s *scene) clash(o int64) bool {
 	return false
 }
 
-// bands tint the columns in which replicas hold different records.
-func (s *scene) bands(area draw.Box) {
-	t := s.in.Theme
-	for _, c := range s.ax.Cols {
-		if c.Single() && s.clash(c.From) && !s.in.Cue.Question {
-			b := draw.B(s.ax.Left(c.From), area.Y, s.ax.Width(c.From), area.H)
-			s.At(draw.Back, func() {
-				s.Rect(b, draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.4)).Round(8))
-			})
-		}
-	}
-}
-
 // undead tells that a replica still gives out what has been put an end to: the tombstone or marker
 // that did so cannot reach it any more.
 func (s *scene) undead(l *lane, r *view.Record) bool {
@@ -108,7 +94,7 @@ func (s *scene) unfolded() map[int64]bool {
 			}
 		}
 	}
-	if s.in.Cue.Details&view.Tombstones != 0 {
+	if s.in.Cue.Parts.ShowsHere(partTombstones) {
 		for i := range s.copies.Held {
 			if c := &s.copies.Held[i]; c.Kind == view.KindTombstone && c.Topic == s.topic &&
 				c.Part == s.part {

@@ -1,14 +1,14 @@
 package replicas
 
 import (
+	"slices"
+
 	"highwater/core/cleaner"
 	"highwater/core/coordinate"
 	"highwater/viz/cluster"
-	"highwater/viz/draw"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/strip"
 	"highwater/viz/view"
-	"slices"
 )
 
 // lane is one replica before and after the step that plays.
@@ -26,17 +26,10 @@ type lane struct {
 	cleaning             cleaner.Settings
 	reads                table // what a read_committed consumer gets from this very log
 	dirty                table // what a read_uncommitted one gets
-	box                  draw.Box
-	room                 room     // the scene's, with this lane's own heights
-	shownBy              *lane    // the lane that stands for it; nil if it is drawn itself
-	afterName            draw.Box // the rest of the row that has its name
-	covered              bool     // a message lies over its table
-	roundBox             draw.Box // where its part of the coordination round is drawn
 }
 
 // The states that the layout depends on.
 const (
-	inSync = node.InSync
 	leads  = node.Leader
 	paused = node.Frozen
 	down   = node.Offline
@@ -63,28 +56,8 @@ func (s *scene) laneOf(r *cluster.Replica) lane {
 	return l
 }
 
-// logBox is the row of the lane that holds its records.
-func (l *lane) logBox() draw.Box {
-	return draw.B(l.box.X+l.room.side, l.box.Y+l.room.name+l.room.flags, l.box.W-l.room.side,
-		l.room.box)
-}
-
-// group is a drawn lane with those that it stands for, in the order of the replicas.
-func (s *scene) group(l *lane) (group []*lane) {
-	for i := range s.lanes {
-		if other := &s.lanes[i]; other == l || other.shownBy == l {
-			group = append(group, other)
-		}
-	}
-	return group
-}
-
-// first reports whether no drawn lane above a lane passes a test.
-func (s *scene) first(l *lane, passes func(*lane) bool) bool {
-	for i := range s.lanes {
-		if other := &s.lanes[i]; other.shownBy == nil && other.box.Y < l.box.Y && passes(other) {
-			return false
-		}
-	}
-	return true
+// looksLike reports whether two lanes have the same records, and their brokers the same state.
+func (l *lane) looksLike(other *lane) bool {
+	return l.status.Condition == other.status.Condition && l.deposed == other.deposed &&
+		slices.EqualFunc(l.Has, other.Has, strip.Same)
 }

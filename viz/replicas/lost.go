@@ -1,10 +1,8 @@
 package replicas
 
 import (
-	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
-	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -18,18 +16,6 @@ func (s *scene) lost() (list []promise) {
 		}
 	}
 	return list
-}
-
-// countLosses writes the number of lost records in a box, unless an outcome tells it. It reports
-// whether it has.
-func (s *scene) countLosses(b draw.Box) bool {
-	cue, text := &s.in.Cue, s.in.Say("replicas.lost", "n", len(s.lost()))
-	if !s.hasLosses() || cue.Question || cue.HasOutcome || !cue.Subject.HasAll() ||
-		s.T.Words(theme.Body).Bold().Width(text)+14 > b.W {
-		return false
-	}
-	view.Badge(s.Kit, b.Pad(0, min(2, max(b.H-labelRow, 0)/2)), b.X, text, s.T.Gone.Edge)
-	return true
 }
 
 // promiseIn returns the latest promise in a column. In a folded column it stands for all of them.

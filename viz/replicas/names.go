@@ -1,87 +1,90 @@
 package replicas
 
 import (
+	"cmp"
+	"strings"
+
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
-// remark is what is wrong with a broker, in a long and a short form; nil if nothing is.
-func (s *scene) remark(l *lane) []string { return l.status.Remark(s.in, theme.Body).Forms }
-
-// remarks writes after a lane's log what is wrong with it, or above the log if there is no room.
-// On a narrow stage, the remark stands beside the name instead.
-func (s *scene) remarks(l *lane, row *logrow.Row, right float32) {
-	if l.status.Condition == node.Online && !l.deposed {
-		return
-	}
-	x := max(row.TrackEnd(), s.ax.Left(l.After.EndOffset))
-	for _, c := range s.ax.Cols {
-		if s.copies.MissOf(l.Node, s.topic, s.part, c.From, s.in.Told()) != nil ||
-			s.dropped(l, c) != nil {
-			x = max(x, s.ax.Left(c.To))
+// label names a seat's brokers, with their state and what is wrong with them.
+func (s *scene) label(seat *seat) nodeview.Label {
+	l := s.laneIn(seat)
+	var replicas []node.Replica
+	for _, id := range seat.nodes {
+		status := node.Replica{ID: id}
+		if i := s.laneAt(id); i >= 0 {
+			status = s.lanes[i].status
+		} else if s.isOffline(seat) {
+			status.Condition = node.Offline
 		}
+		replicas = append(replicas, status)
 	}
-	after := draw.B(x+30, row.Box.Y, right-x-30, row.Box.H)
-	told := s.in.Cue.Subject.HasAll() || s.first(l, func(*lane) bool { return true })
-	if s.leading() == nil && told && s.room.reads+s.room.under == 0 && after.H >= 28 {
-		var below draw.Box
-		after, below = after.Pad(0, max(after.H/2-20, 0)).CutTop(min(after.H/2, 20), 0)
-		view.Whole(s.Kit, below, s.T.Words(theme.Small).In(s.T.Mute),
-			s.in.Say("replicas.unreadable"))
+	label := node.Merged(s.in, replicas, nodeview.NameSize)
+	if l != nil {
+		label.Note = s.remark(l)
+	} else if !s.isOffline(seat) {
+		label.State = nil
 	}
-	if l.state == down && !l.After.Config.Compact && !s.in.Cue.Subject.HasAll() {
-		return // the tag says enough: only compaction makes the length of an outage matter
+	if !cluster.HasBroker(s.in.After, seat.nodes[0]) {
+		label.Target, label.Others = nodeview.Target{}, nil
 	}
-	remark := l.status.Remark(s.in, min(s.room.text+1, after.H-3))
-	if s.room.side > 0 && remark.Write(s.Kit, after) == 0 && l.room.flags >= 14 &&
-		len(row.Watermarks(false))+len(s.rails(l)) == 0 {
-		above := draw.B(s.ax.X, row.Box.Y-15, s.ax.Left(s.ax.End())-s.ax.X, 14)
-		l.status.Remark(s.in, theme.Tiny).Write(s.Kit, above)
-	}
+	return label
 }
 
-// name draws the label of a lane at its left or, on a narrow stage, in a row above it.
-func (s *scene) name(l *lane, row draw.Box) {
-	const memoryLine, shapeFrom = 18, 330
-	r := &l.room
-	var replicas []node.Replica
-	for _, member := range s.group(l) {
-		replicas = append(replicas, member.status)
+// remark is what a replica's state leaves unsaid. Only compaction makes an outage's length matter.
+func (s *scene) remark(l *lane) nodeview.Text {
+	if l.state == down && !l.After.Config.Compact && !s.in.Cue.Subject.HasAll() {
+		return nodeview.Text{}
 	}
-	label := node.Merged(s.in, replicas, r.text)
-	label.Px = r.text - 2 // the name is larger than its tag
-	var rest draw.Box
-	if r.side > 0 {
-		var spare float32
-		if s.forgot >= 0 {
-			spare = memoryLine
-		}
-		side := draw.B(l.box.X, l.box.Y, r.side-8, l.box.H-r.under)
-		rest = label.Beside(s.Kit, side, l.logBox().Mid().Y, spare)
-		rest.H = min(rest.H, memoryLine+2)
-	} else {
-		label.Px = theme.Lead
-		label.Note = l.status.Remark(s.in, theme.Body)
-		if l.state.Halted() && label.Note.Forms != nil {
-			label.Note.Forms = label.Note.Forms[1:] // the tag has the state
-		}
-		if row.Empty() {
-			return
-		}
-		if s.hasReports() {
-			label.Note.Forms = nil // the report takes its place
-		}
-		if row.W < shapeFrom {
-			label.Shape = nodeview.NoShape
-		}
-		rest = label.Above(s.Kit, row)
-		l.afterName = rest
+	remark := l.status.Remark(s.in, theme.Body)
+	if l.state.Halted() && !l.deposed && remark.Forms != nil {
+		remark.Forms = remark.Forms[1:] // the tag has the state
 	}
-	if s.forgot >= 0 && (r.side > 0 || !s.hasReports()) {
-		s.At(draw.Labels, func() { s.memory(l, rest) })
+	return remark
+}
+
+func sentenceOf(label nodeview.Label) string {
+	state := strings.TrimSpace(cmp.Or(label.State...) + " " + cmp.Or(label.Note.Forms...))
+	if state == "" {
+		return label.Name
 	}
+	return label.Name + " (" + state + ")"
+}
+
+// drawName draws the label beside the log or above it, and returns what it leaves of its row.
+func (b *broker) drawName(label nodeview.Label) (rest draw.Box) {
+	const memoryLine = 16
+	if b.isOffline(b.seat) {
+		label.Note.Words = label.Note.Words.In(b.words.T.Ink)
+	}
+	head, memory := b.headBox(b.seat), b.memory(b.lane, b.words.T)
+	if memory.Forms != nil && b.side == 0 {
+		label.Note.Forms = nil
+	}
+	switch {
+	case b.side > 0:
+		side, _ := b.seat.box.Pad(b.edge(), 1.5).CutLeft(b.side-sideGap/2, 0)
+		rest = label.Beside(b.words, side, b.logBox(b.seat).Mid().Y, b.nameLines+memoryLine/3)
+		rest.H = min(rest.H, memoryLine)
+	case b.seat.hasOutcomeRow():
+		side, _ := head.CutLeft(nameColumn, 0)
+		rest = label.Beside(b.words, side, side.Y, 0)
+		rest.H = min(rest.H, memoryLine)
+	case head.H >= textRow:
+		if b.hasReports() { // the report takes their place
+			label.Note.Forms, label.Shape = nil, nodeview.NoShape
+		}
+		head.H = min(head.H, flagRow)
+		rest = label.Above(b.words, head)
+	}
+	if memory.Forms != nil && (b.side > 0 || !b.hasReports()) {
+		logview.Note(b.words, "producer epoch", rest, func() { memory.Write(b.words, rest) })
+	}
+	return rest
 }

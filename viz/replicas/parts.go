@@ -1,29 +1,35 @@
 package replicas
 
 import (
-	"highwater/core/api"
+	"cmp"
+	"slices"
+	"strings"
+
 	"highwater/viz/view"
 )
 
 // The optional parts, by their names in show= and hide=.
 const (
-	partAcks         = "acks"
-	partConfigs      = "configs"
-	partEpochs       = "epochs"
-	partFetches      = "fetches"
-	partPageCache    = "page-cache"
-	partReports      = "reports"
-	partTable        = "table"
-	partTransactions = "transactions"
-	partWatermarks   = "watermarks"
+	partAcks           = "acks"
+	partConfigs        = "configs"
+	partEpochs         = "epochs"
+	partFetches        = "fetches"
+	partMTRO           = "mtro"
+	partMXRO           = "mxro"
+	partOutcome        = "outcome"
+	partProducerEpochs = "producer-epochs"
+	partRecords        = "records"
+	partTombstones     = "tombstones"
+	partPageCache      = "page-cache"
+	partReports        = "reports"
+	partTable          = "table"
+	partTransactions   = "transactions"
+	partWatermarks     = "watermarks"
 )
-
-// opening reports whether the transition leads to the first stop, which shows the setup.
-func (s *scene) opening() bool { return s.in.Cue.From <= 0 && !s.in.Cue.Repeated }
 
 // hasReports reports whether the picture has the replicas' reports.
 func (s *scene) hasReports() bool {
-	return s.in.Cue.Parts.Shows(partReports) && len(s.rails(&s.lanes[0])) > 0
+	return s.in.Cue.Parts.Shows(partReports) && len(s.rounds()) > 0
 }
 
 // hasAcks reports whether the picture has what producers were told. Unasked, it does only if a
@@ -42,22 +48,7 @@ func (s *scene) hasLosses() bool {
 func (s *scene) hasTable() bool {
 	needs, _ := s.copies.Outline.Of(0, s.topic, s.part)
 	differs := s.isolated || needs&view.NeedsIsolation != 0 || s.lanes[0].After.Config.Compact
-	return s.in.Cue.Parts.ShowsIf(partTable, differs && (s.in.H >= tableLeast || s.in.Bare))
-}
-
-// hasTxnRows reports whether each of several replicas has its transactions under its log.
-func (s *scene) hasTxnRows() bool {
-	return len(s.lanes) > 1 && s.in.Cue.Parts.ShowsIf(partTransactions, s.transactional())
-}
-
-// hasFlags reports whether a lane has a watermark or a limit to name.
-func (s *scene) hasFlags(node api.NodeID) bool {
-	i := s.laneAt(node)
-	if i < 0 {
-		return false
-	}
-	l := &s.lanes[i]
-	return s.showsWatermarks(l) || node == s.leader && len(s.rails(l)) > 0
+	return s.in.Cue.Parts.ShowsIf(partTable, differs)
 }
 
 // showsWatermarks reports whether a lane's watermarks say something: the leader's do, and those of
@@ -74,4 +65,19 @@ func (s *scene) showsWatermarks(l *lane) bool {
 	return open && (parts.ShowsHere(partWatermarks) ||
 		l.After.LastStableOffset() != leader.After.LastStableOffset()) ||
 		parts.Shows(partFetches) && parts.Wants(partWatermarks) && !l.state.Halted()
+}
+
+// hasTransactions reports whether replicas have their transactions under their logs.
+func (s *scene) hasTransactions(*lane) bool {
+	return s.in.Cue.Parts.ShowsIf(partTransactions, s.transactional())
+}
+
+func (s *scene) namesLimits() bool {
+	return s.in.Cue.Parts.Names(partMTRO) || s.in.Cue.Parts.Names(partMXRO)
+}
+
+// hasNoteAtRecord reports whether a note points into a log, and so stands between two brokers.
+func (s *scene) hasNoteAtRecord() bool {
+	return slices.ContainsFunc(s.in.Callouts,
+		func(c view.Callout) bool { return strings.Contains(cmp.Or(c.Objects...), "/") })
 }

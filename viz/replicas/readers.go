@@ -4,16 +4,9 @@ import (
 	"slices"
 
 	"highwater/viz/cluster"
+	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/view"
 )
-
-// isRead reports whether a lane has a pointer under it at any stop of the run, or at this one.
-func (s *scene) isRead(l *lane, thisStop bool) bool {
-	i := s.laneAt(l.Node)
-	return i >= 0 && (len(s.readers(&s.lanes[i])) > 0 ||
-		!thisStop && l.Node == s.leader && s.in.Cue.Shows(view.Watermarks) && !s.hasTxnRows())
-}
 
 // pointers are those under a lane: the ones of its broker and, under the leader or else the first
 // lane, the ones whose broker has no lane.
@@ -44,7 +37,7 @@ func (s *scene) readers(l *lane) []logrow.Reader {
 // blocked says where and why consumers stop before the end of the leader's log.
 func (s *scene) blocked(l *lane) (logrow.Reader, bool) {
 	now, say := l.Now, s.in.Say
-	if !s.in.Cue.Shows(view.Watermarks) {
+	if !s.in.Cue.Parts.Shows(partWatermarks) {
 		return logrow.Reader{}, false
 	}
 	if s.in.Cue.Question || now.LastStableOffset() >= now.EndOffset {
@@ -62,4 +55,15 @@ func (s *scene) blocked(l *lane) (logrow.Reader, bool) {
 	}
 	from, to := l.Before.LastStableOffset(), l.After.LastStableOffset()
 	return logrow.Waiting(from, to, label, short), true
+}
+
+func (s *scene) isRead(l *lane) bool { return len(s.readers(l)) > 0 }
+
+func (b *broker) drawReaders(row draw.Box) {
+	if !b.isJudged(b.seat) && !b.hasReports() {
+		row.W += b.aside
+	}
+	pointers := *b.row
+	pointers.Kit, pointers.Readers = b.words, b.readers(b.lane)
+	pointers.DrawReaders(row)
 }

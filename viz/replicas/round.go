@@ -3,12 +3,14 @@ package replicas
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"highwater/core/api"
 	"highwater/core/coordinate"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -17,6 +19,41 @@ import (
 type round struct {
 	markers               bool
 	reportName, limitName string
+	meaning, tip          string // the keys of the report's texts
+	symbol                view.Symbol
+}
+
+var (
+	tombstoneRound = round{reportName: "MCCO", limitName: "MTRO", meaning: "replicas.clean",
+		tip: "replicas.clean-tip", symbol: view.SymbolMCCO}
+	markerRound = round{markers: true, reportName: "MXFO", limitName: "MXRO",
+		meaning: "replicas.free", tip: "replicas.free-tip", symbol: view.SymbolMXFO}
+)
+
+func roundFor(markers bool) round {
+	if markers {
+		return markerRound
+	}
+	return tombstoneRound
+}
+
+// isShown is false where every cleaner decides alone, and for markers where there are none.
+func (r round) isShown(s *scene, l *lane) bool {
+	if r.markers {
+		return l.agreed != nil && s.marked
+	}
+	return l.agreed != nil && s.in.Cue.Parts.Shows(partMTRO)
+}
+
+func (s *scene) rounds() []round {
+	return slices.DeleteFunc([]round{tombstoneRound, markerRound},
+		func(r round) bool { return !r.isShown(s, &s.lanes[0]) })
+}
+
+// roundShown is the one whose reports are drawn.
+func (s *scene) roundShown() round {
+	parts := &s.in.Cue.Parts
+	return roundFor(s.marked && (parts.Wants(partMXRO) || !parts.Wants(partMTRO)))
 }
 
 func (r round) report(of coordinate.Report) coordinate.Bound {
@@ -33,18 +70,6 @@ func (r round) limit(of *coordinate.Coordinator) coordinate.Bound {
 	return of.MTRO
 }
 
-func (s *scene) roundShown() round {
-	cue := &s.in.Cue
-	return roundFor(s.marked && (cue.Wants(view.MarkerRound) || !cue.Wants(view.TombstoneRound)))
-}
-
-func roundFor(markers bool) round {
-	if markers {
-		return round{true, "MXFO", "MXRO"}
-	}
-	return round{false, "MCCO", "MTRO"}
-}
-
 func boundText(b coordinate.Bound) string {
 	if b <= coordinate.Unset {
 		return "?"
@@ -54,26 +79,6 @@ func boundText(b coordinate.Bound) string {
 
 // settled is a replica's coordination state without the messages that are still in flight.
 func (l *lane) settled() *coordinate.Coordinator { return cmp.Or(l.agreedBefore, l.agreed) }
-
-// reportChip says what the leader has heard from a follower.
-func (s *scene) reportChip(lead, l *lane, r round, b draw.Box) {
-	heard, counted := s.reportOf(lead, l.Node)
-	key := "round.reports"
-	if l.agreed != nil && r.report(l.agreed.Report) > r.report(heard) { // its bar has moved on
-		key = "round.reported-earlier"
-	}
-	text := s.in.Say(key, "name", r.reportName, "n", boundText(r.report(heard)))
-	pair := s.T.Flight
-	switch {
-	case !counted && !l.added:
-		text, pair = s.in.Say("round.ignored"), s.T.Gone
-	case r.report(heard) <= coordinate.Unset:
-		text, pair = s.in.Say("round.silent"), s.T.Plain
-	case s.holder(r.markers) == l.Node:
-		pair = s.T.Wait
-	}
-	s.chip(b, text, pair)
-}
 
 // roundTokens draws a follower's report and the leader's limit as dots on the bracket between their
 // chips.
@@ -95,45 +100,78 @@ func (s *scene) roundTokens(lead, l *lane, r round, follower, leader draw.Box) {
 // bracketOut is where the bracket between the chips runs, from their left edge.
 const bracketOut = -12
 
-// round draws the coordination round: one chip for each lane, after its log or its name. The limit
-// itself is the line through the logs that know it.
-func (s *scene) round() {
-	const height, width = 26, 172
-	lead, r := s.lead(), s.roundShown()
-	if lead == nil || !s.hasReports() {
+// report is what a replica has to do with the round, the longest form first.
+func (s *scene) report(lead, l *lane, r round) (forms []string, tint theme.Pair) {
+	if l == lead {
+		formula, least := s.minimum(lead, r)
+		if boundText(least) == boundText(r.limit(lead.settled())) {
+			forms = []string{r.limitName + " = " + formula}
+		}
+		return append(forms, formula, "min = "+boundText(least)), s.T.State
+	}
+	heard, counted := s.reportOf(lead, l.Node)
+	key, name, bound, tint := "round.reports", r.reportName, r.report(heard), s.T.Flight
+	if s.holder(r.markers) == l.Node {
+		tint = s.T.Wait
+	}
+	switch {
+	case s.justTold(lead, l, r):
+		key, name, bound, tint = "round.receives", r.limitName, r.limit(l.settled()), s.T.State
+	case !counted && !l.added:
+		key, tint = "round.ignored", s.T.Gone
+	case bound <= coordinate.Unset:
+		key, tint = "round.silent", s.T.Plain
+	case r.report(l.settled().Report) > bound: // its bar has moved on
+		key = "round.reported-earlier"
+	}
+	return []string{s.in.Say(key, "name", name, "n", boundText(bound))}, tint
+}
+
+func (y *layout) reportBox(seat *seat) draw.Box {
+	box := y.asideBox(seat)
+	box.H = logview.MarkerHeight
+	return box.Shift(0, sizeIf(y.side > 0, 3))
+}
+
+// drawReport draws a replica's report, or the leader's minimum, after its log or its name.
+func (b *broker) drawReport(afterName draw.Box) {
+	if b.lead() == nil || b.lane.agreed == nil || !b.hasReports() {
 		return
 	}
-	slot := func(l *lane) draw.Box {
-		if s.room.round > 0 {
-			return draw.B(l.roundBox.X+16, l.logBox().Mid().Y-height/2, l.roundBox.W-16, height)
+	forms, tint := b.report(b.lead(), b.lane, b.roundShown())
+	badge, box := logview.Marker{ID: "report", Tint: tint, Hollow: true}, b.reportBox(b.seat)
+	if b.side == 0 && !b.seat.hasOutcomeRow() {
+		box.X, box.W = afterName.X, afterName.W
+	}
+	for _, badge.Label = range forms {
+		if width := badge.Width(b.T); width <= box.W {
+			x := box.X + sizeIf(b.side == 0, box.W-width) + width/2
+			badge.Badge(b.Kit, draw.P(x, box.Mid().Y))
+			return
 		}
-		b, _ := l.afterName.Pad(0, 1).CutRight(min(width, l.afterName.W), 0)
-		return b
 	}
-	minimum := slot(cmp.Or(lead.shownBy, lead))
-	formula, least := s.minimum(lead, r)
-	named := formula
-	if boundText(least) == boundText(r.limit(lead.settled())) {
-		named = r.limitName + " = " + formula
+}
+
+// drawRound joins the followers' reports to the leader's minimum.
+func (s *scene) drawRound() {
+	lead, r := s.lead(), s.roundShown()
+	if lead == nil || !s.hasReports() || s.seatOf(lead.Node) == nil {
+		return
 	}
-	s.chip(minimum, named, s.T.State, formula, "min = "+boundText(least))
-	for i := range s.lanes {
-		l := &s.lanes[i]
-		if l == lead || l.agreed == nil || l.shownBy != nil || l == lead.shownBy {
+	minimum := s.reportBox(s.seatOf(lead.Node))
+	for i := range s.seats {
+		l, report := s.laneIn(&s.seats[i]), s.reportBox(&s.seats[i])
+		if l == nil || l == lead || l.agreed == nil {
 			continue
 		}
-		from, to, ink := slot(l), minimum, s.T.Flight.Edge
-		if s.justTold(lead, l, r) {
-			s.chip(from, s.in.Say("round.receives", "name", r.limitName,
-				"n", boundText(r.limit(l.settled()))), s.T.State)
-			from, to, ink = to, from, s.T.State.Edge
-		} else {
-			s.reportChip(lead, l, r, from)
+		switch {
+		case s.aside == 0:
+		case s.justTold(lead, l, r):
+			s.roundArrow(minimum, report, s.T.State.Edge)
+		default:
+			s.roundArrow(report, minimum, s.T.Flight.Edge)
 		}
-		if s.room.round > 0 {
-			s.roundArrow(from, to, ink)
-		}
-		s.roundTokens(lead, l, r, slot(l), minimum)
+		s.roundTokens(lead, l, r, report, minimum)
 	}
 }
 
@@ -174,15 +212,6 @@ func (s *scene) minimum(lead *lane, r round) (formula string, least coordinate.B
 		}
 	}
 	return fmt.Sprintf("min(%s) = %s", strings.Join(terms, ", "), boundText(least)), least
-}
-
-func (s *scene) chip(b draw.Box, text string, pair theme.Pair, shorter ...string) {
-	if b.H < max(13, s.T.Least+4) || b.W < 40 {
-		return
-	}
-	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1, 4)) })
-	w := s.T.Words(min(s.room.text, theme.Body, b.H-5)).Bold().In(pair.Edge).At(draw.Middle)
-	view.Whole(s.Kit, b.Pad(3, 0), w, append([]string{text}, shorter...)...)
 }
 
 // roundArrow joins two chips by a bracket at their left.

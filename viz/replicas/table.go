@@ -10,6 +10,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/draw"
 	"highwater/viz/font"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -173,6 +174,18 @@ func (t table) omitted(shown []string) int {
 	return n
 }
 
+func (b *broker) drawTable(box draw.Box) {
+	switch {
+	case !b.hasTable() || box.H < rowHeight:
+	case b.lane.state == down:
+		b.drawUnreadable(box)
+	case b.reads > 0:
+		logview.Note(b.Kit, partTable, box, func() { b.table(b.lane, box) })
+	default:
+		logview.Note(b.Kit, partTable, box, func() { b.tableRows(b.lane, box) })
+	}
+}
+
 // table draws, beside a log, what a consumer gets by reading that log from its start.
 func (s *scene) table(l *lane, b draw.Box) {
 	keys, rows := s.keys, min(max(int(b.H/rowHeight), 1), 6)
@@ -181,9 +194,9 @@ func (s *scene) table(l *lane, b draw.Box) {
 	}
 	// The caption decides which keys fit, but must not reorder the rows from stop to stop.
 	keys = slices.Sorted(slices.Values(keys))
-	row := draw.B(b.X, b.Y, b.W, min(b.H/float32(max(min(rows, len(s.keys)), 1)), s.room.text+9))
+	row := draw.B(b.X, b.Y, b.W, min(b.H/float32(max(min(rows, len(s.keys)), 1)), theme.Body+9))
 	ground := draw.B(b.X, b.Y, b.W, min(b.H, row.H*float32(max(min(rows, len(s.keys)), 1))))
-	s.At(draw.Back, func() { s.Rect(ground, draw.Fill(s.T.Panel).Round(5)) })
+	s.At(draw.Back, func() { s.Rect(ground, draw.Fill(s.T.Card).Round(5)) })
 	for _, key := range keys {
 		name, values := s.columns(row)
 		kw, vw := s.entry(l, key, row)
@@ -209,13 +222,6 @@ func (s *scene) tableRows(l *lane, b draw.Box) {
 	if b.H < rowHeight || len(s.keys) == 0 {
 		return
 	}
-	// The ground hides lines behind.
-	ground, style := b.Pad(0, 2), draw.Fill(s.T.Paper)
-	if s.in.Bare {
-		// On a page of another colour, it must look like a panel.
-		ground, style = draw.B(b.X-4, b.Y+2, b.W+8, b.H-2), draw.Fill(s.T.Panel).Round(5)
-	}
-	s.At(draw.Boxes, func() { s.Rect(ground, style) })
 	mute, headings := s.T.Words(theme.Tiny).In(s.T.Mute), s.headings()
 	width := func(key string) float32 {
 		return mute.Bold().Width(key+":") + 12 +
@@ -250,7 +256,7 @@ func (s *scene) tableRows(l *lane, b draw.Box) {
 // entry highlights a key on which the replicas disagree, and returns the styles of key and value.
 func (s *scene) entry(l *lane, key string, b draw.Box) (kw, vw draw.Words) {
 	t := s.T
-	vw = t.Words(max(min(s.room.text, b.H-4), theme.Tiny))
+	vw = t.Words(max(min(theme.Body, b.H-4), theme.Tiny))
 	kw = vw.Bold().In(t.Key(s.in.Overview.Tint(key)).Edge)
 	pair := theme.Pair{Fill: t.Card, Edge: t.Wood}
 	disputed := s.disputed[key] && !s.in.Cue.Question

@@ -1,20 +1,39 @@
 package replicas
 
 import (
+	"fmt"
 	"slices"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// txnRow draws the transactions as one replica knows them. Where it has missed a marker, two of
-// them are one bar.
-func (s *scene) txnRow(l *lane, row draw.Box) {
-	if row.H < txnRow-1 {
+func (b *broker) drawTransactions(row draw.Box) {
+	if !b.hasTransactions(b.lane) {
 		return
 	}
+	list := b.transactions(b.lane)
+	if len(b.lanes) > 1 && len(list) > 0 { // one row has room for one producer: the first
+		row.H = min(row.H, barRow)
+		b.txnBars(list, list[0].pid, row)
+	}
+	for _, pid := range b.producers() {
+		if row.H < producerRows-1 {
+			break
+		}
+		var bars, names draw.Box
+		bars, row = row.CutTop(barRow, 0)
+		names, row = row.CutTop(textRow, 0)
+		b.txnBars(list, pid, bars)
+		logview.Note(b.words, fmt.Sprint("pid ", pid), names, func() { b.drawWriters(pid, names) })
+	}
+}
+
+// transactions are those that a replica knows. Where it has missed a marker, two of them are one.
+func (s *scene) transactions(l *lane) []txn {
 	content := l.Has
 	if l.Now == l.Before {
 		content = l.Had
@@ -26,9 +45,7 @@ func (s *scene) txnRow(l *lane, row draw.Box) {
 			list = append(list, x)
 		}
 	}
-	if len(list) > 0 { // one row has room for one producer: the first
-		s.txnBars(l, list, list[0].pid, row)
-	}
+	return list
 }
 
 // ended are the transactions that a replica has seen end, whatever compaction has left of them.
@@ -52,30 +69,19 @@ func (s *scene) ended(l *lane) []txn {
 }
 
 // txnBars draws the transactions of a producer in a low row, each with its outcome inside.
-func (s *scene) txnBars(l *lane, list []txn, pid int64, row draw.Box) {
+func (b *broker) txnBars(list []txn, pid int64, row draw.Box) {
 	for _, x := range list {
-		if x.pid != pid || !s.hasSubject(&x) {
+		if x.pid != pid || !b.hasSubject(&x) {
 			continue
 		}
-		pair, say, end := s.txnLook(l, &x)
-		left := s.ax.Left(x.records[0].Offset)
-		bar := draw.B(left+3, row.Y+3, s.ax.Left(end)-left-6, row.H-4)
-		if bar.W < bar.H {
-			continue
+		pair, say, end := b.txnLook(b.lane, &x)
+		first, state := x.records[0].Offset, b.in.Say(say)
+		bar := logview.Bar{ID: fmt.Sprint("transaction ", first), Tint: pair,
+			Labels: []string{b.in.Say("replicas.txn", "state", state), state}}
+		box := barBox(row, b.ax.Left(first)+1, b.ax.Left(end)-1)
+		if !bar.Draw(b.Kit, box) && x.end == nil { // no other bar follows an open one
+			b.write(barBox(row, box.Right()+narrowEdge, row.Right()), b.words.T.Wait.Edge, bar.Labels...)
 		}
-		s.At(draw.Boxes, func() {
-			s.Rect(bar, pair.Style(1.4, bar.H/2))
-			if x.end != nil {
-				s.Diamond(draw.P(bar.Right()-bar.H/2-1, bar.Mid().Y), bar.H/2-3,
-					draw.Fill(pair.Edge))
-			}
-		})
-		inside := bar.Pad(5, 0)
-		if x.end != nil {
-			inside.W -= bar.H - 4
-		}
-		view.Whole(s.Kit, inside, s.T.Words(theme.Body).Bold().In(pair.Edge).At(draw.Middle),
-			s.in.Say("replicas.txn", "state", s.in.Say(say)), s.in.Say(say))
 	}
 }
 

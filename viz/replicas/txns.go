@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -40,11 +41,8 @@ func txnsOf(c strip.Content) []txn {
 	return out
 }
 
-// Heights of the transactions of one producer.
-const (
-	txnsMost  = 58
-	txnsLeast = 44
-)
+// A single replica has a row of names and a row of bars for each of its first producers.
+const producerRows, producersMost = textRow + barRow, 3
 
 // producers are the producer ids whose transactions are drawn: those of a single replica, which has
 // no other to be compared with.
@@ -57,111 +55,30 @@ func (s *scene) producers() (pids []int64) {
 			pids = append(pids, x.pid)
 		}
 	}
-	return pids
+	return pids[:min(len(pids), producersMost)]
 }
 
-// transactions draws from where to where each transaction goes, a row for each producer id, and who
-// writes under it.
-func (s *scene) transactions(l *lane, area draw.Box) {
-	list := txnsOf(l.Has)
-	if l.Now == l.Before {
-		list = txnsOf(l.Had)
-	}
-	h := min(area.H/float32(len(s.pids)), txnsMost)
-	if h < txnsLeast {
-		return
-	}
-	for i, pid := range s.pids {
-		row := draw.B(area.X, area.Y+float32(i)*h, area.W, h)
-		head := draw.B(row.X, row.Y, s.room.side-14, row.H)
-		if s.room.side == 0 {
-			head, row = row.CutTop(20, 0)
-		}
-		s.writers(pid, head)
-		if row.H < 34 { // too low for words under the bars
-			s.txnBars(l, list, pid, draw.B(row.X, row.Y, row.W, min(row.H, txnRow)))
-			continue
-		}
-		for _, x := range list {
-			if x.pid == pid && s.hasSubject(&x) {
-				s.txn(l, &x, row)
-			}
-		}
-	}
-}
-
-// writers names the clients that have a producer id: of two, only the later one may write.
-func (s *scene) writers(pid int64, b draw.Box) {
-	t := s.in.Theme
-	var list []draw.Words
-	var names []string
+// drawWriters names the clients that have a producer id: of two, only the later one may write.
+func (b *broker) drawWriters(pid int64, row draw.Box) {
 	last := int16(-1)
-	for _, p := range cluster.Producers(s.in.After) {
+	for _, p := range cluster.Producers(b.in.After) {
 		if id := p.Client.ProducerID; id.PID == pid {
 			last = max(last, id.Epoch)
 		}
 	}
-	for _, p := range cluster.Producers(s.in.After) {
-		id := p.Client.ProducerID
+	for _, p := range cluster.Producers(b.in.After) {
+		id, name, words := p.Client.ProducerID, b.in.After.Name(p.ID), b.words.T.Words(theme.Body)
 		if id.PID != pid {
 			continue
 		}
-		w := t.Words(min(s.room.text, theme.Body))
 		if id.Epoch < last {
-			w = w.In(t.Gone.Edge).Struck()
+			words = words.In(b.words.T.Gone.Edge).Struck()
 		}
-		list = append(list, w)
-		name := s.in.After.Name(p.ID)
-		if s.in.Cue.Shows(view.ProducerEpochs) {
-			name = s.in.Say("replicas.writer", "name", name, "epoch", int(id.Epoch))
+		if b.in.Cue.Parts.Shows(partProducerEpochs) {
+			name = b.in.Say("replicas.writer", "name", name, "epoch", int(id.Epoch))
 		}
-		names = append(names, name)
+		_, row = row.CutLeft(view.Whole(b.words, row, words, name), sideGap)
 	}
-	s.At(draw.Labels, func() {
-		x, top := float32(0), float32(6)
-		line := min(18, (b.H-top)/float32(max(len(list), 1)))
-		for i, w := range list {
-			at := draw.B(b.X, b.Y+top+float32(i)*line, b.W, line)
-			if s.room.side == 0 {
-				at = draw.B(b.X+x, b.Y, b.W-x, 20)
-			}
-			w = view.Fitting(names[i], at.W, w.Size(min(w.Px, at.H-2)))
-			x += view.Whole(s.Kit, at, w, names[i]) + 10
-		}
-	})
-}
-
-// txn draws one transaction as a bar over the columns of its records, with what became of it.
-func (s *scene) txn(l *lane, x *txn, row draw.Box) {
-	t := s.in.Theme
-	pair, say, end := s.txnLook(l, x)
-	left := s.ax.Left(x.records[0].Offset)
-	if s.ax.Left(end)-left < 10 { // all of it is folded into one column
-		return
-	}
-	bar := draw.B(left+4, row.Y+4, s.ax.Left(end)-left-8, min(max(26, row.H*0.36), row.H-24))
-	s.At(draw.Boxes, func() {
-		s.Rect(bar, pair.Style(1.6, bar.H/2))
-		if x.end == nil {
-			s.Hatch(bar.Inset(1), bar.H/2, t.Hatch)
-		}
-		for _, r := range x.records {
-			m := draw.P(s.ax.Left(r.Offset)+s.ax.Width(r.Offset)/2, bar.Mid().Y)
-			s.Circle(m, bar.H/4, draw.Fill(pair.Edge))
-		}
-		if x.end != nil {
-			m := draw.P(s.ax.Left(x.end.Offset)+s.ax.Width(x.end.Offset)/2, bar.Mid().Y)
-			s.Diamond(m, bar.H/2-3, draw.Fill(pair.Edge))
-		}
-	})
-	text := s.in.Say(say)
-	w := view.Fitting(text, bar.W, t.Words(min(s.room.text, theme.Body)).Bold().In(pair.Edge))
-	if w.Width(text) > bar.W+4 && x.end != nil && x.end.Offset+1 < l.Now.EndOffset {
-		return // the next transaction has its word there; the colour says the same
-	}
-	s.At(draw.Labels, func() {
-		s.TextIn(draw.B(bar.X, bar.Bottom()+1, max(bar.W, w.Width(text)+1), 18), text, w)
-	})
 }
 
 // remembered is the epoch that a replica knows of a producer id, and whether its own log has a
@@ -197,19 +114,18 @@ func (s *scene) forgetful() int64 {
 	return -1
 }
 
-// memory writes beside a lane which epoch it lets pass, in red if that is outdated.
-func (s *scene) memory(l *lane, b draw.Box) {
+// memory says which epoch a replica lets pass, in red if that is outdated. It may have no forms.
+func (s *scene) memory(l *lane, t *theme.Theme) nodeview.Text {
+	text := nodeview.Text{Words: t.Words(theme.Body)}
+	if l == nil || s.forgot < 0 {
+		return text
+	}
 	epoch, less, known := l.remembered(s.forgot)
-	if !known || b.H < theme.Tiny+2 || b.W < 40 {
-		return
-	}
-	t := s.in.Theme
-	w := t.Words(min(s.room.text, b.H-2, theme.Body))
 	if less {
-		w = w.In(t.Gone.Edge).Bold()
+		text.Words = text.Words.In(t.Gone.Edge).Bold()
 	}
-	text := s.in.Say("replicas.remembers", "pid", s.forgot, "epoch", int(epoch))
-	if b.H >= w.Px+2 {
-		view.Whole(s.Kit, b, w, text)
+	if known {
+		text.Forms = []string{s.in.Say("replicas.remembers", "pid", s.forgot, "epoch", int(epoch))}
 	}
+	return text
 }

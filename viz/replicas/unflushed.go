@@ -1,28 +1,27 @@
 package replicas
 
 import (
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/view"
 )
 
-// underlineUnflushed marks the records above each recovery point. Unasked, it does so only
-// once records have been lost.
-func (s *scene) underlineUnflushed() {
+// hasUnflushed reports whether to mark a replica's records above its recovery point. Unasked, that
+// is done only once records have been lost.
+func (s *scene) hasUnflushed(l *lane) bool {
 	parts := &s.in.Cue.Parts
-	if !parts.ShowsHere(partPageCache) || !parts.ShowsIf(partPageCache, len(s.lost()) > 0) ||
-		s.in.Phase < 1 {
+	return parts.ShowsHere(partPageCache) && parts.ShowsIf(partPageCache, len(s.lost()) > 0) &&
+		l.Now.RecoveryPoint < l.Now.EndOffset && l.state != down
+}
+
+func (b *broker) drawUnflushed(row draw.Box) {
+	if !b.hasUnflushed(b.lane) {
 		return
 	}
-	for i := range s.lanes {
-		l, b := &s.lanes[i], s.lanes[i].logBox()
-		from, to := s.ax.Left(l.After.RecoveryPoint), s.ax.Left(l.After.EndOffset)
-		if from >= to || l.shownBy != nil || !cluster.Up(s.in.After, l.Node) {
-			continue
-		}
-		s.in.Explain(view.SymbolUnflushed)
-		s.At(draw.Fx, func() {
-			s.Rect(draw.B(from+2, b.Bottom()-3, to-from-4, 4), draw.Fill(s.in.Theme.Wait.Edge))
-		})
+	log := b.lane.Now
+	bar := logview.Bar{ID: partPageCache, Labels: []string{b.in.Say("legend.unflushed")},
+		Tint: b.T.Wait}
+	if !bar.Draw(b.Kit, barBox(row, b.ax.Left(log.RecoveryPoint), b.ax.Left(log.EndOffset))) {
+		b.in.Explain(view.SymbolUnflushed)
 	}
 }

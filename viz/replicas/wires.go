@@ -9,7 +9,6 @@ import (
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/story"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // messageWidth is the room that a fetch request or response needs on a phone.
@@ -19,34 +18,22 @@ const messageWidth = 156
 // ends, which tells the leader that it has everything below, and the answer brings records and the
 // high watermark. A follower's wire is the gap at its leader's side.
 func (s *scene) wires() {
-	for i := range s.lanes {
-		l := &s.lanes[i]
-		if s.leader == 0 || l.Node == s.leader || l.shownBy != nil {
+	leader := slices.IndexFunc(s.seats, func(x seat) bool { return slices.Contains(x.nodes, s.leader) })
+	for i := range s.seats {
+		seat := &s.seats[i]
+		l := s.laneIn(seat)
+		if leader < 0 || i == leader || l == nil {
 			continue
 		}
-		gap, right := s.gapOf(i), s.gapOf(i).Right()
+		gap := s.gapOf(seat)
+		_, afterLog := s.logBox(seat).CutLeft(s.ax.Left(l.After.EndOffset)-s.ax.X, sideGap)
 		// Between two followers, a message would seem to go from one to the other.
-		if gap.H < 17 || s.hasCuts(s.in.After) || !s.nextToLeader(i) { // put it after the log
-			_, gap = gap.CutLeft(s.ax.Left(l.After.EndOffset)-gap.X+8, 0)
-			gap.Y, gap.H = l.logBox().Y+1, l.room.box-2
-			if gap.W < messageWidth && s.room.name > 0 && s.forgot < 0 { // or after its name
-				gap = draw.B(right-messageWidth, l.box.Y, messageWidth, s.room.name)
-			} else if gap.W < messageWidth && s.room.reads > 0 &&
-				!s.in.Cue.Wants(view.ConsumerTable) {
-				gap.W += s.room.reads // or over its table
-				l.covered = len(s.fetches(s.in.After, l)) > 0
-			}
+		far := max(i-leader, leader-i) > 1 && afterLog.W >= messageWidth
+		if far || gap.H < textRow || s.hasCuts(s.in.After) {
+			gap = afterLog
 		}
-		s.wire(l, gap, i > 0 && s.leaderAt() < i)
+		s.wire(l, gap, leader < i)
 	}
-}
-
-// nextToLeader reports whether no other lane is drawn between a lane and the leader's.
-func (s *scene) nextToLeader(i int) bool {
-	own, leader := s.lanes[i].box.Y, s.lanes[s.leaderAt()].box.Y
-	return !slices.ContainsFunc(s.lanes, func(l lane) bool {
-		return min(own, leader) < l.box.Y && l.box.Y < max(own, leader)
-	})
 }
 
 func (s *scene) leaderAt() int {
@@ -60,7 +47,7 @@ func (s *scene) leaderAt() int {
 
 // wire shows the messages of one follower that travel now. below tells that it is under its leader.
 func (s *scene) wire(l *lane, gap draw.Box, below bool) {
-	wire := logrow.Wire{Kit: s.Kit, In: s.in, Gap: gap, Px: s.room.text, Below: below,
+	wire := logrow.Wire{Kit: s.Kit, In: s.in, Gap: gap, Px: theme.Body, Below: below,
 		Left: func(at int64, width float32) float32 {
 			return s.ax.Left(at) + s.ax.Width(at)/2 - width/2
 		}}

@@ -173,7 +173,7 @@ func (c *Clients) route(card *clientCard, broker draw.Box) []draw.Pt {
 	const (
 		indent, gutter = 16, 7
 		// A broker that is nearer to the edge of the logs has no other one before it.
-		nearTop, nearBottom = 50, 30
+		near = 30
 	)
 	b := card.box
 	if card.inColumn() {
@@ -188,10 +188,10 @@ func (c *Clients) route(card *clientCard, broker draw.Box) []draw.Pt {
 		return []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
 	}
 	start, edge, turn := draw.P(b.X+indent, b.Bottom()), broker.Y, b.Bottom()+cardPadding
-	direct := broker.Y-c.logs.Y < nearTop
+	direct := broker.Y-c.logs.Y < near
 	if card.side == draw.Down {
 		start.Y, edge, turn = b.Y, broker.Bottom(), b.Y-arrowHead-1
-		direct = c.logs.Bottom()-broker.Bottom() < nearBottom
+		direct = c.logs.Bottom()-broker.Bottom() < near
 	}
 	if direct {
 		return []draw.Pt{start, {X: start.X, Y: edge}}

@@ -16,7 +16,7 @@ const (
 	// Arrows run in the gap between the logs and a column or a row.
 	columnGap, rowGap = 28, 14
 	// The widths at which a column's words are wrapped.
-	columnText, columnOutcome = 136, 156
+	columnText, columnOutcome = 136, 168
 )
 
 // ClientPlan is the places of the clients for a whole scene.

@@ -25,10 +25,6 @@ type Watermark struct {
 	Level  Level
 	X      float32
 	Offset int64
-	// Name replaces that of the level, as in "HW · LEO".
-	Name string
-	// Ink, if set, makes it a solid line of that colour, for a limit such as the MTRO.
-	Ink draw.RGBA
 }
 
 // Line draws the watermark from the top of a box to its bottom.

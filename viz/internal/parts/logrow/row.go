@@ -292,21 +292,9 @@ func (r *Row) caption(c *logview.Cell, b draw.Box) {
 }
 
 // Gap draws the place of a removed record without words.
-func (r *Row) Gap(was *view.Record, b draw.Box, tip string) { r.gap(logview.Cell{}, was, b, tip) }
-
-// Repeat draws a removed record that another row explains: a value as its key, and a tombstone or
-// a marker in one word.
-func (r *Row) Repeat(was *view.Record, b draw.Box, tip string) {
-	c := logview.Cell{Caption: [2]string{r.In.Say("cell.expired")}}
-	if was.Kind == view.KindValue {
-		c = r.In.Cell(r.Log.Topic, was)
-		c.Value = ""
-	}
-	r.gap(c, was, b, tip)
-}
-
-func (r *Row) gap(c logview.Cell, was *view.Record, b draw.Box, tip string) {
-	c.Marks, c.Quiet = logview.Removed, !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
+func (r *Row) Gap(was *view.Record, b draw.Box, tip string) {
+	c := logview.Cell{ID: fmt.Sprint(was.Offset), Marks: logview.Removed,
+		Quiet: !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)}
 	r.In.DrawCell(r.Kit, c, b)
 	tip = r.In.TipOf(was) + "\n" + tip
 	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})

@@ -1,0 +1,132 @@
+package replicas
+
+import (
+	"slices"
+
+	"highwater/core/coordinate"
+	"highwater/core/event"
+	"highwater/core/why"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// The sizes of the cleaner, in points. The least width holds only its broom.
+const cleanerHeight, cleanerWidth, cleanerLeast = 24, 90, 34
+
+// attempts are the times in the scene so far that a replica's cleaner has met a limit that is shown.
+func (s *scene) attempts(l *lane) (list []view.Attempt) {
+	for _, a := range s.copies.Attempts {
+		if s.in.Cue.Scene.From < a.Step && a.Step <= s.in.Step.N && l.About(&a.Event) &&
+			roundOf(&a).isShown(s, l) {
+			list = append(list, a)
+		}
+	}
+	return list
+}
+
+func roundOf(a *view.Attempt) round {
+	return roundFor(a.Event.Why == why.MarkerAboveLimit || a.Event.Why == why.MarkerAgreed)
+}
+
+func isRefused(a view.Attempt) bool { return a.Event.Kind == event.RecordKept }
+
+// hasCleaner reports whether a limit has stopped a leader's cleaner. It stands for the others.
+func (s *scene) hasCleaner(l *lane) bool {
+	return l.Node == s.leader && slices.ContainsFunc(s.attempts(l), isRefused)
+}
+
+// stopsCleanerAtStart reports whether the cleaner needs room before the log.
+func (s *scene) stopsCleanerAtStart() bool {
+	l := s.leading()
+	return l != nil && slices.ContainsFunc(s.attempts(l),
+		func(a view.Attempt) bool { return isRefused(a) && a.Event.B <= l.After.LogStart })
+}
+
+// drawCleaner draws the cleaner that removes tombstones and markers. It waits at the start of the
+// log, and in a pass runs as far as the limit.
+func (b *broker) drawCleaner(row draw.Box) {
+	const clearance = 3 // of the pole
+	if len(b.rounds()) == 0 || b.lane.agreed == nil || b.lane.state == down {
+		return
+	}
+	row.H = cleanerHeight - 2
+	limit := b.roundShown().limit(b.lane.settled())
+	rest := min(b.ax.X+cleanerWidth, b.ax.Left(int64(max(limit, 0)))-clearance)
+	list := b.attempts(b.lane)
+	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: row}
+	if len(list) == 0 {
+		b.Group(group, func() { b.paintCleaner(row, rest, false) })
+		return
+	}
+	last, run := list[len(list)-1], float32(1)
+	if last.Step == b.in.Step.N {
+		run = b.play.Scanned(&b.lane.Log)
+	}
+	end := b.ax.Left(last.Event.B) - clearance
+	stopped := run >= 1 && isRefused(last) && int64(roundOf(&last).limit(b.lane.agreed)) <= last.Event.B
+	if stopped {
+		group.Say = b.in.Say("replicas.cleaner-stopped", "name", roundOf(&last).limitName)
+	}
+	b.Group(group, func() {
+		b.paintCleaner(row, draw.Lerp(min(rest, end), end, run), true)
+		if stopped {
+			_, beyond := row.CutLeft(end+clearance-row.X, 0)
+			b.drawRefusal(&last, beyond)
+		}
+	})
+}
+
+// paintCleaner draws an arrow with its tip at an x, and the way that it has come.
+func (b *broker) paintCleaner(row draw.Box, tip float32, running bool) {
+	const point, broom, margin = 10, 14, 6
+	width := float32(cleanerWidth)
+	if tip-width < b.seat.box.X+2 {
+		width = cleanerLeast
+	}
+	box := draw.B(max(tip-width, b.seat.box.X+2), row.Y, width-point, row.H)
+	style, ink, y := b.T.Wait.Style(1.2, 0), b.T.Wait.Edge, row.Mid().Y
+	if running {
+		style.Fill, ink = ink, b.T.Pale
+	}
+	b.At(draw.Boxes, func() {
+		if box.X > row.X+margin {
+			b.Line(draw.Edge(b.T.Wait.Edge, 2).Dashed(3, 5), draw.P(row.X, y), draw.P(box.X, y))
+		}
+		b.Poly(style, draw.P(box.X, box.Y), draw.P(box.Right(), box.Y), draw.P(box.X+width, y),
+			draw.P(box.Right(), box.Bottom()), draw.P(box.X, box.Bottom()))
+		logview.Broom(b.Kit, draw.B(box.X+margin, y-broom/2, broom, broom), ink)
+	})
+	_, label := box.CutLeft(margin+broom, margin)
+	view.Whole(b.Kit, label, b.T.Words(theme.Body).Bold().In(ink), b.in.Say("replicas.cleaner"))
+}
+
+// drawRefusal marks where the cleaner has hit the limit, and says beyond it what has to stay.
+func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
+	const near, far, rise = 4, 9, 5
+	ink, x := b.T.Wait.Edge, beyond.X
+	b.At(draw.Fx, func() {
+		pen := draw.Edge(ink, 1.8).MayCross()
+		b.Line(pen, draw.P(x-near, beyond.Y+2), draw.P(x-far, beyond.Y-rise))
+		b.Line(pen, draw.P(x-near, beyond.Bottom()-2), draw.P(x-far, beyond.Bottom()+rise))
+	})
+	forms := []string{b.in.Say("replicas.must-stay")}
+	if b.hasExpired(b.lane, a) {
+		forms = []string{b.in.Say("replicas.expired-stays"), forms[0]}
+	}
+	if _, beyond = beyond.CutLeft(far, 0); !b.in.Cue.Question {
+		view.Whole(b.Kit, beyond, b.T.Words(theme.Body).Bold().In(ink), forms...)
+	}
+}
+
+// hasExpired reports whether nothing but the limit keeps the record of an attempt.
+func (s *scene) hasExpired(l *lane, a *view.Attempt) bool {
+	if l.Has.At(a.Event.From) == nil {
+		return false
+	}
+	rules, end := *l.cleaning.Coordinated, coordinate.Bound(l.After.EndOffset)
+	rules.MTRO, rules.MXRO = end, end
+	ruling := rules.Evidence(l.After, a.Event.From, roundOf(a).markers, s.in.Clock().MS())
+	return ruling == why.TombstoneAgreed || ruling == why.MarkerAgreed
+}

@@ -1,0 +1,122 @@
+package replicas
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"highwater/core/coordinate"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// drawRail draws how far a replica has come in a round. It is dashed if it was only told so.
+func (r round) drawRail(b *broker, row draw.Box) {
+	l := b.lane
+	if !r.isShown(b.scene, l) {
+		return
+	}
+	x, offset := b.way(r.report(l.settled().Report), r.report(l.agreed.Report), b.play.Settled(&l.Log))
+	box, short := barBox(row, b.ax.X, x), fmt.Sprint(r.reportName, " ", offset)
+	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short}}
+	if b.seat == &b.seats[0] {
+		bar.Labels = []string{b.in.Say(r.meaning, "n", offset), short}
+	}
+	holds := b.holds(l, r.markers) && !b.in.Cue.Question
+	if holds {
+		bar.Tint = b.T.Wait
+	}
+	tip := b.in.Say(r.tip, "n", offset)
+	if own := int64(max(r.report(l.agreed.Measured), 0)); own < offset {
+		bar.Foreseen = true
+		tip += "\n" + b.in.Say("replicas.told", "own", own)
+	}
+	_, after := barBox(row, b.ax.X, row.Right()).CutLeft(box.W, narrowEdge)
+	if !bar.Draw(b.Kit, box) {
+		b.in.Explain(r.symbol)
+		_, after = after.CutLeft(b.write(after, b.words.T.Ink, short), narrowEdge)
+	}
+	if holds && offset >= int64(r.limit(b.lead().agreed)) {
+		logview.Note(b.words, "holds "+r.limitName, after, func() {
+			view.Whole(b.words, after, b.T.Words(theme.Body).Bold().In(b.words.T.Wait.Edge),
+				b.in.Say("replicas.holds", "name", r.limitName))
+		})
+	}
+	b.Hit(draw.Hit{Box: ui.Target(box), Tip: tip, Say: tip})
+}
+
+// way is where a bound stands on its way to another, and the offset to be told.
+func (s *scene) way(from, to coordinate.Bound, t float32) (x float32, offset int64) {
+	m := s.ax.Way(int64(max(from, 0)), int64(max(to, 0)), t)
+	return min(s.ax.X+float32(m.Pos*s.ax.Pitch), s.ax.Left(s.ax.End())), m.Off
+}
+
+// drawLimits draws the leader's MTRO and MXRO as flags, whose poles run through all brokers.
+func (s *scene) drawLimits() {
+	lead, row := s.lead(), s.top.Row(rowLimits, s.area)
+	if lead == nil || row.Empty() || len(s.ax.Cols) == 0 {
+		return
+	}
+	var flags []logview.Flag
+	for _, r := range s.rounds() {
+		moved := theme.Phase(s.play.Settled(&lead.Log), reportsFor, 1)
+		x, offset := s.way(r.limit(lead.settled()), r.limit(lead.agreed), moved)
+		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset)}
+		if offset == 0 && r.limit(lead.settled()) <= coordinate.Unset {
+			if !s.hasReports() && !s.hasCleaner(lead) { // nothing waits for it
+				continue
+			}
+			flag.Label, flag.Hollow = s.in.Say("replicas.no-limit", "name", r.limitName), true
+		} else if len(s.rounds()) == 1 && !s.hasReports() && s.lowest(r) == offset {
+			flag.Label = s.in.Say("replicas.lowest", "limit", flag.Label, "name", r.reportName)
+		}
+		flags = append(flags, logview.Flag{Marker: flag, X: x})
+		s.Group(draw.Group{ID: r.limitName + " pole", Role: draw.RoleMarker},
+			func() { s.drawPole(r, x, offset) })
+	}
+	slices.SortStableFunc(flags, func(a, b logview.Flag) int { return cmp.Compare(a.X, b.X) })
+	logview.Flags(s.Kit, flags, draw.B(s.body.X, row.Y, s.body.W, s.seats[0].box.Y-row.Y))
+}
+
+// lowest is the end of the shortest bar of a round.
+func (s *scene) lowest(r round) int64 {
+	least := r.report(s.lead().settled().Report)
+	for i := range s.lanes {
+		if l := &s.lanes[i]; l.agreed != nil {
+			least = min(least, r.report(l.settled().Report))
+		}
+	}
+	return int64(least)
+}
+
+// drawPole continues a limit behind the brokers' bars, and leaves out their names. It is dashed in
+// a running replica that has not been told.
+func (s *scene) drawPole(r round, x float32, limit int64) {
+	const width, halo = 3, 5
+	for i := range s.seats {
+		seat, pen := &s.seats[i], draw.Edge(s.T.State.Edge, width).MayCross()
+		l, top, bottom := s.laneIn(seat), seat.box.Y, seat.box.Bottom()
+		if l == nil || l.agreed == nil {
+			continue
+		}
+		free := seat.hasOutcomeRow() && x > s.asideBox(seat).X && !s.isJudged(seat) && !s.hasReports()
+		if s.side == 0 && !free {
+			top = s.headBox(seat).Bottom()
+		}
+		if i < len(s.seats)-1 {
+			bottom += s.gap
+		}
+		if l.state != down && int64(max(r.limit(l.settled()), 0)) < limit {
+			pen = pen.Dashed(4, 5)
+		}
+		s.At(draw.Links, func() {
+			if l.state.Halted() {
+				s.Line(draw.Edge(s.T.State.Fill, halo).MayCross(), draw.P(x, top), draw.P(x, bottom))
+			}
+			s.Line(pen, draw.P(x, top), draw.P(x, bottom))
+		})
+	}
+}

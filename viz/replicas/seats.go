@@ -1,0 +1,103 @@
+package replicas
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
+)
+
+// seat is the place of a broker for a whole scene, or of several whose replicas are alike in it.
+type seat struct {
+	nodes []api.NodeID
+	names []string // of those, in commands
+	rows  fit.Table[*broker]
+	box   draw.Box
+}
+
+// row is the box of one of its parts; it has no height if the seat lacks that part.
+func (seat *seat) row(name string) draw.Box { return seat.rows.Row(name, seat.box) }
+
+// seatsOf gives a seat to each broker that has the partition at some stop. One that is like another
+// throughout shares its seat, if merge is set or the cast leaves it out.
+func seatsOf(stops []*scene, merge bool) (seats []seat) {
+	cast, others := brokersOf(stops)
+	// Only a learner's own history ends without a caption. It may have changed any broker.
+	forked := stops[len(stops)-1].in.Cue.Text == ""
+	for i, id := range slices.Concat(cast, others) {
+		twin := slices.IndexFunc(seats, func(s seat) bool { return alike(stops, s.nodes[0], id) })
+		switch inCast := i < len(cast); {
+		case twin >= 0 && (merge || !inCast):
+			seats[twin].nodes = append(seats[twin].nodes, id)
+			seats[twin].names = append(seats[twin].names, id.String())
+		case inCast || forked || cast == nil:
+			seats = append(seats, seat{nodes: []api.NodeID{id}, names: []string{id.String()}})
+		}
+	}
+	return seats
+}
+
+// brokersOf lists the brokers of the partition's replicas: those of the cast, and the others.
+func brokersOf(stops []*scene) (cast, others []api.NodeID) {
+	var all []api.NodeID
+	for _, s := range stops {
+		for i := range s.lanes {
+			all = append(all, s.lanes[i].Node)
+		}
+	}
+	slices.Sort(all)
+	cue := &stops[0].in.Cue
+	for _, id := range slices.Compact(all) {
+		if cue.Scene.Cast.Brokers.Allows(id.String()) || !cue.Parts.ByName {
+			cast = append(cast, id)
+		} else {
+			others = append(others, id)
+		}
+	}
+	return cast, others
+}
+
+// alike reports whether two replicas have the same records and state at every stop.
+func alike(stops []*scene, a, b api.NodeID) bool {
+	for _, s := range stops {
+		i, j, step := s.laneAt(a), s.laneAt(b), s.in.Cue.To
+		if i < 0 && j < 0 {
+			continue
+		}
+		if i < 0 || j < 0 || !s.lanes[i].looksLike(&s.lanes[j]) ||
+			!s.copies.Outline.Alike(a, b, s.topic, s.part, step, step) {
+			return false
+		}
+	}
+	return true
+}
+
+// seatOf is nil for a broker that is not on stage.
+func (y *layout) seatOf(id api.NodeID) *seat {
+	for i := range y.seats {
+		if slices.Contains(y.seats[i].nodes, id) {
+			return &y.seats[i]
+		}
+	}
+	return nil
+}
+
+// laneIn is the replica that a seat shows: the leader's, or else the first. It is nil while the
+// seat's brokers have none.
+func (s *scene) laneIn(seat *seat) (shown *lane) {
+	for _, id := range seat.nodes {
+		if i := s.laneAt(id); i >= 0 && (shown == nil || id == s.leader) {
+			shown = &s.lanes[i]
+		}
+	}
+	return shown
+}
+
+// hasOutcomeRow reports whether a narrow seat has its name in a column, beside its outcome.
+func (seat *seat) hasOutcomeRow() bool { return seat.rows.Size(partOutcome) > 0 }
+
+func (s *scene) isJudged(seat *seat) bool {
+	_, judged := s.in.OutcomeTone(seat.names...)
+	return judged
+}
