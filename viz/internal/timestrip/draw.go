@@ -128,6 +128,9 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 		}
 	}
 	b.H = tickRow
+	if len(tracks) > 0 {
+		p.milestones(tracks[len(tracks)-1], b)
+	}
 	p.ticks(b)
 	if s.Slider != nil {
 		rail = p.handle(tracks[len(tracks)-1])
@@ -198,6 +201,8 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 // sentence tells a lane with its length, or is empty if that has not begun.
 func (s *Strip) sentence(i int) string {
 	switch lane := &s.Lanes[i]; {
+	case len(lane.milestones) > 0:
+		return lane.Name
 	case s.hasHandle(i):
 		return lane.Name + ": " + s.Slider.Handle.Label
 	case len(lane.Details) > 0:

@@ -45,6 +45,10 @@ func Of(r Race) *Strip {
 		s.Ticks[i].At = a.at(end)
 	}
 	s.bends = a.bends(s.Ticks, ends)
+	if r.isAge() {
+		s.Lanes = []Lane{r.ageLane(a)}
+		return s
+	}
 	for i := len(r.Intervals) - 1; i > 0; i-- {
 		s.Lanes = append(s.Lanes, r.limitLane(i, a))
 	}
@@ -64,7 +68,7 @@ func (r *Race) withPlainSlider() *Strip {
 		s.Above = Of(alone)
 		return s
 	}
-	for i := 1; i < len(r.Intervals); i++ {
+	for i := 1; i < len(r.Intervals) && !r.isAge(); i++ {
 		s.Lanes = slices.Insert(s.Lanes, 0, r.emptyLane(i))
 	}
 	return s

@@ -38,7 +38,8 @@ type Lane struct {
 	// Late labels its overhang.
 	Late string
 
-	room room
+	room       room
+	milestones []milestone
 }
 
 // room is what a lane keeps space for, even before it has anything to show.
