@@ -74,7 +74,8 @@ const (
 	asTiers
 )
 
-// form draws a compacted log in bytes only if the stop asks for that, or the reader zooms in.
+// form draws a compacted log, or several logs, in bytes only if a stop asks for that or the reader
+// zooms in.
 func (s *shot) form() form {
 	c := s.now().Config
 	switch {
@@ -86,7 +87,8 @@ func (s *shot) form() form {
 		return asTiers
 	case s.in.View.Zoom > 1 || s.in.Cue.Parts.Wants("byte-scale"):
 		return asBytes
-	case c.Compact || !s.draws("byte-scale"):
+	case c.Compact || !s.draws("byte-scale"),
+		len(s.in.Cue.Scene.Cast.Topics) > 1 && !s.asks("byte-scale"):
 		return asCells
 	}
 	return asBytes

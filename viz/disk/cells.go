@@ -52,6 +52,7 @@ const fallHeight = 30
 // rollingBatch draws the batch that rolls a segment. The old segment refuses it, so it waits outside
 // until the new one exists, and then moves in.
 func (s *shot) rollingBatch(rows *shelf) {
+	const closesAt = (offeredAt + 1) / 2
 	for i := 1; i < len(s.after.Segments); i++ {
 		old, next := &s.after.Segments[i-1], &s.after.Segments[i]
 		offered, way := s.offered(next.BaseOffset), s.fallen(next.BaseOffset)
@@ -66,7 +67,7 @@ func (s *shot) rollingBatch(rows *shelf) {
 		waiting.X = min(max(to.X+s.length(old, refusing), row.Mid().X), row.Right()-to.W)
 		waiting.X = draw.Lerp(row.Right()-to.W, waiting.X, theme.Out(offered))
 		view.InFlight(s.Kit, func() {
-			if x := waiting.Mid().X; offered >= 1 && way == 0 {
+			if x := waiting.Mid().X; offered >= 1 && s.rolled(next.BaseOffset) < closesAt {
 				logview.Refusal(s.Kit, draw.P(x, waiting.Y),
 					draw.P(x, refusing.Bottom()+tapePadding), s.T.Wait.Edge)
 			}

@@ -41,7 +41,7 @@ func TestNothingIsHalfWritten(t *testing.T) {
 	for _, p := range lessons(t, "segments", "retention", "compaction") {
 		rapid.Check(t, func(rt *rapid.T) {
 			beat := float32(rapid.Float64Range(0, float64(p.Plan.Total)).Draw(rt, "beat"))
-			s := open(ui.Kit{}, p.At(beat), area)
+			s := screen{}.open(ui.Kit{}, p.At(beat), area)
 			if s.after == nil {
 				return
 			}
@@ -59,7 +59,7 @@ func TestNothingIsHalfWritten(t *testing.T) {
 			}
 		})
 		for n := 1; n <= p.Run.Len(); n++ {
-			s := open(ui.Kit{}, p.After(n), area)
+			s := screen{}.open(ui.Kit{}, p.After(n), area)
 			seen := map[string]bool{}
 			for i := 0; s.after != nil && i < len(s.list()); i++ {
 				f := s.list()[i]
@@ -74,7 +74,7 @@ func TestNothingIsHalfWritten(t *testing.T) {
 func TestOneScale(t *testing.T) {
 	scale := float32(0)
 	for _, p := range lessons(t, "segments") {
-		s := open(ui.Kit{}, p.After(8), area)
+		s := screen{}.open(ui.Kit{}, p.After(8), area)
 		h := s.shelve(s.after, area, lying)
 		if scale == 0 {
 			scale = h.scale
@@ -94,7 +94,7 @@ func TestTheLoupeShowsWhatDidNotFit(t *testing.T) {
 		for n := 1; n <= p.Run.Len(); n++ {
 			for _, e := range p.Run.Step(n).Events {
 				in := p.After(n)
-				s := open(ui.Kit{}, in, area)
+				s := screen{}.open(ui.Kit{}, in, area)
 				if e.Kind != event.Rolled || e.Why != why.SegmentFull ||
 					s.after.EndOffset != e.From+1 {
 					continue
@@ -116,7 +116,7 @@ func TestTheCleanerComesWhenTheListIsGreen(t *testing.T) {
 	passes := 0
 	for _, p := range lessons(t, "why-not-compacted") {
 		for n := 3; n <= p.Run.Len(); n++ {
-			s := open(ui.Kit{T: p.After(n).Theme}, p.After(n), area)
+			s := screen{}.open(ui.Kit{T: p.After(n).Theme}, p.After(n), area)
 			reds, others := 0, 0
 			for _, c := range s.checks() {
 				if c.Answer != cleaner.Red {
@@ -149,9 +149,10 @@ func TestTheCleanerComesWhenTheListIsGreen(t *testing.T) {
 // TestASettingThatWasAlteredStandsOnce: with its new value.
 func TestASettingThatWasAlteredStandsOnce(t *testing.T) {
 	p := lessons(t, "segments")[0]
-	s := open(ui.Kit{T: p.After(1).Theme}, p.After(p.Run.Len()), area)
+	s := screen{}.open(ui.Kit{T: p.After(1).Theme}, p.After(p.Run.Len()), area)
 	var out []string
-	for _, w := range s.settings("") {
+	s.timeAxis, s.layout = true, &layout{}
+	for _, w := range s.settings() {
 		if strings.HasPrefix(w.text, "segment.bytes=") {
 			out = append(out, strings.ReplaceAll(w.text, "\u202f", " "))
 		}
@@ -166,7 +167,7 @@ func TestASettingThatWasAlteredStandsOnce(t *testing.T) {
 func TestTablesAreWhatConsumersRead(t *testing.T) {
 	for _, p := range lessons(t, "compaction", "tombstone-calendar") {
 		in := p.History(p.After(p.Run.Len()))
-		s := open(ui.Kit{}, in, area)
+		s := screen{}.open(ui.Kit{}, in, area)
 		list := s.readers(in.Step.N)
 		require.NotEmpty(t, list, p.Name)
 		for _, r := range list {
@@ -203,7 +204,7 @@ func TestAFileOfAPassThatDied(t *testing.T) {
 	for _, p := range lessons(t, "crash-while-cleaning") {
 		for n := 1; n <= p.Run.Len(); n++ {
 			in := p.After(n)
-			s := open(ui.Kit{T: in.Theme}, in, area)
+			s := screen{}.open(ui.Kit{T: in.Theme}, in, area)
 			if s.after == nil || cluster.Up(in.After, s.node) {
 				continue
 			}
@@ -213,7 +214,7 @@ func TestAFileOfAPassThatDied(t *testing.T) {
 				}
 			}
 			if len(s.after.Staged) > 0 && s.after.Staged[0].Suffix == log.SuffixSwap {
-				later := open(ui.Kit{T: in.Theme}, p.At(p.Plan.Beat(n+1)-0.1), area)
+				later := screen{}.open(ui.Kit{T: in.Theme}, p.At(p.Plan.Beat(n+1)-0.1), area)
 				if i := slices.IndexFunc(later.list(), func(f file) bool {
 					return f.was.is == staged && f.is.is == closed
 				}); i >= 0 {
@@ -233,7 +234,7 @@ func TestASearchIsMarkedWhereItRead(t *testing.T) {
 	p := lessons(t, "index")[0]
 	var read []int64
 	for n := 1; n <= p.Run.Len(); n++ {
-		s := open(ui.Kit{}, p.After(n), area)
+		s := screen{}.open(ui.Kit{}, p.After(n), area)
 		if s.after == nil {
 			continue
 		}

@@ -35,6 +35,11 @@ type file struct {
 	fresh   bool    // a pass writes it
 }
 
+// isOpen reports whether a file is the active one, or is being created to become that.
+func (s *shot) isOpen(f *file) bool {
+	return f.state == active || f.state == closed && f.here < 0.5 && f.base >= s.before.EndOffset
+}
+
 // list pairs the files of both logs; those that are on their way out come first.
 func (s *shot) list() []file {
 	a, b := s.before, s.after

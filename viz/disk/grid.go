@@ -26,6 +26,7 @@ type grid struct {
 
 	wraps        bool // a segment takes several lines
 	foldsNamed   bool // a record that the scene names has no cell
+	keysOnly     bool // its tracks may be too low for values
 	sharedLabels bool
 }
 
@@ -46,7 +47,7 @@ type gridLine struct{ label, offsets, track, pointers, under draw.Box }
 
 // The sizes of a grid, in points.
 const (
-	cellLeast, cellUsual, cellMost = 42, 76, 124
+	cellLeast, cellUsual, cellMost = 36, 76, 124
 	cellShape                      = 0.72 // its height, as a share of its width
 	tileShare                      = 0.3  // of a cell's width
 	pileWidth                      = 46
@@ -56,7 +57,8 @@ const (
 	pointersHeight, noteHeight     = 20, 38
 	countdownHeight                = 54
 	lineGap                        = 6
-	trackLeast                     = logview.RecordHeightLeast + 6
+	trackLeast                     = logview.RecordHeightLeast + 4
+	trackOfKeys                    = 24
 )
 
 func (l *layout) cellStops() []*shot {
@@ -94,7 +96,7 @@ func (l *layout) grids() iter.Seq[*grid] {
 
 // gridOf tries each width of a cell for some ways to cut the log, and returns the best grid.
 func (l *layout) gridOf(cuts ...[]slot) (best *grid) {
-	const step, narrowPadding = 2, 4
+	const step, narrowPadding = 2, 3
 	least := l.most(func(s *shot) float32 { return s.cellWidth(cuts[0]) })
 	most, padding := max(least, cellUsual), float32(logview.LogPadding)
 	if slices.Contains(l.stops[0].in.Cue.Scene.Large, recordsRow) {
@@ -123,7 +125,7 @@ func (l *layout) gridOf(cuts ...[]slot) (best *grid) {
 
 // cost weighs lines and broken segments against cells that are smaller than usual.
 func (g *grid) cost() float32 {
-	const perLine, perWrap = 60, 25
+	const perLine, perWrap = 60, 35
 	cost := float32(len(g.lines))*perLine - min(g.cell.X, logview.RecordWidth)
 	if g.wraps {
 		cost += perWrap
@@ -133,7 +135,7 @@ func (g *grid) cost() float32 {
 
 // cellWidth is the least in which the records of some slots can be read.
 func (s *shot) cellWidth(slots []slot) float32 {
-	const spare = 7 // of the margins of a column
+	const spare = 8.5 // of the margins of a column
 	width := float32(cellLeast)
 	for _, x := range slots {
 		if r := s.original(x.From); x.followed && r != nil {
@@ -198,6 +200,23 @@ func (g *grid) flow(room float32) {
 		x += g.padding + segmentGap
 	}
 	g.lines = make([]gridLine, line+1)
+	g.raiseStaged()
+}
+
+// raiseStaged moves the last staged file right under its original.
+func (g *grid) raiseStaged() {
+	last := g.slots[len(g.slots)-1]
+	if !last.staged || g.wraps {
+		return
+	}
+	original, _ := g.boundary(last.From)
+	for i := range g.slots {
+		if at := &g.slots[i]; at.line == last.line {
+			at.line = original + 1
+		} else if at.line > original {
+			at.line++
+		}
+	}
 }
 
 // reserveRows gives each line the rows that a stop needs, in their usual heights.
@@ -256,6 +275,10 @@ func (s *shot) hasCountdown(offset int64) bool {
 
 // table lists the rows of all lines. Drawing it gives each its box.
 func (g *grid) table() (rows fit.Table[*grid]) {
+	lowest := float32(trackLeast)
+	if g.keysOnly {
+		lowest = trackOfKeys
+	}
 	add := func(row *draw.Box, name string, least float32, priority int) {
 		rows = append(rows, fit.Part[*grid]{Name: name, Size: row.H, Least: min(least, row.H),
 			Priority: priority, Draw: func(_ *grid, b draw.Box) { *row = b }})
@@ -264,7 +287,7 @@ func (g *grid) table() (rows fit.Table[*grid]) {
 		line := &g.lines[i]
 		add(&line.label, "", labelHeight, fit.Essential)
 		add(&line.offsets, "", offsetsHeight, 0)
-		add(&line.track, recordsRow, trackLeast, fit.Essential)
+		add(&line.track, recordsRow, lowest, fit.Essential)
 		add(&line.pointers, "", pointersHeight, fit.Essential)
 		add(&line.under, "", 2, fit.Essential)
 	}
@@ -325,7 +348,7 @@ func (g grid) placed(b draw.Box) *grid {
 
 // cellBox is the place of a record in its column. A low track gives its padding to the record.
 func (g *grid) cellBox(x *slot) draw.Box {
-	return x.box.Pad(g.padding/2, min(g.padding, (x.box.H-logview.RecordHeightLeast)/2))
+	return x.box.Pad(g.padding/2, min(g.padding, max((x.box.H-logview.RecordHeightLeast)/2, 2)))
 }
 
 // cellAt is the index of the cell of an offset, or -1.

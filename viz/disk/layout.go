@@ -15,6 +15,7 @@ import (
 type layout struct {
 	stops  []*shot // of every log at every stop
 	topics int
+	shown  int // the topics that have room
 	wide   bool
 
 	// box is that of the first topic. Its first rows, as many as inside says, are in the broker.
@@ -83,9 +84,11 @@ func (sc screen) layoutFor(shots []*shot, area draw.Box) *layout {
 func layOut(stops []*shot, topics int, area draw.Box) *layout {
 	l := &layout{stops: stops, topics: topics, box: area, wide: area.W >= wideLeast,
 		padding: narrowPadding}
+	least := float32(topicLeast + labelHeight)
 	if l.wide {
-		l.padding = nodeview.Padding + 2
+		l.padding, least = nodeview.Padding+2, topicLeast
 	}
+	l.shown = min(topics, max(int(area.H/least), 1))
 	for _, s := range stops {
 		s.layout = l
 	}
@@ -152,20 +155,23 @@ func (l *layout) bestFit() layout {
 	return best
 }
 
-// foldsNamed reports whether a record that the scene names has lost its cell.
+// foldsNamed reports whether a record that the scene names has lost its cell or its value.
 func (l *layout) foldsNamed() bool {
 	if l.grid == nil {
 		return len(l.cellStops()) > 0
 	}
-	return l.grid.foldsNamed
+	return l.grid.foldsNamed || l.grid.keysOnly
 }
 
 // arrangements yields the ways to draw the scene, the roomiest first.
 func (l *layout) arrangements() iter.Seq[layout] {
 	return func(yield func(layout) bool) {
-		for g := range l.grids() {
-			if !yield(l.fitted(g, l.box.H)) {
-				return
+		for _, keysOnly := range []bool{false, true} {
+			for g := range l.grids() {
+				g.keysOnly = keysOnly
+				if !yield(l.fitted(g, l.box.H)) {
+					return
+				}
 			}
 		}
 		for _, squeezed := range []float32{filesMost, min(logTight, l.box.H/4/float32(l.topics))} {
@@ -189,8 +195,7 @@ func (l layout) fitted(g *grid, squeezed float32) layout {
 		_, l.box = l.box.CutTop(labelHeight, 2)
 	}
 	inside, outside := l.table(squeezed)
-	shown := min(l.topics, max(int(l.box.H/topicLeast)+1, 1))
-	room := (l.box.H+topicGap)/float32(shown) - topicGap
+	room := (l.box.H+topicGap)/float32(l.shown) - topicGap
 	l.inside = len(inside)
 	l.rows = append(inside, outside...).Fit(room, l.stops[0].in.Demands())
 	l.box.H = l.rows.Total()

@@ -29,8 +29,9 @@ func (s *shot) logStart(list []column, at places, rows [2]draw.Box, between draw
 				s.Rect(draw.B(place.x, rows[row].Y, below, rows[row].H), draw.Fill(s.T.Grey().Fill))
 			}
 		}
-		s.Line(draw.Edge(s.T.State.Edge, 3).MayCross(), draw.P(x, rows[0].Y),
-			draw.P(x, rows[1].Bottom()))
+		pole := draw.Edge(s.T.State.Edge, 3).MayCross() // it passes behind the broker's outcome
+		s.Line(pole, draw.P(x, rows[0].Y), draw.P(x, s.rowBox(outcomeRow).Y))
+		s.Line(pole, draw.P(x, s.rowBox(outcomeRow).Bottom()), draw.P(x, rows[1].Bottom()))
 	})
 	if between.H >= 18 && !slices.ContainsFunc(s.in.Step.Events, func(e event.Event) bool {
 		return e.Kind == event.RemoteRead || e.Kind == event.RemoteUnread

@@ -91,7 +91,7 @@ func (s *shot) track(g *grid, f *file, cells func([]slot)) {
 	slots := g.span(f.base, segmentEnd(l, f.base), f.state == staged)
 	if next := slices.IndexFunc(slots, func(x slot) bool {
 		return x.first && x.From > f.base && x.From >= view.SegEnd(f.seg)
-	}); next > 0 && f.state == active {
+	}); next > 0 && s.isOpen(f) {
 		slots = slots[:next] // the rest is for a segment that is still to come
 	}
 	if len(slots) == 0 {
@@ -131,7 +131,7 @@ func labelReach(slots []slot) (reach float32) {
 func (s *shot) ground(f *file) logview.Log {
 	const anyWidth = 10_000
 	ground := logview.Log{ID: name(f), Say: sentence(s.label(f, anyWidth, true)),
-		Closed: f.state != active}
+		Closed: !s.isOpen(f)}
 	if f.state == staged {
 		ground.Role = logview.Mirrored
 	}

@@ -71,7 +71,7 @@ func (s *shot) drawArrows(g *grid) {
 		newer, older := &g.slots[a.newer], &g.slots[a.older]
 		line := &g.lines[newer.line]
 		record := s.original(newer.From)
-		if !reached || record == nil || line.under.H < a.depth()/2 {
+		if !reached || record == nil || line.under.H < arrowPitch || !line.pointers.Empty() {
 			continue
 		}
 		ink := s.tint(record).Edge
@@ -88,7 +88,7 @@ func (s *shot) drawArrows(g *grid) {
 
 // cleanerNote says in a box that the cleaner has just removed old values, if it has.
 func (s *shot) cleanerNote(b draw.Box) {
-	const broom, gap = 18, 6
+	const broom, gap, leading = 18, 6, 16
 	if len(s.justReplaced(s.in.Told())) == 0 {
 		return
 	}
@@ -96,14 +96,14 @@ func (s *shot) cleanerNote(b draw.Box) {
 	text, words := s.in.Say("disk.old-removed"), s.T.Words(theme.Body).Bold().In(ink)
 	b = b.Pad(max(b.W-words.Width(text)-broom-2*gap, 0)/2, 0)
 	sign, room := b.CutLeft(broom, gap)
-	height := draw.RichHeight(text, words, room.W, labelHeight)
+	height := draw.RichHeight(text, words, room.W, leading)
 	if height > room.H {
 		return
 	}
 	s.Group(draw.Group{ID: "cleaner", Role: draw.RoleNote, Say: text, Box: b}, func() {
 		s.At(draw.Labels, func() {
 			logview.Broom(s.Kit, sign.Pad(0, (sign.H-broom)/2), ink)
-			s.Rich(room.Pad(0, (room.H-height)/2), text, words, labelHeight, draw.RGBA{})
+			s.Rich(room.Pad(0, (room.H-height)/2), text, words, leading, draw.RGBA{})
 		})
 	})
 }

@@ -30,7 +30,7 @@ const (
 	besideLeast = 260 // the height in which two runs stand above each other
 	wideLeast   = 600 // the width from which parts stand side by side
 	narrowEdge  = 8
-	topicLeast  = 56 // the height of one of several topics
+	topicLeast  = 44 // the height of one of several topics
 )
 
 func (sc screen) draw(k ui.Kit, in *view.Input, area draw.Box) {
@@ -59,9 +59,9 @@ func (sc screen) drawRun(k ui.Kit, in *view.Input, area draw.Box) {
 	}
 	l := sc.layoutFor(shots, area)
 	in.Report(l.rows.Shortage)
-	if room := max(int(area.H/topicLeast), 1); room < len(shots) {
+	if l.shown < len(shots) {
 		in.Report(fit.Shortage{Dropped: []string{"cast"}})
-		shots = shots[:room]
+		shots = shots[:l.shown]
 	}
 	k.Clipped(area.Pad(-narrowEdge, -4), func() {
 		for i, s := range shots {

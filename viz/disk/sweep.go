@@ -39,7 +39,7 @@ func (s *shot) swept() *sweep {
 			if len(w.fates) == 0 {
 				line.From = win.From
 			}
-			w.fates[e.From] = e
+			w.fates[e.From], line.To = e, win.To
 		case event.GroupSwapped:
 			if w.from < 0 {
 				w.from, swap = e.From, win
@@ -50,11 +50,13 @@ func (s *shot) swept() *sweep {
 	if w.from < 0 {
 		return nil
 	}
-	if line.From == 0 {
+	if len(w.fates) == 0 {
 		line.From = build.To
 	}
-	line.To = swap.From
-	w.build, w.line, w.swap = build.Ease(s.in.Phase), line.Ease(s.in.Phase), swap.Ease(s.in.Phase)
+	// A scene may give no time to the map or to the swap, and groups are swapped one by one.
+	line.To = max(line.To, swap.From)
+	build.To, swap.From = min(build.To, line.From), line.To
+	w.build, w.line, w.swap = s.progress(build), s.progress(line), s.progress(swap)
 	for i := range s.before.Segments {
 		if seg := &s.before.Segments[i]; w.holds(seg.BaseOffset) {
 			w.starts[seg.BaseOffset] = w.bytes
@@ -62,6 +64,17 @@ func (s *shot) swept() *sweep {
 		}
 	}
 	return w
+}
+
+// progress is how far an act has come, which may take no time.
+func (s *shot) progress(act story.Window) float32 {
+	switch {
+	case act.From < act.To:
+		return act.Ease(s.in.Phase)
+	case s.in.Phase < act.From:
+		return 0
+	}
+	return 1
 }
 
 // holds tells that a pass replaces the file of a base.
@@ -171,6 +184,6 @@ func (s *shot) cleaner(track draw.Box, x float32, offset int64) {
 	half := badge.Width(t) / 2
 	x = max(min(x, s.box.Right()-half), s.box.X+half)
 	view.InFlight(s.Kit, func() {
-		badge.Badge(s.Kit, draw.P(x, track.Y-logview.MarkerHeight/2))
+		badge.Badge(s.Kit, draw.P(x, track.Y-logview.MarkerHeight/4))
 	})
 }

@@ -147,7 +147,7 @@ func (s *shot) file(f *file, row draw.Box, h *shelf) {
 	}
 	end := float32(h.limit) * h.scale
 	ground := draw.B(box.X, box.Y, s.length(f.seg, box), box.H)
-	if f.state == active && !s.showsCodecs() {
+	if s.isOpen(f) && !s.showsCodecs() {
 		ground.W = max(ground.W, end)
 	}
 	s.ground(f).Draw(s.Kit, ground.Pad(-tapePadding, -tapeMargin(box)), func() {

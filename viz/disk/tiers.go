@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/event"
 	"highwater/core/log"
@@ -293,9 +294,13 @@ func (s *shot) segment(c *column, b, room draw.Box) {
 		list = append(list, word{named(f, data, room.W-8), data})
 	}
 	if s.segmentTint(c.base) != s.quietTint() && c.end > c.base {
-		list = append(list, fittingWord(room.W-8, words.Bold(),
-			s.in.Say("disk.offsets", "from", c.base, "to", c.end-1),
-			fmt.Sprintf("%d–%d", c.base, c.end-1), fmt.Sprint(c.base, "…")))
+		offsets := fittingWord(room.W-8, words.Bold(),
+			s.in.Say("disk.offsets", "from", c.base, "to", c.end-1), fmt.Sprintf("%d–%d", c.base, c.end-1))
+		if offsets.w.Width(offsets.text) > room.W-8 { // it takes two lines
+			list = append(list, word{fmt.Sprint(c.base, "–"), words})
+			offsets = word{fmt.Sprint(c.end - 1), words}
+		}
+		list = append(list, offsets)
 		if c.expired {
 			list = append(list, word{s.in.Say("tiers.unreadable"), words})
 		}
@@ -306,7 +311,8 @@ func (s *shot) segment(c *column, b, room draw.Box) {
 	if s.draws("sizes") {
 		list = append(list, word{i18n.Bytes(s.in.Lang, c.size), words})
 	}
-	s.Group(draw.Group{ID: name(f), Role: draw.RoleLog, Say: sentence(list), Box: b}, func() {
+	say := strings.Replace(sentence(list), "–, ", "–", 1)
+	s.Group(draw.Group{ID: name(f), Role: draw.RoleLog, Say: say, Box: b}, func() {
 		s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.5, min(7, b.W/3))) })
 		s.stack(room, list...)
 	})

@@ -87,21 +87,21 @@ func (s *shot) sharedLabels() {
 	g := s.layout.grid.placed(s.logBox())
 	row := draw.B(s.box.X, s.box.Y-labelHeight-2, s.box.W, labelHeight)
 	words := s.T.Words(s.px).In(s.T.Mute)
-	logview.Note(s.Kit, "segments", row, func() {
-		if s.layout.inColumns() && s.layout.byPolicy() {
-			view.Whole(s.Kit, draw.B(row.X+s.layout.padding, row.Y, s.layout.left, row.H), words,
-				"cleanup.policy")
+	if s.layout.inColumns() && s.layout.byPolicy() {
+		view.Whole(s.Kit, draw.B(row.X+s.layout.padding, row.Y, s.layout.left, row.H), words,
+			"cleanup.policy")
+	}
+	for _, slots := range segmentsOf(g.span(0, s.now().EndOffset, false)) {
+		track := g.tracks(slots)[0].Pad(-segmentGap, 0)
+		style := words.At(draw.Middle)
+		if slots[0].From < s.now().LogStart {
+			style = style.Bold().In(s.T.Wait.Edge)
 		}
-		for _, slots := range segmentsOf(g.span(0, s.now().EndOffset, false)) {
-			track := g.tracks(slots)[0].Pad(-segmentGap, 0)
-			style := words.At(draw.Middle)
-			if slots[0].From < s.now().LogStart {
-				style = style.Bold().In(s.T.Wait.Edge)
-			}
-			view.Whole(s.Kit, draw.B(track.X, row.Y, track.W, row.H), style,
-				s.ageLabels(slots[0].From)...)
-		}
-	})
+		b := draw.B(track.X, row.Y, track.W, row.H)
+		logview.Note(s.Kit, name(&file{base: slots[0].From}), b, func() {
+			view.Whole(s.Kit, b, style, s.ageLabels(slots[0].From)...)
+		})
+	}
 }
 
 // ageLabels tell the age of a segment, the fullest first.
