@@ -42,6 +42,8 @@ func (a attention) weight(e event.Event) float32 {
 		return 0
 	case play != nil && (!slices.Contains(play, e.Kind.String()) || !a.isOnStage(e)):
 		return 0
+	case e.Kind == event.MemberFetched && e.A == 0: // it has passed only markers or aborted records
+		return 0
 	case play != nil && !a.draws(e):
 		return 1
 	case a.draws(e) && a.isTurn(e):
@@ -185,7 +187,7 @@ func (a attention) draws(e event.Event) bool {
 		e.Kind != event.TxnState {
 		return a.focus != nil && a.focus.Topic == e.Topic
 	}
-	if a.isUnseenRetry(e) {
+	if a.isUnseenRetry(e) || a.screen == "mirror" && a.isUnseenMirrorWork(e) {
 		return false
 	}
 	network, clusters := a.screen == "producer", a.screen == "mirror"
@@ -233,6 +235,23 @@ func (a attention) isUnseenRetry(e event.Event) bool {
 		(from == mirror.Failed || e.C > 1)
 	return retries && !a.parts.Shows("mirror-states") && !a.parts.Shows("state-graph") &&
 		!a.parts.Shows("retries") && !slices.Contains(a.stop.Picture.Time, "retries")
+}
+
+// isUnseenMirrorWork reports whether an event changes only parts that the stop does not draw.
+func (a attention) isUnseenMirrorWork(e event.Event) bool {
+	showsNone := func(parts ...string) bool { return !slices.ContainsFunc(parts, a.parts.Shows) }
+	switch e.Kind {
+	case event.MirrorState: // the arrow and the clusters' tags tell the other states
+		passing := []mirror.State{mirror.LogAlignment, mirror.EpochFencing, mirror.Stopping}
+		return slices.Contains(passing, mirror.State(e.To)) && showsNone("mirror-states", "state-graph")
+	case event.MirrorEnds:
+		return showsNone("mirror-states", "mirror-end")
+	case event.LeaderChanged:
+		return showsNone("epoch-ruler", "epochs", "followers")
+	case event.ISRChanged, event.Fenced, event.Unfenced:
+		return showsNone("followers")
+	}
+	return false
 }
 
 // hasMCCO reports whether an event's replica takes part in coordinated compaction.
