@@ -1,7 +1,10 @@
 package mirror
 
 import (
+	"slices"
+
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/core/mirror"
 	"highwater/core/why"
 	"highwater/viz/cluster"
@@ -21,31 +24,86 @@ func (s *scene) linkArrow(gap draw.Box, upper int) float32 {
 		}
 		texts, pair, broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
 	}
-	x := gap.X + 12
-	from, to := draw.P(x, gap.Y+1), draw.P(x, gap.Bottom()-1)
-	if s.link != nil && s.link.To < s.addressed() {
-		from, to = to, from
-	}
-	if broken {
-		logview.CutLink(s.Kit, from, to)
-	} else {
-		s.shaft(from, to, pair.Edge)
-	}
 	w := s.T.Words(min(s.room.text, gap.H-4)).Bold().In(pair.Edge)
-	_, at := gap.CutLeft(28, 0)
+	_, at := gap.CutLeft(2*linkIndent+partsApart, 0)
 	if s.marksEnd() && s.ax.Left(s.ends.Offset) > at.X-4 { // keep clear of the line at its end
-		if left, right := at.CutLeft(s.ax.Left(s.ends.Offset)-at.X-4, 10); left.W >= right.W {
+		left, right := at.CutLeft(s.ax.Left(s.ends.Offset)-at.X-4, 10)
+		if left.W >= min(right.W, w.Size(theme.Body).Width(texts[0])) {
 			at = left
 		} else {
 			at = right
 		}
 	}
-	width := at.X - gap.X + view.Whole(s.Kit, at, w, texts...)
+	width := at.X - gap.X
+	s.Group(draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: texts[0], Box: gap}, func() {
+		s.linkLine(gap, pair.Edge, broken)
+		width += view.Whole(s.Kit, at, w, texts...)
+	})
 	if s.link != nil {
 		s.press(draw.Hit{Box: draw.B(gap.X, gap.Y, width+4, gap.H), Line: "select " + s.link.Name,
 			Tip: texts[0], Say: texts[0]})
 	}
 	return width + 8
+}
+
+// linkIndent is the distance from the start of the logs to the mirror's arrow.
+const linkIndent = 14
+
+// linkLine draws the way of the records or, while none can follow it, that of the mirror's request.
+func (s *scene) linkLine(gap draw.Box, ink draw.RGBA, broken bool) {
+	const stopsAt = 0.8 // of the way
+	x := gap.X + linkIndent
+	source, destination := draw.P(x, gap.Y+1), draw.P(x, gap.Bottom()-1)
+	if s.link != nil && s.link.To < s.addressed() {
+		source, destination = destination, source
+	}
+	switch reason := s.failure(); {
+	case s.triesInVain():
+		s.shaft(destination, source, ink)
+	case reason == why.MirrorDiverged || reason == why.MirrorForeign:
+		logview.Refusal(s.Kit, destination, draw.P(x, draw.Lerp(destination.Y, source.Y, stopsAt)), ink)
+	case broken:
+		logview.CutLink(s.Kit, source, destination)
+	default:
+		s.shaft(source, destination, ink)
+	}
+}
+
+// lastNote is the latest that has been written of the mirror, if there is one.
+func (s *scene) lastNote() (last note, written bool) {
+	if s.link == nil {
+		return last, false
+	}
+	list := s.notes(s.link)
+	if len(list) == 0 {
+		return last, false
+	}
+	return list[len(list)-1], true
+}
+
+// failure is the reason for which the mirror is FAILED, if it is.
+func (s *scene) failure() why.Why {
+	if last, written := s.lastNote(); written && last.failed() {
+		return last.Why
+	}
+	return why.None
+}
+
+// divergenceAhead reports whether the mirror has yet to find, on the way to the stop, that the logs
+// diverge.
+func (s *scene) divergenceAhead() bool {
+	last, written := s.lastNote()
+	return written && slices.ContainsFunc(s.in.Mirrors.Notes, func(n view.Note) bool {
+		return n.Kind == event.MirrorState && n.Why == why.MirrorDiverged && n.Topic == s.topic &&
+			n.Part == s.part && last.Step < n.Step && n.Step <= s.in.Cue.To
+	})
+}
+
+// triesInVain reports whether the mirror is making the retry that will find a divergence.
+func (s *scene) triesInVain() bool {
+	last, written := s.lastNote()
+	return written && last.Kind == event.MirrorState && mirror.State(last.From) == mirror.Failed &&
+		!last.failed() && last.Step > s.in.Cue.From && s.divergenceAhead()
 }
 
 // addressed is the cluster that the mirror sends its requests to.
@@ -72,6 +130,8 @@ func (s *scene) flow(width float32) (texts []string, pair theme.Pair, broken boo
 	source, to := &s.lanes[s.link.From], &s.lanes[s.link.To]
 	text, pair := say("mirror.arrow"), s.T.Flight
 	switch p := s.link.Copy; {
+	case s.triesInVain():
+		return []string{say("replicas.fetch", "n", to.Before.EndOffset)}, pair, false
 	case s.trouble(width) != "":
 		text, pair, broken = s.trouble(width), s.T.Gone, true
 	case p.State == mirror.Paused || p.State == mirror.Pausing:
@@ -86,9 +146,13 @@ func (s *scene) flow(width float32) (texts []string, pair theme.Pair, broken boo
 	return []string{text + " · " + say("mirror.lag", "n", lag), text}, pair, broken
 }
 
-// lag is that of the partition's mirror.
+// lag is that of the partition's mirror. It changes once a step's records have landed.
 func (s *scene) lag() int64 {
-	for _, m := range s.in.Current().Mirroring() {
+	w := s.in.After
+	if s.in.Phase < 1 {
+		w = s.in.Before
+	}
+	for _, m := range w.Mirroring() {
 		for _, p := range m.Partitions {
 			if !m.MirrorMaker && m.Target == s.link.To &&
 				p.Target.TP == (api.TP{Topic: s.topic, Partition: s.part}) {
@@ -109,7 +173,7 @@ func (s *scene) trouble(width float32) string {
 	switch {
 	case !s.lanes[s.link.From].made && p.Why != why.MirrorForeign:
 		return say("mirror.gone")
-	case p.State == mirror.ULERecovery || failed && p.Why == why.MirrorDiverged:
+	case p.State == mirror.ULERecovery || s.failure() == why.MirrorDiverged:
 		if !p.Old {
 			return say("mirror.diverged", "request", "Fetch")
 		} else if width < wideLeast/3*2 {

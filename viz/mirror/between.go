@@ -3,57 +3,51 @@ package mirror
 import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
-// between draws what is between the logs: where a copy was ended, and what is on its way.
-func (s *scene) between(area draw.Box, logs []draw.Box) {
-	free := area.Right()
-	gap := draw.B(s.ax.X, 0, area.Right()-s.ax.X, s.room.gap)
-	if len(logs) > 1 && s.room.gap >= 17 {
-		i := 0
-		if s.link != nil {
-			i = min(s.link.From, s.link.To)
-			if addressed := s.addressed(); addressed != s.link.From { // face the wrong cluster
-				i = min(addressed, s.link.To, len(logs)-2)
-			}
-		}
-		gap.Y = area.Y + s.room.ruler - s.room.spared + float32(i+1)*s.room.lane() +
-			float32(i)*s.room.gap
-		_, gap = gap.CutLeft(s.linkArrow(gap, i), 0)
-		if s.link != nil && s.in.Cue.Parts.Shows("fetches") {
-			free = s.wire(gap)
-		}
-		if s.room.under == 0 {
-			free = min(free, s.lossIn(gap, logs))
-		}
+// between draws what is between the clusters: the mirror, its fetches, and where it was stopped.
+func (s *scene) between() {
+	if len(s.lanes) < 2 {
+		return
+	}
+	upper := 0
+	if s.link != nil { // it faces the cluster that it addresses, even a wrong one
+		upper = min(s.addressed(), s.link.To, len(s.lanes)-2)
+	}
+	gap := s.room.gapUnder(upper)
+	if gap.H < logview.MarkerHeight {
+		return
+	}
+	_, gap = gap.CutLeft(s.linkArrow(gap, upper), 0)
+	if s.link != nil && s.in.Cue.Parts.Shows("fetches") {
+		gap.W = s.wire(gap) - gap.X
 	}
 	if s.marksEnd() {
-		s.end(logs, gap, free)
+		s.endLine()
+		s.endLabel(gap)
 	}
 }
 
-// end draws through all logs where a copy was stopped: up to there they are equal, behind it is
-// each cluster's own.
-func (s *scene) end(logs []draw.Box, gap draw.Box, free float32) {
-	t := s.in.Theme
-	x := s.ax.Left(s.ends.Offset)
+// endLine marks in all logs where a mirror was stopped. Up to there they are equal.
+func (s *scene) endLine() {
+	x, style := s.ax.Left(s.ends.Offset), draw.Edge(s.T.State.Edge, 2.5).MayCross()
 	s.At(draw.Fx, func() {
-		for i, b := range logs {
-			to := b.Bottom() + 4
-			if i+1 < len(logs) { // as far as the next log, or its name
-				to = logs[i+1].Y - s.room.name - s.room.flags*min(s.room.name, 1)
+		for i := range s.lanes {
+			log, seat := s.room.overLog(i, partRecords), s.room.seats[i].box
+			s.Line(style, draw.P(x, log.Y-2), draw.P(x, log.Bottom()+2))
+			if i > 0 {
+				s.Line(style, draw.P(x, s.room.gapUnder(i-1).Y), draw.P(x, seat.Y))
 			}
-			s.Line(draw.Edge(t.State.Edge, 2.5).MayCross(), draw.P(x, b.Y-4), draw.P(x, to))
 		}
 	})
-	if gap.Y == 0 {
-		return
-	}
+}
+
+// endLabel names that line, in the free part of a gap.
+func (s *scene) endLabel(gap draw.Box) {
 	keys := []string{"mirror.ended", "mirror.ended-short"}
-	if s.in.Cue.Wants(view.EpochBars) {
+	if s.in.Cue.Parts.Wants(partEpochs) {
 		keys[0] = "mirror.ended-epoch"
 	}
 	name := s.ends.name
@@ -61,25 +55,16 @@ func (s *scene) end(logs []draw.Box, gap draw.Box, free float32) {
 		name = s.in.Say("mirror.arrow")
 	}
 	for _, key := range keys {
-		text := s.in.Say(key, "name", name, "n", s.ends.Offset, "epoch",
-			int(s.ends.Epoch))
-		w := t.Words(min(s.room.text, theme.Body, gap.H-6)).Bold().In(t.Pale)
-		width := w.Width(text) + 16
-		b := draw.B(x, gap.Mid().Y-w.Px/2-4, width, w.Px+8)
-		switch {
-		case min(x, free-6)-width >= gap.X:
-			b.X = min(x, free-6) - width
-		case max(x, gap.X)+width > free:
+		marker := logview.Marker{ID: "mirror-end",
+			Label: s.in.Say(key, "name", name, "n", s.ends.Offset, "epoch", int(s.ends.Epoch))}
+		width := marker.Width(s.T)
+		if width > gap.W {
 			continue
-		default:
-			b.X = max(x, gap.X)
 		}
-		s.At(draw.Fx, func() {
-			s.Rect(b, draw.Fill(t.State.Edge).Round(3))
-			s.TextIn(b.Pad(7, 0), text, w)
-		})
+		x := min(max(s.ax.Left(s.ends.Offset), gap.X+width/2), gap.Right()-width/2)
 		tip := s.in.Say("mirror.ended-tip")
-		s.press(draw.Hit{Box: b, Line: "select " + s.ends.name, Tip: tip, Say: text + ". " + tip})
+		s.press(draw.Hit{Box: marker.Badge(s.Kit, draw.P(x, gap.Mid().Y)),
+			Line: "select " + s.ends.name, Tip: tip, Say: marker.Label + ". " + tip})
 		return
 	}
 }

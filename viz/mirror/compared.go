@@ -1,8 +1,7 @@
 package mirror
 
 import (
-	"fmt"
-	"math"
+	"cmp"
 	"strconv"
 
 	"highwater/viz/cluster"
@@ -11,128 +10,136 @@ import (
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
-
-// comparisonLeast is the height in which the three topics and the cost table fit.
-const comparisonLeast = 165
 
 // comparison draws a topic that a mirror and MirrorMaker 2 both replicate. The three logs have
 // different offsets, so a column holds the same records rather than the same offsets.
 type comparison struct {
 	*scene
 	relay    *cluster.Relay
+	copyName string // of the topic that MirrorMaker 2 writes
 	was, now [rowCount]census
 	boxes    [rowCount]draw.Box
 	extra    float32 // the number of columns after the first
 	most     int64   // the number of records that fills the first column
 }
 
-func (s *scene) compared(end *scene, area draw.Box) view.Target {
-	c := comparison{scene: s, relay: end.relay, now: s.censuses(end.relay)}
-	c.was, c.most = c.now, max(end.censuses(end.relay)[makerRow].replicated, 1)
-	if s.in.Mirrors != nil { // leave room for what the run will bring
-		last := s.in.Mirrors.Bill(math.MaxInt)
-		if last.Mirror.Missing() > 0 || last.Mirror.Open || last.Maker.Open ||
-			c.now[sourceRow].stranded > 0 && c.now[mirrorRow].replicated > 0 {
-			c.extra = 3
-		}
+// arrowGutter is the room beside the logs for the arrows between them.
+const arrowGutter = 22
+
+func (s *scene) compared(end *scene) view.Target {
+	c, seats := s.comparison(end), s.room.seats
+	if c.relay.From < len(s.lanes) {
+		s.drawSeat(&s.lanes[c.relay.From], seats[sourceRow].box, sourceRow,
+			func(words ui.Kit) { c.drawRow(words, sourceRow, c.relay.From) })
 	}
+	if c.relay.To < len(s.lanes) {
+		both := seats[mirrorRow].box.Join(seats[makerRow].box)
+		s.drawSeat(&s.lanes[c.relay.To], both, makerRow, func(words ui.Kit) {
+			c.drawRow(words, mirrorRow, c.relay.To)
+			c.drawRow(words, makerRow, c.relay.To)
+		})
+	}
+	if s.in.Cue.Parts.Shows(partCosts) {
+		logview.Note(s.Kit, partCosts, s.room.costs, func() { s.costTable(s.room.costs) })
+	}
+	return func(a *view.Action) (draw.Box, bool) {
+		return seats[c.rowOfAction(a)].box, a.Kind != view.Consumed || s.in.Phase < 1
+	}
+}
+
+func (c *comparison) rowOfAction(a *view.Action) int {
+	switch {
+	case a.Topic == c.relay.Copy:
+		return makerRow
+	case a.Broker.Cluster() == c.relay.From:
+		return sourceRow
+	}
+	return mirrorRow
+}
+
+// comparison counts the records of this moment, on a scale that holds for the whole scene.
+func (s *scene) comparison(end *scene) *comparison {
+	const failoverColumns = 3
+	if end.relay == nil {
+		end = s.room.stops[0]
+	}
+	c := &comparison{scene: s, relay: end.relay, now: s.censuses(end.relay), most: s.room.replicated,
+		copyName: cluster.TopicName(end.in.After, end.relay.Copy)}
+	c.was = c.now
 	if before := *s.in; before.Phase < 1 {
 		before.After, before.Phase, before.Step.N = before.Before, 1, before.Step.N-1
 		if earlier := sceneOf(s.Kit, &before); earlier != nil {
 			c.was = earlier.censuses(end.relay)
 		}
 	}
-	r := &s.room
-	s.arrangeComparison(area)
-	table, rest := area.CutBottom(r.scale, 0)
-	pitch := min(rest.H/rowCount, 120, r.name+boxMost+labelRow)
-	area.Y += (rest.H - rowCount*pitch) / 2
-	for row := range c.boxes {
-		c.boxes[row] = draw.B(area.X+r.side, area.Y+float32(row)*pitch+r.name+1, area.W-r.side-22,
-			pitch-r.name-r.groups-2)
+	if s.room.failsOver {
+		c.extra = failoverColumns
 	}
 	for row := range c.boxes {
-		c.title(row)
-		if s.in.Cue.Question && c.now[sourceRow].stranded > 0 && c.extra > 0 {
-			c.withheld(row)
-			c.inflow(row)
-			continue
+		log := s.room.overLog(row, partRecords)
+		if s.room.side == 0 {
+			log.W -= arrowGutter
 		}
-		if c.showsSyncs(row) {
-			c.offsetSyncs(c.column(row, 0))
-		} else {
-			c.blocks(row)
-		}
-		c.readers(row)
-		c.inflow(row)
+		c.boxes[row] = log.Inset(blockMargin)
 	}
-	s.costTable(table)
-	return func(a *view.Action) (draw.Box, bool) {
-		b := c.boxes[mirrorRow]
-		if a.Topic == c.relay.Copy {
-			b = c.boxes[makerRow]
-		} else if a.Broker.Cluster() == c.relay.From {
-			b = c.boxes[sourceRow]
-		}
-		return draw.B(b.Right()+2, b.Y, 18, b.H), a.Kind != view.Consumed || s.in.Phase < 1
-	}
+	return c
 }
 
-// arrangeComparison divides an area among the three topics and the parts that fit.
-func (s *scene) arrangeComparison(area draw.Box) {
-	r := &s.room
-	*r = room{text: theme.Lead, side: 184 + nodeview.RackRoom, groups: labelRow + 4,
-		scale: 3*labelRow + 4}
-	if area.W < wideLeast {
-		r.text, r.side, r.name, r.scale = theme.Body, 0, labelRow+3, 5*labelRow
-	}
-	if !s.in.Cue.Parts.Shows("costs") {
-		r.scale = 0
-	}
-	if !s.in.Cue.Parts.Shows("positions") {
-		r.groups = min(r.groups, partsApart)
-	}
-	s.in.Need(area.H, r.scale+rowCount*(r.name+r.groups+38))
-	for _, part := range []*float32{&r.scale, &r.groups} {
-		if (area.H-r.scale)/rowCount < r.name+r.groups+20 {
-			*part = 0
-		}
-	}
-}
+// blockMargin is the space between a log's edge and its blocks.
+const blockMargin = 3
 
-// title names a row's cluster and topic, and says how records get there.
-func (c *comparison) title(row int) {
-	at, topic := c.relay.To, c.topic
-	if row == sourceRow {
-		at = c.relay.From
-	}
-	if at >= len(c.lanes) {
-		return
-	}
-	l, b := &c.lanes[at], c.boxes[row]
-	role, pair := c.role(l)
-	thing := fmt.Sprint("cluster:", at+1)
-	var shorter []string
+// drawRow draws a topic of a cluster.
+func (c *comparison) drawRow(words ui.Kit, row, in int) {
+	label, name := c.label(&c.lanes[in]), cluster.TopicName(c.in.After, c.topic)
+	exists := c.lanes[in].made
 	switch {
 	case row == makerRow:
-		topic, role, pair, thing = c.relay.Copy, "MirrorMaker 2", c.T.Wait, c.relay.Name
+		name, exists = c.copyName, c.scene.relay != nil
+		label.State, label.Tint, label.Target = []string{"MirrorMaker 2"}, c.T.Wait, nodeview.Target{}
+		if exists {
+			label.Target = nodeview.Target{Object: c.relay.Name, Say: name + " · " + label.State[0]}
+		}
 	case row == mirrorRow && c.link != nil:
-		shorter = []string{c.in.Say("mirror.bill-mirror")}
-		role, thing = shorter[0]+" · "+role, c.link.Name
+		kind := c.in.Say("mirror.bill-mirror")
+		label.State, label.Object = []string{kind + " · " + cmp.Or(label.State...), kind}, c.link.Name
 	}
-	name := c.in.Say("mirror.cluster", "n", cluster.Letter(at)) + ": " +
-		cluster.TopicName(c.in.AtStop().After, topic)
-	label := nodeview.Label{Name: name, State: append([]string{role}, shorter...), Tint: pair,
-		Px: theme.Body, Shape: l.shape(),
-		Target: nodeview.Target{Object: thing, Say: name + " · " + role}}
-	if c.room.side == 0 {
-		label.Above(c.Kit, draw.B(b.X, b.Y-c.room.name-1, b.W+22, c.room.name))
-	} else {
-		side := draw.B(b.X-c.room.side, b.Y, c.room.side-22, max(b.H+c.room.groups, 30))
-		label.Beside(c.Kit, side, b.Mid().Y, 0)
+	label.Name += ": " + name
+	c.drawLabel(words, label, row)
+	ground := c.boxes[row].Inset(-blockMargin)
+	if !exists {
+		c.noTopic(name, ground)
+		return
 	}
+	logview.Log{ID: name, Say: name}.Draw(c.Kit, ground, func() {
+		switch {
+		case c.in.Cue.Question && c.now[sourceRow].stranded > 0 && c.extra > 0:
+			logview.Note(c.Kit, "withheld", ground, func() { c.withheld(row) })
+			return
+		case c.showsSyncs(row):
+			logview.Note(c.Kit, "offset-syncs", ground, func() { c.offsetSyncs(c.column(row, 0)) })
+		default:
+			c.blocks(row)
+		}
+		logview.Note(c.Kit, partPositions, ground, func() { c.readers(words, row) })
+	})
+	c.inflow(row)
+}
+
+// origin is where a row's new records come from: the card of the producer that writes them in this
+// step, or else the mirror's row.
+func (c *comparison) origin(row int, place draw.Box) draw.Box {
+	for _, a := range c.in.Cue.Actions {
+		if a.Kind != view.Wrote || a.Step != c.in.Step.N || c.rowOfAction(&a) != row {
+			continue
+		}
+		if card, shown := c.in.Sender(a.Broker, a.Topic, a.Part, a.First); shown {
+			return place.Shift(card.Mid().X-place.Mid().X, card.Mid().Y-place.Mid().Y)
+		}
+	}
+	return c.column(max(row, mirrorRow), 2)
 }
 
 // inflow draws the arrow by which records reach a destination, or its cut link.
@@ -141,9 +148,9 @@ func (c *comparison) inflow(row int) {
 		return
 	}
 	b := c.boxes[row]
-	from := draw.P(b.X-11, b.Y-4)
+	from := draw.P(b.X-blockMargin-arrowGutter/2, b.Y-4)
 	if c.room.side == 0 {
-		from = draw.P(b.Right()+11, b.Y)
+		from = draw.P(b.Right()+blockMargin+arrowGutter/2, b.Y)
 	}
 	to, source := draw.P(from.X, b.Y+min(b.H, 26)), c.lanes[c.relay.From].Node
 	cut, runs := c.linkCut(c.relay.From, c.relay.To), c.link != nil && !c.link.Ended()
@@ -167,7 +174,7 @@ func (c *comparison) inflow(row int) {
 
 // bypass draws MirrorMaker 2's arrow, which leads from the source past the mirror's row.
 func (c *comparison) bypass() {
-	const out, head = 21, 10
+	const out, head = arrowGutter + blockMargin, 10
 	source, copied, ink := c.boxes[sourceRow], c.boxes[makerRow], c.T.Wait.Edge
 	edge, side, direction := source.X, draw.Right, float32(-1)
 	if c.room.side == 0 {
@@ -223,8 +230,7 @@ func (c *comparison) blocks(row int) {
 			lagging},
 		{was.missing, now.missing, c.column(row, 1), c.column(row, 1), absent,
 			gone.Round(6).Dashed(4, 3)},
-		{was.fresh, now.fresh, own, c.column(max(row, mirrorRow), 2),
-			"mirror.block-fresh", fresh},
+		{was.fresh, now.fresh, own, c.origin(row, own), "mirror.block-fresh", fresh},
 		{was.late, now.late, late, c.column(sourceRow, 1), "mirror.block-late", lagging},
 		{was.echoed, now.echoed, echo, c.column(sourceRow, 2), "mirror.block-echoed", echoed},
 	} {
@@ -233,7 +239,9 @@ func (c *comparison) blocks(row int) {
 				c.block(x.from.Lerp(x.at, theme.InOut(c.in.Phase)), x.now-x.was, x.label, x.style)
 			})
 		}
-		if x.now == 0 && x.was > 0 { // truncated, or copied at last
+		if x.was == 0 && x.from == x.at {
+			c.Faded(c.play.T, func() { c.block(x.at, x.now, x.label, x.style) })
+		} else if x.now == 0 { // truncated, or copied at last
 			c.Faded(1-c.play.T, func() { c.block(x.at, x.was, x.label, x.style) })
 		} else {
 			c.block(x.at, x.was, x.label, x.style)
@@ -258,7 +266,7 @@ func (c *comparison) withheld(row int) {
 
 // showsSyncs reports whether a row has the offset syncs instead of its records.
 func (c *comparison) showsSyncs(row int) bool {
-	return row == sourceRow && c.extra == 0 && c.in.Cue.Wants(view.OffsetSyncs)
+	return row == sourceRow && c.extra == 0 && c.in.Cue.Parts.Wants("offset-syncs")
 }
 
 // offsetSyncs draws the source's log with a tick at each offset sync that MirrorMaker 2 keeps.
@@ -292,7 +300,18 @@ func (c *comparison) block(b draw.Box, n int64, label string, style draw.Style) 
 	if n <= 0 || b.H < 16 {
 		return
 	}
-	c.At(draw.Boxes, func() { c.Rect(b, style) })
+	group := draw.Group{ID: cmp.Or(label, "replicated"), Role: draw.RoleRecord, Say: view.Times(n),
+		Box: b}
+	if label != "" {
+		group.Say += " " + c.in.Say(label)
+	}
+	c.Group(group, func() {
+		c.At(draw.Boxes, func() { c.Rect(b, style) })
+		c.blockWords(b, n, label)
+	})
+}
+
+func (c *comparison) blockWords(b draw.Box, n int64, label string) {
 	w, count := c.T.Words(c.room.text).At(draw.Middle), view.Times(n)
 	if label == "" {
 		top, _ := b.Pad(6, 0).CutTop(min(labelRow, b.H), 0)
@@ -312,9 +331,10 @@ func (c *comparison) block(b draw.Box, n int64, label string, style draw.Style) 
 
 // readers marks how far each group had read in the source and, under a destination, the records
 // that it read a second time. The cost table adds up the same numbers.
-func (c *comparison) readers(row int) {
+func (c *comparison) readers(words ui.Kit, row int) {
 	b := c.column(row, 0)
-	if c.room.groups < labelRow-1 {
+	line := c.room.overLog(row, partPositions)
+	if line.Empty() || !c.in.Cue.Parts.Shows(partPositions) {
 		return
 	}
 	at := func(o int64) float32 { return b.X + b.W*theme.Clamp(float32(o)/float32(c.most)) }
@@ -342,11 +362,13 @@ func (c *comparison) readers(row int) {
 			logview.Cell{Marks: logview.ReadTwice}.Overlay(c.Kit,
 				draw.B(from-2, b.Y, width+4, b.H-2))
 		})
-		w := c.T.Words(c.room.text - 1).Bold().In(ink)
+		w := c.T.Words(c.room.text - 1).Bold().In(words.T.Flight.Edge)
+		if again > 0 {
+			w = w.In(words.T.Wait.Edge)
+		}
 		x = max(min(x-w.Width(text)/2, c.boxes[row].Right()-w.Width(text)-1), free)
-		height := max(c.room.groups-4, w.Px+2)
 		free = x + 10 +
-			view.Whole(c.Kit, draw.B(x, y+2, c.boxes[row].Right()-x, height), w, text)
+			view.Whole(c.Kit, draw.B(x, line.Y+1, c.boxes[row].Right()-x, line.H-1), w, text)
 	}
 }
 

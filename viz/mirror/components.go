@@ -70,7 +70,7 @@ type brokerPlan struct {
 const threadsMost = 6
 
 func (s *scene) fullPlan(area draw.Box) brokerPlan {
-	p := brokerPlan{heading: titleRow, control: s.in.Cue.Parts.Shows("mirror-states")}
+	p := brokerPlan{heading: titleRow, control: s.in.Cue.Parts.Shows(partStates)}
 	if area.W < brokerMost {
 		p.heading += cardLine
 	}
@@ -128,8 +128,12 @@ func (s *scene) components(b draw.Box) {
 	b = b.Pad(max(b.W-brokerMost, 0)/2, max(b.H-cards*card-rest, 0)/2)
 	peers, broker := b.CutLeft(b.W*0.32, b.W*0.06)
 	title, free := broker.CutTop(titleRow, 0)
-	s.frame(broker, title, s.T.Plain, s.destinationBroker())
-	free = free.Pad(framePadding, 0)
+	s.server(broker, title, s.destinationBroker(),
+		func() { s.threads(&p, card, free.Pad(framePadding, 0), peers) })
+}
+
+// threads draws what a destination broker runs, in cards of a height, each beside its peer.
+func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 	sources := map[api.NodeID]draw.Box{}
 	for _, pool := range p.pools {
 		var frame draw.Box
@@ -146,7 +150,7 @@ func (s *scene) components(b draw.Box) {
 					s.in.Say("stage.broker", "n", int(t.source.Local())),
 					s.in.Say("mirror.of-cluster", "n", cluster.Letter(t.source.Cluster())))
 			}
-			s.elbow(sources[t.source], row, (peers.Right()+broker.X)/2)
+			s.elbow(sources[t.source], row, (peers.Right()+free.X-framePadding)/2)
 			row.Y += card + framePadding
 		}
 	}

@@ -5,48 +5,66 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
 // diagramLeast is the height below which no diagram is legible.
 const diagramLeast = 118
 
-// diagram draws the diagram that the stop asks for, if any, and returns the area left for the logs.
-// On a small stage it takes their place.
-func (s *scene) diagram(area draw.Box) (rest draw.Box) {
+const diagramWidest = 760
+
+// diagram draws the diagram that the stop asks for, if any, in place of the logs.
+func (s *scene) diagram(area draw.Box) (drawn bool) {
 	var paint func(draw.Box)
-	height := float32(260)
+	height := float32(280)
 	switch cue := &s.in.Cue; {
 	case s.link == nil || s.link.Copy == nil:
-		return area
-	case cue.Wants(view.MirrorComponents) && s.relay != nil:
+		return false
+	case cue.Parts.Wants("mirror-components") && s.relay != nil:
 		paint, height = s.processes, routesHeight(area)
-	case cue.Wants(view.MirrorComponents):
+	case cue.Parts.Wants("mirror-components"):
 		paint, height = s.components, s.componentsHeight(area)
-	case cue.Wants(view.MirrorStateGraph):
+	case cue.Parts.Wants("state-graph"):
 		paint = s.stateGraph
-	case cue.Wants(view.MirrorMetadata):
+	case cue.Parts.Wants("mirror-metadata"):
 		paint = s.metadata
-	case cue.Wants(view.MirrorBatches) && s.relay != nil:
+	case cue.Parts.Wants("mirror-batches") && s.relay != nil:
 		paint, height = s.batches, routesHeight(area)
 	default:
-		return area
+		return false
 	}
 	if s.in.Need(area.H, height); area.H < diagramLeast {
-		return area
+		return false
 	}
-	if area.H >= 450 && area.W >= wideLeast {
-		area, rest = area.CutBottom(210, 14)
-	}
-	paint(area.Pad(max(area.W-1100, 0)/2, max(area.H-320, 4)/2))
-	return rest
+	area.H = min(area.H, height)
+	paint(area.Pad(max(area.W-diagramWidest, 0)/2, 2))
+	return true
 }
 
 // card draws a box with a bold title and as many of the following lines as fit.
 func (s *scene) card(b draw.Box, pair theme.Pair, lines ...string) {
-	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
-	s.lines(b, lines...)
+	s.describe(b, lines, func() {
+		s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
+		s.lines(b, lines...)
+	})
+}
+
+// describe makes a group of a box that has some lines of text.
+func (s *scene) describe(b draw.Box, lines []string, paint func()) {
+	say := strings.Join(lines, ", ")
+	s.Group(draw.Group{ID: say, Role: draw.RoleNote, Say: say, Box: b}, paint)
+}
+
+// server draws a cluster or a broker of a diagram, with its name in a row, around some content.
+func (s *scene) server(b, row draw.Box, name string, content func()) {
+	nodeview.Actor{ID: name, Broker: true}.Draw(s.Kit, b, func(k ui.Kit) {
+		words := k.T.Words(nodeview.NameSize).Bold().At(draw.Middle)
+		nodeview.Text{Forms: []string{name}, Words: words, Shape: nodeview.Server}.Write(k, row.Pad(4, 0))
+		content()
+	})
 }
 
 // The height of a line in a card, in points.
@@ -66,11 +84,11 @@ func (s *scene) lines(b draw.Box, lines ...string) {
 	}
 }
 
-// frame draws the outline of a process or a cluster, and in a row of it the first name that fits.
+// frame draws the outline of a process, and in a row of it the first name that fits.
 func (s *scene) frame(b, row draw.Box, pair theme.Pair, names ...string) {
 	s.At(draw.Back, func() { s.Rect(b, pair.Style(1.4, 10)) })
 	w := s.T.Words(theme.Body).Bold().In(pair.Edge).At(draw.Middle)
-	view.Whole(s.Kit, row.Pad(4, 0), w, names...)
+	s.describe(b, names[:1], func() { view.Whole(s.Kit, row.Pad(4, 0), w, names...) })
 }
 
 // white is the look of a card that stands inside a frame.

@@ -11,5 +11,6 @@
 // is being done about it, and the leader epochs of both clusters stand on one ruler. It decides
 // nothing: when an epoch is raised is asked of core/mirror, through viz/cluster.
 //
-// The picture has only the logs and the mirror's arrow, until a stop names more.
+// The picture has only the logs and the mirror's arrow, until a stop names more. Each cluster is a
+// box around its log. parts.go has the table of rows, and layout.go fits it once for a scene.
 package mirror

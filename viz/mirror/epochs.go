@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"fmt"
+	"math"
 
 	"highwater/core/mirror"
 	"highwater/viz/cluster"
@@ -55,8 +56,8 @@ func (r *race) reach() (lo, hi float32) {
 
 // epochs draws the leader epochs of the source and of the copy on one ruler: the source's above,
 // the copy's below, and where the copy's is raised next, so that it stays ahead. The ruler has the
-// reach that it needs at the end of the transition.
-func (s *scene) epochs(end *scene, b draw.Box) {
+// reach that it needs at any stop of the scene.
+func (s *scene) epochs(b draw.Box) {
 	t := s.in.Theme
 	from, to := &s.lanes[s.link.From], &s.lanes[s.link.To]
 	was, now := s.race(from.was, to.was), s.race(from.epoch, to.epoch)
@@ -66,12 +67,18 @@ func (s *scene) epochs(end *scene, b draw.Box) {
 	}
 	c := scale{Box: b.Pad(4, 0), line: b.Mid().Y, pole: 9, px: min(s.room.text, theme.Small)}
 	if b.H >= scaleLarge {
-		c.pole, c.px = 14, theme.Head
+		c.pole, c.px = 14, theme.Lead
 	} else if s.aboutEpochs() {
 		c.pole, c.px = 8, theme.Lead
 	}
-	atStop := s.race(end.lanes[s.link.From].epoch, end.lanes[s.link.To].epoch)
-	c.lo, c.hi = atStop.reach()
+	c.lo = math.MaxInt32
+	for _, stop := range s.room.stops {
+		if link := stop.link; link != nil {
+			r := stop.race(stop.lanes[link.From].epoch, stop.lanes[link.To].epoch)
+			lo, hi := r.reach()
+			c.lo, c.hi = min(c.lo, lo), max(c.hi, hi)
+		}
+	}
 	for _, r := range []race{was, now} { // an epoch may pass through a value outside it
 		c.lo, c.hi = min(c.lo, float32(r.source), float32(r.own)), max(c.hi, float32(r.own))
 	}
@@ -174,4 +181,4 @@ func (s *scene) next(c *scale, r *race, above, below draw.Box) {
 }
 
 // aboutEpochs reports whether the lesson has asked for the ruler, which is then large.
-func (s *scene) aboutEpochs() bool { return s.in.Cue.Parts.Names("epoch-ruler") }
+func (s *scene) aboutEpochs() bool { return s.in.Cue.Parts.Names(partEpochRuler) }

@@ -26,6 +26,14 @@ var statePlaces = [...]struct {
 
 // stateGraph draws the state machine of a mirror partition, with the current state filled.
 func (s *scene) stateGraph(b draw.Box) {
+	title, graph := b.Inset(framePadding).CutTop(titleRow, 0)
+	s.server(b, title, s.clusterName(s.link.To)+": "+s.in.After.PartName(s.topic, s.part), func() {
+		s.describe(graph, []string{s.in.Say("mirror.state"), s.link.Copy.State.String()},
+			func() { s.states(graph) })
+	})
+}
+
+func (s *scene) states(b draw.Box) {
 	box := func(state mirror.State) draw.Box {
 		cell := gridCell(b, 3, 3, statePlaces[state].column, statePlaces[state].row)
 		return cell.Pad(max(cell.W-170, 0)/2, max(cell.H-40, 4)/2)
@@ -35,7 +43,7 @@ func (s *scene) stateGraph(b draw.Box) {
 		if state == mirror.Failed {
 			ink = s.T.Gone.Edge
 		}
-		style, w := draw.Edge(ink, 1.4), s.T.Words(theme.Body).At(draw.Middle).In(ink)
+		style, w := draw.Fill(s.T.Card).Edged(ink, 1.4), s.T.Words(theme.Body).At(draw.Middle).In(ink)
 		if state == s.link.Copy.State {
 			style, w = draw.Fill(ink), w.In(s.T.Pale)
 		}

@@ -5,8 +5,8 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
-	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -32,14 +32,12 @@ func (s *scene) log(l *lane, row *logrow.Row) {
 }
 
 // noTopic draws the place of a log in a cluster that does not have the topic.
-func (s *scene) noTopic(b draw.Box) {
-	box := draw.B(b.X-4, b.Y, max(s.ax.Left(s.ax.End())-b.X, 10)+8, b.H)
-	s.At(draw.Boxes, func() { s.Rect(box, draw.Edge(s.T.Mute, 1.2).Round(10).Dashed(7, 5)) })
-	text, at := s.in.Say("mirror.none"), box.Pad(12, 0)
-	if s.T.Words(theme.Tiny).Width(text) > at.W {
-		_, at = b.CutLeft(box.W, 4)
-	}
-	view.Whole(s.Kit, at, s.T.Words(s.room.text).In(s.T.Mute), text)
+func (s *scene) noTopic(id string, b draw.Box) {
+	logview.Note(s.Kit, id, b, func() {
+		s.At(draw.Back, func() { s.Rect(b, draw.Edge(s.T.Mute, 1.2).Round(8).Dashed(7, 5)) })
+		words := s.T.Words(s.room.text).In(s.T.Mute).At(draw.Middle)
+		nodeview.Text{Forms: []string{s.in.Say("mirror.none")}, Words: words}.Write(s.Kit, b.Inset(2))
+	})
 }
 
 // fall is the distance to the row from which a lane fetches; 0 if its records come from a client.
@@ -47,7 +45,7 @@ func (s *scene) fall(l *lane) float32 {
 	if l.copy == nil || l.copy.Ended() || s.writer(l, l.After.EndOffset-1) == l.at {
 		return 0
 	}
-	return float32(l.copy.From-l.at) * (s.room.lane() + s.room.gap)
+	return s.room.overLog(l.copy.From, partRecords).Y - s.room.overLog(l.at, partRecords).Y
 }
 
 // absent draws a record that compaction has removed, or that was truncated.

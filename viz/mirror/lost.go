@@ -7,10 +7,9 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
-	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // loss is a number of records, and the offsets that they span.
@@ -87,38 +86,17 @@ func (s *scene) losses(l *lane, box, row draw.Box) bool {
 		frame := draw.B(from, box.Y, s.ax.Left(kept.To)-from, box.H)
 		s.At(draw.Fx, func() { s.Rect(frame, draw.Edge(s.T.Gone.Edge, 3).Round(6).MayCross()) })
 	}
-	if row.H >= 15 && s.T.Words(theme.Body).Bold().Width(text)+12 <= row.W {
-		view.Badge(s.Kit, row.Pad(0, 1), left+2, text, s.T.Gone.Edge)
+	count := logview.Marker{ID: partLosses, Label: text, Tint: s.T.Gone}
+	if width := count.Width(s.T); !row.Empty() && width <= row.W {
+		count.Badge(s.Kit, draw.P(min(max(left, row.X), row.Right()-width)+width/2, row.Mid().Y+1))
 	}
 	return true
-}
-
-// lossIn counts the lost records in the gap next to their log, for a picture that has no row under
-// it. It returns where the count begins.
-func (s *scene) lossIn(gap draw.Box, logs []draw.Box) (left float32) {
-	for i := range s.lanes {
-		text, left, _ := s.lossLabel(&s.lanes[i])
-		width := s.T.Words(theme.Body).Bold().Width(text) + 12
-		if text == "" || width > gap.W {
-			continue
-		}
-		row := draw.B(gap.X, gap.Y+2, gap.W, labelRow)
-		if logs[i].Y > gap.Y {
-			row.Y = gap.Bottom() - 2 - labelRow
-		}
-		view.Badge(s.Kit, row, left+2, text, s.T.Gone.Edge)
-		if gap.H >= 3*labelRow+8 { // the middle of the gap stays free
-			break
-		}
-		return max(min(left+2, gap.Right()-width), gap.X)
-	}
-	return gap.Right()
 }
 
 // lossLabel counts a log's lost records in words, and says where they begin and which of them the
 // log still has. The text is empty if none are marked.
 func (s *scene) lossLabel(l *lane) (text string, left float32, kept loss) {
-	if s.in.Cue.Question || !s.in.Cue.Parts.Shows("losses") {
+	if s.in.Cue.Question || !s.in.Cue.Parts.Shows(partLosses) || s.divergenceAhead() {
 		return "", 0, kept
 	}
 	kept, gone := s.lossesOf(l)

@@ -15,6 +15,7 @@ import (
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -32,13 +33,24 @@ const cellLeast = 24
 
 // relayed draws what MirrorMaker 2 makes of the topic: where each group would go on, and how much
 // it would read again.
-func (s *scene) relayed(b draw.Box) {
-	s.in.Need(b.H, 220)
+func (s *scene) relayed(end *scene) view.Target {
+	if s.relay == nil { // it is about to start
+		starting := *end.relay
+		starting.Groups = nil
+		s.relay = &starting
+	}
+	const heightLeast = 90
+	if b := s.room.seats[0].box; b.H >= heightLeast {
+		s.reels(b.Pad(clusterEdge, blockMargin))
+	}
+	return func(*view.Action) (draw.Box, bool) { return draw.Box{}, false }
+}
+
+// reels draws the two clusters with their logs, and the groups' offsets between them.
+func (s *scene) reels(b draw.Box) {
 	source := s.logOf(s.relay.From, s.relay.Source)
 	copied := s.logOf(s.relay.To, s.relay.Copy)
-	if source.Now == nil || copied.Now == nil || b.H < 50 {
-		return
-	}
+	source.Now, copied.Now = cmp.Or(source.Now, &noLog), cmp.Or(copied.Now, &noLog)
 	rows := float32(2)
 	if b.H < 150 {
 		rows = 1
@@ -48,15 +60,21 @@ func (s *scene) relayed(b draw.Box) {
 	if s.room.side == 0 { // the names stand there as well
 		head += 15
 	}
-	strip := min(max((b.H-2*head)*0.3, 12), 110)
+	strip := min(max((b.H-2*head)*0.36, 12), 110)
 	c := line{x: b.X + s.room.side}
 	width := b.Right() - c.x - 16
-	c.pitch = min(width/float32(max(source.Now.EndOffset, copied.Now.EndOffset, 1)), 116)
+	c.pitch = min(width/float32(max(source.Now.EndOffset, copied.Now.EndOffset, 1)), logview.RecordWidth+logview.RecordGap)
 	c.top = draw.B(c.x, b.Y+head, float32(source.Now.EndOffset)*c.pitch, strip)
 	c.below = draw.B(c.x, b.Bottom()-head-strip, float32(copied.Now.EndOffset)*c.pitch, strip)
-	s.reel(&c, source, c.top, b, true)
-	s.reel(&c, copied, c.below, b, false)
-	s.arrows(&c, b, px, int(rows))
+	seat := s.room.seats[0].box
+	upper, _ := seat.CutTop(head+strip+2*blockMargin, 0)
+	lower, _ := seat.CutBottom(upper.H, 0)
+	s.actor(s.relay.From).Draw(s.Kit, upper, func(ui.Kit) { s.reel(&c, source, c.top, b, true) })
+	s.actor(s.relay.To).Draw(s.Kit, lower, func(ui.Kit) { s.reel(&c, copied, c.below, b, false) })
+	if s.room.side > 0 && lower.Y-upper.Bottom() > logview.MarkerHeight {
+		s.maker(draw.B(b.X, b.Mid().Y-logview.MarkerHeight/2, s.room.side, logview.MarkerHeight))
+	}
+	logview.Note(s.Kit, partPositions, b, func() { s.arrows(&c, b, px, int(rows)) })
 }
 
 // logOf is the log of a partition's leader or, if there is none, what lies on a disk. Its Now is
@@ -73,16 +91,24 @@ func (s *scene) logOf(in int, topic int32) *strip.Log {
 
 // reel is one of the two logs, with its name: cells, or a bar where there are too many.
 func (s *scene) reel(c *line, held *strip.Log, b, all draw.Box, top bool) {
-	l, pair := held.Now, s.T.Plain
-	s.names(held, b, all, top)
-	frame := draw.B(b.X-3, b.Y, b.W+6, b.H)
-	if c.pitch < cellLeast {
-		s.At(draw.Boxes, func() { s.Rect(frame, pair.Style(1.6, 6)) })
-		s.numbers(c, l, b, pair)
+	if held.Node == 0 {
 		return
 	}
-	ruler, cells := frame.CutTop(min(16, max(b.H-20, 0)), 0)
-	logview.Track(s.Kit, cells, logview.Follower)
+	s.names(held, b, all, top)
+	name, frame := cluster.TopicName(s.in.After, held.Topic), b.Pad(-blockMargin, 0)
+	logview.Log{ID: name, Say: name}.Draw(s.Kit, frame, func() {
+		if c.pitch < cellLeast {
+			s.numbers(c, held.Now, b, s.T.Plain)
+		} else {
+			s.cells(c, held, frame)
+		}
+	})
+}
+
+// cells draws the records of a short log under their offsets.
+func (s *scene) cells(c *line, held *strip.Log, b draw.Box) {
+	l := held.Now
+	ruler, cells := b.CutTop(min(16, max(b.H-20, 0)), 0)
 	row := logrow.Row{Kit: s.Kit, In: s.in, Log: held}
 	for i := range l.Segments {
 		s.in.Cache.Each(&l.Segments[i], l.LogStart, l.EndOffset, func(r *view.Record) {
@@ -129,11 +155,11 @@ func (s *scene) names(l *strip.Log, b, all draw.Box, top bool) {
 		label.Above(s.Kit, row)
 		return
 	}
-	side := draw.B(all.X, b.Mid().Y-17, s.room.side-14, min(all.H/4, 33))
-	label.Beside(s.Kit, side, side.Y, 0)
-	if y := all.Mid().Y - 10; top && y >= side.Bottom() {
-		s.maker(draw.B(all.X, y, side.W, 20))
+	side := draw.B(all.X, b.Y, s.room.side-clusterEdge, 2*labelRow)
+	if top {
+		side.Y = b.Bottom() - side.H
 	}
+	label.Beside(s.Kit, side, side.Y, 0)
 }
 
 // maker is the process between the two.

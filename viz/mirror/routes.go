@@ -68,12 +68,13 @@ func (s *scene) processes(b draw.Box) {
 
 	broker := r.place(bothRoutes, brokerStart, 1).Inset(-padding)
 	title.X, title.W = broker.X, broker.W
-	s.frame(broker.Join(title), title, s.T.Plain, s.destinationBroker())
-	s.card(r.place(mirrorRoute, threadStart, threadEnd), mine, say("mirror.bill-mirror"),
-		say("mirror.thread"))
-	s.card(r.place(mirrorRoute, topicStart, 1), s.white(mine), topic)
-	s.card(r.place(makerRoute, topicStart, 1), s.white(theirs),
-		cluster.TopicName(s.in.After, s.relay.Copy))
+	s.server(broker.Join(title), title, s.destinationBroker(), func() {
+		s.card(r.place(mirrorRoute, threadStart, threadEnd), mine, say("mirror.bill-mirror"),
+			say("mirror.thread"))
+		s.card(r.place(mirrorRoute, topicStart, 1), s.white(mine), topic)
+		s.card(r.place(makerRoute, topicStart, 1), s.white(theirs),
+			cluster.TopicName(s.in.After, s.relay.Copy))
+	})
 
 	s.leg(r, mirrorRoute, sourceEnd, threadStart, mine)
 	s.leg(r, mirrorRoute, threadEnd, topicStart, mine)
@@ -140,8 +141,9 @@ func (s *scene) batches(b draw.Box) {
 	}
 	most := max(source.bytes, opened.bytes, mirrored.bytes, produced.bytes, 1)
 	scale := (r.place(makerRoute, openStart, openEnd).W - 2*barMargin) / float32(most)
-	s.payloadCard(r.place(bothRoutes, 0, sourceEnd), s.T.Plain, source, scale,
-		say("mirror.cluster", "n", cluster.Letter(s.link.From)))
+	origin := r.place(bothRoutes, 0, sourceEnd)
+	title, held := origin.CutTop(titleRow, 0)
+	s.server(origin, title, s.clusterName(s.link.From), func() { s.payload(held, s.T.Plain, source, scale) })
 	s.payloadCard(r.place(makerRoute, openStart, openEnd), theirs, opened, scale,
 		"MirrorMaker 2", say(opens))
 	s.payloadCard(r.place(makerRoute, copyStart, 1), theirs, produced, scale,
@@ -160,8 +162,14 @@ const barHeight, barMargin = 14, 8
 // a byte. A low card keeps its title and the size.
 func (s *scene) payloadCard(b draw.Box, pair theme.Pair, p payload, scale float32,
 	lines ...string) {
+	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
+	s.payload(b, pair, p, scale, lines...)
+}
+
+// payload writes the content of such a card.
+func (s *scene) payload(b draw.Box, pair theme.Pair, p payload, scale float32, lines ...string) {
 	if p.bytes == 0 {
-		s.card(b, pair, lines...)
+		s.describe(b, lines, func() { s.lines(b, lines...) })
 		return
 	}
 	size := s.in.Say("mirror.size", "n", p.bytes)
@@ -169,10 +177,9 @@ func (s *scene) payloadCard(b draw.Box, pair theme.Pair, p payload, scale float3
 		size = p.codec.String() + " · " + size
 	}
 	rows := float32(len(lines) + 1)
-	if b.H < rows*cardLine {
+	if b.H < rows*cardLine && len(lines) > 1 {
 		lines, rows = lines[:1], 2
 	}
-	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
 	text := b
 	if b.H >= rows*cardLine+barHeight+barMargin {
 		height := min(rows*cardLineMost+barHeight+barMargin, b.H)
@@ -182,5 +189,6 @@ func (s *scene) payloadCard(b draw.Box, pair theme.Pair, p payload, scale float3
 		bar = draw.B(b.Mid().X-width/2, bar.Y+1, width, barHeight)
 		s.At(draw.Fx, func() { s.Rect(bar, draw.Fill(pair.Edge).Round(2)) })
 	}
-	s.lines(text, append(lines, size)...)
+	lines = append(lines, size)
+	s.describe(b, lines, func() { s.lines(text, lines...) })
 }

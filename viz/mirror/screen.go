@@ -8,7 +8,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/strip"
-	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -30,7 +29,7 @@ type scene struct {
 	ends  *ended
 	play  strip.Play
 	ax    strip.Axis
-	room  room
+	room  *layout
 }
 
 // The height in which two scenes can stand above each other, on a wide stage and on a narrow one.
@@ -136,7 +135,7 @@ func (s *scene) press(h draw.Hit) {
 	s.Hit(h)
 }
 
-// atStop is the scene at the end of the transition, from which the layout is taken.
+// atStop is the scene at the end of the transition.
 func (s *scene) atStop() *scene {
 	if in := s.in.AtStop(); in != s.in {
 		if end := sceneOf(s.Kit, in); end != nil && end.topic == s.topic {
@@ -144,38 +143,6 @@ func (s *scene) atStop() *scene {
 		}
 	}
 	return s
-}
-
-// draw draws the clients and, under them, the picture for the kinds of replication in use.
-func (s *scene) draw(area draw.Box) {
-	s.in.Need(area.H, 1) // an outcome and a slider may have left nothing to measure in
-	if area = s.diagram(area); area.Empty() {
-		return
-	}
-	end := s.atStop()
-	lay := view.LayClientsBeside
-	// Logs that are drawn to scale need the width, and a figure keeps no column for hidden cards.
-	if end.relay != nil || s.in.Bare && slices.Contains(s.in.Cue.Parts.Hidden, "clients") {
-		lay = view.LayClients
-	}
-	clients, rest := lay(s.in, area, end.weakened(), func(a *view.Action) bool {
-		return a.Kind != view.CommittedOffset // its pointer tells that
-	})
-	switch {
-	case end.relay == nil || s.relay == nil && end.link == nil:
-		clients.Draw(s.Kit, s.mirrored(end, rest))
-	case end.link == nil:
-		s.room = room{text: theme.Lead}
-		if area.W >= wideLeast {
-			s.room.side = 150
-		}
-		s.relayed(rest.Pad(0, max((rest.H-480)/2, 0)))
-		clients.Draw(s.Kit, func(*view.Action) (draw.Box, bool) { return draw.Box{}, false })
-	case rest.H < comparisonLeast:
-		s.compared(end, area)
-	default:
-		clients.Draw(s.Kit, s.compared(end, rest))
-	}
 }
 
 // weakened lists the rules that are switched off. Failing without truncation is listed only once
@@ -193,53 +160,41 @@ func (s *scene) weakened() (rules []string) {
 	return rules
 }
 
-// mirrored draws the logs on one axis, with the mirror's states and the leader epochs under them.
-func (s *scene) mirrored(end *scene, area draw.Box) view.Target {
-	s.room = end.arrange(area)
-	r := &s.room
-	layout := strip.Layout{In: end.in, Bound: end.bound}
-	layout.Lo, layout.Hi = end.span()
-	for i := range end.lanes {
-		layout.Logs = append(layout.Logs, &end.lanes[i].Log)
+// draw draws the stop's diagram, or else the logs and the clients around them.
+func (s *scene) draw(area draw.Box) {
+	if s.diagram(area) {
+		return
 	}
-	s.ax = layout.Axis(area.X+r.side, area.W-r.side)
-	_, area = area.CutTop(r.top, 0)
-	if r.ruler > 0 {
-		s.ruler(draw.B(area.X, area.Y, area.W, r.ruler))
-	}
-	y, height := area.Y+r.ruler, r.lane()-r.spared
-	boxes := make([]draw.Box, len(s.lanes))
-	for i := range s.lanes {
-		boxes[i] = s.lane(&s.lanes[i], draw.B(area.X, y, area.W, height))
-		y, height = y+height+r.gap, r.lane()
-	}
-	s.between(area, boxes)
-	if s.link != nil {
-		s.underLogs(end, draw.B(area.X, y-r.gap, area.W, area.Bottom()-y+r.gap))
-	}
-	return func(a *view.Action) (draw.Box, bool) {
-		l := &s.lanes[a.Broker.Cluster()]
-		slot := s.ax.Slot(boxes[l.at])
-		short := s.ax.Left(max(l.After.EndOffset, l.cutFrom)) - s.ax.Left(s.ax.End())
-		around := min(area.Right()+9-slot.Right(), 190) // the labels after the logs
-		return slot.Shift(around, 0).Join(slot.Shift(min(short, 0), 0)),
-			a.Broker != 0 && a.Topic == s.topic && a.Part == s.part
+	end := s.atStop()
+	s.room = s.layoutIn(end, area)
+	s.ax = s.room.ax
+	s.in.Report(s.room.shortage)
+	clients := s.room.clients.Around(s.in, s.room.body, s.weakened())
+	switch s.room.picture {
+	case mirroredLogs:
+		clients.Draw(s.Kit, s.mirrored())
+	case relayedLogs:
+		clients.Draw(s.Kit, s.relayed(end))
+	case comparedLogs:
+		clients.Draw(s.Kit, s.compared(end))
 	}
 }
 
-// underLogs draws the parts under the logs, from the top of a box.
-func (s *scene) underLogs(end *scene, b draw.Box) {
-	if s.room.notes > 0 {
-		var row draw.Box
-		row, b = b.CutTop(s.room.notes+partsApart, 0)
-		_, row = row.CutTop(partsApart, 0)
-		s.state(row)
+// mirrored draws the logs on one axis, with the mirror's states and the leader epochs under them.
+func (s *scene) mirrored() view.Target {
+	y, parts := s.room, &s.in.Cue.Parts
+	for i := range s.lanes {
+		s.drawCluster(&s.lanes[i])
 	}
-	b = draw.B(b.X, b.Y+partsApart, b.W, s.room.scale)
-	if s.room.abreast && !s.aboutEpochs() {
-		_, b = b.CutLeft(s.room.side, 0)
+	s.between()
+	if s.link != nil && !y.states.Empty() &&
+		(parts.Shows(partStates) || s.in.Select.Kind == view.SelectMirror) {
+		logview.Note(s.Kit, partStates, y.states, func() { s.state(y.states.Pad(clusterEdge, 0)) })
 	}
-	if s.room.scale > 0 {
-		s.epochs(end, b)
+	if s.link != nil && !y.epochs.Empty() && parts.Shows(partEpochRuler) {
+		logview.Note(s.Kit, partEpochRuler, y.epochs, func() { s.epochs(y.epochs) })
+	}
+	return func(a *view.Action) (draw.Box, bool) {
+		return y.seats[a.Broker.Cluster()].box, a.Broker != 0 && a.Topic == s.topic && a.Part == s.part
 	}
 }

@@ -11,37 +11,43 @@ import (
 	"highwater/viz/theme"
 )
 
-// table draws rows of a label, the source's value and the destinations' values, under a heading
-// row. A value that differs from the source's is highlighted. One that differs from its place in
-// earlier, which may be nil, flashes while the step plays.
-func (s *scene) table(b draw.Box, rows, earlier [][]string) {
-	h, width := min(b.H/float32(len(rows)), 64), b.W/float32(len(rows[0]))
-	for i, row := range rows {
-		line := draw.B(b.X, b.Y+float32(i)*h, b.W, h)
-		if i%2 == 1 {
-			s.At(draw.Back, func() { s.Rect(line, draw.Fill(s.T.Panel).Round(4)) })
-		}
-		for j, text := range row {
-			w := s.T.Words(min(theme.Lead, h-5, max(b.W/32, theme.Tiny)))
-			if i == 0 {
-				w = w.Bold()
-			} else if j > 1 && text != row[1] {
-				w = w.Bold().In(s.T.Wait.Edge)
+// metadata compares the topics, the recently set configs and the ACLs of the two clusters.
+func (s *scene) metadata(b draw.Box) {
+	rows, earlier := s.metadataRows(s.in.After), s.metadataRows(s.in.Before)
+	size := draw.P(b.W/float32(len(rows[0])), b.H/float32(len(rows)))
+	cell := func(row, column int) draw.Box {
+		return draw.B(b.X+float32(column)*size.X, b.Y+float32(row)*size.Y, size.X-framePadding, size.Y)
+	}
+	words := s.T.Words(theme.Lead)
+	if b.W < sideNamesLeast {
+		words = words.Size(theme.Body)
+	}
+	for i := 1; i < len(rows); i++ {
+		s.wrapped(cell(i, 0), words, rows[i][0])
+	}
+	for j := 1; j < len(rows[0]); j++ {
+		s.server(cell(0, j).Join(cell(len(rows)-1, j)), cell(0, j), rows[0][j], func() {
+			for i := 1; i < len(rows); i++ {
+				s.metadataValue(cell(i, j).Inset(blockMargin), words, rows[i], j, earlier[i][j])
 			}
-			cell := draw.B(b.X+float32(j)*width+4, line.Y, width-6, h)
-			if text != "" {
-				s.wrapped(cell, w, text)
-			}
-			if earlier != nil && text != earlier[i][j] && !s.in.Reduced {
-				logview.Flash(s.Kit, cell, s.play.T)
-			}
-		}
+		})
 	}
 }
 
-// metadata compares the topics, the recently set configs and the ACLs of the two clusters.
-func (s *scene) metadata(b draw.Box) {
-	s.table(b, s.metadataRows(s.in.After), s.metadataRows(s.in.Before))
+// metadataValue draws one of a row of a label, the source's value and the destination's. It is
+// highlighted if it differs from the source's, and flashes when it changes.
+func (s *scene) metadataValue(b draw.Box, words draw.Words, row []string, column int, was string) {
+	label, source, value := row[0], row[1], row[column]
+	if value != source {
+		words = words.Bold().In(s.T.Wait.Edge)
+	}
+	s.Group(draw.Group{ID: label, Role: draw.RoleNote, Say: label + " " + value, Box: b}, func() {
+		s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Card).Round(clusterEdge)) })
+		s.wrapped(b, words.At(draw.Middle), value)
+		if value != was && !s.in.Reduced {
+			logview.Flash(s.Kit, b, s.play.T)
+		}
+	})
 }
 
 func (s *scene) metadataRows(w *cluster.World) (rows [][]string) {

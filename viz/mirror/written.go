@@ -57,7 +57,7 @@ func (s *scene) state(b draw.Box) {
 		return
 	}
 	first := len(list) - 1
-	if first > 0 && s.in.Cue.Wants(view.MirrorStates) && list[first-1].Step > s.in.Cue.From &&
+	if first > 0 && s.in.Cue.Parts.Wants(partStates) && list[first-1].Step > s.in.Cue.From &&
 		s.in.Cue.From > 0 {
 		first--
 	}
@@ -68,7 +68,7 @@ func (s *scene) state(b draw.Box) {
 		}
 	}
 	w := s.T.Words(theme.Body).In(s.T.Mute)
-	if s.room.abreast {
+	if s.room.side > sideLeast {
 		var side draw.Box
 		side, b = b.CutLeft(s.room.side, 0)
 		view.Whole(s.Kit, side, w, s.in.Say("mirror.state"))
@@ -179,7 +179,7 @@ func (s *scene) chip(n note, lit bool, px float32) chip {
 func (s *scene) backoffs(attempts int16) string {
 	var delays []string
 	first := attempts - 5
-	if !s.room.abreast {
+	if s.room.side <= sideLeast {
 		first = attempts - 2
 	}
 	for n := max(first, 1); n <= attempts; n++ {
