@@ -168,6 +168,10 @@ func (d *diagram) drawFrames(slots []slot) {
 
 func (d *diagram) drawSlot(id partID, slots []slot, i int) {
 	s := &slots[i]
+	longForgotten := s.forgotten && i+1 < len(slots) && slots[i+1].forgotten
+	if longForgotten && !s.lit {
+		return
+	}
 	m := d.badge(fmt.Sprint(s.BaseOffset), seqs(int64(s.BaseSequence), int64(s.LastSequence())),
 		s.box.W, !s.lit)
 	if m.Gone = s.forgotten; m.Gone {
@@ -181,7 +185,7 @@ func (d *diagram) drawSlot(id partID, slots []slot, i int) {
 	d.Hit(draw.Hit{Box: s.box, Tip: tip, Say: tip})
 	under := draw.P(s.box.Mid().X, s.box.Bottom()+textLine/2)
 	switch {
-	case s.forgotten && (i+1 == len(slots) || !slots[i+1].forgotten):
+	case s.forgotten && !longForgotten:
 		d.annotate(id, under, d.T.Wait.Edge, d.in.Say("requests.forgotten"))
 	case !s.forgotten && slots[0].ProducerID != slots[len(slots)-1].ProducerID &&
 		(i == 0 || slots[i-1].ProducerID != s.ProducerID):

@@ -36,6 +36,7 @@ func (d *diagram) drawProducer() {
 			actor.Say += " (" + state + ")"
 		}
 	}
+	d.taken = append(d.taken, d.sender.outcome)
 	actor.Draw(d.Kit, d.sender.whole, func(k ui.Kit) {
 		d.drawHeading(k, h, d.sender.whole, d.sender.name)
 		d.drawColumns()
@@ -169,6 +170,7 @@ func (d *diagram) drawBatch(id string, b *batchCells, marks logview.Mark, shown 
 			c.Draw(d.Kit, d.cellOf(box, i))
 		}
 		if n > 1 {
+			d.taken = append(d.taken, box.Inset(-3))
 			d.At(draw.Links, func() { d.Rect(box.Inset(-2), draw.Edge(d.T.Mute, 1).Round(9)) })
 		}
 	})

@@ -62,7 +62,7 @@ func (d *diagram) freeStretches(row draw.Box) (free []draw.Box) {
 	const margin, arrowMargin = 5, 7
 	var blocked [][2]float32
 	for _, b := range d.taken {
-		if b.Y < row.Bottom() && row.Y < b.Bottom() {
+		if !b.Empty() && b.Y < row.Bottom() && row.Y < b.Bottom() {
 			blocked = append(blocked, [2]float32{b.X - margin, b.Right() + margin})
 		}
 	}
@@ -90,7 +90,7 @@ func (d *diagram) drawLabels() {
 	slices.SortStableFunc(d.labels, func(a, b label) int { return a.rank - b.rank })
 	var homeless []*label
 	for i := range d.labels {
-		if l := &d.labels[i]; !d.fitLabel(l, labelReach) && l.reasons != nil {
+		if l := &d.labels[i]; d.fitLabel(l, labelReach).Empty() && l.reasons != nil {
 			homeless = append(homeless, l)
 		}
 	}
@@ -100,19 +100,34 @@ func (d *diagram) drawLabels() {
 		if len(homeless) > 1 { // each gets a line
 			l.forms = l.forms[len(l.forms)-1:]
 		}
-		d.fitLabel(l, d.window.W)
+		d.drawPointer(l, d.fitLabel(l, d.window.W))
 	}
 }
 
-// fitLabel draws the first form of a label that finds a place.
-func (d *diagram) fitLabel(l *label, reach float32) bool {
+// drawPointer leads from a label in the row of reasons up to its request, if the way is free.
+func (d *diagram) drawPointer(l *label, b draw.Box) {
+	top := l.reasons.log.Y + 1
+	way := draw.B(l.at.X, top, 1, b.Y-top)
+	if !b.Empty() && b.X < way.X && way.X < b.Right() && !d.covers(way) {
+		d.At(draw.Links, func() {
+			d.Line(draw.Edge(l.ink, 1).Dashed(2, 3), draw.P(way.X, top), draw.P(way.X, b.Y))
+		})
+	}
+}
+
+func (d *diagram) covers(b draw.Box) bool {
+	return slices.ContainsFunc(d.taken, func(o draw.Box) bool { return !o.Meet(b).Empty() })
+}
+
+// fitLabel draws the first form of a label that finds a place, and returns that.
+func (d *diagram) fitLabel(l *label, reach float32) draw.Box {
 	for _, lines := range l.forms {
 		if b := d.placeLabel(l, d.labelSize(l, lines), reach); !b.Empty() {
 			d.drawLabel(l, lines, b)
-			return true
+			return b
 		}
 	}
-	return false
+	return draw.Box{}
 }
 
 func (d *diagram) labelWords(l *label, line int) draw.Words {

@@ -198,8 +198,14 @@ func (p *plot) reach(end, shown float32) {
 	p.extent = max(p.extent, draw.Lerp(p.extent, end, shown))
 }
 
-func (p *plot) widthOf(b *batchCells) float32 {
-	return float32(b.cellCount())*(p.cell+p.gap) - p.gap
+// nextBatch adds the column of a batch, clear of the responses to earlier ones.
+func (p *plot) nextBatch(b *batchCells, shown float32) column {
+	for _, t := range p.trips {
+		if t.closed && t.returns > p.free {
+			p.free = draw.Lerp(p.free, t.returns+p.gap, p.reached(t.Returned))
+		}
+	}
+	return p.next(float32(b.cellCount())*(p.cell+p.gap)-p.gap, shown)
 }
 
 func (p *plot) send(m *requestlog.Mark) {
@@ -214,7 +220,7 @@ func (p *plot) send(m *requestlog.Mark) {
 	if earlier := p.sharesColumn(t); earlier != nil {
 		t.column, earlier.replaced = earlier.column, true
 	} else {
-		t.column = p.next(p.widthOf(&t.batchCells), 0)
+		t.column = p.nextBatch(&t.batchCells, 0)
 	}
 	t.arrives = t.column
 	p.reach(t.end()+p.slope, p.reached(m.Moment))
@@ -261,7 +267,7 @@ func (p *plot) close(t *trip) {
 		t.returns = max(t.returns, p.free)
 		for _, o := range p.trips {
 			if o.closed {
-				t.returns = max(t.returns, o.returns+p.gap)
+				t.returns = max(t.returns, o.returns+turnaround)
 			}
 		}
 	}
@@ -285,7 +291,7 @@ func (p *plot) finishTrips() {
 func (p *plot) hold(u unsent) {
 	if !p.placed[u.key] {
 		p.placed[u.key] = true
-		u.column = p.next(p.widthOf(&u.batchCells), u.shown)
+		u.column = p.nextBatch(&u.batchCells, u.shown)
 		p.unsent = append(p.unsent, u)
 	}
 }

@@ -22,6 +22,7 @@ type stored struct {
 
 // storeEarlier begins the plot with what the logs had before the first request or event.
 func (p *plot) storeEarlier() {
+	start, furthest := p.free, p.free
 	for _, id := range p.parts {
 		end := int64(math.MaxInt64)
 		if i := slices.IndexFunc(p.history.Requests, func(r requestlog.Request) bool {
@@ -29,8 +30,11 @@ func (p *plot) storeEarlier() {
 		}); i >= 0 {
 			end = p.history.Requests[i].LogEnd
 		}
+		p.free = start
 		p.store(id, end)
+		furthest = max(furthest, p.free)
 	}
+	p.free = furthest
 }
 
 // store places the records below an offset that no request of the diagram writes.

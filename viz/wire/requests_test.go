@@ -19,15 +19,14 @@ func TestThePlotKeepsCausesAndRecords(t *testing.T) {
 		for n := 1; n <= tape.Run.Len(); n += 3 {
 			in := tape.After(n)
 			s := newScene(ui.Kit{Pen: draw.On(&draw.Frame{}), T: in.Theme}, in)
-			p := s.newPlot(spacing{pitch: 70, slope: 20, tick: 8, pause: 50, tile: 8})
+			p := s.newPlot(spacing{cell: 64, gap: 6, slope: 20, wait: 50, tile: 36})
 			places, free := map[recordID]int{}, float32(0)
 			for _, trip := range p.trips {
 				trips++
-				half := p.widthOf(&trip.batchCells) / 2
-				require.GreaterOrEqual(t, trip.at-half+0.01, free, "%s step %d", tape.Name, n)
-				free = trip.at + half
-				require.Greater(t, trip.arrives, trip.at, "%s step %d", tape.Name, n)
-				require.True(t, !trip.closed || trip.returns > trip.arrives,
+				require.GreaterOrEqual(t, trip.from, free, "%s step %d", tape.Name, n)
+				free = trip.end()
+				require.GreaterOrEqual(t, trip.arrives.from, trip.from, "%s step %d", tape.Name, n)
+				require.True(t, !trip.closed || trip.returns > trip.arrives.middle()+p.slope,
 					"%s step %d", tape.Name, n)
 				if v := &trip.Verdict; v.Kind == event.Appended && trip.Handled.Step <= n {
 					for offset := v.From; offset <= v.To; offset++ {
@@ -84,4 +83,29 @@ func TestTheDiagramOfEveryScenarioIsSoundInMotion(t *testing.T) {
 			}
 		}
 	}
+}
+
+// A retry shares the column of its batch only where the log then still reads from left to right.
+func TestColumnsByBatchKeepTheOrderOfTheLog(t *testing.T) {
+	shared, moved := 0, 0
+	for _, tape := range tapes(t, "s02", "s03", "s04", "s05") {
+		in := tape.After(tape.Run.Len())
+		p := newScene(ui.Kit{T: in.Theme}, in).newPlot(spacing{cell: 60, tile: 36, byBatch: true})
+		free := float32(0)
+		for _, trip := range p.trips {
+			if trip.replaced {
+				shared++
+			}
+			if !trip.writes() {
+				continue
+			}
+			require.GreaterOrEqual(t, trip.from, free, "%s offset %d", tape.Name, trip.Verdict.From)
+			free = trip.end()
+			if earlier := p.byRequest[trip.Previous]; earlier != nil && !earlier.replaced {
+				moved++
+			}
+		}
+	}
+	require.Positive(t, shared)
+	require.Positive(t, moved)
 }

@@ -293,7 +293,7 @@ func (d *diagram) linkTarget() {
 
 // drawTimeArrow shows in which direction time runs, beside the plot.
 func (d *diagram) drawTimeArrow() {
-	const length, gap = 30, 8
+	const length, gap, stroke = 30, 8, 1.2
 	if d.layout.narrow {
 		return
 	}
@@ -301,7 +301,10 @@ func (d *diagram) drawTimeArrow() {
 	b := draw.B(network.X+gap, network.Mid().Y-textLine/2, d.window.X-network.X-gap, textLine)
 	width := logview.Whole(d.Kit, b, d.T.Words(theme.Body).In(d.T.Mute), d.in.Say("requests.time"))
 	from := draw.P(b.X+width+gap, b.Mid().Y)
-	d.drawArrow(draw.Edge(d.T.Mute, 1.2), from, draw.P(from.X+length, from.Y), true)
+	d.At(draw.Boxes, func() { // as shapes, which a note's pointer goes around
+		d.Rect(draw.B(from.X, from.Y-stroke/2, length-1, stroke), draw.Fill(d.T.Mute))
+		logview.Arrowhead(d.Kit, from, draw.P(from.X+length, from.Y), gap, draw.Fill(d.T.Mute))
+	})
 	b.W = width + gap + length
 	d.taken = append(d.taken, b)
 }

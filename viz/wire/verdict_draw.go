@@ -46,6 +46,9 @@ func (d *diagram) drawAdmission(t *trip, slots []slot) {
 	b := d.leaderBox(t.arrives, d.slotRow(t.part))
 	d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), draw.P(b.Mid().X, b.Bottom()),
 		draw.P(b.Mid().X, d.leader(t.part).cells.Y), true)
+	beside := func(text string) {
+		d.annotate(t.part, draw.P(b.Right(), b.Mid().Y), d.T.State.Edge, d.in.Say(text))
+	}
 	switch {
 	case t != d.trips[len(d.trips)-1] || t.Handled.Step <= d.in.Cue.From:
 	case d.exceedsLimit(t) && len(slots) > 0 && slots[0].forgotten:
@@ -53,9 +56,11 @@ func (d *diagram) drawAdmission(t *trip, slots []slot) {
 			d.in.Say("requests.pushes-out"))
 	case d.byBatch:
 	case t.Verdict.Why == why.SequenceNext:
-		d.annotate(t.part, draw.P(b.Right(), b.Mid().Y), d.T.State.Edge, d.in.Say("requests.in-order"))
+		beside("requests.in-order")
+	case t.Verdict.Why == why.SequenceFirst && d.hides("next-sequence"): // and with it the PID
+		beside("requests.first")
 	case t.Verdict.Why == why.SequenceFirst:
-		d.annotate(t.part, draw.P(b.Right(), b.Mid().Y), d.T.State.Edge, d.in.Say("requests.first"))
+		beside("requests.new-pid")
 	}
 }
 
@@ -76,6 +81,9 @@ func (d *diagram) drawRefusal(i int, slots []slot) {
 		bar.Y = min(bar.Y, from.Y+textLine)
 		if below < 0 {
 			m := d.badge("refused", d.sequenceOf(t), t.width, t.Verdict.Kind == event.Refused)
+			if m.Hollow {
+				m.Tint = d.T.Gone
+			}
 			m.Say = d.in.Say("requests.say-not-written", "what", m.Say)
 			badge := m.Badge(d.Kit, at)
 			d.taken = append(d.taken, badge)
@@ -104,9 +112,8 @@ func (d *diagram) drawMatch(t *trip, badge draw.Box, slots []slot) draw.Pt {
 	}
 	known, pen := slots[i].box, draw.Edge(d.T.State.Edge, 1.8)
 	b := draw.B(known.Right()+gap, badge.Mid().Y-apart, badge.X-known.Right()-2*gap, 2*apart)
-	blocked := slices.ContainsFunc(d.taken, func(o draw.Box) bool { return !o.Meet(b).Empty() })
 	d.At(draw.Links, func() {
-		if blocked || b.W < gap {
+		if d.covers(b) || b.W < gap {
 			b = draw.B(known.Mid().X, known.Y-gap, badge.X+gap-known.Mid().X, gap)
 			d.Line(pen, draw.P(b.X, b.Bottom()), draw.P(b.X, b.Y), draw.P(b.Right(), b.Y),
 				draw.P(b.Right(), badge.Y))
@@ -123,7 +130,10 @@ func (d *diagram) drawMatch(t *trip, badge draw.Box, slots []slot) draw.Pt {
 func (d *diagram) nameVerdict(i int, v *verdict, at draw.Pt) {
 	t, boxes := d.trips[i], d.leader(d.trips[i].part)
 	l := label{at: at, ink: v.pair.Edge, rank: rankVerdict, reasons: boxes, card: true,
-		lanes: []draw.Box{d.aboveLog(t.part), d.layout.network.Pad(0, 1), boxes.log.Inset(2)}}
+		lanes: []draw.Box{d.aboveLog(t.part), d.layout.network.Pad(0, 1)}}
+	if boxes.reasons.Empty() {
+		l.lanes = append(l.lanes, boxes.log.Inset(2))
+	}
 	for _, later := range d.trips[i+1:] {
 		if d.progressOf(later).handled < halfway {
 			continue
@@ -136,7 +146,7 @@ func (d *diagram) nameVerdict(i int, v *verdict, at draw.Pt) {
 		}
 	}
 	if d.inFlight && t.Verdict.Kind == event.Refused { // the code stands beside its response
-		l.at = draw.P(at.X+turnaround, d.layout.network.Mid().Y)
+		l.at.Y = d.layout.network.Mid().Y
 	}
 	switch code := t.Verdict.Code.String(); {
 	case t.Verdict.Kind == event.Duplicate && d.showsMemory(t.part):
