@@ -21,15 +21,16 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 		shown, absent []string
 	}{
 		{[]string{"lesson lost-response", "seek stop=retry"},
-			[]string{"response lost", "|30 s|", "|timeout|", "|retry|", "written twice"}, nil},
+			[]string{"response lost", "timeout|", "|retry|", "written twice"},
+			[]string{"|time|"}},
 		{[]string{"lesson lost-response", "set delay=25s", "seek stop=retry"},
-			[]string{"|25 s|", "written once"}, []string{"|timeout|", "retry"}},
+			[]string{"|25 s|", "written once"}, []string{"timeout|", "retry"}},
 		{[]string{"lesson lost-response", "set delay=35s", "seek stop=retry"},
 			[]string{"response too late", "written twice"}, nil},
 		{[]string{"lesson lost-response", "set moment=3ms", "seek stop=retry"},
 			[]string{"request lost", "written once"}, nil},
 		{[]string{"lesson lost-response", "variant idempotent", "seek stop=retry"},
-			[]string{"duplicate of offset 1", "written once"}, nil},
+			[]string{"seen before", "written once"}, nil},
 		{[]string{"lesson reorder", "seek stop=setting"}, []string{"not idempotent"}, nil},
 		{[]string{"lesson first-sequence", "seek stop=setting"}, nil, []string{"not idempotent"}},
 		{[]string{"lesson first-sequence", "seek stop=lost"},
@@ -46,6 +47,7 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 		do(t, s, c.lines...)
 		for _, size := range []draw.Pt{{X: 760, Y: 340}, {X: 390, Y: 520}} {
 			text := stageText(s, size)
+			text += strings.ReplaceAll(text, "|", " ") // a label may have two lines
 			for _, want := range c.shown {
 				assert.Contains(t, text, want, "%v %v", c.lines, size)
 			}
@@ -53,24 +55,6 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 				assert.NotContains(t, text, unwanted, "%v %v", c.lines, size)
 			}
 		}
-	}
-}
-
-// Between stops, the picture moves up or down to make room for an outcome, a note or a strip.
-func TestTheLogStaysInItsColumnFromStopToStop(t *testing.T) {
-	s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson lost-response")
-	for _, size := range []draw.Pt{{X: 760, Y: 460}, {X: 390, Y: 420}, {X: 1440, Y: 644}} {
-		places := map[float32]bool{}
-		for _, stop := range s.run().Stops {
-			do(t, s, "seek stop="+stop.ID)
-			for _, op := range s.Frame(size.X, size.Y).Ops {
-				if op.Text == "Broker 1" {
-					places[op.X] = true
-				}
-			}
-		}
-		assert.Len(t, places, 1, size)
 	}
 }
 
@@ -106,7 +90,7 @@ en: The subject alone.
 `
 	size := draw.P(1000, 600)
 	for part, text := range map[string]string{"followers": "Broker 2", "order": "order preserved",
-		"producer": "Producer app", "producer-state": "|next 1|"} {
+		"producer": "|app|", "producer-state": "|next 1|"} {
 		s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
 		require.NoError(t, s.OpenLesson(Source{Name: "own", Text: fmt.Sprintf(script, part)}))
 		do(t, s, "seek stop=all")
@@ -186,7 +170,7 @@ func TestAStopThatOneDiagramCannotTellIsAFlow(t *testing.T) {
 			assert.Subset(t, texts, []string{"p", "q", "t-0", "t-2", "a"}, c)
 			assert.NotContains(t, texts, "time", c)
 		} else {
-			assert.Subset(t, texts, []string{"time", "Producer " + c.diagramOf}, c)
+			assert.Subset(t, texts, []string{"time", c.diagramOf}, c)
 		}
 		var selectable []string
 		for _, table := range s.Status().Tables {

@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -23,7 +22,7 @@ func (d *diagram) unacknowledged() (list []*trip) {
 			list = append(list, t)
 		}
 	}
-	slices.SortFunc(list, func(a, b *trip) int { return cmp.Compare(a.from, b.from) })
+	slices.SortFunc(list, byColumn)
 	return list
 }
 

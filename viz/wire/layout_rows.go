@@ -38,6 +38,8 @@ func (l *layout) table(s *scene) fit.Table[*diagram] {
 	width := l.area.W - 2*nodeview.Padding
 	senderOutcome := when(l.senderOutcome, s.in.OutcomeRoom(width, s.clientName()).Y)
 	leaderOutcome := when(l.leaderOutcome, s.in.OutcomeRoom(width, s.leaderNames(s.parts...)...).Y)
+	network := 68 + when(s.in.Name != "", 60) // nothing centres two runs, so they take more room
+	memoryLeast := 31 + when(l.inFlight, 13)  // with a word under a forgotten number
 	return append(fit.Table[*diagram]{
 		{Name: "padding", Size: 8, Least: 2, Count: 2*actors + leaders - 1, Priority: always},
 		{Name: "names", Size: when(l.narrow, 22), Least: 17, Count: actors, Priority: always},
@@ -46,9 +48,9 @@ func (l *layout) table(s *scene) fit.Table[*diagram] {
 		{Name: "sender-outcome", Size: senderOutcome, Least: 20, Priority: always},
 		{Name: "in-flight", Size: when(l.inFlight, 46), Least: 40, Priority: keepLimit},
 		{Name: "tags", Size: when(sends, 18), Priority: always},
-		{Name: "requests", Size: when(sends, 68), Least: 22, Priority: always},
+		{Name: "requests", Size: when(sends, network), Least: 22, Priority: always},
 		{Name: "gate", Size: when(sends, 24), Least: 6, Count: leaders, Priority: always},
-		{Name: "producer-state", Size: when(l.numbers, 54), Least: 31, Count: leaders,
+		{Name: "producer-state", Size: when(l.numbers, 54), Least: memoryLeast, Count: leaders,
 			Priority: keepMemory},
 		{Name: "log", Size: 2 * logview.LogPadding, Least: 6, Count: leaders, Priority: always},
 		{Name: "offsets", Size: 20, Least: textLine, Count: leaders, Priority: keepOffsets},

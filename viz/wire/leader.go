@@ -149,8 +149,12 @@ func (d *diagram) drawRecords(k ui.Kit, id partID) {
 		}
 	}
 	for _, t := range d.trips {
-		if shown := d.progressOf(t).handled; t.part == id && t.writes() && shown > 0 {
-			d.drawWritten(k, t, shown)
+		p := d.progressOf(t)
+		if t.part == id && p.handled < landed && p.lost == 0 { // it may yet land there
+			d.taken = append(d.taken, d.leaderBox(t.arrives, d.leader(id).cells))
+		}
+		if t.part == id && t.writes() && p.handled > 0 {
+			d.drawWritten(k, t, p.handled)
 		}
 	}
 	d.drawEarlier(k, id)

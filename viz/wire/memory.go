@@ -43,9 +43,9 @@ func (d *diagram) tellsMemory() bool {
 }
 
 func (d *diagram) slotRow(id partID) draw.Box {
-	const height, below = 32, 7
+	const usual, least, below = 32, 24, 20
 	row := d.leader(id).memory
-	row.H = min(height, row.H-below)
+	row.H = min(usual, max(row.H-below, least))
 	return row
 }
 

@@ -69,10 +69,10 @@ func (d *diagram) drawColumns() {
 			d.drawSign(next, d.signs[next])
 		}
 	}
-	for i, t := range d.trips {
+	for _, t := range slices.SortedStableFunc(slices.Values(d.trips), byColumn) {
 		signsBefore(t.from)
 		if !t.replaced {
-			d.drawAttempt(i)
+			d.drawAttempt(slices.Index(d.trips, t))
 		}
 	}
 	for i := range d.unsent {

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -245,6 +246,8 @@ func (p *plot) sharesColumn(t *trip) *trip {
 	}
 	return nil
 }
+
+func byColumn(a, b *trip) int { return cmp.Compare(a.from, b.from) }
 
 func (t *trip) writes() bool { return t.Verdict.Kind == event.Appended }
 

@@ -265,7 +265,9 @@ func (d *diagram) drawResponse(i int, p *progress) {
 // drawToken marks a response that has come some of its way as a success or an error.
 func (d *diagram) drawToken(b draw.Box, tint theme.Pair, icon ui.Icon, way float32) {
 	const fadesFrom, iconSize, ring = 0.85, 10, 6 // only an arrival brings it that far
-	d.taken = append(d.taken, b.Inset(-ring))
+	if d.in.Phase >= 1 {                          // or labels would jump as it passes
+		d.taken = append(d.taken, b.Inset(-ring))
+	}
 	d.Faded(1-theme.Phase(way, fadesFrom, landed), func() {
 		d.At(draw.Fx, func() {
 			d.Circle(b.Mid(), b.W/2, tint.Style(1.6, 0).MayCross())

@@ -47,6 +47,8 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	margin := f.Margin()
 	if area.W < narrowWidth {
 		margin = narrowMargin
+	} else if area.W < widthUsual {
+		margin = logview.LogPadding
 	}
 	view.WithLegend(k, in, area.Pad(margin, 1), func(b draw.Box) { drawRuns(k, in, b) })
 }
@@ -54,7 +56,7 @@ func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 func drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 	// Two runs stand above each other in the first height. Where they cannot stand side by side,
 	// the second one will do, which has room for two logs alone.
-	const twoDiagrams, twoLogs, besideWidth = 520, 170, 632
+	const twoDiagrams, twoLogs, besideWidth = 440, 170, 632
 	least := float32(twoDiagrams)
 	if area.W < besideWidth {
 		least = twoLogs

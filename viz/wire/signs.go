@@ -50,7 +50,8 @@ func (p *plot) latestSign() *sign {
 }
 
 func (p *plot) placeSign(s *sign, width float32) {
-	if above := p.latestSign(); p.stacked && above != nil && above.level == 0 {
+	if above := p.latestSign(); p.stacked && above != nil && above.level == 0 &&
+		s.tone != view.ToneFlight {
 		above.level, s.level = -1, 1
 		p.free, width = above.from, max(width, above.width)
 		above.width = width
@@ -152,20 +153,21 @@ func (p *plot) signOf(m *requestlog.Mark) *sign {
 	return s
 }
 
-// addStanding ends the plot with where the producer stands: it has begun to wait, or has the
-// acknowledgement of a retry.
+// addStanding ends the plot with where the producer stands: it has begun to wait, or has an
+// acknowledgement at last.
 func (p *plot) addStanding() {
-	if p.byBatch || len(p.trips) == 0 || p.latestSign() != nil {
+	if p.byBatch || len(p.trips) == 0 {
 		return
 	}
 	t := p.trips[len(p.trips)-1]
 	lost, returned := p.reached(t.Lost) >= 1, p.reached(t.Returned)
-	pending := p.pendingAfter(p.step)
+	pending, before := p.pendingAfter(p.step), p.latestSign()
+	delayed := before == nil && t.Previous >= 0 || before != nil && before.silent
 	switch {
-	case pending && (lost || returned >= 1 && p.backsOff()):
+	case pending && before == nil && (lost || returned >= 1 && p.backsOff()):
 		s := &sign{waits: true, silent: lost, tone: view.ToneWait, shown: 1, step: p.step}
 		p.placeSign(s, p.waitWidth(s))
-	case !pending && returned > 0 && t.Previous >= 0 && t.Code == errcode.None:
+	case !pending && returned > 0 && delayed && t.Code == errcode.None:
 		s := &sign{text: p.in.Say("requests.ok-offset", "n", t.Verdict.From), tone: view.ToneFlight,
 			shown: returned, step: t.Returned.Step}
 		if p.stacked {

@@ -88,6 +88,8 @@ func (d *diagram) drawRefusal(i int, slots []slot) {
 			badge := m.Badge(d.Kit, at)
 			d.taken = append(d.taken, badge)
 			at = d.drawMatch(t, badge, slots)
+		} else {
+			at.Y = bar.Y - barAbove
 		}
 	}
 	stop := draw.B(bar.X-barWidth/2, from.Y-2, barWidth, bar.Y-from.Y+barAbove)
@@ -146,7 +148,7 @@ func (d *diagram) nameVerdict(i int, v *verdict, at draw.Pt) {
 		}
 	}
 	if d.inFlight && t.Verdict.Kind == event.Refused { // the code stands beside its response
-		l.at.Y = d.layout.network.Mid().Y
+		l.at.Y = d.layout.network.Mid().Y + when(d.layout.narrow, textLine)
 	}
 	switch code := t.Verdict.Code.String(); {
 	case t.Verdict.Kind == event.Duplicate && d.showsMemory(t.part):

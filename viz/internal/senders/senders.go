@@ -84,7 +84,8 @@ func (s *Scope) addSends(stop *view.Input) {
 	}
 }
 
-// complete chooses the main producer, and a partition for a scene that has written to none.
+// complete chooses the main producer, and adds the topics of the cast. A scene without any
+// partition gets the one last in focus, or else the first.
 func (s *Scope) complete(last *view.Input) {
 	s.End = last.After
 	all := Scope{Producers: slices.Clone(s.Producers)}
@@ -95,13 +96,13 @@ func (s *Scope) complete(last *view.Input) {
 		all.addProducer(last, p.ID)
 	}
 	s.Main = cmp.Or(all.Producers...)
-	if len(s.Partitions)+len(s.Others) > 0 {
-		return
-	}
 	for _, name := range last.Cue.Scene.Cast.Topics {
 		if topic, exists := cluster.TopicNamed(s.End, name); exists {
 			addPartition(&s.Others, last, topic, 0)
 		}
+	}
+	if len(s.Partitions)+len(s.Others) > 0 {
+		return
 	}
 	if topic, part, ok := last.Cue.Partition(s.End); ok {
 		addPartition(&s.Others, last, topic, part)

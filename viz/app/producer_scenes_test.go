@@ -1,0 +1,102 @@
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+// saidUnder lists the sentences of the groups of a role whose paths have a prefix.
+func saidUnder(s *Session, prefix string, role draw.Role) (said []string) {
+	f := s.Frame(900, 700)
+	for i, g := range f.Groups {
+		if g.Role == role && g.Say != "" && strings.HasPrefix(f.Path(i), prefix) {
+			said = append(said, g.Say)
+		}
+	}
+	return said
+}
+
+func TestANumberOnTheRecordStopsTheDuplicate(t *testing.T) {
+	s := sessionOf(t, "idempotence")
+	do(t, s, "lang en", "seek stop=once")
+	assert.Equal(t, []string{"41 records", "alice paid"}, saidUnder(s, "b1/log", draw.RoleRecord))
+	assert.Equal(t, []string{"seq 0"}, saidUnder(s, "b1/memory/", draw.RoleMarker))
+	assert.Equal(t, []string{"Written once"}, saidUnder(s, "b1/", draw.RoleOutcome))
+
+	do(t, s, "set idempotence=false", "seek stop=once")
+	assert.Equal(t, []string{"41 records", "alice paid", "alice paid (duplicate)"},
+		saidUnder(s, "b1/log", draw.RoleRecord))
+	assert.Empty(t, saidUnder(s, "b1/", draw.RoleMarker))
+}
+
+func TestTheSixthBatchPushesOutTheOldestNumber(t *testing.T) {
+	s := sessionOf(t, "five-in-flight")
+	do(t, s, "lang en", "seek stop=oldest")
+	assert.Equal(t, []string{"seq 0 (forgotten)", "seq 1", "seq 2", "seq 3", "seq 4", "seq 5"},
+		saidUnder(s, "b1/memory/", draw.RoleMarker))
+	requests := saidUnder(s, "request", draw.RoleMessage)
+	require.Len(t, requests, 1)
+	assert.Contains(t, requests[0], "OUT_OF_ORDER_SEQUENCE_NUMBER")
+
+	do(t, s, "set batches=5", "seek stop=oldest")
+	assert.Contains(t, saidUnder(s, "b1/memory/", draw.RoleMarker), "seq 0")
+	assert.Equal(t, []string{"Written once"}, saidUnder(s, "b1/", draw.RoleOutcome))
+}
+
+func TestASceneHasNoRequestsOfEarlierOnes(t *testing.T) {
+	s := sessionOf(t, "lost-response")
+	do(t, s, "lang en", "seek stop=no-retry")
+	assert.Equal(t, []string{"Request (#77=paid): request lost"},
+		saidUnder(s, "request", draw.RoleMessage))
+}
+
+func TestOnlyTheVariantsThatTellAStoryHaveItsScene(t *testing.T) {
+	s := sessionOf(t, "lost-response")
+	for variant, scene := range map[string]string{"plain": "no-retry", "article": "deadline"} {
+		do(t, s, "variant "+variant, "seek stop=production")
+		assert.Equal(t, scene, s.still().Cue.Scene.Name)
+	}
+}
+
+func TestVerdictsAreWholeAndOffTheArrowsOnAPhone(t *testing.T) {
+	const outOfOrder, tooFew = "OUT_OF_ORDER_SEQUENCE_NUMBER", "NOT_ENOUGH_REPLICAS"
+	for _, c := range []struct {
+		lesson, link string
+		labels       []string
+	}{
+		{"idempotence", "at=once", []string{"ответ потерян", "повтор", "уже был"}},
+		{"idempotence", "variant=article-verdicts&at=verdicts", []string{"уже был", outOfOrder}},
+		{"five-in-flight", "at=oldest", []string{"повтор", "забыт", outOfOrder}},
+		{"five-in-flight", "at=nobuffer", []string{tooFew, outOfOrder}},
+		{"reorder", "at=order", []string{tooFew, "повтор"}},
+	} {
+		s := sessionOf(t, c.lesson)
+		require.NoError(t, s.OpenLink("#v=7&ui=bare&lang=ru&"+c.link))
+		f := s.Frame(360, s.FigureHeight(360))
+		var labels []string
+		for _, g := range f.Groups {
+			if text, ok := strings.CutPrefix(g.ID, "label "); ok {
+				labels = append(labels, text)
+				assert.False(t, coversALink(f, g.Box.Inset(1)), "%s: %s", c.link, text)
+			}
+		}
+		assert.Subset(t, labels, c.labels, c.link)
+	}
+}
+
+func coversALink(f *draw.Frame, b draw.Box) bool {
+	for _, op := range f.Ops {
+		for t := float32(0); op.Kind == draw.KindLine && op.Layer == draw.Links && t <= 1; t += 0.02 {
+			from, to := f.Pts[op.From], f.Pts[op.From+1]
+			if b.Has(draw.P(draw.Lerp(from.X, to.X, t), draw.Lerp(from.Y, to.Y, t))) {
+				return true
+			}
+		}
+	}
+	return false
+}
