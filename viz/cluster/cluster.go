@@ -125,10 +125,10 @@ func TopicName(w *world.World, n int32) string {
 	return ""
 }
 
-// FirstTopic is the first topic that is not one of Kafka's own.
+// FirstTopic is the first topic that exists and is not one of Kafka's own.
 func FirstTopic(w *world.World) int32 {
 	for i := range w.Topics() {
-		if !w.Topics()[i].Internal() {
+		if t := &w.Topics()[i]; t.Exists() && !t.Internal() {
 			return int32(i)
 		}
 	}
