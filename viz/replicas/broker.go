@@ -69,6 +69,14 @@ func (b *broker) write(box draw.Box, ink draw.RGBA, forms ...string) float32 {
 	return nodeview.Text{Forms: forms, Words: b.T.Words(theme.Body).In(ink)}.Write(b.words, box)
 }
 
+// widened adds to a row the column after the log, while that is empty.
+func (b *broker) widened(row draw.Box) draw.Box {
+	if !b.isJudged(b.seat) && !b.hasReports() {
+		row.W += b.aside
+	}
+	return row
+}
+
 // logBox is the row of a seat's records, up to the next column.
 func (y *layout) logBox(seat *seat) draw.Box {
 	row := seat.row(partRecords)

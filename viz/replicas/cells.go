@@ -126,7 +126,11 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 			c.Marks |= logview.Wrong
 		}
 	case r.Kind != view.KindValue:
-		c.Note, tip = s.note(l, r, b), s.fate(l, r)
+		tip = s.fate(l, r)
+		if c.Note = tip; !c.Quiet {
+			c.Say = c.Words()
+		}
+		c.Note = s.note(l, r, b)
 	case !s.in.Cue.Question && s.undead(l, r):
 		s.in.Explain(view.SymbolStale)
 		c.Marks |= logview.Wrong
@@ -191,7 +195,7 @@ func (s *scene) isUnaware(l *lane, r *view.Record) bool {
 
 // drawUnaware says in an offline log what has been written without it.
 func (s *scene) drawUnaware(r *view.Record, cell draw.Box) {
-	const line = 16
+	const line = 15
 	sign, _ := logview.Sign(s.T, logview.Kind(r.Kind))
 	what, words := cmp.Or(sign, s.in.Say("cell.the-delete")), s.T.Words(theme.Body).In(s.T.Off().Edge)
 	if words.Width(what) > cell.W || cell.H < 2*line {

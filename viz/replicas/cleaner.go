@@ -65,14 +65,20 @@ func (b *broker) drawCleaner(row draw.Box) {
 		run = b.play.Scanned(&b.lane.Log)
 	}
 	end := b.ax.Left(last.Event.B) - clearance
-	stopped := run >= 1 && isRefused(last) && int64(roundOf(&last).limit(b.lane.agreed)) <= last.Event.B
+	for _, earlier := range list {
+		if earlier.Event.B < last.Event.B { // it goes on from there
+			rest = b.ax.Left(earlier.Event.B) - clearance
+		}
+	}
+	stopped := run >= 1 && isRefused(last) &&
+		int64(roundOf(&last).limit(b.lane.agreed)) <= last.Event.B
 	if stopped {
 		group.Say = b.in.Say("replicas.cleaner-stopped", "name", roundOf(&last).limitName)
 	}
 	b.Group(group, func() {
 		b.paintCleaner(row, draw.Lerp(min(rest, end), end, run), true)
 		if stopped {
-			_, beyond := row.CutLeft(end+clearance-row.X, 0)
+			_, beyond := b.widened(row).CutLeft(end+clearance-row.X, 0)
 			b.drawRefusal(&last, beyond)
 		}
 	})
@@ -116,13 +122,13 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 		forms = []string{b.in.Say("replicas.expired-stays"), forms[0]}
 	}
 	if _, beyond = beyond.CutLeft(far, 0); !b.in.Cue.Question {
-		view.Whole(b.Kit, beyond, b.T.Words(theme.Body).Bold().In(ink), forms...)
+		view.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(ink), forms...)
 	}
 }
 
 // hasExpired reports whether nothing but the limit keeps the record of an attempt.
 func (s *scene) hasExpired(l *lane, a *view.Attempt) bool {
-	if l.Has.At(a.Event.From) == nil {
+	if l.Has.At(a.Event.From) == nil || l.cleaning.Coordinated == nil {
 		return false
 	}
 	rules, end := *l.cleaning.Coordinated, coordinate.Bound(l.After.EndOffset)

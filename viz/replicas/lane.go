@@ -39,7 +39,7 @@ func (s *scene) laneOf(r *cluster.Replica) lane {
 	l := lane{agreed: r.Agreed, cleaning: r.Cleaning}
 	before := r.Log
 	if b := cluster.ReplicaOf(s.in.Before, r.Node, r.Topic, r.Part); b != nil && s.in.Phase < 1 {
-		before, l.agreedBefore = b.Log, b.Agreed
+		before, l.agreedBefore, l.cleaning = b.Log, b.Agreed, b.Cleaning
 	}
 	p := cluster.PartitionIn(s.in.Before, s.at, r.Topic, r.Part)
 	l.added = s.in.Phase < 1 && p != nil && (!slices.Contains(p.Replicas, r.Node) ||

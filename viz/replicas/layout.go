@@ -15,13 +15,15 @@ import (
 const (
 	wideLeast  = 600 // from here on, names always stand beside the logs
 	logLeast   = 260 // what a short log keeps for the words around it
+	logPointed = 400 // the same, with pointers under it
 	logLegible = 440 // the most that a log takes from the other columns
 	sideGap    = 10
 	sideLeast  = 84 // for names without their shapes
 	narrowEdge = 7  // between a narrow broker's edge and its columns
 
-	asideGap, reportWidth, outcomeWidth = 22, 176, 176
-	tableWidth, isolatedTableWidth      = 200, 310
+	asideGap, reportWidth          = 22, 176
+	outcomeWidth, outcomeNarrow    = 176, 120
+	tableWidth, isolatedTableWidth = 200, 310
 )
 
 // layout is where things stand throughout a scene.
@@ -148,8 +150,12 @@ func (p *planner) chooseColumns() {
 	legible = min(max(legible, logLeast), logLegible)
 	p.measureNames()
 	for i := range p.seats {
-		if width := p.in.OutcomeRoom(outcomeWidth, p.seats[i].names...).X; width > 0 {
-			p.aside = max(p.aside, width+asideGap)
+		room := p.in.OutcomeRoom(outcomeNarrow, p.seats[i].names...)
+		if room.Y > logRow {
+			room = p.in.OutcomeRoom(outcomeWidth, p.seats[i].names...)
+		}
+		if room.X > 0 {
+			p.aside = max(p.aside, room.X+asideGap)
 		}
 	}
 	if p.anyStop((*scene).hasReports) {
@@ -164,7 +170,7 @@ func (p *planner) chooseColumns() {
 		p.reads = 0
 	}
 	width := p.beside() + legible
-	if width > p.area.W && (p.area.W < wideLeast || p.in.Bare) {
+	if !p.hasRoomBeside(legible) {
 		p.side, p.aside = 0, 0
 	}
 	var weakened []string
@@ -176,6 +182,17 @@ func (p *planner) chooseColumns() {
 	}
 	p.clients = view.PlanClients(p.in, p.area, width, weakened,
 		func(a *view.Action) bool { return a.Broker.Cluster() == at })
+}
+
+// hasRoomBeside reports whether names can stand beside logs that need some width. Those give up a
+// part of it where height is scarcer; a figure grows instead.
+func (p *planner) hasRoomBeside(legible float32) bool {
+	const phone, share = 460, 0.78
+	room := p.area.W - p.beside()
+	if p.in.Bare || p.area.W < phone {
+		return room >= legible
+	}
+	return room >= share*legible || p.area.W >= wideLeast
 }
 
 // edge is the padding at a broker's left and right.
@@ -200,7 +217,8 @@ func (p *planner) placeColumns() {
 	room := max(p.body.W-p.beside()-indent, 1)
 	p.ax = p.offsets.Axis(p.body.X+p.edge()+p.side+indent, room)
 	if p.side > 0 && p.clients.Above+p.clients.Below == 0 {
-		p.body.W -= max(room-max(p.ax.Left(p.ax.End())-p.ax.X, logLeast), 0)
+		least := max(logLeast, sizeIf(p.anyStop((*scene).hasPointers), logPointed-p.aside))
+		p.body.W -= max(room-max(p.ax.Left(p.ax.End())-p.ax.X, least), 0)
 	}
 }
 

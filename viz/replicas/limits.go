@@ -34,7 +34,7 @@ func (r round) drawRail(b *broker, row draw.Box) {
 		bar.Foreseen = true
 		tip += "\n" + b.in.Say("replicas.told", "own", own)
 	}
-	_, after := barBox(row, b.ax.X, row.Right()).CutLeft(box.W, narrowEdge)
+	_, after := barBox(row, b.ax.X, b.widened(row).Right()).CutLeft(box.W, narrowEdge)
 	if !bar.Draw(b.Kit, box) {
 		b.in.Explain(r.symbol)
 		_, after = after.CutLeft(b.write(after, b.words.T.Ink, short), narrowEdge)

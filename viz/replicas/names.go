@@ -42,6 +42,11 @@ func (s *scene) remark(l *lane) nodeview.Text {
 	if l.state == down && !l.After.Config.Compact && !s.in.Cue.Subject.HasAll() {
 		return nodeview.Text{}
 	}
+	if l.status.Condition == node.Online && !l.deposed && len(l.stale) > 0 &&
+		s.in.Outage(l.Node) != "" {
+		return nodeview.Text{Forms: []string{s.in.Say("replicas.was-offline")},
+			Words: s.T.Words(theme.Body)}
+	}
 	remark := l.status.Remark(s.in, theme.Body)
 	if l.state.Halted() && !l.deposed && remark.Forms != nil {
 		remark.Forms = remark.Forms[1:] // the tag has the state
@@ -50,7 +55,7 @@ func (s *scene) remark(l *lane) nodeview.Text {
 }
 
 func sentenceOf(label nodeview.Label) string {
-	state := strings.TrimSpace(cmp.Or(label.State...) + " " + cmp.Or(label.Note.Forms...))
+	state := strings.Trim(cmp.Or(label.State...)+", "+cmp.Or(label.Note.Forms...), ", ")
 	if state == "" {
 		return label.Name
 	}
@@ -59,12 +64,13 @@ func sentenceOf(label nodeview.Label) string {
 
 // drawName draws the label beside the log or above it, and returns what it leaves of its row.
 func (b *broker) drawName(label nodeview.Label) (rest draw.Box) {
-	const memoryLine = 16
+	const memoryLine, fourLines = 16, 76
 	if b.isOffline(b.seat) {
+		label.Shape = nodeview.Server // the ground is dark
 		label.Note.Words = label.Note.Words.In(b.words.T.Ink)
 	}
 	head, memory := b.headBox(b.seat), b.memory(b.lane, b.words.T)
-	if memory.Forms != nil && b.side == 0 {
+	if memory.Forms != nil && (b.side == 0 || b.seat.box.H < fourLines) {
 		label.Note.Forms = nil
 	}
 	switch {

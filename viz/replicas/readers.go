@@ -60,10 +60,9 @@ func (s *scene) blocked(l *lane) (logrow.Reader, bool) {
 func (s *scene) isRead(l *lane) bool { return len(s.readers(l)) > 0 }
 
 func (b *broker) drawReaders(row draw.Box) {
-	if !b.isJudged(b.seat) && !b.hasReports() {
-		row.W += b.aside
-	}
 	pointers := *b.row
 	pointers.Kit, pointers.Readers = b.words, b.readers(b.lane)
-	pointers.DrawReaders(row)
+	pointers.DrawReaders(b.widened(row))
 }
+
+func (s *scene) hasPointers() bool { return s.leading() != nil && s.isRead(s.leading()) }

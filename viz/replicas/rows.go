@@ -1,6 +1,8 @@
 package replicas
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/logview"
@@ -40,13 +42,15 @@ const (
 	keepFetches
 	keepTable
 	keepRuler
+	keepConsumers
 	keepPageCache
 	keepCleaner
 	keepTransactions
 	keepReaders
 	keepAcks
 	keepWatermarks
-	keepConsumers
+	keepNamedFetches
+	keepNamedWriters
 	keepRails
 	keepLimits
 	keepOutcome
@@ -93,7 +97,7 @@ func (p *planner) topParts() fit.Table[*broker] {
 
 func (p *planner) writersPriority() int {
 	if p.clients.AboveNamed {
-		return keepConsumers
+		return keepNamedWriters
 	}
 	return keepWriters
 }
@@ -155,7 +159,7 @@ func (p *planner) partsUnderLog() []brokerPart {
 
 // outcomePart is the height that a narrow broker adds to its name's row, for its outcome.
 func (p *planner) outcomePart(seats []seat) part {
-	const usual, least = 32, 22 // for the broker's state and remark, or its state alone
+	const usual, least = 34, 22 // for the broker's state and remark, or its state alone
 	outcome := part{Name: partOutcome, Priority: keepOutcome, Named: true}
 	if p.side > 0 {
 		return outcome
@@ -165,7 +169,9 @@ func (p *planner) outcomePart(seats []seat) part {
 		room := p.in.OutcomeRoom(p.area.W-2*narrowEdge-nameColumn, seats[i].names...)
 		outcome.Size = max(outcome.Size, room.Y+2-shared, usual)
 	}
-	outcome.Least = least
+	if !p.anyStop(func(s *scene) bool { return s.forgot >= 0 }) {
+		outcome.Least = least
+	}
 	return outcome
 }
 
@@ -177,10 +183,14 @@ func (p *planner) gapParts(gaps int) fit.Table[*broker] {
 	}
 	cut := p.anyStop(func(s *scene) bool { return s.hasCuts(s.in.After) })
 	wired := cut || p.anyStop(func(s *scene) bool { return s.in.Cue.Parts.Shows(partFetches) })
+	priority := keepFetches
+	if cut || slices.Contains(p.in.Demands().Named, partFetches) {
+		priority = keepNamedFetches
+	}
 	noted := p.in.Scene != nil && p.anyStop((*scene).hasNoteAtRecord)
 	return fit.Table[*broker]{
 		{Name: rowGap, Size: gap, Least: gapLeast, Count: gaps, Priority: fit.Essential},
-		{Name: partFetches, Size: sizeIf(wired, wire), Count: gaps, Priority: keepFetches, Named: cut},
+		{Name: partFetches, Size: sizeIf(wired, wire), Count: gaps, Priority: priority, Named: cut},
 		{Name: rowNotes, Size: sizeIf(noted && !wired, note), Least: 1, Count: gaps,
 			Priority: keepNotes},
 	}

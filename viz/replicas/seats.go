@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
 )
@@ -64,6 +65,9 @@ func alike(stops []*scene, a, b api.NodeID) bool {
 		i, j, step := s.laneAt(a), s.laneAt(b), s.in.Cue.To
 		if i < 0 && j < 0 {
 			continue
+		}
+		if start := s.in.Cue.Start; start != nil && cluster.Up(start, a) != cluster.Up(start, b) {
+			return false
 		}
 		if i < 0 || j < 0 || !s.lanes[i].looksLike(&s.lanes[j]) ||
 			!s.copies.Outline.Alike(a, b, s.topic, s.part, step, step) {

@@ -12,7 +12,8 @@ import (
 
 // The steps by which all columns of an axis grow together.
 const (
-	tightWidth  = iota // a named record has its key and value, and a marker its name
+	cutWidth    = iota // a very long record is shortened
+	tightWidth         // a named record has its key and value, and a marker its name
 	wordedWidth        // a gap also has its words
 	equalWidth         // named records have one size
 	easyWidth
@@ -22,10 +23,10 @@ const (
 type widths [easyWidth + 1]float32
 
 var (
-	tileWidths = widths{6, 8, 14, 32}
-	pileWidths = widths{40, 42, 44, 56}
+	tileWidths = widths{3, 3, 9, 14, 32}
+	pileWidths = widths{40, 40, 42, 44, 56}
 	// A large pile must not look smaller than one record.
-	largePileWidths = widths{46, 48, 86, 200}
+	largePileWidths = widths{46, 46, 48, 86, 200}
 )
 
 const (
@@ -47,7 +48,7 @@ func (s Scene) subjectAxis(x, width float32) (Axis, bool) {
 	if columns.sums[equalWidth] > width {
 		columns = s.subjectColumns(named, tilesFew)
 	}
-	return columns.share(x, width), columns.sums[tightWidth] <= width
+	return columns.share(x, width), columns.sums[cutWidth] <= width
 }
 
 // namedWidths returns the widths of each offset that some stop names.
@@ -59,7 +60,8 @@ func (s Scene) namedWidths() map[int64]widths {
 		y.eachNamed(func(r *view.Record) {
 			tight, worded := y.needs(r)
 			known := named[r.Offset]
-			named[r.Offset] = widths{max(known[tightWidth], tight), max(known[wordedWidth], worded)}
+			named[r.Offset] = widths{tightWidth: max(known[tightWidth], tight),
+				wordedWidth: max(known[wordedWidth], worded)}
 			if worded <= namedMost {
 				equal = max(equal, worded)
 			}
@@ -72,6 +74,7 @@ func (s Scene) namedWidths() map[int64]widths {
 		easy = max(easy, namedMost)
 	}
 	for offset, w := range named {
+		w[cutWidth] = min(w[tightWidth], namedEasy)
 		w[equalWidth] = max(w[wordedWidth], equal)
 		w[easyWidth] = max(w[equalWidth], easy)
 		named[offset] = w
@@ -172,7 +175,7 @@ func (s Scene) subjectColumns(named map[int64]widths, most int) (c sizedColumns)
 
 // share lets the columns grow as far as a width allows.
 func (c sizedColumns) share(x, width float32) Axis {
-	step := tightWidth
+	step := cutWidth
 	for step+1 < easyWidth && c.sums[step+1] <= width {
 		step++
 	}

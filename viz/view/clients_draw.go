@@ -187,7 +187,7 @@ func (c *Clients) route(card *clientCard, broker draw.Box) []draw.Pt {
 		turn := (start.X + end.X) / 2
 		return []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
 	}
-	start, edge, turn := draw.P(b.X+indent, b.Bottom()), broker.Y, b.Bottom()+cardPadding
+	start, edge, turn := draw.P(b.X+indent, b.Bottom()), c.logs.Y+2, b.Bottom()+cardPadding
 	direct := broker.Y-c.logs.Y < near
 	if card.side == draw.Down {
 		start.Y, edge, turn = b.Y, broker.Bottom(), b.Y-arrowHead-1

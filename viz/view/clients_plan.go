@@ -84,7 +84,7 @@ func (p ClientPlan) corner(side draw.Side, logs draw.Box) (at draw.Pt, shown boo
 	var height float32
 	for _, card := range p.cards {
 		if card.side == side {
-			height = card.box.Bottom()
+			height = max(height, card.box.Bottom())
 		}
 	}
 	inArea := func(y float32) float32 {
@@ -168,7 +168,7 @@ func (p *ClientPlan) line(in *Input, cards []clientCard, side draw.Side) (float3
 
 // flowCards places cards from left to right, and reports whether one row holds them.
 func flowCards(in *Input, cards []clientCard, width float32, inline bool) (float32, bool) {
-	const phone = 420 // the width up to which a lone card with a body fills its row
+	const narrow = 600 // the width up to which a lone card with a body fills its row
 	var at draw.Pt
 	var height float32
 	fits := true
@@ -181,7 +181,7 @@ func flowCards(in *Input, cards []clientCard, width float32, inline bool) (float
 				at = draw.P(0, height+cardGap)
 			}
 		}
-		if card.box.W > width || len(cards) == 1 && card.body.X > 0 && width <= phone {
+		if card.box.W > width || len(cards) == 1 && card.body.X > 0 && width <= narrow {
 			card.body.X = max(card.body.X+width-card.box.W, 0)
 			card.box.W = width
 		}

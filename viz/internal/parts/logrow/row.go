@@ -82,9 +82,14 @@ func (r *Row) Draw(p Painter) {
 }
 
 // cellIn is the box of a cell in its column. The margins give way before the words do.
-func cellIn(column draw.Box) draw.Box {
+func cellIn(column draw.Box, hasTiles bool) draw.Box {
 	const tight, roomy, low, high = 66, 90, 44, 58
-	return column.Pad(draw.Lerp(1.25, logview.RecordGap/2, theme.Phase(column.W, tight, roomy)),
+	const tileLeast, tileRoomy = 12, 33
+	ease := theme.Phase(column.W, tight, roomy)
+	if hasTiles && column.W < tileRoomy {
+		ease = theme.Phase(column.W, tileLeast, tileRoomy)
+	}
+	return column.Pad(min(draw.Lerp(1.25, logview.RecordGap/2, ease), column.W/6),
 		draw.Lerp(3, logview.LogPadding-1, theme.Phase(column.H, low, high)))
 }
 
@@ -118,7 +123,7 @@ func (r *Row) columns(p Painter) {
 	b, l := r.Box, r.Log
 	for _, c := range r.Axis.Cols {
 		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
-		cell := cellIn(column)
+		cell := cellIn(column, !r.In.Cue.Subject.HasAll())
 		if r.CellBox != nil {
 			cell = r.CellBox(column)
 		}
