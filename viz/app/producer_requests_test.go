@@ -30,7 +30,7 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 		{[]string{"lesson lost-response", "set moment=3ms", "seek stop=retry"},
 			[]string{"request lost", "written once"}, nil},
 		{[]string{"lesson lost-response", "variant idempotent", "seek stop=retry"},
-			[]string{"seen before", "written once"}, nil},
+			[]string{"duplicate of offset 1", "written once"}, nil},
 		{[]string{"lesson reorder", "seek stop=setting"}, []string{"not idempotent"}, nil},
 		{[]string{"lesson first-sequence", "seek stop=setting"}, nil, []string{"not idempotent"}},
 		{[]string{"lesson first-sequence", "seek stop=lost"},

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,11 +11,11 @@ import (
 	"highwater/viz/draw"
 )
 
-// saidUnder lists the sentences of the groups of a role whose paths have a prefix.
-func saidUnder(s *Session, prefix string, role draw.Role) (said []string) {
+// saidUnder lists the sentences of the groups of some roles whose paths have a prefix.
+func saidUnder(s *Session, prefix string, roles ...draw.Role) (said []string) {
 	f := s.Frame(900, 700)
 	for i, g := range f.Groups {
-		if g.Role == role && g.Say != "" && strings.HasPrefix(f.Path(i), prefix) {
+		if slices.Contains(roles, g.Role) && g.Say != "" && strings.HasPrefix(f.Path(i), prefix) {
 			said = append(said, g.Say)
 		}
 	}

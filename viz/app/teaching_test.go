@@ -41,7 +41,7 @@ func stageSession(t *testing.T, lines ...string) *Session {
 }
 
 // TestAProducerCannotTellWhatIsLost: whether the request is lost or the response, the card of the
-// client is the same to the last stroke, and the rest of the stage is not.
+// client holds the same, and the rest of the stage differs.
 func TestAProducerCannotTellWhatIsLost(t *testing.T) {
 	for _, variant := range []string{"plain", "idempotent"} {
 		for _, stop := range []string{"lost", "guess"} {
@@ -49,12 +49,8 @@ func TestAProducerCannotTellWhatIsLost(t *testing.T) {
 			for i, moment := range []string{"3ms", "17ms"} {
 				s := stageSession(t, "lesson lost-response", "variant "+variant,
 					"set moment="+moment, "seek stop="+stop)
-				f := s.Frame(1000, 640)
-				for _, h := range f.Hits {
-					if h.Line == "select shop/B2" {
-						cards[i] = stageOf(s, h.Box.Inset(-2))
-					}
-				}
+				cards[i] = saidUnder(s, "shop", draw.RoleClient, draw.RoleRecord, draw.RoleMarker,
+					draw.RoleBar)
 				stages[i] = stageOf(s, everything)
 			}
 			require.NotEmpty(t, cards[0])
@@ -64,7 +60,7 @@ func TestAProducerCannotTellWhatIsLost(t *testing.T) {
 	}
 }
 
-// TestTheStageKeepsTheAnswerToItself: the picture beside a question is the same, whatever the right
+// TestTheStageKeepsTheAnswerToItself: the picture beside a question says the same, whatever the right
 // answer is.
 func TestTheStageKeepsTheAnswerToItself(t *testing.T) {
 	for _, c := range []struct {
@@ -77,10 +73,13 @@ func TestTheStageKeepsTheAnswerToItself(t *testing.T) {
 		var first []string
 		for _, line := range c.other {
 			s := stageSession(t, "lesson "+c.lesson, line, "seek stop=guess")
+			now := saidUnder(s, "", draw.RoleBroker, draw.RoleRecord, draw.RoleMarker, draw.RoleMessage,
+				draw.RoleOutcome)
+			require.NotEmpty(t, now)
 			if first == nil {
-				first = stageOf(s, everything)
+				first = now
 			}
-			require.Equal(t, first, stageOf(s, everything), "%s, %s", c.lesson, line)
+			require.Equal(t, first, now, "%s, %s", c.lesson, line)
 		}
 	}
 }

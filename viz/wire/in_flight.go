@@ -89,7 +89,7 @@ func (d *diagram) drawLimit(x float32, row draw.Box, text string) {
 	if b.X < d.window.X {
 		b.X = x + gap
 	}
-	d.taken = append(d.taken, line.Pad(1, 0), b)
+	d.taken = append(d.taken, line, b)
 	d.Group(draw.Group{ID: "limit", Role: draw.RoleMarker, Say: text, Box: line}, func() {
 		d.At(draw.Boxes, func() { d.Rect(line, draw.Fill(d.T.Ink)) })
 		logview.Whole(d.Kit, b.Meet(d.window), words, text)

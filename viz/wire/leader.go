@@ -101,7 +101,7 @@ func (d *diagram) leaderHeading(k ui.Kit, id partID) heading {
 	h.Target = replica.Label(d.in, h.name, theme.Body).Target
 	h.Tip = d.in.Say("net.broker-tip")
 	if state := troubleOf(replica); state != node.Leader {
-		h.lines = append(h.lines, remark(k, k.T.Gone.Edge, state.Text(d.in, draw.Words{}).Forms...))
+		h.state, h.tint = state.Text(d.in, draw.Words{}).Forms, state.Tint(d.in)
 	}
 	if len(d.parts) > 1 {
 		h.lines = append(h.lines, remark(k, k.T.Mute, d.partName(id)))

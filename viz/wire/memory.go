@@ -178,7 +178,7 @@ func (d *diagram) drawSlot(id partID, slots []slot, i int) {
 		m.Say += " (" + d.in.Say("requests.forgotten") + ")"
 	}
 	if m.Width(d.T) <= s.box.W+2*logview.LogPadding {
-		d.taken = append(d.taken, m.Badge(d.Kit, s.box.Mid()))
+		d.taken = append(d.taken, m.Badge(d.Kit, s.box.Mid()).Inset(-1))
 	}
 	tip := d.in.Say("net.slot-tip", "from", int(s.BaseSequence), "to", int(s.LastSequence()),
 		"offset", s.LastOffset())

@@ -180,17 +180,8 @@ func (d *diagram) drawFollower(r node.Replica, b draw.Box) {
 	}
 	actor := nodeview.Actor{ID: "follower " + r.ID.String(), Broker: true,
 		Say: h.name + ": " + d.in.Say(state.Key()), Down: r.Condition.Halted()}
-	if inTrouble(r) {
-		actor.Edge = d.T.Wait.Edge
-	}
-	actor.Draw(d.Kit, b, func(k ui.Kit) {
-		line := remark(k, k.T.Mute, state.Text(d.in, draw.Words{}).Forms...)
-		if inTrouble(r) {
-			line.Words = line.Words.Bold().In(k.T.Wait.Edge)
-		}
-		h.lines = []nodeview.Text{line}
-		d.drawHeading(k, h, b, nameRow(b))
-	})
+	h.state, h.tint = state.Text(d.in, draw.Words{}).Forms, state.Tint(d.in)
+	actor.Draw(d.Kit, b, func(k ui.Kit) { d.drawHeading(k, h, b, nameRow(b)) })
 }
 
 // drawOrder is the part "order": how what consumers can read differs from what was sent.

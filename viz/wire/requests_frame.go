@@ -111,6 +111,8 @@ type heading struct {
 	nodeview.Target
 	name  string
 	shape nodeview.Shape
+	state []string // the forms of a tag
+	tint  theme.Pair
 	lines []nodeview.Text
 }
 
@@ -129,19 +131,37 @@ func (d *diagram) drawHeading(k ui.Kit, h heading, whole, row draw.Box) draw.Box
 		name.Forms = []string{short}
 	}
 	used := draw.B(b.X, b.Y, name.Write(k, b), b.H)
-	for _, line := range h.lines {
+	add := func(write func(draw.Box) float32) {
 		next := draw.B(b.X, used.Bottom(), b.W, textLine)
 		if !row.Empty() {
 			_, next = b.CutLeft(used.W, gap)
 		}
 		if next.Bottom() <= whole.Bottom() {
-			next.W = line.Write(k, next)
+			next.W = write(next)
 			used = used.Join(next)
 		}
+	}
+	add(func(b draw.Box) float32 { return d.drawState(h, b) })
+	for _, line := range h.lines {
+		add(func(b draw.Box) float32 { return line.Write(k, b) })
 	}
 	h.Mark(k, ui.Target(used.Pad(-4, 0)))
 	d.taken = append(d.taken, used)
 	return used
+}
+
+// drawState draws the tag of a heading if it fits a box, and returns its width.
+func (d *diagram) drawState(h heading, b draw.Box) (width float32) {
+	const margins = 10
+	words := d.T.Words(theme.Body).Bold().In(h.tint.Edge).At(draw.Middle)
+	text := logview.FirstFitting(words, b.W-margins, h.state...)
+	if width = words.Width(text) + margins; text == "" || width > b.W+margins/2 {
+		return 0
+	}
+	b.W = width
+	d.At(draw.Boxes, func() { d.Rect(b, draw.Fill(h.tint.Fill).Round(margins/2)) })
+	logview.Whole(d.Kit, b.Pad(0, -1), words, text)
+	return width
 }
 
 // remark is a line of a heading.
