@@ -19,7 +19,7 @@ func TestDescriptionTellsTheSubjectWhereItIsAndTheOutcome(t *testing.T) {
 		{"failover", "own", []string{"Cluster A, offline: #4 new, #5 new, #6 new.",
 			"Cluster B, writable: #4 new, #20 new, #21 new."}},
 		{"tombstone-calendar", "quiet", []string{"alice 100 (gone), alice null"}},
-		{"reorder", "order", []string{"#77 shipped 10, #99 created, #42 paid 12"}},
+		{"reorder", "order", []string{"10 records, #77 shipped, #99 created, #42 paid"}},
 	} {
 		s := builtinLesson(t, c.lesson)
 		do(t, s, "seek stop="+c.stop)

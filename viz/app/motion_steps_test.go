@@ -119,7 +119,7 @@ func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
 	for _, c := range []struct{ lesson, stop, first, then string }{
 		{"pause-resume", "throttled", "#8", "throttled at offset 8"},
 		{"pause-resume", "throttled", "#10", "wrote offsets 6–9"},
-		{"lost-response", "lost", "response lost", "waiting"},
+		{"lost-response", "lost", "response lost", "waits for a response"},
 		{"mcco-mtro", "clean", "MCCO 4", "removed"},
 		{"rolling", "closed", "offset 3", "rolled segment"},
 		{"crash-while-cleaning", "killed", "…0000.log.cleaned", "offline"},

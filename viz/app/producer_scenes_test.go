@@ -92,7 +92,8 @@ func TestVerdictsAreWholeAndOffTheArrowsOnAPhone(t *testing.T) {
 
 func coversALink(f *draw.Frame, b draw.Box) bool {
 	for _, op := range f.Ops {
-		for t := float32(0); op.Kind == draw.KindLine && op.Layer == draw.Links && t <= 1; t += 0.02 {
+		isLink := op.Kind == draw.KindLine && op.Layer == draw.Links
+		for t := float32(0); isLink && t <= 1; t += 0.02 {
 			from, to := f.Pts[op.From], f.Pts[op.From+1]
 			if b.Has(draw.P(draw.Lerp(from.X, to.X, t), draw.Lerp(from.Y, to.Y, t))) {
 				return true

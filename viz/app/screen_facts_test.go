@@ -230,7 +230,7 @@ func TestScreensShowBothKindsOfConsumers(t *testing.T) {
 		texts := strings.Join(stageTexts(s, draw.P(1440, 900)), "|")
 		labels := cmp.Or(map[string]string{
 			"cluster":  `\|m · position 2\|commit 1\|once · position 1\|`,
-			"producer": `\|Consumer once\|.*\|Consumer m, group g\|.*position 2`,
+			"producer": `\|once\|consumer\|.*\|m\|position 2.*\|group g`,
 		}[screen], `\|(group g: 1|g) · once\|m\|`)
 		require.Regexp(t, labels, texts, screen)
 	}

@@ -12,7 +12,8 @@ import (
 	"highwater/viz/theme"
 )
 
-// unacknowledged returns the latest attempts of the batches that have no result, from left to right.
+// unacknowledged returns the latest attempts of the batches that have no result, from left to
+// right.
 func (d *diagram) unacknowledged() (list []*trip) {
 	step, _ := shownStep(d.in)
 	for _, t := range d.trips {
@@ -57,7 +58,8 @@ func (d *diagram) drawInFlight(p *world.Producer) {
 		if !d.exceedsLimit(t) {
 			continue
 		}
-		if first := open[0]; first.Verdict.Why == why.SequenceBehind && d.reached(first.Handled) > 0 {
+		first := open[0]
+		if first.Verdict.Why == why.SequenceBehind && d.reached(first.Handled) > 0 {
 			text = d.in.Say("requests.why-limit")
 		} else if p.Client.Config.EnableIdempotence {
 			text = d.in.Say("requests.real-limit")

@@ -133,7 +133,8 @@ func (l *layout) windowIn(area draw.Box) draw.Box {
 }
 
 // chooseSpacing takes the roomiest spacing in which every stop fits a width, and returns the width
-// that it needs. A time axis gives way to a column for each batch, and only then does the plot scroll.
+// that it needs. A time axis gives way to a column for each batch, and only then does the plot
+// scroll.
 func (l *layout) chooseSpacing(stops []*scene, width float32) float32 {
 	least, usual := cellWidths(stops)
 	for _, byBatch := range []bool{false, true} {

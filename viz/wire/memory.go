@@ -36,8 +36,8 @@ func (d *diagram) showsMemory(id partID) bool {
 	return !d.leader(id).memory.Empty() && d.tellsMemory()
 }
 
-// tellsMemory is true throughout a scene in which a leader remembers something, and otherwise only at
-// a stop that asks.
+// tellsMemory is true throughout a scene in which a leader remembers something, and otherwise only
+// at a stop that asks.
 func (d *diagram) tellsMemory() bool {
 	return d.numbers && !d.hides("producer-state") || d.in.Cue.Parts.Wants("producer-state")
 }

@@ -78,7 +78,8 @@ func (f *footer) rows(s *scene, width float32) fit.Table[*diagram] {
 		outbox,
 	}
 	if f.consumer != 0 {
-		outcome := s.in.OutcomeRoom(width-2*nodeview.Padding, senders.Of(s.in).End.Name(f.consumer)).Y
+		name := senders.Of(s.in).End.Name(f.consumer)
+		outcome := s.in.OutcomeRoom(width-2*nodeview.Padding, name).Y
 		rows = append(rows, part{Name: "clients", Size: logview.RecordHeight + 20 + outcome,
 			Least: footerRowLeast + outcome, Priority: keepClients, Named: f.inSubject,
 			Draw: (*diagram).drawConsumer})
@@ -121,7 +122,8 @@ func (d *diagram) drawMember(m world.Member, row draw.Box) {
 		}
 	}
 	h := d.clientHeading(m.ID, m.Name, d.in.Say("clients.member", "name", m.Name, "group", m.Group))
-	h.lines = []nodeview.Text{remark(d.Kit, d.T.Ink, strings.Join(offsets, " · "))}
+	h.lines = []nodeview.Text{remark(d.Kit, d.T.Ink, strings.Join(offsets, " · ")),
+		remark(d.Kit, d.T.Mute, d.in.Say("requests.group", "name", m.Group))}
 	running := slices.ContainsFunc(d.in.After.Members,
 		func(o world.Member) bool { return o.ID == m.ID && o.Running })
 	actor := nodeview.Actor{ID: m.Name, Down: !running,
@@ -142,7 +144,8 @@ func (s *scene) followersIn(w *world.World) (list []node.Replica) {
 	for _, broker := range slices.Sorted(slices.Values(p.Replicas)) {
 		r := node.ReplicaOf(w, broker, id.topic, id.part)
 		shown := s.in.Cue.Parts.Shows("followers") || cast != nil || inTrouble(r)
-		if shown && cast.Allows(broker.String()) && broker != cluster.LeaderOf(w, id.topic, id.part) {
+		if shown && cast.Allows(broker.String()) &&
+			broker != cluster.LeaderOf(w, id.topic, id.part) {
 			list = append(list, r)
 		}
 	}

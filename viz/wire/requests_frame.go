@@ -169,8 +169,8 @@ func remark(k ui.Kit, ink draw.RGBA, forms ...string) nodeview.Text {
 	return nodeview.Text{Forms: forms, Words: k.T.Words(theme.Body).In(ink)}
 }
 
-// drawOutcome draws an actor's outcome in its row for it, or else in the last free stretch of one of
-// some lanes. It reports whether that needs a row.
+// drawOutcome draws an actor's outcome in its row for it, or else in the last free stretch of one
+// of some lanes. It reports whether that needs a row.
 func (d *diagram) drawOutcome(k ui.Kit, names []string, row draw.Box, lanes ...draw.Box) bool {
 	const twoLines = 50
 	owns := false
@@ -183,7 +183,8 @@ func (d *diagram) drawOutcome(k ui.Kit, names []string, row draw.Box, lanes ...d
 	}
 	for _, lane := range lanes {
 		for _, b := range slices.Backward(d.freeStretches(lane.Meet(d.window))) {
-			if size := d.in.OutcomeRoom(b.W, names...); size.X <= b.W && size.Y <= min(b.H, twoLines) {
+			size := d.in.OutcomeRoom(b.W, names...)
+			if size.X <= b.W && size.Y <= min(b.H, twoLines) {
 				b = around(b.Mid(), size)
 				d.in.DrawOutcome(k, b, names...)
 				d.taken = append(d.taken, b)

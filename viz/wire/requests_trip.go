@@ -257,7 +257,8 @@ func (d *diagram) drawResponse(i int, p *progress) {
 	if p.back < 1 && !d.byBatch {
 		d.drawToken(b, tint, icon, p.back)
 		if t.Code == errcode.None && d.in.Phase >= 1 && i+1 == len(d.trips) {
-			d.say(draw.P(b.Right()+tokenSize/2, tip.Y), tint.Edge, rankDetail, d.in.Say("requests.ack"))
+			d.say(draw.P(b.Right()+tokenSize/2, tip.Y), tint.Edge, rankDetail,
+				d.in.Say("requests.ack"))
 		}
 	}
 }

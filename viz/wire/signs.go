@@ -72,7 +72,8 @@ func (p *plot) addWait(until api.Time) {
 	case s != nil && !continues && span < waitLong:
 		return
 	case !continues:
-		s = &sign{waits: true, tone: view.ToneWait, shown: 1, silent: s == nil && p.awaitsResponse()}
+		s = &sign{waits: true, tone: view.ToneWait, shown: 1,
+			silent: s == nil && p.awaitsResponse()}
 		p.placeSign(s, p.waitWidth(s))
 	}
 	s.span += span
