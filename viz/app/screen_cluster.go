@@ -43,12 +43,12 @@ func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat
 // addLesson tells the cluster screen about a lesson's stop. A world that no flow can hold gets the
 // sandbox's grid, with all records in colour.
 func (s *Session) addLesson(in *view.Input, picture *topology.Screen, r *player.Run, beat float32) {
-	cue, home := s.cue(r, beat), r.Home()
+	cue := s.cue(r, beat)
 	in.Overview = r.Overview()
 	switch {
 	case topology.Flows(&cue):
 		in.Cue = cue
-		picture.Last, picture.Reads = home.World(home.Timeline.Len()), topology.Reads(r.Timeline)
+		picture.Reads = topology.Reads(r.Timeline)
 	default:
 		in.Cue, picture.Full = cue, true
 		in.Cue.Subject = nil // the grid needs its small text

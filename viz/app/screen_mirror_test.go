@@ -134,3 +134,15 @@ func TestAMirrorOnAPhoneNamesItsTopicLagAndActivity(t *testing.T) {
 		assert.Contains(t, text, want)
 	}
 }
+
+func TestAMirrorTriesBeforeItsDivergenceIsMarked(t *testing.T) {
+	s := open(t, Options{Start: "unclean-source", Chrome: Canvas, Lang: "en", Motion: "full"})
+	assert.Equal(t, []string{
+		"source unreachable|",
+		"fetch from offset 5|",
+		"Fetch: logs diverge|missing in A: 2",
+	}, changesOnTheWay(t, s, "decided", func() string {
+		things := thingsByPath(s)
+		return things["mirror"].Say + "|" + things["cluster:2/losses"].Say
+	}))
+}

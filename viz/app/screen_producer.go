@@ -43,9 +43,8 @@ func (p producerPicture) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Fo
 }
 
 func (p producerPicture) flow() topology.Screen {
-	r, home := p.after.Run, p.after.Run.Home()
 	return topology.Screen{Before: p.before.Summary(), After: p.after.Summary(),
-		Last: home.World(home.Timeline.Len()), Reads: topology.Reads(r.Timeline)}
+		Reads: topology.Reads(p.after.Run.Timeline)}
 }
 
 func (producerScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {

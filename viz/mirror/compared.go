@@ -192,7 +192,7 @@ func (c *comparison) bypass() {
 // column is the place of a block: the replicated records, then three narrower columns.
 func (c *comparison) column(row, n int) draw.Box {
 	b := c.boxes[row]
-	narrow := max(b.W*0.19, min(b.W*0.23, 74))
+	narrow := max(b.W*0.19, min(b.W*0.265, 80))
 	if n == 0 {
 		return draw.B(b.X, b.Y, b.W-c.extra*narrow-4, b.H)
 	}

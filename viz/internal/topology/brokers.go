@@ -102,18 +102,17 @@ func (s *scene) zoomButton(b draw.Box, object string) {
 	s.Hit(draw.Hit{Box: b, Line: "view replicas " + object, Tip: tip, Say: tip})
 }
 
-// card is the box of a broker or a client.
-func (s *scene) card(up bool) nodeview.Card {
-	return nodeview.Card{Tint: theme.Pair{Fill: s.T.Card, Edge: s.T.Wood}, Down: !up}
+func (s *scene) broker(id api.NodeID) {
+	state := node.Condition(s.World, id)
+	actor := nodeview.Actor{ID: id.String(), Broker: true, Down: state == node.Offline,
+		Say: sentence(s.in.Say("stage.broker", "n", cluster.Number(id)), s.in.Say(state.Key()))}
+	actor.Draw(s.Kit, s.nodes[id], func(ui.Kit) { s.insideBroker(id, state) })
 }
 
-func (s *scene) broker(id api.NodeID) {
+func (s *scene) insideBroker(id api.NodeID, state node.State) {
 	box, head := s.nodes[id], s.headOf(id)
-	state := node.Condition(s.World, id)
-	s.card(state != node.Offline).Frame(s.Kit, box)
 	rows, ink, status := textRows(head.Pad(3, 1), 2), s.T.Ink, state.Ink(s.in)
 	if state == node.Offline {
-		s.Rect(head.Inset(1), draw.Fill(s.T.Off().Fill).Round(min(9, head.H/4)))
 		ink, status = s.T.Off().Edge, s.T.Off().Edge
 	}
 	short := s.in.Say("stage.broker-numbers", "list", id.Local())

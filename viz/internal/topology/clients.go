@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"cmp"
+
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/viz/cluster"
@@ -8,6 +10,7 @@ import (
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -43,11 +46,33 @@ func (s *scene) maker(b draw.Box, m *world.MirrorMaker) {
 	card.Draw(s.Kit, b, rows[0], rows[1])
 }
 
+// clientCard is a client in the grid.
+type clientCard struct {
+	nodeview.Target
+	Title, Status nodeview.Text
+	down          bool
+}
+
+// Draw draws the card with its target. The status goes under the title or, if its box is the same
+// as the title's, after it. The result reports whether the status has found room.
+func (c clientCard) Draw(k ui.Kit, b, title, status draw.Box) (fits bool) {
+	const gap = 8
+	actor := nodeview.Actor{ID: c.Object, Say: sentence(c.Say, cmp.Or(c.Status.Forms...)), Down: c.down}
+	actor.Draw(k, b, func(k ui.Kit) {
+		c.Mark(k, b)
+		if width := c.Title.Write(k, title); status == title {
+			_, status = title.CutLeft(width, gap)
+		}
+		fits = c.Status.Write(k, status) > 0
+	})
+	return fits
+}
+
 // client returns the card of a client, and registers its box for links.
-func (s *scene) client(b draw.Box, id api.NodeID, up bool, titles ...string) nodeview.Card {
+func (s *scene) client(b draw.Box, id api.NodeID, up bool, titles ...string) clientCard {
 	s.nodes[id] = b
 	s.highlightNode(b, id)
-	card := s.card(up)
+	card := clientCard{down: !up}
 	card.Object, card.Say = s.World.Name(id), titles[0]
 	card.Title = nodeview.Text{Forms: titles, Words: s.T.Words(theme.Body).Bold(),
 		Shape: nodeview.Client}
@@ -169,7 +194,7 @@ func (s *scene) groups() {
 }
 
 func (s *scene) group(b draw.Box, g *world.GroupDescription) {
-	s.Rect(b, draw.Fill(s.T.Panel).Edged(s.T.Line, 1).Round(10))
+	s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Panel).Edged(s.T.Line, 1).Round(10)) })
 	title, list := s.in.Say("cluster.group", "name", g.Name), s.assignments(g)
 	head, rest := b.Pad(5, 2).CutTop(min(max(b.H/7, 16), 28), 2)
 	s.target(head, "group:"+g.Name+InCluster(g.Cluster), title)

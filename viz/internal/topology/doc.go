@@ -3,7 +3,8 @@
 // draws the breadcrumb of the zoom levels and the deepest of them, the bytes of a batch.
 //
 // A lesson is drawn as a flow instead (flow*.go), if one can hold its world: one row for each log,
-// between producers and consumers that hold their records.
+// between producers and consumers that hold their records. It is laid out once for a scene: the
+// cast is read from all stops, the width is divided, and the table in flow_parts.go is fitted.
 //
 // A frame of the grid reads only the worlds around one step and the newest records of each log,
 // so its cost does not depend on how long the cluster has been running.

@@ -121,7 +121,9 @@ func (s *scene) zone(index int, g brokerGroup, pad float32) {
 		tint = s.T.Gone
 	}
 	frame := draw.B(head.X, head.Y-pad, head.W+cards.W+pad, head.H+2*pad)
-	s.Rect(s.flip(frame), draw.Fill(s.T.Paper.Mix(tint.Fill, 0.7)).Round(min(frame.H/5, 10)))
+	s.At(draw.Back, func() {
+		s.Rect(s.flip(frame), draw.Fill(s.T.Paper.Mix(tint.Fill, 0.7)).Round(min(frame.H/5, 10)))
+	})
 	head = s.flip(head)
 	words, suffix := s.zoneWords().In(tint.Edge), "…"+g.rack[max(len(g.rack)-2, 0):]
 	if rows := textRows(head.Pad(3, 0), 2); rows[1].Empty() {

@@ -81,9 +81,7 @@ type Screen struct {
 	Recent []event.Step
 	// Full keeps the colours and labels of the records that an incident has not affected.
 	Full bool
-	// Last is the world at the lesson's end, and Reads what consumers receive in the run. Only a
-	// flow needs them.
-	Last  *world.World
+	// Reads is what consumers receive in the run. Only a flow needs it.
 	Reads []Read
 }
 

@@ -41,7 +41,7 @@ func Ring(k ui.Kit, b draw.Box, selected bool) {
 	}
 }
 
-// Text is a line of a card.
+// Text is a line of an actor.
 type Text struct {
 	Forms []string // longest first
 	Words draw.Words
@@ -63,51 +63,4 @@ func (t Text) Write(k ui.Kit, b draw.Box) float32 {
 		b = b.Pad((b.W-shape-t.Words.Width(t.Forms[0]))/2-0.5, 0)
 	}
 	return shape + logview.Whole(k, t.Shape.Before(k, b, t.Words.Px), t.Words, t.Forms[0])
-}
-
-// Card is a client, or the box around a broker's logs.
-type Card struct {
-	Target
-	Title, Status Text
-	Tint          theme.Pair // the ground and the edge; neutral if zero
-	Down          bool       // darker, with a dashed edge
-}
-
-// lowCard is the height under which a card has tighter corners.
-const lowCard = 50
-
-// dimmed is how dark a card can get while the words on it can still be read.
-func dimmed(t *theme.Theme) float32 {
-	if t.Dark {
-		return 1
-	}
-	return 0.12
-}
-
-// Frame draws the box alone, on the current layer.
-func (c Card) Frame(k ui.Kit, b draw.Box) {
-	style, radius := c.Tint.Style(1.2, 0), float32(10)
-	if c.Down {
-		ground := k.T.Card.Mix(k.T.Off().Fill, dimmed(k.T))
-		style = draw.Fill(ground).Edged(k.T.Mute, 1.5).Dashed(6, 4)
-	} else if c.Tint == (theme.Pair{}) {
-		style = draw.Fill(k.T.Card).Edged(k.T.Line, 1.2)
-	}
-	if b.H < lowCard {
-		radius = min(6, b.H/2)
-	}
-	k.Rect(b, style.Round(radius))
-}
-
-// Draw draws the card with its target. The status goes under the title or, if its box is the same
-// as the title's, after it. The result reports whether the status has found room.
-func (c Card) Draw(k ui.Kit, b, title, status draw.Box) bool {
-	const gap = 8
-	c.Frame(k, b)
-	c.Mark(k, b)
-	width := c.Title.Write(k, title)
-	if status == title {
-		_, status = title.CutLeft(width, gap)
-	}
-	return c.Status.Write(k, status) > 0
 }
