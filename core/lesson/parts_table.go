@@ -117,7 +117,7 @@ var partsByScreen = []struct {
 		{"controller", "the controller"},
 		{"partition-names", "the labels of the partitions' rows"},
 		{"broker-names", "the labels of the brokers' rows"},
-		{"lso", "‡ in place of the offsets, the LSO; the clients' transactions and isolation levels"},
+		{"lso", "‡ the LSO in place of the offsets; transactions and isolation levels"},
 		{"table", "‡ in a consumer, only the last value that it has read for each key"},
 	}},
 }

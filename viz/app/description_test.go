@@ -16,7 +16,7 @@ func TestDescriptionTellsTheSubjectWhereItIsAndTheOutcome(t *testing.T) {
 		{"deleted-comes-back", "back", []string{"Outcome: alice = 100.",
 			"Broker 1: alice removed, tombstone expired.",
 			"Broker 3, leader: alice 100, missed the delete."}},
-		{"failover", "own", []string{"Cluster A, offline: #4 new, #5 new, #6 new.",
+		{"failover", "own", []string{"Cluster A, offline: #4 new, #5 new, #6 new; lost: 2.",
 			"Cluster B, writable: #4 new, #20 new, #21 new."}},
 		{"tombstone-calendar", "quiet", []string{"alice 100 (gone), alice null"}},
 		{"reorder", "order", []string{"10 records, #77 shipped, #99 created, #42 paid"}},

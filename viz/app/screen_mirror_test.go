@@ -105,7 +105,7 @@ func TestMirrorSlidersFindTheirThresholds(t *testing.T) {
 		{"offsets-mm2", "price", "at=700", "93 read twice"},
 	} {
 		do(t, s, "lesson "+c.lesson, "set "+c.setting, "seek stop="+c.stop)
-		assert.Contains(t, stageTexts(s, stageSizes[0]), c.outcome, "%s %s", c.lesson, c.setting)
+		assert.Contains(t, thingsByPath(s)["cluster:2/outcome"].Say, c.outcome, c.setting)
 	}
 }
 

@@ -61,7 +61,8 @@ func (s *scene) linkLine(gap draw.Box, ink draw.RGBA, broken bool) {
 	case s.triesInVain():
 		s.shaft(destination, source, ink)
 	case reason == why.MirrorDiverged || reason == why.MirrorForeign:
-		logview.Refusal(s.Kit, destination, draw.P(x, draw.Lerp(destination.Y, source.Y, stopsAt)), ink)
+		logview.Refusal(s.Kit, destination, draw.P(x, draw.Lerp(destination.Y, source.Y, stopsAt)),
+			ink)
 	case broken:
 		logview.CutLink(s.Kit, source, destination)
 	default:

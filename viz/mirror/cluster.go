@@ -74,7 +74,8 @@ func (s *scene) drawCluster(l *lane) {
 
 // label is that of a cluster. Its tooltip says who leads the partition there.
 func (s *scene) label(l *lane) nodeview.Label {
-	label := nodeview.Label{Name: s.clusterName(l.at), Px: nodeview.NameSize, Shape: nodeview.Server}
+	label := nodeview.Label{Name: s.clusterName(l.at), Px: nodeview.NameSize,
+		Shape: nodeview.Server}
 	if !l.made {
 		return label
 	}

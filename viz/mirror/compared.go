@@ -66,7 +66,8 @@ func (s *scene) comparison(end *scene) *comparison {
 	if end.relay == nil {
 		end = s.room.stops[0]
 	}
-	c := &comparison{scene: s, relay: end.relay, now: s.censuses(end.relay), most: s.room.replicated,
+	c := &comparison{scene: s, relay: end.relay, now: s.censuses(end.relay),
+		most:     s.room.replicated,
 		copyName: cluster.TopicName(end.in.After, end.relay.Copy)}
 	c.was = c.now
 	if before := *s.in; before.Phase < 1 {
@@ -98,13 +99,15 @@ func (c *comparison) drawRow(words ui.Kit, row, in int) {
 	switch {
 	case row == makerRow:
 		name, exists = c.copyName, c.scene.relay != nil
-		label.State, label.Tint, label.Target = []string{"MirrorMaker 2"}, c.T.Wait, nodeview.Target{}
+		label.State, label.Tint, label.Target = []string{"MirrorMaker 2"}, c.T.Wait,
+			nodeview.Target{}
 		if exists {
 			label.Target = nodeview.Target{Object: c.relay.Name, Say: name + " · " + label.State[0]}
 		}
 	case row == mirrorRow && c.link != nil:
 		kind := c.in.Say("mirror.bill-mirror")
-		label.State, label.Object = []string{kind + " · " + cmp.Or(label.State...), kind}, c.link.Name
+		label.State, label.Object = []string{kind + " · " + cmp.Or(label.State...), kind},
+			c.link.Name
 	}
 	label.Name += ": " + name
 	c.drawLabel(words, label, row)
@@ -192,7 +195,7 @@ func (c *comparison) bypass() {
 // column is the place of a block: the replicated records, then three narrower columns.
 func (c *comparison) column(row, n int) draw.Box {
 	b := c.boxes[row]
-	narrow := max(b.W*0.19, min(b.W*0.265, 80))
+	narrow := max(b.W*0.21, min(b.W*0.265, 80))
 	if n == 0 {
 		return draw.B(b.X, b.Y, b.W-c.extra*narrow-4, b.H)
 	}

@@ -62,7 +62,8 @@ func (s *scene) describe(b draw.Box, lines []string, paint func()) {
 func (s *scene) server(b, row draw.Box, name string, content func()) {
 	nodeview.Actor{ID: name, Broker: true}.Draw(s.Kit, b, func(k ui.Kit) {
 		words := k.T.Words(nodeview.NameSize).Bold().At(draw.Middle)
-		nodeview.Text{Forms: []string{name}, Words: words, Shape: nodeview.Server}.Write(k, row.Pad(4, 0))
+		nodeview.Text{Forms: []string{name}, Words: words, Shape: nodeview.Server}.Write(k,
+			row.Pad(4, 0))
 		content()
 	})
 }

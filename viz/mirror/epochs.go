@@ -65,11 +65,11 @@ func (s *scene) epochs(b draw.Box) {
 	if s.play.T < 1 {
 		told = was
 	}
-	c := scale{Box: b.Pad(4, 0), line: b.Mid().Y, pole: 9, px: min(s.room.text, theme.Small)}
+	c := scale{Box: b.Pad(4, 0), line: b.Mid().Y, pole: 8, px: min(s.room.text, theme.Small)}
 	if b.H >= scaleLarge {
 		c.pole, c.px = 14, theme.Lead
 	} else if s.aboutEpochs() {
-		c.pole, c.px = 8, theme.Lead
+		c.pole, c.px = 6, theme.Lead
 	}
 	c.lo = math.MaxInt32
 	for _, stop := range s.room.stops {

@@ -43,7 +43,8 @@ func (s *scene) states(b draw.Box) {
 		if state == mirror.Failed {
 			ink = s.T.Gone.Edge
 		}
-		style, w := draw.Fill(s.T.Card).Edged(ink, 1.4), s.T.Words(theme.Body).At(draw.Middle).In(ink)
+		style, w := draw.Fill(s.T.Card).Edged(ink, 1.4),
+			s.T.Words(theme.Body).At(draw.Middle).In(ink)
 		if state == s.link.Copy.State {
 			style, w = draw.Fill(ink), w.In(s.T.Pale)
 		}

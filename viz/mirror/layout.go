@@ -97,8 +97,9 @@ func (y *layout) outcomeBox(seat int) draw.Box {
 	return y.seats[seat].row(partOutcome).Shift(0, y.seats[seat].rows.Size(rowMargin)/2)
 }
 
-// layoutIn returns the layout of the scene or, if none of its stops is like the one that this moment
-// leads to, of that alone. Before anything is copied, a scene that will compare already does.
+// layoutIn returns the layout of the scene or, if none of its stops is like the one that this
+// moment leads to, of that alone. Before anything is copied, a scene that will compare already
+// does.
 func (s *scene) layoutIn(end *scene, area draw.Box) *layout {
 	type key struct {
 		area        draw.Box
@@ -252,7 +253,8 @@ func (p *planner) scaleComparison() {
 	for _, s := range p.stops {
 		rows, bill := s.censuses(s.relay), s.bill()
 		p.replicated = max(p.replicated, rows[makerRow].replicated, 1)
-		p.failsOver = p.failsOver || bill.Mirror.Missing() > 0 || bill.Mirror.Open || bill.Maker.Open ||
+		p.failsOver = p.failsOver || bill.Mirror.Missing() > 0 || bill.Mirror.Open ||
+			bill.Maker.Open ||
 			rows[sourceRow].stranded > 0 && rows[mirrorRow].replicated > 0
 	}
 }

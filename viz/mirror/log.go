@@ -36,7 +36,8 @@ func (s *scene) noTopic(id string, b draw.Box) {
 	logview.Note(s.Kit, id, b, func() {
 		s.At(draw.Back, func() { s.Rect(b, draw.Edge(s.T.Mute, 1.2).Round(8).Dashed(7, 5)) })
 		words := s.T.Words(s.room.text).In(s.T.Mute).At(draw.Middle)
-		nodeview.Text{Forms: []string{s.in.Say("mirror.none")}, Words: words}.Write(s.Kit, b.Inset(2))
+		nodeview.Text{Forms: []string{s.in.Say("mirror.none")}, Words: words}.Write(s.Kit,
+			b.Inset(2))
 	})
 }
 

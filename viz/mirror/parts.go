@@ -57,10 +57,11 @@ const (
 
 // The heights of the picture, in points.
 const (
-	labelRow   = 19 // one line of text
-	partsApart = 6
-	scaleRows  = 58
-	scaleLarge = 80 // the ruler of epochs in a scene that is about it
+	labelRow       = 19 // one line of text
+	partsApart     = 5
+	markerWithWord = 44 // a log in which a COMMIT or an ABORT is spelled out
+	scaleRows      = 54
+	scaleLarge     = 80 // the ruler of epochs in a scene that is about it
 )
 
 // seatPart is a row inside a seat.
@@ -78,7 +79,9 @@ func (p *planner) has(seat int, row seatPart) bool {
 
 // names reports whether a stop asks for one of some parts.
 func (p *planner) names(parts ...string) bool {
-	return p.anyStop(func(s *scene) bool { return slices.ContainsFunc(parts, s.in.Cue.Parts.Names) })
+	return p.anyStop(func(s *scene) bool {
+		return slices.ContainsFunc(parts, s.in.Cue.Parts.Names)
+	})
 }
 
 func onlyIf(present bool, row part) part {
@@ -90,7 +93,7 @@ func onlyIf(present bool, row part) part {
 
 // table lists every part of the picture.
 func (p *planner) table() table {
-	const gap, gapLeast = 44, 22
+	const gap, gapLeast = 44, 21
 	between := part{Name: rowGap, Size: gap, Least: gapLeast, Priority: fit.Essential}
 	if p.picture != mirroredLogs {
 		between.Size, between.Least = partsApart, partsApart/2
@@ -98,8 +101,10 @@ func (p *planner) table() table {
 	between.Count = len(p.seats) - 1
 	rows := table{
 		{Name: rowNotice, Size: p.clients.Notice, Priority: keepNotice, Named: true},
-		{Name: rowWriters, Size: p.clients.Above, Priority: keepClients, Named: p.clients.AboveNamed},
-		{Name: rowReaders, Size: p.clients.Below, Priority: keepClients, Named: p.clients.BelowNamed},
+		{Name: rowWriters, Size: p.clients.Above, Priority: keepClients,
+			Named: p.clients.AboveNamed},
+		{Name: rowReaders, Size: p.clients.Below, Priority: keepClients,
+			Named: p.clients.BelowNamed},
 		onlyIf(between.Count > 0, between),
 	}
 	for _, row := range p.seatParts() {
@@ -141,11 +146,12 @@ func (p *planner) partsUnderSeats() table {
 
 // seatParts lists the rows of a seat, from the top.
 func (p *planner) seatParts() []seatPart {
-	const log, logLow, blocksLow, relay, relayLow = 58, 44, 26, 300, 110
+	const log, logLow, blocksLow, relay, relayLow = 58, 38, 26, 300, 110
 	margin := seatPart{part: part{Name: rowMargin, Size: clusterEdge, Least: 2,
 		Priority: fit.Essential}}
 	name := seatPart{part: onlyIf(p.side == 0,
-		part{Name: rowName, Size: nodeview.NameHeight, Least: labelRow + 1, Priority: fit.Essential})}
+		part{Name: rowName, Size: nodeview.NameHeight, Least: labelRow + 1,
+			Priority: fit.Essential})}
 	records := seatPart{part: part{Name: partRecords, Size: log, Least: logLow,
 		Priority: fit.Essential}}
 	positions := seatPart{part: part{Name: partPositions, Size: labelRow + 3, Least: labelRow,
@@ -158,6 +164,9 @@ func (p *planner) seatParts() []seatPart {
 		records.Least = blocksLow
 		positions.needed = func(s *scene, _ int) bool { return s.in.Cue.Parts.Shows(partPositions) }
 		return []seatPart{margin, name, records, positions, p.outcomePart(), margin}
+	}
+	if p.anyLane((*scene).namesMarker) {
+		records.Least = markerWithWord
 	}
 	positions.needed = inLane(func(s *scene, l *lane) bool {
 		return s.in.Cue.Parts.Shows(partPositions) && len(l.readers) > 0
@@ -212,6 +221,13 @@ func (p *planner) anyLane(test func(*scene, *lane) bool) bool {
 // hasFlags reports whether anything stands above a log. A source's watermarks are beside the point.
 func (s *scene) hasFlags(l *lane) bool {
 	return l.copy != nil && s.in.Cue.Parts.Shows(partWatermarks) || len(s.troubles(l)) > 0
+}
+
+// namesMarker reports whether a log has a control record of the subject.
+func (s *scene) namesMarker(l *lane) bool {
+	return slices.ContainsFunc(l.Has, func(r *view.Record) bool {
+		return r.Kind > view.KindTombstone && s.in.Cue.About(s.topic, s.part, r)
+	})
 }
 
 func (s *scene) hasLosses(l *lane) bool {

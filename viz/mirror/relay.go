@@ -63,7 +63,8 @@ func (s *scene) reels(b draw.Box) {
 	strip := min(max((b.H-2*head)*0.36, 12), 110)
 	c := line{x: b.X + s.room.side}
 	width := b.Right() - c.x - 16
-	c.pitch = min(width/float32(max(source.Now.EndOffset, copied.Now.EndOffset, 1)), logview.RecordWidth+logview.RecordGap)
+	c.pitch = min(width/float32(max(source.Now.EndOffset, copied.Now.EndOffset, 1)),
+		logview.RecordWidth+logview.RecordGap)
 	c.top = draw.B(c.x, b.Y+head, float32(source.Now.EndOffset)*c.pitch, strip)
 	c.below = draw.B(c.x, b.Bottom()-head-strip, float32(copied.Now.EndOffset)*c.pitch, strip)
 	seat := s.room.seats[0].box

@@ -143,7 +143,9 @@ func (s *scene) batches(b draw.Box) {
 	scale := (r.place(makerRoute, openStart, openEnd).W - 2*barMargin) / float32(most)
 	origin := r.place(bothRoutes, 0, sourceEnd)
 	title, held := origin.CutTop(titleRow, 0)
-	s.server(origin, title, s.clusterName(s.link.From), func() { s.payload(held, s.T.Plain, source, scale) })
+	s.server(origin, title, s.clusterName(s.link.From), func() {
+		s.payload(held, s.T.Plain, source, scale)
+	})
 	s.payloadCard(r.place(makerRoute, openStart, openEnd), theirs, opened, scale,
 		"MirrorMaker 2", say(opens))
 	s.payloadCard(r.place(makerRoute, copyStart, 1), theirs, produced, scale,

@@ -195,6 +195,7 @@ func (s *scene) mirrored() view.Target {
 		logview.Note(s.Kit, partEpochRuler, y.epochs, func() { s.epochs(y.epochs) })
 	}
 	return func(a *view.Action) (draw.Box, bool) {
-		return y.seats[a.Broker.Cluster()].box, a.Broker != 0 && a.Topic == s.topic && a.Part == s.part
+		return y.seats[a.Broker.Cluster()].box, a.Broker != 0 && a.Topic == s.topic &&
+			a.Part == s.part
 	}
 }

@@ -16,7 +16,8 @@ func (s *scene) metadata(b draw.Box) {
 	rows, earlier := s.metadataRows(s.in.After), s.metadataRows(s.in.Before)
 	size := draw.P(b.W/float32(len(rows[0])), b.H/float32(len(rows)))
 	cell := func(row, column int) draw.Box {
-		return draw.B(b.X+float32(column)*size.X, b.Y+float32(row)*size.Y, size.X-framePadding, size.Y)
+		return draw.B(b.X+float32(column)*size.X, b.Y+float32(row)*size.Y, size.X-framePadding,
+			size.Y)
 	}
 	words := s.T.Words(theme.Lead)
 	if b.W < sideNamesLeast {

@@ -243,7 +243,8 @@ func (a attention) isUnseenMirrorWork(e event.Event) bool {
 	switch e.Kind {
 	case event.MirrorState: // the arrow and the clusters' tags tell the other states
 		passing := []mirror.State{mirror.LogAlignment, mirror.EpochFencing, mirror.Stopping}
-		return slices.Contains(passing, mirror.State(e.To)) && showsNone("mirror-states", "state-graph")
+		return slices.Contains(passing, mirror.State(e.To)) &&
+			showsNone("mirror-states", "state-graph")
 	case event.MirrorEnds:
 		return showsNone("mirror-states", "mirror-end")
 	case event.LeaderChanged:

@@ -57,7 +57,8 @@ type clientCard struct {
 // as the title's, after it. The result reports whether the status has found room.
 func (c clientCard) Draw(k ui.Kit, b, title, status draw.Box) (fits bool) {
 	const gap = 8
-	actor := nodeview.Actor{ID: c.Object, Say: sentence(c.Say, cmp.Or(c.Status.Forms...)), Down: c.down}
+	actor := nodeview.Actor{ID: c.Object, Say: sentence(c.Say, cmp.Or(c.Status.Forms...)),
+		Down: c.down}
 	actor.Draw(k, b, func(k ui.Kit) {
 		c.Mark(k, b)
 		if width := c.Title.Write(k, title); status == title {

@@ -92,5 +92,6 @@ func (f *flow) verdictEdge(names ...string) draw.RGBA {
 
 // sentence joins what is said of an actor, leaving out the empty items.
 func sentence(items ...string) string {
-	return strings.Join(slices.DeleteFunc(items, func(item string) bool { return item == "" }), ", ")
+	return strings.Join(slices.DeleteFunc(items, func(item string) bool { return item == "" }),
+		", ")
 }

@@ -89,7 +89,8 @@ func (f *flow) described(p *panel) *world.GroupDescription {
 // groupTitles name a group, the fullest first.
 func (f *flow) groupTitles(p *panel) []string {
 	titles := []string{f.in.Say("cluster.group", "name", p.group), p.group}
-	if g := f.described(p); g != nil && (f.draws(partDetails) || f.draws(partCommits) && g.Lag > 0) {
+	if g := f.described(p); g != nil &&
+		(f.draws(partDetails) || f.draws(partCommits) && g.Lag > 0) {
 		return slices.Insert(titles, 0, titles[0]+" · "+f.in.Say("cluster.lag-of", "n", g.Lag))
 	}
 	return titles
@@ -175,7 +176,8 @@ func (f *flow) consumerStatus(p *panel, r reader, held []heldRecord) nodeview.Te
 		return nodeview.Text{}
 	case tone != view.ToneLive:
 		return say(f.in.Pair(tone).Edge, f.in.Say(state))
-	case slices.ContainsFunc(held, func(h heldRecord) bool { return h.undecided && h.progress == 1 }):
+	case slices.ContainsFunc(held,
+		func(h heldRecord) bool { return h.undecided && h.progress == 1 }):
 		return say(f.T.Wait.Edge, f.in.Say("flow.does-not-wait"))
 	case len(f.partitions) == 1 || p.title.Empty():
 		return nodeview.Text{}

@@ -66,7 +66,8 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
 		r := logrow.RecordAt(f.in, source.log, offset)
 		turn := inTurn(progress, offset-read.From, read.To-read.From)
-		if turn == 0 || r == nil || r.Kind > view.KindTombstone || committedOnly && row.Log.Aborted(r) {
+		if turn == 0 || r == nil || r.Kind > view.KindTombstone || committedOnly &&
+			row.Log.Aborted(r) {
 			continue
 		}
 		h := heldRecord{cell: row.Cell(r), from: f.leading(read.TP).boxOf(offset), progress: turn,
@@ -82,7 +83,9 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 // lastValues keeps the last record of each key, in the place of its first.
 func lastValues(held []heldRecord) (table []heldRecord) {
 	for _, h := range held {
-		i := slices.IndexFunc(table, func(old heldRecord) bool { return old.cell.Key == h.cell.Key })
+		i := slices.IndexFunc(table, func(old heldRecord) bool {
+			return old.cell.Key == h.cell.Key
+		})
 		if i < 0 {
 			table = append(table, h)
 			continue

@@ -202,7 +202,7 @@ func (d *draft) usualCell() draw.Pt {
 
 // divide shares the width among the producers, the brokers and the consumers, and sizes a record.
 func (d *draft) divide(area draw.Box) {
-	const readersShare, upright = 0.38, 0.95
+	const readersShare, upright, twoLines = 0.38, 0.95, 40
 	usual, left, right := d.usualCell(), float32(0), float32(0)
 	switch {
 	case len(d.cast.producers) == 0 && !d.cast.shows(partController):
@@ -243,14 +243,16 @@ func (d *draft) divide(area draw.Box) {
 		width = min(width, (d.cardWidth()-cardWidthFor(records, 0, 0))/records)
 	}
 	d.cell.X = max(width, min(d.cast.leastCell(), (d.hostColumn.W-margins)/2))
-	d.cell.Y = min(usual.Y, max(d.cell.X*upright, logview.RecordHeight))
+	d.cell.Y = min(usual.Y, max(d.cell.X*upright, twoLines))
 }
 
 // columnsWanted leaves a log an open end and, in a task, room for the learner's records.
 func (d *draft) columnsWanted() float32 {
 	const openEnd, withLabel, least, inTask = 0.8, 2.2, 3, 6
 	columns := max(d.cast.columns, least)
-	if d.cast.anyStop(func(stop *view.Input) bool { return stop.Panel != nil && stop.Panel.InTask }) {
+	if d.cast.anyStop(func(stop *view.Input) bool {
+		return stop.Panel != nil && stop.Panel.InTask
+	}) {
 		columns = max(columns, inTask)
 	}
 	if len(d.cast.groups) > 0 && d.cast.shows(partPositions) {
@@ -266,7 +268,8 @@ func (d *draft) senderWidth(stage float32) float32 {
 		width = withTransaction
 	}
 	for _, name := range d.cast.producers {
-		width = max(width, d.nameRoom(name)+2*flowGap, d.in.OutcomeRoom(outcomeWidth, name).X+flowGap)
+		width = max(width, d.nameRoom(name)+2*flowGap,
+			d.in.OutcomeRoom(outcomeWidth, name).X+flowGap)
 	}
 	return min(width, stage*share)
 }

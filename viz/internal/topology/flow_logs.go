@@ -84,7 +84,7 @@ func (f *flow) drawBroker(h *host) {
 		state = node.ReplicaOf(f.World, h.broker, tp.Topic, tp.Partition).State()
 	}
 	actor := nodeview.Actor{ID: h.broker.String(), Say: sentence(name, f.in.Say(state.Key())),
-		Broker: true, Down: state.Halted(), Edge: f.verdictEdge(h.owners...)}
+		Broker: true, Down: state == node.Offline, Edge: f.verdictEdge(h.owners...)}
 	status := state.Text(f.in, f.T.Words(theme.Body))
 	if state == node.Leader {
 		actor.Edge = cmp.Or(actor.Edge, f.T.Wood)
@@ -158,7 +158,8 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 			f.label(cells, f.T.Words(theme.Body).In(f.T.Gone.Edge), f.in.Say("cluster.no-leader"))
 			return
 		}
-		l.window = f.windowOf(tp, cells.Pad(0, max((cells.H-f.cell.Y)/2, min(gapLeast, cells.H/20))))
+		l.window = f.windowOf(tp,
+			cells.Pad(0, max((cells.H-f.cell.Y)/2, min(gapLeast, cells.H/20))))
 		f.logs = append(f.logs, l)
 		f.replicaTarget(row.box, &l.replica)
 		f.drawLogName(l, head, ink)

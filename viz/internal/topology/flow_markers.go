@@ -16,7 +16,8 @@ import (
 func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 	now := l.in(f.settled.World)
 	lso := now.LastStableOffset()
-	x := l.window.way(l.in(f.in.Before).LastStableOffset(), l.log.LastStableOffset(), f.afterWrites())
+	x := l.window.way(l.in(f.in.Before).LastStableOffset(), l.log.LastStableOffset(),
+		f.afterWrites())
 	meaning := "flow.lso"
 	if lso < now.HW {
 		meaning = "flow.lso-stops"
@@ -65,7 +66,8 @@ func (f *flow) drawPointers(k ui.Kit, l *shownLog) {
 	for i := range f.panels {
 		p := &f.panels[i]
 		line := pointerLine{Kit: k, in: f.in, window: l.window, ink: f.groupInk(k.T, p),
-			box: lines.take(l.row.pointers.H / float32(len(f.panels))), progress: f.afterReads(l.tp)}
+			box:      lines.take(l.row.pointers.H / float32(len(f.panels))),
+			progress: f.afterReads(l.tp)}
 		line.draw(slices.DeleteFunc(slices.Clone(readers), func(r logrow.Reader) bool {
 			if r.Committed() {
 				return r.Group != p.group
@@ -91,7 +93,7 @@ func (l *pointerLine) draw(readers []logrow.Reader) {
 	}
 	free := l.box // left of what is drawn so far
 	if position != nil {
-		free = l.drawPosition(position, commit == nil)
+		free = l.drawPosition(position, commit)
 	}
 	if commit != nil {
 		l.drawCommit(commit, free)
@@ -116,18 +118,23 @@ func (l *pointerLine) sides(x float32) (left, right draw.Box) {
 	return l.box.CutLeft(x-half-l.box.X, 2*half)
 }
 
-// drawPosition returns the room that is left of the pointer.
-func (l *pointerLine) drawPosition(r *logrow.Reader, alone bool) draw.Box {
+// drawPosition returns the room that is left of the pointer. The commit may be nil.
+func (l *pointerLine) drawPosition(r, commit *logrow.Reader) draw.Box {
 	x, name := l.place(r.From, r.Offset), l.in.After.Name(r.Client)
 	left, right := l.sides(x)
+	between := left
+	if commit != nil {
+		_, afterCommit := l.sides(l.place(commit.From, commit.Offset))
+		between = left.Meet(afterCommit)
+	}
 	position := l.in.Say("cluster.position") + " " + Offset(l.offset(r))
 	label := nodeview.Text{Forms: []string{name + " · " + position, name},
 		Words: l.T.Words(theme.Body).Bold().In(l.ink)}
 	say := l.in.Say("reader.at", "name", name, "n", l.offset(r))
 	l.pointer("position-"+name, say, x, draw.Fill(l.ink), func() {
-		if label.Write(l.Kit, right) == 0 && alone {
+		if label.Write(l.Kit, right) == 0 {
 			label.Words = label.Words.At(draw.End)
-			label.Write(l.Kit, left)
+			label.Write(l.Kit, between)
 		}
 	})
 	return left

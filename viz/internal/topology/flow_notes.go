@@ -94,7 +94,8 @@ func (f *flow) writeBrokers() {
 		state := note.state.Text(f.in, words)
 		if !narrow || note.state != node.Online {
 			room := line.W - nameWidth - nameGap - 1
-			stateWidth = nameGap + words.Width(logview.FirstFitting(words, room, state.Forms...)) + 1
+			stateWidth = nameGap + words.Width(logview.FirstFitting(words, room,
+				state.Forms...)) + 1
 		}
 		if nameWidth+stateWidth > line.W {
 			return

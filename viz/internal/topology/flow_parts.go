@@ -81,7 +81,7 @@ func onlyIf(present bool, p flowPart) flowPart {
 
 // table has the parts that share the height with the logs.
 func (d *draft) table() flowTable {
-	const senderLeast, links, linksLeast = 42, 36, 16
+	const senderLeast, links, linksLeast = 42, 32, 16
 	senders := flowPart{Name: rowSenders, Size: senderLeast + 2*flowGap, Least: senderLeast,
 		Priority: keepSenders,
 		Named:    d.cast.hasOutbox || d.cast.hasRemark() || d.cast.names(partController)}
@@ -106,7 +106,7 @@ func (d *draft) table() flowTable {
 }
 
 func (d *draft) hostTable() flowTable {
-	const quiet, quietLeast, pointer = 30, 20, 20
+	const quiet, quietLeast, pointer = 26, 20, 18
 	rows := d.countRows(func(logRow) bool { return true })
 	full := d.countRows(func(r logRow) bool { return !r.quiet })
 	above := flowPart{Name: rowAbove, Size: textLine, Least: theme.Body + 3, Priority: keepOffsets,
@@ -117,7 +117,9 @@ func (d *draft) hostTable() flowTable {
 	}
 	pointers := 0
 	if d.cast.shows(partPositions) || d.cast.shows(partCommits) {
-		pointers = len(d.cast.groups) * d.countRows(func(r logRow) bool { return r.last && !r.quiet })
+		pointers = len(d.cast.groups) * d.countRows(func(r logRow) bool {
+			return r.last && !r.quiet
+		})
 	}
 	// A gap follows each log, and two lie between brokers. Each log has two margins.
 	gaps := full + 2*len(d.hosts) - 1 + int(math.Ceil(2*logMargin*float64(full)))
@@ -129,10 +131,12 @@ func (d *draft) hostTable() flowTable {
 		times(d.countRows(func(r logRow) bool { return r.first && !r.quiet }), above),
 		{Name: rowRecords, Size: d.cell.Y, Least: d.leastHeight(), Count: full,
 			Priority: fit.Essential},
-		times(rows-full, flowPart{Name: rowQuiet, Size: quiet + flowGap, Least: quietLeast + gapLeast,
+		times(rows-full, flowPart{Name: rowQuiet, Size: quiet + flowGap,
+			Least:    quietLeast + gapLeast,
 			Priority: keepQuiet}),
 		times(pointers, flowPart{Name: rowPointers, Size: pointer, Least: theme.Body + 3,
-			Priority: keepPointers, Named: d.cast.names(partPositions) || d.cast.names(partCommits)}),
+			Priority: keepPointers, Named: d.cast.names(partPositions) ||
+				d.cast.names(partCommits)}),
 		onlyIf(!d.byBroker() && rows < len(d.cast.partitions),
 			flowPart{Name: rowOthers, Size: textLine, Priority: keepOthers}),
 		{Name: rowGap, Size: flowGap, Least: gapLeast, Count: gaps, Priority: fit.Essential},
@@ -222,8 +226,9 @@ func (d *draft) readerTable() flowTable {
 			Least: textLine + 2, Priority: fit.Essential}),
 		times(cards, flowPart{Name: rowCardName, Size: nodeview.NameHeight + flowGap,
 			Least: textLine + 2, Priority: fit.Essential}),
-		onlyIf(d.cardWidth() < oneLineHead, times(cards, flowPart{Name: rowCardStatus, Size: textLine + 2,
-			Least: theme.Body + 3, Priority: keepStatus, Named: frames == 0})),
+		onlyIf(d.cardWidth() < oneLineHead,
+			times(cards, flowPart{Name: rowCardStatus, Size: textLine + 2,
+				Least: theme.Body + 3, Priority: keepStatus, Named: frames == 0})),
 		times(cards, flowPart{Name: rowHeld, Size: d.cell.Y, Least: d.leastHeight(),
 			Priority: keepHeld, Named: true}),
 		onlyIf(!d.outcomeBesideHeld(), times(cardOutcomes,

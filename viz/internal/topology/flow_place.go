@@ -46,7 +46,7 @@ func (d *draft) place() {
 	}
 	top := d.hostColumn.Y + d.heights.Size(rowSenders)
 	bottom := d.placeHosts(top)
-	if d.readersAt == readersRight { // the lower of the two columns stands beside the other's middle
+	if d.readersAt == readersRight { // the middles of the two columns are level
 		excess := (d.placePanels(top) - bottom) / 2
 		bottom = d.placeHosts(top + max(excess, 0))
 		d.placePanels(top + max(-excess, 0))

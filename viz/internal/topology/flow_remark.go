@@ -32,7 +32,9 @@ func (c *cast) remarkOn(name string) (forms [][]string) {
 }
 
 func (c *cast) hasRemark() bool {
-	return slices.ContainsFunc(c.producers, func(name string) bool { return c.remarkOn(name) != nil })
+	return slices.ContainsFunc(c.producers, func(name string) bool {
+		return c.remarkOn(name) != nil
+	})
 }
 
 // placeRemark chooses the first wrapping that fits a box. Without one, it stays an ordinary note.
@@ -46,7 +48,8 @@ func (d *draft) placeRemark(s *sender, b draw.Box) {
 	}
 }
 
-// drawRemark writes a producer's remark, and takes it from the notes that are drawn over the screen.
+// drawRemark writes a producer's remark, and takes it from the notes that are drawn over the
+// screen.
 func (f *flow) drawRemark(s *sender) {
 	if s.remark.Empty() {
 		return

@@ -26,7 +26,8 @@ type logRow struct {
 	// choices has one partition, or several that the scene adds. Of those it shows the longest.
 	choices []api.TP
 	quiet   bool // it has no record of the subject, and is drawn low
-	// Of a partition's rows, the first has the offsets or the LSO's flag, and the last the pointers.
+	// Of a partition's rows, the first has the offsets or the LSO's flag, and the last the
+	// pointers.
 	first, last bool
 
 	box, above, pointers draw.Box

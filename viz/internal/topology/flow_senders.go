@@ -49,7 +49,8 @@ func (f *flow) drawController() {
 			status = f.in.Say("cluster.leader-is", "n", cluster.Number(p.Leader))
 		}
 	}
-	actor := nodeview.Actor{ID: partController, Say: sentence(title, status), Broker: true, Down: down}
+	actor := nodeview.Actor{ID: partController, Say: sentence(title, status), Broker: true,
+		Down: down}
 	actor.Draw(f.Kit, f.controller, func(k ui.Kit) {
 		lines := textRows(f.controller.Pad(flowGap, 1), 2)
 		drawName(k, lines[0], nodeview.Server, k.T.Ink, title)
