@@ -141,7 +141,7 @@ func (l *layout) chooseSpacing(stops []*scene, width float32) float32 {
 		if l.inFlight && !byBatch {
 			continue
 		}
-		for _, room := range []float32{1, 0.75, 0.5, 0.25, 0} {
+		for _, room := range []float32{1, 0.75, 0.5, 0.25, 0.125, 0} {
 			l.space(draw.Lerp(least, usual, room), room, byBatch)
 			extent, lead := l.measure(stops)
 			l.skipped = min(max(extent-width, 0), lead)
@@ -170,7 +170,7 @@ func (sp *spacing) space(cell, room float32, byBatch bool) {
 func (l *layout) measure(stops []*scene) (extent, lead float32) {
 	for _, s := range stops {
 		if p := s.newPlot(l.spacing); p.extent > extent {
-			extent, lead = p.extent, max(p.lead-p.slope+p.gap, 0)
+			extent, lead = p.extent, when(p.lead > 0, p.lead-p.slope+p.gap)
 		}
 	}
 	return extent, lead

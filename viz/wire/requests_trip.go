@@ -145,6 +145,7 @@ func (d *diagram) drawTrip(i int) {
 		}
 	})
 	beside := between(from, to, d.midNetwork(t, false))
+	beside.Y -= when(d.layout.narrow && d.inFlight, textLine) // above an error code
 	switch {
 	case t.ByHand && !d.exceedsLimit(t):
 		d.say(beside, d.T.Flight.Edge, rankDetail, d.in.Say("requests.by-hand"))
