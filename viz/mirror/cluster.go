@@ -67,7 +67,8 @@ func (s *scene) drawCluster(l *lane) {
 		}
 		if s.in.Cue.Parts.Shows(partPositions) {
 			row.Kit = words
-			row.DrawReaders(y.overLog(l.at, partPositions))
+			_, pointers := y.overLog(l.at, partPositions).CutLeft(partsApart, 0)
+			row.DrawReaders(pointers)
 		}
 	})
 }

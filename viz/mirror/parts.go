@@ -47,10 +47,10 @@ const (
 	keepOffsets
 	keepEpochs
 	keepFlags
-	keepPositions
 	keepStates
 	keepEpochRuler
 	keepLosses
+	keepPositions
 	keepNotice
 	keepOutcome
 )

@@ -31,7 +31,7 @@ type castPartition struct {
 	tp          api.TP
 	name, topic string
 	replicas    []api.NodeID
-	stops       int // at how many it exists
+	leaders     []api.NodeID // one for each stop at which it exists
 	// named is the most records of the subject that it has, and keys the most keys among those.
 	named, keys int
 	pointedAt   bool // a stop's own subject singles out one of its records
@@ -83,7 +83,7 @@ func (c *cast) addPartition(stop *view.Input, tp api.TP) {
 		return
 	}
 	p := findOrAdd(&c.partitions, fresh, func(p castPartition) bool { return p.tp == tp })
-	p.stops++
+	p.leaders = append(p.leaders, cluster.LeaderOf(w, tp.Topic, tp.Partition))
 	for _, id := range w.Clusters[0].Partition(tp.Topic, tp.Partition).Replicas {
 		if stop.Cue.Scene.Cast.Brokers.Allows(id.String()) && !slices.Contains(p.replicas, id) {
 			p.replicas = append(p.replicas, id)

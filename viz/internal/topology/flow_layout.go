@@ -100,8 +100,14 @@ func layOutFlow(in *view.Input, area draw.Box) *flowLayout {
 		rows--
 		best = c.bestDraft(in, area, rows)
 	}
-	best.place()
 	best.shortage.Lacking = lacking
+	if best.readersAt == readersRight {
+		side := best.readerTable().Fit(area.H, fit.Demands{})
+		best.readerHeights = side.Table
+		best.shortage.Lacking = max(best.shortage.Lacking, side.Lacking)
+		best.shortage.Dropped = append(best.shortage.Dropped, side.Dropped...)
+	}
+	best.place()
 	for _, p := range c.partitions {
 		best.partitions = append(best.partitions, p.tp)
 		if p.pointedAt && best.countRows(func(r logRow) bool { return r.mayShow(p.tp) }) == 0 {
@@ -132,12 +138,6 @@ func (c *cast) bestDraft(in *view.Input, area draw.Box, rowsMost int) *draft {
 	plan, index := fit.First(area.H, demands, tables...)
 	d := drafts[index]
 	d.heights, d.readerHeights, d.shortage = plan.Table, plan.Table, plan.Shortage
-	if d.readersAt == readersRight {
-		side := d.readerTable().Fit(area.H, demands)
-		d.readerHeights = side.Table
-		d.shortage.Lacking = max(d.shortage.Lacking, side.Lacking)
-		d.shortage.Dropped = append(d.shortage.Dropped, side.Dropped...)
-	}
 	return d
 }
 

@@ -58,7 +58,7 @@ const pointerSize = 14
 
 // drawPointers gives each group a line under a log, in the group's colour.
 func (f *flow) drawPointers(k ui.Kit, l *shownLog) {
-	if l.row.pointers.Empty() {
+	if l.row.pointers.Empty() || !l.leads {
 		return
 	}
 	readers, lines := f.shownReaders(0, l.tp), stack{l.row.pointers}

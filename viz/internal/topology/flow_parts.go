@@ -45,13 +45,13 @@ const (
 const (
 	keepQuiet = iota
 	keepTitle
-	keepOthers
 	keepOffsets
 	keepSenders
 	keepStatus
 	keepPointers
 	keepDamage
 	keepIdle
+	keepOthers
 	keepHeld
 	keepBrokers
 	keepOutcome
@@ -82,7 +82,7 @@ func onlyIf(present bool, p flowPart) flowPart {
 // table has the parts that share the height with the logs.
 func (d *draft) table() flowTable {
 	const senderLeast, links, linksLeast = 42, 32, 16
-	senders := flowPart{Name: rowSenders, Size: senderLeast + 2*flowGap, Least: senderLeast,
+	senders := flowPart{Name: rowSenders, Size: senderLeast + flowGap + cellGap, Least: senderLeast,
 		Priority: keepSenders,
 		Named:    d.cast.hasOutbox || d.cast.hasRemark() || d.cast.names(partController)}
 	if d.cast.hasOutbox {
@@ -106,7 +106,7 @@ func (d *draft) table() flowTable {
 }
 
 func (d *draft) hostTable() flowTable {
-	const quiet, quietLeast, pointer = 26, 20, 18
+	const quiet, quietLeast = 26, 20
 	rows := d.countRows(func(logRow) bool { return true })
 	full := d.countRows(func(r logRow) bool { return !r.quiet })
 	above := flowPart{Name: rowAbove, Size: textLine, Least: theme.Body + 3, Priority: keepOffsets,
@@ -114,12 +114,6 @@ func (d *draft) hostTable() flowTable {
 	if d.cast.names(partLSO) {
 		above = flowPart{Name: rowAbove, Size: logview.MarkerHeight, Priority: keepPointers,
 			Named: true}
-	}
-	pointers := 0
-	if d.cast.shows(partPositions) || d.cast.shows(partCommits) {
-		pointers = len(d.cast.groups) * d.countRows(func(r logRow) bool {
-			return r.last && !r.quiet
-		})
 	}
 	// A gap follows each log, and two lie between brokers. Each log has two margins.
 	gaps := full + 2*len(d.hosts) - 1 + int(math.Ceil(2*logMargin*float64(full)))
@@ -134,13 +128,24 @@ func (d *draft) hostTable() flowTable {
 		times(rows-full, flowPart{Name: rowQuiet, Size: quiet + flowGap,
 			Least:    quietLeast + gapLeast,
 			Priority: keepQuiet}),
-		times(pointers, flowPart{Name: rowPointers, Size: pointer, Least: theme.Body + 3,
-			Priority: keepPointers, Named: d.cast.names(partPositions) ||
-				d.cast.names(partCommits)}),
+		d.pointerPart(),
 		onlyIf(!d.byBroker() && rows < len(d.cast.partitions),
-			flowPart{Name: rowOthers, Size: textLine, Priority: keepOthers}),
+			flowPart{Name: rowOthers, Size: textLine, Priority: keepOthers, Named: true}),
 		{Name: rowGap, Size: flowGap, Least: gapLeast, Count: gaps, Priority: fit.Essential},
 	}
+}
+
+// pointerPart is a line for each group under each leader's log.
+func (d *draft) pointerPart() flowPart {
+	const groupsUsual = 2
+	part := flowPart{Name: rowPointers, Size: textLine, Least: theme.Body + 3,
+		Priority: keepPointers, Named: d.cast.names(partPositions) || d.cast.names(partCommits)}
+	if len(d.cast.groups) > groupsUsual { // dropping the small parts would not save so many lines
+		part.Priority = keepQuiet
+	}
+	logs := d.countRows(func(r logRow) bool { return r.read && !r.quiet })
+	return onlyIf(d.cast.shows(partPositions) || d.cast.shows(partCommits),
+		times(logs*len(d.cast.groups), part))
 }
 
 // leastHeight is that of a record with its key and value, or of a marker with its word.
@@ -222,9 +227,9 @@ func (d *draft) readerTable() flowTable {
 		}
 	}
 	return flowTable{
-		times(frames, flowPart{Name: rowGroupTitle, Size: nodeview.NameHeight + cellGap,
+		times(frames, flowPart{Name: rowGroupTitle, Size: nodeview.NameHeight + 2,
 			Least: textLine + 2, Priority: fit.Essential}),
-		times(cards, flowPart{Name: rowCardName, Size: nodeview.NameHeight + flowGap,
+		times(cards, flowPart{Name: rowCardName, Size: nodeview.NameHeight + cellGap,
 			Least: textLine + 2, Priority: fit.Essential}),
 		onlyIf(d.cardWidth() < oneLineHead,
 			times(cards, flowPart{Name: rowCardStatus, Size: textLine + 2,

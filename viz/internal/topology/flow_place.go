@@ -98,7 +98,7 @@ func (d *draft) placeHost(h *host, top float32) {
 			row.above = rows.take(size(rowAbove))
 		}
 		row.box = rows.take(d.cell.Y + float32(2*logMargin*gap))
-		if row.last {
+		if row.read {
 			row.pointers = rows.take(size(rowPointers) * float32(len(d.cast.groups)))
 		}
 		rows.take(gap)

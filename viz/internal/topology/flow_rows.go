@@ -26,9 +26,8 @@ type logRow struct {
 	// choices has one partition, or several that the scene adds. Of those it shows the longest.
 	choices []api.TP
 	quiet   bool // it has no record of the subject, and is drawn low
-	// Of a partition's rows, the first has the offsets or the LSO's flag, and the last the
-	// pointers.
-	first, last bool
+	first   bool // of its partition: it has the offsets or the LSO's flag
+	read    bool // it leads at some stop, and so has room for pointers
 
 	box, above, pointers draw.Box
 }
@@ -53,7 +52,7 @@ func (c *cast) leaderHosts(rowsMost int) []host {
 			continue
 		}
 		all.rows = append(all.rows,
-			logRow{choices: []api.TP{p.tp}, quiet: aside && p.named == 0, first: true, last: true})
+			logRow{choices: []api.TP{p.tp}, quiet: aside && p.named == 0, first: true, read: true})
 	}
 	if len(added.choices) > 0 {
 		all.rows = append(all.rows, added)
@@ -72,7 +71,7 @@ func (c *cast) leaderHosts(rowsMost int) []host {
 func (c *cast) takingTurns() (added []api.TP) {
 	const ownRowsMost = 2
 	for _, p := range c.partitions {
-		if p.stops < len(c.stops) {
+		if len(p.leaders) < len(c.stops) {
 			added = append(added, p.tp)
 		}
 	}
@@ -95,7 +94,7 @@ func (c *cast) replicaHosts() (hosts []host) {
 			h := findOrAdd(&hosts, host{broker: id, owners: []string{id.String()}},
 				func(h host) bool { return h.broker == id })
 			h.rows = append(h.rows, logRow{choices: []api.TP{p.tp},
-				first: id == slices.Min(p.replicas), last: id == slices.Max(p.replicas)})
+				first: id == slices.Min(p.replicas), read: slices.Contains(p.leaders, id)})
 			rows++
 		}
 	}
