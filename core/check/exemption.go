@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"sort"
 
 	"highwater/core/api"
 	"highwater/core/broker"
@@ -23,6 +24,9 @@ import (
 type exemptions struct {
 	// cleanedTo is the offset below which a cleaner has run on some replica.
 	cleanedTo int64
+	// expiredTo is the highest log start of a leader. A later leader may begin below it, with
+	// records of its own: the epochs that would have truncated those were deleted too.
+	expiredTo int64
 	// damaged are the replicas that lost data on disk and have not caught up since.
 	damaged brokerSet
 	// lossPending is set from an election that may lose records until the new leader runs.
@@ -51,7 +55,7 @@ func (x *exemptions) mix(k *key.Key) {
 	k.Two(x.cleanedTo, x.staleAcksTo)
 	k.Two(int64(x.damaged), int64(x.diverged))
 	k.Two(int64(x.lossEpoch)<<1|key.Flag(x.lossPending), x.lossOffset)
-	k.Int(int64(len(x.lost)))
+	k.Two(int64(len(x.lost)), x.expiredTo)
 }
 
 // noteCleaning marks the batches that a broker's cleaner has rewritten or removed.
@@ -161,6 +165,14 @@ func (p *promise) release(from int64, lost func(seen) bool) {
 	p.read = slices.DeleteFunc(slices.Clone(p.read), lost)
 	p.staleAcksTo = max(p.staleAcksTo, p.committed, p.upTo)
 	p.upTo, p.lossOffset, p.diverged = min(p.upTo, from), from, allBrokers
+	p.expiredTo = min(p.expiredTo, from)
+}
+
+// unexpired leaves out the batches that retention has deleted.
+func (p *promise) unexpired(batches []seen) []seen {
+	return batches[sort.Search(len(batches), func(i int) bool {
+		return batches[i].last >= p.expiredTo
+	}):]
 }
 
 // explainsLoss tells whether the partition's latest loss can be why a mirror's log has diverged. It

@@ -359,8 +359,10 @@ func (p *promise) look(w *world.World, r *report) {
 	r.about(p.tp, id)
 	l, all := rep.Log, p.falls
 	p.watermark(rep, r)
-	ackedKept := r.compare(AcknowledgedKept, p.acked, l, all)
-	if readKept := r.compare(ReadKept, p.read, l, all); !ackedKept || !readKept {
+	p.expiredTo = max(p.expiredTo, l.LogStart)
+	ackedKept := r.compare(AcknowledgedKept, p.unexpired(p.acked), l, all)
+	readKept := r.compare(ReadKept, p.unexpired(p.read), l, all)
+	if !ackedKept || !readKept {
 		p.acceptLoss(rep) // report each loss once
 	}
 	for p.upTo = max(p.upTo, l.LogStart); p.upTo < l.HW; {

@@ -15,6 +15,7 @@ import (
 	"highwater/core/record"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/testutil/fixedseed"
 	"highwater/internal/testutil/tally"
 )
 
@@ -42,6 +43,11 @@ func TestHealedSandboxMakesProgress(t *testing.T) {
 			caughtUp.If(!waiting.If(waits))
 		}
 	})
+}
+
+// A deposed leader returns after retention has deleted all that it diverged from, and leads again.
+func TestExpiredRecordsAreNotPromisedAnyMore(t *testing.T) {
+	fixedseed.Replay(t, "5998749302745", func(t *rapid.T) { newRandomSandbox(t).requireProgress() })
 }
 
 // In this history, a consumer is in a batch of 17 minutes when the faults are healed.
