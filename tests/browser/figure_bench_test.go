@@ -116,7 +116,8 @@ func (p *tab) playAll(stills bool) {
 // dragSlider returns once the figure has every value. It does nothing if there is no slider.
 func (p *tab) dragSlider(figure string) {
 	rail := eval[box](p, `(({ x: X, y: Y, width: W, height: H }) => ({ X, Y, W, H }))(`+figure+
-		`.shadowRoot.querySelector(":is(.overlay, .parameter) .track").getBoundingClientRect())`)
+		`.shadowRoot.querySelector(":is(.overlay, .parameter) .track, .buttons")
+		.getBoundingClientRect())`)
 	if rail.W == 0 {
 		return
 	}

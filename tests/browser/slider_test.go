@@ -45,7 +45,7 @@ func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 			p.clickAndWait("#buttons .next")
 			assertStatus(p, "setting", "stop")
 			p.assertVisible("#before a", "prerequisites")
-			p.assertHidden("#slider")
+			assertStatus(p, "", "slider.positions[0].outcome", "the story has yet to tell it")
 		})
 	}
 }
@@ -57,7 +57,7 @@ func BenchmarkSlider(b *testing.B) {
 		slowest, slowestDrag, slowestArrival := 0.0, 0.0, 0.0
 		for _, name := range assets.LessonNames() {
 			for _, stop := range mirror(b, "lesson "+name).History().Stops {
-				if stop.Slider == "" {
+				if stop.Slider == "" || stop.Outcome == "" {
 					continue
 				}
 				p.say("lesson " + name)

@@ -2,6 +2,7 @@ package app
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/lesson"
 	"highwater/core/line"
@@ -163,8 +164,12 @@ func subset(part, whole []string) bool {
 // last stop without advice. A stop gets a second choice only if no other stop is free.
 func stopFor(l *lesson.Lesson, params []*lesson.Param, taken map[string]bool) string {
 	best, bestRank, asked := "", -1, false
+	controlled := false // the scene has a control
 	for i := range l.Blocks {
 		b := &l.Blocks[i]
+		if b.Verb == "scene" {
+			controlled = strings.Contains(b.Text, " control=")
+		}
 		if asked = asked || b.Verb == "ask"; b.Verb != "say" {
 			continue
 		}
@@ -172,7 +177,8 @@ func stopFor(l *lesson.Lesson, params []*lesson.Param, taken map[string]bool) st
 		_, advice := ln.Get("advice")
 		_, conditional := ln.Get("if") // the choice could remove the stop that offers it
 		_, cure := ln.Get("cure")      // its button is the only choice there
-		if err != nil || advice || conditional || cure || ln.Value("slider") != "" {
+		slides := ln.Value("slider") != "" || controlled && ln.Value("outcome") != ""
+		if err != nil || advice || conditional || cure || slides {
 			continue
 		}
 		id, rank := ln.Value("at"), 0

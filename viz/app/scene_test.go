@@ -124,3 +124,14 @@ func TestAStageThatIsTooLowSaysWhatItLeavesOut(t *testing.T) {
 	assert.Empty(t, s.DroppedParts(760, 460))
 	assert.Contains(t, s.DroppedParts(760, 120), "control")
 }
+
+func TestAButtonThatDecidesTheFuturePlaysOn(t *testing.T) {
+	s := builtinLesson(t, "transactions")
+	for position, want := range []string{"COMMIT", "ABORT"} {
+		do(t, s, "seek stop=undecided")
+		assert.NotContains(t, groupsWithRole(s.Frame(900, 600), draw.RoleControl)[0].Say, ":")
+		do(t, s, fmt.Sprint("slide ", position))
+		assert.Equal(t, "decided", s.Status().Stop)
+		assert.Contains(t, s.Status().Description, want)
+	}
+}

@@ -124,14 +124,38 @@ func (s *Session) slide(l line.Line) error {
 		return s.dragSlider(float32(position))
 	}
 	at := int(min(max(position+0.5, 0), float64(len(slider.Positions)-1)))
-	if at == slider.At {
+	switch {
+	case !s.replaying():
+		return s.chooseValue(at)
+	case at == slider.At:
 		return nil
 	}
-	if s.replaying() {
-		return s.perform(slider.Positions[at].Line, "")
+	return s.perform(slider.Positions[at].Line, "")
+}
+
+// chooseValue sets a lesson's control. A button that decides what is yet to come also plays on.
+func (s *Session) chooseValue(position int) error {
+	p, stop := s.run().SliderAhead(s.playhead.Beat)
+	pending := s.choiceIsPending(p, stop)
+	err := s.slideTo(p, s.figure.Values(s.run(), p)[position])
+	if r := s.run(); err == nil && pending {
+		s.playhead.GoTo(r.StopBeat(r.Climax(min(stop, len(r.Stops)-1))))
+		s.changed()
 	}
-	p, _ := s.run().SliderAhead(s.playhead.Beat)
-	return s.slideTo(p, s.figure.Values(s.run(), p)[at])
+	return err
+}
+
+// choiceIsPending reports whether a scene's buttons all lead through the moment on display.
+func (s *Session) choiceIsPending(p *lesson.Param, stop int) bool {
+	r, step := s.run(), s.playhead.Shown()
+	if r.FormOf(p, stop) != subject.Buttons || step == 0 || step >= r.Steps[r.Climax(stop)] {
+		return false
+	}
+	differs := func(other *player.Run) bool {
+		return other.Timeline.Len() < step ||
+			other.Timeline.Step(step).Hash != r.Timeline.Step(step).Hash
+	}
+	return s.sliderDeferred || !slices.ContainsFunc(s.figure.RunsOf(&s.library, r, p), differs)
 }
 
 // dragSlider moves a lesson's slider to the tick at a share of its axis, or to a value between two.

@@ -83,7 +83,7 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 		return t
 	}
 	race.Slider = &timestrip.Slider{Label: plain(p.Title.In(string(s.lang))), Handle: tick(own),
-		Ready: ready, Form: r.FormOf(p, stop)}
+		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop)}
 	if judged {
 		race.Slider.Thresholds = s.thresholds(p, id)
 	}

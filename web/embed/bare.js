@@ -44,7 +44,8 @@ export class Bare extends View {
       toggle: () => this.#act(() => this.#status?.playing ? this.#pause() : this.#play(false)),
       scrub: (share) => this.#act(() => this.#scrub(share)),
       step: (by) => this.#step(by),
-      choose: (line) => this.#act(() => this.#engine?.choose(this.#choice = line)),
+      choose: (line) => this.#act(() => this.#engine?.choose(this.#choice = line,
+        this.#status?.control?.handle?.form === "buttons")),
       approach: () => this.prepare(),
     });
     this.live = create("div", { className: "live", role: "img" });

@@ -96,7 +96,7 @@ export class Controls {
   #choose(/** @type {number} */ index) {
     const parameter = this.#parameter;
     const at = Math.min(Math.max(index, 0), (parameter?.positions.length ?? 0) - 1);
-    if (!parameter || at === parameter.at) return false;
+    if (!parameter || at === parameter.at && parameter.handle?.form !== "buttons") return false;
     this.#showParameter({ ...parameter, at });
     this.actions.choose(parameter.positions[at].line);
     return true;

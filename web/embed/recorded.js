@@ -135,14 +135,18 @@ export class Recorded {
     return Promise.allSettled(positions.map(({ file, stills }) => this.#load(stills ?? file)));
   }
 
-  /** The figure stays at its stop, so that the reader sees the outcome change. */
-  choose(/** @type {string} */ line) {
+  /**
+   * The figure stays at its stop, so that the reader sees the outcome change.
+   * @param {string} line
+   * @param {boolean} toOutcome it goes on to its still instead
+   */
+  choose(line, toOutcome) {
     const positions = this.#control?.positions ?? [];
     const at = this.#chosen = positions.findIndex((p) => p.line === line);
     const { file, stills } = positions[at];
     this.#guard(this.#load(stills ?? file).then((take) => {
       if (this.#closed || at !== this.#chosen) return;
-      const index = this.#playing ? -1 : take.stops.findIndex(({ id }) =>
+      const index = this.#playing || toOutcome ? -1 : take.stops.findIndex(({ id }) =>
         id === this.#stops[Math.ceil(this.#position)].id);
       this.#use(take);
       this.#motion = stills ? file : "";

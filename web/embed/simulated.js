@@ -104,8 +104,11 @@ export class Simulated {
       : { beat: from + (position - index) * (to - from) }));
   }
 
-  /** @param {string} line */
-  choose(line) { this.run("pause", line); }
+  /**
+   * @param {string} line
+   * @param {boolean} toOutcome it then goes to the end of the range
+   */
+  choose(line, toOutcome) { this.run("pause", line, ...toOutcome ? ["end"] : []); }
 
   close() {
     this.#closed = true;

@@ -58,6 +58,9 @@ func (s *Strip) drawPressed(k ui.Kit, b draw.Box) (control draw.Box) {
 		name, control = b.Pad((b.W-nameWidth-nameGap-width)/2, 0).CutLeft(nameWidth, nameGap)
 	}
 	say := s.Slider.Label + ": " + s.Slider.Handle.Label
+	if s.Slider.Pending {
+		say = s.Slider.Label
+	}
 	words := k.T.Words(theme.Lead).Bold().At(draw.Middle)
 	k.Group(draw.Group{ID: "control", Role: draw.RoleControl, Say: say, Box: control}, func() {
 		k.At(draw.UI, func() {
@@ -95,7 +98,7 @@ func (s *Strip) drawButtons(k ui.Kit, row draw.Box, words draw.Words) {
 	row.W /= float32(len(s.Ticks))
 	for i, tick := range s.Ticks {
 		b, ground, ink := row.Pad(gap, 0), k.T.Card, k.T.Ink
-		if tick.Value == s.Slider.Handle.Value {
+		if tick.Value == s.Slider.Handle.Value && !s.Slider.Pending {
 			ground, ink = k.T.Wood, k.T.Pale
 		}
 		k.Rect(b, draw.Fill(ground).Edged(k.T.Wood, 1.5).Round(buttonRadius))

@@ -72,7 +72,7 @@ func (l *Lane) barHeight(width float32) float32 {
 	switch {
 	case l.room == forParts && width < oneLineFrom:
 		return barTall
-	case width < besideFrom:
+	case width < besideFrom, l.room == forValue:
 		return barThin
 	}
 	return barHeight

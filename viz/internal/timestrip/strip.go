@@ -49,6 +49,7 @@ const (
 	forLength room = iota
 	forSetting
 	forParts
+	forValue // of a slider that measures no time
 )
 
 // Part is a stretch of a limit. Its label has a line break where it may be wrapped.
@@ -101,11 +102,13 @@ type Slider struct {
 	Ready      bool
 	// Form is a handle if empty.
 	Form subject.Form
+	// Pending is set while no button is pressed: the choice has made no difference yet.
+	Pending bool
 }
 
 // Plain returns the strip of a slider whose value is no interval: a bar up to evenly spaced values.
 func Plain(slider Slider, ticks []Tick) *Strip {
-	s := &Strip{Slider: &slider, Ticks: ticks, Lanes: []Lane{{Name: slider.Label}}}
+	s := &Strip{Slider: &slider, Ticks: ticks, Lanes: []Lane{{Name: slider.Label, room: forValue}}}
 	for i := range ticks {
 		ticks[i].At = evenShare(i, len(ticks))
 	}
