@@ -14,8 +14,8 @@ func TestDescriptionTellsTheSubjectWhereItIsAndTheOutcome(t *testing.T) {
 		want         []string
 	}{
 		{"deleted-comes-back", "back", []string{"Outcome: alice = 100.",
-			"Broker 1: alice removed, tombstone expired.",
-			"Broker 3, leader: alice 100, missed the delete."}},
+			"Broker 1: alice 100 (removed), bob 250, tombstone (expired), carol 75.",
+			"Broker 3 (leader, was offline): alice 100, bob 250, missed the delete, carol 75."}},
 		{"failover", "own", []string{"Cluster A, offline: #4 new, #5 new, #6 new; lost: 2.",
 			"Cluster B, writable: #4 new, #20 new, #21 new."}},
 		{"tombstone-calendar", "quiet", []string{"alice 100 (gone), alice null"}},

@@ -120,7 +120,8 @@ func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
 		{"pause-resume", "throttled", "#8", "throttled at offset 8"},
 		{"pause-resume", "throttled", "#10", "wrote offsets 6–9"},
 		{"lost-response", "lost", "response lost", "waits for a response"},
-		{"mcco-mtro", "clean", "MCCO 4", "removed"},
+		{"mcco-mtro", "clean", "removed", "MCCO 4"},
+		{"new-replica", "two", "removed", "MCCO 3"},
 		{"rolling", "closed", "offset 3", "rolled segment"},
 		{"crash-while-cleaning", "killed", "…0000.log.cleaned", "offline"},
 	} {

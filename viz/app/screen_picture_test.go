@@ -51,10 +51,9 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"power-loss", "acked", []string{"acknowledged"}, nil},
 		{"unclean-election", "nobody", []string{"unavailable to consumers"}, []string{"—"}},
 		{"in-sync-is-safe", "behind", []string{"frozen, in ISR"}, nil},
-		{"deleted-comes-back", "first-pass", []string{"removed by compaction"}, nil},
-		{"transactions", "open", []string{"Producer bank"}, nil},
+		{"transactions", "open", []string{"bank"}, nil},
 		{"stuck-lso", "cured", []string{"250"}, nil},
-		{"cure-lets-a-zombie-in", "fenced", []string{"Producer pid=1 epoch=0", "leader: 1",
+		{"cure-lets-a-zombie-in", "fenced", []string{"pid=1 epoch=0",
 			"INVALID_PRODUCER_EPOCH", "PID 1: epoch 0", "PID 1: epoch 1"}, nil},
 		{"cure-lets-a-zombie-in", "zombie", []string{"wrote offset 7"}, nil},
 		{"new-leader", "guess", []string{"min(?, 5, ?) = ?"}, []string{"not counted"}},
@@ -81,6 +80,7 @@ func TestALargeStageHasTheDetails(t *testing.T) {
 	}{
 		{"drill", "again", []string{"missing at failover", "399"}},
 		{"drill", "cut", []string{"missing at failover", "lost for good"}},
+		{"deleted-comes-back", "first-pass", []string{"removed by compaction"}},
 		{"stuck-lso", "cured", []string{"never replicated"}},
 		{"mxfo-mxro", "real-rule", []string{"transactional flag"}},
 		{"price-of-safety", "way-out", []string{"ann", "ben", "cat"}},
@@ -92,7 +92,7 @@ func TestALargeStageHasTheDetails(t *testing.T) {
 
 func TestTableCountsEveryKey(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=setting",
+	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=three-logs",
 		"produce app accounts count=100 key=k%d value=v", "end")
 	assert.Contains(t, stageTexts(s, stageSizes[0]), "98 more keys", "5 of 103 keys have a row")
 }
@@ -164,7 +164,7 @@ func TestPanelFollowsTheClusterOnStage(t *testing.T) {
 		return lines
 	}
 	do(t, s, "lesson mxfo-mxro")
-	for _, c := range [][3]string{{"joined", "Broker 1", "Broker 3: alice 250, missed COMMIT"},
+	for _, c := range [][3]string{{"joined", "Broker 1", "alice 250 (undecided), missed COMMIT"},
 		{"free", "Broker 1 (B)", "Broker 3: alice 250, COMMIT"}} {
 		do(t, s, "seek stop="+c[0])
 		st := s.Status()

@@ -31,8 +31,8 @@ func TestAConsumerKeepsTheSubject(t *testing.T) {
 	texts := textsAt(t, wideStage, "deleted-comes-back", "back")
 	assert.Equal(t, 1, timesWritten(texts, "100"), "on broker 3")
 	assert.Equal(t, 1, timesWritten(texts, "alice = 100"), "the consumer's value is the outcome")
-	assert.Subset(t, texts, []string{"Consumer analytics", "missed", "the delete"})
-	assert.Equal(t, 1, timesWritten(texts, "tombstone"), "one of two equal gaps is explained")
+	assert.Subset(t, texts, []string{"analytics", "missed", "the delete"})
+	assert.Equal(t, 2, timesWritten(texts, "tombstone"), "both gaps keep their names")
 	assert.NotContains(t, texts, "in ISR")
 
 	texts = textsAt(t, wideStage, "deleted-comes-back", "back", "set outage=12h")
@@ -60,7 +60,8 @@ func TestAnOutcomeStandsInItsOwner(t *testing.T) {
 func TestAMissedMarkerIsNeverLabelledAsPresent(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "ru", Motion: "none"})
 	do(t, s, "lesson aborted-becomes-committed", "seek stop=back")
-	assert.Subset(t, stageTexts(s, phoneStage), []string{"нет", "ABORT"})
+	assert.Subset(t, stageTexts(s, phoneStage), []string{"пропустил", "ABORT"})
+	assert.Subset(t, stageTexts(s, draw.P(340, 420)), []string{"нет", "ABORT"})
 }
 
 func TestTheSubjectFliesBetweenCardsAndLogs(t *testing.T) {
@@ -71,8 +72,8 @@ func TestTheSubjectFliesBetweenCardsAndLogs(t *testing.T) {
 		var places []float32
 		for beat := s.run().StopBeat(stop - 1); beat < s.run().StopBeat(stop); beat += 0.02 {
 			s.rest(beat)
-			for _, op := range s.Frame(wideStage.X, wideStage.Y+sliderRoom).Ops {
-				if op.Text == "alice" && op.Layer == draw.UI {
+			for _, op := range s.Frame(1440, 644).Ops {
+				if strings.HasPrefix(op.Text, "alice") && op.Layer == draw.UI {
 					places = append(places, op.X)
 				}
 			}

@@ -41,7 +41,8 @@ func (s *scene) note(l *lane, r *view.Record, b draw.Box) string {
 		return ""
 	}
 	name := s.in.Say("cell.tombstone")
-	return logview.FirstFitting(s.T.Words(theme.Body), b.W-margins, cmp.Or(s.fate(l, r), name), name)
+	return logview.FirstFitting(s.T.Words(theme.Body), b.W-margins,
+		cmp.Or(s.fate(l, r), name), name)
 }
 
 // drawLog draws the records of a replica, and the places of those that it lacks.
@@ -197,7 +198,8 @@ func (s *scene) isUnaware(l *lane, r *view.Record) bool {
 func (s *scene) drawUnaware(r *view.Record, cell draw.Box) {
 	const line = 15
 	sign, _ := logview.Sign(s.T, logview.Kind(r.Kind))
-	what, words := cmp.Or(sign, s.in.Say("cell.the-delete")), s.T.Words(theme.Body).In(s.T.Off().Edge)
+	what := cmp.Or(sign, s.in.Say("cell.the-delete"))
+	words := s.T.Words(theme.Body).In(s.T.Off().Edge)
 	if words.Width(what) > cell.W || cell.H < 2*line {
 		return
 	}

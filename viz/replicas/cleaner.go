@@ -15,7 +15,7 @@ import (
 // The sizes of the cleaner, in points. The least width holds only its broom.
 const cleanerHeight, cleanerWidth, cleanerLeast = 24, 90, 34
 
-// attempts are the times in the scene so far that a replica's cleaner has met a limit that is shown.
+// attempts are the times in the scene so far that a replica's cleaner has met a drawn limit.
 func (s *scene) attempts(l *lane) (list []view.Attempt) {
 	for _, a := range s.copies.Attempts {
 		if s.in.Cue.Scene.From < a.Step && a.Step <= s.in.Step.N && l.About(&a.Event) &&

@@ -19,7 +19,7 @@ const (
 	logLegible = 440 // the most that a log takes from the other columns
 	sideGap    = 10
 	sideLeast  = 84 // for names without their shapes
-	narrowEdge = 7  // between a narrow broker's edge and its columns
+	narrowEdge = 6  // between a narrow broker's edge and its columns
 
 	asideGap, reportWidth          = 22, 176
 	outcomeWidth, outcomeNarrow    = 176, 120
@@ -169,7 +169,7 @@ func (p *planner) chooseColumns() {
 	if p.beside()+legible > p.area.W {
 		p.reads = 0
 	}
-	width := p.beside() + legible
+	width := p.beside() + p.widthBetweenClients(legible)
 	if !p.hasRoomBeside(legible) {
 		p.side, p.aside = 0, 0
 	}
@@ -182,6 +182,20 @@ func (p *planner) chooseColumns() {
 	}
 	p.clients = view.PlanClients(p.in, p.area, width, weakened,
 		func(a *view.Action) bool { return a.Broker.Cluster() == at })
+}
+
+func (p *planner) shortestLog() float32 {
+	return max(logLeast, sizeIf(p.anyStop((*scene).hasPointers), logPointed-p.aside))
+}
+
+// widthBetweenClients is what columns of clients must leave to a log. It is less on a stage that
+// is too low for rows of them.
+func (p *planner) widthBetweenClients(legible float32) float32 {
+	const low, share = 260, 0.72
+	if p.area.H < low && !p.in.Bare && legible > logLeast {
+		return max(float32(share*legible), logLeast)
+	}
+	return max(legible, p.shortestLog())
 }
 
 // hasRoomBeside reports whether names can stand beside logs that need some width. Those give up a
@@ -217,8 +231,7 @@ func (p *planner) placeColumns() {
 	room := max(p.body.W-p.beside()-indent, 1)
 	p.ax = p.offsets.Axis(p.body.X+p.edge()+p.side+indent, room)
 	if p.side > 0 && p.clients.Above+p.clients.Below == 0 {
-		least := max(logLeast, sizeIf(p.anyStop((*scene).hasPointers), logPointed-p.aside))
-		p.body.W -= max(room-max(p.ax.Left(p.ax.End())-p.ax.X, least), 0)
+		p.body.W -= max(room-max(p.ax.Left(p.ax.End())-p.ax.X, p.shortestLog()), 0)
 	}
 }
 
@@ -266,7 +279,8 @@ func (p *planner) placeRows(plan fit.Plan[*broker]) {
 	parts := p.brokerParts(p.seats, false)
 	p.shortage, p.top = plan.Shortage, plan.Table[:len(p.topParts())]
 	rows := plan.Table[len(p.top):][:len(parts)]
-	p.gap = plan.Size(rowGap) + plan.Size(partFetches) + plan.Size(rowNotes)
+	p.gap = plan.Size(rowGap) + plan.Size(partFetches) + plan.Size(rowNotes) +
+		plan.Size(partRemovalTimer)
 	p.clients.Notice = plan.Size(rowNotice)
 	p.clients.Above, p.clients.Below = plan.Size(rowWriters), plan.Size(rowConsumers)
 	y := p.area.Y + p.top.Total()

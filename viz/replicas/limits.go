@@ -19,7 +19,8 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	if !r.isShown(b.scene, l) {
 		return
 	}
-	x, offset := b.way(r.report(l.settled().Report), r.report(l.agreed.Report), b.play.Settled(&l.Log))
+	x, offset := b.way(r.report(l.settled().Report), r.report(l.agreed.Report),
+		b.play.Settled(&l.Log))
 	box, short := barBox(row, b.ax.X, x), fmt.Sprint(r.reportName, " ", offset)
 	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short}}
 	if b.seat == &b.seats[0] {
@@ -102,7 +103,8 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 		if l == nil || l.agreed == nil {
 			continue
 		}
-		free := seat.hasOutcomeRow() && x > s.asideBox(seat).X && !s.isJudged(seat) && !s.hasReports()
+		free := seat.hasOutcomeRow() && x > s.asideBox(seat).X &&
+			!s.isJudged(seat) && !s.hasReports()
 		if s.side == 0 && !free {
 			top = s.headBox(seat).Bottom()
 		}
@@ -114,7 +116,8 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 		}
 		s.At(draw.Links, func() {
 			if l.state.Halted() {
-				s.Line(draw.Edge(s.T.State.Fill, halo).MayCross(), draw.P(x, top), draw.P(x, bottom))
+				s.Line(draw.Edge(s.T.State.Fill, halo).MayCross(),
+					draw.P(x, top), draw.P(x, bottom))
 			}
 			s.Line(pen, draw.P(x, top), draw.P(x, bottom))
 		})

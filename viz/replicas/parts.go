@@ -21,6 +21,7 @@ const (
 	partRecords        = "records"
 	partTombstones     = "tombstones"
 	partPageCache      = "page-cache"
+	partRemovalTimer   = "removal-timer"
 	partReports        = "reports"
 	partTable          = "table"
 	partTransactions   = "transactions"
@@ -76,8 +77,14 @@ func (s *scene) namesLimits() bool {
 	return s.in.Cue.Parts.Names(partMTRO) || s.in.Cue.Parts.Names(partMXRO)
 }
 
-// hasNoteAtRecord reports whether a note points into a log, and so stands between two brokers.
+// hasNoteAtRecord reports whether a note needs room between two brokers.
 func (s *scene) hasNoteAtRecord() bool {
 	return slices.ContainsFunc(s.in.Callouts,
 		func(c view.Callout) bool { return strings.Contains(cmp.Or(c.Objects...), "/") })
+}
+
+// hasCountdown reports whether a countdown at a record takes the place of the time strip.
+func (s *scene) hasCountdown() bool {
+	parts := &s.in.Cue.Parts
+	return parts.Names(partRemovalTimer) && slices.Contains(parts.Hidden, "time-axis")
 }

@@ -153,7 +153,8 @@ func (p *planner) partsUnderLog() []brokerPart {
 		{needed: (*scene).isRead, Part: part{Name: "pointers", Size: flagRow, Least: textRow,
 			Priority: keepReaders, Draw: (*broker).drawReaders}},
 		{needed: func(s *scene, _ *lane) bool { return s.hasTable() },
-			Part: part{Name: partTable, Size: table, Priority: keepTable, Draw: (*broker).drawTable}},
+			Part: part{Name: partTable, Size: table, Priority: keepTable,
+				Draw: (*broker).drawTable}},
 	}
 }
 
@@ -177,7 +178,7 @@ func (p *planner) outcomePart(seats []seat) part {
 
 // gapParts together are the space between two brokers.
 func (p *planner) gapParts(gaps int) fit.Table[*broker] {
-	const gap, gapLeast, wire, note = 10, 4, 20, 16
+	const gap, gapLeast, wire, note, countdown = 10, 4, 20, 16, 36
 	if gaps == 0 {
 		return nil
 	}
@@ -191,6 +192,8 @@ func (p *planner) gapParts(gaps int) fit.Table[*broker] {
 	return fit.Table[*broker]{
 		{Name: rowGap, Size: gap, Least: gapLeast, Count: gaps, Priority: fit.Essential},
 		{Name: partFetches, Size: sizeIf(wired, wire), Count: gaps, Priority: priority, Named: cut},
+		{Name: partRemovalTimer, Size: sizeIf(p.anyStop((*scene).hasCountdown), countdown),
+			Count: gaps, Priority: keepNotes},
 		{Name: rowNotes, Size: sizeIf(noted && !wired, note), Least: 1, Count: gaps,
 			Priority: keepNotes},
 	}

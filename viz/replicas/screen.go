@@ -39,7 +39,7 @@ const besideLeast = 300
 
 // Draw implements view.Screen.
 func (Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	const narrowMargin = 9
+	const narrowMargin = 8
 	margin := f.Margin()
 	if area.W < wideLeast {
 		margin = narrowMargin

@@ -18,7 +18,8 @@ const messageWidth = 156
 // ends, which tells the leader that it has everything below, and the answer brings records and the
 // high watermark. A follower's wire is the gap at its leader's side.
 func (s *scene) wires() {
-	leader := slices.IndexFunc(s.seats, func(x seat) bool { return slices.Contains(x.nodes, s.leader) })
+	leader := slices.IndexFunc(s.seats,
+		func(x seat) bool { return slices.Contains(x.nodes, s.leader) })
 	for i := range s.seats {
 		seat := &s.seats[i]
 		l := s.laneIn(seat)

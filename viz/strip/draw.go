@@ -43,7 +43,7 @@ func Arrive(k ui.Kit, b draw.Box, dy, t float32, cell func(draw.Box)) {
 		cell(b)
 	case t <= 0:
 	case dy == 0:
-		k.Faded(t, func() { cell(b.Shift(0, (t-1)*30)) })
+		view.InFlight(k, func() { k.Faded(t, func() { cell(b.Shift(0, (t-1)*30)) }) })
 	default:
 		view.InFlight(k, func() { cell(b.Shift(0, (1-t)*dy)) })
 	}

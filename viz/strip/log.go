@@ -122,7 +122,8 @@ func (p *Play) Settled(l *Log) float32 {
 	var landed float32
 	for i := range p.Wins {
 		e := &p.in.Step.Events[i]
-		moves := e.Kind == event.Appended || e.Kind == event.Fetched || e.Kind == event.RecordRemoved
+		moves := e.Kind == event.Appended || e.Kind == event.Fetched ||
+			e.Kind == event.RecordRemoved
 		if moves && e.Topic == l.Topic && e.Part == l.Part {
 			landed = max(landed, p.motion(i).To)
 		}

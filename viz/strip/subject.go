@@ -23,7 +23,7 @@ const (
 type widths [easyWidth + 1]float32
 
 var (
-	tileWidths = widths{3, 3, 9, 14, 32}
+	tileWidths = widths{2, 2, 9, 14, 32}
 	pileWidths = widths{40, 40, 42, 44, 56}
 	// A large pile must not look smaller than one record.
 	largePileWidths = widths{46, 46, 48, 86, 200}
@@ -120,7 +120,8 @@ func (y *Layout) needs(r *view.Record) (tight, worded float32) {
 	worded = own
 	lacked := slices.ContainsFunc(y.Logs, func(l *Log) bool { return l.Has.At(r.Offset) == nil })
 	if r.Kind == view.KindTombstone || sign != "" && lacked {
-		worded = max(own, bold.Width(y.In.Say("cell.missed")), bold.Width(y.In.Say("cell.tombstone")))
+		worded = max(own, bold.Width(y.In.Say("cell.missed")),
+			bold.Width(y.In.Say("cell.tombstone")))
 	}
 	return max(own+tightMargins, namedLeast), max(worded+cellMargins, namedLeast)
 }

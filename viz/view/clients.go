@@ -175,7 +175,7 @@ func (card *clientCard) rankAt(stop *Input, actions []*Action) cardRank {
 		return cardNamed
 	case card.id == TxnCoordinator && cue.Parts.Shows("coordinator"):
 		return cardIdle
-	case rejected:
+	case rejected, moves && card.id == rawProducer:
 		return cardRejected
 	case card.id == TxnCoordinator, card.id > 0 && cast != nil && !inCast && cue.Parts.ByName:
 		return cardAbsent

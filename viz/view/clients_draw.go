@@ -181,7 +181,8 @@ func (c *Clients) route(card *clientCard, broker draw.Box) []draw.Pt {
 		if card.side == draw.Right {
 			start.X, end.X = b.X, c.logs.Right()
 		}
-		if top, bottom := max(b.Y, broker.Y), min(b.Bottom(), broker.Bottom()); bottom-top > 2*indent {
+		top, bottom := max(b.Y, broker.Y), min(b.Bottom(), broker.Bottom())
+		if bottom-top > 2*indent {
 			return []draw.Pt{{X: start.X, Y: (top + bottom) / 2}, {X: end.X, Y: (top + bottom) / 2}}
 		}
 		turn := (start.X + end.X) / 2

@@ -15,7 +15,8 @@ func (in *Input) noticeBadge() logview.Marker {
 func (in *Input) noticeLines(rules []string, width float32) (lines []string) {
 	width -= in.noticeBadge().Width(in.Theme) + cardGap
 	for _, rule := range rules {
-		lines = append(lines, cardLines(in.Say("weakened."+rule), in.Theme.Words(theme.Body), width)...)
+		lines = append(lines,
+			cardLines(in.Say("weakened."+rule), in.Theme.Words(theme.Body), width)...)
 	}
 	return lines
 }

@@ -56,7 +56,8 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 		for i := range st.Events {
 			e := &st.Events[i]
 			switch e.Why {
-			case why.TombstoneAboveLimit, why.MarkerAboveLimit, why.TombstoneAgreed, why.MarkerAgreed:
+			case why.TombstoneAboveLimit, why.MarkerAboveLimit,
+				why.TombstoneAgreed, why.MarkerAgreed:
 				c.Attempts = append(c.Attempts, Attempt{Step: n, Event: *e})
 			}
 			switch e.Kind {

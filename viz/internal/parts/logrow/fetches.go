@@ -68,7 +68,8 @@ func (w Wire) Card(f *cluster.Fetch, way, alpha float32) (left float32) {
 		w.Triangle(draw.P(b.X+arrowAt, b.Mid().Y+tip), side, 10, draw.Fill(ink.Edge))
 		w.TextIn(draw.B(b.X+textAt, b.Y, width-textAt-2, height), text, words)
 	}
-	group := draw.Group{ID: fmt.Sprint("fetch ", f.Follower, f.ID), Role: draw.RoleMessage, Say: text,
+	group := draw.Group{ID: fmt.Sprint("fetch ", f.Follower, f.ID), Role: draw.RoleMessage,
+		Say: text,
 		Box: b}
 	w.Group(group, func() { w.Faded(alpha, func() { w.At(draw.Fx, paint) }) })
 	if f.ID != 0 {

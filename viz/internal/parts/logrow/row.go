@@ -83,11 +83,13 @@ func (r *Row) Draw(p Painter) {
 
 // cellIn is the box of a cell in its column. The margins give way before the words do.
 func cellIn(column draw.Box, hasTiles bool) draw.Box {
-	const tight, roomy, low, high = 66, 90, 44, 58
+	const tight, roomy, long, low, high = 66, 90, 140, 44, 58
 	const tileLeast, tileRoomy = 12, 33
 	ease := theme.Phase(column.W, tight, roomy)
 	if hasTiles && column.W < tileRoomy {
 		ease = theme.Phase(column.W, tileLeast, tileRoomy)
+	} else if column.W > long {
+		ease = 0
 	}
 	return column.Pad(min(draw.Lerp(1.25, logview.RecordGap/2, ease), column.W/6),
 		draw.Lerp(3, logview.LogPadding-1, theme.Phase(column.H, low, high)))
@@ -281,6 +283,7 @@ func (r *Row) caption(c *logview.Cell, b draw.Box) {
 		name, missed = r.In.Say("cell.tombstone"), r.In.Say("cell.the-delete")
 	}
 	switch {
+	case sign != "" && !logview.Holds(r.T, b, sign): // it keeps its diamond
 	case name != "" && c.Marks&logview.Missed != 0:
 		c.Caption = [2]string{r.In.Say("cell.missed"), missed}
 		if !logview.Holds(r.T, b, c.Caption[0]) { // a marker's name alone would say the opposite

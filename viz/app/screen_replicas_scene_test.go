@@ -1,0 +1,78 @@
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+// replicaGroups are the things on the stage, by their paths.
+func replicaGroups(s *Session) map[string]draw.Group {
+	f, groups := s.Frame(900, 500), map[string]draw.Group{}
+	for i := 1; i < len(f.Groups); i++ {
+		groups[f.Path(i)] = f.Groups[i]
+	}
+	return groups
+}
+
+func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
+	s := builtinLesson(t, "mcco-mtro")
+	assert.Empty(t, replicaGroups(s)["b1/cleaner"].Say, "it has not tried yet")
+	do(t, s, "seek stop=held")
+	assert.Equal(t, "the MTRO stops the cleaner", replicaGroups(s)["b1/cleaner"].Say)
+	for mcco, outcome := range map[string]string{"2": "Tombstone must stay",
+		"3": "Tombstone must stay", "4": "Safely removed", "5": "Safely removed"} {
+		do(t, s, "set reached="+mcco, "seek stop=released")
+		groups := replicaGroups(s)
+		assert.Equal(t, "MCCO "+mcco, groups["b3/MCCO"].Say)
+		assert.InDelta(t, groups["b3/MCCO"].Box.Right(), groups["MTRO"].Box.Mid().X, 0.1, mcco)
+		assert.Equal(t, outcome, groups["b1/outcome"].Say, mcco)
+	}
+}
+
+func TestABrokerOutsideTheCastAppearsOnceTheLearnerChangesIt(t *testing.T) {
+	s := builtinLesson(t, "mcco-mtro")
+	do(t, s, "seek stop=held")
+	assert.Contains(t, replicaGroups(s)["b1"].Say, "Brokers 1, 2")
+	assert.NotContains(t, replicaGroups(s), "b2")
+	do(t, s, "kill b2", "end")
+	assert.Contains(t, replicaGroups(s)["b2"].Say, "offline")
+}
+
+func TestAFutureReplicaAndConsumerHaveTheirPlaces(t *testing.T) {
+	groups := replicaGroups(builtinLesson(t, "new-replica"))
+	assert.Equal(t, draw.RoleBroker, groups["b3"].Role)
+	assert.NotContains(t, groups, "b3/accounts-0")
+	groups = replicaGroups(builtinLesson(t, "deleted-comes-back"))
+	assert.Equal(t, draw.RoleClient, groups["analytics"].Role)
+}
+
+func TestNamedRecordsOfReplicasHaveOneSize(t *testing.T) {
+	s := builtinLesson(t, "deleted-comes-back")
+	first := replicaGroups(s)["b1/accounts-0/0"].Box
+	require.False(t, first.Empty())
+	do(t, s, "seek stop=back")
+	for _, path := range strings.Fields("b1/accounts-0/0 b2/accounts-0/1 b3/accounts-0/2") {
+		assert.InDelta(t, first.W, replicaGroups(s)[path].Box.W, 0.1, path)
+	}
+}
+
+func TestAnMCCOGrowsOnlyAfterTheOldValueHasGone(t *testing.T) {
+	const frames = 100
+	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "full"})
+	do(t, s, "lesson mcco-mtro", "seek stop=held")
+	from, to := s.playhead.Beat, s.run().StopBeat(s.run().FindStop("released"))
+	held, grown := replicaGroups(s)["b3/MCCO"].Box.W, 0
+	for frame := range frames {
+		s.rest(draw.Lerp(from, to, float32(frame)/frames))
+		if groups := replicaGroups(s); groups["b3/MCCO"].Box.W > held {
+			grown++
+			require.Contains(t, groups["b3/balances-0/0"].Say, "removed", "frame %d", frame)
+		}
+	}
+	assert.Positive(t, grown)
+}
