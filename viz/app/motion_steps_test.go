@@ -153,7 +153,20 @@ func firstSeen(t *testing.T, s *Session, stopID, words string) int {
 
 func TestAnOutcomeGoesOnceItsStepBeginsToUndoIt(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Theme: "light", Motion: "full"})
-	do(t, s, "lesson tombstone-calendar", "seek stop=second-pass")
+	require.NoError(t, s.OpenLesson(figure("stage", `cluster
+topic t cleanup.policy=compact segment.ms=1000 delete.retention.ms=1 min.cleanable.dirty.ratio=0
+producer p enable.idempotence=false
+produce p t records=(alice, bob=1) every=2s
+wait 1m
+outcome kept given=(b1.tombstone!=none)
+en: tombstone still there
+
+say at=kept outcome=kept
+en: The first pass keeps the tombstone.
+
+produce p t records=(carol=1)
+wait 1m`, "outcome=kept")))
+	do(t, s, "seek stop=end")
 	r := s.run()
 	for n := r.Steps[s.playhead.StopNow()]; n > 0; n-- {
 		w := watchedStep{Session: s, step: r.Timeline.Step(n), beat: r.Plan.Beats[n-1]}

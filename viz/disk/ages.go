@@ -188,7 +188,9 @@ func (s *shot) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, a
 		s.stack(room.Pad(-1, -1), s.agingLabel(f, room.W, a.now-newest)...)
 	}
 	if labelled && f.base == s.firstFollowed() {
-		logview.Note(s.Kit, "ages", row, func() { s.ageFlags(f, bar, row, a.now-oldest, a.now-newest) })
+		logview.Note(s.Kit, "ages", row, func() {
+			s.ageFlags(f, bar, row, a.now-oldest, a.now-newest)
+		})
 	}
 }
 

@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"slices"
 	"strings"
 
 	"highwater/viz/cluster"
@@ -50,7 +51,7 @@ func (s *shot) diskGround() {
 func (s *shot) brokerName() string { return s.in.Say("stage.broker", "n", cluster.Number(s.node)) }
 
 func (s *shot) brokerSentence() string {
-	return sentence(append([]word{{text: s.brokerName()}}, append(s.troubles(), s.settings()...)...))
+	return sentence(slices.Concat([]word{{text: s.brokerName()}}, s.troubles(), s.settings()))
 }
 
 // sentence joins the texts of some words.

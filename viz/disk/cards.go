@@ -62,7 +62,8 @@ func (l *layout) consumers() (cards []card) {
 			} else if own.outcome.Y == 0 {
 				continue
 			}
-			if i := slices.IndexFunc(cards, func(c card) bool { return c.name == own.name }); i >= 0 {
+			i := slices.IndexFunc(cards, func(c card) bool { return c.name == own.name })
+			if i >= 0 {
 				cards[i].cells = max(cards[i].cells, own.cells)
 			} else {
 				cards = append(cards, own)
@@ -165,7 +166,8 @@ func (s *shot) drawCard(own card, b draw.Box) {
 			}
 			selected := s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client
 			nodeview.Target{Object: own.name, Say: actor.Say, Selected: selected}.Mark(s.Kit, b)
-			if c := cluster.Consumer(s.in.After, r.Client); c != nil && c.Group == "" && !s.reading(r) {
+			c := cluster.Consumer(s.in.After, r.Client)
+			if c != nil && c.Group == "" && !s.reading(r) {
 				status = s.in.Say("disk.records", "n", r.Records)
 			}
 			if !s.showsTable(r) || decided && outcome.Has(records.Mid()) {

@@ -49,8 +49,8 @@ func (s *shot) cells(f *file, b draw.Box, k float32) {
 // fallHeight is how far above its place a written batch appears.
 const fallHeight = 30
 
-// rollingBatch draws the batch that rolls a segment. The old segment refuses it, so it waits outside
-// until the new one exists, and then moves in.
+// rollingBatch draws the batch that rolls a segment. The old segment refuses it, so it waits
+// outside until the new one exists, and then moves in.
 func (s *shot) rollingBatch(rows *shelf) {
 	const closesAt = (offeredAt + 1) / 2
 	for i := 1; i < len(s.after.Segments); i++ {
@@ -71,7 +71,9 @@ func (s *shot) rollingBatch(rows *shelf) {
 				logview.Refusal(s.Kit, draw.P(x, waiting.Y),
 					draw.P(x, refusing.Bottom()+tapePadding), s.T.Wait.Edge)
 			}
-			s.Faded(offered, func() { s.batch(&next.Batches[0], waiting.Lerp(to, theme.InOut(way))) })
+			s.Faded(offered, func() {
+				s.batch(&next.Batches[0], waiting.Lerp(to, theme.InOut(way)))
+			})
 		})
 	}
 }

@@ -66,9 +66,10 @@ func (s *shot) hasDirtyRatio() bool {
 	return !s.inBytes && s.draws("dirty-ratio") && s.cleaning() != nil
 }
 
-// cleaning is what the cleaner says of the log. It changes once the step is complete.
+// cleaning is what the cleaner says of the log. It changes only as the step ends.
 func (s *shot) cleaning() *view.Cleaning {
-	return s.in.CleaningOf(s.t >= 1, s.node, s.topic, s.part)
+	const landed = 0.95
+	return s.in.CleaningOf(s.t >= landed, s.node, s.topic, s.part)
 }
 
 // dirtyRatio is the uncompacted share of the log, against the cleaner's threshold.

@@ -34,7 +34,9 @@ func (l *layout) headParts() (head, configs part) {
 		head.Least = max(head.Least, l.outcome.Y)
 	}
 	head.Size = head.Least + air
-	whole := l.most(func(s *shot) float32 { return height(s, append(s.troubles(), s.settings()...)) })
+	whole := l.most(func(s *shot) float32 {
+		return height(s, append(s.troubles(), s.settings()...))
+	})
 	configs = part{Name: "configs", Size: max(whole-head.Least, 0), Least: labelHeight,
 		Priority: configsPriority}
 	return head, configs
@@ -92,6 +94,9 @@ func (s *shot) head() {
 }
 
 func (s *shot) brokerTarget(name draw.Box) {
+	if s.idle {
+		return
+	}
 	target := nodeview.Target{Object: s.node.String(), Say: s.brokerName(), Tip: s.brokerName(),
 		Selected: s.in.Select.Kind == view.SelectBroker && s.in.Select.Node == s.node}
 	target.Mark(s.Kit, name.Pad(-4, 0))

@@ -90,8 +90,8 @@ type search struct {
 
 // searched is the search of the step that plays or has just been played, nil if it has none.
 func (s *shot) searched() *search {
-	if n := s.in.Step.N; n <= s.in.Cue.Scene.From && n < s.in.Cue.To { // it belongs to the scene before
-		return nil
+	if n := s.in.Step.N; n <= s.in.Cue.Scene.From && n < s.in.Cue.To {
+		return nil // it belongs to the scene before
 	}
 	for i := range s.in.Step.Events {
 		e := &s.in.Step.Events[i]
@@ -238,7 +238,9 @@ func (s *shot) entries(b draw.Box, index indexFile) (used draw.Box) {
 	last := min(first+room, len(rows))
 	b.H = indexHeight(last - first)
 	in := b.Pad(10, 4)
-	row := func(i int) draw.Box { return draw.B(in.X, in.Y+float32(i)*entryHeight, in.W, entryHeight) }
+	row := func(i int) draw.Box {
+		return draw.B(in.X, in.Y+float32(i)*entryHeight, in.W, entryHeight)
+	}
 	title := [2]string{index.name}
 	if last-first < len(rows) {
 		title[1] = i18n.Number(int64(len(rows)))

@@ -36,7 +36,8 @@ func (s *shot) logStart(list []column, at places, rows [2]draw.Box, between draw
 	if between.H >= 18 && !slices.ContainsFunc(s.in.Step.Events, func(e event.Event) bool {
 		return e.Kind == event.RemoteRead || e.Kind == event.RemoteUnread
 	}) {
-		marker := logview.Marker{ID: "log-start", Label: s.in.Say("tiers.log-start", "n", l.LogStart)}
+		marker := logview.Marker{ID: "log-start",
+			Label: s.in.Say("tiers.log-start", "n", l.LogStart)}
 		marker.Flag(s.Kit, x, between.Pad(0, (between.H-logview.MarkerHeight)/2))
 	}
 }

@@ -340,7 +340,8 @@ func (s *shot) cone(v *lens, b draw.Box) {
 	s.At(draw.Back, func() {
 		s.Poly(draw.Fill(beam), draw.P(x0, tape.Bottom()),
 			draw.P(max(x1, x0+4), tape.Bottom()), draw.P(b.Right()-8, b.Y), draw.P(b.X+8, b.Y))
-		if free := s.tapes[s.after.ActiveSegment().BaseOffset]; free.Y > tape.Y && !s.showsCodecs() {
+		free := s.tapes[s.after.ActiveSegment().BaseOffset]
+		if free.Y > tape.Y && !s.showsCodecs() {
 			free.W = float32(v.limit) * s.scale
 			s.Rect(free.Pad(0, 1-tapeMargin(free)), draw.Fill(t.Card)) // it must not look filled
 		}

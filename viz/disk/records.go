@@ -101,7 +101,6 @@ func (s *shot) track(g *grid, f *file, cells func([]slot)) {
 		cells = func([]slot) {}
 	}
 	s.shown(f.here, func() {
-		s.segmentLines(g, s.ground(f), slots, cells)
 		for _, b := range g.tracks(slots) {
 			s.mark(view.SelectSegment, f.base, b)
 		}
@@ -113,6 +112,7 @@ func (s *shot) track(g *grid, f *file, cells func([]slot)) {
 			}
 			s.fileLabel(f, row, 8, s.named.HasSegment(f.base))
 		}
+		s.segmentLines(g, s.ground(f), slots, cells)
 	})
 }
 
@@ -142,7 +142,8 @@ func (s *shot) ground(f *file) logview.Log {
 // line.
 func (s *shot) segmentLines(g *grid, ground logview.Log, slots []slot, cells func([]slot)) {
 	tracks := g.tracks(slots)
-	if last := slots[len(slots)-1]; !ground.Closed && !ground.Expired && last == g.slots[len(g.slots)-1] {
+	last := slots[len(slots)-1]
+	if !ground.Closed && !ground.Expired && last == g.slots[len(g.slots)-1] {
 		open := &tracks[len(tracks)-1] // no segment follows it in this scene
 		open.W = max(open.W, last.reach-open.X)
 	}

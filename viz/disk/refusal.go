@@ -7,6 +7,7 @@ import (
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
+	"highwater/viz/view"
 )
 
 // refused is the error with which a setting was refused, None if none was.
@@ -50,6 +51,9 @@ func (s *shot) refusal(b draw.Box) {
 	line := draw.RichHeight(s.in.Step.Cause.Line, data, b.W-66, lead)
 	words := draw.RichHeight(s.in.Step.Words, data, b.W-48, lead)
 	if b.H < 28+line+s.px+16 {
+		logview.Note(s.Kit, "refusal", b, func() {
+			view.Whole(s.Kit, b, data.Bold().In(t.Gone.Edge).At(draw.Middle), s.refused().String())
+		})
 		return
 	}
 	s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(t.Card).Edged(t.Gone.Edge, 1.6).Round(12)) })

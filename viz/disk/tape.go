@@ -66,7 +66,8 @@ func (s *shot) tapeHeights() (usual, least float32) {
 func (s *shot) tape(b draw.Box) {
 	area := b.Pad(tapePadding, 0)
 	hasTitle := s.layout.anyStop(func(stop *shot) bool { return stop.draws("size-limit") })
-	if hasTitle && b.H >= s.heightOf(s.after)+labelHeight-1 {
+	files := s.layout.most(func(stop *shot) float32 { return stop.heightOf(stop.after) })
+	if hasTitle && b.H >= files+labelHeight-1 {
 		_, area = area.CutTop(labelHeight, 0)
 	}
 	before, after := s.shelve(s.before, area, lying), s.shelve(s.after, area, lying)
@@ -104,7 +105,9 @@ func (s *shot) limitTitle(row draw.Box, limit int64) {
 		text = s.in.Say("disk.wall-mib", "n", limit/mebibyte)
 	}
 	words := s.T.Words(s.px).Bold().In(s.sizeLimitInk()).At(draw.End)
-	logview.Note(s.Kit, "size-limit", row, func() { s.write(row, text, fitting(text, row.W, words)) })
+	logview.Note(s.Kit, "size-limit", row, func() {
+		s.write(row, text, fitting(text, row.W, words))
+	})
 }
 
 // tapePadding is the space between a segment's edge and its bytes.

@@ -80,13 +80,15 @@ func (s *shot) remoteTier(b draw.Box) {
 		return
 	}
 	sizes := s.remotePart()
-	between, box := b.CutTop(draw.Lerp(tierGapLeast, tierGap, theme.Phase(b.H, sizes.Least, sizes.Size)), 0)
+	gap := draw.Lerp(tierGapLeast, tierGap, theme.Phase(b.H, sizes.Least, sizes.Size))
+	between, box := b.CutTop(gap, 0)
 	title, ground := box.Pad(s.layout.padding, 0).CutBottom(nodeview.NameHeight, 0)
 	_, ground = ground.CutTop(lineGap, 0)
 	rows := [2]draw.Box{tierRow(s.logBox()), tierRow(ground)}
 	list, at := s.placedColumns()
-	store := nodeview.Actor{ID: "remote:" + s.dir(), Broker: true, Down: cluster.StoreFails(s.world()),
-		Say: s.withSize(s.in.Say("tiers.store"), stored(s.now()))}
+	store := nodeview.Actor{ID: "remote:" + s.dir(), Broker: true,
+		Down: cluster.StoreFails(s.world()),
+		Say:  s.withSize(s.in.Say("tiers.store"), stored(s.now()))}
 	if store.Down {
 		store.Say = s.in.Say("tiers.fails")
 	}
@@ -295,7 +297,8 @@ func (s *shot) segment(c *column, b, room draw.Box) {
 	}
 	if s.segmentTint(c.base) != s.quietTint() && c.end > c.base {
 		offsets := fittingWord(room.W-8, words.Bold(),
-			s.in.Say("disk.offsets", "from", c.base, "to", c.end-1), fmt.Sprintf("%d–%d", c.base, c.end-1))
+			s.in.Say("disk.offsets", "from", c.base, "to", c.end-1),
+			fmt.Sprintf("%d–%d", c.base, c.end-1))
 		if offsets.w.Width(offsets.text) > room.W-8 { // it takes two lines
 			list = append(list, word{fmt.Sprint(c.base, "–"), words})
 			offsets = word{fmt.Sprint(c.end - 1), words}

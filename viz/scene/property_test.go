@@ -65,9 +65,11 @@ func replicasFilm(t testing.TB) *film {
 // the step at rest, and just after it has begun nearly that of the one before.
 func TestOneStepEndsWhereTheNextBegins(t *testing.T) {
 	for name, f := range films(t) {
-		// Equal cells are laid out for a whole transition.
-		for scale, cue := range map[string]view.Cue{"bytes": {Details: view.ByteScale},
-			"cells": {To: f.Len(), Start: f.World(0), End: f.World(f.Len())}} {
+		// A log is laid out for a whole transition.
+		cells := view.Cue{To: f.Len(), Start: f.World(0), End: f.World(f.Len())}
+		bytes := cells
+		bytes.Parts.Wanted = []string{"byte-scale"}
+		for scale, cue := range map[string]view.Cue{"bytes": bytes, "cells": cells} {
 			c := newCamera(t, f)
 			c.in.Cue = cue
 			for n := 1; n <= f.Len(); n++ {

@@ -69,7 +69,8 @@ func NewDiary(src Source, cache *Cache) *Diary {
 				d.passed(interval.Moment{At: st.At, Step: n}, e)
 				if e.Why == why.RecordSuperseded && len(d.Replacements) < replacementsMax {
 					d.Replacements = append(d.Replacements,
-						Replacement{Entry: Entry{m, e.Node, e.Topic, e.Part}, Offset: e.From, By: e.A})
+						Replacement{Entry: Entry{m, e.Node, e.Topic, e.Part},
+							Offset: e.From, By: e.A})
 				}
 			}
 		}
