@@ -18,7 +18,7 @@ func TestDescriptionTellsTheSubjectWhereItIsAndTheOutcome(t *testing.T) {
 			"Broker 3 (leader, was offline): alice 100, bob 250, missed the delete, carol 75."}},
 		{"failover", "own", []string{"Cluster A, offline: #4 new, #5 new, #6 new; lost: 2.",
 			"Cluster B, writable: #4 new, #20 new, #21 new."}},
-		{"tombstone-calendar", "quiet", []string{"alice 100 (gone), alice null"}},
+		{"tombstone-calendar", "quiet", []string{"alice 100 (removed), bob 250, alice tombstone"}},
 		{"reorder", "order", []string{"10 records, #77 shipped, #99 created, #42 paid"}},
 	} {
 		s := builtinLesson(t, c.lesson)
