@@ -18,7 +18,7 @@ func picture(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 		answers(k, in, area)
 		return
 	}
-	st := view.Once(in, stageKey{area, form, in.Room.LegendRows},
+	st := view.Once(in, stageKey{area, form, in.Room.LegendRows, in.View.Zoom > 1},
 		func() stage { return setStage(in, area, form) })
 	start := lengthsOf(k.Frame)
 	in.Room.Placement, in.Room.Outcome, in.Dropped = st.Placement, draw.Box{}, nil

@@ -29,6 +29,7 @@ type stageKey struct {
 	area       draw.Box
 	form       view.Form
 	legendRows int
+	zoomed     bool
 }
 
 // stage is where things stand throughout a scene.
@@ -142,6 +143,9 @@ func (st *stage) rehearse(in *view.Input, form view.Form) (seen rehearsal) {
 	var frame draw.Frame
 	for _, shared := range in.Stops() {
 		stop := *shared
+		if in.View.Zoom > 1 { // the picture may have more parts
+			stop.View = view.View{Zoom: 2}
+		}
 		stop.Room, stop.Dropped = view.Room{LegendRows: in.Room.LegendRows}, nil
 		frame.Reset(in.W, in.H, in.Theme.Paper)
 		k := ui.Kit{Pen: draw.On(&frame), T: in.Theme}
