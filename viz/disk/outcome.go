@@ -14,6 +14,9 @@ const (
 	outcomeShare  = 0.5
 )
 
+// noteStageLeast is the height under which an outcome's note gives way to the log.
+const noteStageLeast = 180
+
 // owners are the names by which an outcome belongs in this box. That of a broker with several
 // topics stands under them all.
 func (s *shot) owners() []string {
@@ -38,6 +41,9 @@ func (l *layout) outcomeRoom() (room draw.Pt) {
 			size := s.in.OutcomeRoom(width, s.owners()...)
 			room = draw.P(max(room.X, size.X), max(room.Y, size.Y))
 		}
+	}
+	if l.wide && l.topics == 1 && l.box.H < noteStageLeast {
+		room.Y = min(room.Y, nodeview.NameHeight)
 	}
 	return room
 }
