@@ -153,7 +153,7 @@ func layOut(in *view.Input, kind picture, stops []*scene, area draw.Box) *layout
 	p.listSeats()
 	p.chooseColumns()
 	plan := p.table().Fit(p.area.H, in.Demands())
-	if p.side == 0 && kind == mirroredLogs && slices.Contains(plan.Dropped, partRecords) {
+	if p.side == 0 && kind == mirroredLogs && p.needsNamesRows(plan.Dropped) {
 		lacking := plan.Lacking
 		p.side = sideLeast // the names give up their rows
 		plan = p.table().Fit(p.area.H, in.Demands())
@@ -166,6 +166,14 @@ func layOut(in *view.Input, kind picture, stops []*scene, area draw.Box) *layout
 	}
 	p.placeRows(plan)
 	return p.layout
+}
+
+// needsNamesRows reports whether the height of the names is worth more than the width that they
+// would take from the logs.
+func (p *planner) needsNamesRows(dropped []string) bool {
+	legible, _ := p.columns.Widths()
+	return slices.Contains(dropped, partRecords) ||
+		len(dropped) > 0 && legible+sideLeast+2*clusterEdge <= p.body.W
 }
 
 func (p *planner) listSeats() {
