@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"cmp"
+	"fmt"
 	"strconv"
 
 	"highwater/viz/cluster"
@@ -62,7 +63,6 @@ func (c *comparison) rowOfAction(a *view.Action) int {
 
 // comparison counts the records of this moment, on a scale that holds for the whole scene.
 func (s *scene) comparison(end *scene) *comparison {
-	const failoverColumns = 3
 	if end.relay == nil {
 		end = s.room.stops[0]
 	}
@@ -76,9 +76,7 @@ func (s *scene) comparison(end *scene) *comparison {
 			c.was = earlier.censuses(end.relay)
 		}
 	}
-	if s.room.failsOver {
-		c.extra = failoverColumns
-	}
+	c.extra = s.room.failoverColumns
 	for row := range c.boxes {
 		log := s.room.overLog(row, partRecords)
 		if s.room.side == 0 {
@@ -199,7 +197,7 @@ func (c *comparison) column(row, n int) draw.Box {
 	if n == 0 {
 		return draw.B(b.X, b.Y, b.W-c.extra*narrow-4, b.H)
 	}
-	return draw.B(b.Right()-float32(4-n)*narrow, b.Y, narrow-4, b.H)
+	return draw.B(b.Right()-max(c.extra+1-float32(n), 1)*narrow, b.Y, narrow-4, b.H)
 }
 
 // blocks draws the records of a row. Those that arrive by replication travel from their source.
@@ -391,7 +389,7 @@ func (c *comparison) readSoFar(row int, group string) float32 {
 // the mark belongs.
 func (c *comparison) reader(row int, g *cluster.Position) (text string, again int64) {
 	if row == sourceRow {
-		return c.in.Say("mirror.group", "name", g.Group, "n", g.Offset), 0
+		return c.groupAt(g.Group, g.Offset), 0
 	}
 	bill, topic, offset := c.bill(), c.topic, g.Offset
 	if again = bill.Of(g.Group).Mirror; row == makerRow {
@@ -406,10 +404,18 @@ func (c *comparison) reader(row int, g *cluster.Position) (text string, again in
 		case a.Kind == view.Consumed:
 			return c.in.Say("mirror.reread", "name", g.Group, "n", again), again
 		default:
-			text = c.in.Say("mirror.group", "name", g.Group, "n", a.Last+1)
+			text = c.groupAt(g.Group, a.Last+1)
 			offset = a.Last + 1
 		}
 	}
 	g.Offset = offset
 	return text, 0
+}
+
+// groupAt labels a group's offset. A narrow log has room for two labels only without their noun.
+func (c *comparison) groupAt(group string, offset int64) string {
+	if c.room.side == 0 && len(c.progress(c.relay.From)) > 1 {
+		return fmt.Sprint(group, ": ", offset)
+	}
+	return c.in.Say("mirror.group", "name", group, "n", offset)
 }

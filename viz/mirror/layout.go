@@ -19,7 +19,7 @@ const (
 	sideWidth      = 134
 	sideLeast      = 84
 	comparedSide   = 210 // for a cluster's name with that of its topic
-	logLeast       = 280 // what a short log keeps for the words around it
+	logLeast       = 220 // what a short log keeps for the words around it
 	logLegible     = 440 // the most that a log takes from the other columns
 	clusterEdge    = 8
 	outcomeWidth   = 170
@@ -55,8 +55,8 @@ type layout struct {
 	side, aside float32
 	ax          strip.Axis
 	// A comparison has a column for so many replicated records, and more for those of a failover.
-	replicated int64
-	failsOver  bool
+	replicated      int64
+	failoverColumns float32
 
 	body  draw.Box // all that the clients stand around
 	seats []seat
@@ -173,8 +173,11 @@ func layOut(in *view.Input, kind picture, stops []*scene, area draw.Box) *layout
 func (p *planner) needsNamesRows(dropped []string) bool {
 	legible, _ := p.columns.Widths()
 	return slices.Contains(dropped, partRecords) ||
-		len(dropped) > 0 && legible+sideLeast+2*clusterEdge <= p.body.W
+		len(dropped) > 0 && (p.isOneOfTwo() || legible+sideLeast+2*clusterEdge <= p.body.W)
 }
+
+// isOneOfTwo reports whether the run is compared with another, under the name of its variant.
+func (p *planner) isOneOfTwo() bool { return p.in.Name != "" }
 
 func (p *planner) listSeats() {
 	last := slices.MaxFunc(p.stops, func(a, b *scene) int { return len(a.lanes) - len(b.lanes) })
@@ -258,12 +261,17 @@ func (p *planner) placeAxis() {
 }
 
 func (p *planner) scaleComparison() {
+	const missingAndFresh, withLate = 2, 3
 	for _, s := range p.stops {
 		rows, bill := s.censuses(s.relay), s.bill()
 		p.replicated = max(p.replicated, rows[makerRow].replicated, 1)
-		p.failsOver = p.failsOver || bill.Mirror.Missing() > 0 || bill.Mirror.Open ||
+		if rows[makerRow].late+rows[makerRow].echoed > 0 {
+			p.failoverColumns = withLate
+		} else if bill.Mirror.Missing() > 0 || bill.Mirror.Open ||
 			bill.Maker.Open ||
-			rows[sourceRow].stranded > 0 && rows[mirrorRow].replicated > 0
+			rows[sourceRow].stranded > 0 && rows[mirrorRow].replicated > 0 {
+			p.failoverColumns = max(p.failoverColumns, missingAndFresh)
+		}
 	}
 }
 

@@ -100,7 +100,7 @@ func (p *planner) table() table {
 	}
 	between.Count = len(p.seats) - 1
 	rows := table{
-		{Name: rowNotice, Size: p.clients.Notice, Priority: keepNotice, Named: true},
+		{Name: rowNotice, Size: p.clients.Notice, Priority: keepNotice, Named: !p.isOneOfTwo()},
 		{Name: rowWriters, Size: p.clients.Above, Priority: keepClients,
 			Named: p.clients.AboveNamed},
 		{Name: rowReaders, Size: p.clients.Below, Priority: keepClients,
@@ -119,7 +119,7 @@ func (p *planner) table() table {
 }
 
 func (p *planner) partsUnderSeats() table {
-	const states, statesLeast, costRows, costRowsNarrow = 26, 21, 3, 5
+	const states, statesLeast, costRows, costRowsNarrow = 26, 20, 3, 5
 	shows := func(name string) bool {
 		return p.anyStop(func(s *scene) bool { return s.link != nil && s.in.Cue.Parts.Shows(name) })
 	}
@@ -146,7 +146,7 @@ func (p *planner) partsUnderSeats() table {
 
 // seatParts lists the rows of a seat, from the top.
 func (p *planner) seatParts() []seatPart {
-	const log, logLow, blocksLow, relay, relayLow = 58, 38, 26, 300, 110
+	const log, logLow, blocksLow, relay, relayLow = 58, 37, 26, 300, 110
 	margin := seatPart{part: part{Name: rowMargin, Size: clusterEdge, Least: 2,
 		Priority: fit.Essential}}
 	name := seatPart{part: onlyIf(p.side == 0,

@@ -18,9 +18,9 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 	lso := now.LastStableOffset()
 	x := l.window.way(l.in(f.in.Before).LastStableOffset(), l.log.LastStableOffset(),
 		f.afterWrites())
-	meaning := "flow.lso"
+	meaning := f.in.Say("flow.lso")
 	if lso < now.HW {
-		meaning = "flow.lso-stops"
+		meaning = f.in.Say("flow.lso-stops", "level", "read_committed")
 	}
 	if lso < now.HW && role != logview.Offline && !f.isGrowing(l, now.EndOffset) {
 		_, free := l.row.box.CutLeft(l.window.Left(now.EndOffset)-l.row.box.X, cellGap)
@@ -31,7 +31,7 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 		return
 	}
 	area := l.row.above.Join(l.row.box)
-	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: f.in.Say(meaning)}
+	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: meaning}
 	if l != f.logs[0] || flag.Width(f.T) > area.W {
 		flag.Label = "LSO"
 	}
