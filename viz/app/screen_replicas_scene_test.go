@@ -37,7 +37,7 @@ func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 func TestABrokerOutsideTheCastAppearsOnceTheLearnerChangesIt(t *testing.T) {
 	s := builtinLesson(t, "mcco-mtro")
 	do(t, s, "seek stop=held")
-	assert.Contains(t, replicaGroups(s)["b1"].Say, "Brokers 1, 2")
+	assert.Contains(t, replicaGroups(s)["b1"].Say, "Brokers 1, 2 (leader: 1)")
 	assert.NotContains(t, replicaGroups(s), "b2")
 	do(t, s, "kill b2", "end")
 	assert.Contains(t, replicaGroups(s)["b2"].Say, "offline")

@@ -203,7 +203,10 @@ func (p *planner) widthBetweenClients(legible float32) float32 {
 func (p *planner) hasRoomBeside(legible float32) bool {
 	const phone, share = 460, 0.78
 	room := p.area.W - p.beside()
-	if p.in.Bare || p.area.W < phone {
+	if p.area.W < phone {
+		return false
+	}
+	if p.in.Bare {
 		return room >= legible
 	}
 	return room >= share*legible || p.area.W >= wideLeast
