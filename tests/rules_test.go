@@ -225,6 +225,9 @@ func TestPicturesReadWorldsInOnePlace(t *testing.T) {
 				if !ok || !kept[s.Sel.Name] {
 					return
 				}
+				if x, ok := s.X.(*ast.SelectorExpr); ok && x.Sel.Name == "Cast" {
+					return // the names that a scene declares
+				}
 				if x, ok := s.X.(*ast.Ident); !ok || x.Name != "cluster" {
 					t.Errorf("%s: .%s is a field of a world: ask viz/cluster",
 						fset.Position(n.Pos()), s.Sel.Name)

@@ -37,6 +37,7 @@ type Lesson struct {
 
 	declaresParts bool
 	declaresClock bool
+	storyStart    int // the block of the mark after a prologue, or 0
 	sceneScreens  []string
 	// Claim is what the lesson shows, in one or two sentences.
 	Claim    Say

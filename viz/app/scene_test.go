@@ -135,3 +135,13 @@ func TestAButtonThatDecidesTheFuturePlaysOn(t *testing.T) {
 		assert.Contains(t, s.Status().Description, want)
 	}
 }
+
+func TestAPrologueChangesNoPublishedFigure(t *testing.T) {
+	s := openScenes(t, "switch prologue")
+	for keys, want := range map[string][]string{"lang=en": {"last"}, "at=last": {"last"},
+		"to=last": {"last"}, "rename=carol=alice": {"last"}, "at=climax": {"first", "climax"},
+		"scene=copies": {"first", "climax"}} {
+		require.NoError(t, s.OpenLink("#lesson=x&ui=bare&"+keys))
+		assert.Equal(t, want, s.Status().Figure.Stops, keys)
+	}
+}

@@ -35,7 +35,8 @@ type SliderPosition struct {
 // lesson each, for which a front end's first picture need not wait.
 func (s *Session) DeferSlider(on bool) {
 	s.sliderDeferred = on
-	if p, _ := s.run().SliderAhead(s.playhead.Beat); p != nil {
+	s.output.stage.forget()
+	if r := s.run(); s.figure.Controls(r, r.SceneAt(r.StopAhead(s.playhead.Beat)).Name) != nil {
 		s.changed()
 	}
 }

@@ -16,6 +16,7 @@ import (
 type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
+	slider  sliderTicks
 }
 
 type stagedMoment struct {
@@ -24,7 +25,7 @@ type stagedMoment struct {
 	size draw.Pt
 }
 
-func (st *staging) forget() { st.endsFor = stagedMoment{} }
+func (st *staging) forget() { st.endsFor, st.slider = stagedMoment{}, sliderTicks{} }
 
 // build draws a moment of the run on screen, and returns what it was drawn from.
 func (s *Session) build(f *draw.Frame, beat float32, size draw.Pt) *view.Input {

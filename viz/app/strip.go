@@ -59,40 +59,70 @@ func (s *Session) stripSlider() (*lesson.Param, int) {
 	return p, stop
 }
 
+// sliderKey is what a slider's ticks depend on while only time passes.
+type sliderKey struct {
+	run    *player.Run
+	param  *lesson.Param
+	stop   int
+	judged bool
+}
+
+// sliderTicks is what all frames of a slider share. It has no ticks if the variant has a value of
+// its own.
+type sliderTicks struct {
+	key    sliderKey
+	handle timestrip.Tick
+	ticks  []timestrip.Tick
+	others [][]interval.Interval
+}
+
 func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
-	r := s.run()
-	id, own := r.Stops[stop].ID, r.ValueOf(p.Name, p.Default)
-	if !slices.Contains(s.figure.Values(r, p), own) { // a variant has a value of its own
-		return
-	}
+	r, known := s.run(), &s.output.stage.slider
 	// While the slider is deferred, the other runs can wait, but the lanes need their room.
 	ready := !s.sliderDeferred && (s.figure.IsBare() || s.playhead.StopNow() == stop ||
 		r.SceneAt(stop).Control != "")
 	// Before its climax, a lesson does not tell what each value leads to.
 	judged := ready && (s.figure.IsBare() || r.StopAt(s.playhead.Beat) >= stop)
+	if key := (sliderKey{r, p, stop, judged}); known.key != key {
+		*known = s.ticksOf(key)
+	}
+	if known.ticks == nil {
+		return
+	}
+	race.Ticks, race.Others = slices.Clone(known.ticks), known.others
 	race.Harmless = r.OutcomeAt(r.StopBeat(stop), s.lang).Tone == subject.Good
+	race.Slider = &timestrip.Slider{Label: plain(p.Title.In(string(s.lang))), Handle: known.handle,
+		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop)}
+	if judged {
+		race.Slider.Thresholds = s.thresholds(p, r.Stops[stop].ID)
+	}
+}
+
+func (s *Session) ticksOf(key sliderKey) sliderTicks {
+	r, p, found := key.run, key.param, sliderTicks{key: key}
+	id, own := r.Stops[key.stop].ID, r.ValueOf(p.Name, p.Default)
+	if !slices.Contains(s.figure.Values(r, p), own) {
+		return found
+	}
 	tick := func(value string) timestrip.Tick {
 		t := timestrip.Tick{Label: s.valueLabel(p, value),
 			Value: int64(slices.Index(p.Values, value))}
 		if p.Range.Unit != "" {
 			t.Value = p.Number(value)
 		}
-		if judged {
+		if key.judged {
 			t.Tone = s.library.OutcomeWith(r, p, value, id, s.lang).Tone
 		}
 		return t
 	}
-	race.Slider = &timestrip.Slider{Label: plain(p.Title.In(string(s.lang))), Handle: tick(own),
-		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop)}
-	if judged {
-		race.Slider.Thresholds = s.thresholds(p, id)
-	}
+	found.handle = tick(own)
 	for _, value := range s.figure.Ticks(r, p) {
-		race.Ticks = append(race.Ticks, tick(value))
+		found.ticks = append(found.ticks, tick(value))
 	}
 	if !s.sliderDeferred {
-		race.Others = s.figure.IntervalsByValue(&s.library, r, p, id)
+		found.others = s.figure.IntervalsByValue(&s.library, r, p, id)
 	}
+	return found
 }
 
 // thresholds are those found so far. A count needs no marks if its ticks show every change. Else it

@@ -19,6 +19,8 @@ type Scene struct {
 	// Control is the parameter that the reader can change at every stop, in the given Form.
 	Control string
 	Form    Form
+	// Prologue is set for a scene that was put before a published story, whose figures leave it out.
+	Prologue bool
 }
 
 // Cast is who is on stage, in the author's order. Clients includes groups.
