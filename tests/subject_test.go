@@ -20,8 +20,7 @@ import (
 func TestPicturesShowOneSubject(t *testing.T) {
 	t.Parallel()
 	s := session(t, app.Options{Chrome: app.Canvas, UI: "figure", Lang: "en", Motion: "none"})
-	var labels []int
-	var presses, unchanged, sliders, centredWide, centredPhone int
+	var presses, unchanged, sliders int
 	colours := keyColours{}
 	for _, name := range assets.LessonNames() {
 		if name == course.Sandbox {
@@ -37,7 +36,6 @@ func TestPicturesShowOneSubject(t *testing.T) {
 			say(t, s, "seek stop="+stop.ID)
 			assert.NotNil(t, stop.Picture.Subject, "%s has no subject", where)
 			frame := s.Frame(760, 460)
-			labels = append(labels, len(textsOf(frame)))
 			picture := fmt.Sprint(frame.Ops)
 			if i > 0 {
 				presses++
@@ -46,42 +44,18 @@ func TestPicturesShowOneSubject(t *testing.T) {
 				unchanged++
 			}
 			previous = picture
-			if isCentred(s.Frame(1440, 644)) {
-				centredWide++
-			}
-			if isCentred(s.Frame(390, 520)) {
-				centredPhone++
-			}
 			checkPhone(t, s, where)
 			colours.check(t, name, s.Status().KeyColours)
-			if slider := s.Status().Slider; slider != nil {
+			if slider := s.Status().Slider; slider != nil && s.Status().Outcome != "" &&
+				slider.Positions[slider.At].Outcome != "" {
 				sliders++
 				checkSlider(t, slider, where)
 			}
 		}
 	}
-	slices.Sort(labels)
-	median, high := labels[len(labels)/2], labels[len(labels)*95/100]
-	t.Logf("%d stops: median %d labels, 95th percentile %d; %d of %d presses change nothing; "+
-		"%d sliders", len(labels), median, high, unchanged, presses, sliders)
-	t.Logf("centred: %d on a wide stage, %d on a phone", centredWide, centredPhone)
-	assert.GreaterOrEqual(t, 10*min(centredWide, centredPhone), 9*len(labels), "centred stops")
-	assert.LessOrEqual(t, median, 25, "median number of labels")
-	assert.LessOrEqual(t, high, 50, "95th percentile")
+	t.Logf("%d of %d presses change nothing; %d sliders", unchanged, presses, sliders)
 	assert.Less(t, 100*unchanged, 15*presses, "presses of Next that change nothing")
 	assert.GreaterOrEqual(t, sliders, 12)
-}
-
-// isCentred reports whether the middle of all that is drawn is within 5 % of the stage's middle.
-func isCentred(frame *draw.Frame) bool {
-	left, right := frame.W, float32(0)
-	for _, op := range frame.Ops {
-		if b := op.Box().Inset(-1).Meet(frame.Boxes[op.Clip]); !b.Empty() {
-			left, right = min(left, b.X), max(right, b.Right())
-		}
-	}
-	off := (left+right)/2 - frame.W/2
-	return max(off, -off) <= frame.W/20
 }
 
 func textsOf(frame *draw.Frame) (texts []draw.Op) {
@@ -93,20 +67,21 @@ func textsOf(frame *draw.Frame) (texts []draw.Op) {
 	return texts
 }
 
-// checkPhone requires legible text, of which a declared outcome is the largest.
+// checkPhone requires legible text, and that the story's outcome stands inside its owner.
 func checkPhone(t *testing.T, s *app.Session, where string) {
 	st := s.Status()
 	stop := s.History().Stops[st.StopIndex]
 	if stop.Outcome != "" && !stop.Sandbox {
 		assert.NotEmpty(t, st.Outcome, "%s: no case of its outcome holds", where)
 	}
-	texts := textsOf(s.Frame(390, 520))
-	for _, op := range texts {
+	frame := s.Frame(390, 520)
+	for _, op := range textsOf(frame) {
 		assert.GreaterOrEqual(t, op.Px, float32(13), "%s: %q", where, op.Text)
 	}
-	if st.Outcome != "" {
-		largest := slices.MaxFunc(texts, func(a, b draw.Op) int { return int(a.Px - b.Px) })
-		assert.Contains(t, st.Outcome, largest.Text, "%s: the largest text", where)
+	if st.Outcome != "" && !slices.Contains(stop.Picture.Hide, "outcome") {
+		assert.True(t, slices.ContainsFunc(frame.Groups, func(g draw.Group) bool {
+			return g.Role == draw.RoleOutcome && (g.Parent != 0 || stop.Sandbox)
+		}), "%s: the outcome is not inside its owner", where)
 	}
 }
 

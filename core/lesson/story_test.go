@@ -43,7 +43,8 @@ var (
 )
 
 func checkStory(t *testing.T, stops []Stop) {
-	assert.Equal(t, "setting", stops[0].ID)
+	first := slices.IndexFunc(stops, func(s Stop) bool { return !s.Scene.Prologue })
+	assert.Equal(t, "setting", stops[first].ID)
 	assert.Equal(t, "production", stops[len(stops)-2].ID)
 	for i, stop := range stops {
 		checkLength(t, stop.Say, 280)

@@ -62,7 +62,7 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 		p.look("recorded-" + s.lesson)
 
 		p.do(part(".play") + ".click()") // the motion of that value arrives only now
-		p.awaitStop(s.lesson, "setting")
+		p.await("its start", fmt.Sprintf("lastMoment(%q).stop !== %q", s.lesson, s.climax))
 		assert.Contains(t, eval[string](p, fmt.Sprintf("lastMoment(%q).link", s.lesson)), "set.")
 	}
 	p.assertNoSimulator()

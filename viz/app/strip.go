@@ -92,7 +92,8 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	race.Ticks, race.Others = slices.Clone(known.ticks), known.others
 	race.Harmless = r.OutcomeAt(r.StopBeat(stop), s.lang).Tone == subject.Good
 	race.Slider = &timestrip.Slider{Label: plain(p.Title.In(string(s.lang))), Handle: known.handle,
-		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop)}
+		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop),
+		Ahead: r.StopAt(s.playhead.Beat) < stop}
 	if judged {
 		race.Slider.Thresholds = s.thresholds(p, r.Stops[stop].ID)
 	}

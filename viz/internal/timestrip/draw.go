@@ -92,6 +92,8 @@ type label struct {
 	Tick
 	box   draw.Box
 	words draw.Words
+	// signAfter puts the sign of a threshold on the side of the values that have its tone.
+	signAfter bool
 }
 
 // Draw paints the strip at the top of a box, in the middle of its width. It returns the place of a
@@ -280,13 +282,19 @@ func (p *painter) ticks(row draw.Box) {
 	if p.Slider != nil && p.Slider.Ready {
 		p.label(p.Slider.Handle, p.place(p.Slider.Handle.Value), row, p.words.Bold(), 0.5)
 		for _, t := range p.Slider.Thresholds { // they may stand aside
-			p.label(t, p.place(t.Value), row, p.words, 0.5, 0, 1)
+			placed := len(p.labels)
+			if p.label(t, p.place(t.Value), row, p.words, 0.5, 0, 1); len(p.labels) > placed {
+				p.labels[placed].signAfter = true
+			}
 		}
 		if n := len(p.Slider.Thresholds); n > 2 && len(p.labels) <= n {
 			p.labels = p.labels[:1] // one would seem to hold across another that is left out
 		}
 	}
 	order := []Tick{p.Ticks[0], p.Ticks[len(p.Ticks)-1]}
+	if origin := p.Lanes[len(p.Lanes)-1].Origin; origin != "" {
+		order = append(order, Tick{Label: origin})
+	}
 	for i := 1; i < len(p.Ticks); i++ {
 		if p.Ticks[i].Tone != p.Ticks[i-1].Tone {
 			order = append(order, p.Ticks[i-1:i+1]...)
@@ -297,8 +305,12 @@ func (p *painter) ticks(row draw.Box) {
 	}
 	p.At(draw.Labels, func() {
 		for _, l := range p.labels {
-			p.sign(l.Tone, draw.P(l.box.X+signSize, l.box.Mid().Y))
-			p.TextIn(l.box, l.Label, l.words.At(draw.End))
+			signX, words := l.box.X+signSize, l.words.At(draw.End)
+			if l.signAfter {
+				signX, words = l.box.Right()-signSize, l.words
+			}
+			p.sign(l.Tone, draw.P(signX, l.box.Mid().Y))
+			p.TextIn(l.box, l.Label, words)
 		}
 	})
 	p.At(draw.Boxes, func() {
@@ -319,7 +331,7 @@ func (p *painter) label(tick Tick, at float32, row draw.Box, words draw.Words, l
 		b := draw.B(x, row.Y+3, width, row.H-3)
 		near := func(l label) bool { return !l.box.Pad(-labelGap/2, 0).Meet(b).Empty() }
 		if !slices.ContainsFunc(p.labels, near) {
-			p.labels = append(p.labels, label{tick, b, words})
+			p.labels = append(p.labels, label{Tick: tick, box: b, words: words})
 			return
 		}
 	}
@@ -353,8 +365,12 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 	c, ink := draw.P(p.x(p.place(p.Slider.Handle.Value)), track.Mid().Y), draw.Edge(p.T.Ink, 1.6)
 	beyond := 2 * handleRadius / track.W // the handle stands out at both ends
 	knob := draw.B(c.X, c.Y, 0, 0).Inset(-handleRadius)
+	ring := draw.Fill(p.T.Card).Edged(p.T.Ink, 2.2)
+	if p.Slider.Ahead {
+		ring, ink = ring.Edged(p.T.Mute, 1.2).Dashed(3, 2), draw.Edge(p.T.Mute, 1.2)
+	}
 	paint := func() {
-		p.Circle(c, handleRadius-1, draw.Fill(p.T.Card).Edged(p.T.Ink, 2.2))
+		p.Circle(c, handleRadius-1, ring)
 		for _, side := range []float32{-1, 1} {
 			base := c.X + float32(side*2)
 			p.Line(ink, draw.P(base, c.Y-arrow), draw.P(base+float32(side*arrow), c.Y),

@@ -28,6 +28,18 @@ func (r *Race) name(i int) string {
 	return r.Texts.Say(r.Lang, key, "name", r.Names[i])
 }
 
+// origin names the start of a slider's axis, if a tombstone's life begins there.
+func (r *Race) origin() string {
+	for i := range r.Intervals {
+		v := &r.Intervals[i]
+		together := api.Span(v.From.At-r.Intervals[0].From.At) < api.Minute
+		if v.Kind == interval.Horizon && !v.Marker && v.From.Known(r.Step) && together {
+			return r.Texts.Say(r.Lang, "strip.origin-delete")
+		}
+	}
+	return ""
+}
+
 // attempts counts those that have failed. An open question is not told how many are allowed.
 func (r *Race) attempts(v *interval.Interval) string {
 	failed := slices.DeleteFunc(slices.Clone(v.Marks),

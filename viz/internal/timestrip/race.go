@@ -247,8 +247,11 @@ func (r *Race) limitLane(i int, a axis) Lane {
 func (r *Race) racingLane(a axis) Lane {
 	v := &r.Intervals[0]
 	lane := Lane{Name: r.name(0)}
-	if r.Slider != nil {
+	if r.Slider != nil && v.Kind != interval.Offline { // an outage's name says whose it is
 		lane.Name = r.Slider.Label
+	}
+	if r.Slider != nil {
+		lane.Origin = r.origin()
 	}
 	if !v.From.Known(r.Step) {
 		return lane

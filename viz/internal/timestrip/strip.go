@@ -37,6 +37,8 @@ type Lane struct {
 	Parts []Part
 	// Late labels its overhang.
 	Late string
+	// Origin labels the start of the axis.
+	Origin string
 
 	room       room
 	milestones []milestone
@@ -104,6 +106,8 @@ type Slider struct {
 	Form subject.Form
 	// Pending is set while no button is pressed: the choice has made no difference yet.
 	Pending bool
+	// Ahead is set before the stop at which the value is reached. The handle is then only an aim.
+	Ahead bool
 }
 
 // Plain returns the strip of a slider whose value is no interval: a bar up to evenly spaced values.
@@ -112,7 +116,7 @@ func Plain(slider Slider, ticks []Tick) *Strip {
 	for i := range ticks {
 		ticks[i].At = evenShare(i, len(ticks))
 	}
-	if slider.Ready {
+	if slider.Ready && !slider.Ahead {
 		s.Lanes[0].Bars = []Bar{{To: s.place(slider.Handle.Value)}}
 	}
 	return s

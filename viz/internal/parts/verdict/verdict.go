@@ -67,7 +67,7 @@ func (p paragraph) draw(k ui.Kit, b draw.Box) {
 
 // set returns the note, and the text as large as the rest of a room allows.
 func set(t *theme.Theme, o subject.Outcome, room draw.Pt) (note, text paragraph) {
-	note = wrap(o.Note, t.Words(noteSize).In(t.Mute), room.X)
+	note = wrap(o.Note, t.Words(noteSize).In(Ink(t, o.Tone)), room.X)
 	for px := float32(textMost); px >= textLeast; px-- {
 		text = wrap(o.Text, t.Words(px).Bold().In(Ink(t, o.Tone)), room.X)
 		if text.size.X <= room.X && note.size.Y+text.size.Y <= room.Y &&
