@@ -30,6 +30,11 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
 	if p != nil {
 		s.addSlider(&race, p, stop)
+		// The lanes have their places from the start, and their bars from the stop that names them.
+		if now := r.StopAhead(s.playhead.Beat); now < stop && !s.figure.IsBare() &&
+			len(r.Stops[now].Picture.Time) == 0 {
+			race.Step = 0
+		}
 	}
 	if race.Slider == nil && len(race.Intervals) == 0 {
 		return nil

@@ -15,7 +15,7 @@ const (
 	// get a place. The sandbox's grid needs more.
 	screenUsual, screenLeast, gridLeast = 380, 150, 300
 	// besideStrip is what the intervals of a time strip leave to the rest.
-	besideStrip = 200
+	besideStrip = 180
 
 	air, airLeast             = 18, 4
 	outcomeMargin, outcomeGap = 14, 4
