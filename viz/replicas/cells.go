@@ -216,5 +216,9 @@ func (s *scene) dropped(l *lane, c strip.Column) *view.Record {
 	if c.From < l.After.EndOffset || !c.Single() || s.in.Cue.Question || l.added {
 		return nil
 	}
-	return logrow.Held(s.in, &l.Log, c.From)
+	held, leader := logrow.Held(s.in, &l.Log, c.From), s.leading()
+	if l.state != down && leader != nil && strip.Same(held, leader.Has.At(c.From)) {
+		return nil // it is about to fetch it again
+	}
+	return held
 }

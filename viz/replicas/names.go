@@ -47,11 +47,7 @@ func (s *scene) remark(l *lane) nodeview.Text {
 		return nodeview.Text{Forms: []string{s.in.Say("replicas.was-offline")},
 			Words: s.T.Words(theme.Body)}
 	}
-	remark := l.status.Remark(s.in, theme.Body)
-	if l.state.Halted() && !l.deposed && remark.Forms != nil {
-		remark.Forms = remark.Forms[1:] // the tag has the state
-	}
-	return remark
+	return l.status.Remark(s.in, theme.Body)
 }
 
 func sentenceOf(label nodeview.Label) string {

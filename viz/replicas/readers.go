@@ -62,7 +62,8 @@ func (s *scene) isRead(l *lane) bool { return len(s.readers(l)) > 0 }
 func (b *broker) drawReaders(row draw.Box) {
 	pointers := *b.row
 	pointers.Kit, pointers.Readers = b.words, b.readers(b.lane)
-	pointers.DrawReaders(b.widened(row))
+	_, row = b.widened(row).CutLeft(narrowEdge, 0) // a label may begin before its row
+	pointers.DrawReaders(row)
 }
 
 func (s *scene) hasPointers() bool { return s.leading() != nil && s.isRead(s.leading()) }

@@ -28,22 +28,10 @@ type Reader struct {
 	x            float32
 }
 
-// IsRead reports whether a consumer reads a partition at any time in the run, from a broker that
-// passes. Group members read from the leader, so they count if leads is set.
-func IsRead(in *view.Input, topic, part int32, leads bool, at func(api.NodeID) bool) bool {
-	return leads && len(in.AtStop().After.Members) > 0 ||
-		slices.ContainsFunc(in.Cue.Actions, func(a view.Action) bool {
-			return a.Kind == view.Consumed && a.Topic == topic && a.Part == part && at(a.Broker)
-		})
-}
-
 // FollowsAll reports whether every consumer has its pointer, and not only those of the subject.
 func FollowsAll(in *view.Input) bool {
 	return in.Cue.Subject.HasAll() && in.Cue.Parts.Shows("clients")
 }
-
-// Anywhere passes every broker.
-func Anywhere(api.NodeID) bool { return true }
 
 func pointers(in *view.Input, w *world.World, cluster int, tp api.TP) []world.Pointer {
 	type key struct {

@@ -35,12 +35,12 @@ const (
 var looks = [...]struct {
 	text, short string
 	tone        view.Tone
-	// lasting says for how long. A broker in such a state serves nothing, so its role is secondary.
-	lasting string
+	// halted is set if a broker in this state serves nothing, so that its role is secondary.
+	halted bool
 }{
 	Online:    {text: "cluster.online"},
-	Offline:   {text: "stage.down", lasting: "replicas.down-for"},
-	Frozen:    {text: "replicas.paused", tone: view.ToneWait, lasting: "replicas.paused-for"},
+	Offline:   {text: "stage.down", halted: true},
+	Frozen:    {text: "replicas.paused", tone: view.ToneWait, halted: true},
 	Isolated:  {text: "cluster.isolated", tone: view.ToneWait},
 	Stopping:  {text: "cluster.stopping", tone: view.ToneWait},
 	Starting:  {text: "cluster.starting", tone: view.ToneWait},
@@ -78,7 +78,7 @@ func (s State) Key() string { return looks[s].text }
 func (s State) Tone() view.Tone { return looks[s].tone }
 
 // Halted reports whether a broker in this state serves nothing.
-func (s State) Halted() bool { return looks[s].lasting != "" }
+func (s State) Halted() bool { return looks[s].halted }
 
 // Tint is the colour of the state's tag. An in-sync follower is hollow, so that the leader stands
 // out.
@@ -190,8 +190,7 @@ func (r Replica) Remark(in *view.Input, px float32) nodeview.Text {
 	}
 	remark := nodeview.Text{Words: words.In(r.Condition.Ink(in))}
 	if since := in.Outage(r.ID); since != "" {
-		remark.Forms = []string{in.Say(looks[r.Condition].lasting, "time", since),
-			in.Say("mirror.down-for", "time", since)}
+		remark.Forms = []string{in.Say("mirror.down-for", "time", since)}
 	}
 	return remark
 }
