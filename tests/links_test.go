@@ -215,9 +215,10 @@ func TestALinkIsTheMoment(t *testing.T) {
 func TestALinkIsTheMomentInKnownCases(t *testing.T) {
 	const send = "send shop orders records=(a=1)"
 	for name, lines := range map[string][]string{
-		"a command before a task":        {"seek stop=appended", "future", send},
-		"a task after an experiment":     {"wait 5s", "future", "seek stop=appended", send},
-		"a verdict":                      {"seek stop=guess", "answer guess 1", "seek stop=appended"},
+		"a command before a task":    {"seek stop=appended", "future", send},
+		"a task after an experiment": {"wait 5s", "future", "seek stop=appended", send},
+		"a verdict": {"seek stop=guess", "answer guess 1",
+			"seek stop=appended"},
 		"an answered question":           {"seek stop=guess", "answer guess 1"},
 		"the first of three hints":       {"lesson index", "seek stop=free", "why hint-free"},
 		"before a close-up's log exists": {"view segments orders-0/b1", "begin"},

@@ -47,8 +47,8 @@ func TestMistakesInAPicture(t *testing.T) {
 	}
 }
 
-func TestTheOwnerOfAnOutcomeIsAConsumer(t *testing.T) {
+func TestTheOwnerOfAnOutcomeMustExist(t *testing.T) {
 	_, err := stopsOf("producer app\n\noutcome end\nen: {b1.leo}\n\n" +
-		"say at=a outcome=end owner=app\nen: Text.\n")
-	require.ErrorContains(t, err, `owner=: this stop has no consumer "app"`)
+		"say at=a outcome=end owner=ap\nen: Text.\n")
+	require.ErrorContains(t, err, `owner=: there is no broker, client or topic "ap"`)
 }

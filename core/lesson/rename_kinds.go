@@ -44,7 +44,8 @@ func (l *Lesson) shownBrokers(set []Setting) (shown brokerids.Shown) {
 // renamable is what the commands of a lesson name. Values and brokers have their prefixes.
 type renamable struct {
 	names, topics, values, brokers []string
-	inStory                        map[string]bool // false for what no command after a prologue names
+	// inStory is false for what no command after a prologue names.
+	inStory map[string]bool
 }
 
 // clearPrologue moves a prologue's names out of the way of the new names that a list gives, which

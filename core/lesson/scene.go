@@ -42,7 +42,8 @@ func (l *Lesson) checkScenes(found *problems) {
 		}
 		scene, err := l.parseScene(ln)
 		rest := l.Blocks[i+1:]
-		next := slices.IndexFunc(rest, func(b Block) bool { return b.isStop() || b.Verb == "scene" })
+		next := slices.IndexFunc(rest,
+			func(b Block) bool { return b.isStop() || b.Verb == "scene" })
 		switch {
 		case slices.Contains(names, scene.Name):
 			err = fmt.Errorf("duplicate scene %q", scene.Name)

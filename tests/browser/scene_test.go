@@ -50,7 +50,9 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 	p := newTab(t, setup{w: 390, h: 844, before: figureProbes, media: reducedMotion()})
 	p.visit(newStaticHost(t, t.TempDir()).post("<title>Post</title><main>" + post + "</main>"))
 	for _, s := range scenes {
-		part := func(selector string) string { return fmt.Sprintf("part(%q, %q)", s.lesson, selector) }
+		part := func(selector string) string {
+			return fmt.Sprintf("part(%q, %q)", s.lesson, selector)
+		}
 		p.do(fmt.Sprintf("document.getElementById(%q).scrollIntoView()", s.lesson))
 		p.awaitStop(s.lesson, s.climax)
 		p.await("the narrow recording", part(".drawn svg")+"?.viewBox.baseVal.width === 360")

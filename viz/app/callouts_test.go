@@ -21,11 +21,17 @@ func calloutText(t *testing.T, s *Session, w, h float32) string {
 	assert.Empty(t, draw.Check(f), "%s at beat %v, %v×%v", s.run().Lesson.ID, s.playhead.Beat, w, h)
 	var lines []string
 	for _, op := range f.Ops {
-		if op.Kind == draw.KindText && op.Layer == draw.Over {
+		if isNoteText(f, op) {
 			lines = append(lines, op.Text)
 		}
 	}
 	return strings.ReplaceAll(strings.Join(lines, " "), "\u00a0", " ")
+}
+
+// isNoteText reports whether an op writes where notes stand: over the picture, or in a client.
+func isNoteText(f *draw.Frame, op draw.Op) bool {
+	return op.Text != "" &&
+		(op.Layer == draw.Over || op.Group > 0 && f.Groups[op.Group].ID == "remark")
 }
 
 func TestTheTombstoneCountsDown(t *testing.T) {

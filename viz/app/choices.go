@@ -2,7 +2,6 @@ package app
 
 import (
 	"slices"
-	"strings"
 
 	"highwater/core/lesson"
 	"highwater/core/line"
@@ -113,10 +112,27 @@ func offersOf(l *lesson.Lesson) []offer {
 	for i := range l.Params {
 		if p := &l.Params[i]; len(p.Values) > 0 && !p.Unlisted &&
 			!(variants && covered(l, p)) {
-			offers = append(offers, offer{p, stopFor(l, []*lesson.Param{p}, taken)})
+			own := offer{param: p}
+			isControl := func(b lesson.Block) bool { return sceneControl(&b) == p.Name }
+			if !slices.ContainsFunc(l.Blocks, isControl) {
+				own.stop = stopFor(l, []*lesson.Param{p}, taken)
+			}
+			offers = append(offers, own)
 		}
 	}
 	return offers
+}
+
+// sceneControl is the parameter that a scene's mark names as its control, or empty.
+func sceneControl(b *lesson.Block) string {
+	if b.Verb != "scene" {
+		return ""
+	}
+	mark, err := line.Parse(b.Text)
+	if err != nil { // running the lesson reports it
+		return ""
+	}
+	return mark.Value("control")
 }
 
 func listedVariants(l *lesson.Lesson) []lesson.Variant {
@@ -168,7 +184,7 @@ func stopFor(l *lesson.Lesson, params []*lesson.Param, taken map[string]bool) st
 	for i := range l.Blocks {
 		b := &l.Blocks[i]
 		if b.Verb == "scene" {
-			controlled = strings.Contains(b.Text, " control=")
+			controlled = sceneControl(b) != ""
 		}
 		if asked = asked || b.Verb == "ask"; b.Verb != "say" {
 			continue

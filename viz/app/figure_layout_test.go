@@ -4,7 +4,6 @@ package app
 
 import (
 	"fmt"
-	"io/fs"
 	"slices"
 	"strings"
 	"testing"
@@ -17,16 +16,6 @@ import (
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
-
-func builtinLesson(t *testing.T, id string) *Session {
-	t.Helper()
-	text, err := fs.ReadFile(assets.Lessons(), id+".lesson")
-	require.NoError(t, err)
-	s, err := New(Options{Lessons: []Source{{Name: id + ".lesson", Text: string(text)}},
-		Texts: assets.Texts, Chrome: Canvas})
-	require.NoError(t, err)
-	return s
-}
 
 // TestBareFiguresAreWhole draws each stop of each lesson as a figure of its own, at the stop and
 // on the way to it. Languages and themes alternate.
@@ -60,7 +49,7 @@ func checkBare(t *testing.T, s *Session, width float32, link string) {
 	assert.Empty(t, f.Hits, where)
 	if note := s.run().Stops[s.playhead.StopNow()].Picture.Note.In(string(s.lang)); note != "" {
 		assert.True(t, slices.ContainsFunc(f.Ops, func(o draw.Op) bool {
-			return o.Layer == draw.Over && o.Text != "" && strings.HasPrefix(note, o.Text)
+			return isNoteText(f, o) && strings.HasPrefix(note, o.Text)
 		}), "%s: the note %q", where, note)
 	}
 	sp := s.figure.Span(s.run())

@@ -47,7 +47,8 @@ func (s *Session) captionOf(r *player.Run, beat float32) string {
 		if text := r.Stops[next].Watch.In(lang); text != "" {
 			return text
 		}
-		if first := &r.Stops[0]; at < 0 && (first.ID == player.SettingStop || first.Scene.Prologue) {
+		first := &r.Stops[0]
+		if at < 0 && (first.ID == player.SettingStop || first.Scene.Prologue) {
 			return first.Say.In(lang)
 		}
 	}

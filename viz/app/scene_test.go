@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"io/fs"
 	"slices"
 	"strings"
 	"testing"
@@ -144,4 +145,14 @@ func TestAPrologueChangesNoPublishedFigure(t *testing.T) {
 		require.NoError(t, s.OpenLink("#lesson=x&ui=bare&"+keys))
 		assert.Equal(t, want, s.Status().Figure.Stops, keys)
 	}
+}
+
+func builtinLesson(t *testing.T, id string) *Session {
+	t.Helper()
+	text, err := fs.ReadFile(assets.Lessons(), id+".lesson")
+	require.NoError(t, err)
+	s, err := New(Options{Lessons: []Source{{Name: id + ".lesson", Text: string(text)}},
+		Texts: assets.Texts, Chrome: Canvas})
+	require.NoError(t, err)
+	return s
 }

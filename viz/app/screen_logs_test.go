@@ -47,8 +47,8 @@ var logFigures = []struct {
 		[]string{"|40|", "|41|"}, nil},
 	{"a group member is a consumer", "producer", twoReplicas +
 		"consumer m t group=g auto.offset.reset=earliest\nproduce p t key=a value=1\nwait 10s", "",
-		[]string{"Consumer m, group g", "position 1", "commit 1"},
-		[]string{"Producer m"}},
+		[]string{"|m|position 1 · commit 1|group g|"},
+		[]string{"|m|producer"}},
 }
 
 func TestLogsShowTheCause(t *testing.T) {

@@ -92,7 +92,7 @@ func TestALargeStageHasTheDetails(t *testing.T) {
 
 func TestTableCountsEveryKey(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=three-logs",
+	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=setting",
 		"produce app accounts count=100 key=k%d value=v", "end")
 	assert.Contains(t, stageTexts(s, stageSizes[0]), "98 more keys", "5 of 103 keys have a row")
 }

@@ -9,10 +9,10 @@ import (
 )
 
 func TestPreparingASliderChangesNothingVisible(t *testing.T) {
+	assert.False(t, builtinLesson(t, "basics").PrepareSlider(), "it has no slider")
 	for lesson, stop := range map[string]string{"deleted-comes-back": "back", "failover": "own",
 		"retention": "taken", "lost-response": "retry"} {
 		prepared, plain := builtinLesson(t, lesson), builtinLesson(t, lesson)
-		assert.False(t, prepared.PrepareSlider(), "the first stop has no slider")
 		do(t, prepared, "seek stop="+stop)
 		do(t, plain, "seek stop="+stop)
 		positions := plain.Status().Slider.Positions

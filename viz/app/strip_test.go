@@ -12,8 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/core/lesson"
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
+	"highwater/viz/internal/player"
 	"highwater/viz/internal/timestrip"
 )
 
@@ -23,14 +25,28 @@ func isMissed(strip *timestrip.Strip) bool {
 	})
 }
 
-// eachSliderValue shows every stop that has a slider, with each of its values in turn.
+// isRace reports whether some values of a handle end better than others.
+func isRace(strip *timestrip.Strip) bool {
+	return slices.ContainsFunc(strip.Ticks,
+		func(tick timestrip.Tick) bool { return tick.Tone != strip.Ticks[0].Tone })
+}
+
+// handleClimaxes are the stops at which the values of a handle are judged.
+func handleClimaxes(r *player.Run) (stops []lesson.Stop) {
+	for i, stop := range r.Stops {
+		p, _ := r.SliderAhead(r.StopBeat(i))
+		if p != nil && r.Climax(i) == i && r.FormOf(p, i) == subject.Handle {
+			stops = append(stops, stop)
+		}
+	}
+	return stops
+}
+
+// eachSliderValue shows the climax of every handle, with each of its values in turn.
 func eachSliderValue(t *testing.T, s *Session, look func(where string, value int)) {
 	for _, l := range sampleLessons(t, s) {
 		do(t, s, "lesson "+l.ID)
-		for _, stop := range s.run().Stops {
-			if stop.Slider == "" {
-				continue
-			}
+		for _, stop := range handleClimaxes(s.run()) {
 			do(t, s, "lesson "+l.ID, "seek stop="+stop.ID)
 			for i := range s.slider().Positions {
 				do(t, s, fmt.Sprint("slide ", i))
@@ -53,7 +69,7 @@ func TestEveryValueMovesTheBarAndARaceAgreesWithItsOutcome(t *testing.T) {
 		tick := strip.Ticks[value]
 		assert.Equal(t, value, strip.Nearest(tick.At), where)
 		assert.Equal(t, tick.At, strip.Lanes[len(strip.Lanes)-1].Bars[0].To, where)
-		if len(s.run().Stops[s.playhead.StopNow()].Picture.Time) > 0 {
+		if len(s.run().Stops[s.playhead.StopNow()].Picture.Time) > 0 && isRace(strip) {
 			require.Greater(t, len(strip.Lanes), 1, "%s has no limit", where)
 			assert.Equal(t, tick.Tone != subject.Good, isMissed(strip), where)
 			passed := tick.At > strip.Lanes[0].Limit
@@ -78,8 +94,8 @@ func TestBetweenTheTicksAnOutcomeFlipsAtADrawnLimit(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	for _, l := range sampleLessons(t, s) {
 		do(t, s, "lesson "+l.ID)
-		for _, stop := range s.run().Stops {
-			if stop.Slider != "" && len(stop.Picture.Time) > 0 {
+		for _, stop := range handleClimaxes(s.run()) {
+			if len(stop.Picture.Time) > 0 {
 				t.Run(l.ID+"/"+stop.ID, func(t *testing.T) { checkFlips(t, l.ID, stop.ID) })
 			}
 		}
@@ -98,7 +114,7 @@ func checkFlips(t *testing.T, lesson, stop string) {
 		return limitsPassed(stripNow(s))
 	}
 	found := s.library.Search(s.run(), p, stop).Found
-	require.NotEmpty(t, found)
+	require.Equal(t, isRace(stripNow(s)), len(found) > 0)
 	for i, threshold := range found {
 		margin := max(threshold.Below/200, 1)
 		assert.Equal(t, i, passedAt(threshold.Below-margin), "below %v", threshold)

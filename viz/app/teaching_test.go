@@ -60,8 +60,8 @@ func TestAProducerCannotTellWhatIsLost(t *testing.T) {
 	}
 }
 
-// TestTheStageKeepsTheAnswerToItself: the picture beside a question says the same, whatever the right
-// answer is.
+// TestTheStageKeepsTheAnswerToItself: the picture beside a question says the same, whatever the
+// right answer is.
 func TestTheStageKeepsTheAnswerToItself(t *testing.T) {
 	for _, c := range []struct {
 		lesson string

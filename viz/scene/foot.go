@@ -23,6 +23,8 @@ func footOf(in *view.Input, width, stageHeight float32) foot {
 	strip, rest := in.Strip, float32(besideStrip)
 	if in.Cue.Subject == nil {
 		rest = gridLeast
+	} else if !in.Cue.Parts.ByName {
+		rest = besideStripFull
 	}
 	switch {
 	case strip == nil:

@@ -48,11 +48,19 @@ func frameOf(in *view.Input) *draw.Frame {
 // rest, just after it has begun nearly that of the one before.
 func TestProducerStepsMeet(t *testing.T) {
 	for _, p := range tapes(t, "s02", "s03", "s04", "s06", "s16", "s20") {
+		whole := new(view.Scene)
+		for n := 1; n <= p.Run.Len(); n++ {
+			whole.Stops = append(whole.Stops, p.After(n))
+		}
+		frameAt := func(beat float32) *draw.Frame {
+			in := p.At(beat)
+			in.Scene = whole
+			return frameOf(in)
+		}
 		for n := 2; n <= p.Run.Len(); n++ {
 			b := p.Plan.Beats[n-1]
-			rest, before := frameOf(p.At(b.End())), frameOf(p.At(b.Start))
-			near(t, p.Name+": end", frameOf(p.At(b.End()-0.002)), rest)
-			near(t, p.Name+": beginning", frameOf(p.At(b.Start+0.002)), before)
+			near(t, p.Name+": end", frameAt(b.End()-0.002), frameAt(b.End()))
+			near(t, p.Name+": beginning", frameAt(b.Start+0.002), frameAt(b.Start))
 			if t.Failed() {
 				t.Fatalf("%s step %d", p.Name, n)
 			}

@@ -14,8 +14,9 @@ const (
 	// A screen gets its usual height before the rows under it get air, and its least before they
 	// get a place. The sandbox's grid needs more.
 	screenUsual, screenLeast, gridLeast = 380, 150, 300
-	// besideStrip is what the intervals of a time strip leave to the rest.
-	besideStrip = 180
+	// besideStrip is what the intervals of a time strip leave to the rest. A picture with all its
+	// parts needs more.
+	besideStrip, besideStripFull = 180, 220
 
 	air, airLeast             = 18, 4
 	outcomeMargin, outcomeGap = 14, 4

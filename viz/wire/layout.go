@@ -59,11 +59,17 @@ type leaderBoxes struct {
 	whole, gate, memory, log, cells, offsets, reasons, outcome, name draw.Box
 }
 
-// layOut finds the layout for all the stops of the scene.
+// layOut finds the layout for all the stops of the scene that have as many partitions.
 func (s *scene) layOut(area draw.Box) *layout {
 	var stops []*scene
 	for _, stop := range s.in.Stops() {
 		moment := *stop // a rehearsal must leave no trace in it
+		if other := newScene(s.Kit, &moment); len(other.parts) == len(s.parts) {
+			stops = append(stops, other)
+		}
+	}
+	if len(stops) == 0 {
+		moment := *s.in
 		stops = append(stops, newScene(s.Kit, &moment))
 	}
 	l := &layout{narrow: area.W < narrowWidth && len(s.parts) == 1}

@@ -3,6 +3,7 @@ package wire
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/log"
 	"highwater/core/record"
@@ -86,7 +87,22 @@ func (d *diagram) badge(id, sequences string, width float32, hollow bool) logvie
 	if m.Width(d.T) > width+d.gap+overhang {
 		m.Label = sequences
 	}
+	if m.Width(d.T) > width+d.gap+overhang {
+		m.Label = lastDigits(sequences)
+	}
 	return m
+}
+
+// lastDigits shortens the long numbers of a range to their ends, in which neighbours differ.
+func lastDigits(sequences string) string {
+	const kept, long = 3, 6
+	numbers := strings.Split(sequences, "–")
+	for i, number := range numbers {
+		if len(number) >= long {
+			numbers[i] = "…" + number[len(number)-kept:]
+		}
+	}
+	return strings.Join(numbers, "–")
 }
 
 // slots finds the numbered batches in view. A forgotten one counts if it has a column of its own.

@@ -39,7 +39,12 @@ const scrollFade = 8
 
 // drawRequests draws the diagram and the rows under it.
 func (s *scene) drawRequests(area draw.Box) {
-	l := view.Once(s.in, area, func() *layout { return s.layOut(area) })
+	type key struct {
+		area       draw.Box
+		partitions int
+	}
+	l := view.Once(s.in, key{area: area, partitions: len(s.parts)},
+		func() *layout { return s.layOut(area) })
 	s.in.Report(l.rows.Shortage)
 	s.findRepeats()
 	d := s.newDiagram(l)

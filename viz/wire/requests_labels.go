@@ -39,7 +39,7 @@ const labelReach = 46
 // say labels a point of the network.
 func (d *diagram) say(at draw.Pt, ink draw.RGBA, rank int, text string) {
 	d.labels = append(d.labels, label{at: at, forms: oneOrTwoLines(text), ink: ink, rank: rank,
-		plain: ink == d.T.Mute, lanes: []draw.Box{d.layout.network}})
+		plain: ink == d.T.Mute, lanes: []draw.Box{d.layout.network.Pad(0, 1)}})
 }
 
 // tag labels something that the producer holds.
@@ -47,7 +47,7 @@ func (d *diagram) tag(b draw.Box, ink draw.RGBA, text string) {
 	inside := d.sender.name.Join(d.sender.tags).Join(d.sender.cells).Pad(narrowMargin, -1)
 	d.labels = append(d.labels, label{at: draw.P(b.Mid().X, b.Y), forms: oneOrTwoLines(text),
 		ink: ink, rank: rankDetail, plain: ink != d.T.State.Edge,
-		lanes: []draw.Box{inside, d.layout.network}})
+		lanes: []draw.Box{inside, d.layout.network.Pad(0, 1)}})
 }
 
 func oneOrTwoLines(text string) [][]string {

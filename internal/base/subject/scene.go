@@ -19,7 +19,7 @@ type Scene struct {
 	// Control is the parameter that the reader can change at every stop, in the given Form.
 	Control string
 	Form    Form
-	// Prologue is set for a scene that was put before a published story, whose figures leave it out.
+	// Prologue is set for a scene put before a published story, whose figures leave it out.
 	Prologue bool
 }
 

@@ -53,7 +53,8 @@ func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 
 func (s Scene) list(b *strings.Builder, say func(key string) string) {
 	row := func(format, name, text, mark string) {
-		b.WriteString(strings.TrimRight(fmt.Sprintf(format, name, text, bracketed(mark)), " :") + "\n")
+		written := fmt.Sprintf(format, name, text, bracketed(mark))
+		b.WriteString(strings.TrimRight(written, " :") + "\n")
 	}
 	control := ""
 	if s.Control != "" {

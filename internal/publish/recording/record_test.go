@@ -141,8 +141,8 @@ func TestEachValueOfAControlHasATake(t *testing.T) {
 		assert.Contains(t, pictureAt(t, take, len(take.Frames)-1).Texts(), position.Outcome)
 		outcomes[position.Outcome] = true
 	}
-	assert.Len(t, outcomes, len(scripts))
-	assert.Greater(t, len(scripts), 2)
+	assert.Len(t, outcomes, len(parse(t, scripts[first]).Control.Positions))
+	assert.Greater(t, len(outcomes), 2)
 }
 
 func TestARunningClockIsNotRecorded(t *testing.T) {

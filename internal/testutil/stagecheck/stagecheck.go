@@ -133,7 +133,8 @@ func (w *watcher) note(t thing, now sighting) {
 		w.seen[t] = now
 		return
 	}
-	if first.reported || first.box.Holds(now.box, tolerance) && now.box.Holds(first.box, tolerance) {
+	still := first.box.Holds(now.box, tolerance) && now.box.Holds(first.box, tolerance)
+	if first.reported || still {
 		return
 	}
 	w.seen[t] = sighting{reported: true}

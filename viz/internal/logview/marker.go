@@ -18,7 +18,7 @@ type Marker struct {
 	// ID and Say are those of its group. Without Say, the label stands in.
 	ID, Say string
 	Label   string
-	// Tint is that of states if zero. A Hollow marker has its light fill, and any other its dark one.
+	// Tint is that of states if zero. A Hollow marker has its light fill, any other its dark one.
 	Tint   theme.Pair
 	Hollow bool
 	// Gone strikes it out.

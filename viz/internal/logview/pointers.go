@@ -30,7 +30,8 @@ type Watermark struct {
 // Line draws the watermark from the top of a box to its bottom.
 func (m Watermark) Line(k ui.Kit, b draw.Box) {
 	k.At(draw.Fx, func() {
-		k.Line(draw.Edge(m.Marker(k.T).Tint.Edge, poleWidth).MayCross(), draw.P(m.X, b.Y), draw.P(m.X, b.Bottom()))
+		pole := draw.Edge(m.Marker(k.T).Tint.Edge, poleWidth).MayCross()
+		k.Line(pole, draw.P(m.X, b.Y), draw.P(m.X, b.Bottom()))
 	})
 }
 

@@ -16,8 +16,8 @@ func (r *Run) SceneAt(stop int) subject.Scene {
 	return subject.Scene{}
 }
 
-// InPrologue reports whether a place of a link lies in a prologue. A prologue with no scene after it
-// has every place.
+// InPrologue reports whether a place of a link lies in a prologue. A prologue with no scene after
+// it has every place.
 func (r *Run) InPrologue(place string) bool {
 	if !r.SceneAt(0).Prologue {
 		return false

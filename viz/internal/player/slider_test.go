@@ -23,7 +23,8 @@ func TestSliderAhead(t *testing.T) {
 		want       string
 	}{
 		{name: "at its stop", stop: "back", want: "outage"},
-		{name: "at a stop without one", stop: "setting"},
+		{name: "from the start of its scene", stop: "setting", want: "outage"},
+		{name: "in a scene without one", stop: played.Stops[len(played.Stops)-1].ID},
 		{name: "during an experiment", stop: "back", forked: true},
 	} {
 		run, stop := *played, played.FindStop(c.stop)

@@ -104,7 +104,8 @@ func (s *Strip) drawButtons(k ui.Kit, row draw.Box, words draw.Words) {
 		k.Rect(b, draw.Fill(ground).Edged(k.T.Wood, 1.5).Round(buttonRadius))
 		text := b.Pad(textMargin, 0)
 		fitted := logview.Fitting(tick.Label, text.W, words.In(ink))
-		if height := draw.RichHeight(tick.Label, fitted, text.W, leading+1); height == 2*(leading+1) {
+		height := draw.RichHeight(tick.Label, fitted, text.W, leading+1)
+		if height == 2*(leading+1) {
 			k.Rich(text.Pad(0, (text.H-height)/2), tick.Label, fitted, leading+1, draw.RGBA{})
 		} else {
 			k.TextIn(text, tick.Label, fitted)

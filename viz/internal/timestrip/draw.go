@@ -239,7 +239,8 @@ func (p *painter) bar(bar Bar, track draw.Box, late string) {
 		Missing:    {ID: "missing", Tint: t.Gone, Foreseen: true},
 		Configured: {ID: "configured", Solid: true},
 	}[bar.Look]
-	if bar.Look == Overhang && late != "" && p.words.Bold().Width(late)+labelGap+handleRadius <= b.W {
+	if bar.Look == Overhang && late != "" &&
+		p.words.Bold().Width(late)+labelGap+handleRadius <= b.W {
 		part.Labels = []string{late}
 	}
 	if labelled := part.Draw(p.Kit, b); !labelled && part.Tint == t.Gone {

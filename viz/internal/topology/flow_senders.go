@@ -117,13 +117,13 @@ func (f *flow) drawOutbox(b draw.Box, id api.NodeID) {
 	f.in.DrawCell(f.Kit, f.in.Cell(batch.TP.Topic, &r), b)
 }
 
-// transactionTexts tell a producer's transaction by the coordinator's state.
+// transactionTexts end the keys that tell a producer's transaction by the coordinator's state.
 var transactionTexts = map[string]string{
-	"Ongoing":        "flow.txn-open",
-	"PrepareCommit":  "flow.txn-commit",
-	"CompleteCommit": "flow.txn-commit",
-	"PrepareAbort":   "flow.txn-abort",
-	"CompleteAbort":  "flow.txn-abort",
+	"Ongoing":        "open",
+	"PrepareCommit":  "commit",
+	"CompleteCommit": "commit",
+	"PrepareAbort":   "abort",
+	"CompleteAbort":  "abort",
 }
 
 // transactionState is that of a producer at its coordinator; empty if none knows it.
@@ -156,7 +156,8 @@ func (f *flow) producerStatus(p *world.Producer, words draw.Words) nodeview.Text
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
 	case f.in.Cue.Parts.Names(partLSO) && transaction != "":
 		return nodeview.Text{Words: words.Bold().In(f.T.State.Edge),
-			Forms: []string{f.in.Say(transaction), f.in.Say(transaction + "-short")}}
+			Forms: []string{f.in.Say("flow.txn-" + transaction),
+				f.in.Say("flow.short-txn-" + transaction)}}
 	case acks && p.Pending() > 0:
 		return say(f.T.Wait.Edge, f.in.Say("cluster.waits"))
 	case acks && p.Abandoned() > 0:
