@@ -17,7 +17,7 @@ import (
 // rowOf is a lane's log in a box.
 func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	row := &logrow.Row{Kit: s.Kit, In: s.in, Play: &s.play, Axis: &s.ax, Log: &l.Log, Box: b,
-		Px: theme.Body, Fall: s.fall(l), Role: l.status.Track()}
+		Px: theme.Body, Fall: s.fall(l), Role: l.status.Track(), Coordinated: l.agreed != nil}
 	// A follower's HW always trails the leader's, so its records are pale where the leader's are.
 	row.Pale = l.state == leads || l.deposed || l.Now.LastStableOffset() < l.Now.HW
 	if !s.in.Cue.Parts.Shows(partWatermarks) {

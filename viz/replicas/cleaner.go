@@ -6,8 +6,10 @@ import (
 	"highwater/core/coordinate"
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/verdict"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -36,6 +38,8 @@ func isRefused(a view.Attempt) bool { return a.Event.Kind == event.RecordKept }
 func (s *scene) hasCleaner(l *lane) bool {
 	return l.Node == s.leader && slices.ContainsFunc(s.attempts(l), isRefused)
 }
+
+func (s *scene) showsCleaner() bool { return s.lead() != nil && s.hasCleaner(s.lead()) }
 
 // stopsCleanerAtStart reports whether the cleaner needs room before the log.
 func (s *scene) stopsCleanerAtStart() bool {
@@ -117,13 +121,36 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 		b.Line(pen, draw.P(x-near, beyond.Y+2), draw.P(x-far, beyond.Y-rise))
 		b.Line(pen, draw.P(x-near, beyond.Bottom()-2), draw.P(x-far, beyond.Bottom()+rise))
 	})
+	if b.in.Cue.Question || b.writeRefusalAside(a) {
+		return
+	}
 	forms := []string{b.in.Say("replicas.must-stay")}
 	if b.hasExpired(b.lane, a) {
 		forms = []string{b.in.Say("replicas.expired-stays"), forms[0]}
 	}
-	if _, beyond = beyond.CutLeft(far, 0); !b.in.Cue.Question {
-		view.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(ink), forms...)
+	_, beyond = beyond.CutLeft(far, 0)
+	view.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(ink), forms...)
+}
+
+// writeRefusalAside writes it large after the log, while the outcome's column is free and holds it.
+func (b *broker) writeRefusalAside(a *view.Attempt) bool {
+	if b.aside == 0 || b.isJudged(b.seat) || b.hasReports() {
+		return false
 	}
+	words := subject.Outcome{Text: b.in.Say("replicas.tombstone-stays"), Tone: subject.Warn}
+	if roundOf(a).markers {
+		words.Text = b.in.Say("replicas.marker-stays")
+	}
+	if b.hasExpired(b.lane, a) {
+		words.Note = b.in.Say("replicas.expired-but")
+	}
+	box := b.asideBox(b.seat)
+	box.H = b.logBox(b.seat).Bottom() - box.Y
+	if size := verdict.Size(b.T, words, box.W); size.X > box.W || size.Y > box.H {
+		return false
+	}
+	verdict.Write(b.Kit, words, box)
+	return true
 }
 
 // hasExpired reports whether nothing but the limit keeps the record of an attempt.

@@ -23,10 +23,14 @@ func (r round) drawRail(b *broker, row draw.Box) {
 		b.play.Settled(&l.Log))
 	box, short := barBox(row, b.ax.X, x), fmt.Sprint(r.reportName, " ", offset)
 	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short}}
-	if b.seat == &b.seats[0] {
-		bar.Labels = []string{b.in.Say(r.meaning, "n", offset), short}
-	}
 	holds := b.holds(l, r.markers) && !b.in.Cue.Question
+	_, after := barBox(row, b.ax.X, b.widened(row).Right()).CutLeft(box.W, sideGap)
+	// The first broker explains its bar: after it, clear of the limit's pole, or else in it.
+	meaning, plain := b.in.Say(r.meaning), b.T.Words(theme.Body)
+	explainsAfter := !holds && plain.Width(meaning) <= after.W
+	if b.seat == &b.seats[0] && !explainsAfter {
+		bar.Labels = []string{short + ": " + meaning, short}
+	}
 	if holds {
 		bar.Tint = b.T.Wait
 	}
@@ -35,10 +39,11 @@ func (r round) drawRail(b *broker, row draw.Box) {
 		bar.Foreseen = true
 		tip += "\n" + b.in.Say("replicas.told", "own", own)
 	}
-	_, after := barBox(row, b.ax.X, b.widened(row).Right()).CutLeft(box.W, narrowEdge)
 	if !bar.Draw(b.Kit, box) {
 		b.in.Explain(r.symbol)
 		_, after = after.CutLeft(b.write(after, b.words.T.Ink, short), narrowEdge)
+	} else if b.seat == &b.seats[0] && explainsAfter {
+		b.write(after, b.words.T.Flight.Edge, meaning)
 	}
 	if holds && offset >= int64(r.limit(b.lead().agreed)) {
 		logview.Note(b.words, "holds "+r.limitName, after, func() {
@@ -74,12 +79,33 @@ func (s *scene) drawLimits() {
 		} else if len(s.rounds()) == 1 && !s.hasReports() && s.lowest(r) == offset {
 			flag.Label = s.in.Say("replicas.lowest", "limit", flag.Label, "name", r.reportName)
 		}
+		if len(s.rounds()) == 1 {
+			s.drawAdvance(lead, min(x, s.body.Right()-flag.Width(s.T)), row)
+		}
 		flags = append(flags, logview.Flag{Marker: flag, X: x})
 		s.Group(draw.Group{ID: r.limitName + " pole", Role: draw.RoleMarker},
 			func() { s.drawPole(r, x, offset) })
 	}
 	slices.SortStableFunc(flags, func(a, b logview.Flag) int { return cmp.Compare(a.X, b.X) })
 	logview.Flags(s.Kit, flags, draw.B(s.body.X, row.Y, s.body.W, s.seats[0].box.Y-row.Y))
+}
+
+// drawAdvance draws an arrow to a limit from where it first stopped the cleaner.
+func (s *scene) drawAdvance(lead *lane, x float32, row draw.Box) {
+	const head, clearance = 8, 6
+	list := s.attempts(lead)
+	first := slices.IndexFunc(list, isRefused)
+	if first < 0 {
+		return
+	}
+	y := row.Y + logview.MarkerHeight/2
+	from, tip := draw.P(s.ax.Left(list[first].Event.B), y), draw.P(x-clearance, y)
+	if tip.X-from.X > 2*head {
+		s.At(draw.Links, func() {
+			s.Line(draw.Edge(s.T.State.Edge, 1.6).Dashed(3, 4).MayCross(), from, tip)
+			logview.Arrowhead(s.Kit, from, tip, head, draw.Fill(s.T.State.Edge))
+		})
+	}
 }
 
 // lowest is the end of the shortest bar of a round.
@@ -96,7 +122,7 @@ func (s *scene) lowest(r round) int64 {
 // drawPole continues a limit behind the brokers' bars, and leaves out their names. It is dashed in
 // a running replica that has not been told.
 func (s *scene) drawPole(r round, x float32, limit int64) {
-	const width, halo = 3, 5
+	const width, halo = 5, 7
 	for i := range s.seats {
 		seat, pen := &s.seats[i], draw.Edge(s.T.State.Edge, width).MayCross()
 		l, top, bottom := s.laneIn(seat), seat.box.Y, seat.box.Bottom()

@@ -47,6 +47,10 @@ func (s *scene) remark(l *lane) nodeview.Text {
 		return nodeview.Text{Forms: []string{s.in.Say("replicas.was-offline")},
 			Words: s.T.Words(theme.Body)}
 	}
+	if l.status.Condition == node.Online && s.in.Outage(l.Node) != "" && s.showsCleaner() {
+		return nodeview.Text{Forms: []string{s.in.Say("replicas.back")},
+			Words: s.T.Words(theme.Body).Bold().In(s.T.Live.Edge)}
+	}
 	return l.status.Remark(s.in, theme.Body)
 }
 

@@ -10,6 +10,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/logview"
 )
 
 // Clients is the cards around the logs at one moment: one for each client of the scene, with its
@@ -38,7 +39,8 @@ type clientCard struct {
 	box  draw.Box
 	body draw.Pt
 
-	actions []*Action // up to the stop ahead; only a moment's cards have them
+	actions []*Action    // up to the stop ahead; only a moment's cards have them
+	deleted logview.Cell // the key that its status names, if it has deleted one
 }
 
 // cardRank is why a client is on stage. Lower ranks are dropped first.

@@ -58,6 +58,9 @@ func (c *Clients) drawClient(k ui.Kit, card *clientCard, done, playing *Action, 
 	status, ink := "", k.T.Ink
 	if done != nil && kept == nil {
 		status, ink = c.statusOf(done)
+		if done.deleted != "" {
+			card.deleted = c.in.Cell(done.Topic, &Record{Key: done.deleted})
+		}
 	}
 	if config := c.in.clientConfig(card.id); config != "" && (done == nil || !done.failed()) {
 		status, ink = config, k.T.Focus
@@ -142,6 +145,7 @@ func (card *clientCard) write(k ui.Kit, b draw.Box, status string, ink draw.RGBA
 		}
 		for _, line := range lines {
 			row, rest = rest.CutTop(cardLine, 0)
+			card.tintKey(k, row, words, line)
 			Whole(k, row, words, line)
 		}
 	}
@@ -149,6 +153,17 @@ func (card *clientCard) write(k ui.Kit, b draw.Box, status string, ink draw.RGBA
 		write(card.role, k.T.Words(theme.Body).In(k.T.Mute))
 	}
 	write(status, k.T.Words(theme.Body).In(ink))
+}
+
+// tintKey puts the colour of a deleted key under its name in a line.
+func (card *clientCard) tintKey(k ui.Kit, row draw.Box, words draw.Words, line string) {
+	const padding, radius = 2, 4
+	before, _, found := strings.Cut(" "+line+" ", " "+card.deleted.Key+" ")
+	if found && card.deleted.Key != "" && words.Width(line) <= row.W {
+		name := draw.B(row.X+words.Width(before), row.Y, words.Width(card.deleted.Key), row.H)
+		ground := draw.Fill(card.deleted.Tint.Fill).Round(radius).MayCross()
+		k.At(draw.Boxes, func() { k.Rect(name.Pad(-padding, 0), ground) })
+	}
 }
 
 // clientConfig is a producer's main config, at a stop that shows configs; otherwise empty.

@@ -68,7 +68,7 @@ func (d *diagram) freeStretches(row draw.Box) (free []draw.Box) {
 	}
 	for _, arrow := range d.arrows {
 		from, to := arrow[0], arrow[1]
-		if min(from.Y, to.Y) < row.Bottom() && row.Y < max(from.Y, to.Y) {
+		if min(from.Y, to.Y)-1 < row.Bottom() && row.Y < max(from.Y, to.Y)+1 {
 			top := between(from, to, theme.Clamp((row.Y-from.Y)/(to.Y-from.Y))).X
 			bottom := between(from, to, theme.Clamp((row.Bottom()-from.Y)/(to.Y-from.Y))).X
 			blocked = append(blocked,

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -161,12 +162,13 @@ func (p *plot) addStanding() {
 		return
 	}
 	t := p.trips[len(p.trips)-1]
-	lost, returned := p.reached(t.Lost) >= 1, p.reached(t.Returned)
+	lost, returned := p.reached(t.Lost), p.reached(t.Returned)
 	pending, before := p.pendingAfter(p.step), p.latestSign()
 	delayed := before == nil && t.Previous >= 0 || before != nil && before.silent
 	switch {
-	case pending && before == nil && (lost || returned >= 1 && p.backsOff()):
-		s := &sign{waits: true, silent: lost, tone: view.ToneWait, shown: 1, step: p.step}
+	case pending && before == nil && (lost > 0 || returned >= 1 && p.backsOff()):
+		s := &sign{waits: true, silent: lost > 0, tone: view.ToneWait, shown: cmp.Or(lost, 1),
+			step: p.step}
 		p.placeSign(s, p.waitWidth(s))
 	case !pending && returned > 0 && delayed && t.Code == errcode.None:
 		s := &sign{text: p.in.Say("requests.ok-offset", "n", t.Verdict.From), tone: view.ToneFlight,

@@ -35,14 +35,19 @@ const gapLeast = 0.055
 // It is to scale unless that would crowd them, and then spaces them evenly.
 func through(from api.Time, ends []api.Time, last api.Time) axis {
 	a := linear(from, max(last, ends[len(ends)-1]))
-	crowded := false
+	if a.crowds(ends) {
+		return even(from, ends, last)
+	}
+	return a
+}
+
+func (a axis) crowds(ends []api.Time) bool {
 	for i := 1; i < len(ends); i++ {
-		crowded = crowded || a.at(ends[i])-a.at(ends[i-1]) < gapLeast
+		if a.at(ends[i])-a.at(ends[i-1]) < gapLeast {
+			return true
+		}
 	}
-	if !crowded {
-		return a
-	}
-	return even(from, ends, last)
+	return false
 }
 
 // even spaces the ends of a slider's bar evenly.
@@ -67,6 +72,22 @@ const waitShare, settingShare = 0.29, 0.45
 // twoParts is the time in which all limits wait for their timers to start, up to firstTimer, and
 // the time in which all those timers run.
 type twoParts struct{ from, firstTimer, lastTimer, to api.Time }
+
+// scaled returns an axis that is to scale, at least up to the last value but one, if that leaves
+// the setting of a limit the room for its label.
+func scaled(from api.Time, ends []api.Time, last api.Time, limit twoParts) (a axis, ok bool) {
+	const beyondBreak = 0.09
+	hasRoom := func(a axis) bool {
+		return !a.crowds(ends) && a.at(limit.to)-a.at(limit.lastTimer) >= settingShare
+	}
+	end := ends[len(ends)-1]
+	if a = linear(from, max(last, end)); hasRoom(a) || len(ends) < 2 {
+		return a, hasRoom(a)
+	}
+	near := ends[len(ends)-2]
+	a = axis{{from, 0}, {near, 1 - beyondBreak}, {max(last, end), 1}}
+	return a, limit.to < near && hasRoom(a)
+}
 
 // widened gives each part of a limit the room for its label, and takes that from the rest of the
 // time. An axis that has the room stays to scale.

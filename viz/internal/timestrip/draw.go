@@ -48,7 +48,8 @@ func (s *Strip) Height(width float32) (height float32) {
 
 // Shortened is the strip without the lanes of its limits.
 func (s *Strip) Shortened() *Strip {
-	return &Strip{Lanes: s.Lanes[len(s.Lanes)-1:], Ticks: s.Ticks, Slider: s.Slider, bends: s.bends}
+	return &Strip{Lanes: s.Lanes[len(s.Lanes)-1:], Ticks: s.Ticks, Slider: s.Slider,
+		bends: s.bends, gap: s.gap}
 }
 
 func (s *Strip) hasHandle(lane int) bool { return s.Slider != nil && lane == len(s.Lanes)-1 }
@@ -60,6 +61,8 @@ func (s *Strip) laneHeight(lane int, width float32) float32 {
 		return 2*handleRadius + laneGap
 	case s.hasHandle(lane):
 		return 2*handleRadius + textRow - 2
+	case beside && s.waitOutside:
+		return bar + laneGap + textRow
 	case beside:
 		return bar + laneGap
 	case s.Lanes[lane].room == forSetting:
@@ -135,6 +138,7 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 	}
 	p.ticks(b)
 	if s.Slider != nil {
+		p.drawGap(tracks[len(tracks)-1])
 		rail = p.handle(tracks[len(tracks)-1])
 	}
 	return rail
@@ -147,6 +151,9 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 	lane := &p.Lanes[i]
 	height := lane.barHeight(p.width)
 	var name, settingRow draw.Box
+	if p.beside && p.waitOutside && !p.hasHandle(i) {
+		_, row = row.CutTop(textRow, 0)
+	}
 	if p.beside {
 		name = draw.B(row.X, row.Y, row.W*nameShare-labelGap, row.H)
 	} else {
@@ -187,6 +194,7 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 	p.At(draw.Labels, func() {
 		_, rest := name.CutLeft(p.name(lane.Name, name, words), labelGap)
 		switch {
+		case p.waitOutside && p.partsWithWaitOutside(lane.Parts, track, rest):
 		case p.parts(lane.Parts, track):
 		case p.beside || lane.room == forParts:
 			p.detailsOnTrack(lane, track, end)
@@ -274,6 +282,20 @@ func (p *painter) limit(share float32, tracks []draw.Box) {
 	})
 }
 
+// drawGap cuts a track with two strokes where the axis skips time.
+func (p *painter) drawGap(track draw.Box) {
+	const apart, slant, half = 2, 2, 7
+	if p.gap == 0 {
+		return
+	}
+	y := track.Mid().Y
+	p.At(draw.Boxes, func() {
+		for _, x := range []float32{p.x(p.gap) - apart, p.x(p.gap) + apart} {
+			p.Line(draw.Edge(p.T.Mute, 1.2), draw.P(x-slant, y+half), draw.P(x+slant, y-half))
+		}
+	})
+}
+
 // ticks marks the axis, and labels as much as fits: the value in effect, the thresholds, the ends,
 // the ticks at which the outcome changes, and then the rest.
 func (p *painter) ticks(row draw.Box) {
@@ -330,7 +352,12 @@ func (p *painter) label(tick Tick, at float32, row draw.Box, words draw.Words, l
 	for _, left := range lefts {
 		x := min(max(p.x(at)-float32(left*width), row.X), row.Right()-width)
 		b := draw.B(x, row.Y+3, width, row.H-3)
-		near := func(l label) bool { return !l.box.Pad(-labelGap/2, 0).Meet(b).Empty() }
+		near := func(l label) bool {
+			if l.signAfter && len(lefts) == 1 { // two signs in a row would read as one
+				l.box.W += 2 * labelGap
+			}
+			return !l.box.Pad(-labelGap/2, 0).Meet(b).Empty()
+		}
 		if !slices.ContainsFunc(p.labels, near) {
 			p.labels = append(p.labels, label{Tick: tick, box: b, words: words})
 			return
@@ -356,6 +383,7 @@ func (p *painter) sign(tone subject.Tone, c draw.Pt) {
 
 func (p *painter) handle(track draw.Box) (rail draw.Box) {
 	const reach, arrow = 44, 4 // the height that takes a finger; the size of the two arrows
+	const haloShare = 0.25
 	rail = draw.B(track.X, track.Mid().Y-reach/2, track.W, reach)
 	if !p.Slider.Ready {
 		return rail
@@ -371,6 +399,9 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 		ring, ink = ring.Edged(p.T.Mute, 1.2).Dashed(3, 2), draw.Edge(p.T.Mute, 1.2)
 	}
 	paint := func() {
+		if !p.Slider.Ahead {
+			p.Circle(c, handleRadius+2, draw.Fill(p.T.Wait.Fill.Mix(p.T.Wait.Edge, haloShare)))
+		}
 		p.Circle(c, handleRadius-1, ring)
 		for _, side := range []float32{-1, 1} {
 			base := c.X + float32(side*2)

@@ -54,6 +54,32 @@ func (p *painter) parts(parts []Part, track draw.Box) bool {
 	return len(parts) > 0
 }
 
+// partsWithWaitOutside writes the first label above the track: on a line from its part or, where
+// the lane's name stands there, after that name and a sample of the part's colour.
+func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) bool {
+	const sample = 10
+	if len(parts) == 0 {
+		return false
+	}
+	row, ink := afterName, p.T.Flight.Edge
+	if p.beside {
+		x := p.x((parts[0].From + parts[0].To) / 2)
+		row = draw.B(x, track.Y-textRow-partPadding, track.Right()-x, textRow)
+	}
+	key, row := row.CutLeft(sample, groundPadding)
+	lines, _ := p.fit(parts[0].Label, row)
+	if lines == nil || !p.parts(parts[1:], track) {
+		return false
+	}
+	if y := key.Mid().Y; p.beside {
+		p.Line(draw.Edge(ink, 1), draw.P(key.X, track.Y), draw.P(key.X, y), draw.P(key.Right(), y))
+	} else {
+		p.Rect(key.Pad(0, (key.H-sample)/2), p.T.Flight.Style(1, partPadding))
+	}
+	p.write(lines, row, p.words.In(ink))
+	return true
+}
+
 // detailsInRow writes the fullest text that fits a row above the bars.
 func (p *painter) detailsInRow(lane *Lane, row draw.Box) {
 	for _, text := range lane.Details {

@@ -37,7 +37,12 @@ func Of(r Race) *Strip {
 		return r.withPlainSlider()
 	}
 	s := &Strip{Slider: r.Slider, Ticks: r.Ticks}
-	a := r.axis(ends)
+	a, toScale := r.scaledAxis(ends)
+	if s.waitOutside = toScale; !toScale {
+		a = r.axis(ends)
+	} else if len(a) > 2 {
+		s.gap = (a[1].share + 1) / 2
+	}
 	if r.Slider == nil {
 		s.Ticks = r.timeTicks(a)
 	}
@@ -108,6 +113,16 @@ func (r *Race) handleTime(v *interval.Interval) api.Time {
 		return start + v.AtStop.At - v.From.At
 	}
 	return api.Never
+}
+
+// scaledAxis is for a slider that races one limit of two parts.
+func (r *Race) scaledAxis(ends []api.Time) (a axis, ok bool) {
+	limit, twoParts := r.limitToWiden()
+	if !twoParts || r.Slider == nil || len(r.Intervals) != 2 {
+		return nil, false
+	}
+	first, last := r.extent()
+	return scaled(first, ends, last, limit)
 }
 
 func (r *Race) axis(ends []api.Time) axis {

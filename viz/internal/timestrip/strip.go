@@ -22,6 +22,10 @@ type Strip struct {
 
 	// bends are the slider's values between its ticks at which the scale of the axis changes.
 	bends []Tick
+	// gap, unless 0, is where an axis that is otherwise to scale skips time.
+	gap float32
+	// waitOutside puts the label of a limit's first part above that part, which may be a sliver.
+	waitOutside bool
 }
 
 // Lane is one row.

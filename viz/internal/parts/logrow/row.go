@@ -30,6 +30,8 @@ type Row struct {
 	Fall float32
 	// Still is set if new records fade in where they stand.
 	Still bool
+	// Coordinated is set if expiry alone does not remove a tombstone or a marker.
+	Coordinated bool
 	// CellBox, if set, places a cell in its column.
 	CellBox func(column draw.Box) draw.Box
 	// Pale is set if records that consumers cannot read yet are marked.
@@ -293,6 +295,9 @@ func (r *Row) caption(c *logview.Cell, b draw.Box) {
 	case name != "":
 		if logview.Holds(r.T, b, name) {
 			c.Kind, c.Key, c.Note = logview.Value, name, r.In.Say("cell.expired")
+			if r.Coordinated {
+				c.Note = r.In.Say("replicas.cleaned")
+			}
 		}
 	case !r.explained:
 		c.Note, r.explained = r.In.Say("replicas.cleaned"), true

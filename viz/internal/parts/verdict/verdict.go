@@ -94,16 +94,20 @@ func Draw(k ui.Kit, o subject.Outcome, b draw.Box) {
 		return
 	}
 	say := strings.TrimPrefix(markup.Plain(o.Note)+": "+markup.Plain(o.Text), ": ")
+	k.Group(draw.Group{ID: "outcome", Role: draw.RoleOutcome, Say: say, Box: b},
+		func() { Write(k, o, b) })
+}
+
+// Write sets words like an outcome, in the group that is open.
+func Write(k ui.Kit, o subject.Outcome, b draw.Box) {
 	note, text := set(k.T, o, draw.P(b.W, b.H+1))
 	if note.size.Y+text.size.Y > b.H+1 {
 		o.Note = ""
 		note, text = set(k.T, o, draw.P(b.W, b.H+1))
 	}
 	top := b.Shift(0, (b.H-note.size.Y-text.size.Y)/2)
-	k.Group(draw.Group{ID: "outcome", Role: draw.RoleOutcome, Say: say, Box: b}, func() {
-		k.At(draw.Labels, func() {
-			note.draw(k, top)
-			text.draw(k, top.Shift(0, note.size.Y))
-		})
+	k.At(draw.Labels, func() {
+		note.draw(k, top)
+		text.draw(k, top.Shift(0, note.size.Y))
 	})
 }
