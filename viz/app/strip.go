@@ -25,8 +25,9 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 		return nil
 	}
 	p, stop := s.stripSlider()
-	race := timestrip.Race{Intervals: s.figure.Intervals(r, stop), Step: s.playhead.Told(),
-		Now: in.Clock(), End: r.TimeAfter(r.StopStep(stop)), Texts: s.texts, Lang: s.lang,
+	race := timestrip.Race{Intervals: s.figure.Intervals(r, s.timedStop(stop)),
+		Step: s.playhead.Told(), Now: in.Clock(), End: r.TimeAfter(r.StopStep(stop)),
+		Texts: s.texts, Lang: s.lang,
 		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
 	if p != nil {
 		s.addSlider(&race, p, stop)
@@ -64,11 +65,27 @@ func (s *Session) stripSlider() (*lesson.Param, int) {
 	return p, stop
 }
 
+// timedStop is the stop whose intervals a control's strip has: its climax, unless an earlier stop
+// of a lesson names others.
+func (s *Session) timedStop(climax int) int {
+	r := s.run()
+	now := r.StopAhead(s.playhead.Beat)
+	if now < 0 || now >= climax || s.figure.IsBare() {
+		return climax
+	}
+	own := r.Stops[now].Picture.Time
+	if len(own) == 0 || slices.Equal(own, r.Stops[climax].Picture.Time) {
+		return climax
+	}
+	return now
+}
+
 // sliderKey is what a slider's ticks depend on while only time passes.
 type sliderKey struct {
 	run    *player.Run
 	param  *lesson.Param
 	stop   int
+	timed  int
 	judged bool
 }
 
@@ -88,7 +105,8 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 		r.SceneAt(stop).Control != "")
 	// Before its climax, a lesson does not tell what each value leads to.
 	judged := ready && (s.figure.IsBare() || r.StopAt(s.playhead.Beat) >= stop)
-	if key := (sliderKey{r, p, stop, judged}); known.key != key {
+	key := sliderKey{run: r, param: p, stop: stop, timed: s.timedStop(stop), judged: judged}
+	if known.key != key {
 		*known = s.ticksOf(key)
 	}
 	if known.ticks == nil {
@@ -126,7 +144,7 @@ func (s *Session) ticksOf(key sliderKey) sliderTicks {
 		found.ticks = append(found.ticks, tick(value))
 	}
 	if !s.sliderDeferred {
-		found.others = s.figure.IntervalsByValue(&s.library, r, p, id)
+		found.others = s.figure.IntervalsByValue(&s.library, r, p, r.Stops[key.timed].ID)
 	}
 	return found
 }
@@ -167,6 +185,9 @@ func (s *Session) studySlider(pieces int) bool {
 
 func (s *Session) nameInStrip(in *view.Input, v interval.Interval) string {
 	switch {
+	case v.Node.IsBroker() && cluster.Clusters(in.After) > 1:
+		return s.say("strip.broker-in", "n", cluster.Number(v.Node),
+			"cluster", cluster.Letter(v.Node.Cluster()))
 	case v.Node.IsBroker():
 		return s.say("stage.broker", "n", cluster.Number(v.Node))
 	case v.Node != 0:

@@ -47,7 +47,9 @@ func (s *scene) remark(l *lane) nodeview.Text {
 		return nodeview.Text{Forms: []string{s.in.Say("replicas.was-offline")},
 			Words: s.T.Words(theme.Body)}
 	}
-	if l.status.Condition == node.Online && s.in.Outage(l.Node) != "" && s.showsCleaner() {
+	start := s.in.Cue.Start
+	wasDown := start != nil && cluster.HasBroker(start, l.Node) && !cluster.Up(start, l.Node)
+	if l.status.Condition == node.Online && wasDown && s.showsCleaner() {
 		return nodeview.Text{Forms: []string{s.in.Say("replicas.back")},
 			Words: s.T.Words(theme.Body).Bold().In(s.T.Live.Edge)}
 	}

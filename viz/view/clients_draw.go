@@ -204,7 +204,7 @@ func (c *Clients) route(card *clientCard, broker draw.Box) []draw.Pt {
 		return []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
 	}
 	start, edge, turn := draw.P(b.X+indent, b.Bottom()), c.logs.Y+2, b.Bottom()+cardPadding
-	direct := broker.Y-c.logs.Y < near
+	direct := broker.Y-c.logs.Y < near && c.logs.Y-b.Bottom() < near // with no card in between
 	if card.side == draw.Down {
 		start.Y, edge, turn = b.Y, broker.Bottom(), b.Y-arrowHead-1
 		direct = c.logs.Bottom()-broker.Bottom() < near

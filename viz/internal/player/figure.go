@@ -44,7 +44,14 @@ func (f *Figure) HasRange(r *Run) bool { return f.IsBare() && !r.Live() }
 
 // Parts are the optional parts of the picture at a moment.
 func (f *Figure) Parts(r *Run, beat float32) subject.Parts {
-	return f.override(r.partsAt(r.StopAhead(beat), f.Full))
+	stop := r.StopAhead(beat)
+	parts := r.partsAt(stop, f.Full)
+	// A figure that ends before its scene does has its own climax.
+	if slices.Contains(parts.Hidden, "outcome") && f.IsBare() && stop == f.StillStop(r) {
+		parts.Hidden = slices.DeleteFunc(slices.Clone(parts.Hidden),
+			func(part string) bool { return part == "outcome" })
+	}
+	return f.override(parts)
 }
 
 // Span is the part of a run that can be shown.

@@ -399,7 +399,7 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 		ring, ink = ring.Edged(p.T.Mute, 1.2).Dashed(3, 2), draw.Edge(p.T.Mute, 1.2)
 	}
 	paint := func() {
-		if !p.Slider.Ahead {
+		if !p.Slider.Ahead && p.beside {
 			p.Circle(c, handleRadius+2, draw.Fill(p.T.Wait.Fill.Mix(p.T.Wait.Edge, haloShare)))
 		}
 		p.Circle(c, handleRadius-1, ring)
