@@ -21,7 +21,7 @@ func TestActorsAndLogsKeepTheirPlacesWithinAScene(t *testing.T) {
 			{app.Options{Lang: "en"},
 				[]draw.Pt{draw.P(1440, 900), draw.P(760, 460), draw.P(390, 844)}},
 			{app.Options{Lang: "ru", Chrome: app.Canvas},
-				[]draw.Pt{draw.P(1440, 644), draw.P(760, 320), draw.P(390, 516)}},
+				[]draw.Pt{draw.P(1440, 600), draw.P(516, 368), draw.P(390, 456)}},
 		} {
 			front.options.Start, front.options.Motion = name, "full"
 			s := session(t, front.options)

@@ -179,6 +179,20 @@ func (r *runner) resolveCasts() {
 	}
 }
 
+// Climax is the index of the stop that has a scene's outcome, or -1. It is the last such stop of
+// the story. One that offers a cure counts only if no outcome comes before it.
+func Climax(stops []Stop, scene string) int {
+	climax := -1
+	for i := range stops {
+		s := &stops[i]
+		tells := s.Ask == nil && !s.Advice && !s.Sandbox && (s.Cure == nil || climax < 0)
+		if s.Scene.Name == scene && s.Outcome != "" && tells {
+			climax = i
+		}
+	}
+	return climax
+}
+
 // checkOwner requires that the owner of an outcome exists at its stop.
 func (r *runner) checkOwner(name string, w *world.World) error {
 	if name == "" || hasBroker(w, name) || slices.Contains(r.names, name) {

@@ -77,21 +77,18 @@ func playValue(t *testing.T, l *Lesson, own Setting, seen wordings) {
 	require.NoError(t, err, own)
 	assert.Empty(t, r.Failed, own)
 	assert.Empty(t, r.Warnings, own)
-	climaxes := map[[2]string]*Stop{} // by scene and control
 	for _, s := range r.Stops {
 		seen.add(&s)
 		if s.Slider == "" {
 			continue
 		}
-		key := [2]string{s.Scene.Name, s.Slider}
-		if climaxes[key] == nil || s.Outcome != "" && s.Ask == nil && s.Cure == nil {
-			climaxes[key] = &s
+		judged := s
+		if s.Scene.Control != "" {
+			judged = r.Stops[Climax(r.Stops, s.Scene.Name)]
 		}
+		assert.NotEqual(t, noOutcome, judged.tone, "%v at %s", own, judged.ID)
 		if s.Scene.Form != subject.Switch && s.Scene.Form != subject.Buttons {
 			assert.NotEmpty(t, l.param(s.Slider).Range.Unit, "a handle takes any value")
 		}
-	}
-	for _, s := range climaxes {
-		assert.NotEqual(t, noOutcome, s.tone, "%v at %s", own, s.ID)
 	}
 }

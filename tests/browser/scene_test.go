@@ -38,7 +38,7 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 		{"five-in-flight", "memory", "oldest", ".overlay .track"},
 		{"policies", "three-policies", "expired", ".overlay .track"},
 		{"transactions", "atomic", "decided", ".buttons [aria-pressed=false]"},
-		{"mcco-mtro", "slowest-replica", "released", ".overlay .track"},
+		{"mcco-mtro", "slowest-replica", "released", ".buttons [aria-pressed=false]"},
 	}
 	markdown := "# Сцены\n\n"
 	for _, s := range scenes {

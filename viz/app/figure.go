@@ -91,7 +91,8 @@ func (s *Session) readScene(keys map[string]string, place string,
 	if place == "" {
 		s.rest(r.StopBeat(stops[0]))
 	}
-	isAside := func(i int) bool { return !player.InStory(&r.Stops[i]) }
+	climax := lesson.Climax(r.Stops, keys["scene"])
+	isAside := func(i int) bool { return i != climax && !player.InStory(&r.Stops[i]) }
 	if story := slices.DeleteFunc(slices.Clone(stops), isAside); len(story) > 0 {
 		stops = story
 	}

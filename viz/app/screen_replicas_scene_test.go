@@ -24,9 +24,13 @@ func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 	assert.Empty(t, replicaGroups(s)["b1/cleaner"].Say, "it has not tried yet")
 	do(t, s, "seek stop=held")
 	assert.Equal(t, "the MTRO stops the cleaner", replicaGroups(s)["b1/cleaner"].Say)
-	for mcco, outcome := range map[string]string{"2": "Tombstone must stay",
-		"3": "Tombstone must stay", "4": "Safely removed", "5": "Safely removed"} {
-		do(t, s, "set reached="+mcco, "seek stop=released")
+	for slowest, want := range map[string][2]string{
+		"offline":  {"2", "Tombstone must stay"},
+		"fetches":  {"2", "Tombstone must stay"},
+		"compacts": {"5", "Safely removed"},
+	} {
+		mcco, outcome := want[0], want[1]
+		do(t, s, "set slowest="+slowest, "seek stop=released")
 		groups := replicaGroups(s)
 		assert.Equal(t, "MCCO "+mcco, groups["b3/MCCO"].Say)
 		assert.InDelta(t, groups["b3/MCCO"].Box.Right(), groups["MTRO"].Box.Mid().X, 0.1, mcco)

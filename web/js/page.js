@@ -185,8 +185,17 @@ function now(s) {
   part($("why"), why, (list) => list.map((w) => because(w, terms)));
   text($("why-all"), t("why-all", { n: why.length }));
   $("why-all").hidden = why.length < 2;
-  part($("question"), [s.question ?? null, terms], ([q]) => q && ask(q, terms));
+  const asked = part($("question"), [s.question ?? null, terms], ([q]) => q && ask(q, terms));
+  if (asked && s.question?.answered) revealCaption();
   colourKeys(new Map(s.keyColours));
+}
+
+/** Scrolls this page, and never one that embeds it, until the caption clears the controls. */
+function revealCaption() {
+  const hidden = $("caption").getBoundingClientRect().bottom - $("transport").getBoundingClientRect().top;
+  if (hidden <= 0) return;
+  const scroller = $("now").scrollHeight > $("now").clientHeight ? $("now") : window;
+  scroller.scrollBy(0, Math.ceil(hidden) + 1);
 }
 
 // colourKeys gives the keys that the texts name their colours in the picture.

@@ -125,7 +125,8 @@ func scenesOf(stops []lesson.Stop, head string, say func(lesson.Say) string) (sc
 			scenes = append(scenes, Scene{Name: stop.Scene.Name, Claim: say(stop.Claim)})
 		}
 		scene := &scenes[len(scenes)-1]
-		inStory := stop.Ask == nil && !stop.Advice && !stop.Sandbox && stop.Cure == nil
+		inStory := stop.Ask == nil && !stop.Advice && !stop.Sandbox && stop.Cure == nil ||
+			stop.Scene.Name != "" && i == lesson.Climax(stops, stop.Scene.Name)
 		scene.Stops = append(scene.Stops, Stop{ID: stop.ID, Line: say(stop.Line), InStory: inStory})
 		if inStory {
 			scene.Control = stop.Slider

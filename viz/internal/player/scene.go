@@ -49,17 +49,14 @@ func (r *Run) StopsOf(scene string) (stops []int) {
 	return stops
 }
 
-// Climax is the stop whose outcome a control is judged by, seen from one of its scene's stops: the
-// last one of the story that has an outcome and the same control.
+// Climax is the stop whose outcome a control is judged by, seen from one of its scene's stops.
 func (r *Run) Climax(stop int) int {
 	scene := r.SceneAt(stop)
 	if scene.Control == "" {
 		return stop
 	}
-	for _, i := range slices.Backward(r.StopsOf(scene.Name)) {
-		if InStory(&r.Stops[i]) && r.Stops[i].Outcome != "" {
-			return i
-		}
+	if climax := lesson.Climax(r.Stops, scene.Name); climax >= 0 {
+		return climax
 	}
 	return stop
 }

@@ -108,7 +108,7 @@ var offsets = func() (list []draw.Pt) {
 // place finds the free spot of a size that is nearest to an object and at least gap away from it.
 // It goes a little farther to leave lines and borders whole. A gap of 0 allows the object's inside.
 func (o *occupied) place(object draw.Box, size draw.Pt, gap float32, stage draw.Box) (spot, bool) {
-	const detour = 150 // places
+	const detour = 300 // places
 	var nearest spot
 	mid, foundAt := object.Mid(), -1
 	for i, d := range offsets {
