@@ -24,7 +24,8 @@ func (asked askedReasons) add(stop string, questions []app.WhyItem) {
 	}
 }
 
-var namedReasons = regexp.MustCompile(`(?m)^say at=(\S+)(?:[^\n]|\\\n)*? why=\(?([^)\n]+)\)?$`)
+var namedReasons = regexp.MustCompile(
+	`(?m)^say at=(\S+)(?:[^\n]|\\\n)*? why=\(?([\w-]+(?:, [\w-]+)*)`)
 
 // check requires that each reason that the lesson names for a stop is asked for there, in one
 // variant at least.

@@ -30,8 +30,8 @@ func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 			assertStatus(p, "alice = 100", "outcome")
 			p.assertVisible("#caption code.key", "the key has its colour")
 
-			p.await("the strip", aboveTick("2 d"))
-			p.drag([][2]float64{eval[[2]float64](p, aboveTick("2 d")),
+			p.await("the strip", aboveTick("48 h"))
+			p.drag([][2]float64{eval[[2]float64](p, aboveTick("48 h")),
 				eval[[2]float64](p, aboveTick("6 h"))}, func(int) {})
 			p.await("the shortest outage", "highwater.last.slider.at === 0")
 			p.await("its picture", `!document.getElementById("still").textContent.includes("100")`)

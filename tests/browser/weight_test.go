@@ -58,6 +58,9 @@ func weighingProxy(t *testing.T, sent *atomic.Int64) (root string) {
 			response.Body = io.NopCloser(bytes.NewReader(body))
 			size, err := publishedSize(response.Request.URL.Path, body)
 			sent.Add(size)
+			if size > 20_000 {
+				t.Log(size, response.Request.URL.Path)
+			}
 			return err
 		},
 	})

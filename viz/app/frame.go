@@ -137,6 +137,12 @@ func (s *Session) addOutcomes(in *view.Input, r *player.Run, beat float32) {
 	if !slices.Contains(in.Cue.Parts.Hidden, "outcome") {
 		in.Outcomes = outcomes
 	}
+	if slices.Contains(in.Cue.Scene.Large, "outcome") {
+		in.Outcomes = slices.Clone(in.Outcomes)
+		for i := range in.Outcomes {
+			in.Outcomes[i].Large = true
+		}
+	}
 }
 
 // track is the timeline: its lanes are made once for a run and language.

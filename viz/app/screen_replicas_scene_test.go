@@ -27,7 +27,7 @@ func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 	for slowest, want := range map[string][2]string{
 		"offline":  {"2", "Tombstone must stay"},
 		"fetches":  {"2", "Tombstone must stay"},
-		"compacts": {"5", "Safely removed"},
+		"compacts": {"4", "Safely removed"},
 	} {
 		mcco, outcome := want[0], want[1]
 		do(t, s, "set slowest="+slowest, "seek stop=released")
@@ -41,7 +41,9 @@ func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 func TestABrokerOutsideTheCastAppearsOnceTheLearnerChangesIt(t *testing.T) {
 	s := builtinLesson(t, "mcco-mtro")
 	do(t, s, "seek stop=held")
-	assert.Contains(t, replicaGroups(s)["b1"].Say, "Brokers 1, 2 (leader: 1)")
+	assert.Equal(t, "Brokers 1, 2", replicaGroups(s)["b1"].Say)
+	assert.Equal(t, "Brokers 1, 2 (leader: 1)",
+		replicaGroups(builtinLesson(t, "stuck-lso"))["b1"].Say)
 	assert.NotContains(t, replicaGroups(s), "b2")
 	do(t, s, "kill b2", "end")
 	assert.Contains(t, replicaGroups(s)["b2"].Say, "offline")

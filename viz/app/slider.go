@@ -80,7 +80,7 @@ func (s *Session) slider() *Slider {
 		return nil
 	}
 	out := &Slider{Name: p.Name, Label: plain(p.Title.In(string(s.lang))), At: at}
-	if s.sliderDeferred || s.playhead.StopNow() != stop && r.SceneAt(stop).Control == "" {
+	if !s.controlIsReady(stop) {
 		return out
 	}
 	judgedAt := "" // before the climax, no outcome is told
@@ -89,6 +89,20 @@ func (s *Session) slider() *Slider {
 	}
 	out.Positions = s.sliderPositions(p, judgedAt)
 	return out
+}
+
+// controlIsReady reports whether the reader can use the control of a stop now. That of a scene
+// works throughout, except while a question waits for its answer.
+func (s *Session) controlIsReady(stop int) bool {
+	switch r := s.run(); {
+	case s.sliderDeferred:
+		return false
+	case s.figure.IsBare():
+		return true
+	case r.SceneAt(stop).Control == "":
+		return s.playhead.StopNow() == stop
+	}
+	return s.playhead.StopNow() < 0 || !s.questionOpen()
 }
 
 func (s *Session) sliderPositions(p *lesson.Param, stop string) (positions []SliderPosition) {

@@ -101,8 +101,7 @@ type sliderTicks struct {
 func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	r, known := s.run(), &s.output.stage.slider
 	// While the slider is deferred, the other runs can wait, but the lanes need their room.
-	ready := !s.sliderDeferred && (s.figure.IsBare() || s.playhead.StopNow() == stop ||
-		r.SceneAt(stop).Control != "")
+	ready := s.controlIsReady(stop)
 	// Before its climax, a lesson does not tell what each value leads to.
 	judged := ready && (s.figure.IsBare() || r.StopAt(s.playhead.Beat) >= stop)
 	key := sliderKey{run: r, param: p, stop: stop, timed: s.timedStop(stop), judged: judged}

@@ -242,7 +242,13 @@ func (p *planner) placeColumns() {
 // low, or a named part is dropped.
 func (p *planner) fitRows() fit.Plan[*broker] {
 	apart, merged := seatsOf(p.stops, false), seatsOf(p.stops, true)
-	plan, chosen := fit.First(p.area.H, p.in.Demands(),
+	if p.side == 0 && p.in.Bare { // or the figure would outgrow a phone
+		apart = merged
+	}
+	demands := p.in.Demands()
+	demands.Large = slices.DeleteFunc(slices.Clone(demands.Large),
+		func(name string) bool { return name == partRecords }) // they grow along the axis
+	plan, chosen := fit.First(p.area.H, demands,
 		p.table(apart, false), p.table(merged, false), p.table(merged, true))
 	if p.seats = apart; chosen > 0 {
 		p.seats = merged

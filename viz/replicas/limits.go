@@ -122,7 +122,7 @@ func (s *scene) lowest(r round) int64 {
 // drawPole continues a limit behind the brokers' bars, and leaves out their names. It is dashed in
 // a running replica that has not been told.
 func (s *scene) drawPole(r round, x float32, limit int64) {
-	const width, halo = 5, 7
+	const width, halo = 6, 8
 	for i := range s.seats {
 		seat, pen := &s.seats[i], draw.Edge(s.T.State.Edge, width).MayCross()
 		l, top, bottom := s.laneIn(seat), seat.box.Y, seat.box.Bottom()
@@ -147,5 +147,7 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 			}
 			s.Line(pen, draw.P(x, top), draw.P(x, bottom))
 		})
+		log := s.logBox(seat) // the gap between two records is narrower than the pole
+		s.At(draw.Fx, func() { s.Line(pen, draw.P(x, log.Y), draw.P(x, log.Bottom())) })
 	}
 }

@@ -2,6 +2,7 @@ package replicas
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"highwater/viz/cluster"
@@ -29,6 +30,9 @@ func (s *scene) label(seat *seat) nodeview.Label {
 	if l != nil {
 		label.Note = s.remark(l)
 	} else if !s.isOffline(seat) {
+		label.State = nil
+	}
+	if l != nil && l.state == leads && slices.Contains(s.in.Cue.Parts.Hidden, partLeader) {
 		label.State = nil
 	}
 	if !cluster.HasBroker(s.in.After, seat.nodes[0]) {

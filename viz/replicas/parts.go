@@ -14,6 +14,7 @@ const (
 	partConfigs        = "configs"
 	partEpochs         = "epochs"
 	partFetches        = "fetches"
+	partLeader         = "leader"
 	partMTRO           = "mtro"
 	partMXRO           = "mxro"
 	partOutcome        = "outcome"

@@ -70,7 +70,7 @@ func (s Scene) namedWidths() map[int64]widths {
 			easy = max(easy, logview.Cell{Value: note}.Width(y.In.Theme, theme.Body))
 		}
 	}
-	if slices.Contains(s[0].In.Cue.Scene.Large, "records") {
+	if s.hasLargeRecords() {
 		easy = max(easy, namedMost)
 	}
 	for offset, w := range named {
@@ -81,6 +81,9 @@ func (s Scene) namedWidths() map[int64]widths {
 	}
 	return named
 }
+
+// hasLargeRecords reports whether the named records grow, at the cost of the others.
+func (s Scene) hasLargeRecords() bool { return slices.Contains(s[0].In.Cue.Scene.Large, "records") }
 
 // eachNamed visits the subject's records that the logs have or have had, some of them repeatedly.
 func (y *Layout) eachNamed(visit func(*view.Record)) {
@@ -164,9 +167,13 @@ func (s Scene) subjectColumns(named map[int64]widths, most int) (c sizedColumns)
 			size = pileWidths
 		case !isNamed:
 			size = tileWidths
+			if s.hasLargeRecords() {
+				size[easyWidth] = size[equalWidth]
+			}
 		}
 		c.sizes = append(c.sizes, size)
-		c.quiet = append(c.quiet, !isNamed)
+		atBound := slices.ContainsFunc(s, func(y Layout) bool { return y.Bound(column.From) })
+		c.quiet = append(c.quiet, !isNamed && !(atBound && column.Single() && s.hasLargeRecords()))
 		for step, width := range size {
 			c.sums[step] += width
 		}

@@ -174,7 +174,7 @@ func (d *diagram) placeLabel(l *label, size draw.Pt, reach float32) (best draw.B
 
 func (d *diagram) drawLabel(l *label, lines []string, b draw.Box) {
 	const radius = 7
-	d.taken = append(d.taken, b)
+	d.taken = append(d.taken, b.Pad(0, -when(l.card, 1)))
 	d.Group(draw.Group{ID: "label " + l.forms[0][0], Role: draw.RoleMessage, Box: b}, func() {
 		d.At(draw.Labels, func() {
 			if l.card {

@@ -12,12 +12,13 @@ const pairLetters = 32;
 
 /**
  * Fills the places under the caption and beside it; the layout shows one of them.
- * @param {{choices: ChoiceGroup[], beside?: Choice, experimenting: boolean}} status
+ * @param {{choices: ChoiceGroup[], beside?: Choice, experimenting: boolean, slider?: object}} status
  */
-export function showChoices({ choices, beside, experimenting }) {
+export function showChoices({ choices, beside, experimenting, slider }) {
   const compare = experimenting && beside;
-  part(document.getElementById("caption-choices"), [choices, experimenting],
-    () => choices.map(experimenting ? dropDown : group));
+  const compact = experimenting || Boolean(slider); // nothing competes with a scene's control
+  part(document.getElementById("caption-choices"), [choices, compact],
+    () => choices.map(compact ? dropDown : group));
   part(document.getElementById("side-choices"), [choices, compare],
     () => [choices.map(group), compare && button(compare)]);
 }

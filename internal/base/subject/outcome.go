@@ -18,4 +18,6 @@ type Outcome struct {
 	Tone       Tone
 	// Owner is the client, broker or topic inside which it stands, or empty.
 	Owner string
+	// Large is set where its scene asks for that.
+	Large bool
 }

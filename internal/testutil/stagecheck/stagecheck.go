@@ -27,7 +27,8 @@ func Moves(s *app.Session, sizes ...draw.Pt) ([]string, error) {
 				return other.Slider == p.Name && other.Scene.Name == stop.Scene.Name
 			})
 		}
-		at := slices.IndexFunc(stops, func(stop lesson.Stop) bool { return stop.Slider == p.Name })
+		at := slices.IndexFunc(stops,
+			func(stop lesson.Stop) bool { return stop.Slider == p.Name && stop.Ask == nil })
 		if at < 0 {
 			continue
 		}

@@ -139,6 +139,7 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 	p.ticks(b)
 	if s.Slider != nil {
 		p.drawGap(tracks[len(tracks)-1])
+		p.drawHint(tracks[0])
 		rail = p.handle(tracks[len(tracks)-1])
 	}
 	return rail
@@ -167,9 +168,11 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 	if p.hasHandle(i) {
 		rule = railHeight
 	}
-	p.At(draw.Links, func() {
-		p.Rect(track.Pad(0, (height-rule)/2), draw.Fill(p.T.Line).Round(rule/2).MayCross())
-	})
+	if !p.waitOutside || len(lane.Parts) == 0 {
+		p.At(draw.Links, func() {
+			p.Rect(track.Pad(0, (height-rule)/2), draw.Fill(p.T.Line).Round(rule/2).MayCross())
+		})
+	}
 	end := track.X
 	late := ""
 	if p.hasHandle(i) { // any other lane has its length there
@@ -302,7 +305,7 @@ func (p *painter) ticks(row draw.Box) {
 	if len(p.Ticks) == 0 {
 		return
 	}
-	if p.Slider != nil && p.Slider.Ready {
+	if p.Slider != nil {
 		p.label(p.Slider.Handle, p.place(p.Slider.Handle.Value), row, p.words.Bold(), 0.5)
 		for _, t := range p.Slider.Thresholds { // they may stand aside
 			placed := len(p.labels)
@@ -338,7 +341,11 @@ func (p *painter) ticks(row draw.Box) {
 	})
 	p.At(draw.Boxes, func() {
 		for _, tick := range p.Ticks {
-			p.Rect(draw.B(p.x(tick.At)-0.5, row.Y-2, 1, 4), draw.Fill(p.T.Mute))
+			labelled := slices.ContainsFunc(p.labels,
+				func(l label) bool { return l.Label == tick.Label })
+			if labelled || !p.waitOutside { // a true scale needs no other marks
+				p.Rect(draw.B(p.x(tick.At)-0.5, row.Y-2, 1, 4), draw.Fill(p.T.Mute))
+			}
 		}
 	})
 }

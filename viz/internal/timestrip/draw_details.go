@@ -80,6 +80,20 @@ func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) 
 	return true
 }
 
+// drawHint invites a drag above the handle, where a limit's lane is free there.
+func (p *painter) drawHint(track draw.Box) {
+	lane := &p.Lanes[0]
+	if !p.waitOutside || !p.beside || len(lane.Parts) == 0 || !p.Slider.Ready || p.Slider.Ahead {
+		return
+	}
+	words := p.words.In(p.T.Wait.Edge)
+	track.W = words.Width(p.hint) + 1
+	track.X = p.x(p.place(p.Slider.Handle.Value)) + handleRadius - track.W
+	if track.X > p.x(lane.Limit)+labelGap {
+		p.At(draw.Labels, func() { p.TextIn(track, p.hint, words) })
+	}
+}
+
 // detailsInRow writes the fullest text that fits a row above the bars.
 func (p *painter) detailsInRow(lane *Lane, row draw.Box) {
 	for _, text := range lane.Details {

@@ -36,7 +36,7 @@ func Of(r Race) *Strip {
 	if r.Slider != nil && ends == nil || r.Slider.isPressed() {
 		return r.withPlainSlider()
 	}
-	s := &Strip{Slider: r.Slider, Ticks: r.Ticks}
+	s := &Strip{Slider: r.Slider, Ticks: r.Ticks, hint: r.Texts.Say(r.Lang, "strip.drag")}
 	a, toScale := r.scaledAxis(ends)
 	if s.waitOutside = toScale; !toScale {
 		a = r.axis(ends)

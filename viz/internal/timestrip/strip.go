@@ -26,6 +26,7 @@ type Strip struct {
 	gap float32
 	// waitOutside puts the label of a limit's first part above that part, which may be a sliver.
 	waitOutside bool
+	hint        string // for the handle
 }
 
 // Lane is one row.

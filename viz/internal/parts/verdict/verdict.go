@@ -13,6 +13,7 @@ import (
 // The sizes of an outcome, in points.
 const (
 	textMost, textLeast = theme.Title, theme.Lead
+	textLarge           = 28
 	noteSize            = theme.Body
 	lineGap             = 4
 	linesUsual          = 2
@@ -68,6 +69,12 @@ func (p paragraph) draw(k ui.Kit, b draw.Box) {
 // set returns the note, and the text as large as the rest of a room allows.
 func set(t *theme.Theme, o subject.Outcome, room draw.Pt) (note, text paragraph) {
 	note = wrap(o.Note, t.Words(noteSize).In(Ink(t, o.Tone)), room.X)
+	if o.Large {
+		text = wrap(o.Text, t.Words(textLarge).Bold().In(Ink(t, o.Tone)), room.X)
+		if len(text.lines) == 1 && text.size.X <= room.X && note.size.Y+text.size.Y <= room.Y {
+			return note, text
+		}
+	}
 	for px := float32(textMost); px >= textLeast; px-- {
 		text = wrap(o.Text, t.Words(px).Bold().In(Ink(t, o.Tone)), room.X)
 		if text.size.X <= room.X && note.size.Y+text.size.Y <= room.Y &&
