@@ -35,7 +35,8 @@ func everyStop(t testing.TB, o Options, do func(name string, s *Session)) {
 // BenchmarkFrame builds the frame of a playing lesson, as every picture of an animation does, with
 // everything around the stage and with the worlds that it needs.
 func BenchmarkFrame(b *testing.B) {
-	for _, lesson := range []string{"segments", "compaction", "reorder"} {
+	for _, lesson := range []string{"segments", "compaction", "reorder", "deleted-comes-back",
+		"consumer-groups", "failover"} {
 		b.Run(lesson, func(b *testing.B) {
 			s := open(b, Options{Lang: "ru"})
 			require.NoError(b, s.Do("lesson "+lesson))

@@ -30,11 +30,9 @@ func (s *Session) choiceGroups() []ChoiceGroup {
 	}
 	var groups []ChoiceGroup
 	for _, o := range s.reader.offers {
-		if o.param != nil && r.Lesson.Ignores(r.Variant, o.param.Name) {
-			continue
-		}
-		if s.experimenting() || s.Idle() && s.playhead.StopNow() >= 0 &&
-			s.playhead.StopNow() == r.FindStop(o.stop) && !slides(r, o.param) {
+		offered := s.experimenting() || s.Idle() && s.playhead.StopNow() >= 0 &&
+			s.playhead.StopNow() == r.FindStop(o.stop) && !slides(r, o.param)
+		if offered && (o.param == nil || !r.Lesson.Ignores(r.Variant, o.param.Name)) {
 			groups = append(groups, s.choiceGroup(o.param))
 		}
 	}

@@ -1,6 +1,8 @@
 package app
 
 import (
+	"slices"
+
 	"highwater/core/lesson"
 	"highwater/viz/draw"
 	"highwater/viz/scene"
@@ -207,10 +209,10 @@ func (s *Session) laneList() []Lane {
 func (s *Session) stopList() []StopItem {
 	r := s.run()
 	now := r.StopAt(s.playhead.Beat)
-	var out []StopItem
-	for i, st := range r.Stops {
-		out = append(out, StopItem{ID: st.ID, Title: plain(st.Line.In(string(s.lang))),
-			Step: st.Step,
+	out := slices.Grow([]StopItem(nil), len(r.Stops))
+	for i := range r.Stops {
+		st := &r.Stops[i]
+		out = append(out, StopItem{ID: st.ID, Title: r.StopTitle(i, s.lang), Step: st.Step,
 			Beat: float64(r.StopBeat(i)), Line: "seek stop=" + st.ID, Passed: i <= now,
 			Aside: r.Aside(i)})
 	}

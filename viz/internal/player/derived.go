@@ -6,6 +6,7 @@ import (
 	"highwater/core/chain"
 	"highwater/core/check"
 	"highwater/core/event"
+	"highwater/core/lesson"
 	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/story"
@@ -36,6 +37,9 @@ type derived struct {
 
 	judged, broke bool
 	prepared      bool // for a slider
+
+	pictures map[string]lesson.Picture // by stop
+	words    stopWords
 }
 
 // Overview is what the run as a whole tells. A learner's own run keeps the lesson's key colours.

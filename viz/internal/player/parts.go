@@ -31,12 +31,15 @@ var (
 
 // partsAt follows a scene's declarations up to a stop, which may be the one after the last.
 func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
-	pictures := picturesOf(r.Home().Stops)
+	known := &r.Home().derived
+	if known.pictures == nil {
+		known.pictures = picturesOf(r.Home().Stops)
+	}
 	for i := range min(stop+1, len(r.Stops)) {
 		if r.Stops[i].Scene.Name != r.SceneAt(stop).Name {
 			continue
 		}
-		picture := pictures[r.Stops[i].ID]
+		picture := known.pictures[r.Stops[i].ID]
 		p.Shown = append(without(p.Shown, picture.Hide), picture.Show...)
 		p.Hidden = append(without(p.Hidden, picture.Show), picture.Hide...)
 		if i == stop {

@@ -113,18 +113,6 @@ func (r *Run) Scenario(lang i18n.Lang) string {
 	return ""
 }
 
-// LongestCaption lets the layout reserve the same room at every stop of a lesson.
-func (r *Run) LongestCaption(lang i18n.Lang) string {
-	longest := ""
-	for _, stop := range r.Home().Stops {
-		text := stop.Say.In(string(lang))
-		if utf8.RuneCountInString(text) > utf8.RuneCountInString(longest) {
-			longest = text
-		}
-	}
-	return longest
-}
-
 // Aside reports whether a stop is off the path of Next: advice that stands just before the closing
 // stop, which offers it.
 func (r *Run) Aside(i int) bool {
