@@ -23,6 +23,9 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	if !s.in.Cue.Parts.Shows(partWatermarks) {
 		row.Pale = false
 	}
+	if s.side > 0 {
+		row.Poles = s.poles
+	}
 	return row
 }
 
@@ -109,6 +112,9 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 	}
 	if s.uncommitted(l, r) {
 		c.Marks |= logview.Unreadable
+	}
+	if c.Quiet && r.Kind == view.KindTombstone { // without words, its dashes would look like a gap
+		c.Kind = logview.Value
 	}
 	if s.byEpoch && l.inOddEpoch(r) {
 		c.Tint = s.T.State

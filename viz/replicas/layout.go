@@ -40,7 +40,8 @@ type layout struct {
 	side, aside, reads float32
 	nameLines          float32 // the height of the most words under a broker's state
 	anyIsolated        bool
-	byEpoch            bool // records have the colours of their leader epochs
+	byEpoch            bool    // records have the colours of their leader epochs
+	poles              []int64 // the offsets at which a limit stops the cleaner
 	clients            view.ClientPlan
 	shortage           fit.Shortage
 }
@@ -90,6 +91,9 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 	p := planner{layout: &layout{area: area.Pad(0, 2)}, in: in, stops: stops}
 	for _, s := range stops {
 		p.offsets = append(p.offsets, s.offsets())
+		if s.showsCleaner() && !s.hasReports() {
+			p.poles = append(p.poles, int64(s.roundShown().limit(s.lead().agreed)))
+		}
 		p.anyIsolated = p.anyIsolated || s.isolated
 		p.byEpoch = p.byEpoch || s.in.Cue.Parts.Names(partEpochs) && s.in.Cue.Parts.ByName
 	}

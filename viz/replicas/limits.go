@@ -80,7 +80,11 @@ func (s *scene) drawLimits() {
 			flag.Label = s.in.Say("replicas.lowest", "limit", flag.Label, "name", r.reportName)
 		}
 		if len(s.rounds()) == 1 {
-			s.drawAdvance(lead, min(x, s.body.Right()-flag.Width(s.T)), row)
+			left := min(x, s.body.Right()-flag.Width(s.T))
+			s.drawAdvance(lead, left, row)
+			if !r.markers && !flag.Hollow {
+				s.explainLimit(left, row)
+			}
 		}
 		flags = append(flags, logview.Flag{Marker: flag, X: x})
 		s.Group(draw.Group{ID: r.limitName + " pole", Role: draw.RoleMarker},
@@ -88,6 +92,17 @@ func (s *scene) drawLimits() {
 	}
 	slices.SortStableFunc(flags, func(a, b logview.Flag) int { return cmp.Compare(a.X, b.X) })
 	logview.Flags(s.Kit, flags, draw.B(s.body.X, row.Y, s.body.W, s.seats[0].box.Y-row.Y))
+}
+
+// explainLimit begins a sentence that the flag of the MTRO ends, before all its places in a scene.
+func (s *scene) explainLimit(flagLeft float32, row draw.Box) {
+	if len(s.poles) == 0 || s.in.Cue.Question {
+		return
+	}
+	end := min(s.ax.Left(max(slices.Min(s.poles), 0)), flagLeft) - sideGap
+	box := draw.B(s.body.X, row.Y, end-s.body.X, logview.MarkerHeight)
+	words := s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.End)
+	view.Whole(s.Kit, box, words, s.in.Say("replicas.removable"))
 }
 
 // drawAdvance draws an arrow to a limit from where it first stopped the cleaner.
@@ -147,7 +162,5 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 			}
 			s.Line(pen, draw.P(x, top), draw.P(x, bottom))
 		})
-		log := s.logBox(seat) // the gap between two records is narrower than the pole
-		s.At(draw.Fx, func() { s.Line(pen, draw.P(x, log.Y), draw.P(x, log.Bottom())) })
 	}
 }

@@ -19,7 +19,7 @@ type Axis struct {
 
 	// widths are those of the columns, in pitches; nil if each is one pitch wide.
 	widths []float32
-	// quiet marks the columns whose offsets do not matter; nil in the full picture.
+	// quiet marks the columns outside the subject; nil in the full picture.
 	quiet []bool
 }
 

@@ -172,8 +172,7 @@ func (s Scene) subjectColumns(named map[int64]widths, most int) (c sizedColumns)
 			}
 		}
 		c.sizes = append(c.sizes, size)
-		atBound := slices.ContainsFunc(s, func(y Layout) bool { return y.Bound(column.From) })
-		c.quiet = append(c.quiet, !isNamed && !(atBound && column.Single() && s.hasLargeRecords()))
+		c.quiet = append(c.quiet, !isNamed)
 		for step, width := range size {
 			c.sums[step] += width
 		}

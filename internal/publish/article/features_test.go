@@ -72,7 +72,7 @@ func TestSettingWhatTheVariantIgnoresIsAWarning(t *testing.T) {
 }
 
 func TestAForcedThemeHasItsBackground(t *testing.T) {
-	ground := regexp.MustCompile(`<rect[^>]* width="(720|360)"`)
+	ground := regexp.MustCompile(`<rect[^>]* width="(720|360)"[^>]* fill=`)
 	for theme, opaque := range map[string]bool{"dark": true, "auto": false} {
 		f := played(t, fenced("theme: "+theme+"\n"+twoStops), Options{}).Figures[0]
 		for _, s := range f.stills {
@@ -177,7 +177,7 @@ func TestTheAuthorIsToldWhatTheLessonsContradict(t *testing.T) {
 }
 
 func TestOnlyChangedBlocksAreDrawnAgain(t *testing.T) {
-	first, second := fenced(twoStops), fenced("lesson: mine\nat: a")
+	first, second := fenced(twoStops), fenced("lesson: mine\nat: a\nline a: A")
 	cache := &Cache{}
 	for _, c := range []struct {
 		change, text string

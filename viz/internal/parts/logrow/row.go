@@ -32,6 +32,8 @@ type Row struct {
 	Still bool
 	// Coordinated is set if expiry alone does not remove a tombstone or a marker.
 	Coordinated bool
+	// Poles are the offsets before which the cells leave room for a marker.
+	Poles []int64
 	// CellBox, if set, places a cell in its column.
 	CellBox func(column draw.Box) draw.Box
 	// Pale is set if records that consumers cannot read yet are marked.
@@ -123,11 +125,22 @@ func RecordAt(in *view.Input, l *log.Log, offset int64) (found *view.Record) {
 	return found
 }
 
+func (r *Row) clearOfPoles(c strip.Column, cell draw.Box) draw.Box {
+	const clearance, widthLeast = 4, 16
+	if cell.W >= widthLeast && slices.Contains(r.Poles, c.From) {
+		_, cell = cell.CutLeft(clearance, 0)
+	}
+	if cell.W >= widthLeast && slices.Contains(r.Poles, c.To) {
+		cell.W -= clearance
+	}
+	return cell
+}
+
 func (r *Row) columns(p Painter) {
 	b, l := r.Box, r.Log
 	for _, c := range r.Axis.Cols {
 		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
-		cell := cellIn(column, !r.In.Cue.Subject.HasAll())
+		cell := r.clearOfPoles(c, cellIn(column, !r.In.Cue.Subject.HasAll()))
 		if r.CellBox != nil {
 			cell = r.CellBox(column)
 		}
