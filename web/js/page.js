@@ -190,12 +190,10 @@ function now(s) {
   colourKeys(new Map(s.keyColours));
 }
 
-/** Scrolls this page, and never one that embeds it, until the caption clears the controls. */
+/** Scrolls the words, and not the stage, until the end of the caption is in sight. */
 function revealCaption() {
-  const hidden = $("caption").getBoundingClientRect().bottom - $("transport").getBoundingClientRect().top;
-  if (hidden <= 0) return;
-  const scroller = $("now").scrollHeight > $("now").clientHeight ? $("now") : window;
-  scroller.scrollBy(0, Math.ceil(hidden) + 1);
+  const hidden = $("caption").getBoundingClientRect().bottom - $("now").getBoundingClientRect().bottom;
+  if (hidden > 0) $("now").scrollBy(0, Math.ceil(hidden) + 1);
 }
 
 // colourKeys gives the keys that the texts name their colours in the picture.
