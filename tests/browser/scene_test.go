@@ -45,10 +45,13 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 		markdown += fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nid: %[1]s\nlang: ru\n"+
 			"lines: titles\n```\n\n", s.lesson, s.scene)
 	}
-	post := convertArticle(t, markdown,
-		func(dir string) string { return newStaticHost(t, dir).root })
+	var host *staticHost
+	post := convertArticle(t, markdown, func(dir string) string {
+		host = newStaticHost(t, dir)
+		return host.root
+	})
 	p := newTab(t, setup{w: 390, h: 844, before: figureProbes, media: reducedMotion()})
-	p.visit(newStaticHost(t, t.TempDir()).post("<title>Post</title><main>" + post + "</main>"))
+	p.visit(host.post("<title>Post</title><main>" + post + "</main>"))
 	for _, s := range scenes {
 		part := func(selector string) string {
 			return fmt.Sprintf("part(%q, %q)", s.lesson, selector)

@@ -56,7 +56,8 @@ func TestTutorial(t *testing.T) {
 	require.NoError(t, err)
 	p.visit(newStaticHost(t, w.path("public")).post(string(post)))
 	shows := func(text string) string {
-		return fmt.Sprintf("%s.shadowRoot?.textContent.includes(%q)", firstFigure, text)
+		wrapped := strings.ReplaceAll(text, " ", `\s*`)
+		return fmt.Sprintf("/%s/.test(%s.shadowRoot?.textContent)", wrapped, firstFigure)
 	}
 	p.await("the bad outcome", shows("Заказ потерян")+"&&"+shows("Фолловер не успел"))
 	p.do(firstFigure + `.shadowRoot.querySelector(".overlay [role=slider]").focus()`)

@@ -59,7 +59,7 @@ func oneOrTwoLines(text string) [][]string {
 
 // freeStretches are the parts of a row, from left to right, that nothing is drawn in.
 func (d *diagram) freeStretches(row draw.Box) (free []draw.Box) {
-	const margin, arrowMargin = 5, 7
+	const margin, arrowMargin, descender = 5, 7, 2
 	var blocked [][2]float32
 	for _, b := range d.taken {
 		if !b.Empty() && b.Y < row.Bottom() && row.Y < b.Bottom() {
@@ -68,7 +68,7 @@ func (d *diagram) freeStretches(row draw.Box) (free []draw.Box) {
 	}
 	for _, arrow := range d.arrows {
 		from, to := arrow[0], arrow[1]
-		if min(from.Y, to.Y)-1 < row.Bottom() && row.Y < max(from.Y, to.Y)+1 {
+		if min(from.Y, to.Y)-descender < row.Bottom() && row.Y < max(from.Y, to.Y) {
 			top := between(from, to, theme.Clamp((row.Y-from.Y)/(to.Y-from.Y))).X
 			bottom := between(from, to, theme.Clamp((row.Bottom()-from.Y)/(to.Y-from.Y))).X
 			blocked = append(blocked,

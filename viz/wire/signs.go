@@ -181,8 +181,9 @@ func (p *plot) addStanding() {
 }
 
 func (p *plot) backsOff() bool {
-	return slices.ContainsFunc(p.rowsOf(p.in.After, p.step, p.client),
-		func(r row) bool { return r.state == rowWaits && p.left(&r) > 0 })
+	waits := func(r row) bool { return r.state == rowWaits && p.left(&r) > 0 }
+	return slices.ContainsFunc(p.rowsOf(p.in.After, p.step, p.client), waits) ||
+		p.in.Phase < 1 && slices.ContainsFunc(p.rowsOf(p.in.Before, p.step-1, p.client), waits)
 }
 
 func (d *diagram) drawSign(i int, s *sign) {

@@ -92,9 +92,10 @@ export const styles = `
   background: var(--accent); translate: calc(var(--share) * 100cqw); }
 .dots .slider { flex: 0 1 calc(var(--gaps) * 26px); min-width: 26px; }
 .dots .track { background: none; }
-.dots .track::before { inset: 16px -4px; background: radial-gradient(circle at 4px, var(--line) 3.5px,
+.dots .track::before { right: -7px; translate: -3px;
+  background: radial-gradient(circle at 4px, var(--line) 3.5px,
   transparent 4px) 0 0 / calc((100% - 8px) / var(--gaps)) 100%; }
-.dots .track::after { top: 15px; left: -5px; width: 10px; height: 10px; }
+.dots .track::after { scale: .72; }
 @media (prefers-reduced-motion: no-preference) {
   .play[data-state="waiting"]::before { animation: turn 1s linear infinite; }
   [data-state="playing"] + * .track { transition: background-size .1s linear; }

@@ -40,7 +40,7 @@ func (f *Figure) Cue(r *Run, beat float32) view.Cue {
 	if f.HasRange(r) && !cached.parts.ByName {
 		c.Subjects = f.withEarlierKeys(r, i, &c)
 	}
-	applyParts(&c, f.override(cached.parts))
+	applyParts(&c, f.partsFrom(r, i, cached.parts))
 	return c
 }
 

@@ -45,8 +45,12 @@ func (f *Figure) HasRange(r *Run) bool { return f.IsBare() && !r.Live() }
 // Parts are the optional parts of the picture at a moment.
 func (f *Figure) Parts(r *Run, beat float32) subject.Parts {
 	stop := r.StopAhead(beat)
-	parts := r.partsAt(stop, f.Full)
-	// A figure that ends before its scene does has its own climax.
+	return f.partsFrom(r, stop, r.partsAt(stop, f.Full))
+}
+
+// partsFrom changes a stop's parts for the figure. One that ends before its scene does has its own
+// climax.
+func (f *Figure) partsFrom(r *Run, stop int, parts subject.Parts) subject.Parts {
 	if slices.Contains(parts.Hidden, "outcome") && f.IsBare() && stop == f.StillStop(r) {
 		parts.Hidden = slices.DeleteFunc(slices.Clone(parts.Hidden),
 			func(part string) bool { return part == "outcome" })

@@ -34,12 +34,16 @@ func (p *painter) write(lines []string, b draw.Box, words draw.Words) {
 	}
 }
 
+func (p *painter) boxOf(part Part, track draw.Box) draw.Box {
+	left, right := p.x(part.From)+partPadding, p.x(part.To)-partPadding
+	return draw.B(left, track.Y, right-left, track.H)
+}
+
 // parts writes each label inside its part, and reports false if there are none or one does not fit.
 func (p *painter) parts(parts []Part, track draw.Box) bool {
 	boxes, labels := make([]draw.Box, len(parts)), make([][]string, len(parts))
 	for i, part := range parts {
-		left, right := p.x(part.From)+partPadding, p.x(part.To)-partPadding
-		boxes[i] = draw.B(left, track.Y, right-left, track.H)
+		boxes[i] = p.boxOf(part, track)
 		if labels[i], _ = p.fit(part.Label, boxes[i]); labels[i] == nil {
 			return false
 		}
@@ -68,7 +72,8 @@ func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) 
 	}
 	key, row := row.CutLeft(sample, groundPadding)
 	lines, _ := p.fit(parts[0].Label, row)
-	if lines == nil || !p.parts(parts[1:], track) {
+	setting, _ := p.fit(parts[1].Label, p.boxOf(parts[1], track))
+	if lines == nil || setting == nil {
 		return false
 	}
 	if y := key.Mid().Y; p.beside {
@@ -77,7 +82,7 @@ func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) 
 		p.Rect(key.Pad(0, (key.H-sample)/2), p.T.Flight.Style(1, partPadding))
 	}
 	p.write(lines, row, p.words.In(ink))
-	return true
+	return p.parts(parts[1:], track)
 }
 
 // drawHint invites a drag above the handle, where a limit's lane is free there.
