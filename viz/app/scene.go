@@ -57,8 +57,11 @@ func (s *Session) sceneNamed(name string) *view.Scene {
 	if !s.sliderDeferred {
 		runs = s.figure.RunsOf(&s.library, r.Home(), s.figure.Controls(r.Home(), name)...)
 	}
-	for _, run := range runs {
+	for i, run := range runs {
 		for _, stop := range s.figure.ShownStops(run, name) {
+			if i > 0 && run.SharesStop(runs[i-1], stop) {
+				continue
+			}
 			scene.Stops = append(scene.Stops, s.stopInput(run, run.StopBeat(stop)))
 			scene.Asks = scene.Asks || run.Stops[stop].Ask != nil || run.Stops[stop].Sandbox
 		}

@@ -7,6 +7,7 @@ import (
 	"highwater/core/check"
 	"highwater/core/event"
 	"highwater/core/lesson"
+	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/story"
@@ -38,8 +39,9 @@ type derived struct {
 	judged, broke bool
 	prepared      bool // for a slider
 
-	pictures map[string]lesson.Picture // by stop
-	words    stopWords
+	pictures   map[string]lesson.Picture // by stop
+	words      stopWords
+	stopWorlds []*world.World
 }
 
 // Overview is what the run as a whole tells. A learner's own run keeps the lesson's key colours.

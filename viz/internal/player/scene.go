@@ -2,6 +2,7 @@ package player
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"highwater/core/lesson"
@@ -59,6 +60,17 @@ func (r *Run) Climax(stop int) int {
 		return climax
 	}
 	return stop
+}
+
+// SharesStop reports whether another run has come to a stop in the same way, and draws it alike.
+func (r *Run) SharesStop(other *Run, stop int) bool {
+	step := r.Steps[stop]
+	if step == 0 || stop >= len(other.Stops) || other.Steps[stop] != step {
+		return false
+	}
+	own, theirs := &r.Stops[stop], &other.Stops[stop]
+	return r.Timeline.Step(step).Hash == other.Timeline.Step(step).Hash && own.ID == theirs.ID &&
+		own.Outcome == "" && reflect.DeepEqual(own.Picture, theirs.Picture)
 }
 
 // FormOf is the look of a parameter's control at a stop.

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"slices"
 	"sync"
 
 	"highwater/core/world"
@@ -35,13 +36,28 @@ func (r *Run) State(n int) *State {
 			return state
 		}
 	}
-	w := r.walk.World(n)
+	w := r.worldAfter(n)
 	state := &State{Run: r, Step: n, World: w, Deadlines: sync.OnceValue(w.Deadlines),
 		Cleanings: sync.OnceValue(func() []view.Cleaning { return view.Cleanings(w) }),
 		Summary:   sync.OnceValue(func() *topology.Summary { return topology.Summarize(w) })}
 	c.states[c.oldest] = state
 	c.oldest = (c.oldest + 1) % len(c.states)
 	return state
+}
+
+// worldAfter keeps the worlds of a lesson's stops, which every layout of a scene reads.
+func (r *Run) worldAfter(step int) *world.World {
+	stop := slices.Index(r.Steps, step)
+	if stop < 0 || r.Forked {
+		return r.walk.World(step)
+	}
+	if r.derived.stopWorlds == nil {
+		r.derived.stopWorlds = make([]*world.World, len(r.Steps))
+	}
+	if r.derived.stopWorlds[stop] == nil {
+		r.derived.stopWorlds[stop] = r.walk.World(step)
+	}
+	return r.derived.stopWorlds[stop]
 }
 
 // World returns the world after step n, to be read only.
