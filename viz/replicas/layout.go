@@ -55,6 +55,8 @@ type planner struct {
 	in      *view.Input
 	stops   []*scene
 	offsets strip.Scene
+	// rowsTooHigh is set once the clients have not all found room above and below the logs.
+	rowsTooHigh bool
 }
 
 // layoutIn returns the layout of the scene or, if none of its stops has the partition, of this
@@ -100,6 +102,11 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 	p.seats = seatsOf(stops, false)
 	p.chooseColumns()
 	plan := p.fitRows()
+	if p.side > 0 && p.area.W >= wideLeast && plan.Size(rowWriters) < p.clients.Above {
+		p.rowsTooHigh = true
+		p.chooseColumns()
+		plan = p.fitRows()
+	}
 	if p.side == 0 && slices.Contains(plan.Dropped, partRecords) { // names give up their rows
 		lacking := plan.Lacking
 		p.side = sideLeast
@@ -196,7 +203,7 @@ func (p *planner) shortestLog() float32 {
 // is too low for rows of them.
 func (p *planner) widthBetweenClients(legible float32) float32 {
 	const low, share = 260, 0.72
-	if p.area.H < low && !p.in.Bare && legible > logLeast {
+	if (p.area.H < low || p.rowsTooHigh) && !p.in.Bare && legible > logLeast {
 		return max(float32(share*legible), logLeast)
 	}
 	return max(legible, p.shortestLog())
