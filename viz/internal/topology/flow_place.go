@@ -48,7 +48,7 @@ func (d *draft) place() {
 	bottom := d.placeHosts(top)
 	if d.readersAt == readersRight { // the middles of the two columns are level
 		excess := (d.placePanels(top) - bottom) / 2
-		bottom = d.placeHosts(top + max(excess, 0))
+		d.placeHosts(top + max(excess, 0))
 		d.placePanels(top + max(-excess, 0))
 	} else if len(d.cast.groups) > 0 {
 		d.placePanels(bottom + d.heights.Size(rowLinks))
