@@ -35,6 +35,11 @@ func (c *Client) partition(tp api.TP) *Partition {
 
 // Batch is a batch by its id; nil when it is final and off the wire.
 func (c *Client) Batch(id api.BatchID) *Batch {
+	if last := len(c.Batches) - 1; last >= 0 { // the IDs of a backlog seldom have gaps
+		if i := last - int(c.Batches[last].ID-id); i >= 0 && i <= last && c.Batches[i].ID == id {
+			return &c.Batches[i]
+		}
+	}
 	// Not slices.BinarySearchFunc, which would copy a batch at each comparison.
 	i := sort.Search(len(c.Batches), func(i int) bool { return c.Batches[i].ID >= id })
 	if i == len(c.Batches) || c.Batches[i].ID != id {

@@ -90,7 +90,10 @@ func (s Shown) Node(name string) string {
 }
 
 // Follow reports whether a number after this text is a broker's.
-func Follow(text string) bool { return endsIn.MatchString(text) }
+func Follow(text string) bool {
+	lastWord := strings.LastIndexByte(text[:max(len(text)-1, 0)], ' ') + 1
+	return endsIn.MatchString(text[lastWord:]) // the pattern is slow on a whole sentence
+}
 
 // factMark joins a fact's name and the numbers to show it with.
 const factMark = " among "
