@@ -142,6 +142,8 @@ type planner struct {
 	in      *view.Input
 	area    draw.Box
 	columns strip.Scene
+	// rowsTooHigh is set once a named client has found no room above the logs.
+	rowsTooHigh bool
 }
 
 func layOut(in *view.Input, kind picture, stops []*scene, area draw.Box) *layout {
@@ -153,6 +155,11 @@ func layOut(in *view.Input, kind picture, stops []*scene, area draw.Box) *layout
 	p.listSeats()
 	p.chooseColumns()
 	plan := p.table().Fit(p.area.H, in.Demands())
+	if p.side > 0 && kind == mirroredLogs && p.clients.AboveNamed && plan.Size(rowWriters) == 0 {
+		p.columns, p.aside, p.rowsTooHigh = nil, 0, true
+		p.chooseColumns()
+		plan = p.table().Fit(p.area.H, in.Demands())
+	}
 	if p.side == 0 && kind == mirroredLogs && p.needsNamesRows(plan.Dropped) {
 		lacking := plan.Lacking
 		p.side = sideLeast // the names give up their rows
@@ -224,7 +231,12 @@ func (p *planner) chooseColumns() {
 		p.text, p.side = theme.Body, 0
 	}
 	width := p.side + log + 2*clusterEdge
-	p.clients = view.PlanClients(p.in, p.area, width, weakened, func(a *view.Action) bool {
+	beside := width // what clients at the sides must leave to the clusters
+	if p.rowsTooHigh {
+		const crowdedShare = 0.8
+		beside -= float32(log * (1 - crowdedShare))
+	}
+	p.clients = view.PlanClients(p.in, p.area, beside, weakened, func(a *view.Action) bool {
 		return a.Kind != view.CommittedOffset // its pointer tells that
 	})
 	p.body = p.area
