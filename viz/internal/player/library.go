@@ -10,8 +10,8 @@ import (
 )
 
 // playedMax is how many runs are kept, so that returning to one costs nothing. All values of a
-// slider fit.
-const playedMax = 24
+// slider fit, in two variants.
+const playedMax = 32
 
 // Library holds the lessons, and plays them.
 type Library struct {
