@@ -290,7 +290,10 @@ func TestAQuestionASliderAndATaskByKeyboardAlone(t *testing.T) {
 				require.NotEmpty(t, u.session.Status().Verdict)
 				assert.Equal(t, "next", u.ringed().Line, "the focus is not lost")
 
-				u.nextUntil(func(s app.Status) bool { return s.Slider != nil })
+				u.nextUntil(func(s app.Status) bool { // the climax
+					return s.Slider != nil && s.Slider.Positions[0].Tone == "good" &&
+						s.Slider.Positions[s.Slider.At].Tone == "bad"
+				})
 				u.slideOverThreshold()
 
 				u.nextUntil(func(s app.Status) bool { return s.InTask })

@@ -14,7 +14,8 @@ import (
 )
 
 // visibleControls lists the controls on screen. The stops, the answers to the question, the
-// options of a choice and the loupe's zoom count as one each. Objects in the picture do not count.
+// options of a choice or of a scene's control, and the loupe's zoom count as one each.
+// Objects in the picture do not count.
 func (u *user) visibleControls() []string {
 	choices := map[string]string{}
 	for _, group := range u.session.Status().Choices {
@@ -30,7 +31,7 @@ func (u *user) visibleControls() []string {
 			hit.Line != "menu *", strings.HasPrefix(hit.Line, "view replicas "):
 		case choices[hit.Line] != "":
 			names = append(names, choices[hit.Line])
-		case verb == "seek", verb == "answer", verb == "zoom":
+		case verb == "seek", verb == "answer", verb == "zoom", verb == "slide":
 			names = append(names, verb)
 		default:
 			names = append(names, hit.Line)
