@@ -232,6 +232,23 @@ func TestALinkIsTheMomentInKnownCases(t *testing.T) {
 	}
 }
 
+// A front end asks for the status after every command, which fills the session's caches.
+func TestALinkIsTheMomentWhateverWasCachedOnTheWay(t *testing.T) {
+	for name, lines := range map[string][]string{
+		"a comparison": {"lesson reorder", "compare", "ui player"},
+		"a zoom":       {"lesson mxfo-mxro", "zoom in", "scroll 90", "select b2", "seek stop=free"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			walk := session(t, app.Options{})
+			for _, line := range lines {
+				say(t, walk, line)
+				walk.Status()
+			}
+			requireLinkShowsTheSame(t, walk, session(t, app.Options{}))
+		})
+	}
+}
+
 // Drawing a lesson gives colours to the keys that only another cluster holds.
 func TestALinkHasTheColoursOfALessonThatWasDrawn(t *testing.T) {
 	walk := session(t, app.Options{Start: "wrong-address"})

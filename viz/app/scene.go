@@ -23,6 +23,7 @@ type sceneKey struct {
 	figure   string
 	// The modes that add to the stage, or take from it.
 	deferred, experimenting bool
+	compared                player.ComparisonKind
 }
 
 // addScene gives a moment of the run on screen the stops that it shares its layout with. Without
@@ -35,6 +36,7 @@ func (s *Session) addScene(in *view.Input) {
 	}
 	key := sceneKey{run: r, steps: r.Timeline.Len(), scene: in.Cue.Scene.Name, lang: s.lang,
 		selected: in.Select, deferred: s.sliderDeferred, experimenting: s.reader.experiment,
+		compared: s.compared(),
 		figure: fmt.Sprintln(f.Layout, f.Full, f.From, f.To, f.Still, f.Show, f.Hide, f.Control,
 			f.ControlValue)}
 	known := &s.output.scenes

@@ -29,6 +29,11 @@ type offeredKey struct {
 	step int
 	lang i18n.Lang
 	full bool
+	// The objects of the picture, which name the actions, depend on these too.
+	beat     float32
+	view     view.View
+	selected string
+	closeUp  closeUp
 }
 
 // inTask reports whether the learner works on a lesson's task with only its own actions on screen.
@@ -64,7 +69,9 @@ func (s *Session) taskActions() []view.TaskAction {
 		return nil
 	}
 	offered := &s.progress.offered
-	key := offeredKey{s.run(), task, s.playhead.Told(), s.lang, s.figure.Full}
+	key := offeredKey{run: s.run(), task: task, step: s.playhead.Told(), lang: s.lang,
+		full: s.figure.Full, beat: s.playhead.Beat, view: s.view, selected: s.selectedName,
+		closeUp: s.closeUp}
 	ready := s.Idle() && s.cannotAct() == ""
 	if offered.key != key && (ready || offered.key.task != task || offered.key.lang != s.lang) {
 		commands := commandsIn(task.Hints[len(task.Hints)-1].EN)
