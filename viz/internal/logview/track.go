@@ -34,17 +34,6 @@ func Track(k ui.Kit, b draw.Box, role Role) {
 	k.At(draw.Boxes, func() { k.Rect(b, style.Round(min(10, b.H/4))) })
 }
 
-// Ground is a track without an edge, for a picture whose few cells have edges of their own. The
-// tracks whose edges say something keep them.
-func Ground(k ui.Kit, b draw.Box, role Role) {
-	if k.T.High || role != Follower {
-		Track(k, b, role)
-		return
-	}
-	fill := draw.Fill(k.T.Paper.Mix(k.T.Line, 0.2))
-	k.At(draw.Boxes, func() { k.Rect(b, fill.Round(min(10, b.H/4))) })
-}
-
 // Offset writes the offsets [from, to) of a column into a box above or below it.
 func Offset(k ui.Kit, b draw.Box, from, to int64, px float32) {
 	w := k.T.Data(max(min(px, b.H-3), theme.Tiny)).In(k.T.Mute).At(draw.Middle)
