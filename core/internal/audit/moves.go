@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/log"
+	"highwater/core/record"
 )
 
 func (at groupPartition) place() Place { return Place{Cluster: at.cluster, TP: at.tp} }
@@ -60,7 +61,30 @@ func (a *Audit) settledElsewhere(p *progress, x Origin) bool {
 func (a *Audit) isSettled(at groupPartition, x Origin) bool {
 	p := a.progressOf(at)
 	r := epochRange{interval{x.Offset, x.Offset + 1}, a.epochID(at.cluster, at.tp, x.Epoch)}
-	return len(a.openIn(p, p.sinceOrigin(r))) == 0
+	return !p.hidden.has(x.Offset) && len(a.openIn(p, p.sinceOrigin(r))) == 0
+}
+
+// noteHidden finds the aborted copies that a group passes unseen, up to an offset. They are no
+// skips, but neither do they stand for the records, which MirrorMaker 2 copies again.
+func (a *Audit) noteHidden(p *progress, at *Position, to int64) {
+	isCopy := func(r route) bool { return r.translates && r.target == p.place() }
+	if !slices.ContainsFunc(a.routes, isCopy) {
+		return
+	}
+	aborted := abortedIn(at.Log)
+	for b := range batchesIn(at.Log, p.checked, to) {
+		if !aborted.has(b) {
+			continue
+		}
+		visible := false
+		at.Read(b.BaseOffset, func(x *record.Record) bool {
+			visible = x.Offset <= b.LastOffset()
+			return false
+		})
+		if !visible {
+			p.hidden.add(b.BaseOffset, b.LastOffset()+1)
+		}
+	}
 }
 
 // heldRecord tells a deleted offset that had a record from one of MirrorMaker's own markers.

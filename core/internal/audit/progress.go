@@ -25,6 +25,8 @@ type progress struct {
 	// abandoned holds the offsets that a consumer fetched and ended without processing.
 	abandoned    offsetSet
 	abandonedFor Cause
+	// hidden holds the aborted copies that the group's isolation level has kept from it.
+	hidden offsetSet
 }
 
 type epochOffsets struct {
@@ -36,6 +38,7 @@ func (p *progress) clone() progress {
 	c := *p
 	c.offsets = slices.Clone(p.offsets)
 	c.abandoned = slices.Clone(p.abandoned)
+	c.hidden = slices.Clone(p.hidden)
 	c.settled = slices.Clone(p.settled)
 	for i := range c.settled {
 		c.settled[i].offsets = slices.Clone(c.settled[i].offsets)

@@ -132,6 +132,7 @@ func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 	if to <= p.checked {
 		return 0, 0
 	}
+	a.noteHidden(p, at, to)
 	before := a.Skipped
 	gone := min(to, l.LogStart)
 	if len(p.offsets.gaps(p.origin, gone)) > 0 {

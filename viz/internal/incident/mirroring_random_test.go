@@ -54,6 +54,11 @@ func TestRecordsOfAnEpochWithTheSameNumberAreNotReread(t *testing.T) {
 	fixedseed.Replay(t, "30990992581103", recountProperty(loadTexts(t), nil))
 }
 
+// MirrorMaker 2 aborts three copies, and writes them again under another leader.
+func TestARecordIsSkippedThoughItsFirstCopyWasAborted(t *testing.T) {
+	fixedseed.Replay(t, "27263546392923", recountProperty(loadTexts(t), nil))
+}
+
 func recountProperty(texts *i18n.Texts, tallies map[string]*tally.Counter) func(*rapid.T) {
 	return func(t *rapid.T) {
 		draw := api.Rand(rapid.Uint64().Draw(t, "seed"))
