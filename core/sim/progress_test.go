@@ -29,13 +29,17 @@ var faultMoves = append(slices.Clone(sandboxMoves), "jump 1h", "produce p t coun
 	"split brokers=(BROKER, BROKER)", "split brokers=()", "quorum down", "quorum up",
 	"quorum down on=2")
 
+// waitMoves more often leave a consumer with a reason to wait.
+var waitMoves = slices.Concat(faultMoves, slices.Repeat([]string{"poll MEMBER pause",
+	"txn x begin async; wait 2s; send x t", "restart MEMBER auto.offset.reset=none"}, 3))
+
 // Once every fault is healed and the timeouts have passed, nothing hangs.
 func TestHealedSandboxMakesProgress(t *testing.T) {
 	caughtUp := tally.AtLeast(t, 100, "positions at the end of the log")
 	waiting := tally.AtLeast(t, 8, "positions with a reason to wait")
 	mirrored := tally.AtLeast(t, 10, "mirror partitions that have caught up")
 	rapid.Check(t, func(t *rapid.T) {
-		partitions, positions := newRandomSandbox(t).requireProgress()
+		partitions, positions := newRandomSandbox(t).requireProgress(waitMoves)
 		for _, mirrors := range partitions {
 			mirrored.If(mirrors)
 		}
@@ -47,19 +51,21 @@ func TestHealedSandboxMakesProgress(t *testing.T) {
 
 // A deposed leader returns after retention has deleted all that it diverged from, and leads again.
 func TestExpiredRecordsAreNotPromisedAnyMore(t *testing.T) {
-	fixedseed.Replay(t, "5998749302745", func(t *rapid.T) { newRandomSandbox(t).requireProgress() })
+	fixedseed.Replay(t, "5998749302745", func(t *rapid.T) {
+		newRandomSandbox(t).requireProgress(faultMoves)
+	})
 }
 
 // In this history, a consumer is in a batch of 17 minutes when the faults are healed.
 func TestAConsumerRejoinsAfterALongBatch(t *testing.T) {
-	_, positions := seededSandbox(t, 0xaf).requireProgress()
+	_, positions := seededSandbox(t, 0xaf).requireProgress(faultMoves)
 	require.Contains(t, positions, false, "a consumer has caught up")
 }
 
 // requireProgress makes faults, heals them and requires that nothing hangs. It reports which
 // partitions are mirroring, and which consumers' positions have a reason to wait.
-func (s *randomSandbox) requireProgress() (mirrored, waiting []bool) {
-	s.play(faultMoves)
+func (s *randomSandbox) requireProgress(moves []string) (mirrored, waiting []bool) {
+	s.play(moves)
 	s.heal()
 	w := s.run.W
 	for i := range w.Clusters {
