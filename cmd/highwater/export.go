@@ -104,7 +104,7 @@ func runExport(args []string, out io.Writer) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
-	l, err := openLesson(e.lesson)
+	l, err := openLessonAt(e.lesson, e.variant, e.at)
 	if err != nil {
 		return exitUsage, err
 	}

@@ -54,10 +54,10 @@ func parseFile(path string, src []byte) (*lesson.Lesson, error) {
 }
 
 // playUpToError plays a lesson. With the errors of a file it returns the run of the lines before
-// them, if there is one. A file that takes too long is played again only if that is asked for.
-func playUpToError(name, variant string, evenIfSlow bool) (*lesson.Run, error) {
+// them, if there is one. A file that takes too long is played again only for a stop.
+func playUpToError(name, variant, stop string) (*lesson.Run, error) {
 	if !isLessonFile(name) {
-		l, err := openLesson(name)
+		l, err := openLessonAt(name, variant, stop)
 		if err != nil {
 			return nil, err
 		}
@@ -67,7 +67,7 @@ func playUpToError(name, variant string, evenIfSlow bool) (*lesson.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	return playSource(name, src, variant, evenIfSlow)
+	return playSource(name, src, variant, stop != "")
 }
 
 // playSource is playUpToError for the content of a file.

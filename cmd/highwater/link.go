@@ -87,6 +87,9 @@ func runLink(out io.Writer, link, until string, overrides []string) error {
 	if err != nil {
 		return err
 	}
+	if until != "" {
+		_ = s.Do("seek stop=(" + until + ")") // opens the file that has it; printTrace reports none
+	}
 	status, history := s.Status(), s.History()
 	last := history.Timeline.Len()
 	// A link to a lesson as a whole opens at its first stop.

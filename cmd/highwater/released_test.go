@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
+	"highwater/internal/course/published"
 	"highwater/internal/testutil/released"
 	"highwater/viz/app"
 )
@@ -247,12 +248,22 @@ func TestReleasedNames(t *testing.T) {
 		t.Run(id, func(t *testing.T) {
 			l, err := openLesson(id)
 			require.NoError(t, err)
+			if former, err := published.Former(l); assert.NoError(t, err) && former != nil {
+				checkDefaultVariant(t, l, former)
+				l = former
+			}
 			played := map[string][]lesson.Stop{}
 			for _, want := range releases {
 				checkReleasedNames(t, l, want, played)
 			}
 		})
 	}
+}
+
+func checkDefaultVariant(t *testing.T, rewritten, former *lesson.Lesson) {
+	now, _ := rewritten.Variant("")
+	was, _ := former.Variant("")
+	assert.Contains(t, []string{was.ID, ""}, now.ID, "the default variant")
 }
 
 // checkReleasedNames plays only the variants whose stops are not in played yet.

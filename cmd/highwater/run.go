@@ -18,6 +18,7 @@ import (
 	"highwater/core/world"
 	"highwater/internal/base/markup"
 	"highwater/internal/course/lessonfile"
+	"highwater/internal/course/published"
 	"highwater/internal/model/kafkacli"
 	"highwater/internal/publish/article"
 	"highwater/viz/i18n"
@@ -72,6 +73,16 @@ func openLesson(name string) (*lesson.Lesson, error) {
 		return nil, err
 	}
 	return lesson.Parse(name+".lesson", src)
+}
+
+// openLessonAt is openLesson for a variant and a stop, which a rewritten lesson may have left to
+// its released file.
+func openLessonAt(name, variant, stop string) (*lesson.Lesson, error) {
+	l, err := openLesson(name)
+	if err != nil {
+		return nil, err
+	}
+	return published.For(l, published.Request{Variants: []string{variant}, Stops: []string{stop}})
 }
 
 // printLines prints each line of a file and what it gives, as the console does, and under what was
@@ -196,7 +207,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 type runOptions struct{ variant, until, lang string }
 
 func (o runOptions) runLesson(out io.Writer, name string) (int, error) {
-	r, broken := playUpToError(name, o.variant, o.until != "")
+	r, broken := playUpToError(name, o.variant, o.until)
 	return o.print(out, name, r, broken)
 }
 

@@ -16,6 +16,7 @@ import (
 	"unicode/utf8"
 
 	"highwater/assets"
+	"highwater/internal/course/published"
 	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 )
@@ -307,17 +308,20 @@ func (o *shotFlags) frameFigure(s *app.Session) error {
 		if o.at != "" && o.to != "" && o.at != o.to {
 			return errors.New("-at and -to both name the end of the GIF; pass one of them")
 		}
-		if o.at = cmp.Or(o.at, o.to); o.rename+o.show+o.hide == "" {
+		if o.at = cmp.Or(o.at, o.to); o.rename+o.show+o.hide+o.from == "" {
 			return o.goTo(s)
 		}
 		if err := o.goTo(s); err != nil {
 			return err
 		}
-		link = s.Link()
+		link, keys = s.Link(), append(keys, [2]string{"from", o.from})
 	} else {
 		// Of two equal keys the later one counts, and an empty one is absent.
 		if o.link == "" || o.from+o.to != "" {
 			link += "&from=&to=&at="
+		}
+		if o.link == "" {
+			link += "&v="
 		}
 		keys = append(keys, [][2]string{{"from", o.from}, {"to", o.to}, {"at", o.at}}...)
 	}
@@ -342,7 +346,11 @@ func (o *shotFlags) open() (*app.Session, error) {
 		}
 		return s, followLink(s, o.link, o.overrides)
 	}
-	if _, err := s.History().Lesson.Settings(o.variant, nil); err != nil {
+	l, err := published.For(s.History().Lesson, published.Request{Variants: []string{o.variant}})
+	if err == nil {
+		_, err = l.Settings(o.variant, nil)
+	}
+	if err != nil {
 		return nil, err
 	}
 	commands := o.overrides

@@ -34,10 +34,12 @@ type Lesson struct {
 	ClockRuns bool
 	// KeepOffsets plays a file of an earlier release, in which offsets did not expire by default.
 	KeepOffsets bool
+	// Rewrites is the number of the release whose file has the stops, variants, parameters and
+	// names that this lesson has dropped, or 0.
+	Rewrites int
 
 	declaresParts bool
 	declaresClock bool
-	storyStart    int // the block of the mark after a prologue, or 0
 	sceneScreens  []string
 	// Claim is what the lesson shows, in one or two sentences.
 	Claim    Say

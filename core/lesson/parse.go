@@ -260,6 +260,7 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 		l.ID, l.Part = ln.Value("id"), ln.Value("part")
 		l.Screen, l.Title, l.Find = ln.Value("screen"), say, ln.Value("find")
 		l.Study, l.Differs = ln.Value("study"), ln.Value("differs")
+		l.Rewrites = int(ln.Number("rewrites", 0))
 		l.declaresClock = ln.Value("clock") == "running"
 		l.ClockRuns = l.declaresClock
 		if l.ID == "" || l.Screen == "" {

@@ -74,7 +74,6 @@ func (l *Lesson) resolveRenames(set []Setting) error {
 		// A later rename sees the names that the earlier ones gave.
 		before := slices.Concat(set[:i], slices.DeleteFunc(slices.Clone(set[i:]), l.renames))
 		known := l.renamable(before)
-		list = known.clearPrologue(list)
 		if err := known.check(l.ID, list); err != nil {
 			return err
 		}
@@ -93,10 +92,7 @@ func (l *Lesson) resolveRenames(set []Setting) error {
 // renamable lists what the lesson's commands name.
 func (l *Lesson) renamable(set []Setting) (known renamable) {
 	seen := map[string]bool{"": true, valuePrefix: true}
-	inStory := false
-	known.inStory = map[string]bool{}
 	add := func(list *[]string, name string) {
-		known.inStory[name] = inStory
 		if !seen[name] && !line.IsNode(name) && !strings.ContainsAny(name, "%*") {
 			seen[name], *list = true, append(*list, name)
 		}
@@ -104,7 +100,6 @@ func (l *Lesson) renamable(set []Setting) (known renamable) {
 	brokers := int64(0)
 	for i := range l.Blocks {
 		b := &l.Blocks[i]
-		inStory = i >= l.storyStart
 		verb, _ := line.Find(b.Verb)
 		if verb.Group != line.OnWorld || !b.given(l.assuming(set, true)) {
 			continue

@@ -44,23 +44,6 @@ func (l *Lesson) shownBrokers(set []Setting) (shown brokerids.Shown) {
 // renamable is what the commands of a lesson name. Values and brokers have their prefixes.
 type renamable struct {
 	names, topics, values, brokers []string
-	// inStory is false for what no command after a prologue names.
-	inStory map[string]bool
-}
-
-// clearPrologue moves a prologue's names out of the way of the new names that a list gives, which
-// were free when the story was published.
-func (r *renamable) clearPrologue(list []renaming) []renaming {
-	for _, pair := range list {
-		for _, name := range []string{pair.to, valuePrefix + pair.to} {
-			inStory, taken := r.inStory[name]
-			moved := slices.ContainsFunc(list, func(o renaming) bool { return o.from == name })
-			if taken && !inStory && !moved && renameKind(pair.from) != brokerids.Prefix {
-				list = append(list, renaming{name, pair.to + "2"})
-			}
-		}
-	}
-	return list
 }
 
 // find returns the list that an old name must be in, and what its items are called.

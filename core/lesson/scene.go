@@ -29,7 +29,6 @@ type markedScene struct {
 // checkScenes requires that each scene has a name of its own, and a stop.
 func (l *Lesson) checkScenes(found *problems) {
 	var names []string
-	inPrologue := false
 	for i := range l.Blocks {
 		b := &l.Blocks[i]
 		if b.Verb != "scene" {
@@ -49,17 +48,11 @@ func (l *Lesson) checkScenes(found *problems) {
 			err = fmt.Errorf("duplicate scene %q", scene.Name)
 		case next < 0 || !rest[next].isStop():
 			err = fmt.Errorf("scene %s has no stop: add a say after it", scene.Name)
-		case scene.Prologue && len(names) > 0:
-			err = errors.New("only the first scene can be a prologue")
 		case l.declaresClock:
 			err = errors.New("a lesson with clock=running has no scenes")
 		}
 		found.add(b.At, cmp.Or(err, l.checkShownIf(b, ln)))
 		names = append(names, scene.Name)
-		if inPrologue {
-			l.storyStart = i
-		}
-		inPrologue = scene.Prologue
 		l.sceneScreens = append(l.sceneScreens, cmp.Or(scene.Screen, l.Screen))
 	}
 }
@@ -69,7 +62,6 @@ func (l *Lesson) parseScene(ln line.Line) (subject.Scene, error) {
 	large, _ := ln.Get("large")
 	scene := subject.Scene{Name: ln.Value("name"), Screen: ln.Value("screen"), Play: play.Vals,
 		Large: large.Vals, Control: ln.Value("control"), Form: subject.Form(ln.Value("as"))}
-	_, scene.Prologue = ln.Get("prologue")
 	if scene.Control != "" {
 		scene.Form = cmp.Or(scene.Form, subject.Handle)
 	}

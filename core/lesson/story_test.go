@@ -43,8 +43,7 @@ var (
 )
 
 func checkStory(t *testing.T, stops []Stop) {
-	first := slices.IndexFunc(stops, func(s Stop) bool { return !s.Scene.Prologue })
-	assert.Equal(t, "setting", stops[first].ID)
+	assert.NotEmpty(t, stops[0].Scene.Name, "the first stop is in no scene")
 	assert.Equal(t, "production", stops[len(stops)-2].ID)
 	for i, stop := range stops {
 		checkLength(t, stop.Say, 280)

@@ -14,7 +14,6 @@ func sceneVerb() Verb {
 		Args: []Spec{
 			place("name", IsName),
 			screenSpec(),
-			{Name: "prologue", Kind: IsFlag},
 			{Name: "cast", Kind: IsList},
 			{Name: "large", Kind: IsList},
 			{Name: "play", Kind: IsList},

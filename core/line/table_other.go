@@ -20,13 +20,15 @@ func storyVerbs() []Verb {
 		{Name: "lesson", Group: OnStory,
 			Help: "Starts a lesson file, or opens a lesson by name. differs= selects the list " +
 				"of differences from the real system to show. clock=running makes it a live " +
-				"scenario. version= is accepted and ignored.",
+				"scenario. rewrites= is the release whose file has the names that a built-in " +
+				"lesson has dropped. version= is accepted and ignored.",
 			Args: []Spec{optional(at(must("lesson", IsName))), {Name: "id", Kind: IsName},
 				{Name: "part", Kind: IsName},
 				screenSpec(),
 				{Name: "find", Kind: IsName}, {Name: "study", Kind: IsName},
 				choice("differs", "apache-kafka", "redpanda", "kip-1279"),
-				choice("clock", "running"), {Name: "version", Kind: IsText}}},
+				choice("clock", "running"), {Name: "rewrites", Kind: IsNumber, Min: 1, Max: 999},
+				{Name: "version", Kind: IsText}}},
 		{Name: "claim", Group: OnStory,
 			Help: "States the lesson's takeaway in one or two sentences."},
 		paramVerb(), sceneVerb(),

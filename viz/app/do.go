@@ -19,7 +19,7 @@ func (s *Session) Do(text string) error {
 	if text == "" {
 		return nil
 	}
-	err := s.perform(strings.TrimSpace(strings.TrimPrefix(text, "do ")), text)
+	err := s.performInAnyFile(strings.TrimSpace(strings.TrimPrefix(text, "do ")), text)
 	if err != nil {
 		s.notices.console = Console{Line: text, Error: s.words(err)}
 		if strings.HasPrefix(text, "do ") { // from a button, so the console may be out of sight

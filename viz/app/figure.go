@@ -149,8 +149,7 @@ func (s *Session) readRange(keys map[string]string, place string, report reportF
 	if place != "" && f.From == "" && f.To == "" {
 		f.From, f.To = place, place
 		for i := range r.Stops {
-			if player.InStory(&r.Stops[i]) && r.StopBeat(i) < s.playhead.Beat-player.Reached &&
-				r.Stops[i].Scene.Prologue == r.InPrologue(place) {
+			if player.InStory(&r.Stops[i]) && r.StopBeat(i) < s.playhead.Beat-player.Reached {
 				f.From = r.Stops[i].ID
 			}
 		}

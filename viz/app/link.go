@@ -9,8 +9,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"highwater/internal/course/published"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/published"
 )
 
 // Link names the present moment: "#lesson=…&at=…", with the journal if the learner has acted.
@@ -54,6 +54,8 @@ func (s *Session) linkTo(place string) string {
 		if i := r.FindStop(place); i >= 0 {
 			add("step", itoa(r.Steps[i])) // a later edit of the lesson may move the stop
 		}
+	} else if s.needsVersion(place) {
+		add("v", itoa(published.VersionOf(r.Lesson)))
 	}
 	add("at", at)
 	if n, err := strconv.Atoi(place); err == nil && n > 0 && r.Forked {

@@ -6,8 +6,8 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/trace"
+	"highwater/internal/course/published"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/published"
 )
 
 // restoreHistory replays the learner's own history from a link on the open lesson. It returns the

@@ -58,6 +58,9 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 	}
 	journal := readJournal(keys, report)
 	l = linkedLesson(l, &journal, keys, report)
+	if len(journal.Lines) == 0 {
+		l = s.fileForNames(l, keys, report)
+	}
 	variant := keys["variant"]
 	if _, ok := l.Variant(variant); !ok {
 		notOneOf("variant", variantIDs(l))

@@ -6,8 +6,8 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/trace"
+	"highwater/internal/course/published"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/published"
 )
 
 // A link with a journal opens in the lesson file that it was made from. From version 6 on, the key

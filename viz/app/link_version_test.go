@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
-	"highwater/viz/internal/published"
+	"highwater/internal/course/published"
 )
 
 // attemptFiles has the links that each version made in tasks and challenges; see tests/linkmaker.

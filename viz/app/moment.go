@@ -48,7 +48,7 @@ func (s *Session) captionOf(r *player.Run, beat float32) string {
 			return text
 		}
 		first := &r.Stops[0]
-		if at < 0 && (first.ID == player.SettingStop || first.Scene.Prologue) {
+		if at < 0 && (first.ID == player.SettingStop || first.Scene.Name != "") {
 			return first.Say.In(lang)
 		}
 	}

@@ -137,16 +137,6 @@ func TestAButtonThatDecidesTheFuturePlaysOn(t *testing.T) {
 	}
 }
 
-func TestAPrologueChangesNoPublishedFigure(t *testing.T) {
-	s := openScenes(t, "switch prologue")
-	for keys, want := range map[string][]string{"lang=en": {"last"}, "at=last": {"last"},
-		"to=last": {"last"}, "rename=carol=alice": {"last"}, "at=climax": {"first", "climax"},
-		"scene=copies": {"first", "climax"}} {
-		require.NoError(t, s.OpenLink("#lesson=x&ui=bare&"+keys))
-		assert.Equal(t, want, s.Status().Figure.Stops, keys)
-	}
-}
-
 func builtinLesson(t *testing.T, id string) *Session {
 	t.Helper()
 	text, err := fs.ReadFile(assets.Lessons(), id+".lesson")

@@ -19,8 +19,6 @@ type Scene struct {
 	// Control is the parameter that the reader can change at every stop, in the given Form.
 	Control string
 	Form    Form
-	// Prologue is set for a scene put before a published story, whose figures leave it out.
-	Prologue bool
 }
 
 // Cast is who is on stage, in the author's order. Clients includes groups.

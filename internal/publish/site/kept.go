@@ -9,7 +9,7 @@ import (
 )
 
 // keptDir has the lesson files of past releases, as VERSION/ID.lesson.
-const keptDir = "viz/internal/published/lessons/"
+const keptDir = "internal/course/published/lessons/"
 
 func (r *fileReader) keptLessons() map[string][]byte {
 	names, _ := fs.Glob(r.FS, keptDir+"*/*.lesson") // the only error is a malformed pattern

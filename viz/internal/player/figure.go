@@ -74,11 +74,7 @@ func InStory(st *lesson.Stop) bool {
 func (f *Figure) Span(r *Run) Span {
 	named := []int{r.FindStop(f.From), r.FindStop(f.To), r.FindStop(f.Still)}
 	sp := Span{Last: r.Plan.Total}
-	withPrologue := r.InPrologue(f.From) || r.InPrologue(f.To) || r.InPrologue(f.Still)
 	for i := range r.Stops {
-		if r.Stops[i].Scene.Prologue && !withPrologue {
-			continue
-		}
 		if InStory(&r.Stops[i]) || slices.Contains(named, i) {
 			sp.Stops = append(sp.Stops, i)
 		}

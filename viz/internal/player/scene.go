@@ -17,16 +17,6 @@ func (r *Run) SceneAt(stop int) subject.Scene {
 	return subject.Scene{}
 }
 
-// InPrologue reports whether a place of a link lies in a prologue. A prologue with no scene after
-// it has every place.
-func (r *Run) InPrologue(place string) bool {
-	if !r.SceneAt(0).Prologue {
-		return false
-	}
-	beat, known := r.BeatOf(place)
-	return known && r.SceneAt(r.StopAhead(beat)).Prologue || r.SceneAt(len(r.Stops)).Prologue
-}
-
 // ScreenAt names the screen that draws the way to a stop.
 func (r *Run) ScreenAt(stop int) string { return cmp.Or(r.SceneAt(stop).Screen, r.Lesson.Screen) }
 

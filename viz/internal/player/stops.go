@@ -107,6 +107,9 @@ func (r *Run) readingRate(i int, rate float32, lang i18n.Lang) float32 {
 // Scenario is the caption of the stop that introduces the lesson.
 func (r *Run) Scenario(lang i18n.Lang) string {
 	home := r.Home()
+	if home.SceneAt(0).Name != "" {
+		return home.Stops[0].Say.In(string(lang))
+	}
 	if i := home.FindStop(SettingStop); i >= 0 {
 		return home.Stops[i].Say.In(string(lang))
 	}

@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Links without a journal open today's lesson, so it needs the names of every kept file.
+// Links without a journal open today's lesson, or the file that it rewrites. That needs the names
+// of every kept file.
 func TestKeptFilesPlayAndTheirNamesStillWork(t *testing.T) {
 	names, err := fs.Glob(files, "lessons/*/*.lesson")
 	require.NoError(t, err)

@@ -31,7 +31,7 @@ var commits = []string{"32ed2ce", "8af55065", "3425614a", "bc47ebae", "0f2c8a04"
 const (
 	digestsFile  = "testdata/digests.txt"
 	digestFormat = "%d %s %s\n"
-	rewriteStep  = "go test ./viz/internal/published -args -rewrite"
+	rewriteStep  = "go test ./internal/course/published -args -rewrite"
 )
 
 type releasedLesson struct {
@@ -55,6 +55,9 @@ func readDigests(t *testing.T) (all []releasedLesson) {
 // they are filled with, and the tasks. Texts, pictures and other stops may change freely.
 func digest(l *lesson.Lesson) string {
 	sum := sha256.New()
+	if l.Rewrites > 0 {
+		fmt.Fprintln(sum, "rewrites", l.Rewrites)
+	}
 	for _, p := range l.Params {
 		fmt.Fprintln(sum, p.Name, p.Default)
 	}
@@ -195,6 +198,9 @@ func TestDigestCoversCommandsAndTasksOnly(t *testing.T) {
 }
 
 func checkNames(t *testing.T, old, current *lesson.Lesson) {
+	if former, err := Former(current); assert.NoError(t, err) && former != nil {
+		current = former
+	}
 	for _, v := range old.Variants {
 		_, ok := current.Variant(v.ID)
 		assert.True(t, ok, "variant %s", v.ID)

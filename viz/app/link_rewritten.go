@@ -1,0 +1,121 @@
+package app
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/internal/course/published"
+	"highwater/viz/internal/player"
+)
+
+// A rewritten lesson leaves to its released file what it no longer has. A link with the key v says
+// which file it was made from, and one without may be from any release.
+
+// fileForNames returns the file in which to open a link without a journal.
+func (s *Session) fileForNames(l *lesson.Lesson, keys map[string]string,
+	report reportFunc) *lesson.Lesson {
+	var err error
+	file := l
+	version, _ := strconv.Atoi(keys["v"]) // linkedLesson has reported a wrong one
+	switch {
+	case keys["scene"] != "" || l.Rewrites == 0:
+	case version > 0 && version <= l.Rewrites:
+		file, err = published.Former(l)
+	default:
+		file, err = published.For(l, s.linkRequest(keys))
+	}
+	if err != nil {
+		report("link.journal", "error", err.Error())
+	}
+	if file == nil {
+		return l
+	}
+	return file
+}
+
+func (s *Session) linkRequest(keys map[string]string) published.Request {
+	r := published.Request{Variants: []string{keys["variant"], keys["compare"]}}
+	for _, key := range slices.Sorted(maps.Keys(keys)) {
+		if name, ok := strings.CutPrefix(key, paramPrefix); ok && name != player.RenameKey {
+			r.Settings = append(r.Settings, lesson.Setting{Name: name, Value: keys[key]})
+		}
+	}
+	if names := keys[paramPrefix+player.RenameKey]; names != "" { // it depends on the others
+		r.Settings = append(r.Settings, lesson.Setting{Name: player.RenameKey, Value: names})
+	}
+	if keys["control"] != noControl {
+		r.Control = keys["control"]
+	}
+	mayBeReleased := keys["v"] == ""
+	for _, key := range []string{"from", "to", "at"} {
+		stop, _, countsSteps := strings.Cut(keys[key], "~")
+		r.CountsSteps = r.CountsSteps || countsSteps && mayBeReleased
+		if _, err := strconv.Atoi(stop); err != nil {
+			r.Stops = append(r.Stops, stop)
+		}
+	}
+	if mayBeReleased && s.figure.IsBare() {
+		r.Range = &published.Range{From: keys["from"], To: keys["to"], At: keys["at"]}
+	}
+	return r
+}
+
+// needsVersion reports whether a link to a place would open in another file without the key v.
+func (s *Session) needsVersion(place string) bool {
+	l := s.run().Lesson
+	if isKept(l) {
+		return published.VersionOf(l) <= s.library.Lessons[s.library.Index(l.ID)].Rewrites
+	}
+	return l.Rewrites > 0 && (s.figure.IsBare() || strings.Contains(place, "~"))
+}
+
+// performInAnyFile performs a command, in the released file if only that has what it names.
+func (s *Session) performInAnyFile(text, whole string) error {
+	failure := s.perform(text, whole)
+	r := s.run()
+	if failure == nil || r.Forked {
+		return failure
+	}
+	command, err := line.Parse(text)
+	if err != nil {
+		return failure
+	}
+	file, err := published.For(r.Lesson, s.commandRequest(command))
+	if err != nil {
+		return err
+	}
+	if file == r.Lesson {
+		return failure
+	}
+	place, figure := s.playhead.Place(), s.figure
+	if s.openVersion(file, r.Variant, r.Settings) != nil {
+		return failure // the values in force are the rewritten lesson's alone
+	}
+	s.figure = figure
+	s.playhead.GoToPlace(place)
+	return s.perform(text, whole)
+}
+
+func (s *Session) commandRequest(command line.Line) published.Request {
+	run := s.run()
+	r := published.Request{Variants: []string{run.Variant}, Settings: slices.Clone(run.Settings)}
+	switch command.Verb {
+	case "seek":
+		r.Stops = []string{command.Value("stop")}
+	case "variant", "compare":
+		r.Variants = append(r.Variants, command.Value("name"), command.Value("variant"))
+	case "set":
+		for _, a := range command.Args {
+			r.Settings = player.WithSetting(r.Settings, a.Key, a.Typed())
+		}
+	default:
+		if c, err := command.Command(); err == nil && !line.IsNode(c.Who) {
+			r.Names, r.Stops = []string{c.Topic, c.Who}, []string{s.playhead.Place()}
+		}
+	}
+	return r
+}
