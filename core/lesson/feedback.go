@@ -51,6 +51,12 @@ func (t *Task) Feedback(w *world.World, tl *trace.Timeline,
 
 // checkFeedback validates a feedback block against the tasks above it.
 func checkFeedback(ln line.Line, tasks []string) error {
+	given, _ := ln.Get("given")
+	_, err := parseConditions(given.Vals)
+	return cmp.Or(checkTaskNames(ln, tasks), err)
+}
+
+func checkTaskNames(ln line.Line, tasks []string) error {
 	names, _ := ln.Get("task")
 	for _, name := range names.Vals {
 		if !slices.Contains(tasks, name) {
@@ -58,9 +64,7 @@ func checkFeedback(ln line.Line, tasks []string) error {
 				hint(line.Nearest(name, tasks)))
 		}
 	}
-	given, _ := ln.Get("given")
-	_, err := parseConditions(given.Vals)
-	return err
+	return nil
 }
 
 // feedback adds the feedback of a block to those of its tasks that this variant has.

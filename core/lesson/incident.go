@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -8,8 +9,8 @@ import (
 )
 
 const (
-	incidentsMax        = 3 // in one variant
-	incidentCommandsMax = 12
+	incidentsMax      = 3 // in one variant
+	buttonCommandsMax = 12
 )
 
 // Incident is a few commands that the user of a live scenario can give with one click.
@@ -25,10 +26,15 @@ func (l *Lesson) checkIncident(b *Block, ln line.Line) error {
 	if !l.declaresClock {
 		return errors.New("an incident needs clock=running on the lesson line")
 	}
+	return cmp.Or(checkCommands("an incident", ln), l.checkShownIf(b, ln))
+}
+
+// checkCommands validates the do= of a button.
+func checkCommands(kind string, ln line.Line) error {
 	commands, _ := ln.Get("do")
-	if len(commands.Vals) == 0 || len(commands.Vals) > incidentCommandsMax {
-		return fmt.Errorf("an incident needs 1 to %d commands, as in do=(kill b1, wait 10s)",
-			incidentCommandsMax)
+	if len(commands.Vals) == 0 || len(commands.Vals) > buttonCommandsMax {
+		return fmt.Errorf("%s needs 1 to %d commands, as in do=(kill b1, wait 10s)",
+			kind, buttonCommandsMax)
 	}
 	for _, text := range commands.Vals {
 		command, err := line.Parse(text)
@@ -39,7 +45,7 @@ func (l *Lesson) checkIncident(b *Block, ln line.Line) error {
 			return fmt.Errorf("do=: in %.60q, %w", text, err)
 		}
 	}
-	return l.checkShownIf(b, ln)
+	return nil
 }
 
 // incident adds the incident of a block to the stop.

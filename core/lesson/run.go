@@ -68,6 +68,7 @@ type runner struct {
 	unmatched      []subjectItem
 	time           []string // the latest time= declared
 	scenes         []markedScene
+	latestTask     string // the name of the one that was declared last, shown or not
 }
 
 // Play plays the lesson under a variant with the reader's own values for some parameters.
@@ -135,6 +136,8 @@ func (r *runner) block(b *Block) ([]string, error) {
 		return nil, r.beginScene(b, ln)
 	case "task":
 		return nil, r.task(b, ln)
+	case "move":
+		return nil, r.move(b, ln)
 	case "feedback":
 		return nil, r.feedback(b, ln)
 	case "outcome":

@@ -20,6 +20,8 @@ type Task struct {
 	Hints      []Say
 	// Remedy is the ID of the remedy to try first, if the task names one.
 	Remedy string
+	// Moves are its buttons. A task without any is solved with the menus and the console.
+	Moves []Move
 
 	conditions []taskCondition
 	feedback   []feedback
@@ -28,11 +30,13 @@ type Task struct {
 
 // Result says what happened and why, for a task that was completed at a step of a timeline. It is
 // empty if the task has no such text, or the learner has removed what one of its facts is about.
-func (t *Task) Result(tl *trace.Timeline, step int) Say {
-	if t.result == (Say{}) {
+func (t *Task) Result(tl *trace.Timeline, step int) Say { return filledAt(t.result, tl, step) }
+
+func filledAt(result Say, tl *trace.Timeline, step int) Say {
+	if result == (Say{}) {
 		return Say{}
 	}
-	text, err := withFacts(tl.World(step), timelinePrefix{tl, step}, t.result)
+	text, err := withFacts(tl.World(step), timelinePrefix{tl, step}, result)
 	if err != nil {
 		return Say{}
 	}
@@ -40,7 +44,7 @@ func (t *Task) Result(tl *trace.Timeline, step int) Say {
 }
 
 func (b *Block) followsSandbox() bool {
-	return b.Verb == "task" || b.Verb == "feedback" || b.Verb == "remedy" || b.Verb == "incident"
+	return slices.Contains([]string{"task", "move", "feedback", "remedy", "incident"}, b.Verb)
 }
 
 // declared holds the names of the tasks, remedies and incidents so far.
@@ -88,6 +92,8 @@ func (l *Lesson) checkTask(b *Block, names *declared) error {
 	switch {
 	case b.Verb == "feedback":
 		return checkFeedback(ln, names.tasks)
+	case b.Verb == "move":
+		return l.checkMove(b, ln, names.tasks)
 	case b.Verb == "remedy":
 		return cmp.Or(declare(&names.remedies, "remedy", ln.Value("name")), l.checkRemedy(b, ln))
 	case b.Verb == "incident":
@@ -118,6 +124,9 @@ func taskName(ln line.Line) string { return ln.Value("name") + ln.Value("at") }
 // task adds the task of a block, if it has one, to the latest stop.
 func (r *runner) task(b *Block, ln line.Line) error {
 	until, declared := ln.Get("until")
+	if declared {
+		r.latestTask = taskName(ln)
+	}
 	shownIf, err := stopConditions(ln)
 	if err != nil || !declared || !r.now().all(shownIf) {
 		return err

@@ -96,6 +96,10 @@ func taskVerbs() []Verb {
 				"remedy= names the remedy to try first.",
 			Args: []Spec{place("name", IsName), must("until", IsList), list("if"),
 				{Name: "remedy", Kind: IsName}}},
+		{Name: "move", Group: OnStory,
+			Help: "Declares a button of the task above it, or of those in task=, with its " +
+				"commands in do=. In the player, presses it.",
+			Args: []Spec{place("name", IsName), list("do"), list("task"), list("if")}},
 		{Name: "feedback", Group: OnStory,
 			Help: "Says why a task is still open, while all given= conditions hold. fatal means " +
 				"that it can no longer be completed.",

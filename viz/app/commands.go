@@ -56,6 +56,7 @@ func init() { // the rows refer back to the table
 		"guess":    {do: withValue("state", (*Session).guess)},
 		"incident": {do: withValue("name", (*Session).startIncident), closesReplay: true,
 			errorInCaption: true},
+		"move": {do: withValue("name", (*Session).makeMove), errorInCaption: true},
 		"add": {do: withValue("what", (*Session).addToSandbox), closesReplay: true,
 			errorInCaption: true},
 

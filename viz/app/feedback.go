@@ -25,16 +25,22 @@ type taskFeedback struct {
 // update looks for the feedback after a step. There is none before the learner has acted.
 func (f *taskFeedback) update(now *player.State, stop *lesson.Stop, task *lesson.Task) {
 	r, step := now.Run, now.Step
-	if f.run != r || f.step != step || f.task != task {
-		*f = taskFeedback{run: r, step: step, task: task}
-		if r.Forked && step > max(r.ForkStep, stop.Step) {
-			f.text, f.fatal = task.Feedback(now.World, r.Timeline, stop.Step, step)
-		}
+	if f.run == r && f.step == step && f.task == task {
+		return
+	}
+	*f = taskFeedback{run: r, step: step, task: task}
+	if r.Move != "" && step < r.Timeline.Len() {
+		return // a move is judged when it has played
+	}
+	f.text = moveFailure(r, task)
+	f.fatal = f.text != lesson.Say{}
+	if !f.fatal && r.Forked && step > max(r.ForkStep, stop.Step) {
+		f.text, f.fatal = task.Feedback(now.World, r.Timeline, stop.Step, step)
 	}
 }
 
 // undoFatal takes back commands until the open task is possible again, and stays so if the learner
-// does nothing.
+// does nothing. Moves are taken back to the start of their task.
 func (s *Session) undoFatal() error {
 	s.comparison.Close(&s.playhead, player.Replayed)
 	stop := s.taskStop()
@@ -50,6 +56,9 @@ func (s *Session) undoFatal() error {
 	for {
 		if err := s.undo(); err != nil {
 			return err
+		}
+		if s.run().Task == task.ID {
+			continue
 		}
 		if !s.run().Forked || !doomed(task, s.run().Timeline, stop.Step, s.playhead.Told()) {
 			return nil

@@ -19,31 +19,24 @@ import (
 // act gives a line to the world at the present moment: the lesson's own future is left, a new one
 // begins here.
 func (s *Session) act(l line.Line, text string) error {
-	s.playhead.Settle()
-	n, _ := s.playhead.Step()
-	spent := s.run().Spent
-	if n <= s.run().ForkStep { // nothing of what he did before stays
-		spent = 0
-	}
-	if spent > linkWork {
-		return s.refuse("error.too-much-work")
-	}
-	p := trace.NewPlayer(s.run().Timeline, n)
-	before := effort(p)
-	if err := p.Give(l, text, trace.StepsMax); err != nil {
+	n, err := s.branch(text, func(p *trace.Player) error {
+		if err := p.Give(l, text, trace.StepsMax); err != nil {
+			return err
+		}
+		if err := s.checkRoom(p.World()); err != nil {
+			return err
+		}
+		if !s.run().Live() &&
+			(s.hasGradedHints() || !taskControlsTime(s.textCommands(), l.Verb, text)) {
+			_, followersShown := screenOf(s.run()).(replicasScreen)
+			verbs.PlayToConsequence(p, l.Verb, followersShown)
+		}
+		return nil
+	})
+	if err != nil {
 		return err
 	}
-	if err := s.checkRoom(p.World()); err != nil {
-		return err
-	}
-	if !s.run().Live() &&
-		(s.hasGradedHints() || !taskControlsTime(s.textCommands(), l.Verb, text)) {
-		_, followersShown := screenOf(s.run()).(replicasScreen)
-		verbs.PlayToConsequence(p, l.Verb, followersShown)
-	}
-	tl := p.Timeline()
-	s.fork(tl, n, text)
-	s.run().Spent = spent + cost(p, n, before)
+	tl := s.run().Timeline
 	s.announce("fork.said", "line", text, "text", s.retold(n))
 	if s.selection().Kind == view.SelectMessage {
 		s.selectedName = "" // a message that has been acted upon is soon gone
@@ -55,6 +48,27 @@ func (s *Session) act(l line.Line, text string) error {
 	}
 	s.notices.console = Console{Line: text, Output: strings.Join(out, "\n")}
 	return nil
+}
+
+// branch continues the present moment with what play does, and returns the step that it leaves.
+func (s *Session) branch(last string, play func(*trace.Player) error) (int, error) {
+	s.playhead.Settle()
+	n, _ := s.playhead.Step()
+	spent := s.run().Spent
+	if n <= s.run().ForkStep { // none of the learner's earlier commands stays
+		spent = 0
+	}
+	if spent > linkWork {
+		return n, s.refuse("error.too-much-work")
+	}
+	p := trace.NewPlayer(s.run().Timeline, n)
+	before := effort(p)
+	if err := play(p); err != nil {
+		return n, err
+	}
+	s.fork(p.Timeline(), n, last)
+	s.run().Spent = spent + cost(p, n, before)
+	return n, nil
 }
 
 // fork shows a timeline that leaves the present one after step n.

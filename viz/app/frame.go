@@ -70,7 +70,6 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 	}
 	in.NoHeader = s.display.noHeader
 	in.Hover, in.Tip, in.Lit = s.pointer.at, s.pointer.tip, s.lit()
-	in.Lit = slices.Concat(in.Lit, s.hoveredTaskObjects(in.Panel))
 	in.Strip = s.strip(in)
 	if in.Topic = s.shownTopic(); in.Topic == nil {
 		in.Callouts = s.callouts(in)

@@ -37,8 +37,7 @@ type taskProgress struct {
 	run   *player.Run
 
 	feedback taskFeedback
-	results  []taskResult // of the first tasks
-	offered  offeredActions
+	results  []taskResult   // of the first tasks
 	journals map[int]string // for links, by the step that completed a task
 }
 
@@ -101,7 +100,11 @@ func (s *Session) goals() []Goal {
 			f := &p.feedback
 			f.update(r.State(step), stop, &stop.Tasks[i])
 			if goal.Feedback = f.text.In(string(s.lang)); f.fatal {
-				goal.Feedback = s.say("task.impossible") + " " + goal.Feedback
+				verdict := "task.impossible"
+				if r.Move != "" {
+					verdict = "task.failed"
+				}
+				goal.Feedback = s.say(verdict) + " " + goal.Feedback
 				goal.UndoLine = undoFatalLine
 			}
 		}

@@ -76,37 +76,3 @@ func TestABatchThatRollsASegmentStaysInView(t *testing.T) {
 		assert.Equal(t, 1, strings.Count(text, "|active"), text)
 	})
 }
-
-func TestAUsedButtonKeepsItsWords(t *testing.T) {
-	s := open(t, Options{Chrome: Canvas, Motion: "none", Start: "reorder"})
-	do(t, s, "seek stop=free")
-	before := s.Status().TaskActions[0]
-	do(t, s, before.Line)
-	assert.Empty(t, s.taskActions()[0].Line)
-	assert.Equal(t, before.Label, s.taskActions()[0].Label)
-}
-
-func TestATasksButtonsKeepTheirPlaces(t *testing.T) {
-	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson deleted-comes-back", "seek stop=free")
-	places := func() map[string]draw.Box {
-		boxes := map[string]draw.Box{}
-		for _, a := range s.Status().TaskActions {
-			hits := s.Frame(390, 460).Hits
-			at := slices.IndexFunc(hits, func(h draw.Hit) bool { return h.Line == a.Line })
-			require.GreaterOrEqual(t, at, 0, a.Line)
-			boxes[a.Label] = hits[at].Box
-		}
-		return boxes
-	}
-	before := places()
-	do(t, s, s.Status().TaskActions[0].Line)
-	kept := 0
-	for label, box := range places() {
-		if earlier, ok := before[label]; ok {
-			assert.Equal(t, earlier, box, label)
-			kept++
-		}
-	}
-	assert.GreaterOrEqual(t, kept, 2)
-}

@@ -43,7 +43,7 @@ func (s *Session) handsOn() bool {
 	r := s.run()
 	i := r.StopAt(s.playhead.Beat)
 	return s.figure.Layout == "lab" || r.Live() || len(r.Stops) == 0 ||
-		i >= 0 && r.Stops[i].Sandbox && len(r.Stops[i].Tasks) == 0
+		i >= 0 && r.Stops[i].Sandbox && !hasMoves(&r.Stops[i])
 }
 
 func (s *Session) keepControls() { s.reader.experiment = s.experimenting() }

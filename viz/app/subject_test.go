@@ -137,7 +137,7 @@ func TestATaskOffersItsActionsInThePicture(t *testing.T) {
 	}
 	do(t, s, "wait 1s")
 	assert.Equal(t, "Both replicas are in sync.", s.Status().Headline)
-	assert.Empty(t, s.Status().TaskActions)
+	assert.True(t, s.Status().TaskActions[0].Off)
 	assert.True(t, s.Status().Visit.Solved)
 	do(t, s, "experiment on", "experiment off")
 	assert.True(t, s.Status().Solved, "hiding the controls keeps the work")

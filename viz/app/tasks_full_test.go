@@ -3,27 +3,36 @@
 package app
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course/published"
 )
 
-// TestTasksAreSolvedThroughMenus finds the commands of each task's last hint in the menus.
+// TestTasksAreSolvedThroughMenus finds the commands of each task's last hint in the menus. The
+// files of the latest release have such hints and no moves, and links still open them.
 func TestTasksAreSolvedThroughMenus(t *testing.T) {
+	const latest = published.Version - 1
 	s := open(t, Options{Motion: "none", Lang: "en"})
 	for _, l := range sampleLessons(t, s) {
-		if l.ClockRuns {
-			continue // its challenges have tests of their own
+		if l.ClockRuns || published.Serving(l.ID, latest) != latest {
+			continue // a challenge has a test of its own, and other links open a file with moves
 		}
 		t.Run(l.ID, func(t *testing.T) {
+			l, err := published.Lesson(l.ID, latest)
+			require.NoError(t, err)
 			for i := range max(len(l.Variants), 1) {
-				begin := []string{"lesson " + l.ID, "seek stop=free"}
-				if len(l.Variants) > 0 {
-					begin = slices.Insert(begin, 1, "variant "+l.Variants[i].ID)
+				var variant string
+				if i > 0 {
+					variant = l.Variants[i].ID
 				}
-				t.Run(begin[len(begin)-2], func(t *testing.T) {
-					do(t, s, begin...)
+				t.Run(variant, func(t *testing.T) {
+					begin := func() {
+						require.NoError(t, s.openVersion(l, variant, nil))
+						do(t, s, "seek stop=free")
+					}
+					begin()
 					require.NotNil(t, s.taskStop(), "the lesson has no task")
 					tasks := s.taskStop().Tasks
 					checkTaskTexts(t, tasks)
@@ -31,7 +40,7 @@ func TestTasksAreSolvedThroughMenus(t *testing.T) {
 					require.False(t, s.goals()[0].Done, "done by letting a day pass")
 					do(t, s, "undo", "undo")
 					solve(t, s, tasks, func(i int, command string) { useHint(t, s, i, command) })
-					do(t, s, begin...)
+					begin()
 					solve(t, s, tasks, func(_ int, command string) { useMenus(t, s, command) })
 				})
 			}

@@ -11,7 +11,10 @@ import (
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/viz/draw"
 	"highwater/viz/internal/actions"
+	"highwater/viz/internal/actionstest"
+	"highwater/viz/scene"
 )
 
 // clicksMax is how often a learner may have to repeat one entry for one command of a hint.
@@ -77,7 +80,7 @@ func useMenus(t *testing.T, s *Session, command string) {
 	}
 	clicks := 1
 	if _, found := s.entryThatDoes(want, s.clickableObjects()); !found {
-		want, clicks = actions.OneClick(want)
+		want, clicks = actionstest.OneClick(want)
 	}
 	require.LessOrEqual(t, clicks, clicksMax, "too many clicks for `%s`", command)
 	for range clicks {
@@ -103,4 +106,51 @@ func useTimeButtons(t *testing.T, s *Session, left api.Span) {
 			do(t, s, button.Line)
 		}
 	}
+}
+
+// clickableObjects lists what a large picture of the moment shows, and then the index.
+func (s *Session) clickableObjects() (objects []string) {
+	const width, height = 1440, 900
+	in := s.input(s.run(), s.playhead.Beat, width, height)
+	in.Chrome = Canvas
+	var frame draw.Frame
+	scene.Build(&frame, in)
+	for _, hit := range frame.Hits {
+		if name, ok := strings.CutPrefix(hit.Line, "select "); ok &&
+			!slices.Contains(objects, name) {
+			objects = append(objects, name)
+		}
+	}
+	return append(objects, indexMenu)
+}
+
+// entryThatDoes searches the menus of some objects, and those that they lead to, for the enabled
+// entry that does what is wanted with the fewest other arguments.
+func (s *Session) entryThatDoes(wanted line.Line, objects []string) (best MenuItem, found bool) {
+	fewest := line.ArgsMax
+	var search func(entries []actions.Action)
+	search = func(entries []actions.Action) {
+		for _, a := range entries {
+			if a.Object != "" && !slices.Contains(objects, a.Object) {
+				objects = append(objects, a.Object)
+			}
+			if a.ID != "task" { // that submenu repeats the hints
+				search(a.Children)
+			}
+			l, err := line.Parse(a.Command)
+			if err != nil || a.Current {
+				continue
+			}
+			if others, does := actionstest.Does(l, wanted); does && others < fewest {
+				if item := s.menuItem(menuPage{}, a); item.Reason == "" {
+					best, fewest = item, others
+				}
+			}
+		}
+	}
+	for i := 0; i < len(objects); i++ {
+		_, entries := s.menuTree(objects[i])
+		search(entries)
+	}
+	return best, best.Line != ""
 }

@@ -99,6 +99,6 @@ func (c panel) goal(goal view.Goal) {
 			ink = c.T.Gone.Edge
 		}
 		c.prose(goal.Feedback, c.Body.In(ink))
-		c.buttons(view.Button{Label: c.in.Say("ui.undo"), Line: goal.UndoLine, On: true})
+		c.buttons(view.Button{Label: c.in.Say("page.try-again"), Line: goal.UndoLine, On: true})
 	})
 }

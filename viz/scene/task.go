@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"highwater/internal/base/markup"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -12,6 +13,7 @@ const (
 	taskButton                    = 36 // their height
 	taskGap, taskPadding          = 6, 6
 	taskWidthLeast, taskWidthMost = 150, 240
+	taskEdge                      = 1.5
 	taskLeading                   = 16
 	// The rows leave this height to the picture, or else there are fewer of them.
 	overTaskRows = 185
@@ -45,10 +47,13 @@ func (m moment) taskButtons(band draw.Box) {
 	for i, action := range panel.TaskActions {
 		b := draw.B(left+float32(float32(i%columns)*pitch),
 			band.Y+float32(i/columns*(taskButton+taskGap)), pitch-taskGap, taskButton)
-		words := k.T.Words(theme.Body).Bold().In(k.T.Pale).At(draw.Middle)
-		style := draw.Fill(k.T.Wood)
-		if action.Line == "" {
-			words, style = words.In(k.T.Mute), draw.Edge(k.T.Line, 1.5)
+		words := k.T.Words(theme.Body).At(draw.Middle)
+		style := draw.Fill(k.T.Card).Edged(k.T.Wood, taskEdge)
+		switch {
+		case action.Chosen:
+			words, style = words.In(k.T.Pale), draw.Fill(k.T.Wood)
+		case action.Line == "":
+			words, style = words.In(k.T.Mute), draw.Edge(k.T.Line, taskEdge)
 		}
 		k.At(draw.UI, func() {
 			k.Rect(b, style.Round(taskLeading/2))
@@ -58,16 +63,10 @@ func (m moment) taskButtons(band draw.Box) {
 	}
 }
 
-// taskLabel writes the fullest name of an action that fits in two lines.
+// taskLabel writes an action in up to two lines.
 func taskLabel(k ui.Kit, action view.TaskAction, b draw.Box, words draw.Words) {
-	names := []string{action.Name, action.Label}
-	if len(action.Objects) == 0 { // a time jump is told best by its sign
-		names = names[1:]
-	}
-	for i, text := range append(names, action.Label) {
-		if i == len(names) { // as for the long name of a config
-			words.Px = theme.Tiny
-		}
+	text := markup.Escape(action.Label)
+	for _, words.Px = range []float32{words.Px, theme.Tiny} {
 		if height := draw.RichHeight(text, words, b.W, taskLeading); height <= b.H {
 			k.Rich(b.Pad(0, (b.H-height)/2), text, words, taskLeading, draw.RGBA{})
 			return

@@ -86,6 +86,7 @@ type TaskAction struct {
 	Label, Name string
 	Line        string
 	Objects     []string
+	Chosen      bool // it was pressed last
 }
 
 // ChoiceGroup is a labelled set of exclusive options.

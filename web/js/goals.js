@@ -40,7 +40,7 @@ export function showGoals({ goals, caption, incident }, prose) {
       goal.feedback || goal.undoLine ? el("p", { class: goal.undoLine ? "feedback failed" : "feedback" },
         prose(goal.feedback), goal.undoLine ? el("button", {
           type: "button", class: "on", "data-key": "undo-attempt", "data-say": goal.undoLine,
-        }, t("undo")) : null) : null)));
+        }, t("try-again")) : null) : null)));
   const feedback = goals.find((goal) => goal.feedback)?.feedback ?? "";
   if (feedback && differInWords(feedback, lastFeedback)) {
     queueMicrotask(() => announce(plain(feedback)));

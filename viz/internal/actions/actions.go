@@ -20,8 +20,6 @@ type Action struct {
 	Children  []Action
 	Current   bool   // the entry is the value in effect
 	Disabled  string // why it cannot be used now
-	// Alone is the label outside the menu, for an entry that needs its submenu to be understood.
-	Alone string
 }
 
 // Context is the moment that menus are built for.

@@ -62,7 +62,6 @@ func (m *menu) settings(rows []string, get func(key string) (string, bool),
 			for _, value := range fields[1:] {
 				a := m.addLabelled(value, m.valueLabel(key, value), set(key, value))
 				a.Current = value == current
-				a.Alone = m.Say("menu.set-config", "key", key, "value", a.Label)
 			}
 		})
 	}

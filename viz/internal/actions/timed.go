@@ -30,9 +30,8 @@ func (m *menu) crashWhileCleaning(id api.NodeID, hosted []partition) {
 	}
 	m.submenu("kill-cleaning", func(m *menu) {
 		for _, stage := range []string{"cleaned", "swap", "deleted"} {
-			a := m.addLabelled(stage, m.Say("menu.kill-cleaning-at", "suffix", stage),
+			m.addLabelled(stage, m.Say("menu.kill-cleaning-at", "suffix", stage),
 				fmt.Sprintf("kill %s cleaning=%s", id, stage))
-			a.Alone = m.Say("menu.kill-cleaning-alone", "suffix", stage)
 		}
 	})
 }

@@ -76,16 +76,15 @@ func (m *menu) quickSend() {
 func (m *menu) writes(writer *world.Producer, p partition) {
 	m.send(writer, p)
 	keys := m.recentKeys(p)
-	forKeys := func(alone string, records func(key string) string) func(*menu) {
+	forKeys := func(records func(key string) string) func(*menu) {
 		return func(m *menu) {
 			for _, k := range keys {
 				m.write(k.key, k.key, writer, k.partition, records(k.key))
-				m.entries[len(m.entries)-1].Alone = m.Say(alone, "key", k.key)
 			}
 		}
 	}
-	m.submenu("write", forKeys("menu.update-key", m.update))
-	m.submenu("delete", forKeys("menu.delete-key", tombstone))
+	m.submenu("write", forKeys(m.update))
+	m.submenu("delete", forKeys(tombstone))
 }
 
 type storedKey struct {

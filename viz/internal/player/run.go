@@ -36,6 +36,9 @@ type Run struct {
 	OwnFrom  int      // the index of the learner's first journal entry
 	Spent    int64    // what those commands cost, as a link counts it
 
+	// Task and Move name the button whose press has made this run, if one has.
+	Task, Move string
+
 	// Before and BeforeBeat are where Undo returns to.
 	Before     *Run
 	BeforeBeat float32

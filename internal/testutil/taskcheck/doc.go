@@ -1,0 +1,2 @@
+// Package taskcheck presses the buttons of a lesson's tasks, as readers do.
+package taskcheck

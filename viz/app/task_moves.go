@@ -1,0 +1,150 @@
+package app
+
+import (
+	"slices"
+
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/core/trace"
+	"highwater/internal/base/markup"
+	"highwater/viz/internal/player"
+	"highwater/viz/view"
+)
+
+// inTask reports whether the learner works on a lesson's task with only its own actions on screen.
+func (s *Session) inTask() bool {
+	return s.taskStop() != nil && !s.experimenting() && !s.figure.IsBare()
+}
+
+// openTask is the first task that is not done, or nil.
+func (s *Session) openTask() *lesson.Task {
+	if i := slices.IndexFunc(s.goals(), func(g Goal) bool { return !g.Done }); i >= 0 {
+		return &s.taskStop().Tasks[i]
+	}
+	return nil
+}
+
+// headline is the largest line of a lesson's task: the open goal, or else the last result.
+func (s *Session) headline() string {
+	goals := s.goals()
+	if len(goals) == 0 || s.run().Live() || s.menu.problem != "" {
+		return ""
+	}
+	if task := s.openTask(); task != nil {
+		return task.Text.In(string(s.lang))
+	}
+	return goals[len(goals)-1].Result
+}
+
+// hasMoves reports whether the tasks of a stop can do without the menus.
+func hasMoves(stop *lesson.Stop) bool {
+	lacksMoves := func(t lesson.Task) bool { return len(t.Moves) == 0 }
+	return len(stop.Tasks) > 0 && !slices.ContainsFunc(stop.Tasks, lacksMoves)
+}
+
+// offeredMoves returns the task whose buttons are on screen, and whether they can be pressed. Those
+// of the last task stay when it is done, so that the stage keeps its size.
+func (s *Session) offeredMoves() (task *lesson.Task, enabled bool) {
+	for i, goal := range s.goals() {
+		if task = &s.taskStop().Tasks[i]; !goal.Done {
+			return task, goal.UndoLine == ""
+		}
+	}
+	return task, false
+}
+
+// taskControls are the buttons of a task, for the keyboard and for screen readers.
+func (s *Session) taskControls() (list []Control) {
+	if !s.inTask() {
+		return nil
+	}
+	task, enabled := s.offeredMoves()
+	for i, move := range task.Moves {
+		label := plain(move.Title.In(string(s.lang)))
+		list = append(list, Control{ID: "task-action-" + itoa(i+1), Label: label, Short: label,
+			Line: "do move " + move.ID, Off: !enabled,
+			On: s.run().Task == task.ID && s.run().Move == move.ID})
+	}
+	return list
+}
+
+// taskActions are the same buttons for the picture.
+func (s *Session) taskActions() (list []view.TaskAction) {
+	for _, c := range s.taskControls() {
+		action := view.TaskAction{Label: c.Label, Name: c.Label, Line: c.Line, Chosen: c.On}
+		if c.Off {
+			action.Line = ""
+		}
+		list = append(list, action)
+	}
+	return list
+}
+
+// makeMove presses a button of the open task. A press during motion first finishes that.
+func (s *Session) makeMove(id string) error {
+	pressedIn, _ := s.offeredMoves()
+	moving := s.playhead.Moving()
+	s.playhead.Settle()
+	task, enabled := s.offeredMoves()
+	switch {
+	case task != nil && moving && (task != pressedIn || !enabled):
+		return nil // what was playing has decided the task
+	case !enabled:
+		return s.refuse("error.no-move")
+	}
+	var ids []string
+	for _, move := range task.Moves {
+		if move.ID == id {
+			return s.playMove(task, move)
+		}
+		ids = append(ids, move.ID)
+	}
+	return player.NotAmong(id, ids)
+}
+
+// playMove gives a move's commands as a lesson file does, all or none, and as one Undo.
+func (s *Session) playMove(task *lesson.Task, move lesson.Move) error {
+	var err error
+	if last := move.Commands[len(move.Commands)-1]; setsParameter(last) {
+		err = s.perform(last, last)
+	} else {
+		_, err = s.branch(last, func(p *trace.Player) error { return giveAll(p, move.Commands) })
+	}
+	if err == nil {
+		s.run().Task, s.run().Move = task.ID, move.ID
+	}
+	return err
+}
+
+func giveAll(p *trace.Player, commands []string) error {
+	for _, text := range commands {
+		command, err := line.Parse(text)
+		if err == nil {
+			err = p.Give(command, text, trace.StepsMax)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// moveFailure says why the move that has made a run has ended the attempt at a task, if it has.
+func moveFailure(r *player.Run, task *lesson.Task) lesson.Say {
+	for _, move := range task.Moves {
+		if r.Task == task.ID && r.Move == move.ID {
+			return move.Failure(r.Timeline)
+		}
+	}
+	return lesson.Say{}
+}
+
+// moveCaption names the move that plays, or has just played.
+func (s *Session) moveCaption() string {
+	for _, c := range s.taskControls() {
+		if c.On {
+			return s.say("task.chosen", "move", markup.Escape(c.Label))
+		}
+	}
+	return ""
+}
