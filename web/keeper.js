@@ -94,7 +94,7 @@ function substitute(cache, path) {
   const [, lang, lesson, stop] =
     (path || preferred).match(/^(en|ru)\/(?:([^/]+)\/)?(?:([^/]+)\/)?$/) ?? [];
   if (!lang) return null;
-  if (!lesson || lesson === "articles") return Response.redirect(`${root}${lang}/contents/`);
+  if (!lesson || ["articles", "routes"].includes(lesson)) return Response.redirect(`${root}${lang}/contents/`);
   if (stop) return Response.redirect(`${root}${lang}/${lesson}/#at=${stop}`);
   return cache.match(`${root}${lang}/open/`);
 }

@@ -12,11 +12,11 @@ type Place struct {
 	Optional []Step   `json:"optional"` // the lessons that Next skips
 	// Before are the lesson's prerequisites, at its first stop.
 	Before []Step `json:"before,omitempty"`
-	// Opening is set while the chapter's opening failure is on screen.
+	// Opening is never set. Released programs read it.
 	Opening bool `json:"opening,omitempty"`
 }
 
-// Step leads to a lesson or, if Lesson is empty, to the route's end page.
+// Step leads to a lesson.
 type Step struct {
 	Lesson string `json:"lesson"`
 	Label  string `json:"label"`
@@ -63,9 +63,3 @@ func (p *Progress) Record(lesson string, v Visit) {
 
 // Remaining lists the required lessons of a route that are not completed.
 func (p *Progress) Remaining(r *Route) []string { return slices.DeleteFunc(r.Required(), p.Done) }
-
-// SolvedOn counts the required lessons of a route whose tasks are done.
-func (p *Progress) SolvedOn(r *Route) int {
-	unsolved := func(lesson string) bool { return !slices.Contains(p.Solved, lesson) }
-	return len(slices.DeleteFunc(r.Required(), unsolved))
-}

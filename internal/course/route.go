@@ -1,6 +1,7 @@
 package course
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -12,18 +13,19 @@ import (
 // release.
 const DefaultLesson = "segments"
 
-// Route is a chapter: lessons in reading order, and what its end page offers.
+// Sandbox is the lesson that follows the last chapter.
+const Sandbox = "sandbox"
+
+// Route is some lessons in reading order.
 type Route struct {
-	ID        string
+	ID string
+	// IsChapter is false for a route without a page, which only links name.
+	IsChapter bool
 	Assumes   []string // routes whose lessons come first
-	Article   string   // the article that it follows, if any
-	Challenge string   // a variant of the sandbox
-	// Opening is the failure that the chapter begins with; it may be empty.
-	// Picture is the stop that leads its end page: by default the same.
-	Opening, Picture Stop
+	// Picture stands for the chapter. A link that names the route alone leads to Opening, if there
+	// is one.
+	Picture, Opening Stop
 	Lessons          []Lesson
-	Advice           []Advice
-	Questions        []Question
 
 	hook bool
 }
@@ -34,20 +36,12 @@ type Lesson struct {
 	Optional bool
 	// Prerequisite marks an optional lesson that the next required one builds on, and offers first.
 	Prerequisite bool
+	// Absorbed marks an optional lesson that is in no list, because another tells its story.
+	Absorbed bool
 }
 
 // Stop is a stop of a lesson.
 type Stop struct{ Lesson, ID string }
-
-// Advice is an item of a route's checklist. Its text is advice.ID.
-type Advice struct{ ID, Lesson string }
-
-// Question is asked on a route's end page. Its texts are review.ID and the keys that start with it.
-type Question struct {
-	ID           string
-	Right        int    // the right answer, from 1
-	Lesson, Stop string // where the answer is explained
-}
 
 // Routes are in the order of their file.
 type Routes []*Route
@@ -71,7 +65,7 @@ func (rs Routes) Find(id string) *Route {
 	return nil
 }
 
-// Hook returns the route whose opening a newcomer sees first, or nil.
+// Hook returns the route whose picture a newcomer sees first, or nil.
 func (rs Routes) Hook() *Route {
 	for _, r := range rs {
 		if r.hook {
@@ -79,6 +73,33 @@ func (rs Routes) Hook() *Route {
 		}
 	}
 	return nil
+}
+
+// Chapters are the routes that have a page.
+func (rs Routes) Chapters() Routes {
+	return slices.DeleteFunc(slices.Clone(rs), func(r *Route) bool { return !r.IsChapter })
+}
+
+// After returns the chapter that follows a route, or nil.
+func (rs Routes) After(r *Route) *Route {
+	chapters := rs.Chapters()
+	if i := slices.Index(chapters, r); i >= 0 && i+1 < len(chapters) {
+		return chapters[i+1]
+	}
+	return nil
+}
+
+// formerParts are the values of part= in released lesson files that have joined a chapter.
+var formerParts = map[string]string{"replicas": "producer", "corruption": "compaction-bug",
+	"coordination": "compaction-bug"}
+
+// OfPart returns the chapter that a lesson file names in part=, or nil.
+func (rs Routes) OfPart(part string) *Route { return rs.Find(cmp.Or(formerParts[part], part)) }
+
+// Absorbed reports whether a lesson is left out of the lists.
+func (rs Routes) Absorbed(lesson string) bool {
+	r := rs.Of(lesson, "")
+	return r != nil && r.Lessons[r.Index(lesson)].Absorbed
 }
 
 // Names lists the routes' ids for a message.
@@ -114,11 +135,10 @@ func (rs Routes) Of(lesson, cameBy string) *Route {
 	return nil
 }
 
-// Optional reports whether the lesson is on a route, and no route requires it.
+// Optional reports whether the lesson's own chapter does not require it.
 func (rs Routes) Optional(lesson string) bool {
-	return rs.Of(lesson, "") != nil && !slices.ContainsFunc(rs, func(r *Route) bool {
-		return slices.Contains(r.Required(), lesson)
-	})
+	r := rs.Of(lesson, "")
+	return r != nil && r.Lessons[r.Index(lesson)].Optional
 }
 
 // TitleKey names the text of the route's title.
@@ -129,17 +149,6 @@ func (r *Route) AboutKey() string { return "route.about-" + r.ID }
 
 // Link opens a lesson on this route.
 func (r *Route) Link(lesson string) string { return "#lesson=" + lesson + "&route=" + r.ID }
-
-// OpeningKey names the text that tells the opening failure in plain words.
-func (r *Route) OpeningKey() string { return "route.opening-" + r.ID }
-
-// Start returns the lesson in which the route begins, and the link that begins it.
-func (r *Route) Start() (lesson, link string) {
-	if r.Opening == (Stop{}) {
-		return r.Required()[0], r.Link(r.Required()[0])
-	}
-	return r.Opening.Lesson, r.Link(r.Opening.Lesson) + "&at=" + r.Opening.ID + "&opening=on"
-}
 
 // Prerequisites lists the lessons that a lesson of the route offers first.
 func (r *Route) Prerequisites(lesson string) (ids []string) {
@@ -179,7 +188,7 @@ func (r *Route) Neighbour(lesson string, direction int) (id string, skipped []st
 		if !r.Lessons[i].Optional {
 			return r.Lessons[i].ID, skipped
 		}
-		if !r.Lessons[i].Prerequisite {
+		if !r.Lessons[i].Prerequisite && !r.Lessons[i].Absorbed {
 			skipped = append(skipped, r.Lessons[i].ID)
 		}
 	}

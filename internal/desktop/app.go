@@ -77,7 +77,6 @@ type App struct {
 	choosing   bool // a native dialog is open
 
 	stills stills
-	marks  reviewMarks
 
 	catalog catalog
 	console console
@@ -111,8 +110,7 @@ func New(system System, o Options) (*App, error) {
 		return nil, err
 	}
 	a := &App{system: system, ownLessons: map[string]*lessonFile{}, results: make(chan func(), 8),
-		store: settingsFile{path: o.SettingsFile}, dirty: true, ownCluster: newOwnCluster(),
-		marks: reviewMarks{map[string]bool{}, map[string]int{}}}
+		store: settingsFile{path: o.SettingsFile}, dirty: true, ownCluster: newOwnCluster()}
 	var err, unreadable error
 	if a.texts, err = i18n.Parse(assets.Texts); err != nil {
 		return nil, err
@@ -299,7 +297,7 @@ func (a *App) replaceSessionPanel() {
 	case "review":
 		a.do("panel review")
 		if place := a.session.Status().Route; place != nil {
-			a.showReview(course.Builtin().Find(place.ID))
+			a.showRoute(course.Builtin().Find(place.ID))
 		}
 	}
 }

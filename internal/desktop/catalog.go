@@ -132,8 +132,6 @@ type card struct {
 	title, detail string
 	accent, done  bool
 	optional      bool
-	checkbox      bool        // done is the learner's to change
-	colours       *theme.Pair // of a chosen answer
 	open          func()
 	still         func() *app.Session // drawn above the text; may be nil
 }
@@ -180,9 +178,6 @@ func (c *column) card(id string, entry card, b draw.Box) {
 	if entry.accent {
 		style = draw.Fill(t.Panel).Edged(t.Wood, 1.4)
 	}
-	if entry.colours != nil {
-		style = draw.Fill(entry.colours.Fill).Edged(entry.colours.Edge, 1.4)
-	}
 	if c.choice(b, id, entry.title, entry.open) {
 		style = style.Edged(t.Focus, 2)
 	}
@@ -194,9 +189,6 @@ func (c *column) card(id string, entry card, b draw.Box) {
 	mark := draw.B(b.Right()-25, b.Y+11, 18, 18)
 	if entry.still != nil {
 		mark.Y += (b.W - 24) / pictureRatio
-	}
-	if entry.checkbox {
-		c.kit.Rect(mark, draw.Edge(t.Mute, 1).Round(4))
 	}
 	if entry.done {
 		c.kit.Icon(ui.Check, mark.Mid(), 13, t.Live.Edge)
@@ -214,15 +206,12 @@ func (a *App) cardText(entry card, b, view draw.Box) float32 {
 	if entry.optional {
 		entry.title += " (" + a.say("route.optional") + ")"
 	}
-	if entry.detail == "" || entry.colours != nil {
+	if entry.detail == "" {
 		text.rich(entry.title, a.kit.T.Words(14))
 	} else {
 		text.rich(entry.title, a.kit.T.Words(theme.Lead).Bold())
 		text.y -= 5
 		text.hint(entry.detail)
-	}
-	if entry.colours != nil {
-		text.paragraph(entry.detail)
 	}
 	return text.y - b.Y + 2
 }

@@ -54,8 +54,8 @@ func withoutKeys(link string, keys ...string) string {
 // openLink opens a link from any Highwater site, without using the network. The user's theme stays.
 func (a *App) openLink(link string) error {
 	link = strings.TrimSpace(link)
-	if r := linkedReview(link); r != nil {
-		a.showReview(r)
+	if r := linkedChapter(link); r != nil {
+		a.showRoute(r)
 		return nil
 	}
 	id := linkedLesson(link)

@@ -36,15 +36,15 @@ func (a *App) routeCard(r *course.Route) card {
 		done:   len(a.settings.Remaining(r)) == 0}
 }
 
-// continuation leads to the first lesson of a route that is not completed, or to its end page.
+// continuation leads to the first lesson of a route that is not completed, or to the next chapter.
 func (a *App) continuation(r *course.Route) action {
-	left := a.settings.Remaining(r)
-	switch len(left) {
-	case 0:
-		return action{label: a.say("route.to-review"), run: func() { a.showReview(r) }}
-	case len(r.Required()):
-		_, start := r.Start()
-		return action{label: a.say("route.start"), run: a.follow(start)}
+	left, next := a.settings.Remaining(r), course.Builtin().After(r)
+	switch {
+	case len(left) == 0 && next != nil:
+		return action{label: a.say("route.next", "title", a.say(next.TitleKey())),
+			run: a.continuation(next).run}
+	case len(left) == 0 || len(left) == len(r.Required()):
+		return action{label: a.say("route.start"), run: a.follow(r.Link(r.Required()[0]))}
 	}
 	return action{label: a.say("route.continue"), run: a.follow(r.Link(left[0]))}
 }
@@ -65,6 +65,9 @@ func (a *App) showRoute(r *course.Route) {
 		list = nil
 		number := 0
 		for _, l := range r.Lessons {
+			if l.Absorbed || l.Prerequisite {
+				continue
+			}
 			entry := c.lessonCard(lessonsearch.Place{Lesson: l.ID})
 			entry.open, entry.optional = c.follow(r.Link(l.ID)), l.Optional
 			if !l.Optional {
@@ -73,8 +76,7 @@ func (a *App) showRoute(r *course.Route) {
 			}
 			list = append(list, entry)
 		}
-		c.cards("route", c.width,
-			append(list, card{title: c.say("route.review"), open: func() { c.showReview(r) }}))
+		c.cards("route", c.width, list)
 	}})
 }
 
@@ -127,10 +129,12 @@ func (a *App) optionalActions() (list []action) {
 	return list
 }
 
-// linkedReview returns the route whose end page a site's address names, or nil.
-func linkedReview(link string) *course.Route {
+// linkedChapter returns the route whose page a site's address names, or nil.
+func linkedChapter(link string) *course.Route {
+	path, _, _ := strings.Cut(link, "#")
 	for _, r := range course.Builtin() {
-		if path, _, _ := strings.Cut(link, "#"); strings.HasSuffix(path, "/routes/"+r.ID+"/") {
+		if strings.HasSuffix(path, "/articles/"+r.ID+"/") ||
+			strings.HasSuffix(path, "/routes/"+r.ID+"/") {
 			return r
 		}
 	}

@@ -31,52 +31,44 @@ func (u *user) scrollTo(label string) {
 	}
 }
 
-func TestTheBasicsFromTheStartScreenToTheChallenge(t *testing.T) {
+func TestTheBasicsFromTheStartScreenToTheNextChapter(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	u.click("Learn")
 	for _, place := range []string{"1 of 4", "2 of 4", "3 of 4", "4 of 4"} {
-		assert.Contains(t, u.text(), "Kafka basics "+place)
+		assert.Contains(t, u.text(), "Basics "+place)
 		u.readToTheEnd()
 		u.click(u.session.Status().Route.Next.Line)
 	}
-	assert.Contains(t, u.text(), "4 of 4 completed · Tasks solved: 0 of 4")
-	u.scrollTo("0 records")
-	u.click("0 records")
-	assert.Contains(t, u.text(), "Not quite. Reading does not remove records")
-	u.press("Tab", "Enter")
-	assert.Equal(t, "moved", u.session.Status().Stop, "the keyboard follows the picture's card")
-	u.click("@place", "Review the chapter")
-	u.scrollTo("Lose an acknowledged write")
-	u.click("Lose an acknowledged write")
-	assert.Equal(t, "challenge-loss", u.session.Status().Variant)
+	assert.Contains(t, u.text(), "Storage 1 of 7")
+	assert.Len(t, u.settings.Completed, 4)
 }
 
 func TestProgressSurvivesARestartAndIsNotEarnedBySkipping(t *testing.T) {
 	o := Options{Lang: "en", SettingsFile: tempFile(t, "desktop.json", "{}")}
 	u := launch(t, o)
-	u.scrollTo("Short tour")
-	u.click("Short tour", "Start", "next")
+	u.scrollTo("Storage")
+	u.click("Storage", "Start", "next")
 	u.press("End")
 	u.Close()
 	assert.Empty(t, u.settings.Completed)
 
 	u = launch(t, o)
 	u.click("Continue")
-	require.Equal(t, "tour", u.session.Status().Route.ID)
+	require.Equal(t, "storage", u.session.Status().Route.ID)
 	for u.session.Status().StopIndex > 2 {
 		u.click("prev")
 	}
 	u.readToTheEnd()
 	assert.Equal(t, []string{"segments"}, u.settings.Completed, "both visits count")
 	u.click("@place", "Continue")
-	assert.Equal(t, "compaction", u.session.Status().Lesson)
+	assert.Equal(t, "retention", u.session.Status().Lesson)
 }
 
 func TestOptionalLessonsAreOfferedAtTheEnd(t *testing.T) {
-	u := launch(t, Options{Lang: "en", Lesson: "rolling"})
+	u := launch(t, Options{Lang: "en", Lesson: "segments"})
 	u.press("End")
-	u.click("Optional lessons", u.session.Status().Route.Optional[1].Label)
-	assert.Equal(t, "codecs", u.session.Status().Lesson)
+	u.click("Go deeper", u.session.Status().Route.Optional[1].Label)
+	assert.Equal(t, "index", u.session.Status().Lesson)
 }
 
 func TestTheStartScreenOpensWithTheHookAndItsSlider(t *testing.T) {
@@ -90,7 +82,7 @@ func TestTheStartScreenOpensWithTheHookAndItsSlider(t *testing.T) {
 	assert.Same(t, u.look(), u.look(), "an idle window is not redrawn")
 
 	u.press("Tab", "Enter")
-	assert.Equal(t, course.Builtin().Hook().Opening.Lesson, u.session.Status().Lesson)
+	assert.Equal(t, course.Builtin().Hook().Picture.Lesson, u.session.Status().Lesson)
 	assert.Equal(t, 0, u.session.Status().StopIndex)
 }
 
@@ -98,7 +90,7 @@ func TestEveryChapterHasAPicture(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	u.size = draw.P(1440, 2000)
 	u.look()
-	for _, r := range course.Builtin() {
+	for _, r := range course.Builtin().Chapters() {
 		assert.NotNil(t, u.stills.sessions[stillKey{stop: r.Picture}], r.ID)
 	}
 	assert.Empty(t, u.os.terminal)
@@ -106,12 +98,12 @@ func TestEveryChapterHasAPicture(t *testing.T) {
 
 func TestSavedProgressShowsOnTheRoutes(t *testing.T) {
 	for saved, want := range map[string]string{
-		fileText(t, released.Dir3425614a+"/desktop.json"):     "2 of 5 completed",
-		`{"visited": 7, "completed": ["compaction", "gone"]}`: "1 of 5 completed",
-		`{"completed": ["compa`:                               "0 of 5 completed",
+		fileText(t, released.Dir3425614a+"/desktop.json"):     "2 of 7 completed",
+		`{"visited": 7, "completed": ["compaction", "gone"]}`: "1 of 7 completed",
+		`{"completed": ["compa`:                               "0 of 7 completed",
 	} {
 		u := launch(t, Options{Lang: "en", SettingsFile: tempFile(t, "desktop.json", saved)})
-		u.scrollTo("Short tour")
+		u.scrollTo("Storage")
 		assert.Contains(t, u.text(), want)
 	}
 }

@@ -35,7 +35,7 @@ func (a *App) drawStart(b draw.Box) {
 			{title: a.say("desktop.open-file"), detail: a.say("desktop.open-file-about"),
 				open: func() { a.chooseAndOpen(OpenFile) }}})
 		var routes []card
-		for _, r := range course.Builtin() {
+		for _, r := range course.Builtin().Chapters() {
 			routes = append(routes, a.routeCard(r))
 		}
 		c.heading(a.say("front.chapters"))
@@ -52,10 +52,10 @@ func (c *column) welcome() {
 	hook := course.Builtin().Hook()
 	claim := c.kit.T.Words(min(max(min(c.width/38, c.view.H/22), 18), 30)).Bold()
 	introduce := func(c *column) {
-		c.rich(c.say("front.claim"), claim)
+		c.rich(c.say("front.hook"), claim)
 		c.rich(c.say("front.picture"), c.kit.T.Words(theme.Lead))
 		c.cards("hook", c.width, []card{{title: c.say("route.begin") + " →",
-			open: c.follow(hook.Link(hook.Opening.Lesson))}})
+			open: c.follow(hook.Link(hook.Picture.Lesson))}})
 	}
 	if c.width < twoColumns {
 		introduce(c)

@@ -53,7 +53,7 @@ func (a *App) still(key stillKey) *app.Session {
 
 // hook is the failure that the start screen opens with; it may be nil.
 func (a *App) hook() *app.Session {
-	return a.still(stillKey{course.Builtin().Hook().Opening, true})
+	return a.still(stillKey{course.Builtin().Hook().Picture, true})
 }
 
 // slideHook gives a command to the hook's slider.

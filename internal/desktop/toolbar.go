@@ -250,9 +250,9 @@ func (a *App) lessonMenu() []action {
 		items = append(items, action{label: place.Title + "…",
 			run: func() { a.showRoute(course.Builtin().Find(place.ID)) }})
 	}
-	if place := status.Route; place != nil && place.Next.Lesson == "" {
-		items = append(items, action{label: place.Next.Label,
-			run: func() { a.showReview(course.Builtin().Find(place.ID)) }})
+	if place := status.Route; place != nil {
+		items = append(items,
+			action{label: a.say("desktop.next-lesson"), run: a.command(place.Next.Line)})
 	} else if l := status.After; l != nil {
 		items = append(items, action{label: a.say("desktop.next-lesson"), run: a.command(l.Line)})
 	}

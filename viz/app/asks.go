@@ -31,7 +31,7 @@ func (s *Session) momentWhys() []WhyItem {
 	if a.ofSelection(); len(a.out) > 0 {
 		return a.out
 	}
-	if !s.Idle() || s.run().Live() || s.atOpening() {
+	if !s.Idle() || s.run().Live() {
 		return nil // questions that change with every step cannot be read, and the event list asks
 	}
 	i, n := s.playhead.StopNow(), s.run().LatestEventful(s.playhead.Told())

@@ -130,9 +130,6 @@ func byStep(direction int) handler {
 
 func byStop(direction int) handler {
 	return func(s *Session, _ line.Line) error {
-		if s.atOpening() && direction > 0 {
-			return s.leaveOpening()
-		}
 		if direction > 0 && s.playhead.Finish() {
 			return nil
 		}

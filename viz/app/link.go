@@ -28,9 +28,6 @@ func (s *Session) linkTo(place string) string {
 	if s.journey.cameBy != "" {
 		add("route", s.journey.cameBy)
 	}
-	if s.atOpening() && place == s.playhead.Place() {
-		add("opening", "on")
-	}
 	if r.Variant != "" {
 		add("variant", r.Variant)
 	}
@@ -95,12 +92,9 @@ func (s *Session) OpenLink(link string) error {
 	id := cmp.Or(p["lesson"], s.run().Lesson.ID)
 	route := s.linkedRoute(p["route"], fault)
 	if route != nil && p["lesson"] == "" {
-		id, _ = route.Start()
-		if p["at"] == "" && route.Opening.ID != "" {
-			p["at"], p["opening"] = route.Opening.ID, "on"
-		}
+		id = cmp.Or(route.Opening.Lesson, route.Required()[0])
+		p["at"] = cmp.Or(p["at"], route.Opening.ID)
 	}
-	visited := slices.Clone(s.journey.visited[id])
 	if err := s.openAt(id, p, fault); err != nil {
 		if fault("link.lesson", "lesson", id); s.figure.IsBare() {
 			fault("figure.setting", "error", err.Error())
@@ -108,10 +102,6 @@ func (s *Session) OpenLink(link string) error {
 	}
 	if s.journey.cameBy = ""; route != nil {
 		s.journey.cameBy = route.ID
-	}
-	s.journey.opening = route != nil && p["opening"] == "on"
-	if s.journey.opening { // looking at the failure is not reading its lesson
-		s.journey.visited[id] = visited
 	}
 	s.notices.alert = strings.Join(faults, " ")
 	s.changed()
@@ -123,7 +113,7 @@ func (s *Session) OpenLink(link string) error {
 
 // linkNames are what a link may say; other names belong to the page and are let be.
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
-	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route", "opening",
+	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
 	"scene",
 	"topic"}

@@ -22,8 +22,7 @@ func (s *Session) caption() string {
 		return s.menu.problem
 	}
 	if text := cmp.Or(s.topicCaption(), s.runningCaption(), s.cureCaption(), s.resultCaption(),
-		s.moveCaption(),
-		s.openingCaption()); text != "" {
+		s.moveCaption()); text != "" {
 		return text + s.menu.note
 	}
 	one := s.captionOf(s.run(), s.playhead.Beat)

@@ -21,19 +21,24 @@ func (s *Session) navigation() []Control {
 	if len(r.Stops) > 0 {
 		first = r.StopBeat(0)
 	}
-	next := s.say("ui.nav-next")
+	return []Control{{ID: "prev", Label: s.say("ui.nav-back"), Line: "prev", Keys: keyOf("prev"),
+		Off: s.playhead.Beat <= first+player.Reached}, s.nextControl()}
+}
+
+// nextControl goes to the next stop, and from the last one to the next lesson. A figure in
+// somebody's page keeps to its own lesson.
+func (s *Session) nextControl() Control {
+	next := Control{ID: "next", Label: s.say("ui.nav-next"), Line: "next", Keys: keyOf("next"),
+		Off: s.playhead.AtEnd() || s.playhead.Ticking()}
 	if i := s.playhead.StopNow(); i >= 0 && !s.experimenting() {
-		next = cmp.Or(plain(r.Stops[i].Next.In(string(s.lang))), next)
+		next.Label = cmp.Or(plain(s.run().Stops[i].Next.In(string(s.lang))), next.Label)
 	}
-	if s.atOpening() {
-		next = s.say("route.begin")
+	route := s.currentRoute()
+	isFigure := s.figure.Layout == "figure" || s.figure.IsBare()
+	if route != nil && s.playhead.AtEnd() && s.playhead.AtLastStop() && !isFigure {
+		next.Line, next.Keys, next.Off = s.nextOnRoute(route).Line, "", false
 	}
-	return []Control{
-		{ID: "prev", Label: s.say("ui.nav-back"), Line: "prev", Keys: keyOf("prev"),
-			Off: s.playhead.Beat <= first+player.Reached || s.atOpening()},
-		{ID: "next", Label: next, Line: "next", Keys: keyOf("next"),
-			Off: s.playhead.AtEnd() || s.playhead.Ticking()},
-	}
+	return next
 }
 
 // takeaway is the lesson's claim. It appears only at the last stop, where it gives no answer away.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/internal/course"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/ui"
@@ -217,6 +218,9 @@ func (s *Session) variantChoices() []Choice {
 
 // part is the heading of a group of lessons.
 func (s *Session) part(key string) string {
+	if chapter := course.Builtin().OfPart(key); chapter != nil {
+		return s.say(chapter.TitleKey())
+	}
 	if key == "" || !s.texts.Has("part."+key) {
 		return key
 	}

@@ -72,12 +72,9 @@ func (s *Session) experimentControl() Control {
 		Line: "experiment off", Keys: keyOf("experiment"), On: true, Off: s.handsOn()}
 }
 
-// heading stands above the caption of advice and of a chapter's opening.
+// heading stands above the caption of advice.
 func (s *Session) heading() string {
 	r := s.run()
-	if s.atOpening() {
-		return s.say(s.currentRoute().TitleKey())
-	}
 	if i := s.playhead.StopNow(); i >= 0 && r.Stops[i].Advice && s.menu.problem == "" &&
 		s.captionOf(r, s.playhead.Beat) == r.Stops[i].Say.In(string(s.lang)) {
 		return s.say("ui.advice")

@@ -147,7 +147,9 @@ func (s *Session) keyList() [][2]string {
 func (s *Session) lessonList() []LessonItem {
 	var out []LessonItem
 	for _, l := range s.library.Lessons {
-		out = append(out, s.lessonItem(l))
+		if l == s.run().Lesson || !s.journey.routes.Absorbed(l.ID) {
+			out = append(out, s.lessonItem(l))
+		}
 	}
 	return out
 }
@@ -161,7 +163,7 @@ func (s *Session) lessonItem(l *lesson.Lesson) LessonItem {
 		}
 	}
 	return LessonItem{ID: l.ID, Part: s.part(l.Part), Title: plain(l.Title.In(string(s.lang))),
-		Stops: stops, Line: "lesson " + l.ID, Current: l == s.run().Lesson}
+		Stops: stops, Line: "lesson " + l.ID, Current: l.ID == s.run().Lesson.ID}
 }
 
 // neighbour is the next (1) or the previous (-1) lesson on the route, nil if there is none. Unless

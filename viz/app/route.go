@@ -7,19 +7,12 @@ import (
 	"highwater/viz/internal/player"
 )
 
-// reviewPanel is the end page of the route. The page and the desktop app show it themselves.
-const reviewPanel = "review"
-
 // journey is the learner's way through the course in this session.
 type journey struct {
 	routes  course.Routes       // nil if the session lacks some of their lessons
 	cameBy  string              // the route that a link named, while the lesson is on it
 	visited map[string][]string // stops, by lesson
-	opening bool                // the route's opening is on screen
-	// begunWith is the lesson that the route's opening has led into. The route then goes on from
-	// its own beginning, and passes over that lesson.
-	begunWith string
-	asking    [2]string // the lesson and stop of an open question
+	asking  [2]string           // the lesson and stop of an open question
 }
 
 func newJourney(library *player.Library) journey {
@@ -37,15 +30,11 @@ func newJourney(library *player.Library) journey {
 func (j *journey) arrive(r *player.Run, beat float32, answers map[string]int) {
 	id := r.Lesson.ID
 	if route := j.routes.Find(j.cameBy); route != nil && route.Index(id) < 0 {
-		j.cameBy, j.begunWith = "", ""
+		j.cameBy = ""
 	}
 	i := r.StopAt(beat)
 	atStop := i >= 0 && beat <= r.StopBeat(i)+player.Reached
-	if route := j.routes.Find(j.cameBy); j.opening {
-		j.opening = route != nil && atStop && !r.Forked &&
-			route.Opening == course.Stop{Lesson: id, ID: r.Stops[i].ID}
-	}
-	if !atStop || j.opening {
+	if !atStop {
 		return
 	}
 	visit := func(stop string) {
@@ -105,15 +94,11 @@ func (s *Session) routeStatus() *course.Place {
 		item := s.routeItem(route, id)
 		return course.Step{Lesson: id, Label: s.say(key, "title", item.Title), Line: item.Line}
 	}
-	next, skipped := s.journey.after(route, id)
-	p.Next = course.Step{Label: s.say("route.to-review"), Line: "panel " + reviewPanel}
-	if next != "" {
-		p.Next = step("ui.next-lesson", next)
-	}
+	_, skipped := route.Neighbour(id, 1)
+	p.Next = s.nextOnRoute(route)
 	for _, id := range skipped {
 		p.Optional = append(p.Optional, step("route.optional-lesson", id))
 	}
-	p.Opening = s.atOpening()
 	if s.playhead.StopNow() == 0 && s.journey.cameBy != "" {
 		for _, id := range route.Prerequisites(id) {
 			p.Before = append(p.Before, step("route.prerequisite-lesson", id))
@@ -122,35 +107,20 @@ func (s *Session) routeStatus() *course.Place {
 	return p
 }
 
-// after returns the lesson that follows one on a route, and the optional ones before it.
-func (j *journey) after(route *course.Route, id string) (next string, skipped []string) {
-	first := route.Required()[0]
-	if id == j.begunWith && id != first {
-		return first, nil
+// nextOnRoute leads to the route's next lesson, then to the next chapter, and at last to the sandbox.
+func (s *Session) nextOnRoute(route *course.Route) course.Step {
+	if id, _ := route.Neighbour(s.run().Lesson.ID, 1); id != "" {
+		item := s.routeItem(route, id)
+		return course.Step{Lesson: id, Line: item.Line,
+			Label: s.say("ui.next-lesson", "title", item.Title)}
 	}
-	if next, skipped = route.Neighbour(id, 1); next != "" && next == j.begunWith {
-		beyond, more := route.Neighbour(next, 1)
-		return beyond, append(skipped, more...)
+	if chapter := s.journey.routes.After(route); chapter != nil {
+		id := chapter.Required()[0]
+		return course.Step{Lesson: id, Line: "link " + chapter.Link(id),
+			Label: s.say("route.next", "title", s.say(chapter.TitleKey()))}
 	}
-	return next, skipped
-}
-
-// atOpening reports whether the failure that opens a chapter is on screen.
-func (s *Session) atOpening() bool { return s.journey.opening }
-
-// openingCaption tells that failure in plain words, to a reader who has not seen its lesson.
-func (s *Session) openingCaption() string {
-	if !s.atOpening() {
-		return ""
-	}
-	return s.say(s.currentRoute().OpeningKey())
-}
-
-// leaveOpening starts the story that the opening is from.
-func (s *Session) leaveOpening() error {
-	id := s.run().Lesson.ID
-	s.journey.opening, s.journey.begunWith = false, id
-	return s.openLesson(id)
+	return course.Step{Lesson: course.Sandbox, Line: "lesson " + course.Sandbox,
+		Label: s.say("front.sandbox-open")}
 }
 
 // linkedRoute returns the route that a link names, nil if it names none that the session has.

@@ -3,6 +3,7 @@
 package app
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -29,25 +30,25 @@ func TestNextFollowsTheRouteOfTheLink(t *testing.T) {
 	}
 	assert.Equal(t, []string{"segments 1 of 5", "compaction 2 of 5", "lost-response 3 of 5",
 		"high-watermark 4 of 5", "deleted-comes-back 5 of 5"}, way)
-	assert.Equal(t, reviewPanel, s.Status().Panel)
+	assert.Equal(t, course.Sandbox, s.Status().Lesson)
 	assert.Nil(t, s.Status().After)
 
-	require.NoError(t, s.Do("lesson codecs"))
+	require.NoError(t, s.Do("lesson index"))
 	assert.NotContains(t, s.Link(), "route=", "the tour does not have this lesson")
-	assert.Equal(t, "optional", s.Status().Route.Position)
+	assert.Equal(t, "go deeper", s.Status().Route.Position)
 }
 
 func TestWithoutARouteNextFollowsTheChapter(t *testing.T) {
-	st := openOnRoute(t, "#lesson=rolling").Status()
+	st := openOnRoute(t, "#lesson=segments").Status()
 	assert.NotContains(t, st.Link, "route=")
-	assert.Equal(t, []string{"storage", "retention", "retention", "index", "codecs"},
+	assert.Equal(t, []string{"storage", "retention", "retention", "rolling", "index"},
 		[]string{st.Route.ID, st.After.ID, st.Route.Next.Lesson, st.Route.Optional[0].Lesson,
 			st.Route.Optional[1].Lesson})
 
 	s := openOnRoute(t, "#lesson=in-sync-is-safe")
 	require.NoError(t, s.Do(s.Status().Before.Line))
 	assert.Equal(t, "deleted-comes-back", s.Status().Lesson)
-	assert.Equal(t, "in-sync-is-safe", s.Status().After.ID, "going back keeps the chapter")
+	assert.Equal(t, "aborted-becomes-committed", s.Status().After.ID, "going back keeps the chapter")
 }
 
 func TestAnUnknownRouteIsNamed(t *testing.T) {
@@ -103,32 +104,35 @@ func TestPrerequisitesAreOfferedWhereTheyAreNeeded(t *testing.T) {
 	assert.Equal(t, "aborted-becomes-committed", s.Status().Route.Next.Lesson)
 }
 
-func TestAChapterOpensWithItsFailure(t *testing.T) {
-	for _, route := range course.Builtin() {
-		if route.Article == "" {
-			continue
-		}
-		s := openOnRoute(t, "#route="+route.ID)
-		st := s.Status()
+func TestAReleasedLinkToAnOpeningShowsItsFailure(t *testing.T) {
+	for _, route := range course.Builtin().Chapters()[1:] {
+		st := openOnRoute(t, "#opening=on&route="+route.ID).Status()
 		require.Equal(t, route.Opening, course.Stop{Lesson: st.Lesson, ID: st.Stop})
 		require.NotNil(t, st.Slider, route.ID)
 		assert.Contains(t, []string{"warn", "bad"}, st.Slider.Positions[st.Slider.At].Tone,
 			route.ID)
-		assert.Empty(t, st.Visit.Visited)
-
-		do(t, s, "slide less")
-		assert.Equal(t, s.say(route.OpeningKey()), reopenLink(t, s).Status().Caption)
-
-		do(t, s, "next")
-		st = s.Status()
-		assert.Equal(t, []any{route.Opening.Lesson, 0, route.ID, false},
-			[]any{st.Lesson, st.StopIndex, st.Route.ID, st.Route.Opening}, "the same story")
-
-		read := []string{st.Lesson}
-		for next := st.Route.Next; next.Lesson != ""; next = s.Status().Route.Next {
-			do(t, s, next.Line)
-			read = append(read, next.Lesson)
-		}
-		assert.ElementsMatch(t, route.Required(), read, "and then each of the others, once")
 	}
+}
+
+func TestNextLeadsThroughAllChaptersToTheSandbox(t *testing.T) {
+	s := openOnRoute(t, "#lesson=basics")
+	for _, chapter := range course.Builtin().Chapters() {
+		for _, id := range chapter.Required() {
+			require.Equal(t, id, s.run().Lesson.ID)
+			do(t, s, "end")
+			require.False(t, s.nextControl().Off, id)
+			do(t, s, s.nextControl().Line)
+		}
+	}
+	assert.Equal(t, course.Sandbox, s.run().Lesson.ID)
+	assert.True(t, openOnRoute(t, "#lesson=basics&ui=figure&at=free").nextControl().Off)
+}
+
+func TestAnAbsorbedLessonOpensButIsNotListed(t *testing.T) {
+	isAbsorbed := func(l LessonItem) bool { return l.ID == "new-leader" }
+	s := openOnRoute(t, "#lesson=take-a-rule-away")
+	assert.False(t, slices.ContainsFunc(s.Status().Lessons, isAbsorbed))
+	assert.Empty(t, s.Status().Route.Optional)
+	do(t, s, "lesson new-leader")
+	assert.Equal(t, "price-of-safety", s.Status().Route.Next.Lesson)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"highwater/core/trace"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
@@ -68,6 +69,9 @@ func (s *Session) sceneNamed(name string) *view.Scene {
 			scene.Asks = scene.Asks || run.Stops[stop].Ask != nil || run.Stops[stop].Sandbox
 		}
 	}
+	if s.figure.IsBare() { // its height cannot change
+		scene.Stops = append(scene.Stops, s.afterFirstMoves(r.Home(), name)...)
+	}
 	hasEnd := r.SceneAt(len(r.Stops)).Name == name && slices.Max(r.Steps) < r.Timeline.Len() &&
 		(!s.figure.IsBare() || r.StopAhead(s.figure.Span(r).Last) == len(r.Stops))
 	if hasEnd || len(scene.Stops) == 0 {
@@ -77,6 +81,26 @@ func (s *Session) sceneNamed(name string) *view.Scene {
 		stop.Scene = scene
 	}
 	return scene
+}
+
+// afterFirstMoves are the moments that one press leads to in a scene's task.
+func (s *Session) afterFirstMoves(r *player.Run, scene string) (moments []*view.Input) {
+	defer func(now player.Playhead) { s.playhead = now }(s.playhead)
+	for _, i := range s.figure.ShownStops(r, scene) {
+		if !hasMoves(&r.Stops[i]) {
+			continue
+		}
+		for _, move := range r.Stops[i].Tasks[0].Moves {
+			p := trace.NewPlayer(r.Timeline, r.Steps[i])
+			if giveAll(p, move.Commands) != nil {
+				continue // it is reported when it is pressed
+			}
+			s.playhead.Run = r
+			s.playhead.Fork(p.Timeline(), r.Steps[i], move.Commands[0])
+			moments = append(moments, s.stopInput(s.run(), s.run().Plan.Total))
+		}
+	}
+	return moments
 }
 
 // stopInput is a moment at rest with all that takes room on the stage, and nothing held back.

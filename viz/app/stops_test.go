@@ -147,7 +147,7 @@ func TestPlayPausesAtEveryStop(t *testing.T) {
 }
 
 // TestTheLessonGoesOn: at the last stop every lesson but the sandbox offers the next lesson of its
-// chapter, or the chapter's end page.
+// chapter, or what follows the chapter.
 func TestTheLessonGoesOn(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	for _, l := range allLessons(t, s) {
@@ -157,14 +157,12 @@ func TestTheLessonGoesOn(t *testing.T) {
 		require.Equal(t, s.run().Live(), st.Route == nil, l.ID)
 		do(t, s, "seek stop="+st.Stops[len(st.Stops)-1].ID)
 		assert.True(t, s.Status().AtEnd, l.ID)
-		switch {
-		case st.Route == nil:
+		if st.Route == nil {
 			assert.Nil(t, st.After)
-		case st.Route.Next.Lesson == "":
-			assert.Equal(t, "panel review", s.panelOf().Next.Line, l.ID)
-		default:
-			assert.Equal(t, st.Route.Next.Lesson, st.After.ID)
-			assert.Equal(t, st.After.Line, s.panelOf().Next.Line)
+			continue
 		}
+		assert.NotEmpty(t, st.Route.Next.Lesson, l.ID)
+		assert.Equal(t, st.Route.Next.Line, s.panelOf().Next.Line, l.ID)
+		assert.Equal(t, st.Route.Next.Line, s.nextControl().Line, l.ID)
 	}
 }

@@ -83,13 +83,9 @@ func (s *Session) taskActions() (list []view.TaskAction) {
 // makeMove presses a button of the open task. A press during motion first finishes that.
 func (s *Session) makeMove(id string) error {
 	pressedIn, _ := s.offeredMoves()
-	moving := s.playhead.Moving()
 	s.playhead.Settle()
 	task, enabled := s.offeredMoves()
-	switch {
-	case task != nil && moving && (task != pressedIn || !enabled):
-		return nil // what was playing has decided the task
-	case !enabled:
+	if !enabled || task != pressedIn { // what was playing may have decided the task
 		return s.refuse("error.no-move")
 	}
 	var ids []string

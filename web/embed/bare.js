@@ -2,6 +2,7 @@
 // it has one that fits, and otherwise the simulator. One that has stopped keeps its last picture.
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { Controls } from "./controls.js";
+import { exerciseOf, Task } from "./exercise.js";
 import { fragmentOf, keysOf } from "./place.js";
 import { Recorded } from "./recorded.js";
 import { refresh } from "./schedule.js";
@@ -30,6 +31,10 @@ export class Bare extends View {
   /** The size and colours that the engine was last given, and those of the picture. */
   #look = { sent: "", drawn: "" };
   /** It shows something that its recording does not have. */ #edited = false;
+  /** The stop at which it waits for an answer, until the reader acts. */ #hold = "";
+  /** @type {string[]} the commands of the reader's moves in a task */ #moves = [];
+  /** Why the reader's last value or move was refused. */ #refusal = "";
+  /** The share of the simulator that has arrived; NaN while that is unknown. */ #loaded = NaN;
 
   /**
    * @param {HTMLElement} element
@@ -44,10 +49,27 @@ export class Bare extends View {
       toggle: () => this.#act(() => this.#status?.playing ? this.#pause() : this.#play(false)),
       scrub: (share) => this.#act(() => this.#scrub(share)),
       step: (by) => this.#step(by),
+      // Before a scene's climax, another value would change little.
       choose: (line) => this.#act(() => this.#engine?.choose(this.#choice = line,
-        this.#status?.control?.handle?.form === "buttons")),
+        this.keys.has("scene") || this.#status?.control?.handle?.form === "buttons")),
       approach: () => this.prepare(),
+      turn: (by) => this.#turn(by),
+      type: (text) => this.#type(text),
     });
+    this.exercise = exerciseOf(element, {
+      playOn: () => this.#playOn(),
+      move: (line, accepted) => this.#simulate([line], () => {
+        this.#moves.push(line);
+        accepted();
+      }),
+      startAgain: () => {
+        this.#pending = [];
+        this.#simulate(this.#moves.map(() => "undo"), () => { this.#moves = []; });
+      },
+      reveal: () => element.scrollIntoView({ block: "nearest",
+        behavior: this.#reduced ? "instant" : "smooth" }),
+    });
+    this.#hold = element.getAttribute("hold") ?? "";
     this.live = create("div", { className: "live", role: "img" });
     this.caption = create("p", { className: "caption" });
     this.probes = ["accent", "text"].map((name) =>
@@ -78,7 +100,7 @@ export class Bare extends View {
   get #position() {
     if (this.#status) return this.#status.position;
     const stops = this.stops;
-    const at = stops?.indexOf(this.keys.get("at") ?? "") ?? -1;
+    const at = stops?.indexOf(this.#hold || (this.keys.get("at") ?? "")) ?? -1;
     return at >= 0 ? at : (stops?.length ?? 2) - 1;
   }
 
@@ -163,20 +185,25 @@ export class Bare extends View {
     if (at && !keys.has("j")) keys.set("at", at);
     for (const key of figureKeys) keys.delete(key);
     const href = this.fileQuery === "?from=parent" ? "" : this.page + this.fileQuery + fragmentOf(keys);
-    const atStill = !status || stop?.id === status.still && !this.#choice;
+    const atStill = !status || stop?.id === (element.getAttribute("hold") ?? status.still) &&
+      !this.#choice && !status.own;
     const label = atStill && still.own?.alt || status?.caption.replace(/[`*]/g, "") ||
       still.shown?.alt || "Highwater";
     this.controls.show({ language, position, href, count: this.stops?.length ?? 0,
       name: element.title || still.own?.alt || status?.title || label, title: stop?.title ?? "",
       line: this.#lineOf(this.stops?.[Math.ceil(position)] ?? ""), playing: !!status?.playing,
       waiting: this.#pending.length > 0, failed: !!this.failure, endless: !!status?.endless,
-      parameter: status?.control });
+      parameter: status?.control, isScene: this.keys.has("scene"),
+      typed: element.hasAttribute("typed"), refusal: this.exercise instanceof Task ? "" : this.#refusal,
+      loaded: this.#pending.length && this.#edited ? this.#loaded : null });
+    this.exercise?.show(status, this.failure || this.#refusal, language);
     setAttributes(this.live, { "aria-label": label });
     setText(this.caption, element.getAttribute("caption") ?? "");
   }
 
   /** Plays once in view, and waits while out of it. */
   #followViewport() {
+    if (this.exercise instanceof Task) return;
     const seen = this.visible && this.share > 0;
     const resumes = this.#interrupted;
     if (this.#status?.playing && !seen) {
@@ -192,9 +219,54 @@ export class Bare extends View {
   #act(/** @type {() => void} */ action) {
     if (this.failure) return;
     [this.#played, this.#interrupted] = [true, false];
+    this.#hold = this.#refusal = "";
     if (this.ready) action();
     else this.#pending.push(action);
     refresh();
+  }
+
+  /**
+   * Gives the reader's commands to the simulator, which takes over at the same moment.
+   * @param {string[]} lines
+   * @param {() => void} accepted
+   */
+  #simulate(lines, accepted = () => {}) {
+    this.failure = ""; // a download that has failed gets another try
+    this.#leaveRecording();
+    this.#act(async () => {
+      if (!(this.#engine instanceof Simulated)) return;
+      this.#refusal = await this.#engine.attempt(lines);
+      if (!this.#refusal) accepted();
+      refresh();
+    });
+  }
+
+  /** @param {string} text a value of the control */
+  #type(text) {
+    const line = `set ${this.element.getAttribute("typed")}=(${text.replace(/\s/g, " ")})`;
+    this.#simulate(["pause", line], () => { this.#choice = line; });
+  }
+
+  /** The question is about the figure's own value, so the reader's is dropped. */
+  #playOn() {
+    if (this.#choice) this.stop();
+    this.#choice = "";
+    this.#act(() => {
+      this.#seek(this.stops?.indexOf(this.element.getAttribute("hold") ?? "") ?? 0);
+      this.#play(false);
+    });
+  }
+
+  /** Plays to the next stop, or goes back to the previous one. */
+  #turn(/** @type {number} */ by) {
+    const stop = this.stops?.[(by > 0 ? Math.floor : Math.ceil)(this.#position) + by];
+    if (stop) this.go(stop);
+  }
+
+  /** @param {number} share of the simulator that has arrived */
+  progress(share) {
+    this.#loaded = share;
+    this.#showControls();
   }
 
   /** @param {boolean} fromStart */
@@ -273,7 +345,7 @@ export class Bare extends View {
     super.start();
     const { language, site } = this;
     const look = this.#wantedLook();
-    const resume = this.#status && { choice: this.#choice, report: this.#status };
+    const resume = this.#status && { choice: this.#choice, moves: this.#moves, report: this.#status };
     const url = this.#recording;
     this.#look.sent = JSON.stringify(look);
     if (url) {
@@ -324,6 +396,11 @@ export class Bare extends View {
 
   /** @param {Report} status */
   report(status) {
+    const held = status.stops.findIndex(({ id }) => id === this.#hold);
+    if (this.#hold && held >= 0 && (status.playing ? status.position >= held : status.position > held)) {
+      this.#engine?.seek(held);
+      return;
+    }
     const before = this.#status;
     const first = !this.ready;
     const settled = first || !status.playing || this.#look.drawn !== this.#look.sent;
@@ -353,7 +430,8 @@ export class Bare extends View {
     } else if (!["size", "caption", "stops", "lines"].includes(name)) {
       this.close();
       [this.keys, this.#status, this.#played, this.#interrupted] = [keys, null, false, false];
-      this.failure = this.#choice = "";
+      this.failure = this.#choice = this.#hold = "";
+      this.#moves = [];
       this.#edited = true;
     }
     this.update();

@@ -12,6 +12,8 @@ import { Slider } from "./slider.js";
  * @property {(by: number) => boolean} step by stops; false if there is none in that direction
  * @property {(line: string) => void} choose
  * @property {() => void} approach the reader may be about to choose
+ * @property {(by: number) => void} turn plays to the next stop, or opens the previous
+ * @property {(text: string) => void} type a value of the parameter
  * @typedef {object} State
  * @property {string} language
  * @property {string} name of the figure
@@ -25,6 +27,10 @@ import { Slider } from "./slider.js";
  * @property {boolean} endless its clock runs, so it has no range
  * @property {string} href the lesson; empty if it has no page
  * @property {Parameter | undefined} parameter
+ * @property {boolean} isScene
+ * @property {boolean} typed the parameter takes a typed value
+ * @property {string} refusal of that value
+ * @property {number | null} loaded the share of the simulator, or NaN, while the reader waits for it
  */
 
 /** The colours of outcomes, which can be told apart on light and on dark pages. */
@@ -46,6 +52,13 @@ export class Controls {
   #link = create("a", window.parent === window ? {} : { target: "_blank" });
   #parameterRow = create("div", { className: "parameter" });
   #row = create("div", { className: "row" });
+  #back = create("button", { type: "button", className: "turn back" });
+  #next = create("button", { type: "button", className: "turn next" });
+  #typed = create("input", { type: "text", maxLength: 80, autocomplete: "off", enterKeyHint: "done" });
+  #refusal = create("p", { className: "refusal", role: "alert" });
+  #loading = create("p", { className: "loading" });
+  #loadingText = create("span");
+  #progress = create("progress");
   element = create("div", { className: "controls", role: "group" });
   /** It covers the picture. */ overlay = create("div", { className: "overlay" });
 
@@ -53,9 +66,15 @@ export class Controls {
   constructor(actions) {
     this.actions = actions;
     this.play = create("button", { type: "button", className: "play", onclick: actions.toggle });
-    this.play.onkeydown = (e) => {
-      if (e.key === " " || e.key === "Enter") e.stopPropagation(); // they would turn a slide
+    this.#row.onkeydown = (e) => {
+      const presses = e.target instanceof HTMLButtonElement && (e.key === " " || e.key === "Enter");
+      if (presses || e.target === this.#typed) e.stopPropagation(); // it would turn a slide
     };
+    this.#back.onclick = () => actions.turn(-1);
+    this.#next.onclick = () => actions.turn(1);
+    this.#typed.onchange = () => this.#typed.value.trim() && actions.type(this.#typed.value);
+    this.#loading.append(this.#loadingText, this.#progress);
+    this.overlay.append(this.#loading);
     this.timeline = new Slider(actions.scrub, actions.step);
     this.values = new Slider((share) => this.#choose(this.#nearest(share)),
       (by) => this.#choose((this.#parameter?.at ?? 0) + by));
@@ -68,8 +87,9 @@ export class Controls {
       this.overlay.addEventListener(type, actions.approach);
     }
     this.#link.part.add("lesson");
-    this.#row.append(this.play, this.timeline.element, this.#link);
-    this.element.append(this.#line, this.#parameterRow, this.#row);
+    this.#row.part.add("row");
+    this.#row.append(this.play, this.#back, this.timeline.element, this.#next, this.#typed, this.#link);
+    this.element.append(this.#line, this.#parameterRow, this.#row, this.#refusal);
   }
 
   /** The value that is nearest to a share of the slider. */
@@ -97,6 +117,7 @@ export class Controls {
     const parameter = this.#parameter;
     const at = Math.min(Math.max(index, 0), (parameter?.positions.length ?? 0) - 1);
     if (!parameter || at === parameter.at && parameter.handle?.form !== "buttons") return false;
+    this.#typed.value = "";
     this.#showParameter({ ...parameter, at });
     this.actions.choose(parameter.positions[at].line);
     return true;
@@ -119,6 +140,34 @@ export class Controls {
     this.#line.hidden = state.line === null;
     setText(this.#line, state.line ?? "");
     this.#showParameter(failed ? undefined : state.parameter);
+    // Beside a control, the timeline is only dots, so that the figure has one handle.
+    this.#row.classList.toggle("dots", !!this.#parameter || state.isScene);
+    this.#showTurns(state);
+    this.#showOwnValue(state);
+    this.#showLoading(state);
+  }
+
+  /** @param {State} state */
+  #showTurns({ language, isScene, position, count }) {
+    this.#back.hidden = this.#next.hidden = !isScene || this.timeline.element.hidden;
+    setAttributes(this.#back, { "aria-label": word(language, "back"), "aria-disabled": String(position <= 0) });
+    setAttributes(this.#next, { "aria-label": word(language, "next"),
+      "aria-disabled": String(position >= count - 1) });
+  }
+
+  /** @param {State} state */
+  #showOwnValue({ language, typed, parameter, refusal }) {
+    const label = word(language, "own-value");
+    this.#typed.hidden = !typed || !parameter || !!parameter.handle?.form;
+    setAttributes(this.#typed, { placeholder: label, "aria-label": `${label}: ${parameter?.label}` });
+    setText(this.#refusal, refusal.replaceAll("`", ""));
+  }
+
+  /** @param {State} state */
+  #showLoading({ language, loaded }) {
+    this.#loading.hidden = loaded === null;
+    setText(this.#loadingText, word(language, "loading"));
+    setAttributes(this.#progress, { "aria-label": word(language, "loading"), value: loaded || null });
   }
 
   /** @param {Parameter | undefined} parameter */
@@ -129,8 +178,6 @@ export class Controls {
     this.#placeSlider(parameter);
     setText(this.#label, parameter ? `${parameter.label}:` : "");
     setText(this.#value, chosen?.label ?? "");
-    // Beside a control, the timeline is only dots, so that the figure has one handle.
-    this.#row.classList.toggle("dots", !!parameter);
     if (!parameter) return;
     this.buttons.show(parameter);
     this.values.show(Math.max(parameter.at, 0), parameter.positions.length, parameter.label,

@@ -30,15 +30,18 @@
  * @property {boolean} [endless] its clock runs, so it has no range
  * @property {number} [height] of the picture, if the look has none
  * @property {Parameter} [control]
+ * @property {{done: boolean, result: string, feedback: string, undoLine: string}} [goal] of its task
  *
  * @typedef {object} Resume where a figure was when its last engine closed
  * @property {string} choice the command that set the parameter, or empty
+ * @property {string[]} moves the commands of the reader's moves
  * @property {Report} report
  *
  * @typedef {object} Listener
  * @property {(report: Report) => void} report
  * @property {(text: string, passing?: boolean) => void} fail passing, if it is worth another try
  * @property {(text: string, line: string) => void} refuseChoice
+ * @property {(share: number) => void} progress of the simulator's download
  * @property {(message: Record<string, any>) => void} emit
  *
  * @typedef {object} Engine

@@ -35,6 +35,7 @@ export class Simulated {
   /** @type {import("./engine.js").Stop[]} */ #stops = [];
   #endless = false;
   /** Counts requests. A status from before the last one is out of date. */ #serial = 0;
+  /** @type {Map<number, (refusal: string) => void>} by serial */ #attempts = new Map();
   #closed = false;
 
   /**
@@ -50,7 +51,7 @@ export class Simulated {
     simulator.join(this, port2, file).catch((error) => this.fail(error.message));
     loadFonts();
     const { size, lines } = lookRequest(look);
-    if (resume) lines.push(...[resume.choice, resumeLine(resume.report)].filter(Boolean));
+    if (resume) lines.push(...[resume.choice, ...resume.moves, resumeLine(resume.report)].filter(Boolean));
     this.#post({ open: { link, reduced }, size, lines });
   }
 
@@ -63,6 +64,11 @@ export class Simulated {
     if (message.type === "changes") {
       this.#shapes.apply(JSON.parse(message.changes));
       requestAnimationFrame(() => this.#shapes.draw()); // it has little to do a second time
+    } else if (message.type === "progress") {
+      this.listener.progress(message.share);
+    } else if (message.type === "attempted") {
+      this.#attempts.get(message.serial)?.(message.refusal);
+      this.#attempts.delete(message.serial);
     } else if (message.fatal) {
       this.fail(message.text);
     } else if (message.type === "error") {
@@ -82,6 +88,16 @@ export class Simulated {
 
   /** @param {string[]} lines */
   run(...lines) { this.#post({ lines }); }
+
+  /**
+   * Runs commands of the reader, whose mistakes are no error of the page.
+   * @param {string[]} lines
+   * @returns {Promise<string>} why one was refused, or nothing
+   */
+  attempt(lines) {
+    this.#post({ lines, attempt: true });
+    return new Promise((resolve) => { this.#attempts.set(this.#serial, resolve); });
+  }
 
   /** @param {Look} look */
   setLook(look) { this.#post(lookRequest(look)); }

@@ -5,7 +5,8 @@ import { isCustom } from "./place.js";
 /**
  * What internal/publish/site/variants.go writes to LANG/LESSON/stills.js.
  * @typedef {{variant: string[], stop: string[], caption: string}} Entry
- * @typedef {{title: string, dark: boolean, stills: Entry[]}} Index
+ * @typedef {{title: string, dark: boolean, stills: Entry[], former?: Entry[]}} Index former are
+ *   those of the released file that the lesson rewrites
  */
 
 /** @type {Map<string, {index?: Index, loaded: Promise<unknown>}>} */
@@ -78,9 +79,11 @@ export class Still {
     if (page !== this.#page) request?.loaded.then(this.changed);
     this.#page = page;
     this.index = request?.index;
-    this.entries = this.index?.stills
-      .filter((s) => !isCustom(keys) && s.variant.includes(keys.get("variant") ?? "")) ?? [];
-    this.position = this.entries.findIndex((s) => s.stop.includes(keys.get("at") ?? ""));
+    const isWanted = (/** @type {Entry} */ entry) => entry.stop.includes(keys.get("at") ?? "");
+    const lists = [this.index?.stills, this.index?.former].map((list = []) =>
+      list.filter((s) => !isCustom(keys) && s.variant.includes(keys.get("variant") ?? "")));
+    this.entries = lists.find((list) => list.some(isWanted)) ?? lists[0];
+    this.position = this.entries.findIndex(isWanted);
   }
 
   /** @param {boolean} dark */

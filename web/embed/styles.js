@@ -6,7 +6,7 @@ export const styles = `
 :host([data-form="player"]) { display: flex !important; flex-direction: column; }
 :host([data-form="bare"]) { padding-bottom: 0 !important; min-height: 0 !important;
   background-color: var(--highwater-background, transparent); }
-.printed, .message:empty, .caption:empty { display: none; }
+.printed, .message:empty, .caption:empty, .refusal:empty { display: none; }
 
 .player { flex: 1; display: flex; flex-direction: column; background: #fbf7ec; color: #2e2619; }
 .player.dark { background: #1e1b16; color: #f3ebdd; }
@@ -67,6 +67,26 @@ export const styles = `
 .row a { margin-left: auto; padding: 12px 2px; color: inherit; font-size: 13px; white-space: nowrap;
   text-underline-offset: 2px; opacity: .8; }
 .row a:hover { opacity: 1; }
+.row.dots { gap: 0; }
+.row input { flex: 0 1 112px; box-sizing: border-box; width: 0; min-width: 56px; height: 28px;
+  margin: 0 8px 0 auto; padding: 0 6px; border: 1px solid color-mix(in srgb, currentColor 35%, transparent);
+  border-radius: 8px; background: none; color: inherit; font: inherit; font-size: 13px;
+  text-overflow: ellipsis; }
+.row input::placeholder { color: inherit; opacity: .8; }
+.row input:not([hidden]) + a { margin-left: 0; }
+.refusal { margin: 0; text-align: right; }
+.loading { position: absolute; inset: auto 0 8px; display: grid; gap: 6px; width: fit-content;
+  margin: 0 auto; padding: 10px 16px; border-radius: 12px; background: #2e2619; color: #fbf7ec;
+  font-size: 14px; }
+.loading progress { width: 100%; }
+
+.turn { flex: none; width: 32px; height: 40px; padding: 0; border: 0; background: none; color: inherit;
+  cursor: pointer; }
+.turn::before { content: ""; display: block; width: 8px; height: 8px; margin: auto; border: solid;
+  border-width: 2px 2px 0 0; rotate: 45deg; }
+.back::before { rotate: 225deg; }
+.turn[aria-disabled="true"] { opacity: .3; cursor: default; }
+@media (max-width: 520px) { .back { display: none; } }
 
 .play { position: relative; flex: none; width: 40px; height: 40px; padding: 0; border: 0;
   background: none; color: inherit; cursor: pointer; }
@@ -90,7 +110,7 @@ export const styles = `
   transparent 0) 0 0 / calc((100% - 2px) / var(--gaps)) 100%; }
 .track::after { top: 13px; left: -7px; width: 14px; height: 14px; border-radius: 50%;
   background: var(--accent); translate: calc(var(--share) * 100cqw); }
-.dots .slider { flex: 0 1 calc(var(--gaps) * 26px); min-width: 26px; }
+.dots .slider { flex: 0 20 calc(var(--gaps) * 26px); min-width: max(26px, var(--gaps) * 11px); }
 .dots .track { background: none; }
 .dots .track::before { right: -7px; translate: -3px;
   background: radial-gradient(circle at 4px, var(--line) 3.5px,
@@ -98,8 +118,8 @@ export const styles = `
 .dots .track::after { scale: .72; }
 @media (prefers-reduced-motion: no-preference) {
   .play[data-state="waiting"]::before { animation: turn 1s linear infinite; }
-  [data-state="playing"] + * .track { transition: background-size .1s linear; }
-  [data-state="playing"] + * .track::after { transition: translate .1s linear; }
+  [data-state="playing"] ~ * .track { transition: background-size .1s linear; }
+  [data-state="playing"] ~ * .track::after { transition: translate .1s linear; }
 }
 @keyframes turn { to { rotate: 1turn; } }
 @media (forced-colors: active) {

@@ -13,7 +13,8 @@ import { t } from "./say.js";
  *   step: number, stop: string, caption: string, headline?: string, verdict?: string,
  *   outcome?: string, valueText: string, question?: Question, incident?: Incident,
  *   transcript: {current: boolean, text: string}[], form?: {topic: boolean},
- *   goals: {hint: string, feedback: string}[], slider?: {label: string, positions: unknown[]},
+ *   goals: {done: boolean, result: string, hint: string, feedback: string}[],
+ *   slider?: {label: string, positions: unknown[]},
  *   fork?: {lines: string[]}, takeaway?: string, description: string}} Status
  */
 
@@ -23,13 +24,16 @@ const sentences = (...texts) => [...new Set(texts)].flatMap((text) => text ? pla
 /** What the page has under the picture, in the order in which it matters. @param {Status} s */
 function shownTexts(s) {
   const { question } = s;
-  if (s.form?.topic) return [s.description];
+  if (s.form?.topic) return s.description.split(/(?<=[.!?])\s+|\n/); // only what changes is said again
   if (question && !question.answered) {
     return [question.text, ...question.answers.map(({ text }, i) => `${i + 1}: ${text}.`)];
   }
   if (question) return [question.answers.find((a) => a.chosen)?.reply, question.reveal];
+  const results = s.incident ? [] : s.goals.filter((goal) => goal.done).map((goal) => goal.result);
+  const unlessResult = (text = "") => results.includes(text) ? "" : text;
   const slider = s.slider?.positions?.length ? t("slider-here", { name: s.slider.label }) : "";
-  return [s.verdict, s.headline, s.caption, s.outcome && t("outcome-is", { text: s.outcome }), slider,
+  return [s.verdict, ...results.map((result) => `${t("task-done")} ${result}`),
+    unlessResult(s.headline), unlessResult(s.caption), s.outcome && t("outcome-is", { text: s.outcome }), slider,
     ...s.goals.flatMap(({ hint, feedback }) => [...hint.split("\n"), feedback]), s.takeaway];
 }
 
@@ -56,6 +60,9 @@ function incidentNews(s, before) {
   return changed ? sentences(headline, s.caption) : "";
 }
 
+/** An action in a lesson's task is told once, when it has settled. @param {Status} s */
+const actionPlays = (s) => s.playing && !!s.fork && !s.incident && s.goals.length > 0;
+
 /** The status that was last spoken. A waiting announcement is replaced by all that is new since.
  * @type {Status} */
 let heard;
@@ -63,7 +70,8 @@ let heard;
 /** @param {Status} s @param {Status} before */
 export function tell(s, before) {
   if (before.lesson !== s.lesson || before.lang !== s.lang) return;
-  if (!heard || !isWaiting()) heard = before;
+  if (!heard || !isWaiting() && !actionPlays(before)) heard = before;
+  if (actionPlays(s)) return;
   const added = newTexts(s, heard);
   if (heard.saidId !== s.saidId) {
     return announce(sentences(s.said, ...added.filter((text) => !s.said.includes(plain(text)))));

@@ -1,13 +1,7 @@
 // Article pages: the buttons that copy a figure's block, and the reloading of a preview.
-import { wireCopy } from "./snippet.js";
+import { wireSource } from "./snippet.js";
 
-for (const details of document.querySelectorAll("details.source")) {
-  const code = details.querySelector("pre");
-  const button = details.querySelector("button");
-  if (!code || !button) continue;
-  wireCopy(button, code);
-  button.hidden = false;
-}
+document.querySelectorAll("details.source").forEach(wireSource);
 
 const { version } = document.documentElement.dataset;
 if (version) {

@@ -31,12 +31,15 @@ export function showForm({ form, topic }) {
     text(toggle, topic.label);
     toggle.dataset.say = topic.line;
   }
+  const enters = form?.topic && document.activeElement === toggle &&
+    !document.documentElement.hasAttribute("data-topic");
   document.documentElement.toggleAttribute("data-topic", !!form?.topic);
   byID("form").hidden = !form;
   if (!form) return;
   setAttribute(byID("form"), "aria-label", form.title);
   showFields(byID("form-fields"), form.fields.filter((f) => !f.advanced));
   showFields(byID("form-advanced"), form.fields.filter((f) => f.advanced));
+  if (enters) byID("form-fields").querySelector("select")?.focus({ preventScroll: true });
   part(byID("form-problem"), form.problem, () => rich(form.problem));
   const { question } = form;
   const asking = byID("form-question");

@@ -1,61 +1,43 @@
-// The front page: "Continue", the search, and the lines for an article. Without this
-// script the page is complete, but shows no progress.
+// The front page: "Continue" and the search. Without this script the page shows no progress.
 import "./front-drop.js";
-import { continuation } from "./marks.js";
-import { completed, lastPlace } from "./progress.js";
+import { scenesOf } from "./marks.js";
+import { completed, lastPlace, readScenes } from "./progress.js";
 import { wireSearch } from "./search.js";
-import { snippet, wireCopy } from "./snippet.js";
 
 const $ = (id) => document.getElementById(id);
+const { root, lang, lessons } = document.documentElement.dataset;
 
-// offerContinue turns "Learn" into "Continue" on the route that was followed last. Progress saved
-// by an earlier release has no route: then it is the chapter of the last completed lesson.
+// The pages that have taken over sections of this one, by the first word of their former anchors.
+const moved = new Map([["terms", "glossary"], ["term", "glossary"], ["truth", "accuracy"],
+  ["files", "accuracy"], ["authors", "authors"], ["builder", "authors"]]);
+
+// offerContinue leads to the lesson that was left unfinished, or else on through the chapters.
 function offerContinue() {
-  const routes = [...document.querySelectorAll("[data-route]")];
-  const chapterOf = (lesson) => routes.find((route) =>
-    route.querySelector(`[data-lesson="${CSS.escape(lesson)}"]`));
-  const route = routes.find((r) => r.dataset.route === lastPlace().route) ??
-    completed().map(chapterOf).findLast(Boolean);
-  if (!route) return;
-  const { href, title } = continuation(route);
-  $("learn").href = href;
-  $("learn").querySelector("strong").textContent = $("learn").dataset.continue;
-  $("learn").querySelector("span").textContent = title;
+  const { route, lesson, stop } = lastPlace();
+  const chapters = [...document.querySelectorAll("[data-route]")];
+  const read = (chapter) => readScenes(scenesOf(chapter)).length;
+  const last = chapters.find((c) => c.dataset.route === route) ?? chapters.findLast(read);
+  const inLesson = lessons.split(" ").includes(lesson) && !completed().includes(lesson);
+  const chapter = last && chapters.slice(chapters.indexOf(last)).find((c) => read(c) < scenesOf(c).length);
+  const link = $("learn");
+  if (inLesson) {
+    link.href = `${root}${lang}/${lesson}/#${new URLSearchParams({ route, at: stop })}`;
+    link.textContent = link.dataset.continue;
+  } else if (chapter) {
+    link.href = chapter.querySelector("a").href + (read(chapter) ? "#continue" : "");
+    link.textContent = `${link.dataset.continue}: ${chapter.querySelector("h3").textContent}`;
+  }
 }
 
-// openTarget unfolds the route that the address names, or puts the cursor into the search box.
+// openTarget follows a former anchor, or puts the cursor into the search box.
 function openTarget() {
-  const target = $(location.hash.slice(1));
-  if (target?.matches(".route")) target.querySelector("details").open = true;
-  if (target === $("symptoms")) $("search").focus({ preventScroll: true });
-}
-
-// builder writes the lines that put a figure into an article.
-function builder() {
-  const [of, at] = [$("of"), $("at")];
-  const all = [...at.options];
-  const write = () => {
-    const alt = at.selectedOptions[0].dataset.alt;
-    const { html, picture } = snippet({ lesson: of.value, at: at.value, alt });
-    $("snippet").textContent = html;
-    $("sample").src = picture;
-    $("sample").alt = alt;
-  };
-  const choose = () => {
-    at.replaceChildren(...all.filter((o) => o.dataset.of === of.value));
-    at.selectedIndex = Math.max(0, at.options.length - 3);
-    write();
-  };
-  of.addEventListener("change", choose);
-  at.addEventListener("change", write);
-  wireCopy($("copy"), $("snippet"));
-  $("builder").hidden = false;
-  choose();
+  const page = moved.get(location.hash.slice(1).split("-")[0]);
+  if (page) location.replace(`${root}${lang}/${page}/${location.hash}`);
+  if (location.hash === "#symptoms") $("search").focus({ preventScroll: true });
 }
 
 offerContinue();
 wireSearch($("search"), $("results"), $("nothing"));
-builder();
 openTarget();
 window.addEventListener("hashchange", openTarget);
 window.addEventListener("pageshow", offerContinue); // back from a lesson

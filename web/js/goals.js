@@ -41,6 +41,15 @@ export function showGoals({ goals, caption, incident }, prose) {
         prose(goal.feedback), goal.undoLine ? el("button", {
           type: "button", class: "on", "data-key": "undo-attempt", "data-say": goal.undoLine,
         }, t("try-again")) : null) : null)));
+  if (incident) tellChallenge(goals, caption);
+}
+
+/**
+ * A challenge never settles, so its goals are told as they change. announcements.js tells a lesson's.
+ * @param {Goal[]} goals
+ * @param {string} caption
+ */
+function tellChallenge(goals, caption) {
   const feedback = goals.find((goal) => goal.feedback)?.feedback ?? "";
   if (feedback && differInWords(feedback, lastFeedback)) {
     queueMicrotask(() => announce(plain(feedback)));

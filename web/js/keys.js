@@ -46,6 +46,8 @@ export function keys(program) {
     if (mine.press(e.target) && (e.code === "Enter" || e.code === "Space" && !byPointer)) return;
     if (walks.test(e.code) && e.target !== $("stage")) return; // they scroll what has the focus
     if (passKey(e)) return;
+    const answer = document.querySelectorAll("#question .unanswered button")[e.code.match(/^Digit(\d)$/)?.[1] - 1];
+    if (answer && !e.shiftKey) return answer.click();
     const chord = (e.shiftKey ? "Shift+" : "") + e.code;
     if (!program() && earlyKeys[e.code]) say(earlyKeys[e.code]);
     else if (!program()?.key(chord)) return;

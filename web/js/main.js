@@ -14,7 +14,6 @@ import { awaitingFile, loadLessonFile, openPendingFile, wireLessonFiles } from "
 import { nameNow } from "./link.js";
 import { checkWebAssembly, load, loadFonts, loadLessons, Failure } from "./load.js";
 import { keep } from "./offline.js";
-import { hideOpening } from "./opening.js";
 import * as page from "./page.js";
 import { connect, disconnect, program, say } from "./program.js";
 import { search } from "./quest.js";
@@ -22,7 +21,6 @@ import { languages, named, onSpeak, speak, t } from "./say.js";
 import { Shapes } from "./shapes.js";
 import { openShareDialog } from "./share.js";
 import * as side from "./side.js";
-import { focusSlider } from "./slider.js";
 import * as stage from "./stage.js";
 import { follow, wanted } from "./system.js";
 import * as transport from "./transport.js";
@@ -109,7 +107,6 @@ function arrived() {
   $("poster").hidden = true;
   $("still").hidden = picture === "canvas";
   $("wait").hidden = true;
-  if (hideOpening()) focusSlider();
 }
 
 // Progress is shown only to those who have to wait.

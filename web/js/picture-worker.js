@@ -4,13 +4,14 @@ import { checkWebAssembly, Failure, load, loadFonts, loadLessons } from "./load.
 import { words } from "./words.js";
 
 /**
- * @typedef {{program: string, loader: string, lessons: string, fonts: string[]}} Downloads
+ * @typedef {{program: string, size: number, loader: string, lessons: string, fonts: string[]}} Downloads
  * @typedef {import("./file-drop.js").LessonFile | null} LessonFile
  * @typedef {Record<string, (...args: any[]) => any>} Program
  * @typedef {object} Request what a figure sends; web/embed/simulated.js
  * @property {{link: string, reduced: boolean}} [open] comes first
  * @property {{width: number, height: number}} [size] a height of 0 follows the content
  * @property {string[]} [lines] commands
+ * @property {boolean} [attempt] they are the reader's, who is told how they went
  * @property {boolean} [close]
  * @property {number} serial
  */
@@ -26,6 +27,17 @@ let started = null;
 const sessions = new Set();
 let timer = 0;
 
+/** @type {Set<MessagePort>} those of the figures that wait for the download */
+const waiting = new Set();
+
+/**
+ * @param {number} got
+ * @param {number} size
+ */
+function tellProgress(got, size) {
+  for (const port of waiting) port.postMessage({ type: "progress", share: got / size });
+}
+
 /**
  * @param {Downloads} downloads
  * @returns {Promise<Program>}
@@ -33,8 +45,8 @@ let timer = 0;
 async function start(downloads) {
   await checkWebAssembly();
   const [{ go, instance }, { lessons, texts, kept }, fonts] = await Promise.all([
-    load(downloads.program, downloads.loader, 0, () => {}), loadLessons(downloads.lessons),
-    loadFonts(downloads.fonts)]);
+    load(downloads.program, downloads.loader, downloads.size, tellProgress),
+    loadLessons(downloads.lessons), loadFonts(downloads.fonts)]);
   return new Promise((connect, reject) => {
     const host = { options: () => ({ figures: true, lessons }), texts: () => texts, connect,
       kept: () => kept, font: (/** @type {string} */ name) => fonts.get(name) };
@@ -85,14 +97,17 @@ class Session {
   }
 
   /** @param {Request} request */
-  async #serve({ open, size, lines = [], close, serial }) {
+  async #serve({ open, size, lines = [], attempt, close, serial }) {
     if (open) await this.#open(open.link, open.reduced);
     if (!sessions.has(this)) return;
     if (close) return this.#close(true);
+    let refusal = "";
     for (const line of lines) {
       const error = this.#program.say(this.#id, line);
-      if (error) this.port.postMessage({ type: "error", text: `${line}: ${error}` });
+      refusal ||= error;
+      if (error && !attempt) this.port.postMessage({ type: "error", text: `${line}: ${error}` });
     }
+    if (attempt) this.port.postMessage({ type: "attempted", serial, refusal });
     this.#size = size ?? this.#size;
     this.#serial = serial;
     this.#reportedAt = 0;
@@ -112,7 +127,8 @@ class Session {
       started = null; // the next figure tries the download again
       throw error;
     });
-    this.#program = await started;
+    waiting.add(this.port);
+    this.#program = await started.finally(() => waiting.delete(this.port));
     const { id, error } = this.#program.open({ link, reduced, lang: this.#language,
       lesson: keys.get("lesson") ?? "", file: this.file });
     if (error) throw new Error(error);
@@ -175,7 +191,7 @@ class Session {
     const { lesson, stop, step, caption, link, beat, playing, figure: { still, control } } = s;
     return { lesson, stop, step, caption, link, beat, playing, stops, still, own: !!s.fork,
       position: way > reached ? i + way : i, title: s.title.replace(marks, ""),
-      endless: !!s.incident,
+      endless: !!s.incident, goal: s.goals?.[0],
       control: control && { label: control.label, positions: control.positions,
         handle: control.handle,
         at: control.choices.findIndex((/** @type {{on: boolean}} */ choice) => choice.on) } };

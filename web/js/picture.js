@@ -15,7 +15,7 @@ worker.onerror = (/** @type {ErrorEvent} */ { message }) =>
 
 const downloads = downloadSuffix(site.program).then((suffix) => ({
   program: absolute(site.program + suffix), lessons: absolute(site.lessons + suffix),
-  loader: absolute(site.loader), fonts: site.fonts.split(" ").map(absolute),
+  size: Number(site.size), loader: absolute(site.loader), fonts: site.fonts.split(" ").map(absolute),
 }));
 
 /** @param {{src?: string, blob?: Blob}} source a lesson file; it is fetched unless it is given */

@@ -6,7 +6,7 @@ const waiting = [];
 
 export function connect(f) {
   functions = f;
-  waiting.unshift(...endWalkthrough());
+  endWalkthrough();
   // The program opens the address next, which would undo them.
   queueMicrotask(() => waiting.splice(0).forEach(say));
 }

@@ -2,12 +2,13 @@
 
 /**
  * @typedef {{stops: string[], visited: string[], solved?: boolean}} Visit
- * @typedef {{lesson: string, route: string, stop: string}} Place without a lesson, the route's end
+ * @typedef {{lesson: string, route: string, stop: string}} Place without a lesson, the chapter's page
  */
 
 const completedKey = "highwater.read"; // lessons, separated by spaces
 const visitedKey = "highwater.visited"; // LESSON/STOP of unfinished lessons, likewise
 const solvedKey = "highwater.solved"; // lessons whose tasks are done, likewise
+const scenesKey = "highwater.scenes"; // LESSON/SCENE of the figures seen in chapters, likewise
 const placeKey = "highwater.place"; // route, lesson and stop, likewise
 
 /** What could not be stored lasts as long as the page. @type {Map<string, string>} */
@@ -41,7 +42,16 @@ function store(key, words) {
 
 export const completed = () => load(completedKey);
 
-export const solvedLessons = () => load(solvedKey);
+/** A scene counts as read if its figure was seen, or its lesson completed. */
+export function readScenes(/** @type {string[]} as LESSON/SCENE */ scenes) {
+  const [seen, done] = [load(scenesKey), completed()];
+  return scenes.filter((scene) => seen.includes(scene) || done.includes(scene.split("/")[0]));
+}
+
+/** @param {string} scene as LESSON/SCENE */
+export const recordScene = (scene) => store(scenesKey, [...new Set([...load(scenesKey), scene])]);
+
+const solvedLessons = () => load(solvedKey);
 
 /**
  * Adds a visit to the earlier ones, and completes the lesson when no stop is left.

@@ -6,9 +6,9 @@ import { completed, leaveAt, record } from "./progress.js";
 import { language, t } from "./say.js";
 
 /**
- * @typedef {{lesson: string, label: string, line: string}} Step without a lesson, to the end page
+ * @typedef {{lesson: string, label: string, line: string}} Step
  * @typedef {{id: string, title: string, position: string, lessons: string[], next: Step,
- *   optional: Step[], before?: Step[], opening?: boolean}} Route
+ *   optional: Step[], before?: Step[]}} Route
  * @typedef {{lesson: string, part: string, stop: string, panel: string, atEnd: boolean,
  *   playing: boolean, route?: Route, after?: {id: string, title: string, line: string},
  *   visit: import("./progress.js").Visit}} Status
@@ -17,7 +17,7 @@ import { language, t } from "./say.js";
 const framed = window.parent !== window;
 const target = framed ? "_blank" : null; // a figure in an article stays a figure
 const home = () => `${document.documentElement.dataset.root}${language()}/`;
-const reviewAddress = (/** @type {Route} */ route) => `${home()}routes/${route.id}/`;
+const chapterAddress = (/** @type {Route} */ route) => `${home()}routes/${route.id}/`;
 
 let recorded = "";
 /** @type {string[]} */
@@ -25,21 +25,20 @@ let done = [];
 
 /** @param {Status} s */
 export function showRoute(s) {
-  const now = JSON.stringify([s.lesson, s.stop, s.route?.id, s.route?.opening, s.visit]);
+  const now = JSON.stringify([s.lesson, s.stop, s.route?.id, s.visit]);
   if (now !== recorded) {
     recorded = now;
     record(s.lesson, s.visit);
     done = completed();
-    if (s.route && !s.route.opening && !framed && !isFromFile(s.lesson)) {
+    if (s.route && !framed && !isFromFile(s.lesson)) {
       leaveAt({ route: s.route.id, lesson: s.lesson, stop: s.stop });
     }
   }
   part(byID("part"), [s.part, s.route, s.lesson, done],
     () => s.route ? place(s.route, s.lesson) : s.part);
-  document.documentElement.toggleAttribute("data-opening", !!s.route?.opening);
   byID("route").hidden = !s.route;
   part(byID("route"), [s.route?.id, s.route?.title], () => s.route &&
-    el("a", { href: `${home()}#route-${s.route.id}`, target }, s.route.title));
+    el("a", { href: chapterAddress(s.route), target }, s.route.title));
   const steps = s.atEnd && !s.playing ? onward(s) : [];
   byID("next").hidden = !steps.length;
   part(byID("next"), [steps, s.route?.id],
@@ -48,7 +47,7 @@ export function showRoute(s) {
   part(byID("before"), [needed, s.route?.id], () => needed.length === 0 ? [] :
     [el("span", {}, t("route-before")), needed.map((step) => link(step, s.route, false))]);
   if (s.panel === "review" && s.route) { // typed in the console
-    const address = reviewAddress(s.route);
+    const address = chapterAddress(s.route);
     queueMicrotask(() => {
       say("panel review");
       location.assign(address);
@@ -92,7 +91,6 @@ function onward({ route, after }) {
 function link({ lesson, label, line }, route, main) {
   const look = { class: main ? "go" : "optional", "data-key": main ? "next" : lesson,
     title: main ? null : label };
-  if (route && !lesson) return el("a", { ...look, href: reviewAddress(route), target }, label);
   const href = `#lesson=${encodeURIComponent(lesson)}${route ? `&route=${route.id}` : ""}`;
   return el("a", { ...look, href, "data-say": line }, label);
 }

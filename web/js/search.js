@@ -3,7 +3,7 @@ import { el, rich } from "./dom.js";
 import { lookUp } from "./search-index.js";
 
 /** @typedef {{title: string, text: string, href: string}} Summary */
-/** @typedef {{index: import("./search-index.js").Index, summaries: Summary[]}} SearchData */
+/** @typedef {{index: import("./search-index.js").Index, summaries: Summary[], terms: Summary[]}} SearchData */
 
 /** @type {Promise<SearchData | null> | null} */
 let download = null;
@@ -23,15 +23,15 @@ function load(url) {
 /**
  * Returns the glossary entries whose name contains the query, as list items.
  * @param {string} query
+ * @param {Summary[]} terms
  * @returns {HTMLElement[]}
  */
-function definitions(query) {
+function definitions(query, terms) {
   const wanted = query.toLowerCase();
-  return [...document.querySelectorAll("#terms dt")]
-    .filter((name) => wanted.length > 1 && name.textContent?.toLowerCase().includes(wanted))
+  return terms.filter(({ title }) => wanted.length > 1 && title.toLowerCase().includes(wanted))
     .slice(0, 1)
-    .map((name) => el("li", { class: "definition" }, el("strong", {}, name.textContent),
-      el("span", {}, name.nextElementSibling?.textContent)));
+    .map(({ title, text }) => el("li", { class: "definition" }, el("strong", {}, title),
+      el("span", {}, text)));
 }
 
 /**
@@ -51,7 +51,7 @@ export function wireSearch(box, list, notice) {
     const query = box.value.trim();
     const found = data && lookUp(data.index, query);
     const lessons = data && found ? found.map((place) => item(data.summaries[place])) : [];
-    list.replaceChildren(...definitions(query), ...lessons);
+    list.replaceChildren(...definitions(query, data?.terms ?? []), ...lessons);
     list.dataset.query = query;
     const message = !data ? "failed" : !found ? "long" : "nothing";
     notice.replaceChildren(...rich(notice.dataset[message] ?? ""));

@@ -12,14 +12,6 @@ const range = /** @type {HTMLInputElement} */ (byID("slider-range"));
 /** @type {Position[]} */
 let positions = [];
 
-let awaitsFocus = false;
-
-/** Gives the slider the focus, as soon as it has its positions. */
-export function focusSlider() {
-  awaitsFocus = positions.length === 0;
-  range.focus({ preventScroll: true });
-}
-
 export function wireSlider() {
   range.addEventListener("input", () => say(positions[range.valueAsNumber]?.line));
 }
@@ -35,5 +27,4 @@ export function showSlider(slider) {
   range.max = String(positions.length - 1);
   range.value = String(slider.at);
   setAttribute(range, "aria-valuetext", outcome ? `${label}: ${outcome}` : label);
-  if (awaitsFocus) focusSlider();
 }

@@ -55,3 +55,12 @@ export async function copyText(button, text, done) {
   }
   return true;
 }
+
+/** @param {Element} holder has a figure's block, and the button that copies it */
+export function wireSource(holder) {
+  const code = holder.querySelector("pre");
+  const button = code?.nextElementSibling;
+  if (!code || !(button instanceof HTMLElement)) return;
+  wireCopy(button, code);
+  button.hidden = false;
+}

@@ -2,7 +2,6 @@
 // pictures are stills. The stop goes into the address, where the simulator finds it.
 import { byID } from "./dom.js";
 import { loadJSON } from "./load.js";
-import { hideOpening, showOpening } from "./opening.js";
 import { record } from "./progress.js";
 
 /**
@@ -12,9 +11,7 @@ import { record } from "./progress.js";
  * @typedef {{id: string, aliases?: string[], line: string, caption: string,
  *   question: Question | null, navigation: Control[], aside?: boolean}} Stop
  * @typedef {{id: string, line: string, off: boolean}} Control
- * @typedef {{route: string, stop: string, caption: string, navigation: Control[]}} Opening
- * @typedef {{variant: string, themes: string[], stops: Stop[], variants?: string[],
- *   opening?: Opening}} Walkthrough
+ * @typedef {{variant: string, themes: string[], stops: Stop[], variants?: string[]}} Walkthrough
  * @typedef {Walkthrough & {pictures: string[]}} Stages
  */
 
@@ -23,7 +20,7 @@ const framed = window.parent !== window; // embed.js has stills of its own
 const linkKeys = () => new URLSearchParams(location.hash.slice(1));
 
 /** The link keys whose effect only the simulator can show. */
-const simulatedKey = /^(j$|compare$|cure$|rename$|show$|set\.)/;
+const simulatedKey = /^(j$|v$|scene$|compare$|cure$|rename$|show$|set\.)/;
 
 /** The default variant, which comes with the page. @type {Walkthrough} */
 const usual = JSON.parse(byID("walkthrough").textContent ?? "");
@@ -33,12 +30,6 @@ let lesson = usual;
 
 /** The current stop; -1 if the link shows something else, or the simulator has taken over. */
 let index = -1;
-
-/** Set while it is on screen. @type {Opening | undefined} */
-let opening;
-
-/** The link of the opening, once the reader has gone on from it. */
-let leftOpening = "";
 
 let ended = false;
 
@@ -90,42 +81,19 @@ async function begin(texts, stop) {
   if (ended || stop < 0 || !texts.stops || texts.stops.length < 2) return;
   if ((link.get("lesson") || html.dataset.lesson) !== html.dataset.lesson) return;
   [lesson, index] = [texts, stop];
-  const opens = link.get("opening") === "on" && link.get("route") === texts.opening?.route &&
-    texts.stops[stop].id === texts.opening.stop;
-  opening = opens ? texts.opening : undefined;
   showTexts();
   performance.mark("first-stop");
-  if (opening) await showOpening();
   if (framed) return;
   loadStages(lesson.variant); // for the next stop
-  if (!opening && !posterFits()) await showPicture();
+  if (!posterFits()) await showPicture();
 }
 
 /** The page's own picture is that of the default variant's first stop. */
 const posterFits = () => index === 0 && lesson === usual;
 
-/**
- * The simulator is about to open the address. The still stays until its first picture.
- * @returns {string[]} commands that tell it what the address does not
- */
+/** The simulator is about to open the address. The still stays until its first picture. */
 export function endWalkthrough() {
-  // After a chapter's opening, the route goes on differently.
-  const lines = leftOpening ? [`link ${leftOpening}`, "next", lesson.stops[index].line] : [];
-  [index, ended, leftOpening] = [-1, true, ""];
-  return lines;
-}
-
-/** Starts the story that the opening is from. */
-function leaveOpening() {
-  const link = linkKeys();
-  leftOpening = `#lesson=${html.dataset.lesson}&${link}`;
-  for (const key of [...link.keys()]) {
-    if (key === "opening" || key.startsWith("set.")) link.delete(key);
-  }
-  opening = undefined;
-  html.removeAttribute("data-opening");
-  if (hideOpening()) byID("stage").focus();
-  goTo(0, link);
+  [index, ended] = [-1, true];
 }
 
 /**
@@ -147,10 +115,6 @@ function goTo(stop, link) {
  */
 export function walk(line) {
   if (index < 0) return false;
-  if (opening) {
-    if (line === "next") leaveOpening();
-    return line === "next" || line === "prev";
-  }
   const { question } = lesson.stops[index];
   const answer = question?.answers.find((a) => a.line === line);
   if (question && answer) {
@@ -175,15 +139,15 @@ function visit() {
 
 function showTexts() {
   const { question } = lesson.stops[index];
-  if (!opening && (!question || question.answered)) visit();
-  const { caption, navigation: [prev, next] } = opening ?? lesson.stops[index];
+  if (!question || question.answered) visit();
+  const { caption, navigation: [prev, next] } = lesson.stops[index];
   const last = lesson.stops.length - 1;
   delete html.dataset.elsewhere;
   byID("poster").classList.toggle("outdated", !posterFits());
   render({
-    ...lesson, ...lesson.stops[index], ...opening, stopIndex: index, beat: index, beats: last,
+    ...lesson, ...lesson.stops[index], stopIndex: index, beat: index, beats: last,
     stops: lesson.stops.map((stop, i) => ({ ...stop, beat: i, passed: i <= index })),
-    navigation: [{ ...prev, off: index === 0 }, { ...next, off: index === last }],
+    navigation: [{ ...prev, off: index === 0 }, { ...next, off: index === last && (framed || next.off) }],
     valueText: caption, transport: [], goals: [], why: [], task: "",
   });
 }

@@ -17,7 +17,7 @@ import (
 
 // keys are those of a block. Play checks them in this order.
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
-	"hide", "control", "ui", "theme", "lang", "id", "caption", "alt", "lines"}
+	"hide", "control", "ui", "theme", "lang", "id", "caption", "alt", "lines", "ask", "task"}
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{
@@ -45,12 +45,14 @@ type Figure struct {
 	warnings   []string
 	weakened   []string // Kafka's rules that its run leaves out, in words
 
-	lang   string
-	played *lesson.Lesson // nil if the lesson could not be played
-	source lessonSource
-	link   string   // empty if the block has mistakes
-	stops  []string // of the range; nil if the lesson could not be played
-	file   string   // the published lesson file, unless the lesson is built in
+	lang    string
+	played  *lesson.Lesson // nil if the lesson could not be played
+	source  lessonSource
+	link    string   // empty if the block has mistakes
+	stops   []string // of the range; nil if the lesson could not be played
+	file    string   // the published lesson file, unless the lesson is built in
+	version int      // of the lesson file that the link opens
+	exercise
 	drawing
 }
 
@@ -81,7 +83,11 @@ func (d *Document) findBlocksAndLinks() {
 		} else if id.value != "" {
 			ids[id.value] = id.line
 		}
-		d.Figures = append(d.Figures, f)
+		if f.isQuestion() {
+			d.questions = append(d.questions, f)
+		} else {
+			d.Figures = append(d.Figures, f)
+		}
 		return ast.WalkContinue, nil
 	})
 }
@@ -127,6 +133,8 @@ func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
 		}
 	}
 	switch named := f.options["lesson"]; {
+	case f.isQuestion():
+		f.readQuestion()
 	case named.value != "" && f.inline != "":
 		f.problems.add(named.line, "the block names a lesson and also holds one; remove either")
 	case named.value == "" && f.inline == "":
@@ -154,7 +162,7 @@ func (f *Figure) setOption(key string, o option) {
 	stop, tone := splitLineKey(key)
 	isLine := strings.HasPrefix(key, linePrefix)
 	switch earlier, given := f.options[key]; {
-	case !isLine && !slices.Contains(keys, key):
+	case !isLine && !slices.Contains(keys, key) && !questionKey.MatchString(key):
 		f.problems.add(o.line, "unknown key %.40q; expected %s, line STOP", key,
 			strings.Join(keys, ", "))
 	case isLine && !figureID.MatchString(stop): // it becomes the name of an attribute

@@ -6,12 +6,13 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/course/published"
 	"highwater/internal/publish/claims"
 	"highwater/viz/i18n"
 )
 
 // findWeakened notes the rules of Kafka that are switched off at the figure's stops.
-func (f *Figure) findWeakened(runs []*lesson.Run, source string) error {
+func (f *Figure) findWeakened(runs []*lesson.Run) {
 	var rules []string
 	for _, run := range runs {
 		for _, stop := range run.Stops {
@@ -20,17 +21,9 @@ func (f *Figure) findWeakened(runs []*lesson.Run, source string) error {
 			}
 		}
 	}
-	if len(rules) == 0 {
-		return nil
-	}
-	texts, err := i18n.Parse(source)
-	if err != nil {
-		return err
-	}
 	for _, rule := range slices.Compact(slices.Sorted(slices.Values(rules))) {
-		f.weakened = append(f.weakened, texts.Say(i18n.EN, rule))
+		f.weakened = append(f.weakened, f.texts.Say(i18n.EN, rule))
 	}
-	return nil
 }
 
 // Differences tells the author of a document that has been played what its lessons contradict, each
@@ -45,6 +38,10 @@ func (d *Document) Differences() (list []string) {
 			list = append(list, d.at(f.line,
 				"this figure runs with a rule changed on purpose: %s. "+
 					"Say so in your text, or add `show: notes`", strings.Join(f.weakened, "; ")))
+		}
+		if f.version > 0 && f.version < published.Version {
+			list = append(list, d.at(f.line, "this block shows %s as release %d told it; for "+
+				"today's story, name a scene from `highwater lessons %[1]s`", f.Lesson, f.version))
 		}
 		section := f.played.Differs
 		if section != "" && !slices.Contains(bySection[section], f.Lesson) {

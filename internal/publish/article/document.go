@@ -35,6 +35,8 @@ type Document struct {
 	// MDX makes Markdown write the figures as JSX. Parse sets it for a file named so.
 	MDX bool
 
+	questions []*Figure // the blocks that have no lesson
+
 	source []byte
 	// body has the offsets of source. Its front matter is blank, and its lines end in LF or CRLF.
 	body       []byte
@@ -76,10 +78,13 @@ func (list *Problems) add(line int, format string, args ...any) {
 	}
 }
 
+// blocks are the figures and then the questions.
+func (d *Document) blocks() []*Figure { return slices.Concat(d.Figures, d.questions) }
+
 // err collects the problems of the document and its figures.
 func (d *Document) err() error {
 	all := slices.Clone(d.problems)
-	for _, f := range d.Figures {
+	for _, f := range d.blocks() {
 		all = append(all, f.problems...)
 	}
 	if len(all) == 0 {
@@ -148,8 +153,8 @@ func Parse(name string, source []byte) (*Document, error) {
 	}
 	d.readFrontMatter()
 	d.findBlocksAndLinks()
-	if len(d.Figures) > figuresMax {
-		return nil, Problems{{name, d.Figures[figuresMax].line,
+	if len(d.blocks()) > figuresMax {
+		return nil, Problems{{name, d.blocks()[figuresMax].line,
 			fmt.Sprintf("too many figures: at most %d", figuresMax)}}
 	}
 	for i, f := range d.Figures {

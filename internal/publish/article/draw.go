@@ -48,6 +48,9 @@ var stillForms = []struct {
 type drawing struct {
 	caption string // of the still, as plain text
 
+	// KeyColours has the keys that the captions name, with their colours in the light theme.
+	KeyColours map[string]string
+
 	stills     []still
 	files      map[string][]byte // the stills and the recordings
 	recording  string            // the element's attribute
@@ -59,8 +62,8 @@ type drawing struct {
 
 // drawingKey holds everything that a drawing depends on.
 type drawingKey struct {
-	lesson, texts, attributes, lines, theme, images string
-	wide, hasLines                                  bool
+	lesson, texts, attributes, lines, theme, images, hold string
+	wide, hasLines                                        bool
 }
 
 // Cache keeps the drawings of a document for its next version. It serves one Play at a time.
@@ -73,7 +76,7 @@ func (f *Figure) drawingKey(o Options) drawingKey {
 	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
 		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
 		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
-		hasLines: o.Images != "" && f.hasLines()}
+		hold: f.hold, hasLines: o.Images != "" && f.hasLines()}
 }
 
 func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
@@ -131,6 +134,11 @@ func (f *Figure) draw(o Options) error {
 	}
 	for s.Status().Incident == nil && s.Study(1) { // the thresholds of its slider
 	}
+	if f.hold != "" && o.Images == "" { // the still must not give the answer away
+		if err := s.Do("seek stop=" + f.hold); err != nil {
+			return err
+		}
+	}
 	status := s.Status()
 	f.caption = cmp.Or(markup.Plain(status.Caption), status.Description)
 	f.files = map[string][]byte{}
@@ -138,6 +146,9 @@ func (f *Figure) draw(o Options) error {
 		return f.drawImage(s, o)
 	}
 	if err := f.drawStills(s); err != nil {
+		return err
+	}
+	if err := f.findKeyColours(s); err != nil {
 		return err
 	}
 	return f.record(s, link, o.Progress)
@@ -163,6 +174,19 @@ func (f *Figure) drawStills(s *app.Session) error {
 		f.files[name] = out.Bytes()
 		f.stills = append(f.stills, still{name: name, media: form.media, width: o.Width,
 			height: o.Height})
+	}
+	return nil
+}
+
+func (f *Figure) findKeyColours(s *app.Session) error {
+	f.KeyColours = map[string]string{}
+	for _, stop := range f.stops {
+		if err := s.Do("seek stop=" + stop); err != nil {
+			return err
+		}
+		for _, pair := range s.Status().KeyColours {
+			f.KeyColours[pair[0]] = pair[1]
+		}
 	}
 	return nil
 }

@@ -10,14 +10,21 @@ import (
 	"github.com/yuin/goldmark/ast"
 )
 
-// HTML renders the document without its raw HTML. The result of figure replaces each block that
-// has been drawn; a block with mistakes stays a code block. Call it once.
+// HTML renders the document without its raw HTML. The result of figure replaces each figure's
+// block; a block with mistakes stays a code block. Call it once.
 func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
-	for _, f := range d.Figures {
-		if f.stills == nil {
+	for _, f := range d.blocks() {
+		isUndrawn := f.number > 0 && f.stills == nil // Play has numbered it
+		if f.texts == nil || len(f.problems) > 0 || isUndrawn {
 			continue
 		}
-		markup, err := figure(f)
+		var markup string
+		var err error
+		if f.isQuestion() {
+			markup = f.questionMarkup()
+		} else {
+			markup, err = figure(f)
+		}
 		if err != nil {
 			return "", err
 		}

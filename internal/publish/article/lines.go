@@ -42,6 +42,9 @@ func (f *Figure) lineReplacesOutcome() bool {
 
 // published is the value of a key in the figure's link and element.
 func (f *Figure) published(key string) string {
+	if key == "from" || key == "at" {
+		return cmp.Or(f.value(key), f.value("task"))
+	}
 	if key == "hide" && f.lineReplacesOutcome() {
 		return strings.TrimPrefix(f.value(key)+", outcome", ", ")
 	}

@@ -5,10 +5,13 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
 	"github.com/yuin/goldmark/ast"
+
+	"highwater/internal/course/published"
 )
 
 // elementKeys become attributes of the element as they are written.
@@ -22,7 +25,14 @@ func (d *Document) Markdown(root string) []byte {
 	for i, f := range d.Figures {
 		paragraphs := []string{f.figure(page{root: root, site: d.Site, jsx: d.MDX, first: i == 0})}
 		if d.images != "" {
-			paragraphs = f.plainImage(root, d.Site)
+			paragraphs = append(f.plainImage(root, d.Site), f.plainExercise()...)
+		}
+		edits = append(edits, d.replaceBlock(f, paragraphs))
+	}
+	for _, f := range d.questions {
+		paragraphs := []string{f.questionMarkup()}
+		if d.images != "" {
+			paragraphs = f.plainExercise()
 		}
 		edits = append(edits, d.replaceBlock(f, paragraphs))
 	}
@@ -90,6 +100,9 @@ func (f *Figure) lessonAddress(site string) string {
 	keys := ""
 	if f.Still != "" {
 		keys = linkPart{key: "at", value: f.Still}.String()
+	}
+	if f.version < published.Version {
+		keys += linkPart{key: "v", value: strconv.Itoa(f.version)}.String()
 	}
 	for _, p := range f.linkParts() {
 		if p.key == "variant" || p.key == "rename" || strings.HasPrefix(p.key, "set.") {
@@ -176,6 +189,8 @@ func (f *Figure) figure(p page) string {
 	attribute("stops", strings.Join(f.stops, " "))
 	attribute("recording", f.recording)
 	attribute("site", p.site)
+	attribute("hold", f.hold)
+	attribute("typed", f.typed)
 	if f.hasLines() {
 		b.WriteString(` lines=""`)
 	}
@@ -201,7 +216,7 @@ func (f *Figure) figure(p page) string {
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}
-	b.WriteString("</highwater-figure>")
+	b.WriteString("</highwater-figure>" + f.exerciseMarkup())
 	if caption := f.value("caption"); caption != "" {
 		b.WriteString("<figcaption>" + escape(caption) + "</figcaption>")
 	}

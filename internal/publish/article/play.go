@@ -17,7 +17,9 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/course/lessonfile"
+	"highwater/internal/course/published"
 	"highwater/viz/app"
+	"highwater/viz/i18n"
 )
 
 // Options say how to play a document.
@@ -29,6 +31,8 @@ type Options struct {
 	Images string
 	Wide   bool   // plain images have the layout for a large screen
 	Cache  *Cache // optional
+	// NoWarnings saves the time that looking for them takes.
+	NoWarnings bool
 	// Progress, if set, gets a line now and then during a long recording, from any goroutine.
 	Progress func(line string)
 }
@@ -36,7 +40,22 @@ type Options struct {
 // Play checks every block and link, and draws the figures that have no mistakes. If there are
 // mistakes, its error is Problems.
 func (d *Document) Play(o Options) error {
+	err := d.Check(o)
+	if _, areMistakes := errors.AsType[Problems](err); err != nil && !areMistakes {
+		return err
+	}
+	d.drawFigures(o)
+	return d.err()
+}
+
+// Check is Play without the drawing.
+func (d *Document) Check(o Options) error {
 	o.Lang, d.images = cmp.Or(o.Lang, d.lang), o.Images
+	texts, err := i18n.Parse(o.Texts)
+	if err != nil {
+		return err
+	}
+	d.SetTexts(texts, o.Lang)
 	byLesson := map[string][]*Figure{}
 	for i, f := range d.Figures {
 		f.number = i + 1
@@ -62,7 +81,6 @@ func (d *Document) Play(o Options) error {
 	if o.Lang == "" {
 		d.warnOfLanguage()
 	}
-	d.drawFigures(o)
 	return d.err()
 }
 
@@ -140,7 +158,10 @@ func (d *Document) checkLesson(figures []*Figure, o Options) error {
 		link := f.check(s)
 		f.checkLines()
 		if len(f.problems) == 0 {
-			f.link = link
+			f.readExercise(s)
+		}
+		if len(f.problems) == 0 {
+			f.link, f.version = link, published.VersionOf(s.History().Lesson)
 			if err := d.review(f, s, o); err != nil {
 				return err
 			}
@@ -229,7 +250,7 @@ func (p linkPart) String() string {
 
 func (f *Figure) linkParts() (parts []linkPart) {
 	for _, key := range keys[1:slices.Index(keys, "ui")] {
-		o := f.options[key]
+		o := cmp.Or(f.options[key], option{line: f.options["task"].line})
 		if value := f.published(key); value != "" && key != "set" {
 			parts = append(parts, linkPart{key, value, o.line})
 			continue

@@ -38,8 +38,14 @@ func (f *Figure) warnAt(name, key, format string, args ...any) {
 	f.warn([]*lesson.Error{{File: name, Line: cmp.Or(f.options[key].line, f.line), Err: err}})
 }
 
-// review looks for what is suspicious in a figure without mistakes.
+// review looks for what is suspicious in a figure without mistakes. The session is at its link.
 func (d *Document) review(f *Figure, s *app.Session, o Options) error {
+	if at := s.Status().StopIndex; at >= 0 {
+		f.stillLine = f.shownLine(s.History(), &s.History().Stops[at])
+	}
+	if o.NoWarnings {
+		return nil
+	}
 	if err := d.warnOfParts(f, s); err != nil {
 		return err
 	}
@@ -48,9 +54,6 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 	}
 	for _, ignored := range s.History().IgnoredSettings() {
 		f.warnAt(d.Name, "set", "set: %w", ignored)
-	}
-	if at := s.Status().StopIndex; at >= 0 {
-		f.stillLine = f.shownLine(s.History(), &s.History().Stops[at])
 	}
 	f.warnOfScenes(d.Name, s.History())
 	if err := f.warnOfDropped(d.Name, s); err != nil {
@@ -64,7 +67,8 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 	if len(choices) > 1 && o.Images == "" {
 		f.warnOfControl(d.Name, s, runs, choices)
 	}
-	return f.findWeakened(runs, o.Texts)
+	f.findWeakened(runs)
+	return nil
 }
 
 // recordingLarge is the size of one recording from which its author is told, in bytes.
@@ -174,7 +178,7 @@ func (d *Document) warnOfSkippedBlocks() {
 		if m == nil || inComment[n] || d.body[d.lineStarts[n-1]] == '\n' { // the last: front matter
 			continue
 		}
-		isFigure := slices.ContainsFunc(d.Figures, func(f *Figure) bool { return f.line == n })
+		isFigure := slices.ContainsFunc(d.blocks(), func(f *Figure) bool { return f.line == n })
 		switch outer := inFence[n]; {
 		case isFigure:
 		case outer == nil:

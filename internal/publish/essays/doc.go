@@ -1,2 +1,2 @@
-// Package essays has only tests: of the numbers in web/articles. See testdata/README.md.
+// Package essays has only tests: of the chapters in web/articles. See testdata/README.md.
 package essays

@@ -16,8 +16,9 @@ import (
 var (
 	figureBlock = regexp.MustCompile("(?s)```highwater\n(.*?)```")
 	// figureWords matches the keys of a block whose values are prose.
-	figureWords = regexp.MustCompile(`(?m)^(alt|caption|line \S+): (.*)\n`)
-	linkTarget  = regexp.MustCompile(`\]\([^)]*\)`)
+	figureWords   = regexp.MustCompile(`(?m)^(alt|caption|line \S+): (.*)\n`)
+	questionWords = regexp.MustCompile(`(?m)^(question|answer\d|reply\d): .*\n`)
+	linkTarget    = regexp.MustCompile(`\]\([^)]*\)`)
 	// numberOrName takes names with digits whole, such as lz4, #42 and KIP-405, to skip them.
 	numberOrName = regexp.MustCompile(`[\pL#][\pL\d#-]*|\d{1,3}(?: \d{3})+\b|\d+(?:[.,]\d+)*`)
 	anySpace     = regexp.MustCompile(`[\s\p{Zs}]+`)
@@ -56,6 +57,7 @@ func readEssay(t *testing.T, name, lang string) (paragraphs, figures []string) {
 	source, err := os.ReadFile("../../../web/articles/" + name + "." + lang + ".md")
 	require.NoError(t, err)
 	text := figureBlock.ReplaceAllStringFunc(string(source), func(block string) string {
+		block = questionWords.ReplaceAllString(block, "$1\n") // situations.txt checks those
 		figures = append(figures, figureWords.ReplaceAllString(block, "$1\n"))
 		words := "Figure:"
 		for _, m := range figureWords.FindAllStringSubmatch(block, -1) {
@@ -71,10 +73,8 @@ func readEssay(t *testing.T, name, lang string) (paragraphs, figures []string) {
 }
 
 func forEachEssay(t *testing.T, test func(t *testing.T, name string)) {
-	for _, route := range course.Builtin() {
-		if route.Article != "" {
-			t.Run(route.Article, func(t *testing.T) { test(t, route.Article) })
-		}
+	for _, route := range course.Builtin().Chapters() {
+		t.Run(route.ID, func(t *testing.T) { test(t, route.ID) })
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"html/template"
 
+	"highwater/core/lesson"
 	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/contactsheet"
@@ -16,13 +17,15 @@ type account struct {
 	Alt                    string // its first picture in words
 	Moments                []moment
 	Captions               map[lessonsearch.Place]string // of every stop in every variant
-	Glossary               []app.Term
 	Walkthrough            walkthrough
 	Wide, Tall, Card       picture // only a partial site has cards
-	played                 course.Played
-	runs                   []contactsheet.Run         // of each variant
-	chapterPictures        map[string]*chapterPicture // by stop
+	lesson                 *lesson.Lesson
+	dropped                []moment           // the stops that only the released file has, if the lesson rewrites one
+	runs                   []contactsheet.Run // of each variant
 }
+
+// Optional reports whether its chapter does not require the lesson.
+func (a account) Optional() bool { return course.Builtin().Optional(a.ID) }
 
 // moment is a stop of a lesson.
 type moment struct {
@@ -32,6 +35,7 @@ type moment struct {
 	Alt       string // the picture in words
 	Asks      bool   // it is the lesson's question
 	Advises   bool   // it is the advice for production
+	version   int    // as in still
 }
 
 // Tale is the lesson without its question and without the stop where the reader is on his own.
@@ -61,9 +65,7 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 	st := session.Status()
 	a = account{ID: st.Lesson, Part: st.Part, Title: st.Title, Claim: st.Claim,
 		Alt: st.Description}
-	history := session.History()
-	a.played = course.Played{Lesson: history.Lesson, Stops: history.Stops}
-	a.Glossary = session.Glossary()
+	a.lesson = session.History().Lesson
 	if err = s.addStills(draw, p, &a); err != nil {
 		return a, err
 	}
@@ -78,9 +80,6 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 		}
 		m.Title = cmp.Or(stop.Title, stop.ID)
 		a.Moments = append(a.Moments, m)
-	}
-	if a.chapterPictures, err = s.addChapterPictures(draw, p, a.Moments); err != nil {
-		return a, err
 	}
 	wide, tall := wideShape, tallShape
 	if st.Incident != nil { // the page has its panel beside the stage, and fewer words under it
@@ -108,7 +107,7 @@ func (s site) moment(draw *studio, p still) (m moment, err error) {
 		return m, err
 	}
 	st := session.Status()
-	m = moment{ID: p.stop, Caption: rich(st.Caption), Plain: plain(st.Caption),
+	m = moment{ID: p.stop, version: p.version, Caption: rich(st.Caption), Plain: plain(st.Caption),
 		Alt: st.Description, Asks: st.Question != nil, Advises: st.Heading != ""}
 	return m, nil
 }

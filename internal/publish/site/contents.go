@@ -22,20 +22,17 @@ func contentsPages(base sheet) []string {
 
 // addContents renders the list of lessons. It is the front page of a partial site, and stands in
 // for the full front page offline.
-func (s site) addContents(t *template.Template, base sheet, lessons []account) error {
-	p := frontPage{sheet: base, Parts: []part{{Cards: lessons}}}
-	if !p.Partial() {
-		p.Parts = byPart(lessons)
-	}
-	for _, lang := range languages {
-		p.Languages = append(p.Languages, link{lang, lang, lang + "/"})
-	}
+func (s site) addContents(t *template.Template, base sheet, lessons []account) (err error) {
+	p := sidePage(base, contentsPage)
 	if p.Partial() {
-		for _, name := range p.articles() {
-			if p.hasStills(p.Lang) {
-				p.Articles = append(p.Articles, p.docs.articleLink(name, p.Lang))
-			}
-		}
+		p.Parts = []part{{Cards: lessons}}
+		p.Chapters, err = p.chapters()
+	} else {
+		p.Parts = byPart(lessons)
+		p.Symptoms, err = p.symptoms(lessons)
+	}
+	if err != nil {
+		return err
 	}
 	for _, name := range contentsPages(base) {
 		p.Up = strings.Repeat("../", strings.Count(name, "/"))

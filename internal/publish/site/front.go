@@ -1,26 +1,27 @@
 package site
 
 import (
-	"fmt"
+	"errors"
 	"html/template"
 	"path"
+	"slices"
 	"strings"
 
 	"highwater/assets"
 	"highwater/core/why"
 	"highwater/internal/course"
 	"highwater/internal/publish/article"
-	"highwater/viz/app"
 )
 
-// frontPage is what web/front.html is filled with: the way in, in one language.
+// frontPage is the data of the front page, and of the pages beside it.
 type frontPage struct {
 	sheet
-	entryPoints
 	Languages []link
-	Opener    account
+	Chapters  []chapter
+	Hook      chapter
 	Figure    *article.Figure
 	Parts     []part
+	Symptoms  []summary
 	Terms     []term
 	Proof     proof
 	// Sample are the names of the files that a reader without any can open, Pair those of two
@@ -36,6 +37,9 @@ type part struct {
 
 func byPart(lessons []account) (parts []part) {
 	for _, a := range lessons {
+		if course.Builtin().Absorbed(a.ID) {
+			continue
+		}
 		if n := len(parts); n == 0 || parts[n-1].Name != a.Part {
 			parts = append(parts, part{Name: a.Part})
 		}
@@ -71,73 +75,64 @@ func countProofs() (p proof) {
 	return p
 }
 
-// addFront renders the way in for one language, and in the first one for the bare address, too.
-func (s site) addFront(t *template.Template, base sheet, list []account) error {
-	p := frontPage{sheet: base, Proof: countProofs(), Terms: glossaryTerms(list[0].Glossary)}
-	var err error
-	if p.entryPoints, err = s.addEntryPoints(base, list); err != nil {
-		return err
-	}
+// sidePage is the data of the page LANG/NAME/.
+func sidePage(base sheet, name string) frontPage {
+	p := frontPage{sheet: base}
+	p.Up = "../../"
 	for _, lang := range languages {
-		p.Languages = append(p.Languages, link{lang, lang, lang + "/"})
+		p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, name) + "/"})
 	}
-	p.Parts = byPart(list)
-	for _, a := range list {
-		if a.ID == course.Builtin().Hook().Opening.Lesson {
-			p.Opener = a
-		}
-	}
-	doc, err := base.lessons.articles[frontSource(p.Lang)]()
-	if err != nil {
-		return err
-	}
-	p.Figure = doc.Figures[0]
-	for name, content := range doc.Files() {
-		s.page(name, content)
-	}
-	if p.Lang == languages[0] {
-		if err := s.render(t, p, "index.html"); err != nil {
+	return p
+}
+
+// addFront renders the way in for one language, and in the first one for the bare address, too.
+func (s site) addFront(t *template.Template, base sheet) error {
+	build := func(s site) (err error) {
+		p := sidePage(base, "")
+		if p.Chapters, err = base.chapters(); err != nil {
 			return err
 		}
+		p.Hook = p.Chapters[slices.Index(course.Builtin().Chapters(), course.Builtin().Hook())]
+		if p.Figure, err = s.addFigure(base, hookSource); err != nil {
+			return err
+		}
+		for _, name := range frontPages(base) {
+			p.Up = strings.Repeat("../", strings.Count(name, "/"))
+			if err := s.render(t, p, name); err != nil {
+				return err
+			}
+		}
+		return nil
 	}
-	p.Up = "../"
-	return s.render(t, p, path.Join(p.Lang, "index.html"))
+	search := func(s site) error { return s.addSearchIndex(base) }
+	return errors.Join(base.schedule.add(s, build, frontPages(base)...),
+		base.schedule.add(s, search, base.SearchIndex()))
 }
 
-func frontSource(lang string) string { return "front." + lang + ".md" }
+func authorsPages(base sheet) []string { return []string{base.Lang + "/authors/index.html"} }
 
-// playFront plays the front page's figure: the way to the hook's stop, with its slider.
-func playFront(src sources, lang string) (*article.Document, error) {
-	block, err := hookBlock(src)
-	if err != nil {
-		return nil, err
-	}
-	doc, err := article.Parse(frontSource(lang), block)
-	if err != nil {
-		return nil, err
-	}
-	return doc, doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: lang})
+func (s site) addAuthors(t *template.Template, base sheet, lessons []account) error {
+	p := sidePage(base, "authors")
+	p.Parts = byPart(lessons)
+	return s.render(t, p, authorsPages(base)[0])
 }
 
-func hookBlock(src sources) ([]byte, error) {
-	hook := course.Builtin().Hook().Opening
-	s, err := app.New(app.Options{Lessons: src.indexed, Texts: src.texts, Start: hook.Lesson,
-		DeferParsing: true, Chrome: app.Plate, Motion: "none"})
-	if err != nil {
-		return nil, err
-	}
-	if err := s.Do("seek stop=" + hook.ID); err != nil {
-		return nil, err
-	}
-	slider := s.History().Stops[s.Status().StopIndex].Slider
-	return fmt.Appendf(nil, "```highwater\nlesson: %s\nat: %s\ncontrol: %s\n```\n", hook.Lesson,
-		hook.ID, slider), nil
+func (s site) addAccuracy(t *template.Template, base sheet) error {
+	p := sidePage(base, "accuracy")
+	p.Proof = countProofs()
+	return s.render(t, p, base.Lang+"/accuracy/index.html")
 }
 
-// Story is the path to the beginning of the lesson that the figure is from.
-func (p frontPage) Story() string {
-	hook := course.Builtin().Hook()
-	return path.Join(p.Lang, hook.Opening.Lesson) + "/#route=" + hook.ID
+func (s site) addGlossary(t *template.Template, base sheet) error {
+	p := sidePage(base, "glossary")
+	entries, err := base.glossary()
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		p.Terms = append(p.Terms, term{e.ID, rich(e.Name), rich(e.Definition)})
+	}
+	return s.render(t, p, base.Lang+"/glossary/index.html")
 }
 
 // FigureHTML is the figure's element, which has no text but the lesson's own.
@@ -145,10 +140,7 @@ func (p frontPage) FigureHTML() template.HTML { return template.HTML(p.Figure.El
 
 // addFiles renders the page on which the reader opens files of his own.
 func (s site) addFiles(t *template.Template, base sheet) error {
-	p := frontPage{sheet: base}
-	for _, lang := range languages {
-		p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, "files") + "/"})
-	}
+	p := sidePage(base, "files")
 	var err error
 	if p.Sample, err = s.addSample(); err != nil {
 		return err
@@ -156,17 +148,14 @@ func (s site) addFiles(t *template.Template, base sheet) error {
 	if p.Pair, err = s.addPair(); err != nil {
 		return err
 	}
-	p.Up = "../../"
 	return s.render(t, p, path.Join(p.Lang, "files", "index.html"))
 }
 
 // Names are the lessons by which links call them, for the script that sends a link to its page.
 func (p frontPage) Names() string {
 	var names []string
-	for _, part := range p.Parts {
-		for _, c := range part.Cards {
-			names = append(names, c.ID)
-		}
+	for _, l := range p.lessons.byLang[p.Lang] {
+		names = append(names, l.id)
 	}
 	return strings.Join(names, " ")
 }

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"path"
 	"runtime"
-	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -15,12 +14,12 @@ import (
 )
 
 // renderedLessons is what the site has without the WebAssembly modules. In the server, a lesson or
-// an article is played when it is first needed.
+// a figure is played when it is first needed.
 type renderedLessons struct {
-	files    site                                         // stills and link previews
-	byLang   map[string][]*renderedLesson                 // in reading order
-	articles map[string]func() (*article.Document, error) // by source
-	studios  int                                          // lesson i is drawn in studio i % studios
+	files   site                                           // stills and link previews
+	byLang  map[string][]*renderedLesson                   // in reading order
+	figures map[blockKey]func() (*article.Document, error) // of the chapters and the front page
+	studios int                                            // lesson i is drawn in studio i % studios
 }
 
 // renderedLesson is a lesson in one language.
@@ -38,7 +37,7 @@ func (l *renderedLesson) play() (account, error) {
 	return l.account, nil
 }
 
-// renderLessons draws every stop of every lesson and plays the articles, on all processors, unless
+// renderLessons draws every stop of every lesson and records the figures, on all processors, unless
 // the schedule leaves that for later.
 func renderLessons(src sources) (renderedLessons, error) {
 	out, err := planLessons(src)
@@ -46,8 +45,9 @@ func renderLessons(src sources) (renderedLessons, error) {
 		return out, err
 	}
 	var group errgroup.Group
+	group.SetLimit(out.studios)
 	group.Go(func() error { return out.play(languages...) })
-	for _, play := range out.articles {
+	for _, play := range out.figures {
 		group.Go(func() error {
 			_, err := play()
 			return err
@@ -67,10 +67,13 @@ func renderLessons(src sources) (renderedLessons, error) {
 // planLessons parses the lessons, and makes a part for the folder of each.
 func planLessons(src sources) (renderedLessons, error) {
 	out := renderedLessons{files: site{}, byLang: map[string][]*renderedLesson{},
-		articles: playArticles(src), studios: runtime.GOMAXPROCS(0)}
+		studios: runtime.GOMAXPROCS(0)}
 	page, err := template.New("moment.html").Parse(src.pages["moment.html"])
 	if err != nil {
 		return out, fmt.Errorf("web/moment.html: %w", err)
+	}
+	if out.figures, err = planFigures(src); err != nil {
+		return out, err
 	}
 	studios := make([]*studio, out.studios)
 	for i := range studios {
@@ -128,21 +131,6 @@ func (r renderedLessons) accounts(lang string) (list []account, err error) {
 	}
 	for _, l := range r.byLang[lang] {
 		list = append(list, l.account)
-	}
-	return list, nil
-}
-
-// accountsOf plays only the lessons with some ids.
-func (r renderedLessons) accountsOf(lang string, ids []string) (list []account, err error) {
-	for _, l := range r.byLang[lang] {
-		if !slices.Contains(ids, l.id) {
-			continue
-		}
-		a, err := l.play()
-		if err != nil {
-			return nil, err
-		}
-		list = append(list, a)
 	}
 	return list, nil
 }

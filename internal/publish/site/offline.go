@@ -22,18 +22,15 @@ const buildFile = "build.txt"
 func (s site) addKeeper(script string, a hashed, whole site) error {
 	files, large, pages := map[string]bool{}, map[string]string{}, map[string]string{}
 	for name := range whole {
-		if !precached(name) && !isEndPage(name) {
+		if !precached(name) {
 			continue
 		}
 		f, err := whole.find(name)
 		switch address := strings.TrimSuffix(name, "index.html"); {
 		case err != nil:
 			return err
-		case f == nil: // a partial site has no end pages
 		case address == name:
 			files[name] = true
-		case isEndPage(name): // its picture is left out
-			pages[address] = string(f.body)
 		default:
 			pages[address] = string(f.body)
 			for _, m := range thumbnailRef.FindAllSubmatch(f.body, -1) {
@@ -82,11 +79,6 @@ func (s site) packPages(pages map[string]string) (string, error) {
 	}
 	body, err = gzipModule(body)
 	return path.Join(assetDir, s.asset("pages.json.gz", body)), err
-}
-
-func isEndPage(name string) bool {
-	parts := strings.Split(name, "/")
-	return len(parts) == 4 && parts[1] == reviewDir && parts[3] == "index.html"
 }
 
 // precached reports whether a file is cached on the first visit. Offline, the page for opening

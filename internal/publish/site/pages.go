@@ -6,9 +6,11 @@ import (
 	"html/template"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
+	"highwater/internal/course"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
@@ -64,7 +66,9 @@ func (s site) addLessons(t *template.Template, base sheet) error {
 	base.Up = "../../"
 	var all []link
 	for _, l := range base.lessons.byLang[base.Lang] {
-		all = append(all, l.link)
+		if base.partial() || !course.Builtin().Absorbed(l.id) {
+			all = append(all, l.link)
+		}
 	}
 	for _, l := range base.lessons.byLang[base.Lang] {
 		p := lessonPage{sheet: base, Lessons: all}
@@ -113,7 +117,14 @@ func frontPages(base sheet) []string {
 	return pages
 }
 
-// addPages renders the lesson pages, the front page and the file inspector.
+// sharedMarkup defines the templates that several pages use.
+const sharedMarkup = "shared.html"
+
+// wholeSitePages are the templates that a partial site does without.
+var wholeSitePages = []string{"front.html", "files.html", "authors.html", "accuracy.html",
+	"glossary.html"}
+
+// addPages renders every template in every language.
 func (s site) addPages(g guide, src sources, a hashed, lessons renderedLessons) error {
 	texts, err := i18n.Parse(g.texts)
 	if err != nil {
@@ -126,16 +137,19 @@ func (s site) addPages(g guide, src sources, a hashed, lessons renderedLessons) 
 	}{
 		{"index.html", "page.", s.addLessons},
 		{"contact-sheet.html", "page.", s.addContactSheets},
-		{"front.html", "front.", s.aboutAllLessons(site.addFront, frontPages)},
+		{"front.html", "front.", s.addFront},
+		{"authors.html", "front.", s.aboutAllLessons(site.addAuthors, authorsPages)},
+		{"accuracy.html", "front.", s.addAccuracy},
+		{"glossary.html", "front.", s.addGlossary},
 		{"files.html", "front.", s.addFiles},
 		{"document.html", "front.", s.addDocuments},
 		{"contents.html", "front.", s.aboutAllLessons(site.addContents, contentsPages)},
-		{"review.html", "front.", s.aboutAllLessons(site.addReviews, reviewPages)},
+		{"chapter.html", "front.", s.addChapters},
 	} {
-		if src.partial() && (page.file == "front.html" || page.file == "files.html") {
+		if src.partial() && slices.Contains(wholeSitePages, page.file) {
 			continue
 		}
-		t, err := template.New(page.file).Parse(src.pages[page.file])
+		t, err := template.New(page.file).Parse(src.pages[page.file] + src.pages[sharedMarkup])
 		if err != nil {
 			return fmt.Errorf("web/%s: %w", page.file, err)
 		}
@@ -147,7 +161,7 @@ func (s site) addPages(g guide, src sources, a hashed, lessons renderedLessons) 
 			base := sheet{hashed: a, Lang: lang, Watch: src.watched,
 				selection: src.selection, Delivery: src.delivery, address: src.address,
 				words: words[lang], texts: texts, docs: src.docs, index: index,
-				lessons: lessons, schedule: src.schedule, draft: src.draft}
+				guide: g, lessons: lessons, schedule: src.schedule, draft: src.draft}
 			if err := page.add(t, base); err != nil {
 				return err
 			}

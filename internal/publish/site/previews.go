@@ -7,6 +7,7 @@ import (
 	"html/template"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -34,7 +35,7 @@ func rooted(address string) (string, error) {
 // addPreviews adds a link preview for every stop of a lesson.
 func (s site) addPreviews(t *template.Template, draw *studio, url, lang string, a account) error {
 	page := url + path.Join(lang, a.ID) + "/"
-	for _, m := range a.Moments {
+	for _, m := range slices.Concat(a.Moments, a.dropped) {
 		if err := s.addPreview(t, draw, preview{lang, a, m, page, page + m.ID + "/"}); err != nil {
 			return err
 		}
@@ -44,7 +45,7 @@ func (s site) addPreviews(t *template.Template, draw *studio, url, lang string, 
 
 func (s site) addPreview(t *template.Template, draw *studio, p preview) error {
 	frame, err := draw.frame(still{lang: p.Lang, theme: "light", lesson: p.Lesson.ID,
-		stop: p.Moment.ID, shape: previewShape})
+		stop: p.Moment.ID, version: p.Moment.version, shape: previewShape})
 	if err != nil {
 		return err
 	}

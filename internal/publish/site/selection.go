@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/course"
 	"highwater/internal/course/lessonfile"
 	"highwater/viz/app"
 )
@@ -44,13 +45,32 @@ func (c Content) stillThemes() []string {
 	return themes
 }
 
-func (c Content) articles() []string {
-	if c.partial() {
-		return slices.DeleteFunc(slices.Clone(articleNames), func(name string) bool {
-			return !slices.Contains(c.Articles, name)
-		})
+// articles are the chapters whose pages the site has.
+func (c Content) articles() (names []string) {
+	for _, r := range course.Builtin().Chapters() {
+		if !c.partial() || slices.Contains(c.Articles, r.ID) {
+			names = append(names, r.ID)
+		}
 	}
-	return articleNames
+	return names
+}
+
+// furtherLessons go with a chapter although they are not its own. Published sites have them, so a
+// name may be added here but not removed.
+var furtherLessons = map[string][]string{
+	"storage":        {"why-not-compacted"},
+	"compaction-bug": {"transactions"},
+}
+
+// lessonsOf lists those that a chapter brings to a partial site.
+func lessonsOf(chapter *course.Route) []string {
+	names := slices.Clone(furtherLessons[chapter.ID])
+	for _, l := range chapter.Lessons {
+		if !l.Prerequisite {
+			names = append(names, l.ID)
+		}
+	}
+	return names
 }
 
 // publishedPath is where a lesson file appears in the site.
@@ -69,15 +89,11 @@ func (src *sources) choose(c Content) error {
 	}
 	names := slices.Clone(c.Lessons)
 	for _, name := range c.Articles {
-		if !slices.Contains(articleNames, name) {
-			return fmt.Errorf("-article %s: expected one of %s", name,
-				strings.Join(articleNames, ", "))
+		chapters := course.Builtin().Chapters()
+		if chapters.Find(name) == nil {
+			return fmt.Errorf("-article %s: expected one of %s", name, chapters.Names())
 		}
-		doc, err := src.docs.parse(articleSource(name, languages[0]))
-		if err != nil {
-			return err
-		}
-		names = slices.Concat(names, doc.Lessons(), furtherLessons[name])
+		names = append(names, lessonsOf(chapters.Find(name))...)
 	}
 	for _, name := range names {
 		if src.lessonIndex(name) < 0 {

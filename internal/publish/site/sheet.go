@@ -23,6 +23,7 @@ type sheet struct {
 	address  string // the public URL, if known
 	words    map[string]string
 	texts    *i18n.Texts
+	guide    guide
 	docs     documents
 	lessons  renderedLessons
 	schedule schedule

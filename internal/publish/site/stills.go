@@ -2,11 +2,13 @@ package site
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"sync"
 
+	"highwater/internal/course/published"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
@@ -26,8 +28,6 @@ var (
 	// On the page of a lesson, until the program is there: on a large screen, and on a phone.
 	wideShape = shape{"wide", 1440, 627, "player", app.Canvas}
 	tallShape = shape{"tall", 390, 427, "figure", app.Canvas}
-	// At the top of a chapter's end page.
-	chapterShape = shape{"chapter", 760, 340, "figure", app.Canvas}
 	// A lesson in the list of a partial site.
 	cardShape = shape{"card", 560, 330, "figure", app.Canvas}
 	// In an article in the place of the live figure, and as what other sites show of a link.
@@ -43,6 +43,7 @@ type still struct {
 	lang, theme  string
 	lesson, stop string // the first stop, if stop is empty
 	variant      string // the default, if empty
+	version      int    // of a released file that the lesson rewrites; 0 for the lesson itself
 	shape        shape
 }
 
@@ -58,10 +59,10 @@ type studio struct {
 	mu       sync.Mutex
 }
 
-// sitting is a session and the lesson that it is in.
+// sitting is a session and the link of the run that it has open.
 type sitting struct {
 	*app.Session
-	lesson, variant string
+	link string
 }
 
 func (g guide) studio() *studio {
@@ -82,9 +83,10 @@ func (s *studio) at(p still) (*app.Session, error) {
 		s.open[p.shape.chrome] = in
 	}
 	lines := []string{"lang " + p.lang, "theme " + p.theme, "ui " + p.shape.ui}
-	if in.lesson != p.lesson || in.variant != p.variant || p.stop == "" {
-		lines = append(lines, "link #lesson="+p.lesson+"&variant="+p.variant)
-		in.lesson, in.variant = p.lesson, p.variant
+	link := fmt.Sprintf("#lesson=%s&variant=%s&v=%d", p.lesson, p.variant,
+		cmp.Or(p.version, published.Version))
+	if in.link != link || p.stop == "" {
+		lines, in.link = append(lines, "link "+link), link
 	}
 	if p.stop != "" {
 		lines = append(lines, "seek stop="+p.stop)
@@ -115,7 +117,7 @@ func (s *studio) bare(p still, keys string, width float32) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.open[p.shape.chrome].lesson = "" // the next still opens it afresh
+	s.open[p.shape.chrome].link = "" // the next still opens it afresh
 	if err := session.OpenLink("#ui=bare&lesson=" + p.lesson + "&" + keys); err != nil {
 		return nil, err
 	}

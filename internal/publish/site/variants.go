@@ -3,6 +3,7 @@ package site
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -29,6 +30,7 @@ type stillIndex struct {
 	Title  string       `json:"title"`
 	Dark   bool         `json:"dark"`
 	Stills []stillEntry `json:"stills"`
+	Former []stillEntry `json:"former,omitempty"` // of the released file that the lesson rewrites
 }
 
 // stillEntry has all names of a variant and a stop. The first of each make the file name.
@@ -44,49 +46,26 @@ func (s site) addStills(draw *studio, p still, a *account) error {
 	if draw.content.forArticle {
 		return nil
 	}
-	session, err := draw.at(p)
+	entries, runs, err := draw.stillEntries(p)
 	if err != nil {
 		return err
 	}
-	variants := [][]string{{""}} // the names of each variant
-	for i, v := range session.History().Lesson.Variants {
-		if i > 0 {
-			variants = append(variants, nil)
+	a.runs, a.Captions = runs, map[lessonsearch.Place]string{}
+	for _, entry := range entries {
+		for _, variant := range entry.Variant {
+			place := lessonsearch.Place{Lesson: p.lesson, Variant: variant, Stop: entry.Stop[0]}
+			a.Captions[place] = entry.Caption
 		}
-		variants[i] = append(variants[i], v.ID)
 	}
-	a.Captions = map[lessonsearch.Place]string{}
-	index := stillIndex{Title: plain(session.Status().Title), Stills: []stillEntry{},
+	index := stillIndex{Title: plain(a.Title), Stills: []stillEntry{},
 		Dark: len(draw.content.stillThemes()) > 1}
-	for _, variantNames := range variants {
-		p.variant, p.stop, p.shape = variantNames[0], "", figureShape
-		if session, err = draw.at(p); err != nil {
-			return err
-		}
-		run := session.History()
-		a.runs = append(a.runs, contactsheet.Keep(run))
-		for i, stop := range run.Stops {
-			p.stop = stop.ID
-			stopNames := append([]string{stop.ID}, stop.Aliases...)
-			if i == 0 {
-				stopNames = append(stopNames, "")
-			}
-			for _, variant := range variantNames {
-				place := lessonsearch.Place{Lesson: p.lesson, Variant: variant, Stop: stop.ID}
-				a.Captions[place] = plain(stop.Say.In(p.lang))
-			}
-			if !draw.content.hasStills(p.lang) {
-				continue
-			}
-			index.Stills = append(index.Stills,
-				stillEntry{variantNames, stopNames, plain(stop.Say.In(p.lang))})
-			if err := s.addStill(draw, p, stopNames, variantNames); err != nil {
-				return err
-			}
-		}
-	}
 	if draw.content.hasStills(p.lang) {
-		if err := s.addSceneStills(draw, p, a.runs[0]); err != nil {
+		index.Stills = entries
+		err := errors.Join(s.addEntries(draw, p, entries), s.addSceneStills(draw, p, a.runs[0]))
+		if err == nil && a.lesson.Rewrites > 0 {
+			index.Former, err = s.addDroppedStills(draw, p, a)
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -96,21 +75,91 @@ func (s site) addStills(draw *studio, p still, a *account) error {
 	return err
 }
 
-// addStill draws one stop in each theme, under names that stay the same from build to build.
-func (s site) addStill(draw *studio, p still, stopNames, variantNames []string) error {
-	for _, p.theme = range draw.content.stillThemes() {
-		picture := p
-		f, err := draw.file(".svg", func() ([]byte, error) { return draw.svg(picture) })
-		if err != nil {
-			return err
+// stillEntries lists every stop of every variant.
+func (s *studio) stillEntries(p still) (entries []stillEntry, runs []contactsheet.Run, err error) {
+	p.shape, p.stop = figureShape, ""
+	session, err := s.at(p)
+	if err != nil {
+		return nil, nil, err
+	}
+	variants := [][]string{{""}} // the names of each variant
+	for i, v := range session.History().Lesson.Variants {
+		if i > 0 {
+			variants = append(variants, nil)
 		}
-		for _, stop := range stopNames {
-			for _, variant := range variantNames {
-				s[path.Join(p.lang, p.lesson, stillName(stop, variant, p.theme))] = new(f)
+		variants[i] = append(variants[i], v.ID)
+	}
+	for _, variantNames := range variants {
+		p.variant = variantNames[0]
+		if session, err = s.at(p); err != nil {
+			return nil, nil, err
+		}
+		run := session.History()
+		runs = append(runs, contactsheet.Keep(run))
+		for i, stop := range run.Stops {
+			stopNames := append([]string{stop.ID}, stop.Aliases...)
+			if i == 0 {
+				stopNames = append(stopNames, "")
+			}
+			entries = append(entries, stillEntry{variantNames, stopNames, plain(stop.Say.In(p.lang))})
+		}
+	}
+	return entries, runs, nil
+}
+
+// addDroppedStills keeps the published addresses that a rewritten lesson has no stop or variant for.
+func (s site) addDroppedStills(draw *studio, p still, a *account) ([]stillEntry, error) {
+	p.version = a.lesson.Rewrites
+	entries, _, err := draw.stillEntries(p)
+	if err != nil {
+		return nil, err
+	}
+	for _, entry := range entries {
+		p.stop = entry.Stop[0]
+		_, stays := a.Captions[lessonsearch.Place{Lesson: p.lesson, Stop: p.stop}]
+		if stays || entry.Variant[0] != "" {
+			continue
+		}
+		m, err := s.moment(draw, p)
+		if err != nil {
+			return nil, err
+		}
+		m.Title = m.Plain
+		a.dropped = append(a.dropped, m)
+	}
+	return entries, s.addEntries(draw, p, entries)
+}
+
+// addEntries draws stops in each theme, under those of their names that are not taken. The names
+// stay the same from build to build.
+func (s site) addEntries(draw *studio, p still, entries []stillEntry) error {
+	for _, entry := range entries {
+		p.shape, p.variant, p.stop = figureShape, entry.Variant[0], entry.Stop[0]
+		for _, p.theme = range draw.content.stillThemes() {
+			picture := p
+			names := slices.DeleteFunc(entry.fileNames(p), func(n string) bool { return s[n] != nil })
+			if len(names) == 0 {
+				continue
+			}
+			f, err := draw.file(".svg", func() ([]byte, error) { return draw.svg(picture) })
+			if err != nil {
+				return err
+			}
+			for _, name := range names {
+				s[name] = new(f)
 			}
 		}
 	}
 	return nil
+}
+
+func (e stillEntry) fileNames(p still) (names []string) {
+	for _, stop := range e.Stop {
+		for _, variant := range e.Variant {
+			names = append(names, path.Join(p.lang, p.lesson, stillName(stop, variant, p.theme)))
+		}
+	}
+	return names
 }
 
 // file draws a file now, or leaves it for the server to draw on request.

@@ -22,9 +22,8 @@ type walkthrough struct {
 	Experiment    app.Control       `json:"experiment"`
 	Themes        []string          `json:"themes"` // that have pictures
 	Stops         []walkthroughStop `json:"stops"`
-	// Only the default variant's has these.
+	// Only the default variant's has this.
 	Variants []string `json:"variants,omitempty"` // that have pictures
-	Opening  *opening `json:"opening,omitempty"`
 }
 
 // stages is a file with a variant's texts, and its stage at every stop as SVG without styles.
@@ -77,8 +76,7 @@ func (s site) addWalkthrough(draw *studio, p still) (w walkthrough, err error) {
 			return w, err
 		}
 	}
-	w.Opening, err = s.addOpening(draw, p)
-	return w, err
+	return w, nil
 }
 
 // addStages adds a variant's file for each shape and theme. They are compressed, because a link to

@@ -1,0 +1,168 @@
+package site
+
+import (
+	"bytes"
+	"fmt"
+	"html/template"
+	"path"
+	"slices"
+	"strings"
+
+	"highwater/internal/course"
+	"highwater/internal/publish/article"
+	"highwater/viz/theme"
+)
+
+// A reader's pace, for the minutes that a chapter is said to take.
+const wordsPerMinute, figuresPerMinute = 200, 2
+
+// chapter is a chapter in one language, as its own page and the links to it show it.
+type chapter struct {
+	*course.Route
+	article.Outline
+	Href            string // relative to the root of the site
+	Number, Minutes int
+
+	doc *article.Document
+}
+
+// Scenes lists them as LESSON/SCENE, with spaces between.
+func (c chapter) Scenes() string {
+	var scenes []string
+	for _, section := range c.Sections {
+		scenes = append(scenes, section.Scenes...)
+	}
+	return strings.Join(scenes, " ")
+}
+
+// chapters reads those that the site has.
+func (p sheet) chapters() (list []chapter, err error) {
+	for i, r := range course.Builtin().Chapters() {
+		if !slices.Contains(p.articles(), r.ID) || !p.hasStills(p.Lang) {
+			continue
+		}
+		c := chapter{Route: r, Number: i + 1, Href: p.docs.articleLink(r.ID, p.Lang).Href}
+		if c.doc, err = p.docs.parse(articleSource(r.ID, p.Lang)); err != nil {
+			return nil, err
+		}
+		c.Outline = c.doc.Outline()
+		c.Minutes = c.Words/wordsPerMinute + len(c.doc.Figures)/figuresPerMinute + 1
+		list = append(list, c)
+	}
+	return list, nil
+}
+
+// chapterPage is the data of web/chapter.html.
+type chapterPage struct {
+	documentPage
+	Chapter chapter
+	Next    *chapter
+}
+
+// Rich marks up a heading.
+func (chapterPage) Rich(text string) template.HTML { return rich(text) }
+
+// addChapters renders the chapters of one language. The routes' former end pages lead to them.
+func (s site) addChapters(t *template.Template, base sheet) error {
+	list, err := base.chapters()
+	if err != nil {
+		return err
+	}
+	base.Up = "../../../"
+	for i, c := range list {
+		p := chapterPage{Chapter: c,
+			documentPage: documentPage{sheet: base, Title: base.docs.title(c.doc.Name)}}
+		if i+1 < len(list) {
+			p.Next = &list[i+1]
+		}
+		for _, lang := range languages {
+			if base.hasStills(lang) {
+				p.Languages = append(p.Languages, base.docs.articleLink(c.ID, lang))
+			}
+		}
+		if err := s.addChapter(t, p); err != nil {
+			return err
+		}
+	}
+	for _, r := range course.Builtin() {
+		target := "../../"
+		if i := slices.IndexFunc(list, func(c chapter) bool { return c.Route == r }); i >= 0 {
+			target = base.Up + list[i].Href
+		}
+		if course.Builtin().Within(base.hasLesson) {
+			s.page(path.Join(base.Lang, "routes", r.ID, "index.html"),
+				fmt.Appendf(nil, redirectPage, target))
+		}
+	}
+	return nil
+}
+
+func (p sheet) hasLesson(id string) bool {
+	return slices.ContainsFunc(p.lessons.byLang[p.Lang],
+		func(l *renderedLesson) bool { return l.id == id })
+}
+
+// addChapter writes a page with its figures. The server sends the text at once instead, and records
+// each figure when web/js/chapter.js asks for it.
+func (s site) addChapter(t *template.Template, p chapterPage) error {
+	doc := p.Chapter.doc
+	doc.SetTexts(p.texts, p.Lang)
+	body, err := doc.HTML(func(f *article.Figure) (string, error) {
+		if !p.schedule.onRequest {
+			return s.addScene(t, p.sheet, f.Source)
+		}
+		name := fmt.Sprintf("figure-%d.html", slices.Index(doc.Figures, f)+1)
+		build := func(s site) error {
+			markup, err := s.addScene(t, p.sheet, f.Source)
+			s.page(p.Chapter.Href+name, []byte(markup))
+			return err
+		}
+		if err := p.schedule.add(s, build, p.Chapter.Href+name); err != nil {
+			return "", err
+		}
+		return execute(t, "awaited", map[string]any{"Page": p, "Name": name})
+	})
+	if err != nil {
+		return err
+	}
+	p.Body = template.HTML(p.withoutDeadLinks(body)) // it has no raw HTML of the source
+	return s.render(t, p, p.Chapter.Href+"index.html")
+}
+
+// addScene returns the markup of a chapter's figure.
+func (s site) addScene(t *template.Template, base sheet, source string) (string, error) {
+	f, err := s.addFigure(base, source)
+	if err != nil {
+		return "", err
+	}
+	figure, err := base.figureWithSource(t, f)
+	if err != nil {
+		return "", err
+	}
+	var keys []string
+	for _, key := range sorted(f.KeyColours) {
+		for i := range keyColours {
+			if theme.Light().Key(i).Edge.String() == f.KeyColours[key] {
+				keys = append(keys, fmt.Sprintf("%s=%d", key, i))
+			}
+		}
+	}
+	return execute(t, "scene", map[string]any{"Scene": f.Scene(), "Keys": strings.Join(keys, " "),
+		"Figure": template.HTML(figure)})
+}
+
+func execute(t *template.Template, name string, data any) (string, error) {
+	var out bytes.Buffer
+	err := t.ExecuteTemplate(&out, name, data)
+	return out.String(), err
+}
+
+// withoutDeadLinks turns a link to a lesson that a partial site lacks into plain text.
+func (p sheet) withoutDeadLinks(html string) string {
+	return relativeLink.ReplaceAllStringFunc(html, func(a string) string {
+		if !p.partial() || p.hasLesson(path.Base(relativeLink.FindStringSubmatch(a)[1])) {
+			return a
+		}
+		return relativeLink.ReplaceAllString(a, "$3")
+	})
+}

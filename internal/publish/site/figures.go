@@ -1,0 +1,86 @@
+package site
+
+import (
+	"fmt"
+	"sync"
+
+	"highwater/internal/course"
+	"highwater/internal/publish/article"
+	"highwater/viz/app"
+)
+
+// blockKey is a figure of one of the site's own pages.
+type blockKey struct{ lang, source string }
+
+// hookSource stands for the block of the front page, which is written when it is first needed.
+const hookSource = "hook"
+
+// planFigures returns, for each block of the chapters and the front page, a function that records
+// it once. Each is a document of its own, so that no figure waits for another.
+func planFigures(src sources) (map[blockKey]func() (*article.Document, error), error) {
+	planned := map[blockKey]func() (*article.Document, error){}
+	plan := func(name string, key blockKey) {
+		planned[key] = sync.OnceValues(func() (*article.Document, error) {
+			return playBlock(src, name, key)
+		})
+	}
+	for _, lang := range languages {
+		if !src.partial() {
+			plan("the front page", blockKey{lang, hookSource})
+		}
+		for _, name := range src.articles() {
+			doc, err := src.docs.parse(articleSource(name, lang))
+			if err != nil {
+				return nil, err
+			}
+			for i, f := range doc.Figures {
+				if src.hasStills(lang) {
+					plan(fmt.Sprintf("%s, figure %d", doc.Name, i+1), blockKey{lang, f.Source})
+				}
+			}
+		}
+	}
+	return planned, nil
+}
+
+func playBlock(src sources, name string, key blockKey) (doc *article.Document, err error) {
+	if key.source == hookSource {
+		if key.source, err = hookBlock(src); err != nil {
+			return nil, err
+		}
+	}
+	if doc, err = article.Parse(name, []byte(key.source)); err != nil {
+		return nil, err
+	}
+	return doc, doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang,
+		NoWarnings: true})
+}
+
+// hookBlock is the hook's stop alone, with the control of its scene.
+func hookBlock(src sources) (string, error) {
+	hook := course.Builtin().Hook().Picture
+	s, err := app.New(app.Options{Lessons: src.indexed, Texts: src.texts, Start: hook.Lesson,
+		DeferParsing: true, Chrome: app.Plate, Motion: "none"})
+	if err != nil {
+		return "", err
+	}
+	for _, stop := range s.History().Stops {
+		if stop.ID == hook.ID {
+			return fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nfrom: %s\nto: %[3]s\n```\n",
+				hook.Lesson, stop.Scene.Name, hook.ID), nil
+		}
+	}
+	return "", fmt.Errorf("routes.txt: lesson %s has no stop %s", hook.Lesson, hook.ID)
+}
+
+// addFigure records a block, and adds its files.
+func (s site) addFigure(base sheet, source string) (*article.Figure, error) {
+	doc, err := base.lessons.figures[blockKey{base.Lang, source}]()
+	if err != nil {
+		return nil, err
+	}
+	for name, content := range doc.Files() {
+		s.page(name, content)
+	}
+	return doc.Figures[0], nil
+}

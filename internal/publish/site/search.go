@@ -1,0 +1,71 @@
+package site
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+
+	"highwater/core/lesson"
+	"highwater/internal/course/lessonsearch"
+	"highwater/viz/app"
+)
+
+// symptoms lead from what an operator sees to the lessons.
+func (p sheet) symptoms(lessons []account) (list []summary, err error) {
+	for _, id := range lessonsearch.Symptoms {
+		about, err := summarize(p.Lang, lessons, lessonsearch.Place{Lesson: id})
+		if err == nil {
+			about.Caption, err = p.T("symptom-" + id)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("symptoms: %w", err)
+		}
+		list = append(list, about)
+	}
+	return list, nil
+}
+
+// SearchIndex is the path of the file that web/js/search.js reads.
+func (p sheet) SearchIndex() string { return p.Lang + "/search.json" }
+
+func (s site) addSearchIndex(base sheet) error {
+	index, indexErr := base.index()
+	lessons, lessonsErr := base.lessons.accounts(base.Lang)
+	entries, err := base.glossary()
+	if err := cmp.Or(indexErr, lessonsErr, err); err != nil {
+		return err
+	}
+	summaries := make([]summary, len(index.Places))
+	for i, place := range index.Places {
+		if summaries[i], err = summarize(base.Lang, lessons, place); err != nil {
+			return fmt.Errorf("search index: %w", err)
+		}
+	}
+	var terms []summary
+	for _, e := range entries {
+		terms = append(terms, summary{Title: plain(e.Name), Caption: plain(e.Definition)})
+	}
+	body, err := json.Marshal(map[string]any{"index": index, "summaries": summaries, "terms": terms})
+	s.page(base.SearchIndex(), body)
+	return err
+}
+
+func (g guide) searchIndex() (*lessonsearch.Index, error) {
+	var lessons []*lesson.Lesson
+	for _, src := range g.lessons {
+		l, err := lesson.Parse(src.Name, []byte(src.Text))
+		if err != nil {
+			return nil, err
+		}
+		lessons = append(lessons, l)
+	}
+	return lessonsearch.Build(lessons)
+}
+
+func (p sheet) glossary() ([]app.Term, error) {
+	s, err := app.New(app.Options{Lessons: p.guide.lessons[:1], Texts: p.guide.texts, Lang: p.Lang})
+	if err != nil {
+		return nil, err
+	}
+	return s.Glossary(), nil
+}

@@ -1,0 +1,123 @@
+// The question or the task under a figure; internal/publish/article writes their markup.
+import { create, setAttributes, word } from "./basics.js";
+import { pieces } from "../js/markup.js";
+
+/**
+ * @typedef {import("./engine.js").Report} Report
+ * @typedef {object} Stage what an exercise asks of its figure
+ * @property {() => void} playOn from the stop at which it waits
+ * @property {(line: string, accepted: () => void) => void} move
+ * @property {() => void} startAgain
+ * @property {() => void} reveal scrolls the picture into view
+ */
+
+/**
+ * @param {HTMLElement} figure
+ * @param {Stage} stage
+ */
+export function exerciseOf(figure, stage) {
+  const card = figure.nextElementSibling;
+  if (!(card instanceof HTMLFieldSetElement)) return null;
+  if (card.dataset.highwater === "task") return new Task(card, stage);
+  return card.dataset.highwater === "ask" ? new Prediction(card, stage) : null;
+}
+
+/** @param {HTMLElement} card */
+const lastButton = (card) => /** @type {HTMLButtonElement} */ (card.lastElementChild);
+
+/** The first answer is judged when the picture has shown what happens. */
+class Prediction {
+  /** @type {HTMLDetailsElement | null} it waits for its verdict */ #chosen = null;
+  #begun = false;
+  #moved = false;
+
+  /**
+   * @param {HTMLElement} card
+   * @param {Stage} stage
+   */
+  constructor(card, stage) {
+    const skip = lastButton(card);
+    const begin = () => {
+      this.#begun = true;
+      stage.reveal();
+      stage.playOn();
+    };
+    skip.hidden = false;
+    skip.onclick = begin;
+    for (const answer of card.querySelectorAll("details")) {
+      answer.ariaLive = "polite";
+      answer.onclick = (event) => {
+        if (this.#begun) return;
+        event.preventDefault();
+        this.#chosen = answer;
+        answer.dataset.chosen = "";
+        begin();
+      };
+    }
+  }
+
+  /**
+   * @param {Report | null} status
+   * @param {string} failure
+   */
+  show(status, failure) {
+    if (!this.#chosen) return;
+    this.#moved ||= !!status?.playing;
+    if (!failure && (!this.#moved || status?.playing)) return;
+    this.#chosen.open = true;
+    this.#chosen = null;
+  }
+}
+
+export class Task {
+  #said = "";
+  #over = false;
+
+  /**
+   * @param {HTMLElement} card
+   * @param {Stage} stage
+   */
+  constructor(card, stage) {
+    this.card = card;
+    this.again = lastButton(card);
+    this.result = /** @type {HTMLElement} */ (card.querySelector("[role=status]"));
+    this.moves = [...card.querySelectorAll("button")].filter((button) => button.value);
+    for (const button of this.moves) {
+      button.onclick = () => {
+        if (this.#over) return;
+        if (this.again.hidden) this.#mark(button); // at once, though the simulator may be loading
+        stage.reveal();
+        stage.move(`move ${button.value}`, () => this.#mark(button));
+      };
+    }
+    this.again.onclick = () => {
+      this.moves.find((button) => button.hasAttribute("data-chosen"))?.focus({ preventScroll: true });
+      this.#mark(null);
+      stage.startAgain();
+    };
+  }
+
+  /** @param {HTMLElement | null} chosen */
+  #mark(chosen) {
+    for (const button of this.moves) button.toggleAttribute("data-chosen", button === chosen);
+    this.again.hidden = !chosen;
+  }
+
+  /**
+   * @param {Report | null} status
+   * @param {string} failure
+   * @param {string} language
+   */
+  show(status, failure, language) {
+    const goal = status?.playing ? undefined : status?.goal;
+    const solved = goal?.done ? `*${word(language, "solved")}* ${goal.result}` : "";
+    this.#over = !!(solved || goal?.undoLine);
+    const text = solved || !this.#over && failure || (goal?.feedback ?? "");
+    setAttributes(this.card, { "data-right": this.#over ? String(!!solved) : null });
+    for (const button of this.moves) setAttributes(button, { "aria-disabled": String(this.#over) });
+    if (text === this.#said) return;
+    this.#said = text;
+    this.result.replaceChildren(...pieces(text).map(({ text, code, emphasis }) =>
+      code || emphasis ? create(code ? "code" : "b", { textContent: text }) : text));
+  }
+}

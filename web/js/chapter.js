@@ -1,0 +1,100 @@
+// A chapter's page: the place in its contents, the record of progress and the colours of keys.
+import { countText, scenesOf } from "./marks.js";
+import { leaveAt, readScenes, recordScene } from "./progress.js";
+import { wireSource } from "./snippet.js";
+
+/** @type {(selector: string) => HTMLElement[]} */
+const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+
+const contents = /** @type {HTMLDetailsElement} */ (all("#contents details")[0]);
+const [summary] = all("#contents summary");
+const items = all("#contents li");
+const headings = all("article > h2");
+const besideText = matchMedia("(min-width: 1200px)"); // as in chapter.css
+
+// A section is current once its heading is this far up the window.
+const readingLine = 0.4;
+// A scene has been read once half of it has been in view for so many milliseconds.
+const readingTime = 2000;
+
+function showPlace() {
+  const current = items[Math.max(0, headings.findLastIndex((heading) =>
+    heading.getBoundingClientRect().top < readingLine * innerHeight))];
+  const scenes = items.filter((item) => scenesOf(item).length > 0);
+  if (!current || current.hasAttribute("aria-current")) return;
+  for (const item of items) item.removeAttribute("aria-current");
+  current.setAttribute("aria-current", "location");
+  summary.textContent = scenes.includes(current)
+    ? countText(summary, scenes.indexOf(current) + 1, scenes.length) : current.textContent;
+  contents.style.setProperty("--share", String((items.indexOf(current) + 1) / items.length));
+}
+
+function showProgress() {
+  for (const item of items) item.classList.toggle("done", readScenes(scenesOf(item)).length > 0);
+}
+
+/** @type {Map<Element, number>} */
+const timers = new Map();
+
+const inView = new IntersectionObserver((entries) => {
+  for (const { target, isIntersecting } of entries) {
+    clearTimeout(timers.get(target));
+    if (!isIntersecting) continue;
+    timers.set(target, window.setTimeout(() => {
+      recordScene(target.closest(".scene")?.getAttribute("data-scene") ?? "");
+      leaveAt({ route: document.documentElement.dataset.route ?? "", lesson: "", stop: "" });
+      showProgress();
+    }, readingTime));
+  }
+}, { threshold: 0.5 });
+
+/** Gives the keys in a scene's section the colours that they have in its picture. */
+function colourKeys(/** @type {HTMLElement} */ scene) {
+  const colours = new URLSearchParams(scene.dataset.keys?.replaceAll(" ", "&"));
+  const headingOf = (/** @type {Element} */ node) => headings.findLast((heading) =>
+    heading.compareDocumentPosition(node) & Node.DOCUMENT_POSITION_FOLLOWING);
+  for (const code of all("article :not(h2) > code")) {
+    const colour = colours.get(code.textContent ?? "");
+    if (colour && headingOf(code) === headingOf(scene)) code.dataset.key = colour;
+  }
+}
+
+/** @param {HTMLElement} scene */
+function wireScene(scene) {
+  colourKeys(scene);
+  wireSource(scene);
+  if (scene.dataset.scene) inView.observe(scene.querySelector("highwater-figure") ?? scene);
+}
+
+/** The development server records a figure on request. The one nearest to the reader is next. */
+async function fetchFigures() {
+  const distance = (/** @type {Element} */ node) => Math.abs(node.getBoundingClientRect().top);
+  const awaited = all(".awaited");
+  while (awaited.length) {
+    const [place] = awaited.sort((a, b) => distance(a) - distance(b)).splice(0, 1);
+    const response = await fetch(place.dataset.src ?? "").catch((error) =>
+      new Response(String(error), { status: 503 }));
+    const text = await response.text();
+    if (!response.ok) {
+      place.textContent = text;
+      continue;
+    }
+    const scene = new DOMParser().parseFromString(text, "text/html").body.children[0];
+    place.replaceWith(scene);
+    wireScene(/** @type {HTMLElement} */ (scene));
+  }
+}
+
+const foldContents = () => { contents.open = besideText.matches; };
+
+all(".scene").forEach(wireScene);
+foldContents();
+showPlace();
+showProgress();
+fetchFigures();
+besideText.addEventListener("change", foldContents);
+for (const item of items) item.addEventListener("click", foldContents);
+addEventListener("scroll", showPlace, { passive: true });
+if (location.hash === "#continue") {
+  headings[items.findIndex((item) => !item.classList.contains("done"))]?.scrollIntoView({ behavior: "instant" });
+}
