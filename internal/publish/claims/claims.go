@@ -1,6 +1,7 @@
 package claims
 
 import (
+	_ "embed"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +13,19 @@ import (
 
 // Claim is something that articles say and that a built-in lesson contradicts. It is in English.
 type Claim struct{ Said, Truth string }
+
+//go:embed russian.txt
+var russian string
+
+// In translates a claim.
+func (c Claim) In(lang string) Claim {
+	_, rest, found := strings.Cut(strings.ReplaceAll(russian, "\r", ""), "\n"+c.Said+"\n")
+	if found && lang == "ru" {
+		c.Said, rest, _ = strings.Cut(rest, "\n")
+		c.Truth, _, _ = strings.Cut(rest, "\n")
+	}
+	return c
+}
 
 var claimRow = regexp.MustCompile("(?m)^\\| (`[^|]+`) \\| ([^|]+) \\| ([^|]+) \\|")
 

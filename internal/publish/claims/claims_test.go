@@ -10,10 +10,11 @@ import (
 	"highwater/assets"
 )
 
-func TestEveryClaimNamesBuiltInLessons(t *testing.T) {
+func TestEveryClaimNamesBuiltInLessonsAndIsTranslated(t *testing.T) {
 	require.NotEmpty(t, rows())
 	for _, row := range rows() {
 		named := strings.Split(strings.ReplaceAll(row[1], "`", ""), ", ")
 		assert.Subset(t, assets.LessonNames(), named)
+		assert.Regexp(t, "[а-я]", Claim{Said: row[2]}.In("ru").Truth, row[2])
 	}
 }

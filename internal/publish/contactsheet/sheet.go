@@ -79,6 +79,7 @@ func New(source string, runs []Run, lang string) Sheet {
 	sheet := Sheet{Lesson: l.ID, Title: say(l.Title), Claim: say(l.Claim)}
 	if source == l.ID { // a built-in lesson
 		for _, c := range claims.Contradicted(l.ID) {
+			c = c.In(lang)
 			c.Said, c.Truth = markup.Plain(c.Said), markup.Plain(c.Truth)
 			sheet.Contradicts = append(sheet.Contradicts, c)
 		}
