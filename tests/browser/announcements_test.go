@@ -5,6 +5,7 @@ package browser
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -63,6 +64,27 @@ func TestALessonIsAnnouncedAndKeepsTheFocus(t *testing.T) {
 	p.awaitAnnounced("You ran stop b2")
 	p.say("undo")
 	p.awaitAnnounced("Undone.")
+}
+
+func TestAMoveIsAnnouncedOnceWhenItHasPlayed(t *testing.T) {
+	p := warm(t, setup{w: 1366, h: 650}, "en/deleted-comes-back/#at=free&motion=full")
+	p.atRest()
+	p.afterTimers(time.Second) // the goal has been announced
+	p.do(`window.said = [];
+		new MutationObserver(() => said.push(live.textContent)).observe(live, { childList: true })`)
+	p.pressOn("#task-actions button")
+	p.await("the result", `said.some((text) => text.includes("That did not work"))`)
+	p.afterTimers(time.Second)
+	assertValue(p, 1, "said.length")
+	assertValue(p, "task-action-1", "document.activeElement.dataset.key")
+}
+
+func TestADigitAnswersTheQuestion(t *testing.T) {
+	p := warm(t, setup{w: 1366, h: 650}, "en/deleted-comes-back/#at=guess&motion=none")
+	p.atRest()
+	p.do(`document.getElementById("stage").focus()`)
+	p.press("2")
+	p.await("the answer", `highwater.last.verdict?.includes("is the leader")`)
 }
 
 func TestAnIncidentAnnouncesItsHeadlineAndFocusesTheComparison(t *testing.T) {

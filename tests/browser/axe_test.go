@@ -78,9 +78,10 @@ func TestAxe(t *testing.T) {
 	p = newTab(t, setup{w: 1200, h: 800, before: heard, media: reducedMotion()})
 	p.visit(siteURL + "en/")
 	p.axeInBothThemes("front door")
-	p.visit(siteURL + "ru/routes/basics/")
-	p.do(`document.querySelector("#questions .wrong").open = true`)
-	p.axeInBothThemes("a chapter's end")
+	for _, page := range []string{"authors", "accuracy", "glossary", "contents"} {
+		p.visit(siteURL + "ru/" + page + "/")
+		p.axe(page)
+	}
 	p.visit(example(t))
 	p.await("a figure", `heard.some((m) => m.type === "ready")`)
 	p.axe("an article")

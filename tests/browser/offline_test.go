@@ -105,7 +105,7 @@ func TestWithoutANetwork(t *testing.T) {
 	open("/ru/failover/own/") // the address that Share gives
 	assertStatus(p, "own", "stop")
 	p.visit(site + "/ru/routes/basics/")
-	assertValue(p, "ru /ru/routes/basics/ true", `[document.documentElement.lang,
+	assertValue(p, "ru /ru/contents/ true", `[document.documentElement.lang,
 		location.pathname, /[а-я]/.test(document.querySelector("h1").textContent)].join(" ")`)
 	p.visit(site + "/")
 	p.await("the front door", `document.querySelector(".cards [data-lesson]")`)

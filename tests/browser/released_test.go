@@ -47,8 +47,8 @@ func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 
 func TestReleasedProgressIsKept(t *testing.T) {
 	p := newLearner(t, setup{}, "en", map[string]string{"highwater.read": "rolling compaction"})
-	p.assertText("2 of 9 completed", "#route-storage [data-count]")
-	p.enterLesson("#learn", "segments")
+	p.assertText("1 of 7 scenes read", "#route-storage [data-count]")
+	p.open("en/segments/")
 	p.readToTheEnd()
 	assertValue(p, "rolling compaction segments",
 		`localStorage.getItem("highwater.read")`)

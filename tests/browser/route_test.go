@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -44,72 +43,54 @@ func (p *tab) readToTheEnd() {
 
 const savedLessons = `localStorage.getItem("highwater.read") ?? ""`
 
-func TestTheBasicsFromTheFrontPageToTheChallenge(t *testing.T) {
-	p := newLearner(t, setup{}, "en", nil)
-	way := "#learn"
-	for i, id := range []string{"basics", "basics-consumers", "basics-partitions",
-		"basics-replicas"} {
-		p.enterLesson(way, id)
-		p.assertText(fmt.Sprintf("lesson %d of 4", i+1), "#part .position")
+func TestNextLeadsThroughTheBasicsToTheNextChapter(t *testing.T) {
+	p := newLearner(t, setup{w: 390, h: 844}, "en", nil).open("en/basics/")
+	for i, next := range []string{"basics-consumers", "basics-partitions", "basics-replicas",
+		"segments"} {
+		assertStatus(p, fmt.Sprintf("%d of 4", i+1), "route.position")
 		p.readToTheEnd()
 		assertValue[int](p, i+1, `document.querySelectorAll(".pips .done").length`)
-		way = "#next .go"
+		p.assertOnScreen("#buttons .next")
+		p.enterLesson("#buttons .next", next)
 	}
-	p.click(way)
-	p.await("the end page",
-		`document.querySelector("[data-count]")?.textContent === "4 of 4 completed"`)
-	assertValue(p, "/en/routes/basics/", "location.pathname")
-	assert.Contains(t, p.text("#checklist"), "min.insync.replicas=2")
-	p.click("#checklist label")
-	assertValue(p, true, `document.querySelector("#checklist input").checked`)
-
-	p.click("#questions .wrong summary")
-	assert.Contains(t, p.text("#questions [open]"), "Reading does not remove records")
-	p.press(kb.Tab + kb.Tab + kb.Enter)
-	assert.Contains(t, p.text("#questions [open]"), "Correct.")
-	p.enterLesson("#questions [open] a", "basics-consumers")
-	assertStatus(p, "groups", "stop")
-	p.visit(siteURL + "en/routes/basics/")
-	p.enterLesson("#challenge a", "sandbox")
-	assertStatus(p, "challenge-loss", "variant")
+	p.visit(siteURL + "en/")
+	p.assertText("4 of 4 scenes read", "#route-basics [data-count]")
 }
 
 func TestContinueKeepsTheRouteAndTheVisitedStops(t *testing.T) {
-	p := newLearner(t, setup{}, "en", nil)
-	p.enterLesson("#route-tour .resume", "segments")
+	p := newLearner(t, setup{}, "en", nil).open("en/segments/#route=tour")
 	p.say("end")
 	p.atRest()
 	assert.Empty(t, eval[string](p, savedLessons), "skipping to the end")
-	p.say("seek stop=full")
+	p.say(status[string](p, "stops[1].line"))
 	p.visit(siteURL + "en/")
-	require.Equal(t, "Continue", p.text("#learn strong"))
+	require.Equal(t, "Continue", p.text("#learn"))
 	p.enterLesson("#learn", "segments")
-	assertStatus(p, "full", "stop")
+	assertStatus(p, 1, "stopIndex")
 	p.readToTheEnd()
 	p.enterLesson("#next .go", "compaction")
-	p.fromMenu("#route a")
-	p.await("the route", `document.querySelector("#route-tour details")?.open`)
-	p.assertText("1 of 5 completed", "#route-tour [data-count]")
-	p.assertVisible(`#route-tour [data-lesson="segments"] .read`)
+	p.visit(siteURL + "en/contents/")
+	p.assertVisible(`[data-lesson="segments"] .read`)
 }
 
 func TestOptionalLessonsAreOfferedBesideNext(t *testing.T) {
-	p := newLearner(t, setup{}, "en", nil).open("en/rolling/#at=free")
+	p := newLearner(t, setup{}, "en", nil).open("en/segments/#at=free")
 	assert.Contains(t, p.text("#next .go"), "Retention")
-	p.enterLesson("#next .optional", "index")
-	p.assertText("optional", "#part .position")
+	p.enterLesson("#next .optional", "rolling")
+	p.assertText("go deeper", "#part .position")
 }
 
 func TestDamagedProgressIsIgnored(t *testing.T) {
 	p := newLearner(t, setup{}, "en", map[string]string{"highwater.read": `{"] \ segments <b>`,
 		"highwater.visited": "[null", "highwater.place": `"] gone <i>`})
-	p.assertText("1 of 5 completed", "#route-tour [data-count]")
-	p.enterLesson("#learn", "rolling")
+	p.assertText("1 of 7 scenes read", "#route-storage [data-count]")
+	p.assertText("Continue: Storage", "#learn")
+	p.open("en/rolling/")
 	p.readToTheEnd()
 	assert.Regexp(t, "segments .* rolling$", eval[string](p, savedLessons))
 }
 
-func TestTheFirstScreenHasAPictureAndThreeWays(t *testing.T) {
+func TestTheFirstScreenHasTheHookWithOneHandle(t *testing.T) {
 	for _, size := range []setup{{w: 1440, h: 900}, {w: 1366, h: 650}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}, {w: 320, h: 568, touch: true}} {
 		for lang, theme := range map[string]string{"en": "light", "ru": "dark"} {
@@ -117,14 +98,16 @@ func TestTheFirstScreenHasAPictureAndThreeWays(t *testing.T) {
 				size.media = map[string]string{"prefers-color-scheme": theme}
 				p := newLearner(t, size, lang, nil)
 				p.await("the figure", `document.querySelector("highwater-figure").ready`)
-				p.assertOnScreen("#claim, #ways a")
+				p.assertOnScreen("h1, #claim, header a")
 				assertValue(p, true, `document.querySelector("highwater-figure").shadowRoot
 					.querySelector(".live").getBoundingClientRect().bottom <= innerHeight`)
+				assertValue(p, 1, `[...`+firstFigure+`.shadowRoot.querySelectorAll("[role=slider]")]
+					.filter((e) => e.checkVisibility()).length`)
 				t.Log("length", eval[int](p, "document.documentElement.scrollHeight"))
 				p.look(fmt.Sprint("front-", size.w, lang))
-				p.click("#look-up")
+				p.click(`header [href$="#symptoms"]`)
 				p.await("the search box", `document.activeElement.id === "search"`)
-				p.visit(siteURL + lang + "/routes/compaction-bug/")
+				p.visit(siteURL + lang + "/articles/basics/")
 				assert.LessOrEqual(t, eval[int](p, "document.documentElement.scrollWidth"), size.w)
 			})
 		}
@@ -134,7 +117,17 @@ func TestTheFirstScreenHasAPictureAndThreeWays(t *testing.T) {
 func TestSeeWhyStartsTheStoryOfTheFrontPage(t *testing.T) {
 	p := newLearner(t, setup{w: 1366, h: 650}, "en", nil)
 	p.assertOnScreen("#see-why")
-	p.enterLesson("#see-why", "deleted-comes-back")
-	assertStatus(p, "setting", "stop")
-	assertStatus(p, "compaction-bug", "route.id")
+	p.click("#see-why")
+	p.await("the chapter", firstFigure+`?.getAttribute("stops").includes(" back")`)
+	assertValue(p, "/en/articles/compaction-bug/", "location.pathname")
+}
+
+func TestFormerPagesAndAnchorsLeadToTheirNewPlaces(t *testing.T) {
+	p := newTab(t, setup{})
+	for former, now := range map[string]string{"ru/routes/basics/": "/ru/articles/basics/",
+		"en/routes/tour/": "/en/", "ru/#term-isr": "/ru/glossary/", "en/#truth": "/en/accuracy/"} {
+		p.visit("about:blank")
+		p.do(fmt.Sprintf("location.href = %q", siteURL+former))
+		p.await(former, fmt.Sprintf("location.pathname === %q", now))
+	}
 }

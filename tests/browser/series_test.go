@@ -50,7 +50,7 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 	for _, name := range essays {
 		essay, err := os.ReadFile("../../web/articles/" + name + ".en.md")
 		require.NoError(t, err)
-		figures[name] = strings.Count(string(essay), "```highwater")
+		figures[name] = strings.Count(string(essay), "\nlesson: ")
 		require.GreaterOrEqual(t, figures[name], 7)
 		w.write(name+".md", "---\ntitle: Essay\n---\n"+string(essay))
 		w.run(fmt.Sprintf("highwater article %[1]s.md -o content/%[1]s -assets static/highwater "+

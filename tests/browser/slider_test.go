@@ -20,7 +20,7 @@ func aboveTick(label string) string {
 		.map((r) => [r.left + r.width / 3, r.top - r.height])[0]`, label)
 }
 
-func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
+func TestAReleasedOpeningHasASliderThatMovesTheOutcome(t *testing.T) {
 	for _, size := range []setup{{w: 1366, h: 650}, {w: 390, h: 844, touch: true}} {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
 			p := warm(t, size, "en/deleted-comes-back/#route=compaction-bug&at=back"+
@@ -42,8 +42,8 @@ func TestAChapterOpensWithASliderThatMovesTheOutcome(t *testing.T) {
 			p.await("the longest outage", `highwater.last.outcome === "alice = 100"`)
 			assertStatus(p, "back", "stop", "the key is the slider's alone")
 
-			p.clickAndWait("#buttons .next")
-			assertStatus(p, "setting", "stop")
+			p.say("seek stop=setting")
+			p.atRest()
 			p.assertVisible("#before a", "prerequisites")
 			assertStatus(p, "", "slider.positions[0].outcome", "the story has yet to tell it")
 		})

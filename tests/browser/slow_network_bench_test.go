@@ -3,7 +3,6 @@
 package browser
 
 import (
-	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -17,30 +16,22 @@ import (
 var slow4G = network.Conditions{Latency: 562.5, DownloadThroughput: 180_000,
 	UploadThroughput: 84_375}
 
-// timeSlider moves the slider as soon as there is one, recorded or live, and notes when the picture
-// has followed.
-const timeSlider = `{
-	let before = "";
+// timeControl scrolls to a chapter's first figure, uses its control as soon as there is one, and notes
+// when the picture has followed.
+const timeControl = `{
+	addEventListener("highwater", ({ detail }) => {
+		if (detail.link?.includes("&set.")) window.timed ??= performance.now();
+	});
 	const timer = setInterval(() => {
-		const recorded = document.querySelector("highwater-figure")?.shadowRoot;
-		const picture = (recorded?.querySelector(".drawn svg") ??
-			document.querySelector("#figure:not(.loading) #still"))?.textContent;
-		if (!picture || picture === before) return;
-		if (before) {
-			window.timed = performance.now();
-			return clearInterval(timer);
-		}
-		if (!recorded && !document.getElementById("slider-range").max) return;
-		before = picture;
-		if (recorded) {
-			const slider = recorded.querySelector(".overlay [role=slider]");
-			const key = slider.ariaValueNow === "1" ? "End" : "Home";
-			slider.dispatchEvent(new KeyboardEvent("keydown", { key }));
-		} else {
-			const range = document.getElementById("slider-range");
-			range.value = range.value === "0" ? range.max : "0";
-			range.dispatchEvent(new Event("input"));
-		}
+		const figure = document.querySelector("highwater-figure");
+		figure?.scrollIntoView({ behavior: "instant" });
+		const control = figure?.shadowRoot?.querySelector(
+			".overlay :is([role=slider], [role=switch], [aria-pressed=false])");
+		if (!control) return;
+		clearInterval(timer);
+		const key = control.ariaValueNow === "1" ? "End" : "Home";
+		control.dispatchEvent(new KeyboardEvent("keydown", { key }));
+		control.click();
 	}, 20);
 }`
 
@@ -79,10 +70,8 @@ func timeLinks(b *testing.B, dir string) {
 			b.ReportMetric(0, "ns/op")
 		})
 	}
-	for _, route := range course.Builtin() {
-		if lesson, link := route.Start(); strings.Contains(link, "opening=on") {
-			measure("opening/"+route.ID, "ru/"+lesson+"/"+link, timeSlider)
-		}
+	for _, route := range course.Builtin().Chapters() {
+		measure("chapter/"+route.ID, "ru/articles/"+route.ID+"/", timeControl)
 	}
 	for name, address := range map[string]string{
 		"default": "ru/deleted-comes-back/#at=hole",

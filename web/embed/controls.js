@@ -54,7 +54,8 @@ export class Controls {
   #row = create("div", { className: "row" });
   #back = create("button", { type: "button", className: "turn back" });
   #next = create("button", { type: "button", className: "turn next" });
-  #typed = create("input", { type: "text", maxLength: 80, autocomplete: "off", enterKeyHint: "done" });
+  /** @type {HTMLInputElement} */
+  #typed = create("input", { type: "text", maxLength: 80, enterKeyHint: "done" });
   #refusal = create("p", { className: "refusal", role: "alert" });
   #loading = create("p", { className: "loading" });
   #loadingText = create("span");
@@ -72,7 +73,9 @@ export class Controls {
     };
     this.#back.onclick = () => actions.turn(-1);
     this.#next.onclick = () => actions.turn(1);
-    this.#typed.onchange = () => this.#typed.value.trim() && actions.type(this.#typed.value);
+    this.#typed.onchange = () => {
+      if (this.#typed.value.trim()) actions.type(this.#typed.value);
+    };
     this.#loading.append(this.#loadingText, this.#progress);
     this.overlay.append(this.#loading);
     this.timeline = new Slider(actions.scrub, actions.step);

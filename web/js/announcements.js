@@ -45,6 +45,7 @@ function shownTexts(s) {
 function newTexts(s, before) {
   const texts = (/** @type {Status} */ status) => [status.incident?.outcome?.headline, ...shownTexts(status)];
   const old = [...texts(before), before.stop === s.stop && !before.playing && before.verdict && s.verdict];
+  if (document.activeElement?.id === "verdict" && before.question) old.push(s.verdict); // the focus has read it
   const undone = (s.fork?.lines.length ?? 0) < (before.fork?.lines.length ?? 0);
   return [undone && t("undone"), ...texts(s)].flatMap((text) => text && !old.includes(text) ? text : []);
 }

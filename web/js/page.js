@@ -73,10 +73,10 @@ export function show(s) {
   showIncident(s);
   text($("alert"), s.alert);
   name(s);
-  if (before && !scrubbing()) tell(s, before); // the playhead tells its own moves
   showActionBar(s.actionBar);
   showMenu(s.menu);
   keepFocus(focused);
+  if (before && !scrubbing()) tell(s, before); // the playhead tells its own moves
   before = s;
 }
 

@@ -15,7 +15,7 @@ func TestAFigureOfAMissingStopFailsTheBuild(t *testing.T) {
 	src.docs[articleSource("storage", "en")] = "```highwater\nlesson: segments\nat: nowhere\n```"
 	src.lessons = nil // only the article is played
 	_, err = renderLessons(src)
-	assert.ErrorContains(t, err, "web/articles/storage.en.md:3: ")
+	assert.ErrorContains(t, err, "web/articles/storage.en.md, figure 1:3: ")
 }
 
 func TestAnArticleBringsTheLessonsOfRelease3425614a(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/course"
 	"highwater/viz/app"
 )
 
@@ -33,10 +34,8 @@ func TestLiveFigureShowsEveryObjectOfItsStill(t *testing.T) {
 		return names
 	}
 	compared := 0
-	for _, article := range articleNames {
-		doc, err := src.docs.parse(articleSource(article, "ru"))
-		require.NoError(t, err)
-		for _, id := range append(doc.Lessons(), furtherLessons[article]...) {
+	for _, chapter := range course.Builtin().Chapters() {
+		for _, id := range lessonsOf(chapter) {
 			p := still{lang: "ru", theme: "light", lesson: id, shape: figureShape}
 			session, err := studio.at(p)
 			require.NoError(t, err)

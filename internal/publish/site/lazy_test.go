@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -66,7 +67,7 @@ func TestTheServerBuildsOnlyWhatIsAskedFor(t *testing.T) {
 	assert.Contains(t, page, `data-finder="../../a/finder.v1.wasm"`)
 	for name, want := range map[string]int{"a/finder.v1.wasm": 200, "a/finder.v0.wasm": 404,
 		"en/segments/index.svg": 200, "en/segments/nothing.svg": 404, "favicon.ico": 404,
-		"en/articles/storage": 301} {
+		"en/articles/storage": 301, "en/articles/storage/": 200} {
 		for range 2 {
 			status, _ := fetch(t, v, name)
 			assert.Equal(t, want, status, name)
@@ -114,6 +115,8 @@ func sampled(name string) bool {
 	return parts[1] == "reorder" || !slices.Contains(assets.LessonNames(), parts[1])
 }
 
+var awaitedFigure = regexp.MustCompile(`<div class="awaited" data-src="(.*?)">.*?</div>`)
+
 // TestTheServerHasTheFilesOfACompleteBuild asks for the pages first, as a browser does.
 func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
 	complete, b := madeSite(t), bundledBuilder(t, Content{})
@@ -132,6 +135,10 @@ func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
 				unbuilt = append(unbuilt, path.Base(name))
 				continue
 			}
+			body = awaitedFigure.ReplaceAllStringFunc(body, func(place string) string {
+				_, figure := fetch(t, v, path.Dir(name)+"/"+awaitedFigure.FindStringSubmatch(place)[1])
+				return figure
+			})
 			require.True(t, body == string(complete[name].body), name)
 			sent.WriteString(body)
 		}

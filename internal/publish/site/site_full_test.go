@@ -105,17 +105,16 @@ func TestNoPageMeetsAnotherProgram(t *testing.T) {
 	assert.NotContains(t, before, now)
 }
 
-func TestEveryOpeningIsRecorded(t *testing.T) {
+func TestEverySceneOfTheChaptersIsRecorded(t *testing.T) {
 	s := madeSite(t)
-	for _, route := range course.Builtin() {
-		if route.Opening.Lesson == "" {
-			continue
-		}
+	for _, chapter := range course.Builtin().Chapters() {
 		for _, lang := range languages {
-			page := string(s[lang+"/"+route.Opening.Lesson+"/index.html"].body)
-			take := regexp.MustCompile(` recording="(\S+) `).FindStringSubmatch(page)
-			require.NotNil(t, take, route.ID)
-			assert.Contains(t, string(s["figures/"+take[1]].body), `"handle":`, "its slider")
+			page := string(s[lang+"/articles/"+chapter.ID+"/index.html"].body)
+			takes := regexp.MustCompile(` recording="(\S+) `).FindAllStringSubmatch(page, -1)
+			require.Len(t, takes, strings.Count(page, "<highwater-figure "), chapter.ID)
+			for _, take := range takes {
+				assert.NotNil(t, s["figures/"+take[1]], take[1])
+			}
 		}
 	}
 }
