@@ -143,7 +143,8 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 		c.Marks |= logview.Wrong
 	}
 	row.Record(r, c, b, tip)
-	if s.marked && !c.Quiet && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone {
+	if s.marked && !c.Quiet && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone &&
+		!s.isCloseUp() {
 		s.in.Explain(view.SymbolTransactional)
 		s.At(draw.Fx, func() {
 			s.Diamond(draw.P(b.Right()-b.W/14, b.Bottom()-b.W/14), 4+b.W/50,

@@ -121,12 +121,13 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 		b.Line(pen, draw.P(x-near, beyond.Y+2), draw.P(x-far, beyond.Y-rise))
 		b.Line(pen, draw.P(x-near, beyond.Bottom()-2), draw.P(x-far, beyond.Bottom()+rise))
 	})
-	if b.in.Cue.Question || b.writeRefusalAside(a) {
+	if b.in.Cue.Question || b.isJudged(b.seat) || b.writeRefusalAside(a) {
 		return
 	}
-	forms := []string{b.in.Say("replicas.must-stay")}
+	stays := b.in.Say(roundOf(a).stays)
+	forms := []string{stays, b.in.Say("replicas.must-stay")}
 	if b.hasExpired(b.lane, a) {
-		forms = []string{b.in.Say("replicas.expired-stays"), forms[0]}
+		forms = slices.Insert(forms, 0, b.in.Say("replicas.expired-stays", "stays", stays))
 	}
 	_, beyond = beyond.CutLeft(far, 0)
 	view.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(ink), forms...)
@@ -134,13 +135,10 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 
 // writeRefusalAside writes it large after the log, while the outcome's column is free and holds it.
 func (b *broker) writeRefusalAside(a *view.Attempt) bool {
-	if b.aside == 0 || b.isJudged(b.seat) || b.hasReports() {
+	if b.aside == 0 || b.hasReports() {
 		return false
 	}
-	words := subject.Outcome{Text: b.in.Say("replicas.tombstone-stays"), Tone: subject.Warn}
-	if roundOf(a).markers {
-		words.Text = b.in.Say("replicas.marker-stays")
-	}
+	words := subject.Outcome{Text: b.in.Say(roundOf(a).stays), Tone: subject.Warn}
 	if b.hasExpired(b.lane, a) {
 		words.Note = b.in.Say("replicas.expired-but")
 	}

@@ -122,7 +122,7 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 
 // offsets is what a stop asks of the axis.
 func (s *scene) offsets() strip.Layout {
-	y := strip.Layout{In: s.in, Bound: s.bound, Keep: s.unfolded()}
+	y := strip.Layout{In: s.in, Bound: s.bound, Keep: s.unfolded(), CloseUp: s.isCloseUp()}
 	y.Lo, y.Hi = s.span()
 	for i := range s.lanes {
 		l := &s.lanes[i]

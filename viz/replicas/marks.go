@@ -1,7 +1,10 @@
 package replicas
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -23,9 +26,16 @@ func (s *scene) drawRuler(row draw.Box) {
 }
 
 func (b *broker) drawWatermarks(row draw.Box) {
-	if b.showsWatermarks(b.lane) {
-		b.row.DrawWatermarks(b.row.Watermarks(b.transactional()), row)
+	if !b.showsWatermarks(b.lane) {
+		return
 	}
+	marks := b.row.Watermarks(b.transactional())
+	if b.isCloseUp() { // only where consumers stop, and only if that is in view
+		marks = slices.DeleteFunc(marks[:min(len(marks), 1)], func(m logview.Watermark) bool {
+			return m.Offset > b.ax.End() || m.X > b.ax.Left(b.ax.End())+1
+		})
+	}
+	b.row.DrawWatermarks(marks, row)
 }
 
 func (s *scene) hasEpochs(*lane) bool { return s.in.Cue.Parts.Shows(partEpochs) }

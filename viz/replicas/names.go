@@ -46,6 +46,9 @@ func (s *scene) remark(l *lane) nodeview.Text {
 	if l.state == down && !l.After.Config.Compact && !s.in.Cue.Subject.HasAll() {
 		return nodeview.Text{}
 	}
+	if l.state == paused && s.in.Cue.Scene.Control != "" { // its slider tells the time
+		return nodeview.Text{}
+	}
 	if l.status.Condition == node.Online && !l.deposed && len(l.stale) > 0 &&
 		s.in.Outage(l.Node) != "" {
 		return nodeview.Text{Forms: []string{s.in.Say("replicas.was-offline")},

@@ -89,3 +89,10 @@ func (s *scene) hasCountdown() bool {
 	parts := &s.in.Cue.Parts
 	return parts.Names(partRemovalTimer) && slices.Contains(parts.Hidden, "time-axis")
 }
+
+// isCloseUp reports whether the logs are drawn only as far as the subject. A compacted log needs
+// later records to roll its segments, and a scene with large records has no use for them.
+func (s *scene) isCloseUp() bool {
+	return slices.Contains(s.in.Cue.Scene.Large, partRecords) && !s.in.Cue.Subject.HasAll() &&
+		s.lanes[0].After.Config.Compact
+}

@@ -20,14 +20,16 @@ type round struct {
 	markers               bool
 	reportName, limitName string
 	meaning, tip          string // the keys of the report's texts
+	stays                 string // the key of what a stopped cleaner says
 	symbol                view.Symbol
 }
 
 var (
 	tombstoneRound = round{reportName: "MCCO", limitName: "MTRO", meaning: "replicas.clean",
-		tip: "replicas.clean-tip", symbol: view.SymbolMCCO}
+		tip: "replicas.clean-tip", symbol: view.SymbolMCCO, stays: "replicas.tombstone-stays"}
 	markerRound = round{markers: true, reportName: "MXFO", limitName: "MXRO",
-		meaning: "replicas.free", tip: "replicas.free-tip", symbol: view.SymbolMXFO}
+		meaning: "replicas.free", tip: "replicas.free-tip", symbol: view.SymbolMXFO,
+		stays: "replicas.marker-stays"}
 )
 
 func roundFor(markers bool) round {

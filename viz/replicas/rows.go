@@ -126,6 +126,8 @@ func (p *planner) brokerParts(seats []seat, cramped bool) []brokerPart {
 		{needed: (*scene).showsWatermarks, Part: part{Name: partWatermarks, Size: flagRow,
 			Least: logview.MarkerHeight, Priority: keepWatermarks, Draw: (*broker).drawWatermarks}},
 		{Part: records},
+		{needed: (*scene).hasBatchEpochs, Part: part{Name: "batch epochs", Size: textRow,
+			Priority: keepEpochs, Draw: (*broker).drawBatchEpochs}},
 	}
 	return append(append(above, p.partsUnderLog()...), brokerPart{Part: padding})
 }
@@ -147,9 +149,9 @@ func (p *planner) partsUnderLog() []brokerPart {
 		{needed: (*scene).hasUnflushed,
 			Part: bars(partPageCache, keepPageCache, (*broker).drawUnflushed)},
 		{needed: (*scene).hasEpochs, Part: bars(partEpochs, keepEpochs, (*broker).drawEpochs)},
+		{needed: (*scene).hasTransactions, Part: transactions},
 		{needed: tombstoneRound.isShown, Part: bars(partMTRO, keepRails, tombstoneRound.drawRail)},
 		{needed: markerRound.isShown, Part: bars(partMXRO, keepRails, markerRound.drawRail)},
-		{needed: (*scene).hasTransactions, Part: transactions},
 		{needed: (*scene).isRead, Part: part{Name: "pointers", Size: flagRow, Least: textRow,
 			Priority: keepReaders, Draw: (*broker).drawReaders}},
 		{needed: func(s *scene, _ *lane) bool { return s.hasTable() },

@@ -78,7 +78,7 @@ func (b *broker) txnBars(list []txn, pid int64, row draw.Box) {
 		first, state := x.records[0].Offset, b.in.Say(say)
 		bar := logview.Bar{ID: fmt.Sprint("transaction ", first), Tint: pair,
 			Labels: []string{b.in.Say("replicas.txn", "state", state), state}}
-		box := barBox(row, b.ax.Left(first)+1, b.ax.Left(end)-1)
+		box := barBox(row, b.ax.Left(first)+1, b.ax.Left(min(end, b.ax.End()))-1)
 		if !bar.Draw(b.Kit, box) && x.end == nil { // no other bar follows an open one
 			b.write(barBox(row, box.Right()+narrowEdge, row.Right()),
 				b.words.T.Wait.Edge, bar.Labels...)

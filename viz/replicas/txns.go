@@ -1,10 +1,12 @@
 package replicas
 
 import (
+	"fmt"
 	"slices"
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
@@ -128,4 +130,33 @@ func (s *scene) memory(l *lane, t *theme.Theme) nodeview.Text {
 		text.Forms = []string{s.in.Say("replicas.remembers", "pid", s.forgot, "epoch", int(epoch))}
 	}
 	return text
+}
+
+func (s *scene) hasBatchEpochs(*lane) bool {
+	return s.forgot >= 0 && s.in.Cue.Parts.Names(partProducerEpochs)
+}
+
+// drawBatchEpochs tags that producer's batches and markers with their epochs: in red if one is
+// lower than an earlier one.
+func (b *broker) drawBatchEpochs(row draw.Box) {
+	if !b.hasBatchEpochs(b.lane) {
+		return
+	}
+	var highest int16
+	for i := range b.lane.Now.Segments {
+		for _, batch := range b.lane.Now.Segments[i].Batches {
+			r := b.lane.Has.At(batch.BaseOffset)
+			if batch.ProducerID != b.forgot || r == nil || b.standsForGap(b.lane, r) {
+				continue
+			}
+			words := b.T.Words(theme.Body).Bold().In(b.words.T.State.Edge).At(draw.Middle)
+			if highest = max(highest, batch.ProducerEpoch); batch.ProducerEpoch < highest {
+				words = words.In(b.words.T.Gone.Edge)
+			}
+			box := draw.B(b.ax.Left(r.Offset), row.Y, b.ax.Width(r.Offset), row.H)
+			label := b.in.Say("cell.epoch", "n", int(batch.ProducerEpoch))
+			logview.Note(b.words, fmt.Sprint("epoch of ", r.Offset), box,
+				func() { view.Whole(b.words, box, words, label) })
+		}
+	}
 }

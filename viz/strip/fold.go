@@ -33,6 +33,8 @@ type Layout struct {
 	Keep map[int64]bool
 	// Notes are what the screen would like to write in cells.
 	Notes []string
+	// CloseUp ends the axis after the last record of the subject.
+	CloseUp bool
 }
 
 // Axis is that of a scene with this stop alone.

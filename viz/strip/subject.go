@@ -1,6 +1,7 @@
 package strip
 
 import (
+	"maps"
 	"slices"
 
 	"highwater/internal/base/subject"
@@ -141,6 +142,9 @@ type sizedColumns struct {
 // longer than most. Stretches end where a log or a mark does.
 func (s Scene) subjectColumns(named map[int64]widths, most int) (c sizedColumns) {
 	lo, hi := s.span()
+	if s[0].CloseUp && len(named) > 0 {
+		hi = slices.Max(slices.Collect(maps.Keys(named))) + 1
+	}
 	fold := logview.Fold{From: lo, To: hi, Most: int(hi)}
 	fold.Cut(lo)
 	for offset := range named { // the fold sorts them

@@ -153,6 +153,8 @@ func (r *Row) columns(p Painter) {
 			first := slices.IndexFunc(l.Has,
 				func(x *view.Record) bool { return x.Offset >= c.From })
 			r.Place(p, l.Has[first].Offset, cell)
+		case r.namesPile(c):
+			r.drawNamedPile(c, cell)
 		case !r.In.Cue.Subject.HasAll():
 			quiet := draw.Fill(r.T.Card.Mix(r.T.Mute, 0.25)).Edged(r.T.Card, 1).Round(5)
 			r.Play.Pile(r.Kit, l, c, column.Pad(0, b.H/12), r.Fall, quiet, theme.Body)
