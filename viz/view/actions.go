@@ -51,7 +51,7 @@ type Action struct {
 	identity       string // of a rawProducer: its producer ID and epoch
 	Pending        bool   // written, but the producer is still waiting for the response
 	lastEvent      int    // of the writes that were merged into this one
-	deleted        string // the key, if all that it wrote of the subject is one tombstone
+	deleted        string // the key, if it wrote exactly one tombstone of the subject
 }
 
 func (a *Action) failed() bool {

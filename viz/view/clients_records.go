@@ -41,8 +41,10 @@ func (in *Input) withoutFiller(actions []*Action) (kept []*Action) {
 			}
 			narrowed := *a
 			narrowed.First, narrowed.Last = records[0].Offset, records[len(records)-1].Offset
-			if len(records) == 1 && records[0].Kind == KindTombstone {
-				narrowed.deleted = records[0].Key
+			deletes := slices.DeleteFunc(records,
+				func(r Record) bool { return r.Kind != KindTombstone })
+			if len(deletes) == 1 {
+				narrowed.deleted = deletes[0].Key
 			}
 			kept = append(kept, &narrowed)
 		case a.Kind != Acknowledged || !filler:
