@@ -23,6 +23,8 @@ type flow struct {
 	logs    []*shownLog    // those that this frame has drawn so far
 	// settled is what readers see: the earlier world, until the step's writes have landed.
 	settled *Summary
+	// counted gives the lags: the earlier world, until the markers have moved.
+	counted *Summary
 }
 
 // The optional parts of a flow, by their names in show= and hide=.
@@ -49,7 +51,7 @@ func Flows(cue *view.Cue) bool {
 }
 
 func (sc Screen) drawFlow(s *scene, area draw.Box) {
-	f := &flow{scene: s, reads: sc.Reads, settled: s.Summary}
+	f := &flow{scene: s, reads: sc.Reads, settled: s.Summary, counted: s.Summary}
 	f.flowLayout = view.Once(s.in, area, func() *flowLayout { return layOutFlow(s.in, area) })
 	s.in.Report(f.shortage)
 	if s.in.Phase < 1 {
@@ -57,6 +59,9 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	}
 	if f.afterWrites() == 0 {
 		f.settled = sc.Before
+	}
+	if f.afterWrites() < 1 {
+		f.counted = sc.Before
 	}
 	f.drawSenders()
 	for i := range f.hosts {

@@ -199,6 +199,9 @@ func (c *cast) held() (records, tiles float32) {
 	if c.names(partTable) {
 		return max(keys, 1), 0
 	}
+	if c.stops[0].Cue.Subject.HasAll() { // a record that is read again is named too
+		named *= 2
+	}
 	return max(min(received, named), 1), min(max(received-named, 0), tilesMost)
 }
 

@@ -65,7 +65,7 @@ func (f *flow) drawPanel(p *panel) {
 	}
 	titles := f.groupTitles(p)
 	actor := nodeview.Actor{ID: "group:" + p.group, Say: titles[0], Edge: f.verdictEdge(p.group),
-		Down: f.described(p) == nil}
+		Down: f.settled.described(p) == nil}
 	actor.Draw(f.Kit, p.box, func(k ui.Kit) {
 		drawName(k, p.title.Pad(flowGap, 0), nodeview.NoShape, f.groupInk(k.T, p), titles...)
 		if !actor.Down {
@@ -77,9 +77,9 @@ func (f *flow) drawPanel(p *panel) {
 }
 
 // described returns a group's state, or nil before it exists.
-func (f *flow) described(p *panel) *world.GroupDescription {
-	for i := range f.settled.Groups {
-		if g := &f.settled.Groups[i]; g.Name == p.group {
+func (m *Summary) described(p *panel) *world.GroupDescription {
+	for i := range m.Groups {
+		if g := &m.Groups[i]; g.Name == p.group {
 			return g
 		}
 	}
@@ -89,7 +89,7 @@ func (f *flow) described(p *panel) *world.GroupDescription {
 // groupTitles name a group, the fullest first.
 func (f *flow) groupTitles(p *panel) []string {
 	titles := []string{f.in.Say("cluster.group", "name", p.group), p.group}
-	if g := f.described(p); g != nil &&
+	if g := f.counted.described(p); g != nil &&
 		(f.draws(partDetails) || f.draws(partCommits) && g.Lag > 0) {
 		return slices.Insert(titles, 0, titles[0]+" · "+f.in.Say("cluster.lag-of", "n", g.Lag))
 	}
@@ -123,6 +123,9 @@ func (f *flow) drawConsumer(p *panel, card *readerCard) {
 		head.write(k, status)
 		if b := head.write(k, detail); object != "" {
 			f.target(b, object, detail.Forms[0])
+		}
+		if p.title.Empty() {
+			f.label(head.beside, f.muted(theme.Body), f.in.Say("flow.consumer"))
 		}
 		f.drawHeld(held, card.held)
 		f.in.DrawOutcome(k, card.outcome, card.owners...)

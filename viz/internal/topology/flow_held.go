@@ -70,8 +70,8 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 			row.Log.Aborted(r) {
 			continue
 		}
-		h := heldRecord{cell: row.Cell(r), from: f.leading(read.TP).boxOf(offset), progress: turn,
-			undecided: row.Log.Undecided(r)}
+		h := heldRecord{cell: f.cellOf(row, r), from: f.leading(read.TP).boxOf(offset),
+			progress: turn, undecided: row.Log.Undecided(r)}
 		h.cell.ID = fmt.Sprint(read.Step, "-", read.Event, "-", offset)
 		// A consumer's copy says nothing about its transaction.
 		h.cell.Marks &^= logview.Selected | logview.Open | logview.Aborted

@@ -17,10 +17,11 @@ const (
 	flowGap  = 8 // between boxes, and inside a broker's or a client's
 	textLine = 18
 
-	tallFlowWidth = 480 // a narrower stage has the producers above the logs
-	threeAbreast  = 640 // from here on, producers, logs and consumers can stand side by side
-	linkGutter    = 34  // between boxes, for arrows
-	edgeGutter    = 16  // for arrows that run along the boxes
+	tallFlowWidth  = 480 // a narrower stage has the producers above the logs
+	threeAbreast   = 640 // from here on, producers, logs and consumers can stand side by side
+	sharersAbreast = 690 // and from here on, a group of several members always does
+	linkGutter     = 34  // between boxes, for arrows
+	edgeGutter     = 16  // for arrows that run along the boxes
 
 	cellNarrowest, cellWidest = 38, 110
 	cellGap                   = 4
@@ -28,6 +29,7 @@ const (
 	heldTile                  = 16 // a record outside the subject, in a consumer
 
 	cardNarrowest, cardUsual = 120, 230
+	cardBesideLogs           = 180
 	idleNarrowest            = 96
 	outcomeWidth             = 160 // beside records
 )
@@ -158,13 +160,13 @@ func (c *cast) arrangements(width float32) []arrangement {
 	switch tall := width < tallFlowWidth; {
 	case tall && crowded:
 		return []arrangement{stacked}
-	case tall && (holdsAll || len(c.groups) == 1):
+	case tall && (holdsAll || c.readingCards() == 1):
 		return []arrangement{abreast}
 	case tall:
 		return []arrangement{stacked, abreast}
 	case len(c.groups) == 0:
 		return []arrangement{below}
-	case crowded, shared && width >= threeAbreast:
+	case crowded, shared && width >= sharersAbreast:
 		return []arrangement{beside}
 	}
 	return []arrangement{below, beside}
@@ -215,16 +217,21 @@ func (d *draft) divide(area draw.Box) {
 	if d.byBroker() {
 		right = edgeGutter
 	}
-	readers := d.readersWidth(usual.X)
-	if d.readersAt == readersRight {
-		readers = min(readers, area.W*readersShare)
-		right += readers + linkGutter
-	}
 	d.recordGap = cellGap
 	if d.cast.names(partLSO) {
 		d.recordGap = poleGap
 	}
 	margins := d.hostMargins(area.W)
+	readers := d.readersWidth(usual.X)
+	if d.readersAt == readersRight {
+		readers = min(readers, area.W*readersShare)
+		// The consumers give way if the logs then have room for every record.
+		logs := margins + float32(d.cast.columns*(d.cast.leastCell()+d.recordGap))
+		if spare := area.W - left - logs - right - linkGutter; spare >= cardBesideLogs {
+			readers = min(readers, spare)
+		}
+		right += readers + linkGutter
+	}
 	hosts := margins + float32(d.columnsWanted()*(usual.X+d.recordGap))
 	whole := area.Pad(max(area.W-max(left+hosts+right, readers, tallFlowWidth), 0)/2, 0)
 	d.hostColumn = draw.B(whole.X+left, whole.Y, whole.W-left-right, whole.H)

@@ -98,6 +98,12 @@ func (f *flow) drawBroker(h *host) {
 		if actor.Down {
 			status.Words = status.Words.In(k.T.Ink)
 		}
+		if (state == node.InSync || state == node.OutOfSync) && h.title.H >= 3*textLine {
+			rows := stack{h.title.Pad(0, (h.title.H-3*textLine)/2)}
+			lines[0] = rows.take(textLine)
+			f.label(rows.take(textLine), f.T.Words(theme.Body), f.in.Say("flow.follower"))
+			lines[1] = rows.take(textLine)
+		}
 		drawName(k, lines[0], nodeview.Server, k.T.Ink, name)
 		status.Write(k, lines[1])
 		f.target(h.title, actor.ID, name)
@@ -261,8 +267,17 @@ func (f *flow) drawRecords(l *shownLog, role logview.Role, ink draw.RGBA) {
 	})
 }
 
-func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b draw.Box) {
+// cellOf marks a record as read twice only among the details: a consumer's card has both copies.
+func (f *flow) cellOf(row *logrow.Row, record *view.Record) logview.Cell {
 	c := row.Cell(record)
+	if !f.draws(partDetails) {
+		c.Marks &^= logview.ReadTwice
+	}
+	return c
+}
+
+func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b draw.Box) {
+	c := f.cellOf(row, record)
 	from, progress := f.arrival(l, record.Offset, b)
 	if record.Kind > view.KindTombstone && l.leads { // a marker comes from the coordinator
 		from = draw.Box{}
@@ -281,6 +296,12 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 
 func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	ruler := l.row.above
+	if !ruler.Empty() {
+		left := l.host.box.X + flowGap
+		title := nodeview.Text{Forms: []string{f.in.Say("replicas.offset")},
+			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
+		title.Write(k, draw.B(left, ruler.Y, l.window.box.X-left, ruler.H))
+	}
 	for _, c := range l.window.Cols {
 		if b := l.boxOf(c.From); !ruler.Empty() && c.Single() && f.hasArrived(l.tp, c.From) {
 			logview.Offset(k, draw.B(b.X, ruler.Y, b.W, ruler.H), c.From, c.To, nodeview.NameSize)

@@ -140,15 +140,23 @@ func (l *pointerLine) drawPosition(r, commit *logrow.Reader) draw.Box {
 	return left
 }
 
+// drawCommit labels a committed offset in full if it has the line to itself.
 func (l *pointerLine) drawCommit(r *logrow.Reader, free draw.Box) {
 	x := min(l.place(r.From, r.Offset), free.Right()-pointerSize/2+2)
-	left, _ := l.sides(x)
-	word := l.in.Say("cluster.commit")
-	label := nodeview.Text{Forms: []string{word + " " + Offset(l.offset(r)), word},
+	room, right := l.sides(x)
+	word, offset := l.in.Say("cluster.commit"), " "+Offset(l.offset(r))
+	label := nodeview.Text{Forms: []string{word + offset, word},
 		Words: l.T.Words(theme.Body).In(l.ink).At(draw.End)}
+	if !l.in.Cue.Parts.Shows(partPositions) {
+		label.Forms = slices.Insert(label.Forms, 0, l.in.Say("flow.committed")+offset)
+		label.Words = label.Words.Bold()
+		if right.W > room.W {
+			room, label.Words = right, label.Words.At(draw.Start)
+		}
+	}
 	say := l.in.Say("mirror.group", "name", r.Group, "n", l.offset(r))
 	l.pointer("commit-"+r.Group, say, x, draw.Fill(l.T.Card).Edged(l.ink, 1.5),
-		func() { label.Write(l.Kit, left) })
+		func() { label.Write(l.Kit, room) })
 }
 
 func (l *pointerLine) pointer(id, say string, x float32, style draw.Style, label func()) {

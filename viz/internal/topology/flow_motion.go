@@ -115,6 +115,17 @@ func (f *flow) arrival(l *shownLog, offset int64, cell draw.Box) (from draw.Box,
 	return from, inTurn(f.progress(i), offset-e.From, e.To-e.From+1)
 }
 
+// awaitsAcknowledgement reports whether one of the step has yet to reach a producer.
+func (f *flow) awaitsAcknowledgement(id api.NodeID) bool {
+	for i := range f.windows {
+		e := &f.in.Step.Events[i]
+		if e.Kind == event.ClientAcked && e.Node.Process() == id && f.elapsed(i) < 1 {
+			return true
+		}
+	}
+	return false
+}
+
 // drawAcknowledgements draws those that are on their way from a leader to a producer.
 func (f *flow) drawAcknowledgements() {
 	if !f.draws(partAcks) || f.in.Reduced {

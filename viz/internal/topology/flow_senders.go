@@ -158,7 +158,7 @@ func (f *flow) producerStatus(p *world.Producer, words draw.Words) nodeview.Text
 		return nodeview.Text{Words: words.Bold().In(f.T.State.Edge),
 			Forms: []string{f.in.Say("flow.txn-" + transaction),
 				f.in.Say("flow.short-txn-" + transaction)}}
-	case acks && p.Pending() > 0:
+	case acks && (p.Pending() > 0 || f.awaitsAcknowledgement(p.ID)):
 		return say(f.T.Wait.Edge, f.in.Say("cluster.waits"))
 	case acks && p.Abandoned() > 0:
 		return say(f.T.Gone.Edge, f.in.Say("cluster.abandoned", "n", p.Abandoned()))
