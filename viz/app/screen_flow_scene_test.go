@@ -81,9 +81,9 @@ func TestRecordsThatWereReadKeepTheirNamesAndSize(t *testing.T) {
 	s := open(t, Options{Start: "basics-consumers", Chrome: Canvas, Lang: "en", Motion: "none"})
 	do(t, s, "seek stop=setting")
 	first := thingsByPath(s)["brokers/orders-0/0"]
-	require.Equal(t, "alice new", first.Say)
+	require.Equal(t, "alice placed", first.Say)
 	assert.Contains(t, thingsByPath(s)["billing-1"].Say, "not started")
-	do(t, s, "seek stop=lag")
+	do(t, s, "seek stop=reread")
 	later := thingsByPath(s)["brokers/orders-0/0"]
 	assert.Equal(t, first.Say, later.Say)
 	assert.Equal(t, first.Box, later.Box)
@@ -94,5 +94,36 @@ func TestAKeyIsSeenInWhicheverPartitionIsAddedForIt(t *testing.T) {
 	for count := 3; count <= 8; count++ {
 		do(t, s, fmt.Sprint("set partitions=", count), "seek stop=order")
 		assert.Subset(t, recordsWithin(s, "brokers"), []string{"bob sent", "bob done"}, count)
+	}
+}
+
+func TestAConsumerThatIsMovedBackShowsBothReadsOnAPhone(t *testing.T) {
+	s := open(t, Options{Start: "basics-consumers", Chrome: Canvas, Lang: "en", Motion: "none"})
+	do(t, s, "set rewind=0", "seek stop=reread")
+	assert.Len(t, groupsWithRole(s.Frame(390, 516), draw.RoleRecord), 3+6)
+}
+
+func TestTheLagChangesOnceTheCommittedOffsetHasMoved(t *testing.T) {
+	s := open(t, Options{Start: "basics-consumers", Chrome: Canvas, Lang: "en", Motion: "full"})
+	assert.Equal(t, []string{"false false", "true true"},
+		changesOnTheWay(t, s, "rewound", func() string {
+			text := stageText(s, draw.P(760, 460))
+			return fmt.Sprint(strings.Contains(text, "committed offset 1"),
+				strings.Contains(text, "lag 2"))
+		}))
+}
+
+func TestAProducerWaitsWhileItsAcknowledgementTravels(t *testing.T) {
+	s := open(t, Options{Start: "basics-replicas", Chrome: Canvas, Lang: "en", Motion: "full"})
+	assert.Equal(t, []string{"0", "1"}, changesOnTheWay(t, s, "copied", func() string {
+		return fmt.Sprint(strings.Count(stageText(s, draw.P(760, 460)), "Acknowledged"))
+	}))
+}
+
+func TestAGroupLeavesItsLogsRoomForEveryRecord(t *testing.T) {
+	s := open(t, Options{Start: "basics-partitions", Chrome: Canvas, Lang: "en", Motion: "none"})
+	do(t, s, "set consumers=1", "seek stop=shared")
+	for width := float32(360); width <= 800; width += 10 {
+		assert.Len(t, groupsWithRole(s.Frame(width, 700), draw.RoleRecord), 4+4, width)
 	}
 }

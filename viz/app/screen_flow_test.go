@@ -43,7 +43,7 @@ func TestARecordTravelsFromItsProducerAsOneCell(t *testing.T) {
 
 func TestConsumersKeepWhatTheyHaveRead(t *testing.T) {
 	s := open(t, Options{Start: "basics-consumers", Chrome: Canvas, Lang: "en", Motion: "none"})
-	for stop, copies := range map[string]int{"lag": 1, "resumed": 2, "groups": 2, "free": 3} {
+	for stop, copies := range map[string]int{"lag": 1, "resumed": 2, "free": 2} {
 		do(t, s, "seek stop="+stop)
 		assert.Len(t, placesOf(s, flowStage, "paid"), copies, stop)
 		assert.Len(t, placesOf(s, flowPhone, "paid"), copies, stop)
@@ -61,16 +61,16 @@ func TestASmallStageKeepsTheValuesThatTellRecordsApart(t *testing.T) {
 
 func TestTheLearnersActionKeepsTheFlowAndItsColours(t *testing.T) {
 	s := open(t, Options{Start: "consumer-groups", Chrome: Canvas, Lang: "en", Motion: "none"})
-	do(t, s, "seek stop=free", "send checkout orders key=#7 value=new")
+	do(t, s, "seek stop=free", "send shop orders key=#7 value=placed")
 	const taskRows = 76
 	texts := strings.Join(stageTexts(s, draw.P(flowPhone.X, flowPhone.Y+taskRows)), "|")
-	for _, text := range []string{"#7", "kim", "commit", "|0|"} {
+	for _, text := range []string{"#7", "alice", "commit", "|0|"} {
 		assert.Contains(t, texts, text)
 	}
 	assert.NotContains(t, texts, "HW")
 	tints := s.run().Overview()
 	require.GreaterOrEqual(t, tints.Tint("#7"), 0)
-	for _, key := range []string{"ann", "bob", "gus", "kim", "eve", "fay"} {
+	for _, key := range []string{"alice", "carol", "bob", "dave", "kim", "eve", "fay"} {
 		assert.NotEqual(t, tints.Tint(key), tints.Tint("#7"), key)
 	}
 }
