@@ -278,7 +278,7 @@ func TestAQuestionASliderAndATaskByKeyboardAlone(t *testing.T) {
 	for lesson, solution := range map[string][]string{
 		"deleted-comes-back": {"stop b2", "alice", "jump 1d", "jump 1d", "start b2"},
 		"lost-response":      {"drop-response", "order_events"},
-		"failover":           {"on=2", "init", "begin", "#1", "#2", "commit"},
+		"failover":           {"move repeat"},
 	} {
 		for _, size := range []draw.Pt{{X: 800, Y: 600}, {X: 1440, Y: 900}} {
 			t.Run(lesson, func(t *testing.T) {
