@@ -49,7 +49,7 @@ func (s *Strip) Height(width float32) (height float32) {
 // Shortened is the strip without the lanes of its limits.
 func (s *Strip) Shortened() *Strip {
 	return &Strip{Lanes: s.Lanes[len(s.Lanes)-1:], Ticks: s.Ticks, Slider: s.Slider,
-		bends: s.bends, gap: s.gap}
+		bends: s.bends, gap: s.gap, followsClock: s.followsClock}
 }
 
 func (s *Strip) hasHandle(lane int) bool { return s.Slider != nil && lane == len(s.Lanes)-1 }
@@ -73,7 +73,7 @@ func (s *Strip) laneHeight(lane int, width float32) float32 {
 
 func (l *Lane) barHeight(width float32) float32 {
 	switch {
-	case l.room == forParts && width < oneLineFrom:
+	case l.room == forParts && (l.tall || width < oneLineFrom):
 		return barTall
 	case width < besideFrom, l.room == forValue:
 		return barThin
@@ -236,7 +236,7 @@ func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
 }
 
 func (p *painter) bar(bar Bar, track draw.Box, late string) {
-	const widthLeast, radius = 3, 3
+	const widthLeast = 3
 	if bar.Look == Foreseen && bar.To <= bar.From {
 		return
 	}
@@ -254,9 +254,7 @@ func (p *painter) bar(bar Bar, track draw.Box, late string) {
 		p.words.Bold().Width(late)+labelGap+handleRadius <= b.W {
 		part.Labels = []string{late}
 	}
-	if labelled := part.Draw(p.Kit, b); !labelled && part.Tint == t.Gone {
-		p.At(draw.Boxes, func() { p.Hatch(b, radius, t.Gone.Edge) })
-	}
+	part.Draw(p.Kit, b)
 }
 
 func (p *painter) mark(m Mark, track draw.Box) {
@@ -305,7 +303,7 @@ func (p *painter) ticks(row draw.Box) {
 	if len(p.Ticks) == 0 {
 		return
 	}
-	if p.Slider != nil {
+	if p.Slider != nil && !p.followsClock {
 		p.label(p.Slider.Handle, p.place(p.Slider.Handle.Value), row, p.words.Bold(), 0.5)
 		for _, t := range p.Slider.Thresholds { // they may stand aside
 			placed := len(p.labels)
@@ -398,15 +396,12 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 	for _, t := range p.Slider.Thresholds {
 		p.limit(p.place(t.Value), []draw.Box{track})
 	}
-	c, ink := draw.P(p.x(p.place(p.Slider.Handle.Value)), track.Mid().Y), draw.Edge(p.T.Ink, 1.6)
+	c, ink := draw.P(p.x(p.handlePlace()), track.Mid().Y), draw.Edge(p.T.Ink, 1.6)
 	beyond := 2 * handleRadius / track.W // the handle stands out at both ends
 	knob := draw.B(c.X, c.Y, 0, 0).Inset(-handleRadius)
 	ring := draw.Fill(p.T.Card).Edged(p.T.Ink, 2.2)
-	if p.Slider.Ahead {
-		ring, ink = ring.Edged(p.T.Mute, 1.2).Dashed(3, 2), draw.Edge(p.T.Mute, 1.2)
-	}
 	paint := func() {
-		if !p.Slider.Ahead && p.beside {
+		if p.beside {
 			p.Circle(c, handleRadius+2, draw.Fill(p.T.Wait.Fill.Mix(p.T.Wait.Edge, haloShare)))
 		}
 		p.Circle(c, handleRadius-1, ring)

@@ -20,6 +20,9 @@ func (r *Race) name(i int) string {
 		return r.attempts(v)
 	case v.Kind == interval.Horizon && r.Intervals[0].Kind == interval.Tombstone:
 		key += "-only" // the record is kept for longer, as the other lane shows
+		if v.Marker {
+			key += "-marker"
+		}
 	case v.Marker:
 		key += "-marker"
 	case v.Kind == interval.Offline && v.Stalled:

@@ -44,7 +44,7 @@ func Of(r Race) *Strip {
 		s.gap = (a[1].share + 1) / 2
 	}
 	if r.Slider == nil {
-		s.Ticks = r.timeTicks(a)
+		s.Ticks = a.ticks(r.Lang)
 	}
 	for i, end := range ends {
 		s.Ticks[i].At = a.at(end)
@@ -52,6 +52,7 @@ func Of(r Race) *Strip {
 	s.bends = a.bends(s.Ticks, ends)
 	if r.isAge() {
 		s.Lanes = []Lane{r.ageLane(a)}
+		s.followsClock = r.Slider != nil && r.Slider.Ahead && len(s.Lanes[0].Bars) > 0
 		return s
 	}
 	for i := len(r.Intervals) - 1; i > 0; i-- {
@@ -131,16 +132,14 @@ func (r *Race) axis(ends []api.Time) axis {
 	switch {
 	case widens && r.Slider != nil:
 		return even(first, ends, last).widened(limit)
-	case widens:
-		return linear(first, last).widened(limit)
 	case r.Slider != nil:
 		return through(first, ends, last)
 	}
 	return linear(first, last)
 }
 
-// limitToWiden is what the limits of two parts have in common. A tombstone that outlives its
-// horizon stays to scale, to show by how much. So does an axis that would move under the handle.
+// limitToWiden is what the limits of two parts have in common. A tombstone's life stays to scale,
+// to show by how much it outlasts its horizon. So does an axis that would move under the handle.
 func (r *Race) limitToWiden() (common twoParts, ok bool) {
 	common = twoParts{firstTimer: api.Never, to: api.Never}
 	for i := range r.Intervals {
@@ -158,23 +157,7 @@ func (r *Race) limitToWiden() (common twoParts, ok bool) {
 		common.to = min(common.to, v.To.At)
 		ok = true
 	}
-	outlived := r.Intervals[0].Kind == interval.Tombstone && r.End > common.to
-	return common, ok && !outlived
-}
-
-// timeTicks labels an axis without a slider. One that is not to scale is labelled where it bends.
-func (r *Race) timeTicks(a axis) []Tick {
-	if len(a) == 2 {
-		return a.ticks(r.Lang)
-	}
-	const apart = 0.2 // of the axis; the end of the axis must not crowd out the limit
-	ticks := []Tick{{Label: "0"}}
-	for _, k := range a[1:] {
-		if k.share-ticks[len(ticks)-1].At >= apart {
-			ticks = append(ticks, Tick{At: k.share, Label: r.length(a[0].time, k.time)})
-		}
-	}
-	return ticks
+	return common, ok && r.Intervals[0].Kind != interval.Tombstone
 }
 
 // extent is the time that the intervals take by the stop.
@@ -232,7 +215,8 @@ func roomFor(limit *interval.Interval) room {
 }
 
 func (r *Race) emptyLane(i int) Lane {
-	return Lane{Name: r.name(i), room: roomFor(&r.Intervals[i])}
+	return Lane{Name: r.name(i), room: roomFor(&r.Intervals[i]),
+		tall: r.Intervals[0].Kind == interval.Tombstone}
 }
 
 func (r *Race) limitLane(i int, a axis) Lane {

@@ -156,12 +156,6 @@ func TestTheOverhangBeginsAtTheEarliestLimit(t *testing.T) {
 	}
 }
 
-func TestANarrowlyMissedLimitKeepsItsTick(t *testing.T) {
-	const away = 4*api.Hour + 30*api.Minute
-	s := Of(raceAt(t, away, outage(known(away)), horizon(api.Hour, 3*api.Hour)))
-	assert.Contains(t, painted(t, s, 880), "b3 is offline 4 h 30 min 0 4 h 1 h")
-}
-
 func TestASliderKeepsTheIntervalsOfItsStop(t *testing.T) {
 	const short, long = 4 * api.Second, 20 * api.Second
 	unfinished := Of(sliding(func(stall api.Span) Race {
@@ -181,4 +175,22 @@ func TestARoundedLengthStaysWithinATwentieth(t *testing.T) {
 	for span := api.Millisecond; span < 400*api.Day; span += span / 50 {
 		require.InEpsilon(t, int64(span), int64(rounded(span)), 0.05, fmt.Sprint(span))
 	}
+}
+
+func TestAStripWithoutAHandleIsToScale(t *testing.T) {
+	const away = 10 * api.Hour
+	s := Of(raceAt(t, away, outage(known(away)), horizon(api.Hour, 3*api.Hour)))
+	assert.InDelta(t, 0.1, s.Lanes[0].Bars[0].To, 0.001)
+	assert.InDelta(t, 0.4, s.Lanes[0].Limit, 0.001)
+	assert.Contains(t, painted(t, s, 880), "1 h until compaction + delete.retention.ms = 3 h")
+}
+
+func TestTheHandleOfAnAgeMovesWithTheClock(t *testing.T) {
+	r := sliding(func(age api.Span) Race {
+		return raceAt(t, age, interval.Interval{Kind: interval.Age, From: known(0)})
+	}, 8*api.Day, 4*api.Day, 10*api.Day)
+	assert.InDelta(t, 0.8, Of(r).handlePlace(), 0.001)
+	r.Now = api.Start.Add(5 * api.Day)
+	r.Slider.Ahead = true
+	assert.InDelta(t, 0.5, Of(r).handlePlace(), 0.001)
 }

@@ -27,6 +27,8 @@ type Strip struct {
 	// waitOutside puts the label of a limit's first part above that part, which may be a sliver.
 	waitOutside bool
 	hint        string // for the handle
+	// followsClock keeps the handle at the end of the only bar, on the way to its value.
+	followsClock bool
 }
 
 // Lane is one row.
@@ -46,6 +48,7 @@ type Lane struct {
 	Origin string
 
 	room       room
+	tall       bool // its parts are never widened, so their labels may need two lines
 	milestones []milestone
 }
 
@@ -111,7 +114,7 @@ type Slider struct {
 	Form subject.Form
 	// Pending is set while no button is pressed: the choice has made no difference yet.
 	Pending bool
-	// Ahead is set before the stop at which the value is reached. The handle is then only an aim.
+	// Ahead is set before the stop at which the value is reached.
 	Ahead bool
 }
 
@@ -121,7 +124,7 @@ func Plain(slider Slider, ticks []Tick) *Strip {
 	for i := range ticks {
 		ticks[i].At = evenShare(i, len(ticks))
 	}
-	if slider.Ready && !slider.Ahead {
+	if slider.Ready {
 		s.Lanes[0].Bars = []Bar{{To: s.place(slider.Handle.Value)}}
 	}
 	return s
@@ -158,6 +161,13 @@ func (s *Strip) place(value int64) float32 {
 		}
 	}
 	return scale[len(scale)-1].At
+}
+
+func (s *Strip) handlePlace() float32 {
+	if s.followsClock {
+		return s.Lanes[0].Bars[0].To
+	}
+	return s.place(s.Slider.Handle.Value)
 }
 
 // valueAt is the inverse of place.
