@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"highwater/core/log"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
@@ -28,7 +29,8 @@ const agesHeight, agesLeast = 210, 130
 // scale is an axis of time: now is at the right, what is older further left.
 type scale struct {
 	right, width float32
-	now, span    int64 // ms
+	now, span    int64   // ms
+	cell         float32 // the width of a record; 0 if segments are plain bars
 }
 
 // at is where a moment is; what is older than the axis stands at its end.
@@ -42,6 +44,9 @@ func (a *scale) at(ms int64) float32 {
 func (s *shot) ages(b draw.Box, c *log.Config) {
 	t := s.in.Theme
 	a := scale{right: b.Right() - 12, width: b.W - 12, now: s.clockMS(), span: c.RetentionMs * 2}
+	if b.H >= agesLeast {
+		a = s.withCells(a)
+	}
 	line := a.at(a.now - c.RetentionMs)
 	head, rest := b.CutTop(s.px+10, 0)
 	foot, rows := rest.CutBottom(s.px+8, 0)
@@ -58,10 +63,14 @@ func (s *shot) ages(b draw.Box, c *log.Config) {
 	title := draw.B(b.X, head.Y, b.W-12, head.H-6)
 	var width float32
 	logview.Note(s.Kit, "retention", title, func() {
-		width = view.Whole(s.Kit, title, w.At(draw.Middle),
+		_, overLine := title.CutLeft(a.cell, 0)
+		width = view.Whole(s.Kit, overLine, w.At(draw.Middle),
 			s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
 	})
-	title.W = (title.W-width)/2 - 24
+	title.W = (title.W+a.cell-width)/2 - 24
+	if a.cell > 0 && b.H >= agesHeight-labelHeight { // cells leave room in the field itself
+		title = draw.B(b.X+lineGap, rows.Y+cellInset, line-b.X-2*lineGap, labelHeight)
+	}
 	view.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
 	s.agingRow(rows, line, &a)
 }
@@ -93,10 +102,11 @@ func (s *shot) agingRow(b draw.Box, line float32, a *scale) {
 			firstDue = cmp.Or(firstDue, f.due)
 		}
 		if seg == nil && f.due == firstDue { // those of a later check would stand on them
-			seg = segmentAt(f.base, s.before, start)
+			previous := cmp.Or(cluster.Log(s.in.Before, s.node, s.topic, s.part), s.before)
+			seg = segmentAt(f.base, previous, start)
 		}
 		switch {
-		case seg != nil && len(seg.Batches) > 0 && f.size > 0:
+		case seg != nil && len(seg.Batches) > 0 && (f.size > 0 || a.cell > 0):
 			s.shown(f.here, func() { s.agingBar(&f, seg, row, line, *a, labelled) })
 			deletedBar = deletedBar || f.state == deleted && s.holdsSubject(seg)
 		case f.state == deleted && s.followsSegment(f.base) && f.here > 0.5:
@@ -115,9 +125,11 @@ func (s *shot) agingRow(b draw.Box, line float32, a *scale) {
 	case gone:
 		s.leftFile(freed, s.in.Say("disk.freed"))
 	}
-	s.At(draw.Boxes, func() {
-		s.Rect(draw.B(line-1.5, row.Y-2, 3, row.H+4), draw.Fill(s.T.Ink).MayCross())
-	})
+	if a.cell == 0 { // it would strike through a cell, so there the shaded field marks the limit
+		s.At(draw.Boxes, func() {
+			s.Rect(draw.B(line-1.5, row.Y-2, 3, row.H+4), draw.Fill(s.T.Ink).MayCross())
+		})
+	}
 }
 
 // segmentAt returns the segment with a base offset in the first log that has one, or nil.
@@ -145,6 +157,10 @@ func (s *shot) agingBar(f *file, seg *log.Segment, row draw.Box, line float32, a
 	labelled bool) {
 	if f.state == deleted {
 		a.now = min(a.now, f.due-s.after.Config.FileDeleteDelayMs)
+	}
+	if a.cell > 0 {
+		s.agingCells(f, seg, row, a)
+		return
 	}
 	oldest, newest := seg.Batches[0].MaxTimestamp, min(seg.LargestTimestamp(), a.now)
 	bar := draw.B(a.at(oldest), row.Y, max(a.at(newest)-a.at(oldest), 8), row.H)
@@ -272,6 +288,9 @@ func (s *shot) ticks(b draw.Box, a *scale) {
 	s.At(draw.Labels, func() {
 		s.TextIn(draw.B(a.right-70, b.Y+4, 82, b.H-4), s.in.Say("disk.now"), w.At(draw.End))
 		step := timestrip.RoundStep(a.span, max((w.Width("000 000")+26)/a.width, 0.24))
+		if a.cell > 0 { // each record has its age, so only the limit needs a tick
+			step = s.now().Config.RetentionMs
+		}
 		for age := step; age < a.span; age += step {
 			x := a.at(a.now - age)
 			s.Rect(draw.B(x-0.5, b.Y-2, 1, 6), draw.Fill(t.Mute))

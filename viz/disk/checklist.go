@@ -140,6 +140,9 @@ func (s *shot) check(row draw.Box, c *cleaner.Check) {
 		icon, ink, words, number = ui.Minus, t.Mute, words.In(t.Mute), "" // nothing to compare yet
 	case c.Answer == cleaner.Red:
 		icon, ink, words = ui.Cross, t.Gone.Edge, words.Bold()
+		if blocker := key + ".blocks"; s.in.Texts.Has(blocker) {
+			title = s.in.Say(blocker)
+		}
 		s.At(draw.Boxes, func() {
 			s.Rect(row, draw.Fill(t.Paper.Mix(t.Gone.Fill, 0.5)).Edged(t.Gone.Edge, 1).Round(6))
 		})
@@ -156,7 +159,8 @@ func (s *shot) check(row draw.Box, c *cleaner.Check) {
 	}
 	group := draw.Group{ID: key, Role: draw.RoleNote, Box: row}
 	if icon == ui.Cross {
-		group.Say = s.in.Say("disk.unmet", "text", sentence([]word{{text: title}, {text: number}}))
+		group.Say = s.in.Say("disk.unmet", "text",
+			sentence([]word{{text: s.in.Say(key)}, {text: number}}))
 	}
 	s.Group(group, func() {
 		s.At(draw.Labels, func() {

@@ -29,6 +29,23 @@ func (s *shot) stressed(r *view.Record) bool {
 	return s.singlesOut(r) || !r.NoKey && s.in.Cue.Names(view.SubjectKey, r.Key)
 }
 
+// namedRecords returns the records at some offsets, if they are few and the scene names each by its
+// key. Such records get cells in every form of the log.
+func (s *shot) namedRecords(from, to int64) (list []*view.Record) {
+	const most = 8
+	if to-from > most || len(s.named.Keys) == 0 {
+		return nil
+	}
+	for offset := from; offset < to; offset++ {
+		r := s.original(offset)
+		if r == nil || r.NoKey || !s.follows(r) {
+			return nil
+		}
+		list = append(list, r)
+	}
+	return list
+}
+
 // followsSegment reports whether a segment as a whole is part of the subject.
 func (s *shot) followsSegment(base int64) bool {
 	return s.subject.All || s.subject.HasSegment(base)

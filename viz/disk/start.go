@@ -119,7 +119,7 @@ func (s *shot) flushNote(f *file) string {
 	}
 }
 
-// checked rings the files that a start reads from end to end, and hatches a batch that is there
+// checked rings the files that a start reads from end to end, and outlines a batch that is there
 // only in part.
 func (s *shot) checked() {
 	t := s.in.Theme
@@ -131,11 +131,11 @@ func (s *shot) checked() {
 			torn := draw.B(tape.X+from+2, tape.Y+2, float32(len(seg.Tail))*s.scale-2, tape.H-4)
 			s.At(draw.Boxes, func() {
 				s.Rect(torn, t.Gone.Style(1, 3).Dashed(3, 3))
-				s.Hatch(torn, 3, t.Gone.Edge)
 			})
 			s.warn(tape, torn.Right(), s.in.Say("disk.torn"))
 		}
 	}
+	s.recoveryPoint()
 	if s.start == nil || s.start.down || s.start.clean {
 		return
 	}
@@ -154,6 +154,36 @@ func (s *shot) checked() {
 			s.At(draw.Fx, func() { s.Rect(b, draw.Edge(t.Flight.Edge, 3).Round(6).MayCross()) })
 		})
 	}
+}
+
+// recoveryPoint marks the place up to which the log is known to be on disk, and names it in the
+// free part of that segment's row, unless a warning stands there.
+func (s *shot) recoveryPoint() {
+	const width, overshoot = 4, 3
+	l := s.now()
+	i := l.SegmentIndex(l.RecoveryPoint)
+	if !s.asks("recovery-point") || i < 0 {
+		return
+	}
+	seg := &l.Segments[i]
+	tape, drawn := s.tapes[seg.BaseOffset]
+	if !drawn {
+		return
+	}
+	end := tape.X + s.length(seg, tape)
+	x := end
+	if j := view.BatchAt(seg, l.RecoveryPoint); j < len(seg.Positions) {
+		x = tape.X + float32(seg.Positions[j])*s.scale
+	}
+	ink, text := s.T.State.Edge, s.in.Say("start.point", "n", l.RecoveryPoint)
+	pole := draw.B(x-width/2, tape.Y, width, tape.H).Pad(0, -overshoot)
+	s.Group(draw.Group{ID: "recovery-point", Role: draw.RoleMarker, Say: text, Box: pole}, func() {
+		s.At(draw.Fx, func() { s.Rect(pole, draw.Fill(ink).MayCross()) })
+		if len(seg.Tail) == 0 && s.lost() == 0 {
+			_, free := tape.CutLeft(end-tape.X, lineGap)
+			view.Whole(s.Kit, free, s.T.Words(s.px).Bold().In(ink), text)
+		}
+	})
 }
 
 // lost counts the records that the cluster has lost.

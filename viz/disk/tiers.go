@@ -38,9 +38,9 @@ type span struct{ x, w float32 }
 // Sizes of the two rows, in points.
 const (
 	columnGap             = 10
-	tierHeight, tierLeast = 80, 34
+	tierHeight, tierLeast = 92, 34
 	tierGap, tierGapLeast = 44, 24 // between the broker and remote storage
-	columnsMin            = 4      // so many full segments have room before anything moves
+	columnsMin            = 3      // so many full segments have room before anything moves
 )
 
 // remotePart is remote storage under the broker, with the space between them.
@@ -59,7 +59,7 @@ func (s *shot) localTier(b draw.Box) {
 	list, at := s.placedColumns()
 	ground := logview.Log{ID: "local",
 		Say: s.withSize(s.in.Say("tiers.disk", "n", int(s.node)), s.now().SizeInBytes())}
-	ground.Draw(s.Kit, b, func() {
+	s.tierGround(ground, b, func() {
 		for i := range list {
 			s.localSegment(&list[i], at[list[i].base].in(tierRow(b)))
 		}
@@ -95,7 +95,7 @@ func (s *shot) remoteTier(b draw.Box) {
 	store.Draw(s.Kit, box, func(onStore ui.Kit) {
 		view.Whole(onStore, title, onStore.T.Words(nodeview.NameSize).Bold(), store.Say,
 			s.in.Say("tiers.store"))
-		logview.Log{ID: s.dir()}.Draw(s.Kit, ground, func() {
+		s.tierGround(logview.Log{ID: s.dir()}, ground, func() {
 			for _, c := range list {
 				s.remoteSegment(c, at[c.base].in(rows[0]), at[c.base].in(rows[1]))
 			}
@@ -241,7 +241,7 @@ func along(l *log.Log, b draw.Box) places {
 func (s *shot) localSegment(c *column, here draw.Box) {
 	t := s.T
 	words := here
-	if c.active {
+	if c.active && s.tierRecords(c, here) == nil {
 		s.in.Explain(view.SymbolActive)
 		s.shown(c.disk, func() { s.At(draw.Boxes, func() { s.Rect(here, s.freeSpace()) }) })
 		written, free := here.CutLeft(max(here.W*float32(c.size)/
@@ -258,8 +258,9 @@ func (s *shot) localSegment(c *column, here draw.Box) {
 			ghost = draw.Edge(t.Wait.Edge, 1.3).Round(6).Dashed(5, 4)
 		}
 		s.At(draw.Boxes, func() { s.Rect(here, ghost) })
-		if c.doomed > 0.5 && c.disk == 0 && !c.expired {
-			s.stack(here, word{s.in.Say("disk.segment-deleted"), t.Words(s.px).In(t.Wait.Edge)})
+		if c.disk == 0 && !c.expired {
+			s.stack(here, fittingWord(here.W-2*cellInset, t.Words(s.px).In(t.Wait.Edge),
+				s.in.Say("tiers.left-disk"), s.in.Say("disk.segment-deleted")))
 		}
 	}
 	s.shown(c.disk, func() { s.segment(c, here, words) })
@@ -289,6 +290,10 @@ func (s *shot) segment(c *column, b, room draw.Box) {
 	f := &file{base: c.base, size: c.size}
 	s.fileTarget(f, b)
 	s.mark(view.SelectSegment, c.base, b)
+	if records := s.tierRecords(c, b); records != nil {
+		s.tierCells(c, records, b)
+		return
+	}
 	data := t.Data(s.px).Bold()
 	words := t.Words(s.px)
 	var list []word

@@ -113,14 +113,23 @@ func (s *shot) ageLabels(base int64) []string {
 	if seg == nil || s.idle {
 		return nil
 	}
-	age := s.clockMS() - seg.LargestTimestamp() + minuteMS
+	if labels := s.wholeAge(s.clockMS() - seg.LargestTimestamp()); labels != nil {
+		return labels
+	}
+	return []string{s.in.Say("disk.rolled-segment"), s.in.Say("disk.rolled")}
+}
+
+// wholeAge tells an age in whole days or hours: of a segment, of anything, and as a bare time. It
+// is nil under an hour.
+func (s *shot) wholeAge(age int64) []string {
+	age += minuteMS
 	for _, unit := range []int64{dayMS, hourMS} {
 		if whole := age / unit * unit; whole > 0 {
 			return []string{s.in.Say("disk.segment-age", "ms", whole),
 				s.in.Say("disk.age", "ms", whole), i18n.Duration(s.in.Lang, whole)}
 		}
 	}
-	return []string{s.in.Say("disk.rolled-segment"), s.in.Say("disk.rolled")}
+	return nil
 }
 
 // expiredBadge stands on the lower edge of a deleted segment that has no label of its own.

@@ -1,0 +1,119 @@
+package disk
+
+import (
+	"fmt"
+
+	"highwater/core/log"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// cellInset is the space between a named record and the edge of its segment or batch.
+const cellInset = 3
+
+// withCells makes room on an axis for a cell that ends at each record's time. The axis stays as it
+// is unless the scene names all records, and they lie far enough apart.
+func (s *shot) withCells(a scale) scale {
+	const share, widthMost = 0.168, 92 // of the axis, and in points
+	narrowed := a
+	narrowed.cell = min(a.width*share, widthMost)
+	narrowed.width -= narrowed.cell
+	apart := int64(float32(a.span) * narrowed.cell / narrowed.width)
+	start, end := s.ends()
+	for _, l := range []*log.Log{start, s.after, end} {
+		if l.LogStart < l.EndOffset && s.namedRecords(l.LogStart, l.EndOffset) == nil ||
+			len(s.named.Keys) == 0 || !writtenApart(l, apart) {
+			return a
+		}
+	}
+	return narrowed
+}
+
+// writtenApart reports whether each record is at least some milliseconds newer than the previous.
+func writtenApart(l *log.Log, least int64) bool {
+	var earliest int64
+	for i := range l.Segments {
+		for j := range l.Segments[i].Batches {
+			batch := &l.Segments[i].Batches[j]
+			if batch.Count != 1 || batch.MaxTimestamp < earliest {
+				return false
+			}
+			earliest = batch.MaxTimestamp + least
+		}
+	}
+	return true
+}
+
+// agingCells draws a segment around its records, with its state above and their ages below.
+func (s *shot) agingCells(f *file, seg *log.Segment, row draw.Box, a scale) {
+	const heightMost = 68
+	row = row.Pad(0, max(row.H-heightMost, 0)/2)
+	column := func(i int) draw.Box {
+		right := min(a.at(seg.Batches[i].MaxTimestamp), a.right)
+		return draw.B(right-a.cell, row.Y, a.cell, row.H)
+	}
+	box := column(0)
+	for i := range seg.Batches {
+		box = box.Lerp(box.Join(column(i)), theme.Out(s.fallen(seg.Batches[i].BaseOffset)))
+	}
+	labels, words := s.stateLabels(f)
+	ground := logview.Log{ID: name(&file{base: f.base}), Say: labels[0], Closed: f.state != active,
+		Expired: f.state == deleted}
+	s.fileTarget(f, box)
+	s.mark(view.SelectSegment, f.base, box)
+	ground.Draw(s.Kit, box, func() {
+		above := draw.B(box.X, box.Y-labelHeight-cellInset, box.W, labelHeight)
+		s.axisLabel(above, words, labels...)
+		for i := range seg.Batches {
+			batch := &seg.Batches[i]
+			s.agingCell(f, batch.BaseOffset, column(i), a.now-batch.MaxTimestamp)
+		}
+	})
+}
+
+// stateLabels tell what a segment is to its log, the fullest first.
+func (s *shot) stateLabels(f *file) ([]string, draw.Words) {
+	words := s.T.Words(s.px)
+	short := s.in.Say("disk.segment")
+	switch f.state {
+	case deleted:
+		return []string{s.in.Say("disk.deleted-whole"), s.in.Say("disk.segment-deleted")},
+			words.Bold().In(s.T.Wait.Edge)
+	case active:
+		return []string{s.in.Say("disk.active-segment"), short}, words
+	}
+	return []string{s.in.Say("disk.rolled-segment"), short}, words
+}
+
+func (s *shot) agingCell(f *file, offset int64, column draw.Box, age int64) {
+	r, way := s.original(offset), s.fallen(offset)
+	if r == nil {
+		return
+	}
+	b := column.Inset(cellInset).Shift(0, (theme.Out(way)-1)*fallHeight)
+	if f.state == deleted {
+		s.gap(&slot{Offsets: view.Offsets{From: offset, To: offset + 1}, followed: true}, b)
+	} else {
+		s.shown(way, func() { s.record(s.cellOf(r, b.W), r, b) })
+	}
+	words := s.T.Words(s.px).In(s.T.Mute)
+	if age > s.now().Config.RetentionMs {
+		words = words.Bold().In(s.T.Gone.Edge)
+	}
+	below := draw.B(column.X, column.Bottom()+cellInset, column.W, labelHeight)
+	if labels := s.wholeAge(age); labels != nil {
+		logview.Note(s.Kit, fmt.Sprint("age-", offset), below, func() {
+			if below.W < cellUsual {
+				labels = labels[1:]
+			}
+			s.axisLabel(below, words, labels[1:]...)
+		})
+	}
+}
+
+// axisLabel writes the first text that fits a box, in its middle.
+func (s *shot) axisLabel(b draw.Box, words draw.Words, texts ...string) {
+	view.Whole(s.Kit, b.Pad(-1, 0), words.At(draw.Middle), texts...)
+}
