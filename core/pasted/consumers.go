@@ -43,7 +43,7 @@ wait 7s`,
 			"Found no committed offset for partition {tp}",
 		},
 		Causes: []string{"new-group", "away-too-long", "offsets-expired", "topic-remade"},
-		Look:   lookGroup, Lesson: "retention", Stop: "start",
+		Look:   lookGroup, Lesson: "retention", Stop: "skipped",
 	},
 	{
 		Key: "poll-too-slow", Weight: Passing, Event: event.MemberLeft,

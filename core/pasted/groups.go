@@ -112,7 +112,7 @@ wait 1s`,
 			"Broker: Offset out of range",
 		},
 		Causes: []string{"away-too-long", "topic-remade", "unclean-election", "delete-records"},
-		Look:   lookOffsets, Lesson: "retention", Stop: "start",
+		Look:   lookOffsets, Lesson: "retention", Stop: "skipped",
 	},
 	{
 		Key: "truncation-seen", Weight: Loss,

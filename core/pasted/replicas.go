@@ -109,7 +109,7 @@ wait 5s`,
 				"{start}",
 		},
 		Causes: []string{"away-too-long", "delete-records", "leadership-moved"},
-		Look:   lookOffsets, Lesson: "retention", Stop: "start",
+		Look:   lookOffsets, Lesson: "retention", Stop: "skipped",
 		Scene: `cluster brokers=2
 topic {topic=t} replicas=2
 producer app acks=1

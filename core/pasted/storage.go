@@ -69,7 +69,7 @@ clean b1`,
 		Key: "retention-time", Weight: Usual, Event: event.SegmentRemoved,
 		Patterns: []string{"baseOffset={base}, size={size}*retention time {ms}ms breach"},
 		Causes:   []string{"as-it-should", "wrong-clock"},
-		Look:     lookSettings, Lesson: "retention", Stop: "taken",
+		Look:     lookSettings, Lesson: "retention", Stop: "dropped",
 		Scene: `cluster log.retention.check.interval.ms=300000
 topic {topic=t} retention.ms={ms=604800000} segment.ms=3600000
 producer app
@@ -80,7 +80,7 @@ wait 9d`,
 		Key: "retention-size", Weight: Usual, Event: event.SegmentRemoved,
 		Patterns: []string{"baseOffset={base}, size={size}*retention size {limit} breach"},
 		Causes:   []string{"as-it-should", "too-fast"},
-		Look:     lookSettings, Lesson: "retention", Stop: "taken",
+		Look:     lookSettings, Lesson: "retention", Stop: "dropped",
 		Scene: `cluster
 topic {topic=t} retention.bytes=100 segment.ms=1000
 producer app
@@ -97,7 +97,7 @@ wait 10m`,
 		Key: "log-start-moved", Weight: Usual, Event: event.LogStartMoved,
 		Patterns: []string{"Incremented log start offset to {start} due to"},
 		Causes:   []string{"retention", "delete-records"},
-		Look:     lookOffsets, Lesson: "retention", Stop: "start",
+		Look:     lookOffsets, Lesson: "retention", Stop: "skipped",
 		Scene: `cluster
 topic {topic=t}
 producer app
@@ -120,7 +120,7 @@ produce app {topic=t} count=2 every=2s`,
 			"since it " +
 			"is larger than the high watermark {hw}"},
 		Causes: []string{"offset-too-high", "slow-follower"},
-		Look:   lookOffsets, Lesson: "retention", Stop: "start",
+		Look:   lookOffsets, Lesson: "retention", Stop: "skipped",
 		Scene: `cluster
 topic {topic=t}
 producer app
@@ -131,7 +131,7 @@ delete-records {topic=t} before={offset=900}`,
 		Key: "deletion-forbidden", Weight: Stuck, Code: errcode.PolicyViolation,
 		Patterns: []string{"Records of partition {tp} can not be deleted due to"},
 		Causes:   []string{"only-compact"},
-		Look:     lookSettings, Lesson: "policies", Stop: "written",
+		Look:     lookSettings, Lesson: "policies", Stop: "compacted",
 		Scene: `cluster
 topic {topic=t} cleanup.policy=compact
 delete-records {topic=t} before=0`,
