@@ -32,7 +32,7 @@ func TestARecordTravelsFromItsProducerAsOneCell(t *testing.T) {
 	var path []float32
 	for i := range frames + 1 {
 		do(t, s, fmt.Sprint("seek beat=", draw.Lerp(from, to, float32(i)/frames)))
-		places := placesOf(s, flowStage, "alice")
+		places := placesOf(s, flowStage, "placed")
 		require.Len(t, places, 1, "frame %d", i)
 		if len(path) == 0 || places[0].X > path[len(path)-1]+1 {
 			path = append(path, places[0].X)

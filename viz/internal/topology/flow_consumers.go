@@ -177,6 +177,8 @@ func (f *flow) consumerStatus(p *panel, r reader, held []heldRecord) nodeview.Te
 	switch state, tone := MemberState(f.settled.World, m); {
 	case state == "member.no-partitions" && m.Epoch == 0: // it has yet to join its group
 		return nodeview.Text{}
+	case state == "member.rebalancing" && m.Records == 0 && !f.draws(partDetails):
+		return nodeview.Text{} // the rebalance interrupts nothing
 	case tone != view.ToneLive:
 		return say(f.in.Pair(tone).Edge, f.in.Say(state))
 	case slices.ContainsFunc(held,

@@ -155,8 +155,12 @@ func (c *cast) arrangements(width float32) []arrangement {
 	}
 	records, _ := c.held()
 	crowded := float32(len(c.groups))*cardNarrowest > width
-	holdsAll := c.readingCards()*cardWidthFor(records, 0, c.leastCell()) <= width
 	shared := slices.ContainsFunc(c.groups, func(g castGroup) bool { return g.framed() })
+	card := cardWidthFor(records, 0, c.leastCell())
+	if shared {
+		card += 2 * panelMargin
+	}
+	holdsAll := c.readingCards()*card <= width
 	switch tall := width < tallFlowWidth; {
 	case tall && crowded:
 		return []arrangement{stacked}
