@@ -12,7 +12,7 @@ func TestAnIgnoredParameterIsNotOfferedAndItsLinkSaysSo(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
 	require.NoError(t, s.OpenLink(link))
 	assert.NotEmpty(t, s.Status().Try)
-	assert.Len(t, s.choiceGroups(), 2)
+	assert.Len(t, s.choiceGroups(), 3, "the variant, the outage and the retention")
 	assert.NotContains(t, s.Status().Caption, "ignores")
 	assert.Empty(t, s.History().IgnoredSettings())
 

@@ -13,9 +13,9 @@ import (
 
 func TestDrawnMenuFitsEveryFrame(t *testing.T) {
 	s := open(t, Options{Motion: "none", Lang: "ru"})
-	do(t, s, "lesson deleted-comes-back", "seek stop=free", "kill b2")
+	do(t, s, "lesson deleted-comes-back", "seek stop=back", "kill b2")
 	for _, size := range []draw.Pt{{X: 1440, Y: 900}, {X: 760, Y: 460}, {X: 320, Y: 300}} {
-		for _, page := range []string{"b3", "accounts-0/b3/5",
+		for _, page := range []string{"b3", "accounts-0/b3/3",
 			"topic:accounts topic-settings", "*"} {
 			do(t, s, "menu")
 			s.Frame(size.X, size.Y)

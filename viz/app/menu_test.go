@@ -72,13 +72,13 @@ func TestOpenMenuHoldsTimeAndKeepsThePreviousAction(t *testing.T) {
 func TestChangingOneProducerConfigKeepsTheOthers(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	do(t, s, "lesson deleted-comes-back", "seek stop=free")
-	choose(t, s, "app", "client-settings", "acks", "1")
-	config := s.playhead.World().Producer("app").Client.Config
+	choose(t, s, "shop", "client-settings", "acks", "1")
+	config := s.playhead.World().Producer("shop").Client.Config
 	assert.EqualValues(t, 1, config.Acks)
 	assert.Zero(t, config.LingerMS)
 	assert.False(t, config.EnableIdempotence)
-	choose(t, s, "app", "client-settings", "enable.idempotence", "true")
-	assert.EqualValues(t, -1, s.playhead.World().Producer("app").Client.Config.Acks)
+	choose(t, s, "shop", "client-settings", "enable.idempotence", "true")
+	assert.EqualValues(t, -1, s.playhead.World().Producer("shop").Client.Config.Acks)
 }
 
 func TestFailoverByMenus(t *testing.T) {

@@ -1,11 +1,14 @@
 package app
 
 import (
+	"io/fs"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/assets"
 	"highwater/viz/draw"
 )
 
@@ -34,8 +37,13 @@ func TestAFigureThatEndsBeforeTheClimaxHasItsLastOutcome(t *testing.T) {
 }
 
 func TestAStopKeepsItsOwnLimitUnderTheScenesHandle(t *testing.T) {
-	s := builtinLesson(t, "committed-becomes-aborted")
-	do(t, s, "lang en", "seek stop=second")
+	text, err := fs.ReadFile(assets.Lessons(), "committed-becomes-aborted.lesson")
+	require.NoError(t, err)
+	source := Source{Name: "two-limits.lesson", Text: strings.Replace(string(text),
+		"say at=leads ", "say at=leads time=(offline:b3, horizon:3) ", 1)}
+	s, err := New(Options{Lessons: []Source{source}, Texts: assets.Texts, Chrome: Canvas})
+	require.NoError(t, err)
+	do(t, s, "lang en", "seek stop=forgotten")
 	assert.Contains(t, thingsByPath(s), "The marker is kept")
 	do(t, s, "seek stop=leads")
 	assert.Contains(t, thingsByPath(s), "The tombstone is kept")

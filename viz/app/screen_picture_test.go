@@ -93,15 +93,15 @@ func TestALargeStageHasTheDetails(t *testing.T) {
 func TestTableCountsEveryKey(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=setting",
-		"produce app accounts count=100 key=k%d value=v", "end")
+		"produce shop accounts count=100 key=k%d value=v", "end")
 	assert.Contains(t, stageTexts(s, stageSizes[0]), "98 more keys", "5 of 103 keys have a row")
 }
 
 func TestKeysKeepTheirColours(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	do(t, s, "lesson mcco-mtro", "seek stop=deleted")
-	for _, line := range []string{"produce app accounts records=(x=1)",
-		"send app accounts records=(y=1)"} {
+	for _, line := range []string{"produce shop accounts records=(x=1)",
+		"send shop accounts records=(y=1)"} {
 		before := s.still().Overview.Keys
 		do(t, s, line)
 		assert.Subset(t, s.still().Overview.Keys, before, line)

@@ -54,7 +54,7 @@ func TestAFutureReplicaAndConsumerHaveTheirPlaces(t *testing.T) {
 	assert.Equal(t, draw.RoleBroker, groups["b3"].Role)
 	assert.NotContains(t, groups, "b3/accounts-0")
 	groups = replicaGroups(builtinLesson(t, "deleted-comes-back"))
-	assert.Equal(t, draw.RoleClient, groups["analytics"].Role)
+	assert.Equal(t, draw.RoleClient, groups["billing"].Role)
 }
 
 func TestNamedRecordsOfReplicasHaveOneSize(t *testing.T) {
@@ -81,4 +81,35 @@ func TestAnMCCOGrowsOnlyAfterTheOldValueHasGone(t *testing.T) {
 		}
 	}
 	assert.Positive(t, grown)
+}
+
+func TestLargeRecordsEndACompactedLogAfterTheSubject(t *testing.T) {
+	s := builtinLesson(t, "deleted-comes-back")
+	do(t, s, "seek stop=back")
+	assert.Contains(t, replicaGroups(s), "b1/accounts-0/3")
+	assert.NotContains(t, replicaGroups(s), "b1/accounts-0/4")
+	assert.Contains(t, replicaGroups(s)["shop"].Say, "deleted alice", "though it wrote carol too")
+	do(t, s, "produce shop accounts records=(fred=1)", "end")
+	assert.Contains(t, replicaGroups(s), "b3/accounts-0/6", "the learner's record is in view")
+}
+
+func TestEachDayOfAnOutageAddsAPileOfTombstones(t *testing.T) {
+	s := builtinLesson(t, "price-of-safety")
+	for outage, want := range map[string]int{"1d": 2, "4d": 5} {
+		do(t, s, "set outage="+outage, "seek stop=piled")
+		piles := 0
+		for path, group := range replicaGroups(s) {
+			if strings.HasPrefix(path, "b1/accounts-0/") && group.Say == "100 tombstones" {
+				piles++
+			}
+		}
+		assert.Equal(t, want, piles, outage)
+		assert.Equal(t, "600 records", replicaGroups(s)["b3/accounts-0/0"].Say)
+	}
+}
+
+func TestAManualAbortCarriesAnOlderEpochThanTheBatchBeforeIt(t *testing.T) {
+	texts := textsAt(t, wideStage, "cure-lets-a-zombie-in", "cured")
+	assert.Equal(t, 1, timesWritten(texts, "epoch 1"), "what is left of the first marker")
+	assert.Equal(t, 3, timesWritten(texts, "epoch 0"), "the abort in both rows, and the old record")
 }

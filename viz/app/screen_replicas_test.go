@@ -31,7 +31,7 @@ func TestAConsumerKeepsTheSubject(t *testing.T) {
 	texts := textsAt(t, wideStage, "deleted-comes-back", "back")
 	assert.Equal(t, 1, timesWritten(texts, "100"), "on broker 3")
 	assert.Equal(t, 1, timesWritten(texts, "alice = 100"), "the consumer's value is the outcome")
-	assert.Subset(t, texts, []string{"analytics", "missed", "the delete"})
+	assert.Subset(t, texts, []string{"billing", "missed", "the delete"})
 	assert.Equal(t, 2, timesWritten(texts, "tombstone"), "both gaps keep their names")
 	assert.NotContains(t, texts, "in ISR")
 
