@@ -146,7 +146,7 @@ func TestRecordsAsJSON(t *testing.T) {
 	status, text = highwater("inspect", "-json", "-offset", "1",
 		filepath.Join(logs, "__transaction_state-0"))
 	require.Equal(t, exitOK, status, text)
-	require.Contains(t, text, `"keyFields":{"record":"TransactionLog","transactionalId":"bank"}`)
+	require.Contains(t, text, `"keyFields":{"record":"TransactionLog","transactionalId":"shop"}`)
 	require.Contains(t, text, `"transactionStatus":"ONGOING","transactionPartitions":[{"topic":`+
 		`"accounts","partitionIds":[0]}]`)
 	require.Equal(t, 1, strings.Count(text, "\n"))

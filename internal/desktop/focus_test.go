@@ -276,7 +276,7 @@ func TestAKeyRemovesTheTooltipOfARestingPointer(t *testing.T) {
 
 func TestAQuestionASliderAndATaskByKeyboardAlone(t *testing.T) {
 	for lesson, solution := range map[string][]string{
-		"deleted-comes-back": {"stop b2", "alice", "jump 1d", "jump 1d", "start b2"},
+		"deleted-comes-back": {"move wipe"},
 		"lost-response":      {"drop-response", "order_events"},
 		"failover":           {"move repeat"},
 	} {

@@ -109,7 +109,12 @@ func TestEachDayOfAnOutageAddsAPileOfTombstones(t *testing.T) {
 }
 
 func TestAManualAbortCarriesAnOlderEpochThanTheBatchBeforeIt(t *testing.T) {
-	texts := textsAt(t, wideStage, "cure-lets-a-zombie-in", "cured")
-	assert.Equal(t, 1, timesWritten(texts, "epoch 1"), "what is left of the first marker")
-	assert.Equal(t, 3, timesWritten(texts, "epoch 0"), "the abort in both rows, and the old record")
+	s := builtinLesson(t, "cure-lets-a-zombie-in")
+	do(t, s, "seek stop=cured")
+	written := map[string]int{}
+	for _, op := range s.Frame(900, 500).Ops {
+		written[op.Text]++
+	}
+	assert.Equal(t, 1, written["epoch 1"], "what is left of the first marker")
+	assert.Equal(t, 3, written["epoch 0"], "the abort in both rows, and the old record")
 }

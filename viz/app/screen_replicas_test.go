@@ -32,7 +32,7 @@ func TestAConsumerKeepsTheSubject(t *testing.T) {
 	assert.Equal(t, 1, timesWritten(texts, "100"), "on broker 3")
 	assert.Equal(t, 1, timesWritten(texts, "alice = 100"), "the consumer's value is the outcome")
 	assert.Subset(t, texts, []string{"billing", "missed", "the delete"})
-	assert.Equal(t, 2, timesWritten(texts, "tombstone"), "both gaps keep their names")
+	assert.Equal(t, 3, timesWritten(texts, "tombstone"), "in both gaps, and on the producer's card")
 	assert.NotContains(t, texts, "in ISR")
 
 	texts = textsAt(t, wideStage, "deleted-comes-back", "back", "set outage=12h")
@@ -88,10 +88,11 @@ func TestTheSubjectFliesBetweenCardsAndLogs(t *testing.T) {
 func TestReplicasThatAreAlikeShareARowOnAPhone(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
 	do(t, s, "lesson deleted-comes-back", "seek stop=free")
-	assert.Subset(t, stageTexts(s, phoneStage), []string{"Brokers 1, 2", "Broker 3"})
+	low := draw.P(phoneStage.X, 340)
+	assert.Subset(t, stageTexts(s, low), []string{"Brokers 1, 2", "Broker 3"})
 	assert.NotEmpty(t, s.called("b2"), "each of them can be clicked")
 	do(t, s, "stop b2")
-	assert.NotContains(t, stageTexts(s, phoneStage), "Brokers 1, 2")
+	assert.NotContains(t, stageTexts(s, low), "Brokers 1, 2")
 }
 
 func TestATallPhoneHasARowForEachReplica(t *testing.T) {

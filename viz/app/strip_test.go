@@ -131,8 +131,8 @@ func TestStillsLabelTheirIntervals(t *testing.T) {
 			"50 min until timestamp + segment.ms = 30 min", "1 h so far"},
 		"in-sync-is-safe&at=caught&set.pause=8s": {
 			"the rest of broker.session.timeout.ms = 9 s", "8.2 s"},
-		"committed-becomes-aborted&at=leads&set.retain=3h&set.outage=4h30m": {
-			"1 h until compaction + delete.retention.ms = 3 h", "4 h 30 min"},
+		"committed-becomes-aborted&at=leads&set.retain=3h&set.outage=4h30m&v=7": {
+			"1 h until countdown + delete.retention.ms = 3 h", "4 h 30 min"},
 	} {
 		s := open(t, Options{Motion: "none"})
 		require.NoError(t, s.OpenLink("#ui=bare&lang=en&lesson="+link))
