@@ -24,7 +24,7 @@ func TestLessonsAreListedInReadingOrder(t *testing.T) {
 	require.Len(t, lines, len(files))
 	require.True(t, strings.HasPrefix(lines[0], "basics "), lines[0])
 	segments := lines[slices.Index(assets.LessonNames(), "segments")]
-	require.Contains(t, segments, "9 stops")
+	require.Contains(t, segments, "13 stops")
 	require.Contains(t, segments, "variants: none, snappy")
 
 	order, err := fs.ReadFile(assets.Lessons(), "order.txt")
@@ -76,9 +76,9 @@ func TestRunTakesAFile(t *testing.T) {
 	src, err := fs.ReadFile(assets.Lessons(), "retention.lesson")
 	require.NoError(t, err)
 	own := put(t, t.TempDir(), "own.lesson", src)
-	status, text = highwater("run", own, "-until", "start")
+	status, text = highwater("run", own, "-until", "emptied")
 	require.Equal(t, exitOK, status, text)
-	_, shipped := highwater("run", "retention", "-until", "start")
+	_, shipped := highwater("run", "retention", "-until", "emptied")
 	require.Equal(t, shipped, text)
 
 	status, text = highwater("run", put(t, t.TempDir(), "empty", nil))

@@ -30,12 +30,10 @@ func TestALearnerPredictsCuresAndCauses(t *testing.T) {
 			p.clickAndWait("#buttons .next")
 			assertStatus(p, "free", "stop", "Next passes the advice")
 			p.assertHidden("#cure")
-			for hints := range 3 {
-				assertValue[int](p, hints, `document.querySelectorAll("#goals p").length`)
-				p.clickAndWait(`[data-key="hint-free"]`)
-			}
-			p.clickAndWait(`#goals [data-say="do jump 1h"]`)
-			p.clickAndWait(`#goals [data-say="do produce app visits"]`)
+			assertValue[int](p, 0, `document.querySelectorAll("#goals p").length`)
+			p.clickAndWait(`[data-key="hint-free"]`)
+			assertValue[int](p, 1, `document.querySelectorAll("#goals p").length`)
+			p.say("move wait-first")
 			assert.Contains(t, p.text("#caption"), "opened a new segment")
 			p.assertVisible("#goals .done")
 		})

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/course/published"
 	"highwater/viz/draw"
 )
 
@@ -37,7 +38,10 @@ func TestAWrongAnswerGetsItsOwnReply(t *testing.T) {
 
 func TestHintsOpenOneByOneAndTheResultReplacesTheCaption(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson rolling", "seek stop=free")
+	released, err := published.Lesson("rolling", 6) // its last hint has commands
+	require.NoError(t, err)
+	require.NoError(t, s.openVersion(released, "", nil))
+	do(t, s, "seek stop=free")
 	for _, label := range []string{"Hint", "Hint 2 of 3", "Hint 3 of 3"} {
 		goal := s.Status().Goals[0]
 		require.Equal(t, label, goal.HintLabel)

@@ -45,10 +45,10 @@ func TestControlsAppearWhenTheReaderActsOrAsks(t *testing.T) {
 func TestAChoiceIsNotOfferedAsBothVariantAndParameter(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
 	for id, want := range map[string][]string{
-		"compaction":         {""},
+		"compaction":         {"", "cleaner"},
 		"consumer-groups":    {"", "uptime"},
-		"segments":           {"codec"},
-		"retention":          {"segment", "limit"},
+		"segments":           {"codec", "written"},
+		"retention":          {"roll"},
 		"deleted-comes-back": {"", "retain", "outage"},
 	} {
 		do(t, s, "lesson "+id, "experiment on")

@@ -99,15 +99,38 @@ func TestStorageLookupByTimeReachesTheIndexesBeforeTheFile(t *testing.T) {
 
 func TestStorageKeepsALiveRecordThroughATombstonesLife(t *testing.T) {
 	var places []draw.Box
-	for _, stop := range []string{"deleted", "first-pass", "second-pass"} {
+	for _, stop := range []string{"idle", "pass-two"} {
 		watchStorage(t, "tombstone-calendar", stop, func(f *draw.Frame) {
 			records := storageGroups(f, draw.RoleRecord, "b1/")
-			bob := slices.IndexFunc(records, func(g draw.Group) bool { return g.Say == "bob 250" })
-			require.NotEqual(t, -1, bob, stop)
-			places = append(places, records[bob].Box)
+			live := slices.IndexFunc(records,
+				func(g draw.Group) bool { return g.Say == "carol 75" })
+			require.NotEqual(t, -1, live, stop)
+			places = append(places, records[live].Box)
 			assert.Empty(t, storageGroups(f, draw.RoleClient, ""), stop)
 			assert.Empty(t, storageGroups(f, draw.RoleNote, "dirty-ratio"), stop)
 		})
 	}
 	assert.Len(t, slices.Compact(places), 1)
+}
+
+func TestStorageDrawsNamedRecordsInTheirSegmentsInEveryForm(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
+	for _, c := range []struct{ lesson, setting, stop, path, offsets string }{
+		{"retention", "roll=1d", "dropped", "0000.log", "0"},
+		{"retention", "roll=4d", "dropped", "0000.log", "0 1"},
+		{"retention", "roll=7d", "dropped", "0000.log", "0 1 2"},
+		{"tiers", "local=1d", "offloaded", "b1/", "4"},
+		{"tiers", "local=3d", "offloaded", "b1/", "2 3 4"},
+		{"tiers", "local=3d", "offloaded", "remote:", "0 1 2 3"},
+		{"codecs", "together=3", "packed", "0012.log", "12 13 14 15 16 17"},
+	} {
+		do(t, s, "lesson "+c.lesson, "set "+c.setting, "seek stop="+c.stop)
+		for _, size := range pageStages {
+			var offsets []string
+			for _, record := range storageGroups(s.Frame(size.X, size.Y), draw.RoleRecord, c.path) {
+				offsets = append(offsets, record.ID)
+			}
+			assert.Equal(t, c.offsets, strings.Join(offsets, " "), "%v %v", c, size)
+		}
+	}
 }

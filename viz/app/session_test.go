@@ -257,7 +257,7 @@ func TestWrongLines(t *testing.T) {
 // TestPointer: a click acts on release, sliding off cancels, the playhead is dragged both ways.
 func TestPointer(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "lesson segments", "begin")
+	do(t, s, "link #lesson=segments&v=6", "begin")
 	f := s.Frame(1440, 900)
 	var x, y float32
 	for _, h := range f.Hits {

@@ -145,7 +145,7 @@ func TestStillsLabelTheirIntervals(t *testing.T) {
 }
 
 func TestASliderOverASteadyChangeHasNoThreshold(t *testing.T) {
-	for lesson, stop := range map[string]string{"retention": "taken", "codecs": "compared",
+	for lesson, stop := range map[string]string{"retention": "dropped", "codecs": "packed",
 		"offsets-mm2": "price"} {
 		s := builtinLesson(t, lesson)
 		do(t, s, "seek stop="+stop)

@@ -10,7 +10,7 @@ import (
 func (s *shot) tierRecords(c *column, b draw.Box) []*view.Record {
 	const widthLeast = 44
 	records := s.namedRecords(c.base, c.end)
-	if c.expired || b.H < trackLeast || b.W < float32(len(records))*widthLeast {
+	if c.expired || b.H < trackOfKeys || b.W < float32(len(records))*widthLeast {
 		return nil
 	}
 	return records
