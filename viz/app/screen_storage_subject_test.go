@@ -84,7 +84,7 @@ func TestFullStoragePictureHasEveryPartThatIsNotHidden(t *testing.T) {
 		{"segments", "three", "size-limit", "segment.bytes ="},
 		{"segments", "setting", "zoom", "zoom"},
 		{"codecs", "compared", "codecs", "|lz4|"},
-		{"codecs", "gzip", "batches", "52 records"},
+		{"codecs", "setting", "batches", "52 records"},
 		{"retention", "guess", "time-axis", "oldest record is"},
 		{"retention", "size", "retention-size", "log size"},
 		{"tombstone-calendar", "setting", "pointers", "group billing"},

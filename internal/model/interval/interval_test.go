@@ -64,7 +64,7 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 		{"consumer-groups/reread", "uptime=4s",
 			"running:billing-2 auto-commit:billing-2 session:billing-2", api.Second,
 			[]int64{5, 3, 43}},
-		{"tiers/fetched", "latency=600ms", "remote-read:report remote-wait:report",
+		{"tiers/fetched", "latency=600ms", "remote-read:billing remote-wait:billing",
 			100 * api.Millisecond, []int64{6, 5}},
 		{"when-it-fails/waits", "outage=1h", "offline:b1 retries", api.Minute, []int64{60, 46}},
 		// Both begin as a burst of 2 s ends, but segment.ms counts from its first timestamp.
