@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"highwater/core/log"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
@@ -102,8 +101,7 @@ func (s *shot) agingRow(b draw.Box, line float32, a *scale) {
 			firstDue = cmp.Or(firstDue, f.due)
 		}
 		if seg == nil && f.due == firstDue { // those of a later check would stand on them
-			previous := cmp.Or(cluster.Log(s.in.Before, s.node, s.topic, s.part), s.before)
-			seg = segmentAt(f.base, previous, start)
+			seg = segmentAt(f.base, s.before, start)
 		}
 		switch {
 		case seg != nil && len(seg.Batches) > 0 && (f.size > 0 || a.cell > 0):
