@@ -53,9 +53,11 @@ func (d *diagram) producerState(p *world.Producer) string {
 	switch c := &p.Client; {
 	case c.Closed:
 		return d.in.Say(node.Stopped.Key())
+	case d.hides("next-sequence"):
+		return ""
 	case !c.Config.EnableIdempotence:
 		return d.in.Say("requests.not-idempotent")
-	case c.ProducerID.Valid() && !d.hides("next-sequence"):
+	case c.ProducerID.Valid():
 		return d.in.Say("net.pid", "pid", c.ProducerID.PID)
 	}
 	return ""

@@ -216,6 +216,10 @@ func (p *plot) send(m *requestlog.Mark) {
 	if b := p.in.Overview.Deliveries.Find(t.key); b != nil {
 		t.records = b.Records
 	}
+	for _, named := range r.Named {
+		t.records = append(t.records, view.SentRecord{Key: view.Clip([]byte(named.Key)),
+			Value: view.Clip([]byte(named.Value)), NoKey: named.NoKey, Null: named.Null})
+	}
 	p.measureBackoff(r)
 	p.store(t.part, r.LogEnd)
 	if earlier := p.sharesColumn(t); earlier != nil {

@@ -17,7 +17,7 @@ import (
 	"highwater/viz/view"
 )
 
-// roundTrips is the part "round-trips": the requests since the previous stop, with a row for each
+// roundTrips is the part "round-trips": the requests of a scene, with a row for each
 // of the first two producers that sent any. The rows have one scale, and start together.
 //
 //	1 request in flight    2 responses in 40 ms
@@ -36,12 +36,28 @@ const (
 	tripHeadWidth, tripLine, tripCheck, tripApart = 84, 20, 6.5, 3.5
 )
 
-// tripRows groups the requests between two stops by producer, and returns the longest row's span.
+// tripSteps are the steps of the scene or, in a file without scenes, those since the previous stop.
+func tripSteps(in *view.Input) (from, to int) {
+	if in.Cue.Scene.Name == "" {
+		return in.Cue.From, in.Cue.To
+	}
+	to = in.Cue.To
+	for _, stop := range in.Stops() {
+		if stop.Overview == in.Overview { // and not the run of another value of the control
+			to = max(to, stop.Cue.To)
+		}
+	}
+	return in.Cue.Scene.From, to
+}
+
+// tripRows groups the requests of those steps by producer, and returns the longest row's span.
 func tripRows(in *view.Input) (rows [][]*requestlog.Request, span api.Span) {
 	all := in.Overview.Deliveries.Requests.Requests
+	from, to := tripSteps(in)
 	for i := range all {
 		r := &all[i]
-		if r.Sent.Step <= in.Cue.From || r.Sent.Step > in.Cue.To || r.ByHand {
+		if r.Sent.Step <= from || r.Sent.Step > to || r.ByHand ||
+			cluster.Producer(in.Cue.End, r.Client) == nil {
 			continue
 		}
 		row := slices.IndexFunc(rows,

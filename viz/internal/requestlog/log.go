@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/line"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 )
@@ -31,6 +32,8 @@ type Request struct {
 	Previous int
 	// ByHand is set for a batch of the raw command, which has neither a client nor messages.
 	ByHand bool
+	// Named are the records of such a batch, if its command lists them.
+	Named []world.KeyValue
 	// LogEnd is where the broker's log ended when the request was sent.
 	LogEnd int64
 	// Message and Response are the IDs of the two messages.
@@ -96,7 +99,7 @@ func (l *Log) Read(step *event.Step, after func() *world.World) {
 			l.travelled(e, now)
 		case event.Appended, event.Duplicate, event.Refused:
 			if step.Cause.Kind == event.CauseLine && strings.HasPrefix(step.Cause.Line, "raw ") {
-				l.byHand(e, now, after())
+				l.byHand(e, now, after(), namedRecords(step.Cause.Line))
 			} else {
 				l.handled(e, now, after)
 			}
@@ -216,10 +219,17 @@ func (l *Log) handled(e *event.Event, now Moment, after func() *world.World) {
 	}
 }
 
-func (l *Log) byHand(e *event.Event, now Moment, w *world.World) {
+// namedRecords lists the records of a command that has run, and is therefore valid.
+func namedRecords(text string) []world.KeyValue {
+	parsed, _ := line.Parse(text)
+	command, _ := parsed.Command()
+	return command.Records
+}
+
+func (l *Log) byHand(e *event.Event, now Moment, w *world.World, named []world.KeyValue) {
 	r := Request{Broker: e.Node, TP: api.TP{Topic: e.Topic, Partition: e.Part}, ByHand: true,
 		ProducerID: -1, FirstSequence: -1, LastSequence: -1, Previous: -1,
-		Verdict: *e, Code: e.Code,
+		Verdict: *e, Code: e.Code, Named: named,
 		Sent: now, Arrived: now, Handled: now, Answered: now, Returned: now}
 	if log := cluster.Log(w, e.Node, e.Topic, e.Part); log != nil {
 		r.LogEnd = log.EndOffset
