@@ -282,9 +282,9 @@ func TestALostResponse(t *testing.T) {
 		}
 		return out
 	}
-	assert.Equal(t, []string{"#42 created", "#42 paid", "#42 paid"}, values("plain")[:3])
-	assert.Equal(t, []string{"#42 created", "#42 paid"}, values("idempotent")[:2])
-	assert.NotContains(t, values("idempotent")[2:], "#42 paid")
+	assert.Equal(t, []string{"#42 created", "#42 paid", "#42 paid"}, values("article")[:3])
+	assert.Equal(t, []string{"#42 created", "#42 paid"}, values("article-idempotent")[:2])
+	assert.NotContains(t, values("article-idempotent")[2:], "#42 paid")
 }
 
 // TestThreeInFlight: of three requests under way the first fails. Plain, the second and the third
@@ -298,7 +298,7 @@ func TestThreeInFlight(t *testing.T) {
 		}
 		return out
 	}
-	assert.Equal(t, []string{"10 #77 shipped", "11 #99 created", "12 #42 paid"}, from10("plain"))
+	assert.Equal(t, []string{"10 #77 shipped", "11 #99 created", "12 #42 paid"}, from10("article"))
 	assert.Equal(t, []string{"10 #42 paid", "11 #77 shipped", "12 #99 created"},
-		from10("idempotent"))
+		from10("article-idempotent"))
 }

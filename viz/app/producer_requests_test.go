@@ -21,16 +21,16 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 		shown, absent []string
 	}{
 		{[]string{"lesson lost-response", "seek stop=retry"},
-			[]string{"response lost", "timeout|", "|retry|", "written twice"},
-			[]string{"|time|"}},
+			[]string{"response lost", "timeout|", "|retry|", "Written twice"},
+			[]string{"|time|", "not idempotent"}},
 		{[]string{"lesson lost-response", "set delay=25s", "seek stop=retry"},
-			[]string{"|25 s|", "written once"}, []string{"timeout|", "retry"}},
+			[]string{"|25 s|", "Written once"}, []string{"timeout|", "retry"}},
 		{[]string{"lesson lost-response", "set delay=35s", "seek stop=retry"},
-			[]string{"response too late", "written twice"}, nil},
+			[]string{"response too late", "Written twice"}, nil},
 		{[]string{"lesson lost-response", "set moment=3ms", "seek stop=retry"},
-			[]string{"request lost", "written once"}, nil},
+			[]string{"request lost", "Written once"}, nil},
 		{[]string{"lesson lost-response", "variant idempotent", "seek stop=retry"},
-			[]string{"duplicate of offset 1", "written once"}, nil},
+			[]string{"duplicate of offset 1", "Written once"}, nil},
 		{[]string{"lesson reorder", "seek stop=setting"}, []string{"not idempotent"}, nil},
 		{[]string{"lesson first-sequence", "seek stop=setting"}, nil, []string{"not idempotent"}},
 		{[]string{"lesson first-sequence", "seek stop=lost"},
@@ -38,7 +38,7 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 		{[]string{"lesson beyond-idempotence", "seek stop=restart"},
 			[]string{"|crash|", "|restart|", "PID 7", "PID 8"}, nil},
 		{[]string{"lesson beyond-idempotence", "seek stop=free", "network cut shop",
-			"send shop order_events key=#55 value=paid", "crash shop"}, []string{"#55"}, nil},
+			"send shop sales key=#55 value=paid", "crash shop"}, []string{"#55"}, nil},
 		{[]string{"lesson reorder", "set flight=1", "seek stop=price"},
 			[]string{"in order,", "50 req/s"}, nil},
 		{[]string{"lesson reorder", "set flight=2", "seek stop=price"},
@@ -66,7 +66,7 @@ func TestATaskAboutNewRecordsStartsWithAnEmptyNetwork(t *testing.T) {
 	s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
 	do(t, s, "lesson lost-response", "seek stop=free")
 	assert.Zero(t, arrows(s.Frame(760, 460).Ops))
-	do(t, s, "send shop order_events records=(#43=paid)")
+	do(t, s, "send shop purchases records=(bob=paid)")
 	assert.Positive(t, arrows(s.Frame(760, 460).Ops))
 }
 

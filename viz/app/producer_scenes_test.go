@@ -25,12 +25,12 @@ func saidUnder(s *Session, prefix string, roles ...draw.Role) (said []string) {
 func TestANumberOnTheRecordStopsTheDuplicate(t *testing.T) {
 	s := sessionOf(t, "idempotence")
 	do(t, s, "lang en", "seek stop=once")
-	assert.Equal(t, []string{"41 records", "alice paid"}, saidUnder(s, "b1/log", draw.RoleRecord))
-	assert.Equal(t, []string{"seq 0"}, saidUnder(s, "b1/memory/", draw.RoleMarker))
+	assert.Equal(t, []string{"alice placed", "alice paid"}, saidUnder(s, "b1/log", draw.RoleRecord))
+	assert.Equal(t, []string{"seq 0", "seq 1"}, saidUnder(s, "b1/memory/", draw.RoleMarker))
 	assert.Equal(t, []string{"Written once"}, saidUnder(s, "b1/", draw.RoleOutcome))
 
 	do(t, s, "set idempotence=false", "seek stop=once")
-	assert.Equal(t, []string{"41 records", "alice paid", "alice paid (duplicate)"},
+	assert.Equal(t, []string{"alice placed", "alice paid", "alice paid (duplicate)"},
 		saidUnder(s, "b1/log", draw.RoleRecord))
 	assert.Empty(t, saidUnder(s, "b1/", draw.RoleMarker))
 }
@@ -44,15 +44,21 @@ func TestTheSixthBatchPushesOutTheOldestNumber(t *testing.T) {
 	require.Len(t, requests, 1)
 	assert.Contains(t, requests[0], "OUT_OF_ORDER_SEQUENCE_NUMBER")
 
-	do(t, s, "set batches=5", "seek stop=oldest")
+	do(t, s, "set sixth=waits", "seek stop=oldest")
 	assert.Contains(t, saidUnder(s, "b1/memory/", draw.RoleMarker), "seq 0")
-	assert.Equal(t, []string{"Written once"}, saidUnder(s, "b1/", draw.RoleOutcome))
+	assert.Equal(t, []string{"Retry recognised"}, saidUnder(s, "b1/", draw.RoleOutcome))
+}
+
+func TestABatchMadeByHandShowsItsRecords(t *testing.T) {
+	s := sessionOf(t, "idempotence")
+	do(t, s, "lang en", "seek stop=checked")
+	assert.Equal(t, []string{"alice closed"}, saidUnder(s, "shop", draw.RoleRecord))
 }
 
 func TestASceneHasNoRequestsOfEarlierOnes(t *testing.T) {
 	s := sessionOf(t, "lost-response")
 	do(t, s, "lang en", "seek stop=no-retry")
-	assert.Equal(t, []string{"Request (#77=paid): request lost"},
+	assert.Equal(t, []string{"Request (bob=paid): request lost"},
 		saidUnder(s, "request", draw.RoleMessage))
 }
 
@@ -71,10 +77,10 @@ func TestVerdictsAreWholeAndOffTheArrowsOnAPhone(t *testing.T) {
 		labels       []string
 	}{
 		{"idempotence", "at=once", []string{"ответ потерян", "повтор", "уже был"}},
-		{"idempotence", "variant=article-verdicts&at=verdicts", []string{"уже был", outOfOrder}},
+		{"idempotence", "variant=article&at=checked", []string{"вручную", outOfOrder}},
 		{"five-in-flight", "at=oldest", []string{"повтор", "забыт", outOfOrder}},
-		{"five-in-flight", "at=nobuffer", []string{tooFew, outOfOrder}},
-		{"reorder", "at=order", []string{tooFew, "повтор"}},
+		{"idempotence", "at=gap", []string{tooFew, outOfOrder}},
+		{"reorder", "at=final-order", []string{tooFew, "повтор"}},
 	} {
 		s := sessionOf(t, c.lesson)
 		require.NoError(t, s.OpenLink("#v=7&ui=bare&lang=ru&"+c.link))

@@ -145,7 +145,7 @@ func TestBothVariantsAtOnce(t *testing.T) {
 		for i := range f.Ops {
 			text += f.Ops[i].Text + "\n"
 		}
-		assert.Contains(t, text, "duplicate: #42 paid\n", size)
+		assert.Contains(t, text, "duplicate: alice paid\n", size)
 		assert.Contains(t, text, "no duplicates\n", size)
 		assert.Contains(t, text, "No idempotence\n", size)
 		assert.Contains(t, text, "Idempotent\n", size)
