@@ -98,7 +98,7 @@ func TestExportIsAsOldAsItsLesson(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "logs")
 	status, text := highwater("export", "idempotence", "-o", out)
 	require.Equal(t, exitOK, status, text)
-	files, err := readDirectory(filepath.Join(out, "order_events-0"))
+	files, err := readDirectory(filepath.Join(out, "orders-0"))
 	require.NoError(t, err)
 	l, _, err := log.Load(files, log.LoadOptions{Config: log.DefaultConfig(), Clean: true, HW: -1,
 		CleanerCheckpoint: -1, Now: time.Now().UnixMilli()})

@@ -277,7 +277,7 @@ func TestAKeyRemovesTheTooltipOfARestingPointer(t *testing.T) {
 func TestAQuestionASliderAndATaskByKeyboardAlone(t *testing.T) {
 	for lesson, solution := range map[string][]string{
 		"deleted-comes-back": {"move wipe"},
-		"lost-response":      {"drop-response", "order_events"},
+		"lost-response":      {"move numbers"},
 		"failover":           {"move repeat"},
 	} {
 		for _, size := range []draw.Pt{{X: 800, Y: 600}, {X: 1440, Y: 900}} {

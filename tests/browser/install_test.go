@@ -135,5 +135,5 @@ func TestArchiveAndCloneInstallTheSamePrograms(t *testing.T) {
 		assert.True(t, strings.Contains(notices, work), work)
 	}
 	w.run("highwater site reorder -o public")
-	assert.FileExists(t, w.path("public/ru/reorder/order.svg"))
+	assert.FileExists(t, w.path("public/ru/reorder/final-order.svg"))
 }

@@ -68,7 +68,7 @@ func TestMenuByPointer(t *testing.T) {
 }
 
 func TestMenuByKeyboard(t *testing.T) {
-	p := warm(t, setup{}, "en/high-watermark/#at=free&theme=dark&motion=none").experiment()
+	p := warm(t, setup{}, "en/high-watermark/#v=6&at=free&theme=dark&motion=none").experiment()
 	p.atRest()
 	p.do(`document.querySelector("[data-id=actions]").focus()`)
 	press := func(key, focused string) {

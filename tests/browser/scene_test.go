@@ -35,7 +35,7 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 	}{
 		{"deleted-comes-back", "key-returns", "back", ".overlay .track"},
 		{"idempotence", "number", "once", "[role=switch][aria-checked=true]"},
-		{"five-in-flight", "memory", "oldest", ".overlay .track"},
+		{"five-in-flight", "memory", "oldest", ".buttons [aria-pressed=false]"},
 		{"policies", "three-policies", "expired", ".overlay .track"},
 		{"transactions", "atomic", "decided", ".buttons [aria-pressed=false]"},
 		{"mcco-mtro", "slowest-replica", "released", ".buttons [aria-pressed=false]"},

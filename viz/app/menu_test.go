@@ -26,7 +26,7 @@ func choose(t *testing.T, s *Session, object string, ids ...string) {
 
 func TestKillingTheLeaderPlaysOnToTheElection(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "lesson high-watermark", "seek stop=free")
+	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free")
 	click(s, hitOf(t, s, "select b1"))
 	click(s, hitOf(t, s, "do kill b1"))
 	assert.Nil(t, s.Status().Menu)
@@ -43,7 +43,7 @@ func TestKillingTheLeaderPlaysOnToTheElection(t *testing.T) {
 
 func TestMenuClosesOnEscapeEmptyStageAndSecondClick(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas})
-	do(t, s, "lesson high-watermark", "seek stop=free")
+	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free")
 	broker := hitOf(t, s, "select b1")
 	for name, dismiss := range map[string]func(){
 		"escape":       func() { s.Key("Escape") },
@@ -59,7 +59,7 @@ func TestMenuClosesOnEscapeEmptyStageAndSecondClick(t *testing.T) {
 
 func TestOpenMenuHoldsTimeAndKeepsThePreviousAction(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "lesson high-watermark", "seek stop=free")
+	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free")
 	choose(t, s, "b1", "kill")
 	do(t, s, "menu b2")
 	beat := s.playhead.Beat
@@ -99,7 +99,7 @@ func TestFailoverByMenus(t *testing.T) {
 
 func TestFailedButtonSaysWhy(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson high-watermark", "seek stop=free", "do stop b2")
+	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free", "do stop b2")
 	require.Error(t, s.Do("do stop b2"))
 	assert.Equal(t, s.Status().Console.Error, s.Status().Caption)
 	for _, bad := range []string{"b9", "cluster:0", "topic:orders@7",

@@ -27,11 +27,11 @@ func TestStorageAndProducerStagesShowWhatCaptionsSay(t *testing.T) {
 		{"consumer-groups", "", "gone", []string{"billing-2|stopped"}},
 		{"consumer-groups", "", "reread", []string{"2 read twice"}},
 		{"lost-response", "", "sent", []string{"Broker 1", "|response|"}},
-		{"reorder", "", "refused", []string{"|in ISR", "not in ISR", "NOT_ENOUGH_REPLICAS"}},
+		{"first-sequence", "", "guess", []string{"|in ISR", "not in ISR", "NOT_ENOUGH_REPLICAS"}},
 		{"reorder", "", "order", []string{"shipped|", "paid|", "out of order"}},
 		{"five-in-flight", "", "flight", []string{"seq 6", "seq 9", "seq 10"}},
-		{"beyond-idempotence", "", "twice", []string{"seq 0", "seq 1", "written twice"}},
-		{"beyond-idempotence", "", "reread", []string{"billing", "read twice"}},
+		{"beyond-idempotence", "", "twice", []string{"seq 0", "seq 1", "Written twice"}},
+		{"beyond-idempotence", "", "reread", []string{"billing", "Read twice"}},
 	} {
 		do(t, s, "lesson "+c.lesson)
 		if c.variant != "" {

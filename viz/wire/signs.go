@@ -162,8 +162,8 @@ func (p *plot) addStanding() {
 		return
 	}
 	t := p.trips[len(p.trips)-1]
-	const afterLoss = dies + 0.05 // the wait is drawn once its cause has been seen
-	lost, returned := theme.Phase(p.reached(t.Lost), afterLoss, 1), p.reached(t.Returned)
+	lost := theme.Phase(p.reached(t.Lost), landed, 1) // the wait follows the cross
+	returned := p.reached(t.Returned)
 	pending, before := p.pendingAfter(p.step), p.latestSign()
 	delayed := before == nil && t.Previous >= 0 || before != nil && before.silent
 	switch {
