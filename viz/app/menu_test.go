@@ -83,7 +83,7 @@ func TestChangingOneProducerConfigKeepsTheOthers(t *testing.T) {
 
 func TestFailoverByMenus(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson leader-change", "seek stop=free")
+	do(t, s, "link #lesson=leader-change&v=6&at=free", "seek stop=free")
 	choose(t, s, "b3", "make-leader")
 	assert.Contains(t, s.caption(), "Broker 3 became the leader")
 	choose(t, s, "cluster:1", "add", "add-mirror")
