@@ -32,7 +32,7 @@ func TestBestMatchComesFirst(t *testing.T) {
 	for query, want := range map[string]string{
 		"min.insync.replicas":         "high-watermark#stuck",
 		"isolation.level":             "transactions#open",
-		"OutOfOrderSequenceException": "idempotence#verdict",
+		"OutOfOrderSequenceException": "idempotence#checked",
 		"Tiered storage":              "tiers#",
 		"duplicates":                  "lost-response#",
 		"дубли":                       "lost-response#",
