@@ -24,6 +24,7 @@ import (
 	"highwater/core/pasted"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/course"
 	"highwater/viz/i18n"
 	"highwater/viz/story"
 )
@@ -156,7 +157,7 @@ func parts() []string {
 	seen := map[string]bool{}
 	for _, name := range assets.LessonNames() {
 		l, err := openLesson(name)
-		if err == nil {
+		if err == nil && course.Builtin().OfPart(l.Part) == nil { // a chapter has its title
 			seen[l.Part] = true
 		}
 	}
@@ -282,11 +283,10 @@ func TestPagesHaveTheirWords(t *testing.T) {
 		switch {
 		case strings.HasPrefix(name, "web/js/"):
 			calls = pageCalls
-		case name == "web/front.html", name == "web/files.html", name == "web/document.html",
-			name == "web/contents.html":
-			room = "front."
 		case !strings.HasPrefix(name, "web/") || !strings.HasSuffix(name, ".html"):
 			continue
+		case name != "web/index.html":
+			room = "front."
 		}
 		src, err := os.ReadFile(filepath.Join(root, name))
 		require.NoError(t, err)

@@ -233,7 +233,11 @@ func TestMarkdown(t *testing.T) {
 			if strings.Contains(m[1], "://") {
 				continue
 			}
-			_, err := os.Stat(filepath.Join(root, filepath.Dir(name), m[1]))
+			target := filepath.Join(root, filepath.Dir(name), m[1])
+			if strings.HasPrefix(name, "web/articles/") { // it links to the pages of lessons
+				target = filepath.Join(root, "assets/lessons", filepath.Base(m[1])+".lesson")
+			}
+			_, err := os.Stat(target)
 			assertOK(t, err == nil, "%s: link to %s leads nowhere", name, m[1])
 		}
 	}

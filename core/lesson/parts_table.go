@@ -22,7 +22,7 @@ var partsByScreen = []struct {
 	}},
 	{[]string{"replicas", "mirror"}, []part{
 		{"epochs", "each replica's leader epochs"},
-		{"producer-epochs", "each replica's producer epoch"},
+		{"producer-epochs", "the producer epoch of each replica and batch"},
 		{"watermarks", "† HW and LEO, even where they are equal"},
 		{"coordinator", "the card of the transaction coordinator"},
 		{"clients", "the cards of all clients"},
@@ -94,7 +94,7 @@ var partsByScreen = []struct {
 	}},
 	{[]string{"start"}, []part{
 		{"startup", "the startup table"},
-		{"recovery-point", "its row of the recovery point"},
+		{"recovery-point", "the recovery point, in that table and on the log"},
 		{"snapshot", "its row of the producer snapshot"},
 	}},
 	{[]string{"producer"}, []part{
@@ -107,11 +107,11 @@ var partsByScreen = []struct {
 		{"clients", "the consumers"},
 		{"requests", "‡ the diagram, even where the scene would be a flow"},
 		{"outbox", "‡ the application's last two events"},
-		{"round-trips", "†‡ only two producers' requests since the previous stop, to scale"},
+		{"round-trips", "†‡ only two producers' requests of the scene, to scale"},
 	}},
 	{[]string{"cluster"}, []part{
 		{"followers", "every replica, in up to six rows, or else a line of brokers"},
-		{"client-details", "the clients' configs, state and lag"},
+		{"client-details", "the clients' configs, state and lag; what was read twice"},
 		{"positions", "consumers' pointers"},
 		{"commits", "committed offsets"},
 		{"acks", "acknowledgements"},

@@ -75,7 +75,7 @@ func (c *column) welcome() {
 	c.cards("way", 190, []card{c.learnCard(),
 		{title: c.say("front.sandbox-open"), detail: c.say("front.sandbox-about"),
 			open: c.lessonCard(lessonsearch.Place{Lesson: course.Sandbox}).open},
-		{title: c.say("front.look-up"), detail: c.say("front.look-up-about"),
+		{title: c.say("front.look-up"), detail: c.say("desktop.look-up-about"),
 			open: func() { c.catalog.toSymptoms = true }}})
 }
 
@@ -109,7 +109,7 @@ func (a *App) learnCard() card {
 			return entry
 		}
 	}
-	return card{title: a.say("front.learn"), detail: a.say("front.learn-about"), accent: true,
+	return card{title: a.say("desktop.learn"), detail: a.say("desktop.learn-about"), accent: true,
 		open: a.continuation(course.Builtin()[0]).run}
 }
 

@@ -16,7 +16,7 @@ import (
 var slow4G = network.Conditions{Latency: 562.5, DownloadThroughput: 180_000,
 	UploadThroughput: 84_375}
 
-// timeControl scrolls to a chapter's first figure, uses its control as soon as there is one, and notes
+// timeControl scrolls to a chapter's first figure, uses its control once there is one, and notes
 // when the picture has followed.
 const timeControl = `{
 	addEventListener("highwater", ({ detail }) => {

@@ -74,7 +74,8 @@ func TestALinkOpensTheReleasedFileForWhatOnlyThatHas(t *testing.T) {
 
 func TestACommandOpensTheReleasedFileForWhatOnlyThatHas(t *testing.T) {
 	for command, stop := range map[string]string{"seek stop=passed": "passed",
-		"variant both": "written", "set retain=259200000": "written", "produce app carts": "written"} {
+		"variant both": "written", "set retain=259200000": "written",
+		"produce app carts": "written"} {
 		s := openRewritten(t)
 		do(t, s, "seek stop=written", command)
 		assert.True(t, isKept(s.run().Lesson), command)

@@ -107,7 +107,7 @@ func (s *Session) routeStatus() *course.Place {
 	return p
 }
 
-// nextOnRoute leads to the route's next lesson, then to the next chapter, and at last to the sandbox.
+// nextOnRoute leads to the route's next lesson, the next chapter, or at last the sandbox.
 func (s *Session) nextOnRoute(route *course.Route) course.Step {
 	if id, _ := route.Neighbour(s.run().Lesson.ID, 1); id != "" {
 		item := s.routeItem(route, id)

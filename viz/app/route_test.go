@@ -48,7 +48,8 @@ func TestWithoutARouteNextFollowsTheChapter(t *testing.T) {
 	s := openOnRoute(t, "#lesson=in-sync-is-safe")
 	require.NoError(t, s.Do(s.Status().Before.Line))
 	assert.Equal(t, "deleted-comes-back", s.Status().Lesson)
-	assert.Equal(t, "aborted-becomes-committed", s.Status().After.ID, "going back keeps the chapter")
+	assert.Equal(t, "aborted-becomes-committed", s.Status().After.ID,
+		"going back keeps the chapter")
 }
 
 func TestAnUnknownRouteIsNamed(t *testing.T) {

@@ -49,7 +49,8 @@ func For(l *lesson.Lesson, r Request) (*lesson.Lesson, error) {
 	if former == nil || err != nil {
 		return l, err
 	}
-	showsOther := r.CountsSteps || r.Range != nil && !slices.Equal(r.Range.in(l), r.Range.in(former))
+	showsOther := r.CountsSteps ||
+		r.Range != nil && !slices.Equal(r.Range.in(l), r.Range.in(former))
 	if before := r.missingIn(former); before < missing || before == 0 && showsOther {
 		return former, nil
 	}
@@ -119,7 +120,8 @@ func stopsOf(l *lesson.Lesson) (stops declaredStops) {
 }
 
 func (stops declaredStops) index(name string) int {
-	return slices.IndexFunc(stops, func(s declaredStop) bool { return slices.Contains(s.names, name) })
+	return slices.IndexFunc(stops,
+		func(s declaredStop) bool { return slices.Contains(s.names, name) })
 }
 
 // in lists the stops of a lesson's story that the range covers.

@@ -39,7 +39,8 @@ func (f *Figure) questionMarkup() string {
 func (f *Figure) answersMarkup() string {
 	var b strings.Builder
 	for _, answer := range f.question.Answers {
-		fmt.Fprintf(&b, `<details data-right="%t"><summary>%s</summary><p><b>%s</b> %s</p></details>`,
+		fmt.Fprintf(&b,
+			`<details data-right="%t"><summary>%s</summary><p><b>%s</b> %s</p></details>`,
 			answer.Right, rich(answer.Text), f.verdict(answer), rich(answer.Reply))
 	}
 	return b.String()
@@ -63,7 +64,8 @@ func (f *Figure) taskMarkup() string {
 		fmt.Fprintf(&b, `<button type="button" value="%s">%s</button>`, escapeAttribute(move.ID),
 			rich(move.Title.In(f.lang)))
 	}
-	fmt.Fprintf(&b, `</div><p role="status"></p><button type="button" hidden>%s</button></fieldset>`,
+	fmt.Fprintf(&b,
+		`</div><p role="status"></p><button type="button" hidden>%s</button></fieldset>`,
 		f.say("page.try-again"))
 	return b.String()
 }
@@ -79,7 +81,8 @@ func (f *Figure) plainExercise() (paragraphs []string) {
 	paragraphs = append(paragraphs, "**"+escape(markup.Plain(f.question.Text))+"**")
 	for _, answer := range f.question.Answers {
 		paragraphs = append(paragraphs, fmt.Sprintf("- %s — *%s* %s",
-			escape(markup.Plain(answer.Text)), f.verdict(answer), escape(markup.Plain(answer.Reply))))
+			escape(markup.Plain(answer.Text)), f.verdict(answer),
+			escape(markup.Plain(answer.Reply))))
 	}
 	return paragraphs
 }

@@ -73,7 +73,8 @@ func TestMistakesInExercises(t *testing.T) {
 		{questionBlock + "lesson: basics\n", "post.md:7: lesson does not belong"},
 		{"ask: gues\n" + lessonWithExercises, "between the figure's stops; it has guess"},
 		{"ask: guess\nto: empty\n" + lessonWithExercises, "it has none"},
-		{"task: written\n" + lessonWithExercises, "post.md:2: task \"written\": expected a sandbox"},
+		{"task: written\n" + lessonWithExercises,
+			"post.md:2: task \"written\": expected a sandbox"},
 		{"task: free\nask: guess\n" + lessonWithExercises, "post.md:3: a task has no ask"},
 	} {
 		_, err := play(t, "post.md", fenced(c[0]), Options{})

@@ -42,7 +42,8 @@ func TestAChapterHasItsNameItsPredictionsAndOneTask(t *testing.T) {
 			paragraphs, figures := readEssay(t, name, lang)
 			title := texts.Say(i18n.Lang(lang), course.Builtin().Find(name).TitleKey())
 			assert.Equal(t, "# "+oneLine(title), paragraphs[0])
-			count := func(key string) int { return strings.Count(strings.Join(figures, ""), "\n"+key) }
+			blocks := strings.Join(figures, "")
+			count := func(key string) int { return strings.Count(blocks, "\n"+key) }
 			assert.Contains(t, []int{2, 3}, count("ask: "))
 			assert.Equal(t, 1, count("task: "))
 			assert.Equal(t, count("lesson: ")-1, count("scene: "), "any other figure is a scene")
@@ -85,7 +86,8 @@ func checkLessonLink(t *testing.T, link string) string {
 }
 
 func rightAnswer(q article.Question) string {
-	return q.Answers[slices.IndexFunc(q.Answers, func(a article.Answer) bool { return a.Right })].Text
+	right := slices.IndexFunc(q.Answers, func(a article.Answer) bool { return a.Right })
+	return q.Answers[right].Text
 }
 
 func TestRightAnswersMatchTheSimulator(t *testing.T) {

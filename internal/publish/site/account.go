@@ -20,7 +20,7 @@ type account struct {
 	Walkthrough            walkthrough
 	Wide, Tall, Card       picture // only a partial site has cards
 	lesson                 *lesson.Lesson
-	dropped                []moment           // the stops that only the released file has, if the lesson rewrites one
+	dropped                []moment           // the stops that only the released file has
 	runs                   []contactsheet.Run // of each variant
 }
 

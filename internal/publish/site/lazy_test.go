@@ -136,7 +136,8 @@ func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
 				continue
 			}
 			body = awaitedFigure.ReplaceAllStringFunc(body, func(place string) string {
-				_, figure := fetch(t, v, path.Dir(name)+"/"+awaitedFigure.FindStringSubmatch(place)[1])
+				_, figure := fetch(t, v,
+					path.Dir(name)+"/"+awaitedFigure.FindStringSubmatch(place)[1])
 				return figure
 			})
 			require.True(t, body == string(complete[name].body), name)

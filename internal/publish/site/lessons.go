@@ -19,7 +19,7 @@ type renderedLessons struct {
 	files   site                                           // stills and link previews
 	byLang  map[string][]*renderedLesson                   // in reading order
 	figures map[blockKey]func() (*article.Document, error) // of the chapters and the front page
-	studios int                                            // lesson i is drawn in studio i % studios
+	studios int                                            // lesson i uses studio i % studios
 }
 
 // renderedLesson is a lesson in one language.

@@ -45,7 +45,8 @@ func (s site) addSearchIndex(base sheet) error {
 	for _, e := range entries {
 		terms = append(terms, summary{Title: plain(e.Name), Caption: plain(e.Definition)})
 	}
-	body, err := json.Marshal(map[string]any{"index": index, "summaries": summaries, "terms": terms})
+	body, err := json.Marshal(map[string]any{"index": index, "summaries": summaries,
+		"terms": terms})
 	s.page(base.SearchIndex(), body)
 	return err
 }

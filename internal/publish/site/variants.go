@@ -101,13 +101,14 @@ func (s *studio) stillEntries(p still) (entries []stillEntry, runs []contactshee
 			if i == 0 {
 				stopNames = append(stopNames, "")
 			}
-			entries = append(entries, stillEntry{variantNames, stopNames, plain(stop.Say.In(p.lang))})
+			entries = append(entries,
+				stillEntry{variantNames, stopNames, plain(stop.Say.In(p.lang))})
 		}
 	}
 	return entries, runs, nil
 }
 
-// addDroppedStills keeps the published addresses that a rewritten lesson has no stop or variant for.
+// addDroppedStills keeps the addresses of the stops and variants that a rewritten lesson lacks.
 func (s site) addDroppedStills(draw *studio, p still, a *account) ([]stillEntry, error) {
 	p.version = a.lesson.Rewrites
 	entries, _, err := draw.stillEntries(p)
@@ -137,7 +138,8 @@ func (s site) addEntries(draw *studio, p still, entries []stillEntry) error {
 		p.shape, p.variant, p.stop = figureShape, entry.Variant[0], entry.Stop[0]
 		for _, p.theme = range draw.content.stillThemes() {
 			picture := p
-			names := slices.DeleteFunc(entry.fileNames(p), func(n string) bool { return s[n] != nil })
+			names := slices.DeleteFunc(entry.fileNames(p),
+				func(n string) bool { return s[n] != nil })
 			if len(names) == 0 {
 				continue
 			}
