@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course/published"
 )
 
 // TestRetellingALessonSolvesItsTask plays testdata/retold/LESSON.txt through the menus. A line
@@ -24,7 +26,10 @@ func TestRetellingALessonSolvesItsTask(t *testing.T) {
 		t.Run(id, func(t *testing.T) {
 			text, err := os.ReadFile(file)
 			require.NoError(t, err)
-			do(t, s, "lesson "+id, "seek stop=free")
+			released, err := published.Lesson(id, 6) // its tasks have no moves
+			require.NoError(t, err)
+			require.NoError(t, s.openVersion(released, "", nil))
+			do(t, s, "seek stop=free")
 			for _, script := range strings.Split("\n"+string(text), "\ntask ")[1:] {
 				retell(t, s, strings.Split(strings.TrimSpace(script), "\n"))
 			}

@@ -52,7 +52,7 @@ func TestEveryHitSaysSomethingThatWorks(t *testing.T) {
 		if n++; n%5 != 1 {
 			return
 		}
-		link := s.Link()
+		link, lesson := s.Link(), s.run().Lesson.ID
 		f := s.Frame(1440, 900)
 		seen := map[string]bool{}
 		var lines []string
@@ -64,12 +64,15 @@ func TestEveryHitSaysSomethingThatWorks(t *testing.T) {
 			lines = append(lines, h.Line)
 		}
 		for _, l := range lines {
+			if strings.HasPrefix(l, "slide") { // an earlier click may have left its scene
+				require.NoError(t, s.OpenLink(link), link)
+			}
 			if err := s.Do(l); err != nil {
 				t.Errorf("%s: %q: %v", name, l, err)
 			}
 			if strings.HasPrefix(l, "lesson") || strings.HasPrefix(l, "variant") ||
 				strings.HasPrefix(l, "set") || strings.HasPrefix(l, "do") ||
-				strings.HasPrefix(l, "compare") {
+				strings.HasPrefix(l, "compare") || s.run().Lesson.ID != lesson {
 				require.NoError(t, s.OpenLink(link), link)
 			}
 		}

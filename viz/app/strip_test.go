@@ -109,6 +109,10 @@ func checkFlips(t *testing.T, lesson, stop string) {
 	for s.Study(1) {
 	}
 	p, _ := s.stripSlider()
+	if p.Range == nil { // it has no values between its ticks
+		require.False(t, isRace(stripNow(s)), "a race needs a unit, to show where it flips")
+		return
+	}
 	passedAt := func(value int64) int {
 		do(t, s, "set "+p.Name+"="+p.Range.Unit.Text(value), "seek stop="+stop)
 		return limitsPassed(stripNow(s))

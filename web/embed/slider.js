@@ -33,7 +33,9 @@ export class Slider {
     }
     element.onkeydown = (e) => {
       const modified = e.altKey || e.ctrlKey || e.metaKey;
-      if (modified || !(e.key in sliderKeys) || !step(sliderKeys[e.key])) return;
+      if (modified || !(e.key in sliderKeys)) return;
+      const turnsSlides = e.key === "ArrowLeft" || e.key === "ArrowRight"; // the others would scroll
+      if (!step(sliderKeys[e.key]) && turnsSlides) return;
       e.preventDefault();
       e.stopPropagation();
     };

@@ -129,6 +129,9 @@ func (f *Figure) draw(o Options) error {
 		return err
 	}
 	link := f.link + "&lang=" + f.lang + "&theme=" + cmp.Or(f.forcedTheme(), "light")
+	if o.Images != "" && f.value("scene") != "" && f.value("control") == "" {
+		link += "&control=none" // nobody could press it
+	}
 	if err := s.OpenLink(link); err != nil {
 		return err
 	}

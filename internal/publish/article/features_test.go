@@ -55,6 +55,14 @@ func TestAnImageWarnsOfItsControl(t *testing.T) {
 	assert.Contains(t, d.Warnings()[0], "post.md:3: an image has no control")
 }
 
+func TestAnImageOfASceneHasNoButtonsToPress(t *testing.T) {
+	image := func(more string) []byte {
+		block := fenced("lesson: basics\nscene: log" + more)
+		return played(t, block, Options{Images: "png"}).Figures[0].image
+	}
+	assert.Equal(t, image("\ncontrol: none"), image(""))
+}
+
 func TestHidingWhatIsNotDrawnIsAWarning(t *testing.T) {
 	const figure = "lesson: idempotence\nat: repeat\nhide: "
 	warnings := played(t, fenced(figure+"followers"), Options{Images: "png"}).Warnings()

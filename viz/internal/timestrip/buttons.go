@@ -90,7 +90,7 @@ func (s *Strip) drawSwitch(k ui.Kit, target draw.Box, words draw.Words, say stri
 	k.Rect(b, draw.Fill(ground).Edged(t.Wood, 1.5).Round(switchHeight/2))
 	k.Circle(knob.Mid(), switchHeight/2-knobInset, draw.Fill(ink))
 	k.TextIn(text, s.Slider.Handle.Label, words)
-	k.Hit(draw.Hit{Box: target, Line: pressLine(other), Say: say})
+	k.Hit(draw.Hit{Box: target, Line: pressLine(other), Say: say, Off: !s.Slider.Ready})
 }
 
 func (s *Strip) drawButtons(k ui.Kit, row draw.Box, words draw.Words) {
@@ -98,6 +98,9 @@ func (s *Strip) drawButtons(k ui.Kit, row draw.Box, words draw.Words) {
 	row.W /= float32(len(s.Ticks))
 	for i, tick := range s.Ticks {
 		b, ground, ink := row.Pad(gap, 0), k.T.Card, k.T.Ink
+		if !s.Slider.Ready {
+			ink = k.T.Mute
+		}
 		if tick.Value == s.Slider.Handle.Value && !s.Slider.Pending {
 			ground, ink = k.T.Wood, k.T.Pale
 		}
@@ -110,7 +113,8 @@ func (s *Strip) drawButtons(k ui.Kit, row draw.Box, words draw.Words) {
 		} else {
 			k.TextIn(text, tick.Label, fitted)
 		}
-		k.Hit(draw.Hit{Box: row, Line: pressLine(i), Say: s.Slider.Label + ": " + tick.Label})
+		k.Hit(draw.Hit{Box: row, Line: pressLine(i), Say: s.Slider.Label + ": " + tick.Label,
+			Off: !s.Slider.Ready})
 		row.X += row.W
 	}
 }
