@@ -23,6 +23,8 @@ import (
 	"github.com/chromedp/cdproto/systeminfo"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
 )
 
 // compressingHost sends a directory's files with gzip, and adds the bodies' sizes to sent.
@@ -117,7 +119,7 @@ func (p *tab) playAll(stills bool) {
 func (p *tab) dragSlider(figure string) {
 	rail := eval[box](p, `(({ x: X, y: Y, width: W, height: H }) => ({ X, Y, W, H }))(`+figure+
 		`.shadowRoot.querySelector(":is(.overlay, .parameter) .track, .buttons")
-		.getBoundingClientRect())`)
+		?.getBoundingClientRect() ?? {})`)
 	if rail.W == 0 {
 		return
 	}
@@ -148,6 +150,23 @@ func BenchmarkEssay(b *testing.B) {
 				b.ReportMetric(float64(sent.Load())/1e3, "kB")
 				b.ReportMetric(memory[false]-memory[true], "MB-above-stills")
 			}
+			b.ReportMetric(0, "ns/op")
+		})
+	}
+}
+
+// BenchmarkChapter reads each chapter of the site on a phone, and uses every control.
+func BenchmarkChapter(b *testing.B) {
+	site, _ := publish(b, "")
+	for _, chapter := range course.Builtin().Chapters() {
+		b.Run(chapter.ID, func(b *testing.B) {
+			var sent atomic.Int64
+			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, media: reducedMotion()})
+			for b.Loop() {
+				p.visit(compressingHost(b, site.dir, &sent) + "ru/articles/" + chapter.ID + "/")
+				p.playAll(false)
+			}
+			b.ReportMetric(float64(sent.Load())/1e3/float64(b.N), "kB")
 			b.ReportMetric(0, "ns/op")
 		})
 	}

@@ -109,7 +109,7 @@ func checkFlips(t *testing.T, lesson, stop string) {
 	for s.Study(1) {
 	}
 	p, _ := s.stripSlider()
-	if p.Range == nil { // it has no values between its ticks
+	if p.Range.High == p.Range.Low { // it has no values between its ticks
 		require.False(t, isRace(stripNow(s)), "a race needs a unit, to show where it flips")
 		return
 	}

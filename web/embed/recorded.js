@@ -14,11 +14,12 @@ import { loadFonts } from "./fonts.js";
  * @property {string} title
  * @property {string} still
  * @property {Record<string, string>} [attributes]
- * @property {{label: string, positions: RecordedPosition[],
+ * @property {{label: string, positions: RecordedPosition[], stills?: string,
  *   handle?: import("./engine.js").Handle}} [control]
  * @property {{id: string, title: string, frame: number, rest: number}[]} stops
  * @property {{frame: number, stop: string, step: number, caption: string, link: string}[]} moments
  * @property {import("../js/shapes.js").Changes[]} frames
+ * @property {Record<string, Take>} [takes] alone, in the file of a control's stills
  * @typedef {Motion & import("./colours.js").Palette} Take
  *
  * @typedef {object} Playing times are in seconds
@@ -128,11 +129,17 @@ export class Recorded {
     this.#report();
   }
 
+  /** The take of a value, without its motion if the recording has it so. */
+  async #loadStills(/** @type {RecordedPosition} */ { file, stills, line }) {
+    const loaded = await this.#load(file && (this.#control?.stills ?? stills ?? file));
+    return loaded.takes?.[line] ?? loaded;
+  }
+
   /** Loads the other values of the parameter, because the reader is about to move it. */
   prepare() {
     // A file that fails is reported when it is chosen.
     const positions = this.#control?.positions ?? [];
-    return Promise.allSettled(positions.map(({ file, stills }) => this.#load(stills ?? file)));
+    return Promise.allSettled(positions.map((position) => this.#loadStills(position)));
   }
 
   /**
@@ -144,12 +151,12 @@ export class Recorded {
     const positions = this.#control?.positions ?? [];
     const at = this.#chosen = positions.findIndex((p) => p.line === line);
     const { file, stills } = positions[at];
-    this.#guard(this.#load(stills ?? file).then((take) => {
+    this.#guard(this.#loadStills(positions[at]).then((take) => {
       if (this.#closed || at !== this.#chosen) return;
       const index = this.#playing || toOutcome ? -1 : take.stops.findIndex(({ id }) =>
         id === this.#stops[Math.ceil(this.#position)].id);
       this.#use(take);
-      this.#motion = stills ? file : "";
+      this.#motion = this.#control?.stills || stills ? file : "";
       this.seek(index < 0 ? take.stops.findIndex(({ id }) => id === take.still) : index);
     }, (error) => {
       if (this.#closed || at !== this.#chosen) return;

@@ -148,7 +148,7 @@ func (f *Figure) draw(o Options) error {
 	if o.Images != "" {
 		return f.drawImage(s, o)
 	}
-	if err := f.drawStills(s); err != nil {
+	if err := f.drawStills(s, o.LightStills); err != nil {
 		return err
 	}
 	if err := f.findKeyColours(s); err != nil {
@@ -157,7 +157,7 @@ func (f *Figure) draw(o Options) error {
 	return f.record(s, link, o.Progress)
 }
 
-func (f *Figure) drawStills(s *app.Session) error {
+func (f *Figure) drawStills(s *app.Session, light bool) error {
 	theme := f.forcedTheme()
 	for _, form := range stillForms {
 		if theme != "" && form.theme == "dark" {
@@ -168,7 +168,7 @@ func (f *Figure) drawStills(s *app.Session) error {
 		}
 		// A still that does not follow the page's theme brings its own background.
 		o := picture.Options{Format: "svg", Width: form.width, Height: figureHeight(s, form.width),
-			Opaque: theme != ""}
+			Opaque: theme != "", SystemFonts: light}
 		var out bytes.Buffer
 		if err := picture.Write(&out, s, o); err != nil {
 			return err

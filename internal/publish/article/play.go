@@ -33,6 +33,8 @@ type Options struct {
 	Cache  *Cache // optional
 	// NoWarnings saves the time that looking for them takes.
 	NoWarnings bool
+	// LightStills is for a page on which the recordings at once replace the stills.
+	LightStills bool
 	// Progress, if set, gets a line now and then during a long recording, from any goroutine.
 	Progress func(line string)
 }

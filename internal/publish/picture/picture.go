@@ -37,6 +37,8 @@ type Options struct {
 	Line func(*lesson.Run, *lesson.Stop) string
 	// Opaque paints the ground of a bare figure. A GIF always has it.
 	Opaque bool
+	// SystemFonts leaves the outlines of letters out of an SVG, which are most of its size.
+	SystemFonts bool
 	// Progress, if set, is called before each frame of a GIF. An error cancels the export.
 	Progress func(done, total int) error
 }
@@ -62,7 +64,8 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 	}
 	switch o.Format {
 	case "svg":
-		return svg.Write(w, o.frame(s), svg.Options{Glyphs: true, Lang: s.Status().Lang})
+		return svg.Write(w, o.frame(s), svg.Options{Glyphs: !o.SystemFonts,
+			Lang: s.Status().Lang})
 	case "png":
 		if err := o.checkSize(MaxPixelsPNG); err != nil {
 			return err

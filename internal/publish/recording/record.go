@@ -64,8 +64,8 @@ func Record(s *app.Session, o Options) (string, error) {
 	return r.store(first)
 }
 
-func (r *recorder) store(t *Take) (string, error) {
-	script, err := t.script()
+func (r *recorder) store(value any) (string, error) {
+	script, err := scriptOf(value)
 	if err != nil {
 		return "", err
 	}
@@ -74,19 +74,22 @@ func (r *recorder) store(t *Take) (string, error) {
 
 func (r *recorder) otherValues(control *app.FigureControl) (*Control, error) {
 	recorded := &Control{Label: markup.Plain(control.Label), Handle: control.Handle}
+	stills := Stills{Version: Version, Takes: map[string]*Take{}}
 	for i, p := range control.Positions {
 		position := Position{Label: p.Label, Line: p.Line, Outcome: p.Outcome, Tone: p.Tone}
 		if !control.Choices[i].On {
-			if err := r.recordValue(&position); err != nil {
+			if err := r.recordValue(&position, stills); err != nil {
 				return nil, fmt.Errorf("%s: %w", p.Line, err)
 			}
 		}
 		recorded.Positions = append(recorded.Positions, position)
 	}
-	return recorded, nil
+	var err error
+	recorded.Stills, err = r.store(stills)
+	return recorded, err
 }
 
-func (r *recorder) recordValue(p *Position) error {
+func (r *recorder) recordValue(p *Position, stills Stills) error {
 	if err := r.session.Do(p.Line); err != nil {
 		return err
 	}
@@ -94,14 +97,11 @@ func (r *recorder) recordValue(p *Position) error {
 	if err != nil {
 		return err
 	}
-	if p.File, err = r.store(t); err != nil || len(t.Frames) == len(t.Stops) {
+	if p.File, err = r.store(t); err != nil {
 		return err
 	}
-	if err := r.keepStops(t); err != nil {
-		return err
-	}
-	p.Stills, err = r.store(t)
-	return err
+	stills.Takes[p.Line] = t
+	return r.keepStops(t)
 }
 
 // keepStops takes the motion out of a take.

@@ -58,6 +58,8 @@ type Control struct {
 	Positions []Position `json:"positions"`
 	// Handle is where the frames draw the slider. Without it, the player adds a track.
 	Handle *app.Handle `json:"handle,omitempty"`
+	// Stills is the file with the Stills. Earlier releases wrote one for each position.
+	Stills string `json:"stills,omitempty"`
 }
 
 // Position is a value of the control.
@@ -68,15 +70,19 @@ type Position struct {
 	Tone    string `json:"tone"`
 	// File is the take with this value, beside the first one. It is empty for that one itself.
 	File string `json:"file"`
-	// Stills is the same take with only the frames of its stops, which is all that moving the
-	// control needs.
-	Stills string `json:"stills,omitempty"`
+}
+
+// Stills has the takes of a control's other values, by their Line, with only the frames of their
+// stops: all that moving the control needs. They are alike, so together they compress well.
+type Stills struct {
+	Version int              `json:"version"`
+	Takes   map[string]*Take `json:"takes"`
 }
 
 const scriptPrefix = "document.currentScript.recording="
 
-func (t *Take) script() ([]byte, error) {
-	text, err := json.Marshal(t)
+func scriptOf(value any) ([]byte, error) {
+	text, err := json.Marshal(value)
 	out := []byte(scriptPrefix)
 	for _, char := range string(text) {
 		if char > unicode.MaxASCII {

@@ -44,7 +44,8 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 }
 
 func playBlock(src sources, name string, key blockKey) (doc *article.Document, err error) {
-	if key.source == hookSource {
+	isHook := key.source == hookSource
+	if isHook {
 		if key.source, err = hookBlock(src); err != nil {
 			return nil, err
 		}
@@ -53,7 +54,7 @@ func playBlock(src sources, name string, key blockKey) (doc *article.Document, e
 		return nil, err
 	}
 	return doc, doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang,
-		NoWarnings: true})
+		NoWarnings: true, LightStills: !isHook})
 }
 
 // hookBlock is the hook's stop alone, with the control of its scene.
