@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
+	"highwater/internal/course/published"
 	"highwater/internal/testutil/released"
 )
 
@@ -68,7 +69,10 @@ func TestReleasedRanges(t *testing.T) {
 		l, err := openLesson(want.Lesson)
 		require.NoError(t, err)
 		for _, value := range []string{want.Low, want.High} {
-			_, err := l.Settings("", l.Spelled([]lesson.Setting{{Name: want.Param, Value: value}}))
+			own := []lesson.Setting{{Name: want.Param, Value: value}}
+			file, err := published.For(l, published.Request{Settings: own})
+			require.NoError(t, err)
+			_, err = file.Settings("", file.Spelled(own))
 			assert.NoError(t, err, "%s: %s=%s", want.Lesson, want.Param, value)
 		}
 	}

@@ -50,8 +50,10 @@ func TestReleasedLinkKeys(t *testing.T) {
 	i := slices.IndexFunc(links, func(l released.Link) bool { return l.Name == "group-task" })
 	assert.Equal(t, 7, status(links[i].Link+"&at=removed-stop&step=7").Step)
 
-	opening := "#lesson=deleted-comes-back&route=compaction-bug&opening=on&"
-	assert.Contains(t, status(opening+"at=back").Link, opening)
+	got = status("#lesson=deleted-comes-back&route=compaction-bug&opening=on&at=back")
+	assert.Contains(t, got.Link, "&route=compaction-bug&")
+	assert.Equal(t, "back", got.Stop)
+	assert.NotNil(t, got.Slider, "an opening's link still has its handle")
 
 	i = slices.IndexFunc(links, func(l released.Link) bool {
 		return strings.Contains(l.Link, "variant=challenge-loss&j=")

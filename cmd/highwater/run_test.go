@@ -52,7 +52,7 @@ func TestRunSaysWhatWouldBeRight(t *testing.T) {
 		"run compaxtion":          `unknown lesson "compaxtion"; available: basics, basics-`,
 		"run ../order":            `unknown lesson "../order"`,
 		"run segments -variant x": `no variant "x"`,
-		"run segments -until x":   `no stop "x"; it has setting, full`,
+		"run segments -until x":   `no stop "x"; it has one-file, no-room`,
 		"run":                     `specify one lesson`,
 		"run segments -lang fr":   `-lang fr: expected ru or en`,
 		"run -nope":               `flag provided but not defined: -nope`,

@@ -12,7 +12,7 @@ var producers = []Kind{
 		Patterns: []string{"Invalid sequence number for new epoch of producer {pid}*at offset " +
 			"{offset} in partition {tp}: {epoch} (*, {incoming} (*, {known-epoch} ("},
 		Causes: []string{"lost-batch", "hand-made-client"},
-		Look:   lookProducers, Lesson: "idempotence", Stop: "verdict",
+		Look:   lookProducers, Lesson: "idempotence", Stop: "checked",
 		Scene: `cluster
 topic {topic=t}
 raw {topic=t} pid={pid=1000} epoch={known-epoch=3} seq=0
@@ -42,7 +42,7 @@ raw {topic=t} pid={pid=1000} epoch={epoch=4} seq={incoming=7}`,
 		},
 		Causes: []string{"batch-retried", "lost-batch", "unclean-election", "state-forgotten",
 			"hand-made-client"},
-		Look: lookProducers, Lesson: "reorder", Stop: "refused",
+		Look: lookProducers, Lesson: "reorder", Stop: "rejected",
 		Scene: `cluster
 topic {topic=t}
 raw {topic=t} pid={pid=1000} epoch=0 seq={last=4}
@@ -244,7 +244,7 @@ produce app {topic=t} value=a`,
 		Key: "epoch-given", Weight: Usual, Event: event.ClientEpoch,
 		Patterns: []string{"ProducerId set to {pid} with epoch {epoch}"},
 		Causes:   []string{"client-started", "epoch-raised"},
-		Look:     lookProducers, Lesson: "idempotence", Stop: "first",
+		Look:     lookProducers, Lesson: "idempotence", Stop: "once",
 		Scene: `cluster
 topic {topic=t}
 producer app

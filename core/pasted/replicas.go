@@ -212,6 +212,6 @@ wait 20s`,
 			"high watermark has not caught up from a recent leader election",
 		},
 		Causes: []string{"leadership-moved", "slow-follower"},
-		Look:   lookTopic, Lesson: "high-watermark", Stop: "known",
+		Look:   lookTopic, Lesson: "high-watermark", Stop: "healthy",
 	},
 }

@@ -236,15 +236,9 @@ func TestTheWindowsSizeIsRemembered(t *testing.T) {
 
 func TestASolvedTaskDoesNotFocusTheWayBack(t *testing.T) {
 	u := launch(t, Options{Lesson: "lost-response", At: "free", Lang: "en"})
-	for round := 0; !u.session.Status().Solved; round++ {
-		require.Less(t, round, 5, "the buttons do not solve the task")
-		buttons := u.session.Status().TaskActions
-		require.NotEmpty(t, buttons)
-		for _, button := range buttons {
-			u.tabTo(button.Line)
-			u.press("Enter")
-		}
-	}
+	u.tabTo("do move numbers")
+	u.press("Enter")
+	require.True(t, u.session.Status().Solved)
 	u.look()
 	focused, found := u.focus.current()
 	require.True(t, found)

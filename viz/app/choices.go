@@ -2,6 +2,7 @@ package app
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/lesson"
 	"highwater/core/line"
@@ -175,14 +176,16 @@ func subset(part, whole []string) bool {
 
 // stopFor picks the stop at which a choice matters: the first one after the question whose text
 // depends on the parameters, or else the last one before it. If no text depends on them, it is the
-// last stop without advice. A stop gets a second choice only if no other stop is free.
+// last stop without advice. A stop that has a choice, or a control and a "Why?", is taken only if
+// no other is free.
 func stopFor(l *lesson.Lesson, params []*lesson.Param, taken map[string]bool) string {
 	best, bestRank, asked := "", -1, false
 	controlled := false // the scene has a control
 	for i := range l.Blocks {
 		b := &l.Blocks[i]
 		if b.Verb == "scene" {
-			controlled = sceneControl(b) != ""
+			mayNotCount := strings.Contains(b.Text, " if=")
+			controlled = sceneControl(b) != "" || controlled && mayNotCount
 		}
 		if asked = asked || b.Verb == "ask"; b.Verb != "say" {
 			continue
@@ -203,7 +206,7 @@ func stopFor(l *lesson.Lesson, params []*lesson.Param, taken map[string]bool) st
 			}
 		}
 		firstWins := rank == 2
-		if !taken[id] {
+		if crowded := controlled && ln.Value("why") != "none"; !taken[id] && !crowded {
 			rank += 3
 		}
 		if rank > bestRank || rank == bestRank && !firstWins {

@@ -300,9 +300,14 @@ func TestTheDocumentedBlocksPlay(t *testing.T) {
 	require.NoError(t, err)
 	manual = append(manual, guide...)
 	examples := regexp.MustCompile("(?s)````markdown\n(.*?)````").FindAllSubmatch(manual, -1)
-	require.Len(t, examples, 2)
+	require.Len(t, examples, 3)
 	for _, example := range examples {
-		assert.Regexp(t, figureMarkup, convert(t, string(example[1]), Options{}))
+		page := convert(t, string(example[1]), Options{})
+		if strings.Contains(string(example[1]), "\nquestion:") {
+			assert.Contains(t, page, `<details data-right="true">`)
+		} else {
+			assert.Regexp(t, figureMarkup, page)
+		}
 	}
 	for _, key := range keys {
 		assert.Regexp(t, "(?m)^\\| [^|]*`"+key+"`", string(manual))

@@ -155,7 +155,7 @@ func TestVersion1StillParses(t *testing.T) {
 	script, err := os.ReadFile("testdata/version-1.txt")
 	require.NoError(t, err)
 	take := parse(t, script)
-	again, err := take.script()
+	again, err := scriptOf(take)
 	require.NoError(t, err)
 	assert.Equal(t, string(script), string(again))
 	assert.Contains(t, pictureAt(t, take, len(take.Frames)-1).Texts(), "written twice")
