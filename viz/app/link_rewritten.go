@@ -92,7 +92,7 @@ func (s *Session) performInAnyFile(text, whole string) error {
 		return failure
 	}
 	place, figure := s.playhead.Place(), s.figure
-	if s.openVersion(file, r.Variant, r.Settings) != nil {
+	if s.openVersion(file, s.chosenVariant(), r.Settings) != nil {
 		return failure // the values in force are the rewritten lesson's alone
 	}
 	s.figure = figure
@@ -100,9 +100,19 @@ func (s *Session) performInAnyFile(text, whole string) error {
 	return s.perform(text, whole)
 }
 
+// chosenVariant is empty for the first variant, which may have no name in the released file.
+func (s *Session) chosenVariant() string {
+	run := s.run()
+	if variants := run.Lesson.Variants; len(variants) > 0 && variants[0].ID == run.Variant {
+		return ""
+	}
+	return run.Variant
+}
+
 func (s *Session) commandRequest(command line.Line) published.Request {
 	run := s.run()
-	r := published.Request{Variants: []string{run.Variant}, Settings: slices.Clone(run.Settings)}
+	r := published.Request{Variants: []string{s.chosenVariant()},
+		Settings: slices.Clone(run.Settings)}
 	switch command.Verb {
 	case "seek":
 		r.Stops = []string{command.Value("stop")}

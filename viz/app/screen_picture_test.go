@@ -36,7 +36,7 @@ func TestPicturesTellTheStory(t *testing.T) {
 		shown, hidden []string
 	}{
 		{"mcco-mtro", "deleted", []string{"tombstone"}, []string{"received MTRO 4"}},
-		{"mcco-mtro", "one-gone", []string{"previous report: 4"}, nil},
+		{"mcco-mtro", "one-gone", []string{"reported MCCO 4", "previous report: 6"}, nil},
 		{"mcco-mtro", "reports", []string{"reported MCCO 6", "MTRO = min(7, 4, 6) = 4"},
 			[]string{"received MTRO 4"}},
 		{"mcco-mtro", "limit", []string{"received MTRO 4"}, nil},

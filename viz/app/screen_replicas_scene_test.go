@@ -1,6 +1,7 @@
 package app
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -117,4 +118,54 @@ func TestAManualAbortCarriesAnOlderEpochThanTheBatchBeforeIt(t *testing.T) {
 	}
 	assert.Equal(t, 1, written["epoch 1"], "what is left of the first marker")
 	assert.Equal(t, 3, written["epoch 0"], "the abort in both rows, and the old record")
+}
+
+func TestOnlyExpiredTombstonesCountAsTheCostOfAnOutage(t *testing.T) {
+	s := builtinLesson(t, "price-of-safety")
+	for outage, want := range map[string]string{
+		"1d": "not expired",
+		"2d": "100 expired, but held",
+		"4d": "300 expired, but held",
+	} {
+		do(t, s, "set outage="+outage, "seek stop=piled")
+		assert.Equal(t, want, replicaGroups(s)["b1/piles from 600"].Say, outage)
+	}
+}
+
+func TestTheCleanerPassesTheMXROAndStopsAtTheMarker(t *testing.T) {
+	s := builtinLesson(t, "mxfo-mxro")
+	do(t, s, "seek stop=expired")
+	groups, ops := replicaGroups(s), s.Frame(900, 500).Ops
+	label := slices.IndexFunc(ops, func(op draw.Op) bool { return op.Text == "cleaner" })
+	require.NotEqual(t, -1, label)
+	assert.Greater(t, ops[label].Box().X, groups["MXRO"].Box.Mid().X)
+	assert.Less(t, ops[label].Box().X, groups["b1/accounts-0/3"].Box.X)
+}
+
+func TestARestartedLeaderIsDrawnWithTheLimitAndBothTransactions(t *testing.T) {
+	s := builtinLesson(t, "mxfo-mxro")
+	do(t, s, "seek stop=read")
+	assert.Contains(t, replicaGroups(s)["MXRO"].Say, "MXRO 1")
+	assert.Equal(t, "transaction committed", replicaGroups(s)["b3/transaction 4"].Say)
+}
+
+func TestAnLSOBeyondThePictureStaysAtItsEdge(t *testing.T) {
+	s := builtinLesson(t, "stuck-lso")
+	do(t, s, "seek stop=stuck")
+	assert.Equal(t, "LSO 7 →", replicaGroups(s)["b1/LSO"].Say)
+}
+
+func TestLargeRecordsLeaveOutAStretchOfOthers(t *testing.T) {
+	s := builtinLesson(t, "committed-becomes-aborted")
+	do(t, s, "seek stop=leads")
+	assert.NotContains(t, replicaGroups(s), "b1/accounts-0/6")
+	assert.Contains(t, replicaGroups(s), "b1/accounts-0/7")
+}
+
+func TestAProducerDoesNotPointAtAFormerLeader(t *testing.T) {
+	s := builtinLesson(t, "deleted-comes-back")
+	do(t, s, "seek stop=hole")
+	assert.Contains(t, replicaGroups(s), "shop request")
+	do(t, s, "seek stop=back")
+	assert.NotContains(t, replicaGroups(s), "shop request")
 }

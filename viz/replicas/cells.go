@@ -23,6 +23,7 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	if !s.in.Cue.Parts.Shows(partWatermarks) {
 		row.Pale = false
 	}
+	row.Overdue = func(offset int64) bool { return s.isOverdue(l, offset) }
 	if s.side > 0 {
 		row.Poles = s.poles
 	}

@@ -48,44 +48,88 @@ func (s *scene) stopsCleanerAtStart() bool {
 		func(a view.Attempt) bool { return isRefused(a) && a.Event.B <= l.After.LogStart })
 }
 
-// drawCleaner draws the cleaner that removes tombstones and markers. It waits at the start of the
-// log, and in a pass runs as far as the limit.
+// poleClearance is the room between the cleaner and what stops it.
+const poleClearance = 3
+
+// drawCleaner draws the cleaner that removes tombstones and markers, and what it has to leave.
 func (b *broker) drawCleaner(row draw.Box) {
-	const clearance = 3 // of the pole
 	if len(b.rounds()) == 0 || b.lane.agreed == nil || b.lane.state == down {
 		return
 	}
 	row.H = cleanerHeight - 2
-	limit := b.roundShown().limit(b.lane.settled())
-	rest := min(b.ax.X+cleanerWidth, b.ax.Left(int64(max(limit, 0)))-clearance)
 	list := b.attempts(b.lane)
+	tip, running := b.tipAtLimit(list), len(list) > 0
+	if b.roundShown().markers {
+		tip = b.tipAtMarker()
+		running = running || b.lane.agreed.MXFO > b.lane.agreed.MXRO
+	}
 	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: row}
-	if len(list) == 0 {
-		b.Group(group, func() { b.paintCleaner(row, rest, false) })
-		return
+	refusal := b.refusal(list)
+	if refusal != nil {
+		group.Say = b.in.Say("replicas.cleaner-stopped", "name", roundOf(refusal).limitName)
 	}
-	last, run := list[len(list)-1], float32(1)
-	if last.Step == b.in.Step.N {
-		run = b.play.Scanned(&b.lane.Log)
-	}
-	end := b.ax.Left(last.Event.B) - clearance
-	for _, earlier := range list {
-		if earlier.Event.B < last.Event.B { // it goes on from there
-			rest = b.ax.Left(earlier.Event.B) - clearance
-		}
-	}
-	stopped := run >= 1 && isRefused(last) &&
-		int64(roundOf(&last).limit(b.lane.agreed)) <= last.Event.B
-	if stopped {
-		group.Say = b.in.Say("replicas.cleaner-stopped", "name", roundOf(&last).limitName)
-	}
+	hasPiles := b.drawPileBars(row)
 	b.Group(group, func() {
-		b.paintCleaner(row, draw.Lerp(min(rest, end), end, run), true)
-		if stopped {
-			_, beyond := b.widened(row).CutLeft(end+clearance-row.X, 0)
-			b.drawRefusal(&last, beyond)
+		b.paintCleaner(row, tip-poleClearance, running)
+		if refusal != nil && !hasPiles {
+			_, beyond := b.widened(row).CutLeft(tip-row.X, 0)
+			b.drawRefusal(refusal, beyond)
 		}
 	})
+}
+
+// progress is the share of its way that the cleaner has come in an attempt.
+func (b *broker) progress(a *view.Attempt) float32 {
+	if a.Step == b.in.Step.N {
+		return b.play.Scanned(&b.lane.Log)
+	}
+	return 1
+}
+
+// refusal is the latest attempt if its limit still stops the cleaner, or else nil.
+func (b *broker) refusal(list []view.Attempt) *view.Attempt {
+	if len(list) == 0 {
+		return nil
+	}
+	last := &list[len(list)-1]
+	if b.progress(last) < 1 || !isRefused(*last) ||
+		int64(roundOf(last).limit(b.lane.agreed)) > last.Event.B {
+		return nil
+	}
+	return last
+}
+
+// tipAtLimit places a cleaner that waits at the start of the log, and in a pass runs to the MTRO.
+func (b *broker) tipAtLimit(list []view.Attempt) float32 {
+	rest := min(b.ax.X+cleanerWidth+poleClearance, b.ax.Left(int64(max(b.lane.settled().MTRO, 0))))
+	if len(list) == 0 {
+		return rest
+	}
+	last := &list[len(list)-1]
+	end := b.ax.Left(last.Event.B)
+	for _, earlier := range list {
+		if earlier.Event.B < last.Event.B { // it goes on from there
+			rest = b.ax.Left(earlier.Event.B)
+		}
+	}
+	return draw.Lerp(min(rest, end), end, b.progress(last))
+}
+
+// tipAtMarker places a cleaner that passes the MXRO, which protects no data, as far as the first
+// marker that has to stay.
+func (b *broker) tipAtMarker() float32 {
+	l := b.lane
+	reach := func(c *coordinate.Coordinator) coordinate.Bound {
+		for _, r := range l.Has {
+			isMarker := r.Kind == view.KindAbort || r.Kind == view.KindCommit
+			if isMarker && !c.MXRO.Covers(r.Offset) {
+				return min(c.MXFO, coordinate.Bound(r.Offset))
+			}
+		}
+		return c.MXFO
+	}
+	x, _ := b.way(reach(l.settled()), reach(l.agreed), b.play.Scanned(&l.Log))
+	return x
 }
 
 // paintCleaner draws an arrow with its tip at an x, and the way that it has come.
@@ -126,7 +170,7 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 	}
 	stays := b.in.Say(roundOf(a).stays)
 	forms := []string{stays, b.in.Say("replicas.must-stay")}
-	if b.hasExpired(b.lane, a) {
+	if b.hasExpired(b.lane, a.Event.From, roundOf(a)) {
 		forms = slices.Insert(forms, 0, b.in.Say("replicas.expired-stays", "stays", stays))
 	}
 	_, beyond = beyond.CutLeft(far, 0)
@@ -139,7 +183,7 @@ func (b *broker) writeRefusalAside(a *view.Attempt) bool {
 		return false
 	}
 	words := subject.Outcome{Text: b.in.Say(roundOf(a).stays), Tone: subject.Warn}
-	if b.hasExpired(b.lane, a) {
+	if b.hasExpired(b.lane, a.Event.From, roundOf(a)) {
 		words.Note = b.in.Say("replicas.expired-but")
 	}
 	box := b.asideBox(b.seat)
@@ -151,13 +195,13 @@ func (b *broker) writeRefusalAside(a *view.Attempt) bool {
 	return true
 }
 
-// hasExpired reports whether nothing but the limit keeps the record of an attempt.
-func (s *scene) hasExpired(l *lane, a *view.Attempt) bool {
-	if l.Has.At(a.Event.From) == nil || l.cleaning.Coordinated == nil {
+// hasExpired reports whether nothing but the limit keeps the record at an offset.
+func (s *scene) hasExpired(l *lane, offset int64, r round) bool {
+	if l.Has.At(offset) == nil || l.cleaning.Coordinated == nil {
 		return false
 	}
 	rules, end := *l.cleaning.Coordinated, coordinate.Bound(l.After.EndOffset)
 	rules.MTRO, rules.MXRO = end, end
-	ruling := rules.Evidence(l.After, a.Event.From, roundOf(a).markers, s.in.Clock().MS())
+	ruling := rules.Evidence(l.After, offset, r.markers, s.in.Clock().MS())
 	return ruling == why.TombstoneAgreed || ruling == why.MarkerAgreed
 }

@@ -18,7 +18,7 @@ func (s *scene) lead() *lane {
 // reportsFor is the share of a step in which a report arrives. The limit moves only after that.
 const reportsFor = 0.5
 
-// bound tells that something ends before an offset: what is clean, or what may go.
+// bound tells that something ends before an offset: what is clean, may go, or is overdue.
 func (s *scene) bound(o int64) bool {
 	for i := range s.lanes {
 		for _, c := range []*coordinate.Coordinator{s.lanes[i].agreed, s.lanes[i].agreedBefore} {
@@ -28,7 +28,8 @@ func (s *scene) bound(o int64) bool {
 			}
 		}
 	}
-	return false
+	lead := s.lead()
+	return lead != nil && s.isOverdue(lead, o-1) && !s.isOverdue(lead, o)
 }
 
 // holder is the replica that keeps evidence on all others, as the leader knows; 0 if none does.

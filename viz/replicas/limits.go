@@ -27,7 +27,8 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	_, after := barBox(row, b.ax.X, b.widened(row).Right()).CutLeft(box.W, sideGap)
 	// The first broker explains its bar: after it, clear of the limit's pole, or else in it.
 	meaning, plain := b.in.Say(r.meaning), b.T.Words(theme.Body)
-	explainsAfter := !holds && plain.Width(meaning) <= after.W
+	pointing := "← " + meaning
+	explainsAfter := !holds && plain.Width(pointing) <= after.W
 	if b.seat == &b.seats[0] && !explainsAfter {
 		bar.Labels = []string{short + ": " + meaning, short}
 	}
@@ -43,7 +44,7 @@ func (r round) drawRail(b *broker, row draw.Box) {
 		b.in.Explain(r.symbol)
 		_, after = after.CutLeft(b.write(after, b.words.T.Ink, short), narrowEdge)
 	} else if b.seat == &b.seats[0] && explainsAfter {
-		b.write(after, b.words.T.Flight.Edge, meaning)
+		b.write(after, b.words.T.Flight.Edge, pointing)
 	}
 	if holds && offset >= int64(r.limit(b.lead().agreed)) {
 		logview.Note(b.words, "holds "+r.limitName, after, func() {
@@ -62,12 +63,13 @@ func (s *scene) way(from, to coordinate.Bound, t float32) (x float32, offset int
 
 // drawLimits draws the leader's MTRO and MXRO as flags, whose poles run through all brokers.
 func (s *scene) drawLimits() {
-	lead, row := s.lead(), s.top.Row(rowLimits, s.area)
-	if lead == nil || row.Empty() || len(s.ax.Cols) == 0 {
+	row := s.top.Row(rowLimits, s.area)
+	if s.lead() == nil || row.Empty() || len(s.ax.Cols) == 0 {
 		return
 	}
 	var flags []logview.Flag
 	for _, r := range s.rounds() {
+		lead := s.knowerOf(r)
 		moved := theme.Phase(s.play.Settled(&lead.Log), reportsFor, 1)
 		x, offset := s.way(r.limit(lead.settled()), r.limit(lead.agreed), moved)
 		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset)}
@@ -92,6 +94,22 @@ func (s *scene) drawLimits() {
 	}
 	slices.SortStableFunc(flags, func(a, b logview.Flag) int { return cmp.Compare(a.X, b.X) })
 	logview.Flags(s.Kit, flags, draw.B(s.body.X, row.Y, s.body.W, s.seats[0].box.Y-row.Y))
+}
+
+// knowerOf is the replica whose limit is drawn: the leader or, if a restart has left that without
+// one, a replica whose cleaner still applies it. Beside the reports, it is always the leader.
+func (s *scene) knowerOf(r round) *lane {
+	knower := s.lead()
+	if s.hasReports() || r.limit(knower.agreed) > coordinate.Unset {
+		return knower
+	}
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		if l.state != down && l.agreed != nil && r.limit(l.agreed) > r.limit(knower.agreed) {
+			knower = l
+		}
+	}
+	return knower
 }
 
 // explainLimit begins a sentence that the flag of the MTRO ends, before all its places in a scene.
@@ -135,7 +153,7 @@ func (s *scene) lowest(r round) int64 {
 }
 
 // drawPole continues a limit behind the brokers' bars, and leaves out their names. It is dashed in
-// a running replica that has not been told.
+// a running replica that has not been told, if the picture has the messages that explain this.
 func (s *scene) drawPole(r round, x float32, limit int64) {
 	const width, halo = 6, 8
 	for i := range s.seats {
@@ -152,7 +170,7 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 		if i < len(s.seats)-1 {
 			bottom += s.gap
 		}
-		if l.state != down && int64(max(r.limit(l.settled()), 0)) < limit {
+		if s.hasReports() && l.state != down && int64(max(r.limit(l.settled()), 0)) < limit {
 			pen = pen.Dashed(4, 5)
 		}
 		s.At(draw.Links, func() {

@@ -1,10 +1,7 @@
 package replicas
 
 import (
-	"slices"
-
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -30,10 +27,14 @@ func (b *broker) drawWatermarks(row draw.Box) {
 		return
 	}
 	marks := b.row.Watermarks(b.transactional())
-	if b.isCloseUp() { // only where consumers stop, and only if that is in view
-		marks = slices.DeleteFunc(marks[:min(len(marks), 1)], func(m logview.Watermark) bool {
-			return m.Offset > b.ax.End() || m.X > b.ax.Left(b.ax.End())+1
-		})
+	if b.isCloseUp() && len(marks) > 0 { // only where consumers stop
+		marks = marks[:1]
+		if edge := b.ax.Left(b.ax.End()); marks[0].Offset > b.ax.End() || marks[0].X > edge+1 {
+			beyond := marks[0].Marker(b.T)
+			beyond.Label += " →"
+			beyond.Badge(b.Kit, draw.P(edge-beyond.Width(b.T)/2, row.Mid().Y))
+			return
+		}
 	}
 	b.row.DrawWatermarks(marks, row)
 }

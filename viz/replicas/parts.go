@@ -62,6 +62,8 @@ func (s *scene) showsWatermarks(l *lane) bool {
 		return false
 	case leader == nil || l == leader:
 		return l == leader
+	case s.isCloseUp() && s.transactional(): // their LSOs are compared
+		return true
 	}
 	open := l.After.LastStableOffset() < l.After.HW
 	return open && (parts.ShowsHere(partWatermarks) ||

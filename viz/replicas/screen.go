@@ -184,7 +184,8 @@ func (s *scene) draw() {
 	s.cuts()
 	clients.Draw(s.Kit, func(a *view.Action) (draw.Box, bool) {
 		seat := s.seatOf(cmp.Or(a.Broker, s.leader))
-		if seat == nil {
+		outdated := a.Kind == view.Wrote && a.Step <= s.in.Cue.From && seat != s.seatOf(s.leader)
+		if seat == nil || outdated {
 			return draw.Box{}, false
 		}
 		return seat.box, a.Topic == s.topic && a.Part == s.part

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/coordinate"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
@@ -69,12 +70,23 @@ func alike(stops []*scene, a, b api.NodeID) bool {
 		if start := s.in.Cue.Start; start != nil && cluster.Up(start, a) != cluster.Up(start, b) {
 			return false
 		}
-		if i < 0 || j < 0 || !s.lanes[i].looksLike(&s.lanes[j]) ||
+		if i < 0 || j < 0 || !s.lanes[i].looksLike(&s.lanes[j]) || s.reportsDiffer(a, b) ||
 			!s.copies.Outline.Alike(a, b, s.topic, s.part, step, step) {
 			return false
 		}
 	}
 	return true
+}
+
+// reportsDiffer reports whether the picture has two different reports of two replicas.
+func (s *scene) reportsDiffer(a, b api.NodeID) bool {
+	if !s.hasReports() || s.lead() == nil {
+		return false
+	}
+	first, _ := s.reportOf(s.lead(), a)
+	second, _ := s.reportOf(s.lead(), b)
+	x, y := s.roundShown().report(first), s.roundShown().report(second)
+	return x != y && min(x, y) > coordinate.Unset
 }
 
 // seatOf is nil for a broker that is not on stage.

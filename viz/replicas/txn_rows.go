@@ -38,11 +38,30 @@ func (s *scene) transactions(l *lane) []txn {
 	if l.Now == l.Before {
 		content = l.Had
 	}
-	list := s.ended(l)
+	list := s.withCopiedCommits(l, s.ended(l))
 	for _, x := range txnsOf(content) {
 		if x.end == nil || !slices.ContainsFunc(list,
 			func(known txn) bool { return known.end.Offset == x.end.Offset }) {
 			list = append(list, x)
+		}
+	}
+	return list
+}
+
+// withCopiedCommits adds the transactions whose COMMIT a replica has, but whose records it has
+// fetched after coordinated compaction had cleared their transactional flag.
+func (s *scene) withCopiedCommits(l *lane, list []txn) []txn {
+	if l.agreed == nil {
+		return list
+	}
+	for i := range s.lanes {
+		for _, x := range s.ended(&s.lanes[i]) {
+			known := slices.ContainsFunc(list,
+				func(y txn) bool { return y.end.Offset == x.end.Offset })
+			if !known && x.end.Kind == view.KindCommit && x.end.Offset < l.Now.EndOffset &&
+				strip.Same(x.end, l.Has.At(x.end.Offset)) && l.Has.At(x.records[0].Offset) != nil {
+				list = append(list, x)
+			}
 		}
 	}
 	return list

@@ -21,6 +21,8 @@ type Axis struct {
 	widths []float32
 	// quiet marks the columns outside the subject; nil in the full picture.
 	quiet []bool
+	// Elides is set if a column of several offsets is an ellipsis rather than a pile.
+	Elides bool
 }
 
 // Width is that of the column that begins at an offset.

@@ -28,6 +28,7 @@ var (
 	pileWidths = widths{40, 40, 42, 44, 56}
 	// A large pile must not look smaller than one record.
 	largePileWidths = widths{46, 46, 48, 86, 200}
+	ellipsisWidths  = widths{10, 10, 14, 20, 28}
 )
 
 const (
@@ -121,6 +122,9 @@ func (y *Layout) needs(r *view.Record) (tight, worded float32) {
 	bold := plain.Bold()
 	sign, _ := logview.Sign(y.In.Theme, logview.Kind(r.Kind))
 	own := min(max(bold.Width(r.Key), bold.Width(sign), plain.Width(r.Value)), pitchMost)
+	if r.Kind == view.KindTombstone && y.CloseUp {
+		own = max(own, bold.Width(y.In.Say("cell.tombstone")))
+	}
 	worded = own
 	lacked := slices.ContainsFunc(y.Logs, func(l *Log) bool { return l.Has.At(r.Offset) == nil })
 	if r.Kind == view.KindTombstone || sign != "" && lacked {
@@ -132,18 +136,21 @@ func (y *Layout) needs(r *view.Record) (tight, worded float32) {
 
 // sizedColumns are columns that have not been fitted to a width yet.
 type sizedColumns struct {
-	cols  []Column
-	sizes []widths
-	quiet []bool
-	sums  widths
+	cols   []Column
+	sizes  []widths
+	quiet  []bool
+	sums   widths
+	elides bool
 }
 
 // subjectColumns gives each named offset a column. A stretch of other offsets is one pile if it is
-// longer than most. Stretches end where a log or a mark does.
+// longer than most. Stretches end where a log or a mark does. A close-up elides them.
 func (s Scene) subjectColumns(named map[int64]widths, most int) (c sizedColumns) {
 	lo, hi := s.span()
-	if s[0].CloseUp && len(named) > 0 {
-		hi = slices.Max(slices.Collect(maps.Keys(named))) + 1
+	c.elides = s[0].CloseUp && len(named) > 0
+	if c.elides {
+		offsets := slices.Collect(maps.Keys(named))
+		lo, hi = slices.Min(offsets), slices.Max(offsets)+1
 	}
 	fold := logview.Fold{From: lo, To: hi, Most: int(hi)}
 	fold.Cut(lo)
@@ -152,7 +159,9 @@ func (s Scene) subjectColumns(named map[int64]widths, most int) (c sizedColumns)
 	}
 	for _, y := range s {
 		for _, l := range y.Logs {
-			fold.Cut(l.After.EndOffset)
+			if !c.elides {
+				fold.Cut(l.After.EndOffset)
+			}
 		}
 		for offset := y.Lo; offset <= y.Hi; offset++ {
 			if y.Bound(offset) {
@@ -160,11 +169,15 @@ func (s Scene) subjectColumns(named map[int64]widths, most int) (c sizedColumns)
 			}
 		}
 	}
-	fold.Spread(most)
+	if !c.elides {
+		fold.Spread(most)
+	}
 	c.cols = logview.Columns[Column](&fold)
 	for _, column := range c.cols {
 		size, isNamed := named[column.From]
 		switch {
+		case c.elides && !column.Single():
+			size = ellipsisWidths
 		case column.To-column.From >= pileLarge:
 			size = largePileWidths
 		case !column.Single():
@@ -191,7 +204,7 @@ func (c sizedColumns) share(x, width float32) Axis {
 		step++
 	}
 	t := theme.Clamp((width - c.sums[step]) / max(c.sums[step+1]-c.sums[step], 1))
-	a := Axis{X: x, Cols: c.cols, Pitch: logview.RecordWidth, quiet: c.quiet}
+	a := Axis{X: x, Cols: c.cols, Pitch: logview.RecordWidth, quiet: c.quiet, Elides: c.elides}
 	for _, size := range c.sizes {
 		a.widths = append(a.widths, draw.Lerp(size[step], size[step+1], t)/a.Pitch)
 	}

@@ -109,8 +109,8 @@ func (p *painter) detailsInRow(lane *Lane, row draw.Box) {
 	}
 }
 
-// detailsOnTrack writes the fullest text that fits after the end of the bars, or in them. At worst,
-// it covers that end.
+// detailsOnTrack writes the fullest text that fits after the bars, in them or before them. At
+// worst, it covers their end.
 func (p *painter) detailsOnTrack(lane *Lane, track draw.Box, end float32) {
 	bars, after := track.CutLeft(end-track.X, labelGap)
 	for _, text := range lane.Details {
@@ -125,6 +125,12 @@ func (p *painter) detailsOnTrack(lane *Lane, track draw.Box, end float32) {
 		}
 	}
 	for _, text := range lane.Details {
+		if len(lane.Bars) > 0 {
+			before, _ := track.CutLeft(p.x(lane.Bars[0].From)-track.X, 0)
+			if p.overBars(text, before.Pad(labelGap, 0)) {
+				return
+			}
+		}
 		if p.overBars(text, track.Pad(labelGap, 0)) {
 			return
 		}

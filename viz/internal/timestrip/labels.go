@@ -126,9 +126,10 @@ func (r *Race) waitLabel(v *interval.Interval) string {
 	return label
 }
 
-// sumOf writes two parts as one label.
-func sumOf(parts []Part) []string {
-	return []string{oneLine(parts[0].Label) + "\n+ " + oneLine(parts[1].Label)}
+// inSequence writes two parts as one label.
+func (r *Race) inSequence(parts []Part) []string {
+	then := r.Texts.Say(r.Lang, "strip.then", "setting", oneLine(parts[1].Label))
+	return []string{oneLine(parts[0].Label) + ",\n" + then}
 }
 
 func oneLine(label string) string { return strings.ReplaceAll(label, "\n", " ") }

@@ -239,7 +239,7 @@ func (r *Race) limitLane(i int, a axis) Lane {
 	timer := a.at(v.Timer.At)
 	lane.Bars = []Bar{{from, timer, Allowed}, {timer, lane.Limit, Configured}}
 	lane.Parts = []Part{{lane.Bars[0], r.waitLabel(v)}, {lane.Bars[1], r.settingLabel(v)}}
-	lane.Details = sumOf(lane.Parts)
+	lane.Details = r.inSequence(lane.Parts)
 	return lane
 }
 

@@ -11,9 +11,9 @@ import (
 	"highwater/viz/view"
 )
 
-// namesPile reports whether a folded column says what it holds: a large one does, in a picture
+// NamesPile reports whether a folded column says what it holds: a large one does, in a picture
 // about the removal of tombstones.
-func (r *Row) namesPile(c strip.Column) bool {
+func (r *Row) NamesPile(c strip.Column) bool {
 	const large = 100 // offsets
 	return c.To-c.From >= large && r.Coordinated && !r.In.Cue.Subject.HasAll()
 }
@@ -50,7 +50,10 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 	short := r.In.Say("cell.records-short")
 	isOther := func(x *view.Record) bool { return x.Kind != view.KindTombstone }
 	if !slices.ContainsFunc(records, isOther) {
-		cell.Tint, word, short = r.T.Wait, "cell.tombstones", "∅"
+		cell.Tint, word, short = r.T.Flight, "cell.tombstones", "∅"
+		if r.Overdue != nil && r.Overdue(records[count-1].Offset) {
+			cell.Tint = r.T.Wait
+		}
 	}
 	word = r.In.Say(word, "n", count)
 	cell.Say, cell.Px = cell.Key+" "+word, theme.Body
@@ -62,4 +65,19 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 		}
 	})
 	r.In.DrawCell(r.Kit, cell, b)
+}
+
+// drawEllipsis stands for offsets that the picture leaves out, once the log has reached them.
+func (r *Row) drawEllipsis(c strip.Column, b draw.Box) {
+	const radius, apart = 1.1, 3.4
+	if r.Log.Now.EndOffset <= c.From {
+		return
+	}
+	r.At(draw.Boxes, func() {
+		for _, dx := range []float32{-apart, 0, apart} {
+			r.Circle(b.Shift(dx, 0).Mid(), radius, draw.Fill(r.T.Mute))
+		}
+	})
+	tip := r.In.Say("replicas.folded", "n", r.Log.Has.Within(c), "from", c.From, "to", c.To-1)
+	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
 }

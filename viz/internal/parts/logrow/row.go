@@ -1,7 +1,6 @@
 package logrow
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -39,8 +38,8 @@ type Row struct {
 	// Pale is set if records that consumers cannot read yet are marked.
 	Pale    bool
 	Readers []Reader
-
-	explained bool // a gap of the row says that its record was removed
+	// Overdue, if set, reports whether only a limit keeps the tombstone at an offset.
+	Overdue func(offset int64) bool
 }
 
 // Painter is what a screen adds to a row.
@@ -147,13 +146,15 @@ func (r *Row) columns(p Painter) {
 		switch had, has := l.Had.Within(c), l.Has.Within(c); {
 		case c.Single():
 			r.Place(p, c.From, cell)
+		case r.Axis.Elides:
+			r.drawEllipsis(c, column)
 		case had+has == 0:
 			p.Absent(c, cell)
 		case has == 1 && had <= 1: // one record needs no pile
 			first := slices.IndexFunc(l.Has,
 				func(x *view.Record) bool { return x.Offset >= c.From })
 			r.Place(p, l.Has[first].Offset, cell)
-		case r.namesPile(c):
+		case r.NamesPile(c):
 			r.drawNamedPile(c, cell)
 		case !r.In.Cue.Subject.HasAll():
 			quiet := draw.Fill(r.T.Card.Mix(r.T.Mute, 0.25)).Edged(r.T.Card, 1).Round(5)
@@ -291,8 +292,7 @@ func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string
 	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
 }
 
-// caption says in a gap of the subject what has happened to its tombstone or marker. Of a row's
-// removed values, only the first says so, and the others are struck out.
+// caption says in a gap of the subject what has happened to its record.
 func (r *Row) caption(c *logview.Cell, b draw.Box) {
 	sign, _ := logview.Sign(r.T, c.Kind)
 	name, missed := sign, sign
@@ -304,18 +304,20 @@ func (r *Row) caption(c *logview.Cell, b draw.Box) {
 	case name != "" && c.Marks&logview.Missed != 0:
 		c.Caption = [2]string{r.In.Say("cell.missed"), missed}
 		if !logview.Holds(r.T, b, c.Caption[0]) { // a marker's name alone would say the opposite
-			c.Caption = [2]string{r.In.Say("cell.missed-short"), cmp.Or(sign, "∅")}
+			c.Caption = [2]string{r.In.Say("cell.missed-short"), name}
 		}
 	case c.Marks&logview.Removed == 0:
+	case c.Kind == logview.Tombstone && r.Coordinated: // its key tells it from those that stay
+		c.Note = r.In.Say("cell.removed")
 	case name != "":
 		if logview.Holds(r.T, b, name) {
 			c.Kind, c.Key, c.Note = logview.Value, name, r.In.Say("cell.expired")
 			if r.Coordinated {
-				c.Note = r.In.Say("replicas.cleaned")
+				c.Note = r.In.Say("cell.removed")
 			}
 		}
-	case !r.explained:
-		c.Note, r.explained = r.In.Say("replicas.cleaned"), true
+	default:
+		c.Note = r.In.Say("replicas.cleaned")
 	}
 }
 
