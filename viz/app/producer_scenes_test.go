@@ -108,3 +108,33 @@ func coversALink(f *draw.Frame, b draw.Box) bool {
 	}
 	return false
 }
+
+func TestAnErrorKeepsItsPlaceAndALineToItsRequest(t *testing.T) {
+	for _, width := range []float32{360, 720} {
+		s := sessionOf(t, "idempotence")
+		places := map[string]draw.Box{}
+		for _, stop := range []string{"first-fails", "gap", "resent"} {
+			do(t, s, "lang en", "seek stop="+stop)
+			f := s.Frame(width, 1000)
+			for _, g := range f.Groups {
+				if !strings.HasPrefix(g.ID, "label ") || !strings.Contains(g.ID, "_") {
+					continue
+				}
+				if earlier, known := places[g.ID]; known {
+					assert.Equal(t, earlier, g.Box, "%s at %s", g.ID, stop)
+				}
+				places[g.ID] = g.Box
+				assert.True(t, slices.ContainsFunc(f.Ops, func(op draw.Op) bool {
+					return op.Kind == draw.KindLine && g.Box.Inset(-1).Has(f.Pts[op.From+op.N-1])
+				}), "no line ends at %s at %s", g.ID, stop)
+			}
+		}
+		assert.Len(t, places, 2)
+	}
+}
+
+func TestAnAnsweredWaitTellsItsLength(t *testing.T) {
+	s := sessionOf(t, "lost-response")
+	do(t, s, "lang en", "set delay=15s", "seek stop=retry")
+	assert.Contains(t, s.Frame(900, 700).String(), "waits 15")
+}

@@ -26,7 +26,7 @@ func TestStorageAndProducerStagesShowWhatCaptionsSay(t *testing.T) {
 		{"consumer-groups", "", "uncommitted", []string{"|billing-2|commit 1|"}},
 		{"consumer-groups", "", "gone", []string{"billing-2|stopped"}},
 		{"consumer-groups", "", "reread", []string{"2 read twice"}},
-		{"lost-response", "", "sent", []string{"Broker 1", "|response|"}},
+		{"lost-response", "", "sent", []string{"Broker 1", "|OK on its way|"}},
 		{"first-sequence", "", "guess", []string{"|in ISR", "not in ISR", "NOT_ENOUGH_REPLICAS"}},
 		{"reorder", "", "order", []string{"shipped|", "paid|", "out of order"}},
 		{"five-in-flight", "", "flight", []string{"seq 6", "seq 9", "seq 10"}},

@@ -78,6 +78,11 @@ func (d *diagram) drawConsumer(row draw.Box) {
 
 // drawReadings draws records in a row, each coming from its log. The oldest give way.
 func (d *diagram) drawReadings(b draw.Box) {
+	const squeezed = 0.7 // of a cell's width
+	list, cell := d.readings(), d.cell
+	if fitting := b.W/float32(max(len(list), 1)) - logview.RecordGap; fitting >= cell*squeezed {
+		cell = min(cell, fitting)
+	}
 	widthOf := func(r *reading) float32 {
 		switch {
 		case r.cell.Quiet:
@@ -85,9 +90,8 @@ func (d *diagram) drawReadings(b draw.Box) {
 		case b.H < logview.RecordHeightLeast:
 			return d.lineWidth(r.cell)
 		}
-		return d.cell
+		return cell
 	}
-	list := d.readings()
 	first, room := len(list), b.W
 	for first > 0 && widthOf(&list[first-1]) <= room {
 		first--

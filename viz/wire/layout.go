@@ -45,12 +45,17 @@ type needs struct {
 	inFlight bool // the part "in-flight"
 	timed    bool // a strip measures the time
 	open     bool // the learner can add to the history
+	// pinsErrors gives error codes fixed places under the log. Otherwise they take any free one.
+	pinsErrors bool
 	footer
 	overflow
 }
 
 // overflow is what finds no free place among the columns, and so needs a row.
-type overflow struct{ reasons, senderOutcome, leaderOutcome bool }
+type overflow struct {
+	reasons, senderOutcome, leaderOutcome bool
+	errorRows                             int
+}
 
 type senderBoxes struct{ whole, name, limit, tags, cells, outcome draw.Box }
 
@@ -74,7 +79,14 @@ func (s *scene) layOut(area draw.Box) *layout {
 	}
 	l := &layout{narrow: area.W < narrowWidth && len(s.parts) == 1}
 	l.survey(stops)
+	l.pinsErrors = !l.inFlight
 	l.arrange(stops, area)
+	if l.errorRows > 0 && l.cramped() {
+		lacking := l.rows.Lacking
+		l.pinsErrors, l.overflow = false, overflow{}
+		l.arrange(stops, area)
+		l.rows.Lacking = lacking
+	}
 	if !l.logsAlone && slices.Contains(l.rows.Dropped, "records") {
 		lacking := l.rows.Lacking
 		l.logsAlone, l.inFlight, l.overflow = true, false, overflow{}
@@ -83,6 +95,14 @@ func (s *scene) layOut(area draw.Box) *layout {
 		l.rows.Dropped = append(l.rows.Dropped, "producer")
 	}
 	return l
+}
+
+// cramped reports whether a named part, a leader's row or the producer's heading lacks room.
+func (l *layout) cramped() bool {
+	const headingHeight = 56
+	return len(l.rows.Dropped) > 0 || l.rows.Size("offsets") == 0 ||
+		l.sender.whole.H < headingHeight ||
+		l.numbers && l.rows.Size("producer-state") == 0
 }
 
 func (l *layout) survey(stops []*scene) {
@@ -223,7 +243,7 @@ func (l *layout) rehearse(stops []*scene) overflow {
 			frame.Reset(s.in.W, s.in.H, s.T.Paper)
 			s.Pen = draw.On(&frame)
 			d := s.newDiagram(l)
-			d.missing = missing
+			d.missing, d.rehearsal = missing, true
 			d.drawActors()
 			missing = d.missing
 		}

@@ -40,6 +40,7 @@ func (l *layout) table(s *scene) fit.Table[*diagram] {
 	leaderOutcome := when(l.leaderOutcome, s.in.OutcomeRoom(width, s.leaderNames(s.parts...)...).Y)
 	network := 68 + when(s.in.Name != "", 60) // nothing centres two runs, so they take more room
 	memoryLeast := 31 + when(l.inFlight, 13)  // with a word under a forgotten number
+	errors := float32(l.errorRows) * errorRow
 	return append(fit.Table[*diagram]{
 		{Name: "padding", Size: 8, Least: 2, Count: 2*actors + leaders - 1, Priority: always},
 		{Name: "names", Size: when(l.narrow, 22), Least: 17, Count: actors, Priority: always},
@@ -54,7 +55,8 @@ func (l *layout) table(s *scene) fit.Table[*diagram] {
 			Priority: keepMemory},
 		{Name: "log", Size: 2 * logview.LogPadding, Least: 6, Count: leaders, Priority: always},
 		{Name: "offsets", Size: 20, Least: textLine, Count: leaders, Priority: keepOffsets},
-		{Name: "reasons", Size: when(l.reasons, 2*textLine+10), Least: textLine + 4, Count: leaders,
+		{Name: "reasons", Size: errors + when(l.reasons, 2*textLine+10),
+			Least: errors + when(l.reasons, textLine+4), Count: leaders,
 			Priority: keepReasons, Named: true},
 		{Name: "leader-outcome", Size: leaderOutcome, Least: 20, Priority: always},
 	}, l.footer.rows(s, l.area.W)...)

@@ -85,7 +85,11 @@ func (d *diagram) drawLeader(id partID) {
 		if d.inFlight {
 			lanes = []draw.Box{b.gate.Pad(0, 1), b.log}
 		}
-		if d.drawOutcome(k, d.leaderNames(id), b.outcome, lanes...) {
+		row := b.outcome
+		if d.errorRows > 0 && len(d.errors) == 0 && !d.reasons { // retries have cleared that row
+			row = b.reasons
+		}
+		if d.drawOutcome(k, d.leaderNames(id), row, lanes...) {
 			d.missing.leaderOutcome = true
 		}
 		for i := firstLabel; actor.Down && i < len(d.labels); i++ {

@@ -61,7 +61,7 @@ func (d *diagram) remembering(id partID) *log.Log {
 	return l.After
 }
 
-// memoryWords tell what a leader remembers of its newest producer, and which sequence it expects.
+// memoryWords tell what a leader remembers and, of a single producer, which sequence it expects.
 func (d *diagram) memoryWords(id partID) (remembered, next string) {
 	l := d.remembering(id)
 	if l == nil || len(l.Producers.Entries) == 0 {
@@ -73,6 +73,9 @@ func (d *diagram) memoryWords(id partID) (remembered, next string) {
 	}
 	last := int64(p.LastSequence())
 	if !d.hides("next-sequence") {
+		if len(l.Producers.Entries) > 1 {
+			return d.in.Say("requests.remembers-each"), ""
+		}
 		next = d.in.Say("net.next", "n", last+1)
 	}
 	return d.in.Say("requests.remembers") + " " +

@@ -57,7 +57,7 @@ func (d *diagram) producerState(p *world.Producer) string {
 		return ""
 	case !c.Config.EnableIdempotence:
 		return d.in.Say("requests.not-idempotent")
-	case c.ProducerID.Valid():
+	case c.ProducerID.Valid() && !d.tagsProducerID(c.ProducerID.PID):
 		return d.in.Say("net.pid", "pid", c.ProducerID.PID)
 	}
 	return ""
@@ -146,6 +146,12 @@ func (d *diagram) neverWritten(t *trip) bool {
 		!slices.ContainsFunc(d.trips, func(o *trip) bool {
 			return o.key == t.key && o.Verdict.Kind == event.Appended
 		})
+}
+
+// tagsProducerID reports whether the latest request is labelled with a producer ID.
+func (d *diagram) tagsProducerID(id int64) bool {
+	last := len(d.trips) - 1
+	return last >= 0 && d.trips[last].ProducerID == id && d.changesProducerID(last)
 }
 
 // changesProducerID reports whether a request is next to one with another producer ID.

@@ -22,11 +22,13 @@ type diagram struct {
 	window draw.Box
 	origin float32 // where position 0 of the plot is on the stage
 
-	taken    []draw.Box   // what labels must not cover
-	arrows   [][2]draw.Pt // likewise
-	labels   []label
-	missing  overflow
-	recordAt map[recordID]draw.Box
+	taken     []draw.Box   // what labels must not cover
+	arrows    [][2]draw.Pt // likewise
+	labels    []label
+	errors    []errorCard
+	missing   overflow
+	rehearsal bool // it is drawn only to find what is missing
+	recordAt  map[recordID]draw.Box
 }
 
 type recordID struct {

@@ -164,7 +164,10 @@ func (p *plot) repeats(i int) bool {
 }
 
 func (p *plot) add(m *requestlog.Mark) {
-	p.addWait(m.At)
+	// Stacked under delivery.timeout.ms, the last short backoff would read as its value.
+	if m.Kind != requestlog.GaveUp || !p.stacked || m.At-p.last.At >= waitLong {
+		p.addWait(m.At)
+	}
 	p.last = m.Moment
 	t := p.byRequest[m.Request]
 	switch m.Kind {
@@ -201,12 +204,17 @@ func (p *plot) reach(end, shown float32) {
 
 // nextBatch adds the column of a batch, clear of the responses to earlier ones.
 func (p *plot) nextBatch(b *batchCells, shown float32) column {
+	p.passResponses()
+	return p.next(float32(b.cellCount())*(p.cell+p.gap)-p.gap, shown)
+}
+
+// passResponses moves the next column past the responses that have returned.
+func (p *plot) passResponses() {
 	for _, t := range p.trips {
 		if t.closed && t.returns > p.free {
 			p.free = draw.Lerp(p.free, t.returns+p.gap, p.reached(t.Returned))
 		}
 	}
-	return p.next(float32(b.cellCount())*(p.cell+p.gap)-p.gap, shown)
 }
 
 func (p *plot) send(m *requestlog.Mark) {

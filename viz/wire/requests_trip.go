@@ -112,9 +112,9 @@ func (d *diagram) drawNetwork() {
 	}
 }
 
-// hasArrows is false for a trip that is over, where no time axis would tell it from a new one.
+// hasArrows is false for a trip that a retry has replaced, or that is over in a full window.
 func (d *diagram) hasArrows(t *trip) bool {
-	return !t.replaced && !(d.byBatch && t.writes() && d.isOld(lastStep(t.Request)))
+	return !t.replaced && !(d.inFlight && t.writes() && d.isOld(lastStep(t.Request)))
 }
 
 // pen is the style of a message whose way has ended in a step.
@@ -255,7 +255,7 @@ func (d *diagram) drawResponse(i int, p *progress) {
 	if p.back < 1 {
 		d.messageTarget(t.Response, b)
 	}
-	if p.back < 1 && !d.byBatch {
+	if p.back < 1 && (!d.byBatch || !t.writes()) {
 		d.drawToken(b, tint, icon, p.back)
 		if t.Code == errcode.None && d.in.Phase >= 1 && i+1 == len(d.trips) {
 			d.say(draw.P(b.Right()+tokenSize/2, tip.Y), tint.Edge, rankDetail,

@@ -8,6 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/why"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
@@ -85,9 +86,19 @@ func (p *plot) addWait(until api.Time) {
 func (p *plot) waitWidth(s *sign) float32 {
 	const backoffMost = 112
 	if s.silent {
-		return p.wait
+		return draw.Lerp(waitWidthLeast, p.wait, p.shareOfTimeout())
 	}
 	return min(p.wait, backoffMost)
+}
+
+// shareOfTimeout is how much of request.timeout.ms the latest request waits for its response.
+func (p *plot) shareOfTimeout() float32 {
+	t, producer := p.trips[len(p.trips)-1], cluster.Producer(p.in.After, p.client)
+	if t.Returned.Step == 0 || producer == nil {
+		return 1
+	}
+	waited := (t.Returned.At - t.Sent.At).MS()
+	return min(float32(waited)/float32(max(producer.Client.Config.RequestTimeoutMS, 1)), 1)
 }
 
 // awaitsResponse reports whether the latest request is unanswered as of the latest mark.
@@ -130,6 +141,9 @@ func (p *plot) addSign(m *requestlog.Mark) {
 	case m.Kind == requestlog.TimedOut && wait != nil && wait.waits:
 		wait.timedOut, wait.config, wait.step = true, s.config, s.step
 	default:
+		if m.Kind == requestlog.Crashed {
+			p.passResponses()
+		}
 		p.placeSign(s, logview.Marker{Label: s.text}.Width(p.T))
 	}
 }
@@ -208,13 +222,15 @@ func (d *diagram) drawSign(i int, s *sign) {
 	})
 }
 
-// drawWait draws a wait as a bar. Where a strip measures the time, the bar only names the wait.
+// drawWait draws a wait as a bar. Where a strip measures the time, a running wait has no number.
 func (d *diagram) drawWait(id string, s *sign, b draw.Box) {
 	bar := logview.Bar{ID: id, Tint: d.T.Wait}
 	span := i18n.Duration(d.in.Lang, twoDigits(s.span.MS()))
 	switch {
 	case d.timed && s.timedOut:
 		bar.Labels = []string{d.in.Say("requests.timed-out"), d.in.Say("requests.timeout")}
+	case d.timed && s.silent && s.span > 0 && s != d.latestSign():
+		bar.Labels = []string{d.in.Say("requests.waits", "time", span), span}
 	case s.silent && (d.timed || s.span == 0):
 		bar.Labels = []string{d.in.Say("requests.awaits"), d.in.Say("requests.waiting")}
 	case d.timed || s.span == 0:

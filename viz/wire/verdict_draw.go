@@ -99,7 +99,8 @@ func (d *diagram) drawRefusal(i int, slots []slot) {
 	}
 	v := d.verdict(&t.Verdict)
 	d.Hit(draw.Hit{Box: ui.Target(stop), Tip: v.long, Say: v.text + " " + v.long})
-	if d.progressOf(t).handled >= halfway {
+	pinned := d.pinsErrors && t.Verdict.Kind == event.Refused
+	if d.progressOf(t).handled >= halfway && !(pinned && d.pinError(t, &v, bar)) {
 		d.nameVerdict(i, &v, at)
 	}
 }

@@ -1,0 +1,90 @@
+package wire
+
+import (
+	"slices"
+
+	"highwater/core/errcode"
+	"highwater/viz/draw"
+)
+
+// errorCard is an error code under a leader's log. Each request that got it has a line to it.
+type errorCard struct {
+	part partID
+	code errcode.Code
+	box  draw.Box
+}
+
+// The sizes of error cards, in points.
+const (
+	errorRow      = 2*textLine + 8
+	errorOverhang = 36 // to the right of its line, short of the next column's
+	errorMargin   = 6
+	errorRowsMost = 2
+)
+
+// pinError hangs the error of a rejected request under the point at which it was stopped. The place
+// depends only on earlier requests, so it never changes. It reports whether there was one.
+func (d *diagram) pinError(t *trip, v *verdict, stopped draw.Pt) bool {
+	for id, b := range d.recordAt {
+		if id.part == t.part && b.X < stopped.X && stopped.X < b.Right() {
+			return false
+		}
+	}
+	earlier := slices.DeleteFunc(slices.Clone(d.errors),
+		func(c errorCard) bool { return c.part != t.part })
+	if n := len(earlier); n > 0 && earlier[n-1].code == t.Verdict.Code {
+		d.drawErrorLine(wayToCard(stopped, earlier[n-1].box)...)
+		return true
+	}
+	lines := slices.Compact([]string{t.Verdict.Code.String(), v.text})
+	l := &label{forms: [][]string{lines}, ink: v.pair.Edge, card: true}
+	room := d.leader(t.part).reasons
+	x := stopped.X
+	for _, c := range earlier { // the line passes them on the right
+		x = max(x, c.box.Right()+2*errorMargin)
+	}
+	b, rows := placeError(room, x, d.labelSize(l, lines), earlier)
+	if rows == 0 || x > b.Right() {
+		return false
+	}
+	d.missing.errorRows = max(d.missing.errorRows, rows)
+	if rows > d.errorRows && !d.rehearsal {
+		return false
+	}
+	d.errors = append(d.errors, errorCard{part: t.part, code: t.Verdict.Code, box: b})
+	bend := d.leader(t.part).log.Bottom()
+	d.drawErrorLine(stopped, draw.P(stopped.X, bend), draw.P(x, room.Y-errorMargin), draw.P(x, b.Y))
+	d.drawLabel(l, lines, b)
+	return true
+}
+
+// placeError puts a card under x, beside the earlier ones or else below them. It returns how many
+// rows that takes, or 0 if there is no room.
+func placeError(room draw.Box, x float32, size draw.Pt, earlier []errorCard) (draw.Box, int) {
+	for row := range errorRowsMost {
+		y := room.Y + float32(row)*errorRow + 2
+		left, right := room.X+errorMargin, room.Right()-errorMargin
+		for _, c := range earlier {
+			if c.box.Y == y {
+				left = max(left, c.box.Right()+errorMargin)
+			}
+		}
+		if left+size.X <= right {
+			return draw.B(max(min(x+errorOverhang, right)-size.X, left), y, size.X, size.Y), row + 1
+		}
+	}
+	return draw.Box{}, 0
+}
+
+// wayToCard leads from a stopped request to the top of a card, or round a corner to its side.
+func wayToCard(from draw.Pt, card draw.Box) []draw.Pt {
+	if x := min(max(from.X, card.X), card.Right()); x != from.X {
+		return []draw.Pt{from, draw.P(from.X, card.Mid().Y), draw.P(x, card.Mid().Y)}
+	}
+	return []draw.Pt{from, draw.P(from.X, card.Y)}
+}
+
+func (d *diagram) drawErrorLine(way ...draw.Pt) {
+	d.arrows = append(d.arrows, [2]draw.Pt{way[0], way[1]})
+	d.At(draw.Links, func() { d.Line(draw.Edge(d.T.Gone.Edge, 1.4).Dashed(2, 3), way...) })
+}
