@@ -284,6 +284,8 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 	}
 	switch {
 	case progress < 0:
+	case progress < 1 && l.crossesRecords(from, b) && !f.in.Reduced:
+		view.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.box.Y, progress)) })
 	case progress < 1:
 		f.fly(c, from, b, progress)
 	default:
@@ -303,7 +305,9 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 		title.Write(k, draw.B(left, ruler.Y, l.window.box.X-left, ruler.H))
 	}
 	for _, c := range l.window.Cols {
-		if b := l.boxOf(c.From); !ruler.Empty() && c.Single() && f.hasArrived(l.tp, c.From) {
+		b := l.boxOf(c.From)
+		_, progress := f.arrival(l, c.From, b)
+		if !ruler.Empty() && c.Single() && c.From < l.log.EndOffset && progress == 1 {
 			logview.Offset(k, draw.B(b.X, ruler.Y, b.W, ruler.H), c.From, c.To, nodeview.NameSize)
 		}
 	}

@@ -75,6 +75,25 @@ func (f *flow) fly(c logview.Cell, from, to draw.Box, progress float32) {
 	view.InFlight(f.Kit, func() { c.Draw(f.Kit, from.Lerp(to, theme.InOut(progress))) })
 }
 
+// crossesRecords reports whether the straight way to a cell leads along the log's earlier records.
+func (l *shownLog) crossesRecords(from, to draw.Box) bool {
+	start := l.window.box.X
+	return !from.Empty() && from.Right() < start && to.X > start+to.W
+}
+
+// overLog is where a record is on a way that passes above a log and comes down at its end, so that
+// it never seems to overwrite another. It shrinks to stay under a ceiling.
+func overLog(from, to draw.Box, ceiling, progress float32) draw.Box {
+	const risen, descends = 0.25, 0.75
+	const heightLeast, heightMost = 24, 40
+	height := min(max(to.Y-ceiling, heightLeast), heightMost)
+	x := draw.Lerp(from.X, to.X, theme.InOut(theme.Phase(progress, 0, descends)))
+	above := draw.B(x, max(to.Y-height, 0), to.W, height)
+	from.X = x
+	return from.Lerp(above, theme.InOut(theme.Phase(progress, 0, risen))).
+		Lerp(to, theme.InOut(theme.Phase(progress, descends, 1)))
+}
+
 func partitionOf(e *event.Event) api.TP { return api.TP{Topic: e.Topic, Partition: e.Part} }
 
 // eventAt finds the event of the playing step that writes an offset, on one broker or, with 0, on
@@ -88,12 +107,6 @@ func (f *flow) eventAt(broker api.NodeID, tp api.TP, offset int64) int {
 			e.Kind == event.Fetched && e.Node == broker
 		return writes && partitionOf(&e) == tp && e.From <= offset && offset <= e.To
 	})
-}
-
-// hasArrived reports whether a record has reached the leader, and so has its offset.
-func (f *flow) hasArrived(tp api.TP, offset int64) bool {
-	i := f.eventAt(0, tp, offset)
-	return i < 0 || f.progress(i) == 1
 }
 
 // arrival tells where the record in a cell comes from, and how far it has come: less than 0 before
