@@ -51,7 +51,7 @@ func TestReadingOrder(t *testing.T) {
 	assert.Equal(t, []string{"b1",
 		"accounts-0/b1/0.log", "accounts-0/b1/0", "accounts-0/b1/1",
 		"accounts-0/b1/2", "accounts-0/b1/3", "accounts-0/b1/4", "accounts-0/b1/5",
-		"accounts-0/b1/6", "accounts-0/b1/7", "billing"}, names)
+		"accounts-0/b1/6", "accounts-0/b1/7"}, names)
 }
 
 // TestEnterOpensTheVerbs: Enter lists what can be done, the arrows walk the list, a verb that

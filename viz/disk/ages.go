@@ -62,11 +62,10 @@ func (s *shot) ages(b draw.Box, c *log.Config) {
 	title := draw.B(b.X, head.Y, b.W-12, head.H-6)
 	var width float32
 	logview.Note(s.Kit, "retention", title, func() {
-		_, overLine := title.CutLeft(a.cell, 0)
-		width = view.Whole(s.Kit, overLine, w.At(draw.Middle),
+		width = view.Whole(s.Kit, title, w.At(draw.Middle),
 			s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
 	})
-	title.W = (title.W+a.cell-width)/2 - 24
+	title.W = (title.W-width)/2 - 24
 	if a.cell > 0 && b.H >= agesHeight-labelHeight { // cells leave room in the field itself
 		title = draw.B(b.X+lineGap, rows.Y+cellInset, line-b.X-2*lineGap, labelHeight)
 	}

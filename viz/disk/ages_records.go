@@ -13,13 +13,14 @@ import (
 // cellInset is the space between a named record and the edge of its segment or batch.
 const cellInset = 3
 
-// withCells makes room on an axis for a cell that ends at each record's time. The axis stays as it
+// withCells makes room on an axis for a cell centred on each record's time. The axis stays as it
 // is unless the scene names all records, and they lie far enough apart.
 func (s *shot) withCells(a scale) scale {
 	const share, widthMost = 0.168, 92 // of the axis, and in points
 	narrowed := a
 	narrowed.cell = min(a.width*share, widthMost)
 	narrowed.width -= narrowed.cell
+	narrowed.right -= narrowed.cell / 2
 	apart := int64(float32(a.span) * narrowed.cell / narrowed.width)
 	start, end := s.ends()
 	for _, l := range []*log.Log{start, s.after, end} {
@@ -51,8 +52,8 @@ func (s *shot) agingCells(f *file, seg *log.Segment, row draw.Box, a scale) {
 	const heightMost = 68
 	row = row.Pad(0, max(row.H-heightMost, 0)/2)
 	column := func(i int) draw.Box {
-		right := min(a.at(seg.Batches[i].MaxTimestamp), a.right)
-		return draw.B(right-a.cell, row.Y, a.cell, row.H)
+		middle := min(a.at(seg.Batches[i].MaxTimestamp), a.right)
+		return draw.B(middle-a.cell/2, row.Y, a.cell, row.H)
 	}
 	box := column(0)
 	for i := range seg.Batches {

@@ -167,8 +167,8 @@ func (s *shot) drawCard(own card, b draw.Box) {
 			selected := s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client
 			nodeview.Target{Object: own.name, Say: actor.Say, Selected: selected}.Mark(s.Kit, b)
 			c := cluster.Consumer(s.in.After, r.Client)
-			if c != nil && c.Group == "" && !s.reading(r) {
-				status = s.in.Say("disk.records", "n", r.Records)
+			if c != nil && c.Group == "" && !s.reading(r) && !decided {
+				status = s.in.Say("disk.has-read", "n", r.Records)
 			}
 			if !s.showsTable(r) || decided && outcome.Has(records.Mid()) {
 				continue

@@ -7,7 +7,6 @@ import (
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/viz/draw"
-	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -26,10 +25,10 @@ func (s *shot) largestSegment() (size int64) {
 }
 
 // codecBatches draws each batch of a file in the colour of its codec, with what it holds.
-func (s *shot) codecBatches(f *file, row draw.Box, scale float32) {
+func (s *shot) codecBatches(f *file, label, row draw.Box, scale float32) {
 	const dividedFrom = 6 // a narrower batch joins its neighbour
 	if s.namedRecords(f.base, view.SegEnd(f.seg)) != nil {
-		s.packedBatches(f, row, scale)
+		s.packedBatches(f, label, row, scale)
 		return
 	}
 	codecs := s.codecs(f.seg)
@@ -57,41 +56,6 @@ func (s *shot) codecBatches(f *file, row draw.Box, scale float32) {
 				{s.in.Say("disk.bytes", "n", batch.Size()), words}, {codec, words}}
 		}
 		s.block(batch.BaseOffset, at, tint, lines...)
-	}
-}
-
-// packedBatches draws each batch as a frame that is as long as its bytes. Its records share that
-// length, so compression squeezes them.
-func (s *shot) packedBatches(f *file, row draw.Box, scale float32) {
-	const edge, radius = 1.8, 7
-	const namedFrom = 42 // in narrower records, only the shortest keys would fit
-	for i := range f.seg.Batches {
-		batch := &f.seg.Batches[i]
-		way := s.fallen(batch.BaseOffset)
-		frame := draw.B(row.X+float32(f.seg.Positions[i])*scale, row.Y,
-			float32(batch.Size())*scale, row.H).Pad(edge, 0)
-		frame.Y -= (1 - theme.Out(way)) * fallHeight
-		s.shown(way, func() {
-			s.Rect(frame, draw.Fill(s.T.Card).Edged(s.T.Ink, edge).Round(radius))
-			inner := frame.Pad(edge, cellInset)
-			if inner.H >= 2*labelHeight {
-				var title draw.Box
-				title, inner = inner.CutTop(labelHeight, 0)
-				view.Whole(s.Kit, title, s.T.Words(s.px).At(draw.Middle), s.in.Say("disk.batch"))
-			}
-			records := s.in.Cache.Batch(batch).Records
-			inner.W /= float32(max(len(records), 1))
-			for n := range records {
-				r := &records[n]
-				label := word{w: s.T.Words(s.px)}
-				if inner.W >= namedFrom {
-					label.text = r.Key
-				}
-				s.block(r.Offset, inner.Pad(min(1, inner.W/4), 0), s.tint(r), label)
-				inner.X += inner.W
-			}
-			s.batchTarget(batch, frame)
-		})
 	}
 }
 

@@ -10,21 +10,33 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/view"
 )
 
 // fileLabel writes a segment's label in a row, after the shape of a file if that costs no word.
-func (s *shot) fileLabel(f *file, row draw.Box, gap float32, withOffsets bool) {
+// It returns the rest of the row.
+func (s *shot) fileLabel(f *file, row draw.Box, gap float32, withOffsets bool) draw.Box {
 	list := s.label(f, row.W, withOffsets)
-	width := nodeview.File.Width(s.px) - gap
+	room := row.W - nodeview.File.Width(s.px)
+	if last := &list[len(list)-1]; withOffsets && rowWidth(list, gap) > room &&
+		last.text == s.offsets(f) && f.size == int64(f.seg.Size) && len(f.seg.Batches) > 1 {
+		last.text = fmt.Sprint(f.seg.Batches[0].BaseOffset, "–", view.SegEnd(f.seg)-1)
+	}
+	if rowWidth(list, gap) <= room && row.H >= s.px {
+		row = nodeview.File.Before(s.Kit, row, s.px)
+	}
+	_, rest := row.CutLeft(min(s.row(row, gap, list...)-row.X, row.W), 0)
+	return rest
+}
+
+func rowWidth(list []word, gap float32) float32 {
+	width := -gap
 	for _, w := range list {
 		if w.text != "" {
 			width += w.w.Width(w.text) + gap
 		}
 	}
-	if width <= row.W && row.H >= s.px {
-		row = nodeview.File.Before(s.Kit, row, s.px)
-	}
-	s.row(row, gap, list...)
+	return width
 }
 
 // label names a segment, and adds the parts that are drawn. What does not fit is dropped from the

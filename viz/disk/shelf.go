@@ -86,6 +86,9 @@ func (s *shot) shelve(l *log.Log, area draw.Box, how way) shelf {
 	if s.layout != nil && !h.many { // the files that are still to come keep their rows
 		pitch = min(pitch, max(area.H/s.layout.most((*shot).fileCount), s.namedPitch()))
 	}
+	if doomed > 0 { // deleted files shrink only as far as the others need their room
+		low = max(low, min((area.H-float32(n-doomed)*pitch)/float32(doomed), pitch))
+	}
 	y := area.Y
 	for i, k := range h.keys {
 		if i%rows == 0 {

@@ -155,12 +155,12 @@ func (s *shot) file(f *file, row draw.Box, h *shelf) {
 	}
 	s.ground(f).Draw(s.Kit, ground.Pad(-tapePadding, -tapeMargin(box)), func() {
 		if !label.Empty() {
-			s.fileLabel(f, label, min(s.px+3, max(label.W/40, 8)), true)
+			label = s.fileLabel(f, label, min(s.px+3, max(label.W/40, 8)), true)
 		}
 		s.At(draw.Boxes, func() {
 			switch {
 			case s.showsCodecs():
-				s.codecBatches(f, box, h.scale)
+				s.codecBatches(f, label, box, h.scale)
 			case s.wide():
 				s.cells(f, box, h.scale)
 			default:

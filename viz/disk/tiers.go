@@ -259,8 +259,9 @@ func (s *shot) localSegment(c *column, here draw.Box) {
 		}
 		s.At(draw.Boxes, func() { s.Rect(here, ghost) })
 		if c.disk == 0 && !c.expired {
-			s.stack(here, fittingWord(here.W-2*cellInset, t.Words(s.px).In(t.Wait.Edge),
-				s.in.Say("tiers.left-disk"), s.in.Say("disk.segment-deleted")))
+			words := t.Words(s.px).In(t.Wait.Edge)
+			what, where, _ := strings.Cut(s.in.Say("tiers.left-disk"), " ")
+			s.stack(here, word{what, words}, word{where, words})
 		}
 	}
 	s.shown(c.disk, func() { s.segment(c, here, words) })

@@ -1,0 +1,166 @@
+package disk
+
+import (
+	"fmt"
+
+	"highwater/core/record"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// commonSign marks the bytes that records have in common.
+const commonSign = "{ }"
+
+// share is the bytes that a record adds to its batch: those that another record would need too,
+// such as field names and the batch header, and its own.
+type share struct{ common, own int }
+
+// sharesOf divides each batch among its records by encoding them again, one more at a time. A
+// record's own bytes are those that it adds to a compressed batch that holds its neighbour.
+func sharesOf(batches []record.Batch) [][]share {
+	var all []record.Record
+	shares := make([][]share, len(batches))
+	for i := range batches {
+		records, err := batches[i].Records()
+		if err != nil { // a corrupt batch is drawn as an empty frame
+			continue
+		}
+		all = append(all, records...)
+		shares[i] = make([]share, len(records))
+	}
+	first := 0
+	for i := range batches {
+		codec, before := batches[i].Codec(), 0
+		for n := range shares[i] {
+			size := encodedSize(codec, all[first:first+n+1]...)
+			added := max(size-before, 0)
+			own := added
+			if len(all) > 1 && (n == 0 || codec == record.None) {
+				own = min(addedBytes(codec, all[(first+n+1)%len(all)], all[first+n]), added)
+			}
+			shares[i][n] = share{common: added - own, own: own}
+			before = size
+		}
+		first += len(shares[i])
+	}
+	return shares
+}
+
+// addedBytes is what a record takes after another one. Without a codec, lz4 finds what repeats.
+func addedBytes(codec record.Codec, other, r record.Record) int {
+	if codec == record.None {
+		codec = record.LZ4
+	}
+	return max(encodedSize(codec, other, r)-encodedSize(codec, other), 0)
+}
+
+func encodedSize(codec record.Codec, records ...record.Record) int {
+	numbered := make([]record.Record, len(records))
+	for i, r := range records {
+		r.Offset = int64(i)
+		numbered[i] = r
+	}
+	batch := record.Build(record.NewSpec(codec), numbered)
+	return int(batch.Size())
+}
+
+// shares is sharesOf for a file. It measures the file as the stop leaves it, so that a batch keeps
+// its look while the next ones arrive.
+func (s *shot) shares(f *file) [][]share {
+	type key struct {
+		first *record.Batch
+		count int
+	}
+	batches := f.seg.Batches
+	_, end := s.ends()
+	if i := same(end, f.seg); i >= 0 && len(end.Segments[i].Batches) > len(batches) {
+		batches = end.Segments[i].Batches
+	}
+	return view.Memo(s.in.Cache, key{first: &batches[0], count: len(batches)},
+		func() [][]share { return sharesOf(batches) })
+}
+
+// packedBatches draws each batch as a frame that is as long as its bytes, and counts the copies of
+// the common part at the end of the file's label.
+func (s *shot) packedBatches(f *file, label, row draw.Box, scale float32) {
+	const edge, radius = 1.4, 7
+	shares, copies := s.shares(f), 0
+	for i := range f.seg.Batches {
+		batch := &f.seg.Batches[i]
+		way := s.fallen(batch.BaseOffset)
+		frame := draw.B(row.X+float32(f.seg.Positions[i])*scale, row.Y,
+			float32(batch.Size())*scale, row.H).Pad(1, 0)
+		frame.Y -= (1 - theme.Out(way)) * fallHeight
+		s.shown(way, func() {
+			s.Rect(frame, draw.Fill(s.T.Card).Edged(s.T.Ink, edge).Round(radius))
+			s.packedRecords(batch, shares[i], frame.Pad(edge, cellInset))
+			s.batchTarget(batch, frame)
+		})
+		for _, part := range shares[i] {
+			if part.common > 0 && way >= 1 {
+				copies++
+			}
+		}
+	}
+	if copies > 0 && !label.Empty() {
+		s.countCommon(label, copies)
+	}
+}
+
+// packedRecords draws the shares of a batch's records to scale, each with its initial.
+func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
+	records, words := s.in.Cache.Batch(batch).Records, s.T.Words(s.px).At(draw.Middle)
+	total := 0
+	for _, part := range shares {
+		total += part.common + part.own
+	}
+	if b.H >= 2*labelHeight {
+		var title draw.Box
+		title, b = b.CutTop(labelHeight, 0)
+		text := s.in.Say("disk.batch-of", "n", len(records))
+		if len(records) == 1 && batch.Codec() == record.None {
+			text = records[0].Key
+		}
+		view.Whole(s.Kit, title, words, text, s.in.Say("disk.batch"))
+	}
+	scale := b.W / float32(max(total, 1))
+	for n, part := range shares {
+		var common, own draw.Box
+		common, b = b.CutLeft(float32(part.common)*scale, 0)
+		own, b = b.CutLeft(float32(part.own)*scale, 0)
+		if part.common > 0 {
+			s.commonPart(common.Pad(0.5, 0))
+		}
+		r := &records[n]
+		s.block(r.Offset, own.Pad(min(0.5, own.W/4), 0), s.tint(r))
+		if own.H >= offsetsHeight {
+			view.Whole(s.Kit, own, words.Bold(), fmt.Sprintf("%.1s", r.Key))
+		}
+	}
+}
+
+func (s *shot) commonPart(b draw.Box) {
+	const radius = 4
+	s.Rect(b, draw.Fill(s.T.Card.Mix(s.T.Mute, 0.25)).Round(radius))
+	if b.H > theme.Body+2 {
+		view.Whole(s.Kit, b, s.T.Words(theme.Body).At(draw.Middle), commonSign)
+	}
+}
+
+// countCommon explains the common part's sign in what a label leaves free.
+func (s *shot) countCommon(label draw.Box, copies int) {
+	const signWidth, columnMost, widthLeast = 22, 210, 140
+	whole := s.rowBox(recordsRow)
+	_, b := label.CutLeft(max(whole.X+min(whole.W/2, columnMost)-label.X, 0), 0)
+	if b.W < widthLeast {
+		return
+	}
+	logview.Note(s.Kit, "common", b, func() {
+		sign, rest := b.CutLeft(signWidth, lineGap)
+		s.commonPart(sign.Pad(0, max(sign.H-offsetsHeight, 0)/2))
+		view.Whole(s.Kit, rest, s.T.Words(s.px), s.in.Say("disk.common-stored", "n", copies),
+			s.in.Say("disk.common", "n", copies))
+	})
+}
