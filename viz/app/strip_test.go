@@ -71,7 +71,8 @@ func TestEveryValueMovesTheBarAndARaceAgreesWithItsOutcome(t *testing.T) {
 		assert.Equal(t, tick.At, strip.Lanes[len(strip.Lanes)-1].Bars[0].To, where)
 		if len(s.run().Stops[s.playhead.StopNow()].Picture.Time) > 0 && isRace(strip) {
 			require.Greater(t, len(strip.Lanes), 1, "%s has no limit", where)
-			assert.Equal(t, tick.Tone != subject.Good, isMissed(strip), where)
+			harmful := tick.Tone == subject.Bad || tick.Tone == subject.Warn
+			assert.Equal(t, harmful, isMissed(strip), where)
 			passed := tick.At > strip.Lanes[0].Limit
 			assert.Equal(t, tick.Tone == strip.Ticks[len(strip.Ticks)-1].Tone, passed,
 				"%s: the outcome must flip at the limit", where)
@@ -132,11 +133,11 @@ func TestStillsLabelTheirIntervals(t *testing.T) {
 		"deleted-comes-back&at=deleted":  {"no removal time yet", "2 s so far"},
 		"migration&at=cure":              {"55 s", "19 ms", "16 ms"},
 		"rolling&at=late": {
-			"50 min until timestamp + segment.ms = 30 min", "1 h so far"},
+			"50 min until timestamp, then segment.ms = 30 min", "1 h so far"},
 		"in-sync-is-safe&at=caught&set.pause=8s": {
 			"the rest of broker.session.timeout.ms = 9 s", "8.2 s"},
 		"committed-becomes-aborted&at=leads&set.retain=3h&set.outage=4h30m&v=7": {
-			"1 h until countdown + delete.retention.ms = 3 h", "4 h 30 min"},
+			"2 h until countdown, then delete.retention.ms = 3 h", "4 h 30 min"},
 	} {
 		s := open(t, Options{Motion: "none"})
 		require.NoError(t, s.OpenLink("#ui=bare&lang=en&lesson="+link))
