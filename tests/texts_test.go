@@ -285,7 +285,7 @@ func TestPagesHaveTheirWords(t *testing.T) {
 			calls = pageCalls
 		case !strings.HasPrefix(name, "web/") || !strings.HasSuffix(name, ".html"):
 			continue
-		case name != "web/index.html":
+		case name != "web/index.html" && name != "web/contact-sheet.html":
 			room = "front."
 		}
 		src, err := os.ReadFile(filepath.Join(root, name))

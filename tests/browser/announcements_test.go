@@ -54,8 +54,8 @@ func TestALessonIsAnnouncedAndKeepsTheFocus(t *testing.T) {
 	p.awaitAnnounced("Outcome: alice stays deleted")
 
 	p.pressOn("#buttons .next")
-	p.awaitAnnounced("Make alice come back")
-	assert.Equal(t, "caption", p.focusedID(), "Next has gone, and the goal takes the focus")
+	p.awaitAnnounced("Bring broker 3 back without alice")
+	assertValue(p, true, `document.activeElement.matches("#buttons .next")`, "it leads on")
 	p.do(`announced = ""`)
 	p.pressOn("#goals button")
 	p.await("the hint", `highwater.last.goals[0].hint`)

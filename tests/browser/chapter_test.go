@@ -23,7 +23,8 @@ func openFigure(t *testing.T, selector string) *tab {
 
 func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p := openFigure(t, "[hold]")
-	p.awaitStop("f", eval[string](p, `f.getAttribute("hold")`))
+	p.await("the stop before the question", `heard.findLast((m) =>
+		m.lesson === f.getAttribute("lesson"))?.stop === f.getAttribute("hold")`)
 	p.click(`#f + * [data-right="false"] summary`)
 	p.await("the verdict", `document.querySelector("#f + * [open]")`)
 	assertValue(p, true, `f.getAttribute("stops").endsWith(" " + lastMoment("f").stop)`)

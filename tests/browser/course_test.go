@@ -34,6 +34,7 @@ func TestALearnerPredictsCuresAndCauses(t *testing.T) {
 			p.clickAndWait(`[data-key="hint-free"]`)
 			assertValue[int](p, 1, `document.querySelectorAll("#goals p").length`)
 			p.say("move wait-first")
+			p.await("the result", `document.querySelector("#goals .done")`)
 			assert.Contains(t, p.text("#caption"), "opened a new segment")
 			p.assertVisible("#goals .done")
 		})

@@ -19,15 +19,14 @@ func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
 	p.visit(siteURL + "en/")
 	p.do(firstFigure + `.id = "f"`)
 	const picture = `part("f", "svg").textContent`
-	p.await("the figure to play", `heard.some((m) => m.stop === "hole")`)
 	p.await("the outcome", picture+`.includes("The deleted key is back")`)
 	track := eval[[]float64](p, `(({ x, y, width }) => [x, y + 10, width])(
 		part("f", ".overlay .track").getBoundingClientRect())`)
 	p.drag([][2]float64{{track[0] + track[2]*0.8, track[1]}, {track[0], track[1]}}, func(int) {})
 	p.await("the shortest outage", `!`+picture+`.includes("100")`)
 	assertValue(p, "back", `lastMoment("f").stop`)
-	assert.Contains(t, eval[string](p, `part("f", "a").href`), "set.outage=6h")
-	assert.InDelta(t, p.box("#f img").H+40, p.box("#f").H, 1, "the room that figure.css keeps")
+	assert.Contains(t, eval[string](p, `lastMoment("f").link`), "set.outage=6h")
+	assert.InDelta(t, p.box("#f img").H, p.box("#f").H, 1, "it has no second control")
 	p.assertNoSimulator()
 }
 
@@ -38,7 +37,8 @@ func TestFrontFits(t *testing.T) {
 	for _, w := range []int{320, 390, 760, 1440} {
 		p.resize(setup{w: w, h: 844})
 		assert.Empty(t, eval[string](p, `[...document.querySelectorAll("main *")]
-			.filter((e) => !e.closest("pre") && e.getBoundingClientRect().right > innerWidth + 1)
+			.filter((e) => !e.closest("pre, use") &&
+				e.getBoundingClientRect().right > innerWidth + 1)
 			.map((e) => e.tagName + "#" + e.id + "." + e.className).join(" ")`),
 			"%d points wide", w)
 	}
@@ -60,7 +60,7 @@ func TestLinkFromAnywhere(t *testing.T) {
 // TestSnippet: the lines for an article name files that are there.
 func TestSnippet(t *testing.T) {
 	p := newTab(t, setup{})
-	p.visit(siteURL + "en/")
+	p.visit(siteURL + "en/authors/")
 	p.do(`const of = document.getElementById("of"); of.value = "compaction";
 		of.dispatchEvent(new Event("change"))`)
 	text := eval[string](p, `document.getElementById("snippet").textContent`)

@@ -35,7 +35,7 @@ func visitSandbox(t *testing.T, size setup, lang string) visitor {
 func enterSandbox(t *testing.T, size setup) visitor {
 	v := visitor{newTab(t, size), mirror(t, "motion full")}
 	v.visit(siteURL + "en/")
-	v.click("#sandbox a")
+	v.click(`header a[href$="/sandbox/"]`)
 	v.await("the running clock", clockRuns)
 	return v
 }

@@ -129,7 +129,7 @@ func (t roundTrips) drawSender(name string, requests []*requestlog.Request, b dr
 
 func (t roundTrips) drawRow(requests []*requestlog.Request, b draw.Box) {
 	title := draw.B(b.X+7, b.Y+2, b.W-14, tripLine)
-	inset := min(b.H/8, tripLine)
+	inset := min(max(b.H/8, tripLine/2), tripLine)
 	top, bottom := title.Bottom()+inset, b.Bottom()-inset
 	acknowledged, elapsed := 0, api.Span(0)
 	for i, r := range requests {

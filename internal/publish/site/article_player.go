@@ -81,7 +81,7 @@ func (s site) dropUnusedAssets() {
 	unused := map[string]bool{}
 	var queue []*file
 	for name, f := range s {
-		if f.forever {
+		if f.forever && path.Ext(name) != ".lesson" { // only the packed lessons name a kept file
 			unused[name] = true
 		} else {
 			queue = append(queue, f)

@@ -199,6 +199,8 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 		switch {
 		case p.waitOutside && p.partsWithWaitOutside(lane.Parts, track, rest):
 		case p.parts(lane.Parts, track):
+		case !p.beside && p.lacksRoomAfter(lane, track, end) &&
+			p.partsWithWaitOutside(lane.Parts, track, rest):
 		case p.beside || lane.room == forParts:
 			p.detailsOnTrack(lane, track, end)
 		case lane.room == forSetting:

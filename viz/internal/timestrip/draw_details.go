@@ -1,6 +1,7 @@
 package timestrip
 
 import (
+	"slices"
 	"strings"
 
 	"highwater/viz/draw"
@@ -73,7 +74,9 @@ func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) 
 	key, row := row.CutLeft(sample, groundPadding)
 	lines, _ := p.fit(parts[0].Label, row)
 	setting, _ := p.fit(parts[1].Label, p.boxOf(parts[1], track))
-	if lines == nil || setting == nil {
+	_, after := track.CutLeft(p.x(parts[1].To)-track.X, labelGap)
+	outside, _ := p.fit(parts[1].Label, after)
+	if lines == nil || setting == nil && outside == nil {
 		return false
 	}
 	if y := key.Mid().Y; p.beside {
@@ -82,7 +85,20 @@ func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) 
 		p.Rect(key.Pad(0, (key.H-sample)/2), p.T.Flight.Style(1, partPadding))
 	}
 	p.write(lines, row, p.words.In(ink))
-	return p.parts(parts[1:], track)
+	if !p.parts(parts[1:], track) {
+		p.Rect(after, draw.Fill(p.T.Paper))
+		p.write(outside, after, p.words.In(ink))
+	}
+	return true
+}
+
+// lacksRoomAfter reports whether no text of a lane fits after its bars.
+func (p *painter) lacksRoomAfter(lane *Lane, track draw.Box, end float32) bool {
+	_, after := track.CutLeft(end-track.X, labelGap)
+	return !slices.ContainsFunc(lane.Details, func(text string) bool {
+		lines, _ := p.fit(text, after)
+		return lines != nil
+	})
 }
 
 // drawHint invites a drag above the handle, where a limit's lane is free there.

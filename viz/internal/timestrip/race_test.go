@@ -194,3 +194,10 @@ func TestTheHandleOfAnAgeMovesWithTheClock(t *testing.T) {
 	r.Slider.Ahead = true
 	assert.InDelta(t, 0.5, Of(r).handlePlace(), 0.001)
 }
+
+func TestANarrowStripKeepsItsLabelsOffTheEndOfALimit(t *testing.T) {
+	for _, away := range []api.Span{2 * api.Day, 60 * api.Hour} {
+		s := Of(raceAt(t, away, outage(known(away)), horizon(api.Hour, api.Day)))
+		assert.Contains(t, painted(t, s, 340), "1 h until compaction delete.retention.ms = 24 h")
+	}
+}
