@@ -189,7 +189,9 @@ func TestOtherBrowsers(t *testing.T) {
 		t.Run(strings.Trim(name, "/"), func(t *testing.T) {
 			r := start(t)
 			require.Contains(t, r.ask("navigator.userAgent"), name)
-			r.visit(siteURL + "en/")
+			r.visit(siteURL + "en/articles/basics/")
+			r.await("the figure", firstFigure+" !== null")
+			r.ask(firstFigure + `.scrollIntoView({ behavior: "instant" }) ?? ""`)
 			r.await("the recording to play",
 				firstFigure+`.shadowRoot?.querySelector(".drawn text") &&
 				`+firstFigure+`.shadowRoot.querySelector("[data-state=playing]") !== null`)

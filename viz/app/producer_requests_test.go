@@ -90,7 +90,7 @@ en: The subject alone.
 `
 	size := draw.P(1000, 600)
 	for part, text := range map[string]string{"followers": "Broker 2", "order": "order preserved",
-		"producer": "|app|", "producer-state": "|next 1|"} {
+		"producer": "|app|", "producer-state": "|expects 1|"} {
 		s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
 		require.NoError(t, s.OpenLesson(Source{Name: "own", Text: fmt.Sprintf(script, part)}))
 		do(t, s, "seek stop=all")

@@ -136,6 +136,7 @@ func TestTheCleanerPassesTheMXROAndStopsAtTheMarker(t *testing.T) {
 	s := builtinLesson(t, "mxfo-mxro")
 	do(t, s, "seek stop=expired")
 	groups, ops := replicaGroups(s), s.Frame(900, 500).Ops
+	assert.Contains(t, groups["protected"].Say, "markers stay")
 	label := slices.IndexFunc(ops, func(op draw.Op) bool { return op.Text == "cleaner" })
 	require.NotEqual(t, -1, label)
 	assert.Greater(t, ops[label].Box().X, groups["MXRO"].Box.Mid().X)

@@ -71,11 +71,37 @@ func (b *broker) drawCleaner(row draw.Box) {
 	hasPiles := b.drawPileBars(row)
 	b.Group(group, func() {
 		b.paintCleaner(row, tip-poleClearance, running)
+		if b.roundShown().markers && b.isCloseUp() {
+			b.drawGuard(row)
+		}
 		if refusal != nil && !hasPiles {
 			_, beyond := b.widened(row).CutLeft(tip-row.X, 0)
 			b.drawRefusal(refusal, beyond)
 		}
 	})
+}
+
+// drawGuard puts a short pole in the cleaner's way before the first marker that the MXRO keeps,
+// and ties it to the MXRO.
+func (b *broker) drawGuard(row draw.Box) {
+	const width, tie = 5, 2.5
+	limit := b.lane.settled().MXRO
+	for _, r := range b.lane.Has {
+		isMarker := r.Kind == view.KindAbort || r.Kind == view.KindCommit
+		if !isMarker || limit.Covers(r.Offset) || r.Offset >= b.lane.Now.EndOffset {
+			continue
+		}
+		top, ink := draw.P(b.ax.Left(r.Offset), b.seat.box.Y), b.T.State.Edge
+		if b.side == 0 { // the broker's name stands above
+			top.Y = row.Y - tie
+		}
+		b.At(draw.Links, func() {
+			b.Line(draw.Edge(ink, tie).MayCross(),
+				draw.P(b.ax.Left(int64(max(limit, 0))), top.Y), top)
+			b.Line(draw.Edge(ink, width).MayCross(), top, draw.P(top.X, row.Bottom()+width))
+		})
+		return
+	}
 }
 
 // progress is the share of its way that the cleaner has come in an attempt.

@@ -86,6 +86,8 @@ func (s *scene) drawLimits() {
 			s.drawAdvance(lead, left, row)
 			if !r.markers && !flag.Hollow {
 				s.explainLimit(left, row)
+			} else if !flag.Hollow {
+				s.drawProtected(left+flag.Width(s.T), row)
 			}
 		}
 		flags = append(flags, logview.Flag{Marker: flag, X: x})
@@ -121,6 +123,16 @@ func (s *scene) explainLimit(flagLeft float32, row draw.Box) {
 	box := draw.B(s.body.X, row.Y, end-s.body.X, logview.MarkerHeight)
 	words := s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.End)
 	view.Whole(s.Kit, box, words, s.in.Say("replicas.removable"))
+}
+
+// drawProtected continues the flag of the MXRO as a band over the offsets whose markers it keeps.
+func (s *scene) drawProtected(flagRight float32, row draw.Box) {
+	const widthLeast = 130
+	box := draw.B(flagRight+2, row.Y, s.ax.Left(s.ax.End())-flagRight-2, logview.MarkerHeight)
+	if box.W >= widthLeast && !s.in.Cue.Question {
+		labels := []string{s.in.Say("replicas.protected"), s.in.Say("replicas.protected-short")}
+		logview.Bar{ID: "protected", Tint: s.T.State, Labels: labels}.Draw(s.Kit, box)
+	}
 }
 
 // drawAdvance draws an arrow to a limit from where it first stopped the cleaner.

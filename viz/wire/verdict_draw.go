@@ -8,6 +8,7 @@ import (
 	"highwater/core/why"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
@@ -36,6 +37,10 @@ func (d *diagram) drawVerdicts(id partID, slots []slot) {
 				d.Faded(shown, func() { d.drawRefusal(i, slots) })
 			} else if shown >= landed && d.door(t).Y < d.leader(id).log.Y {
 				d.drawAdmission(t, slots)
+			} else if d.door(t).Y < d.leader(id).log.Y { // the record is on its way down
+				end := draw.P(d.door(t).X, d.leader(id).cells.Y)
+				d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), d.door(t),
+					between(d.door(t), end, theme.InOut(shown)), false)
 			}
 		})
 	}
