@@ -37,6 +37,7 @@ stop's line. An SVG carries the outlines of its letters, so it needs no font.
   -hide PARTS      optional parts to leave out
   -from STOP       first stop of a GIF or of a bare figure's range
   -to STOP         its last stop (default: -at). A bare still shows -at, or else this stop
+  -scene NAME      with -ui bare: a scene's stops. Without it, released stops keep their range
   -narrated        make a GIF hold each caption long enough to read, instead of a short loop
   -no-title        leave out a figure's title
   -no-caption      leave out the caption
@@ -71,7 +72,7 @@ const (
 type shotFlags struct {
 	lesson, at, variant, size, theme, lang, ui, out string
 	params                                          settings
-	from, to, link, rename, show, hide              string
+	scene, from, to, link, rename, show, hide       string
 	caption                                         *string // nil for the lesson's own
 	narrated, noTitle                               bool
 	sized                                           bool     // -size is given
@@ -151,6 +152,7 @@ func parseShot(args []string) (*shotFlags, error) {
 	f.StringVar(&o.link, "link", "", "link copied from the page")
 	f.Var(&o.params, "set", "lesson parameter")
 	f.StringVar(&o.from, "from", "", "first stop")
+	f.StringVar(&o.scene, "scene", "", "scene")
 	f.StringVar(&o.to, "to", "", "last stop")
 	f.StringVar(&o.rename, "rename", "", "other names")
 	f.StringVar(&o.show, "show", "", "parts to draw")
@@ -305,6 +307,9 @@ func (o *shotFlags) frameFigure(s *app.Session) error {
 	keys := [][2]string{{"rename", o.rename}, {"show", o.show}, {"hide", o.hide}}
 	link := s.Link()
 	if s.Status().Figure == nil {
+		if o.scene != "" {
+			return errors.New("-scene needs -ui bare")
+		}
 		if o.at != "" && o.to != "" && o.at != o.to {
 			return errors.New("-at and -to both name the end of the GIF; pass one of them")
 		}
@@ -317,11 +322,14 @@ func (o *shotFlags) frameFigure(s *app.Session) error {
 		link, keys = s.Link(), append(keys, [2]string{"from", o.from})
 	} else {
 		// Of two equal keys the later one counts, and an empty one is absent.
-		if o.link == "" || o.from+o.to != "" {
+		if o.link == "" || o.from+o.to+o.scene != "" {
 			link += "&from=&to=&at="
 		}
 		if o.link == "" {
 			link += "&v="
+		}
+		if o.scene != "" {
+			keys = append(keys, [][2]string{{"scene", o.scene}, {"control", "none"}}...)
 		}
 		keys = append(keys, [][2]string{{"from", o.from}, {"to", o.to}, {"at", o.at}}...)
 	}

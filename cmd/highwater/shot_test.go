@@ -65,6 +65,8 @@ func TestShotRefuses(t *testing.T) {
 		"segments -scale 99 -o " + out:                "0.25 to 4",
 		"segments -variant nosuch -o " + out:          "nosuch",
 		"segments -ui bare -to z -o " + out:           "`to=z`. Valid values: one-file,",
+		"segments -scene names -o " + out:             "-scene needs -ui bare",
+		"segments -ui bare -scene z -o " + out:        "full-file",
 		"segments -hide z -o " + out:                  "`hide=z`. Valid values: acks,",
 		"segments -rename z=y -o " + out:              `no topic, key or client "z"`,
 		"segments -to roll -o " + out:                 "only a GIF or a bare figure",

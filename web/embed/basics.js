@@ -16,6 +16,7 @@ export const greetingTime = 2000;
  * @param {K} tag
  * @param {Partial<HTMLElementTagNameMap[K]>} properties
  * @param {string} css set from script, which a content security policy allows
+ * @returns {HTMLElementTagNameMap[K]}
  */
 export function create(tag, properties = {}, css = "") {
   const element = Object.assign(document.createElement(tag), properties);

@@ -54,7 +54,6 @@ export class Controls {
   #row = create("div", { className: "row" });
   #back = create("button", { type: "button", className: "turn back" });
   #next = create("button", { type: "button", className: "turn next" });
-  /** @type {HTMLInputElement} */
   #typed = create("input", { type: "text", maxLength: 80, enterKeyHint: "done" });
   #refusal = create("p", { className: "refusal", role: "alert" });
   #loading = create("p", { className: "loading" });
