@@ -74,13 +74,21 @@ func (s *scene) compare() {
 		s.keys = slices.DeleteFunc(s.keys,
 			func(key string) bool { return !s.in.Cue.Names(view.SubjectKey, key) })
 	}
-	rank := func(key string) int {
-		return slices.Index([]bool{s.in.Cue.Names(view.SubjectKey, key), s.disputed[key],
-			deleted[key], true}, true)
+	type rankedKey struct {
+		name        string
+		rank, first int
 	}
-	slices.SortStableFunc(s.keys, func(a, b string) int {
-		return cmp.Or(rank(a)-rank(b), s.in.Overview.Keys[a]-s.in.Overview.Keys[b])
-	})
+	ranked := make([]rankedKey, len(s.keys))
+	for i, key := range s.keys {
+		traits := []bool{s.in.Cue.Names(view.SubjectKey, key), s.disputed[key], deleted[key], true}
+		ranked[i] = rankedKey{name: key, rank: slices.Index(traits, true),
+			first: s.in.Overview.Keys[key]}
+	}
+	slices.SortStableFunc(ranked,
+		func(a, b rankedKey) int { return cmp.Or(a.rank-b.rank, a.first-b.first) })
+	for i, key := range ranked {
+		s.keys[i] = key.name
+	}
 }
 
 // keyed returns the first value and the first tombstone of each key in a lane.

@@ -93,6 +93,10 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 		if want.shape == cardShape && !draw.content.partial() {
 			continue
 		}
+		if want.to != &a.Wide && draw.content.Lang != "" && draw.content.Lang != p.lang {
+			*want.to = a.Wide // one picture is enough for the language that was not asked for
+			continue
+		}
 		p.stop, p.shape = want.stop, want.shape
 		if *want.to, err = s.picture(draw, p); err != nil {
 			return a, err

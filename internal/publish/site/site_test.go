@@ -18,7 +18,7 @@ import (
 )
 
 // theCheckout is this repository, seen from this folder.
-func theCheckout(t *testing.T) checkout {
+func theCheckout(t testing.TB) checkout {
 	t.Helper()
 	place, err := findCheckout()
 	require.NoError(t, err)

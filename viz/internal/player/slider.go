@@ -62,7 +62,7 @@ func (f *Figure) Values(r *Run, p *lesson.Param) []string {
 }
 
 func withOwn(p *lesson.Param, values []string, own string) []string {
-	if p.Range.Unit == "" {
+	if p.Range.Unit == "" || slices.Contains(values, own) {
 		return values
 	}
 	at, listed := slices.BinarySearchFunc(values, own,
