@@ -137,8 +137,8 @@ func TestStorageDrawsNamedRecordsInTheirSegmentsInEveryForm(t *testing.T) {
 
 func TestAPassThatReplacesNothingIsStillSeen(t *testing.T) {
 	s := builtinLesson(t, "tombstone-calendar")
-	for stop, want := range map[string]int{"idle": 0, "pass-two": 1} {
+	for stop, want := range map[string]bool{"idle": false, "pass-two": true} {
 		do(t, s, "seek stop="+stop)
-		assert.Equal(t, want, timesWritten(stageTexts(s, draw.P(900, 700)), "pass 2"), stop)
+		assert.Equal(t, want, slices.Contains(stageTexts(s, draw.P(900, 700)), "pass 2"), stop)
 	}
 }

@@ -115,7 +115,9 @@ func (s *scene) resolve() bool {
 	for r := range cluster.AssignedIn(s.in.After, s.at, s.topic, s.part) {
 		s.lanes = append(s.lanes, s.laneOf(&r))
 	}
-	s.compare()
+	if s.in.Cue.Parts.ShowsIf(partTable, true) {
+		s.compare()
+	}
 	s.marked = s.in.Cue.Parts.Shows(partMXRO) && s.transactional()
 	if s.forgot = -1; s.in.Cue.Parts.Shows(partProducerEpochs) {
 		s.forgot = s.forgetful()
