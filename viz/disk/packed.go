@@ -116,14 +116,17 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
 	for _, part := range shares {
 		total += part.common + part.own
 	}
+	sign, isPlain := commonSign, len(records) == 1 && batch.Codec() == record.None
 	if b.H >= 2*labelHeight {
 		var title draw.Box
 		title, b = b.CutTop(labelHeight, 0)
 		text := s.in.Say("disk.batch-of", "n", len(records))
-		if len(records) == 1 && batch.Codec() == record.None {
+		if isPlain {
 			text = records[0].Key
 		}
 		view.Whole(s.Kit, title, words, text, s.in.Say("disk.batch"))
+	} else if isPlain { // it has no other place for its name
+		sign = records[0].Key
 	}
 	scale := b.W / float32(max(total, 1))
 	for n, part := range shares {
@@ -131,7 +134,7 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
 		common, b = b.CutLeft(float32(part.common)*scale, 0)
 		own, b = b.CutLeft(float32(part.own)*scale, 0)
 		if part.common > 0 {
-			s.commonPart(common.Pad(0.5, 0))
+			s.commonPart(common.Pad(0.5, 0), sign)
 		}
 		r := &records[n]
 		s.block(r.Offset, own.Pad(min(0.5, own.W/4), 0), s.tint(r))
@@ -141,11 +144,11 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
 	}
 }
 
-func (s *shot) commonPart(b draw.Box) {
+func (s *shot) commonPart(b draw.Box, text string) {
 	const radius = 4
 	s.Rect(b, draw.Fill(s.T.Card.Mix(s.T.Mute, 0.25)).Round(radius))
 	if b.H > theme.Body+2 {
-		view.Whole(s.Kit, b, s.T.Words(theme.Body).At(draw.Middle), commonSign)
+		view.Whole(s.Kit, b, s.T.Words(theme.Body).At(draw.Middle), text, commonSign)
 	}
 }
 
@@ -159,7 +162,7 @@ func (s *shot) countCommon(label draw.Box, copies int) {
 	}
 	logview.Note(s.Kit, "common", b, func() {
 		sign, rest := b.CutLeft(signWidth, lineGap)
-		s.commonPart(sign.Pad(0, max(sign.H-offsetsHeight, 0)/2))
+		s.commonPart(sign.Pad(0, max(sign.H-offsetsHeight, 0)/2), commonSign)
 		view.Whole(s.Kit, rest, s.T.Words(s.px), s.in.Say("disk.common-stored", "n", copies),
 			s.in.Say("disk.common", "n", copies))
 	})
