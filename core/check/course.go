@@ -227,8 +227,12 @@ func (h *History) asIs(r *report, w *world.World, e *event.Event) {
 
 // within judges where a group goes on in a copy.
 func (c *course) within(r *report, w *world.World, at place, e *event.Event) {
-	l := w.Clusters[at.cluster].LeaderReplica(e.Topic, e.Part).Log
-	if c.state != mirror.Mirroring || e.To < l.LogStart || e.To > l.EndOffset {
+	leader := w.Clusters[at.cluster].LeaderReplica(e.Topic, e.Part)
+	l, state := leader.Log, c.state
+	if c.version == 0 && leader.Mirror != nil { // the history began after its last change
+		state = leader.Mirror.State
+	}
+	if state != mirror.Mirroring || e.To < l.LogStart || e.To > l.EndOffset {
 		r.add(GroupWithin, e.To, l.EndOffset)
 	}
 }
