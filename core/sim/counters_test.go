@@ -132,6 +132,10 @@ func TestAStaleLeaderOfAnOfflinePartitionLosesItsWrites(t *testing.T) {
 	fixedseed.Replay(t, "22366852798855", recountProperty(nil))
 }
 
+func TestAnOffsetThatWasOnlyEverResetCanExpireAndSkip(t *testing.T) {
+	fixedseed.Replay(t, "1798221793211", recountProperty(nil))
+}
+
 func recountProperty(tallies map[string]*tally.Counter) func(*rapid.T) {
 	return func(t *rapid.T) {
 		s := newRandomSandbox(t)

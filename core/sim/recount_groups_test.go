@@ -45,6 +45,8 @@ type groupRecount struct {
 	positions map[clientPartition]int64
 	// lastCommit holds a committed offset until the group starts without one.
 	lastCommit map[place]int64
+	// setByHand holds an offset that no card shows, because no member has had its partition.
+	setByHand map[place]int64
 	// batches hold what each member has fetched and not finished, as of its last known Batch.
 	batches map[api.NodeID][]batchItem
 	members map[api.NodeID]world.Member
@@ -53,7 +55,8 @@ type groupRecount struct {
 func newGroupRecount() groupRecount {
 	return groupRecount{groups: map[groupPartition]*groupRecords{}, first: map[string]firstTopic{},
 		positions: map[clientPartition]int64{}, lastCommit: map[place]int64{},
-		batches: map[api.NodeID][]batchItem{}, members: map[api.NodeID]world.Member{}}
+		setByHand: map[place]int64{},
+		batches:   map[api.NodeID][]batchItem{}, members: map[api.NodeID]world.Member{}}
 }
 
 func (r *recount) assigned(e event.Event, tp api.TP) {
@@ -252,11 +255,28 @@ func (r *recount) finishGroups(abandoned []batchItem) {
 			r.checkPosition(&m, p)
 		}
 	}
+	r.followResets()
 	for _, g := range r.w.DescribeGroups() {
 		for _, p := range g.Partitions {
 			if p.Committed >= 0 {
+				delete(r.setByHand, place{group: g.Name, cluster: g.Cluster, tp: p.TP})
 				r.lastCommit[place{group: g.Name, cluster: g.Cluster, tp: p.TP}] = p.Committed
 			}
+		}
+	}
+}
+
+// followResets remembers an offset that expires before any member has used it.
+func (r *recount) followResets() {
+	for _, e := range r.events {
+		key := place{group: e.Group, cluster: e.Node.Cluster(),
+			tp: api.TP{Topic: e.Topic, Partition: e.Part}}
+		switch offset, known := r.setByHand[key]; {
+		case e.Kind == event.GroupOffset:
+			r.setByHand[key] = e.To
+		case e.Kind == event.OffsetExpired && known:
+			r.lastCommit[key] = offset
+			delete(r.setByHand, key)
 		}
 	}
 }
