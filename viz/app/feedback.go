@@ -54,6 +54,12 @@ func (s *Session) undoFatal() error {
 		return s.refuse("error.nothing-fatal")
 	}
 	for {
+		if r := s.run(); r.Before == nil && r.Task != "" { // a link has no way back from a value
+			unmarked := *r
+			unmarked.Task, unmarked.Move = "", ""
+			s.playhead.Run = &unmarked
+			return nil
+		}
 		if err := s.undo(); err != nil {
 			return err
 		}

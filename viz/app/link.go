@@ -55,6 +55,9 @@ func (s *Session) linkTo(place string) string {
 		add("v", itoa(published.VersionOf(r.Lesson)))
 	}
 	add("at", at)
+	if r.Move != "" {
+		add("move", r.Task+"/"+r.Move)
+	}
 	if n, err := strconv.Atoi(place); err == nil && n > 0 && r.Forked {
 		add("after", player.StepAsTime(r.Timeline, n))
 	}
@@ -115,8 +118,7 @@ func (s *Session) OpenLink(link string) error {
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
 	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
-	"scene",
-	"topic"}
+	"scene", "topic", "move"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.
 const paramPrefix = "set."

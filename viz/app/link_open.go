@@ -169,6 +169,9 @@ func (s *Session) openViews(keys map[string]string, invalid func(key string), re
 	if v := keys["cure"]; v != "" && (v != "on" || s.toggleCure() != nil) {
 		invalid("cure")
 	}
+	if v := keys["move"]; v != "" && !s.markLinkedMove(v) {
+		invalid("move")
+	}
 }
 
 // linkParams returns the parameter values of a link that the lesson accepts, sorted by name.

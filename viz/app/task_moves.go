@@ -112,6 +112,30 @@ func (s *Session) playMove(task *lesson.Task, move lesson.Move) error {
 	return err
 }
 
+// markLinkedMove notes that a link's history ends with a move, given as TASK/MOVE, so that it is
+// judged and taken back as one. It reports whether the lesson has that move.
+func (s *Session) markLinkedMove(name string) bool {
+	r := s.run()
+	for at, stop := range r.Home().Stops {
+		for _, task := range stop.Tasks {
+			i := slices.IndexFunc(task.Moves,
+				func(m lesson.Move) bool { return task.ID+"/"+m.ID == name })
+			if i < 0 {
+				continue
+			}
+			if r.Forked { // Undo returns to the task's start
+				r.Before, r.BeforeBeat = r.Home(), r.Home().StopBeat(at)
+			} else { // the library shares this run
+				own := *r
+				r, s.playhead.Run = &own, &own
+			}
+			r.Task, r.Move = task.ID, task.Moves[i].ID
+			return true
+		}
+	}
+	return false
+}
+
 func giveAll(p *trace.Player, commands []string) error {
 	for _, text := range commands {
 		command, err := line.Parse(text)

@@ -57,6 +57,23 @@ func TestAWrongMoveIsPlayedExplainedAndTakenBack(t *testing.T) {
 	assert.Nil(t, s.Status().Fork, "both moves are taken back")
 }
 
+func TestALinkKeepsAWrongMoveAndItsWayBack(t *testing.T) {
+	for id, move := range map[string]string{"basics": "replace", "take-a-rule-away": "joining"} {
+		s, shared := builtinLesson(t, id), builtinLesson(t, id)
+		do(t, s, "seek stop=free", "move "+move)
+		settle(t, s)
+		require.NoError(t, shared.OpenLink(s.Link()))
+		assert.Contains(t, shared.Status().Goals[0].Feedback, "That did not work", id)
+		do(t, shared, shared.Status().Goals[0].UndoLine)
+		assert.Nil(t, shared.Status().Fork, id)
+		assert.False(t, shared.Status().TaskActions[0].Off, id)
+
+		require.NoError(t, shared.OpenLink(s.Link()))
+		assert.Error(t, shared.OpenLink(s.Link()+"&move=nosuch"))
+		assert.Empty(t, shared.run().Move, "no cached run keeps the mark")
+	}
+}
+
 func TestMovesSolveATask(t *testing.T) {
 	s := openMoves(t, taskWithMoves+"because en: There was nothing to copy.\n")
 	do(t, s, "move write", "move start")
