@@ -223,6 +223,7 @@ func TestALinkIsTheMomentInKnownCases(t *testing.T) {
 		"a right move": {"seek stop=free", "move same-key", "end"},
 		"a move that sets a value": {"lesson take-a-rule-away", "seek stop=free",
 			"move joining"},
+		"the lesson's own last command":  {"lesson recovery", "seek stop=guess", "start b1"},
 		"an answered question":           {"seek stop=guess", "answer guess 1"},
 		"the first of three hints":       {"lesson index", "seek stop=free", "why hint-free"},
 		"before a close-up's log exists": {"view segments orders-0/b1", "begin"},
@@ -352,7 +353,8 @@ func calm(rt require.TestingT, s *app.Session) {
 	}
 	// Elsewhere, hiding the controls would also leave the reader's own history.
 	stops := s.History().Stops
-	if s.Status().Fork == nil || len(stops) > 0 && len(stops[len(stops)-1].Tasks) > 0 {
+	canHide := s.Status().Fork == nil || len(stops) > 0 && len(stops[len(stops)-1].Tasks) > 0
+	if canHide {
 		require.NoError(rt, s.Do("experiment off"))
 	}
 	st := s.Status()
@@ -361,6 +363,9 @@ func calm(rt require.TestingT, s *app.Session) {
 		place = "seek stop=" + st.Stop
 	}
 	require.NoError(rt, s.Do(place))
+	if canHide { // a command at a stop with all controls keeps them
+		require.NoError(rt, s.Do("experiment off"))
+	}
 	for i := range s.Status().Goals {
 		for presses := 0; s.Status().Goals[i].Hint != ""; presses++ { // the last closes them all
 			require.Less(rt, presses, 10)

@@ -21,9 +21,11 @@ func (s *Session) restoreHistory(j trace.Journal, keys map[string]string,
 	s.renumber(&j, keys)
 	s.finishThrottledCommands(&j, keys)
 	shared := player.CommonPrefix(s.run().Timeline.Journal().Lines, j.Lines, player.SameEntry)
-	ownFrom, _ := ownEntries(j, keys)
+	ownFrom, stated := ownEntries(j, keys)
+	// Released links whose learner had only repeated the lesson's end open the lesson.
+	isFork := stated && ownFrom <= shared && !s.run().Live() && keys["v"] == itoa(published.Version)
 	if ownFrom <= shared || s.replayOtherVersion(j.Lines[:ownFrom], report) {
-		s.rejoin(j, report)
+		s.rejoin(j, isFork, report)
 	}
 	return keys["at"]
 }

@@ -19,10 +19,10 @@ const (
 )
 
 // rejoin plays a journal that left the lesson's own, from where it left it.
-func (s *Session) rejoin(j trace.Journal, fault func(string, ...any)) {
+func (s *Session) rejoin(j trace.Journal, isFork bool, fault func(string, ...any)) {
 	own := s.run().Timeline.Journal().Lines
 	same := player.CommonPrefix(own, j.Lines, player.SameEntry)
-	if same == len(j.Lines) && same == len(own) {
+	if same == len(j.Lines) && same == len(own) && !isFork {
 		return
 	}
 	if same == len(j.Lines) {

@@ -57,3 +57,8 @@ func TestAnHourAndADayAreToScaleUnderAHandle(t *testing.T) {
 	assert.InDelta(t, 24, day.Box.W/hour.Box.W, 1)
 	assert.Contains(t, stageText(s, draw.P(360, 460)), "until compaction")
 }
+
+func TestNoStopLiesBeyondTheEndOfItsRun(t *testing.T) {
+	r := builtinLesson(t, "aborted-becomes-committed").run()
+	assert.LessOrEqual(t, r.StopBeat(len(r.Stops)-1), r.Plan.Total)
+}

@@ -45,7 +45,9 @@ func (r *Run) StopAt(beat float32) int {
 }
 
 // StopBeat is the moment of a stop.
-func (r *Run) StopBeat(i int) float32 { return r.Plan.Stop(r.Steps, i) }
+func (r *Run) StopBeat(i int) float32 {
+	return min(r.Plan.Stop(r.Steps, i), r.Plan.Total) // the two sums round differently
+}
 
 // StopAhead returns the stop that a moment rests at or is heading for, len(r.stops) after the last.
 func (r *Run) StopAhead(beat float32) int {
