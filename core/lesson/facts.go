@@ -193,6 +193,9 @@ func find(w *world.World, run outage.Source, name string) (value, error) {
 	if v, ok, err := storageHistoryFact(w, run, name); ok {
 		return v, err
 	}
+	if v, ok := siteFact(w, who, what); ok {
+		return v, nil
+	}
 	if p := w.Producer(who); p != nil {
 		return producerFact(w, p, name, what)
 	}

@@ -1,6 +1,7 @@
 package line
 
 import (
+	"strconv"
 	"strings"
 
 	"highwater/core/api"
@@ -10,9 +11,19 @@ import (
 // defaultDowntime is how long a rolling restart leaves each broker down.
 const defaultDowntime = 5 * api.Second
 
+// The default and the limits of the verb bandwidth.
+const (
+	defaultRecordBytes = 1000
+	recordBytesMax     = 100_000_000
+	scaleMax           = 100_000_000
+	bandwidthMax       = 1_000_000_000_000
+)
+
 // failureVerbs are the failures of zones and of the quorum, and an operator's work.
 func failureVerbs() []Verb {
 	async := Spec{Name: "async", Kind: IsFlag}
+	bytes := place("bytes", IsNumber)
+	bytes.Max = bandwidthMax
 	return []Verb{
 		{Name: "zone", Help: "Kills all brokers of a rack (down), or starts them (up).",
 			Args: []Spec{place("rack", IsName), oneOf("change", "down", "up"), on()}},
@@ -34,6 +45,10 @@ func failureVerbs() []Verb {
 			Args: []Spec{must("brokers", IsList), on()}},
 		{Name: "quorum", Help: "Makes the controller quorum lose its majority (down), or regain " +
 			"it (up).", Args: []Spec{oneOf("change", "down", "up"), on()}},
+		{Name: "bandwidth", Help: "Limits what mirrors and MirrorMaker 2 copy out of each " +
+			"cluster, in bytes a second; 0 is no limit. On that link, a record stands for scale= " +
+			"records (1 by default) of size= bytes (1000).",
+			Args: []Spec{bytes, number("size", 1, recordBytesMax), number("scale", 1, scaleMax)}},
 	}
 }
 
@@ -59,6 +74,9 @@ func (l Line) failure(c world.Command) (_ world.Command, err error) {
 		if a, _ := l.Get("brokers"); !a.empty() {
 			c.Replicas, err = brokerIDs(a, a.Vals)
 		}
+	case "bandwidth":
+		c.Verb, c.Count = world.SetBandwidth, l.Number("bytes", 0)
+		c.Size, c.Scale = l.Number("size", defaultRecordBytes), l.Number("scale", 1)
 	case "quorum":
 		c.Verb = world.SetQuorum
 	default:
@@ -85,6 +103,9 @@ func (b *builder) failure(c world.Command) {
 		b.words("slow", c.Node.String()).span("by", c.Span, -1)
 	case world.SplitCluster:
 		b.words("split", "brokers=("+strings.Join(brokerNames(c.Replicas), ", ")+")")
+	case world.SetBandwidth:
+		b.words("bandwidth", strconv.FormatInt(c.Count, 10))
+		b.number("size", c.Size, defaultRecordBytes).number("scale", c.Scale, 1)
 	case world.SetQuorum:
 		b.words("quorum", c.How)
 	}

@@ -14,9 +14,10 @@ func liveVerbs() []Verb {
 	client, topic := place("client", IsName), place("topic", IsName)
 	return []Verb{
 		{Name: "consumer", Help: "Starts a consumer that joins a group and polls continuously. " +
-			"processing is its time per record.",
+			"processing is its time per record. With copies, it also reads MirrorMaker's copy " +
+			"of the other cluster's topic, such as A.orders.",
 			Args: []Spec{client, topic, must("group", IsName), {Name: "processing", Kind: IsSpan},
-				on()}, Settings: true},
+				on(), {Name: "copies", Kind: IsFlag}}, Settings: true},
 		{Name: "processing-time", Help: "Sets the time that a consumer, or with whole-group each " +
 			"member of a group, takes per record from its next poll on.",
 			Args: []Spec{place("name", IsName), place("time", IsSpan),
@@ -30,10 +31,11 @@ func liveVerbs() []Verb {
 		{Name: "traffic", Help: "Starts, changes or stops a producer's background traffic: by " +
 			"default one record a second, with keys k0 to k5. keys=0 sends null keys. " +
 			"hot=80 gives 80% of the records one key. steady traffic, at most one record an " +
-			"hour, goes on during a jump.",
+			"hour, goes on during a jump. peak= replaces every= for the time in for=.",
 			Args: []Spec{client, topic, {Name: "every", Kind: IsSpan},
 				number("keys", 0, RecordsMax), number("hot", 0, 100), partition(),
-				{Name: "stop", Kind: IsFlag}, {Name: "steady", Kind: IsFlag}}},
+				{Name: "stop", Kind: IsFlag}, {Name: "steady", Kind: IsFlag},
+				{Name: "peak", Kind: IsSpan}, {Name: "for", Kind: IsSpan}}},
 		{Name: "add-broker", Help: "Adds an empty broker to a running cluster, up to 7 in all.",
 			Args: []Spec{{Name: "rack", Kind: IsName}, on()}},
 		{Name: "jump", Help: "Advances time in a single step. Background traffic is suspended, " +
@@ -47,7 +49,7 @@ func (l Line) live(c world.Command) world.Command {
 	switch l.Verb {
 	case "consumer":
 		c.Verb, c.Group = world.MakeMember, l.Value("group")
-		c.Span = l.span("processing", 0)
+		c.Span, c.How = l.span("processing", 0), l.Value("copies")
 	case "processing-time":
 		c.Verb, c.Who, c.Span = world.SetProcessing, l.Value("name"), l.span("time", 0)
 		if _, whole := l.Get("whole-group"); whole {
@@ -61,6 +63,7 @@ func (l Line) live(c world.Command) world.Command {
 		c.Verb, c.How = world.SetTraffic, cmp.Or(l.Value("stop"), l.Value("steady"))
 		c.Span, c.Count = l.span("every", api.Second), l.Number("keys", defaultTrafficKeys)
 		c.HotPercent = l.Number("hot", 0)
+		c.PeakEvery, c.PeakFor = l.span("peak", 0), l.span("for", 0)
 	case "add-broker":
 		if c.Verb = world.AddBroker; l.Value("rack") != "" {
 			c.Racks = []string{l.Value("rack")}
@@ -76,6 +79,7 @@ func (b *builder) live(c world.Command) {
 	switch c.Verb {
 	case world.MakeMember:
 		b.words("consumer", c.Who, c.Topic).text("group", c.Group).span("processing", c.Span, 0)
+		b.flag("copies", c.How == "copies")
 	case world.SetProcessing:
 		b.words("processing-time", c.Who+c.Group, c.Span.String()).flag("whole-group", c.Who == "")
 	case world.RestartGroup:
@@ -86,6 +90,7 @@ func (b *builder) live(c world.Command) {
 		b.words("traffic", c.Who, c.Topic).span("every", c.Span, api.Second)
 		b.number("keys", c.Count, defaultTrafficKeys).number("hot", c.HotPercent, 0)
 		b.part(c).flag("stop", c.How == "stop").flag("steady", c.How == "steady")
+		b.span("peak", c.PeakEvery, 0).span("for", c.PeakFor, 0)
 	case world.AddBroker:
 		if b.words("add-broker"); len(c.Racks) > 0 {
 			b.text("rack", c.Racks[0])

@@ -48,11 +48,14 @@ const (
 	// ClusterID asks a source who it is before anything is copied from it: other clusters may have
 	// a topic of the same name.
 	ClusterID
+	// StopAnytime accepts a stop in every state, as the article says. The prototype accepts it only
+	// in MIRRORING and PAUSED.
+	StopAnytime
 	ruleEnd
 )
 
 var ruleNames = [ruleEnd]string{"fencing", "overtaking", "last-once", "converging", "pid-reset",
-	"cut-first", "cluster-id"}
+	"cut-first", "cluster-id", "stop-anytime"}
 
 // String is the name that lessons use.
 func (r Rule) String() string { return ruleNames[r] }

@@ -204,3 +204,10 @@ func (w *Worker) syncGroup(at *Group) {
 		w.tell(Target, commit)
 	}
 }
+
+// NextGroupSync is when translated offsets are next due in the target's groups, or api.Never.
+func (w *Worker) NextGroupSync(now api.Time) api.Time {
+	next := w.groups.sync
+	next.wanted(now, w.Config.SyncGroupsEvery)
+	return next.at
+}

@@ -42,12 +42,20 @@ func (s *syncStore) ladder(p Partition) *ladder {
 
 // SyncedOffsets returns the source offsets of the offset syncs kept for a partition, ascending.
 func (w *Worker) SyncedOffsets(p Partition) (offsets []int64) {
-	if l := w.groups.syncs.ladder(p); l != nil {
-		for _, r := range slices.Backward(l[:]) {
-			offsets = append(offsets, r.Upstream)
-		}
+	for _, s := range w.Syncs(p) {
+		offsets = append(offsets, s.Upstream)
 	}
 	return slices.Compact(offsets)
+}
+
+// Syncs returns the offset syncs kept for a partition, oldest first.
+func (w *Worker) Syncs(p Partition) (syncs []Sync) {
+	if l := w.groups.syncs.ladder(p); l != nil {
+		for _, r := range slices.Backward(l[:]) {
+			syncs = append(syncs, r.Sync)
+		}
+	}
+	return slices.Compact(syncs)
 }
 
 // add takes in the next sync of the topic. After a step back upstream everything older is

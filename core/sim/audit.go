@@ -16,6 +16,7 @@ func (s *step) count(e *event.Event) {
 	if s.uncounted {
 		return
 	}
+	s.w.FollowSites(e)
 	tp := api.TP{Topic: e.Topic, Partition: e.Part}
 	if e.Kind == event.SendDone && e.Node.IsClient() {
 		flow := audit.Flow{Client: s.client(e.Node).Client.Name, TP: tp}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"math"
 	"slices"
 
 	"highwater/core/api"
@@ -68,6 +69,8 @@ func (s *step) makerActs(id api.NodeID) {
 		}
 		e := &m.Errands[j]
 		switch {
+		case e.Back && s.brokeOff(m, e):
+			e.Back, e.Answer = false, nil
 		case e.Back:
 			done := *e
 			m.Errands = slices.Delete(m.Errands, j, j+1)
@@ -212,12 +215,18 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 		s.write(m, e)
 		return
 	case *mirrormaker.Fetch:
-		e.Answer = s.fetchFor(m, b)
+		if s.isLimited(m, e) {
+			got := s.fetchFor(m, b, s.fetchLimit())
+			e.Answer, e.Back, e.At = got, true, s.cross(s.at, int64(len(got.Records)))
+			return
+		}
+		e.Answer = s.fetchFor(m, b, math.MaxInt64)
 	case *mirrormaker.ListTopics:
 		e.Answer = listTopics(s.home())
 	case *mirrormaker.CreateTopic:
 		s.createFor(m, b)
 		s.noteMakerTopic(m, &b.Topic)
+		s.startCopyReaders()
 	case *mirrormaker.ListGroups:
 		e.Answer = &mirrormaker.Groups{Groups: s.groups()}
 	case *mirrormaker.FetchOffsets:
@@ -231,7 +240,8 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 // fetchFor is what a consumer gets now. One that lies before a log begins anew, as
 // auto.offset.reset=earliest has it; one behind it finds that the log was cut, and goes on where it
 // ends (SubscriptionState.maybeCompleteValidation, KIP-320).
-func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch) *mirrormaker.Fetched {
+func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch,
+	perPartition int64) *mirrormaker.Fetched {
 	got := &mirrormaker.Fetched{AtEnd: true, Next: slices.Clone(b.From)}
 	for i, from := range b.From {
 		l := s.reads(m, s.at, from.Partition)
@@ -242,8 +252,10 @@ func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch) *mirrormaker
 			from.Offset = l.LogStart
 		}
 		from.Offset = min(from.Offset, l.EndOffset)
+		before := len(got.Records)
 		take := func(r *record.Record) bool {
-			if b.Most > 0 && len(got.Records) == b.Most {
+			if b.Most > 0 && len(got.Records) == b.Most ||
+				int64(len(got.Records)-before) == perPartition {
 				got.AtEnd = false
 				return false
 			}

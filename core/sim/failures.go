@@ -28,6 +28,8 @@ func (s *step) failure(c *world.Command) error {
 		return s.slowFollower(c)
 	case world.SplitCluster:
 		return s.splitCluster(c)
+	case world.SetBandwidth:
+		return s.setBandwidth(c)
 	case world.SetQuorum:
 		return s.setQuorum(c.How == "down")
 	}

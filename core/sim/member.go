@@ -24,11 +24,14 @@ func (s *step) makeMember(c *world.Command) error {
 	m.Config.Classic = slices.ContainsFunc(c.Settings,
 		func(x metadata.Setting) bool { return consumer.NeedsClassic(x.Key) })
 	if err := cmp.Or(checkProcessing(c.Span), s.configureMember(&m, c.Topic, c.Settings),
-		fitsGroup(&m, s.w.Members)); err != nil {
+		fitsGroup(&m, s.w.Members), s.checkCopyReader(c)); err != nil {
 		return err
 	}
 	s.w.NextClient++
 	s.w.Members = append(s.w.Members, m)
+	if c.How == "copies" {
+		s.addCopyReader(m)
+	}
 	s.startMember(s.w.Member(c.Who))
 	return nil
 }
@@ -60,6 +63,7 @@ func (s *step) startMember(m *world.Member) {
 	m.Start(s.w.Now)
 	s.emit(plain(event.ClientMade, m.ID))
 	s.makeGroup(m)
+	s.startCopyReader(m)
 }
 
 func (s *step) makeGroup(m *world.Member) {
@@ -86,10 +90,26 @@ func (s *step) controlMember(c *world.Command) error {
 	switch {
 	case m == nil:
 		return &line.Error{Key: line.ErrNotMember, Got: c.Who}
+	case m.CopyOf != 0:
+		whole := *c
+		whole.Who = s.w.MemberByID(m.CopyOf).Name
+		return s.controlMember(&whole)
 	case c.Verb == world.RestartClient:
 		return s.restartMember(m, c.Span, c.Settings)
 	case !m.Running:
 		return &line.Error{Key: line.ErrEnded, Got: c.Who}
+	}
+	err := s.controlProcess(m, c)
+	if reader := s.copyReader(m); err == nil && reader != nil && reader.Running {
+		// It can only object that it has nothing to commit, pause or seek yet.
+		_ = s.controlProcess(reader, c)
+	}
+	return err
+}
+
+// controlProcess performs a command on a running member.
+func (s *step) controlProcess(m *world.Member, c *world.Command) error {
+	switch {
 	case c.Verb == world.ControlPoll:
 		return s.controlPoll(m, c.How)
 	case c.Verb == world.CommitOffset:
@@ -119,6 +139,7 @@ func (s *step) restartMember(m *world.Member, down api.Span, settings []metadata
 	if m.Running {
 		s.closeMember(m)
 	}
+	s.moveCopyReader(&next)
 	if *m = next; down == 0 {
 		s.startMember(m)
 		return nil
@@ -134,6 +155,9 @@ func (s *step) closeMember(m *world.Member) {
 	s.autoCommit(m)
 	s.leave(m, why.ConsumerClosed)
 	m.Stop()
+	if reader := s.copyReader(m); reader != nil && reader.Running {
+		s.closeMember(reader)
+	}
 }
 
 // controlPoll changes what the application does in its poll loop.

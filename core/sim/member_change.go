@@ -38,7 +38,8 @@ func protocolFirst(list []metadata.Setting) (sorted []metadata.Setting) {
 func fitsGroup(m *world.Member, members []world.Member) error {
 	for i := range members {
 		other := &members[i]
-		isPeer := other.ID != m.ID && other.Group == m.Group && other.Cluster == m.Cluster
+		isPeer := other.ID != m.ID && other.CopyOf != m.ID &&
+			other.Group == m.Group && other.Cluster == m.Cluster
 		if isPeer && other.Live() && other.Config.Classic != m.Config.Classic {
 			return &line.Error{Key: line.ErrOtherProtocol, Got: other.Name}
 		}
@@ -50,7 +51,8 @@ func fitsGroup(m *world.Member, members []world.Member) error {
 func (s *step) changeMembers(c *world.Command) error {
 	var members []*world.Member
 	for i := range s.w.Members {
-		if m := &s.w.Members[i]; m.Name == c.Who || m.Group == c.Group && m.Cluster == s.at {
+		m := &s.w.Members[i]
+		if m.Name == c.Who || m.Group == c.Group && m.Cluster == s.at && m.CopyOf == 0 {
 			members = append(members, m)
 		}
 	}
@@ -70,6 +72,9 @@ func (s *step) changeMembers(c *world.Command) error {
 	}
 	for _, m := range members {
 		m.Processing = c.Span
+		if reader := s.copyReader(m); reader != nil {
+			reader.Processing = c.Span
+		}
 	}
 	return nil
 }

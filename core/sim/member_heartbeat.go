@@ -41,11 +41,11 @@ func (s *step) partitionCount(m *world.Member) int {
 	return len(s.w.Clusters[m.Cluster].Image().Topics[m.Topic].Parts)
 }
 
-// currentTopic follows a topic that was deleted and created again under the same name.
+// currentTopic follows a name to a topic that was created again, or is another cluster's own.
 func (s *step) currentTopic(cluster int, topic int32) int32 {
 	image := s.w.Clusters[cluster].Image()
-	if t := &image.Topics[topic]; !t.Exists() {
-		return max(topic, image.TopicIndex(t.Name))
+	if t := &image.Topics[topic]; !t.Exists() && image.TopicIndex(t.Name) >= 0 {
+		return image.TopicIndex(t.Name)
 	}
 	return topic
 }

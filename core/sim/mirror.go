@@ -159,6 +159,9 @@ func (s *step) mirrorTopics(c *world.Command) error {
 	}
 	s.rearm()
 	want := wanted[c.How]
+	if c.How == "stop" && !s.home().Config.Mirror.Without.Hold(mirror.StopAnytime) {
+		want.from = []mirror.State{mirror.Mirroring, mirror.Paused}
+	}
 	for _, t := range topics {
 		state, ok := s.inState(t, want.from)
 		if before := s.topics()[t].Desired; ok && want.after != nil &&

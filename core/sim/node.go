@@ -238,10 +238,12 @@ func (s *step) reply(r *effect.Reply) {
 	case m.Request.Kind == api.Produce && m.Request.Acks == 0:
 		s.w.Net.Done(r.Msg)
 	default:
+		crossing := s.limitMirrorFetch(m, &r.Response)
 		if a, sent := s.w.Net.Answer(s.w.Now, r.Msg, r.Response); sent {
 			s.tellMessage(event.Sent, a.From, a.To, a)
 			s.applyPendingDrop(a)
 			s.delayForSlowFollower(a)
+			s.delayMirrorFetch(a, crossing)
 		} else if a.To.IsClient() {
 			s.tellLost(a, why.ConnClosed)
 		}

@@ -50,6 +50,13 @@ func (s *step) setTraffic(c *world.Command) error {
 	case c.How == "steady" && c.Span < steadyIntervalMin:
 		return &line.Error{Key: line.ErrRange, Got: c.Span.String(),
 			Want: "every >= " + steadyIntervalMin.String()}
+	case (c.PeakEvery == 0) != (c.PeakFor == 0):
+		return &line.Error{Key: line.ErrMissing, Got: "peak, for", Want: "peak=250ms for=20s"}
+	case c.PeakFor != 0 && c.How == "steady":
+		return &line.Error{Key: line.ErrTogether, Got: "steady", Want: "peak=250ms for=20s"}
+	case c.PeakFor != 0 && c.PeakEvery < trafficIntervalMin:
+		return &line.Error{Key: line.ErrRange, Got: c.PeakEvery.String(),
+			Want: "peak >= " + trafficIntervalMin.String()}
 	case at < 0:
 		at = len(s.w.Traffic)
 		s.w.Traffic = append(s.w.Traffic, world.Traffic{Producer: p.ID, NextAt: s.w.Now})
@@ -57,7 +64,11 @@ func (s *step) setTraffic(c *world.Command) error {
 	t := &s.w.Traffic[at]
 	t.Topic, t.Partition, t.Every, t.Keys = topic, c.Part, c.Span, c.Count
 	t.HotPercent, t.Steady = c.HotPercent, c.How == "steady"
-	t.NextAt = min(t.NextAt, s.w.Now.Add(t.Every))
+	t.PeakEvery, t.PeakUntil = c.PeakEvery, 0
+	if c.PeakFor != 0 {
+		t.PeakUntil = s.w.Now.Add(c.PeakFor)
+	}
+	t.NextAt = min(t.NextAt, s.w.Now.Add(t.Interval(s.w.Now)))
 	e := event.Event{Kind: event.TrafficSet, Node: p.ID, Topic: topic, A: t.Every.MS()}
 	if p.Client.Config.TransactionalID != "" {
 		e.Why = why.TrafficNeedsTransaction
@@ -93,7 +104,7 @@ func (s *step) sendTraffic(id api.NodeID) {
 		if t.Producer != id || t.NextAt > s.w.Now {
 			continue
 		}
-		t.NextAt = s.w.Now.Add(t.Every)
+		t.NextAt = s.w.Now.Add(t.Interval(s.w.Now))
 		p := s.client(id)
 		if s.draining == id || len(p.Client.Calls) > 0 || p.Client.InTxnCall() ||
 			p.Client.Config.TransactionalID != "" && p.Client.Txn.State != producer.InTransaction {

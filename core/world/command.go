@@ -148,6 +148,9 @@ const (
 	SetProcessing
 	// RestartGroup stops the members of Group, and starts them all with Settings.
 	RestartGroup
+	// SetBandwidth limits the link between clusters to Count bytes a second. On it, a record stands
+	// for Scale records of Size bytes.
+	SetBandwidth
 )
 
 // Fill says what a value of a given size is made of.
@@ -231,6 +234,10 @@ type Command struct {
 	Racks []string
 	// Shown are the numbers that new brokers or partitions are shown with, ascending.
 	Shown []int
+	// Scale is how many real records a simulated one stands for.
+	Scale int64
+	// PeakEvery is the time from one background record to the next, for the first PeakFor.
+	PeakEvery, PeakFor api.Span
 }
 
 // FirstMessage and LastMessage stand for the oldest and the newest message on the way.

@@ -51,6 +51,7 @@ type observed struct {
 	all, internal [clustersMax]meters
 	// lastShrink is the latest change that was counted. It has an event for each removed follower.
 	lastShrink isrChange
+	sites      siteHistory
 }
 
 // meters are the events that a cluster has counted.

@@ -29,6 +29,17 @@ type Traffic struct {
 	HotPercent int64
 	// Steady traffic goes on during a jump.
 	Steady bool
+	// PeakEvery replaces Every until PeakUntil.
+	PeakEvery api.Span
+	PeakUntil api.Time
+}
+
+// Interval is the time from a record that is sent now to the next one.
+func (t *Traffic) Interval(now api.Time) api.Span {
+	if now < t.PeakUntil {
+		return t.PeakEvery
+	}
+	return t.Every
 }
 
 // GroupDescription is what kafka-consumer-groups --describe shows.
@@ -184,6 +195,10 @@ func (w *World) mixGroups(k *key.Key) {
 		k.Time(int64(t.NextAt))
 		if t.HotPercent != 0 {
 			k.Int(t.HotPercent)
+		}
+		if t.PeakEvery != 0 || t.PeakUntil != 0 {
+			k.Int(int64(t.PeakEvery))
+			k.Time(int64(t.PeakUntil))
 		}
 		if t.Steady {
 			k.Int(-1)

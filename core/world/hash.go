@@ -54,6 +54,7 @@ func (w *World) mix(k *key.Key) {
 		k.Two(int64(a.Node)<<8|int64(a.Kind), int64(a.At)-k.Now())
 	}
 	w.mixGroups(k)
+	w.Link.mix(k)
 	w.mixTies(k)
 }
 

@@ -26,6 +26,9 @@ func (w *World) clientsOf(r *route) (list routeClients) {
 	for i := range w.Members {
 		m := &w.Members[i]
 		if at := (clusterTopic{cluster: m.Cluster, topic: m.Topic}); slices.Contains(ends, at) {
+			if m.CopyOf != 0 {
+				m = w.MemberByID(m.CopyOf)
+			}
 			list = append(list, routeClient{reads: at, ClientSite: ClientSite{Name: m.Name,
 				Group: m.Group, Cluster: m.Cluster, Running: m.Live()}})
 		}

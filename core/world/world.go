@@ -37,6 +37,7 @@ type World struct {
 	Members []Member
 	Groups  []consumer.Group
 	Traffic []Traffic
+	Link    Link
 
 	observed observed
 	notables chronicle.Events

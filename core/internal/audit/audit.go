@@ -45,6 +45,7 @@ type Audit struct {
 	latestRun     *Run
 	visits        []Visit
 	usedGroups    []string
+	movedGroups   []string
 	failedWrites  []*Write // of batches that were reported as failed
 
 	visit Visit // the one in progress

@@ -105,3 +105,11 @@ func (a *Audit) heldRecord(at Place, offset int64) bool {
 func (a *Audit) isOtherEnd(x, y groupPartition) bool {
 	return x.group == y.group && (a.copies(x.place(), y.place()) || a.copies(y.place(), x.place()))
 }
+
+// GroupMoved notes that a group which reads the records of both clusters has changed its cluster.
+// From now on, no record of a topic that is new to it precedes it.
+func (a *Audit) GroupMoved(group string) {
+	if !slices.Contains(a.movedGroups, group) {
+		a.movedGroups = append(slices.Clip(a.movedGroups), group)
+	}
+}

@@ -127,13 +127,15 @@ func (a *Audit) subscriptionOf(cluster int, group string, topic int32) *subscrip
 	return nil
 }
 
-// appeared says how a partition came to exist after the group had subscribed, or is empty.
+// appeared says how a group came to a partition after it had subscribed, or is empty.
 func (a *Audit) appeared(at groupPartition) Reason {
 	switch s := a.subscriptionOf(at.cluster, at.group, at.tp.Topic); {
 	case s == nil:
 		return ""
 	case at.tp.Partition >= s.partitions:
 		return newPartition
+	case slices.Contains(a.movedGroups, at.group):
+		return otherCluster
 	case s.recreated:
 		return recreatedTopic
 	}

@@ -68,6 +68,8 @@ type flowState struct {
 	// slowest is the longest wait for an acknowledgement, and slowAt the end of the last long one.
 	slowest Stall
 	slowAt  api.Time
+	// rejection is the error of the latest send of the running process, if it failed.
+	rejection errcode.Code
 }
 
 type heldBy struct {
@@ -88,7 +90,9 @@ func (a *Audit) flow(f Flow) *flowState {
 // SendDone notes that an application has heard of a record. An error is no progress.
 func (a *Audit) SendDone(now api.Time, f Flow, code errcode.Code, expired bool) {
 	if code == errcode.None {
-		a.flow(f).progress(now)
+		s := a.flow(f)
+		s.progress(now)
+		s.rejection = errcode.None
 		return
 	}
 	a.Failed++
@@ -96,6 +100,7 @@ func (a *Audit) SendDone(now api.Time, f Flow, code errcode.Code, expired bool) 
 	if f.Topic >= 0 {
 		s := a.flow(f)
 		s.wait(now, now)
+		s.rejection = code
 		s.pausedAt, s.resumedAt = 0, 0
 	}
 }
@@ -120,8 +125,19 @@ func (a *Audit) Abandoned(producer string) {
 	for i := range a.flows {
 		if s := &a.flows[i]; !s.Reads && s.Client == producer {
 			s.end()
+			s.rejection = errcode.None
 		}
 	}
+}
+
+// Rejection returns the error of a producer's latest send to any partition.
+func (a *Audit) Rejection(producer string) errcode.Code {
+	for i := range a.flows {
+		if s := &a.flows[i]; s.Client == producer && s.rejection != errcode.None {
+			return s.rejection
+		}
+	}
+	return errcode.None
 }
 
 // Waiting notes a client that has waited from one time up to another, the last span of it behind

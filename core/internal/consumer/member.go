@@ -45,6 +45,9 @@ type Member struct {
 	StartsAt api.Time
 	// Rejected is set when another process holds its group.instance.id, which is fatal.
 	Rejected bool
+	// CopyOf is the member in whose application this one reads MirrorMaker's copy of the other
+	// cluster's topic, or 0.
+	CopyOf api.NodeID
 }
 
 // JoinStep is a classic member's progress in a rebalance. A poll that returns records does not wait

@@ -33,6 +33,7 @@ func (m *Member) Mix(k *key.Key) {
 		key.Flag(m.Rejected), m.Batch.Records, m.Batch.LogEnds, int64(m.Batch.Partition),
 		m.Batch.FetchedTo, key.Flag(m.Batch.Reconciling), int64(m.Batch.Unreleased))
 	mixIfSet(k, int64(m.Step))
+	mixIfSet(k, -int64(m.CopyOf))
 	mixTimes(k, m.Batch.Start, m.Batch.End, m.MetadataAt, m.StartsAt)
 }
 

@@ -67,6 +67,8 @@ func traffic(a *action) string {
 		a.hint = a.reason(a.subject)
 	}
 	switch c := a.command; {
+	case c.PeakFor > 0:
+		return a.format("acted.traffic-peak", "peak", c.PeakEvery.MS(), "length", c.PeakFor.MS())
 	case c.HotPercent > 0:
 		if c.Part < 0 {
 			a.hint = cmp.Or(a.hint, a.format("acted.traffic-one-key"))

@@ -78,3 +78,13 @@ func maintain(a *action) string {
 	a.hint = a.reason(steps[0])
 	return a.format("acted." + a.verb)
 }
+
+func setBandwidth(a *action) string {
+	if a.command.Scale > 1 {
+		a.hint = a.format("acted.bandwidth-scale", "n", a.command.Scale)
+	}
+	if a.command.Count == 0 {
+		return a.format("acted.bandwidth-none")
+	}
+	return a.format("acted.bandwidth", "rate", a.command.Count)
+}

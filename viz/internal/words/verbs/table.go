@@ -72,6 +72,7 @@ var table = map[string]row{
 	"commit":          {sentence: commit, lookAhead: roundTrips},
 	"reset-offsets":   {sentence: resetOffsets, lookAhead: roundTrips},
 
+	"bandwidth":   {sentence: setBandwidth},
 	"add-mirror":  {sentence: text("acted.add-mirror"), lookAhead: metadataSync},
 	"mirror":      {sentence: mirror, lookAhead: metadataSync},
 	"mirrormaker": {sentence: startMirrorMaker, lookAhead: roundTrips},
