@@ -190,6 +190,17 @@ func (a *App) revealFocus() {
 	}
 }
 
+// previewFocus rests the pointer on a focused command of a mirror, which then shows what it would
+// delete.
+func (a *App) previewFocus() {
+	t, _ := a.focus.current()
+	kind, at := app.PointerLeave, t.Box.Shift(-a.layout.content.X, -a.layout.content.Y).Mid()
+	if strings.HasPrefix(t.Line, "do mirror ") {
+		kind = app.PointerMove
+	}
+	a.session.Pointer(at.X, at.Y, kind)
+}
+
 const ringWidth = 2.5
 
 // ring shows that a control has the keyboard.
@@ -213,10 +224,12 @@ func (a *App) focusKey(chord string) bool {
 	case tabSteps[chord] != 0:
 		a.focus.move(tabSteps[chord])
 		a.revealFocus()
+		a.previewFocus()
 	case !focused:
 		return false
 	case chord == "Escape":
 		a.focus.at = 0
+		a.previewFocus()
 		return !a.toolbarHides() // a presentation ends at once
 	case t.isSlider() && sliderKeys[chord] != "":
 		a.do(sliderKeys[chord])

@@ -29,6 +29,7 @@ var levelNames = []string{"cluster", "replicas", "segments", "bytes"}
 // closeUp is what the cluster screen is zoomed in on.
 type closeUp struct {
 	level  int
+	grid   bool           // two clusters are drawn as a grid, and not as sites
 	object string         // as the view command named it
 	place  view.Selection // a replica, and in ID an offset in it
 }
@@ -44,7 +45,16 @@ func (s *Session) zoomTo(l line.Line) error {
 	if !s.run().OnClusterScreen() {
 		return s.refuse("error.no-zoom")
 	}
-	next, w := closeUp{level: slices.Index(levelNames, level)}, s.playhead.World()
+	next, w := closeUp{level: max(slices.Index(levelNames, level), levelCluster)},
+		s.playhead.World()
+	if level == sitesView && !s.hasSites() {
+		return s.refuse("sites.needs-two")
+	}
+	next.grid = level != sitesView && s.hasSites()
+	if s.hasSites() && next.level == levelCluster && s.zoomLevel() == levelCluster {
+		s.closeUp = next // the clock runs on
+		return nil
+	}
 	if next.level != levelCluster {
 		next.object = cmp.Or(object, s.closeUp.object,
 			"partition:"+cluster.TopicName(w, cluster.FirstTopic(w))+"-0")

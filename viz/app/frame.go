@@ -70,8 +70,11 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 	}
 	in.NoHeader = s.display.noHeader
 	in.Hover, in.Tip, in.Lit = s.pointer.at, s.pointer.tip, s.lit()
+	if arrow := s.aimedArrow(in); arrow != "" {
+		in.Lit = []string{arrow}
+	}
 	in.Strip = s.strip(in)
-	if in.Topic = s.shownTopic(); in.Topic == nil {
+	if in.Topic = s.shownTopic(); in.Topic == nil && !s.showsSites() {
 		in.Callouts = s.callouts(in)
 	}
 	if other, beat := s.comparison.Moment(&s.playhead); other != nil {

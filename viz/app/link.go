@@ -66,6 +66,8 @@ func (s *Session) linkTo(place string) string {
 	}
 	if s.zoomLevel() != levelCluster {
 		add("view", levelNames[s.zoomLevel()]+" "+s.closeUp.object)
+	} else if s.closeUp.grid {
+		add("view", levelNames[levelCluster])
 	}
 	if topic := s.shownTopic(); topic != nil {
 		add("topic", topic.String())

@@ -31,6 +31,7 @@ type pointer struct {
 	from    draw.Pt  // where it was at the last event
 	named   []string // the objects that the word under it names
 	tip     string
+	arrow   string // the command of the state machine's arrow under it
 }
 
 // Pointer takes a pointer event in frame coordinates, performs the line that the hit under it
@@ -134,6 +135,10 @@ func (s *Session) release() string {
 		s.clickObject(name, h.Box)
 		return line
 	}
+	if h.Layer != draw.Over && isArrow(line) {
+		s.pressArrow(line)
+		return line
+	}
 	if h.Layer != draw.Over && s.clickIncident(line) {
 		return line
 	}
@@ -149,6 +154,7 @@ const smallTarget = 48
 
 // hover shows what the thing under the pointer says.
 func (s *Session) hover(h *draw.Hit) {
+	s.hoverArrow(h)
 	tip := ""
 	if h != nil && s.pointer.in && !s.pointer.down {
 		tip = h.Tip

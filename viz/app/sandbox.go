@@ -140,6 +140,9 @@ func (s *Session) sandboxBar(picture view.Screen) topology.Bar {
 		bar.Right = view.Button{Label: c.Label, Line: c.Line, Icon: ui.Cross}
 		return bar
 	}
+	if c := s.otherViewControl(); s.hasSites() {
+		bar.View = view.Button{Label: c.Label, Line: c.Line, Icon: ui.Right}
+	}
 	bar.Left = view.Button{Label: s.say("menu.add"), Line: "menu * add", Icon: ui.Plus}
 	bar.Right = view.Button{Label: s.say("menu.scenarios"), Line: "menu * " + scenariosMenu,
 		Icon: ui.Down}
@@ -165,6 +168,9 @@ func (clusterScreen) menuExtras(s *Session, w *world.World, sel *view.Selection)
 	}
 	if c := s.closeControl(); c != nil {
 		list = append(list, *c)
+	}
+	if s.hasSites() {
+		list = append(list, s.otherViewControl())
 	}
 	for _, starter := range s.starters() {
 		list = append(list, Control{ID: "incidents/" + starter.ID, Label: plain(starter.Text),

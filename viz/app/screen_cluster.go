@@ -25,6 +25,10 @@ func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat
 		in.Screen = topology.Bar{Inner: s.closeUpInput(in, before, after), Crumbs: s.crumbs()}
 		return
 	}
+	if r == s.run() && s.showsSites() {
+		s.sitesInput(in, r)
+		return
+	}
 	picture := topology.Screen{Before: before.Summary(), After: after.Summary(),
 		Full: s.figure.Full}
 	const recentTicks = int(topology.DeliveryTime/player.TickLength) + 1

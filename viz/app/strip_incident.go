@@ -7,10 +7,10 @@ import (
 )
 
 // incidentStrip shows the user's actions in a sandbox, and when writes and reads stood. It is nil
-// until something has happened, and in a close-up.
+// until something has happened, in a close-up, and under two sites, which have their own.
 func (s *Session) incidentStrip() *timestrip.Strip {
 	a := s.account()
-	if a.panel.Outcome == nil || s.zoomLevel() != levelCluster {
+	if a.panel.Outcome == nil || s.zoomLevel() != levelCluster || s.showsSites() {
 		return nil
 	}
 	own, beat := s.comparison.Own(&s.playhead)

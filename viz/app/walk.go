@@ -29,7 +29,7 @@ func (s *Session) things() []thing {
 	seen := map[string]bool{}
 	for _, h := range s.hits() {
 		name, ok := strings.CutPrefix(h.Line, "select ")
-		if !ok || h.Off || h.Drag != draw.NoDrag || seen[name] {
+		if !ok && !isArrow(name) || h.Off || h.Drag != draw.NoDrag || seen[name] {
 			continue
 		}
 		seen[name] = true
@@ -135,6 +135,10 @@ func (s *Session) openList(name string) error {
 // is one.
 func (s *Session) enter() bool {
 	items := s.listItems()
+	if len(items) == 0 && isArrow(s.selectedName) {
+		s.pressArrow(s.selectedName)
+		return true
+	}
 	if len(items) == 0 {
 		return false
 	}

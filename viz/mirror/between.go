@@ -3,78 +3,78 @@ package mirror
 import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
-// between draws what is between the clusters: the mirror, its fetches, and where it was stopped.
-func (s *scene) between() {
-	if len(s.lanes) < 2 {
+// drawEndLine marks in all logs where a mirror was stopped. Up to there they are equal.
+func (s *scene) drawEndLine() {
+	if !s.marksEnd() {
 		return
 	}
-	upper := 0
-	if s.link != nil { // it faces the cluster that it addresses, even a wrong one
-		upper = min(s.addressed(), s.link.To, len(s.lanes)-2)
+	var all draw.Box
+	for _, l := range s.logs {
+		all = all.Join(s.room.logRow(l, partRecords))
 	}
-	gap := s.room.gapUnder(upper)
-	if gap.H < logview.MarkerHeight {
-		return
-	}
-	_, gap = gap.CutLeft(s.linkArrow(gap, upper), 0)
-	if s.link != nil && s.in.Cue.Parts.Shows("fetches") {
-		gap.W = s.wire(gap) - gap.X
-	}
-	if s.marksEnd() {
-		s.endLine()
-		s.endLabel(gap)
-	}
-}
-
-// endLine marks in all logs where a mirror was stopped. Up to there they are equal.
-func (s *scene) endLine() {
-	x, style := s.ax.Left(s.ends.Offset), draw.Edge(s.T.State.Edge, 2.5).MayCross()
-	s.At(draw.Fx, func() {
-		for i := range s.lanes {
-			log, seat := s.room.overLog(i, partRecords), s.room.seats[i].box
-			s.Line(style, draw.P(x, log.Y-2), draw.P(x, log.Bottom()+2))
-			if i > 0 {
-				s.Line(style, draw.P(x, s.room.gapUnder(i-1).Y), draw.P(x, seat.Y))
-			}
-		}
+	x := s.x(&s.lanes[0], s.ends.Offset)
+	s.At(draw.Links, func() {
+		s.Line(draw.Edge(s.T.State.Edge, 2.5).MayCross(), draw.P(x, all.Y),
+			draw.P(x, all.Bottom()+partsApart))
 	})
 }
 
-// endLabel names that line, in the free part of a gap.
-func (s *scene) endLabel(gap draw.Box) {
-	keys := []string{"mirror.ended", "mirror.ended-short"}
+// endMarks name that line, under the last log.
+func (s *scene) endMarks(l *lane) []mark {
+	if !s.marksEnd() || l != &s.lanes[len(s.lanes)-1] {
+		return nil
+	}
+	at := s.ends.Offset
+	m := mark{Column: strip.Column{From: at, To: at}, id: "mirror-end", tone: view.ToneState,
+		text:  s.in.Say("mirror.ended", "name", s.in.Say("mirror.arrow"), "n", at),
+		short: s.in.Say("mirror.ended-short", "n", at)}
 	if s.in.Cue.Parts.Wants(partEpochs) {
-		keys[0] = "mirror.ended-epoch"
+		m.text, m.short = s.in.Say("mirror.ended-epoch", "n", at, "epoch", int(s.ends.Epoch)), ""
 	}
-	name := s.ends.name
-	if s.link.Name == name { // there is no other to tell it from
-		name = s.in.Say("mirror.arrow")
-	}
-	for _, key := range keys {
-		marker := logview.Marker{ID: "mirror-end",
-			Label: s.in.Say(key, "name", name, "n", s.ends.Offset, "epoch", int(s.ends.Epoch))}
-		width := marker.Width(s.T)
-		if width > gap.W {
+	return []mark{m}
+}
+
+func (s *scene) showsSyncs() bool { return s.relays != nil && s.in.Cue.Parts.Wants(partSyncs) }
+
+// drawTies joins the records whose two offsets MirrorMaker 2 remembers.
+func (s *scene) drawTies() {
+	const knot = 3.5
+	for _, l := range s.logs {
+		if !s.showsSyncs() || l.source == nil {
 			continue
 		}
-		x := min(max(s.ax.Left(s.ends.Offset), gap.X+width/2), gap.Right()-width/2)
-		tip := s.in.Say("mirror.ended-tip")
-		s.press(draw.Hit{Box: marker.Badge(s.Kit, draw.P(x, gap.Mid().Y)),
-			Line: "select " + s.ends.name, Tip: tip, Say: marker.Label + ". " + tip})
-		return
+		for _, pair := range s.syncsOf(l.relay) {
+			upper := s.stretch(l.source, strip.Column{From: pair.Upstream, To: pair.Upstream + 1})
+			lower := s.stretch(l, strip.Column{From: pair.Downstream, To: pair.Downstream + 1})
+			if upper.Empty() || lower.Empty() {
+				continue
+			}
+			if lower.Y < upper.Y {
+				upper, lower = lower, upper
+			}
+			from, to := draw.P(upper.Mid().X, upper.Bottom()-1), draw.P(lower.Mid().X, lower.Y+1)
+			ink := s.T.Wait.Edge.Mix(s.T.Wait.Fill, 0.25)
+			s.At(draw.Links, func() { s.Line(draw.Edge(ink, 2).MayCross(), from, to) })
+			s.At(draw.Fx, func() {
+				s.Circle(from, knot, draw.Fill(ink).MayCross())
+				s.Circle(to, knot, draw.Fill(ink).MayCross())
+			})
+		}
 	}
 }
 
-// wire draws the fetches between the clusters, and returns where they begin.
-func (s *scene) wire(gap draw.Box) float32 {
-	wire := logrow.Wire{Kit: s.Kit, In: s.in, Gap: gap, Px: s.room.text,
+// drawFetches draws those that travel between the sites.
+func (s *scene) drawFetches(gap draw.Box) {
+	wire := logrow.Wire{Kit: s.Kit, In: s.in, Gap: gap, Px: theme.Body,
 		Below: s.link.To > s.link.From,
-		Left:  func(at int64, _ float32) float32 { return s.ax.Left(at) + 8 }}
-	return wire.Draw(s.fetches(s.in.Before), s.fetches(s.in.After))
+		Left:  func(at int64, _ float32) float32 { return s.ax.Left(at) + sitePadding }}
+	wire.Draw(s.fetches(s.in.Before), s.fetches(s.in.After))
 }
 
 // fetches are those of the copy that travel between the clusters.

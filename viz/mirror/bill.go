@@ -56,7 +56,7 @@ func (s *scene) costTable(b draw.Box) {
 	s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Panel).Round(6)) })
 	b = b.Pad(8, 1)
 	cell := func(cost, kind float32) draw.Box {
-		if s.room.side > 0 {
+		if s.room.wide {
 			return draw.B(b.X+cost*b.W/5, b.Y+kind*b.H/3, b.W/5-2, b.H/3)
 		}
 		if kind == 0 {
@@ -64,7 +64,7 @@ func (s *scene) costTable(b draw.Box) {
 		}
 		return draw.B(b.X+(kind+1)*b.W/4, b.Y+cost*b.H/5, b.W/4, b.H/5)
 	}
-	w := s.T.Words(min(s.room.text, cell(0, 0).H-4))
+	w := s.T.Words(min(theme.Body, cell(0, 0).H-4))
 	view.Whole(s.Kit, cell(0, 1), w.Bold(), s.in.Say("mirror.bill-mirror"))
 	view.Whole(s.Kit, cell(0, 2), w.Bold(), "MirrorMaker 2", "MM2")
 	for i, c := range list {

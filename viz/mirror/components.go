@@ -5,8 +5,11 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/mirror"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -34,8 +37,13 @@ type pool struct {
 
 // pools lists up to so many threads of the destination's leader, and counts the others.
 func (s *scene) pools(most int) (list []pool, others int) {
-	w := s.in.After
-	all := w.Broker(s.lanes[s.link.To].Node).MirrorFetchers()
+	w, leader := s.in.After, s.lanes[s.link.To].Node
+	all := w.Broker(leader).MirrorFetchers()
+	for _, stop := range s.in.Stops() { // a thread that is stopped keeps its place
+		if len(all) == 0 && s.link.To < cluster.Clusters(stop.After) {
+			all = stop.After.Broker(leader).MirrorFetchers()
+		}
+	}
 	shown := min(most, len(all))
 	for _, replicas := range all[:shown] {
 		of := replicas[0].Mirror
@@ -134,6 +142,7 @@ func (s *scene) components(b draw.Box) {
 
 // threads draws what a destination broker runs, in cards of a height, each beside its peer.
 func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
+	fetches := len(s.told().Broker(s.lanes[s.link.To].Node).MirrorFetchers()) > 0
 	sources := map[api.NodeID]draw.Box{}
 	for _, pool := range p.pools {
 		var frame draw.Box
@@ -142,15 +151,20 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 		row := s.poolFrame(frame, p.heading, pool.mirror)
 		row.H = card
 		for _, t := range pool.threads {
-			s.card(row, s.white(s.T.Flight), "MirrorFetcherThread",
-				strings.Join(t.partitions, ", "))
+			tint, job := s.white(s.T.Flight), strings.Join(t.partitions, ", ")
+			if !fetches {
+				tint, job = s.T.Plain, s.in.Say("clients.stopped")
+			}
+			s.card(row, tint, "MirrorFetcherThread", job)
 			if _, drawn := sources[t.source]; !drawn {
 				sources[t.source] = draw.B(peers.X, row.Y, peers.W, card)
 				s.card(sources[t.source], s.T.Plain,
 					s.in.Say("stage.broker", "n", int(t.source.Local())),
 					s.in.Say("mirror.of-cluster", "n", cluster.Letter(t.source.Cluster())))
 			}
-			s.elbow(sources[t.source], row, (peers.Right()+free.X-framePadding)/2)
+			if fetches {
+				s.elbow(sources[t.source], row, (peers.Right()+free.X-framePadding)/2)
+			}
 			row.Y += card + framePadding
 		}
 	}
@@ -204,4 +218,31 @@ func (s *scene) control(manager, peers draw.Box) {
 	s.arrow(manager, manager.Shift(0, -manager.H-controlGap), pair.Edge)
 	s.arrow(manager, coordinator, pair.Edge)
 	s.arrow(coordinator, topic, pair.Edge)
+	s.drawCommand(controller, manager, coordinator, topic)
+}
+
+// drawCommand draws an operator's wish on its way to the manager, and each new state on its way to
+// the topic. The wish stays with the manager until the partition has reached it.
+func (s *scene) drawCommand(controller, manager, coordinator, topic draw.Box) {
+	token := func(label string, b draw.Box) {
+		tag := logview.Marker{ID: "command", Label: label, Tint: s.T.Wait}
+		view.InFlight(s.Kit, func() { tag.Badge(s.Kit, draw.P(b.X+tag.Width(s.T)/2, b.Y-2)) })
+	}
+	wish := map[mirror.Desired]string{mirror.Started: "--start", mirror.Held: "--pause",
+		mirror.Ended: "--stop"}[s.link.Desired]
+	for _, e := range s.in.Step.Events {
+		switch {
+		case s.in.Phase >= 1 || s.in.Current() != s.in.After:
+		case e.Kind == event.MirrorAsked:
+			token(wish, controller.Lerp(manager, s.play.T))
+			return
+		case e.Kind == event.MirrorState:
+			token(mirror.State(e.To).String(),
+				along([]draw.Box{manager, coordinator, topic}, s.play.T))
+			return
+		}
+	}
+	if s.link.Desired.State() != s.mirrorState() {
+		token(wish, manager)
+	}
 }

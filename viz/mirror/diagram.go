@@ -23,15 +23,13 @@ func (s *scene) diagram(area draw.Box) (drawn bool) {
 	switch cue := &s.in.Cue; {
 	case s.link == nil || s.link.Copy == nil:
 		return false
-	case cue.Parts.Wants("mirror-components") && s.relay != nil:
+	case cue.Parts.Wants("mirror-components") && s.relays != nil:
 		paint, height = s.processes, routesHeight(area)
 	case cue.Parts.Wants("mirror-components"):
 		paint, height = s.components, s.componentsHeight(area)
-	case cue.Parts.Wants("state-graph"):
-		paint = s.stateGraph
 	case cue.Parts.Wants("mirror-metadata"):
 		paint = s.metadata
-	case cue.Parts.Wants("mirror-batches") && s.relay != nil:
+	case cue.Parts.Wants("mirror-batches") && s.relays != nil:
 		paint, height = s.batches, routesHeight(area)
 	default:
 		return false
@@ -134,11 +132,4 @@ func (s *scene) arrow(from, to draw.Box, ink draw.RGBA) {
 		s.Line(draw.Edge(ink, 1.6), a, b)
 		logview.Arrowhead(s.Kit, a, b, 7, draw.Fill(ink))
 	})
-}
-
-// gridCell is one of the equal cells of a grid, with room for arrows between them.
-func gridCell(b draw.Box, columns, rows, column, row float32) draw.Box {
-	dx, dy := b.W/16, b.H/rows/3
-	w, h := (b.W+dx)/columns, (b.H+dy)/rows
-	return draw.B(b.X+column*w, b.Y+row*h, w-dx, h-dy)
 }

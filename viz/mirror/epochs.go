@@ -7,6 +7,7 @@ import (
 	"highwater/core/mirror"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 )
 
@@ -65,7 +66,7 @@ func (s *scene) epochs(b draw.Box) {
 	if s.play.T < 1 {
 		told = was
 	}
-	c := scale{Box: b.Pad(4, 0), line: b.Mid().Y, pole: 8, px: min(s.room.text, theme.Small)}
+	c := scale{Box: b.Pad(4, 0), line: b.Mid().Y, pole: 8, px: theme.Small}
 	if b.H >= scaleLarge {
 		c.pole, c.px = 14, theme.Lead
 	} else if s.aboutEpochs() {
@@ -182,3 +183,16 @@ func (s *scene) next(c *scale, r *race, above, below draw.Box) {
 
 // aboutEpochs reports whether the lesson has asked for the ruler, which is then large.
 func (s *scene) aboutEpochs() bool { return s.in.Cue.Parts.Names(partEpochRuler) }
+
+// drawSiteEpoch draws a site's leader epoch at the start of a row. It flashes as it changes.
+func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
+	tag := logview.Marker{ID: partSiteEpochs, Tint: s.T.Wait, Hollow: true,
+		Label: s.in.Say("replicas.epoch", "n", int(l.epoch))}
+	if tag.Width(s.T) > row.W {
+		tag.Label = s.in.Say("mirror.epoch", "n", int(l.epoch))
+	}
+	place, _ := row.CutLeft(tag.Width(s.T), 0)
+	if b := tag.Badge(s.Kit, place.Mid()); l.was != l.epoch {
+		logview.Flash(s.Kit, b.Inset(-logMargin), s.play.T)
+	}
+}

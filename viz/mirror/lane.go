@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -9,11 +10,25 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
+	"highwater/viz/view"
 )
 
-// lane is the partition in one cluster: the log of its leader, and how far the others are.
+// lane is a log in a site: that of a partition's leader, or of one replica.
 type lane struct {
 	strip.Log
+	// id tells it from the other logs of its site.
+	id string
+	// replica is set if each broker has a lane, and follows for all but the leader's.
+	replica, follows bool
+	// runs are its records after the step that plays, and earlier those before it.
+	runs, earlier []run
+	// relay is the MirrorMaker that writes it, and source what that reads; both may be nil.
+	relay  *cluster.Relay
+	source *lane
+	// family is the site whose offsets its axis has. Its own are lower by shift.
+	family int
+	shift  int64
+
 	at         int
 	made, up   bool // the cluster has the topic; its leader lives
 	was, epoch int32
@@ -33,61 +48,145 @@ type follower struct {
 // noLog stands for that of a cluster which does not have the topic.
 var noLog log.Log
 
-func (s *scene) laneOf(at int) lane {
-	l := lane{at: at}
-	w, before := s.in.After, s.in.Before
-	if s.in.Phase >= 1 {
-		before = w
-	}
-	p := cluster.PartitionIn(w, at, s.topic, s.part)
+// laneOf reads the partition of a topic in a site.
+func (s *scene) laneOf(at int, topic int32) lane {
+	w := s.in.After
+	l := lane{at: at, id: cluster.TopicName(w, topic)}
+	p := cluster.PartitionIn(w, at, topic, s.part)
 	if p == nil {
-		l.Log = s.play.Log(api.Broker(at, 1), s.topic, s.part, &noLog, &noLog)
+		l.Log = s.play.Log(api.Broker(at, 1), topic, s.part, &noLog, &noLog)
 		return l
 	}
-	node := p.Leader
-	l.made, l.up, l.was, l.epoch = true, cluster.Up(s.in.Current(), node), p.Epoch, p.Epoch
-	if node == 0 && len(p.Replicas) > 0 {
-		node = p.Replicas[0]
-	}
-	if old := cluster.PartitionIn(before, at, s.topic, s.part); old != nil {
-		l.was = old.Epoch
-	}
-	now, then := &noLog, &noLog
-	if x := cluster.Log(w, node, s.topic, s.part); x != nil {
-		now, then = x, x
-	}
-	if x := cluster.Log(before, node, s.topic, s.part); x != nil {
-		then = x
-	}
-	l.Log = s.play.Log(node, s.topic, s.part, then, now)
-	l.copy = cluster.MirrorIn(s.in.Current(), at, s.topic, s.part)
-	s.others(&l)
-	if s.in.Mirrors != nil {
-		l.cutFrom, l.cutTo = s.in.Mirrors.CutOff(node, s.topic, s.part, s.in.Step.N)
-	}
-	return l
-}
-
-// others reads how far the followers are, and the consumers.
-func (s *scene) others(l *lane) {
-	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
-		if r.Node != l.Node {
+	node, end := p.Leader, int64(-1)
+	for r := range cluster.AssignedIn(w, at, topic, s.part) {
+		if p.Leader == 0 && r.Log.EndOffset > end {
+			node, end = r.Node, r.Log.EndOffset
+		}
+		if r.Node != p.Leader {
 			l.followers = append(l.followers, follower{r.Node, r.Up, r.Log.EndOffset})
 		}
 	}
-	l.readers = slices.DeleteFunc(logrow.Readers(s.in, l.at, s.topic, s.part),
+	l.made, l.up, l.was, l.epoch = true, cluster.Up(s.in.Current(), p.Leader), p.Epoch, p.Epoch
+	if old := cluster.PartitionIn(s.told(), at, topic, s.part); old != nil {
+		l.was = old.Epoch
+	}
+	s.readLog(&l, cmp.Or(node, api.Broker(at, 1)), topic)
+	if at < cluster.Clusters(s.in.Current()) {
+		l.copy = cluster.MirrorIn(s.in.Current(), at, topic, s.part)
+	}
+	l.readers = slices.DeleteFunc(logrow.Readers(s.in, at, topic, s.part),
 		func(r logrow.Reader) bool {
-			return !r.Committed() && !logrow.FollowsAll(s.in) &&
-				!s.in.Cue.Subject.HasClient(s.in.After.Name(r.Client))
+			return !r.Committed() && w.MemberByID(r.Client) == nil && !logrow.FollowsAll(s.in) &&
+				!s.in.Cue.Subject.HasClient(w.Name(r.Client))
 		})
+	return l
 }
 
-// writer is the cluster that has written what a lane has at an offset.
-func (s *scene) writer(l *lane, o int64) int {
-	if s.in.Mirrors == nil {
-		return l.at
+// readLog gives a lane a broker's log.
+func (s *scene) readLog(l *lane, node api.NodeID, topic int32) {
+	now := cmp.Or(cluster.Log(s.in.After, node, topic, s.part), &noLog)
+	then := cmp.Or(cluster.Log(s.told(), node, topic, s.part), now)
+	if s.isLive() { // tiles need no list of the records
+		l.Log = strip.Log{Node: node, Topic: topic, Part: s.part, Before: then, After: now, Now: then}
+	} else {
+		l.Log = s.play.Log(node, topic, s.part, then, now)
+		l.cutFrom, l.cutTo = s.in.Mirrors.CutOff(node, topic, s.part, s.in.Step.N)
 	}
-	return s.in.Mirrors.Writer(l.Node, s.topic, s.part, o, s.in.Step.N)
+	l.runs, l.earlier = s.runsOf(s.in.After, l), s.runsOf(s.told(), l)
+}
+
+// listLogs lists what the sites show: in each, the copies by MirrorMaker 2, and then its own topic.
+func (s *scene) listLogs() {
+	for i := range s.relays {
+		r := &s.relays[i]
+		l := &s.lanes[r.To]
+		if r.Copy != s.topic {
+			if s.link == nil {
+				l.family = r.To
+			}
+			remote := s.laneOf(r.To, r.Copy)
+			l = &remote
+			s.logs = append(s.logs, l)
+		}
+		l.relay, l.source = r, &s.lanes[r.From]
+		l.family, l.shift = l.source.family, l.source.After.LogStart
+		for _, copied := range l.runs {
+			if copied.sourceOffset >= 0 {
+				l.shift = copied.sourceOffset - copied.From
+			}
+		}
+	}
+	for i := range s.lanes {
+		switch l := &s.lanes[i]; {
+		case l.made && s.opensReplicas(i):
+			s.logs = append(s.logs, s.replicasOf(l)...)
+		case l.made || s.logsIn(i) == nil:
+			s.logs = append(s.logs, l)
+		}
+	}
+}
+
+// opensReplicas reports whether a site shows a log for each broker: the reader has selected one of
+// them, or the scene has one in its cast.
+func (s *scene) opensReplicas(site int) bool {
+	if q := &s.in.Select; q.Kind == view.SelectBroker && q.Node.Cluster() == site {
+		return true
+	}
+	for r := range cluster.AssignedIn(s.in.After, site, s.topic, s.part) {
+		if s.in.Cue.Parts.Names(partReplicas) && s.in.Cue.Scene.Cast.Brokers.Allows(r.Node.String()) {
+			return true
+		}
+	}
+	return false
+}
+
+func (s *scene) replicasOf(leader *lane) (list []*lane) {
+	for r := range cluster.AssignedIn(s.in.After, leader.at, s.topic, s.part) {
+		l := leader
+		if r.Node != leader.Node {
+			l = &lane{at: leader.at, family: leader.family, shift: leader.shift, made: true,
+				follows: true, up: cluster.Up(s.in.Current(), r.Node)}
+			s.readLog(l, r.Node, s.topic)
+		}
+		l.id, l.replica = r.Node.String(), true
+		list = append(list, l)
+	}
+	return list
+}
+
+// logsIn lists the logs of a site, from the top.
+func (s *scene) logsIn(site int) (list []*lane) {
+	for _, l := range s.logs {
+		if l.at == site {
+			list = append(list, l)
+		}
+	}
+	return list
+}
+
+func (l *lane) isReadOnly() bool { return l.copy != nil && !l.copy.Ended() }
+
+// sourceOf is the log that a lane copies, or nil.
+func (s *scene) sourceOf(l *lane) *lane {
+	switch {
+	case l.follows:
+		return &s.lanes[l.at]
+	case l.isReadOnly() && l.copy.Desired != mirror.Ended:
+		return &s.lanes[l.copy.From]
+	}
+	return l.source
+}
+
+// writer is the site that first took what a lane has at an offset, or has just had.
+func (s *scene) writer(l *lane, offset int64) int {
+	for _, runs := range [][]run{l.runs, l.earlier} {
+		for _, r := range runs {
+			if r.From <= offset && offset < r.To {
+				return r.site
+			}
+		}
+	}
+	return l.at
 }
 
 // ended is where a copy was stopped: what is behind it is each cluster's own.

@@ -7,129 +7,90 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
 	"highwater/viz/strip"
-	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
 // The widths of the picture, in points.
 const (
-	wideLeast      = 620 // from here on, diagrams and comparisons have their wide form
-	sideNamesLeast = 440 // from here on, names can stand beside the logs
-	sideWidth      = 134
-	sideLeast      = 84
-	comparedSide   = 210 // for a cluster's name with that of its topic
-	logLeast       = 220 // what a short log keeps for the words around it
-	logLegible     = 440 // the most that a log takes from the other columns
-	clusterEdge    = 8
-	outcomeWidth   = 170
+	wideLeast   = 620 // from here on, clients stand beside the logs
+	widthMost   = 1100
+	sitePadding = 8
+	eaves       = 4  // how far a roof reaches beyond the walls
+	wireLength  = 20 // between a client and a log
+	nameWidth   = 66 // before each log, where a site has several
 )
 
-// picture is the way in which the logs are drawn.
-type picture uint8
-
-const (
-	mirroredLogs picture = iota // record by record, on one axis
-	relayedLogs                 // MirrorMaker 2 alone, to scale
-	comparedLogs                // both kinds of replication, in blocks
-)
-
-// picture is the one that a stop needs.
-func (s *scene) picture() picture {
-	switch {
-	case s.relay == nil:
-		return mirroredLogs
-	case s.link == nil:
-		return relayedLogs
-	}
-	return comparedLogs
-}
-
-// layout is where things stand at all stops of a scene that have the same picture.
+// layout is where things stand at all stops of a scene.
 type layout struct {
-	picture picture
-	stops   []*scene
-	text    float32 // the size of words
-	// side is the width of the names left of the logs, and aside that of an outcome right of them.
-	// Where one is 0, a row takes its place.
-	side, aside float32
-	ax          strip.Axis
-	// A comparison has a column for so many replicated records, and more for those of a failover.
-	replicated      int64
-	failoverColumns float32
-
-	body  draw.Box // all that the clients stand around
+	stops []*scene
+	wide  bool
+	// body holds the sites and all under them. logs has the left edge and the width of every log.
+	body, logs draw.Box
+	// names is the width of the names before the logs, or 0.
+	names float32
+	ax    strip.Axis
+	// tiles is nil if records have cells of their own.
+	tiles *tileAxis
 	seats []seat
-	// The rows under the seats. Each may be empty.
-	states, epochs, costs draw.Box
-
-	clients  view.ClientPlan
+	// writers and readers are the places of the clients.
+	writers, readers places
+	// under has the rows below the sites.
+	under    table
+	notice   view.ClientPlan
 	shortage fit.Shortage
 }
 
-// seat is the place of one log with the rows that belong to it: a cluster, or a topic of one.
+// seat is the place of one site.
 type seat struct {
 	box    draw.Box
-	rows   table
+	logs   []string // by lane.id, from the top
+	rows   map[rowKey]draw.Box
 	owners []string // the brokers whose outcome it holds
 }
 
-func (t *seat) row(name string) draw.Box { return t.rows.Row(name, t.box.Pad(clusterEdge, 0)) }
+// rowKey names a row of a site or, with a lane's id, of one of its logs.
+type rowKey struct{ part, log string }
 
-// overLog is a seat's row within the column of the logs.
-func (y *layout) overLog(seat int, name string) draw.Box {
-	row := y.seats[seat].row(name)
-	return draw.B(row.X+y.side, row.Y, row.W-y.side-y.aside, row.H)
+// siteRow is a row that reaches across a site.
+func (y *layout) siteRow(site int, part string) draw.Box {
+	return y.seats[site].rows[rowKey{part: part}]
 }
 
-// gapUnder is the space between a seat and the next one, from the logs' start on.
-func (y *layout) gapUnder(seat int) draw.Box {
-	top := y.seats[seat].box.Bottom()
-	return draw.B(y.ax.X, top, y.body.Right()-y.ax.X, y.seats[seat+1].box.Y-top)
+// logRow is a row that belongs to a log. It is empty if it has no place.
+func (y *layout) logRow(l *lane, part string) draw.Box {
+	row := y.seats[l.at].rows[rowKey{part: part, log: l.id}]
+	return draw.B(y.logs.X, row.Y, y.logs.W, row.H)
 }
 
-func (y *layout) outcomeBox(seat int) draw.Box {
-	const twoLines = 40
-	if b := y.seats[seat].box; y.aside > 0 && b.H >= twoLines {
-		aside, _ := b.Pad(clusterEdge, 1).CutRight(y.aside-clusterEdge, 0)
-		return aside
-	}
-	return y.seats[seat].row(partOutcome).Shift(0, y.seats[seat].rows.Size(rowMargin)/2)
+// gapUnder is the space between a site and the next one.
+func (y *layout) gapUnder(site int) draw.Box {
+	top := y.seats[site].box.Bottom()
+	return draw.B(y.body.X, top, y.body.W, y.seats[site+1].box.Y-top)
 }
 
 // layoutIn returns the layout of the scene or, if none of its stops is like the one that this
-// moment leads to, of that alone. Before anything is copied, a scene that will compare already
-// does.
-func (s *scene) layoutIn(end *scene, area draw.Box) *layout {
+// moment leads to, of that alone.
+func (s *scene) layoutIn(area draw.Box) *layout {
 	type key struct {
 		area        draw.Box
-		picture     picture
 		topic, part int32
 	}
-	shared := func(kind picture) *layout {
-		return view.Once(s.in, key{area: area, picture: kind, topic: s.topic, part: s.part},
-			func() *layout { return layOut(s.in, kind, s.stopsWith(kind), area) })
+	if s.in.Scene != nil {
+		shared := view.Once(s.in, key{area: area, topic: s.topic, part: s.part},
+			func() *layout { return layOut(s.in, s.stops(), area) })
+		if shared != nil && len(shared.seats) >= len(s.lanes) {
+			return shared
+		}
 	}
-	var y *layout
-	if end.isUncopied() {
-		y = shared(comparedLogs)
-	}
-	if y == nil && s.in.Scene != nil {
-		y = shared(end.picture())
-	}
-	if y == nil || y.picture == mirroredLogs && len(y.seats) < len(s.lanes) {
-		return layOut(s.in, end.picture(), []*scene{end}, area)
-	}
-	return y
+	return layOut(s.in, []*scene{s.atStop()}, area)
 }
 
-func (s *scene) isUncopied() bool { return s.link == nil && s.relay == nil }
-
-// stopsWith lists the scene's stops that draw the same partition in a picture.
-func (s *scene) stopsWith(kind picture) (list []*scene) {
+// stops lists the scene's stops that draw the same partition.
+func (s *scene) stops() (list []*scene) {
 	for _, in := range s.in.Stops() {
 		stop := sceneOf(ui.Kit{T: s.T}, in)
-		if stop != nil && stop.topic == s.topic && stop.part == s.part && stop.picture() == kind {
+		if stop != nil && stop.topic == s.topic && stop.part == s.part {
 			list = append(list, stop)
 		}
 	}
@@ -139,178 +100,107 @@ func (s *scene) stopsWith(kind picture) (list []*scene) {
 // planner makes a layout.
 type planner struct {
 	*layout
-	in      *view.Input
-	area    draw.Box
-	columns strip.Scene
-	// rowsTooHigh is set once a named client has found no room above the logs.
-	rowsTooHigh bool
+	in *view.Input
 }
 
-func layOut(in *view.Input, kind picture, stops []*scene, area draw.Box) *layout {
+func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 	if len(stops) == 0 {
 		return nil
 	}
-	p := planner{layout: &layout{picture: kind, stops: stops, text: theme.Lead}, in: in,
-		area: area.Pad(0, 2)}
+	area = area.Pad(max(area.W-widthMost, 0)/2, 2)
+	p := planner{layout: &layout{stops: stops, body: area, wide: area.W >= wideLeast}, in: in}
 	p.listSeats()
-	p.chooseColumns()
-	plan := p.table().Fit(p.area.H, in.Demands())
-	if p.side > 0 && kind == mirroredLogs && p.clients.AboveNamed && plan.Size(rowWriters) == 0 {
-		p.columns, p.aside, p.rowsTooHigh = nil, 0, true
-		p.chooseColumns()
-		plan = p.table().Fit(p.area.H, in.Demands())
-	}
-	if p.side == 0 && kind == mirroredLogs && p.needsNamesRows(plan.Dropped) {
-		lacking := plan.Lacking
-		p.side = sideLeast // the names give up their rows
-		plan = p.table().Fit(p.area.H, in.Demands())
-		plan.Lacking = lacking
-	}
-	if kind == mirroredLogs {
-		p.placeAxis()
-	} else if kind == comparedLogs {
-		p.scaleComparison()
-	}
-	p.placeRows(plan)
+	p.writers, p.readers = p.placesOf(false), p.placesOf(true)
+	p.placeColumns()
+	p.planNotice()
+	p.placeRows(p.table().Fit(area.H, in.Demands()))
 	return p.layout
 }
 
-// needsNamesRows reports whether the height of the names is worth more than the width that they
-// would take from the logs.
-func (p *planner) needsNamesRows(dropped []string) bool {
-	legible, _ := p.columns.Widths()
-	return slices.Contains(dropped, partRecords) ||
-		len(dropped) > 0 && (p.isOneOfTwo() || legible+sideLeast+2*clusterEdge <= p.body.W)
-}
-
-// isOneOfTwo reports whether the run is compared with another, under the name of its variant.
-func (p *planner) isOneOfTwo() bool { return p.in.Name != "" }
-
 func (p *planner) listSeats() {
 	last := slices.MaxFunc(p.stops, func(a, b *scene) int { return len(a.lanes) - len(b.lanes) })
-	brokersOf := func(index int) (names []string) {
-		for _, b := range cluster.BrokerList(last.in.After, index) {
-			names = append(names, b.ID.String())
+	p.seats = make([]seat, len(last.lanes))
+	for site := range p.seats {
+		seat := &p.seats[site]
+		for _, b := range cluster.BrokerList(last.in.After, site) {
+			seat.owners = append(seat.owners, b.ID.String())
 		}
-		return names
-	}
-	switch p.picture {
-	case mirroredLogs:
-		for i := range last.lanes {
-			p.seats = append(p.seats, seat{owners: brokersOf(i)})
+		for _, s := range p.stops {
+			for i, l := range s.logsIn(site) {
+				if !slices.Contains(seat.logs, l.id) {
+					seat.logs = slices.Insert(seat.logs, i, l.id)
+				}
+			}
 		}
-	case relayedLogs:
-		p.seats = make([]seat, 1)
-	case comparedLogs:
-		p.seats = make([]seat, rowCount)
-		p.seats[sourceRow].owners = brokersOf(last.relay.From)
-		p.seats[makerRow].owners = brokersOf(last.relay.To)
+		if len(seat.logs) > 1 {
+			p.names = nameWidth
+		}
 	}
 }
 
-// chooseColumns decides what stands beside the logs, and where the clients go.
-func (p *planner) chooseColumns() {
-	var weakened []string
+// placeColumns gives the logs the width that the clients and the names leave, and lays out the axis.
+func (p *planner) placeColumns() {
+	p.logs = p.body.Pad(sitePadding+logMargin, 0)
+	if p.wide && p.writers.count > 0 {
+		_, p.logs = p.logs.CutLeft(p.writers.width, wireLength)
+	}
+	if p.wide && p.readers.count > 0 {
+		_, p.logs = p.logs.CutRight(p.readers.width, wireLength)
+	}
+	_, p.logs = p.logs.CutLeft(p.names, 0)
+	if p.anyStop((*scene).needsTiles) {
+		p.tiles = tilesFor(p.stops, p.logs)
+		p.ax = p.tiles.columns()
+		return
+	}
+	var columns strip.Scene
 	for _, s := range p.stops {
-		p.columns = append(p.columns, s.columns())
-		if rules := s.weakened(); len(rules) > len(weakened) {
-			weakened = rules
-		}
+		columns = append(columns, s.columns())
 	}
-	log, besideFrom := float32(logLegible), float32(wideLeast)
-	p.side = sideWidth
-	switch p.picture {
-	case mirroredLogs:
-		legible, _ := p.columns.Widths()
-		log = min(max(legible, logLeast), logLegible)
-		besideFrom = max(sideNamesLeast, log+sideWidth)
-	case comparedLogs:
-		p.side = comparedSide
-	}
-	if p.area.W < besideFrom {
-		p.text, p.side = theme.Body, 0
-	}
-	width := p.side + log + 2*clusterEdge
-	beside := width // what clients at the sides must leave to the clusters
-	if p.rowsTooHigh {
-		const crowdedShare = 0.8
-		beside -= float32(log * (1 - crowdedShare))
-	}
-	p.clients = view.PlanClients(p.in, p.area, beside, weakened, func(a *view.Action) bool {
-		return a.Kind != view.CommittedOffset // its pointer tells that
-	})
-	p.body = p.area
-	p.body.X += p.clients.Left
-	p.body.W -= p.clients.Left + p.clients.Right
-	for _, seat := range p.seats {
-		room := p.in.OutcomeRoom(outcomeWidth, seat.owners...).X
-		if room > 0 && p.side > 0 && p.picture == mirroredLogs &&
-			width+room+2*clusterEdge <= p.body.W {
-			p.aside = max(p.aside, room+2*clusterEdge)
-		}
-	}
+	p.ax = columns.Axis(p.logs.X, max(p.logs.W, 1))
 }
 
-// columns is what a stop asks of the axis.
+// columns is what a stop asks of an axis of cells.
 func (s *scene) columns() strip.Layout {
 	y := strip.Layout{In: s.in, Bound: s.bound}
 	y.Lo, y.Hi = s.span()
-	for i := range s.lanes {
-		y.Logs = append(y.Logs, &s.lanes[i].Log)
+	for _, l := range s.logs {
+		y.Logs = append(y.Logs, &l.Log)
 	}
 	return y
 }
 
-// placeAxis lays out the offsets, and narrows the clusters to what those take.
-func (p *planner) placeAxis() {
-	const withWords = 380 // a log with the mirror's state under it
-	room := max(p.body.W-2*clusterEdge-p.side-p.aside, 1)
-	p.ax = p.columns.Axis(p.body.X+clusterEdge+p.side, room)
-	if p.side > 0 && p.clients.Above+p.clients.Below == 0 {
-		used := max(p.ax.Left(p.ax.End())-p.ax.X+clusterEdge, logLeast, withWords-p.aside)
-		p.body.W -= max(room-used, 0)
-	}
-}
-
-func (p *planner) scaleComparison() {
-	const missingAndFresh, withLate = 2, 3
+// planNotice measures the notice of weakened rules. The sites draw the clients themselves.
+func (p *planner) planNotice() {
+	var weakened []string
 	for _, s := range p.stops {
-		rows, bill := s.censuses(s.relay), s.bill()
-		p.replicated = max(p.replicated, rows[makerRow].replicated, 1)
-		if rows[makerRow].late+rows[makerRow].echoed > 0 {
-			p.failoverColumns = withLate
-		} else if bill.Mirror.Missing() > 0 || bill.Mirror.Open ||
-			bill.Maker.Open ||
-			rows[sourceRow].stranded > 0 && rows[mirrorRow].replicated > 0 {
-			p.failoverColumns = max(p.failoverColumns, missingAndFresh)
+		if rules := s.weakened(); len(rules) > len(weakened) {
+			weakened = rules
 		}
+	}
+	if weakened != nil {
+		p.notice = view.PlanClients(p.in, p.body, p.body.W, weakened,
+			func(*view.Action) bool { return false })
 	}
 }
 
 func (p *planner) placeRows(plan fit.Plan[*scene]) {
-	p.shortage = plan.Shortage
-	p.clients.Notice = plan.Size(rowNotice)
-	p.clients.Above, p.clients.Below = plan.Size(rowWriters), plan.Size(rowReaders)
-	p.body.Y += p.clients.Notice + p.clients.Above
-	p.body.H = 0
-	take := func(height float32) draw.Box {
-		p.body.H += height
-		return draw.B(p.body.X, p.body.Bottom()-height, p.body.W, height)
-	}
-	for i := range p.seats {
-		if i > 0 {
-			take(plan.Size(rowGap))
+	p.shortage, p.notice.Notice = plan.Shortage, plan.Size(rowNotice)
+	p.body.Y += p.notice.Notice
+	top := p.body.Y
+	for site := range p.seats {
+		if site > 0 {
+			top += plan.Size(rowGap)
 		}
-		seat := &p.seats[i]
-		for _, row := range p.seatParts() {
-			if row.Size = plan.Size(row.Name); !p.has(i, row) {
-				row.Size = 0
-			}
-			seat.rows = append(seat.rows, row.part)
+		seat := &p.seats[site]
+		seat.box, seat.rows = draw.B(p.body.X, top, p.body.W, 0), map[rowKey]draw.Box{}
+		for _, key := range p.rowsOf(site) {
+			height := plan.Size(key.part)
+			seat.rows[key] = draw.B(p.body.X, top, p.body.W, height).Pad(sitePadding, 0)
+			top += height
 		}
-		seat.box = take(seat.rows.Total())
+		seat.box.H = top - seat.box.Y
 	}
-	_, p.states = take(plan.Size(partStates)).CutTop(partsApart, 0)
-	_, p.epochs = take(plan.Size(partEpochRuler)).CutTop(partsApart, 0)
-	_, p.costs = take(plan.Size(partCosts)).CutTop(partsApart, 0)
+	p.body.H = top - p.body.Y
+	p.under = slices.DeleteFunc(plan.Table, func(row part) bool { return row.Draw == nil })
 }

@@ -7,13 +7,15 @@ import (
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
 // rowOf is a lane's log in a box.
 func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	row := &logrow.Row{Kit: s.Kit, In: s.in, Play: &s.play, Axis: &s.ax, Log: &l.Log, Box: b,
-		Px: s.room.text, Fall: s.fall(l), Role: logview.Leader, Pale: true, Readers: l.readers}
+		Px: theme.Body, Fall: s.fall(l), Role: logview.Leader, Pale: true, Readers: l.readers}
 	switch {
 	case !l.up:
 		row.Role = logview.Offline
@@ -23,30 +25,12 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	return row
 }
 
-// log draws the records of a lane, and the places of those that it lacks.
-func (s *scene) log(l *lane, row *logrow.Row) {
+// drawCells draws the records of a lane, and the places of those that it lacks.
+func (s *scene) drawCells(l *lane, row *logrow.Row) {
 	row.Draw(logrow.Painter{
 		Record: func(r *view.Record, b draw.Box) { s.record(l, row, r, b) },
 		Absent: func(c strip.Column, b draw.Box) { s.absent(l, row, c, b) },
 	})
-}
-
-// noTopic draws the place of a log in a cluster that does not have the topic.
-func (s *scene) noTopic(id string, b draw.Box) {
-	logview.Note(s.Kit, id, b, func() {
-		s.At(draw.Back, func() { s.Rect(b, draw.Edge(s.T.Mute, 1.2).Round(8).Dashed(7, 5)) })
-		words := s.T.Words(s.room.text).In(s.T.Mute).At(draw.Middle)
-		nodeview.Text{Forms: []string{s.in.Say("mirror.none")}, Words: words}.Write(s.Kit,
-			b.Inset(2))
-	})
-}
-
-// fall is the distance to the row from which a lane fetches; 0 if its records come from a client.
-func (s *scene) fall(l *lane) float32 {
-	if l.copy == nil || l.copy.Ended() || s.writer(l, l.After.EndOffset-1) == l.at {
-		return 0
-	}
-	return s.room.overLog(l.copy.From, partRecords).Y - s.room.overLog(l.at, partRecords).Y
 }
 
 // absent draws a record that compaction has removed, or that was truncated.
@@ -69,6 +53,10 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 
 func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 	cell := row.Cell(r)
+	cell.Tint = s.siteTint(s.writer(l, r.Offset))
+	if !cell.Quiet && r.Kind <= view.KindTombstone {
+		s.stamp(s.writer(l, r.Offset), b)
+	}
 	if cell.Quiet {
 		cell.Marks &^= logview.Aborted // the stroke would be the only red in a row of tiles
 	}
@@ -80,4 +68,36 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 			s.Rect(b.Inset(-6), draw.Edge(s.T.Focus.Fade(0.4), 4).Round(12).MayCross())
 		})
 	}
+}
+
+// noTopic draws the place of a log in a site that does not have the topic.
+func (s *scene) noTopic(k ui.Kit, b draw.Box) {
+	logview.Note(k, "no-topic", b, func() {
+		k.At(draw.Back, func() { k.Rect(b, draw.Edge(k.T.Mute, 1.2).Round(8).Dashed(7, 5)) })
+		words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
+		nodeview.Text{Forms: []string{s.in.Say("mirror.none")}, Words: words}.Write(k, b.Inset(2))
+	})
+}
+
+// fall is the distance to the row from which a lane fetches; 0 if its records come from a client.
+func (s *scene) fall(l *lane) float32 {
+	source := s.sourceOf(l)
+	if source == nil {
+		return 0
+	}
+	return s.room.logRow(source, partRecords).Y - s.room.logRow(l, partRecords).Y
+}
+
+// stamp writes the letter of a record's first site on the corner of its cell.
+func (s *scene) stamp(site int, cell draw.Box) {
+	const size, widthLeast = 14, 56
+	if cell.W < widthLeast {
+		return
+	}
+	b := draw.B(cell.X-2, cell.Y-logMargin, size, size)
+	s.At(draw.Fx, func() {
+		s.Rect(b, draw.Fill(s.siteTint(site).Edge).Round(logMargin).MayCross())
+		s.TextIn(b, cluster.Letter(site),
+			s.T.Words(theme.Tiny).Bold().In(s.T.Pale).At(draw.Middle).MayCross())
+	})
 }

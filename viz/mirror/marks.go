@@ -15,17 +15,8 @@ import (
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/ui"
 	"highwater/viz/view"
 )
-
-// ruler writes the name of the partition, and the offsets over their columns.
-func (s *scene) ruler(k ui.Kit, b draw.Box) {
-	s.ax.Ruler(k, b, theme.Body)
-	b.W = s.room.side
-	w, name := s.T.Words(theme.Small), s.in.After.PartName(s.topic, s.part)
-	view.Whole(k, b, w.In(k.T.Mute), name+" · "+s.in.Say("replicas.offset"), name)
-}
 
 // flags draws the watermarks of a mirror's log, and names the brokers in trouble before them.
 func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
@@ -38,7 +29,6 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 		row.DrawWatermarks(list, b)
 		free.W = list[0].X - b.X - flagRoom
 	}
-	free.X, free.W = free.X-s.room.side, free.W+s.room.side
 	logview.Note(s.Kit, partFollowers, free, func() {
 		for _, text := range s.troubles(l) {
 			_, free = free.CutLeft(text.Write(s.Kit, free), gap)
@@ -51,7 +41,8 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 func (s *scene) troubles(l *lane) (list []nodeview.Text) {
 	ids := map[node.State][]string{}
 	for r := range cluster.AssignedIn(s.in.After, l.at, s.topic, s.part) {
-		shown := r.Node == l.Node || s.in.Cue.Parts.Shows(partFollowers)
+		shown := !l.replica && !s.isLive() &&
+			(r.Node == l.Node || s.in.Cue.Parts.Shows(partFollowers))
 		if state := node.Condition(s.in.After, r.Node); shown && l.up && state != node.Online {
 			ids[state] = append(ids[state], fmt.Sprint(int(r.Node.Local())))
 		}

@@ -3,9 +3,9 @@ package mirror
 import (
 	"slices"
 
+	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/logview"
-	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -19,66 +19,73 @@ type (
 const (
 	partRecords        = "records"
 	partOutcome        = "outcome"
+	partClients        = "clients"
 	partWatermarks     = "watermarks"
 	partFollowers      = "followers"
+	partReplicas       = "replicas"
 	partPositions      = "positions"
 	partEpochs         = "epochs"
 	partProducerEpochs = "producer-epochs"
 	partLosses         = "losses"
 	partStates         = "mirror-states"
+	partMachine        = "state-graph"
 	partEpochRuler     = "epoch-ruler"
 	partCosts          = "costs"
+	partTiles          = "tiles"
+	partGroupSync      = "group-sync"
+	partSyncs          = "offset-syncs"
+	partSiteEpochs     = "site-epochs"
+	partClusterIDs     = "cluster-ids"
 )
 
 // The other rows.
 const (
 	rowNotice  = "weakened-rules"
-	rowWriters = "producers"
-	rowReaders = "consumers"
+	rowRoof    = "names"
 	rowOffsets = "offsets"
-	rowName    = "names"
+	rowMarks   = "marks"
 	rowGap     = "mirror"
 	rowMargin  = "margins"
+	rowKeyLine = "key"
 )
 
 // The priorities of the parts, from the first that is dropped.
 const (
-	keepClients = iota
-	keepOffsets
+	keepOffsets = iota
+	keepKey
 	keepEpochs
 	keepFlags
 	keepStates
 	keepEpochRuler
-	keepLosses
-	keepPositions
+	keepCosts
+	keepMachine
 	keepNotice
 	keepOutcome
+	keepClients
+	keepMarks
 )
 
 // The heights of the picture, in points.
 const (
-	labelRow       = 19 // one line of text
-	partsApart     = 5
-	markerWithWord = 44 // a log in which a COMMIT or an ABORT is spelled out
-	scaleRows      = 54
-	scaleLarge     = 80 // the ruler of epochs in a scene that is about it
+	labelRow   = 19 // one line of text
+	textLeast  = 16
+	partsApart = 5
+	logMargin  = 3 // between a log's edge and its records
+	scaleRows  = 54
+	scaleLarge = 80 // the ruler of epochs in a scene that is about it
 )
-
-// seatPart is a row inside a seat.
-type seatPart struct {
-	part
-	// needed reports whether a seat has it at a stop; nil if each always does.
-	needed func(stop *scene, seat int) bool
-}
 
 func (p *planner) anyStop(test func(*scene) bool) bool { return slices.ContainsFunc(p.stops, test) }
 
-func (p *planner) has(seat int, row seatPart) bool {
-	return row.needed == nil || p.anyStop(func(s *scene) bool { return row.needed(s, seat) })
+// anyLog reports whether a test holds for some log at some stop.
+func (p *planner) anyLog(test func(*scene, *lane) bool) bool {
+	return p.anyStop(func(s *scene) bool {
+		return slices.ContainsFunc(s.logs, func(l *lane) bool { return test(s, l) })
+	})
 }
 
-// names reports whether a stop asks for one of some parts.
-func (p *planner) names(parts ...string) bool {
+// asksFor reports whether a stop names one of some parts.
+func (p *planner) asksFor(parts ...string) bool {
 	return p.anyStop(func(s *scene) bool {
 		return slices.ContainsFunc(parts, s.in.Cue.Parts.Names)
 	})
@@ -93,129 +100,137 @@ func onlyIf(present bool, row part) part {
 
 // table lists every part of the picture.
 func (p *planner) table() table {
-	const gap, gapLeast = 44, 21
-	between := part{Name: rowGap, Size: gap, Least: gapLeast, Priority: fit.Essential}
-	if p.picture != mirroredLogs {
-		between.Size, between.Least = partsApart, partsApart/2
-	}
-	between.Count = len(p.seats) - 1
+	const gap, gapLeast = 54, 21
 	rows := table{
-		{Name: rowNotice, Size: p.clients.Notice, Priority: keepNotice, Named: !p.isOneOfTwo()},
-		{Name: rowWriters, Size: p.clients.Above, Priority: keepClients,
-			Named: p.clients.AboveNamed},
-		{Name: rowReaders, Size: p.clients.Below, Priority: keepClients,
-			Named: p.clients.BelowNamed},
-		onlyIf(between.Count > 0, between),
+		{Name: rowNotice, Size: p.notice.Notice, Priority: keepNotice, Named: p.in.Name == ""},
+		onlyIf(len(p.seats) > 1, part{Name: rowGap, Size: gap, Least: gapLeast,
+			Count: len(p.seats) - 1, Priority: fit.Essential}),
 	}
-	for _, row := range p.seatParts() {
-		for i := range p.seats {
-			if p.has(i, row) {
-				row.Count++
+	counts := map[string]int{}
+	for site := range p.seats {
+		for _, key := range p.rowsOf(site) {
+			counts[key.part]++
+		}
+	}
+	for _, row := range p.siteParts() {
+		row.Count = counts[row.Name]
+		rows = append(rows, onlyIf(row.Count > 0, row))
+	}
+	return append(rows, p.partsUnderSites()...)
+}
+
+// siteParts has the sizes of the rows inside a site.
+func (p *planner) siteParts() table {
+	const roof, roofLeast, margin, marks, marksLeast = 28, 21, 6, 28, 22
+	const outcomeLeast = theme.Lead + 5
+	selected := p.anyStop((*scene).selectsRecord)
+	outcome := part{Name: partOutcome, Least: outcomeLeast, Priority: keepOutcome, Named: true}
+	for site := range p.seats {
+		outcome.Size = max(outcome.Size, p.outcomeHeight(site))
+	}
+	return table{
+		{Name: rowRoof, Size: roof, Least: roofLeast, Priority: fit.Essential},
+		{Name: rowMargin, Size: margin, Least: 2, Priority: fit.Essential},
+		{Name: rowOffsets, Size: textLeast + 1, Least: textLeast, Priority: keepOffsets,
+			Named: p.tiles == nil},
+		{Name: partWatermarks, Size: logview.MarkerHeight, Priority: keepFlags,
+			Named: p.anyLog(func(s *scene, l *lane) bool { return len(s.troubles(l)) > 0 })},
+		{Name: partEpochs, Size: logview.BarHeight, Least: logview.MarkerHeight,
+			Priority: keepEpochs, Named: selected || p.asksFor(partEpochs, partProducerEpochs)},
+		{Name: rowMarks, Size: marks, Least: marksLeast, Priority: keepMarks,
+			Named: p.tiles != nil || p.asksFor(partLosses, partPositions, "mirror-end")},
+		p.recordsPart(), p.clientsPart(), outcome,
+	}
+}
+
+func (p *planner) recordsPart() part {
+	const cells, cellsLeast, withMarker, tiles, tilesNarrow, tilesLeast = 54, 37, 44, 44, 36, 23
+	row := part{Name: partRecords, Size: cells, Least: cellsLeast, Priority: fit.Essential}
+	switch {
+	case p.tiles != nil && p.wide && p.names == 0:
+		row.Size, row.Least = tiles, tilesLeast
+	case p.tiles != nil:
+		row.Size, row.Least = tilesNarrow, tilesLeast
+	case p.anyLog((*scene).namesMarker):
+		row.Least = withMarker
+	}
+	return row
+}
+
+// clientsPart is the row of the clients on a narrow stage. Beside the logs, it is the height that
+// all but the first add to their site.
+func (p *planner) clientsPart() part {
+	row := part{Name: partClients, Priority: keepClients, Named: p.tiles != nil || p.in.Name == ""}
+	lines := float32(max(p.writers.count, p.readers.count))
+	if p.wide {
+		row.Size, row.Least = max(lines-1, 0)*labelRow, 1
+	} else {
+		row.Size, row.Least = lines*cardHeight+min(lines, 1)*wireLength/2, lines*cardLeast
+	}
+	return row
+}
+
+func (p *planner) outcomeHeight(site int) float32 {
+	return p.in.OutcomeRoom(p.body.W-2*sitePadding, p.seats[site].owners...).Y
+}
+
+// rowsOf lists the rows of a site, from the top.
+func (p *planner) rowsOf(site int) []rowKey {
+	keys := []rowKey{{part: rowRoof}, {part: rowMargin}}
+	if !p.wide {
+		keys = append(keys, rowKey{part: partClients})
+	}
+	for i, id := range p.seats[site].logs {
+		add := func(part string, needed func(*scene, *lane) bool) {
+			if p.anyLog(func(s *scene, l *lane) bool {
+				return l.at == site && l.id == id && needed(s, l)
+			}) {
+				keys = append(keys, rowKey{part: part, log: id})
 			}
 		}
-		rows = append(rows, onlyIf(row.Count > 0, row.part))
+		add(rowOffsets, func(s *scene, l *lane) bool {
+			return s.scale() == 1 && (site+i == 0 || l.source != nil)
+		})
+		add(partWatermarks, (*scene).hasFlags)
+		keys = append(keys, rowKey{part: partRecords, log: id})
+		add(rowMarks, (*scene).hasMarks)
+		add(partEpochs, func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
 	}
-	return append(rows, p.partsUnderSeats()...)
+	if p.wide {
+		keys = append(keys, rowKey{part: partClients})
+	}
+	if p.outcomeHeight(site) > 0 {
+		keys = append(keys, rowKey{part: partOutcome})
+	}
+	return append(keys, rowKey{part: rowMargin})
 }
 
-func (p *planner) partsUnderSeats() table {
-	const states, statesLeast, costRows, costRowsNarrow = 26, 20, 3, 5
-	shows := func(name string) bool {
-		return p.anyStop(func(s *scene) bool { return s.link != nil && s.in.Cue.Parts.Shows(name) })
-	}
-	if p.picture != mirroredLogs {
-		costs := part{Name: partCosts, Size: costRows*labelRow + 2*partsApart, Priority: keepStates}
-		if p.side == 0 {
-			costs.Size = costRowsNarrow*labelRow + partsApart
-		}
-		return table{onlyIf(shows(partCosts), costs)}
+func (p *planner) partsUnderSites() table {
+	const states, statesLeast = 26, 20
+	withMirror := func(shows func(*scene) bool) bool {
+		return p.anyStop(func(s *scene) bool { return s.link != nil && shows(s) })
 	}
 	ruler := part{Name: partEpochRuler, Size: scaleRows + partsApart, Least: scaleRows + partsApart,
-		Priority: keepClients}
-	if p.names(partEpochRuler) {
+		Priority: keepOffsets, Draw: (*scene).drawEpochRuler}
+	if p.asksFor(partEpochRuler) {
 		ruler.Size, ruler.Priority, ruler.Named = scaleLarge+partsApart, keepEpochRuler, true
 	}
-	selected := p.in.Select.Kind == view.SelectMirror
+	manyInATile := p.tiles != nil && p.tiles.per*p.stops[0].scale() > 1
+	key := part{Name: rowKeyLine, Size: labelRow + partsApart, Least: textLeast + 2,
+		Priority: keepKey, Draw: (*scene).drawKey}
+	if manyInATile {
+		key.Priority = keepNotice
+	}
 	return table{
-		onlyIf(shows(partStates) || selected, part{Name: partStates, Size: states + partsApart,
-			Least: statesLeast + partsApart, Priority: keepStates,
-			Named: selected || p.names(partStates)}),
-		onlyIf(shows(partEpochRuler), ruler),
+		onlyIf(p.tiles != nil, key),
+		onlyIf(withMirror((*scene).showsStates), part{Name: partStates, Size: states + partsApart,
+			Least: statesLeast + partsApart, Priority: keepStates, Draw: (*scene).drawStates,
+			Named: p.in.Select.Kind == view.SelectMirror || p.asksFor(partStates)}),
+		onlyIf(withMirror(func(s *scene) bool { return s.in.Cue.Parts.Shows(partEpochRuler) }),
+			ruler),
+		onlyIf(p.anyStop((*scene).showsCosts), p.costsPart()),
+		onlyIf(withMirror((*scene).showsMachine), p.machinePart()),
 	}
-}
-
-// seatParts lists the rows of a seat, from the top.
-func (p *planner) seatParts() []seatPart {
-	const log, logLow, blocksLow, relay, relayLow = 58, 37, 26, 300, 110
-	margin := seatPart{part: part{Name: rowMargin, Size: clusterEdge, Least: 2,
-		Priority: fit.Essential}}
-	name := seatPart{part: onlyIf(p.side == 0,
-		part{Name: rowName, Size: nodeview.NameHeight, Least: labelRow + 1,
-			Priority: fit.Essential})}
-	records := seatPart{part: part{Name: partRecords, Size: log, Least: logLow,
-		Priority: fit.Essential}}
-	positions := seatPart{part: part{Name: partPositions, Size: labelRow + 3, Least: labelRow,
-		Priority: keepPositions, Named: p.names(partPositions)}}
-	switch p.picture {
-	case relayedLogs:
-		records.Size, records.Least = relay, relayLow
-		return []seatPart{records}
-	case comparedLogs:
-		records.Least = blocksLow
-		positions.needed = func(s *scene, _ int) bool { return s.in.Cue.Parts.Shows(partPositions) }
-		return []seatPart{margin, name, records, positions, p.outcomePart(), margin}
-	}
-	if p.anyLane((*scene).namesMarker) {
-		records.Least = markerWithWord
-	}
-	positions.needed = inLane(func(s *scene, l *lane) bool {
-		return s.in.Cue.Parts.Shows(partPositions) && len(l.readers) > 0
-	})
-	troubled := p.anyLane(func(s *scene, l *lane) bool { return len(s.troubles(l)) > 0 })
-	flags := seatPart{needed: inLane((*scene).hasFlags), part: part{Name: partWatermarks,
-		Size: logview.MarkerHeight, Priority: keepFlags, Named: troubled}}
-	offsets := seatPart{needed: func(_ *scene, seat int) bool { return seat == 0 },
-		part: part{Name: rowOffsets, Size: labelRow, Least: theme.Body + 3, Priority: keepOffsets,
-			Named: true}}
-	return []seatPart{margin, name, offsets, flags, records, positions, p.underPart(),
-		p.outcomePart(), margin}
-}
-
-// underPart is the row of a log's epochs, which its losses or a selected batch take over.
-func (p *planner) underPart() seatPart {
-	row := part{Name: partEpochs, Size: logview.BarHeight, Least: logview.MarkerHeight,
-		Priority: keepEpochs, Named: p.names(partEpochs, partProducerEpochs)}
-	if p.anyLane((*scene).hasLosses) || p.anyStop((*scene).selectsRecord) {
-		row.Priority, row.Named = keepLosses, true
-	}
-	return seatPart{part: row, needed: inLane(func(s *scene, l *lane) bool {
-		return s.showsEpochs() || s.selectsRecord() || s.hasLosses(l)
-	})}
-}
-
-// outcomePart is the row of an outcome that has no room beside the log. A low one has no note.
-func (p *planner) outcomePart() seatPart {
-	const oneLine = theme.Title + 4
-	height := func(seat int) float32 {
-		return p.in.OutcomeRoom(min(p.body.W-2*clusterEdge, logLegible), p.seats[seat].owners...).Y
-	}
-	row := part{Name: partOutcome, Least: oneLine, Priority: keepOutcome, Named: true}
-	for i := range p.seats {
-		row.Size = max(row.Size, height(i))
-	}
-	return seatPart{part: onlyIf(p.aside == 0, row),
-		needed: func(_ *scene, seat int) bool { return height(seat) > 0 }}
-}
-
-// inLane applies a test to the cluster in a seat, if the stop has it.
-func inLane(test func(*scene, *lane) bool) func(*scene, int) bool {
-	return func(s *scene, seat int) bool { return seat < len(s.lanes) && test(s, &s.lanes[seat]) }
-}
-
-func (p *planner) anyLane(test func(*scene, *lane) bool) bool {
-	return p.anyStop(func(s *scene) bool {
-		return slices.ContainsFunc(s.lanes, func(l lane) bool { return test(s, &l) })
-	})
 }
 
 // hasFlags reports whether anything stands above a log. A source's watermarks are beside the point.
@@ -230,15 +245,27 @@ func (s *scene) namesMarker(l *lane) bool {
 	})
 }
 
-func (s *scene) hasLosses(l *lane) bool {
-	text, _, _ := s.lossLabel(l)
-	return text != ""
-}
-
 func (s *scene) showsEpochs() bool {
 	return s.in.Cue.Parts.Shows(partEpochs) || s.in.Cue.Parts.Wants(partProducerEpochs)
 }
 
+func (s *scene) showsStates() bool {
+	return !s.isLive() &&
+		(s.in.Cue.Parts.Shows(partStates) || s.in.Select.Kind == view.SelectMirror)
+}
+
 func (s *scene) selectsRecord() bool {
 	return s.in.Select.Kind == view.SelectRecord && s.in.Select.Topic == s.topic
+}
+
+func (s *scene) drawStates(b draw.Box) {
+	if _, b = b.CutTop(partsApart, 0); s.link != nil && s.showsStates() {
+		logview.Note(s.Kit, partStates, b, func() { s.state(b.Pad(sitePadding, 0)) })
+	}
+}
+
+func (s *scene) drawEpochRuler(b draw.Box) {
+	if _, b = b.CutTop(partsApart, 0); s.link != nil && s.in.Cue.Parts.Shows(partEpochRuler) {
+		logview.Note(s.Kit, partEpochRuler, b, func() { s.epochs(b) })
+	}
 }

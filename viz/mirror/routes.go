@@ -73,7 +73,7 @@ func (s *scene) processes(b draw.Box) {
 			say("mirror.thread"))
 		s.card(r.place(mirrorRoute, topicStart, 1), s.white(mine), topic)
 		s.card(r.place(makerRoute, topicStart, 1), s.white(theirs),
-			cluster.TopicName(s.in.After, s.relay.Copy))
+			cluster.TopicName(s.in.After, s.relays[0].Copy))
 	})
 
 	s.leg(r, mirrorRoute, sourceEnd, threadStart, mine)
@@ -131,7 +131,7 @@ func (s *scene) batches(b draw.Box) {
 	original := s.firstBatches(s.link.From, s.topic)
 	source, opened := stored(original), decompressed(original)
 	mirrored := stored(s.firstBatches(s.link.To, s.topic))
-	produced := stored(s.firstBatches(s.relay.To, s.relay.Copy))
+	produced := stored(s.firstBatches(s.relays[0].To, s.relays[0].Copy))
 	opens, writes := "mirror.decompresses", "mirror.compresses"
 	if source.codec == record.None {
 		opens = "mirror.parses"

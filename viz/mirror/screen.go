@@ -3,7 +3,9 @@ package mirror
 import (
 	"slices"
 
+	"highwater/core/mirror"
 	"highwater/core/why"
+	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -20,16 +22,19 @@ type scene struct {
 	ui.Kit
 	in          *view.Input
 	topic, part int32
-	lanes       []lane
+	// lanes has the topic in each site, and logs all that are drawn.
+	lanes   []lane
+	logs    []*lane
+	clients []client
 	// link is the copy that the picture is about: the one that goes on, else the last one. Nil if
 	// nobody has ever copied.
 	link *cluster.Mirror
-	// relay is what MirrorMaker 2 makes of the partition, nil if there is none.
-	relay *cluster.Relay
-	ends  *ended
-	play  strip.Play
-	ax    strip.Axis
-	room  *layout
+	// relays are the MirrorMakers that copy the partition.
+	relays []cluster.Relay
+	ends   *ended
+	play   strip.Play
+	ax     strip.Axis
+	room   *layout
 }
 
 // The height in which two scenes can stand above each other, on a wide stage and on a narrow one.
@@ -66,13 +71,15 @@ func sceneOf(k ui.Kit, in *view.Input) *scene {
 	s.topic, s.part = s.chosen()
 	made := false
 	for i := range cluster.Clusters(in.After) {
-		s.lanes = append(s.lanes, s.laneOf(i))
+		s.lanes = append(s.lanes, s.laneOf(i, s.topic))
 		made = made || s.lanes[i].made
 	}
 	if !made {
 		return nil
 	}
-	s.link, s.relay = s.linkOf(), cluster.RelayOf(in.After, s.topic, s.part)
+	s.link, s.relays = s.linkOf(), s.relaysOf()
+	s.listLogs()
+	s.clients = s.clientsAt(s.told(), in.Told())
 	s.ends = s.endOf()
 	if s.link != nil && s.link.Copy != nil && !s.lanes[s.link.From].made {
 		from := &s.lanes[s.link.From] // what the copy knows is all that is left of the topic
@@ -86,7 +93,8 @@ func sceneOf(k ui.Kit, in *view.Input) *scene {
 func (s *scene) chosen() (topic, part int32) {
 	switch q := &s.in.Select; q.Kind {
 	case view.SelectRecord, view.SelectSegment, view.SelectMirror:
-		if t := cluster.Topic(s.in.After, q.Topic); t != nil && !t.Internal() {
+		if t := cluster.Topic(s.in.After, q.Topic); t != nil && !t.Internal() &&
+			(len(s.in.After.Makers) == 0 || cluster.RelayOf(s.in.After, q.Topic, q.Part) != nil) {
 			return q.Topic, q.Part
 		}
 	}
@@ -104,23 +112,20 @@ func (s *scene) chosen() (topic, part int32) {
 	return cluster.FirstTopic(s.in.After), 0
 }
 
-// linkOf is the copy that goes on, or the one of which was last written.
+// linkOf is the copy that goes on, or else the one that ran last.
 func (s *scene) linkOf() *cluster.Mirror {
 	var last *cluster.Mirror
-	at := -1
 	for i := range s.lanes {
 		m := s.lanes[i].copy
 		if m == nil {
 			continue
 		}
-		if !m.Ended() {
+		if !m.Ended() && (m.Copy != nil || m.Desired != mirror.Ended) {
 			return m
 		}
-		if n := s.notes(m); len(n) > 0 && n[len(n)-1].Step > at || last == nil {
-			last, at = m, 0
-			if len(n) > 0 {
-				at = n[len(n)-1].Step
-			}
+		isLatest := func(latest world.Mirroring) bool { return latest.Name == m.Name }
+		if last == nil || slices.ContainsFunc(s.account().mirroring, isLatest) {
+			last = m
 		}
 	}
 	return last
@@ -148,6 +153,9 @@ func (s *scene) atStop() *scene {
 // weakened lists the rules that are switched off. Failing without truncation is listed only once
 // the mirror has found a divergence: until then it changes nothing and would reveal the outcome.
 func (s *scene) weakened() (rules []string) {
+	if s.isLive() || slices.Contains(s.in.Cue.Parts.Hidden, rowNotice) {
+		return nil
+	}
 	diverged := s.link != nil && slices.ContainsFunc(s.notes(s.link),
 		func(n note) bool { return n.Why == why.MirrorDiverged })
 	for i := range s.lanes {
@@ -160,42 +168,24 @@ func (s *scene) weakened() (rules []string) {
 	return rules
 }
 
-// draw draws the stop's diagram, or else the logs and the clients around them.
+// isLive reports whether the clock runs by itself, so that only the present is known.
+func (s *scene) isLive() bool { return s.in.Mirrors == nil }
+
+// draw draws the stop's diagram, or else the sites.
 func (s *scene) draw(area draw.Box) {
 	if s.diagram(area) {
 		return
 	}
-	end := s.atStop()
-	s.room = s.layoutIn(end, area)
-	s.ax = s.room.ax
-	s.in.Report(s.room.shortage)
-	clients := s.room.clients.Around(s.in, s.room.body, s.weakened())
-	switch s.room.picture {
-	case mirroredLogs:
-		clients.Draw(s.Kit, s.mirrored())
-	case relayedLogs:
-		clients.Draw(s.Kit, s.relayed(end))
-	case comparedLogs:
-		clients.Draw(s.Kit, s.compared(end))
+	y := s.layoutIn(area)
+	s.room, s.ax = y, y.ax
+	s.in.Report(y.shortage)
+	y.notice.Around(s.in, y.body, s.weakened()).Draw(s.Kit, nil)
+	for site := range s.lanes {
+		s.drawSite(site)
 	}
-}
-
-// mirrored draws the logs on one axis, with the mirror's states and the leader epochs under them.
-func (s *scene) mirrored() view.Target {
-	y, parts := s.room, &s.in.Cue.Parts
-	for i := range s.lanes {
-		s.drawCluster(&s.lanes[i])
-	}
-	s.between()
-	if s.link != nil && !y.states.Empty() &&
-		(parts.Shows(partStates) || s.in.Select.Kind == view.SelectMirror) {
-		logview.Note(s.Kit, partStates, y.states, func() { s.state(y.states.Pad(clusterEdge, 0)) })
-	}
-	if s.link != nil && !y.epochs.Empty() && parts.Shows(partEpochRuler) {
-		logview.Note(s.Kit, partEpochRuler, y.epochs, func() { s.epochs(y.epochs) })
-	}
-	return func(a *view.Action) (draw.Box, bool) {
-		return y.seats[a.Broker.Cluster()].box, a.Broker != 0 && a.Topic == s.topic &&
-			a.Part == s.part
-	}
+	s.drawClients()
+	s.drawLink()
+	s.drawEndLine()
+	s.drawTies()
+	y.under.Draw(s, y.body.Shift(0, y.body.H))
 }

@@ -20,7 +20,7 @@ func (s *scene) metadata(b draw.Box) {
 			size.Y)
 	}
 	words := s.T.Words(theme.Lead)
-	if b.W < sideNamesLeast {
+	if b.W < wideLeast {
 		words = words.Size(theme.Body)
 	}
 	for i := 1; i < len(rows); i++ {
@@ -29,7 +29,7 @@ func (s *scene) metadata(b draw.Box) {
 	for j := 1; j < len(rows[0]); j++ {
 		s.server(cell(0, j).Join(cell(len(rows)-1, j)), cell(0, j), rows[0][j], func() {
 			for i := 1; i < len(rows); i++ {
-				s.metadataValue(cell(i, j).Inset(blockMargin), words, rows[i], j, earlier[i][j])
+				s.metadataValue(cell(i, j).Inset(logMargin), words, rows[i], j, earlier[i][j])
 			}
 		})
 	}
@@ -43,7 +43,7 @@ func (s *scene) metadataValue(b draw.Box, words draw.Words, row []string, column
 		words = words.Bold().In(s.T.Wait.Edge)
 	}
 	s.Group(draw.Group{ID: label, Role: draw.RoleNote, Say: label + " " + value, Box: b}, func() {
-		s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Card).Round(clusterEdge)) })
+		s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Card).Round(sitePadding)) })
 		s.wrapped(b, words.At(draw.Middle), value)
 		if value != was && !s.in.Reduced {
 			logview.Flash(s.Kit, b, s.play.T)

@@ -68,9 +68,9 @@ func (s *scene) state(b draw.Box) {
 		}
 	}
 	w := s.T.Words(theme.Body).In(s.T.Mute)
-	if s.room.side > sideLeast {
+	if s.room.wide {
 		var side draw.Box
-		side, b = b.CutLeft(s.room.side, 0)
+		side, b = b.CutLeft(w.Width(s.in.Say("mirror.state"))+1, sitePadding)
 		view.Whole(s.Kit, side, w, s.in.Say("mirror.state"))
 	}
 	chips := b
@@ -106,7 +106,7 @@ func (s *scene) chips(list []note, b draw.Box) float32 {
 	var row []chip
 	used := float32(0)
 	for i := len(list) - 1; i >= 0; i-- {
-		c := s.chip(list[i], i == len(list)-1, min(s.room.text, theme.Small))
+		c := s.chip(list[i], i == len(list)-1, theme.Small)
 		if used+c.width > b.W-14 && len(row) > 0 {
 			break
 		}
@@ -179,7 +179,7 @@ func (s *scene) chip(n note, lit bool, px float32) chip {
 func (s *scene) backoffs(attempts int16) string {
 	var delays []string
 	first := attempts - 5
-	if s.room.side <= sideLeast {
+	if !s.room.wide {
 		first = attempts - 2
 	}
 	for n := max(first, 1); n <= attempts; n++ {

@@ -44,6 +44,8 @@ func (a attention) weight(e event.Event) float32 {
 		return 0
 	case e.Kind == event.MemberFetched && e.A == 0: // it has passed only markers or aborted records
 		return 0
+	case a.screen == "mirror" && e.Kind == event.ClientMade: // it travels to its site
+		return subjectWeight
 	case play != nil && !a.draws(e):
 		return 1
 	case a.draws(e) && a.isTurn(e):
@@ -75,6 +77,9 @@ func (a attention) isOnStage(e event.Event) bool {
 
 // isCopyOffStage reports whether an event changes a replica that has no row of its own.
 func (a attention) isCopyOffStage(e event.Event) bool {
+	if a.screen == "mirror" && e.Kind == event.Fetched && e.Node.Cluster() == e.Peer.Cluster() {
+		return !a.parts.Names("replicas") || !a.stop.Scene.Cast.Brokers.Allows(e.Node.String())
+	}
 	return a.screen == "replicas" && (movesRecords(e.Kind) || e.Kind == event.MapBuilt) &&
 		e.Kind != event.Appended && !a.stop.Scene.Cast.Brokers.Allows(e.Node.String())
 }
@@ -88,7 +93,8 @@ func (a attention) clockWeight() float32 {
 }
 
 // clockParts are the parts that move or count while time passes.
-var clockParts = []string{"ages", "delivery-timer", "downtime", "producer-id-timer",
+var clockParts = []string{"ages", "costs", "group-sync",
+	"delivery-timer", "downtime", "producer-id-timer",
 	"removal-timer", "retention-timer", "retries", "time-axis", "timers", "transaction-timer"}
 
 // drawsClock reports whether a wait can be seen. A scene's play= can say so too.
@@ -248,7 +254,7 @@ func (a attention) isUnseenMirrorWork(e event.Event) bool {
 	case event.MirrorEnds:
 		return showsNone("mirror-states", "mirror-end")
 	case event.LeaderChanged:
-		return showsNone("epoch-ruler", "epochs", "followers")
+		return showsNone("epoch-ruler", "epochs", "site-epochs", "followers", "replicas")
 	case event.ISRChanged, event.Fenced, event.Unfenced:
 		return showsNone("followers")
 	}

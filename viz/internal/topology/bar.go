@@ -14,6 +14,8 @@ type Bar struct {
 	Crumbs []view.Button
 	// Left and Right stand at the ends of the row, if they have a command.
 	Left, Right view.Button
+	// View leads to another picture of the same world, and stands before Right.
+	View view.Button
 }
 
 const (
@@ -39,6 +41,9 @@ func (bar Bar) drawRow(k ui.Kit, row draw.Box) {
 	right, rest := row.CutRight(buttonWidth(k, bar.Right), barGap)
 	if left, _ := rest.CutLeft(buttonWidth(k, bar.Left), 0); bar.Left.Line != "" {
 		drawButton(k, left, bar.Left)
+	}
+	if box, _ := rest.CutRight(buttonWidth(k, bar.View), 0); bar.View.Line != "" {
+		drawButton(k, box, bar.View)
 	}
 	drawButton(k, right, bar.Right)
 }

@@ -1,0 +1,54 @@
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/viz/draw"
+	"highwater/viz/view"
+)
+
+// An arrow of the mirror's state machine shows what it would delete before it is pressed: while the
+// pointer rests on it, and while it is selected, by the keyboard or by a first tap. Its name is its
+// command.
+
+func isArrow(line string) bool { return strings.HasPrefix(line, "do mirror ") }
+
+// aimedArrow is the command whose price the picture shows, or empty.
+func (s *Session) aimedArrow(in *view.Input) string {
+	switch r := s.run(); {
+	case s.pointer.arrow != "":
+		return s.pointer.arrow
+	case isArrow(s.selectedName):
+		return s.selectedName
+	case in.Cue.Parts.Wants("next-command") && s.playhead.RestingStop(true) >= 0 &&
+		!s.questionOpen() && in.Step.N < r.Timeline.Len():
+		return "do " + r.Timeline.Step(in.Step.N+1).Cause.Line
+	}
+	return ""
+}
+
+// hoverArrow notes the arrow under the pointer. A finger does not hover, even if it slips.
+func (s *Session) hoverArrow(h *draw.Hit) {
+	p, arrow := &s.pointer, ""
+	if h != nil && p.in && isArrow(h.Line) && (!p.down || p.arrow == h.Line) {
+		arrow = h.Line
+	}
+	if arrow != p.arrow {
+		p.arrow, s.output.built = arrow, false
+	}
+}
+
+// pressArrow gives an arrow's command. A start can delete records, so it is only selected until its
+// price has been shown.
+func (s *Session) pressArrow(line string) {
+	shown := s.pointer.arrow == line || s.selectedName == line
+	s.dismiss()
+	if !shown && slices.Contains(strings.Fields(line), "start") {
+		s.selectedName = line
+		s.announce("sites.press-again")
+		return
+	}
+	s.pointer.arrow = ""
+	_ = s.Do(line) // Status reports any error
+}

@@ -1,0 +1,54 @@
+package app
+
+import (
+	"strings"
+
+	"highwater/core/api"
+	"highwater/internal/base/subject"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/player"
+	pictures "highwater/viz/mirror"
+	"highwater/viz/view"
+)
+
+// sitesView is the view command's name for the picture of two sites.
+const sitesView = "sites"
+
+// hasSites reports whether the sandbox has two clusters, and so two pictures of them.
+func (s *Session) hasSites() bool {
+	return s.run().Live() && cluster.Clusters(s.playhead.World()) > 1 &&
+		s.compared() == player.NoComparison
+}
+
+// showsSites reports whether the sandbox is drawn as two sites, and not as a grid.
+func (s *Session) showsSites() bool {
+	return s.hasSites() && !s.closeUp.grid && s.zoomLevel() == levelCluster
+}
+
+// otherViewControl switches between those two.
+func (s *Session) otherViewControl() Control {
+	if s.showsSites() {
+		return Control{ID: "view-grid", Label: s.say("sites.view-grid"), Line: "view cluster"}
+	}
+	return Control{ID: "view-sites", Label: s.say("sites.view-sites"), Line: "view " + sitesView}
+}
+
+// sitesInput completes a frame of the sandbox's two sites. It reads no more than the last steps.
+func (s *Session) sitesInput(in *view.Input, r *player.Run) {
+	const recentTicks = int(api.Second / player.TickLength)
+	parts := []string{"tiles", "positions", "losses", "group-sync", "costs", "state-graph"}
+	in.Cue = view.Cue{Subject: &subject.Subject{All: true},
+		Parts: subject.Parts{ByName: true, Shown: parts}}
+	in.Screen = s.sandboxBar(pictures.Screen{})
+	if in.Phase < 1 && r.IsTick(in.Step.N) { // a tick is too short for a flight
+		in.After, in.Phase = in.Before, 1
+	}
+	if !s.playhead.Playing || in.Reduced {
+		return
+	}
+	for n := in.Step.N - 1; n > max(in.Step.N-recentTicks, 0); n-- {
+		if strings.HasPrefix(r.Timeline.Step(n).Cause.Line, "restart ") {
+			in.Cue.Start = r.State(n - 1).World // its client is still on the way
+		}
+	}
+}

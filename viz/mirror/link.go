@@ -1,0 +1,230 @@
+package mirror
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/mirror"
+	"highwater/core/why"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+)
+
+// flow is what the link between the sites does.
+type flow struct {
+	// object is the mirror or the MirrorMaker, and from and to are its sites.
+	object   string
+	from, to int
+	title    string
+	status   []string // longest first
+	tint     theme.Pair
+	// A link that is neither broken nor idle carries records.
+	broken, idle bool
+}
+
+// flow describes the mirror or, if none runs, the MirrorMaker that copies the writing site.
+func (s *scene) flow() flow {
+	switch {
+	case s.link != nil && (s.relays == nil || !s.link.Ended()):
+		return s.mirrorFlow()
+	case s.relays != nil:
+		i := slices.IndexFunc(s.relays,
+			func(r cluster.Relay) bool { return r.From == s.told().WritingSite() })
+		return s.relayFlow(&s.relays[max(i, 0)])
+	case s.linkCut(0, 1):
+		return flow{to: 1, title: s.in.Say("link.cut"), tint: s.T.Gone, broken: true}
+	}
+	return flow{to: 1}
+}
+
+func (s *scene) mirrorFlow() flow {
+	say, p := s.in.Say, s.link.Copy
+	f := flow{object: s.link.Name, from: s.addressed(), to: s.link.To, tint: s.T.Flight}
+	f.title = say("sites.mirror", "from", cluster.Letter(f.from), "to", cluster.Letter(f.to))
+	to := &s.lanes[f.to]
+	switch state := restingState(s.mirrorState()); {
+	case p == nil:
+		f.tint, f.idle = s.T.Plain, true
+	case state == mirror.Stopped:
+		f.status, f.tint, f.idle = []string{say("sites.stopped")}, s.T.State, true
+	case s.triesInVain():
+		f.status = []string{say("replicas.fetch", "n", to.Before.EndOffset)}
+	case state == mirror.Paused:
+		f.status, f.tint, f.idle = []string{say("sites.paused")}, s.T.Wait, true
+	case s.trouble() != nil:
+		f.status, f.tint, f.broken = s.trouble(), s.T.Gone, true
+		if state == mirror.Failed && p.Attempt < 0 {
+			f.title += ": " + state.String()
+		}
+	case s.link.Held && to.Now.EndOffset == to.After.EndOffset: // once the quota is seen used up
+		f.status, f.tint = []string{say("mirror.held", "n", to.After.EndOffset)}, s.T.Wait
+	case s.needsTiles():
+		f.status = s.capacity()
+	case !s.in.Cue.Question:
+		f.status = []string{say("mirror.lag", "n", s.lag())}
+	}
+	return f
+}
+
+func (s *scene) relayFlow(r *cluster.Relay) flow {
+	f := flow{object: r.Name, from: r.From, to: r.To, title: "MirrorMaker 2", tint: s.T.Flight,
+		status: s.capacity()}
+	w, source, target := s.in.After, &s.lanes[r.From], &s.lanes[r.To]
+	switch id := w.Maker(r.Name).ID; {
+	case !r.Up || s.isDark(r.To):
+		f.status, f.tint, f.idle = []string{s.in.Say("sites.idle")}, s.T.Plain, true
+	case !source.up:
+		f.status, f.tint, f.broken = []string{s.in.Say("mirror.broken")}, s.T.Gone, true
+	case cluster.Cut(w, id, source.Node) || cluster.Cut(w, id, target.Node):
+		f.status, f.tint, f.broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
+	}
+	return f
+}
+
+// capacity says how many records the link can carry, if it has a limit.
+func (s *scene) capacity() []string {
+	link := &s.in.Current().Link
+	switch {
+	case link.Bandwidth == 0:
+		return nil
+	case link.Bandwidth < link.RecordBytes:
+		return []string{s.in.Say("sites.one-in", "n", link.PerRecord().MS()/s.scale())}
+	}
+	return []string{s.in.Say("sites.capacity", "n", link.Bandwidth/link.RecordBytes)}
+}
+
+// gap is the space that the link crosses. A mirror faces the site that it addresses, even a wrong
+// one.
+func (s *scene) gap() draw.Box {
+	f := s.flow()
+	return s.room.gapUnder(min(f.from, f.to, len(s.lanes)-2))
+}
+
+// pipeBox is the place of the link. Of the limits in a scene, a lower one has a narrower pipe.
+func (s *scene) pipeBox() draw.Box {
+	const narrowest, usual, widest = 8, 26, 44
+	const leftShare = 0.45 // of the gap, for the group offsets
+	gap, width := s.room.clearOfClients(s.gap()), float32(usual)
+	own := s.in.Current().Link.Bandwidth
+	least, most := own, own
+	for _, stop := range s.room.stops {
+		limit := stop.in.After.Link.Bandwidth
+		least, most = min(least, limit), max(most, limit)
+	}
+	if least > 0 && least < most {
+		width = draw.Lerp(narrowest, widest, float32(own)/float32(most))
+	}
+	x := gap.X + widest
+	if s.room.tiles != nil {
+		x = gap.X + float32(gap.W*leftShare)
+	}
+	return draw.B(x-width/2, gap.Y, width, gap.H)
+}
+
+// drawLink draws what is between the sites: the pipe, the group offsets and the fetches.
+func (s *scene) drawLink() {
+	if len(s.lanes) < 2 || s.gap().H < logview.MarkerHeight {
+		return
+	}
+	f, gap, pipe := s.flow(), s.gap(), s.pipeBox()
+	if f.title == "" {
+		return
+	}
+	left, right := gap.CutLeft(pipe.X-sitePadding-gap.X, pipe.W+2*sitePadding)
+	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
+	var label draw.Box
+	s.Group(draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap}, func() {
+		s.drawPipe(f, pipe)
+		label = s.writeInGap(right, s.T.Words(theme.Body).In(f.tint.Edge), f.title, f.status)
+	})
+	if f.object != "" {
+		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
+	}
+	if s.in.Cue.Parts.Names(partGroupSync) {
+		s.drawGroupSync(f, left)
+	}
+	if s.link != nil && s.in.Cue.Parts.Shows("fetches") && s.room.tiles == nil {
+		_, free := right.CutLeft(label.W, sitePadding)
+		s.drawFetches(free)
+	}
+}
+
+// writeInGap writes a title above a status or, in a low box, before it. It returns what they take
+// of the box's left side.
+func (s *scene) writeInGap(b draw.Box, words draw.Words, title string, status []string) draw.Box {
+	detail := logview.FirstFitting(words, b.W, status...)
+	if detail == "" || b.H < 2*textLeast+2 {
+		text := logview.FirstFitting(words.Bold(), b.W,
+			strings.TrimSuffix(title+": "+detail, ": "), cmp.Or(detail, title))
+		s.writeOn(s.Kit, s.T.Paper, b, words.Bold(), text)
+		b.W = min(b.W, words.Bold().Width(text))
+		return b
+	}
+	upper, lower := b.Pad(0, b.H/2-textLeast-1).CutTop(textLeast+1, 0)
+	s.writeOn(s.Kit, s.T.Paper, upper, words.Bold(), title)
+	s.writeOn(s.Kit, s.T.Paper, lower, words, detail)
+	b.W = min(b.W, max(words.Bold().Width(title), words.Width(detail)))
+	return b
+}
+
+// drawPipe draws the way of the records or, while none can follow it, why.
+func (s *scene) drawPipe(f flow, b draw.Box) {
+	const stopsAt = 0.8 // of the way
+	source, destination := draw.P(b.Mid().X, b.Y+2), draw.P(b.Mid().X, b.Bottom()-2)
+	if f.to < f.from {
+		source, destination = destination, source
+	}
+	walls := f.tint.Style(1.6, 0)
+	if f.broken || f.idle {
+		walls = draw.Edge(f.tint.Edge, 1.2).Dashed(4, 3)
+	}
+	s.At(draw.Back, func() { s.Rect(b, walls) })
+	switch reason := s.failure(); {
+	case f.idle:
+		shutter := b.Pad(-logMargin, b.H/2-logMargin)
+		s.At(draw.Boxes, func() { s.Rect(shutter, draw.Fill(f.tint.Edge).Round(2)) })
+	case s.triesInVain():
+		s.shaft(destination, source, f.tint.Edge)
+	case reason == why.MirrorDiverged || reason == why.MirrorForeign:
+		source.Y = draw.Lerp(destination.Y, source.Y, stopsAt)
+		logview.Refusal(s.Kit, destination, source, f.tint.Edge)
+	case f.broken:
+		logview.CutLink(s.Kit, source, destination)
+	default:
+		s.shaft(source, destination, f.tint.Edge)
+	}
+}
+
+// drawGroupSync says when the groups' offsets will next cross, at the right end of a box.
+func (s *scene) drawGroupSync(f flow, b draw.Box) {
+	const lane, head = 14, 7
+	all := s.account().mirroring
+	i := slices.IndexFunc(all, func(m world.Mirroring) bool { return m.Name == f.object })
+	if i < 0 {
+		return
+	}
+	next, status := s.told().NextGroupSync(&all[i]), s.in.Say("sites.sync-off")
+	crosses := next != api.Never && !f.broken && !f.idle
+	if crosses {
+		seconds := (max(api.Span(next-s.in.Clock()), 0) + api.Second - 1) / api.Second
+		status = s.in.Say("sites.sync-in", "n", int64(seconds))
+	}
+	way, label := b.CutRight(lane, logMargin)
+	from, to := draw.P(way.Mid().X, way.Y+1), draw.P(way.Mid().X, way.Bottom()-1)
+	if f.to < f.from {
+		from, to = to, from
+	}
+	logview.Note(s.Kit, partGroupSync, b, func() {
+		if crosses {
+			s.Line(draw.Edge(s.T.Mute, 1.4).Dashed(4, 3), from, to)
+			logview.Arrowhead(s.Kit, from, to, head, draw.Fill(s.T.Mute))
+		}
+		s.writeInGap(label, s.T.Words(theme.Body).In(s.T.Mute).At(draw.End),
+			s.in.Say("sites.group-offsets"), []string{status})
+	})
+}

@@ -1,0 +1,245 @@
+package mirror
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/core/mirror"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// transition is an arrow of the state machine: a command that leads from one resting state to
+// another.
+type transition struct {
+	verb     string
+	from, to mirror.State
+	// reverse is set for the start of a mirror in the other direction.
+	reverse bool
+}
+
+// transitions are in the order of their rows. Each has MIRRORING at one end.
+var transitions = []transition{
+	{verb: "start", from: mirror.Stopped, to: mirror.Mirroring, reverse: true},
+	{verb: "start", from: mirror.Stopped, to: mirror.Mirroring},
+	{verb: "stop", from: mirror.Mirroring, to: mirror.Stopped},
+	{verb: "pause", from: mirror.Mirroring, to: mirror.Paused},
+	{verb: "resume", from: mirror.Paused, to: mirror.Mirroring},
+	{verb: "recover", from: mirror.Failed, to: mirror.Mirroring},
+}
+
+// outer is the state at the other end than MIRRORING.
+func (t transition) outer() mirror.State {
+	if t.from == mirror.Mirroring {
+		return t.to
+	}
+	return t.from
+}
+
+// restingState is the state that a passing one leads to.
+func restingState(state mirror.State) mirror.State {
+	switch state {
+	case mirror.LogAlignment, mirror.EpochFencing, mirror.ULERecovery:
+		return mirror.Mirroring
+	case mirror.Pausing:
+		return mirror.Paused
+	case mirror.Stopping:
+		return mirror.Stopped
+	}
+	return state
+}
+
+func (s *scene) showsMachine() bool { return s.in.Cue.Parts.Names(partMachine) }
+
+// machineRows is the number of arrows above each other.
+const machineRows = 3
+
+func (p *planner) machinePart() part {
+	const row = 32
+	return part{Name: partMachine, Size: machineRows*row + partsApart,
+		Least: machineRows*finger + partsApart, Priority: keepMachine, Draw: (*scene).drawMachine}
+}
+
+// mirrorState is that of the copy on stage.
+func (s *scene) mirrorState() mirror.State {
+	if s.link.Copy == nil {
+		return mirror.Unknown
+	}
+	return s.link.Copy.State
+}
+
+// endsOf returns the source and the destination of the mirror that a transition is about. The two
+// starts keep their rows, whichever mirror ran last.
+func (s *scene) endsOf(t transition) (from, to int) {
+	from, to = s.link.From, s.link.To
+	if t.verb == "start" && t.reverse == (from < to) {
+		return to, from
+	}
+	return from, to
+}
+
+// command is the line that a press on an arrow gives.
+func (s *scene) command(t transition) string {
+	w := s.in.After
+	from, to := s.endsOf(t)
+	var topics []string
+	for n := range int32(cluster.Topics(w)) {
+		if topic := cluster.TopicIn(w, s.link.To, n); topic != nil && topic.Mirror == s.link.Name {
+			topics = append(topics, topic.Name)
+		}
+	}
+	list := strings.Join(topics, ", ")
+	if known := s.lanes[to].copy; known != nil {
+		return fmt.Sprintf("do mirror %s %s topics=(%s)", known.Name, t.verb, list)
+	}
+	name := strings.ToLower(cluster.Letter(from) + "-to-" + cluster.Letter(to))
+	return fmt.Sprintf("do mirror %s start from=%d on=%d topics=(%s)", name, from+1, to+1, list)
+}
+
+// offers reports whether an arrow can be pressed now.
+func (s *scene) offers(t transition) bool {
+	state := s.mirrorState()
+	if _, to := s.endsOf(t); !s.lanes[to].up {
+		return false
+	}
+	if t.to == mirror.Stopped {
+		return state != mirror.Stopping && state.May(mirror.Stopping)
+	}
+	return state == t.from
+}
+
+// isAimedAt reports whether the reader is about to press an arrow.
+func (s *scene) isAimedAt(t transition) bool {
+	return len(s.in.Lit) > 0 && s.offers(t) && slices.Contains(s.in.Lit, s.command(t))
+}
+
+// priceMark crosses out what the arrow that is aimed at would delete from a log.
+func (s *scene) priceMark(l *lane) (m mark, aimed bool) {
+	if s.link == nil || l.source != nil {
+		return m, false
+	}
+	i := slices.IndexFunc(transitions, s.isAimedAt)
+	if i < 0 {
+		return m, false
+	}
+	from, to := s.endsOf(transitions[i])
+	if to != l.at {
+		return m, false
+	}
+	m = mark{id: "price", tone: view.ToneState, text: s.in.Say("sites.deletes-nothing")}
+	m.extend(strip.Column{From: l.After.LogStart, To: l.After.EndOffset})
+	if transitions[i].verb != "start" {
+		return m, true
+	}
+	if d := s.in.After.MirrorWouldDelete(from, to, l.partition()); d.Records > 0 {
+		records, lost := d.Records*s.scale(), d.Lost*s.scale()
+		m.Column, m.shape, m.tone = strip.Column{From: d.From, To: d.To}, crossedOut, view.ToneGone
+		m.text = s.in.Say("sites.would-delete", "n", records)
+		if lost < records {
+			m.short, m.text = m.text, s.in.Say("sites.would-recopy", "n", records, "lost", lost)
+		}
+	}
+	return m, true
+}
+
+// shownTransitions are all on a wide stage. A narrow one has those that leave the present state.
+func (s *scene) shownTransitions() []transition {
+	state := restingState(s.mirrorState())
+	switch {
+	case s.room.wide:
+		return transitions
+	case state == mirror.Stopped || !s.isLive() && s.in.Cue.Scene.Control != "":
+		return transitions[:machineRows]
+	case state == mirror.Paused:
+		return transitions[2:5]
+	}
+	return []transition{transitions[2], transitions[3], transitions[5]}
+}
+
+// drawMachine draws the mirror's resting states, with a button on each arrow.
+func (s *scene) drawMachine(b draw.Box) {
+	const outerWidth, hubWidth, hubWide = 76, 92, 124
+	if s.link == nil || !s.showsMachine() {
+		return
+	}
+	_, b = b.CutTop(partsApart, 0)
+	hub, _ := b.CutRight(hubWidth, 0)
+	if s.room.wide {
+		hub = b.Pad((b.W-hubWide)/2, 0)
+	}
+	group := draw.Group{ID: partMachine, Role: draw.RoleNote, Box: b,
+		Say: s.in.Say("mirror.state") + ": " + s.mirrorState().String()}
+	s.Group(group, func() {
+		var boxes [mirror.Failed + 1]draw.Box
+		boxes[mirror.Mirroring] = hub
+		for i, t := range s.shownTransitions() {
+			outer := draw.B(b.X, b.Y+float32(i%machineRows)*b.H/machineRows, outerWidth,
+				b.H/machineRows)
+			from, to := draw.P(outer.Right(), outer.Mid().Y), draw.P(hub.X, outer.Mid().Y)
+			if i >= machineRows {
+				outer.X = b.Right() - outerWidth
+				from.X, to.X = outer.X, hub.Right()
+			}
+			if t.from == mirror.Mirroring {
+				from, to = to, from
+			}
+			boxes[t.outer()] = boxes[t.outer()].Join(outer)
+			s.drawTransition(t, from, to, outer.H)
+		}
+		for state, box := range boxes {
+			if !box.Empty() {
+				s.drawState(mirror.State(state), box.Pad(0, 2))
+			}
+		}
+	})
+}
+
+// drawState fills the state that the mirror is in. One that it is on the way to names the passing
+// state.
+func (s *scene) drawState(state mirror.State, b draw.Box) {
+	const radius = 8
+	tint, now, lines := s.T.State, s.mirrorState(), []string{state.String()}
+	if state == mirror.Failed {
+		tint = s.T.Gone
+	}
+	style := draw.Fill(s.T.Card).Edged(tint.Edge, 1.2)
+	words := s.T.Words(theme.Body).In(tint.Edge).At(draw.Middle)
+	if now == state {
+		style, words = draw.Fill(tint.Edge), words.In(s.T.Pale)
+	} else if restingState(now) == state {
+		style, lines = tint.Style(2, 0).Dashed(5, 3), strings.SplitAfter(now.String(), "_")
+	}
+	s.At(draw.Boxes, func() { s.Rect(b, style.Round(radius)) })
+	writeLines(s.Kit, b, words, lines...)
+}
+
+func (s *scene) drawTransition(t transition, from, to draw.Pt, height float32) {
+	const head, padding, radius = 8, 8, 7
+	label := "--" + t.verb
+	if source, destination := s.endsOf(t); t.verb == "start" {
+		label += " " + cluster.Letter(source) + " → " + cluster.Letter(destination)
+	}
+	words := s.T.Words(theme.Body).Bold().In(s.T.Mute).At(draw.Middle)
+	ink, style, offered := s.T.Line, draw.Fill(s.T.Paper), s.offers(t)
+	if s.isAimedAt(t) {
+		ink, style, words = s.T.Gone.Edge, draw.Fill(s.T.Gone.Edge), words.In(s.T.Pale)
+	} else if offered {
+		ink, style, words = s.T.Wood, draw.Fill(s.T.Wood), words.In(s.T.Pale)
+	}
+	width := words.Width(label) + 2*padding
+	b := draw.B((from.X+to.X-width)/2, from.Y-height/2, width, height)
+	s.At(draw.Links, func() {
+		s.Line(draw.Edge(ink, 2), from, to)
+		logview.Arrowhead(s.Kit, from, to, head, draw.Fill(ink))
+	})
+	s.At(draw.Boxes, func() { s.Rect(b.Pad(0, 2), style.Round(radius)) })
+	view.Whole(s.Kit, b, words, label)
+	if offered && !s.in.Cue.Question && s.in.Name == "" {
+		s.Hit(draw.Hit{Box: b, Line: s.command(t), Say: label})
+	}
+}

@@ -1,0 +1,268 @@
+package mirror
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// markShape is how a mark points at its offsets.
+type markShape uint8
+
+const (
+	wordsOnly markShape = iota
+	framed
+	crossedOut
+	bracketed
+	positionPointer
+	committedPointer
+)
+
+// mark is something said about a stretch of a log, in the row under it. A pointer moves from the
+// start of its stretch to the end.
+type mark struct {
+	strip.Column
+	id    string
+	shape markShape
+	// tone is plain for the colour of the site.
+	tone        view.Tone
+	text, short string
+}
+
+// hasMarks reports whether a log needs the row under it. Tiles can get marks between two stops.
+func (s *scene) hasMarks(l *lane) bool {
+	return s.needsTiles() && !l.replica || len(s.marksOf(l)) > 0
+}
+
+// marksOf lists the marks of a log, the most important first.
+func (s *scene) marksOf(l *lane) []mark {
+	if l.follows {
+		return nil
+	}
+	if price, aimed := s.priceMark(l); aimed {
+		return []mark{price}
+	}
+	return slices.Concat(s.endMarks(l), s.goneMarks(l), s.onlyMarks(l), s.readMarks(l),
+		s.pointerMarks(l))
+}
+
+// onlyMarks frames the records that no other site has: what the loss of this one would cost.
+func (s *scene) onlyMarks(l *lane) []mark {
+	cue := &s.in.Cue
+	if s.link == nil && s.relays == nil || slices.Contains(cue.Parts.Hidden, partLosses) ||
+		cue.Question && !cue.Parts.Wants(partLosses) ||
+		!s.needsTiles() && (!cue.Parts.Shows(partLosses) || s.divergenceAhead()) {
+		return nil
+	}
+	m, records := mark{id: partLosses, shape: framed}, int64(0)
+	for _, r := range l.earlier {
+		if r.only && r.From < l.After.EndOffset {
+			m.extend(r.Column)
+			records += r.To - r.From
+		}
+	}
+	if records == 0 {
+		return nil
+	}
+	m.text = s.in.Say("sites.only", "n", records*s.scale(), "site", cluster.Letter(l.at))
+	writes := func(c client) bool { return !c.reads && !c.stopped && c.site == l.at }
+	isCopy := func(other *lane) bool { return other.at != l.at && s.sourceOf(other) == l }
+	switch copied := slices.ContainsFunc(s.logs, isCopy); {
+	case l.up && copied:
+		m.tone = view.ToneWait
+	case !l.up || !slices.ContainsFunc(s.clients, writes):
+		m.tone = view.ToneGone
+	}
+	return []mark{m}
+}
+
+// extend makes a mark reach over further offsets.
+func (m *mark) extend(c strip.Column) {
+	if m.To == 0 {
+		m.From = c.From
+	}
+	m.From, m.To = min(m.From, c.From), max(m.To, c.To)
+}
+
+// readMarks brackets what groups have read twice in a log, or have skipped.
+func (s *scene) readMarks(l *lane) (list []mark) {
+	if s.in.Cue.Question || !s.needsTiles() || !s.in.Cue.Parts.Shows(partPositions) {
+		return nil
+	}
+	for _, m := range []mark{
+		{id: "reread", tone: view.ToneWait, text: "sites.reread", short: "sites.reread-short"},
+		{id: "skipped", tone: view.ToneGone, text: "sites.skipped", short: "sites.skipped"},
+	} {
+		var records int64
+		for _, damage := range logrow.Damage(s.in, l.Topic, l.Part) {
+			if string(damage.Kind) == m.id && damage.Cluster == l.at {
+				m.extend(strip.Column{From: damage.From, To: damage.To})
+				records += damage.Count * s.scale()
+			}
+		}
+		if records > 0 {
+			m.shape = bracketed
+			m.text, m.short = s.in.Say(m.text, "n", records), s.in.Say(m.short, "n", records)
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// pointerMarks says where each consumer reads and, in the other site, where it would resume.
+func (s *scene) pointerMarks(l *lane) (list []mark) {
+	if !s.in.Cue.Parts.Shows(partPositions) && (s.relays == nil || s.in.Cue.Parts.Names(partTiles)) {
+		return nil
+	}
+	for _, r := range l.readers {
+		m := mark{Column: strip.Column{From: r.From, To: r.Offset}, shape: committedPointer,
+			id: fmt.Sprint("pointer ", r.Group, r.Client), tone: view.ToneFlight, short: r.Group}
+		member := slices.IndexFunc(s.clients, func(c client) bool { return c.group == r.Group })
+		reading := func(other logrow.Reader) bool { return !other.Committed() && other.Group == r.Group }
+		switch {
+		case !r.Committed():
+			m.shape, m.text = positionPointer, s.in.After.Name(s.consumerOf(r.Client))
+		case member < 0:
+			m.text = fmt.Sprint(r.Group, ": ", r.Offset)
+		case slices.ContainsFunc(l.readers, reading):
+			continue
+		case l.up && s.sourceOf(l) != nil || l.up && s.link != nil && s.link.To == l.at:
+			m.text = s.in.Say("sites.would-resume", "name", r.Group)
+		default:
+			m.text = s.in.Say("sites.committed", "name", r.Group)
+		}
+		list = append(list, m)
+	}
+	return list
+}
+
+// drawMarks draws the marks of a log, with their words side by side.
+func (s *scene) drawMarks(k ui.Kit, l *lane) {
+	row, marks := s.room.logRow(l, rowMarks), s.marksOf(l)
+	line, signs := s.room.clearOfClients(row).CutBottom(textLeast, 0)
+	if !s.room.wide {
+		line.X, line.W = line.X-s.room.names, line.W+s.room.names
+	}
+	words := k.T.Words(theme.Body).Bold()
+	labels := make([]shelved, len(marks))
+	for i, m := range marks {
+		labels[i] = shelved{text: m.text, short: m.short, middle: s.markBox(l, m).Mid().X}
+	}
+	shelve(labels, line, words)
+	for i, m := range marks {
+		ink, b := s.markInk(k.T, l, m.tone), s.markBox(l, m)
+		k.Group(draw.Group{ID: m.id, Role: draw.RoleMarker, Say: m.text, Box: b}, func() {
+			k.At(draw.Fx, func() { s.drawSign(k, m.shape, b, signs, ink) })
+			if !row.Empty() {
+				s.writeOn(k, s.floor(l.at), labels[i].box, words.In(ink), labels[i].text)
+			}
+		})
+	}
+}
+
+func (s *scene) markBox(l *lane, m mark) draw.Box {
+	const widthLeast = 4
+	b := s.stretch(l, m.Column)
+	if m.shape >= positionPointer {
+		b.X, b.W = draw.Lerp(b.X, b.Right(), s.play.Settled(&l.Log))-widthLeast/2, 0
+	}
+	b.W = max(b.W, widthLeast)
+	return b
+}
+
+func (s *scene) markInk(t *theme.Theme, l *lane, tone view.Tone) draw.RGBA {
+	switch tone {
+	case view.ToneGone:
+		return t.Gone.Edge
+	case view.ToneWait:
+		return t.Wait.Edge
+	case view.ToneState:
+		return t.State.Edge
+	case view.ToneFlight:
+		return t.Ink
+	}
+	return s.siteTint(l.at).Edge
+}
+
+// drawSign draws a mark's shape on its records, or in the band under them.
+func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.RGBA) {
+	const radius, reach = 6, 3
+	pen := draw.Edge(ink, 2.5).MayCross()
+	tip, foot := draw.P(b.Mid().X, band.Y-reach), band.Y+band.H*2/3
+	switch shape {
+	case framed:
+		k.Rect(b, pen.Round(radius))
+	case crossedOut:
+		k.Rect(b, pen.Filled(ink.Fade(0.15)).Round(radius).Dashed(5, 3))
+		b = b.Inset(reach)
+		k.Line(pen, draw.P(b.X, b.Y), draw.P(b.Right(), b.Bottom()))
+		k.Line(pen, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Y))
+	case bracketed:
+		b = b.Pad(1, 0)
+		k.Line(pen, draw.P(b.X, band.Y), draw.P(b.X, foot), draw.P(b.Right(), foot),
+			draw.P(b.Right(), band.Y))
+	case positionPointer:
+		k.Triangle(tip, draw.Up, band.H+1, draw.Fill(ink))
+	case committedPointer:
+		k.Triangle(tip, draw.Up, band.H+1, draw.Fill(k.T.Card).Edged(ink, 1.5))
+	}
+}
+
+// writeOn writes the first text that fits on a patch of its ground, so that ties pass behind it.
+func (s *scene) writeOn(k ui.Kit, ground draw.RGBA, b draw.Box, words draw.Words, texts ...string) {
+	if view.Whole(k, b, words, texts...) > 0 && (s.marksEnd() || s.showsSyncs()) {
+		patch := k.Ops[len(k.Ops)-1].Box().Inset(-2)
+		k.At(draw.Boxes, func() { k.Rect(patch, draw.Fill(ground)) })
+	}
+}
+
+// shelved is a label that wants to stand around some x. Its box stays empty if it finds no room.
+type shelved struct {
+	text, short string
+	middle      float32
+	box         draw.Box
+}
+
+// shelve places labels in a row, as near to their places as the others allow. If the row is too
+// short, the last ones are shortened, and then left out.
+func shelve(labels []shelved, row draw.Box, words draw.Words) {
+	const apart = 12
+	var placed []*shelved
+	for i := range labels {
+		placed = append(placed, &labels[i])
+	}
+	overflows := func() bool {
+		total := float32(-apart)
+		for _, label := range placed {
+			total += words.Width(label.text) + 1 + apart
+		}
+		return total > row.W
+	}
+	for _, label := range slices.Backward(placed) {
+		if overflows() {
+			label.text = cmp.Or(label.short, label.text)
+		}
+	}
+	for overflows() {
+		placed = placed[:len(placed)-1]
+	}
+	slices.SortStableFunc(placed, func(a, b *shelved) int { return cmp.Compare(a.middle, b.middle) })
+	left, right := row.X, row.Right()
+	for _, label := range placed {
+		width := words.Width(label.text) + 1
+		label.box = draw.B(max(label.middle-width/2, left), row.Y, width, row.H)
+		left = label.box.Right() + apart
+	}
+	for _, label := range slices.Backward(placed) {
+		label.box.X = min(label.box.X, right-label.box.W)
+		right = label.box.X - apart
+	}
+}

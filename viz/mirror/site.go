@@ -1,0 +1,234 @@
+package mirror
+
+import (
+	"fmt"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+func (s *scene) clusterName(index int) string {
+	return s.in.Say("mirror.cluster", "n", cluster.Letter(index))
+}
+
+// clusterObject is the name of a cluster in a select command, and the ID of its group.
+func clusterObject(index int) string { return fmt.Sprint("cluster:", index+1) }
+
+// siteTint is the colour of the records that a site was the first to take.
+func (s *scene) siteTint(site int) theme.Pair { return s.T.Key(site) }
+
+// isDark reports whether no broker of a site runs.
+func (s *scene) isDark(site int) bool {
+	w := s.in.Current()
+	if site >= cluster.Clusters(w) {
+		return false
+	}
+	for _, b := range cluster.BrokerList(w, site) {
+		if cluster.Up(w, b.ID) {
+			return false
+		}
+	}
+	return true
+}
+
+// floor is the colour of a site's ground.
+func (s *scene) floor(site int) draw.RGBA {
+	if s.isDark(site) {
+		return s.T.Off().Fill
+	}
+	return s.T.Panel
+}
+
+// drawSite draws a building with its logs, the places of its clients and its outcome.
+func (s *scene) drawSite(site int) {
+	seat := &s.room.seats[site]
+	actor := nodeview.Actor{ID: clusterObject(site), Broker: true, Down: s.isDark(site),
+		Say: s.in.Say("sites.name", "site", cluster.Letter(site))}
+	if role, _ := s.role(&s.lanes[site]); role != "" {
+		actor.Say += ", " + role
+	}
+	roof := s.room.siteRow(site, rowRoof)
+	_, walls := seat.box.CutTop(roof.H*2/3, 0) // their round corners are under the roof
+	actor.Draw(s.Kit, walls, func(words ui.Kit) {
+		s.drawRoof(site, roof)
+		s.drawVacancies(words, site)
+		for _, l := range s.logsIn(site) {
+			s.drawLog(words, l)
+		}
+		s.in.DrawOutcome(words, s.room.siteRow(site, partOutcome), seat.owners...)
+	})
+}
+
+// drawRoof draws a site's name, its brokers, and what it does with writes.
+func (s *scene) drawRoof(site int, row draw.Box) {
+	const slant, apart = 12, 10
+	fill, ink := s.T.Wood, s.T.Pale
+	if s.isDark(site) {
+		fill, ink = s.T.Off().Fill.Mix(draw.Hex(0x000000), 0.5), s.T.Off().Edge
+	}
+	b := row.Pad(-sitePadding-eaves, 0)
+	s.At(draw.Boxes, func() {
+		s.Poly(draw.Fill(fill).Edged(s.T.Wood, 1), draw.P(b.X, b.Bottom()), draw.P(b.X+slant, b.Y),
+			draw.P(b.Right()-slant, b.Y), draw.P(b.Right(), b.Bottom()))
+	})
+	if row.H < labelRow {
+		return
+	}
+	row = s.room.clearOfClients(row).Pad(eaves, 0)
+	l, name := &s.lanes[site], s.in.Say("sites.name", "site", cluster.Letter(site))
+	role, tint := s.role(l)
+	if role != "" {
+		tag := logview.Marker{ID: "role", Label: role, Tint: tint, Hollow: true}
+		var place draw.Box
+		place, row = row.CutRight(tag.Width(s.T), partsApart)
+		tag.Badge(s.Kit, place.Mid())
+	}
+	words := s.T.Words(nodeview.NameSize).Bold().In(ink)
+	title, row := row.CutLeft(view.Whole(s.Kit, row, words, name, cluster.Letter(site)), apart)
+	q := &s.in.Select
+	nodeview.Target{Object: clusterObject(site), Say: name + " · " + role, Tip: s.leads(l),
+		Selected: q.Kind == view.SelectCluster && q.Node.Cluster() == site}.Mark(s.Kit, title)
+	if s.in.Cue.Parts.Names(partSiteEpochs) && l.made {
+		s.drawSiteEpoch(l, row)
+		return
+	}
+	row = s.drawBrokers(site, row)
+	view.Whole(s.Kit, row, s.T.Words(theme.Body).In(ink), s.roofNotes(site)...)
+}
+
+// clearOfClients is the part of a row that no client passes on its way to another site.
+func (y *layout) clearOfClients(row draw.Box) draw.Box {
+	if y.wide {
+		row.X, row.W = y.logs.X-y.names-logMargin, y.logs.W+y.names+2*logMargin
+	}
+	return row
+}
+
+// drawBrokers draws a rack for each broker, and returns the rest of the row. Selecting one opens
+// the site's replicas.
+func (s *scene) drawBrokers(site int, row draw.Box) draw.Box {
+	const size = 14
+	for _, b := range cluster.BrokerList(s.in.After, site) {
+		if row.W < finger {
+			break
+		}
+		var place draw.Box
+		place, row = row.CutLeft(finger, 0)
+		shape := nodeview.Server
+		if !cluster.Up(s.in.Current(), b.ID) {
+			shape = nodeview.DarkServer
+		}
+		shape.Draw(s.Kit, place.Pad((place.W-size)/2, (place.H-size)/2))
+		name := s.in.Say("stage.broker", "n", cluster.Number(b.ID))
+		s.press(draw.Hit{Box: place, Line: "select " + b.ID.String(), Say: name,
+			Tip: s.in.Say("sites.open-replicas", "name", name)})
+	}
+	return row
+}
+
+// roofNotes are the words after the racks, longest first.
+func (s *scene) roofNotes(site int) []string {
+	if s.in.Cue.Parts.Names(partClusterIDs) {
+		return []string{s.in.Say("sites.cluster-id", "id", site+1), fmt.Sprint("ID ", site+1)}
+	}
+	brokers := s.in.Say("sites.brokers", "n", len(cluster.BrokerList(s.in.After, site)))
+	name := s.in.After.PartName(s.topic, s.part)
+	if s.room.tiles != nil && s.partitions() == 1 {
+		return []string{brokers}
+	}
+	return []string{brokers + " · " + name, name}
+}
+
+// drawLog draws a log with the rows that belong to it.
+func (s *scene) drawLog(words ui.Kit, l *lane) {
+	y := s.room
+	row, under := s.rowOf(l, y.logRow(l, partRecords)), y.logRow(l, partEpochs)
+	if row.Box.Empty() {
+		return
+	}
+	if y.names > 0 {
+		row.Box = row.Box.Pad(0, 1)
+		s.drawLogName(words, l, draw.B(row.Box.X-y.names, row.Box.Y, y.names-partsApart, row.Box.H))
+	}
+	if offsets := y.logRow(l, rowOffsets); y.tiles != nil && !offsets.Empty() {
+		s.drawTileOffsets(words, l, offsets)
+	} else if !offsets.Empty() {
+		s.ax.Ruler(words, offsets, theme.Body)
+	}
+	switch {
+	case !l.made:
+		s.noTopic(words, row.Ground())
+		return
+	case y.tiles != nil:
+		s.drawTiles(l, row)
+	default:
+		s.drawCells(l, row)
+	}
+	s.flags(l, row, y.logRow(l, partWatermarks))
+	s.drawMarks(words, l)
+	if s.selectsRecord() {
+		s.bytes(l, under)
+	} else if s.showsEpochs() && l.source == nil && l.family == 0 {
+		row.DrawEpochs(under, 0)
+	}
+}
+
+// drawLogName tells a log from the others of its site: by its topic, or by its broker.
+func (s *scene) drawLogName(k ui.Kit, l *lane, b draw.Box) {
+	lines := []string{cluster.TopicName(s.in.After, l.Topic)}
+	if l.replica {
+		lines[0] = s.in.Say("stage.broker", "n", int(l.Node.Local()))
+		if !l.up {
+			lines = append(lines, s.in.Say("sites.replica-down"))
+		} else if !l.follows {
+			lines = append(lines, s.in.Say("sites.leader"))
+		}
+	}
+	logview.Note(k, "name "+l.id, b, func() { writeLines(k, b, k.T.Words(theme.Body), lines...) })
+}
+
+// writeLines writes as many lines as a box holds in its middle, the first one in bold.
+func writeLines(k ui.Kit, b draw.Box, words draw.Words, lines ...string) {
+	const pitch = textLeast - 1
+	lines = lines[:min(len(lines), int(b.H/pitch))]
+	row := draw.B(b.X, b.Mid().Y-float32(len(lines))*pitch/2-1, b.W, pitch+2)
+	for i, text := range lines {
+		style := words
+		if i == 0 {
+			style = words.Bold()
+		}
+		k.At(draw.Labels, func() { k.TextIn(row, text, style) })
+		row.Y += pitch
+	}
+}
+
+// role is what a site does with writes to the partition, in words.
+func (s *scene) role(l *lane) (string, theme.Pair) {
+	switch {
+	case s.isDark(l.at):
+		return s.in.Say("mirror.down"), s.T.Gone
+	case !l.made:
+		return "", s.T.Plain
+	case !l.up:
+		return s.in.Say("mirror.no-leader"), s.T.Gone
+	case l.isReadOnly():
+		return s.in.Say("mirror.copy"), s.T.State
+	}
+	return s.in.Say("mirror.own"), theme.Pair{Fill: s.T.Card, Edge: s.T.Wood}
+}
+
+// leads says who leads the partition there, or for how long nobody has.
+func (s *scene) leads(l *lane) string {
+	if l.up {
+		return s.in.Say("mirror.leads", "node", int(l.Node.Local()))
+	}
+	if !s.isLive() && s.in.Outage(l.Node) != "" {
+		return s.in.Say("mirror.down-for", "time", s.in.Outage(l.Node))
+	}
+	return s.in.Say("mirror.no-leader")
+}
