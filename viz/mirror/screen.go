@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/mirror"
@@ -97,6 +98,9 @@ func (s *scene) chosen() (topic, part int32) {
 			(len(s.in.After.Makers) == 0 || cluster.RelayOf(s.in.After, q.Topic, q.Part) != nil) {
 			return q.Topic, q.Part
 		}
+	}
+	if topic, ok := cluster.TopicNamed(s.in.After, cmp.Or(s.in.Cue.Scene.Cast.Topics...)); ok {
+		return topic, 0
 	}
 	if topic, part, ok := s.in.Cue.Partition(s.in.After); ok &&
 		cluster.TopicIn(s.in.After, 0, topic) != nil {

@@ -103,7 +103,8 @@ func (s *scene) readMarks(l *lane) (list []mark) {
 	} {
 		var records int64
 		for _, damage := range logrow.Damage(s.in, l.Topic, l.Part) {
-			if string(damage.Kind) == m.id && damage.Cluster == l.at {
+			if string(damage.Kind) == m.id && damage.Cluster == l.at &&
+				damage.To > l.After.LogStart {
 				m.extend(strip.Column{From: damage.From, To: damage.To})
 				records += damage.Count * s.scale()
 			}

@@ -41,8 +41,17 @@ func (h history) cutovers(Name) []Interval {
 		func(v Interval) bool { return v.To.Step == 0 })
 }
 
+// mirrorings last from the latest write until the fetch that brings it, after any backlog.
 func (h history) mirrorings(Name) []Interval {
-	return h.pair(pairing{starts: isClientWrite, ends: isMirrorFetch, cancels: stopsMirror})
+	var written int64
+	writes := func(e *event.Event) bool {
+		if isClientWrite(e) {
+			written = e.To
+		}
+		return isClientWrite(e)
+	}
+	arrives := func(e *event.Event) bool { return isMirrorFetch(e) && e.To >= written }
+	return h.pair(pairing{starts: writes, ends: arrives, cancels: stopsMirror})
 }
 
 func (h history) offsetSyncs(name Name) []Interval {
