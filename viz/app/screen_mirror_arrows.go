@@ -22,7 +22,7 @@ func (s *Session) aimedArrow(in *view.Input) string {
 	case isArrow(s.selectedName):
 		return s.selectedName
 	case in.Cue.Parts.Wants("next-command") && s.playhead.RestingStop(true) >= 0 &&
-		!s.questionOpen() && in.Step.N < r.Timeline.Len():
+		in.Step.N < r.Timeline.Len():
 		return "do " + r.Timeline.Step(in.Step.N+1).Cause.Line
 	}
 	return ""

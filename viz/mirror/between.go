@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"slices"
+
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
@@ -42,6 +44,9 @@ func (s *scene) endMarks(l *lane) []mark {
 
 func (s *scene) showsSyncs() bool { return s.relays != nil && s.in.Cue.Parts.Wants(partSyncs) }
 
+// hasTies reports whether some stop has ties, for which the link stands aside.
+func (y *layout) hasTies() bool { return slices.ContainsFunc(y.stops, (*scene).showsSyncs) }
+
 // drawTies joins the records whose two offsets MirrorMaker 2 remembers.
 func (s *scene) drawTies() {
 	const knot = 3.5
@@ -55,6 +60,7 @@ func (s *scene) drawTies() {
 			if upper.Empty() || lower.Empty() {
 				continue
 			}
+			lower.Y -= s.room.logRow(l, rowOffsets).H + 2
 			if lower.Y < upper.Y {
 				upper, lower = lower, upper
 			}

@@ -77,9 +77,24 @@ func (s *scene) producer(p *world.Producer, step int) client {
 	case l.made && (!l.up || l.isReadOnly() || cluster.Cut(s.in.Current(), p.ID, l.Node)):
 		c.status, c.blocked = []string{say("sites.cannot-write")}, true
 	default:
-		c.status = []string{say("sites.writes", "site", cluster.Letter(c.site))}
+		c.status = append(s.rateOf(p), say("sites.writes", "site", cluster.Letter(c.site)))
 	}
 	return c
+}
+
+// rateOf says how fast a producer's traffic is, where it competes with a limited link.
+func (s *scene) rateOf(p *world.Producer) []string {
+	for _, t := range s.told().Traffic {
+		if t.Producer != p.ID || t.Every == 0 || s.told().Link.Bandwidth == 0 {
+			continue
+		}
+		every := t.Interval(s.told().Now)
+		if rate := s.scale() * int64(api.Second) / int64(every); rate > 0 {
+			return []string{s.in.Say("sites.rate", "n", rate)}
+		}
+		return []string{s.in.Say("sites.every", "n", every.MS()/s.scale())}
+	}
+	return nil
 }
 
 func (s *scene) member(w *world.World, m *world.Member) client {
@@ -119,7 +134,7 @@ func (s *scene) visitor(c client, a *view.Action) client {
 // The sizes of a client's card, in points.
 const (
 	cardHeight, cardLeast    = 42, 24
-	cardWidth, cardWidthMost = 106, 168
+	cardWidth, cardWidthMost = 116, 168
 	cardPadding, cardsApart  = 7, 3
 )
 
@@ -188,7 +203,7 @@ func (y *layout) place(site int, reads bool, index int) draw.Box {
 		width, count = y.placesFor(reads).width, float32(y.placesFor(reads).count)
 		top, bottom := y.siteRow(site, rowRoof).Bottom()+cardsApart, column.Bottom()
 		logs := seat.rows[rowKey{part: partRecords, log: seat.logs[len(seat.logs)-1]}]
-		if reads {
+		if reads || y.stops[0].relays == nil && y.tiles == nil {
 			logs = logs.Join(seat.rows[rowKey{part: partRecords, log: seat.logs[0]}])
 		}
 		column.H = min(count*(cardHeight+2*cardsApart), bottom-top)

@@ -87,8 +87,9 @@ func (s *scene) drawClients() {
 
 // drawCard draws a client, and counts the others in its place.
 func (s *scene) drawCard(c *client, b draw.Box, others int) {
-	actor := nodeview.Actor{ID: c.name, Down: c.stopped, Say: s.in.Say("sites.client",
-		"name", c.name, "site", cluster.Letter(c.site), "status", c.status[0])}
+	actor := nodeview.Actor{ID: clusterObject(c.site) + "/" + c.name, Down: c.stopped}
+	actor.Say = s.in.Say("sites.client",
+		"name", c.name, "site", cluster.Letter(c.site), "status", c.status[0])
 	name := nodeview.Text{Forms: []string{c.name}, Shape: nodeview.Client,
 		Words: s.T.Words(nodeview.NameSize).Bold()}
 	status := nodeview.Text{Forms: c.status, Words: s.T.Words(theme.Body).In(s.T.Mute)}

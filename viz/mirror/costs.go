@@ -35,7 +35,7 @@ func (p *planner) costsPart() part {
 }
 
 func (s *scene) drawCosts(b draw.Box) {
-	if !s.showsCosts() || s.in.Cue.Question {
+	if !s.showsCosts() || s.in.Cue.Question && s.comparesTools() {
 		return
 	}
 	_, b = b.CutTop(partsApart, 0)
@@ -58,7 +58,7 @@ func (s *scene) seconds(span api.Span) string {
 
 // drawRisk says what the failure of the writing site would cost now.
 func (s *scene) drawRisk(b draw.Box) {
-	risk := s.account().risk
+	risk := s.account().risks[s.told().WritingSite()]
 	o := subject.Outcome{Text: s.in.Say("sites.risk-none"),
 		Note: s.in.Say("sites.if-fails", "site", cluster.Letter(s.told().WritingSite()))}
 	if risk.Records > 0 {

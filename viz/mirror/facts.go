@@ -53,18 +53,18 @@ func (s *scene) told() *world.World {
 type account struct {
 	mirroring   []world.Mirroring
 	switchovers []world.Switchover
-	risk        world.Risk // of the site that takes the writes
+	risks       []world.Risk // by site
 }
 
 func (s *scene) account() account {
 	type key struct{ world *world.World }
 	w := s.told()
 	return view.Memo(s.in.Cache, key{world: w}, func() account {
-		if cluster.Clusters(w) < 2 {
-			return account{}
+		a := account{mirroring: w.Mirroring(), switchovers: w.Switchovers()}
+		for site := range cluster.Clusters(w) + 1 { // the step may add one
+			a.risks = append(a.risks, w.AtRisk(site))
 		}
-		return account{mirroring: w.Mirroring(), switchovers: w.Switchovers(),
-			risk: w.AtRisk(w.WritingSite())}
+		return a
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 // The widths of the picture, in points.
 const (
 	wideLeast   = 620 // from here on, clients stand beside the logs
+	logsLeast   = 400 // what short logs keep for the words around them
 	widthMost   = 1100
 	sitePadding = 8
 	eaves       = 4  // how far a roof reaches beyond the walls
@@ -158,6 +159,11 @@ func (p *planner) placeColumns() {
 		columns = append(columns, s.columns())
 	}
 	p.ax = columns.Axis(p.logs.X, max(p.logs.W, 1))
+	if p.wide && p.in.Scene != nil && !p.asksFor(partMachine, partStates) {
+		spare := max(p.logs.W-max(p.ax.Left(p.ax.End())-p.ax.X, logsLeast-p.names), 0)
+		p.logs.W -= spare
+		p.body.W -= spare
+	}
 }
 
 // columns is what a stop asks of an axis of cells.

@@ -30,7 +30,7 @@ type flow struct {
 // flow describes the mirror or, if none runs, the MirrorMaker that copies the writing site.
 func (s *scene) flow() flow {
 	switch {
-	case s.link != nil && (s.relays == nil || !s.link.Ended()):
+	case s.link != nil && (s.relays == nil || !s.link.Ended() && !s.showsSyncs()):
 		return s.mirrorFlow()
 	case s.relays != nil:
 		i := slices.IndexFunc(s.relays,
@@ -120,7 +120,9 @@ func (s *scene) pipeBox() draw.Box {
 		width = draw.Lerp(narrowest, widest, float32(own)/float32(most))
 	}
 	x := gap.X + widest
-	if s.room.tiles != nil {
+	if s.room.hasTies() {
+		x = gap.Right() - usual
+	} else if s.room.tiles != nil {
 		x = gap.X + float32(gap.W*leftShare)
 	}
 	return draw.B(x-width/2, gap.Y, width, gap.H)
@@ -140,12 +142,16 @@ func (s *scene) drawLink() {
 	var label draw.Box
 	s.Group(draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap}, func() {
 		s.drawPipe(f, pipe)
-		label = s.writeInGap(right, s.T.Words(theme.Body).In(f.tint.Edge), f.title, f.status)
+		if words := s.T.Words(theme.Body).In(f.tint.Edge); s.room.hasTies() {
+			s.writeInGap(left, words.At(draw.End), f.title, f.status)
+		} else {
+			label = s.writeInGap(right, words, f.title, f.status)
+		}
 	})
 	if f.object != "" {
 		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
 	}
-	if s.in.Cue.Parts.Names(partGroupSync) {
+	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() {
 		s.drawGroupSync(f, left)
 	}
 	if s.link != nil && s.in.Cue.Parts.Shows("fetches") && s.room.tiles == nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/core/mirror"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -83,17 +84,26 @@ func (s *scene) endsOf(t transition) (from, to int) {
 	return from, to
 }
 
-// command is the line that a press on an arrow gives.
-func (s *scene) command(t transition) string {
-	w := s.in.After
-	from, to := s.endsOf(t)
-	var topics []string
-	for n := range int32(cluster.Topics(w)) {
-		if topic := cluster.TopicIn(w, s.link.To, n); topic != nil && topic.Mirror == s.link.Name {
-			topics = append(topics, topic.Name)
+// mirroredPartitions lists all that an arrow's command applies to.
+func (s *scene) mirroredPartitions() (list []api.TP) {
+	for n := range int32(cluster.Topics(s.in.After)) {
+		if t := cluster.TopicIn(s.in.After, s.link.To, n); t != nil && t.Mirror == s.link.Name {
+			for part := range int32(len(t.Parts)) {
+				list = append(list, api.TP{Topic: n, Partition: part})
+			}
 		}
 	}
-	list := strings.Join(topics, ", ")
+	return list
+}
+
+// command is the line that a press on an arrow gives.
+func (s *scene) command(t transition) string {
+	from, to := s.endsOf(t)
+	var topics []string
+	for _, tp := range s.mirroredPartitions() {
+		topics = append(topics, cluster.TopicName(s.in.After, tp.Topic))
+	}
+	list := strings.Join(slices.Compact(topics), ", ")
 	if known := s.lanes[to].copy; known != nil {
 		return fmt.Sprintf("do mirror %s %s topics=(%s)", known.Name, t.verb, list)
 	}
@@ -115,7 +125,11 @@ func (s *scene) offers(t transition) bool {
 
 // isAimedAt reports whether the reader is about to press an arrow.
 func (s *scene) isAimedAt(t transition) bool {
-	return len(s.in.Lit) > 0 && s.offers(t) && slices.Contains(s.in.Lit, s.command(t))
+	const words = 4 // do mirror NAME VERB; a lesson may spell the rest in another way
+	if len(s.in.Lit) == 0 || !s.offers(t) {
+		return false
+	}
+	return strings.HasPrefix(s.in.Lit[0], strings.Join(strings.Fields(s.command(t))[:words], " "))
 }
 
 // priceMark crosses out what the arrow that is aimed at would delete from a log.
@@ -136,13 +150,22 @@ func (s *scene) priceMark(l *lane) (m mark, aimed bool) {
 	if transitions[i].verb != "start" {
 		return m, true
 	}
-	if d := s.in.After.MirrorWouldDelete(from, to, l.partition()); d.Records > 0 {
-		records, lost := d.Records*s.scale(), d.Lost*s.scale()
-		m.Column, m.shape, m.tone = strip.Column{From: d.From, To: d.To}, crossedOut, view.ToneGone
-		m.text = s.in.Say("sites.would-delete", "n", records)
-		if lost < records {
-			m.short, m.text = m.text, s.in.Say("sites.would-recopy", "n", records, "lost", lost)
+	var records, lost int64
+	for _, tp := range s.mirroredPartitions() {
+		d := s.in.After.MirrorWouldDelete(from, to, tp)
+		records, lost = records+d.Records*s.scale(), lost+d.Lost*s.scale()
+		if tp == l.partition() && d.Records > 0 {
+			m.Column, m.shape = strip.Column{From: d.From, To: d.To}, crossedOut
 		}
+	}
+	if records > 0 {
+		m.tone, m.text = view.ToneGone, s.in.Say("sites.would-delete", "n", records)
+	}
+	if lost < records {
+		m.text = s.in.Say("sites.would-recopy", "n", records, "lost", lost)
+	}
+	if m.short = m.text; len(s.mirroredPartitions()) > 1 {
+		m.text = s.in.Say("sites.over-all", "text", m.text)
 	}
 	return m, true
 }
@@ -228,6 +251,8 @@ func (s *scene) drawTransition(t transition, from, to draw.Pt, height float32) {
 	ink, style, offered := s.T.Line, draw.Fill(s.T.Paper), s.offers(t)
 	if s.isAimedAt(t) {
 		ink, style, words = s.T.Gone.Edge, draw.Fill(s.T.Gone.Edge), words.In(s.T.Pale)
+	} else if offered && s.in.Chrome == view.Plate { // a still has no buttons
+		ink, words = s.T.Wood, words.In(s.T.Ink)
 	} else if offered {
 		ink, style, words = s.T.Wood, draw.Fill(s.T.Wood), words.In(s.T.Pale)
 	}

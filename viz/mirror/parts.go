@@ -177,7 +177,9 @@ func (p *planner) outcomeHeight(site int) float32 {
 // rowsOf lists the rows of a site, from the top.
 func (p *planner) rowsOf(site int) []rowKey {
 	keys := []rowKey{{part: rowRoof}, {part: rowMargin}}
-	if !p.wide {
+	visited := (p.writers.reserved[0]|p.readers.reserved[0])&(1<<site) != 0
+	clientsLast := p.wide || site > 0 && p.hasTies()
+	if visited && !clientsLast {
 		keys = append(keys, rowKey{part: partClients})
 	}
 	for i, id := range p.seats[site].logs {
@@ -196,7 +198,7 @@ func (p *planner) rowsOf(site int) []rowKey {
 		add(rowMarks, (*scene).hasMarks)
 		add(partEpochs, func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
 	}
-	if p.wide {
+	if visited && clientsLast {
 		keys = append(keys, rowKey{part: partClients})
 	}
 	if p.outcomeHeight(site) > 0 {

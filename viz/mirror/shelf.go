@@ -39,7 +39,8 @@ type mark struct {
 
 // hasMarks reports whether a log needs the row under it. Tiles can get marks between two stops.
 func (s *scene) hasMarks(l *lane) bool {
-	return s.needsTiles() && !l.replica || len(s.marksOf(l)) > 0
+	return s.needsTiles() && !l.follows && (s.isLive() || !l.isReadOnly() || s.showsMachine()) ||
+		len(s.marksOf(l)) > 0
 }
 
 // marksOf lists the marks of a log, the most important first.
@@ -51,7 +52,7 @@ func (s *scene) marksOf(l *lane) []mark {
 		return []mark{price}
 	}
 	return slices.Concat(s.endMarks(l), s.goneMarks(l), s.onlyMarks(l), s.readMarks(l),
-		s.pointerMarks(l))
+		s.pointerMarks(l), s.noOffsetMarks(l))
 }
 
 // onlyMarks frames the records that no other site has: what the loss of this one would cost.
@@ -73,6 +74,10 @@ func (s *scene) onlyMarks(l *lane) []mark {
 		return nil
 	}
 	m.text = s.in.Say("sites.only", "n", records*s.scale(), "site", cluster.Letter(l.at))
+	if s.partitions() > 1 {
+		m.short = m.text
+		m.text = s.in.Say("sites.in-all", "text", m.text, "n", s.account().risks[l.at].Records*s.scale())
+	}
 	writes := func(c client) bool { return !c.reads && !c.stopped && c.site == l.at }
 	isCopy := func(other *lane) bool { return other.at != l.at && s.sourceOf(other) == l }
 	switch copied := slices.ContainsFunc(s.logs, isCopy); {
@@ -135,14 +140,33 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 			m.text = fmt.Sprint(r.Group, ": ", r.Offset)
 		case slices.ContainsFunc(l.readers, reading):
 			continue
+		case s.clients[member].site == l.at && s.clients[member].blocked:
+			m.text, m.tone = s.in.Say("sites.stuck", "name", r.Group), view.ToneGone
 		case l.up && s.sourceOf(l) != nil || l.up && s.link != nil && s.link.To == l.at:
 			m.text = s.in.Say("sites.would-resume", "name", r.Group)
+		case s.clients[member].site != l.at:
+			continue
 		default:
 			m.text = s.in.Say("sites.committed", "name", r.Group)
 		}
 		list = append(list, m)
 	}
 	return list
+}
+
+// noOffsetMarks warns that a copy has no offset for the group that reads its source.
+func (s *scene) noOffsetMarks(l *lane) []mark {
+	source := s.sourceOf(l)
+	if source == nil || len(l.readers) > 0 || !s.in.Cue.Parts.Shows(partPositions) {
+		return nil
+	}
+	for _, c := range s.clients {
+		if c.group != "" && c.site == source.at && len(source.readers) > 0 {
+			return []mark{{id: "no-offset", tone: view.ToneGone,
+				text: s.in.Say("sites.no-offset", "name", c.group)}}
+		}
+	}
+	return nil
 }
 
 // drawMarks draws the marks of a log, with their words side by side.
@@ -160,6 +184,9 @@ func (s *scene) drawMarks(k ui.Kit, l *lane) {
 	shelve(labels, line, words)
 	for i, m := range marks {
 		ink, b := s.markInk(k.T, l, m.tone), s.markBox(l, m)
+		if s.isDark(l.at) {
+			ink = ink.Mix(k.T.Ink, 0.25)
+		}
 		k.Group(draw.Group{ID: m.id, Role: draw.RoleMarker, Say: m.text, Box: b}, func() {
 			k.At(draw.Fx, func() { s.drawSign(k, m.shape, b, signs, ink) })
 			if !row.Empty() {
@@ -200,7 +227,9 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 	tip, foot := draw.P(b.Mid().X, band.Y-reach), band.Y+band.H*2/3
 	switch shape {
 	case framed:
+		k.At(draw.Links, func() { k.Rect(b, draw.Fill(ink.Fade(0.35)).Round(radius)) })
 		k.Rect(b, pen.Round(radius))
+		k.Line(pen, draw.P(tip.X, b.Bottom()), draw.P(tip.X, foot))
 	case crossedOut:
 		k.Rect(b, pen.Filled(ink.Fade(0.15)).Round(radius).Dashed(5, 3))
 		b = b.Inset(reach)

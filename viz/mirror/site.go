@@ -58,7 +58,13 @@ func (s *scene) drawSite(site int) {
 		s.drawRoof(site, roof)
 		s.drawVacancies(words, site)
 		for _, l := range s.logsIn(site) {
-			s.drawLog(words, l)
+			if !l.replica {
+				s.drawLog(words, l)
+				continue
+			}
+			broker := draw.Group{ID: l.id, Role: draw.RoleBroker, Box: s.room.logRow(l, partRecords),
+				Say: s.in.Say("stage.broker", "n", int(l.Node.Local()))}
+			s.Group(broker, func() { s.drawLog(words, l) })
 		}
 		s.in.DrawOutcome(words, s.room.siteRow(site, partOutcome), seat.owners...)
 	})
@@ -66,7 +72,7 @@ func (s *scene) drawSite(site int) {
 
 // drawRoof draws a site's name, its brokers, and what it does with writes.
 func (s *scene) drawRoof(site int, row draw.Box) {
-	const slant, apart = 12, 10
+	const slant, apart, numberRoom = 12, 10, 84
 	fill, ink := s.T.Wood, s.T.Pale
 	if s.isDark(site) {
 		fill, ink = s.T.Off().Fill.Mix(draw.Hex(0x000000), 0.5), s.T.Off().Edge
@@ -75,6 +81,7 @@ func (s *scene) drawRoof(site int, row draw.Box) {
 	s.At(draw.Boxes, func() {
 		s.Poly(draw.Fill(fill).Edged(s.T.Wood, 1), draw.P(b.X, b.Bottom()), draw.P(b.X+slant, b.Y),
 			draw.P(b.Right()-slant, b.Y), draw.P(b.Right(), b.Bottom()))
+		s.Rect(b.Pad(slant, 1), draw.Fill(fill)) // the ground of its words
 	})
 	if row.H < labelRow {
 		return
@@ -89,7 +96,11 @@ func (s *scene) drawRoof(site int, row draw.Box) {
 		tag.Badge(s.Kit, place.Mid())
 	}
 	words := s.T.Words(nodeview.NameSize).Bold().In(ink)
-	title, row := row.CutLeft(view.Whole(s.Kit, row, words, name, cluster.Letter(site)), apart)
+	title := row
+	if s.in.Cue.Parts.Names(partSiteEpochs) || s.in.Cue.Parts.Names(partClusterIDs) {
+		title.W = max(row.W-numberRoom, textLeast)
+	}
+	title, row = row.CutLeft(view.Whole(s.Kit, title, words, name, cluster.Letter(site)), apart)
 	q := &s.in.Select
 	nodeview.Target{Object: clusterObject(site), Say: name + " · " + role, Tip: s.leads(l),
 		Selected: q.Kind == view.SelectCluster && q.Node.Cluster() == site}.Mark(s.Kit, title)
@@ -138,7 +149,10 @@ func (s *scene) roofNotes(site int) []string {
 	}
 	brokers := s.in.Say("sites.brokers", "n", len(cluster.BrokerList(s.in.After, site)))
 	name := s.in.After.PartName(s.topic, s.part)
-	if s.room.tiles != nil && s.partitions() == 1 {
+	if n := s.partitions(); n > 1 {
+		return []string{s.in.Say("sites.one-of", "name", name, "n", n), name}
+	}
+	if s.room.tiles != nil {
 		return []string{brokers}
 	}
 	return []string{brokers + " · " + name, name}
@@ -211,7 +225,7 @@ func writeLines(k ui.Kit, b draw.Box, words draw.Words, lines ...string) {
 func (s *scene) role(l *lane) (string, theme.Pair) {
 	switch {
 	case s.isDark(l.at):
-		return s.in.Say("mirror.down"), s.T.Gone
+		return s.in.Say("sites.down"), s.T.Gone
 	case !l.made:
 		return "", s.T.Plain
 	case !l.up:

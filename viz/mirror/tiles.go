@@ -19,9 +19,6 @@ import (
 func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 	name := s.in.After.PartName(l.Topic, l.Part)
 	ground := logview.Log{ID: name, Say: name, Role: row.Role, Closed: true}
-	if l.replica {
-		ground.ID = l.id
-	}
 	ground.Draw(s.Kit, row.Box.Pad(-logMargin, 0), func() {
 		kept, leaving := s.play.Cut(&l.Log)
 		kept = min(kept, l.After.EndOffset)
@@ -104,19 +101,23 @@ func along(way []draw.Box, t float32) draw.Box {
 // tile draws some records of one site. On a disk that is off, only those stand out that no other
 // site has.
 func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
-	cell := logview.Cell{ID: fmt.Sprint(c.From), Key: cluster.Letter(r.site), Px: theme.Lead,
-		Tint: s.siteTint(r.site)}
+	cell := logview.Cell{ID: fmt.Sprint(c.From), Px: theme.Lead, Tint: s.siteTint(r.site)}
+	if c.To == r.To { // one sentence tells the whole run
+		cell.Say = s.in.Say("sites.run", "n", (r.To-r.From)*s.scale(), "site", cluster.Letter(r.site))
+	}
+	ink := cell.Tint.Edge
 	if !l.up && !r.only {
 		off := s.T.Off()
-		cell.Tint = theme.Pair{Fill: off.Fill.Mix(cell.Tint.Edge, 0.15), Edge: off.Edge}
-	}
-	if b.W < textLeast-2 {
-		cell.Key = ""
+		cell.Tint = theme.Pair{Fill: off.Fill.Mix(cell.Tint.Edge, 0.15), Edge: off.Fill.Mix(off.Edge, 0.3)}
+		ink = off.Edge
 	}
 	if s.room.tiles.per == 1 && s.in.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
 		cell.Marks = logview.Unreadable
 	}
 	cell.Draw(s.Kit, b)
+	if cell.Key = cluster.Letter(r.site); b.W >= textLeast-2 {
+		cell.Label(s.Kit, b, ink)
+	}
 }
 
 // drawAbsentTiles outlines the records that a copy has yet to get, and those that a log has just

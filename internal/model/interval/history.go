@@ -102,7 +102,9 @@ type pairing struct {
 	cancels, marks match
 	// perNode keeps the intervals of different nodes apart.
 	perNode bool
-	config  string
+	// untilOffset lets only an event end it that reaches the last offset of its start.
+	untilOffset bool
+	config      string
 }
 
 // note applies an event to an open interval, and reports whether that is over.
@@ -115,7 +117,7 @@ func (p *pairing) note(v *Interval, moment Moment, e *event.Event) bool {
 		v.Marks = append(v.Marks, moment)
 	}
 	switch {
-	case p.ends(e):
+	case p.ends(e) && (!p.untilOffset || e.To >= v.start.To):
 		v.To = moment
 	case starts, p.cancels != nil && p.cancels(e):
 		v.Cancelled = moment

@@ -43,15 +43,9 @@ func (h history) cutovers(Name) []Interval {
 
 // mirrorings last from the latest write until the fetch that brings it, after any backlog.
 func (h history) mirrorings(Name) []Interval {
-	var written int64
-	writes := func(e *event.Event) bool {
-		if isClientWrite(e) {
-			written = e.To
-		}
-		return isClientWrite(e)
-	}
-	arrives := func(e *event.Event) bool { return isMirrorFetch(e) && e.To >= written }
-	return h.pair(pairing{starts: writes, ends: arrives, cancels: stopsMirror})
+	all := h.pair(pairing{starts: isClientWrite, ends: isMirrorFetch, cancels: stopsMirror,
+		untilOffset: true})
+	return slices.DeleteFunc(all, func(v Interval) bool { return v.Cancelled.Step == v.From.Step })
 }
 
 func (h history) offsetSyncs(name Name) []Interval {
