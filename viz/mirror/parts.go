@@ -126,7 +126,7 @@ func (p *planner) siteParts() table {
 	selected := p.anyStop((*scene).selectsRecord)
 	outcome := part{Name: partOutcome, Least: outcomeLeast, Priority: keepOutcome, Named: true}
 	for site := range p.seats {
-		outcome.Size = max(outcome.Size, p.outcomeHeight(site))
+		outcome.Size = max(outcome.Size, p.outcomeHeight(site)+partsApart)
 	}
 	return table{
 		{Name: rowRoof, Size: roof, Least: roofLeast, Priority: fit.Essential},

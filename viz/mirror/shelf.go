@@ -74,7 +74,10 @@ func (s *scene) onlyMarks(l *lane) []mark {
 		return nil
 	}
 	m.text = s.in.Say("sites.only", "n", records*s.scale(), "site", cluster.Letter(l.at))
-	if s.partitions() > 1 {
+	if source := s.sourceOf(l); source != nil && source.replica { // an offline one may have them
+		m.text = s.in.Say("sites.leader-lacks", "n", records*s.scale(),
+			"site", cluster.Letter(source.at))
+	} else if s.partitions() > 1 {
 		m.short = m.text
 		m.text = s.in.Say("sites.in-all", "text", m.text, "n", s.account().risks[l.at].Records*s.scale())
 	}
@@ -138,7 +141,7 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 			m.shape, m.text = positionPointer, s.in.After.Name(s.consumerOf(r.Client))
 		case member < 0:
 			m.text = fmt.Sprint(r.Group, ": ", r.Offset)
-		case slices.ContainsFunc(l.readers, reading):
+		case slices.ContainsFunc(l.readers, reading), s.isDark(l.at):
 			continue
 		case s.clients[member].site == l.at && s.clients[member].blocked:
 			m.text, m.tone = s.in.Say("sites.stuck", "name", r.Group), view.ToneGone
@@ -232,9 +235,10 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 		k.Line(pen, draw.P(tip.X, b.Bottom()), draw.P(tip.X, foot))
 	case crossedOut:
 		k.Rect(b, pen.Filled(ink.Fade(0.15)).Round(radius).Dashed(5, 3))
-		b = b.Inset(reach)
-		k.Line(pen, draw.P(b.X, b.Y), draw.P(b.Right(), b.Bottom()))
-		k.Line(pen, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Y))
+		for x := b.X; x < b.Right()-1; x += max(s.ax.Pitch, radius) {
+			cell := draw.B(x, b.Y, s.ax.Pitch, b.H).Meet(b).Inset(2 * reach)
+			k.Line(pen, draw.P(cell.X, cell.Bottom()), draw.P(cell.Right(), cell.Y))
+		}
 	case bracketed:
 		b = b.Pad(1, 0)
 		k.Line(pen, draw.P(b.X, band.Y), draw.P(b.X, foot), draw.P(b.Right(), foot),

@@ -73,7 +73,10 @@ func (s *scene) wayTo(l *lane, c strip.Column) []draw.Box {
 	end := s.tileBox(l, c)
 	at := func(p draw.Pt) draw.Box { return end.Shift(p.X-end.Mid().X, p.Y-end.Mid().Y) }
 	if card := s.senderOf(l, c.From); !card.Empty() {
-		return []draw.Box{at(card.Mid()), end}
+		if !s.room.wide {
+			return []draw.Box{at(draw.P(card.Right()-end.W/2, card.Mid().Y)), end}
+		}
+		return []draw.Box{at(draw.P(card.Right()+end.W/2, end.Mid().Y)), end}
 	}
 	source := s.sourceOf(l)
 	if source == nil {

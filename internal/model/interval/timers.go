@@ -45,7 +45,7 @@ func (h history) complete(v *Interval) {
 // runTimers returns an interval as it goes on if only time passes after its start. The simulator
 // decides when each timer fires, so no timeout or backoff is calculated here.
 func (h history) runTimers(v *Interval) Interval {
-	timed := Interval{Node: v.Node, From: v.From}
+	timed := Interval{start: v.start, Node: v.Node, From: v.From}
 	for _, mark := range v.Marks {
 		if mark.Known(v.From.Step) {
 			timed.Marks = append(timed.Marks, mark)
