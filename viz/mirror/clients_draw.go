@@ -76,7 +76,9 @@ func (s *scene) drawClients() {
 			from, to, progress := s.journey(c)
 			b = s.room.placeOf(c, from).Lerp(s.room.placeOf(c, to), progress)
 			moving := client{name: c.name, site: c.site, status: []string{s.in.Say("sites.moves")}}
+			card := len(s.Groups)
 			view.InFlight(s.Kit, func() { s.drawCard(&moving, b, 0) })
+			s.Groups[card].Role = draw.RoleMessage // it has no place of its own now
 		case sharing[0] == c:
 			s.drawTrail(c, b)
 			s.drawWires(c, b)

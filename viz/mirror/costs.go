@@ -51,8 +51,11 @@ func (s *scene) drawCosts(b draw.Box) {
 	})
 }
 
-// seconds writes a time in whole seconds.
+// seconds writes a time; a short one in whole seconds.
 func (s *scene) seconds(span api.Span) string {
+	if span >= 2*api.Minute {
+		return s.in.Say("mirror.bill-time", "n", span.MS())
+	}
 	return s.in.Say("sites.seconds", "n", int64((span+api.Second/2)/api.Second))
 }
 

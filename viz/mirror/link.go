@@ -211,7 +211,7 @@ func (s *scene) drawGroupSync(f flow, b draw.Box) {
 	const lane, head = 14, 7
 	all := s.account().mirroring
 	i := slices.IndexFunc(all, func(m world.Mirroring) bool { return m.Name == f.object })
-	if i < 0 {
+	if i < 0 || !s.room.wide && b.H < 2*textLeast+2 { // its status alone would be a riddle
 		return
 	}
 	next, status := s.told().NextGroupSync(&all[i]), s.in.Say("sites.sync-off")

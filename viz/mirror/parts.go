@@ -221,7 +221,7 @@ func (p *planner) partsUnderSites() table {
 	key := part{Name: rowKeyLine, Size: labelRow + partsApart, Least: textLeast + 2,
 		Priority: keepKey, Draw: (*scene).drawKey}
 	if manyInATile {
-		key.Priority = keepNotice
+		key.Priority, key.Named = keepNotice, true
 	}
 	return table{
 		onlyIf(p.tiles != nil, key),
