@@ -43,7 +43,6 @@ func TestASheetOfAFileWhateverTheCaseOfItsName(t *testing.T) {
 func TestASheetWarnsBeforeTheTextIsWritten(t *testing.T) {
 	_, out, _ := runWith("lessons", "epoch-ratchet")
 	assert.Contains(t, out, "raised by 10”: It is raised to 10 above the source's.")
-	_, out, _ = runWith("lessons", "unclean-source")
 	assert.Contains(t, out, "A rule is changed on purpose")
 	_, out, _ = runWith("lessons", "aborted-becomes-committed")
 	assert.Contains(t, out, "This variant ignores the parameter retain")

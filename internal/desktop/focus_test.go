@@ -272,7 +272,7 @@ func TestAQuestionASliderAndATaskByKeyboardAlone(t *testing.T) {
 	for lesson, solution := range map[string][]string{
 		"deleted-comes-back": {"move wipe"},
 		"lost-response":      {"move numbers"},
-		"failover":           {"move repeat"},
+		"when-it-fails":      {"move stop", "move write"},
 	} {
 		for _, size := range []draw.Pt{{X: 800, Y: 600}, {X: 1440, Y: 900}} {
 			t.Run(lesson, func(t *testing.T) {
@@ -298,4 +298,13 @@ func TestAQuestionASliderAndATaskByKeyboardAlone(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestAFocusedArrowShowsWhatItWouldDelete(t *testing.T) {
+	u := launch(t, Options{Lesson: "failback", Lang: "en"})
+	require.NoError(t, u.session.Do("seek stop=diverged"))
+	u.tabTo("do mirror a-to-b start topics=(orders)")
+	assert.Contains(t, u.text(), "would delete 10")
+	u.press("Tab")
+	assert.NotContains(t, u.text(), "would delete")
 }

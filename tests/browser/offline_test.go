@@ -102,8 +102,8 @@ func TestWithoutANetwork(t *testing.T) {
 	assertStatus(p, "transactions", "lesson")
 	p.say("next")
 	p.atRest()
-	open("/ru/failover/own/") // the address that Share gives
-	assertStatus(p, "own", "stop")
+	open("/ru/failover/moved/") // the address that Share gives
+	assertStatus(p, "moved", "stop")
 	p.visit(site + "/ru/routes/basics/")
 	assertValue(p, "ru /ru/contents/ true", `[document.documentElement.lang,
 		location.pathname, /[а-я]/.test(document.querySelector("h1").textContent)].join(" ")`)

@@ -3,41 +3,54 @@
 package app
 
 import (
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"highwater/assets"
 	"highwater/viz/draw"
 )
 
-func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
-	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+// releasedMirrorLesson opens a lesson's file of the sixth release.
+func releasedMirrorLesson(t *testing.T, id string) *Session {
+	text, err := os.ReadFile("../../internal/course/published/lessons/6/" + id + ".lesson")
+	require.NoError(t, err)
+	s, err := New(Options{Lessons: []Source{{Name: id + ".lesson", Text: string(text)}},
+		Texts: assets.Texts, Chrome: Canvas, Motion: "none"})
+	require.NoError(t, err)
+	return s
+}
+
+func TestReleasedMirrorPicturesMatchTheirCaptions(t *testing.T) {
 	for _, c := range []struct{ lesson, stop, shown, hidden string }{
 		{"epoch-ratchet", "begun", "EPOCH_FENCING", "18"},
 		{"epoch-ratchet", "guess", "B: epoch 10", "18"},
 		{"epoch-ratchet", "leap", "epoch 7", ""},
 		{"failover", "position", "STOPPING", "bump threshold"},
 		{"failover", "aborted", "STOPPED", "fenced in"},
-		{"pause-resume", "states", "PAUSING", "Cluster A"},
+		{"pause-resume", "states", "--pause", ""},
 		{"first-mirror", "changed", "replicas", ""},
 		{"offsets-mm2", "batches", "MirrorMaker", ""},
 		{"failback", "own", "LME 0", ""},
 		{"failback", "cut", "LOG_ALIGNMENT", "EPOCH_FENCING"},
 		{"failback", "switched", "#510", "lost"},
-		{"unclean-source", "alone", "brokers 2, 3 offline", "missing"},
-		{"unclean-source", "guess", "#5", "missing"},
+		{"unclean-source", "alone", "brokers 2, 3 offline", "only in"},
+		{"unclean-source", "guess", "#5", "only in"},
 		{"unclean-source", "decided", "the prototype truncates", ""},
-		{"wrong-address", "connected", "cluster ID mismatch", "missing"},
+		{"wrong-address", "connected", "cluster ID mismatch", "only in"},
 		{"offsets-mm2", "price", "offset syncs", ""},
 		{"when-it-fails", "ladder", "offline", ""},
 		{"when-it-fails", "guess", "failed attempts: 20|", "no retries left"},
 		{"when-it-fails", "waits", "no retries left", ""},
 		{"when-it-fails", "ladder", "failed attempts: 6 of 20", "×"},
-		{"drill", "guess", "|?|", "replicated"},
-		{"drill", "home", "duplicates", ""},
+		{"drill", "guess", "A.orders", "only in"},
+		{"drill", "home", "A.orders", ""},
 	} {
-		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop)
+		s := releasedMirrorLesson(t, c.lesson)
+		do(t, s, "seek stop="+c.stop)
 		for _, size := range stageSizes {
 			text := strings.Join(stageTexts(s, size), "|")
 			assert.Contains(t, text, c.shown, "%s %s %v", c.lesson, c.stop, size)
@@ -55,7 +68,7 @@ func TestMirrorDiagramsFollowTheSimulation(t *testing.T) {
 		times                 map[string]int
 	}{
 		{"offsets-mm2", "codec=none", "processes",
-			map[string]int{"Kafka Connect cluster": 1, "fetcher thread": 1, "A.orders": 1}},
+			map[string]int{"Kafka Connect cluster": 1, "fetcher thread": 1, "A.archive": 1}},
 		{"offsets-mm2", "codec=none", "batches",
 			map[string]int{"zstd · 2630": 2, "zstd": 2, "writes uncompressed": 1}},
 		{"offsets-mm2", "codec=zstd", "batches",
@@ -76,11 +89,11 @@ func TestMirrorDiagramsFollowTheSimulation(t *testing.T) {
 }
 
 func TestMissingRecordsAreMarkedAfterTheAnswer(t *testing.T) {
-	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson unclean-source", "picture full", "seek stop=guess", "answer guess 0")
+	s := releasedMirrorLesson(t, "unclean-source")
+	do(t, s, "picture full", "seek stop=guess", "answer guess 0")
 	for _, size := range stageSizes {
 		text := strings.Join(stageTexts(s, size), "|")
-		assert.Contains(t, text, "missing in A: 2", size)
+		assert.Contains(t, text, "2 only in B", size)
 		assert.NotContains(t, text, "Weakened rule", size)
 	}
 }
@@ -94,12 +107,20 @@ func TestMirroredRecordIsSelectableAfterSourceTopicIsDeleted(t *testing.T) {
 func TestMirrorSlidersFindTheirThresholds(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	for _, c := range []struct{ lesson, stop, setting, outcome string }{
-		{"failover", "own", "late=0", "No orders lost"},
-		{"failover", "own", "late=6", "6 lost"},
+		{"first-mirror", "peak", "link=250000", "the last 8"},
+		{"first-mirror", "peak", "link=1250000", "under a second"},
+		{"failover", "moved", "first=stop", "4 orders lost, 2 billed twice"},
+		{"failover", "moved", "first=nothing", "B rejects"},
+		{"epoch-ratchet", "arrived", "bump=off", "stalls"},
+		{"epoch-ratchet", "arrived", "bump=on", "reads on"},
+		{"unclean-source", "verdict", "rule=article", "keeps both"},
+		{"unclean-source", "verdict", "rule=prototype", "loses both, and halts"},
+		{"offsets-mm2", "resumed", "sync=false", "The whole copy"},
+		{"offsets-mm2", "resumed", "sync=true", "2 orders billed twice"},
 		{"when-it-fails", "waits", "outage=45m", "The mirror caught up"},
 		{"when-it-fails", "waits", "outage=1h", "The mirror gave up"},
-		{"migration", "read", "patience=10ms", "40 missing in B"},
-		{"migration", "read", "patience=30s", "40 read twice"},
+		{"migration", "read", "patience=10ms", "6 missing in B"},
+		{"migration", "read", "patience=30s", "6 billed twice"},
 		{"migration", "read", "patience=1m", "No loss, no rereads"},
 		{"offsets-mm2", "price", "at=350", "349 read twice"},
 		{"offsets-mm2", "price", "at=700", "93 read twice"},
@@ -112,12 +133,11 @@ func TestMirrorSlidersFindTheirThresholds(t *testing.T) {
 func TestMirrorPartsWaitToBeNamed(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	for _, c := range []struct{ lesson, stop, text string }{
-		{"failover", "guess", "FAILED"},
-		{"failover", "own", "stopped at"},
-		{"failover", "aborted", "lost: 2"},
-		{"migration", "stopped", "billing"},
-		{"drill", "lost", "missing at failover"},
-		{"unclean-source", "guess", "broker 1 offline"},
+		{"failover", "dark", "FAILED"},
+		{"failover", "moved", "stopped at"},
+		{"failback", "diverged", "leader epoch"},
+		{"first-mirror", "peak", "HW"},
+		{"unclean-source", "elected", "leader lacks"},
 	} {
 		do(t, s, "lesson "+c.lesson, "picture subject", "seek stop="+c.stop)
 		assert.NotContains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), c.text, c.stop)
@@ -137,11 +157,12 @@ func TestAMirrorOnAPhoneNamesItsTopicLagAndActivity(t *testing.T) {
 
 func TestAMirrorTriesBeforeItsDivergenceIsMarked(t *testing.T) {
 	s := open(t, Options{Start: "unclean-source", Chrome: Canvas, Lang: "en", Motion: "full"})
+	do(t, s, "set rule=article")
 	assert.Equal(t, []string{
-		"source unreachable|",
-		"fetch from offset 5|",
-		"Fetch: logs diverge|missing in A: 2",
-	}, changesOnTheWay(t, s, "decided", func() string {
+		"mirror A → B: source unreachable|",
+		"mirror A → B: fetch from offset 3|",
+		"mirror A → B: FAILED: the logs diverge|A's leader lacks these 2",
+	}, changesOnTheWay(t, s, "verdict", func() string {
 		things := thingsByPath(s)
 		return things["mirror"].Say + "|" + things["cluster:2/losses"].Say
 	}))

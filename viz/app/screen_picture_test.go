@@ -58,7 +58,7 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"cure-lets-a-zombie-in", "zombie", []string{"wrote offset 7"}, nil},
 		{"new-leader", "guess", []string{"min(?, 5, ?) = ?"}, []string{"not counted"}},
 		{"mxfo-mxro", "real-rule", []string{"MXFO 0"}, nil},
-		{"failover", "own", []string{"lost: 2"}, nil},
+		{"failover", "moved", []string{"4 only in A"}, nil},
 	} {
 		do(t, s, "lesson "+c.lesson, "picture full", "seek stop="+c.stop)
 		for _, size := range stageSizes {
@@ -179,9 +179,9 @@ func TestPanelFollowsTheClusterOnStage(t *testing.T) {
 	do(t, s, "select 2b2")
 	assert.Contains(t, buttons(), "do elect accounts preferred to=2b2")
 
-	do(t, s, "lesson failover", "seek stop=free")
+	do(t, s, "lesson failover", "seek stop=moved")
 	tables := s.Status().Tables
 	assert.NotContains(t, tables[0].Title, "(B)")
 	assert.Contains(t, tables[len(tables)-1].Title, "(B)")
-	assert.Contains(t, buttons(), "do send shop-b orders")
+	assert.Contains(t, buttons(), "do send shop orders")
 }

@@ -10,7 +10,7 @@ import (
 
 func TestPreparingASliderChangesNothingVisible(t *testing.T) {
 	assert.False(t, builtinLesson(t, "wrong-address").PrepareSlider(), "it has no slider")
-	for lesson, stop := range map[string]string{"deleted-comes-back": "back", "failover": "own",
+	for lesson, stop := range map[string]string{"deleted-comes-back": "back", "migration": "read",
 		"retention": "taken", "lost-response": "retry"} {
 		prepared, plain := builtinLesson(t, lesson), builtinLesson(t, lesson)
 		do(t, prepared, "seek stop="+stop)

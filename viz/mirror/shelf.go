@@ -230,7 +230,9 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 	tip, foot := draw.P(b.Mid().X, band.Y-reach), band.Y+band.H*2/3
 	switch shape {
 	case framed:
-		k.At(draw.Links, func() { k.Rect(b, draw.Fill(ink.Fade(0.35)).Round(radius)) })
+		if s.room.tiles != nil {
+			k.At(draw.Links, func() { k.Rect(b, draw.Fill(ink.Fade(0.35)).Round(radius)) })
+		}
 		k.Rect(b, pen.Round(radius))
 		k.Line(pen, draw.P(tip.X, b.Bottom()), draw.P(tip.X, foot))
 	case crossedOut:

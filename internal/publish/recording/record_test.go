@@ -94,7 +94,7 @@ func TestARecordingShowsWhatTheSimulatorDraws(t *testing.T) {
 	}
 	for lesson, keys := range map[string]string{
 		"deleted-comes-back": "from=deleted&to=back&lang=ru", "lost-response": "to=retry",
-		"failover": "from=aborted&to=own", "retention": "at=taken", "transactions": "show=all",
+		"failover": "from=decided&to=moved", "retention": "at=taken", "transactions": "show=all",
 		"consumer-groups": "at=reread",
 	} {
 		scripts, first := record(t, lesson, keys)
@@ -130,7 +130,7 @@ func TestARecordingShowsWhatTheSimulatorDraws(t *testing.T) {
 }
 
 func TestEachValueOfAControlHasATake(t *testing.T) {
-	scripts, first := record(t, "failover", "at=own&control=late")
+	scripts, first := record(t, "first-mirror", "at=peak&control=link")
 	outcomes := map[string]bool{}
 	for _, position := range parse(t, scripts[first]).Control.Positions {
 		script := scripts[first]

@@ -121,12 +121,12 @@ func TestEverySceneOfTheChaptersIsRecorded(t *testing.T) {
 
 func TestAContactSheetShowsEverySceneWideAndNarrow(t *testing.T) {
 	s := madeSite(t)
-	page := string(s["ru/unclean-source/"+contactSheetFile].body)
+	page := string(s["ru/wrong-address/"+contactSheetFile].body)
 	assert.Contains(t, page, "Правило изменено намеренно")
-	assert.Contains(t, page, "lesson: unclean-source\nvariant: automatic\nscene: ")
+	assert.Contains(t, page, "lesson: wrong-address\nvariant: trusts\nscene: ")
 	for _, width := range []string{"720", "360"} {
 		name := "setting.scene." + width + ".svg"
 		assert.Contains(t, page, `src="`+name+`"`)
-		assert.Contains(t, string(s["ru/unclean-source/"+name].body), `viewBox="0 0 `+width+" ")
+		assert.Contains(t, string(s["ru/wrong-address/"+name].body), `viewBox="0 0 `+width+" ")
 	}
 }

@@ -1,0 +1,116 @@
+package app
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+func mirrorLessonAt(t *testing.T, lesson, stop string) *Session {
+	s := open(t, Options{Start: lesson, Chrome: Canvas, Lang: "en", Motion: "none"})
+	do(t, s, "seek stop="+stop)
+	return s
+}
+
+// sitesText is all that the picture writes.
+func sitesText(s *Session) string {
+	return plainSpaces(strings.Join(s.Frame(760, 460).Texts(), "|"))
+}
+
+func buttonAt(t *testing.T, s *Session, label string) draw.Pt {
+	hits := s.Frame(760, 460).Hits
+	i := slices.IndexFunc(hits, func(h draw.Hit) bool { return h.Say == label })
+	require.NotEqual(t, -1, i, label)
+	return hits[i].Box.Mid()
+}
+
+// tapButton touches a button with a finger that slips a little.
+func tapButton(t *testing.T, s *Session, label string) {
+	at := buttonAt(t, s, label)
+	for _, kind := range []PointerKind{PointerDown, PointerMove, PointerUp, PointerLeave} {
+		s.Pointer(at.X, at.Y, kind)
+	}
+}
+
+func TestAnArrowShowsWhatItDeletesBeforeItIsPressed(t *testing.T) {
+	const arrow = "--start B → A"
+	tap := func(s *Session) { tapButton(t, s, arrow) }
+	for name, by := range map[string]struct{ aim, press func(*Session) }{
+		"finger": {aim: tap, press: tap},
+		"mouse": {press: tap, aim: func(s *Session) {
+			at := buttonAt(t, s, arrow)
+			s.Pointer(at.X, at.Y, PointerMove)
+		}},
+		"keyboard": {press: func(s *Session) { s.Key("Enter") }, aim: func(s *Session) {
+			s.Key("ArrowUp")
+			assert.Contains(t, sitesText(s), "would delete 10, 4 of them for good")
+			s.Key("ArrowUp")
+		}},
+	} {
+		s := mirrorLessonAt(t, "failback", "diverged")
+		assert.NotContains(t, sitesText(s), "delete", name)
+		by.aim(s)
+		assert.Contains(t, sitesText(s), "would delete 4 records", name)
+		assert.False(t, s.run().Forked, name)
+		by.press(s)
+		do(t, s, "end")
+		assert.True(t, s.run().Forked, name)
+		assert.Contains(t, sitesText(s), "4 deleted for good", name)
+	}
+}
+
+func TestAStopShowsThePriceOfTheLessonsNextCommand(t *testing.T) {
+	s := mirrorLessonAt(t, "failback", "price")
+	assert.Contains(t, sitesText(s), "would delete 4 records")
+	do(t, s, "set way=a-to-b", "seek stop=price")
+	assert.Contains(t, sitesText(s), "would delete 10")
+}
+
+func TestClientsStandInsideTheSiteThatTheyUse(t *testing.T) {
+	for stop, site := range map[string]string{"dark": "cluster:1", "moved": "cluster:2"} {
+		s := mirrorLessonAt(t, "failover", stop)
+		for _, width := range []float32{360, 900} {
+			frame, boxes := s.Frame(width, 500), map[string]draw.Box{}
+			for i, g := range frame.Groups {
+				boxes[frame.Path(i)] = g.Box
+			}
+			for _, client := range []string{"/shop", "/billing"} {
+				require.Contains(t, boxes, site+client)
+				assert.True(t, boxes[site].Holds(boxes[site+client], 0), "%s at %s", client, stop)
+			}
+		}
+	}
+}
+
+func TestARecordKeepsTheLetterOfItsFirstSite(t *testing.T) {
+	text := sitesText(mirrorLessonAt(t, "failback", "aligned"))
+	assert.Equal(t, 2, strings.Count(text, "A|A|A|A|A|A|B|B|B|B"), text)
+}
+
+func TestSelectingABrokerOpensItsSitesReplicas(t *testing.T) {
+	s := mirrorLessonAt(t, "first-mirror", "peak")
+	assert.NotContains(t, sitesText(s), "Broker 3")
+	do(t, s, "select 2b1")
+	assert.Equal(t, 1, strings.Count(sitesText(s), "Broker 3"))
+}
+
+func TestTwoClustersOpenAsSitesWithTheGridOneClickAway(t *testing.T) {
+	s := operate(t, "lang en")
+	require.Error(t, s.Do("view sites"))
+	perform(t, s, "add mirror; wait 20s")
+	assert.Contains(t, sitesText(s), "Site B")
+	tapButton(t, s, "Grid")
+	assert.NotContains(t, sitesText(s), "Site B")
+	assert.True(t, s.Status().Playing)
+	assert.NotContains(t, sitesText(requireLinkReopens(t, s)), "Site B")
+	tapButton(t, s, "Sites")
+	perform(t, s, "restart app on=2; 300ms")
+	assert.Contains(t, sitesText(s), "app|moving")
+	perform(t, s, "1s")
+	assert.Contains(t, sitesText(s), "app|cannot write")
+}
