@@ -71,7 +71,8 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 		word, _, _ := strings.Cut(text, " ")
 		verb, known := line.Find(word)
 		// Older files may start a line of prose with one of these words.
-		later := []string{"feedback", "remedy", "outcome", "section", "incident", "scene", "move"}
+		later := []string{"feedback", "remedy", "outcome", "section", "incident", "scene", "move",
+			"drill"}
 		if slices.Contains(later, word) {
 			known = strings.Contains(text, "=")
 		}

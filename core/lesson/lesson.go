@@ -116,6 +116,8 @@ type Stop struct {
 	Next Say
 	// Tasks are the goals of a sandbox stop, to be completed in order.
 	Tasks []Task
+	// Drill is nil unless a drill block has set the scene.
+	Drill *Drill
 	// Remedies are the fixes to offer after the stop, in order of preference.
 	Remedies []Remedy
 	// Incidents are offered until the user's first action. A challenge has none.

@@ -50,7 +50,8 @@ func (l *Lesson) Ignores(variant, param string) bool {
 // isCommand reports whether a block acts on the cluster or on its clock.
 func (b *Block) isCommand() bool {
 	if v, known := line.Find(b.Verb); known {
-		return v.Group == line.OnWorld || b.Verb == "clock" || b.Verb == "interrupt"
+		return v.Group == line.OnWorld || b.Verb == "clock" || b.Verb == "interrupt" ||
+			b.Verb == "drill"
 	}
 	return strings.Contains(b.Verb, "$") || kafkacli.Is(b.Text)
 }

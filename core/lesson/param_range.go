@@ -99,7 +99,7 @@ func (l *Lesson) Spelled(own []Setting) []Setting {
 	own = slices.Clone(own)
 	for i, s := range own {
 		if p := l.param(s.Name); p != nil {
-			if value, err := p.Read(s.Value); err == nil {
+			if value, err := l.readValue(p, s.Value); err == nil {
 				own[i].Value = value
 			}
 		}

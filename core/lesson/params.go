@@ -69,7 +69,7 @@ func (l *Lesson) Settings(variant string, own []Setting) ([]Setting, error) {
 				Want: strings.Join(names, ", "), Hint: line.Nearest(s.Name, names)}
 		}
 		var err error
-		if s.Value, err = p.Read(s.Value); err != nil {
+		if s.Value, err = l.readValue(p, s.Value); err != nil {
 			return nil, err
 		}
 		set = append(set, s)

@@ -68,6 +68,7 @@ type runner struct {
 	unmatched      []subjectItem
 	time           []string // the latest time= declared
 	scenes         []markedScene
+	drill          *Drill
 	latestTask     string // the name of the one that was declared last, shown or not
 }
 
@@ -97,6 +98,9 @@ func (l *Lesson) playUntil(until, variant string, own []Setting) (*Run, error) {
 		return nil, l.blameRename(variant, own, err)
 	}
 	r.Timeline = r.player.Timeline()
+	for i := range r.Stops {
+		r.Stops[i].Drill = r.drill
+	}
 	return &r.Run, nil
 }
 
@@ -104,7 +108,7 @@ func (l *Lesson) playUntil(until, variant string, own []Setting) (*Run, error) {
 func (r *runner) block(b *Block) ([]string, error) {
 	// A command may exclude with "when" a value that it cannot take, such as count=0.
 	v, known := line.Find(b.Verb)
-	acts := known && (v.Group == line.OnWorld || b.Verb == "clock")
+	acts := known && (v.Group == line.OnWorld || b.Verb == "clock" || b.Verb == "drill")
 	if acts && !b.given(r.now()) {
 		return nil, nil
 	}
@@ -146,6 +150,8 @@ func (r *runner) block(b *Block) ([]string, error) {
 		return nil, r.remedy(b, ln)
 	case "incident":
 		return nil, r.incident(b, ln)
+	case "drill":
+		return nil, r.setUpDrill(b, ln)
 	case "clock":
 		r.needsWait = false
 		return nil, r.runClock(ln)

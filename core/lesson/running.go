@@ -24,7 +24,7 @@ func (l *Lesson) checkRunningClock(found *problems) {
 			found.add(b.At, errors.New("a lesson with clock=running has one stop: sandbox at=NAME"))
 		case b.isStop():
 			started = true
-		case started && (verb.Group == line.OnWorld || b.Verb == "clock"):
+		case started && (verb.Group == line.OnWorld || b.Verb == "clock" || b.Verb == "drill"):
 			found.add(b.At, errors.New("with clock=running, commands go before the sandbox stop"))
 		}
 	}

@@ -55,4 +55,6 @@ func (r *runner) stopPosition(ln line.Line) (int, *world.World, error) {
 }
 
 // isTiming reports whether a lesson-only command acts on the simulation, and so takes no text.
-func isTiming(ln line.Line) bool { return ln.Verb == "clock" || ln.Verb == "interrupt" }
+func isTiming(ln line.Line) bool {
+	return ln.Verb == "clock" || ln.Verb == "interrupt" || ln.Verb == "drill"
+}

@@ -69,6 +69,8 @@ func (l Line) Command() (world.Command, error) {
 		return l.reassign(c)
 	case "store":
 		return l.store(c), nil
+	case "add-mirror":
+		c.Verb, c.How = world.AddMirror, l.Value("mirrormaker")
 	case "abort-transaction":
 		c.Verb, c.How = world.AbortTxn, l.Value("if-open")
 	case "consumer", "poll", "traffic", "add-broker", "jump", "processing-time", "restart-group":
@@ -194,8 +196,6 @@ func simple(verb string) world.Verb {
 		return world.StopBroker
 	case "start":
 		return world.StartBroker
-	case "add-mirror":
-		return world.AddMirror
 	case "wipe":
 		return world.WipeLog
 	case "suspend":

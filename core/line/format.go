@@ -183,7 +183,7 @@ func (b *builder) trouble(c world.Command) {
 			b.text("to", c.Node.String())
 		}
 	case world.AddMirror:
-		b.words("add-mirror")
+		b.words("add-mirror").flag("mirrormaker", c.How != "")
 	case world.Outage:
 		b.words("outage", c.How)
 	case world.SplitNetwork:

@@ -6,7 +6,8 @@ import "highwater/core/world"
 func outageVerbs() []Verb {
 	return []Verb{
 		{Name: "add-mirror", Help: "Creates a second cluster, and mirror a-to-b for all topics " +
-			"and groups of the first."},
+			"and groups of the first. With mirrormaker, MirrorMaker 2 copies them instead.",
+			Args: []Spec{{Name: "mirrormaker", Kind: IsFlag}}},
 		{Name: "outage", Help: "Kills all brokers of a cluster (begin), or starts them (end).",
 			Args: []Spec{oneOf("change", "begin", "end"), on()}},
 		{Name: "network", Help: "Cuts or heals all links between two sides, each a node or a " +

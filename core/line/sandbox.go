@@ -13,7 +13,7 @@ func sandboxVerbs() []Verb {
 		session("add", "Adds a broker, topic, partition, client or mirror cluster to the "+
 			"sandbox, with default settings.",
 			must2(choice("what", "broker", "topic", "partition", "producer", "consumer",
-				"mirror"))),
+				"mirror", "mirrormaker"))),
 		session("rewind", "While the clock runs by itself, goes back to a time since the start.",
 			must2(place("time", IsSpan))),
 		session("skip", "While the clock runs by itself, lets time pass until the next thing that "+

@@ -59,6 +59,11 @@ func storyVerbs() []Verb {
 			Args: []Spec{place("name", IsName), {Name: "given", Kind: IsList},
 				choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList},
 				{Name: "owner", Kind: IsText}}},
+		{Name: "drill", Group: OnStory, Free: true,
+			Help: "In a lesson, sets up two sites for a workload, such as rate=5000. In a live " +
+				"scenario's console, shows the workload's form, or starts again with other " +
+				"values; off hides the form.",
+			Args: []Spec{{Name: "workload", Kind: IsText}, {Name: "off", Kind: IsFlag}}},
 		{Name: "clock", Group: OnStory,
 			Help: "Lets time pass as the running clock does: in a few steps, however much happens.",
 			Args: []Spec{place("time", IsSpan)}},

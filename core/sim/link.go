@@ -12,7 +12,7 @@ import (
 
 const (
 	// crossingMaxSeconds is the longest that one record may occupy the link.
-	crossingMaxSeconds = 60
+	crossingMaxSeconds = int64(api.Day / api.Second)
 	// fetchWindow bounds a partition's fetch over a limited link, so that a copy that is behind
 	// advances in small steps.
 	fetchWindow = 250 * api.Millisecond

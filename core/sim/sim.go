@@ -154,7 +154,7 @@ func (s *step) command(c *world.Command) error {
 		world.ResumeBroker:
 		return s.brokerLife(c)
 	case world.AddMirror:
-		return s.addMirror()
+		return s.addMirror(c.How == "mirrormaker")
 	case world.Outage:
 		return s.outage(c)
 	case world.SplitNetwork:

@@ -84,7 +84,7 @@ func TestARecordThatIsCrossingGoesDownWithItsSite(t *testing.T) {
 
 func TestLinkAndPeakRejectBadValues(t *testing.T) {
 	s := shopWith(t, "mirror")
-	assert.ErrorContains(t, s.try("bandwidth 16"), "bandwidth >= 17")
+	assert.ErrorContains(t, s.try("bandwidth 11 scale=1000"), "bandwidth >= 12")
 	assert.ErrorContains(t, s.try("traffic shop orders peak=1ms for=1s"), "peak >= 10ms")
 	assert.ErrorContains(t, s.try("traffic shop orders peak=1s"), "for=")
 }

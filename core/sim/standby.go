@@ -8,11 +8,14 @@ import (
 )
 
 // addMirror creates a cluster like the first one, and mirrors the first one's topics and groups.
-func (s *step) addMirror() error {
-	var topics []string
+// With MirrorMaker 2, the new cluster also gets topics of its own, for the producers to move to.
+func (s *step) addMirror(byMaker bool) error {
+	var topics, ownTopics []string
 	for i := range s.topics() {
 		if t := &s.topics()[i]; t.Exists() && !t.Internal() {
 			topics = append(topics, t.Name)
+			ownTopics = append(ownTopics, fmt.Sprintf("topic %s partitions=%d replicas=%d on=2",
+				t.Name, len(t.Parts), min(len(t.Parts[0].Replicas), len(s.home().InService()))))
 		}
 	}
 	if len(s.w.Clusters) > 1 {
@@ -26,6 +29,10 @@ func (s *step) addMirror() error {
 			s.w.Net.Latency),
 		"mirror a-to-b create from=1 on=2 groups=(.*)",
 		"mirror a-to-b start topics=(" + strings.Join(topics, ", ") + ")",
+	}
+	if byMaker {
+		commands = append(append(commands[:1], ownTopics...),
+			"mirrormaker a-to-b from=1 on=2 topics=("+strings.Join(topics, ", ")+")")
 	}
 	trial := step{w: s.w.Clone(), sent: new(int64)} // a command that fails must change nothing
 	if err := trial.commands(commands); err != nil {

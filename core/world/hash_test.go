@@ -34,7 +34,8 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Members.Batch.Start", "Members.Batch.End", "Members.MetadataAt",
 			"Groups.Classic.Deadline", "Groups.Expiry.EmptySince", "Groups.Expiry.At",
 			"Groups.Offsets.CommittedAt", "Members.StartsAt",
-			"Groups.Sessions.HeardAt", "Groups.Sessions.ExpiresAt", "Traffic.NextAt"},
+			"Groups.Sessions.HeardAt", "Groups.Sessions.ExpiresAt", "Traffic.NextAt",
+			"Traffic.PeakUntil", "Link.BusyUntil"},
 		Except: map[string]string{
 			"Now":                 "is the moment that times count from",
 			"Net":                 "is held to its struct in network",

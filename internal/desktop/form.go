@@ -170,7 +170,11 @@ func (d *formDialog) paste(text string) {
 		d.Type(strings.TrimSpace(text))
 		return
 	}
-	command, note, err := pastedtopic.Command(text, amount.Lang(d.session.Status().Lang))
+	read := pastedtopic.Command
+	if f := d.session.Status().Form; f != nil && f.Drill {
+		read = pastedtopic.DrillCommand
+	}
+	command, note, err := read(text, amount.Lang(d.session.Status().Lang))
 	if d.note = note; err != nil {
 		d.note = err.Error()
 	} else {

@@ -48,6 +48,7 @@ func init() { // the rows refer back to the table
 		"variant":  {do: withValue("name", (*Session).setVariant), closesReplay: true},
 		"set":      {do: (*Session).set, closesReplay: true},
 		"compare":  {do: withValue("variant", (*Session).compare), closesReplay: true},
+		"drill":    {do: (*Session).editDrill, closesReplay: true},
 		"forecast": {do: (*Session).forecast, closesReplay: true},
 		"slide":    {do: (*Session).slide},
 		"cure":     {do: withoutArguments((*Session).toggleCure)},

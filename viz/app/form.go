@@ -1,6 +1,8 @@
 package app
 
 import (
+	"cmp"
+
 	"highwater/core/amount"
 	"highwater/core/line"
 	"highwater/internal/model/forecast"
@@ -9,7 +11,7 @@ import (
 
 // form is what the reader can type now: their topic, or the value of a slider. It may be nil.
 func (s *Session) form() *form.Form {
-	out := s.valueForm()
+	out := cmp.Or(s.drillForm(), s.valueForm())
 	if topic := s.shownTopic(); topic != nil {
 		out = topic.Form(amount.Lang(s.lang))
 		out.Title = s.say("topic.title")
@@ -99,14 +101,14 @@ func (s *Session) topicControl() *Control {
 	case s.topicPolicy() != "":
 		return &Control{ID: "topic", Label: s.say("topic.open"), Line: "forecast"}
 	}
-	return nil
+	return s.workloadControl()
 }
 
 // topicCaption stands under the answers.
 func (s *Session) topicCaption() string {
 	topic := s.shownTopic()
 	if topic == nil {
-		return ""
+		return s.drillCaption()
 	}
 	lang := amount.Lang(s.lang)
 	if s.chrome == Canvas { // the page has the form, with its question, under the caption

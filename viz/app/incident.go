@@ -203,5 +203,5 @@ func (s *Session) IncidentReport(address string) string {
 	}
 	own, beat := s.comparison.Own(&s.playhead)
 	words := incident.Words{Texts: s.texts, Lang: s.lang, World: own.World(own.Complete(beat))}
-	return words.Report(s.title(), p, address+s.Link())
+	return words.Report(s.title(), p, address+s.Link(), s.drillReport(own, own.Complete(beat))...)
 }

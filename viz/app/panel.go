@@ -20,7 +20,8 @@ func itoa(n int) string { return strconv.Itoa(n) }
 func (s *Session) panelOf() *view.Panel {
 	p := &view.Panel{Title: s.title(), Caption: s.caption(), Question: s.questionCard()}
 	if s.chrome != Plate {
-		p.InTask, p.TaskActions, p.Slider = s.inTask(), s.taskActions(), s.comparisonSlider()
+		p.TaskActions, p.Slider = s.taskActions(), s.comparisonSlider()
+		p.InTask = s.inTask() || len(p.TaskActions) > 0
 	}
 	if s.chrome == Canvas { // the page shows the rest
 		return p

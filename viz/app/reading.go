@@ -19,6 +19,7 @@ type reader struct {
 	offers     []offer         // the lesson's choices
 	topic      *form.Topic     // the reader's own; nil until it is opened
 	topicShown bool
+	drill      drillState
 	refused    Console // the latest command, if it failed
 }
 

@@ -32,7 +32,8 @@ const (
 	timeMenu      = "time"
 )
 
-var additions = []string{"broker", "topic", "partition", "producer", "consumer", "mirror"}
+var additions = []string{"broker", "topic", "partition", "producer", "consumer", "mirror",
+	"mirrormaker"}
 
 // title names the lesson and, in the sandbox, the preset or challenge.
 func (s *Session) title() string {
@@ -64,6 +65,7 @@ func (s *Session) actNow(l line.Line, text string) error {
 	} else if p.Run.Live() {
 		p.Rest(p.Run.Plan.Total)
 		p.Playing, s.selectedName = true, ""
+		s.reader.drill.formShown = false
 	}
 	return err
 }
@@ -99,7 +101,7 @@ func (s *Session) addToSandbox(kind string) error {
 		return s.refuse("verb-off.no-cluster")
 	case kind == "broker" && len(cluster.Brokers(w)) >= brokersMax:
 		return s.refuse("error.broker-limit")
-	case kind == "mirror" && len(w.Clusters) >= clustersMax:
+	case (kind == "mirror" || kind == "mirrormaker") && len(w.Clusters) >= clustersMax:
 		return s.refuse("error.mirror-limit")
 	}
 	menu := s.actionContext().For(view.Selection{Kind: view.SelectCluster, Node: 1})

@@ -56,7 +56,7 @@ func (s *Session) offeredMoves() (task *lesson.Task, enabled bool) {
 // taskControls are the buttons of a task, for the keyboard and for screen readers.
 func (s *Session) taskControls() (list []Control) {
 	if !s.inTask() {
-		return nil
+		return s.drillControls()
 	}
 	task, enabled := s.offeredMoves()
 	for i, move := range task.Moves {

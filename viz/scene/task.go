@@ -15,6 +15,8 @@ const (
 	taskWidthLeast, taskWidthMost = 150, 240
 	taskEdge                      = 1.5
 	taskLeading                   = 16
+	// A drill has more buttons than any task, with shorter labels.
+	taskMovesMost, drillWidthLeast = 6, 78
 	// The rows leave this height to the picture, or else there are fewer of them.
 	overTaskRows = 185
 )
@@ -22,7 +24,11 @@ const (
 // taskRows is how many rows some buttons would like in a width. It depends on their number alone,
 // so that no button moves when its words change.
 func taskRows(count int, width float32) int {
-	fitting := max(int((width-2*outcomeMargin+taskGap)/(taskWidthLeast+taskGap)), 1)
+	least := float32(taskWidthLeast)
+	if count > taskMovesMost {
+		least = drillWidthLeast
+	}
+	fitting := max(int((width-2*outcomeMargin+taskGap)/(least+taskGap)), 1)
 	return max((count+fitting-1)/fitting, 1)
 }
 

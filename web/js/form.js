@@ -10,10 +10,11 @@ import { t } from "./say.js";
  * @typedef {{title: string, lines: string[]}} Section
  * @typedef {{text: string, options: {label: string, line: string}[]}} Question
  * @typedef {{title: string, fields: Field[], problem: string, topic: boolean,
- *   question?: Question, answers?: Section[]}} Form
+ *   drill?: boolean, question?: Question, answers?: Section[]}} Form
  */
 
 let reading = new AbortController();
+let drill = false; // pasted configs are MirrorMaker's
 
 export function wireForm() {
   const box = /** @type {HTMLTextAreaElement} */ (byID("form-pasted"));
@@ -36,6 +37,10 @@ export function showForm({ form, topic }) {
   document.documentElement.toggleAttribute("data-topic", !!form?.topic);
   byID("form").hidden = !form;
   if (!form) return;
+  drill = !!form.drill;
+  const formats = byID("form-formats");
+  formats.dataset.t = drill ? "drill-pasted" : "topic-pasted";
+  text(formats, t(formats.dataset.t));
   setAttribute(byID("form"), "aria-label", form.title);
   showFields(byID("form-fields"), form.fields.filter((f) => !f.advanced));
   showFields(byID("form-advanced"), form.fields.filter((f) => f.advanced));
@@ -84,7 +89,7 @@ async function readConfigs(configs) {
   const note = byID("form-note");
   text(note, t("topic-reading"));
   try {
-    const { pasted } = await runInWorker({ configs }, { signal });
+    const { pasted } = await runInWorker({ configs, drill }, { signal });
     text(note, pasted.note);
     say(pasted.command);
   } catch (error) {

@@ -109,8 +109,7 @@ var (
 // Parse detects the form of a file and reads it. The name is used in sources and errors.
 func Parse(name string, data []byte) (*File, error) {
 	f := &File{name: name, topics: map[string]bool{}, counts: map[string]Counts{}}
-	text, err := decode(data)
-	text = decoration.ReplaceAllString(plainText.Replace(text), "")
+	text, err := decodePasted(data)
 	switch {
 	case err != nil:
 	case strings.Count(text, "\n") > maxLines:
@@ -138,6 +137,12 @@ func Parse(name string, data []byte) (*File, error) {
 			return e.action == actionInclude || e.action != actionIgnore && canonical(e.key) != ""
 		})
 	return f, nil
+}
+
+// decodePasted also removes what terminals, editors and chats add to a text.
+func decodePasted(data []byte) (string, error) {
+	text, err := decode(data)
+	return decoration.ReplaceAllString(plainText.Replace(text), ""), err
 }
 
 func decode(data []byte) (string, error) {

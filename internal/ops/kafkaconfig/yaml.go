@@ -41,8 +41,22 @@ type treeReader struct {
 }
 
 func (f *File) readYAML(text string) error {
-	r, decoder := treeReader{File: f}, yaml.NewDecoder(strings.NewReader(text))
-	for !r.tooLarge {
+	r := treeReader{File: f}
+	return eachDocument(text, func(document *yaml.Node) error {
+		r.read = map[*yaml.Node]bool{}
+		r.walk(document, scope{})
+		r.listUnread(document)
+		if r.tooLarge {
+			return errors.New("the YAML or JSON document is too large or too deeply nested")
+		}
+		return nil
+	})
+}
+
+// eachDocument visits the YAML or JSON documents of a text, up to the first error.
+func eachDocument(text string, visit func(*yaml.Node) error) error {
+	decoder := yaml.NewDecoder(strings.NewReader(text))
+	for {
 		var document yaml.Node
 		if err := decoder.Decode(&document); err == io.EOF {
 			return nil
@@ -52,11 +66,10 @@ func (f *File) readYAML(text string) error {
 		} else if err != nil {
 			return fmt.Errorf("invalid YAML or JSON: %s", strings.TrimPrefix(err.Error(), "yaml: "))
 		}
-		r.read = map[*yaml.Node]bool{}
-		r.walk(&document, scope{})
-		r.listUnread(&document)
+		if err := visit(&document); err != nil {
+			return err
+		}
 	}
-	return errors.New("the YAML or JSON document is too large or too deeply nested")
 }
 
 // field returns the first of the named fields that a mapping has, or an empty node.

@@ -10,8 +10,10 @@ type Form struct {
 	Problem string `json:"problem"`
 	// Question asks what an ambiguous value means. It may be nil.
 	Question *Question `json:"question,omitempty"`
-	// Topic is set if the form is the reader's topic, which also takes pasted configs.
+	// Topic is set if the form is the reader's topic, which also takes pasted configs. With Drill,
+	// those are MirrorMaker's.
 	Topic bool `json:"topic"`
+	Drill bool `json:"drill,omitempty"`
 	// Answers has in words what the picture draws, and what it assumes.
 	Answers []Section `json:"answers,omitempty"`
 }

@@ -82,6 +82,9 @@ func (m *menu) additions(in int) {
 	if a := m.add("add-mirror", "add-mirror"); len(w.Clusters) > 1 {
 		m.disable(a, "verb-off.cluster-limit")
 	}
+	if a := m.add("add-mirrormaker", "add-mirror mirrormaker"); len(w.Clusters) > 1 {
+		m.disable(a, "verb-off.cluster-limit")
+	}
 }
 
 // mirroredTopics is the topics= argument for all topics of a mirror.

@@ -73,7 +73,7 @@ func (w Words) changed(e *replay.Effect, d *replay.Difference) string {
 	own, other := m.Of(&d.Own), m.Of(&d.Other)
 	switch {
 	case m.ID == "failed" && d.Other.Pending > 0:
-		return w.say("again.unacknowledged", "n", other+d.Other.Pending)
+		return w.say("again.unacknowledged", "n", w.real(other+d.Other.Pending))
 	case m.Stall != nil && m.Stall(&d.Other).Open:
 		key, stalled := "again."+m.ID+"-open", m.Stall(&d.Other).Partitions
 		if before := m.Stall(&d.Own); before.Open && len(before.Partitions) > len(stalled) {

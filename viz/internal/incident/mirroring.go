@@ -28,17 +28,19 @@ func (w Words) differing(m *world.Mirroring) (sentences []string) {
 	}
 	switch {
 	case m.CanFailOver && m.OnlyInSource > 0:
-		add("outcome.can-fail-over", "n", m.OnlyInSource)
+		add("outcome.can-fail-over", "n", w.real(m.OnlyInSource))
 	case m.CanFailOver:
 		add("outcome.can-fail-over-whole")
 	}
 	switch {
 	case m.OnlyInTarget > 0 && m.OnlyInSource > 0 && (m.Stopped || m.StrandedInSource > 0):
-		add("outcome.diverged", "n", m.OnlyInSource, "other", m.OnlyInTarget)
+		add("outcome.diverged", "n", w.real(m.OnlyInSource), "other", w.real(m.OnlyInTarget))
 	case m.OnlyInTarget > 0:
-		add("outcome.only-in", "n", m.OnlyInTarget, "cluster", cluster.Letter(m.Target))
+		add("outcome.only-in", "n", w.real(m.OnlyInTarget),
+			"cluster", cluster.Letter(m.Target))
 	case m.StrandedInSource > 0, m.Stopped && m.OnlyInSource > 0:
-		add("outcome.only-in", "n", m.OnlyInSource, "cluster", cluster.Letter(m.Source))
+		add("outcome.only-in", "n", w.real(m.OnlyInSource),
+			"cluster", cluster.Letter(m.Source))
 	}
 	if o := m.StrandedBy; o.Reason != "" {
 		sentences = append(sentences, w.obstacle(o))

@@ -92,19 +92,23 @@ func harms(o *world.Outcome) (ongoing, past []*replay.Measure) {
 
 // totals has what the headline leaves out, and says whether the outcome is final.
 func (w Words) totals(o *world.Outcome, phrases []string) string {
-	totals := append([]string{w.say("outcome.acknowledged", "n", o.Acknowledged)}, phrases...)
+	totals := append([]string{w.say("outcome.acknowledged", "n", w.real(o.Acknowledged))},
+		phrases...)
 	if o.Writes.Open && o.Pending > 0 {
-		totals = append(totals, w.say("outcome.pending", "n", o.Pending))
+		totals = append(totals, w.say("outcome.pending", "n", w.real(o.Pending)))
 	}
 	if o.FailedYetWritten > 0 {
-		totals = append(totals, w.say("outcome.failed-written", "n", o.FailedYetWritten))
+		totals = append(totals, w.say("outcome.failed-written", "n", w.real(o.FailedYetWritten)))
 	}
 	if o.Abandoned > o.Dropped {
-		totals = append(totals, w.say("outcome.abandoned", "n", o.Abandoned-o.Dropped))
+		totals = append(totals, w.say("outcome.abandoned", "n", w.real(o.Abandoned-o.Dropped)))
 	}
 	status := w.say("outcome.not-final")
 	if o.Final {
 		status = w.say("outcome.final")
+	}
+	if scale := w.real(1); scale > 1 {
+		status += " " + w.say("acted.bandwidth-scale", "n", scale)
 	}
 	return events.Capital(strings.Join(totals, "; ")) + ". " + status
 }
@@ -149,9 +153,9 @@ func (w Words) Measure(m *replay.Measure, o *world.Outcome) string {
 		return w.say("outcome." + m.ID + "-none")
 	case m.Seconds:
 	case m.ID == "skipped" && o.Skipped == 0:
-		return w.say("outcome.unread", "n", n)
+		return w.say("outcome.unread", "n", w.real(n))
 	case m.Stall == nil:
-		return w.say("outcome."+m.ID, "n", n)
+		return w.say("outcome."+m.ID, "n", w.real(n))
 	case m.Stall(o).Open:
 		return w.say("outcome."+m.ID+"-open", "time", w.seconds(n))
 	case m.Stall(o).Times > 1:
@@ -233,4 +237,12 @@ func (w Words) obstacle(o world.Obstacle) string {
 	return w.say("outcome.because", "cause", w.say("obstacle."+string(o.Reason),
 		"broker", int64(o.Broker.Local()), "client", o.Client, "n", o.Value,
 		"setting", o.Config+"="+strconv.FormatInt(o.Value, 10)))
+}
+
+// real converts simulated records to those that they stand for.
+func (w Words) real(records int64) int64 {
+	if w.World == nil {
+		return records
+	}
+	return w.World.Link.Real(records)
 }

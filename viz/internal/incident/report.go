@@ -12,9 +12,15 @@ import (
 	"highwater/viz/internal/words/events"
 )
 
+// Section is a further part of a report. Title is the key of a text.
+type Section struct {
+	Title         string
+	Items, Script []string
+}
+
 // Report writes an incident as Markdown: its outcome, what other settings do, its timeline,
 // configs and link.
-func (w Words) Report(title string, p *Panel, link string) string {
+func (w Words) Report(title string, p *Panel, link string, more ...Section) string {
 	var b strings.Builder
 	section := func(key string, lines []string) {
 		fmt.Fprintf(&b, "\n## %s\n\n", w.say(key))
@@ -44,6 +50,14 @@ func (w Words) Report(title string, p *Panel, link string) string {
 	}
 	if len(outcome) > 0 {
 		section("report.outcome", outcome)
+	}
+	for _, s := range more {
+		if len(s.Items)+len(s.Script) > 0 {
+			section(s.Title, s.Items)
+		}
+		if len(s.Script) > 0 {
+			fmt.Fprintf(&b, "```sh\n%s\n```\n", strings.Join(s.Script, "\n"))
+		}
 	}
 	if p.Table != nil {
 		section("again.title", nil)
@@ -127,6 +141,9 @@ func (w Words) configs() (lines []string) {
 		add(events.Capital(w.node(p.ID, "", clusters)), producerConfigs(p)...)
 	}
 	for _, m := range w.World.Members {
+		if m.CopyOf != 0 {
+			continue
+		}
 		isolation := "read_uncommitted"
 		if m.Config.ReadCommitted {
 			isolation = "read_committed"

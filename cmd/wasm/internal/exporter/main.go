@@ -26,7 +26,11 @@ func main() {
 		return
 	}
 	if configs := task.Get("configs"); !configs.IsUndefined() {
-		command, note, err := pastedtopic.Command(configs.String(), amount.Lang(text(task, "lang")))
+		read := pastedtopic.Command
+		if task.Get("drill").Truthy() {
+			read = pastedtopic.DrillCommand
+		}
+		command, note, err := read(configs.String(), amount.Lang(text(task, "lang")))
 		if err != nil {
 			post("error", err.Error())
 		} else {

@@ -202,3 +202,10 @@ func jump(a *action) string {
 	}
 	return a.format("skip.done", "ms", api.Span(a.after.Now-a.before.Now).MS())
 }
+
+func addMirror(a *action) string {
+	if a.command.How == "mirrormaker" {
+		return a.format("acted.add-mirrormaker")
+	}
+	return a.format("acted.add-mirror")
+}

@@ -73,7 +73,7 @@ var table = map[string]row{
 	"reset-offsets":   {sentence: resetOffsets, lookAhead: roundTrips},
 
 	"bandwidth":   {sentence: setBandwidth},
-	"add-mirror":  {sentence: text("acted.add-mirror"), lookAhead: metadataSync},
+	"add-mirror":  {sentence: addMirror, lookAhead: metadataSync},
 	"mirror":      {sentence: mirror, lookAhead: metadataSync},
 	"mirrormaker": {sentence: startMirrorMaker, lookAhead: roundTrips},
 

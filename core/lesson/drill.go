@@ -1,0 +1,65 @@
+package lesson
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/core/line"
+	"highwater/internal/model/drill"
+	"highwater/internal/model/forecast"
+)
+
+// Drill is the workload that a drill block has set up.
+type Drill struct {
+	Workload drill.Workload
+	// Param is the parameter that holds it, or "" if the reader cannot change it.
+	Param string
+}
+
+// holdsWorkload reports whether a drill block takes a parameter as its workload=.
+func (b *Block) holdsWorkload(param string) bool {
+	return b.Verb == "drill" && slices.Contains(strings.Fields(b.Text), "workload=$"+param)
+}
+
+// readValue is Param.Read, except that a drill's parameter takes any workload.
+func (l *Lesson) readValue(p *Param, text string) (string, error) {
+	if !slices.ContainsFunc(l.Blocks, func(b Block) bool { return b.holdsWorkload(p.Name) }) {
+		return p.Read(text)
+	}
+	workload, err := drill.Parse(text)
+	return workload.String(), err
+}
+
+// setUpDrill gives the commands that a drill block stands for.
+func (r *runner) setUpDrill(b *Block, ln line.Line) error {
+	var entries []forecast.Entry
+	for _, arg := range ln.Extra() {
+		entries = append(entries, forecast.Entry{Name: arg.Key, Text: arg.Typed()})
+	}
+	base, baseErr := drill.Parse(ln.Value("workload"))
+	workload, err := base.With(entries)
+	if err = cmp.Or(baseErr, err); err != nil {
+		return err
+	}
+	r.drill = &Drill{Workload: workload}
+	for _, p := range r.Lesson.Params {
+		if b.holdsWorkload(p.Name) {
+			r.drill.Param = p.Name
+		}
+	}
+	for _, text := range workload.Setup() {
+		command, err := line.Parse(text)
+		switch {
+		case err != nil:
+		case command.Verb == "clock":
+			err = r.runClock(command)
+		default:
+			_, err = r.command(command, text, true)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

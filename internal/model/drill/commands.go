@@ -1,0 +1,166 @@
+package drill
+
+import (
+	"fmt"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/mirror"
+	"highwater/core/world"
+)
+
+// site is a cluster's index.
+type site int
+
+const (
+	siteA site = iota
+	siteB
+)
+
+func (s site) other() site    { return siteB - s }
+func (s site) number() int    { return int(s) + 1 }
+func (s site) letter() string { return string(rune('A' + s)) }
+
+// copier is the name of the mirror or MirrorMaker that copies from a site.
+func (s site) copier() string { return strings.ToLower(s.letter() + "-to-" + s.other().letter()) }
+
+// Scale is how many real records a record of the drill stands for: a round number that leaves
+// one to three records a second.
+func (w Workload) Scale() (scale int64) {
+	for power := int64(1); ; power *= 10 {
+		for _, digit := range []int64{1, 2, 5} {
+			if digit*power > w.value(Rate) {
+				return scale
+			}
+			scale = digit * power
+		}
+	}
+}
+
+// leastBandwidth carries one simulated record a day, which is the simulator's limit.
+func (w Workload) leastBandwidth(scale int64) int64 {
+	return divideUp(scale*w.value(RecordSize), daySeconds)
+}
+
+func divideUp(n, by int64) int64 { return (n + by - 1) / by }
+
+// interval is the time between simulated records, at a percentage of the usual rate.
+func (w Workload) interval(scale, load int64) api.Span {
+	return api.Span(scale*percent) * api.Second / api.Span(w.value(Rate)*load)
+}
+
+func (w Workload) span(name string) api.Span { return api.Span(w.value(name)) * api.Millisecond }
+
+func (w Workload) keepsNames() bool { return !w.UsesMaker() || w.value(Policy) != 0 }
+
+// sites creates both clusters, the topics and the producer.
+func (w Workload) sites(brokers int) []string {
+	cluster := fmt.Sprintf("cluster brokers=%d latency=1ms mirror.version=1", brokers)
+	topic := fmt.Sprintf("topic orders replicas=%d", brokers)
+	commands := []string{cluster, cluster, topic, "producer shop"}
+	if !w.keepsNames() {
+		commands = append(commands, topic+" on=2")
+	}
+	return commands
+}
+
+// Setup returns the lesson's commands that lead to two sites at work, with the groups' offsets
+// synced once. A's first records have expired, so MirrorMaker's copies get other offsets.
+func (w Workload) Setup() []string {
+	const brokers, mirrorSyncSeconds, marginSeconds = 3, 60, 10
+	consumer := "consumer billing orders group=billing " + OffsetReset + "=" + w.Text(OffsetReset)
+	if !w.keepsNames() {
+		consumer += " copies"
+	}
+	commands := append(w.sites(brokers), consumer, "jump 5s",
+		"produce shop orders count=20 key=k%d", "jump 10s")
+	untilSynced := int64(mirrorSyncSeconds)
+	if w.UsesMaker() {
+		commands = append(commands, "delete-records orders before=20")
+		untilSynced = w.value(CheckpointInterval) + w.value(SyncInterval)
+	}
+	return append(commands, w.startCopying(siteA), w.traffic(), "clock 3s",
+		fmt.Sprintf("jump %ds", untilSynced+marginSeconds),
+		fmt.Sprintf("bandwidth %d size=%d scale=%d", w.value(Bandwidth), w.value(RecordSize),
+			w.Scale()),
+		"clock 8s")
+}
+
+func (w Workload) traffic() string {
+	return "traffic shop orders every=" + w.interval(w.Scale(), percent).String()
+}
+
+func (w Workload) startCopying(from site) string {
+	route := fmt.Sprintf("from=%d on=%d topics=(orders)", from.number(), from.other().number())
+	if !w.UsesMaker() {
+		return "mirror " + from.copier() + " start " + route
+	}
+	words := []string{"mirrormaker", from.copier(), route}
+	return strings.Join(append(words, w.makerSettings(from, w.Scale())...), " ")
+}
+
+// makerSettings are lines of mm2.properties. offset.lag.max counts records, so it is scaled.
+func (w Workload) makerSettings(from site, scale int64) []string {
+	return []string{
+		SyncGroups + "=" + w.Text(SyncGroups),
+		SyncInterval + "=" + w.Text(SyncInterval),
+		CheckpointInterval + "=" + w.Text(CheckpointInterval),
+		fmt.Sprint(OffsetLagMax, "=", w.value(OffsetLagMax)/scale),
+		from.other().letter() + "." + FlushInterval + "=" + w.Text(FlushInterval),
+		Policy + "=" + policyPackage + w.Text(Policy) + policySuffix,
+	}
+}
+
+// Button is a control of the drill. It keeps its ID and its place, and offers the opposite of
+// what holds now, whether or not that is wise.
+type Button struct {
+	ID string
+	// Label is the key of a text, whose arguments are the letters {from} and {to}.
+	Label, From, To string
+	Command         string
+}
+
+// Buttons returns the controls for a world that Setup has made, and none for any other.
+func (w Workload) Buttons(now *world.World) []Button {
+	shop, billing := now.Producer("shop"), now.Member("billing")
+	if len(now.Clusters) < 2 || shop == nil || billing == nil {
+		return nil
+	}
+	peak := fmt.Sprintf("%s peak=%s for=%s", w.traffic(), w.interval(w.Scale(), w.value(Peak)),
+		w.span(PeakLength))
+	link := Button{ID: "link", Label: "drill.cut", Command: "network cut 1 2"}
+	if now.Net.IsCut(api.Controller(0), api.Controller(1)) {
+		link.Label, link.Command = "drill.heal", "network heal 1 2"
+	}
+	power := Button{ID: "site", Label: "drill.fail", Command: "outage begin on=1"}
+	if now.IsDark(0) {
+		power.Label, power.Command = "drill.restore", "outage end on=1"
+	}
+	return []Button{{ID: "peak", Label: "drill.peak", Command: peak}, link, power,
+		{ID: "wait", Label: "drill.wait", Command: "wait 1m"},
+		move("shop", site(shop.Cluster)), move("billing", site(billing.Cluster)),
+		w.copying(now, siteA), w.copying(now, siteB)}
+}
+
+func move(client string, from site) Button {
+	return Button{ID: client, Label: "drill.move-" + client, To: from.other().letter(),
+		Command: fmt.Sprintf("restart %s on=%d", client, from.other().number())}
+}
+
+func (w Workload) copying(now *world.World, from site) Button {
+	name := from.copier()
+	b := Button{ID: name, Label: "drill.start", From: from.letter(), To: from.other().letter(),
+		Command: w.startCopying(from)}
+	image := now.Clusters[from.other()].Image()
+	topic := image.TopicIndex("orders")
+	switch maker := now.Maker(name); {
+	case maker != nil && maker.Up:
+		b.Label, b.Command = "drill.stop", "close "+name
+	case maker != nil:
+		b.Command = "restart " + name
+	case topic >= 0 && image.Topics[topic].Mirror == name &&
+		image.Topics[topic].Desired != mirror.Ended:
+		b.Label, b.Command = "drill.stop", "mirror "+name+" stop topics=(orders)"
+	}
+	return b
+}

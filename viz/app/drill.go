@@ -1,0 +1,146 @@
+package app
+
+import (
+	"slices"
+
+	"highwater/core/amount"
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/internal/model/drill"
+	"highwater/internal/ui/form"
+	"highwater/viz/internal/incident"
+	"highwater/viz/internal/player"
+)
+
+// drillState is the form of a drill's workload, and the latest estimate.
+type drillState struct {
+	formShown bool
+	estimated *drill.Workload
+	estimate  drill.Estimate
+	err       error
+}
+
+// drill is that of the live scenario on screen, or nil.
+func (s *Session) drill() *lesson.Drill {
+	if !s.run().Live() || s.replaying() {
+		return nil
+	}
+	return s.run().Home().Stops[0].Drill
+}
+
+// drillControls are the drill's buttons. They stand where a task has its moves.
+func (s *Session) drillControls() (list []Control) {
+	d := s.drill()
+	if d == nil || s.figure.IsBare() || s.comparison.Beside() != nil {
+		return nil
+	}
+	for _, b := range d.Workload.Buttons(s.playhead.World()) {
+		label := s.say(b.Label, "from", b.From, "to", b.To)
+		list = append(list,
+			Control{ID: "drill-" + b.ID, Label: label, Short: label, Line: "do " + b.Command})
+	}
+	return list
+}
+
+// editDrill shows or hides the workload's form. With other values, the drill starts again.
+func (s *Session) editDrill(l line.Line) error {
+	d := s.drill()
+	if d == nil || d.Param == "" {
+		return s.refuse("error.no-drill")
+	}
+	workload, err := d.Workload, error(nil)
+	if text := l.Value("workload"); text != "" {
+		workload, err = drill.Parse(text)
+	}
+	if err == nil {
+		workload, err = workload.With(form.Entries(l.Extra()))
+	}
+	if err != nil {
+		return err
+	}
+	if workload != d.Workload {
+		old, beat := s.run(), s.playhead.Beat
+		own := player.WithSetting(slices.Clone(old.Settings), d.Param, workload.String())
+		if err := s.openVersion(old.Lesson, old.Variant, own); err != nil {
+			return err
+		}
+		s.playhead.AllowUndoTo(old, beat)
+	}
+	_, off := l.Get("off")
+	s.reader.drill.formShown = !off
+	return nil
+}
+
+// workloadForm has the fields and the estimate of a workload.
+func (s *Session) workloadForm(w drill.Workload) *form.Form {
+	state := &s.reader.drill
+	if state.estimated == nil || *state.estimated != w {
+		state.estimated = &w
+		state.estimate, state.err = w.Estimate()
+	}
+	f := form.OfDrill(w, state.estimate, amount.Lang(s.lang))
+	if state.err != nil {
+		f.Problem = s.words(state.err)
+		f.Answers[0].Lines = []string{f.Problem}
+	}
+	return f
+}
+
+// drillForm is nil while the page hides the form. A window has it in a dialog of its own.
+func (s *Session) drillForm() *form.Form {
+	d := s.drill()
+	if d == nil || d.Param == "" || s.chrome != Full && !s.reader.drill.formShown {
+		return nil
+	}
+	return s.workloadForm(d.Workload)
+}
+
+// drillCaption is the estimate, from a visit to the form until the reader acts.
+func (s *Session) drillCaption() string {
+	if !s.reader.drill.formShown || s.drill() == nil {
+		return ""
+	}
+	return s.workloadForm(s.drill().Workload).Answers[0].Lines[0]
+}
+
+// workloadControl opens or closes the form.
+func (s *Session) workloadControl() *Control {
+	switch d := s.drill(); {
+	case d == nil || d.Param == "" || s.figure.IsBare():
+		return nil
+	case s.chrome == Full:
+		return &Control{ID: "topic", Label: s.say("drill.open") + "…", Line: "panel form"}
+	case s.reader.drill.formShown:
+		return &Control{ID: "topic", Label: s.say("drill.close"), Line: "drill off", On: true}
+	}
+	return &Control{ID: "topic", Label: s.say("drill.open"), Line: "drill"}
+}
+
+// drillReport is what a drill adds to the report of a run, up to a step.
+func (s *Session) drillReport(r *player.Run, step int) []incident.Section {
+	d, w := r.Home().Stops[0].Drill, r.World(step)
+	if d == nil {
+		return nil
+	}
+	costs := incident.Section{Title: "drill.costs"}
+	for _, text := range drill.Costs(w) {
+		costs.Items = append(costs.Items, text.In(amount.Lang(s.lang)))
+	}
+	var steps []drill.Step
+	if len(s.incident.Actions) > 0 && s.incident.Actions[0].Ordinal > 0 {
+		steps = append(steps, drill.Step{Comment: s.say("incident.omitted")})
+	}
+	for _, a := range s.incident.Actions {
+		if a.Step <= step {
+			steps = append(steps, drill.Step{Command: a.Command,
+				Comment: incident.Clock(a.At) + " " + plain(a.Sentence)})
+		}
+	}
+	f := s.workloadForm(d.Workload)
+	workload := incident.Section{Title: "drill.workload"}
+	for _, field := range f.Fields {
+		workload.Items = append(workload.Items, field.Label+": "+field.Value)
+	}
+	return []incident.Section{costs, {Title: "drill.steps", Script: d.Workload.Script(w, steps)},
+		workload, {Title: "drill.estimate-title", Items: f.Answers[0].Lines}}
+}
