@@ -68,3 +68,19 @@ func TestYourTopicsChoicesAndButtonsTakeKeys(t *testing.T) {
 	u.press("Shift+Tab", "Shift+Tab", "Enter")
 	assert.Nil(t, u.dialog)
 }
+
+func TestYourDrillByPastingAndClicking(t *testing.T) {
+	u := launch(t, Options{Lesson: "sandbox", Lang: "en"})
+	u.do("variant drill")
+	u.click("Your workload and tool…")
+	u.pasteText("clusters=a,b\na->b.enabled=true\nsync.group.offsets.enabled=true\ntasks.max=4\n")
+	assert.Contains(t, u.session.Link(), "sync.group.offsets.enabled%3Atrue")
+	u.enter("1500")
+	assert.Nil(t, u.dialog)
+	assert.Contains(t, u.session.Link(), "rate%3A1500")
+	const site, wait, shop, billing, back = 2, 3, 4, 5, 7
+	for _, button := range []int{site, billing, shop, wait, site, back, wait, billing, shop, wait} {
+		u.click(u.session.Status().TaskActions[button].Label)
+	}
+	assert.Regexp(t, "(?s)From A to B.*From B to A", u.session.IncidentReport(""))
+}

@@ -31,7 +31,8 @@ func (s *Session) drill() *lesson.Drill {
 // drillControls are the drill's buttons. They stand where a task has its moves.
 func (s *Session) drillControls() (list []Control) {
 	d := s.drill()
-	if d == nil || s.figure.IsBare() || s.comparison.Beside() != nil {
+	if d == nil || s.figure.IsBare() || s.comparison.Beside() != nil ||
+		s.chrome == Canvas && s.reader.drill.formShown { // the form takes their room
 		return nil
 	}
 	for _, b := range d.Workload.Buttons(s.playhead.World()) {

@@ -174,6 +174,9 @@ func (clusterScreen) menuExtras(s *Session, w *world.World, sel *view.Selection)
 	if s.hasSites() {
 		list = append(list, s.otherViewControl())
 	}
+	if c := s.workloadControl(); c != nil {
+		list = append(list, *c)
+	}
 	for _, starter := range s.starters() {
 		list = append(list, Control{ID: "incidents/" + starter.ID, Label: plain(starter.Text),
 			Line: starter.Line})

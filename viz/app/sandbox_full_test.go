@@ -18,6 +18,9 @@ import (
 
 func TestFailbackByMenusFromEveryPreset(t *testing.T) {
 	for _, v := range operate(t, "pause").playhead.Run.Lesson.Variants {
+		if v.ID == "drill" {
+			continue // it has no mirror; TestADrillGoesThereAndBackInTwelvePresses takes it home
+		}
 		t.Run(v.ID, func(t *testing.T) {
 			s := operate(t, "variant "+v.ID)
 			if len(s.playhead.World().Clusters) == 1 {

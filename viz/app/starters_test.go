@@ -50,7 +50,7 @@ func TestEveryPresetOffersThreeIncidents(t *testing.T) {
 	for _, v := range s.run().Lesson.Variants {
 		perform(t, s, "variant "+v.ID+"; 1300ms")
 		starters := s.Status().Incident.Starters
-		if v.Challenge {
+		if v.Challenge || s.drill() != nil { // a drill has its buttons instead
 			assert.Empty(t, starters, v.ID)
 			continue
 		}
@@ -106,7 +106,7 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 			missing = append(missing, v.ID)
 		}
 	}
-	assert.Equal(t, []string{"restart-cooperative", "restart-consumer"}, missing)
+	assert.Equal(t, []string{"mirroring", "restart-cooperative", "restart-consumer"}, missing)
 	assert.Equal(t, MenuItem{ID: "0", Label: "Replication"}, menu.Items[1])
 	for _, former := range []string{"presets", "challenges"} {
 		perform(t, s, "menu; menu * "+former)

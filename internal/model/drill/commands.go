@@ -73,10 +73,10 @@ func (w Workload) Setup() []string {
 		consumer += " copies"
 	}
 	commands := append(w.sites(brokers), consumer, "jump 5s",
-		"produce shop orders count=20 key=k%d", "jump 10s")
+		"produce shop orders count=3 key=k%d", "jump 10s")
 	untilSynced := int64(mirrorSyncSeconds)
 	if w.UsesMaker() {
-		commands = append(commands, "delete-records orders before=20")
+		commands = append(commands, "delete-records orders before=3")
 		untilSynced = w.value(CheckpointInterval) + w.value(SyncInterval)
 	}
 	return append(commands, w.startCopying(siteA), w.traffic(), "clock 3s",

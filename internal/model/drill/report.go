@@ -14,10 +14,13 @@ import (
 func Costs(now *world.World) (lines []forecast.Text) {
 	for _, s := range now.Switchovers() {
 		key := "drill.switched"
-		if s.To < 0 {
+		switch {
+		case s.To < 0:
 			key = "drill.switching"
-		} else if s.To == s.From {
+		case s.To == s.From:
 			key = "drill.waited"
+		case s.Missing == 0:
+			key = "drill.switched-whole"
 		}
 		lines = append(lines, forecast.Say(key, "from", site(s.From).letter(),
 			"to", site(s.To).letter(), "n", now.Link.Real(s.Missing),

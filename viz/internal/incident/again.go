@@ -140,7 +140,8 @@ func (w Words) Table(e *replay.Effect, hidden bool) *Table {
 	count := func(key string, own, other int64) {
 		if own+other > 0 {
 			t.Rows = append(t.Rows,
-				Row{Label: w.say(key), Own: i18n.Number(own), Other: i18n.Number(other)})
+				Row{Label: w.say(key), Own: i18n.Number(w.real(own)),
+					Other: i18n.Number(w.real(other))})
 		}
 	}
 	count("again.row-acknowledged", e.Own.Acknowledged, other.Acknowledged)

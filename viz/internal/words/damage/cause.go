@@ -67,7 +67,7 @@ func (w writer) onlyCopy(entries []world.Damage) string {
 	case count(entries):
 		return " " + w.say("damage.alone", "setting", setting)
 	}
-	return " " + w.say("damage.some-alone", "setting", setting, "n", n)
+	return " " + w.say("damage.some-alone", "setting", setting, "n", w.world.Link.Real(n))
 }
 
 func (w writer) ownCause(d *world.Damage) string {

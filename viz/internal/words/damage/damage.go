@@ -157,6 +157,9 @@ func (w writer) summary(entries []world.Damage) string {
 	if len(w.partitions(entries)) > 1 && w.texts.Has(key+"-several") {
 		key += "-several"
 	}
+	if scale := w.world.Link.Scale; scale > 1 { // the count is scaled, and the offsets are not
+		return w.sentence(key, entries) + " " + w.say("acted.bandwidth-scale", "n", scale)
+	}
 	return w.sentence(key, entries)
 }
 
@@ -177,7 +180,8 @@ func (w writer) sentence(key string, entries []world.Damage) string {
 		partition = w.say("damage.in-cluster", "name", partition,
 			"letter", cluster.Letter(d.Cluster))
 	}
-	return w.say(key, "n", count(entries), "partition", partition, "group", d.Cause.Group,
+	return w.say(key, "n", w.world.Link.Real(count(entries)),
+		"partition", partition, "group", d.Cause.Group,
 		"broker", int64(d.Cause.Broker.Local()), "records", w.records(entries),
 		"related", w.related(entries))
 }

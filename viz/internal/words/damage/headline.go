@@ -21,7 +21,7 @@ func Headline(texts *i18n.Texts, lang i18n.Lang, w *world.World) string {
 			func(a, b []world.Damage) int { return cmp.Compare(count(a), count(b)) })
 		text := out.summary(main) + " " + out.cause(main)
 		if n := count(slices.Concat(groups...)) - count(main); n > 0 {
-			text += " " + out.say("damage.other-causes", "n", n)
+			text += " " + out.say("damage.other-causes", "n", w.Link.Real(n))
 		}
 		return text
 	}

@@ -1,0 +1,161 @@
+package app
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+var drillTools = []string{"MirrorMaker2", "KIP-1279"}
+
+// pressInDrill presses buttons that the picture draws, and watches for a while after each.
+func pressInDrill(t testing.TB, s *Session, ids string) {
+	perform(t, s, "drill off")
+	for id := range strings.FieldsSeq(ids) {
+		list := s.Status().TaskActions
+		i := slices.IndexFunc(list, func(c Control) bool { return c.ID == "drill-"+id })
+		require.GreaterOrEqual(t, i, 0, id)
+		require.True(t, slices.ContainsFunc(s.Frame(1100, 620).Hits,
+			func(h draw.Hit) bool { return h.Line == list[i].Line }), id)
+		perform(t, s, list[i].Line+"; 4s")
+	}
+}
+
+var thereAndBack = map[string]string{
+	"MirrorMaker2": "peak site billing shop site b-to-a wait wait billing shop",
+	"KIP-1279":     "peak site a-to-b billing shop site b-to-a wait shop b-to-a billing a-to-b",
+}
+
+func TestADrillGoesThereAndBackInTwelvePresses(t *testing.T) {
+	for tool, presses := range thereAndBack {
+		require.LessOrEqual(t, len(strings.Fields(presses)), 12)
+		s := operate(t, "variant drill; drill tool="+tool+" sync.group.offsets.enabled=true; play")
+		pressInDrill(t, s, presses)
+		perform(t, s, "10s; pause")
+		w := s.playhead.World()
+		moves := w.Switchovers()
+		require.Len(t, moves, 2, tool)
+		assert.Equal(t, []int{1, 0}, []int{moves[0].To, moves[1].To})
+		assert.Positive(t, moves[0].Missing, tool)
+		assert.Zero(t, w.AtRisk(1).Records, tool)
+		assert.LessOrEqual(t, w.AtRisk(0).Records, int64(1), "%s: B is a standby again", tool)
+		assert.Empty(t, w.MemberWait(w.Member("billing")), tool)
+		assert.Zero(t, w.Counters().Skipped, tool)
+		report := s.IncidentReport("")
+		assert.Regexp(t, `From A to B: [\d.]+.s of downtime, and \d+.?000 records`, report)
+		assert.Equal(t, report, requireLinkReopens(t, s).IncidentReport(""))
+	}
+}
+
+func TestTheReportsMirrorCommandsRunAsTheyAreWritten(t *testing.T) {
+	const start = "variant drill; drill tool=KIP-1279; play"
+	s, again := operate(t, start), operate(t, start)
+	pressInDrill(t, s, "a-to-b b-to-a")
+	for text := range strings.Lines(s.IncidentReport("")) {
+		if strings.HasPrefix(text, "kafka-") {
+			perform(t, again, text+"; wait 5s")
+		}
+	}
+	mirror := again.playhead.World().Mirroring()[0]
+	assert.Equal(t, "b-to-a", mirror.Name)
+	assert.False(t, mirror.Stopped)
+}
+
+func TestTheReportHasMirrorMakersUnscaledConfig(t *testing.T) {
+	s := operate(t, "variant drill; drill offset.lag.max=5000; play")
+	pressInDrill(t, s, "b-to-a")
+	assert.EqualValues(t, 5, s.playhead.World().Maker("b-to-a").Worker.Config.OffsetLagMax)
+	assert.Regexp(t, `(?s)B->A.enabled=true.*\noffset.lag.max=5000\n.*connect-mirror-maker.sh`,
+		s.IncidentReport(""))
+}
+
+func TestTheWorkloadsFormRefusesRestartsAndUndoes(t *testing.T) {
+	s := operate(t, "pause")
+	assert.ErrorContains(t, s.Do("drill"), "no drill here")
+	perform(t, s, "variant drill")
+	assert.Nil(t, s.Status().Form)
+	perform(t, s, s.Status().Topic.Line+"; lang ru")
+	assert.Error(t, s.Do("drill rate=(0)"))
+	assert.Contains(t, s.Status().Form.Problem, "от 1 до")
+	perform(t, s, "lang en; drill rate=(100 000) bandwidth=(1 Gbit/s)")
+	assert.Regexp(t, `about 5.[56]00.000 records, the last 14.s`, s.Status().Caption)
+	requireLinkReopens(t, s)
+	perform(t, s, "undo")
+	assert.EqualValues(t, 1000, s.playhead.World().Link.Scale)
+	assert.Error(t, s.OpenLink("#lesson=sandbox&variant=drill&set.workload=rate%3A0"))
+}
+
+func TestADrillStartsAtTheEndsOfItsRanges(t *testing.T) {
+	for _, values := range []string{"rate=1 record=10 bandwidth=1TB peak=100",
+		"rate=4999999 record=10MB bandwidth=1GB peak=2000 peak-length=1d",
+		"sync.group.offsets.enabled=true emit.checkpoints.interval.seconds=86400"} {
+		s := operate(t, "variant drill; drill "+values+"; play")
+		assert.Empty(t, s.Status().Form.Problem, values)
+		pressInDrill(t, s, "peak site shop")
+		assert.Equal(t, 1, s.playhead.World().WritingSite(), values)
+	}
+}
+
+func TestNoOrderOfADrillStrandsRecordsUnderAGreenCard(t *testing.T) {
+	starts := []string{"tool=KIP-1279", "tool=MirrorMaker2", "replication.policy.class=Identity"}
+	ids := strings.Fields("link site shop billing a-to-b b-to-a")
+	for seed := range 12 {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		history := "variant drill; drill " + starts[seed%len(starts)] + "; play"
+		s := operate(t, history)
+		for range 8 {
+			id := ids[random.IntN(len(ids))]
+			history += " " + id
+			pressInDrill(t, s, id)
+			w := s.playhead.World()
+			if left := w.AtRisk(1 - w.Member("billing").Cluster); left.Span.MS() > 12_000 {
+				require.NotEqual(t, "good", s.Status().Incident.Outcome.Tone, history)
+			}
+		}
+		requireLinkReopens(t, s)
+	}
+}
+
+func TestTheAddMenuHasMirrorMaker(t *testing.T) {
+	s := operate(t, "add mirrormaker; wait 20s; restart app on=2; wait 10s")
+	copied := s.playhead.World().Mirroring()[0]
+	assert.True(t, copied.MirrorMaker)
+	assert.Zero(t, copied.OnlyInSource)
+	assert.Positive(t, copied.OnlyInTarget)
+}
+
+// BenchmarkDrillFrame plays the default sandbox and the drills, each after an incident.
+func BenchmarkDrillFrame(b *testing.B) {
+	play := func(b *testing.B, s *Session) {
+		for b.Loop() {
+			s.Tick(time.Second / 60)
+			s.Frame(1100, 620)
+			s.Status()
+		}
+	}
+	b.Run("defaults", func(b *testing.B) { play(b, operate(b, "kill b1; 1m; start b1; 1m")) })
+	for _, tool := range drillTools {
+		b.Run(tool, func(b *testing.B) {
+			s := operate(b, "variant drill; drill tool="+tool+"; play")
+			pressInDrill(b, s, thereAndBack[tool])
+			play(b, s)
+		})
+	}
+}
+
+// BenchmarkDrillAnswer takes a new rate: it sets the drill up, estimates and draws.
+func BenchmarkDrillAnswer(b *testing.B) {
+	s := operate(b, "variant drill; drill bandwidth=1Gbit")
+	for rate := 100_000; b.Loop(); rate++ {
+		perform(b, s, "drill rate="+itoa(rate))
+		s.Frame(1100, 620)
+		s.Status()
+	}
+}
