@@ -19,7 +19,13 @@ func mirrorLessonAt(t *testing.T, lesson, stop string) *Session {
 
 // sitesText is all that the picture writes.
 func sitesText(s *Session) string {
-	return plainSpaces(strings.Join(s.Frame(760, 460).Texts(), "|"))
+	var texts []string
+	for _, op := range s.Frame(760, 460).Ops {
+		if op.Kind == draw.KindText {
+			texts = append(texts, op.Text)
+		}
+	}
+	return strings.Join(strings.Fields(strings.Join(texts, "|")), " ")
 }
 
 func buttonAt(t *testing.T, s *Session, label string) draw.Pt {
