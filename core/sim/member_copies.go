@@ -7,7 +7,7 @@ import (
 )
 
 // An application that reads a topic and MirrorMaker's copy of the other cluster's is two members
-// of its group, one for each topic. The second one, the copy reader, lives and moves with the first.
+// of its group, one for each topic. The second, the copy reader, lives and moves with the first.
 
 // copyReaderSuffix ends the name of a copy reader, and its group.instance.id.
 const copyReaderSuffix = ".copy"

@@ -151,3 +151,11 @@ func TestAnApplicationReadsBothSitesRecordsThereAndBack(t *testing.T) {
 	s.do("crash billing")
 	assert.False(t, s.W.Member("billing.copy").Running)
 }
+
+func TestACopyKeepsItsSiteBesideAThirdCluster(t *testing.T) {
+	s := shopWith(t, "mirror")
+	s.do("produce shop orders count=2", "cluster", "topic orders on=3", "producer other on=3",
+		"produce other orders count=2", "wait 2s")
+	assert.Equal(t, []world.RecordRun{{To: 2, SourceOffset: -1}},
+		s.W.RecordRuns(1, s.tp(1, "orders"), nil, 0))
+}

@@ -44,7 +44,7 @@ const lowFrameRate = `{
 func TestCanvasMatchesSoftwareRenderer(t *testing.T) {
 	p := newTab(t, setup{w: 1000, h: 700, canvas: true, pixels: true}).open(lesson)
 	for _, at := range [][2]string{{"compaction", "pass"}, {"lost-response", "sent"},
-		{"deleted-comes-back", "back"}, {"drill", "calm"}} {
+		{"deleted-comes-back", "back"}, {"drill", "ready"}} {
 		lines := []string{"lesson " + at[0], "lang ru", "theme light", "motion none",
 			"seek stop=" + at[1]}
 		p.say(lines...)

@@ -64,13 +64,20 @@ func eachOffset(b *record.Batch, visit func(int64)) {
 }
 
 func (a *Audit) firstSite(at Place, x Origin) (site int, sourceOffset int64) {
+	writerFor := func(cluster int) int {
+		return int(a.epochID(cluster, at.TP, x.Epoch) / clusterEpochs)
+	}
 	for i := range a.routes {
 		r := &a.routes[i]
-		for run := r.latest; r.translates && r.target == at && run != nil; run = run.previous {
-			if t := run.target; t.Epoch == x.Epoch && t.From <= x.Offset && x.Offset < t.To {
+		for run := r.latest; r.target == at && run != nil; run = run.previous {
+			switch t := run.target; {
+			case t.Epoch != x.Epoch || x.Offset < t.From || x.Offset >= t.To:
+			case r.translates:
 				return r.source.Cluster, run.source.From + x.Offset - t.From
+			default: // a third cluster may have written in an epoch of the same number
+				return writerFor(r.source.Cluster), -1
 			}
 		}
 	}
-	return int(a.epochID(at.Cluster, at.TP, x.Epoch) / clusterEpochs), -1
+	return writerFor(at.Cluster), -1
 }

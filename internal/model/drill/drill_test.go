@@ -66,7 +66,8 @@ func TestAWorkloadSurvivesItsLinkAndItsForm(t *testing.T) {
 		assert.Equal(t, w, workload(t, w.String()))
 		var entries []forecast.Entry
 		for _, f := range fields {
-			entries = append(entries, forecast.Entry{Name: f.Name, Text: w.Words(f.Name, amount.RU)})
+			entries = append(entries,
+				forecast.Entry{Name: f.Name, Text: w.Words(f.Name, amount.RU)})
 		}
 		typed, err := Workload{}.With(entries)
 		require.NoError(t, err)

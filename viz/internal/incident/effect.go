@@ -99,7 +99,7 @@ func (w Words) cell(m *replay.Measure, o *world.Outcome) string {
 	switch {
 	case m.Seconds:
 	case m.Stall == nil:
-		return i18n.Number(m.Of(o))
+		return i18n.Number(w.real(m.Of(o)))
 	case m.Stall(o).Open:
 		return w.say("again.cell-open")
 	case m.Of(o) == 0:
