@@ -49,7 +49,7 @@ var partsByScreen = []struct {
 		{"losses", "the records that only one site has, and the lost ones"},
 		{"followers", "followers in trouble"},
 		{"positions", "consumers' pointers"},
-		{"costs", "‡ the loss before a failure and the downtime after it; with both tools, a table"},
+		{"costs", "‡ a failover's loss and downtime on one strip; with both tools, a table"},
 		{"offset-syncs", "†‡ MirrorMaker 2's offset syncs, as ties between the logs"},
 		{"mirror-components", "†‡ a diagram of the fetcher threads"},
 		{"state-graph", "‡ the state machine, whose arrows are buttons"},

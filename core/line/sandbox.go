@@ -7,7 +7,8 @@ func sandboxVerbs() []Verb {
 	}
 	return []Verb{
 		session("view", "Zooms the cluster screen to a partition's replicas, a replica's "+
-			"segments or a batch's bytes. Two clusters are drawn as sites, or with cluster as a grid.",
+			"segments or a batch's bytes. Two clusters are drawn as sites, or "+
+			"with cluster as a grid.",
 			must2(choice("level", "cluster", "replicas", "segments", "bytes", "sites")),
 			optional(place("thing", IsText))),
 		session("add", "Adds a broker, topic, partition, client or mirror cluster to the "+

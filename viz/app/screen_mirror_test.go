@@ -167,3 +167,15 @@ func TestAMirrorTriesBeforeItsDivergenceIsMarked(t *testing.T) {
 		return things["mirror"].Say + "|" + things["cluster:2/losses"].Say
 	}))
 }
+
+func TestTheReleasedDrillCountsEachToolByItself(t *testing.T) {
+	s := releasedMirrorLesson(t, "drill")
+	do(t, s, "picture full", "seek stop=again")
+	for _, size := range stageSizes {
+		assert.Subset(t, stageTexts(s, size), []string{"report reread 349", "billing reread 50"})
+		assert.NotContains(t, stageTexts(s, size), "lost for good")
+	}
+	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"missing at failover", "399"})
+	do(t, s, "seek stop=cut")
+	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"missing at failover", "lost for good"})
+}

@@ -42,8 +42,6 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"mcco-mtro", "limit", []string{"received MTRO 4"}, nil},
 		{"mxfo-mxro", "ended", []string{"Weakened rule", "MXRO = min(4, 4) = 4"}, nil},
 		{"mxfo-mxro", "real-rule", []string{"MXRO = min(0, 0) = 0"}, []string{"Weakened rule"}},
-		{"drill", "again", []string{"report reread 349", "billing reread 50"},
-			[]string{"lost for good"}},
 		{"transactions", "fenced", []string{"INVALID_PRODUCER_EPOCH"}, nil},
 		{"transactions", "ended", []string{"LSO 5"}, nil},
 		{"new-replica", "never-falls", []string{"min(5, 5, 0) = 0", "MTRO 5"}, nil},
@@ -78,8 +76,6 @@ func TestALargeStageHasTheDetails(t *testing.T) {
 		lesson, stop string
 		shown        []string
 	}{
-		{"drill", "again", []string{"missing at failover", "399"}},
-		{"drill", "cut", []string{"missing at failover", "lost for good"}},
 		{"deleted-comes-back", "first-pass", []string{"removed by compaction"}},
 		{"stuck-lso", "cured", []string{"never replicated"}},
 		{"mxfo-mxro", "real-rule", []string{"transactional flag"}},
@@ -179,9 +175,9 @@ func TestPanelFollowsTheClusterOnStage(t *testing.T) {
 	do(t, s, "select 2b2")
 	assert.Contains(t, buttons(), "do elect accounts preferred to=2b2")
 
-	do(t, s, "lesson failover", "seek stop=moved")
+	do(t, s, "lesson first-mirror", "seek stop=free")
 	tables := s.Status().Tables
 	assert.NotContains(t, tables[0].Title, "(B)")
 	assert.Contains(t, tables[len(tables)-1].Title, "(B)")
-	assert.Contains(t, buttons(), "do send shop orders")
+	assert.Contains(t, buttons(), "do send shop-b accounts")
 }

@@ -131,7 +131,7 @@ func TestStillsLabelTheirIntervals(t *testing.T) {
 	for link, want := range map[string][]string{
 		"tiers&at=price&set.latency=10s": {"remote.fetch.max.wait.ms = 500 ms", "10 s"},
 		"deleted-comes-back&at=deleted":  {"no removal time yet", "2 s so far"},
-		"migration&at=read":              {"52 s", "12 s", "5.1 s"},
+		"migration&at=read&v=7":          {"52 s", "12 s", "5.1 s"},
 		"rolling&at=late": {
 			"50 min until timestamp, then segment.ms = 30 min", "1 h so far"},
 		"in-sync-is-safe&at=caught&set.pause=8s": {

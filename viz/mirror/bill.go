@@ -79,3 +79,18 @@ func (s *scene) costTable(b draw.Box) {
 		}
 	}
 }
+
+// billedMarks count each group's rereads in the copy of one tool, as if the other did not run.
+func (s *scene) billedMarks(l *lane) (list []mark) {
+	for _, group := range s.in.Mirrors.Bill(s.in.Told()).Again {
+		n := group.Mirror
+		if l.source != nil {
+			n = group.Maker
+		}
+		if l.at == s.relays[0].To {
+			list = append(list, mark{id: "reread " + group.Group, tone: view.ToneWait,
+				text: s.in.Say("mirror.reread", "name", group.Group, "n", n)})
+		}
+	}
+	return list
+}

@@ -27,9 +27,6 @@ type client struct {
 // clientsAt lists the clients on stage in the world after a step.
 func (s *scene) clientsAt(w *world.World, step int) (list []client) {
 	cue := &s.in.Cue
-	if slices.Contains(cue.Parts.Hidden, partClients) {
-		return nil
-	}
 	for _, p := range w.Producers {
 		list = append(list, s.producer(p, step))
 	}
@@ -38,12 +35,17 @@ func (s *scene) clientsAt(w *world.World, step int) (list []client) {
 			list = append(list, s.member(w, m))
 		}
 	}
-	for _, c := range w.Consumers {
-		if a := s.lastAction(c.ID, step, view.Consumed, view.Stalled); a != nil {
+	for i := range cue.Actions {
+		a := &cue.Actions[i]
+		c := cluster.Consumer(w, a.Client)
+		if c != nil && a == s.lastAction(c.ID, step, view.Consumed, view.Stalled) {
 			list = append(list, s.visitor(client{id: c.ID, name: c.Name, site: c.Cluster}, a))
 		}
 	}
 	list = slices.DeleteFunc(list, func(c client) bool {
+		if s.hidesClients() {
+			return !cue.Names(view.SubjectClient, c.name)
+		}
 		return !cue.Scene.Cast.Clients.Allows(c.name) && !cue.Scene.Cast.Clients.Allows(c.group)
 	})
 	if a := s.lastAction(view.TxnCoordinator, step, view.ChangedTxn); a != nil &&
@@ -54,11 +56,14 @@ func (s *scene) clientsAt(w *world.World, step int) (list []client) {
 	return list
 }
 
+func (s *scene) hidesClients() bool { return slices.Contains(s.in.Cue.Parts.Hidden, partClients) }
+
 // lastAction is a client's latest action of some kinds in the scene, up to a step, or nil.
 func (s *scene) lastAction(id api.NodeID, step int, kinds ...view.ActionKind) *view.Action {
 	cue := &s.in.Cue
 	for i := len(cue.Actions) - 1; i >= 0 && cue.Actions[i].Step > cue.Scene.From; i-- {
-		if a := &cue.Actions[i]; a.Step <= step && a.Client == id && slices.Contains(kinds, a.Kind) {
+		a := &cue.Actions[i]
+		if a.Step <= step && a.Client == id && slices.Contains(kinds, a.Kind) {
 			return a
 		}
 	}
@@ -111,7 +116,8 @@ func (s *scene) member(w *world.World, m *world.Member) client {
 	default:
 		c.status = []string{say("sites.reads", "site", cluster.Letter(c.site))}
 	}
-	if epoch := s.epochSeenBy(w, m); epoch >= 0 && s.in.Cue.Parts.Names(partSiteEpochs) && !c.stopped {
+	if epoch := s.epochSeenBy(w, m); epoch >= 0 &&
+		s.in.Cue.Parts.Names(partSiteEpochs) && !c.stopped {
 		seen := say("sites.saw-epoch", "n", int(epoch))
 		if c.blocked {
 			seen = c.status[0] + ": " + seen
@@ -195,10 +201,19 @@ func (y *layout) placesFor(reads bool) *places {
 	return &y.writers
 }
 
+// clientLines is the number of places above each other. On a narrow stage without consumers,
+// producers take both sides.
+func (y *layout) clientLines() int {
+	if !y.wide && y.readers.count == 0 {
+		return (y.writers.count + 1) / 2
+	}
+	return max(y.writers.count, y.readers.count)
+}
+
 // place is the box of a producer or a consumer in a site. It is empty if there is no room.
 func (y *layout) place(site int, reads bool, index int) draw.Box {
 	column, seat := y.siteRow(site, partClients), &y.seats[site]
-	width, count := (column.W-sitePadding)/2, float32(max(y.writers.count, y.readers.count))
+	width, count := (column.W-sitePadding)/2, float32(y.clientLines())
 	if y.wide {
 		width, count = y.placesFor(reads).width, float32(y.placesFor(reads).count)
 		top, bottom := y.siteRow(site, rowRoof).Bottom()+cardsApart, column.Bottom()
@@ -210,12 +225,15 @@ func (y *layout) place(site int, reads bool, index int) draw.Box {
 		column.Y = max(min(logs.Mid().Y-(column.H-cardsApart)/2, bottom-column.H), top)
 	} else {
 		column.H = min(column.H, count*cardHeight)
+		if y.readers.count == 0 {
+			reads, index = index%2 == 1, index/2
+		}
 	}
 	if reads {
 		column.X = column.Right() - width
 	}
 	pitch := column.H / count
-	if pitch < labelRow {
+	if pitch < textLeast+2 {
 		return draw.Box{}
 	}
 	return draw.B(column.X, column.Y+float32(float32(index)*pitch), width, pitch-cardsApart)

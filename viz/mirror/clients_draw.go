@@ -31,7 +31,7 @@ func (s *scene) drawVacancies(k ui.Kit, site int) {
 			k.At(draw.Back, func() {
 				k.Rect(b, draw.Edge(k.T.Mute.Fade(0.6), 1).Round(min(10, b.H/4)).Dashed(5, 4))
 			})
-			if kept.count == 1 {
+			if kept.count == 1 && !s.hidesClients() {
 				words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
 				view.Whole(k, b.Pad(1, 0), words, s.in.Say(key))
 			}
@@ -125,7 +125,7 @@ func (s *scene) drawTrail(c *client, b draw.Box) {
 	const head = 10
 	cue := &s.in.Cue
 	left := siteOf(cue.Start, c.id, c.site)
-	if left == c.site || !s.room.wide || cue.From <= cue.Scene.From {
+	if left == c.site || !s.room.wide || s.room.gable > 0 || cue.From <= cue.Scene.From {
 		return
 	}
 	old := s.room.placeOf(c, left)

@@ -87,7 +87,8 @@ func (s *scene) readLog(l *lane, node api.NodeID, topic int32) {
 	now := cmp.Or(cluster.Log(s.in.After, node, topic, s.part), &noLog)
 	then := cmp.Or(cluster.Log(s.told(), node, topic, s.part), now)
 	if s.isLive() { // tiles need no list of the records
-		l.Log = strip.Log{Node: node, Topic: topic, Part: s.part, Before: then, After: now, Now: then}
+		l.Log = strip.Log{Node: node, Topic: topic, Part: s.part,
+			Before: then, After: now, Now: then}
 	} else {
 		l.Log = s.play.Log(node, topic, s.part, then, now)
 		l.cutFrom, l.cutTo = s.in.Mirrors.CutOff(node, topic, s.part, s.in.Step.N)
@@ -133,7 +134,8 @@ func (s *scene) opensReplicas(site int) bool {
 		return true
 	}
 	for r := range cluster.AssignedIn(s.in.After, site, s.topic, s.part) {
-		if s.in.Cue.Parts.Names(partReplicas) && s.in.Cue.Scene.Cast.Brokers.Allows(r.Node.String()) {
+		if s.in.Cue.Parts.Names(partReplicas) &&
+			s.in.Cue.Scene.Cast.Brokers.Allows(r.Node.String()) {
 			return true
 		}
 	}

@@ -15,6 +15,7 @@ import (
 const (
 	wideLeast   = 620 // from here on, clients stand beside the logs
 	logsLeast   = 400 // what short logs keep for the words around them
+	gableWidth  = 124
 	widthMost   = 1100
 	sitePadding = 8
 	eaves       = 4  // how far a roof reaches beyond the walls
@@ -30,6 +31,9 @@ type layout struct {
 	body, logs draw.Box
 	// names is the width of the names before the logs, or 0.
 	names float32
+	// gable is 0, except on a low stage. There each site has its name in a column of that width
+	// instead of a roof, and the outcome stands between the sites.
+	gable float32
 	ax    strip.Axis
 	// tiles is nil if records have cells of their own.
 	tiles *tileAxis
@@ -70,6 +74,18 @@ func (y *layout) gapUnder(site int) draw.Box {
 	return draw.B(y.body.X, top, y.body.W, y.seats[site+1].box.Y-top)
 }
 
+// outcomeBox is the place of a site's outcome.
+func (y *layout) outcomeBox(site int) draw.Box {
+	if y.gable == 0 || len(y.seats) < 2 {
+		return y.siteRow(site, partOutcome)
+	}
+	left, right := y.gapUnder(0).CutLeft(y.body.W/2, 0)
+	if y.hasTies() {
+		return left.Pad(wireLength, 0).Shift(-wireLength, 0)
+	}
+	return right
+}
+
 // layoutIn returns the layout of the scene or, if none of its stops is like the one that this
 // moment leads to, of that alone.
 func (s *scene) layoutIn(area draw.Box) *layout {
@@ -80,7 +96,9 @@ func (s *scene) layoutIn(area draw.Box) *layout {
 	if s.in.Scene != nil {
 		shared := view.Once(s.in, key{area: area, topic: s.topic, part: s.part},
 			func() *layout { return layOut(s.in, s.stops(), area) })
-		if shared != nil && len(shared.seats) >= len(s.lanes) {
+		// A file without scenes may name more in all than a small stage holds.
+		if shared != nil && len(shared.seats) >= len(s.lanes) &&
+			(s.in.Cue.Scene.Name != "" || shared.shortage.Dropped == nil) {
 			return shared
 		}
 	}
@@ -112,10 +130,21 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 	p := planner{layout: &layout{stops: stops, body: area, wide: area.W >= wideLeast}, in: in}
 	p.listSeats()
 	p.writers, p.readers = p.placesOf(false), p.placesOf(true)
+	plan := p.arrange(area)
+	if lacking := plan.Lacking; p.wide && len(plan.Dropped) > 0 {
+		p.gable = gableWidth
+		plan = p.arrange(area)
+		plan.Lacking = lacking // a figure grows into the usual form
+	}
+	p.placeRows(plan)
+	return p.layout
+}
+
+func (p *planner) arrange(area draw.Box) fit.Plan[*scene] {
+	p.body = area
 	p.placeColumns()
 	p.planNotice()
-	p.placeRows(p.table().Fit(area.H, in.Demands()))
-	return p.layout
+	return p.table().Fit(area.H, p.in.Demands())
 }
 
 func (p *planner) listSeats() {
@@ -139,9 +168,9 @@ func (p *planner) listSeats() {
 	}
 }
 
-// placeColumns gives the logs the width that the clients and the names leave, and lays out the axis.
+// placeColumns lays out the axis in the width that the clients and the names leave.
 func (p *planner) placeColumns() {
-	p.logs = p.body.Pad(sitePadding+logMargin, 0)
+	_, p.logs = p.body.Pad(sitePadding+logMargin, 0).CutLeft(p.gable, 0)
 	if p.wide && p.writers.count > 0 {
 		_, p.logs = p.logs.CutLeft(p.writers.width, wireLength)
 	}
@@ -159,7 +188,7 @@ func (p *planner) placeColumns() {
 		columns = append(columns, s.columns())
 	}
 	p.ax = columns.Axis(p.logs.X, max(p.logs.W, 1))
-	if p.wide && p.in.Scene != nil && !p.asksFor(partMachine, partStates) {
+	if p.wide && p.gable == 0 && p.in.Scene != nil && !p.asksFor(partMachine, partStates) {
 		spare := max(p.logs.W-max(p.ax.Left(p.ax.End())-p.ax.X, logsLeast-p.names), 0)
 		p.logs.W -= spare
 		p.body.W -= spare
@@ -202,7 +231,8 @@ func (p *planner) placeRows(plan fit.Plan[*scene]) {
 		seat.box, seat.rows = draw.B(p.body.X, top, p.body.W, 0), map[rowKey]draw.Box{}
 		for _, key := range p.rowsOf(site) {
 			height := plan.Size(key.part)
-			seat.rows[key] = draw.B(p.body.X, top, p.body.W, height).Pad(sitePadding, 0)
+			row := draw.B(p.body.X, top, p.body.W, height).Pad(sitePadding, 0)
+			_, seat.rows[key] = row.CutLeft(p.gable, 0)
 			top += height
 		}
 		seat.box.H = top - seat.box.Y

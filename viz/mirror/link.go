@@ -50,6 +50,8 @@ func (s *scene) mirrorFlow() flow {
 	switch state := restingState(s.mirrorState()); {
 	case p == nil:
 		f.tint, f.idle = s.T.Plain, true
+	case p.State == mirror.Stopping:
+		f.status, f.tint, f.idle = []string{p.State.String()}, s.T.State, true
 	case state == mirror.Stopped:
 		f.status, f.tint, f.idle = []string{say("sites.stopped")}, s.T.State, true
 	case s.triesInVain():
@@ -58,8 +60,8 @@ func (s *scene) mirrorFlow() flow {
 		f.status, f.tint, f.idle = []string{say("sites.paused")}, s.T.Wait, true
 	case s.trouble() != nil:
 		f.status, f.tint, f.broken = s.trouble(), s.T.Gone, true
-		if state == mirror.Failed && p.Attempt < 0 {
-			f.title += ": " + state.String()
+		if state == mirror.Failed && p.Attempt < 0 || s.failure() == why.MirrorDiverged {
+			f.title += ": " + mirror.Failed.String()
 		}
 	case s.link.Held && to.Now.EndOffset == to.After.EndOffset: // once the quota is seen used up
 		f.status, f.tint = []string{say("mirror.held", "n", to.After.EndOffset)}, s.T.Wait
@@ -122,6 +124,8 @@ func (s *scene) pipeBox() draw.Box {
 	x := gap.X + widest
 	if s.room.hasTies() {
 		x = gap.Right() - usual
+	} else if s.room.gable > 0 {
+		x = s.room.body.X + usual
 	} else if s.room.tiles != nil {
 		x = gap.X + float32(gap.W*leftShare)
 	}
@@ -138,6 +142,10 @@ func (s *scene) drawLink() {
 		return
 	}
 	left, right := gap.CutLeft(pipe.X-sitePadding-gap.X, pipe.W+2*sitePadding)
+	if s.room.gable > 0 { // the other half is the outcome's
+		_, left = left.CutLeft(gap.W/2-2*wireLength, 0)
+		right.W = max(right.W-gap.W/2, 0)
+	}
 	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
 	var label draw.Box
 	s.Group(draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap}, func() {
@@ -151,7 +159,7 @@ func (s *scene) drawLink() {
 	if f.object != "" {
 		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
 	}
-	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() {
+	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() && s.room.gable == 0 {
 		s.drawGroupSync(f, left)
 	}
 	if s.link != nil && s.in.Cue.Parts.Shows("fetches") && s.room.tiles == nil {

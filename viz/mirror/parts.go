@@ -121,7 +121,7 @@ func (p *planner) table() table {
 
 // siteParts has the sizes of the rows inside a site.
 func (p *planner) siteParts() table {
-	const roof, roofLeast, margin, marks, marksLeast = 28, 21, 6, 28, 22
+	const roof, roofLeast, margin, marks, marksLeast = 28, 21, 6, 28, 20
 	const outcomeLeast = theme.Lead + 5
 	selected := p.anyStop((*scene).selectsRecord)
 	outcome := part{Name: partOutcome, Least: outcomeLeast, Priority: keepOutcome, Named: true}
@@ -129,7 +129,8 @@ func (p *planner) siteParts() table {
 		outcome.Size = max(outcome.Size, p.outcomeHeight(site)+partsApart)
 	}
 	return table{
-		{Name: rowRoof, Size: roof, Least: roofLeast, Priority: fit.Essential},
+		onlyIf(p.gable == 0,
+			part{Name: rowRoof, Size: roof, Least: roofLeast, Priority: fit.Essential}),
 		{Name: rowMargin, Size: margin, Least: 2, Priority: fit.Essential},
 		{Name: rowOffsets, Size: textLeast + 1, Least: textLeast, Priority: keepOffsets,
 			Named: p.tiles == nil},
@@ -138,8 +139,9 @@ func (p *planner) siteParts() table {
 		{Name: partEpochs, Size: logview.BarHeight, Least: logview.MarkerHeight,
 			Priority: keepEpochs, Named: selected || p.asksFor(partEpochs, partProducerEpochs)},
 		{Name: rowMarks, Size: marks, Least: marksLeast, Priority: keepMarks,
-			Named: p.tiles != nil || p.asksFor(partLosses, partPositions, "mirror-end")},
-		p.recordsPart(), p.clientsPart(), outcome,
+			Named: p.tiles != nil || p.asksFor(partLosses, partPositions, "mirror-end") ||
+				p.anyLog(func(s *scene, l *lane) bool { return s.onlyMarks(l) != nil })},
+		p.recordsPart(), p.clientsPart(), onlyIf(p.gable == 0, outcome),
 	}
 }
 
@@ -161,9 +163,10 @@ func (p *planner) recordsPart() part {
 // all but the first add to their site.
 func (p *planner) clientsPart() part {
 	row := part{Name: partClients, Priority: keepClients, Named: p.tiles != nil || p.in.Name == ""}
-	lines := float32(max(p.writers.count, p.readers.count))
+	lines := float32(p.clientLines())
 	if p.wide {
 		row.Size, row.Least = max(lines-1, 0)*labelRow, 1
+		row.Priority = fit.Essential
 	} else {
 		row.Size, row.Least = lines*cardHeight+min(lines, 1)*wireLength/2, lines*cardLeast
 	}
@@ -196,7 +199,8 @@ func (p *planner) rowsOf(site int) []rowKey {
 		add(partWatermarks, (*scene).hasFlags)
 		keys = append(keys, rowKey{part: partRecords, log: id})
 		add(rowMarks, (*scene).hasMarks)
-		add(partEpochs, func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
+		add(partEpochs,
+			func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
 	}
 	if visited && clientsLast {
 		keys = append(keys, rowKey{part: partClients})
@@ -220,7 +224,7 @@ func (p *planner) partsUnderSites() table {
 	manyInATile := p.tiles != nil && p.tiles.per*p.stops[0].scale() > 1
 	key := part{Name: rowKeyLine, Size: labelRow + partsApart, Least: textLeast + 2,
 		Priority: keepKey, Draw: (*scene).drawKey}
-	if manyInATile {
+	if manyInATile || p.hasTies() {
 		key.Priority, key.Named = keepNotice, true
 	}
 	return table{

@@ -51,7 +51,7 @@ func (s *scene) marksOf(l *lane) []mark {
 	if price, aimed := s.priceMark(l); aimed {
 		return []mark{price}
 	}
-	return slices.Concat(s.endMarks(l), s.goneMarks(l), s.onlyMarks(l), s.readMarks(l),
+	return slices.Concat(s.endMarks(l), s.goneMarks(l), s.readMarks(l), s.onlyMarks(l),
 		s.pointerMarks(l), s.noOffsetMarks(l))
 }
 
@@ -79,7 +79,8 @@ func (s *scene) onlyMarks(l *lane) []mark {
 			"site", cluster.Letter(source.at))
 	} else if s.partitions() > 1 {
 		m.short = m.text
-		m.text = s.in.Say("sites.in-all", "text", m.text, "n", s.account().risks[l.at].Records*s.scale())
+		m.text = s.in.Say("sites.in-all", "text", m.text,
+			"n", s.account().risks[l.at].Records*s.scale())
 	}
 	writes := func(c client) bool { return !c.reads && !c.stopped && c.site == l.at }
 	isCopy := func(other *lane) bool { return other.at != l.at && s.sourceOf(other) == l }
@@ -105,6 +106,9 @@ func (s *scene) readMarks(l *lane) (list []mark) {
 	if s.in.Cue.Question || !s.needsTiles() || !s.in.Cue.Parts.Shows(partPositions) {
 		return nil
 	}
+	if s.comparesTools() {
+		return s.billedMarks(l)
+	}
 	for _, m := range []mark{
 		{id: "reread", tone: view.ToneWait, text: "sites.reread", short: "sites.reread-short"},
 		{id: "skipped", tone: view.ToneGone, text: "sites.skipped", short: "sites.skipped"},
@@ -128,14 +132,17 @@ func (s *scene) readMarks(l *lane) (list []mark) {
 
 // pointerMarks says where each consumer reads and, in the other site, where it would resume.
 func (s *scene) pointerMarks(l *lane) (list []mark) {
-	if !s.in.Cue.Parts.Shows(partPositions) && (s.relays == nil || s.in.Cue.Parts.Names(partTiles)) {
+	if !s.in.Cue.Parts.Shows(partPositions) &&
+		(s.relays == nil || s.in.Cue.Parts.Names(partTiles)) {
 		return nil
 	}
 	for _, r := range l.readers {
 		m := mark{Column: strip.Column{From: r.From, To: r.Offset}, shape: committedPointer,
 			id: fmt.Sprint("pointer ", r.Group, r.Client), tone: view.ToneFlight, short: r.Group}
 		member := slices.IndexFunc(s.clients, func(c client) bool { return c.group == r.Group })
-		reading := func(other logrow.Reader) bool { return !other.Committed() && other.Group == r.Group }
+		reading := func(other logrow.Reader) bool {
+			return !other.Committed() && other.Group == r.Group
+		}
 		switch {
 		case !r.Committed():
 			m.shape, m.text = positionPointer, s.in.After.Name(s.consumerOf(r.Client))
@@ -290,7 +297,8 @@ func shelve(labels []shelved, row draw.Box, words draw.Words) {
 	for overflows() {
 		placed = placed[:len(placed)-1]
 	}
-	slices.SortStableFunc(placed, func(a, b *shelved) int { return cmp.Compare(a.middle, b.middle) })
+	slices.SortStableFunc(placed,
+		func(a, b *shelved) int { return cmp.Compare(a.middle, b.middle) })
 	left, right := row.X, row.Right()
 	for _, label := range placed {
 		width := words.Width(label.text) + 1

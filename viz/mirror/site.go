@@ -55,18 +55,25 @@ func (s *scene) drawSite(site int) {
 	roof := s.room.siteRow(site, rowRoof)
 	_, walls := seat.box.CutTop(roof.H*2/3, 0) // their round corners are under the roof
 	actor.Draw(s.Kit, walls, func(words ui.Kit) {
-		s.drawRoof(site, roof)
+		outside := words
+		if s.room.gable > 0 {
+			s.drawGable(words, site)
+			outside = s.Kit
+		} else {
+			s.drawRoof(site, roof)
+		}
 		s.drawVacancies(words, site)
 		for _, l := range s.logsIn(site) {
 			if !l.replica {
 				s.drawLog(words, l)
 				continue
 			}
-			broker := draw.Group{ID: l.id, Role: draw.RoleBroker, Box: s.room.logRow(l, partRecords),
+			broker := draw.Group{ID: l.id, Role: draw.RoleBroker,
+				Box: s.room.logRow(l, partRecords),
 				Say: s.in.Say("stage.broker", "n", int(l.Node.Local()))}
 			s.Group(broker, func() { s.drawLog(words, l) })
 		}
-		s.in.DrawOutcome(words, s.room.siteRow(site, partOutcome), seat.owners...)
+		s.in.DrawOutcome(outside, s.room.outcomeBox(site), seat.owners...)
 	})
 }
 
@@ -112,6 +119,29 @@ func (s *scene) drawRoof(site int, row draw.Box) {
 	view.Whole(s.Kit, row, s.T.Words(theme.Body).In(ink), s.roofNotes(site)...)
 }
 
+// drawGable names a site beside its logs.
+func (s *scene) drawGable(k ui.Kit, site int) {
+	l := &s.lanes[site]
+	b, _ := s.room.seats[site].box.Pad(sitePadding, 1).CutLeft(s.room.gable-logMargin, 0)
+	role, tint := s.role(l)
+	label := nodeview.Label{Name: s.in.Say("sites.name", "site", cluster.Letter(site)), Tint: tint}
+	label.Target = nodeview.Target{Object: clusterObject(site), Say: label.Name + " · " + role}
+	if s.in.Cue.Parts.Names(partSiteEpochs) {
+		role = s.in.Say("mirror.epoch", "n", int(l.epoch))
+	} else if s.in.Cue.Parts.Names(partClusterIDs) {
+		role = s.roofNotes(site)[0]
+	}
+	if role != "" {
+		label.State = []string{role}
+	}
+	if s.isDark(site) {
+		label.Tint = s.T.Off()
+	}
+	label.Note = nodeview.Text{Forms: []string{s.in.After.PartName(s.topic, s.part)},
+		Words: k.T.Words(theme.Body).In(k.T.Mute)}
+	label.Beside(k, b, b.Y, 0)
+}
+
 // clearOfClients is the part of a row that no client passes on its way to another site.
 func (y *layout) clearOfClients(row draw.Box) draw.Box {
 	if y.wide {
@@ -149,11 +179,11 @@ func (s *scene) roofNotes(site int) []string {
 	}
 	brokers := s.in.Say("sites.brokers", "n", len(cluster.BrokerList(s.in.After, site)))
 	name := s.in.After.PartName(s.topic, s.part)
+	if s.relays != nil && s.partitions() == 1 { // the logs have names
+		return []string{brokers}
+	}
 	if n := s.partitions(); n > 1 {
 		return []string{s.in.Say("sites.one-of", "name", name, "n", n), name}
-	}
-	if s.room.tiles != nil {
-		return []string{brokers}
 	}
 	return []string{brokers + " · " + name, name}
 }

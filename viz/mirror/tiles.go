@@ -106,12 +106,14 @@ func along(way []draw.Box, t float32) draw.Box {
 func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
 	cell := logview.Cell{ID: fmt.Sprint(c.From), Px: theme.Lead, Tint: s.siteTint(r.site)}
 	if c.To == r.To { // one sentence tells the whole run
-		cell.Say = s.in.Say("sites.run", "n", (r.To-r.From)*s.scale(), "site", cluster.Letter(r.site))
+		cell.Say = s.in.Say("sites.run", "n", (r.To-r.From)*s.scale(),
+			"site", cluster.Letter(r.site))
 	}
 	ink := cell.Tint.Edge
 	if !l.up && !r.only {
 		off := s.T.Off()
-		cell.Tint = theme.Pair{Fill: off.Fill.Mix(cell.Tint.Edge, 0.15), Edge: off.Fill.Mix(off.Edge, 0.3)}
+		cell.Tint = theme.Pair{Fill: off.Fill.Mix(cell.Tint.Edge, 0.15),
+			Edge: off.Fill.Mix(off.Edge, 0.3)}
 		ink = off.Edge
 	}
 	if s.room.tiles.per == 1 && s.in.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
@@ -128,7 +130,8 @@ func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
 func (s *scene) drawAbsentTiles(l *lane, end int64) {
 	outline := func(from, to int64, mark logview.Mark) {
 		for _, c := range s.room.tiles.split(l, from, to) {
-			logview.Cell{ID: fmt.Sprint("absent ", c.From), Marks: mark}.Draw(s.Kit, s.tileBox(l, c))
+			cell := logview.Cell{ID: fmt.Sprint("absent ", c.From), Marks: mark}
+			cell.Draw(s.Kit, s.tileBox(l, c))
 		}
 	}
 	if !l.up || l.follows {
@@ -162,7 +165,8 @@ func (s *scene) drawMarkers(l *lane, kept int64) {
 		if offset >= kept {
 			shown = s.play.Comes(&l.Log, offset)
 		}
-		s.Faded(shown, func() { s.diamond(s.tileBox(l, strip.Column{From: offset, To: offset + 1})) })
+		b := s.tileBox(l, strip.Column{From: offset, To: offset + 1})
+		s.Faded(shown, func() { s.diamond(b) })
 	}
 }
 

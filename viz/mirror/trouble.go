@@ -92,7 +92,8 @@ func (s *scene) trouble() []string {
 		return []string{say("sites.expects-id", "id", s.link.From+1)}
 	case !s.lanes[s.link.From].made && p.Why != why.MirrorForeign:
 		key = "mirror.gone"
-	case p.State == mirror.ULERecovery || failed && p.Why == why.MirrorDiverged:
+	case p.State == mirror.ULERecovery, s.failure() == why.MirrorDiverged,
+		failed && p.Why == why.MirrorDiverged:
 		if p.Old {
 			const request = "OffsetsForLeaderEpoch"
 			return []string{say("mirror.diverged", "request", request), request}
@@ -104,7 +105,8 @@ func (s *scene) trouble() []string {
 		}
 	case s.linkCut(s.link.From, s.link.To):
 		key = "link.cut"
-	case s.isDark(s.link.From), failed && (p.Why == why.MirrorNoSource || p.Why == why.MirrorSilent):
+	case s.isDark(s.link.From),
+		failed && (p.Why == why.MirrorNoSource || p.Why == why.MirrorSilent):
 		key = "mirror.broken"
 	case !failed:
 		return nil
