@@ -87,9 +87,9 @@ func TestABadFlowIsRefusedWithoutQuotingIt(t *testing.T) {
 	for text, want := range map[string]string{
 		"":               "No flow",
 		"retention.ms=1": "No flow",
-		"kind: KafkaMirrorMaker2\nspec:\n  mirrors: [":                  "invalid YAML",
-		"a->b.enabled=true\noffset.lag.max=secret":                      "offset.lag.max: .* from 0 to",
-		"a->b.enabled=true\nreplication.policy.class=com.secret.Policy": "Default, Identity",
+		"kind: KafkaMirrorMaker2\nspec:\n  mirrors: [":       "invalid YAML",
+		"a->b.enabled=true\noffset.lag.max=secret":           "offset.lag.max: .* from 0 to",
+		"a->b.enabled=true\nreplication.policy.class=secret": "Default, Identity",
 	} {
 		_, _, err := DrillCommand(text, amount.EN)
 		require.Error(t, err, text)
