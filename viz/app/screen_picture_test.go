@@ -179,5 +179,5 @@ func TestPanelFollowsTheClusterOnStage(t *testing.T) {
 	tables := s.Status().Tables
 	assert.NotContains(t, tables[0].Title, "(B)")
 	assert.Contains(t, tables[len(tables)-1].Title, "(B)")
-	assert.Contains(t, buttons(), "do send shop-b accounts")
+	assert.Contains(t, buttons(), "do send shop-b orders")
 }
