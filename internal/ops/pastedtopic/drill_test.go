@@ -13,7 +13,7 @@ import (
 const makerProperties = `# production
 clusters = east, west
 east.bootstrap.servers = secret1.example.com:9092,
-  secret2.example.com:9092
+  secret.example.com:9092
 east.sasl.jaas.config = PlainLoginModule required \
   password="secret";
 west->east.enabled = false
