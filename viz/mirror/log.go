@@ -91,7 +91,7 @@ func (s *scene) fall(l *lane) float32 {
 // stamp writes the letter of a record's first site on the corner of its cell.
 func (s *scene) stamp(site int, cell draw.Box) {
 	const size, widthLeast = 14, 56
-	if cell.W < widthLeast {
+	if cell.W < widthLeast || cell.H < 2*size {
 		return
 	}
 	b := draw.B(cell.X-2, cell.Y-logMargin, size, size)

@@ -153,6 +153,8 @@ func (p *planner) recordsPart() part {
 		row.Size, row.Least = tiles, tilesLeast
 	case p.tiles != nil:
 		row.Size, row.Least = tilesNarrow, tilesLeast
+	case p.gable > 0: // a key and its value share a line
+		row.Least = tilesLeast + 1
 	case p.anyLog((*scene).namesMarker):
 		row.Least = withMarker
 	}
