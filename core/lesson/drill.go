@@ -49,6 +49,10 @@ func (r *runner) setUpDrill(b *Block, ln line.Line) error {
 		}
 	}
 	for _, text := range workload.Setup() {
+		text, err := r.Lesson.fillCommand(text, r.Set) // the reader may have renamed the cast
+		if err != nil {
+			return err
+		}
 		command, err := line.Parse(text)
 		switch {
 		case err != nil:

@@ -36,7 +36,7 @@ func (s *Session) drillControls() (list []Control) {
 		return nil
 	}
 	for _, b := range d.Workload.Buttons(s.playhead.World()) {
-		label := s.say(b.Label, "from", b.From, "to", b.To)
+		label := s.say(b.Label, "from", b.From, "to", b.To, "client", b.ID)
 		list = append(list,
 			Control{ID: "drill-" + b.ID, Label: label, Short: label, Line: "do " + b.Command})
 	}

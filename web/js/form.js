@@ -40,7 +40,7 @@ export function showForm({ form, topic }) {
   drill = !!form.drill;
   const formats = byID("form-formats");
   formats.dataset.t = drill ? "drill-pasted" : "topic-pasted";
-  text(formats, t(formats.dataset.t));
+  text(formats, drill ? t("drill-pasted") : t("topic-pasted"));
   setAttribute(byID("form"), "aria-label", form.title);
   showFields(byID("form-fields"), form.fields.filter((f) => !f.advanced));
   showFields(byID("form-advanced"), form.fields.filter((f) => f.advanced));

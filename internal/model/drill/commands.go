@@ -115,7 +115,7 @@ func (w Workload) makerSettings(from site, scale int64) []string {
 // what holds now, whether or not that is wise.
 type Button struct {
 	ID string
-	// Label is the key of a text, whose arguments are the letters {from} and {to}.
+	// Label is the key of a text, which takes the letters {from} and {to}, and the ID as {client}.
 	Label, From, To string
 	Command         string
 }
@@ -143,7 +143,7 @@ func (w Workload) Buttons(now *world.World) []Button {
 }
 
 func move(client string, from site) Button {
-	return Button{ID: client, Label: "drill.move-" + client, To: from.other().letter(),
+	return Button{ID: client, Label: "drill.move", To: from.other().letter(),
 		Command: fmt.Sprintf("restart %s on=%d", client, from.other().number())}
 }
 

@@ -25,7 +25,7 @@ func DrillCommand(text string, lang amount.Lang) (command, note string, err erro
 	}
 	flow, err := kafkaconfig.ParseFlow([]byte(text), append([]string{emitCheckpoints}, names...))
 	if errors.Is(err, kafkaconfig.ErrNoFlow) {
-		err = errors.New(forecast.Say("drill.paste-no-flow").In(lang))
+		err = errors.New(forecast.Say("drill.paste-no-flow", "line", "A->B.enabled=true").In(lang))
 	}
 	if err != nil {
 		return "", "", err
