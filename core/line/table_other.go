@@ -59,11 +59,6 @@ func storyVerbs() []Verb {
 			Args: []Spec{place("name", IsName), {Name: "given", Kind: IsList},
 				choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList},
 				{Name: "owner", Kind: IsText}}},
-		{Name: "drill", Group: OnStory, Free: true,
-			Help: "In a lesson, sets up two sites for a workload, such as rate=5000. In a live " +
-				"scenario's console, shows the workload's form, or starts again with other " +
-				"values; off hides the form.",
-			Args: []Spec{{Name: "workload", Kind: IsText}, {Name: "off", Kind: IsFlag}}},
 		{Name: "clock", Group: OnStory,
 			Help: "Lets time pass as the running clock does: in a few steps, however much happens.",
 			Args: []Spec{place("time", IsSpan)}},
@@ -115,6 +110,11 @@ func taskVerbs() []Verb {
 				"damage= conditions hold.",
 			Args: []Spec{place("name", IsName), must("damage", IsList), list("cluster"),
 				list("topic"), list("producer"), list("if")}},
+		{Name: "drill", Group: OnStory, Free: true,
+			Help: "In a lesson, sets up two sites for a workload, such as rate=5000. In a live " +
+				"scenario's console, shows the workload's form, or starts again with other " +
+				"values; off hides the form.",
+			Args: []Spec{{Name: "workload", Kind: IsText}, {Name: "off", Kind: IsFlag}}},
 		{Name: "incident", Group: OnStory,
 			Help: "Declares an incident that a live scenario offers until the first action, " +
 				"with its commands in do=. In the player, performs it.",
