@@ -67,6 +67,8 @@ func (s *scene) drawRisk(b draw.Box) {
 	if risk.Records > 0 {
 		o.Tone = subject.Warn
 		o.Text = s.in.Say("sites.risk", "n", risk.Records*s.scale(), "time", s.seconds(risk.Span))
+	} else if s.scale() > 1 { // fewer are not simulated
+		o.Text = s.in.Say("sites.risk-under", "n", s.scale())
 	}
 	verdict.Write(s.Kit, o, b)
 }

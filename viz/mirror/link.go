@@ -121,7 +121,7 @@ func (s *scene) pipeBox() draw.Box {
 	if least > 0 && least < most {
 		width = draw.Lerp(narrowest, widest, float32(own)/float32(most))
 	}
-	x := gap.X + widest
+	x := s.room.logs.X + usual
 	if s.room.hasTies() {
 		x = gap.Right() - usual
 	} else if s.room.gable > 0 {

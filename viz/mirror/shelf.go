@@ -186,6 +186,9 @@ func (s *scene) drawMarks(k ui.Kit, l *lane) {
 	if !s.room.wide {
 		line.X, line.W = line.X-s.room.names, line.W+s.room.names
 	}
+	if !slices.ContainsFunc(marks, func(m mark) bool { return m.shape != wordsOnly }) {
+		line.Y = row.Y + 2
+	}
 	words := k.T.Words(theme.Body).Bold()
 	labels := make([]shelved, len(marks))
 	for i, m := range marks {

@@ -112,6 +112,9 @@ func (s *scene) drawRoof(site int, row draw.Box) {
 	nodeview.Target{Object: clusterObject(site), Say: name + " · " + role, Tip: s.leads(l),
 		Selected: q.Kind == view.SelectCluster && q.Node.Cluster() == site}.Mark(s.Kit, title)
 	if s.in.Cue.Parts.Names(partSiteEpochs) && l.made {
+		if s.room.wide {
+			_, row = s.drawBrokers(site, row).CutLeft(partsApart, 0)
+		}
 		s.drawSiteEpoch(l, row)
 		return
 	}
@@ -164,7 +167,11 @@ func (s *scene) drawBrokers(site int, row draw.Box) draw.Box {
 		if !cluster.Up(s.in.Current(), b.ID) {
 			shape = nodeview.DarkServer
 		}
-		shape.Draw(s.Kit, place.Pad((place.W-size)/2, (place.H-size)/2))
+		rack := place.Pad((place.W-size)/2, (place.H-size)/2)
+		if b.ID == s.lanes[site].Node && s.in.Cue.Parts.Names(partSiteEpochs) { // it leads
+			s.At(draw.Boxes, func() { s.Rect(rack.Inset(-logMargin), s.T.Wait.Style(1.2, 4)) })
+		}
+		shape.Draw(s.Kit, rack)
 		name := s.in.Say("stage.broker", "n", cluster.Number(b.ID))
 		s.press(draw.Hit{Box: place, Line: "select " + b.ID.String(), Say: name,
 			Tip: s.in.Say("sites.open-replicas", "name", name)})

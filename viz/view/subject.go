@@ -35,7 +35,7 @@ func inSubject(topic, part int32, r *Record) subject.Record {
 func (in *Input) KeyInk(span string) (ink draw.RGBA, ok bool) {
 	s := in.Cue.Subject
 	name, _, _ := strings.Cut(span, "=")
-	if s == nil || in.Overview == nil {
+	if s == nil || in.Overview == nil || in.Mirrors != nil { // there, a colour means a site
 		return ink, false
 	}
 	ok = slices.ContainsFunc(s.Keys, func(k subject.Key) bool { return k.Name == name })

@@ -96,7 +96,7 @@ func TestAnUnreachedLimitEndsWhereALongerRunReachesIt(t *testing.T) {
 		{"in-sync-is-safe/caught", "fencing:b3", "pause=1s", "pause=30s"},
 		{"consumer-groups/reread", "auto-commit:billing-2", "uptime=0s", "uptime=5s"},
 		{"migration/read", "mirroring", "patience=1ms", "patience=1m"},
-		{"migration/read", "offset-sync", "patience=1s", "patience=1m"},
+		{"migration/waited", "offset-sync", "patience=1s", "patience=1m"},
 	} {
 		short, long := find(t, c.place, c.short, c.item)[0], find(t, c.place, c.long, c.item)[0]
 		require.False(t, short.To.Known(short.AtStop.Step), c.item)

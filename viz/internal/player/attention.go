@@ -46,6 +46,9 @@ func (a attention) weight(e event.Event) float32 {
 		return 0
 	case a.screen == "mirror" && e.Kind == event.ClientMade: // it travels to its site
 		return subjectWeight
+	case e.Kind == event.Fetched && a.draws(e) && a.parts.Names("tiles"), // through the pipe
+		e.Kind == event.LeaderChanged && a.draws(e) && a.parts.Names("site-epochs"):
+		return namedWeight
 	case play != nil && !a.draws(e):
 		return 1
 	case a.draws(e) && a.isTurn(e):
