@@ -96,7 +96,7 @@ func TestTheOutcomeAndTheNotesCanBeHidden(t *testing.T) {
 }
 
 func TestARemarkAboutTheModelGoesToTheAuthor(t *testing.T) {
-	const figure = "lesson: epoch-ratchet\nat: free\n"
+	const figure = "lesson: unclean-source\nat: decided\n"
 	plain := played(t, fenced(figure), Options{Images: "png"})
 	assert.Contains(t, strings.Join(plain.Differences(), "\n"), "a rule changed on purpose")
 	asked := played(t, fenced(figure+"show: notes"), Options{Images: "png"})
