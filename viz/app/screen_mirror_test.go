@@ -122,8 +122,8 @@ func TestMirrorSlidersFindTheirThresholds(t *testing.T) {
 		{"migration", "read", "patience=10ms", "6 missing in B"},
 		{"migration", "read", "patience=30s", "6 billed twice"},
 		{"migration", "read", "patience=1m", "No loss, no rereads"},
-		{"offsets-mm2", "price", "at=350", "349 read twice"},
-		{"offsets-mm2", "price", "at=700", "93 read twice"},
+		{"offsets-mm2", "price", "position=350", "349 read twice"},
+		{"offsets-mm2", "price", "position=700", "93 read twice"},
 	} {
 		do(t, s, "lesson "+c.lesson, "set "+c.setting, "seek stop="+c.stop)
 		assert.Contains(t, thingsByPath(s)["cluster:2/outcome"].Say, c.outcome, c.setting)
