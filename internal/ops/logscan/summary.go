@@ -52,9 +52,11 @@ func ParseSummary(summary string) (f *Finding, ok bool) {
 	f = &Finding{}
 	f.setKind(&kinds[i])
 	for _, field := range fields[1:] {
-		f.readField(field)
+		if !f.readField(field) {
+			return nil, false
+		}
 	}
-	return f, f.Summary() == summary
+	return f, true
 }
 
 func (f *Finding) setKind(k *pasted.Kind) {
@@ -63,24 +65,36 @@ func (f *Finding) setKind(k *pasted.Kind) {
 	f.ranked = k.Causes
 }
 
-// readField leaves the finding as it is if the field does not apply.
-func (f *Finding) readField(field string) {
+// readField reports whether the field applies to the finding's kind. It need not change anything:
+// the catalog may have reordered the causes, or raised the weight, since a link was saved.
+func (f *Finding) readField(field string) bool {
 	name, value, _ := strings.Cut(field, ":")
 	cause := slices.Index(f.Causes, value)
 	switch {
 	case name == fieldDetail:
 		f.setKind(f.WithDetail(value))
+		return slices.Contains(f.Details(), value)
 	case name == fieldProven && cause >= 0 && !slices.Contains(f.proven, value):
 		f.proven = append(f.proven, value)
 	case name == fieldLikely && cause >= 0:
 		f.ranked = slices.Concat([]string{value}, f.Causes[:cause], f.Causes[cause+1:])
 	case name == fieldWeight:
-		for weight := f.Weight; weight <= pasted.Loss; weight++ {
-			if weight.String() == value {
-				f.Weight = weight
-			}
-		}
-	case name == fieldGaveUp:
+		return f.raiseWeight(value)
+	case field == fieldGaveUp:
 		f.gaveUp = true
+	default:
+		return false
 	}
+	return true
+}
+
+// raiseWeight reports whether name is a weight that a log can raise a finding to.
+func (f *Finding) raiseWeight(name string) bool {
+	for weight := pasted.Passing; weight <= pasted.Loss; weight++ {
+		if weight.String() == name {
+			f.Weight = max(f.Weight, weight)
+			return true
+		}
+	}
+	return false
 }

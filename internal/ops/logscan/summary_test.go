@@ -29,3 +29,13 @@ func TestASummaryRestoresEveryKindInEveryRole(t *testing.T) {
 	}
 	require.Greater(t, len(restored), len(pasted.Kinds()))
 }
+
+func TestASummaryOpensAfterItsCauseBecameFirstOrItsKindHeavier(t *testing.T) {
+	for _, kind := range pasted.Kinds() {
+		summary := kind.Key + ",likely:" + kind.Causes[0] + ",weight:passing"
+		got, ok := ParseSummary(summary)
+		require.True(t, ok, summary)
+		require.Equal(t, kind.Causes[0], got.LikelyCauses()[0], summary)
+		require.Equal(t, max(kind.Weight, pasted.Passing), got.Weight, summary)
+	}
+}
