@@ -51,7 +51,21 @@ func ParseSummary(summary string) (f *Finding, ok bool) {
 	}
 	f = &Finding{}
 	f.setKind(&kinds[i])
-	for _, field := range fields[1:] {
+	fields = fields[1:]
+	// Details come first: they decide the causes and the weight that the other fields adjust.
+	for len(fields) > 0 {
+		detail, isDetail := strings.CutPrefix(fields[0], fieldDetail+":")
+		if !isDetail {
+			break
+		}
+		fitted := f.WithDetail(detail)
+		if fitted == f.Kind {
+			return nil, false
+		}
+		f.setKind(fitted)
+		fields = fields[1:]
+	}
+	for _, field := range fields {
 		if !f.readField(field) {
 			return nil, false
 		}
@@ -71,9 +85,6 @@ func (f *Finding) readField(field string) bool {
 	name, value, _ := strings.Cut(field, ":")
 	cause := slices.Index(f.Causes, value)
 	switch {
-	case name == fieldDetail:
-		f.setKind(f.WithDetail(value))
-		return slices.Contains(f.Details(), value)
 	case name == fieldProven && cause >= 0 && !slices.Contains(f.proven, value):
 		f.proven = append(f.proven, value)
 	case name == fieldLikely && cause >= 0:

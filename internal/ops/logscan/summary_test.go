@@ -20,6 +20,7 @@ func TestASummaryRestoresEveryKindInEveryRole(t *testing.T) {
 					got, ok := ParseSummary(summary)
 					restored[summary] = true
 					require.True(t, ok, summary)
+					require.Equal(t, summary, got.Summary())
 					require.Equal(t, want.Kind, got.Kind, summary)
 					require.Equal(t, want.Weight, got.Weight, summary)
 					require.Equal(t, want.LikelyCauses(), got.LikelyCauses(), summary)
@@ -38,4 +39,13 @@ func TestASummaryOpensAfterItsCauseBecameFirstOrItsKindHeavier(t *testing.T) {
 		require.Equal(t, kind.Causes[0], got.LikelyCauses()[0], summary)
 		require.Equal(t, max(kind.Weight, pasted.Passing), got.Weight, summary)
 	}
+}
+
+func TestADetailThatWouldEraseAnEarlierFieldIsRefused(t *testing.T) {
+	got, ok := ParseSummary("unreachable,detail:bootstrap,weight:loss")
+	require.True(t, ok)
+	require.Equal(t, pasted.Loss, got.Weight)
+
+	_, ok = ParseSummary("unreachable,weight:loss,detail:bootstrap")
+	require.False(t, ok)
 }
