@@ -298,7 +298,7 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 
 func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	ruler := l.row.above
-	if !ruler.Empty() {
+	if !ruler.Empty() && l.log.EndOffset > 0 {
 		left := l.host.box.X + flowGap
 		title := nodeview.Text{Forms: []string{f.in.Say("replicas.offset")},
 			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
