@@ -7,6 +7,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/ui"
 )
@@ -15,21 +16,24 @@ import (
 func (s *shot) drawBroker() {
 	l := s.layout
 	box, _ := s.box.CutTop(l.brokerHeight(), 0)
-	actor := nodeview.Actor{ID: s.node.String(), Say: s.brokerSentence(), Broker: true,
-		Down: !cluster.Up(s.current(), s.node)}
-	if l.topics > 1 {
-		actor.ID += ":" + s.dir()
+	broker := actor.Broker(s.in, s.current(), s.node)
+	broker.Say, broker.Owners = s.brokerSentence(), nil
+	if broker.Target.Tip = broker.Target.Say; s.idle {
+		broker.Target = nodeview.Target{}
 	}
-	actor.Draw(s.Kit, box, func(onBroker ui.Kit) {
+	if l.topics > 1 {
+		broker.ID += ":" + s.dir()
+	}
+	broker.Draw(s.Kit, box, draw.Box{}, func(onBroker ui.Kit) {
 		words := *s
 		in := *s.in
 		in.Theme = onBroker.T
 		words.Kit, words.in = onBroker, &in
-		words.head()
+		words.head(broker.Target)
 		if s.idle {
 			return
 		}
-		if actor.Down {
+		if broker.Down() {
 			s.diskGround()
 		}
 		l.rows.Table[:l.inside].Draw(s, box.Pad(l.padding, 0))

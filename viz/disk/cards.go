@@ -7,8 +7,8 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/internal/parts/verdict"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -153,19 +153,13 @@ func (c *cardLayout) divideCard(own card, b draw.Box) (name, records, outcome dr
 // drawCard draws a consumer, which is idle until it has read.
 func (s *shot) drawCard(own card, b draw.Box) {
 	name, records, outcome := s.layout.cards.divideCard(own, b)
-	actor := nodeview.Actor{ID: own.name, Say: s.in.Say("clients.consumer", "name", own.name)}
-	tone, decided := s.in.OutcomeTone(own.name)
-	if decided {
-		actor.Edge = verdict.Ink(s.T, tone)
-	}
-	actor.Draw(s.Kit, b, func(ui.Kit) {
+	_, decided := s.in.OutcomeTone(own.name)
+	actor.Consumer(s.in, s.in.After, own.name).Draw(s.Kit, b, b, func(ui.Kit) {
 		status := s.in.Say("disk.consumer")
 		for _, r := range s.readers(s.in.Step.N) {
 			if s.in.After.Name(r.Client) != own.name {
 				continue
 			}
-			selected := s.in.Select.Kind == view.SelectClient && s.in.Select.Node == r.Client
-			nodeview.Target{Object: own.name, Say: actor.Say, Selected: selected}.Mark(s.Kit, b)
 			c := cluster.Consumer(s.in.After, r.Client)
 			if c != nil && c.Group == "" && !s.reading(r) && !decided {
 				status = s.in.Say("disk.has-read", "n", r.Records)

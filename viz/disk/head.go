@@ -13,7 +13,6 @@ import (
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // headParts measure the broker's name with its troubles, and the further lines of its configs.
@@ -72,9 +71,9 @@ func (s *shot) headLines(list []word, width float32) [][]word {
 }
 
 // head writes whose log it is, what is wrong with its replicas and the topic's configs.
-func (s *shot) head() {
+func (s *shot) head(target nodeview.Target) {
 	if s.layout.topics > 1 {
-		s.drawTitle()
+		s.drawTitle(target)
 		return
 	}
 	b := s.rowBox(headRow)
@@ -83,7 +82,7 @@ func (s *shot) head() {
 	row, rest := b.CutTop(nodeview.NameHeight, 0)
 	name, row := row.CutLeft(s.nameWidth(), settingsGap)
 	s.write(nodeview.Server.Before(s.Kit, name, nodeview.NameSize), s.brokerName(), s.nameWords())
-	s.brokerTarget(name)
+	target.Mark(s.Kit, name.Pad(-4, 0))
 	for _, line := range s.headLines(append(s.troubles(), s.settings()...), b.W) {
 		s.row(row, settingsGap, line...)
 		if rest.H < labelHeight-1 {
@@ -91,15 +90,6 @@ func (s *shot) head() {
 		}
 		row, rest = rest.CutTop(labelHeight, 0)
 	}
-}
-
-func (s *shot) brokerTarget(name draw.Box) {
-	if s.idle {
-		return
-	}
-	target := nodeview.Target{Object: s.node.String(), Say: s.brokerName(), Tip: s.brokerName(),
-		Selected: s.in.Select.Kind == view.SelectBroker && s.in.Select.Node == s.node}
-	target.Mark(s.Kit, name.Pad(-4, 0))
 }
 
 // current is the world whose broker states are shown. A broker that dies in a pass is online until

@@ -8,10 +8,10 @@ import (
 
 	"highwater/core/event"
 	"highwater/core/log"
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -86,13 +86,11 @@ func (s *shot) remoteTier(b draw.Box) {
 	_, ground = ground.CutTop(lineGap, 0)
 	rows := [2]draw.Box{tierRow(s.logBox()), tierRow(ground)}
 	list, at := s.placedColumns()
-	store := nodeview.Actor{ID: "remote:" + s.dir(), Broker: true,
-		Down: cluster.StoreFails(s.world()),
-		Say:  s.withSize(s.in.Say("tiers.store"), stored(s.now()))}
-	if store.Down {
-		store.Say = s.in.Say("tiers.fails")
+	store := actor.Store(s.in, s.world(), s.dir())
+	if !store.Down() {
+		store.Say = s.withSize(store.Say, stored(s.now()))
 	}
-	store.Draw(s.Kit, box, func(onStore ui.Kit) {
+	store.Draw(s.Kit, box, draw.Box{}, func(onStore ui.Kit) {
 		view.Whole(onStore, title, onStore.T.Words(nodeview.NameSize).Bold(), store.Say,
 			s.in.Say("tiers.store"))
 		s.tierGround(logview.Log{ID: s.dir()}, ground, func() {

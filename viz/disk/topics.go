@@ -55,7 +55,7 @@ func (s *shot) titleWidth() float32 {
 }
 
 // drawTitle writes the name of one of several topics, which selects its broker.
-func (s *shot) drawTitle() {
+func (s *shot) drawTitle(target nodeview.Target) {
 	b := s.rowBox(headRow)
 	if s.layout.inColumns() {
 		b = s.besideLog()
@@ -63,7 +63,7 @@ func (s *shot) drawTitle() {
 	b.W = s.titleWidth()
 	title := s.title()
 	s.write(b, title.text, title.w)
-	s.brokerTarget(b.Pad(0, (b.H-nodeview.NameHeight)/2))
+	target.Mark(s.Kit, b.Pad(0, (b.H-nodeview.NameHeight)/2).Pad(-4, 0))
 }
 
 // inStep reports whether several topics get their records and roll their segments together.

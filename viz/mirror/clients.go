@@ -8,6 +8,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -20,8 +21,9 @@ type client struct {
 	site        int
 	reads       bool
 	// status has its words, longest first.
-	status           []string
-	stopped, blocked bool
+	status  []string
+	blocked bool
+	actor   actor.Actor
 }
 
 // clientsAt lists the clients on stage in the world after a step.
@@ -48,10 +50,14 @@ func (s *scene) clientsAt(w *world.World, step int) (list []client) {
 		}
 		return !cue.Scene.Cast.Clients.Allows(c.name) && !cue.Scene.Cast.Clients.Allows(c.group)
 	})
+	for i := range list {
+		list[i].actor = actor.Client(s.in, w, list[i].id, list[i].name)
+	}
 	if a := s.lastAction(view.TxnCoordinator, step, view.ChangedTxn); a != nil &&
 		cue.Parts.Names("coordinator") {
-		list = append(list, client{name: s.in.Say("clients.coordinator"), site: a.Broker.Cluster(),
-			status: []string{a.Detail}})
+		name := s.in.Say("clients.coordinator")
+		list = append(list, client{name: name, site: a.Broker.Cluster(), status: []string{a.Detail},
+			actor: actor.Bystander(s.in, name, name)})
 	}
 	return list
 }
@@ -75,7 +81,7 @@ func (s *scene) producer(p *world.Producer, step int) client {
 	last := s.lastAction(p.ID, step, view.Started, view.Wrote, view.Rejected)
 	switch l := &s.lanes[c.site]; {
 	case p.Client.Closed:
-		c.status, c.stopped = []string{say("clients.stopped")}, true
+		c.status = []string{say("clients.stopped")}
 	case l.up && last != nil && last.Kind == view.Rejected &&
 		(l.isReadOnly() || s.in.Phase >= 1 && last.Step > s.in.Cue.From):
 		c.status, c.blocked = []string{last.Detail, say("sites.cannot-write")}, true
@@ -106,7 +112,7 @@ func (s *scene) member(w *world.World, m *world.Member) client {
 	c, say := client{id: m.ID, name: m.Name, group: m.Group, site: m.Cluster, reads: true}, s.in.Say
 	switch wait := w.MemberWait(m); {
 	case !m.Running:
-		c.status, c.stopped = []string{say("clients.stopped")}, true
+		c.status = []string{say("clients.stopped")}
 	case s.isDark(c.site):
 		c.status, c.blocked = []string{say("sites.cannot-read")}, true
 	case wait == "stale-leader-epoch":
@@ -117,7 +123,7 @@ func (s *scene) member(w *world.World, m *world.Member) client {
 		c.status = []string{say("sites.reads", "site", cluster.Letter(c.site))}
 	}
 	if epoch := s.epochSeenBy(w, m); epoch >= 0 &&
-		s.in.Cue.Parts.Names(partSiteEpochs) && !c.stopped {
+		s.in.Cue.Parts.Names(partSiteEpochs) && m.Running {
 		seen := say("sites.saw-epoch", "n", int(epoch))
 		if c.blocked {
 			seen = c.status[0] + ": " + seen

@@ -9,6 +9,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
@@ -75,7 +76,8 @@ func (s *scene) drawClients() {
 		case s.travels(c):
 			from, to, progress := s.journey(c)
 			b = s.room.placeOf(c, from).Lerp(s.room.placeOf(c, to), progress)
-			moving := client{name: c.name, site: c.site, status: []string{s.in.Say("sites.moves")}}
+			moving := client{name: c.name, site: c.site, status: []string{s.in.Say("sites.moves")},
+				actor: actor.Bystander(s.in, c.name, c.name)}
 			card := len(s.Groups)
 			view.InFlight(s.Kit, func() { s.drawCard(&moving, b, 0) })
 			s.Groups[card].Role = draw.RoleMessage // it has no place of its own now
@@ -89,9 +91,11 @@ func (s *scene) drawClients() {
 
 // drawCard draws a client, and counts the others in its place.
 func (s *scene) drawCard(c *client, b draw.Box, others int) {
-	actor := nodeview.Actor{ID: clusterObject(c.site) + "/" + c.name, Down: c.stopped}
-	actor.Say = s.in.Say("sites.client",
+	a := c.actor
+	a.ID, a.Blocked, a.Owners = clusterObject(c.site)+"/"+c.name, c.blocked, nil
+	a.Say = s.in.Say("sites.client",
 		"name", c.name, "site", cluster.Letter(c.site), "status", c.status[0])
+	a.Target.Say = a.Say
 	name := nodeview.Text{Forms: []string{c.name}, Shape: nodeview.Client,
 		Words: s.T.Words(nodeview.NameSize).Bold()}
 	status := nodeview.Text{Forms: c.status, Words: s.T.Words(theme.Body).In(s.T.Mute)}
@@ -99,9 +103,9 @@ func (s *scene) drawCard(c *client, b draw.Box, others int) {
 		name.Forms = []string{fmt.Sprint(c.name, " +", others), view.Times(others + 1)}
 	}
 	if c.blocked {
-		actor.Edge, status.Words = s.T.Gone.Edge, status.Words.In(s.T.Gone.Edge)
+		status.Words = status.Words.In(s.T.Gone.Edge)
 	}
-	actor.Draw(s.Kit, b, func(k ui.Kit) {
+	a.Draw(s.Kit, b, b, func(k ui.Kit) {
 		inside := b.Pad(cardPadding, 0)
 		if b.H < 2*textLeast+2 {
 			name.Shape, name.Words = nodeview.NoShape, name.Words.Size(theme.Body)
@@ -114,10 +118,6 @@ func (s *scene) drawCard(c *client, b draw.Box, others int) {
 		name.Write(k, upper.Pad(0, -1))
 		status.Write(k, lower)
 	})
-	if q := &s.in.Select; c.id != 0 {
-		nodeview.Target{Object: c.name, Say: actor.Say,
-			Selected: q.Kind == view.SelectClient && q.Node == c.id}.Mark(s.Kit, b)
-	}
 }
 
 // drawTrail leads from the place that a client has left since the previous stop to its new one.
@@ -142,7 +142,7 @@ func (s *scene) drawTrail(c *client, b draw.Box) {
 
 // drawWires joins a client to the logs that it writes or reads.
 func (s *scene) drawWires(c *client, b draw.Box) {
-	if c.stopped || c.id == 0 || s.isDark(c.site) {
+	if c.actor.Down() || c.id == 0 || s.isDark(c.site) {
 		return
 	}
 	if !s.room.wide && !c.blocked { // from above, an arrow would seem to point at one offset

@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -58,7 +59,7 @@ func (s *scene) describe(b draw.Box, lines []string, paint func()) {
 
 // server draws a cluster or a broker of a diagram, with its name in a row, around some content.
 func (s *scene) server(b, row draw.Box, name string, content func()) {
-	nodeview.Actor{ID: name, Broker: true}.Draw(s.Kit, b, func(k ui.Kit) {
+	actor.Server(s.in, name, name).Draw(s.Kit, b, draw.Box{}, func(k ui.Kit) {
 		words := k.T.Words(nodeview.NameSize).Bold().At(draw.Middle)
 		nodeview.Text{Forms: []string{name}, Words: words, Shape: nodeview.Server}.Write(k,
 			row.Pad(4, 0))

@@ -87,7 +87,7 @@ func (s *scene) onlyMarks(l *lane) []mark {
 		m.To, m.text, m.tone = m.From+1, conflict, view.ToneGone
 		return []mark{m}
 	}
-	writes := func(c client) bool { return !c.reads && !c.stopped && c.site == l.at }
+	writes := func(c client) bool { return !c.reads && !c.actor.Down() && c.site == l.at }
 	isCopy := func(other *lane) bool { return other.at != l.at && s.sourceOf(other) == l }
 	if !l.up || !slices.ContainsFunc(s.logs, isCopy) && !slices.ContainsFunc(s.clients, writes) {
 		m.tone = view.ToneGone

@@ -6,6 +6,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -23,18 +24,7 @@ func clusterObject(index int) string { return fmt.Sprint("cluster:", index+1) }
 func (s *scene) siteTint(site int) theme.Pair { return s.T.Key(site) }
 
 // isDark reports whether no broker of a site runs.
-func (s *scene) isDark(site int) bool {
-	w := s.in.Current()
-	if site >= cluster.Clusters(w) {
-		return false
-	}
-	for _, b := range cluster.BrokerList(w, site) {
-		if cluster.Up(w, b.ID) {
-			return false
-		}
-	}
-	return true
-}
+func (s *scene) isDark(site int) bool { return actor.ClusterIsDown(s.in.Current(), site) }
 
 // floor is the colour of a site's ground.
 func (s *scene) floor(site int) draw.RGBA {
@@ -47,20 +37,19 @@ func (s *scene) floor(site int) draw.RGBA {
 // drawSite draws a building with its logs, the places of its clients and its outcome.
 func (s *scene) drawSite(site int) {
 	seat := &s.room.seats[site]
-	actor := nodeview.Actor{ID: clusterObject(site), Broker: true, Down: s.isDark(site),
-		Say: s.in.Say("sites.name", "site", cluster.Letter(site))}
-	if role, _ := s.role(&s.lanes[site]); role != "" {
-		actor.Say += ", " + role
-	}
+	name := s.in.Say("sites.name", "site", cluster.Letter(site))
+	a := actor.Cluster(s.in, s.in.Current(), site, name)
+	role, _ := s.role(&s.lanes[site])
+	a.Target.Say, a.Target.Tip = name+" · "+role, s.leads(&s.lanes[site])
 	roof := s.room.siteRow(site, rowRoof)
 	_, walls := seat.box.CutTop(roof.H*2/3, 0) // their round corners are under the roof
-	actor.Draw(s.Kit, walls, func(words ui.Kit) {
+	a.Telling(role).Draw(s.Kit, walls, draw.Box{}, func(words ui.Kit) {
 		outside := words
 		if s.room.gable > 0 {
-			s.drawGable(words, site)
+			s.drawGable(words, site, a.Target)
 			outside = s.Kit
 		} else {
-			s.drawRoof(site, roof)
+			s.drawRoof(site, roof, a.Target)
 		}
 		s.drawVacancies(words, site)
 		for _, l := range s.logsIn(site) {
@@ -78,7 +67,7 @@ func (s *scene) drawSite(site int) {
 }
 
 // drawRoof draws a site's name, its brokers, and what it does with writes.
-func (s *scene) drawRoof(site int, row draw.Box) {
+func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	const slant, apart, numberRoom = 12, 10, 84
 	fill, ink := s.T.Wood, s.T.Pale
 	if s.isDark(site) {
@@ -112,9 +101,7 @@ func (s *scene) drawRoof(site int, row draw.Box) {
 		title.W = max(row.W-racks-topic-apart, textLeast)
 	}
 	title, row = row.CutLeft(view.Whole(s.Kit, title, words, name, cluster.Letter(site)), apart)
-	q := &s.in.Select
-	nodeview.Target{Object: clusterObject(site), Say: name + " · " + role, Tip: s.leads(l),
-		Selected: q.Kind == view.SelectCluster && q.Node.Cluster() == site}.Mark(s.Kit, title)
+	target.Mark(s.Kit, title)
 	if s.in.Cue.Parts.Names(partSiteEpochs) && l.made {
 		racks := row
 		racks.W -= numberRoom
@@ -127,12 +114,12 @@ func (s *scene) drawRoof(site int, row draw.Box) {
 }
 
 // drawGable names a site beside its logs.
-func (s *scene) drawGable(k ui.Kit, site int) {
+func (s *scene) drawGable(k ui.Kit, site int, target nodeview.Target) {
 	l := &s.lanes[site]
 	b, _ := s.room.seats[site].box.Pad(sitePadding, 1).CutLeft(s.room.gable-logMargin, 0)
 	role, tint := s.role(l)
 	label := nodeview.Label{Name: s.in.Say("sites.name", "site", cluster.Letter(site)), Tint: tint}
-	label.Target = nodeview.Target{Object: clusterObject(site), Say: label.Name + " · " + role}
+	label.Target = target
 	if s.in.Cue.Parts.Names(partSiteEpochs) {
 		role = s.in.Say("mirror.epoch", "n", int(l.epoch))
 	} else if s.in.Cue.Parts.Names(partClusterIDs) {
@@ -146,7 +133,7 @@ func (s *scene) drawGable(k ui.Kit, site int) {
 	}
 	label.Note = nodeview.Text{Forms: []string{s.in.After.PartName(s.topic, s.part)},
 		Words: k.T.Words(theme.Body).In(k.T.Mute)}
-	label.Beside(k, b, b.Y, 0)
+	label.Beside(k, b, b.Y)
 }
 
 // clearOfClients is the part of a row that no client passes on its way to another site.

@@ -88,14 +88,14 @@ func (s *scene) drawAcks(row draw.Box) {
 		return
 	}
 	badges, heading := row.CutBottom(flagRow, 0)
-	if s.side > 0 {
-		heading, _ = row.CutLeft(s.side+s.edge()/2, 0)
+	if s.Name > 0 {
+		heading, _ = row.CutLeft(s.ax.X-row.X-narrowEdge, 0)
 	}
 	words, name := s.T.Words(theme.Body).In(s.T.Mute).At(draw.End), s.in.Say("replicas.acks")
 	if cue := &s.in.Cue; s.hasLosses() && !cue.Question && !cue.HasOutcome && cue.Subject.HasAll() {
 		words, name = words.Bold().In(s.T.Gone.Edge), s.in.Say("replicas.lost", "n", len(s.lost()))
 	}
-	if s.side == 0 {
+	if s.Name == 0 {
 		heading.W = max(s.ax.Left(s.ax.End())-heading.X, words.Width(name))
 	}
 	view.Whole(s.Kit, heading, words, name)

@@ -1,17 +1,18 @@
 package replicas
 
 import (
-	"highwater/viz/cluster"
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/internal/parts/verdict"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
-// broker is a seat at one moment. The rows above the seats are drawn with only its scene.
+// broker is a seat at one moment.
 type broker struct {
 	*scene
 	seat *seat
@@ -23,45 +24,61 @@ type broker struct {
 
 // drawBroker draws a seat with all that it holds.
 func (s *scene) drawBroker(seat *seat) {
+	// Half the height of a name with its state, and the height from which four lines fit.
+	const halfLabel, fourLines = 25, 76
 	b, label := &broker{scene: s, seat: seat, lane: s.laneIn(seat)}, s.label(seat)
-	actor := nodeview.Actor{ID: seat.names[0], Say: sentenceOf(label), Broker: true,
-		Down: s.isOffline(seat)}
-	if tone, judged := s.in.OutcomeTone(seat.names...); judged {
-		actor.Edge = verdict.Ink(s.T, tone)
-	} else if b.lane != nil && b.lane.state == leads {
-		actor.Edge = s.T.Ink
+	a := s.actorOf(seat)
+	a.ID, a.Say, a.Owners = seat.names[0], sentenceOf(label), seat.names
+	a.Leads = b.lane != nil && b.lane.state == leads
+	a.Selected = slices.ContainsFunc(seat.names, s.in.Selects)
+	if s.memory(b.lane, s.T).Forms != nil && (s.Name == 0 || seat.Box.H < fourLines) {
+		label.Note.Forms = nil
 	}
-	actor.Draw(s.Kit, seat.box, func(words ui.Kit) {
-		b.words = words
-		afterName := b.drawName(label)
-		if b.lane == nil {
+	if seat.NameInLine && s.hasReports() { // the report takes their place
+		label.Note.Forms, label.Shape = nil, nodeview.NoShape
+	}
+	y := s.logBox(seat).Mid().Y
+	if s.Name > 0 {
+		y = min(y, seat.Name.Bottom()-s.nameLines-halfLabel)
+	}
+	a.DrawBroker(s.Kit, seat.Broker, label, y, func(words ui.Kit, afterName draw.Box) {
+		if b.words = words; b.lane == nil {
 			logview.Note(words, "absent", s.logBox(seat), func() {
 				b.write(s.logBox(seat), words.T.Mute, s.in.Say("replicas.none"))
 			})
-		} else {
-			b.drawReplica()
-			b.drawReport(afterName)
+			return
 		}
-		s.in.DrawOutcome(words, s.outcomeBox(seat), seat.names...)
+		b.drawMemory(afterName)
+		b.drawReplica()
+		b.drawReport(afterName)
 	})
 }
 
-func (s *scene) isOffline(seat *seat) bool {
-	w, id := s.in.Current(), seat.nodes[0]
+// actorOf is the broker whose replica a seat shows.
+func (s *scene) actorOf(seat *seat) actor.Actor {
+	id := seat.nodes[0]
 	if l := s.laneIn(seat); l != nil {
 		id = l.Node
 	}
-	return cluster.HasBroker(w, id) && !cluster.Up(w, id)
+	return actor.Broker(s.in, s.in.Current(), id)
 }
 
 func (b *broker) drawReplica() {
 	log := b.logBox(b.seat)
 	b.row = b.rowOf(b.lane, log)
-	b.seat.rows.Draw(b, draw.B(log.X, b.seat.box.Y, log.W, 0))
-	if b.reads > 0 {
-		table, _ := b.seat.box.Pad(b.edge(), 3).CutRight(b.reads-sideGap, 0)
-		b.drawTable(table)
+	for i, row := range b.seat.Rows {
+		if row.H > 0 {
+			b.inside[i].draw(b, draw.B(log.X, row.Y, log.W, row.H))
+		}
 	}
+	if b.reads > 0 {
+		b.drawTable(b.tableBox(b.seat.Box.Pad(0, 3)))
+	}
+}
+
+// tableBox is the part of a row that the column of the tables takes.
+func (y *layout) tableBox(row draw.Box) draw.Box {
+	return draw.B(y.logBox(&y.seats[0]).Right()+sideGap, row.Y, y.reads-sideGap, row.H)
 }
 
 // write writes on the broker the first form of a text that fits.
@@ -71,44 +88,14 @@ func (b *broker) write(box draw.Box, ink draw.RGBA, forms ...string) float32 {
 
 // widened adds to a row the column after the log, while that is empty.
 func (b *broker) widened(row draw.Box) draw.Box {
-	if !b.isJudged(b.seat) && !b.hasReports() {
-		row.W += b.aside
+	if !b.isJudged(b.seat) && !b.hasReports() && b.reads == 0 {
+		row.W += b.Outcome
 	}
 	return row
 }
 
 // logBox is the row of a seat's records, up to the next column.
 func (y *layout) logBox(seat *seat) draw.Box {
-	row := seat.row(partRecords)
-	return draw.B(y.ax.X, row.Y, row.Right()-y.edge()-y.aside-y.reads-y.ax.X, row.H)
-}
-
-// headBox is the rows of a narrow seat's name and outcome.
-func (y *layout) headBox(seat *seat) draw.Box {
-	head := seat.row(rowName)
-	head.H += seat.rows.Size(partOutcome)
-	return head.Pad(y.edge(), 0)
-}
-
-// asideBox is the place of a seat's report and outcome.
-func (y *layout) asideBox(seat *seat) draw.Box {
-	if y.side == 0 {
-		_, rest := y.headBox(seat).CutLeft(nameColumn, 0)
-		return rest
-	}
-	inner := seat.box.Pad(0, 3)
-	return draw.B(y.logBox(seat).Right()+asideGap, inner.Y, y.aside-asideGap, inner.H)
-}
-
-// outcomeBox is empty if the seat is too small, and the outcome then stands under the picture.
-func (s *scene) outcomeBox(seat *seat) draw.Box {
-	const least = 36
-	box := s.asideBox(seat)
-	if s.hasReports() {
-		_, box = box.CutTop(flagRow, 0)
-	}
-	if s.side > 0 && box.H < least || s.side == 0 && !seat.hasOutcomeRow() {
-		return draw.Box{}
-	}
-	return box
+	row := seat.Rows[recordsRow]
+	return draw.B(y.ax.X, row.Y, row.Right()-y.reads-y.ax.X, row.H)
 }

@@ -24,7 +24,7 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 		row.Pale = false
 	}
 	row.Overdue = func(offset int64) bool { return s.isOverdue(l, offset) }
-	if s.side > 0 {
+	if s.Name > 0 {
 		row.Poles = s.poles
 	}
 	return row

@@ -141,10 +141,10 @@ func (b *broker) tipAtLimit(list []view.Attempt) float32 {
 func (b *broker) paintCleaner(row draw.Box, tip float32) {
 	const point, broom, margin = 10, 14, 6
 	width := float32(cleanerWidth)
-	if tip-width < b.seat.box.X+2 {
+	if tip-width < b.seat.Box.X+2 {
 		width = cleanerLeast
 	}
-	box := draw.B(max(tip-width, b.seat.box.X+2), row.Y, width-point, row.H)
+	box := draw.B(max(tip-width, b.seat.Box.X+2), row.Y, width-point, row.H)
 	ink, y := b.T.Pale, row.Mid().Y
 	b.At(draw.Boxes, func() {
 		b.Poly(draw.Fill(b.T.Wait.Edge),
@@ -173,14 +173,14 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 
 // writeRefusalAside writes it large after the log, while the outcome's column is free and holds it.
 func (b *broker) writeRefusalAside(a *view.Attempt) bool {
-	if b.aside == 0 || b.hasReports() {
+	if b.Outcome == 0 || b.hasReports() {
 		return false
 	}
 	words := subject.Outcome{Text: b.in.Say(roundOf(a).stays), Tone: subject.Warn}
 	if b.hasExpired(b.lane, a.Event.From, roundOf(a)) {
 		words.Note = b.in.Say("replicas.expired-but")
 	}
-	box := b.asideBox(b.seat)
+	box := b.seat.Aside
 	box.H = b.logBox(b.seat).Bottom() - box.Y
 	if size := verdict.Size(b.T, words, box.W); size.X > box.W || size.Y > box.H {
 		return false

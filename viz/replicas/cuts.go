@@ -39,7 +39,7 @@ func (s *scene) cuts() {
 		gap := s.gapOf(seat)
 		_, gap = gap.CutLeft(used[gap.Y]+12, 0)
 		if gap.H < textRow || gap.W < 24 {
-			gap = draw.B(seat.box.Right()-2, seat.box.Y, 0, seat.box.H)
+			gap = draw.B(seat.Box.Right()-2, seat.Box.Y, 0, seat.Box.H)
 		}
 		logview.CutLink(s.Kit, draw.P(gap.X, gap.Y), draw.P(gap.X, gap.Bottom()))
 		ends := s.nodeName(l.Node) + " – " + strings.Join(peers, ", ")
@@ -67,10 +67,10 @@ func (s *scene) nodeName(node api.NodeID) string {
 
 // gapOf is the space next to a seat, on the side of the leader.
 func (s *scene) gapOf(seat *seat) draw.Box {
-	gap := draw.B(s.ax.X, seat.box.Bottom(), seat.box.Right()-s.ax.X, s.gap)
+	gap := draw.B(s.ax.X, seat.Box.Bottom(), seat.Box.Right()-s.ax.X, s.Gap)
 	leader := cmp.Or(s.seatOf(s.leader), &s.seats[0])
-	if leader.box.Y < seat.box.Y || seat == &s.seats[len(s.seats)-1] {
-		gap.Y = seat.box.Y - gap.H
+	if leader.Box.Y < seat.Box.Y || seat == &s.seats[len(s.seats)-1] {
+		gap.Y = seat.Box.Y - gap.H
 	}
 	return gap
 }

@@ -12,6 +12,6 @@
 // never came. Tables, watermarks, epochs and messages are read from the worlds; nothing is computed
 // here that Kafka decides.
 //
-// A scene is laid out once (layout.go) from the table of its rows (rows.go). Each broker has a seat
+// The planner lays a scene out once (layout.go), around the rows in rows.go. Each broker has a seat
 // there, which replicas that are alike share where room is short or the cast says so.
 package replicas

@@ -5,58 +5,52 @@ import (
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/fit"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/planner"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )
 
 // The widths of the picture, in points.
 const (
-	wideLeast  = 600 // from here on, names always stand beside the logs
+	wideLeast  = 600 // from here on, the picture has its usual margins
 	logLeast   = 260 // what a short log keeps for the words around it
 	logPointed = 400 // the same, with pointers under it
-	logLegible = 440 // the most that a log takes from the other columns
+	logLegible = 440 // the most that a log takes from the clients and the names
 	sideGap    = 10
-	sideLeast  = 84 // for names without their shapes
-	narrowEdge = 6  // between a narrow broker's edge and its columns
+	narrowEdge = 6 // between a narrow broker's edge and its columns
 
-	asideGap, reportWidth          = 22, 176
-	outcomeWidth, outcomeNarrow    = 176, 120
+	reportWidth                    = 176
 	tableWidth, isolatedTableWidth = 200, 310
 )
 
 // layout is where things stand throughout a scene.
 type layout struct {
-	area draw.Box
-	body draw.Box // the brokers, and the rows over their columns
-	// top is the rows above the brokers, and gap the height between two of those.
-	top   fit.Table[*broker]
-	gap   float32
+	*planner.Layout
 	seats []seat
-	ax    strip.Axis
-	// The columns of a broker: side for its name, aside for its report and outcome, and reads for
-	// its table. Where one is 0, a row takes its place.
-	side, aside, reads float32
-	nameLines          float32 // the height of the most words under a broker's state
-	anyIsolated        bool
-	byEpoch            bool    // records have the colours of their leader epochs
-	poles              []int64 // the offsets at which a limit stops the cleaner
-	clients            view.ClientPlan
-	shortage           fit.Shortage
+	// inside are the rows of every broker, and notice the place of the weakened rules.
+	inside []brokerPart
+	notice view.ClientPlan
+	ax     strip.Axis
+	// reads is the width of a table after the log. Where it is 0, a row takes the table's place.
+	reads       float32
+	nameLines   float32 // the height of the most words under a broker's state
+	anyIsolated bool
+	byEpoch     bool    // records have the colours of their leader epochs
+	poles       []int64 // the offsets at which a limit stops the cleaner
 }
 
 // middle is the x of an offset's column.
 func (y *layout) middle(offset int64) float32 { return y.ax.Left(offset) + y.ax.Width(offset)/2 }
 
-// planner makes a layout from the stops of a scene.
-type planner struct {
+// needs is what the stops of a scene ask of the planner.
+type needs struct {
 	*layout
 	in      *view.Input
 	stops   []*scene
+	area    draw.Box
 	offsets strip.Scene
-	// rowsTooHigh is set once the clients have not all found room above and below the logs.
-	rowsTooHigh bool
+	legible float32 // the width of a log in which all named records can be read
 }
 
 // layoutIn returns the layout of the scene or, if none of its stops has the partition, of this
@@ -90,35 +84,64 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 	if len(stops) == 0 {
 		return nil
 	}
-	p := planner{layout: &layout{area: area.Pad(0, 2)}, in: in, stops: stops}
+	n := needs{layout: &layout{}, in: in, stops: stops, area: area.Pad(0, 2)}
+	var weakened []string
 	for _, s := range stops {
-		p.offsets = append(p.offsets, s.offsets())
+		n.offsets = append(n.offsets, s.offsets())
 		if s.showsCleaner() && !s.hasReports() {
-			p.poles = append(p.poles, int64(s.roundShown().limit(s.lead().agreed)))
+			n.poles = append(n.poles, int64(s.roundShown().limit(s.lead().agreed)))
 		}
-		p.anyIsolated = p.anyIsolated || s.isolated
-		p.byEpoch = p.byEpoch || s.in.Cue.Parts.Names(partEpochs) && s.in.Cue.Parts.ByName
+		if rules := cluster.Weakened(s.in.After, s.at); len(rules) > len(weakened) {
+			weakened = rules
+		}
+		n.anyIsolated = n.anyIsolated || s.isolated
+		n.byEpoch = n.byEpoch || s.in.Cue.Parts.Names(partEpochs) && s.in.Cue.Parts.ByName
 	}
-	p.seats = seatsOf(stops, false)
-	p.chooseColumns()
-	plan := p.fitRows()
-	if p.side > 0 && p.area.W >= wideLeast && plan.Size(rowWriters) < p.clients.Above {
-		p.rowsTooHigh = true
-		p.chooseColumns()
-		plan = p.fitRows()
+	if weakened != nil {
+		n.notice = view.PlanClients(in, n.area, n.area.W, weakened,
+			func(*view.Action) bool { return false })
 	}
-	if p.side == 0 && slices.Contains(plan.Dropped, partRecords) { // names give up their rows
-		lacking := plan.Lacking
-		p.side = sideLeast
-		plan = p.fitRows()
-		plan.Lacking = lacking
-	} else if p.side > 0 {
-		p.measureNames() // seats may have been merged
-	}
-	p.placeColumns()
-	p.placeRows(plan)
-	return p.layout
+	n.legible, _ = n.offsets.Widths()
+	n.legible = min(max(n.legible, logLeast), logLegible)
+	n.plan()
+	return n.layout
 }
+
+// plan gives replicas that are alike one seat, before records get low or a named part is dropped.
+func (n *needs) plan() {
+	stage := planner.Stage{Area: n.area, Theme: n.in.Theme, Grows: n.in.Bare,
+		Demands: n.in.Demands()}
+	stage.Demands.Large = slices.DeleteFunc(slices.Clone(stage.Demands.Large),
+		func(name string) bool { return name == partRecords }) // they grow along the axis
+	cast := view.CastClients(n.in, n.stops[0].inCluster)
+	apart, merged := seatsOf(n.stops, false), seatsOf(n.stops, true)
+	var owners []string
+	for i := range apart {
+		owners = append(owners, apart[i].names...)
+	}
+	width := n.logWidth(owners)
+	tight, cramped := n.brokers(merged, width, false), n.brokers(merged, width, true)
+	n.Layout = planner.Plan(stage, cast, n.brokers(apart, width, false), tight, cramped)
+	n.seats = merged
+	if n.Name == 0 && n.in.Bare && len(merged) < len(apart) { // it would outgrow a phone
+		n.Layout = planner.Plan(stage, cast, tight, cramped)
+	} else if n.Choice == 0 {
+		n.seats = apart
+	}
+	for i := range n.seats {
+		n.seats[i].Broker = &n.Brokers[i]
+	}
+	_, n.nameLines = n.measureNames(n.seats)
+	n.reads, n.inside = n.tableBeside(n.Columns), n.brokerParts(n.Columns, false)
+	var indent float32
+	if n.Name == 0 && n.anyStop((*scene).stopsCleanerAtStart) {
+		indent = cleanerLeast
+	}
+	n.ax = n.offsets.Axis(n.Brokers[0].Rows[0].X+indent, max(n.Rows-n.reads-indent, 1))
+}
+
+// inCluster reports whether an action concerns the cluster on stage.
+func (s *scene) inCluster(a *view.Action) bool { return a.Broker.Cluster() == s.at }
 
 // offsets is what a stop asks of the axis.
 func (s *scene) offsets() strip.Layout {
@@ -136,185 +159,71 @@ func (s *scene) offsets() strip.Layout {
 	return y
 }
 
-func (p *planner) anyStop(test func(*scene) bool) bool { return slices.ContainsFunc(p.stops, test) }
+func (n *needs) anyStop(test func(*scene) bool) bool { return slices.ContainsFunc(n.stops, test) }
 
-// measureNames makes the side as wide as any label of the scene.
-func (p *planner) measureNames() {
+// brokers describes some seats to the planner.
+func (n *needs) brokers(seats []seat, width planner.Width, cramped bool) planner.Brokers {
+	// A name with its state and a remark, and with its state alone.
+	const usualHeight, leastHeight, leastWidth = 59, 43, 84
+	nameWidth, _ := n.measureNames(seats)
+	b := planner.Brokers{Width: width, Name: draw.P(nameWidth, usualHeight),
+		NameLeast: draw.P(leastWidth, leastHeight),
+		Rows:      func(c planner.Columns) planner.Rows { return n.rows(seats, c, cramped) }}
+	if n.anyStop(func(s *scene) bool { return s.forgot >= 0 }) {
+		b.NameLeast.Y = usualHeight
+	}
+	if n.anyStop((*scene).hasReports) {
+		b.Note = draw.P(reportWidth, flagRow)
+	}
+	for i := range seats {
+		b.Owners = append(b.Owners, seats[i].names)
+	}
+	return b
+}
+
+// measureNames returns the width of the widest label of the scene, and the height of the most words
+// under a state.
+func (n *needs) measureNames(seats []seat) (width, linesHeight float32) {
 	const noteLine = 16
-	for _, s := range p.stops {
-		for i := range p.seats {
-			label, lines := s.label(&p.seats[i]), float32(0)
-			for _, text := range []nodeview.Text{label.Note, s.memory(s.laneIn(&p.seats[i]), s.T)} {
+	for _, s := range n.stops {
+		for i := range seats {
+			label, lines := s.label(&seats[i]), float32(0)
+			for _, text := range []nodeview.Text{label.Note, s.memory(s.laneIn(&seats[i]), s.T)} {
 				if label.Note = text; text.Forms != nil {
 					lines += noteLine
 				}
-				p.side = max(p.side, label.Width(s.T)+sideGap)
+				width = max(width, label.Width(s.T))
 			}
-			p.nameLines = max(p.nameLines, lines)
+			linesHeight = max(linesHeight, lines)
 		}
 	}
+	return width, linesHeight
 }
 
-// chooseColumns decides what stands beside the logs, and where the clients go.
-func (p *planner) chooseColumns() {
-	legible, _ := p.offsets.Widths()
-	legible = min(max(legible, logLeast), logLegible)
-	p.measureNames()
-	for i := range p.seats {
-		room := p.in.OutcomeRoom(outcomeNarrow, p.seats[i].names...)
-		if room.Y > logRow {
-			room = p.in.OutcomeRoom(outcomeWidth, p.seats[i].names...)
-		}
-		if room.X > 0 {
-			p.aside = max(p.aside, room.X+asideGap)
-		}
+// logWidth is that of a log with its table. A figure grows, and so never narrows its logs.
+func (n *needs) logWidth(owners []string) planner.Width {
+	const leastShare, besideLog = 0.75, 140
+	usual := n.legible
+	if n.anyStop((*scene).hasPointers) { // their words go on in the column of the outcomes
+		outcome := n.in.OutcomeRoom(logPointed-logLeast, owners...)
+		usual = max(usual, logPointed-outcome.X)
 	}
-	if p.anyStop((*scene).hasReports) {
-		p.aside = max(p.aside, reportWidth+asideGap)
+	axis := n.offsets.Axis(0, n.area.W)
+	width := planner.Width{Least: n.legible, Usual: usual, Most: max(axis.Left(axis.End()), usual)}
+	if !n.in.Bare {
+		width.Least = max(float32(leastShare*n.legible), logLeast)
 	}
-	if p.anyStop((*scene).hasTable) {
-		if p.reads = tableWidth; p.anyIsolated {
-			p.reads = isolatedTableWidth
-		}
+	if table := n.tableBeside(planner.Columns{Name: 1, Rows: n.area.W - besideLog}); table > 0 {
+		width.Usual, width.Most = n.legible+table, width.Most+table
 	}
-	if p.beside()+legible > p.area.W {
-		p.reads = 0
-	}
-	width := p.beside() + p.widthBetweenClients(legible)
-	if !p.hasRoomBeside(legible) {
-		p.side, p.aside = 0, 0
-	}
-	var weakened []string
-	at := p.stops[0].at
-	for _, s := range p.stops {
-		if rules := cluster.Weakened(s.in.After, at); len(rules) > len(weakened) {
-			weakened = rules
-		}
-	}
-	p.clients = view.PlanClients(p.in, p.area, width, weakened,
-		func(a *view.Action) bool { return a.Broker.Cluster() == at })
+	return width
 }
 
-func (p *planner) shortestLog() float32 {
-	return max(logLeast, sizeIf(p.anyStop((*scene).hasPointers), logPointed-p.aside))
-}
-
-// widthBetweenClients is what columns of clients must leave to a log. It is less on a stage that
-// is too low for rows of them.
-func (p *planner) widthBetweenClients(legible float32) float32 {
-	const low, share = 260, 0.72
-	if (p.area.H < low || p.rowsTooHigh) && !p.in.Bare && legible > logLeast {
-		return max(float32(share*legible), logLeast)
+// tableBeside is the width of the table after a log. It is 0 if the log would not be legible.
+func (n *needs) tableBeside(c planner.Columns) float32 {
+	width := float32(tableWidth)
+	if n.anyIsolated {
+		width = isolatedTableWidth
 	}
-	return max(legible, p.shortestLog())
-}
-
-// hasRoomBeside reports whether names can stand beside logs that need some width. Those give up a
-// part of it where height is scarcer; a figure grows instead.
-func (p *planner) hasRoomBeside(legible float32) bool {
-	const phone, share = 460, 0.78
-	room := p.area.W - p.beside()
-	if p.area.W < phone {
-		return false
-	}
-	if p.in.Bare {
-		return room >= legible
-	}
-	return room >= share*legible || p.area.W >= wideLeast
-}
-
-// edge is the padding at a broker's left and right.
-func (y *layout) edge() float32 {
-	if y.side <= sideLeast {
-		return narrowEdge
-	}
-	return nodeview.Padding
-}
-
-// beside is the width of a broker without its log.
-func (y *layout) beside() float32 { return 2*y.edge() + y.side + y.aside + y.reads }
-
-func (p *planner) placeColumns() {
-	p.body = p.area
-	p.body.X += p.clients.Left
-	p.body.W -= p.clients.Left + p.clients.Right
-	var indent float32
-	if p.side == 0 && p.anyStop((*scene).stopsCleanerAtStart) {
-		indent = cleanerLeast
-	}
-	room := max(p.body.W-p.beside()-indent, 1)
-	p.ax = p.offsets.Axis(p.body.X+p.edge()+p.side+indent, room)
-	if p.side > 0 && p.clients.Above+p.clients.Below == 0 {
-		p.body.W -= max(room-max(p.ax.Left(p.ax.End())-p.ax.X, p.shortestLog()), 0)
-	}
-}
-
-// fitRows chooses among the arrangements: replicas that are alike share a seat before records get
-// low, or a named part is dropped.
-func (p *planner) fitRows() fit.Plan[*broker] {
-	apart, merged := seatsOf(p.stops, false), seatsOf(p.stops, true)
-	if p.side == 0 && p.in.Bare { // or the figure would outgrow a phone
-		apart = merged
-	}
-	demands := p.in.Demands()
-	demands.Large = slices.DeleteFunc(slices.Clone(demands.Large),
-		func(name string) bool { return name == partRecords }) // they grow along the axis
-	plan, chosen := fit.First(p.area.H, demands,
-		p.table(apart, false), p.table(merged, false), p.table(merged, true))
-	if p.seats = apart; chosen > 0 {
-		p.seats = merged
-	}
-	return plan
-}
-
-// table lists every part of the picture: those above the brokers, theirs, and the rest.
-func (p *planner) table(seats []seat, cramped bool) fit.Table[*broker] {
-	table := p.topParts()
-	for _, part := range p.brokerParts(seats, cramped) {
-		for i := range seats {
-			if p.has(&seats[i], part) {
-				part.Count++
-			}
-		}
-		if part.Count == 0 {
-			part.Size = 0
-		}
-		table = append(table, part.Part)
-	}
-	return append(append(table, p.gapParts(len(seats)-1)...), p.readersPart())
-}
-
-// has reports whether a seat needs a part at some stop.
-func (p *planner) has(seat *seat, part brokerPart) bool {
-	if part.Name == partOutcome {
-		return p.in.OutcomeRoom(outcomeWidth, seat.names...).X > 0
-	}
-	return part.needed == nil || p.anyStop(func(s *scene) bool {
-		l := s.laneIn(seat)
-		return l != nil && part.needed(s, l)
-	})
-}
-
-func (p *planner) placeRows(plan fit.Plan[*broker]) {
-	parts := p.brokerParts(p.seats, false)
-	p.shortage, p.top = plan.Shortage, plan.Table[:len(p.topParts())]
-	rows := plan.Table[len(p.top):][:len(parts)]
-	p.gap = plan.Size(rowGap) + plan.Size(partFetches) + plan.Size(rowNotes) +
-		plan.Size(partRemovalTimer)
-	p.clients.Notice = plan.Size(rowNotice)
-	p.clients.Above, p.clients.Below = plan.Size(rowWriters), plan.Size(rowConsumers)
-	y := p.area.Y + p.top.Total()
-	for i := range p.seats {
-		seat := &p.seats[i]
-		seat.rows = slices.Clone(rows)
-		for j := range seat.rows {
-			if seat.rows[j].Count = 1; !p.has(seat, parts[j]) {
-				seat.rows[j].Size = 0
-			}
-		}
-		seat.box = draw.B(p.body.X, y, p.body.W, seat.rows.Total())
-		y = seat.box.Bottom() + p.gap
-	}
-	p.body.Y = p.top.Row(rowWriters, p.area).Bottom()
-	p.body.H = y - p.gap - p.body.Y
+	return sizeIf(c.Name > 0 && n.legible+width <= c.Rows && n.anyStop((*scene).hasTable), width)
 }

@@ -63,7 +63,7 @@ func (s *scene) way(from, to coordinate.Bound, t float32) (x float32, offset int
 
 // drawLimits draws the leader's MTRO and MXRO as flags, whose poles run through all brokers.
 func (s *scene) drawLimits() {
-	row := s.top.Row(rowLimits, s.area)
+	row := s.Row(rowLimits)
 	if s.lead() == nil || row.Empty() || len(s.ax.Cols) == 0 {
 		return
 	}
@@ -82,7 +82,7 @@ func (s *scene) drawLimits() {
 			flag.Label = s.in.Say("replicas.lowest", "limit", flag.Label, "name", r.reportName)
 		}
 		if len(s.rounds()) == 1 {
-			left := min(x, s.body.Right()-flag.Width(s.T))
+			left := min(x, s.Body.Right()-flag.Width(s.T))
 			if !r.markers && !flag.Hollow {
 				s.explainLimit(left, row)
 			} else if !flag.Hollow {
@@ -94,7 +94,7 @@ func (s *scene) drawLimits() {
 			func() { s.drawPole(r, x, offset) })
 	}
 	slices.SortStableFunc(flags, func(a, b logview.Flag) int { return cmp.Compare(a.X, b.X) })
-	logview.Flags(s.Kit, flags, draw.B(s.body.X, row.Y, s.body.W, s.seats[0].box.Y-row.Y))
+	logview.Flags(s.Kit, flags, draw.B(s.Body.X, row.Y, s.Body.W, s.seats[0].Box.Y-row.Y))
 }
 
 // knowerOf is the replica whose limit is drawn: the leader or, if a restart has left that without
@@ -118,7 +118,7 @@ func (s *scene) explainLimit(flagLeft float32, row draw.Box) {
 	if len(s.poles) == 0 || s.in.Cue.Question {
 		return
 	}
-	box := draw.B(s.body.X, row.Y, flagLeft-sideGap-s.body.X, logview.MarkerHeight)
+	box := draw.B(s.Body.X, row.Y, flagLeft-sideGap-s.Body.X, logview.MarkerHeight)
 	words := s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.End)
 	view.Whole(s.Kit, box, words, s.in.Say("replicas.removable"))
 }
@@ -150,17 +150,16 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 	const width, halo = 6, 8
 	for i := range s.seats {
 		seat, pen := &s.seats[i], draw.Edge(s.T.State.Edge, width).MayCross()
-		l, top, bottom := s.laneIn(seat), seat.box.Y, seat.box.Bottom()
+		l, top, bottom := s.laneIn(seat), seat.Box.Y, seat.Box.Bottom()
 		if l == nil || l.agreed == nil {
 			continue
 		}
-		free := seat.hasOutcomeRow() && x > s.asideBox(seat).X &&
-			!s.isJudged(seat) && !s.hasReports()
-		if s.side == 0 && !free {
-			top = s.headBox(seat).Bottom()
+		free := !seat.NameInLine && x > seat.Aside.X && !s.isJudged(seat) && !s.hasReports()
+		if s.Name == 0 && !free {
+			top = seat.Name.Bottom()
 		}
 		if i < len(s.seats)-1 {
-			bottom += s.gap
+			bottom += s.Gap
 		}
 		if s.hasReports() && l.state != down && int64(max(r.limit(l.settled()), 0)) < limit {
 			pen = pen.Dashed(4, 5)

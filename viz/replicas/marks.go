@@ -10,15 +10,14 @@ import (
 func (s *scene) drawRuler(row draw.Box) {
 	words, offset := s.T.Words(theme.Body).In(s.T.Mute).At(draw.End), s.in.Say("replicas.offset")
 	s.ax.Ruler(s.Kit, row, theme.Body)
-	side, _ := row.CutLeft(s.side, 0)
+	side, _ := row.CutLeft(s.Name, 0)
 	if name := s.in.After.PartName(s.topic, s.part); s.in.Cue.Subject.HasAll() {
 		view.Whole(s.Kit, side, words, name+" · "+offset, name)
 	} else if len(s.ax.Cols) > 0 {
 		view.Whole(s.Kit, side, words, offset)
 	}
 	if s.reads > 0 && s.hasTable() {
-		table, _ := row.Pad(s.edge(), 0).CutRight(s.reads-sideGap, 0)
-		s.heading(table)
+		s.heading(s.tableBox(row))
 	}
 }
 

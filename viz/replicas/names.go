@@ -21,7 +21,7 @@ func (s *scene) label(seat *seat) nodeview.Label {
 		status := node.Replica{ID: id}
 		if i := s.laneAt(id); i >= 0 {
 			status = s.lanes[i].status
-		} else if s.isOffline(seat) {
+		} else if s.actorOf(seat).Down() {
 			status.Condition = node.Offline
 		}
 		replicas = append(replicas, status)
@@ -29,14 +29,11 @@ func (s *scene) label(seat *seat) nodeview.Label {
 	label := node.Merged(s.in, replicas, nodeview.NameSize)
 	if l != nil {
 		label.Note = s.remark(l)
-	} else if !s.isOffline(seat) {
+	} else if !s.actorOf(seat).Down() {
 		label.State = nil
 	}
 	if l != nil && l.state == leads && slices.Contains(s.in.Cue.Parts.Hidden, partLeader) {
 		label.State = nil
-	}
-	if !cluster.HasBroker(s.in.After, seat.nodes[0]) {
-		label.Target, label.Others = nodeview.Target{}, nil
 	}
 	return label
 }
@@ -71,35 +68,15 @@ func sentenceOf(label nodeview.Label) string {
 	return label.Name + " (" + state + ")"
 }
 
-// drawName draws the label beside the log or above it, and returns what it leaves of its row.
-func (b *broker) drawName(label nodeview.Label) (rest draw.Box) {
-	const memoryLine, fourLines = 16, 76
-	if b.isOffline(b.seat) {
-		label.Shape = nodeview.Server // the ground is dark
-		label.Note.Words = label.Note.Words.In(b.words.T.Ink)
+// drawMemory writes after a broker's label which producer epoch it remembers.
+func (b *broker) drawMemory(afterName draw.Box) {
+	const line = 16
+	if !b.seat.NameInLine {
+		afterName.H = min(afterName.H, line)
 	}
-	head, memory := b.headBox(b.seat), b.memory(b.lane, b.words.T)
-	if memory.Forms != nil && (b.side == 0 || b.seat.box.H < fourLines) {
-		label.Note.Forms = nil
+	memory := b.memory(b.lane, b.words.T)
+	if memory.Forms != nil && (b.Name > 0 || !b.hasReports()) {
+		logview.Note(b.words, "producer epoch", afterName,
+			func() { memory.Write(b.words, afterName) })
 	}
-	switch {
-	case b.side > 0:
-		side, _ := b.seat.box.Pad(b.edge(), 1.5).CutLeft(b.side-sideGap/2, 0)
-		rest = label.Beside(b.words, side, b.logBox(b.seat).Mid().Y, b.nameLines+memoryLine/3)
-		rest.H = min(rest.H, memoryLine)
-	case b.seat.hasOutcomeRow():
-		side, _ := head.CutLeft(nameColumn, 0)
-		rest = label.Beside(b.words, side, side.Y, 0)
-		rest.H = min(rest.H, memoryLine)
-	case head.H >= textRow:
-		if b.hasReports() { // the report takes their place
-			label.Note.Forms, label.Shape = nil, nodeview.NoShape
-		}
-		head.H = min(head.H, flagRow)
-		rest = label.Above(b.words, head)
-	}
-	if memory.Forms != nil && (b.side > 0 || !b.hasReports()) {
-		logview.Note(b.words, "producer epoch", rest, func() { memory.Write(b.words, rest) })
-	}
-	return rest
 }

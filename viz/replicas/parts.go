@@ -17,7 +17,6 @@ const (
 	partLeader         = "leader"
 	partMTRO           = "mtro"
 	partMXRO           = "mxro"
-	partOutcome        = "outcome"
 	partProducerEpochs = "producer-epochs"
 	partRecords        = "records"
 	partTombstones     = "tombstones"

@@ -130,9 +130,9 @@ func (s *scene) report(lead, l *lane, r round) (forms []string, tint theme.Pair)
 }
 
 func (y *layout) reportBox(seat *seat) draw.Box {
-	box := y.asideBox(seat)
+	box := seat.Aside
 	box.H = logview.MarkerHeight
-	return box.Shift(0, sizeIf(y.side > 0, 3))
+	return box.Shift(0, sizeIf(y.Name > 0, 3))
 }
 
 // drawReport draws a replica's report, or the leader's minimum, after its log or its name.
@@ -142,12 +142,12 @@ func (b *broker) drawReport(afterName draw.Box) {
 	}
 	forms, tint := b.report(b.lead(), b.lane, b.roundShown())
 	badge, box := logview.Marker{ID: "report", Tint: tint, Hollow: true}, b.reportBox(b.seat)
-	if b.side == 0 && !b.seat.hasOutcomeRow() {
+	if b.seat.NameInLine {
 		box.X, box.W = afterName.X, afterName.W
 	}
 	for _, badge.Label = range forms {
 		if width := badge.Width(b.T); width <= box.W {
-			x := box.X + sizeIf(b.side == 0, box.W-width) + width/2
+			x := box.X + sizeIf(b.Name == 0, box.W-width) + width/2
 			badge.Badge(b.Kit, draw.P(x, box.Mid().Y))
 			return
 		}
@@ -167,7 +167,7 @@ func (s *scene) drawRound() {
 			continue
 		}
 		switch {
-		case s.aside == 0:
+		case s.Outcome == 0:
 		case s.justTold(lead, l, r):
 			s.roundArrow(minimum, report, s.T.State.Edge)
 		default:

@@ -71,7 +71,7 @@ func (s *scene) parts(other *scene, y float32) {
 		}
 		difference := logview.Marker{ID: "difference", Label: s.in.Say("replicas.parts")}
 		half := difference.Width(s.T) / 2
-		x := min(max(s.middle(c.From), s.body.X+half), s.body.Right()-half)
+		x := min(max(s.middle(c.From), s.Body.X+half), s.Body.Right()-half)
 		difference.Badge(s.Kit, draw.P(x, y))
 		return
 	}
@@ -171,10 +171,21 @@ func (s *scene) span() (lo, hi int64) {
 
 // draw fills the layout with this moment.
 func (s *scene) draw() {
-	s.in.Report(s.shortage)
+	s.in.Report(s.Shortage)
 	s.isolated = s.anyIsolated
-	clients := s.clients.Around(s.in, s.body, cluster.Weakened(s.in.After, s.at))
-	s.top.Draw(&broker{scene: s}, draw.B(s.body.X, s.area.Y, s.body.W, 0))
+	if row := s.Row(rowNotice); row.H > 0 {
+		weakened := cluster.Weakened(s.in.After, s.at)
+		s.notice.Around(s.in, row.Shift(0, row.H), weakened).Draw(s.Kit, nil)
+	}
+	clients := view.ClientsIn(s.in, s.Layout, s.inCluster)
+	for _, row := range []struct {
+		name string
+		draw func(draw.Box)
+	}{{partConfigs, s.drawConfigs}, {partAcks, s.drawAcks}, {rowRuler, s.drawRuler}} {
+		if b := s.Row(row.name); b.H > 0 {
+			row.draw(b)
+		}
+	}
 	for i := range s.seats {
 		s.drawBroker(&s.seats[i])
 	}
@@ -190,6 +201,6 @@ func (s *scene) draw() {
 		if seat == nil || outdated {
 			return draw.Box{}, false
 		}
-		return seat.box, a.Topic == s.topic && a.Part == s.part
+		return seat.Box, a.Topic == s.topic && a.Part == s.part
 	})
 }

@@ -6,34 +6,28 @@ import (
 	"highwater/core/api"
 	"highwater/core/coordinate"
 	"highwater/viz/cluster"
-	"highwater/viz/draw"
-	"highwater/viz/internal/fit"
+	"highwater/viz/internal/planner"
 )
 
 // seat is the place of a broker for a whole scene, or of several whose replicas are alike in it.
 type seat struct {
 	nodes []api.NodeID
 	names []string // of those, in commands
-	rows  fit.Table[*broker]
-	box   draw.Box
+	*planner.Broker
 }
-
-// row is the box of one of its parts; it has no height if the seat lacks that part.
-func (seat *seat) row(name string) draw.Box { return seat.rows.Row(name, seat.box) }
 
 // seatsOf gives a seat to each broker that has the partition at some stop. One that is like another
 // throughout shares its seat, if merge is set or the cast leaves it out.
 func seatsOf(stops []*scene, merge bool) (seats []seat) {
 	cast, others := brokersOf(stops)
-	// Only a learner's own history ends without a caption. It may have changed any broker.
-	forked := stops[len(stops)-1].in.Cue.Text == ""
+	acted := stops[len(stops)-1].in.Cue.Acted // a learner may have changed any broker
 	for i, id := range slices.Concat(cast, others) {
 		twin := slices.IndexFunc(seats, func(s seat) bool { return alike(stops, s.nodes[0], id) })
 		switch inCast := i < len(cast); {
 		case twin >= 0 && (merge || !inCast):
 			seats[twin].nodes = append(seats[twin].nodes, id)
 			seats[twin].names = append(seats[twin].names, id.String())
-		case inCast || forked || cast == nil:
+		case inCast || acted || cast == nil:
 			seats = append(seats, seat{nodes: []api.NodeID{id}, names: []string{id.String()}})
 		}
 	}
@@ -109,9 +103,6 @@ func (s *scene) laneIn(seat *seat) (shown *lane) {
 	}
 	return shown
 }
-
-// hasOutcomeRow reports whether a narrow seat has its name in a column, beside its outcome.
-func (seat *seat) hasOutcomeRow() bool { return seat.rows.Size(partOutcome) > 0 }
 
 func (s *scene) isJudged(seat *seat) bool {
 	_, judged := s.in.OutcomeTone(seat.names...)

@@ -11,36 +11,28 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/planner"
+	"highwater/viz/theme"
 )
 
 // Clients is the cards around the logs at one moment: one for each client of the scene, with its
 // latest request.
 type Clients struct {
-	in           *Input
-	cards        []clientCard
-	weakened     []string
-	notice, logs draw.Box
+	in       *Input
+	layout   *planner.Layout
+	cards    []clientCard
+	weakened []string
+	notice   draw.Box
 }
 
-// clientCard is a client as the whole scene needs it.
+// clientCard is a client in its place, with what it has done up to the stop ahead.
 type clientCard struct {
-	id          api.NodeID
-	name, group string
-	title, role string
-	reads       bool
-	rank        cardRank
-	// statuses are all that it says, and heldWidth is the width of the most records that it holds.
-	statuses  []string
-	heldWidth float32
-
-	side   draw.Side // of the logs
-	inline bool      // its status follows its name
-	// box is its place, and body the size that it keeps there for records or an outcome.
-	box  draw.Box
-	body draw.Pt
-
-	actions []*Action    // up to the stop ahead; only a moment's cards have them
-	deleted logview.Cell // the key that its status names, if it has deleted one
+	*planner.Card
+	reads bool
+	// first is its first action in the run. It is nil until the stop ahead has one.
+	first   *Action
+	actions []*Action
 }
 
 // cardRank is why a client is on stage. Lower ranks are dropped first.
@@ -55,79 +47,86 @@ const (
 	cardOwner
 )
 
-// LayClients places the cards of the clients that pass the filter above and below the logs, after
-// a notice for each weakened rule, and returns the rest of the area.
-func LayClients(in *Input, area draw.Box, weakened []string,
-	filter func(*Action) bool) (*Clients, draw.Box) {
-	return PlanClients(in, area, area.W, weakened, filter).within(in, area, weakened)
-}
-
-// LayClientsBeside is like LayClients, but a wide picture has its cards beside the logs.
-func LayClientsBeside(in *Input, area draw.Box, weakened []string,
-	filter func(*Action) bool) (*Clients, draw.Box) {
-	const logsWidth = 480
-	return PlanClients(in, area, logsWidth, weakened, filter).within(in, area, weakened)
-}
-
-// castClients lists the clients that some stop of the scene shows, the writers first.
-func castClients(in *Input, filter func(*Action) bool) []clientCard {
-	var cards []clientCard
+// CastClients returns the clients that some stop of the scene shows, among those whose actions pass
+// a filter. It is for this module's planner; other callers use PlanClients.
+func CastClients(in *Input, filter func(*Action) bool) planner.Cast {
+	cast := planner.Cast{Record: draw.P(logview.RecordWidth, heldHeight),
+		RecordLeast: draw.P(logview.RecordWidth, heldHeight)}
 	for _, stop := range in.Stops() {
-		for _, c := range stop.clientHistories() {
-			if !slices.ContainsFunc(c.all, filter) {
+		cast.Outcomes = append(cast.Outcomes, stop.Outcomes...)
+		for _, history := range stop.clientHistories() {
+			if !slices.ContainsFunc(history.all, filter) {
 				continue
 			}
-			at := slices.IndexFunc(cards, func(card clientCard) bool { return card.name == c.name })
-			if at < 0 {
-				at = len(cards)
-				cards = append(cards, stop.newCard(c.all[0]))
+			list, first := &cast.Producers, history.all[0]
+			if _, reads := stop.groupOf(first.Client); reads {
+				list = &cast.Consumers
 			}
-			cards[at].include(stop, passing(c.shown, filter))
+			isIt := func(c planner.Client) bool { return c.Name == history.name }
+			if !slices.ContainsFunc(*list, isIt) {
+				*list = append(*list, stop.newClient(first))
+			}
+			stop.include(&(*list)[slices.IndexFunc(*list, isIt)], first.Client,
+				passing(history.shown, filter))
 		}
 	}
-	cards = slices.DeleteFunc(cards, func(c clientCard) bool { return c.rank == cardAbsent })
-	writers, readers := byRole(cards)
-	return append(writers, readers...)
+	isAbsent := func(c planner.Client) bool { return cardRank(c.Priority) == cardAbsent }
+	cast.Producers = slices.DeleteFunc(cast.Producers, isAbsent)
+	cast.Consumers = slices.DeleteFunc(cast.Consumers, isAbsent)
+	return cast
 }
 
-func byRole(cards []clientCard) (writers, readers []clientCard) {
-	for _, card := range cards {
-		if card.reads {
-			readers = append(readers, card)
-		} else {
-			writers = append(writers, card)
+// ClientsIn returns the cards of a moment, in a layout of CastClients. Call it before drawing the
+// logs.
+func ClientsIn(in *Input, layout *planner.Layout, filter func(*Action) bool) *Clients {
+	in.clients = &Clients{in: in, layout: layout}
+	add := func(places []planner.Card, reads bool) {
+		for i := range places {
+			card := clientCard{Card: &places[i], reads: reads}
+			for _, history := range in.clientHistories() {
+				if history.name == card.Client.Name {
+					card.first, card.actions = history.all[0], passing(history.shown, filter)
+				}
+			}
+			in.clients.cards = append(in.clients.cards, card)
 		}
 	}
-	return writers, readers
+	add(layout.Producers, false)
+	add(layout.Consumers, true)
+	return in.clients
+}
+
+// groupOf reports whether a client is a consumer, and returns its group if it has one.
+func (in *Input) groupOf(id api.NodeID) (group string, reads bool) {
+	if m := in.Cue.End.MemberByID(id); m != nil {
+		return m.Group, true
+	} else if c := cluster.Consumer(in.Cue.End, id); c != nil {
+		return c.Group, true
+	}
+	return "", false
+}
+
+// newClient is the client of an action, with a line for its status.
+func (in *Input) newClient(a *Action) planner.Client {
+	c := planner.Client{Name: in.clientName(a), Shape: nodeview.Client,
+		Role: in.Say("clients.role-producer"), OutcomeReplacesRecords: true,
+		Lines: []planner.Line{{Words: in.Theme.Words(theme.Body)}}}
+	switch group, reads := in.groupOf(a.Client); {
+	case group != "" && group != c.Name:
+		c.Role = in.Say("clients.role-member", "group", group)
+	case reads:
+		c.Role = in.Say("clients.role-consumer")
+	case a.Client == TxnCoordinator:
+		c.Role, c.Shape = "", nodeview.Server
+	case a.Client > 0 && a.Client.IsMaker():
+		c.Role = "MirrorMaker 2"
+	}
+	return c
 }
 
 func passing(actions []*Action, filter func(*Action) bool) []*Action {
 	return slices.DeleteFunc(slices.Clone(actions), func(a *Action) bool { return !filter(a) })
 }
-
-func (in *Input) newCard(a *Action) clientCard {
-	w := in.Cue.End
-	card := clientCard{id: a.Client, name: in.clientName(a), title: in.clientTitle(a),
-		role: in.Say("clients.role-producer")}
-	if m := w.MemberByID(a.Client); m != nil {
-		card.reads, card.group = true, m.Group
-	} else if c := cluster.Consumer(w, a.Client); c != nil {
-		card.reads, card.group = true, c.Group
-	}
-	switch {
-	case card.hasGroup():
-		card.role = in.Say("clients.role-member", "group", card.group)
-	case card.reads:
-		card.role = in.Say("clients.role-consumer")
-	case a.Client == TxnCoordinator:
-		card.role = ""
-	case a.Client > 0 && a.Client.IsMaker():
-		card.role = "MirrorMaker 2"
-	}
-	return card
-}
-
-func (card *clientCard) hasGroup() bool { return card.group != "" && card.group != card.name }
 
 func (in *Input) clientName(a *Action) string {
 	switch a.Client {
@@ -139,27 +138,31 @@ func (in *Input) clientName(a *Action) string {
 	return in.Cue.End.Name(a.Client)
 }
 
-// include makes a card ready for what its client shows at a stop, and on the way there.
-func (card *clientCard) include(stop *Input, actions []*Action) {
+// include makes a client's card ready for what it shows at this stop, and on the way here.
+func (in *Input) include(c *planner.Client, id api.NodeID, actions []*Action) {
 	const measured = 4 // of the latest actions
-	card.rank = max(card.rank, card.rankAt(stop, actions))
-	card.statuses = append(card.statuses, stop.clientConfig(card.id))
+	group, _ := in.groupOf(id)
+	rank := max(cardRank(c.Priority), in.rankOf(id, c.Name, group, actions))
+	if c.Priority, c.Named = int(rank), rank >= cardRejected; rank == cardOwner {
+		c.Owners = []string{c.Name, group}
+	}
+	statuses := &c.Lines[0].Texts
+	*statuses = append(*statuses, in.clientConfig(id))
 	actions = actions[max(len(actions)-measured, 0):]
 	for i, a := range actions {
-		if i < len(actions)-1 && (a.Step <= stop.Cue.From || a.failed()) {
+		if i < len(actions)-1 && (a.Step <= in.Cue.From || a.failed()) {
 			continue
 		}
-		if held := stop.received(a, stop.Cue.End); len(held) > 0 {
-			card.heldWidth = max(card.heldWidth, stop.heldWidth(held...))
-			continue
+		if held := in.received(a, in.Cue.End); len(held) > 0 {
+			c.Records = max(c.Records, in.heldWidth(held...)/logview.RecordWidth)
+		} else if status, _ := in.status(a); !slices.Contains(*statuses, status) {
+			*statuses = append(*statuses, status)
 		}
-		status, _ := stop.status(a)
-		card.statuses = append(card.statuses, status)
 	}
 }
 
-func (card *clientCard) rankAt(stop *Input, actions []*Action) cardRank {
-	cue := &stop.Cue
+func (in *Input) rankOf(id api.NodeID, name, group string, actions []*Action) cardRank {
+	cue := &in.Cue
 	var moves, rejected bool
 	for _, a := range actions {
 		if a.Step > cue.From {
@@ -168,20 +171,20 @@ func (card *clientCard) rankAt(stop *Input, actions []*Action) cardRank {
 		}
 	}
 	cast := cue.Scene.Cast.Clients
-	inCast := slices.Contains(cast, card.name) || slices.Contains(cast, card.group)
-	_, owns := stop.outcomeOf([]string{card.name, card.group})
+	inCast := slices.Contains(cast, name) || slices.Contains(cast, group)
+	_, owns := in.outcomeOf([]string{name, group})
 	switch {
-	case owns && stop.Name == "":
+	case owns && in.Name == "":
 		return cardOwner
-	case card.id == TxnCoordinator && cue.Parts.Wants("coordinator"):
+	case id == TxnCoordinator && cue.Parts.Wants("coordinator"):
 		return cardNamed
-	case card.id == TxnCoordinator && cue.Parts.Shows("coordinator"):
+	case id == TxnCoordinator && cue.Parts.Shows("coordinator"):
 		return cardIdle
-	case rejected, moves && card.id == rawProducer:
+	case rejected, moves && id == rawProducer:
 		return cardRejected
-	case card.id == TxnCoordinator, card.id > 0 && cast != nil && !inCast && cue.Parts.ByName:
+	case id == TxnCoordinator, id > 0 && cast != nil && !inCast && cue.Parts.ByName:
 		return cardAbsent
-	case cue.Names(SubjectClient, card.name):
+	case cue.Names(SubjectClient, name):
 		return cardNamed
 	case slices.Contains(cue.Parts.Hidden, "clients"):
 		return cardAbsent
@@ -243,7 +246,7 @@ func (in *Input) Sender(broker api.NodeID, topic, part int32, offset int64) (dra
 			return a.Kind == Wrote && a.Step == in.Step.N && a.Broker == broker &&
 				a.Topic == topic && a.Part == part && a.First <= offset && offset <= a.Last
 		}) {
-			return card.box, true
+			return card.Box, true
 		}
 	}
 	return draw.Box{}, false

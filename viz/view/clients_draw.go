@@ -9,8 +9,9 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/internal/parts/verdict"
+	"highwater/viz/internal/planner"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -55,17 +56,16 @@ func (c *Clients) drawClient(k ui.Kit, card *clientCard, done, playing *Action, 
 	if held == nil {
 		held = kept
 	}
-	status, ink := "", k.T.Ink
+	status := cardStatus{ink: k.T.Ink}
 	if done != nil && kept == nil {
-		status, ink = c.statusOf(done)
-		if done.deleted != "" {
-			card.deleted = c.in.Cell(done.Topic, &Record{Key: done.deleted})
+		status = c.statusOf(done)
+	}
+	if card.first != nil && (done == nil || !done.failed()) {
+		if config := c.in.clientConfig(card.first.Client); config != "" {
+			status = cardStatus{text: config, ink: k.T.Focus}
 		}
 	}
-	if config := c.in.clientConfig(card.id); config != "" && (done == nil || !done.failed()) {
-		status, ink = config, k.T.Focus
-	}
-	c.card(k, card, status, ink, held)
+	c.card(k, card, status, held)
 	if flies {
 		if slot, shown := target(playing); shown {
 			c.fly(k, card, playing, slot, t)
@@ -74,94 +74,65 @@ func (c *Clients) drawClient(k ui.Kit, card *clientCard, done, playing *Action, 
 	joined := []ActionKind{Consumed, Rejected, Stalled, Sending, Wrote}
 	if done != nil && slices.Contains(joined, done.Kind) && c.isLatest(done) {
 		if slot, shown := target(done); shown {
-			group := draw.Group{ID: card.name + " request", Role: draw.RoleMessage}
-			k.Group(group, func() { c.arrow(k, card, done, slot) })
+			c.arrow(k, card, done, slot)
 		}
 	}
 }
 
-func (c *Clients) statusOf(a *Action) (string, draw.RGBA) {
-	status, tone := c.in.status(a)
-	if tone == TonePlain {
-		return status, c.in.Theme.Ink
+// cardStatus is what a card says of its client's latest action.
+type cardStatus struct {
+	text    string
+	ink     draw.RGBA
+	deleted logview.Cell // the key that the text names, if the client has deleted one
+}
+
+func (c *Clients) statusOf(a *Action) cardStatus {
+	text, tone := c.in.status(a)
+	status := cardStatus{text: text, ink: c.in.Theme.Ink}
+	if tone != TonePlain {
+		status.ink = c.in.Pair(tone).Edge
 	}
-	return status, c.in.Pair(tone).Edge
+	if a.deleted != "" {
+		status.deleted = c.in.Cell(a.Topic, &Record{Key: a.deleted})
+	}
+	return status
 }
 
 // card draws a client. Its records give way to its outcome.
-func (c *Clients) card(k ui.Kit, card *clientCard, status string, ink draw.RGBA, held []arrival) {
-	actor := nodeview.Actor{ID: card.name, Say: strings.TrimSuffix(card.title+", "+status, ", ")}
-	tone, judged := c.in.OutcomeTone(card.name, card.group)
-	if judged = judged && card.rank == cardOwner; judged {
-		actor.Edge, held = verdict.Ink(k.T, tone), nil
+func (c *Clients) card(k ui.Kit, card *clientCard, status cardStatus, held []arrival) {
+	in := c.in
+	client := actor.Producer(in, in.Cue.End, card.Client.Name)
+	switch first := card.first; {
+	case first != nil && first.Client > 0:
+		client = actor.Client(in, in.Current(), first.Client, card.Client.Name)
+	case card.reads:
+		client = actor.Consumer(in, in.Cue.End, card.Client.Name)
 	}
-	target := nodeview.Target{Say: actor.Say, Tip: actor.Say,
-		Selected: c.in.Select.Kind == SelectClient && c.in.Select.Node == card.id}
-	exists := slices.ContainsFunc(c.in.clientHistories(),
-		func(h clientHistory) bool { return h.name == card.name })
-	if exists && card.id > 0 && (card.id.IsClient() || card.id.IsMaker()) {
-		target.Object = card.name
+	if card.first != nil {
+		client.Say = in.clientTitle(card.first)
 	}
-	head, body := card.divide()
-	actor.Draw(k, card.box, func(k ui.Kit) {
-		target.Mark(k, card.box)
-		card.write(k, head, status, ink)
-		c.drawHeld(k, held, body)
-		if card.rank == cardOwner {
-			c.in.DrawOutcome(k, body, card.name, card.group)
+	client = client.Telling(status.text)
+	client.Owners, client.Target.Say, client.Target.Tip = card.Client.Owners, client.Say, client.Say
+	if _, judged := in.OutcomeTone(client.Owners...); judged {
+		held = nil
+	}
+	line := nodeview.Text{Forms: []string{status.text}, Words: k.T.Words(theme.Body).In(status.ink)}
+	client.DrawCard(k, card.Card, []nodeview.Text{line}, func(k ui.Kit) {
+		rows, boxes := actor.WrapIn(status.text, line.Words, card.Lines[0])
+		for i, row := range rows {
+			tintKey(k, &status.deleted, boxes[i], line.Words, row)
 		}
+		c.drawHeld(k, held, card.Records)
 	})
 }
 
-func (card *clientCard) inColumn() bool { return card.side == draw.Left || card.side == draw.Right }
-
-func (card *clientCard) divide() (head, body draw.Box) {
-	head = card.box.Pad(nodeview.Padding, cardPadding)
-	switch {
-	case card.body.X == 0:
-	case card.inColumn():
-		body, head = head.CutBottom(card.body.Y+2*cardPadding, 0)
-	default:
-		body, head = head.CutRight(card.body.X, cardGap)
-	}
-	return head, body
-}
-
-// write writes the name, the role and the status.
-func (card *clientCard) write(k ui.Kit, b draw.Box, status string, ink draw.RGBA) {
-	name := nodeview.Text{Forms: []string{card.name}, Shape: nodeview.Client,
-		Words: k.T.Words(nodeview.NameSize).Bold()}
-	if card.id == TxnCoordinator {
-		name.Shape = nodeview.Server
-	}
-	row, rest := b.CutTop(cardName, 0)
-	if width := name.Write(k, row); card.inline {
-		_, rest = row.Pad(0, (cardName-cardLine)/2.0).CutLeft(width, cardGap)
-	}
-	write := func(text string, words draw.Words) {
-		lines := cardLines(text, words, rest.W)
-		if float32(len(lines)*cardLine) > rest.H+1 { // it passes between two stops
-			return
-		}
-		for _, line := range lines {
-			row, rest = rest.CutTop(cardLine, 0)
-			card.tintKey(k, row, words, line)
-			Whole(k, row, words, line)
-		}
-	}
-	if status == "" || card.inColumn() || card.hasGroup() {
-		write(card.role, k.T.Words(theme.Body).In(k.T.Mute))
-	}
-	write(status, k.T.Words(theme.Body).In(ink))
-}
-
 // tintKey puts the colour of a deleted key under its name in a line.
-func (card *clientCard) tintKey(k ui.Kit, row draw.Box, words draw.Words, line string) {
+func tintKey(k ui.Kit, deleted *logview.Cell, row draw.Box, words draw.Words, line string) {
 	const padding, radius = 2, 4
-	before, _, found := strings.Cut(" "+line+" ", " "+card.deleted.Key+" ")
-	if found && card.deleted.Key != "" && words.Width(line) <= row.W {
-		name := draw.B(row.X+words.Width(before), row.Y, words.Width(card.deleted.Key), row.H)
-		ground := draw.Fill(card.deleted.Tint.Fill).Round(radius).MayCross()
+	before, _, found := strings.Cut(" "+line+" ", " "+deleted.Key+" ")
+	if found && deleted.Key != "" {
+		name := draw.B(row.X+words.Width(before), row.Y, words.Width(deleted.Key), row.H)
+		ground := draw.Fill(deleted.Tint.Fill).Round(radius).MayCross()
 		k.At(draw.Boxes, func() { k.Rect(name.Pad(-padding, 0), ground) })
 	}
 }
@@ -180,64 +151,23 @@ func (in *Input) clientConfig(id api.NodeID) string {
 	return fmt.Sprint("acks=", p.Client.Config.Acks)
 }
 
-// arrowHead is the length of an arrow's head, in points.
-const arrowHead = 9
-
-// route is the way from a card to the edge of a broker. It goes around the other brokers.
-func (c *Clients) route(card *clientCard, broker draw.Box) []draw.Pt {
-	const (
-		indent, gutter = 16, 7
-		// A broker that is nearer to the edge of the logs has no other one before it.
-		near = 30
-	)
-	b := card.box
-	if card.inColumn() {
-		start, end := draw.P(b.Right(), b.Mid().Y), draw.P(c.logs.X, broker.Mid().Y)
-		if card.side == draw.Right {
-			start.X, end.X = b.X, c.logs.Right()
-		}
-		top, bottom := max(b.Y, broker.Y), min(b.Bottom(), broker.Bottom())
-		if bottom-top > 2*indent {
-			return []draw.Pt{{X: start.X, Y: (top + bottom) / 2}, {X: end.X, Y: (top + bottom) / 2}}
-		}
-		turn := (start.X + end.X) / 2
-		return []draw.Pt{start, {X: turn, Y: start.Y}, {X: turn, Y: end.Y}, end}
-	}
-	start, edge, turn := draw.P(b.X+indent, b.Bottom()), c.logs.Y+2, b.Bottom()+cardPadding
-	direct := broker.Y-c.logs.Y < near && c.logs.Y-b.Bottom() < near // with no card in between
-	if card.side == draw.Down {
-		start.Y, edge, turn = b.Y, broker.Bottom(), b.Y-arrowHead-1
-		direct = c.logs.Bottom()-broker.Bottom() < near
-	}
-	if direct {
-		return []draw.Pt{start, {X: start.X, Y: edge}}
-	}
-	x, y := c.logs.X-gutter, broker.Mid().Y
-	return []draw.Pt{start, {X: start.X, Y: turn}, {X: x, Y: turn}, {X: x, Y: y},
-		{X: x + arrowHead, Y: y}}
-}
-
 // arrow joins a card and a broker, and points the way that the records have gone.
 func (c *Clients) arrow(k ui.Kit, card *clientCard, a *Action, broker draw.Box) {
-	path, ink := c.route(card, broker), k.T.Ink
-	if a.failed() {
-		ink = k.T.Gone.Edge
-	} else if a.Kind == Consumed {
-		slices.Reverse(path)
+	const half = planner.Arrowhead
+	route := c.layout.Route(card.Card, broker)
+	if a.Kind == Consumed {
+		slices.Reverse(route)
 	}
-	from, tip := path[len(path)-2], path[len(path)-1]
-	k.At(draw.Links, func() { k.Line(draw.Edge(ink, 1.6).MayCross(), path...) })
-	k.At(draw.Fx, func() {
-		if !a.failed() {
-			logview.Arrowhead(k, from, tip, arrowHead, draw.Fill(ink))
-			return
-		}
-		c.in.Explain(SymbolRejected)
-		if from.X == tip.X && from.Y < tip.Y { // clear of the broker's name
-			tip.Y -= arrowHead
-		}
-		SymbolRejected.draw(k, draw.B(tip.X-arrowHead, tip.Y-arrowHead, 2*arrowHead, 2*arrowHead))
-	})
+	actor.DrawLink(k, card.Client.Name+" request", route, k.T.Ink, !a.failed())
+	if !a.failed() {
+		return
+	}
+	from, tip := route[len(route)-2], route[len(route)-1]
+	if from.X == tip.X && from.Y < tip.Y { // clear of the broker's name
+		tip.Y -= half
+	}
+	c.in.Explain(SymbolRejected)
+	k.At(draw.Fx, func() { SymbolRejected.draw(k, draw.B(tip.X-half, tip.Y-half, 2*half, 2*half)) })
 }
 
 // isLatest reports whether no client with a card has done anything since an action.
@@ -246,8 +176,9 @@ func (c *Clients) isLatest(done *Action) bool {
 		return true
 	}
 	for _, card := range c.cards {
-		if card.id != TxnCoordinator && slices.ContainsFunc(card.actions, func(a *Action) bool {
-			return done.Step < a.Step && a.Step <= c.in.Step.N && done.Kind != Rejected
+		if slices.ContainsFunc(card.actions, func(a *Action) bool {
+			return a.Client != TxnCoordinator && done.Step < a.Step && a.Step <= c.in.Step.N &&
+				done.Kind != Rejected
 		}) {
 			return false
 		}
@@ -273,5 +204,5 @@ func (c *Clients) fly(k ui.Kit, card *clientCard, a *Action, slot draw.Box, t fl
 	default:
 		text, t = Times(a.Records), 2-2*t
 	}
-	Token(k, card.box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, theme.Body)
+	Token(k, card.Box.Lerp(slot, theme.InOut(t)).Mid(), text, pair, theme.Body)
 }

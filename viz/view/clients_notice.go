@@ -2,9 +2,13 @@ package view
 
 import (
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/planner"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
+
+// The sizes of the notice, in points.
+const noticeGap, noticeLine = 8, 17
 
 // noticeBadge begins the notice without which a weakened rule would pass for the real one.
 func (in *Input) noticeBadge() logview.Marker {
@@ -13,10 +17,10 @@ func (in *Input) noticeBadge() logview.Marker {
 
 // noticeLines are the rules, wrapped beside the badge.
 func (in *Input) noticeLines(rules []string, width float32) (lines []string) {
-	width -= in.noticeBadge().Width(in.Theme) + cardGap
+	width -= in.noticeBadge().Width(in.Theme) + noticeGap
 	for _, rule := range rules {
 		lines = append(lines,
-			cardLines(in.Say("weakened."+rule), in.Theme.Words(theme.Body), width)...)
+			planner.Wrap(in.Say("weakened."+rule), in.Theme.Words(theme.Body), width)...)
 	}
 	return lines
 }
@@ -25,7 +29,7 @@ func (in *Input) noticeHeight(rules []string, width float32) float32 {
 	if len(rules) == 0 || in.Bare && !in.Cue.Parts.Names("notes") { // its author is told instead
 		return 0
 	}
-	return float32(len(in.noticeLines(rules, width))*cardLine + cardGap)
+	return float32(len(in.noticeLines(rules, width))*noticeLine + noticeGap)
 }
 
 func (c *Clients) drawNotice(k ui.Kit) {
@@ -34,12 +38,12 @@ func (c *Clients) drawNotice(k ui.Kit) {
 	}
 	badge := c.in.noticeBadge()
 	first, _ := c.notice.CutTop(logview.MarkerHeight, 0)
-	place, row := first.CutLeft(badge.Width(k.T), cardGap)
+	place, row := first.CutLeft(badge.Width(k.T), noticeGap)
 	badge.Badge(k, place.Mid())
 	logview.Note(k, "rules", c.notice, func() {
 		for _, line := range c.in.noticeLines(c.weakened, c.notice.W) {
 			Whole(k, row, k.T.Words(theme.Body).In(k.T.Wait.Edge), line)
-			row.Y += cardLine
+			row.Y += noticeLine
 		}
 	})
 }

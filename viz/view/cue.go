@@ -118,6 +118,8 @@ type Cue struct {
 	Hidden, Wanted Instrument
 	// Text is the English caption or question.
 	Text string
+	// Acted is set if the transition ends no stop of the lesson, but the learner's own actions.
+	Acted bool
 	// Repeated is set if the previous caption has already described step To.
 	Repeated bool
 	// Question is set if the stop asks one that is still open, which the picture should not answer.

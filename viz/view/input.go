@@ -1,6 +1,8 @@
 package view
 
 import (
+	"fmt"
+
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/world"
@@ -144,6 +146,24 @@ type Selection struct {
 	Topic, Part int32
 	ID          int64  // offset, base offset, message or index of the event
 	Name        string // of a consumer group or a rack
+}
+
+// Selects reports whether the learner has selected the broker, client, group or cluster that
+// commands call by a name.
+func (in *Input) Selects(object string) bool {
+	switch q := &in.Select; q.Kind {
+	case SelectBroker:
+		return object == q.Node.String()
+	case SelectClient:
+		return object == in.After.Name(q.Node)
+	case SelectGroup:
+		return object == "group:"+q.Name
+	case SelectCluster:
+		return object == fmt.Sprint("cluster:", q.Node.Cluster()+1)
+	case SelectQuorum:
+		return object == fmt.Sprint("quorum:", q.Node.Cluster()+1)
+	}
+	return false
 }
 
 // Clock is the time on display, which runs while only time passes in a step.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/internal/requestlog"
 	"highwater/viz/internal/senders"
@@ -57,12 +57,9 @@ func (d *diagram) readings() (list []reading) {
 // drawConsumer draws the consumer with what it has read.
 func (d *diagram) drawConsumer(row draw.Box) {
 	name, b := senders.Of(d.in).End.Name(d.consumer), underGap(row)
-	h := d.clientHeading(d.consumer, name, d.in.Say("clients.consumer", "name", name))
-	actor := nodeview.Actor{ID: name, Say: h.Say}
-	if cluster.Consumer(d.in.After, d.consumer) == nil {
-		h.Target = nodeview.Target{}
-	}
-	actor.Draw(d.Kit, b, func(k ui.Kit) {
+	consumer := actor.Consumer(d.in, d.in.After, name)
+	h := clientHeading(&consumer)
+	consumer.Draw(d.Kit, b, draw.Box{}, func(k ui.Kit) {
 		outcome, shelf := b.CutBottom(d.in.OutcomeRoom(b.W-2*nodeview.Padding, name).Y, 0)
 		d.in.DrawOutcome(k, outcome.Pad(nodeview.Padding, 0).Shift(0, -2), name)
 		head := nameRow(shelf)

@@ -7,9 +7,9 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/node"
-	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/internal/senders"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -63,20 +63,20 @@ func (d *diagram) leaderOf(id partID) node.Replica {
 // drawLeader draws the leader of a partition, with what it remembers and its log.
 func (d *diagram) drawLeader(id partID) {
 	b, replica := d.leader(id), d.leaderOf(id)
-	actor := nodeview.Actor{ID: replica.ID.String(), Say: d.brokerName(replica.ID), Broker: true,
-		Down: replica.Condition.Halted()}
+	leader := actor.Broker(d.in, d.world(replica.ID), replica.ID)
+	leader.Owners = d.leaderNames(id)
 	ground := logview.Log{ID: fmt.Sprint("log ", id.topic, "-", id.part),
 		Say: d.in.Say("requests.log"), Role: replica.Track()}
 	if len(d.parts) > 1 {
 		ground.Say = d.partName(id)
 	}
 	if id != d.parts[0] && replica.ID == d.leaderOf(d.parts[0]).ID {
-		actor.ID += " again"
+		leader.ID += " again"
 	}
 	if state := troubleOf(replica); state != node.Leader {
-		actor.Say += " (" + d.in.Say(state.Key()) + ")"
+		leader.Say += " (" + d.in.Say(state.Key()) + ")"
 	}
-	actor.Draw(d.Kit, b.whole, func(k ui.Kit) {
+	leader.Draw(d.Kit, b.whole, draw.Box{}, func(k ui.Kit) {
 		firstLabel := len(d.labels)
 		d.nameRows(k, id, d.drawHeading(k, d.leaderHeading(k, id), b.whole, b.name))
 		ground.Draw(d.Kit, b.log, func() { d.drawRecords(k, id) })
@@ -89,10 +89,10 @@ func (d *diagram) drawLeader(id partID) {
 		if d.errorRows > 0 && len(d.errors) == 0 && !d.reasons { // retries have cleared that row
 			row = b.reasons
 		}
-		if d.drawOutcome(k, d.leaderNames(id), row, lanes...) {
+		if d.drawOutcome(k, leader.Owners, row, lanes...) {
 			d.missing.leaderOutcome = true
 		}
-		for i := firstLabel; actor.Down && i < len(d.labels); i++ {
+		for i := firstLabel; leader.Down() && i < len(d.labels); i++ {
 			d.labels[i].card = true
 		}
 	})

@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -52,7 +53,7 @@ func (d *diagram) drawOutbox(row draw.Box) {
 	gap, b := row.CutBottom(outboxGap, 0)
 	h := heading{name: d.in.Say("requests.outbox"), shape: nodeview.File}
 	events, marked := d.outboxEvents()
-	nodeview.Actor{ID: "outbox table", Say: h.name}.Draw(d.Kit, b, func(k ui.Kit) {
+	actor.Bystander(d.in, "outbox table", h.name).Draw(d.Kit, b, draw.Box{}, func(k ui.Kit) {
 		left := max(d.drawHeading(k, h, b, nameRow(b)).Right()+nodeview.Padding, d.window.X)
 		_, rest := b.Pad(0, 2).CutLeft(left-b.X, 0)
 		var places [2]draw.Box

@@ -10,6 +10,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/internal/senders"
@@ -23,21 +24,19 @@ func (s *scene) clientName() string { return senders.Of(s.in).End.Name(s.client)
 // drawProducer draws the producer with its batches, its waits and what has happened to it.
 func (d *diagram) drawProducer() {
 	name, p := d.clientName(), cluster.Producer(d.world(d.client), d.client)
-	actor := nodeview.Actor{ID: name, Say: d.in.Say("clients.producer", "name", name)}
-	h := heading{name: name, shape: nodeview.Client,
-		lines: []nodeview.Text{remark(d.Kit, d.T.Mute, d.in.Say("requests.producer"))}}
+	producer := actor.Producer(d.in, d.world(d.client), name)
+	h := clientHeading(&producer)
+	h.lines = []nodeview.Text{remark(d.Kit, d.T.Mute, d.in.Say("requests.producer"))}
 	if p != nil {
-		actor.Down = p.Client.Closed
-		h.Target = nodeview.Target{Object: name, Tip: d.in.Say("net.client-tip"),
-			Say:      d.in.Say("net.client", "name", name, "id", d.identity(p)),
-			Selected: d.in.Select.Kind == view.SelectClient && d.in.Select.Node == p.ID}
+		h.Say, h.Tip = d.in.Say("net.client", "name", name, "id", d.identity(p)),
+			d.in.Say("net.client-tip")
 		if state := d.producerState(p); state != "" {
 			h.lines = append(h.lines, remark(d.Kit, d.T.Mute, state))
-			actor.Say += " (" + state + ")"
+			producer.Say += " (" + state + ")"
 		}
 	}
 	d.taken = append(d.taken, d.sender.outcome)
-	actor.Draw(d.Kit, d.sender.whole, func(k ui.Kit) {
+	producer.Draw(d.Kit, d.sender.whole, draw.Box{}, func(k ui.Kit) {
 		d.drawHeading(k, h, d.sender.whole, d.sender.name)
 		d.drawColumns()
 		if p != nil && !d.sender.limit.Empty() {

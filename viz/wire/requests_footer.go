@@ -10,6 +10,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
@@ -98,10 +99,11 @@ func underGap(row draw.Box) draw.Box {
 // nameRow is the middle of a box that has one line.
 func nameRow(b draw.Box) draw.Box { return around(b.Mid(), draw.P(b.W, textLine+2)) }
 
-func (d *diagram) clientHeading(id api.NodeID, name, say string) heading {
-	return heading{name: name, shape: nodeview.Client,
-		Target: nodeview.Target{Object: name, Say: say, Tip: say,
-			Selected: d.in.Select.Kind == view.SelectClient && d.in.Select.Node == id}}
+// clientHeading has a client's name and its click target.
+func clientHeading(client *actor.Actor) heading {
+	h := heading{name: client.ID, shape: nodeview.Client, Target: client.Target}
+	h.Tip = h.Say
+	return h
 }
 
 // drawMember draws a member with its position and its group's commit in the first partition.
@@ -113,14 +115,13 @@ func (d *diagram) drawMember(m world.Member, row draw.Box) {
 			offsets = append(offsets, d.pointerWords(&r))
 		}
 	}
-	h := d.clientHeading(m.ID, m.Name, d.in.Say("clients.member", "name", m.Name, "group", m.Group))
+	member := actor.Consumer(d.in, d.in.After, m.Name).Awaited()
+	member.Say = d.in.Say("clients.member", "name", m.Name, "group", m.Group)
+	h := clientHeading(&member)
 	h.lines = []nodeview.Text{remark(d.Kit, d.T.Ink, strings.Join(offsets, " · ")),
 		remark(d.Kit, d.T.Mute, d.in.Say("requests.group", "name", m.Group))}
-	running := slices.ContainsFunc(d.in.After.Members,
-		func(o world.Member) bool { return o.ID == m.ID && o.Running })
-	actor := nodeview.Actor{ID: m.Name, Down: !running,
-		Say: strings.Join(append([]string{h.Say}, offsets...), ", ")}
-	actor.Draw(d.Kit, b, func(k ui.Kit) { d.drawHeading(k, h, b, nameRow(b)) })
+	member.Telling(offsets...).Draw(d.Kit, b, draw.Box{},
+		func(k ui.Kit) { d.drawHeading(k, h, b, nameRow(b)) })
 }
 
 func inTrouble(r node.Replica) bool { return troubleOf(r) != node.InSync }
@@ -160,12 +161,12 @@ func (d *diagram) drawFollowers(row draw.Box) {
 	b := underGap(row)
 	b.W = (b.W+gap)/float32(most) - gap
 	for _, r := range list[:min(len(list), most)] {
-		d.drawFollower(r, b)
+		d.drawFollower(w, r, b)
 		b.X += b.W + gap
 	}
 }
 
-func (d *diagram) drawFollower(r node.Replica, b draw.Box) {
+func (d *diagram) drawFollower(w *world.World, r node.Replica, b draw.Box) {
 	const withShape = 200
 	state, h := troubleOf(r), heading{name: d.brokerName(r.ID)}
 	h.Target = r.Label(d.in, h.name, theme.Body).Target
@@ -173,10 +174,10 @@ func (d *diagram) drawFollower(r node.Replica, b draw.Box) {
 	if b.W >= withShape {
 		h.shape = r.Condition.Shape()
 	}
-	actor := nodeview.Actor{ID: "follower " + r.ID.String(), Broker: true,
-		Say: h.name + ": " + d.in.Say(state.Key()), Down: r.Condition.Halted()}
+	follower := actor.Broker(d.in, w, r.ID)
+	follower.ID, follower.Say = "follower "+follower.ID, h.name+": "+d.in.Say(state.Key())
 	h.state, h.tint = state.Text(d.in, draw.Words{}).Forms, state.Tint(d.in)
-	actor.Draw(d.Kit, b, func(k ui.Kit) { d.drawHeading(k, h, b, nameRow(b)) })
+	follower.Draw(d.Kit, b, draw.Box{}, func(k ui.Kit) { d.drawHeading(k, h, b, nameRow(b)) })
 }
 
 // drawOrder is the part "order": how what consumers can read differs from what was sent.

@@ -10,7 +10,7 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/logview"
-	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/requestlog"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -119,8 +119,7 @@ func (t roundTrips) stretchOf(begins, ends requestlog.Moment) (from, to, done fl
 func (t roundTrips) drawSender(name string, requests []*requestlog.Request, b draw.Box) {
 	t.origin = requests[0].Sent.At
 	b.H -= logview.RecordGap
-	actor := nodeview.Actor{ID: name, Say: t.in.Say("clients.producer", "name", name)}
-	actor.Draw(t.Kit, b, func(k ui.Kit) {
+	actor.Producer(t.in, t.in.After, name).Draw(t.Kit, b, b, func(k ui.Kit) {
 		outcome, rest := b.CutBottom(t.in.OutcomeRoom(b.W, name).Y, 0)
 		logview.Note(k, "round trips", rest, func() { t.drawRow(requests, rest) })
 		t.in.DrawOutcome(k, outcome.Shift(0, -2), name)

@@ -45,7 +45,7 @@ func (f *Figure) Cue(r *Run, beat float32) view.Cue {
 
 func (r *Run) cueOf(stop int) view.Cue {
 	c := view.Cue{To: r.Timeline.Len(), Actions: r.derived.cues.actions,
-		Place: view.Selection{Topic: -1}}
+		Place: view.Selection{Topic: -1}, Acted: stop >= len(r.Stops)}
 	if stop < len(r.Stops) {
 		c.To = r.Steps[stop]
 	}

@@ -10,6 +10,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
@@ -130,26 +131,20 @@ func (s *scene) zoomButton(b draw.Box, object string) {
 
 func (s *scene) broker(id api.NodeID) {
 	state := node.Condition(s.World, id)
-	name := s.in.Say("stage.broker", "n", cluster.Number(id))
-	actor := nodeview.Actor{ID: id.String(), Broker: true, Down: state == node.Offline,
-		Say: sentence(name, s.in.Say(state.Key()))}
+	broker := s.focusing(actor.Broker(s.in, s.World, id)).Telling(s.in.Say(state.Key()))
 	states := []node.State{state}
 	if state == node.Online && !s.full {
 		states = nil
 	}
 	if s.roleInHead(id) {
 		role := s.roleOf(id, s.shown[0])
-		if states = append(states, role); role == node.Leader {
-			actor.Edge = s.T.Wood
-		}
+		states, broker.Leads = append(states, role), role == node.Leader
 	}
-	actor.Draw(s.Kit, s.nodes[id], func(onBroker ui.Kit) {
+	broker.Draw(s.Kit, s.nodes[id], s.headOf(id), func(onBroker ui.Kit) {
 		s.Kit = onBroker
 		s.brokerHead(id, states)
-		s.target(s.headOf(id), id.String(), name)
 		s.replicas(id)
 		s.Kit = s.recordKit
-		s.highlightNode(s.nodes[id], id)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
@@ -30,7 +31,7 @@ func (s *scene) producers() {
 }
 
 func (s *scene) maker(b draw.Box, m *world.MirrorMaker) {
-	card := s.client(b, m.ID, m.Up, "MirrorMaker 2", m.Name)
+	card := s.client(b, m.ID, "MirrorMaker 2", m.Name)
 	card.Title.Words = card.Title.Words.At(draw.Middle)
 	small := s.muted(theme.Small).At(draw.Middle)
 	for _, link := range s.mirroring {
@@ -49,19 +50,15 @@ func (s *scene) maker(b draw.Box, m *world.MirrorMaker) {
 
 // clientCard is a client in the grid.
 type clientCard struct {
-	nodeview.Target
+	actor         actor.Actor
 	Title, Status nodeview.Text
-	down          bool
 }
 
 // Draw draws the card with its target. The status goes under the title or, if its box is the same
 // as the title's, after it. The result reports whether the status has found room.
 func (c clientCard) Draw(k ui.Kit, b, title, status draw.Box) (fits bool) {
 	const gap = 8
-	actor := nodeview.Actor{ID: c.Object, Say: sentence(c.Say, cmp.Or(c.Status.Forms...)),
-		Down: c.down}
-	actor.Draw(k, b, func(k ui.Kit) {
-		c.Mark(k, b)
+	c.actor.Telling(cmp.Or(c.Status.Forms...)).Draw(k, b, b, func(k ui.Kit) {
 		if width := c.Title.Write(k, title); status == title {
 			_, status = title.CutLeft(width, gap)
 		}
@@ -71,11 +68,9 @@ func (c clientCard) Draw(k ui.Kit, b, title, status draw.Box) (fits bool) {
 }
 
 // client returns the card of a client, and registers its box for links.
-func (s *scene) client(b draw.Box, id api.NodeID, up bool, titles ...string) clientCard {
+func (s *scene) client(b draw.Box, id api.NodeID, titles ...string) clientCard {
 	s.nodes[id] = b
-	s.highlightNode(b, id)
-	card := clientCard{down: !up}
-	card.Object, card.Say = s.World.Name(id), titles[0]
+	card := clientCard{actor: s.focusing(actor.Client(s.in, s.World, id, s.World.Name(id)))}
 	card.Title = nodeview.Text{Forms: titles, Words: s.T.Words(nodeview.NameSize).Bold(),
 		Shape: nodeview.Client}
 	return card
@@ -90,10 +85,7 @@ func acksOf(p *world.Producer) string {
 
 // producer draws its name and, in the order in which they keep their room, its notes.
 func (s *scene) producer(b draw.Box, p *world.Producer) {
-	name := p.Client.Name
-	card := s.client(b, p.ID, !p.Client.Closed, s.in.Say("clients.producer", "name", name), name)
-	card.Title.Forms = []string{name}
-	s.drawClient(card, b, s.producerNotes(p))
+	s.drawClient(s.client(b, p.ID, p.Client.Name), b, s.producerNotes(p))
 }
 
 // drawClient draws a card with a line for each note that has room. There is at least one.
@@ -228,7 +220,7 @@ func (s *scene) groups() {
 	for i := range cluster.ConsumerList(s.World) {
 		c, b := &cluster.ConsumerList(s.World)[i], next(consumerLines)
 		title := s.in.Say("clients.consumer", "name", c.Name)
-		s.client(b, c.ID, !c.Gone, title, c.Name).Draw(s.Kit, b, b.Pad(6, 2), draw.Box{})
+		s.client(b, c.ID, title, c.Name).Draw(s.Kit, b, b.Pad(6, 2), draw.Box{})
 	}
 }
 
@@ -326,9 +318,7 @@ func (s *scene) member(b draw.Box, g *world.GroupDescription, a assignment, tabl
 		s.partitionNote(g, a).Write(s.Kit, rows[1])
 		return
 	}
-	title := s.in.Say("clients.consumer", "name", m.Name)
-	card := s.client(b, m.ID, m.Running, title)
-	card.Title.Forms = []string{m.Name, abbreviated(m.Name)}
+	card := s.client(b, m.ID, m.Name, abbreviated(m.Name))
 	state, tone := MemberState(s.World, m)
 	status := s.note(s.in.Pair(tone).Edge, s.memberNotes(m, state)...)
 	switch {

@@ -5,7 +5,7 @@
 //
 // A lesson is drawn as a flow instead (flow*.go), if one can hold its world: one row for each log,
 // between producers and consumers that hold their records. It is laid out once for a scene: the
-// cast is read from all stops, the width is divided, and the table in flow_parts.go is fitted.
+// cast is read from all stops, and the planner places it around the rows of flow_layout.go.
 //
 // A frame of the grid reads only the worlds around one step and the newest records of each log,
 // so its cost does not depend on how long the cluster has been running.

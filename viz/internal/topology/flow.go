@@ -4,12 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/base/subject"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/internal/parts/verdict"
 	"highwater/viz/story"
-	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -53,7 +49,7 @@ func Flows(cue *view.Cue) bool {
 func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	f := &flow{scene: s, reads: sc.Reads, settled: s.Summary, counted: s.Summary}
 	f.flowLayout = view.Once(s.in, area, func() *flowLayout { return layOutFlow(s.in, area) })
-	s.in.Report(f.shortage)
+	s.in.Report(f.Shortage)
 	if s.in.Phase < 1 {
 		f.windows = story.Windows(s.in.Step, s.in.Beat, nil)
 	}
@@ -77,23 +73,6 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 }
 
 func (f *flow) draws(part string) bool { return f.in.Cue.Parts.Shows(part) }
-
-// drawName writes an actor's name at the start of a line, and returns the rest of the line.
-func drawName(k ui.Kit, line draw.Box, shape nodeview.Shape, ink draw.RGBA,
-	forms ...string) (rest draw.Box) {
-	words := k.T.Words(nodeview.NameSize).Bold().In(ink)
-	width := nodeview.Text{Forms: forms, Words: words, Shape: shape}.Write(k, line)
-	_, rest = line.CutLeft(width, flowGap)
-	return rest
-}
-
-// verdictEdge is the colour of an actor's outcome; zero while it has none, or only a measurement.
-func (f *flow) verdictEdge(names ...string) draw.RGBA {
-	if tone, known := f.in.OutcomeTone(names...); known && tone != subject.Plain {
-		return verdict.Ink(f.T, tone)
-	}
-	return draw.RGBA{}
-}
 
 // sentence joins what is said of an actor, leaving out the empty items.
 func sentence(items ...string) string {

@@ -204,26 +204,3 @@ func (c *cast) held() (records, tiles float32) {
 	}
 	return max(min(received, named), 1), min(max(received-named, 0), tilesMost)
 }
-
-// split lists the members that need room for records, and the others.
-func (g *castGroup) split() (reading, idle []string) {
-	for _, m := range g.members {
-		if m.reads {
-			reading = append(reading, m.name)
-		} else {
-			idle = append(idle, m.name)
-		}
-	}
-	return reading, idle
-}
-
-// framed reports whether the group has a box of its own. Its only member's card can stand for it.
-func (g *castGroup) framed() bool { return len(g.members) > 1 }
-
-// owners are the names whose outcome stands in a member's card.
-func (g *castGroup) owners(member string) []string {
-	if g.framed() {
-		return []string{member}
-	}
-	return []string{member, g.name}
-}

@@ -8,7 +8,9 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/planner"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -32,9 +34,9 @@ func readerNamed(w *world.World, name string) (r reader, exists bool) {
 }
 
 // card returns that of a member, or nil.
-func (p *panel) card(name string) *readerCard {
+func (p *panel) card(name string) *planner.Card {
 	for i := range p.cards {
-		if p.cards[i].name == name {
+		if p.cards[i].Client.Name == name {
 			return &p.cards[i]
 		}
 	}
@@ -59,20 +61,17 @@ func (f *flow) drawPanel(p *panel) {
 			f.drawConsumer(p, &p.cards[i])
 		}
 	}
-	if p.title.Empty() {
+	if p.frame == nil {
 		drawCards()
 		return
 	}
 	titles := f.groupTitles(p)
-	actor := nodeview.Actor{ID: "group:" + p.group, Say: titles[0], Edge: f.verdictEdge(p.group),
-		Down: f.settled.described(p) == nil}
-	actor.Draw(f.Kit, p.box, func(k ui.Kit) {
-		drawName(k, p.title.Pad(flowGap, 0), nodeview.NoShape, f.groupInk(k.T, p), titles...)
-		if !actor.Down {
-			f.target(p.title, actor.ID, actor.Say)
-		}
+	group := actor.Group(f.in, p.group, f.settled.described(p) != nil)
+	group.Say = titles[0]
+	group.Draw(f.Kit, p.frame.Box, p.frame.Name, func(k ui.Kit) {
+		f.label(p.frame.Name, k.T.Words(nodeview.NameSize).Bold().In(f.groupInk(k.T, p)), titles...)
 		drawCards()
-		f.in.DrawOutcome(k, p.outcome, p.group)
+		f.in.DrawOutcome(k, p.frame.Outcome, p.group)
 	})
 }
 
@@ -86,66 +85,50 @@ func (m *Summary) described(p *panel) *world.GroupDescription {
 	return nil
 }
 
-// groupTitles name a group, the fullest first.
-func (f *flow) groupTitles(p *panel) []string {
-	titles := []string{f.in.Say("cluster.group", "name", p.group), p.group}
-	if g := f.counted.described(p); g != nil &&
-		(f.draws(partDetails) || f.draws(partCommits) && g.Lag > 0) {
-		return slices.Insert(titles, 0, titles[0]+" · "+f.in.Say("cluster.lag-of", "n", g.Lag))
+// groupTitles name a group, the fullest first. A negative lag is left out.
+func groupTitles(in *view.Input, group string, lag int64) []string {
+	titles := []string{in.Say("cluster.group", "name", group), group}
+	if lag >= 0 {
+		return slices.Insert(titles, 0, titles[0]+" · "+in.Say("cluster.lag-of", "n", lag))
 	}
 	return titles
 }
 
-func (f *flow) drawConsumer(p *panel, card *readerCard) {
-	title := f.in.Say("clients.consumer", "name", card.name)
-	r, exists := readerNamed(f.settled.World, card.name)
-	if !exists {
-		f.drawAbsent(card.name, title, card.box, card.title, card.status)
-		return
+func (f *flow) groupTitles(p *panel) []string {
+	if g := f.counted.described(p); g != nil &&
+		(f.draws(partDetails) || f.draws(partCommits) && g.Lag > 0) {
+		return groupTitles(f.in, p.group, g.Lag)
 	}
-	held := f.heldBy(r)
-	status := f.consumerStatus(p, r, held)
-	detail, object := f.consumerDetail(p, r)
-	actor := nodeview.Actor{ID: card.name, Down: r.member != nil && !r.member.Running,
-		Say:  sentence(title, cmp.Or(detail.Forms...), cmp.Or(status.Forms...)),
-		Edge: f.verdictEdge(card.owners...)}
-	actor.Draw(f.Kit, card.box, func(k ui.Kit) {
-		f.target(card.box, card.name, title)
-		f.highlightNode(card.box, r.id)
-		_, decided := f.in.OutcomeTone(card.owners...)
-		large := status
-		large.Words = large.Words.Size(nodeview.NameSize).Bold().At(draw.Middle)
-		if !decided && large.Write(k, card.outcome) > 0 {
-			status.Forms = nil
-		}
-		rest := drawName(k, card.title, nodeview.Client, k.T.Ink, card.name, abbreviated(card.name))
-		head := cardHead{beside: rest, under: card.status}
-		head.write(k, status)
-		if b := head.write(k, detail); object != "" {
-			f.target(b, object, detail.Forms[0])
-		}
-		if p.title.Empty() {
-			f.label(head.beside, f.muted(theme.Body), f.in.Say("flow.consumer"))
-		}
-		f.drawHeld(held, card.held)
-		f.in.DrawOutcome(k, card.outcome, card.owners...)
-	})
+	return groupTitles(f.in, p.group, -1)
 }
 
-// cardHead is the room that is still free beside a consumer's name, and under it.
-type cardHead struct{ beside, under draw.Box }
-
-// write puts a text under the name or else beside it, and returns its box.
-func (h *cardHead) write(k ui.Kit, text nodeview.Text) (b draw.Box) {
-	if width := text.Write(k, h.under); width > 0 {
-		b, h.under = h.under.CutLeft(width, flowGap)
-		return b
+func (f *flow) drawConsumer(p *panel, card *planner.Card) {
+	name := card.Client.Name
+	var held []heldRecord
+	var detail nodeview.Text
+	var object string
+	if r, exists := readerNamed(f.settled.World, name); exists {
+		held = f.heldBy(r)
+		detail, object = f.consumerDetail(p, r)
 	}
-	text.Words = text.Words.At(draw.End)
-	if width := text.Write(k, h.beside); width > 0 {
-		b, h.beside = h.beside.CutRight(width, flowGap)
+	status := f.consumerStatus(p, name, held, p.frame != nil)
+	consumer := f.focusing(actor.Consumer(f.in, f.settled.World, name)).Awaited().
+		Telling(cmp.Or(detail.Forms...), cmp.Or(status.Forms...))
+	consumer.Owners = card.Client.Owners
+	// Until there is an outcome, the status is written large in its place.
+	large := nodeview.Text{Words: status.Words.Size(nodeview.NameSize).Bold().At(draw.Middle)}
+	if _, decided := f.in.OutcomeTone(consumer.Owners...); !decided && consumer.Exists() &&
+		!card.Outcome.Empty() && large.Words.Width(cmp.Or(status.Forms...)) <= card.Outcome.W {
+		large.Forms, status.Forms = status.Forms, nil
 	}
-	return b
+	consumer.DrawCard(f.Kit, card, []nodeview.Text{status, detail}, func(k ui.Kit) {
+		large.Write(k, card.Outcome)
+		if object != "" && !card.Lines[1].Empty() {
+			b, _ := card.Lines[1].CutLeft(detail.Words.Width(detail.Forms[0]), 0)
+			f.target(b.Pad(0, -1), object, detail.Forms[0])
+		}
+		f.drawHeld(held, card.Records.Pad(0, max(card.Records.H-f.cell.Y, 0)/2))
+	})
 }
 
 // consumerDetail is a consumer's isolation level, or the group that its card stands for, with the
@@ -158,20 +141,23 @@ func (f *flow) consumerDetail(p *panel, r reader) (detail nodeview.Text, object 
 			level = "read_committed"
 		}
 		return nodeview.Text{Forms: []string{level}, Words: f.T.Data(theme.Body)}, ""
-	case p.title.Empty() && p.group != "":
+	case p.frame == nil && p.group != "":
 		words := f.T.Words(theme.Body).Bold().In(f.groupInk(f.T, p))
 		return nodeview.Text{Forms: f.groupTitles(p), Words: words}, "group:" + p.group
 	}
 	return detail, ""
 }
 
-// consumerStatus says why a member does not read, or else what it reads.
-func (f *flow) consumerStatus(p *panel, r reader, held []heldRecord) nodeview.Text {
+// consumerStatus says why a consumer does not read or else, if it shares a topic, what it reads.
+func (f *flow) consumerStatus(p *panel, name string, held []heldRecord, shares bool) nodeview.Text {
 	say := func(ink draw.RGBA, forms ...string) nodeview.Text {
 		return nodeview.Text{Forms: forms, Words: f.T.Words(theme.Body).In(ink)}
 	}
+	r, exists := readerNamed(f.settled.World, name)
 	m := r.member
-	if m == nil {
+	if !exists {
+		return say(f.T.Mute, f.in.Say("flow.not-started"))
+	} else if m == nil {
 		return nodeview.Text{}
 	}
 	switch state, tone := MemberState(f.settled.World, m); {
@@ -184,7 +170,7 @@ func (f *flow) consumerStatus(p *panel, r reader, held []heldRecord) nodeview.Te
 	case slices.ContainsFunc(held,
 		func(h heldRecord) bool { return h.undecided && h.progress == 1 }):
 		return say(f.T.Wait.Edge, f.in.Say("flow.does-not-wait"))
-	case len(f.partitions) == 1 || p.title.Empty():
+	case len(f.partitions) == 1 || !shares:
 		return nodeview.Text{}
 	}
 	var numbers []string

@@ -11,6 +11,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
@@ -58,70 +59,47 @@ func clusterTitle(in *view.Input) string {
 	return in.Say("flow.brokers")
 }
 
+// drawHost draws a broker's own box, or that of all logs.
 func (f *flow) drawHost(h *host) {
+	a := actor.Cluster(f.in, f.World, 0, clusterTitle(f.in))
+	a.ID = "brokers"
+	label := nodeview.Label{Name: a.Say}
 	if h.broker != 0 {
-		f.drawBroker(h)
-		return
+		a, label = f.broker(h)
 	}
-	actor := nodeview.Actor{ID: "brokers", Say: clusterTitle(f.in), Broker: true,
-		Edge: f.verdictEdge(h.owners...)}
-	actor.Draw(f.Kit, h.box, func(k ui.Kit) {
-		drawName(k, h.title, nodeview.Server, k.T.Ink, actor.Say)
-		f.target(h.title, "cluster:1", actor.Say)
-		f.drawContent(k, h)
-		f.drawOthers(h)
+	a.Owners = h.owners
+	label.Target, label.Shape, label.Px = a.Target, nodeview.Server, nodeview.NameSize
+	y := h.rows[0].box.Mid().Y - textLine/2
+	a.DrawBroker(f.Kit, h.Broker, label, y, func(k ui.Kit, _ draw.Box) {
+		for i := range h.rows {
+			f.drawRow(k, h, &h.rows[i])
+		}
+		f.drawOthers(k, h)
 	})
 }
 
-// drawBroker draws a broker's own box. Under its name stands the state of its only replica.
-func (f *flow) drawBroker(h *host) {
-	name := f.in.Say("stage.broker", "n", cluster.Number(h.broker))
+// broker returns a host's broker with its label, which has the state of its only replica.
+func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
+	a := f.focusing(actor.Broker(f.in, f.World, h.broker))
 	state, tp := node.Offline, h.rows[0].choices[0]
-	if f.World.Broker(h.broker) != nil {
+	if a.Exists() {
 		state = node.Condition(f.World, h.broker)
 	}
 	if len(f.partitions) == 1 && !state.Halted() {
 		state = node.ReplicaOf(f.World, h.broker, tp.Topic, tp.Partition).State()
 	}
-	actor := nodeview.Actor{ID: h.broker.String(), Say: sentence(name, f.in.Say(state.Key())),
-		Broker: true, Down: state == node.Offline, Edge: f.verdictEdge(h.owners...)}
-	status := state.Text(f.in, f.T.Words(theme.Body))
-	if state == node.Leader {
-		actor.Edge = cmp.Or(actor.Edge, f.T.Wood)
-		status.Words = status.Words.Bold()
+	text := state.Text(f.in, f.T.Words(theme.Body))
+	label := nodeview.Label{Name: a.Say, State: text.Forms, Tint: state.Tint(f.in)}
+	if state == node.InSync || state == node.OutOfSync {
+		label.State, label.Tint = []string{f.in.Say("flow.follower")}, node.InSync.Tint(f.in)
+		label.Note = text
 	}
-	actor.Draw(f.Kit, h.box, func(k ui.Kit) {
-		lines := textRows(h.title, 2)
-		if lines[0].H < theme.Body+2 {
-			lines = textRows(h.title, 1)
-		}
-		if actor.Down {
-			status.Words = status.Words.In(k.T.Ink)
-		}
-		if (state == node.InSync || state == node.OutOfSync) && h.title.H >= 3*textLine {
-			rows := stack{h.title.Pad(0, (h.title.H-3*textLine)/2)}
-			lines[0] = rows.take(textLine)
-			f.label(rows.take(textLine), f.T.Words(theme.Body), f.in.Say("flow.follower"))
-			lines[1] = rows.take(textLine)
-		}
-		drawName(k, lines[0], nodeview.Server, k.T.Ink, name)
-		status.Write(k, lines[1])
-		f.target(h.title, actor.ID, name)
-		f.highlightNode(h.box, h.broker)
-		f.drawContent(k, h)
-	})
-}
-
-// drawContent draws the logs and the outcome of a box. The kit is that for words on its ground.
-func (f *flow) drawContent(k ui.Kit, h *host) {
-	for i := range h.rows {
-		f.drawRow(k, h, &h.rows[i])
-	}
-	f.in.DrawOutcome(k, h.outcome, h.owners...)
+	a.Leads = state == node.Leader
+	return a.Telling(f.in.Say(state.Key())), label
 }
 
 // drawOthers lists the partitions that have no row.
-func (f *flow) drawOthers(h *host) {
+func (f *flow) drawOthers(k ui.Kit, h *host) {
 	var names []string
 	for _, tp := range f.Partitions {
 		hasRow := func(row logRow) bool { return row.partitionAt(f.in.Cue.End) == tp }
@@ -129,12 +107,12 @@ func (f *flow) drawOthers(h *host) {
 			names = append(names, f.World.PartName(tp.Topic, tp.Partition))
 		}
 	}
-	if len(names) == 0 {
+	if len(names) == 0 || h.others.Empty() {
 		return
 	}
 	logview.Note(f.Kit, "others", h.others, func() {
-		f.label(h.others.Pad(flowGap, 0), f.muted(theme.Body), "+ "+strings.Join(names, ", "),
-			f.in.Say("flow.more-partitions", "n", len(names)))
+		f.label(h.others.Pad(flowGap, 0), k.T.Words(theme.Body).In(k.T.Mute),
+			"+ "+strings.Join(names, ", "), f.in.Say("flow.more-partitions", "n", len(names)))
 	})
 }
 
@@ -151,7 +129,6 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 	l.replica = replica{id: id, tp: tp, leads: id == p.Leader,
 		log: cluster.Log(f.in.After, id, tp.Topic, tp.Partition), object: name + "/" + id.String()}
 	head, cells := row.box.CutLeft(f.nameWidth, 0)
-	cells.W -= f.hostOutcomeWidth
 	ground, ink := logview.Log{ID: name, Say: name}, f.T.Ink
 	if l.log == nil {
 		ground.Say = sentence(name, f.in.Say("cluster.no-leader"))
@@ -285,7 +262,7 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 	switch {
 	case progress < 0:
 	case progress < 1 && l.crossesRecords(from, b) && !f.in.Reduced:
-		view.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.box.Y, progress)) })
+		view.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.Box.Y, progress)) })
 	case progress < 1:
 		f.fly(c, from, b, progress)
 	default:
@@ -299,7 +276,7 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	ruler := l.row.above
 	if !ruler.Empty() && l.log.EndOffset > 0 {
-		left := l.host.box.X + flowGap
+		left := l.host.Box.X + flowGap
 		title := nodeview.Text{Forms: []string{f.in.Say("replicas.offset")},
 			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
 		title.Write(k, draw.B(left, ruler.Y, l.window.box.X-left, ruler.H))

@@ -61,12 +61,13 @@ func (f *flow) drawPointers(k ui.Kit, l *shownLog) {
 	if l.row.pointers.Empty() || !l.leads {
 		return
 	}
-	readers, lines := f.shownReaders(0, l.tp), stack{l.row.pointers}
+	readers, row := f.shownReaders(0, l.tp), l.row.pointers
+	row.H /= float32(len(f.panels))
 	logrow.Explain(f.in, readers)
 	for i := range f.panels {
 		p := &f.panels[i]
 		line := pointerLine{Kit: k, in: f.in, window: l.window, ink: f.groupInk(k.T, p),
-			box:      lines.take(l.row.pointers.H / float32(len(f.panels))),
+			box:      row.Shift(0, row.H*float32(i)),
 			progress: f.afterReads(l.tp)}
 		line.draw(slices.DeleteFunc(slices.Clone(readers), func(r logrow.Reader) bool {
 			if r.Committed() {

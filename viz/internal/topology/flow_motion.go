@@ -1,7 +1,6 @@
 package topology
 
 import (
-	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -121,7 +120,7 @@ func (f *flow) arrival(l *shownLog, offset int64, cell draw.Box) (from draw.Box,
 	}
 	e := &f.in.Step.Events[i]
 	if sender := f.senderOf(e.Peer); e.Kind == event.Appended && sender != nil {
-		from = around(cmp.Or(sender.outbox, sender.box).Mid(), f.cell.X, f.cell.Y)
+		from = f.outbox(sender)
 	} else if source := f.rowOn(l.tp, e.Peer); e.Kind == event.Fetched && source != nil {
 		from = cell.Shift(0, source.box.Y-l.row.box.Y)
 	}
@@ -153,7 +152,7 @@ func (f *flow) drawAcknowledgements() {
 		if from.Empty() || to == nil {
 			continue
 		}
-		text, b := f.in.Say("cluster.acknowledged"), from.Lerp(to.box, theme.InOut(progress))
+		text, b := f.in.Say("cluster.acknowledged"), from.Lerp(to.Box, theme.InOut(progress))
 		group := draw.Group{ID: "ack-" + number(i), Role: draw.RoleMessage, Say: text, Box: b}
 		f.Group(group, func() { view.Token(f.Kit, b.Mid(), text, f.T.Live, theme.Body) })
 	}

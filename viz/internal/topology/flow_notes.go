@@ -9,6 +9,8 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/node"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/planner"
 	"highwater/viz/internal/words/damage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -42,19 +44,19 @@ func (l *flowLayout) brokerNotes(w *world.World, cue *view.Cue) (notes []brokerN
 	return append(notes, healthy...)
 }
 
-func (d *draft) listsBrokers(stop *view.Input) bool {
-	return len(d.brokerNotes(stop.After, &stop.Cue)) > 0
-}
-
-// brokersPriority is that of the line of brokers, which matters only if one is in trouble.
-func (d *draft) brokersPriority() int {
-	for _, stop := range d.cast.stops {
-		notes := d.brokerNotes(stop.After, &stop.Cue)
-		if len(notes) > 0 && notes[0].state != node.Online {
-			return keepBrokers
+// brokersRow is the line of brokers, which matters only if one is in trouble.
+func (c *cast) brokersRow(l *flowLayout) planner.Row {
+	row := planner.Row{Name: rowBrokers, Priority: keepQuiet}
+	for _, stop := range c.stops {
+		notes := l.brokerNotes(stop.After, &stop.Cue)
+		if len(notes) == 0 {
+			continue
+		}
+		if row.Size = noteLine; notes[0].state != node.Online {
+			row.Priority, row.Named = keepBrokers, true
 		}
 	}
-	return keepQuiet
+	return row
 }
 
 // worstState is the worst that can be said of a broker and its replicas.
@@ -75,15 +77,15 @@ func worstState(w *world.World, id api.NodeID) node.State {
 }
 
 func (f *flow) drawBrokers() {
-	if !f.brokerLine.Empty() {
-		logview.Note(f.Kit, "broker-states", f.brokerLine, f.writeBrokers)
+	if line := f.Row(rowBrokers).Pad(flowGap, 0); !line.Empty() {
+		logview.Note(f.Kit, "broker-states", line, func() { f.writeBrokers(line) })
 	}
 }
 
 // writeBrokers writes as many brokers as fit in their line. A narrow one names only bad states.
-func (f *flow) writeBrokers() {
+func (f *flow) writeBrokers(line draw.Box) {
 	const gap, nameGap = 16, 5
-	line, words := f.brokerLine, f.T.Words(theme.Body)
+	words := f.T.Words(theme.Body)
 	notes := f.brokerNotes(f.World, &f.in.Cue)
 	usual := words.Bold().Width(f.in.Say("stage.broker", "n", 1)+f.in.Say(node.Online.Key())) +
 		nameGap + gap
@@ -106,7 +108,7 @@ func (f *flow) writeBrokers() {
 		f.label(b, words.Bold(), name)
 		state.Write(f.Kit, rest)
 		f.target(b, note.id.String(), name)
-		f.highlightNode(b.Pad(-3, 0), note.id)
+		nodeview.Ring(f.Kit, b.Pad(-4, -1), f.pointsAt(note.id.String()))
 	}
 }
 
@@ -122,12 +124,13 @@ func isDamaged(stop *view.Input) bool {
 
 // drawDamage counts the damaged records by kind.
 func (f *flow) drawDamage() {
-	if f.damageLine.Empty() || !f.draws(partDetails) {
+	line := f.Row(rowDamage).Pad(flowGap, 0)
+	if line.Empty() || !f.draws(partDetails) {
 		return
 	}
 	gauges := slices.DeleteFunc(f.Gauges(f.in.Say),
 		func(g Gauge) bool { return g.line == "" || g.Value == 0 })
-	logview.Note(f.Kit, rowDamage, f.damageLine, func() {
-		f.At(draw.Boxes, func() { f.gaugeLine(f.damageLine, gauges, theme.Body) })
+	logview.Note(f.Kit, rowDamage, line, func() {
+		f.At(draw.Boxes, func() { f.gaugeLine(line, gauges, theme.Body) })
 	})
 }

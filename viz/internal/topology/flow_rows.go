@@ -8,6 +8,7 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/planner"
 	"highwater/viz/view"
 )
 
@@ -17,8 +18,8 @@ type host struct {
 	owners []string // the names whose outcome it holds
 	rows   []logRow
 
-	box, title, outcome draw.Box
-	others              draw.Box // the line that lists the partitions without a row
+	*planner.Broker
+	others draw.Box // the line that lists the partitions without a row
 }
 
 // logRow is the place of one log.

@@ -10,38 +10,41 @@ import (
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/node"
 	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/internal/planner"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// senderOf returns the place of a producer, or nil if it is not on stage.
-func (f *flow) senderOf(id api.NodeID) *sender {
-	for i := range f.senders {
-		if p := f.in.After.Producer(f.senders[i].name); p != nil && p.ID == id.Process() {
-			return &f.senders[i]
+// senderOf returns the card of a producer, or nil if it is not on stage.
+func (f *flow) senderOf(id api.NodeID) *planner.Card {
+	for i := range f.Producers {
+		if p := f.in.After.Producer(f.Producers[i].Client.Name); p != nil && p.ID == id.Process() {
+			return &f.Producers[i]
 		}
 	}
 	return nil
 }
 
 func (f *flow) drawSenders() {
-	for i := range f.senders {
-		f.drawProducer(&f.senders[i])
-	}
-	if !f.controller.Empty() && !slices.Contains(f.in.Cue.Parts.Hidden, partController) {
-		f.drawController()
+	for i := range f.Producers {
+		if card := &f.Producers[i]; card.Client.Shape != nodeview.Server {
+			f.drawProducer(card)
+		} else if !slices.Contains(f.in.Cue.Parts.Hidden, partController) {
+			f.drawController(card)
+		}
 	}
 }
 
 // drawController draws the controller, with the leader that it has chosen for the only partition.
-func (f *flow) drawController() {
-	title, object, status := f.in.Say("cluster.controller"), "cluster:1", ""
-	down := f.World.Clusters[0].Controller.NoQuorum
-	if down {
-		object, status = "quorum:1", f.in.Say("cluster.no-quorum-short")
+func (f *flow) drawController(card *planner.Card) {
+	controller, status, ink := actor.Controller(f.in, f.World), "", f.T.State.Edge
+	if controller.Down() {
+		status, ink = f.in.Say("cluster.no-quorum-short"), f.T.Off().Edge
 	} else if len(f.partitions) == 1 {
 		status = f.in.Say("cluster.no-leader")
 		tp := f.partitions[0]
@@ -49,52 +52,45 @@ func (f *flow) drawController() {
 			status = f.in.Say("cluster.leader-is", "n", cluster.Number(p.Leader))
 		}
 	}
-	actor := nodeview.Actor{ID: partController, Say: sentence(title, status), Broker: true,
-		Down: down}
-	actor.Draw(f.Kit, f.controller, func(k ui.Kit) {
-		lines := textRows(f.controller.Pad(flowGap, 1), 2)
-		drawName(k, lines[0], nodeview.Server, k.T.Ink, title)
-		words := k.T.Words(theme.Body).Bold().In(k.T.State.Edge)
-		nodeview.Text{Forms: []string{status}, Words: words}.Write(k, lines[1])
-		f.target(f.controller, object, title)
-	})
-}
-
-// drawAbsent draws the place of a client that has not been started.
-func (f *flow) drawAbsent(name, title string, box, nameLine, statusLine draw.Box) {
-	status := f.in.Say("flow.not-started")
-	actor := nodeview.Actor{ID: name, Say: sentence(title, status), Down: true}
-	actor.Draw(f.Kit, box, func(k ui.Kit) {
-		rest := drawName(k, nameLine, nodeview.Client, k.T.Mute, name)
-		if f.label(statusLine, f.muted(theme.Body), status) == 0 {
-			f.label(rest, f.muted(theme.Body).At(draw.End), status)
-		}
-	})
+	line := nodeview.Text{Forms: []string{status}, Words: f.T.Words(theme.Body).Bold().In(ink)}
+	controller.Telling(status).DrawCard(f.Kit, card, []nodeview.Text{line}, func(ui.Kit) {})
 }
 
 // drawProducer draws a producer with the oldest record that it has yet to get into a log.
-func (f *flow) drawProducer(s *sender) {
-	p, title := f.World.Producer(s.name), f.in.Say("clients.producer", "name", s.name)
-	if p == nil {
-		f.drawAbsent(s.name, title, s.box, s.title, s.status)
+func (f *flow) drawProducer(card *planner.Card) {
+	name := card.Client.Name
+	status := f.producerStatus(name)
+	producer := f.focusing(actor.Producer(f.in, f.World, name)).Awaited()
+	producer.Telling(cmp.Or(status.Forms...)).DrawCard(f.Kit, card, []nodeview.Text{status},
+		func(ui.Kit) {
+			f.drawRemark(card)
+			if producer.Exists() && !card.Records.Empty() {
+				f.drawOutbox(f.outbox(card), f.World.Producer(name).ID)
+			}
+		})
+}
+
+// drawRemark writes a producer's remark, and takes it from the notes over the screen.
+func (f *flow) drawRemark(card *planner.Card) {
+	remark, b := card.Client.Lines[1], card.Lines[1]
+	rows, boxes := actor.WrapIn(remark.Texts[0], remark.Words, b)
+	if rows == nil {
 		return
 	}
-	status := f.producerStatus(p, f.T.Words(theme.Body))
-	actor := nodeview.Actor{ID: s.name, Say: sentence(title, cmp.Or(status.Forms...)),
-		Down: p.Client.Closed, Edge: f.verdictEdge(s.name)}
-	actor.Draw(f.Kit, s.box, func(k ui.Kit) {
-		drawName(k, s.title, nodeview.Client, k.T.Ink, s.name, abbreviated(s.name))
-		if status.Write(k, s.status) == 0 {
-			f.label(s.status, f.muted(theme.Body), f.in.Say("cluster.producer"))
+	f.in.Callouts = slices.DeleteFunc(slices.Clone(f.in.Callouts), isNoteOn(card.Client.Name))
+	logview.Note(f.Kit, "remark", b, func() {
+		for i, row := range rows {
+			f.label(boxes[i], remark.Words, row)
 		}
-		f.drawRemark(s)
-		f.target(s.box, s.name, title)
-		f.highlightNode(s.box, p.ID)
-		if !s.outbox.Empty() {
-			f.drawOutbox(s.outbox, p.ID)
-		}
-		f.in.DrawOutcome(k, s.outcome, s.name)
 	})
+}
+
+// outbox is the place from which a producer's records leave.
+func (f *flow) outbox(card *planner.Card) draw.Box {
+	if card.Records.Empty() {
+		return around(card.Box.Mid(), f.cell.X, f.cell.Y)
+	}
+	return around(card.Records.Mid(), min(f.cell.X, card.Records.W), min(f.cell.Y, card.Records.H))
 }
 
 func (f *flow) drawOutbox(b draw.Box, id api.NodeID) {
@@ -143,9 +139,13 @@ func transactionState(w *world.World, p *world.Producer) string {
 	return ""
 }
 
-func (f *flow) producerStatus(p *world.Producer, words draw.Words) nodeview.Text {
+func (f *flow) producerStatus(name string) nodeview.Text {
+	p, words := f.World.Producer(name), f.T.Words(theme.Body)
 	say := func(ink draw.RGBA, forms ...string) nodeview.Text {
 		return nodeview.Text{Forms: forms, Words: words.In(ink)}
+	}
+	if p == nil {
+		return say(f.T.Mute, f.in.Say("flow.not-started"))
 	}
 	acks := f.draws(partAcks)
 	transaction := transactionTexts[transactionState(f.World, p)]

@@ -159,7 +159,8 @@ func unreadDifference(a, b *Summary) (longest api.Span) {
 
 // compareUnread draws the groups and a large bar for each of their partitions, without the brokers.
 func (s *scene) compareUnread(area draw.Box) {
-	s.nodes, s.tall = map[api.NodeID]draw.Box{}, area.W < tallFlowWidth
+	const tallWidth = 480
+	s.nodes, s.tall = map[api.NodeID]draw.Box{}, area.W < tallWidth
 	if s.tall {
 		s.groupsArea, area = area.CutTop(min(area.H*0.36, s.tallGroupsHeight()), 4)
 	} else {

@@ -10,6 +10,7 @@ import (
 	"highwater/internal/model/counterpart"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
@@ -232,11 +233,19 @@ func (s *scene) highlight(b draw.Box, is func(*view.Selection) bool) {
 	nodeview.Ring(s.Kit, b.Inset(-1), is(&s.in.Select) || is(&s.in.Cue.Focus))
 }
 
-func (s *scene) highlightNode(b draw.Box, id api.NodeID) {
-	s.highlight(b, func(sel *view.Selection) bool {
-		return sel.Node == id &&
-			(sel.Kind == view.SelectClient || sel.Kind == view.SelectBroker && sel.Topic < 0)
-	})
+// focusing rings an actor that is selected itself, and not for one of its replicas, or that the
+// lesson points at.
+func (s *scene) focusing(a actor.Actor) actor.Actor {
+	a.Selected = s.pointsAt(a.Target.Object)
+	return a
+}
+
+func (s *scene) pointsAt(object string) bool {
+	return slices.ContainsFunc([]view.Selection{s.in.Select, s.in.Cue.Focus},
+		func(q view.Selection) bool {
+			return q.Kind == view.SelectClient && s.World.Name(q.Node) == object ||
+				q.Kind == view.SelectBroker && q.Topic < 0 && q.Node.String() == object
+		})
 }
 
 func unmarked(text string) string {

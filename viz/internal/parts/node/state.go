@@ -8,6 +8,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/actor"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -167,14 +168,15 @@ func (r Replica) Label(in *view.Input, name string, px float32) nodeview.Label {
 	if state == Frozen && r.Role != OutOfSync {
 		forms = []string{in.Say("replicas.paused-in-sync"), forms[0]}
 	}
-	say := name + " · " + forms[0]
+	target := actor.Broker(in, in.After, r.ID).Target
+	if target.Object != "" {
+		target.Say = name + " · " + forms[0]
+	}
 	if state == InSync && !in.Cue.Parts.Shows("isr") {
 		forms = nil
 	}
 	return nodeview.Label{Name: name, State: forms, Tint: state.Tint(in), Px: px,
-		Shape: state.Shape(),
-		Target: nodeview.Target{Object: r.ID.String(), Say: say,
-			Selected: in.Select.Kind == view.SelectBroker && in.Select.Node == r.ID}}
+		Shape: state.Shape(), Target: target}
 }
 
 // Remark is what is wrong with the replica, beyond what its label says. It may have no forms.
@@ -216,7 +218,6 @@ func Merged(in *view.Input, replicas []Replica, px float32) nodeview.Label {
 		}
 		if i > 0 {
 			label.Others = append(label.Others, labels[i].Target)
-			label.Selected = label.Selected || labels[i].Selected
 		}
 	}
 	return label

@@ -57,11 +57,14 @@ func (l Label) Width(t *theme.Theme) float32 {
 }
 
 // Beside draws the name above the state and the note, as near to the height y as a box allows. It
-// leaves the height spare under the state if it can, and returns what is left there.
-func (l Label) Beside(k ui.Kit, b draw.Box, y, spare float32) (under draw.Box) {
+// returns what is left under them.
+func (l Label) Beside(k ui.Kit, b draw.Box, y float32) (under draw.Box) {
 	const both = nameLine + tagLine
-	_, b = b.CutTop(max(min(y-both/2.0-b.Y, b.H-both-spare), 0), 0)
+	_, b = b.CutTop(max(min(y-both/2.0-b.Y, b.H-both), 0), 0)
 	row, under := b.CutTop(min(max(b.H-noteLine, noteLine), nameLine, b.H), 0)
+	if len(l.State) == 0 {
+		row, under = b.CutTop(nameLine, 0)
+	}
 	Text{Forms: []string{l.Name}, Words: k.T.Words(NameSize).Bold(), Shape: l.Shape}.Write(k, row)
 	if len(l.State) > 0 {
 		row, under = under.CutTop(min(under.H, tagLine), 0)
@@ -72,7 +75,6 @@ func (l Label) Beside(k ui.Kit, b draw.Box, y, spare float32) (under draw.Box) {
 	}
 	b.H = under.Y - b.Y
 	l.hit(k, cmp.Or(l.Area, ui.Target(b)))
-	Ring(k, b.Pad(-4, -1), l.Selected)
 	return under
 }
 
@@ -108,9 +110,8 @@ func (l Label) Above(k ui.Kit, b draw.Box) (rest draw.Box) {
 			width += gap + k.Tag(b.X+width+gap, b.Y+1, b.H-3, text, l.Tint, words)
 		}
 	})
-	label, rest := b.CutLeft(width, gap)
+	_, rest = b.CutLeft(width, gap)
 	l.hit(k, draw.B(b.X, b.Y, width, max(b.H, draw.TargetMin)))
-	Ring(k, ui.Target(label).Pad(-4, -1), l.Selected)
 	if width = l.Note.Write(k, rest); width > 0 {
 		_, rest = rest.CutLeft(width, gap)
 	}

@@ -7,20 +7,24 @@ import (
 	"highwater/viz/ui"
 )
 
+// The usual sizes of an actor, in points.
+const (
+	Padding    = 10 // inside its edge
+	NameHeight = 24 // the row of its name
+	NameSize   = theme.Lead
+)
+
 // Target is what a click on a node selects.
 type Target struct {
 	Object   string // its name in a select command; empty if it has none
 	Say, Tip string
-	Selected bool
 }
 
-// Mark makes a box the click target, if it is large enough to be pointed at, and rings it while it
-// is selected.
+// Mark makes a box the click target, if it is large enough to be pointed at.
 func (t Target) Mark(k ui.Kit, b draw.Box) {
 	if min(b.W, b.H) >= draw.TargetMin*2/3 {
 		t.hit(k, ui.Target(b))
 	}
-	Ring(k, b.Inset(-1), t.Selected)
 }
 
 func (t Target) hit(k ui.Kit, b draw.Box) {

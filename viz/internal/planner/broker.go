@@ -1,0 +1,95 @@
+package planner
+
+import (
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
+)
+
+// Broker is the place of a broker.
+type Broker struct {
+	Box, Name draw.Box
+	// NameInLine is set if the name's place is a single line above the rows.
+	NameInLine bool
+	// Aside is the place of the note and the outcome. Outcome is the rest of it, and is empty if it
+	// is too small: the outcome then stands under the picture.
+	Aside, Outcome draw.Box
+	// Rows has a box for each of the screen's rows. One that has found no room has no height.
+	Rows []draw.Box
+}
+
+// headRows and footRows are how many of a broker's rows come before and after the screen's own.
+const headRows, footRows = 3, 2
+
+// outcomeAir is the space between an outcome and the rows, in points.
+const outcomeAir = 2
+
+// nameBesideOutcome is the most that a name takes of the row that it shares with an outcome.
+const nameBesideOutcome = 122
+
+func (d *draft) nameWidthAbove() float32 { return min(d.brokers.Name.X+cardGap, nameBesideOutcome) }
+
+// brokerRows puts a broker's padding, name and outcome around the screen's rows.
+func (d *draft) brokerRows(i int, rows *Rows) []Row {
+	const nameRow, nameRowLeast, crampedPadding = 25, 21, 2
+	padding := Row{Name: rowPadding, Size: 7, Least: 4, Priority: fit.Essential}
+	if rows.Cramped {
+		padding.Least = crampedPadding
+	}
+	name := Row{Name: rowNames, Priority: fit.Essential}
+	if d.Name == 0 {
+		name.Size, name.Least = min(nameRow, d.brokers.Name.Y), nameRowLeast
+	}
+	// An outcome without a column stands beside a name that is above the rows, or else under them.
+	above := Row{Name: rowOutcome, Priority: KeepOutcomes, Named: true}
+	under, owners := above, slices.Concat(d.brokers.Owners...)
+	switch owns := d.cast.hasOutcome(d.brokers.Owners[i]); {
+	case !owns && d.brokers.Names == NamesAbove: // such a name is only a title
+		name.Priority = 0
+	case !owns, d.Outcome > 0:
+	case d.Name == 0:
+		size, least := d.cast.outcomeSize(d.stage.Theme, owners, d.Rows-d.nameWidthAbove())
+		size.Y = max(size.Y+outcomeAir+d.brokers.Note.Y, d.brokers.Name.Y)
+		least = max(min(least+d.brokers.Note.Y, d.brokers.Name.Y), d.brokers.NameLeast.Y)
+		above.Size, above.Least = max(size.Y-name.Size, 1), max(least-min(name.Least, name.Size), 1)
+	default:
+		size, least := d.cast.outcomeSize(d.stage.Theme, owners, d.Name+d.Rows)
+		under.Size, under.Least = size.Y+outcomeAir, least
+	}
+	return slices.Concat([]Row{padding, name, above}, rows.Inside[i], []Row{under, padding})
+}
+
+func (d *draft) placeBroker(rows []Row, top float32, heights fit.Table[struct{}]) Broker {
+	const asideMargin, nameMargin, outcomeLeast = 3, 1.5, 36
+	row := draw.B(d.Body.X+d.edge()+d.Name, top, d.Rows, 0)
+	boxes := make([]draw.Box, len(rows))
+	for i := range rows {
+		if row.H = 0; rows[i].Size > 0 {
+			row.H = heights.Size(rows[i].Name)
+		}
+		boxes[i] = row
+		row.Y += row.H
+	}
+	b := Broker{Box: draw.B(d.Body.X, top, d.Body.W, row.Y-top),
+		Rows: boxes[headRows : len(boxes)-footRows]}
+	hasOutcome := true
+	if name, outcome := boxes[1], boxes[2]; d.Name == 0 {
+		name.H += outcome.H
+		b.Name, b.Aside = name.CutLeft(d.nameWidthAbove(), 0)
+		if hasOutcome = outcome.H > 0; !hasOutcome {
+			b.Name, b.NameInLine = name, true
+		}
+	} else {
+		under, inner := boxes[len(boxes)-footRows], b.Box.Pad(d.edge(), 0)
+		inner.H -= under.H
+		b.Name, _ = inner.Pad(0, nameMargin).CutLeft(d.Name-nameGap/2, 0)
+		b.Aside, _ = inner.Pad(0, asideMargin).CutRight(max(d.Outcome-outcomeGap, 0), 0)
+		b.Outcome = draw.B(inner.X, under.Y+outcomeAir, inner.W, under.H)
+		hasOutcome = d.Outcome > 0 && b.Aside.H-d.brokers.Note.Y >= outcomeLeast
+	}
+	if hasOutcome {
+		_, b.Outcome = b.Aside.CutTop(d.brokers.Note.Y, 0)
+	}
+	return b
+}
