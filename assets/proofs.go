@@ -24,7 +24,10 @@ type Proof struct {
 
 // ProofOf finds what vouches for a reason, by its key.
 func ProofOf(reason string) Proof {
-	_, rest, found := strings.Cut("\n"+proofs, "\n"+reason+" ")
+	rest, found := strings.CutPrefix(proofs, reason+" ")
+	if !found {
+		_, rest, found = strings.Cut(proofs, "\n"+reason+" ")
+	}
 	line, _, _ := strings.Cut(rest, "\n")
 	words := strings.Fields(line)
 	if !found || len(words) < 2 {

@@ -155,15 +155,22 @@ func (s *Spec) wants(e *Error) {
 // table is made once: lines are parsed often.
 var table = append(worldVerbs(), otherVerbs()...)
 
+// positions finds a verb in table by its name.
+var positions = func() map[string]int {
+	byName := make(map[string]int, len(table))
+	for i := len(table) - 1; i >= 0; i-- {
+		byName[table[i].Name] = i
+	}
+	return byName
+}()
+
 // Verbs returns the table.
 func Verbs() []Verb { return slices.Clone(table) }
 
 // Find returns the verb of that name.
 func Find(name string) (Verb, bool) {
-	for i := range table {
-		if table[i].Name == name {
-			return table[i], true
-		}
+	if i, known := positions[name]; known {
+		return table[i], true
 	}
 	return Verb{}, false
 }

@@ -44,7 +44,6 @@ func NewSpec(c Codec) Spec {
 type Builder struct {
 	raw, blob, block     []byte
 	gz                   *gzip.Writer
-	matches              *snappyTable
 	zstdSmall, zstdLarge *zstd.Encoder
 	zstdWindow           int
 }

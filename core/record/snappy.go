@@ -21,12 +21,10 @@ func (b *Builder) snappy(raw []byte) {
 	out := append(b.blob, snappyMagic...)
 	out = binary.BigEndian.AppendUint32(out, snappyVersion)
 	out = binary.BigEndian.AppendUint32(out, snappyVersion)
-	if b.matches == nil {
-		b.matches = new(snappyTable)
-	}
+	var matches snappyTable
 	for at := 0; at < len(raw); at += snappyBlock {
 		length := len(out)
-		out = b.matches.block(append(out, 0, 0, 0, 0), raw[at:min(at+snappyBlock, len(raw))])
+		out = matches.block(append(out, 0, 0, 0, 0), raw[at:min(at+snappyBlock, len(raw))])
 		binary.BigEndian.PutUint32(out[length:], uint32(len(out)-length-4))
 	}
 	b.blob = out

@@ -32,24 +32,22 @@ type block struct {
 	keys []string
 }
 
-func blocks() []block {
-	return []block{
-		{logBase, logKeys[:]},
-		{producerBase, producerKeys[:]},
-		{cleanerBase, cleanerKeys[:]},
-		{clientBase, clientKeys[:]},
-		{networkBase, networkKeys[:]},
-		{replicationBase, replicationKeys[:]},
-		{fileBase, fileKeys[:]},
-		{txnBase, txnKeys[:]},
-		{coordinateBase, coordinateKeys[:]},
-		{mirrorBase, mirrorKeys[:]},
-		{syncBase, syncKeys[:]},
-		{tierBase, tierKeys[:]},
-		{configBase, configKeys[:]},
-		{groupBase, groupKeys[:]},
-		{failureBase, failureKeys[:]},
-	}
+var blocks = []block{
+	{logBase, logKeys[:]},
+	{producerBase, producerKeys[:]},
+	{cleanerBase, cleanerKeys[:]},
+	{clientBase, clientKeys[:]},
+	{networkBase, networkKeys[:]},
+	{replicationBase, replicationKeys[:]},
+	{fileBase, fileKeys[:]},
+	{txnBase, txnKeys[:]},
+	{coordinateBase, coordinateKeys[:]},
+	{mirrorBase, mirrorKeys[:]},
+	{syncBase, syncKeys[:]},
+	{tierBase, tierKeys[:]},
+	{configBase, configKeys[:]},
+	{groupBase, groupKeys[:]},
+	{failureBase, failureKeys[:]},
 }
 
 // Key returns the stable name of the reason, such as "segment-full".
@@ -57,7 +55,7 @@ func (w Why) Key() string {
 	if w == None {
 		return "none"
 	}
-	for _, b := range blocks() {
+	for _, b := range blocks {
 		if w >= b.base && int(w-b.base) < len(b.keys) {
 			return b.keys[w-b.base]
 		}
@@ -94,7 +92,7 @@ func (w Why) String() string { return w.Key() }
 // All returns every reason in ascending order, without None.
 func All() []Why {
 	var all []Why
-	for _, b := range blocks() {
+	for _, b := range blocks {
 		for i := range b.keys {
 			all = append(all, b.base+Why(i))
 		}
@@ -104,7 +102,7 @@ func All() []Why {
 
 // Parse finds a reason by its key, None if there is none.
 func Parse(key string) Why {
-	for _, b := range blocks() {
+	for _, b := range blocks {
 		for i := range b.keys {
 			if b.keys[i] == key {
 				return b.base + Why(i)

@@ -243,7 +243,9 @@ func (t *Texts) Say(l Lang, key string, args ...any) string {
 	if len(parts) == 1 && parts[0].name == "" {
 		return parts[0].text
 	}
+	const usualArgument = 16 // bytes
 	var out strings.Builder
+	out.Grow(len(forms[n].text) + usualArgument)
 	for i := range parts {
 		text := parts[i].fill(l, args)
 		if t.brokers != "" && parts[i].name != "" &&
@@ -274,6 +276,9 @@ func (p *part) fill(l Lang, args []any) string {
 	v := find(args, p.name)
 	if v == nil {
 		return "{" + p.name + "}"
+	}
+	if text, isText := v.(string); isText && p.forms == nil {
+		return text
 	}
 	n, ok := whole(v)
 	switch {

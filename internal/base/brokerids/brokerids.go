@@ -2,6 +2,7 @@ package brokerids
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -22,6 +23,7 @@ var (
 	// The words that a broker's number follows.
 	one     = `broker|брокер(?:а|у|е|ом)?|leader:|лидер:`
 	several = `brokers|брокер(?:ы|ов|ам|ах|ами)`
+	stems   = []string{"broker", "брокер", "leader:", "лидер:"}
 	endsIn  = regexp.MustCompile(`(?i)(?:` + one + `|` + several + `)\s$`)
 	item    = regexp.MustCompile(`\d+|\{[^{}]+\}`)
 	mention = regexp.MustCompile(strings.NewReplacer("N", `(?:`+item.String()+`)`, "_", `\s+`).
@@ -91,8 +93,10 @@ func (s Shown) Node(name string) string {
 
 // Follow reports whether a number after this text is a broker's.
 func Follow(text string) bool {
-	lastWord := strings.LastIndexByte(text[:max(len(text)-1, 0)], ' ') + 1
-	return endsIn.MatchString(text[lastWord:]) // the pattern is slow on a whole sentence
+	// The pattern is slow, and most texts have none of its stems in their last word.
+	word := strings.ToLower(text[strings.LastIndexByte(text[:max(len(text)-1, 0)], ' ')+1:])
+	hasStem := func(stem string) bool { return strings.Contains(word, stem) }
+	return slices.ContainsFunc(stems, hasStem) && endsIn.MatchString(word)
 }
 
 // factMark joins a fact's name and the numbers to show it with.
