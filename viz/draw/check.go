@@ -71,7 +71,12 @@ type checker struct {
 	faults []Fault
 	boxes  []Box // painted extent of each op within its clip
 	texts  []int // texts that can be seen
-	pts    []Pt
+	// obstacles are the shapes that must keep off a text, and fills those that colour its ground.
+	obstacles []int
+	fills     []fill
+	// Memory that every text uses again.
+	pts          []Pt
+	under, veils []int
 }
 
 // Check returns what a reader would complain about: text that is cut, too small, too pale, crossed,
@@ -96,6 +101,12 @@ func Check(f *Frame) []Fault {
 			b = Box{b.X - o.Stroke/2, b.Y - o.Stroke/2, b.W + o.Stroke, b.H + o.Stroke}
 		}
 		c.boxes[i] = b.Meet(f.Boxes[o.Clip])
+		if o.Kind != KindText && o.Flags&(MayCross|Fading) == 0 {
+			c.obstacles = append(c.obstacles, i)
+		}
+		if o.Kind != KindText && o.Kind != KindLine && o.Fill.A > 0 {
+			c.fills = append(c.fills, fill{op: i, box: c.grown(i)})
+		}
 	}
 	for i := range f.Ops {
 		if f.Ops[i].Kind == KindText && !c.boxes[i].Empty() && f.Ops[i].Fill.A > 0 {
@@ -244,10 +255,9 @@ func (c *checker) collisions(i int) {
 		return
 	}
 	b := c.boxes[i]
-	for j := range c.f.Ops {
+	for _, j := range c.obstacles {
 		o := &c.f.Ops[j]
-		if o.Kind == KindText || o.Flags&(MayCross|Fading) != 0 ||
-			o.Layer == Over && t.Layer != Over && o.Kind != KindLine {
+		if outOfReach(o, b) || o.Layer == Over && t.Layer != Over && o.Kind != KindLine {
 			continue
 		}
 		both := c.boxes[j].Meet(b)
@@ -264,6 +274,23 @@ func (c *checker) collisions(i int) {
 			c.fault(Crossed, i, j, 0, 0)
 		}
 	}
+}
+
+// outOfReach rules out most shapes quickly: neither the fill nor the edge can come into the box.
+func outOfReach(o *Op, b Box) bool {
+	if o.Kind == KindLine || o.Kind == KindPoly { // their points decide
+		return false
+	}
+	reach := o.R + 1
+	if o.Stroke > 0 {
+		reach += o.Stroke
+	}
+	return disjoint(Box{o.X - reach, o.Y - reach, o.W + 2*reach, o.H + 2*reach}, b)
+}
+
+// disjoint is a quick test that two boxes have nothing in common.
+func disjoint(a, b Box) bool {
+	return a.Y > b.Bottom() || b.Y > a.Bottom() || a.X > b.Right() || b.X > a.Right()
 }
 
 // covers returns how much of the box the op's fill paints over, from 0 to 1.

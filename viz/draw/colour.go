@@ -50,12 +50,17 @@ func Contrast(a, b RGBA) float32 {
 }
 
 func luminance(c RGBA) float64 {
-	f := func(v uint8) float64 {
-		s := float64(v) / 255
-		if s <= 0.04045 {
-			return s / 12.92
-		}
-		return math.Pow((s+0.055)/1.055, 2.4)
-	}
-	return 0.2126*f(c.R) + 0.7152*f(c.G) + 0.0722*f(c.B)
+	return 0.2126*linear[c.R] + 0.7152*linear[c.G] + 0.0722*linear[c.B]
 }
+
+// linear has the intensity of light for each value of a channel.
+var linear = func() (light [256]float64) {
+	for value := range light {
+		s := float64(value) / 255
+		light[value] = s / 12.92
+		if s > 0.04045 {
+			light[value] = math.Pow((s+0.055)/1.055, 2.4)
+		}
+	}
+	return light
+}()

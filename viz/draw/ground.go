@@ -2,6 +2,12 @@ package draw
 
 import "math"
 
+// fill is a shape with a colour, and where it paints.
+type fill struct {
+	op  int
+	box Box
+}
+
 // contrast compares a text with what is painted beneath it, point by point.
 func (c *checker) contrast(i int) {
 	o := &c.f.Ops[i]
@@ -10,13 +16,13 @@ func (c *checker) contrast(i int) {
 		want = LargeMin
 	}
 	b := c.boxes[i]
-	var under, veils []int
+	under, veils := c.under[:0], c.veils[:0]
 	hatched := false
-	for j := range c.f.Ops {
-		q := &c.f.Ops[j]
-		if q.Kind == KindText || q.Kind == KindLine || q.Fill.A == 0 || c.grown(j).Meet(b).Empty() {
+	for _, shape := range c.fills {
+		if disjoint(shape.box, b) || shape.box.Meet(b).Empty() {
 			continue
 		}
+		j, q := shape.op, &c.f.Ops[shape.op]
 		hatched = hatched || q.Kind == KindHatch
 		switch {
 		case j < i:
@@ -25,12 +31,20 @@ func (c *checker) contrast(i int) {
 			veils = append(veils, j)
 		}
 	}
+	c.under, c.veils = under, veils
 	columns := int(min(max(b.W/3, 3), 80))
+	point := func(n int) Pt {
+		return Pt{b.X + 0.3 + (b.W-0.6)*float32(n/3)/float32(columns-1),
+			b.Y + b.H*(0.15+0.35*float32(n%3))}
+	}
+	points := 3 * columns
+	if len(veils) == 0 && c.isPlain(under, point(0), point(points-1)) {
+		points = 1
+	}
 	least := float32(math.MaxFloat32)
 	var last [2]RGBA // neighbouring points mostly have the same colours
-	for n := range 3 * columns {
-		p := Pt{b.X + 0.3 + (b.W-0.6)*float32(n/3)/float32(columns-1),
-			b.Y + b.H*(0.15+0.35*float32(n%3))}
+	for n := range points {
+		p := point(n)
 		for _, stripes := range [...]bool{false, true} {
 			ground := c.ground(under, p, c.f.Ground, stripes)
 			ink := c.ground(veils, p, o.Fill.Over(ground), stripes)
@@ -46,6 +60,23 @@ func (c *checker) contrast(i int) {
 	if least < want-0.005 {
 		c.fault(Pale, i, -1, least, want)
 	}
+}
+
+// isPlain reports whether the shapes give one colour to all between two opposite corners. A rounded
+// box or its glow that has all four corners has all that lies between them.
+func (c *checker) isPlain(shapes []int, first, last Pt) bool {
+	for _, j := range shapes {
+		o := &c.f.Ops[j]
+		if o.Kind != KindRect && o.Kind != KindGlow {
+			return false
+		}
+		for _, corner := range [...]Pt{first, {first.X, last.Y}, {last.X, first.Y}, last} {
+			if !c.f.paints(o, corner) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // grown returns where the op paints, with the reach of a glow.
