@@ -84,7 +84,9 @@ func drawOne(k ui.Kit, c *view.Callout, object draw.Box, taken *occupied,
 	if !c.Countdown {
 		tint, gap = theme.Pair{Fill: k.T.Card, Edge: k.T.Focus}, arrowSize+6
 	}
-	near := func(size draw.Pt) (spot, bool) { return taken.place(object, size, gap, stage) }
+	near := remembered(func(size draw.Pt) (spot, bool) {
+		return taken.place(object, size, gap, stage)
+	})
 	searches := []func(size draw.Pt) (spot, bool){near}
 	if !c.Countdown {
 		own := func(size draw.Pt) (spot, bool) {
@@ -109,6 +111,23 @@ func drawOne(k ui.Kit, c *view.Callout, object draw.Box, taken *occupied,
 		}
 	}
 	return spot{cost: missing}, false
+}
+
+// remembered makes a search answer at once for a size that it was asked for before.
+func remembered(search func(size draw.Pt) (spot, bool)) func(size draw.Pt) (spot, bool) {
+	type answer struct {
+		at    spot
+		found bool
+	}
+	answers := map[draw.Pt]answer{}
+	return func(size draw.Pt) (spot, bool) {
+		a, known := answers[size]
+		if !known {
+			a.at, a.found = search(size)
+			answers[size] = a
+		}
+		return a.at, a.found
+	}
 }
 
 // label is a few lines, the first in bold, with a countdown's ring before them.

@@ -69,7 +69,9 @@ func holdsOnlyText(f *draw.Frame, b draw.Box) bool {
 func overlaps(list []draw.Box, b draw.Box) bool {
 	for i := range list {
 		if o := &list[i]; o.X < b.X+b.W && b.X < o.X+o.W && o.Y < b.Y+b.H && b.Y < o.Y+o.H {
-			list[0], list[i] = list[i], list[0]
+			if i > 0 {
+				list[0], list[i] = list[i], list[0]
+			}
 			return true
 		}
 	}
@@ -111,14 +113,17 @@ func (o *occupied) place(object draw.Box, size draw.Pt, gap float32, stage draw.
 	const detour = 300 // places
 	var nearest spot
 	mid, foundAt := object.Mid(), -1
+	var keptFree []draw.Box
+	if gap > 0 {
+		keptFree = []draw.Box{object.Inset(-gap)}
+	}
 	for i, d := range offsets {
 		if foundAt >= 0 && i > foundAt+detour {
 			break
 		}
 		s := spot{box: draw.B(mid.X+d.X-size.X/2, mid.Y+d.Y-size.Y/2, size.X, size.Y)}
 		s.box.X = max(min(s.box.X, stage.Right()-size.X), stage.X)
-		if !stage.Holds(s.box, 0) || gap > 0 && !s.box.Meet(object.Inset(-gap)).Empty() ||
-			o.covers(s.box) {
+		if !stage.Holds(s.box, 0) || overlaps(keptFree, s.box) || o.covers(s.box) {
 			continue
 		}
 		onRule := overlaps(o.rules, s.box)
