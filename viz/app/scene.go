@@ -11,8 +11,8 @@ import (
 	"highwater/viz/view"
 )
 
-// scenesMax is how many scenes a session keeps the layouts of.
-const scenesMax = 8
+// scenesMax is how many scenes a session keeps the layouts of. Each selection counts as one more.
+const scenesMax = 64
 
 // sceneKey is all that the stops of a scene are drawn from, besides the viewport and the theme.
 type sceneKey struct {

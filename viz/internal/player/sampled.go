@@ -14,7 +14,7 @@ import (
 // source is the history that the screens of one partition derive their data from.
 func (r *Run) source() view.Source {
 	if !r.OnClusterScreen() {
-		return r.walk
+		return rereadHistory{Walk: r.walk, run: r}
 	}
 	if r.sampled == nil || len(r.sampled) > sampledMax {
 		r.sampled = sampledWorlds{}
@@ -22,7 +22,34 @@ func (r *Run) source() view.Source {
 	return &sampledHistory{Walk: r.Timeline.Walk(), run: r}
 }
 
-// sampledWorlds are the worlds that a sampledHistory has replayed, so that the next tick need not.
+// rereadHistory keeps the worlds that it has replayed. Several readers go through a run from its
+// first step, and go again through each run that a learner continues it with.
+type rereadHistory struct {
+	*trace.Walk
+	run *Run
+}
+
+func (h rereadHistory) World(n int) *world.World {
+	r, c := h.run, h.run.caches
+	if n == 0 {
+		return h.Walk.World(0)
+	}
+	if c.rereadOf != r.Home() || len(c.reread) > sampledMax {
+		c.rereadOf, c.reread = r.Home(), sampledWorlds{}
+	}
+	id := identify(h.Timeline, n)
+	if c.reread[id] == nil {
+		for _, stop := range r.Steps {
+			if stop < n && !r.Forked {
+				r.worldAfter(stop) // it is on the way, and the layout will need it
+			}
+		}
+		c.reread[id] = r.worldAfter(n)
+	}
+	return c.reread[id]
+}
+
+// sampledWorlds are worlds that were replayed, so that the next reader or tick need not.
 type sampledWorlds map[sampledStep]*world.World
 
 // sampledStep identifies a step and all that led to it.
@@ -30,6 +57,11 @@ type sampledStep struct {
 	n    int
 	at   api.Time
 	hash uint64
+}
+
+func identify(t *trace.Timeline, n int) sampledStep {
+	step := t.Step(n)
+	return sampledStep{n: n, at: step.At, hash: step.Hash}
 }
 
 const sampledMax = 1024
@@ -82,8 +114,7 @@ func (h *sampledHistory) after(n int) *world.World {
 	case n == h.Len():
 		return h.run.walk.World(n) // it follows the playhead, and so has little to replay
 	}
-	step := h.Walk.Step(n)
-	id := sampledStep{n, step.At, uint64(step.Hash)}
+	id := identify(h.Timeline, n)
 	if h.run.sampled[id] == nil {
 		h.run.sampled[id] = h.Walk.World(n)
 	}

@@ -15,6 +15,9 @@ type caches struct {
 	// states are the last ones asked for: an animation needs the same two in every frame.
 	states [6]*State
 	oldest int
+	// reread has the worlds of one lesson's run, rereadOf, and of the runs that continue it.
+	reread   sampledWorlds
+	rereadOf *Run
 }
 
 // State is the world after a step, with what follows from it, each computed when first needed.
