@@ -39,10 +39,14 @@ func keep(t *testing.T, dir string) *keeper {
 	return k
 }
 
+// everyGoldenSubtest ends the -run of tests/tools/accept, if that was given no lesson.
+const everyGoldenSubtest = "/^.*$/Golden"
+
 // partialRun reports whether some subtests may not run. Their golden files must not count as stale.
 func partialRun() bool {
+	run := strings.TrimSuffix(flag.Lookup("test.run").Value.String(), everyGoldenSubtest)
 	return !suite.Full || flag.Lookup("test.skip").Value.String() != "" ||
-		strings.Contains(flag.Lookup("test.run").Value.String(), "/")
+		strings.Contains(run, "/")
 }
 
 // text compares a text, and names the first line that differs.

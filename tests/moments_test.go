@@ -12,7 +12,6 @@ import (
 	"highwater/viz/app"
 	"highwater/viz/draw"
 
-	"highwater/internal/testutil/suite"
 	"highwater/tests/parity"
 )
 
@@ -47,16 +46,6 @@ func say(t testing.TB, s *app.Session, lines ...string) {
 	t.Helper()
 	for _, l := range lines {
 		require.NoError(t, s.Do(l), l)
-	}
-}
-
-// eachLesson runs a parallel subtest for each lesson, so that -run 'Test/^LESSON$' selects one.
-func eachLesson(t *testing.T, test func(t *testing.T, name string)) {
-	for _, name := range suite.Lessons() {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			test(t, name)
-		})
 	}
 }
 

@@ -11,26 +11,23 @@ import (
 	"highwater/viz/draw"
 )
 
-func TestActorsAndLogsKeepTheirPlacesWithinAScene(t *testing.T) {
-	eachLesson(t, func(t *testing.T, name string) {
-		// A window, and the stage that a page of the same size leaves.
-		for _, front := range []struct {
-			options app.Options
-			sizes   []draw.Pt
-		}{
-			{app.Options{Lang: "en"},
-				[]draw.Pt{draw.P(1440, 900), draw.P(760, 460), draw.P(390, 844)}},
-			{app.Options{Lang: "ru", Chrome: app.Canvas},
-				[]draw.Pt{draw.P(1440, 600), draw.P(516, 368), draw.P(390, 456)}},
-		} {
-			front.options.Start, front.options.Motion = name, "full"
-			s := session(t, front.options)
-			if s.History().Lesson.ClockRuns { // it has one stop
-				return
-			}
-			moves, err := stagecheck.Moves(s, front.sizes...)
-			require.NoError(t, err)
-			assert.Empty(t, moves)
-		}
-	})
+// checkPlaces requires that actors and logs keep their places within a scene.
+func checkPlaces(t *testing.T, l lessonSessions) {
+	if l.window.History().Lesson.ClockRuns { // it has one stop
+		return
+	}
+	// A window, and the stage that a page of the same size leaves.
+	for _, front := range []struct {
+		session *app.Session
+		lang    string
+		sizes   []draw.Pt
+	}{
+		{l.window, "en", []draw.Pt{draw.P(1440, 900), draw.P(760, 460), draw.P(390, 844)}},
+		{l.canvas, "ru", []draw.Pt{draw.P(1440, 600), draw.P(516, 368), draw.P(390, 456)}},
+	} {
+		say(t, front.session, "lang "+front.lang, "motion full")
+		moves, err := stagecheck.Moves(front.session, front.sizes...)
+		require.NoError(t, err)
+		assert.Empty(t, moves)
+	}
 }

@@ -44,43 +44,43 @@ var (
 		{light.in("en"), size{1440, 644}}, {light.in("ru"), size{390, 420}}}
 )
 
-// TestLayoutAndGoldenFiles checks the layout at every stop of every variant: in a window, on the
-// page's stage, as a figure and as the full picture. It compares the window with the golden files:
+type goldenFiles struct{ words, digests *keeper }
+
+// checkLayout checks the layout at every stop of every variant: in a window, on the page's stage,
+// as a figure and as the full picture. It compares the window with the golden files:
 //   - the words: caption, question, reasons, tables and description;
 //   - a digest of the pictures.
-func TestLayoutAndGoldenFiles(t *testing.T) {
-	goldenWords, goldenDigests := keep(t, "words"), keep(t, "digests")
-	eachLesson(t, func(t *testing.T, name string) {
-		window := session(t, app.Options{Start: name})
-		canvas := session(t, app.Options{Start: name, Chrome: app.Canvas})
-		figure := session(t, app.Options{Start: name, UI: "figure"})
-		pictures, asked := newDigest(), askedReasons{}
-		for _, lang := range languages {
-			var words strings.Builder
-			everyStop(t, window, name, func(m moment) {
-				light.in(lang).apply(t, window)
-				status := window.Status()
-				mirror(&words, m, status)
-				asked.add(m.stop, status.Why)
-				checkShots(t, window, m.String(), lang, windowShots,
-					func(view shot, frame *draw.Frame) { pictures.add(m, view, frame) })
+func (golden goldenFiles) checkLayout(t *testing.T, l lessonSessions) {
+	name, window, canvas := l.name, l.window, l.canvas
+	pictures, asked := newDigest(), askedReasons{}
+	for _, lang := range languages {
+		var words strings.Builder
+		everyStop(t, window, name, func(m moment) {
+			light.in(lang).apply(t, window)
+			status := window.Status()
+			mirror(&words, m, status)
+			asked.add(m.stop, status.Why)
+			checkShots(t, window, m.String(), lang, windowShots,
+				func(view shot, frame *draw.Frame) { pictures.add(m, view, frame) })
 
-				m.show(t, figure)
-				checkShots(t, figure, m.String()+" figure", lang, figureShots, nil)
-				m.show(t, canvas)
-				checkShots(t, canvas, m.String()+" canvas", lang, canvasShots, nil)
-				say(t, canvas, "picture full")
-				checkShots(t, canvas, m.String()+" full picture", lang, fullPictureShots, nil)
-				say(t, canvas, "picture subject")
-			})
-			goldenWords.text(t, name+"."+lang+".txt", words.String())
-		}
-		asked.check(t, name)
-		goldenDigests.text(t, name+".txt", fmt.Sprintf("%08x\n", pictures.sum.Sum32()))
-		if t.Failed() {
-			t.Log("to see what changed: go run ./tests/review -changed", name)
-		}
-	})
+			m.show(t, canvas)
+			checkShots(t, canvas, m.String()+" canvas", lang, canvasShots, nil)
+			say(t, canvas, "picture full")
+			checkShots(t, canvas, m.String()+" full picture", lang, fullPictureShots, nil)
+			say(t, canvas, "picture subject")
+		})
+		golden.words.text(t, name+"."+lang+".txt", words.String())
+		say(t, window, "ui figure")
+		everyStop(t, window, name, func(m moment) {
+			checkShots(t, window, m.String()+" figure", lang, figureShots, nil)
+		})
+		say(t, window, "ui player")
+	}
+	asked.check(t, name)
+	golden.digests.text(t, name+".txt", fmt.Sprintf("%08x\n", pictures.sum.Sum32()))
+	if t.Failed() {
+		t.Log("to see what changed: go run ./tests/review -changed", name)
+	}
 }
 
 // checkShots checks the layout of a session's moment in those shots that are in one language. It

@@ -1,0 +1,5 @@
+//go:build !full
+
+package tests
+
+var fullLessonChecks []lessonCheck
