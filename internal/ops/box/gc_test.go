@@ -1,0 +1,3 @@
+package box
+
+import _ "highwater/internal/testutil/suite" // for its setting of the garbage collector
