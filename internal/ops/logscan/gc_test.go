@@ -1,3 +1,3 @@
 package logscan
 
-import _ "highwater/internal/testutil/suite" // for its setting of the garbage collector
+import _ "highwater/internal/testutil/lessgc"

@@ -2,6 +2,4 @@
 //
 // `go test ./...` builds the quick one, which needs only Go. The build tag full adds the test files
 // that are slow or need other tools, and widens the samples of the tests that read Full.
-//
-// A test program that imports it also collects garbage less often.
 package suite

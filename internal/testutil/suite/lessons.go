@@ -1,6 +1,9 @@
 package suite
 
-import "highwater/assets"
+import (
+	"highwater/assets"
+	_ "highwater/internal/testutil/lessgc"
+)
 
 // OnePerScreen has a lesson for each screen.
 var OnePerScreen = []string{"basics", "compaction", "retention", "why-not-compacted", "index",
