@@ -1,0 +1,3 @@
+package history
+
+import _ "highwater/internal/testutil/lessgc"

@@ -1,0 +1,3 @@
+package lesson
+
+import _ "highwater/internal/testutil/lessgc"

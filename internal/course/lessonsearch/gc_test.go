@@ -1,0 +1,3 @@
+package lessonsearch
+
+import _ "highwater/internal/testutil/lessgc"

@@ -1,0 +1,3 @@
+package layout
+
+import _ "highwater/internal/testutil/lessgc"

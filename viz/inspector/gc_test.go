@@ -1,0 +1,3 @@
+package inspector_test
+
+import _ "highwater/internal/testutil/lessgc"

@@ -1,0 +1,3 @@
+package replay
+
+import _ "highwater/internal/testutil/lessgc"
