@@ -75,7 +75,7 @@ var partsByScreen = []struct {
 		{"batches", "to scale, what a wide batch holds"},
 	}},
 	{[]string{"stage", "calendar", "checklist", "settings"}, []part{
-		{"pointers", "consumers' positions and committed offsets"},
+		{"positions", "consumers' positions and committed offsets"},
 		{"dirty-ratio", "† the gauge of the dirty ratio"},
 		{"byte-scale", "† batches as long as their bytes; a compacted topic only where named"},
 	}},
@@ -102,7 +102,7 @@ var partsByScreen = []struct {
 	}},
 	{[]string{"start"}, []part{
 		{"startup", "the startup table"},
-		{"recovery-point", "the recovery point, in that table and on the log"},
+		{"page-cache", "the recovery point, in that table and on the log"},
 		{"snapshot", "its row of the producer snapshot"},
 	}},
 	{[]string{"producer"}, []part{
@@ -125,8 +125,8 @@ var partsByScreen = []struct {
 		{"acks", "acknowledgements"},
 		{"controller", "the controller"},
 		{"partition-names", "the labels of the partitions' rows"},
-		{"broker-names", "the labels of the brokers' rows"},
-		{"lso", "‡ the LSO in place of the offsets; transactions and isolation levels"},
+		{"leader", "the broker that leads each partition"},
+		{"transactions", "‡ the LSO in place of the offsets; transactions and isolation levels"},
 		{"table", "‡ in a consumer, only the last value that it has read for each key"},
 	}},
 }

@@ -1,10 +1,12 @@
 package lesson
 
 import (
+	"bytes"
 	"fmt"
 	"strings"
 	"testing"
 
+	"highwater/internal/base/subject"
 	"highwater/internal/testutil/golden"
 )
 
@@ -20,5 +22,10 @@ func TestTheReferenceListsEveryPart(t *testing.T) {
 			screens = ""
 		}
 	}
+	table = append(table, "\nReleased names keep working:"...)
+	for _, part := range subject.MergedParts {
+		table = fmt.Appendf(table, " `%s` means `%s`;", part.Released, part.Current)
+	}
+	table = append(bytes.TrimSuffix(table, []byte(";")), ".\n"...)
 	golden.Section(t, "../../LESSONS.md", "parts", string(table))
 }

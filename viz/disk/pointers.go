@@ -12,7 +12,7 @@ import (
 
 // pointers are those of the partition, in the step that plays.
 func (s *shot) pointers() []logrow.Reader {
-	if !s.draws("pointers") {
+	if !s.draws("positions") {
 		return nil
 	}
 	return slices.DeleteFunc(s.allPointers(), func(p logrow.Reader) bool {

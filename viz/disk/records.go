@@ -359,7 +359,7 @@ func (s *shot) cellOf(r *view.Record, width float32) logview.Cell {
 	if r.Size > valueMax && s.T.Words(theme.Tiny).Width(c.Value) > width-5 {
 		c.Value = ""
 	}
-	if !s.draws("pointers") && s.in.Cue.Scene.Name != "" { // nothing says who has read it
+	if !s.draws("positions") && s.in.Cue.Scene.Name != "" { // nothing says who has read it
 		c.Marks &^= logview.Skipped | logview.ReadTwice
 	}
 	if r.NoKey {

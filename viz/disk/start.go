@@ -37,7 +37,7 @@ func (s *shot) startupPart() part {
 func (s *shot) startupRows() []place {
 	return slices.DeleteFunc(s.goesBy(), func(p place) bool {
 		return p.name == ".snapshot" && !s.draws("snapshot") ||
-			p.name == "recovery point" && !s.draws("recovery-point") ||
+			p.name == "recovery point" && !s.draws("page-cache") ||
 			p.given == "" && p.never == ""
 	})
 }
@@ -110,7 +110,7 @@ func (s *shot) flushNote(f *file) string {
 	case s.aboutSnapshot() && s.start != nil && !s.start.down && !s.start.clean &&
 		f.base >= s.now().Unflushed()[0].BaseOffset:
 		return s.in.Say("start.replayed")
-	case !s.in.Cue.Parts.Wants("recovery-point"):
+	case !s.in.Cue.Parts.Wants("page-cache"):
 		return ""
 	case view.SegEnd(f.seg) <= point:
 		return s.in.Say("start.flushed")
@@ -162,7 +162,7 @@ func (s *shot) recoveryPoint() {
 	const width, overshoot = 4, 3
 	l := s.now()
 	i := l.SegmentIndex(l.RecoveryPoint)
-	if !s.asks("recovery-point") || i < 0 {
+	if !s.asks("page-cache") || i < 0 {
 		return
 	}
 	seg := &l.Segments[i]

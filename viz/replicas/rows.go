@@ -149,7 +149,7 @@ func (n *needs) partsUnderLog(c planner.Columns) []brokerPart {
 			needed: (*scene).isRead, draw: (*broker).drawReaders},
 		{Row: planner.Row{Name: partTable, Size: table, Priority: keepTable},
 			needed: func(s *scene, _ *lane) bool { return s.hasTable() },
-			draw: (*broker).drawTable},
+			draw:   (*broker).drawTable},
 	}
 }
 

@@ -137,11 +137,12 @@ func (f *Figure) override(p subject.Parts) subject.Parts {
 	if len(f.Show)+len(f.Hide) == 0 {
 		return p
 	}
+	show, hide := subject.CurrentParts(f.Show), subject.CurrentParts(f.Hide)
 	return subject.Parts{
 		ByName: p.ByName,
-		Wanted: append(without(slices.Clone(p.Wanted), f.Hide), f.Show...),
-		Shown:  append(without(slices.Clone(p.Shown), f.Hide), f.Show...),
-		Hidden: append(without(slices.Clone(p.Hidden), f.Show), f.Hide...),
+		Wanted: append(without(slices.Clone(p.Wanted), hide), show...),
+		Shown:  append(without(slices.Clone(p.Shown), hide), show...),
+		Hidden: append(without(slices.Clone(p.Hidden), show), hide...),
 	}
 }
 

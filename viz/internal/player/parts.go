@@ -25,7 +25,7 @@ var (
 		"page-cache": view.PageCache, "tombstones": view.Tombstones,
 		"byte-scale": view.ByteScale, "followers": view.Followers,
 		"client-details": view.ClientDetails, "partition-names": view.PartitionNames,
-		"broker-names": view.BrokerNames,
+		"leader": view.BrokerNames,
 	}
 )
 
@@ -51,7 +51,7 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 		return p
 	}
 	if stop == len(r.Stops) { // the learner's own actions keep the picture
-		p.Wanted = declared.Picture.Show
+		p.Wanted = subject.CurrentParts(declared.Picture.Show)
 	}
 	if full {
 		p.Hidden = nil
@@ -93,6 +93,8 @@ func picturesOf(stops []lesson.Stop) map[string]lesson.Picture {
 		if !declared {
 			picture.Show = mentionedParts(stopText(&stops[i]).EN, &mentioned)
 		}
+		picture.Show = subject.CurrentParts(picture.Show)
+		picture.Hide = subject.CurrentParts(picture.Hide)
 		pictures[stops[i].ID] = picture
 	}
 	return pictures

@@ -32,8 +32,8 @@ const (
 	partAcks           = "acks"
 	partController     = "controller"
 	partPartitionNames = "partition-names"
-	partBrokerNames    = "broker-names"
-	partLSO            = "lso"
+	partLeader         = "leader"
+	partTransactions   = "transactions"
 	partTable          = "table"
 )
 

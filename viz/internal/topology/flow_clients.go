@@ -150,7 +150,7 @@ func (c *cast) consumer(g *castGroup, index int) planner.Client {
 	status.Texts = slices.Compact(status.Texts)
 	detail := planner.Line{Words: status.Words.Bold()}
 	switch {
-	case c.names(partLSO):
+	case c.names(partTransactions):
 		detail = planner.Line{Texts: []string{"read_uncommitted"}, Words: in.Theme.Data(theme.Body)}
 		status.Texts = append(status.Texts, in.Say("flow.does-not-wait"))
 	case !alone:

@@ -135,7 +135,7 @@ func (f *flow) drawConsumer(p *panel, card *planner.Card) {
 // object that a click on it selects.
 func (f *flow) consumerDetail(p *panel, r reader) (detail nodeview.Text, object string) {
 	switch {
-	case f.in.Cue.Parts.Names(partLSO):
+	case f.in.Cue.Parts.Names(partTransactions):
 		level := "read_uncommitted"
 		if r.readCommitted {
 			level = "read_committed"

@@ -124,10 +124,10 @@ func (c *cast) brokers(l *flowLayout, stageWidth float32) planner.Brokers {
 		b.Names, b.Name = planner.NamesAbove, draw.P(title.Width(in.Theme), textLine)
 		b.NameLeast, l.nameWidth = b.Name, logName
 	}
-	if c.names(partLSO) {
+	if c.names(partTransactions) {
 		l.recordGap = poleGap
 	}
-	if len(c.partitions) > 1 || c.shows(partPartitionNames) || c.shows(partBrokerNames) {
+	if len(c.partitions) > 1 || c.shows(partPartitionNames) || c.shows(partLeader) {
 		for _, p := range c.partitions {
 			width := max(in.Theme.Data(theme.Body).Width(p.name), logview.RecordWidth)
 			l.nameWidth = max(l.nameWidth, min(width+flowGap+cellGap, stageWidth*nameShare))
@@ -231,7 +231,7 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 		return rows
 	}
 	switch {
-	case log.first && c.names(partLSO):
+	case log.first && c.names(partTransactions):
 		rows[logAbove] = planner.Row{Name: rowAbove, Size: logview.MarkerHeight,
 			Priority: keepPointers, Named: true}
 	case log.first:

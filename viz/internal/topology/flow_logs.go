@@ -147,7 +147,7 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		f.replicaTarget(row.box, &l.replica)
 		f.drawLogName(l, head, ink)
 		f.drawRecords(l, ground.Role, ink)
-		if f.in.Cue.Parts.Names(partLSO) {
+		if f.in.Cue.Parts.Names(partTransactions) {
 			f.drawLSO(l, ground.Role)
 		} else {
 			f.drawOffsets(k, l)
@@ -171,7 +171,7 @@ func (f *flow) drawLogName(l *shownLog, b draw.Box, ink draw.RGBA) {
 	case l.log == nil || b.H < 2*(theme.Body+3):
 	case l.host.broker != 0 && len(f.partitions) > 1:
 		second = f.in.Say(node.ReplicaOf(f.World, l.id, l.tp.Topic, l.tp.Partition).Role.Key())
-	case l.host.broker == 0 && f.draws(partBrokerNames):
+	case l.host.broker == 0 && f.draws(partLeader):
 		second = f.in.Say("stage.broker", "n", cluster.Number(l.id))
 	}
 	if second != "" {

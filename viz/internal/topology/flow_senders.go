@@ -154,7 +154,7 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 		return node.Stopped.Text(f.in, words)
 	case p.Failed > 0:
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
-	case f.in.Cue.Parts.Names(partLSO) && transaction != "":
+	case f.in.Cue.Parts.Names(partTransactions) && transaction != "":
 		return nodeview.Text{Words: words.Bold().In(f.T.State.Edge),
 			Forms: []string{f.in.Say("flow.txn-" + transaction),
 				f.in.Say("flow.short-txn-" + transaction)}}
