@@ -3,7 +3,8 @@
 package app
 
 import (
-	"os"
+	"archive/zip"
+	"io/fs"
 	"strings"
 	"testing"
 
@@ -16,7 +17,10 @@ import (
 
 // releasedMirrorLesson opens a lesson's file of the sixth release.
 func releasedMirrorLesson(t *testing.T, id string) *Session {
-	text, err := os.ReadFile("../../internal/course/published/lessons/6/" + id + ".lesson")
+	archive, err := zip.OpenReader("../../internal/course/published/lessons/6.zip")
+	require.NoError(t, err)
+	defer archive.Close()
+	text, err := fs.ReadFile(archive, id+".lesson")
 	require.NoError(t, err)
 	s, err := New(Options{Lessons: []Source{{Name: id + ".lesson", Text: string(text)}},
 		Texts: assets.Texts, Chrome: Canvas, Motion: "none"})

@@ -2,7 +2,11 @@
 //
 // A link to a reader's own history holds the commands of the lesson as it was, and its stops,
 // captions and tasks are only in that lesson's file. So are the names that a rewritten lesson has
-// dropped. Releases are numbered, and lessons/N has the files of version N that a later version has
-// rewritten, or whose commands or tasks it has changed. A file also serves the earlier versions,
-// back to the next kept one.
+// dropped. Releases are numbered, and lessons/N.zip has the files of version N that a later version
+// has rewritten, or whose commands or tasks it has changed. A file also serves the earlier
+// versions, back to the next kept one.
+//
+// The files are compressed so that a search for a caption finds only today's lesson. To read one:
+//
+//	unzip -p internal/course/published/lessons/6.zip retention.lesson
 package published

@@ -69,5 +69,5 @@ func VersionOf(l *lesson.Lesson) int {
 	return version
 }
 
-// fileName is the path of a kept file in the directory lessons.
+// fileName names a kept file in a site, and in the result of Unpack.
 func fileName(id string, version int) string { return fmt.Sprintf("%d/%s.lesson", version, id) }

@@ -3,7 +3,6 @@
 package published
 
 import (
-	"io/fs"
 	"path"
 	"strings"
 	"testing"
@@ -14,13 +13,11 @@ import (
 // Links without a journal open today's lesson, or the file that it rewrites. That needs the names
 // of every kept file.
 func TestKeptFilesPlayAndTheirNamesStillWork(t *testing.T) {
-	names, err := fs.Glob(files, "lessons/*/*.lesson")
+	texts, err := Unpack(embedded)
 	require.NoError(t, err)
-	require.NotEmpty(t, names)
-	for _, name := range names {
-		t.Run(strings.TrimPrefix(name, "lessons/"), func(t *testing.T) {
-			text, err := files.ReadFile(name)
-			require.NoError(t, err)
+	require.NotEmpty(t, texts)
+	for name, text := range texts {
+		t.Run(name, func(t *testing.T) {
 			id := strings.TrimSuffix(path.Base(name), ".lesson")
 			checkNames(t, parse(t, id, text), current(t, id))
 		})

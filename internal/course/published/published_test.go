@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -144,12 +143,6 @@ func addLatestRelease(t *testing.T) {
 	require.NoError(t, os.WriteFile(digestsFile, text, 0o644))
 }
 
-func keep(t *testing.T, r releasedLesson) {
-	name := filepath.Join("lessons", fileName(r.id, r.version))
-	require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o755))
-	require.NoError(t, os.WriteFile(name, releasedFile(t, r.id, r.version), 0o644))
-}
-
 func TestChangedLessonsHaveTheirReleasedFilesKept(t *testing.T) {
 	require.Equal(t, len(commits)+1, Version, "Version is the one after the latest release")
 	all := readDigests(t)
@@ -166,8 +159,8 @@ func TestChangedLessonsHaveTheirReleasedFilesKept(t *testing.T) {
 			keep(t, r)
 		default:
 			t.Errorf("%s: its commands or tasks differ from those of release %s, whose links need "+
-				"that file. To keep it, run\n\t%s\nand commit lessons/%s", r.id,
-				commits[r.version-1], rewriteStep, fileName(r.id, r.version))
+				"that file. To keep it, run\n\t%s\nand commit %s", r.id,
+				commits[r.version-1], rewriteStep, archiveName(r.version))
 		}
 		handled[r.id] = r.digest
 	}

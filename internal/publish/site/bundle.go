@@ -13,6 +13,8 @@ import (
 
 	fastgzip "github.com/klauspost/compress/gzip"
 	"golang.org/x/sync/errgroup"
+
+	"highwater/internal/course/published"
 )
 
 // NoticesFile holds the third-party licences, in a bundle and in the sites built from it.
@@ -20,7 +22,7 @@ const NoticesFile = "THIRD-PARTY-NOTICES.txt"
 
 // bundled are the files of a checkout that readSources needs.
 var bundled = []string{"web/*.*", "web/*/*.*", "docs/*.md", "docs/article.*", "assets/fonts/*.ttf",
-	"assets/lessons/*.*", "assets/texts/*.txt", keptDir + "*/*.lesson", searchSource,
+	"assets/lessons/*.*", "assets/texts/*.txt", keptDir + "/" + published.Archives, searchSource,
 	mirroringSource, lessonsSource}
 
 // MakeBundle compiles the web modules of the current checkout and returns a reproducible zip file

@@ -80,7 +80,7 @@ type sources struct {
 	fonts    map[string][]byte
 	lessons  []app.Source      // without comments and expected output
 	indexed  []app.Source      // the built-in lessons in full, for the search index
-	kept     map[string][]byte // lesson files of past releases, by their path in keptDir
+	kept     map[string][]byte // lesson files of past releases, by VERSION/ID.lesson
 	docs     documents
 	texts    string
 	modules  modules      // only the loader, if compiler is set
@@ -148,9 +148,11 @@ func readSources(files fs.FS) (src sources, err error) {
 		src.indexed = append(src.indexed, app.Source{Name: name, Text: text})
 		src.lessons = append(src.lessons, app.Source{Name: name, Text: quiet(text)})
 	}
-	src.kept = r.keptLessons()
 	if r.err != nil {
 		return src, r.err
+	}
+	if src.kept, err = readKeptLessons(files); err != nil {
+		return src, err
 	}
 	if src.docs, err = readDocuments(files); err != nil {
 		return src, err

@@ -6,22 +6,22 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/course/published"
 )
 
-// keptDir has the lesson files of past releases, as VERSION/ID.lesson.
-const keptDir = "internal/course/published/lessons/"
+// keptDir has the archives with the lesson files of past releases.
+const keptDir = "internal/course/published"
 
-func (r *fileReader) keptLessons() map[string][]byte {
-	names, _ := fs.Glob(r.FS, keptDir+"*/*.lesson") // the only error is a malformed pattern
-	files := map[string][]byte{}
-	for _, name := range names {
-		files[strings.TrimPrefix(name, keptDir)] = r.file(name)
+func readKeptLessons(files fs.FS) (map[string][]byte, error) {
+	dir, err := fs.Sub(files, keptDir)
+	if err != nil {
+		return nil, err
 	}
-	return files
+	return published.Unpack(dir)
 }
 
 // addKeptLessons adds the past versions of the site's built-in lessons, which the player downloads
-// only for a link that needs one. It returns their names in assetDir by their paths in keptDir.
+// only for a link that needs one. It returns their names in assetDir by VERSION/ID.lesson.
 func (s site) addKeptLessons(src sources) map[string]string {
 	names := map[string]string{}
 	for name, body := range src.kept {

@@ -3,7 +3,6 @@ package site
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -14,14 +13,16 @@ import (
 
 // TestQuietLessonsSayTheSame: they lack comments and output, and nothing that is told or done.
 func TestQuietLessonsSayTheSame(t *testing.T) {
-	released, err := filepath.Glob("../../../" + keptDir + "*/*.lesson")
+	texts, err := readKeptLessons(os.DirFS("../../.."))
 	require.NoError(t, err)
-	require.NotEmpty(t, released)
+	require.NotEmpty(t, texts)
 	current, err := filepath.Glob("../../../assets/lessons/*.lesson")
 	require.NoError(t, err)
-	for _, name := range slices.Concat(released, current) {
-		text, err := os.ReadFile(name)
+	for _, name := range current {
+		texts[name], err = os.ReadFile(name)
 		require.NoError(t, err)
+	}
+	for name, text := range texts {
 		short := quiet(string(text))
 		assert.NotContains(t, "\n"+short, "\n#", name)
 		whole, err := lesson.Parse(name, text)
