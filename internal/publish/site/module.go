@@ -19,7 +19,6 @@ const modulePath = "highwater"
 type checkout struct {
 	root   string // folder of go.mod
 	goroot string // the toolchain's own folder, which also holds the loader
-	cache  string // where it keeps modules
 	tool   string // the go command
 }
 
@@ -30,18 +29,17 @@ func findCheckout() (checkout, error) {
 		return checkout{}, errors.New("the go command is not in PATH: install Go from " +
 			"https://go.dev/dl and open a new terminal")
 	}
-	env, err := goOutput(tool, ".", "env", "GOMOD", "GOROOT", "GOMODCACHE")
+	env, err := goOutput(tool, ".", "env", "GOMOD", "GOROOT")
 	if err != nil {
 		return checkout{}, err
 	}
-	mod, rest, _ := strings.Cut(env, "\n")
-	goroot, cache, _ := strings.Cut(rest, "\n")
-	mod, goroot, cache = strings.TrimSpace(mod), strings.TrimSpace(goroot), strings.TrimSpace(cache)
+	mod, goroot, _ := strings.Cut(env, "\n")
+	mod, goroot = strings.TrimSpace(mod), strings.TrimSpace(goroot)
 	if mod == "" || mod == os.DevNull || !isModule(mod, modulePath) {
 		return checkout{}, errors.New("this directory is not in the Highwater repository: " +
 			"run the command there")
 	}
-	return checkout{root: filepath.Dir(mod), goroot: goroot, cache: cache, tool: tool}, nil
+	return checkout{root: filepath.Dir(mod), goroot: goroot, tool: tool}, nil
 }
 
 func isModule(goMod, want string) bool {
@@ -102,10 +100,6 @@ var builds = map[string]struct{ command, tags string }{
 }
 
 func (c checkout) modules() (*moduleStore, error) {
-	if c.borrowed() {
-		fmt.Fprintln(os.Stderr, "warning: an automatically downloaded Go toolchain makes "+
-			"highwater.wasm about a sixth larger; install the Go version named in go.mod")
-	}
 	script, err := c.loader()
 	if err != nil {
 		return nil, err

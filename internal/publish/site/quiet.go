@@ -1,22 +1,10 @@
 package site
 
-import (
-	"path/filepath"
-	"strings"
-)
+import "strings"
 
 // lessonsFile holds all lessons and texts. The page downloads it beside the program, so that an
 // edit neither recompiles the program nor makes readers download it again.
 const lessonsFile = "lessons.json"
-
-// omitLessons hides the lesson files from the compiler.
-func (c checkout) omitLessons(replace map[string]string) error {
-	originals, err := filepath.Glob(filepath.Join(c.root, "assets", "lessons", "*.lesson"))
-	for _, name := range originals {
-		replace[name] = ""
-	}
-	return err
-}
 
 // quiet is a lesson without comments and without output: what stands between a line ---- and the
 // next empty line, or, if it has empty lines itself, between two of them and two more.
