@@ -8,6 +8,9 @@
 //	go run ./cmd/wasm -o public       write a static site
 //	    -url https://your.host/       with previews of its links for other sites
 //	    -max-compression              with the smallest downloads, for publishing
+//
+// The native program has two stages, so that it can report on its own compilation: launch.go only
+// compiles and starts builder.go, which does the work. `go run -tags builder` skips the first.
 package main
 
 import (
@@ -16,17 +19,23 @@ import (
 	"fmt"
 	"os"
 
-	"highwater/internal/publish/site"
+	"highwater/internal/publish/launch"
 )
 
+// options are the values of the flags.
+type options struct {
+	addr, out, url        string
+	watch, maxCompression bool
+}
+
 func main() {
-	o := site.Options{Log: os.Stdout, Precompress: true}
-	flag.StringVar(&o.Addr, "addr", site.DefaultAddr,
+	var o options
+	flag.StringVar(&o.addr, "addr", launch.DefaultAddr,
 		"listen on this `address`; port 0 picks a free port")
-	flag.StringVar(&o.Out, "o", "", "write the site to this `directory` and exit")
-	flag.BoolVar(&o.Watch, "watch", false, "rebuild and reload open pages when a file changes")
-	flag.StringVar(&o.URL, "url", "", "with -o: the site's public `URL`; adds link previews")
-	flag.BoolVar(&o.MaxCompression, "max-compression", false,
+	flag.StringVar(&o.out, "o", "", "write the site to this `directory` and exit")
+	flag.BoolVar(&o.watch, "watch", false, "rebuild and reload open pages when a file changes")
+	flag.StringVar(&o.url, "url", "", "with -o: the site's public `URL`; adds link previews")
+	flag.BoolVar(&o.maxCompression, "max-compression", false,
 		"with -o: make downloads as small as possible (takes a few minutes)")
 	flag.Usage = func() {
 		fmt.Fprintln(flag.CommandLine.Output(), "usage: go run ./cmd/wasm "+
@@ -40,16 +49,16 @@ func main() {
 	}
 }
 
-func run(o site.Options, rest []string) error {
+func run(o options, rest []string) error {
 	switch {
 	case len(rest) > 0:
 		return fmt.Errorf("unexpected argument %q: see -help", rest[0])
-	case o.Out != "" && o.Watch:
+	case o.out != "" && o.watch:
 		return errors.New("-watch cannot be combined with -o")
-	case o.Out == "" && o.URL != "":
+	case o.out == "" && o.url != "":
 		return errors.New("-url requires -o DIR")
-	case o.Out == "" && o.MaxCompression:
+	case o.out == "" && o.maxCompression:
 		return errors.New("-max-compression requires -o DIR")
 	}
-	return site.Run(o)
+	return start(o)
 }

@@ -3,17 +3,14 @@ package site
 import (
 	"bytes"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
-)
 
-// modulePath is the module whose checkout the site is built from.
-const modulePath = "highwater"
+	"highwater/internal/publish/launch"
+)
 
 // checkout is where the sources are and which tool builds them.
 type checkout struct {
@@ -22,37 +19,9 @@ type checkout struct {
 	tool   string // the go command
 }
 
-// findCheckout asks the go tool, because it also knows of workspaces and GOFLAGS.
 func findCheckout() (checkout, error) {
-	tool, err := exec.LookPath("go")
-	if err != nil {
-		return checkout{}, errors.New("the go command is not in PATH: install Go from " +
-			"https://go.dev/dl and open a new terminal")
-	}
-	env, err := goOutput(tool, ".", "env", "GOMOD", "GOROOT")
-	if err != nil {
-		return checkout{}, err
-	}
-	mod, goroot, _ := strings.Cut(env, "\n")
-	mod, goroot = strings.TrimSpace(mod), strings.TrimSpace(goroot)
-	if mod == "" || mod == os.DevNull || !isModule(mod, modulePath) {
-		return checkout{}, errors.New("this directory is not in the Highwater repository: " +
-			"run the command there")
-	}
-	return checkout{root: filepath.Dir(mod), goroot: goroot, tool: tool}, nil
-}
-
-func isModule(goMod, want string) bool {
-	text, err := os.ReadFile(goMod)
-	if err != nil {
-		return false
-	}
-	for line := range strings.Lines(string(text)) {
-		if name, ok := strings.CutPrefix(strings.TrimSpace(line), "module "); ok {
-			return strings.TrimSpace(name) == want
-		}
-	}
-	return false
+	found, err := launch.FindCheckout()
+	return checkout{root: found.Root, goroot: found.GoRoot, tool: found.Go}, err
 }
 
 // loader is wasm_exec.js of the compiler at hand: the two must be of one version, so it is copied
@@ -144,15 +113,4 @@ func (c checkout) compile(tags, command string) ([]byte, error) {
 		return nil, fmt.Errorf("compiling for the browser: %w\n%s", err, bytes.TrimSpace(text))
 	}
 	return os.ReadFile(out)
-}
-
-func goOutput(tool, dir string, args ...string) (string, error) {
-	var out, complaint bytes.Buffer
-	cmd := exec.Command(tool, args...)
-	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, &out, &complaint
-	if err := cmd.Run(); err != nil {
-		return "", fmt.Errorf("go %s: %w\n%s", strings.Join(args, " "), err,
-			bytes.TrimSpace(complaint.Bytes()))
-	}
-	return out.String(), nil
 }

@@ -5,9 +5,9 @@ import (
 	"io"
 	"sync/atomic"
 	"time"
-)
 
-const progressInterval = 5 * time.Second
+	"highwater/internal/publish/launch"
+)
 
 // progress prints the stages of a build. It writes whole lines, so it also reads well in a CI log.
 type progress struct {
@@ -23,7 +23,7 @@ func (p *progress) expect(files int) { p.total.Store(int64(files)) }
 func (p *progress) advance() { p.done.Add(1) }
 
 func (p *progress) printf(format string, args ...any) {
-	fmt.Fprintf(p.out, "[%3.0fs] %s\n", time.Since(p.start).Seconds(), fmt.Sprintf(format, args...))
+	launch.Report(p.out, time.Since(p.start), fmt.Sprintf(format, args...))
 }
 
 // stage runs work and reports on it every few seconds until it returns.
@@ -33,7 +33,7 @@ func (p *progress) stage(title string, work func() error) error {
 	p.printf("%s", title)
 	result := make(chan error)
 	go func() { result <- work() }()
-	ticker := time.NewTicker(progressInterval)
+	ticker := time.NewTicker(launch.ProgressInterval)
 	defer ticker.Stop()
 	for {
 		select {

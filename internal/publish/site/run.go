@@ -13,13 +13,15 @@ import (
 	"runtime/debug"
 	"sync"
 	"time"
+
+	"highwater/internal/publish/launch"
 )
 
 // DefaultAddr is where the server listens unless told otherwise.
-const DefaultAddr = "127.0.0.1:8080"
+const DefaultAddr = launch.DefaultAddr
 
 // ErrNoCheckout is wrapped by Run's error when there is no bundle and none can be compiled.
-var ErrNoCheckout = errors.New("cannot compile the web modules")
+var ErrNoCheckout = launch.ErrNoCheckout
 
 // Options say what to build and where it goes.
 type Options struct {
@@ -60,8 +62,8 @@ func newBuilder(o Options) (b builder, err error) {
 	b = builder{content: o.Content, address: o.URL, watched: o.Watch, log: o.Log}
 	if b.bundled = len(o.Bundle) > 0; b.bundled {
 		b.origin, err = openBundle(o.Bundle)
-	} else if b.origin, err = findCheckout(); err != nil {
-		err = fmt.Errorf("%w: %w", ErrNoCheckout, err)
+	} else {
+		b.origin, err = findCheckout()
 	}
 	return b, err
 }
@@ -104,6 +106,11 @@ func (b builder) serve(addr string) error {
 		fmt.Fprintf(b.log, "Preview %s at http://%s/%s\n", file, l.Addr(), draftPage(file))
 	}
 	go func(b builder) { // while the reader finds a lesson
+		if !b.bundled { // the compiler would take the processors from the first page
+			if _, err := built.find("index.html"); err != nil {
+				printError(os.Stderr, err)
+			}
+		}
 		if err := b.compilePlayer(newProgress(b.log)); err != nil {
 			printError(os.Stderr, err)
 		}
