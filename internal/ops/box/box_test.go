@@ -14,6 +14,7 @@ import (
 	"highwater/core/amount"
 	"highwater/core/trace"
 	"highwater/internal/base/markup"
+	"highwater/internal/ops/pastesigns"
 	"highwater/internal/ui/form"
 )
 
@@ -87,10 +88,11 @@ func TestReportsGetTheirAnswersHoweverTheyWereSaved(t *testing.T) {
 }
 
 func TestThePageSendsMessagesOnAndKeepsQuestions(t *testing.T) {
-	phrases := Phrases()
+	phrases := pastesigns.Phrases()
 	mayBeMore := func(line string) bool {
 		lacks := func(piece string) bool { return !strings.Contains(line, piece) }
-		return regexp.MustCompile(Signs).MatchString(line) || slices.ContainsFunc(phrases,
+		signs := regexp.MustCompile(pastesigns.Signs)
+		return signs.MatchString(line) || slices.ContainsFunc(phrases,
 			func(pieces []string) bool { return !slices.ContainsFunc(pieces, lacks) })
 	}
 	for _, line := range []string{"The coordinator is not aware of this member.",

@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/course/lessonsearch"
-	"highwater/internal/ops/box"
+	"highwater/internal/ops/pastesigns"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
@@ -51,7 +51,8 @@ func (s site) addSearchIndex(base sheet) error {
 		terms = append(terms, summary{Title: plain(e.Name), Caption: plain(e.Definition)})
 	}
 	body, err := json.Marshal(map[string]any{"index": index, "summaries": summaries,
-		"terms": terms, "forms": base.forms(), "signs": box.Signs, "phrases": box.Phrases()})
+		"terms": terms, "forms": base.forms(), "signs": pastesigns.Signs,
+		"phrases": pastesigns.Phrases()})
 	s.page(base.SearchIndex(), body)
 	return err
 }

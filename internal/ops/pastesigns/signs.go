@@ -1,4 +1,4 @@
-package box
+package pastesigns
 
 import (
 	"regexp"
@@ -7,7 +7,7 @@ import (
 	"highwater/core/pasted"
 )
 
-// Signs matches what a plain question lacks. The page downloads this package only for a line with
+// Signs matches what a plain question lacks. The page downloads the box only for a line with
 // such a sign or one of the Phrases, or for a longer text.
 const Signs = `[=:{\[]|\s--\w|[a-z](Exception|Error)\b|[A-Z]_[A-Z]|` +
 	`", ?["\d]|\b(ERROR|WARN|FATAL)\b|` +
