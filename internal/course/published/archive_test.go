@@ -42,7 +42,8 @@ func withFile(t *testing.T, archive []byte, name string, text []byte) []byte {
 	_, err = file.Write(text)
 	require.NoError(t, errors.Join(err, packer.Close()))
 
-	files := slices.DeleteFunc(filesIn(t, archive), func(f *zip.File) bool { return f.Name == name })
+	isReplaced := func(f *zip.File) bool { return f.Name == name }
+	files := slices.DeleteFunc(filesIn(t, archive), isReplaced)
 	files = append(files, filesIn(t, single.Bytes())...)
 	slices.SortFunc(files, func(a, b *zip.File) int { return strings.Compare(a.Name, b.Name) })
 
