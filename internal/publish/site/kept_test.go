@@ -24,3 +24,16 @@ func TestSiteHasThePastVersionsOfItsOwnLessonsOnly(t *testing.T) {
 		assert.Equal(t, "partitions", l.ID)
 	}
 }
+
+func TestABundleHasTheKeptLessons(t *testing.T) {
+	want, err := readKeptLessons(theCheckout(t).files())
+	require.NoError(t, err)
+	require.NotEmpty(t, want)
+	data, err := packBundle(theCheckout(t).files(), nil, nil)
+	require.NoError(t, err)
+	b, err := openBundle(data)
+	require.NoError(t, err)
+	got, err := readKeptLessons(b.files())
+	require.NoError(t, err)
+	assert.Equal(t, sorted(want), sorted(got))
+}
