@@ -54,7 +54,7 @@ func (c Checkout) builderPath() string {
 // compileBuilder passes no flag to the compiler, so `go test` can use the same compiled packages.
 func (c Checkout) compileBuilder(program string) error {
 	start := time.Now()
-	Report(os.Stdout, 0, "compiling the site's builder (a minute or two the first time)")
+	Report(os.Stdout, 0, "compiling the site's builder (slow the first time)")
 	cmd := exec.Command(c.Go, "build", "-v", "-tags=builder", "-buildvcs=false", "-ldflags=-w",
 		"-o", program, "./cmd/wasm")
 	cmd.Dir = c.Root
