@@ -101,8 +101,9 @@ func (f *Flow) readLoose(mentions []mention) {
 		name, p := names.find(m)
 		switch {
 		case p == elsewhere:
-			if isExcerpt && m.form == formConfig && makerName.MatchString(m.name) {
-				f.Others = append(f.Others, flowPrefix.ReplaceAllString(m.name, ""))
+			other := flowPrefix.ReplaceAllString(m.name, "")
+			if isExcerpt && m.form == formConfig && makerName.MatchString(other) {
+				f.Others = append(f.Others, other)
 			}
 		case isExcerpt:
 			f.found.offer(name, m, common)
