@@ -110,6 +110,12 @@ func TestCopiesThatGoWrongAreSeen(t *testing.T) {
 		{"one way", alike(append(back, state(0, mirror.EpochFencing, mirror.Failed, 3))...), ""},
 		{"a group beyond the end", alike(begins, fenced, copies, event.Event{To: 3,
 			Kind: event.GroupOffset, Node: to, Why: why.MirrorGroups}), GroupWithin},
+		{"a group of a copy that began before the history", func(t *testing.T) (*world.World,
+			[]event.Event) {
+			w, events := alike(group)(t)
+			w.Clusters[1].Brokers[0].Replicas[0].Mirror.State = mirror.Mirroring
+			return w, events
+		}, ""},
 		{"a group of a copy that is not made", alike(begins, group), GroupWithin},
 		{"ends with records of its source above", ends(1, 1, 1, 1), CopyEndsClean},
 		{"ends with records of its own below", ends(1, 1, 2), CopyEndsClean},
@@ -156,5 +162,13 @@ func TestAFailedCopyHasATimer(t *testing.T) {
 		var r report
 		r.retries(b, b.Replicas[0])
 		require.Equal(t, c.holds, len(r.broken) == 0, "%+v", c)
+	}
+}
+
+func TestOnlyTheWayOnEndsAnAlignment(t *testing.T) {
+	for to, want := range map[mirror.State]bool{mirror.EpochFencing: true, mirror.Mirroring: true,
+		mirror.Stopping: false} {
+		require.Equal(t, want, endsAlignment(mirror.LogAlignment, to), to)
+		require.False(t, endsAlignment(mirror.Failed, to), to)
 	}
 }

@@ -163,3 +163,23 @@ func TestTheHighWatermarkIsAtMostTheEndOfTheISR(t *testing.T) {
 	w.Topics()[0].Parts[0].ISR = []api.NodeID{1}
 	require.Empty(t, All(w), "who is not in the ISR may lag")
 }
+
+func TestWhatRetentionHasDeletedIsNotPromisedOfALaterLeader(t *testing.T) {
+	for start, broken := range map[int64][]string{1: {AcknowledgedKept}, 2: nil} {
+		var h History
+		first := written(t, 0, 0, 0)
+		require.Empty(t, h.Step(led(first, written(t, 0)), []event.Event{acked(101, 1)}, nil))
+		h.parts[0].expiredTo = start
+		require.Equal(t, broken, names(h.Step(led(written(t, 0, 0, 1), written(t, 0)),
+			[]event.Event{leads(1, 1, why.None)}, nil)), start)
+	}
+}
+
+func TestOnlyAReplacedLeaderMayAcknowledgeLostRecords(t *testing.T) {
+	for epoch, want := range map[int64]int64{2: 7, 3: 0} {
+		var p promise
+		p.lossEpoch = 3
+		p.noteCommit(&event.Event{A: epoch, To: 7})
+		require.Equal(t, want, p.staleAcksTo)
+	}
+}

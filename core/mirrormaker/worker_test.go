@@ -193,3 +193,15 @@ func TestNoGroupSkipsARecord(t *testing.T) {
 		}
 	})
 }
+
+func TestTheNextGroupSyncIsWithinItsInterval(t *testing.T) {
+	r := newRig(t)
+	r.produce(0)
+	r.groups[Source]["g"] = []Position{{orders, 1}}
+	r.start()
+	require.Equal(t, api.Never, r.w.NextGroupSync(r.now), "it knows no group yet")
+	r.pass(10 * api.Second)
+	require.InDelta(t, 500, api.Span(r.w.NextGroupSync(r.now)-r.now).MS(), 500)
+	require.Equal(t, []Sync{{Partition: orders}}, r.w.Syncs(orders),
+		"the first record is synced once")
+}

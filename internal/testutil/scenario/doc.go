@@ -1,0 +1,2 @@
+// Package scenario checks tables whose rows are commands for the simulator and their result.
+package scenario
