@@ -1,0 +1,92 @@
+package interval_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/trace"
+	"highwater/internal/model/interval"
+)
+
+func TestHowALimitEnds(t *testing.T) {
+	const (
+		write   = "; producer p; produce p t records=(k=1)"
+		compact = "topic t cleanup.policy=compact segment.ms=1000 "
+		twice   = write +
+			"; produce p t records=(k=2); wait 2s; produce p t records=(x=1); wait 30s"
+	)
+	for _, c := range []struct{ name, commands, item, want string }{
+		{"by retention.ms", "topic t retention.ms=60000" + write, "retention", "60 s retention.ms"},
+		{"at once", "topic t retention.ms=0" + write, "retention", "0 s retention.ms"},
+		{"not without a limit", "topic t retention.ms=-1" + write, "retention", "none"},
+		{"or with a huge one", "topic t retention.ms=9000000000000" + write, "retention", "none"},
+		{"or under compaction", compact + write, "retention", "none"},
+		{"a segment by its age", "topic t segment.ms=9000" + write, "roll", "9 s segment.ms"},
+		{"or by a shorter lag", "topic t cleanup.policy=compact max.compaction.lag.ms=5000" + write,
+			"roll", "5 s max.compaction.lag.ms"},
+		{"but not by an equal one", compact + "max.compaction.lag.ms=1000" + write, "roll",
+			"1 s segment.ms"},
+		{"a later timestamp delays it", "topic t segment.ms=9000" + write + " timestamps=(5000)",
+			"roll",
+			"14 s segment.ms"},
+		{"an earlier one hastens it", "topic t segment.ms=9000; wait 5s" + write +
+			" timestamps=(0)", "roll",
+			"4 s segment.ms"},
+		{"an age has no end", "topic t" + write, "age", "open"},
+		{"nothing is compacted", compact + write + "; wait 30s", "compaction", "none"},
+		{"the cleaner comes", compact + twice, "compaction", "15 s"},
+		{"for the first partition only",
+			"topic u; producer q; produce q u; wait 5s; " + compact + twice, "compaction", "10 s"},
+		{"a tombstone has no horizon before a pass", "topic t; wait 1s" + write +
+			"; produce p t records=(k)", "horizon:1", "open"},
+		{"an offset that is not written has none", "topic t" + write, "tombstone:1", "none"},
+		{"a stopped broker is fenced at once", "stop b1", "fencing:b1", "0 s"},
+		{"a crashed broker is fenced by its session", "kill b1", "fencing:b1",
+			"9 s broker.session.timeout.ms"},
+		{"even if it comes back", "kill b1; wait 2s; start b1; wait 1m", "fencing:b1",
+			"9 s broker.session.timeout.ms"},
+		{"a broker that never fails has none", "wait 1s", "fencing:b1", "none"},
+		{"and not with another's return", "kill b2; wait 2s; kill b1; wait 1s; start b2",
+			"offline", "open"},
+		{"an outage ends with its own broker",
+			"kill b1; wait 2s; kill b2; start b2; wait 3s; start b1",
+			"offline:b1", "5 s"},
+	} {
+		player := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+		for command := range strings.SplitSeq("cluster brokers=2; "+c.commands, "; ") {
+			require.NoError(t, player.Do(command, trace.StepsMax), command)
+		}
+		names, err := interval.Parse([]string{c.item})
+		require.NoError(t, err)
+		v := interval.Find(player.Timeline(),
+			interval.Query{Names: names, Stop: player.Len(), World: player.World()})[0]
+		length, ended := v.Length()
+		got := strings.TrimSpace(fmt.Sprint(int64((length+api.Second/2)/api.Second), " s ",
+			v.Config))
+		if v.From.Step == 0 {
+			got = "none"
+		} else if !ended {
+			got = "open"
+		}
+		assert.Equal(t, c.want, got, c.name)
+	}
+}
+
+func TestADeletionTakesOnlyTheEventsOfItsOffset(t *testing.T) {
+	horizon := event.Event{Kind: event.HorizonSet, From: 5, To: 5}
+	d := interval.Deletion{Offset: 5}
+	for step, e := range []event.Event{
+		{Kind: event.Appended, From: 5, To: 5, Part: 1}, {Kind: event.Appended, From: 6, To: 6},
+		{Kind: event.Appended, From: 5, To: 5}, {Kind: event.Appended, From: 5, To: 5},
+		{Kind: event.HorizonSet, To: 4}, horizon, horizon,
+	} {
+		d.Note(interval.Moment{Step: step + 1}, &e)
+	}
+	assert.Equal(t, []int{3, 6}, []int{d.Written.Step, d.Horizon.Step}, "the first of each")
+}
