@@ -37,3 +37,39 @@ func TestVariationsKeepTheNamesThatLinksStore(t *testing.T) {
 	}
 	assert.ElementsMatch(t, strings.Fields(string(stored)), names)
 }
+
+func TestWhichDetailsALineGivesItsKind(t *testing.T) {
+	for _, c := range []struct{ kind, line, want string }{
+		{"coordinator-moved", "for transaction x", "transaction-coordinator"},
+		{"coordinator-moved", "it has moved", "either-coordinator"},
+		{"coordinator-moved", "NOT_COORDINATOR", ""},
+		{"coordinator-log-failed", "for group g", "group-log-failed"},
+		{"unreachable", "Bootstrap broker x", "bootstrap"},
+		{"unreachable", "Error reading field", ""},
+		{"unreachable", "[ReplicaFetcher 1]", "follower other-role"},
+		{"directory-failed", "[ReplicaFetcher 1]", ""},
+	} {
+		kind := loadCatalog().kind(c.kind).varied(c.line).ForRole(c.line)
+		assert.Equal(t, c.want, strings.Join(kind.Details(), " "), c)
+	}
+	plain := loadCatalog().kind("unreachable")
+	fitted := plain.WithDetail("bootstrap")
+	assert.Equal(t, "tls-mismatch", fitted.Causes[0])
+	assert.Equal(t, "peer", plain.WithDetail(detailFollower).remedy)
+	assert.Same(t, fitted, fitted.WithDetail("bootstrap"), "a detail applies once")
+	assert.Same(t, plain, plain.WithDetail("at-start"), "and only to its kind")
+	assert.Empty(t,
+		loadCatalog().kind("coordinator-log-failed").WithDetail("group-log-failed").Lesson)
+}
+
+func TestTheRemedyForAFileFollowsItsCause(t *testing.T) {
+	for _, c := range []struct{ kind, cause, want string }{
+		{"directory-failed", "file-missing", "vanished"}, {"directory-failed", "other",
+			"directory"},
+		{"file-failed", "file-access", "permissions"}, {"file-failed", "file-missing", "file"},
+		{"too-many-files", "file-access", "files"}, {"not-leader", "", "leader leader-retries"},
+	} {
+		assert.Equal(t, strings.Fields(c.want), loadCatalog().kind(c.kind).RemediesFor(c.cause), c)
+	}
+	assert.Nil(t, new(Kind).RemediesFor(""), "a routine message has none")
+}

@@ -153,7 +153,8 @@ func TestOtherTextsAreNoProducer(t *testing.T) {
 		"compression.type=lz4\nretention.ms=1", "group.id=a\nrequest.timeout.ms=1",
 		"producer.id.expiration.ms=1\noffsets.commit.required.acks=-1",
 		"services:\n  kafka:\n    healthcheck:\n      retries: 3",
-		"KafkaConsumer(bootstrap_servers='a')", "KafkaConfig values:\n\tretries = 1"} {
+		"KafkaConsumer(bootstrap_servers='a')", "KafkaConfig values:\n\tretries = 1",
+		"We use retries=3 here", "lingr.ms=1", "cache.linger.ms=1", "other:\n  a: *b"} {
 		_, err := scan(t, text).Producer()
 		assert.ErrorIs(t, err, ErrNoProducer, text)
 	}

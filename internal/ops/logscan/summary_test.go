@@ -49,3 +49,12 @@ func TestADetailThatWouldEraseAnEarlierFieldIsRefused(t *testing.T) {
 	_, ok = ParseSummary("unreachable,weight:loss,detail:bootstrap")
 	require.False(t, ok)
 }
+
+func TestWhichSummariesAreRefused(t *testing.T) {
+	for _, fields := range []string{"x", ",detail:at-start", ",proven:x", ",likely:x",
+		",weight:usual",
+		",proven:network,proven:network"} {
+		_, ok := ParseSummary("unreachable" + fields)
+		require.False(t, ok, fields)
+	}
+}

@@ -1,0 +1,53 @@
+package logscan
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestWhatALineAndItsExceptionMeanTogether(t *testing.T) {
+	const (
+		exit    = "ERROR Error processing message, terminating consumer process:\n"
+		timeout = "org.apache.kafka.common.errors.TimeoutException"
+		vague   = "ERROR Failed to construct kafka producer\n"
+	)
+	for _, c := range []struct {
+		rule, text, lead string
+		unknown          int
+	}{
+		{"a bare timeout is the usual exit", exit + timeout, "idle-exit", 0},
+		{"trouble stays itself", exit + "ProducerFencedException", "producer-fenced", 0},
+		{"a trace explains the line above it", "ERROR No sale\nProducerFencedException: x",
+			"producer-fenced", 0},
+		{"but no earlier one", "ERROR No sale\n\nProducerFencedException: x", "producer-fenced", 1},
+		{"a reason leads a vague message", vague + vague + "ERROR Too many open files",
+			"too-many-files", 0},
+	} {
+		r := scan(t, c.text)
+		assert.Equal(t, []any{c.lead, c.unknown}, []any{r.Findings[0].Key, r.UnrecognisedLines},
+			c.rule)
+	}
+}
+
+func TestAClientThatGaveUpIsPromisedNoRecovery(t *testing.T) {
+	keys := Words(func(key string, _ ...any) string { return key + " [[recovers]]" })
+	for line, gaveUp := range map[string]bool{"WARN ": false, "FATAL ": true,
+		"Exception in thread ": true} {
+		f := scan(t, line+"NotLeaderOrFollowerException").Findings[0]
+		assert.Equal(t, gaveUp, strings.Contains(keys.Meaning(f), "gave-up"), line)
+		assert.Equal(t, !gaveUp, strings.Contains(keys.OfKind(f.Kind, f), "recovers"), line)
+		assert.Equal(t, gaveUp, strings.HasSuffix(f.Summary(), ",gave-up"), line)
+	}
+}
+
+func TestOnlyAProvenFullDiskGetsItsRemedy(t *testing.T) {
+	keys := Words(func(key string, _ ...any) string { return key })
+	for fields, want := range map[string]string{"": "directory", "proven:disk-full": "disk-full",
+		"likely:bad-disk": "bad-disk"} {
+		f, _ := ParseSummary(strings.TrimSuffix(fmt.Sprint("directory-failed,", fields), ","))
+		assert.Equal(t, "remedy-"+want, keys.Remedy(f), fields)
+	}
+}
