@@ -24,39 +24,73 @@ func releasedMirrorLesson(t *testing.T, id string) *Session {
 	return s
 }
 
-func TestReleasedMirrorPicturesMatchTheirCaptions(t *testing.T) {
-	for _, c := range []struct{ lesson, stop, shown, hidden string }{
-		{"epoch-ratchet", "begun", "EPOCH_FENCING", "18"},
-		{"epoch-ratchet", "guess", "B: epoch 10", "18"},
-		{"epoch-ratchet", "leap", "epoch 7", ""},
-		{"failover", "position", "STOPPING", "bump threshold"},
-		{"failover", "aborted", "STOPPED", "fenced in"},
-		{"pause-resume", "states", "--pause", ""},
-		{"first-mirror", "changed", "replicas", ""},
-		{"offsets-mm2", "batches", "MirrorMaker", ""},
-		{"failback", "own", "LME 0", ""},
-		{"failback", "cut", "LOG_ALIGNMENT", "EPOCH_FENCING"},
-		{"failback", "switched", "#510", "lost"},
-		{"unclean-source", "alone", "brokers 2, 3 offline", "only in"},
-		{"unclean-source", "guess", "#5", "only in"},
-		{"unclean-source", "decided", "the prototype truncates", ""},
-		{"wrong-address", "connected", "cluster ID mismatch", "only in"},
-		{"offsets-mm2", "price", "offset syncs", ""},
-		{"when-it-fails", "ladder", "offline", ""},
-		{"when-it-fails", "guess", "failed attempts: 20|", "no retries left"},
-		{"when-it-fails", "waits", "no retries left", ""},
-		{"when-it-fails", "ladder", "failed attempts: 6 of 20", "×"},
-		{"drill", "guess", "A.orders", "only in"},
-		{"drill", "home", "A.orders", ""},
+// mirrorPicture is a text that a stop must show at every size, and one that it must not.
+type mirrorPicture struct{ stop, shown, hidden string }
+
+func (c mirrorPicture) check(t *testing.T, s *Session, lesson string) {
+	do(t, s, "seek stop="+c.stop)
+	for _, size := range stageSizes {
+		text := strings.Join(stageTexts(s, size), "|")
+		assert.Contains(t, text, c.shown, "%s %s %v", lesson, c.stop, size)
+		if c.hidden != "" {
+			assert.NotContains(t, text, c.hidden, "%s %s %v", lesson, c.stop, size)
+		}
+	}
+}
+
+func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
+	for opened, pictures := range map[string][]mirrorPicture{
+		"epoch-ratchet": {{"predict", "saw epoch 2", "stall"}, {"arrived", "stalled: saw epoch 2",
+			"bumped"}},
+		"epoch-ratchet bump=on": {{"arrived", "bumped to epoch 10", "stall"},
+			{"margin", "B: epoch 10", "18"}, {"ratchet", "B: epoch 18", "epoch 10"}},
+		"failover": {{"dark", "read-only", "control record"}, {"predict", "4 only in A", "twice"},
+			{"decided", "control record", "read-only"}, {"silent", "COMMIT", "ABORT"},
+			{"aborted", "ABORT", "fenced in"}},
+		"pause-resume": {{"states", "PAUSED", "only in"}},
+		"first-mirror": {{"changed", "replicas", ""}},
+		"offsets-mm2": {{"predict", "billing has no offset here", "twice"},
+			{"batches", "MirrorMaker", ""},
+			{"price", "offset syncs", ""}},
+		"failback": {{"predict", "3 only in B", "deleted"}, {"cut", "ALIGNMENT", "EPOCH_FENCING"},
+			{"aligned", "4 earlier records were lost here", "only in"},
+			{"switched", "1 only in A", "lost"}},
+		"unclean-source": {{"alone", "Broker 2|offline", "only in"},
+			{"predict", "first conflict: A has carol here", "only in"}},
+		"unclean-source rule=article": {
+			{"verdict", "keeps bob's records", "deleted for good"}},
+		"unclean-source rule=follow standby=offline": {
+			{"recovery", "RECOVERY", "FAILED"}},
+		"wrong-address": {{"connected", "expected cluster ID 1", "only in"}},
+		"when-it-fails": {{"ladder", "offline", ""}, {"ladder", "failed attempts: 6 of 20", "×"},
+			{"guess", "failed attempts: 20|", "no retries left"}, {"waits", "no retries left", ""}},
+		"drill": {{"predict", "If A failed now, you would lose", "only in"},
+			{"dark", "6 only in A", "If A failed"}},
 	} {
-		s := releasedMirrorLesson(t, c.lesson)
-		do(t, s, "seek stop="+c.stop)
-		for _, size := range stageSizes {
-			text := strings.Join(stageTexts(s, size), "|")
-			assert.Contains(t, text, c.shown, "%s %s %v", c.lesson, c.stop, size)
-			if c.hidden != "" {
-				assert.NotContains(t, text, c.hidden, "%s %s %v", c.lesson, c.stop, size)
-			}
+		lesson, settings, _ := strings.Cut(opened, " ")
+		s := open(t, Options{Start: lesson, Chrome: Canvas, Motion: "none"})
+		if settings != "" {
+			do(t, s, "set "+settings)
+		}
+		for _, picture := range pictures {
+			picture.check(t, s, opened)
+		}
+	}
+}
+
+// Only the released files have these stops.
+func TestReleasedMirrorPicturesMatchTheirCaptions(t *testing.T) {
+	for lesson, pictures := range map[string][]mirrorPicture{
+		"epoch-ratchet": {{"begun", "EPOCH_FENCING", "18"}, {"leap", "epoch 7", ""}},
+		"failover": {{"position", "STOPPING", "bump threshold"}, {"aborted", "STOPPED",
+			"fenced in"}},
+		"failback": {{"own", "LME 0", ""}, {"switched", "#510", "lost"}},
+		"unclean-source": {{"alone", "brokers 2, 3 offline", "only in"}, {"guess", "#5", "only in"},
+			{"decided", "the prototype truncates", ""}},
+	} {
+		s := releasedMirrorLesson(t, lesson)
+		for _, picture := range pictures {
+			picture.check(t, s, lesson)
 		}
 	}
 }
@@ -89,13 +123,12 @@ func TestMirrorDiagramsFollowTheSimulation(t *testing.T) {
 }
 
 func TestMissingRecordsAreMarkedAfterTheAnswer(t *testing.T) {
-	s := releasedMirrorLesson(t, "unclean-source")
-	do(t, s, "picture full", "seek stop=guess", "answer guess 0")
-	for _, size := range stageSizes {
-		text := strings.Join(stageTexts(s, size), "|")
-		assert.Contains(t, text, "2 only in B", size)
-		assert.NotContains(t, text, "Weakened rule", size)
-	}
+	s := open(t, Options{Start: "unclean-source", Chrome: Canvas, Motion: "none"})
+	do(t, s, "picture full")
+	mirrorPicture{"predict", "first conflict", "deleted for good"}.check(t, s, "before")
+	do(t, s, "answer predict 0")
+	mirrorPicture{"verdict", "2 only in A", "first conflict"}.check(t, s, "after")
+	mirrorPicture{"verdict", "2 deleted for good", "Weakened rule"}.check(t, s, "after")
 }
 
 func TestMirroredRecordIsSelectableAfterSourceTopicIsDeleted(t *testing.T) {
@@ -161,10 +194,11 @@ func TestAMirrorFetchesBeforeItFindsAConflictThatTheLogsShow(t *testing.T) {
 	assert.Equal(t, []string{
 		"mirror A → B: looks for the new leader|first conflict: A has carol here",
 		"mirror A → B: fetch from offset 3|first conflict: A has carol here",
-		"mirror A → B: FAILED: found a conflict|first conflict: A has carol here"}, changesOnTheWay(t, s, "verdict", func() string {
-		things := thingsByPath(s)
-		return things["mirror"].Say + "|" + things["cluster:2/losses"].Say
-	}))
+		"mirror A → B: FAILED: found a conflict|first conflict: A has carol here"},
+		changesOnTheWay(t, s, "verdict", func() string {
+			things := thingsByPath(s)
+			return things["mirror"].Say + "|" + things["cluster:2/losses"].Say
+		}))
 }
 
 func TestTheReleasedDrillCountsEachToolByItself(t *testing.T) {
