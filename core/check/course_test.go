@@ -110,12 +110,6 @@ func TestCopiesThatGoWrongAreSeen(t *testing.T) {
 		{"one way", alike(append(back, state(0, mirror.EpochFencing, mirror.Failed, 3))...), ""},
 		{"a group beyond the end", alike(begins, fenced, copies, event.Event{To: 3,
 			Kind: event.GroupOffset, Node: to, Why: why.MirrorGroups}), GroupWithin},
-		{"a group of a copy that began before the history", func(t *testing.T) (*world.World,
-			[]event.Event) {
-			w, events := alike(group)(t)
-			w.Clusters[1].Brokers[0].Replicas[0].Mirror.State = mirror.Mirroring
-			return w, events
-		}, ""},
 		{"a group of a copy that is not made", alike(begins, group), GroupWithin},
 		{"ends with records of its source above", ends(1, 1, 1, 1), CopyEndsClean},
 		{"ends with records of its own below", ends(1, 1, 2), CopyEndsClean},
@@ -171,4 +165,11 @@ func TestOnlyTheWayOnEndsAnAlignment(t *testing.T) {
 		require.Equal(t, want, endsAlignment(mirror.LogAlignment, to), to)
 		require.False(t, endsAlignment(mirror.Failed, to), to)
 	}
+}
+
+func TestAGroupMayGoOnInACopyThatBeganBeforeTheHistory(t *testing.T) {
+	w := copying(written(t, 2, 0, 0), written(t, 2, 0, 0))
+	w.Clusters[1].Brokers[0].Replicas[0].Mirror.State = mirror.Mirroring
+	group := event.Event{Kind: event.GroupOffset, Node: api.Broker(1, 1), Why: why.MirrorGroups}
+	require.Empty(t, new(History).Step(w, []event.Event{group}, nil))
 }

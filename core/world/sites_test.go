@@ -221,3 +221,11 @@ func TestASendWithoutAResultEndsWithItsProcess(t *testing.T) {
 			{"a failure is a result", "jump 3m", "0 pending, abandoned 0"},
 		})
 }
+
+func TestNobodyWaitsForFencingInASiteThatIsDown(t *testing.T) {
+	describe := func(w *world.World) string { return string(w.Outcome().Writes.Obstacle.Reason) }
+	scenario.Check(t, scenario.TwoSites+"add-broker", describe, []scenario.Row{
+		{"one broker", "kill b1; send shop orders; wait 6s", "unfenced"},
+		{"all of them", "outage begin; send shop orders; wait 6s", "no-broker"},
+	})
+}

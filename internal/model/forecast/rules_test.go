@@ -270,10 +270,11 @@ func TestTheEndsOfAnAnswer(t *testing.T) {
 	}
 }
 
-// A simulated record that stands for ten takes 10 s at this rate, and a segment with its check 2 s.
+// A simulated record that stands for ten takes 10 s at this rate, and a segment of two records with
+// its check takes 3 s. The tolerance is three of the shorter, if both apply.
 func TestTheToleranceOfATypicalAge(t *testing.T) {
 	for topic, want := range map[string]int64{
-		RetentionCheck + ":1s": 6 * second, RetentionCheck + ":1s,retention.bytes:1GB": 30 * second,
+		RetentionCheck + ":1s": 9 * second, RetentionCheck + ":1s,retention.bytes:1GB": 30 * second,
 		both + CleanerBackoff + ":1s": 31 * second, "record:10kB": 0,
 	} {
 		o := observation{plan: plan{unit: 10_000}}

@@ -7,8 +7,13 @@ import (
 )
 
 const (
-	keepNames = "replication.policy.class: IdentityReplicationPolicy"
-	resource  = "kind: KafkaMirrorMaker2\nspec:\n  "
+	keepNames   = "replication.policy.class: IdentityReplicationPolicy"
+	resource    = "kind: KafkaMirrorMaker2\nspec:\n  "
+	enabled     = "a->b.enabled=true\n"
+	firstMirror = resource + "mirrors:\n  - "
+	syncing     = "{config: {sync.group.offsets.enabled: true}}"
+	keeping     = "{config: {" + keepNames + "}}"
+	keptPolicy  = "replication.policy.class=IdentityReplicationPolicy "
 )
 
 func flowOf(t *testing.T, text string) *Flow {
@@ -17,75 +22,68 @@ func flowOf(t *testing.T, text string) *Flow {
 }
 
 func TestWhatAFlowTakesFromItsConfig(t *testing.T) {
-	const (
-		on      = "a->b.enabled=true\n"
-		mirror  = resource + "mirrors:\n  - "
-		sync    = "{config: {sync.group.offsets.enabled: true}}"
-		keeping = "{config: {" + keepNames + "}}"
-		kept    = "replication.policy.class=IdentityReplicationPolicy "
-	)
 	for _, c := range []struct{ rule, text, want string }{
-		{"its own value wins", on + "a->b.offset.lag.max=1\noffset.lag.max=2",
+		{"its own value wins", enabled + "a->b.offset.lag.max=1\noffset.lag.max=2",
 			"offset.lag.max=1 Flows:1"},
-		{"only the first flow counts", on + "b->a.enabled=true\nb->a.offset.lag.max=1",
+		{"only the first flow counts", enabled + "b->a.enabled=true\nb->a.offset.lag.max=1",
 			"Others:[offset.lag.max] Flows:2"},
-		{"one that is off is none", "b->a.enabled=FALSE\n" + on, "Flows:1"},
-		{"the worker's setting needs the target's alias", on + "b.offset.flush.interval.ms=1",
+		{"one that is off is none", "b->a.enabled=FALSE\n" + enabled, "Flows:1"},
+		{"the worker's setting needs the target's alias", enabled + "b.offset.flush.interval.ms=1",
 			"offset.flush.interval.ms=1 Flows:1"},
-		{"and does nothing without", on + "offset.flush.interval.ms=1",
+		{"and does nothing without", enabled + "offset.flush.interval.ms=1",
 			"Others:[offset.flush.interval.ms] Flows:1"},
-		{"a variable counts", on + "KAFKA_OFFSET_LAG_MAX=1", "offset.lag.max=1 Flows:1"},
-		{"a config beats prose", on + "offset.lag.max=1\nWe had offset.lag.max=2 once\nThe_x=1",
+		{"a variable counts", enabled + "KAFKA_OFFSET_LAG_MAX=1", "offset.lag.max=1 Flows:1"},
+		{"a config beats prose",
+			enabled + "offset.lag.max=1\nWe had offset.lag.max=2 once\nThe_x=1",
 			"offset.lag.max=1 Unnamed:1 Flows:1 Conflicts:[offset.lag.max]"},
-		{"the last value counts, and a flow once", on + on + "offset.lag.max=1\noffset.lag.max=2",
+		{"the last value counts, and a flow once",
+			enabled + enabled + "offset.lag.max=1\noffset.lag.max=2",
 			"offset.lag.max=2 Flows:1"},
 		{"one address twice",
-			on + "clusters=a, b\na.bootstrap.servers=x,y\nb.bootstrap.servers=x,y",
+			enabled + "clusters=a, b\na.bootstrap.servers=x,y\nb.bootstrap.servers=x,y",
 			"Others:[bootstrap.servers] Flows:1 SameAddress:true"},
 		{"two that begin alike",
-			on + "clusters=a, b\na.bootstrap.servers=x,y\nb.bootstrap.servers=x,z",
+			enabled + "clusters=a, b\na.bootstrap.servers=x,y\nb.bootstrap.servers=x,z",
 			"Others:[bootstrap.servers] Flows:1"},
 		{"an excerpt counts behind any prefix", "a->b.offset.lag.max=1\na->b.tasks.max=2",
 			"offset.lag.max=1 Others:[tasks.max] Excerpt:true"},
 		{"a switch without a value enables nothing", "Is a->b.enabled needed?", "Excerpt:true"},
 
-		{"the checkpoint connector syncs", mirror + "checkpointConnector: " + sync,
+		{"the checkpoint connector syncs", firstMirror + "checkpointConnector: " + syncing,
 			"sync.group.offsets.enabled=true Flows:1"},
-		{"the source connector does not", mirror + "sourceConnector: " + sync,
+		{"the source connector does not", firstMirror + "sourceConnector: " + syncing,
 			"Others:[sync.group.offsets.enabled] Flows:1"},
 		{"nor may it in a broken excerpt", "sourceConnector: [\nsync.group.offsets.enabled: true",
 			"Excerpt:true Unread:[sync.group.offsets.enabled]"},
 		{"the lag is the source connector's",
-			mirror + "checkpointConnector: {config: {offset.lag.max: 1}}",
+			firstMirror + "checkpointConnector: {config: {offset.lag.max: 1}}",
 			"Others:[offset.lag.max] Flows:1"},
-		{"and so is the policy", mirror + "checkpointConnector: " + keeping,
+		{"and so is the policy", firstMirror + "checkpointConnector: " + keeping,
 			"Others:[replication.policy.class] Flows:1"},
 		{"a field replaces a merged one",
 			"sourceConnector:\n  config: {<<: {offset.lag.max: 1}, offset.lag.max: 2}",
 			"offset.lag.max=2 Flows:1 Excerpt:true"},
-		{"the connectors' policies differ", mirror + "{sourceConnector: " + keeping +
-			", checkpointConnector: {}}", kept + "Flows:1 PoliciesDiffer:true"},
-		{"one connector differs from none", mirror + "sourceConnector: " + keeping,
-			kept + "Flows:1"},
-		{"Connect runs on the source", mirror + "targetCluster: b\n  - targetCluster: a\n" +
+		{"the connectors' policies differ", firstMirror + "{sourceConnector: " + keeping +
+			", checkpointConnector: {}}", keptPolicy + "Flows:1 PoliciesDiffer:true"},
+		{"one connector differs from none", firstMirror + "sourceConnector: " + keeping,
+			keptPolicy + "Flows:1"},
+		{"Connect runs on the source", firstMirror + "targetCluster: b\n  - targetCluster: a\n" +
 			"  connectCluster: a", "Flows:2 WrongWorker:true"},
-		{"or on the target", mirror + "targetCluster: b\n  connectCluster: b", "Flows:1"},
-		{"or nobody says where", mirror + "targetCluster: b", "Flows:1"},
-		{"or to where", mirror + "sourceCluster: b\n  connectCluster: a", "Flows:1"},
-		{"clusters without addresses", mirror + "{}\n  clusters: [{alias: a}, {alias: b}]",
+		{"or on the target", firstMirror + "targetCluster: b\n  connectCluster: b", "Flows:1"},
+		{"or nobody says where", firstMirror + "targetCluster: b", "Flows:1"},
+		{"or to where", firstMirror + "sourceCluster: b\n  connectCluster: a", "Flows:1"},
+		{"clusters without addresses", firstMirror + "{}\n  clusters: [{alias: a}, {alias: b}]",
 			"Flows:1"},
 		{"or with the same",
-			mirror + "{}\n  clusters: [{bootstrapServers: x}, {bootstrapServers: x}, {}]",
+			firstMirror + "{}\n  clusters: [{bootstrapServers: x}, {bootstrapServers: x}, {}]",
 			"Flows:1 SameAddress:true"},
 		{"another resource", "kind: Other\nspec:\n  mirrors: [{}]", "Excerpt:true"},
 	} {
 		f := flowOf(t, c.text)
-		facts := struct {
-			Others, Unnamed, Flows, PoliciesDiffer, WrongWorker, SameAddress,
-			Excerpt any
-		}{
-			f.Others, f.Unnamed, f.Flows, f.PoliciesDiffer, f.WrongWorker, f.SameAddress, f.Excerpt}
-		assert.Equal(t, c.want, selected(f.Selection, facts), c.rule)
+		counts := struct{ Others, Unnamed, Flows any }{f.Others, f.Unnamed, f.Flows}
+		flags := struct{ PoliciesDiffer, WrongWorker, SameAddress, Excerpt bool }{
+			f.PoliciesDiffer, f.WrongWorker, f.SameAddress, f.Excerpt}
+		assert.Equal(t, c.want, selected(f.Selection, counts, flags), c.rule)
 	}
 }
 

@@ -12,16 +12,21 @@ import (
 	"highwater/viz/internal/incident"
 )
 
+type (
+	outcome = world.Outcome
+	counts  = world.MirrorCounts
+)
+
+// sites is a mirror from A to B.
+func sites(m world.Mirroring) []world.Mirroring {
+	m.Target = 1
+	return []world.Mirroring{m}
+}
+
 // Each row has a pattern for the headline and the causes in view, with "|" between them.
 func TestWhatACardPutsInView(t *testing.T) {
-	type outcome = world.Outcome
-	type counts = world.MirrorCounts
 	first := []api.TP{{}}
 	stalled := world.Stall{Length: api.Minute, Open: true, Partitions: first}
-	sites := func(m world.Mirroring) []world.Mirroring {
-		m.Target = 1
-		return []world.Mirroring{m}
-	}
 	h := newHistory(t)
 	h.must("cluster; topic t; bandwidth 0 scale=10")
 	words := incident.Words{Texts: loadTexts(t), Lang: i18n.EN, World: h.run.W}

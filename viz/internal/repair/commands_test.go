@@ -26,11 +26,13 @@ func TestTheCommandsOfARepair(t *testing.T) {
 	const cluster = "cluster brokers=2; topic t; producer p; "
 	scenario.Check(t, cluster, commands, []scenario.Row{
 		{"one broker", "kill b2", "start b2"},
+		{"several", "add-broker; kill b1; kill b2", "start b1, start b2"},
 		{"all of them", "outage begin", "outage end"},
 		{"none without a quorum", "quorum down; kill b2", "quorum up"},
 		{"a suspended one", "suspend b2", "resume b2"},
 		{"a client is reconnected once", "cut p b1; cut b2 p", "network heal p"},
-		{"a split ends with its own cuts", "split brokers=(b1)", "split brokers=()"},
+		{"a split ends with its own cuts", "add-broker; split brokers=(b1); cut b2 b3",
+			"split brokers=(), heal b2 b3"},
 		{"a hung consumer", "consumer c t group=g; poll c hang", "poll c resume"},
 		{"a dead one is not resumed", "consumer c t group=g; poll c pause; crash c", "restart c"},
 		{"one member serves a group",
@@ -67,6 +69,7 @@ func TestTheCommandsOfARepairBetweenSites(t *testing.T) {
 		{"MirrorMaker 2 has no failover", "outage begin", "start b1"},
 		{"it is started for its lag", "crash ab; produce shop orders", "sites: restart ab"},
 		{"and not without", "crash ab", ""},
+		{"nor while it runs", "bandwidth 20; produce shop orders", ""},
 		{"nor without its target", "crash ab; produce shop orders; kill 2b1", "start 2b1"},
 		{"a copy reader starts with its member", "consumer c orders group=g copies on=2; crash c",
 			"restart c"},
