@@ -158,3 +158,18 @@ func TestAFailedCopyHasATimer(t *testing.T) {
 		require.Equal(t, c.holds, len(r.broken) == 0, "%+v", c)
 	}
 }
+
+func TestOnlyTheWayOnEndsAnAlignment(t *testing.T) {
+	for to, want := range map[mirror.State]bool{mirror.EpochFencing: true, mirror.Mirroring: true,
+		mirror.Stopping: false} {
+		require.Equal(t, want, endsAlignment(mirror.LogAlignment, to), to)
+		require.False(t, endsAlignment(mirror.Failed, to), to)
+	}
+}
+
+func TestAGroupMayGoOnInACopyThatBeganBeforeTheHistory(t *testing.T) {
+	w := copying(written(t, 2, 0, 0), written(t, 2, 0, 0))
+	w.Clusters[1].Brokers[0].Replicas[0].Mirror.State = mirror.Mirroring
+	group := event.Event{Kind: event.GroupOffset, Node: api.Broker(1, 1), Why: why.MirrorGroups}
+	require.Empty(t, new(History).Step(w, []event.Event{group}, nil))
+}
