@@ -14,7 +14,6 @@
 //
 // Any other caller fills in a Cell:
 //
-//	logview.Track(k, row, logview.Leader)
 //	logview.Cell{Key: "alice", Value: "100", Tint: k.T.Key(0)}.Draw(k, logview.InColumn(column))
 //	logview.Offset(k, above, 7, 8, theme.Small)
 //	logview.Pointer{X: column.X, Label: "billing"}.Draw(k, below)

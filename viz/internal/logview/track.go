@@ -19,21 +19,6 @@ const (
 	Offline
 )
 
-// Track draws the ground on which the cells of a log lie.
-func Track(k ui.Kit, b draw.Box, role Role) {
-	t := k.T
-	style := draw.Fill(t.Card).Edged(t.Line, 1.4)
-	switch role {
-	case Leader:
-		style = style.Edged(t.Wood, 1.8)
-	case Mirrored:
-		style = style.Edged(t.State.Edge, 1.6)
-	case Offline:
-		style = draw.Fill(t.Off().Fill).Edged(t.Mute, 1.4).Dashed(7, 5)
-	}
-	k.At(draw.Boxes, func() { k.Rect(b, style.Round(min(10, b.H/4))) })
-}
-
 // Offset writes the offsets [from, to) of a column into a box above or below it.
 func Offset(k ui.Kit, b draw.Box, from, to int64, px float32) {
 	w := k.T.Data(max(min(px, b.H-3), theme.Tiny)).In(k.T.Mute).At(draw.Middle)

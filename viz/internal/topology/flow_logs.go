@@ -59,6 +59,9 @@ func clusterTitle(in *view.Input) string {
 	return in.Say("flow.brokers")
 }
 
+// nameWithState is the height of a broker's name and its state, in points.
+const nameWithState = 40
+
 // drawHost draws a broker's own box, or that of all logs.
 func (f *flow) drawHost(h *host) {
 	a := actor.Cluster(f.in, f.World, 0, clusterTitle(f.in))
@@ -69,7 +72,8 @@ func (f *flow) drawHost(h *host) {
 	}
 	a.Owners = h.owners
 	label.Target, label.Shape, label.Px = a.Target, nodeview.Server, nodeview.NameSize
-	y := h.rows[0].box.Mid().Y - textLine/2
+	log := h.rows[0].box // a label has up to three lines, and stays under the offsets
+	y := max(log.Mid().Y-textLine/2, log.Y+nameWithState/2)
 	a.DrawBroker(f.Kit, h.Broker, label, y, func(k ui.Kit, _ draw.Box) {
 		for i := range h.rows {
 			f.drawRow(k, h, &h.rows[i])
@@ -275,7 +279,9 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 
 func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	ruler := l.row.above
-	if !ruler.Empty() && l.log.EndOffset > 0 {
+	// In a low broker, the name reaches up into this row.
+	hasRoom := l.host.broker == 0 || l.row.box.H >= nameWithState
+	if !ruler.Empty() && l.log.EndOffset > 0 && hasRoom {
 		left := l.host.Box.X + flowGap
 		title := nodeview.Text{Forms: []string{f.in.Say("replicas.offset")},
 			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
