@@ -31,6 +31,14 @@ func (l *Lesson) readValue(p *Param, text string) (string, error) {
 	return workload.String(), err
 }
 
+// drillSetup returns the commands that set a workload up as a drill block asks.
+func drillSetup(workload drill.Workload, block line.Line) []string {
+	if _, withCustomers := block.Get("customers"); withCustomers {
+		return drill.SetupWithCustomers(workload)
+	}
+	return workload.Setup()
+}
+
 // setUpDrill gives the commands that a drill block stands for.
 func (r *runner) setUpDrill(b *Block, ln line.Line) error {
 	var entries []forecast.Entry
@@ -48,7 +56,7 @@ func (r *runner) setUpDrill(b *Block, ln line.Line) error {
 			r.drill.Param = p.Name
 		}
 	}
-	setup := workload.Setup()
+	setup := drillSetup(workload, ln)
 	if !r.Lesson.ColdDrill {
 		setup = append(setup, workload.WarmUp()...)
 	}

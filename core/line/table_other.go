@@ -111,10 +111,12 @@ func taskVerbs() []Verb {
 			Args: []Spec{place("name", IsName), must("damage", IsList), list("cluster"),
 				list("topic"), list("producer"), list("if")}},
 		{Name: "drill", Group: OnStory, Free: true,
-			Help: "In a lesson, sets up two sites for a workload, such as rate=5000. In a live " +
+			Help: "In a lesson, sets up two sites for a workload, such as rate=5000; " +
+				"customers makes its keys alice, bob and carol. In a live " +
 				"scenario's console, shows the workload's form, or starts again with other " +
 				"values; off hides the form.",
-			Args: []Spec{{Name: "workload", Kind: IsText}, {Name: "off", Kind: IsFlag}}},
+			Args: []Spec{{Name: "workload", Kind: IsText}, {Name: "off", Kind: IsFlag},
+				{Name: "customers", Kind: IsFlag}}},
 		{Name: "incident", Group: OnStory,
 			Help: "Declares an incident that a live scenario offers until the first action, " +
 				"with its commands in do=. In the player, performs it.",

@@ -15,6 +15,7 @@ import (
 	"highwater/core/txn"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/base/cast"
 )
 
 // chronicle adds an event to the world's notable ones, if it is one.
@@ -183,7 +184,7 @@ func (s *step) addHotKey(n *chronicle.Notable) {
 			t.Topic != m.Topic || p.Cluster != m.Cluster || p.Client.Closed {
 			continue
 		}
-		hot := producer.PartitionForKey([]byte(hotKey), known.Partitions)
+		hot := producer.PartitionForKey([]byte(cast.HotKey(t.Customers)), known.Partitions)
 		if m.Partitions().Has(hot) {
 			n.Client, n.Limit, n.Partitions = p.ID, t.HotPercent, []api.TP{m.TP(hot)}
 		}

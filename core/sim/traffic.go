@@ -10,6 +10,7 @@ import (
 	"highwater/core/record"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/base/cast"
 )
 
 const (
@@ -18,7 +19,6 @@ const (
 	steadyIntervalMin = api.Hour
 	// trafficRecordsMax bounds the memory that an unattended simulation can take.
 	trafficRecordsMax = 100_000
-	hotKey            = "hot"
 )
 
 // setTraffic starts, changes or stops a producer's background traffic to a topic.
@@ -64,6 +64,7 @@ func (s *step) setTraffic(c *world.Command) error {
 	t := &s.w.Traffic[at]
 	t.Topic, t.Partition, t.Every, t.Keys = topic, c.Part, c.Span, c.Count
 	t.HotPercent, t.Steady = c.HotPercent, c.How == "steady"
+	t.Customers = c.Customers
 	t.PeakEvery, t.PeakUntil = c.PeakEvery, 0
 	if c.PeakFor != 0 {
 		t.PeakUntil = s.w.Now.Add(c.PeakFor)
@@ -110,12 +111,7 @@ func (s *step) sendTraffic(id api.NodeID) {
 			p.Client.Config.TransactionalID != "" && p.Client.Txn.State != producer.InTransaction {
 			continue
 		}
-		r := record.Record{Timestamp: -1, Value: []byte("v" + itoa(p.Sent+1))}
-		if t.Sent*t.HotPercent%100 < t.HotPercent { // spreads the hot records evenly
-			r.Key = []byte(hotKey)
-		} else if t.Keys > 0 {
-			r.Key = []byte("k" + itoa(t.Sent%t.Keys))
-		}
+		r := trafficRecord(t, p.Sent+1)
 		t.Topic = s.currentTopic(p.Cluster, t.Topic)
 		s.warm(id, t.Topic)
 		s.call(id, api.TP{Topic: t.Topic, Partition: t.Partition}, r)
@@ -123,4 +119,19 @@ func (s *step) sendTraffic(id api.NodeID) {
 			s.stopTraffic(i, why.TrafficLimit)
 		}
 	}
+}
+
+// trafficRecord is the next record of some traffic, which is its producer's record with a number.
+func trafficRecord(t *world.Traffic, number int64) record.Record {
+	valuePrefix, key := "v", func(index int64) string { return "k" + itoa(index) }
+	if t.Customers {
+		valuePrefix, key = "#", cast.Key
+	}
+	r := record.Record{Timestamp: -1, Value: []byte(valuePrefix + itoa(number))}
+	if t.Sent*t.HotPercent%100 < t.HotPercent { // spreads the hot records evenly
+		r.Key = []byte(cast.HotKey(t.Customers))
+	} else if t.Keys > 0 {
+		r.Key = []byte(key(t.Sent % t.Keys))
+	}
+	return r
 }

@@ -210,6 +210,8 @@ type Command struct {
 	Committed bool
 	// HotPercent is the share of background records that have one and the same key.
 	HotPercent int64
+	// Customers says that background records are the orders of the book's customers.
+	Customers bool
 	// Group is a consumer's group.id.
 	Group string
 	// Replicas are brokers in the order of an assignment.

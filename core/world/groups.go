@@ -32,6 +32,8 @@ type Traffic struct {
 	// PeakEvery replaces Every until PeakUntil.
 	PeakEvery api.Span
 	PeakUntil api.Time
+	// Customers makes the keys the book's customers, and the values the numbers of their orders.
+	Customers bool
 }
 
 // Interval is the time from a record that is sent now to the next one.
@@ -202,6 +204,9 @@ func (w *World) mixGroups(k *key.Key) {
 		}
 		if t.Steady {
 			k.Int(-1)
+		}
+		if t.Customers {
+			k.Int(-2)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/core/world"
+	"highwater/internal/base/cast"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/actions"
 	"highwater/viz/internal/repair"
@@ -123,7 +124,8 @@ func (s *Session) addToSandbox(kind string) error {
 	}
 	created := s.run()
 	traffic := "traffic " + strings.Fields(entry.Command)[1] + " " +
-		cluster.TopicName(w, partitions[len(partitions)-1].Topic) + " every=2s"
+		cluster.TopicName(w, partitions[len(partitions)-1].Topic) +
+		" every=2s customers keys=" + itoa(int(cast.Few))
 	err = s.perform(traffic, traffic)
 	// One Undo takes both back.
 	s.run().Before, s.run().BeforeBeat = created.Before, created.BeforeBeat

@@ -3,11 +3,13 @@ package drill
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"highwater/core/api"
 	"highwater/core/mirror"
 	"highwater/core/world"
+	book "highwater/internal/base/cast"
 )
 
 const (
@@ -36,6 +38,8 @@ type cast struct {
 	producer, consumer, topic string
 	// copiers are the mirrors or MirrorMakers, by the site that they copy from.
 	copiers [2]string
+	// customers makes the keys the book's customers, and not k0, k1 and so on.
+	customers bool
 }
 
 // standardCast is what Setup creates. A lesson or a link may rename it.
@@ -50,6 +54,7 @@ func castOf(now *world.World) (c cast, ok bool) {
 	}
 	c.producer = now.Producers[0].Client.Name
 	c.consumer = now.Members[0].Name
+	c.customers = slices.ContainsFunc(now.Traffic, func(t world.Traffic) bool { return t.Customers })
 	c.topic = now.Topics()[now.Members[0].Topic].Name
 	if len(now.Makers) > 0 && site(now.Makers[0].ID.Cluster()) == siteB {
 		c.copiers[siteA] = now.Makers[0].Name
@@ -103,18 +108,31 @@ func (w Workload) sites(brokers int) []string {
 
 // Setup returns the lesson's commands that lead to two sites at work, with the groups' offsets
 // synced once. A's first records have expired, so MirrorMaker's copies get other offsets.
-func (w Workload) Setup() []string {
+func (w Workload) Setup() []string { return w.setup(standardCast) }
+
+// SetupWithCustomers is like Setup, but the records are the orders of the book's customers.
+func SetupWithCustomers(w Workload) []string {
+	c := standardCast
+	c.customers = true
+	return w.setup(c)
+}
+
+func (w Workload) setup(c cast) []string {
 	const brokers = 3
 	consumer := "consumer billing orders group=billing " + OffsetReset + "=" + w.Text(OffsetReset)
 	if !w.keepsNames() {
 		consumer += " copies"
 	}
-	commands := append(w.sites(brokers), consumer, "jump 5s",
-		"produce shop orders count=3 key=k%d", "jump 10s")
+	first := "count=3 key=k%d"
+	if c.customers {
+		first = "records=(" + strings.Join(book.Customers[:], "=placed, ") + "=placed)"
+	}
+	commands := append(w.sites(brokers), consumer, "jump 5s", "produce shop orders "+first,
+		"jump 10s")
 	if w.UsesMaker() {
 		commands = append(commands, "delete-records orders before=3")
 	}
-	return append(commands, w.startCopying(standardCast, siteA), w.traffic(standardCast),
+	return append(commands, w.startCopying(c, siteA), w.traffic(c),
 		"clock 3s", fmt.Sprintf("jump %ds", w.syncSeconds()+marginSeconds),
 		fmt.Sprintf("bandwidth %d size=%d scale=%d", w.value(Bandwidth), w.value(RecordSize),
 			w.Scale()),
@@ -122,8 +140,12 @@ func (w Workload) Setup() []string {
 }
 
 func (w Workload) traffic(c cast) string {
-	return fmt.Sprintf("traffic %s %s every=%s", c.producer, c.topic,
+	command := fmt.Sprintf("traffic %s %s every=%s", c.producer, c.topic,
 		w.interval(w.Scale(), percent))
+	if c.customers {
+		command += fmt.Sprint(" customers keys=", len(book.Customers))
+	}
+	return command
 }
 
 func (w Workload) startCopying(c cast, from site) string {

@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/producer"
 	"highwater/core/world"
+	"highwater/internal/base/cast"
 	"highwater/viz/cluster"
 )
 
@@ -74,20 +75,13 @@ func (m *menu) traffic(p *world.Producer, topic partition) {
 	if running < 0 && !m.Live {
 		return
 	}
-	var current world.Traffic
-	kept := "" // the command replaces all options, so it repeats those of running traffic
+	current := world.Traffic{Keys: cast.Few, Customers: true, Partition: -1}
 	if running >= 0 {
 		current = m.World.Traffic[running]
-		if kept = fmt.Sprint(" keys=", current.Keys); current.Partition >= 0 {
-			kept += fmt.Sprint(" partition=", current.Partition)
-		}
-		if current.HotPercent > 0 {
-			kept += fmt.Sprint(" hot=", current.HotPercent)
-		}
 	}
 	for _, every := range []api.Span{250 * api.Millisecond, api.Second, 5 * api.Second} {
 		a := m.addLabelled(every.String(), m.Say("menu.traffic-every", "ms", every.MS()),
-			command+" every="+every.String()+kept)
+			command+" every="+every.String()+keyOptions(current))
 		if a.Current = current.Every == every; transactional(p) {
 			m.disable(a, "verb-off.transactional-traffic")
 		}
@@ -98,22 +92,41 @@ func (m *menu) traffic(p *world.Producer, topic partition) {
 	}
 }
 
+// keyOptions repeats the options of some traffic, since the command replaces them all.
+func keyOptions(t world.Traffic) string {
+	options := fmt.Sprint(" keys=", t.Keys)
+	if t.Partition >= 0 {
+		options += fmt.Sprint(" partition=", t.Partition)
+	}
+	if t.HotPercent > 0 {
+		options += fmt.Sprint(" hot=", t.HotPercent)
+	}
+	if t.Customers {
+		options += " customers"
+	}
+	return options
+}
+
 // Distributions of keys. There are enough keys to reach every partition about equally often.
 const (
+	fewKeys    = 7 // of k0, k1 and so on
 	manyKeys   = 1000
 	hotPercent = 80
 )
 
 func (m *menu) trafficKeys(command string, t *world.Traffic) {
 	add := func(id string, keys, hot int64) {
-		line := fmt.Sprint(command, " every=", t.Every, " keys=", keys)
-		if hot > 0 {
-			line += fmt.Sprint(" hot=", hot)
-		}
+		wanted := *t
+		wanted.Keys, wanted.HotPercent = keys, hot
+		line := fmt.Sprint(command, " every=", t.Every, keyOptions(wanted))
 		m.add("keys-"+id, line, "n", keys, "hot", hot).Current = t.Keys == keys &&
 			t.HotPercent == hot
 	}
-	add("few", 7, 0)
+	if t.Customers {
+		add("few", cast.Few, 0)
+	} else {
+		add("few", fewKeys, 0)
+	}
 	add("uniform", manyKeys, 0)
 	add("hot", manyKeys, hotPercent)
 	add("null", 0, 0)

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/mirror"
+	"highwater/internal/base/cast"
 	"highwater/viz/cluster"
 )
 
@@ -70,7 +71,7 @@ func (m *menu) additions(in int) {
 	if len(list) > 0 {
 		m.addPartition(list[0])
 	}
-	name := m.unusedName("app")
+	name := m.unusedName(cast.Producer)
 	m.add("add-producer", "producer "+name+on)
 	m.add("add-transactional", "producer "+name+on+" transactional.id="+name)
 	if groups := groupNames(w, in); len(groups) > 0 {

@@ -11,6 +11,7 @@ import (
 	"highwater/core/producer"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/base/cast"
 	"highwater/viz/cluster"
 )
 
@@ -73,7 +74,7 @@ func traffic(a *action) string {
 		if c.Part < 0 {
 			a.hint = cmp.Or(a.hint, a.format("acted.traffic-one-key"))
 		}
-		return a.format("acted.traffic-hot", "n", c.HotPercent)
+		return a.format("acted.traffic-hot", "n", c.HotPercent, "key", cast.HotKey(c.Customers))
 	case c.Count == 0 && c.Part < 0:
 		a.hint = cmp.Or(a.hint, a.format("acted.traffic-null"))
 	case c.Count > 0 && slices.ContainsFunc(a.before.Traffic, func(t world.Traffic) bool {
