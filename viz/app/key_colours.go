@@ -4,14 +4,19 @@ import (
 	"strings"
 
 	"highwater/internal/base/markup"
+	"highwater/viz/view"
 )
 
-// keyColours pairs each code span of some texts that names a key of the subject with its colour.
+// keyColours pairs each code span of some texts that names a customer, or a key of the subject,
+// with its colour.
 func (s *Session) keyColours(texts ...string) (colours [][2]string) {
-	if s.run().Live() || !strings.Contains(strings.Join(texts, ""), "`") {
+	if !strings.Contains(strings.Join(texts, ""), "`") {
 		return nil
 	}
-	in := s.still()
+	in := &view.Input{Theme: s.display.colours()} // a live run has no subject
+	if !s.run().Live() {
+		in = s.still()
+	}
 	for _, piece := range markup.Pieces(strings.Join(texts, "\n")) {
 		if !piece.Code {
 			continue

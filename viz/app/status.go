@@ -107,7 +107,8 @@ type Status struct {
 	Topic *Control   `json:"topic,omitempty"`
 	// Picture switches between the subject and the full picture, in a lesson that has both.
 	Picture *Control `json:"picture,omitempty"`
-	// KeyColours pairs each code span that names a key of the subject with its colour, as #RRGGBB.
+	// KeyColours pairs each code span that names a customer, or a key of the subject, with its
+	// colour, as #RRGGBB.
 	KeyColours [][2]string `json:"keyColours,omitempty"`
 	// Verdict tells how the last question was answered, until the stop after it is left.
 	Verdict string `json:"verdict,omitempty"`

@@ -189,7 +189,7 @@ func (s *scene) drawWire(c *client, from, to draw.Pt) {
 	if c.reads {
 		from, to = to, from
 	}
-	ink := s.siteTint(c.site).Edge
+	ink := s.T.Site(c.site).Edge
 	s.At(draw.Links, func() {
 		s.Line(draw.Edge(ink, 2), from, to)
 		logview.Arrowhead(s.Kit, from, to, head, draw.Fill(ink))

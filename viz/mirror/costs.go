@@ -105,11 +105,11 @@ func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
 		}
 	}
 	from, to := cluster.Letter(over.From), cluster.Letter(max(over.To, 0))
-	segment("copied", copied, s.siteTint(over.From), say("sites.copied"), from)
+	segment("copied", copied, s.T.Site(over.From), say("sites.copied"), from)
 	segment("missing", missing, s.T.Gone, say("sites.not-copied"))
 	segment("downtime", down, s.T.Wait, say("mirror.bill-closed"))
 	if over.To >= 0 {
-		segment("resumed", resumed, s.siteTint(over.To), say("sites.writes-in", "site", to), to)
+		segment("resumed", resumed, s.T.Site(over.To), say("sites.writes-in", "site", to), to)
 	}
 	words := s.T.Words(theme.Lead).Bold()
 	left, right := heads.CutLeft(before.W-sitePadding, 2*sitePadding)

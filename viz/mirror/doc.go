@@ -1,7 +1,7 @@
 // Package mirror draws the sites that copy a partition from each other.
 //
 //	 _________ Site A _________________ takes writes _
-//	| [shop] → [A][A][A][A][A][A]      → [billing]    |   a record has the colour and the letter
+//	| [shop] → [A][A][A][A][A][A]      → [billing]    |   a tile has the colour and the letter
 //	|____________________2 only in A__________________|   of the site that first took it
 //	   group offsets ◔   |↓|  mirror A → B
 //	 _________ Site B ____________________ read-only _

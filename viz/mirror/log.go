@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -54,7 +55,9 @@ func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
 
 func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 	cell := row.Cell(r)
-	cell.Tint = s.siteTint(s.writer(l, r.Offset))
+	if !subject.IsName(r.Key) { // a numbered record is known by its site
+		cell.Tint = s.T.Site(s.writer(l, r.Offset))
+	}
 	if !cell.Quiet && r.Kind <= view.KindTombstone {
 		s.stamp(s.writer(l, r.Offset), b)
 	}
@@ -98,7 +101,7 @@ func (s *scene) stamp(site int, cell draw.Box) {
 	}
 	b := draw.B(cell.X-2, cell.Y-logMargin, size, size)
 	s.At(draw.Fx, func() {
-		s.Rect(b, draw.Fill(s.siteTint(site).Edge).Round(logMargin).MayCross())
+		s.Rect(b, draw.Fill(s.T.Site(site).Edge).Round(logMargin).MayCross())
 		s.TextIn(b, cluster.Letter(site),
 			s.T.Words(theme.Tiny).Bold().In(s.T.Pale).At(draw.Middle).MayCross())
 	})

@@ -270,7 +270,7 @@ func (s *scene) markInk(t *theme.Theme, l *lane, tone view.Tone) draw.RGBA {
 	case view.ToneFlight:
 		return t.Ink
 	}
-	return s.siteTint(l.at).Edge
+	return s.T.Site(l.at).Edge
 }
 
 // drawSign draws a mark's shape on its records, or in the band under them.

@@ -19,9 +19,6 @@ func (s *scene) clusterName(index int) string {
 // clusterObject is the name of a cluster in a select command, and the ID of its group.
 func clusterObject(index int) string { return fmt.Sprint("cluster:", index+1) }
 
-// siteTint is the colour of the records that a site was the first to take.
-func (s *scene) siteTint(site int) theme.Pair { return s.T.Key(site) }
-
 // isDark reports whether no broker of a site runs.
 func (s *scene) isDark(site int) bool {
 	w := s.in.Current()

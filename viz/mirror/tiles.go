@@ -104,7 +104,7 @@ func along(way []draw.Box, t float32) draw.Box {
 // tile draws some records of one site. On a disk that is off, only those stand out that no other
 // site has.
 func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
-	cell := logview.Cell{ID: fmt.Sprint(c.From), Px: theme.Lead, Tint: s.siteTint(r.site)}
+	cell := logview.Cell{ID: fmt.Sprint(c.From), Px: theme.Lead, Tint: s.T.Site(r.site)}
 	key := "sites.run"
 	if r.duplicate {
 		key = "sites.run-duplicates"

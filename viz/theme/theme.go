@@ -34,7 +34,7 @@ type Theme struct {
 
 	Live   Pair // a good verdict: acknowledged, intact, right
 	Gone   Pair // a bad verdict or a fault: lost, rejected, over a limit
-	Flight Pair // messages
+	Flight Pair // messages, and data that is nobody's in particular
 	Wait   Pair // retry, catching up
 	State  Pair // states of coordinators and mirrors
 	Plain  Pair // keys beyond the eighth, fillers
@@ -45,13 +45,20 @@ type Theme struct {
 	keys [8]Pair
 }
 
-// Key returns the tint of the i-th key by first appearance in the lesson; from the ninth on, and
-// for a record without a key (i < 0), the neutral one.
+// Key returns the i-th tint of keys; from the ninth on, and for a record without a key (i < 0), the
+// neutral one. The first three are those of the book's customers.
 func (t *Theme) Key(i int) Pair {
 	if i < 0 || i >= len(t.keys) {
 		return t.Plain
 	}
 	return t.keys[i]
+}
+
+// Site returns the tint of the records that a site was the first to take.
+func (t *Theme) Site(i int) Pair {
+	const teal, brown, indigo = 3, 5, 6
+	sites := [...]int{teal, indigo, brown}
+	return t.keys[sites[max(i, 0)%len(sites)]]
 }
 
 // The sizes of text.

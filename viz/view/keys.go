@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"highwater/internal/base/cast"
 	"highwater/internal/base/subject"
 )
 
@@ -35,17 +36,30 @@ func (c *Overview) KeepColours(earlier *Overview) {
 	}
 }
 
-// assignTint gives a key the colour that it asks for, or the next free one while there is any.
+// assignTint gives a key the colour that it asks for, or the next free one while there is any. It
+// gives no customer's colour to another key.
 func (c *Overview) assignTint(key string) {
+	wanted := subject.Colour(key)
+	if wanted < subject.FirstShared {
+		return // Tint knows it
+	}
+	var choices []int
+	for i := range subject.Shared {
+		choices = append(choices, subject.FirstShared+(wanted-subject.FirstShared+i)%subject.Shared)
+	}
+	c.takeTint(key, append(choices, subject.Grey))
+}
+
+// takeTint gives a key the first of some colours that is free, unless it has one.
+func (c *Overview) takeTint(key string, choices []int) {
 	if c.tints == nil {
 		c.tints = map[string]int{}
 	}
+	if _, has := c.tints[key]; has {
+		return
+	}
 	taken := slices.Collect(maps.Values(c.tints))
-	for i := range tinted {
-		tint := (subject.Colour(key) + i) % subject.Colours
-		if i == subject.Colours { // the last colour is grey
-			tint = i
-		}
+	for _, tint := range choices {
 		if !slices.Contains(taken, tint) {
 			c.tints[key] = tint
 			return
@@ -59,8 +73,25 @@ func (c *Overview) Prefer(keys []string) {
 		func(a, b string) int { return c.Keys[a] - c.Keys[b] })
 	c.tints = nil
 	for _, key := range slices.Concat(keys, others) {
-		if _, has := c.tints[key]; !has {
-			c.assignTint(key)
+		c.assignTint(key)
+	}
+}
+
+// lentTint returns a customer's colour for a key that has none, in a run that has no customer and
+// no more keys than colours. So an author's own keys all differ. Otherwise it returns -1.
+func (c *Overview) lentTint(key string) int {
+	place, known := c.Keys[key]
+	if !known || len(c.Keys) > tinted {
+		return -1
+	}
+	lent := 0
+	for other, otherPlace := range c.Keys {
+		if _, isCustomer := cast.Colour(other); isCustomer {
+			return -1
+		}
+		if _, has := c.tints[other]; !has && otherPlace < place {
+			lent++
 		}
 	}
+	return lent
 }

@@ -236,7 +236,7 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 	t, m, r := k.T, b.Mid(), b.H/2
 	for _, e := range markSymbols {
 		if e.symbol == s {
-			logview.Cell{Tint: t.Key(0), Marks: e.mark}.Draw(k, b.Pad(0, 1))
+			logview.Cell{Marks: e.mark}.Draw(k, b.Pad(0, 1))
 			return
 		}
 	}
@@ -307,7 +307,7 @@ func (s Symbol) style(t *theme.Theme) draw.Style {
 	case SymbolActive:
 		return draw.Fill(t.Card).Edged(t.Wood, 1).Round(3).Dashed(3, 2)
 	case SymbolOrigin:
-		return t.Key(2).Style(1.2, 3)
+		return t.Site(0).Style(1.2, 3)
 	}
-	return t.Key(0).Style(1.2, 3)
+	return t.Flight.Style(1.2, 3)
 }

@@ -24,7 +24,7 @@ type Source interface {
 type Overview struct {
 	Keys       map[string]int         // order of first appearance
 	series     []string               // the first names that keys share before their numbers
-	tints      map[string]int         // of the first keys
+	tints      map[string]int         // of the first keys that are not customers
 	counts     map[string]int         // how often it was written
 	firstStep  map[string]int         // when it was first sent or written
 	single     map[int]int            // by step: values whose key is written once
@@ -60,7 +60,7 @@ type deletedFile struct {
 }
 
 // tinted is how many keys have a colour of their own.
-const tinted = 8
+const tinted = subject.Grey + 1
 
 // plainMin is how many records of one kind in a row are drawn as a run.
 const plainMin = 6
@@ -189,7 +189,7 @@ const seriesMax = 3
 func (c *Overview) name(key string) {
 	if _, ok := c.Keys[key]; !ok {
 		c.Keys[key] = len(c.Keys)
-		series := seriesOf(key)
+		series := subject.Series(key)
 		if series != key && len(c.series) < seriesMax && !slices.Contains(c.series, series) {
 			c.series = append(c.series, series)
 		}
@@ -301,13 +301,13 @@ func (c *Overview) EndOf(node api.NodeID, topic, part int32, base, size int64) (
 
 // Tint is the place of a key in the cycle of colours, -1 if it shares the neutral one.
 func (c *Overview) Tint(key string) int {
-	if c.SharedColours {
-		return subject.Colour(key)
+	if asked := subject.Colour(key); c.SharedColours || asked < subject.FirstShared {
+		return asked
 	}
 	if tint, ok := c.tints[key]; ok {
 		return tint
 	}
-	return -1
+	return c.lentTint(key)
 }
 
 // Sort puts a table into the order in which its keys first appeared in the run, whatever the order

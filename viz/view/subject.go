@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/cast"
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -30,12 +31,15 @@ func inSubject(topic, part int32, r *Record) subject.Record {
 	return record
 }
 
-// KeyInk returns the colour of a code span such as alice or alice=100, if that key is part of the
-// stop's subject.
+// KeyInk returns the colour of a code span such as alice or alice=100, if that key is a customer
+// or part of the stop's subject.
 func (in *Input) KeyInk(span string) (ink draw.RGBA, ok bool) {
 	s := in.Cue.Subject
 	name, _, _ := strings.Cut(span, "=")
-	if s == nil || in.Overview == nil || in.Mirrors != nil { // there, a colour means a site
+	if colour, isCustomer := cast.Colour(name); isCustomer {
+		return in.Theme.Key(colour).Edge, true
+	}
+	if s == nil || in.Overview == nil || in.Mirrors != nil { // there, a colour may mean a site
 		return ink, false
 	}
 	ok = slices.ContainsFunc(s.Keys, func(k subject.Key) bool { return k.Name == name })
@@ -53,14 +57,12 @@ func (in *Input) KeyInk(span string) (ink draw.RGBA, ok bool) {
 // keySearchMax is how many of a log's newest records KeyInk looks at.
 const keySearchMax = 64
 
-// seriesOf is a key without the number at its end.
-func seriesOf(key string) string { return strings.TrimRight(key, "0123456789") }
-
 // keyTint is the colour of a key. In a picture with a subject, few keys have any, so none is
 // left neutral for want of colours.
 func (in *Input) keyTint(key string) theme.Pair {
-	if s := in.Cue.Subject; !s.HasAll() && s.OneHue && seriesOf(key) != key {
-		return in.Theme.Key(max(slices.Index(in.Overview.series, seriesOf(key)), 0))
+	if s := in.Cue.Subject; !s.HasAll() && s.OneHue && subject.Series(key) != key {
+		series := max(slices.Index(in.Overview.series, subject.Series(key)), 0)
+		return in.Theme.Key(subject.FirstShared + series)
 	}
 	tint := in.Overview.Tint(key)
 	if tint < 0 && !in.Cue.Subject.HasAll() {

@@ -48,20 +48,8 @@ const inView = new IntersectionObserver((entries) => {
   }
 }, { threshold: 0.5 });
 
-/** Gives keys the colours of a scene's picture: in its section, and where they have none yet. */
-function colourKeys(/** @type {HTMLElement} */ scene) {
-  const colours = new URLSearchParams(scene.dataset.keys?.replaceAll(" ", "&"));
-  const headingOf = (/** @type {Element} */ node) => headings.findLast((heading) =>
-    heading.compareDocumentPosition(node) & Node.DOCUMENT_POSITION_FOLLOWING);
-  for (const code of all("article :not(h2) > code")) {
-    const colour = colours.get(code.textContent ?? "");
-    if (colour && (!code.dataset.key || headingOf(code) === headingOf(scene))) code.dataset.key = colour;
-  }
-}
-
 /** @param {HTMLElement} scene */
 function wireScene(scene) {
-  colourKeys(scene);
   wireSource(scene);
   if (scene.dataset.scene) inView.observe(scene.querySelector("highwater-figure") ?? scene);
 }

@@ -48,9 +48,6 @@ var stillForms = []struct {
 type drawing struct {
 	caption string // of the still, as plain text
 
-	// KeyColours has the keys that the captions name, with their colours in the light theme.
-	KeyColours map[string]string
-
 	stills     []still
 	files      map[string][]byte // the stills and the recordings
 	recording  string            // the element's attribute
@@ -151,9 +148,6 @@ func (f *Figure) draw(o Options) error {
 	if err := f.drawStills(s, o.LightStills); err != nil {
 		return err
 	}
-	if err := f.findKeyColours(s); err != nil {
-		return err
-	}
 	return f.record(s, link, o.Progress)
 }
 
@@ -177,19 +171,6 @@ func (f *Figure) drawStills(s *app.Session, light bool) error {
 		f.files[name] = out.Bytes()
 		f.stills = append(f.stills, still{name: name, media: form.media, width: o.Width,
 			height: o.Height})
-	}
-	return nil
-}
-
-func (f *Figure) findKeyColours(s *app.Session) error {
-	f.KeyColours = map[string]string{}
-	for _, stop := range f.stops {
-		if err := s.Do("seek stop=" + stop); err != nil {
-			return err
-		}
-		for _, pair := range s.Status().KeyColours {
-			f.KeyColours[pair[0]] = pair[1]
-		}
 	}
 	return nil
 }

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/cast"
 	"highwater/internal/course"
 	"highwater/internal/publish/article"
-	"highwater/viz/theme"
 )
 
 // A reader's pace, for the minutes that a chapter is said to take.
@@ -125,7 +125,7 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 	if err != nil {
 		return err
 	}
-	p.Body = template.HTML(p.withoutDeadLinks(body)) // it has no raw HTML of the source
+	p.Body = template.HTML(colourCustomers(p.withoutDeadLinks(body))) // no raw HTML of the source
 	return s.render(t, p, p.Chapter.Href+"index.html")
 }
 
@@ -139,16 +139,16 @@ func (s site) addScene(t *template.Template, base sheet, source string) (string,
 	if err != nil {
 		return "", err
 	}
-	var keys []string
-	for _, key := range sorted(f.KeyColours) {
-		for i := range keyColours {
-			if theme.Light().Key(i).Edge.String() == f.KeyColours[key] {
-				keys = append(keys, fmt.Sprintf("%s=%d", key, i))
-			}
-		}
+	return execute(t, "scene", map[string]any{"Scene": f.Scene(), "Figure": template.HTML(figure)})
+}
+
+// colourCustomers marks each code span that is a customer's name with the number of its colour.
+func colourCustomers(html string) string {
+	for colour, name := range cast.Customers {
+		html = strings.ReplaceAll(html, "<code>"+name+"</code>",
+			fmt.Sprintf(`<code data-customer="%d">%s</code>`, colour, name))
 	}
-	return execute(t, "scene", map[string]any{"Scene": f.Scene(), "Keys": strings.Join(keys, " "),
-		"Figure": template.HTML(figure)})
+	return html
 }
 
 func execute(t *template.Template, name string, data any) (string, error) {

@@ -4,12 +4,10 @@ import (
 	"fmt"
 	"strings"
 
+	"highwater/internal/base/cast"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )
-
-// keyColours is how many colours of keys a page can use.
-const keyColours = 4
 
 // tokensCSS writes the colours of the themes as a style sheet, so that page and picture cannot
 // come to differ. A theme is chosen by data-theme; before the program has said which, by the
@@ -74,7 +72,7 @@ func tokens(t *theme.Theme) string {
 		say(p.name, p.pair.Fill)
 		say(p.name+"-edge", p.pair.Edge)
 	}
-	for i := range keyColours {
+	for i := range cast.Customers {
 		say(fmt.Sprint("key-", i), t.Key(i).Fill)
 		say(fmt.Sprint("key-", i, "-edge"), t.Key(i).Edge)
 	}
