@@ -2,8 +2,12 @@ package disk
 
 import (
 	"fmt"
+	"math"
+	"slices"
 
 	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -13,38 +17,67 @@ import (
 // cellInset is the space between a named record and the edge of its segment or batch.
 const cellInset = 3
 
-// withCells makes room on an axis for a cell centred on each record's time. The axis stays as it
-// is unless the scene names all records, and they lie far enough apart.
+// withCells makes room on an axis for a cell centred on each record's time, and extends it to the
+// oldest record. The axis stays as it is unless the scene names all records, and they lie far
+// enough apart.
 func (s *shot) withCells(a scale) scale {
-	const share, widthMost = 0.168, 92 // of the axis, and in points
-	narrowed := a
-	narrowed.cell = min(a.width*share, widthMost)
-	narrowed.width -= narrowed.cell
-	narrowed.right -= narrowed.cell / 2
-	apart := int64(float32(a.span) * narrowed.cell / narrowed.width)
+	const share, shareLeast, widthMost = 0.168, 0.14, 92 // of the axis, and in points
 	start, end := s.ends()
 	for _, l := range []*log.Log{start, s.after, end} {
 		if l.LogStart < l.EndOffset && s.namedRecords(l.LogStart, l.EndOffset) == nil ||
-			len(s.named.Keys) == 0 || !writtenApart(l, apart) {
+			len(s.named.Keys) == 0 {
 			return a
 		}
 	}
+	narrowed := a
+	times := s.recordTimes()
+	narrowed.span = max(a.span, times.oldest)
+	fitting := float32(times.apart) / (float32(narrowed.span) + float32(times.apart))
+	narrowed.cell = min(a.width*min(share, fitting), widthMost)
+	if narrowed.cell < min(a.width*shareLeast, widthMost) {
+		return a
+	}
+	narrowed.width -= narrowed.cell
+	narrowed.right -= narrowed.cell / 2
 	return narrowed
 }
 
-// writtenApart reports whether each record is at least some milliseconds newer than the previous.
-func writtenApart(l *log.Log, least int64) bool {
-	var earliest int64
+// recordTimes is what an axis of age must hold throughout a scene, in milliseconds.
+type recordTimes struct {
+	oldest int64 // the greatest age that a record reaches
+	apart  int64 // the least time between two records; 0 if some share a batch
+}
+
+func (s *shot) recordTimes() recordTimes {
+	type key struct{ topic, part int32 }
+	return view.Once(s.in, key{s.topic, s.part}, func() recordTimes {
+		times := recordTimes{apart: math.MaxInt64}
+		for _, stop := range append(slices.Clip(s.in.Stops()), s.in) {
+			for _, w := range []*cluster.World{stop.Cue.Start, stop.After} {
+				if w != nil && cluster.Log(w, s.node, s.topic, s.part) != nil {
+					times.add(cluster.Log(w, s.node, s.topic, s.part), stop.After.Now.MS())
+				}
+			}
+		}
+		return times
+	})
+}
+
+// add takes in the records of a log, which are still drawn at a time.
+func (t *recordTimes) add(l *log.Log, now int64) {
+	var previous *record.Batch
 	for i := range l.Segments {
 		for j := range l.Segments[i].Batches {
 			batch := &l.Segments[i].Batches[j]
-			if batch.Count != 1 || batch.MaxTimestamp < earliest {
-				return false
+			t.oldest = max(t.oldest, now-batch.MaxTimestamp)
+			if batch.Count != 1 {
+				t.apart = 0
+			} else if previous != nil {
+				t.apart = min(t.apart, max(batch.MaxTimestamp-previous.MaxTimestamp, 0))
 			}
-			earliest = batch.MaxTimestamp + least
+			previous = batch
 		}
 	}
-	return true
 }
 
 // agingCells draws a segment around its records, with its state above and their ages below.
@@ -93,7 +126,12 @@ func (s *shot) agingCell(f *file, offset int64, column draw.Box, age int64) {
 	if r == nil {
 		return
 	}
-	b := column.Inset(cellInset).Shift(0, (theme.Out(way)-1)*fallHeight)
+	const tightBelow = 54 // a narrower cell needs its margins for a word such as "placed"
+	margin := float32(cellInset)
+	if column.W < tightBelow {
+		margin = 1
+	}
+	b := column.Pad(margin, cellInset).Shift(0, (theme.Out(way)-1)*fallHeight)
 	if f.state == deleted {
 		s.gap(&slot{Offsets: view.Offsets{From: offset, To: offset + 1}, followed: true}, b)
 	} else {

@@ -84,7 +84,8 @@ func (s *scene) relayFlow(r *cluster.Relay) flow {
 	case !r.Up || s.isDark(r.To):
 		f.status, f.tint, f.idle = []string{s.in.Say("sites.idle")}, s.T.Plain, true
 	case !source.up:
-		f.status, f.tint, f.broken = []string{s.in.Say("mirror.broken")}, s.T.Gone, true
+		f.status = []string{s.in.Say("mirror.broken"), s.in.Say("mirror.broken-short")}
+		f.tint, f.broken = s.T.Gone, true
 	case cluster.Cut(w, id, source.Node) || cluster.Cut(w, id, target.Node):
 		f.status, f.tint, f.broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
 	}
@@ -100,7 +101,8 @@ func (s *scene) capacity() []string {
 	case link.Bandwidth < link.RecordBytes:
 		const tenth = 100 // of a second
 		ms := link.PerRecord().MS() / s.scale()
-		return []string{s.in.Say("sites.one-in", "n", (ms+tenth/2)/tenth*tenth)}
+		ms = (ms + tenth/2) / tenth * tenth
+		return []string{s.in.Say("sites.one-in", "n", ms), s.in.Say("sites.one-in-short", "n", ms)}
 	}
 	return []string{s.in.Say("sites.capacity", "n", link.Bandwidth/link.RecordBytes)}
 }

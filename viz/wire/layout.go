@@ -161,16 +161,17 @@ func (l *layout) windowIn(area draw.Box) draw.Box {
 }
 
 // chooseSpacing takes the roomiest spacing in which every stop fits a width, and returns the width
-// that it needs. A time axis gives way to a column for each batch, and only then does the plot
-// scroll.
+// that it needs. The time axis goes first. Then a retry takes over the column of the attempt that
+// failed, which hides its cause, and only then does the plot scroll.
 func (l *layout) chooseSpacing(stops []*scene, width float32) float32 {
 	least, usual := cellWidths(stops)
-	for _, byBatch := range []bool{false, true} {
-		if l.inFlight && !byBatch {
+	for _, form := range []spacing{{}, {untimed: true}, {untimed: true, byBatch: true}} {
+		if l.inFlight && !form.byBatch {
 			continue
 		}
+		l.untimed, l.byBatch = form.untimed, form.byBatch
 		for _, room := range []float32{1, 0.75, 0.5, 0.25, 0.125, 0} {
-			l.space(draw.Lerp(least, usual, room), room, byBatch)
+			l.space(draw.Lerp(least, usual, room), room)
 			extent, lead := l.measure(stops)
 			l.skipped = min(max(extent-width, 0), lead)
 			if extent <= width || room == 0 && extent-lead <= width {
@@ -182,14 +183,14 @@ func (l *layout) chooseSpacing(stops []*scene, width float32) float32 {
 }
 
 // space sets the distances between the tightest, with room 0, and the usual ones, with room 1.
-func (sp *spacing) space(cell, room float32, byBatch bool) {
+func (sp *spacing) space(cell, room float32) {
 	const gapLeast, gapUsual, slopeLeast, slopeUsual, waitUsual = 2, 10, 8, 30, 186
-	sp.cell, sp.byBatch, sp.stacked = cell, byBatch, room < 0.75
+	sp.cell, sp.stacked = cell, room < 0.75
 	sp.gap = draw.Lerp(gapLeast, gapUsual, room)
 	sp.slope = draw.Lerp(slopeLeast, slopeUsual, room)
 	sp.wait = draw.Lerp(waitWidthLeast, waitUsual, room)
 	sp.tile = draw.Lerp(tileLeast, logview.RecordWidth, room)
-	if byBatch || sp.logsAlone {
+	if sp.untimed || sp.logsAlone {
 		sp.slope = 0
 	}
 }

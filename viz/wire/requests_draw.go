@@ -108,7 +108,7 @@ func (d *diagram) drawAttempt(i int) {
 		beside := badge.Shift(0, badge.H/2)
 		if d.changesProducerID(i) {
 			d.tag(beside, d.T.State.Edge, d.in.Say("net.pid", "pid", t.ProducerID))
-		} else if t.Previous >= 0 && !d.byBatch && d.reached(t.Handled) == 0 &&
+		} else if t.Previous >= 0 && !d.untimed && d.reached(t.Handled) == 0 &&
 			d.history.Requests[t.Previous].FirstSequence == t.FirstSequence {
 			d.tag(beside, d.T.State.Edge, d.in.Say("requests.same-number"))
 		}

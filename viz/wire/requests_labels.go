@@ -37,8 +37,12 @@ const (
 const labelReach = 46
 
 // say labels a point of the network.
-func (d *diagram) say(at draw.Pt, ink draw.RGBA, rank int, text string) {
-	d.labels = append(d.labels, label{at: at, forms: oneOrTwoLines(text), ink: ink, rank: rank,
+func (d *diagram) say(at draw.Pt, ink draw.RGBA, rank int, texts ...string) {
+	var forms [][]string
+	for _, text := range texts {
+		forms = append(forms, oneOrTwoLines(text)...)
+	}
+	d.labels = append(d.labels, label{at: at, forms: forms, ink: ink, rank: rank,
 		plain: ink == d.T.Mute, lanes: []draw.Box{d.layout.network.Pad(0, 1)}})
 }
 

@@ -21,7 +21,9 @@ type spacing struct {
 	tile      float32 // the width of records outside the subject that no request has brought
 	// stacked puts two events of the producer in one column.
 	stacked bool
-	// byBatch gives each batch one column for all its attempts. There is no time axis then.
+	// untimed leaves out the time axis, and with it the waits.
+	untimed bool
+	// byBatch gives each batch one column for all its attempts. The plot is untimed then.
 	byBatch bool
 	// numbers gives each stored batch that the leader may remember a column.
 	numbers bool
@@ -283,7 +285,7 @@ func (p *plot) close(t *trip) {
 		return
 	}
 	t.returns = t.arrives.middle() + turnaround + 2*p.slope
-	if !p.byBatch {
+	if !p.untimed {
 		t.returns = max(t.returns, p.free)
 		for _, o := range p.trips {
 			if o.closed {

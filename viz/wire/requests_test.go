@@ -90,7 +90,8 @@ func TestColumnsByBatchKeepTheOrderOfTheLog(t *testing.T) {
 	shared, moved := 0, 0
 	for _, tape := range tapes(t, "s02", "s03", "s04", "s05") {
 		in := tape.After(tape.Run.Len())
-		p := newScene(ui.Kit{T: in.Theme}, in).newPlot(spacing{cell: 60, tile: 36, byBatch: true})
+		p := newScene(ui.Kit{T: in.Theme}, in).newPlot(
+			spacing{cell: 60, tile: 36, untimed: true, byBatch: true})
 		free := float32(0)
 		for _, trip := range p.trips {
 			if trip.replaced {

@@ -107,7 +107,7 @@ func (d *diagram) drawNetwork() {
 		}
 	}
 	d.drawCut()
-	if !d.byBatch && !d.timed {
+	if !d.untimed && !d.timed {
 		d.drawTimeArrow()
 	}
 }
@@ -232,7 +232,8 @@ func (d *diagram) drawLoss(i int, at draw.Pt, shown float32) {
 	case i+1 < len(d.trips) && d.reached(d.trips[i+1].Lost) >= dies:
 	case i > 0 && d.reached(d.trips[i-1].Lost) >= dies && !t.late &&
 		min(t.Response, d.trips[i-1].Response) > 0:
-		d.say(at, ink, rankFault, d.in.Say("requests.responses-lost"))
+		d.say(at, ink, rankFault, d.in.Say("requests.responses-lost"),
+			d.in.Say("requests.lost-short"))
 	default:
 		d.say(at, ink, rankFault, d.lossWords(t))
 	}
@@ -256,7 +257,7 @@ func (d *diagram) drawResponse(i int, p *progress) {
 	if p.back < 1 {
 		d.messageTarget(t.Response, b)
 	}
-	if p.back < 1 && (!d.byBatch || !t.writes()) {
+	if p.back < 1 && (!d.untimed || !t.writes()) {
 		d.drawToken(b, tint, icon, p.back)
 		if t.Code == errcode.None && d.in.Phase >= 1 && i+1 == len(d.trips) {
 			d.say(draw.P(b.Right()+tokenSize/2, tip.Y), tint.Edge, rankDetail,

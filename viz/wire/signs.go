@@ -67,7 +67,7 @@ func (p *plot) addWait(until api.Time) {
 	span, s := until-p.last.At, p.latestSign()
 	continues := s != nil && s.waits && !s.timedOut
 	switch {
-	case p.byBatch || p.last.Step == 0 || span < waitLeast:
+	case p.untimed || p.last.Step == 0 || span < waitLeast:
 		return
 	case span < idleLeast && !p.pendingAfter(p.last.Step):
 		return
@@ -137,7 +137,7 @@ func (p *plot) addSign(m *requestlog.Mark) {
 	p.holdEnded(m.Step)
 	s := p.signOf(m)
 	switch wait := p.latestSign(); {
-	case m.Kind == requestlog.TimedOut && p.byBatch: // the retry tells it
+	case m.Kind == requestlog.TimedOut && p.untimed: // the retry tells it
 	case m.Kind == requestlog.TimedOut && wait != nil && wait.waits:
 		wait.timedOut, wait.config, wait.step = true, s.config, s.step
 	default:
@@ -172,7 +172,7 @@ func (p *plot) signOf(m *requestlog.Mark) *sign {
 // addStanding ends the plot with where the producer stands: it has begun to wait, or has an
 // acknowledgement at last.
 func (p *plot) addStanding() {
-	if p.byBatch || len(p.trips) == 0 {
+	if p.untimed || len(p.trips) == 0 {
 		return
 	}
 	t := p.trips[len(p.trips)-1]

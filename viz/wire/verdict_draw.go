@@ -59,7 +59,7 @@ func (d *diagram) drawAdmission(t *trip, slots []slot) {
 	case d.exceedsLimit(t) && len(slots) > 0 && slots[0].forgotten:
 		d.annotate(t.part, draw.P(b.Mid().X-turnaround, b.Y-textLine), d.T.State.Edge,
 			d.in.Say("requests.pushes-out"))
-	case d.byBatch:
+	case d.untimed:
 	case t.Verdict.Why == why.SequenceNext:
 		beside("requests.in-order")
 	case t.Verdict.Why == why.SequenceFirst && d.hides("next-sequence"): // and with it the PID

@@ -1,0 +1,56 @@
+package app
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+// phoneFigure is the width of a chapter's figure on a phone of 390 points.
+const phoneFigure = 360
+
+func TestAPhoneKeepsTheCauseOfAnOutcome(t *testing.T) {
+	t.Parallel()
+	rejections := []string{"NOT_ENOUGH_REPLICAS", "OUT_OF_ORDER_SEQUENCE_NUMBER"}
+	for _, c := range []struct {
+		lesson, scene, stop string
+		en, ru              []string
+	}{
+		{"idempotence", "order", "resent", rejections, rejections},
+		{"five-in-flight", "memory", "start", []string{"lost"}, []string{"потеря"}},
+		{"offsets-mm2", "day", "remote", []string{"1 every 4 s"}, []string{"1 за 4 с"}},
+		{"offsets-mm2", "day", "dark", []string{"no source"}, []string{"нет источника"}},
+		{"codecs", "batch-size", "alone", []string{"1 rec."}, []string{"1 зап."}},
+	} {
+		s := builtinLesson(t, c.lesson)
+		require.NoError(t, s.OpenLink("#ui=bare&scene="+c.scene))
+		for lang, causes := range map[string][]string{"en": c.en, "ru": c.ru} {
+			do(t, s, "lang "+lang, "seek stop="+c.stop)
+			labels := labelsOf(s.Frame(phoneFigure, s.FigureHeight(phoneFigure)))
+			assert.Subset(t, labels, causes, "%s/%s in %s", c.lesson, c.stop, lang)
+		}
+	}
+}
+
+func TestTheAxisOfAgeGrowsWithATypedValue(t *testing.T) {
+	t.Parallel()
+	s := builtinLesson(t, "retention")
+	require.NoError(t, s.OpenLink("#ui=bare&scene=files&lang=en"))
+	for _, roll := range []string{"1m", "8d", "30d"} {
+		do(t, s, "set roll="+roll, "seek stop=dropped")
+		for _, width := range []float32{phoneFigure, 720} {
+			frame := s.Frame(width, s.FigureHeight(width))
+			assert.Subset(t, labelsOf(frame), []string{"alice", "bob", "carol", "placed"}, roll)
+			records := groupsWithRole(frame, draw.RoleRecord)
+			for i, record := range records {
+				for _, other := range records[:i] {
+					assert.True(t, record.Box.Meet(other.Box).Empty(), "%s at %v: %s covers %s",
+						roll, width, record.Say, other.Say)
+				}
+			}
+		}
+	}
+}
