@@ -39,7 +39,7 @@ func (a *App) drawStart(b draw.Box) {
 		for _, r := range course.Builtin().Chapters() {
 			routes = append(routes, a.routeCard(r))
 		}
-		c.heading(a.say("front.chapters"))
+		c.heading(a.say("page.chapters"))
 		c.cards("chapter", 300, routes)
 		c.symptoms()
 		c.lessons()

@@ -181,7 +181,7 @@ export class AnswerView {
       sentence("p", "answer-why", explanation), sentence("p", "answer-small", conditions),
       warnings && el("ul", { class: "answer-warnings" }, warnings.map((w) => el("li", {}, rich(w)))),
       el("p", { class: "answer-acts" },
-        scene && el("a", { class: "answer-see", href: sceneAddress(scene.link) }, scene.label),
+        scene && el("a", { class: "act answer-see", href: sceneAddress(scene.link) }, scene.label),
         this.#actions.address() ? copy : null),
       sentence("p", "answer-small", scene?.note ?? ""), sentence("p", "answer-small answer-basis", basis)];
   }

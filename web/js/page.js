@@ -199,9 +199,12 @@ function revealCaption() {
 
 // colourKeys gives the keys that the texts name their colours in the picture.
 function colourKeys(colours) {
+  const customers = document.documentElement.dataset.customers.split(" ");
   for (const word of $("now").querySelectorAll("code")) {
     const colour = colours.get(word.textContent) ?? "";
     word.classList.toggle("key", colour !== "");
+    const customer = customers.indexOf(word.textContent);
+    if (customer >= 0 && !word.dataset.customer) word.dataset.customer = customer;
     if (word.style.getPropertyValue("--key") !== colour) word.style.setProperty("--key", colour);
   }
 }

@@ -34,5 +34,8 @@ export function speak(next) {
     e.setAttribute("aria-label", t(e.dataset.tLabel));
     if (e.matches("summary")) e.title = t(e.dataset.tLabel);
   }
+  for (const link of document.querySelectorAll("a[data-page]")) {
+    link.setAttribute("href", `${document.documentElement.dataset.root}${next}/${link.dataset.page}`);
+  }
   for (const f of after) f();
 }

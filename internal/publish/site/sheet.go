@@ -7,6 +7,7 @@ import (
 	"path"
 	"strings"
 
+	"highwater/internal/base/cast"
 	"highwater/internal/base/markup"
 	"highwater/internal/course/lessonsearch"
 	"highwater/viz/i18n"
@@ -72,6 +73,9 @@ func (p sheet) Build() string { return p.build }
 
 // Partial reports whether the site has only selected lessons.
 func (p sheet) Partial() bool { return p.partial() }
+
+// Customers lists the keys that own a colour, in the order of those colours.
+func (sheet) Customers() string { return strings.Join(cast.Customers[:], " ") }
 
 // Fonts lists the addresses of the fonts.
 func (p sheet) Fonts() string {
