@@ -58,7 +58,7 @@ func TestBadLinksNameTheCause(t *testing.T) {
 func TestRunPrintsASandboxsFinishedAdviceAsJSON(t *testing.T) {
 	s, err := newSession("sandbox", app.Canvas)
 	require.NoError(t, err)
-	for _, command := range []string{"restart app acks=1", "wait 10s", "split brokers=(b1)",
+	for _, command := range []string{"restart shop acks=1", "wait 10s", "split brokers=(b1)",
 		"wait 20s", "pause"} {
 		require.NoError(t, s.Do(command))
 	}
@@ -92,9 +92,9 @@ func TestRunPrintsASandboxsFinishedAdviceAsJSON(t *testing.T) {
 func TestRunPrintsTheNumbersOfTwoClusters(t *testing.T) {
 	s, err := newSession("sandbox", app.Canvas)
 	require.NoError(t, err)
-	for _, command := range []string{"variant mirroring", "traffic app orders stop", "wait 10s",
-		"network cut 1 2", "produce app orders count=3", "mirror a-to-b stop", "wait 10s",
-		"produce app orders count=2", "restart app on=2", "wait 5s", "pause"} {
+	for _, command := range []string{"variant mirroring", "traffic shop orders stop", "wait 10s",
+		"network cut 1 2", "produce shop orders count=3", "mirror a-to-b stop", "wait 10s",
+		"produce shop orders count=2", "restart shop on=2", "wait 5s", "pause"} {
 		require.NoError(t, s.Do(command))
 	}
 	status, out, errs := runWith("run", "-json", "-link", s.Link())
@@ -112,7 +112,7 @@ func TestRunPrintsTheNumbersOfTwoClusters(t *testing.T) {
 		"stopped": true, "onlyInSource": 5, "onlyInTarget": 0, "twiceInTarget": 0, "lag": 0,
 		"strandedInSource": 2, "strandedInTarget": 0, "skipped": 0, "reread": 0,
 		"uncountedGroups": [], "clients": [
-			{"name": "app", "group": "", "cluster": "B", "running": true},
+			{"name": "shop", "group": "", "cluster": "B", "running": true},
 			{"name": "billing-1", "group": "billing", "cluster": "A", "running": true}]}]`,
 		string(report.Mirroring))
 }

@@ -118,7 +118,7 @@ func goThereAndBack(t *testing.T, u *user, buttons ...string) {
 
 func TestAProducersFieldsStandBesideTheSandbox(t *testing.T) {
 	u := launch(t, Options{Lesson: "sandbox", Lang: "en"})
-	u.click("select app", "tune app", "retries")
+	u.click("select shop", "tune shop", "retries")
 	u.enter("7")
 	assert.Contains(t, u.session.IncidentReport(""), "retries=7")
 	assert.Contains(t, u.text(), "retries can run out")

@@ -66,7 +66,7 @@ func TestClickAfterEscapeOpensTheNextMenu(t *testing.T) {
 	i := slices.IndexFunc(frame.Ops, func(o draw.Op) bool { return o.Text == "Group billing" })
 	require.GreaterOrEqual(t, i, 0)
 	group := frame.Ops[i].Box().Mid()
-	for _, object := range []string{"app", "b2", "billing-1"} {
+	for _, object := range []string{"shop", "b2", "billing-1"} {
 		v.tap("select " + object)
 		v.await(object, fmt.Sprintf(`highwater.last.menu?.line === "menu %s"`, object))
 		v.press(kb.Escape)

@@ -58,7 +58,7 @@ func BenchmarkSandboxActions(b *testing.B) {
 		}
 		b.ReportMetric(slowest, "slowest-action-ms")
 		b.ReportMetric(p.timeToPicture("jump 1d"), "day-ms")
-		p.say("cut b1 b3", "cut app b3")
+		p.say("cut b1 b3", "cut shop b3")
 		b.ReportMetric(p.timeToPicture("jump 1d"), "day-with-cuts-ms")
 	}
 	b.ReportMetric(0, "ns/op")

@@ -143,12 +143,12 @@ func TestSandboxChallengesByPointer(t *testing.T) {
 		v.skip("10s", "10s")
 	})
 	v.solve("failover", func() {
-		v.choose("select app", "traffic", "traffic-stop")
+		v.choose("select shop", "traffic", "traffic-stop")
 		v.skip("10s")
 		v.choose("select cluster:2", "mirror-stop")
 		v.skip("10s")
-		v.choose("select app", "move-2")
-		v.choose("select app", "send")
+		v.choose("select shop", "move-2")
+		v.choose("select shop", "send")
 	})
 	v.solve("deleted-key", func() {
 		v.choose("select b3", "stop")

@@ -39,9 +39,9 @@ func TestChallengesSayWhyAnAttemptFailed(t *testing.T) {
 		{"deleted-key", missDelete + "; 20s", "has marked the tombstone"},
 		{"deleted-key", missDelete + "; 20s; jump 1h", "The tombstone has expired"},
 		{"deleted-key", missDelete + "; 20s; start b3; 5s", "came back while the tombstone"},
-		{"deleted-key", deleteAlice + "; 3s", "Every replica has received the tombstone"},
-		{"deleted-key", deleteAlice + "; 3s; stop b3", "Every replica has received the tombstone"},
-		{"deleted-key", deleteAlice + "; 3s; stop b3; 20s; jump 1h; 20s; start b3; 10s",
+		{"deleted-key", deleteCarol + "; 3s", "Every replica has received the tombstone"},
+		{"deleted-key", deleteCarol + "; 3s; stop b3", "Every replica has received the tombstone"},
+		{"deleted-key", deleteCarol + "; 3s; stop b3; 20s; jump 1h; 20s; start b3; 10s",
 			"the key is back on none"},
 
 		{"lso", "traffic app orders stop; 3s; " + openTransaction + "; 30s", "behind the LSO: 1."},

@@ -23,8 +23,8 @@ func openGoal(t *testing.T, s *Session) Goal {
 }
 
 const (
-	deleteAlice      = "send app accounts records=(alice)"
-	missDelete       = "stop b3; " + deleteAlice
+	deleteCarol      = "send shop accounts records=(carol)"
+	missDelete       = "stop b3; " + deleteCarol
 	openTransaction  = "txn bank begin; send bank orders; 4s"
 	failOver         = "mirror a-to-b stop topics=(orders)"
 	failOverCaughtUp = "traffic app orders stop; 5s; " + failOver

@@ -29,7 +29,7 @@ var damageMoves = map[string]string{
 	"duplicated": "restart app enable.idempotence=false; 3300ms; disconnect app b1; " +
 		"disconnect app b2; disconnect app b3; 60s",
 	"reordered": "variant challenge-reorder; 20s; stop b3; 6s; start b3; 60s",
-	"resurrected": "variant challenge-deleted-key; stop b3; send app accounts records=(alice); " +
+	"resurrected": "variant challenge-deleted-key; stop b3; send shop accounts records=(carol); " +
 		strings.Repeat("6s; jump 1h; ", 3) + "start b3; 60s",
 	"blocked": "variant challenge-lso; txn bank begin; send bank orders records=(alice=1); 60s",
 	"reread":  "10s; poll billing-1 rewind; 60s",

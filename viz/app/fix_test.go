@@ -58,7 +58,7 @@ func TestLaterCommandsCannotSwitchTheFixOff(t *testing.T) {
 	assert.EqualValues(t, 2, topic.Config.MinInSyncReplicas)
 	assert.EqualValues(t, 60000, topic.Config.RetentionMs)
 	assert.Len(t, topic.Parts, 2)
-	assert.True(t, w.Producer("app").Client.Config.EnableIdempotence)
+	assert.True(t, w.Producer("shop").Client.Config.EnableIdempotence)
 }
 
 func TestFixThatPreventsWritesNamesThatPrice(t *testing.T) {
@@ -87,7 +87,7 @@ func TestFixWithoutAClientHasNoVerdict(t *testing.T) {
 	s.remedy().Producer = []lesson.Setting{{Name: "acks", Value: "2"}} // Kafka rejects it
 	perform(t, s, "fix; end")
 	assert.Contains(t, s.caption(), s.say("again.impossible"))
-	assert.Contains(t, s.caption(), "`producer app acks=1`")
+	assert.Contains(t, s.caption(), "`producer shop acks=1`")
 }
 
 func TestFixThatAbortsAGoodTransactionIsNoSuccess(t *testing.T) {

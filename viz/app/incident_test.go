@@ -172,7 +172,7 @@ func TestReportHasConfigsTimelineDamageAndLink(t *testing.T) {
 		`send app orders key="<b>*x*`+"`"+`" value="[a](b)"; 3s; kill b1; 15s; pause`)
 	report := s.IncidentReport("https://example.org/en/sandbox/")
 	for _, part := range []string{"## Outcome\n\n- 4 records lost", "were lost",
-		"- 0:21 Action: Broker 1 crashed.", "Producer `app`: `acks=1`", "`min.insync.replicas=1`",
+		"- 0:21 Action: Broker 1 crashed.", "Producer `shop`: `acks=1`", "`min.insync.replicas=1`",
 		"(<https://example.org/en/sandbox/" + s.Link() + ">)"} {
 		assert.Contains(t, report, part)
 	}

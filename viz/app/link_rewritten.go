@@ -73,11 +73,20 @@ func (s *Session) needsVersion(place string) bool {
 	return l.Rewrites > 0 && (s.figure.IsBare() || strings.Contains(place, "~"))
 }
 
-// performInAnyFile performs a command, in the released file if only that has what it names.
+// performInAnyFile performs a command, in the released file if only that has what it names. A live
+// scenario's clients also answer to their released names.
 func (s *Session) performInAnyFile(text, whole string) error {
 	failure := s.perform(text, whole)
+	if failure == nil {
+		return nil
+	}
 	r := s.run()
-	if failure == nil || r.Forked {
+	current := published.WithCurrentClients(r.Lesson.ID, text)
+	if current != text && !isKept(r.Lesson) &&
+		s.perform(current, published.WithCurrentClients(r.Lesson.ID, whole)) == nil {
+		return nil
+	}
+	if r.Forked {
 		return failure
 	}
 	command, err := line.Parse(text)

@@ -20,7 +20,7 @@ func TestFailbackByMenusFromEveryPreset(t *testing.T) {
 	for _, v := range operate(t, "pause").playhead.Run.Lesson.Variants {
 		t.Run(v.ID, func(t *testing.T) {
 			s := operate(t, "variant "+v.ID)
-			producer := "app"
+			producer := "shop"
 			if s.drill() != nil {
 				perform(t, s, "drill tool=KIP-1279; drill off")
 				producer = "shop"
