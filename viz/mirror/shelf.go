@@ -55,13 +55,26 @@ func (s *scene) marksOf(l *lane) []mark {
 		s.onlyMarks(l), s.translationMarks(l), s.pointerMarks(l), s.noOffsetMarks(l))
 }
 
+// framesLosses reports whether the stop marks the records that only one site has.
+func (s *scene) framesLosses() bool {
+	parts := &s.in.Cue.Parts
+	switch {
+	case s.link == nil && s.relays == nil: // nothing is meant to be copied
+		return false
+	case slices.Contains(parts.Hidden, partLosses):
+		return false
+	case s.in.Cue.Question && !parts.Wants(partLosses): // the frame would give the answer away
+		return false
+	case s.needsTiles(): // tiles have no names, so only the frame tells which are missing
+		return true
+	}
+	// Records that conflict have marks of their own, unless each replica has a log.
+	return parts.Shows(partLosses) && (!s.divergenceAhead() || parts.Names(partReplicas))
+}
+
 // onlyMarks frames the records that no other site has: what the loss of this one would cost.
 func (s *scene) onlyMarks(l *lane) []mark {
-	cue := &s.in.Cue
-	if s.link == nil && s.relays == nil || slices.Contains(cue.Parts.Hidden, partLosses) ||
-		cue.Question && !cue.Parts.Wants(partLosses) ||
-		!s.needsTiles() && (!cue.Parts.Shows(partLosses) ||
-			s.divergenceAhead() && !cue.Parts.Names(partReplicas)) {
+	if !s.framesLosses() {
 		return nil
 	}
 	m, records := mark{id: partLosses, shape: framed, tone: view.ToneWait}, int64(0)
@@ -270,7 +283,7 @@ func (s *scene) markInk(t *theme.Theme, l *lane, tone view.Tone) draw.RGBA {
 	case view.ToneFlight:
 		return t.Ink
 	}
-	return s.siteTint(l.at).Edge
+	return s.T.Site(l.at).Edge
 }
 
 // drawSign draws a mark's shape on its records, or in the band under them.
