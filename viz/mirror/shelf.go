@@ -68,7 +68,7 @@ func (s *scene) framesLosses() bool {
 	case s.needsTiles(): // tiles have no names, so only the frame tells which are missing
 		return true
 	}
-	// Records that conflict have marks of their own, unless each replica has a log.
+	// Before the mirror has found a conflict, only a picture of each replica tells of it.
 	return parts.Shows(partLosses) && (!s.divergenceAhead() || parts.Names(partReplicas))
 }
 
