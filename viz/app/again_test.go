@@ -89,10 +89,10 @@ func TestAComparisonGoesIntoTheLinkAndTheReport(t *testing.T) {
 	own := s.Link()
 	perform(t, s, "again acks=all; 10s")
 	table := s.Status().Incident.Table
-	assert.Contains(t, table.Rows, incident.Row{Label: "Lost", Own: "6", Other: "0", Tone: "good"})
+	assert.Contains(t, table.Rows, incident.Row{Label: "Lost", Own: "10", Other: "0", Tone: "good"})
 	assert.Contains(t, s.IncidentReport(""),
 		"| | Your run | With `acks=all`, and so `enable.idempotence=true` |\n")
-	assert.Contains(t, s.IncidentReport(""), "| Lost | 6 | 0 |\n")
+	assert.Contains(t, s.IncidentReport(""), "| Lost | 10 | 0 |\n")
 
 	other := open(t, Options{Chrome: Canvas, Start: sandboxLesson})
 	require.NoError(t, other.OpenLink(s.Link()))

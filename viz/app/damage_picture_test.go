@@ -33,8 +33,8 @@ var damageMoves = map[string]string{
 		strings.Repeat("6s; jump 1h; ", 3) + "start b3; 60s",
 	"blocked": "variant challenge-lso; txn bank begin; send bank orders records=(alice=1); 60s",
 	"reread":  "10s; poll billing-1 rewind; 60s",
-	"skipped": "10s; poll billing-1 pause; 20s; delete-records orders before=6; " +
-		"poll billing-1 resume; 60s",
+	"skipped": "10s; poll billing-1 pause; 20s; delete-records orders before=10 " +
+		"partition=0; poll billing-1 resume; 60s",
 }
 
 func TestDamagedRecordsStayInView(t *testing.T) {
@@ -109,15 +109,15 @@ func TestRecordsThatWaitDoNotLookLost(t *testing.T) {
 
 func TestTheSandboxShowsWhatMatters(t *testing.T) {
 	for _, c := range []struct{ moves, shown, hidden string }{
-		{"200s; picture full", `\|v20\d\|`, `…`},
+		{"200s; picture full", `\|#20\d\|`, `…`},
 		{"5s; picture full", `min\.insync\.replicas 1\|Colour means`, `unreadable`},
-		{damageMoves["duplicated"], `\|v12\|`, `\|v([^1]|1[^2])|Colour means`},
-		{damageMoves["duplicated"] + "; picture full", `\|v6\d\|`, `unreadable`},
+		{damageMoves["duplicated"], `\|#12\|`, `\|#([^1]|1[^2])|Colour means`},
+		{damageMoves["duplicated"] + "; picture full", `\|#6\d\|`, `unreadable`},
 		{"alter orders min.insync.replicas=2; restart app acks=1; 3s; stop b3; 3300ms; " +
 			"stop b2; 40s; picture full",
 			`min\.insync\.replicas 2\|UnderRep.*\|unreadable\|`, `\|lost\|`},
 		{"variant restart-eager; compare restart-consumer; 40s",
-			`orders-0\|2 s\|.*orders-0\|0\|`, `Broker 1`},
+			`orders-0\|3\.4 s\|.*orders-0\|0\|`, `Broker 1`},
 	} {
 		text := stageText(operate(t, c.moves+"; pause"), damageStages[0])
 		assert.Regexp(t, c.shown, text, c.moves)

@@ -21,7 +21,7 @@ const (
 	hotKeyTraffic  = "processing-time billing 2s whole-group; " +
 		"traffic app orders every=1s keys=7 hot=80; wait 50s"
 	rebalanceLoop = "restart-group billing group.protocol=classic max.poll.interval.ms=10000; " +
-		"processing-time billing 5s whole-group; wait 10m"
+		"processing-time billing 6s whole-group; wait 10m"
 	mirrorOutage = "variant mirroring; network cut 1 2; wait 3m; network heal 1 2; wait 1m"
 )
 
@@ -107,7 +107,7 @@ func TestSteadyTrafficIsNotSaidToStop(t *testing.T) {
 
 func TestRoutineEventsFold(t *testing.T) {
 	s := operate(t, "rolling-restart async; wait 2m")
-	assert.Len(t, listed(s), 12)
+	assert.Len(t, listed(s), 13)
 	assert.Len(t, saying(s, "joined the ISR of `orders-0`, `orders-1` and `orders-2`."), 3)
 	assert.Equal(t, listed(s), listed(requireLinkReopens(t, s)))
 

@@ -81,9 +81,8 @@ func (s *Session) performInAnyFile(text, whole string) error {
 		return nil
 	}
 	r := s.run()
-	current := published.WithCurrentClients(r.Lesson.ID, text)
-	if current != text && !isKept(r.Lesson) &&
-		s.perform(current, published.WithCurrentClients(r.Lesson.ID, whole)) == nil {
+	if current := s.withCurrentClients(text); current != text &&
+		s.perform(current, s.withCurrentClients(whole)) == nil {
 		return nil
 	}
 	if r.Forked {
@@ -107,6 +106,13 @@ func (s *Session) performInAnyFile(text, whole string) error {
 	s.figure = figure
 	s.playhead.GoToPlace(place)
 	return s.perform(text, whole)
+}
+
+func (s *Session) withCurrentClients(command string) string {
+	w := s.playhead.World()
+	return published.WithCurrentClients(s.run().Lesson.ID, command, func(name string) bool {
+		return w.Producer(name) != nil || w.Consumer(name) != nil || w.Member(name) != nil
+	})
 }
 
 // chosenVariant is empty for the first variant, which may have no name in the released file.

@@ -20,10 +20,10 @@ func TestAPhoneKeepsTheCauseOfAnOutcome(t *testing.T) {
 		en, ru              []string
 	}{
 		{"idempotence", "order", "resent", rejections, rejections},
-		{"five-in-flight", "memory", "start", []string{"lost"}, []string{"потеря"}},
+		{"five-in-flight", "memory", "start", []string{"lost"}, []string{"потеряны"}},
 		{"offsets-mm2", "day", "remote", []string{"1 every 4 s"}, []string{"1 за 4 с"}},
 		{"offsets-mm2", "day", "dark", []string{"no source"}, []string{"нет источника"}},
-		{"codecs", "batch-size", "alone", []string{"1 rec."}, []string{"1 зап."}},
+		{"codecs", "batch-size", "alone", []string{"×1"}, []string{"×1"}},
 	} {
 		s := builtinLesson(t, c.lesson)
 		require.NoError(t, s.OpenLink("#ui=bare&scene="+c.scene))

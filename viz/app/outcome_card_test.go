@@ -18,15 +18,16 @@ import (
 )
 
 func TestTheCardNeverReassuresFalsely(t *testing.T) {
+	const sevenKeys = "traffic shop orders keys=7; " // they load the partitions that these slow
 	const groupAway = "alter orders retention.ms=60000 segment.ms=10000; close billing-1; " +
-		"close billing-2; wait 30s; traffic app orders stop; wait 3s; jump 1h"
+		"close billing-2; wait 30s; traffic shop orders stop; wait 3s; jump 1h"
 	for name, c := range map[string]struct{ moves, headline, rest, tone string }{
 		"an open stall comes first": {"poll billing-2 hang; wait 5s; kill b1; wait 200s",
 			`^Reads stopped for 3 min`, "", "warn"},
-		"slow writes are waits": {"slow b1 by=2s; wait 5m",
+		"slow writes are waits": {sevenKeys + "slow b1 by=2s; wait 5m",
 			`writes waited up to 1\d s`, "a slow follower, broker 1", "warn"},
 		"records die in a buffer": {underMinISR +
-			"; wait 20s; restart app; start b2; start b3; wait 1m",
+			"; wait 20s; restart shop; start b2; start b3; wait 1m",
 			`^6\d records lost in a producer’s buffer`, "", "bad"},
 		"records are deleted unread": {groupAway,
 			`\d\d records deleted unread`, "not final", "bad"},
@@ -38,7 +39,7 @@ func TestTheCardNeverReassuresFalsely(t *testing.T) {
 			"", "not final.*no controller quorum", "warn"},
 		"one replica is left": {"stop b2; stop b3; wait 30s",
 			"^Nothing was lost", "new records have a single copy", "warn"},
-		"a stall has a cause": {"wait 5s; rolling-restart async; wait 80s",
+		"a stall has a cause": {sevenKeys + "wait 5s; rolling-restart async; wait 80s",
 			"writes waited", "Cause: the leader was waiting for followers", "warn"},
 		"the action is named": {"split brokers=(b1); wait 45s",
 			"writes waited", `Your last action before the wait, at 0:\d\d: .*[Ss]plit`, "warn"},
@@ -58,8 +59,8 @@ var (
 )
 
 func TestTheCardsWaitIsTheLongestFromASendToItsAcknowledgement(t *testing.T) {
-	faults := []string{"slow b1 by=2s", "kill b2", "split brokers=(b3)", "drop-response app",
-		"cut b1 b2", "suspend b3", "stall app b1 for=9s", "rolling-restart async"}
+	faults := []string{"slow b1 by=2s", "kill b2", "split brokers=(b3)", "drop-response shop",
+		"cut b1 b2", "suspend b3", "stall shop b1 for=9s", "rolling-restart async"}
 	for i := range *cardHistories {
 		seed := *cardSeed + i
 		random := rand.New(rand.NewPCG(seed, 3))
@@ -67,7 +68,7 @@ func TestTheCardsWaitIsTheLongestFromASendToItsAcknowledgement(t *testing.T) {
 		history := operate(t, "pause").run().Timeline
 		p := trace.NewPlayer(history, history.Len())
 		for _, command := range []string{"wait " + itoa(3000+random.IntN(5000)) + "ms", fault,
-			"wait 70s", "traffic app orders stop", "wait 40s"} {
+			"wait 70s", "traffic shop orders stop", "wait 40s"} {
 			require.NoError(t, p.Do(command, trace.StepsMax), command)
 		}
 		var longest api.Span

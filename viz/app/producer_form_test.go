@@ -13,11 +13,11 @@ import (
 
 func TestAProducersFormTakesAnyValueForThatProducer(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson sandbox", "variant producer", "menu app client-settings",
+	do(t, s, "lesson sandbox", "variant producer", "menu shop client-settings",
 		"tune retries=(10 000 000)", "tune request.timeout.ms=(400 s)")
 	w := s.playhead.World()
-	assert.EqualValues(t, 10_000_000, w.Producer("app").Client.Config.Retries)
-	assert.EqualValues(t, 400_000, w.Producer("app").Client.Config.RequestTimeoutMS)
+	assert.EqualValues(t, 10_000_000, w.Producer("shop").Client.Config.Retries)
+	assert.EqualValues(t, 400_000, w.Producer("shop").Client.Config.RequestTimeoutMS)
 	assert.EqualValues(t, 5000, w.Producer("checkout").Client.Config.RequestTimeoutMS)
 	assert.Contains(t, s.caption(), "duplicate and reorder")
 

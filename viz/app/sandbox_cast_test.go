@@ -32,6 +32,7 @@ func TestTheSandboxsProducerAnswersToItsReleasedName(t *testing.T) {
 	assert.False(t, isKept(s.run().Lesson))
 	assert.EqualValues(t, 1, s.playhead.World().Producer(cast.Producer).Client.Config.Acks)
 
-	do(t, s, "producer app", "close app")
+	do(t, s, "producer app", "crash app")
+	assert.Error(t, s.Do("crash app"), "it has crashed already")
 	assert.False(t, s.playhead.World().Producer(cast.Producer).Client.Closed)
 }

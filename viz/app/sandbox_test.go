@@ -136,9 +136,9 @@ var solutions = map[string]string{
 
 // partings are what the replay of each solution says where the runs part.
 var partings = map[string]string{
-	"loss": "`k0=v29`, `k1=v30`, `k2=v31` are not acknowledged",
+	"loss": "`bob=#29`, `carol=#30`, `alice=#31` are not acknowledged",
 	"duplicate": "at offsets 16 and 17. In the other, the leader has " +
-		"`k2=v17` at offset 16.",
+		"`bob=#17` at offset 16.",
 	"reorder":     "With the fix: *no duplicates, order kept.*",
 	"deleted-key": "the tombstone was kept, and broker 3 has it at offset 10.",
 	"lso":         "the transaction of `bank` was aborted",

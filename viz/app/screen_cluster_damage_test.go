@@ -30,8 +30,8 @@ func TestTheSandboxOpensWithFewLabelsAndAllItsMenus(t *testing.T) {
 	s := operate(t, "pause")
 	assert.LessOrEqual(t, len(drawnWords(s.Frame(1040, 640))), 35)
 	targets := clickTargets(s.Frame(1040, 640))
-	for object := range strings.FieldsSeq("app b3 cluster:1 partition:orders-2 orders-0/b2 " +
-		"orders-0/b2/1 group:billing billing-2 link:app/b1") {
+	for object := range strings.FieldsSeq("shop b3 cluster:1 partition:orders-2 orders-0/b2 " +
+		"orders-0/b2/1 group:billing billing-2 link:shop/b1") {
 		assert.Contains(t, targets, "select "+object)
 	}
 	assert.NotContains(t, targets, "picture")
@@ -69,7 +69,7 @@ func TestDamageShowsItsPartitionAndALinkShowsTheSame(t *testing.T) {
 
 func TestTheStripLabelsActionsAndDamage(t *testing.T) {
 	s := operate(t, "incident lose-writes; pause")
-	assert.Regexp(t, `restart app.*split brokers=\(b1\)\|Your actions\|lost\|Damage\|`,
+	assert.Regexp(t, `restart shop.*split brokers=\(b1\)\|Your actions\|lost\|Damage\|`,
 		strings.Join(drawnWords(s.Frame(1040, 640)), "|"))
 }
 
@@ -80,8 +80,8 @@ func TestAWindowSaysTheOutcomeOnce(t *testing.T) {
 		text := strings.Join(drawnWords(s.Frame(size.X, size.Y)), " ")
 		text = strings.Join(strings.Fields(text), " ")
 		assert.Equal(t, 1, strings.Count(text, "the old leader accepted"), text)
-		assert.Equal(t, 1, strings.Count(text, "6 records lost")+
-			strings.Count(text, "6 acknowledged records")+strings.Count(text, "Lost 6"), text)
+		assert.Equal(t, 1, strings.Count(text, "10 records lost")+
+			strings.Count(text, "10 acknowledged records")+strings.Count(text, "Lost 10"), text)
 	}
 }
 

@@ -116,9 +116,9 @@ func TestTwoClustersOpenAsSitesWithTheGridOneClickAway(t *testing.T) {
 	assert.NotContains(t, sitesText(requireLinkReopens(t, s)), "Site B")
 	tapButton(t, s, "Sites")
 	perform(t, s, "restart app on=2; 300ms")
-	assert.Contains(t, sitesText(s), "app|moving")
+	assert.Contains(t, sitesText(s), "shop|moving")
 	perform(t, s, "1s")
-	assert.Contains(t, sitesText(s), "app|cannot write")
+	assert.Contains(t, sitesText(s), "shop|cannot write")
 }
 
 func TestASceneOfTwoSitesShowsItsCause(t *testing.T) {

@@ -44,8 +44,8 @@ func TestOnlyTheSubjectHasLabels(t *testing.T) {
 	assert.NotContains(t, largestFirst(s), "bob")
 	assert.Contains(t, s.hitOf("orders-0/b1/1").Tip, "bob = 250", "a tile tells it on hover")
 	assert.Contains(t, s.Status().Tables[0].Rows[1].Cells, "bob", "the tables stay complete")
-	assert.Equal(t, [][2]string{{"alice", theme.Light().Key(0).Edge.String()}},
-		s.Status().KeyColours)
+	assert.Equal(t, [][2]string{{"alice", theme.Light().Key(0).Edge.String()},
+		{"bob", theme.Light().Key(1).Edge.String()}}, s.Status().KeyColours)
 
 	do(t, s, s.Status().Picture.Line)
 	assert.Contains(t, largestFirst(s), "bob")

@@ -124,8 +124,7 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
 		if isPlain {
 			text = records[0].Key
 		}
-		view.Whole(s.Kit, title, words, text, s.in.Say("disk.batch-of-short", "n", len(records)),
-			s.in.Say("disk.batch"))
+		view.Whole(s.Kit, title, words, text, view.Times(len(records)))
 	} else if isPlain { // it has no other place for its name
 		sign = records[0].Key
 	}

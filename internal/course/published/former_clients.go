@@ -1,25 +1,23 @@
 package published
 
-import "regexp"
+import (
+	"regexp"
 
-// formerClient is a client that a release had under another name.
-type formerClient struct {
-	// name matches that name as an argument or as an end of a link, between two separators.
-	name    *regexp.Regexp
-	current string
-}
+	"highwater/internal/base/cast"
+)
 
-// formerClients are those of live scenarios, by lesson. A live history soon leaves its file, so a
-// command cannot be handed to the released one.
-var formerClients = map[string]formerClient{
-	"sandbox": {regexp.MustCompile(`([ :>]|\bof=)app($|[ >/])`), "shop"},
-}
+// Up to version 7, the sandbox's producer had this name. A live history soon leaves its file, so a
+// command that names it cannot be handed to the released one.
+const sandboxID, formerProducer = "sandbox", "app"
 
-// WithCurrentClients returns a command with today's names in place of its clients' released ones.
-func WithCurrentClients(id, command string) string {
-	client, renamed := formerClients[id]
-	if !renamed {
+// namesFormerProducer matches it as an argument or as an end of a link, between two separators.
+var namesFormerProducer = regexp.MustCompile(`([ :>]|\bof=)` + formerProducer + `($|[ >/])`)
+
+// WithCurrentClients returns a command with today's names in place of its clients' released ones,
+// unless another client has taken such a name.
+func WithCurrentClients(id string, command string, isTaken func(name string) bool) string {
+	if id != sandboxID || isTaken(formerProducer) {
 		return command
 	}
-	return client.name.ReplaceAllString(command, "${1}"+client.current+"${2}")
+	return namesFormerProducer.ReplaceAllString(command, "${1}"+cast.Producer+"${2}")
 }

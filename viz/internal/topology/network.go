@@ -101,7 +101,8 @@ func (s *scene) link(from, to api.NodeID, cut bool) {
 	}
 	s.At(draw.Links, func() { s.Line(style.MayCross(), points[:]...) })
 	s.At(layer, func() {
-		if radius := min(s.gutter*0.4, 8); cut {
+		underLabel := slices.ContainsFunc(s.bands, func(b draw.Box) bool { return b.Has(middle) })
+		if radius := min(s.gutter*0.4, 8); cut && !underLabel {
 			s.Circle(middle, radius, s.T.Gone.Style(1.2, 0).MayCross())
 			s.Icon(ui.Cross, middle, radius, s.T.Gone.Edge)
 		}
