@@ -16,10 +16,11 @@ import (
 	"highwater/viz/draw"
 )
 
-// otherControls lists the page's controls in the window, apart from the incidents.
+// otherControls lists the page's controls in the window, apart from the incidents and the links
+// that every page has in its header.
 const otherControls = `[...document.querySelectorAll("button, select, input, summary, a[href]")]
-	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest("#starters") &&
-		e.getBoundingClientRect().top < innerHeight)
+	.filter((e) => e.checkVisibility({ visibilityProperty: true }) &&
+		!e.closest("#starters, .home, .parts") && e.getBoundingClientRect().top < innerHeight)
 	.map((e) => e.id || e.textContent || e.ariaLabel)`
 
 func TestFirstScreenOfTheSandbox(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 
 // visibleControls names every control of the page, also below the fold. Each answer counts.
 const visibleControls = `[...document.querySelectorAll("a[href], button, select, input, summary")]
-	.filter((e) => e.checkVisibility({ visibilityProperty: true }))
+	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest(".home, .parts"))
 	.map((e) => e.id || e.textContent)`
 
 // cutText names the panels whose text does not fit, or lies under the transport bar.
