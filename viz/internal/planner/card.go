@@ -161,12 +161,12 @@ func (l Line) size(wrapAt float32) (width float32, rows int) {
 	return width, rows
 }
 
-// Wrap breaks a text into rows, only between words.
+// Wrap breaks a text into rows, only at plain spaces.
 func Wrap(text string, words draw.Words, width float32) (rows []string) {
 	if text != "" && words.Width(text) <= width {
 		return []string{text}
 	}
-	for word := range strings.FieldsSeq(text) {
+	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ' ' }) {
 		if last := len(rows) - 1; last >= 0 && words.Width(rows[last]+" "+word) <= width {
 			rows[last] += " " + word
 		} else {
