@@ -104,7 +104,7 @@ func (r Rules) has(key string) bool {
 // Keys returns the names of the settings that a version has, sorted.
 func (r Rules) Keys() []string {
 	var keys []string
-	for _, s := range settings() {
+	for _, s := range settings {
 		if s.key != keyMirrorUnclean && r.has(s.key) {
 			keys = append(keys, s.key)
 		}
@@ -114,7 +114,7 @@ func (r Rules) Keys() []string {
 }
 
 func findSetting(key string) (setting, bool) {
-	for _, s := range settings() {
+	for _, s := range settings {
 		if s.key == key {
 			return s, true
 		}
@@ -142,7 +142,9 @@ const (
 )
 
 // settings is the table of LogConfig, with the broker's settings that a log needs.
-func settings() []setting {
+var settings = makeSettings()
+
+func makeSettings() []setting {
 	const unlimited = math.MaxInt64
 	long := func(key string, lo int64, field func(*Config) *int64) setting {
 		return number(key, "LONG", lo, unlimited, field)
