@@ -67,8 +67,7 @@ func index(l Lang) int {
 	return 1
 }
 
-// Parse reads a file of texts. An error tells the line and what would be right.
-func Parse(src string) (*Texts, error) {
+func parseFile(src string) (*Texts, error) {
 	t := &Texts{byKey: map[string]int{}}
 	open := false
 	var at position
