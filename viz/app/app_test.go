@@ -2,29 +2,59 @@ package app
 
 import (
 	"io/fs"
+	"slices"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/viz/internal/player"
 )
+
+var readSources = sync.OnceValues(func() (out []Source, err error) {
+	files, err := fs.Glob(assets.Lessons(), "*.lesson")
+	for _, name := range files {
+		text, err := fs.ReadFile(assets.Lessons(), name)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, Source{name, string(text)})
+	}
+	return out, err
+})
 
 // sources are the lessons that ship.
 func sources(t testing.TB) []Source {
-	var out []Source
-	files, err := fs.Glob(assets.Lessons(), "*.lesson")
+	all, err := readSources()
 	require.NoError(t, err)
-	for _, name := range files {
-		b, err := fs.ReadFile(assets.Lessons(), name)
-		require.NoError(t, err)
-		out = append(out, Source{name, string(b)})
-	}
-	return out
+	return slices.Clone(all)
 }
 
+// shared lets a lesson be played once for all tests, which therefore must not run in parallel.
+var shared struct {
+	library  player.Library
+	lastUser *testing.T
+}
+
+// sharedRuns is enough for every variant and slider of every lesson.
+const sharedRuns = 1024
+
+// open starts a session with the lessons that ship. A test's first session uses the runs that
+// earlier tests have played. Any further one, with which the test may compare it, plays its own,
+// and so does a benchmark's.
 func open(t testing.TB, o Options) *Session {
 	o.Lessons, o.Texts, o.DeferParsing = sources(t), assets.Texts, true
-	s, err := New(o)
+	library, err := newLibrary(o)
+	require.NoError(t, err)
+	if test, isTest := t.(*testing.T); isTest && test != shared.lastUser {
+		if shared.lastUser == nil {
+			shared.library = library
+			shared.library.RunsKept = sharedRuns
+		}
+		library, shared.lastUser = shared.library, test
+	}
+	s, err := newSession(o, library)
 	require.NoError(t, err)
 	return s
 }

@@ -10,10 +10,10 @@ import (
 )
 
 func TestTheNotesOfTheLessonsFindRoom(t *testing.T) {
-	t.Parallel()
 	notes := 0
+	s := open(t, Options{Motion: "none", UI: "figure"})
 	for _, lang := range []string{"en", "ru"} {
-		s := open(t, Options{Lang: lang, Motion: "none", UI: "figure"})
+		do(t, s, "lang "+lang)
 		for _, l := range allLessons(t, s) {
 			do(t, s, "lesson "+l.ID)
 			for _, stop := range s.run().Stops {

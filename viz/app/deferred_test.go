@@ -10,7 +10,9 @@ import (
 )
 
 func TestDeferredParsingChangesNothing(t *testing.T) {
-	eager, deferred := open(t, Options{}), open(t, Options{DeferParsing: true})
+	eager, err := New(Options{Lessons: sources(t), Texts: assets.Texts})
+	require.NoError(t, err)
+	deferred := open(t, Options{})
 	for _, line := range []string{"next", "link #lesson=retention&variant=large&set.pace=3ms",
 		"lesson failover", "lang ru", "lesson retention"} {
 		do(t, eager, line)

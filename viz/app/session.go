@@ -90,7 +90,25 @@ type notices struct {
 
 // New reads lessons and texts and opens the first lesson at its first stop.
 func New(o Options) (*Session, error) {
-	s := &Session{chrome: o.Chrome, library: player.NewLibrary(),
+	library, err := newLibrary(o)
+	if err != nil {
+		return nil, err
+	}
+	return newSession(o, library)
+}
+
+func newLibrary(o Options) (player.Library, error) {
+	library := player.NewLibrary()
+	for _, src := range o.Lessons {
+		if err := library.Add(src.Name, src.Text, o.DeferParsing); err != nil {
+			return library, err
+		}
+	}
+	return library, nil
+}
+
+func newSession(o Options, library player.Library) (*Session, error) {
+	s := &Session{chrome: o.Chrome, library: library,
 		figure: player.Figure{Layout: o.UI}, display: newDisplay(o),
 		terms: map[i18n.Lang]glossary.Glossary{}}
 	s.playhead = player.NewPlayhead(&s.figure)
@@ -99,12 +117,7 @@ func New(o Options) (*Session, error) {
 	if s.texts, err = i18n.Parse(o.Texts); err != nil {
 		return nil, fmt.Errorf("texts: %w", err)
 	}
-	for _, src := range o.Lessons {
-		if err := s.library.Add(src.Name, src.Text, o.DeferParsing); err != nil {
-			return nil, err
-		}
-	}
-	if len(o.Lessons) == 0 {
+	if len(library.Lessons) == 0 {
 		return nil, fmt.Errorf("no lessons")
 	}
 	s.setLang(o.Lang)

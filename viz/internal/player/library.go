@@ -13,30 +13,50 @@ import (
 // slider fit, in two variants.
 const playedMax = 32
 
-// Library holds the lessons, and plays them.
+// Library holds the lessons, and plays them. Its copies share the runs that any of them plays.
 type Library struct {
 	Lessons []*lesson.Lesson
+	// RunsKept is how many played runs it keeps.
+	RunsKept int
 
 	skimmed map[*lesson.Lesson]string // the text of those that are not parsed yet
-	played  map[string]*Run
-	order   []string // of the keys in played, the latest used last
+	played  *playedRuns
 	caches  *caches
 	search  *thresholdSearch // the latest one
 }
 
+type playedRuns struct {
+	byKey map[string]*Run
+	order []string // of the keys, the latest used last
+}
+
+func newPlayedRuns() *playedRuns { return &playedRuns{byKey: map[string]*Run{}} }
+
+func (p *playedRuns) use(key string) *Run {
+	if i := slices.Index(p.order, key); i >= 0 {
+		p.order = append(slices.Delete(p.order, i, i+1), key)
+	}
+	return p.byKey[key]
+}
+
+func (p *playedRuns) add(key string, r *Run, most int) {
+	if len(p.order) >= most {
+		delete(p.byKey, p.order[0])
+		p.order = p.order[1:]
+	}
+	p.byKey[key] = r
+	p.order = append(p.order, key)
+}
+
 // NewLibrary returns a library without lessons.
 func NewLibrary() Library {
-	return Library{skimmed: map[*lesson.Lesson]string{}, played: map[string]*Run{},
-		caches: &caches{records: view.NewCache()}}
+	return Library{RunsKept: playedMax, skimmed: map[*lesson.Lesson]string{},
+		played: newPlayedRuns(), caches: &caches{records: view.NewCache()}}
 }
 
 // Add reads a lesson file. With skim, its errors are found only when Find returns it.
 func (lib *Library) Add(name, text string, skim bool) error {
-	read := lesson.Parse
-	if skim {
-		read = lesson.Skim
-	}
-	l, err := read(name, []byte(text))
+	l, err := readLesson(name, text, skim)
 	if err != nil {
 		return err
 	}
@@ -50,8 +70,8 @@ func (lib *Library) Add(name, text string, skim bool) error {
 // With returns a library in which a lesson is added, or replaces the one with its ID.
 func (lib *Library) With(l *lesson.Lesson) Library {
 	next := *lib
-	next.Lessons, next.played = slices.Clone(lib.Lessons), map[string]*Run{}
-	next.order, next.search = nil, nil
+	next.Lessons, next.played = slices.Clone(lib.Lessons), newPlayedRuns()
+	next.search = nil
 	if i := lib.Index(l.ID); i >= 0 {
 		next.Lessons[i] = l
 	} else {
@@ -77,7 +97,7 @@ func (lib *Library) Find(id string) (*lesson.Lesson, error) {
 	}
 	l := lib.Lessons[i]
 	if text, skimmed := lib.skimmed[l]; skimmed {
-		parsed, err := lesson.Parse(l.Name, []byte(text))
+		parsed, err := readLesson(l.Name, text, false)
 		if err != nil {
 			return nil, err
 		}
@@ -94,9 +114,7 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	}
 	own = l.Spelled(own)
 	key := runKey(l, variant, own)
-	if r, ok := lib.played[key]; ok {
-		i := slices.Index(lib.order, key)
-		lib.order = slices.Concat(lib.order[:i], lib.order[i+1:], []string{key})
+	if r := lib.played.use(key); r != nil {
 		return r, nil
 	}
 	played, err := l.Play(variant, own)
@@ -106,11 +124,7 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	r := &Run{Lesson: l, Variant: variant, Settings: own, Played: played, Stops: played.Stops,
 		Timeline: played.Timeline, walk: played.Timeline.Walk(), caches: lib.caches}
 	r.finish()
-	if len(lib.played) >= playedMax {
-		delete(lib.played, lib.order[0])
-		lib.order = lib.order[1:]
-	}
-	lib.played[key], lib.order = r, append(slices.Clip(lib.order), key)
+	lib.played.add(key, r, lib.RunsKept)
 	return r, nil
 }
 
