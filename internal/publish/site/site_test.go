@@ -34,6 +34,19 @@ var stubModules = modules{loader: []byte("loader"), program: []byte(wasmHeader +
 // redpandaArticle is the only address outside the site that a page links to.
 const redpandaArticle = "https://www.redpanda.com/blog/kafka-log-compaction-bug-fix-streaming"
 
+// forbiddenInPages has patterns that begin with a literal, which makes them many times faster.
+var forbiddenInPages = []struct {
+	what        string
+	pattern     *regexp.Regexp
+	unlessAfter byte
+}{
+	{what: "a key instead of a text", pattern: regexp.MustCompile(`page\.[a-z]`), unlessAfter: '/'},
+	{what: "a style", pattern: regexp.MustCompile(`<style`)},
+	{what: "a style", pattern: regexp.MustCompile(` style="`)},
+	{what: "a script", pattern: regexp.MustCompile(`<script(?: [^>]*)?>[^<]`)},
+	{what: "a script", pattern: regexp.MustCompile(` on[a-z]+="`)},
+}
+
 var reference = regexp.MustCompile(`(?:href|src|srcset|data-program)="([^"]*)"`)
 
 func checkPages(t *testing.T, s site) (pages int) {
@@ -59,13 +72,12 @@ func checkPages(t *testing.T, s site) (pages int) {
 			}
 			assert.NotNil(t, s[to], "%s refers to %s", name, ref)
 		}
-		for what, pattern := range map[string]string{
-			"a key instead of a text": `[^/]page\.[a-z]`,
-			"a style":                 `<style| style="`,
-			"a script":                `<script(?: [^>]*)?>[^<]| on[a-z]+="`,
-		} {
-			m := regexp.MustCompile(pattern).FindString(string(f.body))
-			assert.Empty(t, m, "%s has %s in itself", name, what)
+		for _, rule := range forbiddenInPages {
+			for _, at := range rule.pattern.FindAllIndex(f.body, -1) {
+				if at[0] == 0 || f.body[at[0]-1] != rule.unlessAfter {
+					t.Errorf("%s has %s in itself: %s", name, rule.what, f.body[at[0]:at[1]])
+				}
+			}
 		}
 	}
 	return pages
