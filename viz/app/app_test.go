@@ -48,6 +48,7 @@ func open(t testing.TB, o Options) *Session {
 	library, err := newLibrary(o)
 	require.NoError(t, err)
 	if test, isTest := t.(*testing.T); isTest && test != shared.lastUser {
+		test.Setenv("HIGHWATER_SHARED_RUNS", "1") // package testing then refuses t.Parallel
 		if shared.lastUser == nil {
 			shared.library = library
 			shared.library.RunsKept = sharedRuns

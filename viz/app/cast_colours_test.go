@@ -88,7 +88,6 @@ func checkColours(t *testing.T, frame *draw.Frame, where string) {
 }
 
 func TestInEveryLessonOnlyACustomerHasItsColourAndConflictsDiffer(t *testing.T) {
-	t.Parallel()
 	s := open(t, Options{Lang: "en", Theme: "light", Motion: "none"})
 	records := 0
 	for _, name := range suite.Lessons() {

@@ -13,7 +13,6 @@ import (
 const phoneFigure = 360
 
 func TestAPhoneKeepsTheCauseOfAnOutcome(t *testing.T) {
-	t.Parallel()
 	rejections := []string{"NOT_ENOUGH_REPLICAS", "OUT_OF_ORDER_SEQUENCE_NUMBER"}
 	for _, c := range []struct {
 		lesson, scene, stop string
@@ -36,7 +35,6 @@ func TestAPhoneKeepsTheCauseOfAnOutcome(t *testing.T) {
 }
 
 func TestTheAxisOfAgeGrowsWithATypedValue(t *testing.T) {
-	t.Parallel()
 	s := builtinLesson(t, "retention")
 	require.NoError(t, s.OpenLink("#ui=bare&scene=files&lang=en"))
 	for _, roll := range []string{"1m", "8d", "30d"} {

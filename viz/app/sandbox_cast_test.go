@@ -10,7 +10,6 @@ import (
 )
 
 func TestTheSandboxHasTheCast(t *testing.T) {
-	t.Parallel()
 	s := builtinLesson(t, "sandbox")
 	for _, variant := range []string{"defaults", "storage", "producer", "drill"} {
 		do(t, s, "variant "+variant)
@@ -26,7 +25,6 @@ func TestTheSandboxHasTheCast(t *testing.T) {
 }
 
 func TestTheSandboxsProducerAnswersToItsReleasedName(t *testing.T) {
-	t.Parallel()
 	s := builtinLesson(t, "sandbox")
 	do(t, s, "wait 1s", "restart app acks=1", "cut b1 app", "select link:app/b1", "select app")
 	assert.False(t, isKept(s.run().Lesson))

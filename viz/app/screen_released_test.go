@@ -15,7 +15,6 @@ import (
 )
 
 func TestAReleasedPartsNameHidesWhatItsSuccessorDoes(t *testing.T) {
-	t.Parallel()
 	places := map[string]struct{ lesson, stop string }{
 		"broker-names":   {"partitions", "setting"},
 		"lso":            {"transactions", "undecided"},
@@ -36,7 +35,6 @@ func TestAReleasedPartsNameHidesWhatItsSuccessorDoes(t *testing.T) {
 
 // No screen of ours uses these functions any more, but other programs may.
 func TestClientsAreLaidAroundTheLogsOfAnotherProgram(t *testing.T) {
-	t.Parallel()
 	s := builtinLesson(t, "deleted-comes-back")
 	do(t, s, "seek stop=back")
 	area, all := draw.B(20, 30, 1100, 400), func(*view.Action) bool { return true }
