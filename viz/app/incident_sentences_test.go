@@ -95,7 +95,8 @@ func TestANewPartitionWaitsForTheProducersMetadata(t *testing.T) {
 func TestTheHotKeyIsNamed(t *testing.T) {
 	s := operate(t, hotKeyTraffic)
 	assert.Contains(t, entryAbout(t, s, "began sending").Text, "80% of them with the key `hot`")
-	assert.Contains(t, entryAbout(t, s, "cannot keep up").Text, "the same key, and all go to `orders-0`")
+	assert.Contains(t, entryAbout(t, s, "cannot keep up").Text,
+		"the same key, and all go to `orders-0`")
 	assert.Regexp(t, "pile up in `orders-0`. Cause: a hot key", cardOf(s))
 	s = operate(t, strings.Replace(hotKeyTraffic, "every=1s keys=7 hot=80", "every=250ms", 1))
 	assert.NotContains(t, entryAbout(t, s, "cannot keep up").Text, "hot")

@@ -54,7 +54,8 @@ func castOf(now *world.World) (c cast, ok bool) {
 	}
 	c.producer = now.Producers[0].Client.Name
 	c.consumer = now.Members[0].Name
-	c.customers = slices.ContainsFunc(now.Traffic, func(t world.Traffic) bool { return t.Customers })
+	c.customers = slices.ContainsFunc(now.Traffic,
+		func(t world.Traffic) bool { return t.Customers })
 	c.topic = now.Topics()[now.Members[0].Topic].Name
 	if len(now.Makers) > 0 && site(now.Makers[0].ID.Cluster()) == siteB {
 		c.copiers[siteA] = now.Makers[0].Name
