@@ -20,6 +20,7 @@ import (
 	"highwater/core/mirror"
 	"highwater/core/record"
 	"highwater/core/world"
+	"highwater/internal/base/cast"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/actionstest"
@@ -126,12 +127,13 @@ var claims = map[string]func(claim) bool{
 		_, copied := c.mirrorLeader()
 		return copied == nil || !copied.Copies()
 	},
-	"the key `(.*)`, and all go to " + aPartition: func(c claim) bool {
+	"have the same key, and all go to " + aPartition: func(c claim) bool {
 		in := &c.Clusters[0]
-		l := in.LeaderReplica(in.Image().TopicIndex(c.groups[2]), int32(c.number(3))).Log
+		l := in.LeaderReplica(in.Image().TopicIndex(c.groups[1]), int32(c.number(2))).Log
+		hot := slices.IndexFunc(c.Traffic, func(t world.Traffic) bool { return t.HotPercent > 0 })
 		found := false
 		world.Poll(l, false, l.LogStart, func(r *record.Record) bool {
-			found = string(r.Key) == c.groups[1]
+			found = hot >= 0 && string(r.Key) == cast.HotKey(c.Traffic[hot].Customers)
 			return !found
 		})
 		return found
