@@ -105,6 +105,8 @@ func (s *step) noteReaders(e *event.Event, tp api.TP) {
 		s.w.EditAudit().Ended(s.w.Now, e.Node, false)
 	case e.Kind == event.PartitionAssigned:
 		s.noteSubscription(s.w.MemberByID(e.Node))
+	case e.Kind == event.MemberLeft && e.Why == why.RebalanceTimedOut && s.isProcessing(e.Node):
+		s.w.EditAudit().Released(e.Node, tp, audit.LateRejoin)
 	case e.Kind == event.MemberLeft && (e.Why == why.MemberTimedOut ||
 		e.Why == why.ClassicTimedOut || e.Why == why.RebalanceTimedOut),
 		e.Kind == event.PartitionRevoked && e.Why == why.MemberFenced:
@@ -127,6 +129,12 @@ func (s *step) noteReaders(e *event.Event, tp api.TP) {
 	case e.Kind == event.PositionReset && e.Why == why.PositionOutOfRange:
 		s.w.EditAudit().Rewound(e.Group, tp, audit.Cause{Reason: audit.ResetToEarliest})
 	}
+}
+
+// isProcessing reports whether only its batch keeps a member from answering its coordinator.
+func (s *step) isProcessing(id api.NodeID) bool {
+	m := s.w.MemberByID(id)
+	return m != nil && m.Running && m.Busy() && s.w.ReachesCoordinator(m)
 }
 
 // noteUnowned tells the audit of the partitions that no other member reads once this one stops.

@@ -138,6 +138,14 @@ func TestARebalanceLoopIsOneCardAndEndsItsEntries(t *testing.T) {
 	assert.Greater(t, len(saying(s, "was assigned")), assigned, "an action ends the silence")
 }
 
+func TestAMemberThatMissesARebalanceHasNotLostItsCoordinator(t *testing.T) {
+	// Two records fill the poll interval exactly, so only the rebalance's deadline removes a member.
+	s := operate(t, strings.Replace(rebalanceLoop, "billing 6s", "billing 5s", 1))
+	cards := s.Status().Incident.Damage
+	require.Len(t, cards, 2)
+	assert.Contains(t, cards[1].Cause, "still processing a batch when the rebalance timed out")
+}
+
 func TestTheChartOfAcknowledgementsOutlastsAnOutage(t *testing.T) {
 	charts := operate(t, underMinISR+"; wait 5m").Status().Incident.Charts
 	i := slices.IndexFunc(charts, func(c incident.Chart) bool { return c.ID == "acks" })

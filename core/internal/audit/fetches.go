@@ -38,7 +38,7 @@ func (a *Audit) Fetched(f Fetch, l *log.Log) {
 	last := a.reader(&f.Consumer, f.TP)
 	last.Consumer = f.Consumer
 	// A member that was removed from its group may read on beside the new owner.
-	if last.cause.Reason != SessionExpired {
+	if last.cause.Reason != SessionExpired && last.cause.Reason != LateRejoin {
 		last.cause = Cause{}
 	}
 	f.ranges = a.epochRanges(f.Cluster, f.TP, l, f.From, f.To)

@@ -126,7 +126,7 @@ var causes = []struct {
 	{"closed", []cure{finishBatch, smallPolls}},
 	{"early-commit committed-ahead", []cure{manualCommit, smallPolls}},
 	{"crash session-timeout revoked uncommitted", []cure{manualCommit, deduplicate}},
-	{"poll-timeout slow-batch overdue", []cure{smallPolls, longPoll, fasterProcessing}},
+	{"poll-timeout slow-batch late-rejoin overdue", []cure{smallPolls, longPoll, fasterProcessing}},
 	{"seek offsets-reset reset-earliest", []cure{deduplicate, restrictAdmin}},
 	{"seek/skipped", []cure{rewindGroup}},
 	{"offsets-reset/skipped", []cure{rewindGroup, restrictAdmin}},
