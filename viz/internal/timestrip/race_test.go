@@ -201,3 +201,121 @@ func TestANarrowStripKeepsItsLabelsOffTheEndOfALimit(t *testing.T) {
 		assert.Contains(t, painted(t, s, 340), "1 h until compaction delete.retention.ms = 24 h")
 	}
 }
+
+const second, hour, day = api.Second, api.Hour, api.Day
+
+type intervals = []interval.Interval
+
+func plain(text string) string { return oneLine(strings.ReplaceAll(text, i18n.NBSP, " ")) }
+
+func begun(kind interval.Kind, to interval.Moment) interval.Interval {
+	return interval.Interval{Kind: kind, From: known(0), To: to}
+}
+
+// retries has failed twice of three times.
+func retries() interval.Interval {
+	v := begun(interval.Retries, later(8*second))
+	v.Marks, v.MarksMax = []interval.Moment{known(0), known(second), later(8 * second)}, 3
+	return v
+}
+
+func TestALaneIsNamedByWhatItMeasures(t *testing.T) {
+	life, kept := begun(interval.Tombstone, known(day)), horizon(hour, day)
+	stalled, marker := outage(known(day)), kept
+	stalled.Stalled, marker.Marker = true, true
+	for want, list := range map[string]intervals{
+		"b3 is offline":           {outage(known(day))},
+		"b3 is stalled":           {stalled},
+		"Tombstone is in the log": {life},
+		"The tombstone is kept":   {stalled, kept},
+		"The marker is kept":      {stalled, marker},
+		"The tombstone must stay": {life, kept},
+		"The marker must stay":    {life, marker},
+		"The mirror retries":      {{Kind: interval.Retries, MarksMax: 3}},
+	} {
+		assert.Equal(t, want, Of(raceAt(t, day, list...)).Lanes[0].Name)
+	}
+}
+
+func TestAnOpenQuestionIsNotToldHowManyAttemptsAreAllowed(t *testing.T) {
+	r := raceAt(t, 4*second, outage(later(day)), retries())
+	lane := Of(r).Lanes[0]
+	assert.Regexp(t, `^\D*2\D+3\D*$`, lane.Name)
+	assert.Equal(t, "all of them take 8 s", plain(lane.Details[0]))
+	assert.Equal(t, []Mark{{Reached: true}, {At: 0.125, Reached: true}, {At: 1}}, lane.Marks)
+	r.Undecided = true
+	lane = Of(r).Lanes[0]
+	assert.Regexp(t, `^\D*2\D*$`, lane.Name)
+	assert.Equal(t, "4 s so far", plain(lane.Details[0]))
+	assert.Len(t, lane.Marks, 2)
+	assert.Zero(t, lane.Limit)
+}
+
+func TestALimitTellsWhatDecidesItsLength(t *testing.T) {
+	const setting, hundredth = "broker.session.timeout.ms", 90 * api.Millisecond
+	const then = ", then delete.retention.ms = 24 h"
+	removed, postponed, roll := horizon(hour, day), horizon(hour, day), horizon(hour, day)
+	removed.To, removed.Timer, removed.Cancelled = interval.Moment{}, interval.Moment{}, known(hour)
+	postponed.Postponed, roll.Kind = true, interval.Roll
+	for _, c := range []struct {
+		name  string
+		limit interval.Interval
+		want  string
+	}{
+		{"no setting", begun(interval.Session, later(5*second)), "5 s"},
+		{"a hundredth less", fencing(9*second - hundredth), setting + " = 9 s"},
+		{"less still", fencing(9*second - hundredth - 1), "the rest of the 9 s " + setting},
+		{"a hundredth more", fencing(9*second + hundredth), setting + " = 9 s"},
+		{"more still", fencing(9*second + hundredth + 1), setting + " = 9 s + a delay"},
+		{"removed without a horizon", removed, "1 h"},
+		{"passed over by compaction", postponed, "1 h until countdown" + then},
+		{"a segment's age", roll, "1 h until timestamp" + then},
+	} {
+		lane := Of(raceAt(t, day, outage(later(2*day)), c.limit)).Lanes[0]
+		assert.Equal(t, c.want, plain(lane.Details[0]), c.name)
+	}
+}
+
+func TestTimesAreRoundedAsPeopleCountThem(t *testing.T) {
+	assert.Equal(t, 20*day, rounded(20*day+23*hour), "only the days that are over")
+	assert.Equal(t, 19*day+23*hour, rounded(19*day+23*hour))
+	assert.Equal(t, 11*second, rounded(10500*api.Millisecond))
+	assert.EqualValues(t, 1000, RoundStep(5000, 0.2))
+	assert.EqualValues(t, 5000, RoundStep(5001, 0.2))
+	assert.Equal(t, (500 * day).MS(), RoundStep((1000*day).MS(), 0.2))
+}
+
+func TestASlidersAxisBeginsWithTheDeleteOnlyIfItsOutageDoes(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		from   interval.Moment
+		marker bool
+		want   string
+	}{
+		{"within a minute", known(59 * second), false, "delete"},
+		{"a minute later", known(api.Minute), false, ""},
+		{"not written yet", later(0), false, ""},
+		{"a marker is no delete", known(0), true, ""},
+	} {
+		limit := horizon(hour, day)
+		limit.From, limit.Marker = c.from, c.marker
+		s := Of(outages(t, day, limit))
+		assert.Equal(t, "b3 is offline", s.Lanes[1].Name, "not the slider's label")
+		assert.Equal(t, c.want != "", strings.HasSuffix(painted(t, s, 900), " delete"), c.name)
+	}
+}
+
+func TestAnAgeHasMilestonesInPlaceOfLanes(t *testing.T) {
+	retention := begun(interval.Retention, later(7*day))
+	retention.Config, retention.Configured = "retention.ms", 7*day
+	s := Of(raceAt(t, 2*day, begun(interval.Age, interval.Moment{}),
+		begun(interval.Compaction, known(2*day)), retention))
+	reached := map[string]bool{}
+	for _, m := range s.Lanes[0].milestones {
+		reached[plain(m.Label)] = m.reached
+	}
+	assert.Equal(t, map[string]bool{"cleaner runs": true, "retention.ms = 7 d": false}, reached)
+	assert.Equal(t, "After 2 d", plain(s.sentence(0)))
+	assert.Contains(t, painted(t, s, 900), "retention.ms = 7 d cleaner runs")
+	assert.Len(t, s.Lanes, 1)
+}
