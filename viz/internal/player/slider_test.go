@@ -10,13 +10,31 @@ import (
 	"highwater/assets"
 )
 
-func TestSliderAhead(t *testing.T) {
+func playedLesson(t *testing.T) (*Library, *Run) {
 	text, err := fs.ReadFile(assets.Lessons(), "deleted-comes-back.lesson")
 	require.NoError(t, err)
 	library := NewLibrary()
 	require.NoError(t, library.Add("deleted-comes-back.lesson", string(text), false))
 	played, err := library.Play(library.Lessons[0], "", nil)
 	require.NoError(t, err)
+	return &library, played
+}
+
+func TestAControlsRunsShareTheStopsBeforeItMatters(t *testing.T) {
+	library, r := playedLesson(t)
+	outage := r.Lesson.Params[1]
+	outage.Values = []string{"6h", outage.Default}
+	runs := new(Figure).RunsOf(library, r, &outage)
+	require.Len(t, runs, 2)
+	assert.Same(t, r, runs[1], "in the order of the values")
+	assert.True(t, r.SharesStop(runs[0], r.FindStop("deleted")))
+	assert.False(t, r.SharesStop(runs[0], r.FindStop("back")))
+	r.Forked = true
+	assert.Len(t, new(Figure).RunsOf(library, r, &outage), 3, "an experiment is one more")
+}
+
+func TestSliderAhead(t *testing.T) {
+	_, played := playedLesson(t)
 	for _, c := range []struct {
 		name, stop string
 		forked     bool
