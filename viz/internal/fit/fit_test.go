@@ -62,3 +62,30 @@ func TestAPartIsDrawnInItsRow(t *testing.T) {
 	assert.Equal(t, []draw.Box{draw.B(5, 120, 300, 50)}, drawn)
 	assert.Equal(t, drawn[0], lanes.Row("records", area))
 }
+
+func TestALargePartGetsOnlyTheSpareRoom(t *testing.T) {
+	plan := lanes.Fit(150, Demands{Large: []string{"records"}})
+	assert.EqualValues(t, 60, plan.Size("records"))
+	assert.EqualValues(t, 30, plan.Lacking)
+	assert.EqualValues(t, 40, lanes.Fit(110, Demands{Large: []string{"records"}}).Size("records"))
+}
+
+func TestTiesAreDecidedByOrder(t *testing.T) {
+	equal := Table[int]{{Name: "first", Size: 10}, {Name: "second", Size: 10, Least: 30}}
+	assert.Zero(t, equal.Fit(10, Demands{}).Size("first"))
+	assert.EqualValues(t, 10, equal.Fit(10, Demands{}).Size("second"), "it needs only its size")
+	named := Demands{Named: []string{"first", "second"}}
+	_, index := First(10, named, equal, equal)
+	assert.Equal(t, 1, index, "the later arrangement is the plainer one")
+	_, index = First(10, named, equal, slices.Concat(equal, equal))
+	assert.Equal(t, 0, index, "unless it drops more")
+}
+
+func TestAPartWithoutRoomIsNotDrawnAndAGapIsNotReported(t *testing.T) {
+	var drawn []draw.Box
+	plan := append(Table[*[]draw.Box]{{Size: 4, Priority: Essential}}, lanes...).Fit(-5, Demands{})
+	plan.Draw(&drawn, draw.B(0, 0, 100, 100))
+	assert.Empty(t, drawn)
+	assert.Zero(t, plan.Total())
+	assert.Equal(t, []string{"records"}, plan.Dropped)
+}
