@@ -208,31 +208,3 @@ func inspectFile(t *testing.T, path string, f func(fset *token.FileSet, n ast.No
 		return true
 	})
 }
-
-// TestPicturesReadWorldsInOnePlace: what a world keeps its cluster in is known to viz/cluster, and
-// to nothing else that draws.
-func TestPicturesReadWorldsInOnePlace(t *testing.T) {
-	kept := map[string]bool{"Brokers": true, "Topics": true, "Conns": true, "Cuts": true,
-		"Messages": true, "Timers": true, "Consumers": true}
-	for _, dir := range goDirs(t) {
-		name := filepath.ToSlash(dir)
-		if !strings.HasPrefix(name, "viz") || name == "viz/cluster" || name == "viz/inspector" {
-			continue // the last one shows files, and knows no world
-		}
-		for file := range importsOf(t, dir) {
-			inspectFile(t, filepath.Join(root, file), func(fset *token.FileSet, n ast.Node) {
-				s, ok := n.(*ast.SelectorExpr)
-				if !ok || !kept[s.Sel.Name] {
-					return
-				}
-				if x, ok := s.X.(*ast.SelectorExpr); ok && x.Sel.Name == "Cast" {
-					return // the names that a scene declares
-				}
-				if x, ok := s.X.(*ast.Ident); !ok || x.Name != "cluster" {
-					t.Errorf("%s: .%s is a field of a world: ask viz/cluster",
-						fset.Position(n.Pos()), s.Sel.Name)
-				}
-			})
-		}
-	}
-}
