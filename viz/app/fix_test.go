@@ -86,7 +86,7 @@ func TestFixWithoutAClientHasNoVerdict(t *testing.T) {
 	s := operate(t, "variant challenge-loss; "+loseWrites)
 	remedy := s.remedy()
 	defer func(declared lesson.Remedy) { *remedy = declared }(*remedy) // other tests share it
-	remedy.Producer = []lesson.Setting{{Name: "acks", Value: "2"}} // Kafka rejects it
+	remedy.Producer = []lesson.Setting{{Name: "acks", Value: "2"}}     // Kafka rejects it
 	perform(t, s, "fix; end")
 	assert.Contains(t, s.caption(), s.say("again.impossible"))
 	assert.Contains(t, s.caption(), "`producer shop acks=1`")

@@ -139,7 +139,7 @@ func TestARebalanceLoopIsOneCardAndEndsItsEntries(t *testing.T) {
 }
 
 func TestAMemberThatMissesARebalanceHasNotLostItsCoordinator(t *testing.T) {
-	// Two records fill the poll interval exactly, so only the rebalance's deadline removes a member.
+	// Two records fill the poll interval exactly, so a rebalance's deadline comes first.
 	s := operate(t, strings.Replace(rebalanceLoop, "billing 6s", "billing 5s", 1))
 	cards := s.Status().Incident.Damage
 	require.Len(t, cards, 2)

@@ -134,7 +134,7 @@ const (
 	SessionExpired  Reason = "session-timeout"
 	PollExpired     Reason = "poll-timeout"
 	SlowBatch       Reason = "slow-batch"
-	LateRejoin      Reason = "late-rejoin"    // it was busy with a batch until the rebalance timed out
+	LateRejoin      Reason = "late-rejoin"    // it was busy until the rebalance timed out
 	Revoked         Reason = "revoked"        // in a rebalance or at close, without a commit
 	NoCoordinator   Reason = "no-coordinator" // likewise, because it could not commit
 	Seeked          Reason = "seek"
