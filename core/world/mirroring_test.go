@@ -143,6 +143,8 @@ func TestWhatTheOutcomeSaysOfTheOtherSite(t *testing.T) {
 			"unmirrored 1, stranded 0, final false"},
 		{"a stranded record counts only as that", uncopied + "restart shop on=2; jump 1m",
 			"unmirrored 0, stranded 2, final true"},
+		{"so does one in the target", stop + writeInB + "restart shop on=1; jump 1m",
+			"unmirrored 0, stranded 1, final true"},
 		{"traffic goes on stranding records", stop + "traffic shop orders every=1m; wait 20s",
 			"unmirrored 0, stranded 1, final false"},
 	})
