@@ -14,6 +14,29 @@ import (
 	"highwater/internal/model/interval"
 )
 
+// after finds an item at the end of some commands, which begin with a cluster of two brokers.
+func after(t *testing.T, commands, item string) interval.Interval {
+	player := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+	for command := range strings.SplitSeq("cluster brokers=2; "+commands, "; ") {
+		require.NoError(t, player.Do(command, trace.StepsMax), command)
+	}
+	names, err := interval.Parse([]string{item})
+	require.NoError(t, err)
+	return interval.Find(player.Timeline(),
+		interval.Query{Names: names, Stop: player.Len(), World: player.World()})[0]
+}
+
+// lasts is an interval's length in whole seconds, and the setting that decides it.
+func lasts(v interval.Interval) string {
+	length, ended := v.Length()
+	if v.From.Step == 0 {
+		return "none"
+	} else if !ended {
+		return "open"
+	}
+	return strings.TrimSpace(fmt.Sprint(int64((length+api.Second/2)/api.Second), " s ", v.Config))
+}
+
 func TestHowALimitEnds(t *testing.T) {
 	const (
 		write   = "; producer p; produce p t records=(k=1)"
@@ -58,23 +81,7 @@ func TestHowALimitEnds(t *testing.T) {
 			"kill b1; wait 2s; kill b2; start b2; wait 3s; start b1",
 			"offline:b1", "5 s"},
 	} {
-		player := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
-		for command := range strings.SplitSeq("cluster brokers=2; "+c.commands, "; ") {
-			require.NoError(t, player.Do(command, trace.StepsMax), command)
-		}
-		names, err := interval.Parse([]string{c.item})
-		require.NoError(t, err)
-		v := interval.Find(player.Timeline(),
-			interval.Query{Names: names, Stop: player.Len(), World: player.World()})[0]
-		length, ended := v.Length()
-		got := strings.TrimSpace(fmt.Sprint(int64((length+api.Second/2)/api.Second), " s ",
-			v.Config))
-		if v.From.Step == 0 {
-			got = "none"
-		} else if !ended {
-			got = "open"
-		}
-		assert.Equal(t, c.want, got, c.name)
+		assert.Equal(t, c.want, lasts(after(t, c.commands, c.item)), c.name)
 	}
 }
 
