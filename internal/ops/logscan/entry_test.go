@@ -1,11 +1,13 @@
 package logscan
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestWhatALineAndItsExceptionMeanTogether(t *testing.T) {
@@ -49,5 +51,21 @@ func TestOnlyAProvenFullDiskGetsItsRemedy(t *testing.T) {
 		"likely:bad-disk": "bad-disk"} {
 		f, _ := ParseSummary(strings.TrimSuffix(fmt.Sprint("directory-failed,", fields), ","))
 		assert.Equal(t, "remedy-"+want, keys.Remedy(f), fields)
+	}
+}
+
+func TestASummaryHasOnlyWhatItsKindDoesNotImply(t *testing.T) {
+	for summary, want := range map[string]string{
+		"directory-failed":                  "",
+		"directory-failed,likely:bad-disk":  "",
+		"directory-failed,proven:disk-full": "",
+		"directory-failed,gave-up":          "",
+		"not-leader,weight:loss":            "",
+
+		"directory-failed,proven:disk-full,likely:bad-disk": "directory-failed,proven:disk-full",
+	} {
+		f, ok := ParseSummary(summary)
+		require.True(t, ok, summary)
+		assert.Equal(t, cmp.Or(want, summary), f.Summary())
 	}
 }

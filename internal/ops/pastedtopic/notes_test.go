@@ -111,3 +111,12 @@ func TestWhatAPasteSaysOfAProducerAndItsTopic(t *testing.T) {
 				"unread:min.insync.replicas",
 		})
 }
+
+func TestOnlyAnEmptyPolicyIsNone(t *testing.T) {
+	const one = "retention.ms=1\n"
+	anyTopic := func(text *kafkaconfig.Text) (form.Paste, error) { return TopicsOf(text).Paste("") }
+	checkPastes(t, anyTopic, map[string]string{
+		one + "cleanup.policy=compact": "cleanup.policy:compact retention.ms:1ms",
+		one + "cleanup.policy=delete":  "cleanup.policy:delete retention.ms:1ms",
+	})
+}
