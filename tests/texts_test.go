@@ -292,6 +292,10 @@ func TestPagesHaveTheirWords(t *testing.T) {
 		src, err := os.ReadFile(filepath.Join(root, name))
 		require.NoError(t, err)
 		for _, m := range calls.FindAllStringSubmatch(string(src), -1) {
+			room := room
+			if strings.HasPrefix(m[0], "data-t") { // the player fills these in, in any template
+				room = "page."
+			}
 			for _, key := range m[1:] {
 				if key == "" {
 					continue
