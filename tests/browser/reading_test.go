@@ -90,7 +90,7 @@ func TestControlsAppearOnRequestAndAfterAnAction(t *testing.T) {
 	p.assertHidden("#undo")
 
 	p.atRest()
-	p.point(mirror(t, "lesson deleted-comes-back", "seek stop=back"), "select b1")
+	p.point(mirror(t, "lang en", "lesson deleted-comes-back", "seek stop=back"), "select b1")
 	p.clickMenuItem("kill")
 	p.await("the action", "highwater.last.fork")
 	p.clickAndWait("#undo")
