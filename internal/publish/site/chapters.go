@@ -114,7 +114,7 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 		name := fmt.Sprintf("figure-%d.html", slices.Index(doc.Figures, f)+1)
 		build := func(s site) error {
 			markup, err := s.addScene(t, p.sheet, f.Source)
-			s.page(p.Chapter.Href+name, []byte(markup))
+			s.page(p.Chapter.Href+name, []byte(colourCustomers(markup)))
 			return err
 		}
 		if err := p.schedule.add(s, build, p.Chapter.Href+name); err != nil {
