@@ -51,7 +51,7 @@ func (s *scene) processes(b draw.Box) {
 	// Where each box begins and ends, as a share of the routes' length.
 	const sourceEnd, connectStart, connectEnd, brokerStart = 0.16, 0.23, 0.51, 0.57
 	const threadStart, threadEnd, topicStart = 0.61, 0.78, 0.84
-	say, mine, theirs := s.in.Say, s.T.Flight, s.T.Wait
+	say, mine, theirs := s.in.Say, s.T.Flight, s.T.Plain
 	title, rest := b.CutBottom(labelRow+padding, 0)
 	r := routes{rest.Pad(padding, 0)}
 	r.Y, r.H = r.Y+padding, r.H-padding
@@ -127,7 +127,7 @@ func decompressed(batches []record.Batch) (p payload) {
 // batches draws what becomes of the source's batches on each route, with their sizes to scale.
 func (s *scene) batches(b draw.Box) {
 	const sourceEnd, openStart, openEnd, copyStart = 0.26, 0.34, 0.63, 0.71
-	say, r, mine, theirs := s.in.Say, routes{b}, s.T.Flight, s.T.Wait
+	say, r, mine, theirs := s.in.Say, routes{b}, s.T.Flight, s.T.Plain
 	original := s.firstBatches(s.link.From, s.topic)
 	source, opened := stored(original), decompressed(original)
 	mirrored := stored(s.firstBatches(s.link.To, s.topic))

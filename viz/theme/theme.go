@@ -56,8 +56,8 @@ func (t *Theme) Key(i int) Pair {
 
 // Site returns the tint of the records that a site was the first to take.
 func (t *Theme) Site(i int) Pair {
-	const teal, brown, indigo = 3, 5, 6
-	sites := [...]int{teal, indigo, brown}
+	const moss, brown, indigo = 4, 5, 6
+	sites := [...]int{brown, indigo, moss} // not teal, which messages have
 	return t.keys[sites[max(i, 0)%len(sites)]]
 }
 

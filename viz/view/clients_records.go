@@ -163,7 +163,7 @@ func (c *Clients) drawHeld(k ui.Kit, held []arrival, b draw.Box) {
 		return
 	}
 	scale := min(b.W/total, 1)
-	b = b.Pad(max(b.W-total, 0)/2, max(b.H-heldHeight, 0)/2)
+	b = b.Pad(0, max(b.H-heldHeight, 0)/2)
 	for _, h := range held {
 		var place draw.Box
 		place, b = b.CutLeft(float32(scale*c.in.heldWidth(h.heldCell))-gap, gap)
