@@ -33,7 +33,8 @@ var (
 func TestMain(m *testing.M) { os.Exit(run(m)) }
 
 func run(m *testing.M) int {
-	chromium := find("chromium", "chromium-browser", "google-chrome")
+	// The headless shell has the same engine without the browser's own interface, and costs less.
+	chromium := find("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
 	if chromium == "" {
 		fmt.Fprintln(os.Stderr, "there is no Chromium here; run tests/tools/install")
 		return 1
