@@ -152,7 +152,7 @@ func TestSandboxChallengesByPointer(t *testing.T) {
 	})
 	v.solve("deleted-key", func() {
 		v.choose("select b3", "stop")
-		v.choose("select accounts-0/b1/1", "delete-key") // carol, whom the traffic never writes again
+		v.choose("select accounts-0/b1/1", "delete-key") // carol, whom no traffic writes again
 		v.skip("10s", "1h", "10s", "1h", "10s", "1h")
 		v.choose("select b3", "start")
 		v.skip("10s")
