@@ -108,18 +108,23 @@ func (r *runner) unsettled() string {
 // checkStopObjects fails a stop whose focus= or note= names something that does not exist.
 func (r *runner) checkStopObjects(b *Block, ln line.Line, w *world.World) {
 	for _, arg := range []string{"focus", "note"} {
-		object := ln.Value(arg)
-		path := object[strings.IndexByte(object, ':')+1:]
-		path, _, _ = strings.Cut(path, "@")
-		for name := range strings.SplitSeq(path, "/") {
-			if name != "" && !r.exists(w, name) {
-				r.Failed = append(r.Failed, &Error{r.Lesson.Name, b.At, fmt.Errorf(
-					"%s=%s: there is no broker, partition, topic, client or mirror %q",
-					arg, clip(object), clip(name))})
-				break
-			}
+		if err := r.checkObject(ln.Value(arg), w); err != nil {
+			r.Failed = append(r.Failed, &Error{r.Lesson.Name, b.At, fmt.Errorf("%s=%w", arg, err)})
 		}
 	}
+}
+
+// checkObject requires that each part of an object's name stands for something.
+func (r *runner) checkObject(object string, w *world.World) error {
+	path := object[strings.IndexByte(object, ':')+1:]
+	path, _, _ = strings.Cut(path, "@")
+	for name := range strings.SplitSeq(path, "/") {
+		if name != "" && !r.exists(w, name) {
+			return fmt.Errorf("%s: there is no broker, partition, topic, client or mirror %q",
+				clip(object), clip(name))
+		}
+	}
+	return nil
 }
 
 // exists reports whether one part of an object's name stands for something. Offsets, messages and

@@ -13,6 +13,7 @@ var partsByScreen = []struct {
 		{"legend", "the symbols on the stage"},
 		{"outcome", "a stop's outcome, unless hidden"},
 		{"notes", "a stop's note, unless hidden"},
+		{"moves", "in a figure, a stop's moves, unless hidden"},
 		{"timers", "countdowns of the waits that follow a fault; hiding it hides all countdowns"},
 		{"removal-timer", "‡ the countdown of `delete.retention.ms`"},
 		{"retention-timer", "‡ the countdown of `retention.ms` or `local.retention.ms`"},
@@ -128,5 +129,7 @@ var partsByScreen = []struct {
 		{"leader", "the broker that leads each partition"},
 		{"transactions", "‡ the LSO in place of the offsets; transactions and isolation levels"},
 		{"table", "‡ in a consumer, only the last value that it has read for each key"},
+		{"segments", "‡ a bracket under the records of each segment"},
+		{"watermarks", "‡ the leader's high watermark, through all replicas"},
 	}},
 }

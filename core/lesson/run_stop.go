@@ -16,6 +16,7 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 		return err
 	}
 	shown := r.now().all(shownIf)
+	r.stopShown = shown
 	step, w, err := r.stopPosition(ln)
 	if !shown {
 		r.skipStop(ln)
