@@ -79,7 +79,7 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	if row.H < labelRow {
 		return
 	}
-	row = s.room.clearOfClients(row).Pad(eaves, 0)
+	row = s.drawSiteMoves(site, row).Meet(s.room.clearOfClients(row)).Pad(eaves, 0)
 	l, name := &s.lanes[site], s.in.Say("sites.name", "site", cluster.Letter(site))
 	role, tint := s.role(l)
 	if role != "" && (s.isDark(site) || !s.in.Cue.Parts.Names(partSiteEpochs)) {
@@ -108,6 +108,21 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	}
 	row = s.drawBrokers(site, row)
 	view.Whole(s.Kit, row, s.T.Words(theme.Body).In(ink), s.roofNotes(site)...)
+}
+
+// drawSiteMoves draws a site's buttons at the right of its roof, and returns the rest of the row.
+func (s *scene) drawSiteMoves(site int, row draw.Box) draw.Box {
+	moves := s.in.Moves.On(clusterObject(site))
+	if len(moves) == 0 {
+		return row
+	}
+	width := moves.BriefWidth(s.T)
+	if s.room.wide {
+		width = moves.Width(s.T)
+	}
+	buttons, rest := row.CutRight(width+1, 0)
+	moves.Draw(s.Kit, buttons)
+	return rest
 }
 
 // drawGable names a site beside its logs.

@@ -28,6 +28,7 @@ func picture(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	}
 	start.shiftRest(k.Frame, st.Shift)
 	in.Room.Crowded = callout.Draw(k, in.Callouts, st.callouts).Crowded
+	callout.DrawMoves(k, in.Moves, st.callouts)
 	in.Report(st.rows.Shortage)
 	if footOf(in, area.W, area.H).lacksTime {
 		in.Dropped = append(in.Dropped, "time")

@@ -31,6 +31,8 @@ type Cast struct {
 	Linked bool
 	// ConsumersBelow is set if the consumers are clearer under the brokers than beside them.
 	ConsumersBelow bool
+	// ProducersAbove keeps the producers above the brokers and the consumers below, at any width.
+	ProducersAbove bool
 
 	// Every arrangement that Plan tries measures the same texts again.
 	outcomeSizes map[outcomeKey]outcomeSize

@@ -117,6 +117,8 @@ type Slider struct {
 	Form subject.Form
 	// Pending is set while no button is pressed: the choice has made no difference yet.
 	Pending bool
+	// Urges is set while a figure waits for a press.
+	Urges bool
 	// Ahead is set before the stop at which the value is reached.
 	Ahead bool
 }
@@ -165,6 +167,9 @@ func (s *Strip) place(value int64) float32 {
 	}
 	return scale[len(scale)-1].At
 }
+
+// HandleShare is where on the axis the slider's value lies.
+func (s *Strip) HandleShare() float32 { return s.place(s.Slider.Handle.Value) }
 
 func (s *Strip) handlePlace() float32 {
 	if s.followsClock {

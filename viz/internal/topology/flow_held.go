@@ -51,7 +51,9 @@ func (f *flow) heldBy(r reader) (held []heldRecord) {
 // received lists the records of a response that have left their log.
 func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 	progress := float32(1)
-	if read.Step == f.in.Step.N {
+	if f.live != nil {
+		progress = theme.Clamp(float32(f.live.Now-f.live.ReadAt(read.Step)) / float32(DeliveryTime))
+	} else if read.Step == f.in.Step.N {
 		progress = f.progress(read.Event)
 	}
 	source := replica{tp: read.TP}
@@ -73,6 +75,9 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 		h := heldRecord{cell: f.cellOf(row, r), from: f.leading(read.TP).boxOf(offset),
 			progress: turn, undecided: row.Log.Undecided(r)}
 		h.cell.ID = fmt.Sprint(read.Step, "-", read.Event, "-", offset)
+		if f.live != nil { // folding the clock renumbers the steps
+			h.cell.ID = number(offset)
+		}
 		// A consumer's copy says nothing about its transaction.
 		h.cell.Marks &^= logview.Selected | logview.Open | logview.Aborted
 		held = append(held, h)

@@ -74,11 +74,15 @@ func (f *flow) drawHost(h *host) {
 	label.Target, label.Shape, label.Px = a.Target, nodeview.Server, nodeview.NameSize
 	log := h.rows[0].box // a label has up to three lines, and stays under the offsets
 	y := max(log.Mid().Y-textLine/2, log.Y+nameWithState/2)
-	a.DrawBroker(f.Kit, h.Broker, label, y, func(k ui.Kit, _ draw.Box) {
+	place, buttons := f.withoutButtons(h)
+	a.DrawBroker(f.Kit, &place, label, y, func(k ui.Kit, _ draw.Box) {
 		for i := range h.rows {
 			f.drawRow(k, h, &h.rows[i])
 		}
 		f.drawOthers(k, h)
+		if f.live != nil && h.broker != 0 {
+			f.in.Moves.On(h.broker.String()).Draw(f.Kit, buttons)
+		}
 	})
 }
 
@@ -94,7 +98,7 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	}
 	text := state.Text(f.in, f.T.Words(theme.Body))
 	label := nodeview.Label{Name: a.Say, State: text.Forms, Tint: state.Tint(f.in)}
-	if state == node.InSync || state == node.OutOfSync {
+	if f.live == nil && (state == node.InSync || state == node.OutOfSync) {
 		label.State, label.Tint = []string{f.in.Say("flow.follower")}, node.InSync.Tint(f.in)
 		label.Note = text
 	}
@@ -156,6 +160,7 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		} else {
 			f.drawOffsets(k, l)
 		}
+		f.drawSegments(k, l)
 		f.drawPointers(k, l)
 	})
 }
@@ -195,6 +200,9 @@ func (f *flow) drawLogName(l *shownLog, b draw.Box, ink draw.RGBA) {
 
 // windowOf chooses the offsets in view: those of the subject, and as many of the newest as fit.
 func (f *flow) windowOf(tp api.TP, b draw.Box) *window {
+	if f.live != nil {
+		return f.liveWindow(tp, b)
+	}
 	pitch := f.cell.X + f.recordGap
 	w := &window{box: b, count: max(int(b.W/pitch), 1), end: endOffset(f.in.After, tp)}
 	w.box.W = min(b.W, float32(w.count)*pitch)
@@ -241,11 +249,18 @@ func (f *flow) drawRecords(l *shownLog, role logview.Role, ink draw.RGBA) {
 			f.drawRecord(row, l, record, b)
 		},
 		Absent: func(c strip.Column, b draw.Box) {
+			if f.live != nil {
+				f.drawAbsent(row, l, c.From, b)
+			}
 			if n := min(c.To, l.log.EndOffset) - c.From; n > 0 && !c.Single() && b.H > theme.Body {
 				logview.Gap(f.Kit, b, n, f.T.Words(theme.Body).In(ink))
 			}
 		},
 	})
+	if f.live != nil {
+		f.drawLanded(row, l)
+		f.drawLag(l, ink)
+	}
 }
 
 // cellOf marks a record as read twice only among the details: a consumer's card has both copies.
@@ -259,6 +274,7 @@ func (f *flow) cellOf(row *logrow.Row, record *view.Record) logview.Cell {
 
 func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b draw.Box) {
 	c := f.cellOf(row, record)
+	c.Marks |= f.lostMark(l, record.Offset)
 	from, progress := f.arrival(l, record.Offset, b)
 	if record.Kind > view.KindTombstone && l.leads { // a marker comes from the coordinator
 		from = draw.Box{}

@@ -64,7 +64,9 @@ func (f *flow) drawProducer(card *planner.Card) {
 	producer.Telling(cmp.Or(status.Forms...)).DrawCard(f.Kit, card, []nodeview.Text{status},
 		func(ui.Kit) {
 			f.drawRemark(card)
-			if producer.Exists() && !card.Records.Empty() {
+			if f.live != nil {
+				f.drawWaiting(f.withButtons(name, card.Records), name)
+			} else if producer.Exists() && !card.Records.Empty() {
 				f.drawOutbox(f.outbox(card), f.World.Producer(name).ID)
 			}
 		})
@@ -105,12 +107,32 @@ func (f *flow) drawOutbox(b draw.Box, id api.NodeID) {
 		f.drawVacancy(b)
 		return
 	}
+	f.in.DrawCell(f.Kit, f.firstCell(batch), b)
+}
+
+// firstCell is that of the first record in a producer's batch.
+func (f *flow) firstCell(batch *producer.Batch) logview.Cell {
 	first := &batch.Records[0].Record
 	r := view.Record{Key: string(first.Key), Value: string(first.Value), NoKey: first.Key == nil}
 	if first.Value == nil {
 		r.Kind = view.KindTombstone
 	}
-	f.in.DrawCell(f.Kit, f.in.Cell(batch.TP.Topic, &r), b)
+	return f.in.Cell(batch.TP.Topic, &r)
+}
+
+// drawWaiting draws, in a machine, the oldest batches for which a producer has no response yet.
+func (f *flow) drawWaiting(room draw.Box, name string) {
+	p := f.World.Producer(name)
+	for i := 0; p != nil && !p.Client.Closed && i < len(p.Client.Batches); i++ {
+		if batch := &p.Client.Batches[i]; len(batch.Records) > 0 && room.W >= f.cell.X &&
+			batch.Final == producer.Pending {
+			var place draw.Box
+			place, room = room.CutLeft(f.cell.X, cellGap)
+			cell := f.firstCell(batch)
+			cell.ID, cell.Dim = "batch-"+number(int64(batch.ID)), true
+			f.in.DrawCell(f.Kit, cell, place.Pad(0, max(place.H-f.cell.Y, 0)/2))
+		}
+	}
 }
 
 // transactionTexts end the keys that tell a producer's transaction by the coordinator's state.

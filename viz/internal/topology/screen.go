@@ -87,6 +87,8 @@ type Screen struct {
 	Only *api.TP
 	// Reads is what consumers receive in the run. Only a flow needs it.
 	Reads []Read
+	// Live is nil unless the flow is a machine's.
+	Live *Live
 }
 
 // scene is the state of drawing one run.
