@@ -14,12 +14,15 @@ import (
 )
 
 // refusal is an error of the session itself: English for those who call it, in the console a text.
-type refusal struct{ key, english string }
+type refusal struct {
+	key, english string
+	args         []any
+}
 
 func (r *refusal) Error() string { return r.english }
 
-func (s *Session) refuse(key string) error {
-	return &refusal{key, s.texts.Say(i18n.EN, key)}
+func (s *Session) refuse(key string, args ...any) error {
+	return &refusal{key: key, english: s.texts.Say(i18n.EN, key, args...), args: args}
 }
 
 // clockError words the limit of a history as a refusal.
@@ -41,7 +44,7 @@ func (s *Session) noteClock(err error) {
 func (s *Session) words(err error) string {
 	var r *refusal
 	if errors.As(err, &r) {
-		return s.say(r.key)
+		return s.say(r.key, r.args...)
 	}
 	if e, ok := errors.AsType[*forecast.Error](err); ok {
 		return e.Text.In(amount.Lang(s.lang))

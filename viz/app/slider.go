@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/core/amount"
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/internal/base/subject"
@@ -220,6 +221,21 @@ func (s *Session) slideTo(p *lesson.Param, value string) error {
 		return err
 	}
 	return s.replay(r.Variant, player.WithSetting(slices.Clone(r.Settings), p.Name, value))
+}
+
+// checkTypedValue refuses a value for a bare figure's handle in the words of its axis. The reader of
+// a figure has never seen the parameter's name.
+func (s *Session) checkTypedValue(l line.Line) error {
+	p := s.figure.Controlled(s.run().Lesson)
+	if p == nil || p.Range.Unit == "" || !s.figure.IsBare() {
+		return nil
+	}
+	typed, isSet := l.Get(p.Name)
+	if _, err := p.Read(typed.Typed()); err == nil || !isSet {
+		return nil
+	}
+	words := func(n int64) string { return p.Range.Unit.Words(amount.Lang(s.lang), n) }
+	return s.refuse("error.value-range", "low", words(p.Range.Low), "high", words(p.Range.High))
 }
 
 // comparisonSlider is the slider of a replay, or nil.

@@ -82,6 +82,8 @@ function define() {
   customElements.define(tagName, Figure);
   followReader();
   addEventListener("beforeprint", () => views.forEach((view) => view.beforePrint()));
+  // A hidden page gets no animation frames, so refresh would come too late.
+  document.addEventListener("visibilitychange", () => views.forEach((view) => view.update()));
   addEventListener("online", () => {
     for (const view of views.values()) view.recover();
     refresh();

@@ -190,7 +190,11 @@ func (f *Figure) figure(p page) string {
 	attribute("recording", f.recording)
 	attribute("site", p.site)
 	attribute("hold", f.hold)
+	attribute("printed", f.printed)
 	attribute("typed", f.typed)
+	if f.machine {
+		b.WriteString(` machine=""`)
+	}
 	if f.hasLines() {
 		b.WriteString(` lines=""`)
 	}

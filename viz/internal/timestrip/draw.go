@@ -346,6 +346,9 @@ func (p *painter) label(tick Tick, at float32, row draw.Box, words draw.Words, l
 			if l.signAfter && len(lefts) == 1 { // two signs in a row would read as one
 				l.box.W += 2 * labelGap
 			}
+			if len(lefts) > 1 && l.Tone != subject.Plain { // a threshold's sign follows its text
+				l.box.X, l.box.W = l.box.X-2*labelGap, l.box.W+2*labelGap
+			}
 			return !l.box.Pad(-labelGap/2, 0).Meet(b).Empty()
 		}
 		if !slices.ContainsFunc(p.labels, near) {
