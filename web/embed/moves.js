@@ -47,8 +47,8 @@ class Targets {
       placeAt(node, box);
       node.onclick = () => this.press(move);
       if (this.tag !== "button") continue;
-      setAttributes(node, { type: "button", "aria-label": move.name, "aria-disabled": null,
-        "aria-pressed": move.setting ? String(!!move.chosen) : null });
+      setAttributes(node, { type: "button", value: move.line, "aria-label": move.name,
+        "aria-disabled": null, "aria-pressed": move.setting ? String(!!move.chosen) : null });
     }
   }
 
