@@ -111,9 +111,11 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 }
 
 // drawSiteMoves draws a site's buttons at the right of its roof, and returns the rest of the row.
+// In a scene, the roof has room only for a power switch.
 func (s *scene) drawSiteMoves(site int, row draw.Box) draw.Box {
 	moves := s.in.Moves.On(clusterObject(site))
-	if len(moves) == 0 {
+	isSwitch := len(moves) == 1 && moves[0].Power
+	if len(moves) == 0 || s.in.Machine == nil && !isSwitch {
 		return row
 	}
 	width := moves.BriefWidth(s.T)

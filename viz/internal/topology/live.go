@@ -36,8 +36,8 @@ const LossTicks = 25
 const (
 	// The lane between the producers and the brokers is higher if its messages can be pressed.
 	flightLane, pressedLane = 22, 74
-	gripRow                 = 32   // under a log, for a pointer that can be dragged
-	liveColumns             = 7    // that a log has on a wide stage
+	gripRow                 = 32 // under a log, for a pointer that can be dragged
+	liveColumns             = 7  // that a log has on a wide stage
 )
 
 const (

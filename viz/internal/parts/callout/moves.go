@@ -9,8 +9,8 @@ import (
 )
 
 // DrawMoves adds the moves that the screen has not drawn. The buttons of one object stand together,
-// in the nearest free place. If there is none, they cover the middle of the object.
-func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) {
+// on it or next to it. The cost is 0 if all of them have found such a place.
+func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) (cost float32) {
 	moves = moves.Where(func(m *invite.Move) bool { return m.Object != "" && !m.Drawn(k.Frame) })
 	var done []string
 	for _, m := range moves {
@@ -21,28 +21,35 @@ func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) {
 			m.Target(k, object)
 			if !slices.Contains(done, m.From) {
 				done = append(done, m.From)
-				drawGrip(k, m, stage)
+				cost += drawGrip(k, m, stage)
 			}
 		case !slices.Contains(done, m.Object):
 			done = append(done, m.Object)
-			drawButtons(k, moves.On(m.Object), object, stage)
+			cost += drawButtons(k, moves.On(m.Object), object, stage)
 		}
 	}
+	return cost
 }
 
 // small is the size up to which an object is ringed, and its buttons stand beside it.
 const small = 48
 
+func isSmall(object draw.Box) bool { return max(object.W, object.H) <= small }
+
 // drawGrip rings what can be dragged, and labels it while the move urges.
-func drawGrip(k ui.Kit, m invite.Move, stage draw.Box) {
+func drawGrip(k ui.Kit, m invite.Move, stage draw.Box) (cost float32) {
 	source, found := invite.Find(k.Frame, m.From)
 	if !found {
-		return
+		return 0
 	}
-	if source = ring(k, source); m.Urges {
-		m.Urges, m.Chosen = false, true // dark, and not something to press
-		m.Paint(k, freePlace(k, source, draw.P(m.Width(k.T), invite.Height), stage))
+	if source = ring(k, source); !m.Urges {
+		return 0
 	}
+	m.Urges, m.Chosen = false, true // dark, and not something to press
+	at := placeButtons(k.Frame, source, stage, draw.P(m.Width(k.T), invite.Height))
+	tie(k, at)
+	m.Paint(k, at.box)
+	return at.cost
 }
 
 // ring draws a halo around an object, and returns what that takes.
@@ -58,31 +65,27 @@ func ring(k ui.Kit, object draw.Box) draw.Box {
 	return object
 }
 
-func drawButtons(k ui.Kit, moves invite.Moves, object, stage draw.Box) {
-	const stackedGap = 4
-	size := draw.P(moves.Width(k.T), invite.Height)
-	if size.X > stage.W {
-		size = draw.P(moves.Widest(k.T), float32(len(moves)*(invite.Height+stackedGap)))
-	}
-	if min(object.W, object.H) <= small {
+func drawButtons(k ui.Kit, moves invite.Moves, object, stage draw.Box) (cost float32) {
+	if isSmall(object) {
 		object = ring(k, object)
 	}
 	if len(moves) == 1 {
 		moves[0].Target(k, object)
 	}
-	moves.Draw(k, freePlace(k, object, size, stage))
+	row := draw.P(moves.Width(k.T)+1, invite.Height)
+	at := placeButtons(k.Frame, object, stage, row, moves.Column(k.T))
+	tie(k, at)
+	moves.Draw(k, at.box)
+	return at.cost
 }
 
-func freePlace(k ui.Kit, object draw.Box, size draw.Pt, stage draw.Box) draw.Box {
-	const air = 4
-	taken, gap := occupiedIn(k.Frame, stage, true), float32(0)
-	if min(object.W, object.H) <= small {
-		gap = 1
+// tie draws the line from buttons to their object, unless they touch it.
+func tie(k ui.Kit, at spot) {
+	if at.from == at.to {
+		return
 	}
-	if at, found := taken.place(object, draw.P(size.X+2*air, size.Y+air), gap, stage); found {
-		return at.box.Pad(air, air/2)
-	}
-	mid := object.Mid()
-	return draw.B(max(min(mid.X-size.X/2, stage.Right()-size.X), stage.X),
-		max(min(mid.Y-size.Y/2, stage.Bottom()-size.Y), stage.Y), size.X, size.Y)
+	const width = 2
+	k.Group(draw.Group{ID: "tie", Role: draw.RoleNote, Box: at.box}, func() {
+		k.At(draw.Fx, func() { k.Line(draw.Edge(k.T.Ink, width).MayCross(), at.from, at.to) })
+	})
 }

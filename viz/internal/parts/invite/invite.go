@@ -16,7 +16,7 @@ const (
 	Gap    = 6
 
 	padding, iconSize, iconGap = 12, 15, 5
-	haloWidth                  = 4
+	haloWidth, stackedGap      = 4, 3
 )
 
 // Move is one that the reader can make now.
@@ -93,16 +93,20 @@ func (ms Moves) Widest(t *theme.Theme) float32 {
 	return slices.Max(append(each, 0))
 }
 
+// Column is the size of the buttons above each other.
+func (ms Moves) Column(t *theme.Theme) draw.Pt {
+	return draw.P(ms.Widest(t), float32(len(ms)*(Height+stackedGap)-stackedGap))
+}
+
 // Places returns the box of each button, at the right of a room: in a row, or else above each
 // other, or else in a row without the labels of power switches.
 func (ms Moves) Places(t *theme.Theme, room draw.Box) []draw.Box {
-	const stackedGap = 3
 	boxes := make([]draw.Box, len(ms))
 	widths, sum := ms.widths(t, false)
-	column := float32(len(ms)*(Height+stackedGap) - stackedGap)
+	column := ms.Column(t).Y
 	if sum > room.W && column <= room.H {
-		for i, width := range widths {
-			width = min(width, room.W)
+		width := min(ms.Widest(t), room.W)
+		for i := range boxes {
 			y := room.Mid().Y - column/2 + float32(i*(Height+stackedGap))
 			boxes[i] = draw.B(room.Right()-width, y, width, Height)
 		}
