@@ -2,7 +2,9 @@ package app
 
 import (
 	"highwater/core/api"
+	"highwater/core/lesson"
 	"highwater/core/world"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
@@ -57,6 +59,20 @@ func (s *Session) machineInput(in *view.Input, r *player.Run, beat float32) {
 	}
 	in.Machine = s.machinePanel(&home.Stops[0], r.World(told), goals)
 	s.offer(in, s.machineMoves(in, r.State(told), false))
+	if dares := in.Machine.Dares; len(dares) > 0 && !dares[0].Done {
+		urgeGrips(in.Moves, home.Stops[0].Moves)
+	}
+}
+
+// urgeGrips keeps the label of what is dragged to a record. Without it, nothing names that move.
+func urgeGrips(offered invite.Moves, declared []lesson.Move) {
+	for _, move := range declared {
+		for i := range offered {
+			if move.On == subject.AnyRecord && move.From != "" && offered[i].From == move.From {
+				offered[i].Urges = true
+			}
+		}
+	}
 }
 
 // offer gives a machine's picture its moves.

@@ -169,12 +169,27 @@ func (s *scene) drawLink() {
 	if f.object != "" {
 		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
 	}
+	s.drawLinkMoves(f, left, right)
 	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() && s.room.gable == 0 {
 		s.drawGroupSync(f, left)
 	}
 	if s.link != nil && s.in.Cue.Parts.Shows("fetches") && s.room.tiles == nil {
 		_, free := right.CutLeft(label.W, sitePadding)
 		s.drawFetches(free)
+	}
+}
+
+// drawLinkMoves draws a machine's buttons for the link, on the side of the pipe that has no words.
+func (s *scene) drawLinkMoves(f flow, left, right draw.Box) {
+	if s.in.Machine == nil || f.object == "" {
+		return
+	}
+	moves, room := s.in.Moves.On(f.object), left
+	if s.room.hasTies() {
+		room, _ = right.CutLeft(moves.Width(s.T), 0)
+	}
+	if moves.Width(s.T) <= room.W {
+		moves.Draw(s.Kit, room)
 	}
 }
 

@@ -71,6 +71,8 @@ type Brokers struct {
 	// Name and NameLeast are the room for a broker's name and state.
 	Name, NameLeast draw.Pt
 	Names           NamePlace
+	// NameRow is the least height of a name's row above the others, if the usual one is too low.
+	NameRow float32
 	// Note is room for the screen's own words, above a broker's outcome.
 	Note draw.Pt
 	// Linked keeps a lane at the right, for arrows from one broker to another.

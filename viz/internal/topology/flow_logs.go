@@ -290,6 +290,7 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 			c.Marks |= logview.Selected
 		}
 		row.Record(record, c, b, "")
+		f.nameDamage(&c, b)
 	}
 }
 
@@ -303,10 +304,14 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
 		title.Write(k, draw.B(left, ruler.Y, l.window.box.X-left, ruler.H))
 	}
+	end := l.log.EndOffset
+	if f.live != nil { // any replica may be the longest
+		end = l.window.end
+	}
 	for _, c := range l.window.Cols {
 		b := l.boxOf(c.From)
 		_, progress := f.arrival(l, c.From, b)
-		if !ruler.Empty() && c.Single() && c.From < l.log.EndOffset && progress == 1 {
+		if !ruler.Empty() && c.Single() && c.From < end && progress == 1 {
 			logview.Offset(k, draw.B(b.X, ruler.Y, b.W, ruler.H), c.From, c.To, nodeview.NameSize)
 		}
 	}

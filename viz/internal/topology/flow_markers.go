@@ -119,7 +119,7 @@ func (l *pointerLine) offset(r *logrow.Reader) int64 {
 func (l *pointerLine) sides(x float32) (left, right draw.Box) {
 	half := float32(pointerSize/2 + 3)
 	if l.ringed {
-		half += pointerSize / 2 + 2
+		half += pointerSize/2 + 2
 	}
 	return l.box.CutLeft(x-half-l.box.X, 2*half)
 }

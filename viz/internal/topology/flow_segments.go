@@ -61,6 +61,9 @@ func (f *flow) drawSegment(k ui.Kit, l *shownLog, segment *log.Segment, b draw.B
 				draw.P(b.Right()-1, b.Y+top+depth), draw.P(b.Right()-1, b.Y+top))
 		})
 		_, label := b.CutTop(top+depth, 1)
+		if segment == l.log.ActiveSegment() { // nothing stands after it
+			label.W = max(label.W, min(words.Width(labels[1]), l.host.Box.Right()-label.X-cellGap))
+		}
 		logview.Whole(k, label.Pad(-cellGap/2, 0), words, labels...)
 	})
 }

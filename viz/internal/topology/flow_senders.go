@@ -174,6 +174,8 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 	switch {
 	case p.Client.Closed:
 		return node.Stopped.Text(f.in, words)
+	case f.live != nil && slices.ContainsFunc(p.Client.Nodes, isConnecting):
+		return say(f.T.Wait.Edge, f.in.Say("flow.connecting"))
 	case p.Failed > 0:
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
 	case f.in.Cue.Parts.Names(partTransactions) && transaction != "":
@@ -191,6 +193,8 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 	}
 	return say(f.T.Mute)
 }
+
+func isConnecting(n producer.Node) bool { return n.Link == producer.Connecting }
 
 // isWritten reports whether a log has a batch that its producer still keeps.
 func isWritten(w *world.World, b *producer.Batch) bool {

@@ -35,7 +35,7 @@ const LossTicks = 25
 // The sizes of a machine's flow, in points.
 const (
 	// The lane between the producers and the brokers is higher if its messages can be pressed.
-	flightLane, pressedLane = 22, 74
+	flightLane, pressedLane = 22, 84
 	gripRow                 = 32 // under a log, for a pointer that can be dragged
 	liveColumns             = 7  // that a log has on a wide stage
 )
@@ -47,6 +47,11 @@ const (
 
 // moves are all that the machine has, whether or not they can be made now.
 func (c *cast) moves() invite.Moves { return c.stops[0].Moves }
+
+// pressesMessages reports whether some move is made on a request or a response.
+func (c *cast) pressesMessages() bool {
+	return slices.ContainsFunc(c.moves(), func(m invite.Move) bool { return isMessageKind(m.Object) })
+}
 
 // atOnce leaves out the power switches that take turns with another.
 func atOnce(moves invite.Moves) invite.Moves {
@@ -66,6 +71,7 @@ func (c *cast) makeLive(clients *planner.Cast) {
 		p := &clients.Producers[i]
 		p.Records = max(atOnce(c.moves().On(p.Name)).BriefWidth(t)/clients.RecordLeast.X, 2)
 		p.Named = true
+		p.Lines[0].Texts = append(p.Lines[0].Texts, c.stops[0].Say("flow.connecting"))
 	}
 	for i := range clients.Consumers {
 		clients.Consumers[i].Records = 3
@@ -81,31 +87,37 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	if b.Note = draw.P(widest, 0); l.byBroker() {
 		b.Names = planner.NamesAsRoomAllows
 	}
+	if widest > 0 {
+		b.NameRow = invite.Height + gapLeast
+	}
 	b.Width.Most = c.stops[0].W
 }
 
 // liveRows are the rows of a machine above and below its brokers.
 func (c *cast) liveRows(rows *planner.Rows) {
 	lane := planner.Row{Name: rowLane, Size: flightLane, Priority: keepBrokers, Named: true}
-	if slices.ContainsFunc(c.moves(), func(m invite.Move) bool { return isMessageKind(m.Object) }) {
+	if c.pressesMessages() {
 		lane.Size = pressedLane
 	}
 	rows.Above = []planner.Row{lane}
 }
 
-// liveWindow has a column for each of the newest records that some replica has, and one for the
-// next. The records that the stop singles out are the last to leave.
+// liveWindow has a column for each of the newest records that some replica has, and for those
+// to come. The records that the stop singles out are the last to leave.
 func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	pitch := f.cell.X + f.recordGap
 	w := &window{box: b, count: max(int(b.W/pitch), 2), end: endOffset(f.World, tp)}
-	offsets := latest(w.end, w.count-1)
+	ahead := max(min(f.expected(tp, nil), w.count/2), 1)
+	offsets := latest(w.end, w.count-ahead)
 	if _, l := longestLog(f.World, tp); l != nil && (l.Config.Compact || f.draws(partSegments)) {
-		offsets = f.keptOffsets(tp, w.count-1)
+		offsets = f.keptOffsets(tp, w.count-ahead)
 	}
 	for _, offset := range slices.Backward(offsets) {
 		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
 	}
-	w.Cols = append(w.Cols, strip.Column{From: w.end, To: w.end + 1})
+	for offset := w.end; len(w.Cols) < w.count && offset < w.end+int64(ahead); offset++ {
+		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
+	}
 	w.X, w.Pitch = b.X, b.W/float32(w.count)
 	return w
 }
@@ -158,6 +170,41 @@ func (f *flow) lostMark(l *shownLog, offset int64) logview.Mark {
 	return 0
 }
 
+// damageWords name what is wrong with a record, the longest form first. A lost one says so itself.
+func (f *flow) damageWords(marks logview.Mark) []string {
+	say := f.in.Say
+	switch {
+	case marks&logview.Duplicate != 0:
+		return []string{say("damage.mark.duplicated"), say("damage.mark.duplicated-short")}
+	case marks&logview.Wrong != 0:
+		return []string{say("damage.mark.resurrected"), say("damage.mark.resurrected-short")}
+	case marks&logview.ReadTwice != 0:
+		return []string{say("damage.mark.reread-short"), view.Times(2)}
+	}
+	return nil
+}
+
+// nameDamage writes on the lower edge of a machine's record what is wrong with it.
+func (f *flow) nameDamage(cell *logview.Cell, b draw.Box) {
+	const height, overlap, padding, radius = 15, 3, 3, 4
+	if f.live == nil {
+		return
+	}
+	words := f.T.Words(theme.Tiny).Bold().In(f.T.Pale).At(draw.Middle)
+	text := logview.FirstFitting(words, b.W-padding, f.damageWords(cell.Marks)...)
+	if text == "" {
+		return
+	}
+	width := words.Width(text) + 2*padding
+	tag := draw.B(b.Mid().X-width/2, b.Bottom()-overlap, width, height)
+	f.Group(draw.Group{ID: "damage-" + cell.ID, Role: draw.RoleNote, Box: tag}, func() {
+		view.InFlight(f.Kit, func() {
+			f.Rect(tag, draw.Fill(f.T.Gone.Edge).Round(radius))
+			f.TextIn(tag, text, words)
+		})
+	})
+}
+
 // drawLag says how far behind a replica is that has none of the records in view.
 func (f *flow) drawLag(l *shownLog, ink draw.RGBA) {
 	lag := l.window.end - l.log.EndOffset
@@ -189,6 +236,7 @@ func (f *flow) withoutButtons(h *host) (place planner.Broker, buttons draw.Box) 
 	place, buttons = *h.Broker, h.Aside
 	if moves := f.in.Moves.On(h.broker.String()); len(moves) > 0 && h.NameInLine {
 		buttons, place.Name = h.Name.CutRight(moves.BriefWidth(f.T), invite.Gap)
+		buttons.Y -= gapLeast // level with the name
 	}
 	return place, buttons
 }

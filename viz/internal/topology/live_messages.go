@@ -72,9 +72,23 @@ func (f *flow) cargo(m *network.Message, l *shownLog) (records []view.Record) {
 		records = append(records, all[max(len(all)-l.window.count, 0):]...)
 	}
 	for i := 0; !m.Answer && i < len(records); i++ {
-		records[i].Offset = l.log.EndOffset + int64(i)
+		records[i].Offset = l.log.EndOffset + int64(f.expected(l.tp, m)+i)
 	}
 	return records[max(len(records)-l.window.count, 0):]
+}
+
+// expected counts the records that Produce requests are bringing to a partition ahead of one of
+// them or, if that is nil, in all.
+func (f *flow) expected(tp api.TP, before *network.Message) (count int) {
+	for _, m := range cluster.MessageList(f.World) {
+		if m.Answer || m.Arrived || f.fails(m) || before != nil && m.ID >= before.ID {
+			continue
+		}
+		for _, batch := range batchesOf(m, tp) {
+			count += len(f.in.Cache.Batch(batch).Records)
+		}
+	}
+	return count
 }
 
 // slot is the cell of an offset in a log or, if that is out of view, the nearest one.
@@ -138,7 +152,11 @@ func (f *flow) drawMessages() {
 func (f *flow) drawLostEvent(e *event.Event) {
 	sender := cmp.Or(f.senderOf(e.Node), f.senderOf(e.Peer))
 	if l := f.leading(f.partitions[0]); l != nil && sender != nil {
-		f.drawLoss(e.Msg, sender, f.responseSlot(l))
+		slot := l.slot(l.log.EndOffset)
+		if f.senderOf(e.Peer) != nil { // a response
+			slot = l.slot(l.log.EndOffset - 1)
+		}
+		f.drawLoss(e.Msg, sender, slot)
 	}
 }
 
@@ -177,20 +195,21 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 	}
 }
 
-// responseSlot is the cell from which a log's responses rise: its last record's.
-func (f *flow) responseSlot(l *shownLog) draw.Box {
-	slot := l.slot(l.log.EndOffset - 1)
-	if slot.X == l.slot(l.log.EndOffset).X { // the requests come down there
-		return slot.Shift(l.window.Pitch, 0)
+// responseSlot is the cell from which a response rises: that of the record which it acknowledges.
+func responseSlot(m *network.Message, l *shownLog) draw.Box {
+	for _, part := range m.Response.Parts {
+		if part.TP == l.tp && !rejected(part) && part.BaseOffset >= 0 {
+			return l.slot(part.BaseOffset)
+		}
 	}
-	return slot
+	return l.slot(l.log.EndOffset)
 }
 
 // drawResponse draws a Produce response on its way up to its producer.
 func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card) {
 	const tokenWidth, tokenHeight = 44, 26
-	slot := f.responseSlot(l)
-	from := around(draw.P(slot.Mid().X, slot.Y), tokenWidth, tokenHeight)
+	slot := responseSlot(m, l)
+	from := around(draw.P(slot.Mid().X, slot.Y-tokenHeight/2), tokenWidth, tokenHeight)
 	to := around(draw.P(slot.Mid().X, card.Box.Bottom()), tokenWidth, tokenHeight)
 	if m.Lost != why.None {
 		f.drawLoss(m.ID, card, slot)
@@ -213,7 +232,7 @@ func (f *flow) drawLoss(message int64, sender *planner.Card, slot draw.Box) {
 	group := draw.Group{ID: network.MessageName(message), Role: draw.RoleMessage,
 		Say: f.in.Say("cell.lost"), Box: around(at, 2*radius, 2*radius)}
 	f.Group(group, func() {
-		view.InFlight(f.Kit, func() {
+		f.At(draw.Fx, func() { // at rest, so that a countdown keeps clear of it
 			f.Circle(at, radius, f.T.Gone.Style(1.6, 0))
 			f.Icon(ui.Cross, at, radius, f.T.Gone.Edge)
 		})
@@ -226,17 +245,20 @@ func (f *flow) offerOn(kind string, m *network.Message, at, way draw.Box, side d
 	if cluster.OldestProduce(f.live.Worlds[1], m.Answer) != m.ID {
 		return
 	}
+	lane := f.Row(rowLane).Pad(0, invite.Height/2) // so that they cover no actor
+	y := max(min(at.Mid().Y, lane.Bottom()), lane.Y)
 	for _, move := range f.in.Moves.On(kind) {
 		width := move.Width(f.T)
-		button := draw.B(at.Right()+invite.Gap, at.Mid().Y-invite.Height/2, width, invite.Height)
-		if side == draw.Left {
-			button.X = at.X - invite.Gap - width
+		button := draw.B(at.Right()+invite.Gap, y-invite.Height/2, width, invite.Height)
+		left := at.X - invite.Gap - width
+		if button.Right() > f.Body.Right() || side == draw.Left && left >= f.Body.X {
+			button.X = left
 		}
-		target := way
-		if f.Body.Holds(draw.B(button.X, f.Body.Y, width, 0), 0) {
-			f.Faded(0.999, func() { move.Paint(f.Kit, button) }) // it may pass over anything
-			target = way.Join(draw.B(button.X, way.Y, width, way.H))
+		if !m.Answer && cluster.OldestProduce(f.live.Worlds[1], true) != 0 {
+			move.Target(f.Kit, way) // the lane has room for one label, which is the response's
+			continue
 		}
-		move.Target(f.Kit, target)
+		f.Faded(0.999, func() { move.Paint(f.Kit, button) }) // other messages may pass it
+		move.Target(f.Kit, way.Join(draw.B(button.X, way.Y, width, way.H)))
 	}
 }

@@ -180,7 +180,7 @@ func (sc Screen) drawRun(s *scene, area draw.Box) {
 		}
 	}
 	flows := Flows(&in.Cue)
-	if !flows {
+	if beforeMachine := sc.Live != nil && len(s.Partitions) == 0; !flows && !beforeMachine {
 		in.Need(area.H, 340)
 	}
 	if !cluster.Made(s.World) {

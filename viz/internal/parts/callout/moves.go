@@ -21,7 +21,8 @@ func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) (cost float32) {
 			m.Target(k, object)
 			if !slices.Contains(done, m.From) {
 				done = append(done, m.From)
-				cost += drawGrip(k, m, stage)
+				drags := moves.Where(func(other *invite.Move) bool { return other.From == m.From })
+				cost += drawGrip(k, drags[len(drags)-1], stage)
 			}
 		case !slices.Contains(done, m.Object):
 			done = append(done, m.Object)
@@ -36,7 +37,8 @@ const small = 48
 
 func isSmall(object draw.Box) bool { return max(object.W, object.H) <= small }
 
-// drawGrip rings what can be dragged, and labels it while the move urges.
+// drawGrip rings what can be dragged, and labels it while the move urges. The label looks like a
+// button, so a press on it makes the move too.
 func drawGrip(k ui.Kit, m invite.Move, stage draw.Box) (cost float32) {
 	source, found := invite.Find(k.Frame, m.From)
 	if !found {
@@ -45,10 +47,11 @@ func drawGrip(k ui.Kit, m invite.Move, stage draw.Box) (cost float32) {
 	if source = ring(k, source); !m.Urges {
 		return 0
 	}
-	m.Urges, m.Chosen = false, true // dark, and not something to press
 	at := placeButtons(k.Frame, source, stage, draw.P(m.Width(k.T), invite.Height))
-	tie(k, at)
-	m.Paint(k, at.box)
+	if at.cost < missing { // or it would hide the grip
+		tie(k, at)
+		m.Draw(k, at.box)
+	}
 	return at.cost
 }
 

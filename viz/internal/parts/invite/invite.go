@@ -17,6 +17,8 @@ const (
 
 	padding, iconSize, iconGap = 12, 15, 5
 	haloWidth, stackedGap      = 4, 3
+	// The values of a setting are square, as those of a figure's control are.
+	settingRadius = 8
 )
 
 // Move is one that the reader can make now.
@@ -149,7 +151,12 @@ func (m *Move) Paint(k ui.Kit, b draw.Box) {
 	t := k.T
 	tint := cmp.Or(m.Tint, theme.Pair{Fill: t.Card, Edge: t.Ink})
 	style, words := tint.Style(1.5, Height/2), labelWords(t).In(tint.Edge)
-	if m.Chosen || m.Urges && m.Key == "" {
+	switch {
+	case m.Chosen:
+		style, words = draw.Fill(t.Wood).Round(settingRadius), words.In(t.Pale)
+	case m.Setting != "":
+		style = draw.Fill(t.Card).Edged(t.Wood, 1.5).Round(settingRadius)
+	case m.Urges && m.Key == "":
 		style, words = draw.Fill(t.Ink).Round(Height/2), words.In(t.Paper)
 	}
 	k.Group(draw.Group{ID: m.Line, Role: draw.RoleNote, Box: b}, func() {
