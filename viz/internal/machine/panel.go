@@ -2,6 +2,7 @@ package machine
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
@@ -117,30 +118,36 @@ func (p *Panel) countersHeight(width float32) float32 {
 	return valueRow + rowGap
 }
 
-// drawCounters gives each counter an equal column, so that none moves when another grows.
+// drawCounters gives each counter an equal column, so that none moves when another grows. Only a
+// word that would break gets a wider one.
 func (p *Panel) drawCounters(k ui.Kit, row draw.Box) {
 	inLine := row.W >= inLineFrom
-	row.W /= float32(max(len(p.Counters), 1))
-	for _, c := range p.Counters {
+	rest := row
+	for i, c := range p.Counters {
 		words := k.T.Words(valueSize).Bold().In(verdict.Ink(k.T, c.Tone))
 		muted := k.T.Words(theme.Body).In(k.T.Mute)
+		width := rest.W / float32(len(p.Counters)-i)
+		for word := range strings.FieldsSeq(c.Label) {
+			width = max(width, muted.Width(word)+invite.Gap+1)
+		}
+		row, rest = rest.CutLeft(width, 0)
 		column, _ := row.CutLeft(row.W-invite.Gap, 0)
 		value, label := column.CutTop(valueRow, 0)
 		for words.Px > theme.Body && words.Width(c.Value) > value.W {
 			words.Px--
 		}
-		group := draw.Group{ID: c.Label, Role: draw.RoleNote, Say: c.Value + " " + c.Label, Box: row}
-		k.Group(group, func() {
+		say := c.Value + " " + c.Label
+		k.Group(draw.Group{ID: c.Label, Role: draw.RoleNote, Say: say, Box: row}, func() {
 			k.At(draw.Labels, func() {
 				if width := k.TextIn(value, c.Value, words); inLine {
 					_, label = value.CutLeft(width, invite.Gap)
-					label.Y += (valueRow - draw.RichHeight(c.Label, muted, label.W, labelLeading)) / 2
+					height := draw.RichHeight(c.Label, muted, label.W, labelLeading)
+					label.Y += (valueRow - height) / 2
 					label.H = 2*labelLeading + 2
 				}
 				k.Rich(label, c.Label, muted, labelLeading, draw.RGBA{})
 			})
 		})
-		row.X += row.W
 	}
 }
 

@@ -57,8 +57,9 @@ func (f *flow) drawSegment(k ui.Kit, l *shownLog, segment *log.Segment, b draw.B
 		Say: labels[0], Box: b}
 	f.Group(group, func() {
 		k.At(draw.Boxes, func() {
-			k.Line(draw.Edge(words.Colour, 1.4), draw.P(b.X+1, b.Y+top), draw.P(b.X+1, b.Y+top+depth),
-				draw.P(b.Right()-1, b.Y+top+depth), draw.P(b.Right()-1, b.Y+top))
+			left, right, y := b.X+1, b.Right()-1, b.Y+top
+			k.Line(draw.Edge(words.Colour, 1.4), draw.P(left, y), draw.P(left, y+depth),
+				draw.P(right, y+depth), draw.P(right, y))
 		})
 		_, label := b.CutTop(top+depth, 1)
 		if segment == l.log.ActiveSegment() { // nothing stands after it

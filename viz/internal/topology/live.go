@@ -50,7 +50,7 @@ func (c *cast) moves() invite.Moves { return c.stops[0].Moves }
 
 // pressesMessages reports whether some move is made on a request or a response.
 func (c *cast) pressesMessages() bool {
-	return slices.ContainsFunc(c.moves(), func(m invite.Move) bool { return isMessageKind(m.Object) })
+	return len(c.moves().Where(func(m *invite.Move) bool { return isMessageKind(m.Object) })) > 0
 }
 
 // atOnce leaves out the power switches that take turns with another.
@@ -63,7 +63,7 @@ func atOnce(moves invite.Moves) invite.Moves {
 	})
 }
 
-// makeLive gives the clients of a machine room for their buttons, beside the records that they hold.
+// makeLive gives the clients of a machine room for their buttons, beside their records.
 func (c *cast) makeLive(clients *planner.Cast) {
 	t := c.stops[0].Theme
 	clients.ProducersAbove = true
@@ -110,7 +110,7 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	ahead := max(min(f.expected(tp, nil), w.count/2), 1)
 	offsets := latest(w.end, w.count-ahead)
 	if _, l := longestLog(f.World, tp); l != nil && (l.Config.Compact || f.draws(partSegments)) {
-		offsets = f.keptOffsets(tp, w.count-ahead)
+		offsets = withGaps(f.keptOffsets(tp, w.count-ahead), l.LogStart, w.end, w.count-ahead)
 	}
 	for _, offset := range slices.Backward(offsets) {
 		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
@@ -141,6 +141,19 @@ func (f *flow) keptOffsets(tp api.TP, count int) []int64 {
 	return offsets[:min(len(offsets), count)]
 }
 
+// withGaps fills a backward list of offsets up to a count, with the newest others between the start
+// and the end of a log.
+func withGaps(offsets []int64, start, end int64, count int) []int64 {
+	for offset := end - 1; offset >= start && len(offsets) < count; offset-- {
+		if !slices.Contains(offsets, offset) {
+			offsets = append(offsets, offset)
+		}
+	}
+	slices.Sort(offsets)
+	slices.Reverse(offsets)
+	return offsets
+}
+
 // anyRecordAt returns the record that some replica has at an offset, or nil.
 func (f *flow) anyRecordAt(tp api.TP, offset int64) *view.Record {
 	for b := range f.World.AllBrokers() {
@@ -153,10 +166,18 @@ func (f *flow) anyRecordAt(tp api.TP, offset int64) *view.Record {
 	return nil
 }
 
-// drawAbsent draws, in a machine, what a replica lacks of a record that another one has.
+// drawAbsent draws, in a machine, the gap of a removed record, with its name if a replica has it.
 func (f *flow) drawAbsent(row *logrow.Row, l *shownLog, offset int64, b draw.Box) {
-	if was := f.anyRecordAt(l.tp, offset); was != nil && offset < l.log.EndOffset {
+	switch was := f.anyRecordAt(l.tp, offset); {
+	case offset >= l.log.EndOffset:
+	case was != nil:
 		row.Absent(was, logview.Removed, b, "")
+	default:
+		gap := logview.Cell{ID: number(offset), Marks: logview.Removed}
+		if word := f.in.Say("replicas.cleaned"); logview.Holds(f.T, b, word) {
+			gap.Caption[0] = word
+		}
+		f.in.DrawCell(f.Kit, gap, b)
 	}
 }
 
@@ -214,8 +235,8 @@ func (f *flow) drawLag(l *shownLog, ink draw.RGBA) {
 	}
 }
 
-// withButtons draws an actor's buttons at the right of a room, and returns the rest of it. What they
-// leave does not depend on which of them can be pressed now.
+// withButtons draws an actor's buttons at the right of a room, and returns the rest of it. What
+// they leave does not depend on which of them can be pressed now.
 func (f *flow) withButtons(object string, room draw.Box) draw.Box {
 	if f.live == nil {
 		return room

@@ -32,7 +32,8 @@ func (l *Live) flying() (list []*network.Message) {
 	for _, w := range l.Worlds {
 		for _, m := range cluster.MessageList(w) {
 			isSame := func(other *network.Message) bool { return other.ID == m.ID }
-			if !m.Arrived && m.Sent <= l.Now && l.Now < m.Due && !slices.ContainsFunc(list, isSame) {
+			underWay := !m.Arrived && m.Sent <= l.Now && l.Now < m.Due
+			if underWay && !slices.ContainsFunc(list, isSame) {
 				list = append(list, m)
 			}
 		}
@@ -191,7 +192,7 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 	cell.ID = network.MessageName(m.ID) + "-" + number(index)
 	view.InFlight(f.Kit, func() { cell.Draw(f.Kit, at) })
 	if index == 0 && !m.Answer {
-		f.offerOn(subject.AnyRequest, m, at, from.Join(to), draw.Right)
+		f.offerOn(subject.AnyRequest, m, at, from.Join(to))
 	}
 }
 
@@ -222,7 +223,7 @@ func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card)
 	at := from.Lerp(to, f.progressOf(m))
 	group := draw.Group{ID: network.MessageName(m.ID), Role: draw.RoleMessage, Say: text, Box: at}
 	f.Group(group, func() { view.Token(f.Kit, at.Mid(), text, tint, theme.Body) })
-	f.offerOn(subject.AnyResponse, m, at, from.Join(to), draw.Left)
+	f.offerOn(subject.AnyResponse, m, at, from.Join(to))
 }
 
 // drawLoss draws a cross between a producer and a cell, where a message has broken.
@@ -241,18 +242,17 @@ func (f *flow) drawLoss(message int64, sender *planner.Card, slot draw.Box) {
 
 // offerOn draws the moves of a message beside it, if it is the one that they would act on. Their
 // target is its whole way, so that it holds still under a finger.
-func (f *flow) offerOn(kind string, m *network.Message, at, way draw.Box, side draw.Side) {
+func (f *flow) offerOn(kind string, m *network.Message, at, way draw.Box) {
 	if cluster.OldestProduce(f.live.Worlds[1], m.Answer) != m.ID {
 		return
 	}
 	lane := f.Row(rowLane).Pad(0, invite.Height/2) // so that they cover no actor
 	y := max(min(at.Mid().Y, lane.Bottom()), lane.Y)
 	for _, move := range f.in.Moves.On(kind) {
-		width := move.Width(f.T)
-		button := draw.B(at.Right()+invite.Gap, y-invite.Height/2, width, invite.Height)
-		left := at.X - invite.Gap - width
-		if button.Right() > f.Body.Right() || side == draw.Left && left >= f.Body.X {
-			button.X = left
+		width := move.Width(f.T) // the label prefers the left: later messages fly at the right
+		button := draw.B(at.X-invite.Gap-width, y-invite.Height/2, width, invite.Height)
+		if button.X < f.Body.X {
+			button.X = at.Right() + invite.Gap
 		}
 		if !m.Answer && cluster.OldestProduce(f.live.Worlds[1], true) != 0 {
 			move.Target(f.Kit, way) // the lane has room for one label, which is the response's

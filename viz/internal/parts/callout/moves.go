@@ -22,7 +22,7 @@ func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) (cost float32) {
 			if !slices.Contains(done, m.From) {
 				done = append(done, m.From)
 				drags := moves.Where(func(other *invite.Move) bool { return other.From == m.From })
-				cost += drawGrip(k, drags[len(drags)-1], stage)
+				cost += drawGrip(k, drags, stage)
 			}
 		case !slices.Contains(done, m.Object):
 			done = append(done, m.Object)
@@ -38,8 +38,9 @@ const small = 48
 func isSmall(object draw.Box) bool { return max(object.W, object.H) <= small }
 
 // drawGrip rings what can be dragged, and labels it while the move urges. The label looks like a
-// button, so a press on it makes the move too.
-func drawGrip(k ui.Kit, m invite.Move, stage draw.Box) (cost float32) {
+// button, so a press on it takes the grip one place back.
+func drawGrip(k ui.Kit, drags invite.Moves, stage draw.Box) (cost float32) {
+	m := drags[0]
 	source, found := invite.Find(k.Frame, m.From)
 	if !found {
 		return 0
@@ -48,9 +49,16 @@ func drawGrip(k ui.Kit, m invite.Move, stage draw.Box) (cost float32) {
 		return 0
 	}
 	at := placeButtons(k.Frame, source, stage, draw.P(m.Width(k.T), invite.Height))
-	if at.cost < missing { // or it would hide the grip
-		tie(k, at)
-		m.Draw(k, at.box)
+	if at.cost >= missing { // it would hide the grip
+		return at.cost
+	}
+	tie(k, at)
+	m.Paint(k, at.box)
+	for _, drag := range slices.Backward(drags) {
+		if place, found := invite.Find(k.Frame, drag.Object); found && place.Mid().X < source.X {
+			drag.Target(k, at.box)
+			break
+		}
 	}
 	return at.cost
 }
