@@ -100,15 +100,17 @@ func (l *shownLog) slot(offset int64) draw.Box {
 }
 
 // drawLanded draws the records that have reached a log since its world's moment. They have the
-// place and the name that the next world gives them, so that they stay in view.
+// place and the name that the next world gives them, so that they stay in view. A retry that the
+// broker recognises has none.
 func (f *flow) drawLanded(row *logrow.Row, l *shownLog) {
 	for _, m := range cluster.MessageList(f.World) {
 		if m.Arrived || m.Due > f.live.Now || f.fails(m) {
 			continue
 		}
 		for _, r := range f.cargo(m, l) {
-			if b := l.boxOf(r.Offset); !b.Empty() && r.Offset >= l.log.EndOffset {
-				f.in.DrawCell(f.Kit, f.cellOf(row, &r), b)
+			written := logrow.RecordAt(f.in, l.in(f.live.Worlds[0]), r.Offset)
+			if b := l.boxOf(r.Offset); written != nil && !b.Empty() && r.Offset >= l.log.EndOffset {
+				f.in.DrawCell(f.Kit, f.cellOf(row, written), b)
 			}
 		}
 	}
