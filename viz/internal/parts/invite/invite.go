@@ -16,7 +16,9 @@ const (
 	Gap    = 6
 
 	padding, iconSize, iconGap = 12, 15, 5
-	haloWidth                  = 4
+	haloWidth, stackedGap      = 4, 3
+	// The values of a setting are square, as those of a figure's control are.
+	settingRadius = 8
 )
 
 // Move is one that the reader can make now.
@@ -93,16 +95,20 @@ func (ms Moves) Widest(t *theme.Theme) float32 {
 	return slices.Max(append(each, 0))
 }
 
+// Column is the size of the buttons above each other.
+func (ms Moves) Column(t *theme.Theme) draw.Pt {
+	return draw.P(ms.Widest(t), float32(len(ms)*(Height+stackedGap)-stackedGap))
+}
+
 // Places returns the box of each button, at the right of a room: in a row, or else above each
 // other, or else in a row without the labels of power switches.
 func (ms Moves) Places(t *theme.Theme, room draw.Box) []draw.Box {
-	const stackedGap = 3
 	boxes := make([]draw.Box, len(ms))
 	widths, sum := ms.widths(t, false)
-	column := float32(len(ms)*(Height+stackedGap) - stackedGap)
+	column := ms.Column(t).Y
 	if sum > room.W && column <= room.H {
-		for i, width := range widths {
-			width = min(width, room.W)
+		width := min(ms.Widest(t), room.W)
+		for i := range boxes {
 			y := room.Mid().Y - column/2 + float32(i*(Height+stackedGap))
 			boxes[i] = draw.B(room.Right()-width, y, width, Height)
 		}
@@ -145,7 +151,12 @@ func (m *Move) Paint(k ui.Kit, b draw.Box) {
 	t := k.T
 	tint := cmp.Or(m.Tint, theme.Pair{Fill: t.Card, Edge: t.Ink})
 	style, words := tint.Style(1.5, Height/2), labelWords(t).In(tint.Edge)
-	if m.Chosen || m.Urges && m.Key == "" {
+	switch {
+	case m.Chosen:
+		style, words = draw.Fill(t.Wood).Round(settingRadius), words.In(t.Pale)
+	case m.Setting != "":
+		style = draw.Fill(t.Card).Edged(t.Wood, 1.5).Round(settingRadius)
+	case m.Urges && m.Key == "":
 		style, words = draw.Fill(t.Ink).Round(Height/2), words.In(t.Paper)
 	}
 	k.Group(draw.Group{ID: m.Line, Role: draw.RoleNote, Box: b}, func() {
