@@ -47,6 +47,7 @@ func (f *figures) add(_ js.Value, args []js.Value) any {
 	}
 	f.lastID++
 	f.open[f.lastID] = &liveFigure{session: session}
+	f.open[f.lastID].shown.encoder.WithNames = true
 	return map[string]any{"id": f.lastID}
 }
 

@@ -26,6 +26,7 @@ type Route struct {
 	// is one.
 	Picture, Opening Stop
 	Lessons          []Lesson
+	Moved            []Moved
 
 	hook bool
 }
@@ -40,6 +41,12 @@ type Lesson struct {
 	Absorbed bool
 	// Answer marks an optional lesson that plays the answers of the box.
 	Answer bool
+}
+
+// Moved is a released anchor of a chapter's page whose section is now elsewhere.
+type Moved struct {
+	Anchor string
+	To     string // an address in the anchor's language
 }
 
 // Stop is a stop of a lesson.

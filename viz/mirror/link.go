@@ -9,6 +9,7 @@ import (
 	"highwater/core/mirror"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -158,7 +159,9 @@ func (s *scene) drawLink() {
 	}
 	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
 	var label draw.Box
-	s.Group(draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap}, func() {
+	group := draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap,
+		Names: subject.NameMirror}
+	s.Group(group, func() {
 		s.drawPipe(f, pipe)
 		if words := s.T.Words(theme.Body).In(f.tint.Edge); s.room.hasTies() {
 			s.writeInGap(left, words.At(draw.End), f.title, f.status)

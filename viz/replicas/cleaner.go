@@ -58,7 +58,8 @@ func (b *broker) drawCleaner(row draw.Box) {
 	}
 	row.H = cleanerHeight - 2
 	list := b.attempts(b.lane)
-	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: row}
+	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: row,
+		Names: subject.NameCleaner}
 	refusal := b.refusal(list)
 	if refusal != nil {
 		group.Say = b.in.Say("replicas.cleaner-stopped", "name", roundOf(refusal).limitName)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/coordinate"
 	"highwater/viz/draw"
@@ -22,7 +23,8 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	x, offset := b.way(r.report(l.settled().Report), r.report(l.agreed.Report),
 		b.play.Settled(&l.Log))
 	box, short := barBox(row, b.ax.X, x), fmt.Sprint(r.reportName, " ", offset)
-	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short}}
+	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short},
+		Names: strings.ToLower(r.reportName)}
 	holds := b.holds(l, r.markers) && !b.in.Cue.Question
 	_, after := barBox(row, b.ax.X, b.widened(row).Right()).CutLeft(box.W, sideGap)
 	// The first broker explains its bar: after it, clear of the limit's pole, or else in it.
@@ -72,7 +74,8 @@ func (s *scene) drawLimits() {
 		lead := s.knowerOf(r)
 		moved := theme.Phase(s.play.Settled(&lead.Log), reportsFor, 1)
 		x, offset := s.way(r.limit(lead.settled()), r.limit(lead.agreed), moved)
-		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset)}
+		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset),
+			Names: strings.ToLower(r.limitName)}
 		if offset == 0 && r.limit(lead.settled()) <= coordinate.Unset {
 			if !s.hasReports() && !s.hasCleaner(lead) { // nothing waits for it
 				continue

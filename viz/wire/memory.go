@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -86,7 +87,8 @@ func (d *diagram) memoryWords(id partID) (remembered, next string) {
 func (d *diagram) badge(id, sequences string, width float32, hollow bool) logview.Marker {
 	const overhang = 2
 	text := d.in.Say("requests.seq", "n", sequences)
-	m := logview.Marker{ID: "seq of " + id, Label: text, Say: text, Hollow: hollow}
+	m := logview.Marker{ID: "seq of " + id, Label: text, Say: text, Hollow: hollow,
+		Names: subject.NameSequence}
 	if m.Width(d.T) > width+d.gap+overhang {
 		m.Label = sequences
 	}

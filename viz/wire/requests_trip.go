@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/errcode"
 	"highwater/core/world"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -134,7 +135,9 @@ func (d *diagram) drawTrip(i int) {
 	group := draw.Group{ID: fmt.Sprint("request ", t.index), Role: draw.RoleMessage,
 		Say: d.tellTrip(t, &p), Box: around(tip, draw.P(tokenSize, tokenSize))}
 	d.Group(group, func() {
-		d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), from, tip, !lost)
+		d.namedArrow(subject.AnyRequest, from, tip, func() {
+			d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), from, tip, !lost)
+		})
 		if lost {
 			d.drawLoss(i, tip, p.lost)
 		} else if p.handled == 0 && p.back == 0 {
@@ -153,6 +156,13 @@ func (d *diagram) drawTrip(i int) {
 	case t.Previous >= 0 && (i == 0 || d.trips[i-1].Previous < 0 || d.trips[i-1].key == t.key):
 		d.say(beside, d.T.Flight.Edge, rankFault, d.in.Say("requests.retry"))
 	}
+}
+
+// namedArrow draws an arrow as a thing that prose can point at.
+func (d *diagram) namedArrow(name string, from, tip draw.Pt, paint func()) {
+	size := draw.P(tokenSize, tokenSize)
+	d.Group(draw.Group{ID: name, Role: draw.RoleMessage, Names: name,
+		Box: around(from, draw.P(1, 1)).Join(around(tip, size))}, paint)
 }
 
 // tellTrip is the sentence of a request: what it carries, and what has become of it.
@@ -248,7 +258,8 @@ func (d *diagram) drawResponse(i int, p *progress) {
 	from.X += turnaround
 	tip, style := between(from, to, p.back), d.pen(tint.Edge, lastStep(t.Request))
 	style.Stroke = min(style.Stroke, 1.6)
-	d.drawArrow(style.Dashed(5, 4), from, tip, p.lost < dies)
+	d.namedArrow(subject.AnyResponse, from, tip,
+		func() { d.drawArrow(style.Dashed(5, 4), from, tip, p.lost < dies) })
 	if p.lost >= dies {
 		d.drawLoss(i, tip, p.lost)
 		return

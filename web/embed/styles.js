@@ -1,5 +1,8 @@
 // The styles of a figure's shadow tree. An important rule here wins over the page's own.
 
+/** The place of a part that the prose points at. figure.css lights the words in the same colour. */
+export const litStyle = "fill: #f0a0201f; stroke: #e8930c; stroke-width: 3.5px; rx: 9px;";
+
 export const styles = `
 :host { display: block; position: relative; }
 :host([hidden]), [hidden] { display: none !important; }

@@ -44,9 +44,11 @@ type Document struct {
 	root       ast.Node
 	lang       string // from the front matter
 	links      []stopLink
-	problems   Problems
-	warnings   []string
-	images     string // as in Options
+	// headingLines part the figures, for the terms between them.
+	headingLines []int
+	problems     Problems
+	warnings     []string
+	images       string // as in Options
 }
 
 // IsMDX reports whether a file's name says that it is MDX.

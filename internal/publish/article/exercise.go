@@ -20,6 +20,7 @@ type exercise struct {
 	task     *lesson.Task
 	typed    string // the parameter of the control, if the reader can type its value
 	machine  bool
+	objects  map[string]bool // the names that its terms can have, if it has terms
 	texts    *i18n.Texts
 }
 

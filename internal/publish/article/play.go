@@ -164,6 +164,11 @@ func (d *Document) checkLesson(figures []*Figure, o Options) error {
 		}
 		if len(f.problems) == 0 {
 			f.link, f.version = link, published.VersionOf(s.History().Lesson)
+			if d.hasTerms(f) {
+				if err := f.findObjects(s); err != nil {
+					return err
+				}
+			}
 			if err := d.review(f, s, o); err != nil {
 				return err
 			}

@@ -122,7 +122,7 @@ func (r *recorder) recordValue(p *Position) (*Take, error) {
 
 // keepStops takes the motion out of a take.
 func (r *recorder) keepStops(t *Take) error {
-	var encoder vector.Encoder
+	encoder := vector.Encoder{WithNames: true}
 	t.Frames, t.Moments, t.Colours = nil, nil, map[string]Colour{}
 	for i := range t.Stops {
 		if err := r.session.Do("seek stop=" + t.Stops[i].ID); err != nil {
@@ -150,7 +150,7 @@ func (r *recorder) machineTake() (*Take, error) {
 	if err := s.Do("play"); err != nil {
 		return nil, err
 	}
-	var encoder vector.Encoder
+	encoder := vector.Encoder{WithNames: true}
 	frames := int(machineLength.Seconds()) * FrameRate
 	for frame := range frames + 1 {
 		if err := r.addFrame(t, &encoder); err != nil {
@@ -183,7 +183,7 @@ func (r *recorder) take() (*Take, error) {
 	if err := errors.Join(s.Do("seek stop="+report.Stops[0].ID), s.Do("play")); err != nil {
 		return nil, err
 	}
-	var encoder vector.Encoder
+	encoder := vector.Encoder{WithNames: true}
 	resting := true
 	for moved := true; ; moved = r.tick() {
 		if moved {

@@ -401,7 +401,7 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 		p.Hit(draw.Hit{Box: rail.Pad(-handleRadius, 0), Line: SlideLine, Say: p.Slider.Label,
 			Drag: draw.DragX, Lo: -beyond / 2, Hi: 1 + beyond/2})
 	}
-	p.Group(draw.Group{ID: "handle", Role: draw.RoleHandle, Box: knob},
+	p.Group(draw.Group{ID: "handle", Role: draw.RoleHandle, Names: subject.NameHandle, Box: knob},
 		func() { p.At(draw.UI, paint) })
 	return rail
 }

@@ -103,6 +103,7 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 		label.Note = text
 	}
 	a.Leads = state == node.Leader
+	a.Follows = state == node.InSync || state == node.OutOfSync
 	return a.Telling(f.in.Say(state.Key())), label
 }
 

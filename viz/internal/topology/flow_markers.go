@@ -2,7 +2,9 @@ package topology
 
 import (
 	"slices"
+	"strings"
 
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
@@ -31,7 +33,8 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 		return
 	}
 	area := l.row.above.Join(l.row.box)
-	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: meaning}
+	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: meaning,
+		Names: subject.NameLSO}
 	if l != f.logs[0] || flag.Width(f.T) > area.W {
 		flag.Label = "LSO"
 	}
@@ -168,7 +171,11 @@ func (l *pointerLine) drawCommit(r *logrow.Reader, free draw.Box) {
 func (l *pointerLine) pointer(id, say string, x float32, style draw.Style, label func()) {
 	b := draw.B(x-pointerSize/2, l.box.Y, pointerSize, l.box.H)
 	b = b.Pad(0, max(b.H-textLine, 0)/2)
-	l.Group(draw.Group{ID: id, Role: draw.RoleMarker, Say: say, Box: b}, func() {
+	group := draw.Group{ID: id, Role: draw.RoleMarker, Say: say, Box: b}
+	if strings.HasPrefix(id, "commit-") {
+		group.Names = subject.NameBookmark
+	}
+	l.Group(group, func() {
 		l.At(draw.Boxes, func() { l.Triangle(draw.P(x, b.Y+2), draw.Up, pointerSize, style) })
 		l.Hit(draw.Hit{Box: ui.Target(b), Say: say, Tip: say})
 		label()

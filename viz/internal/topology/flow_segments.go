@@ -3,6 +3,7 @@ package topology
 import (
 	"highwater/core/api"
 	"highwater/core/log"
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -78,7 +79,7 @@ func (f *flow) drawWatermark() {
 	}
 	x := leader.window.way(leader.in(f.in.Before).HW, leader.log.HW, f.afterWrites())
 	marker := logview.Marker{ID: "hw", Label: "high watermark", Tint: f.T.Flight,
-		Say: "high watermark " + number(leader.log.HW)}
+		Say: "high watermark " + number(leader.log.HW), Names: subject.NameHW}
 	width := marker.Width(f.T)
 	f.Group(draw.Group{ID: "hw-line", Role: draw.RoleMarker, Box: draw.B(x, row.Y, 1, 1)}, func() {
 		f.At(draw.Fx, func() {
