@@ -53,6 +53,7 @@ type flowLayout struct {
 	cell       draw.Pt // the size of every named record
 	recordGap  float32 // between two records of a log
 	nameWidth  float32 // at the start of a log
+	labelsSlow bool    // a slow follower says so under its name
 
 	hosts  []host
 	panels []panel
@@ -97,6 +98,7 @@ func (c *cast) plan(stage planner.Stage, clients planner.Cast, rowsMost int) *fl
 	}
 	var brokers []planner.Brokers
 	for _, l := range choices {
+		l.labelsSlow = !c.live && len(c.partitions) == 1
 		brokers = append(brokers, c.brokers(l, stage.Area.W))
 	}
 	planned := planner.Plan(stage, clients, brokers...)

@@ -101,6 +101,9 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	if f.live == nil && (state == node.InSync || state == node.OutOfSync) {
 		label.State, label.Tint = []string{f.in.Say("flow.follower")}, node.InSync.Tint(f.in)
 		label.Note = text
+		if f.labelsSlow && node.Condition(f.World, h.broker) == node.Slow {
+			label.State, label.Tint = node.Slow.Text(f.in, text.Words).Forms, node.Slow.Tint(f.in)
+		}
 	}
 	a.Leads = state == node.Leader
 	return a.Telling(f.in.Say(state.Key())), label

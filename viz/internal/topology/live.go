@@ -162,8 +162,9 @@ func (f *flow) drawAbsent(row *logrow.Row, l *shownLog, offset int64, b draw.Box
 
 // lostMark marks a record that a deposed leader still has, and that its successor lacks.
 func (f *flow) lostMark(l *shownLog, offset int64) logview.Mark {
+	shown := f.live != nil || f.in.Cue.Parts.Names(partAcks) && !f.in.Cue.Question
 	for _, run := range logrow.Lost(f.in, l.tp.Topic, l.tp.Partition) {
-		if f.live != nil && run.Covers(l.id, l.log, offset) {
+		if shown && run.Covers(l.id, l.log, offset) {
 			return logview.Lost
 		}
 	}

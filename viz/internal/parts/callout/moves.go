@@ -77,6 +77,9 @@ func drawButtons(k ui.Kit, moves invite.Moves, object, stage draw.Box) (cost flo
 	}
 	row := draw.P(moves.Width(k.T)+1, invite.Height)
 	at := placeButtons(k.Frame, object, stage, row, moves.Column(k.T))
+	if at.cost >= missing { // a power switch can do without its label
+		at = placeButtons(k.Frame, object, stage, draw.P(moves.BriefWidth(k.T)+1, invite.Height))
+	}
 	tie(k, at)
 	moves.Draw(k, at.box)
 	return at.cost
