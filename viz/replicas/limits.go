@@ -133,16 +133,20 @@ func (s *scene) drawProtected(flagRight float32, row draw.Box) {
 	}
 }
 
-// lowest is the end of the shortest bar of a round.
-func (s *scene) lowest(r round) int64 {
-	least := r.report(s.lead().settled().Report)
+// slowest is the replica with the shortest bar of a round.
+func (s *scene) slowest(r round) *lane {
+	slowest := s.lead()
 	for i := range s.lanes {
-		if l := &s.lanes[i]; l.agreed != nil {
-			least = min(least, r.report(l.settled().Report))
+		l := &s.lanes[i]
+		if l.agreed != nil && r.report(l.settled().Report) < r.report(slowest.settled().Report) {
+			slowest = l
 		}
 	}
-	return int64(least)
+	return slowest
 }
+
+// lowest is the end of that bar.
+func (s *scene) lowest(r round) int64 { return int64(r.report(s.slowest(r).settled().Report)) }
 
 // drawPole continues a limit behind the brokers' bars, and leaves out their names. It is dashed in
 // a running replica that has not been told, if the picture has the messages that explain this.

@@ -22,8 +22,8 @@ type Strip struct {
 
 	// bends are the slider's values between its ticks at which the scale of the axis changes.
 	bends []Tick
-	// gap, unless 0, is where an axis that is otherwise to scale skips time.
-	gap float32
+	// unsigned leaves out the signs of the outcomes at the ticks.
+	unsigned bool
 	// waitOutside puts the label of a limit's first part above that part, which may be a sliver.
 	waitOutside bool
 	hint        string // for the handle
@@ -42,8 +42,8 @@ type Lane struct {
 	Limit float32
 	// Parts label the two parts of a limit. Where they do not fit, Details stand in for them.
 	Parts []Part
-	// Late labels its overhang.
-	Late string
+	// Late labels its overhang, and InTime a bar that has ended before its limit.
+	Late, InTime string
 	// Origin labels the start of the axis.
 	Origin string
 

@@ -36,7 +36,7 @@ func (r *Row) drawNamedPile(c strip.Column, b draw.Box) {
 
 // paintPile draws a cell with the number of a column's records, on top of two more sheets.
 func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
-	const sheets, step, margins = 2, 3, 5
+	const sheets, step, margins, widthLeast = 2, 3, 5, 36
 	records := slices.DeleteFunc(slices.Clone(content), func(x *view.Record) bool {
 		return x.Offset < c.From || x.Offset >= c.To || x.Kind == view.KindEmpty
 	})
@@ -54,6 +54,9 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 		if r.Overdue != nil && r.Overdue(records[count-1].Offset) {
 			cell.Tint = r.T.Wait
 		}
+	}
+	if end := r.Log.After.EndOffset; end < c.To { // the log ends within the column
+		b.W = max(b.W*float32(end-c.From)/float32(c.To-c.From), min(b.W, widthLeast))
 	}
 	word = r.In.Say(word, "n", count)
 	cell.Say, cell.Px = cell.Key+" "+word, theme.Body
