@@ -50,7 +50,7 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.do(`f.scrollIntoView()`)
 	p.await("the progress", `localStorage.getItem("highwater.scenes")
 		?.includes(f.getAttribute("lesson") + "/" + f.getAttribute("scene"))`)
-	assert.Regexp(t, `^Scene \d of 8$`, p.text("#contents summary"))
+	assert.Regexp(t, `^Scene \d of 7$`, p.text("#contents summary"))
 	p.do("localStorage.clear()")
 }
 
@@ -129,4 +129,16 @@ func TestAChapterOnPaperShowsOutcomesAndAnswers(t *testing.T) {
 	assertValue(p, false, replies+".some((p) => p.checkVisibility())")
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 	assertValue(p, true, replies+".every((p) => p.checkVisibility())")
+}
+
+func TestAChapterDefinesEarlierTermsAndKeepsItsReleasedAnchors(t *testing.T) {
+	p := openFigure(t, "compaction-bug", "highwater-figure")
+	p.click(`a[href$="glossary/#compaction"]`)
+	assert.Contains(t, p.text("#definition"), "keeps the latest record")
+	p.assertHidden("details.folded li")
+	p.visit(siteURL + "en/articles/compaction-bug/#where-this-page-differs-from-redpandas-article")
+	p.await("the folded section", visibility("details.folded li"))
+
+	p.visit(siteURL + "ru/articles/basics/#одна-копия-подменяет-другая-догоняет")
+	p.await("the moved scene", `location.pathname.endsWith("/ru/articles/replication/")`)
 }

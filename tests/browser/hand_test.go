@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 )
@@ -21,18 +22,24 @@ const (
 
 // openPost publishes an author's article with one block.
 func openPost(t *testing.T, s setup, block string) *tab {
-	var host *staticHost
-	post := convertArticle(t, "# A claim\n\n```highwater\n"+block+"\nid: f\n```\n",
+	p, _ := openProse(t, s, "# A claim\n\n```highwater\n"+block+"\nid: f\n```\n")
+	return p
+}
+
+// openProse also returns the host of the article's assets.
+func openProse(t *testing.T, s setup, markdown string) (p *tab, host *staticHost) {
+	post := convertArticle(t, markdown,
 		func(dir string) string {
 			host = newStaticHost(t, dir)
 			return host.root
 		})
 	s.before = figureProbes + s.before
-	p := newTab(t, s)
+	p = newTab(t, s)
 	p.visit(host.post(`<title>Post</title><meta name="viewport" content="width=device-width">` +
 		"<main>" + post + tall + "</main>"))
 	p.await("the recording", `part("f", ".drawn svg text")`)
-	return p
+	p.do(`document.documentElement.lang = "en"`)
+	return p, host
 }
 
 // partBox waits for an element of the figure's shadow tree.
@@ -74,7 +81,7 @@ func (p *tab) awaitEnd() {
 func TestASceneWaitsForTheReaderWhoCanTryBothWays(t *testing.T) {
 	p := openPost(t, setup{}, "lesson: transactions\nscene: atomic\nlines: titles")
 	p.awaitDecision("commit")
-	waiting := eval[string](p, drawnText)
+	waiting, height := eval[string](p, drawnText), p.box("#f").H
 	assertValue(p, "", announcedText, "it has only played by itself")
 	assertValue(p, "A claim", `part("f", ".controls").ariaLabel`)
 	p.axe("a decision")
@@ -103,15 +110,15 @@ func TestASceneWaitsForTheReaderWhoCanTryBothWays(t *testing.T) {
 	assertValue(p, endings["commit"], drawnText)
 	assertValue(p, "move commit", `f.shadowRoot.activeElement.value`, "the focus is not lost")
 	p.assertNoSimulator()
-	assert.Empty(t, eval[[]float64](p, "shifts"))
+	assert.Equal(t, height, p.box("#f").H)
 }
 
 func TestABookmarkCanBeDraggedAndScrollingOperatesNothing(t *testing.T) {
 	p := openPost(t, setup{w: 390, h: 600, touch: true},
 		"lesson: basics-consumers\nscene: reading")
-	p.awaitDecision("back-1")
+	p.awaitDecision("back-0")
 	before := eval[string](p, `lastMoment("f").link`)
-	for _, selector := range []string{".grip", moveButton("back-1"), ".row .slider"} {
+	for _, selector := range []string{".grip", moveButton("back-0"), ".row .slider"} {
 		x, y := p.partBox(selector).mid()
 		p.swipe(x, y, -60)
 		p.await("scrolling over "+selector, "scrollY > 20")
@@ -120,10 +127,10 @@ func TestABookmarkCanBeDraggedAndScrollingOperatesNothing(t *testing.T) {
 	}
 
 	x, y := p.partBox(".grip").mid()
-	record, _ := p.partBox(moveButton("back-1")).mid()
+	record, _ := p.partBox(moveButton("back-0")).mid()
 	p.drag([][2]float64{{x, y}, {x - 10, y}, {record, y}}, func(int) {})
 	p.awaitEnd()
-	assert.Contains(t, eval[string](p, `lastMoment("f").link`), "set.rewind=1")
+	assert.Contains(t, eval[string](p, `lastMoment("f").link`), "set.rewind=0")
 }
 
 // sweep drags a figure's handle along its axis, and returns the values that it showed.
@@ -167,4 +174,30 @@ func TestAChapterFetchesTheSimulatorUnasked(t *testing.T) {
 	p.pressPart(".more")
 	p.pressPart(".menu div button:last-child")
 	assert.Contains(t, p.text(".source[open] pre"), "scene: files")
+}
+
+func TestATermAndItsObjectLightEachOther(t *testing.T) {
+	p, _ := openProse(t, setup{media: reducedMotion()}, "# A claim\n\nThe [shop](#object=shop) "+
+		"hears [no response](#object=response&at=lost).\n\n"+
+		"```highwater\nlesson: lost-response\nscene: duplicate\nid: f\n```\n")
+	const lit = `[...document.querySelectorAll("[data-lit]")].map((e) => e.textContent).join()`
+	ringed := func(name string) string {
+		return fmt.Sprintf(`getComputedStyle(part("f", '[data-names~="%s"]')).stroke !== "none"`, name)
+	}
+	pointAt := func(b box) {
+		p.mouse(input.DispatchMouseEventTypeMouseMoved, b.X+b.W/8, b.Y+b.H/2, 0)
+	}
+	pointAt(p.box("[data-object=shop]"))
+	p.await("the shop, from its word", ringed("shop")+" && !("+ringed("b1")+")")
+	pointAt(p.box("h1"))
+	p.await("nothing", lit+` === "" && !(`+ringed("shop")+")")
+	pointAt(p.partBox(`[data-names~="shop"]`))
+	p.await("the word, from the shop", lit+` === "shop"`)
+
+	p.do(`document.querySelector("[data-object=response]").focus()`)
+	p.await("the response, from the focus", ringed("response"))
+	p.press(kb.Enter)
+	p.awaitStop("f", "lost")
+	p.axe("terms")
+	p.assertNoSimulator()
 }

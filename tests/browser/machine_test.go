@@ -4,12 +4,14 @@ package browser
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 const (
@@ -37,7 +39,7 @@ func TestAnAuthorsMachineRunsAndItsStateIsALink(t *testing.T) {
 	p.await("the simulator, unasked", frameCount)
 	p.pressPart(moveButton("send-bob on=shop"))
 	p.awaitState(`^3 written, 3 read`)
-	p.await("the counters, told", `/^3 written/.test(`+announcedText+`)`)
+	p.await("the counters, told", `/3 written/.test(`+announcedText+`)`)
 	p.axe("a machine")
 
 	x, y := p.partBox(".grip").mid()
@@ -68,20 +70,18 @@ func TestAnAuthorsMachineRunsAndItsStateIsALink(t *testing.T) {
 }
 
 func TestAMachineWaitsToBeAskedIfTheReaderSavesDataAndMotion(t *testing.T) {
-	p := openFigure(t, "basics", "[lesson=machine-basics]")
+	p, host := openProse(t, setup{before: savingData, media: reducedMotion()},
+		"```highwater\nlesson: machine-basics\nid: f\n```\n")
 	p.assertStands("under reduced motion")
 	p.assertNoSimulator()
 
-	block := func(patterns ...*network.BlockPattern) {
-		call(p, network.SetBlockedURLs, network.SetBlockedURLsParams{URLPatterns: patterns})
-	}
-	block(&network.BlockPattern{URLPattern: "*://*:*/picture.html", Block: true})
+	frame := filepath.Join(host.dir, "picture.html")
+	require.NoError(t, os.Rename(frame, frame+".away"))
 	p.expect("picture.html")
-	p.expect("ERR_BLOCKED")
 	p.pressPart(moveButton("send-bob on=shop"))
 	p.await("the cause", `part("f", ".refusal").textContent.includes("picture.html")`)
 
-	block()
+	require.NoError(t, os.Rename(frame+".away", frame))
 	p.pressPart(moveButton("send-bob on=shop"))
 	p.await("the move", `lastMoment("f").own`)
 	p.assertStands("after a move")

@@ -3,15 +3,17 @@
 
 /** @typedef {import("./engine.js").Report} Report */
 
-/** How long after a move a machine's counters are told, in milliseconds. */
+/** A machine's counters are told so often after a move, and so many milliseconds apart at least. */
+const countersTold = 3;
 const settlingTime = 2000;
 /** A scene pauses for less than this on its way from a press to playing, or during a drag. */
 const restTime = 300;
 
 export class Announcer {
   /** An action has not been answered yet. */ #due = false;
-  #actedAt = NaN;
-  #machineLine = "";
+  /** When the reader last acted, or a machine was last told. */ #quietSince = NaN;
+  #tellingsLeft = 0;
+  #told = { line: "", state: "" };
   #timer = 0;
 
   /** @param {(text: string) => void} say */
@@ -19,7 +21,23 @@ export class Announcer {
 
   acted() {
     this.#due = true;
-    this.#actedAt = performance.now();
+    this.#quietSince = performance.now();
+    this.#tellingsLeft = countersTold;
+  }
+
+  /**
+   * @param {{line: string, state: string}} machine
+   * @param {boolean} playing
+   */
+  #hearMachine({ line, state }, playing) {
+    const isNew = line !== this.#told.line;
+    const settled = !playing || performance.now() - this.#quietSince >= settlingTime;
+    if (!this.#quietSince) this.#told = { line, state };
+    if (!this.#quietSince || !isNew && !(settled && this.#tellingsLeft > 0 && state !== this.#told.state)) return;
+    this.#told = { line, state };
+    this.#quietSince = performance.now();
+    this.#tellingsLeft--;
+    this.say(isNew ? `${line} ${state}` : state);
   }
 
   /**
@@ -30,11 +48,7 @@ export class Announcer {
     const machine = offer?.machine;
     clearTimeout(this.#timer);
     if (machine) {
-      const isNew = machine.line !== this.#machineLine;
-      const settled = this.#due && (!playing || performance.now() - this.#actedAt >= settlingTime);
-      this.#machineLine = machine.line;
-      if (settled) this.#due = false;
-      if (settled || isNew && this.#actedAt) this.say(isNew ? `${machine.line} ${machine.state}` : machine.state);
+      this.#hearMachine(machine, playing);
     } else if (this.#due && !playing) {
       const outcome = control?.positions[control.at]?.outcome;
       const moves = offer?.moves?.map(({ name }) => `${name}.`) ?? [];

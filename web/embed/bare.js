@@ -151,7 +151,7 @@ export class Bare extends View {
     const { still, theme } = this;
     const keys = new URLSearchParams(this.keys);
     keys.set("at", keys.get("at") ?? keys.get("to") ?? "");
-    const listed = still.own && this.element.hasAttribute("stops");
+    const listed = still.own && (this.element.hasAttribute("stops") || this.#isMachine);
     still.lookUp(this.file || listed || !keys.has("lesson") ? "" : this.page, keys);
     if (still.own) still.showOwn(theme === "dark");
     else still.showSite(keys, theme === "dark");

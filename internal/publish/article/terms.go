@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-
 	"highwater/internal/base/cast"
 	"highwater/internal/base/subject"
 	"highwater/internal/ui/vector"

@@ -86,6 +86,9 @@ func (a Actor) Draw(k ui.Kit, b, handle draw.Box, inside func(ui.Kit)) {
 // names are those by which prose points at it.
 func (a Actor) names() string {
 	names := slices.Clone(a.Owners)
+	if own := a.ID[strings.LastIndexByte(a.ID, '/')+1:]; !strings.Contains(own, " ") {
+		names = append(names, own) // a client's ID may begin with its site
+	}
 	if a.Leads {
 		names = append(names, subject.NameLeader)
 	} else if a.Follows {
