@@ -1,3 +1,5 @@
+//go:build full
+
 package app
 
 import (
@@ -16,7 +18,8 @@ func TestASlowFollowerSaysSoUnderItsName(t *testing.T) {
 
 func TestAFlowMarksOnlyAnAcknowledgedRecordAsLost(t *testing.T) {
 	assert.Contains(t, textsAt(t, wideStage, "leader-change", "replaced"), "lost")
-	assert.NotContains(t, textsAt(t, wideStage, "leader-change", "replaced", "set acks=all"), "lost")
+	assert.NotContains(t, textsAt(t, wideStage, "leader-change", "replaced", "set acks=all"),
+		"lost")
 }
 
 func TestAnOutageSaysInWordsWhetherItEndedInTime(t *testing.T) {
