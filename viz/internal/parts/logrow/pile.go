@@ -36,7 +36,7 @@ func (r *Row) drawNamedPile(c strip.Column, b draw.Box) {
 
 // paintPile draws a cell with the number of a column's records, on top of two more sheets.
 func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
-	const sheets, step, margins, widthLeast = 2, 3, 5, 36
+	const sheets, step, margins = 2, 3, 5
 	records := slices.DeleteFunc(slices.Clone(content), func(x *view.Record) bool {
 		return x.Offset < c.From || x.Offset >= c.To || x.Kind == view.KindEmpty
 	})
@@ -55,10 +55,11 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 			cell.Tint = r.T.Wait
 		}
 	}
-	if end := r.Log.After.EndOffset; end < c.To { // the log ends within the column
-		b.W = max(b.W*float32(end-c.From)/float32(c.To-c.From), min(b.W, widthLeast))
-	}
 	word = r.In.Say(word, "n", count)
+	if end := r.Log.After.EndOffset; end < c.To { // the log ends within the column
+		least := r.T.Words(theme.Body).Width(word) + 2*margins
+		b.W = max(b.W*float32(end-c.From)/float32(c.To-c.From), min(b.W, least))
+	}
 	cell.Say, cell.Px = cell.Key+" "+word, theme.Body
 	cell.Value = logview.FirstFitting(r.T.Words(theme.Body), b.W-margins, word, short)
 	_, b = b.CutTop(sheets*step, 0)
