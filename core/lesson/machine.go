@@ -202,7 +202,7 @@ func (c *Counter) In(w *world.World, lang string) Reading {
 	return reading
 }
 
-// inOneUnit rounds a time down to whole seconds, minutes or hours, so that it can be read as it runs.
+// inOneUnit rounds a time down to whole seconds, minutes or hours, to be read as it runs.
 func inOneUnit(span api.Span) api.Span {
 	for _, unit := range []api.Span{api.Hour, api.Minute} {
 		if span >= unit {

@@ -21,9 +21,9 @@ type Move struct {
 	Title Say
 	// Commands act on the cluster, or are one set. A scene's move may have none.
 	Commands []string
-	// On is the object that invites the move, and From one that is dragged there. Both may be empty.
+	// On is the object that invites the move, and From one that is dragged there, if any.
 	On, From string
-	// Key, if set, gives it the colour of that key. Icon, if set, stands for it where room is short.
+	// Key gives it the colour of that key, and Icon stands for it where room is short.
 	Key, Icon string
 	// Setting names the row of a machine in which it is one of the values.
 	Setting string

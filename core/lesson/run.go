@@ -68,7 +68,7 @@ type runner struct {
 	unmatched      []subjectItem
 	time           []string // the latest time= declared
 	scenes         []markedScene
-	moveObjects []moveObject
+	moveObjects    []moveObject
 	drill          *Drill
 	stopShown      bool   // the latest stop of the file is one of this run
 	latestTask     string // the name of the one that was declared last, shown or not

@@ -33,8 +33,8 @@ type sceneKey struct {
 func (s *Session) addScene(in *view.Input) {
 	r, f := s.run(), &s.figure
 	_, isFlow := in.Screen.(topology.Screen) // a machine's sites are laid out for each moment
-	if r.Live() && (in.Machine == nil || !isFlow) || len(r.Stops) == 0 || in.Cue.End == nil || in.Beside != nil ||
-		r.OnClusterScreen() && s.zoomLevel() != levelCluster {
+	if r.Live() && (in.Machine == nil || !isFlow) || len(r.Stops) == 0 || in.Cue.End == nil ||
+		in.Beside != nil || r.OnClusterScreen() && s.zoomLevel() != levelCluster {
 		return
 	}
 	r = f.Anchor(&s.library, r)

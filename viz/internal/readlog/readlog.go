@@ -45,8 +45,8 @@ func Scan(run Run) (reads []Read) {
 	return reads
 }
 
-// Latest lists, in order, the last few reads with records up to a step. It looks back only as far as
-// a running clock keeps single steps.
+// Latest lists, in order, the last few reads with records up to a step. It looks back only as far
+// as a running clock keeps single steps.
 func Latest(run Run, step int) (reads []Read) {
 	const readsMost, stepsMost = 16, 512
 	for n := step; n > max(step-stepsMost, 0) && len(reads) < readsMost; n-- {
