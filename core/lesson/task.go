@@ -190,6 +190,9 @@ type Progress struct {
 	entries []trace.Entry // the commands before it
 	since   int           // events after this step count for the current task
 	walk    *trace.Walk   // stays at the last step examined, for the next tick of a running clock
+	// settled is the progress at the end of the last command. It stays valid when the clock steps
+	// after that are folded, as they are before every new command.
+	settled *Progress
 }
 
 // Advance checks a stop's tasks at the stop and after each later command. It examines only the new
@@ -198,7 +201,12 @@ func (p Progress) Advance(stop *Stop, tl *trace.Timeline) Progress {
 	if len(stop.Tasks) == 0 || stop.Step > tl.Len() {
 		return Progress{}
 	}
-	if !p.continuesIn(tl) {
+	switch settled := p.settled; {
+	case p.continuesIn(tl):
+	case settled != nil && settled.continuesIn(tl):
+		p = *settled
+		p.settled, p.walk = settled, tl.Walk()
+	default:
 		p = Progress{checked: stop.Step - 1, since: stop.Step, walk: tl.Walk()}
 	}
 	p.DoneAt, p.entries = slices.Clip(p.DoneAt), tl.Journal().Lines
@@ -206,7 +214,7 @@ func (p Progress) Advance(stop *Stop, tl *trace.Timeline) Progress {
 	entries := p.entries
 	first := sort.Search(len(entries), func(i int) bool { return entries[i].At > p.checked })
 	commandAt := max(lastCommandAt(entries[:first]), stop.Step)
-	for _, entry := range append(slices.Clip(entries[first:]), trace.Entry{At: tl.Len()}) {
+	for i, entry := range append(slices.Clip(entries[first:]), trace.Entry{At: tl.Len()}) {
 		if entry.At > p.checked && entry.At > 0 {
 			if len(stop.Moves) > 0 { // a machine's dare is about the latest move
 				p.since = commandAt
@@ -217,6 +225,10 @@ func (p Progress) Advance(stop *Stop, tl *trace.Timeline) Progress {
 				p.DoneAt, p.since = append(p.DoneAt, entry.At), commandAt
 			}
 			p.checked, p.hash = entry.At, tl.Step(entry.At).Hash
+			if before := entries[:first+i]; len(before) > 0 && !before[len(before)-1].IsClock() {
+				p.settled = &Progress{DoneAt: p.DoneAt, checked: p.checked, hash: p.hash,
+					entries: before, since: p.since}
+			}
 		}
 		if !entry.RunOn {
 			commandAt = max(entry.At, stop.Step)
