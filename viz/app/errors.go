@@ -37,8 +37,20 @@ func (s *Session) noteClock(err error) {
 	}
 }
 
+// isHistoryLimit reports whether an error says that a history can grow no further.
+func isHistoryLimit(err error) bool {
+	if r, ok := errors.AsType[*refusal](err); ok {
+		return r.key == "error.clock-limit" || r.key == "error.too-much-work"
+	}
+	e, ok := errors.AsType[*line.Error](err)
+	return ok && (e.Key == line.ErrManySteps || e.Key == line.ErrManyLines)
+}
+
 // words tells an error in the session's language.
 func (s *Session) words(err error) string {
+	if isHistoryLimit(err) && s.run().IsMachine() { // its reader has no console and no Undo
+		return s.say("error.machine-limit")
+	}
 	var r *refusal
 	if errors.As(err, &r) {
 		return s.say(r.key)

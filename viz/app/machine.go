@@ -55,6 +55,18 @@ func (s *Session) makeMachineMove(id, object string) error {
 	return player.NotAmong(id, slices.Compact(known))
 }
 
+// expireRefusal gives a running machine its line back, once a refusal has had time to be read.
+func (s *Session) expireRefusal(seconds float32) {
+	const readingSeconds = 5
+	if s.menu.problem == "" || !s.playhead.Playing || !s.run().IsMachine() {
+		return
+	}
+	if s.menu.problemSeconds += seconds; s.menu.problemSeconds >= readingSeconds {
+		s.menu.problem, s.menu.problemSeconds = "", 0
+		s.changed()
+	}
+}
+
 // actedOn returns what stands for @ in a move, given the object that the reader has named.
 func actedOn(w *world.World, move *lesson.Move, named string) (object string, exists bool) {
 	switch move.On {
@@ -78,7 +90,7 @@ func (s *Session) machineMoves(in *view.Input, now *player.State, all bool) (lis
 		if !all && !move.Offered(w, r.Timeline, now.Step) {
 			continue
 		}
-		for _, place := range placesOf(w, move) {
+		for _, place := range movePlaces(w, move) {
 			m := s.invitation(in, move, place.object)
 			if place.argument != "" {
 				m.Line += " on=" + place.argument
@@ -94,7 +106,7 @@ func (s *Session) machineMoves(in *view.Input, now *player.State, all bool) (lis
 // movePlace is an object on which a move is offered, and its on= in the move's command.
 type movePlace struct{ object, argument string }
 
-func placesOf(w *world.World, move *lesson.Move) (places []movePlace) {
+func movePlaces(w *world.World, move *lesson.Move) (places []movePlace) {
 	const recordsInView = 16
 	switch move.On {
 	case "", subject.AnyRequest, subject.AnyResponse:

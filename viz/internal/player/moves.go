@@ -2,8 +2,10 @@ package player
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/lesson"
+	"highwater/core/trace"
 )
 
 // MovesAt lists the moves that a figure offers at a stop, which may be -1. Its last stop has none,
@@ -40,13 +42,28 @@ func (f *Figure) ChoosesByMoves(r *Run, p *lesson.Param) bool {
 // IsMachine reports whether the run is a live scenario that the reader operates through moves.
 func (r *Run) IsMachine() bool { return r.Live() && len(r.Home().Stops[0].Moves) > 0 }
 
-// FollowsLastMove reports whether a step comes after the start of the reader's last move.
+// FollowsLastMove reports whether a step comes after the start of the reader's last move. That is
+// found by its commands, because a link does not say which of them were given together.
 func (r *Run) FollowsLastMove(step int) bool {
-	command, _ := r.LastCommand()
-	if step > command.At || r.Before == nil {
-		return step > command.At
+	last, given := r.LastCommand()
+	if !given || step > last.At {
+		return true
 	}
-	return r.TimeAfter(step) > r.Before.TimeAfter(r.Before.Complete(r.BeforeBeat))
+	entries := r.Timeline.Journal().Lines[r.OwnFrom:]
+	for len(entries) > 0 && entries[len(entries)-1].RunOn {
+		entries = entries[:len(entries)-1]
+	}
+	return slices.ContainsFunc(r.Home().Stops[0].Moves, func(m lesson.Move) bool {
+		first := len(entries) - len(m.Commands)
+		return first >= 0 && step > entries[first].At &&
+			slices.EqualFunc(entries[first:], m.Commands, hasSameVerb)
+	})
+}
+
+func hasSameVerb(entry trace.Entry, command string) bool {
+	given, _, _ := strings.Cut(entry.Text, " ")
+	declared, _, _ := strings.Cut(command, " ")
+	return !entry.RunOn && given == declared
 }
 
 // ForgetEarlierUndos leaves one move to undo. Each would keep a history of its own, and a machine
