@@ -50,7 +50,7 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.do(`f.scrollIntoView()`)
 	p.await("the progress", `localStorage.getItem("highwater.scenes")
 		?.includes(f.getAttribute("lesson") + "/" + f.getAttribute("scene"))`)
-	assert.Regexp(t, `^Scene \d of 7$`, p.text("#contents summary"))
+	assert.Regexp(t, `^Scene \d of 8$`, p.text("#contents summary"))
 	p.do("localStorage.clear()")
 }
 
