@@ -304,12 +304,7 @@ func (p *painter) ticks(row draw.Box) {
 	if origin := p.Lanes[len(p.Lanes)-1].Origin; origin != "" {
 		order = append(order, Tick{Label: origin})
 	}
-	for i := 1; i < len(p.Ticks); i++ {
-		if p.Ticks[i].Tone != p.Ticks[i-1].Tone {
-			order = append(order, p.Ticks[i-1:i+1]...)
-		}
-	}
-	for _, tick := range append(order, p.Ticks...) {
+	for _, tick := range append(order, p.innerTicks()...) {
 		p.label(tick, tick.At, row, p.words.In(p.T.Mute), 0.5)
 	}
 	p.At(draw.Labels, func() {
@@ -331,6 +326,20 @@ func (p *painter) ticks(row draw.Box) {
 			}
 		}
 	})
+}
+
+// innerTicks are those to label after the ends, a change of tone first. Where several thresholds
+// divide the axis, they tell every tone already.
+func (p *painter) innerTicks() (order []Tick) {
+	if p.Slider != nil && len(p.Slider.Thresholds) > 1 {
+		return nil
+	}
+	for i := 1; i < len(p.Ticks); i++ {
+		if p.Ticks[i].Tone != p.Ticks[i-1].Tone {
+			order = append(order, p.Ticks[i-1:i+1]...)
+		}
+	}
+	return append(order, p.Ticks...)
 }
 
 // label places a tick, with the first share of its width to the left that leaves it free.
