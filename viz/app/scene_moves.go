@@ -87,7 +87,7 @@ func (s *Session) move(l line.Line) error {
 }
 
 // makeSceneMove sets a move's value, and plays on to the next decision. What has been dragged is
-// already where the next stop has it.
+// already where the next stop has it, except a client: it has yet to start in its new site.
 func (s *Session) makeSceneMove(moves []lesson.Move, id string) error {
 	var ids []string
 	for _, move := range moves {
@@ -100,7 +100,8 @@ func (s *Session) makeSceneMove(moves []lesson.Move, id string) error {
 			}
 		}
 		decided := s.playhead.Beat
-		if move.From != "" {
+		target, _ := actions.ParseObject(move.On, s.run().Timeline.World(s.playhead.Shown()))
+		if move.From != "" && target.Kind != view.SelectCluster {
 			s.playhead.StopBy(1, s.lang)
 			s.playhead.Settle()
 		}

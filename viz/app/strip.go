@@ -121,7 +121,7 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop),
 		Ahead: r.StopAt(s.playhead.Beat) < stop}
 	if rests := s.playhead.RestingStop(true); rests >= 0 && s.figure.IsBare() {
-		race.Slider.Urges = rests == s.controlDecision()
+		race.Slider.Urges = rests == s.controlDecision() && len(s.figure.MovesAt(r, rests)) == 0
 	}
 	if judged {
 		race.Slider.Thresholds = s.thresholds(race, p, r.Stops[stop].ID)
