@@ -55,6 +55,8 @@ var partsByScreen = []struct {
 		{"offset-syncs", "†‡ MirrorMaker 2's offset syncs, as ties between the logs"},
 		{"mirror-components", "†‡ a diagram of the fetcher threads"},
 		{"state-graph", "‡ the state machine, whose arrows are buttons"},
+		{"life-cycle", "‡ all nine states, with the present one and those that it has passed"},
+		{"stop-steps", "‡ the five steps of a stop, each with its result"},
 		{"next-command", "†‡ what the lesson's next command would delete, if an arrow gives it"},
 		{"tiles", "‡ the logs to scale, in tiles with the letter of their first site"},
 		{"replicas", "‡ a log for each replica, in the sites of the cast's brokers"},

@@ -51,6 +51,8 @@ func (s *scene) mirrorFlow() flow {
 	switch state := restingState(s.mirrorState()); {
 	case p == nil:
 		f.tint, f.idle = s.T.Plain, true
+	case s.isBetweenStates():
+		f.status, f.tint, f.idle = []string{say("sites.idle")}, s.T.State, true
 	case p.State == mirror.Stopping:
 		f.status, f.tint, f.idle = []string{p.State.String()}, s.T.State, true
 	case state == mirror.Stopped:
@@ -155,6 +157,9 @@ func (s *scene) drawLink() {
 	}
 	if t, ok := s.translation(); ok {
 		_, left = left.CutLeft(max(s.x(t.copy.source, t.Upstream)-left.X, 0), partsApart)
+	}
+	if ties := s.ties(); ties != nil && s.namesTies() {
+		_, left = left.CutLeft(max(ties[len(ties)-1].from.X-left.X, 0), partsApart)
 	}
 	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
 	var label draw.Box

@@ -100,9 +100,6 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	title, row = row.CutLeft(view.Whole(s.Kit, title, words, name, cluster.Letter(site)), apart)
 	target.Mark(s.Kit, title)
 	if s.in.Cue.Parts.Names(partSiteEpochs) && l.made {
-		racks := row
-		racks.W -= numberRoom
-		_, row = row.CutLeft(s.drawBrokers(site, racks).X-row.X, partsApart)
 		s.drawSiteEpoch(l, row)
 		return
 	}
@@ -173,18 +170,26 @@ func (s *scene) drawBrokers(site int, row draw.Box) draw.Box {
 			shape = nodeview.DarkServer
 		}
 		rack := place.Pad((place.W-size)/2, (place.H-size)/2)
-		if b.ID == s.lanes[site].Node && s.in.Cue.Parts.Names(partSiteEpochs) { // it leads
-			s.At(draw.Boxes, func() { s.Rect(rack.Inset(-logMargin), s.T.Wait.Style(1.2, 4)) })
+		if shape == nodeview.DarkServer && !s.isDark(site) { // it would have the roof's colour
+			s.drawCrossedRack(rack)
+		} else {
+			shape.Draw(s.Kit, rack)
 		}
-		if shape == nodeview.DarkServer && !s.isDark(site) { // it has the roof's colour
-			s.At(draw.Boxes, func() { s.Rect(rack.Inset(-logMargin), s.T.Gone.Style(1.2, 4)) })
-		}
-		shape.Draw(s.Kit, rack)
 		name := s.in.Say("stage.broker", "n", cluster.Number(b.ID))
 		s.press(draw.Hit{Box: place, Line: "select " + b.ID.String(), Say: name,
 			Tip: s.in.Say("sites.open-replicas", "name", name)})
 	}
 	return row
+}
+
+// drawCrossedRack draws a broker that is down.
+func (s *scene) drawCrossedRack(rack draw.Box) {
+	pen, b := draw.Edge(s.T.Gone.Edge, 2), rack.Inset(logMargin)
+	s.At(draw.Boxes, func() {
+		s.Rect(rack, draw.Fill(s.T.Gone.Fill).Round(logMargin))
+		s.Line(pen, draw.P(b.X, b.Y), draw.P(b.Right(), b.Bottom()))
+		s.Line(pen, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Y))
+	})
 }
 
 // roofNotes are the words after the racks, longest first.
