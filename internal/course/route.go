@@ -99,7 +99,7 @@ func (rs Routes) After(r *Route) *Route {
 }
 
 // formerParts are the values of part= in released lesson files that have joined a chapter.
-var formerParts = map[string]string{"replicas": "producer", "corruption": "compaction-bug",
+var formerParts = map[string]string{"replicas": "replication", "corruption": "compaction-bug",
 	"coordination": "compaction-bug"}
 
 // OfPart returns the chapter that a lesson file names in part=, or nil.

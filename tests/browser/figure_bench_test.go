@@ -170,8 +170,8 @@ func BenchmarkEssay(b *testing.B) {
 	}
 }
 
-// BenchmarkChapter reads each chapter of the site on a phone that saves data, and uses every control
-// that needs no simulator.
+// BenchmarkChapter reads each chapter of the site on a phone that saves data, and uses every
+// control that needs no simulator.
 func BenchmarkChapter(b *testing.B) {
 	site, _ := publish(b, "")
 	for _, chapter := range course.Builtin().Chapters() {

@@ -102,7 +102,8 @@ func BenchmarkMachinePress(b *testing.B) {
 				})`, 7*i)))
 			}
 			slices.Sort(times)
-			fmt.Printf("%s: median %.0f ms, slowest %.0f ms\n", name, times[moves/2], times[moves-1])
+			fmt.Printf("%s: median %.0f ms, slowest %.0f ms\n", name, times[moves/2],
+				times[moves-1])
 			slowest = max(slowest, times[moves-1])
 		})
 		b.ReportMetric(slowest, "ms")

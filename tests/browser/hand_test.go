@@ -182,7 +182,8 @@ func TestATermAndItsObjectLightEachOther(t *testing.T) {
 		"```highwater\nlesson: lost-response\nscene: duplicate\nid: f\n```\n")
 	const lit = `[...document.querySelectorAll("[data-lit]")].map((e) => e.textContent).join()`
 	ringed := func(name string) string {
-		return fmt.Sprintf(`getComputedStyle(part("f", '[data-names~="%s"]')).stroke !== "none"`, name)
+		return fmt.Sprintf(`getComputedStyle(part("f", '[data-names~="%s"]')).stroke !== "none"`,
+			name)
 	}
 	pointAt := func(b box) {
 		p.mouse(input.DispatchMouseEventTypeMouseMoved, b.X+b.W/8, b.Y+b.H/2, 0)

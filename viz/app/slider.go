@@ -223,8 +223,8 @@ func (s *Session) slideTo(p *lesson.Param, value string) error {
 	return s.replay(r.Variant, player.WithSetting(slices.Clone(r.Settings), p.Name, value))
 }
 
-// checkTypedValue refuses a value for a bare figure's handle in the words of its axis. The reader of
-// a figure has never seen the parameter's name.
+// checkTypedValue refuses a value for a bare figure's handle in the words of its axis. The reader
+// of a figure has never seen the parameter's name.
 func (s *Session) checkTypedValue(l line.Line) error {
 	p := s.figure.Controlled(s.run().Lesson)
 	if p == nil || p.Range.Unit == "" || !s.figure.IsBare() {

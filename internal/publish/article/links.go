@@ -70,8 +70,8 @@ func (d *Document) checkLink(l stopLink) {
 		query.Del("object")
 	}
 	if err != nil || stop == "" && !l.isTerm() || len(query) > 0 {
-		d.problems.add(l.line, "link %.80q: expected #at=STOP or #at=STOP&figure=ID, or a Markdown "+
-			"link to #object=NAME", l.fragment)
+		d.problems.add(l.line, "link %.80q: expected #at=STOP or #at=STOP&figure=ID, or a "+
+			"Markdown link to #object=NAME", l.fragment)
 		return
 	}
 	if l.isTerm() {

@@ -33,8 +33,8 @@ func TestATermNamesAnObjectOfItsFigure(t *testing.T) {
 		twoCopies + "[it](#object=b2)\n\n## Next\n\n" + oneBroker:                 "",
 		twoCopies + "\n[it](#object=b2&figure=copies)\n\n" + oneBroker:            "",
 
-		"\n[x](#object=key:bob)\n\n" + twoCopies: `post.md:2: link "#object=key:bob": the figure on ` +
-			`line 4 has no object "key:bob"; it has b1, b2, follower, key:alice, leader, log`,
+		"\n[x](#object=key:bob)\n\n" + twoCopies: `post.md:2: link "#object=key:bob": the ` +
+			`figure on line 4 has no object "key:bob"; it has b1, b2, follower, key:alice, leader, log`,
 		"[x](#object=b1&at=never)\n\n" + twoCopies:        `no stop "never"; it has empty, written`,
 		"[x](#object=b1&figure=other)\n\n" + twoCopies:    `no figure has the id "other"`,
 		"[x](#object=b1&colour=red)\n\n" + twoCopies:      "a Markdown link to #object=NAME",
@@ -72,5 +72,6 @@ func TestAPageHasRowsOfLinksAndFoldedSections(t *testing.T) {
 	html, err := d.HTML(nil)
 	require.NoError(t, err)
 	assert.Regexp(t, `(?s)^<p class="links">.*<p>See .*<details class="folded"><summary>`+
-		`<h2 id="old" class="folded">Sources</h2>\s*</summary><p>Hidden.</p>\s*</details>\s*<h2`, html)
+		`<h2 id="old" class="folded">Sources</h2>\s*</summary>`+
+		`<p>Hidden.</p>\s*</details>\s*<h2`, html)
 }

@@ -108,7 +108,8 @@ func TestARecordingShowsWhatTheSimulatorDraws(t *testing.T) {
 			require.NoError(t, live.session.Do("seek stop="+stop.ID))
 			require.NoError(t, live.setLook(looks[i%2]))
 			var want vectortest.Picture
-			require.NoError(t, want.Apply((&vector.Encoder{WithNames: true}).Append(nil, live.frame())))
+			encoder := vector.Encoder{WithNames: true}
+			require.NoError(t, want.Apply(encoder.Append(nil, live.frame())))
 			got := pictureAt(t, take, stop.Frame)
 			require.Len(t, got, len(want), "%s at %s", lesson, stop.ID)
 			for j := range want {
