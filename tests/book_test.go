@@ -62,7 +62,8 @@ func hasHandle(report bare.Report) bool {
 
 func TestEveryBookSceneWaitsForAnActionOrHasAHandle(t *testing.T) {
 	eachBookScene(t, func(t *testing.T, s bookScene) {
-		waits := slices.DeleteFunc(s.FigureReport().Stops, func(s bare.Stop) bool { return !s.Waits })
+		waits := slices.DeleteFunc(s.FigureReport().Stops,
+			func(stop bare.Stop) bool { return !stop.Waits })
 		widths := figureWidths
 		if !suite.Full {
 			widths = widths[s.index%2:][:1]

@@ -58,26 +58,27 @@ func checkLastBlock(t *testing.T, start string, messages map[string]string) {
 func TestTheRulesOfAScenesMoves(t *testing.T) {
 	const needsObject, setsControl = "needs the one object", "can only set its scene's control="
 	checkLastBlock(t, sceneStart, map[string]string{
-		"move m on=b1.": "",
+		"move m on=b1.":                       "",
+		"move m on=response.":                 "",
+		"move m on=late.|producer late":       "",
+		"move m on=nobody if=(n=2).":          "",
+		"move m.":                             needsObject,
+		"move m on=(b1, b2).":                 needsObject,
+		"move m on=b1 do=(kill b1).":          setsControl,
+		"move m on=b1 do=(set other=1).":      setsControl,
+		"move m on=b1 do=(set n=2 other=1).":  setsControl,
+		"move m on=b1 do=(set n=2, set n=1).": setsControl,
+		"move m on=b1 do=(set n=3).":          `"3" is not among the values= of param n`,
+		"move m on=b1 given=(b1.up=1).":       "a move after say takes no given=",
+		"move m on=b1 task=(a).":              "a move after say takes no task=",
+		"move m on=b1 icon=star.":             "power",
+		"move m on=nobody.":                   "on=nobody: there is no broker",
+		"move m on=b1 from=nobody.":           "from=nobody: there is no broker",
+		"move m on=b1.|move m on=b1.":         `duplicate move "m" at stop first`,
+		"counter fact=b1.leo.":                "a counter needs clock=running",
+
 		"move m on=b2 from=shop key=alice icon=power do=(set n=2).": "",
-		"move m on=response.":                                       "",
-		"move m on=late.|producer late":                             "",
-		"move m on=nobody if=(n=2).":                                "",
-		"move m.":                                                   needsObject,
-		"move m on=(b1, b2).":                                       needsObject,
-		"move m on=b1 do=(kill b1).":                                setsControl,
-		"move m on=b1 do=(set other=1).":                            setsControl,
-		"move m on=b1 do=(set n=2 other=1).":                        setsControl,
-		"move m on=b1 do=(set n=2, set n=1).":                       setsControl,
 		"scene t|say at=x.|move m on=b1 do=(set n=2).":              setsControl,
-		"move m on=b1 do=(set n=3).":                                `"3" is not among the values= of param n`,
-		"move m on=b1 given=(b1.up=1).":                             "a move after say takes no given=",
-		"move m on=b1 task=(a).":                                    "a move after say takes no task=",
-		"move m on=b1 icon=star.":                                   "power",
-		"move m on=nobody.":                                         "on=nobody: there is no broker",
-		"move m on=b1 from=nobody.":                                 "from=nobody: there is no broker",
-		"move m on=b1.|move m on=b1.":                               `duplicate move "m" at stop first`,
-		"counter fact=b1.leo.":                                      "a counter needs clock=running",
 		"sandbox at=s until=(b1.leo=9).|move m on=b1 do=(kill b1).": "a task's move takes no on=",
 	})
 }
@@ -105,18 +106,20 @@ func TestTheRulesOfAMachinesMovesAndCounters(t *testing.T) {
 		strings.TrimSuffix(full, "|"):                            "",
 		move + strings.Repeat(counter+"|", 2) + counter:          "",
 
-		"move m on=b1.":                                         "a move needs 1 to 12 commands",
-		"move m on=b1 do=(explode @).":                          "explode",
-		"move m do=(set size=2).":                               "size",
-		"move m do=(kill @).":                                   "so it needs on=",
-		"move m from=shop do=(kill b1).":                        "from= needs the object to drag it to",
-		"move m do=(kill b1) task=(a).":                         "a machine's move takes no task=",
-		"move m on=nobody do=(kill b1).":                        "on=nobody: there is no broker",
-		"move m on=(b1, b1) do=(kill @).":                       `duplicate move "m" at stop free`,
-		"move m do=(kill b{b1.nothing}).":                       "b1.nothing",
-		"move m on=b2 do=(kill @) given=(@.no=1).":              "b2.no",
-		"move m setting=acks do=(kill b1).":                     together,
-		"move m chosen=(b1.up=1) do=(kill b1).":                 together,
+		"move m on=b1.":                  "a move needs 1 to 12 commands",
+		"move m on=b1 do=(explode @).":   "explode",
+		"move m do=(set size=2).":        "size",
+		"move m do=(kill @).":            "so it needs on=",
+		"move m from=shop do=(kill b1).": "from= needs the object to drag it to",
+		"move m do=(kill b1) task=(a).":  "a machine's move takes no task=",
+
+		"move m on=nobody do=(kill b1).":           "on=nobody: there is no broker",
+		"move m on=(b1, b1) do=(kill @).":          `duplicate move "m" at stop free`,
+		"move m do=(kill b{b1.nothing}).":          "b1.nothing",
+		"move m on=b2 do=(kill @) given=(@.no=1).": "b2.no",
+		"move m setting=acks do=(kill b1).":        together,
+		"move m chosen=(b1.up=1) do=(kill b1).":    together,
+
 		"move m setting=s chosen=(b1.no=1) do=(kill b1).":       "b1.no",
 		"move m on=b1 setting=s chosen=(b1.up=1) do=(kill b1).": "remove on= or setting=",
 		full + "move more do=(kill b1).":                        "at most 24 at a stop",
@@ -156,7 +159,8 @@ func continued(t *testing.T, tl *trace.Timeline, commands ...string) *trace.Time
 
 func TestAMachinesMoveFollowsItsObjectAndTheWorld(t *testing.T) {
 	run, err := playBlocks(machineStart +
-		"move off on=(b1, b2) do=(kill @, send shop orders records=(at={b1.leo})) given=(@.up=1).|" +
+		"move off on=(b1, b2) do=(kill @, send shop orders records=(at={b1.leo})) " +
+		"given=(@.up=1).|" +
 		"move all setting=acks chosen=(shop.acks=-1) do=(restart shop acks=all).")
 	require.NoError(t, err)
 	state := func(commands ...string) (moves []string) {
@@ -247,7 +251,8 @@ func factsOf(t *testing.T, names string) func(*world.World) string {
 func TestTheFactsThatMovesDependOn(t *testing.T) {
 	const start = "cluster brokers=2; topic orders assignment=(b1:b2); producer shop; " +
 		"consumer billing orders group=g; wait 5s"
-	scenario.Check(t, start, factsOf(t, "b1.leads b2.leads b2.slowed b1.compacted shop.up billing.up"),
+	const names = "b1.leads b2.leads b2.slowed b1.compacted shop.up billing.up"
+	scenario.Check(t, start, factsOf(t, names),
 		[]scenario.Row{
 			{"at the start", "", "1 0 0s 0 1 1"},
 			{"another leader", "stop b1; wait 5s", "0 1 0s 0 1 1"},

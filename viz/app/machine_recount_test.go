@@ -87,7 +87,7 @@ func (c *recount) follow(s *Session) {
 			c.count(&step.Events[i])
 			eventful = true
 		}
-		if strings.HasPrefix(step.Cause.Line, "produce ") { // it waits for responses, and shows none
+		if strings.HasPrefix(step.Cause.Line, "produce ") { // it hides its responses
 			c.acknowledged += c.appended - appended
 		}
 	}
@@ -148,8 +148,10 @@ func (c *recount) findDeletedKey(leader *broker.Replica) {
 	if c.resurrected || len(c.alice(leader.Log)) > 0 {
 		return
 	}
-	c.resurrected = slices.ContainsFunc(cluster.PartitionIn(c.world, 0, 0, 0).ISR,
-		func(id api.NodeID) bool { return lastValue(c.alice(cluster.Log(c.world, id, 0, 0))) != "" })
+	hasValue := func(id api.NodeID) bool {
+		return lastValue(c.alice(cluster.Log(c.world, id, 0, 0))) != ""
+	}
+	c.resurrected = slices.ContainsFunc(cluster.PartitionIn(c.world, 0, 0, 0).ISR, hasValue)
 }
 
 // findLosses counts, once, each acknowledged record that a leader lacks.
@@ -262,15 +264,20 @@ func (c *recount) overtaken(records []storedRecord) (count int64) {
 	return count
 }
 
+// onOneDisk takes a retry that another leader has written for another record, as replicas do.
 func (c *recount) onOneDisk() (count int64) {
-	type place struct {
-		offset int
-		storedRecord
+	type written struct {
+		offset int64
+		epoch  int32
 	}
-	disks := map[place]int{}
+	disks := map[written]int{}
 	for _, id := range cluster.Brokers(c.world) {
-		for offset, r := range c.all(cluster.Log(c.world, id, 0, 0)) {
-			disks[place{offset, r}]++
+		for _, segment := range cluster.Log(c.world, id, 0, 0).Segments {
+			for _, b := range segment.Batches {
+				for offset := b.BaseOffset; offset <= b.LastOffset(); offset++ {
+					disks[written{offset, b.LeaderEpoch}]++
+				}
+			}
 		}
 	}
 	for _, n := range disks {

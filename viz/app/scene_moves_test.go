@@ -43,7 +43,7 @@ en: More orders are written.
 move off on=shop icon=power
 en: Switch off
 
-close shop
+crash shop
 
 say at=off
 en: The shop is off.
@@ -68,7 +68,9 @@ func waiting(s *Session) []string {
 	return state
 }
 
-func ordersWritten(s *Session) int64 { return s.playhead.World().Broker(1).Replica(0, 0).Log.EndOffset }
+func ordersWritten(s *Session) int64 {
+	return s.playhead.World().LeaderReplica(0, 0).Log.EndOffset
+}
 
 func TestASceneWaitsAtEachDecision(t *testing.T) {
 	s := openDecisions(t, "")
