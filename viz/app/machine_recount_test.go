@@ -15,7 +15,6 @@ import (
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/player"
 )
 
 // recount works out what the machines count, from events and logs alone. It reads neither the
@@ -25,6 +24,7 @@ type recount struct {
 	// seenStep is the last step of a command that has been counted, and now the time reached.
 	seenStep int
 	now      api.Time
+	step     stepTime
 	// world is the one after the steps that are being counted.
 	world *world.World
 
@@ -57,10 +57,14 @@ type promise struct {
 
 // siteRecount follows the pauses in writing that a failure or a move of the producer causes.
 type siteRecount struct {
-	writing             int
-	lastWrite, failedAt api.Time
-	pause               api.Span // the latest that has ended
+	writing           int
+	lastWrite, failed stepTime
+	// paused and resumed are the ends of the latest pause that is over.
+	paused, resumed stepTime
 }
+
+// stepTime is all that is known of an event's time. A command's step may last for seconds.
+type stepTime struct{ from, to api.Time }
 
 func newRecount(t testing.TB) *recount {
 	return &recount{t: t, delivered: map[storedRecord]bool{},
@@ -79,6 +83,7 @@ func (c *recount) follow(s *Session) {
 	eventful := false
 	for n := from + 1; n <= told; n++ {
 		step := r.Timeline.Step(n)
+		c.step = stepTime{from: r.TimeAfter(n - 1), to: step.At}
 		if c.now = step.At; r.Timeline.ClockSpan(n) == 0 {
 			c.seenStep = n
 		}
@@ -108,11 +113,11 @@ func (c *recount) count(e *event.Event) {
 			for i, r := range c.records(cluster.Log(c.world, e.Node, 0, 0), e.From, e.To+1) {
 				c.written[e.From+int64(i)] = r
 			}
-			c.sites.write(e.Node.Cluster(), c.now)
+			c.sites.write(e.Node.Cluster(), c.step)
 		}
 	case event.BrokerDown:
 		if e.Node.Cluster() == c.sites.writing {
-			c.sites.failedAt = cmp.Or(c.sites.failedAt, c.now)
+			c.sites.failed = cmp.Or(c.sites.failed, c.step)
 		}
 	case event.ClientMade:
 		if c.world.Producer(c.world.Name(e.Node)) != nil {
@@ -136,11 +141,11 @@ func (c *recount) count(e *event.Event) {
 	}
 }
 
-func (s *siteRecount) write(site int, now api.Time) {
-	if s.lastWrite != 0 && (site != s.writing || s.failedAt != 0) {
-		s.pause = api.Span(now - cmp.Or(s.failedAt, s.lastWrite))
+func (s *siteRecount) write(site int, at stepTime) {
+	if s.lastWrite.to != 0 && (site != s.writing || s.failed.to != 0) {
+		s.paused, s.resumed = cmp.Or(s.failed, s.lastWrite), at
 	}
-	s.writing, s.lastWrite, s.failedAt = site, now, 0
+	s.writing, s.lastWrite, s.failed = site, at, stepTime{}
 }
 
 // findDeletedKey looks for a replica in the ISR that has a value of which the leader has no trace.
@@ -301,12 +306,13 @@ func (c *recount) onlyInFirstSite(first *log.Log) int64 {
 		func(r storedRecord) bool { return copied[r] > 0 })))
 }
 
-// downtime is the length of the pause in writing that goes on, or else of the latest one.
-func (c *recount) downtime() api.Span {
-	if c.sites.failedAt != 0 {
-		return api.Span(c.now - c.sites.failedAt)
+// downtime bounds the length of the pause in writing that goes on, or else of the latest one.
+func (c *recount) downtime() (least, most api.Span) {
+	start, end := c.sites.paused, c.sites.resumed
+	if c.sites.failed.to != 0 {
+		start, end = c.sites.failed, stepTime{from: c.now, to: c.now}
 	}
-	return c.sites.pause
+	return api.Span(end.from - start.to), api.Span(end.to - start.from)
 }
 
 // requireCounters compares a machine's counters with the recount, and finds them in its frame.
@@ -316,9 +322,10 @@ func (c *recount) requireCounters(s *Session, drawn []string, where string) {
 		require.Contains(c.t, drawn, plain(reading.Text), about)
 		switch counter.Fact {
 		case "clock":
-			c.requireTime(c.now.Since(), reading.Count, about)
+			c.requireTime(c.now.Since(), c.now.Since(), reading.Count, about)
 		case "sites.downtime":
-			c.requireTime(c.downtime(), reading.Count, about)
+			least, most := c.downtime()
+			c.requireTime(least, most, reading.Count, about)
 		case "accounts-0.value.alice":
 			var value string
 			if leader := c.world.Clusters[0].LeaderReplica(0, 0); leader != nil {
@@ -333,13 +340,14 @@ func (c *recount) requireCounters(s *Session, drawn []string, where string) {
 
 func isNoDigit(r rune) bool { return r < '0' || r > '9' }
 
-// requireTime allows for the unit that a counter rounds to, and for the length of a tick.
-func (c *recount) requireTime(want api.Span, shown int64, about string) {
+// requireTime allows for the unit that a counter rounds to.
+func (c *recount) requireTime(least, most api.Span, shown int64, about string) {
 	unit := api.Second
 	for _, larger := range []api.Span{api.Minute, api.Hour} {
-		if want >= larger {
+		if most >= larger {
 			unit = larger
 		}
 	}
-	require.InDelta(c.t, int64(want), shown, float64(unit+player.TickLength), about)
+	require.Greater(c.t, api.Span(shown), least-unit, about)
+	require.LessOrEqual(c.t, api.Span(shown), most+api.Second/2, about)
 }
