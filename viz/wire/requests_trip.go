@@ -22,8 +22,8 @@ type progress struct{ sent, there, handled, back, lost float32 }
 // Labels change when an event is halfway, and markers once what it moves has landed.
 const halfway, landed = 0.5, 0.95
 
-// A message that is lost goes on for this share of that event.
-const dies = 0.7
+// A message that is lost goes on for a share of that event, and is crossed out by a later one.
+const dies, crossedOut = 0.06, 0.2
 
 // tokenSize is that of the sign on a response in flight, and of the cross on a lost message.
 const tokenSize = 18
@@ -222,7 +222,7 @@ func (d *diagram) lossWords(t *trip) string {
 // drawLoss crosses out a message where it was lost. Of several in a row, the last one says so.
 func (d *diagram) drawLoss(i int, at draw.Pt, shown float32) {
 	const radius = 6.5
-	t, r, ink := d.trips[i], radius*theme.Out(theme.Phase(shown, dies, 1)), d.T.Ink
+	t, r, ink := d.trips[i], radius*theme.Out(theme.Phase(shown, dies, crossedOut)), d.T.Ink
 	d.taken = append(d.taken, around(at, draw.P(tokenSize, tokenSize)))
 	d.At(draw.Boxes, func() {
 		d.Line(draw.Edge(ink, r/2.2), draw.P(at.X-r, at.Y-r), draw.P(at.X+r, at.Y+r))
