@@ -83,6 +83,7 @@ var partsByScreen = []struct {
 	{[]string{"stage", "calendar", "settings"}, []part{
 		{"table", "what a consumer would see"},
 		{"zoom", "the zoom box"},
+		{"offset-map", "‡ the cleaner, with the keys and offsets of its latest pass"},
 		{"retention-size", "the size against `retention.bytes`"},
 		{"log-start", "a tiered log's start"},
 	}},
@@ -129,6 +130,7 @@ var partsByScreen = []struct {
 		{"leader", "the broker that leads each partition"},
 		{"transactions", "‡ the LSO in place of the offsets; transactions and isolation levels"},
 		{"table", "‡ in a consumer, only the last value that it has read for each key"},
+		{"hash", "‡ in a producer, how the hash of its latest key picks the partition"},
 		{"segments", "‡ a bracket under the records of each segment"},
 		{"watermarks", "‡ the leader's high watermark, through all replicas"},
 	}},

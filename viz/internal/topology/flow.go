@@ -36,6 +36,7 @@ const (
 	partLeader         = "leader"
 	partTransactions   = "transactions"
 	partTable          = "table"
+	partHash           = "hash"
 	partSegments       = "segments"
 	partWatermarks     = "watermarks"
 )

@@ -51,9 +51,26 @@ func (f *flow) drawController(card *planner.Card) {
 		if p := f.World.Clusters[0].Partition(tp.Topic, tp.Partition); p != nil && p.Leader != 0 {
 			status = f.in.Say("cluster.leader-is", "n", cluster.Number(p.Leader))
 		}
+		if leader := f.elected(); leader != 0 {
+			status = f.in.Say("flow.elected", "n", cluster.Number(leader))
+		}
 	}
 	line := nodeview.Text{Forms: []string{status}, Words: f.T.Words(theme.Body).Bold().In(ink)}
 	controller.Telling(status).DrawCard(f.Kit, card, []nodeview.Text{line}, func(ui.Kit) {})
+}
+
+// elected is the leader of a scene's only partition, if another broker led it as the scene began.
+func (f *flow) elected() api.NodeID {
+	if f.live != nil || len(f.partitions) != 1 {
+		return 0
+	}
+	tp := f.partitions[0]
+	now := f.World.Clusters[0].Partition(tp.Topic, tp.Partition)
+	first := f.in.Stops()[0].After.Clusters[0].Partition(tp.Topic, tp.Partition)
+	if now == nil || first == nil || now.Leader == first.Leader {
+		return 0
+	}
+	return now.Leader
 }
 
 // drawProducer draws a producer with the oldest record that it has yet to get into a log.
@@ -64,6 +81,7 @@ func (f *flow) drawProducer(card *planner.Card) {
 	producer.Telling(cmp.Or(status.Forms...)).DrawCard(f.Kit, card, []nodeview.Text{status},
 		func(ui.Kit) {
 			f.drawRemark(card)
+			f.drawHash(card)
 			if f.live != nil {
 				f.drawWaiting(f.withButtons(name, card.Records), name)
 			} else if producer.Exists() && !card.Records.Empty() {
