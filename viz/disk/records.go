@@ -321,6 +321,11 @@ func (s *shot) gap(x *slot, b draw.Box) {
 			style = draw.Edge(s.T.Gone.Edge, 1.6)
 		}
 		s.At(draw.Boxes, func() { s.Rect(tile, style.Dashed(2, 3).Round(min(5, tile.W/4))) })
+		compacted := s.now().LogStart <= x.From && x.To <= s.before.EndOffset
+		if count := x.To - x.From; count > 1 && compacted {
+			view.Whole(s.Kit, tile, s.T.Words(theme.Body).In(s.T.Mute).At(draw.Middle),
+				fmt.Sprint("−", count))
+		}
 		return
 	}
 	c := s.cellOf(r, b.W)
