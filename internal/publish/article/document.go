@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/yuin/goldmark/ast"
+
+	"highwater/viz/i18n"
 )
 
 // Limits of an article.
@@ -36,6 +38,8 @@ type Document struct {
 	MDX bool
 
 	questions []*Figure // the blocks that have no lesson
+	texts     *i18n.Texts
+	notesLang string // of Differences
 
 	source []byte
 	// body has the offsets of source. Its front matter is blank, and its lines end in LF or CRLF.

@@ -58,6 +58,7 @@ func (d *Document) Check(o Options) error {
 		return err
 	}
 	d.SetTexts(texts, o.Lang)
+	d.texts, d.notesLang = texts, cmp.Or(o.Lang, "en")
 	byLesson := map[string][]*Figure{}
 	for i, f := range d.Figures {
 		f.number = i + 1
