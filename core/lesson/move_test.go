@@ -153,11 +153,12 @@ func TestADrillTakesItsWorkloadFromAParameter(t *testing.T) {
 	assert.ErrorContains(t, err, "from 1 to")
 }
 
-func TestARunningClockHasNoScenesOrLateCommands(t *testing.T) {
+func TestARunningClockHasNoMovesScenesOrLateCommands(t *testing.T) {
 	const live = "lesson id=x screen=cluster clock=running.|cluster|"
 	for lines, want := range map[string]string{
-		"scene s|sandbox at=s.": "has no scenes",
-		"sandbox at=s.|drill":   "go before the sandbox stop",
+		"sandbox at=s until=(b1.leo=1).|move m do=(kill b1).": "incidents instead of moves",
+		"scene s|sandbox at=s.":                               "has no scenes",
+		"sandbox at=s.|drill":                                 "go before the sandbox stop",
 	} {
 		_, err := Parse("x", []byte(blocks(live+lines)))
 		assert.ErrorContains(t, err, want)

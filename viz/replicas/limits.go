@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"highwater/core/coordinate"
 	"highwater/viz/draw"
@@ -23,8 +22,7 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	x, offset := b.way(r.report(l.settled().Report), r.report(l.agreed.Report),
 		b.play.Settled(&l.Log))
 	box, short := barBox(row, b.ax.X, x), fmt.Sprint(r.reportName, " ", offset)
-	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short},
-		Names: strings.ToLower(r.reportName)}
+	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short}}
 	holds := b.holds(l, r.markers) && !b.in.Cue.Question
 	_, after := barBox(row, b.ax.X, b.widened(row).Right()).CutLeft(box.W, sideGap)
 	// The first broker explains its bar: after it, clear of the limit's pole, or else in it.
@@ -74,8 +72,7 @@ func (s *scene) drawLimits() {
 		lead := s.knowerOf(r)
 		moved := theme.Phase(s.play.Settled(&lead.Log), reportsFor, 1)
 		x, offset := s.way(r.limit(lead.settled()), r.limit(lead.agreed), moved)
-		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset),
-			Names: strings.ToLower(r.limitName)}
+		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset)}
 		if offset == 0 && r.limit(lead.settled()) <= coordinate.Unset {
 			if !s.hasReports() && !s.hasCleaner(lead) { // nothing waits for it
 				continue
@@ -136,20 +133,16 @@ func (s *scene) drawProtected(flagRight float32, row draw.Box) {
 	}
 }
 
-// slowest is the replica with the shortest bar of a round.
-func (s *scene) slowest(r round) *lane {
-	slowest := s.lead()
+// lowest is the end of the shortest bar of a round.
+func (s *scene) lowest(r round) int64 {
+	least := r.report(s.lead().settled().Report)
 	for i := range s.lanes {
-		l := &s.lanes[i]
-		if l.agreed != nil && r.report(l.settled().Report) < r.report(slowest.settled().Report) {
-			slowest = l
+		if l := &s.lanes[i]; l.agreed != nil {
+			least = min(least, r.report(l.settled().Report))
 		}
 	}
-	return slowest
+	return int64(least)
 }
-
-// lowest is the end of that bar.
-func (s *scene) lowest(r round) int64 { return int64(r.report(s.slowest(r).settled().Report)) }
 
 // drawPole continues a limit behind the brokers' bars, and leaves out their names. It is dashed in
 // a running replica that has not been told, if the picture has the messages that explain this.

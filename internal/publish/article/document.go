@@ -13,8 +13,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/yuin/goldmark/ast"
-
-	"highwater/viz/i18n"
 )
 
 // Limits of an article.
@@ -38,8 +36,6 @@ type Document struct {
 	MDX bool
 
 	questions []*Figure // the blocks that have no lesson
-	texts     *i18n.Texts
-	notesLang string // of Differences
 
 	source []byte
 	// body has the offsets of source. Its front matter is blank, and its lines end in LF or CRLF.
@@ -48,11 +44,9 @@ type Document struct {
 	root       ast.Node
 	lang       string // from the front matter
 	links      []stopLink
-	// headingLines part the figures, for the terms between them.
-	headingLines []int
-	problems     Problems
-	warnings     []string
-	images       string // as in Options
+	problems   Problems
+	warnings   []string
+	images     string // as in Options
 }
 
 // IsMDX reports whether a file's name says that it is MDX.

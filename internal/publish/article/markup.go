@@ -37,12 +37,9 @@ func (d *Document) Markdown(root string) []byte {
 		edits = append(edits, d.replaceBlock(f, paragraphs))
 	}
 	for _, l := range d.links {
-		for i, part := range l.markup {
+		for _, part := range l.markup {
 			if d.images != "" { // nothing can follow the link
 				edits = append(edits, edit{start: part.Start, stop: part.Stop})
-			} else if l.isTerm() {
-				tags := []string{l.termStart(), termEnd}
-				edits = append(edits, edit{start: part.Start, stop: part.Stop, text: tags[i]})
 			}
 		}
 	}
@@ -193,11 +190,7 @@ func (f *Figure) figure(p page) string {
 	attribute("recording", f.recording)
 	attribute("site", p.site)
 	attribute("hold", f.hold)
-	attribute("printed", f.printed)
 	attribute("typed", f.typed)
-	if f.machine {
-		b.WriteString(` machine=""`)
-	}
 	if f.hasLines() {
 		b.WriteString(` lines=""`)
 	}
