@@ -234,8 +234,8 @@ func TestMarkdown(t *testing.T) {
 				continue
 			}
 			target := filepath.Join(root, filepath.Dir(name), m[1])
-			if m[1] == "../../procedures/" { // a chapter's link to a page of the site
-				target = filepath.Join(root, "web/procedures.html")
+			if m[1] == "../../procedures/" || m[1] == "../../glossary/" { // pages of the site
+				target = filepath.Join(root, "web", filepath.Base(m[1])+".html")
 			} else if strings.HasPrefix(name, "web/articles/") { // it links to the pages of lessons
 				target = filepath.Join(root, "assets/lessons", filepath.Base(m[1])+".lesson")
 			}

@@ -12,13 +12,20 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/lesson"
 	"highwater/internal/course/lessonsearch"
+	"highwater/viz/i18n"
 )
 
 // findLessons prints the contact sheet of the lesson that a query names, and then the matches.
+// Without a language, it answers in that of the query.
 func findLessons(out io.Writer, query, lang string) (int, error) {
+	isCyrillic := func(r rune) bool { return unicode.Is(unicode.Cyrillic, r) }
 	isFile := strings.HasSuffix(strings.ToLower(query), ".lesson")
+	if lang == "" && !isFile && strings.ContainsFunc(query, isCyrillic) {
+		lang = "ru"
+	}
+	lang = cmp.Or(lang, "en")
 	if !isFile && !slices.Contains(assets.LessonNames(), query) {
-		return searchLessons(out, query)
+		return searchLessons(out, query, lang)
 	}
 	if err := printSheet(out, query, lang); err != nil {
 		return exitUsage, err
@@ -27,12 +34,12 @@ func findLessons(out io.Writer, query, lang string) (int, error) {
 		return exitOK, nil
 	}
 	fmt.Fprintln(out)
-	return searchLessons(out, query)
+	return searchLessons(out, query, lang)
 }
 
-// searchLessons prints the lessons that match a query, best first, in the query's language. It
-// leaves out the one that the query names.
-func searchLessons(out io.Writer, query string) (int, error) {
+// searchLessons prints the lessons that match a query, best first. It leaves out the one that the
+// query names.
+func searchLessons(out io.Writer, query, lang string) (int, error) {
 	names := assets.LessonNames()
 	sources, err := lessonSources()
 	if err != nil {
@@ -55,12 +62,13 @@ func searchLessons(out io.Writer, query string) (int, error) {
 	}
 	places = slices.DeleteFunc(places, func(p lessonsearch.Place) bool { return p.Lesson == query })
 	if len(places) == 0 && !slices.Contains(names, query) {
-		fmt.Fprintf(out, "No lesson matches %.80q. Try a config, an error or a symptom.\n", query)
+		texts, err := i18n.Parse(assets.Texts)
+		if err != nil {
+			return exitUsage, err
+		}
+		fmt.Fprintln(out,
+			texts.Say(i18n.Lang(lang), "sheet.no-match", "query", fmt.Sprintf("%.80q", query)))
 		return exitFailed, nil
-	}
-	lang := "en"
-	if strings.ContainsFunc(query, func(r rune) bool { return unicode.Is(unicode.Cyrillic, r) }) {
-		lang = "ru"
 	}
 	for _, place := range places {
 		l := lessons[slices.Index(names, place.Lesson)]

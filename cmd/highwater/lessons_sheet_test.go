@@ -6,23 +6,29 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
+	"highwater/internal/publish/article"
 )
+
+var sheetBlock = regexp.MustCompile("(?s)```highwater.*?\n```")
 
 func TestALessonsSheetHasBlocksThatBuild(t *testing.T) {
 	status, out, _ := runWith("lessons", "deleted-comes-back", "-lang", "ru")
 	require.Zero(t, status)
 	assert.Regexp(t, `outage +.*2d.* 2h\.\.90d`, out)
 	assert.Regexp(t, `\nСцена \S+: \p{Cyrillic}.*\[control: outage\]`, out)
-	blocks := regexp.MustCompile("(?s)```highwater.*?\n```").FindAllString(out, -1)
-	require.Len(t, blocks, 4)
-	assert.Contains(t, blocks[2], "variant: article\n")
+	blocks := sheetBlock.FindAllString(out, -1)
+	require.Len(t, blocks, 12, "a scene, its question and a task in each of four variants")
+	assert.Contains(t, blocks[6], "variant: article\n")
 
 	post := filepath.Join(t.TempDir(), "post.md")
-	require.NoError(t, os.WriteFile(post, []byte(blocks[2]), 0o600))
+	require.NoError(t, os.WriteFile(post, []byte(blocks[6]), 0o600))
 	status, _, errs := runWith("article", post, "-images", "png", "-o", t.TempDir())
 	assert.Zero(t, status, errs)
 }
@@ -48,4 +54,29 @@ func TestASheetWarnsBeforeTheTextIsWritten(t *testing.T) {
 	assert.Contains(t, out, "This variant ignores the parameter retain")
 	_, out, _ = runWith("lessons", "codecs")
 	assert.Contains(t, out, "matches only the uncompressed size")
+}
+
+func TestASheetOffersQuestionsTasksAndMachines(t *testing.T) {
+	var post string
+	for name, want := range map[string]string{
+		"lost-response":    "(?s)\n# [^\n]+\nask: \\S+\n```.*\n# [^\n]+\ntask: \\S+\n```",
+		"machine-producer": "other key\n\n```highwater\nlesson: machine-producer\n```",
+	} {
+		_, out, _ := runWith("lessons", name)
+		assert.Regexp(t, want, out)
+		post += strings.Join(sheetBlock.FindAllString(out, -1), "\n\n") + "\n\n"
+	}
+	sources, err := lessonSources()
+	require.NoError(t, err)
+	doc, err := article.Parse("post.md", []byte(post))
+	require.NoError(t, err)
+	assert.NoError(t, doc.Check(
+		article.Options{Lessons: sources, Texts: assets.Texts, NoWarnings: true}))
+}
+
+func TestLessonsInRussianAreRussianThroughout(t *testing.T) {
+	for _, query := range [][]string{{}, {"failover"}, {"tombstone"}, {"zzzzqqq"}} {
+		_, out, _ := runWith(append([]string{"lessons", "-lang", "ru"}, query...)...)
+		assert.NotRegexp(t, ` (the|is|stops|variants:|matches) `, out, query)
+	}
 }

@@ -46,12 +46,14 @@ const lessonsHelp = `
 Lists the lessons: id, number of stops, titles in Russian and English, and variants.
 
 With the NAME of a lesson, or a file, prints its contact sheet: the parameters with their ranges,
-the variants, the stops with their lines and sliders, and Markdown blocks to copy. -lang is en or
-ru. The other lessons that match the name follow.
+the variants, the stops with their lines and sliders, and Markdown blocks to copy for its scenes,
+questions and tasks. The other lessons that match the name follow.
 
 With a QUERY of up to 50 words, prints up to 10 matching lessons, best first, each with the stop
 that matches. Search by topic, symptom, config name, error code or Java exception, in English or
 Russian.
+
+-lang is en or ru (default: en, or the language of a QUERY). With ru, all of it is in Russian.
 
 Exit status: 0 success, 1 no lesson matches, 2 invalid arguments.`
 
@@ -125,7 +127,7 @@ func printOutput(out io.Writer, indent string, r *lesson.Run, block int, texts *
 // runLessons lists the lessons: id, titles, number of stops, variants.
 func runLessons(args []string, out io.Writer) (int, error) {
 	f := newFlags("lessons")
-	lang := f.String("lang", "en", "language of a lesson's sheet")
+	lang := f.String("lang", "", "language, ru or en")
 	rest, err := parseMixed(f, args)
 	if errors.Is(err, flag.ErrHelp) {
 		fmt.Fprintln(out,
@@ -138,6 +140,11 @@ func runLessons(args []string, out io.Writer) (int, error) {
 	if len(rest) > 0 {
 		return findLessons(out, strings.Join(rest, " "), *lang)
 	}
+	texts, err := i18n.Parse(assets.Texts)
+	if err != nil {
+		return exitUsage, err
+	}
+	in := i18n.Lang(cmp.Or(*lang, "en"))
 	for _, name := range assets.LessonNames() {
 		l, err := openLesson(name)
 		if err != nil {
@@ -147,8 +154,13 @@ func runLessons(args []string, out io.Writer) (int, error) {
 		if err != nil {
 			return exitUsage, err
 		}
-		fmt.Fprintf(out, "%-20s %2d stops  %s | %s", l.ID, len(stops), l.Title.RU, l.Title.EN)
-		separator := "  variants: "
+		title := l.Title.RU
+		if in != i18n.RU {
+			title += " | " + l.Title.EN
+		}
+		count := texts.Say(in, "sheet.stop-count", "n", fmt.Sprintf("%2d", len(stops)))
+		fmt.Fprintf(out, "%-20s %s  %s", l.ID, count, title)
+		separator := "  " + texts.Say(in, "sheet.variants") + ": "
 		for _, v := range l.Variants {
 			if v.ID != "" {
 				fmt.Fprint(out, separator, v.ID)

@@ -17,6 +17,7 @@ import (
 
 	"highwater/assets"
 	"highwater/internal/course/published"
+	"highwater/internal/publish/article"
 	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 )
@@ -24,7 +25,8 @@ import (
 const shotHelp = `
 Renders one step of a lesson as an image. LESSON is a name from highwater lessons, or a lesson file.
 A GIF is a loop of 10 to 20 s from the previous stop to that step, with a progress bar and each
-stop's line. An SVG carries the outlines of its letters, so it needs no font.
+stop's line. For a machine's -link, it plays the link's moves from the start, with a pointer.
+An SVG carries the outlines of its letters, so it needs no font.
 
   -o FILE          output file: .svg, .png or .gif
   -link URL        open a link copied from the page instead of LESSON. For a link to a lesson of
@@ -121,6 +123,12 @@ func runShot(args []string, out io.Writer) (int, error) {
 	shown := s.History()
 	for _, warning := range append(shown.Lesson.MissingParts(named), shown.IgnoredSettings()...) {
 		fmt.Fprintln(out, "warning:", warning)
+	}
+	if figure := s.Status().Figure; figure != nil && o.scene != "" {
+		if task := article.LoneTask(shown, figure.Stops); task != "" {
+			fmt.Fprintf(out, "warning: scene %s is a task, drawn without its goal and moves; "+
+				"write `task: %s` in a block of `highwater article`\n", o.scene, task)
+		}
 	}
 	return reportDrawn(out, o.lesson, s)
 }

@@ -35,7 +35,7 @@ func serveFigures(host js.Value, lessons []app.Source) {
 	host.Call("connect", map[string]any{
 		"open": js.FuncOf(f.add), "close": js.FuncOf(f.remove),
 		"say": of((*liveFigure).say), "turn": of((*liveFigure).turn),
-		"status": of((*liveFigure).status),
+		"report": of((*liveFigure).report), "study": of((*liveFigure).study),
 	})
 	select {}
 }
@@ -47,6 +47,7 @@ func (f *figures) add(_ js.Value, args []js.Value) any {
 	}
 	f.lastID++
 	f.open[f.lastID] = &liveFigure{session: session}
+	f.open[f.lastID].shown.encoder.WithNames = true
 	return map[string]any{"id": f.lastID}
 }
 
@@ -91,6 +92,9 @@ func (f *liveFigure) turn(args []js.Value) any {
 	return map[string]any{"changes": changes, "height": height, "idle": f.session.Idle()}
 }
 
-func (f *liveFigure) status([]js.Value) any {
-	return string(appendJSON(nil, reflect.ValueOf(f.session.Status())))
+func (f *liveFigure) report([]js.Value) any {
+	return string(appendJSON(nil, reflect.ValueOf(f.session.FigureReport())))
 }
+
+// study makes one run of the search for the handle's thresholds, and reports whether more are left.
+func (f *liveFigure) study([]js.Value) any { return f.session.Study(1) }

@@ -72,7 +72,7 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 		verb, known := line.Find(word)
 		// Older files may start a line of prose with one of these words.
 		later := []string{"feedback", "remedy", "outcome", "section", "incident", "scene", "move",
-			"drill"}
+			"drill", "counter"}
 		if slices.Contains(later, word) {
 			known = strings.Contains(text, "=")
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/api"
+	"highwater/core/broker"
 	"highwater/core/check"
 	"highwater/core/event"
 	"highwater/core/line"
@@ -19,6 +21,7 @@ type diagnosis struct {
 	refusedTopics map[string]*Error // by name
 	refusal       *Error            // of the latest command, until a stop shows it
 	needsWait     bool              // an election or the end of a transaction had no time to spread
+	toldOfDelay   bool              // of the first retention check
 }
 
 const addWait = "add `wait 1s` before this line"
@@ -108,18 +111,23 @@ func (r *runner) unsettled() string {
 // checkStopObjects fails a stop whose focus= or note= names something that does not exist.
 func (r *runner) checkStopObjects(b *Block, ln line.Line, w *world.World) {
 	for _, arg := range []string{"focus", "note"} {
-		object := ln.Value(arg)
-		path := object[strings.IndexByte(object, ':')+1:]
-		path, _, _ = strings.Cut(path, "@")
-		for name := range strings.SplitSeq(path, "/") {
-			if name != "" && !r.exists(w, name) {
-				r.Failed = append(r.Failed, &Error{r.Lesson.Name, b.At, fmt.Errorf(
-					"%s=%s: there is no broker, partition, topic, client or mirror %q",
-					arg, clip(object), clip(name))})
-				break
-			}
+		if err := r.checkObject(ln.Value(arg), w); err != nil {
+			r.Failed = append(r.Failed, &Error{r.Lesson.Name, b.At, fmt.Errorf("%s=%w", arg, err)})
 		}
 	}
+}
+
+// checkObject requires that each part of an object's name stands for something.
+func (r *runner) checkObject(object string, w *world.World) error {
+	path := object[strings.IndexByte(object, ':')+1:]
+	path, _, _ = strings.Cut(path, "@")
+	for name := range strings.SplitSeq(path, "/") {
+		if name != "" && !r.exists(w, name) {
+			return fmt.Errorf("%s: there is no broker, partition, topic, client or mirror %q",
+				clip(object), clip(name))
+		}
+	}
+	return nil
 }
 
 // exists reports whether one part of an object's name stands for something. Offsets, messages and
@@ -194,4 +202,36 @@ func (r *runner) warnOfEmptyFacts(b *Block, c *CaseSay, w *world.World) {
 				fmt.Errorf("{%s} has no value at this stop, and is shown as a dash", name)})
 		}
 	}
+}
+
+// warnOfFirstCheck explains, once, an expired record that a broker keeps because it has only just
+// started. A lesson that sets the delay knows of it.
+func (r *runner) warnOfFirstCheck(b *Block, w *world.World) {
+	const config = "log.initial.task.delay.ms"
+	namesIt := func(b Block) bool { return strings.Contains(b.Text, config) }
+	for _, cluster := range w.Clusters {
+		for _, node := range cluster.Brokers {
+			delay := api.Span(node.Config.InitialDelayMS) * api.Millisecond
+			first := node.Tasks.Started.Add(delay)
+			if r.toldOfDelay || !node.Up || first <= w.Now || !keepsExpired(node, w.Now) ||
+				slices.ContainsFunc(r.Lesson.Blocks, namesIt) {
+				continue
+			}
+			r.toldOfDelay = true
+			r.Warnings = append(r.Warnings, &Error{r.Lesson.Name, b.At, fmt.Errorf(
+				"%s keeps expired records, because its first retention check comes %s after its "+
+					"start, in %s; wait longer, or set %s on the cluster line",
+				node.ID, delay, api.Span(first-w.Now), config)})
+		}
+	}
+}
+
+// keepsExpired reports whether a broker has a segment that is older than its retention.
+func keepsExpired(b *broker.Broker, now api.Time) bool {
+	return slices.ContainsFunc(b.Replicas, func(r *broker.Replica) bool {
+		config, oldest := r.Log.Config, &r.Log.Segments[0]
+		ms := config.LocalRetentionMS()
+		return config.Delete && !config.Compact && ms >= 0 && oldest.Size > 0 &&
+			now.MS()-oldest.LargestTimestamp() > ms
+	})
 }

@@ -237,6 +237,9 @@ func find(w *world.World, run outage.Source, name string) (value, error) {
 	if b := brokerNamed(w, who); b != nil && what == "up" {
 		return value{n: oneIf(b.Up)}, nil
 	}
+	if b := brokerNamed(w, who); b != nil && what == "slowed" {
+		return value{n: int64(b.FetchDelay), time: true}, nil
+	}
 	r, err := replicaOf(w, who)
 	if err != nil {
 		return value{}, err
@@ -251,6 +254,10 @@ func replicaFact(cluster *world.Cluster, r *broker.Replica, name, what string) (
 	switch p := cluster.Partition(r.Topic, r.Part); what {
 	case "codec":
 		return newestCodec(r.Log), nil
+	case "leads":
+		return value{n: oneIf(cluster.LeaderReplica(r.Topic, r.Part) == r)}, nil
+	case "compacted":
+		return value{n: oneIf(r.Log.Config.Compact)}, nil
 	case "isr":
 		return value{n: int64(len(p.ISR))}, nil
 	case "epoch":

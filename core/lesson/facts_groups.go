@@ -7,7 +7,7 @@ import "highwater/core/world"
 func groupFacts(w *world.World, who string) (facts []named, state string) {
 	if m := w.Member(who); m != nil {
 		return []named{{"records", m.Records}, {"partitions", int64(len(m.Owned))},
-			{"epoch", int64(m.Epoch)}}, ""
+			{"epoch", int64(m.Epoch)}, {"up", oneIf(m.Running)}}, ""
 	}
 	switch who {
 	case "total":

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"slices"
+	"sort"
 	"strings"
 
 	"highwater/core/api"
@@ -31,6 +32,8 @@ func partitionFact(w *world.World, tp api.TP, fact, what string) (value, error) 
 	cluster := &w.Clusters[0]
 	leader := cluster.LeaderReplica(tp.Topic, tp.Partition)
 	switch {
+	case what == "single":
+		return value{n: singleCopies(cluster, tp)}, nil
 	case leader == nil:
 		return value{none: true, text: strings.HasPrefix(what, "value.")}, nil
 	case what == "leader":
@@ -39,6 +42,41 @@ func partitionFact(w *world.World, tp api.TP, fact, what string) (value, error) 
 		return ageFact(leader.Log, w.Now), nil
 	}
 	return replicaFact(cluster, leader, fact, what)
+}
+
+// singleCopies counts the offsets at which a replica has a record that no other one has. The disks
+// of stopped brokers count too.
+func singleCopies(in *world.Cluster, tp api.TP) (count int64) {
+	var logs []*log.Log
+	for _, b := range in.Brokers {
+		if r := b.Replica(tp.Topic, tp.Partition); r != nil {
+			logs = append(logs, r.Log)
+		}
+	}
+	for _, own := range logs {
+		shared := own.LogStart
+		for _, other := range logs {
+			if other != own {
+				shared = max(shared, commonEnd(own, other))
+			}
+		}
+		count += own.EndOffset - shared
+	}
+	return count
+}
+
+// commonEnd is the offset up to which two replicas match. Where they have the same leader epoch,
+// they also agree on all that comes before.
+func commonEnd(left, right *log.Log) int64 {
+	start, end := max(left.LogStart, right.LogStart), min(left.EndOffset, right.EndOffset)
+	if end <= start {
+		return end
+	}
+	return start + int64(sort.Search(int(end-start), func(i int) bool {
+		leftEpoch, _ := left.Epochs.EpochAt(start + int64(i))
+		rightEpoch, _ := right.Epochs.EpochAt(start + int64(i))
+		return leftEpoch != rightEpoch
+	}))
 }
 
 // ageFact is the time since the first batch of a log was written, and none if the log is empty.

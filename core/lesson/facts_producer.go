@@ -39,7 +39,7 @@ func producerFact(w *world.World, p *world.Producer, fact, what string) (value, 
 		{"pid", id.PID}, {"epoch", int64(id.Epoch)}, {"wire", wire}, {"queue", queue},
 		{"retrying", retrying}, {"acks", int64(config.Acks)}, {"idempotent", idempotent},
 		{"retries", int64(config.Retries)}, {"inflight", int64(config.MaxInFlight)},
-		{"rate", perMinute}, {"hot", hot}})
+		{"rate", perMinute}, {"hot", hot}, {"up", oneIf(!p.Client.Closed)}})
 }
 
 // trafficOf returns a producer's background traffic in records a minute, and the largest

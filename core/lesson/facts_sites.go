@@ -23,7 +23,9 @@ func siteFact(w *world.World, who, what string) (value, bool) {
 	}
 	risk, counters := w.AtRisk(w.WritingSite()), w.Counters()
 	v, ok := map[string]value{
-		"writing":      {n: int64(w.WritingSite() + 1)},
+		"writing": {n: int64(w.WritingSite() + 1)},
+		"linked": {n: oneIf(len(w.Clusters) > 1 &&
+			!w.Net.IsCut(w.Clusters[0].Brokers[0].ID, w.Clusters[1].Brokers[0].ID))},
 		"switches":     {n: finished},
 		"risk":         records(risk.Records),
 		"risk-time":    roundedTime(risk.Span),

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 
 	"highwater/core/line"
 	"highwater/core/trace"
@@ -25,12 +26,9 @@ func (t *Task) Feedback(w *world.World, tl *trace.Timeline,
 	if len(t.feedback) == 0 {
 		return Say{}, false
 	}
-	history, attempt := timelinePrefix{tl, step}, start
-	for _, entry := range tl.Journal().Lines {
-		if !entry.RunOn && entry.At < step {
-			attempt = max(attempt, entry.At)
-		}
-	}
+	entries := tl.Journal().Lines
+	given := sort.Search(len(entries), func(i int) bool { return entries[i].At >= step })
+	history, attempt := timelinePrefix{tl, step}, max(lastCommandAt(entries[:given]), start)
 	for _, fatal := range []bool{true, false} {
 		since := attempt
 		if fatal {

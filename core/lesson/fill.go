@@ -58,6 +58,8 @@ func (l *Lesson) fillIn(lang amount.Lang, text string, set []Setting) (string, e
 			continue
 		case lang != "" && v.unit != "" && place == textPlace{}:
 			v.text = v.unit.Words(lang, v.number)
+		case isConfigValue(before, v.unit):
+			v.text = v.unit.Text(v.number)
 		}
 		if b.WriteString(v.text); b.Len() > textMax {
 			return "", fmt.Errorf("with $%.40s filled in, the text has more than %d bytes",
@@ -65,6 +67,13 @@ func (l *Lesson) fillIn(lang amount.Lang, text string, set []Setting) (string, e
 		}
 		text = after[length:]
 	}
+}
+
+// isConfigValue reports whether a text ends in NAME= of a Kafka config that counts in a unit. Kafka
+// takes only a plain number there, however the parameter's value is written.
+func isConfigValue(before string, unit quantity.Unit) bool {
+	name, isValue := strings.CutSuffix(before, "=")
+	return isValue && unit != quantity.Count && quantity.OfConfig(name) == unit
 }
 
 // textPlace tells code spans and facts from prose.

@@ -109,7 +109,7 @@ func TestLessonsHaveTheirShape(t *testing.T) {
 		require.NotEmpty(t, l.Claim.RU, l.ID)
 		r, err := l.Play("", nil)
 		require.NoError(t, err)
-		require.True(t, l.Part == "basics" || len(l.Params) > 0, l.ID)
+		require.True(t, l.Part == "basics" || len(l.Params) > 0 || l.IsMachine(), l.ID)
 		for _, p := range l.Params {
 			slides := slices.ContainsFunc(r.Stops, func(s Stop) bool { return s.Slider == p.Name })
 			require.True(t, l.Part != "basics" || slides, "%s: %s is no slider", l.ID, p.Name)
@@ -130,12 +130,15 @@ func TestLessonsHaveTheirShape(t *testing.T) {
 		checks := func(b Block) bool { return b.Verb == "check" }
 		require.True(t, slices.ContainsFunc(l.Blocks, checks),
 			"%s checks nothing", l.ID)
-		if l.ID == "sandbox" { // free play: it tells no story
+		if l.ClockRuns { // free play: it tells no story
 			require.Len(t, r.Stops, 1)
 			continue
 		}
 		require.Equal(t, 1, asks, l.ID)
-		stops := len(r.Stops) - 2
-		require.True(t, stops >= 3 && stops <= 12, "%s has %d stops", l.ID, stops)
+		stops, most := len(r.Stops)-2, 12
+		if slices.ContainsFunc(r.Stops, func(s Stop) bool { return len(s.Moves) > 0 }) {
+			most++ // a decision may need a stop of its own
+		}
+		require.True(t, stops >= 3 && stops <= most, "%s has %d stops", l.ID, stops)
 	}
 }

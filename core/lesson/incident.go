@@ -26,17 +26,17 @@ func (l *Lesson) checkIncident(b *Block, ln line.Line) error {
 	if !l.declaresClock {
 		return errors.New("an incident needs clock=running on the lesson line")
 	}
-	return cmp.Or(checkCommands("an incident", ln), l.checkShownIf(b, ln))
+	commands, _ := ln.Get("do")
+	return cmp.Or(checkCommands("an incident", commands.Vals), l.checkShownIf(b, ln))
 }
 
 // checkCommands validates the do= of a button.
-func checkCommands(kind string, ln line.Line) error {
-	commands, _ := ln.Get("do")
-	if len(commands.Vals) == 0 || len(commands.Vals) > buttonCommandsMax {
+func checkCommands(kind string, commands []string) error {
+	if len(commands) == 0 || len(commands) > buttonCommandsMax {
 		return fmt.Errorf("%s needs 1 to %d commands, as in do=(kill b1, wait 10s)",
 			kind, buttonCommandsMax)
 	}
-	for _, text := range commands.Vals {
+	for _, text := range commands {
 		command, err := line.Parse(text)
 		if err == nil {
 			_, err = command.Command()

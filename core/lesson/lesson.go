@@ -118,6 +118,11 @@ type Stop struct {
 	Next Say
 	// Tasks are the goals of a sandbox stop, to be completed in order.
 	Tasks []Task
+	// Moves are what the reader can do on the picture's objects. At a say stop, a figure waits for
+	// one. At the stop of a running clock, they make the lesson a machine.
+	Moves []Move
+	// Counters are those of a machine.
+	Counters []Counter
 	// Drill is nil unless a drill block has set the scene.
 	Drill *Drill
 	// Remedies are the fixes to offer after the stop, in order of preference.

@@ -87,6 +87,9 @@ func (r *runner) playBlocks() error {
 		// Without a cluster, or with no steps left, every later command would fail too.
 		stuck := err != nil && (r.player.Len() == 0 || r.player.Len() >= trace.StepsMax)
 		arrived := r.until != "" && len(r.Stops) > 0 && r.Stops[len(r.Stops)-1].ID == r.until
+		if arrived {
+			r.resolveCasts()
+		}
 		if stuck || arrived || exceeded != nil || len(found.list) > problemsMax {
 			return found.err()
 		}
@@ -94,6 +97,7 @@ func (r *runner) playBlocks() error {
 	r.reportRefusal()
 	r.checkSubjectClients()
 	r.resolveCasts()
+	r.checkMoveObjects()
 	r.warnOfUnmatchedSubjects()
 	if len(found.list) == 0 {
 		found.add(l.Blocks[len(l.Blocks)-1].At, r.judgeAnswers(r.player.World(), r.player.Len(),

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/line"
 	"highwater/core/trace"
@@ -13,12 +14,21 @@ import (
 // movesMax is how many buttons a task can have.
 const movesMax = 6
 
-// Move is a button of a task: something that a learner may think of doing, rightly or not.
+// Move is something that a learner may think of doing, rightly or not: a button of a task, a press
+// at which a scene waits, or an action of a machine.
 type Move struct {
 	ID    string
 	Title Say
-	// Commands act on the cluster, or are one set.
+	// Commands act on the cluster, or are one set. A scene's move may have none.
 	Commands []string
+	// On is the object that invites the move, and From one that is dragged there, if any.
+	On, From string
+	// Key gives it the colour of that key, and Icon stands for it where room is short.
+	Key, Icon string
+	// Setting names the row of a machine in which it is one of the values.
+	Setting string
+
+	given, chosen []taskCondition
 
 	failure Say // with its facts not yet filled in
 }
@@ -31,16 +41,71 @@ func (m *Move) Failure(tl *trace.Timeline) Say { return filledAt(m.failure, tl, 
 func (l *Lesson) checkMove(b *Block, ln line.Line, tasks []string) error {
 	switch {
 	case l.declaresClock:
-		return errors.New("a lesson with clock=running has incidents instead of moves")
+		return cmp.Or(l.checkMachineMove(ln), l.checkShownIf(b, ln))
 	case len(tasks) == 0:
-		return errors.New("a move must follow a task, or a sandbox stop with until=")
+		return errors.New("a move must follow a task, a say stop, or a sandbox stop with until=")
 	}
-	return cmp.Or(l.checkMoveCommands(ln), checkTaskNames(ln, tasks), l.checkShownIf(b, ln))
+	commands, _ := ln.Get("do")
+	return cmp.Or(onlyArguments(ln, "a task's move", "do", "task"),
+		l.checkMoveCommands(commands.Vals), checkTaskNames(ln, tasks), l.checkShownIf(b, ln))
 }
 
-func (l *Lesson) checkMoveCommands(ln line.Line) error {
-	if commands, _ := ln.Get("do"); len(commands.Vals) == 1 {
-		if set, err := line.Parse(commands.Vals[0]); err == nil && set.Verb == "set" {
+// onlyArguments refuses an argument that belongs to another kind of move.
+func onlyArguments(ln line.Line, kind string, allowed ...string) error {
+	verb, _ := line.Find(ln.Verb)
+	for _, spec := range verb.Args {
+		_, given := ln.Get(spec.Name)
+		if given && !spec.Place && spec.Name != "if" && !slices.Contains(allowed, spec.Name) {
+			return fmt.Errorf("%s takes no %s=; expected %s=", kind, spec.Name,
+				strings.Join(allowed, "=, "))
+		}
+	}
+	return nil
+}
+
+// checkSceneMove validates the move of a block that follows a say stop.
+func (l *Lesson) checkSceneMove(block int) error {
+	b := &l.Blocks[block]
+	text, err := l.fill(b.Text, nil)
+	ln, parseErr := line.Parse(text)
+	if err != nil || parseErr != nil { // take has reported it
+		return nil
+	}
+	on, _ := ln.Get("on")
+	if len(on.Vals) != 1 {
+		return errors.New("a move after say needs the one object that invites it, as in on=b1")
+	}
+	if commands, given := ln.Get("do"); given {
+		control := l.controlAbove(block)
+		set, err := line.Parse(commands.Text())
+		if len(commands.Vals) != 1 || err != nil || set.Verb != "set" || len(set.Args) != 1 ||
+			control == nil || set.Args[0].Key != control.Name {
+			return errors.New("a move after say can only set its scene's control=, " +
+				"as in do=(set broker=3)")
+		}
+		if value := set.Args[0].Typed(); !slices.Contains(control.Values, value) {
+			return fmt.Errorf("do=: %.40q is not among the values= of param %s", value,
+				control.Name)
+		}
+	}
+	return cmp.Or(onlyArguments(ln, "a move after say", "on", "from", "do", "key", "icon"),
+		l.checkShownIf(b, ln))
+}
+
+// controlAbove is the control of the last scene mark before a block, or nil.
+func (l *Lesson) controlAbove(block int) *Param {
+	for _, b := range slices.Backward(l.Blocks[:block]) {
+		if b.Verb == "scene" {
+			mark, _ := line.Parse(b.Text) // checkScenes reports a mistake
+			return l.param(mark.Value("control"))
+		}
+	}
+	return nil
+}
+
+func (l *Lesson) checkMoveCommands(commands []string) error {
+	if len(commands) == 1 {
+		if set, err := line.Parse(commands[0]); err == nil && set.Verb == "set" {
 			var values []Setting
 			for _, a := range set.Args {
 				values = append(values, Setting{Name: a.Key, Value: a.Typed()})
@@ -49,13 +114,13 @@ func (l *Lesson) checkMoveCommands(ln line.Line) error {
 			return err
 		}
 	}
-	return checkCommands("a move", ln)
+	return checkCommands("a move", commands)
 }
 
-// move adds the move of a block to those of its tasks that this variant has.
+// move adds the move of a block to its stop, or to those of its tasks that this variant has.
 func (r *runner) move(b *Block, ln line.Line) error {
 	shownIf, err := stopConditions(ln)
-	if err != nil || !r.now().all(shownIf) {
+	if err != nil || !r.stopShown || !r.now().all(shownIf) {
 		return err
 	}
 	commands, _ := ln.Get("do")
@@ -64,11 +129,15 @@ func (r *runner) move(b *Block, ln line.Line) error {
 	_, factErr := r.expand(texts.Because) // its facts must exist at the stop
 	failure, paramErr := r.withParams(texts.Because)
 	move := Move{ID: ln.Value("name"), Title: title, Commands: commands.Vals, failure: failure}
+	stop := &r.Stops[len(r.Stops)-1]
+	if !stop.Sandbox || r.Lesson.declaresClock {
+		return cmp.Or(r.addObjectMoves(stop, move, b, ln), titleErr, factErr, paramErr)
+	}
 	names := []string{r.latestTask}
 	if listed, ok := ln.Get("task"); ok {
 		names = listed.Vals
 	}
-	tasks := r.Stops[len(r.Stops)-1].Tasks
+	tasks := stop.Tasks
 	for i := range tasks {
 		if slices.Contains(names, tasks[i].ID) {
 			err = cmp.Or(err, tasks[i].addMove(move))

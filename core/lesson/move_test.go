@@ -153,12 +153,11 @@ func TestADrillTakesItsWorkloadFromAParameter(t *testing.T) {
 	assert.ErrorContains(t, err, "from 1 to")
 }
 
-func TestARunningClockHasNoMovesScenesOrLateCommands(t *testing.T) {
+func TestARunningClockHasNoScenesOrLateCommands(t *testing.T) {
 	const live = "lesson id=x screen=cluster clock=running.|cluster|"
 	for lines, want := range map[string]string{
-		"sandbox at=s until=(b1.leo=1).|move m do=(kill b1).": "incidents instead of moves",
-		"scene s|sandbox at=s.":                               "has no scenes",
-		"sandbox at=s.|drill":                                 "go before the sandbox stop",
+		"scene s|sandbox at=s.": "has no scenes",
+		"sandbox at=s.|drill":   "go before the sandbox stop",
 	} {
 		_, err := Parse("x", []byte(blocks(live+lines)))
 		assert.ErrorContains(t, err, want)

@@ -68,17 +68,19 @@ type runner struct {
 	unmatched      []subjectItem
 	time           []string // the latest time= declared
 	scenes         []markedScene
+	moveObjects    []moveObject
 	drill          *Drill
+	stopShown      bool   // the latest stop of the file is one of this run
 	latestTask     string // the name of the one that was declared last, shown or not
 }
 
 // Play plays the lesson under a variant with the reader's own values for some parameters.
 func (l *Lesson) Play(variant string, own []Setting) (*Run, error) {
-	return l.playUntil("", variant, own)
+	return l.PlayUntil("", variant, own)
 }
 
-// playUntil ends after a stop, unless its name is "".
-func (l *Lesson) playUntil(until, variant string, own []Setting) (*Run, error) {
+// PlayUntil is Play for the part of a lesson that ends with a stop, or for all of it with "".
+func (l *Lesson) PlayUntil(until, variant string, own []Setting) (*Run, error) {
 	set, err := l.Settings(variant, own)
 	if err != nil {
 		return nil, err
@@ -142,6 +144,8 @@ func (r *runner) block(b *Block) ([]string, error) {
 		return nil, r.task(b, ln)
 	case "move":
 		return nil, r.move(b, ln)
+	case "counter":
+		return nil, r.counter(b, ln)
 	case "feedback":
 		return nil, r.feedback(b, ln)
 	case "outcome":

@@ -16,6 +16,7 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 		return err
 	}
 	shown := r.now().all(shownIf)
+	r.stopShown = shown
 	step, w, err := r.stopPosition(ln)
 	if !shown {
 		r.skipStop(ln)
@@ -76,6 +77,7 @@ func (r *runner) showStop(b *Block, ln line.Line, w *world.World, earlier error)
 	c := b.say(holds)
 	textErr := r.setTexts(s, b, &c, w, r.player.Timeline())
 	r.warnOfEmptyFacts(b, &c, w)
+	r.warnOfFirstCheck(b, w)
 	if ln.Verb == "ask" {
 		unbound = r.awaitOutcome(b, ln, c.holds)
 	}

@@ -38,6 +38,10 @@ func (r *runner) checkScene() error {
 		return errors.New("the lesson has no stop; add sandbox at=NAME and a caption")
 	case len(r.player.World().Brokers()) == 0:
 		return errors.New("clock=running needs a cluster; add cluster brokers=3 before the stop")
+	case len(r.Stops[0].Moves) > 0:
+		return checkMachine(&r.Stops[0])
+	case len(r.Stops[0].Counters) > 0:
+		return errors.New("only a machine has counters; add a move after the sandbox stop")
 	case r.Variant.Challenge && len(r.Stops[0].Tasks) == 0 && len(r.Set) == len(r.Variant.Set):
 		return errors.New("challenge " + r.Variant.ID + " has no task")
 	}

@@ -22,7 +22,7 @@ func TestLessonStory(t *testing.T) {
 			for i, variant := range variants(l) {
 				_, stops, err := l.Run(variant)
 				require.NoError(t, err)
-				if l.ID == "sandbox" { // free play: it tells no story
+				if l.ClockRuns { // free play: it tells no story
 					checkLength(t, stops[0].Say, 200)
 					continue
 				}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sort"
 
 	"highwater/core/amount"
 	"highwater/core/event"
@@ -44,7 +45,8 @@ func filledAt(result Say, tl *trace.Timeline, step int) Say {
 }
 
 func (b *Block) followsSandbox() bool {
-	return slices.Contains([]string{"task", "move", "feedback", "remedy", "incident"}, b.Verb)
+	return slices.Contains([]string{"task", "move", "feedback", "remedy", "incident", "counter"},
+		b.Verb)
 }
 
 // declared holds the names of the tasks, remedies and incidents so far.
@@ -53,14 +55,18 @@ type declared struct{ tasks, remedies, incidents []string }
 // checkTasks validates the position, names and conditions of tasks, feedback and remedies.
 func (l *Lesson) checkTasks(found *problems) {
 	var names declared
-	afterSandbox := false
+	var stop string // the verb of the latest one
 	for i := range l.Blocks {
 		b := &l.Blocks[i]
 		if b.isStop() {
-			afterSandbox = b.Verb == "sandbox"
+			stop = b.Verb
+		}
+		if b.Verb == "move" && stop == "say" {
+			found.add(b.At, l.checkSceneMove(i))
+			continue
 		}
 		err := l.checkTask(b, &names)
-		if err == nil && b.followsSandbox() && !afterSandbox {
+		if err == nil && b.followsSandbox() && stop != "sandbox" {
 			article := "a"
 			if b.Verb == "incident" {
 				article = "an"
@@ -94,6 +100,8 @@ func (l *Lesson) checkTask(b *Block, names *declared) error {
 		return checkFeedback(ln, names.tasks)
 	case b.Verb == "move":
 		return l.checkMove(b, ln, names.tasks)
+	case b.Verb == "counter" && !l.declaresClock:
+		return errors.New("a counter needs clock=running on the lesson line")
 	case b.Verb == "remedy":
 		return cmp.Or(declare(&names.remedies, "remedy", ln.Value("name")), l.checkRemedy(b, ln))
 	case b.Verb == "incident":
@@ -182,6 +190,9 @@ type Progress struct {
 	entries []trace.Entry // the commands before it
 	since   int           // events after this step count for the current task
 	walk    *trace.Walk   // stays at the last step examined, for the next tick of a running clock
+	// settled is the progress at the end of the last command. It stays valid when the clock steps
+	// after that are folded, as they are before every new command.
+	settled *Progress
 }
 
 // Advance checks a stop's tasks at the stop and after each later command. It examines only the new
@@ -190,20 +201,34 @@ func (p Progress) Advance(stop *Stop, tl *trace.Timeline) Progress {
 	if len(stop.Tasks) == 0 || stop.Step > tl.Len() {
 		return Progress{}
 	}
-	if !p.continuesIn(tl) {
+	switch settled := p.settled; {
+	case p.continuesIn(tl):
+	case settled != nil && settled.continuesIn(tl):
+		p = *settled
+		p.settled, p.walk = settled, tl.Walk()
+	default:
 		p = Progress{checked: stop.Step - 1, since: stop.Step, walk: tl.Walk()}
 	}
 	p.DoneAt, p.entries = slices.Clip(p.DoneAt), tl.Journal().Lines
 	p.walk.Timeline = tl
-	walk, commandAt := p.walk, stop.Step
-	for _, entry := range append(tl.Journal().Lines, trace.Entry{At: tl.Len()}) {
+	entries := p.entries
+	first := sort.Search(len(entries), func(i int) bool { return entries[i].At > p.checked })
+	commandAt := max(lastCommandAt(entries[:first]), stop.Step)
+	for i, entry := range append(slices.Clip(entries[first:]), trace.Entry{At: tl.Len()}) {
 		if entry.At > p.checked && entry.At > 0 {
+			if len(stop.Moves) > 0 { // a machine's dare is about the latest move
+				p.since = commandAt
+			}
 			history := timelinePrefix{tl, entry.At}
 			for len(p.DoneAt) < len(stop.Tasks) &&
-				stop.Tasks[len(p.DoneAt)].satisfied(walk, history, p.since) {
+				stop.Tasks[len(p.DoneAt)].satisfied(p.walk, history, p.since) {
 				p.DoneAt, p.since = append(p.DoneAt, entry.At), commandAt
 			}
 			p.checked, p.hash = entry.At, tl.Step(entry.At).Hash
+			if before := entries[:first+i]; len(before) > 0 && !before[len(before)-1].IsClock() {
+				p.settled = &Progress{DoneAt: p.DoneAt, checked: p.checked, hash: p.hash,
+					entries: before, since: p.since}
+			}
 		}
 		if !entry.RunOn {
 			commandAt = max(entry.At, stop.Step)
@@ -212,12 +237,26 @@ func (p Progress) Advance(stop *Stop, tl *trace.Timeline) Progress {
 	return p
 }
 
+// lastCommandAt is the step after which the last command among some entries was given, or 0.
+func lastCommandAt(entries []trace.Entry) int {
+	for _, entry := range slices.Backward(entries) {
+		if !entry.RunOn {
+			return entry.At
+		}
+	}
+	return 0
+}
+
 // continuesIn reports whether a timeline extends the one examined last. Equal steps are not enough:
 // a wait given during another wait changes only the journal.
 func (p *Progress) continuesIn(tl *trace.Timeline) bool {
 	entries, known := tl.Journal().Lines, len(p.entries)
-	return p.checked > 0 && p.checked <= tl.Len() && tl.Step(p.checked).Hash == p.hash &&
-		known <= len(entries) && slices.Equal(p.entries, entries[:known]) &&
+	if p.checked <= 0 || p.checked > tl.Len() || tl.Step(p.checked).Hash != p.hash ||
+		known > len(entries) {
+		return false
+	}
+	appended := known > 0 && &p.entries[0] == &entries[0] // as a running clock does
+	return (appended || slices.Equal(p.entries, entries[:known])) &&
 		(known == len(entries) || entries[known].At >= p.checked)
 }
 

@@ -22,3 +22,32 @@ func sceneVerb() Verb {
 			{Name: "if", Kind: IsList},
 		}}
 }
+
+func moveVerb() Verb {
+	list := func(name string) Spec { return Spec{Name: name, Kind: IsList} }
+	return Verb{Name: "move", Group: OnStory,
+		Help: "Declares what the reader can do, with its commands in do=: after a task, one of " +
+			"its buttons; after say, a press at which a figure waits; with clock=running, an " +
+			"action of a machine. on= is the object that invites it, and from= one that is " +
+			"dragged there. In the player, makes the move.",
+		Args: []Spec{
+			place("name", IsName),
+			list("do"),
+			list("task"),
+			list("if"),
+			list("on"),
+			{Name: "from", Kind: IsText},
+			{Name: "key", Kind: IsText},
+			choice("icon", "power"),
+			list("given"),
+			{Name: "setting", Kind: IsText},
+			list("chosen"),
+		}}
+}
+
+func counterVerb() Verb {
+	return Verb{Name: "counter", Group: OnStory,
+		Help: "Shows a fact under a machine, before its text. tone= colours it while it is " +
+			"neither 0 nor none.",
+		Args: []Spec{must("fact", IsText), choice("tone", "good", "warn", "bad")}}
+}

@@ -96,10 +96,8 @@ func taskVerbs() []Verb {
 				"remedy= names the remedy to try first.",
 			Args: []Spec{place("name", IsName), must("until", IsList), list("if"),
 				{Name: "remedy", Kind: IsName}}},
-		{Name: "move", Group: OnStory,
-			Help: "Declares a button of the task above it, or of those in task=, with its " +
-				"commands in do=. In the player, presses it.",
-			Args: []Spec{place("name", IsName), list("do"), list("task"), list("if")}},
+		moveVerb(),
+		counterVerb(),
 		{Name: "feedback", Group: OnStory,
 			Help: "Says why a task is still open, while all given= conditions hold. fatal means " +
 				"that it can no longer be completed.",
@@ -156,7 +154,8 @@ func session(name, help string, args ...Spec) Verb {
 func playbackVerbs() []Verb {
 	steps := optional(at(Spec{Name: "steps", Kind: IsNumber, Min: 1, Max: 20_000}))
 	return []Verb{
-		session("play", "Starts playback."),
+		session("play", "Starts playback. With until=move, a bare figure waits where the reader "+
+			"can make one.", choice("until", "move")),
 		session("pause", "Pauses playback."),
 		session("toggle", "Starts or pauses playback."),
 		session("step", "Moves forward one or more steps.",

@@ -60,6 +60,12 @@ func (rs *Routes) declare(keyword string, args []string) error {
 		} else {
 			r.Picture = Stop{lesson, stop}
 		}
+	case "moved":
+		anchor, to, _ := strings.Cut(args[0], ">")
+		if anchor == "" || to == "" {
+			return errors.New("write: moved ANCHOR>ADDRESS")
+		}
+		r.Moved = append(r.Moved, Moved{Anchor: anchor, To: to})
 	case "hook":
 		named := rs.Find(args[0])
 		if named == nil || named.Picture == (Stop{}) || rs.Hook() != nil {

@@ -26,6 +26,7 @@ type Route struct {
 	// is one.
 	Picture, Opening Stop
 	Lessons          []Lesson
+	Moved            []Moved
 
 	hook bool
 }
@@ -40,6 +41,12 @@ type Lesson struct {
 	Absorbed bool
 	// Answer marks an optional lesson that plays the answers of the box.
 	Answer bool
+}
+
+// Moved is a released anchor of a chapter's page whose section is now elsewhere.
+type Moved struct {
+	Anchor string
+	To     string // an address in the anchor's language
 }
 
 // Stop is a stop of a lesson.
@@ -92,7 +99,7 @@ func (rs Routes) After(r *Route) *Route {
 }
 
 // formerParts are the values of part= in released lesson files that have joined a chapter.
-var formerParts = map[string]string{"replicas": "producer", "corruption": "compaction-bug",
+var formerParts = map[string]string{"replicas": "replication", "corruption": "compaction-bug",
 	"coordination": "compaction-bug"}
 
 // OfPart returns the chapter that a lesson file names in part=, or nil.

@@ -6,17 +6,30 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// openFigure scrolls a chapter to the first figure that matches a selector, and gives it the id f.
+// savingData is what a browser says whose user has switched Save-Data on.
+const savingData = `;Object.defineProperty(navigator, "connection", { value: { saveData: true } });`
+
+// openFigure opens a chapter on a phone that saves data and reduces motion.
 func openFigure(t *testing.T, chapter, selector string) *tab {
-	p := newTab(t, setup{w: 390, h: 844, before: figureProbes, media: reducedMotion()})
+	return openFigureWith(t, setup{w: 390, h: 844, before: savingData, media: reducedMotion()},
+		chapter, selector)
+}
+
+// openFigureWith scrolls a chapter to the first figure that matches a selector, and gives it the id
+// f.
+func openFigureWith(t *testing.T, s setup, chapter, selector string) *tab {
+	s.before = figureProbes + s.before
+	p := newTab(t, s)
 	p.visit(siteURL + "en/articles/" + chapter + "/")
 	p.await("all figures", `!document.querySelector(".awaited")`)
-	p.do(fmt.Sprintf(`document.querySelector(%q).id = "f"; f.scrollIntoView()`, selector))
+	p.do(fmt.Sprintf(`document.querySelector(%q).id = "f"; f.scrollIntoView({ block: "center",
+		behavior: "instant" })`, selector))
 	p.await("the recording", `part("f", ".drawn svg text")`)
 	return p
 }
@@ -48,20 +61,22 @@ func TestATypedValueContinuesFromTheSameMoment(t *testing.T) {
 	p.awaitStop("f", "back")
 	p.assertNoSimulator()
 
-	p.do(`part("f", "input").focus()`)
+	p.pressPart("button.value")
 	p.press("9 hours" + kb.Enter)
 	p.await("the progress", `part("f", "progress").checkVisibility()`)
 	p.await("the value", `lastMoment("f").link.includes("set.outage=9h")`)
 	assertValue(p, "back", `lastMoment("f").stop`)
-	p.do(`part("f", "input").select()`)
+	p.pressPart(".more")
+	p.pressPart(".menu div button")
 	p.press("900 days" + kb.Enter)
-	p.await("the range", `part("f", ".refusal").textContent.includes("90")`)
+	p.await("the range", `/^Enter a value from .* to 90/.test(part("f", ".refusal").textContent)`)
 	assert.Contains(t, eval[string](p, `part("f", "a").href`), "set.outage=9h")
 	assert.Empty(t, eval[[]string](p, failures))
 }
 
-func TestAChaptersTaskPlaysEveryMove(t *testing.T) {
-	p := openFigure(t, "compaction-bug", `highwater-figure:has(+ [data-highwater="task"])`)
+func TestATaskInAnArticlePlaysEveryMove(t *testing.T) {
+	p := openPost(t, setup{w: 390, h: 844, media: reducedMotion()},
+		"lesson: deleted-comes-back\ntask: free")
 	p.assertNoSimulator()
 	const picture, verdict = `part("f", "svg").textContent`, "f.nextElementSibling.dataset.right"
 	before, verdicts := eval[string](p, picture), ""
@@ -81,9 +96,7 @@ func TestAChaptersTaskPlaysEveryMove(t *testing.T) {
 func TestAnArrowShowsItsPriceBeforeItIsPressed(t *testing.T) {
 	p := openFigure(t, "mirroring", "[lesson=failback]")
 	const home, away = `part("f", ".arrows :first-child")`, `part("f", ".arrows :last-child")`
-	shows := func(text string) {
-		p.await(text, fmt.Sprintf(`part("f", ".drawn svg").textContent.includes(%q)`, text))
-	}
+	shows := p.awaitInPicture
 	p.await("the arrows", home)
 
 	p.do(home + `.click()`) // as a finger does, with no hover before it
@@ -104,13 +117,28 @@ func TestAnArrowShowsItsPriceBeforeItIsPressed(t *testing.T) {
 	p.assertNoSimulator()
 }
 
-func TestAButtonShowsWhatItDoesBeforeTheOutcome(t *testing.T) {
-	p := openFigure(t, "basics", "[scene=takeover]")
-	const follower = `part("f", ".buttons :last-child")`
-	p.await("the buttons", follower)
-	p.do(follower + `.click()`)
-	for _, text := range []string{"offline", "Caught up"} {
-		p.await(text, fmt.Sprintf(`part("f", ".drawn svg").textContent.includes(%q)`, text))
-	}
-	p.assertNoSimulator()
+func TestAChapterOnPaperShowsOutcomesAndAnswers(t *testing.T) {
+	p := openFigure(t, "compaction-bug", "[hold]")
+	const still = `f.querySelector("img").src.split("/").pop()`
+	printed := p.onPaper("f")
+	require.Len(t, printed, 1)
+	assert.NotEqual(t, eval[string](p, still), printed[0], "the still waits for the answer")
+	assert.Equal(t, eval[string](p, `f.getAttribute("printed")`), printed[0])
+
+	const replies = `[...document.querySelectorAll("[data-highwater] details p")]`
+	assertValue(p, false, replies+".some((p) => p.checkVisibility())")
+	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	assertValue(p, true, replies+".every((p) => p.checkVisibility())")
+}
+
+func TestAChapterDefinesEarlierTermsAndKeepsItsReleasedAnchors(t *testing.T) {
+	p := openFigure(t, "compaction-bug", "highwater-figure")
+	p.click(`a[href$="glossary/#compaction"]`)
+	assert.Contains(t, p.text("#definition"), "keeps the latest record")
+	p.assertHidden("details.folded li")
+	p.visit(siteURL + "en/articles/compaction-bug/#where-this-page-differs-from-redpandas-article")
+	p.await("the folded section", visibility("details.folded li"))
+
+	p.visit(siteURL + "ru/articles/basics/#одна-копия-подменяет-другая-догоняет")
+	p.await("the moved scene", `location.pathname.endsWith("/ru/articles/replication/")`)
 }

@@ -111,6 +111,9 @@ func (p *tab) playAll(stills bool) {
 		p.await("the figure", figure+".ready")
 		time.Sleep(500 * time.Millisecond)
 		p.await("its end", "!"+figure+`.shadowRoot.querySelector("[data-state]")`)
+		if eval[bool](p, figure+`.hasAttribute("machine")`) {
+			continue // a press would ask for the simulator
+		}
 		p.dragSlider(figure)
 		p.pressButtons(figure)
 	}
@@ -118,10 +121,10 @@ func (p *tab) playAll(stills bool) {
 
 // pressButtons waits at each for the motion that it may download.
 func (p *tab) pressButtons(figure string) {
-	buttons := figure + `.shadowRoot.querySelectorAll(".overlay button")`
+	buttons := figure + `.shadowRoot.querySelectorAll(":is(.buttons, .moves) button")`
 	for i := range eval[int](p, buttons+".length") {
 		for range 2 { // the first press of an arrow only previews it
-			p.do(fmt.Sprintf("%s[%d].click()", buttons, i))
+			p.do(fmt.Sprintf("%s[%d]?.click()", buttons, i))
 			time.Sleep(300 * time.Millisecond)
 		}
 	}
@@ -167,13 +170,15 @@ func BenchmarkEssay(b *testing.B) {
 	}
 }
 
-// BenchmarkChapter reads each chapter of the site on a phone, and uses every control.
+// BenchmarkChapter reads each chapter of the site on a phone that saves data, and uses every
+// control that needs no simulator.
 func BenchmarkChapter(b *testing.B) {
 	site, _ := publish(b, "")
 	for _, chapter := range course.Builtin().Chapters() {
 		b.Run(chapter.ID, func(b *testing.B) {
 			var sent atomic.Int64
-			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, media: reducedMotion()})
+			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, media: reducedMotion(),
+				before: savingData})
 			for b.Loop() {
 				p.visit(compressingHost(b, site.dir, &sent) + "ru/articles/" + chapter.ID + "/")
 				p.playAll(false)

@@ -116,7 +116,7 @@ func TestBareFigureInAnArticle(t *testing.T) {
 		a.querySelector("img").currentSrc === a.querySelectorAll("source")[2].srcset`)
 	assert.Equal(t, color.RGBA{0x10, 0x20, 0x30, 0xff}, p.colourAt(still.X+still.W-2, still.Y+2))
 	assertValue(p, "rgb(255, 128, 0)",
-		`getComputedStyle(part("a", "button"), "::after").backgroundColor`)
+		`getComputedStyle(part("a", ".play"), "::after").backgroundColor`)
 	assert.Equal(t, []string{eval[string](p, `a.querySelector("img").src.split("/").pop()`)},
 		p.onPaper("a"))
 

@@ -19,6 +19,7 @@ func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
 	p.visit(siteURL + "en/")
 	p.do(firstFigure + `.id = "f"`)
 	const picture = `part("f", "svg").textContent`
+	p.await("it to play", `part("f", "[data-state=playing]")`)
 	p.await("the outcome", picture+`.includes("The deleted key is back")`)
 	track := eval[[]float64](p, `(({ x, y, width }) => [x, y + 10, width])(
 		part("f", ".overlay .track").getBoundingClientRect())`)
@@ -26,7 +27,6 @@ func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
 	p.await("the shortest outage", `!`+picture+`.includes("100")`)
 	assertValue(p, "back", `lastMoment("f").stop`)
 	assert.Contains(t, eval[string](p, `lastMoment("f").link`), "set.outage=6h")
-	assert.InDelta(t, p.box("#f img").H, p.box("#f").H, 1, "it has no second control")
 	p.assertNoSimulator()
 }
 

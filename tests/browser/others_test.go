@@ -192,9 +192,11 @@ func TestOtherBrowsers(t *testing.T) {
 			r.visit(siteURL + "en/articles/basics/")
 			r.await("the figure", firstFigure+" !== null")
 			r.ask(firstFigure + `.scrollIntoView({ behavior: "instant" }) ?? ""`)
-			r.await("the recording to play",
-				firstFigure+`.shadowRoot?.querySelector(".drawn text") &&
-				`+firstFigure+`.shadowRoot.querySelector("[data-state=playing]") !== null`)
+			const move = `.shadowRoot?.querySelector(".moves button")`
+			r.await("its first move", "!!"+firstFigure+move)
+			r.ask(firstFigure + move + `.click() ?? ""`)
+			r.await("the recording to play on", firstFigure+
+				`.shadowRoot.querySelector(".row .slider").getAttribute("aria-valuenow") > 1`)
 			assert.Regexp(t, `^rgb\(\d`, r.ask(`getComputedStyle(`+firstFigure+
 				`.shadowRoot.querySelector("text")).fill`), "a colour from a CSS variable")
 			r.visit(siteURL + "en/compaction/#at=before")

@@ -45,16 +45,15 @@ const savedLessons = `localStorage.getItem("highwater.read") ?? ""`
 
 func TestNextLeadsThroughTheBasicsToTheNextChapter(t *testing.T) {
 	p := newLearner(t, setup{w: 390, h: 844}, "en", nil).open("en/basics/")
-	for i, next := range []string{"basics-consumers", "basics-partitions", "basics-replicas",
-		"segments"} {
-		assertStatus(p, fmt.Sprintf("%d of 4", i+1), "route.position")
+	for i, next := range []string{"basics-consumers", "basics-partitions", "basics-replicas"} {
+		assertStatus(p, fmt.Sprintf("%d of 3", i+1), "route.position")
 		p.readToTheEnd()
 		assertValue[int](p, i+1, `document.querySelectorAll(".pips .done").length`)
 		p.assertOnScreen("#buttons .next")
 		p.enterLesson("#buttons .next", next)
 	}
 	p.visit(siteURL + "en/")
-	p.assertText("4 of 4 scenes read", "#route-basics [data-count]")
+	p.assertText("3 of 3 scenes read", "#route-basics [data-count]")
 }
 
 func TestContinueKeepsTheRouteAndTheVisitedStops(t *testing.T) {
@@ -101,7 +100,8 @@ func TestTheFirstScreenHasTheHookWithOneHandle(t *testing.T) {
 				p.assertOnScreen("h1, #claim, header a")
 				assertValue(p, true, `document.querySelector("highwater-figure").shadowRoot
 					.querySelector(".live").getBoundingClientRect().bottom <= innerHeight`)
-				assertValue(p, 1, `[...`+firstFigure+`.shadowRoot.querySelectorAll("[role=slider]")]
+				assertValue(p, 1, `[...`+firstFigure+`.shadowRoot
+					.querySelectorAll(".overlay [role=slider]")]
 					.filter((e) => e.checkVisibility()).length`)
 				t.Log("length", eval[int](p, "document.documentElement.scrollHeight"))
 				p.look(fmt.Sprint("front-", size.w, lang))

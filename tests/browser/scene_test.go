@@ -35,10 +35,8 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 	}{
 		{"deleted-comes-back", "key-returns", "back", ".overlay .track"},
 		{"idempotence", "number", "once", "[role=switch][aria-checked=true]"},
-		{"five-in-flight", "memory", "oldest", ".buttons [aria-pressed=false]"},
 		{"policies", "three-policies", "expired", ".overlay .track"},
-		{"transactions", "atomic", "decided", ".buttons [aria-pressed=false]"},
-		{"mcco-mtro", "slowest-replica", "released", ".buttons [aria-pressed=false]"},
+		{"reorder", "overtaking", "final-order", ".overlay :is(.track, [aria-pressed=false])"},
 	}
 	markdown := "# Сцены\n\n"
 	for _, s := range scenes {
@@ -64,6 +62,7 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 			part(s.press)+".getBoundingClientRect())")
 		p.drag([][2]float64{at, at}, func(int) {})
 		p.await("another outcome of "+s.lesson, part("svg")+".textContent !== window.before")
+		p.await("its end", "!"+part(".play[data-state]"))
 		p.look("recorded-" + s.lesson)
 
 		p.do(part(".play") + ".click()") // the motion of that value arrives only now

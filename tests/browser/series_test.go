@@ -62,7 +62,7 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 	w.hugo()
 	w.mkdocs()
 	for dir, size := range map[string]setup{"public": {}, "site": {w: 390, h: 844, touch: true}} {
-		size.before = figureProbes
+		size.before = figureProbes + savingData // or each machine would fetch the simulator
 		p, host := newTab(t, size), strictHost(t, w.path(dir))
 		p.expect("'data:,'") // the theme's icon
 		for _, name := range essays {

@@ -16,20 +16,20 @@ import (
 var slow4G = network.Conditions{Latency: 562.5, DownloadThroughput: 180_000,
 	UploadThroughput: 84_375}
 
-// timeControl scrolls to a chapter's first control, uses it as soon as it is there, and notes
-// when the picture has followed.
+// timeControl scrolls to a chapter's first figure, makes its first move or else uses its control as
+// soon as that is there, and notes when the picture has followed.
 const timeControl = `{
-	addEventListener("highwater", ({ detail }) => {
-		if (detail.link?.includes("&set.")) window.timed ??= performance.now();
-	});
 	const timer = setInterval(() => {
-		const figure = [...document.querySelectorAll("highwater-figure")].find((f) =>
-			!f.ready || f.shadowRoot.querySelector(".overlay :is(.slider, .buttons)"));
+		const figure = document.querySelector("highwater-figure");
 		figure?.scrollIntoView({ behavior: "instant" });
 		const control = figure?.shadowRoot?.querySelector(
-			".overlay :is([role=slider], [role=switch], [aria-pressed=false])");
+			".overlay :is([role=slider], [role=switch], [aria-pressed=false], .moves button)");
 		if (!control) return;
 		clearInterval(timer);
+		const isMove = control.matches(".moves *");
+		figure.addEventListener("highwater", ({ detail }) => {
+			if (isMove || detail.link?.includes("&set.")) window.timed ??= performance.now();
+		});
 		const key = control.ariaValueNow === "1" ? "End" : "Home";
 		control.dispatchEvent(new KeyboardEvent("keydown", { key }));
 		control.click();

@@ -26,15 +26,14 @@ var commands map[string]command
 
 func init() { // the rows refer back to the table
 	commands = map[string]command{
-		"play":   {do: moves((*player.Playhead).Play), showsControls: true},
+		"play":   {do: (*Session).play, showsControls: true},
 		"pause":  {do: moves((*player.Playhead).Pause)},
 		"toggle": {do: (*Session).toggle, showsControls: true},
 		"step":   {do: byStep(1), showsControls: true, closesForm: true},
 		"back":   {do: byStep(-1), showsControls: true, closesForm: true},
 		"next":   {do: byStop(1), closesForm: true},
 		"prev":   {do: byStop(-1), closesForm: true},
-		"begin": {do: moves(func(p *player.Playhead) { p.Rest(0) }), showsControls: true,
-			closesForm: true},
+		"begin":  {do: withoutArguments((*Session).begin), showsControls: true, closesForm: true},
 		"end": {do: moves(func(p *player.Playhead) { p.Rest(p.Run.Plan.Total) }),
 			closesForm: true},
 		"seek":   {do: (*Session).seek, closesForm: true},
@@ -64,7 +63,7 @@ func init() { // the rows refer back to the table
 			errorInCaption: true},
 		"repair": {do: withValue("name", (*Session).repair), closesReplay: true,
 			errorInCaption: true},
-		"move": {do: withValue("name", (*Session).makeMove), errorInCaption: true},
+		"move": {do: (*Session).move, errorInCaption: true},
 		"add": {do: withValue("what", (*Session).addToSandbox), closesReplay: true,
 			errorInCaption: true},
 
@@ -88,7 +87,7 @@ func init() { // the rows refer back to the table
 		"lang":    {do: sets("lang", (*Session).setLang)},
 		"theme":   {do: sets("theme", (*Session).setTheme), keepsMenu: true},
 		"motion":  {do: sets("motion", (*Session).setMotion)},
-		"ui":      {do: sets("ui", (*Session).setLayout)},
+		"ui":      {do: withValue("ui", (*Session).setLayout)},
 		"colours": {do: (*Session).setColours},
 	}
 }

@@ -81,6 +81,16 @@ func (s *Session) toggle(line.Line) error {
 	return nil
 }
 
+// begin goes to the beginning. A machine starts again.
+func (s *Session) begin() error {
+	if s.run().IsMachine() {
+		s.resetMachine()
+	} else {
+		s.playhead.Rest(0)
+	}
+	return nil
+}
+
 func (s *Session) undo() error {
 	left := s.run()
 	if !s.playhead.Undo() {
@@ -114,9 +124,13 @@ func (s *Session) setMotion(name string) {
 	s.playhead.Settle()
 }
 
-func (s *Session) setLayout(name string) {
+func (s *Session) setLayout(name string) error {
 	s.figure.Layout = name
 	s.playhead.Beat = s.playhead.Clamp(s.playhead.Beat)
+	if r := s.run(); r.IsPartial() && !s.figure.IsBare() {
+		return s.replay(r.Variant, r.Settings)
+	}
+	return nil
 }
 
 func (s *Session) seek(l line.Line) error {

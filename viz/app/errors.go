@@ -14,12 +14,15 @@ import (
 )
 
 // refusal is an error of the session itself: English for those who call it, in the console a text.
-type refusal struct{ key, english string }
+type refusal struct {
+	key, english string
+	args         []any
+}
 
 func (r *refusal) Error() string { return r.english }
 
-func (s *Session) refuse(key string) error {
-	return &refusal{key, s.texts.Say(i18n.EN, key)}
+func (s *Session) refuse(key string, args ...any) error {
+	return &refusal{key: key, english: s.texts.Say(i18n.EN, key, args...), args: args}
 }
 
 // clockError words the limit of a history as a refusal.
@@ -37,11 +40,23 @@ func (s *Session) noteClock(err error) {
 	}
 }
 
+// isHistoryLimit reports whether an error says that a history can grow no further.
+func isHistoryLimit(err error) bool {
+	if r, ok := errors.AsType[*refusal](err); ok {
+		return r.key == "error.clock-limit" || r.key == "error.too-much-work"
+	}
+	e, ok := errors.AsType[*line.Error](err)
+	return ok && (e.Key == line.ErrManySteps || e.Key == line.ErrManyLines)
+}
+
 // words tells an error in the session's language.
 func (s *Session) words(err error) string {
+	if isHistoryLimit(err) && s.run().IsMachine() { // its reader has no console and no Undo
+		return s.say("error.machine-limit")
+	}
 	var r *refusal
 	if errors.As(err, &r) {
-		return s.say(r.key)
+		return s.say(r.key, r.args...)
 	}
 	if e, ok := errors.AsType[*forecast.Error](err); ok {
 		return e.Text.In(amount.Lang(s.lang))

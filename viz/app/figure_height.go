@@ -38,8 +38,11 @@ func (s *Session) legendRows(w, h float32) int {
 }
 
 func (s *Session) fitFigure(width float32) player.Fit {
-	return s.figure.Fit(&s.library, player.Drawing{Run: s.run(), Beside: s.comparison.Beside(),
-		Width: width, Lang: s.lang}, func(r *player.Run, beat float32) *view.Input {
+	// Measuring another run would make the tasks of this one be checked from its start again.
+	defer func(progress taskProgress) { s.progress = progress }(s.progress)
+	drawing := player.Drawing{Run: s.figure.Anchor(&s.library, s.run()),
+		Beside: s.comparison.Beside(), Width: width, Lang: s.lang}
+	return s.figure.Fit(&s.library, drawing, func(r *player.Run, beat float32) *view.Input {
 		return s.inputAt(r, beat, width, 0)
 	})
 }

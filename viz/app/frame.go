@@ -3,6 +3,7 @@ package app
 import (
 	"slices"
 
+	"highwater/internal/ui/bare"
 	"highwater/viz/draw"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
@@ -15,9 +16,12 @@ type output struct {
 	front  int
 	size   draw.Pt
 	built  bool // the front frame is up to date
-	handle *Handle
-	stage  staging
-	scenes map[sceneKey]*view.Scene
+	// handle and moves are where a bare figure can be operated, and handleShare where it stands.
+	handle      *Handle
+	handleShare float32
+	moves       []bare.Move
+	stage       staging
+	scenes      map[sceneKey]*view.Scene
 
 	status  Status
 	fresh   bool // status is up to date
@@ -35,17 +39,23 @@ func (s *Session) Frame(w, h float32) *draw.Frame {
 	if s.chrome == Full {
 		s.rewindColumn()
 	}
-	next, bare := &s.output.frames[1-s.output.front], s.figure.IsBare()
-	if from, to, ok := s.run().Restaging(s.playhead.Beat); ok && !s.display.reduced() {
+	next, isBare := &s.output.frames[1-s.output.front], s.figure.IsBare()
+	switch from, to, restages := s.run().Restaging(s.playhead.Beat); {
+	case s.showsMachine():
+		s.noteMoves(s.buildMachine(next, size), next)
+	case restages && !s.display.reduced():
 		s.restage(next, from, to, size)
-	} else {
-		s.noteHandle(s.build(next, s.playhead.Beat, size), next)
+		s.output.moves = nil
+	default:
+		in := s.build(next, s.playhead.Beat, size)
+		s.noteHandle(in, next)
+		s.noteMoves(in, next)
 	}
 	s.output.front = 1 - s.output.front
-	if bare {
+	if isBare {
 		s.output.frame().Title, s.output.frame().Say = s.title(), s.caption()
 	}
-	if s.output.size.X == 0 || bare && s.output.size.X != w {
+	if s.output.size.X == 0 || isBare && s.output.size.X != w {
 		s.output.fresh = false // what the sentence names, and the figure's height, can be told now
 		s.output.version++
 	}
@@ -82,6 +92,9 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 		in.Name, in.Beside.Name = s.sideNames()
 		in.Cue.Owner, in.Beside.Cue.Owner = "", "" // their outcomes stand side by side
 		in.Outcomes, in.Beside.Outcomes = nil, nil
+	}
+	if in.Machine == nil {
+		in.Moves = s.sceneMoves(in)
 	}
 	s.addScene(in)
 	return in

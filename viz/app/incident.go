@@ -178,6 +178,8 @@ func (s *Session) runningCaption() string {
 	switch {
 	case s.replaying():
 		return s.comparisonCaption()
+	case s.showsMachine():
+		return s.machineCaption()
 	case s.zoomLevel() != levelCluster && r.Live() && !s.playhead.Playing:
 		return s.say("cluster.about-" + levelNames[s.zoomLevel()])
 	case !r.Live() && r.Timeline.ClockStart(n) == n:

@@ -52,6 +52,8 @@ type menuState struct {
 	cache   menuCache
 	problem string // why the last button's command failed
 	note    string // follows the caption from the opening of a link until the next command
+	// problemSeconds is how long a running machine has shown the problem.
+	problemSeconds float32
 }
 
 func (s *Session) menuOpen() bool { return s.menu.panel == menuPanel && len(s.menu.trail) > 0 }
@@ -161,7 +163,7 @@ func (s *Session) leaveMenu(onWorld bool) {
 	if s.menuOpen() && onWorld {
 		s.playhead.Abandon()
 	}
-	s.menu.problem, s.menu.note = "", ""
+	s.menu.problem, s.menu.problemSeconds, s.menu.note = "", 0, ""
 	s.closeMenu()
 }
 

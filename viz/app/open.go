@@ -130,6 +130,9 @@ func (s *Session) set(l line.Line) error {
 	for _, a := range l.Args {
 		own = player.WithSetting(own, a.Key, a.Typed())
 	}
+	if err := s.checkTypedValue(l); err != nil {
+		return err
+	}
 	return s.replay(s.run().Variant, own)
 }
 

@@ -256,4 +256,4 @@ func (s *Session) stopText(st *lesson.Stop) string {
 }
 
 // transcriptReach is how many steps the transcript lists on either side of the current one.
-const transcriptReach = 100
+const transcriptReach = 150

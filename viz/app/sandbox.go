@@ -66,7 +66,7 @@ func (s *Session) actNow(l line.Line, text string) error {
 		p.Run, p.Beat = before.Run, before.Beat
 	} else if p.Run.Live() {
 		p.Rest(p.Run.Plan.Total)
-		p.Playing, s.selectedName = true, ""
+		p.Playing, s.selectedName = !p.Run.IsMachine() || !p.Reduced, ""
 		s.reader.drill.formShown = false
 	}
 	return err

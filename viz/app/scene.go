@@ -8,6 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/topology"
 	"highwater/viz/view"
 )
 
@@ -31,10 +32,12 @@ type sceneKey struct {
 // one, as for two runs or a close-up, a picture is laid out for its own stop.
 func (s *Session) addScene(in *view.Input) {
 	r, f := s.run(), &s.figure
-	if r.Live() || len(r.Stops) == 0 || in.Cue.End == nil || in.Beside != nil ||
-		r.OnClusterScreen() && s.zoomLevel() != levelCluster {
+	_, isFlow := in.Screen.(topology.Screen) // a machine's sites are laid out for each moment
+	if r.Live() && (in.Machine == nil || !isFlow) || len(r.Stops) == 0 || in.Cue.End == nil ||
+		in.Beside != nil || r.OnClusterScreen() && s.zoomLevel() != levelCluster {
 		return
 	}
+	r = f.Anchor(&s.library, r)
 	key := sceneKey{run: r, steps: r.Timeline.Len(), scene: in.Cue.Scene.Name, lang: s.lang,
 		selected: in.Select, deferred: s.sliderDeferred, experimenting: s.reader.experiment,
 		compared: s.compared(),
@@ -47,15 +50,19 @@ func (s *Session) addScene(in *view.Input) {
 	if *known == nil || len(*known) >= scenesMax {
 		*known = map[sceneKey]*view.Scene{}
 	}
-	in.Scene = s.sceneNamed(key.scene)
+	if in.Machine != nil {
+		in.Scene = s.machineScene()
+	} else {
+		in.Scene = s.sceneNamed(r, key.scene)
+	}
 	(*known)[key] = in.Scene
 }
 
-func (s *Session) sceneNamed(name string) *view.Scene {
+func (s *Session) sceneNamed(r *player.Run, name string) *view.Scene {
 	// A close-up may be waiting for its log, which exists at the stops.
 	defer func(now closeUp) { s.closeUp = now }(s.closeUp)
 	s.closeUp = closeUp{}
-	r, scene := s.run(), &view.Scene{}
+	scene := &view.Scene{}
 	runs := []*player.Run{r.Home()}
 	if !s.sliderDeferred {
 		runs = s.figure.RunsOf(&s.library, r.Home(), s.figure.Controls(r.Home(), name)...)
@@ -112,7 +119,7 @@ func (s *Session) stopInput(r *player.Run, beat float32) *view.Input {
 	in := s.input(r, beat, 0, 0)
 	in.Cue.Question, in.View, in.Select = false, view.View{Zoom: 1}, selected
 	in.Strip = s.strip(in)
-	in.Callouts = s.note(r.StopAt(beat))
+	in.Callouts, in.Moves = s.note(r.StopAt(beat)), s.sceneMoves(in)
 	if in.Panel = new(view.Panel); s.inTask() && s.chrome != Plate {
 		in.Panel.InTask, in.Panel.TaskActions = true, s.taskActions()
 	}

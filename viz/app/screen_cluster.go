@@ -21,6 +21,10 @@ func (clusterScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil 
 // clusterInput completes a frame's input. Unless zoomed in, it reads no more than the last steps.
 func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat float32) {
 	r := after.Run
+	if r.IsMachine() && s.showsMachine() {
+		s.machineInput(in, r, beat)
+		return
+	}
 	if r.OnClusterScreen() && s.zoomLevel() != levelCluster {
 		in.Screen = topology.Bar{Inner: s.closeUpInput(in, before, after), Crumbs: s.crumbs()}
 		return

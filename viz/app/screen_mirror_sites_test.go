@@ -125,6 +125,8 @@ func TestASceneOfTwoSitesShowsItsCause(t *testing.T) {
 	for _, c := range []struct{ lesson, setting, stop, want string }{
 		{"epoch-ratchet", "bump=off", "elections", "epoch|1|epoch|2"},
 		{"epoch-ratchet", "bump=on lead=11", "counters", "bumped to epoch 11"},
+		{"failover", "first=stop", "decided", "mirror stopped here"},
+		{"offsets-mm2", "sync=false", "remote", "offset pairs|50 → 0"},
 		{"failback", "way=b-to-a", "price", "B has noted that these match"},
 		{"failback", "way=a-to-b", "price", "A has no note"},
 		{"unclean-source", "rule=follow", "elected", "first conflict: A has carol here"},

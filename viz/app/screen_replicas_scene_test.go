@@ -96,16 +96,16 @@ func TestLargeRecordsEndACompactedLogAfterTheSubject(t *testing.T) {
 
 func TestEachDayOfAnOutageAddsAPileOfTombstones(t *testing.T) {
 	s := builtinLesson(t, "price-of-safety")
-	for outage, want := range map[string]int{"1d": 2, "4d": 5} {
+	for outage, want := range map[string]int{"1d": 1, "60h": 3, "4d": 4} {
 		do(t, s, "set outage="+outage, "seek stop=piled")
 		piles := 0
 		for path, group := range replicaGroups(s) {
-			if strings.HasPrefix(path, "b1/accounts-0/") && group.Say == "100 tombstones" {
+			if strings.HasPrefix(path, "b1/accounts-0/") && group.Say == "50 tombstones" {
 				piles++
 			}
 		}
 		assert.Equal(t, want, piles, outage)
-		assert.Equal(t, "600 records", replicaGroups(s)["b3/accounts-0/0"].Say)
+		assert.Equal(t, "100 records", replicaGroups(s)["b3/accounts-0/0"].Say)
 	}
 }
 
@@ -124,11 +124,11 @@ func TestOnlyExpiredTombstonesCountAsTheCostOfAnOutage(t *testing.T) {
 	s := builtinLesson(t, "price-of-safety")
 	for outage, want := range map[string]string{
 		"1d": "not expired",
-		"2d": "100 expired, but held",
-		"4d": "300 expired, but held",
+		"2d": "50 expired, but held",
+		"4d": "150 expired, but held",
 	} {
 		do(t, s, "set outage="+outage, "seek stop=piled")
-		assert.Equal(t, want, replicaGroups(s)["b1/piles from 600"].Say, outage)
+		assert.Equal(t, want, replicaGroups(s)["b1/piles from 100"].Say, outage)
 	}
 }
 
@@ -139,7 +139,7 @@ func TestTheMXROKeepsTheMarkerWithoutStoppingTheCleaner(t *testing.T) {
 	assert.Contains(t, groups["protected"].Say, "markers stay")
 	assert.False(t, slices.ContainsFunc(ops, func(op draw.Op) bool { return op.Text == "cleaner" }))
 	label := slices.IndexFunc(ops,
-		func(op draw.Op) bool { return strings.HasPrefix(op.Text, "Marker must stay") })
+		func(op draw.Op) bool { return strings.HasPrefix(op.Text, "Marker kept for broker 3") })
 	require.NotEqual(t, -1, label)
 	assert.Greater(t, ops[label].Box().X, groups["b1/accounts-0/3"].Box.Mid().X)
 }
@@ -151,10 +151,11 @@ func TestARestartedLeaderIsDrawnWithTheLimitAndBothTransactions(t *testing.T) {
 	assert.Equal(t, "transaction committed", replicaGroups(s)["b3/transaction 4"].Say)
 }
 
-func TestAnLSOBeyondThePictureStaysAtItsEdge(t *testing.T) {
+func TestAnLSOBeyondThePictureIsLeftOut(t *testing.T) {
 	s := builtinLesson(t, "stuck-lso")
 	do(t, s, "seek stop=stuck")
-	assert.Equal(t, "LSO 7 →", replicaGroups(s)["b1/LSO"].Say)
+	assert.NotContains(t, replicaGroups(s), "b1/LSO")
+	assert.Contains(t, replicaGroups(s), "b3/LSO")
 }
 
 func TestLargeRecordsLeaveOutAStretchOfOthers(t *testing.T) {

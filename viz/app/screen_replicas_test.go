@@ -117,8 +117,8 @@ func TestReportsGoUpAndTheLimitComesBack(t *testing.T) {
 	assert.Subset(t, textsAt(t, wideStage, "mcco-mtro", "reports"),
 		[]string{"MTRO = min(7, 4, 6) = 4", "reported MCCO 4", "reported MCCO 6"})
 	assert.Equal(t, 2, timesWritten(textsAt(t, wideStage, "mcco-mtro", "limit"), "received MTRO 4"))
-	assert.Contains(t, textsAt(t, wideStage, "new-replica", "never-falls"), "min(5, 5, 0) = 0",
-		"the MTRO is not that minimum")
+	assert.Contains(t, textsAt(t, wideStage, "new-replica", "never-falls"),
+		"min = 0, MTRO stays 5", "the MTRO is not that minimum")
 }
 
 func TestAMissedMarkerJoinsTwoTransactions(t *testing.T) {

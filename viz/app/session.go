@@ -158,6 +158,7 @@ func (s *Session) Tick(elapsed time.Duration) {
 	moved, err := s.playhead.Advance(seconds, s.lang)
 	s.noteClock(err)
 	if moved {
+		s.expireRefusal(seconds)
 		s.moved()
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/core/amount"
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/internal/base/subject"
@@ -105,8 +106,14 @@ func (s *Session) controlIsReady(stop int) bool {
 	return s.playhead.StopNow() < 0 || !s.questionOpen()
 }
 
-func (s *Session) sliderPositions(p *lesson.Param, stop string) (positions []SliderPosition) {
-	for _, value := range s.figure.Values(s.run(), p) {
+func (s *Session) sliderPositions(p *lesson.Param, stop string) []SliderPosition {
+	return s.positionsOf(p, s.figure.Values(s.run(), p), stop)
+}
+
+// positionsOf gives each of some values its outcome at a stop.
+func (s *Session) positionsOf(p *lesson.Param, values []string,
+	stop string) (positions []SliderPosition) {
+	for _, value := range values {
 		c := s.valueControl(p, value)
 		outcome := s.library.OutcomeWith(s.run(), p, value, stop, s.lang)
 		positions = append(positions, SliderPosition{Label: c.Label, Line: c.Line,
@@ -119,11 +126,15 @@ func (s *Session) sliderPositions(p *lesson.Param, stop string) (positions []Sli
 func (s *Session) slide(l line.Line) error {
 	to := cmp.Or(l.Value("to"), l.Value("share"))
 	s.DeferSlider(false)
+	position, err := strconv.ParseFloat(to, 64)
+	if p, _ := s.stripSlider(); p != nil && s.figure.IsBare() && l.Value("to") == "" &&
+		err == nil && !math.IsNaN(position) {
+		return s.dragSlider(float32(position))
+	}
 	slider := s.slider()
 	if slider == nil || len(slider.Positions) == 0 {
 		return s.refuse("error.no-slider")
 	}
-	position, err := strconv.ParseFloat(to, 64)
 	switch {
 	case to == "less":
 		position = float64(slider.At - 1)
@@ -163,6 +174,11 @@ func (s *Session) chooseValue(position int) error {
 // choiceIsPending reports whether a scene's buttons all lead through the moment on display.
 func (s *Session) choiceIsPending(p *lesson.Param, stop int) bool {
 	r, step := s.run(), s.playhead.Shown()
+	if s.figure.IsBare() {
+		decision := s.controlDecision()
+		return decision >= 0 && step <= r.Steps[decision] && r.FormOf(p, stop) == subject.Buttons &&
+			!s.valuesDifferAt(p, r.Steps[decision])
+	}
 	if r.FormOf(p, stop) != subject.Buttons || step == 0 || step >= r.Steps[r.Climax(stop)] {
 		return false
 	}
@@ -179,26 +195,13 @@ func (s *Session) valuesDifferAt(p *lesson.Param, step int) bool {
 	return slices.ContainsFunc(s.figure.RunsOf(&s.library, r, p), differs)
 }
 
-// actionStop is the stop in the middle of a figure's scene at which its buttons act, or empty. A
-// jump to the climax would hide what the reader has just done.
-func (s *Session) actionStop(scene string) string {
-	r := s.run()
-	p, _ := r.SliderAhead(s.playhead.Beat)
-	if p == nil || s.sliderDeferred {
-		return ""
-	}
-	stops := s.figure.ShownStops(r, scene)
-	i := slices.IndexFunc(stops, func(stop int) bool { return s.valuesDifferAt(p, r.Steps[stop]) })
-	if i <= 0 || i == len(stops)-1 {
-		return ""
-	}
-	return r.Stops[stops[i]].ID
-}
-
 // dragSlider moves a lesson's slider to the tick at a share of its axis, or to a value between two.
 func (s *Session) dragSlider(share float32) error {
-	p, _ := s.run().SliderAhead(s.playhead.Beat)
+	p, _ := s.stripSlider()
 	strip := s.strip(s.input(s.run(), s.playhead.Beat, 0, 0))
+	if strip == nil || strip.Slider == nil {
+		return s.refuse("error.no-slider")
+	}
 	if n, between := strip.Dragged(share, p.Range); between && p.Range.Unit != "" {
 		return s.slideTo(p, p.Range.Unit.Text(n))
 	}
@@ -210,7 +213,29 @@ func (s *Session) slideTo(p *lesson.Param, value string) error {
 	if value == r.ValueOf(p.Name, p.Default) {
 		return nil
 	}
+	if s.figure.IsBare() && !r.Forked {
+		dragged, err := s.figure.Drag(&s.library, r, p, value)
+		if err == nil {
+			s.playhead.Switch(dragged, false)
+		}
+		return err
+	}
 	return s.replay(r.Variant, player.WithSetting(slices.Clone(r.Settings), p.Name, value))
+}
+
+// checkTypedValue refuses a value for a bare figure's handle in the words of its axis. The reader
+// of a figure has never seen the parameter's name.
+func (s *Session) checkTypedValue(l line.Line) error {
+	p := s.figure.Controlled(s.run().Lesson)
+	if p == nil || p.Range.Unit == "" || !s.figure.IsBare() {
+		return nil
+	}
+	typed, isSet := l.Get(p.Name)
+	if _, err := p.Read(typed.Typed()); err == nil || !isSet {
+		return nil
+	}
+	words := func(n int64) string { return p.Range.Unit.Words(amount.Lang(s.lang), n) }
+	return s.refuse("error.value-range", "low", words(p.Range.Low), "high", words(p.Range.High))
 }
 
 // comparisonSlider is the slider of a replay, or nil.

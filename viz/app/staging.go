@@ -17,6 +17,8 @@ type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
 	slider  sliderTicks
+	// earlierStep is set while a machine is drawn as it was after that step.
+	earlierStep int
 }
 
 type stagedMoment struct {
@@ -74,12 +76,12 @@ func (s *Session) noteHandle(in *view.Input, f *draw.Frame) {
 	if form := strip.Slider.Form; form != subject.Handle {
 		handle.Form = string(form)
 	}
-	switch strip.Slider.Form {
-	case subject.Arrows:
+	if strip.Slider.Form == subject.Arrows {
 		handle.Preview = s.previewStop(in.Cue.Scene.Name)
-	case subject.Buttons:
-		handle.Preview = s.actionStop(in.Cue.Scene.Name)
+	} else if stop := s.controlDecision(); stop >= 0 {
+		handle.Preview = s.run().Stops[stop].ID
 	}
+	s.output.handleShare = strip.HandleShare()
 	for _, tick := range strip.Ticks {
 		handle.Places = append(handle.Places, tick.At)
 	}

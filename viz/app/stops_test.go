@@ -3,6 +3,7 @@
 package app
 
 import (
+	"io/fs"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
 )
 
 // TestAnotherValueKeepsWhatTheReaderDid: his commands belong to the old values; it is said, and
@@ -87,8 +90,13 @@ func TestWhatIsAnnounced(t *testing.T) {
 // under the pointer makes what it names shine instead; the thing under the pointer is known by
 // name.
 func TestTheSentenceLightsUpTheStage(t *testing.T) {
-	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson deleted-comes-back", "seek stop=deleted")
+	text, err := fs.ReadFile(assets.Lessons(), "deleted-comes-back.lesson")
+	require.NoError(t, err)
+	focused := strings.Replace(string(text), "at=deleted", "at=deleted focus=b1/accounts-0/2", 1)
+	s, err := New(Options{Lessons: []Source{{Name: "deleted-comes-back.lesson", Text: focused}},
+		Texts: assets.Texts, Motion: "none"})
+	require.NoError(t, err)
+	do(t, s, "seek stop=deleted")
 	assert.Equal(t, []string{"accounts-0/b1/2"}, s.lit())
 	plainOps := len(s.Frame(1440, 900).Ops)
 	assert.Contains(t, s.Status().Named, "alice")

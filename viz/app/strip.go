@@ -17,6 +17,9 @@ import (
 // strip is the time strip of the moment on display, or nil.
 func (s *Session) strip(in *view.Input) *timestrip.Strip {
 	r := s.run()
+	if in.Machine != nil {
+		return nil
+	}
 	if r.Live() && s.compared() != player.Variants {
 		return s.incidentStrip()
 	}
@@ -50,7 +53,9 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 func (s *Session) stripSlider() (*lesson.Param, int) {
 	r := s.run()
 	if p := s.figure.Controlled(r.Lesson); p != nil && s.playhead.HasRange() {
-		if still := s.figure.StillStop(r); still >= 0 {
+		if still := s.figure.StillStop(r); still >= 0 && s.figure.ChoosesByMoves(r, p) {
+			return nil, still
+		} else if still >= 0 {
 			return p, still
 		}
 	}
@@ -115,6 +120,9 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	race.Slider = &timestrip.Slider{Label: plain(p.Title.In(string(s.lang))), Handle: known.handle,
 		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop),
 		Ahead: r.StopAt(s.playhead.Beat) < stop}
+	if rests := s.playhead.RestingStop(true); rests >= 0 && s.figure.IsBare() {
+		race.Slider.Urges = rests == s.controlDecision() && len(s.figure.MovesAt(r, rests)) == 0
+	}
 	if judged {
 		race.Slider.Thresholds = s.thresholds(race, p, r.Stops[stop].ID)
 	}

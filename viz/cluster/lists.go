@@ -7,6 +7,7 @@ import (
 	"highwater/core/broker"
 	"highwater/core/metadata"
 	"highwater/core/network"
+	"highwater/core/why"
 	"highwater/core/world"
 )
 
@@ -44,3 +45,15 @@ func MessageList(w *world.World) []*Message { return w.Net.Messages }
 
 // ConsumerList returns the clients of consume commands.
 func ConsumerList(w *world.World) []world.Consumer { return w.Consumers }
+
+// OldestProduce returns the ID of the oldest Produce request that is on its way, or of the oldest
+// response to one. It is 0 if there is none.
+func OldestProduce(w *world.World, response bool) (id int64) {
+	for _, m := range w.Net.Messages {
+		if m.Request.Kind == api.Produce && m.Answer == response && !m.Arrived &&
+			m.Lost == why.None && (id == 0 || m.ID < id) {
+			id = m.ID
+		}
+	}
+	return id
+}

@@ -130,6 +130,9 @@ func (s *shot) stays(seg *log.Segment) file {
 		return f
 	}
 	f.here = theme.Phase(s.rolled(f.base), offeredAt, 1)
+	if s.showsCodecs() { // its batch is packed in it
+		f.here = theme.Phase(s.rolled(f.base), 0, appearsBy)
+	}
 	return f
 }
 

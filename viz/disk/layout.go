@@ -223,6 +223,7 @@ func (l *layout) table(squeezed float32) (inside, outside fit.Table[*shot]) {
 		head,
 		configs,
 		log,
+		l.largest((*shot).offsetMapPart),
 		l.largest((*shot).zoomPart),
 		l.gaugePart("size-limit", (*shot).hasFillLevel, (*shot).fillLevel),
 		l.gaugePart("retention-size", (*shot).hasSizeLimit, (*shot).sizeLimit),

@@ -2,6 +2,7 @@ package disk
 
 import (
 	"fmt"
+	"slices"
 
 	"highwater/core/record"
 	"highwater/viz/draw"
@@ -12,6 +13,9 @@ import (
 
 // commonSign marks the bytes that records have in common.
 const commonSign = "{ }"
+
+// The shares of a batch's arrival by which it is in view, and from which its common parts merge.
+const appearsBy, mergesFrom = 0.15, 0.35
 
 // share is the bytes that a record adds to its batch: those that another record would need too,
 // such as field names and the batch header, and its own.
@@ -90,12 +94,12 @@ func (s *shot) packedBatches(f *file, label, row draw.Box, scale float32) {
 	for i := range f.seg.Batches {
 		batch := &f.seg.Batches[i]
 		way := s.fallen(batch.BaseOffset)
+		parts, extra := merging(shares[i], batch.Codec(), theme.Phase(way, mergesFrom, 1))
 		frame := draw.B(row.X+float32(f.seg.Positions[i])*scale, row.Y,
-			float32(batch.Size())*scale, row.H).Pad(1, 0)
-		frame.Y -= (1 - theme.Out(way)) * fallHeight
-		s.shown(way, func() {
+			float32(int(batch.Size())+extra)*scale, row.H).Meet(row).Pad(1, 0)
+		s.shown(theme.Phase(way, 0, appearsBy), func() {
 			s.Rect(frame, draw.Fill(s.T.Card).Edged(s.T.Ink, edge).Round(radius))
-			s.packedRecords(batch, shares[i], frame.Pad(edge, cellInset))
+			s.packedRecords(batch, parts, frame.Pad(edge, cellInset))
 			s.batchTarget(batch, frame)
 		})
 		for _, part := range shares[i] {
@@ -107,6 +111,21 @@ func (s *shot) packedBatches(f *file, label, row draw.Box, scale float32) {
 	if copies > 0 && !label.Empty() {
 		s.countCommon(label, copies)
 	}
+}
+
+// merging returns the shares of a batch on their way from a common part each, at 0, to one for all,
+// at 1. extra is the bytes that have yet to go.
+func merging(shares []share, codec record.Codec, way float32) (parts []share, extra int) {
+	if way >= 1 || codec == record.None {
+		return shares, 0
+	}
+	parts = slices.Clone(shares)
+	for n := 1; n < len(parts); n++ {
+		left := int(float32(parts[0].common) * (1 - theme.InOut(way)))
+		parts[n].common += left
+		extra += left
+	}
+	return parts, extra
 }
 
 // packedRecords draws the shares of a batch's records to scale, each with its initial.

@@ -35,3 +35,11 @@ func TestOnlyCompressionInOneBatchSavesCopiesOfTheCommonPart(t *testing.T) {
 	assert.Equal(t, 3, copiesIn(record.LZ4, orders[:1], orders[1:2], orders[2:]))
 	assert.Equal(t, 1, copiesIn(record.LZ4, orders))
 }
+
+func TestCommonPartsMergeIntoOne(t *testing.T) {
+	shares := []share{{common: 100, own: 30}, {own: 30}, {own: 30}}
+	for way, want := range map[float32]int{0: 200, 0.5: 100, 1: 0} {
+		_, extra := merging(shares, record.LZ4, way)
+		assert.Equal(t, want, extra, "at %v", way)
+	}
+}

@@ -131,7 +131,7 @@ func labelReach(slots []slot) (reach float32) {
 // ground is the shared part that draws a file.
 func (s *shot) ground(f *file) logview.Log {
 	const anyWidth = 10_000
-	ground := logview.Log{ID: name(f), Say: sentence(s.label(f, anyWidth, true)),
+	ground := logview.Log{Segment: true, ID: name(f), Say: sentence(s.label(f, anyWidth, true)),
 		Closed: !s.isOpen(f)}
 	if f.state == staged {
 		ground.Role = logview.Mirrored
@@ -180,7 +180,7 @@ func (s *shot) expired(g *grid, files []file, cells func([]slot)) {
 	}
 	texts := s.expiredLabels()
 	for _, slots := range segmentsOf(gone) {
-		ground := logview.Log{ID: name(&file{base: slots[0].From}), Say: texts[0], Expired: true}
+		ground := logview.Log{Segment: true, ID: name(&file{base: slots[0].From}), Say: texts[0], Expired: true}
 		s.segmentLines(g, ground, slots, cells)
 		for i := range files {
 			if files[i].base == slots[0].From && !g.sharedLabels {
@@ -321,6 +321,11 @@ func (s *shot) gap(x *slot, b draw.Box) {
 			style = draw.Edge(s.T.Gone.Edge, 1.6)
 		}
 		s.At(draw.Boxes, func() { s.Rect(tile, style.Dashed(2, 3).Round(min(5, tile.W/4))) })
+		compacted := s.now().LogStart <= x.From && x.To <= s.before.EndOffset
+		if count := x.To - x.From; count > 1 && compacted {
+			view.Whole(s.Kit, tile, s.T.Words(theme.Body).In(s.T.Mute).At(draw.Middle),
+				fmt.Sprint("−", count))
+		}
 		return
 	}
 	c := s.cellOf(r, b.W)

@@ -3,6 +3,7 @@ package disk
 import (
 	"slices"
 
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -100,7 +101,9 @@ func (s *shot) cleanerNote(b draw.Box) {
 	if height > room.H {
 		return
 	}
-	s.Group(draw.Group{ID: "cleaner", Role: draw.RoleNote, Say: text, Box: b}, func() {
+	group := draw.Group{ID: "cleaner", Role: draw.RoleNote, Say: text, Box: b,
+		Names: subject.NameCleaner}
+	s.Group(group, func() {
 		s.At(draw.Labels, func() {
 			logview.Broom(s.Kit, sign.Pad(0, (sign.H-broom)/2), ink)
 			s.Rich(room.Pad(0, (room.H-height)/2), text, words, leading, draw.RGBA{})

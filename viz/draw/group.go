@@ -27,6 +27,8 @@ type Group struct {
 	Role Role
 	// Say tells the thing in words, without a full stop. A note without one says its own labels.
 	Say string
+	// Names are those by which prose can point at it, with spaces between.
+	Names string
 	// Box is its place.
 	Box Box
 	// Parent is an index into Frame.Groups, which the pen sets.

@@ -1,10 +1,14 @@
 package mirror
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
+	"highwater/core/mirrormaker"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
@@ -51,9 +55,14 @@ func (s *scene) showsSyncs() bool {
 // hasTies reports whether some stop has ties, for which the link stands aside.
 func (y *layout) hasTies() bool { return slices.ContainsFunc(y.stops, (*scene).showsSyncs) }
 
-// drawTies joins the records whose two offsets MirrorMaker 2 remembers.
-func (s *scene) drawTies() {
-	const knot = 3.5
+// tie joins two records whose offsets MirrorMaker 2 remembers. It leads downwards.
+type tie struct {
+	mirrormaker.Sync
+	from, to draw.Pt
+}
+
+// ties lists those that the stop shows, from the left.
+func (s *scene) ties() (list []tie) {
 	for _, l := range s.logs {
 		if !s.in.Cue.Parts.Wants(partSyncs) || l.source == nil {
 			continue
@@ -68,15 +77,44 @@ func (s *scene) drawTies() {
 			if lower.Y < upper.Y {
 				upper, lower = lower, upper
 			}
-			from, to := draw.P(upper.Mid().X, upper.Bottom()-1), draw.P(lower.Mid().X, lower.Y+1)
-			ink := s.T.Wait.Edge.Mix(s.T.Wait.Fill, 0.25)
-			s.At(draw.Links, func() { s.Line(draw.Edge(ink, 2).MayCross(), from, to) })
-			s.At(draw.Fx, func() {
-				s.Circle(from, knot, draw.Fill(ink).MayCross())
-				s.Circle(to, knot, draw.Fill(ink).MayCross())
-			})
+			list = append(list, tie{Sync: pair, from: draw.P(upper.Mid().X, upper.Bottom()-1),
+				to: draw.P(lower.Mid().X, lower.Y+1)})
 		}
 	}
+	slices.SortStableFunc(list, func(a, b tie) int { return cmp.Compare(a.from.X, b.from.X) })
+	return list
+}
+
+func (s *scene) drawTies() {
+	const knot = 3.5
+	ties, ink := s.ties(), s.T.Wait.Edge.Mix(s.T.Wait.Fill, 0.25)
+	for _, t := range ties {
+		s.At(draw.Links, func() { s.Line(draw.Edge(ink, 2).MayCross(), t.from, t.to) })
+		s.At(draw.Fx, func() {
+			s.Circle(t.from, knot, draw.Fill(ink).MayCross())
+			s.Circle(t.to, knot, draw.Fill(ink).MayCross())
+		})
+	}
+	if ties != nil && s.namesTies() {
+		s.labelTies(ties[0])
+	}
+}
+
+// namesTies reports whether there is room for words before the ties, and after them.
+func (s *scene) namesTies() bool {
+	return s.room.tiles != nil && s.room.tiles.per == 1 && s.room.gable == 0
+}
+
+// labelTies says what the ties are, with the first as an example.
+func (s *scene) labelTies(first tie) {
+	gap, words := s.gap(), s.T.Words(theme.Body).In(s.T.Wait.Edge).At(draw.End)
+	b, _ := gap.CutLeft(first.from.X-gap.X-sitePadding, 0)
+	title := logview.FirstFitting(words.Bold(), b.W, s.in.Say("sites.pairs"),
+		s.in.Say("sites.pairs-short"))
+	logview.Note(s.Kit, partSyncs, b, func() {
+		s.writeInGap(b, words, title,
+			[]string{fmt.Sprint(first.Upstream, " → ", first.Downstream, ", …")})
+	})
 }
 
 // drawFetches draws those that travel between the sites.

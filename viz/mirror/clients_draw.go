@@ -10,6 +10,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/actor"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
@@ -32,12 +33,33 @@ func (s *scene) drawVacancies(k ui.Kit, site int) {
 			k.At(draw.Back, func() {
 				k.Rect(b, draw.Edge(k.T.Mute.Fade(0.6), 1).Round(min(10, b.H/4)).Dashed(5, 4))
 			})
+			if s.offerPlace(site, reads, b) {
+				continue
+			}
 			if kept.count == 1 && !s.hidesClients() {
 				words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
 				view.Whole(k, b.Pad(1, 0), words, s.in.Say(key))
 			}
 		}
 	}
+}
+
+// offerPlace puts into a vacancy the move that carries its client there, and reports whether there
+// is one.
+func (s *scene) offerPlace(site int, reads bool, b draw.Box) bool {
+	for i := range s.clients {
+		c := &s.clients[i]
+		for _, m := range s.in.Moves {
+			if m.From == c.name && m.Object == clusterObject(site) && c.reads == reads &&
+				s.room.placeOf(c, site) == b {
+				width := min(m.Width(s.T), b.W)
+				m.Target(s.Kit, b)
+				m.Paint(s.Kit, b.Pad((b.W-width)/2, max(b.H-invite.Height, 0)/2))
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // clientsIn lists those who stand in a place.

@@ -9,6 +9,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // scale is the ruler of leader epochs from its first to its last one.
@@ -182,12 +183,26 @@ func (s *scene) next(c *scale, r *race, above, below draw.Box) {
 // aboutEpochs reports whether the lesson has asked for the ruler, which is then large.
 func (s *scene) aboutEpochs() bool { return s.in.Cue.Parts.Names(partEpochRuler) }
 
-// drawSiteEpoch draws a site's leader epoch at the start of a row. It flashes as it changes.
+// epochTint is the fill and the ink of a leader epoch. The first few differ most: a higher one is
+// stronger.
+func (s *scene) epochTint(epoch int32) theme.Pair {
+	wait := s.T.Wait
+	shades := [...]theme.Pair{
+		wait,
+		{Fill: wait.Fill.Mix(wait.Edge, 0.33), Edge: s.T.Ink},
+		{Fill: wait.Edge, Edge: s.T.Pale},
+		{Fill: wait.Edge.Mix(s.T.Ink, 0.6), Edge: s.T.Pale},
+	}
+	return shades[min(max(int(epoch), 0), len(shades)-1)]
+}
+
+// drawSiteEpoch draws a site's leader epoch at the start of a row, and then its leader. The epoch
+// flashes as it changes.
 func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
-	tag := logview.Marker{ID: partSiteEpochs, Tint: s.T.Wait, Hollow: true,
+	tag := logview.Marker{ID: partSiteEpochs, Tint: s.epochTint(l.epoch), Hollow: true,
 		Label: s.in.Say("replicas.epoch", "n", int(l.epoch))}
 	switch start := s.in.Cue.Start; {
-	case l.isReadOnly() && l.copy.Fenced:
+	case l.isReadOnly() && l.copy.Fenced && l.epoch > s.lanes[l.copy.From].epoch:
 		tag.Label = s.in.Say("sites.bumped", "n", int(l.epoch))
 	case start != nil && l.at < cluster.Clusters(start):
 		if p := cluster.PartitionIn(start, l.at, s.topic, s.part); p != nil && p.Leader != l.Node {
@@ -197,8 +212,11 @@ func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
 	if tag.Width(s.T) > row.W {
 		tag.Label = s.in.Say("mirror.epoch", "n", int(l.epoch))
 	}
-	place, _ := row.CutLeft(tag.Width(s.T), 0)
+	place, rest := row.CutLeft(tag.Width(s.T), sitePadding)
 	if b := tag.Badge(s.Kit, place.Mid()); l.was != l.epoch {
 		logview.Flash(s.Kit, b.Inset(-logMargin), s.play.T)
+	}
+	if l.up && len(l.followers) > 0 {
+		view.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Pale), s.leads(l))
 	}
 }

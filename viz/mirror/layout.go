@@ -189,7 +189,11 @@ func (p *planner) placeColumns() {
 	}
 	p.ax = columns.Axis(p.logs.X, max(p.logs.W, 1))
 	if p.wide && p.gable == 0 && p.in.Scene != nil && !p.asksFor(partMachine, partStates) {
-		spare := max(p.logs.W-max(p.ax.Left(p.ax.End())-p.ax.X, logsLeast-p.names), 0)
+		least := logsLeast - p.names
+		if p.asksFor(partLifeCycle) {
+			least = lifeCycleWidest
+		}
+		spare := max(p.logs.W-max(p.ax.Left(p.ax.End())-p.ax.X, least), 0)
 		p.logs.W -= spare
 		p.body.W -= spare
 	}

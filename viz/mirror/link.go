@@ -9,6 +9,7 @@ import (
 	"highwater/core/mirror"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -51,6 +52,8 @@ func (s *scene) mirrorFlow() flow {
 	switch state := restingState(s.mirrorState()); {
 	case p == nil:
 		f.tint, f.idle = s.T.Plain, true
+	case s.isBetweenStates():
+		f.status, f.tint, f.idle = []string{say("sites.idle")}, s.T.State, true
 	case p.State == mirror.Stopping:
 		f.status, f.tint, f.idle = []string{p.State.String()}, s.T.State, true
 	case state == mirror.Stopped:
@@ -156,9 +159,14 @@ func (s *scene) drawLink() {
 	if t, ok := s.translation(); ok {
 		_, left = left.CutLeft(max(s.x(t.copy.source, t.Upstream)-left.X, 0), partsApart)
 	}
+	if ties := s.ties(); ties != nil && s.namesTies() {
+		_, left = left.CutLeft(max(ties[len(ties)-1].from.X-left.X, 0), partsApart)
+	}
 	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
 	var label draw.Box
-	s.Group(draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap}, func() {
+	group := draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap,
+		Names: subject.NameMirror}
+	s.Group(group, func() {
 		s.drawPipe(f, pipe)
 		if words := s.T.Words(theme.Body).In(f.tint.Edge); s.room.hasTies() {
 			s.writeInGap(left, words.At(draw.End), f.title, f.status)
@@ -169,12 +177,27 @@ func (s *scene) drawLink() {
 	if f.object != "" {
 		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
 	}
+	s.drawLinkMoves(f, left, right)
 	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() && s.room.gable == 0 {
 		s.drawGroupSync(f, left)
 	}
 	if s.link != nil && s.in.Cue.Parts.Shows("fetches") && s.room.tiles == nil {
 		_, free := right.CutLeft(label.W, sitePadding)
 		s.drawFetches(free)
+	}
+}
+
+// drawLinkMoves draws a machine's buttons for the link, on the side of the pipe that has no words.
+func (s *scene) drawLinkMoves(f flow, left, right draw.Box) {
+	if s.in.Machine == nil || f.object == "" {
+		return
+	}
+	moves, room := s.in.Moves.On(f.object), left
+	if s.room.hasTies() {
+		room, _ = right.CutLeft(moves.Width(s.T), 0)
+	}
+	if moves.Width(s.T) <= room.W {
+		moves.Draw(s.Kit, room)
 	}
 }
 

@@ -58,7 +58,7 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 	if !subject.IsName(r.Key) { // a numbered record is known by its site
 		cell.Tint = s.T.Site(s.writer(l, r.Offset))
 	}
-	if !cell.Quiet && r.Kind <= view.KindTombstone {
+	if !cell.Quiet && r.Kind <= view.KindTombstone && s.hasTwoWriters() {
 		s.stamp(s.writer(l, r.Offset), b)
 	}
 	cell.Dim = cell.Dim || l.replica && !l.up
@@ -91,6 +91,20 @@ func (s *scene) fall(l *lane) float32 {
 		return 0
 	}
 	return s.room.logRow(source, partRecords).Y - s.room.logRow(l, partRecords).Y
+}
+
+// hasTwoWriters reports whether the records on stage were not all taken by the same site.
+func (s *scene) hasTwoWriters() bool {
+	first := -1
+	for _, l := range s.logs {
+		for _, r := range l.runs {
+			if first >= 0 && r.site != first {
+				return true
+			}
+			first = r.site
+		}
+	}
+	return false
 }
 
 // stamp writes the letter of a record's first site on the corner of its cell.

@@ -263,10 +263,7 @@ func (s *scene) drawMachine(b draw.Box) {
 // state.
 func (s *scene) drawState(state mirror.State, b draw.Box) {
 	const radius = 8
-	tint, now, lines := s.T.State, s.mirrorState(), []string{state.String()}
-	if state == mirror.Failed {
-		tint = s.T.Gone
-	}
+	tint, now, lines := s.stateTint(state), s.mirrorState(), []string{state.String()}
 	style := draw.Fill(s.T.Card).Edged(tint.Edge, 1.2)
 	words := s.T.Words(theme.Body).In(tint.Edge).At(draw.Middle)
 	if now == state {
@@ -293,7 +290,8 @@ func (s *scene) drawTransition(t transition, from, to draw.Pt, height float32) {
 		ink, style, words = s.T.Gone.Edge, draw.Fill(s.T.Gone.Edge), words.In(s.T.Pale)
 	case s.startsAreTheControl() && !taken:
 		ink, style, words = s.T.Wood, draw.Fill(s.T.Card).Edged(s.T.Wood, 1.5), words.In(s.T.Ink)
-	case offered && s.in.Chrome == view.Plate: // a still has no buttons
+	case offered && (s.in.Chrome == view.Plate || s.in.Bare && !s.startsAreTheControl()):
+		// Nobody can press it there.
 		ink, words = s.T.Wood, words.In(s.T.Ink)
 	case offered, s.startsAreTheControl():
 		ink, style, words = s.T.Wood, draw.Fill(s.T.Wood), words.In(s.T.Pale)

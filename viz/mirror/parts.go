@@ -29,6 +29,8 @@ const (
 	partLosses         = "losses"
 	partStates         = "mirror-states"
 	partMachine        = "state-graph"
+	partLifeCycle      = "life-cycle"
+	partStopSteps      = "stop-steps"
 	partEpochRuler     = "epoch-ruler"
 	partCosts          = "costs"
 	partTiles          = "tiles"
@@ -243,6 +245,8 @@ func (p *planner) partsUnderSites() table {
 			ruler),
 		onlyIf(p.anyStop((*scene).showsCosts), p.costsPart()),
 		onlyIf(withMirror((*scene).showsMachine), p.machinePart()),
+		onlyIf(p.asksFor(partLifeCycle), p.lifeCyclePart()),
+		onlyIf(p.asksFor(partStopSteps), stopStepsPart()),
 	}
 }
 

@@ -22,6 +22,7 @@ const (
 	framed
 	crossedOut
 	bracketed
+	ticked
 	positionPointer
 	committedPointer
 )
@@ -45,14 +46,24 @@ func (s *scene) hasMarks(l *lane) bool {
 
 // marksOf lists the marks of a log, the most important first.
 func (s *scene) marksOf(l *lane) []mark {
+	const marksMost = 3 // that stay near their places
 	if l.follows {
 		return s.doomedMarks(l)
 	}
 	if price, aimed := s.priceMark(l); aimed {
 		return []mark{price}
 	}
-	return slices.Concat(s.endMarks(l), s.goneMarks(l), s.duplicateMarks(l), s.readMarks(l),
+	marks := slices.Concat(s.endMarks(l), s.goneMarks(l), s.duplicateMarks(l), s.readMarks(l),
 		s.onlyMarks(l), s.translationMarks(l), s.pointerMarks(l), s.noOffsetMarks(l))
+	marker, found := s.markerMark(l)
+	if !found || len(marks) >= marksMost {
+		return marks
+	}
+	if !s.isLive() { // a reader that has only passed the marker would take its words
+		marks = slices.DeleteFunc(marks,
+			func(m mark) bool { return m.shape == positionPointer && m.To == marker.To })
+	}
+	return append(marks, marker)
 }
 
 // framesLosses reports whether the stop marks the records that only one site has.
@@ -78,7 +89,11 @@ func (s *scene) onlyMarks(l *lane) []mark {
 		return nil
 	}
 	m, records := mark{id: partLosses, shape: framed, tone: view.ToneWait}, int64(0)
-	for _, r := range l.earlier {
+	runs := l.earlier
+	if s.hasLanded() {
+		runs = l.runs
+	}
+	for _, r := range runs {
 		if r.only && r.From < l.After.EndOffset {
 			m.extend(r.Column)
 			records += r.To - r.From
@@ -132,6 +147,25 @@ func (m *mark) extend(c strip.Column) {
 		m.From = c.From
 	}
 	m.From, m.To = min(m.From, c.From), max(m.To, c.To)
+}
+
+// markerMark names the last control record of a log of tiles, unless it is a copy of one.
+func (s *scene) markerMark(l *lane) (m mark, found bool) {
+	if s.room == nil || s.room.tiles == nil || s.marksEnd() || s.sourceOf(l) != nil {
+		return m, false
+	}
+	for _, offset := range slices.Backward(s.markersOf(l)) {
+		if s.play.Comes(&l.Log, offset) < 1 && offset >= l.Before.EndOffset {
+			continue
+		}
+		m = mark{Column: strip.Column{From: offset, To: offset + 1}, id: "marker", shape: ticked,
+			tone: view.ToneState, text: s.in.Say("sites.marker")}
+		if logrow.RecordAt(s.in, l.After, offset).Kind == view.KindReset {
+			m.text, m.short = s.in.Say("sites.stop-marker"), s.in.Say("sites.stop-marker-short")
+		}
+		return m, true
+	}
+	return m, false
 }
 
 // duplicateMarks brackets the records that MirrorMaker 2 has brought to a log a second time.
@@ -308,6 +342,8 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 		b = b.Pad(1, 0)
 		k.Line(pen, draw.P(b.X, band.Y), draw.P(b.X, foot), draw.P(b.Right(), foot),
 			draw.P(b.Right(), band.Y))
+	case ticked:
+		k.Line(pen, tip, draw.P(tip.X, foot))
 	case positionPointer:
 		k.Triangle(tip, draw.Up, band.H+1, draw.Fill(ink))
 	case committedPointer:

@@ -79,7 +79,7 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	if row.H < labelRow {
 		return
 	}
-	row = s.room.clearOfClients(row).Pad(eaves, 0)
+	row = s.drawSiteMoves(site, row).Meet(s.room.clearOfClients(row)).Pad(eaves, 0)
 	l, name := &s.lanes[site], s.in.Say("sites.name", "site", cluster.Letter(site))
 	role, tint := s.role(l)
 	if role != "" && (s.isDark(site) || !s.in.Cue.Parts.Names(partSiteEpochs)) {
@@ -100,14 +100,28 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	title, row = row.CutLeft(view.Whole(s.Kit, title, words, name, cluster.Letter(site)), apart)
 	target.Mark(s.Kit, title)
 	if s.in.Cue.Parts.Names(partSiteEpochs) && l.made {
-		racks := row
-		racks.W -= numberRoom
-		_, row = row.CutLeft(s.drawBrokers(site, racks).X-row.X, partsApart)
 		s.drawSiteEpoch(l, row)
 		return
 	}
 	row = s.drawBrokers(site, row)
 	view.Whole(s.Kit, row, s.T.Words(theme.Body).In(ink), s.roofNotes(site)...)
+}
+
+// drawSiteMoves draws a site's buttons at the right of its roof, and returns the rest of the row.
+// In a scene, the roof has room only for a power switch.
+func (s *scene) drawSiteMoves(site int, row draw.Box) draw.Box {
+	moves := s.in.Moves.On(clusterObject(site))
+	isSwitch := len(moves) == 1 && moves[0].Power
+	if len(moves) == 0 || s.in.Machine == nil && !isSwitch {
+		return row
+	}
+	width := moves.BriefWidth(s.T)
+	if s.room.wide {
+		width = moves.Width(s.T)
+	}
+	buttons, rest := row.CutRight(width+1, 0)
+	moves.Draw(s.Kit, buttons)
+	return rest
 }
 
 // drawGable names a site beside its logs.
@@ -156,18 +170,26 @@ func (s *scene) drawBrokers(site int, row draw.Box) draw.Box {
 			shape = nodeview.DarkServer
 		}
 		rack := place.Pad((place.W-size)/2, (place.H-size)/2)
-		if b.ID == s.lanes[site].Node && s.in.Cue.Parts.Names(partSiteEpochs) { // it leads
-			s.At(draw.Boxes, func() { s.Rect(rack.Inset(-logMargin), s.T.Wait.Style(1.2, 4)) })
+		if shape == nodeview.DarkServer && !s.isDark(site) { // it would have the roof's colour
+			s.drawCrossedRack(rack)
+		} else {
+			shape.Draw(s.Kit, rack)
 		}
-		if shape == nodeview.DarkServer && !s.isDark(site) { // it has the roof's colour
-			s.At(draw.Boxes, func() { s.Rect(rack.Inset(-logMargin), s.T.Gone.Style(1.2, 4)) })
-		}
-		shape.Draw(s.Kit, rack)
 		name := s.in.Say("stage.broker", "n", cluster.Number(b.ID))
 		s.press(draw.Hit{Box: place, Line: "select " + b.ID.String(), Say: name,
 			Tip: s.in.Say("sites.open-replicas", "name", name)})
 	}
 	return row
+}
+
+// drawCrossedRack draws a broker that is down.
+func (s *scene) drawCrossedRack(rack draw.Box) {
+	pen, b := draw.Edge(s.T.Gone.Edge, 2), rack.Inset(logMargin)
+	s.At(draw.Boxes, func() {
+		s.Rect(rack, draw.Fill(s.T.Gone.Fill).Round(logMargin))
+		s.Line(pen, draw.P(b.X, b.Y), draw.P(b.Right(), b.Bottom()))
+		s.Line(pen, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Y))
+	})
 }
 
 // roofNotes are the words after the racks, longest first.

@@ -3,7 +3,6 @@ package mirror
 import (
 	"fmt"
 	"math"
-	"slices"
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -113,7 +112,11 @@ func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
 	if c.To == r.To { // one sentence tells the whole run
 		cell.Say = s.in.Say(key, "n", (r.To-r.From)*s.scale(), "site", cluster.Letter(r.site))
 	}
-	ink := cell.Tint.Edge
+	ink, batch := cell.Tint.Edge, batchAt(l.After, c.From)
+	if batch != nil && s.tilesHaveEpochs() {
+		tint := s.epochTint(batch.LeaderEpoch)
+		cell.Tint, ink = theme.Pair{Fill: tint.Fill, Edge: s.T.Wait.Edge}, tint.Edge
+	}
 	if !l.up && !r.only {
 		off := s.T.Off()
 		cell.Tint = theme.Pair{Fill: off.Fill.Mix(cell.Tint.Edge, 0.15),
@@ -125,11 +128,13 @@ func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
 	}
 	cell.Draw(s.Kit, b)
 	cell.Key = cluster.Letter(r.site)
-	if batch := batchAt(l.After, c.From); batch != nil && s.tilesHaveEpochs() {
+	if batch != nil && s.tilesHaveEpochs() {
 		cell.Key, cell.Px = fmt.Sprint(batch.LeaderEpoch), theme.Body
+		words := s.T.Words(theme.Body).Bold().In(ink).At(draw.Middle)
 		if word := s.in.Say("sites.epoch"); b.H >= 2*textLeast+2 &&
-			s.T.Words(theme.Body).Bold().Width(word)+partsApart <= b.W {
-			cell.Key, cell.Value = word, cell.Key
+			words.Width(word)+partsApart <= b.W {
+			writeLines(s.Kit, b, words, word, cell.Key)
+			return
 		}
 	}
 	if b.W >= textLeast-2 {
@@ -159,8 +164,24 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 		end = l.cutFrom
 	}
 	if source := s.sourceOf(l); source != nil {
-		outline(end, source.Before.EndOffset+source.shift-l.shift, logview.Removed)
+		sourceEnd := source.Before.EndOffset
+		if s.hasLanded() {
+			end, sourceEnd = max(end, l.After.EndOffset), source.After.EndOffset
+		}
+		outline(end, sourceEnd+source.shift-l.shift, logview.Removed)
 	}
+}
+
+// hasLanded reports whether the step that plays adds records, and all of them are in their places.
+func (s *scene) hasLanded() (landed bool) {
+	for _, l := range s.logs {
+		if end := l.After.EndOffset; end > l.Before.EndOffset {
+			if landed = s.play.Comes(&l.Log, end-1) >= 1; !landed {
+				return false
+			}
+		}
+	}
+	return landed
 }
 
 // markersOf lists the control records in view, if a tile is one offset.
@@ -217,25 +238,16 @@ func (s *scene) drawTileOffsets(k ui.Kit, l *lane, row draw.Box) {
 	}
 }
 
-// drawKey says what a tile stands for, and what a diamond is.
+// drawKey says what a tile stands for.
 func (s *scene) drawKey(row draw.Box) {
-	const sign = 12
 	row, _ = row.CutBottom(min(row.H-2, labelRow), 0)
 	words, n := s.T.Words(theme.Body).In(s.T.Mute), s.room.tiles.per*s.scale()
 	logview.Note(s.Kit, rowKeyLine, row, func() {
-		if slices.ContainsFunc(s.logs, func(l *lane) bool { return s.markersOf(l) != nil }) {
-			var place draw.Box
-			text := s.in.Say("sites.marker")
-			place, row = row.CutRight(sign+partsApart+words.Width(text)+1, sitePadding)
-			icon, label := place.CutLeft(sign, partsApart)
-			s.diamond(icon)
-			view.Whole(s.Kit, label, words, text)
-		}
 		if s.tilesHaveEpochs() {
 			view.Whole(s.Kit, row, words, s.in.Say("sites.key-epochs"))
 			return
 		}
-		if s.in.Cue.Parts.Wants(partSyncs) && s.relays != nil {
+		if s.in.Cue.Parts.Wants(partSyncs) && s.relays != nil && !s.namesTies() {
 			var place draw.Box
 			text := logview.FirstFitting(words, row.W/2, s.in.Say("sites.ties"),
 				s.in.Say("sites.ties-short"))

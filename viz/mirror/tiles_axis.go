@@ -88,8 +88,11 @@ func (s *scene) needed(l *lane) strip.Column {
 }
 
 // recentOffsets is about how many offsets the traffic adds to a partition in a minute, the usual
-// age of a copied group offset.
+// age of a copied group offset. A machine shows single records instead.
 func (s *scene) recentOffsets() (n int64) {
+	if s.in.Machine != nil {
+		return 1
+	}
 	for _, t := range s.in.After.Traffic {
 		if t.Topic == s.topic && t.Every > 0 {
 			n += int64(api.Minute / t.Every)

@@ -30,6 +30,7 @@ func (s *scene) drawBroker(seat *seat) {
 	a := s.actorOf(seat)
 	a.ID, a.Say, a.Owners = seat.names[0], sentenceOf(label), seat.names
 	a.Leads = b.lane != nil && b.lane.state == leads
+	a.Follows = b.lane != nil && !a.Leads && !a.Down()
 	a.Selected = slices.ContainsFunc(seat.names, s.in.Selects)
 	if s.memory(b.lane, s.T).Forms != nil && (s.Name == 0 || seat.Box.H < fourLines) {
 		label.Note.Forms = nil

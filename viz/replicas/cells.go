@@ -139,6 +139,8 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 			c.Say = c.Words()
 		}
 		c.Note = s.note(l, r, b)
+	case s.isCloseUp(): // the gap of what the replica missed has words, and a ring has none
+		c.Marks &^= logview.Wrong
 	case !s.in.Cue.Question && s.undead(l, r):
 		s.in.Explain(view.SymbolStale)
 		c.Marks |= logview.Wrong

@@ -58,7 +58,8 @@ func (b *broker) drawCleaner(row draw.Box) {
 	}
 	row.H = cleanerHeight - 2
 	list := b.attempts(b.lane)
-	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: row}
+	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: row,
+		Names: subject.NameCleaner}
 	refusal := b.refusal(list)
 	if refusal != nil {
 		group.Say = b.in.Say("replicas.cleaner-stopped", "name", roundOf(refusal).limitName)
@@ -166,6 +167,11 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 	forms := []string{stays, b.in.Say("replicas.must-stay")}
 	if b.hasExpired(b.lane, a.Event.From, roundOf(a)) {
 		forms = slices.Insert(forms, 0, b.in.Say("replicas.expired-stays", "stays", stays))
+	}
+	if slowest := b.slowest(roundOf(a)); roundOf(a).markers && b.seatOf(slowest.Node) != b.seat {
+		n := int(slowest.Node.Local())
+		forms = slices.Insert(forms, 0, b.in.Say("replicas.kept-for", "n", n),
+			b.in.Say("replicas.kept-for-short", "n", n))
 	}
 	_, beyond = beyond.CutLeft(indent, 0)
 	view.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(b.T.Wait.Edge), forms...)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/coordinate"
 	"highwater/viz/draw"
@@ -22,7 +23,8 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	x, offset := b.way(r.report(l.settled().Report), r.report(l.agreed.Report),
 		b.play.Settled(&l.Log))
 	box, short := barBox(row, b.ax.X, x), fmt.Sprint(r.reportName, " ", offset)
-	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short}}
+	bar := logview.Bar{ID: r.reportName, Say: short, Labels: []string{short},
+		Names: strings.ToLower(r.reportName)}
 	holds := b.holds(l, r.markers) && !b.in.Cue.Question
 	_, after := barBox(row, b.ax.X, b.widened(row).Right()).CutLeft(box.W, sideGap)
 	// The first broker explains its bar: after it, clear of the limit's pole, or else in it.
@@ -72,7 +74,8 @@ func (s *scene) drawLimits() {
 		lead := s.knowerOf(r)
 		moved := theme.Phase(s.play.Settled(&lead.Log), reportsFor, 1)
 		x, offset := s.way(r.limit(lead.settled()), r.limit(lead.agreed), moved)
-		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset)}
+		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset),
+			Names: strings.ToLower(r.limitName)}
 		if offset == 0 && r.limit(lead.settled()) <= coordinate.Unset {
 			if !s.hasReports() && !s.hasCleaner(lead) { // nothing waits for it
 				continue
@@ -133,16 +136,20 @@ func (s *scene) drawProtected(flagRight float32, row draw.Box) {
 	}
 }
 
-// lowest is the end of the shortest bar of a round.
-func (s *scene) lowest(r round) int64 {
-	least := r.report(s.lead().settled().Report)
+// slowest is the replica with the shortest bar of a round.
+func (s *scene) slowest(r round) *lane {
+	slowest := s.lead()
 	for i := range s.lanes {
-		if l := &s.lanes[i]; l.agreed != nil {
-			least = min(least, r.report(l.settled().Report))
+		l := &s.lanes[i]
+		if l.agreed != nil && r.report(l.settled().Report) < r.report(slowest.settled().Report) {
+			slowest = l
 		}
 	}
-	return int64(least)
+	return slowest
 }
+
+// lowest is the end of that bar.
+func (s *scene) lowest(r round) int64 { return int64(r.report(s.slowest(r).settled().Report)) }
 
 // drawPole continues a limit behind the brokers' bars, and leaves out their names. It is dashed in
 // a running replica that has not been told, if the picture has the messages that explain this.

@@ -29,9 +29,6 @@ func (b *broker) drawWatermarks(row draw.Box) {
 	if b.isCloseUp() && len(marks) > 0 { // only where consumers stop
 		marks = marks[:1]
 		if edge := b.ax.Left(b.ax.End()); marks[0].Offset > b.ax.End() || marks[0].X > edge+1 {
-			beyond := marks[0].Marker(b.T)
-			beyond.Label += " →"
-			beyond.Badge(b.Kit, draw.P(edge-beyond.Width(b.T)/2, row.Mid().Y))
 			return
 		}
 	}

@@ -106,7 +106,12 @@ const bracketOut = -12
 func (s *scene) report(lead, l *lane, r round) (forms []string, tint theme.Pair) {
 	if l == lead {
 		formula, least := s.minimum(lead, r)
-		if boundText(least) == boundText(r.limit(lead.settled())) {
+		limit := r.limit(lead.settled())
+		if coordinate.Unset < least && least < limit {
+			stays := s.in.Say("round.never-falls", "name", r.limitName, "n", boundText(limit))
+			return []string{"min = " + boundText(least) + ", " + stays, stays}, s.T.State
+		}
+		if boundText(least) == boundText(limit) {
 			forms = []string{r.limitName + " = " + formula}
 		}
 		return append(forms, formula, "min = "+boundText(least)), s.T.State

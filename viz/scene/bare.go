@@ -1,13 +1,17 @@
 package scene
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// bare draws the picture alone, with the author's caption if there is one.
+// bare draws the picture alone, with the author's caption if there is one. Only its moves can be
+// pressed.
 func bare(k ui.Kit, in *view.Input) {
 	stage := draw.B(0, 0, in.W, in.H).Pad(0, 4)
 	if in.Panel != nil && in.Panel.Caption != "" {
@@ -18,5 +22,9 @@ func bare(k ui.Kit, in *view.Input) {
 	}
 	onStage(k, in, stage, view.FormFigure)
 	light(k, in)
-	k.Hits, k.Transparent = k.Hits[:0], true
+	k.Transparent = true
+	k.Hits = slices.DeleteFunc(k.Hits, func(h draw.Hit) bool {
+		isOwn := func(m invite.Move) bool { return m.Line == h.Line }
+		return !slices.ContainsFunc(in.Moves, isOwn)
+	})
 }

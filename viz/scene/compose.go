@@ -28,6 +28,9 @@ func picture(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	}
 	start.shiftRest(k.Frame, st.Shift)
 	in.Room.Crowded = callout.Draw(k, in.Callouts, st.callouts).Crowded
+	if callout.DrawMoves(k, in.Moves, st.callouts) > 0 {
+		in.Room.Crowded = true
+	}
 	in.Report(st.rows.Shortage)
 	if footOf(in, area.W, area.H).lacksTime {
 		in.Dropped = append(in.Dropped, "time")

@@ -12,12 +12,16 @@ type foot struct {
 	width   float32
 	strips  []*timestrip.Strip
 	buttons float32 // the height of a task's
+	panel   float32 // the height of a machine's
 	// lacksTime is set if the stage is too low for the stop's intervals.
 	lacksTime bool
 }
 
 func footOf(in *view.Input, width, stageHeight float32) foot {
 	f := foot{width: width, buttons: taskHeight(in, draw.B(0, 0, width, stageHeight))}
+	if in.Machine != nil {
+		f.panel = in.Machine.Height(in.Theme, width)
+	}
 	if setting := settingSlider(in); setting != nil {
 		f.strips = append(f.strips, setting)
 	}
@@ -44,7 +48,7 @@ func footOf(in *view.Input, width, stageHeight float32) foot {
 }
 
 func (f foot) height() float32 {
-	height := f.buttons
+	height := f.buttons + f.panel
 	for _, strip := range f.strips {
 		if height > 0 {
 			height += taskGap
@@ -58,6 +62,9 @@ func (f foot) height() float32 {
 func (m moment) foot(row draw.Box) {
 	var band draw.Box
 	f := footOf(m.in, row.W, m.stageHeight)
+	if f.panel > 0 {
+		m.in.Machine.Draw(m.Kit, row)
+	}
 	if f.buttons > 0 {
 		band, row = row.CutBottom(f.buttons, taskGap)
 		m.taskButtons(band)

@@ -1,9 +1,12 @@
 package scene
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/parts/callout"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/parts/verdict"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -21,8 +24,9 @@ const (
 	air, airLeast             = 18, 4
 	outcomeMargin, outcomeGap = 14, 4
 	outcomeLeast              = 24
-	// A note's lane has one line, or two on a narrow stage.
+	// A note's lane has one line, or two on a narrow stage. One for moves has a row of buttons.
 	noteLane, noteLaneNarrow = 34, 50
+	moveLane                 = invite.Height + 8
 	calloutMargin            = 4
 )
 
@@ -63,13 +67,10 @@ func setStage(in *view.Input, area draw.Box, form view.Form) stage {
 		best = divide(in, area, loose, view.Placement{})
 		seen = best.rehearse(in, form)
 	}
-	lane := float32(noteLane)
-	if area.W < figureWidth {
-		lane = noteLaneNarrow
-	}
+	lane := laneFor(in, area.W)
 	for _, lanes := range []view.Placement{{Above: lane}, {Below: lane}} {
 		other := divide(in, area, loose, lanes)
-		if seen.noteCost == 0 || other.screen.H < screenLeast {
+		if seen.noteCost == 0 || other.screen.H < screenLeast && !anyMoves(in) {
 			break
 		}
 		// A lane that is not needed must not cost the picture anything. A figure grows for it.
@@ -82,6 +83,21 @@ func setStage(in *view.Input, area draw.Box, form view.Form) stage {
 	}
 	best.centre(area, &seen)
 	return best
+}
+
+// laneFor is the height of a lane for the notes and moves that find no place in the picture.
+func laneFor(in *view.Input, width float32) float32 {
+	switch {
+	case width < figureWidth:
+		return noteLaneNarrow
+	case anyMoves(in):
+		return moveLane
+	}
+	return noteLane
+}
+
+func anyMoves(in *view.Input) bool {
+	return slices.ContainsFunc(in.Stops(), func(s *view.Input) bool { return len(s.Moves) > 0 })
 }
 
 func anyUnowned(in *view.Input) bool {
@@ -154,9 +170,12 @@ func (st *stage) rehearse(in *view.Input, form view.Form) (seen rehearsal) {
 		seen.picture = seen.picture.Join(extent(&frame))
 		if len(stop.Callouts) > 0 {
 			notes := callout.Draw(k, stop.Callouts, st.callouts)
-			seen.withNotes = seen.withNotes.Join(extent(&frame))
 			seen.noteCost += notes.NoteCost
 			seen.crowded = seen.crowded || notes.Crowded
+		}
+		seen.noteCost += callout.DrawMoves(k, stop.Moves, st.callouts)
+		if len(stop.Callouts)+len(stop.Moves) > 0 {
+			seen.withNotes = seen.withNotes.Join(extent(&frame))
 		}
 		seen.lacking = max(seen.lacking, stop.Room.Lacking)
 		seen.dropped += len(stop.Dropped)

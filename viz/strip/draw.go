@@ -13,7 +13,8 @@ import (
 func (a *Axis) Ruler(k ui.Kit, row draw.Box, px float32) {
 	const quietLeast = 22
 	for i, c := range a.Cols {
-		if a.quiet != nil && a.quiet[i] && (!c.Single() || a.Width(c.From) < quietLeast) {
+		isPile := !c.Single() && !a.Elides
+		if a.quiet != nil && a.quiet[i] && (isPile || a.Width(c.From) < quietLeast) {
 			continue
 		}
 		logview.Offset(k, draw.B(a.Left(c.From), row.Y, a.Width(c.From), row.H), c.From, c.To, px)

@@ -28,7 +28,7 @@ var (
 	pileWidths = widths{40, 40, 42, 44, 56}
 	// A large pile must not look smaller than one record.
 	largePileWidths = widths{46, 46, 48, 86, 200}
-	ellipsisWidths  = widths{10, 10, 14, 20, 28}
+	ellipsisWidths  = widths{10, 10, 30, 32, 40}
 )
 
 const (

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -76,7 +77,8 @@ func NewActions(src Source) []Action {
 			a, ok := actionOf(&st.Events[i])
 			if a.Client == 0 && (a.Kind == Wrote || a.Kind == Rejected) &&
 				strings.HasPrefix(st.Cause.Line, "raw ") {
-				a.Client, a.identity, ok = rawProducer, rawIdentity(st.Cause.Line), true
+				a.identity, ok = rawIdentity(st.Cause.Line), true
+				a.Client = cmp.Or(transactionalProducer(src.World(n), a.identity), rawProducer)
 			}
 			a.Step, a.Event, a.Pending = n, i, a.Kind == Wrote && waiting[a.Client] &&
 				st.Cause.Kind == event.CauseMessage
@@ -109,6 +111,18 @@ func rawIdentity(line string) (identity string) {
 		}
 	}
 	return strings.TrimSpace(identity)
+}
+
+// transactionalProducer is the instance whose delayed batch a raw one stands for, or 0.
+func transactionalProducer(w *cluster.World, identity string) api.NodeID {
+	for _, p := range w.Producers {
+		id := p.Client.ProducerID
+		if p.Client.Config.TransactionalID != "" &&
+			identity == fmt.Sprintf("pid=%d epoch=%d", id.PID, id.Epoch) {
+			return p.ID
+		}
+	}
+	return 0
 }
 
 // absorbs merges the next action of a step into a if it only continues or repeats it.

@@ -10,6 +10,8 @@ import (
 	"highwater/internal/ui/form"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
+	"highwater/viz/internal/machine"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/timestrip"
 	"highwater/viz/story"
 	"highwater/viz/theme"
@@ -83,6 +85,11 @@ type Input struct {
 
 	// Callouts are drawn over the screen.
 	Callouts []Callout
+
+	// Moves are those that the reader can make on the picture's objects.
+	Moves invite.Moves
+	// Machine is what stands under the picture of a machine, or nil.
+	Machine *machine.Panel
 
 	// Outcome is what has come of the subject so far.
 	Outcome subject.Outcome

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/errcode"
+	"highwater/core/event"
 	"highwater/viz/draw"
 )
 
@@ -30,8 +31,7 @@ func (d *diagram) pinError(t *trip, v *verdict, stopped draw.Pt) bool {
 			return false
 		}
 	}
-	earlier := slices.DeleteFunc(slices.Clone(d.errors),
-		func(c errorCard) bool { return c.part != t.part })
+	earlier := d.errorsOf(t.part)
 	if n := len(earlier); n > 0 && earlier[n-1].code == t.Verdict.Code {
 		d.drawErrorLine(wayToCard(stopped, earlier[n-1].box)...)
 		return true
@@ -44,11 +44,7 @@ func (d *diagram) pinError(t *trip, v *verdict, stopped draw.Pt) bool {
 		x = max(x, c.box.Right()+2*errorMargin)
 	}
 	b, rows := placeError(room, x, d.labelSize(l, lines), earlier)
-	if rows == 0 || x > b.Right() {
-		return false
-	}
-	d.missing.errorRows = max(d.missing.errorRows, rows)
-	if rows > d.errorRows && !d.rehearsal {
+	if rows == 0 || x > b.Right() || !d.claimErrorRows(rows) {
 		return false
 	}
 	d.errors = append(d.errors, errorCard{part: t.part, code: t.Verdict.Code, box: b})
@@ -56,6 +52,33 @@ func (d *diagram) pinError(t *trip, v *verdict, stopped draw.Pt) bool {
 	d.drawErrorLine(stopped, draw.P(stopped.X, bend), draw.P(x, room.Y-errorMargin), draw.P(x, b.Y))
 	d.drawLabel(l, lines, b)
 	return true
+}
+
+// keepError keeps the error of an attempt whose column a retry has taken over. It has no line,
+// which would lead to the retry.
+func (d *diagram) keepError(t *trip) {
+	earlier := d.errorsOf(t.part)
+	if !d.pinsErrors || t.Verdict.Kind != event.Refused ||
+		slices.ContainsFunc(earlier, func(c errorCard) bool { return c.code == t.Verdict.Code }) {
+		return
+	}
+	lines := []string{t.Verdict.Code.String(), d.in.Say("requests.rejected-earlier")}
+	l := &label{forms: [][]string{lines}, ink: d.T.Gone.Edge, card: true}
+	b, rows := placeError(d.leader(t.part).reasons, d.door(t).X, d.labelSize(l, lines), earlier)
+	if rows > 0 && d.claimErrorRows(rows) {
+		d.errors = append(d.errors, errorCard{part: t.part, code: t.Verdict.Code, box: b})
+		d.drawLabel(l, lines, b)
+	}
+}
+
+func (d *diagram) errorsOf(id partID) []errorCard {
+	return slices.DeleteFunc(slices.Clone(d.errors), func(c errorCard) bool { return c.part != id })
+}
+
+// claimErrorRows notes that some rows of errors are needed, and reports whether they are there.
+func (d *diagram) claimErrorRows(rows int) bool {
+	d.missing.errorRows = max(d.missing.errorRows, rows)
+	return rows <= d.errorRows || d.rehearsal
 }
 
 // placeError puts a card under x, beside the earlier ones or else below them. It returns how many

@@ -112,7 +112,10 @@ func (d *diagram) leaderHeading(k ui.Kit, id partID) heading {
 	}
 	if d.layout.narrow && d.tellsMemory() {
 		remembered, next := d.memoryWords(id)
-		h.lines = append(h.lines, remark(k, k.T.State.Edge, remembered), remark(k, k.T.Ink, next))
+		h.lines = append(h.lines, remark(k, k.T.State.Edge, remembered))
+		if !d.crowded() {
+			h.lines = append(h.lines, remark(k, k.T.Ink, next))
+		}
 	}
 	return h
 }

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -86,7 +87,8 @@ func (d *diagram) memoryWords(id partID) (remembered, next string) {
 func (d *diagram) badge(id, sequences string, width float32, hollow bool) logview.Marker {
 	const overhang = 2
 	text := d.in.Say("requests.seq", "n", sequences)
-	m := logview.Marker{ID: "seq of " + id, Label: text, Say: text, Hollow: hollow}
+	m := logview.Marker{ID: "seq of " + id, Label: text, Say: text, Hollow: hollow,
+		Names: subject.NameSequence}
 	if m.Width(d.T) > width+d.gap+overhang {
 		m.Label = sequences
 	}
@@ -206,6 +208,7 @@ func (d *diagram) drawSlot(id partID, slots []slot, i int) {
 	switch {
 	case s.forgotten && !longForgotten:
 		d.annotate(id, under, d.T.Wait.Edge, d.in.Say("requests.forgotten"))
+	case d.crowded(): // the requests have their producer IDs
 	case !s.forgotten && slots[0].ProducerID != slots[len(slots)-1].ProducerID &&
 		(i == 0 || slots[i-1].ProducerID != s.ProducerID):
 		d.annotate(id, under, d.T.Mute, d.in.Say("net.pid", "pid", s.ProducerID))

@@ -77,6 +77,10 @@ func (d *diagram) drawActors() {
 	d.drawLabels()
 }
 
+// crowded reports whether a narrow diagram also has an outbox. It then does without the labels
+// that repeat another.
+func (d *diagram) crowded() bool { return d.layout.narrow && !d.sender.outbox.Empty() }
+
 func (d *diagram) leader(id partID) *leaderBoxes {
 	return &d.layout.leaders[slices.Index(d.parts, id)]
 }

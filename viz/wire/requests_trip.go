@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/errcode"
 	"highwater/core/world"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -22,8 +23,8 @@ type progress struct{ sent, there, handled, back, lost float32 }
 // Labels change when an event is halfway, and markers once what it moves has landed.
 const halfway, landed = 0.5, 0.95
 
-// A message that is lost goes on for this share of that event.
-const dies = 0.7
+// A message that is lost goes on for a share of that event, and is crossed out by a later one.
+const dies, crossedOut = 0.06, 0.2
 
 // tokenSize is that of the sign on a response in flight, and of the cross on a lost message.
 const tokenSize = 18
@@ -134,7 +135,9 @@ func (d *diagram) drawTrip(i int) {
 	group := draw.Group{ID: fmt.Sprint("request ", t.index), Role: draw.RoleMessage,
 		Say: d.tellTrip(t, &p), Box: around(tip, draw.P(tokenSize, tokenSize))}
 	d.Group(group, func() {
-		d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), from, tip, !lost)
+		d.namedArrow(subject.AnyRequest, from, tip, func() {
+			d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), from, tip, !lost)
+		})
 		if lost {
 			d.drawLoss(i, tip, p.lost)
 		} else if p.handled == 0 && p.back == 0 {
@@ -153,6 +156,13 @@ func (d *diagram) drawTrip(i int) {
 	case t.Previous >= 0 && (i == 0 || d.trips[i-1].Previous < 0 || d.trips[i-1].key == t.key):
 		d.say(beside, d.T.Flight.Edge, rankFault, d.in.Say("requests.retry"))
 	}
+}
+
+// namedArrow draws an arrow as a thing that prose can point at.
+func (d *diagram) namedArrow(name string, from, tip draw.Pt, paint func()) {
+	size := draw.P(tokenSize, tokenSize)
+	d.Group(draw.Group{ID: name, Role: draw.RoleMessage, Names: name,
+		Box: around(from, draw.P(1, 1)).Join(around(tip, size))}, paint)
 }
 
 // tellTrip is the sentence of a request: what it carries, and what has become of it.
@@ -222,7 +232,7 @@ func (d *diagram) lossWords(t *trip) string {
 // drawLoss crosses out a message where it was lost. Of several in a row, the last one says so.
 func (d *diagram) drawLoss(i int, at draw.Pt, shown float32) {
 	const radius = 6.5
-	t, r, ink := d.trips[i], radius*theme.Out(theme.Phase(shown, dies, 1)), d.T.Ink
+	t, r, ink := d.trips[i], radius*theme.Out(theme.Phase(shown, dies, crossedOut)), d.T.Ink
 	d.taken = append(d.taken, around(at, draw.P(tokenSize, tokenSize)))
 	d.At(draw.Boxes, func() {
 		d.Line(draw.Edge(ink, r/2.2), draw.P(at.X-r, at.Y-r), draw.P(at.X+r, at.Y+r))
@@ -248,7 +258,8 @@ func (d *diagram) drawResponse(i int, p *progress) {
 	from.X += turnaround
 	tip, style := between(from, to, p.back), d.pen(tint.Edge, lastStep(t.Request))
 	style.Stroke = min(style.Stroke, 1.6)
-	d.drawArrow(style.Dashed(5, 4), from, tip, p.lost < dies)
+	d.namedArrow(subject.AnyResponse, from, tip,
+		func() { d.drawArrow(style.Dashed(5, 4), from, tip, p.lost < dies) })
 	if p.lost >= dies {
 		d.drawLoss(i, tip, p.lost)
 		return

@@ -27,6 +27,9 @@ func (d *diagram) aboveLog(id partID) draw.Box {
 func (d *diagram) drawVerdicts(id partID, slots []slot) {
 	for i, t := range d.trips {
 		shown := d.progressOf(t).handled * d.visible(d.box(t.arrives, d.leader(id).log))
+		if t.part == id && t.replaced {
+			d.keepError(t)
+		}
 		if t.part != id || shown == 0 || !d.hasArrows(t) {
 			continue
 		}
@@ -59,7 +62,7 @@ func (d *diagram) drawAdmission(t *trip, slots []slot) {
 	case d.exceedsLimit(t) && len(slots) > 0 && slots[0].forgotten:
 		d.annotate(t.part, draw.P(b.Mid().X-turnaround, b.Y-textLine), d.T.State.Edge,
 			d.in.Say("requests.pushes-out"))
-	case d.untimed:
+	case d.untimed, d.crowded() && t.Verdict.Why == why.SequenceNext:
 	case t.Verdict.Why == why.SequenceNext:
 		beside("requests.in-order")
 	case t.Verdict.Why == why.SequenceFirst && d.hides("next-sequence"): // and with it the PID

@@ -1,6 +1,6 @@
 // The arrows of a state machine, as a figure's control. One shows what it would do while the mouse
 // or the focus is on it, or after a first tap. Only then does a press give its command.
-import { create, setAttributes } from "./basics.js";
+import { create, keepKeysFromSlides, setAttributes } from "./basics.js";
 
 export class Arrows {
   element = create("div", { className: "buttons arrows", role: "group" });
@@ -10,9 +10,7 @@ export class Arrows {
   /** @param {(position: number, pressed: boolean) => void} aim */
   constructor(aim) {
     this.aim = aim;
-    this.element.onkeydown = (e) => {
-      if (e.key === " " || e.key === "Enter") e.stopPropagation(); // they would turn a slide
-    };
+    keepKeysFromSlides(this.element);
   }
 
   /** @param {import("./engine.js").Parameter} parameter */

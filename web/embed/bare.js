@@ -1,14 +1,19 @@
 // A figure that is only a picture, with controls that belong to the page. It plays its recording if
 // it has one that fits, and otherwise the simulator. One that has stopped keeps its last picture.
+import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
+import { savesData } from "./connection.js";
 import { Controls } from "./controls.js";
 import { exerciseOf, Task } from "./exercise.js";
-import { fragmentOf, keysOf } from "./place.js";
+import { colourProbes, layOut, lookOf } from "./look.js";
+import { copyItem, sourceItem } from "./menu.js";
+import { fragmentOf, keysOf, lessonFragment } from "./place.js";
 import { Recorded } from "./recorded.js";
 import { refresh } from "./schedule.js";
 import { Simulated } from "./simulated.js";
 import { Simulator } from "./simulator.js";
-import { backdrop, channels } from "./theme.js";
+import { Standby } from "./standby.js";
+import { backdrop } from "./theme.js";
 import { View } from "./view.js";
 
 /**
@@ -16,25 +21,32 @@ import { View } from "./view.js";
  * @typedef {import("./engine.js").Report} Report
  */
 
-// The keys that mean nothing to the lesson's own page.
-const figureKeys = ["ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"];
-
 const lettersPerSecond = 22;
 
 export class Bare extends View {
   /** @type {Recorded | Simulated | null} while it runs */ #engine = null;
   /** @type {Report | null} */ #status = null;
   /** It has had its one play, or the reader has taken over. */ #played = false;
+  /** The reader has used it. */ #touched = false;
   /** It left the viewport while playing. */ #interrupted = false;
+  /** Its last play was to pause at the next decision. */ #waits = true;
+  /** The reader has asked for what only the simulator can show. */ #asked = false;
+  #standby = new Standby((listener) => this.#openSimulated(listener, null), refresh);
+  #announcer = new Announcer((text) => this.controls.announce(text));
+  /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
+  /** It has asked for the takes of its presses. */ #prefetched = false;
+  /** The heading that it stands under. */ #heading = "";
+  /** The command of the author's own value. */ #usualChoice = "";
   /** @type {(() => void)[]} what the reader asked before the engine was ready */ #pending = [];
   /** The command that set the parameter. */ #choice = "";
+  /** The handle has been dragged in the simulator, which therefore knows that command. */ #slid = false;
   /** The size and colours that the engine was last given, and those of the picture. */
   #look = { sent: "", drawn: "" };
   /** It shows something that its recording does not have. */ #edited = false;
   /** The stop at which it waits for an answer, until the reader acts. */ #hold = "";
   /** @type {string[]} the commands of the reader's moves in a task */ #moves = [];
   /** Why the reader's last value or move was refused. */ #refusal = "";
-  /** The share of the simulator that has arrived; NaN while that is unknown. */ #loaded = NaN;
+  /** The share of the simulator that has arrived; 0 while that is unknown. */ #loaded = 0;
 
   /**
    * @param {HTMLElement} element
@@ -46,18 +58,19 @@ export class Bare extends View {
     const { own } = this.still;
     if (own) Object.assign(own.style, { maxWidth: "100%", height: "auto" });
     this.controls = new Controls({
-      toggle: () => this.#act(() => this.#status?.playing ? this.#pause() : this.#play(false)),
+      toggle: () => this.#act(() => this.#toggle()),
       scrub: (share) => this.#act(() => this.#scrub(share)),
       step: (by) => this.#step(by),
-      // Before a scene's climax, another value would change little.
-      choose: (line) => this.#act(() => this.#engine?.choose(this.#choice = line,
-        this.keys.has("scene") || this.#status?.control?.handle?.form === "buttons")),
+      takeBack: () => this.#takeBack(),
+      move: (move) => this.#move(move),
+      picture: () => this.#engine?.svg ?? null,
+      choose: (line) => this.#act(() => this.#engine?.choose(this.#choice = line, this.#showsOutcome)),
+      slide: (share) => this.#slide(share),
       aim: (line, stop, pressed) => this.#act(() => {
         this.#choice = line;
         this.#engine?.choose(line, true, { stop, play: pressed });
       }),
       approach: () => this.prepare(),
-      turn: (by) => this.#turn(by),
       type: (text) => this.#type(text),
     });
     this.exercise = exerciseOf(element, {
@@ -76,8 +89,7 @@ export class Bare extends View {
     this.#hold = element.getAttribute("hold") ?? "";
     this.live = create("div", { className: "live", role: "img" });
     this.caption = create("p", { className: "caption" });
-    this.probes = ["accent", "text"].map((name) =>
-      create("i", { hidden: true }, `color:var(--highwater-${name},transparent)`));
+    this.probes = colourProbes();
     this.box.append(this.live, this.controls.overlay);
     shadow.append(this.controls.element, this.caption, ...this.probes);
     this.resizes = new ResizeObserver(refresh);
@@ -87,6 +99,24 @@ export class Bare extends View {
   get #reduced() {
     const motion = this.keys.get("motion");
     return motion === "none" || motion !== "full" && reducedMotion.matches;
+  }
+
+  get #isMachine() { return this.element.hasAttribute("machine") || !!this.#status?.offer?.machine; }
+
+  /** Before a scene's climax, another value would change little. */
+  get #showsOutcome() {
+    return this.keys.has("scene") || this.#status?.control?.handle?.form === "buttons";
+  }
+
+  /** Its handle has values that the recording lacks. */
+  get #hasMoreValues() {
+    const handle = this.#status?.control?.handle;
+    return this.element.hasAttribute("typed") && !!handle && !handle.form;
+  }
+
+  /** The index of the last decision that has been passed, or -1. */
+  get #lastDecision() {
+    return this.#status?.stops.findLastIndex(({ waits }, i) => waits && i < this.#position) ?? -1;
   }
 
   get stops() {
@@ -108,16 +138,6 @@ export class Bare extends View {
     return at >= 0 ? at : (stops?.length ?? 2) - 1;
   }
 
-  /** @returns {import("./engine.js").Look} */
-  #wantedLook() {
-    const { theme, element } = this;
-    const { dark, ground } = backdrop(element);
-    const [accent, text] = this.probes.map((probe) => channels(getComputedStyle(probe).color));
-    const size = this.still.size ?? { width: this.box.clientWidth,
-      height: Number(element.getAttribute("size")?.split("x")[1]) || 0 };
-    return { ...size, theme, accent, text, ground: dark === (theme === "dark") ? ground : null };
-  }
-
   /** The recording for the still that the browser has chosen, if there is one. */
   get #recording() {
     const { still, element } = this;
@@ -131,7 +151,7 @@ export class Bare extends View {
     const { still, theme } = this;
     const keys = new URLSearchParams(this.keys);
     keys.set("at", keys.get("at") ?? keys.get("to") ?? "");
-    const listed = still.own && this.element.hasAttribute("stops");
+    const listed = still.own && (this.element.hasAttribute("stops") || this.#isMachine);
     still.lookUp(this.file || listed || !keys.has("lesson") ? "" : this.page, keys);
     if (still.own) still.showOwn(theme === "dark");
     else still.showSite(keys, theme === "dark");
@@ -139,7 +159,7 @@ export class Bare extends View {
     const engine = this.#engine;
     if (engine instanceof Recorded && engine.options.url.href !== this.#recording?.href) this.stop();
 
-    const look = this.#wantedLook();
+    const look = lookOf(this, this.probes);
     const wanted = JSON.stringify(look);
     if (this.#engine && look.width && this.#look.sent !== wanted) {
       this.#look.sent = wanted;
@@ -149,34 +169,69 @@ export class Bare extends View {
     // A forced theme needs its own ground on a page of the other kind.
     const forced = backdrop(this.element).dark !== (theme === "dark");
     setAttributes(this.live, { "data-ground": forced ? theme : null });
-    this.#layOut(look.height || this.#status?.height || 0);
+    layOut(this, look.height || this.#status?.height || 0,
+      { layers: [this.live, this.controls.overlay], under: this.controls.element });
     this.#showControls();
+    if (this.ready) this.#fetchAhead();
     if (this.ready) this.#followViewport();
   }
 
-  /** Lays the picture over the author's still, or else gives the box the picture's height. */
-  #layOut(/** @type {number} */ height) {
-    const { own, site } = this.still;
-    const { box, live } = this;
-    const px = (/** @type {number} */ n) => `${n}px`;
-    box.classList.toggle("sized", !own && height > 0);
-    box.style.setProperty("--height", px(height));
-    if (site) Object.assign(site.style, { maxHeight: height ? px(height) : "", objectFit: "contain" });
-    if (!own) return;
-    // Offsets, unlike client rectangles, ignore the scale of a slide.
-    const [left, top, width] = [own.offsetLeft - box.offsetLeft, own.offsetTop, own.offsetWidth];
-    for (const { style } of [live, this.controls.overlay]) {
-      Object.assign(style, { left: px(own.offsetLeft), top: px(top), width: px(width),
-        height: px(own.offsetHeight) });
+  /**
+   * Fetches what the reader's hand will need. A press plays another take at once. A machine's
+   * recording only stands in for the simulator, and a handle uses that if the page has it.
+   */
+  #fetchAhead() {
+    if (!(this.#engine instanceof Recorded)) return;
+    const control = this.#status?.control;
+    if (this.share > 0 && !this.#prefetched && (control?.byMoves || control?.handle?.form)) {
+      this.#prefetched = true;
+      this.prepare();
     }
-    Object.assign(this.controls.element.style, { marginLeft: px(left), maxWidth: px(width) });
+    const isWanted = this.#isMachine || this.element.closest("[data-highwater-preload]");
+    if (isWanted && !this.#preloaded && !savesData()) {
+      this.#preloaded = true;
+      this.#simulator.keep();
+    }
+    const needed = this.#isMachine || this.#hasMoreValues && this.share > 0;
+    if (needed && Simulator.running(this.site)) this.#standby.start();
+    if (this.#isMachine && this.#standby.ready) {
+      this.#played &&= this.#touched; // the end of the recording is no pause
+      this.#leaveRecording();
+    }
   }
 
   /** The line under the picture for a stop, or null if the figure has no lines. */
   #lineOf(/** @type {string} */ stop) {
+    if (this.#isMachine) return this.#status?.offer?.machine?.line ?? "";
     if (!this.element.hasAttribute("lines")) return null;
     return this.element.getAttribute(`line-${stop}`) ??
       this.#status?.stops.find(({ id }) => id === stop)?.title ?? "";
+  }
+
+  get #line() { return this.#lineOf(this.stops?.[Math.ceil(this.#position)] ?? ""); }
+
+  /** The lesson's page at the figure's moment, if it has one. */
+  get #href() {
+    if (this.fileQuery === "?from=parent") return "";
+    const keys = new URLSearchParams(this.#status?.link.slice(1) ?? this.keys);
+    const stop = this.#status?.stops[Math.floor(this.#position)];
+    return this.page + this.fileQuery + lessonFragment(keys, stop?.id ?? "");
+  }
+
+  get #menuItems() {
+    const lacksValues = this.#hasMoreValues && this.#engine instanceof Recorded && !this.#standby.started;
+    return [
+      lacksValues && { key: "all-values", choose: () => this.#simulate([]) },
+      this.#isMachine && this.#href && copyItem(() => this.#href),
+      sourceItem(this.element),
+    ].filter((item) => !!item);
+  }
+
+  get #takeBackKey() {
+    if (this.#isMachine) return "start-again";
+    if (!this.#status?.stops.some(({ waits }) => waits)) return null;
+    if (this.#lastDecision < 0) return "";
+    return this.#touched ? "take-back" : "try-it";
   }
 
   #showControls() {
@@ -184,38 +239,35 @@ export class Bare extends View {
     const { language, still, element } = this;
     const position = this.#position;
     const stop = status?.stops[Math.floor(position)];
-    const keys = new URLSearchParams(status?.link.slice(1) ?? this.keys);
-    const at = stop?.id || (keys.get("at") ?? keys.get("to"));
-    if (at && !keys.has("j")) keys.set("at", at);
-    for (const key of figureKeys) keys.delete(key);
-    const href = this.fileQuery === "?from=parent" ? "" : this.page + this.fileQuery + fragmentOf(keys);
     const atStill = !status || stop?.id === (element.getAttribute("hold") ?? status.still) &&
       !this.#choice && !status.own;
-    const label = atStill && still.own?.alt || status?.caption.replace(/[`*]/g, "") ||
-      still.shown?.alt || "Highwater";
-    this.controls.show({ language, position, href, count: this.stops?.length ?? 0,
-      name: element.title || still.own?.alt || status?.title || label, title: stop?.title ?? "",
-      line: this.#lineOf(this.stops?.[Math.ceil(position)] ?? ""), playing: !!status?.playing,
-      waiting: this.#pending.length > 0, failed: !!this.failure, endless: !!status?.endless,
-      parameter: status?.control, isScene: this.keys.has("scene"),
-      typed: element.hasAttribute("typed"), refusal: this.exercise instanceof Task ? "" : this.#refusal,
-      loaded: this.#pending.length && this.#edited ? this.#loaded : null });
+    const label = status?.offer?.machine?.state || atStill && still.own?.alt ||
+      status?.caption.replace(/[`*]/g, "") || still.shown?.alt || "Highwater";
+    this.controls.element.classList.toggle("machine", this.#isMachine);
+    this.controls.show({ language, position, href: this.#href, count: this.stops?.length ?? 0,
+      name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
+      line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
+      failed: !!this.failure, endless: !!status?.endless || this.#isMachine,
+      takeBack: this.#takeBackKey, items: this.#menuItems, moves: status?.offer?.moves ?? [],
+      parameter: status?.control, typed: element.hasAttribute("typed"),
+      refusal: this.exercise instanceof Task ? "" : this.#refusal,
+      loaded: this.#pending.length && this.#edited && this.#loaded < 1 ? this.#loaded : null });
     this.exercise?.show(status, this.failure || this.#refusal, language);
     setAttributes(this.live, { "aria-label": label });
     setText(this.caption, element.getAttribute("caption") ?? "");
   }
 
-  /** Plays once in view, and waits while out of it. */
+  /** Plays up to its decision once in view, and waits while out of it. */
   #followViewport() {
     if (this.exercise instanceof Task) return;
-    const seen = this.visible && this.share > 0;
+    const seen = this.visible && this.share > 0 && !document.hidden;
     const resumes = this.#interrupted;
     if (this.#status?.playing && !seen) {
       this.#interrupted = true;
       this.#pause();
     } else if (seen && this.inView && (resumes || !this.#played && !this.#reduced)) {
       [this.#played, this.#interrupted] = [true, false];
-      this.#play(!resumes);
+      this.#play({ fromStart: !resumes, waits: !resumes || this.#waits });
     }
   }
 
@@ -223,7 +275,9 @@ export class Bare extends View {
   #act(/** @type {() => void} */ action) {
     if (this.failure) return;
     [this.#played, this.#interrupted] = [true, false];
+    this.#touched = true;
     this.#hold = this.#refusal = "";
+    this.#announcer.acted();
     if (this.ready) action();
     else this.#pending.push(action);
     refresh();
@@ -235,14 +289,19 @@ export class Bare extends View {
    * @param {() => void} accepted
    */
   #simulate(lines, accepted = () => {}) {
-    this.failure = ""; // a download that has failed gets another try
-    this.#leaveRecording();
+    this.#askSimulator();
     this.#act(async () => {
       if (!(this.#engine instanceof Simulated)) return;
       this.#refusal = await this.#engine.attempt(lines);
       if (!this.#refusal) accepted();
       refresh();
     });
+  }
+
+  #askSimulator() {
+    this.failure = ""; // a download that has failed gets another try
+    this.#asked = !this.ready || this.#engine instanceof Recorded;
+    this.#leaveRecording();
   }
 
   /** @param {string} text a value of the control */
@@ -255,16 +314,66 @@ export class Bare extends View {
   #playOn() {
     if (this.#choice) this.stop();
     this.#choice = "";
+    this.#slid = false;
     this.#act(() => {
       this.#seek(this.stops?.indexOf(this.element.getAttribute("hold") ?? "") ?? 0);
-      this.#play(false);
+      this.#play({});
     });
   }
 
-  /** Plays to the next stop, or goes back to the previous one. */
-  #turn(/** @type {number} */ by) {
-    const stop = this.stops?.[(by > 0 ? Math.floor : Math.ceil)(this.#position) + by];
-    if (stop) this.go(stop);
+  /** The play button goes through the decisions, and makes the usual choice where a move would. */
+  #toggle() {
+    const status = this.#status;
+    const stop = status?.stops[status.position];
+    if (status?.playing) {
+      this.#pause();
+    } else if (stop?.waits && this.#lastDecision < 0 && status?.control?.byMoves &&
+        status.control.choice !== this.#usualChoice) {
+      this.#waits = false;
+      this.#engine?.choose(this.#choice = this.#usualChoice, true, { stop: stop.id, play: true });
+    } else {
+      this.#play({});
+    }
+  }
+
+  /** @param {import("./engine.js").Move} move */
+  #move(move) {
+    if (this.#isMachine) this.#askSimulator();
+    // A question about what follows still gets its turn.
+    const keepsHold = (this.stops?.indexOf(this.#hold) ?? -1) > this.#position &&
+      (move.choice ?? this.#usualChoice) === this.#usualChoice;
+    const hold = keepsHold ? this.#hold : "";
+    this.#act(() => {
+      this.#hold = hold;
+      this.#waits = true;
+      this.#choice = move.choice ?? this.#choice;
+      this.#engine?.move(move);
+    });
+  }
+
+  #takeBack() {
+    if (!this.#isMachine) {
+      this.#act(() => this.#seek(Math.max(this.#lastDecision, 0)));
+    } else if (this.#engine instanceof Recorded) {
+      this.#act(() => this.#reduced ? this.#seek(0) : this.#play({ fromStart: true }));
+    } else {
+      this.#simulate(["begin", this.#reduced ? "pause" : "play"]);
+    }
+  }
+
+  /**
+   * Tells whether the handle can follow to any share of its axis.
+   * @param {number} share
+   */
+  #slide(share) {
+    if (this.#hasMoreValues && this.#standby.ready) this.#leaveRecording();
+    const engine = this.#engine;
+    if (!(engine instanceof Simulated) || !this.#status?.control?.handle) return false;
+    this.#act(() => {
+      this.#slid = true;
+      engine.slide(share, this.#showsOutcome);
+    });
+    return true;
   }
 
   /** @param {number} share of the simulator that has arrived */
@@ -273,12 +382,13 @@ export class Bare extends View {
     this.#showControls();
   }
 
-  /** @param {boolean} fromStart */
-  #play(fromStart) {
+  /** @param {import("./engine.js").Play} how */
+  #play(how) {
     const status = this.#status;
     if (!status || status.stops.length < 2 && !status.endless) return;
     status.playing = true;
-    this.#engine?.play(fromStart);
+    this.#waits = !!how.waits;
+    this.#engine?.play(how);
   }
 
   #pause() {
@@ -330,7 +440,18 @@ export class Bare extends View {
 
   #leaveRecording() {
     this.#edited = true;
-    if (this.#engine instanceof Recorded) this.stop();
+    if (!(this.#engine instanceof Recorded)) return;
+    if (this.#standby.ready) this.#loaded = 1;
+    const engine = this.#standby.take();
+    this.stop();
+    if (!engine) return;
+    super.start();
+    this.#engine = engine;
+    engine.takeOver(this, lookOf(this, this.probes), this.#resume);
+  }
+
+  get #resume() {
+    return this.#status && { choice: this.#choice, moves: this.#moves, report: this.#status };
   }
 
   /** Whether the element still has the attributes that were recorded. */
@@ -347,22 +468,32 @@ export class Bare extends View {
 
   start() {
     super.start();
-    const { language, site } = this;
-    const look = this.#wantedLook();
-    const resume = this.#status && { choice: this.#choice, moves: this.#moves, report: this.#status };
+    const { language, element } = this;
+    const look = lookOf(this, this.probes);
+    const resume = this.#resume;
     const url = this.#recording;
     this.#look.sent = JSON.stringify(look);
-    if (url) {
-      this.#engine = new Recorded(this, { url, look, resume, language, reduced: () => this.#reduced,
-        readingTime: (stop) => (this.#lineOf(stop)?.length ?? 0) / lettersPerSecond,
-        covers: (attributes) => this.#covers(attributes) });
-      return;
-    }
+    this.#heading = [...document.querySelectorAll("h1, h2, h3, h4")].findLast((heading) =>
+      heading.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING)?.textContent ?? "";
+    this.#engine = !url ? this.#openSimulated(this, resume) : new Recorded(this, { url, look, resume,
+      language, reduced: () => this.#reduced, covers: (attributes) => this.#covers(attributes),
+      readingTime: (stop) => (this.#lineOf(stop)?.length ?? 0) / lettersPerSecond });
+  }
+
+  get #simulator() {
+    return Simulator.of(this.site, word(this.language, "no-page", { page: `${this.site}picture.html` }));
+  }
+
+  /**
+   * @param {import("./engine.js").Listener} listener
+   * @param {import("./engine.js").Resume | null} resume
+   */
+  #openSimulated(listener, resume) {
+    const look = lookOf(this, this.probes);
     const keys = new URLSearchParams(this.keys);
-    keys.set("lang", language);
+    keys.set("lang", this.language);
     keys.set("theme", look.theme);
-    const simulator = Simulator.of(site, word(language, "no-page", { page: `${site}picture.html` }));
-    this.#engine = new Simulated(this, { simulator, look, resume, link: fragmentOf(keys),
+    return new Simulated(listener, { simulator: this.#simulator, look, resume, link: fragmentOf(keys),
       file: this.#lessonFile(), reduced: reducedMotion.matches });
   }
 
@@ -374,6 +505,7 @@ export class Bare extends View {
 
   stop() {
     super.stop();
+    this.#standby.close();
     this.#engine?.close();
     this.#engine = null;
     if (this.#status?.playing) [this.#status.playing, this.#interrupted] = [false, true];
@@ -385,6 +517,23 @@ export class Bare extends View {
     this.live.replaceChildren();
     this.#look.drawn = "";
     this.#pending = [];
+  }
+
+  /**
+   * If the simulator that the reader asked for does not come, the recording goes on.
+   * @param {string} text
+   * @param {boolean} [passing]
+   */
+  fail(text, passing) {
+    if (!this.#asked || this.exercise instanceof Task || !this.still.folder) {
+      super.fail(text, passing);
+      return;
+    }
+    this.#asked = this.#edited = false;
+    this.#pending = [];
+    this.#refusal = text;
+    this.stop();
+    this.warn(text);
   }
 
   dispose() { this.resizes.disconnect(); }
@@ -412,13 +561,17 @@ export class Bare extends View {
     this.#status = status;
     this.#look.drawn = this.#look.sent;
     this.ready = true;
+    this.#asked = false;
     if (first && this.#engine) this.live.replaceChildren(this.#engine.svg);
+    if (this.#slid) this.#choice = status.control?.choice ?? "";
+    if (!this.#choice) this.#usualChoice = status.control?.choice ?? "";
     if (settled) refresh();
     this.#showControls();
     if (first) this.emit({ type: "ready", stops: this.stops });
     if (first || before?.link !== link || before?.stop !== stop) {
       this.emit({ type: "moment", lesson, stop, step, caption, link, own });
     }
+    if (!this.#pending.length) this.#announcer.hear(status, this.#line ?? caption.replace(/[`*]/g, ""));
     while (this.ready && this.#pending.length) this.#pending.shift()?.();
   }
 
@@ -436,6 +589,7 @@ export class Bare extends View {
       [this.keys, this.#status, this.#played, this.#interrupted] = [keys, null, false, false];
       this.failure = this.#choice = this.#hold = "";
       this.#moves = [];
+      this.#slid = false;
       this.#edited = true;
     }
     this.update();

@@ -45,6 +45,66 @@ export function setText(element, text) {
 }
 
 /**
+ * @param {HTMLElement} element
+ * @param {number[]} [box] its left, top, width and height, in shares of its parent
+ */
+export function placeAt(element, box = []) {
+  const [left = "", top = "", width = "", height = ""] = box.map((share) => `${100 * share}%`);
+  Object.assign(element.style, { left, top, width, height });
+}
+
+/** The keys that press a button would also turn a slide. */
+export function keepKeysFromSlides(/** @type {HTMLElement} */ holder) {
+  holder.addEventListener("keydown", (event) => {
+    const presses = event.key === " " || event.key === "Enter";
+    if (presses && event.target instanceof HTMLButtonElement) event.stopPropagation();
+  });
+}
+
+/** How far a pointer moves before it drags, in pixels. */
+const dragDistance = 5;
+
+/**
+ * Follows a drag on an element. A finger drags only once it has moved sideways, because until then it
+ * may be scrolling the page.
+ * @param {HTMLElement} element
+ * @param {object} actions
+ * @param {(event: PointerEvent) => void} [actions.press] with a mouse or a pen
+ * @param {(event: PointerEvent) => void} actions.drag
+ * @param {(event: PointerEvent, dragged: boolean) => void} actions.release
+ * @param {() => void} [actions.end] also if the browser takes the pointer
+ */
+export function followPointer(element, { press, drag, release, end }) {
+  /** @type {PointerEvent | null} */ let down = null;
+  let dragged = false;
+  element.onpointerdown = (event) => {
+    if (event.button !== 0) return;
+    element.setPointerCapture(event.pointerId);
+    down = event;
+    dragged = false;
+    if (event.pointerType !== "touch") press?.(event);
+  };
+  element.onpointermove = (event) => {
+    if (event.pointerId !== down?.pointerId) return;
+    const across = Math.abs(event.clientX - down.clientX);
+    const along = Math.abs(event.clientY - down.clientY);
+    dragged ||= event.pointerType === "touch" ? across > Math.max(along, dragDistance)
+      : Math.max(across, along) > dragDistance;
+    if (dragged) drag(event);
+  };
+  element.onpointerup = (event) => {
+    if (event.pointerId === down?.pointerId) release(event, dragged);
+  };
+  element.onlostpointercapture = () => {
+    down = null;
+    end?.();
+  };
+  for (const type of ["pointerdown", "pointermove", "touchstart", "touchmove"]) {
+    element.addEventListener(type, (event) => event.stopPropagation(), { passive: true }); // not a swipe
+  }
+}
+
+/**
  * @param {string} language
  * @param {string} key
  * @param {Record<string, string | number>} values for the placeholders

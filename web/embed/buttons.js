@@ -1,5 +1,5 @@
 // The switch or the buttons of a bare figure. The picture draws them, and these lie over it.
-import { create, setAttributes } from "./basics.js";
+import { create, keepKeysFromSlides, setAttributes } from "./basics.js";
 
 export class Buttons {
   element = create("div", { className: "buttons", role: "group" });
@@ -7,9 +7,7 @@ export class Buttons {
   /** @param {(position: number) => void} choose */
   constructor(choose) {
     this.choose = choose;
-    this.element.onkeydown = (e) => {
-      if (e.key === " " || e.key === "Enter") e.stopPropagation(); // they would turn a slide
-    };
+    keepKeysFromSlides(this.element);
   }
 
   /** @param {import("./engine.js").Parameter} parameter */

@@ -6,7 +6,8 @@ import { keyAttributes, keysOf } from "./place.js";
 import { listenToFrames, Player } from "./player.js";
 import { followReader, listenToProse } from "./prose.js";
 import { enrol, refresh, views, withdraw } from "./schedule.js";
-import { styles } from "./styles.js";
+import { litStyle, styles } from "./styles.js";
+import { listenToTerms, prepareTerms } from "./terms.js";
 import { watchMutations, watchPage } from "./theme.js";
 
 const sheet = new CSSStyleSheet();
@@ -18,11 +19,12 @@ export class Figure extends HTMLElement {
 
   /** @type {Bare | Player | null} */
   view = null;
+  #lighting = new CSSStyleSheet();
   #shadow = this.attachShadow({ mode: "open" });
 
   constructor() {
     super();
-    this.#shadow.adoptedStyleSheets = [sheet];
+    this.#shadow.adoptedStyleSheets = [sheet, this.#lighting];
   }
 
   get ready() { return this.view?.ready ?? false; }
@@ -31,6 +33,11 @@ export class Figure extends HTMLElement {
 
   /** @param {import("./view.js").Message} message a command; see docs/figures.md */
   say(message) { this.view?.say(message); }
+
+  /** @param {string} name of the parts of its picture to light; empty for none */
+  light(name) {
+    this.#lighting.replaceSync(name && `.live [data-names~="${CSS.escape(name)}"] { ${litStyle} }`);
+  }
 
   get #kind() { return keysOf(this).get("ui") === "bare" ? Bare : Player; }
 
@@ -75,13 +82,18 @@ function define() {
   if (customElements.get(tagName)) return; // every snippet includes this script
   listenToFrames();
   listenToProse();
+  listenToTerms();
   watchPage(() => {
     refresh();
     followReader();
+    prepareTerms();
   });
   customElements.define(tagName, Figure);
+  prepareTerms();
   followReader();
   addEventListener("beforeprint", () => views.forEach((view) => view.beforePrint()));
+  // A hidden page gets no animation frames, so refresh would come too late.
+  document.addEventListener("visibilitychange", () => views.forEach((view) => view.update()));
   addEventListener("online", () => {
     for (const view of views.values()) view.recover();
     refresh();

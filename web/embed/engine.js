@@ -9,11 +9,17 @@
  * @property {number[] | null} text
  * @property {number[] | null} ground
  *
+ * Package internal/ui/bare describes the fields of these.
+ * @typedef {number[]} Box left, top, width and height, in shares of the picture
  * @typedef {{label: string, line: string, outcome: string, tone: string}} Position
- * @typedef {{rail: number[], places: number[], form?: "switch" | "buttons" | "arrows",
- *   preview?: string}} Handle where the picture draws the control, in shares
- * @typedef {{label: string, positions: Position[], at: number, handle?: Handle}} Parameter
- * @typedef {{id: string, title: string, beat?: number}} Stop
+ * @typedef {{rail: Box, places: number[], form?: "switch" | "buttons" | "arrows",
+ *   preview?: string, share?: number}} Handle
+ * @typedef {{label: string, positions: Position[], at: number, value?: string, choice: string,
+ *   handle?: Handle, byMoves?: boolean}} Parameter
+ * @typedef {{id: string, title: string, beat?: number, waits?: boolean}} Stop
+ * @typedef {{line: string, name: string, targets: Box[], grip?: Box, choice?: string,
+ *   setting?: boolean, chosen?: boolean}} Move
+ * @typedef {{moves?: Move[], machine?: {line: string, state: string}}} Offer
  *
  * @typedef {object} Report
  * @property {string} lesson
@@ -30,6 +36,7 @@
  * @property {boolean} [endless] its clock runs, so it has no range
  * @property {number} [height] of the picture, if the look has none
  * @property {Parameter} [control]
+ * @property {Offer} [offer] what the reader can do in the picture
  * @property {{done: boolean, result: string, feedback: string, undoLine: string}} [goal] of its task
  *
  * @typedef {object} Resume where a figure was when its last engine closed
@@ -44,10 +51,15 @@
  * @property {(share: number) => void} progress of the simulator's download
  * @property {(message: Record<string, any>) => void} emit
  *
+ * @typedef {object} Play
+ * @property {boolean} [fromStart] from the end of the range, it starts again anyway
+ * @property {boolean} [waits] it pauses at the first decision
+ *
  * @typedef {object} Engine
  * @property {SVGElement} svg
  * @property {(look: Look) => void} setLook
- * @property {(fromStart: boolean) => void} play from the end of the range, it starts again anyway
+ * @property {(how: Play) => void} play
+ * @property {(move: Move) => void} move plays its consequence, up to the next decision
  * @property {() => void} pause
  * @property {() => void} next plays up to the next stop
  * @property {(position: number) => void} seek

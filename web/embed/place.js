@@ -27,3 +27,19 @@ export const fragmentOf = (/** @type {URLSearchParams} */ keys) =>
 /** Reports whether a link shows something that the site has no stills of. */
 export const isCustom = (/** @type {URLSearchParams} */ keys) =>
   [...keys.keys()].some((key) => /^(j$|compare$|cure$|rename$|set\.)/.test(key));
+
+// The keys that mean nothing to the lesson's own page.
+const figureKeys = ["ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"];
+
+/**
+ * The fragment that opens a bare figure's moment on its lesson's page.
+ * @param {URLSearchParams} figure its keys
+ * @param {string} stop the last one reached, if that is known
+ */
+export function lessonFragment(figure, stop) {
+  const keys = new URLSearchParams(figure);
+  const at = stop || (keys.get("at") ?? keys.get("to"));
+  if (at && !keys.has("j")) keys.set("at", at);
+  for (const key of figureKeys) keys.delete(key);
+  return fragmentOf(keys);
+}

@@ -8,7 +8,7 @@ import { views } from "./schedule.js";
 const pressable = "a[href], button";
 
 /** @param {string} id */
-function figureByID(id) {
+export function figureByID(id) {
   const target = document.getElementById(id);
   return /** @type {Figure | null} */ (target?.closest(tagName) ?? target?.querySelector(tagName) ?? null);
 }

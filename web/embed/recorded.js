@@ -15,9 +15,10 @@ import { loadFonts } from "./fonts.js";
  * @property {string} still
  * @property {Record<string, string>} [attributes]
  * @property {{label: string, positions: RecordedPosition[], stills?: string,
- *   handle?: import("./engine.js").Handle}} [control]
- * @property {{id: string, title: string, frame: number, rest: number}[]} stops
- * @property {{frame: number, stop: string, step: number, caption: string, link: string}[]} moments
+ *   handle?: import("./engine.js").Handle, byMoves?: boolean}} [control]
+ * @property {{id: string, title: string, frame: number, rest: number, waits?: boolean}[]} stops
+ * @property {{frame: number, stop: string, step: number, caption: string, link: string,
+ *   offer?: import("./engine.js").Offer}[]} moments
  * @property {import("../js/shapes.js").Changes[]} frames
  * @property {Record<string, Take>} [takes] alone, in the file of a control's stills
  * @typedef {Motion & import("./colours.js").Palette} Take
@@ -149,18 +150,42 @@ export class Recorded {
    * @param {{stop: string, play: boolean}} [from] or to this stop, from which it may play on
    */
   choose(line, toOutcome, from) {
+    this.#change(line, (take) => {
+      const stays = !this.#playing && !toOutcome && this.#stops[Math.ceil(this.#position)].id;
+      const kept = take.stops.some(({ id }) => id === stays);
+      return kept && stays || from?.stop || take.still;
+    }, () => from?.play && this.play({}));
+  }
+
+  /** @param {import("./engine.js").Move} move */
+  move({ choice, grip }) {
+    const { id } = this.#stops[this.#stopIndex];
+    const playOn = () => {
+      const decided = this.#stopIndex;
+      if (grip) this.seek(decided + 1); // the reader has brought the object there
+      this.#withMotion(() => this.#run(this.#nextWait(decided + 1), 0));
+    };
+    if (choice && this.#control) this.#change(choice, () => id, playOn);
+    else playOn();
+  }
+
+  /**
+   * Shows another value's take, once it has arrived.
+   * @param {string} line
+   * @param {(take: Take) => string} stopIn names the stop at which to show it
+   * @param {() => void} then
+   */
+  #change(line, stopIn, then) {
     const positions = this.#control?.positions ?? [];
     const at = this.#chosen = positions.findIndex((p) => p.line === line);
     const { file, stills } = positions[at];
     this.#guard(this.#loadStills(positions[at]).then((take) => {
       if (this.#closed || at !== this.#chosen) return;
-      const index = this.#playing || toOutcome ? -1 : take.stops.findIndex(({ id }) =>
-        id === this.#stops[Math.ceil(this.#position)].id);
+      const stop = stopIn(take);
       this.#use(take);
       this.#motion = this.#control?.stills || stills ? file : "";
-      const target = from?.stop || take.still;
-      this.seek(index < 0 ? Math.max(take.stops.findIndex(({ id }) => id === target), 0) : index);
-      if (from?.play) this.play(false);
+      this.seek(Math.max(take.stops.findIndex(({ id }) => id === stop), 0));
+      then();
     }, (error) => {
       if (this.#closed || at !== this.#chosen) return;
       this.#chosen = this.#shown; // the slider goes back, and its next move tries again
@@ -183,8 +208,12 @@ export class Recorded {
     this.pause();
   }
 
-  /** Replaces the stills of a value with its whole take, and then plays. */
-  #loadMotion(/** @type {() => void} */ play) {
+  /** Replaces the stills of a value with its whole take, if need be, and then plays. */
+  #withMotion(/** @type {() => void} */ play) {
+    if (!this.#motion) {
+      play();
+      return;
+    }
     const pauses = this.#pauses;
     const cancelled = () => this.#closed || pauses !== this.#pauses || this.#chosen !== this.#shown;
     this.#guard(this.#load(this.#motion).then((take) => {
@@ -201,21 +230,24 @@ export class Recorded {
     }));
   }
 
-  /** @param {boolean} fromStart */
-  play(fromStart) {
-    if (this.#motion) {
-      this.#loadMotion(() => this.play(fromStart));
-      return;
-    }
-    const last = this.#stops[this.#stops.length - 1].frame;
-    const again = fromStart || this.#frame >= last;
-    if (again) this.#frame = 0;
-    this.#run(last, again ? this.#restAt(0) : 0);
+  /** @param {import("./engine.js").Play} how */
+  play({ fromStart, waits }) {
+    this.#withMotion(() => {
+      const last = this.#stops[this.#stops.length - 1].frame;
+      const again = fromStart || this.#frame >= last;
+      if (again) this.#frame = 0;
+      const rests = again && !this.#moment?.offer?.machine;
+      this.#run(waits ? this.#nextWait(Math.ceil(this.#position)) : last, rests ? this.#restAt(0) : 0);
+    });
+  }
+
+  /** The frame of the first decision from a stop on, or else the last. */
+  #nextWait(/** @type {number} */ index) {
+    return (this.#stops.slice(index).find(({ waits }) => waits) ?? this.#stops[this.#stops.length - 1]).frame;
   }
 
   next() {
-    if (this.#motion) this.#loadMotion(() => this.next());
-    else this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0);
+    this.#withMotion(() => this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0));
   }
 
   pause() {
@@ -241,6 +273,10 @@ export class Recorded {
    * @param {number} rest before it moves, in seconds
    */
   #run(until, rest) {
+    if (until <= this.#frame) {
+      this.pause();
+      return;
+    }
     this.#playing = { until, rest, time: NaN, reported: -Infinity };
     this.#requestTurn(this.#playing);
     this.#draw();
@@ -271,10 +307,11 @@ export class Recorded {
     }
   }
 
-  /** Tells whether it has reached a stop. With reduced motion it goes there at once. */
+  /** Tells whether it has reached a stop. With reduced motion a scene goes there at once. */
   #advance(/** @type {number} */ seconds) {
     const next = this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame;
-    const frames = this.options.reduced() ? Infinity : seconds * (this.#take?.rate ?? 0);
+    const jumps = this.options.reduced() && !this.#moment?.offer?.machine;
+    const frames = jumps ? Infinity : seconds * (this.#take?.rate ?? 0);
     this.#frame = Math.min(this.#frame + frames, next);
     return this.#frame === next;
   }
@@ -294,14 +331,20 @@ export class Recorded {
     }
   }
 
+  get #moment() {
+    const moments = this.#take?.moments;
+    return moments?.findLast(({ frame }) => frame <= this.#frame) ?? moments?.[0];
+  }
+
   #report() {
-    if (!this.#take || this.#closed) return;
-    const { lesson, title, still, stops, moments } = this.#take;
-    const { stop, step, caption, link } =
-      moments.findLast(({ frame }) => frame <= this.#frame) ?? moments[0];
-    this.listener.report({ lesson, title, still, stops, stop, step, caption,
+    if (!this.#take || !this.#moment || this.#closed) return;
+    const { lesson, title, still, stops } = this.#take;
+    const { stop, step, caption, link, offer } = this.#moment;
+    const choice = this.#control?.positions[this.#chosen]?.line ?? "";
+    this.listener.report({ lesson, title, still, stops, stop, step, caption, offer,
+      endless: !!offer?.machine,
       link: link.replace(/([#&]theme=)\w+/, `$1${this.options.look.theme}`),
       position: this.#position, playing: !!this.#playing,
-      control: this.#control && { ...this.#control, at: this.#chosen } });
+      control: this.#control && { ...this.#control, at: this.#chosen, choice } });
   }
 }

@@ -18,9 +18,15 @@ import { hex } from "./theme.js";
 const seekLine = (/** @type {{id?: string, beat?: number}} */ { id, beat = 0 }) =>
   id ? `seek stop=${id}` : `seek beat=${beat.toFixed(3)}`;
 
-/** A recording has no beats, so the simulator takes over at the last stop reached. */
-const resumeLine = (/** @type {SimulatedReport} */ { beat, stop }) =>
-  seekLine(beat === undefined ? { id: stop } : { beat });
+/**
+ * A recording has no beats, so the simulator takes over at the last stop reached. All of a machine's
+ * state is in its link.
+ * @param {import("./engine.js").Resume & {report: SimulatedReport}} resume
+ */
+function resumeLines({ choice, moves, report: { beat, stop, link, offer } }) {
+  if (offer?.machine) return [`link "${link}"`, "pause"];
+  return [choice, ...moves, seekLine(beat === undefined ? { id: stop } : { beat })].filter(Boolean);
+}
 
 /** @param {Look} look */
 function lookRequest({ width, height, theme, accent, text, ground }) {
@@ -36,6 +42,8 @@ export class Simulated {
   #endless = false;
   /** Counts requests. A status from before the last one is out of date. */ #serial = 0;
   /** @type {Map<number, (refusal: string) => void>} by serial */ #attempts = new Map();
+  /** The request of the last value of a drag, until its picture has come. */ #sliding = 0;
+  /** @type {string[] | null} the commands of the value that waits for it */ #nextSlide = null;
   #closed = false;
 
   /**
@@ -50,9 +58,19 @@ export class Simulated {
     port1.onmessage = ({ data }) => this.#hear(data);
     simulator.join(this, port2, file).catch((error) => this.fail(error.message));
     loadFonts();
+    this.#post({ open: { link, reduced } });
+    this.takeOver(listener, look, resume);
+  }
+
+  /**
+   * @param {import("./engine.js").Listener} listener
+   * @param {Look} look
+   * @param {import("./engine.js").Resume | null} resume
+   */
+  takeOver(listener, look, resume) {
     const { size, lines } = lookRequest(look);
-    if (resume) lines.push(...[resume.choice, ...resume.moves, resumeLine(resume.report)].filter(Boolean));
-    this.#post({ open: { link, reduced }, size, lines });
+    this.listener = listener;
+    this.#post({ size, lines: [...resume ? resumeLines(resume) : [], ...lines] });
   }
 
   /** @param {object} request */
@@ -79,6 +97,7 @@ export class Simulated {
       this.#shapes.draw();
       this.listener.report(message.status);
     }
+    if (message.type === "status" && this.#sliding && message.serial >= this.#sliding) this.#slideOn();
   }
 
   /** @param {string} text */
@@ -102,10 +121,30 @@ export class Simulated {
   /** @param {Look} look */
   setLook(look) { this.#post(lookRequest(look)); }
 
-  /** @param {boolean} fromStart */
-  play(fromStart) {
+  /** @param {import("./engine.js").Play} how */
+  play({ fromStart, waits }) {
     const end = this.#stops.at(-1);
-    this.run(...fromStart && end && !this.#endless ? [seekLine(end)] : [], "play");
+    this.run(...fromStart && end && !this.#endless ? [seekLine(end)] : [],
+      waits ? "play until=move" : "play");
+  }
+
+  /** @param {import("./engine.js").Move} move */
+  move({ line }) { this.#post({ lines: [line], attempt: true }); } // a request may just have arrived
+
+  /**
+   * Each value is a run, so those that the finger passes during one are left out.
+   * @param {number} share of the handle's axis
+   * @param {boolean} toOutcome it then goes to the end of the range
+   */
+  slide(share, toOutcome) {
+    this.#nextSlide = ["pause", `slide share=${share.toFixed(4)}`, ...toOutcome ? ["end"] : []];
+    if (!this.#sliding) this.#slideOn();
+  }
+
+  #slideOn() {
+    if (this.#nextSlide) this.run(...this.#nextSlide);
+    this.#sliding = this.#nextSlide ? this.#serial : 0;
+    this.#nextSlide = null;
   }
 
   pause() { this.run("pause"); }
@@ -126,6 +165,7 @@ export class Simulated {
    * @param {{stop: string, play: boolean}} [from] or to this stop, from which it may play on
    */
   choose(line, toOutcome, from) {
+    this.#nextSlide = null;
     const move = from?.stop ? seekLine({ id: from.stop }) : "end";
     this.run("pause", line, ...toOutcome ? [move] : [], ...from?.play ? ["play"] : []);
   }

@@ -12,15 +12,31 @@ export class Simulator {
   /** @type {Set<{fail: (text: string) => void}>} */ #users = new Set();
   #timer = 0;
   #greeted = false;
+  #kept = false;
   #greeting;
 
   /**
    * @param {URL} site
    * @param {string} missing what to say if the site has no such frame
    */
-  static of(site, missing) {
-    const running = simulators.get(site.href);
-    return running?.frame.isConnected ? running : new Simulator(site, missing);
+  static of(site, missing) { return Simulator.running(site) ?? new Simulator(site, missing); }
+
+  /** @param {URL} site */
+  static running(site) {
+    const simulator = simulators.get(site.href);
+    return simulator?.frame.isConnected ? simulator : null;
+  }
+
+  /**
+   * Starts the download, and keeps the simulator for as long as the page is open. A failure is told
+   * to the figure that needs it.
+   */
+  keep() {
+    if (this.#kept) return;
+    this.#kept = true;
+    const { port1, port2 } = new MessageChannel();
+    this.join({ fail: () => {} }, port2, Promise.resolve({}));
+    port1.postMessage({ load: true });
   }
 
   /**

@@ -1,5 +1,5 @@
 // A slider of a bare figure. A range input would keep PageDown, with which slides are turned.
-import { create, setAttributes } from "./basics.js";
+import { create, followPointer, setAttributes } from "./basics.js";
 
 /** @type {Record<string, number>} */
 const sliderKeys = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, End: Infinity,
@@ -20,17 +20,7 @@ export class Slider {
       const { left, width } = track.getBoundingClientRect();
       drag(Math.min(Math.max((e.clientX - left) / width, 0), 1));
     };
-    element.onpointerdown = (e) => {
-      if (e.button !== 0) return;
-      element.setPointerCapture(e.pointerId);
-      if (e.pointerType !== "touch") follow(e); // a finger may be about to scroll the page
-    };
-    element.onpointermove = element.onpointerup = (e) => {
-      if (element.hasPointerCapture(e.pointerId)) follow(e);
-    };
-    for (const type of ["pointerdown", "pointermove", "touchstart", "touchmove"]) {
-      element.addEventListener(type, (e) => e.stopPropagation(), { passive: true }); // not a swipe
-    }
+    followPointer(element, { press: follow, drag: follow, release: follow });
     element.onkeydown = (e) => {
       const modified = e.altKey || e.ctrlKey || e.metaKey;
       if (modified || !(e.key in sliderKeys)) return;
@@ -52,6 +42,5 @@ export class Slider {
     setAttributes(this.element, { "aria-label": label, "aria-valuemin": 1, "aria-valuemax": last + 1,
       "aria-valuenow": Math.floor(position) + 1, "aria-valuetext": valueText });
     this.track.style.setProperty("--share", String(position / last));
-    this.element.style.setProperty("--gaps", String(last));
   }
 }

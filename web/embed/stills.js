@@ -94,7 +94,8 @@ export class Still {
       if (!darkQuery.test(media)) continue;
       setAttributes(source, { media: dark ? media.replace(darkQuery, "(min-width: 0)") : "not all" });
     }
-    this.#show(this.own, this.own.src);
+    const climax = this.folder && this.figure.getAttribute("printed");
+    this.#show(this.own, climax && this.folder ? new URL(climax, this.folder).href : this.own.src);
   }
 
   /**

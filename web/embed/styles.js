@@ -1,5 +1,8 @@
 // The styles of a figure's shadow tree. An important rule here wins over the page's own.
 
+/** The place of a part that the prose points at. figure.css lights the words in the same colour. */
+export const litStyle = "fill: #f0a0201f; stroke: #e8930c; stroke-width: 3.5px; rx: 9px;";
+
 export const styles = `
 :host { display: block; position: relative; }
 :host([hidden]), [hidden] { display: none !important; }
@@ -26,19 +29,21 @@ export const styles = `
 .drawn slot { visibility: hidden; }
 .live[data-ground="light"] { background: #fff; }
 .live[data-ground="dark"] { background: #1b1c1f; }
-.live > svg { display: block; width: 100%; height: 100%; }
-.live text { direction: ltr; white-space: pre; font-style: normal; font-weight: 400;
+:is(.live, .carried) > svg { display: block; width: 100%; height: 100%; }
+:is(.live, .carried) text { direction: ltr; white-space: pre; font-style: normal; font-weight: 400;
   font-variant: none; font-feature-settings: "tnum", "calt" 0; font-kerning: none;
   letter-spacing: 0; word-spacing: 0; text-transform: none; text-shadow: none;
   text-rendering: geometricPrecision; }
-.live :is(.s, .sb) { font-family: "Highwater Sans", system-ui, sans-serif; }
-.live :is(.m, .mb) { font-family: "Highwater Mono", monospace; }
-.live :is(.sb, .mb) { font-weight: 600; }
+:is(.live, .carried) :is(.s, .sb) { font-family: "Highwater Sans", system-ui, sans-serif; }
+:is(.live, .carried) :is(.m, .mb) { font-family: "Highwater Mono", monospace; }
+:is(.live, .carried) :is(.sb, .mb) { font-weight: 600; }
 
 /* figure.css reserves the heights of these rows. */
 .line { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden;
   box-sizing: border-box; height: 44px; margin: 0; padding-top: 6px; line-height: 19px;
   text-align: center; }
+:host([machine]) .line, .machine .line { -webkit-line-clamp: 3; height: 63px; }
+.announced { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
 .overlay { position: absolute; inset: 0; pointer-events: none; }
 .overlay .slider { position: absolute; box-sizing: content-box; margin-left: -12px; padding: 0 12px;
   outline: none; cursor: grab; pointer-events: auto; }
@@ -51,6 +56,32 @@ export const styles = `
 .buttons button { flex: 1 1 0; padding: 0; border: 0; border-radius: 10px; background: none;
   color: inherit; cursor: pointer; forced-color-adjust: none; }
 .buttons :focus-visible { outline: 2px solid; outline-offset: 1px; }
+.moves, .grips { position: absolute; inset: 0; }
+.moves { isolation: isolate; }
+.moves :is(span, button) { position: absolute; padding: 0; border: 0; border-radius: 12px; background: none;
+  color: inherit; cursor: pointer; pointer-events: auto; touch-action: manipulation; user-select: none;
+  -webkit-tap-highlight-color: transparent; forced-color-adjust: none; }
+/* A finger gets more room, but not at the cost of a neighbour. */
+.moves :is(button, .grip)::before { content: ""; position: absolute; z-index: -1;
+  inset: min(0px, 50% - 22px); }
+.moves button:active { background: color-mix(in srgb, currentColor 18%, transparent); }
+@media (hover: hover) {
+  .moves button:hover { box-shadow: 0 0 0 3px color-mix(in srgb, currentColor 22%, transparent); }
+}
+.moves :focus-visible { outline: 2px solid; outline-offset: 2px; }
+.moves button[aria-disabled] { background: none; box-shadow: none; pointer-events: none; }
+.moves .grip { cursor: grab; touch-action: pan-y; }
+.carried, .landing { position: absolute; z-index: 1; border-radius: 10px; }
+.carried { overflow: hidden; scale: 1.15; box-shadow: 0 2px 8px #0006; }
+.landing { outline: 2px dashed; outline-offset: 2px; }
+.value { position: absolute; box-sizing: border-box; top: calc(var(--y) - 8px);
+  left: clamp(0px, var(--x) - var(--width) / 2, 100% - var(--width)); width: var(--width); height: 24px;
+  padding: 0 6px; border: 0; border-radius: 6px; font: inherit; font-size: 16px; cursor: text;
+  pointer-events: auto; }
+button.value { --width: 72px; background: none; color: inherit; }
+button.value:is(:hover, :focus-visible) { outline: 1px solid; }
+input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; color: #2e2619;
+  text-align: center; }
 .parameter { height: 56px; }
 .parameter p { display: flex; gap: 6px; margin: 0; height: 22px; line-height: 26px; white-space: nowrap; }
 .parameter span { overflow: hidden; text-overflow: ellipsis; }
@@ -65,32 +96,30 @@ export const styles = `
 .controls { --accent: var(--highwater-accent, currentColor); }
 .row { display: flex; align-items: center; gap: 8px; height: 40px; line-height: 1.2; }
 .controls :focus-visible { outline: 2px solid var(--accent); outline-offset: -2px; border-radius: 8px; }
-.row a { margin-left: auto; padding: 12px 2px; color: inherit; font-size: 13px; white-space: nowrap;
-  text-underline-offset: 2px; opacity: .8; }
-.row a:hover { opacity: 1; }
-.row.dots { gap: 0; }
-.row input { flex: 0 1 112px; box-sizing: border-box; width: 0; min-width: 56px; height: 28px;
-  margin: 0 8px 0 auto; padding: 0 6px; border: 1px solid color-mix(in srgb, currentColor 35%, transparent);
-  border-radius: 8px; background: none; color: inherit; font: inherit; font-size: 13px;
-  text-overflow: ellipsis; }
-.row input::placeholder { color: inherit; opacity: .8; }
-.row input:not([hidden]) + a { margin-left: 0; }
+.row button { flex: none; height: 40px; padding: 0; border: 0; background: none; color: inherit;
+  font: inherit; cursor: pointer; }
+.row .back { min-width: 104px; margin-left: auto; padding: 0 6px; white-space: nowrap; }
+.back::before { content: ""; display: inline-block; width: 16px; height: 16px; margin-right: 5px;
+  vertical-align: -3px; background: currentColor; clip-path: path("M1 6 6 1v4h4a5 5 0 0 1 0 10H5v-2h5\
+  a3 3 0 0 0 0-6H6v4z"); }
+.back:hover { text-decoration: underline; }
+.back[aria-disabled] { opacity: .35; text-decoration: none; cursor: default; }
+.menu { position: relative; margin-left: auto; }
+.back:not([hidden]) + .menu { margin-left: -8px; }
+.row .more { display: block; width: 40px; background: radial-gradient(circle, currentColor 2px,
+  transparent 2.6px) center / 7px 7px repeat-x content-box; padding: 0 9.5px; }
+.menu div { position: absolute; z-index: 2; right: 0; bottom: 100%; padding: 6px; border: 1px solid #8a7f6a;
+  border-radius: 12px; background: #2e2619; color: #fbf7ec; --accent: #fbf7ec; }
+.menu div > * { display: block; box-sizing: border-box; width: 100%; padding: 0 12px; border-radius: 8px;
+  color: inherit; line-height: 40px; text-align: left; text-decoration: none; white-space: nowrap; }
+.menu div > :hover { background: #fff2; }
 .refusal { margin: 0; text-align: right; }
 .loading { position: absolute; inset: auto 0 8px; display: grid; gap: 6px; width: fit-content;
   margin: 0 auto; padding: 10px 16px; border-radius: 12px; background: #2e2619; color: #fbf7ec;
   font-size: 14px; }
 .loading progress { width: 100%; }
 
-.turn { flex: none; width: 32px; height: 40px; padding: 0; border: 0; background: none; color: inherit;
-  cursor: pointer; }
-.turn::before { content: ""; display: block; width: 8px; height: 8px; margin: auto; border: solid;
-  border-width: 2px 2px 0 0; rotate: 45deg; }
-.back::before { rotate: 225deg; }
-.turn[aria-disabled="true"] { opacity: .3; cursor: default; }
-@media (max-width: 520px) { .back { display: none; } }
-
-.play { position: relative; flex: none; width: 40px; height: 40px; padding: 0; border: 0;
-  background: none; color: inherit; cursor: pointer; }
+.play { position: relative; width: 40px; }
 .play::before, .play::after, .track::before, .track::after { content: ""; position: absolute;
   box-sizing: border-box; }
 .play::before { inset: 5px; border: 1.5px solid; border-radius: 50%; opacity: .45; }
@@ -107,16 +136,8 @@ export const styles = `
   container-type: inline-size; height: 100%;
   background: linear-gradient(var(--accent) 0 0) left / calc(var(--share) * 100%) 2px no-repeat,
     linear-gradient(var(--line) 0 0) left / 100% 2px no-repeat; }
-.track::before { inset: 16px -1px; background: linear-gradient(90deg, var(--line) 2px,
-  transparent 0) 0 0 / calc((100% - 2px) / var(--gaps)) 100%; }
 .track::after { top: 13px; left: -7px; width: 14px; height: 14px; border-radius: 50%;
   background: var(--accent); translate: calc(var(--share) * 100cqw); }
-.dots .slider { flex: 0 20 calc(var(--gaps) * 26px); min-width: max(26px, var(--gaps) * 11px); }
-.dots .track { background: none; }
-.dots .track::before { right: -7px; translate: -3px;
-  background: radial-gradient(circle at 4px, var(--line) 3.5px,
-  transparent 4px) 0 0 / calc((100% - 8px) / var(--gaps)) 100%; }
-.dots .track::after { scale: .72; }
 @media (prefers-reduced-motion: no-preference) {
   .play[data-state="waiting"]::before { animation: turn 1s linear infinite; }
   [data-state="playing"] ~ * .track { transition: background-size .1s linear; }
@@ -124,7 +145,7 @@ export const styles = `
 }
 @keyframes turn { to { rotate: 1turn; } }
 @media (forced-colors: active) {
-  .play, .slider { forced-color-adjust: none; color: CanvasText; --accent: CanvasText; }
+  .play, .slider, .more, .back::before { forced-color-adjust: none; color: CanvasText; --accent: CanvasText; }
 }
 
 @media print {
@@ -132,7 +153,7 @@ export const styles = `
     inset: auto !important; min-height: 0 !important; background: none !important;
     break-inside: avoid; }
   .box.box { display: block; min-height: 0; background: none; color: inherit; }
-  .controls, [data-still] > :is(slot, .live), .player ::slotted(:is(iframe, div)) {
+  .controls, .overlay, [data-still] > :is(slot, .live), .player ::slotted(:is(iframe, div)) {
     display: none !important; }
   .player:not([data-still]) ::slotted(p) { display: block !important; }
   [data-still] > .printed { display: block; max-width: 100%; break-inside: avoid; }

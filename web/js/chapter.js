@@ -1,7 +1,8 @@
-// A chapter's page: the place in its contents, the record of progress and the colours of keys.
+// A chapter's page: the place in its contents, the record of progress and the definitions of terms.
 import { countText, scenesOf } from "./marks.js";
 import { leaveAt, readScenes, recordScene } from "./progress.js";
 import { wireSource } from "./snippet.js";
+import { defineTerm, wireTerms } from "./terms.js";
 
 /** @type {(selector: string) => HTMLElement[]} */
 const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
@@ -9,7 +10,7 @@ const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelect
 const contents = /** @type {HTMLDetailsElement} */ (all("#contents details")[0]);
 const [summary] = all("#contents summary");
 const items = all("#contents li");
-const headings = all("article > h2");
+const headings = all("article :is(h1, h2)");
 const besideText = matchMedia("(min-width: 1200px)"); // as in chapter.css
 
 // A section is current once its heading is this far up the window.
@@ -75,6 +76,20 @@ async function fetchFigures() {
 
 const foldContents = () => { contents.open = besideText.matches; };
 
+/** Follows an anchor whose section has moved to another page, or is folded. */
+function followAnchor() {
+  const target = document.querySelector(":target");
+  if (target instanceof HTMLAnchorElement) location.replace(target.href);
+  target?.closest("details.folded")?.setAttribute("open", "");
+}
+
+for (const link of all("a[data-definition]")) {
+  defineTerm(link, { name: link.dataset.term ?? "", definition: link.dataset.definition ?? "" });
+  link.addEventListener("click", (event) => event.ctrlKey || event.metaKey || event.preventDefault());
+}
+wireTerms();
+addEventListener("load", followAnchor);
+addEventListener("hashchange", followAnchor);
 all(".scene").forEach(wireScene);
 foldContents();
 showPlace();

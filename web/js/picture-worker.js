@@ -6,8 +6,11 @@ import { words } from "./words.js";
 /**
  * @typedef {{program: string, size: number, loader: string, lessons: string, fonts: string[]}} Downloads
  * @typedef {import("./file-drop.js").LessonFile | null} LessonFile
+ * @typedef {import("../embed/engine.js").Report} Report
+ * @typedef {import("../embed/engine.js").Stop} Stop
  * @typedef {Record<string, (...args: any[]) => any>} Program
  * @typedef {object} Request what a figure sends; web/embed/simulated.js
+ * @property {boolean} [load] it has no figure, and only starts the download
  * @property {{link: string, reduced: boolean}} [open] comes first
  * @property {{width: number, height: number}} [size] a height of 0 follows the content
  * @property {string[]} [lines] commands
@@ -18,6 +21,7 @@ import { words } from "./words.js";
 
 const frameTime = 1000 / 60;
 const statusTime = 100;
+const studyPause = 400;
 const marks = /[`*]/g;
 
 /** @type {Promise<Program> | null} */
@@ -60,6 +64,15 @@ async function start(downloads) {
   });
 }
 
+/** @param {Downloads} downloads */
+function program(downloads) {
+  started ??= start(downloads).catch((error) => {
+    started = null; // the next figure tries the download again
+    throw error;
+  });
+  return started;
+}
+
 function wake() {
   timer ||= setTimeout(turn);
 }
@@ -67,7 +80,8 @@ function wake() {
 function turn() {
   const now = performance.now();
   const moving = [...sessions].filter((session) => session.turn(now));
-  timer = moving.length ? setTimeout(turn, now + frameTime - performance.now()) : 0;
+  const studies = !moving.length && [...sessions].some((session) => session.study(now));
+  timer = moving.length || studies ? setTimeout(turn, now + frameTime - performance.now()) : 0;
 }
 
 class Session {
@@ -80,6 +94,8 @@ class Session {
   /** When it last had a turn; 0 while it rests. */ #turnAt = 0;
   /** When it last sent its status; 0 if a command has changed that since. */ #reportedAt = 0;
   #stirred = false;
+  /** The thresholds of its handle may not have been found yet. */ #studying = false;
+  /** When the reader last moved it. */ #servedAt = -Infinity;
 
   /**
    * @param {MessagePort} port
@@ -97,7 +113,8 @@ class Session {
   }
 
   /** @param {Request} request */
-  async #serve({ open, size, lines = [], attempt, close, serial }) {
+  async #serve({ load, open, size, lines = [], attempt, close, serial }) {
+    if (load) await program(this.downloads);
     if (open) await this.#open(open.link, open.reduced);
     if (!sessions.has(this)) return;
     if (close) return this.#close(true);
@@ -112,6 +129,7 @@ class Session {
     this.#serial = serial;
     this.#reportedAt = 0;
     this.#stirred = true;
+    this.#servedAt = open ? -Infinity : performance.now();
     wake();
   }
 
@@ -123,20 +141,16 @@ class Session {
   async #open(link, reduced) {
     const keys = new URLSearchParams(link.slice(1));
     this.#language = keys.get("lang") ?? "en";
-    started ??= start(this.downloads).catch((error) => {
-      started = null; // the next figure tries the download again
-      throw error;
-    });
     waiting.add(this.port);
-    this.#program = await started.finally(() => waiting.delete(this.port));
+    this.#program = await program(this.downloads).finally(() => waiting.delete(this.port));
     const { id, error } = this.#program.open({ link, reduced, lang: this.#language,
       lesson: keys.get("lesson") ?? "", file: this.file });
     if (error) throw new Error(error);
     this.#id = id;
     sessions.add(this);
-    const { beat, stops } = JSON.parse(this.#program.status(id));
-    const atStop = stops?.some((/** @type {{beat: number}} */ stop) => stop.beat === beat);
-    this.#openedBeat = atStop ? -1 : beat;
+    const { beat, stops, endless, control } = this.#report();
+    this.#openedBeat = endless || stops.some((stop) => stop.beat === beat) ? -1 : beat;
+    this.#studying = !!control && !endless;
   }
 
   /** @param {boolean} running the program is */
@@ -165,7 +179,7 @@ class Session {
       this.#turnAt && now - this.#turnAt, this.#size.width, this.#size.height);
     if (changes) this.port.postMessage({ type: "changes", changes });
     if (idle || !this.#reportedAt || now - this.#reportedAt >= statusTime) {
-      const status = this.#summary(JSON.parse(this.#program.status(this.#id)));
+      const status = this.#report();
       this.port.postMessage({ type: "status", serial: this.#serial, status: { ...status, height } });
       this.#reportedAt = now;
     }
@@ -174,27 +188,32 @@ class Session {
     return !idle;
   }
 
-  /** @param {any} s the simulator's status, of which a figure needs little */
-  #summary(s) {
+  /**
+   * Makes one run of the search for thresholds, and tells whether it has more to do. A run would
+   * delay the next value under the reader's finger, so it waits for a pause.
+   * @param {number} now
+   */
+  study(now) {
+    if (!this.#studying) return false;
+    if (now - this.#servedAt < studyPause) return true;
+    this.#studying = this.#program.study(this.#id);
+    this.#stirred = !this.#studying;
+    return true;
+  }
+
+  #report() {
     const reached = 1e-3;
-    /** @type {{id: string, title: string, beat: number}[]} */
-    const stops = (s.figure.stops ?? []).map((/** @type {string} */ id) => {
-      const { title, beat } = s.stops.find((/** @type {{id: string}} */ stop) => stop.id === id);
-      return { id, beat, title };
-    });
+    /** @type {Omit<Report, "stops"> & {beat: number, stops: (Stop & {beat: number})[]}} */
+    const report = JSON.parse(this.#program.report(this.#id));
+    const { stops, beat } = report;
     // The link to an experiment can name a moment after the last stop.
     if (this.#openedBeat > (stops.at(-1)?.beat ?? -1) + reached) {
       stops.push({ id: "", title: "", beat: this.#openedBeat });
     }
-    const i = Math.max(stops.findLastIndex((stop) => stop.beat <= s.beat + reached), 0);
-    const way = stops[i + 1] ? (s.beat - stops[i].beat) / (stops[i + 1].beat - stops[i].beat) : 0;
-    const { lesson, stop, step, caption, link, beat, playing, figure: { still, control } } = s;
-    return { lesson, stop, step, caption, link, beat, playing, stops, still, own: !!s.fork,
-      position: way > reached ? i + way : i, title: s.title.replace(marks, ""),
-      endless: !!s.incident, goal: s.goals?.[0],
-      control: control && { label: control.label, positions: control.positions,
-        handle: control.handle,
-        at: control.choices.findIndex((/** @type {{on: boolean}} */ choice) => choice.on) } };
+    const i = Math.max(stops.findLastIndex((stop) => stop.beat <= beat + reached), 0);
+    const way = stops[i + 1] ? (beat - stops[i].beat) / (stops[i + 1].beat - stops[i].beat) : 0;
+    return { ...report, position: way > reached ? i + way : i,
+      title: report.title.replace(marks, "") };
   }
 }
 

@@ -16,7 +16,7 @@ const shapeKinds = ["svg", "rect", "path", "text"];
 /** @type {Record<string, string>} */
 const attributeNames = { x: "x", y: "y", w: "width", h: "height", r: "rx", d: "d", c: "class",
   z: "font-size", l: "textLength", fo: "fill-opacity", so: "stroke-opacity", sw: "stroke-width",
-  sd: "stroke-dasharray" };
+  sd: "stroke-dasharray", n: "data-names" };
 
 const viewBoxOf = (/** @type {Fields} */ { x = 0, y = 0, w = 0, h = 0 }) => `${x} ${y} ${w} ${h}`;
 

@@ -8,7 +8,7 @@ const popup = el("div", { id: "definition", role: "tooltip", hidden: true });
 
 /** Adds the popup to the page and installs the ways to dismiss it. */
 export function wireTerms() {
-  document.getElementById("main")?.append(popup);
+  document.querySelector("main")?.append(popup);
   document.addEventListener("pointerdown", (event) => {
     if (!(event.target instanceof Element && event.target.closest(".term"))) hideDefinition();
   });
@@ -53,8 +53,18 @@ export function withTerms(source, terms) {
  */
 function termElement(term) {
   /** @type {HTMLElement} */
-  const node = el("span", { class: "term", tabindex: "0", "aria-describedby": popup.id },
-    term.spelling);
+  const node = el("span", { tabindex: "0" }, term.spelling);
+  return defineTerm(node, term);
+}
+
+/**
+ * Makes an element show a definition.
+ * @param {HTMLElement} node
+ * @param {Omit<Term, "id" | "spelling">} term
+ */
+export function defineTerm(node, term) {
+  node.classList.add("term");
+  node.setAttribute("aria-describedby", popup.id);
   for (const type of ["mouseenter", "focus", "click"]) {
     node.addEventListener(type, () => showDefinition(node, term));
   }
@@ -65,7 +75,7 @@ function termElement(term) {
 /**
  * Places the popup above a term, or below it if there is no room.
  * @param {HTMLElement} anchor
- * @param {Term} term
+ * @param {Omit<Term, "id" | "spelling">} term
  */
 function showDefinition(anchor, term) {
   const margin = 8;

@@ -61,3 +61,10 @@ func union[T comparable](list, more []T) []T {
 	}
 	return list
 }
+
+// The kinds of objects that a move can be on. It is then offered on each one in the picture.
+const (
+	AnyRequest  = "request"  // that carries records to a broker
+	AnyResponse = "response" // to such a request
+	AnyRecord   = "record"   // of the leader's log
+)

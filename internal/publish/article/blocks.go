@@ -43,7 +43,7 @@ type Figure struct {
 	holder     *Figure // the block that holds the lesson, if one does: this or an earlier one
 	problems   Problems
 	warnings   []string
-	weakened   []string // Kafka's rules that its run leaves out, in words
+	weakened   []string // the keys of the texts that name Kafka's rules that its run leaves out
 
 	lang    string
 	played  *lesson.Lesson // nil if the lesson could not be played

@@ -38,6 +38,9 @@ func (f *Figure) warnOfControl(name string, s *app.Session, runs []*lesson.Run,
 	decides := slices.ContainsFunc(decided,
 		func(id string) bool { return slices.Contains(f.stops, id) })
 	advice := "remove it"
+	if f.isOwn() && len(runs[0].Warnings) > 0 {
+		advice = "the lesson's own warnings may say why"
+	}
 	if len(decided) > 0 && !decides {
 		advice = "it decides the outcome at " + strings.Join(decided, ", ")
 	}

@@ -21,13 +21,12 @@ func (f *Figure) findWeakened(runs []*lesson.Run) {
 			}
 		}
 	}
-	for _, rule := range slices.Compact(slices.Sorted(slices.Values(rules))) {
-		f.weakened = append(f.weakened, f.texts.Say(i18n.EN, rule))
-	}
+	f.weakened = slices.Compact(slices.Sorted(slices.Values(rules)))
 }
 
 // Differences tells the author of a document that has been played what its lessons contradict, each
-// claim once, and where the model is known to differ from the real system.
+// claim once, where the model is known to differ from the real system, and which figures get no
+// link. It is in the document's language.
 func (d *Document) Differences() (list []string) {
 	told, bySection := map[claims.Claim]bool{}, map[string][]string{}
 	for _, f := range d.Figures {
@@ -35,13 +34,15 @@ func (d *Document) Differences() (list []string) {
 			continue
 		}
 		if len(f.weakened) > 0 {
-			list = append(list, d.at(f.line,
-				"this figure runs with a rule changed on purpose: %s. "+
-					"Say so in your text, or add `show: notes`", strings.Join(f.weakened, "; ")))
+			var rules []string
+			for _, key := range f.weakened {
+				rules = append(rules, d.say(key))
+			}
+			list = append(list, d.note(f, "author.weakened", "rules", strings.Join(rules, "; ")))
 		}
 		if f.version > 0 && f.version < published.Version {
-			list = append(list, d.at(f.line, "this block shows %s as release %d told it; for "+
-				"today's story, name a scene from `highwater lessons %[1]s`", f.Lesson, f.version))
+			list = append(list,
+				d.note(f, "author.released", "lesson", f.Lesson, "release", f.version))
 		}
 		section := f.played.Differs
 		if section != "" && !slices.Contains(bySection[section], f.Lesson) {
@@ -50,14 +51,37 @@ func (d *Document) Differences() (list []string) {
 		for _, c := range claims.Contradicted(f.Lesson) {
 			if !f.isOwn() && !told[c] {
 				told[c] = true
-				list = append(list, d.at(f.line, "%s contradicts the claim that %s. %s", f.Lesson,
-					c.Said, c.Truth))
+				c = c.In(d.notesLang)
+				list = append(list, d.note(f, "author.contradicts", "lesson", f.Lesson,
+					"said", c.Said, "truth", c.Truth))
 			}
 		}
 	}
 	for _, section := range slices.Sorted(maps.Keys(bySection)) {
-		list = append(list, "docs/differences.md#"+section+" lists the limits of the model behind "+
-			strings.Join(bySection[section], ", "))
+		list = append(list, d.say("author.limits", "page", "docs/differences.md#"+section,
+			"lessons", strings.Join(bySection[section], ", ")))
 	}
-	return list
+	return append(list, d.notesOnOwnLessons()...)
+}
+
+// notesOnOwnLessons say what a hosted site cannot do for the author's own lessons. A site whose
+// address is a path is on the origin of the post.
+func (d *Document) notesOnOwnLessons() []string {
+	own := slices.IndexFunc(d.Figures, (*Figure).isOwn)
+	switch {
+	case own < 0 || d.Site == "":
+	case d.images != "":
+		return []string{d.note(d.Figures[own], "author.own-images", "site", d.Site)}
+	case strings.Contains(d.Site, "//"):
+		return []string{d.note(d.Figures[own], "author.own-figures", "site", d.Site)}
+	}
+	return nil
+}
+
+func (d *Document) say(key string, args ...any) string {
+	return d.texts.Say(i18n.Lang(d.notesLang), key, args...)
+}
+
+func (d *Document) note(f *Figure, key string, args ...any) string {
+	return d.at(f.line, "%s", d.say(key, args...))
 }

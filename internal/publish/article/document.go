@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/yuin/goldmark/ast"
+
+	"highwater/viz/i18n"
 )
 
 // Limits of an article.
@@ -36,6 +38,8 @@ type Document struct {
 	MDX bool
 
 	questions []*Figure // the blocks that have no lesson
+	texts     *i18n.Texts
+	notesLang string // of Differences
 
 	source []byte
 	// body has the offsets of source. Its front matter is blank, and its lines end in LF or CRLF.
@@ -44,9 +48,11 @@ type Document struct {
 	root       ast.Node
 	lang       string // from the front matter
 	links      []stopLink
-	problems   Problems
-	warnings   []string
-	images     string // as in Options
+	// headingLines part the figures, for the terms between them.
+	headingLines []int
+	problems     Problems
+	warnings     []string
+	images       string // as in Options
 }
 
 // IsMDX reports whether a file's name says that it is MDX.

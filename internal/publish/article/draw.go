@@ -49,6 +49,7 @@ type drawing struct {
 	caption string // of the still, as plain text
 
 	stills     []still
+	printed    string            // the climax, beside the stills, if they wait for an answer
 	files      map[string][]byte // the stills and the recordings
 	recording  string            // the element's attribute
 	unrecorded error             // why the figure needs the simulator
@@ -129,19 +130,25 @@ func (f *Figure) draw(o Options) error {
 	if o.Images != "" && f.value("scene") != "" && f.value("control") == "" {
 		link += "&control=none" // nobody could press it
 	}
+	if o.Images != "" && !f.machine {
+		hidden := strings.TrimPrefix(f.published("hide")+",moves", ",")
+		link = hideKey.ReplaceAllString(link, "") + linkPart{key: "hide", value: hidden}.String()
+	}
 	if err := s.OpenLink(link); err != nil {
 		return err
 	}
 	for s.Status().Incident == nil && s.Study(1) { // the thresholds of its slider
 	}
-	if f.hold != "" && o.Images == "" { // the still must not give the answer away
-		if err := s.Do("seek stop=" + f.hold); err != nil {
+	f.files = map[string][]byte{}
+	if f.hold != "" && o.Images == "" { // the still must not give the answer away, but paper may
+		climax, err := f.drawStill(s, wideWidth, "light", o.LightStills)
+		if err = cmp.Or(err, s.Do("seek stop="+f.hold)); err != nil {
 			return err
 		}
+		f.printed = path.Base(climax.name)
 	}
 	status := s.Status()
 	f.caption = cmp.Or(markup.Plain(status.Caption), status.Description)
-	f.files = map[string][]byte{}
 	if o.Images != "" {
 		return f.drawImage(s, o)
 	}
@@ -152,27 +159,35 @@ func (f *Figure) draw(o Options) error {
 }
 
 func (f *Figure) drawStills(s *app.Session, light bool) error {
-	theme := f.forcedTheme()
 	for _, form := range stillForms {
-		if theme != "" && form.theme == "dark" {
+		if f.forcedTheme() != "" && form.theme == "dark" {
 			continue
 		}
-		if err := s.Do("theme " + cmp.Or(theme, form.theme)); err != nil {
+		drawn, err := f.drawStill(s, form.width, form.theme, light)
+		if err != nil {
 			return err
 		}
-		// A still that does not follow the page's theme brings its own background.
-		o := picture.Options{Format: "svg", Width: form.width, Height: figureHeight(s, form.width),
-			Opaque: theme != "", SystemFonts: light}
-		var out bytes.Buffer
-		if err := picture.Write(&out, s, o); err != nil {
-			return err
-		}
-		name := hashedName("figures", f.Lesson, ".svg", out.Bytes())
-		f.files[name] = out.Bytes()
-		f.stills = append(f.stills, still{name: name, media: form.media, width: o.Width,
-			height: o.Height})
+		drawn.media = form.media
+		f.stills = append(f.stills, drawn)
 	}
 	return nil
+}
+
+// drawStill adds the session's picture to the figure's files.
+func (f *Figure) drawStill(s *app.Session, width float32, theme string, light bool) (still, error) {
+	if err := s.Do("theme " + cmp.Or(f.forcedTheme(), theme)); err != nil {
+		return still{}, err
+	}
+	// A still that does not follow the page's theme brings its own background.
+	o := picture.Options{Format: "svg", Width: width, Height: figureHeight(s, width),
+		Opaque: f.forcedTheme() != "", SystemFonts: light}
+	var out bytes.Buffer
+	if err := picture.Write(&out, s, o); err != nil {
+		return still{}, err
+	}
+	name := hashedName("figures", f.Lesson, ".svg", out.Bytes())
+	f.files[name] = out.Bytes()
+	return still{name: name, width: o.Width, height: o.Height}, nil
 }
 
 func figureHeight(s *app.Session, width float32) float32 {

@@ -19,6 +19,8 @@ type exercise struct {
 	hold     string // the stop at which the figure waits for the answer
 	task     *lesson.Task
 	typed    string // the parameter of the control, if the reader can type its value
+	machine  bool
+	objects  map[string]bool // the names that its terms can have, if it has terms
 	texts    *i18n.Texts
 }
 
@@ -91,18 +93,30 @@ func (f *Figure) readQuestion() {
 // readExercise takes what a figure names from its lesson. The session is at the figure's link.
 func (f *Figure) readExercise(s *app.Session) {
 	run := s.History()
-	if control := s.Status().Figure.Control; control != nil && f.value("scene") != "" {
+	if control := s.Status().Figure.Control; control != nil {
 		for _, p := range run.Lesson.Params {
-			if p.Name == control.Name && p.Range.High > p.Range.Low {
+			if p.Name == control.Name && hasUnlistedValues(&p) {
 				f.typed = p.Name
 			}
 		}
 	}
+	f.machine = s.FigureReport().Offer.Machine != nil
 	if f.value("task") != "" {
 		f.readTask(run.Stops)
 	} else if f.value("ask") != "" {
 		f.readAsk(run.Stops)
 	}
+}
+
+// hasUnlistedValues reports whether a parameter's range has more values than its list.
+func hasUnlistedValues(p *lesson.Param) bool {
+	unlisted := p.Range.High - p.Range.Low + 1
+	for _, value := range p.Values {
+		if p.Range.Has(p.Number(value)) {
+			unlisted--
+		}
+	}
+	return p.Range.Unit != "" && unlisted > 0
 }
 
 func (f *Figure) readAsk(stops []lesson.Stop) {

@@ -28,13 +28,53 @@ func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		raw := ast.NewString([]byte(markup + "\n"))
-		raw.SetCode(true) // written as it is
-		f.node.Parent().ReplaceChild(f.node.Parent(), f.node, raw)
+		f.node.Parent().ReplaceChild(f.node.Parent(), f.node, rawHTML(markup+"\n"))
 	}
+	d.replaceTerms()
+	d.markRowsOfLinks()
+	d.foldSections()
 	var out bytes.Buffer
 	err := markdown.Renderer().Render(&out, d.body, d.root)
 	return out.String(), err
+}
+
+// rawHTML is a node that is written as it is.
+func rawHTML(html string) ast.Node {
+	n := ast.NewString([]byte(html))
+	n.SetCode(true)
+	return n
+}
+
+// markRowsOfLinks gives the class "links" to each paragraph that has nothing else.
+func (d *Document) markRowsOfLinks() {
+	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
+		isRow := n.Kind() == ast.KindParagraph
+		for part := n.FirstChild(); part != nil && isRow; part = part.NextSibling() {
+			words, isText := part.(*ast.Text)
+			isRow = part.Kind() == ast.KindLink ||
+				isText && len(bytes.TrimSpace(words.Value(d.body))) == 0
+		}
+		if isRow {
+			n.SetAttributeString("class", []byte("links"))
+		}
+	}
+}
+
+// foldSections hides the text under each heading with the class "folded", up to the next heading.
+func (d *Document) foldSections() {
+	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
+		class, _ := n.AttributeString("class")
+		if name, _ := class.([]byte); n.Kind() != ast.KindHeading || string(name) != "folded" {
+			continue
+		}
+		last := n
+		for last.NextSibling() != nil && last.NextSibling().Kind() != ast.KindHeading {
+			last = last.NextSibling()
+		}
+		d.root.InsertAfter(d.root, last, rawHTML("</details>\n"))
+		d.root.InsertBefore(d.root, n, rawHTML(`<details class="folded"><summary>`))
+		d.root.InsertAfter(d.root, n, rawHTML("</summary>"))
+	}
 }
 
 // Images returns the addresses of the document's own images.

@@ -11,15 +11,17 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// stopLink is a link in the text that moves a figure: #at=STOP or #at=STOP&figure=ID.
+// stopLink is a link in the text that moves a figure: #at=STOP or #at=STOP&figure=ID. With
+// object=NAME, it is a term.
 type stopLink struct {
 	fragment string
 	line     int
 	markup   []text.Segment // without these, only its words are left
+	node     ast.Node       // nil if it is written in HTML
 }
 
 var (
-	stopFragment = regexp.MustCompile(`^#(?:at|figure)=`)
+	stopFragment = regexp.MustCompile(`^#(?:at|figure|object)=`)
 	htmlFragment = regexp.MustCompile(`(?i)<a(?:\s[^>]*)?(\shref=["']?(#[^"'\s>]*)["']?)`)
 )
 
@@ -28,6 +30,9 @@ func (d *Document) findLinks(n ast.Node) {
 		if destination = util.ResolveEntityNames(destination); stopFragment.Match(destination) {
 			d.links = append(d.links, stopLink{fragment: string(destination),
 				line: d.lineAt(markup[0].Start), markup: markup})
+			if link, isMarkdown := n.(*ast.Link); isMarkdown {
+				d.links[len(d.links)-1].node = link
+			}
 		}
 	}
 	html := text.NewSegments()
@@ -36,6 +41,8 @@ func (d *Document) findLinks(n ast.Node) {
 		tail, _ := n.AttributeString(tailAttribute)
 		add(util.UnescapePunctuations(n.Destination), text.NewSegment(n.Pos(), n.Pos()+len("[")),
 			tail.(text.Segment))
+	case *ast.Heading:
+		d.headingLines = append(d.headingLines, d.lineAt(n.Pos()))
 	case *ast.RawHTML:
 		html = n.Segments
 	case *ast.HTMLBlock:
@@ -59,8 +66,16 @@ func (d *Document) checkLink(l stopLink) {
 	stop, id := query.Get("at"), query.Get("figure")
 	query.Del("at")
 	query.Del("figure")
-	if err != nil || stop == "" || len(query) > 0 {
-		d.problems.add(l.line, "link %.80q: expected #at=STOP or #at=STOP&figure=ID", l.fragment)
+	if l.isTerm() {
+		query.Del("object")
+	}
+	if err != nil || stop == "" && !l.isTerm() || len(query) > 0 {
+		d.problems.add(l.line, "link %.80q: expected #at=STOP or #at=STOP&figure=ID, or a "+
+			"Markdown link to #object=NAME", l.fragment)
+		return
+	}
+	if l.isTerm() {
+		d.checkTerm(l)
 		return
 	}
 	candidates := slices.DeleteFunc(slices.Clone(d.Figures), func(f *Figure) bool {

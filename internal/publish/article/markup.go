@@ -37,9 +37,12 @@ func (d *Document) Markdown(root string) []byte {
 		edits = append(edits, d.replaceBlock(f, paragraphs))
 	}
 	for _, l := range d.links {
-		for _, part := range l.markup {
+		for i, part := range l.markup {
 			if d.images != "" { // nothing can follow the link
 				edits = append(edits, edit{start: part.Start, stop: part.Stop})
+			} else if l.isTerm() {
+				tags := []string{l.termStart(), termEnd}
+				edits = append(edits, edit{start: part.Start, stop: part.Stop, text: tags[i]})
 			}
 		}
 	}
@@ -190,7 +193,11 @@ func (f *Figure) figure(p page) string {
 	attribute("recording", f.recording)
 	attribute("site", p.site)
 	attribute("hold", f.hold)
+	attribute("printed", f.printed)
 	attribute("typed", f.typed)
+	if f.machine {
+		b.WriteString(` machine=""`)
+	}
 	if f.hasLines() {
 		b.WriteString(` lines=""`)
 	}

@@ -13,10 +13,10 @@ type Outline struct {
 	Links    []string // their destinations
 }
 
-// Section begins with a heading of the second level.
+// Section begins with the title, or a heading of the second level.
 type Section struct {
 	ID, Title string
-	Scenes    []string // of its figures other than tasks, as LESSON/SCENE
+	Scenes    []string // of its figures, as LESSON/SCENE
 }
 
 // Outline must be called before HTML.
@@ -35,7 +35,7 @@ func (d *Document) Outline() (o Outline) {
 		case *ast.Link:
 			o.Links = append(o.Links, string(n.Destination))
 		case *ast.Heading:
-			if id, ok := n.AttributeString("id"); ok && n.Level == 2 {
+			if id, ok := n.AttributeString("id"); ok && n.Level <= 2 {
 				o.Sections = append(o.Sections,
 					Section{ID: string(id.([]byte)), Title: string(n.Lines().Value(d.body))})
 			}
@@ -48,9 +48,9 @@ func (d *Document) Outline() (o Outline) {
 	return o
 }
 
-// Scene names what a figure shows, as LESSON/SCENE. It is empty for a task.
+// Scene names what a figure shows, as LESSON/SCENE. It is empty unless that is a scene.
 func (f *Figure) Scene() string {
-	if f.value("task") != "" {
+	if f.value("scene") == "" {
 		return ""
 	}
 	return f.value("lesson") + "/" + f.value("scene")

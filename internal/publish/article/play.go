@@ -58,6 +58,7 @@ func (d *Document) Check(o Options) error {
 		return err
 	}
 	d.SetTexts(texts, o.Lang)
+	d.texts, d.notesLang = texts, cmp.Or(o.Lang, "en")
 	byLesson := map[string][]*Figure{}
 	for i, f := range d.Figures {
 		f.number = i + 1
@@ -164,6 +165,11 @@ func (d *Document) checkLesson(figures []*Figure, o Options) error {
 		}
 		if len(f.problems) == 0 {
 			f.link, f.version = link, published.VersionOf(s.History().Lesson)
+			if d.hasTerms(f) {
+				if err := f.findObjects(s); err != nil {
+					return err
+				}
+			}
 			if err := d.review(f, s, o); err != nil {
 				return err
 			}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/publish/contactsheet"
 	"highwater/viz/app"
 )
 
@@ -22,6 +23,25 @@ func (f *Figure) warnOfScenes(name string, run *lesson.Run) {
 	if scenes = slices.Compact(scenes); len(scenes) > 1 {
 		f.warnAt(name, "at", "at: the figure opens on %s, which ends another scene; write "+
 			"`scene: %s` instead", f.stops[0], scenes[len(scenes)-1])
+	}
+}
+
+// LoneTask names the task that is all that a figure's stops show, or else returns "".
+func LoneTask(run *lesson.Run, stops []string) string {
+	for i := range run.Stops {
+		stop := &run.Stops[i]
+		if slices.Equal(stops, []string{stop.ID}) && contactsheet.OffersTask(stop) {
+			return stop.ID
+		}
+	}
+	return ""
+}
+
+// warnOfTask warns of a scene that needs the key task to be of any use.
+func (f *Figure) warnOfTask(name string, run *lesson.Run) {
+	if task := LoneTask(run, f.stops); task != "" && f.value("scene") != "" {
+		f.warnAt(name, "scene", "scene: %s is a task, shown without its goal and moves; write "+
+			"`task: %s` instead", f.value("scene"), task)
 	}
 }
 

@@ -35,7 +35,7 @@ func newParser() parser.Parser {
 	return parser.NewParser(parser.WithBlockParsers(blocks...),
 		parser.WithInlineParsers(inlines...),
 		parser.WithParagraphTransformers(parser.DefaultParagraphTransformers()...),
-		parser.WithAutoHeadingID())
+		parser.WithAutoHeadingID(), parser.WithHeadingAttribute())
 }
 
 // admonitions reads an admonition or a tab of MkDocs as a quote. CommonMark would take its body for

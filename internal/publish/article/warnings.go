@@ -56,6 +56,7 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 		f.warnAt(d.Name, "set", "set: %w", ignored)
 	}
 	f.warnOfScenes(d.Name, s.History())
+	f.warnOfTask(d.Name, s.History())
 	if err := f.warnOfDropped(d.Name, s); err != nil {
 		return err
 	}
@@ -68,7 +69,7 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 		f.warnOfControl(d.Name, s, runs, choices)
 	}
 	f.findWeakened(runs)
-	return nil
+	return f.warnOfSettings(d.Name, s, choices)
 }
 
 // recordingLarge is the size of one recording from which its author is told, in bytes.
@@ -96,14 +97,6 @@ func (d *Document) Warnings() []string {
 			list = append(list, d.at(control.line, "an image has no control; it shows one value "+
 				"of %s, which `set` chooses", control.value))
 		}
-	}
-	own := slices.IndexFunc(d.Figures, (*Figure).isOwn)
-	if own >= 0 && d.Site != "" && d.images != "" {
-		list = append(list,
-			d.at(d.Figures[own].line, "the images of your own lessons have no link"))
-	} else if own >= 0 && d.Site != "" {
-		list = append(list, d.at(d.Figures[own].line, "the figures of your own lessons link to "+
-			"their lesson only if %s is on the same origin as the assets", d.Site))
 	}
 	return list
 }

@@ -13,6 +13,7 @@ import (
 // Sheet is one lesson in one language. All its texts are plain.
 type Sheet struct {
 	Lesson, Title, Claim string
+	IsMachine            bool // each variant then has one scene, with nothing but its block
 	Contradicts          []claims.Claim
 	Params               []Param
 	Variants             []Variant // the default one first; a lesson without any has one with no ID
@@ -40,9 +41,10 @@ type Scene struct {
 	Name, Claim string
 	Control     string // the parameter that its reader changes, if it has one
 	Stops       []Stop
-	// Block is empty for a scene with no stop of the story, such as a task.
+	// Block has the Markdown to copy: the scene's block, and one more for each of its questions and
+	// tasks. It is empty if the scene has none of these.
 	Block string
-	// Keys say the same as the block, for a link.
+	// Keys say the same as the first block, for a link.
 	Keys url.Values
 }
 
@@ -51,6 +53,8 @@ type Stop struct {
 	ID, Line string
 	// InStory is false for a question, advice, a cure or a task, which a range plays through.
 	InStory bool
+
+	question, task string // the text of the one that it has
 }
 
 // Run is what a sheet needs of a variant's run. It leaves out the timeline, which is large.
@@ -76,7 +80,7 @@ func Keep(run *lesson.Run) Run {
 func New(source string, runs []Run, lang string) Sheet {
 	l := runs[0].Lesson
 	say := func(text lesson.Say) string { return markup.Plain(text.In(lang)) }
-	sheet := Sheet{Lesson: l.ID, Title: say(l.Title), Claim: say(l.Claim)}
+	sheet := Sheet{Lesson: l.ID, Title: say(l.Title), Claim: say(l.Claim), IsMachine: l.IsMachine()}
 	if source == l.ID { // a built-in lesson
 		for _, c := range claims.Contradicted(l.ID) {
 			c = c.In(lang)
@@ -106,7 +110,11 @@ func New(source string, runs []Run, lang string) Sheet {
 		if i > 0 {
 			head += "variant: " + v.ID + "\n"
 		}
-		v.Scenes = scenesOf(run.Stops, head, say)
+		if sheet.IsMachine {
+			v.Scenes = []Scene{{Stops: []Stop{{ID: run.Stops[0].ID}}, Block: fenced(head)}}
+		} else {
+			v.Scenes = scenesOf(run.Stops, head, say)
+		}
 		sheet.Variants = append(sheet.Variants, v)
 	}
 	return sheet
@@ -128,15 +136,54 @@ func scenesOf(stops []lesson.Stop, head string, say func(lesson.Say) string) (sc
 		scene := &scenes[len(scenes)-1]
 		inStory := stop.Ask == nil && !stop.Advice && !stop.Sandbox && stop.Cure == nil ||
 			stop.Scene.Name != "" && i == lesson.Climax(stops, stop.Scene.Name)
-		scene.Stops = append(scene.Stops, Stop{ID: stop.ID, Line: say(stop.Line), InStory: inStory})
+		listed := Stop{ID: stop.ID, Line: say(stop.Line), InStory: inStory}
+		if stop.Ask != nil {
+			listed.question = say(stop.Ask.Ask)
+		} else if OffersTask(&stop) {
+			listed.task = say(stop.Tasks[0].Text)
+		}
+		scene.Stops = append(scene.Stops, listed)
 		if inStory {
 			scene.Control = stop.Slider
 			scene.Keys = keysUpTo(&stop)
-			scene.Block = scene.block(head)
 		}
+	}
+	for i := range scenes {
+		scenes[i].writeBlocks(head)
 	}
 	return scenes
 }
+
+// OffersTask reports whether the key task of a block accepts a stop.
+func OffersTask(stop *lesson.Stop) bool {
+	return len(stop.Tasks) > 0 && len(stop.Tasks[0].Moves) > 0
+}
+
+func (s *Scene) writeBlocks(head string) {
+	var blocks []string
+	story := head + s.storyKeys()
+	inStory := func(stop Stop) bool { return stop.InStory }
+	if slices.ContainsFunc(s.Stops, inStory) {
+		blocks = append(blocks, fenced(story))
+	}
+	for i, stop := range s.Stops {
+		switch {
+		case stop.task != "":
+			blocks = append(blocks, fenced(head+comment(stop.task)+"task: "+stop.ID+"\n"))
+			if s.Keys == nil {
+				s.Keys = url.Values{"from": {stop.ID}, "at": {stop.ID}}
+			}
+		case stop.question != "" && slices.ContainsFunc(s.Stops[:i], inStory) &&
+			slices.ContainsFunc(s.Stops[i+1:], inStory):
+			blocks = append(blocks, fenced(story+comment(stop.question)+"ask: "+stop.ID+"\n"))
+		}
+	}
+	s.Block = strings.Join(blocks, "\n\n")
+}
+
+func fenced(keys string) string { return "```highwater\n" + keys + "```" }
+
+func comment(text string) string { return "# " + strings.Join(strings.Fields(text), " ") + "\n" }
 
 // keysUpTo name the scene that ends at a stop.
 func keysUpTo(stop *lesson.Stop) url.Values {
@@ -150,8 +197,7 @@ func keysUpTo(stop *lesson.Stop) url.Values {
 	return keys
 }
 
-func (s *Scene) block(head string) string {
-	text := "```highwater\n" + head
+func (s *Scene) storyKeys() (text string) {
 	for _, key := range []string{"scene", "to", "control"} {
 		if s.Keys.Has(key) {
 			text += key + ": " + s.Keys.Get(key) + "\n"
@@ -160,5 +206,5 @@ func (s *Scene) block(head string) string {
 	if slices.ContainsFunc(s.Stops, func(stop Stop) bool { return stop.Line != "" }) {
 		text += "lines: titles\n"
 	}
-	return text + "```"
+	return text
 }

@@ -7,7 +7,7 @@ import (
 	"highwater/viz/i18n"
 )
 
-// Listing writes the sheet for a terminal, with one block for each scene of each variant.
+// Listing writes the sheet for a terminal, with the blocks of each scene of each variant.
 func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 	var b strings.Builder
 	say := func(key string) string { return texts.Say(lang, "sheet."+key) }
@@ -19,7 +19,7 @@ func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 		fmt.Fprintf(&b, "\n%s\n", say("contradicts"))
 	}
 	for _, c := range s.Contradicts {
-		fmt.Fprintf(&b, "  “%s”: %s\n", c.Said, c.Truth)
+		fmt.Fprintf(&b, "  %s\n", texts.Say(lang, "sheet.claim", "said", c.Said, "truth", c.Truth))
 	}
 	if len(s.Params) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", say("params"))
@@ -34,6 +34,9 @@ func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 	}
 	for _, v := range s.Variants {
 		heading := say("stops")
+		if s.IsMachine {
+			heading = say("machine")
+		}
 		if v.ID != "" {
 			heading = fmt.Sprintf("%s %s: %s %s", say("variant"), v.ID, v.Title, bracketed(v.Set))
 		}
@@ -45,7 +48,12 @@ func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 			fmt.Fprintf(&b, "  %s %s\n", say("ignores"), name)
 		}
 		for _, scene := range v.Scenes {
-			scene.list(&b, say)
+			if !s.IsMachine {
+				scene.list(&b, say)
+			}
+			if scene.Block != "" {
+				fmt.Fprintf(&b, "\n%s\n", scene.Block)
+			}
 		}
 	}
 	return b.String()
@@ -69,9 +77,6 @@ func (s Scene) list(b *strings.Builder, say func(key string) string) {
 			mark = say("aside")
 		}
 		row("  %-14s %s %s", stop.ID, stop.Line, mark)
-	}
-	if s.Block != "" {
-		fmt.Fprintf(b, "\n%s\n", s.Block)
 	}
 }
 

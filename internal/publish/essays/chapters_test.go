@@ -18,7 +18,6 @@ import (
 	"highwater/internal/course"
 	"highwater/internal/ops/advice"
 	"highwater/internal/publish/article"
-	"highwater/viz/i18n"
 )
 
 var languages = []string{"en", "ru"}
@@ -35,18 +34,20 @@ func readLesson(t *testing.T, id string) []byte {
 	return text
 }
 
-func TestAChapterHasItsNameItsPredictionsAndOneTask(t *testing.T) {
-	texts, err := i18n.Parse(assets.Texts)
-	require.NoError(t, err)
+func TestAChapterOpensOnASceneAndEndsInAMachine(t *testing.T) {
 	forEachEssay(t, func(t *testing.T, name string) {
 		for _, lang := range languages {
 			paragraphs, figures := readEssay(t, name, lang)
-			title := texts.Say(i18n.Lang(lang), course.Builtin().Find(name).TitleKey())
-			assert.Equal(t, "# "+oneLine(title), paragraphs[0])
+			assert.Equal(t, "Figure:", paragraphs[2], "one paragraph stands before the first scene")
+			last := figures[len(figures)-1]
+			id := strings.Fields(last)[2]
+			machine, err := lesson.Parse(id, readLesson(t, id))
+			require.NoError(t, err)
+			assert.True(t, machine.IsMachine(), id)
+			assert.Contains(t, strings.Join(paragraphs, "\n"), "\n> ", "the rule to remember")
 			blocks := strings.Join(figures, "")
 			count := func(key string) int { return strings.Count(blocks, "\n"+key) }
-			assert.Contains(t, []int{2, 3}, count("ask: "))
-			assert.Equal(t, 1, count("task: "))
+			assert.Contains(t, []int{1, 2, 3}, count("ask: "))
 			assert.Equal(t, count("lesson: ")-1, count("scene: "), "any other figure is a scene")
 		}
 	})
@@ -60,7 +61,9 @@ func TestEveryLessonOfAChapterIsShownOrLinked(t *testing.T) {
 		for _, link := range links {
 			if name, ok := strings.CutPrefix(link, "../../procedures/#"); ok {
 				assert.NotNil(t, advice.Find(name), link)
-			} else if !strings.HasPrefix(link, "#at=") && !strings.HasPrefix(link, "https://") {
+			} else if term, ok := strings.CutPrefix(link, "../../glossary/#"); ok {
+				assert.Contains(t, assets.Texts, "\nterm."+term+"\n", link)
+			} else if !strings.HasPrefix(link, "#") && !strings.HasPrefix(link, "https://") {
 				reached = append(reached, checkLessonLink(t, link))
 			}
 		}

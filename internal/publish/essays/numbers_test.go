@@ -18,7 +18,7 @@ var (
 	// figureWords matches the keys of a block whose values are prose.
 	figureWords   = regexp.MustCompile(`(?m)^(alt|caption|line \S+): (.*)\n`)
 	questionWords = regexp.MustCompile(`(?m)^(question|answer\d|reply\d): .*\n`)
-	linkTarget    = regexp.MustCompile(`\]\([^)]*\)`)
+	linkTarget    = regexp.MustCompile(`\]\([^)]*\)| \{#[^}]*\}`)
 	// numberOrName takes names with digits whole, such as lz4, #42 and KIP-405, to skip them.
 	numberOrName = regexp.MustCompile(`[\pL#][\pL\d#-]*|\d{1,3}(?: \d{3})+\b|\d+(?:[.,]\d+)*`)
 	anySpace     = regexp.MustCompile(`[\s\p{Zs}]+`)

@@ -131,12 +131,27 @@ func planFrames(s *app.Session, o *Options, limit int) ([]keyframe, error) {
 	return planLoop(beats, limit, delay), nil
 }
 
+func (o Options) frameLimit() int {
+	return int(maxTotalPixels / (o.Width * o.Height * o.Scale * o.Scale))
+}
+
+func coloursOf(s *app.Session) *theme.Theme {
+	colours, _ := theme.Named(s.Status().ThemeName)
+	if s.Status().Figure != nil {
+		return colours.OnPage(theme.Page{})
+	}
+	return colours
+}
+
 // writeGIF adds the lines' room to a height that was fitted to the picture, and else takes it out.
 func writeGIF(w io.Writer, s *app.Session, o Options, fitted bool) error {
 	if err := s.Do("motion full"); err != nil {
 		return err
 	}
-	limit := int(maxTotalPixels / (o.Width * o.Height * o.Scale * o.Scale))
+	if s.History().Lesson.IsMachine() && !o.Narrated {
+		return writeMachineGIF(w, s, o, fitted)
+	}
+	limit := o.frameLimit()
 	frames, err := planFrames(s, &o, limit)
 	if err != nil {
 		return err
@@ -145,17 +160,13 @@ func writeGIF(w io.Writer, s *app.Session, o Options, fitted bool) error {
 		return fmt.Errorf("the GIF needs %d frames, and the limit at this size is %d; "+
 			"choose fewer stops or a smaller size", len(frames), limit)
 	}
-	colours, _ := theme.Named(s.Status().ThemeName)
-	if s.Status().Figure != nil {
-		colours = colours.OnPage(theme.Page{})
-	}
+	colours := coloursOf(s)
 	band := newLineBand(s, o, frames, colours)
 	if s.Status().Figure != nil { // a loop of the player keeps its length
 		band.hold(frames)
 	}
 	if !fitted {
-		band.height = min(band.height, float32(int(o.Height/2)))
-		o.Height -= band.height
+		o.Height = band.takeFrom(o.Height)
 	}
 	return soft.Animation(w, colours, o.Scale, func(n int) (*draw.Frame, int, error) {
 		if n == len(frames) {
@@ -167,7 +178,7 @@ func writeGIF(w io.Writer, s *app.Session, o Options, fitted bool) error {
 			}
 		}
 		err := s.Do(fmt.Sprintf("seek beat=%g", frames[n].beat))
-		f := band.under(o.frame(s), frames[n].beat)
+		f := band.under(o.frame(s), band.lineAt(frames[n].beat))
 		if !o.Narrated && len(frames) > 1 {
 			f = withProgress(f, float32(n+1)/float32(len(frames)), colours.Line, colours.Focus)
 		}

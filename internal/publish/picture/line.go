@@ -38,12 +38,23 @@ func newLineBand(s *app.Session, o Options, frames []keyframe, t *theme.Theme) (
 		}
 		line := o.Line(run, &run.Stops[i])
 		b.lines, b.beats = append(b.lines, line), append(b.beats, stop.Beat)
-		if line != "" {
-			rows := draw.RichHeight(line, b.words, o.Width-2*lineMarginX, theme.Leading(b.words.Px))
-			b.height = max(b.height, float32(int(rows))+lineAbove+lineBelow)
-		}
+		b.fit(line, o.Width)
 	}
 	return b
+}
+
+// fit makes room for a line under a picture of some width.
+func (b *lineBand) fit(line string, width float32) {
+	if line != "" {
+		rows := draw.RichHeight(line, b.words, width-2*lineMarginX, theme.Leading(b.words.Px))
+		b.height = max(b.height, float32(int(rows))+lineAbove+lineBelow)
+	}
+}
+
+// takeFrom gives the band at most half of a height, and returns the rest.
+func (b *lineBand) takeFrom(height float32) float32 {
+	b.height = min(b.height, float32(int(height/2)))
+	return height - b.height
 }
 
 // hold lengthens the rest at each stop until its line can be read, as a recorded figure does.
@@ -63,15 +74,11 @@ func (b lineBand) hold(frames []keyframe) {
 	}
 }
 
-// under returns a copy of a frame with the line of the stop that it shows or is on the way to.
-func (b lineBand) under(f *draw.Frame, beat float64) *draw.Frame {
-	if b.height == 0 {
-		return f
+// lineAt is the line of the stop that a moment shows or is on the way to.
+func (b lineBand) lineAt(beat float64) string {
+	if len(b.lines) == 0 {
+		return ""
 	}
-	out := *f
-	out.Ops, out.H = slices.Clone(f.Ops), f.H+b.height
-	out.Boxes = slices.Clone(f.Boxes)
-	out.Boxes[0].H = out.H // the frame's own clip
 	at := slices.IndexFunc(b.beats, func(stop float64) bool { return stop > beat-beatTolerance })
 	if at < 0 {
 		at = len(b.beats) - 1
@@ -79,9 +86,21 @@ func (b lineBand) under(f *draw.Frame, beat float64) *draw.Frame {
 	for at+1 < len(b.beats) && b.beats[at+1] == b.beats[at] {
 		at++ // the picture is that of the last stop at a moment
 	}
+	return b.lines[at]
+}
+
+// under returns a copy of a frame with a line under it.
+func (b lineBand) under(f *draw.Frame, line string) *draw.Frame {
+	if b.height == 0 {
+		return f
+	}
+	out := *f
+	out.Ops, out.H = slices.Clone(f.Ops), f.H+b.height
+	out.Boxes = slices.Clone(f.Boxes)
+	out.Boxes[0].H = out.H // the frame's own clip
 	pen, box := draw.On(&out), draw.B(lineMarginX, f.H+lineAbove, f.W-2*lineMarginX, b.height)
 	pen.At(draw.Over, func() {
-		pen.Rich(box, b.lines[at], b.words, theme.Leading(b.words.Px), draw.RGBA{})
+		pen.Rich(box, line, b.words, theme.Leading(b.words.Px), draw.RGBA{})
 	})
 	return &out
 }

@@ -44,8 +44,8 @@ type Options struct {
 }
 
 // Write exports the session's current position. A GIF ends there, or plays the range of a bare
-// figure. Write may move the playhead and change motion and captions, so pass a session that is
-// not on screen.
+// figure; that of a machine begins at its start. Write may move the playhead and change motion and
+// captions, so pass a session that is not on screen.
 func Write(w io.Writer, s *app.Session, o Options) error {
 	if o.From != "" && o.Format != "gif" {
 		return errors.New("only a GIF can span several stops")

@@ -3,10 +3,12 @@ package recording
 import (
 	"errors"
 	"fmt"
+	"reflect"
 	"time"
 
 	"highwater/core/lesson"
 	"highwater/internal/base/markup"
+	"highwater/internal/ui/bare"
 	"highwater/internal/ui/vector"
 	"highwater/viz/app"
 	"highwater/viz/draw"
@@ -15,7 +17,10 @@ import (
 // LengthMax limits the motion of a figure, over all values of its control.
 const LengthMax = 10 * time.Minute
 
-// momentEvery is how many frames pass between two looks at the status, which is slow to make.
+// machineLength is how much of a machine is recorded, to stand in until the simulator is ready.
+const machineLength = 6 * time.Second
+
+// momentEvery is how many frames pass between two looks at a moving figure's report.
 const momentEvery = 5
 
 // Options describe a recording.
@@ -41,22 +46,27 @@ type recorder struct {
 // Record plays the bare figure that a session has open, once for each value of its control. It
 // returns the name of the first take. It leaves the session at another moment and in another look.
 func Record(s *app.Session, o Options) (string, error) {
-	status := s.Status()
-	if status.Figure == nil || len(status.Figure.Stops) == 0 || status.Incident != nil {
+	status, isMachine := s.Status(), s.FigureReport().Offer.Machine != nil
+	if status.Figure == nil || !isMachine && (len(status.Figure.Stops) == 0 ||
+		status.Incident != nil) {
 		return "", errors.New("it has no range of stops")
 	}
 	r := &recorder{Options: o, session: s, colours: map[draw.RGBA]Colour{}}
 	if err := errors.Join(s.Do("motion auto"), r.setLook(recordedLook)); err != nil {
 		return "", err
 	}
-	for s.Study(1) { // the thresholds of its slider
+	take := r.machineTake
+	if !isMachine {
+		take = r.take
+		for s.Study(1) { // the thresholds of its slider
+		}
 	}
-	first, err := r.take()
+	first, err := take()
 	if err != nil {
 		return "", err
 	}
 	first.Attributes = o.Attributes
-	if control := s.Status().Figure.Control; control != nil {
+	if control := s.FigureReport().Control; control != nil {
 		if first.Control, err = r.otherValues(control); err != nil {
 			return "", err
 		}
@@ -72,41 +82,47 @@ func (r *recorder) store(value any) (string, error) {
 	return r.Store(script), nil
 }
 
-func (r *recorder) otherValues(control *app.FigureControl) (*Control, error) {
-	recorded := &Control{Label: markup.Plain(control.Label), Handle: control.Handle}
+func (r *recorder) otherValues(control *bare.Control) (*Control, error) {
+	recorded := &Control{Label: control.Label, Handle: control.Handle, ByMoves: control.ByMoves}
+	isPressed := control.ByMoves || control.Handle != nil && control.Handle.Form != ""
+	if control.Handle != nil {
+		control.Handle.Share = 0 // a player knows the place of each recorded value
+	}
 	stills := Stills{Version: Version, Takes: map[string]*Take{}}
 	for i, p := range control.Positions {
 		position := Position{Label: p.Label, Line: p.Line, Outcome: p.Outcome, Tone: p.Tone}
-		if !control.Choices[i].On {
-			if err := r.recordValue(&position, stills); err != nil {
+		if i != control.At {
+			t, err := r.recordValue(&position)
+			if err == nil && !isPressed { // a press plays, so it needs the whole take anyway
+				stills.Takes[p.Line], err = t, r.keepStops(t)
+			}
+			if err != nil {
 				return nil, fmt.Errorf("%s: %w", p.Line, err)
 			}
 		}
 		recorded.Positions = append(recorded.Positions, position)
 	}
 	var err error
-	recorded.Stills, err = r.store(stills)
+	if !isPressed {
+		recorded.Stills, err = r.store(stills)
+	}
 	return recorded, err
 }
 
-func (r *recorder) recordValue(p *Position, stills Stills) error {
+func (r *recorder) recordValue(p *Position) (*Take, error) {
 	if err := r.session.Do(p.Line); err != nil {
-		return err
+		return nil, err
 	}
 	t, err := r.take()
-	if err != nil {
-		return err
+	if err == nil {
+		p.File, err = r.store(t)
 	}
-	if p.File, err = r.store(t); err != nil {
-		return err
-	}
-	stills.Takes[p.Line] = t
-	return r.keepStops(t)
+	return t, err
 }
 
 // keepStops takes the motion out of a take.
 func (r *recorder) keepStops(t *Take) error {
-	var encoder vector.Encoder
+	encoder := vector.Encoder{WithNames: true}
 	t.Frames, t.Moments, t.Colours = nil, nil, map[string]Colour{}
 	for i := range t.Stops {
 		if err := r.session.Do("seek stop=" + t.Stops[i].ID); err != nil {
@@ -116,32 +132,58 @@ func (r *recorder) keepStops(t *Take) error {
 			return err
 		}
 		t.Stops[i].Frame = i
-		t.addMoment(r.session.Status())
+		t.addMoment(r.session.FigureReport())
 	}
 	return nil
 }
 
 func (r *recorder) frame() *draw.Frame { return r.session.Frame(r.Width, r.Height) }
 
+func newTake(report bare.Report) *Take {
+	return &Take{Version: Version, Rate: FrameRate, Lesson: report.Lesson, Pages: usualPages(),
+		Title: markup.Plain(report.Title), Still: report.Still, Colours: map[string]Colour{}}
+}
+
+// machineTake lets a machine run untouched.
+func (r *recorder) machineTake() (*Take, error) {
+	s, t := r.session, newTake(r.session.FigureReport())
+	if err := s.Do("play"); err != nil {
+		return nil, err
+	}
+	encoder := vector.Encoder{WithNames: true}
+	frames := int(machineLength.Seconds()) * FrameRate
+	for frame := range frames + 1 {
+		if err := r.addFrame(t, &encoder); err != nil {
+			return nil, err
+		}
+		if frame%momentEvery == 0 {
+			t.addMoment(s.FigureReport())
+		}
+		r.tick()
+	}
+	t.Still = t.Moments[0].Stop
+	t.Stops = []Stop{{ID: t.Still}, {Frame: frames}}
+	return t, nil
+}
+
 // take plays the range as a reader's figure would. The rests at its stops have no frames.
 func (r *recorder) take() (*Take, error) {
-	s, status := r.session, r.session.Status()
-	if len(status.Figure.Stops) == 0 {
+	s, report := r.session, r.session.FigureReport()
+	if len(report.Stops) == 0 {
 		return nil, errors.New("it has no stops")
 	}
 	if r.takes++; r.Progress != nil {
 		takes := 1
-		if control := status.Figure.Control; control != nil {
-			takes = len(control.Positions)
+		if report.Control != nil {
+			takes = len(report.Control.Positions)
 		}
 		r.Progress(r.takes, takes)
 	}
-	t := &Take{Version: Version, Rate: FrameRate, Lesson: status.Lesson, Pages: usualPages(),
-		Title: markup.Plain(status.Title), Still: status.Figure.Still, Colours: map[string]Colour{}}
-	if err := errors.Join(s.Do("seek stop="+status.Figure.Stops[0]), s.Do("play")); err != nil {
+	t := newTake(report)
+	if err := errors.Join(s.Do("seek stop="+report.Stops[0].ID), s.Do("play")); err != nil {
 		return nil, err
 	}
-	var encoder vector.Encoder
+	encoder := vector.Encoder{WithNames: true}
 	resting := true
 	for moved := true; ; moved = r.tick() {
 		if moved {
@@ -151,15 +193,15 @@ func (r *recorder) take() (*Take, error) {
 		}
 		switch first := len(t.Frames) == 1 && moved; {
 		case first || s.Idle() || !moved && !resting:
-			r.addStop(t, s.Status())
+			r.addStop(t, s.FigureReport())
 			resting = true
 		case !moved:
 			t.Stops[len(t.Stops)-1].Rest++
 		default:
-			resting = false
-			if len(t.Frames)%momentEvery == 0 {
-				t.addMoment(s.Status())
+			if resting || len(t.Frames)%momentEvery == 0 {
+				t.addMoment(s.FigureReport())
 			}
+			resting = false
 		}
 		if s.Idle() {
 			return t, nil
@@ -193,22 +235,30 @@ func (r *recorder) addFrame(t *Take, encoder *vector.Encoder) error {
 	return nil
 }
 
-func (r *recorder) addStop(t *Take, status app.Status) {
-	line := markup.Plain(status.Stops[status.StopIndex].Title)
-	if run := r.session.History(); r.Line != nil {
-		line = r.Line(run, &run.Stops[status.StopIndex])
+func (r *recorder) addStop(t *Take, report bare.Report) {
+	stop := Stop{ID: report.Stop, Frame: len(t.Frames) - 1}
+	for _, listed := range report.Stops {
+		if listed.ID == stop.ID {
+			stop.Title, stop.Waits = listed.Title, listed.Waits
+		}
 	}
-	t.Stops = append(t.Stops, Stop{ID: status.Stop, Frame: len(t.Frames) - 1, Title: line})
-	t.addMoment(status)
+	run := r.session.History()
+	for i := range run.Stops {
+		if run.Stops[i].ID == stop.ID && r.Line != nil {
+			stop.Title = r.Line(run, &run.Stops[i])
+		}
+	}
+	t.Stops = append(t.Stops, stop)
+	t.addMoment(report)
 }
 
-func (t *Take) addMoment(status app.Status) {
-	m := Moment{Frame: len(t.Frames) - 1, Stop: status.Stop, Step: status.Step,
-		Caption: status.Caption, Link: status.Link}
+func (t *Take) addMoment(report bare.Report) {
+	m := Moment{Frame: len(t.Frames) - 1, Stop: report.Stop, Step: report.Step,
+		Caption: report.Caption, Link: report.Link, Offer: report.Offer}
 	if n := len(t.Moments); n > 0 {
 		last := t.Moments[n-1]
 		last.Frame = m.Frame
-		if last == m {
+		if reflect.DeepEqual(last, m) {
 			return
 		}
 	}

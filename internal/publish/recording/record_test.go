@@ -107,7 +107,10 @@ func TestARecordingShowsWhatTheSimulatorDraws(t *testing.T) {
 			ids = append(ids, stop.ID)
 			require.NoError(t, live.session.Do("seek stop="+stop.ID))
 			require.NoError(t, live.setLook(looks[i%2]))
-			want, got := vectortest.Of(live.frame()), pictureAt(t, take, stop.Frame)
+			var want vectortest.Picture
+			encoder := vector.Encoder{WithNames: true}
+			require.NoError(t, want.Apply(encoder.Append(nil, live.frame())))
+			got := pictureAt(t, take, stop.Frame)
 			require.Len(t, got, len(want), "%s at %s", lesson, stop.ID)
 			for j := range want {
 				for _, field := range []string{"f", "s"} {

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"unicode"
 
+	"highwater/internal/ui/bare"
 	"highwater/internal/ui/vector"
-	"highwater/viz/app"
 )
 
 // Version is that of the format. A player refuses a later one.
@@ -14,7 +14,8 @@ const Version = 1
 // FrameRate is in frames per second.
 const FrameRate = 30
 
-// Take is a figure's range at one width, with one value of its control.
+// Take is a figure's range at one width, with one value of its control. That of a machine has its
+// first seconds, between its stop and one without a name.
 type Take struct {
 	Version int    `json:"version"`
 	Rate    int    `json:"rate"`
@@ -41,6 +42,8 @@ type Stop struct {
 	Title string `json:"title"`
 	Frame int    `json:"frame"`
 	Rest  int    `json:"rest"` // in frames, on the way through the range
+	// Waits is set if the figure goes on only when the reader has decided.
+	Waits bool `json:"waits,omitempty"`
 }
 
 // Moment is what the element's events say from a frame on.
@@ -50,15 +53,20 @@ type Moment struct {
 	Step    int    `json:"step"`
 	Caption string `json:"caption"`
 	Link    string `json:"link"`
+	// Offer is what the reader can do in the picture.
+	Offer bare.Offer `json:"offer,omitzero"`
 }
 
 // Control is the parameter that the reader can change. Only the first take has it.
 type Control struct {
 	Label     string     `json:"label"`
 	Positions []Position `json:"positions"`
-	// Handle is where the frames draw the slider. Without it, the player adds a track.
-	Handle *app.Handle `json:"handle,omitempty"`
-	// Stills is the file with the Stills. Earlier releases wrote one for each position.
+	// Handle is where the frames draw the control. Without it, the player adds a track, unless the
+	// value is chosen ByMoves.
+	Handle  *bare.Handle `json:"handle,omitempty"`
+	ByMoves bool         `json:"byMoves,omitempty"`
+	// Stills is the file with the Stills of a control that is dragged. Earlier releases wrote one
+	// for each position.
 	Stills string `json:"stills,omitempty"`
 }
 
@@ -73,7 +81,7 @@ type Position struct {
 }
 
 // Stills has the takes of a control's other values, by their Line, with only the frames of their
-// stops: all that moving the control needs. They are alike, so together they compress well.
+// stops: all that dragging the control needs. They are alike, so together they compress well.
 type Stills struct {
 	Version int              `json:"version"`
 	Takes   map[string]*Take `json:"takes"`

@@ -125,6 +125,9 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 	if err != nil {
 		return err
 	}
+	if body, err = p.withDefinitions(body); err != nil {
+		return err
+	}
 	p.Body = template.HTML(colourCustomers(p.withoutDeadLinks(body))) // no raw HTML of the source
 	return s.render(t, p, p.Chapter.Href+"index.html")
 }
@@ -140,6 +143,17 @@ func (s site) addScene(t *template.Template, base sheet, source string) (string,
 		return "", err
 	}
 	return execute(t, "scene", map[string]any{"Scene": f.Scene(), "Figure": template.HTML(figure)})
+}
+
+// withDefinitions gives each link to the glossary its definition, which web/js/chapter.js shows.
+func (p sheet) withDefinitions(html string) (string, error) {
+	entries, err := p.glossary()
+	for _, e := range entries {
+		link := `href="../../glossary/#` + e.ID + `"`
+		html = strings.ReplaceAll(html, link, fmt.Sprintf(`%s data-term="%s" data-definition="%s"`,
+			link, template.HTMLEscapeString(e.Name), template.HTMLEscapeString(e.Definition)))
+	}
+	return html, err
 }
 
 // colourCustomers marks each code span that is a customer's name with the number of its colour.

@@ -38,6 +38,7 @@ func readDocuments(files fs.FS) (documents, error) {
 
 func (d documents) title(source string) string {
 	first, _, _ := strings.Cut(d[source], "\n")
+	first, _, _ = strings.Cut(first, " {#")
 	return plain(strings.TrimPrefix(first, "# "))
 }
 

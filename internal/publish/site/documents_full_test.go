@@ -12,12 +12,12 @@ import (
 
 func TestArticlePagesShowTheSameFiguresInBothLanguages(t *testing.T) {
 	element := regexp.MustCompile(`<highwater-figure [^>]*>`)
-	translated := regexp.MustCompile(` (lang|recording|line-[\w-]+)="[^"]*"`)
+	translated := regexp.MustCompile(` (lang|recording|printed|line-[\w-]+)="[^"]*"`)
 	for _, name := range (Content{}).articles() {
 		en := string(madeSite(t)["en/articles/"+name+"/index.html"].body)
 		ru := string(madeSite(t)["ru/articles/"+name+"/index.html"].body)
 		figures := element.FindAllString(translated.ReplaceAllString(en, " $1"), -1)
-		assert.GreaterOrEqual(t, len(figures), 5, name)
+		assert.GreaterOrEqual(t, len(figures), 4, name)
 		assert.Equal(t, figures, element.FindAllString(translated.ReplaceAllString(ru, " $1"), -1))
 		assert.Equal(t, len(figures), strings.Count(ru, "```highwater\n"), "blocks to copy")
 		assert.Regexp(t, `<h2 id="[а-я]{3,}`, ru)

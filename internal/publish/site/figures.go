@@ -57,7 +57,7 @@ func playBlock(src sources, name string, key blockKey) (doc *article.Document, e
 		NoWarnings: true, LightStills: !isHook})
 }
 
-// hookBlock is the hook's stop alone, with the control of its scene.
+// hookBlock is the hook's scene, up to its stop.
 func hookBlock(src sources) (string, error) {
 	hook := course.Builtin().Hook().Picture
 	s, err := app.New(app.Options{Lessons: src.indexed, Texts: src.texts, Start: hook.Lesson,
@@ -67,7 +67,7 @@ func hookBlock(src sources) (string, error) {
 	}
 	for _, stop := range s.History().Stops {
 		if stop.ID == hook.ID {
-			return fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nfrom: %s\nto: %[3]s\n```\n",
+			return fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nto: %s\nlines: titles\n```\n",
 				hook.Lesson, stop.Scene.Name, hook.ID), nil
 		}
 	}

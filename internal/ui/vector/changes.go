@@ -11,6 +11,9 @@ import (
 // Encoder writes the changes between consecutive frames. Its zero value starts from an empty
 // picture.
 type Encoder struct {
+	// WithNames adds the shapes of AppendNames.
+	WithNames bool
+
 	shown, spare []Shape
 	places       map[Shape]int
 
@@ -21,6 +24,9 @@ type Encoder struct {
 // Append adds the changes from the previous frame to this one.
 func (e *Encoder) Append(out []byte, f *draw.Frame) []byte {
 	was, now := e.shown, AppendFrame(e.spare[:0], f)
+	if e.WithNames {
+		now = AppendNames(now, f)
+	}
 	e.shown, e.spare = now, was
 	e.out, e.pending = append(out, '['), 0
 	for len(was) > 0 && len(now) > 0 && was[0] == now[0] {

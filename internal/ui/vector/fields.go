@@ -29,6 +29,7 @@ func appendEdit(out []byte, was, now *Shape) []byte {
 	f.colour("s", "so", was.Stroke, now.Stroke)
 	f.length("sw", was.StrokeWidth, now.StrokeWidth)
 	f.text("sd", was.Dashes, now.Dashes)
+	f.text("n", was.Names, now.Names)
 	return append(f, '}')
 }
 

@@ -34,6 +34,7 @@ type Shape struct {
 	Stroke      draw.RGBA // s and so
 	StrokeWidth Tenths    // sw
 	Dashes      string    // sd
+	Names       string    // n, by which prose points at the place of a shape without paint
 }
 
 // Tenths is a length in tenths of a point.

@@ -15,6 +15,7 @@ const BarHeight = 22
 type Bar struct {
 	// ID and Say are those of its group. Without Say, the first label stands in.
 	ID, Say string
+	Names   string // as in its group
 	// Labels are its words, the fullest first.
 	Labels []string
 	// Tint is that of messages if zero. A Solid bar is filled with its dark colour.
@@ -36,7 +37,7 @@ func (bar Bar) Draw(k ui.Kit, b draw.Box) (labelled bool) {
 		style = style.Dashed(4, 3)
 	}
 	say := cmp.Or(bar.Say, cmp.Or(bar.Labels...))
-	k.Group(draw.Group{ID: bar.ID, Role: draw.RoleBar, Say: say, Box: b}, func() {
+	k.Group(draw.Group{ID: bar.ID, Role: draw.RoleBar, Say: say, Names: bar.Names, Box: b}, func() {
 		k.At(draw.Boxes, func() { k.Rect(b, style) })
 		labelled = b.H > words.Px+2 && Whole(k, b.Pad(padding, 0), words, bar.Labels...) > 0
 	})

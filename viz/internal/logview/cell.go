@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -112,8 +113,22 @@ func (c Cell) Draw(k ui.Kit, b draw.Box) {
 	if c.Say == "" && !c.Quiet {
 		c.Say = c.Words()
 	}
-	group := draw.Group{ID: cmp.Or(c.ID, c.Say), Role: draw.RoleRecord, Say: c.Say, Box: b}
+	group := draw.Group{ID: cmp.Or(c.ID, c.Say), Role: draw.RoleRecord, Say: c.Say, Box: b,
+		Names: c.names()}
 	k.Group(group, func() { c.paint(k, b) })
+}
+
+// names are those by which prose points at it.
+func (c Cell) names() string {
+	switch {
+	case c.Kind == Commit || c.Kind == Abort:
+		return subject.NameMarker
+	case c.Key == "" || c.Quiet || strings.Contains(c.Key, " "):
+		return ""
+	case c.Kind == Tombstone:
+		return subject.NameTombstone + " " + subject.KeyPrefix + c.Key
+	}
+	return subject.KeyPrefix + c.Key
 }
 
 func (c Cell) paint(k ui.Kit, b draw.Box) {

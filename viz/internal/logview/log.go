@@ -1,6 +1,7 @@
 package logview
 
 import (
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/ui"
 )
@@ -17,6 +18,8 @@ type Log struct {
 	Expired bool // dashed: it is deleted, or about to be
 	// Edge, if set, is a stronger outline: that of a role, on a broker with several logs.
 	Edge draw.RGBA
+	// Segment is set if it is only one file of a log.
+	Segment bool
 }
 
 // Draw draws the ground, and then what lies on it.
@@ -35,7 +38,11 @@ func (l Log) Draw(k ui.Kit, b draw.Box, records func()) {
 		style.Fill = t.Off().Fill.Mix(draw.Hex(0x000000), 0.3)
 	}
 	style = style.Round(min(radius, b.H/4))
-	k.Group(draw.Group{ID: l.ID, Role: draw.RoleLog, Say: l.Say, Box: b}, func() {
+	group := draw.Group{ID: l.ID, Role: draw.RoleLog, Say: l.Say, Names: subject.NameLog, Box: b}
+	if l.Segment {
+		group.Names = subject.NameSegment
+	}
+	k.Group(group, func() {
 		k.At(draw.Back, func() {
 			if l.Closed || l.Expired {
 				k.Rect(b, style)

@@ -17,6 +17,7 @@ const markerPadding, poleWidth = 7, 3
 type Marker struct {
 	// ID and Say are those of its group. Without Say, the label stands in.
 	ID, Say string
+	Names   string // as in its group
 	Label   string
 	// Tint is that of states if zero. A Hollow marker has its light fill, any other its dark one.
 	Tint   theme.Pair
@@ -59,7 +60,7 @@ func (m Marker) draw(k ui.Kit, b draw.Box, radius float32, pole draw.Box) {
 		style, words = tint.Style(1.2, 0), words.In(tint.Edge)
 	}
 	group := draw.Group{ID: m.ID, Role: draw.RoleMarker, Say: cmp.Or(m.Say, m.Label),
-		Box: cmp.Or(pole, b)}
+		Names: m.Names, Box: cmp.Or(pole, b)}
 	k.Group(group, func() {
 		k.At(draw.Fx, func() {
 			if !pole.Empty() {

@@ -40,6 +40,9 @@ func (d *draft) brokerRows(i int, rows *Rows) []Row {
 	name := Row{Name: rowNames, Priority: fit.Essential}
 	if d.Name == 0 {
 		name.Size, name.Least = min(nameRow, d.brokers.Name.Y), nameRowLeast
+		if d.brokers.NameRow > 0 {
+			name.Size, name.Least = d.brokers.NameRow, d.brokers.NameRow
+		}
 	}
 	// An outcome without a column stands beside a name that is above the rows, or else under them.
 	above := Row{Name: rowOutcome, Priority: KeepOutcomes, Named: true}

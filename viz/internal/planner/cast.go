@@ -31,6 +31,8 @@ type Cast struct {
 	Linked bool
 	// ConsumersBelow is set if the consumers are clearer under the brokers than beside them.
 	ConsumersBelow bool
+	// ProducersAbove keeps the producers above the brokers and the consumers below, at any width.
+	ProducersAbove bool
 
 	// Every arrangement that Plan tries measures the same texts again.
 	outcomeSizes map[outcomeKey]outcomeSize
@@ -69,6 +71,8 @@ type Brokers struct {
 	// Name and NameLeast are the room for a broker's name and state.
 	Name, NameLeast draw.Pt
 	Names           NamePlace
+	// NameRow is the least height of a name's row above the others, if the usual one is too low.
+	NameRow float32
 	// Note is room for the screen's own words, above a broker's outcome.
 	Note draw.Pt
 	// Linked keeps a lane at the right, for arrows from one broker to another.

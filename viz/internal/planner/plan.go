@@ -134,7 +134,7 @@ func arrangements(stage *Stage, cast *Cast) (list []arrangement) {
 		sides = []arrangement{beside, below}
 	}
 	usual, tight := slices.Concat(sides, []arrangement{around}), append(sides, around, above)
-	if stage.Area.W < phoneWidth {
+	if stage.Area.W < phoneWidth || cast.ProducersAbove {
 		usual, tight = []arrangement{around}, []arrangement{around}
 	} else if stage.Area.H < lowHeight && !stage.Grows {
 		usual = sides

@@ -147,6 +147,13 @@ func (a attention) accompanies(kind event.Kind) bool {
 	return false
 }
 
+// dropsMessage reports whether a command's loss of a message takes place in a step. Such a message
+// dies where it is.
+func dropsMessage(step event.Step) bool {
+	return slices.ContainsFunc(step.Events,
+		func(e event.Event) bool { return e.Why == why.DroppedByCommand })
+}
+
 func movesRecords(kind event.Kind) bool {
 	return kind == event.Appended || kind == event.Fetched || kind == event.RecordRemoved ||
 		kind == event.RecordKept || kind == event.HorizonSet || kind == event.BatchEmptied
@@ -282,7 +289,7 @@ func (a attention) travels(step event.Step) bool {
 	}
 	switch a.screen {
 	case "producer": // requests are also in flight during a short wait
-		return a.inFlight[step.N] && (step.Cause.Kind == event.CauseLine ||
+		return a.inFlight[step.N] && !dropsMessage(step) && (step.Cause.Kind == event.CauseLine ||
 			shows(func(k event.Kind) bool { return k != event.Waited }))
 	case "replicas": // fetches of __transaction_state are not drawn
 		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k != event.TxnState })

@@ -148,7 +148,7 @@ func (p *Playhead) ReturnToLesson() {
 		return
 	}
 	var beat float32
-	for fork := r; fork.Forked; fork = fork.Before {
+	for fork := r; fork != nil && fork.Forked; fork = fork.Before {
 		beat = fork.BeforeBeat
 	}
 	p.Run, p.undone = r.Home(), []*Run{r}

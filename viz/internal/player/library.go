@@ -117,14 +117,22 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	if r := lib.played.use(key); r != nil {
 		return r, nil
 	}
-	played, err := l.Play(variant, own)
+	r, err := lib.playUntil("", l, variant, own)
+	if err == nil {
+		lib.played.add(key, r, lib.RunsKept)
+	}
+	return r, err
+}
+
+func (lib *Library) playUntil(stop string, l *lesson.Lesson, variant string,
+	own []lesson.Setting) (*Run, error) {
+	played, err := l.PlayUntil(stop, variant, own)
 	if err != nil {
 		return nil, err
 	}
 	r := &Run{Lesson: l, Variant: variant, Settings: own, Played: played, Stops: played.Stops,
 		Timeline: played.Timeline, walk: played.Timeline.Walk(), caches: lib.caches}
 	r.finish()
-	lib.played.add(key, r, lib.RunsKept)
 	return r, nil
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/trace"
 	"highwater/viz/internal/actions"
 	"highwater/viz/internal/words/events"
 	"highwater/viz/story"
@@ -14,7 +15,7 @@ import (
 // each of them. The steps before those play as in the lesson, so the playhead stays where it is.
 func planOf(r *Run, paces []story.Pace) story.Plan {
 	if r.Live() {
-		return story.Make(r.Timeline, paces, r.Steps)
+		return livePlan(r)
 	}
 	if r.base != nil {
 		plan := story.Make(r.Timeline, paces, r.Steps)
@@ -53,6 +54,27 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 	r.skipSetUps(&plan)
 	return plan
 }
+
+// livePlan has only the rests, which end with the last stop. paceClock times the steps of a running
+// clock without their events, and reading those would slow each command of a long history.
+func livePlan(r *Run) story.Plan {
+	upToStops := firstSteps{Timeline: r.Timeline}
+	if len(r.Steps) > 0 {
+		upToStops.steps = min(r.Steps[len(r.Steps)-1], r.Timeline.Len())
+	}
+	plan := story.Make(upToStops, nil, r.Steps)
+	plan.Beats = append(plan.Beats, make([]story.Beat, r.Timeline.Len()-upToStops.steps)...)
+	return plan
+}
+
+// firstSteps is the beginning of a timeline.
+type firstSteps struct {
+	*trace.Timeline
+	steps int
+}
+
+// Len returns the number of its steps.
+func (t firstSteps) Len() int { return t.steps }
 
 // skipSetUps takes the time from the steps between one scene's last stop and the next one's mark.
 func (r *Run) skipSetUps(plan *story.Plan) {

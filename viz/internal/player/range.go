@@ -19,11 +19,24 @@ func (p *Playhead) HasRange() bool { return p.figure.HasRange(p.Run) }
 // startRange plays the range, from its start if the playhead is at its end.
 func (p *Playhead) startRange() {
 	span := p.figure.Span(p.Run)
-	p.aim, p.resting = aim{}, 0
+	p.aim, p.resting, p.pausesAt = aim{}, 0, 0
 	if p.Beat >= span.Last-Reached {
 		p.Beat, p.resting = span.First, startRest
 	}
 	p.Playing = span.First < span.Last
+}
+
+// PlayOn plays a figure from where it is, unless that is its end.
+func (p *Playhead) PlayOn() {
+	if p.Beat < p.figure.Span(p.Run).Last-Reached {
+		p.startRange()
+	}
+}
+
+// PauseAt makes a playing figure pause at one of its stops, which may be the present moment.
+func (p *Playhead) PauseAt(beat float32) {
+	p.pausesAt = beat
+	p.Playing = p.Playing && beat > p.Beat+Reached
 }
 
 func (p *Playhead) stopInRange(direction int) {
@@ -54,7 +67,7 @@ func (p *Playhead) playRange(seconds float32, lang i18n.Lang) bool {
 	previous, next := around(span.Rests(r), p.Beat+Reached)
 	p.Beat += float32(seconds * max(1, (next-previous)/forwardMost))
 	if p.Beat >= next-Reached {
-		p.Beat, p.Playing, p.resting = next, next < span.Last, stopRest
+		p.Beat, p.Playing, p.resting = next, next < span.Last && next != p.pausesAt, stopRest
 		if i := r.StopAt(next); i >= 0 && r.Stops[i].Picture.Note.In(string(lang)) != "" {
 			p.resting = noteRest
 		}

@@ -43,6 +43,7 @@ type Run struct {
 	Before     *Run
 	BeforeBeat float32
 
+	partial bool
 	base    *Run          // the lesson's own run, nil if this is it
 	walk    *trace.Walk   // of Timeline
 	clock   *trace.Player // appends ticks to Timeline while the clock runs

@@ -26,6 +26,9 @@ func (r *Run) SliderAhead(beat float32) (*lesson.Param, int) {
 
 // withValue plays a run with another value of a parameter.
 func (lib *Library) withValue(r *Run, p *lesson.Param, value string) (*Run, error) {
+	if r.partial && value == r.ValueOf(p.Name, p.Default) {
+		return r, nil
+	}
 	return lib.Play(r.Lesson, r.Variant, WithSetting(slices.Clone(r.Settings), p.Name, value))
 }
 
@@ -81,8 +84,46 @@ func (f *Figure) Ticks(r *Run, p *lesson.Param) []string {
 	inRange := func(i int) bool {
 		return i >= 0 && i < len(values) && p.Range.Has(p.Number(values[i]))
 	}
-	if f.IsBare() || slices.Contains(p.Values, own) || !inRange(at-1) || !inRange(at+1) {
-		return values
+	switch {
+	case slices.Contains(p.Values, own) || p.Name == f.Control && own == f.ControlValue:
+	case f.IsBare() && at > 0 && at < len(values)-1:
+		return slices.Delete(slices.Clone(values), at, at+1)
+	case inRange(at-1) && inRange(at+1):
+		return p.Values
 	}
-	return p.Values
+	return values
 }
+
+// Anchor is the run for which a figure is measured and laid out. That is the one with the author's
+// value, for every value on the control's axis, so that the picture holds still under the handle.
+func (f *Figure) Anchor(lib *Library, r *Run) *Run {
+	if r.IsMachine() {
+		return r.Home()
+	}
+	p := f.Controlled(r.Lesson)
+	if p == nil || !f.HasRange(r) || r.Forked {
+		return r
+	}
+	anchor, err := lib.withValue(r, p, f.ControlValue)
+	if err != nil || len(f.Ticks(r, p)) != len(f.Ticks(anchor, p)) {
+		return r
+	}
+	return anchor
+}
+
+// Drag plays a figure's run with a value that the handle passes. Only its range is simulated, and
+// the library does not keep it.
+func (f *Figure) Drag(lib *Library, r *Run, p *lesson.Param, value string) (*Run, error) {
+	if slices.Contains(f.Ticks(r, p), value) {
+		return lib.withValue(r, p, value)
+	}
+	own := r.Lesson.Spelled(WithSetting(slices.Clone(r.Settings), p.Name, value))
+	dragged, err := lib.playUntil(f.To, r.Lesson, r.Variant, own)
+	if err == nil {
+		dragged.partial = true
+	}
+	return dragged, err
+}
+
+// IsPartial reports whether the run ends with the range of the figure that it was played for.
+func (r *Run) IsPartial() bool { return r.partial }

@@ -1,6 +1,8 @@
 package readlog
 
 import (
+	"slices"
+
 	"highwater/core/api"
 	"highwater/core/event"
 )
@@ -40,5 +42,22 @@ func Scan(run Run) (reads []Read) {
 			}
 		}
 	}
+	return reads
+}
+
+// Latest lists, in order, the last few reads with records up to a step. It looks back only as far
+// as a running clock keeps single steps.
+func Latest(run Run, step int) (reads []Read) {
+	const readsMost, stepsMost = 16, 512
+	for n := step; n > max(step-stepsMost, 0) && len(reads) < readsMost; n-- {
+		events := run.Step(n).Events
+		for i := len(events) - 1; i >= 0 && len(reads) < readsMost; i-- {
+			if r, ok := Of(&events[i]); ok && r.Records > 0 {
+				r.Step, r.Event = n, i
+				reads = append(reads, r)
+			}
+		}
+	}
+	slices.Reverse(reads)
 	return reads
 }

@@ -22,22 +22,21 @@ func TestASlidersAxisIsToScaleWhileItsLabelsHaveRoom(t *testing.T) {
 		name   string
 		limits intervals
 		// The slider's values are 10 hours, middle and 100 hours. at is the place of the second.
-		middle  api.Span
-		at, gap float32
+		middle api.Span
+		at     float32
 	}{
-		{"values apart", nil, 16, 0.16, 0},
-		{"crowded values are spaced evenly", nil, 15, 0.6, 0},
-		{"a limit beyond them has its own place", intervals{fencing(900 * hour)}, 15, 3.0 / 7, 0},
-		{"a setting with room for its label", kept(46), 50, 0.5, 0},
-		{"a shorter one skips time before the last value", kept(44), 50, 0.91, 0.955},
-		{"but never time of the limit", kept(44), 45, waitShare + settingShare, 0},
-		{"a setting that is still too short is widened", kept(9), 50, 0.87, 0},
+		{"values apart", nil, 16, 0.16},
+		{"crowded values are spaced evenly", nil, 15, 0.6},
+		{"a limit beyond them has its own place", intervals{fencing(900 * hour)}, 15, 3.0 / 7},
+		{"a setting with room for its label", kept(46), 50, 0.5},
+		{"a shorter one skips time before the last value", kept(44), 50, 0.91},
+		{"but never time of the limit", kept(44), 45, waitShare + settingShare},
+		{"a setting that is still too short is widened", kept(9), 50, 0.87},
 	} {
 		s := Of(sliding(func(away api.Span) Race {
 			return raceAt(t, away, append(intervals{outage(known(away))}, c.limits...)...)
 		}, 10*hour, 10*hour, c.middle*hour, 100*hour))
 		assert.InDelta(t, c.at, s.Ticks[1].At, 0.005, c.name)
-		assert.InDelta(t, c.gap, s.gap, 0.001, c.name)
 	}
 }
 

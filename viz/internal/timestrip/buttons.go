@@ -6,6 +6,7 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -66,6 +67,9 @@ func (s *Strip) drawPressed(k ui.Kit, b draw.Box) (control draw.Box) {
 	k.Group(draw.Group{ID: "control", Role: draw.RoleControl, Say: say, Box: control}, func() {
 		k.At(draw.UI, func() {
 			k.TextIn(name, s.Slider.Label, logview.Fitting(s.Slider.Label, name.W, words))
+			if s.Slider.Urges {
+				invite.Halo(k, control, buttonRadius)
+			}
 			if s.Slider.Form == subject.Switch {
 				s.drawSwitch(k, control, words, say)
 			} else {

@@ -49,7 +49,7 @@ func (s *Strip) Height(width float32) (height float32) {
 // Shortened is the strip without the lanes of its limits.
 func (s *Strip) Shortened() *Strip {
 	return &Strip{Lanes: s.Lanes[len(s.Lanes)-1:], Ticks: s.Ticks, Slider: s.Slider,
-		bends: s.bends, gap: s.gap, followsClock: s.followsClock}
+		bends: s.bends, unsigned: s.unsigned, followsClock: s.followsClock}
 }
 
 func (s *Strip) hasHandle(lane int) bool { return s.Slider != nil && lane == len(s.Lanes)-1 }
@@ -140,7 +140,6 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 	}
 	p.ticks(b)
 	if s.Slider != nil {
-		p.drawGap(tracks[len(tracks)-1])
 		p.drawHint(tracks[0])
 		rail = p.handle(tracks[len(tracks)-1])
 	}
@@ -176,12 +175,12 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 		})
 	}
 	end := track.X
-	late := ""
-	if p.hasHandle(i) { // any other lane has its length there
-		late = lane.Late
-	}
 	for _, bar := range lane.Bars {
-		p.bar(bar, track, late)
+		verdict := ""
+		if p.hasHandle(i) { // any other lane has its length there
+			verdict = lane.verdictOn(bar)
+		}
+		p.bar(bar, track, verdict)
 		end = max(end, p.x(bar.To))
 	}
 	p.marks(lane, track)
@@ -197,6 +196,8 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 	p.At(draw.Labels, func() {
 		_, rest := name.CutLeft(p.name(lane.Name, name, words), labelGap)
 		switch {
+		case !p.beside && p.hasHandle(i) && cmp.Or(lane.Late, lane.InTime) != "":
+			p.verdictInRow(lane, rest)
 		case p.waitOutside && p.partsWithWaitOutside(lane.Parts, track, rest):
 		case p.parts(lane.Parts, track):
 		case !p.beside && p.lacksRoomAfter(lane, track, end) &&
@@ -237,7 +238,26 @@ func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
 	return p.TextIn(b, text, words)
 }
 
-func (p *painter) bar(bar Bar, track draw.Box, late string) {
+// verdictInRow follows the name of a lane whose bar is too thin for words.
+func (p *painter) verdictInRow(lane *Lane, row draw.Box) {
+	words := p.words.Bold().At(draw.End).In(p.T.Live.Edge)
+	if lane.Late != "" {
+		words = words.In(p.T.Gone.Edge)
+	}
+	logview.Whole(p.Kit, row, words, cmp.Or(lane.Late, lane.InTime))
+}
+
+func (l *Lane) verdictOn(bar Bar) string {
+	switch bar.Look {
+	case Overhang:
+		return l.Late
+	case Elapsed:
+		return l.InTime
+	}
+	return ""
+}
+
+func (p *painter) bar(bar Bar, track draw.Box, verdict string) {
 	const widthLeast = 3
 	if bar.Look == Foreseen && bar.To <= bar.From {
 		return
@@ -252,9 +272,8 @@ func (p *painter) bar(bar Bar, track draw.Box, late string) {
 		Missing:    {ID: "missing", Tint: t.Gone, Foreseen: true},
 		Configured: {ID: "configured", Solid: true},
 	}[bar.Look]
-	if bar.Look == Overhang && late != "" &&
-		p.words.Bold().Width(late)+labelGap+handleRadius <= b.W {
-		part.Labels = []string{late}
+	if verdict != "" && p.words.Bold().Width(verdict)+labelGap+handleRadius <= b.W {
+		part.Labels = []string{verdict}
 	}
 	part.Draw(p.Kit, b)
 }
@@ -267,20 +286,6 @@ func (p *painter) limit(share float32, tracks []draw.Box) {
 	p.At(draw.Boxes, func() {
 		for _, track := range tracks {
 			p.Rect(draw.B(p.x(share)-1, track.Y-2, 2, track.H+6), draw.Fill(p.T.Ink).MayCross())
-		}
-	})
-}
-
-// drawGap cuts a track with two strokes where the axis skips time.
-func (p *painter) drawGap(track draw.Box) {
-	const apart, slant, half = 2, 2, 7
-	if p.gap == 0 {
-		return
-	}
-	y := track.Mid().Y
-	p.At(draw.Boxes, func() {
-		for _, x := range []float32{p.x(p.gap) - apart, p.x(p.gap) + apart} {
-			p.Line(draw.Edge(p.T.Mute, 1.2), draw.P(x-slant, y+half), draw.P(x+slant, y-half))
 		}
 	})
 }
@@ -304,12 +309,7 @@ func (p *painter) ticks(row draw.Box) {
 	if origin := p.Lanes[len(p.Lanes)-1].Origin; origin != "" {
 		order = append(order, Tick{Label: origin})
 	}
-	for i := 1; i < len(p.Ticks); i++ {
-		if p.Ticks[i].Tone != p.Ticks[i-1].Tone {
-			order = append(order, p.Ticks[i-1:i+1]...)
-		}
-	}
-	for _, tick := range append(order, p.Ticks...) {
+	for _, tick := range append(order, p.innerTicks()...) {
 		p.label(tick, tick.At, row, p.words.In(p.T.Mute), 0.5)
 	}
 	p.At(draw.Labels, func() {
@@ -333,8 +333,25 @@ func (p *painter) ticks(row draw.Box) {
 	})
 }
 
+// innerTicks are those to label after the ends, a change of tone first. Where several thresholds
+// divide the axis, they tell every tone already.
+func (p *painter) innerTicks() (order []Tick) {
+	if p.Slider != nil && len(p.Slider.Thresholds) > 1 {
+		return nil
+	}
+	for i := 1; i < len(p.Ticks); i++ {
+		if p.Ticks[i].Tone != p.Ticks[i-1].Tone {
+			order = append(order, p.Ticks[i-1:i+1]...)
+		}
+	}
+	return append(order, p.Ticks...)
+}
+
 // label places a tick, with the first share of its width to the left that leaves it free.
 func (p *painter) label(tick Tick, at float32, row draw.Box, words draw.Words, lefts ...float32) {
+	if p.unsigned {
+		tick.Tone = subject.Plain
+	}
 	width := words.Width(tick.Label) + 1
 	if tick.Tone != subject.Plain {
 		width += 2*signSize + 4
@@ -345,6 +362,9 @@ func (p *painter) label(tick Tick, at float32, row draw.Box, words draw.Words, l
 		near := func(l label) bool {
 			if l.signAfter && len(lefts) == 1 { // two signs in a row would read as one
 				l.box.W += 2 * labelGap
+			}
+			if len(lefts) > 1 && l.Tone != subject.Plain { // a threshold's sign follows its text
+				l.box.X, l.box.W = l.box.X-2*labelGap, l.box.W+2*labelGap
 			}
 			return !l.box.Pad(-labelGap/2, 0).Meet(b).Empty()
 		}
@@ -398,7 +418,7 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 		p.Hit(draw.Hit{Box: rail.Pad(-handleRadius, 0), Line: SlideLine, Say: p.Slider.Label,
 			Drag: draw.DragX, Lo: -beyond / 2, Hi: 1 + beyond/2})
 	}
-	p.Group(draw.Group{ID: "handle", Role: draw.RoleHandle, Box: knob},
+	p.Group(draw.Group{ID: "handle", Role: draw.RoleHandle, Names: subject.NameHandle, Box: knob},
 		func() { p.At(draw.UI, paint) })
 	return rail
 }

@@ -126,6 +126,8 @@ func TestACrowdedAxisLabelsWhereTheOutcomeChanges(t *testing.T) {
 	assert.Regexp(t, "^Size value-8 value-0 value-12 value-3", painted(t, s, 420))
 	s.Slider.Thresholds = []Tick{{Value: 6, Label: "edge"}}
 	assert.Regexp(t, "^Size value-8 edge value-0 value-12 value-3", painted(t, s, 420))
+	s.Slider.Thresholds = append(s.Slider.Thresholds, Tick{Value: 3, Label: "rim"})
+	assert.Equal(t, "Size value-8 edge rim value-0 value-12", painted(t, s, 900))
 }
 
 func TestMarksShareTheLongestLabelThatFits(t *testing.T) {

@@ -40,9 +40,8 @@ func Of(r Race) *Strip {
 	a, toScale := r.scaledAxis(ends)
 	if s.waitOutside = toScale; !toScale {
 		a = r.axis(ends)
-	} else if len(a) > 2 {
-		s.gap = (a[1].share + 1) / 2
 	}
+	s.unsigned = r.isOutage() // its bar has words instead
 	if r.Slider == nil {
 		s.Ticks = a.ticks(r.Lang)
 	}
@@ -78,6 +77,10 @@ func (r *Race) withPlainSlider() *Strip {
 		s.Lanes = slices.Insert(s.Lanes, 0, r.emptyLane(i))
 	}
 	return s
+}
+
+func (r *Race) isOutage() bool {
+	return len(r.Intervals) > 0 && r.Intervals[0].Kind == interval.Offline
 }
 
 // isLimit reports whether an interval is drawn as a limit. The first is, if it races nothing and a
@@ -276,6 +279,8 @@ func (r *Race) racingLane(a axis) Lane {
 	if bar, missed := r.miss(end, a); missed && !r.Harmless && !r.Undecided {
 		lane.Bars = append(lane.Bars, bar)
 		lane.Late = r.Texts.Say(r.Lang, "strip.too-late")
+	} else if r.isOutage() && len(r.Intervals) > 1 && r.Harmless && !missed && !r.Undecided {
+		lane.InTime = r.Texts.Say(r.Lang, "strip.in-time")
 	}
 	return lane
 }

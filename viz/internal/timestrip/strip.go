@@ -22,8 +22,8 @@ type Strip struct {
 
 	// bends are the slider's values between its ticks at which the scale of the axis changes.
 	bends []Tick
-	// gap, unless 0, is where an axis that is otherwise to scale skips time.
-	gap float32
+	// unsigned leaves out the signs of the outcomes at the ticks.
+	unsigned bool
 	// waitOutside puts the label of a limit's first part above that part, which may be a sliver.
 	waitOutside bool
 	hint        string // for the handle
@@ -42,8 +42,8 @@ type Lane struct {
 	Limit float32
 	// Parts label the two parts of a limit. Where they do not fit, Details stand in for them.
 	Parts []Part
-	// Late labels its overhang.
-	Late string
+	// Late labels its overhang, and InTime a bar that has ended before its limit.
+	Late, InTime string
 	// Origin labels the start of the axis.
 	Origin string
 
@@ -117,6 +117,8 @@ type Slider struct {
 	Form subject.Form
 	// Pending is set while no button is pressed: the choice has made no difference yet.
 	Pending bool
+	// Urges is set while a figure waits for a press.
+	Urges bool
 	// Ahead is set before the stop at which the value is reached.
 	Ahead bool
 }
@@ -165,6 +167,9 @@ func (s *Strip) place(value int64) float32 {
 	}
 	return scale[len(scale)-1].At
 }
+
+// HandleShare is where on the axis the slider's value lies.
+func (s *Strip) HandleShare() float32 { return s.place(s.Slider.Handle.Value) }
 
 func (s *Strip) handlePlace() float32 {
 	if s.followsClock {

@@ -15,6 +15,7 @@ type flow struct {
 	*scene
 	*flowLayout
 	reads   []Read
+	live    *Live          // nil in a lesson
 	windows []story.Window // of the step's events; nil once the step is over
 	logs    []*shownLog    // those that this frame has drawn so far
 	// settled is what readers see: the earlier world, until the step's writes have landed.
@@ -35,6 +36,9 @@ const (
 	partLeader         = "leader"
 	partTransactions   = "transactions"
 	partTable          = "table"
+	partHash           = "hash"
+	partSegments       = "segments"
+	partWatermarks     = "watermarks"
 )
 
 // Flows reports whether a flow can hold the world of a lesson's stop.
@@ -47,8 +51,9 @@ func Flows(cue *view.Cue) bool {
 }
 
 func (sc Screen) drawFlow(s *scene, area draw.Box) {
-	f := &flow{scene: s, reads: sc.Reads, settled: s.Summary, counted: s.Summary}
-	f.flowLayout = view.Once(s.in, area, func() *flowLayout { return layOutFlow(s.in, area) })
+	f := &flow{scene: s, reads: sc.Reads, live: sc.Live, settled: s.Summary, counted: s.Summary}
+	f.flowLayout = view.Once(s.in, area,
+		func() *flowLayout { return layOutFlow(s.in, area, sc.Live != nil) })
 	s.in.Report(f.Shortage)
 	if s.in.Phase < 1 {
 		f.windows = story.Windows(s.in.Step, s.in.Beat, nil)
@@ -70,6 +75,10 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	}
 	f.drawLinks()
 	f.drawAcknowledgements()
+	f.drawWatermark()
+	if f.live != nil {
+		f.drawMessages()
+	}
 }
 
 func (f *flow) draws(part string) bool { return f.in.Cue.Parts.Shows(part) }

@@ -24,6 +24,7 @@ type cast struct {
 	columns, textWidth float32
 	hasMarkers         bool // a named record is a COMMIT or an ABORT
 	hasOutbox          bool // a record waits in its producer at some stop
+	live               bool // it is a machine's, whose logs will grow
 }
 
 // castPartition is a partition that exists at some stop.

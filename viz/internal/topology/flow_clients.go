@@ -51,6 +51,9 @@ func (c *cast) clients(stageWidth float32) planner.Cast {
 		in := c.stops[0]
 		texts := []string{in.Say("cluster.no-quorum-short"), in.Say("cluster.no-leader"),
 			in.Say("cluster.leader-is", "n", cluster.Number(1))}
+		if !c.live {
+			texts = append(texts, in.Say("flow.elected", "n", cluster.Number(2)))
+		}
 		clients.Producers = append(clients.Producers, planner.Client{Shape: nodeview.Server,
 			Name: in.Say("cluster.controller"), Named: c.names(partController), Priority: -1,
 			Lines: []planner.Line{{Texts: texts, Words: in.Theme.Words(theme.Body).Bold()}}})
@@ -86,6 +89,9 @@ func (c *cast) producer(name string) planner.Client {
 	client := planner.Client{Name: name, Shape: nodeview.Client, Role: in.Say("cluster.producer"),
 		Lines: []planner.Line{status, remark}, Owners: []string{name},
 		Named: remark.Texts[0] != "" || in.OutcomeRoom(1, name).Y > 0}
+	if c.names(partHash) {
+		client.Lines = append(client.Lines, c.hashLines()...)
+	}
 	if c.hasOutbox {
 		client.Records = 1
 	}

@@ -127,7 +127,8 @@ func (f *flow) drawConsumer(p *panel, card *planner.Card) {
 			b, _ := card.Lines[1].CutLeft(detail.Words.Width(detail.Forms[0]), 0)
 			f.target(b.Pad(0, -1), object, detail.Forms[0])
 		}
-		f.drawHeld(held, card.Records.Pad(0, max(card.Records.H-f.cell.Y, 0)/2))
+		room := f.withButtons(name, card.Records)
+		f.drawHeld(held, room.Pad(0, max(room.H-f.cell.Y, 0)/2))
 	})
 }
 

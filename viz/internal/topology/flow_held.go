@@ -42,16 +42,31 @@ func (f *flow) heldBy(r reader) (held []heldRecord) {
 			held = append(f.received(read, r.readCommitted), held...)
 		}
 	}
+	if f.live != nil {
+		numberCopies(held)
+	}
 	if f.in.Cue.Parts.Names(partTable) {
 		return lastValues(held)
 	}
 	return held
 }
 
+// numberCopies gives each further copy of a record an ID of its own.
+func numberCopies(held []heldRecord) {
+	copies := map[string]int{}
+	for i := range held {
+		id := held[i].cell.ID
+		held[i].cell.ID += "-" + number(copies[id])
+		copies[id]++
+	}
+}
+
 // received lists the records of a response that have left their log.
 func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 	progress := float32(1)
-	if read.Step == f.in.Step.N {
+	if f.live != nil {
+		progress = theme.Clamp(float32(f.live.Now-f.live.ReadAt(read.Step)) / float32(DeliveryTime))
+	} else if read.Step == f.in.Step.N {
 		progress = f.progress(read.Event)
 	}
 	source := replica{tp: read.TP}
@@ -73,6 +88,10 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 		h := heldRecord{cell: f.cellOf(row, r), from: f.leading(read.TP).boxOf(offset),
 			progress: turn, undecided: row.Log.Undecided(r)}
 		h.cell.ID = fmt.Sprint(read.Step, "-", read.Event, "-", offset)
+		if f.live != nil { // folding the clock renumbers the steps
+			h.cell.ID = number(offset)
+			h.cell.Marks |= row.Cell(r).Marks & logview.ReadTwice
+		}
 		// A consumer's copy says nothing about its transaction.
 		h.cell.Marks &^= logview.Selected | logview.Open | logview.Aborted
 		held = append(held, h)
@@ -129,6 +148,7 @@ func (f *flow) drawHeld(held []heldRecord, room draw.Box) {
 		place, room = room.CutLeft(f.heldWidth(h), cellGap)
 		if h.progress == 1 {
 			f.in.DrawCell(f.Kit, h.cell, place)
+			f.nameDamage(&h.cell, place)
 			continue
 		}
 		if h.replaces != nil {

@@ -53,18 +53,25 @@ type flowLayout struct {
 	cell       draw.Pt // the size of every named record
 	recordGap  float32 // between two records of a log
 	nameWidth  float32 // at the start of a log
+	labelsSlow bool    // a slow follower says so under its name
 
 	hosts  []host
 	panels []panel
 }
 
 // layOutFlow plans a scene. If it has no room for all that it names, fewer partitions get a row.
-func layOutFlow(in *view.Input, area draw.Box) *flowLayout {
+func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	const edge, rowsUsual = 2, 4
 	c := castOf(in)
+	if c.live = live; live {
+		c.columns = liveColumns
+	}
 	stage := planner.Stage{Area: area.Pad(0, edge), Theme: in.Theme, Grows: in.Bare}
 	stage.Demands.Named = in.Demands().Named // large records are as high as they are wide
 	clients, rows := c.clients(area.W), len(c.partitions)
+	if live {
+		c.makeLive(&clients)
+	}
 	l := c.plan(stage, clients, rows)
 	lacking := l.Lacking
 	for rows > rowsUsual && len(l.Dropped) > 0 || rows > 1 && l.cell.Y < textLine {
@@ -91,6 +98,7 @@ func (c *cast) plan(stage planner.Stage, clients planner.Cast, rowsMost int) *fl
 	}
 	var brokers []planner.Brokers
 	for _, l := range choices {
+		l.labelsSlow = !c.live && len(c.partitions) == 1
 		brokers = append(brokers, c.brokers(l, stage.Area.W))
 	}
 	planned := planner.Plan(stage, clients, brokers...)
@@ -141,6 +149,9 @@ func (c *cast) brokers(l *flowLayout, stageWidth float32) planner.Brokers {
 		Most:  logOf(c.columnsWanted(), c.usualCell().X)}
 	for _, h := range l.hosts {
 		b.Owners = append(b.Owners, h.owners)
+	}
+	if c.live {
+		c.liveBrokers(l, &b)
 	}
 	return b
 }
@@ -208,7 +219,14 @@ func (c *cast) rows(l *flowLayout, columns planner.Columns) planner.Rows {
 	if c.anyStop(isDamaged) {
 		damage.Size = noteLine
 	}
-	rows.Below = []planner.Row{c.brokersRow(l), damage}
+	watermark := planner.Row{Name: rowWatermark, Priority: keepPointers, Named: true}
+	if c.names(partWatermarks) {
+		watermark.Size = logview.MarkerHeight + cellGap
+	}
+	rows.Below = []planner.Row{watermark, c.brokersRow(l), damage}
+	if c.live {
+		c.liveRows(&rows)
+	}
 	return rows
 }
 
@@ -218,6 +236,7 @@ const (
 	logTopMargin
 	logRecords
 	logBottomMargin
+	logSegments
 	logPointers
 	logGap
 	logRowCount
@@ -243,11 +262,18 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 	rows[logTopMargin] = planner.Row{Name: "log margins", Size: margin, Least: marginLeast,
 		Priority: fit.Essential}
 	rows[logBottomMargin] = rows[logTopMargin]
+	if c.names(partSegments) {
+		rows[logSegments] = planner.Row{Name: partSegments, Size: segmentsRow,
+			Priority: keepPointers, Named: true}
+	}
 	if log.read && (c.shows(partPositions) || c.shows(partCommits)) {
 		lines := float32(len(c.groups))
 		rows[logPointers] = planner.Row{Name: rowPointers, Size: lines * textLine,
 			Least: lines * (theme.Body + 3), Priority: keepPointers,
 			Named: c.names(partPositions) || c.names(partCommits)}
+		if c.live {
+			rows[logPointers].Size, rows[logPointers].Least = lines*gripRow, lines*gripRow
+		}
 		if lines > groupsUsual { // dropping the small parts would not save so many lines
 			rows[logPointers].Priority = keepQuiet
 		}
@@ -265,7 +291,7 @@ func (h *host) place(b *planner.Broker, cell *draw.Pt) {
 	h.Broker, h.others = b, b.Rows[len(b.Rows)-1]
 	for i := range h.rows {
 		log, rows := &h.rows[i], b.Rows[i*logRowCount:]
-		log.above, log.pointers = rows[logAbove], rows[logPointers]
+		log.above, log.segments, log.pointers = rows[logAbove], rows[logSegments], rows[logPointers]
 		if log.quiet {
 			log.box = rows[logRecords].Pad(0, quietMargin*rows[logRecords].H)
 		} else {

@@ -9,6 +9,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/actor"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/internal/planner"
 	"highwater/viz/theme"
 )
@@ -22,6 +23,7 @@ func (f *flow) drawLinks() {
 		}
 		for i := range f.Producers {
 			f.writeLink(&f.Producers[i], l)
+			f.electionLink(&f.Producers[i], l)
 		}
 	}
 	for i := range f.panels {
@@ -50,6 +52,17 @@ func (f *flow) writeLink(card *planner.Card, l *shownLog) {
 		actor.DrawLink(f.Kit, card.Client.Name+">"+l.object, f.Route(card, l.linked()), f.T.Wood,
 			f.reaches(p.ID, l.id))
 	}
+}
+
+// electionLink leads from the controller to the leader that it has elected, below the producer's
+// link. It is left out where the controller does not stand beside the brokers.
+func (f *flow) electionLink(card *planner.Card, l *shownLog) {
+	if card.Client.Shape != nodeview.Server || card.Side != draw.Left || f.elected() != l.id ||
+		!f.draws(partController) {
+		return
+	}
+	_, lower := l.linked().CutTop(l.linked().H/2, 0)
+	actor.DrawLink(f.Kit, "elects>"+l.object, f.Route(card, lower), f.T.State.Edge, true)
 }
 
 // copyLink leads from the leader's log to that of a running follower, along their right edge.

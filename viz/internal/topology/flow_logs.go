@@ -74,11 +74,15 @@ func (f *flow) drawHost(h *host) {
 	label.Target, label.Shape, label.Px = a.Target, nodeview.Server, nodeview.NameSize
 	log := h.rows[0].box // a label has up to three lines, and stays under the offsets
 	y := max(log.Mid().Y-textLine/2, log.Y+nameWithState/2)
-	a.DrawBroker(f.Kit, h.Broker, label, y, func(k ui.Kit, _ draw.Box) {
+	place, buttons := f.withoutButtons(h)
+	a.DrawBroker(f.Kit, &place, label, y, func(k ui.Kit, _ draw.Box) {
 		for i := range h.rows {
 			f.drawRow(k, h, &h.rows[i])
 		}
 		f.drawOthers(k, h)
+		if f.live != nil && h.broker != 0 {
+			f.in.Moves.On(h.broker.String()).Draw(f.Kit, buttons)
+		}
 	})
 }
 
@@ -94,11 +98,15 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	}
 	text := state.Text(f.in, f.T.Words(theme.Body))
 	label := nodeview.Label{Name: a.Say, State: text.Forms, Tint: state.Tint(f.in)}
-	if state == node.InSync || state == node.OutOfSync {
+	if f.live == nil && (state == node.InSync || state == node.OutOfSync) {
 		label.State, label.Tint = []string{f.in.Say("flow.follower")}, node.InSync.Tint(f.in)
 		label.Note = text
+		if f.labelsSlow && node.Condition(f.World, h.broker) == node.Slow {
+			label.State, label.Tint = node.Slow.Text(f.in, text.Words).Forms, node.Slow.Tint(f.in)
+		}
 	}
 	a.Leads = state == node.Leader
+	a.Follows = state == node.InSync || state == node.OutOfSync
 	return a.Telling(f.in.Say(state.Key())), label
 }
 
@@ -156,6 +164,7 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		} else {
 			f.drawOffsets(k, l)
 		}
+		f.drawSegments(k, l)
 		f.drawPointers(k, l)
 	})
 }
@@ -195,6 +204,9 @@ func (f *flow) drawLogName(l *shownLog, b draw.Box, ink draw.RGBA) {
 
 // windowOf chooses the offsets in view: those of the subject, and as many of the newest as fit.
 func (f *flow) windowOf(tp api.TP, b draw.Box) *window {
+	if f.live != nil {
+		return f.liveWindow(tp, b)
+	}
 	pitch := f.cell.X + f.recordGap
 	w := &window{box: b, count: max(int(b.W/pitch), 1), end: endOffset(f.in.After, tp)}
 	w.box.W = min(b.W, float32(w.count)*pitch)
@@ -241,11 +253,18 @@ func (f *flow) drawRecords(l *shownLog, role logview.Role, ink draw.RGBA) {
 			f.drawRecord(row, l, record, b)
 		},
 		Absent: func(c strip.Column, b draw.Box) {
+			if f.live != nil {
+				f.drawAbsent(row, l, c.From, b)
+			}
 			if n := min(c.To, l.log.EndOffset) - c.From; n > 0 && !c.Single() && b.H > theme.Body {
 				logview.Gap(f.Kit, b, n, f.T.Words(theme.Body).In(ink))
 			}
 		},
 	})
+	if f.live != nil {
+		f.drawLanded(row, l)
+		f.drawLag(l, ink)
+	}
 }
 
 // cellOf marks a record as read twice only among the details: a consumer's card has both copies.
@@ -259,6 +278,7 @@ func (f *flow) cellOf(row *logrow.Row, record *view.Record) logview.Cell {
 
 func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b draw.Box) {
 	c := f.cellOf(row, record)
+	c.Marks |= f.lostMark(l, record.Offset)
 	from, progress := f.arrival(l, record.Offset, b)
 	if record.Kind > view.KindTombstone && l.leads { // a marker comes from the coordinator
 		from = draw.Box{}
@@ -274,6 +294,7 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 			c.Marks |= logview.Selected
 		}
 		row.Record(record, c, b, "")
+		f.nameDamage(&c, b)
 	}
 }
 
@@ -287,10 +308,14 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
 		title.Write(k, draw.B(left, ruler.Y, l.window.box.X-left, ruler.H))
 	}
+	end := l.log.EndOffset
+	if f.live != nil { // any replica may be the longest
+		end = l.window.end
+	}
 	for _, c := range l.window.Cols {
 		b := l.boxOf(c.From)
 		_, progress := f.arrival(l, c.From, b)
-		if !ruler.Empty() && c.Single() && c.From < l.log.EndOffset && progress == 1 {
+		if !ruler.Empty() && c.Single() && c.From < end && progress == 1 {
 			logview.Offset(k, draw.B(b.X, ruler.Y, b.W, ruler.H), c.From, c.To, nodeview.NameSize)
 		}
 	}

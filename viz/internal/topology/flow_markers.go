@@ -2,7 +2,9 @@ package topology
 
 import (
 	"slices"
+	"strings"
 
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
@@ -31,7 +33,8 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 		return
 	}
 	area := l.row.above.Join(l.row.box)
-	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: meaning}
+	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: meaning,
+		Names: subject.NameLSO}
 	if l != f.logs[0] || flag.Width(f.T) > area.W {
 		flag.Label = "LSO"
 	}
@@ -52,6 +55,8 @@ type pointerLine struct {
 	window   *window
 	ink      draw.RGBA
 	progress float32
+	// ringed is set if a pointer may have a halo, which its label must stay clear of.
+	ringed bool
 }
 
 const pointerSize = 14
@@ -68,7 +73,7 @@ func (f *flow) drawPointers(k ui.Kit, l *shownLog) {
 		p := &f.panels[i]
 		line := pointerLine{Kit: k, in: f.in, window: l.window, ink: f.groupInk(k.T, p),
 			box:      row.Shift(0, row.H*float32(i)),
-			progress: f.afterReads(l.tp)}
+			progress: f.afterReads(l.tp), ringed: len(f.in.Moves) > 0}
 		line.draw(slices.DeleteFunc(slices.Clone(readers), func(r logrow.Reader) bool {
 			if r.Committed() {
 				return r.Group != p.group
@@ -115,7 +120,10 @@ func (l *pointerLine) offset(r *logrow.Reader) int64 {
 
 // sides returns the room left and right of a pointer.
 func (l *pointerLine) sides(x float32) (left, right draw.Box) {
-	const half = pointerSize/2 + 3
+	half := float32(pointerSize/2 + 3)
+	if l.ringed {
+		half += pointerSize/2 + 2
+	}
 	return l.box.CutLeft(x-half-l.box.X, 2*half)
 }
 
@@ -162,7 +170,12 @@ func (l *pointerLine) drawCommit(r *logrow.Reader, free draw.Box) {
 
 func (l *pointerLine) pointer(id, say string, x float32, style draw.Style, label func()) {
 	b := draw.B(x-pointerSize/2, l.box.Y, pointerSize, l.box.H)
-	l.Group(draw.Group{ID: id, Role: draw.RoleMarker, Say: say, Box: b}, func() {
+	b = b.Pad(0, max(b.H-textLine, 0)/2)
+	group := draw.Group{ID: id, Role: draw.RoleMarker, Say: say, Box: b}
+	if strings.HasPrefix(id, "commit-") {
+		group.Names = subject.NameBookmark
+	}
+	l.Group(group, func() {
 		l.At(draw.Boxes, func() { l.Triangle(draw.P(x, b.Y+2), draw.Up, pointerSize, style) })
 		l.Hit(draw.Hit{Box: ui.Target(b), Say: say, Tip: say})
 		label()

@@ -35,6 +35,7 @@ func (l *flowLayout) brokerNotes(w *world.World, cue *view.Cue) (notes []brokerN
 		switch {
 		case !cue.Scene.Cast.Brokers.Allows(id.String()):
 		case hasRow && (state == node.Online || state == node.OutOfSync || state.Halted()):
+		case hasRow && state == node.Slow && l.labelsSlow:
 		case state != node.Online:
 			notes = append(notes, brokerNote{id: id, state: state})
 		case cue.Parts.Shows(partFollowers):

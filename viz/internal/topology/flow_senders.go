@@ -51,9 +51,26 @@ func (f *flow) drawController(card *planner.Card) {
 		if p := f.World.Clusters[0].Partition(tp.Topic, tp.Partition); p != nil && p.Leader != 0 {
 			status = f.in.Say("cluster.leader-is", "n", cluster.Number(p.Leader))
 		}
+		if leader := f.elected(); leader != 0 {
+			status = f.in.Say("flow.elected", "n", cluster.Number(leader))
+		}
 	}
 	line := nodeview.Text{Forms: []string{status}, Words: f.T.Words(theme.Body).Bold().In(ink)}
 	controller.Telling(status).DrawCard(f.Kit, card, []nodeview.Text{line}, func(ui.Kit) {})
+}
+
+// elected is the leader of a scene's only partition, if another broker led it as the scene began.
+func (f *flow) elected() api.NodeID {
+	if f.live != nil || len(f.partitions) != 1 {
+		return 0
+	}
+	tp := f.partitions[0]
+	now := f.World.Clusters[0].Partition(tp.Topic, tp.Partition)
+	first := f.in.Stops()[0].After.Clusters[0].Partition(tp.Topic, tp.Partition)
+	if now == nil || first == nil || now.Leader == first.Leader {
+		return 0
+	}
+	return now.Leader
 }
 
 // drawProducer draws a producer with the oldest record that it has yet to get into a log.
@@ -64,7 +81,10 @@ func (f *flow) drawProducer(card *planner.Card) {
 	producer.Telling(cmp.Or(status.Forms...)).DrawCard(f.Kit, card, []nodeview.Text{status},
 		func(ui.Kit) {
 			f.drawRemark(card)
-			if producer.Exists() && !card.Records.Empty() {
+			f.drawHash(card)
+			if f.live != nil {
+				f.drawWaiting(f.withButtons(name, card.Records), name)
+			} else if producer.Exists() && !card.Records.Empty() {
 				f.drawOutbox(f.outbox(card), f.World.Producer(name).ID)
 			}
 		})
@@ -105,12 +125,32 @@ func (f *flow) drawOutbox(b draw.Box, id api.NodeID) {
 		f.drawVacancy(b)
 		return
 	}
+	f.in.DrawCell(f.Kit, f.firstCell(batch), b)
+}
+
+// firstCell is that of the first record in a producer's batch.
+func (f *flow) firstCell(batch *producer.Batch) logview.Cell {
 	first := &batch.Records[0].Record
 	r := view.Record{Key: string(first.Key), Value: string(first.Value), NoKey: first.Key == nil}
 	if first.Value == nil {
 		r.Kind = view.KindTombstone
 	}
-	f.in.DrawCell(f.Kit, f.in.Cell(batch.TP.Topic, &r), b)
+	return f.in.Cell(batch.TP.Topic, &r)
+}
+
+// drawWaiting draws, in a machine, the oldest batches for which a producer has no response yet.
+func (f *flow) drawWaiting(room draw.Box, name string) {
+	p := f.World.Producer(name)
+	for i := 0; p != nil && !p.Client.Closed && i < len(p.Client.Batches); i++ {
+		if batch := &p.Client.Batches[i]; len(batch.Records) > 0 && room.W >= f.cell.X &&
+			batch.Final == producer.Pending {
+			var place draw.Box
+			place, room = room.CutLeft(f.cell.X, cellGap)
+			cell := f.firstCell(batch)
+			cell.ID, cell.Dim = "batch-"+number(int64(batch.ID)), true
+			f.in.DrawCell(f.Kit, cell, place.Pad(0, max(place.H-f.cell.Y, 0)/2))
+		}
+	}
 }
 
 // transactionTexts end the keys that tell a producer's transaction by the coordinator's state.
@@ -152,6 +192,8 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 	switch {
 	case p.Client.Closed:
 		return node.Stopped.Text(f.in, words)
+	case f.live != nil && slices.ContainsFunc(p.Client.Nodes, isConnecting):
+		return say(f.T.Wait.Edge, f.in.Say("flow.connecting"))
 	case p.Failed > 0:
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
 	case f.in.Cue.Parts.Names(partTransactions) && transaction != "":
@@ -169,6 +211,8 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 	}
 	return say(f.T.Mute)
 }
+
+func isConnecting(n producer.Node) bool { return n.Link == producer.Connecting }
 
 // isWritten reports whether a log has a batch that its producer still keeps.
 func isWritten(w *world.World, b *producer.Batch) bool {

@@ -87,6 +87,8 @@ type Screen struct {
 	Only *api.TP
 	// Reads is what consumers receive in the run. Only a flow needs it.
 	Reads []Read
+	// Live is nil unless the flow is a machine's.
+	Live *Live
 }
 
 // scene is the state of drawing one run.
@@ -178,7 +180,7 @@ func (sc Screen) drawRun(s *scene, area draw.Box) {
 		}
 	}
 	flows := Flows(&in.Cue)
-	if !flows {
+	if beforeMachine := sc.Live != nil && len(s.Partitions) == 0; !flows && !beforeMachine {
 		in.Need(area.H, 340)
 	}
 	if !cluster.Made(s.World) {

@@ -1,6 +1,9 @@
 package actor
 
 import (
+	"slices"
+	"strings"
+
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/nodeview"
@@ -19,6 +22,8 @@ type Actor struct {
 	Owners []string
 	// Leads and Blocked give it a stronger edge, unless a verdict does. Selected gives it a ring.
 	Leads, Blocked, Selected bool
+	// Follows is set for a broker that copies from a leader.
+	Follows bool
 
 	moment Moment
 	// A server has a tinted ground, which is dark while it is down. A stopped client is dashed.
@@ -70,12 +75,29 @@ func (a Actor) Draw(k ui.Kit, b, handle draw.Box, inside func(ui.Kit)) {
 	case a.Leads:
 		style = style.Edged(t.Ink, strongStroke)
 	}
-	k.Group(draw.Group{ID: a.ID, Role: role, Say: a.Say, Box: b}, func() {
+	k.Group(draw.Group{ID: a.ID, Role: role, Say: a.Say, Names: a.names(), Box: b}, func() {
 		k.At(draw.Back, func() { k.Rect(b, style.Round(min(radius, b.H/4))) })
 		a.Target.Mark(k, handle)
 		inside(words)
 		nodeview.Ring(k, b.Inset(-1), a.Selected)
 	})
+}
+
+// names are those by which prose points at it.
+func (a Actor) names() string {
+	names := slices.Clone(a.Owners)
+	if own := a.ID[strings.LastIndexByte(a.ID, '/')+1:]; !strings.Contains(own, " ") {
+		names = append(names, own) // a client's ID may begin with its site
+	}
+	if a.Leads {
+		names = append(names, subject.NameLeader)
+	} else if a.Follows {
+		names = append(names, subject.NameFollower)
+	}
+	if strings.HasPrefix(a.ID, subject.NameRemote+":") {
+		names = append(names, subject.NameRemote)
+	}
+	return strings.Join(names, " ")
 }
 
 // onDark is a theme for words on the ground of what is offline.

@@ -56,6 +56,10 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 		}
 	}
 	word = r.In.Say(word, "n", count)
+	if end := r.Log.After.EndOffset; end < c.To { // the log ends within the column
+		least := r.T.Words(theme.Body).Width(word) + 2*margins
+		b.W = max(b.W*float32(end-c.From)/float32(c.To-c.From), min(b.W, least))
+	}
 	cell.Say, cell.Px = cell.Key+" "+word, theme.Body
 	cell.Value = logview.FirstFitting(r.T.Words(theme.Body), b.W-margins, word, short)
 	_, b = b.CutTop(sheets*step, 0)

@@ -45,7 +45,7 @@ var looks = [...]struct {
 	Isolated:  {text: "cluster.isolated", tone: view.ToneWait},
 	Stopping:  {text: "cluster.stopping", tone: view.ToneWait},
 	Starting:  {text: "cluster.starting", tone: view.ToneWait},
-	Slow:      {text: "cluster.slow", tone: view.ToneWait},
+	Slow:      {text: "cluster.slow", short: "cluster.slow-short", tone: view.ToneWait},
 	Leader:    {text: "replicas.leader"},
 	InSync:    {text: "replicas.in-sync"},
 	OutOfSync: {text: "replicas.out", tone: view.ToneWait},

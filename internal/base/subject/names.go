@@ -1,0 +1,54 @@
+package subject
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// The names by which prose points at the parts of a picture. A client has its own name, a broker is
+// b1, a site is cluster:1, and the records of a key are key:alice.
+const (
+	NameLeader    = "leader"
+	NameFollower  = "follower"
+	NameLog       = "log"
+	NameSegment   = "segment"
+	NameTombstone = "tombstone"
+	NameMarker    = "marker" // of a transaction
+	NameSequence  = "sequence"
+	NameBookmark  = "bookmark" // a group's committed offset
+	NameCleaner   = "cleaner"
+	NameMirror    = "mirror"
+	NameRemote    = "remote"
+	NameHandle    = "handle"
+	NameHW        = "hw"
+	NameLSO       = "lso"
+	KeyPrefix     = "key:"
+)
+
+var (
+	brokerName = regexp.MustCompile(`^b\d+$`)
+	// ownGlyph are the names that are a kind of their own.
+	ownGlyph = []string{NameLog, NameSegment, NameTombstone, NameMarker, NameSequence, NameBookmark,
+		NameCleaner, NameMirror, NameHandle, AnyRequest, AnyResponse}
+)
+
+// KindOf tells what a name stands for, which decides the glyph of its words.
+func KindOf(name string) string {
+	switch {
+	case slices.Contains(ownGlyph, name):
+		return name
+	case brokerName.MatchString(name) || name == NameLeader || name == NameFollower ||
+		strings.HasPrefix(name, NameRemote):
+		return "broker"
+	case strings.HasPrefix(name, "cluster:"):
+		return "site"
+	case strings.HasPrefix(name, KeyPrefix):
+		return "key"
+	case slices.Contains([]string{NameHW, NameLSO, "mtro", "mxro"}, name):
+		return "limit"
+	case name == "mcco" || name == "mxfo":
+		return "progress"
+	}
+	return "client"
+}

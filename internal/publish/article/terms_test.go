@@ -1,0 +1,77 @@
+package article
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
+	"highwater/viz/app"
+)
+
+const (
+	twoCopies = "```highwater\nid: copies\n\nlesson id=copies screen=replicas\nen: Copies\n\n" +
+		"cluster brokers=2\ntopic orders replicas=2\nproducer shop\n" +
+		"say at=empty\nen: Empty.\n\nproduce shop orders key=alice value=paid\nwait 1s\n" +
+		"say at=written subject=(key:alice)\nen: Written.\n```\n"
+	oneBroker = "```highwater\nlesson id=alone screen=replicas\nen: Alone\n\n" +
+		"cluster brokers=1\ntopic orders\nsay at=only\nen: Only.\n```\n"
+)
+
+func checked(t *testing.T, text, images string) (*Document, error) {
+	d, err := Parse("post.md", []byte(text))
+	require.NoError(t, err)
+	builtin := app.Source{Name: "any.lesson",
+		Text: "lesson id=any screen=stage\nen: T\n\ncluster\nsay at=a\nen: A\n"}
+	return d, d.Check(Options{Lessons: []app.Source{builtin}, Texts: assets.Texts, Images: images})
+}
+
+func TestATermNamesAnObjectOfItsFigure(t *testing.T) {
+	for prose, want := range map[string]string{
+		"[a](#object=key:alice) [b](#object=follower&at=written)\n\n" + twoCopies: "",
+		twoCopies + "[it](#object=b2)\n\n## Next\n\n" + oneBroker:                 "",
+		twoCopies + "\n[it](#object=b2&figure=copies)\n\n" + oneBroker:            "",
+
+		"\n[x](#object=key:bob)\n\n" + twoCopies: `post.md:2: link "#object=key:bob": the ` +
+			`figure on line 4 has no object "key:bob"; it has b1, b2, follower, key:alice, leader, log`,
+		"[x](#object=b1&at=never)\n\n" + twoCopies:        `no stop "never"; it has empty, written`,
+		"[x](#object=b1&figure=other)\n\n" + twoCopies:    `no figure has the id "other"`,
+		"[x](#object=b1&colour=red)\n\n" + twoCopies:      "a Markdown link to #object=NAME",
+		`<a href="#object=b1">x</a>` + "\n\n" + twoCopies: "a Markdown link to #object=NAME",
+		"[x](#object=b1)\n":                               "the article has no figure",
+		twoCopies + "\n[it](#object=b2)\n\n" + oneBroker:  `has no object "b2"`,
+	} {
+		if _, err := checked(t, prose, ""); want == "" {
+			assert.NoError(t, err, prose)
+		} else {
+			assert.ErrorContains(t, err, want, prose)
+		}
+	}
+}
+
+func TestATermIsNoLink(t *testing.T) {
+	const prose = "See [*her* order](#object=key:alice&at=written).\n\n"
+	const start = `<span data-object="key:alice" data-kind="key" data-colour="0" data-at="written">`
+	d, err := checked(t, prose+twoCopies, "")
+	require.NoError(t, err)
+	assert.Contains(t, string(d.Markdown("/")), "See "+start+"*her* order</span>.")
+	html, err := d.HTML(func(*Figure) (string, error) { return "", nil })
+	require.NoError(t, err)
+	assert.Contains(t, html, "See "+start+"<em>her</em> order</span>.")
+
+	d, err = checked(t, prose+twoCopies, "png")
+	require.NoError(t, err)
+	assert.Contains(t, string(d.Markdown("/")), "See *her* order.")
+}
+
+func TestAPageHasRowsOfLinksAndFoldedSections(t *testing.T) {
+	d, err := Parse("post.md", []byte("[a](x)\n[b](y)\n\nSee [c](z).\n\n"+
+		"## Sources {#old .folded}\n\nHidden.\n\n## Next\n"))
+	require.NoError(t, err)
+	html, err := d.HTML(nil)
+	require.NoError(t, err)
+	assert.Regexp(t, `(?s)^<p class="links">.*<p>See .*<details class="folded"><summary>`+
+		`<h2 id="old" class="folded">Sources</h2>\s*</summary>`+
+		`<p>Hidden.</p>\s*</details>\s*<h2`, html)
+}

@@ -1,0 +1,83 @@
+package picture
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/app"
+	"highwater/viz/draw"
+)
+
+func machine(t *testing.T, name string) *app.Session {
+	s := plate(t, name)
+	require.NoError(t, s.OpenLink("#ui=bare&motion=full&lesson="+name))
+	require.NoError(t, s.Do("play"))
+	return s
+}
+
+func run(s *app.Session, span time.Duration) {
+	const tick = 50 * time.Millisecond
+	for range span / tick {
+		s.Tick(tick)
+	}
+}
+
+// pressedButtons plays a session's history again, and lists the buttons that the pointer presses.
+func pressedButtons(t *testing.T, s *app.Session) (buttons []string, frames int) {
+	var hand pointer
+	var aimedAt string
+	for m, err := range performanceOf(s).play(s) {
+		require.NoError(t, err)
+		hand.over(s.Frame(720, s.FigureHeight(720)), m, coloursOf(s))
+		if frames++; hand.lingers == lingerFrames {
+			buttons = append(buttons, aimedAt)
+		}
+		if m.next != nil {
+			aimedAt = m.next.button
+		}
+	}
+	return buttons, frames
+}
+
+func TestAMachineIsPlayedAgainWithEachPressInView(t *testing.T) {
+	for name, moves := range map[string][]string{
+		"machine-replication": {"move slow on=b2", "move acks-all", "move off on=b1"},
+		"machine-basics":      {"move send-bob on=shop", "move seek on=0", "move off on=billing"},
+		"machine-compaction":  {"move off on=b3", "move wind", "move on on=b3"},
+		"machine-producer":    {"move lose-response"},
+	} {
+		s := machine(t, name)
+		for _, move := range moves {
+			run(s, time.Second)
+			isMove := func(h draw.Hit) bool { return h.Line == move }
+			for i := 0; !slices.ContainsFunc(s.Frame(720, s.FigureHeight(720)).Hits, isMove); i++ {
+				require.Less(t, i, 100, move)
+				run(s, 100*time.Millisecond)
+			}
+			run(s, 200*time.Millisecond)
+			require.NoError(t, s.Do(move))
+		}
+		run(s, time.Second)
+		presses, state := performanceOf(s).presses, s.FigureReport().Offer.Machine.State
+		buttons, _ := pressedButtons(t, s)
+		assert.Equal(t, moves, buttons, name)
+		assert.Equal(t, presses, performanceOf(s).presses, name)
+		assert.Equal(t, state, s.FigureReport().Offer.Machine.State, name)
+	}
+}
+
+func TestALongPauseOfAMachineIsShortened(t *testing.T) {
+	s := machine(t, "machine-replication")
+	for _, command := range []string{"wait 1m", "move off on=b1"} {
+		require.NoError(t, s.Do(command))
+	}
+	presses := performanceOf(s).presses
+	buttons, frames := pressedButtons(t, s)
+	assert.Equal(t, []string{"move off on=b1"}, buttons)
+	assert.Equal(t, presses, performanceOf(s).presses)
+	assert.InDelta(t, 120, frames, 5)
+}

@@ -1,0 +1,106 @@
+package bare
+
+// Report is a figure's state at one moment. Its texts are plain, except Caption and those of Goal.
+type Report struct {
+	Lesson string `json:"lesson"`
+	Title  string `json:"title"`
+	Stops  []Stop `json:"stops"` // of the range
+	Still  string `json:"still"` // the stop that stands for the figure
+	// Stop is the last one reached, and Step the last that is complete.
+	Stop    string  `json:"stop"`
+	Step    int     `json:"step"`
+	Beat    float32 `json:"beat"`
+	Playing bool    `json:"playing"`
+	Caption string  `json:"caption"`
+	Link    string  `json:"link"`
+	// Own is set once the reader has run commands, and Endless if the clock runs by itself.
+	Own     bool `json:"own"`
+	Endless bool `json:"endless"`
+
+	Control *Control `json:"control,omitempty"`
+	Goal    *Goal    `json:"goal,omitempty"` // of its task
+	Offer   Offer    `json:"offer"`
+}
+
+// Offer is what the last frame lets the reader do.
+type Offer struct {
+	Moves []Move `json:"moves,omitempty"`
+	// Machine is nil unless the figure is one.
+	Machine *Machine `json:"machine,omitempty"`
+}
+
+// Stop is a moment at which a figure rests.
+type Stop struct {
+	ID    string  `json:"id"`
+	Title string  `json:"title"`
+	Beat  float32 `json:"beat"`
+	// Waits is set if the figure goes on only when the reader has decided.
+	Waits bool `json:"waits,omitempty"`
+}
+
+// Box is the left, top, width and height of a place, in shares of the picture.
+type Box [4]float32
+
+// Move is something that the reader can do on an object of the picture.
+type Move struct {
+	Line string `json:"line"`
+	Name string `json:"name"`
+	// Targets are the places that take a press. The last one is its button, if it has one.
+	Targets []Box `json:"targets"`
+	// Grip is the place of what can be dragged to the target.
+	Grip *Box `json:"grip,omitempty"`
+	// Choice is the command with which it sets the figure's control, if it does.
+	Choice string `json:"choice,omitempty"`
+	// Setting is set for the values of a machine's setting, and Chosen for the one in effect.
+	Setting bool `json:"setting,omitempty"`
+	Chosen  bool `json:"chosen,omitempty"`
+}
+
+// Machine is the state of a machine in words.
+type Machine struct {
+	// Line says what to do, or what has come of it.
+	Line string `json:"line"`
+	// State tells the counters and the dares.
+	State string `json:"state"`
+}
+
+// Control is the parameter that the reader can change.
+type Control struct {
+	Label     string     `json:"label"`
+	Positions []Position `json:"positions"`
+	// At is the position in effect, or -1 for a value between two. Value is that value in words,
+	// and Choice its command.
+	At     int    `json:"at"`
+	Value  string `json:"value"`
+	Choice string `json:"choice"`
+	// Handle is where the picture draws the control. Without it, the page adds a track, unless the
+	// value is chosen ByMoves.
+	Handle  *Handle `json:"handle,omitempty"`
+	ByMoves bool    `json:"byMoves,omitempty"`
+}
+
+// Position is a listed value of a control, with its outcome at the figure's still.
+type Position struct {
+	Label   string `json:"label"`
+	Line    string `json:"line"`
+	Outcome string `json:"outcome"`
+	Tone    string `json:"tone"`
+}
+
+// Handle has the fields of app.Handle.
+type Handle struct {
+	Rail    Box       `json:"rail"`
+	Places  []float32 `json:"places"`
+	Form    string    `json:"form,omitempty"`
+	Preview string    `json:"preview,omitempty"`
+	// Share is where the handle stands on the rail.
+	Share float32 `json:"share,omitempty"`
+}
+
+// Goal is the state of a task.
+type Goal struct {
+	Done     bool   `json:"done"`
+	Result   string `json:"result"`
+	Feedback string `json:"feedback"`
+	UndoLine string `json:"undoLine"`
+}

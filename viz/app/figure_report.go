@@ -1,0 +1,83 @@
+package app
+
+import (
+	"slices"
+
+	"highwater/core/lesson"
+	"highwater/internal/ui/bare"
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/invite"
+	"highwater/viz/view"
+)
+
+// FigureReport is the part of Status that a page needs of a bare figure, at a small part of its
+// cost. Its places are those of the last frame.
+func (s *Session) FigureReport() bare.Report {
+	p, r := &s.playhead, s.run()
+	report := bare.Report{Lesson: r.Lesson.ID, Title: s.title(), Step: p.Told(), Beat: p.Beat,
+		Playing: p.Moving(), Caption: s.caption(), Link: s.Link(), Own: s.forkInfo() != nil,
+		Endless: r.Live(), Offer: bare.Offer{Moves: s.output.moves, Machine: s.machineReport()}}
+	decisions := s.decisions()
+	for _, i := range s.figure.Span(r).Stops {
+		report.Stops = append(report.Stops, bare.Stop{ID: r.Stops[i].ID, Beat: r.StopBeat(i),
+			Title: plain(r.StopTitle(i, s.lang)), Waits: slices.Contains(decisions, i)})
+	}
+	if i := r.StopAt(p.Beat); i >= 0 {
+		report.Stop = r.Stops[i].ID
+	}
+	if i := s.figure.StillStop(r); i >= 0 {
+		report.Still = r.Stops[i].ID
+	}
+	if param := s.figure.Controlled(r.Lesson); param != nil {
+		report.Control = s.controlReport(param, report.Still)
+	}
+	if goals := s.goals(); len(goals) > 0 && !r.IsMachine() {
+		g := goals[0]
+		report.Goal = &bare.Goal{Done: g.Done, Result: g.Result, Feedback: g.Feedback,
+			UndoLine: g.UndoLine}
+	}
+	return report
+}
+
+func (s *Session) controlReport(p *lesson.Param, still string) *bare.Control {
+	r := s.run()
+	ticks, own := s.figure.Ticks(r, p), s.valueControl(p, r.ValueOf(p.Name, p.Default))
+	control := &bare.Control{Label: plain(p.Title.In(string(s.lang))), Value: own.Label,
+		Choice: own.Line, At: slices.Index(ticks, r.ValueOf(p.Name, p.Default)),
+		ByMoves: s.figure.ChoosesByMoves(r, p)}
+	for _, position := range s.positionsOf(p, ticks, still) {
+		control.Positions = append(control.Positions, bare.Position(position))
+	}
+	if h := s.output.handle; h != nil {
+		control.Handle = &bare.Handle{Rail: h.Rail, Places: h.Places, Form: h.Form,
+			Preview: h.Preview, Share: s.output.handleShare}
+	}
+	return control
+}
+
+// noteMoves remembers where a frame has drawn its moves.
+func (s *Session) noteMoves(in *view.Input, f *draw.Frame) {
+	inShares := func(b draw.Box) bare.Box {
+		const steps = 1000 // so that a recording has short numbers
+		share := func(length, whole float32) float32 {
+			return float32(int(steps*length/whole+0.5)) / steps
+		}
+		return bare.Box{share(b.X, f.W), share(b.Y, f.H), share(b.W, f.W), share(b.H, f.H)}
+	}
+	s.output.moves = nil
+	for _, m := range in.Moves {
+		move := bare.Move{Line: m.Line, Name: m.Name, Choice: m.Choice, Setting: m.Setting != "",
+			Chosen: m.Chosen}
+		for _, h := range f.Hits {
+			if h.Line == m.Line {
+				move.Targets = append(move.Targets, inShares(h.Box))
+			}
+		}
+		if grip, found := invite.Find(f, m.From); found && m.From != "" {
+			move.Grip = new(inShares(grip))
+		}
+		if move.Targets != nil {
+			s.output.moves = append(s.output.moves, move)
+		}
+	}
+}

@@ -1,0 +1,166 @@
+package app
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/core/network"
+	"highwater/core/world"
+	"highwater/internal/base/subject"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/actions"
+	"highwater/viz/internal/parts/invite"
+	"highwater/viz/internal/player"
+	"highwater/viz/view"
+)
+
+// A bare figure waits for its reader at each stop that has moves. One without any waits before its
+// buttons, its switch or its arrows first make a difference.
+
+// decisions are the stops at which the figure waits.
+func (s *Session) decisions() (stops []int) {
+	r := s.run()
+	if !s.playhead.HasRange() || r.Forked {
+		return nil
+	}
+	for _, i := range s.figure.Span(r).Stops {
+		if len(s.figure.MovesAt(r, i)) > 0 {
+			stops = append(stops, i)
+		}
+	}
+	if i := s.controlDecision(); i >= 0 && stops == nil {
+		return []int{i}
+	}
+	return stops
+}
+
+// controlDecision is the stop from which a press of a figure's control plays, or -1.
+func (s *Session) controlDecision() int {
+	r := s.run()
+	p, stops := s.figure.Controlled(r.Lesson), s.figure.Span(r).Stops
+	if p == nil || len(stops) < 2 || r.FormOf(p, stops[0]) == subject.Handle {
+		return -1
+	}
+	preview := s.previewStop(r.SceneAt(stops[0]).Name)
+	differs := slices.IndexFunc(stops, func(i int) bool {
+		return r.Stops[i].ID == preview || s.valuesDifferAt(p, r.Steps[i])
+	})
+	if differs < 0 {
+		return -1
+	}
+	return stops[max(differs-1, 0)]
+}
+
+// play performs play.
+func (s *Session) play(l line.Line) error {
+	s.playhead.Play()
+	if l.Value("until") != "" {
+		s.waitAtDecision(s.playhead.Beat - player.Reached)
+	}
+	return nil
+}
+
+// waitAtDecision makes a playing figure pause at its first decision after a moment.
+func (s *Session) waitAtDecision(after float32) {
+	for _, i := range s.decisions() {
+		if beat := s.run().StopBeat(i); beat >= after {
+			s.playhead.PauseAt(beat)
+			return
+		}
+	}
+}
+
+// move performs move: that of a machine, of a scene or of a task.
+func (s *Session) move(l line.Line) error {
+	id, object := l.Value("name"), l.Value("on")
+	if s.run().IsMachine() {
+		return s.makeMachineMove(id, object)
+	}
+	stop := s.playhead.RestingStop(true)
+	if moves := s.figure.MovesAt(s.run(), stop); len(moves) > 0 {
+		return s.makeSceneMove(moves, id)
+	}
+	return s.makeMove(id)
+}
+
+// makeSceneMove sets a move's value, and plays on to the next decision. What has been dragged is
+// already where the next stop has it, except a client: it has yet to start in its new site.
+func (s *Session) makeSceneMove(moves []lesson.Move, id string) error {
+	var ids []string
+	for _, move := range moves {
+		if ids = append(ids, move.ID); move.ID != id {
+			continue
+		}
+		for _, command := range move.Commands {
+			if err := s.perform(command, command); err != nil {
+				return err
+			}
+		}
+		decided := s.playhead.Beat
+		target, _ := actions.ParseObject(move.On, s.run().Timeline.World(s.playhead.Shown()))
+		if move.From != "" && target.Kind != view.SelectCluster {
+			s.playhead.StopBy(1, s.lang)
+			s.playhead.Settle()
+		}
+		s.playhead.PlayOn()
+		s.waitAtDecision(decided + player.Reached)
+		return nil
+	}
+	return player.NotAmong(id, ids)
+}
+
+// sceneMoves are those that the picture offers at the stop at which it rests.
+func (s *Session) sceneMoves(in *view.Input) (list invite.Moves) {
+	for _, move := range s.figure.MovesAt(s.run(), s.playhead.RestingStop(true)) {
+		m := s.invitation(in, &move, s.objectIn(in.After, move.On))
+		m.Urges, m.Choice = true, cmp.Or(move.Commands...)
+		list = append(list, m)
+	}
+	return list
+}
+
+// objectIn returns the name by which a picture knows an object of a lesson.
+func (s *Session) objectIn(w *world.World, name string) string {
+	if name == subject.AnyRequest || name == subject.AnyResponse {
+		return network.MessageName(cluster.OldestProduce(w, name == subject.AnyResponse))
+	}
+	if sel, ok := actions.ParseObject(name, w); ok && sel.Kind == view.SelectRecord {
+		return s.callings(&sel)[0]
+	}
+	return name
+}
+
+// invitation is a move as the picture offers it on an object.
+func (s *Session) invitation(in *view.Input, move *lesson.Move, object string) invite.Move {
+	label := plain(move.Title.In(string(s.lang)))
+	m := invite.Move{Line: "move " + move.ID, Label: label, Name: label, Object: object,
+		From: move.From, Key: move.Key, Power: move.Icon != "", Setting: move.Setting}
+	if move.Key != "" {
+		m.Tint = in.Theme.Key(subject.Colour(move.Key))
+	}
+	if title := cmp.Or(move.Setting, s.objectTitle(in.After, move.On, object)); title != "" {
+		m.Name = title + ": " + label
+	}
+	return m
+}
+
+// objectTitle says in words which object a move is on. Its label alone may not tell.
+func (s *Session) objectTitle(w *world.World, declared, object string) string {
+	if declared == subject.AnyRequest || declared == subject.AnyResponse {
+		return s.say("move." + declared)
+	}
+	switch sel, ok := actions.ParseObject(object, w); {
+	case !ok || object == "":
+		return object
+	case sel.Kind == view.SelectRecord:
+		return s.say("move.offset", "n", sel.ID)
+	case sel.Kind == view.SelectBroker:
+		return s.say("stage.broker", "n", cluster.Number(sel.Node))
+	case sel.Kind == view.SelectCluster:
+		return s.say("sites.name", "site", cluster.Letter(sel.Node.Cluster()))
+	}
+	return object[strings.IndexByte(object, ':')+1:]
+}

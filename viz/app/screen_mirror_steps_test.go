@@ -1,0 +1,97 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+func TestTheLagCountsTheTilesThatTheCopyLacks(t *testing.T) {
+	const frames, ordersInATile = 200, 1000
+	s := open(t, Options{Start: "first-mirror", Chrome: Canvas, Lang: "en", Motion: "full"})
+	from, to := s.run().StopBeat(0), s.run().StopBeat(1)
+	for i := 1; i < frames; i++ {
+		s.rest(from + (to-from)*float32(i)/frames)
+		frame, missing, count := s.Frame(760, 460), 0, ""
+		for _, g := range frame.Groups {
+			if strings.HasPrefix(g.ID, "absent ") {
+				missing++
+			}
+		}
+		for _, op := range frame.Ops {
+			if op.Kind == draw.KindText && strings.HasSuffix(op.Text, " only in A") {
+				count = op.Text
+			}
+		}
+		if missing > 0 || count != "" {
+			assert.Equal(t, fmt.Sprint(missing*ordersInATile, " only in A"), count, "frame %d", i)
+		}
+	}
+}
+
+func TestAnOutageTellsOneCostAtATime(t *testing.T) {
+	s := mirrorLessonAt(t, "failover", "behind")
+	costs := []string{"4 orders lost", "billed twice", "of downtime"}
+	for told, stop := range []string{"behind", "dark", "repeated", "moved"} {
+		do(t, s, "seek stop="+stop)
+		for i, cost := range costs {
+			assert.Equal(t, i < told, strings.Contains(sitesText(s), cost), "%s: %s", stop, cost)
+		}
+	}
+}
+
+func TestEachStopOfAMirrorsStopAddsOneStep(t *testing.T) {
+	s := mirrorLessonAt(t, "failover", "behind")
+	do(t, s, "variant article")
+	results := []string{"STOPPING", "LME 0, offset 2", "10 → 11", "ABORT", "MIRROR_PID_RESET"}
+	stops := []string{"running", "unplugged", "saved", "bumped", "closed", "forgotten"}
+	for done, stop := range stops {
+		do(t, s, "seek stop="+stop)
+		text := sitesText(s)
+		for i, result := range results {
+			assert.Equal(t, i < done, strings.Contains(text, result), "%s: %s", stop, result)
+		}
+		assert.Contains(t, text, "read-only", stop)
+		assert.Equal(t, done > 0, strings.Contains(text, "not copying"), stop)
+	}
+}
+
+func TestAPartitionWalksThroughEveryState(t *testing.T) {
+	s := mirrorLessonAt(t, "pause-resume", "states")
+	do(t, s, "variant article")
+	for stop, state := range map[string]string{
+		"aligning": "LOG_ALIGNMENT", "fencing": "EPOCH_FENCING", "mirroring": "MIRRORING",
+		"pausing": "PAUSING", "paused": "PAUSED", "resumed": "MIRRORING", "failed": "FAILED",
+		"recovering": "ULE_RECOVERY", "recovered": "MIRRORING", "stopping": "STOPPING",
+		"stopped": "STOPPED",
+	} {
+		do(t, s, "seek stop="+stop)
+		assert.Equal(t, "mirror state: "+state, thingsByPath(s)["life-cycle"].Say, stop)
+	}
+}
+
+func TestTilesOfDifferentEpochsDifferInColour(t *testing.T) {
+	var fills []draw.RGBA
+	frame := mirrorLessonAt(t, "epoch-ratchet", "elections").Frame(760, 460)
+	for _, op := range frame.Ops {
+		isTile := op.Kind == draw.KindRect && frame.Groups[op.Group].Role == draw.RoleRecord
+		if isTile && op.Fill.A > 0 && !slices.Contains(fills, op.Fill) {
+			fills = append(fills, op.Fill)
+		}
+	}
+	assert.Len(t, fills, 3)
+}
+
+func TestAClientThatIsMovedToASitePlaysItsArrival(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "full"})
+	require.NoError(t, s.OpenLink("#ui=bare&v=8&lesson=failover&scene=outage"))
+	do(t, s, "seek stop=decided")
+	require.NoError(t, s.Do("move consumer"))
+	assert.NotContains(t, sitesText(s), "twice")
+}

@@ -1,0 +1,232 @@
+package invite
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// The sizes of a button, in points.
+const (
+	Height = 30
+	Gap    = 6
+
+	padding, iconSize, iconGap = 12, 15, 5
+	haloWidth, stackedGap      = 4, 3
+	// The values of a setting are square, as those of a figure's control are.
+	settingRadius = 8
+)
+
+// Move is one that the reader can make now.
+type Move struct {
+	// Line is its command, Label its verb, and Name what it is called without the picture.
+	Line, Label, Name string
+	// Object is the name of what it is made on, and From that of what is dragged there.
+	Object, From string
+	// Key is the key whose colour it has, in Tint.
+	Key  string
+	Tint theme.Pair
+	// Power makes it a power switch, which can do without its label.
+	Power bool
+	// Setting names its row under a machine, and Chosen marks the value in effect.
+	Setting string
+	Chosen  bool
+	// Choice is the command with which it sets a figure's control, if it does.
+	Choice string
+	// Urges is set for a move that the picture waits for, or suggests as the first.
+	Urges bool
+}
+
+// Moves are those of one moment.
+type Moves []Move
+
+// Where returns those that pass a test.
+func (ms Moves) Where(test func(*Move) bool) Moves {
+	return slices.DeleteFunc(slices.Clone(ms), func(m Move) bool { return !test(&m) })
+}
+
+// On returns those that are pressed on an object.
+func (ms Moves) On(object string) Moves {
+	return ms.Where(func(m *Move) bool { return m.Object == object && m.From == "" })
+}
+
+func labelWords(t *theme.Theme) draw.Words { return t.Words(theme.Body).Bold().At(draw.Middle) }
+
+// Width is that of the button with its label.
+func (m *Move) Width(t *theme.Theme) float32 {
+	width := labelWords(t).Width(m.Label) + 2*padding
+	if m.Power {
+		width += iconSize + iconGap - padding/3
+	}
+	return max(width, Height)
+}
+
+// widths are those of the buttons. Where they are brief, a power switch has no label.
+func (ms Moves) widths(t *theme.Theme, brief bool) (each []float32, sum float32) {
+	for i := range ms {
+		width := ms[i].Width(t)
+		if brief && ms[i].Power {
+			width = Height
+		}
+		each, sum = append(each, width), sum+width+Gap
+	}
+	return each, max(sum-Gap, 0)
+}
+
+// Width is that of the buttons in one row.
+func (ms Moves) Width(t *theme.Theme) float32 {
+	_, sum := ms.widths(t, false)
+	return sum
+}
+
+// BriefWidth is the least that they need in one row.
+func (ms Moves) BriefWidth(t *theme.Theme) float32 {
+	_, sum := ms.widths(t, true)
+	return sum
+}
+
+// Widest is the width of the widest button.
+func (ms Moves) Widest(t *theme.Theme) float32 {
+	each, _ := ms.widths(t, false)
+	return slices.Max(append(each, 0))
+}
+
+// Column is the size of the buttons above each other.
+func (ms Moves) Column(t *theme.Theme) draw.Pt {
+	return draw.P(ms.Widest(t), float32(len(ms)*(Height+stackedGap)-stackedGap))
+}
+
+// Places returns the box of each button, at the right of a room: in a row, or else above each
+// other, or else in a row without the labels of power switches.
+func (ms Moves) Places(t *theme.Theme, room draw.Box) []draw.Box {
+	boxes := make([]draw.Box, len(ms))
+	widths, sum := ms.widths(t, false)
+	column := ms.Column(t).Y
+	if sum > room.W && column <= room.H {
+		width := min(ms.Widest(t), room.W)
+		for i := range boxes {
+			y := room.Mid().Y - column/2 + float32(i*(Height+stackedGap))
+			boxes[i] = draw.B(room.Right()-width, y, width, Height)
+		}
+		return boxes
+	}
+	if sum > room.W {
+		widths, sum = ms.widths(t, true)
+	}
+	scale := min(room.W/max(sum, 1), 1)
+	x := room.Right() - float32(sum*scale)
+	for i, width := range widths {
+		boxes[i] = draw.B(x, room.Mid().Y-Height/2, width*scale, Height)
+		x += float32((width + Gap) * scale)
+	}
+	return boxes
+}
+
+// Draw draws the buttons at the right of a room.
+func (ms Moves) Draw(k ui.Kit, room draw.Box) {
+	for i, b := range ms.Places(k.T, room) {
+		ms[i].Draw(k, b)
+	}
+}
+
+// Draw draws the button in a box, and makes that its target.
+func (m *Move) Draw(k ui.Kit, b draw.Box) {
+	m.Paint(k, b)
+	m.Target(k, b)
+}
+
+// Target lets a press in a box make the move.
+func (m *Move) Target(k ui.Kit, b draw.Box) {
+	k.At(draw.Over, func() {
+		k.Hit(draw.Hit{Box: ui.Target(b), Line: m.Line, Say: m.Name, Off: m.Chosen})
+	})
+}
+
+// Paint draws the button without a target.
+func (m *Move) Paint(k ui.Kit, b draw.Box) {
+	t := k.T
+	tint := cmp.Or(m.Tint, theme.Pair{Fill: t.Card, Edge: t.Ink})
+	style, words := tint.Style(1.5, Height/2), labelWords(t).In(tint.Edge)
+	switch {
+	case m.Chosen:
+		style, words = draw.Fill(t.Wood).Round(settingRadius), words.In(t.Pale)
+	case m.Setting != "":
+		style = draw.Fill(t.Card).Edged(t.Wood, 1.5).Round(settingRadius)
+	case m.Urges && m.Key == "":
+		style, words = draw.Fill(t.Ink).Round(Height/2), words.In(t.Paper)
+	}
+	k.Group(draw.Group{ID: m.Line, Role: draw.RoleNote, Box: b}, func() {
+		k.At(draw.Over, func() {
+			if m.Urges {
+				Halo(k, b, Height/2)
+			}
+			k.Rect(b, style)
+			m.writeLabel(k, b, words)
+		})
+	})
+}
+
+func (m *Move) writeLabel(k ui.Kit, b draw.Box, words draw.Words) {
+	switch text := b.Pad(padding/2, 0); {
+	case !m.Power:
+		k.TextIn(text, m.Label, words)
+	case b.W+1 < m.Width(k.T):
+		drawPower(k, b.Mid(), words.Colour)
+	default:
+		_, text = text.CutLeft(iconSize+iconGap, 0)
+		drawPower(k, draw.P(b.X+Height/2, b.Mid().Y), words.Colour)
+		k.TextIn(text, m.Label, words)
+	}
+}
+
+// powerRing is the open ring of the power sign, around the origin and with a radius of 1.
+var powerRing = []draw.Pt{{X: -0.57, Y: -0.82}, {X: -0.87, Y: -0.5}, {X: -1, Y: -0.09},
+	{X: -0.94, Y: 0.34}, {X: -0.71, Y: 0.71}, {X: -0.38, Y: 0.92}, {X: 0, Y: 1},
+	{X: 0.38, Y: 0.92}, {X: 0.71, Y: 0.71}, {X: 0.94, Y: 0.34}, {X: 1, Y: -0.09},
+	{X: 0.87, Y: -0.5}, {X: 0.57, Y: -0.82}}
+
+func drawPower(k ui.Kit, c draw.Pt, ink draw.RGBA) {
+	const radius, stroke = 6, 1.7
+	ring := make([]draw.Pt, len(powerRing))
+	for i, p := range powerRing {
+		ring[i] = draw.P(c.X+float32(radius*p.X), c.Y+0.5+float32(radius*p.Y))
+	}
+	k.Line(draw.Edge(ink, stroke), ring...)
+	k.Line(draw.Edge(ink, stroke), draw.P(c.X, c.Y-radius-1), c)
+}
+
+// Halo marks what waits for the reader's hand.
+func Halo(k ui.Kit, b draw.Box, radius float32) {
+	const share = 0.4
+	ink := k.T.Wait.Fill.Mix(k.T.Wait.Edge, share)
+	k.Rect(b.Inset(-haloWidth/2), draw.Edge(ink, haloWidth).Round(radius+haloWidth/2).MayCross())
+}
+
+// Find returns the box of an object in a frame: the group that has its name, such as an actor, or
+// else its click target.
+func Find(f *draw.Frame, object string) (draw.Box, bool) {
+	if group, isCommit := strings.CutPrefix(object, "commit:"); isCommit {
+		object = "commit-" + group
+	}
+	for _, g := range f.Groups {
+		if g.ID == object && !g.Box.Empty() {
+			return g.Box, true
+		}
+	}
+	for _, h := range f.Hits {
+		if name, selects := strings.CutPrefix(h.Line, "select "); selects && name == object &&
+			h.Drag == draw.NoDrag {
+			return h.Box, true
+		}
+	}
+	return draw.Box{}, false
+}
+
+// Drawn reports whether a frame has a target for the move.
+func (m *Move) Drawn(f *draw.Frame) bool {
+	return slices.ContainsFunc(f.Hits, func(h draw.Hit) bool { return h.Line == m.Line })
+}

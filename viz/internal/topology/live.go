@@ -1,0 +1,264 @@
+package topology
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/world"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/invite"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/planner"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// Live makes a flow the picture of a machine. Its logs and clients are those of one world at rest,
+// and only its messages move. Nothing in it reads more than the end of the history.
+type Live struct {
+	// Now is the time on display, which is later than that of the world.
+	Now api.Time
+	// Worlds have the messages that may be in flight then, the latest world first.
+	Worlds []*world.World
+	// Recent are the latest LossTicks clock steps.
+	Recent []event.Step
+	// ReadAt returns when the reads of a step happened. It is 0 for those that are long past.
+	ReadAt func(step int) api.Time
+}
+
+// LossTicks is for how many clock steps a lost message leaves its mark.
+const LossTicks = 25
+
+// The sizes of a machine's flow, in points.
+const (
+	// The lane between the producers and the brokers is higher if its messages can be pressed.
+	flightLane, pressedLane = 22, 84
+	gripRow                 = 32 // under a log, for a pointer that can be dragged
+	liveColumns             = 7  // that a log has on a wide stage
+)
+
+const (
+	rowLane      = "lane"
+	rowWatermark = "watermarks"
+)
+
+// moves are all that the machine has, whether or not they can be made now.
+func (c *cast) moves() invite.Moves { return c.stops[0].Moves }
+
+// pressesMessages reports whether some move is made on a request or a response.
+func (c *cast) pressesMessages() bool {
+	return len(c.moves().Where(func(m *invite.Move) bool { return isMessageKind(m.Object) })) > 0
+}
+
+// atOnce leaves out the power switches that take turns with another.
+func atOnce(moves invite.Moves) invite.Moves {
+	switched := false
+	return moves.Where(func(m *invite.Move) bool {
+		repeats := m.Power && switched
+		switched = switched || m.Power
+		return !repeats
+	})
+}
+
+// makeLive gives the clients of a machine room for their buttons, beside their records.
+func (c *cast) makeLive(clients *planner.Cast) {
+	t := c.stops[0].Theme
+	clients.ProducersAbove = true
+	for i := range clients.Producers {
+		p := &clients.Producers[i]
+		p.Records = max(atOnce(c.moves().On(p.Name)).BriefWidth(t)/clients.RecordLeast.X, 2)
+		p.Named = true
+		p.Lines[0].Texts = append(p.Lines[0].Texts, c.stops[0].Say("flow.connecting"))
+	}
+	for i := range clients.Consumers {
+		clients.Consumers[i].Records = 3
+	}
+}
+
+// liveBrokers keeps a column for the brokers' buttons, and a lane above them.
+func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
+	var widest float32
+	for _, h := range l.hosts {
+		widest = max(widest, c.moves().On(h.broker.String()).Widest(c.stops[0].Theme))
+	}
+	if b.Note = draw.P(widest, 0); l.byBroker() {
+		b.Names = planner.NamesAsRoomAllows
+	}
+	if widest > 0 {
+		b.NameRow = invite.Height + gapLeast
+	}
+	b.Width.Most = c.stops[0].W
+}
+
+// liveRows are the rows of a machine above and below its brokers.
+func (c *cast) liveRows(rows *planner.Rows) {
+	lane := planner.Row{Name: rowLane, Size: flightLane, Priority: keepBrokers, Named: true}
+	if c.pressesMessages() {
+		lane.Size = pressedLane
+	}
+	rows.Above = []planner.Row{lane}
+}
+
+// liveWindow has a column for each of the newest records that some replica has, and for those
+// to come. The records that the stop singles out are the last to leave.
+func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
+	pitch := f.cell.X + f.recordGap
+	w := &window{box: b, count: max(int(b.W/pitch), 2), end: endOffset(f.World, tp)}
+	ahead := max(min(f.expected(tp, nil), w.count/2), 1)
+	offsets := latest(w.end, w.count-ahead)
+	if _, l := longestLog(f.World, tp); l != nil && (l.Config.Compact || f.draws(partSegments)) {
+		offsets = withGaps(f.keptOffsets(tp, w.count-ahead), l.LogStart, w.end, w.count-ahead)
+	}
+	for _, offset := range slices.Backward(offsets) {
+		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
+	}
+	for offset := w.end; len(w.Cols) < w.count && offset < w.end+int64(ahead); offset++ {
+		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
+	}
+	w.X, w.Pitch = b.X, b.W/float32(w.count)
+	return w
+}
+
+// keptOffsets lists, backwards, up to count offsets at which a replica still has a record.
+func (f *flow) keptOffsets(tp api.TP, count int) []int64 {
+	const searched = 64
+	offsets := f.survivors(tp, searched)
+	cue := view.Cue{Subject: f.in.Cue.Spotlight}
+	if cue.Subject != nil {
+		named := *cue.Subject
+		named.All = false
+		cue.Subject = &named
+	}
+	for i := len(offsets) - 1; i > 0 && len(offsets) > count; i-- {
+		r := f.anyRecordAt(tp, offsets[i])
+		if cue.Subject == nil || r == nil || !cue.About(tp.Topic, tp.Partition, r) {
+			offsets = slices.Delete(offsets, i, i+1)
+		}
+	}
+	return offsets[:min(len(offsets), count)]
+}
+
+// withGaps fills a backward list of offsets up to a count, with the newest others between the start
+// and the end of a log.
+func withGaps(offsets []int64, start, end int64, count int) []int64 {
+	for offset := end - 1; offset >= start && len(offsets) < count; offset-- {
+		if !slices.Contains(offsets, offset) {
+			offsets = append(offsets, offset)
+		}
+	}
+	slices.Sort(offsets)
+	slices.Reverse(offsets)
+	return offsets
+}
+
+// anyRecordAt returns the record that some replica has at an offset, or nil.
+func (f *flow) anyRecordAt(tp api.TP, offset int64) *view.Record {
+	for b := range f.World.AllBrokers() {
+		if replica := b.Replica(tp.Topic, tp.Partition); replica != nil {
+			if r := logrow.RecordAt(f.in, replica.Log, offset); r != nil {
+				return r
+			}
+		}
+	}
+	return nil
+}
+
+// drawAbsent draws, in a machine, the gap of a removed record, with its name if a replica has it.
+func (f *flow) drawAbsent(row *logrow.Row, l *shownLog, offset int64, b draw.Box) {
+	switch was := f.anyRecordAt(l.tp, offset); {
+	case offset >= l.log.EndOffset:
+	case was != nil:
+		row.Absent(was, logview.Removed, b, "")
+	default:
+		gap := logview.Cell{ID: number(offset), Marks: logview.Removed}
+		if word := f.in.Say("replicas.cleaned"); logview.Holds(f.T, b, word) {
+			gap.Caption[0] = word
+		}
+		f.in.DrawCell(f.Kit, gap, b)
+	}
+}
+
+// lostMark marks a record that a deposed leader still has, and that its successor lacks.
+func (f *flow) lostMark(l *shownLog, offset int64) logview.Mark {
+	shown := f.live != nil || f.in.Cue.Parts.Names(partAcks) && !f.in.Cue.Question
+	for _, run := range logrow.Lost(f.in, l.tp.Topic, l.tp.Partition) {
+		if shown && run.Covers(l.id, l.log, offset) {
+			return logview.Lost
+		}
+	}
+	return 0
+}
+
+// damageWords name what is wrong with a record, the longest form first. A lost one says so itself.
+func (f *flow) damageWords(marks logview.Mark) []string {
+	say := f.in.Say
+	switch {
+	case marks&logview.Duplicate != 0:
+		return []string{say("damage.mark.duplicated"), say("damage.mark.duplicated-short")}
+	case marks&logview.Wrong != 0:
+		return []string{say("damage.mark.resurrected"), say("damage.mark.resurrected-short")}
+	case marks&logview.ReadTwice != 0:
+		return []string{say("damage.mark.reread-short"), view.Times(2)}
+	}
+	return nil
+}
+
+// nameDamage writes on the lower edge of a machine's record what is wrong with it.
+func (f *flow) nameDamage(cell *logview.Cell, b draw.Box) {
+	const height, overlap, padding, radius = 15, 3, 3, 4
+	if f.live == nil {
+		return
+	}
+	words := f.T.Words(theme.Tiny).Bold().In(f.T.Pale).At(draw.Middle)
+	text := logview.FirstFitting(words, b.W-padding, f.damageWords(cell.Marks)...)
+	if text == "" {
+		return
+	}
+	width := words.Width(text) + 2*padding
+	tag := draw.B(b.Mid().X-width/2, b.Bottom()-overlap, width, height)
+	f.Group(draw.Group{ID: "damage-" + cell.ID, Role: draw.RoleNote, Box: tag}, func() {
+		view.InFlight(f.Kit, func() {
+			f.Rect(tag, draw.Fill(f.T.Gone.Edge).Round(radius))
+			f.TextIn(tag, text, words)
+		})
+	})
+}
+
+// drawLag says how far behind a replica is that has none of the records in view.
+func (f *flow) drawLag(l *shownLog, ink draw.RGBA) {
+	lag := l.window.end - l.log.EndOffset
+	if lag > 0 && l.log.EndOffset <= l.window.Cols[0].From {
+		f.label(l.window.box.Pad(flowGap, 0), f.T.Words(theme.Body).In(ink),
+			f.in.Say("flow.behind", "n", lag))
+	}
+}
+
+// withButtons draws an actor's buttons at the right of a room, and returns the rest of it. What
+// they leave does not depend on which of them can be pressed now.
+func (f *flow) withButtons(object string, room draw.Box) draw.Box {
+	if f.live == nil {
+		return room
+	}
+	all := atOnce(f.in.Stops()[0].Moves.On(object))
+	width := all.Width(f.T) + invite.Gap
+	if width > room.W/2 {
+		width = all.BriefWidth(f.T)
+	}
+	buttons, rest := room.CutRight(min(width, room.W), invite.Gap)
+	f.in.Moves.On(object).Draw(f.Kit, buttons)
+	return rest
+}
+
+// withoutButtons returns a broker's place without the room for its buttons, and that room: a column
+// of their own, or the end of its name's row.
+func (f *flow) withoutButtons(h *host) (place planner.Broker, buttons draw.Box) {
+	place, buttons = *h.Broker, h.Aside
+	if moves := f.in.Moves.On(h.broker.String()); len(moves) > 0 && h.NameInLine {
+		buttons, place.Name = h.Name.CutRight(moves.BriefWidth(f.T), invite.Gap)
+		buttons.Y -= gapLeast // level with the name
+	}
+	return place, buttons
+}

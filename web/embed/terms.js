@@ -1,0 +1,106 @@
+// Ties the words of the prose to the parts of a picture: pointing at either lights both.
+// internal/publish/article writes the words' elements, and internal/ui/vector the parts' places.
+import { reducedMotion, setAttributes, tagName } from "./basics.js";
+import { figureByID } from "./prose.js";
+
+/** @typedef {import("./element.js").Figure} Figure */
+
+const termSelector = "[data-object][data-kind]";
+
+/** @type {{figure: Figure, name: string} | null} */
+let lit = null;
+
+const allTerms = () => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(termSelector)]);
+
+/**
+ * The figure that a term names, or else the next one, unless a heading comes before that and there is
+ * an earlier one.
+ * @param {HTMLElement} term
+ */
+function figureOf(term) {
+  if (term.dataset.figure) return figureByID(term.dataset.figure);
+  const marks = [...document.querySelectorAll(`${tagName}, h1, h2, h3, h4, h5, h6`)];
+  const follows = (/** @type {Element} */ mark) =>
+    term.compareDocumentPosition(mark) & Node.DOCUMENT_POSITION_FOLLOWING;
+  const figures = /** @type {Figure[]} */ (marks.filter((mark) => mark.matches(tagName)));
+  const next = figures.find(follows);
+  const before = figures.findLast((figure) => !follows(figure));
+  return (next === marks.find(follows) ? next ?? before : before ?? next) ?? null;
+}
+
+/**
+ * @param {Figure | null} figure
+ * @param {string} [name] of its object
+ */
+function light(figure, name = "") {
+  const wanted = figure && name ? { figure, name } : null;
+  if (wanted?.figure === lit?.figure && wanted?.name === lit?.name) return;
+  lit?.figure.light("");
+  lit = wanted;
+  lit?.figure.light(name);
+  for (const term of allTerms()) {
+    term.toggleAttribute("data-lit", !!lit && term.dataset.object === name && figureOf(term) === figure);
+  }
+}
+
+/**
+ * The name of the smallest part under a pointer that the prose speaks of.
+ * @param {Figure} figure
+ * @param {MouseEvent} event
+ */
+function nameAt(figure, { clientX: x, clientY: y }) {
+  const spoken = allTerms().filter((term) => figureOf(term) === figure).map((term) => term.dataset.object);
+  let [found, least] = ["", Infinity];
+  for (const part of spoken.length ? figure.shadowRoot?.querySelectorAll(".live [data-names]") ?? [] : []) {
+    const { left, top, right, bottom, width, height } = part.getBoundingClientRect();
+    const name = part.getAttribute("data-names")?.split(" ").find((word) => spoken.includes(word));
+    if (name && x >= left && x <= right && y >= top && y <= bottom && width * height < least) {
+      [found, least] = [name, width * height];
+    }
+  }
+  return found;
+}
+
+/** @param {Event} event */
+const termAt = ({ target }) =>
+  /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest(termSelector) : null);
+
+/** @param {Event} event a pointer or the focus has arrived somewhere */
+function point(event) {
+  const term = termAt(event);
+  const figure = /** @type {Figure | null} */ (event.target instanceof Element ? event.target.closest(tagName) : null);
+  if (term) light(figureOf(term), term.dataset.object);
+  else light(figure, figure && event instanceof MouseEvent ? nameAt(figure, event) : "");
+}
+
+/** @param {HTMLElement} term it may name a moment */
+function press(term) {
+  const figure = figureOf(term);
+  light(figure, term.dataset.object);
+  if (term.dataset.at) figure?.view?.go(term.dataset.at);
+  if (figure?.view?.inView === false) {
+    figure.scrollIntoView({ block: "nearest", behavior: reducedMotion.matches ? "instant" : "smooth" });
+  }
+}
+
+/** Lets the keyboard reach the terms, also those that the page has added since. */
+export function prepareTerms() {
+  for (const term of allTerms()) setAttributes(term, { role: "button", tabindex: 0 });
+}
+
+export function listenToTerms() {
+  addEventListener("pointermove", (event) => event.pointerType === "touch" || point(event), { passive: true });
+  addEventListener("focusin", point);
+  addEventListener("click", (event) => {
+    const term = termAt(event);
+    if (term) press(term);
+    else point(event);
+  });
+  addEventListener("keydown", (event) => {
+    const term = termAt(event);
+    if (!term || event.key !== "Enter" && event.key !== " ") return;
+    event.preventDefault();
+    event.stopPropagation(); // it would turn a slide
+    press(term);
+  }, true);
+}
