@@ -142,11 +142,11 @@ func (p *tab) holdSimulator() (release func()) {
 	call(p, fetch.Enable, fetch.EnableParams{
 		Patterns: []*fetch.RequestPattern{{URLPattern: "*.wasm"}}})
 	return func() {
-		for e, err := range events {
+		for _, err := range events {
 			require.NoError(p.t, err)
-			call(p, fetch.ContinueRequest, fetch.ContinueRequestParams{RequestID: e.RequestID})
 			break
 		}
+		// This lets every held request go on. One may belong to a page that has since been left.
 		call(p, fetch.Disable, struct{}{})
 	}
 }

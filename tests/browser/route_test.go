@@ -62,6 +62,8 @@ func TestContinueKeepsTheRouteAndTheVisitedStops(t *testing.T) {
 	p.atRest()
 	assert.Empty(t, eval[string](p, savedLessons), "skipping to the end")
 	p.say(status[string](p, "stops[1].line"))
+	assertStatus(p, 1, "stopIndex")
+	p.atRest()
 	p.visit(siteURL + "en/")
 	require.Equal(t, "Continue", p.text("#learn"))
 	p.enterLesson("#learn", "segments")
