@@ -55,6 +55,8 @@ func TestSwitchovers(t *testing.T) {
 	scenario.Check(t, scenario.ByMaker, switchovers, []scenario.Row{
 		{"a producer in each site is none", "producer other on=2; produce other orders", ""},
 		{"a producer that moves is one", writeInB, "0>1 Down:3s"},
+		{"also if it is back before its write arrives", "restart shop on=2 linger.ms=0; wait 1s; " +
+			"send shop orders; restart shop on=1; wait 1s", "0>1 Down:4s"},
 		{"so is one that takes over", "crash shop; producer other on=2; produce other orders",
 			"0>1 Down:3s"},
 		{"who waits for the site misses nothing",

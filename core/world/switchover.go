@@ -94,7 +94,7 @@ func (w *World) FollowSites(e *event.Event) {
 func (w *World) noteWrite(producer api.NodeID, site int) {
 	h := &w.observed.sites
 	moved := site != h.next.From
-	if moved && !h.next.hasBegun() && w.writerStays() {
+	if moved && producer != h.writer && !h.next.hasBegun() && w.writerStays() {
 		return // both sites have a producer of their own
 	}
 	if h.writer != 0 && (moved || h.next.FailedAt != 0) {
