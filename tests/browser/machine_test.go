@@ -83,7 +83,7 @@ func TestAMachineWaitsToBeAskedIfTheReaderSavesDataAndMotion(t *testing.T) {
 
 	require.NoError(t, os.Rename(frame+".away", frame))
 	p.pressPart(moveButton("send-bob on=shop"))
-	p.await("the move", `lastMoment("f").own`)
+	p.await("the move", machineLink+`.includes("&own=")`)
 	p.assertStands("after a move")
 	p.awaitState(`^2 written`)
 	p.pressPart(".play")

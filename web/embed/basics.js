@@ -53,6 +53,16 @@ export function placeAt(element, box = []) {
   Object.assign(element.style, { left, top, width, height });
 }
 
+/**
+ * Like placeAt, for an element that follows a moving object. A translation is no layout shift.
+ * @param {HTMLElement} element
+ * @param {number[]} box its left, top, width and height, as shares of its parent's
+ */
+export function moveTo(element, [left, top, width, height]) {
+  placeAt(element, [0, 0, width, height]);
+  element.style.translate = `${100 * left / width}% ${100 * top / height}%`;
+}
+
 /** The keys that press a button would also turn a slide. */
 export function keepKeysFromSlides(/** @type {HTMLElement} */ holder) {
   holder.addEventListener("keydown", (event) => {

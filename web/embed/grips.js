@@ -1,5 +1,5 @@
 // The objects of a picture that can be dragged to a move's target. Each such move can be pressed too.
-import { create, followPointer, placeAt } from "./basics.js";
+import { create, followPointer, moveTo } from "./basics.js";
 
 /**
  * @typedef {import("./engine.js").Move} Move
@@ -31,7 +31,7 @@ export class Grips {
     this.#nodes.forEach((node, i) => {
       const box = this.#groups[i]?.[0].grip;
       node.hidden = !box;
-      if (box) placeAt(node, box);
+      if (box) moveTo(node, box);
     });
   }
 
@@ -81,11 +81,11 @@ export class Grips {
     if (this.#carried.hidden) this.#pickUp(grip);
     const frame = this.element.getBoundingClientRect();
     const [, , width, height] = grip;
-    placeAt(this.#carried, [(event.clientX - frame.left) / frame.width - width / 2,
+    moveTo(this.#carried, [(event.clientX - frame.left) / frame.width - width / 2,
       (event.clientY - frame.top) / frame.height - height / 2, width, height]);
     const move = this.#moveAt(moves, event);
     this.#landing.hidden = !move;
-    if (move) placeAt(this.#landing, move.targets[0]);
+    if (move) moveTo(this.#landing, move.targets[0]);
   }
 
   /** @param {Box} grip */

@@ -1,6 +1,6 @@
 // What the reader can do on the objects of a picture. The picture draws each invitation, and these
 // elements lie over it.
-import { create, keepKeysFromSlides, placeAt, setAttributes } from "./basics.js";
+import { create, keepKeysFromSlides, moveTo, setAttributes } from "./basics.js";
 import { Grips } from "./grips.js";
 
 /**
@@ -44,7 +44,7 @@ class Targets {
       if (!node.isConnected) this.element.insertBefore(node, previous?.nextSibling ?? null);
       this.#shown.set(key, { move, box, node });
       previous = node;
-      placeAt(node, box);
+      moveTo(node, box);
       node.onclick = () => this.press(move);
       if (this.tag !== "button") continue;
       setAttributes(node, { type: "button", value: move.line, "aria-label": move.name,
@@ -82,10 +82,13 @@ export class Moves {
    * @param {() => SVGElement | null} picture
    */
   constructor(press, picture) {
+    this.margins = new Targets("span", press);
+    this.margins.element.className = "margins";
     this.objects = new Targets("span", press);
     this.buttons = new Targets("button", press);
     this.grips = new Grips(press, picture);
-    this.element.append(this.objects.element, this.grips.element, this.buttons.element);
+    this.element.append(this.margins.element, this.objects.element, this.grips.element,
+      this.buttons.element);
     keepKeysFromSlides(this.element);
   }
 
@@ -93,8 +96,10 @@ export class Moves {
   show(moves) {
     this.objects.show(new Map(moves.flatMap((move) =>
       move.targets.slice(0, -1).map((box, i) => [`${move.line} ${i}`, { move, box }]))));
-    this.buttons.show(new Map(moves.map((move) =>
-      [move.line, { move, box: move.targets[move.targets.length - 1] }])));
+    const buttons = new Map(moves.map((move) =>
+      [move.line, { move, box: move.targets[move.targets.length - 1] }]));
+    this.margins.show(buttons);
+    this.buttons.show(buttons);
     this.grips.show(moves);
   }
 }

@@ -62,8 +62,7 @@ export const styles = `
   color: inherit; cursor: pointer; pointer-events: auto; touch-action: manipulation; user-select: none;
   -webkit-tap-highlight-color: transparent; forced-color-adjust: none; }
 /* A finger gets more room, but not at the cost of a neighbour. */
-.moves :is(button, .grip)::before { content: ""; position: absolute; z-index: -1;
-  inset: min(0px, 50% - 22px); }
+.moves :is(.margins span, .grip)::before { content: ""; position: absolute; inset: min(0px, 50% - 22px); }
 .moves button:active { background: color-mix(in srgb, currentColor 18%, transparent); }
 @media (hover: hover) {
   .moves button:hover { box-shadow: 0 0 0 3px color-mix(in srgb, currentColor 22%, transparent); }
@@ -114,7 +113,8 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
   color: inherit; line-height: 40px; text-align: left; text-decoration: none; white-space: nowrap; }
 .menu div > :hover { background: #fff2; }
 .refusal { margin: 0; text-align: right; }
-.loading { position: absolute; inset: auto 0 8px; display: grid; gap: 6px; width: fit-content;
+.loading { position: absolute; inset: 8px 0 auto; pointer-events: none;
+  display: grid; gap: 6px; width: fit-content;
   margin: 0 auto; padding: 10px 16px; border-radius: 12px; background: #2e2619; color: #fbf7ec;
   font-size: 14px; }
 .loading progress { width: 100%; }
