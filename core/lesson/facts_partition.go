@@ -38,10 +38,25 @@ func partitionFact(w *world.World, tp api.TP, fact, what string) (value, error) 
 		return value{none: true, text: strings.HasPrefix(what, "value.")}, nil
 	case what == "leader":
 		return value{n: int64(cluster.Partition(tp.Topic, tp.Partition).Leader.Local())}, nil
+	case what == "slow":
+		return value{n: slowFollowers(cluster, tp)}, nil
 	case what == "age":
 		return ageFact(leader.Log, w.Now), nil
 	}
 	return replicaFact(cluster, leader, fact, what)
+}
+
+// slowFollowers counts the followers that the command slow holds back, and that can be elected:
+// those in the ISR, and the eligible leader replicas.
+func slowFollowers(in *world.Cluster, tp api.TP) (count int64) {
+	p := in.Partition(tp.Topic, tp.Partition)
+	for _, b := range in.Brokers {
+		isEligible := slices.Contains(p.ISR, b.ID) || slices.Contains(p.ELR, b.ID)
+		if isEligible && b.Up && b.ID != p.Leader && b.FetchDelay > 0 {
+			count++
+		}
+	}
+	return count
 }
 
 // singleCopies counts the offsets at which a replica has a record that no other one has. The disks

@@ -101,7 +101,7 @@ func merge(runs []*Run, block int) string {
 }
 
 // TestLessonsHaveTheirShape: a claim, three to twelve stops, one question, a check of what holds, a
-// sandbox at the end, and something to change, which in the basics can only be a slider.
+// sandbox at the end, and something to change. In the first lessons, that can only be a slider.
 func TestLessonsHaveTheirShape(t *testing.T) {
 	for _, file := range lessonFiles(t) {
 		l := parseFile(t, file)
@@ -109,10 +109,11 @@ func TestLessonsHaveTheirShape(t *testing.T) {
 		require.NotEmpty(t, l.Claim.RU, l.ID)
 		r, err := l.Play("", nil)
 		require.NoError(t, err)
-		require.True(t, l.Part == "basics" || len(l.Params) > 0 || l.IsMachine(), l.ID)
+		isFirst := strings.HasPrefix(l.ID, "basics")
+		require.True(t, isFirst || len(l.Params) > 0 || l.IsMachine(), l.ID)
 		for _, p := range l.Params {
 			slides := slices.ContainsFunc(r.Stops, func(s Stop) bool { return s.Slider == p.Name })
-			require.True(t, l.Part != "basics" || slides, "%s: %s is no slider", l.ID, p.Name)
+			require.True(t, !isFirst || slides, "%s: %s is no slider", l.ID, p.Name)
 		}
 		asks := 0
 		for i, s := range r.Stops {

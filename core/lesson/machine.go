@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/amount"
 	"highwater/core/api"
 	"highwater/core/line"
 	"highwater/core/trace"
@@ -193,9 +194,11 @@ func (c *Counter) In(w *world.World, lang string) Reading {
 	}
 	if v.time {
 		v.n = int64(inOneUnit(api.Span(v.n)))
-		v.time = v.n > 0
 	}
 	reading := Reading{Text: v.words(lang), Count: v.n}
+	if v.time && v.n == 0 { // and not in milliseconds
+		reading.Text = Say{RU: "0" + amount.NBSP + "с", EN: "0" + amount.NBSP + "s"}.In(lang)
+	}
 	if !v.none && (v.n != 0 || v.name != "") {
 		reading.Tone = c.tone
 	}

@@ -284,3 +284,15 @@ func TestSingleCountsTheRecordsThatOnlyOneDiskHas(t *testing.T) {
 		{"the old leader has truncated", diverged + "; start b1; wait 15s", "0"},
 	})
 }
+
+func TestSlowFollowersCountWhileTheyCanBeElected(t *testing.T) {
+	const start = "cluster brokers=3; topic orders assignment=(b1:b2:b3); producer shop acks=1"
+	const slowed = "slow b2 by=5m; wait 1s; produce shop orders"
+	scenario.Check(t, start, factsOf(t, "orders-0.slow"), []scenario.Row{
+		{"none is slow", "", "0"},
+		{"one is", slowed, "1"},
+		{"it has left the ISR", slowed + "; wait 1m", "0"},
+		{"it is off", slowed + "; kill b2", "0"},
+		{"it has become the leader", slowed + "; kill b1; wait 15s", "0"},
+	})
+}

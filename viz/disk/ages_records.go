@@ -93,7 +93,8 @@ func (s *shot) agingCells(f *file, seg *log.Segment, row draw.Box, a scale) {
 		box = box.Lerp(box.Join(column(i)), theme.Out(s.fallen(seg.Batches[i].BaseOffset)))
 	}
 	labels, words := s.stateLabels(f)
-	ground := logview.Log{Segment: true, ID: name(&file{base: f.base}), Say: labels[0], Closed: f.state != active,
+	ground := logview.Log{Segment: true, ID: name(&file{base: f.base}), Say: labels[0],
+		Closed:  f.state != active,
 		Expired: f.state == deleted}
 	s.fileTarget(f, box)
 	s.mark(view.SelectSegment, f.base, box)

@@ -180,7 +180,8 @@ func (s *shot) expired(g *grid, files []file, cells func([]slot)) {
 	}
 	texts := s.expiredLabels()
 	for _, slots := range segmentsOf(gone) {
-		ground := logview.Log{Segment: true, ID: name(&file{base: slots[0].From}), Say: texts[0], Expired: true}
+		ground := logview.Log{Segment: true, ID: name(&file{base: slots[0].From}), Say: texts[0],
+			Expired: true}
 		s.segmentLines(g, ground, slots, cells)
 		for i := range files {
 			if files[i].base == slots[0].From && !g.sharedLabels {

@@ -13,6 +13,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/theme"
 )
 
@@ -163,21 +164,26 @@ func (s *scene) drawLink() {
 		_, left = left.CutLeft(max(ties[len(ties)-1].from.X-left.X, 0), partsApart)
 	}
 	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
+	moves, movesRoom := s.linkMoves(f, left, right)
 	var label draw.Box
 	group := draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap,
 		Names: subject.NameMirror}
 	s.Group(group, func() {
 		s.drawPipe(f, pipe)
-		if words := s.T.Words(theme.Body).In(f.tint.Edge); s.room.hasTies() {
+		switch words := s.T.Words(theme.Body).In(f.tint.Edge); {
+		case len(moves) > 0 && moves.Width(s.T) > movesRoom.W: // they cover the pipe and the words
+		case s.room.hasTies():
 			s.writeInGap(left, words.At(draw.End), f.title, f.status)
-		} else {
+		default:
 			label = s.writeInGap(right, words, f.title, f.status)
 		}
 	})
 	if f.object != "" {
 		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
 	}
-	s.drawLinkMoves(f, left, right)
+	if len(moves) > 0 && moves.Width(s.T) <= movesRoom.W {
+		moves.Draw(s.Kit, movesRoom)
+	}
 	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() && s.room.gable == 0 {
 		s.drawGroupSync(f, left)
 	}
@@ -187,18 +193,16 @@ func (s *scene) drawLink() {
 	}
 }
 
-// drawLinkMoves draws a machine's buttons for the link, on the side of the pipe that has no words.
-func (s *scene) drawLinkMoves(f flow, left, right draw.Box) {
+// linkMoves are a machine's moves on the link. Their room is the side of the pipe without words.
+func (s *scene) linkMoves(f flow, left, right draw.Box) (moves invite.Moves, room draw.Box) {
 	if s.in.Machine == nil || f.object == "" {
-		return
+		return nil, room
 	}
-	moves, room := s.in.Moves.On(f.object), left
+	moves, room = s.in.Moves.On(f.object), left
 	if s.room.hasTies() {
 		room, _ = right.CutLeft(moves.Width(s.T), 0)
 	}
-	if moves.Width(s.T) <= room.W {
-		moves.Draw(s.Kit, room)
-	}
+	return moves, room
 }
 
 // writeInGap writes a title above a status or, in a low box, before it. It returns what they take

@@ -34,7 +34,8 @@ func TestATermNamesAnObjectOfItsFigure(t *testing.T) {
 		twoCopies + "\n[it](#object=b2&figure=copies)\n\n" + oneBroker:            "",
 
 		"\n[x](#object=key:bob)\n\n" + twoCopies: `post.md:2: link "#object=key:bob": the ` +
-			`figure on line 4 has no object "key:bob"; it has b1, b2, follower, key:alice, leader, log`,
+			`figure on line 4 has no object "key:bob"; ` +
+			"it has b1, b2, follower, key:alice, leader, log",
 		"[x](#object=b1&at=never)\n\n" + twoCopies:        `no stop "never"; it has empty, written`,
 		"[x](#object=b1&figure=other)\n\n" + twoCopies:    `no figure has the id "other"`,
 		"[x](#object=b1&colour=red)\n\n" + twoCopies:      "a Markdown link to #object=NAME",

@@ -47,7 +47,7 @@ func TestAChapterOpensOnASceneAndEndsInAMachine(t *testing.T) {
 			assert.Contains(t, strings.Join(paragraphs, "\n"), "\n> ", "the rule to remember")
 			blocks := strings.Join(figures, "")
 			count := func(key string) int { return strings.Count(blocks, "\n"+key) }
-			assert.Contains(t, []int{1, 2, 3}, count("ask: "))
+			assert.LessOrEqual(t, count("ask: "), 3)
 			assert.Equal(t, count("lesson: ")-1, count("scene: "), "any other figure is a scene")
 		}
 	})

@@ -22,7 +22,7 @@ import (
 
 const (
 	machineFrame = coarseFrameDelay * 10 * api.Millisecond
-	// A long pause is shown for pauseHead after the command before it, and for pauseTail at its end.
+	// Of a long pause, only the first pauseHead and the last pauseTail are shown.
 	pauseHead, pauseTail = 10 * api.Second, 2 * api.Second
 	// skipMost is the longest wait that a running clock takes in one step.
 	skipMost = 10 * api.Minute
