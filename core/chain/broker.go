@@ -45,12 +45,14 @@ func (f *finder) verdict(e *event.Event) (Ref, bool) {
 }
 
 // missing finds what became of the batch with the sequence that a broker waits for: it was refused,
-// lost, held up on its way, or cut off a log.
+// lost, held up on its way, cut off a log, or left behind by an unclean election.
 func (f *finder) missing(e *event.Event, want int64) (Ref, bool) {
 	return f.back(func(x *event.Event) bool {
 		switch x.Kind {
 		case event.Truncated:
 			return x.Node == e.Node && samePart(x, e)
+		case event.LeaderChanged:
+			return x.Why == why.ElectedUnclean && samePart(x, e)
 		case event.Refused:
 			return x.Peer == e.Peer && samePart(x, e) && !written(x.Why) && f.holds(x, want)
 		case event.Lost, event.Faulted:
