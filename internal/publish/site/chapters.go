@@ -125,10 +125,10 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 	if err != nil {
 		return err
 	}
-	if body, err = p.withDefinitions(body); err != nil {
+	if body, err = p.withDefinitions(p.withoutDeadLinks(body)); err != nil {
 		return err
 	}
-	p.Body = template.HTML(colourCustomers(p.withoutDeadLinks(body))) // no raw HTML of the source
+	p.Body = template.HTML(colourCustomers(body)) // no raw HTML of the source
 	return s.render(t, p, p.Chapter.Href+"index.html")
 }
 

@@ -56,15 +56,15 @@ func TestLessonTextStaysText(t *testing.T) {
 
 func TestInvalidSelections(t *testing.T) {
 	for want, c := range map[string]Content{
-		"neither a lesson nor a file":     {Lessons: []string{"nosuch"}},
-		"expected one of basics, storage": {Articles: []string{"storage", "nosuch"}},
-		"expected en or ru":               {Lang: "de"},
-		"no such file":                    {Files: []string{"nosuch.lesson"}},
-		"the same id":                     {Files: append(lessonFile(t).Files, lessonFile(t).Files...)},
-		"reserves":                        lessonFile(t, "mine", "open"),
-		"cannot contain dots":             lessonFile(t, "at=a", "at=index.html"),
-		"урок.lesson:1:":                  lessonFile(t, "mine", "../up"),
-		"is 0, expected 7":                lessonFile(t, "say", "topic t\nexpect b1.leo=7\nsay"),
+		"neither a lesson nor a file": {Lessons: []string{"nosuch"}},
+		"one of basics, replication":  {Articles: []string{"storage", "nosuch"}},
+		"expected en or ru":           {Lang: "de"},
+		"no such file":                {Files: []string{"nosuch.lesson"}},
+		"the same id":                 {Files: append(lessonFile(t).Files, lessonFile(t).Files...)},
+		"reserves":                    lessonFile(t, "mine", "open"),
+		"cannot contain dots":         lessonFile(t, "at=a", "at=index.html"),
+		"урок.lesson:1:":              lessonFile(t, "mine", "../up"),
+		"is 0, expected 7":            lessonFile(t, "say", "topic t\nexpect b1.leo=7\nsay"),
 	} {
 		assert.ErrorContains(t, bundledBuilder(t, c).export(t.TempDir()), want)
 	}
