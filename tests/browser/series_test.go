@@ -181,6 +181,7 @@ func TestAPostSurvivesAStrictAndUnreliableHost(t *testing.T) {
 	assert.Equal(t, []string{eval[string](p, `f.querySelector("img").src.split("/").pop()`)},
 		p.onPaper("f"), "paper gets the still that is on screen")
 	require.NoError(t, os.Rename(filepath.Join(dir, "away"), filepath.Join(dir, "figures")))
+	p.do(slider + ".focus()") // paper has no controls
 	p.press(kb.Home)
 	p.await("the value", `lastMoment("f").link.includes("set.outage=")`)
 

@@ -97,7 +97,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .controls :focus-visible { outline: 2px solid var(--accent); outline-offset: -2px; border-radius: 8px; }
 .row button { flex: none; height: 40px; padding: 0; border: 0; background: none; color: inherit;
   font: inherit; cursor: pointer; }
-.row .back { min-width: 104px; margin-left: auto; padding: 0 6px; white-space: nowrap; }
+.row .back { min-width: 104px; margin-left: auto; padding: 0 6px; text-align: left; white-space: nowrap; }
 .back::before { content: ""; display: inline-block; width: 16px; height: 16px; margin-right: 5px;
   vertical-align: -3px; background: currentColor; clip-path: path("M1 6 6 1v4h4a5 5 0 0 1 0 10H5v-2h5\
   a3 3 0 0 0 0-6H6v4z"); }
