@@ -4,6 +4,7 @@ package published
 
 import (
 	"path"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -19,7 +20,9 @@ func TestKeptFilesPlayAndTheirNamesStillWork(t *testing.T) {
 	for name, text := range texts {
 		t.Run(name, func(t *testing.T) {
 			id := strings.TrimSuffix(path.Base(name), ".lesson")
-			checkNames(t, parse(t, id, text), current(t, id))
+			version, err := strconv.Atoi(path.Dir(name))
+			require.NoError(t, err)
+			checkNames(t, parse(t, id, text), version, current(t, id))
 		})
 	}
 }

@@ -191,8 +191,10 @@ func TestDigestCoversCommandsAndTasksOnly(t *testing.T) {
 	}
 }
 
-func checkNames(t *testing.T, old, current *lesson.Lesson) {
-	if former, err := Former(current); assert.NoError(t, err) && former != nil {
+// checkNames looks for a release's names in today's file, or in the one that it rewrites.
+func checkNames(t *testing.T, old *lesson.Lesson, version int, current *lesson.Lesson) {
+	former, err := Former(current)
+	if assert.NoError(t, err) && former != nil && version <= current.Rewrites {
 		current = former
 	}
 	for _, v := range old.Variants {
