@@ -35,7 +35,7 @@ func (l *flowLayout) brokerNotes(w *world.World, cue *view.Cue) (notes []brokerN
 		switch {
 		case !cue.Scene.Cast.Brokers.Allows(id.String()):
 		case hasRow && (state == node.Online || state == node.OutOfSync || state.Halted()):
-		case hasRow && state == node.Slow && l.labelsSlow:
+		case hasRow && state == node.Slow && l.labelsSlow && !leadsAny(w, id):
 		case state != node.Online:
 			notes = append(notes, brokerNote{id: id, state: state})
 		case cue.Parts.Shows(partFollowers):
@@ -43,6 +43,11 @@ func (l *flowLayout) brokerNotes(w *world.World, cue *view.Cue) (notes []brokerN
 		}
 	}
 	return append(notes, healthy...)
+}
+
+func leadsAny(w *world.World, id api.NodeID) bool {
+	return slices.ContainsFunc(Partitions(w),
+		func(tp api.TP) bool { return cluster.LeaderOf(w, tp.Topic, tp.Partition) == id })
 }
 
 // brokersRow is the line of brokers, which matters only if one is in trouble.
