@@ -34,13 +34,13 @@ func (u *user) scrollTo(label string) {
 func TestTheBasicsFromTheStartScreenToTheNextChapter(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	u.click("Learn")
-	for _, place := range []string{"1 of 4", "2 of 4", "3 of 4", "4 of 4"} {
+	for _, place := range []string{"1 of 3", "2 of 3", "3 of 3"} {
 		assert.Contains(t, u.text(), "Basics "+place)
 		u.readToTheEnd()
 		u.click(u.session.Status().Route.Next.Line)
 	}
-	assert.Contains(t, u.text(), "Storage 1 of 7")
-	assert.Len(t, u.settings.Completed, 4)
+	assert.Contains(t, u.text(), "Replication 1 of 4")
+	assert.Len(t, u.settings.Completed, 3)
 }
 
 func TestProgressSurvivesARestartAndIsNotEarnedBySkipping(t *testing.T) {

@@ -4,6 +4,7 @@ package app
 
 import (
 	"io/fs"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/core/lesson"
 )
 
 // TestAnotherValueKeepsWhatTheReaderDid: his commands belong to the old values; it is said, and
@@ -130,8 +132,9 @@ func TestTheTranscriptIsTheLesson(t *testing.T) {
 // playing rests at each stop of a lesson, one after the other.
 func TestPlayPausesAtEveryStop(t *testing.T) {
 	s := open(t, Options{})
+	stories := slices.DeleteFunc(slices.Clone(allLessons(t, s)), (*lesson.Lesson).IsMachine)
 	rapid.Check(t, func(rt *rapid.T) {
-		l := rapid.SampledFrom(allLessons(t, s)).Draw(rt, "lesson")
+		l := rapid.SampledFrom(stories).Draw(rt, "lesson")
 		require.NoError(rt, s.Do("lesson "+l.ID))
 		require.NoError(rt, s.Do("begin"))
 		speed := rapid.SampledFrom([]string{"1/2", "1", "4"}).Draw(rt, "speed")
@@ -162,7 +165,7 @@ func TestTheLessonGoesOn(t *testing.T) {
 		do(t, s, "lesson "+l.ID)
 		st := s.Status()
 		assert.Equal(t, len(st.Stops) == 1, st.AtEnd, l.ID)
-		require.Equal(t, s.run().Live(), st.Route == nil, l.ID)
+		require.Equal(t, s.run().Live() && !l.IsMachine(), st.Route == nil, l.ID)
 		do(t, s, "seek stop="+st.Stops[len(st.Stops)-1].ID)
 		assert.True(t, s.Status().AtEnd, l.ID)
 		if st.Route == nil {

@@ -24,7 +24,7 @@ func TestABlockNamesAScene(t *testing.T) {
 	assert.Contains(t, string(d.Markdown("")), `scene="copies" lang="en" stops="written counted"`)
 	recorded := string(bytes.Join(slices.Collect(maps.Values(d.Files())), nil))
 	assert.Contains(t, recorded, `"form":"buttons"`)
-	assert.Contains(t, recorded, `"stills":"race-`)
+	assert.Contains(t, recorded, `"file":"race-`, "a press plays a whole take")
 }
 
 func TestABlockThatOpensOnAnotherSceneKeepsItsRangeAndIsWarned(t *testing.T) {
