@@ -99,7 +99,8 @@ func (p *Panel) placeMoves(t *theme.Theme, room draw.Box) (groups []moveGroup, h
 		}
 		if x+name+buttons > room.Right() {
 			x, height = room.X, height+invite.Height+rowGap
-		} else if name == 0 && i == len(groups)-1 { // so that it is not taken for a setting's value
+		}
+		if name == 0 && i > 0 && i == len(groups)-1 { // or it looks like a setting's value
 			x = room.Right() - buttons
 		}
 		row := draw.B(x, room.Y+height-invite.Height-rowGap, min(name+buttons, room.W),
