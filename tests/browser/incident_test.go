@@ -136,7 +136,7 @@ func TestIncidentPanelOnSmallScreens(t *testing.T) {
 		p.say("cut b1 b2", "cut b1 b3", "wait 10s", "kill b1", "wait 20s", "pause")
 		p.await("the loss", "highwater.last.incident.damage.length && !highwater.last.playing")
 		p.assertHidden("#incident")
-		assert.Empty(t, eval[[]string](p, cutText))
+		assertValue(p, []string{}, cutText)
 		stage := p.box("#stage")
 
 		p.click("#incident-open")

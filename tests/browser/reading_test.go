@@ -63,7 +63,7 @@ func TestAReaderSeesFewControls(t *testing.T) {
 					assert.Subset(t, controls, []string{"Назад", "Далее", "playhead", "experiment"})
 					assert.Equal(t, !p.visible("#question .asked"), p.visible("#caption"), at)
 					p.assertHidden("#heading", "%s: Next has led to advice", at)
-					assert.Empty(t, eval[[]string](p, cutText), at)
+					assertValue(p, []string{}, cutText, at)
 					p.clickAndWait("#buttons .next")
 				}
 				assert.NotEmpty(t, status[string](p, "headline"), id)
@@ -71,7 +71,7 @@ func TestAReaderSeesFewControls(t *testing.T) {
 				if size.touch { // the task's picture comes first, and the takeaway needs scrolling
 					p.assertOnScreen("#caption, #goals button")
 				} else {
-					assert.Empty(t, eval[[]string](p, cutText), id)
+					assertValue(p, []string{}, cutText, id)
 				}
 			}
 		})
@@ -131,7 +131,7 @@ func TestSandboxTextIsNotCut(t *testing.T) {
 		for _, line := range []string{"variant challenge-deleted-key", "jump 1h", "select b1"} {
 			p.say(line, "pause")
 			p.atRest()
-			assert.Empty(t, eval[[]string](p, cutText), "%s at %d", line, size.w)
+			assertValue(p, []string{}, cutText, "%s at %d", line, size.w)
 		}
 	}
 }
