@@ -85,12 +85,6 @@ func TestChainsEndAtACommandOrASetting(t *testing.T) {
 		{"a gap", "sequence-gap", append(three(""), out...), []string{
 			"sequence-gap", "too-few-in-sync min.insync.replicas=2 by topic",
 			"out-of-isr-by-command <- isr b3 out"}},
-		{"a gap after an unclean election", "sequence-gap", []string{"cluster brokers=2",
-			"topic t assignment=(b1:b2)", "producer p", "produce p t value=a", "stop b2",
-			"produce p t value=b", "kill b1", "wait 15s", "start b2", "wait 5s", "elect t unclean",
-			"produce p t value=c"},
-			[]string{"sequence-gap",
-				"elected-unclean unclean.leader.election.enable=false <- elect t unclean"}},
 		{"a repeat that is recognised", "duplicate", append(three(""), dropped...), []string{
 			"sequence-duplicate", "retry-timeout retry.backoff.ms=100",
 			"request-overdue request.timeout.ms=30000", "dropped-by-command",
@@ -198,4 +192,14 @@ func each(t *testing.T, see func(name string, tl *trace.Timeline)) {
 			}
 		}
 	}
+}
+
+func TestASequenceGapLeadsBackToAnUncleanElection(t *testing.T) {
+	tl := played(t, "cluster brokers=2", "topic t assignment=(b1:b2)", "producer p",
+		"produce p t value=a", "stop b2", "produce p t value=b", "kill b1", "wait 15s", "start b2",
+		"wait 5s", "elect t unclean", "produce p t value=c")
+	step, at := last(t, tl, "sequence-gap")
+	require.Equal(t,
+		"sequence-gap\nelected-unclean unclean.leader.election.enable=false <- elect t unclean",
+		told(chain.Of(tl, step, at)))
 }
