@@ -76,11 +76,13 @@ type runner struct {
 
 // Play plays the lesson under a variant with the reader's own values for some parameters.
 func (l *Lesson) Play(variant string, own []Setting) (*Run, error) {
-	return l.PlayUntil("", variant, own)
+	return l.PlayUntil("", variant, own, nil)
 }
 
 // PlayUntil is Play for the part of a lesson that ends with a stop, or for all of it with "".
-func (l *Lesson) PlayUntil(until, variant string, own []Setting) (*Run, error) {
+// With the timeline of a similar run, it plays as trace.Player.Retrace describes.
+func (l *Lesson) PlayUntil(until, variant string, own []Setting,
+	similar *trace.Timeline) (*Run, error) {
 	set, err := l.Settings(variant, own)
 	if err != nil {
 		return nil, err
@@ -96,6 +98,9 @@ func (l *Lesson) PlayUntil(until, variant string, own []Setting) (*Run, error) {
 		j.Set = append(j.Set, s.Name+"="+s.Value)
 	}
 	r.player = trace.NewPlayer(trace.Empty(j), 0)
+	if similar != nil {
+		r.player.Retrace(similar)
+	}
 	if err := r.playBlocks(); err != nil {
 		return nil, l.blameRename(variant, own, err)
 	}

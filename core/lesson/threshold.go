@@ -70,7 +70,7 @@ const searchRunsMax = 100
 // toneWith plays up to the stop. A value that cannot be played has no outcome.
 func (s *Search) toneWith(n int64) string {
 	value := Setting{Name: s.param.Name, Value: s.param.Range.Unit.Text(n)}
-	r, err := s.lesson.PlayUntil(s.stop, s.variant, append(slices.Clip(s.own), value))
+	r, err := s.lesson.PlayUntil(s.stop, s.variant, append(slices.Clip(s.own), value), nil)
 	if err != nil {
 		return noOutcome
 	}

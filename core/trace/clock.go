@@ -60,8 +60,9 @@ func (p *Player) addClockStep(span api.Span, toEvent bool) error {
 	passed := api.Span(step.At - start)
 	t.clockWork += p.run.Work - work
 	t.appendClock(step, passed)
-	if n := len(t.steps); n-t.snaps[len(t.snaps)-1].at >= snapEvery || passed > api.Second {
-		t.snaps = append(t.snaps, snap{at: n, entry: len(t.journal.Lines), run: p.run.Clone()})
+	if p.stepsSinceSnapshot() >= snapEvery || passed > api.Second {
+		p.extraSnaps = 0
+		p.snapshot()
 	}
 	if passed < span && !toEvent {
 		return ErrClockLimit

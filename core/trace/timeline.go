@@ -115,6 +115,9 @@ type Player struct {
 	// work is Run.Work at the last snapshot, checked the step of the last full check.
 	work    int64
 	checked int
+	// extraSnaps counts the latest snapshots that were kept only for retracing.
+	extraSnaps int
+	retracing  retracing
 }
 
 // NewPlayer returns a player that goes on after step i of the timeline.
@@ -194,19 +197,22 @@ func (p *Player) give(c world.Command, e Entry, max int) error {
 	if len(p.t.steps) >= StepsMax {
 		return &line.Error{Key: line.ErrManySteps, Form: line.FormMost, High: StepsMax}
 	}
-	s, err := sim.Do(p.run, c)
-	if err != nil {
-		return err
-	}
 	e.At = len(p.t.steps)
-	p.t.commands = append(p.t.commands, c)
-	p.t.journal.Lines = append(p.t.journal.Lines, e)
-	p.keep(s)
+	if !p.takeOver(c, e, max) {
+		s, err := sim.Do(p.run, c)
+		if err != nil {
+			return err
+		}
+		p.t.commands = append(p.t.commands, c)
+		p.t.journal.Lines = append(p.t.journal.Lines, e)
+		p.keep(s)
+	}
 	for len(p.t.steps) < min(max, StepsMax) {
 		s, ok := sim.Next(p.run)
 		if !ok {
 			break
 		}
+		p.retracing.earlier = nil
 		p.keep(s)
 	}
 	return nil
@@ -215,8 +221,11 @@ func (p *Player) give(c world.Command, e Entry, max int) error {
 func (p *Player) keep(s event.Step) {
 	n := len(p.t.steps) + 1
 	p.t.steps = append(p.t.steps, s)
-	last := p.t.snaps[len(p.t.snaps)-1]
-	if n-last.at < snapEvery && p.run.Work-p.work < snapWork {
+	if p.stepsSinceSnapshot() < snapEvery && p.run.Work-p.work < snapWork {
+		if p.retracing.on && n <= retracedMax {
+			p.extraSnaps++
+			p.snapshot()
+		}
 		return
 	}
 	if n-p.checked >= snapEvery {
@@ -225,8 +234,18 @@ func (p *Player) keep(s event.Step) {
 			p.t.steps[n-1].Broken = broken
 		}
 	}
-	p.work = p.run.Work
-	p.t.snaps = append(p.t.snaps, snap{at: n, entry: len(p.t.journal.Lines), run: p.run.Clone()})
+	p.work, p.extraSnaps = p.run.Work, 0
+	p.snapshot()
+}
+
+// stepsSinceSnapshot ignores extra snapshots, so that retracing does not move the full checks.
+func (p *Player) stepsSinceSnapshot() int {
+	return p.Len() - p.t.snaps[len(p.t.snaps)-1-p.extraSnaps].at
+}
+
+func (p *Player) snapshot() {
+	kept := snap{at: p.Len(), entry: len(p.t.journal.Lines), run: p.run.Clone()}
+	p.t.snaps = append(p.t.snaps, kept)
 }
 
 // Len returns the number of steps so far.

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/core/trace"
 	"highwater/viz/view"
 )
 
@@ -23,6 +24,7 @@ type Library struct {
 	played  *playedRuns
 	caches  *caches
 	search  *thresholdSearch // the latest one
+	dragged *trace.Timeline  // the latest one
 }
 
 type playedRuns struct {
@@ -117,23 +119,21 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	if r := lib.played.use(key); r != nil {
 		return r, nil
 	}
-	r, err := lib.playUntil("", l, variant, own)
-	if err == nil {
-		lib.played.add(key, r, lib.RunsKept)
-	}
-	return r, err
-}
-
-func (lib *Library) playUntil(stop string, l *lesson.Lesson, variant string,
-	own []lesson.Setting) (*Run, error) {
-	played, err := l.PlayUntil(stop, variant, own)
+	played, err := l.Play(variant, own)
 	if err != nil {
 		return nil, err
 	}
-	r := &Run{Lesson: l, Variant: variant, Settings: own, Played: played, Stops: played.Stops,
-		Timeline: played.Timeline, walk: played.Timeline.Walk(), caches: lib.caches}
-	r.finish()
+	r := lib.newRun(played, variant, own)
+	lib.played.add(key, r, lib.RunsKept)
 	return r, nil
+}
+
+func (lib *Library) newRun(played *lesson.Run, variant string, own []lesson.Setting) *Run {
+	r := &Run{Lesson: played.Lesson, Variant: variant, Settings: own, Played: played,
+		Stops: played.Stops, Timeline: played.Timeline, walk: played.Timeline.Walk(),
+		caches: lib.caches}
+	r.finish()
+	return r
 }
 
 func runKey(l *lesson.Lesson, variant string, own []lesson.Setting) string {

@@ -118,11 +118,14 @@ func (f *Figure) Drag(lib *Library, r *Run, p *lesson.Param, value string) (*Run
 		return lib.withValue(r, p, value)
 	}
 	own := r.Lesson.Spelled(WithSetting(slices.Clone(r.Settings), p.Name, value))
-	dragged, err := lib.playUntil(f.To, r.Lesson, r.Variant, own)
-	if err == nil {
-		dragged.partial = true
+	played, err := r.Lesson.PlayUntil(f.To, r.Variant, own, cmp.Or(lib.dragged, r.Timeline))
+	if err != nil {
+		return nil, err
 	}
-	return dragged, err
+	lib.dragged = played.Timeline
+	dragged := lib.newRun(played, r.Variant, own)
+	dragged.partial = true
+	return dragged, nil
 }
 
 // IsPartial reports whether the run ends with the range of the figure that it was played for.
