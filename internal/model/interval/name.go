@@ -115,7 +115,16 @@ func Kinds() (kinds []Kind) {
 	return kinds
 }
 
-func (k Kind) rule() *rule { return &rules()[slices.Index(Kinds(), k)] }
+// ruleByKind is filled by init, because some rules lead back to it.
+var ruleByKind = map[Kind]*rule{}
+
+func init() {
+	for _, r := range rules() {
+		ruleByKind[r.kind] = &r
+	}
+}
+
+func (k Kind) rule() *rule { return ruleByKind[k] }
 
 // Argument is what the kind is about.
 func (k Kind) Argument() Argument { return k.rule().argument }

@@ -1,8 +1,9 @@
 package quantity
 
 import (
+	"math"
 	"math/big"
-	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 )
@@ -44,10 +45,25 @@ var sizeSpellings = []spelling{
 	{125, "kbit кбит"}, {125_000, "mbit мбит"}, {125_000_000, "gbit гбит"},
 }
 
+var timeFactors, sizeFactors = factorsByWord(timeSpellings), factorsByWord(sizeSpellings)
+
+func factorsByWord(spellings []spelling) map[string]int64 {
+	factors := map[string]int64{}
+	for _, s := range spellings {
+		for word := range strings.FieldsSeq(s.words) {
+			factors[word] = s.factor
+		}
+	}
+	return factors
+}
+
 // Parse reads a value: 3d, 1h 30min, 1,5 ч, 259 200 000 or 1 GiB. A number alone counts
 // milliseconds, bytes or items. It fails on a fraction of a millisecond or of an item, and on a
 // number such as 1,500 before an English unit, where a Russian reader means one and a half.
 func (u Unit) Parse(text string) (n int64, ok bool) {
+	if n, ok = u.parsePlain(text); ok {
+		return n, true
+	}
 	text = strings.ToLower(strings.TrimSpace(text))
 	text = strings.ReplaceAll(text, ", ", ",") // a printed command has a space after each comma
 	text, negative := strings.CutPrefix(strings.Replace(text, "−", "-", 1), "-")
@@ -79,6 +95,17 @@ func (u Unit) Parse(text string) (n int64, ok bool) {
 	return whole.Int64(), whole.IsInt64() && exact
 }
 
+// parsePlain is the short way for what lessons and links write: digits and at most one unit.
+func (u Unit) parsePlain(text string) (n int64, ok bool) {
+	digits, word := cutWhile(text, func(r rune) bool { return '0' <= r && r <= '9' })
+	factor := u.factor(strings.ToLower(word))
+	n, err := strconv.ParseInt(digits, 10, 64)
+	if err != nil || factor == 0 || n > math.MaxInt64/factor || len(text) > textMax {
+		return 0, false
+	}
+	return n * factor, true
+}
+
 func cutWhile(text string, keeps func(rune) bool) (kept, rest string) {
 	rest = strings.TrimLeftFunc(text, keeps)
 	return text[:len(text)-len(rest)], rest
@@ -86,19 +113,13 @@ func cutWhile(text string, keeps func(rune) bool) (kept, rest string) {
 
 // factor is the multiple of the unit that a word names, or 0.
 func (u Unit) factor(word string) int64 {
-	var spellings []spelling
 	switch {
 	case word == "":
 		return 1
 	case u.IsTime():
-		spellings = timeSpellings
+		return timeFactors[word]
 	case u == Bytes:
-		spellings = sizeSpellings
-	}
-	for _, s := range spellings {
-		if slices.Contains(strings.Fields(s.words), word) {
-			return s.factor
-		}
+		return sizeFactors[word]
 	}
 	return 0
 }
