@@ -49,10 +49,11 @@ func (l *Lesson) checkMachineMove(ln line.Line) error {
 	on, _ := ln.Get("on")
 	commands, _ := ln.Get("do")
 	_, isChosen := ln.Get("chosen")
+	_, isSet := valuesSetBy(commands.Vals)
 	switch isSetting := ln.Value("setting") != ""; {
 	case isSetting && len(on.Vals) > 0:
 		return errors.New("a setting stands under the picture: remove on= or setting=")
-	case isSetting != isChosen:
+	case isChosen && !isSetting, isSetting && !isChosen && !isSet:
 		return errors.New("setting= and chosen= go together, as in " +
 			"setting=acks chosen=(shop.acks=1)")
 	case ln.Value("from") != "" && len(on.Vals) == 0:
@@ -89,6 +90,9 @@ func (r *runner) addObjectMoves(stop *Stop, move Move, b *Block, ln line.Line) e
 	on, _ := ln.Get("on")
 	move.From, move.Key = ln.Value("from"), ln.Value("key")
 	move.Icon, move.Setting = ln.Value("icon"), ln.Value("setting")
+	values, _ := valuesSetBy(move.Commands)
+	move.changesValues = slices.ContainsFunc(r.Lesson.Spelled(values),
+		func(value Setting) bool { return !slices.Contains(r.Set, value) })
 	for _, move.On = range objectsOf(on) {
 		isSame := func(other Move) bool { return other.ID == move.ID && other.On == move.On }
 		if slices.ContainsFunc(stop.Moves, isSame) {
@@ -162,7 +166,7 @@ func (m *Move) Offered(w *world.World, tl *trace.Timeline, step int) bool {
 
 // Chosen is like Offered, and reports whether the move is the value that its setting has.
 func (m *Move) Chosen(w *world.World, tl *trace.Timeline, step int) bool {
-	return m.Setting != "" && allHold(m.chosen, w, timelinePrefix{tl, step}, step)
+	return m.Setting != "" && !m.changesValues && allHold(m.chosen, w, timelinePrefix{tl, step}, step)
 }
 
 // counter adds the counter of a block to the stop.

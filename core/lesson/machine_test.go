@@ -157,6 +157,22 @@ func continued(t *testing.T, tl *trace.Timeline, commands ...string) *trace.Time
 	return p.Timeline()
 }
 
+func TestAMoveThatSetsAParameterIsChosenWhileItHasThatValue(t *testing.T) {
+	run, err := playBlocks(machineStart +
+		"move one setting=n do=(set n=1).|move two setting=n do=(set n=2).")
+	require.NoError(t, err)
+	for value, want := range map[string][]bool{"1": {true, false}, "2": {false, true}} {
+		played, err := run.Lesson.Play("", []Setting{{Name: "n", Value: value}})
+		require.NoError(t, err)
+		var chosen []bool
+		for _, m := range played.Stops[0].Moves {
+			tl := played.Timeline
+			chosen = append(chosen, m.Chosen(tl.World(tl.Len()), tl, tl.Len()))
+		}
+		assert.Equal(t, want, chosen, "n=%s", value)
+	}
+}
+
 func TestAMachinesMoveFollowsItsObjectAndTheWorld(t *testing.T) {
 	run, err := playBlocks(machineStart +
 		"move off on=(b1, b2) do=(kill @, send shop orders records=(at={b1.leo})) " +

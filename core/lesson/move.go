@@ -29,6 +29,8 @@ type Move struct {
 	Setting string
 
 	given, chosen []taskCondition
+	// changesValues says that its command sets a parameter to another value than the run has.
+	changesValues bool
 
 	failure Say // with its facts not yet filled in
 }
@@ -103,16 +105,25 @@ func (l *Lesson) controlAbove(block int) *Param {
 	return nil
 }
 
+// valuesSetBy returns the values of a move's commands, if those are one set.
+func valuesSetBy(commands []string) (values []Setting, isSet bool) {
+	if len(commands) != 1 {
+		return nil, false
+	}
+	set, err := line.Parse(commands[0])
+	if err != nil || set.Verb != "set" {
+		return nil, false
+	}
+	for _, a := range set.Args {
+		values = append(values, Setting{Name: a.Key, Value: a.Typed()})
+	}
+	return values, true
+}
+
 func (l *Lesson) checkMoveCommands(commands []string) error {
-	if len(commands) == 1 {
-		if set, err := line.Parse(commands[0]); err == nil && set.Verb == "set" {
-			var values []Setting
-			for _, a := range set.Args {
-				values = append(values, Setting{Name: a.Key, Value: a.Typed()})
-			}
-			_, err = l.Settings("", values)
-			return err
-		}
+	if values, isSet := valuesSetBy(commands); isSet {
+		_, err := l.Settings("", values)
+		return err
 	}
 	return checkCommands("a move", commands)
 }
