@@ -92,7 +92,10 @@ func (r *runner) addObjectMoves(stop *Stop, move Move, b *Block, ln line.Line) e
 	move.Icon, move.Setting = ln.Value("icon"), ln.Value("setting")
 	values, _ := valuesSetBy(move.Commands)
 	move.changesValues = slices.ContainsFunc(r.Lesson.Spelled(values),
-		func(value Setting) bool { return !slices.Contains(r.Set, value) })
+		func(wanted Setting) bool {
+			now, _ := r.Lesson.value(wanted.Name, r.Set)
+			return now != wanted.Value
+		})
 	for _, move.On = range objectsOf(on) {
 		isSame := func(other Move) bool { return other.ID == move.ID && other.On == move.On }
 		if slices.ContainsFunc(stop.Moves, isSame) {

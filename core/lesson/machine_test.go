@@ -161,15 +161,18 @@ func TestAMoveThatSetsAParameterIsChosenWhileItHasThatValue(t *testing.T) {
 	run, err := playBlocks(machineStart +
 		"move one setting=n do=(set n=1).|move two setting=n do=(set n=2).")
 	require.NoError(t, err)
-	for value, want := range map[string][]bool{"1": {true, false}, "2": {false, true}} {
-		played, err := run.Lesson.Play("", []Setting{{Name: "n", Value: value}})
+	for _, c := range []struct {
+		own  []Setting
+		want []bool
+	}{{nil, []bool{true, false}}, {[]Setting{{Name: "n", Value: "2"}}, []bool{false, true}}} {
+		played, err := run.Lesson.Play("", c.own)
 		require.NoError(t, err)
 		var chosen []bool
 		for _, m := range played.Stops[0].Moves {
 			tl := played.Timeline
 			chosen = append(chosen, m.Chosen(tl.World(tl.Len()), tl, tl.Len()))
 		}
-		assert.Equal(t, want, chosen, "n=%s", value)
+		assert.Equal(t, c.want, chosen, "%v", c.own)
 	}
 }
 
