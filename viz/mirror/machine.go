@@ -11,6 +11,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -285,9 +286,12 @@ func (s *scene) drawTransition(t transition, from, to draw.Pt, height float32) {
 	words := s.T.Words(theme.Body).Bold().In(s.T.Mute).At(draw.Middle)
 	ink, style, offered := s.T.Line, draw.Fill(s.T.Paper), s.offers(t)
 	taken := s.mirrorState() != mirror.Stopped && source == s.link.From
+	urges := s.startsAreTheControl() && s.in.Strip.Slider.Urges
 	switch {
 	case s.isAimedAt(t):
 		ink, style, words = s.T.Gone.Edge, draw.Fill(s.T.Gone.Edge), words.In(s.T.Pale)
+	case urges:
+		ink, style, words = s.T.Ink, draw.Fill(s.T.Ink), words.In(s.T.Paper)
 	case s.startsAreTheControl() && !taken:
 		ink, style, words = s.T.Wood, draw.Fill(s.T.Card).Edged(s.T.Wood, 1.5), words.In(s.T.Ink)
 	case offered && (s.in.Chrome == view.Plate || s.in.Bare && !s.startsAreTheControl()):
@@ -302,7 +306,12 @@ func (s *scene) drawTransition(t transition, from, to draw.Pt, height float32) {
 		s.Line(draw.Edge(ink, 2), from, to)
 		logview.Arrowhead(s.Kit, from, to, head, draw.Fill(ink))
 	})
-	s.At(draw.Boxes, func() { s.Rect(b.Pad(0, 2), style.Round(radius)) })
+	s.At(draw.Boxes, func() {
+		if urges {
+			invite.Halo(s.Kit, b.Pad(0, 2), radius)
+		}
+		s.Rect(b.Pad(0, 2), style.Round(radius))
+	})
 	view.Whole(s.Kit, b, words, label)
 	if offered && !s.in.Cue.Question && s.in.Name == "" {
 		s.Hit(draw.Hit{Box: b, Line: s.command(t), Say: label})

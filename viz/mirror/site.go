@@ -39,6 +39,7 @@ func (s *scene) drawSite(site int) {
 	role, _ := s.role(&s.lanes[site])
 	a.Target.Say, a.Target.Tip = name+" · "+role, s.leads(&s.lanes[site])
 	roof := s.room.siteRow(site, rowRoof)
+	a.Roof = draw.B(seat.box.X, roof.Y, seat.box.W, roof.H)
 	_, walls := seat.box.CutTop(roof.H*2/3, 0) // their round corners are under the roof
 	a.Telling(role).Draw(s.Kit, walls, draw.Box{}, func(words ui.Kit) {
 		outside := words

@@ -34,19 +34,15 @@ func (s *scene) translation() (translation, bool) {
 	return translation{}, false
 }
 
-// translationMarks point at that commit in the source.
+// translationMarks point at that commit in the source, if it crosses.
 func (s *scene) translationMarks(l *lane) []mark {
 	t, ok := s.translation()
-	if !ok || t.copy.source != l {
+	if !ok || !t.synced || t.copy.source != l {
 		return nil
-	}
-	key := "sites.earlier-commit"
-	if t.synced {
-		key = "sites.synced-commit"
 	}
 	return []mark{{Column: strip.Column{From: t.Upstream, To: t.Upstream}, id: partTranslation,
 		shape: committedPointer, tone: view.ToneState,
-		text:  s.in.Say(key),
+		text:  s.in.Say("sites.synced-commit"),
 		short: s.in.Say("sites.earlier-commit-short")}}
 }
 

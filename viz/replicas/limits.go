@@ -34,7 +34,9 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	if b.seat == &b.seats[0] && !explainsAfter {
 		bar.Labels = []string{short + ": " + meaning, short}
 	}
-	if holds {
+	if r.markers { // it lies under the bars of transactions, which have the other two tints
+		bar.Tint = b.T.State
+	} else if holds {
 		bar.Tint = b.T.Wait
 	}
 	tip := b.in.Say(r.tip, "n", offset)
@@ -87,7 +89,7 @@ func (s *scene) drawLimits() {
 		if len(s.rounds()) == 1 {
 			left := min(x, s.Body.Right()-flag.Width(s.T))
 			if !r.markers && !flag.Hollow {
-				s.explainLimit(left, row)
+				s.explainLimit(left, left+flag.Width(s.T), row)
 			} else if !flag.Hollow {
 				s.drawProtected(left+flag.Width(s.T), row)
 			}
@@ -116,14 +118,17 @@ func (s *scene) knowerOf(r round) *lane {
 	return knower
 }
 
-// explainLimit begins a sentence that the flag of the MTRO ends.
-func (s *scene) explainLimit(flagLeft float32, row draw.Box) {
+// explainLimit begins a sentence that the flag of the MTRO ends. Without room, it follows the flag.
+func (s *scene) explainLimit(flagLeft, flagRight float32, row draw.Box) {
 	if len(s.poles) == 0 || s.in.Cue.Question {
 		return
 	}
 	box := draw.B(s.Body.X, row.Y, flagLeft-sideGap-s.Body.X, logview.MarkerHeight)
 	words := s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.End)
-	view.Whole(s.Kit, box, words, s.in.Say("replicas.removable"))
+	if view.Whole(s.Kit, box, words, s.in.Say("replicas.removable")) == 0 {
+		box.X, box.W = flagRight+sideGap, s.Body.Right()-flagRight-sideGap
+		view.Whole(s.Kit, box, words.At(draw.Start), s.in.Say("replicas.kept-after"))
+	}
 }
 
 // drawProtected continues the flag of the MXRO as a band over the offsets whose markers it keeps.

@@ -208,7 +208,6 @@ func (d *diagram) drawSlot(id partID, slots []slot, i int) {
 	switch {
 	case s.forgotten && !longForgotten:
 		d.annotate(id, under, d.T.Wait.Edge, d.in.Say("requests.forgotten"))
-	case d.crowded(): // the requests have their producer IDs
 	case !s.forgotten && slots[0].ProducerID != slots[len(slots)-1].ProducerID &&
 		(i == 0 || slots[i-1].ProducerID != s.ProducerID):
 		d.annotate(id, under, d.T.Mute, d.in.Say("net.pid", "pid", s.ProducerID))

@@ -278,7 +278,9 @@ func (r *Race) racingLane(a axis) Lane {
 	}
 	if bar, missed := r.miss(end, a); missed && !r.Harmless && !r.Undecided {
 		lane.Bars = append(lane.Bars, bar)
-		lane.Late = r.Texts.Say(r.Lang, "strip.too-late")
+		if lane.Late = r.Texts.Say(r.Lang, "strip.too-late"); bar.Look == Missing {
+			lane.Late = r.Texts.Say(r.Lang, "strip.too-early")
+		}
 	} else if r.isOutage() && len(r.Intervals) > 1 && r.Harmless && !missed && !r.Undecided {
 		lane.InTime = r.Texts.Say(r.Lang, "strip.in-time")
 	}

@@ -42,7 +42,7 @@ type Lane struct {
 	Limit float32
 	// Parts label the two parts of a limit. Where they do not fit, Details stand in for them.
 	Parts []Part
-	// Late labels its overhang, and InTime a bar that has ended before its limit.
+	// Late labels a bar that has missed its limit, on either side, and InTime one that has not.
 	Late, InTime string
 	// Origin labels the start of the axis.
 	Origin string

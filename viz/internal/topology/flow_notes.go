@@ -35,7 +35,7 @@ func (l *flowLayout) brokerNotes(w *world.World, cue *view.Cue) (notes []brokerN
 		switch {
 		case !cue.Scene.Cast.Brokers.Allows(id.String()):
 		case hasRow && (state == node.Online || state == node.OutOfSync || state.Halted()):
-		case hasRow && state == node.Slow && l.labelsSlow && !leadsAny(w, id):
+		case hasRow && state == node.Slow && l.labelsSlow && !l.leadsOnStage(w, id):
 		case state != node.Online:
 			notes = append(notes, brokerNote{id: id, state: state})
 		case cue.Parts.Shows(partFollowers):
@@ -45,9 +45,12 @@ func (l *flowLayout) brokerNotes(w *world.World, cue *view.Cue) (notes []brokerN
 	return append(notes, healthy...)
 }
 
-func leadsAny(w *world.World, id api.NodeID) bool {
-	return slices.ContainsFunc(Partitions(w),
-		func(tp api.TP) bool { return cluster.LeaderOf(w, tp.Topic, tp.Partition) == id })
+// leadsOnStage ignores the topics that the scene does not show.
+func (l *flowLayout) leadsOnStage(w *world.World, id api.NodeID) bool {
+	return slices.ContainsFunc(l.hosts, func(h host) bool {
+		tp := h.rows[0].choices[0]
+		return cluster.LeaderOf(w, tp.Topic, tp.Partition) == id
+	})
 }
 
 // brokersRow is the line of brokers, which matters only if one is in trouble.

@@ -19,6 +19,8 @@ type Actor struct {
 	// Target is what a click on it selects. It is zero while the actor does not exist.
 	Target nodeview.Target
 	// Owners are the names whose outcome it holds, and whose verdict colours its edge.
+	// Roof is the part of a site that stands above its box.
+	Roof   draw.Box
 	Owners []string
 	// Leads and Blocked give it a stronger edge, unless a verdict does. Selected gives it a ring.
 	Leads, Blocked, Selected bool
@@ -75,7 +77,8 @@ func (a Actor) Draw(k ui.Kit, b, handle draw.Box, inside func(ui.Kit)) {
 	case a.Leads:
 		style = style.Edged(t.Ink, strongStroke)
 	}
-	k.Group(draw.Group{ID: a.ID, Role: role, Say: a.Say, Names: a.names(), Box: b}, func() {
+	k.Group(draw.Group{ID: a.ID, Role: role, Say: a.Say, Names: a.names(),
+		Box: b.Join(a.Roof)}, func() {
 		k.At(draw.Back, func() { k.Rect(b, style.Round(min(radius, b.H/4))) })
 		a.Target.Mark(k, handle)
 		inside(words)
