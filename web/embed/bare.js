@@ -327,8 +327,8 @@ export class Bare extends View {
     const stop = status?.stops[status.position];
     if (status?.playing) {
       this.#pause();
-    } else if (stop?.waits && this.#lastDecision < 0 && status?.control?.byMoves &&
-        status.control.choice !== this.#usualChoice) {
+    } else if (stop?.waits && status?.offer?.moves?.some((move) => move.choice) &&
+        status.control?.choice !== this.#usualChoice) {
       this.#waits = false;
       this.#engine?.choose(this.#choice = this.#usualChoice, true, { stop: stop.id, play: true });
     } else {

@@ -65,12 +65,20 @@ function nameAt(figure, { clientX: x, clientY: y }) {
 const termAt = ({ target }) =>
   /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest(termSelector) : null);
 
+/**
+ * A hand that operates a figure is not asking what its parts are.
+ * @param {Event} event
+ * @returns {event is MouseEvent}
+ */
+const pointsAtPicture = (event) => event instanceof MouseEvent &&
+  !event.composedPath().some((node) => node instanceof Element && node.matches(".overlay"));
+
 /** @param {Event} event a pointer or the focus has arrived somewhere */
 function point(event) {
   const term = termAt(event);
   const figure = /** @type {Figure | null} */ (event.target instanceof Element ? event.target.closest(tagName) : null);
   if (term) light(figureOf(term), term.dataset.object);
-  else light(figure, figure && event instanceof MouseEvent ? nameAt(figure, event) : "");
+  else light(figure, figure && pointsAtPicture(event) ? nameAt(figure, event) : "");
 }
 
 /** @param {HTMLElement} term it may name a moment */
