@@ -1,6 +1,6 @@
 // Package web embeds the sources of the figures' script, which `highwater article -site` writes
-// without a bundle. It is here, and not under internal, because Go can only embed files from a
-// package's own directory.
+// without a bundle, and the chapters, which the desktop app draws. It is here, and not under
+// internal, because Go can only embed files from a package's own directory.
 package web
 
 import "embed"
@@ -9,3 +9,8 @@ import "embed"
 //
 //go:embed embed js
 var Scripts embed.FS
+
+// Chapters holds the directory articles.
+//
+//go:embed articles
+var Chapters embed.FS

@@ -3,6 +3,7 @@
 //	go run ./cmd/desktop
 //	go run ./cmd/desktop -lesson compaction -at pass -lang ru -theme dark
 //	go run ./cmd/desktop my.lesson
+//	go run ./cmd/desktop post.md
 //	go run ./cmd/desktop broker1/topic-0 broker2/topic-0
 package main
 
@@ -27,7 +28,7 @@ import (
 // The smallest window that still has everything.
 const minWidth, minHeight = 320, 480
 
-const usage = `usage: highwater-desktop [flags] [FILE.lesson | LINK | DIR...]
+const usage = `usage: highwater-desktop [flags] [FILE.md | FILE.lesson | LINK | DIR...]
 Pass a partition, log directory or archive to inspect it, or replicas to compare.
 Flags override the settings saved by the previous run.`
 
@@ -35,7 +36,7 @@ func main() {
 	o := desktop.Options{SystemLang: systemLang()}
 	flag.StringVar(&o.Lesson, "lesson", "", "open this `lesson`: a name or a .lesson file")
 	flag.StringVar(&o.At, "at", "", "go to this `stop`, or to a step by its number")
-	flag.StringVar(&o.Link, "link", "", "open this `link` to a moment in a lesson")
+	flag.StringVar(&o.Link, "link", "", "open this `link` to a chapter, or to a moment in a lesson")
 	flag.StringVar(&o.Lang, "lang", "", "`language`: en or ru")
 	flag.StringVar(&o.Theme, "theme", "", "`theme`: light, dark or contrast")
 	flag.StringVar(&o.Motion, "motion", "", "`motion`: full or none")

@@ -1,6 +1,9 @@
 package course
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Place is where a lesson stands on the route that the learner follows, in words.
 type Place struct {
@@ -35,6 +38,7 @@ type Progress struct {
 	Completed []string            `json:"completed,omitempty"`
 	Visited   map[string][]string `json:"visited,omitempty"` // stops of unfinished lessons
 	Solved    []string            `json:"solved,omitempty"`  // lessons whose tasks are done
+	Scenes    []string            `json:"scenes,omitempty"`  // LESSON/SCENE seen in chapters
 }
 
 // Done reports whether the lesson is completed.
@@ -59,6 +63,24 @@ func (p *Progress) Record(lesson string, v Visit) {
 	}
 	slices.Sort(seen)
 	p.Visited[lesson] = slices.Compact(seen)
+}
+
+// RecordScene notes that a figure, given as LESSON/SCENE, has been seen.
+func (p *Progress) RecordScene(scene string) {
+	if !slices.Contains(p.Scenes, scene) {
+		p.Scenes = append(p.Scenes, scene)
+	}
+}
+
+// CountRead counts the scenes whose figure has been seen, or whose lesson is completed.
+func (p *Progress) CountRead(scenes []string) (read int) {
+	for _, scene := range scenes {
+		if lesson, _, _ := strings.Cut(scene, "/"); slices.Contains(p.Scenes, scene) ||
+			p.Done(lesson) {
+			read++
+		}
+	}
+	return read
 }
 
 // Remaining lists the required lessons of a route that are not completed.

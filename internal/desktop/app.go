@@ -9,6 +9,7 @@ import (
 
 	"highwater/assets"
 	"highwater/internal/course"
+	"highwater/internal/publish/article"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
@@ -57,6 +58,7 @@ const (
 	lessonScreen
 	filesScreen
 	answerScreen
+	pageScreen
 )
 
 // App is the state of the window. It is not safe for concurrent use.
@@ -77,7 +79,7 @@ type App struct {
 	opening    bool // Kafka files are being opened
 	choosing   bool // a native dialog is open
 
-	stills stills
+	book book
 
 	catalog catalog
 	console console
@@ -115,6 +117,7 @@ func New(system System, o Options) (*App, error) {
 	}
 	a := &App{system: system, ownLessons: map[string]*lessonFile{}, results: make(chan func(), 8),
 		store: settingsFile{path: o.SettingsFile}, dirty: true, ownCluster: newOwnCluster()}
+	a.book = book{outlines: map[string]article.Outline{}, loaded: make(chan func(), 1)}
 	var err, unreadable error
 	if a.texts, err = i18n.Parse(assets.Texts); err != nil {
 		return nil, err
@@ -180,6 +183,8 @@ func (a *App) Title() string {
 	switch a.screen {
 	case lessonScreen:
 		parts = append(parts, a.session.Status().Title)
+	case pageScreen:
+		parts = append(parts, a.book.page.title())
 	case answerScreen:
 		parts = append(parts, a.say("box.kind."+string(a.boxView().Kind)))
 	case filesScreen:
@@ -188,11 +193,20 @@ func (a *App) Title() string {
 	return strings.Join(append(parts, "Highwater"), " · ")
 }
 
-// Idle reports whether the playhead is at rest. A lesson does not play while it is hidden.
+// Idle reports whether nothing on screen moves. A lesson or a figure does not play while it is
+// hidden.
 func (a *App) Idle() bool {
-	return a.screen != lessonScreen || a.dialog != nil || a.blank ||
-		a.session.Idle() && !a.session.Study(0)
+	switch {
+	case a.isCovered():
+		return true
+	case a.screen == lessonScreen:
+		return a.session.Idle() && !a.session.Study(0)
+	}
+	return !a.shownPage().isPlaying()
 }
+
+// isCovered is false for a menu, which leaves the picture in view.
+func (a *App) isCovered() bool { return a.blank || a.dialog != nil && !a.dialog.isMenu() }
 
 // studyPieces is how much of the trying of other settings fits beside a frame.
 const studyPieces = 16
@@ -202,10 +216,11 @@ const pollInterval = 500 * time.Millisecond
 
 // Tick advances playback and applies the results of background work.
 func (a *App) Tick(elapsed time.Duration) {
-	if !a.Idle() {
+	if a.screen == lessonScreen && !a.Idle() {
 		a.session.Tick(elapsed)
 		a.session.Study(studyPieces)
 	}
+	a.tickFigures(elapsed)
 	for len(a.results) > 0 {
 		a.finishJob()
 	}
@@ -220,6 +235,8 @@ func (a *App) poll(now time.Time) {
 		a.notify("")
 	}
 	a.reloadLessonFile()
+	a.reloadArticle()
+	a.recordScenes(now)
 	if a.screen != filesScreen && !a.opening {
 		a.closeInspector() // open files would keep a broker's deleted segments on disk
 	}
@@ -253,6 +270,10 @@ func (a *App) Wait() {
 	for a.jobs > 0 {
 		a.finishJob()
 	}
+	a.followLanguage()
+	for a.loadFigure(); a.book.loading; a.loadFigure() {
+		a.finishLoading()
+	}
 }
 
 func (a *App) say(key string, args ...any) string {
@@ -277,6 +298,14 @@ func (a *App) content() Content {
 }
 
 func (a *App) show(s screen) {
+	switch b := &a.book; {
+	case s == pageScreen:
+		b.isLatest, b.leftByLink = true, false
+	case s == lessonScreen:
+		b.isLatest, b.leftByLink = false, b.leftByLink || a.screen == pageScreen
+	default:
+		b.leftByLink = false
+	}
 	a.screen, a.dirty = s, true
 	a.started = a.started || s == lessonScreen
 	a.setDialog(nil)
@@ -303,13 +332,19 @@ func (a *App) replaceSessionPanel() {
 	case "review":
 		a.do("panel review")
 		if place := a.session.Status().Route; place != nil {
-			a.showRoute(course.Builtin().Find(place.ID))
+			a.showRoute(place.ID)
 		}
 	}
 }
 
 // rememberPlace records the position for "Continue", and the progress.
 func (a *App) rememberPlace() {
+	a.recordVisit()
+	if p := a.book.page; a.book.isLatest && p.chapter != nil {
+		anchor := p.outline.Sections[max(p.section(), 0)].ID
+		a.settings.Place = place{Title: p.title(), Link: "/articles/" + p.chapter.ID + "/#" + anchor}
+		return
+	}
 	if !a.started {
 		return
 	}
@@ -319,7 +354,6 @@ func (a *App) rememberPlace() {
 	if file := a.ownLessons[status.Lesson]; file != nil {
 		s.Place.File = file.path
 	}
-	a.recordVisit()
 }
 
 func (a *App) save() {

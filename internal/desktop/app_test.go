@@ -11,12 +11,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"highwater/docs"
+	"highwater/internal/publish/article"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 )
 
 func TestWheelAndScrollBarReachEveryLesson(t *testing.T) {
 	u := launch(t, Options{})
+	u.click(u.say("desktop.more"))
 	seen := ""
 	for range 16 {
 		seen += u.text()
@@ -26,8 +29,8 @@ func TestWheelAndScrollBarReachEveryLesson(t *testing.T) {
 		assert.Contains(t, seen, l.Title)
 		assert.Contains(t, seen, l.Part)
 	}
-	assert.NotContains(t, u.text(), "Chapters")
-	u.drag(u.find("@start/scroll").Mid(), draw.P(0, 0))
+	assert.NotContains(t, u.text(), "Open a Kafka directory")
+	u.drag(u.find("@dialog/scroll").Mid(), draw.P(0, 0))
 	u.click("Open the sandbox")
 	assert.Equal(t, "sandbox", u.session.Status().Lesson)
 	u.press("Space")
@@ -114,9 +117,11 @@ func TestDifferencesShowTheLessonsSection(t *testing.T) {
 	u := launch(t, Options{Lesson: "failover"})
 	u.click("Menu", "Reference", "Known differences")
 	assert.Contains(t, u.text(), "Known differences KIP-1279")
+	doc, err := article.Parse("differences.md", docs.Differences)
+	require.NoError(t, err)
 	for anchor, title := range map[string]string{"apache-kafka": "Apache Kafka",
 		"redpanda": "Redpanda", "": "Known differences"} {
-		assert.Equal(t, title, inlineText(differencesSection(anchor)[0]))
+		assert.Equal(t, title, article.PlainText(sectionOf(doc.Blocks(), anchor)[0].Spans))
 	}
 }
 

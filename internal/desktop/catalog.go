@@ -23,8 +23,6 @@ type catalog struct {
 	index    *lessonsearch.Index // built by the first search
 	results  []lessonsearch.Place
 	tooLong  bool
-
-	toSymptoms bool // scroll to them in the next frame
 }
 
 func (c *catalog) searching() bool { return strings.TrimSpace(c.query.String()) != "" }
@@ -130,10 +128,10 @@ func (c *column) searchResults() {
 
 type card struct {
 	title, detail string
+	note          string // under the detail
 	accent, done  bool
 	optional      bool
 	open          func()
-	still         func() *app.Session // drawn above the text; may be nil
 }
 
 func (a *App) lessonCard(p lessonsearch.Place) card {
@@ -187,9 +185,6 @@ func (c *column) card(id string, entry card, b draw.Box) {
 	c.kit.Rect(b, style.Round(9))
 	c.cardText(entry, b, c.view)
 	mark := draw.B(b.Right()-25, b.Y+11, 18, 18)
-	if entry.still != nil {
-		mark.Y += (b.W - 24) / pictureRatio
-	}
 	if entry.done {
 		c.kit.Icon(ui.Check, mark.Mid(), 13, t.Live.Edge)
 	}
@@ -198,11 +193,6 @@ func (c *column) card(id string, entry card, b draw.Box) {
 // cardText draws the part of a card's text that is in view, and returns the card's height.
 func (a *App) cardText(entry card, b, view draw.Box) float32 {
 	text := column{App: a, x: b.X + 12, y: b.Y + 10, width: b.W - 40, view: view}
-	if entry.still != nil {
-		text.width = b.W - 24
-		text.picture(entry.still, text.row(text.width/pictureRatio))
-		text.y, text.width = text.y+6, b.W-40
-	}
 	if entry.optional {
 		entry.title += " (" + a.say("route.optional") + ")"
 	}
@@ -212,6 +202,10 @@ func (a *App) cardText(entry card, b, view draw.Box) float32 {
 		text.rich(entry.title, a.kit.T.Words(theme.Lead).Bold())
 		text.y -= 5
 		text.hint(entry.detail)
+	}
+	if entry.note != "" {
+		text.y -= 5
+		text.rich(entry.note, a.kit.T.Words(theme.Small).Bold().In(a.kit.T.Mute))
 	}
 	return text.y - b.Y + 2
 }

@@ -12,6 +12,9 @@ type control struct {
 	click  func()
 	drag   func(at draw.Pt, first bool)
 	cursor string
+	// enter follows the arrival of the pointer, and drop the end of a drag.
+	enter func()
+	drop  func(completed bool)
 }
 
 // controls are those of the last frame.

@@ -28,6 +28,8 @@ type dialog struct {
 	height   float32 // needed by the content in the last frame
 }
 
+func (d *dialog) isMenu() bool { return d.anchor != draw.Pt{} }
+
 func (a *App) setDialog(d *dialog) { a.dialog, a.controls.selected, a.dirty = d, 0, true }
 
 func (a *App) closeDialog() { a.setDialog(nil) }
@@ -38,7 +40,7 @@ func (a *App) drawDialog() {
 		return
 	}
 	a.controls.choices = nil
-	isMenu := d.anchor != draw.Pt{}
+	isMenu := d.isMenu()
 	b, outside := draw.B(0, window.H*0.08, min(680, window.W-16), window.H*0.86), window
 	if d.wide {
 		b.W = min(920, window.W-16)
@@ -144,6 +146,10 @@ func (a *App) drawNotice() {
 		return
 	}
 	t, window := a.kit.T, a.layout.window
+	if footer := a.layout.footer; !footer.Empty() {
+		a.kit.TextIn(footer, a.notice.text, t.Words(theme.Small).In(t.Mute).At(draw.Middle))
+		return
+	}
 	w := t.Words(theme.Body).In(t.Paper)
 	width := min(w.Width(a.notice.text)+4, window.W-48, 640)
 	height := float32(len(wrap(a.notice.text, w, width))) * theme.Leading(w.Px)

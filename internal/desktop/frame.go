@@ -6,7 +6,7 @@ import (
 	"highwater/viz/ui"
 )
 
-const toolbarHeight = 44
+const toolbarHeight, footerHeight = 44, 20
 
 // The smallest layout, in points. Text is enlarged only as far as this still fits.
 const minWidth, minHeight = 320, 400
@@ -21,6 +21,8 @@ type layout struct {
 	// form has the sheet. With formInColumn, it takes the place of the content's column.
 	form         draw.Box
 	formInColumn bool
+	// footer has the notices of a presentation, so that they cover nothing.
+	footer draw.Box
 }
 
 func (a *App) arrange(w, h float32) layout {
@@ -31,7 +33,9 @@ func (a *App) arrange(w, h float32) layout {
 	l := layout{zoom: min(zoom, max(1, min(w/minWidth, h/minHeight)))}
 	l.window = draw.B(0, 0, w/l.zoom, h/l.zoom)
 	l.content = l.window
-	if !a.toolbarHides() {
+	if a.toolbarHides() {
+		l.footer, l.content = l.window.CutBottom(footerHeight, 0)
+	} else {
 		_, l.content = l.window.CutTop(toolbarHeight, 0)
 	}
 	switch {
@@ -50,7 +54,9 @@ func (a *App) arrange(w, h float32) layout {
 // Frame draws the window. It returns the same pointer until the picture changes.
 func (a *App) Frame(w, h float32) *draw.Frame {
 	l := a.arrange(w, h)
-	a.session.HideHeader(!a.toolbarHides())
+	a.session.HideHeader(true)
+	a.session.Present(a.toolbarHides())
+	a.followLanguage()
 	a.followCluster()
 	a.recordVisit()
 	var inner *draw.Frame
@@ -92,6 +98,9 @@ func (a *App) build(w, h float32) {
 		a.kit.At(draw.UI, func() {
 			if a.screen == startScreen {
 				a.drawStart(a.layout.content)
+			}
+			if a.screen == pageScreen {
+				a.drawPage(a.layout.content)
 			}
 			if s := a.sheet(); s != nil && !a.layout.form.Empty() {
 				a.drawSheet(s, a.layout.form)

@@ -65,20 +65,24 @@ func (a *App) Key(chord string) bool {
 	switch {
 	case a.blank:
 		a.blank = false
-	case a.formKey(chord), a.focusKey(chord):
+	case a.formKey(chord), a.focusKey(chord), a.pageKey(chord):
+	case chord == "Alt+ArrowLeft" && a.canGoBack():
+		a.goBack()
 	case chord == "Escape":
 		a.escape()
 	case a.dialog != nil && a.dialog.key != nil && a.dialog.key(chord):
 	case a.dialog == nil && a.screen == startScreen && !a.catalog.searching() &&
-		(chord == "ArrowLeft" || chord == "ArrowRight"):
-		a.slideHook(sliderKeys[chord])
+		nudgeKeys[chord] != 0:
+		a.nudgeHook(nudgeKeys[chord])
 	case f != nil && a.fieldKey(f, chord), a.shortcut(chord):
 	case a.dialog != nil || a.screen == startScreen:
 		a.listKey(chord)
 	case f != nil && !strings.HasPrefix(chord, "Page") && !strings.HasPrefix(chord, "Control"):
 		a.consoleKey(chord)
-	case a.screen == lessonScreen && (chord == "KeyB" || chord == "Period"):
+	case a.canPresent() && (chord == "KeyB" || chord == "Period"):
 		a.blank = true
+	case a.screen == pageScreen:
+		return false
 	case a.screen == lessonScreen && chord == "Backquote":
 		a.togglePanel(consoleTab)
 	default:
@@ -184,11 +188,13 @@ func (a *App) escape() {
 		a.closeDialog()
 	case a.screen == startScreen && len(a.catalog.query.text) > 0:
 		a.showStart()
-	case a.screen != startScreen && a.content().Key("Escape"):
+	case a.content() != nil && a.content().Key("Escape"):
 	case a.panelVisible():
 		a.panel.tab = ""
 	case a.presenting || a.system.Fullscreen():
 		a.present(false)
+	case a.canGoBack():
+		a.goBack()
 	case a.screen != lessonScreen && a.started:
 		a.show(lessonScreen)
 	case a.screen == filesScreen:

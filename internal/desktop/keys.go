@@ -21,6 +21,7 @@ var (
 		{"F11", "desktop.fullscreen"},
 		{"B", "desktop.blank"},
 		{"Esc", "desktop.key-escape"},
+		{"Alt ←", "desktop.back"},
 		{"Ctrl +", "desktop.larger"},
 		{"Ctrl −", "desktop.smaller"},
 		{"Ctrl 0", "desktop.normal-size"},

@@ -58,9 +58,8 @@ func (a *App) openLink(link string) error {
 	if box.IsLink(link) {
 		return a.openBoxLink(link)
 	}
-	if r := linkedChapter(link); r != nil {
-		a.showRoute(r)
-		return nil
+	if isOwn, err := a.openBookLink(link); isOwn {
+		return err
 	}
 	id := linkedLesson(link)
 	if id == "" {

@@ -21,8 +21,8 @@ type lessonFile struct {
 
 func isLessonFile(path string) bool { return strings.EqualFold(filepath.Ext(path), ".lesson") }
 
-// Open opens links, lesson files, a file of configs, and Kafka directories, files or archives.
-// Errors appear in the window.
+// Open opens links, articles, lesson files, a file of configs, and Kafka directories, files or
+// archives. Errors appear in the window.
 func (a *App) Open(targets ...string) {
 	var kafkaFiles []string
 	var problems error
@@ -33,6 +33,8 @@ func (a *App) Open(targets ...string) {
 			err = a.openLink(target)
 		case errors.Is(err, os.ErrNotExist):
 			err = errors.New(a.say("desktop.missing", "path", target))
+		case isArticleFile(target) && (err != nil || !info.IsDir()):
+			err = a.openArticle(target)
 		case isLessonFile(target):
 			err = a.openLessonFile(target)
 		case err == nil && !info.IsDir() && len(targets) == 1 && a.screen != filesScreen &&

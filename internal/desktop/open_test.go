@@ -39,7 +39,7 @@ func TestLessonFileIsReloadedAndItsErrorsAreShown(t *testing.T) {
 	text := fileText(t, russianLesson)
 	u := launch(t, Options{})
 	u.os.chosen = tempFile(t, "Мой урок.LESSON", "\ufeff"+strings.ReplaceAll(text, "\n", " \r\n"))
-	u.click("Open a file", "next")
+	u.click(u.say("desktop.more"), "Open a file", "next")
 	assert.Contains(t, u.text(), "Пришёл второй заказ")
 	edit := func(old, new string) {
 		require.NoError(t, os.WriteFile(u.os.chosen, []byte(strings.Replace(text, old, new, 1)), 0))
@@ -61,7 +61,7 @@ func TestLessonFileIsReloadedAndItsErrorsAreShown(t *testing.T) {
 func TestWithoutSystemTools(t *testing.T) {
 	u := launch(t, Options{})
 	u.os.err = ErrNoTool
-	u.click("Open a file")
+	u.click(u.say("desktop.more"), "Open a file")
 	assert.Contains(t, u.text(), "zenity")
 	u.click("testdata"+separator, "orders.lesson", "Меню", "Вид", "English")
 	u.click("Menu", "File", "Copy link")
@@ -100,8 +100,8 @@ func TestDamagedSettings(t *testing.T) {
 	for text, want := range map[string]string{
 		`{"lang": "r`:                                       "settings file is damaged",
 		`{"lang": "ru", "textSize": "big"}`:                 "Файл настроек повреждён",
-		"\ufeff{\"lang\": \"ru\"} \r\n":                     "Учиться",
-		`{"lang": "fr", "theme": "pink", "textSize": -100}`: "Learn",
+		"\ufeff{\"lang\": \"ru\"} \r\n":                     "Начать",
+		`{"lang": "fr", "theme": "pink", "textSize": -100}`: "New to Kafka?",
 	} {
 		u := launch(t, Options{SettingsFile: tempFile(t, "desktop.json", text)})
 		assert.Contains(t, u.text(), want)

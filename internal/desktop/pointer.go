@@ -33,13 +33,17 @@ func (a *App) Pointer(x, y float32, kind app.PointerKind) string {
 	}
 	revealed := at.Y < 6 || a.toolbarRevealed && at.Y < toolbarHeight
 	a.dirty = a.dirty || id != p.hovered || kind != app.PointerMove || revealed != a.toolbarRevealed
+	if enter := a.controls.byID[id].enter; enter != nil && id != p.hovered && a.Idle() {
+		enter()
+	}
 	p.hovered, a.toolbarRevealed = id, revealed
+	a.pointInPage(at, id, kind == app.PointerDown)
 	if kind == app.PointerDown {
 		a.focus.pointAt(at)
 		a.pointInForm(id)
 	}
 	if left {
-		p.pressed = ""
+		a.release(false)
 	}
 	if id == "" && p.pressed == "" {
 		return a.pointAtContent(at, kind)
@@ -59,9 +63,17 @@ func (a *App) Pointer(x, y float32, kind app.PointerKind) string {
 		if held.click != nil && p.pressed == id {
 			held.click()
 		}
-		p.pressed = ""
+		a.release(true)
 	}
 	return ""
+}
+
+// release ends a press. It is not completed if the pointer has left the window.
+func (a *App) release(completed bool) {
+	if drop := a.controls.byID[a.pointer.pressed].drop; drop != nil {
+		drop(completed)
+	}
+	a.pointer.pressed = ""
 }
 
 func (a *App) pointAtContent(at draw.Pt, kind app.PointerKind) string {
@@ -92,6 +104,7 @@ func (a *App) Wheel(x, y, dx, dy float32, zoom bool) bool {
 		if s.Box.Has(at) || a.dialog != nil || a.screen == startScreen {
 			s.By(dy * listSpeed)
 			a.pointer.hovered, a.dirty = "", true
+			a.pointInPage(draw.Pt{}, "", false)
 			return true
 		}
 	}

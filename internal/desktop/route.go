@@ -1,12 +1,7 @@
 package desktop
 
 import (
-	"strconv"
-	"strings"
-
 	"highwater/internal/course"
-	"highwater/internal/course/lessonsearch"
-	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )
@@ -19,65 +14,13 @@ func (a *App) recordVisit() {
 	}
 }
 
-// follow returns a function that opens a link.
-func (a *App) follow(link string) func() {
-	return func() { a.reportOpenError(a.openLink(link)) }
-}
-
-func (a *App) progressText(r *course.Route) string {
-	all := len(r.Required())
-	return a.say("route.progress", "n", all-len(a.settings.Remaining(r)), "of", all)
-}
-
-func (a *App) routeCard(r *course.Route) card {
-	return card{title: a.say(r.TitleKey()), open: func() { a.showRoute(r) },
-		still:  func() *app.Session { return a.still(stillKey{stop: r.Picture}) },
-		detail: a.say(r.AboutKey()) + " *" + a.progressText(r) + "*",
-		done:   len(a.settings.Remaining(r)) == 0}
-}
-
-// continuation leads to the first lesson of a route that is not completed, or to the next chapter.
-func (a *App) continuation(r *course.Route) action {
-	left, next := a.settings.Remaining(r), course.Builtin().After(r)
-	switch {
-	case len(left) == 0 && next != nil:
-		return action{label: a.say("route.next", "title", a.say(next.TitleKey())),
-			run: a.continuation(next).run}
-	case len(left) == 0 || len(left) == len(r.Required()):
-		return action{label: a.say("route.start"), run: a.follow(r.Link(r.Required()[0]))}
+// showRoute opens a route's chapter. One without a chapter has only the list of lessons.
+func (a *App) showRoute(id string) {
+	if r := course.Builtin().Find(id); r.IsChapter {
+		a.chapterOpener(r, continueAnchor)()
+	} else {
+		a.showLessonList()
 	}
-	return action{label: a.say("route.continue"), run: a.follow(r.Link(left[0]))}
-}
-
-// showRoute lists a route's lessons with the learner's progress.
-func (a *App) showRoute(r *course.Route) {
-	a.setDialog(&dialog{title: a.say(r.TitleKey()), body: func(c *column) {
-		c.hint(c.say(r.AboutKey()))
-		next := c.continuation(r)
-		list := []card{{title: next.label, detail: c.progressText(r), open: next.run, accent: true}}
-		for _, id := range r.Assumes {
-			if first := course.Builtin().Find(id); len(c.settings.Remaining(first)) > 0 {
-				list = append(list, card{open: func() { c.showRoute(first) },
-					title: c.say("route.assumes", "title", c.say(first.TitleKey()))})
-			}
-		}
-		c.cards("route", c.width/2-8, list)
-		list = nil
-		number := 0
-		for _, l := range r.Lessons {
-			if l.Absorbed || l.Prerequisite {
-				continue
-			}
-			entry := c.lessonCard(lessonsearch.Place{Lesson: l.ID})
-			entry.open, entry.optional = c.follow(r.Link(l.ID)), l.Optional
-			if !l.Optional {
-				number++
-				entry.title = strconv.Itoa(number) + ". " + entry.title
-			}
-			list = append(list, entry)
-		}
-		c.cards("route", c.width, list)
-	}})
 }
 
 // drawPlace draws the route, a mark for each of its lessons and the position, as far as they fit
@@ -95,8 +38,7 @@ func (a *App) drawPlace(b draw.Box, place *course.Place, titleWidth float32) dra
 		marks = 0
 	}
 	area, rest := b.CutLeft(name+marks+position, 0)
-	if name > 0 && a.clickable(area, "place", place.Title,
-		func() { a.showRoute(course.Builtin().Find(place.ID)) }) {
+	if name > 0 && a.clickable(area, "place", place.Title, func() { a.showRoute(place.ID) }) {
 		words = words.In(t.Ink)
 	}
 	if name > 0 {
@@ -129,14 +71,10 @@ func (a *App) optionalActions() (list []action) {
 	return list
 }
 
-// linkedChapter returns the route whose page a site's address names, or nil.
+// linkedChapter returns the route whose page an address names, or nil.
 func linkedChapter(link string) *course.Route {
-	path, _, _ := strings.Cut(link, "#")
-	for _, r := range course.Builtin() {
-		if strings.HasSuffix(path, "/articles/"+r.ID+"/") ||
-			strings.HasSuffix(path, "/routes/"+r.ID+"/") {
-			return r
-		}
+	if m := bookAddress.FindStringSubmatch(link); m != nil {
+		return course.Builtin().Find(m[2])
 	}
 	return nil
 }

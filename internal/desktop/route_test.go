@@ -19,21 +19,8 @@ func (u *user) readToTheEnd() {
 	}
 }
 
-// scrollTo turns the wheel until a control is in the middle of the window or the list ends.
-func (u *user) scrollTo(label string) {
-	for range 100 {
-		for _, hit := range u.look().Hits {
-			if hit.Say == label && hit.Box.Mid().Y > 150 && hit.Box.Mid().Y < u.size.Y-120 {
-				return
-			}
-		}
-		u.Wheel(700, 500, 0, 100, false)
-	}
-}
-
-func TestTheBasicsFromTheStartScreenToTheNextChapter(t *testing.T) {
-	u := launch(t, Options{Lang: "en"})
-	u.click("Learn")
+func TestTheLessonsOfTheBasicsLeadToThoseOfTheNextChapter(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Lesson: "basics"})
 	for _, place := range []string{"1 of 3", "2 of 3", "3 of 3"} {
 		assert.Contains(t, u.text(), "Basics "+place)
 		u.readToTheEnd()
@@ -46,8 +33,8 @@ func TestTheBasicsFromTheStartScreenToTheNextChapter(t *testing.T) {
 func TestProgressSurvivesARestartAndIsNotEarnedBySkipping(t *testing.T) {
 	o := Options{Lang: "en", SettingsFile: tempFile(t, "desktop.json", "{}")}
 	u := launch(t, o)
-	u.scrollTo("Storage")
-	u.click("Storage", "Start", "next")
+	u.enter("segments")
+	u.click("next")
 	u.press("End")
 	u.Close()
 	assert.Empty(t, u.settings.Completed)
@@ -60,8 +47,8 @@ func TestProgressSurvivesARestartAndIsNotEarnedBySkipping(t *testing.T) {
 	}
 	u.readToTheEnd()
 	assert.Equal(t, []string{"segments"}, u.settings.Completed, "both visits count")
-	u.click("@place", "Continue")
-	assert.Equal(t, "retention", u.session.Status().Lesson)
+	u.click("@place")
+	assert.Equal(t, 1, u.book.page.section(), "the chapter opens after the completed lesson's scene")
 }
 
 func TestOptionalLessonsAreOfferedAtTheEnd(t *testing.T) {
@@ -76,31 +63,20 @@ func TestTheStartScreenOpensWithTheHookAndItsSlider(t *testing.T) {
 	assert.Contains(t, u.text(), "The deleted key is back")
 	u.press("ArrowLeft", "ArrowLeft")
 	assert.Contains(t, u.text(), "alice stays deleted")
-	rail := u.find("@hook")
+	rail := u.find("@page/figure/0/handle")
 	u.drag(rail.Mid(), draw.P(rail.Right(), rail.Mid().Y))
 	assert.Contains(t, u.text(), "The deleted key is back")
 	assert.Same(t, u.look(), u.look(), "an idle window is not redrawn")
 
-	u.press("Tab", "Enter")
-	assert.Equal(t, course.Builtin().Hook().Picture.Lesson, u.session.Status().Lesson)
-	assert.Equal(t, 0, u.session.Status().StopIndex)
-}
-
-func TestEveryChapterHasAPicture(t *testing.T) {
-	u := launch(t, Options{Lang: "en"})
-	u.size = draw.P(1440, 2000)
-	u.look()
-	for _, r := range course.Builtin().Chapters() {
-		assert.NotNil(t, u.stills.sessions[stillKey{stop: r.Picture}], r.ID)
-	}
-	assert.Empty(t, u.os.terminal)
+	u.press("Tab", "Tab", "Enter")
+	assert.Equal(t, course.Builtin().Hook(), u.book.page.chapter)
 }
 
 func TestSavedProgressShowsOnTheRoutes(t *testing.T) {
 	for saved, want := range map[string]string{
-		fileText(t, released.Dir3425614a+"/desktop.json"):     "2 of 7 completed",
-		`{"visited": 7, "completed": ["compaction", "gone"]}`: "1 of 7 completed",
-		`{"completed": ["compa`:                               "0 of 7 completed",
+		fileText(t, released.Dir3425614a+"/desktop.json"):     "2 of 7 scenes read",
+		`{"visited": 7, "completed": ["compaction", "gone"]}`: "1 of 7 scenes read",
+		`{"completed": ["compa`:                               "Chapter 3",
 	} {
 		u := launch(t, Options{Lang: "en", SettingsFile: tempFile(t, "desktop.json", saved)})
 		u.scrollTo("Storage")
@@ -108,15 +84,23 @@ func TestSavedProgressShowsOnTheRoutes(t *testing.T) {
 	}
 }
 
-func TestTheStartScreenOffersThreeWaysAtEverySize(t *testing.T) {
-	for _, size := range []draw.Pt{{X: 1440, Y: 900}, {X: 1366, Y: 650}, {X: 760, Y: 460},
+func TestTheStartScreenHasTheBookAndTheBoxAndOneButtonForTheRest(t *testing.T) {
+	u := launch(t, Options{Lang: "ru"})
+	for _, r := range course.Builtin().Chapters() {
+		assert.Less(t, u.find(u.say(r.TitleKey())).Bottom(), u.find(u.say("desktop.box")).Y)
+	}
+	assert.LessOrEqual(t, len(u.controls.choices), 9)
+	for _, u.size = range []draw.Pt{{X: 1440, Y: 900}, {X: 1366, Y: 650}, {X: 760, Y: 460},
 		{X: 390, Y: 844}} {
-		u := launch(t, Options{Lang: "ru"})
-		u.size = size
-		for _, way := range []string{"Учиться", "Открыть песочницу", "Найти по симптому"} {
-			assert.LessOrEqual(t, u.find(way).Bottom(), size.Y, "%s at %v", way, size)
-		}
-		u.click("Найти по симптому", "Записи идут не по порядку")
+		u.showStart()
+		assert.Contains(t, u.text(), "Как устроен лог Kafka")
+		assert.LessOrEqual(t, u.find("Начать").Bottom(), u.size.Y)
+		assert.Empty(t, draw.Check(u.look()))
+		u.scrollTo(u.say("desktop.more"))
+		u.click(u.say("desktop.more"))
+		u.scrollTo("Записи идут не по порядку")
+		u.click("Записи идут не по порядку")
 		assert.Equal(t, "reorder", u.session.Status().Lesson)
+		u.started, u.settings.Place = false, place{}
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
+	"highwater/internal/publish/article"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )
@@ -17,84 +18,137 @@ func (a *App) showStart() {
 	a.show(startScreen)
 }
 
+// followLanguage reads the page on screen again after a change of language.
+func (a *App) followLanguage() {
+	lang := string(a.lang())
+	if a.screen == pageScreen && a.book.page.lang != lang {
+		a.rereadPage()
+	}
+	if a.screen != startScreen || a.book.hook != nil && a.book.hook.lang == lang {
+		return
+	}
+	block, err := article.HookBlock(a.articleOptions(lang))
+	if err != nil {
+		panic(err) // it is built in
+	}
+	doc, err := article.Parse("hook", []byte(block))
+	if err != nil {
+		panic(err)
+	}
+	a.book.hook = newPage(doc, lang)
+}
+
+// nudgeHook moves the handle of the start screen's figure.
+func (a *App) nudgeHook(by int) {
+	if hook := a.book.hook; hook != nil && hook.figures[0].player != nil {
+		hook.figures[0].player.Nudge(by)
+	}
+}
+
+// The sizes of the start screen, in points.
+const (
+	startWidth, startGap = 1160, 14
+	chapterCardWidth     = 230
+)
+
+// drawStart puts the field at the top while it has a text, with the results under it.
 func (a *App) drawStart(b draw.Box) {
-	width := min(b.W-2*scrollBarWidth, 1160)
-	top := &column{App: a, x: (b.W - width) / 2, y: b.Y + 14, width: width, view: b}
-	a.drawField(top.row(fieldHeight), &a.catalog.query, a.say("desktop.box"), a.kit.T.Words(14))
-	_, list := b.CutTop(top.y-b.Y, 12)
-	a.scroll("start", &a.catalog.scroller, list, func(c *column) {
-		c.x, c.width = top.x, top.width
-		if a.catalog.searching() {
+	width := min(b.W-2*scrollBarWidth, startWidth)
+	top := &column{App: a, x: (b.W - width) / 2, y: b.Y + startGap, width: width, view: b}
+	a.book.hook.begin()
+	if a.catalog.searching() {
+		top.boxField()
+		_, b = b.CutTop(top.y-b.Y, startGap)
+	}
+	a.scroll("start", &a.catalog.scroller, b, func(c *column) {
+		if c.x, c.width = top.x, top.width; a.catalog.searching() {
 			c.boxResults()
 			return
 		}
+		c.y += startGap
 		c.welcome()
-		c.heading(a.say("front.files"))
-		c.cards("files", 300, []card{
-			{title: a.say("desktop.open-folder"), detail: a.say("desktop.open-folder-about"),
-				open: func() { a.chooseAndOpen(OpenFolder) }},
-			{title: a.say("desktop.open-file"), detail: a.say("desktop.open-file-about"),
-				open: func() { a.chooseAndOpen(OpenFile) }}})
-		var routes []card
+		var chapters []card
 		for _, r := range course.Builtin().Chapters() {
-			routes = append(routes, a.routeCard(r))
+			chapters = append(chapters, a.chapterCard(r))
 		}
-		c.heading(a.say("page.chapters"))
-		c.cards("chapter", 300, routes)
-		c.symptoms()
-		c.lessons()
-		c.y += 16
+		c.heading(a.say("front.book"))
+		c.cards("chapter", max(chapterCardWidth, c.width/4), chapters)
+		c.heading(a.say("front.odd"))
+		c.boxField()
+		c.y += startGap
+		c.cards("more", c.width, []card{{title: a.say("desktop.more"), open: a.showMore}})
 	})
 }
 
-// welcome is the first screen: what this is, a failure with its slider, and the three ways in.
+func (c *column) boxField() {
+	c.drawField(c.row(fieldHeight), &c.catalog.query, c.say("desktop.box"), c.kit.T.Words(14))
+}
+
+// welcome says what this is, beside a failure whose cause the reader can drag.
 func (c *column) welcome() {
-	const waysHeight, pictureShare, twoColumns = 116, 0.6, 600
-	hook := course.Builtin().Hook()
-	claim := c.kit.T.Words(min(max(min(c.width/38, c.view.H/22), 18), 30)).Bold()
-	introduce := func(c *column) {
-		c.rich(c.say("front.hook"), claim)
-		c.rich(c.say("front.picture"), c.kit.T.Words(theme.Lead))
-		c.cards("hook", c.width, []card{{title: c.say("route.begin") + " →",
-			open: c.follow(hook.Link(hook.Picture.Lesson))}})
+	const pictureWidth, besideFrom, gap = wideFigure * leastScale, 900, 36
+	const leastClaim, mostClaim, claimsInWidth = 24, 38, 30
+	text, picture := *c, *c
+	if c.width >= besideFrom {
+		text.width = c.width - pictureWidth - gap
+		picture.x, picture.width = c.x+c.width-pictureWidth, pictureWidth
+		text.y += gap
 	}
-	if c.width < twoColumns {
-		introduce(c)
-		c.drawHook(c.row(c.width / pictureRatio))
-	} else {
-		row := c.row(max(min(c.width*pictureShare/pictureRatio, c.view.H-waysHeight), 120))
-		box, row := row.CutRight(row.H*pictureRatio, 32)
-		text := &column{App: c.App, x: row.X, y: row.Y + row.H/8, width: row.W, view: c.view}
-		introduce(text)
-		c.drawHook(box)
-		c.y = max(c.y, text.y)
-		if !text.target.Empty() {
-			c.target = text.target
+	t := c.kit.T
+	claim := float32(int(min(max(c.width/claimsInWidth, leastClaim), mostClaim)))
+	text.rich(c.say("front.hook"), t.Words(claim).Bold())
+	text.rich(c.say("front.claim"), t.Words(theme.Head))
+	text.rich(c.say("front.picture"), t.Words(theme.Lead).In(t.Mute))
+	text.cards("way", chapterCardWidth, []card{c.learnCard(),
+		{title: c.say("route.begin") + " →", detail: c.say(course.Builtin().Hook().TitleKey()),
+			open: c.chapterOpener(course.Builtin().Hook(), "")}})
+	if c.width < besideFrom {
+		picture.y = text.y
+		picture.x, picture.width = c.x+max(c.width-pictureWidth, 0)/2, min(c.width, pictureWidth)
+	}
+	pageColumn{column: &picture, page: c.book.hook}.figure(0)
+	c.y, c.target = max(text.y, picture.y), text.target
+}
+
+func (a *App) chapterCard(r *course.Route) card {
+	scenes := a.outlineOf(r).Scenes()
+	read := a.settings.CountRead(scenes)
+	entry := card{title: a.say(r.TitleKey()), detail: a.say(r.AboutKey()), note: a.chapterLength(r),
+		open: a.chapterOpener(r, ""), done: read == len(scenes)}
+	if read > 0 {
+		entry.note = a.say("route.scenes-read", "n", read, "of", len(scenes))
+	}
+	return entry
+}
+
+func (a *App) sandboxCard() card {
+	return card{title: a.say("front.sandbox-open"), detail: a.say("front.sandbox-about"),
+		open: a.lessonCard(lessonsearch.Place{Lesson: course.Sandbox}).open}
+}
+
+// showMore lists what the start screen leaves out.
+func (a *App) showMore() {
+	const cardWidth = 280
+	a.setDialog(&dialog{title: a.say("desktop.more"), wide: true, body: func(c *column) {
+		c.cards("tool", cardWidth, []card{a.sandboxCard(),
+			{title: a.say("desktop.open-folder"), detail: a.say("desktop.open-folder-about"),
+				open: func() { a.chooseAndOpen(OpenFolder) }},
+			{title: a.say("desktop.open-file"), detail: a.say("desktop.open-file-about"),
+				open: func() { a.chooseAndOpen(OpenFile) }},
+			{title: a.say("front.terms"), open: a.showGlossary},
+			{title: a.say("front.procedures"), open: func() { a.showProcedure("") }}})
+		var symptoms []card
+		for _, id := range lessonsearch.Symptoms {
+			symptoms = append(symptoms, card{title: a.say("front.symptom-" + id),
+				open: a.lessonCard(lessonsearch.Place{Lesson: id}).open})
 		}
-	}
-	c.y += 8
-	c.cards("way", 190, []card{c.learnCard(),
-		{title: c.say("front.sandbox-open"), detail: c.say("front.sandbox-about"),
-			open: c.lessonCard(lessonsearch.Place{Lesson: course.Sandbox}).open},
-		{title: c.say("front.look-up"), detail: c.say("desktop.look-up-about"),
-			open: func() { c.catalog.toSymptoms = true }}})
+		c.heading(a.say("front.symptoms"))
+		c.cards("symptom", cardWidth, symptoms)
+		c.lessons()
+	}})
 }
 
-func (c *column) symptoms() {
-	if c.catalog.toSymptoms {
-		c.target = draw.B(c.x, c.y, c.width, c.view.H)
-		c.catalog.toSymptoms, c.controls.selected = false, len(c.controls.choices)+1
-	}
-	var list []card
-	for _, id := range lessonsearch.Symptoms {
-		list = append(list, card{title: c.say("front.symptom-" + id),
-			open: c.lessonCard(lessonsearch.Place{Lesson: id}).open})
-	}
-	c.heading(c.say("front.symptoms"))
-	c.cards("symptom", 340, list)
-}
-
-// learnCard starts the course, or continues where the learner left off.
+// learnCard continues where the reader left off, or else with the first scene that is not read.
 func (a *App) learnCard() card {
 	entry := card{title: a.say("route.continue"), accent: true}
 	if p := a.settings.Place; p.Link != "" {
@@ -102,26 +156,33 @@ func (a *App) learnCard() card {
 		if l, ok := a.findLesson(linkedLesson(p.Link)); ok && p.File == "" {
 			entry.detail = l.Title // in the current language
 		}
+		if r := linkedChapter(p.Link); r != nil {
+			entry.detail = a.say(r.TitleKey())
+		}
 		return entry
 	}
-	for _, id := range slices.Backward(a.settings.Completed) {
-		if r := course.Builtin().Of(id, ""); r != nil {
-			entry.detail, entry.open = a.say(r.TitleKey()), a.continuation(r).run
+	chapters := course.Builtin().Chapters()
+	for _, r := range slices.Backward(chapters) {
+		if a.settings.CountRead(a.outlineOf(r).Scenes()) > 0 {
+			entry.detail, entry.open = a.say(r.TitleKey()), a.chapterOpener(r, continueAnchor)
 			return entry
 		}
 	}
-	return card{title: a.say("desktop.learn"), detail: a.say("desktop.learn-about"), accent: true,
-		open: a.continuation(course.Builtin()[0]).run}
+	return card{title: a.say("route.start"), detail: a.say("front.newcomer"), accent: true,
+		open: a.chapterOpener(chapters[0], "")}
 }
 
 // resume returns to where the user left off, in this run or the previous one.
 func (a *App) resume() {
-	if a.started {
+	p := a.settings.Place
+	if r := linkedChapter(p.Link); r != nil && a.book.page != nil && a.book.page.chapter == r {
+		a.showPage(a.book.page)
+		return
+	} else if r == nil && a.started {
 		a.show(lessonScreen)
 		return
 	}
 	var err error
-	p := a.settings.Place
 	if p.File != "" {
 		lang := a.session.Status().Lang
 		err = a.openLessonFile(p.File)

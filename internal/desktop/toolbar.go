@@ -4,14 +4,15 @@ import (
 	"slices"
 	"strconv"
 
-	"highwater/internal/course"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
-func (a *App) toolbarHides() bool { return a.presenting && a.screen == lessonScreen }
+func (a *App) canPresent() bool { return a.screen == lessonScreen || a.screen == pageScreen }
+
+func (a *App) toolbarHides() bool { return a.presenting && a.canPresent() }
 
 func (a *App) drawToolbar() {
 	if a.toolbarHides() && !a.toolbarRevealed && a.dialog == nil {
@@ -30,6 +31,12 @@ func (a *App) drawToolbar() {
 	}
 	add(action{label: a.say("desktop.menu"), icon: ui.Menu, run: a.showMainMenu,
 		on: a.dialog != nil && a.dialog.anchor == a.menuAnchor()}, iconButtonWidth)
+	if a.canGoBack() {
+		var back draw.Box
+		label := "← " + a.say("desktop.back")
+		back, rest = rest.CutLeft(a.buttonWidth(label), 12)
+		a.button(back, "toolbar/back", action{label: label, run: a.goBack})
+	}
 	// The menu has all of these too, so a narrow window can leave groups out.
 	for _, group := range append([][]action{a.answerTools()}, a.tools()...) {
 		if len(group) == 0 {
@@ -65,6 +72,10 @@ func (a *App) toolWidth(act action) float32 {
 // drawTitle names the lesson, after its place on the route, or its group if there is room.
 func (a *App) drawTitle(b draw.Box) {
 	t, status := a.kit.T, a.session.Status()
+	if p := a.book.page; a.screen == pageScreen {
+		a.kit.TextIn(b, a.pageName(p), t.Words(theme.Head).Bold())
+		return
+	}
 	if a.screen != lessonScreen {
 		a.kit.TextIn(b, "Highwater", t.Words(theme.Head).Bold())
 		return
@@ -92,6 +103,8 @@ func (a *App) tools() [][]action {
 	switch {
 	case a.screen == startScreen, a.screen == answerScreen:
 		return [][]action{a.languageActions()}
+	case a.screen == pageScreen:
+		return a.pageTools()
 	case a.screen == filesScreen:
 		return [][]action{a.inspectorTools()}
 	case !status.Experimenting && !a.panelVisible():
@@ -174,6 +187,10 @@ func (a *App) mainMenu() []action {
 		return items
 	case startScreen:
 		return items[1:]
+	case pageScreen:
+		return append(items, a.contentsAction(),
+			action{label: a.say("front.terms"), run: a.showGlossary},
+			action{label: a.say("ui.keys"), run: a.showKeys})
 	case filesScreen:
 		return append(items, a.inspectorTools()...)
 	}
@@ -254,7 +271,7 @@ func (a *App) lessonMenu() []action {
 	}
 	if place := status.Route; place != nil {
 		items = append(items, action{label: place.Title + "…",
-			run: func() { a.showRoute(course.Builtin().Find(place.ID)) }})
+			run: func() { a.showRoute(place.ID) }})
 	}
 	if place := status.Route; place != nil {
 		items = append(items,
@@ -313,6 +330,9 @@ func (a *App) toggleFullscreen() {
 
 // present enters or leaves full screen without the toolbar.
 func (a *App) present(on bool) {
+	if on && !a.presenting {
+		a.book.talk = talk{}
+	}
 	a.presenting, a.toolbarRevealed = on, false
 	a.system.SetFullscreen(on)
 	if a.notify(""); on {

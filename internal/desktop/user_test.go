@@ -60,7 +60,13 @@ func launch(t *testing.T, o Options) *user {
 
 func (u *user) look() *draw.Frame {
 	u.Wait()
-	for i := 0; i < 100 && !u.Idle() && u.session.Status().Incident == nil; i++ {
+	ticks := 100
+	if u.shownPage() != nil { // a figure begins once it has been drawn
+		u.Frame(u.size.X, u.size.Y)
+		u.tickFigures(0)
+		ticks = 600
+	}
+	for i := 0; i < ticks && !u.Idle() && u.session.Status().Incident == nil; i++ {
 		u.Tick(100 * time.Millisecond)
 	}
 	return u.Frame(u.size.X, u.size.Y)

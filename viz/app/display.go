@@ -13,7 +13,8 @@ type display struct {
 	// What "auto" means.
 	systemDark, systemReduced, systemContrast bool
 
-	noHeader bool // a window's toolbar shows the title and the tools
+	noHeader   bool // a window's toolbar shows the title and the tools
+	presenting bool
 }
 
 func newDisplay(o Options) display {
@@ -72,5 +73,13 @@ func (s *Session) Contrast(more bool) {
 func (s *Session) HideHeader(hide bool) {
 	d := s.display
 	d.noHeader = hide
+	s.setDisplay(d)
+}
+
+// Present makes frames give a lesson's picture the whole width, with the stop's one line under it.
+// A question, a task and an experiment keep their words and controls.
+func (s *Session) Present(on bool) {
+	d := s.display
+	d.presenting = on
 	s.setDisplay(d)
 }

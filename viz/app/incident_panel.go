@@ -22,6 +22,9 @@ func (s *Session) addIncident(p *view.Panel) {
 	if s.figure.Caption == nil {
 		p.News = s.newsBeside(p.Caption)
 	}
+	if model.Outcome != nil && p.News == "" {
+		p.Outcome = model.Outcome.Headline
+	}
 	p.IncidentButton = view.Button{Label: s.say("page.happened"), Line: incidentview.ToggleLine,
 		On: s.menu.panel == incidentName}
 	if len(model.Starters) > 0 {

@@ -33,8 +33,20 @@ func (s *Session) panelOf() *view.Panel {
 		s.addTools(p)
 		s.addWords(p)
 		s.addLinks(p)
+		p.Slide = s.slideLine(p)
 	}
 	return p
+}
+
+// slideLine is all that a presentation says at this moment, or "" if it needs the column.
+func (s *Session) slideLine(p *view.Panel) string {
+	r := s.run()
+	stop := r.StopAhead(s.playhead.Beat)
+	if !s.display.presenting || !p.Reading || stop < 0 || stop >= len(r.Stops) || r.Forked ||
+		!player.InStory(&r.Stops[stop]) || p.Question != nil || s.menu.panel != "" {
+		return ""
+	}
+	return r.StopTitle(stop, s.lang)
 }
 
 // addTools adds the header and the transport.

@@ -47,6 +47,10 @@ func content(k ui.Kit, in *view.Input) {
 		}
 		onStage(k, in, draw.B(0, 0, in.W, in.H).Pad(0, 8), form)
 	default:
+		if in.Panel != nil && in.Panel.Slide != "" {
+			slide(k, in)
+			break
+		}
 		p := arrange(k, in)
 		if !in.NoHeader {
 			header(k, in, p.header)
@@ -58,6 +62,14 @@ func content(k ui.Kit, in *view.Input) {
 		transport(k, in, p.transport, p.form)
 	}
 	light(k, in)
+}
+
+// slide draws the picture of a presentation, and its line.
+func slide(k ui.Kit, in *view.Input) {
+	const lineSize, lineRows, margin = 19, 2, 16
+	line, stage := draw.B(0, 0, in.W, in.H).CutBottom(lineRows*theme.Leading(lineSize), 0)
+	onStage(k, in, stage.Pad(0, stageUnder), formOf(in))
+	paragraph(k, line.Pad(margin, 0), in.Panel.Slide, k.T.Words(lineSize).Bold().At(draw.Middle))
 }
 
 // onStage draws the worlds, or what has been counted in many.

@@ -124,6 +124,9 @@ func (c panel) told() {
 	p := c.in.Panel
 	c.place()
 	c.Paragraph(p.Heading, c.lead.Bold())
+	if !beside(c.in) {
+		c.Paragraph(p.Outcome, c.lead.Bold())
+	}
 	if p.Verdict != "" {
 		c.Card(draw.Fill(c.T.Card), c.T.Wood, func() { c.prose(p.Verdict, c.Body) })
 	}

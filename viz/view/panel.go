@@ -26,6 +26,7 @@ type Panel struct {
 	Navigation        []Button // Back and Next
 	Takeaway          string   // shown at the last stop
 	News              string   // replaces Caption beside an incident's outcome
+	Outcome           string   // its headline, for a frame that has no room for the incident
 	LongestCaption    string   // room is reserved for it, so that the stage keeps its size
 	Speeds            []Button
 	Question          *Question
@@ -51,6 +52,9 @@ type Panel struct {
 	Experiment Button        // switches to experimenting and back; Off where only one applies
 	Choices    []ChoiceGroup // Variants and Try, each once, where they matter
 	Heading    string        // above the caption of a stop with advice
+
+	// Slide, in a presentation, replaces the column and the transport.
+	Slide string
 
 	Slider  *Slider
 	Picture Button   // switches to the full picture and back; has no line if there is only one

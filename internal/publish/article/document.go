@@ -96,6 +96,11 @@ func (d *Document) err() error {
 	if len(all) == 0 {
 		return nil
 	}
+	return d.named(all)
+}
+
+// named gives problems the document's name, and sorts them.
+func (d *Document) named(all Problems) Problems {
 	for i := range all {
 		all[i].File = d.Name
 	}

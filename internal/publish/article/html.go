@@ -48,23 +48,36 @@ func rawHTML(html string) ast.Node {
 // markRowsOfLinks gives the class "links" to each paragraph that has nothing else.
 func (d *Document) markRowsOfLinks() {
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
-		isRow := n.Kind() == ast.KindParagraph
-		for part := n.FirstChild(); part != nil && isRow; part = part.NextSibling() {
-			words, isText := part.(*ast.Text)
-			isRow = part.Kind() == ast.KindLink ||
-				isText && len(bytes.TrimSpace(words.Value(d.body))) == 0
-		}
-		if isRow {
+		if d.isRowOfLinks(n) {
 			n.SetAttributeString("class", []byte("links"))
 		}
 	}
 }
 
+func (d *Document) isRowOfLinks(n ast.Node) bool {
+	isRow := n.Kind() == ast.KindParagraph
+	for part := n.FirstChild(); part != nil && isRow; part = part.NextSibling() {
+		words, isText := part.(*ast.Text)
+		isRow = part.Kind() == ast.KindLink ||
+			isText && len(bytes.TrimSpace(words.Value(d.body))) == 0
+	}
+	return isRow
+}
+
+func attribute(n ast.Node, name string) string {
+	value, _ := n.AttributeString(name)
+	text, _ := value.([]byte)
+	return string(text)
+}
+
+func isFolded(n ast.Node) bool {
+	return n.Kind() == ast.KindHeading && attribute(n, "class") == "folded"
+}
+
 // foldSections hides the text under each heading with the class "folded", up to the next heading.
 func (d *Document) foldSections() {
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
-		class, _ := n.AttributeString("class")
-		if name, _ := class.([]byte); n.Kind() != ast.KindHeading || string(name) != "folded" {
+		if !isFolded(n) {
 			continue
 		}
 		last := n

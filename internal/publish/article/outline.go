@@ -10,6 +10,7 @@ import (
 type Outline struct {
 	Sections []Section
 	Words    int      // of its prose
+	Minutes  int      // that it is said to take
 	Links    []string // their destinations
 }
 
@@ -18,6 +19,9 @@ type Section struct {
 	ID, Title string
 	Scenes    []string // of its figures, as LESSON/SCENE
 }
+
+// A reader's pace.
+const wordsPerMinute, figuresPerMinute = 200, 2
 
 // Outline must be called before HTML.
 func (d *Document) Outline() (o Outline) {
@@ -45,7 +49,16 @@ func (d *Document) Outline() (o Outline) {
 		}
 		return ast.WalkContinue, nil
 	})
+	o.Minutes = o.Words/wordsPerMinute + len(d.Figures)/figuresPerMinute + 1
 	return o
+}
+
+// Scenes lists those of all sections.
+func (o Outline) Scenes() (scenes []string) {
+	for _, section := range o.Sections {
+		scenes = append(scenes, section.Scenes...)
+	}
+	return scenes
 }
 
 // Scene names what a figure shows, as LESSON/SCENE. It is empty unless that is a scene.

@@ -33,6 +33,8 @@ type Options struct {
 	Cache  *Cache // optional
 	// NoWarnings saves the time that looking for them takes.
 	NoWarnings bool
+	// TrustsTerms saves the time that checking their objects takes, for a text that has been tested.
+	TrustsTerms bool
 	// LightStills is for a page on which the recordings at once replace the stills.
 	LightStills bool
 	// Progress, if set, gets a line now and then during a long recording, from any goroutine.
@@ -50,15 +52,26 @@ func (d *Document) Play(o Options) error {
 	return d.err()
 }
 
-// Check is Play without the drawing.
-func (d *Document) Check(o Options) error {
-	o.Lang, d.images = cmp.Or(o.Lang, d.lang), o.Images
+// prepare completes the options, and gives the blocks their texts.
+func (d *Document) prepare(o *Options) error {
+	o.Lang = cmp.Or(o.Lang, d.lang)
+	if d.texts != nil && d.images == o.Images && d.notesLang == cmp.Or(o.Lang, "en") {
+		return nil // figures that have been opened are in use
+	}
 	texts, err := i18n.Parse(o.Texts)
 	if err != nil {
 		return err
 	}
 	d.SetTexts(texts, o.Lang)
-	d.texts, d.notesLang = texts, cmp.Or(o.Lang, "en")
+	d.texts, d.notesLang, d.images = texts, cmp.Or(o.Lang, "en"), o.Images
+	return nil
+}
+
+// Check is Play without the drawing.
+func (d *Document) Check(o Options) error {
+	if err := d.prepare(&o); err != nil {
+		return err
+	}
 	byLesson := map[string][]*Figure{}
 	for i, f := range d.Figures {
 		f.number = i + 1
@@ -73,18 +86,18 @@ func (d *Document) Check(o Options) error {
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for _, figures := range byLesson {
-		group.Go(func() error { return d.checkLesson(figures, o) })
+		group.Go(func() error {
+			_, err := d.checkLesson(figures, o)
+			return err
+		})
 	}
 	if err := group.Wait(); err != nil {
 		return err
 	}
-	for _, l := range d.links {
-		d.checkLink(l)
-	}
 	if o.Lang == "" {
 		d.warnOfLanguage()
 	}
-	return d.err()
+	return d.Err()
 }
 
 // Files returns what Play has made, by paths relative to the root of the assets.
@@ -126,8 +139,9 @@ func (l lessonSource) session(texts string) (*app.Session, error) {
 
 func (f *Figure) isOwn() bool { return f.holder != nil || isLessonFile(f.value("lesson")) }
 
-// checkLesson checks the figures of one lesson in one session, which keeps their runs.
-func (d *Document) checkLesson(figures []*Figure, o Options) error {
+// checkLesson checks the figures of one lesson in one session, which keeps their runs. It
+// returns that session, unless the lesson cannot be played.
+func (d *Document) checkLesson(figures []*Figure, o Options) (*app.Session, error) {
 	name, own := figures[0].value("lesson"), figures[0].isOwn()
 	builtin := slices.IndexFunc(o.Lessons, func(s app.Source) bool {
 		return own || s.Name == name+".lesson"
@@ -138,17 +152,17 @@ func (d *Document) checkLesson(figures []*Figure, o Options) error {
 				"`highwater lessons`, a .lesson file, or the id of a lesson in an earlier block",
 				name)
 		}
-		return nil
+		return nil, nil
 	}
 	source := lessonSource{builtin: o.Lessons[builtin]}
 	s, err := source.session(o.Texts)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if own {
-		if err := d.openOwnLesson(s, figures[0], &source); err != nil {
+	if holder := cmp.Or(figures[0].holder, figures[0]); own {
+		if err := d.openOwnLesson(s, holder, &source); err != nil {
 			d.addLessonError(figures[0], err)
-			return nil
+			return nil, nil
 		}
 	}
 	l := s.History().Lesson
@@ -165,17 +179,17 @@ func (d *Document) checkLesson(figures []*Figure, o Options) error {
 		}
 		if len(f.problems) == 0 {
 			f.link, f.version = link, published.VersionOf(s.History().Lesson)
-			if d.hasTerms(f) {
+			if !o.TrustsTerms && d.hasTerms(f) {
 				if err := f.findObjects(s); err != nil {
-					return err
+					return nil, err
 				}
 			}
 			if err := d.review(f, s, o); err != nil {
-				return err
+				return nil, err
 			}
 		}
 	}
-	return nil
+	return s, nil
 }
 
 func isLessonFile(name string) bool { return strings.EqualFold(filepath.Ext(name), ".lesson") }

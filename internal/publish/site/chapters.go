@@ -13,27 +13,18 @@ import (
 	"highwater/internal/publish/article"
 )
 
-// A reader's pace, for the minutes that a chapter is said to take.
-const wordsPerMinute, figuresPerMinute = 200, 2
-
 // chapter is a chapter in one language, as its own page and the links to it show it.
 type chapter struct {
 	*course.Route
 	article.Outline
-	Href            string // relative to the root of the site
-	Number, Minutes int
+	Href   string // relative to the root of the site
+	Number int
 
 	doc *article.Document
 }
 
 // Scenes lists them as LESSON/SCENE, with spaces between.
-func (c chapter) Scenes() string {
-	var scenes []string
-	for _, section := range c.Sections {
-		scenes = append(scenes, section.Scenes...)
-	}
-	return strings.Join(scenes, " ")
-}
+func (c chapter) Scenes() string { return strings.Join(c.Outline.Scenes(), " ") }
 
 // chapters reads those that the site has.
 func (p sheet) chapters() (list []chapter, err error) {
@@ -46,7 +37,6 @@ func (p sheet) chapters() (list []chapter, err error) {
 			return nil, err
 		}
 		c.Outline = c.doc.Outline()
-		c.Minutes = c.Words/wordsPerMinute + len(c.doc.Figures)/figuresPerMinute + 1
 		list = append(list, c)
 	}
 	return list, nil

@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"sync"
 
-	"highwater/internal/course"
 	"highwater/internal/publish/article"
-	"highwater/viz/app"
 )
 
 // blockKey is a figure of one of the site's own pages.
@@ -45,33 +43,17 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 
 func playBlock(src sources, name string, key blockKey) (doc *article.Document, err error) {
 	isHook := key.source == hookSource
+	o := article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang, NoWarnings: true,
+		LightStills: !isHook}
 	if isHook {
-		if key.source, err = hookBlock(src); err != nil {
+		if key.source, err = article.HookBlock(o); err != nil {
 			return nil, err
 		}
 	}
 	if doc, err = article.Parse(name, []byte(key.source)); err != nil {
 		return nil, err
 	}
-	return doc, doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang,
-		NoWarnings: true, LightStills: !isHook})
-}
-
-// hookBlock is the hook's scene, up to its stop.
-func hookBlock(src sources) (string, error) {
-	hook := course.Builtin().Hook().Picture
-	s, err := app.New(app.Options{Lessons: src.indexed, Texts: src.texts, Start: hook.Lesson,
-		DeferParsing: true, Chrome: app.Plate, Motion: "none"})
-	if err != nil {
-		return "", err
-	}
-	for _, stop := range s.History().Stops {
-		if stop.ID == hook.ID {
-			return fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nto: %s\nlines: titles\n```\n",
-				hook.Lesson, stop.Scene.Name, hook.ID), nil
-		}
-	}
-	return "", fmt.Errorf("routes.txt: lesson %s has no stop %s", hook.Lesson, hook.ID)
+	return doc, doc.Play(o)
 }
 
 // addFigure records a block, and adds its files.

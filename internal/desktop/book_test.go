@@ -1,0 +1,110 @@
+//go:build full
+
+package desktop
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
+	"highwater/internal/publish/article"
+	"highwater/viz/draw"
+)
+
+func eachChapter(t *testing.T, check func(t *testing.T, u *user)) {
+	for _, r := range course.Builtin().Chapters() {
+		for _, lang := range languages {
+			t.Run(r.ID+"/"+lang, func(t *testing.T) {
+				t.Parallel()
+				u := openChapter(t, lang+"/articles/"+r.ID+"/")
+				require.NoError(t, u.book.page.problems)
+				check(t, u)
+			})
+		}
+	}
+}
+
+func TestEveryChapterIsWholeAndLegibleAtEverySize(t *testing.T) {
+	letters := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	eachChapter(t, func(t *testing.T, u *user) {
+		p := u.book.page
+		for i, size := range []draw.Pt{{X: 1440, Y: 900}, {X: 800, Y: 600}, {X: 390, Y: 844}} {
+			u.size = size
+			u.do("theme " + themes[i])
+			u.press("Home")
+			for offset := float32(-1); offset < p.scroller.Offset; u.press("PageDown") {
+				offset = p.scroller.Offset
+				assert.Empty(t, draw.Check(u.look()), "%v at %v", size, offset)
+			}
+		}
+		u.size = draw.P(800, 20000)
+		shown := strings.ReplaceAll(letters(u.text()), "→", "")
+		for _, b := range p.blocks {
+			if assert.Contains(t, shown, letters(article.PlainText(b.Spans))); b.Folded {
+				break
+			}
+		}
+	})
+}
+
+func TestEveryLinkOfTheChaptersOpens(t *testing.T) {
+	eachChapter(t, func(t *testing.T, u *user) {
+		p := u.book.page
+		for _, address := range p.outline.Links {
+			if !strings.HasPrefix(address, "../../") {
+				continue
+			}
+			u.followInPage(p, &article.Link{Address: address})
+			if _, isTerm := u.linkedTerm(address); strings.Contains(address, "/glossary/") {
+				assert.True(t, isTerm, address)
+			}
+			assert.True(t, u.dialog != nil || u.screen == lessonScreen, address)
+			assert.Empty(t, u.os.terminal+u.os.clipboard, address)
+			u.show(pageScreen)
+		}
+	})
+}
+
+// slideFaults looks for crossed text in a figure's own frame: the tolerance for that is in points,
+// and does not grow with a slide.
+func (u *user) slideFaults() []draw.Fault {
+	faults := draw.Check(u.look())
+	if s := u.currentSlide(); s.Kind == article.FigureBlock {
+		faults = slices.DeleteFunc(faults, func(f draw.Fault) bool { return f.Kind == draw.Crossed })
+		faults = append(faults, draw.Check(u.player(s.Figure).Frame)...)
+	}
+	return faults
+}
+
+func TestEveryChapterCanBePresentedWithPageDownAlone(t *testing.T) {
+	const pressesMax = 120
+	eachChapter(t, func(t *testing.T, u *user) {
+		p := u.book.page
+		for _, u.size = range []draw.Pt{{X: 1920, Y: 1080}, {X: 1024, Y: 768}} {
+			u.press("Home", "F5")
+			before := ""
+			for presses := 0; u.notice.text != u.say("desktop.talk-end"); presses++ {
+				require.Less(t, presses, pressesMax)
+				place := fmt.Sprint(u.size, " slide ", u.book.talk.at+1, ", press ", presses)
+				assert.Empty(t, u.slideFaults(), place)
+				assert.NotEqual(t, before, u.look().String(), "nothing happened at %s", place)
+				if s := u.currentSlide(); s.Kind != article.FigureBlock || u.player(s.Figure).Asks() {
+					assert.False(t, u.book.talk.scroller.Overflows(), place)
+				}
+				before = u.look().String()
+				u.press("PageDown")
+			}
+			for i, f := range p.figures {
+				assert.Empty(t, f.player.Refusal, "figure %d", i+1)
+				assert.True(t, f.player.IsMachine || f.player.Share() == 1, "figure %d", i+1)
+			}
+			clear(p.quizzes)
+			u.press("Escape")
+		}
+	})
+}

@@ -1,0 +1,218 @@
+package figure
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"highwater/internal/publish/article"
+	"highwater/internal/ui/bare"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+)
+
+// Look is how a figure is drawn.
+type Look struct {
+	Width float32
+	// Theme is the session's name for it, and Page the colours around the figure.
+	Theme   string
+	Page    theme.Page
+	Reduced bool // motion
+}
+
+// Player is a figure with the state of its reader.
+type Player struct {
+	*article.Live
+	// Frame is the picture, and Report what it offers.
+	Frame  *draw.Frame
+	Report bare.Report
+	// Refusal says why the reader's last value or move was refused.
+	Refusal string
+	// Quiz is nil unless the figure asks a question.
+	Quiz *Quiz
+	// TaskMoves are those that the reader has made in a task.
+	TaskMoves []string
+
+	look Look
+	// hold is the stop at which it waits for an answer, until the reader acts.
+	hold string
+	// usualChoice is the command of the author's own value.
+	usualChoice string
+	// chosenAt is the stop at which a move has last set that value, or another.
+	chosenAt string
+	// played is set once it has begun by itself, and touched once the reader has used it.
+	played, touched bool
+	// contrasted is set once a talk has shown the other outcome.
+	contrasted bool
+}
+
+// New returns a figure at its start or, with reduced motion, at its still.
+func New(live *article.Live, look Look) (*Player, error) {
+	p := &Player{Live: live, look: look}
+	if err := p.Restart(); err != nil {
+		return nil, err
+	}
+	for !p.IsMachine && p.Session.Study(1) { // the thresholds of its handle
+	}
+	p.update()
+	return p, nil
+}
+
+// Restart forgets all that the reader has done.
+func (p *Player) Restart() error {
+	*p = Player{Live: p.Live, look: p.look, hold: p.Hold}
+	if p.Question != nil {
+		p.Quiz = NewQuiz(p.Question)
+	}
+	if err := p.Session.OpenLink(p.Link); err != nil {
+		return err
+	}
+	p.run(append(p.lookCommands(), "pause")...)
+	if control := p.Report.Control; control != nil {
+		p.usualChoice = control.Choice
+	}
+	switch {
+	case p.IsMachine || p.Task != nil:
+	case !p.look.Reduced:
+		p.seek(0)
+	case p.hold != "":
+		p.run("seek stop=" + p.hold)
+	}
+	if p.Refusal != "" {
+		return errors.New(p.Refusal)
+	}
+	return nil
+}
+
+// SetLook draws the figure anew, if the look has changed.
+func (p *Player) SetLook(look Look) {
+	if look != p.look {
+		p.look = look
+		p.run(p.lookCommands()...)
+	}
+}
+
+func (p *Player) lookCommands() []string {
+	motion := "motion full"
+	if p.look.Reduced {
+		motion = "motion none"
+	}
+	if p.Theme != "" {
+		return []string{motion, "theme " + p.Theme}
+	}
+	return []string{motion, "theme " + p.look.Theme,
+		fmt.Sprintf("colours text=%s ground=%s", p.look.Page.Text, p.look.Page.Ground)}
+}
+
+// run gives commands up to the first that is refused, and reports whether none was.
+func (p *Player) run(commands ...string) bool {
+	defer p.update()
+	for _, command := range commands {
+		if p.Session.Do(command) != nil {
+			p.Refusal = p.Session.Status().Console.Error
+			return false
+		}
+	}
+	return true
+}
+
+func (p *Player) update() {
+	p.Frame = p.Session.Frame(p.look.Width, p.Session.FigureHeight(p.look.Width))
+	p.Report = p.Session.FigureReport()
+	if p.Quiz != nil && !p.Report.Playing {
+		p.Quiz.judge()
+	}
+}
+
+// Arrive plays up to the first decision, when the figure is first in view.
+func (p *Player) Arrive() {
+	if p.played || p.look.Reduced || p.Task != nil {
+		return
+	}
+	p.played = true
+	if p.CanPlay() {
+		p.run("play until=move")
+	}
+}
+
+// Tick lets time pass, and reports whether that has changed the figure.
+func (p *Player) Tick(elapsed time.Duration) bool {
+	version := p.Session.Version()
+	p.pass(elapsed)
+	if version == p.Session.Version() {
+		return false
+	}
+	p.update()
+	return true
+}
+
+// pass is Tick without the drawing.
+func (p *Player) pass(elapsed time.Duration) {
+	if p.Session.Idle() {
+		return
+	}
+	p.Session.Tick(elapsed)
+	if held := p.stopIndex(p.hold); held >= 0 &&
+		p.Session.FigureReport().Beat >= p.Report.Stops[held].Beat {
+		p.seek(float32(held))
+	}
+}
+
+func (p *Player) stopIndex(id string) int {
+	return slices.IndexFunc(p.Report.Stops, func(stop bare.Stop) bool { return stop.ID == id })
+}
+
+// HasStop reports whether a stop is in the figure's range.
+func (p *Player) HasStop(id string) bool { return p.stopIndex(id) >= 0 }
+
+// CanPlay is false for a figure that is one still.
+func (p *Player) CanPlay() bool { return len(p.Report.Stops) > 1 || p.Report.Endless }
+
+// reached is how near a stop the playhead must be to rest at it, in beats or in stops.
+const reached = 1e-3
+
+// Position is the playhead, counted in stops: 1.5 is halfway from the second to the third.
+func (p *Player) Position() float32 {
+	stops, beat := p.Report.Stops, p.Report.Beat
+	for i := 0; i+1 < len(stops); i++ {
+		if next := stops[i+1].Beat; beat+reached < next {
+			way := (beat - stops[i].Beat) / (next - stops[i].Beat)
+			if way < reached {
+				way = 0
+			}
+			return float32(i) + way
+		}
+	}
+	return p.lastPosition()
+}
+
+func (p *Player) lastPosition() float32 { return float32(max(len(p.Report.Stops)-1, 0)) }
+
+// Share is how much of the range has been played.
+func (p *Player) Share() float32 { return p.Position() / max(p.lastPosition(), 1) }
+
+func (p *Player) seek(position float32) {
+	stops, index := p.Report.Stops, int(position)
+	switch {
+	case index >= len(stops):
+	case position == float32(index):
+		p.run("seek stop=" + stops[index].ID)
+	default:
+		beat := draw.Lerp(stops[index].Beat, stops[index+1].Beat, position-float32(index))
+		p.run(fmt.Sprintf("seek beat=%.3f", beat))
+	}
+}
+
+// Line is the text under the picture: that of the stop at which it rests or for which it heads.
+func (p *Player) Line() string {
+	if machine := p.Report.Offer.Machine; machine != nil {
+		return machine.Line
+	}
+	for i, stop := range p.Report.Stops {
+		if float32(i) >= p.Position() {
+			return p.Live.Line(stop.ID)
+		}
+	}
+	return ""
+}

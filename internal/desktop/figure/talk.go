@@ -1,0 +1,112 @@
+package figure
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"highwater/internal/ui/bare"
+)
+
+// Begin readies the figure for a talk, in which it starts at its first stop whatever the motion.
+func (p *Player) Begin() error {
+	err := p.Restart()
+	if err == nil && !p.IsMachine && p.Task == nil {
+		p.seek(0)
+		p.Arrive()
+	}
+	return err
+}
+
+// HasBegun reports whether anybody has operated the figure.
+func (p *Player) HasBegun() bool { return p.touched }
+
+// Asks reports whether a talk shows the figure's question now: while the room answers, and after.
+func (p *Player) Asks() bool {
+	return p.waitsForAnswer() || p.Quiz != nil && p.Quiz.begun && !p.contrasted
+}
+
+func (p *Player) waitsForAnswer() bool {
+	return p.hold != "" && !p.Report.Playing && p.Position() == float32(p.stopIndex(p.hold))
+}
+
+// Advance does the next thing that a speaker would, and reports whether there was one. That is to
+// finish what is playing, to make the usual move, to show the answer, and then the other outcome.
+func (p *Player) Advance() bool {
+	switch {
+	case p.IsMachine || p.Task != nil:
+		return false
+	case p.Report.Playing:
+		p.finish()
+	case p.waitsForAnswer():
+		p.Answer(p.Quiz.right())
+	case p.Position() < p.lastPosition():
+		p.goOn()
+	case p.Asks() && p.Quiz.ShowRight():
+	default:
+		return p.contrast()
+	}
+	return true
+}
+
+// finish goes to where the figure would pause.
+func (p *Player) finish() {
+	const tick = 100 * time.Millisecond
+	for !p.Session.Idle() {
+		p.pass(tick)
+	}
+	p.update()
+}
+
+func (p *Player) goOn() {
+	moves := p.Report.Offer.Moves
+	usual := slices.IndexFunc(moves,
+		func(m bare.Move) bool { return cmp.Or(m.Choice, p.usualChoice) == p.usualChoice })
+	p.played, p.touched = true, true
+	switch {
+	case len(moves) > 0:
+		p.Move(moves[max(usual, 0)])
+	case p.waits():
+		p.run("play")
+	default:
+		p.run("play until=move")
+	}
+}
+
+// contrast shows, once, the nearest value of the control that ends differently.
+func (p *Player) contrast() bool {
+	control := p.Report.Control
+	if p.contrasted || control == nil || control.At < 0 {
+		return false
+	}
+	p.contrasted = true
+	other := otherOutcome(control.Positions, control.At)
+	switch {
+	case other < 0:
+		return false
+	case control.ByMoves:
+		p.act()
+		p.run(control.Positions[other].Line,
+			"seek stop="+cmp.Or(p.chosenAt, p.Report.Stops[0].ID), "play")
+	default:
+		p.Choose(other)
+	}
+	return true
+}
+
+// otherOutcome returns the nearest position with another tone, or else with other words, or -1.
+func otherOutcome(positions []bare.Position, at int) int {
+	own, worded := positions[at], -1
+	for distance := 1; distance < len(positions); distance++ {
+		for _, i := range []int{at - distance, at + distance} {
+			switch {
+			case i < 0 || i >= len(positions):
+			case positions[i].Tone != own.Tone:
+				return i
+			case positions[i].Outcome != own.Outcome && worded < 0:
+				worded = i
+			}
+		}
+	}
+	return worded
+}

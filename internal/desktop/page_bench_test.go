@@ -1,0 +1,77 @@
+package desktop
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
+)
+
+const frameTime = time.Second / 60
+
+func benchmarkedApp(b *testing.B, o Options) *App {
+	a, err := New(&fakeSystem{}, o)
+	require.NoError(b, err)
+	a.Frame(1440, 900)
+	a.Wait()
+	a.Frame(1440, 900)
+	return a
+}
+
+// BenchmarkChapterText is the time from a click on a chapter to its first frame.
+func BenchmarkChapterText(b *testing.B) {
+	a := benchmarkedApp(b, Options{Lang: "ru"})
+	for _, r := range course.Builtin().Chapters() {
+		b.Run(r.ID, func(b *testing.B) {
+			for b.Loop() {
+				a.book.page = nil
+				require.NoError(b, a.openChapter(r, ""))
+				a.Frame(1440, 900)
+			}
+		})
+	}
+}
+
+// BenchmarkFrame compares a chapter that is scrolled, while its figures play, with a lesson that
+// plays.
+func BenchmarkFrame(b *testing.B) {
+	b.Run("chapter", func(b *testing.B) {
+		a := benchmarkedApp(b, Options{Link: "/ru/articles/compaction-bug/"})
+		for b.Loop() {
+			offset := a.book.page.scroller.Offset
+			if a.Wheel(800, 400, 0, 10, false); a.book.page.scroller.Offset == offset {
+				a.Key("Home")
+			}
+			a.Tick(frameTime)
+			a.Frame(1440, 900)
+		}
+	})
+	b.Run("lesson", func(b *testing.B) {
+		a := benchmarkedApp(b, Options{Lang: "ru", Lesson: "deleted-comes-back"})
+		for b.Loop() {
+			if a.session.Status().AtEnd {
+				a.do("begin")
+			}
+			if a.session.Idle() {
+				a.do("next")
+			}
+			a.Tick(frameTime)
+			a.Frame(1440, 900)
+		}
+	})
+}
+
+// BenchmarkIdle is an update of a window in which nothing moves.
+func BenchmarkIdle(b *testing.B) {
+	for name, link := range map[string]string{"start": "", "chapter": "/en/articles/storage/"} {
+		b.Run(name, func(b *testing.B) {
+			a := benchmarkedApp(b, Options{Motion: "none", Link: link})
+			for b.Loop() {
+				a.Tick(0)
+				a.Frame(1440, 900)
+			}
+		})
+	}
+}

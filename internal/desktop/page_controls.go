@@ -1,0 +1,154 @@
+package desktop
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// The row under a figure's line: play, the bar of time, a way back and the menu.
+const (
+	controlsHeight = 40
+	controlsGap    = 8
+	controlsText   = 14
+)
+
+func (v figureView) drawControls(row draw.Box) {
+	menu, row := row.CutRight(controlsHeight, 0)
+	var back draw.Box
+	key, usable := v.TakeBackKey()
+	if key != "" {
+		const leastWidth, iconRoom = 104, 34
+		width := v.kit.T.Words(controlsText).Width(v.say(key)) + iconRoom
+		back, row = row.CutRight(max(width, leastWidth), controlsGap)
+	}
+	if v.CanPlay() && v.Task == nil {
+		play, bar := row.CutLeft(controlsHeight, controlsGap)
+		v.drawPlay(play)
+		if !v.Report.Endless {
+			v.drawTimeline(bar)
+		}
+	}
+	if key != "" {
+		v.drawTakeBack(back, v.say(key), usable)
+	}
+	v.drawMenuButton(menu)
+}
+
+func (v figureView) drawPlay(b draw.Box) {
+	const radius, iconSize, quiet = 14, 12, 0.45
+	t, icon, label := v.kit.T, ui.Play, v.say("embed.play")
+	if v.Report.Playing {
+		icon, label = ui.Pause, v.say("embed.pause")
+	}
+	edge := t.Ink.Fade(quiet)
+	if v.offer(pageStop{id: v.id("play"), label: label, box: b, press: v.Toggle}) {
+		edge = t.Ink
+	}
+	if v.visible(b) {
+		v.kit.Circle(b.Mid(), radius, draw.Edge(edge, 1.5))
+		v.kit.Icon(icon, b.Mid(), iconSize, t.Ink)
+	}
+}
+
+func (v figureView) drawTimeline(b draw.Box) {
+	const knob, thickness, quiet = 7, 2, 0.35
+	track := b.Pad(knob, (b.H-thickness)/2)
+	v.offer(pageStop{id: v.id("timeline"), label: v.say("embed.timeline"), box: b, nudge: v.Step,
+		drag: func(at draw.Pt, _ bool) { v.Scrub((at.X - track.X) / track.W) }})
+	if !v.visible(b) {
+		return
+	}
+	ink := v.kit.T.Ink
+	played, _ := track.CutLeft(track.W*v.Share(), 0)
+	v.kit.Rect(track, draw.Fill(ink.Fade(quiet)))
+	v.kit.Rect(played, draw.Fill(ink))
+	v.kit.Circle(draw.P(played.Right(), track.Mid().Y), knob, draw.Fill(ink))
+}
+
+// drawTakeBack keeps its room and the focus while it has no use.
+func (v figureView) drawTakeBack(b draw.Box, label string, usable bool) {
+	const iconRoom, iconSize, quiet = 26, 14, 0.35
+	stop := pageStop{id: v.id("back"), label: label, box: b}
+	opacity := float32(quiet)
+	if usable {
+		stop.press, opacity = v.TakeBack, 1
+		v.offerButton(stop)
+	} else {
+		v.offer(stop)
+	}
+	if v.visible(b) {
+		icon, rest := b.CutLeft(iconRoom, 0)
+		v.kit.Faded(opacity, func() {
+			v.kit.Icon(ui.Undo, icon.Mid(), iconSize, v.kit.T.Ink)
+			v.kit.TextIn(rest, label, v.kit.T.Words(controlsText))
+		})
+	}
+}
+
+func (v figureView) drawMenuButton(b draw.Box) {
+	const dot, pitch, menuHeight = 2, 7, 150
+	anchor := draw.P(b.X, min(b.Bottom(), v.layout.window.H-menuHeight))
+	label := v.say("embed.more")
+	v.offerButton(pageStop{id: v.id("menu"), label: label, box: b,
+		press: func() { v.showMenu(label, anchor, v.menuItems()) }})
+	for i := -1; i <= 1 && v.visible(b); i++ {
+		v.kit.Circle(draw.P(b.Mid().X+float32(i*pitch), b.Mid().Y), dot, draw.Fill(v.kit.T.Ink))
+	}
+}
+
+func (v figureView) menuItems() (items []action) {
+	if !v.IsInline {
+		items = append(items, action{label: v.say("embed.lesson"), run: v.openLesson})
+	}
+	if h := v.Handle(); v.Typed != "" && h != nil && h.Form == "" {
+		items = append(items, action{label: v.say("embed.type-value"), run: v.showTyping})
+	}
+	if v.IsMachine && !v.IsInline {
+		items = append(items, action{label: v.say("embed.copy-link"), run: func() {
+			if v.Copy(v.siteAddress() + v.LessonLink()) {
+				v.notify(v.say("page.copied"))
+			}
+		}})
+	}
+	return append(items, action{label: v.say("embed.source"), run: v.showSource})
+}
+
+func (v figureView) openLesson() {
+	var err error
+	if v.File != "" {
+		err = v.openLessonFile(v.File)
+	}
+	if err == nil {
+		err = v.openLink(v.LessonLink())
+	}
+	v.reportOpenError(err)
+}
+
+func (v figureView) showSource() {
+	v.setDialog(&dialog{title: v.say("embed.source"), submit: v.closeDialog, body: func(c *column) {
+		c.verbatim(v.Source, c.kit.T.Data(theme.Body))
+		c.y += controlsGap
+		c.buttons(action{label: c.say("front.copy"), on: true, run: func() { c.Copy(v.Source) }})
+	}})
+}
+
+// showTyping asks for a value of the handle.
+func (v figureView) showTyping() {
+	var input field
+	var refusal string
+	submit := func() {
+		if v.Player.Type(input.String()) {
+			v.closeDialog()
+		}
+		refusal, v.Refusal = v.Refusal, ""
+	}
+	control := v.Report.Control
+	v.setDialog(&dialog{title: control.Label, field: &input, submit: submit, body: func(c *column) {
+		c.drawField(c.row(fieldHeight), &input, control.Value, c.kit.T.Words(theme.Lead))
+		if c.y += controlsGap; refusal != "" {
+			c.rich(refusal, c.kit.T.Words(theme.Body).In(c.kit.T.Gone.Edge))
+		}
+		c.buttons(action{label: c.say("desktop.apply"), run: submit, on: true})
+	}})
+}

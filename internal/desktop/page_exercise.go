@@ -1,0 +1,159 @@
+package desktop
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/internal/desktop/figure"
+	"highwater/internal/publish/article"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+)
+
+type quiz = figure.Quiz
+
+// exerciseSize is that of the words of questions and tasks, in ems of the prose.
+const exerciseSize = 0.88
+
+func (c pageColumn) exerciseWords() draw.Words {
+	return c.kit.T.Words(float32(int(c.px*exerciseSize + 0.5)))
+}
+
+// quizOf returns the state of a question that stands in a block of its own.
+func (p *page) quizOf(question *article.Question) *quiz {
+	if p.quizzes[question] == nil {
+		p.quizzes[question] = figure.NewQuiz(question)
+	}
+	return p.quizzes[question]
+}
+
+func (c pageColumn) question(question *article.Question) {
+	q := c.page.quizOf(question)
+	c.onCard(c.kit.T.Panel, func(card pageColumn) {
+		card.answers(fmt.Sprintf("question/%p/", q), q, q.Toggle)
+	})
+}
+
+// exercise draws the question or the task under a figure, if it has one.
+func (v figureView) exercise() {
+	if v.Quiz == nil && v.Task == nil {
+		return
+	}
+	v.y += controlsGap
+	v.onCard(v.kit.T.Panel, func(card pageColumn) {
+		if v.pageColumn = card; v.Task != nil {
+			v.task()
+		} else {
+			v.prediction()
+		}
+	})
+}
+
+func (v figureView) prediction() {
+	t := v.kit.T
+	v.verbatim(strings.ToUpper(v.say("exercise.predict")), t.Words(theme.Small).Bold().In(t.Mute))
+	v.answers(v.id("answer/"), v.Quiz, func(answer int) {
+		v.Answer(answer)
+		v.reveal()
+	})
+	if v.isTalking() { // PgDn shows it
+		return
+	}
+	v.quietButton(v.id("show"), v.say("exercise.show"), func() {
+		v.PlayOn()
+		v.reveal()
+	})
+}
+
+// reveal scrolls the picture into view.
+func (v figureView) reveal() {
+	if !v.isTalking() {
+		v.page.scroller.Reveal(v.page.figures[v.index].box)
+	}
+}
+
+// answers draws a question with its answers, and under those that have been tried their verdicts.
+func (c pageColumn) answers(id string, q *quiz, choose func(answer int)) {
+	t, words := c.kit.T, c.exerciseWords()
+	c.rich(q.Text, words.Bold())
+	for i, answer := range q.Answers {
+		o := option{text: answer.Text, chosen: q.Chosen == i}
+		if c.isTalking() { // the key that gives it
+			o.text = fmt.Sprint(i+1, ". ", o.text)
+		}
+		if q.Shown[i] {
+			o.edge, o.reply = t.Gone.Edge, "*"+c.say("exercise.wrong")+"* "+answer.Reply
+		}
+		if q.Shown[i] && answer.Right {
+			o.edge, o.reply = t.Live.Edge, "*"+c.say("exercise.right")+"* "+answer.Reply
+		}
+		c.option(pageStop{id: fmt.Sprint(id, i), label: answer.Text, press: func() { choose(i) }}, o)
+	}
+}
+
+// option is an answer, or a move of a task.
+type option struct {
+	text, reply string
+	chosen      bool
+	edge        draw.RGBA // of its verdict
+}
+
+func (c pageColumn) option(stop pageStop, o option) {
+	const gap, radius, sideMargin, topMargin, richGap = 6, 12, 14, 8, 8
+	t, words := c.kit.T, c.exerciseWords()
+	style := draw.Fill(t.Card).Edged(t.Line, 1)
+	if o.chosen || o.edge.A > 0 || c.pointer.hovered == idPrefix+"page/"+stop.id {
+		style = style.Edged(cmp.Or(o.edge, t.Ink), 2)
+	}
+	stop.box = c.framed(style.Round(radius), draw.P(sideMargin, topMargin), func(inner pageColumn) {
+		if inner.rich(o.text, words); o.reply != "" {
+			inner.rich(o.reply, words)
+		}
+		inner.y -= richGap
+	})
+	c.offer(stop)
+	c.y += gap
+}
+
+// quietButton stands at the right end of a card's last row.
+func (c pageColumn) quietButton(id, label string, press func()) {
+	const margin = 6
+	words := c.kit.T.Words(controlsText).At(draw.Middle)
+	b, _ := c.row(draw.TargetMin).CutRight(words.Width(label)+2*margin, 0)
+	line := c.kit.T.Mute
+	if c.offer(pageStop{id: id, label: label, box: b, press: press}) {
+		line = c.kit.T.Ink
+	}
+	c.kit.TextIn(b, label, words)
+	c.kit.Rect(draw.B(b.X+margin, b.Bottom()-2, b.W-2*margin, 1), draw.Fill(line))
+	c.y -= margin
+}
+
+func (v figureView) task() {
+	t, goal, words := v.kit.T, v.Report.Goal, v.exerciseWords()
+	v.rich(v.Goal, words.Bold())
+	for _, move := range v.Task.Moves {
+		o := option{text: move.Title.In(v.Lang), chosen: slices.Contains(v.TaskMoves, move.ID)}
+		if o.chosen && v.TaskIsOver() {
+			o.edge = map[bool]draw.RGBA{true: t.Live.Edge, false: t.Gone.Edge}[goal.Done]
+		}
+		v.option(pageStop{id: v.id("task/" + move.ID), label: o.text, press: func() {
+			v.MoveInTask(move.ID)
+			v.reveal()
+		}}, o)
+	}
+	switch {
+	case v.Refusal != "":
+		v.rich(v.Refusal, words)
+	case goal == nil || v.Report.Playing:
+	case goal.Done:
+		v.rich("*"+v.say("embed.solved")+"* "+goal.Result, words)
+	case goal.Feedback != "":
+		v.rich(goal.Feedback, words)
+	}
+	if len(v.TaskMoves) > 0 {
+		v.quietButton(v.id("again"), v.say("page.try-again"), v.StartTaskAgain)
+	}
+}

@@ -1,0 +1,183 @@
+package desktop
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/internal/desktop/figure"
+	"highwater/internal/desktop/prose"
+	"highwater/internal/ui/bare"
+	"highwater/internal/ui/vector"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+)
+
+// A figure is laid out in one of two widths, as on the site, and then scaled to its place.
+const (
+	wideFigure, narrowFigure = 720, 360
+	// leastScale keeps its smallest text legible.
+	leastScale, mostNarrowScale = 0.85, 1.25
+	awaitedHeight               = 440
+)
+
+func figureWidthIn(room float32) float32 {
+	if room < wideFigure*leastScale {
+		return narrowFigure
+	}
+	return wideFigure
+}
+
+// figurePrefix begins the ids of a figure's controls, which go on with its index.
+const figurePrefix = "figure/"
+
+// figureBoxOf is where the last frame had the figure that a control belongs to.
+func (p *page) figureBoxOf(id string) draw.Box {
+	number, _, _ := strings.Cut(strings.TrimPrefix(id, figurePrefix), "/")
+	index, _ := strconv.Atoi(number)
+	return p.figures[index].box
+}
+
+// figureView draws one figure at one place.
+type figureView struct {
+	pageColumn
+	*figure.Player
+	index   int
+	picture draw.Box
+}
+
+func (v figureView) id(name string) string {
+	return figurePrefix + strconv.Itoa(v.index) + "/" + name
+}
+
+// figure draws the picture, its line and its controls, and then its caption and its exercise.
+func (c pageColumn) figure(index int) {
+	f, top := &c.page.figures[index], c.y
+	defer func() { f.height = c.y - top }()
+	if f.player == nil {
+		c.awaited(f)
+		return
+	}
+	if c.visible(draw.B(c.x, c.y, c.width, cmp.Or(f.height, awaitedHeight))) {
+		f.player.SetLook(c.figureLook(figureWidthIn(c.width)))
+	}
+	v := figureView{pageColumn: c, Player: f.player, index: index}
+	under := v.lineHeight() + controlsHeight
+	scale := c.width / v.Frame.W
+	if v.Frame.W == narrowFigure {
+		scale = min(scale, mostNarrowScale)
+	}
+	scale = min(scale, max((c.view.H-under-c.px)/v.Frame.H, leastScale))
+	v.picture = c.row(float32(int(v.Frame.H * scale)))
+	v.picture = v.picture.Pad(float32(int(c.width-v.Frame.W*scale)/2), 0)
+	v.drawPicture()
+	f.box = v.picture.Join(draw.B(v.picture.X, c.y, v.picture.W, under))
+	f.share = f.box.Meet(c.view).H / min(f.box.H, c.view.H)
+
+	if line := c.row(v.lineHeight()); c.visible(line) {
+		v.drawLine(line.Pad(0, lineMargin), c.kit.T.Words(lineSize))
+	}
+	v.drawControls(c.row(controlsHeight).Pad(v.picture.X-c.x, 0))
+	if v.Refusal != "" && v.Task == nil {
+		c.rich(v.Refusal, c.kit.T.Words(lineSize).In(c.kit.T.Gone.Edge))
+	}
+	if v.Caption != "" {
+		c.verbatim(v.Caption, c.kit.T.Words(lineSize).In(c.kit.T.Mute))
+	}
+	v.exercise()
+}
+
+// awaited keeps the place of a figure that is being opened, or shows why it cannot be.
+func (c pageColumn) awaited(f *pageFigure) {
+	if f.problem != nil {
+		c.problem(f.problem)
+		return
+	}
+	b := c.row(cmp.Or(f.height, awaitedHeight))
+	f.share = b.Meet(c.view).H / b.H
+	c.kit.Rect(b, draw.Fill(c.kit.T.Panel).Round(cardRadius))
+}
+
+const lineSize, lineMargin = 15, 4
+
+// lineHeight is the room for the line, which is the same throughout the figure.
+func (v figureView) lineHeight() float32 {
+	rows := float32(2)
+	if v.width < wideFigure*leastScale {
+		rows++
+	}
+	if v.IsMachine && v.width < wideFigure*leastScale {
+		rows++
+	}
+	if !v.IsMachine && !v.HasLines {
+		return 0
+	}
+	return rows*theme.Leading(lineSize) + 2*lineMargin
+}
+
+// drawLine centres the line in the top of a box.
+func (v figureView) drawLine(b draw.Box, w draw.Words) {
+	for _, line := range wrap(v.Line(), w, b.W) {
+		var row draw.Box
+		row, b = b.CutTop(theme.Leading(w.Px), 0)
+		v.kit.TextIn(row, strings.TrimSpace(line), w.At(draw.Middle))
+	}
+}
+
+// place turns shares of the picture into a box of the window.
+func (v figureView) place(b bare.Box) draw.Box {
+	p := v.picture
+	return draw.B(p.X+b[0]*p.W, p.Y+b[1]*p.H, b[2]*p.W, b[3]*p.H)
+}
+
+// drawPicture draws the frame with what can be done in it.
+func (v figureView) drawPicture() {
+	if v.visible(v.picture) {
+		if v.Theme != "" { // it may be of the other kind than the page
+			v.kit.Rect(v.picture, draw.Fill(v.Frame.Ground).Round(cardRadius))
+		}
+		v.embedScaled(v.Frame, v.picture, v.view)
+		v.drawTies()
+	}
+	v.offerMoves()
+	v.offerHandle()
+}
+
+// embedScaled draws a frame in the width of a box, on the layer of the page and within a clip.
+func (c *column) embedScaled(src *draw.Frame, b, clip draw.Box) {
+	frame := c.kit.Frame
+	ops, hits, boxes := len(frame.Ops), len(frame.Hits), len(frame.Boxes)
+	c.kit.Scaled(draw.P(b.X, b.Y), b.W/src.W, func() { embed(frame, src, b, draw.Box{}) })
+	frame.Hits = frame.Hits[:hits]
+	for i := ops; i < len(frame.Ops); i++ {
+		frame.Ops[i].Layer = draw.UI
+	}
+	for i := boxes; i < len(frame.Boxes); i++ {
+		frame.Boxes[i] = frame.Boxes[i].Meet(clip)
+	}
+}
+
+// drawTies notes where the objects of terms are, and rings the one that is lit.
+func (v figureView) drawTies() {
+	const apart, radius, tenthsInPoint = 3, 10, 10
+	spoken, hand := v.page.figures[v.index].spoken, &v.page.hand
+	if len(spoken) == 0 {
+		return
+	}
+	scale := v.picture.W / v.Frame.W / tenthsInPoint
+	for _, shape := range vector.AppendNames(nil, v.Frame) {
+		b := draw.B(v.picture.X+float32(shape.X)*scale, v.picture.Y+float32(shape.Y)*scale,
+			float32(shape.W)*scale, float32(shape.H)*scale)
+		for name := range strings.FieldsSeq(shape.Names) {
+			t := tiePlace{tie{figure: v.index, object: name}, b.Meet(v.view)}
+			if !slices.Contains(spoken, name) || slices.Contains(hand.ties, t) {
+				continue
+			}
+			if hand.ties = append(hand.ties, t); hand.lit() == t.tie {
+				v.kit.Rect(b.Inset(-apart),
+					draw.Edge(v.kit.T.Focus, prose.LitWidth).Round(radius).MayCross())
+			}
+		}
+	}
+}

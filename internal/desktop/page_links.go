@@ -1,0 +1,192 @@
+package desktop
+
+import (
+	"errors"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"highwater/internal/course"
+	"highwater/internal/ops/advice"
+	"highwater/internal/publish/article"
+	"highwater/viz/app"
+)
+
+// followInPage does what a link or a term of the text says.
+func (a *App) followInPage(p *page, l *article.Link) {
+	anchor, isAnchor := strings.CutPrefix(l.Address, "#")
+	switch {
+	case l.Address == "":
+		a.pointIntoFigure(p, l)
+	case isAnchor && p.goToAnchor(unescaped(anchor)):
+	case !a.canOpen(a.resolve(p, l.Address)):
+		if a.Copy(l.Address) {
+			a.notify(a.say("desktop.address-copied", "address", l.Address))
+		}
+	default:
+		a.reportOpenError(a.openLink(a.resolve(p, l.Address)))
+	}
+}
+
+func unescaped(text string) string {
+	if plain, err := url.PathUnescape(text); err == nil {
+		return plain
+	}
+	return text
+}
+
+// resolve completes an address of a chapter, which is relative to its page on the site.
+func (a *App) resolve(p *page, address string) string {
+	if rest, isRelative := strings.CutPrefix(address, "../../"); isRelative && p.chapter != nil {
+		return defaultSite + p.lang + "/" + rest
+	}
+	return address
+}
+
+// canOpen reports whether an address is one of Highwater's, and not of some other site.
+func (a *App) canOpen(address string) bool {
+	_, isLesson := a.findLesson(linkedLesson(address))
+	return isLesson || isLink(address) && bookAddress.MatchString(address)
+}
+
+// pointIntoFigure shows the figure of a term or a link, at its stop if it names one. A link that
+// names no figure moves the nearest one that has the stop.
+func (a *App) pointIntoFigure(p *page, l *article.Link) {
+	for distance := range 2 * len(p.figures) {
+		index := l.Figure + distance
+		if index >= len(p.figures) {
+			index = 2*len(p.figures) - 1 - index
+		}
+		if index < 0 || p.figures[index].player == nil {
+			continue
+		}
+		f := &p.figures[index]
+		if l.Stop != "" && !f.player.HasStop(l.Stop) {
+			continue
+		}
+		if l.Stop != "" {
+			f.player.GoTo(l.Stop)
+		}
+		if f.share < playsFrom {
+			p.scroller.Reveal(f.box)
+		}
+		return
+	}
+}
+
+// bookAddress matches the pages of the site that are not lessons. Its groups are the language, the
+// chapter or else the page, and the anchor.
+var bookAddress = regexp.MustCompile(`^[^#?]*?(?:/(en|ru))?/` +
+	`(?:(?:articles|routes)/([^/#?]+)|(glossary|procedures))(?:/(?:index\.html)?)?(?:\?[^#]*)?(?:#(.*))?$`)
+
+// openBookLink opens a chapter, a term or a procedure, and reports whether the link is to one.
+func (a *App) openBookLink(link string) (isOwn bool, err error) {
+	m := bookAddress.FindStringSubmatch(link)
+	if m == nil {
+		return false, nil
+	}
+	lang, route, anchor := m[1], course.Builtin().Find(m[2]), unescaped(m[4])
+	if m[3] == "" && route == nil {
+		return true, errors.New(a.say("desktop.unknown-chapter", "name", m[2]))
+	}
+	if lang != "" {
+		a.restyle("lang " + lang)()
+	}
+	switch {
+	case m[3] == "glossary":
+		a.showTerm(anchor)
+	case m[3] == "procedures":
+		a.showProcedure(anchor)
+	case !route.IsChapter:
+		return true, a.openLink(route.Link(route.Required()[0]))
+	default:
+		return true, a.openChapter(route, anchor)
+	}
+	return true, nil
+}
+
+// openChapter goes to an anchor, which may have moved to another page. Like a browser, it shows the
+// top of the page for one that it does not know.
+func (a *App) openChapter(r *course.Route, anchor string) error {
+	for _, moved := range r.Moved {
+		if moved.Anchor == anchor {
+			return a.openLink(defaultSite + string(a.lang()) + "/" + moved.To)
+		}
+	}
+	p := a.book.page
+	if p == nil || p.chapter != r || p.lang != string(a.lang()) {
+		p = a.chapterPage(r)
+	}
+	if anchor == continueAnchor {
+		anchor = a.firstUnread(p.outline)
+	}
+	if anchor == "" || !p.goToAnchor(anchor) {
+		p.place.goTo(0, -scrollEnd)
+	}
+	a.showPage(p)
+	return nil
+}
+
+// firstUnread is the anchor of the first section with a scene that has not been read, or "".
+func (a *App) firstUnread(outline article.Outline) string {
+	for _, section := range outline.Sections {
+		if a.settings.CountRead(section.Scenes) < len(section.Scenes) {
+			return section.ID
+		}
+	}
+	return ""
+}
+
+func (a *App) chapterOpener(r *course.Route, anchor string) func() {
+	return func() { a.reportOpenError(a.openChapter(r, anchor)) }
+}
+
+// linkedTerm returns the entry of the glossary that an address names.
+func (a *App) linkedTerm(address string) (term app.Term, found bool) {
+	m := bookAddress.FindStringSubmatch(address)
+	if m == nil || m[3] != "glossary" {
+		return term, false
+	}
+	terms := a.session.Glossary()
+	at := slices.IndexFunc(terms, func(t app.Term) bool { return t.ID == m[4] })
+	if at < 0 {
+		return term, false
+	}
+	return terms[at], true
+}
+
+// showTerm shows one definition, or the whole glossary if it has no such entry.
+func (a *App) showTerm(id string) {
+	term, found := a.linkedTerm("/glossary/#" + id)
+	if !found {
+		a.showGlossary()
+		return
+	}
+	a.setDialog(&dialog{title: term.Name, submit: a.closeDialog, body: func(c *column) {
+		c.rich(term.Definition, c.kit.T.Words(lineSize))
+		c.buttons(action{label: c.say("desktop.back"), run: c.closeDialog, on: true},
+			action{label: c.say("front.terms"), run: c.showGlossary})
+	}})
+}
+
+// showProcedure shows one, or lists all if none has the name.
+func (a *App) showProcedure(name string) {
+	var list []card
+	for _, procedure := range advice.Procedures {
+		p := procedure.In(a.lang())
+		if p.Name == name {
+			a.setDialog(&dialog{title: p.Title, wide: true, body: func(c *column) {
+				c.form.stops = nil // its button is no part of a form
+				c.procedure("procedure", p)
+				c.buttons(action{label: c.say("desktop.back"), run: c.closeDialog, on: true})
+			}})
+			return
+		}
+		list = append(list, card{title: p.Title, open: func() { a.showProcedure(p.Name) }})
+	}
+	a.setDialog(&dialog{title: a.say("front.procedures"), body: func(c *column) {
+		c.paragraph(advice.Introduction(c.lang()))
+		c.cards("procedure", c.width, list)
+	}})
+}

@@ -1,0 +1,152 @@
+package desktop
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"highwater/assets"
+	"highwater/internal/desktop/figure"
+	"highwater/internal/publish/article"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+)
+
+// pageFigure is the place of a figure in a page. It has a player or a problem once it is open.
+type pageFigure struct {
+	player  *figure.Player
+	problem error
+	spoken  []string // the objects that terms point at
+	height  float32  // that it took in the last frame
+	box     draw.Box // of its picture and controls
+	// share is how much of it was in view in the last frame, and seenAt when most of it came there.
+	share  float32
+	seenAt time.Time
+}
+
+func (f *pageFigure) isOpen() bool { return f.player != nil || f.problem != nil }
+
+// shownPage is the one whose figures are on screen, or nil.
+func (a *App) shownPage() *page {
+	switch {
+	case a.screen == pageScreen:
+		return a.book.page
+	case a.screen == startScreen && !a.catalog.searching():
+		return a.book.hook
+	}
+	return nil
+}
+
+func (a *App) figureLook(width float32) figure.Look {
+	status := a.session.Status()
+	colours, _ := theme.Named(status.ThemeName)
+	return figure.Look{Width: width, Theme: status.Theme, Reduced: status.Reduced,
+		Page: theme.Page{Text: colours.Ink, Ground: colours.Paper}}
+}
+
+func (a *App) articleOptions(lang string) article.Options {
+	return article.Options{Lessons: a.sources, Texts: assets.Texts, Lang: lang}
+}
+
+// loadFigure opens one more figure in the background, so that the text need not wait. Those in view
+// come first. After the last, it checks the links into them.
+func (a *App) loadFigure() {
+	p := a.shownPage()
+	if p == nil || p.checked || a.book.loading {
+		return
+	}
+	a.book.loading = true
+	index := p.nextFigure()
+	if index < 0 {
+		go func() {
+			err := p.doc.Err()
+			a.book.loaded <- func() {
+				p.checked = true
+				a.showProblems(p, err)
+			}
+		}()
+		return
+	}
+	options := a.articleOptions(cmp.Or(p.doc.Lang(), p.lang))
+	options.TrustsTerms = p.path == ""
+	look := a.figureLook(figureWidthIn(cmp.Or(p.scroller.Box.W, wideFigure)))
+	go func() {
+		var player *figure.Player
+		live, err := p.doc.Open(index, options)
+		if err == nil {
+			player, err = figure.New(live, look)
+		}
+		a.book.loaded <- func() { p.figures[index].player, p.figures[index].problem = player, err }
+	}()
+}
+
+// nextFigure is the first one that is not open, from those in view on, or -1.
+func (p *page) nextFigure() int {
+	from := max(slices.IndexFunc(p.figures, func(f pageFigure) bool { return f.share > 0 }), 0)
+	for i := range p.figures {
+		if index := (from + i) % len(p.figures); !p.figures[index].isOpen() {
+			return index
+		}
+	}
+	return -1
+}
+
+func (a *App) finishLoading() {
+	store := <-a.book.loaded
+	a.book.loading, a.dirty = false, true
+	store()
+}
+
+// playsFrom is the share of a figure that must be in view for it to begin, and to count as seen.
+const playsFrom = 0.6
+
+// tickFigures moves those in view.
+func (a *App) tickFigures(elapsed time.Duration) {
+	if len(a.book.loaded) > 0 {
+		a.finishLoading()
+	}
+	a.loadFigure()
+	p := a.shownPage()
+	if p == nil || a.isCovered() {
+		return
+	}
+	for i := range p.figures {
+		f := &p.figures[i]
+		if f.player == nil || f.share == 0 {
+			continue
+		}
+		playing := f.player.Report.Playing
+		if f.share >= playsFrom {
+			f.player.Arrive()
+		}
+		moved := f.player.Tick(elapsed)
+		a.dirty = a.dirty || moved || f.player.Report.Playing != playing
+	}
+}
+
+// isPlaying reports whether a figure in view moves.
+func (p *page) isPlaying() bool {
+	return p != nil && slices.ContainsFunc(p.figures, func(f pageFigure) bool {
+		return f.player != nil && f.share > 0 && f.player.Report.Playing
+	})
+}
+
+// recordScenes adds to the progress those of a chapter that have been in view for a while.
+func (a *App) recordScenes(now time.Time) {
+	const readingTime = 2 * time.Second
+	p := a.shownPage()
+	if p == nil || p.chapter == nil {
+		return
+	}
+	for i := range p.figures {
+		switch f := &p.figures[i]; {
+		case f.player == nil || f.player.Scene == "" || f.share < playsFrom:
+			f.seenAt = time.Time{}
+		case f.seenAt.IsZero():
+			f.seenAt = now
+		case now.Sub(f.seenAt) >= readingTime && !slices.Contains(a.settings.Scenes, f.player.Scene):
+			a.settings.RecordScene(f.player.Scene)
+			a.dirty = true
+		}
+	}
+}

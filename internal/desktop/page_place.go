@@ -1,0 +1,80 @@
+package desktop
+
+import (
+	"slices"
+
+	"highwater/internal/publish/article"
+	"highwater/internal/ui/scroll"
+)
+
+// pagePlace is where the reader is. It is a block and not an offset, so that the text stays in
+// place when a figure above it arrives, or when the window changes its size.
+type pagePlace struct {
+	// block is the first one in view, and within how much of it lies above the view.
+	block  int
+	within float32
+	// sought is set until the view has gone there.
+	sought bool
+	// tops are where the blocks began in the last frame, measured from the top of the page.
+	tops []float32
+}
+
+func (p *pagePlace) goTo(block int, within float32) {
+	p.block, p.within, p.sought = block, within, true
+}
+
+// follow takes the tops of a new frame, which was drawn at an offset. It scrolls if the reader's
+// block has moved, and otherwise notes where the reader has scrolled to.
+func (p *pagePlace) follow(tops []float32, area *scroll.Area, offset float32) {
+	before := p.tops
+	if p.tops = tops; len(tops) == 0 {
+		return
+	}
+	p.block = min(p.block, len(tops)-1)
+	switch {
+	case p.sought:
+		offset = tops[p.block] + p.within
+	case offset > 0 && p.block < len(before):
+		offset += tops[p.block] - before[p.block]
+	}
+	const half = 0.5 // By rounds down
+	area.Offset = offset + half
+	area.By(0)
+	after, _ := slices.BinarySearch(tops, area.Offset+1)
+	p.block = max(after-1, 0)
+	p.within, p.sought = area.Offset-tops[p.block], false
+}
+
+// continueAnchor names the first section that has not been read.
+const continueAnchor = "continue"
+
+// goToAnchor scrolls to the block with an id, and reports whether there is one.
+func (p *page) goToAnchor(id string) bool {
+	for i := range p.blocks {
+		found := false
+		eachBlock(p.blocks[i:i+1], func(b *article.Block) { found = found || b.ID == id })
+		if !found {
+			continue
+		}
+		if p.place.goTo(i, 0); i == 0 {
+			p.place.goTo(0, -scrollEnd) // with what stands above the title
+		}
+		p.unfolded[id] = true
+		return true
+	}
+	return false
+}
+
+// section is the index of the one that is being read, in the outline. It is -1 before the first.
+func (p *page) section() int {
+	const readingLine = 0.4 // of the view's height
+	line, current := p.scroller.Offset+p.scroller.Box.H*readingLine, -1
+	for i, b := range p.blocks[:min(len(p.blocks), len(p.place.tops))] {
+		next := current + 1
+		if next < len(p.outline.Sections) && b.ID == p.outline.Sections[next].ID &&
+			(p.place.tops[i] <= line || next == 0) {
+			current = next
+		}
+	}
+	return current
+}

@@ -1,0 +1,194 @@
+package desktop
+
+import (
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/internal/course"
+	"highwater/internal/publish/article"
+	"highwater/viz/draw"
+	"highwater/viz/font"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// The sizes of the page's screen, in points.
+const (
+	pageWidth, pageMargin        = wideFigure, 20
+	contentsWidth, contentsFrom  = 250, 1080
+	proseSize, smallProseSize    = 18, 16
+	largeProseWidth, largeHeight = 560, 680
+)
+
+// hasContents reports whether there is room for them beside the text.
+func (a *App) hasContents() bool { return a.layout.window.W >= contentsFrom }
+
+func (a *App) drawPage(area draw.Box) {
+	p := a.book.page
+	p.begin()
+	defer a.finishPage(p)
+	if a.isTalking() {
+		a.drawSlide(p, area)
+		return
+	}
+	width := min(area.W-2*pageMargin, pageWidth)
+	left := float32(int(area.W-width) / 2)
+	if a.hasContents() {
+		var side draw.Box
+		side, area = area.CutLeft(contentsWidth, 0)
+		left = max(left, area.X+pageMargin)
+		a.drawContents(p, side)
+	}
+	px := float32(smallProseSize)
+	if width >= largeProseWidth && area.H >= largeHeight {
+		px = proseSize
+	}
+	offset := p.scroller.Offset
+	var tops []float32
+	a.scroll("page", &p.scroller, area, func(c *column) {
+		c.x, c.width = left, width
+		text := pageColumn{column: c, page: p, px: px}
+		text.opening()
+		for _, top := range text.blocks(p.blocks) {
+			tops = append(tops, float32(int(top-area.Y+offset+0.5)))
+		}
+		text.ending()
+	})
+	p.place.follow(tops, &p.scroller, offset)
+	a.dirty = a.dirty || p.scroller.Stale()
+}
+
+// opening stands above the title: the chapter's place in the book, or an article's mistakes.
+func (c pageColumn) opening() {
+	c.y += c.px * blockGap
+	if r := c.page.chapter; r != nil {
+		c.verbatim(strings.ToUpper(c.say(r.TitleKey())+" · "+c.chapterLength(r)),
+			c.kit.T.Words(theme.Small).Bold().In(c.kit.T.Mute))
+	}
+	if c.page.problems != nil {
+		c.problem(c.page.problems)
+		c.y += c.px
+	}
+}
+
+// pageName stands in the toolbar.
+func (a *App) pageName(p *page) string {
+	if p.chapter != nil {
+		return a.say(p.chapter.TitleKey())
+	}
+	return filepath.Base(p.path)
+}
+
+func (a *App) chapterLength(r *course.Route) string {
+	number := slices.Index(course.Builtin().Chapters(), r) + 1
+	return a.say("route.length", "n", number, "minutes", a.outlineOf(r).Minutes)
+}
+
+// ending leads from a chapter to the next, and from the last to the sandbox.
+func (c pageColumn) ending() {
+	defer func() { c.y += c.px * sectionGap * 2 }()
+	if c.page.chapter == nil {
+		return
+	}
+	next := c.sandboxCard()
+	if r := course.Builtin().After(c.page.chapter); r != nil {
+		next = card{title: c.say("route.next", "title", c.say(r.TitleKey())),
+			detail: c.say(r.AboutKey()), open: c.chapterOpener(r, "")}
+	}
+	c.y += c.px * sectionGap
+	c.option(pageStop{id: "next", label: next.title, press: next.open},
+		option{text: "*" + next.title + "* →", reply: next.detail})
+}
+
+// contentsEntry is a chapter, or a section of the open page.
+type contentsEntry struct {
+	action
+	isSection, read bool
+}
+
+// contents lists the book with the sections of the open chapter, or those of an article.
+func (a *App) contents(p *page) (entries []contentsEntry) {
+	var sections []contentsEntry
+	current := p.section()
+	for i, section := range p.outline.Sections {
+		sections = append(sections, contentsEntry{isSection: true,
+			read: a.settings.CountRead(section.Scenes) > 0,
+			action: action{label: p.headingText(section), on: i == current,
+				run: func() { p.goToAnchor(section.ID) }}})
+	}
+	if p.chapter == nil {
+		return sections
+	}
+	for _, r := range course.Builtin().Chapters() {
+		entries = append(entries, contentsEntry{action: action{label: a.say(r.TitleKey()),
+			run: a.chapterOpener(r, ""), apart: true}})
+		if r == p.chapter {
+			entries = append(entries, sections...)
+		}
+	}
+	return entries
+}
+
+func (p *page) headingText(section article.Section) string {
+	for _, b := range p.blocks {
+		if b.Kind == article.Heading && b.ID == section.ID {
+			return article.PlainText(b.Spans)
+		}
+	}
+	return font.Plain(section.Title)
+}
+
+func (a *App) drawContents(p *page, b draw.Box) {
+	const margin, indent, dot = 5, 20, 4.5
+	t := a.kit.T
+	a.scroll("contents", &p.contents, b.Pad(0, 2*margin), func(c *column) {
+		for i, entry := range a.contents(p) {
+			words, text := t.Words(controlsText).Bold(), *c
+			if entry.isSection {
+				words = t.Words(theme.Body).In(t.Mute)
+				text.x, text.width = c.x+indent, c.width-indent
+			}
+			lines := float32(len(wrap(entry.label, words, text.width)))
+			row := c.row(max(lines*theme.Leading(words.Px)+2*margin, draw.TargetMin))
+			stop := pageStop{id: "contents/" + strconv.Itoa(i), label: entry.label, box: row,
+				press: entry.run, aside: true}
+			if (pageColumn{column: c, page: p}).offer(stop) || entry.on {
+				words = words.In(t.Ink)
+			}
+			text.y += margin
+			text.verbatim(entry.label, words)
+			mark := draw.Edge(words.Colour, 1.5)
+			if entry.read || entry.on {
+				mark = draw.Fill(words.Colour)
+			}
+			if entry.isSection {
+				c.kit.Circle(draw.P(row.X+indent/2-dot/2, row.Y+margin+theme.Leading(words.Px)/2),
+					dot, mark)
+			}
+		}
+	})
+}
+
+// pageTools are the groups of the toolbar above a page, from right to left.
+func (a *App) pageTools() (groups [][]action) {
+	if !a.hasContents() && !a.isTalking() {
+		groups = append(groups, []action{a.contentsAction()})
+	}
+	return append(groups, []action{a.presentAction()}, a.languageActions())
+}
+
+func (a *App) contentsAction() action {
+	label := a.say("route.contents")
+	return action{label: label, run: func() {
+		var items []action
+		for _, entry := range a.contents(a.book.page) {
+			if !entry.isSection {
+				entry.icon = ui.Right
+			}
+			items = append(items, entry.action)
+		}
+		a.showMenu(label, a.menuAnchor(), items)
+	}}
+}

@@ -1,0 +1,92 @@
+package desktop
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+func TestPageDownMakesEachMoveAndThenShowsTheOtherWay(t *testing.T) {
+	u := openChapter(t, "en/articles/replication/")
+	u.press("F5")
+	require.True(t, u.os.fullscreen)
+	assert.NotContains(t, u.text(), "ships the goods", "a slide has no prose")
+	u.press("PageDown", "PageDown")
+	assert.Contains(t, u.text(), "1. The leader")
+	assert.NotContains(t, u.text(), "Correct.", "the question waits for the room")
+	u.press("Digit1")
+	assert.Contains(t, u.text(), "Not quite.")
+	u.press("PageDown")
+	assert.Contains(t, u.text(), "Correct.")
+	assert.Contains(t, u.text(), "Back as a follower")
+	u.press("PageDown")
+	assert.Contains(t, u.text(), "Caught up with the leader")
+	u.press("PageDown")
+	assert.Contains(t, u.text(), "The high watermark waits for the slowest copy")
+
+	u.press("PageDown", "PageUp")
+	assert.Zero(t, u.player(1).Position(), "PgUp starts a figure again")
+	u.press("PageUp")
+	assert.Contains(t, u.text(), "What an OK is worth")
+	u.press("End", "Escape")
+	assert.False(t, u.os.fullscreen)
+	assert.Contains(t, u.text(), "Production checklist", "the text is at the last slide")
+}
+
+func TestATalkBeginsWhereTheReaderIs(t *testing.T) {
+	u := openChapter(t, "en/articles/producer/#test-yourself")
+	u.press("F5")
+	assert.Contains(t, u.text(), "A producer never retries")
+	u.press("KeyB")
+	assert.Empty(t, u.text())
+}
+
+func TestAPresentedLessonIsItsPictureAndOneLine(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Lesson: "deleted-comes-back", At: "back"})
+	u.press("F5")
+	assert.Contains(t, u.text(), "the deleted key is back: alice = 100.")
+	assert.NotContains(t, u.text(), "Experiment")
+	u.do("seek stop=guess")
+	u.find(u.session.Status().Question.Answers[0].Line)
+}
+
+func TestTheHintOfAPresentationCoversNoControl(t *testing.T) {
+	u := launch(t, Options{Lang: "ru", Link: "#lesson=sandbox&variant=drill"})
+	u.size = draw.P(1024, 768)
+	u.press("F5")
+	require.Contains(t, u.text(), u.say("desktop.presenting"))
+	for _, hit := range u.look().Hits {
+		assert.True(t, hit.Box.Meet(u.layout.footer).Empty(), hit.Line)
+	}
+}
+
+func TestAMovePlaysOnUnderAMenu(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Lesson: "deleted-comes-back", At: "free"})
+	u.do("motion full")
+	u.Key("F5")
+	u.do("move " + u.session.History().Stops[u.session.Status().StopIndex].Tasks[0].Moves[0].ID)
+	u.Key("Escape")
+	u.Key("Escape")
+	u.showMainMenu()
+	require.False(t, u.Idle())
+	for range 10 {
+		u.look()
+	}
+	assert.True(t, u.session.Idle())
+}
+
+func TestALowWindowKeepsThePictureAndTheOutcome(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Lesson: "failover", At: "moved"})
+	u.size = draw.P(800, 600)
+	u.look()
+	assert.Less(t, u.session.Column().Box.H, float32(170))
+
+	u.do("lesson sandbox")
+	u.do("kill b1")
+	u.do("wait 30s")
+	u.press("End")
+	assert.Contains(t, u.text(), "writes waited")
+}

@@ -1,0 +1,106 @@
+package article
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/core/lesson"
+	"highwater/internal/course"
+	"highwater/viz/app"
+)
+
+// Live is a figure in a session of its own, for a reader that plays it instead of recording it.
+type Live struct {
+	Session *app.Session
+	// Link opens the figure in that session, at its still.
+	Link string
+	// Source is its block, and File the path of its lesson if that is the author's own file.
+	Source, File string
+	// IsInline says that a block holds its lesson.
+	IsInline bool
+	// Scene is what Figure.Scene returns.
+	Scene   string
+	Caption string
+	// Theme is empty unless the block forces one.
+	Theme string
+
+	// Question is asked at the stop Hold. It may be nil, and so may Task.
+	Question *Question
+	Hold     string
+	Task     *lesson.Task
+	// Goal is the text of Task, and Lang the figure's language.
+	Goal, Lang string
+	// Typed names the parameter of the control, if the reader can type its value.
+	Typed     string
+	IsMachine bool
+	HasLines  bool
+
+	figure *Figure
+}
+
+// Open checks one figure, and returns it ready to play. If its block has mistakes, the error is
+// Problems. Open and Err must not run at the same time; each Live is independent of both.
+func (d *Document) Open(index int, o Options) (*Live, error) {
+	o.NoWarnings = true
+	if err := d.prepare(&o); err != nil {
+		return nil, err
+	}
+	f := d.Figures[index]
+	var session *app.Session
+	if f.holder != nil || f.value("lesson") != "" {
+		var err error
+		if session, err = d.checkLesson([]*Figure{f}, o); err != nil {
+			return nil, err
+		}
+	}
+	if f.link == "" {
+		return nil, d.named(slices.Clone(f.problems))
+	}
+	l := &Live{Session: session, Link: f.link + "&lang=" + f.lang, Source: f.Source,
+		IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
+		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
+		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), figure: f}
+	if f.isOwn() && !l.IsInline {
+		l.File = f.source.own.Name
+	}
+	if f.task != nil {
+		l.Goal = f.goal()
+	}
+	return l, session.OpenLink(l.Link)
+}
+
+// Err checks the links into the figures that have been opened, and returns all Problems, or nil.
+func (d *Document) Err() error {
+	for _, l := range d.links {
+		d.checkLink(l)
+	}
+	return d.err()
+}
+
+// Line is the text under the picture for a stop of the session's run.
+func (l *Live) Line(stop string) string {
+	run := l.Session.History()
+	for i := range run.Stops {
+		if run.Stops[i].ID == stop {
+			return l.figure.shownLine(run, &run.Stops[i])
+		}
+	}
+	return ""
+}
+
+// HookBlock is the figure that the front page and the app open with: a scene, up to a stop.
+func HookBlock(o Options) (string, error) {
+	hook := course.Builtin().Hook().Picture
+	s, err := app.New(app.Options{Lessons: o.Lessons, Texts: o.Texts, Start: hook.Lesson,
+		DeferParsing: true, Chrome: app.Plate, Motion: "none"})
+	if err != nil {
+		return "", err
+	}
+	for _, stop := range s.History().Stops {
+		if stop.ID == hook.ID {
+			return fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nto: %s\nlines: titles\n```\n",
+				hook.Lesson, stop.Scene.Name, hook.ID), nil
+		}
+	}
+	return "", fmt.Errorf("routes.txt: lesson %s has no stop %s", hook.Lesson, hook.ID)
+}

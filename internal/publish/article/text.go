@@ -1,0 +1,233 @@
+package article
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+	extended "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/util"
+)
+
+// BlockKind says which fields of a Block are set.
+type BlockKind int
+
+// The kinds of blocks.
+const (
+	Paragraph     BlockKind = iota // Spans
+	RowOfLinks                     // Spans
+	Heading                        // Spans, Level, ID and Folded
+	Quote                          // Blocks
+	ListItem                       // Text, its bullet or number, and Blocks
+	Verbatim                       // Text: code, HTML, or a question with mistakes
+	Table                          // Rows, of which the first is the header
+	Rule                           // a line across the page
+	FigureBlock                    // Figure
+	QuestionBlock                  // Question and ID
+)
+
+// Block is a part of a document, for a reader that draws the text itself.
+type Block struct {
+	Kind   BlockKind
+	Spans  []Span
+	Text   string
+	Blocks []Block
+	Rows   [][]string
+
+	Level  int
+	ID     string
+	Folded bool // the heading hides the text under it
+
+	Figure   int // an index of Document.Figures
+	Question *Question
+}
+
+// Span is a stretch of plain text in one style. A newline in it ends the line.
+type Span struct {
+	Text                   string
+	Code, Emphasis, Struck bool
+	Link                   *Link // shared by the spans of one link
+}
+
+// Link leads to an address, or points into a figure: at an object, a stop, or both.
+type Link struct {
+	Address      string
+	Object, Stop string
+	// Figure is the index of the one that is named or stands nearest, or -1.
+	Figure int
+}
+
+// PlainText joins the texts of spans.
+func PlainText(spans []Span) string {
+	var text strings.Builder
+	for _, span := range spans {
+		text.WriteString(span.Text)
+	}
+	return text.String()
+}
+
+// Blocks returns the text. What has no kind of its own, such as HTML or an image, is plain text,
+// and comments are left out. It must be called before HTML.
+func (d *Document) Blocks() []Block {
+	r := blockReader{Document: d, fences: map[ast.Node]*Figure{}, pointers: map[ast.Node]stopLink{}}
+	for _, f := range d.blocks() {
+		r.fences[f.node] = f
+	}
+	for _, l := range d.links {
+		r.pointers[l.node] = l
+	}
+	return r.children(d.root)
+}
+
+type blockReader struct {
+	*Document
+	fences   map[ast.Node]*Figure
+	pointers map[ast.Node]stopLink
+}
+
+func (r blockReader) children(parent ast.Node) (blocks []Block) {
+	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
+		blocks = append(blocks, r.blocksOf(n)...)
+	}
+	return blocks
+}
+
+func (r blockReader) blocksOf(node ast.Node) []Block {
+	var b Block
+	switch n := node.(type) {
+	case *ast.Paragraph, *ast.TextBlock:
+		if b.Spans = r.spans(n, Span{}); b.Spans == nil { // it held only link definitions
+			return nil
+		}
+		if n.Parent() == r.root && r.isRowOfLinks(n) {
+			b.Kind = RowOfLinks
+		}
+	case *ast.Heading:
+		b = Block{Kind: Heading, Spans: r.spans(n, Span{}), Level: n.Level,
+			ID: attribute(n, "id"), Folded: isFolded(n)}
+	case *ast.Blockquote:
+		b = Block{Kind: Quote, Blocks: r.children(n)}
+	case *ast.List:
+		return r.items(n, n.IsOrdered(), n.Start)
+	case *extended.FootnoteList:
+		return append([]Block{{Kind: Rule}}, r.items(n, true, 1)...)
+	case *ast.ThematicBreak:
+		b.Kind = Rule
+	case *extended.Table:
+		b = Block{Kind: Table, Rows: r.rows(n)}
+	case *ast.FencedCodeBlock, *ast.CodeBlock, *ast.HTMLBlock:
+		return r.verbatim(n)
+	default:
+		return r.children(n)
+	}
+	return []Block{b}
+}
+
+func (r blockReader) items(list ast.Node, numbered bool, number int) (items []Block) {
+	for n := list.FirstChild(); n != nil; n = n.NextSibling() {
+		item := Block{Kind: ListItem, Text: "•", Blocks: r.children(n)}
+		if numbered {
+			item.Text = strconv.Itoa(number+len(items)) + "."
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+func (r blockReader) rows(table ast.Node) (rows [][]string) {
+	for row := table.FirstChild(); row != nil; row = row.NextSibling() {
+		var cells []string
+		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
+			cells = append(cells, PlainText(r.spans(cell, Span{})))
+		}
+		rows = append(rows, cells)
+	}
+	return rows
+}
+
+func (r blockReader) verbatim(n ast.Node) []Block {
+	if f := r.fences[n]; f != nil && !f.isQuestion() {
+		return []Block{{Kind: FigureBlock, Figure: slices.Index(r.Figures, f), ID: f.value("id")}}
+	} else if f != nil && len(f.problems) == 0 {
+		return []Block{{Kind: QuestionBlock, Question: f.question, ID: f.question.ID}}
+	}
+	text := string(n.Lines().Value(r.body))
+	if html, isHTML := n.(*ast.HTMLBlock); isHTML {
+		if html.HasClosure() {
+			text += string(html.ClosureLine.Value(r.body))
+		}
+		if html.HTMLBlockType == ast.HTMLBlockType2 {
+			_, text, _ = strings.Cut(text, "-->")
+		}
+	}
+	text = strings.NewReplacer("\r", "", "\t", "    ").Replace(strings.TrimRight(text, " \r\n"))
+	if text == "" {
+		return nil
+	}
+	return []Block{{Kind: Verbatim, Text: text}}
+}
+
+// spans reads the children of a node, which inherit a style.
+func (r blockReader) spans(parent ast.Node, style Span) (spans []Span) {
+	for node := parent.FirstChild(); node != nil; node = node.NextSibling() {
+		span := style
+		switch n := node.(type) {
+		case *ast.Text:
+			span.Text = r.words(n, style.Code)
+		case *ast.CodeSpan:
+			span.Code = true
+		case *ast.Emphasis:
+			span.Emphasis = true
+		case *extended.Strikethrough:
+			span.Struck = true
+		case *ast.Link:
+			span.Link = r.link(n)
+		case *ast.AutoLink:
+			span.Text = string(n.Label(r.body))
+			span.Link = &Link{Address: string(n.URL(r.body)), Figure: -1}
+		case *ast.Image:
+			span.Text = fmt.Sprintf("[%s: %s]", PlainText(r.spans(n, style)), n.Destination)
+		case *extended.FootnoteLink:
+			span.Text = fmt.Sprintf("[%d]", n.Index)
+		case *ast.RawHTML:
+			if html := n.Segments.Value(r.body); !bytes.HasPrefix(html, []byte("<!--")) {
+				span.Text = strings.Join(strings.Fields(string(html)), " ")
+			}
+		}
+		if span.Text != "" {
+			spans = append(spans, span)
+		} else {
+			spans = append(spans, r.spans(node, span)...)
+		}
+	}
+	return spans
+}
+
+var codeBreaks = strings.NewReplacer("\r\n", " ", "\n", " ")
+
+func (r blockReader) words(n *ast.Text, isCode bool) string {
+	value := n.Value(r.body)
+	if isCode {
+		return codeBreaks.Replace(string(value))
+	}
+	value = util.ResolveEntityNames(util.ResolveNumericReferences(util.UnescapePunctuations(value)))
+	switch {
+	case n.HardLineBreak():
+		return string(value) + "\n"
+	case n.SoftLineBreak():
+		return string(value) + " "
+	}
+	return string(value)
+}
+
+func (r blockReader) link(n *ast.Link) *Link {
+	l, points := r.pointers[n]
+	if !points {
+		return &Link{Address: string(util.UnescapePunctuations(n.Destination)), Figure: -1}
+	}
+	return &Link{Object: l.query().Get("object"), Stop: l.query().Get("at"),
+		Figure: slices.Index(r.Figures, r.figureOf(l))}
+}

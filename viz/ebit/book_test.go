@@ -1,0 +1,172 @@
+//go:build full
+
+package ebit
+
+import (
+	"image"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
+	"highwater/internal/desktop"
+	"highwater/viz/app"
+	"highwater/viz/draw"
+	"highwater/viz/soft"
+)
+
+// bookReader gives the same input to a window that fills the screen and to its twin, which knows
+// where the controls are and what the window must show.
+type bookReader struct {
+	*x11
+	twin *desktop.App
+}
+
+func openBook(x *x11, address string) bookReader {
+	x.launch("-fullscreen", "-motion", "none", "-settings=", "-link", address)
+	x.sized("1600x1000")
+	x.send("mousemove", "0", "0")
+	twin, err := desktop.New(nil, desktop.Options{Motion: "none", Link: address})
+	require.NoError(x.t, err)
+	r := bookReader{x, twin}
+	r.agrees()
+	return r
+}
+
+// frame is the twin's, once it is at rest.
+func (r bookReader) frame() *draw.Frame {
+	r.twin.Frame(screenW, screenH)
+	for r.twin.Wait(); !r.twin.Idle(); {
+		r.twin.Tick(100 * time.Millisecond)
+	}
+	return r.twin.Frame(screenW, screenH)
+}
+
+func (r bookReader) text() string {
+	var words []string
+	for _, op := range r.frame().Ops {
+		words = append(words, strings.Fields(op.Text)...)
+	}
+	return strings.Join(words, " ")
+}
+
+// agrees waits until the window shows the twin's frame. Each tile must, or a changed counter or a
+// focus ring would go unnoticed.
+func (r bookReader) agrees() {
+	r.t.Helper()
+	const tile = 100
+	want := soft.Image(r.frame(), 1)
+	cut := func(from *image.RGBA, at image.Point) *image.RGBA {
+		part := image.NewRGBA(image.Rect(0, 0, tile, tile))
+		for y := range tile {
+			copy(part.Pix[y*part.Stride:][:4*tile], from.Pix[from.PixOffset(at.X, at.Y+y):])
+		}
+		return part
+	}
+	r.await("the twin's picture", func() bool {
+		seen := readXWD(r.t, r.screen)
+		for i := range screenW / tile * screenH / tile {
+			at := image.Pt(i*tile%screenW, i*tile/screenW*tile)
+			if _, clear := difference(cut(seen, at), cut(want, at)); clear > 0.004 {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+var xKeys = map[string]string{"PageDown": "Next", "PageUp": "Prior", "Enter": "Return"}
+
+func (r bookReader) press(chords ...string) {
+	r.t.Helper()
+	for _, chord := range chords {
+		name := chord
+		if other, differs := xKeys[chord]; differs {
+			name = other
+		}
+		r.key(name)
+		r.twin.Key(chord)
+		r.agrees()
+	}
+}
+
+func (r bookReader) find(label string) draw.Box {
+	r.t.Helper()
+	hits := r.frame().Hits
+	i := slices.IndexFunc(hits, func(h draw.Hit) bool { return h.Say == label || h.Line == label })
+	require.GreaterOrEqual(r.t, i, 0, "no control %q in: %s", label, r.text())
+	return hits[i].Box
+}
+
+func (r bookReader) click(label string) {
+	r.t.Helper()
+	middle := r.find(label).Mid()
+	x, y := int(middle.X), int(middle.Y)
+	r.send("mousemove", strconv.Itoa(x), strconv.Itoa(y), "click", "1")
+	for _, kind := range []app.PointerKind{app.PointerMove, app.PointerDown, app.PointerUp} {
+		r.twin.Pointer(float32(x), float32(y), kind)
+		r.frame()
+	}
+	r.agrees()
+}
+
+// tabTo presses Tab until a control has the ring of the focus.
+func (r bookReader) tabTo(label string) {
+	r.t.Helper()
+	const pressesMax, ringWidth = 30, 2.5
+	for range pressesMax {
+		r.press("Tab")
+		control := r.find(label)
+		if slices.ContainsFunc(r.frame().Ops, func(op draw.Op) bool {
+			return op.Stroke == ringWidth && op.Box().Holds(control, 0) && op.W < control.W+10
+		}) {
+			return
+		}
+	}
+	r.t.Fatalf("Tab does not reach %q", label)
+}
+
+func TestTheBookInARealWindow(t *testing.T) {
+	x := newX11(t)
+	for _, lang := range []string{"en", "ru"} {
+		r := openBook(x, "/"+lang+"/articles/basics/")
+		for range course.Builtin().Chapters() {
+			r.titled(r.twin.Title())
+			for before := ""; before != r.text(); r.press("PageDown") {
+				before = r.text()
+			}
+			if !strings.Contains(r.text(), "MirrorMaker") { // the last one leads to the sandbox
+				r.click("@page/next")
+			}
+		}
+		require.Contains(t, r.text(), "KIP-1279")
+		require.NoError(t, x.stopApplication())
+	}
+
+	r := openBook(x, "/en/articles/producer/")
+	r.click("Try it")
+	r.click("The response: Lose it")
+	require.Contains(t, r.text(), "twice")
+	r.click("The rule to remember")
+	r.click("shop: Crash it")
+	require.NotContains(t, r.text(), "Crash it")
+	require.NoError(t, x.stopApplication())
+
+	r = openBook(x, "/en/articles/basics/")
+	r.tabTo("Try it")
+	r.press("Enter")
+	waiting := r.text()
+	r.press("Home", "Escape")
+	r.tabTo("shop: Send two more")
+	r.press("Enter")
+	require.NotEqual(t, waiting, r.text())
+	r.press("End", "PageUp")
+	r.tabTo("shop: + alice")
+	waiting = r.text()
+	r.press("Enter")
+	require.NotEqual(t, waiting, r.text())
+}
