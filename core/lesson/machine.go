@@ -169,7 +169,8 @@ func (m *Move) Offered(w *world.World, tl *trace.Timeline, step int) bool {
 
 // Chosen is like Offered, and reports whether the move is the value that its setting has.
 func (m *Move) Chosen(w *world.World, tl *trace.Timeline, step int) bool {
-	return m.Setting != "" && !m.changesValues && allHold(m.chosen, w, timelinePrefix{tl, step}, step)
+	return m.Setting != "" && !m.changesValues &&
+		allHold(m.chosen, w, timelinePrefix{tl, step}, step)
 }
 
 // counter adds the counter of a block to the stop.

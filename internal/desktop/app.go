@@ -341,8 +341,7 @@ func (a *App) replaceSessionPanel() {
 func (a *App) rememberPlace() {
 	a.recordVisit()
 	if p := a.book.page; a.book.isLatest && p.chapter != nil {
-		anchor := p.outline.Sections[max(p.section(), 0)].ID
-		a.settings.Place = place{Title: p.title(), Link: "/articles/" + p.chapter.ID + "/#" + anchor}
+		a.settings.Place = place{Title: p.title(), Link: p.address()}
 		return
 	}
 	if !a.started {

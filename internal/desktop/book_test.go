@@ -75,7 +75,8 @@ func TestEveryLinkOfTheChaptersOpens(t *testing.T) {
 func (u *user) slideFaults() []draw.Fault {
 	faults := draw.Check(u.look())
 	if s := u.currentSlide(); s.Kind == article.FigureBlock {
-		faults = slices.DeleteFunc(faults, func(f draw.Fault) bool { return f.Kind == draw.Crossed })
+		faults = slices.DeleteFunc(faults,
+			func(f draw.Fault) bool { return f.Kind == draw.Crossed })
 		faults = append(faults, draw.Check(u.player(s.Figure).Frame)...)
 	}
 	return faults
@@ -93,7 +94,8 @@ func TestEveryChapterCanBePresentedWithPageDownAlone(t *testing.T) {
 				place := fmt.Sprint(u.size, " slide ", u.book.talk.at+1, ", press ", presses)
 				assert.Empty(t, u.slideFaults(), place)
 				assert.NotEqual(t, before, u.look().String(), "nothing happened at %s", place)
-				if s := u.currentSlide(); s.Kind != article.FigureBlock || u.player(s.Figure).Asks() {
+				s := u.currentSlide()
+				if s.Kind != article.FigureBlock || u.player(s.Figure).Asks() {
 					assert.False(t, u.book.talk.scroller.Overflows(), place)
 				}
 				before = u.look().String()

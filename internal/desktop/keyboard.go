@@ -124,6 +124,11 @@ func (a *App) shortcut(chord string) bool {
 		a.chooseAndOpen(OpenFile)
 	case "Control+Shift+KeyO":
 		a.chooseAndOpen(OpenFolder)
+	case "Control+KeyC":
+		if !a.hasLink() {
+			return false
+		}
+		a.copyLink()
 	case "Control+KeyL":
 		a.showOpenLink()
 	case "Control+KeyV", "Control+Shift+KeyV", "Shift+Insert":
@@ -136,8 +141,6 @@ func (a *App) shortcut(chord string) bool {
 
 func (a *App) lessonShortcut(chord string) bool {
 	switch chord {
-	case "Control+KeyC":
-		a.copyLink()
 	case "Control+KeyS":
 		a.savePicture("png")
 	case "Control+KeyF":

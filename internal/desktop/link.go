@@ -77,7 +77,15 @@ func (a *App) siteAddress() string {
 	return strings.TrimRight(strings.TrimSuffix(a.settings.Site, "index.html"), "/") + "/"
 }
 
+// hasLink reports whether a site has what is on screen.
+func (a *App) hasLink() bool {
+	return a.screen == lessonScreen || a.screen == pageScreen && a.book.page.chapter != nil
+}
+
 func (a *App) link() string {
+	if p := a.book.page; a.screen == pageScreen {
+		return a.siteAddress() + p.lang + p.address()
+	}
 	return a.siteAddress() + withoutKeys(a.session.Link(), "theme", "motion", "ui")
 }
 

@@ -19,7 +19,8 @@ import (
 // book is what the window has open of chapters and articles.
 type book struct {
 	page *page
-	// trail are the pages that links have led away from, the latest last.
+	// trail are the pages that links have led away from, the latest last. The first is nil if the
+	// reader has come from a lesson.
 	trail []*page
 	// isLatest says that the page was shown after any lesson, and leftByLink that it opened one.
 	isLatest, leftByLink bool
@@ -126,9 +127,12 @@ func (a *App) outlineOf(r *course.Route) article.Outline {
 func (a *App) showPage(p *page) {
 	const trailMax = 20
 	b := &a.book
-	if a.screen == startScreen {
+	switch {
+	case a.screen == lessonScreen && !b.leftByLink:
+		b.trail = []*page{nil}
+	case !a.canGoBack():
 		b.trail = nil
-	} else if b.page != nil && b.page != p {
+	case b.page != p:
 		b.trail = append(b.trail[max(len(b.trail)-trailMax, 0):], b.page)
 	}
 	b.page, b.talk = p, talk{}
@@ -146,6 +150,9 @@ func (a *App) goBack() {
 	switch last := len(b.trail) - 1; {
 	case a.screen != pageScreen:
 		a.show(pageScreen)
+	case last >= 0 && b.trail[last] == nil:
+		a.show(lessonScreen)
+		b.trail, b.leftByLink = nil, false
 	case last >= 0:
 		b.page, b.trail, b.talk = b.trail[last], b.trail[:last], talk{}
 	default:

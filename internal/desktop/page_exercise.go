@@ -89,7 +89,8 @@ func (c pageColumn) answers(id string, q *quiz, choose func(answer int)) {
 		if q.Shown[i] && answer.Right {
 			o.edge, o.reply = t.Live.Edge, "*"+c.say("exercise.right")+"* "+answer.Reply
 		}
-		c.option(pageStop{id: fmt.Sprint(id, i), label: answer.Text, press: func() { choose(i) }}, o)
+		stop := pageStop{id: fmt.Sprint(id, i), label: answer.Text, press: func() { choose(i) }}
+		c.option(stop, o)
 	}
 }
 

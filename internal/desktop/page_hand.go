@@ -11,7 +11,7 @@ import (
 // pageHand is what the pointer and the keyboard can reach on a page, as of the last frame.
 type pageHand struct {
 	stops []pageStop // in the order of Tab, in view or not
-	// focus has no id unless the keyboard is on a control. That may have gone; index is where it was.
+	// focus has no id unless the keyboard is on a control. That may have gone from its index.
 	focus pageStop
 	index int
 

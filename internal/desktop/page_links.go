@@ -78,7 +78,8 @@ func (a *App) pointIntoFigure(p *page, l *article.Link) {
 // bookAddress matches the pages of the site that are not lessons. Its groups are the language, the
 // chapter or else the page, and the anchor.
 var bookAddress = regexp.MustCompile(`^[^#?]*?(?:/(en|ru))?/` +
-	`(?:(?:articles|routes)/([^/#?]+)|(glossary|procedures))(?:/(?:index\.html)?)?(?:\?[^#]*)?(?:#(.*))?$`)
+	`(?:(?:articles|routes)/([^/#?]+)|(glossary|procedures))` +
+	`(?:/(?:index\.html)?)?(?:\?[^#]*)?(?:#(.*))?$`)
 
 // openBookLink opens a chapter, a term or a procedure, and reports whether the link is to one.
 func (a *App) openBookLink(link string) (isOwn bool, err error) {

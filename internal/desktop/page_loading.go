@@ -144,7 +144,8 @@ func (a *App) recordScenes(now time.Time) {
 			f.seenAt = time.Time{}
 		case f.seenAt.IsZero():
 			f.seenAt = now
-		case now.Sub(f.seenAt) >= readingTime && !slices.Contains(a.settings.Scenes, f.player.Scene):
+		case now.Sub(f.seenAt) >= readingTime &&
+			!slices.Contains(a.settings.Scenes, f.player.Scene):
 			a.settings.RecordScene(f.player.Scene)
 			a.dirty = true
 		}

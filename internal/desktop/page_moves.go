@@ -57,7 +57,7 @@ func (c carried) hasMoved() bool {
 
 func distance(a, b draw.Pt) float64 { return math.Hypot(float64(a.X-b.X), float64(a.Y-b.Y)) }
 
-// offerGrip lets an object be dragged to the target of one of its moves. A click makes its only one.
+// offerGrip lets an object be dragged to the target of a move. A click makes its only move.
 func (v figureView) offerGrip(name string, moves []bare.Move) {
 	const radius, dash, gap = 10, 5, 4
 	id, held, grip := v.id("grip/"+name), &v.page.hand.carried, v.place(*moves[0].Grip)

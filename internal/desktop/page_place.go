@@ -78,3 +78,8 @@ func (p *page) section() int {
 	}
 	return current
 }
+
+// address leads to the section that is being read of a chapter, from a language's directory.
+func (p *page) address() string {
+	return "/articles/" + p.chapter.ID + "/#" + p.outline.Sections[max(p.section(), 0)].ID
+}

@@ -58,7 +58,8 @@ func TestAnAnchorStaysInPlaceWhileTheFiguresAboveItArrive(t *testing.T) {
 	require.NoError(t, err)
 	headingY := func() float32 {
 		ops := a.Frame(800, 600).Ops
-		return ops[slices.IndexFunc(ops, func(op draw.Op) bool { return op.Text == "Test yourself" })].Y
+		isHeading := func(op draw.Op) bool { return op.Text == "Test yourself" }
+		return ops[slices.IndexFunc(ops, isHeading)].Y
 	}
 	before, offset := headingY(), a.book.page.scroller.Offset
 	assert.Less(t, before, float32(150))
@@ -194,6 +195,17 @@ func TestBackReturnsFromALinkToTheSamePlace(t *testing.T) {
 	assert.Equal(t, before, u.text())
 	u.press("Escape")
 	assert.Equal(t, startScreen, u.screen)
+}
+
+func TestALessonLeadsToItsChapterAndBack(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Lesson: "retention"})
+	u.click("@place", "Retention deletes whole files")
+	u.press("Control+KeyC")
+	assert.Equal(t, defaultSite+"en/articles/storage/#retention-deletes-whole-files",
+		u.os.clipboard)
+	u.click("← Back")
+	assert.Equal(t, lessonScreen, u.screen)
+	assert.False(t, u.canGoBack())
 }
 
 func TestTermsAndProceduresOpenInTheWindowAndOtherSitesDoNot(t *testing.T) {

@@ -48,7 +48,7 @@ func TestProgressSurvivesARestartAndIsNotEarnedBySkipping(t *testing.T) {
 	u.readToTheEnd()
 	assert.Equal(t, []string{"segments"}, u.settings.Completed, "both visits count")
 	u.click("@place")
-	assert.Equal(t, 1, u.book.page.section(), "the chapter opens after the completed lesson's scene")
+	assert.Equal(t, 1, u.book.page.section(), "it opens after the completed lesson's scene")
 }
 
 func TestOptionalLessonsAreOfferedAtTheEnd(t *testing.T) {

@@ -223,12 +223,14 @@ func (a *App) fileMenu() []action {
 			run: func() { a.chooseAndOpen(OpenFolder) }},
 		{label: a.say("desktop.open-link") + "…", keys: "Ctrl L", run: a.showOpenLink},
 	}
+	if a.hasLink() {
+		items = append(items,
+			action{label: a.say("desktop.copy-link"), keys: "Ctrl C", run: a.copyLink, apart: true})
+	}
 	if a.screen != lessonScreen {
 		return items
 	}
-	items = append(items,
-		action{label: a.say("desktop.copy-link"), keys: "Ctrl C", run: a.copyLink, apart: true},
-		action{label: a.say("page.share") + "…", run: a.showShare})
+	items = append(items, action{label: a.say("page.share") + "…", run: a.showShare})
 	if a.session.Status().Incident != nil {
 		items = append(items, action{label: a.say("page.incident-copy"), run: a.copyReport})
 	}

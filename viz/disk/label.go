@@ -70,7 +70,7 @@ func (s *shot) label(f *file, room float32, withOffsets bool) (list []word) {
 			s.in.Say("disk.rolled")))
 	}
 	list = append(list, note)
-	if s.draws("sizes") {
+	if isArriving := f.size == 0 && len(f.seg.Batches) > 0; s.draws("sizes") && !isArriving {
 		size := i18n.Bytes(s.in.Lang, f.size)
 		if s.form() == asCells {
 			size = i18n.Size(s.in.Lang, f.size)

@@ -4,6 +4,7 @@ package ebit
 
 import (
 	"image"
+	paste "image/draw"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,7 +24,8 @@ import (
 // where the controls are and what the window must show.
 type bookReader struct {
 	*x11
-	twin *desktop.App
+	twin    *desktop.App
+	pointer *image.Point
 }
 
 func openBook(x *x11, address string) bookReader {
@@ -32,7 +34,7 @@ func openBook(x *x11, address string) bookReader {
 	x.send("mousemove", "0", "0")
 	twin, err := desktop.New(nil, desktop.Options{Motion: "none", Link: address})
 	require.NoError(x.t, err)
-	r := bookReader{x, twin}
+	r := bookReader{x, twin, new(image.Point)}
 	r.agrees()
 	return r
 }
@@ -58,7 +60,8 @@ func (r bookReader) text() string {
 // focus ring would go unnoticed.
 func (r bookReader) agrees() {
 	r.t.Helper()
-	const tile = 100
+	const tile, cursor, marksWidth = 100, 24, 32
+	const edgesShare = 0.01 // the two painters smooth slanted lines differently
 	want := soft.Image(r.frame(), 1)
 	cut := func(from *image.RGBA, at image.Point) *image.RGBA {
 		part := image.NewRGBA(image.Rect(0, 0, tile, tile))
@@ -69,9 +72,14 @@ func (r bookReader) agrees() {
 	}
 	r.await("the twin's picture", func() bool {
 		seen := readXWD(r.t, r.screen)
+		// The screen has the cursor, and the marks of the scenes that the clock has made read.
+		for _, b := range []image.Rectangle{image.Rect(0, 0, marksWidth, screenH),
+			image.Rect(-cursor, -cursor, cursor, cursor).Add(*r.pointer)} {
+			paste.Draw(seen, b, want, b.Min, paste.Src)
+		}
 		for i := range screenW / tile * screenH / tile {
 			at := image.Pt(i*tile%screenW, i*tile/screenW*tile)
-			if _, clear := difference(cut(seen, at), cut(want, at)); clear > 0.004 {
+			if _, clear := difference(cut(seen, at), cut(want, at)); clear > edgesShare {
 				return false
 			}
 		}
@@ -106,6 +114,7 @@ func (r bookReader) click(label string) {
 	r.t.Helper()
 	middle := r.find(label).Mid()
 	x, y := int(middle.X), int(middle.Y)
+	*r.pointer = image.Pt(x, y)
 	r.send("mousemove", strconv.Itoa(x), strconv.Itoa(y), "click", "1")
 	for _, kind := range []app.PointerKind{app.PointerMove, app.PointerDown, app.PointerUp} {
 		r.twin.Pointer(float32(x), float32(y), kind)
@@ -134,13 +143,13 @@ func TestTheBookInARealWindow(t *testing.T) {
 	x := newX11(t)
 	for _, lang := range []string{"en", "ru"} {
 		r := openBook(x, "/"+lang+"/articles/basics/")
-		for range course.Builtin().Chapters() {
+		for i := range course.Builtin().Chapters() {
+			if i > 0 {
+				r.click("@page/next")
+			}
 			r.titled(r.twin.Title())
 			for before := ""; before != r.text(); r.press("PageDown") {
 				before = r.text()
-			}
-			if !strings.Contains(r.text(), "MirrorMaker") { // the last one leads to the sandbox
-				r.click("@page/next")
 			}
 		}
 		require.Contains(t, r.text(), "KIP-1279")

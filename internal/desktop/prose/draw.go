@@ -10,7 +10,7 @@ import (
 	"highwater/viz/ui"
 )
 
-// Ink is the box of the piece's words, or of its term, in a paragraph that has its corner at a point.
+// Ink is the box of the piece's words, or of its term, in a paragraph with a given corner.
 func (p *Piece) Ink(corner draw.Pt) draw.Box {
 	const height = 1.35 // in ems
 	b := p.Box.Shift(corner.X, corner.Y).Pad(0, max(p.Box.H-p.px*height, 0)/2)
@@ -22,7 +22,8 @@ func (p *Piece) Ink(corner draw.Pt) draw.Box {
 func (p *Piece) Draw(k ui.Kit, corner draw.Pt, colour draw.RGBA, lit bool) {
 	const termRadius, underlineDrop = 6, 0.2
 	ink := p.Ink(corner)
-	words := draw.Words{Face: p.face, Px: p.px, Colour: colour, Strike: p.Struck, Flags: draw.Joined}
+	words := draw.Words{Face: p.face, Px: p.px, Colour: colour, Strike: p.Struck,
+		Flags: draw.Joined}
 	size := p.px
 	if p.face.IsMono() {
 		size /= codeSize

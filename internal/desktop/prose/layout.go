@@ -126,11 +126,15 @@ func (s *setter) setWhatFits(piece Piece) Piece {
 	text, start, used := piece.Text, 0, piece.measure("")
 	for i, letter := range text {
 		advance := font.Measure(piece.face, piece.px, string(letter))
-		if s.x+used+advance > s.Width && letter != ' ' && (i > start || s.x > 0) {
+		switch {
+		case s.x+used+advance <= s.Width || letter == ' ':
+		case i > start:
 			piece.Text = text[start:i]
 			s.set(piece)
 			s.newLine()
 			start, used, piece.before = i, piece.after, 0
+		case s.x > 0:
+			s.newLine()
 		}
 		used += advance
 	}

@@ -33,7 +33,7 @@ type Options struct {
 	Cache  *Cache // optional
 	// NoWarnings saves the time that looking for them takes.
 	NoWarnings bool
-	// TrustsTerms saves the time that checking their objects takes, for a text that has been tested.
+	// TrustsTerms saves the time that checking their objects takes, for a tested text.
 	TrustsTerms bool
 	// LightStills is for a page on which the recordings at once replace the stills.
 	LightStills bool
