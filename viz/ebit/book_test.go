@@ -123,23 +123,27 @@ func (r bookReader) click(label string) {
 	r.agrees()
 }
 
-// tabTo presses Tab until a control has the ring of the focus.
-func (r bookReader) tabTo(label string) {
+// tabTo presses Tab or Shift+Tab until a control has the ring of the focus.
+func (r bookReader) tabTo(tab, label string) {
 	r.t.Helper()
-	const pressesMax, ringWidth = 30, 2.5
+	const pressesMax, ringWidth, ringApart = 30, 2.5, 5
 	for range pressesMax {
-		r.press("Tab")
-		control := r.find(label)
-		if slices.ContainsFunc(r.frame().Ops, func(op draw.Op) bool {
-			return op.Stroke == ringWidth && op.Box().Holds(control, 0) && op.W < control.W+10
-		}) {
-			return
+		r.press(tab)
+		frame := r.frame()
+		for _, hit := range frame.Hits {
+			rings := func(op draw.Op) bool {
+				return op.Stroke == ringWidth && op.Box().Holds(hit.Box, 0) &&
+					hit.Box.Holds(op.Box(), ringApart)
+			}
+			if hit.Say == label && slices.ContainsFunc(frame.Ops, rings) {
+				return
+			}
 		}
 	}
 	r.t.Fatalf("Tab does not reach %q", label)
 }
 
-func TestTheBookInARealWindow(t *testing.T) {
+func TestEveryChapterIsReadToItsEndInAWindow(t *testing.T) {
 	x := newX11(t)
 	for _, lang := range []string{"en", "ru"} {
 		r := openBook(x, "/"+lang+"/articles/basics/")
@@ -155,7 +159,10 @@ func TestTheBookInARealWindow(t *testing.T) {
 		require.Contains(t, r.text(), "KIP-1279")
 		require.NoError(t, x.stopApplication())
 	}
+}
 
+func TestASceneAndAMachineInAWindowByMouseAndByKeyboard(t *testing.T) {
+	x := newX11(t)
 	r := openBook(x, "/en/articles/producer/")
 	r.click("Try it")
 	r.click("The response: Lose it")
@@ -166,15 +173,14 @@ func TestTheBookInARealWindow(t *testing.T) {
 	require.NoError(t, x.stopApplication())
 
 	r = openBook(x, "/en/articles/basics/")
-	r.tabTo("Try it")
+	r.tabTo("Tab", "Try it")
 	r.press("Enter")
 	waiting := r.text()
-	r.press("Home", "Escape")
-	r.tabTo("shop: Send two more")
+	r.tabTo("Shift+Tab", "shop: alice pays")
 	r.press("Enter")
 	require.NotEqual(t, waiting, r.text())
 	r.press("End", "PageUp")
-	r.tabTo("shop: + alice")
+	r.tabTo("Tab", "shop: + alice")
 	waiting = r.text()
 	r.press("Enter")
 	require.NotEqual(t, waiting, r.text())
