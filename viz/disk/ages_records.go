@@ -100,7 +100,10 @@ func (s *shot) agingCells(f *file, seg *log.Segment, row draw.Box, a scale) {
 	s.mark(view.SelectSegment, f.base, box)
 	ground.Draw(s.Kit, box, func() {
 		above := draw.B(box.X, box.Y-labelHeight-cellInset, box.W, labelHeight)
-		s.axisLabel(above, words, labels...)
+		const apart = 14 // or the labels of neighbours would read as one phrase
+		if f.state == deleted || words.Width(labels[len(labels)-1])+apart <= box.W {
+			s.axisLabel(above, words, labels...)
+		}
 		for i := range seg.Batches {
 			batch := &seg.Batches[i]
 			s.agingCell(f, batch.BaseOffset, column(i), a.now-batch.MaxTimestamp)

@@ -80,7 +80,14 @@ func (s *shot) codecs(seg *log.Segment) string {
 	if text == plain && s.lastCompressed(s.after.ActiveSegment()) == "" && !s.showsCodecs() {
 		return ""
 	}
-	return text
+	if text == plain || !s.showsCodecs() || len(seg.Batches) == 0 ||
+		s.namedRecords(seg.BaseOffset, view.SegEnd(seg)) == nil {
+		return text
+	}
+	if count := int(seg.Batches[0].Count); count > 1 { // rows may differ in nothing else
+		return s.in.Say("disk.in-batches", "codec", text, "n", count)
+	}
+	return s.in.Say("disk.one-by-one", "codec", text)
 }
 
 // lastCompressed describes the last batch of a segment if it is compressed.

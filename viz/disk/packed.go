@@ -139,11 +139,11 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
 	if b.H >= 2*labelHeight {
 		var title draw.Box
 		title, b = b.CutTop(labelHeight, 0)
-		text := s.in.Say("disk.batch-of", "n", len(records))
-		if isPlain {
-			text = records[0].Key
+		texts := []string{s.in.Say("disk.batch-of", "n", len(records)), view.Times(len(records))}
+		if len(records) == 1 {
+			texts = []string{records[0].Key}
 		}
-		view.Whole(s.Kit, title, words, text, view.Times(len(records)))
+		view.Whole(s.Kit, title, words, texts...)
 	} else if isPlain { // it has no other place for its name
 		sign = records[0].Key
 	}

@@ -130,9 +130,10 @@ func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
 	cell.Key = cluster.Letter(r.site)
 	if batch != nil && s.tilesHaveEpochs() {
 		cell.Key, cell.Px = fmt.Sprint(batch.LeaderEpoch), theme.Body
-		words := s.T.Words(theme.Body).Bold().In(ink).At(draw.Middle)
+		const margins = 3
+		words := s.T.Words(theme.Body).In(ink).At(draw.Middle)
 		if word := s.in.Say("sites.epoch"); b.H >= 2*textLeast+2 &&
-			words.Width(word)+partsApart <= b.W {
+			words.Width(word)+margins <= b.W {
 			writeLines(s.Kit, b, words, word, cell.Key)
 			return
 		}

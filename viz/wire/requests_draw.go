@@ -105,7 +105,8 @@ func (d *diagram) drawAttempt(i int) {
 			Badge(d.Kit, draw.P(b.Mid().X, d.sender.tags.Y+logview.MarkerHeight/2))
 		d.taken = append(d.taken, badge)
 		beside := badge.Shift(0, badge.H/2)
-		if d.changesProducerID(i) {
+		isEarlier := t.ProducerID != d.trips[len(d.trips)-1].ProducerID
+		if d.changesProducerID(i) && !(d.crowded() && isEarlier) { // the broker's memory has it
 			d.tag(beside, d.T.State.Edge, d.in.Say("net.pid", "pid", t.ProducerID))
 		} else if t.Previous >= 0 && !d.untimed && d.reached(t.Handled) == 0 &&
 			d.history.Requests[t.Previous].FirstSequence == t.FirstSequence {
