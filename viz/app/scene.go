@@ -73,6 +73,7 @@ func (s *Session) sceneNamed(r *player.Run, name string) *view.Scene {
 				continue
 			}
 			scene.Stops = append(scene.Stops, s.stopInput(run, run.StopBeat(stop)))
+			scene.Asks = scene.Asks || run.Stops[stop].Ask != nil || run.Stops[stop].Sandbox
 		}
 	}
 	if s.figure.IsBare() { // its height cannot change

@@ -63,10 +63,10 @@ func arrange(k ui.Kit, in *view.Input) plan {
 }
 
 // wordsUnder is how much of a height the column takes under the stage. It is the same throughout a
-// scene, except that a question or a task gets more. In a low frame it leaves more to the picture.
+// scene. In a low frame it leaves more to the picture, unless the scene asks for something.
 func wordsUnder(k ui.Kit, in *view.Input, height float32) float32 {
-	const share, stageWanted, least, asking = 0.45, 340, 88, 264
-	if p := in.Panel; in.Scene != nil && p != nil && (p.Question != nil || p.InTask) {
+	const share, stageWanted, least, asking = 0.45, 256, 88, 264
+	if in.Scene != nil && in.Scene.Asks {
 		return min(height*share, asking)
 	}
 	return min(wordsHeight(k, in), height*share, max(height-stageWanted, least))

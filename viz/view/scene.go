@@ -19,6 +19,8 @@ type Scene struct {
 	// Stops has each stop of the scene at rest, for each value of its control. After the learner
 	// has acted, it also has the end of that history.
 	Stops []*Input
+	// Asks is set if one of them has a question or a task.
+	Asks bool
 
 	layouts map[any]any
 }

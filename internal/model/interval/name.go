@@ -71,8 +71,9 @@ type rule struct {
 	readSetting func(*Interval, *world.World)
 }
 
-func rules() []rule {
-	return []rule{
+// rules yields them without allocating. They lead back to it, so they cannot be a variable.
+func rules(yield func(rule) bool) {
+	all := [...]rule{
 		{kind: Offline, argument: BrokerArgument, find: history.outages},
 		{kind: Fencing, argument: BrokerArgument, role: deadline, foreseeable: true,
 			find: history.fencings, readSetting: readBrokerSession},
@@ -105,26 +106,25 @@ func rules() []rule {
 		{kind: Compaction, foreseeable: true, find: history.compactions},
 		{kind: Retention, foreseeable: true, find: history.retentions},
 	}
+	slices.Values(all[:])(yield)
 }
 
 // Kinds lists all kinds.
 func Kinds() (kinds []Kind) {
-	for _, r := range rules() {
+	for r := range rules {
 		kinds = append(kinds, r.kind)
 	}
 	return kinds
 }
 
-// ruleByKind is filled by init, because some rules lead back to it.
-var ruleByKind = map[Kind]*rule{}
-
-func init() {
-	for _, r := range rules() {
-		ruleByKind[r.kind] = &r
+func (k Kind) rule() rule {
+	for r := range rules {
+		if r.kind == k {
+			return r
+		}
 	}
+	panic("unknown kind of interval: " + string(k))
 }
-
-func (k Kind) rule() *rule { return ruleByKind[k] }
 
 // Argument is what the kind is about.
 func (k Kind) Argument() Argument { return k.rule().argument }
