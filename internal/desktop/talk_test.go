@@ -82,7 +82,7 @@ func TestALowWindowKeepsThePictureAndTheOutcome(t *testing.T) {
 	u := launch(t, Options{Lang: "en", Lesson: "failover", At: "moved"})
 	u.size = draw.P(800, 600)
 	u.look()
-	assert.Less(t, u.session.Column().Box.H, float32(170))
+	assert.Less(t, u.session.Column().Box.W, u.size.X/3, "the picture has the whole height")
 
 	u.do("lesson sandbox")
 	u.do("kill b1")

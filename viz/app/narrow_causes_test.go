@@ -22,7 +22,7 @@ func TestAPhoneKeepsTheCauseOfAnOutcome(t *testing.T) {
 		{"five-in-flight", "memory", "start", []string{"lost"}, []string{"потеряны"}},
 		{"offsets-mm2", "day", "remote", []string{"1 every 4 s"}, []string{"1 за 4 с"}},
 		{"offsets-mm2", "day", "dark", []string{"no source"}, []string{"нет источника"}},
-		{"codecs", "batch-size", "alone", []string{"×1"}, []string{"×1"}},
+		{"codecs", "batch-size", "alone", []string{"lz4, one by one"}, []string{"lz4, по одной"}},
 	} {
 		s := builtinLesson(t, c.lesson)
 		require.NoError(t, s.OpenLink("#ui=bare&scene="+c.scene))

@@ -37,7 +37,7 @@ func TestTheLagCountsTheTilesThatTheCopyLacks(t *testing.T) {
 
 func TestAnOutageTellsOneCostAtATime(t *testing.T) {
 	s := mirrorLessonAt(t, "failover", "behind")
-	costs := []string{"4 orders lost", "billed twice", "of downtime"}
+	costs := []string{"4 orders stranded", "billed twice", "of downtime"}
 	for told, stop := range []string{"behind", "dark", "repeated", "moved"} {
 		do(t, s, "seek stop="+stop)
 		for i, cost := range costs {

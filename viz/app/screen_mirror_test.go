@@ -146,7 +146,7 @@ func TestMirrorSlidersFindTheirThresholds(t *testing.T) {
 	for _, c := range []struct{ lesson, stop, setting, outcome string }{
 		{"first-mirror", "peak", "link=300", "the last 7"},
 		{"first-mirror", "peak", "link=1200", "under a second"},
-		{"failover", "moved", "first=stop", "4 orders lost, 2 billed twice"},
+		{"failover", "moved", "first=stop", "4 orders stranded, 2 billed twice"},
 		{"failover", "moved", "first=nothing", "B rejects"},
 		{"epoch-ratchet", "arrived", "bump=off", "stalls"},
 		{"epoch-ratchet", "arrived", "bump=on", "reads on"},

@@ -24,7 +24,7 @@ const (
 	figureWidth     = 560
 	incidentWidth   = 1024 // of a frame with room for the incident beside the stage
 	// A low frame has no room for a question under the stage.
-	lowBesideWidth, lowHeight = 740, 540
+	lowBesideWidth, lowHeight = 740, 600
 )
 
 // The column's width beside the stage, and the stage's margins.

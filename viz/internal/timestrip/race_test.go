@@ -301,7 +301,7 @@ func TestASlidersAxisBeginsWithTheDeleteOnlyIfItsOutageDoes(t *testing.T) {
 		limit.From, limit.Marker = c.from, c.marker
 		s := Of(outages(t, day, limit))
 		assert.Equal(t, "b3 is offline", s.Lanes[1].Name, "not the slider's label")
-		assert.Equal(t, c.want != "", strings.HasSuffix(painted(t, s, 900), " delete"), c.name)
+		assert.Equal(t, c.want != "", strings.HasSuffix(painted(t, s, 900), " deleted"), c.name)
 	}
 }
 
