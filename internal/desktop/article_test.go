@@ -3,6 +3,7 @@ package desktop
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -109,4 +110,33 @@ func TestAnArticleThatCannotBeReadIsExplained(t *testing.T) {
 		u, _ := openPost(t, text)
 		assert.Contains(t, u.text(), want)
 	}
+}
+
+func TestTextCanBeSelectedCopiedAndFound(t *testing.T) {
+	u, _ := openPost(t, "Set `acks=all` first.\n\n"+strings.Repeat("Filler.\n\n", 60)+
+		"Then check ACKS again.\n\n    kafka-topics.sh \\\n      --list\n")
+	boxOf := func(text string) draw.Box {
+		ops := u.look().Ops
+		i := slices.IndexFunc(ops, func(op draw.Op) bool { return op.Text == text })
+		require.GreaterOrEqual(t, i, 0, text)
+		return ops[i].Box()
+	}
+	code := boxOf("acks=all")
+	u.drag(draw.P(code.X, code.Mid().Y), draw.P(code.Right(), code.Mid().Y))
+	u.press("Control+KeyC")
+	assert.Equal(t, "acks=all", u.os.clipboard)
+
+	u.press("Control+KeyF")
+	u.Type("acks")
+	assert.Contains(t, u.text(), "1 of 2")
+	u.press("Enter")
+	assert.Contains(t, u.text(), "Then check ACKS again.")
+	u.press("Escape", "Control+KeyC")
+	assert.Equal(t, "ACKS", u.os.clipboard)
+
+	u.press("End")
+	first := boxOf("Then check ACKS again.")
+	u.drag(draw.P(u.size.X/2, u.size.Y-1), draw.P(first.X-5, first.Mid().Y))
+	u.press("Control+KeyC")
+	assert.Equal(t, "Then check ACKS again.\n\nkafka-topics.sh \\\n  --list", u.os.clipboard)
 }

@@ -59,7 +59,7 @@ func TestEveryLinkOfTheChaptersOpens(t *testing.T) {
 			if !strings.HasPrefix(address, "../../") {
 				continue
 			}
-			u.followInPage(p, &article.Link{Address: address})
+			u.followInPage(p, &article.Link{Address: address}, u.layout.content)
 			if _, isTerm := u.linkedTerm(address); strings.Contains(address, "/glossary/") {
 				assert.True(t, isTerm, address)
 			}

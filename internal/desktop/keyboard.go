@@ -13,6 +13,8 @@ func (a *App) focusedField() *field {
 		return a.dialog.field
 	case a.screen == startScreen:
 		return &a.catalog.query
+	case a.screen == pageScreen && a.book.page.selection.finding && !a.isTalking():
+		return &a.book.page.selection.query
 	case a.consoleFocused():
 		return &a.console.input
 	case a.formActive() && a.form.typing():
@@ -45,6 +47,8 @@ func (a *App) fieldChanged() {
 		if a.search(); a.screen == startScreen {
 			a.readQuery()
 		}
+	} else if p := a.book.page; a.screen == pageScreen && a.dialog == nil {
+		p.find(p.selection.anchor)
 	} else {
 		a.controls.selected = 0
 	}
@@ -77,6 +81,7 @@ func (a *App) Key(chord string) bool {
 	case f != nil && a.fieldKey(f, chord), a.shortcut(chord):
 	case a.dialog != nil || a.screen == startScreen:
 		a.listKey(chord)
+	case f != nil && a.screen == pageScreen:
 	case f != nil && !strings.HasPrefix(chord, "Page") && !strings.HasPrefix(chord, "Control"):
 		a.consoleKey(chord)
 	case a.canPresent() && (chord == "KeyB" || chord == "Period"):
@@ -196,6 +201,7 @@ func (a *App) escape() {
 		a.panel.tab = ""
 	case a.presenting || a.system.Fullscreen():
 		a.present(false)
+	case a.screen == pageScreen:
 	case a.canGoBack():
 		a.goBack()
 	case a.screen != lessonScreen && a.started:

@@ -29,7 +29,7 @@ var (
 		{"Ctrl 2", stateTab},
 		{"Ctrl 3", eventsTab},
 		{"Ctrl 4", notesTab},
-		{"Ctrl F", "ui.lessons"},
+		{"Ctrl F", "front.own-find"},
 		{"Ctrl O", "desktop.open-file"},
 		{"Ctrl Shift O", "desktop.open-folder"},
 		{"Ctrl L, Ctrl V", "desktop.open-link"},

@@ -44,8 +44,12 @@ func (a *App) showDifferences() {
 		return
 	}
 	p := newPage(doc, "en")
-	blocks := sectionOf(p.blocks, a.session.Status().Differs)
+	blocks := p.blocks
+	if a.screen == lessonScreen {
+		blocks = sectionOf(blocks, a.session.Status().Differs)
+	}
 	a.setDialog(&dialog{title: a.say("front.differences"), body: func(c *column) {
+		p.begin()
 		pageColumn{column: c, page: p, px: theme.Body, inert: true}.blocks(blocks)
 	}})
 }

@@ -50,11 +50,12 @@ type page struct {
 
 	quizzes  map[*article.Question]*quiz
 	unfolded map[string]bool // by the heading's id
-	layouts  map[*article.Span]laidText
+	layouts  map[any]laidText
 
 	scroller, contents scroll.Area
 	place              pagePlace
 	hand               pageHand
+	selection          selection
 }
 
 type laidText struct {
@@ -65,7 +66,7 @@ type laidText struct {
 func newPage(doc *article.Document, lang string) *page {
 	p := &page{doc: doc, blocks: doc.Blocks(), outline: doc.Outline(), lang: lang,
 		figures: make([]pageFigure, len(doc.Figures)), quizzes: map[*article.Question]*quiz{},
-		unfolded: map[string]bool{}, layouts: map[*article.Span]laidText{}}
+		unfolded: map[string]bool{}, layouts: map[any]laidText{}}
 	eachBlock(p.blocks, func(b *article.Block) {
 		for _, span := range b.Spans {
 			if l := span.Link; l != nil && l.Object != "" && l.Figure >= 0 {

@@ -14,12 +14,20 @@ import (
 
 type quiz = figure.Quiz
 
-// exerciseSize is that of the words of questions and tasks, in ems of the prose.
-const exerciseSize = 0.88
-
-func (c pageColumn) exerciseWords() draw.Words {
-	return c.kit.T.Words(float32(int(c.px*exerciseSize + 0.5)))
+// exerciseSize is that of the words of questions and tasks.
+func (c pageColumn) exerciseSize() float32 {
+	const share, least = 0.9, 15 // of the prose; in points
+	return max(float32(int(c.px*share)), least)
 }
+
+// exerciseText draws a paragraph of a question or a task, with a gap under it.
+func (c pageColumn) exerciseText(text string, bold bool) {
+	c.bold = bold
+	c.marked(text, c.exerciseSize())
+	c.y += exerciseGap
+}
+
+const exerciseGap = 8
 
 // quizOf returns the state of a question that stands in a block of its own.
 func (p *page) quizOf(question *article.Question) *quiz {
@@ -76,8 +84,8 @@ func (v figureView) reveal() {
 
 // answers draws a question with its answers, and under those that have been tried their verdicts.
 func (c pageColumn) answers(id string, q *quiz, choose func(answer int)) {
-	t, words := c.kit.T, c.exerciseWords()
-	c.rich(q.Text, words.Bold())
+	t := c.kit.T
+	c.exerciseText(q.Text, true)
 	for i, answer := range q.Answers {
 		o := option{text: answer.Text, chosen: q.Chosen == i}
 		if c.isTalking() { // the key that gives it
@@ -102,17 +110,17 @@ type option struct {
 }
 
 func (c pageColumn) option(stop pageStop, o option) {
-	const gap, radius, sideMargin, topMargin, richGap = 6, 12, 14, 8, 8
-	t, words := c.kit.T, c.exerciseWords()
+	const gap, radius, sideMargin, topMargin = 6, 12, 14, 8
+	t := c.kit.T
 	style := draw.Fill(t.Card).Edged(t.Line, 1)
 	if o.chosen || o.edge.A > 0 || c.pointer.hovered == idPrefix+"page/"+stop.id {
 		style = style.Edged(cmp.Or(o.edge, t.Ink), 2)
 	}
 	stop.box = c.framed(style.Round(radius), draw.P(sideMargin, topMargin), func(inner pageColumn) {
-		if inner.rich(o.text, words); o.reply != "" {
-			inner.rich(o.reply, words)
+		if inner.exerciseText(o.text, false); o.reply != "" {
+			inner.exerciseText(o.reply, false)
 		}
-		inner.y -= richGap
+		inner.y -= exerciseGap
 	})
 	c.offer(stop)
 	c.y += gap
@@ -122,7 +130,7 @@ func (c pageColumn) option(stop pageStop, o option) {
 func (c pageColumn) quietButton(id, label string, press func()) {
 	const margin = 6
 	words := c.kit.T.Words(controlsText).At(draw.Middle)
-	b, _ := c.row(draw.TargetMin).CutRight(words.Width(label)+2*margin, 0)
+	b, _ := c.row(draw.TargetMin).CutRight(min(words.Width(label)+2*margin, c.width), 0)
 	line := c.kit.T.Mute
 	if c.offer(pageStop{id: id, label: label, box: b, press: press}) {
 		line = c.kit.T.Ink
@@ -133,8 +141,8 @@ func (c pageColumn) quietButton(id, label string, press func()) {
 }
 
 func (v figureView) task() {
-	t, goal, words := v.kit.T, v.Report.Goal, v.exerciseWords()
-	v.rich(v.Goal, words.Bold())
+	t, goal := v.kit.T, v.Report.Goal
+	v.exerciseText(v.Goal, true)
 	for _, move := range v.Task.Moves {
 		o := option{text: move.Title.In(v.Lang), chosen: slices.Contains(v.TaskMoves, move.ID)}
 		if o.chosen && v.TaskIsOver() {
@@ -147,12 +155,12 @@ func (v figureView) task() {
 	}
 	switch {
 	case v.Refusal != "":
-		v.rich(v.Refusal, words)
+		v.exerciseText(v.Refusal, false)
 	case goal == nil || v.Report.Playing:
 	case goal.Done:
-		v.rich("*"+v.say("embed.solved")+"* "+goal.Result, words)
+		v.exerciseText("*"+v.say("embed.solved")+"* "+goal.Result, false)
 	case goal.Feedback != "":
-		v.rich(goal.Feedback, words)
+		v.exerciseText(goal.Feedback, false)
 	}
 	if len(v.TaskMoves) > 0 {
 		v.quietButton(v.id("again"), v.say("page.try-again"), v.StartTaskAgain)

@@ -67,6 +67,8 @@ func (c pageColumn) figure(index int) {
 	scale := c.width / v.Frame.W
 	if v.Frame.W == narrowFigure {
 		scale = min(scale, mostNarrowScale)
+	} else if c.view.H < largeHeight { // so that it fits with the words that lead to it
+		scale = leastScale
 	}
 	scale = min(scale, max((c.view.H-under-c.px)/v.Frame.H, leastScale))
 	v.picture = c.row(float32(int(v.Frame.H * scale)))
@@ -175,8 +177,7 @@ func (v figureView) drawTies() {
 				continue
 			}
 			if hand.ties = append(hand.ties, t); hand.lit() == t.tie {
-				v.kit.Rect(b.Inset(-apart),
-					draw.Edge(v.kit.T.Focus, prose.LitWidth).Round(radius).MayCross())
+				v.kit.Rect(b.Inset(-apart), prose.Lit.Round(radius))
 			}
 		}
 	}

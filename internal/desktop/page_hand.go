@@ -71,6 +71,7 @@ func (h *pageHand) pointAt(at draw.Pt) bool {
 // begin forgets the last frame.
 func (p *page) begin() {
 	p.hand.stops, p.hand.ties, p.hand.tip = p.hand.stops[:0], p.hand.ties[:0], ""
+	p.selection.paragraphs = p.selection.paragraphs[:0]
 	for i := range p.figures {
 		p.figures[i].share = 0
 	}
@@ -160,6 +161,7 @@ func (a *App) pointInPage(at draw.Pt, id string, pressed bool) {
 		return
 	}
 	p.hand.focus = pageStop{}
+	p.selection.finding = p.selection.finding && strings.HasPrefix(id, idPrefix+"field/")
 	for i, stop := range p.hand.stops {
 		if stop.nudge != nil && idPrefix+"page/"+stop.id == id && a.screen == pageScreen {
 			p.hand.focus, p.hand.index = stop, i
@@ -177,6 +179,9 @@ func (a *App) pageKey(chord string) bool {
 	p := a.book.page
 	stop, focused := p.hand.current()
 	switch {
+	case !a.isTalking() && a.selectionKey(p, chord):
+	case a.focusedField() != nil && !strings.HasPrefix(chord, "Page"):
+		return false
 	case tabSteps[chord] != 0:
 		a.tabInPage(p, tabSteps[chord])
 	case chord == "Escape" && p.hand.focus.id != "":

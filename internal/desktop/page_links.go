@@ -11,10 +11,13 @@ import (
 	"highwater/internal/ops/advice"
 	"highwater/internal/publish/article"
 	"highwater/viz/app"
+	"highwater/viz/draw"
 )
 
-// followInPage does what a link or a term of the text says.
-func (a *App) followInPage(p *page, l *article.Link) {
+// followInPage does what a link or a term of the text says. Its words stand in a box.
+func (a *App) followInPage(p *page, l *article.Link, words draw.Box) {
+	const noteHeight = 220
+	_, isTerm := a.linkedTerm(l.Address)
 	anchor, isAnchor := strings.CutPrefix(l.Address, "#")
 	switch {
 	case l.Address == "":
@@ -26,6 +29,9 @@ func (a *App) followInPage(p *page, l *article.Link) {
 		}
 	default:
 		a.reportOpenError(a.openLink(a.resolve(p, l.Address)))
+		if isTerm { // its definition opens beside the word
+			a.dialog.anchor = draw.P(words.X, min(words.Bottom(), a.layout.window.H-noteHeight))
+		}
 	}
 }
 
@@ -165,9 +171,11 @@ func (a *App) showTerm(id string) {
 		return
 	}
 	a.setDialog(&dialog{title: term.Name, submit: a.closeDialog, body: func(c *column) {
+		if c.dialog.isMenu() {
+			c.rich(term.Name, c.kit.T.Words(lineSize).Bold())
+		}
 		c.rich(term.Definition, c.kit.T.Words(lineSize))
-		c.buttons(action{label: c.say("desktop.back"), run: c.closeDialog, on: true},
-			action{label: c.say("front.terms"), run: c.showGlossary})
+		c.buttons(action{label: c.say("front.terms"), run: c.showGlossary})
 	}})
 }
 

@@ -47,6 +47,7 @@ func (a *App) drawPage(area draw.Box) {
 	}
 	offset := p.scroller.Offset
 	var tops []float32
+	a.register(area, "page/text", "", control{drag: p.selection.drag})
 	a.scroll("page", &p.scroller, area, func(c *column) {
 		c.x, c.width = left, width
 		text := pageColumn{column: c, page: p, px: px}
@@ -58,6 +59,7 @@ func (a *App) drawPage(area draw.Box) {
 	})
 	p.place.follow(tops, &p.scroller, offset)
 	a.dirty = a.dirty || p.scroller.Stale()
+	a.drawFinder(p, area)
 }
 
 // opening stands above the title: the chapter's place in the book, or an article's mistakes.
@@ -73,12 +75,18 @@ func (c pageColumn) opening() {
 	}
 }
 
-// pageName stands in the toolbar.
+// pageName stands in the toolbar. Without the contents beside the text, it tells the place too.
 func (a *App) pageName(p *page) string {
-	if p.chapter != nil {
-		return a.say(p.chapter.TitleKey())
+	if p.chapter == nil {
+		return filepath.Base(p.path)
 	}
-	return filepath.Base(p.path)
+	name, sections := a.say(p.chapter.TitleKey()), p.outline.Sections
+	if current := max(p.section(), 0); !a.hasContents() && len(sections[current].Scenes) > 0 {
+		passed := article.Outline{Sections: sections[:current+1]}
+		name += " · " + a.say("route.position", "n", len(passed.Scenes()),
+			"of", len(p.outline.Scenes()))
+	}
+	return name
 }
 
 func (a *App) chapterLength(r *course.Route) string {
@@ -95,11 +103,12 @@ func (c pageColumn) ending() {
 	next := c.sandboxCard()
 	if r := course.Builtin().After(c.page.chapter); r != nil {
 		next = card{title: c.say("route.next", "title", c.say(r.TitleKey())),
-			detail: c.say(r.AboutKey()), open: c.chapterOpener(r, "")}
+			detail: c.say(r.AboutKey()) + "\n" + c.chapterLength(r), open: c.chapterOpener(r, "")}
 	}
 	c.y += c.px * sectionGap
 	c.option(pageStop{id: "next", label: next.title, press: next.open},
 		option{text: "*" + next.title + "* →", reply: next.detail})
+	c.quietButton("differences", c.say("front.truth"), c.showDifferences)
 }
 
 // contentsEntry is a chapter, or a section of the open page.

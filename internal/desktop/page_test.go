@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/desktop/figure"
+	"highwater/internal/desktop/prose"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )
@@ -168,7 +169,7 @@ func TestPointingAtATermOrItsObjectLightsBoth(t *testing.T) {
 	rings := func(at draw.Pt) (boxes []draw.Box) {
 		u.Pointer(at.X, at.Y, app.PointerMove)
 		for _, op := range u.look().Ops {
-			if op.Edge == u.kit.T.Focus && op.Stroke == ringWidth {
+			if op.Edge == prose.Lit.Edge {
 				boxes = append(boxes, op.Box())
 			}
 		}
@@ -194,6 +195,8 @@ func TestBackReturnsFromALinkToTheSamePlace(t *testing.T) {
 	u.press("Alt+ArrowLeft")
 	assert.Equal(t, before, u.text())
 	u.press("Escape")
+	assert.Equal(t, before, u.text(), "Esc does not leave a chapter")
+	u.click("← Back")
 	assert.Equal(t, startScreen, u.screen)
 }
 

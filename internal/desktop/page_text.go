@@ -3,6 +3,7 @@ package desktop
 import (
 	"fmt"
 
+	"highwater/internal/base/markup"
 	"highwater/internal/desktop/prose"
 	"highwater/internal/publish/article"
 	"highwater/viz/app"
@@ -79,7 +80,8 @@ func (c pageColumn) block(b *article.Block, first bool) {
 		c.item(b)
 	case article.Verbatim:
 		c.onCard(t.Panel, func(inner pageColumn) {
-			inner.verbatim(b.Text, t.Data(max(c.px*quietSize, theme.Small)))
+			code := func() []article.Span { return []article.Span{{Text: b.Text, Code: true}} }
+			inner.drawText(inner.lay(b, max(c.px*quietSize, theme.Body), proseLeading, code), t.Ink)
 		})
 	case article.Table:
 		var rows []app.Row
@@ -192,8 +194,19 @@ func (c pageColumn) text(spans []article.Span, px, leading float32, colour draw.
 	}
 }
 
+// marked draws a text with `code` and *emphasis*.
+func (c pageColumn) marked(text string, px float32) {
+	const leading = 1.4
+	c.drawText(c.lay(text, px, leading, func() (spans []article.Span) {
+		for _, p := range markup.Pieces(text) {
+			spans = append(spans, article.Span{Text: p.Text, Code: p.Code, Emphasis: p.Emphasis})
+		}
+		return spans
+	}), c.kit.T.Ink)
+}
+
 // lay keeps a layout until its style changes.
-func (c pageColumn) lay(key *article.Span, px, leading float32,
+func (c pageColumn) lay(key any, px, leading float32,
 	spans func() []article.Span) *prose.Text {
 	style := prose.Style{Width: c.width, Px: px, Leading: float32(int(px * leading)), Bold: c.bold}
 	if c.page.layouts[key].style != style {
@@ -205,6 +218,7 @@ func (c pageColumn) lay(key *article.Span, px, leading float32,
 func (c pageColumn) drawText(text *prose.Text, colour draw.RGBA) {
 	b := c.row(text.Height)
 	corner, inView := draw.P(b.X, b.Y), c.visible(b)
+	c.place(text, corner)
 	for i := range text.Pieces {
 		piece, lit := &text.Pieces[i], false
 		if piece.Link != nil && c.inert {
@@ -223,7 +237,7 @@ func (c pageColumn) drawText(text *prose.Text, colour draw.RGBA) {
 func (c pageColumn) link(piece *prose.Piece, b draw.Box) (lit bool) {
 	l, hand := piece.Link, &c.page.hand
 	stop := pageStop{id: fmt.Sprintf("link/%p", l), box: b, label: piece.Text,
-		press: func() { c.followInPage(c.page, l) }}
+		press: func() { c.followInPage(c.page, l, b) }}
 	if l.Object != "" {
 		stop.tie = tie{figure: l.Figure, object: l.Object}
 		hand.ties = append(hand.ties, tiePlace{stop.tie, b.Meet(c.view)})
@@ -232,7 +246,7 @@ func (c pageColumn) link(piece *prose.Piece, b draw.Box) (lit bool) {
 	hovered := c.offer(stop)
 	if (hovered || hand.focus.id == stop.id) && c.visible(b) && c.dialog == nil {
 		if term, isTerm := c.linkedTerm(l.Address); isTerm {
-			hand.tip, hand.tipAt = term.Definition, b.Mid()
+			hand.tip, hand.tipAt = "*"+term.Name+".* "+term.Definition, b.Mid()
 		}
 	}
 	return hovered

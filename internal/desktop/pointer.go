@@ -102,6 +102,9 @@ func (a *App) Wheel(x, y, dx, dy float32, zoom bool) bool {
 	at, area := draw.P(x/a.layout.zoom, y/a.layout.zoom), a.layout.content
 	for _, s := range slices.Backward(a.controls.scrollers) {
 		if s.Box.Has(at) || a.dialog != nil || a.screen == startScreen {
+			if a.screen == pageScreen && a.dialog == nil && !s.Overflows() { // the contents
+				s = &a.book.page.scroller
+			}
 			s.By(dy * listSpeed)
 			a.pointer.hovered, a.dirty = "", true
 			a.pointInPage(draw.Pt{}, "", false)

@@ -29,34 +29,44 @@ func (p *Piece) Draw(k ui.Kit, corner draw.Pt, colour draw.RGBA, lit bool) {
 		size /= codeSize
 	}
 	baseline := draw.Baseline(p.Box.Shift(corner.X, corner.Y), p.face, size)
-	if customer, isCustomer := cast.Colour(p.Text); p.Code && isCustomer {
-		words.Colour = k.T.Key(customer).Edge
+	if customer, isCustomer := cast.Colour(p.Text); p.Code && isCustomer && !isTerm(p.Span) {
+		k.Rect(ink.Pad(-2, 0), draw.Fill(k.T.Key(customer).Fill).Round(termRadius).MayCross())
 	}
 	switch {
 	case isTerm(p.Span):
 		words.Colour = k.T.Ink
 		style := draw.Fill(tintOf(k.T, p.Link.Object))
 		if lit {
-			style = style.Edged(k.T.Focus, LitWidth)
+			style = style.Edged(Lit.Edge, Lit.Stroke)
 		}
 		k.Rect(ink, style.Round(termRadius).MayCross())
 		if margin := p.px * termMargin; p.before > margin {
 			drawGlyph(k, subject.KindOf(p.Link.Object), draw.P(ink.X+margin, ink.Mid().Y), p.px)
 		}
 	case p.Link != nil:
-		line := draw.Fill(k.T.Mute.Fade(0.7))
-		if lit {
-			line = draw.Fill(k.T.Ink)
-		}
-		k.Rect(draw.B(ink.X, baseline+size*underlineDrop, ink.W, 1), line.MayCross())
+		p.underline(k, ink, baseline+size*underlineDrop, lit)
 	}
 	text := strings.TrimLeft(p.Text, " ")
 	indent := words.Width(p.Text[:len(p.Text)-len(text)])
 	k.Text(ink.X+p.before+indent, baseline, strings.TrimRight(text, " "), words)
 }
 
-// LitWidth is that of the ring around a term and its object, while either is pointed at.
-const LitWidth = 2.5
+// underline is solid for a link that leaves the page, and otherwise dotted.
+func (p *Piece) underline(k ui.Kit, ink draw.Box, y float32, lit bool) {
+	const dot = 2
+	style := draw.Edge(k.T.Mute, 1).MayCross()
+	if lit {
+		style.Edge = k.T.Ink
+	}
+	if p.Link.Address == "" || strings.Contains(p.Link.Address, "/glossary/") {
+		style = style.Dashed(dot, dot)
+	}
+	y = float32(int(y)) + 0.5
+	k.Line(style, draw.P(ink.X, y), draw.P(ink.Right(), y))
+}
+
+// Lit marks a term and its object while either is pointed at. Nothing else in a picture has it.
+var Lit = draw.Fill(draw.Hex(0xf0a020).Fade(0.12)).Edged(draw.Hex(0xe8930c), 3).MayCross()
 
 func tintOf(t *theme.Theme, object string) draw.RGBA {
 	const neutralShare = 0.2

@@ -19,6 +19,7 @@ type Style struct {
 type Text struct {
 	Pieces []Piece
 	Height float32
+	Plain  string // the words of all pieces
 }
 
 // Piece is the part of a span that stands on one line. Its box is as high as the line, and is
@@ -27,6 +28,7 @@ type Piece struct {
 	article.Span
 	Box draw.Box
 
+	from int // its offset in Plain
 	face font.Face
 	px   float32
 	// before and after are the room at its ends, for a term's glyph and its margins.
@@ -64,13 +66,14 @@ func Lay(spans []article.Span, style Style) *Text {
 		}
 	}
 	s.setWord()
-	return &Text{Pieces: s.pieces, Height: s.y + s.Leading}
+	return &Text{Pieces: s.pieces, Height: s.y + s.Leading, Plain: s.plain.String()}
 }
 
 type setter struct {
 	Style
 	pieces []Piece
 	word   []Piece // what follows without a break
+	plain  strings.Builder
 	x, y   float32
 }
 
@@ -144,6 +147,8 @@ func (s *setter) setWhatFits(piece Piece) Piece {
 
 // set adds a piece to the line, as a part of the one before it if their styles are the same.
 func (s *setter) set(piece Piece) {
+	piece.from = s.plain.Len()
+	s.plain.WriteString(piece.Text)
 	piece.Text = strings.TrimSuffix(piece.Text, "\n")
 	piece.Box = draw.B(s.x, s.y, piece.measure(piece.Text), s.Leading)
 	s.x = piece.Box.Right()
