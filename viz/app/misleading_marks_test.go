@@ -2,7 +2,9 @@ package app
 
 import (
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -25,4 +27,18 @@ func TestAWaitThatEndsBeforeWhatItWaitsForIsTooEarly(t *testing.T) {
 func TestASlowFollowerIsNamedOnceThoughItLeadsATopicOffStage(t *testing.T) {
 	labels := linkedLabels(t, "leader-change", "scene=early-ok&at=answered", 720)
 	assert.Len(t, slices.DeleteFunc(labels, func(label string) bool { return label != "slow" }), 2)
+}
+
+func TestWithAcksAllNoFrameClaimsAnEarlyOK(t *testing.T) {
+	s := builtinLesson(t, "leader-change")
+	require.NoError(t, s.OpenLink("#ui=bare&lang=en&scene=early-ok&set.acks=all"))
+	var shown []string
+	do(t, s, "motion full")
+	for require.NoError(t, s.Do("play")); !s.Idle(); s.Tick(100 * time.Millisecond) {
+		shown = append(shown, labelsOf(figureFrame(s, 720))...)
+	}
+	told := strings.Join(shown, " ")
+	assert.Contains(t, told, "Payment safe")
+	assert.NotContains(t, told, "Despite its OK")
+	assert.NotContains(t, told, "With only one copy")
 }
