@@ -66,6 +66,7 @@ func timeLinks(b *testing.B, dir string) {
 				p.visit(compressingHost(b, dir, new(atomic.Int64)) + address)
 				p.await(name, "window.timed")
 				total += eval[float64](p, "timed")
+				p.visit("about:blank") // the simulator would outlast its host
 			}
 			b.ReportMetric(total/float64(b.N)/1e3, "s")
 			b.ReportMetric(0, "ns/op")
