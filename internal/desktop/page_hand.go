@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
+	"highwater/viz/theme"
 )
 
 // pageHand is what the pointer and the keyboard can reach on a page, as of the last frame.
@@ -20,8 +21,8 @@ type pageHand struct {
 	// carried is the object that is being dragged to a move's target.
 	carried carried
 
-	tip   string // the definition of the word under the pointer or the focus
-	tipAt draw.Pt
+	tip    string // the definition of the word under the pointer or the focus
+	tipFor draw.Box
 }
 
 // pageStop is a control of a page.
@@ -235,6 +236,21 @@ func (a *App) finishPage(p *page) {
 		a.dirty = true
 	}
 	if p.hand.tip != "" {
-		a.kit.Tip(p.hand.tipAt, p.hand.tip, a.layout.window)
+		a.kit.At(draw.Over, func() { a.drawDefinition(p.hand.tip, p.hand.tipFor) })
 	}
+}
+
+// drawDefinition stands above its word where there is room, so that it covers what has been read.
+func (a *App) drawDefinition(text string, word draw.Box) {
+	const widthMost, margin, radius = 380, 12, 10
+	t, window := a.kit.T, a.layout.content.Inset(margin)
+	words, leading := t.Words(lineSize).In(t.Paper), theme.Leading(lineSize)
+	width := min(widthMost, window.W-2*margin)
+	b := draw.B(0, 0, width+2*margin, draw.RichHeight(text, words, width, leading)+2*margin)
+	b.X = min(max(word.Mid().X-b.W/2, window.X), window.Right()-b.W)
+	if b.Y = word.Y - margin/2 - b.H; b.Y < window.Y {
+		b.Y = word.Bottom() + margin/2
+	}
+	a.kit.Rect(b, draw.Fill(t.Ink).Round(radius))
+	a.kit.Rich(b.Inset(margin), text, words, leading, draw.RGBA{})
 }

@@ -11,7 +11,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/theme"
-	"highwater/viz/ui"
 )
 
 // The sizes of the page's screen, in points.
@@ -75,13 +74,13 @@ func (c pageColumn) opening() {
 	}
 }
 
-// pageName stands in the toolbar. Without the contents beside the text, it tells the place too.
+// pageName stands in the toolbar, with the number of the scene that is being read.
 func (a *App) pageName(p *page) string {
 	if p.chapter == nil {
 		return filepath.Base(p.path)
 	}
 	name, sections := a.say(p.chapter.TitleKey()), p.outline.Sections
-	if current := max(p.section(), 0); !a.hasContents() && len(sections[current].Scenes) > 0 {
+	if current := max(p.section(), 0); len(sections[current].Scenes) > 0 {
 		passed := article.Outline{Sections: sections[:current+1]}
 		name += " · " + a.say("route.position", "n", len(passed.Scenes()),
 			"of", len(p.outline.Scenes()))
@@ -108,7 +107,11 @@ func (c pageColumn) ending() {
 	c.y += c.px * sectionGap
 	c.option(pageStop{id: "next", label: next.title, press: next.open},
 		option{text: "*" + next.title + "* →", reply: next.detail})
-	c.quietButton("differences", c.say("front.truth"), c.showDifferences)
+	c.y += c.px
+	c.buttons(action{label: c.say("front.terms"), run: c.showGlossary},
+		action{label: c.say("front.procedures"), run: func() { c.showProcedure("") }},
+		action{label: c.say("front.truth"), run: c.showDifferences},
+		action{label: c.say("desktop.more"), run: c.showMore})
 }
 
 // contentsEntry is a chapter, or a section of the open page.
@@ -132,7 +135,7 @@ func (a *App) contents(p *page) (entries []contentsEntry) {
 	}
 	for _, r := range course.Builtin().Chapters() {
 		entries = append(entries, contentsEntry{action: action{label: a.say(r.TitleKey()),
-			run: a.chapterOpener(r, ""), apart: true}})
+			run: a.chapterOpener(r, "")}})
 		if r == p.chapter {
 			entries = append(entries, sections...)
 		}
@@ -150,34 +153,46 @@ func (p *page) headingText(section article.Section) string {
 }
 
 func (a *App) drawContents(p *page, b draw.Box) {
-	const margin, indent, dot = 5, 20, 4.5
-	t := a.kit.T
-	a.scroll("contents", &p.contents, b.Pad(0, 2*margin), func(c *column) {
+	a.scroll("contents", &p.contents, b.Pad(0, contentsMargin*2), func(c *column) {
 		for i, entry := range a.contents(p) {
-			words, text := t.Words(controlsText).Bold(), *c
-			if entry.isSection {
-				words = t.Words(theme.Body).In(t.Mute)
-				text.x, text.width = c.x+indent, c.width-indent
-			}
-			lines := float32(len(wrap(entry.label, words, text.width)))
-			row := c.row(max(lines*theme.Leading(words.Px)+2*margin, draw.TargetMin))
-			stop := pageStop{id: "contents/" + strconv.Itoa(i), label: entry.label, box: row,
-				press: entry.run, aside: true}
-			if (pageColumn{column: c, page: p}).offer(stop) || entry.on {
-				words = words.In(t.Ink)
-			}
-			text.y += margin
-			text.verbatim(entry.label, words)
-			mark := draw.Edge(words.Colour, 1.5)
-			if entry.read || entry.on {
-				mark = draw.Fill(words.Colour)
-			}
-			if entry.isSection {
-				c.kit.Circle(draw.P(row.X+indent/2-dot/2, row.Y+margin+theme.Leading(words.Px)/2),
-					dot, mark)
-			}
+			c.contentsRow(entry, func(row draw.Box) bool {
+				return pageColumn{column: c, page: p}.offer(pageStop{
+					id: "contents/" + strconv.Itoa(i), label: entry.label, box: row,
+					press: entry.run, aside: true})
+			})
 		}
 	})
+}
+
+const contentsMargin = 5
+
+// contentsRow draws an entry. offer makes its box a control, and reports whether it is lit.
+func (c *column) contentsRow(entry contentsEntry, offer func(draw.Box) bool) {
+	const indent, dot = 20, 4.5
+	t := c.kit.T
+	words, text := t.Words(controlsText).Bold(), *c
+	if entry.isSection {
+		words = t.Words(theme.Body).In(t.Mute)
+		text.x, text.width = c.x+indent, c.width-indent
+	}
+	leading := theme.Leading(words.Px)
+	lines := float32(len(wrap(entry.label, words, text.width)))
+	row := c.row(max(lines*leading+2*contentsMargin, draw.TargetMin))
+	if offer(row) {
+		c.highlight(row.Pad(-contentsMargin, 0))
+	}
+	if entry.on {
+		words = words.In(t.Ink)
+	}
+	text.y += contentsMargin
+	text.verbatim(entry.label, words)
+	mark := draw.Edge(words.Colour, 1.5)
+	if entry.read || entry.on {
+		mark = draw.Fill(words.Colour)
+	}
+	if entry.isSection {
+		c.kit.Circle(draw.P(row.X+dot+1, row.Y+contentsMargin+leading/2), dot, mark)
+	}
 }
 
 // pageTools are the groups of the toolbar above a page, from right to left.
@@ -191,13 +206,17 @@ func (a *App) pageTools() (groups [][]action) {
 func (a *App) contentsAction() action {
 	label := a.say("route.contents")
 	return action{label: label, run: func() {
-		var items []action
-		for _, entry := range a.contents(a.book.page) {
-			if !entry.isSection {
-				entry.icon = ui.Right
+		a.setDialog(&dialog{title: label, body: func(c *column) {
+			for _, entry := range a.contents(a.book.page) {
+				run := entry.run
+				entry.run = func() {
+					a.closeDialog()
+					run()
+				}
+				c.contentsRow(entry, func(b draw.Box) bool {
+					return c.choice(b, "contents/"+entry.label, entry.label, entry.run)
+				})
 			}
-			items = append(items, entry.action)
-		}
-		a.showMenu(label, a.menuAnchor(), items)
+		}})
 	}}
 }

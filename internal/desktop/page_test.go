@@ -77,7 +77,7 @@ func TestReleasedAddressesOfChaptersOpen(t *testing.T) {
 		"ru/articles/basics/#%D0%BE%D0%B4%D0%BD%D0%B0-копия-подменяет-другая-догоняет": "Репликация",
 	} {
 		u := openChapter(t, address)
-		assert.Equal(t, title, u.pageName(u.book.page), address)
+		assert.Equal(t, title, u.say(u.book.page.chapter.TitleKey()), address)
 	}
 	assert.Equal(t, "tour", openChapter(t, "en/routes/tour/").session.Status().Route.ID)
 	assert.Contains(t, openChapter(t, "en/articles/nothing/").text(), `no chapter "nothing"`)
@@ -211,6 +211,14 @@ func TestALessonLeadsToItsChapterAndBack(t *testing.T) {
 	assert.False(t, u.canGoBack())
 }
 
+func TestANarrowWindowHasTheContentsBehindAButton(t *testing.T) {
+	u := openChapter(t, "en/articles/producer/")
+	u.size = draw.P(800, 600)
+	u.click("Contents", "A number stops the duplicate")
+	assert.Nil(t, u.dialog)
+	assert.Contains(t, u.text(), "Producer · 3 of 7")
+}
+
 func TestTermsAndProceduresOpenInTheWindowAndOtherSitesDoNot(t *testing.T) {
 	u := openChapter(t, "en/articles/compaction-bug/#production-checklist")
 	u.click("rebuild one")
@@ -220,8 +228,11 @@ func TestTermsAndProceduresOpenInTheWindowAndOtherSitesDoNot(t *testing.T) {
 
 	u = openChapter(t, "en/articles/replication/")
 	u.scrollTo("partition")
-	u.click("partition")
+	word := u.find("partition").Mid()
+	u.Pointer(word.X, word.Y, app.PointerMove)
 	term, _ := u.linkedTerm("/glossary/#partition")
+	assert.Contains(t, u.text(), term.Name+": ")
+	u.click("partition")
 	assert.Equal(t, term.Name, u.dialog.title)
 
 	post := "[elsewhere](https://example.org/en/blog/)"

@@ -2,6 +2,7 @@ package desktop
 
 import (
 	"fmt"
+	"strings"
 
 	"highwater/internal/base/markup"
 	"highwater/internal/desktop/prose"
@@ -173,12 +174,13 @@ func (c pageColumn) framed(style draw.Style, margin draw.Pt, content func(pageCo
 	return b
 }
 
-// rowOfLinks sets them apart, each with an arrow.
+// rowOfLinks sets them apart, each whole and with an arrow.
 func (c pageColumn) rowOfLinks(spans []article.Span) {
 	const gap = "\u00a0\u00a0\u00a0\u00a0\u00a0 "
 	size := max(c.px*quietSize, theme.Small)
 	c.drawText(c.lay(&spans[0], size, proseLeading, func() (row []article.Span) {
 		for _, span := range spans {
+			span.Text = strings.ReplaceAll(span.Text, " ", "\u00a0")
 			if span.Link == nil {
 				span.Text = "\u00a0→" + gap
 			}
@@ -246,7 +248,7 @@ func (c pageColumn) link(piece *prose.Piece, b draw.Box) (lit bool) {
 	hovered := c.offer(stop)
 	if (hovered || hand.focus.id == stop.id) && c.visible(b) && c.dialog == nil {
 		if term, isTerm := c.linkedTerm(l.Address); isTerm {
-			hand.tip, hand.tipAt = "*"+term.Name+".* "+term.Definition, b.Mid()
+			hand.tip, hand.tipFor = "*"+term.Name+":* "+term.Definition, b
 		}
 	}
 	return hovered
