@@ -78,22 +78,36 @@ func (p *page) begin() {
 	}
 }
 
-// offer gives a control to the pointer and the keyboard, and reports whether the pointer is on it.
-// A link that takes two lines is offered twice, and is one stop.
-func (c pageColumn) offer(stop pageStop) (hovered bool) {
+// offerToKeyboard puts a control in the order of Tab. A link that takes two lines is offered twice,
+// and is one stop.
+func (c pageColumn) offerToKeyboard(stop pageStop) {
 	hand := &c.page.hand
 	if n := len(hand.stops); n == 0 || hand.stops[n-1].id != stop.id {
 		hand.stops = append(hand.stops, stop)
 	}
-	if !c.visible(stop.box) {
-		return false
-	}
-	if hand.focus.id == stop.id && c.dialog == nil {
+	if c.visible(stop.box) && hand.focus.id == stop.id && c.dialog == nil {
 		ringed := stop.box
 		if stop.nudge != nil {
 			ringed = ringed.Pad(0, max(ringed.H-sliderRing, 0)/2)
 		}
 		c.ring(ringed)
+	}
+}
+
+// offerButtons draws a row of buttons that Tab reaches.
+func (c pageColumn) offerButtons(actions ...action) {
+	for i, b := range c.buttons(actions...) {
+		label := actions[i].label
+		c.offerToKeyboard(pageStop{id: "button/" + label, label: label, box: b,
+			press: actions[i].run})
+	}
+}
+
+// offer gives a control to the pointer and the keyboard, and reports whether the pointer is on it.
+func (c pageColumn) offer(stop pageStop) (hovered bool) {
+	c.offerToKeyboard(stop)
+	if !c.visible(stop.box) {
+		return false
 	}
 	pointer := control{click: stop.press, enter: stop.enter, cursor: "pointer"}
 	if stop.drag != nil {

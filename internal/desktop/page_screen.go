@@ -108,7 +108,7 @@ func (c pageColumn) ending() {
 	c.option(pageStop{id: "next", label: next.title, press: next.open},
 		option{text: "*" + next.title + "* →", reply: next.detail})
 	c.y += c.px
-	c.buttons(action{label: c.say("front.terms"), run: c.showGlossary},
+	c.offerButtons(action{label: c.say("front.terms"), run: c.showGlossary},
 		action{label: c.say("front.procedures"), run: func() { c.showProcedure("") }},
 		action{label: c.say("front.truth"), run: c.showDifferences},
 		action{label: c.say("desktop.more"), run: c.showMore})

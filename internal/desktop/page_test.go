@@ -242,6 +242,15 @@ func TestTermsAndProceduresOpenInTheWindowAndOtherSitesDoNot(t *testing.T) {
 	assert.Nil(t, u.dialog)
 }
 
+func TestTabReachesTheButtonsAtTheEndOfAChapter(t *testing.T) {
+	u := openChapter(t, "en/articles/basics/")
+	u.tabToPage(u.say("front.terms"))
+	u.find(u.say("front.terms"))
+	require.Nil(t, u.dialog)
+	u.press("Enter")
+	assert.NotNil(t, u.dialog)
+}
+
 func TestReadingCountsAsProgressAndContinues(t *testing.T) {
 	o := Options{Lang: "en", SettingsFile: tempFile(t, "desktop.json", "{}")}
 	u := launch(t, o)
