@@ -31,7 +31,7 @@ func TestAnOutageSaysInWordsWhetherItEndedInTime(t *testing.T) {
 }
 
 func TestOffsetsThatAreLeftOutHaveTheirRange(t *testing.T) {
-	assert.Contains(t, textsAt(t, wideStage, "committed-becomes-aborted", "leads"), "3–6")
+	assert.Contains(t, textsAt(t, wideStage, "committed-becomes-aborted", "leads"), "4–6")
 }
 
 func TestADelayedTransactionalBatchBelongsToItsProducer(t *testing.T) {
