@@ -90,10 +90,7 @@ func TestAxe(t *testing.T) {
 // TestFiguresMoveNothing: while an article is read, and its figures begin and rest, no line of it
 // moves.
 func TestFiguresMoveNothing(t *testing.T) {
-	p := newTab(t, setup{w: 1200, h: 800, before: heard + `; window.shifts = [];
-		new PerformanceObserver((list) => shifts.push(...list.getEntries().map((e) =>
-			e.value + " " + e.sources.map((s) => s.node?.nodeName))))
-			.observe({ type: "layout-shift", buffered: true })`})
+	p := newTab(t, setup{w: 1200, h: 800, before: heard + ";" + shiftProbe})
 	p.visit(example(t))
 	for _, lesson := range []string{"deleted-comes-back", "compaction", "retention"} {
 		p.do(`document.querySelector('[lesson="` + lesson +

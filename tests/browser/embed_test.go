@@ -13,13 +13,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// figureProbes notes the events and layout shifts of a host page. part finds a part of a figure.
-const figureProbes = `
-	window.heard = [];
+// shiftProbe notes each layout shift: when it came, what moved, and from where to where.
+const shiftProbe = `
 	window.shifts = [];
+	new PerformanceObserver((list) => {
+		const box = (r) => [r.x, r.y, r.width, r.height].map(Math.round).join();
+		for (const { value, startTime, sources } of list.getEntries()) {
+			const moved = sources.map(({ node, previousRect, currentRect }) => [
+				(node?.outerHTML ?? node?.textContent)?.slice(0, 80),
+				box(previousRect), "to", box(currentRect)].join(" "));
+			shifts.push([value, "at", Math.round(startTime), "ms:", ...moved].join(" "));
+		}
+	}).observe({ type: "layout-shift", buffered: true });`
+
+// figureProbes notes the events and layout shifts of a host page. part finds a part of a figure.
+const figureProbes = shiftProbe + `
+	window.heard = [];
 	addEventListener("highwater", (e) => heard.push({ id: e.target.id, ...e.detail }));
-	new PerformanceObserver((list) => shifts.push(...list.getEntries().map((e) => e.value)))
-		.observe({ type: "layout-shift", buffered: true });
 	window.part = (id, selector) => document.getElementById(id).shadowRoot.querySelector(selector);
 	window.lastMoment = (id) => heard.findLast((m) => m.id === id && m.type === "moment");`
 

@@ -104,7 +104,7 @@ func TestBareFigureInAnArticle(t *testing.T) {
 	p.awaitStop("c", "back")
 	assertValue(p, true, `["a", "b", "c"].every((id) => part(id, ".drawn"))`)
 	p.assertNoSimulator()
-	assert.Empty(t, eval[[]float64](p, "shifts"))
+	assert.Empty(t, eval[[]string](p, "shifts"))
 	still := p.box("#a img")
 	assert.Equal(t, still.H+40, p.box("#a").H)
 	assert.InDelta(t, still.H, eval[float64](p, `part("a", ".live").offsetHeight`), 1)

@@ -63,7 +63,7 @@ func TestAnAuthorsMachineRunsAndItsStateIsALink(t *testing.T) {
 	p.pressPart(".back")
 	p.awaitState(`^2 written, 2 read(?!.*Done)`)
 	assert.Empty(t, eval[[]string](p, failures))
-	assert.Empty(t, eval[[]float64](p, "shifts"))
+	assert.Empty(t, eval[[]string](p, "shifts"))
 
 	p.visit(link)
 	p.await("the same state", loaded+" && highwater.last.goals[0].done")

@@ -68,7 +68,7 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 		for _, name := range essays {
 			p.visit(host + name + "/")
 			assert.Equal(t, figures[name], p.showEveryFigure(), name)
-			assert.Empty(t, eval[[]float64](p, "shifts"), name)
+			assert.Empty(t, eval[[]string](p, "shifts"), name)
 			assert.Contains(t, eval[string](p, firstFigure+`.shadowRoot.querySelector("a").href`),
 				siteURL+"en/")
 		}

@@ -22,6 +22,15 @@ var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "t
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
 func (d *Document) Markdown(root string) []byte {
 	var edits []edit
+	styledFirst := d.styledBeforeFigures()
+	// styled puts the style sheet into that node's element, after its start tag. At the start of a
+	// line, a <link> would turn the whole paragraph into HTML.
+	styled := func(n ast.Node, element string) string {
+		if n != styledFirst {
+			return element
+		}
+		return strings.Replace(element, ">", ">"+page{root: root, jsx: d.MDX}.styleSheet(), 1)
+	}
 	for i, f := range d.Figures {
 		paragraphs := []string{f.figure(page{root: root, site: d.Site, jsx: d.MDX, first: i == 0})}
 		if d.images != "" {
@@ -30,7 +39,7 @@ func (d *Document) Markdown(root string) []byte {
 		edits = append(edits, d.replaceBlock(f, paragraphs))
 	}
 	for _, f := range d.questions {
-		paragraphs := []string{f.questionMarkup()}
+		paragraphs := []string{styled(f.node, f.questionMarkup())}
 		if d.images != "" {
 			paragraphs = f.plainExercise()
 		}
@@ -41,7 +50,7 @@ func (d *Document) Markdown(root string) []byte {
 			if d.images != "" { // nothing can follow the link
 				edits = append(edits, edit{start: part.Start, stop: part.Stop})
 			} else if l.isTerm() {
-				tags := []string{l.termStart(), termEnd}
+				tags := []string{styled(l.node, l.termStart()), termEnd}
 				edits = append(edits, edit{start: part.Start, stop: part.Stop, text: tags[i]})
 			}
 		}
@@ -54,6 +63,24 @@ func (d *Document) Markdown(root string) []byte {
 		copied = e.stop
 	}
 	return append(out, d.source[copied:]...)
+}
+
+// styledBeforeFigures returns the first term or question, if it comes before the first figure. A
+// browser may paint it before it reaches that figure's style sheet, and the text would then move.
+func (d *Document) styledBeforeFigures() (first ast.Node) {
+	if len(d.Figures) == 0 {
+		return nil
+	}
+	line := d.Figures[0].line
+	for _, l := range d.links {
+		if l.isTerm() && l.line < line {
+			first, line = l.node, l.line
+		}
+	}
+	if len(d.questions) > 0 && d.questions[0].line < line {
+		return d.questions[0].node
+	}
+	return first
 }
 
 // edit replaces the source between two offsets.
@@ -162,6 +189,18 @@ type page struct {
 	first      bool // the figure brings the style sheet and the script
 }
 
+// voidEnd closes an element that has no content.
+func (p page) voidEnd() string {
+	if p.jsx {
+		return " />"
+	}
+	return ">"
+}
+
+func (p page) styleSheet() string {
+	return `<link rel="stylesheet" href="` + escapeAttribute(p.root) + `figure.css"` + p.voidEnd()
+}
+
 // figure is one line of HTML. It has no inline style or script, which a page's policy may forbid.
 func (f *Figure) figure(p page) string {
 	var b strings.Builder
@@ -170,14 +209,14 @@ func (f *Figure) figure(p page) string {
 			fmt.Fprintf(&b, ` %s="%s"`, name, escapeAttribute(value))
 		}
 	}
-	root, class, srcset, voidEnd := p.root, "class", "srcset", ">"
+	root, class, srcset := p.root, "class", "srcset"
 	if p.jsx {
-		class, srcset, voidEnd = "className", "srcSet", " />"
+		class, srcset = "className", "srcSet"
 	}
 	fmt.Fprintf(&b, `<figure %s="highwater">`, class)
 	if p.first {
-		fmt.Fprintf(&b, `<link rel="stylesheet" href="%[1]sfigure.css"%[2]s`+
-			`<script defer src="%[1]sembed.js"></script>`, escapeAttribute(root), voidEnd)
+		fmt.Fprintf(&b, `%s<script defer src="%sembed.js"></script>`, p.styleSheet(),
+			escapeAttribute(root))
 	}
 	b.WriteString(`<highwater-figure ui="bare"`)
 	if f.file != "" {
@@ -217,7 +256,7 @@ func (f *Figure) figure(p page) string {
 			attribute("src", root+s.name)
 			attribute("alt", f.Alt)
 		}
-		fmt.Fprintf(&b, ` width="%.0f" height="%.0f"%s`, s.width, s.height, voidEnd)
+		fmt.Fprintf(&b, ` width="%.0f" height="%.0f"%s`, s.width, s.height, p.voidEnd())
 	}
 	b.WriteString("</picture>")
 	if f.hasLines() && f.stillLine != "" {

@@ -1,6 +1,7 @@
 package article
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -11,6 +12,8 @@ import (
 )
 
 const (
+	styleSheet = `<link rel="stylesheet" href="/figure.css">`
+
 	twoCopies = "```highwater\nid: copies\n\nlesson id=copies screen=replicas\nen: Copies\n\n" +
 		"cluster brokers=2\ntopic orders replicas=2\nproducer shop\n" +
 		"say at=empty\nen: Empty.\n\nproduce shop orders key=alice value=paid\nwait 1s\n" +
@@ -56,7 +59,7 @@ func TestATermIsNoLink(t *testing.T) {
 	const start = `<span data-object="key:alice" data-kind="key" data-colour="0" data-at="written">`
 	d, err := checked(t, prose+twoCopies, "")
 	require.NoError(t, err)
-	assert.Contains(t, string(d.Markdown("/")), "See "+start+"*her* order</span>.")
+	assert.Contains(t, string(d.Markdown("/")), "See "+start+styleSheet+"*her* order</span>.")
 	html, err := d.HTML(func(*Figure) (string, error) { return "", nil })
 	require.NoError(t, err)
 	assert.Contains(t, html, "See "+start+"<em>her</em> order</span>.")
@@ -64,6 +67,26 @@ func TestATermIsNoLink(t *testing.T) {
 	d, err = checked(t, prose+twoCopies, "png")
 	require.NoError(t, err)
 	assert.Contains(t, string(d.Markdown("/")), "See *her* order.")
+}
+
+func TestTheStyleSheetComesBeforeAllThatItStyles(t *testing.T) {
+	const term = "[Alice](#object=key:alice) pays [a broker](#object=b1).\n\n"
+	const question = "> ```highwater\n> question: Q\n> answer1: A\n> reply1: R\n> answer2: B\n" +
+		"> reply2: S\n> right: 1\n> ```\n\n"
+	for _, c := range []struct {
+		text, opens string
+		sheets      int
+	}{
+		{term + question + twoCopies, `<span `, 2},
+		{question + term + twoCopies, `> <details `, 2},
+		{twoCopies + "\n" + term + question, `<figure `, 1},
+	} {
+		d, err := checked(t, c.text, "")
+		require.NoError(t, err)
+		out := string(d.Markdown("/"))
+		assert.Regexp(t, "^"+c.opens+"[^>]*>"+styleSheet, out)
+		assert.Equal(t, c.sheets, strings.Count(out, styleSheet), "the first figure keeps its own")
+	}
 }
 
 func TestAPageHasRowsOfLinksAndFoldedSections(t *testing.T) {
