@@ -193,7 +193,7 @@ async function submit(opens) {
   const data = await indexFor(text.trim());
   if (isOversized(text)) {
     notify(t("box-too-long"));
-  } else if (mayBeMore(text.trim(), data) || mayBeComplaint(text.trim())) {
+  } else if (mayBeMore(text.trim(), data) || mayBeComplaint(text.trim(), data)) {
     await begin({ verb: "begin", text });
   } else {
     await search(true);

@@ -5,14 +5,12 @@ import { lookUp } from "./search-index.js";
 /** @typedef {{title: string, text: string, href: string}} Summary */
 /**
  * @typedef {{index: import("./search-index.js").Index, summaries: Summary[], terms: Summary[],
- *   forms: (Summary & {pattern: string})[], signs: string, phrases: string[][]}} SearchData
+ *   forms: (Summary & {pattern: string})[], signs: string, phrases: string[][],
+ *   reportWordsMin: number}} SearchData
  */
 
 /** A question with a value of one of Kafka's configs may be a complaint. */
 const SETTING = /\b(acks|retries|[a-z]+(\.[a-z]+)+) ?= ?\S/;
-
-/** A line of so many words may be a report. internal/ops/box has the number too. */
-const REPORT_WORDS_MIN = 20;
 
 /** @type {Promise<SearchData | null> | null} */
 let download = null;
@@ -57,9 +55,10 @@ export function mayBeMore(text, data) {
 /**
  * Tells whether a question goes to that program once it is entered. Until then it has its results.
  * @param {string} text
+ * @param {SearchData | null} data
  */
-export function mayBeComplaint(text) {
-  return SETTING.test(text) || text.split(/\s+/).length >= REPORT_WORDS_MIN;
+export function mayBeComplaint(text, data) {
+  return SETTING.test(text) || !!data && text.split(/\s+/).length >= data.reportWordsMin;
 }
 
 /**

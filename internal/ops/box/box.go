@@ -1,7 +1,6 @@
 package box
 
 import (
-	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -66,14 +65,20 @@ func (b *Box) Paste(text string) error {
 	if err != nil {
 		return err
 	}
+	return b.paste(r)
+}
+
+func (b *Box) paste(r *reading) error {
 	kind, err := r.classify()
-	next := b.with(r)
-	if (err != nil || kind == Question) && next.takesWords(r) {
-		return b.become(next)
-	} else if err != nil {
+	if err != nil || kind == Question {
+		if byWords := b.with(r); byWords.takesWords(r) {
+			return b.become(byWords)
+		}
+	}
+	if err != nil {
 		return err
 	}
-	next = b.with(r)
+	next := b.with(r)
 	if next.kind = kind; kind != Question {
 		next.hear(r)
 	}
@@ -110,17 +115,20 @@ func (b *Box) with(r *reading) Box {
 
 // Add is Paste beside an answer, where a question is about that answer's values.
 func (b *Box) Add(text string) error {
+	r, err := b.read(text)
+	if err != nil {
+		return err
+	}
 	next := *b
-	if err := next.Paste(text); err != nil {
+	if err := next.paste(r); err != nil {
 		return err
 	}
 	if next.kind != Question {
 		*b = next
 		return nil
 	}
-	r, err := b.read(text)
-	if err != nil || r.sentences == nil || b.kind == "" {
-		return cmp.Or(err, refuse("box.nothing-to-add"))
+	if r.sentences == nil || b.kind == "" {
+		return refuse("box.nothing-to-add")
 	}
 	next.kind = b.kind
 	next.hear(r)

@@ -20,9 +20,6 @@ import (
 // BytesMax is the size of the longest text. web/js/box.js has it too.
 const BytesMax = 256 << 10
 
-// reportWordsMin is the length from which a line may be a report. web/js/search.js has it too.
-const reportWordsMin = 20
-
 // questionWordsMax is as many words as the search takes.
 const questionWordsMax = 50
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/ops/pastesigns"
 	"highwater/internal/ops/symptom"
 	"highwater/internal/ui/form"
 )
@@ -122,7 +123,8 @@ func (b *Box) takesWords(r *reading) bool {
 	b.kind = cmp.Or(b.kind, Question)
 	b.hear(r)
 	if r.isShortLine() {
-		return b.complaint.symptom != "" && len(strings.Fields(r.text)) >= reportWordsMin
+		isReport := len(strings.Fields(r.text)) >= pastesigns.ReportWordsMin
+		return isReport && b.complaint.symptom != ""
 	}
 	return b.complaint.heard.FitsAny()
 }

@@ -50,7 +50,7 @@ func TestEveryCauseIsReachedAndWordedInFull(t *testing.T) {
 		for _, s := range listOf(setup, amount.EN).symptoms {
 			for _, key := range s.causes {
 				require.Contains(t, causes(), key)
-				if reached[key] || !slices.Contains(c.Causes(s.key), key) {
+				if !slices.Contains(c.Causes(s.key), key) {
 					continue
 				}
 				reached[key] = true

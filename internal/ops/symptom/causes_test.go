@@ -90,8 +90,8 @@ func TestWhichCausesAProducerHas(t *testing.T) {
 		{"no-retries", in{2: "retries:0", 0: ""}},
 		{"retry-duplicates", in{1: " " + plain + " client:Sarama,acks:0", 0: safe}},
 		{"retry-overtaken", in{1: plain, 0: safe + " " + plain + flight}},
-		{"one-in-flight", in{1: plain + flight, 0: plain + " retries:0" + flight +
-			" transactional:true" + flight}},
+		{"one-in-flight", in{1: plain + flight + " client:Sarama,retries:9" + flight,
+			0: plain + " retries:0" + flight + " transactional:true" + flight}},
 		{"java-defaults", in{3: "", 1: "transactional:true", 0: plain + " client:Java-4.x"}},
 		{"old-java-deadline", in{3: "client:Java-1.0-2.0", 0: " client:Sarama"}},
 		{"sarama-deadline", in{3: "client:Sarama"}}, {"java-deadline", in{3: ""}},

@@ -132,8 +132,11 @@ func (c Case) Symptoms() (symptoms []string, isSure bool) {
 	maps.Copy(scores, c.Complaint.symptoms)
 	for _, l := range lists {
 		for _, s := range l.symptoms {
+			if likeliest[s.key] != "" || l.causesOf(s.key) == nil {
+				continue
+			}
 			ranked := c.rank(lists, s.key)
-			if likeliest[s.key] != "" || l.causesOf(s.key) == nil || len(ranked) == 0 {
+			if len(ranked) == 0 {
 				continue
 			}
 			symptoms = append(symptoms, s.key)

@@ -52,7 +52,7 @@ func (s site) addSearchIndex(base sheet) error {
 	}
 	body, err := json.Marshal(map[string]any{"index": index, "summaries": summaries,
 		"terms": terms, "forms": base.forms(), "signs": pastesigns.Signs,
-		"phrases": pastesigns.Phrases()})
+		"phrases": pastesigns.Phrases(), "reportWordsMin": pastesigns.ReportWordsMin})
 	s.page(base.SearchIndex(), body)
 	return err
 }
