@@ -149,12 +149,17 @@ func (s *scene) batches(b draw.Box) {
 	s.payloadCard(r.place(makerRoute, openStart, openEnd), theirs, opened, scale,
 		"MirrorMaker 2", say(opens))
 	s.payloadCard(r.place(makerRoute, copyStart, 1), theirs, produced, scale,
-		"MirrorMaker 2", say(writes))
+		s.routeTitle("MirrorMaker 2", s.relays[0].To), say(writes))
 	s.payloadCard(r.place(mirrorRoute, copyStart, 1), mine, mirrored, scale,
-		say("mirror.bill-mirror"), say("mirror.as-is"))
+		s.routeTitle(say("mirror.bill-mirror"), s.link.To), say("mirror.as-is"))
 	s.leg(r, mirrorRoute, sourceEnd, copyStart, mine)
 	s.leg(r, makerRoute, sourceEnd, openStart, theirs)
 	s.leg(r, makerRoute, openEnd, copyStart, theirs)
+}
+
+// routeTitle names a tool and the cluster that it writes to.
+func (s *scene) routeTitle(tool string, destination int) string {
+	return s.in.Say("mirror.route-to", "tool", tool, "cluster", cluster.Letter(destination))
 }
 
 // The sizes of a payload's bar, in points.
