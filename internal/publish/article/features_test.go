@@ -55,6 +55,16 @@ func TestAnImageWarnsOfItsControl(t *testing.T) {
 	assert.Contains(t, d.Warnings()[0], "post.md:3: an image has no control")
 }
 
+func TestAStillImageOfAMachineSaysHowToPlayIt(t *testing.T) {
+	for _, c := range []struct{ lesson, images, advice string }{
+		{"machine-acks", "png", "-images gif"},
+		{"machine-replication", "gif", "highwater shot -link"},
+	} {
+		d := played(t, fenced("lesson: "+c.lesson), Options{Images: c.images})
+		assert.Contains(t, strings.Join(d.Warnings(), "\n"), c.advice)
+	}
+}
+
 func TestAnImageOfASceneHasNoButtonsToPress(t *testing.T) {
 	image := func(more string) []byte {
 		block := fenced("lesson: basics\nscene: log" + more)

@@ -92,6 +92,10 @@ func (d *Document) Warnings() []string {
 			list = append(list, d.at(f.line, "a recording of this figure has %.1f MB; choose "+
 				"fewer stops with from and to", float64(size)/1e6))
 		}
+		if f.machine && f.format == "png" {
+			list = append(list, d.at(f.line, "the image shows only the machine's start; %s",
+				f.gifAdvice()))
+		}
 		if control := f.options["control"]; cmp.Or(control.value, "none") != "none" &&
 			d.images != "" {
 			list = append(list, d.at(control.line, "an image has no control; it shows one value "+
@@ -99,6 +103,15 @@ func (d *Document) Warnings() []string {
 		}
 	}
 	return list
+}
+
+// gifAdvice says how to get a GIF in which a machine is played.
+func (f *Figure) gifAdvice() string {
+	if f.hasCards {
+		return "-images gif plays it"
+	}
+	return "play it, copy the link from its menu, and run " +
+		"`highwater shot -link LINK -o machine.gif`"
 }
 
 func (f *Figure) largestFile() (size int) {
