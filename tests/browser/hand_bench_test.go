@@ -4,11 +4,10 @@ package browser
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"testing"
 	"time"
-
-	"github.com/chromedp/cdproto/page"
 
 	"highwater/internal/course"
 )
@@ -29,11 +28,19 @@ const timePicture = `;window.timePicture = (act) => new Promise((resolve) => {
 	act();
 });`
 
+// eachSite runs a benchmark on the site, and on that of another release if HIGHWATER_BASELINE has
+// its address.
+func eachSite(b *testing.B, run func(b *testing.B, site string)) {
+	b.Run("this", func(b *testing.B) { run(b, siteURL) })
+	if baseline := os.Getenv("HIGHWATER_BASELINE"); baseline != "" {
+		b.Run("baseline", func(b *testing.B) { run(b, baseline) })
+	}
+}
+
 // eachFigure shows each figure of the book that matches a selector, with the id f.
-func eachFigure(b *testing.B, p *tab, selector string, use func(name string)) {
-	site, _ := publish(b, "")
+func eachFigure(p *tab, site, selector string, use func(name string)) {
 	for _, chapter := range course.Builtin().Chapters() {
-		p.visit(site.root + "en/articles/" + chapter.ID + "/")
+		p.visit(site + "en/articles/" + chapter.ID + "/")
 		for i := range eval[int](p, fmt.Sprintf("document.querySelectorAll(%q).length", selector)) {
 			p.do(fmt.Sprintf(`window.f?.removeAttribute("id");
 				document.querySelectorAll(%q)[%d].id = "f";
@@ -45,12 +52,14 @@ func eachFigure(b *testing.B, p *tab, selector string, use func(name string)) {
 }
 
 // BenchmarkHandles drags each handle of the book to 20 values, and times the second slowest.
-func BenchmarkHandles(b *testing.B) {
+func BenchmarkHandles(b *testing.B) { eachSite(b, benchmarkHandles) }
+
+func benchmarkHandles(b *testing.B, site string) {
 	const moves = 20
 	p := newTab(b, setup{pixels: true, before: figureProbes + timePicture})
 	for b.Loop() {
 		slowest := 0.0
-		eachFigure(b, p, "[typed]", func(name string) {
+		eachFigure(p, site, "[typed]", func(name string) {
 			if !eval[bool](p, `!!part("f", ".overlay .track")`) {
 				return
 			}
@@ -76,66 +85,6 @@ func BenchmarkHandles(b *testing.B) {
 			slowest = max(slowest, typical)
 		})
 		b.ReportMetric(slowest, "ms")
-	}
-	b.ReportMetric(0, "ns/op")
-}
-
-// awaitSimulator waits for a picture without the colour variables of a recording.
-func (p *tab) awaitSimulator() {
-	p.await("the simulator", `part("f", ".live svg")?.style.length === 0`)
-}
-
-// BenchmarkMachinePress makes 20 moves in each machine, and times the slowest.
-func BenchmarkMachinePress(b *testing.B) {
-	const moves = 20
-	p := newTab(b, setup{pixels: true, before: figureProbes + timePicture})
-	for b.Loop() {
-		slowest := 0.0
-		eachFigure(b, p, "[machine]", func(name string) {
-			p.awaitSimulator()
-			var times []float64
-			for i := range moves {
-				time.Sleep(400 * time.Millisecond)
-				times = append(times, eval[float64](p, fmt.Sprintf(`timePicture(() => {
-					const all = f.shadowRoot.querySelectorAll(".moves button:not([aria-pressed])");
-					all[%d %% all.length].click();
-				})`, 7*i)))
-			}
-			slices.Sort(times)
-			fmt.Printf("%s: median %.0f ms, slowest %.0f ms\n", name, times[moves/2],
-				times[moves-1])
-			slowest = max(slowest, times[moves-1])
-		})
-		b.ReportMetric(slowest, "ms")
-	}
-	b.ReportMetric(0, "ns/op")
-}
-
-// countFrames gives the page's frames a second, over five seconds.
-const countFrames = `new Promise((resolve) => {
-	const start = performance.now();
-	let frames = 0;
-	const count = (now) => now - start < 5000 ? (frames++, requestAnimationFrame(count))
-		: resolve(1000 * frames / (now - start));
-	requestAnimationFrame(count);
-})`
-
-// BenchmarkMachineOnSlowPhone is to be compared with BenchmarkPlaybackOnSlowPhone.
-func BenchmarkMachineOnSlowPhone(b *testing.B) {
-	p := slowPhone(b)
-	call(p, page.AddScriptToEvaluateOnNewDocument,
-		page.AddScriptToEvaluateOnNewDocumentParams{Source: figureProbes})
-	for b.Loop() {
-		least := 60.0
-		eachFigure(b, p, "[machine]", func(name string) {
-			p.awaitSimulator()
-			p.do(`window.presses = setInterval(() => part("f", ".moves button").click(), 1000)`)
-			rate := eval[float64](p, countFrames)
-			p.do("clearInterval(presses)")
-			fmt.Printf("%s: %.0f frames/s\n", name, rate)
-			least = min(least, rate)
-		})
-		b.ReportMetric(least, "frames/s")
 	}
 	b.ReportMetric(0, "ns/op")
 }
