@@ -42,6 +42,7 @@ func serveFigures(host js.Value, lessons []app.Source) {
 		"open": js.FuncOf(f.add), "close": js.FuncOf(f.remove),
 		"say": of((*liveFigure).say), "turn": of((*liveFigure).turn),
 		"report": of((*liveFigure).report), "study": of((*liveFigure).study),
+		"resume": of((*liveFigure).resume),
 	})
 	select {}
 }
@@ -85,6 +86,14 @@ func (f *liveFigure) say(args []js.Value) any {
 		return ""
 	}
 	return f.session.Status().Console.Error
+}
+
+// resume opens a link, and returns its error.
+func (f *liveFigure) resume(args []js.Value) any {
+	if err := f.session.OpenLink(args[0].String()); err != nil {
+		return err.Error()
+	}
+	return ""
 }
 
 // turn takes the milliseconds that have passed and the size. A height of 0 follows the content.

@@ -12,6 +12,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/core/line"
 )
 
 const (
@@ -157,4 +159,18 @@ func TestARetiredMachineKeepsItsBlockAndItsPage(t *testing.T) {
 		p.visit(link)
 		p.await("its dares", loaded+` && highwater.last.goals[1].id === "safe"`)
 	}
+}
+
+func TestALongGameGoesOnAfterItsSessionHasClosed(t *testing.T) {
+	p := openPost(t, setup{before: sessionProbe, media: reducedMotion()}, "lesson: machine-acks")
+	p.pressPart(moveButton("slow on=b2"))
+	p.partBox(moveButton("fast on=b2"))
+	p.do(`tell(...Array(280).fill(["move slow on=b3", "move fast on=b3"]).flat())`)
+	p.await("a link longer than a command", fmt.Sprint(machineLink, ".length > ", line.BytesMax))
+	p.do(`scrollTo(0, 3 * innerHeight)`)
+	p.await("its session to close", "!f.ready")
+	p.do(`scrollTo(0, 0)`)
+	p.await("it to open", "f.ready")
+	p.partBox(moveButton("fast on=b2"))
+	assert.Empty(t, eval[[]string](p, failures))
 }

@@ -18,12 +18,13 @@ import { hex } from "./theme.js";
 
 /**
  * A recording has no beats, so the simulator takes over at the last stop reached. All of a machine's
- * state is in its link.
+ * state is in its link, which may be too long for a command.
  * @param {import("./engine.js").Resume & {report: SimulatedReport}} resume
  */
-function resumeLines({ choice, moves, report: { beat, stop, link, offer } }) {
-  if (offer?.machine) return [`link "${link}"`, "pause"];
-  return [choice, ...moves, seekLine(beat === undefined ? { id: stop } : { beat })].filter(Boolean);
+function resumeRequest({ choice, moves, report: { beat, stop, link, offer } }) {
+  if (offer?.machine) return { link, lines: ["pause"] };
+  const seek = seekLine(beat === undefined ? { id: stop } : { beat });
+  return { lines: [choice, ...moves, seek].filter(Boolean) };
 }
 
 /** @param {Look} look */
@@ -67,7 +68,8 @@ export class Simulated {
   takeOver(listener, look, resume) {
     const { size, lines } = lookRequest(look);
     this.listener = listener;
-    this.#post({ size, lines: [...resume ? resumeLines(resume) : [], ...lines] });
+    const resumed = resume ? resumeRequest(resume) : { lines: [] };
+    this.#post({ ...resumed, size, lines: [...resumed.lines, ...lines] });
   }
 
   /** @param {object} request */

@@ -13,6 +13,7 @@ import { words } from "./words.js";
  * @property {boolean} [load] it has no figure, and only starts the download
  * @property {{link: string, reduced: boolean}} [open] comes first
  * @property {{width: number, height: number}} [size] a height of 0 follows the content
+ * @property {string} [link] to a state that it had, which is opened before the lines
  * @property {string[]} [lines] commands
  * @property {boolean} [attempt] they are the reader's, who is told how they went
  * @property {boolean} [close]
@@ -113,12 +114,13 @@ class Session {
   }
 
   /** @param {Request} request */
-  async #serve({ load, open, size, lines = [], attempt, close, serial }) {
+  async #serve({ load, open, size, link, lines = [], attempt, close, serial }) {
     if (load) await program(this.downloads);
     if (open) await this.#open(open.link, open.reduced);
     if (!sessions.has(this)) return;
     if (close) return this.#close(true);
-    let refusal = "";
+    let refusal = link ? this.#program.resume(this.#id, link) : "";
+    if (refusal) this.port.postMessage({ type: "error", text: refusal });
     for (const line of lines) {
       refusal = this.#program.say(this.#id, line);
       if (refusal && attempt) break;
