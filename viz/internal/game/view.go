@@ -180,8 +180,11 @@ func (w writer) timeBar() machine.Bar {
 	}
 	harms := w.notes(w.shown, replay.Damaged, known)
 	for _, n := range harms[max(len(harms)-pinsMax, 0):] {
-		bar.Pins = append(bar.Pins,
-			machine.Pin{At: share(n.At), Verb: w.say("damage.mark." + n.Name), Harm: true})
+		verb := markup.Plain(n.Result.In(string(w.lang)))
+		if n.Name != "" {
+			verb = w.say("damage.mark." + n.Name)
+		}
+		bar.Pins = append(bar.Pins, machine.Pin{At: share(n.At), Verb: verb, Harm: true})
 	}
 	return bar
 }

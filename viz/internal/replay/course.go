@@ -9,6 +9,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/trace"
 	"highwater/core/world"
+	"highwater/internal/base/subject"
 )
 
 const (
@@ -37,7 +38,7 @@ type Note struct {
 	At   api.Span
 	Kind NoteKind
 	Name string
-	// Result is that of a dare.
+	// Result is that of a dare, or the words of a harm that only the card knows.
 	Result lesson.Say
 	// Press is the index of one that was missed, and Err the reason.
 	Press int
@@ -54,6 +55,7 @@ type place struct {
 	step    int   // of the timeline, if the place is kept
 	notes   []Note
 	harm    string
+	tone    subject.Tone
 	damaged api.Time // when the latest damage began
 }
 
@@ -237,6 +239,11 @@ func (c *Course) observe() {
 	if harm, _ := c.stop.Game.Card(w, tl, "en"); harm.Text != c.harm {
 		c.harm = harm.Text
 		c.note(Note{Kind: Judged, Name: harm.Text})
+		if harm.Tone == subject.Bad && c.tone != subject.Bad && len(w.Damage()) == 0 {
+			russian, _ := c.stop.Game.Card(w, tl, "ru")
+			c.note(Note{Kind: Damaged, Result: lesson.Say{RU: russian.Text, EN: harm.Text}})
+		}
+		c.tone = harm.Tone
 	}
 	for _, d := range w.Damage() {
 		if d.At > c.damaged {
