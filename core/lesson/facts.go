@@ -252,8 +252,8 @@ func brokerFact(w *world.World, name, who, what string) (value, error) {
 	if err != nil {
 		return value{}, err
 	}
-	if what == "age" {
-		return ageFact(r.Log, w.Now), nil
+	if v, ok := cleanupFact(w, brokerNamed(w, who).ID, r, what); ok {
+		return v, nil
 	}
 	return replicaFact(&w.Clusters[brokerNamed(w, who).ID.Cluster()], r, name, what)
 }

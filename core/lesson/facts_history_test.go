@@ -33,6 +33,24 @@ wait 1m
 consume late t group=late
 expect b1.tombstone=none late.value.a=none late.table.value.a=1
 expect prompt.table.value.a=none prompt.table.value.b=2`,
+		"retention forgets a last value, but not a replaced or a deleted one": `
+topic t retention.ms=3600000
+produce app t records=(a=1, b=2, c=3, c)
+expect b1.forgotten=0
+wait 2h
+produce app t records=(b=4)
+expect b1.forgotten=1`,
+		"one pass sets a tombstone's horizon, and a later one removes it": `
+topic t cleanup.policy=compact segment.ms=1000 min.cleanable.dirty.ratio=0
+produce app t records=(a=1, a)
+wait 2h
+expect b1.pass.ago=none b1.tombstone.age=2h b1.tombstone.left=none
+produce app t records=(b=2)
+wait 2d
+expect b1.pass.removed=1 b1.pass.tombstones=0 b1.tombstone.left=0s b1.tombstone.longest=0s
+produce app t records=(c=3)
+wait 1m
+expect b1.pass.tombstones=1 b1.tombstone.age=none b1.tombstone.longest=2d2h b1.revived=0`,
 		"a lookup scans from the index entry before its offset": `
 topic t index.interval.bytes=4096
 produce app t count=10 size=1000 every=1s

@@ -42,8 +42,9 @@ func partitionFact(w *world.World, tp api.TP, fact, what string) (value, error) 
 		return value{n: int64(cluster.Partition(tp.Topic, tp.Partition).Leader.Local())}, nil
 	case what == "slow":
 		return value{n: slowFollowers(cluster, tp)}, nil
-	case what == "age":
-		return ageFact(leader.Log, w.Now), nil
+	}
+	if v, ok := cleanupFact(w, cluster.Partition(tp.Topic, tp.Partition).Leader, leader, what); ok {
+		return v, nil
 	}
 	return replicaFact(cluster, leader, fact, what)
 }

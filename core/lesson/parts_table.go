@@ -133,7 +133,9 @@ var partsByScreen = []struct {
 		{"transactions", "‡ the LSO in place of the offsets; transactions and isolation levels"},
 		{"table", "‡ in a consumer, only the last value that it has read for each key"},
 		{"hash", "‡ in a producer, how the hash of its latest key picks the partition"},
-		{"segments", "‡ a bracket under the records of each segment"},
+		{"segments", "‡ each segment as a file, with its age or its free places"},
+		{"cleaner", "‡ how far each log is compacted, a machine's passes, and the MTRO"},
+		{"fresh-table", "‡ in a machine's consumer, what a read from the start gives now"},
 		{"watermarks", "‡ the leader's high watermark, through all replicas"},
 	}},
 }

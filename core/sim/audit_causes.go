@@ -40,9 +40,15 @@ func (s *step) noteReplicas(e *event.Event, tp api.TP) {
 				s.w.EditAudit().Deleted(cluster, tp, to, cause)
 			}
 		}
-	case e.Kind == event.RecordRemoved && e.Why == why.TombstoneExpired:
-		config := s.w.Broker(e.Node).Replica(e.Topic, e.Part).Log.Config
-		s.w.EditAudit().TombstoneExpired(cluster, tp, config.DeleteRetentionMs)
+	case e.Kind == event.CleanStarted:
+		s.w.EditAudit().PassStarted(s.w.Now, e.Node, tp)
+	case e.Kind == event.RecordRemoved:
+		s.w.EditAudit().Cleaned(e.Node, tp, e.From,
+			e.Why == why.TombstoneExpired || e.Why == why.TombstoneAgreed)
+		if e.Why == why.TombstoneExpired {
+			config := s.w.Broker(e.Node).Replica(e.Topic, e.Part).Log.Config
+			s.w.EditAudit().TombstoneExpired(cluster, tp, config.DeleteRetentionMs)
+		}
 	case e.Kind == event.ISRChanged && e.A == 1 && !s.w.Topics()[e.Topic].Internal():
 		joined := s.w.Broker(e.Node).Replica(e.Topic, e.Part)
 		if leader := s.w.Of(e.Node).LeaderReplica(e.Topic, e.Part); joined != nil && leader != nil {

@@ -39,6 +39,8 @@ type recount struct {
 	leaderEpoch  int32
 	lost         int64
 	resurrected  bool
+	// tombstoneLife is the age of the oldest one that has been removed.
+	tombstoneLife stepTime
 	// pending has the times of the sends that have no result yet, by their batch.
 	pending     map[int64][]api.Time
 	longestWait api.Span
@@ -118,6 +120,8 @@ func (c *recount) count(e *event.Event) {
 			}
 			c.sites.write(e.Node.Cluster(), c.step)
 		}
+	case event.RecordRemoved:
+		c.countRemoval(e)
 	case event.BrokerDown:
 		if e.Node.Cluster() == c.sites.writing {
 			c.sites.failed = cmp.Or(c.sites.failed, c.step)

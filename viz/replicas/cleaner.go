@@ -15,7 +15,7 @@ import (
 )
 
 // The sizes of the cleaner, in points. The least width holds only its broom.
-const cleanerHeight, cleanerWidth, cleanerLeast = 24, 90, 34
+const cleanerHeight, cleanerWidth, cleanerLeast = 24, logview.CleanerWidth, logview.CleanerLeast
 
 // attempts are the times in the scene so far that a replica's cleaner has met a drawn limit.
 func (s *scene) attempts(l *lane) (list []view.Attempt) {
@@ -70,7 +70,9 @@ func (b *broker) drawCleaner(row draw.Box) {
 		if b.roundShown().markers { // the cleaner passes the MXRO, which protects no data
 			tip = b.drawLock(row)
 		} else {
-			b.paintCleaner(row, tip-poleClearance)
+			left := b.seat.Box.X + 2
+			logview.Cleaner(b.Kit, draw.B(left, row.Y, tip-poleClearance-left, row.H),
+				b.in.Say("replicas.cleaner"))
 		}
 		if refusal != nil && !hasPiles {
 			_, beyond := b.widened(row).CutLeft(tip-row.X, 0)
@@ -136,25 +138,6 @@ func (b *broker) tipAtLimit(list []view.Attempt) float32 {
 		}
 	}
 	return draw.Lerp(min(rest, end), end, b.progress(last))
-}
-
-// paintCleaner draws an arrow with its tip at an x.
-func (b *broker) paintCleaner(row draw.Box, tip float32) {
-	const point, broom, margin = 10, 14, 6
-	width := float32(cleanerWidth)
-	if tip-width < b.seat.Box.X+2 {
-		width = cleanerLeast
-	}
-	box := draw.B(max(tip-width, b.seat.Box.X+2), row.Y, width-point, row.H)
-	ink, y := b.T.Pale, row.Mid().Y
-	b.At(draw.Boxes, func() {
-		b.Poly(draw.Fill(b.T.Wait.Edge),
-			draw.P(box.X, box.Y), draw.P(box.Right(), box.Y), draw.P(box.X+width, y),
-			draw.P(box.Right(), box.Bottom()), draw.P(box.X, box.Bottom()))
-		logview.Broom(b.Kit, draw.B(box.X+margin, y-broom/2, broom, broom), ink)
-	})
-	_, label := box.CutLeft(margin+broom, margin)
-	view.Whole(b.Kit, label, b.T.Words(theme.Body).Bold().In(ink), b.in.Say("replicas.cleaner"))
 }
 
 // drawRefusal says, beyond the limit that the cleaner has hit, what has to stay.

@@ -34,6 +34,7 @@ type Audit struct {
 	gaps      []gap
 	histories []history
 	damage    []Damage
+	passes    []Pass
 
 	routes       []route
 	makerBatches []MakerBatch
@@ -65,6 +66,7 @@ func (a Audit) Clone() Audit {
 	a.processes, a.streams = slices.Clone(a.processes), slices.Clone(a.streams)
 	a.unwritten, a.written = slices.Clone(a.unwritten), slices.Clone(a.written)
 	a.routes, a.makerBatches = slices.Clone(a.routes), slices.Clone(a.makerBatches)
+	a.passes = slices.Clone(a.passes)
 	a.groups = slices.Clone(a.groups)
 	for i := range a.groups {
 		g := &a.groups[i]

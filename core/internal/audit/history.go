@@ -24,6 +24,7 @@ type history struct {
 	ownEpochs offsetSet
 	// tombstoneRetention is delete.retention.ms when a tombstone last expired, or empty.
 	tombstoneRetention string
+	longestTombstone   api.Span
 }
 
 // Commit is records that a leader's high watermark passed.

@@ -23,13 +23,7 @@ func (a *Audit) JoinedISR(now api.Time, tp api.TP, broker api.NodeID, replica, l
 	if retention == "" {
 		return
 	}
-	var keys []string // in the order of the log
-	values := map[string]Record{}
-	replica(func(r *record.Record, epoch int32) {
-		if delete(values, string(r.Key)); r.Key != nil && r.Value != nil {
-			keys, values[string(r.Key)] = append(keys, string(r.Key)), Describe(r, epoch)
-		}
-	})
+	keys, values := lastValues(replica)
 	leader(func(r *record.Record, _ int32) { delete(values, string(r.Key)) })
 	if len(values) == 0 {
 		return

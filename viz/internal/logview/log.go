@@ -16,6 +16,7 @@ type Log struct {
 	Role    Role
 	Closed  bool // a rolled segment
 	Expired bool // dashed: it is deleted, or about to be
+	InFiles bool // its segments have the grounds
 	// Edge, if set, is a stronger outline: that of a role, on a broker with several logs.
 	Edge draw.RGBA
 	// Segment is set if it is only one file of a log, which starts at the offset Base.
@@ -52,7 +53,7 @@ func (l Log) Draw(k ui.Kit, b draw.Box, records func()) {
 		k.At(draw.Back, func() {
 			if l.Closed || l.Expired {
 				k.Rect(b, style)
-			} else {
+			} else if !l.InFiles {
 				k.OpenBox(b, style)
 			}
 		})

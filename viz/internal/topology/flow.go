@@ -38,6 +38,8 @@ const (
 	partTable          = "table"
 	partHash           = "hash"
 	partSegments       = "segments"
+	partCleaner        = "cleaner"
+	partFreshTable     = "fresh-table"
 	partWatermarks     = "watermarks"
 )
 
@@ -76,6 +78,7 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	f.drawLinks()
 	f.drawAcknowledgements()
 	f.drawWatermark()
+	f.drawMTRO()
 	if f.live != nil {
 		f.drawISR()
 		f.drawMessages()

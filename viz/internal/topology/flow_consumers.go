@@ -158,6 +158,8 @@ func (f *flow) consumerStatus(p *panel, name string, held []heldRecord, shares b
 	m := r.member
 	if !exists {
 		return say(f.T.Mute, f.in.Say("flow.not-started"))
+	} else if f.in.Cue.Parts.Names(partFreshTable) {
+		return say(f.T.Mute, f.freshTableSource())
 	} else if m == nil {
 		return nodeview.Text{}
 	}

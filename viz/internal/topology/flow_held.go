@@ -36,6 +36,9 @@ const heldMost = 24
 
 // heldBy lists the latest records that a consumer has received, as far as the logs still have them.
 func (f *flow) heldBy(r reader) (held []heldRecord) {
+	if f.in.Cue.Parts.Names(partFreshTable) {
+		return f.freshTable()
+	}
 	for _, read := range slices.Backward(f.reads) {
 		if read.Consumer == r.id && read.Step <= f.in.Step.N && len(held) < heldMost &&
 			slices.Contains(f.partitions, read.TP) {

@@ -65,6 +65,9 @@ func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	c := castOf(in)
 	if c.live = live; live {
 		c.columns = liveColumns
+		if c.names(partCleaner) {
+			c.columns = cleanedColumns
+		}
 	}
 	stage := planner.Stage{Area: area.Pad(0, edge), Theme: in.Theme, Grows: in.Bare}
 	stage.Demands.Named = in.Demands().Named // large records are as high as they are wide
@@ -223,7 +226,11 @@ func (c *cast) rows(l *flowLayout, columns planner.Columns) planner.Rows {
 	if c.names(partWatermarks) {
 		watermark.Size = logview.MarkerHeight + cellGap
 	}
-	rows.Below = []planner.Row{watermark, c.brokersRow(l), damage}
+	limit := planner.Row{Name: rowLimit, Priority: keepPointers, Named: true}
+	if c.names(partCleaner) && len(l.hosts) > 1 {
+		limit.Size = logview.MarkerHeight + cellGap
+	}
+	rows.Below = []planner.Row{watermark, limit, c.brokersRow(l), damage}
 	if c.live {
 		c.liveRows(&rows)
 	}
@@ -237,6 +244,7 @@ const (
 	logRecords
 	logBottomMargin
 	logSegments
+	logCleaner
 	logPointers
 	logGap
 	logRowCount
@@ -266,6 +274,10 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 		rows[logSegments] = planner.Row{Name: partSegments, Size: segmentsRow,
 			Priority: keepPointers, Named: true}
 	}
+	if c.names(partCleaner) {
+		rows[logCleaner] = planner.Row{Name: partCleaner, Size: cleanerRow,
+			Priority: keepPointers, Named: true}
+	}
 	if log.read && (c.shows(partPositions) || c.shows(partCommits)) {
 		lines := float32(len(c.groups))
 		rows[logPointers] = planner.Row{Name: rowPointers, Size: lines * textLine,
@@ -292,6 +304,7 @@ func (h *host) place(b *planner.Broker, cell *draw.Pt) {
 	for i := range h.rows {
 		log, rows := &h.rows[i], b.Rows[i*logRowCount:]
 		log.above, log.segments, log.pointers = rows[logAbove], rows[logSegments], rows[logPointers]
+		log.cleaner = rows[logCleaner]
 		if log.quiet {
 			log.box = rows[logRecords].Pad(0, quietMargin*rows[logRecords].H)
 		} else {

@@ -101,6 +101,12 @@ func (f *flow) logsOf(m *world.Member) (logs []*shownLog) {
 func (f *flow) readLinks(p *panel, card *planner.Card) {
 	m := f.settled.World.Member(card.Client.Name)
 	logs := f.logsOf(m)
+	if len(f.logs) == 1 && f.logs[0].leads && f.in.Cue.Parts.Names(partFreshTable) {
+		route := f.Route(card, f.logs[0].linked())
+		slices.Reverse(route)
+		actor.DrawLink(f.Kit, "table>"+card.Client.Name, "", route, f.T.Flight.Edge, true)
+		return
+	}
 	if card.Side == draw.Down && len(logs) > 0 {
 		f.fetch("fetch>"+m.Name, f.Route(card, f.Body), p, m, logs...)
 		return

@@ -29,6 +29,7 @@ type shownLog struct {
 	row    *logRow
 	window *window
 	gap    float32 // between its records
+	harmed harmedKeys
 }
 
 // longestLog returns the replica of a partition that has come furthest, or nil if there is none.
@@ -157,6 +158,9 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 	} else if node.Condition(f.World, id).Halted() {
 		ground.Role, ink = logview.Offline, f.T.Off().Edge
 	}
+	if ground.InFiles = !row.segments.Empty(); ground.InFiles {
+		l.gap = max(l.gap, filedGap)
+	}
 	ground.Draw(f.Kit, row.box, func() {
 		if l.log == nil {
 			f.drawLogName(l, head, ink)
@@ -165,6 +169,7 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		}
 		l.window = f.windowOf(tp,
 			cells.Pad(0, max((cells.H-f.cell.Y)/2, min(gapLeast, cells.H/20))))
+		l.harmed = f.harmedIn(id, tp)
 		f.logs = append(f.logs, l)
 		f.replicaTarget(row.box, &l.replica)
 		f.drawLogName(l, head, ink)
@@ -175,6 +180,7 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 			f.drawOffsets(k, l)
 		}
 		f.drawSegments(k, l)
+		f.drawCleaner(k, l)
 		f.drawPointers(k, l)
 	})
 }
@@ -264,7 +270,8 @@ func (f *flow) drawRecords(l *shownLog, role logview.Role, ink draw.RGBA) {
 		},
 		Absent: func(c strip.Column, b draw.Box) {
 			if f.live != nil {
-				f.drawAbsent(row, l, c.From, b)
+				f.drawAbsent(l, c, b)
+				return
 			}
 			if n := min(c.To, l.log.EndOffset) - c.From; n > 0 && !c.Single() && b.H > theme.Body {
 				logview.Gap(f.Kit, b, n, f.T.Words(theme.Body).In(ink))
@@ -289,6 +296,9 @@ func (f *flow) cellOf(row *logrow.Row, record *view.Record) logview.Cell {
 func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b draw.Box) {
 	c := f.cellOf(row, record)
 	c.Marks |= f.lostMark(l, record.Offset)
+	if f.in.Cue.Parts.Names(partFreshTable) { // a key is back only until it is written again
+		c.Marks = c.Marks&^logview.Wrong | l.harmed.markOf(record.Offset)
+	}
 	from, progress := f.arrival(l, record.Offset, b)
 	if record.Kind > view.KindTombstone && l.leads { // a marker comes from the coordinator
 		from = draw.Box{}
@@ -321,9 +331,6 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	end := l.log.EndOffset
 	if f.live != nil { // any replica may be the longest
 		end = l.window.end
-		if !ruler.Empty() {
-			f.drawLeftOut(k, l, ruler)
-		}
 	}
 	for _, c := range l.window.Cols {
 		b := l.boxOf(c.From)

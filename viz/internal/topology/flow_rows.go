@@ -30,7 +30,7 @@ type logRow struct {
 	first   bool // of its partition: it has the offsets or the LSO's flag
 	read    bool // it leads at some stop, and so has room for pointers
 
-	box, above, segments, pointers draw.Box
+	box, above, segments, cleaner, pointers draw.Box
 }
 
 // leaderHosts is one box with the leaders' logs, in a limited number of rows.

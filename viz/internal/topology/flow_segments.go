@@ -4,70 +4,114 @@ import (
 	"highwater/core/api"
 	"highwater/core/log"
 	"highwater/internal/base/subject"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
-// segmentsRow is the height of the brackets under a log, with their labels.
-const segmentsRow = 26
+const (
+	// segmentsRow is the height of the labels under a log's files.
+	segmentsRow = 20
+	// filedGap is the space between records, which holds the edges of two files.
+	filedGap = 8
+	// filePlaces is how many records, or free places, of the active segment stay in view.
+	filePlaces = 2
+)
 
-// drawSegments draws a bracket under the records of each segment.
+// Columns that are in no file have these in place of a segment's index.
+const deletedFiles, noFile = -1, -2
+
+// freePlaces is how many more batches like its newest the active segment takes, if files are drawn.
+func (f *flow) freePlaces(l *log.Log) int {
+	active := l.ActiveSegment()
+	if !f.in.Cue.Parts.Names(partSegments) {
+		return 0
+	} else if len(active.Batches) == 0 {
+		return filePlaces
+	}
+	room := int(l.Config.SegmentSize()) - int(active.Size)
+	return min(room/int(active.Batches[len(active.Batches)-1].Size()), filePlaces)
+}
+
+// fileOf is the index of the segment that has a whole column.
+func (f *flow) fileOf(l *log.Log, c strip.Column) int {
+	switch index := l.SegmentIndex(c.From); {
+	case c.To <= l.Segments[0].BaseOffset:
+		return deletedFiles
+	case c.From >= l.EndOffset+int64(f.freePlaces(l)) || index != l.SegmentIndex(c.To-1):
+		return noFile
+	default:
+		return index
+	}
+}
+
+// drawSegments draws a file around the records of each segment.
 func (f *flow) drawSegments(k ui.Kit, l *shownLog) {
+	const apart = 1.5
 	if l.row.segments.Empty() {
 		return
 	}
-	for i := range l.log.Segments {
-		segment := &l.log.Segments[i]
-		var span draw.Box
-		for _, c := range l.window.Cols {
-			if holderOf(l.log, c.From) == segment {
-				span = span.Join(l.boxOf(c.From))
-			}
+	var span draw.Box
+	columns := l.window.Cols
+	for i, c := range columns {
+		span = span.Join(draw.B(l.window.Left(c.From), l.row.box.Y, l.window.Pitch, l.row.box.H))
+		file := f.fileOf(l.log, c)
+		if i+1 < len(columns) && f.fileOf(l.log, columns[i+1]) == file {
+			continue
 		}
-		if !span.Empty() {
-			f.drawSegment(k, l, segment, draw.B(span.X, l.row.segments.Y, span.W, segmentsRow))
+		if file != noFile {
+			f.drawSegment(k, l, file, span.Pad(apart, 0))
 		}
+		span = draw.Box{}
 	}
 }
 
-// holderOf is the segment that has an offset or, for the log's end, the active one.
-func holderOf(l *log.Log, offset int64) *log.Segment {
-	if offset >= l.EndOffset {
-		return l.ActiveSegment()
-	}
-	return l.Holding(offset)
-}
-
-func (f *flow) drawSegment(k ui.Kit, l *shownLog, segment *log.Segment, b draw.Box) {
-	const top, depth = 2, 5
+func (f *flow) drawSegment(k ui.Kit, l *shownLog, index int, b draw.Box) {
 	words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
-	labels := []string{f.in.Say("flow.active-segment"), f.in.Say("flow.active")}
-	if segment == l.log.ActiveSegment() {
-		words = words.Bold().In(k.T.Ink)
-	} else if n := len(segment.Batches); n > 0 {
-		age := api.Span(f.World.Now - api.FromMS(segment.Batches[n-1].MaxTimestamp))
-		ms := (age / api.Hour * api.Hour).MS()
-		labels = []string{f.in.Say("flow.rolled-age", "ms", ms), f.in.Say("flow.rolled")}
-		if ms == 0 {
-			labels = labels[1:]
-		}
+	file := logview.Log{ID: "deleted", Closed: true, Expired: index == deletedFiles}
+	labels := []string{f.in.Say("flow.expired-files"), f.in.Say("flow.expired")}
+	if file.Expired {
+		words = words.In(k.T.Wait.Edge)
+	} else {
+		file.Segment, file.Base = true, l.log.Segments[index].BaseOffset
+		file.ID, labels = "segment-"+number(file.Base), f.segmentLabels(l.log, index)
 	}
-	group := draw.Group{ID: "segment-" + number(segment.BaseOffset), Role: draw.RoleNote,
-		Say: labels[0], Box: b, Names: subject.SegmentNames(segment.BaseOffset)}
-	f.Group(group, func() {
-		k.At(draw.Boxes, func() {
-			left, right, y := b.X+1, b.Right()-1, b.Y+top
-			k.Line(draw.Edge(words.Colour, 1.4), draw.P(left, y), draw.P(left, y+depth),
-				draw.P(right, y+depth), draw.P(right, y))
-		})
-		_, label := b.CutTop(top+depth, 1)
-		if segment == l.log.ActiveSegment() { // nothing stands after it
-			label.W = max(label.W, min(words.Width(labels[1]), l.host.Box.Right()-label.X-cellGap))
-		}
-		logview.Whole(k, label.Pad(-cellGap/2, 0), words, labels...)
+	if index == len(l.log.Segments)-1 {
+		file.Edge, words = k.T.Ink, words.Bold().In(k.T.Ink)
+	}
+	if !cluster.Up(f.World, l.id) {
+		file.Role, file.Edge = logview.Offline, draw.RGBA{}
+	}
+	file.Say = labels[0]
+	file.Draw(f.Kit, b, func() {
+		logview.Whole(k, draw.B(b.X, l.row.segments.Y, b.W, segmentsRow), words, labels...)
 	})
+}
+
+// segmentLabels name a segment, the fullest first. Its age is told where retention goes by it.
+func (f *flow) segmentLabels(l *log.Log, index int) []string {
+	segment, state := &l.Segments[index], "flow.rolled"
+	if segment == l.ActiveSegment() {
+		state = "flow.active"
+	}
+	var age api.Span
+	if n := len(segment.Batches); n > 0 && l.Config.Delete {
+		age = api.Span(f.World.Now - api.FromMS(segment.Batches[n-1].MaxTimestamp))
+	}
+	long, short := f.in.Say(state+"-segment"), f.in.Say(state)
+	if age < api.Hour {
+		return []string{long, short}
+	}
+	ms := (age - age%api.Hour).MS()
+	old, time := f.in.Say("flow.age", "ms", ms), f.in.Say("flow.age-short", "ms", ms)
+	labels := []string{sentence(long, old), sentence(short, old), sentence(short, time)}
+	if segment == l.ActiveSegment() {
+		return append(labels, short)
+	}
+	return append(labels, old, time)
 }
 
 // drawWatermark draws the leader's high watermark through all replicas, and names it under them.
@@ -80,8 +124,14 @@ func (f *flow) drawWatermark() {
 	x := leader.window.way(leader.in(f.in.Before).HW, leader.log.HW, f.afterWrites())
 	marker := logview.Marker{ID: "hw", Label: "high watermark", Tint: f.T.Flight,
 		Say: "high watermark " + number(leader.log.HW), Names: subject.NameHW}
+	f.drawPole(marker, x, row)
+}
+
+// drawPole draws a line through all replicas, down to its marker in a row.
+func (f *flow) drawPole(marker logview.Marker, x float32, row draw.Box) {
 	width := marker.Width(f.T)
-	f.Group(draw.Group{ID: "hw-line", Role: draw.RoleMarker, Box: draw.B(x, row.Y, 1, 1)}, func() {
+	group := draw.Group{ID: marker.ID + "-line", Role: draw.RoleMarker, Box: draw.B(x, row.Y, 1, 1)}
+	f.Group(group, func() {
 		f.At(draw.Fx, func() {
 			const half = 1.5
 			for i, l := range f.logs {
@@ -89,10 +139,15 @@ func (f *flow) drawWatermark() {
 				if f.isOutOfView(l) { // its row has words
 					pole, _ = pole.CutBottom(gapLeast, 0)
 				}
+				fill := draw.Fill(marker.Tint.Edge).MayCross()
 				if i == len(f.logs)-1 {
+					if !l.row.cleaner.Empty() { // it passes behind the bar's words
+						f.Rect(pole, fill)
+						pole.Y = l.row.cleaner.Bottom()
+					}
 					pole.H = row.Mid().Y - pole.Y
 				}
-				f.Rect(pole, draw.Fill(f.T.Flight.Edge).MayCross())
+				f.Rect(pole, fill)
 			}
 		})
 	})

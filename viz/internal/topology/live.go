@@ -14,7 +14,6 @@ import (
 	"highwater/viz/internal/planner"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
-	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -45,6 +44,7 @@ const (
 const (
 	rowLane      = "lane"
 	rowWatermark = "watermarks"
+	rowLimit     = "mtro"
 )
 
 // moves are all that the machine has, whether or not they can be made now.
@@ -112,7 +112,8 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	ahead := max(min(f.expected(tp, nil), w.count/2), 1)
 	offsets := latest(w.end, w.count-ahead)
 	if _, l := longestLog(f.World, tp); l != nil && (l.Config.Compact || f.draws(partSegments)) {
-		offsets = withGaps(f.keptOffsets(tp, w.count-ahead), l.LogStart, w.end, w.count-ahead)
+		ahead = max(min(f.freePlaces(l), w.count/2), 1)
+		offsets, w.Cols = nil, f.keptColumns(tp, w.end, w.count-ahead)
 	}
 	for _, offset := range slices.Backward(offsets) {
 		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
@@ -122,65 +123,6 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	}
 	w.X, w.Pitch = b.X, b.W/float32(w.count)
 	return w
-}
-
-// keptOffsets lists, backwards, up to count offsets at which a replica still has a record.
-func (f *flow) keptOffsets(tp api.TP, count int) []int64 {
-	const searched = 64
-	offsets := f.survivors(tp, searched)
-	cue := view.Cue{Subject: f.in.Cue.Spotlight}
-	if cue.Subject != nil {
-		named := *cue.Subject
-		named.All = false
-		cue.Subject = &named
-	}
-	for i := len(offsets) - 1; i > 0 && len(offsets) > count; i-- {
-		r := f.anyRecordAt(tp, offsets[i])
-		if cue.Subject == nil || r == nil || !cue.About(tp.Topic, tp.Partition, r) {
-			offsets = slices.Delete(offsets, i, i+1)
-		}
-	}
-	return offsets[:min(len(offsets), count)]
-}
-
-// withGaps fills a backward list of offsets up to a count, with the newest others between the start
-// and the end of a log.
-func withGaps(offsets []int64, start, end int64, count int) []int64 {
-	for offset := end - 1; offset >= start && len(offsets) < count; offset-- {
-		if !slices.Contains(offsets, offset) {
-			offsets = append(offsets, offset)
-		}
-	}
-	slices.Sort(offsets)
-	slices.Reverse(offsets)
-	return offsets
-}
-
-// anyRecordAt returns the record that some replica has at an offset, or nil.
-func (f *flow) anyRecordAt(tp api.TP, offset int64) *view.Record {
-	for b := range f.World.AllBrokers() {
-		if replica := b.Replica(tp.Topic, tp.Partition); replica != nil {
-			if r := logrow.RecordAt(f.in, replica.Log, offset); r != nil {
-				return r
-			}
-		}
-	}
-	return nil
-}
-
-// drawAbsent draws, in a machine, the gap of a removed record, with its name if a replica has it.
-func (f *flow) drawAbsent(row *logrow.Row, l *shownLog, offset int64, b draw.Box) {
-	switch was := f.anyRecordAt(l.tp, offset); {
-	case offset >= l.log.EndOffset:
-	case was != nil:
-		row.Absent(was, logview.Removed, b, "")
-	default:
-		gap := logview.Cell{ID: number(offset), Marks: logview.Removed}
-		if word := f.in.Say("replicas.cleaned"); logview.Holds(f.T, b, word) {
-			gap.Caption[0] = word
-		}
-		f.in.DrawCell(f.Kit, gap, b)
-	}
 }
 
 // lostMark marks a record that a deposed leader still has, and that its successor lacks.
@@ -268,22 +210,6 @@ func (f *flow) drawISR() {
 	logview.Note(f.Kit, "isr", lane, func() {
 		f.label(lane, words, f.in.Say("machine.isr", "n", len(p.ISR), "least", least))
 	})
-}
-
-// drawLeftOut puts dots between two offsets of a ruler if records between them have no room, so
-// that those do not look compacted.
-func (f *flow) drawLeftOut(k ui.Kit, l *shownLog, ruler draw.Box) {
-	const width, searched = 16, 64
-	for i, c := range l.window.Cols[1:] {
-		from := max(l.window.Cols[i].To, c.From-searched)
-		for offset := from; offset < c.From; offset++ {
-			if f.anyRecordAt(l.tp, offset) != nil {
-				dots := draw.B(l.boxOf(c.From).X-l.gap/2-width/2, ruler.Y, width, ruler.H)
-				f.label(dots, k.T.Words(theme.Body).Bold().At(draw.Middle), "…")
-				break
-			}
-		}
-	}
 }
 
 // isOutOfView reports whether a machine's replica ends before the records in view.

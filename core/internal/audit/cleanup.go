@@ -1,0 +1,163 @@
+package audit
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/log"
+	"highwater/core/record"
+)
+
+// Pass is the latest one of a replica's cleaner. At is 0 before the first.
+type Pass struct {
+	At api.Time
+	// Removed counts the records that it has removed, and Tombstones the expired ones among them.
+	Removed, Tombstones int64
+
+	broker  api.NodeID
+	tp      api.TP
+	offsets [MaxRecords]int64 // of the last records that it has removed
+}
+
+// Offsets lists the last MaxRecords records that the pass has removed, in no order.
+func (p *Pass) Offsets() []int64 { return p.offsets[:min(p.Removed, MaxRecords)] }
+
+func (a *Audit) passOf(broker api.NodeID, tp api.TP) *Pass {
+	for i := range a.passes {
+		if p := &a.passes[i]; p.broker == broker && p.tp == tp {
+			return p
+		}
+	}
+	return nil
+}
+
+// PassStarted notes that a cleaner has begun a pass.
+func (a *Audit) PassStarted(now api.Time, broker api.NodeID, tp api.TP) {
+	pass := Pass{At: now, broker: broker, tp: tp}
+	if earlier := a.passOf(broker, tp); earlier != nil {
+		*earlier = pass
+	} else {
+		a.passes = append(a.passes, pass)
+	}
+}
+
+// Cleaned notes a record that the latest pass has removed. They come in the order of the log.
+func (a *Audit) Cleaned(broker api.NodeID, tp api.TP, offset int64, isExpiredTombstone bool) {
+	p := a.passOf(broker, tp)
+	if p == nil {
+		return
+	}
+	p.offsets[p.Removed%MaxRecords] = offset
+	p.Removed++
+	if !isExpiredTombstone {
+		return
+	}
+	if p.Tombstones++; p.Tombstones > 1 { // the first one is the oldest
+		return
+	}
+	if w := a.writeAt(broker.Cluster(), tp, offset); w != nil {
+		h := a.history(broker.Cluster(), tp)
+		life := api.Span(p.At - api.FromMS(parse(w.Data).MaxTimestamp))
+		h.longestTombstone = max(h.longestTombstone, life)
+	}
+}
+
+// writeAt is the write of the latest epoch that has an offset in a cluster, or nil.
+func (a *Audit) writeAt(cluster int, tp api.TP, offset int64) (last *Write) {
+	for _, w := range a.writesIn(tp, offset, offset+1) {
+		if w.Cluster == cluster && (last == nil || w.Epoch > last.Epoch) {
+			last = w
+		}
+	}
+	return last
+}
+
+// Cleanup is what retention and compaction have done to a replica.
+type Cleanup struct {
+	Pass Pass
+	// LongestTombstone is the greatest age at which any replica has removed an expired tombstone.
+	LongestTombstone api.Span
+
+	audit   *Audit
+	cluster int
+	tp      api.TP
+	log     *log.Log
+	read    Reader
+}
+
+// CleanupOf takes a replica's log, and a reader of it.
+func (a *Audit) CleanupOf(broker api.NodeID, tp api.TP, l *log.Log, read Reader) Cleanup {
+	c := Cleanup{audit: a, cluster: broker.Cluster(), tp: tp, log: l, read: read}
+	if p := a.passOf(broker, tp); p != nil {
+		c.Pass = *p
+	}
+	for i := range a.histories {
+		if h := &a.histories[i]; h.cluster == c.cluster && h.tp == tp {
+			c.LongestTombstone = h.longestTombstone
+		}
+	}
+	return c
+}
+
+// Written returns what a producer has written at an offset, even if no log has it any more.
+func (c Cleanup) Written(offset int64) (r Record, known bool) {
+	if w := c.audit.writeAt(c.cluster, c.tp, offset); w != nil {
+		return w.records(offset, 1)[0], true
+	}
+	return r, false
+}
+
+// Forgotten lists the last values of the keys that nobody has deleted, and that now lie before the
+// log start offset, oldest first.
+func (c Cleanup) Forgotten() (list []Record) {
+	if c.log.LogStart == 0 {
+		return nil
+	}
+	seen := map[string]bool{}
+	for _, w := range slices.Backward(c.audit.writesIn(c.tp, 0, c.log.EndOffset)) {
+		for i, r := range slices.Backward(decode(w.Data)) {
+			if w.Cluster != c.cluster || r.Key == nil || seen[string(r.Key)] {
+				continue
+			}
+			seen[string(r.Key)] = true
+			if r.Offset = w.From + int64(i); r.Value != nil && r.Offset < c.log.LogStart {
+				list = append(list, Describe(&r, w.Epoch))
+			}
+		}
+	}
+	slices.Reverse(list)
+	return list
+}
+
+// Revived lists the deleted values that a consumer would get from the replica, because that has
+// gone past their tombstones without receiving them. Related is the tombstone's offset.
+func (c Cleanup) Revived() (list []Record) {
+	if c.LongestTombstone == 0 {
+		return nil
+	}
+	keys, values := lastValues(c.read)
+	c.audit.findTombstones(c.tp, values)
+	for _, key := range keys {
+		r, isRead := values[key]
+		delete(values, key)
+		if !isRead || r.Related < 0 || r.Related >= c.log.LastStableOffset() {
+			continue
+		}
+		if last, _ := c.Written(r.Related); last.Tombstone { // a later leader has not replaced it
+			list = append(list, r)
+		}
+	}
+	return list
+}
+
+// lastValues is the table that a consumer builds, with the key of each value in the log's order.
+func lastValues(read Reader) (keys []string, values map[string]Record) {
+	values = map[string]Record{}
+	read(func(r *record.Record, epoch int32) {
+		if delete(values, string(r.Key)); r.Key != nil && r.Value != nil {
+			keys = append(keys, string(r.Key))
+			values[string(r.Key)] = Describe(r, epoch)
+		}
+	})
+	return keys, values
+}

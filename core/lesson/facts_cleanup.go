@@ -1,0 +1,49 @@
+package lesson
+
+import (
+	"highwater/core/api"
+	"highwater/core/broker"
+	"highwater/core/world"
+)
+
+// cleanupFact tells how old a replica's records are, and what retention and the cleaner have done.
+func cleanupFact(w *world.World, id api.NodeID, r *broker.Replica, what string) (value, bool) {
+	tp := api.TP{Topic: r.Topic, Partition: r.Part}
+	switch what {
+	case "age":
+		return ageFact(r.Log, w.Now), true
+	case "room":
+		return value{n: int64(r.Log.Config.SegmentSize()) - int64(r.Log.ActiveSegment().Size)}, true
+	case "pass.ago":
+		at := w.Cleanup(id, tp).Pass.At
+		return value{n: int64(w.Now - at), time: true, none: at == 0}, true
+	case "pass.removed":
+		return value{n: w.Cleanup(id, tp).Pass.Removed}, true
+	case "pass.tombstones":
+		return value{n: w.Cleanup(id, tp).Pass.Tombstones}, true
+	case "forgotten":
+		return value{n: int64(len(w.Cleanup(id, tp).Forgotten()))}, true
+	case "revived":
+		return value{n: int64(len(w.Cleanup(id, tp).Revived()))}, true
+	case "tombstone.longest":
+		return wholeHours(w.Cleanup(id, tp).LongestTombstone), true
+	case "tombstone.age", "tombstone.left":
+		return tombstoneTime(r, what, w.Now), true
+	}
+	return value{}, false
+}
+
+// tombstoneTime is the age of the newest tombstone, or the time left until its delete horizon.
+func tombstoneTime(r *broker.Replica, what string, now api.Time) value {
+	batch, _ := newestTombstone(r.Log)
+	if batch == nil {
+		return value{none: true, time: true}
+	}
+	if what == "tombstone.age" {
+		return wholeHours(api.Span(now - api.FromMS(batch.MaxTimestamp)))
+	}
+	horizon, isSet := batch.DeleteHorizon()
+	return value{n: int64(max(api.FromMS(horizon)-now, 0)), time: true, age: true, none: !isSet}
+}
+
+func wholeHours(span api.Span) value { return value{n: int64(span - span%api.Hour), time: true} }

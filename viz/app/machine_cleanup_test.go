@@ -1,0 +1,124 @@
+package app
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/why"
+	"highwater/internal/base/subject"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/machine"
+)
+
+// lastWritten is the newest record of each key below an offset.
+func (c *recount) lastWritten(end int64) map[string]storedRecord {
+	last := map[string]storedRecord{}
+	for _, offset := range slices.Sorted(maps.Keys(c.written)) {
+		if r := c.written[offset]; offset < end {
+			last[r.key] = r
+		}
+	}
+	return last
+}
+
+// countRemoval bounds the longest life of a tombstone.
+func (c *recount) countRemoval(e *event.Event) {
+	if e.Why == why.TombstoneExpired || e.Why == why.TombstoneAgreed {
+		written := api.FromMS(c.written[e.From].timestamp)
+		c.tombstoneLife.from = max(c.tombstoneLife.from, c.step.from-written)
+		c.tombstoneLife.to = max(c.tombstoneLife.to, c.step.to-written)
+	}
+}
+
+// tombstoneDays is the age of the newest tombstone among some records, or -1.
+func (c *recount) tombstoneDays(records []storedRecord) int64 {
+	for _, r := range slices.Backward(records) {
+		if r.value == "" {
+			return wholeDays(c.now - api.FromMS(r.timestamp))
+		}
+	}
+	return -1
+}
+
+func wholeDays(t api.Time) int64 { return int64(api.Span(t) / (24 * api.Hour)) }
+
+func recountCleanup(t *testing.T, c *recount, card machine.Card, link string) {
+	l := cluster.Log(c.world, 1, 0, 0)
+	var lost int64
+	for _, r := range c.lastWritten(l.EndOffset) {
+		if r.value != "" && !slices.Contains(c.all(l), r) {
+			lost++
+		}
+	}
+	require.Equal(t, lost, numberIn(card.Harm.Text), link)
+	price := int64(len(c.all(l)))
+	if days := c.tombstoneDays(c.alice(l)); days > 0 && lastValue(c.alice(l)) == "" {
+		price = days
+	}
+	require.Equal(t, price, numberIn(card.Price.Text), link)
+}
+
+func recountTombstone(t *testing.T, c *recount, card machine.Card, link string) {
+	isBack, days := false, int64(-1)
+	if leader := c.world.Clusters[0].LeaderReplica(0, 0); leader != nil {
+		l := leader.Log
+		isBack = lastValue(ofAlice(c.records(l, 0, l.HW))) != "" &&
+			c.lastWritten(l.HW)["alice"].value == ""
+		days = c.tombstoneDays(c.alice(l))
+	}
+	require.Equal(t, isBack, card.Harm.Tone == subject.Bad, link)
+	if shown := numberIn(card.Price.Text); days >= 0 {
+		require.Equal(t, days, shown, link)
+	} else {
+		require.GreaterOrEqual(t, shown, wholeDays(c.tombstoneLife.from), link)
+		require.LessOrEqual(t, shown, wholeDays(c.tombstoneLife.to), link)
+	}
+}
+
+func TestRecordsWithoutRoomArePiledAndCounted(t *testing.T) {
+	s := openMachine(t, "machine-cleanup")
+	perform(t, s, strings.Repeat("move bob; 2s; ", 6)+"pause")
+	words := drawnWords(figureFrame(s, phoneFigure))
+	assert.Subset(t, words, []string{"0", "1", "×5", "7", "8"})
+	assert.NotContains(t, words, "2")
+}
+
+func TestOnlyRetentionLosesABalanceAndTheBarHasItsPin(t *testing.T) {
+	s := openMachine(t, "machine-cleanup")
+	perform(t, s, "machine world=2; move wait; 1s; move wait; 1s; machine world=1")
+	requireTones(t, s, subject.Bad, subject.Good)
+	pins := boardOf(s).Bar.Pins
+	assert.Equal(t, "2 balances lost", pins[len(pins)-1].Verb)
+	perform(t, s, "move alice; 5s")
+	assert.EqualValues(t, 1, numberIn(boardOf(s).Cards[0].Harm.Text), "a new balance is not lost")
+}
+
+func TestTheLineOfAnErasedKeyEndsWithItsNextRecord(t *testing.T) {
+	s := openMachine(t, "machine-cleanup")
+	perform(t, s, "machine world=2; move delete; 2s; move bob; 2s")
+	assert.Contains(t, drawnWords(figureFrame(s, wideFigure)), "cleaner")
+	perform(t, s, "move wait; move bob; 2s; move bob; 8s")
+	assert.True(t, s.goals()[1].Done, "the second dare counts before the first")
+	erased := machineLine(s)
+	perform(t, s, "move alice; 2s")
+	assert.NotEqual(t, erased, machineLine(s))
+}
+
+func TestADeleteThatCameTooEarlyNeedsNoFreshStart(t *testing.T) {
+	s := openMachine(t, "machine-tombstone")
+	perform(t, s, "machine world=2; move delete; 4s; move reopen; 4s; move off on=b2; 2s; "+
+		"move delete; 3s; move wait; 5s; move wait; 6s")
+	requireTones(t, s, subject.Warn, subject.Good)
+	assert.Regexp(t, "MCCO 6.*MCCO 1.*MTRO 1", describedPicture(s, wideFigure))
+	perform(t, s, "move on on=b2; 8s; move off on=b1; 3s")
+	requireTones(t, s, subject.Bad, subject.Good)
+	perform(t, s, "move delete; 5s")
+	requireTones(t, s, subject.Good, subject.Good)
+}

@@ -1,0 +1,221 @@
+package topology
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/log"
+	"highwater/core/world"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// A machine's log that is cleaned up has three kinds of columns: a record, a pile of records that
+// have no room, and the outline of a removed one. Only removed offsets are ever left out.
+
+// keptColumns chooses up to count columns for the offsets before an end.
+func (f *flow) keptColumns(tp api.TP, end int64, count int) []strip.Column {
+	const searched = 64
+	if i := slices.IndexFunc(f.logs, func(l *shownLog) bool { return l.tp == tp }); i >= 0 {
+		return slices.DeleteFunc(slices.Clone(f.logs[i].window.Cols),
+			func(c strip.Column) bool { return c.From >= end })
+	}
+	kept := f.survivors(tp, searched)
+	telling, removed := f.tellingOffsets(tp, kept)
+	wanted := slices.Concat(telling, kept[:min(len(kept), count)], removed, latest(end, count))
+	if _, l := longestLog(f.World, tp); len(kept) == searched {
+		kept = append(kept, l.LogStart) // the first pile has all earlier ones
+	}
+	slices.Reverse(kept)
+	var singles []int64
+	for _, offset := range wanted {
+		if i, has := slices.BinarySearch(singles, offset); !has && offset < end {
+			singles = slices.Insert(singles, i, offset)
+			if len(columnsOf(singles, kept)) > count {
+				singles = slices.Delete(singles, i, i+1)
+			}
+		}
+	}
+	return columnsOf(singles, kept)
+}
+
+// columnsOf gives each single offset a column, and one to the kept ones between two of them. Both
+// lists ascend.
+func columnsOf(singles, kept []int64) []strip.Column {
+	columns := make([]strip.Column, 0, 2*len(singles)+1)
+	pile := func(count int) {
+		if count > 0 {
+			columns = append(columns, strip.Column{From: kept[0], To: kept[count-1] + 1})
+		}
+	}
+	for _, offset := range singles {
+		before, isKept := slices.BinarySearch(kept, offset)
+		pile(before)
+		if kept = kept[before:]; isKept {
+			kept = kept[1:]
+		}
+		columns = append(columns, strip.Column{From: offset, To: offset + 1})
+	}
+	pile(len(kept))
+	return columns
+}
+
+// tellingOffsets lists those that a line may speak of, the most important first, and those that the
+// latest passes have removed. kept descends.
+func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64) {
+	var named []int64
+	telling = slices.Concat(kept[:min(len(kept), 1)], f.activeOffsets(tp, kept))
+	for b := range f.World.AllBrokers() {
+		replica := b.Replica(tp.Topic, tp.Partition)
+		if replica == nil {
+			continue
+		}
+		harmed, pass := f.harmedIn(b.ID, tp), f.World.Cleanup(b.ID, tp).Pass
+		for _, r := range harmed.revived {
+			telling = append(telling, r.Offset, r.Related)
+		}
+		for _, r := range harmed.forgotten {
+			telling = append(telling, r.Offset)
+		}
+		named = append(named, f.newestNamed(tp, replica.Log, kept)...)
+		removed = append(removed, pass.Offsets()...)
+	}
+	slices.Reverse(removed)
+	return append(telling, named...), removed
+}
+
+// activeOffsets lists the newest of the active segment, if the picture shows how that fills.
+func (f *flow) activeOffsets(tp api.TP, kept []int64) []int64 {
+	_, l := longestLog(f.World, tp)
+	return slices.DeleteFunc(slices.Clone(kept[:min(len(kept), filePlaces)]), func(offset int64) bool {
+		return !f.in.Cue.Parts.Names(partSegments) || offset < l.ActiveSegment().BaseOffset
+	})
+}
+
+// newestNamed finds, in a log, the newest record of each key that the stop singles out.
+func (f *flow) newestNamed(tp api.TP, l *log.Log, kept []int64) (offsets []int64) {
+	if f.in.Cue.Spotlight == nil {
+		return nil
+	}
+	named := *f.in.Cue.Spotlight
+	named.All = false
+	cue := view.Cue{Subject: &named}
+	var keys []string
+	for _, offset := range kept {
+		r := logrow.RecordAt(f.in, l, offset)
+		if r != nil && !slices.Contains(keys, r.Key) && cue.About(tp.Topic, tp.Partition, r) {
+			keys = append(keys, r.Key)
+			offsets = append(offsets, offset)
+		}
+	}
+	return offsets
+}
+
+// harmedKeys are those that a replica has lost, or has wrongly kept.
+type harmedKeys struct{ forgotten, revived []world.DamagedRecord }
+
+// harmedIn finds none unless the log is read as a table.
+func (f *flow) harmedIn(id api.NodeID, tp api.TP) harmedKeys {
+	if !f.in.Cue.Parts.Names(partFreshTable) {
+		return harmedKeys{}
+	}
+	cleanup := f.World.Cleanup(id, tp)
+	return harmedKeys{forgotten: cleanup.Forgotten(), revived: cleanup.Revived()}
+}
+
+// markOf is the mark of an offset that has to do with such a key, or 0.
+func (h harmedKeys) markOf(offset int64) logview.Mark {
+	for _, r := range h.revived {
+		if r.Offset == offset {
+			return logview.Wrong
+		} else if r.Related == offset {
+			return logview.Missed
+		}
+	}
+	for _, r := range h.forgotten {
+		if r.Offset == offset {
+			return logview.Lost
+		}
+	}
+	return 0
+}
+
+func (f *flow) writtenCell(tp api.TP, r world.DamagedRecord) logview.Cell {
+	record := view.Record{Offset: r.Offset, Key: r.Key, Value: r.Value, NoKey: r.Key == ""}
+	if r.Tombstone {
+		record.Kind = view.KindTombstone
+	}
+	return f.in.Cell(tp.Topic, &record)
+}
+
+// drawAbsent draws a column of a machine's log that has no record of its own.
+func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
+	if c.From >= l.log.EndOffset {
+		return
+	}
+	if count := f.recordsIn(l.log, c); count > 0 && !c.Single() {
+		group := draw.Group{ID: "pile-" + number(c.From), Role: draw.RoleNote, Box: b,
+			Say: f.in.Say("replicas.folded", "n", count, "from", c.From, "to", c.To-1)}
+		f.Group(group, func() {
+			logview.Pile(f.Kit, b, count, f.T.Plain.Style(1, logview.Radius(b)), theme.Body)
+		})
+		return
+	}
+	cell := logview.Cell{ID: number(c.From)}
+	if was, known := f.World.Cleanup(l.id, l.tp).Written(c.From); known && c.Single() {
+		cell = f.writtenCell(l.tp, was)
+		cell.Marks = l.harmed.markOf(c.From)
+	}
+	if cell.Marks == 0 {
+		cell.Marks = logview.Removed
+	}
+	f.in.DrawCell(f.Kit, cell, b)
+	if cell.Marks == logview.Missed {
+		f.tag(&cell, b, f.T.Gone.Edge, f.in.Say("cell.missed"), f.in.Say("cell.missed-short"))
+	}
+}
+
+// recordsIn counts a log's records in a column.
+func (f *flow) recordsIn(l *log.Log, c strip.Column) (count int) {
+	for i := range l.Segments {
+		f.in.Cache.Each(&l.Segments[i], c.From, c.To, func(*view.Record) { count++ })
+	}
+	return count
+}
+
+// freshTable is what a consumer gets if it reads the leader's log from its start now, and the
+// values that it should have got too.
+func (f *flow) freshTable() (held []heldRecord) {
+	l := f.leading(f.partitions[0])
+	if l == nil {
+		return nil
+	}
+	records := slices.Clone(l.harmed.forgotten)
+	for _, row := range world.Read(l.log, true).Rows {
+		records = append(records,
+			world.DamagedRecord{Offset: row.Offset, Key: row.Key, Value: row.Value})
+	}
+	slices.SortFunc(records,
+		func(a, b world.DamagedRecord) int { return cmp.Compare(a.Key, b.Key) })
+	for _, r := range records {
+		cell := f.writtenCell(l.tp, r)
+		cell.ID, cell.Marks = "table-"+r.Key, l.harmed.markOf(r.Offset)
+		held = append(held, heldRecord{cell: cell, progress: 1})
+	}
+	return held
+}
+
+// freshTableSource names the leader, if there is a choice of brokers.
+func (f *flow) freshTableSource() string {
+	leader := cluster.LeaderOf(f.World, f.partitions[0].Topic, f.partitions[0].Partition)
+	if leader <= 0 || len(cluster.Brokers(f.World)) == 1 {
+		return f.in.Say("flow.from-start")
+	}
+	return f.in.Say("flow.from-broker", "n", cluster.Number(leader))
+}
