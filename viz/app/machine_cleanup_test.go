@@ -102,7 +102,7 @@ func TestOnlyRetentionLosesABalanceAndTheBarHasItsPin(t *testing.T) {
 
 func TestTheLineOfAnErasedKeyEndsWithItsNextRecord(t *testing.T) {
 	s := openMachine(t, "machine-cleanup")
-	perform(t, s, "machine world=2; move delete; 2s; move bob; 2s")
+	perform(t, s, "machine world=2; move delete; 2s; move bob; 2700ms")
 	assert.Contains(t, drawnWords(figureFrame(s, wideFigure)), "cleaner")
 	perform(t, s, "move wait; move bob; 2s; move bob; 8s")
 	assert.True(t, s.goals()[1].Done, "the second dare counts before the first")
