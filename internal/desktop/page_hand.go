@@ -36,6 +36,7 @@ type pageStop struct {
 	nudge func(by int)
 	// drag, if set, replaces press for the pointer.
 	drag func(at draw.Pt, first bool)
+	drop func(completed bool)
 	tie  tie
 	// movesOf is the id of the figure whose move it makes, if it does, and waits is set in a scene.
 	movesOf string
@@ -112,7 +113,7 @@ func (c pageColumn) offer(stop pageStop) (hovered bool) {
 	}
 	pointer := control{click: stop.press, enter: stop.enter, cursor: "pointer"}
 	if stop.drag != nil {
-		pointer = control{drag: stop.drag, cursor: "grab"}
+		pointer = control{drag: stop.drag, drop: stop.drop, cursor: "grab"}
 	}
 	return c.register(stop.box, "page/"+stop.id, stop.label, pointer)
 }
@@ -233,6 +234,9 @@ func (a *App) tabInPage(p *page, step int) {
 		p.scroller.Reveal(stop.box)
 	}
 }
+
+// RepeatsPaging reports whether a held PgUp or PgDn goes on. In a talk, it turns one slide.
+func (a *App) RepeatsPaging() bool { return a.screen == pageScreen && !a.isTalking() }
 
 // scrollByKey scrolls as a key asks, and reports whether it does.
 func scrollByKey(area *scroll.Area, chord string) bool {

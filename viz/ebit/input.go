@@ -1,6 +1,7 @@
 package ebit
 
 import (
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -11,18 +12,16 @@ import (
 	"highwater/viz/app"
 )
 
-// input turns mouse, touch and keys of a window into calls of the session. In a browser the page
+// input turns mouse and keys of a window into calls of the session. In a browser the page
 // does that, since there a canvas must not keep what belongs to the document.
 type input struct {
-	x, y    int
-	cursor  string
-	inside  bool
-	down    bool
-	touch   ebiten.TouchID
-	touched bool
-	keys    []ebiten.Key
-	held    ebiten.Key // the key that repeats
-	repeat  time.Time  // when it repeats next; zero if none does
+	x, y   int
+	cursor string
+	inside bool
+	down   bool
+	keys   []ebiten.Key
+	held   ebiten.Key // the key that repeats
+	repeat time.Time  // when it repeats next; zero if none does
 }
 
 // How long a key is held before it repeats, and how often then. Ebitengine hides the system's
@@ -32,7 +31,7 @@ const (
 	repeatEvery = 90 * time.Millisecond
 )
 
-func (in *input) busy() bool { return in.down || in.touched || !in.repeat.IsZero() }
+func (in *input) busy() bool { return in.down || !in.repeat.IsZero() }
 
 func (in *input) read(s Session, scale float32, now time.Time) {
 	if scale <= 0 {
@@ -61,26 +60,14 @@ func (in *input) read(s Session, scale float32, now time.Time) {
 	}
 }
 
-// pointer follows the first finger while there is one, else the mouse.
+// pointer follows the mouse. On a desktop, the system reports a finger as one.
 func (in *input) pointer(s Session, scale float32) {
-	if ids := inpututil.AppendJustPressedTouchIDs(nil); len(ids) > 0 && !in.touched {
-		in.touch, in.touched = ids[0], true
-		in.x, in.y = ebiten.TouchPosition(in.touch)
-		s.Pointer(float32(in.x)/scale, float32(in.y)/scale, app.PointerDown)
-		return
+	pixelX, pixelY := ebiten.CursorPosition()
+	x, y := float32(pixelX)/scale, float32(pixelY)/scale
+	if pixelX != in.x || pixelY != in.y {
+		in.x, in.y = pixelX, pixelY
+		s.Pointer(x, y, app.PointerMove)
 	}
-	if in.touched {
-		if inpututil.IsTouchJustReleased(in.touch) {
-			in.touched = false
-			s.Pointer(float32(in.x)/scale, float32(in.y)/scale, app.PointerUp)
-			s.Pointer(float32(in.x)/scale, float32(in.y)/scale, app.PointerLeave)
-			return
-		}
-		in.move(s, scale, ebiten.TouchPosition)
-		return
-	}
-	in.move(s, scale, func(ebiten.TouchID) (int, int) { return ebiten.CursorPosition() })
-	x, y := float32(in.x)/scale, float32(in.y)/scale
 	if inpututil.IsMouseButtonJustPressed(ebiten.MouseButtonLeft) {
 		in.down = true
 		s.Pointer(x, y, app.PointerDown)
@@ -97,24 +84,24 @@ func (in *input) pointer(s Session, scale float32) {
 	}
 }
 
-func (in *input) move(s Session, scale float32, at func(ebiten.TouchID) (int, int)) {
-	x, y := at(in.touch)
-	if x != in.x || y != in.y {
-		in.x, in.y = x, y
-		s.Pointer(float32(x)/scale, float32(y)/scale, app.PointerMove)
+// wheelStep is how many points one unit of a wheel moves; a list doubles that. The unit is a notch,
+// but on a Mac ten points of a trackpad.
+func wheelStep(system string) float32 {
+	const notch, trackpad = 40, 5
+	if system == "darwin" {
+		return trackpad
 	}
+	return notch
 }
-
-// wheelStep is how many points one notch of a wheel moves.
-const wheelStep = 40
 
 func (in *input) wheel(s Session, scale float32) {
 	dx, dy := ebiten.Wheel()
 	if dx == 0 && dy == 0 {
 		return
 	}
+	step := wheelStep(runtime.GOOS)
 	s.Wheel(float32(in.x)/scale, float32(in.y)/scale,
-		float32(-dx)*wheelStep, float32(-dy)*wheelStep, ebiten.IsKeyPressed(ebiten.KeyControl))
+		float32(-dx)*step, float32(-dy)*step, ebiten.IsKeyPressed(ebiten.KeyControl))
 }
 
 func (in *input) keyboard(s Session, now time.Time) {
@@ -137,7 +124,7 @@ func (in *input) keyboard(s Session, now time.Time) {
 		}
 		s.Key(name)
 		in.repeat = time.Time{}
-		if repeats(k) {
+		if repeats(s, k) {
 			in.held, in.repeat = k, now.Add(repeatAfter)
 		}
 	}
@@ -174,7 +161,11 @@ func modifier(k ebiten.Key) bool {
 }
 
 // repeats lists the keys that one holds to go through a lesson, a list or a text.
-func repeats(k ebiten.Key) bool {
+func repeats(s Session, k ebiten.Key) bool {
+	if k == ebiten.KeyPageDown || k == ebiten.KeyPageUp {
+		pager, ok := s.(interface{ RepeatsPaging() bool })
+		return ok && pager.RepeatsPaging()
+	}
 	return strings.HasPrefix(k.String(), "Arrow") || k == ebiten.KeyBackspace ||
 		k == ebiten.KeyDelete
 }

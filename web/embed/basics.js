@@ -75,11 +75,11 @@ export function keepKeysFromSlides(/** @type {HTMLElement} */ holder) {
 const dragDistance = 5;
 
 /**
- * Follows a drag on an element. A finger drags only once it has moved sideways, because until then it
- * may be scrolling the page.
+ * Follows a drag on an element. A finger or a pen drags only once it has moved sideways, because until
+ * then it may be scrolling the page.
  * @param {HTMLElement} element
  * @param {object} actions
- * @param {(event: PointerEvent) => void} [actions.press] with a mouse or a pen
+ * @param {(event: PointerEvent) => void} [actions.press] with a mouse
  * @param {(event: PointerEvent) => void} actions.drag
  * @param {(event: PointerEvent, dragged: boolean) => void} actions.release
  * @param {() => void} [actions.end] also if the browser takes the pointer
@@ -92,13 +92,13 @@ export function followPointer(element, { press, drag, release, end }) {
     element.setPointerCapture(event.pointerId);
     down = event;
     dragged = false;
-    if (event.pointerType !== "touch") press?.(event);
+    if (event.pointerType === "mouse") press?.(event);
   };
   element.onpointermove = (event) => {
     if (event.pointerId !== down?.pointerId) return;
     const across = Math.abs(event.clientX - down.clientX);
     const along = Math.abs(event.clientY - down.clientY);
-    dragged ||= event.pointerType === "touch" ? across > Math.max(along, dragDistance)
+    dragged ||= event.pointerType !== "mouse" ? across > Math.max(along, dragDistance)
       : Math.max(across, along) > dragDistance;
     if (dragged) drag(event);
   };
