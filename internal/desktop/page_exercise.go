@@ -46,7 +46,7 @@ func (c pageColumn) question(question *article.Question) {
 
 // exercise draws the question or the task under a figure, if it has one.
 func (v figureView) exercise() {
-	if v.Quiz == nil && v.Task == nil {
+	if !v.ShowsQuestion() && v.Task == nil {
 		return
 	}
 	v.y += controlsGap
@@ -70,7 +70,7 @@ func (v figureView) prediction() {
 		return
 	}
 	v.quietButton(v.id("show"), v.say("exercise.show"), func() {
-		v.PlayOn()
+		v.PlayOn(true)
 		v.reveal()
 	})
 }
@@ -88,8 +88,8 @@ func (c pageColumn) answers(id string, q *quiz, choose func(answer int)) {
 	c.exerciseText(q.Text, true)
 	for i, answer := range q.Answers {
 		o := option{text: answer.Text, chosen: q.Chosen == i}
-		if c.isTalking() { // the key that gives it
-			o.text = fmt.Sprint(i+1, ". ", o.text)
+		if c.isTalking() {
+			o.key = fmt.Sprint(i + 1)
 		}
 		if q.Shown[i] {
 			o.edge, o.reply = t.Gone.Edge, "*"+c.say("exercise.wrong")+"* "+answer.Reply
@@ -105,6 +105,7 @@ func (c pageColumn) answers(id string, q *quiz, choose func(answer int)) {
 // option is an answer, or a move of a task.
 type option struct {
 	text, reply string
+	key         string // that gives it
 	chosen      bool
 	edge        draw.RGBA // of its verdict
 }
@@ -117,6 +118,9 @@ func (c pageColumn) option(stop pageStop, o option) {
 		style = style.Edged(cmp.Or(o.edge, t.Ink), 2)
 	}
 	stop.box = c.framed(style.Round(radius), draw.P(sideMargin, topMargin), func(inner pageColumn) {
+		if o.key != "" {
+			inner.keyBadge(o.key)
+		}
 		if inner.exerciseText(o.text, false); o.reply != "" {
 			inner.exerciseText(o.reply, false)
 		}
@@ -124,6 +128,17 @@ func (c pageColumn) option(stop pageStop, o option) {
 	})
 	c.offer(stop)
 	c.y += gap
+}
+
+// keyBadge draws a key at the left of a column, and takes its room from that.
+func (c pageColumn) keyBadge(key string) {
+	const gap, radius, textShare = 12, 6, 0.8
+	t, size := c.kit.T, c.exerciseSize()
+	b := draw.B(c.x, c.y, theme.Leading(size), theme.Leading(size))
+	c.kit.Rect(b, draw.Fill(t.Wood).Round(radius))
+	c.kit.TextIn(b, key, t.Words(size*textShare).Bold().In(t.Pale).At(draw.Middle))
+	c.x += b.W + gap
+	c.width -= b.W + gap
 }
 
 // quietButton stands at the right end of a card's last row.

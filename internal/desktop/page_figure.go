@@ -51,6 +51,9 @@ func (v figureView) id(name string) string {
 	return figurePrefix + strconv.Itoa(v.index) + "/" + name
 }
 
+// questionHead is how much of a question must be on screen for a reader to notice it, in points.
+const questionHead = 110
+
 // figure draws the picture, its line and its controls, and then its caption and its exercise.
 func (c pageColumn) figure(index int) {
 	f, top := &c.page.figures[index], c.y
@@ -87,6 +90,9 @@ func (c pageColumn) figure(index int) {
 	if v.Caption != "" {
 		c.verbatim(v.Caption, c.kit.T.Words(lineSize).In(c.kit.T.Mute))
 	}
+	if v.Quiz != nil {
+		v.Quiz.InView = c.y+questionHead <= c.view.Bottom()
+	}
 	v.exercise()
 }
 
@@ -122,6 +128,9 @@ func (v figureView) lineHeight() float32 {
 func (v figureView) drawLine(b draw.Box, w draw.Words) {
 	if v.Game() != nil {
 		return
+	}
+	if v.LineIsPast() {
+		w = w.In(v.kit.T.Mute)
 	}
 	for _, line := range wrap(v.Line(), w, b.W) {
 		var row draw.Box

@@ -15,6 +15,10 @@ import (
 
 func (v figureView) offerMoves() {
 	moves, grips := v.Report.Offer.Moves, 0
+	if v.HasMovesAhead() {
+		v.offerToKeyboard(pageStop{id: v.id("ahead"), label: v.say("embed.first-move"),
+			box: v.picture, enter: v.GoToFirstMove, movesOf: v.id("")})
+	}
 	for _, move := range moves { // the objects, which repeat a move's button for the pointer
 		for _, target := range move.Targets[:len(move.Targets)-1] {
 			v.clickable(v.place(target), v.id("object/"+move.Line), "", func() { v.Move(move) })
@@ -135,9 +139,14 @@ func (v figureView) offerHandle() {
 
 func (v figureView) offerSlider(rail draw.Box) {
 	const overhang, valueWidth, valueRise, radius = 12, 72, 8, 6
-	control := v.Report.Control
+	control, held := v.Report.Control, &v.page.hand.carried
+	slide := func(released bool) { v.Slide((held.at.X-rail.X)/rail.W, released) }
 	stop := pageStop{id: v.id("handle"), label: control.Label, box: rail.Pad(-overhang, 0),
-		nudge: v.Nudge, drag: func(at draw.Pt, _ bool) { v.Slide((at.X - rail.X) / rail.W) }}
+		nudge: v.Nudge, drop: slide,
+		drag: func(at draw.Pt, _ bool) {
+			held.at = at
+			slide(false)
+		}}
 	if v.Typed == "" {
 		v.offer(stop)
 		return

@@ -37,8 +37,8 @@ type Handle struct {
 	// Form is "switch", "buttons" or "arrows" for a control that is pressed, and fills Rail evenly:
 	// arrows from the top, and the others from the left.
 	Form string `json:"form,omitempty"`
-	// Preview is the stop that shows what an arrow would do, or a button has done. A press plays on
-	// from it.
+	// Preview is the stop that shows what an arrow would do, or after which the values' runs part.
+	// A press, or the release of a handle, plays on from it.
 	Preview string `json:"preview,omitempty"`
 }
 

@@ -58,6 +58,8 @@ func (s *Session) controlReport(p *lesson.Param, still string) *bare.Control {
 	if h := s.output.handle; h != nil {
 		control.Handle = &bare.Handle{Rail: h.Rail, Places: h.Places, Form: h.Form,
 			Preview: h.Preview, Share: s.output.handleShare}
+		waits := s.decisions()
+		control.Handle.Awaited = len(waits) > 0 && len(s.figure.MovesAt(r, waits[0])) == 0
 	}
 	return control
 }

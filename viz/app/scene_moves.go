@@ -46,20 +46,21 @@ func (s *Session) controlDecision() int {
 		return -1
 	}
 	preview := s.previewStop(r.SceneAt(stops[0]).Name)
-	differs := slices.IndexFunc(stops, func(i int) bool {
-		return r.Stops[i].ID == preview || s.valuesDifferAt(p, r.Steps[i])
-	})
-	if differs < 0 {
-		return -1
+	if i := slices.IndexFunc(stops, func(i int) bool { return r.Stops[i].ID == preview }); i >= 0 {
+		return stops[max(i-1, 0)]
 	}
-	return stops[max(differs-1, 0)]
+	return s.figure.Parting(&s.library, r)
 }
 
-// play performs play.
+// play performs play. A figure that is already playing has left its stop, and does not wait there.
 func (s *Session) play(l line.Line) error {
+	margin := float32(-player.Reached)
+	if s.playhead.Playing {
+		margin = player.Reached
+	}
 	s.playhead.Play()
 	if l.Value("until") != "" {
-		s.waitAtDecision(s.playhead.Beat - player.Reached)
+		s.waitAtDecision(s.playhead.Beat + margin)
 	}
 	return nil
 }

@@ -187,12 +187,7 @@ func (s *Session) choiceIsPending(p *lesson.Param, stop int) bool {
 
 // valuesDifferAt reports whether some value of a parameter gives another world at a step.
 func (s *Session) valuesDifferAt(p *lesson.Param, step int) bool {
-	r := s.run()
-	differs := func(other *player.Run) bool {
-		return other.Timeline.Len() < step ||
-			other.Timeline.Step(step).Hash != r.Timeline.Step(step).Hash
-	}
-	return slices.ContainsFunc(s.figure.RunsOf(&s.library, r, p), differs)
+	return s.run().DiffersFrom(s.figure.RunsOf(&s.library, s.run(), p), step)
 }
 
 // dragSlider moves a lesson's slider to the tick at a share of its axis, or to a value between two.

@@ -73,12 +73,14 @@ func (s *Session) noteHandle(in *view.Input, f *draw.Frame) {
 	}
 	handle := &Handle{Rail: [4]float32{rail.X / size.X, rail.Y / size.Y, rail.W / size.X,
 		rail.H / size.Y}}
-	if form := strip.Slider.Form; form != subject.Handle {
+	if strip.Slider.Cards != nil {
+		handle.Form = string(subject.Buttons)
+	} else if form := strip.Slider.Form; form != subject.Handle {
 		handle.Form = string(form)
 	}
 	if strip.Slider.Form == subject.Arrows {
 		handle.Preview = s.previewStop(in.Cue.Scene.Name)
-	} else if stop := s.controlDecision(); stop >= 0 {
+	} else if stop := s.figure.Parting(&s.library, s.run()); stop >= 0 {
 		handle.Preview = s.run().Stops[stop].ID
 	}
 	s.output.handleShare = strip.HandleShare()

@@ -100,6 +100,7 @@ type sliderTicks struct {
 	handle timestrip.Tick
 	ticks  []timestrip.Tick
 	others [][]interval.Interval
+	cards  *timestrip.Cards
 }
 
 func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
@@ -119,9 +120,11 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	race.Harmless = r.OutcomeAt(r.StopBeat(stop), s.lang).Tone == subject.Good
 	race.Slider = &timestrip.Slider{Label: s.renamed(p.Title), Handle: known.handle,
 		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop),
-		Ahead: r.StopAt(s.playhead.Beat) < stop}
+		Ahead: r.StopAt(s.playhead.Beat) < stop, HasFindings: s.figure.IsBare(),
+		Cards: known.cards}
 	if rests := s.playhead.RestingStop(true); rests >= 0 && s.figure.IsBare() && s.figure.Waits() {
-		race.Slider.Urges = rests == s.controlDecision() && len(s.figure.MovesAt(r, rests)) == 0
+		race.Slider.Urges = slices.Contains(s.decisions(), rests) &&
+			len(s.figure.MovesAt(r, rests)) == 0
 	}
 	if judged {
 		race.Slider.Thresholds = s.thresholds(race, p, r.Stops[stop].ID)
@@ -152,7 +155,23 @@ func (s *Session) ticksOf(key sliderKey) sliderTicks {
 	if !s.sliderDeferred {
 		found.others = s.figure.IntervalsByValue(&s.library, r, p, r.Stops[key.timed].ID)
 	}
+	if key.judged && s.figure.HasCards(r, p, key.stop) {
+		found.cards = s.cardsOf(p, id)
+	}
 	return found
+}
+
+// cardsOf is nil unless each value has an outcome at the stop.
+func (s *Session) cardsOf(p *lesson.Param, stop string) *timestrip.Cards {
+	cards := &timestrip.Cards{Try: s.say("strip.card-try"), Shown: s.say("strip.card-shown")}
+	for _, value := range s.figure.Ticks(s.run(), p) {
+		result := s.library.OutcomeWith(s.run(), p, value, stop, s.lang)
+		if result.Text == "" {
+			return nil
+		}
+		cards.Results = append(cards.Results, result)
+	}
+	return cards
 }
 
 // thresholds are those found so far at which the race passes one of its limits. A tone may also

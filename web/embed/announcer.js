@@ -16,6 +16,7 @@ export class Announcer {
   /** When the reader last acted, or a machine was last told. */ #quietSince = NaN;
   #tellingsLeft = 0;
   #told = { line: "", state: "" };
+  /** The index of the last stop reached. */ #stop = 0;
   #timer = 0;
 
   /** @param {(text: string) => void} say */
@@ -46,11 +47,15 @@ export class Announcer {
    * @param {Report} status
    * @param {string} line under the picture
    */
-  hear({ playing, offer, control }, line) {
+  hear({ playing, offer, control, position }, line) {
+    const arrived = Math.floor(position) > this.#stop;
+    this.#stop = Math.floor(position);
     const machine = offer?.machine;
     clearTimeout(this.#timer);
     if (machine) {
       this.#hearMachine(machine, playing);
+    } else if (this.#due && playing && arrived) {
+      this.say(line);
     } else if (this.#due && !playing) {
       const outcome = control?.positions[control.at]?.outcome;
       const moves = offer?.moves?.map(({ name }) => `${name}.`) ?? [];

@@ -4,7 +4,7 @@ import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { savesData } from "./connection.js";
 import { Controls } from "./controls.js";
-import { exerciseOf, Task } from "./exercise.js";
+import { exerciseOf, isQuestionInView, Task } from "./exercise.js";
 import { colourProbes, layOut, lookOf } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
 import { fragmentOf, keysOf, lessonFragment } from "./place.js";
@@ -56,14 +56,17 @@ export class Bare extends View {
       takeBack: () => this.#rules.takeBack(),
       move: (move) => this.#rules.move(move),
       picture: () => this.#engine?.svg ?? null,
-      choose: (line) => this.#rules.choose(line),
-      slide: (share) => this.#slide(share),
-      aim: (line, stop, pressed) => this.#rules.aim(line, stop, pressed),
+      goToFirstMove: () => this.#rules.goToFirstMove(),
+      choose: (line, released) => this.#rules.choose(line, released),
+      slide: (share, released) => this.#slide(share, released),
+      preview: (line) => this.#rules.preview(line),
       approach: () => this.prepare(),
       type: (text) => this.#rules.type(text),
     });
     this.exercise = exerciseOf(element, {
-      playOn: () => this.#rules.playOn(),
+      playOn: (again) => this.#rules.playOn(again),
+      showsQuestion: () => this.#rules.showsQuestion,
+      hasEnded: () => !this.#pending.length && this.#rules.hasEnded,
       move: (line, accepted) => this.#rules.moveInTask(line, accepted),
       startAgain: () => {
         this.#pending = [];
@@ -88,12 +91,15 @@ export class Bare extends View {
   #newRules(hold) {
     return new Rules({
       traits: () => ({ isScene: this.keys.has("scene"), isMachine: this.#isMachine,
-        isTask: this.exercise instanceof Task, reduced: this.#reduced, opening: this.keys.get("at") ?? "",
+        isTask: this.exercise instanceof Task, reduced: this.#reduced,
+        opening: this.#heldStill ?? this.keys.get("at") ?? "",
+        waits: this.element.getAttribute("waits")?.split(" ") ?? [],
         question: this.element.getAttribute("hold") ?? "", typed: this.element.getAttribute("typed") ?? "" }),
       stops: () => this.stops,
       engine: () => this.#engine,
       isRecorded: () => this.#engine instanceof Recorded,
       hasFailed: () => !!this.failure,
+      isQuestionInView: () => isQuestionInView(this.element),
       whenReady: (action) => this.#whenReady(action),
       askSimulator: () => this.#askSimulator(),
       attempt: (lines) => this.#attempt(lines),
@@ -102,7 +108,10 @@ export class Bare extends View {
 
   get #status() { return this.#rules.status; }
 
-  get waits() { return !!this.#status?.stops[this.#rules.position]?.waits; }
+  get waits() { return this.#rules.waits; }
+
+  /** Earlier releases drew the still at the question's stop, and another one for paper. */
+  get #heldStill() { return this.element.hasAttribute("printed") ? this.element.getAttribute("hold") : null; }
 
   get #reduced() {
     const motion = this.keys.get("motion");
@@ -203,7 +212,7 @@ export class Bare extends View {
       this.#status?.stops.find(({ id }) => id === stop)?.title ?? "";
   }
 
-  get #line() { return this.#lineOf(this.stops?.[Math.ceil(this.#rules.position)] ?? ""); }
+  get #line() { return this.#lineOf(this.#rules.toldStop); }
 
   /** The lesson's page at the figure's moment, if it has one. */
   get #href() { return this.#addressOf(this.#status?.link); }
@@ -229,7 +238,7 @@ export class Bare extends View {
     const { language, still, element } = this;
     const position = this.#rules.position;
     const stop = status?.stops[Math.floor(position)];
-    const atStill = !status || stop?.id === (element.getAttribute("hold") ?? status.still) &&
+    const atStill = !status || stop?.id === (this.#heldStill ?? status.still) &&
       !this.#rules.choice && !status.own;
     const { machine, picture, timeBar } = status?.offer ?? {};
     const tour = this.#engine instanceof Recorded ? "" : machine?.game?.tour;
@@ -238,6 +247,7 @@ export class Bare extends View {
     this.controls.element.classList.toggle("machine", this.#isMachine);
     this.controls.show({ language, position, href: this.#href, count: this.stops?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
+      lineIsPast: this.#rules.lineIsPast, hasMovesAhead: this.#rules.hasMovesAhead,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !!status?.endless || this.#isMachine,
       takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves: status?.offer?.moves ?? [],
@@ -247,6 +257,9 @@ export class Bare extends View {
       loaded: this.#pending.length && this.#edited && this.#loaded < 1 ? this.#loaded : null });
     this.exercise?.show(status, this.failure || this.#refusal, language);
     setAttributes(this.live, { "aria-label": [label, machine?.game && machine.line, picture].filter(Boolean).join(" ") });
+    const { from, to } = this.#rules.found ?? { from: 0, to: -1 };
+    this.live.style.setProperty("--found-from", String(from));
+    this.live.style.setProperty("--found-to", String(to));
     setText(this.caption, element.getAttribute("caption") ?? "");
   }
 
@@ -274,11 +287,12 @@ export class Bare extends View {
   /**
    * Tells whether the handle can follow to any share of its axis.
    * @param {number} share
+   * @param {boolean} released
    */
-  #slide(share) {
+  #slide(share, released) {
     if (this.#hasMoreValues && this.#standby.ready) this.#leaveRecording();
     if (!(this.#engine instanceof Simulated) || !this.#status?.control?.handle) return false;
-    this.#rules.slide(share);
+    this.#rules.slide(share, released);
     return true;
   }
 

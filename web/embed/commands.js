@@ -10,9 +10,10 @@ export const seekLine = (/** @type {{id?: string, beat?: number}} */ { id, beat 
  * @param {Range} range
  * @param {import("./engine.js").Play} how
  */
-export function playLines({ stops, endless }, { fromStart, waits }) {
+export function playLines({ stops, endless }, { fromStart, waits, leaves }) {
   const end = stops.at(-1);
-  return [...fromStart && end && !endless ? [seekLine(end)] : [], waits ? "play until=move" : "play"];
+  return [...fromStart && end && !endless ? [seekLine(end)] : [], ...leaves ? ["play"] : [],
+    waits ? "play until=move" : "play"];
 }
 
 /**
@@ -28,12 +29,18 @@ export function positionLine({ stops }, position) {
 /**
  * @param {string} line
  * @param {boolean} toOutcome it then goes to the end of the range
- * @param {{stop: string, play: boolean}} [from] or to this stop, from which it may play on
+ * @param {import("./engine.js").From} [from] or to this stop
  */
 export function choiceLines(line, toOutcome, from) {
   const move = from?.stop ? seekLine({ id: from.stop }) : "end";
-  return ["pause", line, ...toOutcome ? [move] : [], ...from?.play ? ["play"] : []];
+  const play = from?.play ? playLines({ stops: [] }, from.play) : [];
+  return ["pause", line, ...toOutcome ? [move] : [], ...play];
 }
 
-export const slideLines = (/** @type {number} */ share, /** @type {boolean} */ toOutcome) =>
-  choiceLines(`slide share=${share.toFixed(4)}`, toOutcome);
+/**
+ * @param {number} share of the handle's axis
+ * @param {boolean} toOutcome
+ * @param {import("./engine.js").From} [from]
+ */
+export const slideLines = (share, toOutcome, from) =>
+  choiceLines(`slide share=${share.toFixed(4)}`, toOutcome, from);

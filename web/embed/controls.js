@@ -13,6 +13,7 @@ import { ValueControl } from "./value.js";
  * @property {(by: number) => boolean} step by stops; false if there is none in that direction
  * @property {() => void} takeBack goes to the last decision, or starts a machine again
  * @property {(move: import("./engine.js").Move) => void} move
+ * @property {() => void} goToFirstMove
  * @property {() => void} approach the reader may be about to choose
  * @property {() => SVGElement | null} picture
  * @typedef {object} State
@@ -22,6 +23,8 @@ import { ValueControl } from "./value.js";
  * @property {number} position in stops
  * @property {string} title of the last stop reached
  * @property {string | null} line null if the figure has no such row
+ * @property {boolean} lineIsPast
+ * @property {boolean} hasMovesAhead which the picture does not offer yet
  * @property {boolean} playing
  * @property {boolean} waiting to do what the reader asked
  * @property {boolean} failed
@@ -45,6 +48,8 @@ const noticeTime = 3000;
 
 export class Controls {
   #line = create("p", { className: "line" });
+  /** It keeps the place of a scene's moves in the order of Tab. */
+  #ahead = create("button", { type: "button", className: "ahead" });
   #play = create("button", { type: "button", className: "play" });
   #takeBack = create("button", { type: "button", className: "back" });
   #share = create("button", { type: "button", className: "share" });
@@ -65,10 +70,11 @@ export class Controls {
   constructor(actions) {
     this.timeline = new Slider(actions.scrub, actions.step);
     this.moves = new Moves(actions.move, actions.picture);
-    this.overlay.append(this.moves.element, this.#timeBar);
+    this.overlay.append(this.#ahead, this.moves.element, this.#timeBar);
     this.value = new ValueControl(actions, this.overlay);
     this.#loading.append(this.#loadingText, this.#progress);
     this.overlay.append(this.#loading);
+    this.#ahead.onfocus = this.#ahead.onclick = actions.goToFirstMove;
     this.#play.onclick = actions.toggle;
     this.#takeBack.onclick = () => this.#takeBack.ariaDisabled || actions.takeBack();
     for (const type of ["pointerenter", "focusin"]) {
@@ -93,6 +99,7 @@ export class Controls {
     setAttributes(this.overlay, { lang: language });
     this.#line.hidden = state.line === null;
     setText(this.#line, state.line ?? "");
+    this.#line.classList.toggle("past", state.lineIsPast);
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#showShare(state);
@@ -100,9 +107,19 @@ export class Controls {
     this.#showLoading(state);
     this.moves.show(failed ? [] : state.moves);
     this.value.show(failed ? undefined : state.parameter, state);
+    this.#showAhead(state);
     const typing = { key: "type-value", choose: () => this.value.startTyping() };
     this.#menu.show(language, failed ? "" : state.href,
       [...this.value.takesTyping ? [typing] : [], ...state.items]);
+  }
+
+  /** @param {State} state */
+  #showAhead({ language, hasMovesAhead, failed }) {
+    const hasFocus = () => this.#ahead.matches(":focus");
+    const move = hasFocus() && this.overlay.querySelector(".moves button");
+    if (move instanceof HTMLElement) move.focus();
+    this.#ahead.hidden = (failed || !hasMovesAhead) && !hasFocus();
+    setAttributes(this.#ahead, { "aria-label": word(language, "first-move") });
   }
 
   /** @param {State} state */

@@ -13,7 +13,7 @@
  * @typedef {number[]} Box left, top, width and height, in shares of the picture
  * @typedef {{label: string, line: string, outcome: string, tone: string}} Position
  * @typedef {{rail: Box, places: number[], form?: "switch" | "buttons" | "arrows",
- *   preview?: string, share?: number}} Handle
+ *   preview?: string, awaited?: boolean, share?: number}} Handle
  * @typedef {{label: string, positions: Position[], at: number, value?: string, choice: string,
  *   handle?: Handle, byMoves?: boolean}} Parameter
  * @typedef {{id: string, title: string, beat?: number, waits?: boolean}} Stop
@@ -56,6 +56,8 @@
  * @typedef {object} Play
  * @property {boolean} [fromStart] from the end of the range, it starts again anyway
  * @property {boolean} [waits] it pauses at the first decision
+ * @property {boolean} [leaves] that is not the one at which it rests
+ * @typedef {{stop: string, play?: Play}} From the stop at which a value is shown, and may play on
  *
  * @typedef {object} Engine
  * @property {SVGElement} svg
@@ -65,8 +67,8 @@
  * @property {() => void} pause
  * @property {() => void} next plays up to the next stop
  * @property {(position: number) => void} seek
- * @property {(line: string, toOutcome: boolean, from?: {stop: string, play: boolean}) => void} choose
- * @property {(share: number, toOutcome: boolean) => void} [slide] which only the simulator can
+ * @property {(line: string, toOutcome: boolean, from?: From) => void} choose
+ * @property {(share: number, toOutcome: boolean, from?: From) => void} [slide] which only the simulator can
  * @property {(lines: string[]) => void} [drag] likewise; a later call may replace its commands
  * @property {() => void} close
  */

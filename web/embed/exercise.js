@@ -1,11 +1,14 @@
 // The question or the task under a figure; internal/publish/article writes their markup.
 import { create, setAttributes, word } from "./basics.js";
 import { pieces } from "../js/markup.js";
+import { refresh } from "./schedule.js";
 
 /**
  * @typedef {import("./engine.js").Report} Report
  * @typedef {object} Stage what an exercise asks of its figure
- * @property {() => void} playOn from the stop at which it waits
+ * @property {(again: boolean) => void} playOn from the stop at which it waits
+ * @property {() => boolean} showsQuestion
+ * @property {() => boolean} hasEnded
  * @property {(line: string, accepted: () => void) => void} move
  * @property {() => void} startAgain
  * @property {() => void} reveal scrolls the picture into view
@@ -25,25 +28,34 @@ export function exerciseOf(figure, stage) {
 /** @param {HTMLElement} card */
 const lastButton = (card) => /** @type {HTMLButtonElement} */ (card.lastElementChild);
 
+/** How much of a question must be on screen for a reader to notice it, in pixels. */
+const questionHead = 110;
+
+/** Its place is under the figure, even while it is not shown. */
+export const isQuestionInView = (/** @type {HTMLElement} */ figure) =>
+  figure.getBoundingClientRect().bottom + questionHead <= innerHeight;
+
 /** The first answer is judged when the picture has shown what happens. */
 class Prediction {
   /** @type {HTMLDetailsElement | null} it waits for its verdict */ #chosen = null;
   #begun = false;
-  #moved = false;
 
   /**
    * @param {HTMLElement} card
    * @param {Stage} stage
    */
   constructor(card, stage) {
+    this.card = card;
+    this.stage = stage;
+    new IntersectionObserver(refresh, { threshold: [0, 0.1, 0.2] }).observe(card);
     const skip = lastButton(card);
-    const begin = () => {
+    const begin = (/** @type {boolean} */ again) => {
       this.#begun = true;
-      stage.reveal();
-      stage.playOn();
+      stage.playOn(again);
+      if (!stage.hasEnded()) stage.reveal();
     };
     skip.hidden = false;
-    skip.onclick = begin;
+    skip.onclick = () => begin(true);
     for (const answer of card.querySelectorAll("details")) {
       answer.ariaLive = "polite";
       answer.onclick = (event) => {
@@ -51,7 +63,7 @@ class Prediction {
         event.preventDefault();
         this.#chosen = answer;
         answer.dataset.chosen = "";
-        begin();
+        begin(false);
       };
     }
   }
@@ -61,9 +73,8 @@ class Prediction {
    * @param {string} failure
    */
   show(status, failure) {
-    if (!this.#chosen) return;
-    this.#moved ||= !!status?.playing;
-    if (!failure && (!this.#moved || status?.playing)) return;
+    setAttributes(this.card, { "data-later": failure || this.stage.showsQuestion() ? null : "" });
+    if (!this.#chosen || !failure && !(status && this.stage.hasEnded())) return;
     this.#chosen.open = true;
     this.#chosen = null;
   }

@@ -53,7 +53,8 @@ class Targets {
   }
 
   /**
-   * A button that has the focus stays, and becomes the move that takes its place, if one does.
+   * A button that has the focus stays, and becomes the move that takes its place, if one does. Where
+   * it is the only one left, any new move will do.
    * @param {string} key
    * @param {Map<string, Target>} wanted
    */
@@ -67,7 +68,7 @@ class Targets {
     gone.node.onclick = null;
     setAttributes(gone.node, { "aria-disabled": "true" });
     const [heir] = [...wanted].find(([other, { box }]) =>
-      !this.#shown.has(other) && holdsMiddleOf(gone.box, box)) ?? [];
+      !this.#shown.has(other) && (this.#shown.size === 1 || holdsMiddleOf(gone.box, box))) ?? [];
     if (!heir) return;
     this.#shown.delete(key);
     this.#shown.set(heir, gone);

@@ -147,14 +147,14 @@ export class Recorded {
    * The figure stays at its stop, so that the reader sees the outcome change.
    * @param {string} line
    * @param {boolean} toOutcome it goes on to its still instead
-   * @param {{stop: string, play: boolean}} [from] or to this stop, from which it may play on
+   * @param {import("./engine.js").From} [from] or to this stop
    */
   choose(line, toOutcome, from) {
     this.#change(line, (take) => {
       const stays = !this.#playing && !toOutcome && this.#stops[Math.ceil(this.#position)].id;
       const kept = take.stops.some(({ id }) => id === stays);
       return kept && stays || from?.stop || take.still;
-    }, () => from?.play && this.play({}));
+    }, () => from?.play && this.play(from.play));
   }
 
   /** @param {import("./engine.js").Move} move */
@@ -231,13 +231,14 @@ export class Recorded {
   }
 
   /** @param {import("./engine.js").Play} how */
-  play({ fromStart, waits }) {
+  play({ fromStart, waits, leaves }) {
     this.#withMotion(() => {
       const last = this.#stops[this.#stops.length - 1].frame;
       const again = fromStart || this.#frame >= last;
       if (again) this.#frame = 0;
       const rests = again && !this.#moment?.offer?.machine;
-      this.#run(waits ? this.#nextWait(Math.ceil(this.#position)) : last, rests ? this.#restAt(0) : 0);
+      const ahead = leaves ? this.#stopIndex + 1 : Math.ceil(this.#position);
+      this.#run(waits ? this.#nextWait(ahead) : last, rests ? this.#restAt(0) : 0);
     });
   }
 
@@ -262,10 +263,12 @@ export class Recorded {
     this.#playing = null;
   }
 
-  /** In seconds. */
+  /** In seconds. The line can still be read on the way to the next stop, unless a decision clears it. */
   #restAt(/** @type {number} */ index) {
-    const { id, rest } = this.#stops[index];
-    return Math.max(rest / (this.#take?.rate ?? 1), restLeast, this.options.readingTime(id));
+    const [stop, next = stop] = this.#stops.slice(index, index + 2);
+    const rate = this.#take?.rate ?? 1;
+    const way = stop.waits || this.options.reduced() ? 0 : (next.frame - stop.frame) / rate;
+    return Math.max(stop.rest / rate, restLeast, this.options.readingTime(stop.id) - way);
   }
 
   /**

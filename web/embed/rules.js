@@ -10,6 +10,7 @@
  * @property {boolean} isTask
  * @property {boolean} reduced motion
  * @property {string} question the stop at which it asks one, or empty
+ * @property {string[]} waits the stops at which the reader decides, as its markup has them
  * @property {string} opening the stop of its still, or empty for the last
  * @property {string} typed the parameter whose value can be typed, or empty
  *
@@ -19,6 +20,7 @@
  * @property {() => import("./engine.js").Engine | null} engine
  * @property {() => boolean} isRecorded
  * @property {() => boolean} hasFailed
+ * @property {() => boolean} isQuestionInView
  * @property {(action: () => void) => void} whenReady runs an action as soon as the engine can
  * @property {() => void} askSimulator lets it take over from the recording, at the same moment
  * @property {(lines: string[]) => Promise<boolean>} attempt tells whether the simulator accepted them
@@ -26,6 +28,12 @@
 
 /** How near a stop the bar of time snaps to it, as a share of the range. */
 const snapsWithin = 0.015;
+
+/** A place on a control's axis is counted in so many parts; see internal/ui/bare. */
+const placesOnAxis = 1000;
+
+/** The way to play from where two runs part. */
+const resuming = { waits: true, leaves: true };
 
 export class Rules {
   /** @type {Report | null} */ status = null;
@@ -37,6 +45,9 @@ export class Rules {
   /** Its last play was to pause at the next decision. */ #waits = true;
   /** The command of the author's own value. */ #usualChoice = "";
   /** The handle has been dragged in the simulator, which therefore knows that command. */ #slid = false;
+  /** It has come to the stop of its question. */ #reachedQuestion = false;
+  /** The places of the control's axis between which the reader has been. */
+  #visited = { from: Infinity, to: -Infinity };
   #hold;
   #figure;
 
@@ -60,12 +71,55 @@ export class Rules {
   /** The playhead, counted in stops. */
   get position() {
     if (this.status) return this.status.position;
-    const at = this.#indexOf(this.#hold || this.#traits.opening);
+    const at = this.#indexOf(this.#traits.opening);
     return at >= 0 ? at : this.#lastPosition;
   }
 
+  get #handle() { return this.status?.control?.handle; }
+
+  /** Whether it rests at a stop at which the reader decides. */
+  get waits() { return !!this.status?.stops[this.position]?.waits; }
+
+  /** Whether it rests at its last stop, with the value that was last asked for. */
+  get hasEnded() {
+    const { status, choice } = this;
+    return !!status && !status.playing && status.position === this.#lastPosition &&
+      (choice !== this.#usualChoice || !this.#hasOtherValue);
+  }
+
+  /** Whether the picture has moved on from what the line tells. */
+  get lineIsPast() { return !this.#traits.isMachine && !Number.isInteger(this.position); }
+
+  /** The last stop reached, whose line is shown. It is empty on the way from a decision. */
+  get toldStop() {
+    const index = Math.floor(this.position);
+    return this.lineIsPast && this.status?.stops[index]?.waits ? "" : this.#figure.stops()?.[index] ?? "";
+  }
+
+  /** Its index, or -1. */
+  get #firstDecision() {
+    return this.status?.stops.findIndex(({ waits }) => waits) ?? this.#indexOf(this.#traits.waits[0]);
+  }
+
+  /** One that follows a decision appears at its stop. */
+  get showsQuestion() {
+    const first = this.#firstDecision;
+    return this.#reachedQuestion || first < 0 || first >= this.#indexOf(this.#traits.question);
+  }
+
+  /** Whether an untouched scene has moves that its picture does not offer now. */
+  get hasMovesAhead() {
+    return !this.#touched && this.#firstDecision >= 0 && !this.waits && !this.#handle?.awaited;
+  }
+
+  /** The places whose findings are shown, or null. A handle has none until it has moved. */
+  get found() {
+    const { from, to } = this.#visited;
+    return from < to || from === to && this.#handle?.form ? this.#visited : null;
+  }
+
   /** Before a scene's climax, another value would change little. */
-  get #showsOutcome() { return this.#traits.isScene || this.status?.control?.handle?.form === "buttons"; }
+  get #showsOutcome() { return this.#traits.isScene || this.#handle?.form === "buttons"; }
 
   /** A recording reports the reader's value only when its take has arrived. */
   get #hasOtherValue() {
@@ -90,15 +144,37 @@ export class Rules {
    * @param {Report} status
    */
   hear(status) {
-    const held = status.stops.findIndex(({ id }) => id === this.#hold);
-    if (this.#hold && held >= 0 && (status.playing ? status.position >= held : status.position > held)) {
-      this.#engine?.seek(held);
-      return false;
-    }
+    if (this.#holdsForAnswer(status)) return false;
+    const isWatched = this.played && !!this.status || this.#traits.reduced;
     this.status = status;
     if (this.#slid) this.choice = status.control?.choice ?? "";
     if (!this.choice) this.#usualChoice = status.control?.choice ?? "";
+    this.#noteSeen(status, isWatched);
     return true;
+  }
+
+  /** It opens at its question, and stops there if that is in view before the next stop is reached. */
+  #holdsForAnswer(/** @type {Report} */ { stops, playing, position }) {
+    const held = stops.findIndex(({ id }) => id === this.#hold);
+    if (!this.#hold || held < 0) return false;
+    const holds = playing ? Math.floor(position) === held && this.#figure.isQuestionInView()
+      : !this.played && position > held;
+    if (holds) this.#engine?.seek(held);
+    else if (position >= held + 1) this.#hold = "";
+    return holds;
+  }
+
+  /**
+   * A value that is pressed counts at its ending.
+   * @param {Report} status
+   * @param {boolean} isWatched false for the picture that it opens with, before it plays
+   */
+  #noteSeen({ position, control }, isWatched) {
+    this.#reachedQuestion ||= isWatched && position >= this.#indexOf(this.#traits.question);
+    if (!control?.handle || control.handle.form && !(isWatched && this.hasEnded)) return;
+    const { places, share = 0 } = control.handle;
+    const place = Math.round(placesOnAxis * (places[control.at] ?? share));
+    this.#visited = { from: Math.min(this.#visited.from, place), to: Math.max(this.#visited.to, place) };
   }
 
   /**
@@ -115,7 +191,15 @@ export class Rules {
       this.played = true;
       this.#interrupted = false;
       this.#play({ fromStart: !resumes, waits: !resumes || this.#waits });
+    } else if (seen && inView && this.#isHeld && !this.#figure.isQuestionInView()) {
+      this.#play({ waits: true });
     }
+  }
+
+  /** Only its question keeps it from playing on. */
+  get #isHeld() {
+    return this.played && !!this.#hold && !this.status?.playing && !this.waits &&
+      this.position === this.#indexOf(this.#hold);
   }
 
   /** The next engine goes on with what the last one was playing. */
@@ -159,33 +243,54 @@ export class Rules {
     this.act(() => {
       const { status } = this;
       const offersChoice = status?.offer?.moves?.some((move) => move.choice);
+      const resets = status && offersChoice && this.#hasOtherValue;
       if (status?.playing) this.#pause();
-      else if (status && offersChoice && this.#hasOtherValue) this.aim(this.#usualChoice, status.stop, true);
+      else if (resets) this.#showAt(this.#usualChoice, { stop: status.stop, play: {} });
       else this.#play({});
     });
   }
 
-  /** The question is about the figure's own value, so the reader's is dropped. */
-  playOn() {
+  /**
+   * Shows what the question is about, and leaves every move to the reader. It is about the figure's own
+   * value, so one that the reader has set with the control is dropped.
+   * @param {boolean} again even if the figure has ended
+   */
+  playOn(again) {
     const { question } = this.#traits;
-    if (this.#hasOtherValue) {
-      this.aim(this.#usualChoice, question, true);
-      return;
-    }
+    const rewinds = !this.status || again && this.hasEnded;
     this.act(() => {
-      this.#seek(Math.max(this.#indexOf(question), 0));
-      this.#play({});
+      const play = { waits: !this.#handle?.awaited };
+      if (this.#hasOtherValue && !this.status?.control?.byMoves) {
+        this.#showAt(this.#usualChoice, { stop: question, play });
+        return;
+      }
+      if (rewinds) this.#seek(Math.max(this.#indexOf(question), 0));
+      if (!this.hasEnded) this.#play(play);
     });
   }
 
-  /** A question about what follows still gets its turn. */
-  move(/** @type {import("./engine.js").Move} */ move) {
-    if (this.#traits.isMachine) this.#figure.askSimulator();
-    const keepsHold = this.#indexOf(this.#hold) > this.position &&
-      (move.choice ?? this.#usualChoice) === this.#usualChoice;
-    const hold = keepsHold ? this.#hold : "";
+  /**
+   * Like act, but a question about what follows still gets its turn.
+   * @param {{choice?: string, position?: number}} decision
+   * @param {() => void} action
+   */
+  #decide({ choice = this.#usualChoice, position = this.position }, action) {
+    const hold = this.#indexOf(this.#hold) > position && choice === this.#usualChoice ? this.#hold : "";
     this.act(() => {
       this.#hold = hold;
+      action();
+    });
+  }
+
+  /** The keyboard cannot wait for a move to appear. */
+  goToFirstMove() {
+    const position = this.#firstDecision;
+    this.#decide({ position }, () => this.#seek(position));
+  }
+
+  move(/** @type {import("./engine.js").Move} */ move) {
+    if (this.#traits.isMachine) this.#figure.askSimulator();
+    this.#decide({ choice: move.choice }, () => {
       this.#waits = true;
       this.choice = move.choice ?? this.choice;
       this.#engine?.move(move);
@@ -203,33 +308,58 @@ export class Rules {
     }
   }
 
-  /** @param {string} line the command of a listed value */
-  choose(line) {
-    this.act(() => {
-      this.choice = line;
-      this.#engine?.choose(line, this.#showsOutcome);
-    });
+  /**
+   * A value that is pressed plays its consequence.
+   * @param {string} line the command of a listed value
+   * @param {boolean} [released] a handle was let go there
+   */
+  choose(line, released) {
+    const { form, preview } = this.#handle ?? {};
+    if (!form || !preview) {
+      this.act(() => this.#showAt(line, released ? this.#decidingMoment : undefined));
+      return;
+    }
+    const here = { stop: this.#figure.stops()?.[Math.ceil(this.position)] ?? "", play: { waits: true } };
+    const from = this.#hasMoveUpTo(preview) ? here : { stop: preview, play: resuming };
+    this.#decide({ choice: line }, () => this.#showAt(line, from));
+  }
+
+  /** Whether playing on from a stop would make a move that the reader has not made. */
+  #hasMoveUpTo(/** @type {string} */ stop) {
+    const ahead = this.status?.stops.slice(Math.ceil(this.position), this.#indexOf(stop) + 1) ?? [];
+    // An older recording does not say that it waits for its control.
+    const isAwaited = this.#handle?.awaited || this.waits && !this.status?.offer?.moves?.length;
+    return !isAwaited && ahead.some(({ waits }) => waits);
+  }
+
+  /** What a handle plays when it is let go. */
+  get #decidingMoment() {
+    const { isScene, reduced } = this.#traits;
+    const stop = this.#handle?.preview;
+    return isScene && !reduced && stop ? { stop, play: resuming } : undefined;
+  }
+
+  /** @param {string} line the command of an arrow, which shows what it would do */
+  preview(line) { this.act(() => this.#showAt(line, { stop: this.#handle?.preview ?? "" })); }
+
+  /**
+   * @param {string} line the command of a listed value
+   * @param {import("./engine.js").From} [from]
+   */
+  #showAt(line, from) {
+    this.choice = line;
+    this.#waits = !!from?.play?.waits;
+    this.#engine?.choose(line, !!from || this.#showsOutcome, from);
   }
 
   /**
-   * Shows a listed value at a stop.
-   * @param {string} line
-   * @param {string} stop
-   * @param {boolean} play on from there, to the end
+   * @param {number} share of the handle's axis
+   * @param {boolean} released
    */
-  aim(line, stop, play) {
+  slide(share, released) {
     this.act(() => {
-      this.choice = line;
-      this.#waits = false;
-      this.#engine?.choose(line, true, { stop, play });
-    });
-  }
-
-  /** @param {number} share of the handle's axis */
-  slide(share) {
-    this.act(() => {
-      this.#slid = true;
-      this.#engine?.slide?.(share, this.#showsOutcome);
+      this.#slid = this.#waits = true;
+      this.#engine?.slide?.(share, this.#showsOutcome, released ? this.#decidingMoment : undefined);
     });
   }
 

@@ -123,11 +123,8 @@ export class Simulated {
   /** @param {import("./engine.js").Move} move */
   move({ line }) { this.#post({ lines: [line], attempt: true }); } // a request may just have arrived
 
-  /**
-   * @param {number} share of the handle's axis
-   * @param {boolean} toOutcome it then goes to the end of the range
-   */
-  slide(share, toOutcome) { this.drag(slideLines(share, toOutcome)); }
+  /** @param {Parameters<typeof slideLines>} slide */
+  slide(...slide) { this.drag(slideLines(...slide)); }
 
   /**
    * Each value is a run, so those that the finger passes during one are left out.

@@ -10,7 +10,7 @@ export class Slider {
   element = create("div", { className: "slider", tabIndex: 0, role: "slider" });
 
   /**
-   * @param {(share: number) => void} drag to a share of the track
+   * @param {(share: number, released: boolean) => void} drag to a share of the track
    * @param {(by: number) => boolean} step false if there is no position in that direction
    */
   constructor(drag, step) {
@@ -18,7 +18,7 @@ export class Slider {
     element.append(track);
     const follow = (/** @type {PointerEvent} */ e) => {
       const { left, width } = track.getBoundingClientRect();
-      drag(Math.min(Math.max((e.clientX - left) / width, 0), 1));
+      drag(Math.min(Math.max((e.clientX - left) / width, 0), 1), e.type === "pointerup");
     };
     followPointer(element, { press: follow, drag: follow, release: follow });
     element.onkeydown = (e) => {

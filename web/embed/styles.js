@@ -43,6 +43,8 @@ export const styles = `
   box-sizing: border-box; height: 44px; margin: 0; padding-top: 6px; line-height: 19px;
   text-align: center; }
 :host([machine]) .line, .machine .line { -webkit-line-clamp: 3; height: 63px; }
+.line.past { opacity: .68; }
+.ahead { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 12px; background: none; }
 .announced { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
 .overlay { position: absolute; inset: 0; pointer-events: none; }
 .overlay .slider { position: absolute; box-sizing: content-box; margin-left: -12px; padding: 0 12px;
@@ -63,7 +65,7 @@ export const styles = `
 .moves { isolation: isolate; }
 .moves :is(span, button) { position: absolute; padding: 0; border: 0; border-radius: 12px; background: none;
   color: inherit; cursor: pointer; pointer-events: auto; touch-action: manipulation; user-select: none;
-  -webkit-tap-highlight-color: transparent; forced-color-adjust: none; }
+  -webkit-user-select: none; -webkit-tap-highlight-color: transparent; forced-color-adjust: none; }
 /* A finger gets more room, but not at the cost of a neighbour. */
 .moves :is(.margins span, .grip)::before { content: ""; position: absolute; inset: min(0px, 50% - 22px); }
 .moves button:active { background: color-mix(in srgb, currentColor 18%, transparent); }
@@ -72,7 +74,7 @@ export const styles = `
 }
 .moves :focus-visible { outline: 2px solid; outline-offset: 2px; }
 .moves button[aria-disabled] { background: none; box-shadow: none; pointer-events: none; }
-.moves .grip { cursor: grab; touch-action: pan-y; }
+.moves .grip { cursor: grab; touch-action: pan-y pinch-zoom; }
 .carried, .landing { position: absolute; z-index: 1; border-radius: 10px; }
 .carried { overflow: hidden; scale: 1.15; box-shadow: 0 2px 8px #0006; }
 .landing { outline: 2px dashed; outline-offset: 2px; }
@@ -135,7 +137,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .play[data-state="waiting"]::before { border-top-color: transparent; opacity: 1; }
 
 .slider { flex: 1 1 0; min-width: 48px; height: 40px; padding: 0 8px; cursor: pointer;
-  touch-action: pan-y; user-select: none; }
+  touch-action: pan-y pinch-zoom; user-select: none; -webkit-user-select: none; }
 .track { --line: color-mix(in srgb, currentColor 35%, transparent); position: relative;
   container-type: inline-size; height: 100%;
   background: linear-gradient(var(--accent) 0 0) left / calc(var(--share) * 100%) 2px no-repeat,

@@ -8,9 +8,9 @@ import { Slider } from "./slider.js";
 /**
  * @typedef {import("./engine.js").Parameter} Parameter
  * @typedef {object} ValueActions
- * @property {(line: string) => void} choose
- * @property {(share: number) => boolean} slide false if only the listed values can be shown
- * @property {(line: string, stop: string, pressed: boolean) => void} aim at an arrow, or play on from a stop
+ * @property {(line: string, released: boolean) => void} choose
+ * @property {(share: number, released: boolean) => boolean} slide false if only the listed values can be shown
+ * @property {(line: string) => void} preview what an arrow would do
  * @property {(text: string) => void} type
  */
 
@@ -52,12 +52,14 @@ export class ValueControl {
   constructor(actions, overlay) {
     this.actions = actions;
     this.overlay = overlay;
-    this.slider = new Slider((share) => actions.slide(share) || this.#choose(this.#nearest(share)),
+    this.slider = new Slider(
+      (share, released) => actions.slide(share, released) || this.#choose(this.#nearest(share), released),
       (by) => this.#step(by));
     this.buttons = new Buttons((at) => this.#choose(at));
     this.arrows = new Arrows((at, pressed) => {
-      const { positions = [], handle } = this.#parameter ?? {};
-      actions.aim(positions[at].line, handle?.preview ?? "", pressed);
+      const line = this.#parameter?.positions[at].line ?? "";
+      if (pressed) actions.choose(line, false);
+      else actions.preview(line);
     });
     const heading = create("p");
     heading.append(this.#label, this.#value);
@@ -104,14 +106,12 @@ export class ValueControl {
   }
 
   /** Tells whether the value has changed. */
-  #choose(/** @type {number} */ index) {
+  #choose(/** @type {number} */ index, released = false) {
     const parameter = this.#parameter;
     const at = Math.min(Math.max(index, 0), (parameter?.positions.length ?? 0) - 1);
-    if (!parameter || at === parameter.at && parameter.handle?.form !== "buttons") return false;
+    if (!parameter || at === parameter.at && !released && parameter.handle?.form !== "buttons") return false;
     this.#showParameter({ ...parameter, at });
-    const { line } = parameter.positions[at];
-    if (parameter.handle?.preview) this.actions.aim(line, parameter.handle.preview, true);
-    else this.actions.choose(line);
+    this.actions.choose(parameter.positions[at].line, released);
     return true;
   }
 

@@ -20,6 +20,14 @@ const attributeNames = { x: "x", y: "y", w: "width", h: "height", r: "rx", d: "d
 
 const viewBoxOf = (/** @type {Fields} */ { x = 0, y = 0, w = 0, h = 0 }) => `${x} ${y} ${w} ${h}`;
 
+/**
+ * A finding is seen if its place lies between two variables, which a figure sets. All three are whole
+ * numbers, so the opacity comes to at most 0 or at least 1.
+ * @param {string} place
+ */
+const opacityOfFinding = (place) =>
+  `calc(1 + min(${place} - var(--found-from, 0), var(--found-to, 1000) - ${place}))`;
+
 export class Shapes {
   svg = document.createElementNS(svgNamespace, "svg");
   /** @type {Shape[]} */ #list = [];
@@ -84,6 +92,7 @@ export class Shapes {
       if (attribute && value) element.setAttribute(attribute, value);
       else if (attribute) element.removeAttribute(attribute);
       else if (name === "t") element.textContent = value;
+      else if (name === "fi") element.style.opacity = value && opacityOfFinding(value);
       else if (name === "f") element.style.fill = value && this.#paint(value);
       else if (name === "s") element.style.stroke = value && this.#paint(value);
     }

@@ -13,7 +13,11 @@ type Quiz struct {
 	// Chosen is the answer that waits until the picture has shown what happens, or -1.
 	Chosen int
 
-	begun bool // the figure has been told to play on
+	// InView is set by the page while the question's place is on screen. Only then does it hold.
+	InView bool
+
+	reached bool // the figure has come to its stop
+	begun   bool // the figure has been told to play on
 }
 
 // NewQuiz returns a question that nobody has answered.
@@ -48,18 +52,61 @@ func (p *Player) Answer(answer int) {
 		p.Quiz.Toggle(answer)
 		return
 	}
-	p.PlayOn()
+	p.PlayOn(false)
 	p.Quiz.Chosen = answer
+	p.followQuestion()
 }
 
-// PlayOn shows what the question is about. That is the figure's own value, so the reader's goes.
-func (p *Player) PlayOn() {
+// PlayOn shows what the question is about, and leaves every move to the reader. It is about the
+// figure's own value, so one that the reader has set with the control goes. A figure that has ended
+// stays there, unless it is to play again.
+func (p *Player) PlayOn(again bool) {
 	p.act()
 	p.Quiz.begun = true
-	if p.hasOtherValue() {
-		p.playWith(p.usualChoice, p.Hold)
-	} else {
-		p.run("seek stop="+p.Hold, "play")
+	play, h := untilMove, p.Handle()
+	if h != nil && h.Awaited {
+		play = "play"
+	}
+	switch {
+	case h != nil && p.hasOtherValue():
+		p.playWith(p.usualChoice, p.Hold, play)
+	case !p.hasEnded():
+		p.run(play)
+	case again:
+		p.run("seek stop="+p.Hold, play)
+	}
+}
+
+// hasEnded reports whether the figure rests at its last stop.
+func (p *Player) hasEnded() bool { return !p.Report.Playing && p.Position() == p.lastPosition() }
+
+// ShowsQuestion is false for one that follows a decision, until the figure has come to its stop.
+func (p *Player) ShowsQuestion() bool {
+	first := p.firstDecision()
+	return p.Quiz != nil && (p.Quiz.reached || first < 0 || first >= p.stopIndex(p.Hold))
+}
+
+// followQuestion judges an answer at the end.
+func (p *Player) followQuestion() {
+	if p.isWatched() && p.Position() >= float32(p.stopIndex(p.Hold)) {
+		p.Quiz.reached = true
+	}
+	if p.hasEnded() {
+		p.Quiz.judge()
+	}
+}
+
+// holdForAnswer stops at a question that is in view before the next stop has been reached.
+func (p *Player) holdForAnswer() {
+	held := p.stopIndex(p.hold)
+	if held < 0 {
+		return
+	}
+	switch beat := p.session.FigureReport().Beat; {
+	case beat+reached >= p.Report.Stops[held+1].Beat:
+		p.hold = ""
+	case beat >= p.Report.Stops[held].Beat && p.Quiz.InView:
+		p.seek(float32(held))
 	}
 }
 

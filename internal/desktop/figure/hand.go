@@ -25,7 +25,7 @@ func (p *Player) Toggle() {
 	case p.Report.Playing:
 		p.run("pause")
 	case slices.ContainsFunc(p.Report.Offer.Moves, isChoice) && p.hasOtherValue():
-		p.playWith(p.usualChoice, p.Report.Stop)
+		p.playWith(p.usualChoice, p.Report.Stop, "play")
 	case p.CanPlay():
 		p.run("play")
 	}
@@ -36,8 +36,39 @@ func (p *Player) hasOtherValue() bool {
 	return p.Report.Control != nil && p.Report.Control.Choice != p.usualChoice
 }
 
-// playWith sets the control, and plays from a stop to the end.
-func (p *Player) playWith(choice, stop string) { p.run("pause", choice, "seek stop="+stop, "play") }
+// playWith sets the control, and gives commands at a stop.
+func (p *Player) playWith(choice, stop string, play ...string) {
+	p.run(append([]string{"pause", choice, "seek stop=" + stop}, play...)...)
+}
+
+// resume sets the control, and plays from where the runs part to the next decision after that.
+func (p *Player) resume(choice string) { p.playWith(choice, p.Handle().Preview, "play", untilMove) }
+
+// firstDecision is its index, or -1.
+func (p *Player) firstDecision() int {
+	return slices.IndexFunc(p.Report.Stops, func(stop bare.Stop) bool { return stop.Waits })
+}
+
+// HasMovesAhead reports whether an untouched scene has moves that its picture does not offer now.
+func (p *Player) HasMovesAhead() bool {
+	h := p.Handle()
+	return !p.touched && p.firstDecision() >= 0 && !p.waits() && (h == nil || !h.Awaited)
+}
+
+// GoToFirstMove follows the keyboard, which cannot wait for a move to appear.
+func (p *Player) GoToFirstMove() {
+	p.decide("", float32(p.firstDecision()))
+	p.seek(float32(p.firstDecision()))
+}
+
+// decide is act for a choice at a position. A question about what follows still gets its turn.
+func (p *Player) decide(choice string, position float32) {
+	hold := p.hold
+	p.act()
+	if float32(p.stopIndex(hold)) > position && cmp.Or(choice, p.usualChoice) == p.usualChoice {
+		p.hold = hold
+	}
+}
 
 // waits reports whether the figure rests at a stop at which the reader decides.
 func (p *Player) waits() bool {
@@ -109,14 +140,9 @@ func (p *Player) GoTo(stop string) {
 	}
 }
 
-// Move plays a move's consequence. A question about what follows still gets its turn.
+// Move plays a move's consequence.
 func (p *Player) Move(move bare.Move) {
-	hold := p.hold
-	keepsHold := float32(p.stopIndex(hold)) > p.Position() &&
-		cmp.Or(move.Choice, p.usualChoice) == p.usualChoice
-	if p.act(); keepsHold {
-		p.hold = hold
-	}
+	p.decide(move.Choice, p.Position())
 	if move.Choice != "" {
 		p.chosenAt = p.Report.Stop
 	}
@@ -131,7 +157,7 @@ func (p *Player) TakeBackKey() (key string, usable bool) {
 	switch {
 	case p.IsMachine:
 		return "embed.start-again", true
-	case !slices.ContainsFunc(p.Report.Stops, func(stop bare.Stop) bool { return stop.Waits }):
+	case p.firstDecision() < 0:
 		return "", false
 	case p.touched || p.lastDecision() < 0:
 		return "embed.take-back", p.lastDecision() >= 0
@@ -169,27 +195,47 @@ func (p *Player) toOutcome(commands ...string) []string {
 	return commands
 }
 
-// Slide drags the handle to a share of its axis.
-func (p *Player) Slide(share float32) {
+// Slide drags the handle to a share of its axis. Released, it plays a scene's deciding moment.
+func (p *Player) Slide(share float32, released bool) {
 	p.act()
-	p.run(p.toOutcome("pause", fmt.Sprintf("slide share=%.4f", min(max(share, 0), 1)))...)
-}
-
-// Choose sets the control to a listed value. One that is pressed plays its consequence.
-func (p *Player) Choose(position int) {
-	p.act()
-	line := p.Report.Control.Positions[position].Line
-	if h := p.Handle(); h != nil && h.Preview != "" {
-		p.playWith(line, h.Preview)
+	line := fmt.Sprintf("slide share=%.4f", min(max(share, 0), 1))
+	if released && p.Scene != "" && p.Handle().Preview != "" && !p.look.Reduced {
+		p.resume(line)
 	} else {
 		p.run(p.toOutcome("pause", line)...)
 	}
 }
 
+// Choose sets the control to a listed value. One that is pressed plays its consequence.
+func (p *Player) Choose(position int) {
+	line, h := p.Report.Control.Positions[position].Line, p.Handle()
+	if h == nil || h.Form == "" || h.Preview == "" {
+		p.act()
+		p.run(p.toOutcome("pause", line)...)
+		return
+	}
+	p.decide(line, p.Position())
+	if p.hasMoveBeforeParting() {
+		p.playWith(line, p.Report.Stops[int(wholeFrom(p.Position(), 0))].ID, untilMove)
+	} else {
+		p.resume(line)
+	}
+}
+
+// hasMoveBeforeParting reports whether resuming would make a move that the reader has not made.
+func (p *Player) hasMoveBeforeParting() bool {
+	for i, stop := range p.Report.Stops[:p.stopIndex(p.Handle().Preview)+1] {
+		if stop.Waits && float32(i) >= p.Position() {
+			return !p.Handle().Awaited
+		}
+	}
+	return false
+}
+
 // Preview shows what an arrow would do.
 func (p *Player) Preview(position int) {
 	p.act()
-	p.run("pause", p.Report.Control.Positions[position].Line, "seek stop="+p.Handle().Preview)
+	p.playWith(p.Report.Control.Positions[position].Line, p.Handle().Preview)
 }
 
 // Nudge moves the handle to the next listed value, or with -1 to the one before.

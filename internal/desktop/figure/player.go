@@ -58,8 +58,11 @@ type Player struct {
 	chosenAt string
 	// played is set once it has begun by itself, and touched once the reader has used it.
 	played, touched bool
+	// opened is set once it is at its first picture.
+	opened bool
 	// contrasted is set once a talk has shown the other outcome.
 	contrasted bool
+	found      found
 }
 
 // New returns a figure at its start or, with reduced motion, at its still.
@@ -94,6 +97,8 @@ func (p *Player) Restart() error {
 	case p.hold != "":
 		p.run("seek stop=" + p.hold)
 	}
+	p.opened = true
+	p.update()
 	if p.Refusal != "" {
 		return errors.New(p.Refusal)
 	}
@@ -135,22 +140,34 @@ func (p *Player) run(commands ...string) bool {
 func (p *Player) update() {
 	p.Frame = p.session.Frame(p.look.Width, p.session.FigureHeight(p.look.Width))
 	p.Report = p.session.FigureReport()
-	if p.Quiz != nil && !p.Report.Playing {
-		p.Quiz.judge()
+	if p.Quiz != nil {
+		p.followQuestion()
 	}
+	p.noteFound()
+	p.Frame = p.found.hideOthers(p.Frame)
 }
 
-// Arrive plays up to the first decision, when the figure is first in view.
+// isWatched is false while the figure is being readied for its first play.
+func (p *Player) isWatched() bool { return p.played || p.look.Reduced && p.opened }
+
+// untilMove plays up to the next decision, which may be the present stop.
+const untilMove = "play until=move"
+
+// Arrive plays up to the first decision, when the figure is first in view. Later it plays on from a
+// question that has left the screen.
 func (p *Player) Arrive() {
+	if p.played && p.waitsForAnswer() && !p.Quiz.InView && !p.waits() {
+		p.run(untilMove)
+	}
 	if p.played || p.look.Reduced || p.Task != nil {
 		return
 	}
 	p.played = true
 	switch stops := p.Report.Stops; {
 	case p.Report.Endless:
-		p.run("play until=move")
+		p.run(untilMove)
 	case p.CanPlay(): // from its end, it starts again with a rest at its first stop
-		p.run("seek stop="+stops[len(stops)-1].ID, "play until=move")
+		p.run("seek stop="+stops[len(stops)-1].ID, untilMove)
 	}
 }
 
@@ -171,10 +188,7 @@ func (p *Player) pass(elapsed time.Duration) {
 		return
 	}
 	p.session.Tick(elapsed)
-	if held := p.stopIndex(p.hold); held >= 0 &&
-		p.session.FigureReport().Beat >= p.Report.Stops[held].Beat {
-		p.seek(float32(held))
-	}
+	p.holdForAnswer()
 }
 
 func (p *Player) stopIndex(id string) int {
@@ -230,15 +244,25 @@ func (p *Player) Game() *bare.Game {
 	return nil
 }
 
-// Line is the text under the picture: that of the stop at which it rests or for which it heads.
+// Line is the text under the picture.
 func (p *Player) Line() string {
 	if machine := p.Report.Offer.Machine; machine != nil {
 		return machine.Line
 	}
-	for i, stop := range p.Report.Stops {
-		if float32(i) >= p.Position() {
-			return p.Live.Line(stop.ID)
-		}
+	if stop := p.toldStop(); stop != "" {
+		return p.Live.Line(stop)
 	}
 	return ""
 }
+
+// toldStop is the last stop reached, whose line is shown. It is empty on the way from a decision.
+func (p *Player) toldStop() string {
+	stops, at := p.Report.Stops, int(p.Position())
+	if len(stops) == 0 || stops[at].Waits && p.LineIsPast() {
+		return ""
+	}
+	return stops[at].ID
+}
+
+// LineIsPast reports whether the picture has moved on from what the line tells.
+func (p *Player) LineIsPast() bool { return p.Position() > float32(int(p.Position())) }

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"strconv"
 	"strings"
@@ -32,11 +33,17 @@ func (s *scripted) Tick(time.Duration)             {}
 func (s *scripted) Idle() bool                     { return !s.report.Playing }
 func (s *scripted) FigureReport() bare.Report      { return s.report }
 func (s *scripted) FigureHeight(float32) float32   { return 0 }
-func (s *scripted) Frame(_, _ float32) *draw.Frame { return nil }
+func (s *scripted) Frame(_, _ float32) *draw.Frame { return new(draw.Frame) }
 
 func (s *scripted) Do(command string) error {
 	s.commands = append(s.commands, command)
 	return nil
+}
+
+func (s *scripted) noteIf(holds bool, text string) {
+	if holds {
+		s.commands = append(s.commands, text)
+	}
 }
 
 // words holds a text such as "at=b playing".
@@ -66,9 +73,11 @@ func reportOf(traits, state words) bare.Report {
 		r.Stops = append(r.Stops, bare.Stop{ID: string(id), Beat: beatsPerStop * float32(i),
 			Waits: strings.ContainsRune(traits["waits"], id)})
 	}
-	r.Control = &bare.Control{Choice: "set n=" + cmp.Or(state["n"], "2"),
+	value := cmp.Or(state["n"], "2")
+	r.Control = &bare.Control{Choice: "set n=" + value, ByMoves: traits.has("by-moves"),
 		Positions: []bare.Position{{Line: "set n=1"}, {Line: "set n=2"}, {Line: "set n=3"}},
-		Handle:    &bare.Handle{Form: traits["form"], Preview: traits["preview"]}}
+		Handle: &bare.Handle{Form: traits["form"], Preview: traits["preview"],
+			Awaited: traits.has("awaited"), Share: float32(strings.Index("123", value)) / 2}}
 	if traits.has("cards") {
 		r.Offer.Machine = &bare.Machine{Game: &bare.Game{}}
 	}
@@ -91,7 +100,7 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 		"":           func() {},
 		"arrive":     p.Arrive,
 		"toggle":     p.Toggle,
-		"answer":     p.PlayOn,
+		"answer":     func() { p.PlayOn(false) },
 		"move":       func() { p.Move(move) },
 		"take-back":  p.TakeBack,
 		"task-move":  func() { p.MoveInTask("m") },
@@ -99,11 +108,25 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 		"choose":     func() { p.Choose(int(number) - 1) },
 		"point":      func() { p.Preview(int(number) - 1) },
 		"press":      func() { p.Choose(int(number) - 1) },
-		"slide":      func() { p.Slide(float32(number)) },
-		"type":       func() { p.Type(argument) },
-		"step":       func() { p.Step(int(number)) },
-		"scrub":      func() { p.Scrub(float32(number)) },
-		"go":         func() { p.GoTo(argument) },
+		"slide":      func() { p.Slide(float32(number), false) },
+		"release":    func() { p.Slide(float32(number), true) },
+		"show":       func() { p.PlayOn(true) },
+		"tab": func() {
+			if p.HasMovesAhead() {
+				p.GoToFirstMove()
+			}
+		},
+		"line": func() {
+			s.noteIf(true, p.toldStop())
+			s.noteIf(p.toldStop() != "" && p.LineIsPast(), "muted")
+		},
+		"question": func() { s.noteIf(p.ShowsQuestion(), "shown") },
+		"verdict":  func() { s.noteIf(p.hasEnded(), "due") },
+		"found":    func() { s.noteIf(p.found.shown, fmt.Sprint(p.found.from, "..", p.found.to)) },
+		"type":     func() { p.Type(argument) },
+		"step":     func() { p.Step(int(number)) },
+		"scrub":    func() { p.Scrub(float32(number)) },
+		"go":       func() { p.GoTo(argument) },
 		"button": func() {
 			key, usable := p.TakeBackKey()
 			if key != "" && !usable {
@@ -132,6 +155,9 @@ func playRule(t *testing.T, traits words, rows string) {
 		s.commands = nil
 		if state := wordsOf(cells[0]); len(state) > 0 {
 			s.report = reportOf(traits, state)
+			if p.Quiz != nil {
+				p.Quiz.InView = !state.has("below")
+			}
 			p.pass(time.Millisecond)
 			p.update()
 		}

@@ -11,8 +11,13 @@ import (
 // Begin readies the figure for a talk, in which it starts at its first stop whatever the motion.
 func (p *Player) Begin() error {
 	err := p.Restart()
+	if p.Quiz != nil {
+		p.Quiz.InView = true
+	}
 	if err == nil && !p.IsMachine && p.Task == nil {
 		p.seek(0)
+		p.found = found{}
+		p.update()
 		p.Arrive()
 	}
 	return err
@@ -42,7 +47,9 @@ func (p *Player) Advance() bool {
 	case p.Report.Playing:
 		p.finish()
 	case p.waitsForAnswer():
-		p.Answer(p.Quiz.right())
+		if p.Answer(p.Quiz.right()); !p.Report.Playing { // the question's stop has moves
+			p.goOn()
+		}
 	case p.Position() < p.lastPosition():
 		p.goOn()
 	case p.Asks() && p.Quiz.ShowRight():
@@ -72,7 +79,7 @@ func (p *Player) goOn() {
 	case p.waits():
 		p.run("play")
 	default:
-		p.run("play until=move")
+		p.run(untilMove)
 	}
 }
 

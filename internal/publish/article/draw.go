@@ -49,7 +49,6 @@ type drawing struct {
 	caption string // of the still, as plain text
 
 	stills     []still
-	printed    string            // the climax, beside the stills, if they wait for an answer
 	files      map[string][]byte // the stills and the recordings
 	recording  string            // the element's attribute
 	unrecorded error             // why the figure needs the simulator
@@ -60,8 +59,8 @@ type drawing struct {
 
 // drawingKey holds everything that a drawing depends on.
 type drawingKey struct {
-	lesson, texts, attributes, lines, theme, images, hold string
-	wide, hasLines                                        bool
+	lesson, texts, attributes, lines, theme, images string
+	wide, hasLines                                  bool
 }
 
 // Cache keeps the drawings of a document for its next version. It serves one Play at a time.
@@ -74,7 +73,7 @@ func (f *Figure) drawingKey(o Options) drawingKey {
 	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
 		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
 		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
-		hold: f.hold, hasLines: o.Images != "" && f.hasLines()}
+		hasLines: o.Images != "" && f.hasLines()}
 }
 
 func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
@@ -140,13 +139,6 @@ func (f *Figure) draw(o Options) error {
 	for s.Status().Incident == nil && s.Study(1) { // the thresholds of its slider
 	}
 	f.files = map[string][]byte{}
-	if f.hold != "" && o.Images == "" { // the still must not give the answer away, but paper may
-		climax, err := f.drawStill(s, wideWidth, "light", o.LightStills)
-		if err = cmp.Or(err, s.Do("seek stop="+f.hold)); err != nil {
-			return err
-		}
-		f.printed = path.Base(climax.name)
-	}
 	status := s.Status()
 	f.caption = cmp.Or(markup.Plain(status.Caption), status.Description)
 	if o.Images != "" {

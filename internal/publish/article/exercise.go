@@ -17,7 +17,8 @@ import (
 // exercise is what a block lets its reader do, besides watching and moving the control.
 type exercise struct {
 	question *Question
-	hold     string // the stop at which the figure waits for the answer
+	hold     string   // the stop at which the figure waits for the answer
+	waits    []string // the stops at which it waits for a decision
 	task     *lesson.Task
 	typed    string // the parameter of the control, if the reader can type its value
 	machine  bool
@@ -102,8 +103,15 @@ func (f *Figure) readExercise(s *app.Session) {
 			}
 		}
 	}
-	f.machine = s.FigureReport().Offer.Machine != nil
-	f.hasCards = f.machine && s.FigureReport().Offer.Machine.Game != nil
+	report := s.FigureReport()
+	f.machine = report.Offer.Machine != nil
+	f.hasCards = f.machine && report.Offer.Machine.Game != nil
+	f.waits = nil
+	for _, stop := range report.Stops {
+		if stop.Waits {
+			f.waits = append(f.waits, stop.ID)
+		}
+	}
 	if f.value("task") != "" {
 		f.readTask(run.Stops)
 	} else if f.value("ask") != "" {

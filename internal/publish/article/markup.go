@@ -232,7 +232,7 @@ func (f *Figure) figure(p page) string {
 	attribute("recording", f.recording)
 	attribute("site", p.site)
 	attribute("hold", f.hold)
-	attribute("printed", f.printed)
+	attribute("waits", strings.Join(f.waits, " "))
 	attribute("typed", f.typed)
 	if f.hasCards {
 		b.WriteString(` machine="cards"`)

@@ -114,6 +114,8 @@ type Handle struct {
 	Places  []float32 `json:"places"`
 	Form    string    `json:"form,omitempty"`
 	Preview string    `json:"preview,omitempty"`
+	// Awaited is set if the figure waits at Preview for a press of this control, and has no moves.
+	Awaited bool `json:"awaited,omitempty"`
 	// Share is where the handle stands on the rail.
 	Share float32 `json:"share,omitempty"`
 }

@@ -30,6 +30,7 @@ func appendEdit(out []byte, was, now *Shape) []byte {
 	f.length("sw", was.StrokeWidth, now.StrokeWidth)
 	f.text("sd", was.Dashes, now.Dashes)
 	f.text("n", was.Names, now.Names)
+	f.text("fi", was.Finding, now.Finding)
 	return append(f, '}')
 }
 

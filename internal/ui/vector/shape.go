@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/internal/ui/bare"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 )
@@ -35,6 +36,7 @@ type Shape struct {
 	StrokeWidth Tenths    // sw
 	Dashes      string    // sd
 	Names       string    // n, by which prose points at the place of a shape without paint
+	Finding     string    // fi, the place of the finding that it draws; see package bare
 }
 
 // Tenths is a length in tenths of a point.
@@ -213,7 +215,15 @@ func AppendFrame(shapes []Shape, f *draw.Frame) []Shape {
 			box.W, box.H = max(box.W, 0), max(box.H, 0)
 			shapes = append(shapes, Box(Clip, box))
 		}
-		shapes = AppendOp(shapes, f, op)
+		first := len(shapes)
+		if shapes = AppendOp(shapes, f, op); op.Group == 0 {
+			continue
+		}
+		if place, isFinding := bare.FindingPlace(f.Groups[op.Group].ID); isFinding {
+			for n := first; n < len(shapes); n++ {
+				shapes[n].Finding = strconv.Itoa(place)
+			}
+		}
 	}
 	return shapes
 }

@@ -99,7 +99,7 @@ func (b *Board) rows(stage draw.Pt) (line, bar float32) {
 // Height is the room that the board needs under the picture. It is the same at every moment.
 func (b *Board) Height(stage draw.Pt) float32 {
 	line, bar := b.rows(stage)
-	return line + bar + cardHeight(stage.X)
+	return line + bar + CardHeight(stage.X)
 }
 
 // Draw draws the line, the bar and the cards.

@@ -26,7 +26,8 @@ type Card struct {
 	Press invite.Move
 }
 
-func cardHeight(stageWidth float32) float32 {
+// CardHeight is that of a card on a stage.
+func CardHeight(stageWidth float32) float32 {
 	if stageWidth < inLineFrom {
 		return narrowCard
 	}
@@ -52,25 +53,28 @@ func (c *Card) style(t *theme.Theme) draw.Style {
 }
 
 func (c *Card) draw(k ui.Kit, b draw.Box) {
-	title, rest := b.Pad(boardPadding, invite.Gap).CutTop(titleRow, 0)
-	note(k, "card-"+c.Title, c.Press.Name, b, func() {
-		k.At(draw.Boxes, func() { k.Rect(b, c.style(k.T).Round(boardRadius)) })
-		width := k.TextIn(title, c.Title, k.T.Words(theme.Body).Bold())
-		if c.Closed {
-			spare := max(rest.W-c.Press.Width(k.T), 0)
-			c.Press.Paint(k, rest.Pad(spare/2, (rest.H-invite.Height)/2))
-			return
-		}
-		harm, price := rest.CutTop(harmRow, 0)
-		priceText, small := c.Price.Text, k.T.Words(theme.Tiny).At(draw.End)
-		if _, beside := title.CutLeft(width, invite.Gap); small.Width(c.Remark) <= beside.W {
-			k.TextIn(beside, c.Remark, small)
-		} else if c.Remark != "" {
-			priceText = c.Remark + " · " + priceText
-		}
-		writeFitted(k, harm, c.Harm.Text,
-			k.T.Words(theme.Title).Bold().In(verdict.Ink(k.T, c.Harm.Tone)))
-		writeFitted(k, price, priceText, k.T.Words(theme.Body))
-	})
+	note(k, "card-"+c.Title, c.Press.Name, b, func() { c.Paint(k, b) })
 	c.Press.Target(k, b)
+}
+
+// Paint draws the card without a target.
+func (c *Card) Paint(k ui.Kit, b draw.Box) {
+	title, rest := b.Pad(boardPadding, invite.Gap).CutTop(titleRow, 0)
+	k.Rect(b, c.style(k.T).Round(boardRadius))
+	width := k.TextIn(title, c.Title, k.T.Words(theme.Body).Bold())
+	if c.Closed {
+		spare := max(rest.W-c.Press.Width(k.T), 0)
+		c.Press.Paint(k, rest.Pad(spare/2, (rest.H-invite.Height)/2))
+		return
+	}
+	harm, price := rest.CutTop(harmRow, 0)
+	priceText, small := c.Price.Text, k.T.Words(theme.Tiny).At(draw.End)
+	if _, beside := title.CutLeft(width, invite.Gap); small.Width(c.Remark) <= beside.W {
+		k.TextIn(beside, c.Remark, small)
+	} else if c.Remark != "" {
+		priceText = c.Remark + " · " + priceText
+	}
+	writeFitted(k, harm, c.Harm.Text,
+		k.T.Words(theme.Title).Bold().In(verdict.Ink(k.T, c.Harm.Tone)))
+	writeFitted(k, price, priceText, k.T.Words(theme.Body))
 }

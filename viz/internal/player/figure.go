@@ -29,6 +29,7 @@ type Figure struct {
 	dormant      []renaming // of names that the current variant and parameters do not use
 	fit          Fit
 	fitFor       Drawing
+	parting      parting
 }
 
 // Reset drops what belongs to the open lesson.

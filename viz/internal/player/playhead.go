@@ -26,6 +26,7 @@ type Playhead struct {
 	figure    *Figure // its range limits the moment
 	aim       aim
 	resting   float32 // seconds until a playing figure leaves its stop
+	unread    bool    // that rest does not allow for the stop's line yet
 	pausesAt  float32 // the moment at which a playing figure waits for its reader; 0 for its end
 	clockHeld bool    // a replay is on screen
 	undone    []*Run

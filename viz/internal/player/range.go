@@ -2,6 +2,7 @@ package player
 
 import (
 	"slices"
+	"unicode/utf8"
 
 	"highwater/viz/i18n"
 )
@@ -13,6 +14,9 @@ const (
 	noteRest  = 2.5 // at a stop with a note to read
 )
 
+// lineLettersPerSecond is how fast a figure's line is read.
+const lineLettersPerSecond = 22
+
 // HasRange reports whether playback is limited to a figure's range.
 func (p *Playhead) HasRange() bool { return p.figure.HasRange(p.Run) }
 
@@ -20,8 +24,10 @@ func (p *Playhead) HasRange() bool { return p.figure.HasRange(p.Run) }
 func (p *Playhead) startRange() {
 	span := p.figure.Span(p.Run)
 	p.aim, p.resting, p.pausesAt = aim{}, 0, 0
+	p.unread = false
 	if p.Beat >= span.Last-Reached {
 		p.Beat, p.resting = span.First, startRest
+		p.unread = true
 	}
 	p.Playing = span.First < span.Last
 }
@@ -58,6 +64,9 @@ func around(beats []float32, beat float32) (before, after float32) {
 // playRange plays with a rest at each stop, and pauses at the end of the range. It reports whether
 // the moment has changed.
 func (p *Playhead) playRange(seconds float32, lang i18n.Lang) bool {
+	if p.unread {
+		p.resting, p.unread = max(p.resting, p.readingRest(lang)), false
+	}
 	if p.resting > 0 {
 		p.resting -= seconds
 		return false
@@ -68,11 +77,27 @@ func (p *Playhead) playRange(seconds float32, lang i18n.Lang) bool {
 	p.Beat += float32(seconds * max(1, (next-previous)/forwardMost))
 	if p.Beat >= next-Reached {
 		p.Beat, p.Playing, p.resting = next, next < span.Last && next != p.pausesAt, stopRest
+		p.unread = true
 		if i := r.StopAt(next); i >= 0 && r.Stops[i].Picture.Note.In(string(lang)) != "" {
 			p.resting = noteRest
 		}
 	}
 	return true
+}
+
+// readingRest is the rest that the present stop's line needs, in seconds. It can still be read on
+// the way to the next stop, unless a move clears it.
+func (p *Playhead) readingRest(lang i18n.Lang) float32 {
+	r, stop := p.Run, p.Run.StopAt(p.Beat)
+	if stop < 0 {
+		return 0
+	}
+	reading := float32(utf8.RuneCountInString(r.StopTitle(stop, lang))) / lineLettersPerSecond
+	if len(p.figure.MovesAt(r, stop)) > 0 {
+		return reading
+	}
+	_, next := around(p.figure.Span(r).Rests(r), p.Beat+Reached)
+	return reading - min(next-p.Beat, forwardMost)
 }
 
 // RestingStop is the stop whose note and focus are drawn, or -1. idle says that time stands still.

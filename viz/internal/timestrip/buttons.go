@@ -42,6 +42,9 @@ func (s *Strip) pressedWidths() (name, control float32) {
 
 // pressedHeight has a row for the name if that does not fit before the control.
 func (s *Strip) pressedHeight(width float32) float32 {
+	if s.Slider.Cards != nil {
+		return s.cardsHeight(width)
+	}
 	if name, control := s.pressedWidths(); name+nameGap+control > width-2*margin {
 		return nameRow + buttonHeight
 	}
@@ -50,6 +53,9 @@ func (s *Strip) pressedHeight(width float32) float32 {
 
 // drawPressed draws a switch or buttons after their name, and returns their box.
 func (s *Strip) drawPressed(k ui.Kit, b draw.Box) (control draw.Box) {
+	if s.Slider.Cards != nil {
+		return s.drawCards(k, b)
+	}
 	var name draw.Box
 	nameWidth, width := s.pressedWidths()
 	b.H = s.pressedHeight(b.W)

@@ -315,12 +315,7 @@ func (p *painter) ticks(row draw.Box) {
 	}
 	p.At(draw.Labels, func() {
 		for _, l := range p.labels {
-			signX, words := l.box.X+signSize, l.words.At(draw.End)
-			if l.signAfter {
-				signX, words = l.box.Right()-signSize, l.words
-			}
-			p.sign(l.Tone, draw.P(signX, l.box.Mid().Y))
-			p.TextIn(l.box, l.Label, words)
+			p.drawLabel(l)
 		}
 	})
 	p.At(draw.Boxes, func() {
@@ -332,6 +327,21 @@ func (p *painter) ticks(row draw.Box) {
 			}
 		}
 	})
+}
+
+func (p *painter) drawLabel(l label) {
+	y := l.box.Mid().Y
+	if l.signAfter {
+		p.finding(p.Kit, l.At, l.box, func() {
+			p.sign(l.Tone, draw.P(l.box.Right()-signSize, y))
+			p.TextIn(l.box, l.Label, l.words)
+		})
+		return
+	}
+	if l.Tone != subject.Plain {
+		p.finding(p.Kit, l.At, l.box, func() { p.sign(l.Tone, draw.P(l.box.X+signSize, y)) })
+	}
+	p.TextIn(l.box, l.Label, l.words.At(draw.End))
 }
 
 // innerTicks are those to label after the ends, a change of tone first. Where several thresholds
@@ -350,6 +360,7 @@ func (p *painter) innerTicks() (order []Tick) {
 
 // label places a tick, with the first share of its width to the left that leaves it free.
 func (p *painter) label(tick Tick, at float32, row draw.Box, words draw.Words, lefts ...float32) {
+	tick.At = at
 	if p.unsigned {
 		tick.Tone = subject.Plain
 	}
@@ -400,7 +411,8 @@ func (p *painter) handle(track draw.Box) (rail draw.Box) {
 		return rail
 	}
 	for _, t := range p.Slider.Thresholds {
-		p.limit(p.place(t.Value), []draw.Box{track})
+		at := p.place(t.Value)
+		p.finding(p.Kit, at, track, func() { p.limit(at, []draw.Box{track}) })
 	}
 	c, ink := draw.P(p.x(p.handlePlace()), track.Mid().Y), draw.Edge(p.T.Ink, 1.6)
 	beyond := 2 * handleRadius / track.W // the handle stands out at both ends

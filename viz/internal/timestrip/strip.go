@@ -121,6 +121,10 @@ type Slider struct {
 	Urges bool
 	// Ahead is set before the stop at which the value is reached.
 	Ahead bool
+	// HasFindings is set in a figure, whose player hides what the values lead to at first.
+	HasFindings bool
+	// Cards, if set, replace its switch or its buttons.
+	Cards *Cards
 }
 
 // Plain returns the strip of a slider whose value is no interval: a bar up to evenly spaced values.

@@ -17,17 +17,20 @@ function reportOf(traits, { at = "a", n = "2", beyond, playing, choices }) {
   return {
     stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id) })),
     stop: at, position: ids.indexOf(at) + (beyond ? 0.5 : 0), playing, endless: traits.machine,
-    control: { choice: `set n=${n}`, handle: { form: traits.form } },
+    control: { choice: `set n=${n}`, at: n - 1, byMoves: traits["by-moves"],
+      handle: { form: traits.form, preview: traits.preview, awaited: traits.awaited, places: [0, 0.5, 1] } },
     offer: { moves: choices ? [{ choice: "set n=3" }] : [], machine: traits.cards && { game: {} } },
   };
 }
 
-function browserOf({ network, took, cached, "save-data": saveData }) {
-  const entries = (times, transferSize) =>
-    times?.split(",").map((time) => ({ transferSize, requestStart: 0, responseEnd: Number(time) })) ?? [];
+function browserOf({ network, got, "save-data": saveData }) {
+  const entries = (got?.split(",") ?? []).map((download) => {
+    const [kilobytes, responseStart, responseEnd] = download.split(/[@-]/).map(Number);
+    return { transferSize: 1000 * kilobytes, responseStart, responseEnd };
+  });
   return {
     navigator: network || saveData ? { connection: { saveData, effectiveType: network } } : {},
-    performance: { getEntriesByType: () => [...entries(took, 1), ...entries(cached, 0)] },
+    performance: { getEntriesByType: (type) => type === "resource" ? entries : [] },
   };
 }
 
@@ -50,6 +53,7 @@ function open(traits, run) {
     stops: () => first.stops.map(({ id }) => id),
     engine: () => engine,
     isRecorded: () => false,
+    isQuestionInView: () => !traits.below,
     hasFailed: () => false,
     whenReady: (action) => action(),
     askSimulator: ignore,
@@ -62,20 +66,27 @@ function open(traits, run) {
   return rules;
 }
 
-const actionsOf = (rules, traits, run) => ({
+const actionsOf = (rules, run) => ({
   "": ignore,
   arrive: () => rules.follow({ seen: true, inView: true }),
   leave: () => rules.follow({ seen: false, inView: false }),
   toggle: () => rules.toggle(),
-  answer: () => rules.playOn(),
+  answer: () => rules.playOn(false),
+  show: () => rules.playOn(true),
+  tab: () => rules.hasMovesAhead && rules.goToFirstMove(),
+  line: () => rules.toldStop && run(rules.toldStop, ...rules.lineIsPast ? ["muted"] : []),
+  question: () => rules.showsQuestion && run("shown"),
+  verdict: () => rules.hasEnded && run("due"),
+  found: () => rules.found && run(`${rules.found.from}..${rules.found.to}`),
   move: (n) => rules.move({ line: "move m", choice: n ? `set n=${n}` : undefined }),
   "take-back": () => rules.takeBack(),
   "task-move": () => rules.moveInTask("move m", ignore),
   "task-again": () => rules.startTaskAgain(),
   choose: (n) => rules.choose(`set n=${n}`),
-  point: (n) => rules.aim(`set n=${n}`, traits.preview, false),
-  press: (n) => rules.aim(`set n=${n}`, traits.preview, true),
-  slide: (share) => rules.slide(Number(share)),
+  point: (n) => rules.preview(`set n=${n}`),
+  press: (n) => rules.choose(`set n=${n}`),
+  slide: (share) => rules.slide(Number(share), false),
+  release: (share) => rules.slide(Number(share), true),
   type: (text) => rules.type(text),
   step: (by) => rules.step(Number(by)),
   scrub: (share) => rules.scrub(Number(share)),
@@ -95,8 +106,9 @@ for (const rule of table.trim().split("\n\n").slice(1)) {
     for (const row of rows) {
       const [report, action, want] = row.split("|").map((cell) => cell.trim());
       const [, verb, argument] = action.match(/(\S*) ?(.*)/);
+      if (report) traits.below = wordsOf(report).below;
       if (report) rules.hear(reportOf(traits, wordsOf(report)));
-      await actionsOf(rules, traits, run)[verb](argument, wordsOf(report));
+      await actionsOf(rules, run)[verb](argument, wordsOf(report));
       assert.equal(commands.splice(0).join("; "), want, row);
     }
   });
