@@ -37,6 +37,7 @@ var partsByScreen = []struct {
 		{"leader", "the leader's tag, unless hidden"},
 		{"transactions", "a bar for each transaction, as each replica knows it"},
 		{"mtro", "the limit for tombstones"},
+		{"disks", "‡ in place of the logs, the leader's disk in each cluster"},
 		{"mxro", "the limit for markers"},
 		{"reports", "with those, each replica's report and the leader's minimum"},
 		{"tombstones", "† tombstones, unfolded"},

@@ -33,6 +33,9 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
 	if p != nil {
 		s.addSlider(&race, p, stop)
+		if race.Slider != nil && len(race.Intervals) == 0 && in.Cue.Parts.Names("mtro") {
+			race.Slider.OnBar = s.output.stage.slider.onBar
+		}
 		// The lanes have their places from the start, and their bars from the stop that names them.
 		if now := r.StopAhead(s.playhead.Beat); now < stop && !s.figure.IsBare() &&
 			len(r.Stops[now].Picture.Time) == 0 {
@@ -100,6 +103,7 @@ type sliderTicks struct {
 	handle timestrip.Tick
 	ticks  []timestrip.Tick
 	others [][]interval.Interval
+	onBar  *timestrip.OnBar
 	cards  *timestrip.Cards
 }
 
@@ -151,6 +155,9 @@ func (s *Session) ticksOf(key sliderKey) sliderTicks {
 	found.handle = tick(own)
 	for _, value := range s.figure.Ticks(r, p) {
 		found.ticks = append(found.ticks, tick(value))
+	}
+	if key.judged && s.figure.IsBare() && r.FormOf(p, key.stop) == subject.Handle {
+		found.onBar = mccoSetBy(p, s.figure.RunsOf(&s.library, r, p), id)
 	}
 	if !s.sliderDeferred {
 		found.others = s.figure.IntervalsByValue(&s.library, r, p, r.Stops[key.timed].ID)

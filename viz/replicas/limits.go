@@ -44,6 +44,11 @@ func (r round) drawRail(b *broker, row draw.Box) {
 		bar.Foreseen = true
 		tip += "\n" + b.in.Say("replicas.told", "own", own)
 	}
+	if !r.markers && b.drawHandle(box) {
+		bar.Draw(b.Kit, box)
+		return
+	}
+	b.Hit(draw.Hit{Box: ui.Target(box), Tip: tip, Say: tip})
 	if !bar.Draw(b.Kit, box) {
 		b.in.Explain(r.symbol)
 		_, after = after.CutLeft(b.write(after, b.words.T.Ink, short), narrowEdge)
@@ -56,7 +61,19 @@ func (r round) drawRail(b *broker, row draw.Box) {
 				b.in.Say("replicas.holds", "name", r.limitName))
 		})
 	}
-	b.Hit(draw.Hit{Box: ui.Target(box), Tip: tip, Say: tip})
+}
+
+// drawHandle puts the scene's handle on a bar if that is what it moves, and reports whether it is.
+func (b *broker) drawHandle(bar draw.Box) bool {
+	strip := b.in.Strip
+	if strip == nil || strip.Slider == nil || strip.Slider.OnBar == nil ||
+		!slices.Contains(b.seat.nodes, strip.Slider.OnBar.Broker) {
+		return false
+	}
+	bar.X = b.ax.Left(strip.Slider.OnBar.First)
+	bar.W = b.ax.Left(strip.Slider.OnBar.Last) - bar.X
+	strip.DrawOnBar(b.Kit, bar)
+	return true
 }
 
 // way is where a bound stands on its way to another, and the offset to be told.

@@ -12,6 +12,7 @@ import (
 const (
 	partAcks           = "acks"
 	partConfigs        = "configs"
+	partDisks          = "disks"
 	partEpochs         = "epochs"
 	partFetches        = "fetches"
 	partLeader         = "leader"

@@ -89,6 +89,10 @@ func (s *scene) leading() *lane {
 
 // drawOne draws one run; nil if it has no partition yet.
 func drawOne(k ui.Kit, in *view.Input, area draw.Box) *scene {
+	if in.Cue.Parts.Names(partDisks) {
+		drawDisks(k, in, area)
+		return nil
+	}
 	s := &scene{Kit: k, in: in}
 	s.play = strip.Playing(in)
 	if !s.resolve() {
@@ -101,9 +105,11 @@ func drawOne(k ui.Kit, in *view.Input, area draw.Box) *scene {
 }
 
 // resolve finds the partition and its replicas; false if there is none yet.
-func (s *scene) resolve() bool {
+func (s *scene) resolve() bool { return s.resolveIn(s.in.Cue.Cluster(s.in.Select)) }
+
+func (s *scene) resolveIn(at int) bool {
 	s.topic, s.part = s.chosen()
-	s.at = s.in.Cue.Cluster(s.in.Select)
+	s.at = at
 	if s.copies = s.in.Copies; cluster.Clusters(s.in.After) > 1 {
 		s.copies = s.copies.In(s.at)
 	}

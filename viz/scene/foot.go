@@ -30,7 +30,8 @@ func footOf(in *view.Input, width, stageHeight float32) foot {
 		f.strips = append(f.strips, setting)
 	}
 	strip, rest := in.Strip, float32(besideStrip)
-	if strip != nil && strip.Slider != nil && strip.Slider.Form == subject.Arrows {
+	if strip != nil && strip.Slider != nil &&
+		(strip.Slider.Form == subject.Arrows || strip.Slider.OnBar != nil) {
 		strip = strip.Above // the screen draws the control
 	}
 	if in.Cue.Subject == nil {

@@ -113,6 +113,8 @@ type Slider struct {
 	Handle     Tick
 	Thresholds []Tick
 	Ready      bool
+	// OnBar is nil unless the picture can carry the handle.
+	OnBar *OnBar
 	// Form is a handle if empty.
 	Form subject.Form
 	// Pending is set while no button is pressed: the choice has made no difference yet.

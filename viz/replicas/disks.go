@@ -1,0 +1,143 @@
+package replicas
+
+import (
+	"fmt"
+"slices"
+
+	"highwater/internal/base/subject"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+	"highwater/viz/view"
+)
+
+// The sizes of a disk, in points.
+const (
+	diskTitle, diskHeight, diskLeast = 26, 52, 30
+	diskGap, diskPadding, diskRadius = 10, 4, 8
+	diskWidthMost                    = 860
+)
+
+// usage is what a partition takes on its leader's disk, in bytes.
+type usage struct {
+	values, tombstones float32
+	// overdue are the further tombstones that have expired, and that only the MTRO keeps.
+	overdue float32
+	count   int // of all tombstones
+	// holder is the number of the broker that they wait for.
+	holder      int
+	coordinated bool
+}
+
+// usages has that of each cluster in which the partition has a leader, Apache Kafka first.
+func usages(in *view.Input) (list []usage) {
+	for at := range cluster.Clusters(in.After) {
+		s := &scene{in: in, play: strip.Playing(in)}
+		if s.resolveIn(at) && s.leading() != nil {
+			u, place := s.usageOf(s.leading()), 0
+			if u.coordinated {
+				place = len(list)
+			}
+			list = slices.Insert(list, place, u)
+		}
+	}
+	return list
+}
+
+func (s *scene) usageOf(l *lane) usage {
+	u := usage{coordinated: l.agreed != nil}
+	if u.coordinated {
+		u.holder = int(s.slowest(tombstoneRound).Node.Local())
+	}
+	for i := range l.After.Segments {
+		for j := range l.After.Segments[i].Batches {
+			batch := &l.After.Segments[i].Batches[j]
+			records := s.in.Cache.Batch(batch).Records
+			for _, r := range records {
+				size := float32(batch.Size()) / float32(len(records))
+				if r.Kind != view.KindTombstone {
+					u.values += size
+				} else if u.count++; s.isOverdue(l, r.Offset) {
+					u.overdue += size
+				} else {
+					u.tombstones += size
+				}
+			}
+		}
+	}
+	return u
+}
+
+// drawDisks is the part "disks". They have one scale, on which the scene's longest log just fits.
+func drawDisks(k ui.Kit, in *view.Input, area draw.Box) {
+	const spare = 1.04
+	capacity := view.Once(in, partDisks, func() (most float32) {
+		for _, stop := range in.Stops() {
+			for _, u := range usages(stop) {
+				most = max(most, u.values+u.tombstones+u.overdue)
+			}
+		}
+		return max(most*spare, 1)
+	})
+	count := float32(cluster.Clusters(in.After))
+	pitch := min(area.H/count, diskTitle+diskHeight+diskGap)
+	if in.Bare {
+		in.Need(area.H, count*(diskTitle+diskHeight+diskGap))
+	} else {
+		in.Need(area.H, count*(diskTitle+diskLeast+diskGap))
+	}
+	area = area.Pad(max(area.W-diskWidthMost, 0)/2, (area.H-float32(count*pitch))/2)
+	for i, u := range usages(in) {
+		var row draw.Box
+		row, area = area.CutTop(pitch-diskGap, diskGap)
+		u.draw(k, in, row, capacity, i)
+	}
+}
+
+func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32, index int) {
+	name := "Apache Kafka"
+	if u.coordinated {
+		name = "Redpanda"
+	}
+	count := fmt.Sprint(u.count, " ", in.Say("cell.tombstones", "n", u.count))
+	group := draw.Group{ID: fmt.Sprint("disk-", index), Role: draw.RoleLog, Box: row,
+		Say: name + ", " + count, Names: subject.NameLog}
+	k.Group(group, func() {
+		title, disk := row.CutTop(min(diskTitle, row.H/2), 0)
+		words := k.T.Words(theme.Body).In(k.T.Mute)
+		_, title = title.CutLeft(view.Whole(k, title, k.T.Words(theme.Lead).Bold(), name), sideGap)
+		_, title = title.CutRight(view.Whole(k, title, words.At(draw.End), count), sideGap)
+		view.Whole(k, title, words, in.Say("replicas.disk"), in.Say("replicas.disk-short"))
+		k.At(draw.Back, func() {
+			k.Rect(disk, draw.Fill(k.T.Card).Edged(k.T.Ink, 1.6).Round(diskRadius))
+		})
+		u.drawContent(k, in, disk.Inset(diskPadding), capacity)
+	})
+}
+
+func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity float32) {
+	scale := free.W / capacity
+	fill := func(bytes float32, bar logview.Bar) (labelled bool) {
+		var b draw.Box
+		b, free = free.CutLeft(min(bytes*scale, free.W), 0)
+		return b.W <= diskPadding || bar.Draw(k, b.Pad(1, 0))
+	}
+	fill(u.values, logview.Bar{ID: "values", Tint: theme.Pair{Fill: k.T.Plain.Fill, Edge: k.T.Ink},
+		Labels: []string{in.Say("replicas.disk-values")}})
+	last := logview.Bar{ID: "tombstones", Names: subject.NameTombstone, Tint: k.T.Wait,
+		Labels: []string{in.Say("replicas.disk-recent"), in.Say("replicas.disk-recent-short")}}
+	labelled := fill(u.tombstones, last)
+	if u.overdue > 0 {
+		last.ID, last.Solid = "overdue", true
+		last.Labels = []string{in.Say("replicas.disk-held", "n", u.holder),
+			in.Say("replicas.disk-held-short", "n", u.holder)}
+		labelled = fill(u.overdue, last)
+	}
+	if !labelled {
+		view.Whole(k, free.Pad(diskPadding, 0), k.T.Words(theme.Body).Bold().In(k.T.Wait.Edge),
+			last.Labels...)
+	}
+}
