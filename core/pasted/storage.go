@@ -131,7 +131,7 @@ delete-records {topic=t} before={offset=900}`,
 		Key: "deletion-forbidden", Weight: Stuck, Code: errcode.PolicyViolation,
 		Patterns: []string{"Records of partition {tp} can not be deleted due to"},
 		Causes:   []string{"only-compact"},
-		Look:     lookSettings, Lesson: "policies", Stop: "compacted",
+		Look:     lookSettings, Lesson: "policies", Stop: "thinned",
 		Scene: `cluster
 topic {topic=t} cleanup.policy=compact
 delete-records {topic=t} before=0`,

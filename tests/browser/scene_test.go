@@ -35,7 +35,7 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 	}{
 		{"deleted-comes-back", "key-returns", "back", ".overlay .track"},
 		{"idempotence", "number", "once", "[role=switch][aria-checked=true]"},
-		{"policies", "three-policies", "expired", ".overlay .track"},
+		{"price-of-safety", "full-disk", "filled", ".overlay .track"},
 		{"reorder", "overtaking", "final-order", ".overlay :is(.track, [aria-pressed=false])"},
 	}
 	markdown := "# Сцены\n\n"

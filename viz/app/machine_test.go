@@ -283,5 +283,5 @@ func TestRecordsWithoutRoomDoNotLookCompacted(t *testing.T) {
 	s := openMachine(t, "machine-storage")
 	assert.NotContains(t, drawnWords(figureFrame(s, phoneFigure)), "…")
 	press(t, s, strings.Repeat("move send-bob; 2s; ", 4)+"pause")
-	assert.Contains(t, drawnWords(figureFrame(s, phoneFigure)), "…")
+	assert.Contains(t, drawnWords(figureFrame(s, phoneFigure)), "×3")
 }

@@ -47,7 +47,7 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		{"compaction", "variant short", "read", "|search|consumer|,258 of 284,biz-key-8", "fill"},
 		{"tombstone-calendar", "", "returned", "Still has alice,|alice|100|", "dirty"},
 		{"tombstone-calendar", "set resume=1d", "returned", "Deleted alice", "Still"},
-		{"policies", "", "expired", "Recent records,|bob|", ".log"},
+		{"policies", "", "aged", "Recent records,|bob|", ".log"},
 		{"tiers", "", "whole", "log start offset 0,|carol|", ".log"},
 		{"why-not-compacted", "", "closed", "a transaction blocks it", "no transaction"},
 		{"recovery", "", "files", "recovery point: 20", "lost"},

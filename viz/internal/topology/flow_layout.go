@@ -65,8 +65,8 @@ func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	c := castOf(in)
 	if c.live = live; live {
 		c.columns = liveColumns
-		if c.names(partCleaner) {
-			c.columns = cleanedColumns
+		if c.names(partSegments) {
+			c.columns = filedColumns
 		}
 	}
 	stage := planner.Stage{Area: area.Pad(0, edge), Theme: in.Theme, Grows: in.Bare}

@@ -17,6 +17,8 @@ const (
 	segmentsRow = 20
 	// filedGap is the space between records, which holds the edges of two files.
 	filedGap = 8
+	// filedColumns is how many a machine's log has on a wide stage, to hold several files.
+	filedColumns = 10
 	// filePlaces is how many records, or free places, of the active segment stay in view.
 	filePlaces = 2
 )

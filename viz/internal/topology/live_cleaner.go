@@ -19,8 +19,6 @@ const (
 	tagRoom    = 6 // above the bar
 	cleanerRow = logview.BarHeight + tagRoom
 	sweepTime  = 1400 * api.Millisecond
-	// cleanedColumns is how many a wide log has, which keeps old records and gaps in view.
-	cleanedColumns = 10
 	// passShown is for how long after a pass the cleaner is in view.
 	passShown = 2 * api.Second
 )

@@ -93,7 +93,8 @@ func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64
 // activeOffsets lists the newest of the active segment, if the picture shows how that fills.
 func (f *flow) activeOffsets(tp api.TP, kept []int64) []int64 {
 	_, l := longestLog(f.World, tp)
-	return slices.DeleteFunc(slices.Clone(kept[:min(len(kept), filePlaces)]), func(offset int64) bool {
+	newest := slices.Clone(kept[:min(len(kept), filePlaces)])
+	return slices.DeleteFunc(newest, func(offset int64) bool {
 		return !f.in.Cue.Parts.Names(partSegments) || offset < l.ActiveSegment().BaseOffset
 	})
 }
@@ -177,7 +178,7 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 	}
 	f.in.DrawCell(f.Kit, cell, b)
 	if cell.Marks == logview.Missed {
-		f.tag(&cell, b, f.T.Gone.Edge, f.in.Say("cell.missed"), f.in.Say("cell.missed-short"))
+		f.tag(&cell, b, f.T.Gone.Edge, f.in.Say("flow.missed"))
 	}
 }
 
