@@ -103,7 +103,7 @@ func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32, in
 		name = "Redpanda"
 	}
 	count := fmt.Sprint(u.count, " ", in.Say("cell.tombstones", "n", u.count))
-	group := draw.Group{ID: fmt.Sprint("disk-", index), Role: draw.RoleLog, Box: row,
+	group := draw.Group{ID: fmt.Sprint("disk-", index), Role: draw.RoleBroker, Box: row,
 		Say: name + ", " + count, Names: subject.NameLog}
 	k.Group(group, func() {
 		title, disk := row.CutTop(min(diskTitle, row.H/2), 0)
