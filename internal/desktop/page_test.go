@@ -137,19 +137,6 @@ func TestAnObjectCanBeDraggedToItsTarget(t *testing.T) {
 	assert.Greater(t, reading.Position(), start)
 }
 
-func TestAPredictionIsJudgedAfterThePictureHasShownIt(t *testing.T) {
-	u := openChapter(t, "en/articles/replication/")
-	u.size = draw.P(1440, 1200)
-	takeover := u.player(0)
-	assert.NotContains(t, u.text(), "Back as a follower")
-	takeover.Answer(0)
-	assert.False(t, takeover.Quiz.Shown[0])
-	assert.Contains(t, u.text(), "Not quite. It cannot lead at once")
-	assert.Contains(t, u.text(), "Back as a follower")
-	u.click("A follower with its old log")
-	assert.Contains(t, u.text(), "Correct.")
-}
-
 func TestAMachineByKeyboardAlone(t *testing.T) {
 	u := openChapter(t, "en/articles/storage/#your-turn")
 	machine := u.player(len(u.book.page.figures) - 1)

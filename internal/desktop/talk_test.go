@@ -14,18 +14,15 @@ func TestPageDownMakesEachMoveAndThenShowsTheOtherWay(t *testing.T) {
 	u.press("F5")
 	require.True(t, u.os.fullscreen)
 	assert.NotContains(t, u.text(), "ships the goods", "a slide has no prose")
-	u.press("PageDown", "PageDown")
-	assert.Contains(t, u.text(), "1. The leader")
-	assert.NotContains(t, u.text(), "Correct.", "the question waits for the room")
-	u.press("Digit1")
-	assert.Contains(t, u.text(), "Not quite.")
-	u.press("PageDown")
-	assert.Contains(t, u.text(), "Correct.")
-	assert.Contains(t, u.text(), "Back as a follower")
-	u.press("PageDown")
-	assert.Contains(t, u.text(), "Caught up with the leader")
-	u.press("PageDown")
-	assert.Contains(t, u.text(), "The high watermark waits for the slowest copy")
+	endings := map[string]bool{}
+	for presses := 0; u.book.talk.at == 0; presses++ {
+		require.Less(t, presses, 10)
+		if first := u.player(0); first.Share() == 1 {
+			endings[first.Report.Control.Choice] = true
+		}
+		u.press("PageDown")
+	}
+	assert.Len(t, endings, 2)
 
 	u.press("PageDown", "PageUp")
 	assert.Zero(t, u.player(1).Position(), "PgUp starts a figure again")
@@ -34,6 +31,22 @@ func TestPageDownMakesEachMoveAndThenShowsTheOtherWay(t *testing.T) {
 	u.press("End", "Escape")
 	assert.False(t, u.os.fullscreen)
 	assert.Contains(t, u.text(), "Production checklist", "the text is at the last slide")
+}
+
+func TestAQuestionOfATalkWaitsForTheRoom(t *testing.T) {
+	u := openBlock(t, questionBlock)
+	u.press("F5", "PageDown", "PageDown")
+	assert.Contains(t, u.text(), "1 The leader", "the key is no part of the answer")
+	u.press("Digit1")
+	assert.NotContains(t, u.text(), "Not quite.", "a move is left")
+	u.press("PageDown")
+	assert.Contains(t, u.text(), "Not quite.")
+	assert.NotContains(t, u.text(), "Correct.")
+	u.press("PageDown")
+	assert.Contains(t, u.text(), "Correct.")
+	assert.False(t, u.RepeatsPaging())
+	u.press("Escape")
+	assert.True(t, u.RepeatsPaging())
 }
 
 func TestATalkBeginsWhereTheReaderIs(t *testing.T) {

@@ -122,8 +122,7 @@ func TestAChapterOnPaperShowsOutcomesAndAnswers(t *testing.T) {
 	const still = `f.querySelector("img").src.split("/").pop()`
 	printed := p.onPaper("f")
 	require.Len(t, printed, 1)
-	assert.NotEqual(t, eval[string](p, still), printed[0], "the still waits for the answer")
-	assert.Equal(t, eval[string](p, `f.getAttribute("printed")`), printed[0])
+	assert.Equal(t, eval[string](p, still), printed[0])
 
 	const replies = `[...document.querySelectorAll("[data-highwater] details p")]`
 	assertValue(p, false, replies+".some((p) => p.checkVisibility())")

@@ -22,8 +22,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// remote is a browser that is not Chromium, driven by the two commands of WebDriver that a reader's
-// first minute needs.
+// remote is a browser that is not Chromium, driven by a few commands of WebDriver.
 type remote struct {
 	t   *testing.T
 	run func(command string, params map[string]any) (json.RawMessage, error)
@@ -111,7 +110,7 @@ func firefox(t *testing.T) *remote {
 	}
 	require.NoError(t, read(&map[string]any{}), "its greeting")
 	names := map[string]string{"session": "WebDriver:NewSession", "navigate": "WebDriver:Navigate",
-		"script": "WebDriver:ExecuteScript"}
+		"script": "WebDriver:ExecuteScript", "actions": "WebDriver:PerformActions"}
 	r := &remote{t: t, run: func(command string, params map[string]any) (json.RawMessage, error) {
 		text, err := json.Marshal([]any{0, 1, names[command], params})
 		if err != nil {
@@ -142,7 +141,8 @@ func webkit(t *testing.T) *remote {
 	begin(t, []string{"WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS=1"}, path,
 		"--port="+fmt.Sprint(port))
 	at := fmt.Sprintf("http://127.0.0.1:%d/session", port)
-	paths := map[string]string{"session": "", "navigate": "/url", "script": "/execute/sync"}
+	paths := map[string]string{"session": "", "navigate": "/url", "script": "/execute/sync",
+		"actions": "/actions"}
 	r := &remote{t: t, run: func(command string, params map[string]any) (json.RawMessage, error) {
 		text, err := json.Marshal(params)
 		if err != nil {
@@ -180,9 +180,10 @@ func webkit(t *testing.T) *remote {
 	return r
 }
 
-// TestOtherBrowsers: in every engine the front door opens, a lesson plays to its next stop, and a
-// figure comes to life in an article.
+// TestOtherBrowsers: in every engine the front door opens, a lesson plays to its next stop, and
+// scenes and a machine can be played in an article.
 func TestOtherBrowsers(t *testing.T) {
+	post := publishPlayable(t)
 	for name, start := range map[string]func(*testing.T) *remote{
 		"Firefox/": firefox, "AppleWebKit/": webkit,
 	} {
@@ -207,6 +208,10 @@ func TestOtherBrowsers(t *testing.T) {
 			assert.NotEmpty(t, r.ask(`document.querySelector("#question .asked").textContent`))
 			r.visit(example(t))
 			r.await("a figure", `document.querySelector("highwater-figure").ready`)
+			r.visit(post)
+			r.playCards()
+			r.playHandle()
+			r.playMachine()
 		})
 	}
 }

@@ -34,7 +34,7 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 		press                 string // in the figure's shadow tree
 	}{
 		{"deleted-comes-back", "key-returns", "back", ".overlay .track"},
-		{"idempotence", "number", "once", "[role=switch][aria-checked=true]"},
+		{"idempotence", "number", "once", ".buttons [aria-pressed=false]"},
 		{"policies", "three-policies", "expired", ".overlay .track"},
 		{"reorder", "overtaking", "final-order", ".overlay :is(.track, [aria-pressed=false])"},
 	}

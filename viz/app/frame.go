@@ -93,7 +93,7 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 		in.Cue.Owner, in.Beside.Cue.Owner = "", "" // their outcomes stand side by side
 		in.Outcomes, in.Beside.Outcomes = nil, nil
 	}
-	if in.Machine == nil {
+	if in.Machine == nil && !s.output.stage.leaving {
 		in.Moves = s.sceneMoves(in)
 	}
 	s.addScene(in)

@@ -17,6 +17,8 @@ type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
 	slider  sliderTicks
+	// leaving is set while a stop is drawn without its moves, which would seem to press themselves.
+	leaving bool
 	// earlierStep is set while a machine is drawn as it was after that step.
 	earlierStep int
 }
@@ -52,7 +54,9 @@ func (s *Session) buildAtRest(f *draw.Frame, stop float32, size draw.Pt) *view.I
 func (s *Session) restage(f *draw.Frame, from, to float32, size draw.Pt) {
 	st := &s.output.stage
 	if key := (stagedMoment{s.run(), from, size}); st.endsFor != key {
+		st.leaving = true
 		s.buildAtRest(&st.ends[0], from, size)
+		st.leaving = false
 		s.build(&st.ends[1], to, size)
 		st.endsFor = key
 	}

@@ -163,12 +163,14 @@ func (s *Session) ticksOf(key sliderKey) sliderTicks {
 
 // cardsOf is nil unless each value has an outcome at the stop.
 func (s *Session) cardsOf(p *lesson.Param, stop string) *timestrip.Cards {
-	cards := &timestrip.Cards{Try: s.say("strip.card-try"), Shown: s.say("strip.card-shown")}
+	cards := &timestrip.Cards{Try: s.say("strip.card-try"), Shown: s.say("strip.card-shown"),
+		IsConfig: p.Title.In(string(s.lang)) == "`"+s.renamed(p.Title)+"`"}
 	for _, value := range s.figure.Ticks(s.run(), p) {
 		result := s.library.OutcomeWith(s.run(), p, value, stop, s.lang)
 		if result.Text == "" {
 			return nil
 		}
+		cards.IsConfig = cards.IsConfig && s.valueLabel(p, value) == value
 		cards.Results = append(cards.Results, result)
 	}
 	return cards

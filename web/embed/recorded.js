@@ -236,9 +236,9 @@ export class Recorded {
       const last = this.#stops[this.#stops.length - 1].frame;
       const again = fromStart || this.#frame >= last;
       if (again) this.#frame = 0;
+      else if (leaves) this.#frame++;
       const rests = again && !this.#moment?.offer?.machine;
-      const ahead = leaves ? this.#stopIndex + 1 : Math.ceil(this.#position);
-      this.#run(waits ? this.#nextWait(ahead) : last, rests ? this.#restAt(0) : 0);
+      this.#run(waits ? this.#nextWait(Math.ceil(this.#position)) : last, rests ? this.#restAt(0) : 0);
     });
   }
 

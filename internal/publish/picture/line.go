@@ -74,19 +74,14 @@ func (b lineBand) hold(frames []keyframe) {
 	}
 }
 
-// lineAt is the line of the stop that a moment shows or is on the way to.
+// lineAt is the line of the last stop at a moment. There is none on the way between two.
 func (b lineBand) lineAt(beat float64) string {
-	if len(b.lines) == 0 {
-		return ""
+	for i, stop := range slices.Backward(b.beats) {
+		if math.Abs(stop-beat) < beatTolerance {
+			return b.lines[i]
+		}
 	}
-	at := slices.IndexFunc(b.beats, func(stop float64) bool { return stop > beat-beatTolerance })
-	if at < 0 {
-		at = len(b.beats) - 1
-	}
-	for at+1 < len(b.beats) && b.beats[at+1] == b.beats[at] {
-		at++ // the picture is that of the last stop at a moment
-	}
-	return b.lines[at]
+	return ""
 }
 
 // under returns a copy of a frame with a line under it.

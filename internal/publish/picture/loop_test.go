@@ -79,6 +79,13 @@ func TestALineIsHeldUntilItCanBeRead(t *testing.T) {
 	assert.Equal(t, []keyframe{{0, 10}, {0, 290}, {1, 10}, {2, 300}}, frames)
 }
 
+func TestALineWaitsForItsStop(t *testing.T) {
+	band := lineBand{lines: []string{"Sent", "Written", "Lost"}, beats: []float64{0, 2, 2}}
+	for beat, want := range map[float64]string{0: "Sent", 1: "", 2: "Lost"} {
+		assert.Equal(t, want, band.lineAt(beat))
+	}
+}
+
 func TestOnlyTheStillOfALiveFigureHasAHandle(t *testing.T) {
 	text := "lesson id=x screen=replicas\nen: X\n\nparam n is=1 values=(1, 2)\nen: N\n\n" +
 		"cluster brokers=$n\nsay at=a\nen: A"

@@ -74,6 +74,9 @@ func (c *Card) Paint(k ui.Kit, b draw.Box) {
 	} else if c.Remark != "" {
 		priceText = c.Remark + " · " + priceText
 	}
+	if priceText == "" {
+		harm = rest
+	}
 	writeFitted(k, harm, c.Harm.Text,
 		k.T.Words(theme.Title).Bold().In(verdict.Ink(k.T, c.Harm.Tone)))
 	writeFitted(k, price, priceText, k.T.Words(theme.Body))

@@ -19,14 +19,21 @@ type Cards struct {
 	Results []subject.Outcome
 	// Try is the label of a closed card's button, and Shown stands on the one that is on screen.
 	Try, Shown string
+	// IsConfig is set if the control is named in code, and its values are shown as typed.
+	IsConfig bool
 }
 
-// The room between the cards, and on both sides of a title together, in points.
-const cardGap, titleMargins = 8, 26
+// The room between and beside the cards, and on both sides of a title together, in points.
+const cardGap, titleMargins = 8, 24
 
-func cardWidth(width float32) float32 { return (width - 2*margin - cardGap) / 2 }
+func cardWidth(width float32) float32 { return (width - 3*cardGap) / 2 }
 
-func (s *Strip) fullTitle(t Tick) string { return s.Slider.Label + ": " + t.Label }
+func (s *Strip) fullTitle(t Tick) string {
+	if s.Slider.Cards.IsConfig {
+		return s.Slider.Label + "=" + t.Label
+	}
+	return s.Slider.Label + ": " + t.Label
+}
 
 // cardsNameRow is the height of the control's name above the cards, or 0 if their titles have it.
 func (s *Strip) cardsNameRow(width float32) float32 {
@@ -47,7 +54,7 @@ func (s *Strip) cardsHeight(width float32) float32 {
 // drawCards returns their box.
 func (s *Strip) drawCards(k ui.Kit, b draw.Box) draw.Box {
 	b.H = s.cardsHeight(b.W)
-	name, row := b.Pad(margin, 0).CutTop(s.cardsNameRow(b.W), 0)
+	name, row := b.Pad(cardGap, 0).CutTop(s.cardsNameRow(b.W), 0)
 	group := draw.Group{ID: "control", Role: draw.RoleControl, Say: s.fullTitle(s.Slider.Handle),
 		Box: row}
 	paint := func() {
@@ -77,11 +84,14 @@ func (s *Strip) drawCard(k ui.Kit, b draw.Box, position int, title string) {
 		Price: subject.Outcome{Text: cards.Shown}, Harm: subject.Outcome{Text: "…"}}
 	card.Press = invite.Move{Line: pressLine(position), Label: cards.Try, Chosen: !card.Closed,
 		Urges: s.Slider.Urges || !s.Slider.Ahead}
-	card.Paint(k, b)
+	card.Paint(k, b.Inset(0.5)) // so that its edge is covered too
 
 	card.Closed, card.Press.Chosen = false, isShown
 	card.Harm = cards.Results[position]
 	card.Price.Text = card.Harm.Note
+	if k.T.Words(theme.Body).Bold().Width(card.Harm.Text)+titleMargins > b.W {
+		card.Price.Text = "" // the result needs its row
+	}
 	s.finding(k, tick.At, b, func() { k.At(draw.Over, func() { card.Paint(k, b) }) })
 }
 

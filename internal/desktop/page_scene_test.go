@@ -1,0 +1,77 @@
+package desktop
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"highwater/viz/app"
+	"highwater/viz/draw"
+)
+
+const questionBlock = "lesson: basics-replicas\nscene: takeover\nask: guess"
+
+// openBlock opens an article with one figure, which moves.
+func openBlock(t *testing.T, block string) *user {
+	post := tempFile(t, "post.md", "```highwater\n"+block+"\nlines: titles\n```\n")
+	u := launch(t, Options{Lang: "en", Args: []string{post}})
+	u.do("motion full")
+	u.rereadPage()
+	u.look()
+	return u
+}
+
+func (u *user) makeFirstMove() { u.click(u.player(0).Report.Offer.Moves[0].Name) }
+
+func TestAPredictionIsJudgedAfterThePictureHasShownIt(t *testing.T) {
+	u := openBlock(t, questionBlock)
+	assert.NotContains(t, u.text(), "PREDICT FIRST")
+	u.makeFirstMove()
+	u.makeFirstMove()
+	assert.Equal(t, "down", u.player(0).Report.Stop)
+	u.click(u.player(0).Quiz.Answers[0].Text)
+	assert.NotContains(t, u.text(), "Not quite.")
+	u.makeFirstMove()
+	assert.Contains(t, u.text(), "Not quite. It cannot lead at once")
+	u.click("A follower with its old log")
+	assert.Contains(t, u.text(), "Correct.")
+}
+
+func TestAQuestionBelowTheWindowHoldsNothing(t *testing.T) {
+	u := openBlock(t, questionBlock)
+	u.size = draw.P(760, 460)
+	u.makeFirstMove()
+	u.makeFirstMove()
+	assert.Equal(t, "moved", u.player(0).Report.Stop)
+}
+
+func TestACardKeepsTheResultThatHasBeenSeen(t *testing.T) {
+	u := openBlock(t, "lesson: high-watermark\nscene: min-isr")
+	values := u.player(0).Report.Control.Positions
+	u.makeFirstMove()
+	assert.NotContains(t, u.text(), values[1].Outcome)
+	u.makeFirstMove()
+	assert.NotContains(t, u.text(), values[0].Outcome)
+	u.click(values[0].Label, "Take back")
+	assert.Contains(t, u.text(), values[0].Outcome)
+	assert.Contains(t, u.text(), values[1].Outcome)
+}
+
+func TestAHandleShowsTheThresholdThatItCrossesAndPlaysWhenLetGo(t *testing.T) {
+	u := openBlock(t, "lesson: deleted-comes-back\nscene: key-returns")
+	assert.NotContains(t, u.text(), "25 h")
+	rail := u.find(u.player(0).Report.Control.Label)
+	u.Pointer(rail.X+1, rail.Mid().Y, app.PointerDown)
+	assert.Contains(t, u.text(), "25 h")
+	u.Pointer(rail.X+1, rail.Mid().Y, app.PointerUp)
+	assert.True(t, u.player(0).Report.Playing)
+	assert.Equal(t, "first-pass", u.player(0).Report.Stop)
+}
+
+func TestTabReachesAMoveThatIsNotDrawnYet(t *testing.T) {
+	u := openBlock(t, "lesson: transactions\nscene: atomic")
+	move := u.player(0).Report.Offer.Moves[0].Name
+	u.do("motion none")
+	u.rereadPage()
+	u.tabToPage(move)
+}

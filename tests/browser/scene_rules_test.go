@@ -1,0 +1,106 @@
+//go:build full
+
+package browser
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+)
+
+const (
+	cardsBlock  = "lesson: high-watermark\nscene: min-isr\nlines: titles"
+	handleBlock = "lesson: deleted-comes-back\nscene: key-returns\nlines: titles"
+
+	otherCard   = ".buttons [aria-pressed=false]"
+	figurePlays = `part("f", ".play[data-state=playing]")`
+	lineText    = `part("f", ".line").textContent`
+	atLastStop  = `((s) => s.getAttribute("aria-valuenow") === s.getAttribute("aria-valuemax"))(
+		part("f", ".row .slider"))`
+	// findingsShown counts the places of the control's axis whose results can be seen.
+	findingsShown = `new Set([...f.shadowRoot.querySelectorAll(".live [style*=opacity]")]
+		.filter((e) => getComputedStyle(e).opacity > 0).map((e) => e.style.opacity)).size`
+)
+
+// inBothEngines opens a block as a recording, and in the simulator.
+func inBothEngines(t *testing.T, block string, check func(*testing.T, *tab)) {
+	t.Run("recorded", func(t *testing.T) {
+		p := openPost(t, setup{}, block)
+		check(t, p)
+		p.assertNoSimulator()
+	})
+	t.Run("simulated", func(t *testing.T) {
+		p := openPost(t, setup{}, block)
+		p.do(`f.setAttribute("lang", "ru")`)
+		p.await("the simulator", frameCount+" && f.ready")
+		check(t, p)
+	})
+}
+
+func TestACardResumesWhereTheRunsPartAndBothResultsStay(t *testing.T) {
+	inBothEngines(t, cardsBlock, func(t *testing.T, p *tab) {
+		p.pressPart(moveButton("third"))
+		p.awaitDecision("second")
+		assertValue(p, 0, findingsShown)
+		p.pressPart(moveButton("second"))
+		p.await("no line on the way", figurePlays+" && !"+lineText)
+		p.awaitEnd()
+		assertValue(p, 1, findingsShown)
+
+		p.do("heard.length = 0")
+		p.pressPart(otherCard)
+		p.await("both results", findingsShown+" === 2")
+		assert.NotContains(t, eval[[]string](p, "heard.map((m) => m.stop)"), "three")
+		p.pressPart(".back")
+		p.awaitDecision("second")
+		assertValue(p, 2, findingsShown)
+	})
+}
+
+func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
+	inBothEngines(t, handleBlock, func(t *testing.T, p *tab) {
+		rail := p.partBox(".overlay .track")
+		assertValue(p, 0, findingsShown)
+		x, y := rail.mid()
+		p.drag([][2]float64{{x, y}, {rail.X, y}}, func(int) { p.awaitEnd() })
+		p.await("a stop on the way", figurePlays+` && lastMoment("f").stop === "forgotten" && `+
+			announcedText+" === "+lineText)
+		assert.Positive(t, eval[int](p, findingsShown))
+	})
+}
+
+func TestAQuestionHoldsAFigureOnlyOnScreenAndTakesNoMove(t *testing.T) {
+	for height, holds := range map[int]bool{700: false, 1200: true} {
+		p := openPost(t, setup{w: 390, h: int64(height)},
+			"lesson: basics-replicas\nscene: takeover\nask: guess\nlines: titles")
+		p.pressPart(moveButton("send"))
+		p.assertHidden("#f + *")
+		p.pressPart(moveButton("leader"))
+		if holds {
+			p.await("the question", figureRests+` && lastMoment("f").stop === "down"`)
+			p.click("#f + * summary")
+		}
+		p.awaitDecision("start")
+		const judged = `!!document.querySelector("#f + * [open]")`
+		assertValue(p, false, judged)
+		p.pressPart(moveButton("start"))
+		p.awaitEnd()
+		assertValue(p, holds, judged)
+	}
+}
+
+func TestTabReachesTheMovesOfASceneThatHasNotStarted(t *testing.T) {
+	p := openPost(t, setup{}, cardsBlock)
+	p.do(`{ const copy = f.parentNode.cloneNode(true);
+		f.parentNode.remove();
+		document.querySelector("main").append(copy); }`)
+	p.partBox(".ahead")
+	assertValue(p, false, "f.ready")
+	p.press(kb.Tab)
+	for _, move := range []string{"third", "second"} {
+		p.await("the focus", `f.shadowRoot.activeElement?.value === "move `+move+`"`)
+		p.press(kb.Enter)
+	}
+	p.awaitEnd()
+}
