@@ -115,5 +115,10 @@ func (f *flow) drawMTRO() {
 	if agreed.MTRO < 0 {
 		marker.Label, marker.Hollow = f.in.Say("replicas.no-limit", "name", "MTRO"), true
 	}
+	for _, c := range leader.window.Cols {
+		if c.From < limit && limit < c.To { // it would cross the number on a pile
+			limit = c.From
+		}
+	}
 	f.drawPole(marker, leader.window.way(limit, limit, 1), row)
 }

@@ -4,18 +4,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"highwater/viz/strip"
 )
 
-func TestSpareColumnsShowTheNewestGaps(t *testing.T) {
-	for _, c := range []struct {
-		name       string
-		kept, want []int64
-		start      int64
-	}{
-		{name: "no column is spare", kept: []int64{9, 7, 5, 0}, want: []int64{9, 7, 5, 0}},
-		{name: "two are spare", kept: []int64{9, 0}, want: []int64{9, 8, 7, 0}},
-		{name: "nothing is before the start", kept: []int64{9}, start: 8, want: []int64{9, 8}},
-	} {
-		assert.Equal(t, c.want, withGaps(c.kept, c.start, 10, 4), c.name)
-	}
+func TestEveryKeptRecordHasAColumnAndOnlyRemovedOnesAreLeftOut(t *testing.T) {
+	singles, kept := []int64{0, 4, 9}, []int64{0, 1, 3, 7, 9, 11, 12}
+	want := []strip.Column{{From: 0, To: 1}, {From: 1, To: 4}, {From: 4, To: 5}, {From: 7, To: 8},
+		{From: 9, To: 10}, {From: 11, To: 13}}
+	assert.Equal(t, want, columnsOf(singles, kept))
 }
