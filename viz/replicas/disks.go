@@ -2,7 +2,7 @@ package replicas
 
 import (
 	"fmt"
-"slices"
+	"slices"
 
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
@@ -23,6 +23,7 @@ const (
 
 // usage is what a partition takes on its leader's disk, in bytes.
 type usage struct {
+	broker             string
 	values, tombstones float32
 	// overdue are the further tombstones that have expired, and that only the MTRO keeps.
 	overdue float32
@@ -48,7 +49,7 @@ func usages(in *view.Input) (list []usage) {
 }
 
 func (s *scene) usageOf(l *lane) usage {
-	u := usage{coordinated: l.agreed != nil}
+	u := usage{broker: l.Node.String(), coordinated: l.agreed != nil}
 	if u.coordinated {
 		u.holder = int(s.slowest(tombstoneRound).Node.Local())
 	}
@@ -82,31 +83,38 @@ func drawDisks(k ui.Kit, in *view.Input, area draw.Box) {
 		}
 		return max(most*spare, 1)
 	})
-	count := float32(cluster.Clusters(in.After))
-	pitch := min(area.H/count, diskTitle+diskHeight+diskGap)
-	if in.Bare {
-		in.Need(area.H, count*(diskTitle+diskHeight+diskGap))
-	} else {
-		in.Need(area.H, count*(diskTitle+diskLeast+diskGap))
+	area = area.Pad(max(area.W-diskWidthMost, 0)/2, 0)
+	list := usages(in)
+	var outcomes float32
+	for _, u := range list {
+		outcomes += in.OutcomeRoom(area.W, u.broker).Y
 	}
-	area = area.Pad(max(area.W-diskWidthMost, 0)/2, (area.H-float32(count*pitch))/2)
-	for i, u := range usages(in) {
+	count, least := float32(max(len(list), 1)), float32(diskLeast)
+	if in.Bare {
+		least = diskHeight
+	}
+	in.Need(area.H, float32(count*(diskTitle+least+diskGap))+outcomes)
+	pitch := min((area.H-outcomes)/count, diskTitle+diskHeight+diskGap)
+	area = area.Pad(0, (area.H-outcomes-float32(count*pitch))/2)
+	for _, u := range list {
 		var row draw.Box
-		row, area = area.CutTop(pitch-diskGap, diskGap)
-		u.draw(k, in, row, capacity, i)
+		row, area = area.CutTop(pitch+in.OutcomeRoom(area.W, u.broker).Y, 0)
+		u.draw(k, in, row, capacity)
 	}
 }
 
-func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32, index int) {
+func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
 	name := "Apache Kafka"
 	if u.coordinated {
 		name = "Redpanda"
 	}
 	count := fmt.Sprint(u.count, " ", in.Say("cell.tombstones", "n", u.count))
-	group := draw.Group{ID: fmt.Sprint("disk-", index), Role: draw.RoleBroker, Box: row,
+	group := draw.Group{ID: u.broker, Role: draw.RoleBroker, Box: row,
 		Say: name + ", " + count, Names: subject.NameLog}
 	k.Group(group, func() {
-		title, disk := row.CutTop(min(diskTitle, row.H/2), 0)
+		outcome, rest := row.CutBottom(in.OutcomeRoom(row.W, u.broker).Y, diskGap)
+		in.DrawOutcome(k, outcome, u.broker)
+		title, disk := rest.CutTop(min(diskTitle, rest.H/2), 0)
 		words := k.T.Words(theme.Body).In(k.T.Mute)
 		_, title = title.CutLeft(view.Whole(k, title, k.T.Words(theme.Lead).Bold(), name), sideGap)
 		_, title = title.CutRight(view.Whole(k, title, words.At(draw.End), count), sideGap)
