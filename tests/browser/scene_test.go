@@ -34,8 +34,8 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 		press                 string // in the figure's shadow tree
 	}{
 		{"deleted-comes-back", "key-returns", "back", ".overlay .track"},
-		{"idempotence", "number", "once", "[role=switch][aria-checked=true]"},
-		{"policies", "three-policies", "expired", ".overlay .track"},
+		{"idempotence", "number", "once", ".buttons [aria-pressed=false]"},
+		{"price-of-safety", "full-disk", "filled", ".overlay .track"},
 		{"reorder", "overtaking", "final-order", ".overlay :is(.track, [aria-pressed=false])"},
 	}
 	markdown := "# Сцены\n\n"

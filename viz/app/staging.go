@@ -17,6 +17,8 @@ type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
 	slider  sliderTicks
+	// leaving is set while a stop is drawn without its moves, which would seem to press themselves.
+	leaving bool
 	// earlierStep is set while a machine is drawn as it was after that step.
 	earlierStep int
 }
@@ -52,7 +54,9 @@ func (s *Session) buildAtRest(f *draw.Frame, stop float32, size draw.Pt) *view.I
 func (s *Session) restage(f *draw.Frame, from, to float32, size draw.Pt) {
 	st := &s.output.stage
 	if key := (stagedMoment{s.run(), from, size}); st.endsFor != key {
+		st.leaving = true
 		s.buildAtRest(&st.ends[0], from, size)
+		st.leaving = false
 		s.build(&st.ends[1], to, size)
 		st.endsFor = key
 	}
@@ -73,12 +77,14 @@ func (s *Session) noteHandle(in *view.Input, f *draw.Frame) {
 	}
 	handle := &Handle{Rail: [4]float32{rail.X / size.X, rail.Y / size.Y, rail.W / size.X,
 		rail.H / size.Y}}
-	if form := strip.Slider.Form; form != subject.Handle {
+	if strip.Slider.Cards != nil {
+		handle.Form = string(subject.Buttons)
+	} else if form := strip.Slider.Form; form != subject.Handle {
 		handle.Form = string(form)
 	}
 	if strip.Slider.Form == subject.Arrows {
 		handle.Preview = s.previewStop(in.Cue.Scene.Name)
-	} else if stop := s.controlDecision(); stop >= 0 {
+	} else if stop := s.figure.Parting(&s.library, s.run()); stop >= 0 {
 		handle.Preview = s.run().Stops[stop].ID
 	}
 	s.output.handleShare = strip.HandleShare()

@@ -33,6 +33,9 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
 	if p != nil {
 		s.addSlider(&race, p, stop)
+		if race.Slider != nil && len(race.Intervals) == 0 && in.Cue.Parts.Names("mtro") {
+			race.Slider.OnBar = s.output.stage.slider.onBar
+		}
 		// The lanes have their places from the start, and their bars from the stop that names them.
 		if now := r.StopAhead(s.playhead.Beat); now < stop && !s.figure.IsBare() &&
 			len(r.Stops[now].Picture.Time) == 0 {
@@ -100,6 +103,8 @@ type sliderTicks struct {
 	handle timestrip.Tick
 	ticks  []timestrip.Tick
 	others [][]interval.Interval
+	onBar  *timestrip.OnBar
+	cards  *timestrip.Cards
 }
 
 func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
@@ -119,9 +124,11 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	race.Harmless = r.OutcomeAt(r.StopBeat(stop), s.lang).Tone == subject.Good
 	race.Slider = &timestrip.Slider{Label: s.renamed(p.Title), Handle: known.handle,
 		Ready: ready, Form: r.FormOf(p, stop), Pending: s.choiceIsPending(p, stop),
-		Ahead: r.StopAt(s.playhead.Beat) < stop}
+		Ahead: r.StopAt(s.playhead.Beat) < stop, HasFindings: s.figure.IsBare(),
+		Cards: known.cards}
 	if rests := s.playhead.RestingStop(true); rests >= 0 && s.figure.IsBare() && s.figure.Waits() {
-		race.Slider.Urges = rests == s.controlDecision() && len(s.figure.MovesAt(r, rests)) == 0
+		race.Slider.Urges = slices.Contains(s.decisions(), rests) &&
+			len(s.figure.MovesAt(r, rests)) == 0
 	}
 	if judged {
 		race.Slider.Thresholds = s.thresholds(race, p, r.Stops[stop].ID)
@@ -149,10 +156,31 @@ func (s *Session) ticksOf(key sliderKey) sliderTicks {
 	for _, value := range s.figure.Ticks(r, p) {
 		found.ticks = append(found.ticks, tick(value))
 	}
+	if key.judged && s.figure.IsBare() && r.FormOf(p, key.stop) == subject.Handle {
+		found.onBar = mccoSetBy(p, s.figure.RunsOf(&s.library, r, p), id)
+	}
 	if !s.sliderDeferred {
 		found.others = s.figure.IntervalsByValue(&s.library, r, p, r.Stops[key.timed].ID)
 	}
+	if key.judged && s.figure.HasCards(r, p, key.stop) {
+		found.cards = s.cardsOf(p, id)
+	}
 	return found
+}
+
+// cardsOf is nil unless each value has an outcome at the stop.
+func (s *Session) cardsOf(p *lesson.Param, stop string) *timestrip.Cards {
+	cards := &timestrip.Cards{Try: s.say("strip.card-try"), Shown: s.say("strip.card-shown"),
+		IsConfig: p.Title.In(string(s.lang)) == "`"+s.renamed(p.Title)+"`"}
+	for _, value := range s.figure.Ticks(s.run(), p) {
+		result := s.library.OutcomeWith(s.run(), p, value, stop, s.lang)
+		if result.Text == "" {
+			return nil
+		}
+		cards.IsConfig = cards.IsConfig && s.valueLabel(p, value) == value
+		cards.Results = append(cards.Results, result)
+	}
+	return cards
 }
 
 // thresholds are those found so far at which the race passes one of its limits. A tone may also

@@ -113,6 +113,8 @@ type Slider struct {
 	Handle     Tick
 	Thresholds []Tick
 	Ready      bool
+	// OnBar is nil unless the picture can carry the handle.
+	OnBar *OnBar
 	// Form is a handle if empty.
 	Form subject.Form
 	// Pending is set while no button is pressed: the choice has made no difference yet.
@@ -121,6 +123,10 @@ type Slider struct {
 	Urges bool
 	// Ahead is set before the stop at which the value is reached.
 	Ahead bool
+	// HasFindings is set in a figure, whose player hides what the values lead to at first.
+	HasFindings bool
+	// Cards, if set, replace its switch or its buttons.
+	Cards *Cards
 }
 
 // Plain returns the strip of a slider whose value is no interval: a bar up to evenly spaced values.
