@@ -38,12 +38,17 @@ func latestDamageFact(w *world.World, kind, what string) value {
 	switch what {
 	case "ago":
 		return value{n: int64(w.Now - foundAt), time: true, none: latest.Count == 0}
+	case "cause":
+		return value{name: cmp.Or(string(latest.Cause.Reason), "no-damage")}
 	case "leader":
 		return value{n: int64(latest.Cause.Leader.Local()), none: latest.Cause.Leader == 0}
 	}
 	var values []string
 	for _, r := range latest.Records {
 		values = append(values, cmp.Or(r.Value, r.Key))
+	}
+	if what == "last" {
+		values = values[max(len(values)-1, 0):]
 	}
 	return valuesFact(values)
 }

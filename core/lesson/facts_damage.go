@@ -12,7 +12,7 @@ var damageKinds = []string{"lost", "duplicated", "reordered", "skipped", "reread
 // damageFact describes the first remembered damage of a kind: its reason, its number of records and
 // their first offset.
 func damageFact(w *world.World, kind, fact, what string) (value, error) {
-	if what == "ago" || what == "leader" || what == "latest" {
+	if slices.Contains([]string{"ago", "leader", "latest", "last", "cause"}, what) {
 		return latestDamageFact(w, kind, what), nil
 	}
 	all := w.Damage()

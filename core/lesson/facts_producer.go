@@ -31,6 +31,9 @@ func producerFact(w *world.World, p *world.Producer, fact, what string) (value, 
 	case "throughput":
 		return throughputFact(w, p)
 	}
+	if v, ok := attemptFact(w, p, what); ok {
+		return v, nil
+	}
 	var wire, queue, retrying, idempotent int64
 	for i := range p.Client.Partitions {
 		wire += int64(len(p.Client.Partitions[i].Net))

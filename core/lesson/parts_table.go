@@ -132,6 +132,7 @@ var partsByScreen = []struct {
 		{"leader", "the broker that leads each partition"},
 		{"transactions", "‡ the LSO in place of the offsets; transactions and isolation levels"},
 		{"table", "‡ in a consumer, only the last value that it has read for each key"},
+		{"requests", "‡ in a machine, each batch's request, and the numbers that the leader knows"},
 		{"hash", "‡ in a producer, how the hash of its latest key picks the partition"},
 		{"segments", "‡ a bracket under the records of each segment"},
 		{"watermarks", "‡ the leader's high watermark, through all replicas"},

@@ -132,7 +132,7 @@ func (l *Lesson) renamable(commands []string, set []Setting) (known renamable) {
 			continue
 		}
 		known.topics = append(known.topics, c.Topic)
-		for _, name := range []string{c.Topic, c.Who, c.Group, c.Key} {
+		for _, name := range append([]string{c.Topic, c.Who, c.Group, c.Key}, c.KeyNames...) {
 			add(&known.names, name)
 		}
 		add(&known.values, valuePrefix+ln.Value("value"))

@@ -70,6 +70,8 @@ func (l Line) Command() (world.Command, error) {
 		return l.reassign(c)
 	case "store":
 		return l.store(c), nil
+	case "restart":
+		return l.restart(c)
 	case "add-mirror":
 		c.Verb, c.How = world.AddMirror, l.Value("mirrormaker")
 	case "abort-transaction":
@@ -80,6 +82,16 @@ func (l Line) Command() (world.Command, error) {
 		if c.Verb = simple(l.Verb); c.Verb == world.NoVerb {
 			return l.failure(c)
 		}
+	}
+	return c, nil
+}
+
+// restart refuses the arguments of a producer and of a group member together.
+func (l Line) restart(c world.Command) (world.Command, error) {
+	c.Verb, c.How = world.RestartClient, l.Value("resend")
+	if a, ok := l.Get("after"); ok && c.How != "" {
+		return c, &Error{Key: ErrTogether, Col: a.Col, Got: "after", Form: FormWithout,
+			Want: "resend"}
 	}
 	return c, nil
 }
@@ -216,8 +228,6 @@ func simple(verb string) world.Verb {
 		return world.FlushClient
 	case "crash":
 		return world.CrashClient
-	case "restart":
-		return world.RestartClient
 	case "close":
 		return world.CloseClient
 	default:
@@ -269,6 +279,9 @@ func (l Line) produce(c world.Command) (world.Command, error) {
 	c.First = l.Number("first", 0)
 	if a, ok := l.Get("key"); ok {
 		c.Key, c.HasKey = a.Text(), true
+	}
+	if a, ok := l.Get("customers"); ok {
+		c.KeyNames = a.Vals
 	}
 	c.Value = l.Value("value")
 	c.Size = l.Number("size", -1)
@@ -421,6 +434,11 @@ func (l Line) together(c world.Command) error {
 		}
 		return &Error{Key: ErrTogether, Col: a.Col, Got: name, Form: FormWithout,
 			Want: with}
+	}
+	for _, name := range []string{"records", "first", "key", "value", "size", "tombstone"} {
+		if err := clash(name, "customers"); err != nil && len(c.KeyNames) > 0 {
+			return err
+		}
 	}
 	if len(c.Records) > 0 {
 		for _, name := range []string{"count", "first", "key", "value", "size", "fill",

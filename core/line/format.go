@@ -31,7 +31,7 @@ func Format(c world.Command) string {
 	case world.Produce:
 		b.words("produce", c.Who, c.Topic).records(c)
 	case world.Send:
-		b.words("send", c.Who, c.Topic).records(c)
+		b.words("send", c.Who, c.Topic).list("customers", c.KeyNames).records(c)
 	case world.Consume:
 		b.words("consume", c.Who, c.Topic).part(c)
 		if c.Committed {
@@ -110,7 +110,7 @@ func (b *builder) rest(c world.Command) {
 	case world.MakeProducer:
 		b.words("producer", c.Who)
 	case world.RestartClient:
-		b.words("restart", c.Who).span("after", c.Span, 0)
+		b.words("restart", c.Who).span("after", c.Span, 0).flag("resend", c.How != "")
 	case world.CrashClient:
 		b.words("crash", c.Who)
 	case world.CloseClient:

@@ -114,9 +114,9 @@ func clusterVerbs() []Verb {
 		{Name: "produce", Help: "Sends records and waits for all the results, in a single step.",
 			Args: append([]Spec{place("client", IsName), place("topic", IsName)}, records()...)},
 		{Name: "send", Help: "Calls send without waiting for the result. brief hides the " +
-			"output.",
+			"output. customers= sends the next order numbers, with these keys in turn.",
 			Args: append([]Spec{place("client", IsName), place("topic", IsName),
-				{Name: "brief", Kind: IsFlag}}, records()...)},
+				{Name: "brief", Kind: IsFlag}, {Name: "customers", Kind: IsList}}, records()...)},
 		{Name: "txn", Help: "Calls initTransactions, beginTransaction, sendOffsetsToTransaction " +
 			"(with the position of=CONSUMER), commitTransaction or abortTransaction. Waits " +
 			"for the result unless async is given.",
@@ -290,8 +290,10 @@ func networkVerbs() []Verb {
 		{Name: "close", Help: "Shuts a group member or MirrorMaker down cleanly.",
 			Args: []Spec{place("client", IsName)}},
 		{Name: "restart", Help: "Restarts a client or MirrorMaker, discarding its in-memory " +
-			"state. A group member stays down for the time in after.",
+			"state. A group member stays down for the time in after. With resend, a running " +
+			"producer's application sends the records without a result again.",
 			Settings: true,
-			Args:     []Spec{place("client", IsName), {Name: "after", Kind: IsSpan}, on()}},
+			Args: []Spec{place("client", IsName), {Name: "after", Kind: IsSpan},
+				{Name: "resend", Kind: IsFlag}, on()}},
 	}
 }

@@ -51,6 +51,9 @@ func (s *step) count(e *event.Event) {
 		case mirror.State(e.From) == mirror.Stopped:
 			s.w.EditAudit().MirrorRestarted(tp, e.Peer.Cluster())
 		}
+	case e.Kind == event.Duplicate && e.Peer.IsClient():
+		audit.Recognised(s.w.EditAudit(), e.Peer,
+			audit.Recognition{At: s.w.Now, Range: audit.Range{TP: tp, From: e.From, To: e.To + 1}})
 	case e.Kind == event.ClientRetry && e.Node.IsClient():
 		s.w.EditAudit().Retried(e.Node, tp, api.BatchID(e.From), e.Code)
 	default:

@@ -78,7 +78,7 @@ func (s *step) makeGroup(m *world.Member) {
 func (s *step) forMember(c *world.Command) bool {
 	switch c.Verb {
 	case world.RestartClient:
-		return s.w.Member(c.Who) != nil || c.Span > 0
+		return s.w.Member(c.Who) != nil && c.How != "resend" || c.Span > 0
 	case world.CrashClient, world.CloseClient, world.CommitOffset:
 		return s.w.Member(c.Who) != nil
 	}

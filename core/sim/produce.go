@@ -54,7 +54,11 @@ func (s *step) produce(c *world.Command) error {
 	tp := api.TP{Topic: topic, Partition: c.Part}
 	for i := range n {
 		s.runUntil(start.Add(api.Span(i) * c.Span))
-		s.call(id, tp, makeRecord(c, i))
+		r := makeRecord(c, i)
+		if sent, keys := s.client(id).Sent, c.KeyNames; len(keys) > 0 {
+			r.Key, r.Value = []byte(keys[sent%int64(len(keys))]), []byte("#"+itoa(sent+1))
+		}
+		s.call(id, tp, r)
 	}
 	if s.quiet {
 		s.drain(id)
@@ -76,6 +80,9 @@ func (s *step) room(bytes int64) error {
 // weight is about how many bytes the n records of a command take.
 func weight(c *world.Command, n int64) int64 {
 	total := n * (recordBytes + int64(len(c.Key)+len(c.Value)) + max(c.Size, 0))
+	for _, key := range c.KeyNames {
+		total += n * int64(len(key))
+	}
 	for i := range c.Records {
 		total += int64(len(c.Records[i].Key) + len(c.Records[i].Value))
 	}

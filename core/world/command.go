@@ -212,7 +212,7 @@ type Command struct {
 	HotPercent int64
 	// Customers says that background records are the orders of the book's customers.
 	Customers bool
-	// KeyNames replace the first keys of background records.
+	// KeyNames replace the first keys of background records, or are the customers of a Send.
 	KeyNames []string
 	// Group is a consumer's group.id.
 	Group string

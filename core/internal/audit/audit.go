@@ -42,6 +42,7 @@ type Audit struct {
 	fetches  []Fetch
 	flows    []flowState
 	// Clones share these lists.
+	retries       []Retries
 	subscriptions []subscription
 	mirrors       []Mirror
 	latestRun     *Run

@@ -104,6 +104,7 @@ const (
 	lateRequest      Reason = "late-request"      // it arrived over an abandoned connection
 	newProducerEpoch Reason = "new-epoch"         // the retry had another producer ID or epoch
 	noProducerState  Reason = "no-producer-state" // the leader could not check the sequence
+	resent           Reason = "resent"            // by the application, after a restart
 	makerRestarted   Reason = "maker-restart"     // MirrorMaker 2 went on from its stored offsets
 	makerRetried     Reason = "maker-retry"       // its producer is not idempotent
 	makerLoop        Reason = "maker-loop"        // two of them copy a topic back and forth

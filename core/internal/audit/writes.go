@@ -26,6 +26,7 @@ type Write struct {
 	// Data is the batch. The log shares these bytes.
 	Data []byte
 
+	at       api.Time
 	process  process
 	previous *Write
 }
@@ -62,6 +63,7 @@ type stream struct {
 
 // Retried notes that a producer is going to send a batch again.
 func (a *Audit) Retried(producer api.NodeID, tp api.TP, batch api.BatchID, code errcode.Code) {
+	a.changeRetries(producer, func(r *Retries) { r.Count++ })
 	if s := a.stream(a.running(producer), tp); s.retryOf(batch) == nil {
 		s.retries = remember(s.retries, retry{batch, code})
 	}
@@ -111,6 +113,7 @@ func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, l *log.Log)
 			w.MaxInFlight = s.latest.MaxInFlight
 		}
 	}
+	w.at, w.process, w.previous = now, sender, s.latest
 	var related *Write
 	duplicate := false
 	if w.Batch <= s.maxBatch || w.Order > 0 && w.Order < s.maxOrder {
@@ -123,11 +126,10 @@ func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, l *log.Log)
 	if duplicate {
 		a.Duplicated += w.To - w.From
 		a.reportWrite(now, Duplicated, &w, related, s.retryOf(w.Batch))
-	} else if related != nil {
+	} else if !a.reportResent(&w, l) && related != nil {
 		a.Reordered += w.To - w.From
 		a.reportWrite(now, Reordered, &w, related, s.retryOf(w.Batch))
 	}
-	w.process, w.previous = sender, s.latest
 	s.latest, s.maxBatch, s.maxOrder = &w, max(s.maxBatch, w.Batch), max(s.maxOrder, w.Order)
 	a.reachedLog(&w)
 	if slices.Contains(s.failed, w.Batch) {

@@ -114,6 +114,7 @@ var causes = []struct {
 
 	// Duplicated and reordered records.
 	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},
+	{"resent", []cure{deduplicate}},
 	{"retry/reordered late-request/reordered", []cure{idempotence, oneInFlight}},
 
 	// Skipped records, and those read twice.
