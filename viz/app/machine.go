@@ -92,6 +92,10 @@ func (s *Session) machineMoves(in *view.Input, now *player.State, all bool) (lis
 				m.Line += " on=" + place.argument
 			}
 			m.Chosen = move.Chosen(w, r.Timeline, now.Step)
+			if r.HasCards() && replay.IsOnMessage(move) { // it stands still, under the picture
+				m.Object, m.Name = "", m.Label
+				m.Chosen = s.game != nil && !all && s.game.Awaits(move.ID)
+			}
 			m.Urges = !r.Forked && (i == 0 || move.On == subject.AnyRecord)
 			if s.game != nil && s.game.HasMoves() && !all {
 				m.Urges = s.game.View(s.texts, s.lang).IsAboutToPress(m.Line)
@@ -121,7 +125,10 @@ func movePlaces(w *world.World, move *lesson.Move) (places []movePlace) {
 			continue
 		}
 		prefix := w.PartName(tp.Topic, tp.Partition) + "/" + leader.String() + "/"
-		for offset := max(l.EndOffset-recordsInView, l.LogStart); offset < l.EndOffset; offset++ {
+		for offset := l.LogStart; offset < l.EndOffset; offset++ {
+			if offset > l.LogStart {
+				offset = max(offset, l.EndOffset-recordsInView)
+			}
 			number := itoa(int(offset))
 			places = append(places, movePlace{argument: number, object: prefix + number})
 		}

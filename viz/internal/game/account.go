@@ -60,6 +60,12 @@ func (w writer) account() (a Account) {
 		}
 	}
 	r, step, stop := w.followed, w.followedAt, w.worlds[w.shown].stop()
+	isBusy := func(p *world.Producer) bool { return p.Pending() > 0 }
+	for _, p := range w.waiting() {
+		if p.Object == replay.Next && !slices.ContainsFunc(r.World(step).Producers, isBusy) {
+			return Account{Text: w.say("machine.waits", "move", markup.Escape(w.pinOf(p).Verb))}
+		}
+	}
 	var kind string
 	a.Text, a.because, kind = stop.Game.Account(r.World(step), r.Timeline, step, string(w.lang))
 	notables := r.World(step).Notables().List

@@ -194,7 +194,7 @@ func (w writer) pinOf(p replay.Press) machine.Pin {
 		return machine.Pin{Verb: verb}
 	}
 	pin := machine.Pin{Verb: markup.Plain(move.Title.In(string(w.lang)))}
-	if replay.IsOnMessage(move) || move.On == subject.AnyRecord {
+	if replay.IsOnMessage(move) && p.Object != replay.Next || move.On == subject.AnyRecord {
 		pin.Object = p.Object[strings.IndexByte(p.Object, '=')+1:]
 	}
 	for _, id := range cluster.Brokers(w.worlds[w.shown].moment.World) {

@@ -30,6 +30,7 @@ const (
 	Damaged                 // records; Name is the kind of damage
 	Judged                  // the harm on the card has become Name
 	Missed                  // a press could not be made
+	Made                    // a press has acted
 )
 
 // Note is something that has happened in a course.
@@ -39,7 +40,7 @@ type Note struct {
 	Name string
 	// Result is that of a dare.
 	Result lesson.Say
-	// Press is the index of one that was missed, and Err the reason.
+	// Press is the index of one that was made or missed, and Err the reason.
 	Press int
 	Err   error
 }
@@ -177,6 +178,7 @@ func (c *Course) makeDuePresses() {
 	for _, i := range due {
 		switch err := c.makePress(c.script[i]); {
 		case err == nil:
+			c.note(Note{Kind: Made, Press: i})
 			c.observe()
 		case errors.Is(err, ErrNotOffered) && c.mayWait(c.script[i]):
 			c.waiting = append(c.waiting, i)
@@ -190,7 +192,8 @@ func (c *Course) makeDuePresses() {
 }
 
 func (c *Course) mayWait(p Press) bool {
-	return c.at < p.At+patience && slices.ContainsFunc(c.stop.Moves,
+	isExpected := c.at < p.At+patience || p.isComing(c.player.World())
+	return isExpected && slices.ContainsFunc(c.stop.Moves,
 		func(m lesson.Move) bool { return m.ID == p.Move && IsOnMessage(&m) })
 }
 
@@ -219,8 +222,11 @@ func (c *Course) commandsOf(p Press) ([]string, error) {
 	if p.Move == Typed {
 		return []string{p.Object}, nil
 	}
+	if p.Object == Next {
+		p.sentFrom = c.player.World().Now.Add(p.At - c.at)
+	}
 	target, found := p.In(c.stop, c.player.World(), c.player.Timeline(), c.player.Len())
-	if !found {
+	if !found || IsOnMessage(target.Move) && target.Name == "" {
 		return nil, ErrNotOffered
 	}
 	return target.Move.CommandsIn(c.player.World(), target.Name)

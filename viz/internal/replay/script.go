@@ -10,6 +10,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/network"
+	"highwater/core/record"
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
@@ -22,6 +23,8 @@ const (
 	ScriptMax = 2 * api.Hour
 	// Typed is the Move of a press that is no move of the machine. Its Object is a command.
 	Typed = "!"
+	// Next is the Object of a press that waits for a message with a record that is sent after it.
+	Next = "next"
 )
 
 // ErrNotOffered says that a world does not offer a move.
@@ -34,6 +37,8 @@ type Press struct {
 	// Object is a name, an offset, or for a message the KEY=VALUE of a record that it is about.
 	// Without one, the move is made on the first object that offers it.
 	Move, Object string
+
+	sentFrom api.Time // At, on the clock of the world in which a course looks for Next
 }
 
 // Script is what a reader has done with a machine, in order of time. It is never changed in place.
@@ -97,6 +102,7 @@ func IsOnMessage(move *lesson.Move) bool {
 type Target struct {
 	Move *lesson.Move
 	// Name stands for @ in the move's commands, and Object is that of a Press with this meaning.
+	// A message that is yet to be sent has no Name.
 	Name, Object string
 }
 
@@ -107,7 +113,10 @@ func (p Press) In(stop *lesson.Stop, w *world.World, tl *trace.Timeline, step in
 		switch {
 		case move.ID != p.Move || !move.Offered(w, tl, step):
 		case IsOnMessage(move):
-			return p.onMessage(move, w)
+			if t, found := p.onMessage(move, w); found || stop.Game == nil || p.Object != "" {
+				return t, found
+			}
+			return Target{Move: move, Object: comingRecord(move, w)}, true
 		case move.On == subject.AnyRecord:
 			isOffset := p.Object != "" && strings.Trim(p.Object, "0123456789") == ""
 			return Target{Move: move, Name: p.Object, Object: p.Object}, isOffset
@@ -126,8 +135,9 @@ func (p Press) onMessage(move *lesson.Move, w *world.World) (t Target, found boo
 			m.Arrived || m.Lost != why.None || found && m.ID > oldest {
 			continue
 		}
-		records := recordsOf(m)
-		if strings.Contains(p.Object, "=") && !slices.Contains(records, p.Object) {
+		records := recordsOf(m, p.sentFrom)
+		if strings.Contains(p.Object, "=") && !slices.Contains(records, p.Object) ||
+			p.Object == Next && len(records) == 0 {
 			continue
 		}
 		t = Target{Move: move, Name: network.MessageName(m.ID)}
@@ -139,14 +149,45 @@ func (p Press) onMessage(move *lesson.Move, w *world.World) (t Target, found boo
 	return t, found
 }
 
-// recordsOf names the records that a request carries, or that a response answers.
-func recordsOf(m *network.Message) (names []string) {
+// recordsOf names the records from a time on that a request carries, or that a response answers.
+func recordsOf(m *network.Message, from api.Time) (names []string) {
 	for i := range m.Request.Parts {
 		records, _ := m.Request.Parts[i].Data.Records() // a damaged batch names none
 		for _, r := range records {
-			name := strings.ToValidUTF8(fmt.Sprintf("%.24s=%.24s", r.Key, r.Value), "")
-			names = append(names, strings.TrimSpace(name))
+			if r.Timestamp >= from.MS() {
+				names = append(names, nameOf(&r))
+			}
 		}
 	}
 	return names
+}
+
+func nameOf(r *record.Record) string {
+	return strings.TrimSpace(strings.ToValidUTF8(fmt.Sprintf("%.24s=%.24s", r.Key, r.Value), ""))
+}
+
+// comingRecord names the oldest record for which the message of a move is yet to be sent.
+func comingRecord(move *lesson.Move, w *world.World) string {
+	for _, p := range w.Producers {
+		for _, a := range w.Attempts(p) {
+			if a.Message == nil || !a.Message.Answer && move.On == subject.AnyResponse {
+				return nameOf(&a.Batch.Records[0].Record)
+			}
+		}
+	}
+	return Next
+}
+
+// isComing reports whether a world is going to send a message with the record of a press.
+func (p Press) isComing(w *world.World) bool {
+	for _, producer := range w.Producers {
+		for _, a := range w.Attempts(producer) {
+			for _, sent := range a.Batch.Records {
+				if nameOf(&sent.Record) == p.Object {
+					return true
+				}
+			}
+		}
+	}
+	return p.Object == Next
 }

@@ -1,0 +1,29 @@
+package game
+
+import (
+	"slices"
+
+	"highwater/viz/internal/replay"
+)
+
+// waiting lists the presses whose message the world on screen has yet to send.
+func (g *Game) waiting() (presses []replay.Press) {
+	past := g.script.Until(g.now)
+	isOver := make([]bool, len(g.script))
+	for _, n := range g.worlds[g.shown].course.Notes() {
+		if (n.Kind == replay.Made || n.Kind == replay.Missed) && n.At <= g.now {
+			isOver[n.Press] = true
+		}
+	}
+	for i, p := range past {
+		if !isOver[i] {
+			presses = append(presses, p)
+		}
+	}
+	return presses
+}
+
+// Awaits reports whether a move has been pressed, and waits for its message.
+func (g *Game) Awaits(move string) bool {
+	return slices.ContainsFunc(g.waiting(), func(p replay.Press) bool { return p.Move == move })
+}
