@@ -46,7 +46,7 @@ var (
 	brokerName = regexp.MustCompile(`^\d?b\d+$`)
 	// ownGlyph are the names that are a kind of their own.
 	ownGlyph = []string{NameLog, NameSegment, NameTombstone, NameMarker, NameSequence, NameBookmark,
-		NameCleaner, NameMirror, NameHandle, AnyRequest, AnyResponse}
+		NameCleaner, NameMirror, NameHandle, NameHW, AnyRequest, AnyResponse}
 )
 
 // OffsetName is the name of the record at an offset.
@@ -90,7 +90,7 @@ func KindOf(name string) string {
 		return "part"
 	case NumberedPrefix(name) != "":
 		return strings.TrimSuffix(NumberedPrefix(name), ":")
-	case slices.Contains([]string{NameHW, NameLSO, NameLEO, "mtro", "mxro"}, name):
+	case slices.Contains([]string{NameLSO, NameLEO, "mtro", "mxro"}, name):
 		return "limit"
 	case name == "mcco" || name == "mxfo":
 		return "progress"

@@ -75,7 +75,8 @@ func tintOf(t *theme.Theme, term *article.Link) draw.RGBA {
 		return t.Key(term.Object.Colour).Fill
 	}
 	switch term.Kind() {
-	case subject.AnyRequest, subject.AnyResponse, subject.NameMirror, subject.NameBookmark:
+	case subject.AnyRequest, subject.AnyResponse, subject.NameMirror, subject.NameBookmark,
+		subject.NameHW:
 		return t.Flight.Fill
 	case "limit", "progress", subject.NameSequence:
 		return t.State.Fill

@@ -34,10 +34,11 @@ var arrow = []stroke{shape(filled, 0, 6, 8, 6, 8, 2, 16, 7, 8, 12, 8, 8, 0, 8)}
 
 // glyphs are by subject.KindOf, and match those of web/embed/figure.css.
 var glyphs = map[string][]stroke{
-	"client": {box(outlined, 2.7, 1.7, 13.3, 9.3), box(filled, 0, 11.5, 16, 13)},
-	"broker": {box(outlined, 1.7, 1.7, 14.3, 5.7), box(outlined, 1.7, 8.3, 14.3, 12.3)},
-	"site":   {shape(filled, 3, 1, 13, 1, 16, 5, 0, 5), box(outlined, 2.7, 6.7, 13.3, 12.3)},
-	"limit":  {shape(filled, 3, 0, 14, 0, 14, 7, 5, 7, 5, 14, 3, 14)},
+	"client":       {box(outlined, 2.7, 1.7, 13.3, 9.3), box(filled, 0, 11.5, 16, 13)},
+	"broker":       {box(outlined, 1.7, 1.7, 14.3, 5.7), box(outlined, 1.7, 8.3, 14.3, 12.3)},
+	"site":         {shape(filled, 3, 1, 13, 1, 16, 5, 0, 5), box(outlined, 2.7, 6.7, 13.3, 12.3)},
+	"limit":        {flagShape},
+	subject.NameHW: {flagShape},
 
 	"progress": {box(outlined, 0.7, 4.7, 15.3, 10.3), box(filled, 0, 4, 10, 11)},
 
@@ -78,3 +79,6 @@ func drawGlyph(k ui.Kit, kind string, left draw.Pt, px float32) {
 		}
 	}
 }
+
+// flagShape is the glyph of every limit in a log.
+var flagShape = shape(filled, 3, 0, 14, 0, 14, 7, 5, 7, 5, 14, 3, 14)
