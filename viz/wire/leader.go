@@ -148,6 +148,9 @@ func (d *diagram) nameRows(k ui.Kit, id partID, heading draw.Box) {
 		write(b.memory.Pad(0, -textLine), words.In(k.T.State.Edge), next)
 	}
 	write(b.log, words.Bold(), d.in.Say("requests.log"))
+	if len(d.parts) == 1 { // or else the heading has the partition
+		write(b.log, words, cluster.TopicName(senders.Of(d.in).End, id.topic))
+	}
 	write(b.offsets, words, d.in.Say("requests.offset"))
 }
 

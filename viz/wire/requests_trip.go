@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"highwater/core/errcode"
+	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
@@ -86,12 +87,21 @@ func (d *diagram) door(t *trip) draw.Pt {
 	b := d.leader(t.part)
 	at := draw.P(d.leaderBox(t.arrives, b.log).Mid().X, b.log.Y)
 	if d.showsMemory(t.part) && d.sequenceOf(t) != "" {
-		at.Y = b.memory.Y
+		at.Y = b.memory.Y - when(d.stopsAtGate(t), gateDepth)
 	} else if !t.writes() {
 		const aboveLog = 6
 		at.Y -= aboveLog * d.reached(t.Arrived)
 	}
 	return at
+}
+
+// gateDepth is the room that a rejected number takes above those that a leader remembers.
+const gateDepth = logview.MarkerHeight + 10
+
+// stopsAtGate reports whether a request's number is rejected, and has that room. Among the requests
+// in flight, it meets the number that the leader has forgotten instead.
+func (d *diagram) stopsAtGate(t *trip) bool {
+	return t.Verdict.Kind == event.Refused && !d.inFlight && d.leader(t.part).gate.H >= gateDepth
 }
 
 // isOld reports whether a moment of a trip was over at the previous stop, and others have followed.

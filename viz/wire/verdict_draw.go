@@ -86,8 +86,11 @@ func (d *diagram) drawRefusal(i int, slots []slot) {
 	bar := draw.P(door.X, boxes.log.Y-barAbove)
 	from, at := draw.P(bar.X, bar.Y-1), door
 	below := slices.IndexFunc(slots, func(s slot) bool { return s.box.Inset(-1).Has(door) })
-	if door.Y == boxes.memory.Y && d.showsMemory(t.part) {
+	if d.showsMemory(t.part) && d.sequenceOf(t) != "" {
 		at.Y = d.slotRow(t.part).Mid().Y
+		if d.stopsAtGate(t) {
+			at.Y, bar.Y = door.Y+logview.MarkerHeight/2, boxes.memory.Y-barAbove
+		}
 		from.Y = at.Y + logview.MarkerHeight/2
 		bar.Y = min(bar.Y, from.Y+textLine)
 		if below < 0 {
