@@ -77,6 +77,7 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	f.drawAcknowledgements()
 	f.drawWatermark()
 	if f.live != nil {
+		f.drawTopic()
 		f.drawISR()
 		f.drawMessages()
 	}

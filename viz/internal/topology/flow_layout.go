@@ -20,6 +20,7 @@ const (
 	gapLeast = 3
 
 	cellNarrowest, cellWidest = 38, 110
+	cellWithSequence          = 49
 	cellGap                   = 4
 	poleGap                   = 12 // between records, for the pole of a flag
 	heldTile                  = 16 // a record outside the subject, in a consumer
@@ -54,6 +55,8 @@ type flowLayout struct {
 	recordGap  float32 // between two records of a log
 	nameWidth  float32 // at the start of a log
 	labelsSlow bool    // a slow follower says so under its name
+	// withRequests is set if a machine draws the part "requests".
+	withRequests bool
 
 	hosts  []host
 	panels []panel
@@ -98,6 +101,7 @@ func (c *cast) plan(stage planner.Stage, clients planner.Cast, rowsMost int) *fl
 	}
 	var brokers []planner.Brokers
 	for _, l := range choices {
+		l.withRequests = c.drawsRequests()
 		l.labelsSlow = !c.live && len(c.partitions) == 1
 		brokers = append(brokers, c.brokers(l, stage.Area.W))
 	}
@@ -161,6 +165,9 @@ func (c *cast) leastCell() draw.Pt {
 	const margins, markerWithWord = 6, 38
 	size := draw.P(min(max(c.textWidth+margins, cellNarrowest), cellWidest),
 		logview.RecordHeightLeast)
+	if c.drawsRequests() {
+		size.X = max(size.X, cellWithSequence)
+	}
 	if c.hasMarkers {
 		size.Y = markerWithWord
 	}
@@ -277,6 +284,11 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 		if lines > groupsUsual { // dropping the small parts would not save so many lines
 			rows[logPointers].Priority = keepQuiet
 		}
+	}
+	if c.drawsRequests() {
+		rows[logAbove].Size += memoryRow
+		rows[logAbove].Least += memoryRow
+		rows[logGap] = planner.Row{Name: rowDamage, Size: tagLine, Priority: fit.Essential}
 	}
 	if !isLast {
 		rows[logGap] = planner.Row{Name: "log gaps", Size: flowGap, Least: gapLeast,

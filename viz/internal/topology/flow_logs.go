@@ -76,11 +76,14 @@ func (f *flow) drawHost(h *host) {
 	log := h.rows[0].box // a label has up to three lines, and stays under the offsets
 	y := max(log.Mid().Y-textLine/2, log.Y+nameWithState/2)
 	place, buttons := f.withoutButtons(h)
-	a.DrawBroker(f.Kit, &place, label, y, func(k ui.Kit, _ draw.Box) {
+	a.DrawBroker(f.Kit, &place, label, y, func(k ui.Kit, afterLabel draw.Box) {
 		for i := range h.rows {
 			f.drawRow(k, h, &h.rows[i])
 		}
 		f.drawOthers(k, h)
+		if p := f.requester(); p != nil && len(f.logs) > 0 {
+			f.drawMemory(p, f.logs[0], afterLabel)
+		}
 		if f.live != nil && h.broker != 0 {
 			f.in.Moves.On(h.broker.String()).Draw(f.Kit, buttons)
 		}
@@ -114,7 +117,9 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 		label.State, label.Tint = []string{f.in.Say("flow.leader-elect")}, f.T.Wait
 		return a.Telling(label.State[0]), label
 	}
-	a.Leads = state == node.Leader
+	if a.Leads = state == node.Leader; a.Leads && f.withRequests { // its memory needs the room
+		label.State = nil
+	}
 	a.Follows = state == node.InSync || state == node.OutOfSync
 	return a.Telling(f.in.Say(state.Key())), label
 }
@@ -263,7 +268,7 @@ func (f *flow) drawRecords(l *shownLog, role logview.Role, ink draw.RGBA) {
 			f.drawRecord(row, l, record, b)
 		},
 		Absent: func(c strip.Column, b draw.Box) {
-			if f.live != nil {
+			if f.live != nil && c.Single() {
 				f.drawAbsent(row, l, c.From, b)
 			}
 			if n := min(c.To, l.log.EndOffset) - c.From; n > 0 && !c.Single() && b.H > theme.Body {
@@ -310,6 +315,9 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 
 func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	ruler := l.row.above
+	if f.withRequests {
+		_, ruler = ruler.CutTop(memoryRow, 0)
+	}
 	// In a low broker, the name reaches up into this row.
 	hasRoom := l.host.broker == 0 || l.row.box.H >= nameWithState
 	if !ruler.Empty() && l.log.EndOffset > 0 && hasRoom {

@@ -77,6 +77,9 @@ func (f *flow) elected() api.NodeID {
 func (f *flow) drawProducer(card *planner.Card) {
 	name := card.Client.Name
 	status := f.producerStatus(name)
+	if f.requester() != nil {
+		card = withBatchesRow(*card)
+	}
 	producer := f.focusing(actor.Producer(f.in, f.World, name)).Awaited()
 	producer.Telling(cmp.Or(status.Forms...)).DrawCard(f.Kit, card, []nodeview.Text{status},
 		func(ui.Kit) {
@@ -142,7 +145,7 @@ func (f *flow) batchCell(batch *producer.Batch, index int) logview.Cell {
 // counts those that have no room.
 func (f *flow) drawWaiting(room draw.Box, name string) {
 	p := f.World.Producer(name)
-	if p == nil || p.Client.Closed {
+	if p == nil || p.Client.Closed || p == f.requester() {
 		return
 	}
 	left, words := p.Pending(), f.T.Words(theme.Body).Bold()
@@ -205,6 +208,8 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 		return node.Stopped.Text(f.in, words)
 	case f.live != nil && slices.ContainsFunc(p.Client.Nodes, isConnecting):
 		return say(f.T.Wait.Edge, f.in.Say("flow.connecting"))
+	case f.withRequests && p.Failed == 0:
+		return f.requesterStatus(p)
 	case p.Failed > 0:
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))
 	case f.in.Cue.Parts.Names(partTransactions) && transaction != "":

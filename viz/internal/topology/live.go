@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/world"
+	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/invite"
@@ -39,11 +40,13 @@ const (
 	// The lane between the producers and the brokers is higher if its messages can be pressed.
 	flightLane, pressedLane = 22, 84
 	gripRow                 = 32 // under a log, for a pointer that can be dragged
+	tagLine                 = 14 // of the words on a record's edge
 	liveColumns             = 7  // that a log has on a wide stage
 )
 
 const (
 	rowLane      = "lane"
+	rowTopic     = "topic"
 	rowWatermark = "watermarks"
 )
 
@@ -74,6 +77,10 @@ func (c *cast) makeLive(clients *planner.Cast) {
 		p.Records = max(atOnce(c.moves().On(p.Name)).BriefWidth(t)/clients.RecordLeast.X, 2)
 		p.Named = true
 		p.Lines[0].Texts = append(p.Lines[0].Texts, c.stops[0].Say("flow.connecting"))
+		if c.drawsRequests() {
+			p.Lines[0].Texts = append(p.Lines[0].Texts,
+				c.stops[0].Say("flow.timeout", "ms", (8*api.Second).MS()))
+		}
 	}
 	for i := range clients.Consumers {
 		clients.Consumers[i].Records = 3
@@ -89,6 +96,9 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	if b.Note = draw.P(widest, 0); l.byBroker() {
 		b.Names = planner.NamesAsRoomAllows
 	}
+	if l.withRequests {
+		b.Names, b.Name.Y, b.NameLeast.Y = planner.NamesAbove, textLine, textLine
+	}
 	if widest > 0 {
 		b.NameRow = invite.Height + gapLeast
 	}
@@ -98,7 +108,10 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 // liveRows are the rows of a machine above and below its brokers.
 func (c *cast) liveRows(rows *planner.Rows) {
 	lane := planner.Row{Name: rowLane, Size: flightLane, Priority: keepBrokers, Named: true}
-	if c.pressesMessages() {
+	if c.drawsRequests() {
+		lane.Size = batchesRow + networkRow - flightLane
+		rows.Below = append(rows.Below, planner.Row{Name: rowTopic, Size: textLine})
+	} else if c.pressesMessages() {
 		lane.Size = pressedLane
 	}
 	rows.Above = []planner.Row{lane}
@@ -119,6 +132,9 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	}
 	for offset := w.end; len(w.Cols) < w.count && offset < w.end+int64(ahead); offset++ {
 		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
+	}
+	if f.withRequests || f.in.Cue.Parts.Names(partCommits) && !f.draws(partSegments) {
+		w.Cols = f.pinnedColumns(tp, w)
 	}
 	w.X, w.Pitch = b.X, b.W/float32(w.count)
 	return w
@@ -222,6 +238,8 @@ func (f *flow) tagRecord(l *shownLog, offset int64, cell *logview.Cell, b draw.B
 			f.in.Say("damage.mark.reordered-short"))
 	case f.damageWords(cell.Marks) != nil:
 		f.nameDamage(cell, b)
+	case slices.Contains(f.recognisedOffsets(), offset):
+		f.tag(cell, b, f.T.State.Edge, f.in.Say("requests.seen"))
 	case l.leads && f.in.Cue.Parts.Names(partAcks) && f.World.IsAcknowledged(l.id, l.tp, offset):
 		f.tag(cell, b, f.T.Live.Edge, "OK")
 	}
@@ -234,23 +252,60 @@ func (f *flow) nameDamage(cell *logview.Cell, b draw.Box) {
 	}
 }
 
-// tag writes the first form that fits on the lower edge of a record.
+// tag writes the first form that fits on the lower edge of a record. Under a log with requests, it
+// has room for two lines.
 func (f *flow) tag(cell *logview.Cell, b draw.Box, fill draw.RGBA, forms ...string) {
-	const height, overlap, padding, radius = 15, 3, 3, 4
+	const overlap, padding, radius = 3, 3, 4
 	words := f.T.Words(theme.Tiny).Bold().In(f.T.Pale).At(draw.Middle)
-	text := logview.FirstFitting(words, b.W-padding, forms...)
+	var text string
+	var rows []string
+	var width float32
+	for _, form := range slices.Backward(forms) {
+		wrapped, widest := planner.Wrap(form, words, b.W), float32(0)
+		for _, row := range wrapped {
+			widest = max(widest, words.Width(row))
+		}
+		if widest <= b.W+1 && (len(wrapped) == 1 || len(wrapped) == 2 && f.withRequests) {
+			text, rows, width = form, wrapped, min(widest+2*padding, b.W+padding)
+		}
+	}
 	if text == "" {
 		return
 	}
-	width := words.Width(text) + 2*padding
-	tag := draw.B(b.Mid().X-width/2, b.Bottom()-overlap, width, height)
+	tag := draw.B(b.Mid().X-width/2, b.Bottom()-overlap, width, float32(len(rows))*tagLine+1)
 	f.Group(draw.Group{ID: "damage-" + cell.ID, Role: draw.RoleNote, Say: text, Box: tag}, func() {
 		f.Faded(0.999, func() { // messages may pass under it
 			f.At(draw.Over, func() {
 				f.Rect(tag, draw.Fill(fill).Round(radius))
-				f.TextIn(tag, text, words)
+				f.writeRows(tag, rows, words)
 			})
 		})
+	})
+}
+
+// writeRows divides the height of a box among some rows of text.
+func (f *flow) writeRows(b draw.Box, rows []string, words draw.Words) {
+	b.H /= float32(len(rows))
+	for _, row := range rows {
+		f.TextIn(b, row, words)
+		b.Y += b.H
+	}
+}
+
+// drawTopic names the only partition's topic: above the brokers or, if arrows cross there, below.
+func (f *flow) drawTopic() {
+	if len(f.partitions) > 1 || len(f.logs) == 0 || f.draws(partPartitionNames) {
+		return
+	}
+	name := cluster.TopicName(f.World, f.partitions[0].Topic)
+	words, b := f.muted(theme.Body).At(draw.End), f.Row(rowLane).Pad(flowGap, 0)
+	if f.withRequests {
+		b = f.Row(rowTopic).Pad(flowGap, 0)
+	}
+	b, _ = b.CutRight(b.W/3, 0)
+	b, _ = b.CutBottom(min(b.H, flightLane), 0)
+	logview.Note(f.Kit, rowTopic, b, func() {
+		f.label(b, words, f.in.Say("flow.topic", "name", name), name)
 	})
 }
 
@@ -315,7 +370,7 @@ func (f *flow) takeFencing(id api.NodeID) (note nodeview.Text) {
 	}
 	for _, d := range f.World.Deadlines() {
 		if d.Kind == world.BrokerFencing && d.Node == id {
-			left := max((api.Span(d.At-f.live.Now)+api.Second-1)/api.Second, 1) * api.Second
+			left := f.secondsUntil(d.At)
 			note.Forms = []string{f.in.Say("countdown.fencing", "ms", left.MS()),
 				f.in.Say("flow.fencing", "ms", left.MS())}
 			note.Words = f.T.Words(theme.Tiny)

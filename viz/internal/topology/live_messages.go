@@ -131,6 +131,10 @@ func (f *flow) progressOf(m *network.Message) float32 {
 }
 
 func (f *flow) drawMessages() {
+	if p := f.requester(); p != nil && len(f.logs) > 0 {
+		f.drawRequests(p, f.logs[0])
+		return
+	}
 	for _, m := range f.live.flying() {
 		for _, l := range f.logs {
 			if sender := f.senderOf(m.To); m.Request.Kind == api.Produce && sender != nil &&
@@ -165,7 +169,7 @@ func (f *flow) drawLostEvent(e *event.Event) {
 
 // departure is where a producer's records leave for a slot: right above it, under the card.
 func departure(card *planner.Card, slot draw.Box) draw.Box {
-	slot.Y = card.Box.Bottom() - slot.H/2
+	slot.Y = card.Box.Bottom()
 	return slot
 }
 
@@ -186,7 +190,10 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 	}
 	progress := f.progressOf(m)
 	cell, at := f.in.Cell(l.tp.Topic, r), from.Lerp(to, progress)
-	if m.Answer { // a copy is small on its way, so that it hides no log
+	if f.hasButtonsAboveLogs() {
+		const side = 22
+		at = f.detour(from.Mid().Y, to, draw.P(side, side), progress)
+	} else if m.Answer { // a copy is small on its way, so that it hides no log
 		const shrinks, quickly = 0.25, 6
 		share := shrinks * theme.Clamp(quickly*min(progress, 1-progress))
 		at = at.Pad(at.W*share, at.H*share)
@@ -225,10 +232,13 @@ func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card)
 	if slices.ContainsFunc(m.Response.Parts, rejected) {
 		text, tint = f.in.Say("cluster.error"), f.T.Gone
 	}
-	at := from.Lerp(to, f.progressOf(m))
+	at, size := from.Lerp(to, f.progressOf(m)), float32(theme.Body)
+	if f.hasButtonsAboveLogs() { // it goes back along the producer's arrow
+		at.X, size = -tokenWidth/2, theme.Tiny
+	}
 	group := draw.Group{ID: network.MessageName(m.ID), Role: draw.RoleMessage, Say: text, Box: at,
 		Names: subject.AnyResponse}
-	f.Group(group, func() { view.Token(f.Kit, at.Mid(), text, tint, theme.Body) })
+	f.Group(group, func() { view.Token(f.Kit, at.Mid(), text, tint, size) })
 	f.offerOn(subject.AnyResponse, m, at, from.Join(to))
 }
 
