@@ -138,15 +138,15 @@ func TestAnObjectCanBeDraggedToItsTarget(t *testing.T) {
 }
 
 func TestAPredictionIsJudgedAfterThePictureHasShownIt(t *testing.T) {
-	u := openChapter(t, "en/articles/replication/")
-	u.size = draw.P(1440, 1200)
-	takeover := u.player(0)
-	assert.NotContains(t, u.text(), "Back as a follower")
-	takeover.Answer(0)
-	assert.False(t, takeover.Quiz.Shown[0])
-	assert.Contains(t, u.text(), "Not quite. It cannot lead at once")
-	assert.Contains(t, u.text(), "Back as a follower")
-	u.click("A follower with its old log")
+	u := openChapter(t, "en/articles/producer/")
+	u.size = draw.P(1440, 2400)
+	overtaking := u.player(1)
+	assert.NotContains(t, u.text(), "Out of order")
+	overtaking.Answer(2)
+	assert.False(t, overtaking.Quiz.Shown[2])
+	assert.Contains(t, u.text(), "Not quite. There is no such warning")
+	assert.Contains(t, u.text(), "Out of order")
+	u.click("That every send succeeded")
 	assert.Contains(t, u.text(), "Correct.")
 }
 

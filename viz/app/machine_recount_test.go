@@ -38,6 +38,8 @@ type recount struct {
 	kept         int       // how many of them the leader of this epoch is known to have
 	leaderEpoch  int32
 	lost         int64
+	retries      int64
+	repeated     int64 // records that a leader has written while it had them
 	resurrected  bool
 	// pending has the times of the sends that have no result yet, by their batch.
 	pending     map[int64][]api.Time
@@ -109,15 +111,22 @@ func (c *recount) follow(s *Session) {
 }
 
 func (c *recount) count(e *event.Event) {
+	const lookBack = 32 // offsets, for the original of a retry
 	switch e.Kind {
 	case event.Appended:
 		if c.world.Producer(c.world.Name(e.Peer)) != nil {
 			c.appended += e.To - e.From + 1
 			for i, r := range c.records(cluster.Log(c.world, e.Node, 0, 0), e.From, e.To+1) {
+				if c.retries > 0 && slices.Contains(
+					c.records(cluster.Log(c.world, e.Node, 0, 0), e.From-lookBack, e.From), r) {
+					c.repeated++
+				}
 				c.written[e.From+int64(i)] = r
 			}
 			c.sites.write(e.Node.Cluster(), c.step)
 		}
+	case event.ClientRetry:
+		c.retries++
 	case event.BrokerDown:
 		if e.Node.Cluster() == c.sites.writing {
 			c.sites.failed = cmp.Or(c.sites.failed, c.step)

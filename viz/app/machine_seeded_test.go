@@ -23,25 +23,31 @@ import (
 type timedMove struct {
 	at   api.Span
 	line string
+	// record is the one that a move on a message is about.
+	record string
 }
 
 // playSeededGame presses, waits, rewinds and changes worlds. It returns the moves that remain.
 func playSeededGame(t *testing.T, s *Session, seed uint64) (moves []timedMove) {
 	const turns, ticksMax = 7, 70
 	random := rand.New(rand.NewPCG(seed, 0))
-	perform(t, s, "begin; machine world=2")
+	worlds := len(boardOf(s).Cards)
+	perform(t, s, fmt.Sprint("begin; machine world=", worlds))
 	for range turns {
 		switch random.IntN(8) {
 		case 0:
 			perform(t, s, fmt.Sprintf("machine share=%.2f", random.Float64()))
 		case 1, 2:
-			perform(t, s, fmt.Sprint("machine world=", 1+random.IntN(2)))
+			perform(t, s, fmt.Sprint("machine world=", 1+random.IntN(worlds)))
 		}
 		offered := usefulMoves(s, offeredMoves(s, phoneFigure))
 		move := timedMove{at: clocked(s), line: offered[random.IntN(len(offered))].Line}
 		moves = slices.DeleteFunc(moves, func(m timedMove) bool { return m.at > move.at })
-		moves = append(moves, move)
 		perform(t, s, fmt.Sprintf("%s; %d00ms", move.line, random.IntN(ticksMax)))
+		if !strings.Contains(move.line, " on=") {
+			move.record = s.run().Game.Script[len(moves)].Object
+		}
+		moves = append(moves, move)
 	}
 	perform(t, s, "pause")
 	return moves
@@ -58,15 +64,27 @@ func playAfresh(t *testing.T, fresh *Session, home *player.Run, moves []timedMov
 	count = newRecount(t)
 	count.follow(fresh)
 	count.longestWait = fresh.playhead.World().LongestAck() // the setup has no ticks
+	var waiting []timedMove
+	isOver := func(move timedMove) bool {
+		over, isRefused := dropByHand(t, fresh, move)
+		if count.follow(fresh); isRefused {
+			refused++
+		}
+		return over
+	}
 	for _, move := range append(slices.Clip(moves), timedMove{at: end, line: "pause"}) {
 		for clocked(fresh) < move.at {
 			fresh.Tick(tickTime / 2)
 			count.follow(fresh)
+			waiting = slices.DeleteFunc(waiting, isOver)
 		}
-		if fresh.Do(move.line) != nil {
+		if move.record != "" {
+			waiting = append(waiting, move)
+		} else if fresh.Do(move.line) != nil {
 			refused++
 		}
 		count.follow(fresh)
+		waiting = slices.DeleteFunc(waiting, isOver)
 	}
 	return count, refused
 }
@@ -83,7 +101,12 @@ func numberIn(text string) int64 {
 var cardRecounts = map[string]func(*testing.T, *recount, machine.Card, string){
 	"machine-acks": func(t *testing.T, c *recount, card machine.Card, link string) {
 		const rounding = 600 * api.Millisecond // to a second, and to a tick
-		require.Equal(t, c.lost, numberIn(card.Harm.Text), link)
+		if strings.Contains(card.Harm.Text, "twice") {
+			require.Zero(t, c.lost, link)
+			require.Equal(t, c.repeated, numberIn(card.Harm.Text), link)
+		} else {
+			require.Equal(t, c.lost, numberIn(card.Harm.Text), link)
+		}
 		pending := c.world.Producer("shop").Sent - c.acknowledged
 		longest := c.longestWait
 		for batch := range c.pending {
@@ -91,10 +114,14 @@ var cardRecounts = map[string]func(*testing.T, *recount, machine.Card, string){
 		}
 		if price := numberIn(card.Price.Text); strings.Contains(card.Price.Text, "waiting") {
 			require.EqualValues(t, pending, price, link)
+		} else if strings.Contains(card.Price.Text, "twice") {
+			require.Equal(t, c.repeated, price, link)
 		} else {
 			require.InDelta(t, int64(longest), price*int64(api.Second), float64(rounding), link)
 		}
 	},
+	"machine-bookmark": recountBookmark,
+	"machine-retries":  recountRetries,
 }
 
 func TestEachWorldOfASeededGameEqualsAFreshRun(t *testing.T) {

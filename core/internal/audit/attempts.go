@@ -76,42 +76,59 @@ func LatestWrite(a *Audit, producer api.NodeID, batch api.BatchID,
 	return -1, 0
 }
 
-// reportResent counts the records of a write that another process of its producer has written.
-func (a *Audit) reportResent(w *Write, l *log.Log) (found bool) {
+// reportResent counts the records of a write that another process of its producer has written or
+// overtaken. If there are none, it returns false. overtaker is that of the same process, or nil.
+func (a *Audit) reportResent(w, overtaker *Write, l *log.Log) bool {
 	if RetriesOf(a, w.process.producer).ResentAt == 0 {
 		return false
 	}
-	for i, r := range decode(w.Data) {
+	records := decode(w.Data)
+	if !slices.ContainsFunc(records, func(r record.Record) bool {
+		_, related := a.harmOfResend(&r, w, l)
+		return related >= 0
+	}) {
+		return false
+	}
+	for i, r := range records {
 		r.Offset = w.From + int64(i)
-		repeat := Describe(&r, w.Epoch)
-		if repeat.Related = a.originalOf(&r, w, l); repeat.Related < 0 {
+		harmed := Describe(&r, w.Epoch)
+		d := Damage{Cluster: w.Cluster, TP: w.TP, At: w.at, Count: 1, From: r.Offset,
+			To: r.Offset + 1, Cause: Cause{Reason: resent, Client: w.Producer, Acks: w.Acks}}
+		switch d.Kind, harmed.Related = a.harmOfResend(&r, w, l); {
+		case d.Kind == Duplicated:
+			a.Duplicated++
+		case d.Kind == Reordered:
+			a.Reordered++
+		case overtaker != nil:
+			d.Kind, harmed.Related = Reordered, overtaker.From
+			a.Reordered++
+		default:
 			continue
 		}
-		found = true
-		a.Duplicated++
-		d := Damage{Kind: Duplicated, Cluster: w.Cluster, TP: w.TP, At: w.at, Count: 1,
-			From: r.Offset, To: r.Offset + 1,
-			Cause: Cause{Reason: resent, Client: w.Producer, Acks: w.Acks}}
-		a.report(d, w.Epoch, func(int64) []Record { return []Record{repeat} })
+		a.report(d, w.Epoch, func(int64) []Record { return []Record{harmed} })
 	}
-	return found
+	return true
 }
 
-// originalOf is the offset at which another process has written a record of a write, or -1.
-func (a *Audit) originalOf(r *record.Record, w *Write, l *log.Log) int64 {
-	isSame := func(other record.Record) bool {
-		return other.Timestamp == r.Timestamp && bytes.Equal(other.Key, r.Key) &&
-			bytes.Equal(other.Value, r.Value)
-	}
+// harmOfResend finds the offset at which another process has written a record of a write, or else
+// a newer record. It is -1 if there is neither.
+func (a *Audit) harmOfResend(r *record.Record, w *Write, l *log.Log) (kind Kind, related int64) {
+	related = -1
 	for _, s := range a.streams {
 		if s.producer != w.process.producer || s.process == w.process || s.tp != w.TP {
 			continue
 		}
 		for old := s.latest; old != nil && old.at.MS() >= r.Timestamp; old = old.previous {
-			if i := slices.IndexFunc(decode(old.Data), isSame); i >= 0 && a.keptIn(old, l) {
-				return old.From + int64(i)
+			for i, other := range decode(old.Data) {
+				switch {
+				case other.Timestamp < r.Timestamp || !a.keptIn(old, l):
+				case other.Timestamp > r.Timestamp:
+					kind, related = Reordered, old.From+int64(i)
+				case bytes.Equal(other.Key, r.Key) && bytes.Equal(other.Value, r.Value):
+					return Duplicated, old.From + int64(i)
+				}
 			}
 		}
 	}
-	return -1
+	return kind, related
 }

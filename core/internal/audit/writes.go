@@ -126,7 +126,7 @@ func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, l *log.Log)
 	if duplicate {
 		a.Duplicated += w.To - w.From
 		a.reportWrite(now, Duplicated, &w, related, s.retryOf(w.Batch))
-	} else if !a.reportResent(&w, l) && related != nil {
+	} else if !a.reportResent(&w, related, l) && related != nil {
 		a.Reordered += w.To - w.From
 		a.reportWrite(now, Reordered, &w, related, s.retryOf(w.Batch))
 	}

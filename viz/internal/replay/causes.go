@@ -115,7 +115,7 @@ var causes = []struct {
 	// Duplicated and reordered records.
 	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},
 	{"resent", []cure{deduplicate}},
-	{"retry/reordered late-request/reordered", []cure{idempotence, oneInFlight}},
+	{"retry/reordered late-request/reordered resent/reordered", []cure{idempotence, oneInFlight}},
 
 	// Skipped records, and those read twice.
 	{"retention log-start " + deletedUnread, []cure{longRetention}},

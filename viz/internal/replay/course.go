@@ -170,10 +170,19 @@ func (c *Course) keep() {
 }
 
 func (c *Course) makeDuePresses() {
-	due, made := slices.Clone(c.waiting), c.made
+	made := c.made
+	c.tryPresses(c.waiting)
 	for ; c.next < len(c.script) && c.script[c.next].At <= c.at; c.next++ {
-		due = append(due, c.next)
+		c.tryPresses(append(slices.Clip(c.waiting), c.next))
+		c.tryPresses(c.waiting) // that press may have sent their message
 	}
+	if c.made > made {
+		c.keep()
+	}
+}
+
+// tryPresses leaves those waiting that can be neither made nor given up yet.
+func (c *Course) tryPresses(due []int) {
 	c.waiting = nil
 	for _, i := range due {
 		switch err := c.makePress(c.script[i]); {
@@ -185,9 +194,6 @@ func (c *Course) makeDuePresses() {
 		default:
 			c.note(Note{Kind: Missed, Press: i, Err: err})
 		}
-	}
-	if c.made > made {
-		c.keep()
 	}
 }
 

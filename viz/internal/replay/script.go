@@ -116,7 +116,7 @@ func (p Press) In(stop *lesson.Stop, w *world.World, tl *trace.Timeline, step in
 			if t, found := p.onMessage(move, w); found || stop.Game == nil || p.Object != "" {
 				return t, found
 			}
-			return Target{Move: move, Object: comingRecord(move, w)}, true
+			return Target{Move: move, Object: comingRecord(trace.NewPlayer(tl, step))}, true
 		case move.On == subject.AnyRecord:
 			isOffset := p.Object != "" && strings.Trim(p.Object, "0123456789") == ""
 			return Target{Move: move, Name: p.Object, Object: p.Object}, isOffset
@@ -166,16 +166,23 @@ func nameOf(r *record.Record) string {
 	return strings.TrimSpace(strings.ToValidUTF8(fmt.Sprintf("%.24s=%.24s", r.Key, r.Value), ""))
 }
 
-// comingRecord names the oldest record for which the message of a move is yet to be sent.
-func comingRecord(move *lesson.Move, w *world.World) string {
-	for _, p := range w.Producers {
-		for _, a := range w.Attempts(p) {
-			if a.Message == nil || !a.Message.Answer && move.On == subject.AnyResponse {
-				return nameOf(&a.Batch.Records[0].Record)
+// comingRecord names the oldest record for which a request or a response is yet to be sent. It plays
+// on to find one of background traffic.
+func comingRecord(ahead *trace.Player) string {
+	for start := ahead.World().Now; ; {
+		w := ahead.World()
+		for _, p := range w.Producers {
+			for _, a := range w.Attempts(p) {
+				if a.Message == nil || !a.Message.Answer {
+					return nameOf(&a.Batch.Records[0].Record)
+				}
 			}
 		}
+		left := api.Span(start.Add(patience) - w.Now)
+		if len(w.Traffic) == 0 || left <= 0 || ahead.RunClockToEvent(left) != nil {
+			return Next // the course reports a clock that cannot run
+		}
 	}
-	return Next
 }
 
 // isComing reports whether a world is going to send a message with the record of a press.

@@ -225,7 +225,7 @@ func (f *flow) drawToken(m *network.Message, from, to draw.Pt, text string, tint
 
 // drawBroken ends the way of a message in a cross, and writes a text in the rest of that way.
 func (f *flow) drawBroken(pen draw.Style, from, to draw.Pt, text string) {
-	const lineEnds, crossAt, textAt, crossSize, textWidth = 0.26, 0.35, 0.66, 16, 54
+	const lineEnds, crossAt, textAt, crossSize, textWidth = 0.26, 0.35, 0.66, 16, 57
 	f.At(draw.Links, func() {
 		f.Line(pen, from, between(from, to, lineEnds))
 		f.Icon(ui.Cross, between(from, to, crossAt), crossSize, f.T.Gone.Edge)
