@@ -51,11 +51,17 @@ func (f *flow) heldBy(r reader) (held []heldRecord) {
 	return held
 }
 
-// numberCopies gives each further copy of a record an ID of its own.
+// numberCopies gives each further copy of a record an ID of its own. The first of several is no
+// repeat.
 func numberCopies(held []heldRecord) {
-	copies := map[string]int{}
+	copies, first := map[string]int{}, map[string]int{}
 	for i := range held {
 		id := held[i].cell.ID
+		if copies[id] == 0 {
+			first[id] = i
+		} else {
+			held[first[id]].cell.Marks &^= logview.ReadTwice
+		}
 		held[i].cell.ID += "-" + number(copies[id])
 		copies[id]++
 	}

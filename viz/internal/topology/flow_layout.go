@@ -21,6 +21,7 @@ const (
 
 	cellNarrowest, cellWidest = 38, 110
 	cellWithSequence          = 49
+	cellWithTag               = 41
 	cellGap                   = 4
 	poleGap                   = 12 // between records, for the pole of a flag
 	heldTile                  = 16 // a record outside the subject, in a consumer
@@ -167,6 +168,8 @@ func (c *cast) leastCell() draw.Pt {
 		logview.RecordHeightLeast)
 	if c.drawsRequests() {
 		size.X = max(size.X, cellWithSequence)
+	} else if c.live && c.names(partCommits) {
+		size.X = max(size.X, cellWithTag)
 	}
 	if c.hasMarkers {
 		size.Y = markerWithWord

@@ -219,7 +219,7 @@ func (f *flow) damageWords(marks logview.Mark) []string {
 	case marks&logview.Wrong != 0:
 		return []string{say("damage.mark.resurrected"), say("damage.mark.resurrected-short")}
 	case marks&logview.ReadTwice != 0:
-		return []string{say("damage.mark.reread-short"), view.Times(2)}
+		return []string{say("flow.again")}
 	}
 	return nil
 }
@@ -302,7 +302,11 @@ func (f *flow) drawTopic() {
 	if f.withRequests {
 		b = f.Row(rowTopic).Pad(flowGap, 0)
 	}
-	b, _ = b.CutRight(b.W/3, 0)
+	if f.byBroker() {
+		b, _ = b.CutRight(b.W/3, 0)
+	} else { // records arrive at the right
+		words = words.At(draw.Start)
+	}
 	b, _ = b.CutBottom(min(b.H, flightLane), 0)
 	logview.Note(f.Kit, rowTopic, b, func() {
 		f.label(b, words, f.in.Say("flow.topic", "name", name), name)

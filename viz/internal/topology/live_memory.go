@@ -26,7 +26,7 @@ func (f *flow) sequenceBadge(id string, sequence int64, width float32) logview.M
 }
 
 // drawMemory puts the numbers that a leader remembers above their records. Those of a producer's
-// earlier processes are pale. The title goes beside the leader's name.
+// earlier processes give way to their PID. The title goes beside the leader's name.
 func (f *flow) drawMemory(p *world.Producer, l *shownLog, title draw.Box) {
 	row, _ := l.row.above.CutTop(memoryRow, 0)
 	logview.Part(f.Kit, "memory", title.Join(row), func() {
@@ -35,20 +35,26 @@ func (f *flow) drawMemory(p *world.Producer, l *shownLog, title draw.Box) {
 		for i := range l.log.Producers.Entries {
 			known := &l.log.Producers.Entries[i]
 			for _, batch := range known.Cached() {
-				f.drawRemembered(l, batch, row, known.ID != p.Client.ProducerID.PID)
+				f.drawRemembered(l, batch, row, known.ID)
 			}
 		}
 	})
 }
 
-func (f *flow) drawRemembered(l *shownLog, batch log.CachedBatch, row draw.Box, isPale bool) {
+func (f *flow) drawRemembered(l *shownLog, batch log.CachedBatch, row draw.Box, pid int64) {
 	for _, c := range l.window.Cols {
 		if !c.Single() || c.From < batch.FirstOffset() || c.From > batch.LastOffset || row.Empty() {
 			continue
 		}
 		sequence := int64(batch.FirstSequence()) + c.From - batch.FirstOffset()
 		badge := f.sequenceBadge(number(c.From), sequence, l.window.Pitch)
-		badge.Hollow = isPale
+		if badge.Hollow = pid != f.requester().Client.ProducerID.PID; badge.Hollow {
+			badge.Label = f.in.Say("net.pid", "pid", pid)
+			badge.Say = sentence(badge.Say, badge.Label)
+		}
+		if badge.Width(f.T) > l.window.Pitch+cellGap {
+			continue
+		}
 		badge.Badge(f.Kit, draw.P(l.boxOf(c.From).Mid().X, row.Mid().Y))
 	}
 }

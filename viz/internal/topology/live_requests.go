@@ -93,6 +93,13 @@ func destination(a *world.Attempt, all []world.Attempt, end int64) int64 {
 	return offset
 }
 
+// isCrowded reports whether slanted arrows would hide each other's labels, or that of a loss.
+func isCrowded(attempts []world.Attempt) bool {
+	const slantedMost = 2
+	return len(attempts) > slantedMost ||
+		slices.ContainsFunc(attempts, func(a world.Attempt) bool { return a.Lost })
+}
+
 // drawRequests draws a producer's batches, from above the oldest one's place in the log.
 func (f *flow) drawRequests(p *world.Producer, l *shownLog) {
 	attempts, w := f.World.Attempts(p), l.window
@@ -115,6 +122,9 @@ func (f *flow) drawRequests(p *world.Producer, l *shownLog) {
 		count := min(len(a.Batch.Records), room)
 		whole := f.drawBatch(a, place, count, w.Pitch)
 		door := draw.P(l.slot(destination(a, attempts, end)).Mid().X, l.host.Box.Y)
+		if isCrowded(attempts) {
+			door.X = whole.Mid().X
+		}
 		f.drawAttempt(a, draw.P(whole.Mid().X, whole.Bottom()), door)
 		place.X += float32(count) * w.Pitch
 		left, room = left-count, room-count
@@ -168,9 +178,6 @@ func (f *flow) drawAttempt(a *world.Attempt, batch, door draw.Pt) {
 	const requestStroke, responseStroke, dash, dashGap = 2.2, 1.6, 5, 4
 	if !a.Lost && a.Message == nil {
 		return
-	}
-	if a.Lost { // it stays under its batch, where its label has room
-		door.X = batch.X
 	}
 	kind, from, to := subject.AnyRequest, batch, door
 	pen := draw.Edge(f.T.Flight.Edge, requestStroke).MayCross()
