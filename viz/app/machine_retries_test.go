@@ -153,3 +153,14 @@ func TestNoRecordFliesOverAButton(t *testing.T) {
 		}
 	}
 }
+
+func TestAMistakeInAnOrderOrAResendIsNamed(t *testing.T) {
+	s := openMachine(t, "machine-bookmark")
+	for command, want := range map[string]string{
+		"send shop orders customers=(bob) value=paid": "customers",
+		"restart billing resend":                      "billing",
+		"restart shop resend after=1s":                "resend",
+	} {
+		assert.ErrorContains(t, s.Do(command), want, command)
+	}
+}

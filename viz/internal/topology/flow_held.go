@@ -87,8 +87,8 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
 		r := logrow.RecordAt(f.in, source.log, offset)
 		turn := inTurn(progress, offset-read.From, read.To-read.From)
-		if turn == 0 || r == nil || r.Kind > view.KindTombstone || committedOnly &&
-			row.Log.Aborted(r) {
+		if turn == 0 && f.live == nil || r == nil || r.Kind > view.KindTombstone ||
+			committedOnly && row.Log.Aborted(r) {
 			continue
 		}
 		h := heldRecord{cell: f.cellOf(row, r), from: f.leading(read.TP).boxOf(offset),

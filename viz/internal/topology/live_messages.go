@@ -232,13 +232,21 @@ func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card)
 	if slices.ContainsFunc(m.Response.Parts, rejected) {
 		text, tint = f.in.Say("cluster.error"), f.T.Gone
 	}
-	at, size := from.Lerp(to, f.progressOf(m)), float32(theme.Body)
+	at := from.Lerp(to, f.progressOf(m))
+	paint := func() { view.Token(f.Kit, at.Mid(), text, tint, theme.Body) }
 	if f.hasButtonsAboveLogs() { // it goes back along the producer's arrow
-		at.X, size = -tokenWidth/2, theme.Tiny
+		words := f.T.Words(theme.Tiny).Bold().In(tint.Edge).At(draw.Middle)
+		at = draw.B(1, at.Y, words.Width(text)+cellGap, textLine)
+		paint = func() {
+			view.InFlight(f.Kit, func() {
+				f.Rect(at, tint.Style(1, flowGap))
+				f.TextIn(at, text, words)
+			})
+		}
 	}
 	group := draw.Group{ID: network.MessageName(m.ID), Role: draw.RoleMessage, Say: text, Box: at,
 		Names: subject.AnyResponse}
-	f.Group(group, func() { view.Token(f.Kit, at.Mid(), text, tint, size) })
+	f.Group(group, paint)
 	f.offerOn(subject.AnyResponse, m, at, from.Join(to))
 }
 
