@@ -62,7 +62,7 @@ func TestATopicNamesItsLogAndAnOffsetItsRecord(t *testing.T) {
 }
 
 func TestATopicThatIsNotShownIsFoundButNotOffered(t *testing.T) {
-	list, err := Of(session(t), bare+"reorder&scene=overtaking")
+	list, err := Of(session(t), bare+"basics&scene=log")
 	require.NoError(t, err)
 	assert.NotContains(t, list.Objects, "orders")
 	_, found := list.Find("orders")
