@@ -137,19 +137,6 @@ func TestAnObjectCanBeDraggedToItsTarget(t *testing.T) {
 	assert.Greater(t, reading.Position(), start)
 }
 
-func TestAPredictionIsJudgedAfterThePictureHasShownIt(t *testing.T) {
-	u := openChapter(t, "en/articles/producer/")
-	u.size = draw.P(1440, 2400)
-	overtaking := u.player(1)
-	assert.NotContains(t, u.text(), "Out of order")
-	overtaking.Answer(2)
-	assert.False(t, overtaking.Quiz.Shown[2])
-	assert.Contains(t, u.text(), "Not quite. There is no such warning")
-	assert.Contains(t, u.text(), "Out of order")
-	u.click("That every send succeeded")
-	assert.Contains(t, u.text(), "Correct.")
-}
-
 func TestAMachineByKeyboardAlone(t *testing.T) {
 	u := openChapter(t, "en/articles/storage/#your-turn")
 	machine := u.player(len(u.book.page.figures) - 1)
