@@ -119,6 +119,9 @@ func (d *diagram) leaderHeading(k ui.Kit, id partID) heading {
 		if !d.crowded() {
 			h.lines = append(h.lines, remark(k, k.T.Ink, next))
 		}
+	} else if d.layout.narrow && len(d.parts) == 1 {
+		topic := cluster.TopicName(senders.Of(d.in).End, id.topic)
+		h.lines = append(h.lines, remark(k, k.T.Mute, d.in.Say("flow.topic", "name", topic)))
 	}
 	return h
 }
