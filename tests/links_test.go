@@ -223,6 +223,8 @@ func TestALinkIsTheMomentInKnownCases(t *testing.T) {
 		"a right move": {"seek stop=free", "move same-key", "end"},
 		"a move that sets a value": {"lesson take-a-rule-away", "seek stop=free",
 			"move joining"},
+		"a machine's setup, after its clock has run": {"lesson machine-bookmark", "machine later",
+			"seek 3"},
 		"the lesson's own last command":  {"lesson recovery", "seek stop=guess", "start b1"},
 		"an answered question":           {"seek stop=guess", "answer guess 1"},
 		"the first of three hints":       {"lesson index", "seek stop=free", "why hint-free"},

@@ -60,7 +60,7 @@ func TestASheetOffersQuestionsTasksAndMachines(t *testing.T) {
 	var post string
 	for name, want := range map[string]string{
 		"lost-response":    "(?s)\n# [^\n]+\nask: \\S+\n```.*\n# [^\n]+\ntask: \\S+\n```",
-		"machine-producer": "other key\n(  .*\n)+\n```highwater\nlesson: machine-producer\n```",
+		"machine-retries": "other key\n(  .*\n)+\n```highwater\nlesson: machine-retries\n```",
 	} {
 		_, out, _ := runWith("lessons", name)
 		assert.Regexp(t, want, out)
@@ -82,7 +82,7 @@ func TestLessonsInRussianAreRussianThroughout(t *testing.T) {
 }
 
 func TestASheetListsWhatCanBeNamed(t *testing.T) {
-	_, out, _ := runWith("lessons", "machine-producer")
+	_, out, _ := runWith("lessons", "machine-retries")
 	assert.Regexp(t, `Moves: lose-response.*\n +Suggested move: lose-response\n +Objects: .*`+
 		`request.*\n +As it runs: .*response(?s:.*)Names: .*alice.*\n.*: orders`, out)
 	_, out, _ = runWith("lessons", "machine-compaction")

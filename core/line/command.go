@@ -18,11 +18,7 @@ func (l Line) Command() (world.Command, error) {
 	c.Topic, c.On = l.Value("topic"), int(l.Number("on", 0))
 	c.Who, c.Span = l.Value("client"), l.span("after", 0)
 	c.Node, _ = brokerID(l.Value("broker"))
-	if text := l.Value("message"); isLink(text) {
-		c.Who, c.Peer, _ = strings.Cut(text, ">")
-	} else {
-		c.Msg, _ = messageID(text)
-	}
+	l.message(&c)
 	c.Settings = l.settings()
 	_, c.Async = l.Get("async")
 	switch l.Verb {
@@ -84,6 +80,15 @@ func (l Line) Command() (world.Command, error) {
 		}
 	}
 	return c, nil
+}
+
+// message reads one by its name, or by the ends of its link.
+func (l Line) message(c *world.Command) {
+	if text := l.Value("message"); isLink(text) {
+		c.Who, c.Peer, _ = strings.Cut(text, ">")
+	} else {
+		c.Msg, _ = messageID(text)
+	}
 }
 
 // restart refuses the arguments of a producer and of a group member together.

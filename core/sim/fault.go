@@ -174,6 +174,9 @@ func (s *step) faultConn(c *world.Command) error {
 
 // crashClient ends a producer, or gives it a new life without any memory.
 func (s *step) crashClient(c *world.Command) error {
+	if c.How == "resend" {
+		return s.restartAndResend(*c)
+	}
 	if s.w.Maker(c.Who) != nil {
 		return s.crashMaker(c)
 	}

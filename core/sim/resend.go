@@ -8,7 +8,7 @@ import (
 )
 
 // restartAndResend restarts an application that keeps each record in an outbox until its result.
-func (s *step) restartAndResend(c *world.Command) error {
+func (s *step) restartAndResend(c world.Command) error {
 	p := s.w.Producer(c.Who)
 	if p == nil || p.Client.Closed {
 		return s.noClient(c.Who)
@@ -34,7 +34,8 @@ func (s *step) restartAndResend(c *world.Command) error {
 		return err
 	}
 	dropped := s.w.EditAudit().Dropped
-	if err := s.crashClient(c); err != nil {
+	c.How = "" // an ordinary restart
+	if err := s.crashClient(&c); err != nil {
 		return err
 	}
 	s.w.EditAudit().Dropped = dropped // the outbox still has them

@@ -170,9 +170,6 @@ func (s *step) command(c *world.Command) error {
 	case world.StallLink, world.CloseConn:
 		return s.faultConn(c)
 	case world.CrashClient, world.RestartClient:
-		if c.How == "resend" {
-			return s.restartAndResend(c)
-		}
 		return s.crashClient(c)
 	default:
 		return s.exhibit(c)

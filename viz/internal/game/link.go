@@ -79,6 +79,7 @@ func (g *Game) TourKeys(add func(name, value string)) {
 
 // Open applies the keys of a link to a new game, and reports those that it cannot.
 func (g *Game) Open(keys map[string]string, invalid func(key string, err error)) {
+	beat, isInSetup := g.head.Beat, g.head.Told() < g.head.Run.Home().Steps[0]
 	for _, key := range []struct {
 		name string
 		open func(value string) error
@@ -96,6 +97,8 @@ func (g *Game) Open(keys map[string]string, invalid func(key string, err error))
 	g.head.Playing = g.show != noShow
 	if err := g.goTo(g.now); err != nil {
 		invalid("moves", err)
+	} else if isInSetup && g.now == 0 {
+		g.head.Beat = beat
 	}
 }
 

@@ -166,8 +166,8 @@ func nameOf(r *record.Record) string {
 	return strings.TrimSpace(strings.ToValidUTF8(fmt.Sprintf("%.24s=%.24s", r.Key, r.Value), ""))
 }
 
-// comingRecord names the oldest record for which a request or a response is yet to be sent. It plays
-// on to find one of background traffic.
+// comingRecord names the oldest record for which a request or a response is yet to be sent. It
+// plays on to find one of background traffic.
 func comingRecord(ahead *trace.Player) string {
 	for start := ahead.World().Now; ; {
 		w := ahead.World()
