@@ -133,6 +133,7 @@ var partsByScreen = []struct {
 		{"leader", "the broker that leads each partition"},
 		{"transactions", "‡ the LSO in place of the offsets; transactions and isolation levels"},
 		{"table", "‡ in a consumer, only the last value that it has read for each key"},
+		{"requests", "‡ in a machine, each batch's request, and the numbers that the leader knows"},
 		{"hash", "‡ in a producer, how the hash of its latest key picks the partition"},
 		{"segments", "‡ each segment as a file, with its age or its free places"},
 		{"cleaner", "‡ how far each log is compacted, a machine's passes, and the MTRO"},

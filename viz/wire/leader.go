@@ -119,6 +119,9 @@ func (d *diagram) leaderHeading(k ui.Kit, id partID) heading {
 		if !d.crowded() {
 			h.lines = append(h.lines, remark(k, k.T.Ink, next))
 		}
+	} else if d.layout.narrow && len(d.parts) == 1 {
+		topic := cluster.TopicName(senders.Of(d.in).End, id.topic)
+		h.lines = append(h.lines, remark(k, k.T.Mute, d.in.Say("flow.topic", "name", topic)))
 	}
 	return h
 }
@@ -148,6 +151,9 @@ func (d *diagram) nameRows(k ui.Kit, id partID, heading draw.Box) {
 		write(b.memory.Pad(0, -textLine), words.In(k.T.State.Edge), next)
 	}
 	write(b.log, words.Bold(), d.in.Say("requests.log"))
+	if len(d.parts) == 1 { // or else the heading has the partition
+		write(b.log, words, cluster.TopicName(senders.Of(d.in).End, id.topic))
+	}
 	write(b.offsets, words, d.in.Say("requests.offset"))
 }
 

@@ -114,7 +114,8 @@ var causes = []struct {
 
 	// Duplicated and reordered records.
 	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},
-	{"retry/reordered late-request/reordered", []cure{idempotence, oneInFlight}},
+	{"resent", []cure{deduplicate}},
+	{"retry/reordered late-request/reordered resent/reordered", []cure{idempotence, oneInFlight}},
 
 	// Skipped records, and those read twice.
 	{"retention log-start " + deletedUnread, []cure{longRetention}},

@@ -31,6 +31,7 @@ const (
 	Damaged                 // records; Name is the kind of damage
 	Judged                  // the harm on the card has become Name
 	Missed                  // a press could not be made
+	Made                    // a press has acted
 )
 
 // Note is something that has happened in a course.
@@ -40,7 +41,7 @@ type Note struct {
 	Name string
 	// Result is that of a dare, or the words of a harm that only the card knows.
 	Result lesson.Say
-	// Press is the index of one that was missed, and Err the reason.
+	// Press is the index of one that was made or missed, and Err the reason.
 	Press int
 	Err   error
 }
@@ -171,14 +172,24 @@ func (c *Course) keep() {
 }
 
 func (c *Course) makeDuePresses() {
-	due, made := slices.Clone(c.waiting), c.made
+	made := c.made
+	c.tryPresses(c.waiting)
 	for ; c.next < len(c.script) && c.script[c.next].At <= c.at; c.next++ {
-		due = append(due, c.next)
+		c.tryPresses(append(slices.Clip(c.waiting), c.next))
+		c.tryPresses(c.waiting) // that press may have sent their message
 	}
+	if c.made > made {
+		c.keep()
+	}
+}
+
+// tryPresses leaves those waiting that can be neither made nor given up yet.
+func (c *Course) tryPresses(due []int) {
 	c.waiting = nil
 	for _, i := range due {
 		switch err := c.makePress(c.script[i]); {
 		case err == nil:
+			c.note(Note{Kind: Made, Press: i})
 			c.observe()
 		case errors.Is(err, ErrNotOffered) && c.mayWait(c.script[i]):
 			c.waiting = append(c.waiting, i)
@@ -186,13 +197,11 @@ func (c *Course) makeDuePresses() {
 			c.note(Note{Kind: Missed, Press: i, Err: err})
 		}
 	}
-	if c.made > made {
-		c.keep()
-	}
 }
 
 func (c *Course) mayWait(p Press) bool {
-	return c.at < p.At+patience && slices.ContainsFunc(c.stop.Moves,
+	isExpected := c.at < p.At+patience || p.isComing(c.player.World())
+	return isExpected && slices.ContainsFunc(c.stop.Moves,
 		func(m lesson.Move) bool { return m.ID == p.Move && IsOnMessage(&m) })
 }
 
@@ -221,8 +230,11 @@ func (c *Course) commandsOf(p Press) ([]string, error) {
 	if p.Move == Typed {
 		return []string{p.Object}, nil
 	}
+	if p.Object == Next {
+		p.sentFrom = c.player.World().Now.Add(p.At - c.at)
+	}
 	target, found := p.In(c.stop, c.player.World(), c.player.Timeline(), c.player.Len())
-	if !found {
+	if !found || IsOnMessage(target.Move) && target.Name == "" {
 		return nil, ErrNotOffered
 	}
 	return target.Move.CommandsIn(c.player.World(), target.Name)

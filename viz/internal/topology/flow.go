@@ -80,6 +80,7 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	f.drawWatermark()
 	f.drawMTRO()
 	if f.live != nil {
+		f.drawTopic()
 		f.drawISR()
 		f.drawMessages()
 	}

@@ -54,11 +54,17 @@ func (f *flow) heldBy(r reader) (held []heldRecord) {
 	return held
 }
 
-// numberCopies gives each further copy of a record an ID of its own.
+// numberCopies gives each further copy of a record an ID of its own. The first of several is no
+// repeat.
 func numberCopies(held []heldRecord) {
-	copies := map[string]int{}
+	copies, first := map[string]int{}, map[string]int{}
 	for i := range held {
 		id := held[i].cell.ID
+		if copies[id] == 0 {
+			first[id] = i
+		} else {
+			held[first[id]].cell.Marks &^= logview.ReadTwice
+		}
 		held[i].cell.ID += "-" + number(copies[id])
 		copies[id]++
 	}
@@ -84,8 +90,8 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
 		r := logrow.RecordAt(f.in, source.log, offset)
 		turn := inTurn(progress, offset-read.From, read.To-read.From)
-		if turn == 0 || r == nil || r.Kind > view.KindTombstone || committedOnly &&
-			row.Log.Aborted(r) {
+		if turn == 0 && f.live == nil || r == nil || r.Kind > view.KindTombstone ||
+			committedOnly && row.Log.Aborted(r) {
 			continue
 		}
 		h := heldRecord{cell: f.cellOf(row, r), from: f.leading(read.TP).boxOf(offset),
