@@ -15,27 +15,45 @@ func siteFact(w *world.World, who, what string) (value, bool) {
 	case who != "sites":
 		return value{}, false
 	}
-	records := func(n int64) value { return value{n: w.Link.Real(n)} }
+	records := func(n int64) (value, bool) { return value{n: w.Link.Real(n)}, true }
+	switch what {
+	case "writing":
+		return value{n: int64(w.WritingSite() + 1)}, true
+	case "linked":
+		return value{n: oneIf(len(w.Clusters) > 1 &&
+			!w.Net.IsCut(w.Clusters[0].Brokers[0].ID, w.Clusters[1].Brokers[0].ID))}, true
+	case "risk":
+		return records(w.AtRisk(w.WritingSite()).Records)
+	case "risk-time":
+		return roundedTime(w.AtRisk(w.WritingSite()).Span), true
+	case "only-a":
+		return records(w.AtRisk(0).Records)
+	case "only-b":
+		return records(w.AtRisk(1).Records)
+	case "reread":
+		return records(w.Counters().Reread)
+	case "skipped":
+		return records(w.Counters().Skipped)
+	}
+	return switchoverFact(w, what)
+}
+
+func switchoverFact(w *world.World, what string) (value, bool) {
 	var latest world.Switchover
 	var finished int64
+	var downtime api.Span
 	for _, latest = range w.Switchovers() {
 		finished += oneIf(latest.To >= 0 && latest.To != latest.From)
+		downtime += latest.Downtime
 	}
-	risk, counters := w.AtRisk(w.WritingSite()), w.Counters()
+	ago := value{n: int64(w.Now - latest.ResumedAt), time: true,
+		none: latest.ResumedAt == 0 || latest.To == latest.From}
 	v, ok := map[string]value{
-		"writing": {n: int64(w.WritingSite() + 1)},
-		"linked": {n: oneIf(len(w.Clusters) > 1 &&
-			!w.Net.IsCut(w.Clusters[0].Brokers[0].ID, w.Clusters[1].Brokers[0].ID))},
 		"switches":     {n: finished},
-		"risk":         records(risk.Records),
-		"risk-time":    roundedTime(risk.Span),
-		"only-a":       records(w.AtRisk(0).Records),
-		"only-b":       records(w.AtRisk(1).Records),
-		"reread":       records(counters.Reread),
-		"skipped":      records(counters.Skipped),
-		"missing":      records(latest.Missing),
+		"ago":          ago,
+		"missing":      {n: w.Link.Real(latest.Missing)},
 		"missing-time": roundedTime(latest.MissingFor),
-		"downtime":     roundedTime(latest.Downtime),
+		"downtime":     roundedTime(downtime),
 	}[what]
 	return v, ok
 }

@@ -58,7 +58,7 @@ var partsByScreen = []struct {
 		{"life-cycle", "‡ all nine states, with the present one and those that it has passed"},
 		{"stop-steps", "‡ the five steps of a stop, each with its result"},
 		{"next-command", "†‡ what the lesson's next command would delete, if an arrow gives it"},
-		{"tiles", "‡ the logs to scale, in tiles with the letter of their first site"},
+		{"tiles", "‡ every record under its offset, or lengths where they are too many"},
 		{"replicas", "‡ a log for each replica, in the sites of the cast's brokers"},
 		{"group-sync", "‡ when the groups' offsets are next copied"},
 		{"site-epochs", "‡ each site's leader epoch, and the one that a consumer has seen"},

@@ -62,8 +62,8 @@ type promise struct {
 type siteRecount struct {
 	writing           int
 	lastWrite, failed stepTime
-	// paused and resumed are the ends of the latest pause that is over.
-	paused, resumed stepTime
+	// least and most bound the sum of the pauses that are over.
+	least, most api.Span
 }
 
 // stepTime is all that is known of an event's time. A command's step may last for seconds.
@@ -157,7 +157,7 @@ func (c *recount) waitOf(batch int64) api.Span {
 
 func (s *siteRecount) write(site int, at stepTime) {
 	if s.lastWrite.to != 0 && (site != s.writing || s.failed.to != 0) {
-		s.paused, s.resumed = cmp.Or(s.failed, s.lastWrite), at
+		s.addPause(cmp.Or(s.failed, s.lastWrite), at)
 	}
 	s.writing, s.lastWrite, s.failed = site, at, stepTime{}
 }
@@ -320,13 +320,18 @@ func (c *recount) onlyInFirstSite(first *log.Log) int64 {
 		func(r storedRecord) bool { return copied[r] > 0 })))
 }
 
-// downtime bounds the length of the pause in writing that goes on, or else of the latest one.
+func (s *siteRecount) addPause(start, end stepTime) {
+	s.least += api.Span(end.from - start.to)
+	s.most += api.Span(end.to - start.from)
+}
+
+// downtime bounds the sum of the pauses in writing, with the one that goes on.
 func (c *recount) downtime() (least, most api.Span) {
-	start, end := c.sites.paused, c.sites.resumed
-	if c.sites.failed.to != 0 {
-		start, end = c.sites.failed, stepTime{from: c.now, to: c.now}
+	sites := c.sites
+	if sites.failed.to != 0 {
+		sites.addPause(sites.failed, stepTime{from: c.now, to: c.now})
 	}
-	return api.Span(end.from - start.to), api.Span(end.to - start.from)
+	return sites.least, sites.most
 }
 
 // requireCounters compares a machine's counters with the recount, and finds them in its frame.

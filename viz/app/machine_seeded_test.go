@@ -81,6 +81,7 @@ func numberIn(text string) int64 {
 
 // cardRecounts has the check of each machine's card.
 var cardRecounts = map[string]func(*testing.T, *recount, machine.Card, string){
+	"machine-failover": recountFailoverCard,
 	"machine-acks": func(t *testing.T, c *recount, card machine.Card, link string) {
 		const rounding = 600 * api.Millisecond // to a second, and to a tick
 		require.Equal(t, c.lost, numberIn(card.Harm.Text), link)

@@ -18,9 +18,11 @@ func mirrorLessonAt(t *testing.T, lesson, stop string) *Session {
 }
 
 // sitesText is all that the picture writes.
-func sitesText(s *Session) string {
+func sitesText(s *Session) string { return writtenIn(s.Frame(760, 460)) }
+
+func writtenIn(frame *draw.Frame) string {
 	var texts []string
-	for _, op := range s.Frame(760, 460).Ops {
+	for _, op := range frame.Ops {
 		if op.Kind == draw.KindText {
 			texts = append(texts, op.Text)
 		}

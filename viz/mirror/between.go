@@ -52,7 +52,7 @@ func (s *scene) showsSyncs() bool {
 	return s.relays != nil && (parts.Wants(partSyncs) || parts.Names(partTranslation))
 }
 
-// hasTies reports whether some stop has ties, for which the link stands aside.
+// hasTies reports whether some stop has ties, which take the place of the pipe.
 func (y *layout) hasTies() bool { return slices.ContainsFunc(y.stops, (*scene).showsSyncs) }
 
 // tie joins two records whose offsets MirrorMaker 2 remembers. It leads downwards.
@@ -64,7 +64,7 @@ type tie struct {
 // ties lists those that the stop shows, from the left.
 func (s *scene) ties() (list []tie) {
 	for _, l := range s.logs {
-		if !s.in.Cue.Parts.Wants(partSyncs) || l.source == nil {
+		if !s.showsSyncs() || l.source == nil {
 			continue
 		}
 		for _, pair := range s.syncsOf(l.relay) {
@@ -96,25 +96,63 @@ func (s *scene) drawTies() {
 		})
 	}
 	if ties != nil && s.namesTies() {
-		s.labelTies(ties[0])
+		s.labelTies(ties)
 	}
 }
 
-// namesTies reports whether there is room for words before the ties, and after them.
+// The rows of a gap with ties, from the top.
+const (
+	tieRowTitle = iota
+	tieRowPairs
+	tieRowTranslation
+	tieRows
+)
+
+const tiesHeight = tieRows*(labelRow+logMargin) + sitePadding
+
+// namesTies reports whether the gap has room for those rows.
 func (s *scene) namesTies() bool {
-	return s.room.tiles != nil && s.room.tiles.per == 1 && s.room.gable == 0
+	return s.room.gable == 0 && s.gap().H >= tieRows*labelRow+sitePadding
 }
 
-// labelTies says what the ties are, with the first as an example.
-func (s *scene) labelTies(first tie) {
-	gap, words := s.gap(), s.T.Words(theme.Body).In(s.T.Wait.Edge).At(draw.End)
-	b, _ := gap.CutLeft(first.from.X-gap.X-sitePadding, 0)
-	title := logview.FirstFitting(words.Bold(), b.W, s.in.Say("sites.pairs"),
-		s.in.Say("sites.pairs-short"))
-	logview.Part(s.Kit, partSyncs, b, func() {
-		s.writeInGap(b, words, title,
-			[]string{fmt.Sprint(first.Upstream, " → ", first.Downstream, ", …")})
+func (s *scene) tieRow(row float32) draw.Box {
+	gap := s.gap()
+	height := (gap.H - sitePadding) / tieRows
+	return draw.B(gap.X, gap.Y+float32(row*height), gap.W, height)
+}
+
+// labelTies writes its two offsets on each tie that has room for them.
+func (s *scene) labelTies(ties []tie) {
+	row := s.tieRow(tieRowPairs)
+	logview.Part(s.Kit, partSyncs, row, func() {
+		free := row.X
+		for _, t := range ties {
+			pair := logview.Marker{ID: fmt.Sprint("pair ", t.Upstream), Tint: s.T.Wait,
+				Hollow: true, Label: fmt.Sprint(t.Upstream, " → ", t.Downstream)}
+			half := pair.Width(s.T) / 2
+			x := min(max(t.from.X, row.X+half), row.Right()-half)
+			if x-half >= free {
+				free = pair.Badge(s.Kit, draw.P(x, row.Mid().Y)).Right() + partsApart
+			}
+		}
 	})
+}
+
+// drawTiesTitle says whose the ties are.
+func (s *scene) drawTiesTitle(f flow) draw.Box {
+	b := s.room.clearOfClients(s.gap())
+	switch {
+	case s.namesTies():
+		b = b.Meet(s.tieRow(tieRowTitle))
+	case s.room.gable > 0: // the other half is the outcome's
+		b, _ = s.gap().CutRight(s.gap().W/2, 0)
+	}
+	texts := []string{f.title}
+	if s.showsSyncs() {
+		texts = []string{s.in.Say("sites.pairs"), s.in.Say("sites.pairs-short")}
+	}
+	s.writeOn(s.Kit, s.T.Paper, b, s.T.Words(theme.Body).Bold().In(s.T.Wait.Edge), texts...)
+	return b
 }
 
 // drawFetches draws those that travel between the sites.

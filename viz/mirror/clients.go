@@ -23,7 +23,9 @@ type client struct {
 	// status has its words, longest first.
 	status  []string
 	blocked bool
-	actor   actor.Actor
+	// awaitsSession is set while its group still counts a process that has gone.
+	awaitsSession bool
+	actor         actor.Actor
 }
 
 // clientsAt lists the clients on stage in the world after a step.
@@ -119,6 +121,7 @@ func (s *scene) member(w *world.World, m *world.Member) client {
 		c.status, c.blocked = []string{say("sites.stalled")}, true
 	case wait != "":
 		c.status = []string{say("member." + string(wait)), say("sites.waits")}
+		c.awaitsSession = len(m.Owned) == 0 && hasDeadMember(w, m)
 	default:
 		c.status = []string{say("sites.reads", "site", cluster.Letter(c.site))}
 	}

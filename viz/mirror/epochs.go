@@ -9,6 +9,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -224,5 +225,28 @@ func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
 	}
 	if l.up && len(l.followers) > 0 {
 		view.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Pale), s.leads(l))
+	}
+}
+
+// drawTileEpochs draws under a log's records the leader epochs in which they were written.
+func (s *scene) drawTileEpochs(l *lane, row draw.Box) {
+	const radius = 4
+	entries := l.Now.Epochs.Entries
+	for i, e := range entries {
+		written := strip.Column{From: e.StartOffset, To: l.Now.EndOffset}
+		if i+1 < len(entries) {
+			written.To = entries[i+1].StartOffset
+		}
+		tiles, tint := s.stretch(l, written), s.epochTint(e.Epoch)
+		b := draw.B(tiles.X+1, row.Y+1, tiles.W-2, row.H-2)
+		if b.Empty() {
+			continue
+		}
+		name := s.in.Say("mirror.epoch", "n", int(e.Epoch))
+		s.describe(subject.PartPrefix+"epoch", b, []string{name}, func() {
+			s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(tint.Fill).Round(radius)) })
+			words := s.T.Words(theme.Body).In(tint.Edge).At(draw.Middle)
+			view.Whole(s.Kit, b, words, name, fmt.Sprint(e.Epoch))
+		})
 	}
 }

@@ -98,6 +98,19 @@ func (s *scene) epochSeenBy(w *world.World, m *world.Member) int32 {
 	return -1
 }
 
+// hasDeadMember reports whether the coordinator of a member's group lists more members than run.
+func hasDeadMember(w *world.World, m *world.Member) bool {
+	running := 0
+	for i := range w.Members {
+		other := &w.Members[i]
+		if other.Running && other.Cluster == m.Cluster && other.Group == m.Group {
+			running++
+		}
+	}
+	group := w.Group(m.Cluster, m.Group)
+	return group != nil && len(group.Sessions) > running
+}
+
 // relaysOf lists the MirrorMakers that have made a copy of the topic.
 func (s *scene) relaysOf() (list []cluster.Relay) {
 	w := s.in.After

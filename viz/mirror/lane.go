@@ -112,7 +112,7 @@ func (s *scene) listLogs() {
 		l.relay, l.source = r, &s.lanes[r.From]
 		l.family, l.shift = l.source.family, l.source.After.LogStart
 		for _, copied := range l.runs {
-			if copied.sourceOffset >= 0 {
+			if copied.sourceOffset >= 0 && !l.source.After.Config.Compact { // it closes the gaps
 				l.shift = copied.sourceOffset - copied.From
 			}
 		}

@@ -33,6 +33,10 @@ type flow struct {
 // flow describes the mirror or, if none runs, the MirrorMaker that copies the writing site.
 func (s *scene) flow() flow {
 	switch {
+	case s.comparesTools() && !s.link.Ended() && s.followsRecord():
+		f := s.mirrorFlow()
+		f.status = []string{s.in.Say("sites.and-mirrormaker")}
+		return f
 	case s.link != nil && (s.relays == nil || !s.link.Ended() && !s.showsSyncs()):
 		return s.mirrorFlow()
 	case s.relays != nil:
@@ -74,6 +78,10 @@ func (s *scene) mirrorFlow() flow {
 		f.status = s.capacity()
 	case !s.in.Cue.Question:
 		f.status = []string{say("mirror.lag", "n", s.lag())}
+	}
+	if p != nil && s.isLive() && s.in.Cue.Parts.Names(partStates) { // there is no row for them
+		state := p.State.String()
+		f.status = []string{state + ", " + say("mirror.epoch", "n", int(to.epoch)), state}
 	}
 	return f
 }
@@ -133,9 +141,7 @@ func (s *scene) pipeBox() draw.Box {
 		width = draw.Lerp(narrowest, widest, float32(own)/float32(most))
 	}
 	x := s.room.logs.X + usual
-	if s.room.hasTies() {
-		x = gap.Right() - usual
-	} else if s.room.gable > 0 {
+	if s.room.gable > 0 {
 		x = s.room.body.X + usual
 	} else if s.room.tiles != nil {
 		x = gap.X + float32(gap.W*leftShare)
@@ -157,32 +163,21 @@ func (s *scene) drawLink() {
 		_, left = left.CutLeft(gap.W/2-2*wireLength, 0)
 		right.W = max(right.W-gap.W/2, 0)
 	}
-	if t, ok := s.translation(); ok {
-		_, left = left.CutLeft(max(s.x(t.copy.source, t.Upstream)-left.X, 0), partsApart)
-	}
-	if ties := s.ties(); ties != nil && s.namesTies() {
-		_, left = left.CutLeft(max(ties[len(ties)-1].from.X-left.X, 0), partsApart)
-	}
 	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
-	moves, movesRoom := s.linkMoves(f, left, right)
+	right = s.drawLinkMoves(f, left, right)
 	var label draw.Box
 	group := draw.Group{ID: rowGap, Role: draw.RoleMessage, Say: say, Box: gap,
 		Names: subject.NameMirror}
 	s.Group(group, func() {
-		s.drawPipe(f, pipe)
-		switch words := s.T.Words(theme.Body).In(f.tint.Edge); {
-		case len(moves) > 0 && moves.Width(s.T) > movesRoom.W: // they cover the pipe and the words
-		case s.room.hasTies():
-			s.writeInGap(left, words.At(draw.End), f.title, f.status)
-		default:
-			label = s.writeInGap(right, words, f.title, f.status)
+		if s.room.hasTies() {
+			pipe = s.drawTiesTitle(f)
+			return
 		}
+		s.drawPipe(f, pipe)
+		label = s.writeInGap(right, s.T.Words(theme.Body).In(f.tint.Edge), f.title, f.status)
 	})
-	if f.object != "" {
+	if f.object != "" && s.in.Machine == nil {
 		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
-	}
-	if len(moves) > 0 && moves.Width(s.T) <= movesRoom.W {
-		moves.Draw(s.Kit, movesRoom)
 	}
 	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() && s.room.gable == 0 {
 		s.drawGroupSync(f, left)
@@ -193,16 +188,25 @@ func (s *scene) drawLink() {
 	}
 }
 
-// linkMoves are a machine's moves on the link. Their room is the side of the pipe without words.
-func (s *scene) linkMoves(f flow, left, right draw.Box) (moves invite.Moves, room draw.Box) {
-	if s.in.Machine == nil || f.object == "" {
-		return nil, room
+// drawLinkMoves draws a machine's moves beside the pipe, and returns what they leave of its right.
+func (s *scene) drawLinkMoves(f flow, left, right draw.Box) draw.Box {
+	moves := s.in.Moves.On(f.object)
+	if s.in.Machine == nil || f.object == "" || len(moves) == 0 {
+		return right
 	}
-	moves, room = s.in.Moves.On(f.object), left
-	if s.room.hasTies() {
-		room, _ = right.CutLeft(moves.Width(s.T), 0)
+	room, width := left, moves.Width(s.T)+1
+	switch {
+	case !s.in.Cue.Parts.Names(partGroupSync) && width <= left.W:
+	case right.H >= invite.Height+2*labelRow:
+		room, right = right.CutBottom(invite.Height+sitePadding, 0)
+		room.W = min(room.W, width)
+	case s.room.gable > 0:
+		room, _ = s.gap().CutRight(width, 0)
+	default:
+		room, right = right.CutRight(width, sitePadding)
 	}
-	return moves, room
+	moves.Draw(s.Kit, room)
+	return right
 }
 
 // writeInGap writes a title above a status or, in a low box, before it. It returns what they take
@@ -263,7 +267,9 @@ func (s *scene) drawGroupSync(f flow, b draw.Box) {
 		return
 	}
 	next, status := s.told().NextGroupSync(&all[i]), s.in.Say("sites.sync-off")
-	crosses := next != api.Never && !f.broken && !f.idle
+	isInTarget := func(c client) bool { return c.group != "" && c.site == f.to }
+	crosses := next != api.Never && !f.broken && !f.idle &&
+		!slices.ContainsFunc(s.clients, isInTarget)
 	if crosses {
 		seconds := max((api.Span(next-s.in.Clock())+api.Second-1)/api.Second, 1)
 		status = s.in.Say("sites.sync-in", "n", int64(seconds))
@@ -277,8 +283,25 @@ func (s *scene) drawGroupSync(f flow, b draw.Box) {
 		if crosses {
 			s.Line(draw.Edge(s.T.Mute, 1.4).Dashed(4, 3), from, to)
 			logview.Arrowhead(s.Kit, from, to, head, draw.Fill(s.T.Mute))
+			s.drawCrossingBookmark(from, to, api.Span(next-s.in.Clock()))
 		}
 		s.writeInGap(label, s.T.Words(theme.Body).In(s.T.Mute).At(draw.End),
 			s.in.Say("sites.group-offsets"), []string{status})
+	})
+}
+
+// drawCrossingBookmark moves the sign of a committed offset along its way, just before it is due.
+func (s *scene) drawCrossingBookmark(from, to draw.Pt, due api.Span) {
+	const size, crossing = 12, 1500 * api.Millisecond
+	if due > crossing {
+		return
+	}
+	passed := 1 - theme.Clamp(float32(due)/float32(crossing))
+	if to.Y < from.Y {
+		from, to, passed = to, from, 1-passed
+	}
+	s.At(draw.Fx, func() {
+		s.Triangle(draw.P(from.X, draw.Lerp(from.Y, to.Y-size, passed)), draw.Up, size,
+			draw.Fill(s.T.Card).Edged(s.T.Ink, 1.5))
 	})
 }

@@ -11,7 +11,7 @@ import (
 // else in the cluster that lost them.
 func (s *scene) goneMarks(l *lane) []mark {
 	if s.in.Cue.Question || !s.in.Cue.Parts.Shows(partLosses) || s.divergenceAhead() ||
-		l.source != nil {
+		l.source != nil || s.in.Machine != nil { // whose card counts them
 		return nil
 	}
 	if s.link != nil && s.link.Ended() && s.ends != nil && l.cutTo < s.ends.Offset &&

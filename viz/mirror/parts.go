@@ -49,13 +49,11 @@ const (
 	rowMarks   = "marks"
 	rowGap     = "mirror"
 	rowMargin  = "margins"
-	rowKeyLine = "key"
 )
 
 // The priorities of the parts, from the first that is dropped.
 const (
 	keepOffsets = iota
-	keepKey
 	keepEpochs
 	keepFlags
 	keepStates
@@ -103,10 +101,10 @@ func onlyIf(present bool, row part) part {
 
 // table lists every part of the picture.
 func (p *planner) table() table {
-	const gap, gapLeast = 54, 21
+	const gapLeast = 21
 	rows := table{
 		{Name: rowNotice, Size: p.notice.Notice, Priority: keepNotice, Named: p.in.Name == ""},
-		onlyIf(len(p.seats) > 1, part{Name: rowGap, Size: gap, Least: gapLeast,
+		onlyIf(len(p.seats) > 1, part{Name: rowGap, Size: p.gapHeight(), Least: gapLeast,
 			Count: len(p.seats) - 1, Priority: fit.Essential}),
 	}
 	counts := map[string]int{}
@@ -120,6 +118,18 @@ func (p *planner) table() table {
 		rows = append(rows, onlyIf(row.Count > 0, row))
 	}
 	return append(rows, p.partsUnderSites()...)
+}
+
+// gapHeight is that of the space between two sites.
+func (p *planner) gapHeight() float32 {
+	const usual, withButtons = 54, 76
+	switch {
+	case p.hasTies():
+		return tiesHeight
+	case p.in.Machine != nil && !p.wide && p.asksFor(partGroupSync):
+		return withButtons
+	}
+	return usual
 }
 
 // siteParts has the sizes of the rows inside a site.
@@ -141,6 +151,7 @@ func (p *planner) siteParts() table {
 			Named: p.anyLog(func(s *scene, l *lane) bool { return len(s.troubles(l)) > 0 })},
 		{Name: partEpochs, Size: logview.BarHeight, Least: logview.MarkerHeight,
 			Priority: keepEpochs, Named: selected || p.asksFor(partEpochs, partProducerEpochs)},
+		{Name: partSiteEpochs, Size: labelRow + logMargin, Priority: keepFlags, Named: true},
 		{Name: partPositions, Size: labelRow + logMargin, Least: labelRow, Priority: keepFlags,
 			Named: p.asksFor(partPositions)},
 		{Name: rowMarks, Size: marks, Least: marksLeast, Priority: keepMarks,
@@ -151,13 +162,13 @@ func (p *planner) siteParts() table {
 }
 
 func (p *planner) recordsPart() part {
-	const cells, cellsLeast, withMarker, tiles, tilesNarrow, tilesLeast = 54, 37, 44, 44, 36, 23
+	const cells, cellsLeast, withMarker, tiles, lengths, tilesLeast = 54, 37, 44, 50, 40, 23
 	row := part{Name: partRecords, Size: cells, Least: cellsLeast, Priority: fit.Essential}
 	switch {
-	case p.tiles != nil && (p.wide || p.asksFor(partSiteEpochs)) && p.names == 0:
+	case p.tiles != nil && p.tiles.named:
 		row.Size, row.Least = tiles, tilesLeast
 	case p.tiles != nil:
-		row.Size, row.Least = tilesNarrow, tilesLeast
+		row.Size, row.Least = lengths, tilesLeast
 	case p.gable > 0: // a key and its value share a line
 		row.Least = tilesLeast + 1
 	case p.anyLog((*scene).namesMarker):
@@ -201,10 +212,14 @@ func (p *planner) rowsOf(site int) []rowKey {
 			}
 		}
 		add(rowOffsets, func(s *scene, l *lane) bool {
-			return s.scale() == 1 && (site+i == 0 || l.source != nil)
+			hasTiles := p.tiles != nil && p.tiles.named && (i == 0 || !l.replica)
+			return s.scale() == 1 && (site+i == 0 || l.source != nil || hasTiles)
 		})
 		add(partWatermarks, (*scene).hasFlags)
 		keys = append(keys, rowKey{part: partRecords, log: id})
+		add(partSiteEpochs, func(s *scene, _ *lane) bool {
+			return p.tiles != nil && s.in.Cue.Parts.Names(partSiteEpochs)
+		})
 		add(partPositions, (*scene).hasPointerRow)
 		add(rowMarks, (*scene).hasMarks)
 		add(rowMargin, func(s *scene, l *lane) bool { return l.follows && s.hasMarks(l) })
@@ -230,14 +245,7 @@ func (p *planner) partsUnderSites() table {
 	if p.asksFor(partEpochRuler) {
 		ruler.Size, ruler.Priority, ruler.Named = scaleLarge+partsApart, keepEpochRuler, true
 	}
-	manyInATile := p.tiles != nil && p.tiles.per*p.stops[0].scale() > 1
-	key := part{Name: rowKeyLine, Size: labelRow + partsApart, Least: textLeast + 2,
-		Priority: keepKey, Draw: (*scene).drawKey}
-	if manyInATile || p.hasTies() {
-		key.Priority, key.Named = keepNotice, true
-	}
 	return table{
-		onlyIf(p.tiles != nil, key),
 		onlyIf(withMirror((*scene).showsStates), part{Name: partStates, Size: states + partsApart,
 			Least: statesLeast + partsApart, Priority: keepStates, Draw: (*scene).drawStates,
 			Named: p.in.Select.Kind == view.SelectMirror || p.asksFor(partStates)}),

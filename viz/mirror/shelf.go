@@ -68,9 +68,10 @@ func (s *scene) marksOf(l *lane) []mark {
 		return []mark{price}
 	}
 	marks := slices.Concat(s.endMarks(l), s.goneMarks(l), s.duplicateMarks(l), s.readMarks(l),
-		s.onlyMarks(l), s.translationMarks(l), s.pointerMarks(l), s.noOffsetMarks(l))
+		s.onlyMarks(l), s.translationMarks(l), s.pointerMarks(l), s.noOffsetMarks(l),
+		s.recopyMarks(l), s.checksumMarks(l))
 	marker, found := s.markerMark(l)
-	if !found || len(marks) >= marksMost {
+	if !found || len(marks) >= marksMost || s.in.Machine != nil && len(marks) > 1 {
 		return marks
 	}
 	if !s.isLive() { // a reader that has only passed the marker would take its words
@@ -90,7 +91,7 @@ func (s *scene) framesLosses() bool {
 		return false
 	case s.in.Cue.Question && !parts.Wants(partLosses): // the frame would give the answer away
 		return false
-	case s.needsTiles(): // tiles have no names, so only the frame tells which are missing
+	case s.needsTiles(): // they are there to compare the sites
 		return true
 	}
 	// Before the mirror has found a conflict, only a picture of each replica tells of it.
@@ -109,8 +110,7 @@ func (s *scene) onlyMarks(l *lane) []mark {
 	}
 	for _, r := range runs {
 		if r.only && r.From < l.After.EndOffset {
-			m.extend(r.Column)
-			records += r.To - r.From
+			records = s.gather(&m, r.Column, records) + r.To - r.From
 		}
 	}
 	if records == 0 {
@@ -125,14 +125,20 @@ func (s *scene) onlyMarks(l *lane) []mark {
 		m.text = s.in.Say("sites.in-all", "text", m.text,
 			"n", s.account().risks[l.at].Records*s.scale())
 	}
+	if all := s.account().risks[l.at].Records; s.in.Machine != nil && all > records {
+		m.text, m.short = s.in.Say("sites.of-all", "text", m.text, "n", all), m.text
+	}
 	if conflict := s.conflictAt(l, m.From); conflict != "" {
 		m.To, m.text, m.tone = m.From+1, conflict, view.ToneGone
 		return []mark{m}
 	}
 	writes := func(c client) bool { return !c.reads && !c.actor.Down() && c.site == l.at }
 	isCopy := func(other *lane) bool { return other.at != l.at && s.sourceOf(other) == l }
-	if !l.up || !slices.ContainsFunc(s.logs, isCopy) && !slices.ContainsFunc(s.clients, writes) {
+	switch isCopied := slices.ContainsFunc(s.logs, isCopy); {
+	case !l.up || !isCopied && !slices.ContainsFunc(s.clients, writes):
 		m.tone = view.ToneGone
+	case !isCopied && s.needsTiles(): // the site's own new records
+		m.tone = view.ToneState
 	}
 	return []mark{m}
 }
@@ -161,6 +167,17 @@ func (m *mark) extend(c strip.Column) {
 		m.From = c.From
 	}
 	m.From, m.To = min(m.From, c.From), max(m.To, c.To)
+}
+
+// gather extends a mark that counts some records, and returns how many of those it still covers. A
+// machine marks only the latest stretch, because sound records lie between its accidents.
+func (s *scene) gather(m *mark, c strip.Column, records int64) int64 {
+	if s.in.Machine != nil && c.From != m.To {
+		m.Column = c
+		return 0
+	}
+	m.extend(c)
+	return records
 }
 
 // markerMark names the last control record of a log of tiles, unless it is a copy of one.
@@ -214,17 +231,21 @@ func (s *scene) readMarks(l *lane) (list []mark) {
 		{id: "reread", tone: view.ToneWait, text: "sites.reread", short: "sites.reread-short"},
 		{id: "skipped", tone: view.ToneGone, text: "sites.skipped", short: "sites.skipped"},
 	} {
-		var records int64
+		var records, all int64
 		for _, damage := range logrow.Damage(s.in, l.Topic, l.Part) {
 			if string(damage.Kind) == m.id && damage.Cluster == l.at &&
 				damage.To > l.After.LogStart {
-				m.extend(strip.Column{From: damage.From, To: damage.To})
+				records = s.gather(&m, strip.Column{From: damage.From, To: damage.To}, records)
 				records += damage.Count * s.scale()
+				all += damage.Count * s.scale()
 			}
 		}
 		if records > 0 {
 			m.shape = bracketed
 			m.text, m.short = s.in.Say(m.text, "n", records), s.in.Say(m.short, "n", records)
+			if all > records {
+				m.text = s.in.Say("sites.of-all", "text", m.text, "n", all)
+			}
 			list = append(list, m)
 		}
 	}
@@ -253,8 +274,11 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 			continue
 		case s.clients[member].site == l.at && s.clients[member].blocked:
 			m.text, m.tone = s.in.Say("sites.stuck", "name", r.Group), view.ToneGone
+		case s.clients[member].site == l.at && s.clients[member].awaitsSession:
+			m.text, m.tone = s.in.Say("sites.old-session", "name", r.Group), view.ToneWait
 		case l.up && s.sourceOf(l) != nil || l.up && s.link != nil && s.link.To == l.at:
 			m.text = s.in.Say("sites.would-resume", "name", r.Group)
+			m.short = s.in.Say("sites.earlier-commit-short")
 		case s.clients[member].site != l.at:
 			continue
 		default:
@@ -368,7 +392,7 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 
 // writeOn writes the first text that fits on a patch of its ground, so that ties pass behind it.
 func (s *scene) writeOn(k ui.Kit, ground draw.RGBA, b draw.Box, words draw.Words, texts ...string) {
-	crossed := s.marksEnd() || s.in.Cue.Parts.Wants(partSyncs)
+	crossed := s.marksEnd() || s.showsSyncs()
 	if view.Whole(k, b, words, texts...) > 0 && crossed {
 		patch := k.Ops[len(k.Ops)-1].Box().Inset(-2)
 		k.At(draw.Boxes, func() { k.Rect(patch, draw.Fill(ground)) })

@@ -95,7 +95,7 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	title := row
 	if s.in.Cue.Parts.Names(partSiteEpochs) || s.in.Cue.Parts.Names(partClusterIDs) {
 		title.W = max(row.W-numberRoom, textLeast)
-	} else if s.isLive() { // the topic's name comes before the word "site"
+	} else if s.isLive() && s.in.Machine == nil { // the topic's name comes before the word "site"
 		racks := float32(finger * len(cluster.BrokerList(s.in.After, site)))
 		topic := s.T.Words(theme.Body).Width(s.in.After.PartName(s.topic, s.part))
 		title.W = max(row.W-racks-topic-apart, textLeast)
@@ -104,6 +104,9 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 	target.Mark(s.Kit, title)
 	if s.in.Cue.Parts.Names(partSiteEpochs) && l.made {
 		s.drawSiteEpoch(l, row)
+		return
+	}
+	if s.in.Machine != nil && !s.room.wide { // the rest of the roof is for its buttons
 		return
 	}
 	row = s.drawBrokers(site, row)
@@ -201,8 +204,9 @@ func (s *scene) roofNotes(site int) []string {
 		return []string{s.in.Say("sites.cluster-id", "id", site+1), fmt.Sprint("ID ", site+1)}
 	}
 	brokers := s.in.Say("sites.brokers", "n", len(cluster.BrokerList(s.in.After, site)))
-	name := s.in.After.PartName(s.topic, s.part)
-	if s.relays != nil && s.partitions() == 1 { // the logs have names
+	logs := s.logsIn(site)
+	name := s.in.After.PartName(logs[len(logs)-1].Topic, s.part)
+	if s.relays != nil && s.room.names > 0 && s.partitions() == 1 { // the logs have names
 		return []string{brokers}
 	}
 	if n := s.partitions(); n > 1 {
@@ -233,6 +237,7 @@ func (s *scene) drawLog(words ui.Kit, l *lane) {
 		return
 	case y.tiles != nil:
 		s.drawTiles(l, row)
+		s.drawTileEpochs(l, y.logRow(l, partSiteEpochs))
 	default:
 		s.drawCells(l, row)
 	}

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"math"
 
+	"highwater/core/log"
+	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
@@ -14,7 +17,7 @@ import (
 	"highwater/viz/view"
 )
 
-// drawTiles draws a log to scale.
+// drawTiles draws a log as tiles, or as lengths.
 func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 	name := s.in.After.PartName(l.Topic, l.Part)
 	ground := logview.Log{ID: name, Say: name, Role: row.Role, Closed: true}
@@ -26,7 +29,7 @@ func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 			for _, c := range s.room.tiles.split(l, max(r.From, kept), r.To) {
 				b := s.tileBox(l, c)
 				s.Faded(min(1-leaving, 0.999), func() {
-					s.tile(l, r, c, b.Shift(0, float32(leaving*b.H)))
+					s.tile(l, l.Before, r, c, b.Shift(0, float32(leaving*b.H)))
 				})
 			}
 		}
@@ -36,11 +39,15 @@ func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 			}
 		}
 		s.drawMarkers(l, kept)
+		if s.room.tiles.named {
+			s.drawPiles(l)
+			s.drawGaps(l, kept)
+		}
 	})
 }
 
 func (s *scene) tileBox(l *lane, c strip.Column) draw.Box {
-	const apart, widthLeast = 1.5, 2
+	const apart, widthLeast = 2, 2
 	b := s.stretch(l, c)
 	b = b.Pad(apart, min(b.H/8, logview.LogPadding-1))
 	b.W = max(b.W, widthLeast)
@@ -52,23 +59,23 @@ func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c strip.Column, ke
 	t := s.play.Comes(&l.Log, c.To-1)
 	if c.To <= kept || t >= 1 {
 		b := s.tileBox(l, c)
-		s.tile(l, r, c, b)
+		s.tile(l, l.After, r, c, b)
 		if first := logrow.RecordAt(s.in, l.After, c.From); first != nil && !s.isLive() {
 			row.Target(first, ui.Target(b), s.in.Say("mirror.writer", "n", cluster.Letter(r.site)))
 		}
 		return
 	}
 	if old := (strip.Column{From: c.From, To: kept}); old.From < old.To {
-		s.tile(l, r, old, s.tileBox(l, old))
+		s.tile(l, l.After, r, old, s.tileBox(l, old))
 		c.From = kept
 	}
 	if t > 0 {
-		view.InFlight(s.Kit, func() { s.tile(l, r, c, along(s.wayTo(l, c), t)) })
+		view.InFlight(s.Kit, func() { s.tile(l, l.After, r, c, along(s.wayTo(l, r, c), t)) })
 	}
 }
 
 // wayTo lists the places that a new tile passes: from its producer, or through the link.
-func (s *scene) wayTo(l *lane, c strip.Column) []draw.Box {
+func (s *scene) wayTo(l *lane, r run, c strip.Column) []draw.Box {
 	end := s.tileBox(l, c)
 	at := func(p draw.Pt) draw.Box { return end.Shift(p.X-end.Mid().X, p.Y-end.Mid().Y) }
 	if card := s.senderOf(l, c.From); !card.Empty() {
@@ -82,7 +89,10 @@ func (s *scene) wayTo(l *lane, c strip.Column) []draw.Box {
 		return []draw.Box{end.Shift(0, -end.H/2), end}
 	}
 	start := at(draw.P(end.Mid().X, s.room.logRow(source, partRecords).Mid().Y))
-	if source.at == l.at {
+	if r.sourceOffset >= 0 && l.source != nil {
+		start.X += s.x(source, r.sourceOffset+c.From-r.From) - s.x(l, c.From)
+	}
+	if source.at == l.at || s.room.hasTies() || s.room.tiles.named {
 		return []draw.Box{start, end}
 	}
 	pipe := s.pipeBox()
@@ -100,52 +110,63 @@ func along(way []draw.Box, t float32) draw.Box {
 	return way[leg].Lerp(way[leg+1], t-float32(leg))
 }
 
-// tile draws some records of one site. On a disk that is off, only those stand out that no other
-// site has.
-func (s *scene) tile(l *lane, r run, c strip.Column, b draw.Box) {
-	cell := logview.Cell{ID: fmt.Sprint(c.From), Px: theme.Lead, Tint: s.T.Site(r.site)}
-	key := "sites.run"
+// tile draws a piece of a run, as a log holds it.
+func (s *scene) tile(l *lane, held *log.Log, r run, c strip.Column, b draw.Box) {
+	if !s.room.tiles.named {
+		s.length(r, c, b)
+		return
+	}
+	record := logrow.RecordAt(s.in, held, c.From)
+	if record == nil {
+		return
+	}
+	cell := s.in.Cell(l.Topic, record)
+	cell.Names = subject.OffsetName(record.Offset)
+	switch {
+	case !subject.IsName(record.Key): // a numbered record is known by its site
+		cell.Tint = s.T.Site(r.site)
+	case s.isLive() && (s.in.Overview == nil || s.in.Overview.Tint(record.Key) < 0):
+		cell.Tint = s.T.Key(subject.Colour(record.Key))
+	}
 	if r.duplicate {
-		key = "sites.run-duplicates"
-		cell.Tint = s.T.Gone
+		cell.Marks |= logview.Duplicate
 	}
-	if c.To == r.To { // one sentence tells the whole run
-		cell.Say = s.in.Say(key, "n", (r.To-r.From)*s.scale(), "site", cluster.Letter(r.site))
-	}
-	ink, batch := cell.Tint.Edge, batchAt(l.After, c.From)
-	if batch != nil && s.tilesHaveEpochs() {
-		tint := s.epochTint(batch.LeaderEpoch)
-		cell.Tint, ink = theme.Pair{Fill: tint.Fill, Edge: s.T.Wait.Edge}, tint.Edge
-	}
-	if !l.up && !r.only {
-		off := s.T.Off()
-		cell.Tint = theme.Pair{Fill: off.Fill.Mix(cell.Tint.Edge, 0.15),
-			Edge: off.Fill.Mix(off.Edge, 0.3)}
-		ink = off.Edge
-	}
-	if s.room.tiles.per == 1 && s.in.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
-		cell.Marks = logview.Unreadable
+	if s.in.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
+		cell.Marks |= logview.Unreadable
 	}
 	cell.Draw(s.Kit, b)
-	cell.Key = cluster.Letter(r.site)
-	if batch != nil && s.tilesHaveEpochs() {
-		cell.Key, cell.Px = fmt.Sprint(batch.LeaderEpoch), theme.Body
-		const margins = 3
-		words := s.T.Words(theme.Body).In(ink).At(draw.Middle)
-		if word := s.in.Say("sites.epoch"); b.H >= 2*textLeast+2 &&
-			words.Width(word)+margins <= b.W {
-			writeLines(s.Kit, b, words, word, cell.Key)
-			return
-		}
+}
+
+// length draws a piece of a run as one bar. It has a number unless it begins out of view.
+func (s *scene) length(r run, c strip.Column, b draw.Box) {
+	key, tint := "sites.run", s.T.Site(r.site)
+	if r.duplicate {
+		key, tint = "sites.run-duplicates", s.T.Gone
 	}
-	if b.W >= textLeast-2 {
-		cell.Label(s.Kit, b, ink)
+	site, n := cluster.Letter(r.site), (c.To-c.From)*s.scale()
+	labels := []string{s.in.Say(key, "n", n, "site", site), s.in.Say("sites.risk-brief", "n", n),
+		i18n.Number(n)}
+	if s.isLive() && c.From > r.From {
+		labels = []string{s.in.Say("sites.written-in", "site", site)}
+	}
+	logview.Cell{ID: fmt.Sprint(c.From), Tint: tint,
+		Say: s.in.Say(key, "n", (r.To-r.From)*s.scale(), "site", site)}.Draw(s.Kit, b)
+	if b.H >= textLeast {
+		words := s.T.Words(theme.Body).Bold().In(tint.Edge).At(draw.Middle)
+		view.Whole(s.Kit, b.Pad(logMargin, 0), words, labels...)
 	}
 }
 
-// tilesHaveEpochs reports whether a tile names its leader epoch, in place of its site.
-func (s *scene) tilesHaveEpochs() bool {
-	return s.room.tiles.per == 1 && s.in.Cue.Parts.Names(partSiteEpochs)
+// drawGaps marks the offsets of a compacted log that have no record.
+func (s *scene) drawGaps(l *lane, kept int64) {
+	for _, c := range s.room.tiles.singles(l, l.After.LogStart, l.After.EndOffset) {
+		hasCome := c.From < kept || s.play.Comes(&l.Log, c.From) >= 1
+		if hasCome && recordsIn(l.runs, c) == 0 && logrow.RecordAt(s.in, l.After, c.From) == nil {
+			gap := logview.Cell{ID: fmt.Sprint(c.From), Marks: logview.Removed,
+				Note: s.in.Say("sites.gap")}
+			gap.Draw(s.Kit, s.tileBox(l, c))
+		}
+	}
 }
 
 // drawAbsentTiles outlines the records that a copy has yet to get, and those that a log has just
@@ -164,7 +185,7 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 		outline(end, l.cutFrom, logview.Lost)
 		end = l.cutFrom
 	}
-	if source := s.sourceOf(l); source != nil {
+	if source := s.sourceOf(l); source != nil && !source.After.Config.Compact {
 		sourceEnd := source.Before.EndOffset
 		if s.hasLanded() {
 			end, sourceEnd = max(end, l.After.EndOffset), source.After.EndOffset
@@ -185,12 +206,9 @@ func (s *scene) hasLanded() (landed bool) {
 	return landed
 }
 
-// markersOf lists the control records in view, if a tile is one offset.
+// markersOf lists the control records that have a column of their own.
 func (s *scene) markersOf(l *lane) (offsets []int64) {
-	if s.room.tiles.per > 1 {
-		return nil
-	}
-	for _, c := range s.room.tiles.split(l, l.After.LogStart, l.After.EndOffset) {
+	for _, c := range s.room.tiles.singles(l, l.After.LogStart, l.After.EndOffset) {
 		if r := logrow.RecordAt(s.in, l.After, c.From); r != nil && r.Kind > view.KindTombstone {
 			offsets = append(offsets, c.From)
 		}
@@ -205,57 +223,52 @@ func (s *scene) drawMarkers(l *lane, kept int64) {
 			shown = s.play.Comes(&l.Log, offset)
 		}
 		b := s.tileBox(l, strip.Column{From: offset, To: offset + 1})
-		s.Faded(shown, func() { s.diamond(b) })
+		s.Faded(shown, func() { s.diamond(logrow.RecordAt(s.in, l.After, offset), b) })
 	}
 }
 
-func (s *scene) diamond(b draw.Box) {
+func (s *scene) diamond(marker *view.Record, b draw.Box) {
 	const radiusMost = 9
 	s.At(draw.Boxes, func() {
+		if s.room.tiles.named && b.H >= logview.RecordHeightLeast {
+			word, _ := logview.Sign(s.T, logview.Kind(marker.Kind))
+			if marker.Kind == view.KindReset {
+				word = s.in.Say("sites.stop-tile")
+			}
+			s.Rect(b, draw.Fill(s.T.Card).Edged(s.T.State.Edge, 1).Round(logview.Radius(b)))
+			var label draw.Box
+			label, b = b.CutBottom(textLeast+1, 0)
+			view.Whole(s.Kit, label, s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.Middle), word)
+			b = b.Pad(0, logMargin)
+		}
 		s.Diamond(b.Mid(), min(b.W/2, b.H/2, radiusMost), s.T.State.Style(1.4, 0))
 	})
 }
 
-// drawTileOffsets writes as many offsets over the tiles as have room.
+// drawTileOffsets writes as many offsets over a log as have room.
 func (s *scene) drawTileOffsets(k ui.Kit, l *lane, row draw.Box) {
 	a, words := s.room.tiles, k.T.Data(theme.Body).In(k.T.Mute)
-	window := a.window(l)
-	width := words.Width(fmt.Sprint(window.To)) + 2
+	width := words.Width(fmt.Sprint(a.visible(l, 0, math.MaxInt64).To)) + 2
 	if a.per == 1 && width <= a.pitch {
 		words, width = words.At(draw.Middle), a.pitch
 	} else {
 		width += 2 * sitePadding
 	}
 	every := a.per * int64(math.Ceil(float64(width/a.pitch)))
-	for offset := window.From; offset < window.To; offset += a.per {
-		if offset >= 0 && (offset+l.shift)%every == 0 {
-			b := draw.B(s.x(l, offset), row.Y, width, row.H).Meet(row)
-			s.writeOn(k, s.floor(l.at), b, words, fmt.Sprint(offset))
+	for c := range a.columnsOf(l) {
+		if c.To <= l.After.LogStart || (c.From+l.shift)%every != 0 || c.From < 0 && !a.named ||
+			a.named && c.From >= max(l.Before.EndOffset, l.After.EndOffset) {
+			continue
 		}
+		text := fmt.Sprint(c.From)
+		if a.named && !c.Single() {
+			text = fmt.Sprint(max(c.From, l.After.LogStart), "…")
+		}
+		b := draw.B(s.x(l, c.From), row.Y, width, row.H).Meet(row)
+		s.writeOn(k, s.floor(l.at), b, words, text)
 	}
-	if s.room.names > 0 {
+	if s.room.names > 0 && l.made {
 		view.Whole(k, draw.B(row.X-s.room.names, row.Y, s.room.names, row.H),
 			k.T.Words(theme.Body).In(k.T.Mute), s.in.Say("replicas.offset"))
 	}
-}
-
-// drawKey says what a tile stands for.
-func (s *scene) drawKey(row draw.Box) {
-	row, _ = row.CutBottom(min(row.H-2, labelRow), 0)
-	words, n := s.T.Words(theme.Body).In(s.T.Mute), s.room.tiles.per*s.scale()
-	logview.Note(s.Kit, rowKeyLine, row, func() {
-		if s.tilesHaveEpochs() {
-			view.Whole(s.Kit, row, words, s.in.Say("sites.key-epochs"))
-			return
-		}
-		if s.in.Cue.Parts.Wants(partSyncs) && s.relays != nil && !s.namesTies() {
-			var place draw.Box
-			text := logview.FirstFitting(words, row.W/2, s.in.Say("sites.ties"),
-				s.in.Say("sites.ties-short"))
-			place, row = row.CutRight(words.Width(text)+1, sitePadding)
-			view.Whole(s.Kit, place, words.In(s.T.Wait.Edge), text)
-		}
-		view.Whole(s.Kit, row, words, s.in.Say("sites.key", "n", n),
-			s.in.Say("sites.key-short", "n", n), s.in.Say("sites.key-least", "n", n))
-	})
 }

@@ -1,32 +1,34 @@
 package mirror
 
 import (
-	"math"
+	"iter"
 
 	"highwater/core/api"
 	"highwater/viz/draw"
 	"highwater/viz/strip"
+	"highwater/viz/theme"
 )
 
-// The width of a tile with its gap, in points.
-const tilePitchLeast, tilePitchLive, tilePitchMost = 19, 26, 52
+// The width of a column, in points. From tilePitchNamed on, it has room for a record's name.
+const tilePitchLeast, tilePitchNamed, tilePitchMachine, tilePitchMost = 19, 26, 42, 68
 
-// tileAxis places offsets to scale. Logs that copy each other are a family, and the same record
-// stands in one column of all of them.
+// tileAxis places offsets in columns of one width. Logs that copy each other are a family, and the
+// same record stands in one column of all of them.
 type tileAxis struct {
 	left, pitch float32
-	// count is the number of tiles, and per that of the offsets in each.
-	count, per int64
-	// first is the offset at the left edge, by family.
-	first map[int]int64
+	// per is the number of offsets in a column, unless that is a pile.
+	per int64
+	// named is set if each record has a tile. Otherwise a number of records is a length.
+	named bool
+	// families have adjoining columns.
+	families map[int][]strip.Column
 }
 
-// needsTiles reports whether the stop cannot be drawn with a cell for each record.
+// needsTiles reports whether the stop has the axis of tiles, and not that of a subject.
 func (s *scene) needsTiles() bool { return s.in.Cue.Parts.Names(partTiles) || len(s.relays) > 0 }
 
 // tilesFor chooses the finest scale at which all that the stops need fits a width.
 func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
-	const countLeast = 6
 	spans := map[int]strip.Column{}
 	for _, s := range stops {
 		for _, l := range s.logs {
@@ -39,25 +41,52 @@ func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
 			}
 		}
 	}
-	live := stops[0].isLive()
-	most := max(int64(logs.W/tilePitchLeast), countLeast)
-	if live {
-		most = max(int64(logs.W/tilePitchLive), countLeast)
+	first := stops[0]
+	a := &tileAxis{left: logs.X, per: 1, families: map[int][]strip.Column{}}
+	count := max(int64(logs.W/tilePitchMachine), columnsLeast)
+	switch {
+	case first.in.Machine != nil:
+		for family, span := range spans {
+			a.families[family] = foldAround(first.notableOffsets(family), span, int(count))
+		}
+	case first.isLive():
+		count = a.spread(spans, max(int64(logs.W/tilePitchNamed), columnsLeast), true)
+	default:
+		count = a.spread(spans, max(int64(logs.W/tilePitchLeast), columnsLeast), false)
 	}
-	a := &tileAxis{left: logs.X, per: 1, count: countLeast, first: map[int]int64{}}
+	a.pitch = logs.W / float32(count)
+	a.named = a.per*first.scale() == 1 && a.pitch >= tilePitchNamed
+	if a.named {
+		a.pitch = min(a.pitch, tilePitchMost)
+	}
+	return a
+}
+
+const columnsLeast = 6
+
+// spread gives all families one scale, and returns their number of columns.
+func (a *tileAxis) spread(spans map[int]strip.Column, most int64, scrolls bool) (count int64) {
 	for _, span := range spans {
 		a.per = max(a.per, offsetsPerTile(span.To-span.From, most))
 	}
+	count = columnsLeast
+	firsts := map[int]int64{}
 	for family, span := range spans {
 		first, end := span.From/a.per, (span.To+a.per-1)/a.per
-		if live { // it scrolls, and keeps its pitch
+		if scrolls { // and keeps its pitch
 			first = max(end-most, 0)
 			end = first + most
 		}
-		a.first[family], a.count = first*a.per, max(a.count, end-first)
+		firsts[family] = first
+		count = max(count, end-first)
 	}
-	a.pitch = min(logs.W/float32(a.count), tilePitchMost)
-	return a
+	for family, first := range firsts {
+		for i := first; i < first+count; i++ {
+			column := strip.Column{From: i * a.per, To: (i + 1) * a.per}
+			a.families[family] = append(a.families[family], column)
+		}
+	}
+	return count
 }
 
 // offsetsPerTile is the least of 1, 2, 5, 10 and so on with which some tiles hold a stretch of
@@ -72,11 +101,11 @@ func offsetsPerTile(offsets, tiles int64) int64 {
 	}
 }
 
-// needed is the stretch of a log that must be in view, on the axis of its family. While the clock
-// runs, that is the recent traffic, and whatever no other site has.
+// needed is the stretch of a log that must be in view, on the axis of its family. In the sandbox,
+// that is the recent traffic, and whatever no other site has.
 func (s *scene) needed(l *lane) strip.Column {
 	from, to := l.After.LogStart, max(l.After.EndOffset, l.cutFrom)
-	if s.isLive() {
+	if s.isLive() && s.in.Machine == nil {
 		from = to - s.recentOffsets()
 		for _, r := range l.runs {
 			if r.only {
@@ -88,11 +117,8 @@ func (s *scene) needed(l *lane) strip.Column {
 }
 
 // recentOffsets is about how many offsets the traffic adds to a partition in a minute, the usual
-// age of a copied group offset. A machine shows single records instead.
+// age of a copied group offset.
 func (s *scene) recentOffsets() (n int64) {
-	if s.in.Machine != nil {
-		return 1
-	}
 	for _, t := range s.in.After.Traffic {
 		if t.Topic == s.topic && t.Every > 0 {
 			n += int64(api.Minute / t.Every)
@@ -101,26 +127,48 @@ func (s *scene) recentOffsets() (n int64) {
 	return n / int64(s.partitions())
 }
 
-// window is the offsets of a log that are in view.
-func (a *tileAxis) window(l *lane) strip.Column {
-	first := a.first[l.family] - l.shift
-	return strip.Column{From: first, To: first + a.count*a.per}
+// visible is the part of a log's offsets that is in view. It ends where it begins if none is.
+func (a *tileAxis) visible(l *lane, from, to int64) strip.Column {
+	columns := a.families[l.family]
+	if len(columns) == 0 {
+		return strip.Column{}
+	}
+	from = max(from, columns[0].From-l.shift)
+	return strip.Column{From: from, To: max(min(to, columns[len(columns)-1].To-l.shift), from)}
 }
 
-// split cuts the visible part of some offsets at the edges of the tiles.
-func (a *tileAxis) split(l *lane, from, to int64) (pieces []strip.Column) {
-	window := a.window(l)
-	to = min(to, window.To)
-	for from = max(from, window.From); from < to; {
-		next := min(from+a.per-(from-window.From)%a.per, to)
-		pieces, from = append(pieces, strip.Column{From: from, To: next}), next
+// columnsOf yields the columns in a log's own offsets.
+func (a *tileAxis) columnsOf(l *lane) iter.Seq[strip.Column] {
+	return func(yield func(strip.Column) bool) {
+		for _, c := range a.families[l.family] {
+			if !yield(strip.Column{From: c.From - l.shift, To: c.To - l.shift}) {
+				return
+			}
+		}
 	}
-	return pieces
+}
+
+// singles lists those of some offsets that have a column of their own.
+func (a *tileAxis) singles(l *lane, from, to int64) (list []strip.Column) {
+	for c := range a.columnsOf(l) {
+		if c.Single() && from <= c.From && c.From < to {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+// split returns the pieces in which some offsets are drawn: their tiles, or one length.
+func (a *tileAxis) split(l *lane, from, to int64) []strip.Column {
+	if c := a.visible(l, from, to); !a.named && c.From < c.To {
+		return []strip.Column{c}
+	}
+	return a.singles(l, from, to)
 }
 
 // columns is the first family's axis, for the parts that all screens share.
 func (a *tileAxis) columns() strip.Axis {
-	return strip.Axis{X: a.left, Pitch: a.pitch, Cols: a.split(&lane{}, 0, math.MaxInt64)}
+	return strip.Axis{X: a.left, Pitch: a.pitch, Cols: a.families[0]}
 }
 
 // x is where an offset of a log begins, or else the nearer edge.
@@ -129,9 +177,11 @@ func (s *scene) x(l *lane, offset int64) float32 {
 	if a == nil {
 		return min(s.ax.X+float32(s.ax.Way(offset, offset, 1).Pos*s.ax.Pitch), s.room.logs.Right())
 	}
-	window := a.window(l)
-	offset = min(max(offset, window.From), window.To)
-	return a.left + float32(offset-window.From)*a.pitch/float32(a.per)
+	var passed float32
+	for c := range a.columnsOf(l) {
+		passed += theme.Clamp(float32(offset-c.From) / float32(c.To-c.From))
+	}
+	return a.left + float32(passed*a.pitch)
 }
 
 // stretch is the box of some offsets in a log's row.

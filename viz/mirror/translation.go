@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"cmp"
+
 	"highwater/core/mirrormaker"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -24,7 +26,7 @@ func (s *scene) translation() (translation, bool) {
 		if l.relay == nil || !s.in.Cue.Parts.Names(partTranslation) {
 			continue
 		}
-		worker := s.in.After.Maker(l.relay.Name).Worker
+		worker := cmp.Or(s.told().Maker(l.relay.Name), s.in.After.Maker(l.relay.Name)).Worker
 		for _, c := range worker.Checkpoints() {
 			if c.Topic == cluster.TopicName(s.in.After, l.Topic) && c.Number == l.Part {
 				return translation{Checkpoint: c, copy: l, synced: worker.Config.SyncGroups}, true
@@ -34,15 +36,15 @@ func (s *scene) translation() (translation, bool) {
 	return translation{}, false
 }
 
-// translationMarks point at that commit in the source, if it crosses.
+// translationMarks point at that commit in the source.
 func (s *scene) translationMarks(l *lane) []mark {
 	t, ok := s.translation()
-	if !ok || !t.synced || t.copy.source != l {
+	if !ok || t.copy.source != l {
 		return nil
 	}
 	return []mark{{Column: strip.Column{From: t.Upstream, To: t.Upstream}, id: partTranslation,
 		shape: committedPointer, tone: view.ToneState,
-		text:  s.in.Say("sites.synced-commit"),
+		text:  s.in.Say("sites.synced-commit", "n", t.Upstream),
 		short: s.in.Say("sites.earlier-commit-short")}}
 }
 
@@ -57,34 +59,36 @@ func (s *scene) drawTranslation() {
 	ink, source := s.T.State.Edge, t.copy.source
 	from := draw.P(s.x(source, t.Upstream), s.room.logRow(source, rowMarks).Bottom())
 	to := draw.P(s.x(t.copy, t.Downstream), s.room.logRow(t.copy, partRecords).Y)
+	turn := draw.P(from.X, s.gap().Bottom()-partsApart)
 	s.labelTranslation(t, from.X)
 	if !t.synced {
-		to.Y = s.gap().Bottom() - logMargin
-		logview.Refusal(s.Kit, from, to, s.T.Gone.Edge)
+		logview.Refusal(s.Kit, from, turn, s.T.Gone.Edge)
 		return
 	}
-	pen := draw.Edge(ink, 2).Dashed(4, 3).MayCross() // it has crossed already
-	s.At(draw.Links, func() { s.Line(pen, from, to) })
+	pen := draw.Edge(ink, 2.5).MayCross()
+	s.At(draw.Links, func() { s.Line(pen, from, turn, draw.P(to.X, turn.Y), to) })
 	s.At(draw.Fx, func() {
 		underRoof := draw.P(to.X, s.room.siteRow(t.copy.at, rowRoof).Bottom())
 		s.Line(pen, underRoof, to)
-		logview.Arrowhead(s.Kit, from, to, head, draw.Fill(ink).MayCross())
+		logview.Arrowhead(s.Kit, underRoof, to, head, draw.Fill(ink).MayCross())
 	})
 }
 
 // labelTranslation writes both offsets, or why B gets none, to the left of the line.
 func (s *scene) labelTranslation(t translation, x float32) {
-	gap := s.room.clearOfClients(s.gap())
-	b, _ := gap.CutLeft(x-gap.X-2*sitePadding, 0)
-	if s.room.gable > 0 { // the outcome stands there
+	if !s.namesTies() {
 		return
 	}
-	status, ink := s.in.Say("sites.translated", "from", t.Upstream, "to", t.Downstream), s.T.State
-	if !t.synced {
-		status, ink = s.in.Say("sites.not-synced"), s.T.Gone
+	row := s.tieRow(tieRowTranslation)
+	b, _ := row.CutLeft(x-row.X-2*partsApart, 0)
+	text, tint := s.in.Say("sites.translated", "from", t.Upstream, "to", t.Downstream), s.T.State
+	switch {
+	case !t.synced:
+		text, tint = s.in.Say("sites.not-synced"), s.T.Gone
+	case t.Downstream+t.copy.shift < t.Upstream:
+		text = s.in.Say("sites.rounded", "from", t.Upstream, "to", t.Downstream)
 	}
 	logview.Part(s.Kit, partTranslation, b, func() {
-		s.writeInGap(b, s.T.Words(theme.Body).In(ink.Edge).At(draw.End),
-			s.in.Say("sites.group-offsets"), []string{status})
+		s.writeOn(s.Kit, s.T.Paper, b, s.T.Words(theme.Body).Bold().In(tint.Edge).At(draw.End), text)
 	})
 }

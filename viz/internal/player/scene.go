@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
+	"strings"
 
 	"highwater/core/lesson"
 	"highwater/internal/base/subject"
@@ -67,6 +68,11 @@ func (r *Run) SharesStop(other *Run, stop int) bool {
 func (r *Run) FormOf(p *lesson.Param, stop int) subject.Form {
 	if scene := r.SceneAt(stop); scene.Control == p.Name {
 		return scene.Form
+	}
+	const buttonsMost = 3 // whose labels fit a phone
+	isNumber := func(value string) bool { return strings.IndexAny(value, "-0123456789") == 0 }
+	if len(p.Values) <= buttonsMost && !slices.ContainsFunc(p.Values, isNumber) {
+		return subject.Buttons // names have no order to slide along
 	}
 	return subject.Handle
 }

@@ -1,0 +1,82 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/api"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/machine"
+)
+
+func recountFailoverCard(t *testing.T, c *recount, card machine.Card, link string) {
+	require.Equal(t, c.reread, numberIn(card.Harm.Text), link)
+	inA := c.all(cluster.Log(c.world, api.Broker(0, 1), 0, 0))
+	inB := c.all(cluster.Log(c.world, api.Broker(1, 1), 0, 0))
+	var acknowledged []storedRecord
+	for _, p := range c.promised {
+		acknowledged = append(acknowledged, p.record)
+	}
+	switch text, price := card.Price.Text, numberIn(card.Price.Text); {
+	case strings.Contains(text, "stranded"):
+		require.Equal(t, countMissing(inA, inB), price, link)
+	case strings.Contains(text, "left behind"):
+		require.Equal(t, countMissing(inB, inA), price, link)
+	case strings.Contains(text, "deleted"):
+		require.Equal(t, countMissing(acknowledged, slices.Concat(inA, inB)), price, link)
+	default:
+		if _, seconds, hasMinutes := strings.Cut(text, "min"); hasMinutes {
+			price = price*60 + numberIn(seconds)
+		}
+		least, most := c.downtime()
+		require.GreaterOrEqual(t, api.Span(price+1)*api.Second, least, link)
+		require.LessOrEqual(t, api.Span(price-1)*api.Second, most, link)
+	}
+}
+
+func countMissing(records, from []storedRecord) (n int64) {
+	for _, r := range records {
+		if !slices.Contains(from, r) {
+			n++
+		}
+	}
+	return n
+}
+
+func failoverAfter(t *testing.T, moves string) *Session {
+	s := openMachine(t, "machine-failover")
+	require.NoError(t, s.OpenLink("#ui=bare&lesson=machine-failover&world=2&moves="+moves))
+	return s
+}
+
+func TestAMirrorRepeatsFewerOrdersWheneverTheClientsFailOver(t *testing.T) {
+	for second := 1; second <= 12; second++ {
+		cards := boardOf(failoverAfter(t, fmt.Sprint(second, "s_fail-over_6s"))).Cards
+		assert.Less(t, numberIn(cards[1].Harm.Text), numberIn(cards[0].Harm.Text), second)
+	}
+}
+
+func TestAStrandedOrderStaysInViewWhileTheLogsGrow(t *testing.T) {
+	s := failoverAfter(t, "1s_cut_5s_off_fail-over_3m")
+	inA := newRecount(t).all(cluster.Log(s.playhead.World(), api.Broker(0, 1), 0, 0))
+	assert.Contains(t, writtenIn(figureFrame(s, phoneFigure)), "|"+inA[len(inA)-1].value+"|")
+}
+
+func TestMovingBackAddsToTheDowntimeAndRepeatsNothingMore(t *testing.T) {
+	const there = "6s_off_5s_fail-over_on_15s"
+	before := boardOf(failoverAfter(t, there)).Cards[1]
+	after := boardOf(failoverAfter(t, there+"_back_10s")).Cards[1]
+	assert.Equal(t, before.Harm, after.Harm)
+	assert.GreaterOrEqual(t, numberIn(after.Price.Text), numberIn(before.Price.Text)+13)
+}
+
+func TestAConsumerThatReturnsSaysWhatItWaitsFor(t *testing.T) {
+	s := openMachine(t, "machine-mirroring")
+	press(t, s, "move off; move billing-to-b; 2s; move on; 12s; move billing-to-a; 3s")
+	assert.Contains(t, writtenIn(figureFrame(s, wideFigure)), "waits for its old session")
+}

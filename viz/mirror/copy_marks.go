@@ -1,0 +1,78 @@
+package mirror
+
+import (
+	"fmt"
+
+	"highwater/viz/strip"
+	"highwater/viz/view"
+)
+
+// recopyMarks tell what a mirror's destination has kept at its truncation from what it has fetched
+// since. They give way to the mark of the lost records, which has the same place.
+func (s *scene) recopyMarks(l *lane) (list []mark) {
+	if !s.needsTiles() || !l.isReadOnly() || l.cutFrom <= l.cutTo ||
+		s.in.Cue.Parts.Shows(partLosses) || !s.in.Cue.Parts.Names("fetches") {
+		return nil
+	}
+	for _, m := range []mark{
+		{Column: strip.Column{From: l.After.LogStart, To: l.cutTo}, id: "kept", text: "sites.kept"},
+		{Column: strip.Column{From: l.cutTo, To: l.Before.EndOffset}, id: "fetches",
+			text: "sites.fetched"},
+	} {
+		if n := recordsIn(l.earlier, m.Column); n > 0 {
+			m.shape, m.tone = bracketed, view.ToneState
+			m.text = s.in.Say(m.text, "n", n*s.scale())
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// followsRecord reports whether the stop's focus is a record whose copies are pointed out.
+func (s *scene) followsRecord() bool {
+	focus := s.in.Cue.Focus
+	return s.in.Cue.Parts.Names(partTiles) && focus.Kind == view.SelectRecord &&
+		focus.Topic == s.topic && focus.Node.Cluster() < len(s.lanes)
+}
+
+// checksumMarks frame that record in a log, and compare its batch with the original.
+func (s *scene) checksumMarks(l *lane) []mark {
+	if !s.followsRecord() {
+		return nil
+	}
+	focus := s.in.Cue.Focus
+	source, offset := &s.lanes[focus.Node.Cluster()], l.offsetOfCopy(focus.ID)
+	original, own := batchAt(source.Before, focus.ID), batchAt(l.Before, offset)
+	if original == nil || own == nil {
+		return nil
+	}
+	m := mark{Column: strip.Column{From: offset, To: offset + 1}, id: "batch", shape: framed,
+		tone: view.ToneState}
+	tool, crc := s.in.Say("mirror.bill-mirror"), fmt.Sprintf("%08x", own.CRC)
+	if l.relay != nil {
+		tool = "MirrorMaker 2"
+	}
+	switch {
+	case l == source:
+		m.text = s.in.Say("sites.checksum", "crc", crc)
+	case own.CRC == original.CRC:
+		m.text = s.in.Say("sites.same-batch", "tool", tool, "crc", crc)
+	default:
+		m.text = s.in.Say("sites.other-batch", "tool", tool, "crc", crc)
+		m.tone = view.ToneWait
+	}
+	return []mark{m}
+}
+
+// offsetOfCopy is where a log has the record at an offset of its source, or -1.
+func (l *lane) offsetOfCopy(offset int64) int64 {
+	if l.relay == nil {
+		return offset
+	}
+	for _, r := range l.earlier {
+		if n := offset - r.sourceOffset; r.sourceOffset >= 0 && n >= 0 && n < r.To-r.From {
+			return r.From + n
+		}
+	}
+	return -1
+}

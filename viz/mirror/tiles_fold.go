@@ -1,0 +1,84 @@
+package mirror
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
+	"highwater/viz/theme"
+)
+
+// A machine's logs grow without end. What has happened to them stays in view, between piles.
+
+// notableOffsets lists those of a family that deserve a tile, the most notable first: the end of
+// each log, and then what its marks point at.
+func (s *scene) notableOffsets(family int) (offsets []int64) {
+	const ofEachMark = 3
+	var ranks [ofEachMark][]int64
+	for _, l := range s.logs {
+		if l.family != family {
+			continue
+		}
+		offsets = append(offsets, l.After.EndOffset-1+l.shift)
+		for _, m := range slices.Concat(s.readMarks(l), s.onlyMarks(l), s.pointerMarks(l)) {
+			for i := range min(max(m.To-m.From, 1), ofEachMark) {
+				ranks[i] = append(ranks[i], m.From+i+l.shift)
+			}
+			if m.From < m.To {
+				ranks[0] = append(ranks[0], m.To-1+l.shift)
+			}
+		}
+	}
+	return append(offsets, slices.Concat(ranks[:]...)...)
+}
+
+// foldAround divides a span into at most count columns. As many notable offsets as possible get
+// their own, and then the newest.
+func foldAround(notable []int64, span strip.Column, count int) []strip.Column {
+	span.To = max(span.To, span.From+int64(count))
+	for i := range int64(count) {
+		notable = append(notable, span.To-1-i)
+	}
+	columns := []strip.Column{span}
+	for _, offset := range notable {
+		i := slices.IndexFunc(columns,
+			func(c strip.Column) bool { return c.From <= offset && offset < c.To })
+		if i < 0 {
+			continue
+		}
+		pieces := slices.DeleteFunc([]strip.Column{
+			{From: columns[i].From, To: offset},
+			{From: offset, To: offset + 1},
+			{From: offset + 1, To: columns[i].To},
+		}, func(c strip.Column) bool { return c.From == c.To })
+		if len(columns)-1+len(pieces) <= count {
+			columns = slices.Replace(columns, i, i+1, pieces...)
+		}
+	}
+	return columns
+}
+
+// drawPiles draws the records of a log that have no room for a tile.
+func (s *scene) drawPiles(l *lane) {
+	const radius = 5
+	for c := range s.room.tiles.columnsOf(l) {
+		n := recordsIn(l.runs, c)
+		if c.Single() || n == 0 {
+			continue
+		}
+		pile := draw.Group{ID: fmt.Sprint("pile ", c.From), Role: draw.RoleNote,
+			Box: s.tileBox(l, c), Say: s.in.Say("sites.risk-brief", "n", n)}
+		s.Group(pile, func() {
+			logview.Pile(s.Kit, pile.Box, int(n), s.T.Plain.Style(1, radius), theme.Body)
+		})
+	}
+}
+
+func recordsIn(runs []run, c strip.Column) (n int64) {
+	for _, r := range runs {
+		n += max(min(r.To, c.To)-max(r.From, c.From), 0)
+	}
+	return n
+}
