@@ -58,6 +58,16 @@ func switchoverFact(w *world.World, what string) (value, bool) {
 	return v, ok
 }
 
+// hasTopic also finds a topic that no command names, such as a copy by MirrorMaker 2.
+func hasTopic(w *world.World, name string) bool {
+	for i := range w.Clusters {
+		if w.Clusters[i].Image().TopicIndex(name) >= 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // roundedTime is a time in whole seconds or, under a second, in tenths.
 func roundedTime(s api.Span) value {
 	unit := api.Second

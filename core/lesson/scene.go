@@ -159,7 +159,7 @@ func (r *runner) resolveCasts() {
 				cast.Brokers = append(cast.Brokers, name)
 			case slices.Contains(r.clients, name):
 				cast.Clients = append(cast.Clients, name)
-			case slices.Contains(r.names, name):
+			case slices.Contains(r.names, name), hasTopic(r.player.World(), name):
 				cast.Topics = append(cast.Topics, name)
 			default:
 				r.Failed = append(r.Failed, &Error{r.Lesson.Name, mark.line,

@@ -79,7 +79,7 @@ func TestAMovePlaysOnUnderAMenu(t *testing.T) {
 }
 
 func TestALowWindowKeepsThePictureAndTheOutcome(t *testing.T) {
-	u := launch(t, Options{Lang: "en", Lesson: "failover", At: "moved"})
+	u := launch(t, Options{Lang: "en", Lesson: "failover", At: "reopened"})
 	u.size = draw.P(800, 600)
 	u.look()
 	assert.Less(t, u.session.Column().Box.W, u.size.X/3, "the picture has the whole height")

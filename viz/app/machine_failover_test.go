@@ -17,7 +17,8 @@ import (
 func recountFailoverCard(t *testing.T, c *recount, card machine.Card, link string) {
 	require.Equal(t, c.reread, numberIn(card.Harm.Text), link)
 	inA := c.all(cluster.Log(c.world, api.Broker(0, 1), 0, 0))
-	inB := c.all(cluster.Log(c.world, api.Broker(1, 1), 0, 0))
+	copied := c.world.Clusters[1].Image().TopicIndex("orders")
+	inB := c.all(cluster.Log(c.world, api.Broker(1, 1), copied, 0))
 	var acknowledged []storedRecord
 	for _, p := range c.promised {
 		acknowledged = append(acknowledged, p.record)

@@ -113,7 +113,8 @@ func (c *recount) count(e *event.Event) {
 	case event.Appended:
 		if c.world.Producer(c.world.Name(e.Peer)) != nil {
 			c.appended += e.To - e.From + 1
-			for i, r := range c.records(cluster.Log(c.world, e.Node, 0, 0), e.From, e.To+1) {
+			written := cluster.Log(c.world, e.Node, e.Topic, e.Part)
+			for i, r := range c.records(written, e.From, e.To+1) {
 				c.written[e.From+int64(i)] = r
 			}
 			c.sites.write(e.Node.Cluster(), c.step)

@@ -55,7 +55,7 @@ var machineScripts = []machineScript{
 	{lesson: "machine-mirroring",
 		dares: []string{"move off; 1s; move shop-to-b; move billing-to-b; 5s",
 			"move on; 5s; move shop-to-a; move cut; 10s; move off; 1s"},
-		wrong: "move off; 1s", feedback: "The producer still writes to site A"},
+		wrong: "move off; 1s", feedback: "still writes to site A"},
 }
 
 const aDay = "move wind; 3s; "

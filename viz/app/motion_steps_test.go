@@ -118,7 +118,7 @@ func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Theme: "light", Motion: "full"})
 	for _, c := range []struct{ lesson, stop, first, then string }{
 		{"pause-resume", "throttled", "#8", "throttled at offset 8"},
-		{"failover", "repeated", "moving", "reads from B"},
+		{"failover", "billed", "moving", "reads from B"},
 		{"lost-response", "lost", "response lost", "waits for a response"},
 		{"mcco-mtro", "clean", "removed", "MCCO 4"},
 		{"new-replica", "two", "removed", "MCCO 3"},

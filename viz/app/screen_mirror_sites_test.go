@@ -60,7 +60,8 @@ func TestAnArrowShowsWhatItDeletesBeforeItIsPressed(t *testing.T) {
 			s.Key("ArrowUp")
 		}},
 	} {
-		s := mirrorLessonAt(t, "failback", "diverged")
+		s := open(t, Options{Start: "failback", Chrome: Canvas, Lang: "en", Motion: "none"})
+		require.NoError(t, s.OpenLink("#lesson=failback&v=8&at=diverged&motion=none"))
 		assert.NotContains(t, sitesText(s), "delete", name)
 		by.aim(s)
 		assert.Contains(t, sitesText(s), "would delete 4 records", name)
@@ -73,14 +74,14 @@ func TestAnArrowShowsWhatItDeletesBeforeItIsPressed(t *testing.T) {
 }
 
 func TestAStopShowsThePriceOfTheLessonsNextCommand(t *testing.T) {
-	s := mirrorLessonAt(t, "failback", "price")
-	assert.Contains(t, sitesText(s), "would delete 4 records")
-	do(t, s, "set way=a-to-b", "seek stop=price")
-	assert.Contains(t, sitesText(s), "would delete all these; 3")
+	s := mirrorLessonAt(t, "failback", "compared")
+	assert.Contains(t, sitesText(s), "would delete 2 records")
+	do(t, s, "set way=a-to-b", "seek stop=compared")
+	assert.Contains(t, sitesText(s), "would delete all these; 2")
 }
 
 func TestClientsStandInsideTheSiteThatTheyUse(t *testing.T) {
-	for stop, site := range map[string]string{"dark": "cluster:1", "moved": "cluster:2"} {
+	for stop, site := range map[string]string{"stranded": "cluster:1", "reopened": "cluster:2"} {
 		s := mirrorLessonAt(t, "failover", stop)
 		for _, width := range []float32{360, 900} {
 			frame, boxes := s.Frame(width, 500), map[string]draw.Box{}
@@ -95,9 +96,12 @@ func TestClientsStandInsideTheSiteThatTheyUse(t *testing.T) {
 	}
 }
 
-func TestARecordKeepsTheLetterOfItsFirstSite(t *testing.T) {
-	text := sitesText(mirrorLessonAt(t, "failback", "aligned"))
-	assert.Equal(t, 2, strings.Count(text, "A|A|A|A|A|A|B|B|B"), text)
+func TestAFailbackShowsWhatItHasKeptAndWhatItHasCopied(t *testing.T) {
+	s := mirrorLessonAt(t, "failback", "matched")
+	assert.Equal(t, 2, strings.Count(sitesText(s), "carol|#3|carol|#6|alice|#7"), sitesText(s))
+	assert.Contains(t, sitesText(s), "stayed in place|copied")
+	do(t, s, "set way=a-to-b", "seek stop=matched")
+	assert.NotContains(t, sitesText(s), "stayed in place")
 }
 
 func TestSelectingABrokerOpensItsSitesReplicas(t *testing.T) {
@@ -125,15 +129,19 @@ func TestTwoClustersOpenAsSitesWithTheGridOneClickAway(t *testing.T) {
 
 func TestASceneOfTwoSitesShowsItsCause(t *testing.T) {
 	for _, c := range []struct{ lesson, setting, stop, want string }{
-		{"epoch-ratchet", "bump=off", "elections", "epoch|1|epoch|2"},
+		{"epoch-ratchet", "bump=off", "elections", "epoch 1|epoch 2"},
 		{"epoch-ratchet", "bump=on lead=11", "counters", "bumped to epoch 11"},
-		{"failover", "first=stop", "decided", "mirror stopped here"},
-		{"offsets-mm2", "sync=false", "remote", "offset pairs|50 → 0"},
-		{"failback", "way=b-to-a", "price", "B has noted that these match"},
-		{"failback", "way=a-to-b", "price", "A has no note"},
+		{"failover", "first=stop", "chosen", "mirror stopped here"},
+		{"offsets-mm2", "sync=false", "pairs", "50 → 0|53 → 3"},
+		{"failback", "way=b-to-a", "compared", "B has noted that these match"},
+		{"failback", "way=a-to-b", "compared", "A has no note"},
 		{"unclean-source", "rule=follow", "elected", "first conflict: A has carol here"},
-		{"offsets-mm2", "sync=false", "dark", "sync is off"},
-		{"offsets-mm2", "sync=true", "dark", "last sync: 54 → 4"},
+		{"offsets-mm2", "sync=false", "translated-commit", "sync is off"},
+		{"offsets-mm2", "sync=true", "translated-commit", "rounded down: 56 → 4"},
+		{"offsets-mm2", "sync=true", "repeats", "50 → 0|53 → 3"},
+		{"offsets-mm2", "sync=true", "identical", "MirrorMaker 2: a new batch"},
+		{"offsets-mm2", "sync=true", "identical", "Mirror: the same batch"},
+		{"first-mirror", "link=500", "peak", "7000 records"},
 		{"unclean-source", "rule=follow", "verdict", "broker 1 deletes these"},
 	} {
 		s := mirrorLessonAt(t, c.lesson, c.stop)

@@ -12,16 +12,17 @@ import (
 	"highwater/viz/draw"
 )
 
-func TestTheLagCountsTheTilesThatTheCopyLacks(t *testing.T) {
-	const frames, ordersInATile = 200, 1000
+func TestTheLagIsAsLongAsWhatTheCopyLacks(t *testing.T) {
+	const frames, ordersInAColumn, columns = 200, 1000, 12
 	s := open(t, Options{Start: "first-mirror", Chrome: Canvas, Lang: "en", Motion: "full"})
 	from, to := s.run().StopBeat(0), s.run().StopBeat(1)
 	for i := 1; i < frames; i++ {
 		s.rest(from + (to-from)*float32(i)/frames)
 		frame, missing, count := s.Frame(760, 460), 0, ""
+		pitch := groupsWithRole(frame, draw.RoleLog)[0].Box.W / columns
 		for _, g := range frame.Groups {
 			if strings.HasPrefix(g.ID, "absent ") {
-				missing++
+				missing += int(g.Box.W/pitch + 0.5)
 			}
 		}
 		for _, op := range frame.Ops {
@@ -30,15 +31,15 @@ func TestTheLagCountsTheTilesThatTheCopyLacks(t *testing.T) {
 			}
 		}
 		if missing > 0 || count != "" {
-			assert.Equal(t, fmt.Sprint(missing*ordersInATile, " only in A"), count, "frame %d", i)
+			assert.Equal(t, fmt.Sprint(missing*ordersInAColumn, " only in A"), count, "frame %d", i)
 		}
 	}
 }
 
 func TestAnOutageTellsOneCostAtATime(t *testing.T) {
-	s := mirrorLessonAt(t, "failover", "behind")
-	costs := []string{"4 orders stranded", "billed twice", "of downtime"}
-	for told, stop := range []string{"behind", "dark", "repeated", "moved"} {
+	s := mirrorLessonAt(t, "failover", "lagging")
+	costs := []string{"2 orders stranded", "billed twice", "of downtime"}
+	for told, stop := range []string{"lagging", "stranded", "billed", "reopened"} {
 		do(t, s, "seek stop="+stop)
 		for i, cost := range costs {
 			assert.Equal(t, i < told, strings.Contains(sitesText(s), cost), "%s: %s", stop, cost)
@@ -47,7 +48,7 @@ func TestAnOutageTellsOneCostAtATime(t *testing.T) {
 }
 
 func TestEachStopOfAMirrorsStopAddsOneStep(t *testing.T) {
-	s := mirrorLessonAt(t, "failover", "behind")
+	s := mirrorLessonAt(t, "failover", "lagging")
 	do(t, s, "variant article")
 	results := []string{"STOPPING", "LME 0, offset 2", "10 → 11", "ABORT", "MIRROR_PID_RESET"}
 	stops := []string{"running", "unplugged", "saved", "bumped", "closed", "forgotten"}
@@ -76,12 +77,12 @@ func TestAPartitionWalksThroughEveryState(t *testing.T) {
 	}
 }
 
-func TestTilesOfDifferentEpochsDifferInColour(t *testing.T) {
+func TestTheBandsOfDifferentEpochsDifferInColour(t *testing.T) {
 	var fills []draw.RGBA
 	frame := mirrorLessonAt(t, "epoch-ratchet", "elections").Frame(760, 460)
 	for _, op := range frame.Ops {
-		isTile := op.Kind == draw.KindRect && frame.Groups[op.Group].Role == draw.RoleRecord
-		if isTile && op.Fill.A > 0 && !slices.Contains(fills, op.Fill) {
+		isBand := op.Kind == draw.KindRect && strings.HasPrefix(frame.Groups[op.Group].ID, "epoch")
+		if isBand && op.Fill.A > 0 && !slices.Contains(fills, op.Fill) {
 			fills = append(fills, op.Fill)
 		}
 	}
@@ -90,8 +91,8 @@ func TestTilesOfDifferentEpochsDifferInColour(t *testing.T) {
 
 func TestAClientThatIsMovedToASitePlaysItsArrival(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "full"})
-	require.NoError(t, s.OpenLink("#ui=bare&v=9&lesson=failover&scene=outage"))
-	do(t, s, "seek stop=decided")
+	require.NoError(t, s.OpenLink("#ui=bare&v=9&lesson=failover&scene=blackout"))
+	do(t, s, "seek stop=chosen")
 	require.NoError(t, s.Do("move consumer"))
 	assert.NotContains(t, sitesText(s), "twice")
 }

@@ -121,7 +121,8 @@ func (s *scene) tieRow(row float32) draw.Box {
 	return draw.B(gap.X, gap.Y+float32(row*height), gap.W, height)
 }
 
-// labelTies writes its two offsets on each tie that has room for them.
+// labelTies writes its two offsets on each tie that has room for them, and then what holds up the
+// link.
 func (s *scene) labelTies(ties []tie) {
 	row := s.tieRow(tieRowPairs)
 	logview.Part(s.Kit, partSyncs, row, func() {
@@ -135,10 +136,14 @@ func (s *scene) labelTies(ties []tie) {
 				free = pair.Badge(s.Kit, draw.P(x, row.Mid().Y)).Right() + partsApart
 			}
 		}
+		f := s.flow()
+		_, rest := row.CutLeft(free-row.X, 0)
+		words := s.T.Words(theme.Body).In(f.tint.Edge).At(draw.End)
+		s.writeOn(s.Kit, s.T.Paper, rest.Meet(s.room.clearOfClients(row)), words, f.status...)
 	})
 }
 
-// drawTiesTitle says whose the ties are.
+// drawTiesTitle says whose the ties are or, in a gap of one row, what they have translated.
 func (s *scene) drawTiesTitle(f flow) draw.Box {
 	b := s.room.clearOfClients(s.gap())
 	switch {
@@ -150,6 +155,9 @@ func (s *scene) drawTiesTitle(f flow) draw.Box {
 	texts := []string{f.title}
 	if s.showsSyncs() {
 		texts = []string{s.in.Say("sites.pairs"), s.in.Say("sites.pairs-short")}
+	}
+	if t, ok := s.translation(); ok && !s.namesTies() {
+		texts[0], _ = s.translationLabel(t)
 	}
 	s.writeOn(s.Kit, s.T.Paper, b, s.T.Words(theme.Body).Bold().In(s.T.Wait.Edge), texts...)
 	return b

@@ -196,7 +196,7 @@ func (s *scene) drawWires(c *client, b draw.Box) {
 // uses reports whether a client writes or reads a log of its site.
 func (s *scene) uses(c *client, l *lane) bool {
 	if !c.reads || len(s.relays) == 0 {
-		return l.Topic == s.topic
+		return l.source == nil || !s.lanes[l.at].made
 	}
 	return slices.ContainsFunc(l.readers,
 		func(r logrow.Reader) bool { return s.consumerOf(r.Client) == c.id })

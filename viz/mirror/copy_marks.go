@@ -17,11 +17,11 @@ func (s *scene) recopyMarks(l *lane) (list []mark) {
 	for _, m := range []mark{
 		{Column: strip.Column{From: l.After.LogStart, To: l.cutTo}, id: "kept", text: "sites.kept"},
 		{Column: strip.Column{From: l.cutTo, To: l.Before.EndOffset}, id: "fetches",
-			text: "sites.fetched"},
+			text: "sites.copied"},
 	} {
-		if n := recordsIn(l.earlier, m.Column); n > 0 {
+		if recordsIn(l.earlier, m.Column) > 0 {
 			m.shape, m.tone = bracketed, view.ToneState
-			m.text = s.in.Say(m.text, "n", n*s.scale())
+			m.text = s.in.Say(m.text)
 			list = append(list, m)
 		}
 	}

@@ -97,6 +97,7 @@ func (s *scene) readLog(l *lane, node api.NodeID, topic int32) {
 }
 
 // listLogs lists what the sites show: in each, the copies by MirrorMaker 2, and then its own topic.
+// That is left out while it is empty, if the scene's cast names a copy.
 func (s *scene) listLogs() {
 	for i := range s.relays {
 		r := &s.relays[i]
@@ -112,7 +113,7 @@ func (s *scene) listLogs() {
 		l.relay, l.source = r, &s.lanes[r.From]
 		l.family, l.shift = l.source.family, l.source.After.LogStart
 		for _, copied := range l.runs {
-			if copied.sourceOffset >= 0 && !l.source.After.Config.Compact { // it closes the gaps
+			if copied.sourceOffset >= 0 && !l.source.isCompacted() { // it closes the gaps
 				l.shift = copied.sourceOffset - copied.From
 			}
 		}
@@ -121,11 +122,14 @@ func (s *scene) listLogs() {
 		switch l := &s.lanes[i]; {
 		case l.made && s.opensReplicas(i):
 			s.logs = append(s.logs, s.replicasOf(l)...)
+		case l.After.EndOffset == 0 && slices.ContainsFunc(s.logsIn(i), s.isInCast):
 		case l.made || s.logsIn(i) == nil:
 			s.logs = append(s.logs, l)
 		}
 	}
 }
+
+func (s *scene) isInCast(l *lane) bool { return slices.Contains(s.in.Cue.Scene.Cast.Topics, l.id) }
 
 // opensReplicas reports whether a site shows a log for each broker: the reader has selected one of
 // them, or the scene has one in its cast.
@@ -165,6 +169,8 @@ func (s *scene) logsIn(site int) (list []*lane) {
 	}
 	return list
 }
+
+func (l *lane) isCompacted() bool { return l.After.Config != nil && l.After.Config.Compact }
 
 func (l *lane) isReadOnly() bool { return l.copy != nil && !l.copy.Ended() }
 

@@ -222,7 +222,9 @@ func (p *planner) rowsOf(site int) []rowKey {
 		})
 		add(partPositions, (*scene).hasPointerRow)
 		add(rowMarks, (*scene).hasMarks)
-		add(rowMargin, func(s *scene, l *lane) bool { return l.follows && s.hasMarks(l) })
+		add(rowMargin, func(s *scene, l *lane) bool {
+			return l.follows && s.hasMarks(l) || l.relay != nil && s.followsRecord()
+		})
 		add(partEpochs,
 			func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
 	}

@@ -128,6 +128,12 @@ func (s *scene) tile(l *lane, held *log.Log, r run, c strip.Column, b draw.Box) 
 	case s.isLive() && (s.in.Overview == nil || s.in.Overview.Tint(record.Key) < 0):
 		cell.Tint = s.T.Key(subject.Colour(record.Key))
 	}
+	isSmall := b.H < logview.RecordHeightLeast || !logview.Holds(s.T, b, cell.Key)
+	if isSmall && subject.IsName(cell.Key) && cell.Value != "" { // its colour stands for the key
+		cell.Say = cell.Words()
+		cell.Relabel(cell.Value)
+		cell.Value = ""
+	}
 	if r.duplicate {
 		cell.Marks |= logview.Duplicate
 	}
@@ -175,6 +181,11 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 	outline := func(from, to int64, mark logview.Mark) {
 		for _, c := range s.room.tiles.split(l, from, to) {
 			cell := logview.Cell{ID: fmt.Sprint("absent ", c.From), Marks: mark}
+			if mark == logview.Lost && s.room.tiles.named {
+				if was := logrow.Held(s.in, &l.Log, c.From); was != nil {
+					cell.Key, cell.Value = was.Key, was.Value
+				}
+			}
 			cell.Draw(s.Kit, s.tileBox(l, c))
 		}
 	}
@@ -185,7 +196,7 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 		outline(end, l.cutFrom, logview.Lost)
 		end = l.cutFrom
 	}
-	if source := s.sourceOf(l); source != nil && !source.After.Config.Compact {
+	if source := s.sourceOf(l); source != nil && !source.isCompacted() {
 		sourceEnd := source.Before.EndOffset
 		if s.hasLanded() {
 			end, sourceEnd = max(end, l.After.EndOffset), source.After.EndOffset

@@ -9,8 +9,14 @@ import (
 	"highwater/viz/theme"
 )
 
-// The width of a column, in points. From tilePitchNamed on, it has room for a record's name.
-const tilePitchLeast, tilePitchNamed, tilePitchMachine, tilePitchMost = 19, 26, 42, 68
+// The widths of a column, in points.
+const (
+	tilePitchLeast   = 19
+	tilePitchNamed   = 24 // from here on, it has room for a record's name
+	tilePitchLive    = 26
+	tilePitchMachine = 42
+	tilePitchMost    = 68
+)
 
 // tileAxis places offsets in columns of one width. Logs that copy each other are a family, and the
 // same record stands in one column of all of them.
@@ -50,7 +56,7 @@ func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
 			a.families[family] = foldAround(first.notableOffsets(family), span, int(count))
 		}
 	case first.isLive():
-		count = a.spread(spans, max(int64(logs.W/tilePitchNamed), columnsLeast), true)
+		count = a.spread(spans, max(int64(logs.W/tilePitchLive), columnsLeast), true)
 	default:
 		count = a.spread(spans, max(int64(logs.W/tilePitchLeast), columnsLeast), false)
 	}

@@ -81,14 +81,19 @@ func (s *scene) labelTranslation(t translation, x float32) {
 	}
 	row := s.tieRow(tieRowTranslation)
 	b, _ := row.CutLeft(x-row.X-2*partsApart, 0)
-	text, tint := s.in.Say("sites.translated", "from", t.Upstream, "to", t.Downstream), s.T.State
+	text, ink := s.translationLabel(t)
+	logview.Part(s.Kit, partTranslation, b, func() {
+		s.writeOn(s.Kit, s.T.Paper, b, s.T.Words(theme.Body).Bold().In(ink).At(draw.End), text)
+	})
+}
+
+func (s *scene) translationLabel(t translation) (string, draw.RGBA) {
+	key := "sites.translated"
 	switch {
 	case !t.synced:
-		text, tint = s.in.Say("sites.not-synced"), s.T.Gone
+		return s.in.Say("sites.not-synced"), s.T.Gone.Edge
 	case t.Downstream+t.copy.shift < t.Upstream:
-		text = s.in.Say("sites.rounded", "from", t.Upstream, "to", t.Downstream)
+		key = "sites.rounded"
 	}
-	logview.Part(s.Kit, partTranslation, b, func() {
-		s.writeOn(s.Kit, s.T.Paper, b, s.T.Words(theme.Body).Bold().In(tint.Edge).At(draw.End), text)
-	})
+	return s.in.Say(key, "from", t.Upstream, "to", t.Downstream), s.T.State.Edge
 }

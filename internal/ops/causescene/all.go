@@ -107,10 +107,10 @@ var All = []Scene{
 		Messages: []string{"recovery", "recovery-cut"}},
 
 	// Mirroring
-	{Name: "no-sync", keys: of("offsets-mm2", "day"),
+	{Name: "no-sync", keys: of("offsets-mm2", "rounding", "set: sync=false"),
 		Has: []string{"sync.group.offsets.enabled=false"}},
 	{Name: "rounded", keys: of("offsets-mm2", "syncs")},
-	{Name: "stranded", keys: of("failover", "outage", "to: dark")},
+	{Name: "stranded", keys: of("failover", "blackout", "to: stranded")},
 	{Name: "rebatched", keys: of("offsets-mm2", "batches")},
 	{Name: "slow-link", keys: of("first-mirror", "lag")},
 }
