@@ -15,28 +15,41 @@ import (
 )
 
 func recountFailoverCard(t *testing.T, c *recount, card machine.Card, link string) {
-	require.Equal(t, c.reread, numberIn(card.Harm.Text), link)
-	inA := c.all(cluster.Log(c.world, api.Broker(0, 1), 0, 0))
+	if c.reread > 0 {
+		require.Contains(t, card.Harm.Text, "twice", link)
+	}
+	recountFailoverRow(t, c, card.Harm.Text, link)
+	recountFailoverRow(t, c, card.Price.Text, link)
+}
+
+func recountFailoverRow(t *testing.T, c *recount, text, link string) {
+	source := cluster.Log(c.world, api.Broker(0, 1), 0, 0)
+	inA := c.records(source, source.LogStart, source.EndOffset)
 	copied := c.world.Clusters[1].Image().TopicIndex("orders")
 	inB := c.all(cluster.Log(c.world, api.Broker(1, 1), copied, 0))
 	var acknowledged []storedRecord
 	for _, p := range c.promised {
 		acknowledged = append(acknowledged, p.record)
 	}
-	switch text, price := card.Price.Text, numberIn(card.Price.Text); {
+	switch n := numberIn(text); {
+	case strings.Contains(text, "twice"):
+		require.Equal(t, c.reread, n, link)
 	case strings.Contains(text, "stranded"):
-		require.Equal(t, countMissing(inA, inB), price, link)
+		require.Equal(t, countMissing(inA, inB), n, link)
 	case strings.Contains(text, "left behind"):
-		require.Equal(t, countMissing(inB, inA), price, link)
+		require.Equal(t, countMissing(inB, inA), n, link)
 	case strings.Contains(text, "deleted"):
-		require.Equal(t, countMissing(acknowledged, slices.Concat(inA, inB)), price, link)
+		require.Equal(t, countMissing(acknowledged, slices.Concat(inA, inB)), n, link)
 	default:
 		if _, seconds, hasMinutes := strings.Cut(text, "min"); hasMinutes {
-			price = price*60 + numberIn(seconds)
+			n = n*60 + numberIn(seconds)
 		}
 		least, most := c.downtime()
-		require.GreaterOrEqual(t, api.Span(price+1)*api.Second, least, link)
-		require.LessOrEqual(t, api.Span(price-1)*api.Second, most, link)
+		if c.world.Producer("shop").Cluster != c.sites.writing && c.sites.failed.to == 0 {
+			most += api.Span(c.now - c.sites.lastWrite.from) // it has yet to write there
+		}
+		require.GreaterOrEqual(t, api.Span(n+1)*api.Second, least, link)
+		require.LessOrEqual(t, api.Span(n-1)*api.Second, most, link)
 	}
 }
 
@@ -55,9 +68,9 @@ func failoverAfter(t *testing.T, moves string) *Session {
 	return s
 }
 
-func TestAMirrorRepeatsFewerOrdersWheneverTheClientsFailOver(t *testing.T) {
+func TestAMirrorRepeatsFewerOrdersWhileTheCommitIsBetweenTwoPairs(t *testing.T) {
 	for second := 1; second <= 12; second++ {
-		cards := boardOf(failoverAfter(t, fmt.Sprint(second, "s_fail-over_6s"))).Cards
+		cards := boardOf(failoverAfter(t, fmt.Sprint(second, "s_off_7s_fail-over_6s"))).Cards
 		assert.Less(t, numberIn(cards[1].Harm.Text), numberIn(cards[0].Harm.Text), second)
 	}
 }

@@ -97,6 +97,7 @@ func (s *scene) drawTies() {
 	}
 	if ties != nil && s.namesTies() {
 		s.labelTies(ties)
+		s.drawTiesStatus()
 	}
 }
 
@@ -121,8 +122,7 @@ func (s *scene) tieRow(row float32) draw.Box {
 	return draw.B(gap.X, gap.Y+float32(row*height), gap.W, height)
 }
 
-// labelTies writes its two offsets on each tie that has room for them, and then what holds up the
-// link.
+// labelTies writes its two offsets on each tie that has room for them.
 func (s *scene) labelTies(ties []tie) {
 	row := s.tieRow(tieRowPairs)
 	logview.Part(s.Kit, partSyncs, row, func() {
@@ -136,11 +136,20 @@ func (s *scene) labelTies(ties []tie) {
 				free = pair.Badge(s.Kit, draw.P(x, row.Mid().Y)).Right() + partsApart
 			}
 		}
-		f := s.flow()
-		_, rest := row.CutLeft(free-row.X, 0)
-		words := s.T.Words(theme.Body).In(f.tint.Edge).At(draw.End)
-		s.writeOn(s.Kit, s.T.Paper, rest.Meet(s.room.clearOfClients(row)), words, f.status...)
 	})
+}
+
+// drawTiesStatus says briefly what holds up the link, if anything.
+func (s *scene) drawTiesStatus() {
+	f, b := s.flow(), s.room.clearOfClients(s.tieRow(tieRowTranslation))
+	if len(f.status) == 0 {
+		return
+	}
+	if t, ok := s.translation(); ok {
+		_, b = b.CutLeft(s.x(t.copy.source, t.Upstream)-b.X, sitePadding)
+	}
+	words := s.T.Words(theme.Body).In(f.tint.Edge).At(draw.End)
+	s.writeOn(s.Kit, s.T.Paper, b, words, f.status[len(f.status)-1])
 }
 
 // drawTiesTitle says whose the ties are or, in a gap of one row, what they have translated.

@@ -292,7 +292,7 @@ func (s *scene) drawGroupSync(f flow, b draw.Box) {
 
 // drawCrossingBookmark moves the sign of a committed offset along its way, just before it is due.
 func (s *scene) drawCrossingBookmark(from, to draw.Pt, due api.Span) {
-	const size, crossing = 12, 1500 * api.Millisecond
+	const size, crossing = 12, api.Second
 	if due > crossing {
 		return
 	}

@@ -71,7 +71,7 @@ func (s *scene) marksOf(l *lane) []mark {
 		s.onlyMarks(l), s.translationMarks(l), s.pointerMarks(l), s.noOffsetMarks(l),
 		s.recopyMarks(l), s.checksumMarks(l))
 	marker, found := s.markerMark(l)
-	if !found || len(marks) >= marksMost || s.in.Machine != nil && len(marks) > 1 {
+	if !found || len(marks) >= marksMost || s.in.Machine != nil {
 		return marks
 	}
 	if !s.isLive() { // a reader that has only passed the marker would take its words

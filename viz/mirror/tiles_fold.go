@@ -64,8 +64,11 @@ func foldAround(notable []int64, span strip.Column, count int) []strip.Column {
 func (s *scene) drawPiles(l *lane) {
 	const radius = 5
 	for c := range s.room.tiles.columnsOf(l) {
-		n := recordsIn(l.runs, c)
-		if c.Single() || n == 0 {
+		n := min(c.To, l.After.EndOffset) - max(c.From, l.After.LogStart) // with control records
+		if l.isCompacted() {
+			n = recordsIn(l.runs, c)
+		}
+		if c.Single() || n <= 0 {
 			continue
 		}
 		pile := draw.Group{ID: fmt.Sprint("pile ", c.From), Role: draw.RoleNote,
