@@ -71,7 +71,9 @@ func (s *step) placeGroups(who api.NodeID, groups []mirror.GroupOffset) {
 		if to != o.Offset {
 			epoch = -1 // it is about another record
 		}
-		if at, _ := s.committed(o.Group, o.TP); at.Offset != to {
+		// After a failback, the same offset may follow another record.
+		at, _ := s.committed(o.Group, o.TP)
+		if at.Offset != to || at.Epoch < epoch && at.Epoch >= 0 {
 			// Without a coordinator nothing is written; the next turn tries again.
 			_ = s.setOffset(who, o.Group, api.TxnOffset{TP: o.TP, CommittedOffset: to,
 				CommittedLeaderEpoch: epoch}, why.MirrorGroups)

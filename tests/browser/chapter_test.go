@@ -94,7 +94,8 @@ func TestATaskInAnArticlePlaysEveryMove(t *testing.T) {
 }
 
 func TestAnArrowShowsItsPriceBeforeItIsPressed(t *testing.T) {
-	p := openFigure(t, "mirroring", "[lesson=failback]")
+	p := openPost(t, setup{w: 390, h: 844, before: savingData, media: reducedMotion()},
+		"lesson: failback\nscene: return") // as released
 	const home, away = `part("f", ".arrows :first-child")`, `part("f", ".arrows :last-child")`
 	shows := p.awaitInPicture
 	p.await("the arrows", home)
@@ -103,14 +104,14 @@ func TestAnArrowShowsItsPriceBeforeItIsPressed(t *testing.T) {
 	shows("would delete 4 records")
 	assertValue(p, "price", `lastMoment("f").stop`)
 	p.do(home + `.click()`)
-	shows(wordsOf(t, "failback", "outcome history", "en:"))
+	shows("4 earlier records were lost")
 
 	p.do(home + `.focus()`)
 	p.press(kb.Tab)
 	shows("would delete all these; 3 have no copy")
 	assertValue(p, true, away+`.matches(":focus")`)
 	p.press(kb.Enter)
-	shows(wordsOf(t, "failback", "outcome history", "tone=bad", "en:"))
+	shows("3 earlier records were lost")
 
 	p.do(home + `.dispatchEvent(new PointerEvent("pointermove", { pointerType: "mouse" }))`)
 	shows("would delete 4 records")

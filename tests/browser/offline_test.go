@@ -102,7 +102,7 @@ func TestWithoutANetwork(t *testing.T) {
 	assertStatus(p, "transactions", "lesson")
 	p.say("next")
 	p.atRest()
-	open("/ru/failover/moved/") // the address that Share gives
+	open("/ru/failover/reopened/") // the address that Share gives
 	assertStatus(p, "moved", "stop")
 	p.visit(site + "/ru/routes/basics/")
 	assertValue(p, "ru /ru/contents/ true", `[document.documentElement.lang,

@@ -78,7 +78,7 @@ func timeLinks(b *testing.B, dir string) {
 	for name, address := range map[string]string{
 		"default": "ru/deleted-comes-back/#at=hole",
 		"variant": "ru/deleted-comes-back/#at=back&variant=coordinated",
-		"mirror":  "ru/failover/#at=moved",
+		"mirror":  "ru/failover/#at=reopened",
 	} {
 		measure("stop/"+name, address, timeStop)
 	}

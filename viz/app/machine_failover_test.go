@@ -94,3 +94,8 @@ func TestAConsumerThatReturnsSaysWhatItWaitsFor(t *testing.T) {
 	press(t, s, "move off; move billing-to-b; 2s; move on; 12s; move billing-to-a; 3s")
 	assert.Contains(t, writtenIn(figureFrame(s, wideFigure)), "waits for its old session")
 }
+
+func TestACommitAtTheSameOffsetInBothSitesTakesTheNewEpochHome(t *testing.T) {
+	s := failoverAfter(t, "cut_5300ms_fail-over_4200ms_heal_300ms_back_6s")
+	assert.Zero(t, s.playhead.World().Counters().Reread)
+}

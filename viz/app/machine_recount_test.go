@@ -192,7 +192,7 @@ func (c *recount) findLosses(leader *broker.Replica) {
 func (c *recount) records(l *log.Log, from, to int64) (list []storedRecord) {
 	for i := range l.Segments {
 		for _, b := range l.Segments[i].Batches {
-			if b.LastOffset() < from || b.BaseOffset >= to {
+			if b.LastOffset() < from || b.BaseOffset >= to || b.Control() {
 				continue
 			}
 			records, err := b.Records()

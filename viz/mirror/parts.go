@@ -229,6 +229,9 @@ func (p *planner) rowsOf(site int) []rowKey {
 			func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
 	}
 	if visited && clientsLast {
+		if !p.wide {
+			keys = append(keys, rowKey{part: rowMargin})
+		}
 		keys = append(keys, rowKey{part: partClients})
 	}
 	if p.outcomeHeight(site) > 0 {
