@@ -103,7 +103,7 @@ func TestWithoutANetwork(t *testing.T) {
 	p.say("next")
 	p.atRest()
 	open("/ru/failover/reopened/") // the address that Share gives
-	assertStatus(p, "moved", "stop")
+	assertStatus(p, "reopened", "stop")
 	p.visit(site + "/ru/routes/basics/")
 	assertValue(p, "ru /ru/contents/ true", `[document.documentElement.lang,
 		location.pathname, /[а-я]/.test(document.querySelector("h1").textContent)].join(" ")`)

@@ -27,10 +27,6 @@ func recountFailoverRow(t *testing.T, c *recount, text, link string) {
 	inA := c.records(source, source.LogStart, source.EndOffset)
 	copied := c.world.Clusters[1].Image().TopicIndex("orders")
 	inB := c.all(cluster.Log(c.world, api.Broker(1, 1), copied, 0))
-	var acknowledged []storedRecord
-	for _, p := range c.promised {
-		acknowledged = append(acknowledged, p.record)
-	}
 	switch n := numberIn(text); {
 	case strings.Contains(text, "twice"):
 		require.Equal(t, c.reread, n, link)
@@ -39,7 +35,7 @@ func recountFailoverRow(t *testing.T, c *recount, text, link string) {
 	case strings.Contains(text, "left behind"):
 		require.Equal(t, countMissing(inB, inA), n, link)
 	case strings.Contains(text, "deleted"):
-		require.Equal(t, countMissing(acknowledged, slices.Concat(inA, inB)), n, link)
+		require.Equal(t, countMissing(c.sites.taken, slices.Concat(inA, inB)), n, link)
 	default:
 		if _, seconds, hasMinutes := strings.Cut(text, "min"); hasMinutes {
 			n = n*60 + numberIn(seconds)

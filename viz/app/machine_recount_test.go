@@ -64,6 +64,8 @@ type siteRecount struct {
 	lastWrite, failed stepTime
 	// least and most bound the sum of the pauses that are over.
 	least, most api.Span
+	// taken has all that the producer has written, in either site.
+	taken []storedRecord
 }
 
 // stepTime is all that is known of an event's time. A command's step may last for seconds.
@@ -116,6 +118,7 @@ func (c *recount) count(e *event.Event) {
 			written := cluster.Log(c.world, e.Node, e.Topic, e.Part)
 			for i, r := range c.records(written, e.From, e.To+1) {
 				c.written[e.From+int64(i)] = r
+				c.sites.taken = append(c.sites.taken, r)
 			}
 			c.sites.write(e.Node.Cluster(), c.step)
 		}

@@ -14,6 +14,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/trace"
+	"highwater/internal/course/published"
 	"highwater/internal/model/interval"
 )
 
@@ -25,7 +26,10 @@ func find(t *testing.T, place, setting, items string) []interval.Interval {
 	l, err := lesson.Parse(name, text)
 	require.NoError(t, err)
 	key, value, _ := strings.Cut(setting, "=")
-	run, err := l.Play("", []lesson.Setting{{Name: key, Value: value}})
+	settings := []lesson.Setting{{Name: key, Value: value}}
+	l, err = published.For(l, published.Request{Stops: []string{stop}, Settings: settings})
+	require.NoError(t, err)
+	run, err := l.Play("", settings)
 	require.NoError(t, err)
 	names, err := interval.Parse(strings.Fields(items))
 	require.NoError(t, err)
