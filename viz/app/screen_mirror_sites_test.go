@@ -149,3 +149,10 @@ func TestASceneOfTwoSitesShowsItsCause(t *testing.T) {
 		assert.Contains(t, sitesText(s), c.want)
 	}
 }
+
+func TestThreeNamedValuesAreButtonsWithTheirLabelsOnAPhone(t *testing.T) {
+	s := builtinLesson(t, "unclean-source")
+	require.NoError(t, s.OpenLink("#ui=bare&scene=divergence&control=rule&at=verdict&lang=en"))
+	assert.Contains(t, writtenIn(figureFrame(s, phoneFigure)), "follows A")
+	assert.Equal(t, "buttons", s.Status().Figure.Control.Handle.Form)
+}

@@ -192,7 +192,7 @@ func TestAnArticleVariantSpeaksInItsWords(t *testing.T) {
 	for figure, want := range map[string]string{
 		"idempotence&scene=number":          "PID.7",
 		"codecs&scene=four-codecs":          "zstd (сжимает эти|compresses these)",
-		"failback&scene=return":             "LME",
+		"failback&scene=homecoming":         "LME",
 		"beyond-idempotence&scene=stranger": "PID.12",
 	} {
 		for _, lang := range []string{"ru", "en"} {

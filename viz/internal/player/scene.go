@@ -69,9 +69,9 @@ func (r *Run) FormOf(p *lesson.Param, stop int) subject.Form {
 	if scene := r.SceneAt(stop); scene.Control == p.Name {
 		return scene.Form
 	}
-	const buttonsMost = 3 // whose labels fit a phone
+	const choices = 3 // two are labelled at the ends of a rail, and more buttons would not fit
 	isNumber := func(value string) bool { return strings.IndexAny(value, "-0123456789") == 0 }
-	if len(p.Values) <= buttonsMost && !slices.ContainsFunc(p.Values, isNumber) {
+	if len(p.Values) == choices && !slices.ContainsFunc(p.Values, isNumber) {
 		return subject.Buttons // names have no order to slide along
 	}
 	return subject.Handle
