@@ -72,7 +72,7 @@ func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
 
 func TestAQuestionHoldsAFigureOnlyOnScreenAndTakesNoMove(t *testing.T) {
 	for height, holds := range map[int]bool{700: false, 1200: true} {
-		p := openPost(t, setup{w: 390, h: int64(height)},
+		p := openPost(t, setup{w: 390, h: height},
 			"lesson: basics-replicas\nscene: takeover\nask: guess\nlines: titles")
 		p.pressPart(moveButton("send"))
 		p.assertHidden("#f + *")

@@ -31,7 +31,8 @@ func TestASlowFollowerIsNamedOnceThoughItLeadsATopicOffStage(t *testing.T) {
 
 func TestWithAcksAllNoFrameClaimsAnEarlyOK(t *testing.T) {
 	s := builtinLesson(t, "leader-change")
-	require.NoError(t, s.OpenLink("#ui=bare&lang=en&scene=early-ok&set.acks=all"))
+	require.NoError(t, s.OpenLink("#ui=bare&lang=en&scene=early-ok&set.acks=all"+
+		"&control=none")) // the other card has its own result
 	var shown []string
 	do(t, s, "motion full")
 	for require.NoError(t, s.Do("play")); !s.Idle(); s.Tick(100 * time.Millisecond) {

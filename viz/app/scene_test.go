@@ -113,7 +113,7 @@ func TestALinkNamesAScene(t *testing.T) {
 	require.NoError(t, s.OpenLink("#lesson=x&ui=bare&scene=copies"))
 	s.Frame(360, s.FigureHeight(360))
 	assert.Equal(t, []string{"first", "climax"}, s.Status().Figure.Stops)
-	assert.Equal(t, "switch", s.Status().Figure.Control.Handle.Form)
+	assert.Equal(t, "buttons", s.Status().Figure.Control.Handle.Form)
 
 	require.NoError(t, s.OpenLink("#lesson=x&ui=bare&scene=copies&control=none"))
 	assert.Nil(t, s.Status().Figure.Control)

@@ -173,10 +173,8 @@ func TestASceneAndAMachineInAWindowByMouseAndByKeyboard(t *testing.T) {
 	require.NoError(t, x.stopApplication())
 
 	r = openBook(x, "/en/articles/basics/")
-	r.tabTo("Tab", "Try it")
-	r.press("Enter")
+	r.tabTo("Tab", "shop: Send it")
 	waiting := r.text()
-	r.tabTo("Shift+Tab", "shop: alice pays")
 	r.press("Enter")
 	require.NotEqual(t, waiting, r.text())
 	r.press("End", "PageUp")

@@ -140,3 +140,13 @@ func TestNoLineOfASceneComesBeforeItsEvent(t *testing.T) {
 		reader{Player: p, sees: sees, waited: waited}.playAll(t)
 	})
 }
+
+func TestTheLineOfAStillStandsAlone(t *testing.T) {
+	const leansOnAnother = `^(It|Its|They|Then|Он|Она|Оно|Они|Затем|Потом) `
+	forEachScene(t, func(t *testing.T, p *Player) {
+		stops, still := p.Session.History().Stops, p.Session.FigureReport().Still
+		at := slices.IndexFunc(stops, func(stop lesson.Stop) bool { return stop.ID == still })
+		assert.NotRegexp(t, leansOnAnother, stops[at].Line.EN)
+		assert.NotRegexp(t, leansOnAnother, stops[at].Line.RU)
+	})
+}

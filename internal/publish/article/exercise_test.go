@@ -42,7 +42,7 @@ const questionBlock = "question: Is `a<b`?\nanswer1: No\nreply1: {{ no }}\nanswe
 func TestAFigureWithAQuestionWaitsBeforeItsAnswer(t *testing.T) {
 	page := convert(t, fenced("ask: guess\n"+lessonWithExercises), Options{})
 	assert.Contains(t, page, ` hold="empty"`)
-	assert.Contains(t, page, ` alt="The log is empty."`)
+	assert.Contains(t, page, ` alt="It is at offset 0."`, "the still shows the outcome")
 	assert.Contains(t, page, "Which &#60;offset&#62; comes first?")
 	assert.Contains(t, page, "<summary>0</summary><p><b>Correct.</b> A log starts at zero.")
 	assert.Contains(t, page, "<summary>1</summary><p><b>Not quite.</b> Offsets count from zero.")
