@@ -47,6 +47,9 @@ func (a *App) resolve(p *page, address string) string {
 	if rest, isRelative := strings.CutPrefix(address, "../../"); isRelative && p.chapter != nil {
 		return defaultSite + p.lang + "/" + rest
 	}
+	if rest, isChapter := strings.CutPrefix(address, "../"); isChapter && p.chapter != nil {
+		return defaultSite + p.lang + "/articles/" + rest
+	}
 	return address
 }
 
@@ -72,7 +75,9 @@ func (a *App) pointIntoFigure(p *page, l *article.Link) {
 			continue
 		}
 		f.follow(l)
-		if f.share < playsFrom {
+		if aside := p.doc.Figures[index].Aside; p.hides(aside) {
+			p.goToAnchor(aside)
+		} else if f.share < playsFrom {
 			p.scroller.Reveal(f.box)
 		}
 		return

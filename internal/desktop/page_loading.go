@@ -59,8 +59,12 @@ func (a *App) loadFigure() {
 	if p == nil || p.checked || a.book.loading {
 		return
 	}
-	a.book.loading = true
 	index := p.nextFigure()
+	if index < 0 && slices.ContainsFunc(p.figures, func(f pageFigure) bool { return !f.isOpen() }) {
+		p.checked = true
+		return
+	}
+	a.book.loading = true
 	if index < 0 {
 		go func() {
 			err := p.doc.Err()
@@ -89,11 +93,14 @@ func (a *App) loadFigure() {
 	}()
 }
 
-// nextFigure is the first one that is not open, from those in view on, or -1.
+// nextFigure is the first one that is not open, from those in view on, or -1. Those of a
+// chapter's closed asides wait; an author needs to learn of their mistakes.
 func (p *page) nextFigure() int {
 	from := max(slices.IndexFunc(p.figures, func(f pageFigure) bool { return f.share > 0 }), 0)
 	for i := range p.figures {
-		if index := (from + i) % len(p.figures); !p.figures[index].isOpen() {
+		index := (from + i) % len(p.figures)
+		waits := p.chapter != nil && p.hides(p.doc.Figures[index].Aside)
+		if !waits && !p.figures[index].isOpen() {
 			return index
 		}
 	}

@@ -50,7 +50,11 @@ const continueAnchor = "continue"
 
 // goToAnchor scrolls to the block with an id, and reports whether there is one.
 func (p *page) goToAnchor(id string) bool {
+	heading := ""
 	for i := range p.blocks {
+		if p.blocks[i].Kind == article.Heading {
+			heading = p.blocks[i].ID
+		}
 		found := false
 		eachBlock(p.blocks[i:i+1], func(b *article.Block) {
 			found = found || b.ID == id || b.FormerID == id
@@ -61,7 +65,7 @@ func (p *page) goToAnchor(id string) bool {
 		if p.place.goTo(i, 0); i == 0 {
 			p.place.goTo(0, -scrollEnd) // with what stands above the title
 		}
-		p.unfolded[id] = true
+		p.unfold(heading)
 		return true
 	}
 	return false

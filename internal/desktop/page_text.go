@@ -10,7 +10,6 @@ import (
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
-	"highwater/viz/ui"
 )
 
 // pageColumn draws the blocks of a page.
@@ -40,24 +39,25 @@ const (
 
 const cardRadius = 14
 
-// blocks draws a list of them, and returns where each begins. A folded heading hides those up to
+// blocks draws a list of them, and returns where each begins. A folded heading takes those up to
 // the next heading.
 func (c pageColumn) blocks(list []article.Block) (tops []float32) {
-	folded := false
-	for i := range list {
-		b := &list[i]
-		if folded = folded && b.Kind != article.Heading; folded {
-			tops = append(tops, c.y)
-			continue
-		}
-		if i > 0 && b.Kind == article.ListItem && list[i-1].Kind == article.ListItem {
+	var before *article.Block
+	for len(tops) < len(list) {
+		b := &list[len(tops)]
+		switch {
+		case before == nil, before.IsAside() && b.IsAside():
+		case before.Kind == article.ListItem && b.Kind == article.ListItem:
 			c.y += c.px * itemGap
-		} else if i > 0 {
+		default:
 			c.y += c.px * blockGap
 		}
-		tops = append(tops, c.y)
-		c.block(b, i == 0)
-		folded = b.Folded && !c.page.unfolded[b.ID]
+		if tops = append(tops, c.y); b.Folded {
+			tops = append(tops, c.foldedSection(b, untilHeading(list[len(tops):]))...)
+		} else {
+			c.block(b, before == nil)
+		}
+		before = b
 	}
 	return tops
 }
@@ -103,36 +103,14 @@ func (c pageColumn) block(b *article.Block, first bool) {
 func (c pageColumn) title(b *article.Block) {
 	const narrowShare = 0.08 // of the column, for a title's size
 	size := c.px * subsectionSize
-	switch {
-	case b.Folded:
-		c.foldedTitle(b)
-		return
-	case b.Level == 1:
+	switch b.Level {
+	case 1:
 		size = min(c.px*titleSize, c.width*narrowShare)
-	case b.Level == 2:
+	case 2:
 		size = c.px * sectionSize
 	}
 	c.bold = true
 	c.text(b.Spans, float32(int(size)), headingLeading, c.kit.T.Ink)
-}
-
-// foldedTitle shows and hides the text under it.
-func (c pageColumn) foldedTitle(b *article.Block) {
-	const iconSize = 10
-	t, icon, unfolded := c.kit.T, ui.Right, c.page.unfolded
-	if unfolded[b.ID] {
-		icon = ui.Down
-	}
-	words, label := t.Words(c.px*quietSize).Bold().In(t.Mute), article.PlainText(b.Spans)
-	row := c.row(buttonHeight)
-	row.W = min(row.W, c.px+words.Width(label)+iconSize)
-	if c.offer(pageStop{id: "fold/" + b.ID, box: row, label: label,
-		press: func() { unfolded[b.ID] = !unfolded[b.ID] }}) {
-		words = words.In(t.Ink)
-	}
-	mark, rest := row.CutLeft(c.px, 0)
-	c.kit.Icon(icon, draw.P(mark.X+iconSize/2, mark.Mid().Y), iconSize, words.Colour)
-	c.kit.TextIn(rest, label, words)
 }
 
 // indented returns a narrower column. Lists and quotes stop moving in when little room is left.

@@ -2,6 +2,7 @@ package desktop
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -26,15 +27,17 @@ type talk struct {
 // slide is a title, a figure, a question or a short quote, with the heading that it stands under.
 type slide struct {
 	*article.Block
-	heading string
-	place   int // the index of the page's block that holds it
+	heading        string
+	section, aside string // the ids of those that it stands in
+	place          int    // the index of the page's block that holds it
 }
 
 // quoteMax is how many characters a quote can have to become a slide.
 const quoteMax = 300
 
+// slides include those of closed asides.
 func (p *page) slides() (slides []slide) {
-	heading := ""
+	var next slide
 	if p.doc.Title() != "" {
 		slides = []slide{{Block: &p.blocks[0]}}
 	}
@@ -43,9 +46,13 @@ func (p *page) slides() (slides []slide) {
 			isRule := b.Kind == article.Quote && len(b.Blocks) == 1 && b.Blocks[0].Spans != nil &&
 				utf8.RuneCountInString(article.PlainText(b.Blocks[0].Spans)) <= quoteMax
 			if b.Kind == article.Heading {
-				heading = article.PlainText(b.Spans)
+				next.heading, next.aside = article.PlainText(b.Spans), b.ID
+				if !b.IsAside() {
+					next.section, next.aside = b.ID, ""
+				}
 			} else if isRule || b.Kind == article.FigureBlock || b.Kind == article.QuestionBlock {
-				slides = append(slides, slide{Block: b, heading: heading, place: place})
+				next.Block, next.place = b, place
+				slides = append(slides, next)
 			}
 		})
 	}
@@ -59,7 +66,8 @@ func (a *App) isTalking() bool { return a.presenting && a.screen == pageScreen }
 func (a *App) currentSlide() *slide {
 	t, p := &a.book.talk, a.book.page
 	if t.slides == nil {
-		t.slides, t.at, t.fresh = p.slides(), 0, true
+		t.slides = slices.DeleteFunc(p.slides(), func(s slide) bool { return p.hides(s.aside) })
+		t.at, t.fresh = 0, true
 		for t.at+1 < len(t.slides) && t.slides[t.at].place < p.place.block {
 			t.at++
 		}
@@ -93,12 +101,36 @@ func (a *App) talkKey(chord string) bool {
 		a.turnTo(0, true)
 	case chord == "End":
 		a.turnTo(len(t.slides)-1, true)
+	case chord == "KeyQ" && a.asidesOf(s) != nil:
+		a.offerAsides()
 	case err == nil:
 		a.answerOnSlide(s, number-1)
 	default:
 		return false
 	}
 	return true
+}
+
+// asidesOf returns a card for each aside of a slide's section. It opens that aside's slide.
+func (a *App) asidesOf(current *slide) (cards []card) {
+	p, last := a.book.page, ""
+	for _, s := range p.slides() {
+		if s.section == current.section && s.aside != "" && s.aside != last {
+			cards = append(cards, card{title: s.heading, open: func() {
+				a.closeDialog()
+				p.goToAnchor(s.aside)
+				a.book.talk = talk{}
+			}})
+		}
+		last = s.aside
+	}
+	return cards
+}
+
+func (a *App) offerAsides() {
+	cards := a.asidesOf(a.currentSlide())
+	a.setDialog(&dialog{title: a.say("desktop.asides"),
+		body: func(c *column) { c.cards("aside", c.width, cards) }})
 }
 
 // figureOn returns the figure of a slide, or nil.
@@ -165,6 +197,15 @@ func (a *App) drawSlide(p *page, area draw.Box) {
 	top, area := area.CutTop(2*slideHeading, 0)
 	count := fmt.Sprint(a.book.talk.at+1, " / ", len(a.book.talk.slides))
 	top.W -= slideMargin + a.kit.TextIn(top, count, t.Words(theme.Body).In(t.Mute).At(draw.End))
+	if a.asidesOf(s) != nil {
+		label, words := a.say("desktop.asides")+" (Q)", t.Words(theme.Body).In(t.Flight.Edge)
+		var button draw.Box
+		button, top = top.CutRight(words.Width(label)+1, slideMargin)
+		if a.clickable(button, "asides", label, a.offerAsides) {
+			words = words.In(t.Ink)
+		}
+		a.kit.TextIn(button, label, words)
+	}
 	a.kit.TextIn(top, s.heading, t.Words(slideHeading).Bold())
 	if f := a.figureOn(s); f != nil && f.player != nil {
 		f.share = 1

@@ -103,3 +103,19 @@ func TestALowWindowKeepsThePictureAndTheOutcome(t *testing.T) {
 	u.press("End")
 	assert.Contains(t, u.text(), "writes waited")
 }
+
+func TestATalkSkipsAnAsideUntilItIsOpened(t *testing.T) {
+	u, _ := openPost(t, "# One\n\n> First.\n\n### Why? {#why .folded}\n\n> Because.\n\n"+
+		"## Two\n\n> Second.\n")
+	assert.NotContains(t, u.text(), "Because.")
+	u.click("Why?")
+	assert.Contains(t, u.text(), "Because.")
+	u.click("Why?")
+	u.press("F5", "End", "PageUp")
+	assert.Contains(t, u.text(), "First.")
+	u.press("KeyQ")
+	u.click("Why?")
+	assert.Contains(t, u.text(), "Because.")
+	u.press("PageDown")
+	assert.Contains(t, u.text(), "Second.")
+}

@@ -1,5 +1,6 @@
 // <highwater-figure> shows a lesson in an article; see docs/figures.md. The site builder joins
 // the modules of this directory into embed.js.
+import { listenToAsides } from "./aside.js";
 import { Bare } from "./bare.js";
 import { setAttributes, tagName } from "./basics.js";
 import { keyAttributes, keysOf } from "./place.js";
@@ -85,6 +86,7 @@ export class Figure extends HTMLElement {
 
 function define() {
   if (customElements.get(tagName)) return; // every snippet includes this script
+  listenToAsides();
   listenToFrames();
   listenToProse();
   listenToTerms();

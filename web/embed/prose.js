@@ -1,5 +1,6 @@
 // Lets the text move the figures: links, buttons, and the paragraph that is being read. Nothing is
 // bound to an element, so text that the page adds later counts too.
+import { asideOf, unfold } from "./aside.js";
 import { reducedMotion, tagName, word } from "./basics.js";
 import { views } from "./schedule.js";
 
@@ -27,6 +28,8 @@ function figureFor(source, stop) {
   const below = all.filter((f) =>
     source.compareDocumentPosition(f) & Node.DOCUMENT_POSITION_FOLLOWING);
   const order = [...below, ...all.filter((f) => !below.includes(f)).reverse()];
+  const isApart = (/** @type {Figure} */ f) => Number(asideOf(f) !== asideOf(source));
+  order.sort((a, b) => isApart(a) - isApart(b));
   // On slides and in tabs, a figure that can be seen comes first.
   order.sort((a, b) => Number(!a.view?.visible) - Number(!b.view?.visible));
   return order.find((f) => f.view?.stops?.includes(stop)) ?? order.find((f) => hasStop(f, stop)) ??
@@ -60,6 +63,7 @@ function press(event) {
     const nearest = figureFor(source, stop)?.view;
     return nearest?.warn(word(nearest.language, "no-figure", { id: id ?? "" }));
   }
+  unfold(figure);
   figure.view.go(stop);
   if (!figure.view.inView) {
     figure.scrollIntoView({ block: "nearest", behavior: reducedMotion.matches ? "instant" : "smooth" });

@@ -1,5 +1,6 @@
 // Ties the words of the prose to the parts of a picture: pointing at either lights both.
 // internal/publish/article writes the words' elements, and internal/ui/vector the parts' places.
+import { figuresAround, unfold } from "./aside.js";
 import { reducedMotion, setAttributes, tagName } from "./basics.js";
 import { figureByID } from "./prose.js";
 
@@ -25,7 +26,7 @@ function figureOf(term) {
   const marks = [...document.querySelectorAll(`${tagName}, h1, h2, h3, h4, h5, h6`)];
   const follows = (/** @type {Element} */ mark) =>
     term.compareDocumentPosition(mark) & Node.DOCUMENT_POSITION_FOLLOWING;
-  const figures = /** @type {Figure[]} */ (marks.filter((mark) => mark.matches(tagName)));
+  const figures = figuresAround(term);
   const next = figures.find(follows);
   const before = figures.findLast((figure) => !follows(figure));
   return (next === marks.find(follows) ? next ?? before : before ?? next) ?? null;
@@ -107,6 +108,7 @@ function press(term) {
   const { object = "", at, drawnAt } = term.dataset;
   light(figure, object);
   if (!figure) return;
+  unfold(figure);
   const isDrawn = figure.shadowRoot?.querySelector(`.live [data-names~="${CSS.escape(object)}"]`);
   const stop = at ?? (isDrawn && isInUse(figure) ? "" : drawnAt);
   if (stop) {

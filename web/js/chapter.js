@@ -58,7 +58,8 @@ function wireScene(scene) {
 /** The development server records a figure on request. The one nearest to the reader is next. */
 async function fetchFigures() {
   const distance = (/** @type {Element} */ node) => Math.abs(node.getBoundingClientRect().top);
-  const awaited = all(".awaited");
+  const awaited = all(".awaited:not([aria-busy], details:not([open]) *)");
+  for (const place of awaited) place.setAttribute("aria-busy", "true");
   while (awaited.length) {
     const [place] = awaited.sort((a, b) => distance(a) - distance(b)).splice(0, 1);
     const response = await fetch(place.dataset.src ?? "").catch((error) =>
@@ -76,11 +77,10 @@ async function fetchFigures() {
 
 const foldContents = () => { contents.open = besideText.matches; };
 
-/** Follows an anchor whose section has moved to another page, or is folded. */
+/** Follows an anchor whose section has moved to another page. */
 function followAnchor() {
   const target = document.querySelector(":target");
   if (target instanceof HTMLAnchorElement) location.replace(target.href);
-  target?.closest("details.folded")?.setAttribute("open", "");
 }
 
 for (const link of all("a[data-definition]")) {
@@ -95,6 +95,7 @@ foldContents();
 showPlace();
 showProgress();
 fetchFigures();
+addEventListener("toggle", fetchFigures, true);
 besideText.addEventListener("change", foldContents);
 for (const item of items) item.addEventListener("click", foldContents);
 addEventListener("scroll", showPlace, { passive: true });

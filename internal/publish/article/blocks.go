@@ -26,9 +26,10 @@ var choices = map[string][]string{
 	"lines": {"titles"}, "release": releaseChoices(),
 }
 
-// Figure is one fenced block. Play fills in the exported fields, except Source.
+// Figure is one fenced block. Play fills in the exported fields, except Source and Aside.
 type Figure struct {
 	Source string // the block, with its fences
+	Aside  string // the id of the aside that it stands in, if any
 	Lesson string // the lesson's id
 	Still  string // the stop that the stills show
 
@@ -68,17 +69,23 @@ func (f *Figure) value(key string) string { return f.options[key].value }
 func (d *Document) findBlocksAndLinks() {
 	context := parser.NewContext(parser.WithIDs(headingIDs{}))
 	d.root = markdown.Parser().Parse(text.NewReader(d.body), parser.WithContext(context))
-	ids := map[string]int{}
+	ids, aside := map[string]int{}, ""
 	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
 			return ast.WalkContinue, nil
 		}
-		d.findLinks(n)
+		if n.Kind() == ast.KindHeading && n.Parent() == d.root {
+			if aside = ""; isAside(n) {
+				aside = attribute(n, "id")
+			}
+		}
+		d.findLinks(n, aside)
 		block, ok := n.(*ast.FencedCodeBlock)
 		if !ok || !bytes.EqualFold(bytes.TrimSpace(block.Language(d.body)), []byte("highwater")) {
 			return ast.WalkContinue, nil
 		}
 		f := d.readBlock(block)
+		f.Aside = aside
 		if id := f.options["id"]; ids[id.value] > 0 {
 			f.problems.add(id.line, "id %q is already used on line %d", id.value, ids[id.value])
 		} else if id.value != "" {

@@ -80,26 +80,6 @@ func (d *Document) keepFormerAnchors() {
 	}
 }
 
-func isFolded(n ast.Node) bool {
-	return n.Kind() == ast.KindHeading && attribute(n, "class") == "folded"
-}
-
-// foldSections hides the text under each heading with the class "folded", up to the next heading.
-func (d *Document) foldSections() {
-	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
-		if !isFolded(n) {
-			continue
-		}
-		last := n
-		for last.NextSibling() != nil && last.NextSibling().Kind() != ast.KindHeading {
-			last = last.NextSibling()
-		}
-		d.root.InsertAfter(d.root, last, rawHTML("</details>\n"))
-		d.root.InsertBefore(d.root, n, rawHTML(`<details class="folded"><summary>`))
-		d.root.InsertAfter(d.root, n, rawHTML("</summary>"))
-	}
-}
-
 // Images returns the addresses of the document's own images.
 func (d *Document) Images() (addresses []string) {
 	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {

@@ -16,6 +16,7 @@ import (
 type stopLink struct {
 	fragment string
 	line     int
+	aside    string         // as in Figure
 	markup   []text.Segment // without these, only its words are left
 	node     ast.Node       // nil if it is written in HTML
 }
@@ -25,11 +26,11 @@ var (
 	htmlFragment = regexp.MustCompile(`(?i)<a(?:\s[^>]*)?(\shref=["']?(#[^"'\s>]*)["']?)`)
 )
 
-func (d *Document) findLinks(n ast.Node) {
+func (d *Document) findLinks(n ast.Node, aside string) {
 	add := func(destination []byte, markup ...text.Segment) {
 		if destination = util.ResolveEntityNames(destination); stopFragment.Match(destination) {
 			d.links = append(d.links, stopLink{fragment: string(destination),
-				line: d.lineAt(markup[0].Start), markup: markup})
+				line: d.lineAt(markup[0].Start), aside: aside, markup: markup})
 			if link, isMarkdown := n.(*ast.Link); isMarkdown {
 				d.links[len(d.links)-1].node = link
 			}

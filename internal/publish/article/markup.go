@@ -21,7 +21,7 @@ var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "t
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
 func (d *Document) Markdown(root string) []byte {
-	var edits []edit
+	edits := d.asideEdits()
 	styledFirst := d.styledBeforeFigures()
 	// styled puts the style sheet into that node's element, after its start tag. At the start of a
 	// line, a <link> would turn the whole paragraph into HTML.
@@ -55,10 +55,13 @@ func (d *Document) Markdown(root string) []byte {
 			}
 		}
 	}
-	slices.SortFunc(edits, func(a, b edit) int { return a.start - b.start })
+	slices.SortStableFunc(edits, func(a, b edit) int { return a.start - b.start })
 	var out []byte
 	copied := 0
 	for _, e := range edits {
+		if e.start < copied { // a link in the heading of an aside
+			continue
+		}
 		out = append(append(out, d.source[copied:e.start]...), e.text...)
 		copied = e.stop
 	}

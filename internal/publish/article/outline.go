@@ -9,15 +9,16 @@ import (
 // Outline is what a table of contents needs of a document. It takes no playing.
 type Outline struct {
 	Sections []Section
-	Words    int      // of its prose
+	Words    int      // of its prose, with the asides closed
 	Minutes  int      // that it is said to take
 	Links    []string // their destinations
 }
 
-// Section begins with the title, or a heading of the second level.
+// Section begins with the title, a heading of the second level, or that of an aside.
 type Section struct {
 	ID, Title string
-	Scenes    []string // of its figures, as LESSON/SCENE
+	Scenes    []string // of its own figures, as LESSON/SCENE
+	Asides    []Section
 }
 
 // A reader's pace.
@@ -25,32 +26,51 @@ const wordsPerMinute, figuresPerMinute = 200, 2
 
 // Outline must be called before HTML.
 func (d *Document) Outline() (o Outline) {
-	scenes := map[ast.Node]string{}
+	figures, shown := map[ast.Node]*Figure{}, 0
 	for _, f := range d.Figures {
-		scenes[f.node] = f.Scene()
+		if figures[f.node] = f; f.Aside == "" {
+			shown++
+		}
 	}
+	current, inAside := &Section{}, false
 	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
 			return ast.WalkContinue, nil
 		}
 		switch n := n.(type) {
 		case *ast.Text:
-			o.Words += len(strings.Fields(string(n.Value(d.body))))
+			if !inAside {
+				o.Words += len(strings.Fields(string(n.Value(d.body))))
+			}
 		case *ast.Link:
 			o.Links = append(o.Links, string(n.Destination))
 		case *ast.Heading:
-			if id, ok := n.AttributeString("id"); ok && n.Level <= 2 {
-				o.Sections = append(o.Sections,
-					Section{ID: string(id.([]byte)), Title: string(n.Lines().Value(d.body))})
-			}
+			current, inAside = o.begin(n, string(n.Lines().Value(d.body))), isAside(n)
 		}
-		if last := len(o.Sections) - 1; scenes[n] != "" && last >= 0 {
-			o.Sections[last].Scenes = append(o.Sections[last].Scenes, scenes[n])
+		if f := figures[n]; f != nil && f.Scene() != "" {
+			current.Scenes = append(current.Scenes, f.Scene())
 		}
 		return ast.WalkContinue, nil
 	})
-	o.Minutes = o.Words/wordsPerMinute + len(d.Figures)/figuresPerMinute + 1
+	o.Minutes = o.Words/wordsPerMinute + shown/figuresPerMinute + 1
 	return o
+}
+
+// begin returns the section or the aside that the text under a heading belongs to.
+func (o *Outline) begin(heading *ast.Heading, title string) *Section {
+	fresh := Section{ID: attribute(heading, "id"), Title: title}
+	if heading.Level <= sectionLevel {
+		o.Sections = append(o.Sections, fresh)
+	}
+	if len(o.Sections) == 0 {
+		return &fresh
+	}
+	section := &o.Sections[len(o.Sections)-1]
+	if !isAside(heading) {
+		return section
+	}
+	section.Asides = append(section.Asides, fresh)
+	return &section.Asides[len(section.Asides)-1]
 }
 
 // Scenes lists those of all sections.

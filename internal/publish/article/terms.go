@@ -87,7 +87,8 @@ func (d *Document) replaceTerms() {
 }
 
 // figureOf returns the figure that a term points into, or nil: the one that it names, or else the
-// next one, unless a heading comes before that and there is an earlier one.
+// next one, unless a heading comes before that and there is an earlier one. An aside keeps its
+// figures to itself.
 func (d *Document) figureOf(l stopLink) *Figure {
 	if id := l.query().Get("figure"); id != "" {
 		named := slices.IndexFunc(d.Figures, func(f *Figure) bool { return f.value("id") == id })
@@ -97,7 +98,7 @@ func (d *Document) figureOf(l stopLink) *Figure {
 		return d.Figures[named]
 	}
 	var before *Figure
-	for _, f := range d.Figures {
+	for _, f := range d.figuresAround(l.aside) {
 		if f.line < l.line {
 			before = f
 			continue

@@ -1,6 +1,7 @@
 package essays
 
 import (
+	"cmp"
 	"errors"
 	"net/url"
 	"os"
@@ -47,36 +48,66 @@ func TestAChapterOpensOnASceneAndEndsInAMachine(t *testing.T) {
 			assert.Contains(t, strings.Join(paragraphs, "\n"), "\n> ", "the rule to remember")
 			blocks := strings.Join(figures, "")
 			count := func(key string) int { return strings.Count(blocks, "\n"+key) }
-			assert.LessOrEqual(t, count("ask: "), 3)
+			unasked := func(f *article.Figure) bool {
+				return f.Aside != "" || !strings.Contains(f.Source, "\nask: ")
+			}
+			asked := slices.DeleteFunc(readChapter(t, name, lang).Figures, unasked)
+			assert.LessOrEqual(t, len(asked), 3)
 			assert.Equal(t, count("lesson: ")-1, count("scene: "), "any other figure is a scene")
 		}
 	})
 }
 
-func TestEveryLessonOfAChapterIsShownOrLinked(t *testing.T) {
+func TestAsidesAreFewAndHaveOneSceneAndOneAddress(t *testing.T) {
+	const inSection, inBook = 3, 30
+	total := 0
 	forEachEssay(t, func(t *testing.T, name string) {
-		doc := readChapter(t, name, "en")
-		links, reached := doc.Outline().Links, doc.Lessons()
-		assert.ElementsMatch(t, links, readChapter(t, name, "ru").Outline().Links)
-		for _, link := range links {
-			if name, ok := strings.CutPrefix(link, "../../procedures/#"); ok {
-				assert.NotNil(t, advice.Find(name), link)
-			} else if term, ok := strings.CutPrefix(link, "../../glossary/#"); ok {
-				assert.Contains(t, assets.Texts, "\nterm."+term+"\n", link)
-			} else if !strings.HasPrefix(link, "#") && !strings.HasPrefix(link, "https://") {
-				reached = append(reached, checkLessonLink(t, link))
+		ids := map[string][]string{}
+		for _, lang := range languages {
+			for _, section := range readChapter(t, name, lang).Outline().Sections {
+				assert.LessOrEqual(t, len(section.Asides), inSection, section.Title)
+				for _, aside := range section.Asides {
+					assert.Len(t, aside.Scenes, 1, aside.Title)
+					assert.Regexp(t, `\?$`, aside.Title)
+					assert.NotContains(t, ids[lang], aside.ID)
+					ids[lang] = append(ids[lang], aside.ID)
+				}
 			}
 		}
-		for _, l := range course.Builtin().Find(name).Lessons {
-			if !l.Prerequisite {
-				assert.Equal(t, !l.Absorbed, slices.Contains(reached, l.ID), l.ID)
+		assert.Equal(t, ids["en"], ids["ru"])
+		total += len(ids["en"])
+	})
+	assert.LessOrEqual(t, total, inBook)
+}
+
+func TestLinksLeadSomewhereAndNeverIntoTheMiddleOfALesson(t *testing.T) {
+	forEachEssay(t, func(t *testing.T, name string) {
+		var shared [2][]string
+		for i, lang := range languages {
+			for _, link := range readChapter(t, name, lang).Outline().Links {
+				switch page, anchor, _ := strings.Cut(link, "#"); {
+				case page == "../../procedures/":
+					assert.NotNil(t, advice.Find(anchor), link)
+				case page == "../../glossary/":
+					assert.Contains(t, assets.Texts, "\nterm."+anchor+"\n", link)
+				case strings.HasPrefix(page, "../../"):
+					checkLessonLink(t, link)
+				case strings.HasPrefix(page, "https://"), strings.Contains(anchor, "="):
+				default:
+					blocks := readChapter(t, path.Base(cmp.Or(page, name)), lang).Blocks()
+					assert.True(t, slices.ContainsFunc(blocks,
+						func(b article.Block) bool { return b.ID == anchor }), link)
+					link = page // a section's anchor is in its language
+				}
+				shared[i] = append(shared[i], link)
 			}
 		}
+		assert.ElementsMatch(t, shared[0], shared[1])
 	})
 }
 
-// checkLessonLink requires a place in today's file, and returns its lesson.
-func checkLessonLink(t *testing.T, link string) string {
+// checkLessonLink requires the start of a variant of today's file.
+func checkLessonLink(t *testing.T, link string) {
 	page, fragment, _ := strings.Cut(link, "#")
 	id := path.Base(page)
 	require.Equal(t, "../../"+id+"/", page)
@@ -84,11 +115,9 @@ func checkLessonLink(t *testing.T, link string) string {
 	require.NoError(t, err)
 	l, err := lesson.Parse(id, readLesson(t, id))
 	require.NoError(t, err)
-	stops, err := l.Outline(keys.Get("variant"))
+	_, err = l.Outline(keys.Get("variant"))
 	require.NoError(t, err, link)
-	isLinked := func(s lesson.Section) bool { return s.Stop == keys.Get("at") }
-	assert.True(t, !keys.Has("at") || slices.ContainsFunc(stops, isLinked), link)
-	return id
+	assert.False(t, keys.Has("at") || keys.Has("scene"), "%s opens the middle of a lesson", link)
 }
 
 func rightAnswer(q article.Question) string {

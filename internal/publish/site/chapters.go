@@ -161,10 +161,15 @@ func execute(t *template.Template, name string, data any) (string, error) {
 	return out.String(), err
 }
 
-// withoutDeadLinks turns a link to a lesson that a partial site lacks into plain text.
+// withoutDeadLinks turns a link to a lesson or a chapter that a partial site lacks into plain text.
 func (p sheet) withoutDeadLinks(html string) string {
 	return relativeLink.ReplaceAllStringFunc(html, func(a string) string {
-		if !p.partial() || p.hasLesson(path.Base(relativeLink.FindStringSubmatch(a)[1])) {
+		page := relativeLink.FindStringSubmatch(a)[1]
+		has := slices.Contains(p.articles(), path.Base(page))
+		if strings.HasPrefix(page, "../../") {
+			has = p.hasLesson(path.Base(page))
+		}
+		if has || !p.partial() {
 			return a
 		}
 		return relativeLink.ReplaceAllString(a, "$3")
