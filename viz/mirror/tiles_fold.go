@@ -41,23 +41,12 @@ func foldAround(notable []int64, span strip.Column, count int) []strip.Column {
 	for i := range int64(count) {
 		notable = append(notable, span.To-1-i)
 	}
-	columns := []strip.Column{span}
+	fold := logview.Fold{From: span.From, To: span.To, Most: count}
+	fold.Cut(span.From)
 	for _, offset := range notable {
-		i := slices.IndexFunc(columns,
-			func(c strip.Column) bool { return c.From <= offset && offset < c.To })
-		if i < 0 {
-			continue
-		}
-		pieces := slices.DeleteFunc([]strip.Column{
-			{From: columns[i].From, To: offset},
-			{From: offset, To: offset + 1},
-			{From: offset + 1, To: columns[i].To},
-		}, func(c strip.Column) bool { return c.From == c.To })
-		if len(columns)-1+len(pieces) <= count {
-			columns = slices.Replace(columns, i, i+1, pieces...)
-		}
+		fold.Keep(offset)
 	}
-	return columns
+	return logview.Columns[strip.Column](&fold)
 }
 
 // drawPiles draws the records of a log that have no room for a tile.
