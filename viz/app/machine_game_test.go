@@ -94,6 +94,9 @@ func TestTheCardsSayWhenTheFixChangesNothing(t *testing.T) {
 	perform(t, s, "move off on=b2; 10s")
 	assert.Empty(t, boardOf(s).Cards[1].Remark)
 	assert.True(t, s.goals()[1].Done, "the second dare counts before the first")
+	perform(t, s, "begin; machine world=2; move off on=b2; move off on=b3; move off on=b1; 10s")
+	requireTones(t, s, subject.Warn, subject.Warn)
+	assert.Empty(t, boardOf(s).Cards[1].Remark, "both are still waiting")
 }
 
 func TestAMoveAfterARewindReplacesTheLaterOnes(t *testing.T) {

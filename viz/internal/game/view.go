@@ -132,7 +132,7 @@ func (w writer) cards() (cards []machine.Card) {
 		if missed := len(w.notes(i, replay.Missed, w.now)); missed > 0 {
 			card.Remark = w.say("machine.skipped", "n", missed)
 		} else if i != w.first && w.HasMoves() && w.now == w.end &&
-			card.Harm == cards[w.first].Harm && w.hasSameDamage(i) {
+			endAlike(card, &cards[w.first]) && w.hasSameDamage(i) {
 			card.Remark = w.say("machine.same")
 		}
 		said := slices.DeleteFunc([]string{card.Harm.Text, card.Price.Text, card.Remark},
@@ -141,6 +141,14 @@ func (w writer) cards() (cards []machine.Card) {
 			Name: card.Title + ": " + markup.Plain(strings.Join(said, ", "))}
 	}
 	return cards
+}
+
+// endAlike reports whether two cards tell the same harm. A warning is no result yet, and a price
+// counts if it is a harm itself.
+func endAlike(card, other *machine.Card) bool {
+	isHarm := card.Price.Tone == subject.Bad || other.Price.Tone == subject.Bad
+	return card.Harm == other.Harm && card.Harm.Tone != subject.Warn &&
+		(!isHarm || card.Price == other.Price)
 }
 
 // hasSameDamage compares a world with the first one, also in what their cards do not tell.
