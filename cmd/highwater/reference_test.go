@@ -3,6 +3,9 @@ package main
 import (
 	"fmt"
 	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,4 +31,25 @@ func TestCLIReferenceMatchesTheHelp(t *testing.T) {
 			strings.ToUpper(c.about[:1]), c.about[1:], statuses)
 	}
 	golden.File(t, path, want)
+}
+
+func TestTheManualsCommandsHaveOnlyFlagsThatExist(t *testing.T) {
+	pages, err := filepath.Glob("../../docs/*.md")
+	require.NoError(t, err)
+	var manual strings.Builder
+	for _, page := range append(pages, "../../README.md", "../../LESSONS.md") {
+		text, err := os.ReadFile(page)
+		require.NoError(t, err)
+		manual.Write(text)
+	}
+	flagWord := regexp.MustCompile(` (-[a-z][a-z-]*)`)
+	for _, c := range commands() {
+		call := regexp.MustCompile("highwater " + c.name + " [^`|#\n]*")
+		for _, example := range call.FindAllString(manual.String(), -1) {
+			for _, used := range flagWord.FindAllStringSubmatch(example, -1) {
+				isUsed := func(f item) bool { return f.word == used[1] }
+				require.True(t, slices.ContainsFunc(flagsOf(&c), isUsed), example)
+			}
+		}
+	}
 }
