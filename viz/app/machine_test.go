@@ -55,7 +55,7 @@ var machineScripts = []machineScript{
 	{lesson: "machine-mirroring",
 		dares: []string{"move off; 1s; move shop-to-b; move billing-to-b; 5s",
 			"move on; 5s; move shop-to-a; move cut; 10s; move off; 1s"},
-		wrong: "move off; 1s", feedback: "The producer still writes to site A"},
+		wrong: "move off; 1s", feedback: "still writes to site A"},
 }
 
 const aDay = "move wind; 3s; "
@@ -281,7 +281,7 @@ func describedPicture(s *Session, width float32) string {
 
 func TestRecordsWithoutRoomDoNotLookCompacted(t *testing.T) {
 	s := openMachine(t, "machine-storage")
-	assert.NotContains(t, drawnWords(figureFrame(s, phoneFigure)), "…")
+	assert.NotContains(t, drawnWords(figureFrame(s, phoneFigure)), "×3")
 	press(t, s, strings.Repeat("move send-bob; 2s; ", 4)+"pause")
-	assert.Contains(t, drawnWords(figureFrame(s, phoneFigure)), "…")
+	assert.Contains(t, drawnWords(figureFrame(s, phoneFigure)), "×3")
 }

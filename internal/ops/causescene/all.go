@@ -24,8 +24,8 @@ var All = []Scene{
 	{Name: "override", keys: of("configs", "override")},
 	{Name: "failed-upload", keys: of("tiers", "outage"), Messages: []string{"remote-copy-failed"}},
 	{Name: "small-batches", keys: of("codecs", "batch-size")},
-	{Name: "compact-keeps", keys: of("policies", "three-policies", "set: day=10d")},
-	{Name: "delete-keeps", keys: of("policies", "three-policies", "to: compacted")},
+	{Name: "compact-keeps", keys: of("policies", "what-stays", "set: day=10d")},
+	{Name: "delete-keeps", keys: of("policies", "what-stays", "to: thinned")},
 	{Name: "last-value", keys: of("compaction", "last-value", "to: swept"),
 		Has: []string{"cleanup.policy=compact"}},
 	{Name: "active-segment", keys: of("why-not-compacted", "obstacles", "to: list"),
@@ -34,7 +34,7 @@ var All = []Scene{
 		Has: []string{"min.compaction.lag.ms=1 h"}},
 	{Name: "dirty-ratio", keys: of("why-not-compacted", "ratio", "to: half"),
 		Has: []string{"min.cleanable.dirty.ratio=0.5"}},
-	{Name: "two-passes", keys: of("tombstone-calendar", "two-passes", "to: idle"),
+	{Name: "two-passes", keys: of("tombstone-calendar", "second-pass", "to: quiet"),
 		Has: []string{"delete.retention.ms=24 h"}},
 	{Name: "missed-tombstone", keys: of("tombstone-calendar", "missed"),
 		Has: []string{"delete.retention.ms=24 h"}},
@@ -107,10 +107,10 @@ var All = []Scene{
 		Messages: []string{"recovery", "recovery-cut"}},
 
 	// Mirroring
-	{Name: "no-sync", keys: of("offsets-mm2", "day"),
+	{Name: "no-sync", keys: of("offsets-mm2", "rounding", "set: sync=false"),
 		Has: []string{"sync.group.offsets.enabled=false"}},
 	{Name: "rounded", keys: of("offsets-mm2", "syncs")},
-	{Name: "stranded", keys: of("failover", "outage", "to: dark")},
+	{Name: "stranded", keys: of("failover", "blackout", "to: stranded")},
 	{Name: "rebatched", keys: of("offsets-mm2", "batches")},
 	{Name: "slow-link", keys: of("first-mirror", "lag")},
 }
