@@ -95,10 +95,14 @@ func (g *Game) Open(keys map[string]string, invalid func(key string, err error))
 		return
 	}
 	g.head.Playing = g.show != noShow
-	if err := g.goTo(g.now); err != nil {
-		invalid("moves", err)
-	} else if isInSetup && g.now == 0 {
+	err := g.goTo(g.now)
+	if err == nil && isInSetup && g.now == 0 { // the lesson's timeline keeps the moves ahead
+		err = g.goTo(g.end)
 		g.head.Beat = beat
+		err = cmp.Or(err, g.Follow())
+	}
+	if err != nil {
+		invalid("moves", err)
 	}
 }
 
