@@ -35,7 +35,7 @@ func (s *scene) flow() flow {
 	switch {
 	case s.comparesTools() && !s.link.Ended() && s.followsRecord():
 		f := s.mirrorFlow()
-		f.status = []string{s.in.Say("sites.and-mirrormaker")}
+		f.title = s.in.Say("sites.both-tools")
 		return f
 	case s.link != nil && (s.relays == nil || !s.link.Ended() && !s.showsSyncs()):
 		return s.mirrorFlow()

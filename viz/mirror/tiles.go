@@ -128,14 +128,17 @@ func (s *scene) tile(l *lane, held *log.Log, r run, c strip.Column, b draw.Box) 
 	case s.isLive() && (s.in.Overview == nil || s.in.Overview.Tint(record.Key) < 0):
 		cell.Tint = s.T.Key(subject.Colour(record.Key))
 	}
-	isSmall := b.H < logview.RecordHeightLeast || !logview.Holds(s.T, b, cell.Key)
+	isSmall := !logview.Holds(s.T, b, cell.Key)
+	if b.H < logview.RecordHeightLeast { // the key and the value share a line
+		isSmall = s.T.Words(theme.Lead).Bold().Width(cell.Words())+partsApart > b.W
+	}
 	if isSmall && subject.IsName(cell.Key) && cell.Value != "" { // its colour stands for the key
 		cell.Say = cell.Words()
 		cell.Relabel(cell.Value)
 		cell.Value = ""
 	}
 	if r.duplicate {
-		cell.Marks |= logview.Duplicate
+		cell.Tint = s.T.Gone
 	}
 	if s.in.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
 		cell.Marks |= logview.Unreadable
