@@ -1,4 +1,5 @@
-// The service worker: after one visit, all lessons open offline. The builder prepends `version` and
+// The service worker: a page that was read opens offline, and after one lesson all of them do.
+// The builder prepends `version` and
 // `site`, which lists this build's files by their hashed names. The query of this script's address says
 // which player the browser uses; the other modules are cached when they are first used.
 //
@@ -15,14 +16,30 @@ self.addEventListener("fetch", (e) => {
   if (request.method !== "GET" || !request.url.startsWith(root)) return;
   if (request.url.startsWith(`${root}a/`)) e.respondWith(asset(e));
   else if (request.mode === "navigate") e.respondWith(page(e));
+  else if (ownPath.test(pathOf(request.url))) e.respondWith(pagePart(request));
 });
+self.addEventListener("message", (e) => e.waitUntil(Promise.allSettled(e.data.keep.map(keep))));
+
+const pathOf = (url) => url.slice(root.length).replace(/(index\.html)?([?#].*)?$/, "");
+const ownPath = /^((a|en|ru|figures)\/.*|embed\.js|figure(\.css|-fonts\.js)|picture\.html|)$/;
+
+// keep stores a page that has been read, or something that it has loaded.
+async function keep(url) {
+  if (!url.startsWith(root) || !ownPath.test(pathOf(url))) return;
+  const [cache, response] = await Promise.all([caches.open(prefix + version), fetch(url, { cache: "force-cache" })]);
+  const isPage = /(\/|\.html)$/.test(url) && response.ok && !response.redirected;
+  if (isPage || isAsset(response)) await cache.put(root + pathOf(url), response);
+}
+
+const pagePart = (request) =>
+  fetch(request).catch(async () => await caches.match(root + pathOf(request.url)) ?? Response.error());
 
 async function install() {
   const cache = await caches.open(prefix + version);
   const downloads = ["lessons", query.get("player") === "svg" ? "svg" : "canvas"]
     .map((key) => site.downloads[key])
     .map((file) => (query.has("gz") && !file.endsWith(".gz") ? `${file}.gz` : file));
-  await Promise.all([...site.files, ...downloads].map(async (file) => {
+  await Promise.all([...site.files, ...query.has("player") ? downloads : []].map(async (file) => {
     await cache.put(root + file, await download(file));
   }));
   await cachePages(cache);
@@ -73,19 +90,11 @@ async function asset(e) {
 
 async function page(e) {
   const cache = await caches.open(prefix + version);
-  const path = e.request.url.slice(root.length).replace(/(index\.html)?([?#].*)?$/, "");
+  const path = pathOf(e.request.url);
   const response = await fetch(e.request, { cache: "no-cache" }).catch(() => null);
-  if (response?.ok && /^((en|ru)\/)?$/.test(path)) {
-    e.waitUntil(cacheFrontPage(cache, path, response.clone()));
-  }
   if (response && response.status < 500) return response;
   return await cache.match(root + path) ?? await substitute(cache, path) ?? response ??
     Response.error();
-}
-
-async function cacheFrontPage(cache, path, response) {
-  const html = await response.clone().text();
-  if (html.includes(`data-build="${site.build}"`)) await cache.put(root + path, response);
 }
 
 // substitute answers offline for a page that is not cached.
@@ -93,8 +102,11 @@ function substitute(cache, path) {
   const preferred = navigator.language.startsWith("ru") ? "ru/" : "en/";
   const [, lang, lesson, stop] =
     (path || preferred).match(/^(en|ru)\/(?:([^/]+)\/)?(?:([^/]+)\/)?$/) ?? [];
-  if (!lang) return null;
-  if (!lesson || ["articles", "routes"].includes(lesson)) return Response.redirect(`${root}${lang}/contents/`);
+  if (!lang) return path.startsWith("docs/") ? Response.redirect(`${root}${preferred}contents/#offline`) : null;
+  if (lesson === "routes" && stop) return Response.redirect(`${root}${lang}/articles/${stop}/`);
+  if (!site.lessons.includes(lesson) || !query.has("player")) {
+    return Response.redirect(`${root}${lang}/contents/#offline`);
+  }
   if (stop) return Response.redirect(`${root}${lang}/${lesson}/#at=${stop}`);
   return cache.match(`${root}${lang}/open/`);
 }

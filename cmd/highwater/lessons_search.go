@@ -53,7 +53,7 @@ func searchLessons(out io.Writer, query, lang string) (int, error) {
 			return exitUsage, err
 		}
 	}
-	index, err := lessonsearch.Build(lessons)
+	index, err := lessonsearch.Build(lessons, lessonsearch.Book{})
 	if err != nil {
 		return exitUsage, err
 	}

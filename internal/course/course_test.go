@@ -31,12 +31,10 @@ func TestAChaptersLessonsAreItsOwn(t *testing.T) {
 			assert.Same(t, r, Builtin().Of(string(m[1]), ""), "%s: %s", r.ID, m[1])
 		}
 		for _, l := range r.Lessons {
-			if !l.Prerequisite {
-				order = append(order, l.ID)
-				text, err := fs.ReadFile(assets.Lessons(), l.ID+".lesson")
-				require.NoError(t, err)
-				assert.True(t, strings.Contains(string(text), " part="+r.ID+" "), l.ID)
-			}
+			order = append(order, l.ID)
+			text, err := fs.ReadFile(assets.Lessons(), l.ID+".lesson")
+			require.NoError(t, err)
+			assert.True(t, strings.Contains(string(text), " part="+r.ID+" "), l.ID)
 		}
 	}
 	assert.Equal(t, assets.LessonNames(), append(order, Sandbox), "lessons/order.txt")
@@ -51,7 +49,6 @@ func TestParse(t *testing.T) {
 		"lesson a":                      ":1: \"lesson\" comes before the first route",
 		"route r\noptional a":           "route r has no required lesson",
 		"route r\nroute r":              ":2: route r is declared twice",
-		"route r\nassumes r":            "route r is not declared above",
 		"route r\nlesson a\noptional a": "lesson a is already on route r",
 		"route r\nlesson a\nhook r":     "with a route that has a picture above",
 		"route r\nlesson a b":           "takes one name",
@@ -60,15 +57,4 @@ func TestParse(t *testing.T) {
 		_, err := Parse(text)
 		assert.ErrorContains(t, err, want)
 	}
-}
-
-func TestProgressAddsUpVisits(t *testing.T) {
-	var p Progress
-	stops := []string{"first", "guess", "last"}
-	p.Record("segments", Visit{Stops: stops, Visited: []string{"first", "last"}})
-	p.Record("rolling", Visit{Stops: stops, Visited: []string{"guess"}, Solved: true})
-	assert.Empty(t, p.Completed)
-	p.Record("segments", Visit{Stops: stops, Visited: []string{"guess"}})
-	assert.Equal(t, Progress{Completed: []string{"segments"}, Solved: []string{"rolling"},
-		Visited: map[string][]string{"rolling": {"guess"}}}, p)
 }

@@ -43,13 +43,8 @@ func (rs *Routes) declare(keyword string, args []string) error {
 	if len(*rs) == 0 {
 		return fmt.Errorf("%q comes before the first route", keyword)
 	}
-	earlier, r := (*rs)[:len(*rs)-1], (*rs)[len(*rs)-1]
+	r := (*rs)[len(*rs)-1]
 	switch keyword {
-	case "assumes":
-		if earlier.Find(args[0]) == nil {
-			return fmt.Errorf("route %s is not declared above", args[0])
-		}
-		r.Assumes = append(r.Assumes, args[0])
 	case "opens", "picture":
 		lesson, stop, _ := strings.Cut(args[0], "/")
 		if r.Index(lesson) < 0 || stop == "" {
@@ -72,12 +67,11 @@ func (rs *Routes) declare(keyword string, args []string) error {
 			return errors.New("write: hook ROUTE, once, with a route that has a picture above")
 		}
 		named.hook = true
-	case "lesson", "optional", "prerequisite", "absorbed", "answer":
+	case "lesson", "optional", "answer":
 		if r.Index(args[0]) >= 0 {
 			return fmt.Errorf("lesson %s is already on route %s", args[0], r.ID)
 		}
 		r.Lessons = append(r.Lessons, Lesson{ID: args[0], Optional: keyword != "lesson",
-			Prerequisite: keyword == "prerequisite", Absorbed: keyword == "absorbed",
 			Answer: keyword == "answer"})
 	default:
 		return fmt.Errorf("unknown keyword %q", keyword)

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Place is where a lesson stands on the route that the learner follows, in words.
+// Place is where a lesson stands on its route, in words. Only programs follow its steps.
 type Place struct {
 	ID       string   `json:"id"`
 	Title    string   `json:"title"`
@@ -13,10 +13,9 @@ type Place struct {
 	Lessons  []string `json:"lessons"`  // the required ones
 	Next     Step     `json:"next"`
 	Optional []Step   `json:"optional"` // the lessons that Next skips
-	// Before are the lesson's prerequisites, at its first stop.
-	Before []Step `json:"before,omitempty"`
-	// Opening is never set. Released programs read it.
-	Opening bool `json:"opening,omitempty"`
+	// Before and Opening are never set.
+	Before  []Step `json:"before,omitempty"`
+	Opening bool   `json:"opening,omitempty"`
 }
 
 // Step leads to a lesson.
@@ -33,7 +32,8 @@ type Visit struct {
 	Solved  bool     `json:"solved,omitempty"` // its tasks are done
 }
 
-// Progress is what the desktop app stores; web/js/progress.js does the same in a browser.
+// Progress is what the desktop app stores; web/js/progress.js does the same in a browser. Only
+// Scenes grows; the rest is kept from earlier releases.
 type Progress struct {
 	Completed []string            `json:"completed,omitempty"`
 	Visited   map[string][]string `json:"visited,omitempty"` // stops of unfinished lessons
@@ -43,27 +43,6 @@ type Progress struct {
 
 // Done reports whether the lesson is completed.
 func (p *Progress) Done(lesson string) bool { return slices.Contains(p.Completed, lesson) }
-
-// Record adds a visit to the earlier ones, and completes the lesson when no stop is left.
-func (p *Progress) Record(lesson string, v Visit) {
-	if v.Solved && !slices.Contains(p.Solved, lesson) {
-		p.Solved = append(p.Solved, lesson)
-	}
-	if p.Done(lesson) || len(v.Visited) == 0 {
-		return
-	}
-	seen := slices.Concat(p.Visited[lesson], v.Visited)
-	if !slices.ContainsFunc(v.Stops, func(id string) bool { return !slices.Contains(seen, id) }) {
-		p.Completed = append(p.Completed, lesson)
-		delete(p.Visited, lesson)
-		return
-	}
-	if p.Visited == nil {
-		p.Visited = map[string][]string{}
-	}
-	slices.Sort(seen)
-	p.Visited[lesson] = slices.Compact(seen)
-}
 
 // RecordScene notes that a figure, given as LESSON/SCENE, has been seen.
 func (p *Progress) RecordScene(scene string) {
@@ -82,6 +61,3 @@ func (p *Progress) CountRead(scenes []string) (read int) {
 	}
 	return read
 }
-
-// Remaining lists the required lessons of a route that are not completed.
-func (p *Progress) Remaining(r *Route) []string { return slices.DeleteFunc(r.Required(), p.Done) }

@@ -21,7 +21,6 @@ type Route struct {
 	ID string
 	// IsChapter is false for a route without a page, which only links name.
 	IsChapter bool
-	Assumes   []string // routes whose lessons come first
 	// Picture stands for the chapter. A link that names the route alone leads to Opening, if there
 	// is one.
 	Picture, Opening Stop
@@ -31,14 +30,10 @@ type Route struct {
 	hook bool
 }
 
-// Lesson is a lesson's place on a route. Next skips an optional one.
+// Lesson is a lesson's place on a route.
 type Lesson struct {
 	ID       string
 	Optional bool
-	// Prerequisite marks an optional lesson that the next required one builds on, and offers first.
-	Prerequisite bool
-	// Absorbed marks an optional lesson that is in no list, because another tells its story.
-	Absorbed bool
 	// Answer marks an optional lesson that plays the answers of the box.
 	Answer bool
 }
@@ -105,12 +100,6 @@ var formerParts = map[string]string{"replicas": "replication", "corruption": "co
 // OfPart returns the chapter that a lesson file names in part=, or nil.
 func (rs Routes) OfPart(part string) *Route { return rs.Find(cmp.Or(formerParts[part], part)) }
 
-// Absorbed reports whether a lesson is left out of the lists.
-func (rs Routes) Absorbed(lesson string) bool {
-	r := rs.Of(lesson, "")
-	return r != nil && r.Lessons[r.Index(lesson)].Absorbed
-}
-
 // Names lists the routes' ids for a message.
 func (rs Routes) Names() string {
 	var ids []string
@@ -144,12 +133,6 @@ func (rs Routes) Of(lesson, cameBy string) *Route {
 	return nil
 }
 
-// Optional reports whether the lesson's own chapter does not require it.
-func (rs Routes) Optional(lesson string) bool {
-	r := rs.Of(lesson, "")
-	return r != nil && r.Lessons[r.Index(lesson)].Optional
-}
-
 // TitleKey names the text of the route's title.
 func (r *Route) TitleKey() string { return "route.title-" + r.ID }
 
@@ -158,20 +141,6 @@ func (r *Route) AboutKey() string { return "route.about-" + r.ID }
 
 // Link opens a lesson on this route.
 func (r *Route) Link(lesson string) string { return "#lesson=" + lesson + "&route=" + r.ID }
-
-// Prerequisites lists the lessons that a lesson of the route offers first.
-func (r *Route) Prerequisites(lesson string) (ids []string) {
-	at := r.Index(lesson)
-	if at < 0 || r.Lessons[at].Optional {
-		return nil
-	}
-	for i := at - 1; i >= 0 && r.Lessons[i].Optional; i-- {
-		if r.Lessons[i].Prerequisite {
-			ids = slices.Insert(ids, 0, r.Lessons[i].ID)
-		}
-	}
-	return ids
-}
 
 // Index is the lesson's position in Lessons, or -1.
 func (r *Route) Index(lesson string) int {
@@ -190,16 +159,13 @@ func (r *Route) Required() []string {
 }
 
 // Neighbour returns the nearest required lesson after (direction 1) or before (-1) a lesson of the
-// route, "" if there is none, and the optional lessons on the way to it,
-// except its prerequisites.
+// route, "" if there is none, and the optional lessons on the way to it.
 func (r *Route) Neighbour(lesson string, direction int) (id string, skipped []string) {
 	for i := r.Index(lesson) + direction; i >= 0 && i < len(r.Lessons); i += direction {
 		if !r.Lessons[i].Optional {
 			return r.Lessons[i].ID, skipped
 		}
-		if !r.Lessons[i].Prerequisite && !r.Lessons[i].Absorbed {
-			skipped = append(skipped, r.Lessons[i].ID)
-		}
+		skipped = append(skipped, r.Lessons[i].ID)
 	}
 	return "", skipped
 }

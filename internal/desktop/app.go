@@ -316,7 +316,7 @@ func (a *App) replaceSessionPanel() {
 	switch a.session.Status().Panel {
 	case "lessons":
 		a.do("panel lessons")
-		a.showLessonList()
+		a.showContents()
 	case "link":
 		a.do("panel link")
 		a.showShare()
@@ -331,15 +331,12 @@ func (a *App) replaceSessionPanel() {
 		a.showOwnValue()
 	case "review":
 		a.do("panel review")
-		if place := a.session.Status().Route; place != nil {
-			a.showRoute(place.ID)
-		}
+		a.backToBook()
 	}
 }
 
-// rememberPlace records the position for "Continue", and the progress.
+// rememberPlace records the position for "Continue".
 func (a *App) rememberPlace() {
-	a.recordVisit()
 	if p := a.book.page; a.book.isLatest && p.chapter != nil {
 		a.settings.Place = place{Title: p.title(), Link: p.address()}
 		return

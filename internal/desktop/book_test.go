@@ -29,10 +29,22 @@ func eachChapter(t *testing.T, check func(t *testing.T, u *user)) {
 	}
 }
 
+func (u *user) unfoldAll() {
+	for _, b := range u.book.page.blocks {
+		u.book.page.unfold(b.ID)
+	}
+	u.look()
+	require.NoError(u.t, u.book.page.problems)
+}
+
 func TestEveryChapterIsWholeAndLegibleAtEverySize(t *testing.T) {
 	letters := func(text string) string { return strings.Join(strings.Fields(text), "") }
 	eachChapter(t, func(t *testing.T, u *user) {
 		p := u.book.page
+		for i, f := range p.doc.Figures {
+			assert.Equal(t, f.Aside == "", p.figures[i].isOpen(), "a closed aside loads nothing")
+		}
+		u.unfoldAll()
 		for i, size := range []draw.Pt{{X: 1440, Y: 900}, {X: 800, Y: 600}, {X: 390, Y: 844}} {
 			u.size = size
 			u.do("theme " + themes[i])
@@ -42,12 +54,10 @@ func TestEveryChapterIsWholeAndLegibleAtEverySize(t *testing.T) {
 				assert.Empty(t, draw.Check(u.look()), "%v at %v", size, offset)
 			}
 		}
-		u.size = draw.P(800, 20000)
+		u.size = draw.P(800, 30000)
 		shown := strings.ReplaceAll(letters(u.text()), "→", "")
 		for _, b := range p.blocks {
-			if assert.Contains(t, shown, letters(article.PlainText(b.Spans))); b.Folded {
-				break
-			}
+			assert.Contains(t, shown, letters(article.PlainText(b.Spans)))
 		}
 	})
 }
@@ -56,16 +66,16 @@ func TestEveryLinkOfTheChaptersOpens(t *testing.T) {
 	eachChapter(t, func(t *testing.T, u *user) {
 		p := u.book.page
 		for _, address := range p.outline.Links {
-			if !strings.HasPrefix(address, "../../") {
+			if !strings.HasPrefix(address, "../") {
 				continue
 			}
 			u.followInPage(p, &article.Link{Address: address}, u.layout.content)
 			if _, isTerm := u.linkedTerm(address); strings.Contains(address, "/glossary/") {
 				assert.True(t, isTerm, address)
 			}
-			assert.True(t, u.dialog != nil || u.screen == lessonScreen, address)
+			assert.True(t, u.dialog != nil || u.screen == lessonScreen || u.book.page != p, address)
 			assert.Empty(t, u.os.terminal+u.os.clipboard, address)
-			u.show(pageScreen)
+			u.showPage(p)
 		}
 	})
 }
@@ -102,6 +112,9 @@ func TestEveryChapterCanBePresentedWithPageDownAlone(t *testing.T) {
 				u.press("PageDown")
 			}
 			for i, f := range p.figures {
+				if p.doc.Figures[i].Aside != "" {
+					continue
+				}
 				assert.Empty(t, f.player.Refusal, "figure %d", i+1)
 				assert.True(t, f.player.IsMachine || f.player.Share() == 1, "figure %d", i+1)
 			}

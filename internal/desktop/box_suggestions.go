@@ -1,11 +1,8 @@
 package desktop
 
 import (
-	"slices"
 	"strconv"
 
-	"highwater/internal/course"
-	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/symptom"
 	"highwater/internal/ui/form"
 	"highwater/viz/draw"
@@ -31,9 +28,7 @@ func (c *column) suggestions() {
 	const sectionsMax = 3
 	c.part(form.Part{Title: c.say("page.box-sections")})
 	for i, p := range c.catalog.results[:min(len(c.catalog.results), sectionsMax)] {
-		entry := c.resultCard(p)
-		entry.open = func() { c.openSection(p) }
-		c.formCard("section/"+strconv.Itoa(i), entry)
+		c.formCard("section/"+strconv.Itoa(i), c.resultCard(p))
 	}
 }
 
@@ -75,18 +70,4 @@ func (a *App) placeOpener(place string) func() {
 		a.form.unfolded, a.form.answer.Offset = false, 0
 		a.showAnswer(a.own.See(place))
 	}
-}
-
-// openSection opens the chapter's section that has a result's scene, or else its lesson.
-func (a *App) openSection(p lessonsearch.Place) {
-	for _, chapter := range course.Builtin().Chapters() {
-		for _, section := range a.outlineOf(chapter).Sections {
-			if slices.Contains(section.Scenes, p.Scene) {
-				a.reportOpenError(a.openChapter(chapter, section.ID))
-				return
-			}
-		}
-	}
-	a.leaveAnswer(p.Lesson)
-	a.lessonCard(p).open()
 }

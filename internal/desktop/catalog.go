@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ui/scroll"
 	"highwater/viz/app"
@@ -16,45 +14,26 @@ import (
 	"highwater/viz/ui"
 )
 
-// catalog is the searchable list of lessons, on the start screen and in a dialog.
+// catalog is the search, on the start screen and in a dialog.
 type catalog struct {
 	query    field
 	scroller scroll.Area
-	index    *lessonsearch.Index // built by the first search
 	results  []lessonsearch.Place
 	tooLong  bool
 }
 
 func (c *catalog) searching() bool { return strings.TrimSpace(c.query.String()) != "" }
 
-func buildIndex(sources []app.Source) (*lessonsearch.Index, error) {
-	var lessons []*lesson.Lesson
-	for _, src := range sources {
-		l, err := lesson.Parse(src.Name, []byte(src.Text))
-		if err != nil {
-			return nil, err
-		}
-		lessons = append(lessons, l)
-	}
-	return lessonsearch.Build(lessons)
-}
-
 func (a *App) search(query string) {
 	c := &a.catalog
-	if c.index == nil {
-		var err error
-		if c.index, err = buildIndex(a.sources); err != nil {
-			a.notify(err.Error())
-			return
-		}
-	}
 	query = strings.TrimSpace(query)
-	results, ok := c.index.Search(query)
-	// Titles also match half-typed words, and the user's own lessons, which are not indexed.
+	results, ok := builtinIndex().Search(query)
+	// An author finds any lesson by its name, and their own by its title too.
 	for _, l := range a.session.Status().Lessons {
-		found := func(p lessonsearch.Place) bool { return p.Lesson == l.ID }
-		if strings.Contains(strings.ToLower(l.ID+" "+l.Title), strings.ToLower(query)) &&
-			!slices.ContainsFunc(results, found) {
+		found := func(p lessonsearch.Place) bool { return p.Lesson == l.ID && p.Section == nil }
+		isOwn := a.ownLessons[l.ID] != nil &&
+			strings.Contains(strings.ToLower(l.ID+" "+l.Title), strings.ToLower(query))
+		if (l.ID == query || isOwn) && !slices.ContainsFunc(results, found) {
 			results = append(results, lessonsearch.Place{Lesson: l.ID})
 		}
 	}
@@ -71,40 +50,8 @@ func (a *App) findLesson(id string) (app.LessonItem, bool) {
 	return app.LessonItem{}, false
 }
 
-func (a *App) showLessonList() {
-	a.rememberPlace()
-	a.catalog.query.set("")
-	a.setDialog(&dialog{title: a.say("ui.lessons"), field: &a.catalog.query,
-		header: (*column).searchField, body: (*column).lessons})
-	current := slices.IndexFunc(a.session.Status().Lessons,
-		func(l app.LessonItem) bool { return l.Current })
-	a.controls.selected, a.controls.reveal = current+1, true
-}
-
 func (c *column) searchField() {
 	c.drawField(c.row(fieldHeight), &c.catalog.query, c.say("front.search"), c.kit.T.Words(14))
-}
-
-// lessons draws the search results or, without a query, all lessons by group.
-func (c *column) lessons() {
-	if c.catalog.searching() {
-		c.searchResults()
-		return
-	}
-	var group []card
-	all := c.session.Status().Lessons
-	for i, l := range all {
-		entry := c.lessonCard(lessonsearch.Place{Lesson: l.ID})
-		if entry.accent = l.Current && c.started; entry.accent && c.screen == lessonScreen {
-			entry.open = c.closeDialog
-		}
-		group = append(group, entry)
-		if i+1 == len(all) || all[i+1].Part != l.Part {
-			c.heading(cmp.Or(l.Part, c.say("desktop.own-lessons")))
-			c.cards("lesson/"+l.ID, 340, group)
-			group = nil
-		}
-	}
 }
 
 func (c *column) searchResults() {
@@ -123,9 +70,12 @@ func (c *column) searchResults() {
 
 func (a *App) resultCard(p lessonsearch.Place) card {
 	l, _ := a.findLesson(p.Lesson)
-	entry, lang := a.lessonCard(p), string(a.lang())
-	entry.title = cmp.Or(p.Scenario.In(lang), entry.title)
-	entry.detail = cmp.Or(p.Summary.In(lang), l.Part)
+	lang := string(a.lang())
+	entry := card{title: p.Heading(a.texts, lang, l.Title),
+		detail: cmp.Or(p.Summary.In(lang), l.Part), open: a.lessonOpener(p)}
+	if p.Section != nil {
+		entry.open = a.sectionOpener(p.Section)
+	}
 	return entry
 }
 
@@ -133,26 +83,21 @@ type card struct {
 	title, detail string
 	note          string // under the detail
 	accent, done  bool
-	optional      bool
 	open          func()
 }
 
-func (a *App) lessonCard(p lessonsearch.Place) card {
-	l, _ := a.findLesson(p.Lesson)
-	return card{title: l.Title, done: a.settings.Done(l.ID),
-		optional: course.Builtin().Optional(l.ID), open: func() {
-			if course.Builtin().Of(l.ID, "") != nil {
-				l.Line = "link #lesson=" + l.ID // leaves the route that the learner was on
-			}
-			a.do(l.Line)
-			if p.Variant != "" {
-				a.do("variant " + p.Variant)
-			}
-			if p.Stop != "" {
-				a.do("seek stop=" + p.Stop)
-			}
-			a.show(lessonScreen)
-		}}
+func (a *App) lessonOpener(p lessonsearch.Place) func() {
+	return func() {
+		a.leaveAnswer(p.Lesson)
+		a.do("lesson " + p.Lesson)
+		if p.Variant != "" {
+			a.do("variant " + p.Variant)
+		}
+		if p.Stop != "" {
+			a.do("seek stop=" + p.Stop)
+		}
+		a.show(lessonScreen)
+	}
 }
 
 // cards draws a grid with as many columns of at least minWidth as fit.
@@ -196,9 +141,6 @@ func (c *column) card(id string, entry card, b draw.Box) {
 // cardText draws the part of a card's text that is in view, and returns the card's height.
 func (a *App) cardText(entry card, b, view draw.Box) float32 {
 	text := column{App: a, x: b.X + 12, y: b.Y + 10, width: b.W - 40, view: view}
-	if entry.optional {
-		entry.title += " (" + a.say("route.optional") + ")"
-	}
 	if entry.detail == "" {
 		text.rich(entry.title, a.kit.T.Words(14))
 	} else {

@@ -104,7 +104,7 @@ func (c *column) rule() { c.kit.Rect(c.row(2*formGap+1).Pad(0, formGap), draw.Fi
 
 func (c *column) scene(id string, scene *form.Scene, main bool) {
 	if scene != nil {
-		c.formButton(id, action{label: scene.Label, on: main, run: c.linkOpener(scene.Link)})
+		c.formButton(id, action{label: scene.Label, on: main, run: c.sceneOpener(scene.Link)})
 		c.hints(scene.Note)
 	}
 }

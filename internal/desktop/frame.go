@@ -58,7 +58,6 @@ func (a *App) Frame(w, h float32) *draw.Frame {
 	a.session.Present(a.toolbarHides())
 	a.followLanguage()
 	a.followCluster()
-	a.recordVisit()
 	var inner *draw.Frame
 	if content := a.content(); content != nil && !l.content.Empty() {
 		inner = content.Frame(l.content.W, l.content.H)

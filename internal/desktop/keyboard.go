@@ -149,7 +149,7 @@ func (a *App) lessonShortcut(chord string) bool {
 	case "Control+KeyS":
 		a.savePicture("png")
 	case "Control+KeyF":
-		a.showLessonList()
+		a.showContents()
 	case "Control+Digit1", "Control+Digit2", "Control+Digit3", "Control+Digit4":
 		a.togglePanel(tabs[chord[len(chord)-1]-'1'])
 	default:

@@ -34,7 +34,20 @@ func (c *column) terms(terms []app.Term) {
 
 func (a *App) showGlossary() {
 	terms := a.session.Glossary()
-	a.setDialog(&dialog{title: a.say("front.terms"), body: func(c *column) { c.terms(terms) }})
+	a.setDialog(&dialog{title: a.say("front.terms"), body: func(c *column) {
+		for i, term := range terms {
+			c.terms(terms[i : i+1])
+			c.termSection(term)
+		}
+	}})
+}
+
+// termSection leads to where the book explains a term.
+func (c *column) termSection(term app.Term) {
+	if s := builtinIndex().Explains(term.ID); s != nil {
+		c.cards("term", c.width,
+			[]card{{title: s.Title.In(string(c.lang())) + " →", open: c.sectionOpener(s)}})
+	}
 }
 
 func (a *App) showDifferences() {

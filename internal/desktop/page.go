@@ -86,23 +86,14 @@ func (p *page) title() string {
 	return filepath.Base(p.path)
 }
 
-// parseChapter panics if a built-in text cannot be read.
-func parseChapter(r *course.Route, lang string) *article.Document {
-	name := "articles/" + r.ID + "." + lang + ".md"
-	text, err := fs.ReadFile(web.Chapters, name)
-	if err != nil {
-		panic(err)
-	}
-	doc, err := article.Parse(name, text)
-	if err != nil {
-		panic(err)
-	}
-	return doc
+func parseChapter(chapter, lang string) (*article.Document, error) {
+	name := "articles/" + chapter + "." + lang + ".md"
+	return article.Parse(name, builtin(fs.ReadFile(web.Chapters, name)))
 }
 
 func (a *App) chapterPage(r *course.Route) *page {
 	lang := string(a.lang())
-	p := newPage(parseChapter(r, lang), lang)
+	p := newPage(builtin(parseChapter(r.ID, lang)), lang)
 	p.chapter = r
 	return p
 }
@@ -111,7 +102,7 @@ func (a *App) chapterPage(r *course.Route) *page {
 func (a *App) outlineOf(r *course.Route) article.Outline {
 	key := r.ID + " " + string(a.lang())
 	if _, known := a.book.outlines[key]; !known {
-		a.book.outlines[key] = parseChapter(r, string(a.lang())).Outline()
+		a.book.outlines[key] = builtin(parseChapter(r.ID, string(a.lang()))).Outline()
 	}
 	return a.book.outlines[key]
 }

@@ -178,6 +178,7 @@ func (a *App) showTerm(id string) {
 			c.rich(term.Name, c.kit.T.Words(lineSize).Bold())
 		}
 		c.rich(term.Definition, c.kit.T.Words(lineSize))
+		c.termSection(term)
 		c.buttons(action{label: c.say("front.terms"), run: c.showGlossary})
 	}})
 }
@@ -201,4 +202,12 @@ func (a *App) showProcedure(name string) {
 		c.paragraph(advice.Introduction(c.lang()))
 		c.cards("procedure", c.width, list)
 	}})
+}
+
+// linkedChapter returns the route whose page an address names, or nil.
+func linkedChapter(link string) *course.Route {
+	if m := bookAddress.FindStringSubmatch(link); m != nil {
+		return course.Builtin().Find(m[2])
+	}
+	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 )
 
 // The sizes of the page's screen, in points.
@@ -117,7 +118,7 @@ func (c pageColumn) ending() {
 // contentsEntry is a chapter, or a section of the open page.
 type contentsEntry struct {
 	action
-	isSection, read bool
+	isSection, isAside, read bool
 }
 
 // contents lists the book with the sections of the open chapter, or those of an article.
@@ -129,6 +130,11 @@ func (a *App) contents(p *page) (entries []contentsEntry) {
 			read: a.settings.CountRead(section.Scenes) > 0,
 			action: action{label: p.headingText(section), on: i == current,
 				run: func() { p.goToAnchor(section.ID) }}})
+		for _, aside := range section.Asides {
+			sections = append(sections, contentsEntry{isSection: true, isAside: true,
+				action: action{label: p.headingText(aside),
+					run: func() { p.goToAnchor(aside.ID) }}})
+		}
 	}
 	if p.chapter == nil {
 		return sections
@@ -175,6 +181,9 @@ func (c *column) contentsRow(entry contentsEntry, offer func(draw.Box) bool) {
 		words = t.Words(theme.Body).In(t.Mute)
 		text.x, text.width = c.x+indent, c.width-indent
 	}
+	if entry.isAside {
+		text.x, text.width = text.x+indent, text.width-indent
+	}
 	leading := theme.Leading(words.Px)
 	lines := float32(len(wrap(entry.label, words, text.width)))
 	row := c.row(max(lines*leading+2*contentsMargin, draw.TargetMin))
@@ -190,8 +199,10 @@ func (c *column) contentsRow(entry contentsEntry, offer func(draw.Box) bool) {
 	if entry.read || entry.on {
 		mark = draw.Fill(words.Colour)
 	}
-	if entry.isSection {
-		c.kit.Circle(draw.P(row.X+dot+1, row.Y+contentsMargin+leading/2), dot, mark)
+	if at := draw.P(text.x-indent+dot+1, row.Y+contentsMargin+leading/2); entry.isAside {
+		c.kit.Icon(ui.Right, at, 2*dot, t.Flight.Edge)
+	} else if entry.isSection {
+		c.kit.Circle(at, dot, mark)
 	}
 }
 
@@ -204,7 +215,7 @@ func (a *App) pageTools() (groups [][]action) {
 }
 
 func (a *App) contentsAction() action {
-	label := a.say("route.contents")
+	label := a.say("page.contents")
 	return action{label: label, run: func() {
 		a.setDialog(&dialog{title: label, body: func(c *column) {
 			for _, entry := range a.contents(a.book.page) {

@@ -3,59 +3,45 @@
 package desktop
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/course"
+	"highwater/internal/course/lessonsearch"
 	"highwater/internal/testutil/released"
 	"highwater/viz/draw"
 )
 
-func (u *user) readToTheEnd() {
-	for !u.session.Status().AtEnd {
-		u.click("next")
+func TestALessonLeadsBackToTheSectionThatDrawsIt(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Lesson: "idempotence", At: "gap"})
+	u.click("@toolbar/back")
+	p := u.book.page
+	assert.Equal(t, []string{"idempotence/order"}, p.outline.Sections[p.section()].Scenes)
+}
+
+func TestEverySceneAndAsideIsFoundByItsHeading(t *testing.T) {
+	for _, s := range builtinBook().Sections {
+		for _, lang := range languages {
+			found, _ := builtinIndex().Search(s.Title.In(lang))
+			assert.True(t, !s.HasFigure || slices.ContainsFunc(found[:min(len(found), 2)],
+				func(p lessonsearch.Place) bool { return p.Section == s }), s.Title.In(lang))
+		}
 	}
 }
 
-func TestTheLessonsOfTheBasicsLeadToThoseOfTheNextChapter(t *testing.T) {
-	u := launch(t, Options{Lang: "en", Lesson: "basics"})
-	for _, place := range []string{"1 of 3", "2 of 3", "3 of 3"} {
-		assert.Contains(t, u.text(), "Basics "+place)
-		u.readToTheEnd()
-		u.click(u.session.Status().Route.Next.Line)
-	}
-	assert.Contains(t, u.text(), "Replication 1 of 4")
-	assert.Len(t, u.settings.Completed, 3)
-}
-
-func TestProgressSurvivesARestartAndIsNotEarnedBySkipping(t *testing.T) {
-	o := Options{Lang: "en", SettingsFile: tempFile(t, "desktop.json", "{}")}
-	u := launch(t, o)
-	u.enter("segments")
-	u.click("next")
-	u.press("End")
-	u.Close()
-	assert.Empty(t, u.settings.Completed)
-
-	u = launch(t, o)
-	u.click("Continue")
-	require.Equal(t, "storage", u.session.Status().Route.ID)
-	for u.session.Status().StopIndex > 2 {
-		u.click("prev")
-	}
-	u.readToTheEnd()
-	assert.Equal(t, []string{"segments"}, u.settings.Completed, "both visits count")
-	u.click("@place")
-	assert.Equal(t, 1, u.book.page.section(), "it opens after the completed lesson's scene")
-}
-
-func TestOptionalLessonsAreOfferedAtTheEnd(t *testing.T) {
-	u := launch(t, Options{Lang: "en", Lesson: "segments"})
-	u.press("End")
-	u.click("Go deeper", u.session.Status().Route.Optional[1].Label)
-	assert.Equal(t, "index", u.session.Status().Lesson)
+func TestAQuestionTheContentsAndATermLeadIntoTheBook(t *testing.T) {
+	u := launch(t, Options{Lang: "en"})
+	u.enter("why do I get duplicates")
+	assert.Equal(t, "producer", u.book.page.chapter.ID)
+	u.showContents()
+	u.click(builtinBook().Sections[0].Title.EN)
+	assert.Equal(t, "basics", u.book.page.chapter.ID)
+	u.showTerm("isr")
+	u.click(builtinIndex().Explains("isr").Title.EN + " →")
+	assert.Equal(t, "replication", u.book.page.chapter.ID)
 }
 
 func TestTheStartScreenOpensWithTheHookAndItsSlider(t *testing.T) {
@@ -89,7 +75,7 @@ func TestTheStartScreenHasTheBookAndTheBoxAndOneButtonForTheRest(t *testing.T) {
 	for _, r := range course.Builtin().Chapters() {
 		assert.Less(t, u.find(u.say(r.TitleKey())).Bottom(), u.find(u.say("desktop.box")).Y)
 	}
-	assert.LessOrEqual(t, len(u.controls.choices), 9)
+	assert.LessOrEqual(t, len(u.controls.choices), 10)
 	for _, u.size = range []draw.Pt{{X: 1440, Y: 900}, {X: 1366, Y: 650}, {X: 760, Y: 460},
 		{X: 390, Y: 844}} {
 		u.showStart()
@@ -100,7 +86,7 @@ func TestTheStartScreenHasTheBookAndTheBoxAndOneButtonForTheRest(t *testing.T) {
 		u.click(u.say("desktop.more"))
 		u.scrollTo("Записи идут не по порядку")
 		u.click("Записи идут не по порядку")
-		assert.Equal(t, "reorder", u.session.Status().Lesson)
-		u.started, u.settings.Place = false, place{}
+		assert.Equal(t, "producer", u.book.page.chapter.ID)
+		u.book.isLatest, u.settings.Place = false, place{}
 	}
 }

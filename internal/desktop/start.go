@@ -30,15 +30,8 @@ func (a *App) followLanguage() {
 	if a.screen != startScreen || a.book.hook != nil && a.book.hook.lang == lang {
 		return
 	}
-	block, err := article.HookBlock(a.articleOptions(lang))
-	if err != nil {
-		panic(err) // it is built in
-	}
-	doc, err := article.Parse("hook", []byte(block))
-	if err != nil {
-		panic(err)
-	}
-	a.book.hook = newPage(doc, lang)
+	block := builtin(article.HookBlock(a.articleOptions(lang)))
+	a.book.hook = newPage(builtin(article.Parse("hook", []byte(block))), lang)
 }
 
 // nudgeHook moves the handle of the start screen's figure.
@@ -79,7 +72,8 @@ func (a *App) drawStart(b draw.Box) {
 		c.heading(a.say("front.odd"))
 		c.boxField()
 		c.y += startGap
-		c.cards("more", c.width, []card{{title: a.say("desktop.more"), open: a.showMore}})
+		c.cards("more", chapterCardWidth, []card{{title: a.say("page.contents"), open: a.showContents},
+			{title: a.say("desktop.more"), open: a.showMore}})
 	})
 }
 
@@ -126,7 +120,7 @@ func (a *App) chapterCard(r *course.Route) card {
 
 func (a *App) sandboxCard() card {
 	return card{title: a.say("front.sandbox-open"), detail: a.say("front.sandbox-about"),
-		open: a.lessonCard(lessonsearch.Place{Lesson: course.Sandbox}).open}
+		open: a.lessonOpener(lessonsearch.Place{Lesson: course.Sandbox})}
 }
 
 // showMore lists what the start screen leaves out.
@@ -143,11 +137,10 @@ func (a *App) showMore() {
 		var symptoms []card
 		for _, id := range lessonsearch.Symptoms {
 			symptoms = append(symptoms, card{title: a.say("front.symptom-" + id),
-				open: a.lessonCard(lessonsearch.Place{Lesson: id}).open})
+				open: a.sceneOpener("#lesson=" + id)})
 		}
 		c.heading(a.say("front.symptoms"))
 		c.cards("symptom", cardWidth, symptoms)
-		c.lessons()
 	}})
 }
 

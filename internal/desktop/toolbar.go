@@ -31,11 +31,10 @@ func (a *App) drawToolbar() {
 	}
 	add(action{label: a.say("desktop.menu"), icon: ui.Menu, run: a.showMainMenu,
 		on: a.dialog != nil && a.dialog.anchor == a.menuAnchor()}, iconButtonWidth)
-	if a.canGoBack() {
+	if act := a.backAction(); act.run != nil {
 		var back draw.Box
-		label := "← " + a.say("desktop.back")
-		back, rest = rest.CutLeft(a.buttonWidth(label), 12)
-		a.button(back, "toolbar/back", action{label: label, run: a.goBack})
+		back, rest = rest.CutLeft(a.buttonWidth(act.label), 12)
+		a.button(back, "toolbar/back", act)
 	}
 	// The menu has all of these too, so a narrow window can leave groups out.
 	for _, group := range append([][]action{a.answerTools()}, a.tools()...) {
@@ -69,7 +68,7 @@ func (a *App) toolWidth(act action) float32 {
 	return a.buttonWidth(act.label)
 }
 
-// drawTitle names the lesson, after its place on the route, or its group if there is room.
+// drawTitle names the lesson, after its chapter if there is room.
 func (a *App) drawTitle(b draw.Box) {
 	t, status := a.kit.T, a.session.Status()
 	if p := a.book.page; a.screen == pageScreen {
@@ -83,10 +82,7 @@ func (a *App) drawTitle(b draw.Box) {
 	title, part := t.Words(theme.Head).Bold(), t.Words(theme.Body).In(t.Mute)
 	text := font.Plain(status.Title)
 	width := part.Width(status.Part) + 26
-	if status.Route != nil {
-		b = a.drawPlace(b, status.Route, title.Width(text))
-	}
-	if status.Route == nil && status.Part != "" && width+title.Width(text) <= b.W {
+	if status.Part != "" && width+title.Width(text) <= b.W {
 		a.kit.TextIn(b, status.Part, part)
 		a.kit.Icon(ui.Right, draw.P(b.X+width-13, b.Mid().Y), 9, t.Mute)
 		_, b = b.CutLeft(width, 0)
@@ -96,8 +92,7 @@ func (a *App) drawTitle(b draw.Box) {
 	a.kit.TextIn(b, text, title)
 }
 
-// tools are the groups of buttons beside the menu, from right to left. A reader gets
-// only the optional lessons, at the end.
+// tools are the groups of buttons beside the menu, from right to left.
 func (a *App) tools() [][]action {
 	status := a.session.Status()
 	switch {
@@ -108,7 +103,7 @@ func (a *App) tools() [][]action {
 	case a.screen == filesScreen:
 		return [][]action{a.inspectorTools()}
 	case !status.Experimenting && !a.panelVisible():
-		return a.optionalTool()
+		return nil
 	}
 	undo := action{label: a.say("ui.undo"), icon: ui.Undo, run: a.command("undo"),
 		off: !status.CanUndo}
@@ -121,7 +116,6 @@ func (a *App) tools() [][]action {
 		groups = append(groups,
 			[]action{{label: c.Label, icon: ui.Split, on: c.On, run: a.command(c.Line)}})
 	}
-	groups = append(groups, a.optionalTool()...)
 	return append(groups, a.panelActions())
 }
 
@@ -137,14 +131,6 @@ func (a *App) sandboxTools(undo, share action) [][]action {
 		groups[0] = []action{undo, share}
 	}
 	return groups
-}
-
-func (a *App) optionalTool() [][]action {
-	optional, label := a.optionalActions(), a.say("route.optional-lessons")
-	if !a.session.Status().AtEnd || len(optional) == 0 {
-		return nil
-	}
-	return [][]action{{{label: label, run: func() { a.showMenu(label, a.menuAnchor(), optional) }}}}
 }
 
 func (a *App) command(text string) func() { return func() { a.do(text) } }
@@ -195,7 +181,7 @@ func (a *App) mainMenu() []action {
 		return append(items, a.inspectorTools()...)
 	}
 	items = append(items, a.submenu(a.say("front.lesson"), a.lessonMenu),
-		action{label: a.say("ui.lessons") + "…", keys: "L", run: a.showLessonList})
+		action{label: a.say("page.contents") + "…", keys: "L", run: a.showContents})
 	return append(append(items, a.panelActions()...),
 		action{label: a.say("front.differences"), run: a.showDifferences, apart: true},
 		action{label: a.say("front.terms"), run: a.showGlossary},
@@ -270,21 +256,6 @@ func (a *App) lessonMenu() []action {
 	var items []action
 	if status.CanUndo {
 		items = append(items, action{label: a.say("ui.undo"), run: a.command("undo")})
-	}
-	if place := status.Route; place != nil {
-		items = append(items, action{label: place.Title + "…",
-			run: func() { a.showRoute(place.ID) }})
-	}
-	if place := status.Route; place != nil {
-		items = append(items,
-			action{label: a.say("desktop.next-lesson"), run: a.command(place.Next.Line)})
-	} else if l := status.After; l != nil {
-		items = append(items, action{label: a.say("desktop.next-lesson"), run: a.command(l.Line)})
-	}
-	items = append(items, a.optionalActions()...)
-	if l := status.Before; l != nil {
-		items = append(items,
-			action{label: a.say("desktop.previous-lesson"), run: a.command(l.Line)})
 	}
 	if f := status.Form; isSliderValue(f) {
 		items = append(items, action{label: f.Title + "…", run: a.showOwnValue, apart: true})

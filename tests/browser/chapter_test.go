@@ -27,7 +27,7 @@ func openFigureWith(t *testing.T, s setup, chapter, selector string) *tab {
 	s.before = figureProbes + s.before
 	p := newTab(t, s)
 	p.visit(siteURL + "en/articles/" + chapter + "/")
-	p.await("all figures", `!document.querySelector(".awaited")`)
+	p.await("all figures", `!document.querySelector(".awaited:not(details *)")`)
 	p.do(fmt.Sprintf(`document.querySelector(%q).id = "f"; f.scrollIntoView({ block: "center",
 		behavior: "instant" })`, selector))
 	p.await("the recording", `part("f", ".drawn svg text")`)

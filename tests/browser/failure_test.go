@@ -110,18 +110,18 @@ func TestFailures(t *testing.T) {
 			if a.script == "" {
 				p.intercept("*.wasm", a)
 			}
-			p.visit(siteURL + lesson + "#lesson=compaction&at=5")
+			p.visit(siteURL + lesson + "#lesson=compaction&at=pass")
 			p.await("a sentence", `!document.getElementById("failure").hidden`)
 			said := eval[string](p, `document.getElementById("failure-text").textContent`)
 			assert.Contains(t, said, a.says)
 			assert.NotContains(t, said, "`")
 			assert.NotContains(t, eval[string](p, "failure.innerText"), "Error")
-			p.assertVisible("#caption", "the nearest stop can be read")
+			p.await("the stop's still", visibility("#poster .linked"))
 			stage := p.box("#stage")
 			assert.GreaterOrEqual(t, p.box("#failure").Y, stage.Y+stage.H, "it covers no picture")
 			assertValue(p, true, `document.getElementById("retry").offsetHeight > 0`)
 			link := eval[string](p, `document.getElementById("failure-link").href`)
-			assert.True(t, strings.HasSuffix(link, "#lesson=compaction&at=5"), link)
+			assert.True(t, strings.HasSuffix(link, "#lesson=compaction&at=pass"), link)
 		})
 	}
 }

@@ -41,6 +41,7 @@ func eachSite(b *testing.B, run func(b *testing.B, site string)) {
 func eachFigure(p *tab, site, selector string, use func(name string)) {
 	for _, chapter := range course.Builtin().Chapters() {
 		p.visit(site + "en/articles/" + chapter.ID + "/")
+		p.do(`document.querySelectorAll(".highwater-aside").forEach((aside) => aside.open = true)`)
 		for i := range eval[int](p, fmt.Sprintf("document.querySelectorAll(%q).length", selector)) {
 			p.do(fmt.Sprintf(`window.f?.removeAttribute("id");
 				document.querySelectorAll(%q)[%d].id = "f";

@@ -218,24 +218,15 @@ func TestForcedColours(t *testing.T) {
 	})()`)
 }
 
-// TestTheNextLesson: at the end there is a way on; the address is that of the new lesson's own
-// page, and the back button leads back.
-func TestTheNextLesson(t *testing.T) {
+func TestAnotherLessonHasItsOwnAddress(t *testing.T) {
 	p := newTab(t, setup{}).open(lesson)
-	p.say("end")
 	p.atRest()
-	p.look("end")
-	next := status[string](p, "after.id")
-	p.click("#next a")
-	p.await("the next lesson", fmt.Sprintf("highwater.last.lesson === %q", next))
-	p.atRest()
-	assertValue(p, "/ru/"+next+"/", "location.pathname")
+	p.say("lesson tiers")
+	p.await("its address", `location.pathname === "/ru/tiers/"`)
 	p.do("history.back()")
 	p.await("the lesson before", `highwater.last.lesson === "compaction"`)
 	p.atRest()
 	assertValue(p, "/ru/compaction/", "location.pathname")
-	p.fromMenu(`#around [data-key="before"]`)
-	p.await("the one before that", `highwater.last.lesson !== "compaction"`)
 }
 
 // TestWordsAndPicture: a word that names a thing makes it shine, and the thing under the pointer

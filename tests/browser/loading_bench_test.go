@@ -27,22 +27,17 @@ func BenchmarkSiteFirstVisit(b *testing.B) {
 	}
 }
 
-// BenchmarkSiteInteractive measures the time until Back and Next work, and until the simulator's
-// first picture, with an empty cache.
+// BenchmarkSiteInteractive measures the time until the simulator's first picture, with
+// an empty cache.
 func BenchmarkSiteInteractive(b *testing.B) {
 	measure := func(b *testing.B, p *tab) {
-		marks := map[string]float64{"first-stop": 0, "first-picture": 0}
+		total := 0.0
 		for b.Loop() {
 			call(p, network.ClearBrowserCache, cdp.Empty{})
 			p.open("ru/compaction/")
-			for mark := range marks {
-				marks[mark] += eval[float64](p,
-					fmt.Sprintf("performance.getEntriesByName(%q)[0].startTime", mark))
-			}
+			total += eval[float64](p, `performance.getEntriesByName("first-picture")[0].startTime`)
 		}
-		for mark, total := range marks {
-			b.ReportMetric(total/float64(b.N), mark+"-ms")
-		}
+		b.ReportMetric(total/float64(b.N), "first-picture-ms")
 	}
 	for name, renderer := range renderers {
 		b.Run(name, func(b *testing.B) { measure(b, newTab(b, renderer)) })

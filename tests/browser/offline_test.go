@@ -14,6 +14,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/network"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -108,7 +110,28 @@ func TestWithoutANetwork(t *testing.T) {
 	assertValue(p, "ru /ru/contents/ true", `[document.documentElement.lang,
 		location.pathname, /[а-я]/.test(document.querySelector("h1").textContent)].join(" ")`)
 	p.visit(site + "/")
-	p.await("the front door", `document.querySelector(".cards [data-lesson]")`)
+	p.await("the front door", `document.querySelector("#chapters a")`)
+}
+
+func TestAChapterThatWasReadOpensOfflineAndAnotherPageSaysSo(t *testing.T) {
+	p := newTab(t, setup{before: savingData})
+	h := newHost(t)
+	site := strings.Replace(h.URL, "127.0.0.1", "highwater.localhost", 1)
+	p.visit(site + "/en/articles/producer/")
+	p.await("the figure", firstFigure+"?.ready")
+	p.await("all that it has loaded", `Promise.all([location.href,
+		...performance.getEntriesByType("resource").map((entry) => entry.name)]
+		.map((url) => caches.match(url))).then((kept) => kept.every(Boolean))`)
+
+	h.CloseClientConnections()
+	h.Close()
+	call(p, network.ClearBrowserCache, cdp.Empty{})
+	for _, unread := range []string{"procedures", "glossary", "articles/storage", "compaction"} {
+		p.visit(site + "/en/" + unread + "/")
+		p.assertVisible("#offline", unread)
+	}
+	p.click(`#chapters [href$="/producer/"]`)
+	p.await("the figure", firstFigure+"?.ready")
 }
 
 func TestAFallbackPageIsNotKeptAsAnAsset(t *testing.T) {

@@ -8,14 +8,14 @@ import (
 
 	"github.com/chromedp/cdproto/fetch"
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 // visibleControls names every control of the page, also below the fold. Each answer counts.
 const visibleControls = `[...document.querySelectorAll("a[href], button, select, input, summary")]
-	.filter((e) => e.checkVisibility({ visibilityProperty: true }) && !e.closest(".home, .parts"))
+	.filter((e) => e.checkVisibility({ visibilityProperty: true }))
+	.filter((e) => !e.closest(".home, .parts, #part, #task-actions"))
 	.map((e) => e.id || e.textContent)`
 
 // cutText names the panels whose text does not fit, or lies under the transport bar.
@@ -151,39 +151,6 @@ func (p *tab) holdSimulator() (release func()) {
 	}
 }
 
-func TestALessonCanBeReadBeforeTheSimulatorLoads(t *testing.T) {
-	for name, renderer := range map[string]setup{"canvas": {canvas: true},
-		"phone": {w: 390, h: 844, touch: true}} {
-		t.Run(name, func(t *testing.T) {
-			p := newTab(t, renderer)
-			release := p.holdSimulator()
-			p.visit(siteURL + "en/deleted-comes-back/#at=first-pass")
-			p.await("the linked stop", `document.querySelector("#still svg text")`)
-			caption, picture := p.text("#caption"), p.text("#still")
-			p.click("#buttons .prev")
-			assert.NotEqual(t, caption, p.text("#caption"))
-			assert.NotEqual(t, picture, p.text("#still"))
-			p.press(kb.PageDown)
-			p.assertText(caption, "#caption")
-			p.look("still-" + name)
-			p.click("#buttons .next")
-			p.click("#buttons .next")
-			p.click("#question button")
-			explanation := p.text("#caption")
-			p.assertVisible("#question .right")
-			require.False(t, eval[bool](p, "!!highwater.last"))
-
-			release()
-			p.await("the simulator", loaded+" && highwater.last.question?.answered")
-			assertStatus(p, "guess", "stop")
-			p.assertText(explanation, "#caption")
-			assert.Equal(t, !renderer.canvas, p.visible("#still"))
-			p.click("#buttons .next")
-			p.await("the next stop", `highwater.last.stop === "hole"`)
-		})
-	}
-}
-
 func TestStillsDoNotStandInForAnotherScenario(t *testing.T) {
 	p := newTab(t, setup{})
 	release := p.holdSimulator()
@@ -192,11 +159,9 @@ func TestStillsDoNotStandInForAnotherScenario(t *testing.T) {
 	assert.False(t, p.visible("#caption") || p.visible("#still") || p.visible("#poster"))
 
 	p.visit(siteURL + "en/deleted-comes-back/#at=back&variant=coordinated")
-	p.await("the variant's own still", `document.querySelector("#still svg text")`)
-	caption := p.text("#caption")
-	assert.False(t, p.visible("#poster"))
+	p.await("the variant's own still", visibility(`#poster [src^="back.coordinated."]`))
 	release()
 	p.await("the simulator", loaded)
 	assertStatus(p, "coordinated", "variant")
-	p.assertText(caption, "#caption")
+	p.assertHidden("#poster")
 }

@@ -33,62 +33,11 @@ func (p *tab) enterLesson(selector, lesson string) {
 	p.atRest()
 }
 
-func (p *tab) readToTheEnd() {
-	p.t.Helper()
-	for !status[bool](p, "atEnd") {
-		p.clickAndWait("#buttons .next")
-		p.atRest()
-	}
-}
-
-const savedLessons = `localStorage.getItem("highwater.read") ?? ""`
-
-func TestNextLeadsThroughTheBasicsToTheNextChapter(t *testing.T) {
-	p := newLearner(t, setup{w: 390, h: 844}, "en", nil).open("en/basics/")
-	for i, next := range []string{"basics-consumers", "basics-partitions", "basics-replicas"} {
-		assertStatus(p, fmt.Sprintf("%d of 3", i+1), "route.position")
-		p.readToTheEnd()
-		assertValue[int](p, i+1, `document.querySelectorAll(".pips .done").length`)
-		p.assertOnScreen("#buttons .next")
-		p.enterLesson("#buttons .next", next)
-	}
-	p.visit(siteURL + "en/")
-	p.assertText("3 of 3 scenes read", "#route-basics [data-count]")
-}
-
-func TestContinueKeepsTheRouteAndTheVisitedStops(t *testing.T) {
-	p := newLearner(t, setup{}, "en", nil).open("en/segments/#route=tour")
-	p.say("end")
-	p.atRest()
-	assert.Empty(t, eval[string](p, savedLessons), "skipping to the end")
-	p.say(status[string](p, "stops[1].line"))
-	assertStatus(p, 1, "stopIndex")
-	p.atRest()
-	p.visit(siteURL + "en/")
-	require.Equal(t, "Continue", p.text("#learn"))
-	p.enterLesson("#learn", "segments")
-	assertStatus(p, 1, "stopIndex")
-	p.readToTheEnd()
-	p.enterLesson("#next .go", "compaction")
-	p.visit(siteURL + "en/contents/")
-	p.assertVisible(`[data-lesson="segments"] .read`)
-}
-
-func TestOptionalLessonsAreOfferedBesideNext(t *testing.T) {
-	p := newLearner(t, setup{}, "en", nil).open("en/segments/#at=free")
-	assert.Contains(t, p.text("#next .go"), "Retention")
-	p.enterLesson("#next .optional", "rolling")
-	p.assertText("go deeper", "#part .position")
-}
-
 func TestDamagedProgressIsIgnored(t *testing.T) {
 	p := newLearner(t, setup{}, "en", map[string]string{"highwater.read": `{"] \ segments <b>`,
 		"highwater.visited": "[null", "highwater.place": `"] gone <i>`})
 	p.assertText("1 of 7 scenes read", "#route-storage [data-count]")
 	p.assertText("Continue: Storage", "#learn")
-	p.open("en/rolling/")
-	p.readToTheEnd()
-	assert.Regexp(t, "segments .* rolling$", eval[string](p, savedLessons))
 }
 
 func TestTheFirstScreenHasTheHookWithOneHandle(t *testing.T) {

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -36,6 +35,9 @@ func TestPageAndCLIRankAlike(t *testing.T) {
 		Summaries []struct{ Href string }
 	}
 	require.NoError(t, json.NewDecoder(response.Body).Decode(&data))
+	for i := range data.Index.Places { // a section's places differ in nothing that is published
+		data.Index.Places[i].Summary.EN = data.Summaries[i].Href
+	}
 	for _, query := range []string{"min.insync", "why is my consumer stuck?", "Растёт лог", "батчи",
 		"org.apache.kafka.clients.producer.KafkaProducer timeout", "acks=1 data loss?", "KIP-1279",
 		"constructor of the idempotent produ", "max.inflight=1 breaks ordering?",
@@ -46,7 +48,7 @@ func TestPageAndCLIRankAlike(t *testing.T) {
 		got := p.search(query)
 		require.Len(t, got, len(want), query)
 		for i, place := range want {
-			href := data.Summaries[slices.Index(data.Index.Places, place)].Href
+			href := place.Summary.EN
 			assert.Equal(t, siteURL+href, got[i], query)
 			assert.Regexp(t, "/articles/|/"+place.Lesson+"/(#at=)?"+place.Stop+
 				"([#&]variant=)?"+place.Variant+"$", href, query)

@@ -44,7 +44,6 @@ func TestAReleasedOpeningHasASliderThatMovesTheOutcome(t *testing.T) {
 
 			p.say("seek stop=setting")
 			p.atRest()
-			p.assertVisible("#before a", "prerequisites")
 			assertStatus(p, "", "slider.positions[0].outcome", "the story has yet to tell it")
 		})
 	}

@@ -3,9 +3,9 @@
 package browser
 
 import (
-	"sync/atomic"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 
@@ -36,50 +36,66 @@ const timeControl = `{
 	}, 20);
 }`
 
-// timeStop notes when a stop's picture and its caption are both on screen.
+// timeAside opens a chapter's first aside once the first figure has run for three seconds, while
+// the simulator is downloading. It notes the time from that press until the aside's figure runs.
+const timeAside = `{
+	const timer = setInterval(() => {
+		if (!document.querySelector("highwater-figure")?.ready) return;
+		clearInterval(timer);
+		const aside = document.querySelector(".highwater-aside");
+		aside.scrollIntoView({ block: "center", behavior: "instant" });
+		setTimeout(() => {
+			const pressed = performance.now();
+			aside.addEventListener("highwater", ({ detail }) => {
+				if (detail.type === "ready") window.timed ??= performance.now() - pressed;
+			});
+			aside.querySelector("summary").click();
+		}, 3000);
+	}, 20);
+}`
+
+// timeStop notes when a stop's picture is on screen.
 const timeStop = `{
 	const timer = setInterval(() => {
-		if (!document.querySelector("#still text")?.checkVisibility()) return;
-		if (!document.querySelector("#caption p")?.checkVisibility()) return;
+		if (!document.querySelector("#poster .linked, #still text")?.checkVisibility()) return;
 		window.timed = performance.now();
 		clearInterval(timer);
 	}, 20);
 }`
 
-// BenchmarkSlow4G opens links on a phone with an empty cache, from a host that compresses.
+// BenchmarkSlow4G opens links on a phone with an empty cache. Its sites should be built whole, on
+// hosts that compress.
 func BenchmarkSlow4G(b *testing.B) {
-	site, _ := publish(b, "")
-	timeLinks(b, site.dir)
+	eachSite(b, func(b *testing.B, site string) {
+		for _, route := range course.Builtin().Chapters() {
+			timeLink(b, "chapter/"+route.ID, site+"ru/articles/"+route.ID+"/", timeControl)
+		}
+		timeLink(b, "stop/default", site+"ru/deleted-comes-back/#at=hole", timeStop)
+		timeLink(b, "stop/variant", site+"ru/deleted-comes-back/#at=back&variant=coordinated",
+			timeStop)
+	})
+	for _, chapter := range []string{"storage", "producer", "compaction-bug", "mirroring"} {
+		timeLink(b, "aside/"+chapter, siteURL+"ru/articles/"+chapter+"/", timeAside)
+	}
 }
 
-func timeLinks(b *testing.B, dir string) {
-	measure := func(name, address, script string) {
-		b.Run(name, func(b *testing.B) {
-			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true})
-			call(p, page.AddScriptToEvaluateOnNewDocument,
-				page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
-			call(p, network.EmulateNetworkConditionsByRule,
-				network.EmulateNetworkConditionsByRuleParams{
-					MatchedNetworkConditions: []*network.Conditions{&slow4G}})
-			total := 0.0
-			for b.Loop() {
-				p.visit(compressingHost(b, dir, new(atomic.Int64)) + address)
-				p.await(name, "window.timed")
-				total += eval[float64](p, "timed")
-				p.visit("about:blank") // the simulator would outlast its host
-			}
-			b.ReportMetric(total/float64(b.N)/1e3, "s")
-			b.ReportMetric(0, "ns/op")
-		})
-	}
-	for _, route := range course.Builtin().Chapters() {
-		measure("chapter/"+route.ID, "ru/articles/"+route.ID+"/", timeControl)
-	}
-	for name, address := range map[string]string{
-		"default": "ru/deleted-comes-back/#at=hole",
-		"variant": "ru/deleted-comes-back/#at=back&variant=coordinated",
-		"mirror":  "ru/failover/#at=reopened",
-	} {
-		measure("stop/"+name, address, timeStop)
-	}
+func timeLink(b *testing.B, name, address, script string) {
+	b.Run(name, func(b *testing.B) {
+		p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true})
+		call(p, page.AddScriptToEvaluateOnNewDocument,
+			page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+		call(p, network.EmulateNetworkConditionsByRule,
+			network.EmulateNetworkConditionsByRuleParams{
+				MatchedNetworkConditions: []*network.Conditions{&slow4G}})
+		total := 0.0
+		for b.Loop() {
+			call(p, network.ClearBrowserCache, cdp.Empty{})
+			p.visit(address)
+			p.await(name, "window.timed")
+			total += eval[float64](p, "timed")
+			p.visit("about:blank") // it ends the simulator's download
+		}
+		b.ReportMetric(total/float64(b.N)/1e3, "s")
+		b.ReportMetric(0, "ns/op")
+	})
 }

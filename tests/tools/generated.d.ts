@@ -2,3 +2,6 @@
 declare module "*/words.js" {
   export const words: Record<string, Record<string, string>>;
 }
+declare module "*/sections.js" {
+  export const sections: Record<string, Record<string, string[]>>;
+}

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -82,6 +83,14 @@ func (s *Session) noteMoves(in *view.Input, f *draw.Frame) {
 			s.output.moves = append(s.output.moves, move)
 		}
 	}
+}
+
+// hasGripAt reports whether the last frame has something at a point that a move drags.
+func (o *output) hasGripAt(at draw.Pt) bool {
+	return slices.ContainsFunc(o.moves, func(m bare.Move) bool {
+		g, w, h := m.Grip, o.size.X, o.size.Y
+		return g != nil && ui.Target(draw.B(g[0]*w, g[1]*h, g[2]*w, g[3]*h)).Has(at)
+	})
 }
 
 func inShares(b draw.Box, f *draw.Frame) bare.Box {

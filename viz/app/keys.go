@@ -39,7 +39,7 @@ var keys = [...]key{
 	{"Control+KeyZ", "Ctrl Z", "undo", "ui.undo"},
 	{"Shift+KeyU", "Shift U", "redo", "key.redo"},
 	{"Control+Shift+KeyZ", "Ctrl Shift Z", "redo", "key.redo"},
-	{"KeyL", "L", "panel lessons", "ui.lessons"},
+	{"KeyL", "L", "panel lessons", "page.contents"},
 	{"Slash", "?", "panel keys", "ui.keys"},
 	{"Shift+Slash", "?", "panel keys", "ui.keys"},
 	{"Escape", "Esc", "select", "key.escape"},

@@ -25,27 +25,21 @@ func (s *Session) navigation() []Control {
 		Off: s.playhead.Beat <= first+player.Reached}, s.nextControl()}
 }
 
-// nextControl goes to the next stop, and from the last one to the next lesson. A figure in
-// somebody's page keeps to its own lesson.
+// nextControl goes to the next stop.
 func (s *Session) nextControl() Control {
 	next := Control{ID: "next", Label: s.say("ui.nav-next"), Line: "next", Keys: keyOf("next"),
 		Off: s.playhead.AtEnd() || s.playhead.Ticking()}
 	if i := s.playhead.StopNow(); i >= 0 && !s.experimenting() {
 		next.Label = cmp.Or(plain(s.run().Stops[i].Next.In(string(s.lang))), next.Label)
 	}
-	route := s.currentRoute()
-	isFigure := s.figure.Layout == "figure" || s.figure.IsBare()
-	if route != nil && s.playhead.AtEnd() && s.playhead.AtLastStop() && !isFigure {
-		next.Line, next.Keys, next.Off = s.nextOnRoute(route).Line, "", false
-	}
 	return next
 }
 
-// takeaway is the lesson's claim. It appears only at the last stop, where it gives no answer away.
+// takeaway is the lesson's claim. It waits for the last stop and its tasks, to give no answer away.
 func (s *Session) takeaway() string {
 	claim := s.run().Lesson.Claim.In(string(s.lang))
-	if claim == "" || s.run().Live() || s.run().Forked || !s.playhead.AtLastStop() ||
-		s.shownTopic() != nil {
+	isDue := s.solved() || s.taskStop() == nil && !s.run().Forked && s.playhead.AtLastStop()
+	if claim == "" || s.run().Live() || !isDue || s.shownTopic() != nil {
 		return ""
 	}
 	return s.say("ui.takeaway", "text", claim)

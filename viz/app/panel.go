@@ -115,19 +115,6 @@ func (s *Session) addLinks(p *view.Panel) {
 			p.Links = append(p.Links, view.Button{Label: c.Label, Line: c.Line})
 		}
 	}
-	var next view.Button
-	if route := s.routeStatus(); route != nil {
-		next = view.Button{Label: route.Next.Label, Line: route.Next.Line}
-		for _, step := range route.Before {
-			p.Links = append(p.Links, view.Button{Line: step.Line,
-				Label: s.say("route.assumes", "title", step.Label)})
-		}
-	} else if l := s.neighbour(1); l != nil {
-		next = view.Button{Label: s.say("ui.next-lesson", "title", l.Title), Line: l.Line}
-	}
-	if s.playhead.AtLastStop() {
-		p.Next = next
-	}
 }
 
 func buttons(list []Control) []view.Button {

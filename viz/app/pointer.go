@@ -28,6 +28,7 @@ type pointer struct {
 	down    bool
 	pressed draw.Hit // what was under it when it went down
 	held    bool     // pressed is valid
+	gripped bool     // it went down on what a move drags
 	from    draw.Pt  // where it was at the last event
 	named   []string // the objects that the word under it names
 	tip     string
@@ -45,7 +46,7 @@ func (s *Session) Pointer(x, y float32, kind PointerKind) string {
 		s.hover(nil)
 		return ""
 	case PointerDown:
-		p.down = true
+		p.down, p.gripped = true, s.output.hasGripAt(p.at)
 		h := s.under()
 		p.held = h != nil
 		if h != nil {
@@ -118,6 +119,9 @@ func (s *Session) release() string {
 	h := s.under()
 	if p.held && s.run().Live() && s.Column().Box.Has(p.at) && p.pressed.Box.Has(p.at) {
 		h = &p.pressed // the panel may have moved on with the clock
+	}
+	if h != nil && p.gripped && strings.HasPrefix(h.Line, "move ") {
+		p.pressed, p.held = *h, true // a drag ends as a click on its target
 	}
 	if p.down && (!p.held || p.pressed.Line == "") &&
 		(h == nil || h.Line == "" && h.Layer != draw.Over) {

@@ -116,7 +116,7 @@ func (s *Session) reportControls(st *Status) {
 	st.Experimenting, st.Experiment = s.experimenting(), s.experimentControl()
 	st.Verbs, st.Menu, st.ActionBar = s.verbControls(), s.menuStatus(), s.actionBar()
 	st.Settings, st.Commands, st.Cure = s.toolControls(), s.textCommands(), s.cureControl()
-	st.InTask, st.TaskActions = s.inTask(), s.taskControls()
+	st.InTask, st.TaskActions = s.inTask(), append(s.taskControls(), s.moveControls()...)
 	st.Slider, st.Picture, st.Advice = s.slider(), s.pictureControl(), s.adviceControl()
 	st.Form, st.Topic = s.form(), s.topicControl()
 }
@@ -148,7 +148,7 @@ func (s *Session) keyList() [][2]string {
 func (s *Session) lessonList() []LessonItem {
 	var out []LessonItem
 	for _, l := range s.library.Lessons {
-		if l == s.run().Lesson || !s.journey.routes.Absorbed(l.ID) && !isKept(l) {
+		if l == s.run().Lesson || !isKept(l) {
 			out = append(out, s.lessonItem(l))
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"highwater/viz/internal/player"
 )
 
-// journey is the learner's way through the course in this session.
+// journey fills Status.Route and Status.Visit, which programs read. A reader follows the chapters.
 type journey struct {
 	routes  course.Routes       // nil if the session lacks some of their lessons
 	cameBy  string              // the route that a link named, while the lesson is on it
@@ -98,11 +98,6 @@ func (s *Session) routeStatus() *course.Place {
 	p.Next = s.nextOnRoute(route)
 	for _, id := range skipped {
 		p.Optional = append(p.Optional, step("route.optional-lesson", id))
-	}
-	if s.playhead.StopNow() == 0 && s.journey.cameBy != "" {
-		for _, id := range route.Prerequisites(id) {
-			p.Before = append(p.Before, step("route.prerequisite-lesson", id))
-		}
 	}
 	return p
 }

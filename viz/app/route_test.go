@@ -4,7 +4,6 @@ package app
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -70,9 +69,9 @@ func TestASelectionOfLessonsHasNoRoutes(t *testing.T) {
 
 func TestALessonIsCompletedByVisitingItsStops(t *testing.T) {
 	completed := func(s *Session) bool {
-		var p course.Progress
-		p.Record(s.Status().Lesson, s.Status().Visit)
-		return p.Done(s.Status().Lesson)
+		v := s.Status().Visit
+		return !slices.ContainsFunc(v.Stops,
+			func(stop string) bool { return !slices.Contains(v.Visited, stop) })
 	}
 	s := openOnRoute(t, "#lesson=segments")
 	require.NoError(t, s.Do("end"))
@@ -95,17 +94,6 @@ func TestALessonIsCompletedByVisitingItsStops(t *testing.T) {
 	}
 }
 
-func TestPrerequisitesAreOfferedWhereTheyAreNeeded(t *testing.T) {
-	s := openOnRoute(t, "#route=compaction-bug&lesson=aborted-becomes-committed")
-	before := s.Status().Route.Before
-	require.Len(t, before, 2)
-	do(t, s, "next")
-	assert.Empty(t, s.Status().Route.Before, "only at the first stop")
-	do(t, s, before[1].Line)
-	assert.Equal(t, "transactions", s.Status().Lesson)
-	assert.Equal(t, "aborted-becomes-committed", s.Status().Route.Next.Lesson)
-}
-
 func TestAReleasedLinkToAnOpeningShowsItsFailure(t *testing.T) {
 	for _, id := range []string{"storage", "producer", "compaction-bug", "mirroring"} {
 		route := course.Builtin().Find(id)
@@ -115,31 +103,4 @@ func TestAReleasedLinkToAnOpeningShowsItsFailure(t *testing.T) {
 		assert.Contains(t, []string{"warn", "bad"}, st.Slider.Positions[st.Slider.At].Tone,
 			route.ID)
 	}
-}
-
-func TestNextLeadsThroughAllChaptersToTheSandbox(t *testing.T) {
-	s := openOnRoute(t, "#lesson=basics")
-	for _, chapter := range course.Builtin().Chapters() {
-		for _, id := range chapter.Required() {
-			require.Equal(t, id, s.run().Lesson.ID)
-			do(t, s, "end")
-			require.False(t, s.nextControl().Off, id)
-			do(t, s, s.nextControl().Line)
-		}
-	}
-	assert.Equal(t, course.Sandbox, s.run().Lesson.ID)
-	assert.True(t, openOnRoute(t, "#lesson=basics&ui=figure&at=free").nextControl().Off)
-}
-
-func TestAnAbsorbedLessonOpensButIsNotListed(t *testing.T) {
-	isAbsorbed := func(l LessonItem) bool { return l.ID == "new-leader" }
-	s := openOnRoute(t, "#lesson=take-a-rule-away")
-	routes, err := course.Parse(strings.ReplaceAll(assets.Routes, "optional new-", "absorbed new-"))
-	require.NoError(t, err)
-	s.journey.routes = routes
-	do(t, s, "next")
-	assert.False(t, slices.ContainsFunc(s.Status().Lessons, isAbsorbed))
-	assert.Empty(t, s.Status().Route.Optional)
-	do(t, s, "lesson new-leader")
-	assert.Equal(t, "price-of-safety", s.Status().Route.Next.Lesson)
 }

@@ -81,11 +81,21 @@ func (s *Session) move(l line.Line) error {
 	if s.run().IsMachine() {
 		return s.makeMachineMove(id, object)
 	}
-	stop := s.playhead.RestingStop(true)
-	if moves := s.figure.MovesAt(s.run(), stop); len(moves) > 0 {
+	if moves := s.restingMoves(); len(moves) > 0 {
 		return s.makeSceneMove(moves, id)
 	}
 	return s.makeMove(id)
+}
+
+// restingMoves are those of the stop at which the picture rests. A lesson's page offers them while
+// it is read.
+func (s *Session) restingMoves() []lesson.Move {
+	r, stop := s.run(), s.playhead.RestingStop(true)
+	isPage := s.chrome != Plate && !s.figure.IsBare() && s.figure.Layout != "figure"
+	if isPage && stop >= 0 && !r.Forked && !s.experimenting() && s.figure.Waits() {
+		return r.Stops[stop].Moves
+	}
+	return s.figure.MovesAt(r, stop)
 }
 
 // makeSceneMove sets a move's value, and plays on to the next decision. What has been dragged is
@@ -100,6 +110,9 @@ func (s *Session) makeSceneMove(moves []lesson.Move, id string) error {
 			if err := s.perform(command, command); err != nil {
 				return err
 			}
+		}
+		if !s.playhead.HasRange() {
+			return s.perform("next", "next")
 		}
 		decided := s.playhead.Beat
 		target, _ := actions.ParseObject(move.On, s.run().Timeline.World(s.playhead.Shown()))
@@ -116,7 +129,7 @@ func (s *Session) makeSceneMove(moves []lesson.Move, id string) error {
 
 // sceneMoves are those that the picture offers at the stop at which it rests.
 func (s *Session) sceneMoves(in *view.Input) (list invite.Moves) {
-	for _, move := range s.figure.MovesAt(s.run(), s.playhead.RestingStop(true)) {
+	for _, move := range s.restingMoves() {
 		m := s.invitation(in, &move, s.objectIn(in.After, move.On))
 		m.Urges, m.Choice = true, cmp.Or(move.Commands...)
 		list = append(list, m)
@@ -171,4 +184,16 @@ func (s *Session) objectTitle(w *world.World, declared, object string) string {
 		return s.say("sites.name", "site", cluster.Letter(sel.Node.Cluster()))
 	}
 	return object[strings.IndexByte(object, ':')+1:]
+}
+
+// moveControls are the moves of a lesson's page, for the keyboard and for screen readers.
+func (s *Session) moveControls() (list []Control) {
+	if s.figure.IsBare() {
+		return nil
+	}
+	in := &view.Input{After: s.playhead.World(), Theme: s.display.colours()}
+	for _, m := range s.sceneMoves(in) {
+		list = append(list, Control{ID: m.Term, Label: m.Name, Short: m.Label, Line: m.Line})
+	}
+	return list
 }

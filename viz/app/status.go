@@ -36,7 +36,7 @@ type Status struct {
 	Beside   *Choice      `json:"beside,omitempty"` // shows both, or one again
 
 	Route *course.Place `json:"route,omitempty"` // nil if the lesson is on no route
-	Visit course.Visit  `json:"visit"`           // for the front end to store
+	Visit course.Visit  `json:"visit"`
 
 	Stops     []StopItem `json:"stops"`
 	Stop      string     `json:"stop"`      // id of the last stop reached, "" before the first

@@ -3,6 +3,7 @@
 package app
 
 import (
+	"cmp"
 	"io/fs"
 	"slices"
 	"strings"
@@ -157,9 +158,7 @@ func TestPlayPausesAtEveryStop(t *testing.T) {
 	})
 }
 
-// TestTheLessonGoesOn: at the last stop every lesson but the sandbox offers the next lesson of its
-// chapter, or what follows the chapter.
-func TestTheLessonGoesOn(t *testing.T) {
+func TestALessonEndsWithoutLeadingOnOrSolvingItsTask(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
 	for _, l := range allLessons(t, s) {
 		do(t, s, "lesson "+l.ID)
@@ -168,12 +167,34 @@ func TestTheLessonGoesOn(t *testing.T) {
 		require.Equal(t, s.run().Live() && !l.IsMachine(), st.Route == nil, l.ID)
 		do(t, s, "seek stop="+st.Stops[len(st.Stops)-1].ID)
 		assert.True(t, s.Status().AtEnd, l.ID)
-		if st.Route == nil {
-			assert.Nil(t, st.After)
+		assert.Equal(t, "next", s.nextControl().Line, l.ID)
+		assert.True(t, len(s.goals()) == 0 || s.takeaway() == "", l.ID)
+	}
+}
+
+func TestALessonsPageOffersTheMovesOfItsScenes(t *testing.T) {
+	s := open(t, Options{Motion: "none"})
+	for _, l := range allLessons(t, s) {
+		do(t, s, "lesson "+l.ID)
+		if s.run().Live() {
 			continue
 		}
-		assert.NotEmpty(t, st.Route.Next.Lesson, l.ID)
-		assert.Equal(t, st.Route.Next.Line, s.panelOf().Next.Line, l.ID)
-		assert.Equal(t, st.Route.Next.Line, s.nextControl().Line, l.ID)
+		for i, stop := range s.run().Stops {
+			for n := range stop.Moves {
+				link := "#lesson=" + l.ID + "&at=" + stop.ID
+				require.NoError(t, s.OpenLink(link))
+				require.Len(t, s.Status().TaskActions, len(stop.Moves), link)
+				f := s.Frame(1280, 800)
+				require.Len(t, s.output.moves, len(stop.Moves), link)
+				move := s.output.moves[n]
+				to := move.Targets[len(move.Targets)-1]
+				from := *cmp.Or(move.Grip, &to)
+				s.Pointer((from[0]+from[2]/2)*f.W, (from[1]+from[3]/2)*f.H, PointerDown)
+				assert.Equal(t, move.Line,
+					s.Pointer((to[0]+to[2]/2)*f.W, (to[1]+to[3]/2)*f.H, PointerUp), link)
+				assert.Equal(t, i+1, s.Status().StopIndex, link)
+				assert.False(t, s.experimenting(), link)
+			}
+		}
 	}
 }

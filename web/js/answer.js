@@ -1,9 +1,10 @@
 // The answer for a reader's own setup, beside its fields: on the front page, and in a lesson.
 // internal/ui/form decides all that it says.
+import { addressOf, sectionOf } from "./book.js";
 import { el, keyed, part, rich, setAttribute, text } from "./dom.js";
 import { fillField, inputFor } from "./field.js";
 import { procedureOf } from "./procedure.js";
-import { language, t } from "./say.js";
+import { t } from "./say.js";
 
 /**
  * @typedef {{name: string, label: string, value: string, hint: string, choices?: string[],
@@ -28,11 +29,12 @@ import { language, t } from "./say.js";
 /** A longer headline gets smaller letters. */
 const HEADLINE_SHORT = 70;
 
-/** The address of a link's moment on its lesson's page. */
+/** The address of a link's moment: in the book, unless it has the reader's values or is not drawn there. */
 export function sceneAddress(/** @type {string} */ link) {
   if ("lesson" in document.documentElement.dataset) return link; // the player opens any lesson
-  const lesson = new URLSearchParams(link.slice(1)).get("lesson");
-  return `${document.documentElement.dataset.root}${language()}/${lesson}/${link}`;
+  const { lesson, variant, at: stop, ...own } = Object.fromEntries(new URLSearchParams(link.slice(1)));
+  const section = !Object.keys(own).length && sectionOf({ lesson, variant, stop });
+  return addressOf(section || `${lesson}/${link}`);
 }
 
 /** @type {(tag: string, name: string, words: string) => HTMLElement | null} */

@@ -22,13 +22,14 @@
   const hasStill = (link.get("lesson") ?? data.lesson) === data.lesson &&
     ![...link.keys()].some((key) => /^(j$|compare$|rename$|set\.)/.test(key));
   if (!hasStill || link.has("at") || link.has("variant")) data.elsewhere = "";
+  const name = encodeURIComponent([link.get("at") ?? "index", link.get("variant")].filter(Boolean).join("."));
+  if (hasStill && data.lesson && !/^\d|~/.test(name) && !link.has("v") && !link.has("scene")) data.still = name;
 
   // A sandboxed frame cannot load modules from a host without CORS headers: show the still.
   addEventListener("error", ({ target }) => {
     if (!(target instanceof HTMLScriptElement) || window.origin !== "null" || !hasStill) return;
-    const name = [link.get("at") ?? "index", link.get("variant")].filter(Boolean).join(".");
     const image = Object.assign(new Image(), { id: "only-still", alt: document.title });
     image.onload = () => document.body.replaceChildren(image);
-    image.src = `${encodeURIComponent(name)}.svg`;
+    image.src = `${name}.svg`;
   }, true);
 })();

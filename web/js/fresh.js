@@ -1,4 +1,6 @@
 // Reloads a page that the browser took from its cache after the site was redeployed.
+import "./keep-page.js";
+
 (async () => {
   const { root, build } = document.documentElement.dataset;
   const [navigation] =

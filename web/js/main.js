@@ -15,8 +15,10 @@ import { nameNow } from "./link.js";
 import { checkWebAssembly, load, loadFonts, loadLessons, Failure } from "./load.js";
 import { keep } from "./offline.js";
 import * as page from "./page.js";
+import { showLinkedStill } from "./poster.js";
 import { connect, disconnect, program, say } from "./program.js";
 import { search } from "./quest.js";
+import { showWayBack } from "./route.js";
 import { languages, named, onSpeak, speak, t } from "./say.js";
 import { Shapes } from "./shapes.js";
 import { openShareDialog } from "./share.js";
@@ -24,7 +26,6 @@ import * as side from "./side.js";
 import * as stage from "./stage.js";
 import { follow, wanted } from "./system.js";
 import * as transport from "./transport.js";
-import { fallBackToStills, startWalkthrough } from "./walkthrough.js";
 
 const html = document.documentElement;
 
@@ -94,7 +95,7 @@ function without(key, detail = "") {
   $("notice").hidden = !key || "framed" in html.dataset; // an article's reader can do nothing about it
 }
 
-// still applies the changes to the page's SVG, which replaces the walkthrough's.
+// still applies the changes to the page's SVG.
 function still(changes) {
   shapes.apply(JSON.parse(changes));
   shapes.draw();
@@ -135,7 +136,7 @@ function waiting() {
 const detailed = ["build", "program"];
 
 // fail says why there is no simulator, and leaves the way back to this very moment.
-async function fail(e) {
+function fail(e) {
   const failure = e instanceof Failure ? e : new Failure("program", String(e?.message ?? e));
   $("figure").classList.add("failed");
   $("wait").hidden = true;
@@ -146,7 +147,6 @@ async function fail(e) {
   $("retry").hidden = failure.code === "csp";
   $("failure-link").href = location.href;
   frame.reportFailure($("failure-text").textContent);
-  if (await fallBackToStills()) $("failure-text").append(" ", t("nearest-stop"));
 }
 
 // lost is called when the GPU took the context away. The program itself is unharmed: it goes on
@@ -288,7 +288,9 @@ async function start() {
   measure();
   spare();
   wire();
-  const firstPicture = startWalkthrough(page.showStop);
+  const keys = new URLSearchParams(address().slice(1));
+  showWayBack({ lesson: keys.get("lesson") ?? "", variant: keys.get("variant") ?? "", stop: keys.get("at") ?? "" });
+  const firstPicture = showLinkedStill();
   if (html.dataset.watch) {
     new EventSource(html.dataset.watch).addEventListener("built", () => location.reload());
   }

@@ -1,5 +1,5 @@
-// Shows the learner's progress on a page that lists chapters or lessons.
-import { completed, readScenes } from "./progress.js";
+// Shows the learner's progress on a page that lists chapters.
+import { readScenes } from "./progress.js";
 
 /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
 const all = (selector, within = document) =>
@@ -20,10 +20,6 @@ export const countText = (node, n, of) =>
   (node.dataset.count ?? "").replace("%n", `${n}`).replace("%of", `${of}`);
 
 function show() {
-  const done = completed();
-  for (const item of all("[data-lesson]")) {
-    all(".read", item)[0].hidden = !done.includes(item.dataset.lesson ?? "");
-  }
   for (const chapter of all("li[data-route]")) {
     const [count] = all("[data-count]", chapter);
     const read = readScenes(scenesOf(chapter)).length;

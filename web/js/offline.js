@@ -5,7 +5,8 @@ const here = ["127.0.0.1", "[::1]", "localhost"];
 
 export function keep(root, player, gzip) {
   if (window.parent !== window || !navigator.serviceWorker || here.includes(location.hostname)) return;
-  navigator.serviceWorker.register(`${root}keeper.js?player=${player}${gzip ? "&gz" : ""}`).catch(() => {
+  const query = player ? `?player=${player}${gzip ? "&gz" : ""}` : "";
+  navigator.serviceWorker.register(`${root}keeper.js${query}`).catch(() => {
     // The reader's browser keeps nothing: the lesson goes on as it is.
   });
 }

@@ -22,7 +22,7 @@ import { dragged, navigation, scrubbing, transport } from "./transport.js";
 let before = null;
 
 // panels are the lists that the program knows to be open or not, and where they are on the page.
-const panels = [["lessons", "lessons"], ["keys", "help"]];
+const panels = [["keys", "help"]];
 
 // wire tells the program of a list that was opened or closed by its own button, and of a word of the
 // sentence on which the pointer rests: what it names shines in the picture.
@@ -80,8 +80,8 @@ export function show(s) {
   before = s;
 }
 
-// showStop writes what a reader needs, which the page also has before the program has arrived.
-export function showStop(s) {
+// showStop writes what a reader needs.
+function showStop(s) {
   const n = s.stops.filter((stop, i) => !stop.aside && i <= s.stopIndex).length;
   const of = s.stops.filter((stop) => !stop.aside).length;
   part($("place"), [n, of], () => of ? [
@@ -115,8 +115,6 @@ function head(s) {
   showRoute(s);
   text($("title"), s.title);
   document.title = `${s.title} · Highwater`;
-  part($("lesson-list"), s.lessons, lessons);
-  part($("around"), [s.before ?? null, s.after ?? null], neighbours);
   part($("keys"), s.keys, (list) => list.map(([key, does]) =>
     [el("dt", {}, key), el("dd", {}, does)]));
   for (const [name, menu] of panels) {
@@ -128,33 +126,8 @@ function head(s) {
   select($("motion"), s.motion);
 }
 
-// neighbours lead to the lessons before and after this one.
-const neighbours = (pair) => pair.map((l, i) => l && el("a", {
-  href: `#lesson=${encodeURIComponent(l.id)}`, "data-say": l.line, "data-key": i ? "after" : "before",
-}, t(i ? "next-lesson" : "previous-lesson", { title: l.title })));
-
 function select(node, value) {
   if (node.value !== value) node.value = value;
-}
-
-// lessons groups the list under the headings of its parts.
-function lessons(list) {
-  const home = `${document.documentElement.dataset.root}${language()}/`;
-  const out = [el("p", {}, el("a", { href: home }, "Highwater")),
-    el("p", {}, el("button", { type: "button", "data-choose-file": true }, t("file-open")))];
-  let group = null;
-  for (const l of list) {
-    if (!group || group.part !== l.part) {
-      group = { part: l.part, ul: el("ul") };
-      if (l.part) out.push(el("h3", {}, l.part));
-      out.push(group.ul);
-    }
-    group.ul.append(el("li", {}, el("a", {
-      href: `#lesson=${encodeURIComponent(l.id)}`, "data-say": l.line, "data-key": l.id,
-      "aria-current": l.current ? "page" : null,
-    }, l.title)));
-  }
-  return out;
 }
 
 function now(status) {

@@ -1,13 +1,10 @@
 // The learner's progress. It stays on this device. internal/course does the same for the desktop.
 
 /**
- * @typedef {{stops: string[], visited: string[], solved?: boolean}} Visit
  * @typedef {{lesson: string, route: string, stop: string}} Place without a lesson, the chapter's page
  */
 
-const completedKey = "highwater.read"; // lessons, separated by spaces
-const visitedKey = "highwater.visited"; // LESSON/STOP of unfinished lessons, likewise
-const solvedKey = "highwater.solved"; // lessons whose tasks are done, likewise
+const completedKey = "highwater.read"; // lessons, separated by spaces; only earlier releases wrote it
 const scenesKey = "highwater.scenes"; // LESSON/SCENE of the figures seen in chapters, likewise
 const placeKey = "highwater.place"; // route, lesson and stop, likewise
 
@@ -50,23 +47,6 @@ export function readScenes(/** @type {string[]} as LESSON/SCENE */ scenes) {
 
 /** @param {string} scene as LESSON/SCENE */
 export const recordScene = (scene) => store(scenesKey, [...new Set([...load(scenesKey), scene])]);
-
-const solvedLessons = () => load(solvedKey);
-
-/**
- * Adds a visit to the earlier ones, and completes the lesson when no stop is left.
- * @param {string} lesson
- * @param {Visit} visit
- */
-export function record(lesson, { stops, visited, solved }) {
-  if (solved) store(solvedKey, [...new Set([...solvedLessons(), lesson])]);
-  const done = completed();
-  if (!lesson || !visited?.length || done.includes(lesson)) return;
-  const seen = [...new Set([...load(visitedKey), ...visited.map((id) => `${lesson}/${id}`)])];
-  const finished = stops.every((id) => seen.includes(`${lesson}/${id}`));
-  if (finished) store(completedKey, [...done, lesson]);
-  store(visitedKey, finished ? seen.filter((entry) => !entry.startsWith(`${lesson}/`)) : seen);
-}
 
 /** @returns {Place} where the learner left off; check it against the routes before use */
 export function lastPlace() {

@@ -70,3 +70,15 @@ func bm25(rarity float64, weight int, length float64) int {
 func rarityOf(some, all int) float64 {
 	return math.Log(1 + (float64(all-some)+0.5)/(float64(some)+0.5))
 }
+
+// Scale multiplies the finished scores of each place by a percentage.
+func (x *Index) Scale(percent func(place int) int) {
+	const whole = 100
+	for term := range x.Words {
+		for _, scores := range []map[int]int{x.Words[term], x.Documents[term]} {
+			for place, score := range scores {
+				scores[place] = (score*percent(place) + whole - 1) / whole
+			}
+		}
+	}
+}

@@ -13,7 +13,7 @@ import (
 //go:embed error_codes.txt
 var errorCodes string
 
-func codesKey(p Place) string { return p.Lesson + "/" + p.Variant + "/" + p.Stop + ":" }
+func codesKey(p Place) string { return p.Key() + ":" }
 
 // errorCodesAt returns the codes of a stop, separated by spaces.
 func errorCodesAt(p Place) string {

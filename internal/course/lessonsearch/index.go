@@ -20,10 +20,11 @@ type Place struct {
 	Scenario lesson.Say `json:"-"`
 	// Question is one that the place answers.
 	Question lesson.Say `json:"-"`
-	// Scene is LESSON/SCENE in the default variant. A whole lesson has its first scene.
-	Scene string `json:"-"`
+	// Section, unless it is nil, shows the place in the book. The result then leads there.
+	Section *Section `json:"-"`
 	// Summary stands under the title: the question's own answer, or else the lesson's claim.
-	Summary lesson.Say `json:"-"`
+	Summary   lesson.Say `json:"-"`
+	hasAnswer bool
 }
 
 // Index maps the words of both languages to the places that mention them.
@@ -57,8 +58,9 @@ func (x *Index) Search(query string) (places []Place, ok bool) {
 	return places, true
 }
 
-// Build indexes the lessons. It fails if a question names a place that does not exist.
-func Build(lessons []*lesson.Lesson) (*Index, error) {
+// Build indexes the lessons and the book, which may be empty. It fails if a question names a place
+// that does not exist.
+func Build(lessons []*lesson.Lesson, book Book) (*Index, error) {
 	scores, err := rank.New(errorSynonyms() + rank.Vocabulary)
 	if err != nil {
 		return nil, err
@@ -68,6 +70,7 @@ func Build(lessons []*lesson.Lesson) (*Index, error) {
 	if err != nil {
 		return nil, err
 	}
+	heads := x.addSections(book.Sections)
 	for _, l := range lessons {
 		if err := x.addLesson(l, texts); err != nil {
 			return nil, fmt.Errorf("indexing %s: %w", l.ID, err)
@@ -76,7 +79,11 @@ func Build(lessons []*lesson.Lesson) (*Index, error) {
 	if err := x.addQuestions(questions, texts); err != nil {
 		return nil, err
 	}
+	x.moveInto(book, heads)
 	x.Finish()
+	if len(heads) > 0 {
+		x.Scale(x.bookFirst)
+	}
 	return x, nil
 }
 
@@ -138,10 +145,6 @@ func (x *Index) addLesson(l *lesson.Lesson, texts *i18n.Texts) error {
 			}
 			seen[s.Texts.Say] = true
 			place := Place{Lesson: l.ID, Variant: variant, Stop: s.Stop, Summary: l.Claim}
-			if variant == "" {
-				place.Scene = l.ID + "/" + s.Scene
-				x.Places[owner].Scene = l.ID + "/" + sections[0].Scene
-			}
 			x.addPlace(place, owner)
 			x.addTexts(rank.CaptionWeight, s.Texts.Say)
 			x.addTexts(rank.DetailWeight, s.Texts.Why, s.Texts.Because)

@@ -25,6 +25,7 @@ func (x *Index) addQuestions(text string, texts *i18n.Texts) error {
 		}
 		name, isAnswer := strings.CutPrefix(line, "answer: ")
 		if key := "search.answer." + name; isAnswer && texts.Has(key) {
+			x.Places[len(x.Places)-1].hasAnswer = true
 			x.Places[len(x.Places)-1].Summary = lesson.Say{RU: texts.Say(i18n.RU, key),
 				EN: texts.Say(i18n.EN, key)}
 			continue

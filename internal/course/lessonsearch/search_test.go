@@ -23,7 +23,7 @@ func builtIn(t *testing.T) ([]*lesson.Lesson, *Index) {
 		require.NoError(t, err)
 		lessons = append(lessons, l)
 	}
-	x, err := Build(lessons)
+	x, err := Build(lessons, Book{})
 	require.NoError(t, err)
 	return lessons, x
 }

@@ -5,7 +5,6 @@ import (
 	"html/template"
 
 	"highwater/core/lesson"
-	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/contactsheet"
 	"highwater/viz/app"
@@ -13,19 +12,16 @@ import (
 
 // account is what a lesson says and shows of itself in one language.
 type account struct {
-	ID, Part, Title, Claim string
-	Alt                    string // its first picture in words
-	Moments                []moment
-	Captions               map[lessonsearch.Place]string // of every stop in every variant
-	Walkthrough            walkthrough
-	Wide, Tall, Card       picture // only a partial site has cards
-	lesson                 *lesson.Lesson
-	dropped                []moment           // the stops that only the released file has
-	runs                   []contactsheet.Run // of each variant
+	ID, Part, Title, Claim  string
+	Alt                     string // its first picture in words
+	Moments                 []moment
+	Captions                map[lessonsearch.Place]string // of every stop in every variant
+	Experimenting, Incident bool                          // at the first stop
+	Wide, Tall, Card        picture                       // only a partial site has cards
+	lesson                  *lesson.Lesson
+	dropped                 []moment           // the stops that only the released file has
+	runs                    []contactsheet.Run // of each variant
 }
-
-// Optional reports whether its chapter does not require the lesson.
-func (a account) Optional() bool { return course.Builtin().Optional(a.ID) }
 
 // moment is a stop of a lesson.
 type moment struct {
@@ -64,12 +60,9 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 	}
 	st := session.Status()
 	a = account{ID: st.Lesson, Part: st.Part, Title: st.Title, Claim: st.Claim,
-		Alt: st.Description}
+		Alt: st.Description, Experimenting: st.Experimenting, Incident: st.Incident != nil}
 	a.lesson = session.History().Lesson
 	if err = s.addStills(draw, p, &a); err != nil {
-		return a, err
-	}
-	if a.Walkthrough, err = s.addWalkthrough(draw, p); err != nil {
 		return a, err
 	}
 	for _, stop := range st.Stops {

@@ -95,6 +95,12 @@ func assemble(src sources, lessons renderedLessons) (site, error) {
 	if src.js["words.js"], err = wordsModule(words); err != nil {
 		return nil, err
 	}
+	if err := g.readBook(src); err != nil {
+		return nil, err
+	}
+	if src.js["sections.js"], err = g.sectionsModule(src.Content); err != nil {
+		return nil, err
+	}
 	src.css["tokens.css"] = tokensCSS()
 	a, err := s.addAssets(src)
 	if err != nil {
@@ -113,7 +119,7 @@ func assemble(src sources, lessons renderedLessons) (site, error) {
 		s.dropUnusedAssets()
 	}
 	s.page(buildFile, []byte(a.build))
-	build := func(to site) error { return to.addKeeper(src.keeper, a, s) }
+	build := func(to site) error { return to.addKeeper(src, a, s) }
 	return s, src.schedule.add(s, build, keeper)
 }
 

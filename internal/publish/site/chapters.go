@@ -50,7 +50,7 @@ type chapterPage struct {
 }
 
 // Rich marks up a heading.
-func (chapterPage) Rich(text string) template.HTML { return rich(text) }
+func (sheet) Rich(text string) template.HTML { return rich(text) }
 
 // addChapters renders the chapters of one language. The routes' former end pages lead to them.
 func (s site) addChapters(t *template.Template, base sheet) error {

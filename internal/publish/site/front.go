@@ -10,6 +10,7 @@ import (
 	"highwater/assets"
 	"highwater/core/why"
 	"highwater/internal/course"
+	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/article"
 )
 
@@ -20,8 +21,8 @@ type frontPage struct {
 	Chapters  []chapter
 	Hook      chapter
 	Figure    *article.Figure
-	Parts     []part
-	Symptoms  []summary
+	Cards     []account
+	Symptoms  []string
 	Terms     []term
 	Proof     proof
 	// Sample are the names of the files that a reader without any can open, Pair those of two
@@ -29,30 +30,11 @@ type frontPage struct {
 	Sample, Pair string
 }
 
-// part is a group of lessons under one heading.
-type part struct {
-	Name  string
-	Cards []account
-}
-
-func byPart(lessons []account) (parts []part) {
-	for _, a := range lessons {
-		if !isListed(a.ID) {
-			continue
-		}
-		if n := len(parts); n == 0 || parts[n-1].Name != a.Part {
-			parts = append(parts, part{Name: a.Part})
-		}
-		last := &parts[len(parts)-1]
-		last.Cards = append(last.Cards, a)
-	}
-	return parts
-}
-
 // term is a word of Kafka's with its meaning.
 type term struct {
 	ID          string
 	Name, Means template.HTML
+	Section     *lessonsearch.Section
 }
 
 // proof counts the reasons that the program can give for what it does, and those of them that a
@@ -109,12 +91,15 @@ func (s site) addFront(t *template.Template, base sheet) error {
 		base.schedule.add(s, search, base.SearchIndex()), s.addCauseScenes(base))
 }
 
-func authorsPages(base sheet) []string { return []string{base.Lang + "/authors/index.html"} }
-
-func (s site) addAuthors(t *template.Template, base sheet, lessons []account) error {
-	p := sidePage(base, "authors")
-	p.Parts = byPart(lessons)
-	return s.render(t, p, authorsPages(base)[0])
+func (s site) addAuthors(t *template.Template, base sheet) error {
+	p, name := sidePage(base, "authors"), base.Lang+"/authors/index.html"
+	return base.schedule.add(s, func(s site) (err error) {
+		if p.Cards, err = base.lessons.accounts(base.Lang); err != nil {
+			return err
+		}
+		p.Cards = slices.DeleteFunc(p.Cards, func(a account) bool { return !isListed(a.ID) })
+		return s.render(t, p, name)
+	}, name)
 }
 
 func (s site) addAccuracy(t *template.Template, base sheet) error {
@@ -124,15 +109,19 @@ func (s site) addAccuracy(t *template.Template, base sheet) error {
 }
 
 func (s site) addGlossary(t *template.Template, base sheet) error {
-	p := sidePage(base, "glossary")
-	entries, err := base.glossary()
-	if err != nil {
-		return err
-	}
-	for _, e := range entries {
-		p.Terms = append(p.Terms, term{e.ID, rich(e.Name), rich(e.Definition)})
-	}
-	return s.render(t, p, base.Lang+"/glossary/index.html")
+	p, name := sidePage(base, "glossary"), base.Lang+"/glossary/index.html"
+	return base.schedule.add(s, func(s site) error {
+		index, indexErr := base.index()
+		entries, err := base.glossary()
+		if err := errors.Join(indexErr, err); err != nil {
+			return err
+		}
+		for _, e := range entries {
+			p.Terms = append(p.Terms, term{ID: e.ID, Name: rich(e.Name), Means: rich(e.Definition),
+				Section: index.Explains(e.ID)})
+		}
+		return s.render(t, p, name)
+	}, name)
 }
 
 // FigureHTML is the figure's element, which has no text but the lesson's own.

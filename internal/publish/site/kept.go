@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/internal/course"
 	"highwater/internal/course/published"
 	"highwater/viz/app"
 )
@@ -33,10 +32,10 @@ func (src *sources) addRetiredLessons() {
 	}
 }
 
-// isListed reports whether the lists of a whole site have a lesson.
+// isListed reports whether the authors' list has a lesson.
 func isListed(id string) bool {
 	_, _, isRetired := published.Retired(id)
-	return !isRetired && !course.Builtin().Absorbed(id)
+	return !isRetired
 }
 
 // addKeptLessons adds the past versions of the site's built-in lessons, which the player downloads

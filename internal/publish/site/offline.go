@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"highwater/internal/course/published"
 )
 
 // keeper is the service worker that keeps the site on a reader's device. It lies at the root,
@@ -19,7 +21,7 @@ const buildFile = "build.txt"
 
 // addKeeper gives the service worker the list of the whole site's files to cache. Any change to one
 // of them changes the script, which is how a browser learns of a new build.
-func (s site) addKeeper(script string, a hashed, whole site) error {
+func (s site) addKeeper(src sources, a hashed, whole site) error {
 	files, large, pages := map[string]bool{}, map[string]string{}, map[string]string{}
 	for name := range whole {
 		if !precached(name) {
@@ -47,10 +49,14 @@ func (s site) addKeeper(script string, a hashed, whole site) error {
 	if err != nil {
 		return err
 	}
+	var lessons []string
+	for _, l := range src.lessons {
+		lessons = append(lessons, published.IDOf(l.Name))
+	}
 	list, err := json.Marshal(map[string]any{"build": a.build, "files": sorted(files),
-		"downloads": large, "pages": packed})
+		"downloads": large, "pages": packed, "lessons": lessons})
 	s.page(keeper, fmt.Appendf(nil, "const version = %q;\nconst site = %s;\n%s", digest(list), list,
-		script))
+		src.keeper))
 	return err
 }
 

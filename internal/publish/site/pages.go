@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 
+	"highwater/core/lesson"
+	"highwater/internal/course/lessonsearch"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
@@ -21,6 +23,8 @@ var languages = []string{"en", "ru"}
 type guide struct {
 	lessons []app.Source
 	texts   string
+	parsed  []*lesson.Lesson
+	book    lessonsearch.Book
 }
 
 // words are the texts of a kind of page in every language, by the key without its first part.
@@ -55,7 +59,6 @@ type link struct{ Lang, Title, Href string }
 type lessonPage struct {
 	sheet
 	account
-	Lessons   []link
 	Languages []link
 	Draft     string // path of the lesson's file, if the server follows its changes
 }
@@ -63,14 +66,8 @@ type lessonPage struct {
 // addLessons renders the page of every lesson.
 func (s site) addLessons(t *template.Template, base sheet) error {
 	base.Up = "../../"
-	var all []link
 	for _, l := range base.lessons.byLang[base.Lang] {
-		if base.partial() || isListed(l.id) {
-			all = append(all, l.link)
-		}
-	}
-	for _, l := range base.lessons.byLang[base.Lang] {
-		p := lessonPage{sheet: base, Lessons: all}
+		p := lessonPage{sheet: base}
 		if file := base.published[l.id]; file != "" && base.Delivery == served {
 			p.Draft = (&url.URL{Path: "/" + file}).EscapedPath()
 		}
@@ -91,20 +88,6 @@ func (s site) addLessons(t *template.Template, base sheet) error {
 	empty := lessonPage{sheet: base,
 		account: account{Title: base.words["file-open"], Moments: []moment{{}}}}
 	return s.render(t, empty, path.Join(base.Lang, openPage, "index.html"))
-}
-
-// aboutAllLessons schedules some pages that need every lesson's account.
-func (s site) aboutAllLessons(add func(site, *template.Template, sheet, []account) error,
-	pages func(sheet) []string) func(*template.Template, sheet) error {
-	return func(t *template.Template, base sheet) error {
-		return base.schedule.add(s, func(s site) error {
-			list, err := base.lessons.accounts(base.Lang)
-			if err != nil {
-				return err
-			}
-			return add(s, t, base, list)
-		}, pages(base)...)
-	}
 }
 
 // frontPages are the paths of the front page in one language. The first language has the root too.
@@ -137,13 +120,13 @@ func (s site) addPages(g guide, src sources, a hashed, lessons renderedLessons) 
 		{"index.html", "page.", s.addLessons},
 		{"contact-sheet.html", "page.", s.addContactSheets},
 		{"front.html", "front.", s.addFront},
-		{"authors.html", "front.", s.aboutAllLessons(site.addAuthors, authorsPages)},
+		{"authors.html", "front.", s.addAuthors},
 		{"accuracy.html", "front.", s.addAccuracy},
 		{"glossary.html", "front.", s.addGlossary},
 		{"procedures.html", "front.", s.addProcedures},
 		{"files.html", "front.", s.addFiles},
 		{"document.html", "front.", s.addDocuments},
-		{"contents.html", "front.", s.aboutAllLessons(site.addContents, contentsPages)},
+		{"contents.html", "front.", s.addContents},
 		{"chapter.html", "front.", s.addChapters},
 	} {
 		if src.partial() && slices.Contains(wholeSitePages, page.file) {

@@ -4,29 +4,12 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"slices"
 
-	"highwater/core/lesson"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/pastesigns"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
-
-// symptoms lead from what an operator sees to the lessons.
-func (p sheet) symptoms(lessons []account) (list []summary, err error) {
-	for _, id := range lessonsearch.Symptoms {
-		about, err := summarize(p.Lang, lessons, lessonsearch.Place{Lesson: id})
-		if err == nil {
-			about.Caption, err = p.T("symptom-" + id)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("symptoms: %w", err)
-		}
-		list = append(list, about)
-	}
-	return list, nil
-}
 
 // SearchIndex is the path of the file that web/js/search.js reads.
 func (p sheet) SearchIndex() string { return p.Lang + "/search.json" }
@@ -35,16 +18,14 @@ func (s site) addSearchIndex(base sheet) error {
 	index, indexErr := base.index()
 	lessons, lessonsErr := base.lessons.accounts(base.Lang)
 	entries, err := base.glossary()
-	chapters, chaptersErr := base.chapters()
-	if err := cmp.Or(indexErr, lessonsErr, chaptersErr, err); err != nil {
+	if err := cmp.Or(indexErr, lessonsErr, err); err != nil {
 		return err
 	}
 	summaries := make([]summary, len(index.Places))
 	for i, place := range index.Places {
-		if summaries[i], err = summarize(base.Lang, lessons, place); err != nil {
+		if summaries[i], err = base.summarize(lessons, place); err != nil {
 			return fmt.Errorf("search index: %w", err)
 		}
-		summaries[i].Href = cmp.Or(sceneInChapter(chapters, place), summaries[i].Href)
 	}
 	var terms []summary
 	for _, e := range entries {
@@ -55,18 +36,6 @@ func (s site) addSearchIndex(base sheet) error {
 		"phrases": pastesigns.Phrases(), "reportWordsMin": pastesigns.ReportWordsMin})
 	s.page(base.SearchIndex(), body)
 	return err
-}
-
-// sceneInChapter is the address of the section that has a place's scene, or "".
-func sceneInChapter(chapters []chapter, place lessonsearch.Place) string {
-	for _, c := range chapters {
-		for _, section := range c.Sections {
-			if slices.Contains(section.Scenes, place.Scene) {
-				return c.Href + "#" + section.ID
-			}
-		}
-	}
-	return ""
 }
 
 // formSummary leads the queries that match a pattern to a form of the box.
@@ -87,15 +56,7 @@ func (p sheet) forms() (list []formSummary) {
 }
 
 func (g guide) searchIndex() (*lessonsearch.Index, error) {
-	var lessons []*lesson.Lesson
-	for _, src := range g.lessons {
-		l, err := lesson.Parse(src.Name, []byte(src.Text))
-		if err != nil {
-			return nil, err
-		}
-		lessons = append(lessons, l)
-	}
-	return lessonsearch.Build(lessons)
+	return lessonsearch.Build(g.parsed, g.book)
 }
 
 func (p sheet) glossary() ([]app.Term, error) {

@@ -68,7 +68,7 @@ var furtherLessons = map[string][]string{
 func lessonsOf(chapter *course.Route) []string {
 	names := slices.Clone(furtherLessons[chapter.ID])
 	for _, l := range chapter.Lessons {
-		if !l.Prerequisite && !l.Answer {
+		if !l.Answer {
 			names = append(names, l.ID)
 		}
 	}

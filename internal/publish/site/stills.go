@@ -12,7 +12,6 @@ import (
 	"highwater/internal/publish/inventory"
 	"highwater/viz/app"
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
 	"highwater/viz/svg"
 )
 
@@ -52,11 +51,10 @@ type still struct {
 // it.
 type studio struct {
 	guide
-	ownFiles    map[string]string // by lesson; they have no kept files
-	open        map[app.Chrome]*sitting
-	content     Content
-	lists       map[string]*inventory.List // by their links
-	parsedTexts func() (*i18n.Texts, error)
+	ownFiles map[string]string // by lesson; they have no kept files
+	open     map[app.Chrome]*sitting
+	content  Content
+	lists    map[string]*inventory.List // by their links
 	// onDemand leaves the figures' stills to be drawn by the server, under mu.
 	onDemand bool
 	mu       sync.Mutex
@@ -69,8 +67,7 @@ type sitting struct {
 }
 
 func (g guide) studio() *studio {
-	return &studio{guide: g, open: map[app.Chrome]*sitting{}, lists: map[string]*inventory.List{},
-		parsedTexts: sync.OnceValues(func() (*i18n.Texts, error) { return i18n.Parse(g.texts) })}
+	return &studio{guide: g, open: map[app.Chrome]*sitting{}, lists: map[string]*inventory.List{}}
 }
 
 // at opens the moment of a still.

@@ -204,13 +204,18 @@ type summary struct {
 }
 
 // summarize fails if the place does not exist, so that the site has no dead links.
-func summarize(lang string, lessons []account, place lessonsearch.Place) (summary, error) {
+func (p sheet) summarize(lessons []account, place lessonsearch.Place) (summary, error) {
+	lang := p.Lang
+	if s := place.Section; s != nil {
+		return summary{Title: place.Heading(p.texts, lang, ""),
+			Caption: plain(place.Summary.In(lang)), Href: lang + "/" + s.Address(lang)}, nil
+	}
 	i := slices.IndexFunc(lessons, func(a account) bool { return a.ID == place.Lesson })
 	if i < 0 {
 		return summary{}, fmt.Errorf("there is no lesson %q", place.Lesson)
 	}
 	a := &lessons[i]
-	out := summary{Title: cmp.Or(place.Scenario.In(lang), a.Title),
+	out := summary{Title: place.Heading(p.texts, lang, a.Title),
 		Caption: cmp.Or(plain(place.Summary.In(lang)), a.Claim),
 		Href:    path.Join(lang, a.ID) + "/"}
 	if place.Stop == "" {

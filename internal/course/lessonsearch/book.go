@@ -1,0 +1,114 @@
+package lessonsearch
+
+import (
+	"cmp"
+
+	"highwater/core/lesson"
+	"highwater/internal/base/rank"
+	"highwater/internal/course"
+	"highwater/viz/i18n"
+)
+
+// Book is what the chapters say, and where they draw the lessons.
+type Book struct {
+	Sections []*Section
+	// Drawn is keyed by LESSON/VARIANT/STOP. The variant may be empty, and then the stop too.
+	Drawn map[string]*Section
+}
+
+// Section is a section of a chapter, or an aside.
+type Section struct {
+	Chapter       string
+	Anchor, Title lesson.Say
+	Paragraphs    []lesson.Say
+	// Answer is the paragraph after its figure, or else its first.
+	Answer lesson.Say
+	// Terms are the words that it introduces, in emphasis.
+	Terms              lesson.Say
+	IsAside, HasFigure bool
+}
+
+// Address leads there from the directory of a language.
+func (s *Section) Address(lang string) string {
+	return "articles/" + s.Chapter + "/#" + s.Anchor.In(lang)
+}
+
+// Key names a place in Book.Drawn.
+func (p Place) Key() string { return p.Lesson + "/" + p.Variant + "/" + p.Stop }
+
+// Heading names a result. It needs the lesson's title for a place that the book does not draw.
+func (p Place) Heading(texts *i18n.Texts, lang, title string) string {
+	if s := p.Section; s != nil {
+		chapter := course.Builtin().Find(s.Chapter)
+		return texts.Say(i18n.Lang(lang), chapter.TitleKey()) + " › " + s.Title.In(lang)
+	}
+	if p.Lesson == course.Sandbox {
+		return cmp.Or(p.Scenario.In(lang), title)
+	}
+	return texts.Say(i18n.Lang(lang), "embed.lesson") + " › " + title
+}
+
+// Find returns the section that draws a stop or, without one, the lesson. It may be nil.
+// web/js/book.js reads the same table.
+func (b Book) Find(p Place) *Section {
+	return cmp.Or(b.Drawn[p.Key()], b.Drawn[Place{Lesson: p.Lesson, Stop: p.Stop}.Key()])
+}
+
+// addSections makes each a document, and returns their first places.
+func (x *Index) addSections(sections []*Section) map[*Section]int {
+	heads := map[*Section]int{}
+	for _, s := range sections {
+		heads[s] = len(x.Places)
+		x.addPlace(Place{Section: s, Summary: s.Answer}, heads[s])
+		x.addHeading(rank.TitleWeight, s.Title)
+		x.addHeading(rank.SubjectWeight, s.Terms)
+		for _, paragraph := range s.Paragraphs {
+			x.addPlace(Place{Section: s, Summary: paragraph}, heads[s])
+			x.addTexts(proseWeight, paragraph)
+		}
+	}
+	return heads
+}
+
+// moveInto gives each section the places that it draws. The rest of a lesson stays one document.
+func (x *Index) moveInto(book Book, heads map[*Section]int) {
+	rest := map[int]int{}
+	for i := range x.Places {
+		place, owner := &x.Places[i], x.Owners[i]
+		if s := book.Find(*place); s != nil {
+			place.Section, x.Owners[i] = s, heads[s]
+			if !place.hasAnswer {
+				place.Summary = s.Answer
+			}
+			continue
+		}
+		if _, begun := rest[owner]; !begun {
+			rest[owner] = i
+		}
+		x.Owners[i] = rest[owner]
+	}
+}
+
+const (
+	proseWeight = 2 * rank.CaptionWeight
+	// What the book does not draw comes first only if it fits much better.
+	fullPercent, outsidePercent = 100, 65
+)
+
+func (x *Index) bookFirst(place int) (percent int) {
+	if x.Places[place].Section == nil {
+		return outsidePercent
+	}
+	return fullPercent
+}
+
+// Explains returns the best section with a figure for a term, or nil.
+func (x *Index) Explains(term string) *Section {
+	places, _ := x.Search(term)
+	for _, p := range places {
+		if p.Section != nil && p.Section.HasFigure {
+			return p.Section
+		}
+	}
+	return nil
+}
