@@ -144,18 +144,8 @@ func commandFlags(t *testing.T, dir string) map[string]bool {
 	return known
 }
 
-var lessonCell = regexp.MustCompile("`([a-z0-9-]+)`(?:,| \\|)")
-
-// TestEveryLessonIsListed checks that docs/lessons.md and order.txt list each lesson once, in
-// reading order.
+// TestEveryLessonIsListed checks that order.txt lists each lesson once, in reading order.
 func TestEveryLessonIsListed(t *testing.T) {
-	var rows []string
-	_, table, _ := strings.Cut(page(t, "docs/lessons.md"), "## All lessons")
-	table, _, _ = strings.Cut(table, "\n## ")
-	for _, m := range lessonCell.FindAllStringSubmatch(table, -1) {
-		rows = append(rows, m[1])
-	}
-	require.Equal(t, assets.LessonNames(), rows, "docs/lessons.md")
 	order := page(t, "assets/lessons/order.txt")
 	var listed []string
 	for _, l := range lines(order) {

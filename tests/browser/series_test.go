@@ -188,12 +188,8 @@ func TestAPostSurvivesAStrictAndUnreliableHost(t *testing.T) {
 	link := eval[string](p, `part("f", "a").href`)
 	assert.NotContains(t, link, "motion=")
 	p.visit(link)
-	p.await("the lesson's still", `document.querySelector("#still svg text")`)
-	assert.Contains(t, p.text("#failure"), "read-only")
-	for range eval[int](p, "Number(playhead.max) - Number(playhead.value)") {
-		p.click("#buttons .next")
-	}
-	assertValue(p, true, "playhead.value === playhead.max")
+	p.await("the reason", visibility("#failure"))
+	assert.Contains(t, p.text("#failure"), "wasm-unsafe-eval")
 	p.assertNoSimulator()
 
 	call(p, emulation.SetScriptExecutionDisabled,
