@@ -2,6 +2,7 @@ package article
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"highwater/internal/base/markup"
@@ -19,8 +20,13 @@ func (f *Figure) exerciseMarkup() string {
 	case f.task != nil:
 		return f.taskMarkup()
 	case f.question != nil:
-		return fmt.Sprintf(`<fieldset data-highwater="ask"><legend><small>%s</small> %s</legend>%s`+
-			`<button type="button" hidden>%s</button></fieldset>`, f.say("exercise.predict"),
+		later := ""
+		if len(f.waits) > 0 && slices.Index(f.stops, f.waits[0]) < slices.Index(f.stops, f.hold) {
+			later = ` data-later=""` // hiding it from a script would move the page
+		}
+		return fmt.Sprintf(`<fieldset data-highwater="ask"%s><legend><small>%s</small> %s</legend>`+
+			`%s<button type="button" hidden>%s</button></fieldset>`, later,
+			f.say("exercise.predict"),
 			rich(f.question.Text), f.answersMarkup(), f.say("exercise.show"))
 	}
 	return ""
