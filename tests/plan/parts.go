@@ -53,6 +53,7 @@ var smallParts = map[string][]selection{
 	},
 	"chapter": {
 		{dir: chapterTests, byName: true},
+		{dir: "internal/desktop/figure", files: "book", byName: true},
 		{dir: "internal/publish/site", tests: "ReleasedAnchors"},
 	},
 	"chapters": {{dir: chapterTests}},
