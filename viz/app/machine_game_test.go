@@ -90,7 +90,7 @@ func TestTheOtherWorldReplaysTheAccidentWithoutTheLoss(t *testing.T) {
 func TestTheCardsSayWhenTheFixChangesNothing(t *testing.T) {
 	s := openMachine(t, "machine-acks")
 	perform(t, s, "machine world=2; move off on=b3; 10s")
-	assert.Equal(t, "same result", boardOf(s).Cards[1].Remark)
+	assert.Equal(t, "the same so far", boardOf(s).Cards[1].Remark)
 	perform(t, s, "move off on=b2; 10s")
 	assert.Empty(t, boardOf(s).Cards[1].Remark)
 	assert.True(t, s.goals()[1].Done, "the second dare counts before the first")
@@ -246,7 +246,7 @@ func TestAGamesPictureAgreesWithItsWorld(t *testing.T) {
 		{name: "a leader's short log", world: "2", want: "log end offset: 7",
 			moves: "3000ms_slow~b3_8000ms_off~b1_2000ms_on~b1_6500ms_slow~b1" +
 				"_12000ms_off~b2_3000ms_on~b2_500ms"},
-		{name: "two brokers off", world: "1", want: "does not wait", wrong: "enough",
+		{name: "two brokers off", world: "1", want: "goes on saying OK", wrong: "enough",
 			moves: "1000ms_off~b1_4000ms_off~b2_12000ms_on~b1_5000ms_off~b1_2000ms"},
 		{name: "two countdowns", world: "2", want: "offline fenced", wrong: "timeout.ms",
 			moves: "5000ms_slow~b3_2000ms_off~b2_1000ms_off~b3_1500ms"},

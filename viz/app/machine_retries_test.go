@@ -53,8 +53,7 @@ func recountBookmark(t *testing.T, c *recount, card machine.Card, link string) {
 	require.Equal(t, c.reread, numberIn(card.Harm.Text), link)
 	totals := strings.Split(card.Price.Text, ",")
 	require.Equal(t, c.appended, numberIn(totals[0]), link)
-	require.Equal(t, c.received, numberIn(totals[1]), link)
-	require.Equal(t, c.appended-c.committed, numberIn(totals[2]), link)
+	require.Equal(t, c.appended-c.committed, numberIn(totals[1]), link)
 }
 
 // isAbout reports whether a move on a message means a record, in a run that began at a time.

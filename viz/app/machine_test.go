@@ -271,7 +271,7 @@ func TestAReorderedRecordIsNotSaidToHaveComeBack(t *testing.T) {
 		perform(t, s, "100ms")
 	}
 	perform(t, s, "pause")
-	assert.Regexp(t, "out of order|too late", describedPicture(s, wideFigure))
+	assert.Regexp(t, "out of order|swapped", describedPicture(s, wideFigure))
 }
 
 func describedPicture(s *Session, width float32) string {

@@ -189,9 +189,6 @@ func (w writer) timeBar() machine.Bar {
 	harms := w.notes(w.shown, replay.Damaged, known)
 	for _, n := range harms[max(len(harms)-pinsMax, 0):] {
 		verb := markup.Plain(n.Result.In(string(w.lang)))
-		if n.Name != "" {
-			verb = w.say("damage.mark." + n.Name)
-		}
 		bar.Pins = append(bar.Pins, machine.Pin{At: share(n.At), Verb: verb, Harm: true})
 	}
 	return bar

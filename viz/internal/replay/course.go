@@ -28,7 +28,7 @@ type NoteKind int
 // The kinds of notes.
 const (
 	Met     NoteKind = iota // a dare, whose ID is the Name
-	Damaged                 // records; Name is the kind of damage
+	Damaged                 // the card tells a new harm
 	Judged                  // the harm on the card has become Name
 	Missed                  // a press could not be made
 	Made                    // a press has acted
@@ -39,7 +39,7 @@ type Note struct {
 	At   api.Span
 	Kind NoteKind
 	Name string
-	// Result is that of a dare, or the words of a harm that only the card knows.
+	// Result is that of a dare, or the words of a harm.
 	Result lesson.Say
 	// Press is the index of one that was made or missed, and Err the reason.
 	Press int
@@ -248,19 +248,17 @@ func (c *Course) note(n Note) {
 // observe notes what the latest step has brought.
 func (c *Course) observe() {
 	w, tl := c.player.World(), c.player.Timeline()
+	isNew := c.tone != subject.Bad
+	for _, d := range w.Damage() {
+		isNew = isNew || d.At > c.damaged
+		c.damaged = max(c.damaged, d.At)
+	}
 	if harm, _ := c.stop.Game.Card(w, tl, "en"); harm.Text != c.harm {
-		c.harm = harm.Text
+		c.harm, c.tone = harm.Text, harm.Tone
 		c.note(Note{Kind: Judged, Name: harm.Text})
-		if harm.Tone == subject.Bad && c.tone != subject.Bad && len(w.Damage()) == 0 {
+		if harm.Tone == subject.Bad && isNew {
 			russian, _ := c.stop.Game.Card(w, tl, "ru")
 			c.note(Note{Kind: Damaged, Result: lesson.Say{RU: russian.Text, EN: harm.Text}})
-		}
-		c.tone = harm.Tone
-	}
-	for _, d := range w.Damage() {
-		if d.At > c.damaged {
-			c.damaged = d.At
-			c.note(Note{Kind: Damaged, Name: string(d.Kind)})
 		}
 	}
 	for i := range c.stop.Tasks {

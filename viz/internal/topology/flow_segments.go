@@ -65,10 +65,23 @@ func (f *flow) drawSegments(k ui.Kit, l *shownLog) {
 			continue
 		}
 		if file != noFile {
-			f.drawSegment(k, l, file, span.Pad(apart, 0))
+			f.drawSegment(k, l, file, f.intoPiles(l, file, span).Pad(apart, 0))
 		}
 		span = draw.Box{}
 	}
+}
+
+// intoPiles extends a file to the middle of each pile that it shares with other files.
+func (f *flow) intoPiles(l *shownLog, file int, span draw.Box) draw.Box {
+	for _, c := range l.window.Cols {
+		if c.Single() || file < 0 || f.fileOf(l.log, c) != noFile {
+			continue
+		}
+		if l.log.SegmentIndex(c.From) == file || l.log.SegmentIndex(c.To-1) == file {
+			span = span.Join(draw.B(l.window.Left(c.From)+l.window.Pitch/2, span.Y, 1, span.H))
+		}
+	}
+	return span
 }
 
 func (f *flow) drawSegment(k ui.Kit, l *shownLog, index int, b draw.Box) {

@@ -177,7 +177,7 @@ func (f *flow) tagRecord(l *shownLog, offset int64, cell *logview.Cell, b draw.B
 	case cell.Marks&(logview.Wrong|logview.Duplicate) == logview.Wrong &&
 		slices.ContainsFunc(logrow.Damage(f.in, l.tp.Topic, l.tp.Partition), isReordered):
 		f.tag(cell, b, f.T.Gone.Edge, f.in.Say("damage.mark.reordered"),
-			f.in.Say("damage.mark.reordered-short"))
+			f.in.Say("flow.swapped"))
 	case f.damageWords(cell.Marks) != nil:
 		f.nameDamage(cell, b)
 	case slices.Contains(f.recognisedOffsets(), offset):

@@ -69,7 +69,7 @@ func columnsOf(singles, kept []int64) []strip.Column {
 // tellingOffsets lists those that a line may speak of, the most important first, and those that the
 // latest passes have removed. kept descends.
 func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64) {
-	var named []int64
+	var named, limits []int64
 	telling = slices.Concat(kept[:min(len(kept), 1)], f.activeOffsets(tp, kept))
 	for b := range f.World.AllBrokers() {
 		replica := b.Replica(tp.Topic, tp.Partition)
@@ -85,9 +85,13 @@ func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64
 		}
 		named = append(named, f.newestNamed(tp, replica.Log, kept)...)
 		removed = append(removed, pass.Offsets()...)
+		agreed := cluster.ReplicaOf(f.World, b.ID, tp.Topic, tp.Partition).Agreed
+		if agreed != nil && agreed.MTRO > 0 { // its line needs a column's edge
+			limits = append(limits, int64(agreed.MTRO)-1)
+		}
 	}
 	slices.Reverse(removed)
-	return append(telling, named...), removed
+	return slices.Concat(telling, named, limits), removed
 }
 
 // activeOffsets lists the newest of the active segment, if the picture shows how that fills.

@@ -15,10 +15,13 @@ func (f *flow) hasButtonsAboveLogs() bool {
 }
 
 // detour is where a message is on its way from a height to a cell, if it passes the brokers at
-// their right. It has a size there, and grows to that of the cell once it is level with it.
-func (f *flow) detour(fromY float32, to draw.Box, size draw.Pt, progress float32) draw.Box {
-	const turns = 0.8
-	x := min(f.hosts[0].Box.Right()+size.X/2, f.W-size.X/2)
+// their right. It is a small square there, behind some others, and grows to the cell's size once
+// it is level with that.
+func (f *flow) detour(fromY float32, to draw.Box, side float32, behind int,
+	progress float32) draw.Box {
+	const gathers, turns = 0.74, 0.8
+	x := min(f.hosts[0].Box.Right()+side/2, f.W-side/2)
 	y := draw.Lerp(fromY, to.Mid().Y, theme.Phase(progress, 0, turns))
-	return around(draw.P(x, y), size.X, size.Y).Lerp(to, theme.Phase(progress, turns, 1))
+	y -= float32(float32(behind) * side * (1 - theme.Phase(progress, gathers, turns)))
+	return around(draw.P(x, y), side, side).Lerp(to, theme.Phase(progress, turns, 1))
 }

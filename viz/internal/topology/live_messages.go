@@ -192,7 +192,7 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 	cell, at := f.in.Cell(l.tp.Topic, r), from.Lerp(to, progress)
 	if f.hasButtonsAboveLogs() {
 		const side = 22
-		at = f.detour(from.Mid().Y, to, draw.P(side, side), progress)
+		at = f.detour(from.Mid().Y, to, side, index, progress)
 	} else if m.Answer { // a copy is small on its way, so that it hides no log
 		const shrinks, quickly = 0.25, 6
 		share := shrinks * theme.Clamp(quickly*min(progress, 1-progress))
