@@ -17,21 +17,23 @@ import (
 	"highwater/viz/font"
 )
 
-func TestWheelAndScrollBarReachEveryLesson(t *testing.T) {
+func TestWheelAndScrollBarReachTheWholeContents(t *testing.T) {
 	u := launch(t, Options{})
-	u.click(u.say("desktop.more"))
+	u.click("Contents")
 	seen := ""
-	for range 16 {
+	for range 30 {
 		seen += u.text()
 		u.Wheel(700, 500, 0, 120, false)
 	}
-	for _, l := range u.session.Status().Lessons {
-		assert.Contains(t, seen, l.Title)
-		assert.Contains(t, seen, l.Part)
+	sections := builtinBook().Sections
+	for _, s := range sections {
+		require.True(t, !s.HasFigure || strings.Contains(seen, s.Title.EN), s.Title.EN)
 	}
-	assert.NotContains(t, u.text(), "Open a Kafka directory")
+	assert.NotContains(t, u.text(), sections[0].Title.EN)
 	u.drag(u.find("@dialog/scroll").Mid(), draw.P(0, 0))
-	u.click("Open the sandbox")
+	assert.Contains(t, u.text(), sections[0].Title.EN)
+	u.press("Escape")
+	u.click(u.say("desktop.more"), "Open the sandbox")
 	assert.Equal(t, "sandbox", u.session.Status().Lesson)
 	u.press("Space")
 	assert.False(t, u.Idle())
@@ -40,19 +42,14 @@ func TestWheelAndScrollBarReachEveryLesson(t *testing.T) {
 	assert.Same(t, u.look(), u.look(), "an idle window is not redrawn")
 }
 
-func TestLessonListOpensAtTheCurrentLessonAndSearches(t *testing.T) {
+func TestTheContentsSearchFromALesson(t *testing.T) {
 	u := launch(t, Options{Lesson: "lost-response"})
-	next := u.session.Status().After
-	u.click("Menu", "Lessons…", next.Title)
-	assert.Equal(t, next.ID, u.session.Status().Lesson)
-	u.press("KeyL", "ArrowUp", "Enter")
-	assert.Equal(t, "lost-response", u.session.Status().Lesson)
-	u.press("KeyL")
+	u.click("Menu", "Contents…")
 	u.enter("zzzz")
-	assert.Contains(t, u.text(), "No lessons found")
+	assert.Contains(t, u.text(), "Nothing was found")
 	u.press("Control+KeyA")
 	u.enter("удалённый ключ вернулся")
-	assert.Equal(t, "deleted-comes-back", u.session.Status().Lesson)
+	assert.Equal(t, "compaction-bug", u.book.page.chapter.ID)
 }
 
 func TestSearchOpensAScenario(t *testing.T) {

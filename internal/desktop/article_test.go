@@ -58,7 +58,7 @@ func TestAnArticleReloadsWithItsLessonFile(t *testing.T) {
 	lesson := filepath.Join(filepath.Dir(u.book.page.path), "own.lesson")
 	require.NoError(t, os.WriteFile(lesson, []byte(fileText(t, russianLesson)), 0o600))
 	u.poll(time.Now())
-	u.click("More", "Open the lesson")
+	u.click("More", "Step by step")
 	assert.Equal(t, "orders", u.session.Status().Lesson)
 }
 

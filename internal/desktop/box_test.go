@@ -32,9 +32,13 @@ func TestTheBoxAnswersEachKindAndStoresNoPastedText(t *testing.T) {
 			assert.Empty(t, draw.Check(u.look()), "%s, %v", kind, u.size)
 		}
 		u.click("@form/scene")
-		require.Equal(t, lessonScreen, u.screen, kind)
 		require.Nil(t, u.dialog, kind)
-		u.click("Back to the answer")
+		if u.screen == pageScreen { // its scene has none of the reader's values
+			u.click("← Back")
+		} else {
+			u.click("Back to the answer")
+		}
+		require.Equal(t, answerScreen, u.screen, kind)
 		u.press("Control+KeyC", "Escape")
 		u.save()
 		assert.NotContains(t, fileText(t, settings)+u.os.terminal+u.os.clipboard, "secret", kind)
@@ -42,7 +46,7 @@ func TestTheBoxAnswersEachKindAndStoresNoPastedText(t *testing.T) {
 	u.pasteText("why are there duplicates on secret?")
 	assert.Contains(t, u.text(), "Taken for a question")
 	u.press("Enter")
-	require.Equal(t, lessonScreen, u.screen)
+	require.Equal(t, pageScreen, u.screen)
 	u.save()
 	assert.NotContains(t, fileText(t, settings), "secret")
 }

@@ -158,13 +158,13 @@ func TestTheLastStopDropsNothing(t *testing.T) {
 			status := u.session.Status()
 			caption := strings.TrimSuffix(status.Caption, status.Headline)
 			views := u.readColumn()
-			for _, text := range []string{caption, status.Headline, status.Takeaway} {
+			for _, text := range []string{caption, status.Headline} {
 				assert.True(t, slices.ContainsFunc(views,
 					func(view string) bool { return strings.Contains(view, plainWords(text)) }),
 					"%s at %v: %s", lang, size, text)
 			}
 			u.tabTo(status.Goals[0].HintLabel)
-			u.tabTo(status.Route.Next.Line)
+			u.tabTo(status.Advice.Label)
 			assert.Empty(t, draw.Check(u.look()), "%s at %v", lang, size)
 		}
 	}
@@ -173,10 +173,12 @@ func TestTheLastStopDropsNothing(t *testing.T) {
 func TestTheColumnScrollsByItsBarAndStartsEachStopAtTheTop(t *testing.T) {
 	u := launch(t, Options{Lesson: "deleted-comes-back", At: "free", Lang: "en"})
 	u.size = draw.P(760, 460)
-	assert.NotContains(t, u.text(), "Next lesson")
+	u.click("Hint")
+	u.size = draw.P(390, 600)
+	assert.NotContains(t, u.text(), "In production")
 	bar := u.find("Scroll bar")
 	u.drag(draw.P(bar.Mid().X, bar.Y+1), draw.P(bar.Mid().X, bar.Bottom()))
-	assert.Contains(t, u.text(), "Next lesson")
+	assert.Contains(t, u.text(), "In production")
 	assert.NotContains(t, u.text(), "Stop 9 of 9")
 	u.press("PageUp")
 	assert.Contains(t, u.text(), "Stop 8 of 9")

@@ -34,20 +34,25 @@ func (c *column) terms(terms []app.Term) {
 
 func (a *App) showGlossary() {
 	terms := a.session.Glossary()
+	var ways [][]card
+	for _, term := range terms {
+		ways = append(ways, a.termSection(term))
+	}
 	a.setDialog(&dialog{title: a.say("front.terms"), body: func(c *column) {
-		for i, term := range terms {
+		for i := range terms {
 			c.terms(terms[i : i+1])
-			c.termSection(term)
+			c.cards("term", c.width, ways[i])
 		}
 	}})
 }
 
-// termSection leads to where the book explains a term.
-func (c *column) termSection(term app.Term) {
-	if s := builtinIndex().Explains(term.ID); s != nil {
-		c.cards("term", c.width,
-			[]card{{title: s.Title.In(string(c.lang())) + " →", open: c.sectionOpener(s)}})
+// termSection leads to where the book explains a term, if it does.
+func (a *App) termSection(term app.Term) []card {
+	s := builtinBook().Explains(a.texts, term.ID)
+	if s == nil {
+		return nil
 	}
+	return []card{{title: s.Title.In(string(a.lang())) + " →", open: a.sectionOpener(s)}}
 }
 
 func (a *App) showDifferences() {

@@ -16,7 +16,7 @@ import (
 
 // followInPage does what a link or a term of the text says. Its words stand in a box.
 func (a *App) followInPage(p *page, l *article.Link, words draw.Box) {
-	const noteHeight = 220
+	const noteHeight = 290
 	_, isTerm := a.linkedTerm(l.Address)
 	anchor, isAnchor := strings.CutPrefix(l.Address, "#")
 	switch {
@@ -173,12 +173,13 @@ func (a *App) showTerm(id string) {
 		a.showGlossary()
 		return
 	}
+	way := a.termSection(term)
 	a.setDialog(&dialog{title: term.Name, submit: a.closeDialog, body: func(c *column) {
 		if c.dialog.isMenu() {
 			c.rich(term.Name, c.kit.T.Words(lineSize).Bold())
 		}
 		c.rich(term.Definition, c.kit.T.Words(lineSize))
-		c.termSection(term)
+		c.cards("term", c.width, way)
 		c.buttons(action{label: c.say("front.terms"), run: c.showGlossary})
 	}})
 }

@@ -65,7 +65,7 @@ func TestAHandleShowsTheThresholdThatItCrossesAndPlaysWhenLetGo(t *testing.T) {
 	assert.Contains(t, u.text(), "25 h")
 	u.Pointer(rail.X+1, rail.Mid().Y, app.PointerUp)
 	assert.True(t, u.player(0).Report.Playing)
-	assert.Equal(t, "first-pass", u.player(0).Report.Stop)
+	assert.Equal(t, "forgotten", u.player(0).Report.Stop)
 }
 
 func TestTabReachesAMoveThatIsNotDrawnYet(t *testing.T) {

@@ -143,9 +143,9 @@ func TestAMachineByKeyboardAlone(t *testing.T) {
 	before := machine.Report.Offer.Machine.State
 	u.tabToPage("shop: + alice")
 	u.press("Enter")
-	u.tabToPage("Wait a day")
+	u.tabToPage("Wait 3 days")
 	u.press("Space")
-	assert.Contains(t, machine.Report.Offer.Machine.State, "2 records of alice")
+	assert.Regexp(t, "moves=.*alice.*wait", machine.Report.Link)
 	u.tabToPage("Start again")
 	u.press("Enter")
 	assert.Equal(t, before, machine.Report.Offer.Machine.State)
@@ -186,11 +186,11 @@ func TestPointingAtATermOrItsObjectLightsBoth(t *testing.T) {
 
 func TestBackReturnsFromALinkToTheSamePlace(t *testing.T) {
 	u := openChapter(t, "en/articles/replication/")
-	u.scrollTo("repair its log")
+	u.scrollTo("More")
 	page, before := u.book.page, u.text()
-	u.click("repair its log")
-	assert.Equal(t, "recovery", u.session.Status().Lesson)
-	u.click("← Back")
+	u.click("More", "Step by step")
+	assert.Equal(t, lessonScreen, u.screen)
+	u.click("← Back to the text")
 	assert.Equal(t, before, u.text())
 
 	u.click("Storage")
@@ -205,7 +205,7 @@ func TestBackReturnsFromALinkToTheSamePlace(t *testing.T) {
 
 func TestALessonLeadsToItsChapterAndBack(t *testing.T) {
 	u := launch(t, Options{Lang: "en", Lesson: "retention"})
-	u.click("@place", "Retention deletes whole files")
+	u.click("← Back to the text")
 	u.press("Control+KeyC")
 	assert.Equal(t, defaultSite+"en/articles/storage/#retention-deletes-whole-files",
 		u.os.clipboard)

@@ -109,7 +109,9 @@ func TestAReaderSeesFewControls(t *testing.T) {
 			}
 			for size, limit := range limits {
 				u.size = size
-				controls := u.visibleControls()
+				controls := slices.DeleteFunc(u.visibleControls(), func(line string) bool {
+					return line == "@toolbar/back" || strings.HasPrefix(line, "move ") // the book's
+				})
 				assert.LessOrEqual(t, len(controls), limit, "%s/%s %v: %q", l.ID, stop.ID, size,
 					controls)
 				assert.Subset(t, controls, []string{"prev", "next", "seek", "experiment on",

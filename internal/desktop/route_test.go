@@ -26,7 +26,9 @@ func TestEverySceneAndAsideIsFoundByItsHeading(t *testing.T) {
 		for _, lang := range languages {
 			found, _ := builtinIndex().Search(s.Title.In(lang))
 			assert.True(t, !s.HasFigure || slices.ContainsFunc(found[:min(len(found), 2)],
-				func(p lessonsearch.Place) bool { return p.Section == s }), s.Title.In(lang))
+				func(p lessonsearch.Place) bool {
+					return p.Section != nil && p.Section.Title == s.Title
+				}), s.Title.In(lang))
 		}
 	}
 }
@@ -39,7 +41,7 @@ func TestAQuestionTheContentsAndATermLeadIntoTheBook(t *testing.T) {
 	u.click(builtinBook().Sections[0].Title.EN)
 	assert.Equal(t, "basics", u.book.page.chapter.ID)
 	u.showTerm("isr")
-	u.click(builtinIndex().Explains("isr").Title.EN + " →")
+	u.click(builtinBook().Explains(u.texts, "isr").Title.EN + " →")
 	assert.Equal(t, "replication", u.book.page.chapter.ID)
 }
 

@@ -2,6 +2,9 @@ package lessonsearch
 
 import (
 	"cmp"
+	"regexp"
+	"slices"
+	"strings"
 
 	"highwater/core/lesson"
 	"highwater/internal/base/rank"
@@ -23,7 +26,7 @@ type Section struct {
 	Paragraphs    []lesson.Say
 	// Answer is the paragraph after its figure, or else its first.
 	Answer lesson.Say
-	// Terms are the words that it introduces, in emphasis.
+	// Terms are the words that it introduces in emphasis, one to a line.
 	Terms              lesson.Say
 	IsAside, HasFigure bool
 }
@@ -61,7 +64,7 @@ func (x *Index) addSections(sections []*Section) map[*Section]int {
 		heads[s] = len(x.Places)
 		x.addPlace(Place{Section: s, Summary: s.Answer}, heads[s])
 		x.addHeading(rank.TitleWeight, s.Title)
-		x.addHeading(rank.SubjectWeight, s.Terms)
+		x.addHeading(rank.QuestionWeight, s.Terms)
 		for _, paragraph := range s.Paragraphs {
 			x.addPlace(Place{Section: s, Summary: paragraph}, heads[s])
 			x.addTexts(proseWeight, paragraph)
@@ -102,12 +105,21 @@ func (x *Index) bookFirst(place int) (percent int) {
 	return fullPercent
 }
 
-// Explains returns the best section with a figure for a term, or nil.
-func (x *Index) Explains(term string) *Section {
-	places, _ := x.Search(term)
-	for _, p := range places {
-		if p.Section != nil && p.Section.HasFigure {
-			return p.Section
+// Explains returns the first section that introduces a term of the glossary, or else has it in its
+// title, or else mentions it. It may be nil.
+func (b Book) Explains(texts *i18n.Texts, id string) *Section {
+	name, _, _ := strings.Cut(texts.Say(i18n.EN, "term."+id), ":")
+	short, long, _ := strings.Cut(strings.TrimSuffix(name, ")"), " (")
+	term := "(?i:" + regexp.QuoteMeta(short) + "|" + regexp.QuoteMeta(cmp.Or(long, short)) + ")s?"
+	whole, word := regexp.MustCompile("(?m)^"+term+"$"), regexp.MustCompile(`\b`+term+`\b`)
+	mentions := func(text lesson.Say) bool { return word.MatchString(text.EN) }
+	for _, fits := range []func(*Section) bool{
+		func(s *Section) bool { return whole.MatchString(s.Terms.EN) },
+		func(s *Section) bool { return mentions(s.Title) },
+		func(s *Section) bool { return s.HasFigure && slices.ContainsFunc(s.Paragraphs, mentions) },
+	} {
+		if i := slices.IndexFunc(b.Sections, fits); i >= 0 {
+			return b.Sections[i]
 		}
 	}
 	return nil

@@ -47,10 +47,12 @@ func leaves(blocks []Block) (list []Block) {
 func emphasised(spans []Span) (words string) {
 	for _, span := range spans {
 		if span.Emphasis {
-			words += span.Text + " "
+			words += span.Text
+		} else {
+			words += "\n"
 		}
 	}
-	return words
+	return words + "\n"
 }
 
 func (r *bookReader) readChapter(chapter string, english, russian *Document) error {

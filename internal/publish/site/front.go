@@ -111,14 +111,13 @@ func (s site) addAccuracy(t *template.Template, base sheet) error {
 func (s site) addGlossary(t *template.Template, base sheet) error {
 	p, name := sidePage(base, "glossary"), base.Lang+"/glossary/index.html"
 	return base.schedule.add(s, func(s site) error {
-		index, indexErr := base.index()
 		entries, err := base.glossary()
-		if err := errors.Join(indexErr, err); err != nil {
+		if err != nil {
 			return err
 		}
 		for _, e := range entries {
 			p.Terms = append(p.Terms, term{ID: e.ID, Name: rich(e.Name), Means: rich(e.Definition),
-				Section: index.Explains(e.ID)})
+				Section: base.guide.book.Explains(base.texts, e.ID)})
 		}
 		return s.render(t, p, name)
 	}, name)
