@@ -15,9 +15,12 @@ import (
 // records, so a stop has to ask for it.
 func (s *shot) showsCodecs() bool { return s.asks("codecs") }
 
-// largestSegment is the size that fills a row when codecs are compared.
+// largestSegment is the size that fills a row when codecs are compared. Each value of a
+// control has its own scale, because its data may be a hundred times smaller.
 func (s *shot) largestSegment() (size int64) {
-	for _, l := range append(logsOf(s.layout.stops), s.after) {
+	own := slices.DeleteFunc(slices.Clone(s.layout.stops),
+		func(stop *shot) bool { return stop.in.Overview != s.in.Overview })
+	for _, l := range append(logsOf(own), s.after) {
 		for i := range l.Segments {
 			size = max(size, int64(l.Segments[i].Size))
 		}

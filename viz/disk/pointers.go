@@ -15,11 +15,20 @@ func (s *shot) pointers() []logrow.Reader {
 	if !s.draws("positions") {
 		return nil
 	}
-	return slices.DeleteFunc(s.allPointers(), func(p logrow.Reader) bool {
+	list := slices.DeleteFunc(s.allPointers(), func(p logrow.Reader) bool {
 		if !p.Committed() {
 			return !s.followsClient(s.in.After.Name(p.Client))
 		}
 		return !s.followsClient(p.Group)
+	})
+	if logrow.FollowsAll(s.in) {
+		return list
+	}
+	// Two kinds of pointer would need a legend, so a member's position stands for its group.
+	return slices.DeleteFunc(slices.Clone(list), func(p logrow.Reader) bool {
+		return p.Committed() && slices.ContainsFunc(list, func(member logrow.Reader) bool {
+			return !member.Committed() && member.Group == p.Group
+		})
 	})
 }
 

@@ -170,7 +170,12 @@ func (t roundTrips) drawRow(requests []*requestlog.Request, b draw.Box) {
 		leader := t.in.Say("stage.broker", "n", cluster.Number(requests[0].Broker))
 		head := draw.B(title.X, top-tripLine/2+2, tripHeadWidth-9, tripLine-4)
 		view.Whole(t.Kit, head, words, t.in.Say("requests.producer"))
-		view.Whole(t.Kit, head.Shift(0, bottom-top), words, leader)
+		head = head.Shift(0, bottom-top)
+		if bottom-top >= 2*tripLine { // there is room to say what the bars mean
+			view.Whole(t.Kit, head, words.In(t.T.Wait.Edge), t.in.Say("requests.busy"))
+			head = head.Shift(0, -head.H)
+		}
+		view.Whole(t.Kit, head, words, leader)
 	}
 	limit := cluster.Producer(t.in.Cue.End, requests[0].Client).Client.Config.MaxInFlight
 	left, right := title.CutLeft(title.W*0.45, 0)
