@@ -28,6 +28,7 @@ const (
 type thread struct {
 	source     api.NodeID
 	partitions []string
+	runs       bool
 }
 
 // pool is the threads of one mirror.
@@ -41,14 +42,20 @@ func (s *scene) pools(most int) (list []pool, others int) {
 	w, leader := s.in.After, s.lanes[s.link.To].Node
 	all := w.Broker(leader).MirrorFetchers()
 	for _, stop := range s.in.Stops() { // a thread that is stopped keeps its place
-		if len(all) == 0 && s.link.To < cluster.Clusters(stop.After) {
-			all = stop.After.Broker(leader).MirrorFetchers()
+		if s.link.To >= cluster.Clusters(stop.After) {
+			continue
+		}
+		if there := stop.After.Broker(leader).MirrorFetchers(); len(there) > len(all) {
+			all = there
 		}
 	}
 	shown := min(most, len(all))
 	for _, replicas := range all[:shown] {
 		of := replicas[0].Mirror
 		t := thread{source: of.Source}
+		for _, running := range s.told().Broker(leader).MirrorFetchers() {
+			t.runs = t.runs || running[0].Mirror.Of == of.Of
+		}
 		for _, r := range replicas {
 			t.partitions = append(t.partitions, w.PartName(r.Topic, r.Part))
 		}
@@ -143,7 +150,6 @@ func (s *scene) components(b draw.Box) {
 
 // threads draws what a destination broker runs, in cards of a height, each beside its peer.
 func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
-	fetches := len(s.told().Broker(s.lanes[s.link.To].Node).MirrorFetchers()) > 0
 	sources := map[api.NodeID]draw.Box{}
 	for _, pool := range p.pools {
 		var frame draw.Box
@@ -154,7 +160,7 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 		for _, t := range pool.threads {
 			tint, job := s.white(s.T.Flight), strings.Join(t.partitions, ", ")
 			names := nameFetcher
-			if !fetches {
+			if !t.runs {
 				names += " " + subject.NameStopped
 				tint, job = s.T.Plain, s.in.Say("clients.stopped")
 			}
@@ -165,7 +171,7 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 					s.in.Say("stage.broker", "n", int(t.source.Local())),
 					s.in.Say("mirror.of-cluster", "n", cluster.Letter(t.source.Cluster())))
 			}
-			if fetches {
+			if t.runs {
 				s.elbow(sources[t.source], row, (peers.Right()+free.X-framePadding)/2)
 			}
 			row.Y += card + framePadding

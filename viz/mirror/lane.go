@@ -113,7 +113,9 @@ func (s *scene) listLogs() {
 		l.relay, l.source = r, &s.lanes[r.From]
 		l.family, l.shift = l.source.family, l.source.After.LogStart
 		for _, copied := range l.runs {
-			if copied.sourceOffset >= 0 && !l.source.isCompacted() { // it closes the gaps
+			// A copy closes its source's gaps. In a scene, one that has outgrown it stays in place.
+			outgrown := copied.sourceOffset < copied.From && !s.isLive()
+			if copied.sourceOffset >= 0 && !l.source.isCompacted() && !outgrown {
 				l.shift = copied.sourceOffset - copied.From
 			}
 		}

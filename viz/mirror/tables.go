@@ -47,7 +47,7 @@ func (s *scene) metadataValue(b draw.Box, words draw.Words, row []string, column
 	s.Group(draw.Group{ID: label, Role: draw.RoleNote, Say: label + " " + value, Box: b,
 		Names: subject.PartPrefix + "metadata"}, func() {
 		s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Card).Round(sitePadding)) })
-		s.wrapped(b, words.At(draw.Middle), value)
+		s.wrapped(b.Pad(logMargin, 0), words.At(draw.Middle), value)
 		if value != was && !s.in.Reduced {
 			logview.Flash(s.Kit, b, s.play.T)
 		}
@@ -70,7 +70,8 @@ func (s *scene) metadataRows(w *cluster.World) (rows [][]string) {
 		}
 		return strings.Join(names, ", ")
 	})
-	if end := cluster.TopicIn(s.in.AtStop().After, s.link.From, s.topic); end != nil {
+	stops := s.in.Stops() // a config has its row before it is set
+	if end := cluster.TopicIn(stops[len(stops)-1].After, s.link.From, s.topic); end != nil {
 		for _, setting := range end.Settings[max(len(end.Settings)-2, 0):] {
 			add(setting.Key, func(in int) string { return s.override(w, in, setting.Key) })
 		}

@@ -55,7 +55,9 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	} else if b.seat == &b.seats[0] && explainsAfter {
 		b.write(after, b.words.T.Flight.Edge, pointing)
 	}
-	if holds && offset >= int64(r.limit(b.lead().agreed)) {
+	if b.isUntold(l, r) {
+		b.drawUntold(r, after)
+	} else if holds && offset >= int64(r.limit(b.lead().agreed)) {
 		logview.Note(b.words, "holds "+r.limitName, after, func() {
 			view.Whole(b.words, after, b.T.Words(theme.Body).Bold().In(b.words.T.Wait.Edge),
 				b.in.Say("replicas.holds", "name", r.limitName))

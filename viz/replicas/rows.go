@@ -162,7 +162,8 @@ func (n *needs) gapParts() []planner.Row {
 	if cut || n.anyStop(func(s *scene) bool { return s.in.Cue.Parts.Wants(partFetches) }) {
 		priority = keepNamedFetches
 	}
-	noted := n.in.Scene != nil && n.anyStop((*scene).hasNoteAtRecord)
+	noted := n.in.Scene != nil &&
+		(n.anyStop((*scene).hasNoteAtRecord) || n.anyStop((*scene).hasLateAnnouncement))
 	return []planner.Row{
 		{Name: partFetches, Size: sizeIf(wired, wire), Priority: priority, Named: cut},
 		{Name: partRemovalTimer, Size: sizeIf(n.anyStop((*scene).hasCountdown), countdown),

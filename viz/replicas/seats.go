@@ -84,7 +84,7 @@ func alike(stops []*scene, a, b api.NodeID) bool {
 	return true
 }
 
-// reportsDiffer reports whether the picture has two different reports of two replicas.
+// reportsDiffer reports whether the picture has different reports or limits of two replicas.
 func (s *scene) reportsDiffer(a, b api.NodeID) bool {
 	if !s.hasReports() || s.lead() == nil {
 		return false
@@ -92,7 +92,8 @@ func (s *scene) reportsDiffer(a, b api.NodeID) bool {
 	first, _ := s.reportOf(s.lead(), a)
 	second, _ := s.reportOf(s.lead(), b)
 	x, y := s.roundShown().report(first), s.roundShown().report(second)
-	return x != y && min(x, y) > coordinate.Unset
+	untold := func(id api.NodeID) bool { return s.isUntold(&s.lanes[s.laneAt(id)], s.roundShown()) }
+	return x != y && min(x, y) > coordinate.Unset || untold(a) != untold(b)
 }
 
 // seatOf is nil for a broker that is not on stage.

@@ -1,0 +1,74 @@
+package replicas
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/coordinate"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+)
+
+// isUntold reports whether the picture of a round has a running replica without the leader's limit.
+func (s *scene) isUntold(l *lane, r round) bool {
+	return s.hasReports() && s.lead() != nil && l.agreed != nil && l.state != down &&
+		max(r.limit(l.settled()), 0) < r.limit(s.lead().settled())
+}
+
+// drawUntold says why the limit's pole is dashed, on the side of it where a row has more room.
+func (b *broker) drawUntold(r round, row draw.Box) {
+	limit := r.limit(b.lead().settled())
+	pole, _ := b.way(limit, limit, 1)
+	if pole > row.X {
+		before, after := row.CutLeft(min(pole-row.X, row.W), sideGap)
+		if row = after; before.W > after.W {
+			row = before.Pad(sideGap, 0)
+		}
+	}
+	logview.Note(b.words, "untold "+r.limitName, row, func() {
+		b.write(row, b.words.T.State.Edge, b.in.Say("round.untold", "name", r.limitName))
+	})
+}
+
+// lateAnnouncement finds one that the network holds back from a replica. Without one, from is 0.
+func (s *scene) lateAnnouncement(w *cluster.World, l *lane) (from api.NodeID,
+	limit coordinate.Bound) {
+	const lateAfter = 10 * api.Second
+	for _, m := range w.Net.Messages {
+		q, ok := m.Request.Body.(*api.AnnounceRemovableOffsetsRequest)
+		if !ok || m.Answer || m.To != l.Node || api.Span(m.Due-m.Sent) < lateAfter ||
+			q.TP != (api.TP{Topic: s.topic, Partition: s.part}) {
+			continue
+		}
+		if s.roundShown().markers {
+			return m.From, coordinate.Bound(q.MXRO)
+		}
+		return m.From, coordinate.Bound(q.MTRO)
+	}
+	return 0, coordinate.Unset
+}
+
+func (s *scene) hasLateAnnouncement() bool {
+	return s.hasReports() && slices.ContainsFunc(s.lanes, func(l lane) bool {
+		from, _ := s.lateAnnouncement(s.in.After, &l)
+		return from != 0
+	})
+}
+
+// drawLateAnnouncement draws one above its replica: while it waits, and once it has come in vain.
+func (s *scene) drawLateAnnouncement(l *lane, r round, seat draw.Box) {
+	key, badge := "round.delayed", logview.Marker{ID: "announcement", Tint: s.T.Wait, Hollow: true}
+	from, limit := s.lateAnnouncement(s.in.Current(), l)
+	if from == 0 {
+		from, limit = s.lateAnnouncement(cmp.Or(s.in.Cue.Start, s.in.After), l)
+		if from == 0 || limit >= r.limit(l.settled()) {
+			return
+		}
+		key, badge.Tint, badge.Hollow = "round.outdated", s.T.Gone, false
+	}
+	badge.Label = s.in.Say(key, "name", r.limitName, "n", boundText(limit),
+		"broker", int(from.Local()))
+	badge.Badge(s.Kit, draw.P(seat.X+sideGap+badge.Width(s.T)/2, seat.Y-s.Gap/2))
+}
