@@ -70,7 +70,7 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 			[]int64{5, 3, 43}},
 		{"tiers/fetched", "latency=600ms", "remote-read:billing remote-wait:billing",
 			100 * api.Millisecond, []int64{6, 5}},
-		{"when-it-fails/waits", "outage=1h", "offline:b1 retries", api.Minute, []int64{60, 46}},
+		{"when-it-fails/verdict", "outage=1h", "offline:b1 retries", api.Minute, []int64{60, 46}},
 		// Both begin as a burst of 2 s ends, but segment.ms counts from its first timestamp.
 		{"rolling/closed", "type=CreateTime", "segment roll", api.Minute, []int64{300, 29}},
 		{"migration/read", "patience=1m", "cutover mirroring offset-sync", api.Second,
@@ -95,8 +95,8 @@ func TestAMarkerIsToldFromATombstone(t *testing.T) {
 
 func TestAnUnreachedLimitEndsWhereALongerRunReachesIt(t *testing.T) {
 	for _, c := range []struct{ place, item, short, long string }{
-		{"when-it-fails/waits", "retries", "outage=5m", "outage=2h"},
-		{"when-it-fails/waits", "retries", "outage=45m", "outage=2h"},
+		{"when-it-fails/verdict", "retries", "outage=5m", "outage=2h"},
+		{"when-it-fails/verdict", "retries", "outage=45m", "outage=2h"},
 		{"in-sync-is-safe/caught", "fencing:b3", "pause=1s", "pause=30s"},
 		{"consumer-groups/reread", "auto-commit:billing-2", "uptime=0s", "uptime=5s"},
 		{"migration/read", "mirroring", "patience=1ms", "patience=1m"},
