@@ -31,8 +31,11 @@ func picture(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	}
 	start.shiftRest(k.Frame, st.Shift)
 	in.Room.Crowded = callout.Draw(k, in.Callouts, st.callouts).Crowded
-	if callout.DrawMoves(k, in.Moves, st.callouts) > 0 {
-		in.Room.Crowded = true
+	beforeMoves := lengthsOf(k.Frame)
+	if cost := callout.DrawMoves(k, in.Moves, st.callouts); in.Bare || in.Machine != nil {
+		in.Room.Crowded = in.Room.Crowded || cost > 0
+	} else if callout.Covers(cost) { // a lesson's page also has Next
+		beforeMoves.rewind(k.Frame)
 	}
 	in.Report(st.rows.Shortage)
 	if footOf(in, area.W, area.H).lacksTime {

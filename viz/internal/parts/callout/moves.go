@@ -32,6 +32,9 @@ func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) (cost float32) {
 	return cost
 }
 
+// Covers reports whether a cost of DrawMoves means that a button has found no free place.
+func Covers(cost float32) bool { return cost >= missing }
+
 // small is the size up to which an object is ringed, and its buttons stand beside it.
 const small = 48
 
