@@ -111,11 +111,12 @@ func (b Book) Explains(texts *i18n.Texts, id string) *Section {
 	name, _, _ := strings.Cut(texts.Say(i18n.EN, "term."+id), ":")
 	short, long, _ := strings.Cut(strings.TrimSuffix(name, ")"), " (")
 	term := "(?i:" + regexp.QuoteMeta(short) + "|" + regexp.QuoteMeta(cmp.Or(long, short)) + ")s?"
+	term = strings.NewReplacer(" ", `\pZ`, "\u00a0", `\pZ`).Replace(term)
 	whole, word := regexp.MustCompile("(?m)^"+term+"$"), regexp.MustCompile(`\b`+term+`\b`)
 	mentions := func(text lesson.Say) bool { return word.MatchString(text.EN) }
 	for _, fits := range []func(*Section) bool{
-		func(s *Section) bool { return whole.MatchString(s.Terms.EN) },
-		func(s *Section) bool { return mentions(s.Title) },
+		func(s *Section) bool { return s.HasFigure && whole.MatchString(s.Terms.EN) },
+		func(s *Section) bool { return !s.IsAside && mentions(s.Title) },
 		func(s *Section) bool { return s.HasFigure && slices.ContainsFunc(s.Paragraphs, mentions) },
 	} {
 		if i := slices.IndexFunc(b.Sections, fits); i >= 0 {
