@@ -72,7 +72,8 @@ func (a *App) drawStart(b draw.Box) {
 		c.heading(a.say("front.odd"))
 		c.boxField()
 		c.y += startGap
-		c.cards("more", chapterCardWidth, []card{{title: a.say("page.contents"), open: a.showContents},
+		c.cards("more", chapterCardWidth, []card{
+			{title: a.say("page.contents"), open: a.showContents},
 			{title: a.say("desktop.more"), open: a.showMore}})
 	})
 }

@@ -63,8 +63,8 @@ const timeStop = `{
 	}, 20);
 }`
 
-// BenchmarkSlow4G opens links on a phone with an empty cache. It needs two like hosts that compress,
-// with sites that are already built.
+// BenchmarkSlow4G opens links on a phone with an empty cache. It needs two like hosts that
+// compress, with sites that are already built.
 func BenchmarkSlow4G(b *testing.B) {
 	eachSite(b, func(b *testing.B, site string) {
 		for _, route := range course.Builtin().Chapters() {

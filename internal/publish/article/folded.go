@@ -64,7 +64,8 @@ func (d *Document) asideEdits() (edits []edit) {
 		opening := edit{start: d.lineStarts[line-1]}
 		opening.stop = opening.start + len(bytes.TrimRight(d.line(line), "\r\n"))
 		if d.images != "" {
-			opening.text = strings.Repeat("#", heading.Level) + " " + string(n.Lines().Value(d.body))
+			opening.text = strings.Repeat("#", heading.Level) + " " +
+				string(n.Lines().Value(d.body))
 			edits = append(edits, opening)
 			continue
 		}

@@ -9,7 +9,8 @@ import (
 
 const (
 	asideHeading = "### Why `one`? {#why .folded}\n"
-	withAsides   = "# Title\n\n" + twoCopies + "\n" + asideHeading + "[It](#object=b1) is alone.\n\n" +
+	withAsides   = "# Title\n\n" + twoCopies + "\n" + asideHeading +
+		"[It](#object=b1) is alone.\n\n" +
 		oneBroker + "### And? {#and .folded}\nNo.\n## Next\n\n[Two](#object=b2)\n"
 )
 
