@@ -163,3 +163,8 @@ func TestAMistakeInAnOrderOrAResendIsNamed(t *testing.T) {
 		assert.ErrorContains(t, s.Do(command), want, command)
 	}
 }
+
+func TestALowWindowKeepsAMachinesMoves(t *testing.T) {
+	s := open(t, Options{Start: "machine-retries", Lang: "en"})
+	assert.Contains(t, drawnWords(s.Frame(760, 460)), "Lose a response")
+}

@@ -22,7 +22,9 @@ func footOf(in *view.Input, width, stageHeight float32) foot {
 	f := foot{width: width, buttons: taskHeight(in, draw.B(0, 0, width, stageHeight))}
 	if in.Machine != nil {
 		f.panel = in.Machine.Height(in.Theme, width)
-		if board := in.Machine.Board; board != nil {
+		const bothFrom = 280 // a lower stage has room only for the moves
+		if board := in.Machine.Board; board != nil &&
+			(in.Bare || f.panel == 0 || stageHeight >= bothFrom) {
 			f.board = board.Height(draw.P(width, stageHeight))
 		}
 	}

@@ -176,3 +176,8 @@ func BenchmarkRecord(b *testing.B) {
 		b.ReportMetric(float64(len(parse(b, scripts[first]).Frames)), "frames")
 	}
 }
+
+func TestARecordingEndsAtItsLimit(t *testing.T) {
+	full := recorder{frames: int(LengthMax.Seconds()) * FrameRate}
+	require.ErrorContains(t, full.addFrame(new(Take), new(vector.Encoder)), "more than 10 minutes")
+}
