@@ -132,7 +132,11 @@ func (v figureView) drawLine(b draw.Box, w draw.Words) {
 	if v.LineIsPast() {
 		w = w.In(v.kit.T.Mute)
 	}
-	for _, line := range wrap(v.Line(), w, b.W) {
+	text := v.Line()
+	if cue := v.LineCue(); cue != "" && text != "" && (v.Report.Playing || !v.isTalking()) {
+		text = v.say(cue) + " " + text
+	}
+	for _, line := range wrap(text, w, b.W) {
 		var row draw.Box
 		row, b = b.CutTop(theme.Leading(w.Px), 0)
 		v.kit.TextIn(row, strings.TrimSpace(line), w.At(draw.Middle))

@@ -247,6 +247,7 @@ export class Bare extends View {
     this.controls.element.classList.toggle("machine", this.#isMachine);
     this.controls.show({ language, position, href: this.#href, count: this.stops?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
+      lineCue: this.#rules.lineCue,
       lineIsPast: this.#rules.lineIsPast, hasMovesAhead: this.#rules.hasMovesAhead,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !!status?.endless || this.#isMachine,

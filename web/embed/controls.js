@@ -24,6 +24,7 @@ import { ValueControl } from "./value.js";
  * @property {string} title of the last stop reached
  * @property {string | null} line null if the figure has no such row
  * @property {boolean} lineIsPast
+ * @property {string} lineCue the key of the words before it, or empty
  * @property {boolean} hasMovesAhead which the picture does not offer yet
  * @property {boolean} playing
  * @property {boolean} waiting to do what the reader asked
@@ -100,6 +101,7 @@ export class Controls {
     this.#line.hidden = state.line === null;
     setText(this.#line, state.line ?? "");
     this.#line.classList.toggle("past", state.lineIsPast);
+    setAttributes(this.#line, { "data-cue": state.line && state.lineCue ? word(state.language, state.lineCue) : null });
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#showShare(state);

@@ -96,6 +96,14 @@ export class Rules {
     return this.lineIsPast && this.status?.stops[index]?.waits ? "" : this.#figure.stops()?.[index] ?? "";
   }
 
+  /** The key of the words before the line, which say why the picture differs from it or stands still. */
+  get lineCue() {
+    const isAtParting = this.status?.playing && this.toldStop === this.#handle?.preview;
+    if (isAtParting && this.#touched && this.found && !this.#handle?.form) return "replay";
+    if (this.lineIsPast) return this.toldStop && "before";
+    return this.#isHeld ? "question-below" : "";
+  }
+
   /** Its index, or -1. */
   get #firstDecision() {
     return this.status?.stops.findIndex(({ waits }) => waits) ?? this.#indexOf(this.#traits.waits[0]);
@@ -136,6 +144,7 @@ export class Rules {
     if (this.#traits.isMachine) return "start-again";
     if (!this.status?.stops.some(({ waits }) => waits)) return null;
     if (this.#lastDecision < 0) return "";
+    if (this.#touched && this.hasEnded && this.status.control?.byMoves) return "other-way";
     return this.#touched ? "take-back" : "try-it";
   }
 

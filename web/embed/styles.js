@@ -43,6 +43,8 @@ export const styles = `
   box-sizing: border-box; height: 44px; margin: 0; padding-top: 6px; line-height: 19px;
   text-align: center; }
 :host([machine]) .line, .machine .line { -webkit-line-clamp: 3; height: 63px; }
+.line[data-cue] { overflow: visible; -webkit-line-clamp: 3; }
+.line[data-cue]::before { content: attr(data-cue) " "; font-weight: 600; }
 .line.past { opacity: .68; }
 .ahead { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 12px; background: none; }
 .announced { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }

@@ -159,6 +159,8 @@ func (p *Player) TakeBackKey() (key string, usable bool) {
 		return "embed.start-again", true
 	case p.firstDecision() < 0:
 		return "", false
+	case p.touched && p.hasEnded() && p.Report.Control != nil && p.Report.Control.ByMoves:
+		return "embed.other-way", true
 	case p.touched || p.lastDecision() < 0:
 		return "embed.take-back", p.lastDecision() >= 0
 	}

@@ -266,3 +266,18 @@ func (p *Player) toldStop() string {
 
 // LineIsPast reports whether the picture has moved on from what the line tells.
 func (p *Player) LineIsPast() bool { return p.Position() > float32(int(p.Position())) }
+
+// LineCue is the key of the words before the line, which say why the picture differs from it or
+// stands still. It may be empty.
+func (p *Player) LineCue() string {
+	switch h, stop := p.Handle(), p.toldStop(); {
+	case p.IsMachine || stop == "":
+	case h != nil && h.Form == "" && h.Preview == stop && p.Report.Playing && p.found.shown:
+		return "embed.replay"
+	case p.LineIsPast():
+		return "embed.before"
+	case p.played && p.waitsForAnswer() && !p.waits():
+		return "embed.question-below"
+	}
+	return ""
+}

@@ -120,6 +120,7 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 			s.noteIf(true, p.toldStop())
 			s.noteIf(p.toldStop() != "" && p.LineIsPast(), "muted")
 		},
+		"cue":      func() { s.noteIf(true, strings.TrimPrefix(p.LineCue(), "embed.")) },
 		"question": func() { s.noteIf(p.ShowsQuestion(), "shown") },
 		"verdict":  func() { s.noteIf(p.hasEnded(), "due") },
 		"found":    func() { s.noteIf(p.found.shown, fmt.Sprint(p.found.from, "..", p.found.to)) },

@@ -81,7 +81,7 @@ func (s *Strip) drawCard(k ui.Kit, b draw.Box, position int, title string) {
 	cards, tick := s.Slider.Cards, s.Ticks[position]
 	isShown := tick.Value == s.Slider.Handle.Value
 	card := machine.Card{Title: title, Closed: !isShown || s.Slider.Urges,
-		Price: subject.Outcome{Text: cards.Shown}, Harm: subject.Outcome{Text: "…"}}
+		Price: subject.Outcome{Text: cards.Shown}}
 	card.Press = invite.Move{Line: pressLine(position), Label: cards.Try, Chosen: !card.Closed,
 		Urges: s.Slider.Urges || !s.Slider.Ahead}
 	card.Paint(k, b.Inset(0.5)) // so that its edge is covered too

@@ -75,6 +75,7 @@ const actionsOf = (rules, run) => ({
   show: () => rules.playOn(true),
   tab: () => rules.hasMovesAhead && rules.goToFirstMove(),
   line: () => rules.toldStop && run(rules.toldStop, ...rules.lineIsPast ? ["muted"] : []),
+  cue: () => rules.lineCue && run(rules.lineCue),
   question: () => rules.showsQuestion && run("shown"),
   verdict: () => rules.hasEnded && run("due"),
   found: () => rules.found && run(`${rules.found.from}..${rules.found.to}`),
