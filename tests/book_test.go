@@ -20,7 +20,8 @@ import (
 // figureWidths are those of a chapter's figure on a phone and on a laptop.
 var figureWidths = []float32{360, 720}
 
-var sceneBlock = regexp.MustCompile(`(?m)^lesson: (\S+)\nscene: (\S+)$`)
+var sceneBlock = regexp.MustCompile(
+	`(?m)^lesson: (\S+)\n(?:variant: (\S+)\n)?scene: (\S+)(?:\nvariant: (\S+))?$`)
 
 // bookScene is a figure of a chapter, in a session of its own.
 type bookScene struct {
@@ -40,10 +41,11 @@ func eachBookScene(t *testing.T, check func(*testing.T, bookScene)) {
 		blocks = append(blocks, found...)
 	}
 	for i, block := range blocks {
-		t.Run(block[1]+"/"+block[2], func(t *testing.T) {
+		t.Run(block[1]+"/"+block[3], func(t *testing.T) {
 			t.Parallel()
 			s := session(t, app.Options{Start: block[1], Chrome: app.Canvas})
-			require.NoError(t, s.OpenLink("#ui=bare&lang=en&lesson="+block[1]+"&scene="+block[2]))
+			require.NoError(t, s.OpenLink("#ui=bare&lang=en&lesson="+block[1]+"&scene="+block[3]+
+				"&variant="+block[2]+block[4]))
 			check(t, bookScene{Session: s, index: i})
 		})
 	}

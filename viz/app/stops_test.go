@@ -198,3 +198,18 @@ func TestALessonsPageOffersTheMovesOfItsScenes(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTakeawayFollowsTheSolution(t *testing.T) {
+	s := open(t, Options{Motion: "none"})
+	do(t, s, "lesson deleted-comes-back", "seek stop=free")
+	shown := 0
+	for _, move := range s.Status().TaskActions {
+		do(t, s, move.Line)
+		settle(t, s)
+		if assert.Equal(t, s.solved(), s.takeaway() != "", move.Line); s.solved() {
+			shown++
+		}
+		do(t, s, "undo")
+	}
+	assert.Equal(t, 1, shown)
+}

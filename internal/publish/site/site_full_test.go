@@ -97,10 +97,10 @@ func TestNoPageMeetsAnotherProgram(t *testing.T) {
 	for name, f := range s {
 		changed[name] = f
 	}
-	require.NoError(t, changed.addKeeper("", hashed{}, changed))
+	require.NoError(t, changed.addKeeper(sources{}, hashed{}, changed))
 	before := string(changed[keeper].body)
 	changed.page("en/open/index.html", []byte("another page"))
-	require.NoError(t, changed.addKeeper("", hashed{}, changed))
+	require.NoError(t, changed.addKeeper(sources{}, hashed{}, changed))
 	now, _, _ := strings.Cut(string(changed[keeper].body), "\n")
 	assert.NotContains(t, before, now)
 }
