@@ -38,7 +38,7 @@ func TestALessonIsAnnouncedAndKeepsTheFocus(t *testing.T) {
 	words := func(marks ...string) string { return wordsOf(t, "deleted-comes-back", marks...) }
 	for _, announcement := range []string{words("say at=deleted", "en:"),
 		words("say at=first-pass", "en:"),
-		"Outcome: " + words("outcome tombstone", "tone=warn", "en:"),
+		words("say at=forgotten", "en:"),
 		words("ask at=guess", "en:")} {
 		p.pressOn("#buttons .next")
 		p.awaitAnnounced(announcement)
@@ -59,7 +59,7 @@ func TestALessonIsAnnouncedAndKeepsTheFocus(t *testing.T) {
 
 	p.pressOn("#buttons .next")
 	p.awaitAnnounced(words("\nsandbox ", "\nen:"))
-	assertValue(p, true, `document.activeElement.matches("#buttons .next")`, "it leads on")
+	assertValue(p, true, `document.activeElement.matches("#buttons .next")`, "the focus stays")
 	p.do(`announced = ""`)
 	p.pressOn("#goals button")
 	p.await("the hint", `highwater.last.goals[0].hint`)
@@ -106,7 +106,8 @@ func TestAnIncidentAnnouncesItsHeadlineAndFocusesTheComparison(t *testing.T) {
 }
 
 func TestEnterOnATermOpensNoMenu(t *testing.T) {
-	p := warm(t, setup{w: 1440, h: 900}, "en/deleted-comes-back/#at=free&motion=none")
+	p := warm(t, setup{w: 1440, h: 900}, "en/deleted-comes-back/#at=first-pass&motion=none")
+	p.atRest()
 	p.pressOn(".term")
 	p.afterFrames(2)
 	assertValue(p, true, `!highwater.last.menu && document.activeElement.matches(".term")`)

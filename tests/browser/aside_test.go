@@ -20,8 +20,8 @@ func TestAnAsideLoadsWhenItIsOpenedAndItsDetourLeadsBack(t *testing.T) {
 		figure+`.getAttribute("recording").includes(name.split("/").pop()))`)
 	p.axeInBothThemes("an aside")
 
-	id := eval[string](p, aside+`.querySelector("h3").id`)
-	p.do(figure + `.id = "f"`)
+	id := eval[string](p, aside+`.querySelector("summary > *").id`)
+	p.do(figure + `.setAttribute("id", "f")`)
 	p.pressPart(".more")
 	p.pressPart(".menu a")
 	p.await("the lesson", "window.highwater?.last && "+loaded)

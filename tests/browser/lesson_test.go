@@ -182,6 +182,7 @@ const flaws = `(() => {
 		}
 	}
 	for (const e of document.querySelectorAll("button, select, summary, a")) {
+		if (e.closest("#task-actions")) e.focus(); // only that shows them
 		const r = e.getBoundingClientRect();
 		if (seen(e) && !e.closest(".chain, #transcript") && (r.width < 23.5 || r.height < 23.5)) {
 			wrong.push("small: " + e.outerHTML.slice(0, 80));

@@ -280,6 +280,7 @@ func TestDamagedLinks(t *testing.T) {
 		"#lesson=compaction&j=aAAAA", "#lesson=compaction&at=99999999", "en/segments/#%%%&&&===",
 	} {
 		p := newTab(t, setup{}).open(hash)
+		p.expect("no-such-stop.svg")
 		assert.NotEmpty(t, status[string](p, "lesson"), hash)
 		if strings.HasPrefix(hash, "#") {
 			said := eval[string](p, `document.getElementById("alert").textContent`)

@@ -10,7 +10,7 @@ const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelect
 const contents = /** @type {HTMLDetailsElement} */ (all("#contents details")[0]);
 const [summary] = all("#contents summary");
 const items = all("#contents li");
-const headings = all("article :is(h1, h2)");
+const headings = all("article :is(h1, h2):not(.highwater-aside *)");
 const besideText = matchMedia("(min-width: 1200px)"); // as in chapter.css
 
 // A section is current once its heading is this far up the window.

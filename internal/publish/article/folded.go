@@ -40,13 +40,19 @@ func lastUnder(heading ast.Node) ast.Node {
 
 // foldSections puts each folded heading and its text into a <details>.
 func (d *Document) foldSections() {
+	level := 1 // of the last heading that is not folded
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
+		heading, isHeading := n.(*ast.Heading)
+		if !isHeading {
+			continue
+		}
 		if !isFolded(n) {
+			level = heading.Level
 			continue
 		}
 		class := "folded"
 		if isAside(n) {
-			class = asideClass
+			class, heading.Level = asideClass, min(heading.Level, level+1) // no level is skipped
 		}
 		d.root.InsertAfter(d.root, lastUnder(n), rawHTML("</details>\n"))
 		d.root.InsertBefore(d.root, n, rawHTML(`<details class="`+class+`"><summary>`))

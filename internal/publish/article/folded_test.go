@@ -15,8 +15,8 @@ const (
 )
 
 func TestAnAsideIsFoldedWhereverItIsPublished(t *testing.T) {
-	const folded = `(?s)<details class="highwater-aside"[^>]*>\s*<summary><h3 id="why"[^>]*>` +
-		`Why <code>one</code>\?</h3>\s*</summary>.* is alone.*</details>\s*<details .*No\..*` +
+	const folded = `(?s)<details class="highwater-aside"[^>]*>\s*<summary><h\d id="why"[^>]*>` +
+		`Why <code>one</code>\?</h\d>\s*</summary>.* is alone.*</details>\s*<details .*No\..*` +
 		`</details>\s*(## |<h2 id="next">)Next`
 	d, err := checked(t, withAsides, "")
 	require.NoError(t, err, "the last term passes over the aside's figure")
