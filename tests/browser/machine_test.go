@@ -138,9 +138,11 @@ func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 func TestASolutionStandsInUntilTheSimulatorArrives(t *testing.T) {
 	p := openPost(t, setup{before: savingData}, "lesson: machine-acks")
 	p.partBox(moveButton("fast on=b2"))
+	p.partBox(".demo")
 	p.assertNoSimulator()
 
 	p = openPost(t, setup{}, "lesson: machine-acks")
+	p.awaitSimulator()
 	p.await("a machine without moves", `/moves=[3-9]s\d*m?s?&/.test(`+machineLink+`)`)
 	p.pressPart(moveButton("slow on=b3"))
 	p.partBox(".share")

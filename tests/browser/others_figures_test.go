@@ -85,7 +85,7 @@ func (r *remote) playHandle() {
 func (r *remote) playMachine() {
 	const state = `part("f", ".live").getAttribute("aria-label")`
 	r.turnTo(2)
-	r.await("the simulator", `/moves=[1-9]s\d*m?s?&/.test(part("f", "a").href)`)
+	r.await("the simulator", `part("f", ".live svg").style.length === 0`)
 	r.pressPart(machineButton("solve"))
 	r.await("the loss", "/^acks=1: 2/.test("+state+") && "+figureRests)
 	r.pressPart(machineButton("world=2"))

@@ -17,7 +17,8 @@ import (
 // LengthMax limits the motion of a figure, over all values of its control.
 const LengthMax = 10 * time.Minute
 
-// machineLength is how much of a machine is recorded, to stand in until the simulator is ready.
+// machineLength is for how long a recorded machine runs untouched. The simulator usually arrives
+// within that time, before the solution is given away.
 const machineLength = 6 * time.Second
 
 // momentEvery is how many frames pass between two looks at a moving figure's report.
@@ -144,7 +145,7 @@ func newTake(report bare.Report) *Take {
 		Title: markup.Plain(report.Title), Still: report.Still, Colours: map[string]Colour{}}
 }
 
-// machineTake plays the solution of a machine's first dare. One without any runs untouched.
+// machineTake lets a machine run, and then plays the solution of its first dare, if it has one.
 func (r *recorder) machineTake() (*Take, error) {
 	s, t := r.session, newTake(r.session.FigureReport())
 	if err := s.Do("play"); err != nil {
@@ -165,7 +166,7 @@ func (r *recorder) machineTake() (*Take, error) {
 		if isLast {
 			break
 		}
-		if solves && frame == 0 { // the first frame is the still
+		if solves && frame == frames {
 			if err := s.Do("machine next"); err != nil {
 				return nil, err
 			}

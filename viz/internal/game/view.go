@@ -174,17 +174,17 @@ func (w writer) timeBar() machine.Bar {
 	share := func(at api.Span) float32 { return float32(max(at-from, 0)) / float32(length) }
 	bar := machine.Bar{Now: share(w.now), End: share(w.end), Name: w.say("embed.timeline"),
 		Line: "machine share="}
+	known := w.end
+	if w.show != noShow { // it does not give its end away
+		known = w.now
+	}
 	missed := w.notes(w.shown, replay.Missed, w.end)
-	last := min(len(w.script.Until(w.now))+pinsMax/2, len(w.script))
+	last := min(len(w.script.Until(w.now))+pinsMax/2, len(w.script.Until(known)))
 	for i := max(last-pinsMax, 0); i < last; i++ {
 		pin := w.pinOf(w.script[i])
 		pin.At = share(w.script[i].At)
 		pin.Missed = slices.ContainsFunc(missed, func(n replay.Note) bool { return n.Press == i })
 		bar.Pins = append(bar.Pins, pin)
-	}
-	known := w.end
-	if w.show != noShow { // it does not give its end away
-		known = w.now
 	}
 	harms := w.notes(w.shown, replay.Damaged, known)
 	for _, n := range harms[max(len(harms)-pinsMax, 0):] {
@@ -204,6 +204,9 @@ func (w writer) pinOf(p replay.Press) machine.Pin {
 	pin := machine.Pin{Verb: markup.Plain(move.Title.In(string(w.lang)))}
 	if replay.IsOnMessage(move) && p.Object != replay.Next || move.On == subject.AnyRecord {
 		pin.Object = p.Object[strings.IndexByte(p.Object, '=')+1:]
+	}
+	if move.On == subject.AnyRecord && move.From != "" { // its title only says how to drag
+		pin.Verb = "→ offset"
 	}
 	for _, id := range cluster.Brokers(w.worlds[w.shown].moment.World) {
 		if id.String() == p.Object {

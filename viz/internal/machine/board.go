@@ -65,9 +65,11 @@ func (b *Board) DrawHead(k ui.Kit, area draw.Box) draw.Box {
 	}
 	row, rest := area.CutTop(height, invite.Gap)
 	link, row := row.Pad(margin, 0).CutRight(linkWidth, 0)
-	ticks, text := row.CutLeft(ticksWidth, invite.Gap)
+	isLater := func(d Dare) bool { return !d.Next && !d.Done }
+	shown := slices.DeleteFunc(slices.Clone(b.Dares), isLater)
+	ticks, text := row.CutLeft(float32(len(shown)*tickPitch), invite.Gap)
 	beside, ticks := ticks.CutRight(tickPitch, 0) // the text has its own tick next to it
-	for i, dare := range b.Dares {
+	for i, dare := range shown {
 		tick := beside
 		if !dare.Next && !ticks.Empty() {
 			tick, ticks = ticks.CutLeft(tickPitch, 0)

@@ -12,6 +12,7 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/planner"
@@ -197,6 +198,10 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 		const shrinks, quickly = 0.25, 6
 		share := shrinks * theme.Clamp(quickly*min(progress, 1-progress))
 		at = at.Pad(at.W*share, at.H*share)
+		if cell.Value != "" && !logview.Holds(f.T, at, cell.Key) { // its colour tells the key
+			cell.Relabel(cell.Value)
+			cell.Value = ""
+		}
 	}
 	cell.ID = network.MessageName(m.ID) + "-" + number(index)
 	if !m.Answer {
