@@ -16,7 +16,7 @@ import (
 
 // followInPage does what a link or a term of the text says. Its words stand in a box.
 func (a *App) followInPage(p *page, l *article.Link, words draw.Box) {
-	const noteHeight = 220
+	const noteHeight = 290
 	_, isTerm := a.linkedTerm(l.Address)
 	anchor, isAnchor := strings.CutPrefix(l.Address, "#")
 	switch {
@@ -47,6 +47,9 @@ func (a *App) resolve(p *page, address string) string {
 	if rest, isRelative := strings.CutPrefix(address, "../../"); isRelative && p.chapter != nil {
 		return defaultSite + p.lang + "/" + rest
 	}
+	if rest, isChapter := strings.CutPrefix(address, "../"); isChapter && p.chapter != nil {
+		return defaultSite + p.lang + "/articles/" + rest
+	}
 	return address
 }
 
@@ -72,7 +75,9 @@ func (a *App) pointIntoFigure(p *page, l *article.Link) {
 			continue
 		}
 		f.follow(l)
-		if f.share < playsFrom {
+		if aside := p.doc.Figures[index].Aside; p.hides(aside) {
+			p.goToAnchor(aside)
+		} else if f.share < playsFrom {
 			p.scroller.Reveal(f.box)
 		}
 		return
@@ -168,11 +173,13 @@ func (a *App) showTerm(id string) {
 		a.showGlossary()
 		return
 	}
+	way := a.termSection(term)
 	a.setDialog(&dialog{title: term.Name, submit: a.closeDialog, body: func(c *column) {
 		if c.dialog.isMenu() {
 			c.rich(term.Name, c.kit.T.Words(lineSize).Bold())
 		}
 		c.rich(term.Definition, c.kit.T.Words(lineSize))
+		c.cards("term", c.width, way)
 		c.buttons(action{label: c.say("front.terms"), run: c.showGlossary})
 	}})
 }
@@ -196,4 +203,12 @@ func (a *App) showProcedure(name string) {
 		c.paragraph(advice.Introduction(c.lang()))
 		c.cards("procedure", c.width, list)
 	}})
+}
+
+// linkedChapter returns the route whose page an address names, or nil.
+func linkedChapter(link string) *course.Route {
+	if m := bookAddress.FindStringSubmatch(link); m != nil {
+		return course.Builtin().Find(m[2])
+	}
+	return nil
 }
