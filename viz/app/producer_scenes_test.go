@@ -64,7 +64,8 @@ func TestASceneHasNoRequestsOfEarlierOnes(t *testing.T) {
 
 func TestOnlyTheVariantsThatTellAStoryHaveItsScene(t *testing.T) {
 	s := sessionOf(t, "lost-response")
-	for variant, scene := range map[string]string{"plain": "no-retry", "article": "deadline"} {
+	scenes := map[string]string{"plain": "one-attempt", "article": "two-minutes"}
+	for variant, scene := range scenes {
 		do(t, s, "variant "+variant, "seek stop=production")
 		assert.Equal(t, scene, s.still().Cue.Scene.Name)
 	}

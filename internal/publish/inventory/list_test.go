@@ -191,7 +191,7 @@ func TestAnArticleVariantSpeaksInItsWords(t *testing.T) {
 	s := session(t)
 	for figure, want := range map[string]string{
 		"idempotence&scene=number":          "PID.7",
-		"codecs&scene=four-codecs":          "zstd (сжимает эти|compresses these)",
+		"codecs&scene=each-codec":           "zstd (сжимает эти|compresses these)",
 		"failback&scene=homecoming":         "LME",
 		"beyond-idempotence&scene=stranger": "PID.12",
 	} {
