@@ -122,7 +122,7 @@ wait 1s`,
 			"Truncated partitions detected with divergent offsets",
 		},
 		Causes: []string{"unclean-election", "power-lost", "topic-remade"},
-		Look:   lookReplica, Lesson: "unclean-election", Stop: "back",
+		Look:   lookReplica, Lesson: "unclean-election", Stop: "repaired",
 	},
 	{
 		Key: "request-overdue", Weight: Passing, Event: event.ClientTimeout,

@@ -114,7 +114,7 @@ var Procedures = []*Procedure{
 			step("elect", election+" --election-type unclean"+onePartition),
 		},
 		Proofs: []Step{step("led", describeTopic)},
-		Scene:  atStop("unclean-election", "back"),
+		Scene:  atStop("unclean-election", "repaired"),
 	},
 	{
 		Name:    "reset-offsets",
