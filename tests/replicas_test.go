@@ -12,6 +12,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
+	"highwater/internal/course/published"
 )
 
 // TestReplicasOfALiveCluster: at the stops of the lessons on replicas every broker has the log end,
@@ -45,7 +46,13 @@ func TestReplicasOfALiveCluster(t *testing.T) {
 		{"in-sync-is-safe", "waits", "C7-in-sync-replica-is-safe/run1/01-b3-behind-in-isr", nil},
 		{"in-sync-is-safe", "caught", "C7-in-sync-replica-is-safe/run1/02-b3-caught-up", nil},
 	} {
-		got := standing(t, tell(t, x.lesson, "", x.own...).at(x.stop))
+		l, err := openLesson(x.lesson)
+		require.NoError(t, err)
+		l, err = published.For(l, published.Request{Stops: []string{x.stop}, Settings: x.own})
+		require.NoError(t, err)
+		r, err := l.Play("", x.own)
+		require.NoError(t, err)
+		got := standing(t, tale{t: t, r: r, run: r.Timeline}.at(x.stop))
 		assert.Equal(t, recorded(t, x.dump), got, "%s at %s", x.lesson, x.stop)
 	}
 }

@@ -78,7 +78,7 @@ func TestAProceduresSceneShowsWhatASkippedCheckCosts(t *testing.T) {
 	// The total that a sandbox must count, or the stop at which a lesson must open.
 	want := map[string]string{"rebuild-in-place": "lost", "replace-broker": "lost",
 		"reset-offsets": "skipped", "delete-records": "skipped",
-		"elect-unclean": "back", "shorten-retention": "skipped"}
+		"elect-unclean": "repaired", "shorten-retention": "skipped"}
 	for _, p := range advice.Procedures {
 		if p.Scene == nil {
 			assert.NotContains(t, want, p.Name)

@@ -167,6 +167,7 @@ func TestASettingThatWasAlteredStandsOnce(t *testing.T) {
 func TestTablesAreWhatConsumersRead(t *testing.T) {
 	for _, p := range lessons(t, "compaction", "tombstone-calendar") {
 		in := p.History(p.After(p.Run.Len()))
+		in.Cue.Scene.Cast.Topics = []string{"wallets"} // where a lesson has it, a reader was away
 		s := screen{}.open(ui.Kit{}, in, area)
 		list := s.readers(in.Step.N)
 		require.NotEmpty(t, list, p.Name)

@@ -3,6 +3,7 @@ package disk
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/record"
 	"highwater/internal/base/subject"
@@ -87,11 +88,11 @@ func (s *shot) shares(f *file) [][]share {
 		func() [][]share { return sharesOf(batches) })
 }
 
-// packedBatches draws each batch as a frame that is as long as its bytes, and counts the copies of
-// the common part at the end of the file's label.
+// packedBatches draws each batch as a frame that is as long as its bytes. Where the common part
+// is too small for its name, the first file's label explains its sign.
 func (s *shot) packedBatches(f *file, label, row draw.Box, scale float32) {
 	const edge, radius = 1.4, 7
-	shares, copies := s.shares(f), 0
+	shares, isNamed := s.shares(f), true
 	for i := range f.seg.Batches {
 		batch := &f.seg.Batches[i]
 		way := s.fallen(batch.BaseOffset)
@@ -100,17 +101,12 @@ func (s *shot) packedBatches(f *file, label, row draw.Box, scale float32) {
 			float32(int(batch.Size())+extra)*scale, row.H).Meet(row).Pad(1, 0)
 		s.shown(theme.Phase(way, 0, appearsBy), func() {
 			s.Rect(frame, draw.Fill(s.T.Card).Edged(s.T.Ink, edge).Round(radius))
-			s.packedRecords(batch, parts, frame.Pad(edge, cellInset))
+			isNamed = s.packedRecords(batch, parts, frame.Pad(edge, cellInset))
 			s.batchTarget(batch, frame)
 		})
-		for _, part := range shares[i] {
-			if part.common > 0 && way >= 1 {
-				copies++
-			}
-		}
 	}
-	if copies > 0 && !label.Empty() {
-		s.countCommon(label, copies)
+	if !isNamed && f.base == s.after.Segments[0].BaseOffset && !label.Empty() {
+		s.explainCommon(label)
 	}
 }
 
@@ -129,8 +125,9 @@ func merging(shares []share, codec record.Codec, way float32) (parts []share, ex
 	return parts, extra
 }
 
-// packedRecords draws the shares of a batch's records to scale, each with its initial.
-func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
+// packedRecords draws the shares of a batch's records to scale, each with its initial. It
+// reports whether the common part has its name on it.
+func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) (isNamed bool) {
 	records, words := s.in.Cache.Batch(batch).Records, s.T.Words(s.px).At(draw.Middle)
 	total := 0
 	for _, part := range shares {
@@ -154,7 +151,7 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
 		common, b = b.CutLeft(float32(part.common)*scale, 0)
 		own, b = b.CutLeft(float32(part.own)*scale, 0)
 		if part.common > 0 {
-			s.commonPart(common.Pad(0.5, 0), sign)
+			isNamed = s.commonPart(common.Pad(0.5, 0), sign)
 		}
 		r := &records[n]
 		s.block(r.Offset, subject.PartPrefix+"batch", own.Pad(min(0.5, own.W/4), 0), s.tint(r))
@@ -162,18 +159,29 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) {
 			view.Whole(s.Kit, own, words.Bold(), fmt.Sprintf("%.1s", r.Key))
 		}
 	}
+	return isNamed
 }
 
-func (s *shot) commonPart(b draw.Box, text string) {
-	const radius = 4
+// commonPart has its name, a word to a line, or else a shorter text.
+func (s *shot) commonPart(b draw.Box, text string) (isNamed bool) {
+	const radius, line = 4, 17
 	s.Rect(b, draw.Fill(s.T.Card.Mix(s.T.Mute, 0.25)).Round(radius))
-	if b.H > theme.Body+2 {
-		view.Whole(s.Kit, b, s.T.Words(theme.Body).At(draw.Middle), text, commonSign)
+	words := s.T.Words(theme.Body).At(draw.Middle)
+	first, second, _ := strings.Cut(s.in.Say("disk.common"), " ")
+	if b.H >= 2*line && max(words.Width(first), words.Width(second))+radius <= b.W {
+		upper := draw.B(b.X, b.Mid().Y-line, b.W, line)
+		view.Whole(s.Kit, upper, words, first)
+		view.Whole(s.Kit, upper.Shift(0, line), words, second)
+		return true
 	}
+	if b.H > theme.Body+2 {
+		view.Whole(s.Kit, b, words, text, commonSign)
+	}
+	return false
 }
 
-// countCommon explains the common part's sign in what a label leaves free.
-func (s *shot) countCommon(label draw.Box, copies int) {
+// explainCommon explains the common part's sign in what a label leaves free.
+func (s *shot) explainCommon(label draw.Box) {
 	const signWidth, columnMost, widthLeast = 22, 210, 140
 	whole := s.rowBox(recordsRow)
 	_, b := label.CutLeft(max(whole.X+min(whole.W/2, columnMost)-label.X, 0), 0)
@@ -183,7 +191,6 @@ func (s *shot) countCommon(label draw.Box, copies int) {
 	logview.Note(s.Kit, "common", b, func() {
 		sign, rest := b.CutLeft(signWidth, lineGap)
 		s.commonPart(sign.Pad(0, max(sign.H-offsetsHeight, 0)/2), commonSign)
-		view.Whole(s.Kit, rest, s.T.Words(s.px), s.in.Say("disk.common-stored", "n", copies),
-			s.in.Say("disk.common", "n", copies))
+		view.Whole(s.Kit, rest, s.T.Words(s.px), s.in.Say("disk.common"))
 	})
 }

@@ -185,7 +185,9 @@ func (s *shot) cleaner(track draw.Box, x float32, offset int64) {
 		Names: subject.NameCleaner}
 	half := badge.Width(t) / 2
 	x = max(min(x, s.box.Right()-half), s.box.X+half)
-	view.InFlight(s.Kit, func() {
-		badge.Badge(s.Kit, draw.P(x, track.Y-logview.MarkerHeight/4))
-	})
+	y := track.Y - logview.MarkerHeight/4
+	if s.form() == asCells && !s.layout.sharesLabels() { // the offsets must stay legible
+		y = max(track.Y-offsetsHeight, s.box.Y+logview.MarkerHeight) - logview.MarkerHeight/2
+	}
+	view.InFlight(s.Kit, func() { badge.Badge(s.Kit, draw.P(x, y)) })
 }

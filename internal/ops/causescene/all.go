@@ -58,7 +58,7 @@ var All = []Scene{
 		Has: []string{"enable.idempotence=false"}},
 	{Name: "restarted", keys: of("beyond-idempotence", "stranger"),
 		Has: []string{"enable.idempotence=true"}},
-	{Name: "two-sends", keys: of("beyond-idempotence", "second-click"),
+	{Name: "two-sends", keys: of("idempotence", "second-click"),
 		Has: []string{"enable.idempotence=true"}},
 	{Name: "overtaken", keys: of("reorder", "overtaking"),
 		Has: []string{"enable.idempotence=false", "max.in.flight.requests.per.connection=5"}},

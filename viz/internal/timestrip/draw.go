@@ -55,20 +55,26 @@ func (s *Strip) Shortened() *Strip {
 func (s *Strip) hasHandle(lane int) bool { return s.Slider != nil && lane == len(s.Lanes)-1 }
 
 func (s *Strip) laneHeight(lane int, width float32) float32 {
-	bar := s.Lanes[lane].barHeight(width)
+	bar := s.Lanes[lane].barHeight(width) + s.Lanes[lane].waitRow()
 	switch beside := width >= besideFrom; {
 	case s.hasHandle(lane) && beside:
 		return 2*handleRadius + laneGap
 	case s.hasHandle(lane):
 		return 2*handleRadius + textRow - 2
-	case beside && s.waitOutside:
-		return bar + laneGap + textRow
 	case beside:
 		return bar + laneGap
 	case s.Lanes[lane].room == forSetting:
 		return bar + 2*textRow + laneGap
 	}
 	return bar + textRow + laneGap
+}
+
+// waitRow is the room above a limit for the label of its first part, which may be a sliver.
+func (l *Lane) waitRow() float32 {
+	if l.room == forParts {
+		return textRow
+	}
+	return 0
 }
 
 func (l *Lane) barHeight(width float32) float32 {
@@ -154,13 +160,11 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 	lane := &p.Lanes[i]
 	height := lane.barHeight(p.width)
 	var name, settingRow draw.Box
-	if p.beside && p.waitOutside && !p.hasHandle(i) {
-		_, row = row.CutTop(textRow, 0)
-	}
 	if p.beside {
+		_, row = row.CutTop(lane.waitRow(), 0)
 		name = draw.B(row.X, row.Y, row.W*nameShare-labelGap, row.H)
 	} else {
-		name, row = row.CutTop(textRow, 0)
+		name, row = row.CutTop(textRow, lane.waitRow())
 		if lane.room == forSetting {
 			settingRow, row = row.CutTop(textRow, 0)
 		}
@@ -199,10 +203,8 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 		switch {
 		case !p.beside && p.hasHandle(i) && cmp.Or(lane.Late, lane.InTime) != "":
 			p.verdictInRow(lane, rest)
-		case p.waitOutside && p.partsWithWaitOutside(lane.Parts, track, rest):
-		case p.parts(lane.Parts, track):
-		case !p.beside && p.lacksRoomAfter(lane, track, end) &&
-			p.partsWithWaitOutside(lane.Parts, track, rest):
+		case !p.waitOutside && p.parts(lane.Parts, track):
+		case p.partsWithWaitOutside(lane.Parts, track):
 		case p.beside || lane.room == forParts:
 			p.detailsOnTrack(lane, track, end)
 		case lane.room == forSetting:

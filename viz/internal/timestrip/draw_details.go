@@ -1,7 +1,6 @@
 package timestrip
 
 import (
-	"slices"
 	"strings"
 
 	"highwater/viz/draw"
@@ -59,19 +58,15 @@ func (p *painter) parts(parts []Part, track draw.Box) bool {
 	return len(parts) > 0
 }
 
-// partsWithWaitOutside writes the first label above the track: on a line from its part or, where
-// the lane's name stands there, after that name and a sample of the part's colour.
-func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) bool {
-	const sample = 10
+// partsWithWaitOutside writes the first label above the track, on a line from its part.
+func (p *painter) partsWithWaitOutside(parts []Part, track draw.Box) bool {
+	const elbow = 10
 	if len(parts) == 0 {
 		return false
 	}
-	row, ink := afterName, p.T.Flight.Edge
-	if p.beside {
-		x := p.x((parts[0].From + parts[0].To) / 2)
-		row = draw.B(x, track.Y-textRow-partPadding, track.Right()-x, textRow)
-	}
-	key, row := row.CutLeft(sample, groundPadding)
+	x, ink := p.x((parts[0].From+parts[0].To)/2), p.T.Flight.Edge
+	row := draw.B(x, track.Y-textRow-partPadding, track.Right()-x, textRow)
+	key, row := row.CutLeft(elbow, groundPadding)
 	lines, _ := p.fit(parts[0].Label, row)
 	setting, _ := p.fit(parts[1].Label, p.boxOf(parts[1], track))
 	_, after := track.CutLeft(p.x(parts[1].To)-track.X, labelGap)
@@ -79,26 +74,14 @@ func (p *painter) partsWithWaitOutside(parts []Part, track, afterName draw.Box) 
 	if lines == nil || setting == nil && outside == nil {
 		return false
 	}
-	if y := key.Mid().Y; p.beside {
-		p.Line(draw.Edge(ink, 1), draw.P(key.X, track.Y), draw.P(key.X, y), draw.P(key.Right(), y))
-	} else {
-		p.Rect(key.Pad(0, (key.H-sample)/2), p.T.Flight.Style(1, partPadding))
-	}
+	y := key.Mid().Y
+	p.Line(draw.Edge(ink, 1), draw.P(key.X, track.Y), draw.P(key.X, y), draw.P(key.Right(), y))
 	p.write(lines, row, p.words.In(ink))
 	if !p.parts(parts[1:], track) {
 		p.Rect(after, draw.Fill(p.T.Paper))
 		p.write(outside, after, p.words.In(ink))
 	}
 	return true
-}
-
-// lacksRoomAfter reports whether no text of a lane fits after its bars.
-func (p *painter) lacksRoomAfter(lane *Lane, track draw.Box, end float32) bool {
-	_, after := track.CutLeft(end-track.X, labelGap)
-	return !slices.ContainsFunc(lane.Details, func(text string) bool {
-		lines, _ := p.fit(text, after)
-		return lines != nil
-	})
 }
 
 // drawHint invites a drag above the handle, where a limit's lane is free there.
