@@ -30,7 +30,7 @@ func TestStorageAndProducerStagesShowWhatCaptionsSay(t *testing.T) {
 		{"first-sequence", "", "guess", []string{"|in ISR", "not in ISR", "NOT_ENOUGH_REPLICAS"}},
 		{"reorder", "", "order", []string{"shipped|", "paid|", "out of order"}},
 		{"five-in-flight", "", "flight", []string{"seq 6", "seq 9", "seq 10"}},
-		{"beyond-idempotence", "", "twice", []string{"seq 0", "seq 1", "Written twice"}},
+		{"idempotence", "", "twice", []string{"seq 0", "seq 1", "Written twice"}},
 		{"beyond-idempotence", "", "reread", []string{"billing", "Read twice"}},
 	} {
 		do(t, s, "lesson "+c.lesson)
