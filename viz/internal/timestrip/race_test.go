@@ -121,13 +121,12 @@ func TestALimitNamesItsPartsAndItsSettingAtEveryWidth(t *testing.T) {
 	}
 }
 
-func TestPartsTooNarrowForTheirLabelsAreWrittenAsASum(t *testing.T) {
+func TestPartsTooNarrowForTheirLabelsAreLabelledOutside(t *testing.T) {
 	life := interval.Interval{Kind: interval.Tombstone, From: known(0)}
 	s := Of(raceAt(t, 25*api.Day, life, horizon(api.Hour, api.Day)))
 	assert.InDelta(t, 1.0/24, s.Lanes[0].Limit, 0.001, "it is to scale")
 	for _, width := range []float32{320, 600, 900} {
-		assert.Contains(t, painted(t, s, width),
-			"1 h until compaction, then delete.retention.ms = 24 h")
+		assert.Contains(t, painted(t, s, width), "1 h until compaction delete.retention.ms = 24 h")
 	}
 }
 
@@ -182,7 +181,7 @@ func TestAStripWithoutAHandleIsToScale(t *testing.T) {
 	s := Of(raceAt(t, away, outage(known(away)), horizon(api.Hour, 3*api.Hour)))
 	assert.InDelta(t, 0.1, s.Lanes[0].Bars[0].To, 0.001)
 	assert.InDelta(t, 0.4, s.Lanes[0].Limit, 0.001)
-	assert.Contains(t, painted(t, s, 880), "1 h until compaction, then delete.retention.ms = 3 h")
+	assert.Contains(t, painted(t, s, 880), "1 h until compaction delete.retention.ms = 3 h")
 }
 
 func TestTheHandleOfAnAgeMovesWithTheClock(t *testing.T) {
