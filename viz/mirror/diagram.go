@@ -16,7 +16,7 @@ import (
 // diagramLeast is the height below which no diagram is legible.
 const diagramLeast = 118
 
-const diagramWidest = 760
+const diagramWidest, metadataHeight = 760, 230
 
 // The names by which prose points at the boxes of diagrams.
 const (
@@ -32,7 +32,7 @@ const (
 // diagram draws the diagram that the stop asks for, if any, in place of the logs.
 func (s *scene) diagram(area draw.Box) (drawn bool) {
 	var paint func(draw.Box)
-	height := float32(280)
+	var height float32
 	switch cue := &s.in.Cue; {
 	case s.link == nil || s.link.Copy == nil:
 		return false
@@ -41,7 +41,7 @@ func (s *scene) diagram(area draw.Box) (drawn bool) {
 	case cue.Parts.Wants("mirror-components"):
 		paint, height = s.components, s.componentsHeight(area)
 	case cue.Parts.Wants("mirror-metadata"):
-		paint = s.metadata
+		paint, height = s.metadata, metadataHeight
 	case cue.Parts.Wants("mirror-batches") && s.relays != nil:
 		paint, height = s.batches, routesHeight(area)
 	default:

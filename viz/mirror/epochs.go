@@ -100,9 +100,9 @@ func (s *scene) epochs(b draw.Box) {
 		named = now
 	}
 	above := s.tag(&c, source, from.at, int(named.source), true)
-	below := s.tag(&c, own, to.at, int(named.own), false)
+	s.tag(&c, own, to.at, int(named.own), false)
 	if told.raise >= 0 && (s.link.Copy == nil || s.link.Copy.State != mirror.Stopping) {
-		s.next(&c, &told, above, below)
+		s.next(&c, &told, above)
 	}
 }
 
@@ -150,41 +150,20 @@ func (s *scene) tag(c *scale, x float32, of, epoch int, above bool) draw.Box {
 	return b
 }
 
-// next says at which epoch of the source that of the copy is raised, and to what.
-func (s *scene) next(c *scale, r *race, above, below draw.Box) {
+// next says at which epoch of the source that of the copy is raised.
+func (s *scene) next(c *scale, r *race, above draw.Box) {
 	t := s.in.Theme
 	w := t.Words(min(c.px, theme.Lead)).In(t.Wait.Edge).Bold()
 	text := s.in.Say("mirror.raise-at", "n", int(r.raise))
 	width := w.Width(text) + 1
 	at := draw.B(max(c.at(float32(r.raise))-4, above.Right()+8), above.Y, width, above.H)
-	narrow := at.Right() > c.Right()+4
-	if narrow {
+	if at.Right() > c.Right()+4 {
 		text = s.in.Say("mirror.raise-at-short", "n", int(r.raise))
 		at.W = w.Width(text) + 1
 	}
 	if r.source <= r.raise && at.Right() <= c.Right()+4 {
 		s.At(draw.Labels, func() { s.TextIn(at, text, w) })
 	}
-	// The next bump is predicted only after one has been seen, and where the label names it.
-	if narrow || r.own <= s.in.After.Clusters[s.link.To].Config.Mirror.Bumped(0, 0) {
-		return
-	}
-	x := c.at(float32(r.target))
-	number := fmt.Sprint(r.target)
-	ghost := draw.B(x-w.Width(number)/2-6, below.Y, w.Width(number)+12, below.H)
-	if ghost.X < below.Right()+18 || ghost.Right() > c.Right()+4 {
-		return
-	}
-	s.At(draw.Links, func() {
-		y := ghost.Mid().Y
-		s.Line(draw.Edge(t.Wait.Edge, 1.5).Dashed(4, 3), draw.P(below.Right()+3, y),
-			draw.P(ghost.X-8, y))
-		s.Triangle(draw.P(ghost.X-3, y), draw.Right, 8, draw.Fill(t.Wait.Edge))
-	})
-	s.At(draw.Boxes, func() { s.Rect(ghost, draw.Edge(t.Wait.Edge, 1.2).Dashed(3, 2).Round(5)) })
-	s.At(draw.Labels, func() { s.TextIn(ghost, number, w.At(draw.Middle)) })
-	say := s.in.Say("mirror.raise-tip", "n", int(r.raise), "to", int(r.target))
-	s.Hit(draw.Hit{Box: draw.B(ghost.X-4, ghost.Y-3, ghost.W+8, 24), Tip: say, Say: say})
 }
 
 // aboutEpochs reports whether the lesson has asked for the ruler, which is then large.

@@ -41,12 +41,13 @@ func (s *scene) metadata(b draw.Box) {
 // highlighted if it differs from the source's, and flashes when it changes.
 func (s *scene) metadataValue(b draw.Box, words draw.Words, row []string, column int, was string) {
 	label, source, value := row[0], row[1], row[column]
+	ground := s.T.Card
 	if value != source {
-		words = words.Bold().In(s.T.Wait.Edge)
+		words, ground = words.Bold().In(s.T.Wait.Edge), s.T.Wait.Fill
 	}
 	s.Group(draw.Group{ID: label, Role: draw.RoleNote, Say: label + " " + value, Box: b,
 		Names: subject.PartPrefix + "metadata"}, func() {
-		s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Card).Round(sitePadding)) })
+		s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(ground).Round(sitePadding)) })
 		s.wrapped(b.Pad(logMargin, 0), words.At(draw.Middle), value)
 		if value != was && !s.in.Reduced {
 			logview.Flash(s.Kit, b, s.play.T)
