@@ -16,7 +16,7 @@ import (
 
 // followInPage does what a link or a term of the text says. Its words stand in a box.
 func (a *App) followInPage(p *page, l *article.Link, words draw.Box) {
-	const noteHeight = 220
+	const noteHeight = 290
 	_, isTerm := a.linkedTerm(l.Address)
 	anchor, isAnchor := strings.CutPrefix(l.Address, "#")
 	switch {
@@ -173,11 +173,13 @@ func (a *App) showTerm(id string) {
 		a.showGlossary()
 		return
 	}
+	way := a.termSection(term)
 	a.setDialog(&dialog{title: term.Name, submit: a.closeDialog, body: func(c *column) {
 		if c.dialog.isMenu() {
 			c.rich(term.Name, c.kit.T.Words(lineSize).Bold())
 		}
 		c.rich(term.Definition, c.kit.T.Words(lineSize))
+		c.cards("term", c.width, way)
 		c.buttons(action{label: c.say("front.terms"), run: c.showGlossary})
 	}})
 }
@@ -201,4 +203,12 @@ func (a *App) showProcedure(name string) {
 		c.paragraph(advice.Introduction(c.lang()))
 		c.cards("procedure", c.width, list)
 	}})
+}
+
+// linkedChapter returns the route whose page an address names, or nil.
+func linkedChapter(link string) *course.Route {
+	if m := bookAddress.FindStringSubmatch(link); m != nil {
+		return course.Builtin().Find(m[2])
+	}
+	return nil
 }
