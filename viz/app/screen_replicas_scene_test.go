@@ -25,18 +25,38 @@ func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 	assert.Empty(t, replicaGroups(s)["b1/cleaner"].Say, "it has not tried yet")
 	do(t, s, "seek stop=held")
 	assert.Equal(t, "the MTRO stops the cleaner", replicaGroups(s)["b1/cleaner"].Say)
-	for slowest, want := range map[string][2]string{
-		"offline":  {"2", "Tombstone must stay"},
-		"fetches":  {"2", "Tombstone must stay"},
-		"compacts": {"4", "Safely removed"},
+	for stop, want := range map[string][2]string{
+		"week-later": {"2", "Waiting does not help"},
+		"let-go":     {"4", "Safely removed"},
 	} {
 		mcco, outcome := want[0], want[1]
-		do(t, s, "set slowest="+slowest, "seek stop=released")
+		do(t, s, "seek stop="+stop)
 		groups := replicaGroups(s)
 		assert.Equal(t, "MCCO "+mcco, groups["b3/MCCO"].Say)
 		assert.InDelta(t, groups["b3/MCCO"].Box.Right(), groups["MTRO"].Box.Mid().X, 0.1, mcco)
 		assert.Equal(t, outcome, groups["b1/outcome"].Say, mcco)
 	}
+}
+
+func TestALateAnnouncementWaitsAndIsThenIgnored(t *testing.T) {
+	s := builtinLesson(t, "new-leader")
+	textsOf := func(stop string) string {
+		require.NoError(t, s.OpenLink("#ui=bare&lesson=new-leader&scene=late-message&at="+stop))
+		return writtenIn(figureFrame(s, wideFigure))
+	}
+	assert.Contains(t, textsOf("inherited"), "MTRO not received")
+	assert.NotContains(t, textsOf("resent"), "MTRO not received")
+	assert.Contains(t, textsOf("advanced"), "stuck: MTRO 2 from broker 1")
+	assert.Contains(t, textsOf("ignored"), "ignored: MTRO 2 from broker 1")
+}
+
+func TestAnAbortedTransactionsBarSparesAnOrdinaryRecord(t *testing.T) {
+	s := builtinLesson(t, "committed-becomes-aborted")
+	do(t, s, "variant overwritten", "seek stop=leads")
+	groups := replicaGroups(s)
+	before, after := groups["b3/transaction 1"].Box, groups["b3/transaction 4"].Box
+	require.False(t, before.Empty())
+	assert.Greater(t, after.X-before.Right(), before.W/3, "the column of offset 3")
 }
 
 func TestABrokerOutsideTheCastAppearsOnceTheLearnerChangesIt(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 // diagramLeast is the height below which no diagram is legible.
 const diagramLeast = 118
 
-const diagramWidest, metadataHeight = 760, 230
+const diagramWidest, metadataHeight = 760, 200
 
 // The names by which prose points at the boxes of diagrams.
 const (

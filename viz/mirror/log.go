@@ -18,6 +18,10 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	row := &logrow.Row{Kit: s.Kit, In: s.in, Play: &s.play, Axis: &s.ax, Log: &l.Log, Box: b,
 		Px: theme.Body, Fall: s.fall(l), Role: logview.Leader, Pale: true, Readers: l.readers}
 	row.Sender = func(offset int64) draw.Box { return s.senderOf(l, offset) }
+	if source := s.sourceOf(l); source != nil && source.replica && source.at != l.at {
+		// Straight from the source's leader, a copy would pass through a follower's log.
+		row.Sender = func(int64) draw.Box { return s.pipeBox() }
+	}
 	switch {
 	case !l.up:
 		row.Role = logview.Offline

@@ -105,7 +105,7 @@ func (s *scene) onlyMarks(l *lane) []mark {
 	}
 	m, records := mark{id: partLosses, shape: framed, tone: view.ToneWait}, int64(0)
 	runs := l.earlier
-	if s.hasLanded() {
+	if s.hasLanded() || slices.ContainsFunc(s.logs, s.isStruckOut) {
 		runs = l.runs
 	}
 	for _, r := range runs {

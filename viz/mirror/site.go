@@ -294,6 +294,8 @@ func (s *scene) role(l *lane) (string, theme.Pair) {
 		return "", s.T.Plain
 	case !l.up:
 		return s.in.Say("mirror.no-leader"), s.T.Gone
+	case l.isReadOnly() && s.relays != nil: // MirrorMaker 2 writes to another topic there
+		return cluster.TopicName(s.in.After, l.Topic) + ": " + s.in.Say("mirror.copy"), s.T.State
 	case l.isReadOnly():
 		return s.in.Say("mirror.copy"), s.T.State
 	}

@@ -27,13 +27,11 @@ func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 		s.drawAbsentTiles(l, kept)
 		for _, r := range l.earlier {
 			for _, c := range s.room.tiles.split(l, max(r.From, kept), r.To) {
-				b := s.tileBox(l, c)
-				s.Faded(min(1-leaving, 0.999), func() {
-					s.tile(l, l.Before, r, c, b.Shift(0, float32(leaving*b.H)))
-				})
+				s.Faded(min(1-leaving, 0.999),
+					func() { s.tile(l, l.Before, r, c, s.tileBox(l, c)) })
 			}
 		}
-		for _, r := range l.runs {
+		for _, r := range s.shownRuns(l) {
 			for _, c := range s.room.tiles.split(l, r.From, r.To) {
 				s.arrivingTile(row, l, r, c, kept)
 			}
@@ -44,6 +42,14 @@ func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 			s.drawGaps(l, kept)
 		}
 	})
+}
+
+// shownRuns keeps a source's lengths as they were until their copy has landed, like its marks.
+func (s *scene) shownRuns(l *lane) []run {
+	if !s.room.tiles.named && l.Before.EndOffset == l.After.EndOffset && !s.hasLanded() {
+		return l.earlier
+	}
+	return l.runs
 }
 
 func (s *scene) tileBox(l *lane, c strip.Column) draw.Box {
@@ -195,8 +201,8 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 	if !l.up || l.follows {
 		return
 	}
-	if l.cutFrom > end && l.cutTo == l.Before.EndOffset {
-		outline(end, l.cutFrom, logview.Lost)
+	if to, struck := s.play.Cut(&l.Log); l.cutFrom > end && l.cutTo == to {
+		s.Faded(struck, func() { outline(end, l.cutFrom, logview.Lost) })
 		end = l.cutFrom
 	}
 	if source := s.sourceOf(l); source != nil && !source.isCompacted() {
@@ -218,6 +224,12 @@ func (s *scene) hasLanded() (landed bool) {
 		}
 	}
 	return landed
+}
+
+// isStruckOut reports whether the step that plays has truncated a log, as far as the eye can tell.
+func (s *scene) isStruckOut(l *lane) bool {
+	to, struck := s.play.Cut(&l.Log)
+	return to < l.Before.EndOffset && struck > 0.5
 }
 
 // markersOf lists the control records that have a column of their own.

@@ -59,6 +59,9 @@ func (s *scene) hasLateAnnouncement() bool {
 
 // drawLateAnnouncement draws one above its replica: while it waits, and once it has come in vain.
 func (s *scene) drawLateAnnouncement(l *lane, r round, seat draw.Box) {
+	if s.Gap < logview.MarkerHeight {
+		return
+	}
 	key, badge := "round.delayed", logview.Marker{ID: "announcement", Tint: s.T.Wait, Hollow: true}
 	from, limit := s.lateAnnouncement(s.in.Current(), l)
 	if from == 0 {

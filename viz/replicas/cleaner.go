@@ -152,9 +152,11 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 		forms = slices.Insert(forms, 0, b.in.Say("replicas.expired-stays", "stays", stays))
 	}
 	if slowest := b.slowest(roundOf(a)); roundOf(a).markers && b.seatOf(slowest.Node) != b.seat {
-		n := int(slowest.Node.Local())
-		forms = slices.Insert(forms, 0, b.in.Say("replicas.kept-for", "n", n),
-			b.in.Say("replicas.kept-for-short", "n", n))
+		n, long, short := int(slowest.Node.Local()), "replicas.kept-for", "replicas.kept-for-short"
+		if a.Event.From < slowest.Now.EndOffset { // it has fetched the marker
+			long, short = "replicas.kept-until", "replicas.kept-until-short"
+		}
+		forms = slices.Insert(forms, 0, b.in.Say(long, "n", n), b.in.Say(short, "n", n))
 	}
 	_, beyond = beyond.CutLeft(indent, 0)
 	view.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(b.T.Wait.Edge), forms...)

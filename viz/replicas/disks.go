@@ -21,7 +21,7 @@ const (
 	diskWidthMost                    = 860
 )
 
-// usage is what a partition takes on its leader's disk, in bytes.
+// usage is what a partition takes on its leader's disk, in records, so that equal counts look equal.
 type usage struct {
 	broker             string
 	values, tombstones float32
@@ -56,15 +56,13 @@ func (s *scene) usageOf(l *lane) usage {
 	for i := range l.After.Segments {
 		for j := range l.After.Segments[i].Batches {
 			batch := &l.After.Segments[i].Batches[j]
-			records := s.in.Cache.Batch(batch).Records
-			for _, r := range records {
-				size := float32(batch.Size()) / float32(len(records))
+			for _, r := range s.in.Cache.Batch(batch).Records {
 				if r.Kind != view.KindTombstone {
-					u.values += size
+					u.values++
 				} else if u.count++; s.isOverdue(l, r.Offset) {
-					u.overdue += size
+					u.overdue++
 				} else {
-					u.tombstones += size
+					u.tombstones++
 				}
 			}
 		}
@@ -128,9 +126,9 @@ func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
 
 func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity float32) {
 	scale := free.W / capacity
-	fill := func(bytes float32, bar logview.Bar) (labelled bool) {
+	fill := func(records float32, bar logview.Bar) (labelled bool) {
 		var b draw.Box
-		b, free = free.CutLeft(min(bytes*scale, free.W), 0)
+		b, free = free.CutLeft(min(records*scale, free.W), 0)
 		return b.W <= diskPadding || bar.Draw(k, b.Pad(1, 0))
 	}
 	fill(u.values, logview.Bar{ID: "values", Tint: theme.Pair{Fill: k.T.Plain.Fill, Edge: k.T.Ink},

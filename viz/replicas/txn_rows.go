@@ -99,12 +99,39 @@ func (b *broker) txnBars(list []txn, pid int64, row draw.Box) {
 		bar := logview.Bar{ID: fmt.Sprint("transaction ", first), Tint: pair,
 			Labels: []string{b.in.Say("replicas.txn", "state", state), state},
 			Names:  subject.PartPrefix + "transaction"}
+		for _, other := range b.interruptions(&x) {
+			if first < other {
+				bar.Draw(b.Kit, barBox(row, b.ax.Left(first)+1, b.ax.Left(other)-1))
+			}
+			gap := barBox(row, b.ax.Left(other), b.ax.Left(other+1))
+			b.At(draw.Links, func() {
+				b.Line(draw.Edge(pair.Edge, 1).Dashed(2, 3), draw.P(gap.X, gap.Mid().Y),
+					draw.P(gap.Right(), gap.Mid().Y))
+			})
+			first = other + 1
+			bar.ID = fmt.Sprint("transaction ", first)
+		}
 		box := barBox(row, b.ax.Left(first)+1, b.ax.Left(min(end, b.ax.End()))-1)
 		if !bar.Draw(b.Kit, box) && x.end == nil { // no other bar follows an open one
 			b.write(barBox(row, box.Right()+narrowEdge, row.Right()),
 				b.words.T.Wait.Edge, bar.Labels...)
 		}
 	}
+}
+
+// interruptions are the offsets of the subject's ordinary records inside an aborted transaction,
+// whose bar must not cancel them.
+func (b *broker) interruptions(x *txn) (offsets []int64) {
+	if x.end == nil || x.end.Kind != view.KindAbort || !b.isCloseUp() {
+		return nil
+	}
+	for _, r := range b.lane.Has {
+		inside := x.records[0].Offset < r.Offset && r.Offset < x.end.Offset
+		if inside && !r.Txn && r.Kind <= view.KindTombstone && b.in.Cue.About(b.topic, b.part, r) {
+			offsets = append(offsets, r.Offset)
+		}
+	}
+	return offsets
 }
 
 // txnLook returns a transaction's colour, the key of its word, and where its bar ends.
