@@ -125,7 +125,7 @@ func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
 		{"rolling", "closed", "offset 3", "rolled segment"},
 		{"crash-while-cleaning", "killed", "…0000.log.cleaned", "offline"},
 	} {
-		do(t, s, "lesson "+c.lesson)
+		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop) // which may be in a kept file
 		first, then := firstSeen(t, s, c.stop, c.first), firstSeen(t, s, c.stop, c.then)
 		assert.Less(t, first, then, "%s/%s: %q, then %q", c.lesson, c.stop, c.first, c.then)
 	}

@@ -92,7 +92,7 @@ func TestAnMCCOGrowsOnlyAfterTheOldValueHasGone(t *testing.T) {
 	const frames = 100
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "full"})
 	do(t, s, "lesson mcco-mtro", "seek stop=held")
-	from, to := s.playhead.Beat, s.run().StopBeat(s.run().FindStop("released"))
+	from, to := s.playhead.Beat, s.run().StopBeat(s.run().FindStop("let-go"))
 	held, grown := replicaGroups(s)["b3/MCCO"].Box.W, 0
 	for frame := range frames {
 		s.rest(draw.Lerp(from, to, float32(frame)/frames))

@@ -36,7 +36,7 @@ func (b *broker) drawUntold(r round, row draw.Box) {
 func (s *scene) lateAnnouncement(w *cluster.World, l *lane) (from api.NodeID,
 	limit coordinate.Bound) {
 	const lateAfter = 10 * api.Second
-	for _, m := range w.Net.Messages {
+	for _, m := range cluster.MessageList(w) {
 		q, ok := m.Request.Body.(*api.AnnounceRemovableOffsetsRequest)
 		if !ok || m.Answer || m.To != l.Node || api.Span(m.Due-m.Sent) < lateAfter ||
 			q.TP != (api.TP{Topic: s.topic, Partition: s.part}) {

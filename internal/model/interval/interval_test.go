@@ -51,7 +51,9 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 		want                  []int64
 	}{
 		{"deleted-comes-back/back", "outage=2d", "offline:b3 horizon:2 tombstone:2", api.Hour,
-			[]int64{48, 25, 48}},
+			[]int64{48, 25, 25}},
+		{"deleted-comes-back/back", "retain=30h", "offline:b3 horizon:2 tombstone:2", api.Hour,
+			[]int64{48, 31, 48}},
 		{"deleted-comes-back/back", "retain=259200000", "offline horizon", api.Hour,
 			[]int64{48, 73}},
 		{"in-sync-is-safe/caught", "pause=15s", "offline:b3 fencing:b3", api.Second,

@@ -126,7 +126,7 @@ func TestAContactSheetShowsEverySceneWideAndNarrow(t *testing.T) {
 	assert.Contains(t, page, "lesson: wrong-address\nvariant: trusts\nscene: ")
 	assert.Contains(t, page, "<code>cluster:3</code>")
 	for _, width := range []string{"720", "360"} {
-		name := "setting.scene." + width + ".svg"
+		name := "following.scene." + width + ".svg"
 		assert.Contains(t, page, `src="`+name+`"`)
 		assert.Contains(t, string(s["ru/wrong-address/"+name].body), `viewBox="0 0 `+width+" ")
 	}
