@@ -36,7 +36,7 @@ func (b *broker) drawUntold(r round, row draw.Box) {
 func (s *scene) lateAnnouncement(w *cluster.World, l *lane) (from api.NodeID,
 	limit coordinate.Bound) {
 	const lateAfter = 10 * api.Second
-	for _, m := range w.Net.Messages {
+	for _, m := range cluster.MessageList(w) {
 		q, ok := m.Request.Body.(*api.AnnounceRemovableOffsetsRequest)
 		if !ok || m.Answer || m.To != l.Node || api.Span(m.Due-m.Sent) < lateAfter ||
 			q.TP != (api.TP{Topic: s.topic, Partition: s.part}) {
@@ -59,6 +59,9 @@ func (s *scene) hasLateAnnouncement() bool {
 
 // drawLateAnnouncement draws one above its replica: while it waits, and once it has come in vain.
 func (s *scene) drawLateAnnouncement(l *lane, r round, seat draw.Box) {
+	if s.Gap < logview.MarkerHeight {
+		return
+	}
 	key, badge := "round.delayed", logview.Marker{ID: "announcement", Tint: s.T.Wait, Hollow: true}
 	from, limit := s.lateAnnouncement(s.in.Current(), l)
 	if from == 0 {
