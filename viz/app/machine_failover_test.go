@@ -92,6 +92,6 @@ func TestAConsumerThatReturnsSaysWhatItWaitsFor(t *testing.T) {
 }
 
 func TestACommitAtTheSameOffsetInBothSitesTakesTheNewEpochHome(t *testing.T) {
-	s := failoverAfter(t, "cut_5300ms_fail-over_4200ms_heal_300ms_back_6s")
+	s := failoverAfter(t, "cut_5300ms_switch-over_4200ms_heal_300ms_back_6s")
 	assert.Zero(t, s.playhead.World().Counters().Reread)
 }
