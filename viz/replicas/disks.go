@@ -21,7 +21,7 @@ const (
 	diskWidthMost                    = 860
 )
 
-// usage is what a partition takes on its leader's disk, in records, so that equal counts look equal.
+// usage is what a partition takes on its leader's disk, in records, so equal counts look equal.
 type usage struct {
 	broker             string
 	values, tombstones float32
