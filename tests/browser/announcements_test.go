@@ -59,7 +59,7 @@ func TestALessonIsAnnouncedAndKeepsTheFocus(t *testing.T) {
 
 	p.pressOn("#buttons .next")
 	p.awaitAnnounced(words("\nsandbox ", "\nen:"))
-	assertValue(p, true, `document.activeElement.matches("#buttons .next")`, "the focus stays")
+	assert.Equal(t, "caption", p.focusedID(), "Next has gone")
 	p.do(`announced = ""`)
 	p.pressOn("#goals button")
 	p.await("the hint", `highwater.last.goals[0].hint`)
