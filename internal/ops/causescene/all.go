@@ -100,7 +100,6 @@ var All = []Scene{
 		Has:      []string{"unclean.leader.election.enable=false"},
 		Messages: []string{"partition-offline"}},
 	{Name: "unclean", keys: of("unclean-election", "dilemma"),
-		Has:      []string{"unclean.leader.election.enable=true"},
 		Messages: []string{"election-unclean"}},
 	{Name: "power-cut", keys: of("power-loss", "power-cut", "set: copies=1", "to: back")},
 	{Name: "recovery", keys: of("recovery", "startup", "to: checked"),
