@@ -51,7 +51,12 @@ func (r *runner) checkSubjectClients() {
 
 // warnOfMissingParts warns of the parts that a stop names and its screen lacks.
 func (r *runner) warnOfMissingParts(b *Block, p *Picture) {
-	for _, warning := range r.Lesson.MissingParts(slices.Concat(p.Show, p.Hide)) {
+	named := slices.Concat(p.Show, p.Hide)
+	if r.Lesson.IsMachine() && len(r.player.World().Clusters) > 1 { // it is drawn as two sites
+		named = slices.DeleteFunc(named,
+			func(part string) bool { return slices.Contains(partsOf("mirror"), part) })
+	}
+	for _, warning := range r.Lesson.MissingParts(named) {
 		r.Warnings = append(r.Warnings, &Error{r.Lesson.Name, b.At, warning})
 	}
 }

@@ -42,6 +42,7 @@ func (s *step) restartAndResend(c world.Command) error {
 	audit.Resends(s.w.EditAudit(), s.w.Now, p.ID)
 	for _, k := range outbox {
 		s.client(p.ID).Sent-- // each record counts once
+		k.tp.Topic = s.currentTopic(s.at, k.tp.Topic)
 		s.warm(p.ID, k.tp.Topic)
 		s.call(p.ID, k.tp, k.record)
 	}

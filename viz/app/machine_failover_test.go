@@ -95,3 +95,12 @@ func TestACommitAtTheSameOffsetInBothSitesTakesTheNewEpochHome(t *testing.T) {
 	s := failoverAfter(t, "cut_5300ms_switch-over_4200ms_heal_300ms_back_6s")
 	assert.Zero(t, s.playhead.World().Counters().Reread)
 }
+
+func TestTheShopBringsItsWaitingOrdersToTheOtherSite(t *testing.T) {
+	s := failoverAfter(t, "off_4s_fail-over_8s")
+	for _, world := range []string{"1", "2"} {
+		perform(t, s, "machine world="+world)
+		assert.Subset(t, drawnWords(figureFrame(s, wideFigure)), []string{"#9", "#10", "#11"})
+		assert.Empty(t, s.run().Home().Played.Warnings)
+	}
+}

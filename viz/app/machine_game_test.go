@@ -90,7 +90,8 @@ func TestTheOtherWorldReplaysTheAccidentWithoutTheLoss(t *testing.T) {
 func TestTheCardsSayWhenTheFixChangesNothing(t *testing.T) {
 	s := openMachine(t, "machine-acks")
 	perform(t, s, "machine world=2; move off on=b3; 10s")
-	assert.Equal(t, "the same so far", boardOf(s).Cards[1].Remark)
+	assert.Equal(t, "only the price differs", boardOf(s).Cards[1].Remark)
+	assert.Equal(t, "the same so far", boardOf(failoverAfter(t, "cut_5s")).Cards[1].Remark)
 	perform(t, s, "move off on=b2; 10s")
 	assert.Empty(t, boardOf(s).Cards[1].Remark)
 	assert.True(t, s.goals()[1].Done, "the second dare counts before the first")

@@ -134,6 +134,9 @@ func (w writer) cards() (cards []machine.Card) {
 		} else if i != w.first && w.HasMoves() && w.now == w.end &&
 			endAlike(card, &cards[w.first]) && w.hasSameDamage(i) {
 			card.Remark = w.say("machine.same")
+			if card.Price != cards[w.first].Price {
+				card.Remark = w.say("machine.other-price")
+			}
 		}
 		said := slices.DeleteFunc([]string{card.Harm.Text, card.Price.Text, card.Remark},
 			func(text string) bool { return text == "" })

@@ -56,8 +56,6 @@ type place struct {
 	step    int   // of the timeline, if the place is kept
 	notes   []Note
 	harm    string
-	tone    subject.Tone
-	damaged api.Time // when the latest damage began
 }
 
 // Course is one world of a machine, which follows a script. It can show any moment so far.
@@ -78,7 +76,6 @@ type Course struct {
 // NewCourse begins at the stop of a machine with cards, with which a timeline ends.
 func NewCourse(stop *lesson.Stop, tl *trace.Timeline, tick api.Span) *Course {
 	c := &Course{stop: stop, tick: tick, player: trace.NewPlayer(tl, tl.Len())}
-	c.damaged = c.player.World().Now
 	c.observe()
 	c.keep()
 	return c
@@ -248,15 +245,10 @@ func (c *Course) note(n Note) {
 // observe notes what the latest step has brought.
 func (c *Course) observe() {
 	w, tl := c.player.World(), c.player.Timeline()
-	isNew := c.tone != subject.Bad
-	for _, d := range w.Damage() {
-		isNew = isNew || d.At > c.damaged
-		c.damaged = max(c.damaged, d.At)
-	}
 	if harm, _ := c.stop.Game.Card(w, tl, "en"); harm.Text != c.harm {
-		c.harm, c.tone = harm.Text, harm.Tone
+		c.harm = harm.Text
 		c.note(Note{Kind: Judged, Name: harm.Text})
-		if harm.Tone == subject.Bad && isNew {
+		if harm.Tone == subject.Bad {
 			russian, _ := c.stop.Game.Card(w, tl, "ru")
 			c.note(Note{Kind: Damaged, Result: lesson.Say{RU: russian.Text, EN: harm.Text}})
 		}

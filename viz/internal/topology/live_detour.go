@@ -3,6 +3,7 @@ package topology
 import (
 	"slices"
 
+	"highwater/core/network"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )
@@ -14,13 +15,15 @@ func (f *flow) hasButtonsAboveLogs() bool {
 	})
 }
 
-// detour is where a message is on its way from a height to a cell, if it passes the brokers at
-// their right. It is a small square there, behind some others, and grows to the cell's size once
-// it is level with that.
-func (f *flow) detour(fromY float32, to draw.Box, side float32, behind int,
-	progress float32) draw.Box {
-	const gathers, turns = 0.74, 0.8
-	x := min(f.hosts[0].Box.Right()+side/2, f.W-side/2)
+// detour is where a record is on its way from a height to a cell, beside the brokers. It follows
+// the producer's arrow at their left, or the followers' at their right. It is a small square there,
+// behind some others, and grows to the cell's size once it is level with that.
+func (f *flow) detour(m *network.Message, fromY float32, to draw.Box, behind int) draw.Box {
+	const side, gathers, turns = 22, 0.74, 0.8
+	x, progress := float32(side/2), f.progressOf(m)
+	if m.Answer {
+		x = min(f.hosts[0].Box.Right()+side/2, f.W-side/2)
+	}
 	y := draw.Lerp(fromY, to.Mid().Y, theme.Phase(progress, 0, turns))
 	y -= float32(float32(behind) * side * (1 - theme.Phase(progress, gathers, turns)))
 	return around(draw.P(x, y), side, side).Lerp(to, theme.Phase(progress, turns, 1))

@@ -192,8 +192,7 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 	progress := f.progressOf(m)
 	cell, at := f.in.Cell(l.tp.Topic, r), from.Lerp(to, progress)
 	if f.hasButtonsAboveLogs() {
-		const side = 22
-		at = f.detour(from.Mid().Y, to, side, index, progress)
+		at = f.detour(m, from.Mid().Y, to, index)
 	} else if m.Answer { // a copy is small on its way, so that it hides no log
 		const shrinks, quickly = 0.25, 6
 		share := shrinks * theme.Clamp(quickly*min(progress, 1-progress))
