@@ -59,7 +59,7 @@ func TestASheetWarnsBeforeTheTextIsWritten(t *testing.T) {
 func TestASheetOffersQuestionsTasksAndMachines(t *testing.T) {
 	var post string
 	for name, want := range map[string]string{
-		"lost-response":    "(?s)\n# [^\n]+\nask: \\S+\n```.*\n# [^\n]+\ntask: \\S+\n```",
+		"lost-response":   "(?s)\n# [^\n]+\nask: \\S+\n```.*\n# [^\n]+\ntask: \\S+\n```",
 		"machine-retries": "other key\n(  .*\n)+\n```highwater\nlesson: machine-retries\n```",
 	} {
 		_, out, _ := runWith("lessons", name)
