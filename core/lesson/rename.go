@@ -131,8 +131,9 @@ func (l *Lesson) renamable(commands []string, set []Setting) (known renamable) {
 		case "network": // a side may be the number of a cluster
 			continue
 		}
-		known.topics = append(known.topics, c.Topic)
-		for _, name := range append([]string{c.Topic, c.Who, c.Group, c.Key}, c.KeyNames...) {
+		topics := strings.Split(c.Topic, ",") // a mirror's command may have several
+		known.topics = append(known.topics, topics...)
+		for _, name := range slices.Concat(topics, []string{c.Who, c.Group, c.Key}, c.KeyNames) {
 			add(&known.names, name)
 		}
 		add(&known.values, valuePrefix+ln.Value("value"))

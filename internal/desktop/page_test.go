@@ -88,7 +88,8 @@ func TestASceneWaitsForTheReaderInViewAndNowhereElse(t *testing.T) {
 	u.do("motion full")
 	u.rereadPage()
 	assert.Contains(t, u.text(), "Lose it")
-	assert.Zero(t, u.player(1).Position(), "the next figure is out of view")
+	next := 1 + len(u.book.page.outline.Sections[0].Asides)
+	assert.Zero(t, u.player(next).Position(), "the next figure is out of view")
 	assert.Same(t, u.look(), u.look(), "an idle page is not redrawn")
 
 	u.click("The response: Lose it")

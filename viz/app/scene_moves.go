@@ -132,6 +132,7 @@ func (s *Session) sceneMoves(in *view.Input) (list invite.Moves) {
 	for _, move := range s.restingMoves() {
 		m := s.invitation(in, &move, s.objectIn(in.After, move.On))
 		m.Urges, m.Choice = true, cmp.Or(move.Commands...)
+		m.ButtonOnly = !s.figure.IsBare()
 		list = append(list, m)
 	}
 	return list

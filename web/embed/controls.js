@@ -168,6 +168,7 @@ export class Controls {
   #showTakeBack({ language, takeBack, failed }) {
     this.#takeBack.hidden = failed || takeBack === null;
     setAttributes(this.#takeBack, { "aria-disabled": takeBack ? null : "true" });
+    this.#takeBack.classList.toggle("urged", takeBack === "other-way");
     setText(this.#takeBack, word(language, takeBack || "take-back"));
   }
 

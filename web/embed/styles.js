@@ -111,6 +111,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .demo { align-self: center; padding-left: 14px; font-weight: 600; line-height: 1.2; }
 .row .share { flex: 0 1 auto; padding: 0 14px; text-align: left; }
 :is(.back, .share):hover { text-decoration: underline; }
+.row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }
 .back[aria-disabled] { opacity: .35; text-decoration: none; cursor: default; }
 .menu { position: relative; margin-left: auto; }
 .back:not([hidden]) + .menu { margin-left: -8px; }

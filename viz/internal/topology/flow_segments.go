@@ -108,15 +108,15 @@ func (f *flow) drawSegment(k ui.Kit, l *shownLog, index int, b draw.Box) {
 
 // segmentLabels name a segment, the fullest first. Its age is told where retention goes by it.
 func (f *flow) segmentLabels(l *log.Log, index int) []string {
-	segment, state := &l.Segments[index], "flow.rolled"
+	segment := &l.Segments[index]
+	long, short := f.in.Say("flow.rolled-segment"), f.in.Say("flow.rolled")
 	if segment == l.ActiveSegment() {
-		state = "flow.active"
+		long, short = f.in.Say("flow.active-segment"), f.in.Say("flow.active")
 	}
 	var age api.Span
 	if n := len(segment.Batches); n > 0 && l.Config.Delete {
 		age = api.Span(f.World.Now - api.FromMS(segment.Batches[n-1].MaxTimestamp))
 	}
-	long, short := f.in.Say(state+"-segment"), f.in.Say(state)
 	if age < api.Hour {
 		return []string{long, short}
 	}

@@ -83,7 +83,7 @@ func drawButtons(k ui.Kit, moves invite.Moves, object, stage draw.Box) (cost flo
 	if isSmall(object) {
 		object = ring(k, object)
 	}
-	if len(moves) == 1 {
+	if len(moves) == 1 && !moves[0].ButtonOnly {
 		moves[0].Target(k, object)
 	}
 	row := draw.P(moves.Width(k.T)+1, invite.Height)

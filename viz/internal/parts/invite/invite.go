@@ -39,6 +39,8 @@ type Move struct {
 	Choice string
 	// Urges is set for a move that the picture waits for, or suggests as the first.
 	Urges bool
+	// ButtonOnly leaves a click on its object to select that, as on a lesson's page.
+	ButtonOnly bool
 	// Term is what prose calls its button, and UrgingTerm is added while it urges.
 	Term, UrgingTerm string
 }
