@@ -202,9 +202,16 @@ func (r *Race) reached(v *interval.Interval) api.Time {
 	return end
 }
 
+// showsStart reports whether an interval is in view. A remote read begins and ends within one step,
+// so its limit is drawn beforehand, and the read grows with the clock.
+func (r *Race) showsStart(v *interval.Interval) bool {
+	early := v.Kind == interval.RemoteWait || v.Kind == interval.RemoteRead && r.Now > v.From.At
+	return v.From.Known(r.Step) || early && v.From.Step > 0
+}
+
 // showsEnd reports whether the end of a limit is in view.
 func (r *Race) showsEnd(v *interval.Interval) bool {
-	return v.From.Known(r.Step) && (v.To.Known(r.Step) || r.foresees(v))
+	return r.showsStart(v) && (v.To.Known(r.Step) || r.foresees(v))
 }
 
 func roomFor(limit *interval.Interval) room {
@@ -224,7 +231,7 @@ func (r *Race) emptyLane(i int) Lane {
 
 func (r *Race) limitLane(i int, a axis) Lane {
 	v, lane := &r.Intervals[i], r.emptyLane(i)
-	if !v.From.Known(r.Step) {
+	if !r.showsStart(v) {
 		return lane
 	}
 	from, reached := a.at(v.From.At), a.at(r.reached(v))
@@ -259,7 +266,7 @@ func (r *Race) racingLane(a axis) Lane {
 	if r.Slider != nil {
 		lane.Origin = r.origin()
 	}
-	if !v.From.Known(r.Step) {
+	if !r.showsStart(v) {
 		return lane
 	}
 	end := r.reached(v)

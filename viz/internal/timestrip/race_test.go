@@ -318,3 +318,18 @@ func TestAnAgeHasMilestonesInPlaceOfLanes(t *testing.T) {
 	assert.Contains(t, painted(t, s, 900), "retention.ms = 7 d cleaner runs")
 	assert.Len(t, s.Lanes, 1)
 }
+
+func TestARemoteReadGrowsAgainstALimitThatIsThereBeforehand(t *testing.T) {
+	r := raceAt(t, 3*api.Second,
+		interval.Interval{Kind: interval.RemoteRead, From: known(0), To: known(3 * api.Second)},
+		interval.Interval{Kind: interval.RemoteWait, From: known(0), To: known(4 * api.Second)})
+	r.Step, r.Now = 0, api.Start
+	before := Of(r)
+	assert.Positive(t, before.Lanes[0].Limit)
+	assert.Empty(t, before.Lanes[1].Bars)
+
+	r.Now = api.Start.Add(2 * api.Second)
+	bars := Of(r).Lanes[1].Bars
+	require.Len(t, bars, 1)
+	assert.InDelta(t, before.Lanes[0].Limit/2, bars[0].To, 0.01)
+}
