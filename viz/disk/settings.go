@@ -51,6 +51,7 @@ type place struct {
 	// given is what stands there, as key=value where it has another name; "" if nothing does. never
 	// says that nothing can.
 	given, never string
+	advice       string // stands in for a value that can only be given here
 	counts       bool
 	beaten       bool // by a place that counts before it
 	changed      bool // by the step that is playing
@@ -74,12 +75,12 @@ func (s *shot) places() []place {
 }
 
 func (s *shot) placesIn(w *cluster.World) []place {
-	key, fixed := s.in.Setting, ""
+	key, fixed, restart := s.in.Setting, "", ""
 	topic := cluster.Topic(w, s.topic)
 	if !cluster.OfTopics(key) {
 		topic = nil
 		if !metadata.Dynamic(key) {
-			fixed = s.in.Say("settings.fixed")
+			fixed, restart = s.in.Say("settings.not-here"), s.in.Say("settings.fixed")
 		}
 	}
 	name := cluster.TopicName(w, s.topic)
@@ -87,7 +88,7 @@ func (s *shot) placesIn(w *cluster.World) []place {
 		metadata.OfTopic:  {name: s.in.Say("settings.topic", "name", name)},
 		metadata.OfBroker: {name: s.in.Say("stage.broker", "n", int(s.node)), never: fixed},
 		metadata.OfAll:    {name: s.in.Say("settings.all"), never: fixed},
-		metadata.OfFile:   {name: "server.properties"},
+		metadata.OfFile:   {name: "server.properties", advice: restart},
 		metadata.OfKafka:  {name: s.in.Say("settings.kafka")},
 	}
 	if topic == nil {
@@ -167,6 +168,9 @@ func (s *shot) place(row draw.Box, p *place) {
 		style = t.Flight.Style(1.6, 6)
 	case p.never != "":
 		text, data, style = p.never, words, style.Dashed(4, 5)
+	case text == "" && p.advice != "":
+		words = words.In(t.Wait.Edge)
+		text, data, style = p.advice, words.Bold(), t.Wait.Style(1.6, 6)
 	case text == "":
 		text, style = "–", style.Dashed(4, 5)
 	}
