@@ -29,12 +29,22 @@ type thread struct {
 	source     api.NodeID
 	partitions []string
 	runs       bool
+	// topics are those of the cast, whose records are drawn as the part "tiles".
+	topics []int32
 }
 
 // pool is the threads of one mirror.
 type pool struct {
 	mirror  string
 	threads []thread
+}
+
+// rows counts the cards of its threads, and the rows of records under them.
+func (p *pool) rows() (n float32) {
+	for _, t := range p.threads {
+		n += float32(1 + len(t.topics))
+	}
+	return n
 }
 
 // pools lists up to so many threads of the destination's leader, and counts the others.
@@ -58,6 +68,10 @@ func (s *scene) pools(most int) (list []pool, others int) {
 		}
 		for _, r := range replicas {
 			t.partitions = append(t.partitions, w.PartName(r.Topic, r.Part))
+			if s.in.Cue.Parts.Names(partTiles) && r.Part == s.part &&
+				s.in.Cue.Scene.Cast.Topics.Allows(cluster.TopicName(w, r.Topic)) {
+				t.topics = append(t.topics, r.Topic)
+			}
 		}
 		i := slices.IndexFunc(list, func(p pool) bool { return p.mirror == of.Of })
 		if i < 0 {
@@ -98,8 +112,8 @@ func (s *scene) fullPlan(area draw.Box) brokerPlan {
 func (p *brokerPlan) measure() (cards, rest float32) {
 	rest = titleRow
 	for _, pool := range p.pools {
-		cards += float32(len(pool.threads))
-		rest += p.heading + float32(len(pool.threads)+1)*framePadding
+		cards += pool.rows()
+		rest += p.heading + (pool.rows()+1)*framePadding
 	}
 	if p.control {
 		cards, rest = cards+2, rest+2*controlGap
@@ -153,7 +167,7 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 	sources := map[api.NodeID]draw.Box{}
 	for _, pool := range p.pools {
 		var frame draw.Box
-		height := p.heading + float32(len(pool.threads))*(card+framePadding)
+		height := p.heading + pool.rows()*(card+framePadding)
 		frame, free = free.CutTop(height, framePadding)
 		row := s.poolFrame(frame, p.heading, pool.mirror)
 		row.H = card
@@ -162,10 +176,10 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 			names := nameFetcher
 			if !t.runs {
 				names += " " + subject.NameStopped
-				tint, job = s.T.Plain, s.in.Say("clients.stopped")
+				tint, job = s.T.Wait, s.in.Say("clients.stopped")
 			}
 			s.card(names, row, tint, "MirrorFetcherThread", job)
-			if _, drawn := sources[t.source]; !drawn {
+			if _, drawn := sources[t.source]; !drawn || len(t.topics) > 0 {
 				sources[t.source] = draw.B(peers.X, row.Y, peers.W, card)
 				s.card(clusterObject(t.source.Cluster()), sources[t.source], s.T.Plain,
 					s.in.Say("stage.broker", "n", int(t.source.Local())),
@@ -175,6 +189,10 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 				s.elbow(sources[t.source], row, (peers.Right()+free.X-framePadding)/2)
 			}
 			row.Y += card + framePadding
+			for _, topic := range t.topics {
+				s.drawThreadRecords(topic, draw.B(peers.X, row.Y, peers.W, card), row)
+				row.Y += card + framePadding
+			}
 		}
 	}
 	if p.others > 0 {

@@ -51,6 +51,7 @@ func (r round) drawRail(b *broker, row draw.Box) {
 	b.Hit(draw.Hit{Box: ui.Target(box), Tip: tip, Say: tip})
 	if !bar.Draw(b.Kit, box) {
 		b.in.Explain(r.symbol)
+		after = b.clearOfPole(r, after, plain.Width(short))
 		_, after = after.CutLeft(b.write(after, b.words.T.Ink, short), narrowEdge)
 	} else if b.seat == &b.seats[0] && explainsAfter {
 		b.write(after, b.words.T.Flight.Edge, pointing)
@@ -63,6 +64,18 @@ func (r round) drawRail(b *broker, row draw.Box) {
 				b.in.Say("replicas.holds", "name", r.limitName))
 		})
 	}
+}
+
+// clearOfPole starts a row after the limit's pole, if that would cross a text of some width.
+func (b *broker) clearOfPole(r round, row draw.Box, width float32) draw.Box {
+	if b.lead() == nil {
+		return row
+	}
+	limit := r.limit(b.knowerOf(r).settled())
+	if x, _ := b.way(limit, limit, 1); x > row.X && x < row.X+width {
+		_, row = row.CutLeft(x-row.X, sideGap)
+	}
+	return row
 }
 
 // drawHandle puts the scene's handle on a bar if that is what it moves, and reports whether it is.

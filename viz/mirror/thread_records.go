@@ -1,0 +1,49 @@
+package mirror
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/view"
+)
+
+// drawThreadRecords draws the newest records of a topic in its source, and their copies under the
+// thread that fetches them. A record that has not been copied leaves an empty place.
+func (s *scene) drawThreadRecords(topic int32, source, destination draw.Box) {
+	const places, apart = 2, 2
+	from, to := s.laneOf(s.link.From, topic), s.laneOf(s.link.To, topic)
+	first, pitch := max(from.After.EndOffset-places, 0), source.W/places
+	for offset := first; offset < from.After.EndOffset; offset++ {
+		record := logrow.RecordAt(s.in, from.After, offset)
+		written := s.arrival(&from, offset)
+		if record == nil || written == 0 {
+			continue
+		}
+		left := source.X + float32(float32(offset-first)*pitch)
+		start := draw.B(left, source.Y, pitch, source.H).Pad(apart, 0)
+		end := start.Shift(destination.X-source.X, 0)
+		cell := s.in.Cell(topic, record)
+		cell.ID = from.id + " " + cell.ID
+		s.Faded(written, func() { cell.Draw(s.Kit, start) })
+		cell.ID += " copy"
+		switch copied := s.arrival(&to, offset); {
+		case copied >= 1:
+			cell.Draw(s.Kit, end)
+		case copied > 0:
+			view.InFlight(s.Kit, func() { cell.Draw(s.Kit, start.Lerp(end, copied)) })
+		default:
+			logview.Cell{ID: cell.ID, Marks: logview.Removed}.Draw(s.Kit, end)
+		}
+	}
+}
+
+// arrival is how far a record has come on its way into a log, from 0 to 1.
+func (s *scene) arrival(l *lane, offset int64) float32 {
+	switch {
+	case offset >= l.After.EndOffset:
+		return 0
+	case offset < l.Before.EndOffset:
+		return 1
+	}
+	return s.play.Comes(&l.Log, offset)
+}
