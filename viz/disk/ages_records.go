@@ -102,9 +102,15 @@ func (s *shot) agingCells(f *file, seg *log.Segment, row draw.Box, a scale) {
 	ground.Draw(s.Kit, box, func() {
 		above := draw.B(box.X, box.Y-labelHeight-cellInset, box.W, labelHeight)
 		const apart = 14 // or the labels of neighbours would read as one phrase
-		if f.state == deleted || words.Width(labels[len(labels)-1])+apart <= box.W {
-			s.axisLabel(above, words, labels...)
+		noun := logview.FirstFitting(s.T.Words(s.px), box.W-apart, s.in.Say("disk.segment"),
+			s.in.Say("disk.segment-short"))
+		if f.state != deleted {
+			labels = append(labels, noun)
+		} else if fitting(labels[0], box.W, words).Width(labels[0]) > box.W { // it takes two lines
+			s.axisLabel(above.Shift(0, -s.px-cellInset), words, noun)
+			labels = labels[1:]
 		}
+		s.axisLabel(above, words, labels...)
 		for i := range seg.Batches {
 			batch := &seg.Batches[i]
 			s.agingCell(f, batch.BaseOffset, column(i), a.now-batch.MaxTimestamp)
@@ -115,15 +121,14 @@ func (s *shot) agingCells(f *file, seg *log.Segment, row draw.Box, a scale) {
 // stateLabels tell what a segment is to its log, the fullest first.
 func (s *shot) stateLabels(f *file) ([]string, draw.Words) {
 	words := s.T.Words(s.px)
-	short := s.in.Say("disk.segment")
 	switch f.state {
 	case deleted:
 		return []string{s.in.Say("disk.deleted-whole"), s.in.Say("disk.segment-deleted")},
 			words.Bold().In(s.T.Wait.Edge)
 	case active:
-		return []string{s.in.Say("disk.active-segment"), short}, words
+		return []string{s.in.Say("disk.active-segment")}, words
 	}
-	return []string{s.in.Say("disk.rolled-segment"), short}, words
+	return []string{s.in.Say("disk.rolled-segment")}, words
 }
 
 func (s *shot) agingCell(f *file, offset int64, column draw.Box, age int64) {

@@ -3,6 +3,7 @@ package replicas
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
@@ -126,8 +127,8 @@ func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
 
 func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity float32) {
 	scale := free.W / capacity
+	var b draw.Box // of the latest bar
 	fill := func(records float32, bar logview.Bar) (labelled bool) {
-		var b draw.Box
 		b, free = free.CutLeft(min(records*scale, free.W), 0)
 		return b.W <= diskPadding || bar.Draw(k, b.Pad(1, 0))
 	}
@@ -142,8 +143,21 @@ func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity flo
 			in.Say("replicas.disk-held-short", "n", u.holder)}
 		labelled = fill(u.overdue, last)
 	}
-	if !labelled {
-		view.Whole(k, free.Pad(diskPadding, 0), k.T.Words(theme.Body).Bold().In(k.T.Wait.Edge),
-			last.Labels...)
+	words := k.T.Words(theme.Body).Bold().In(k.T.Wait.Edge)
+	if labelled || view.Whole(k, free.Pad(diskPadding, 0), words, last.Labels...) > 0 {
+		return
+	}
+	if last.Solid {
+		writeInTwoLines(k, b.Inset(diskPadding), words.In(k.T.Card).At(draw.Middle), last.Labels[1])
+	}
+}
+
+// writeInTwoLines breaks a text after its first word. It writes both lines or neither.
+func writeInTwoLines(k ui.Kit, b draw.Box, words draw.Words, text string) {
+	first, rest, _ := strings.Cut(text, " ")
+	words = logview.Fitting(rest, b.W, words)
+	upper, lower := b.CutTop(b.H/2, 0)
+	if lower.H >= words.Px && view.Whole(k, lower, words, rest) > 0 {
+		view.Whole(k, upper, words, first)
 	}
 }

@@ -50,9 +50,8 @@ func (d *diagram) drawInFlight(p *world.Producer) {
 		text = "requests.unacknowledged"
 	}
 	labels := []string{d.in.Say(text, "n", len(open)), fmt.Sprint(len(open))}
-	logview.Bar{ID: "in flight", Labels: labels,
-		Names: subject.PartPrefix + "in-flight"}.Draw(d.Kit, b)
-	d.taken = append(d.taken, b)
+	bar := logview.Bar{ID: "in flight", Labels: labels, Names: subject.PartPrefix + "in-flight"}
+	whole, count := b, len(open)
 
 	limit := int(p.Client.Config.MaxInFlight)
 	text = d.in.Say("requests.limit", "n", limit)
@@ -66,11 +65,15 @@ func (d *diagram) drawInFlight(p *world.Producer) {
 		} else if p.Client.Config.EnableIdempotence {
 			text = d.in.Say("requests.real-limit")
 		}
-		extra := logview.Bar{ID: "what if", Labels: []string{d.in.Say("requests.what-if"), "+1"},
-			Tint: d.T.Wait}
-		over := d.box(t.column, row)
-		d.inView(over, d.progressOf(t).sent, func() { extra.Draw(d.Kit, over) })
+		if d.progressOf(t).sent > 0 {
+			count++
+			whole = whole.Join(d.box(t.column, row)).Meet(d.window)
+			bar.Tint = d.T.Wait
+			bar.Labels = []string{d.in.Say("requests.over-limit", "n", count), fmt.Sprint(count)}
+		}
 	}
+	bar.Draw(d.Kit, whole)
+	d.taken = append(d.taken, whole)
 	spare := float32(max(limit-len(open), 0)) * (d.cell + d.gap)
 	d.drawLimit(b.Right()+spare+d.gap/2, words, text)
 }

@@ -241,11 +241,12 @@ func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
 	return p.TextIn(b, text, words)
 }
 
-// verdictInRow follows the name of a lane whose bar is too thin for words.
+// verdictInRow follows the name of a lane whose bar is too thin for words. It keeps to its
+// own side of the limit, or it would seem to label the other.
 func (p *painter) verdictInRow(lane *Lane, row draw.Box) {
-	words := p.words.Bold().At(draw.End).In(p.T.Live.Edge)
+	words := p.words.Bold().In(p.T.Live.Edge)
 	if lane.Late != "" {
-		words = words.In(p.T.Gone.Edge)
+		words = words.At(draw.End).In(p.T.Gone.Edge)
 	}
 	logview.Whole(p.Kit, row, words, cmp.Or(lane.Late, lane.InTime))
 }

@@ -228,8 +228,8 @@ func TestALaneIsNamedByWhatItMeasures(t *testing.T) {
 		"Tombstone is in the log": {life},
 		"The tombstone is kept":   {stalled, kept},
 		"The marker is kept":      {stalled, marker},
-		"The tombstone must stay": {life, kept},
-		"The marker must stay":    {life, marker},
+		"Tombstone retention":     {life, kept},
+		"Marker retention":        {life, marker},
 		"The mirror retries":      {{Kind: interval.Retries, MarksMax: 3}},
 	} {
 		assert.Equal(t, want, Of(raceAt(t, day, list...)).Lanes[0].Name)
