@@ -51,11 +51,17 @@ func (b *Broker) fetch(now api.Time, e *effect.Effects) {
 	}
 	for i := range b.Fetchers {
 		f := &b.Fetchers[i]
-		if f.Call.Out() && f.Asked != nil && f.Asked.Steady && b.wantsMore(now, f) {
+		if b.HasOutgrownFetch(now, f.Leader) {
 			e.Wider = append(e.Wider, f.Leader)
 		}
 		b.fetchFrom(now, f, false, e)
 	}
+}
+
+// HasOutgrownFetch reports whether its steady fetch from a leader lacks a partition by now.
+func (b *Broker) HasOutgrownFetch(now api.Time, leader api.NodeID) bool {
+	f := b.fetcher(leader)
+	return f != nil && f.Call.Out() && f.Asked != nil && f.Asked.Steady && b.wantsMore(now, f)
 }
 
 // wantsMore tells that there are partitions to fetch that the fetch which is out does not ask for.

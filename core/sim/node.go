@@ -220,7 +220,14 @@ func (s *step) handle(m network.Message) {
 		return
 	}
 	in := broker.Incoming{Msg: m.ID, From: m.From, Request: m.Request}
-	s.broker(m.To, func(b *broker.Broker, e *effect.Effects) { b.Handle(s.w.Now, in, e) })
+	s.broker(m.To, func(b *broker.Broker, e *effect.Effects) {
+		b.Handle(s.w.Now, in, e)
+		// A fetch that was under way could not be stirred.
+		if in.Request.Kind == api.Fetch && in.From.IsBroker() &&
+			s.w.Broker(in.From).HasOutgrownFetch(s.w.Now, b.ID) {
+			b.StirFetch(s.w.Now, in.From)
+		}
+	})
 }
 
 // reply writes the answer to a request and lets the server go on with the connection.
