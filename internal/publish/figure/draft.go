@@ -32,6 +32,8 @@ type Draft struct {
 	lines  []string
 	played int // lines before the first error
 	run    *lesson.Run
+	// recheck plays another text with the same settings.
+	recheck func(text string) *Draft
 }
 
 // Problem is an error, or a warning if the line plays.
@@ -59,6 +61,7 @@ type End struct {
 func Check(text, variant string, set []string, endCaption string) *Draft {
 	src := lessonfile.Compose([]byte(text))
 	d := &Draft{lines: strings.Split(strings.TrimRight(text, "\n"), "\n")}
+	d.recheck = func(text string) *Draft { return Check(text, variant, set, endCaption) }
 	if m := lessonID.FindStringSubmatch(text); m != nil {
 		d.ID = m[2]
 	}

@@ -67,11 +67,23 @@ func (d *Draft) Record(timeline *trace.Timeline) (Edit, error) {
 	block, at := d.place(from)
 	lines := slices.Clone(d.lines)
 	commands := script(timeline, from, timeline.Len())
-	if len(commands) > 0 && from < d.run.Ends[block] {
+	cuts := len(commands) > 0 && from < d.run.Ends[block]
+	if cuts {
 		d.cutShort(lines, block, from)
 	}
 	text, last := insert(lines, at, commands, false)
-	return Edit{Text: text, Line: last, From: from, To: timeline.Len()}, nil
+	edit := Edit{Text: text, Line: last, From: from, To: timeline.Len()}
+	if cuts && d.run.Lesson.Blocks[block].Verb == "clock" { // a shorter one has other steps
+		for _, end := range d.recheck(text).Ends {
+			if end.Line <= last-len(commands) {
+				edit.From = end.Step
+			}
+			if end.Line <= last {
+				edit.To = end.Step
+			}
+		}
+	}
+	return edit, nil
 }
 
 // AddStop writes a stop at the moment on screen. Its caption is the edit's Line.

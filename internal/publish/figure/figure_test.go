@@ -56,7 +56,7 @@ func (e *editor) record() {
 	edit, err := e.draft.Record(acted)
 	require.NoError(e, err)
 	e.set(edit.Text)
-	require.Equal(e, acted.World(edit.To).Hash(),
+	require.Equal(e, acted.World(acted.Len()).Hash(),
 		e.History().Timeline.World(edit.To).Hash(), e.text)
 }
 
