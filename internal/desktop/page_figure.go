@@ -133,7 +133,9 @@ func (v figureView) drawLine(b draw.Box, w draw.Words) {
 		w = w.In(v.kit.T.Mute)
 	}
 	text := v.Line()
-	if cue := v.LineCue(); cue != "" && text != "" && (v.Report.Playing || !v.isTalking()) {
+	if cue := v.LineCue(); cue == "embed.replay" && text != "" {
+		text = v.say(cue)
+	} else if cue != "" && text != "" && (v.Report.Playing || !v.isTalking()) {
 		text = v.say(cue) + " " + text
 	}
 	for _, line := range wrap(text, w, b.W) {

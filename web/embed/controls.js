@@ -101,7 +101,7 @@ export class Controls {
     setAttributes(this.element, { lang: language, "aria-label": state.name });
     setAttributes(this.overlay, { lang: language });
     this.#line.hidden = state.line === null;
-    setText(this.#line, state.line ?? "");
+    setText(this.#line, state.lineCue === "replay" ? "" : state.line ?? "");
     this.#line.classList.toggle("past", state.lineIsPast);
     setAttributes(this.#line, { "data-cue": state.line && state.lineCue ? word(state.language, state.lineCue) : null });
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
