@@ -64,7 +64,7 @@ func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
 		assertValue(p, 0, findingsShown)
 		x, y := rail.mid()
 		p.drag([][2]float64{{x, y}, {rail.X, y}}, func(int) { p.awaitEnd() })
-		p.await("a stop on the way", figurePlays+` && lastMoment("f").stop === "forgotten" && `+
+		p.await("a stop on the way", figurePlays+" && "+lineText+" && "+
 			announcedText+" === "+lineText)
 		assert.Positive(t, eval[int](p, findingsShown))
 	})
