@@ -188,6 +188,7 @@ func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
 	tag := logview.Marker{ID: partSiteEpochs, Tint: s.epochTint(l.epoch), Hollow: true,
 		Label: s.in.Say("replicas.epoch", "n", int(l.epoch)), Names: subject.PartPrefix + "epoch"}
 	switch start := s.in.Cue.Start; {
+	case s.in.Cue.Parts.Names(partStopSteps): // an earlier bump would be taken for the stop's
 	case l.isReadOnly() && l.copy.Fenced && l.epoch > s.lanes[l.copy.From].epoch:
 		tag.Label = s.in.Say("sites.bumped", "n", int(l.epoch))
 	case start != nil && l.at < cluster.Clusters(start):

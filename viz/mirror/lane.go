@@ -207,6 +207,12 @@ type ended struct {
 
 // endOf is the latest end of a copy that is still known, nil if there is none.
 func (s *scene) endOf() *ended {
+	if s.link != nil && s.in.Cue.Parts.Names(partStopSteps) {
+		if _, saved := s.latestStop(); saved != nil { // the leader hears of it a step later
+			at := mirror.Position{Epoch: int32(saved.A), Offset: saved.B}
+			return &ended{name: s.link.Name, Position: at}
+		}
+	}
 	var e *ended
 	for i := range s.lanes {
 		m := s.lanes[i].copy

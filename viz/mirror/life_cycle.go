@@ -79,6 +79,16 @@ func (s *scene) isBetweenStates() bool {
 	return made != nil && restingState(made[len(made)-1].to) != made[len(made)-1].to
 }
 
+// shownState is the one that is lit in the life cycle, if that is drawn, or else the leader's.
+func (s *scene) shownState() mirror.State {
+	if s.in.Cue.Parts.Names(partLifeCycle) {
+		if made := s.stateChanges(); made != nil {
+			return made[len(made)-1].to
+		}
+	}
+	return s.mirrorState()
+}
+
 // stateBoxes spreads the grid over a box.
 func (s *scene) stateBoxes(b draw.Box) (boxes [mirror.Failed + 1]draw.Box) {
 	size := draw.P(stateWidthNarrow, stateHeightNarrow)

@@ -54,7 +54,7 @@ func (s *scene) mirrorFlow() flow {
 	f := flow{object: s.link.Name, from: s.addressed(), to: s.link.To, tint: s.T.Flight}
 	f.title = say("sites.mirror", "from", cluster.Letter(f.from), "to", cluster.Letter(f.to))
 	to := &s.lanes[f.to]
-	switch state := restingState(s.mirrorState()); {
+	switch state := restingState(s.shownState()); {
 	case p == nil:
 		f.tint, f.idle = s.T.Plain, true
 	case s.isBetweenStates():
