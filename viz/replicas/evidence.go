@@ -38,9 +38,9 @@ func (s *scene) holder(markers bool) api.NodeID {
 	case l == nil:
 		return 0
 	case markers:
-		return l.agreed.HeldTxn.Node
+		return l.settled().HeldTxn.Node
 	default:
-		return l.agreed.Held.Node
+		return l.settled().Held.Node
 	}
 }
 

@@ -107,6 +107,9 @@ func (s *scene) drawLimits() {
 	for _, r := range s.rounds() {
 		lead := s.knowerOf(r)
 		moved := theme.Phase(s.play.Settled(&lead.Log), reportsFor, 1)
+		if s.hasReports() && r.limit(lead.settled()) <= coordinate.Unset {
+			moved = 0 // the first limit appears together with the reports that give it
+		}
 		x, offset := s.way(r.limit(lead.settled()), r.limit(lead.agreed), moved)
 		flag := logview.Marker{ID: r.limitName, Label: fmt.Sprint(r.limitName, " ", offset),
 			Names: strings.ToLower(r.limitName)}
