@@ -23,7 +23,9 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 	if !s.in.Cue.Parts.Shows(partWatermarks) {
 		row.Pale = false
 	}
-	row.Overdue = func(offset int64) bool { return s.isOverdue(l, offset) }
+	if l.state != down && l.agreed != nil {
+		row.Expired = func(offset int64) bool { return s.looksExpired(l, offset) }
+	}
 	if s.Name > 0 {
 		row.Poles = s.poles
 	}

@@ -17,6 +17,14 @@ func (s *scene) isOverdue(l *lane, offset int64) bool {
 		s.hasExpired(l, offset, tombstoneRound)
 }
 
+// looksExpired reports whether a tombstone has expired, even one that the cleaner is removing.
+func (s *scene) looksExpired(l *lane, offset int64) bool {
+	if r := l.Has.At(offset); r == nil || r.Kind != view.KindTombstone {
+		return l.agreed.MTRO.Covers(offset)
+	}
+	return s.hasExpired(l, offset, tombstoneRound)
+}
+
 // pileRun is neighbouring piles of tombstones that stay for the same reason.
 type pileRun struct {
 	from, to int64

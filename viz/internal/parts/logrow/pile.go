@@ -49,12 +49,17 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 	cell, word := logview.Cell{ID: fmt.Sprint(c.From), Key: fmt.Sprint(count)}, "cell.records"
 	cell.Tint, cell.Names = r.T.Plain, subject.NamePile
 	short := r.In.Say("cell.records-short")
+	var age string
 	isOther := func(x *view.Record) bool { return x.Kind != view.KindTombstone }
 	if !slices.ContainsFunc(records, isOther) {
 		cell.Tint, word, short = r.T.Flight, "cell.tombstones", "∅"
 		cell.Names += " " + subject.NameTombstone
-		if r.Overdue != nil && r.Overdue(records[count-1].Offset) {
-			cell.Tint = r.T.Wait
+		switch {
+		case r.Expired == nil:
+		case r.Expired(records[count-1].Offset):
+			cell.Tint, age = r.T.Wait, r.In.Say("cell.pile-expired", "n", count)
+		case !r.Expired(records[0].Offset):
+			age = r.In.Say("cell.pile-young", "n", count)
 		}
 	}
 	word = r.In.Say(word, "n", count)
@@ -64,6 +69,9 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 	}
 	cell.Say, cell.Px = cell.Key+" "+word, theme.Body
 	cell.Value = logview.FirstFitting(r.T.Words(theme.Body), b.W-margins, word, short)
+	if age != "" && r.T.Words(theme.Body).Width(age) <= b.W-margins {
+		cell.Key, cell.Value = cell.Key+" "+short, age
+	}
 	_, b = b.CutTop(sheets*step, 0)
 	r.At(draw.Boxes, func() {
 		for rise := float32(sheets * step); rise > 0; rise -= step {

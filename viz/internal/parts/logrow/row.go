@@ -39,8 +39,8 @@ type Row struct {
 	// Pale is set if records that consumers cannot read yet are marked.
 	Pale    bool
 	Readers []Reader
-	// Overdue, if set, reports whether only a limit keeps the tombstone at an offset.
-	Overdue func(offset int64) bool
+	// Expired, if set, reports whether the tombstone at an offset has been kept for long enough.
+	Expired func(offset int64) bool
 	// Sender, if set, finds the card from which a new record comes. That may be empty.
 	Sender func(offset int64) draw.Box
 }
