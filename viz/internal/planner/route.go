@@ -51,8 +51,7 @@ func (l *Layout) routeUp(card *Card, to draw.Box) []draw.Pt {
 		return []draw.Pt{{X: b.X, Y: b.Mid().Y}, {X: x, Y: b.Mid().Y}, {X: x, Y: bottom}}
 	}
 	if !isLast || outer.behind {
-		start := draw.P(b.X+routeIndent, b.Y)
-		return l.alongLane(to, start, draw.P(start.X, start.Y-Arrowhead-1))
+		return l.AroundBrokers(card, to)
 	}
 	shared := draw.B(l.Body.X, b.Y, l.Body.W, b.H).Meet(b)
 	if shared.W >= 2*routeIndent {
@@ -61,6 +60,12 @@ func (l *Layout) routeUp(card *Card, to draw.Box) []draw.Pt {
 	x, turn := l.Body.X+routeIndent, outer.Box.Y-Arrowhead-1
 	return []draw.Pt{{X: b.Mid().X, Y: outer.Box.Y}, {X: b.Mid().X, Y: turn}, {X: x, Y: turn},
 		{X: x, Y: bottom}}
+}
+
+// AroundBrokers is the way from a card under the brokers to one of them, past those below it.
+func (l *Layout) AroundBrokers(card *Card, to draw.Box) []draw.Pt {
+	start := draw.P(card.Box.X+routeIndent, card.Box.Y)
+	return l.alongLane(to, start, draw.P(start.X, start.Y-Arrowhead-1))
 }
 
 // alongLane continues a route along the left edge of the brokers. Without a lane of its own, it

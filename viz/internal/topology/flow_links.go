@@ -108,12 +108,26 @@ func (f *flow) readLinks(p *panel, card *planner.Card) {
 		return
 	}
 	if card.Side == draw.Down && len(logs) > 0 {
-		f.fetch("fetch>"+m.Name, f.Route(card, f.Body), p, m, logs...)
+		f.fetch("fetch>"+m.Name, f.routeFromBelow(p, card, logs), p, m, logs...)
 		return
 	}
 	for _, l := range logs {
 		f.fetch(l.object+">"+m.Name, f.Route(card, l.linked()), p, m, l)
 	}
+}
+
+// routeFromBelow leads from a member under the brokers to their box. That of a lone consumer goes
+// around the followers to the leader, and meets it below the producers' links.
+func (f *flow) routeFromBelow(p *panel, card *planner.Card, logs []*shownLog) []draw.Pt {
+	isAlone := len(f.Consumers) == 1 && p.frame == nil && len(logs) == 1
+	hasLane := card.Box.X < f.Body.X &&
+		!slices.ContainsFunc(f.Producers, func(c planner.Card) bool { return c.Side == draw.Left })
+	if !isAlone || !hasLane || !f.byBroker() || logs[0] == f.logs[len(f.logs)-1] {
+		return f.Route(card, f.Body)
+	}
+	leader := logs[0].linked()
+	foot, _ := leader.CutBottom(planner.Arrowhead, 0)
+	return f.AroundBrokers(card, foot)
 }
 
 // fetch draws a member's route backwards, from some logs. If all of them hold it at their LSO, it
