@@ -80,11 +80,11 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 }
 
 // noTopic draws the place of a log in a site that does not have the topic.
-func (s *scene) noTopic(k ui.Kit, b draw.Box) {
-	logview.Note(k, "no-topic", b, func() {
+func (s *scene) noTopic(k ui.Kit, l *lane, b draw.Box) {
+	logview.Note(k, "no-topic "+l.id, b, func() {
 		k.At(draw.Back, func() { k.Rect(b, draw.Edge(k.T.Mute, 1.2).Round(8).Dashed(7, 5)) })
 		words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
-		nodeview.Text{Forms: []string{s.in.Say("mirror.none")}, Words: words}.Write(k, b.Inset(2))
+		nodeview.Text{Forms: s.vacancyTexts(l), Words: words}.Write(k, b.Inset(2))
 	})
 }
 

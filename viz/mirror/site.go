@@ -51,6 +51,7 @@ func (s *scene) drawSite(site int) {
 			s.drawRoof(site, roof, a.Target)
 		}
 		s.drawVacancies(words, site)
+		s.drawAwaitedCopies(words, site)
 		for _, l := range s.logsIn(site) {
 			if !l.replica {
 				s.drawLog(words, l)
@@ -233,7 +234,7 @@ func (s *scene) drawLog(words ui.Kit, l *lane) {
 	}
 	switch {
 	case !l.made:
-		s.noTopic(words, row.Ground())
+		s.noTopic(words, l, row.Ground())
 		return
 	case y.tiles != nil:
 		s.drawTiles(l, row)
@@ -257,7 +258,7 @@ func (s *scene) drawLog(words ui.Kit, l *lane) {
 
 // drawLogName tells a log from the others of its site: by its topic, or by its broker.
 func (s *scene) drawLogName(k ui.Kit, l *lane, b draw.Box) {
-	lines := []string{cluster.TopicName(s.in.After, l.Topic)}
+	lines := []string{l.id}
 	if l.replica {
 		lines[0] = s.in.Say("stage.broker", "n", int(l.Node.Local()))
 		if !l.up {
