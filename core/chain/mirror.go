@@ -37,6 +37,11 @@ func (f *finder) copies(e *event.Event) (Ref, bool) {
 		return f.back(func(x *event.Event) bool {
 			return x.Kind == event.GroupOffset && samePart(x, e)
 		})
+	case e.Why == why.MirrorOvertaken:
+		return f.back(func(x *event.Event) bool {
+			return x.Kind == event.LogStartMoved && samePart(x, e) &&
+				x.Node.Cluster() != e.Node.Cluster()
+		})
 	case e.Why == why.MirrorForeign:
 		return f.back(func(x *event.Event) bool { return x.Kind == event.MirrorConnected })
 	case e.Why == why.MirrorFollows:

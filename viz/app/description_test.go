@@ -16,9 +16,10 @@ func TestDescriptionTellsTheSubjectWhereItIsAndTheOutcome(t *testing.T) {
 		{"deleted-comes-back", "back", []string{"Outcome: alice = 100.",
 			"Broker 1: alice 100 (removed), bob 250, tombstone (expired), carol 75.",
 			"Broker 3 (leader, was offline): alice 100, bob 250, missed the delete, carol 75."}},
-		{"failover", "reopened", []string{"Site A, offline", "2 only in A", "Site B, writable",
+		{"failover", "reopened", []string{"Site A, offline", "bob #5", "Site B, writable",
 			"carol #6, alice #7", "billing, in site B"}},
-		{"tombstone-calendar", "quiet", []string{"alice 100 (removed), bob 250, alice tombstone"}},
+		{"failover", "billed", []string{"2 only in A"}},
+		{"tombstone-calendar", "quiet", []string{"alice 100 (removed), alice tombstone"}},
 		{"reorder", "order", []string{"10 records, #77 shipped, #99 created, #42 paid"}},
 	} {
 		s := builtinLesson(t, c.lesson)

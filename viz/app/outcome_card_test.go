@@ -39,8 +39,10 @@ func TestTheCardNeverReassuresFalsely(t *testing.T) {
 			"", "not final.*no controller quorum", "warn"},
 		"one replica is left": {"stop b2; stop b3; wait 30s",
 			"^Nothing was lost", "new records have a single copy", "warn"},
-		"a stall has a cause": {sevenKeys + "wait 5s; rolling-restart async; wait 80s",
-			"writes waited", "Cause: the leader was waiting for followers", "warn"},
+		"a clean rolling restart": {sevenKeys + "wait 5s; rolling-restart async; wait 80s",
+			"no write or read was held up", "", "good"},
+		"a stall has a cause": {sevenKeys + "wait 5s; cut b1 b2; wait 10s; heal b1 b2; wait 80s",
+			"writes waited", "Cause: a follower, broker ., was cut off", "warn"},
 		"the action is named": {"split brokers=(b1); wait 45s",
 			"writes waited", `Your last action before the wait, at 0:\d\d: .*[Ss]plit`, "warn"},
 	} {

@@ -64,7 +64,8 @@ func TestEveryHitSaysSomethingThatWorks(t *testing.T) {
 			lines = append(lines, h.Line)
 		}
 		for _, l := range lines {
-			if strings.HasPrefix(l, "slide") { // an earlier click may have left its scene
+			// An earlier click may have left the stop that offers these.
+			if strings.HasPrefix(l, "slide") || strings.HasPrefix(l, "move") || l == "cure" {
 				require.NoError(t, s.OpenLink(link), link)
 			}
 			if err := s.Do(l); err != nil {

@@ -9,7 +9,7 @@ import (
 )
 
 func TestPreparingASliderChangesNothingVisible(t *testing.T) {
-	assert.False(t, builtinLesson(t, "wrong-address").PrepareSlider(), "it has no slider")
+	assert.False(t, builtinLesson(t, "recovery").PrepareSlider(), "it has no slider")
 	for lesson, stop := range map[string]string{"deleted-comes-back": "back", "migration": "read",
 		"retention": "taken", "lost-response": "retry"} {
 		prepared, plain := builtinLesson(t, lesson), builtinLesson(t, lesson)

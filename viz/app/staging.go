@@ -54,7 +54,7 @@ func (s *Session) buildAtRest(f *draw.Frame, stop float32, size draw.Pt) *view.I
 func (s *Session) restage(f *draw.Frame, from, to float32, size draw.Pt) {
 	st := &s.output.stage
 	if key := (stagedMoment{s.run(), from, size}); st.endsFor != key {
-		st.leaving = true
+		st.leaving = s.figure.IsBare() // on a lesson's page, Next makes the move
 		s.buildAtRest(&st.ends[0], from, size)
 		st.leaving = false
 		s.build(&st.ends[1], to, size)

@@ -2,8 +2,11 @@ package site
 
 import (
 	"html/template"
+	"net/url"
+	"strings"
 
 	"highwater/core/amount"
+	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/advice"
 	"highwater/internal/ui/form"
 )
@@ -24,5 +27,13 @@ func (s site) addProcedures(t *template.Template, base sheet) error {
 	return s.render(t, p, base.Lang+"/procedures/index.html")
 }
 
-// Rich turns the signs of code and emphasis into elements.
-func (proceduresPage) Rich(text string) template.HTML { return rich(text) }
+// SceneAddress leads from the directory of a language to a scene, in the book if it can.
+func (p proceduresPage) SceneAddress(scene form.Scene) (string, error) {
+	keys, err := url.ParseQuery(strings.TrimPrefix(scene.Link, "#"))
+	place := lessonsearch.Place{Lesson: keys.Get("lesson"), Variant: keys.Get("variant"),
+		Stop: keys.Get("at")}
+	if s := p.guide.book.Find(place); s != nil && place.Stop != "" {
+		return s.Address(p.Lang), err
+	}
+	return scene.Page(), err
+}

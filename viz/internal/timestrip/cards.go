@@ -48,7 +48,8 @@ func (s *Strip) cardsNameRow(width float32) float32 {
 }
 
 func (s *Strip) cardsHeight(width float32) float32 {
-	return s.cardsNameRow(width) + machine.CardHeight(width)
+	const spare = 4 // a scene may be scaled down, so two lines of a price must keep their size
+	return s.cardsNameRow(width) + machine.CardHeight(width) + spare
 }
 
 // drawCards returns their box.
