@@ -82,7 +82,7 @@ func TestLessonsInRussianAreRussianThroughout(t *testing.T) {
 }
 
 func TestASheetListsWhatCanBeNamed(t *testing.T) {
-	_, out, _ := runWith("lessons", "machine-retries")
+	_, out, _ := runWith("lessons", "machine-producer")
 	assert.Regexp(t, `Moves: lose-response.*\n +Suggested move: lose-response\n +Objects: .*`+
 		`request.*\n +As it runs: .*response(?s:.*)Names: .*alice.*\n.*: orders`, out)
 	_, out, _ = runWith("lessons", "machine-compaction")

@@ -24,7 +24,7 @@ func TestLessonsAreListedInReadingOrder(t *testing.T) {
 	require.Len(t, lines, len(files))
 	require.True(t, strings.HasPrefix(lines[0], "basics "), lines[0])
 	segments := lines[slices.Index(assets.LessonNames(), "segments")]
-	require.Contains(t, segments, "13 stops")
+	require.Contains(t, segments, "14 stops")
 	require.Contains(t, segments, "variants: none, snappy")
 
 	order, err := fs.ReadFile(assets.Lessons(), "order.txt")
