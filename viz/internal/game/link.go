@@ -16,6 +16,9 @@ import (
 // A link has the script as its items, as in moves=2s_off~b1_9s.
 const itemSeparator = "_"
 
+// clock=2s~1 is one step before the end of the moves that were made at 2 s.
+const backSeparator = "~"
+
 var (
 	packItem   = strings.NewReplacer("%", "%25", "_", "%5F", "~", "%7E", " ", "~")
 	unpackItem = strings.NewReplacer("%25", "%", "%5F", "_", "%7E", "~", "~", " ")
@@ -50,7 +53,9 @@ func (g *Game) StateKeys(add func(name, value string)) {
 	if g.end > 0 || len(g.script) > 0 {
 		add("moves", g.movesUntil(g.end))
 	}
-	if g.now < g.end {
+	if back := g.stepsAhead(); back > 0 {
+		add("clock", g.now.String()+backSeparator+strconv.Itoa(back))
+	} else if g.now < g.end {
 		add("clock", g.now.String())
 	}
 	if g.compares {
@@ -65,6 +70,26 @@ func (g *Game) StateKeys(add func(name, value string)) {
 	if won != nil {
 		add("won", pack(won))
 	}
+}
+
+// stepsAhead counts the steps of this instant's moves that a lesson's page has stepped back over.
+func (g *Game) stepsAhead() (n int) {
+	tl, step := g.head.Run.Timeline, g.head.Told()
+	for step >= g.head.Run.Home().Steps[0] && step+n < tl.Len() && tl.ClockSpan(step+n+1) == 0 {
+		n++
+	}
+	return n
+}
+
+// stepBack is the inverse of stepsAhead.
+func (g *Game) stepBack(text string) error {
+	most := g.head.Told() - g.head.Run.Home().Steps[0]
+	n, err := strconv.Atoi(text)
+	if err != nil || n < 0 || n > most {
+		return fmt.Errorf("expected from 0 to %d steps after %s", most, backSeparator)
+	}
+	g.head.Beat = g.head.Run.Plan.Beat(g.head.Told() - n)
+	return g.Follow()
 }
 
 // HasMoves reports whether there is anything to share.
@@ -103,6 +128,10 @@ func (g *Game) Open(keys map[string]string, invalid func(key string, err error))
 	}
 	if err != nil {
 		invalid("moves", err)
+	} else if _, back, found := strings.Cut(keys["clock"], backSeparator); found {
+		if err := g.stepBack(back); err != nil {
+			invalid("clock", err)
+		}
 	}
 }
 
@@ -134,6 +163,7 @@ func (g *Game) openMoves(text string) error {
 }
 
 func (g *Game) openClock(text string) error {
+	text, _, _ = strings.Cut(text, backSeparator)
 	at, err := api.ParseSpan(text)
 	if err != nil || at < 0 || at > g.end {
 		return fmt.Errorf("expected a time from 0s to %s", g.end)
