@@ -66,7 +66,7 @@ func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
 		p.drag([][2]float64{{x, y}, {rail.X, y}}, func(int) { p.awaitEnd() })
 		p.await("a stop on the way", figurePlays+" && "+lineText+" && "+
 			announcedText+" === "+lineText)
-		assert.Positive(t, eval[int](p, findingsShown))
+		p.await("the threshold", findingsShown+" > 0")
 	})
 }
 

@@ -70,7 +70,8 @@ func (r *Row) paintPile(content strip.Content, c strip.Column, b draw.Box) {
 	cell.Say, cell.Px = cell.Key+" "+word, theme.Body
 	cell.Value = logview.FirstFitting(r.T.Words(theme.Body), b.W-margins, word, short)
 	if age != "" && r.T.Words(theme.Body).Width(age) <= b.W-margins {
-		cell.Key, cell.Value = cell.Key+" "+short, age
+		cell.Relabel(cell.Key + " " + short)
+		cell.Value = age
 	}
 	_, b = b.CutTop(sheets*step, 0)
 	r.At(draw.Boxes, func() {
