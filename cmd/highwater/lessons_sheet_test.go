@@ -84,7 +84,9 @@ func TestLessonsInRussianAreRussianThroughout(t *testing.T) {
 func TestASheetListsWhatCanBeNamed(t *testing.T) {
 	_, out, _ := runWith("lessons", "machine-producer")
 	assert.Regexp(t, `Moves: lose-response.*\n +Suggested move: lose-response\n +Objects: .*`+
-		`request.*\n +As it runs: .*response(?s:.*)Names: .*alice.*\n.*: orders`, out)
+		`request.*\n +As it runs: .*response(?s:.*)Names: .*alice`, out)
+	_, out, _ = runWith("lessons", "basics")
+	assert.Regexp(t, `Names: .*alice.*\n.*: orders`, out)
 	_, out, _ = runWith("lessons", "machine-compaction")
 	assert.Regexp(t, `Suggested move: off \(b3\)(?s:.*)After the move delete: .*tombstone`, out)
 	_, out, _ = runWith("lessons", "failback")

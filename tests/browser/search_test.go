@@ -76,7 +76,7 @@ func TestSearchOpensTheMatchingStop(t *testing.T) {
 func TestNextBackAndDefinitionsByPointer(t *testing.T) {
 	p := warm(t, setup{w: 390, h: 844}, "en/high-watermark/#motion=none")
 	p.atRest()
-	assertStatus(p, "setting", "stop")
+	assertStatus(p, "stuck", "stop")
 	p.click("#caption .term")
 	p.await("a definition", `!document.getElementById("definition").hidden`)
 	p.click("#buttons .next")
