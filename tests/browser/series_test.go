@@ -44,6 +44,11 @@ func (p *tab) showEveryFigure() (count int) {
 	return count
 }
 
+// openAsides unfolds each one as it is parsed, so that nothing shifts.
+const openAsides = `;new MutationObserver(() => {
+	for (const aside of document.querySelectorAll(".highwater-aside")) aside.open = true;
+}).observe(document, { childList: true, subtree: true });`
+
 func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 	essays := []string{"storage", "producer", "compaction-bug", "mirroring"}
 	w, figures := newWorkspace(t), map[string]int{}
@@ -63,6 +68,7 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 	w.mkdocs()
 	for dir, size := range map[string]setup{"public": {}, "site": {w: 390, h: 844, touch: true}} {
 		size.before = figureProbes + savingData // or each machine would fetch the simulator
+		size.before += openAsides
 		p, host := newTab(t, size), strictHost(t, w.path(dir))
 		p.expect("'data:,'") // the theme's icon
 		for _, name := range essays {
