@@ -18,6 +18,7 @@ type flow struct {
 	live    *Live          // nil in a lesson
 	windows []story.Window // of the step's events; nil once the step is over
 	logs    []*shownLog    // those that this frame has drawn so far
+	losses  []draw.Box     // likewise, the crosses of lost messages
 	// settled is what readers see: the earlier world, until the step's writes have landed.
 	settled *Summary
 	// counted gives the lags: the earlier world, until the markers have moved.
@@ -80,9 +81,9 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	f.drawWatermark()
 	f.drawMTRO()
 	if f.live != nil {
+		f.drawMessages()
 		f.drawTopic()
 		f.drawISR()
-		f.drawMessages()
 	}
 }
 

@@ -251,7 +251,7 @@ func (f *flow) drawTopic() {
 	}
 	b, _ = b.CutBottom(min(b.H, flightLane), 0)
 	logview.Note(f.Kit, rowTopic, b, func() {
-		f.label(b, words, f.in.Say("flow.topic", "name", name), name)
+		f.label(f.besideLosses(b), words, f.in.Say("flow.topic", "name", name), name)
 	})
 }
 
@@ -267,7 +267,7 @@ func (f *flow) drawISR() {
 		words = words.Bold().In(f.T.Gone.Edge)
 	}
 	logview.Note(f.Kit, "isr", lane, func() {
-		f.label(lane, words, f.in.Say("machine.isr", "n", len(p.ISR), "least", least))
+		f.label(f.besideLosses(lane), words, f.in.Say("machine.isr", "n", len(p.ISR), "least", least))
 	})
 }
 

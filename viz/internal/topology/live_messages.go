@@ -260,12 +260,28 @@ func (f *flow) drawLoss(message int64, sender *planner.Card, slot draw.Box) {
 	at := draw.P(slot.Mid().X, (sender.Box.Bottom()+f.hosts[0].Box.Y)/2)
 	group := draw.Group{ID: network.MessageName(message), Role: draw.RoleMessage,
 		Say: f.in.Say("cell.lost"), Box: around(at, 2*radius, 2*radius)}
+	f.losses = append(f.losses, group.Box)
 	f.Group(group, func() {
 		f.At(draw.Fx, func() { // at rest, so that a countdown keeps clear of it
 			f.Circle(at, radius, f.T.Gone.Style(1.6, 0))
 			f.Icon(ui.Cross, at, radius, f.T.Gone.Edge)
 		})
 	})
+}
+
+// besideLosses returns the widest part of a label's room that no cross of a lost message covers.
+func (f *flow) besideLosses(room draw.Box) draw.Box {
+	for _, cross := range f.losses {
+		if room.Meet(cross).Empty() {
+			continue
+		}
+		left, right := cross.X-room.X, room.Right()-cross.Right()
+		if right > left {
+			room.X = cross.Right() + flowGap
+		}
+		room.W = max(left-flowGap, right-flowGap, 0)
+	}
+	return room
 }
 
 // offerOn draws the moves of a message beside it, if it is the one that they would act on. Their
