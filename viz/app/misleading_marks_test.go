@@ -43,3 +43,17 @@ func TestWithAcksAllNoFrameClaimsAnEarlyOK(t *testing.T) {
 	assert.NotContains(t, told, "Despite its OK")
 	assert.NotContains(t, told, "With only one copy")
 }
+
+func TestARemoteReadBringsItsConsumerEveryRecordOrNone(t *testing.T) {
+	for latency, copies := range map[string]int{"100ms": 2, "1s": 1} {
+		keys := "scene=remote-read&at=fetched&set.latency=" + latency
+		values := slices.DeleteFunc(linkedLabels(t, "tiers", keys, phoneFigure),
+			func(label string) bool { return label != "paid" && label != "sent" })
+		assert.Len(t, values, 5*copies, "five records, with a latency of %s", latency)
+	}
+}
+
+func TestARereadEndsWithItsCauseInView(t *testing.T) {
+	labels := linkedLabels(t, "beyond-idempotence", "scene=no-commit&at=reread", wideFigure)
+	assert.Subset(t, labels, []string{"Read twice", "committed offset 0"})
+}

@@ -16,7 +16,8 @@ import (
 // drawBroker draws the broker's box with all that is in it.
 func (s *shot) drawBroker() {
 	l := s.layout
-	box, _ := s.box.CutTop(l.brokerHeight(), 0)
+	above, inside, _ := l.splitRows()
+	box, _ := s.box.Shift(0, above.Total()).CutTop(inside.Total(), 0)
 	broker := actor.Broker(s.in, s.current(), s.node)
 	broker.Say, broker.Owners = s.brokerSentence(), nil
 	if broker.Target.Tip = broker.Target.Say; s.idle {
@@ -37,7 +38,7 @@ func (s *shot) drawBroker() {
 		if broker.Down() {
 			s.diskGround()
 		}
-		l.rows.Table[:l.inside].Draw(s, box.Pad(l.padding, 0))
+		inside.Draw(s, box.Pad(l.padding, 0))
 		s.outcome(onBroker)
 	})
 }

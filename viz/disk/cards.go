@@ -31,7 +31,7 @@ type card struct {
 	outcome draw.Pt
 }
 
-// cardLayout has the cards side by side under the broker, or else stacked.
+// cardLayout has the cards side by side, or else stacked.
 type cardLayout struct {
 	part    part
 	cards   []card
@@ -86,6 +86,8 @@ func (l *layout) layOutCards() cardLayout {
 	}
 	if l.grid != nil {
 		c.cell = l.grid.cell
+	} else if l.largest((*shot).remotePart).Size > 0 && !l.wide {
+		c.cell.X = tierCellNarrow
 	}
 	c.part = part{Name: "table", Priority: cardsPriority, Draw: (*shot).drawCards,
 		Named: l.anyStop(func(s *shot) bool { return s.asks("table") })}
@@ -128,6 +130,9 @@ func (s *shot) drawCards(row draw.Box) {
 			b, row = row.CutLeft(c.widthOf(own)*squeeze, cardGap*squeeze)
 		}
 		_, b = b.CutTop(gap, 0)
+		if s.layout.brokerStart > 0 { // the gap faces the broker
+			b.Y -= gap
+		}
 		s.drawCard(own, b)
 	}
 }

@@ -18,10 +18,10 @@ type layout struct {
 	shown  int // the topics that have room
 	wide   bool
 
-	// box is that of the first topic. Its first rows, as many as inside says, are in the broker.
-	box    draw.Box
-	rows   fit.Plan[*shot]
-	inside int
+	// box is that of the first topic. Its rows from brokerStart up to brokerEnd are in the broker.
+	box                    draw.Box
+	rows                   fit.Plan[*shot]
+	brokerStart, brokerEnd int
 
 	// padding is inside the broker's edge. left and right are the columns beside the log.
 	padding, left, right float32
@@ -123,9 +123,14 @@ func (l *layout) panelBeside() bool {
 	return l.wide && l.topics == 1 && l.panel.Size > 0 && l.stops[0].panelWidth != nil
 }
 
-func (l *layout) innerWidth() float32   { return l.box.W - 2*l.padding }
-func (l *layout) logWidth() float32     { return l.innerWidth() - l.left - l.right }
-func (l *layout) brokerHeight() float32 { return l.rows.Table[:l.inside].Total() }
+func (l *layout) innerWidth() float32 { return l.box.W - 2*l.padding }
+func (l *layout) logWidth() float32   { return l.innerWidth() - l.left - l.right }
+
+// splitRows returns the rows above the broker, in it and under it.
+func (l *layout) splitRows() (above, inside, under fit.Table[*shot]) {
+	all := l.rows.Table
+	return all[:l.brokerStart], all[l.brokerStart:l.brokerEnd], all[l.brokerEnd:]
+}
 
 // bestFit takes the first arrangement that keeps all named parts. A named part goes before a named
 // record does.
@@ -194,16 +199,27 @@ func (l layout) fitted(g *grid, squeezed float32) layout {
 	if l.sharesLabels() {
 		_, l.box = l.box.CutTop(labelHeight, 2)
 	}
-	inside, outside := l.table(squeezed)
+	inside := l.brokerParts(squeezed)
+	above, under := l.outerParts()
 	room := (l.box.H+topicGap)/float32(l.shown) - topicGap
-	l.inside = len(inside)
-	l.rows = append(inside, outside...).Fit(room, l.stops[0].in.Demands())
+	l.brokerStart = len(above)
+	l.brokerEnd = l.brokerStart + len(inside)
+	l.rows = slices.Concat(above, inside, under).Fit(room, l.stops[0].in.Demands())
 	l.box.H = l.rows.Total()
 	return l
 }
 
-// table lists the parts in the broker, and those under it.
-func (l *layout) table(squeezed float32) (inside, outside fit.Table[*shot]) {
+// outerParts lists the parts around the broker. Consumers talk only to the broker, so it stands
+// between them and remote storage.
+func (l *layout) outerParts() (above, under fit.Table[*shot]) {
+	if remote := l.largest((*shot).remotePart); remote.Size > 0 {
+		return fit.Table[*shot]{l.cards.part}, fit.Table[*shot]{remote}
+	}
+	return nil, fit.Table[*shot]{l.cards.part}
+}
+
+// brokerParts lists the parts in the broker.
+func (l *layout) brokerParts(squeezed float32) fit.Table[*shot] {
 	edge := part{Size: l.padding, Least: 3, Priority: fit.Essential}
 	head, configs := l.headParts()
 	log := l.largest(func(s *shot) part { return s.logPart(l, squeezed) })
@@ -218,7 +234,7 @@ func (l *layout) table(squeezed float32) (inside, outside fit.Table[*shot]) {
 	if l.topics > 1 {
 		bottom.Size = bottom.Least
 	}
-	inside = fit.Table[*shot]{
+	return fit.Table[*shot]{
 		top,
 		head,
 		configs,
@@ -232,7 +248,6 @@ func (l *layout) table(squeezed float32) (inside, outside fit.Table[*shot]) {
 		l.outcomePart(),
 		bottom,
 	}
-	return inside, fit.Table[*shot]{l.largest((*shot).remotePart), l.cards.part}
 }
 
 // The priorities of the parts: the lowest is dropped first.

@@ -33,6 +33,12 @@ func (s *shot) reading(r *view.Reading) bool { return r.Step == s.in.Step.N && s
 // the others are counted.
 func (s *shot) heldBy(r *view.Reading, upTo int64, most int) (rows []view.Record, omitted int) {
 	rows = slices.DeleteFunc(r.Table(upTo), func(row view.Record) bool { return !s.follows(&row) })
+	if named := s.namedRecords(r.From, upTo); s.form() == asTiers && named != nil {
+		rows = nil // a tiered topic is never compacted: each of its records counts
+		for _, record := range named {
+			rows = append(rows, *record)
+		}
+	}
 	if len(rows) <= most {
 		return rows, 0
 	}
@@ -54,6 +60,14 @@ func (s *shot) wayToCard(r *view.Reading, offset int64) float32 {
 	const flight = 0.45 // of the read's time
 	if !s.reading(r) || offset < r.From {
 		return 1
+	}
+	if s.form() == asTiers { // one fetch brings the records of one segment
+		segments := s.columns()
+		turn := slices.IndexFunc(segments, func(c column) bool { return c.base > offset }) - 1
+		if turn < 0 {
+			turn = len(segments) - 1
+		}
+		return theme.Clamp(float32(s.t*float32(len(segments))) - float32(turn))
 	}
 	leaves := (1 - flight) * float32(offset-r.From) / float32(max(r.To-r.From, 1))
 	return theme.Clamp((s.t - leaves) / flight)

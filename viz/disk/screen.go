@@ -71,7 +71,9 @@ func (sc screen) drawRun(k ui.Kit, in *view.Input, area draw.Box) {
 				s.sharedLabels()
 			}
 			s.drawBroker()
-			l.rows.Table[l.inside:].Draw(s, s.box.Shift(0, l.brokerHeight()))
+			above, inside, under := l.splitRows()
+			under.Draw(s, s.box.Shift(0, above.Total()+inside.Total()))
+			above.Draw(s, s.box)
 		}
 	})
 }

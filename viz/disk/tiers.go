@@ -41,6 +41,7 @@ const (
 	columnGap             = 10
 	tierHeight, tierLeast = 92, 34
 	tierGap, tierGapLeast = 44, 24 // between the broker and remote storage
+	tierCellNarrow        = 54     // the width of a record in a consumer, on a phone
 	columnsMin            = 3      // so many full segments have room before anything moves
 )
 
@@ -347,7 +348,8 @@ func (s *shot) fetched(b draw.Box, at places, row draw.Box) {
 		}
 		s.Group(draw.Group{ID: "read", Role: draw.RoleMessage, Say: text, Box: b,
 			Names: subject.AnyRequest}, func() {
-			s.shown(theme.Clamp(2*s.t), func() { s.path(e, b, at, row, pair, text) })
+			const fadeEnd = 0.05 // of the step: the request comes before its records
+			s.shown(theme.Phase(s.t, 0, fadeEnd), func() { s.path(e, b, at, row, pair, text) })
 		})
 		return
 	}

@@ -40,6 +40,7 @@ func (s *shot) tierCells(c *column, records []*view.Record, b draw.Box) {
 		row.W /= float32(len(records))
 		for _, r := range records {
 			cell := row.Pad(cellInset/2, 0)
+			s.spots[r.Offset] = cell
 			s.record(s.cellOf(r, cell.W), r, cell)
 			row.X += row.W
 		}

@@ -143,10 +143,12 @@ func (h history) remoteRequests(name Name, do func(from Moment, takes, limit api
 		}
 		limit := api.Span(h.world.Broker(e.Peer).Config.RemoteWaitMS) * api.Millisecond
 		takes := api.Span(e.A) * api.Millisecond
+		waited := min(takes, limit)
 		if e.Kind == event.RemoteRead {
 			takes = api.Span(e.B/max(e.C, 1)) * api.Millisecond
+			waited = api.Span(e.B) * api.Millisecond
 		}
-		do(Moment{moment.At.Add(-min(takes, limit)), moment.Step}, takes, limit)
+		do(Moment{moment.At.Add(-waited), moment.Step}, takes, limit)
 	}
 }
 
