@@ -19,6 +19,7 @@ const (
 	besideFrom, nameShare = 600, 0.3
 	barHeight, barThin    = logview.BarHeight, 10 // beside its name, and under it
 	laneGap               = 4
+	nextNameGap           = 6
 	textRow, tickRow      = 17, 20
 	handleRadius          = 12
 	railHeight            = 4
@@ -64,9 +65,17 @@ func (s *Strip) laneHeight(lane int, width float32) float32 {
 	case beside:
 		return bar + laneGap
 	case s.Lanes[lane].room == forSetting:
-		return bar + 2*textRow + laneGap
+		bar += textRow
 	}
-	return bar + textRow + laneGap
+	return bar + textRow + laneGap + s.gapUnder(lane)
+}
+
+// gapUnder keeps a bar nearer to its own name, above it, than to that of the next lane.
+func (s *Strip) gapUnder(lane int) float32 {
+	if lane == len(s.Lanes)-1 {
+		return 0
+	}
+	return nextNameGap
 }
 
 // waitRow is the room above a limit for the label of its first part, which may be a sliver.
@@ -164,6 +173,7 @@ func (p *painter) lane(i int, row draw.Box) draw.Box {
 		_, row = row.CutTop(lane.waitRow(), 0)
 		name = draw.B(row.X, row.Y, row.W*nameShare-labelGap, row.H)
 	} else {
+		row.H -= p.gapUnder(i)
 		name, row = row.CutTop(textRow, lane.waitRow())
 		if lane.room == forSetting {
 			settingRow, row = row.CutTop(textRow, 0)
@@ -244,11 +254,12 @@ func (p *painter) name(text string, b draw.Box, words draw.Words) float32 {
 // verdictInRow follows the name of a lane whose bar is too thin for words. It keeps to its
 // own side of the limit, or it would seem to label the other.
 func (p *painter) verdictInRow(lane *Lane, row draw.Box) {
-	words := p.words.Bold().In(p.T.Live.Edge)
+	words := p.words.Bold()
 	if lane.Late != "" {
-		words = words.At(draw.End).In(p.T.Gone.Edge)
+		logview.Whole(p.Kit, row, words.At(draw.End).In(p.T.Gone.Edge), lane.Late)
+		return
 	}
-	logview.Whole(p.Kit, row, words, cmp.Or(lane.Late, lane.InTime))
+	logview.Whole(p.Kit, row, words.In(p.T.Live.Edge), "("+lane.InTime+")", lane.InTime)
 }
 
 func (l *Lane) verdictOn(bar Bar) string {
