@@ -31,7 +31,7 @@ func TestClusterScreenSaysWhatHappened(t *testing.T) {
 func TestKeptRecordsStayInViewThroughBothPasses(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	do(t, s, "lesson compaction", "variant short")
-	for _, stop := range []string{"before", "guess", "pass", "read", "second"} {
+	for _, stop := range []string{"before", "guess", "pass", "second"} {
 		do(t, s, "seek stop="+stop)
 		for _, size := range pageStages {
 			for _, picture := range []string{"subject", "full"} {

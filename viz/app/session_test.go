@@ -118,7 +118,7 @@ func TestReducedMotionStops(t *testing.T) {
 // TestStillAtRest: nothing changed, so the frame is the same pointer and nothing is allocated.
 func TestStillAtRest(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "lesson compaction", "seek stop=read")
+	do(t, s, "lesson compaction", "seek stop=rebuilt")
 	f := s.Frame(1440, 900)
 	assert.True(t, s.Idle())
 	assert.Zero(t, testing.AllocsPerRun(100, func() {

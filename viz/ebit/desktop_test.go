@@ -56,12 +56,12 @@ func twin(t *testing.T, lines ...string) *desktop.App {
 	return s
 }
 
-var desktopFlags = []string{"-lesson", "compaction", "-at", "read", "-lang", "ru",
+var desktopFlags = []string{"-lesson", "compaction", "-at", "rebuilt", "-lang", "ru",
 	"-theme", "dark", "-motion", "none", "-settings="}
 
 // TestDesktopWindow: what stands in the window is what the software painter paints.
 func TestDesktopWindow(t *testing.T) {
-	s := twin(t, "lesson compaction", "seek stop=read")
+	s := twin(t, "lesson compaction", "seek stop=rebuilt")
 	inWindow(t, desktopFlags, func(size, pointer image.Point) *draw.Frame {
 		s.Frame(float32(size.X), float32(size.Y))
 		s.Pointer(float32(pointer.X), float32(pointer.Y), app.PointerMove)
@@ -193,7 +193,7 @@ func TestDesktopInput(t *testing.T) {
 		assert.Less(t, mean, 0.002)
 		assert.Less(t, clear, 0.004)
 	}
-	at(twin(t, "lesson compaction", "seek stop=read"), 1440, 900, 5, 5)
+	at(twin(t, "lesson compaction", "seek stop=rebuilt"), 1440, 900, 5, 5)
 
 	guest.PressKey(ebiten.KeyHome)
 	guest.AdvanceTicks(1)
