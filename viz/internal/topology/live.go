@@ -267,7 +267,8 @@ func (f *flow) drawISR() {
 		words = words.Bold().In(f.T.Gone.Edge)
 	}
 	logview.Note(f.Kit, "isr", lane, func() {
-		f.label(f.besideLosses(lane), words, f.in.Say("machine.isr", "n", len(p.ISR), "least", least))
+		text := f.in.Say("machine.isr", "n", len(p.ISR), "least", least)
+		f.label(f.besideLosses(lane), words, text)
 	})
 }
 
