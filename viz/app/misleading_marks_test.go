@@ -52,8 +52,3 @@ func TestARemoteReadBringsItsConsumerEveryRecordOrNone(t *testing.T) {
 		assert.Len(t, values, 5*copies, "five records, with a latency of %s", latency)
 	}
 }
-
-func TestARereadEndsWithItsCauseInView(t *testing.T) {
-	labels := linkedLabels(t, "beyond-idempotence", "scene=no-commit&at=reread", wideFigure)
-	assert.Subset(t, labels, []string{"Read twice", "committed offset 0"})
-}

@@ -342,14 +342,16 @@ func (s *shot) fetched(b draw.Box, at places, row draw.Box) {
 		if !s.draws("sizes") {
 			text = s.in.Say("tiers.reads", "who", s.in.After.Name(e.Node))
 		}
-		if e.Kind == event.RemoteUnread {
+		const fade = 0.05 // of the step
+		opacity := theme.Phase(s.t, 0, fade)
+		if e.Kind == event.RemoteUnread { // that is known only when the wait is over
+			opacity = theme.Phase(s.t, 1-fade, 1)
 			pair = s.in.Theme.Gone
 			text = s.in.Say("tiers.nothing", "who", s.in.After.Name(e.Node))
 		}
 		s.Group(draw.Group{ID: "read", Role: draw.RoleMessage, Say: text, Box: b,
 			Names: subject.AnyRequest}, func() {
-			const fadeEnd = 0.05 // of the step: the request comes before its records
-			s.shown(theme.Phase(s.t, 0, fadeEnd), func() { s.path(e, b, at, row, pair, text) })
+			s.shown(opacity, func() { s.path(e, b, at, row, pair, text) })
 		})
 		return
 	}

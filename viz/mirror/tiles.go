@@ -149,6 +149,11 @@ func (s *scene) tile(l *lane, held *log.Log, r run, c strip.Column, b draw.Box) 
 	if s.in.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
 		cell.Marks |= logview.Unreadable
 	}
+	if record.Kind == view.KindValue && l.Undecided(record) {
+		cell.Marks |= logview.Open
+	} else if l.Aborted(record) {
+		cell.Marks |= logview.Aborted
+	}
 	cell.Draw(s.Kit, b)
 }
 

@@ -79,8 +79,8 @@ func (s *scene) state(b draw.Box) {
 	}
 	_, b = b.CutLeft(s.chips(list, chips), 10)
 	last, leader := list[len(list)-1], s.link.Copy
-	if s.in.Phase < 1 && leader != nil && last.Kind == event.MirrorState &&
-		mirror.State(last.To) != leader.State {
+	if leader != nil && last.Kind == event.MirrorState && mirror.State(last.To) != leader.State &&
+		(s.in.Phase < 1 || leader.State == mirror.Failed) {
 		return // the leader has not read the new state yet
 	}
 	view.Whole(s.Kit, b, w, s.does(), firstSentence(s.does()))

@@ -72,7 +72,7 @@ func (s *Strip) laneHeight(lane int, width float32) float32 {
 
 // gapUnder keeps a bar nearer to its own name, above it, than to that of the next lane.
 func (s *Strip) gapUnder(lane int) float32 {
-	if lane == len(s.Lanes)-1 {
+	if lane == len(s.Lanes)-1 || s.Lanes[lane].room == forParts { // that bar has its own labels
 		return 0
 	}
 	return nextNameGap
