@@ -219,6 +219,25 @@ func TestForcedColours(t *testing.T) {
 	})()`)
 }
 
+func TestAnAddressThatIsStillToBeWrittenDoesNotUndoALink(t *testing.T) {
+	p := newTab(t, setup{}).open(lesson)
+	p.atRest()
+	p.do(`window.timers = [];
+		window.realTimeout = setTimeout;
+		window.setTimeout = (run, ms) => ms > 100 ? -timers.push(run) : realTimeout(run, ms)`)
+	p.say("seek stop=pass")
+	p.await("the stop", `highwater.last.stop === "pass" && timers.length > 0`)
+	// The timers longer than a frame fire between the two events that tell the page of a link.
+	p.do(`window.setTimeout = realTimeout;
+		addEventListener("popstate", () => timers.forEach((run) => run()));
+		addEventListener("hashchange", () => { window.followed = true; });
+		location.hash = "#lesson=compaction&at=second"`)
+	p.await("the link", "window.followed === true")
+	p.afterFrames(2)
+	p.atRest()
+	assertStatus(p, "second", "stop")
+}
+
 func TestAnotherLessonHasItsOwnAddress(t *testing.T) {
 	p := newTab(t, setup{}).open(lesson)
 	p.atRest()

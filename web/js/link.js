@@ -11,6 +11,11 @@ const every = 400; // browsers refuse to be told a new address more often than t
 let timer = 0;
 let want = null;
 
+// A moment that still waits to be written must not replace the address that the reader has gone to.
+addEventListener("popstate", () => {
+  want = null;
+});
+
 const root = new URL(document.documentElement.dataset.root || "./", location.href).pathname;
 
 const fileQueries = new Map();
