@@ -23,19 +23,13 @@ func (s *Session) open(id, variant string, own []lesson.Setting) error {
 
 // openVersion is open for a lesson of the library, or for a kept file of one.
 func (s *Session) openVersion(l *lesson.Lesson, variant string, own []lesson.Setting) error {
-	library := s.library
-	if shown := s.run(); isKept(l) || shown != nil && isKept(shown.Lesson) {
-		// A library caches runs by the lesson's ID, and With starts a new cache.
-		library = library.With(library.Lessons[library.Index(l.ID)])
-	}
-	r, err := library.Play(l, variant, own)
+	r, err := s.library.Play(l, variant, own)
 	if err != nil {
 		return err
 	}
-	if _, err := game.Worlds(r, &library); err != nil {
+	if _, err := game.Worlds(r, &s.library); err != nil {
 		return err
 	}
-	s.library = library
 	s.comparison.Close(&s.playhead, player.Variants, player.Cure, player.Replayed)
 	s.figure.Reset()
 	s.quests.reset()

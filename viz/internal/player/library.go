@@ -1,6 +1,7 @@
 package player
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -136,8 +137,9 @@ func (lib *Library) newRun(played *lesson.Run, variant string, own []lesson.Sett
 	return r
 }
 
+// runKey tells the kept files of a lesson from each other, and from the lesson itself.
 func runKey(l *lesson.Lesson, variant string, own []lesson.Setting) string {
-	key := l.ID + " " + variant
+	key := fmt.Sprintf("%s %q %t %s", l.ID, l.Name, l.ColdDrill, variant)
 	for _, setting := range own {
 		key += " " + setting.Name + "=" + setting.Value
 	}

@@ -20,6 +20,18 @@ func playedLesson(t *testing.T) (*Library, *Run) {
 	return &library, played
 }
 
+func TestTwoFilesOfALessonKeepTheirOwnRuns(t *testing.T) {
+	library, current := playedLesson(t)
+	kept := *current.Lesson
+	kept.Name = "an earlier file"
+	earlier, err := library.Play(&kept, "", nil)
+	require.NoError(t, err)
+	assert.True(t, earlier.Lesson == &kept)
+	again, err := library.Play(current.Lesson, "", nil)
+	require.NoError(t, err)
+	assert.True(t, again == current, "it is not played twice")
+}
+
 func TestAControlsRunsShareTheStopsBeforeItMatters(t *testing.T) {
 	library, r := playedLesson(t)
 	outage := r.Lesson.Params[1]
