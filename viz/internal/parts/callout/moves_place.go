@@ -58,9 +58,20 @@ func placeButtons(f *draw.Frame, object, stage draw.Box, sizes ...draw.Pt) spot 
 	for _, size := range sizes {
 		area := object.Pad(-size.X-farthest, -size.Y-farthest).Meet(room)
 		for y := area.Y; y+size.Y <= area.Bottom(); y += stepDown {
+			var blocker draw.Box
 			for x := area.X; x+size.X <= area.Right(); x += stepAcross {
-				at, badness := s.judge(draw.B(x, y, size.X, size.Y), least)
-				if badness < least {
+				if !blocker.Empty() && x-buttonAir < blocker.Right() {
+					continue
+				}
+				place := draw.B(x, y, size.X, size.Y)
+				if s.isFartherThan(place, least) {
+					continue
+				}
+				var isBlocked bool
+				if blocker, isBlocked = s.blockerOf(place.Inset(-buttonAir)); isBlocked {
+					continue
+				}
+				if at, badness := s.judge(place, least); badness < least {
 					best, least = at, badness
 				}
 			}
@@ -69,7 +80,22 @@ func placeButtons(f *draw.Frame, object, stage draw.Box, sizes ...draw.Pt) spot 
 	return best
 }
 
-// judge says how bad a place is. It stops as soon as that has reached a limit.
+func (s *surroundings) isFartherThan(b draw.Box, distance float32) bool {
+	return s.object.X-b.Right() > distance || b.X-s.object.Right() > distance ||
+		s.object.Y-b.Bottom() > distance || b.Y-s.object.Bottom() > distance
+}
+
+// blockerOf finds something that buttons in a box would cover.
+func (s *surroundings) blockerOf(b draw.Box) (draw.Box, bool) {
+	for _, list := range [...][]draw.Box{s.strangers, s.shapes, s.texts} {
+		if overlaps(list, b) {
+			return list[0], true // overlaps has moved it there
+		}
+	}
+	return draw.Box{}, false
+}
+
+// judge says how bad a free place is. It stops as soon as that has reached a limit.
 func (s *surroundings) judge(b draw.Box, limit float32) (at spot, badness float32) {
 	at.box = b
 	at.from, at.to = shortestLine(b.Pad(invite.Height/2, 0), s.object) // its ends are round
@@ -83,11 +109,10 @@ func (s *surroundings) judge(b draw.Box, limit float32) (at spot, badness float3
 	if b.H > invite.Height {
 		badness += beingStacked
 	}
-	padded := b.Inset(-buttonAir)
-	if badness >= limit || overlaps(s.strangers, padded) || s.covers(padded) {
+	if badness >= limit {
 		return at, missing
 	}
-	if overlaps(s.rules, padded) {
+	if overlaps(s.rules, b.Inset(-buttonAir)) {
 		badness += beingOnRule
 	}
 	if overlaps(s.texts, b.Pad(-nextTo, 0)) { // they would read as one line
