@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
 )
 
 func linkedLabels(t *testing.T, lesson, keys string, width float32) []string {
@@ -42,6 +44,17 @@ func TestWithAcksAllNoFrameClaimsAnEarlyOK(t *testing.T) {
 	assert.Contains(t, told, "Payment safe")
 	assert.NotContains(t, told, "Despite its OK")
 	assert.NotContains(t, told, "With only one copy")
+}
+
+func TestAStopAbortsTheOpenTransactionOnlyInTheCopy(t *testing.T) {
+	s := bareScene(t, "lesson=failover&variant=article&scene=five-steps")
+	hatched := func(stop string) int {
+		do(t, s, "seek stop="+stop)
+		return len(slices.DeleteFunc(slices.Clone(figureFrame(s, wideFigure).Ops),
+			func(op draw.Op) bool { return op.Kind != draw.KindHatch }))
+	}
+	assert.Equal(t, 4, hatched("step-3"), "two records in each site")
+	assert.Equal(t, 2, hatched("step-4"))
 }
 
 func TestARemoteReadBringsItsConsumerEveryRecordOrNone(t *testing.T) {
