@@ -138,6 +138,7 @@ func launch(chromium string) (context.Context, context.CancelFunc, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	flag.Parse()
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(chromium), chromedp.UserDataDir(dir),
 		chromedp.Flag("no-sandbox", os.Geteuid() == 0), // the sandbox refuses to run as root
@@ -147,12 +148,15 @@ func launch(chromium string) (context.Context, context.CancelFunc, error) {
 		chromedp.Flag("disable-features", "Translate,InitialWebUI,PreloadTopChromeWebUI,"+
 			"WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,WebUIReloadButton,"+
 			"SpareRendererForSitePerProcess"),
-		// Tabs in one process share a compiled module, which halves the cost of loading the player.
-		// Benchmarks measure what a reader pays.
-		chromedp.Flag("process-per-site", flag.Lookup("test.bench").Value.String() == ""),
 		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"),
 		chromedp.Flag("enable-unsafe-swiftshader", true),
 		chromedp.Flag("disable-quic", true), chromedp.WindowSize(1440, 900))
+	if flag.Lookup("test.bench").Value.String() == "" { // benchmarks measure what a reader pays
+		// Tabs in one process share a compiled module, which halves the cost of loading the player.
+		// A test ends before optimizing pays off, except in the hottest functions.
+		options = append(options, chromedp.Flag("process-per-site", true),
+			chromedp.Flag("js-flags", "--wasm-tiering-budget=130000000"))
+	}
 	alloc, end := chromedp.NewExecAllocator(context.Background(), options...)
 	ctx, cancel := chromedp.NewContext(alloc)
 	stop := func() {

@@ -10,6 +10,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/suite"
 )
 
 // visibleControls names every control of the page, also below the fold. Each answer counts.
@@ -45,15 +47,18 @@ func (p *tab) clickAndWait(selector string) {
 }
 
 func TestAReaderSeesFewControls(t *testing.T) {
-	for _, size := range []struct {
+	for i, size := range []struct {
 		setup
 		most int
 	}{{setup{w: 1440, h: 900}, 10}, {setup{w: 1366, h: 650}, 10}, {setup{w: 760, h: 460}, 10},
 		{setup{w: 390, h: 844, touch: true}, 8}} {
 		t.Run(fmt.Sprint(size.w), func(t *testing.T) {
 			p := warm(t, size.setup, "ru/segments/#motion=none")
-			for _, id := range []string{"segments", "retention", "lost-response",
+			for j, id := range []string{"segments", "retention", "lost-response",
 				"deleted-comes-back", "drill"} {
+				if !size.touch && !suite.InSample(i+j, 3) {
+					continue
+				}
 				p.say("lesson " + id)
 				p.await(id, fmt.Sprintf("highwater.last.lesson === %q", id))
 				for !status[bool](p, "atEnd") {

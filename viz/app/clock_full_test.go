@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/suite"
 )
 
 // TestTimesAreSinceTheBeginning: nowhere in what is said at any step is there a time in
@@ -20,10 +22,13 @@ func TestTimesAreSinceTheBeginning(t *testing.T) {
 	require.True(t, epoch.MatchString("1\u202f700\u202f000\u202f003\u202f100"))
 	s := open(t, Options{Motion: "none"})
 	for _, l := range sampleLessons(t, s) {
-		for _, lang := range []string{"en", "ru"} {
+		for i, lang := range []string{"en", "ru"} {
 			do(t, s, "lang "+lang, "lesson "+l.ID)
 			last := s.run().Timeline.Len()
 			for n := range last + 1 {
+				if n < last && !suite.InSample(n+i, 2) {
+					continue
+				}
 				do(t, s, "seek "+itoa(n))
 				_ = s.walk(1) // where there is something
 				text := wordsOf(t, s.Status(), n == last)

@@ -4,6 +4,7 @@ package site
 
 import (
 	"errors"
+	"index/suffixarray"
 	"io"
 	"net/http"
 	"path"
@@ -112,7 +113,8 @@ func sampled(name string) bool {
 	case parts[1] == "articles":
 		return parts[0] == "ru" && parts[2] == "producer"
 	}
-	return parts[1] == "reorder" || !slices.Contains(assets.LessonNames(), parts[1])
+	isLesson := slices.Contains(assets.LessonNames(), parts[1]) || !isListed(parts[1])
+	return parts[1] == "reorder" || parts[1] == "machine-basics" || !isLesson
 }
 
 var awaitedFigure = regexp.MustCompile(`<div class="awaited" data-src="(.*?)">.*?</div>`)
@@ -144,7 +146,8 @@ func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
 			sent.WriteString(body)
 		}
 	}
+	index := suffixarray.New([]byte(sent.String()))
 	for _, name := range unbuilt { // the figures of the other articles
-		assert.False(t, strings.Contains(sent.String(), name), "%s is referred to", name)
+		assert.Empty(t, index.Lookup([]byte(name), 1), "%s is referred to", name)
 	}
 }
