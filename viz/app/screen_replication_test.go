@@ -23,10 +23,10 @@ func TestAFlowMarksOnlyAnAcknowledgedRecordAsLost(t *testing.T) {
 }
 
 func TestAnOutageSaysInWordsWhetherItEndedInTime(t *testing.T) {
-	for _, size := range []draw.Pt{wideStage, draw.P(360, 640)} {
+	for size, inTime := range map[draw.Pt]string{wideStage: "back in time",
+		draw.P(360, 640): "(back in time)"} {
 		assert.Contains(t, textsAt(t, size, "deleted-comes-back", "back"), "too late")
-		assert.Contains(t, textsAt(t, size, "deleted-comes-back", "back", "set outage=12h"),
-			"back in time")
+		assert.Contains(t, textsAt(t, size, "deleted-comes-back", "back", "set outage=12h"), inTime)
 	}
 }
 
