@@ -135,8 +135,11 @@ func TestAMachineTakesRandomMoves(t *testing.T) {
 	const growthMax = 1.5
 	eachMachineScript(t, func(t *testing.T, s *Session, script machineScript) {
 		moves, watched := 60, time.Minute
-		if suite.Full {
+		// These machines are of an earlier release. One stands for all in the long game.
+		if suite.Full && (script.lesson == "machine-replication" || suite.AllCombinations()) {
 			moves, watched = 2000, 30*time.Minute
+		} else if suite.Full {
+			moves, watched = 400, 6*time.Minute
 		}
 		// The scripts of one machine share the moves.
 		shares := len(slices.DeleteFunc(slices.Clone(machineScripts),

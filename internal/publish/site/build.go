@@ -24,21 +24,29 @@ type builder struct {
 	log      io.Writer
 }
 
-// build compiles the WebAssembly modules and assembles the site around them. For the server, it
-// leaves whatever is slow to be built on request.
-func (b builder) build(cache *buildCache, report *progress) (built site, err error) {
+// sources reads what the builder's site is made of.
+func (b builder) sources() (sources, error) {
 	src, err := readSources(b.origin.files())
 	if err == nil {
 		err = src.choose(b.content)
 	}
+	src.address, src.watched, src.delivery = b.address, b.watched, b.delivery
+	src.draft = b.draft
+	if b.delivery == served && !src.forArticle { // dropUnusedAssets needs all pages
+		src.schedule = schedule{onRequest: true, effort: b.effort}
+	}
+	return src, err
+}
+
+// build compiles the WebAssembly modules and assembles the site around them. For the server, it
+// leaves whatever is slow to be built on request.
+func (b builder) build(cache *buildCache, report *progress) (built site, err error) {
+	src, err := b.sources()
 	if err != nil {
 		return nil, err
 	}
-	src.address, src.watched, src.delivery = b.address, b.watched, b.delivery
-	src.draft = b.draft
 	title := fmt.Sprintf("rendering the lessons (%d)", len(src.lessons))
-	if b.delivery == served && !src.forArticle { // dropUnusedAssets needs all pages
-		src.schedule = schedule{onRequest: true, effort: b.effort}
+	if src.schedule.onRequest {
 		title = fmt.Sprintf("reading the lessons (%d)", len(src.lessons))
 	} else if !b.bundled && b.delivery != served {
 		title = "compiling WebAssembly (slow the first time) and " + title

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/internal/testutil/suite"
 )
 
 func serving(t *testing.T, b builder) (*server, site) {
@@ -117,13 +118,36 @@ func sampled(name string) bool {
 	return parts[1] == "reorder" || parts[1] == "machine-basics" || !isLesson
 }
 
+// servingTheSample is a server that need not play the other lessons: it has those of madeSite.
+func servingTheSample(t *testing.T) *server {
+	b := bundledBuilder(t, Content{})
+	b.address, b.delivery = testAddress, served
+	src, err := b.sources()
+	require.NoError(t, err)
+	src.modules = stubModules
+	lessons, err := renderLessons(src)
+	require.NoError(t, err)
+	for lang, list := range lessons.byLang {
+		for i, l := range list {
+			if !sampled(l.Href) && !suite.AllCombinations() {
+				l.account = madeLessons[lang][i].account
+				l.folder.built.Store(madeLessons[lang][i].folder.built.Load())
+			}
+		}
+	}
+	s, err := assemble(src, lessons)
+	require.NoError(t, err)
+	v := &server{}
+	v.current.Store(&s)
+	return v
+}
+
 var awaitedFigure = regexp.MustCompile(`<div class="awaited" data-src="(.*?)">.*?</div>`)
 
 // TestTheServerHasTheFilesOfACompleteBuild asks for the pages first, as a browser does.
 func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
-	complete, b := madeSite(t), bundledBuilder(t, Content{})
-	b.address = testAddress
-	v, _ := serving(t, b)
+	complete := madeSite(t)
+	v := servingTheSample(t)
 	var sent strings.Builder
 	var unbuilt []string
 	for _, pages := range []bool{true, false} {

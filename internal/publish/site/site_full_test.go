@@ -27,6 +27,9 @@ func madeSite(t *testing.T) site {
 	return s
 }
 
+// madeLessons are those of madeSite, by language.
+var madeLessons map[string][]*renderedLesson
+
 var makeSite = sync.OnceValues(func() (site, error) {
 	place, err := findCheckout()
 	if err != nil {
@@ -41,6 +44,7 @@ var makeSite = sync.OnceValues(func() (site, error) {
 	if err != nil {
 		return nil, err
 	}
+	madeLessons = lessons.byLang
 	return assemble(src, lessons)
 })
 
