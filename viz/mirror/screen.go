@@ -63,7 +63,8 @@ func drawOne(k ui.Kit, in *view.Input, area draw.Box) {
 		logview.Placeholder(k, area, in.Say("stage.empty"))
 		return
 	}
-	k.Clipped(area.Pad(-10, 0), func() { s.draw(area) })
+	const targetOverhang = 3 // the click target of a squeezed record is higher than its row
+	k.Clipped(area.Pad(-10, -targetOverhang), func() { s.draw(area) })
 }
 
 // sceneOf reads a moment; nil if there is no partition yet.
