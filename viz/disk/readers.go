@@ -33,7 +33,8 @@ func (s *shot) reading(r *view.Reading) bool { return r.Step == s.in.Step.N && s
 // the others are counted.
 func (s *shot) heldBy(r *view.Reading, upTo int64, most int) (rows []view.Record, omitted int) {
 	rows = slices.DeleteFunc(r.Table(upTo), func(row view.Record) bool { return !s.follows(&row) })
-	if named := s.namedRecords(r.From, upTo); s.form() == asTiers && named != nil {
+	gotAll := r.Records == r.To-r.From // a read may have passed over aborted records
+	if named := s.namedRecords(r.From, upTo); s.form() == asTiers && gotAll && named != nil {
 		rows = nil // a tiered topic is never compacted: each of its records counts
 		for _, record := range named {
 			rows = append(rows, *record)
