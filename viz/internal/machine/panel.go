@@ -31,6 +31,7 @@ type Panel struct {
 	Dares    []Dare
 	// Board is nil unless the machine has cards.
 	Board *Board
+	Saved Saved
 }
 
 // Counter is a fact with its label.
