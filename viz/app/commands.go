@@ -64,7 +64,7 @@ func init() { // the rows refer back to the table
 		"repair": {do: withValue("name", (*Session).repair), closesReplay: true,
 			errorInCaption: true},
 		"move":    {do: (*Session).move, errorInCaption: true},
-		"machine": {do: (*Session).operateGame, closesReplay: true, errorInCaption: true},
+		"machine": {do: (*Session).operateMachine, closesReplay: true, errorInCaption: true},
 		"add": {do: withValue("what", (*Session).addToSandbox), closesReplay: true,
 			errorInCaption: true},
 

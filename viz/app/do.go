@@ -43,7 +43,7 @@ func (s *Session) perform(text, whole string) error {
 		return err
 	}
 	defer s.changed()
-	defer s.followGame()
+	defer s.followMachine()
 	verb, _ := line.Find(l.Verb)
 	c, onWorld := commands[l.Verb], verb.Group == line.OnWorld
 	if !c.keepsMenu && !s.stepsInMenu(l.Verb) {
@@ -84,11 +84,10 @@ func (s *Session) toggle(line.Line) error {
 
 // begin goes to the beginning. A machine starts again.
 func (s *Session) begin() error {
-	if s.run().IsMachine() {
-		s.resetMachine()
-	} else {
-		s.playhead.Rest(0)
+	if s.machine != nil {
+		return s.machine.Restart()
 	}
+	s.playhead.Rest(0)
 	return nil
 }
 

@@ -51,7 +51,7 @@ func isHistoryLimit(err error) bool {
 
 // words tells an error in the session's language.
 func (s *Session) words(err error) string {
-	if isHistoryLimit(err) && s.run().IsMachine() { // its reader has no console and no Undo
+	if isHistoryLimit(err) && s.machine != nil { // its reader has no console and no Undo
 		return s.say("error.machine-limit")
 	}
 	var r *refusal

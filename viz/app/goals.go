@@ -85,7 +85,7 @@ func (p *taskProgress) update(stop *lesson.Stop, r *player.Run) {
 
 // goals lists the current tasks. A task is ticked once playback reaches the step that completed it.
 func (s *Session) goals() []Goal {
-	if s.game != nil {
+	if s.machine != nil && s.machine.Dares() != nil {
 		return s.gameGoals()
 	}
 	stop, p := s.taskStop(), &s.progress

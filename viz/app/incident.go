@@ -179,7 +179,7 @@ func (s *Session) runningCaption() string {
 	case s.replaying():
 		return s.comparisonCaption()
 	case s.showsMachine():
-		return s.machineCaption()
+		return s.machineView().Line
 	case s.zoomLevel() != levelCluster && r.Live() && !s.playhead.Playing:
 		return s.say("cluster.about-" + levelNames[s.zoomLevel()])
 	case !r.Live() && r.Timeline.ClockStart(n) == n:

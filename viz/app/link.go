@@ -22,8 +22,8 @@ func (s *Session) linkTo(place string) string {
 	if s.replaying() {
 		return s.comparison.OwnLink + s.againKeys()
 	}
-	if s.game != nil {
-		return s.gameLink(s.game.StateKeys)
+	if s.machine != nil {
+		return s.machineLink(s.machine.Link(place))
 	}
 	return s.linkIn(s.run(), place, nil)
 }

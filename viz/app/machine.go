@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -19,13 +18,11 @@ import (
 	"highwater/viz/view"
 )
 
-// A machine is a live scenario whose stop has moves. It runs on the sandbox's clock, its moves give
-// the sandbox's commands, and its dares are tasks.
-
-// makeMachineMove gives the commands of a move, on an object if it has several.
+// makeMachineMove makes a move, on an object if it has several.
 func (s *Session) makeMachineMove(id, object string) error {
+	s.comparison.Close(&s.playhead, player.Replayed)
 	s.playhead.Settle()
-	s.followGame()
+	s.followMachine()
 	r, step := s.run(), s.playhead.Told()
 	w, stop := r.World(step), &r.Home().Stops[0]
 	target, found := replay.Press{Move: id, Object: object}.In(stop, w, r.Timeline, step)
@@ -34,22 +31,8 @@ func (s *Session) makeMachineMove(id, object string) error {
 		return s.refuseMove(id, stop)
 	case target.Move.Chosen(w, r.Timeline, step):
 		return nil
-	case s.game != nil && !s.replaying():
-		return s.clockError(s.game.Press(target))
 	}
-	commands, err := target.Move.CommandsIn(w, target.Name)
-	if err != nil {
-		return err
-	}
-	if !setsParameter(commands[0]) {
-		err = s.performAll(commands)
-		s.playhead.ForgetEarlierUndos()
-		return err
-	}
-	if err = s.perform(commands[0], commands[0]); err == nil {
-		s.resetMachine()
-	}
-	return err
+	return s.clockError(s.machine.Press(target))
 }
 
 func (s *Session) refuseMove(id string, stop *lesson.Stop) error {
@@ -66,7 +49,7 @@ func (s *Session) refuseMove(id string, stop *lesson.Stop) error {
 // expireRefusal gives a running machine its line back, once a refusal has had time to be read.
 func (s *Session) expireRefusal(seconds float32) {
 	const readingSeconds = 5
-	if s.menu.problem == "" || !s.playhead.Playing || !s.run().IsMachine() {
+	if s.menu.problem == "" || !s.playhead.Playing || s.machine == nil {
 		return
 	}
 	if s.menu.problemSeconds += seconds; s.menu.problemSeconds >= readingSeconds {
@@ -74,9 +57,6 @@ func (s *Session) expireRefusal(seconds float32) {
 		s.changed()
 	}
 }
-
-// resetMachine starts again, with the values that the reader has set.
-func (s *Session) resetMachine() { s.start(s.run().FirstWorld()) }
 
 // machineMoves lists the moves of a machine in a state: those on offer, or else all that it has.
 func (s *Session) machineMoves(in *view.Input, now *player.State, all bool) (list invite.Moves) {
@@ -92,14 +72,8 @@ func (s *Session) machineMoves(in *view.Input, now *player.State, all bool) (lis
 				m.Line += " on=" + place.argument
 			}
 			m.Chosen = move.Chosen(w, r.Timeline, now.Step)
-			if r.HasCards() && replay.IsOnMessage(move) { // it stands still, under the picture
-				m.Object, m.Name = "", m.Label
-				m.Chosen = s.game != nil && !all && s.game.Awaits(move.ID)
-			}
 			m.Urges = !r.Forked && (i == 0 || move.On == subject.AnyRecord)
-			if s.game != nil && s.game.HasMoves() && !all {
-				m.Urges = s.game.View(s.texts, s.lang).IsAboutToPress(m.Line)
-			}
+			s.machine.Style(&m, move)
 			list = append(list, m)
 		}
 	}
@@ -137,8 +111,8 @@ func movePlaces(w *world.World, move *lesson.Move) (places []movePlace) {
 }
 
 // machinePanel is what stands under a machine's picture in a world.
-func (s *Session) machinePanel(stop *lesson.Stop, w *world.World, goals []Goal) *machine.Panel {
-	lang, panel := string(s.lang), &machine.Panel{}
+func (s *Session) machinePanel(stop *lesson.Stop, w *world.World) *machine.Panel {
+	lang, panel := string(s.lang), s.machineView().Panel
 	for i := range stop.Counters {
 		reading := stop.Counters[i].In(w, lang)
 		forms := strings.Split(stop.Counters[i].Title.In(lang), " | ")
@@ -146,89 +120,30 @@ func (s *Session) machinePanel(stop *lesson.Stop, w *world.World, goals []Goal) 
 		panel.Counters = append(panel.Counters,
 			machine.Counter{Value: plain(reading.Text), Tone: reading.Tone, Label: plain(label)})
 	}
-	if s.game != nil {
-		board := s.game.View(s.texts, s.lang).Board
-		board.Alone, board.Line = s.figure.IsBare(), cmp.Or(s.menu.problem, board.Line)
-		panel.Board = &board
-		return panel
-	}
-	if !s.figure.IsBare() { // the lesson's page lists its tasks itself
-		return panel
-	}
-	for i, task := range stop.Tasks {
-		dare := machine.Dare{Text: task.Text.In(lang), Done: i < len(goals) && goals[i].Done}
-		dare.Next = !dare.Done &&
-			!slices.ContainsFunc(panel.Dares, func(d machine.Dare) bool { return d.Next })
-		if dare.Say = plain(dare.Text); dare.Done {
-			dare.Say = s.say("page.task-done") + " " + dare.Say
-		}
-		panel.Dares = append(panel.Dares, dare)
-	}
-	return panel
+	return panel.On(s.figure.IsBare(), s.menu.problem)
 }
 
-// machineCaption is the one line of a machine. Without cards, it tells the result of a dare while
-// that holds, or else why the open dare is not done, or else the news.
-func (s *Session) machineCaption() string {
-	if s.game != nil {
-		return s.game.View(s.texts, s.lang).Board.Line
-	}
-	r, step := s.run(), s.playhead.Told()
-	stop := &r.Home().Stops[0]
-	var result, feedback string
-	for i, goal := range s.goals() {
-		feedback = cmp.Or(feedback, goal.Feedback)
-		if goal.Done && s.resultHolds(i) {
-			result = goal.Result
-		}
-	}
-	if result == "" && s.solved() {
-		result = game.News(s.texts, s.lang, r, step).Text
-	}
-	return cmp.Or(result, feedback, stop.Say.In(string(s.lang)))
-}
-
-// resultHolds reports whether the result of a dare that is done still describes the picture. Only
-// that of the final one can outlast the next move.
-func (s *Session) resultHolds(dare int) bool {
-	r, step := s.run(), s.playhead.Told()
-	stop := &r.Home().Stops[0]
-	since := stop.Step
-	if doneAt, _ := s.progress.StepOf(dare); !r.FollowsLastMove(doneAt) {
-		if dare < len(stop.Tasks)-1 || !s.solved() {
-			return false
-		}
-		last, _ := r.LastCommand()
-		since = last.At
-	}
-	return stop.Tasks[dare].Holds(r.World(step), r.Timeline, since, step)
-}
+func (s *Session) machineView() *game.View { return s.machine.View(s.texts, s.lang) }
 
 // machineReport is nil unless the run is a machine.
 func (s *Session) machineReport() *bare.Machine {
-	if !s.run().IsMachine() {
+	if s.machine == nil {
 		return nil
 	}
-	panel := s.machinePanel(&s.run().Home().Stops[0], s.playhead.World(), s.goals())
-	var counters, sentences []string
-	for _, c := range panel.Counters {
+	shown := s.machineView()
+	report := &bare.Machine{Line: plain(s.caption()), State: shown.State}
+	var counters []string
+	for _, c := range s.machinePanel(&s.run().Home().Stops[0], s.playhead.World()).Counters {
 		counters = append(counters, c.Value+" "+c.Label)
 	}
 	if counters != nil {
-		sentences = []string{strings.Join(counters, ", ") + "."}
+		report.State = strings.TrimSpace(strings.Join(counters, ", ") + ". " + report.State)
 	}
-	for _, dare := range panel.Dares {
-		sentences = append(sentences, dare.Say)
+	if shown.Report != nil {
+		report.Game = new(*shown.Report)
 	}
-	report := &bare.Machine{Line: plain(s.caption())}
-	if s.game != nil {
-		shown := s.game.View(s.texts, s.lang)
-		sentences = append(sentences, shown.State)
-		report.Game = new(shown.Report)
-		if s.game.HasMoves() {
-			report.Game.Tour = s.gameLink(s.game.TourKeys)
-		}
+	if shown.Share != nil {
+		report.Game.Tour = s.machineLink(*shown.Share)
 	}
-	report.State = strings.Join(sentences, " ")
 	return report
 }

@@ -8,55 +8,71 @@ import (
 	"highwater/viz/internal/player"
 )
 
-// Package game plays a machine with cards. The session passes it commands and links.
+// Package game plays a machine. The session passes it commands and links.
 
-// start shows a run from its first stop, with a new game if it has cards.
+// start shows a run from its first stop.
 func (s *Session) start(r *player.Run) {
 	s.playhead.Open(r)
-	s.game = nil
-	s.followGame()
+	s.machine = nil
+	s.followMachine()
 }
 
-// followGame is called after anything that may have moved the playhead.
-func (s *Session) followGame() {
+// followMachine is called after anything that may have moved the playhead.
+func (s *Session) followMachine() {
 	if s.replaying() {
 		return
 	}
 	var err error
-	if s.game, err = game.For(s.game, &s.playhead, &s.library); s.game != nil && err == nil {
-		err = s.game.Follow()
+	s.machine, err = game.For(s.machine, &s.playhead, &s.library, machineHost{s})
+	if s.machine != nil && err == nil {
+		err = s.machine.Follow()
 	}
 	s.noteClock(err)
 }
 
-// operateGame performs machine.
-func (s *Session) operateGame(l line.Line) error {
-	if s.game == nil {
-		return s.refuse("error.no-cards")
+// operateMachine performs machine.
+func (s *Session) operateMachine(l line.Line) error {
+	err := game.ErrNoCards
+	if s.machine != nil {
+		err = s.machine.Do(l)
 	}
-	err := s.game.Do(l)
-	if errors.Is(err, game.ErrNothingToShow) {
+	switch {
+	case errors.Is(err, game.ErrNoCards):
+		return s.refuse("error.no-cards")
+	case errors.Is(err, game.ErrNothingToShow):
 		return s.refuse("error.nothing-to-show")
 	}
 	return s.clockError(err)
 }
 
+// machineHost lends a machine the session's commands and tasks.
+type machineHost struct{ session *Session }
+
+func (h machineHost) Give(commands []string) (hasSet bool, err error) {
+	if setsParameter(commands[0]) {
+		return true, h.session.perform(commands[0], commands[0])
+	}
+	return false, h.session.performAll(commands)
+}
+
+func (h machineHost) Tasks() (tasks []game.Task) {
+	for i, goal := range h.session.goals() {
+		doneAt, _ := h.session.progress.StepOf(i)
+		tasks = append(tasks, game.Task{Done: goal.Done, DoneAt: doneAt, Result: goal.Result,
+			Feedback: goal.Feedback})
+	}
+	return tasks
+}
+
 // keyWriter adds keys to a link.
 type keyWriter func(add func(name, value string))
 
-func (s *Session) gameLink(keys keyWriter) string {
-	first := s.run().FirstWorld()
-	place := first.Stops[0].ID
-	if step := s.playhead.Told(); step < s.run().Home().Steps[0] { // in its setup
-		place = first.PlaceOf(step)
-	}
-	return s.linkIn(first, place, keys)
-}
+func (s *Session) machineLink(l game.Link) string { return s.linkIn(l.Run, l.Place, l.Keys) }
 
 func (s *Session) openGame(keys map[string]string, invalid func(key string), report reportFunc) {
-	s.followGame()
-	if s.game != nil {
-		s.game.Open(keys, func(key string, err error) {
+	s.followMachine()
+	if s.machine != nil {
+		s.machine.Open(keys, func(key string, err error) {
 			invalid(key)
 			report("figure.setting", "error", err.Error())
 		})
@@ -67,7 +83,7 @@ func (s *Session) openGame(keys map[string]string, invalid func(key string), rep
 
 func (s *Session) gameGoals() (goals []Goal) {
 	lang := string(s.lang)
-	for _, dare := range s.game.Dares {
+	for _, dare := range s.machine.Dares() {
 		goal := Goal{ID: dare.ID, Text: dare.Text.In(lang), Done: dare.Won}
 		if dare.Won {
 			goal.Result = dare.Result.In(lang)

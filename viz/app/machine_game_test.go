@@ -20,14 +20,14 @@ const accident = "1500ms; move slow on=b2; 1s; move slow on=b3; 5500ms; move off
 // gameNames lists the built-in machines with cards.
 func gameNames(t testing.TB) (names []string) {
 	for _, name := range machineNames(t) {
-		if openMachine(t, name).game != nil {
+		if openMachine(t, name).run().HasCards() {
 			names = append(names, name)
 		}
 	}
 	return names
 }
 
-func boardOf(s *Session) machine.Board { return s.game.View(s.texts, s.lang).Board }
+func boardOf(s *Session) machine.Board { return *s.machineView().Panel.Board }
 
 func clocked(s *Session) api.Span { return s.run().Clocked(s.playhead.Told()) }
 

@@ -19,7 +19,7 @@ import (
 
 // showsMachine reports whether the picture is a machine's own, and not one of the sandbox's.
 func (s *Session) showsMachine() bool {
-	return s.run().IsMachine() && !s.figure.Full && !s.closeUp.grid &&
+	return s.machine != nil && !s.figure.Full && !s.closeUp.grid &&
 		s.zoomLevel() == levelCluster && s.compared() == player.NoComparison
 }
 
@@ -57,7 +57,7 @@ func (s *Session) machineInput(in *view.Input, r *player.Run, beat float32) {
 	if r == s.run() {
 		goals = s.goals()
 	}
-	in.Machine = s.machinePanel(&home.Stops[0], r.World(told), goals)
+	in.Machine = s.machinePanel(&home.Stops[0], r.World(told))
 	s.offer(in, s.machineMoves(in, r.State(told), false))
 	if s.figure.IsBare() && len(home.Stops[0].Tasks) > 0 && (goals == nil || !goals[0].Done) {
 		urgeGrips(in.Moves, home.Stops[0].Moves)

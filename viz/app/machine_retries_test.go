@@ -124,10 +124,10 @@ func TestTheProducersMachineShowsWhatBecomesOfARequest(t *testing.T) {
 func TestAnEarlyPressNamesItsOrder(t *testing.T) {
 	s := openMachine(t, "machine-retries")
 	perform(t, s, "move send; 200ms; move send; move lose-response")
-	assert.Equal(t, "alice=#2", s.run().Game.Script[2].Object)
-	assert.True(t, s.game.Awaits("lose-response"))
+	assert.Equal(t, "alice=#2", s.run().Following.Script[2].Object)
+	assert.True(t, isHeld(s, "move lose-response"))
 	perform(t, s, "2s")
-	assert.False(t, s.game.Awaits("lose-response"))
+	assert.False(t, isHeld(s, "move lose-response"))
 }
 
 func TestALongLogKeepsItsStartAndItsBookmarkInReach(t *testing.T) {

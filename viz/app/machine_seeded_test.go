@@ -45,7 +45,7 @@ func playSeededGame(t *testing.T, s *Session, seed uint64) (moves []timedMove) {
 		moves = slices.DeleteFunc(moves, func(m timedMove) bool { return m.at > move.at })
 		perform(t, s, fmt.Sprintf("%s; %d00ms", move.line, random.IntN(ticksMax)))
 		if !strings.Contains(move.line, " on=") {
-			move.record = s.run().Game.Script[len(moves)].Object
+			move.record = s.run().Following.Script[len(moves)].Object
 		}
 		moves = append(moves, move)
 	}

@@ -85,6 +85,12 @@ func isOffered(s *Session, line string) bool {
 		func(m bare.Move) bool { return m.Line == line || strings.HasPrefix(m.Line, line+" on=") })
 }
 
+// isHeld reports whether the button of a move stays pressed.
+func isHeld(s *Session, line string) bool {
+	return slices.ContainsFunc(offeredMoves(s, phoneFigure),
+		func(m bare.Move) bool { return m.Line == line && m.Chosen })
+}
+
 // press is perform for a reader, who waits until the picture offers each move.
 func press(t testing.TB, s *Session, moves string) {
 	const patience = 200 // ticks

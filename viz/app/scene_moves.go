@@ -78,7 +78,7 @@ func (s *Session) waitAtDecision(after float32) {
 // move performs move: that of a machine, of a scene or of a task.
 func (s *Session) move(l line.Line) error {
 	id, object := l.Value("name"), l.Value("on")
-	if s.run().IsMachine() {
+	if s.machine != nil {
 		return s.makeMachineMove(id, object)
 	}
 	if moves := s.restingMoves(); len(moves) > 0 {

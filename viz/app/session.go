@@ -59,7 +59,7 @@ type Session struct {
 	playhead   player.Playhead
 	comparison player.Comparison
 	figure     player.Figure
-	game       *game.Game // nil unless the run is a machine with cards
+	machine    game.Machine // nil unless the run is one
 
 	display      display
 	view         view.View
@@ -164,7 +164,7 @@ func (s *Session) Tick(elapsed time.Duration) {
 	moved, err := s.playhead.Advance(seconds, s.lang)
 	s.noteClock(err)
 	if moved {
-		s.followGame()
+		s.followMachine()
 		s.expireRefusal(seconds)
 		s.moved()
 	}

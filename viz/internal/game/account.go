@@ -31,9 +31,9 @@ type Account struct {
 	cause   *world.Notable
 }
 
-// News tells what has just happened after a step of a machine, in the simulator's own words. It is
+// news tells what has just happened after a step of a machine, in the simulator's own words. It is
 // empty if nothing has.
-func News(texts *i18n.Texts, lang i18n.Lang, r *player.Run, step int) (a Account) {
+func news(texts *i18n.Texts, lang i18n.Lang, r *player.Run, step int) (a Account) {
 	w := r.World(step)
 	since := max(w.Now.Add(-newsTime), r.Home().TimeAfter(r.Home().Timeline.Len()))
 	for _, d := range slices.Backward(w.Damage()) {
@@ -75,7 +75,7 @@ func (w writer) account() (a Account) {
 		}
 	}
 	if a.Text == "" {
-		a = News(w.texts, w.lang, r, step)
+		a = news(w.texts, w.lang, r, step)
 	}
 	a.Text = cmp.Or(a.Text, stop.Say.In(string(w.lang)))
 	return a

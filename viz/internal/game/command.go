@@ -9,7 +9,7 @@ import (
 )
 
 // Do performs the command "machine".
-func (g *Game) Do(l line.Line) error {
+func (g *scripted) Do(l line.Line) error {
 	if world := l.Number("world", 0); world > 0 {
 		return g.choose(int(world) - 1)
 	}
@@ -38,7 +38,7 @@ func (g *Game) Do(l line.Line) error {
 func worldLine(world int) string { return "machine world=" + strconv.Itoa(world+1) }
 
 // choose shows a world at the same moment or, the first time, from just before the two part.
-func (g *Game) choose(world int) error {
+func (g *scripted) choose(world int) error {
 	if world >= len(g.worlds) {
 		return ErrNothingToShow
 	}
@@ -54,7 +54,7 @@ func (g *Game) choose(world int) error {
 }
 
 // bar is the stretch of time on the bar. It leaves out a long wait before the first move.
-func (g *Game) bar() (from, length api.Span) {
+func (g *scripted) bar() (from, length api.Span) {
 	const beforeFirstMove, lengthLeast = 4 * api.Second, 15 * api.Second
 	if len(g.script) > 0 {
 		from = max(min(g.script[0].At-beforeFirstMove, g.now), 0)
@@ -62,7 +62,7 @@ func (g *Game) bar() (from, length api.Span) {
 	return from, max(g.end-from, lengthLeast)
 }
 
-func (g *Game) scrub(text string) error {
+func (g *scripted) scrub(text string) error {
 	share, err := strconv.ParseFloat(text, 64)
 	if err != nil || !(share >= 0 && share <= 1) {
 		return &line.Error{Key: line.ErrChoice, Got: text, Want: "0 … 1"}
@@ -72,13 +72,13 @@ func (g *Game) scrub(text string) error {
 	return g.restAt(min(at-at%player.TickLength, g.end))
 }
 
-func (g *Game) restAt(at api.Span) error {
+func (g *scripted) restAt(at api.Span) error {
 	g.show, g.head.Playing = noShow, false
 	return g.goTo(at)
 }
 
 // toggleWhy holds the clock while the reader reads.
-func (g *Game) toggleWhy() {
+func (g *scripted) toggleWhy() {
 	g.explains, g.view = !g.explains, nil
 	if g.explains {
 		g.resumes = g.head.Playing

@@ -40,7 +40,7 @@ func unpack(text string) (items []string) {
 	return items
 }
 
-func (g *Game) movesUntil(end api.Span) string {
+func (g *scripted) movesUntil(end api.Span) string {
 	if g.linkedMoves == "" {
 		g.linkedMoves = pack(g.script.Items())
 	}
@@ -48,8 +48,19 @@ func (g *Game) movesUntil(end api.Span) string {
 	return strings.TrimPrefix(g.linkedMoves+itemSeparator+rest.String(), itemSeparator)
 }
 
-// StateKeys adds the keys of a link that opens the game as it is.
-func (g *Game) StateKeys(add func(name, value string)) {
+func (g *scripted) Link(string) Link { return g.linkWith(g.stateKeys) }
+
+func (g *scripted) linkWith(keys func(add func(name, value string))) Link {
+	first := g.worlds[g.first].home
+	link := Link{Run: first, Place: first.Stops[0].ID, Keys: keys}
+	if step := g.head.Told(); step < g.head.Run.Home().Steps[0] { // in its setup
+		link.Place = first.PlaceOf(step)
+	}
+	return link
+}
+
+// stateKeys adds the keys of a link that opens the game as it is.
+func (g *scripted) stateKeys(add func(name, value string)) {
 	if g.end > 0 || len(g.script) > 0 {
 		add("moves", g.movesUntil(g.end))
 	}
@@ -62,7 +73,7 @@ func (g *Game) StateKeys(add func(name, value string)) {
 		add("world", strconv.Itoa(g.shown+1))
 	}
 	var won []string
-	for _, dare := range g.Dares {
+	for _, dare := range g.dares {
 		if dare.Won {
 			won = append(won, dare.ID)
 		}
@@ -73,7 +84,7 @@ func (g *Game) StateKeys(add func(name, value string)) {
 }
 
 // stepsAhead counts the steps of this instant's moves that a lesson's page has stepped back over.
-func (g *Game) stepsAhead() (n int) {
+func (g *scripted) stepsAhead() (n int) {
 	tl, step := g.head.Run.Timeline, g.head.Told()
 	for step >= g.head.Run.Home().Steps[0] && step+n < tl.Len() && tl.ClockSpan(step+n+1) == 0 {
 		n++
@@ -82,7 +93,7 @@ func (g *Game) stepsAhead() (n int) {
 }
 
 // stepBack is the inverse of stepsAhead.
-func (g *Game) stepBack(text string) error {
+func (g *scripted) stepBack(text string) error {
 	most := g.head.Told() - g.head.Run.Home().Steps[0]
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 0 || n > most {
@@ -92,18 +103,18 @@ func (g *Game) stepBack(text string) error {
 	return g.Follow()
 }
 
-// HasMoves reports whether there is anything to share.
-func (g *Game) HasMoves() bool { return len(g.script) > 0 }
+// hasMoves reports whether there is anything to share.
+func (g *scripted) hasMoves() bool { return len(g.script) > 0 }
 
-// TourKeys adds those of a link that plays the moves, in one world and then in the other.
-func (g *Game) TourKeys(add func(name, value string)) {
+// tourKeys adds those of a link that plays the moves, in one world and then in the other.
+func (g *scripted) tourKeys(add func(name, value string)) {
 	last, _ := g.eventsAround(g.end)
 	add("moves", g.movesUntil(max(g.script.End()+aftermath, min(g.end, last+aftermath))))
 	add("tour", "on")
 }
 
 // Open applies the keys of a link to a new game, and reports those that it cannot.
-func (g *Game) Open(keys map[string]string, invalid func(key string, err error)) {
+func (g *scripted) Open(keys map[string]string, invalid func(key string, err error)) {
 	beat, isInSetup := g.head.Beat, g.head.Told() < g.head.Run.Home().Steps[0]
 	for _, key := range []struct {
 		name string
@@ -135,7 +146,7 @@ func (g *Game) Open(keys map[string]string, invalid func(key string, err error))
 	}
 }
 
-func (g *Game) openWorld(text string) error {
+func (g *scripted) openWorld(text string) error {
 	world, err := strconv.Atoi(text)
 	if err != nil || world < 1 || world > len(g.worlds) {
 		return fmt.Errorf("expected a number from 1 to %d", len(g.worlds))
@@ -144,7 +155,7 @@ func (g *Game) openWorld(text string) error {
 	return nil
 }
 
-func (g *Game) openMoves(text string) error {
+func (g *scripted) openMoves(text string) error {
 	script, end, err := replay.ParseScript(unpack(text))
 	if err != nil {
 		return err
@@ -162,7 +173,7 @@ func (g *Game) openMoves(text string) error {
 	return nil
 }
 
-func (g *Game) openClock(text string) error {
+func (g *scripted) openClock(text string) error {
 	text, _, _ = strings.Cut(text, backSeparator)
 	at, err := api.ParseSpan(text)
 	if err != nil || at < 0 || at > g.end {
@@ -172,7 +183,7 @@ func (g *Game) openClock(text string) error {
 	return nil
 }
 
-func (g *Game) openWon(text string) error {
+func (g *scripted) openWon(text string) error {
 	for _, id := range unpack(text) {
 		dare := g.dare(id)
 		if dare == nil {
@@ -183,7 +194,7 @@ func (g *Game) openWon(text string) error {
 	return nil
 }
 
-func (g *Game) openTour(text string) error {
+func (g *scripted) openTour(text string) error {
 	if text != "on" {
 		return errors.New("expected tour=on")
 	}
@@ -191,7 +202,7 @@ func (g *Game) openTour(text string) error {
 }
 
 // moveOf returns the declaration of a press's move in any world, or nil.
-func (g *Game) moveOf(p replay.Press) *lesson.Move {
+func (g *scripted) moveOf(p replay.Press) *lesson.Move {
 	for _, w := range g.worlds {
 		moves := w.stop().Moves
 		i := slices.IndexFunc(moves, func(m lesson.Move) bool { return m.ID == p.Move })

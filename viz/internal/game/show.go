@@ -30,11 +30,11 @@ var ErrNothingToShow = errors.New("there is nothing to show")
 
 // currentDare is the first that is open. One that is won stays until the other world has been seen.
 // It is -1 if there are none.
-func (g *Game) currentDare() int {
-	open := slices.IndexFunc(g.Dares, func(d Dare) bool { return !d.Won })
+func (g *scripted) currentDare() int {
+	open := slices.IndexFunc(g.dares, func(d Dare) bool { return !d.Won })
 	switch {
 	case open < 0:
-		return len(g.Dares) - 1
+		return len(g.dares) - 1
 	case open > 0 && g.hasUnseenWorld():
 		return open - 1
 	}
@@ -42,15 +42,15 @@ func (g *Game) currentDare() int {
 }
 
 // solvable is the current dare if it is open and has a solution, and otherwise nil.
-func (g *Game) solvable() *Dare {
-	if i := g.currentDare(); i >= 0 && !g.Dares[i].Won && len(g.Dares[i].Solution) > 0 {
-		return &g.Dares[i]
+func (g *scripted) solvable() *Dare {
+	if i := g.currentDare(); i >= 0 && !g.dares[i].Won && len(g.dares[i].Solution) > 0 {
+		return &g.dares[i]
 	}
 	return nil
 }
 
 // solve plays the current dare's solution, in place of the reader's moves.
-func (g *Game) solve() error {
+func (g *scripted) solve() error {
 	dare := g.solvable()
 	if dare == nil {
 		return ErrNothingToShow
@@ -72,7 +72,7 @@ func (g *Game) solve() error {
 }
 
 // load plays a script to its end unseen, so that all its notes are known.
-func (g *Game) load(script replay.Script, end api.Span) error {
+func (g *scripted) load(script replay.Script, end api.Span) error {
 	g.setScript(script)
 	g.end = max(g.end, end)
 	for _, w := range g.worlds {
@@ -84,21 +84,21 @@ func (g *Game) load(script replay.Script, end api.Span) error {
 }
 
 // tour plays the reader's moves, or else a solution, in one world and then in the other.
-func (g *Game) tour() error {
+func (g *scripted) tour() error {
 	if len(g.script) == 0 {
 		if err := g.solve(); err != nil {
 			return err
 		}
 	}
-	for i := range g.Dares {
-		g.Dares[i].Won = false
+	for i := range g.dares {
+		g.dares[i].Won = false
 	}
 	g.shown, g.compares = g.first, false
 	return g.begin(bothWorlds, g.script[0].At-leadIn)
 }
 
 // begin starts a show. Without motion, it goes to its end.
-func (g *Game) begin(kind show, from api.Span) error {
+func (g *scripted) begin(kind show, from api.Span) error {
 	g.show, g.head.Playing = kind, true
 	if g.head.Reduced {
 		return g.endShow()
@@ -106,7 +106,7 @@ func (g *Game) begin(kind show, from api.Span) error {
 	return g.goTo(from)
 }
 
-func (g *Game) endShow() error {
+func (g *scripted) endShow() error {
 	goesOn := g.show == bothWorlds && g.hasUnseenWorld()
 	g.show, g.head.Playing = noShow, false
 	if err := g.goTo(g.end); err != nil || !goesOn {
@@ -115,13 +115,13 @@ func (g *Game) endShow() error {
 	return g.showOtherWorld()
 }
 
-func (g *Game) showOtherWorld() error {
+func (g *scripted) showOtherWorld() error {
 	g.shown, g.compares = 1-g.shown, true
 	return g.begin(oneWorld, g.beforeParting())
 }
 
 // continueShow ends a show when its time is up, and skips its long pauses.
-func (g *Game) continueShow() error {
+func (g *scripted) continueShow() error {
 	if g.show == noShow {
 		return nil
 	}
@@ -136,7 +136,7 @@ func (g *Game) continueShow() error {
 
 // eventsAround returns the times of the moves or changes of harm on both sides of a time, or else
 // the ends of the script.
-func (g *Game) eventsAround(at api.Span) (last, next api.Span) {
+func (g *scripted) eventsAround(at api.Span) (last, next api.Span) {
 	next = g.end
 	add := func(event api.Span) {
 		if event <= at {
@@ -158,7 +158,7 @@ func (g *Game) eventsAround(at api.Span) (last, next api.Span) {
 
 // beforeParting is shortly before the move after which the cards first name different harms, or
 // else before the latest move.
-func (g *Game) beforeParting() api.Span {
+func (g *scripted) beforeParting() api.Span {
 	if len(g.script) == 0 {
 		return g.now
 	}
@@ -177,7 +177,7 @@ func (g *Game) beforeParting() api.Span {
 }
 
 // next is what a talk does next, or nil: finish what is playing, solve a dare, or compare.
-func (g *Game) next() func() error {
+func (g *scripted) next() func() error {
 	switch {
 	case g.show != noShow:
 		return g.endShow

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/lesson"
 	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
 	"highwater/internal/ui/bare"
@@ -20,24 +21,9 @@ import (
 // pinsMax is how many moves, and how many harms, the bar shows around the present.
 const pinsMax = 24
 
-// View is a game's moment in the words of one language.
-type View struct {
-	Board machine.Board
-	// State tells the cards and the dare, or the reasons while they are open.
-	State  string
-	Report bare.Game
-
-	lang i18n.Lang
-}
-
-// IsAboutToPress reports whether a replay presses the button with a line within a second.
-func (v *View) IsAboutToPress(line string) bool {
-	return v.Report.Coming == line && v.Report.ComingIn <= api.Second.MS()
-}
-
 // writer words a game.
 type writer struct {
-	*Game
+	*scripted
 	texts *i18n.Texts
 	lang  i18n.Lang
 }
@@ -45,15 +31,19 @@ type writer struct {
 func (w writer) say(key string, args ...any) string { return w.texts.Say(w.lang, key, args...) }
 
 // View is to be read only.
-func (g *Game) View(texts *i18n.Texts, lang i18n.Lang) *View {
+func (g *scripted) View(texts *i18n.Texts, lang i18n.Lang) *View {
 	if g.view != nil && g.view.lang == lang {
 		return g.view
 	}
-	w := writer{Game: g, texts: texts, lang: lang}
-	v := &View{lang: lang, Board: machine.Board{Bar: w.timeBar(), Cards: w.cards()}}
-	w.addDares(&v.Board)
-	w.addLine(&v.Board)
-	v.State, v.Report = stateOf(&v.Board), w.report()
+	w := writer{scripted: g, texts: texts, lang: lang}
+	board := &machine.Board{Bar: w.timeBar(), Cards: w.cards()}
+	w.addDares(board)
+	w.addLine(board)
+	v := &View{lang: lang, Line: board.Line, State: stateOf(board), Report: new(w.report()),
+		Panel: machine.Panel{Board: board}}
+	if g.hasMoves() {
+		v.Share = new(g.linkWith(g.tourKeys))
+	}
 	g.view = v
 	return v
 }
@@ -62,14 +52,19 @@ func (w writer) button(line, key string) invite.Move {
 	return invite.Move{Line: line, Label: w.say(key), Name: w.say(key)}
 }
 
+func wordDare(texts *i18n.Texts, lang i18n.Lang, task *lesson.Task, isDone bool) machine.Dare {
+	dare := machine.Dare{Text: task.Text.In(string(lang)), Done: isDone}
+	dare.Say = markup.Plain(dare.Text)
+	if isDone {
+		dare.Say = texts.Say(lang, "page.task-done") + " " + dare.Say
+	}
+	return dare
+}
+
 func (w writer) addDares(b *machine.Board) {
-	for i, d := range w.Dares {
-		dare := machine.Dare{Text: d.Text.In(string(w.lang)), Done: d.Won,
-			Next: i == w.currentDare()}
-		dare.Say = markup.Plain(dare.Text)
-		if d.Won {
-			dare.Say = w.say("page.task-done") + " " + dare.Say
-		}
+	for i, d := range w.dares {
+		dare := wordDare(w.texts, w.lang, d.Task, d.Won)
+		dare.Next = i == w.currentDare()
 		b.Dares = append(b.Dares, dare)
 	}
 	if w.solvable() != nil {
@@ -131,7 +126,7 @@ func (w writer) cards() (cards []machine.Card) {
 		}
 		if missed := len(w.notes(i, replay.Missed, w.now)); missed > 0 {
 			card.Remark = w.say("machine.skipped", "n", missed)
-		} else if i != w.first && w.HasMoves() && w.now == w.end &&
+		} else if i != w.first && w.hasMoves() && w.now == w.end &&
 			endAlike(card, &cards[w.first]) && w.hasSameDamage(i) {
 			card.Remark = w.say("machine.same")
 			if card.Price != cards[w.first].Price {
@@ -164,11 +159,11 @@ func (w writer) hasSameDamage(world int) bool {
 
 // invitation is the button on the card of a world that the reader has not seen.
 func (w writer) invitation(world int) invite.Move {
-	if !w.HasMoves() {
+	if !w.hasMoves() {
 		return w.button(worldLine(world), "machine.try")
 	}
 	button := w.button(worldLine(world), "machine.replay")
-	button.Urges = slices.ContainsFunc(w.Dares, func(d Dare) bool { return d.Won })
+	button.Urges = slices.ContainsFunc(w.dares, func(d Dare) bool { return d.Won })
 	return button
 }
 
@@ -239,13 +234,25 @@ func (w writer) report() bare.Game {
 }
 
 // lineOf is the command of the button that makes a press.
-func (w writer) lineOf(p replay.Press) string {
-	switch move := w.moveOf(p); {
+func (g *scripted) lineOf(p replay.Press) string {
+	switch move := g.moveOf(p); {
 	case move == nil:
 		return p.Object
 	case move.On == "" || replay.IsOnMessage(move):
 		return "move " + p.Move
 	default:
 		return "move " + p.Move + " on=" + cmp.Or(p.Object, move.On)
+	}
+}
+
+func (g *scripted) Style(button *invite.Move, move *lesson.Move) {
+	if replay.IsOnMessage(move) { // it stands still, under the picture
+		button.Object, button.Name = "", button.Label
+		button.Chosen = g.awaits(move.ID)
+	}
+	if g.hasMoves() {
+		coming := g.script[len(g.script.Until(g.now)):]
+		button.Urges = len(coming) > 0 && coming[0].At-g.now <= api.Second &&
+			g.lineOf(coming[0]) == button.Line
 	}
 }

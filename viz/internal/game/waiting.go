@@ -7,7 +7,7 @@ import (
 )
 
 // waiting lists the presses whose message the world on screen has yet to send.
-func (g *Game) waiting() (presses []replay.Press) {
+func (g *scripted) waiting() (presses []replay.Press) {
 	past := g.script.Until(g.now)
 	isOver := make([]bool, len(g.script))
 	for _, n := range g.worlds[g.shown].course.Notes() {
@@ -23,7 +23,7 @@ func (g *Game) waiting() (presses []replay.Press) {
 	return presses
 }
 
-// Awaits reports whether a move has been pressed, and waits for its message.
-func (g *Game) Awaits(move string) bool {
+// awaits reports whether a move has been pressed, and waits for its message.
+func (g *scripted) awaits(move string) bool {
 	return slices.ContainsFunc(g.waiting(), func(p replay.Press) bool { return p.Move == move })
 }

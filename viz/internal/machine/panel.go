@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -32,6 +33,20 @@ type Panel struct {
 	// Board is nil unless the machine has cards.
 	Board *Board
 	Saved Saved
+}
+
+// On returns the panel for a figure, which stands alone, or else for a lesson's page, which lists
+// the tasks itself. A problem takes the place of the line.
+func (p Panel) On(isAlone bool, problem string) *Panel {
+	if !isAlone {
+		p.Dares = nil
+	}
+	if p.Board != nil {
+		p.Board = new(*p.Board)
+		p.Board.Alone = isAlone
+		p.Board.Line = cmp.Or(problem, p.Board.Line)
+	}
+	return &p
 }
 
 // Counter is a fact with its label.

@@ -8,13 +8,14 @@ import (
 	"highwater/viz/internal/replay"
 )
 
-// Game ties a run to the script that it follows, so that Undo brings both back.
-type Game struct {
+// Following ties a run to the script that it follows, so that Undo brings both back.
+type Following struct {
 	// Script may go on after the end of the run.
 	Script replay.Script
-	// Made is the number of presses in the timeline. It is -1 after a typed command, until the run
-	// has been played from its script.
+	// Made is the number of presses in the timeline.
 	Made int
+	// IsTyped is set after a typed command, until the run has been played from its script.
+	IsTyped bool
 	// First is the lesson's own run of the world in which the reader began.
 	First *Run
 }
@@ -23,7 +24,7 @@ type Game struct {
 func (r *Run) HasCards() bool { return r.IsMachine() && r.Home().Stops[0].Game != nil }
 
 // FirstWorld is the run with which a machine starts, and for which it is laid out.
-func (r *Run) FirstWorld() *Run { return cmp.Or(r.Game.First, r.Home()) }
+func (r *Run) FirstWorld() *Run { return cmp.Or(r.Following.First, r.Home()) }
 
 // Clocked is how long the clock has run between a machine's start and the end of a step.
 func (r *Run) Clocked(step int) (sum api.Span) {
@@ -34,9 +35,9 @@ func (r *Run) Clocked(step int) (sum api.Span) {
 }
 
 // gameWithCommands adds to the script the commands of a timeline that leaves the run after a step.
-func (r *Run) gameWithCommands(tl *trace.Timeline, step int) Game {
-	g, at := r.Game, r.Clocked(step)
-	g.Made = -1
+func (r *Run) gameWithCommands(tl *trace.Timeline, step int) Following {
+	g, at := r.Following, r.Clocked(step)
+	g.IsTyped = true
 	for _, entry := range tl.Journal().Lines {
 		switch {
 		case entry.At < step:
@@ -52,14 +53,14 @@ func (r *Run) gameWithCommands(tl *trace.Timeline, step int) Game {
 
 // ShowGame goes to the end of a timeline that continues a machine's own. Playback and Undo go on
 // as before.
-func (p *Playhead) ShowGame(home *Run, tl *trace.Timeline, g Game) {
+func (p *Playhead) ShowGame(home *Run, tl *trace.Timeline, g Following) {
 	r := home.continued(tl)
 	if g.Made > 0 {
 		r.Played, r.journal = nil, ""
 		r.Forked, r.ForkStep = true, home.Timeline.Len()
 		r.setOwnLines(len(home.Timeline.Journal().Lines), "")
 	}
-	r.Game = g
+	r.Following = g
 	r.Before, r.BeforeBeat = p.Run.Before, p.Run.BeforeBeat
 	p.Run, p.Beat, p.aim = r, r.Plan.Total, aim{}
 }

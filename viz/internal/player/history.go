@@ -28,7 +28,7 @@ func (p *Playhead) Fork(tl *trace.Timeline, n int, last string) {
 		}
 	}
 	if old.HasCards() {
-		r.Game = old.gameWithCommands(tl, n)
+		r.Following = old.gameWithCommands(tl, n)
 	}
 	r.keepOnlyStop()
 	r.finish()

@@ -39,8 +39,8 @@ type Run struct {
 	// Task and Move name the button whose press has made this run, if one has.
 	Task, Move string
 
-	// Game is zero unless the run is one world of a machine with cards.
-	Game Game
+	// Following is zero unless the run is one world of a machine with cards.
+	Following Following
 
 	// Before and BeforeBeat are where Undo returns to.
 	Before     *Run

@@ -29,10 +29,9 @@ type Dare struct {
 	world int // the first that has it
 }
 
-// Game is the state of a machine with cards.
-type Game struct {
-	Dares []Dare
-
+// scripted is a machine with cards.
+type scripted struct {
+	dares  []Dare
 	head   *player.Playhead
 	worlds []side
 	// first is the world in which the reader began, and shown the one on screen.
@@ -52,33 +51,33 @@ type Game struct {
 	view        *View  // nil when it is out of date
 }
 
-// For returns the game of the run under a playhead: an earlier one if that has the run's world, a
-// new one otherwise, or nil if the run has no cards.
-func For(earlier *Game, head *player.Playhead, lib *player.Library) (*Game, error) {
-	if !head.Run.HasCards() {
-		return nil, nil
-	}
-	if earlier != nil && earlier.worldOf(head.Run) >= 0 {
-		return earlier, nil
-	}
-	homes, err := Worlds(head.Run.Home(), lib)
-	if err != nil {
-		return nil, err
-	}
-	g := &Game{head: head, first: slices.Index(homes, head.Run.Home())}
+func newScripted(head *player.Playhead, homes []*player.Run) *scripted {
+	g := &scripted{head: head, first: slices.Index(homes, head.Run.Home())}
 	for i, home := range homes {
 		stop := &home.Stops[0]
 		g.worlds = append(g.worlds,
 			side{home: home, course: replay.NewCourse(stop, home.Timeline, player.TickLength)})
 		for j := range stop.Tasks {
 			if g.dare(stop.Tasks[j].ID) == nil {
-				g.Dares = append(g.Dares, Dare{Task: &stop.Tasks[j], world: i})
+				g.dares = append(g.dares, Dare{Task: &stop.Tasks[j], world: i})
 			}
 		}
 	}
 	g.shown, g.followed = g.first, head.Run.Home()
 	g.followedAt = g.followed.Timeline.Len()
-	return g, g.reach(0)
+	return g
+}
+
+func (g *scripted) Dares() []Dare { return g.dares }
+
+func (g *scripted) Restart() error {
+	var homes []*player.Run
+	for _, w := range g.worlds {
+		homes = append(homes, w.home)
+	}
+	g.head.Open(homes[g.first])
+	*g = *newScripted(g.head, homes)
+	return g.reach(0)
 }
 
 // Worlds plays a machine with each value of the parameter that it compares.
@@ -98,26 +97,26 @@ func Worlds(home *player.Run, lib *player.Library) ([]*player.Run, error) {
 	return homes, err
 }
 
-func (g *Game) worldOf(r *player.Run) int {
+func (g *scripted) worldOf(r *player.Run) int {
 	return slices.IndexFunc(g.worlds, func(s side) bool { return s.home == r.Home() })
 }
 
-func (g *Game) dare(id string) *Dare {
-	if i := slices.IndexFunc(g.Dares, func(d Dare) bool { return d.ID == id }); i >= 0 {
-		return &g.Dares[i]
+func (g *scripted) dare(id string) *Dare {
+	if i := slices.IndexFunc(g.dares, func(d Dare) bool { return d.ID == id }); i >= 0 {
+		return &g.dares[i]
 	}
 	return nil
 }
 
 // isOpen reports whether the reader sees the result of a world.
-func (g *Game) isOpen(world int) bool { return g.compares || world == g.shown }
+func (g *scripted) isOpen(world int) bool { return g.compares || world == g.shown }
 
 // hasUnseenWorld reports whether there is a world that the reader has yet to open.
-func (g *Game) hasUnseenWorld() bool { return len(g.worlds) > 1 && !g.compares }
+func (g *scripted) hasUnseenWorld() bool { return len(g.worlds) > 1 && !g.compares }
 
 // Follow brings the game to the playhead, wherever the clock or a command has moved that. It then
 // makes the presses that have become due.
-func (g *Game) Follow() error {
+func (g *scripted) Follow() error {
 	r, step := g.head.Run, g.head.Told()
 	if g.explains && g.head.Playing {
 		g.explains, g.view = false, nil
@@ -128,20 +127,20 @@ func (g *Game) Follow() error {
 	g.followed, g.followedAt = r, step
 	g.shown = g.worldOf(r)
 	g.compares = g.compares || g.shown != g.first
-	if !slices.Equal(g.script, r.Game.Script) {
-		g.setScript(r.Game.Script)
+	if !slices.Equal(g.script, r.Following.Script) {
+		g.setScript(r.Following.Script)
 	}
 	if err := g.reach(r.Clocked(step)); err != nil {
 		g.head.Pause()
 		return cmp.Or(g.goTo(g.now), err)
 	}
-	if g.worlds[g.shown].moment.Made > r.Game.Made {
+	if r.Following.IsTyped || g.worlds[g.shown].moment.Made > r.Following.Made {
 		g.display()
 	}
 	return g.continueShow()
 }
 
-func (g *Game) setScript(s replay.Script) {
+func (g *scripted) setScript(s replay.Script) {
 	g.script, g.end = s, s.End()
 	g.show, g.linkedMoves = noShow, ""
 	for _, w := range g.worlds {
@@ -150,7 +149,7 @@ func (g *Game) setScript(s replay.Script) {
 }
 
 // reach brings all worlds to a time.
-func (g *Game) reach(at api.Span) error {
+func (g *scripted) reach(at api.Span) error {
 	g.explains, g.view = false, nil
 	for i := range g.worlds {
 		moment, err := g.worlds[i].course.At(at)
@@ -161,8 +160,8 @@ func (g *Game) reach(at api.Span) error {
 	}
 	g.now, g.end = at, max(g.end, at)
 	for i, w := range g.worlds {
-		for j := range g.Dares {
-			dare := &g.Dares[j]
+		for j := range g.dares {
+			dare := &g.dares[j]
 			if met := w.course.Met(dare.ID); met != nil && met.At <= at && g.isOpen(i) {
 				dare.Won, dare.Result = true, met.Result
 			}
@@ -172,14 +171,14 @@ func (g *Game) reach(at api.Span) error {
 }
 
 // display puts the game's moment under the playhead.
-func (g *Game) display() {
+func (g *scripted) display() {
 	w := &g.worlds[g.shown]
 	g.head.ShowGame(w.home, w.moment.Timeline,
-		player.Game{Script: g.script, Made: w.moment.Made, First: g.worlds[g.first].home})
+		player.Following{Script: g.script, Made: w.moment.Made, First: g.worlds[g.first].home})
 	g.followed, g.followedAt = g.head.Run, g.head.Told()
 }
 
-func (g *Game) goTo(at api.Span) error {
+func (g *scripted) goTo(at api.Span) error {
 	err := g.reach(max(at, 0))
 	if err == nil {
 		g.display()
@@ -189,7 +188,7 @@ func (g *Game) goTo(at api.Span) error {
 
 // Press makes a move in all worlds, in place of whatever came after this moment. It changes nothing
 // if the world on screen refuses.
-func (g *Game) Press(target replay.Target) error {
+func (g *scripted) Press(target replay.Target) error {
 	script, end := g.script, g.end
 	before, beat := g.head.Run, g.head.Beat
 	g.setScript(script.With(replay.Press{At: g.now, Move: target.Move.ID, Object: target.Object}))
@@ -212,7 +211,7 @@ func (g *Game) Press(target replay.Target) error {
 }
 
 // notes lists those of one kind in a world, up to a time.
-func (g *Game) notes(world int, kind replay.NoteKind, until api.Span) (list []replay.Note) {
+func (g *scripted) notes(world int, kind replay.NoteKind, until api.Span) (list []replay.Note) {
 	for _, n := range g.worlds[world].course.Notes() {
 		if n.Kind == kind && n.At <= until {
 			list = append(list, n)

@@ -1,0 +1,54 @@
+package game
+
+import (
+	"fmt"
+	"strings"
+
+	"highwater/viz/internal/machine"
+)
+
+// board prints what stands around the picture.
+func (r *reader) board() string {
+	var out strings.Builder
+	row := func(name string, items ...string) {
+		if text := strings.Join(items, " | "); text != "" {
+			fmt.Fprintf(&out, "  %-7s %s\n", name, text)
+		}
+	}
+	b, clock := r.view().Panel.Board, "rests"
+	if r.head.Playing {
+		clock = "runs"
+	}
+	fmt.Fprintln(&out, clock, "at", r.head.Run.Clocked(r.head.Told()))
+	for _, dare := range b.Dares {
+		if dare.Next {
+			row("dare", dare.Say)
+		}
+	}
+	row("line", b.Line)
+	for _, reason := range b.Reasons {
+		row("why", reason)
+	}
+	row("pins", pinTexts(b.Bar.Pins)...)
+	for _, card := range b.Cards {
+		if card.Press.Chosen {
+			row("card >", card.Press.Name)
+		} else {
+			row("card", card.Press.Name)
+		}
+	}
+	row("button", b.Solve.Label)
+	return out.String()
+}
+
+// pinTexts has each pin's place on the bar.
+func pinTexts(pins []machine.Pin) (texts []string) {
+	for _, pin := range pins {
+		text := fmt.Sprintf("%.0f%% %s", 100*pin.At, pin.Label())
+		if pin.Missed {
+			text += " (missed)"
+		}
+		texts = append(texts, text)
+	}
+	return texts
+}
