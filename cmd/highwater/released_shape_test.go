@@ -66,7 +66,7 @@ func TestReleasedRunFields(t *testing.T) {
 func TestReleasedRanges(t *testing.T) {
 	type valueRange struct{ Lesson, Param, Low, High string }
 	for _, want := range released.Read[valueRange](t, "ranges.json",
-		released.Dir1ce5c472, released.Dir26caff11, released.Dir8989d5c7) {
+		released.Dir1ce5c472, released.Dir26caff11, released.Dir8989d5c7, released.Dir67625bfe) {
 		l, err := openLesson(want.Lesson)
 		require.NoError(t, err)
 		for _, value := range []string{want.Low, want.High} {

@@ -280,7 +280,8 @@ func checkDefaultVariant(t *testing.T, rewritten, former *lesson.Lesson) {
 // checkReleasedNames plays only the variants whose stops are not in played yet.
 func checkReleasedNames(t *testing.T, l *lesson.Lesson, want released.Lesson,
 	played map[string][]lesson.Stop) {
-	namelessDefault := len(want.Variants) == len(want.Unlisted) && len(l.Variants) > 0 &&
+	// An unlisted variant is never the default.
+	namelessDefault := len(want.Unlisted) > 0 && want.Unlisted[0] == want.Variants[0] &&
 		l.Variants[0].ID == ""
 	if len(want.Variants) == 0 || namelessDefault {
 		want.Variants = append(want.Variants, "")

@@ -32,6 +32,14 @@ func TestReleasedPlaceInAChapterIsKept(t *testing.T) {
 	assert.Positive(t, u.book.page.scroller.Offset, "the place is a section")
 }
 
+func TestReleasedProgressWithAsidesIsKept(t *testing.T) {
+	u := launchWithReleasedSettings(t, released.Dir67625bfe)
+	u.click("Продолжить")
+	require.NotNil(t, u.book.page)
+	assert.Equal(t, "producer", u.book.page.chapter.ID)
+	assert.Positive(t, u.book.page.scroller.Offset, "the place is a section")
+}
+
 // checkSettings wants the lesson, stop, language, theme and, if given, variant behind a button.
 func checkSettings(t *testing.T, dir, button string, want ...string) *user {
 	u := launchWithReleasedSettings(t, dir)

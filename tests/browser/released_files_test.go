@@ -123,6 +123,24 @@ func TestReleasedRecordedMovesTermsAndMachinePlay(t *testing.T) {
 	assert.Empty(t, eval[[]string](p, failures))
 }
 
+func TestReleasedRecordedAsideCardsAndWorldsPlay(t *testing.T) {
+	p := newTab(t, setup{before: figureProbes})
+	p.visit(serveRecordedPost(t, released.Dir67625bfe+"/data/recorded"))
+	p.do(`document.getElementById("machine").id = "f"`)
+	p.await("the simulator", frameCount)
+	p.pressPart(moveButton("off on=b2"))
+	p.partBox(moveButton("on on=b2"))
+
+	p.do(`f.id = "machine"; document.getElementById("cards").id = "f"`)
+	p.click(`[href="#no-retry"]`)
+	p.await("the aside", `document.querySelector(".highwater-aside").open && f.ready`)
+	p.pressPart(".buttons button:first-of-type")
+	p.awaitInPicture("Never written")
+	p.pressPart(otherCard)
+	p.awaitInPicture("Written")
+	assert.Empty(t, eval[[]string](p, failures))
+}
+
 // lessonDownloads lists the lesson files that the tab has asked for.
 func (p *tab) lessonDownloads() []string {
 	p.mu.Lock()

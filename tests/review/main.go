@@ -19,7 +19,7 @@ import (
 const (
 	outputDir     = "dist/review"
 	renderer      = "tests/review/render"
-	latestRelease = "8989d5c7"
+	latestRelease = "67625bfe"
 )
 
 // request is the command line.

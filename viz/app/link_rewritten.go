@@ -61,6 +61,9 @@ func (s *Session) linkRequest(keys map[string]string) published.Request {
 		r.Control = keys["control"]
 	}
 	r.Version, _ = strconv.Atoi(keys["v"]) // linkedLesson has reported a wrong one
+	if r.Version == 0 && cmp.Or(keys["moves"], keys["clock"], keys["world"], keys["won"]) != "" {
+		r.Version = published.FirstWithGames
+	}
 	r.Range = published.Range{Scene: keys["scene"], From: keys["from"], To: keys["to"],
 		At: keys["at"]}
 	mayBeReleased := keys["v"] == ""
@@ -77,6 +80,9 @@ func (s *Session) linkRequest(keys map[string]string) published.Request {
 
 // needsVersion reports whether a link to a place would open in another file without the key v.
 func (s *Session) needsVersion(place string) bool {
+	if s.game != nil {
+		return true
+	}
 	l := s.run().Lesson
 	if version := published.VersionOf(l); isKept(l) {
 		return version >= published.FirstWithScenes ||

@@ -159,3 +159,17 @@ func TestARetiredLessonOpensButIsNotListed(t *testing.T) {
 	assert.Nil(t, s.neighbour(1))
 	assert.Error(t, s.OpenLink("#lesson=../7/codecs"))
 }
+
+func TestAGameWithoutAVersionIsOfTheFirstReleaseWithGames(t *testing.T) {
+	s := openMachine(t, "machine-acks")
+	perform(t, s, accident)
+	for link, version := range map[string]int{
+		"#lesson=machine-acks":          0,
+		"#lesson=machine-acks&moves=1s": 9,
+		"#lesson=machine-acks&world=2":  9,
+		s.Link():                        published.Version,
+		s.machineReport().Game.Tour:     published.Version,
+	} {
+		assert.Equal(t, version, s.linkRequest(splitLink(link, t.Errorf)).Version, link)
+	}
+}

@@ -13,7 +13,7 @@ import (
 // bareScene opens a scene as a figure. The link may go on with a variant.
 func bareScene(t *testing.T, link string) *Session {
 	s := open(t, Options{Chrome: Canvas, Lang: "en"})
-	require.NoError(t, s.OpenLink("#ui=bare&v=9&"+link))
+	require.NoError(t, s.OpenLink("#ui=bare&v=10&"+link))
 	return s
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // Version is the number of the next release. Links to a reader's own history carry it.
-const Version = 9
+const Version = 10
 
 // firstWithOffsetExpiry is the first version in which committed offsets expire by default. That
 // adds steps to a history, and the links of earlier versions count steps.
@@ -25,6 +25,9 @@ const FirstWithScenes = 7
 
 // LastWithoutDecisions is the last version whose figures never waited for a move or a button.
 const LastWithoutDecisions = 7
+
+// FirstWithGames is the first version whose links held a machine's game. They named no version.
+const FirstWithGames = 9
 
 // keptName is the Name of a kept lesson.
 const keptName = "version %d of %s"

@@ -64,12 +64,14 @@ func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
 func TestReleasedComplaintsKeepTheirPlace(t *testing.T) {
 	type link struct{ Name, Link string }
 	places := map[string]string{}
-	for _, l := range released.Read[link](t, "box-links.json", "../"+released.Dir8989d5c7) {
+	for _, l := range released.Read[link](t, "box-links.json",
+		"../"+released.Dir8989d5c7, "../"+released.Dir67625bfe) {
 		places[l.Name] = openReleased(t, l.Link).Place
 	}
 	assert.Equal(t, map[string]string{"complaint": "nothing-read/open-transaction",
 		"other-cause": "nothing-read/starts-at-end", "question": "*",
-		"topic": "comes-back/missed-delete", "mixed": "outage/no-spare-why"}, places)
+		"topic": "comes-back/missed-delete", "mixed": "outage/no-spare-why",
+		"causes": "*", "opened-cause": "nothing-read/open-transaction"}, places)
 }
 
 // sharedAgain is today's link for a released one. It leaves out a topic's forecast, which is slow.

@@ -22,7 +22,8 @@ import (
 func TestReleasedObjectsStayNameable(t *testing.T) {
 	type figure struct{ Figure, Objects string }
 	s := session(t)
-	for _, want := range released.Read[figure](t, "objects.json", "../"+released.Dir8989d5c7) {
+	for _, want := range released.Read[figure](t, "objects.json",
+		"../"+released.Dir8989d5c7, "../"+released.Dir67625bfe) {
 		list, err := Of(s, bare+want.Figure)
 		require.NoError(t, err, want.Figure)
 		for name := range strings.FieldsSeq(want.Objects) {

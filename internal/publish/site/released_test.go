@@ -5,6 +5,7 @@ package site
 import (
 	"encoding/json"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -71,12 +72,18 @@ func TestReleasedAnchorsOfChapters(t *testing.T) {
 	type chapter struct {
 		Page    string
 		Anchors []string
+		Asides  []string
 	}
 	server, _ := serving(t, bundledBuilder(t, Content{})) // it records no figure for a page
-	for _, want := range released.Read[chapter](t, "anchors.json", "../"+released.Dir8989d5c7) {
+	for _, want := range released.Read[chapter](t, "anchors.json",
+		"../"+released.Dir8989d5c7, "../"+released.Dir67625bfe) {
 		_, page := fetch(t, server, want.Page+"index.html")
 		for _, anchor := range want.Anchors {
 			assert.True(t, strings.Contains(page, ` id="`+anchor+`"`), "%s#%s", want.Page, anchor)
+		}
+		for _, aside := range want.Asides {
+			folded := regexp.MustCompile(`<summary><h\d[^>]* id="` + aside + `"`)
+			assert.True(t, folded.MatchString(page), "%s#%s", want.Page, aside)
 		}
 	}
 }

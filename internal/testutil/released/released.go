@@ -26,11 +26,12 @@ const (
 	Dir1ce5c472 = Dir + "/1ce5c472"
 	Dir26caff11 = Dir + "/26caff11"
 	Dir8989d5c7 = Dir + "/8989d5c7"
+	Dir67625bfe = Dir + "/67625bfe"
 )
 
 // Dirs has a directory for each release with names, links, commands and runs.
 var Dirs = []string{Dir, Dir3425614a, DirBc47ebae, Dir0f2c8a04, Dir1ce5c472, Dir26caff11,
-	Dir8989d5c7}
+	Dir8989d5c7, Dir67625bfe}
 
 // Read decodes the JSON lists of that name in the given directories.
 func Read[T any](t testing.TB, name string, dirs ...string) (all []T) {

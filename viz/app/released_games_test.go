@@ -1,0 +1,60 @@
+//go:build full
+
+package app
+
+import (
+	"encoding/json"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/base/subject"
+)
+
+// playedGame is a row of games.json.
+type playedGame struct {
+	Link  string   `json:"link"`
+	World int      `json:"world"`
+	Won   int      `json:"won"`
+	Cards []string `json:"cards"`
+}
+
+// playGame opens a link, and lets its tour come to an end.
+func playGame(t *testing.T, link string) playedGame {
+	s := open(t, Options{Chrome: Canvas})
+	require.NoError(t, s.OpenLink(link+"&ui=bare&lang=en"))
+	if strings.Contains(link, "&tour=on") {
+		perform(t, s, "2m")
+		require.True(t, s.Idle(), link)
+	}
+	played := playedGame{Link: link, Won: daresDone(s)}
+	tones := map[subject.Tone]string{subject.Plain: "plain", subject.Good: "good",
+		subject.Warn: "warn", subject.Bad: "bad"}
+	for i, card := range boardOf(s).Cards {
+		if card.Press.Chosen {
+			played.World = i + 1
+		}
+		harm := append([]string{tones[card.Harm.Tone]},
+			regexp.MustCompile(`\d+`).FindAllString(card.Harm.Text, -1)...)
+		if card.Closed {
+			harm = []string{"closed"}
+		}
+		played.Cards = append(played.Cards, strings.Join(harm, " "))
+	}
+	return played
+}
+
+func TestReleasedGamesPlayToTheirCards(t *testing.T) {
+	text, err := os.ReadFile("../../tests/testdata/released/67625bfe/games.json")
+	require.NoError(t, err)
+	var games []playedGame
+	require.NoError(t, json.Unmarshal(text, &games))
+	require.NotEmpty(t, games)
+	for _, want := range games {
+		assert.Equal(t, want, playGame(t, want.Link))
+	}
+}
