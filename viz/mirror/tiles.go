@@ -40,6 +40,7 @@ func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 		if s.room.tiles.named {
 			s.drawPiles(l)
 			s.drawGaps(l, kept)
+			s.drawSaved(l)
 		}
 	})
 }

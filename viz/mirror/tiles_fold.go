@@ -12,14 +12,18 @@ import (
 
 // A machine's logs grow without end. What has happened to them stays in view, between piles.
 
-// notableOffsets lists those of a family that deserve a tile, the most notable first: the end of
-// each log, and then what its marks point at.
+// notableOffsets lists those of a family that deserve a tile, the most notable first: what a fix
+// has saved, the end of each log, and then what its marks point at.
 func (s *scene) notableOffsets(family int) (offsets []int64) {
 	const ofEachMark = 3
+	var saved []int64
 	var ranks [ofEachMark][]int64
 	for _, l := range s.logs {
 		if l.family != family {
 			continue
+		}
+		for _, offset := range s.savedIn(l) {
+			saved = append(saved, offset+l.shift)
 		}
 		offsets = append(offsets, l.After.EndOffset-1+l.shift)
 		for _, m := range slices.Concat(s.readMarks(l), s.onlyMarks(l), s.pointerMarks(l)) {
@@ -31,7 +35,7 @@ func (s *scene) notableOffsets(family int) (offsets []int64) {
 			}
 		}
 	}
-	return append(offsets, slices.Concat(ranks[:]...)...)
+	return slices.Concat(saved, offsets, slices.Concat(ranks[:]...))
 }
 
 // foldAround divides a span into at most count columns. As many notable offsets as possible get

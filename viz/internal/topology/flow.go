@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/story"
 	"highwater/viz/view"
 )
@@ -19,6 +20,7 @@ type flow struct {
 	windows []story.Window // of the step's events; nil once the step is over
 	logs    []*shownLog    // those that this frame has drawn so far
 	losses  []draw.Box     // likewise, the crosses of lost messages
+	saved   []int64        // the offsets that a machine's fix has saved, in its leader's log
 	// settled is what readers see: the earlier world, until the step's writes have landed.
 	settled *Summary
 	// counted gives the lags: the earlier world, until the markers have moved.
@@ -66,6 +68,9 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	}
 	if f.afterWrites() < 1 {
 		f.counted = sc.Before
+	}
+	if f.live != nil {
+		f.saved = logrow.Saved(s.in, f.leaderLog(0, f.partitions[0]))
 	}
 	f.drawSenders()
 	for i := range f.hosts {

@@ -134,7 +134,8 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	for offset := w.end; len(w.Cols) < w.count && offset < w.end+int64(ahead); offset++ {
 		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
 	}
-	if f.withRequests || f.in.Cue.Parts.Names(partCommits) && !f.draws(partSegments) {
+	hidesSaved := len(offsets) > 0 && len(f.saved) > 0 && slices.Min(f.saved) < slices.Min(offsets)
+	if hidesSaved || f.withRequests || f.in.Cue.Parts.Names(partCommits) && !f.draws(partSegments) {
 		w.Cols = f.pinnedColumns(tp, w)
 	}
 	w.X, w.Pitch = b.X, b.W/float32(w.count)
@@ -166,39 +167,50 @@ func (f *flow) damageWords(marks logview.Mark) []string {
 	return nil
 }
 
-// tagRecord says what is wrong with a record in a machine's log or, on the leader, that it has its
-// OK.
+// tagRecord says what is wrong with a record in a machine's log or, on the leader, that it was saved
+// or has its OK.
 func (f *flow) tagRecord(l *shownLog, offset int64, cell *logview.Cell, b draw.Box) {
 	isReordered := func(run world.DamagedRun) bool {
 		return run.Kind == "reordered" && run.Covers(l.id, l.log, offset)
 	}
 	switch {
 	case f.live == nil:
+	case l.leads && l.tp == f.partitions[0] && slices.Contains(f.saved, offset):
+		logrow.MarkSaved(f.Kit, f.in, cell, b)
 	case cell.Marks&(logview.Wrong|logview.Duplicate) == logview.Wrong &&
 		slices.ContainsFunc(logrow.Damage(f.in, l.tp.Topic, l.tp.Partition), isReordered):
-		f.tag(cell, b, f.T.Gone.Edge, f.in.Say("damage.mark.reordered"),
+		f.tag(cell, b, f.solid(f.T.Gone), f.in.Say("damage.mark.reordered"),
 			f.in.Say("flow.swapped"))
 	case f.damageWords(cell.Marks) != nil:
 		f.nameDamage(cell, b)
 	case slices.Contains(f.recognisedOffsets(), offset):
-		f.tag(cell, b, f.T.State.Edge, f.in.Say("requests.seen"))
+		f.tag(cell, b, f.solid(f.T.State), f.in.Say("requests.seen"))
 	case l.leads && f.in.Cue.Parts.Names(partAcks) && f.World.IsAcknowledged(l.id, l.tp, offset):
-		f.tag(cell, b, f.T.Live.Edge, "OK")
+		tint := f.solid(f.T.Live)
+		if len(f.saved) > 0 { // only their badges stand out
+			tint = theme.Pair{Fill: f.T.Card, Edge: f.T.Mute}
+		}
+		f.tag(cell, b, tint, "OK")
 	}
 }
 
 // nameDamage says what is wrong with a machine's record.
 func (f *flow) nameDamage(cell *logview.Cell, b draw.Box) {
 	if f.live != nil {
-		f.tag(cell, b, f.T.Gone.Edge, f.damageWords(cell.Marks)...)
+		f.tag(cell, b, f.solid(f.T.Gone), f.damageWords(cell.Marks)...)
 	}
+}
+
+// solid is the tint of pale words on a full colour.
+func (f *flow) solid(tint theme.Pair) theme.Pair {
+	return theme.Pair{Fill: tint.Edge, Edge: f.T.Pale}
 }
 
 // tag writes the first form that fits on the lower edge of a record. Under a log with requests, it
 // has room for two lines.
-func (f *flow) tag(cell *logview.Cell, b draw.Box, fill draw.RGBA, forms ...string) {
+func (f *flow) tag(cell *logview.Cell, b draw.Box, tint theme.Pair, forms ...string) {
 	const overlap, padding, radius = 3, 3, 4
-	words := f.T.Words(theme.Tiny).Bold().In(f.T.Pale).At(draw.Middle)
+	words := f.T.Words(theme.Tiny).Bold().In(tint.Edge).At(draw.Middle)
 	var text string
 	var rows []string
 	var width float32
@@ -218,7 +230,7 @@ func (f *flow) tag(cell *logview.Cell, b draw.Box, fill draw.RGBA, forms ...stri
 	f.Group(draw.Group{ID: "damage-" + cell.ID, Role: draw.RoleNote, Say: text, Box: tag}, func() {
 		f.Faded(0.999, func() { // messages may pass under it
 			f.At(draw.Over, func() {
-				f.Rect(tag, draw.Fill(fill).Round(radius))
+				f.Rect(tag, draw.Fill(tint.Fill).Round(radius))
 				f.writeRows(tag, rows, words)
 			})
 		})

@@ -91,7 +91,7 @@ func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64
 		}
 	}
 	slices.Reverse(removed)
-	return slices.Concat(telling, named, limits), removed
+	return slices.Concat(f.saved, telling, named, limits), removed
 }
 
 // activeOffsets lists the newest of the active segment, if the picture shows how that fills.
@@ -182,7 +182,7 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 	}
 	f.in.DrawCell(f.Kit, cell, b)
 	if cell.Marks == logview.Missed {
-		f.tag(&cell, b, f.T.Gone.Edge, f.in.Say("flow.missed"))
+		f.tag(&cell, b, f.solid(f.T.Gone), f.in.Say("flow.missed"))
 	}
 }
 

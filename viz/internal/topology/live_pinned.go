@@ -14,6 +14,9 @@ func (f *flow) pinnedColumns(tp api.TP, w *window) []strip.Column {
 	const aheadMost = 2
 	ahead := min(f.expected(tp, nil), aheadMost)
 	fold := logview.Fold{To: w.end + int64(ahead), Most: w.count}
+	for _, offset := range f.saved {
+		fold.Keep(offset)
+	}
 	fold.Keep(latest(fold.To, ahead+1)...)
 	for _, offset := range slices.Concat(f.bookmarked(tp), f.retried(tp)) {
 		fold.Keep(offset)

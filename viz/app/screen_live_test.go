@@ -1,0 +1,72 @@
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/machine"
+	"highwater/viz/scene"
+)
+
+// The moves that win the first dares, as in a link.
+const (
+	acksMoves      = "1500ms_slow~b2_1s_slow~b3_5500ms_off~b1"
+	cleanupMoves   = "1s_alice_2s_bob_4s_wait_2500ms_wait"
+	tombstoneMoves = "1s_off~b2_1500ms_delete_3s_wait_4500ms_wait_4500ms_on~b2_7s_off~b1"
+)
+
+func machineAfter(t *testing.T, name, moves string) *Session {
+	s := openMachine(t, name)
+	require.NoError(t, s.OpenLink("#ui=bare&lesson="+name+"&moves="+moves))
+	return s
+}
+
+// outermostSay is what the actor that holds a group says.
+func outermostSay(f *draw.Frame, g draw.Group) string {
+	for g.Parent != 0 {
+		g = f.Groups[g.Parent]
+	}
+	return spaced(g.Say)
+}
+
+func TestSavedRecordsStayInViewInTheLogThatClientsUse(t *testing.T) {
+	for _, c := range []struct{ name, moves, label, records, owner string }{
+		{name: "machine-acks", moves: acksMoves + "_10s_fast~b3_1m", label: "спасён",
+			records: "bob=#5 carol=#6", owner: "Broker 2"},
+		{name: "machine-retries", moves: strings.Repeat("3s_send_", 9) + "3s", label: "1 раз",
+			records: "alice=#2", owner: "Broker 1"},
+		{name: "machine-cleanup", moves: cleanupMoves + "_4s", label: "цел",
+			records: "carol", owner: "Broker 1"},
+		{name: "machine-tombstone", moves: tombstoneMoves + "_4s", label: "дошёл",
+			records: "alice", owner: "Broker 2"},
+		{name: "machine-failover", moves: "4s_off_2s_fail-over_30s", label: "1 раз",
+			records: "bob=#5 carol=#6 alice=#7 bob=#8 carol=#9", owner: "Site B"},
+	} {
+		s, saved := machineAfter(t, c.name, c.moves+"&world=2"), machine.Saved{Label: c.label}
+		for record := range strings.FieldsSeq(c.records) {
+			key, value, _ := strings.Cut(record, "=")
+			saved.Records = append(saved.Records, machine.Record{Key: key, Value: value})
+		}
+		for _, width := range []float32{phoneFigure, wideFigure} {
+			in, f := s.frameInput(width, s.FigureHeight(width)), new(draw.Frame)
+			in.Machine.Saved = saved
+			scene.Build(f, in)
+			assert.Empty(t, draw.Check(f), c.name)
+			var badges []string
+			for _, g := range f.Groups {
+				if strings.HasSuffix(g.Say, c.label) {
+					badges = append(badges, g.Say)
+					assert.Contains(t, outermostSay(f, g), c.owner)
+				}
+			}
+			require.Len(t, badges, len(saved.Records), c.name)
+			for i, r := range saved.Records {
+				assert.Contains(t, badges[i], r.Key+" "+r.Value)
+			}
+		}
+	}
+}
