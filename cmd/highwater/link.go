@@ -48,6 +48,7 @@ func followLink(s *app.Session, link string, overrides []string) error {
 	if !strings.Contains(link, "lesson=") && !strings.Contains(path, "/") {
 		return errors.New("-link: the link names no lesson; quote the whole URL")
 	}
+	link = strings.Replace(link, "&tour=on", "", 1) // nobody watches, so its moves are made at once
 	if err := s.OpenLink(link); err != nil {
 		return fmt.Errorf("-link: %w", err)
 	}

@@ -4,7 +4,6 @@ package main
 
 import (
 	"reflect"
-	"runtime/debug"
 	"syscall/js"
 	"time"
 
@@ -25,13 +24,9 @@ type liveFigure struct {
 	shown   shownFrame
 }
 
-// figuresGCPercent makes collections rare. Each one stops the worker, and each value of a handle
-// leaves a whole run behind.
-const figuresGCPercent = 400
-
 // serveFigures never returns.
 func serveFigures(host js.Value, lessons []app.Source) {
-	debug.SetGCPercent(figuresGCPercent)
+	paceCollector()
 	f := &figures{lessons: lessons, open: map[int]*liveFigure{}}
 	of := func(do func(*liveFigure, []js.Value) any) js.Func {
 		return js.FuncOf(func(_ js.Value, args []js.Value) any {

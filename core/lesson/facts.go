@@ -29,6 +29,9 @@ type value struct {
 	none bool
 	text bool // name is a record's value
 	age  bool // a text tells it in whole minutes, once it is long
+	days bool // likewise in whole days
+
+	keys []world.DamagedRecord // those that n counts, if it counts keys
 }
 
 // String prints the value as lines write it.
@@ -54,6 +57,8 @@ func (v value) words(lang string) string {
 		return markupEscapes.Replace(v.name)
 	case v.name != "":
 		return v.name
+	case v.days && api.Span(v.n) >= 2*api.Day:
+		return amount.Duration(amount.Lang(lang), (api.Span(v.n) / api.Day * api.Day).MS())
 	case v.age && api.Span(v.n) >= 10*api.Minute:
 		return amount.Duration(amount.Lang(lang), (api.Span(v.n) / api.Minute * api.Minute).MS())
 	case v.time:

@@ -22,11 +22,11 @@ func cleanupFact(w *world.World, id api.NodeID, r *broker.Replica, what string) 
 	case "pass.tombstones":
 		return value{n: w.Cleanup(id, tp).Pass.Tombstones}, true
 	case "forgotten":
-		return value{n: int64(len(w.Cleanup(id, tp).Forgotten()))}, true
+		return countKeys(w.Cleanup(id, tp).Forgotten()), true
 	case "revived":
-		return value{n: int64(len(w.Cleanup(id, tp).Revived()))}, true
+		return countKeys(w.Cleanup(id, tp).Revived()), true
 	case "tombstone.longest":
-		return wholeHours(w.Cleanup(id, tp).LongestTombstone), true
+		return inLargeUnits(w.Cleanup(id, tp).LongestTombstone), true
 	case "tombstone.age", "tombstone.left":
 		return tombstoneTime(r, what, w.Now), true
 	}
@@ -40,10 +40,15 @@ func tombstoneTime(r *broker.Replica, what string, now api.Time) value {
 		return value{none: true, time: true}
 	}
 	if what == "tombstone.age" {
-		return wholeHours(api.Span(now - api.FromMS(batch.MaxTimestamp)))
+		return inLargeUnits(api.Span(now - api.FromMS(batch.MaxTimestamp)))
 	}
 	horizon, isSet := batch.DeleteHorizon()
 	return value{n: int64(max(api.FromMS(horizon)-now, 0)), time: true, age: true, none: !isSet}
 }
 
-func wholeHours(span api.Span) value { return value{n: int64(span - span%api.Hour), time: true} }
+// inLargeUnits is a time in whole hours, which a text tells in whole days once it is long.
+func inLargeUnits(span api.Span) value {
+	return value{n: int64(span - span%api.Hour), time: true, days: true}
+}
+
+func countKeys(keys []world.DamagedRecord) value { return value{n: int64(len(keys)), keys: keys} }

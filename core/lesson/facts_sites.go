@@ -30,12 +30,39 @@ func siteFact(w *world.World, who, what string) (value, bool) {
 		return records(w.AtRisk(0).Records)
 	case "only-b":
 		return records(w.AtRisk(1).Records)
+	case "deleted":
+		return records(deletedRecords(w))
 	case "reread":
 		return records(w.Counters().Reread)
 	case "skipped":
 		return records(w.Counters().Skipped)
 	}
 	return switchoverFact(w, what)
+}
+
+// deletedRecords counts the lost records that are on no disk. Those that a stopped mirror has left
+// behind are lost too, but their site still has them.
+func deletedRecords(w *world.World) (count int64) {
+	for t, topic := range w.Topics() {
+		for p := range topic.Parts {
+			tp := api.TP{Topic: int32(t), Partition: int32(p)}
+			for _, run := range w.DamagedRuns(tp) {
+				if run.Kind == "lost" && !isOnADisk(w, tp, run) {
+					count += run.Count
+				}
+			}
+		}
+	}
+	return count
+}
+
+func isOnADisk(w *world.World, tp api.TP, run world.DamagedRun) bool {
+	for _, b := range w.Brokers() {
+		if r := b.Replica(tp.Topic, tp.Partition); r != nil && run.Covers(b.ID, r.Log, run.From) {
+			return true
+		}
+	}
+	return false
 }
 
 func switchoverFact(w *world.World, what string) (value, bool) {

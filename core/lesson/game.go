@@ -26,13 +26,9 @@ type Game struct {
 	// Worlds is the parameter whose two values are compared, or nil if there is only one world.
 	Worlds *Param
 
-	harm, price, account outcome
-}
-
-// Card returns the two rows of the card of w, the world at the end of a timeline.
-func (g *Game) Card(w *world.World, tl *trace.Timeline, lang string) (harm, price subject.Outcome) {
-	history := timelinePrefix{tl, tl.Len()}
-	return g.harm.of("", w, history, lang), g.price.of("", w, history, lang)
+	rows    []outcome
+	account outcome
+	rescues []outcomeCase
 }
 
 // Account says what is going on in w, the world after a step, and why. cause is the kind of event
@@ -55,8 +51,9 @@ func (r *runner) bindGame(s *Stop, ln line.Line, w *world.World) error {
 		return nil
 	case !r.Lesson.IsMachine():
 		return errors.New("card=, account= and worlds= need a machine: clock=running, and a move")
-	case len(card.Vals) == 0 || len(card.Vals) > 2:
-		return errors.New("expected card=(HARM) or card=(HARM, PRICE), with the names of outcomes")
+	case len(card.Vals) == 0 || len(card.Vals) > cardRowsMax:
+		return fmt.Errorf("expected card=(HARM) or card=(HARM, …, PRICE), with the names of up to "+
+			"%d outcomes", cardRowsMax)
 	}
 	g := &Game{Worlds: r.Lesson.param(worlds)}
 	s.Game = g
@@ -67,11 +64,17 @@ func (r *runner) bindGame(s *Stop, ln line.Line, w *world.World) error {
 				worlds)
 		}
 	}
-	var harmErr, priceErr, accountErr error
-	g.harm, harmErr = r.gameOutcome(card.Vals[0], w, outcomeLengthMax)
-	g.price, priceErr = r.gameOutcome(itemAt(card.Vals, 1), w, outcomeLengthMax)
-	g.account, accountErr = r.gameOutcome(account, w, accountLengthMax)
-	return cmp.Or(harmErr, priceErr, accountErr)
+	for _, name := range card.Vals {
+		row, err := r.gameOutcome(name, w, outcomeLengthMax)
+		if err != nil {
+			return err
+		}
+		row.labelRow()
+		g.rows = append(g.rows, row)
+	}
+	var err error
+	g.account, err = r.gameOutcome(account, w, accountLengthMax)
+	return cmp.Or(err, g.takeRescues(card.Vals))
 }
 
 // gameOutcome resolves an outcome against the machine's first world. Without a name it is empty.
@@ -102,8 +105,17 @@ func checkGameMoves(stop *Stop) error {
 			return fmt.Errorf("move %s: with card=, a move cannot set a param; use worlds=",
 				move.ID)
 		}
+		if stop.Game == nil && slices.ContainsFunc(move.Commands, isPause) {
+			return fmt.Errorf("move %s: a pause in do= needs a machine with card=", move.ID)
+		}
 	}
 	return nil
+}
+
+// isPause reports whether an item of a move's do= is a time for which the clock runs.
+func isPause(item string) bool {
+	span, err := api.ParseSpan(item)
+	return err == nil && span > 0
 }
 
 // checkSolution requires that each item is a pause, or one of the stop's moves with its object.

@@ -65,7 +65,10 @@ func (l *Lesson) checkMachineMove(ln line.Line) error {
 		example := map[string]string{subject.AnyRequest: "m1", subject.AnyResponse: "m1",
 			subject.AnyRecord: "0"}[object]
 		var filled []string
-		for _, text := range commands.Vals {
+		for i, text := range commands.Vals {
+			if i > 0 && isPause(text) {
+				text = "jump " + text
+			}
 			if object == "" && strings.Contains(text, ownObject) {
 				return errors.New("do=: @ stands for the move's object, so it needs on=")
 			}

@@ -33,6 +33,8 @@ type outcomeCase struct {
 	// because and cause explain a case of a machine's account.
 	because Say
 	cause   string
+	// saves is the row of the card whose harm the case tells of avoiding.
+	saves string
 }
 
 // OutcomeAt returns the stop's outcome in w, the world after a step of a timeline: the last case
@@ -174,7 +176,7 @@ func (r *runner) declareOutcome(b *Block, ln line.Line) error {
 	}
 	o.cases = append(o.cases, outcomeCase{given: given.Vals, text: text, note: note,
 		tone: subject.Tone(ln.Value("tone")), owner: ln.Value("owner"), because: because,
-		cause: ln.Value("cause")})
+		cause: ln.Value("cause"), saves: ln.Value("saves")})
 	r.outcomes[name] = o
 	return cmp.Or(textErr, noteErr, becauseErr)
 }

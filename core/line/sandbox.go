@@ -32,9 +32,11 @@ func sandboxVerbs() []Verb {
 			"closes that comparison, and stop ends the trying of settings.",
 			Args: []Spec{{Name: "stop", Kind: IsFlag}}, Free: true},
 		session("machine", "Operates a machine with cards. solve plays the open dare's solution, "+
-			"tour your moves in both worlds, and next whatever a talk shows next. world= shows a "+
-			"world, and share= a place on the time bar, from 0 to 1.",
-			optional(must2(choice("action", "solve", "tour", "next", "why", "earlier", "later"))),
+			"replay your moves in the other world, tour in both, and next whatever a talk shows "+
+			"next. dare goes on to the next dare, and restore back to a replaced accident. world= "+
+			"shows a world, and share= a place on the time bar, from 0 to 1.",
+			optional(must2(choice("action", "solve", "tour", "next", "why", "earlier", "later",
+				"replay", "dare", "restore"))),
 			number("world", 1, 2), Spec{Name: "share", Kind: IsText}),
 		session("guess", "In the sandbox, hides what other settings would do. reveal shows the "+
 			"result of the comparison on screen.", must2(choice("state", "on", "off", "reveal"))),

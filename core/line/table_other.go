@@ -79,10 +79,12 @@ func outcomeVerb() Verb {
 	return Verb{Name: "outcome", Group: OnStory,
 		Help: "Adds a case to the outcome NAME, which a stop draws with outcome=NAME. The " +
 			"last case whose given= conditions hold is shown. In a machine's account, " +
-			"cause= is the kind of event that \"Why?\" follows back.",
+			"cause= is the kind of event that \"Why?\" follows back, and saves= the row of " +
+			"the card whose harm a replay has avoided.",
 		Args: []Spec{place("name", IsName), {Name: "given", Kind: IsList},
 			choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList},
-			{Name: "owner", Kind: IsText}, {Name: "cause", Kind: IsName}}}
+			{Name: "owner", Kind: IsText}, {Name: "cause", Kind: IsName},
+			{Name: "saves", Kind: IsName}}}
 }
 
 func paramVerb() Verb {

@@ -40,6 +40,8 @@ func (s *step) noteReplicas(e *event.Event, tp api.TP) {
 				s.w.EditAudit().Deleted(cluster, tp, to, cause)
 			}
 		}
+	case e.Kind == event.LimitsRaised:
+		audit.RaisedMTRO(s.w.EditAudit(), cluster, tp, e.A)
 	case e.Kind == event.CleanStarted:
 		s.w.EditAudit().PassStarted(s.w.Now, e.Node, tp)
 	case e.Kind == event.RecordRemoved:

@@ -84,7 +84,8 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 		in.Lit = []string{arrow}
 	}
 	in.Strip = s.strip(in)
-	if in.Topic = s.shownTopic(); in.Topic == nil && !s.showsSites() {
+	in.Topic = s.shownTopic()
+	if in.Topic == nil && !s.showsSites() && !in.Machine.MarksRecords() {
 		in.Callouts = s.callouts(in)
 	}
 	if other, beat := s.comparison.Moment(&s.playhead); other != nil {

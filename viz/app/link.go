@@ -129,7 +129,7 @@ func (s *Session) OpenLink(link string) error {
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
 	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
-	"scene", "topic", "move", "moves", "clock", "world", "won", "tour"}
+	"scene", "topic", "move", "moves", "clock", "world", "won", "dare", "tour"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.
 const paramPrefix = "set."

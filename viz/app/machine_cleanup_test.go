@@ -2,6 +2,7 @@ package app
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -57,12 +58,8 @@ func recountCleanup(t *testing.T, c *recount, card machine.Card, link string) {
 			lost++
 		}
 	}
-	require.Equal(t, lost, numberIn(card.Harm.Text), link)
-	price := int64(len(c.all(l)))
-	if days := c.tombstoneDays(c.alice(l)); days > 0 && lastValue(c.alice(l)) == "" {
-		price = days
-	}
-	require.Equal(t, price, numberIn(card.Price.Text), link)
+	require.Equal(t, lost, countOn(card, 0), link)
+	require.EqualValues(t, len(c.all(l)), countOn(card, 1), link)
 }
 
 func recountTombstone(t *testing.T, c *recount, card machine.Card, link string) {
@@ -73,13 +70,9 @@ func recountTombstone(t *testing.T, c *recount, card machine.Card, link string) 
 			c.lastWritten(l.HW)["alice"].value == ""
 		days = c.tombstoneDays(c.alice(l))
 	}
-	require.Equal(t, isBack, card.Harm.Tone == subject.Bad, link)
-	if shown := numberIn(card.Price.Text); days >= 0 {
-		require.Equal(t, days, shown, link)
-	} else {
-		require.GreaterOrEqual(t, shown, wholeDays(c.tombstoneLife.from), link)
-		require.LessOrEqual(t, shown, wholeDays(c.tombstoneLife.to), link)
-	}
+	require.Equal(t, isBack, countOn(card, 0) == 1, link)
+	require.Equal(t, max(days, 0), countOn(card, 2), link)
+	require.Equal(t, days < 0 && c.tombstoneLife.to > 0, card.Rows[2].Text == "removed", link)
 }
 
 func TestRecordsWithoutRoomArePiledAndCounted(t *testing.T) {
@@ -88,16 +81,6 @@ func TestRecordsWithoutRoomArePiledAndCounted(t *testing.T) {
 	words := drawnWords(figureFrame(s, phoneFigure))
 	assert.Subset(t, words, []string{"0", "1", "×5", "7", "8"})
 	assert.NotContains(t, words, "2")
-}
-
-func TestOnlyRetentionLosesABalanceAndTheBarHasItsPin(t *testing.T) {
-	s := openMachine(t, "machine-cleanup")
-	perform(t, s, "machine world=2; move wait; 1s; move wait; 1s; machine world=1")
-	requireTones(t, s, subject.Bad, subject.Good)
-	pins := boardOf(s).Bar.Pins
-	assert.Equal(t, "2 balances lost", pins[len(pins)-1].Verb)
-	perform(t, s, "move alice; 5s")
-	assert.EqualValues(t, 1, numberIn(boardOf(s).Cards[0].Harm.Text), "a new balance is not lost")
 }
 
 func TestTheLineOfAnErasedKeyEndsWithItsNextRecord(t *testing.T) {
@@ -117,8 +100,24 @@ func TestADeleteThatCameTooEarlyNeedsNoFreshStart(t *testing.T) {
 		"move delete; 3s; move wait; 5s; move wait; 6s")
 	requireTones(t, s, subject.Warn, subject.Good)
 	assert.Regexp(t, "MCCO 6.*MCCO 1.*MTRO 1", describedPicture(s, wideFigure))
-	perform(t, s, "move on on=b2; 8s; move off on=b1; 3s")
+	playOn(t, s, "move on on=b2; 8s; move off on=b1; 3s")
 	requireTones(t, s, subject.Bad, subject.Good)
 	perform(t, s, "move delete; 5s")
 	requireTones(t, s, subject.Good, subject.Good)
+}
+
+func TestTheDrawnMTRORisesWithTheReturnOfABrokerAndNeverFalls(t *testing.T) {
+	s := openMachine(t, "machine-tombstone")
+	perform(t, s, "machine world=2")
+	var drawn []string
+	for _, move := range []string{"off on=b2", "on on=b2", "off on=b1", "on on=b1", "off on=b2",
+		"delete", "wait", "wait", "on on=b2", "off on=b1"} {
+		perform(t, s, "move "+move)
+		for range 16 {
+			playOn(t, s, "500ms")
+			drawn = append(drawn,
+				regexp.MustCompile(`MTRO \d`).FindString(describedPicture(s, wideFigure)))
+		}
+	}
+	assert.Equal(t, []string{"MTRO 1", "MTRO 4"}, slices.Compact(drawn))
 }

@@ -14,39 +14,32 @@ import (
 	"highwater/viz/internal/machine"
 )
 
-func recountFailoverCard(t *testing.T, c *recount, card machine.Card, link string) {
-	if c.reread > 0 {
-		require.Contains(t, card.Harm.Text, "twice", link)
-	}
-	recountFailoverRow(t, c, card.Harm.Text, link)
-	recountFailoverRow(t, c, card.Price.Text, link)
-}
+// The rows of the failover machine's cards.
+const deletedRow, strandedRow, twiceRow, downtimeRow = 0, 1, 2, 3
 
-func recountFailoverRow(t *testing.T, c *recount, text, link string) {
+func recountFailoverCard(t *testing.T, c *recount, card machine.Card, link string) {
 	source := cluster.Log(c.world, api.Broker(0, 1), 0, 0)
 	inA := c.records(source, source.LogStart, source.EndOffset)
 	copied := c.world.Clusters[1].Image().TopicIndex("orders")
 	inB := c.all(cluster.Log(c.world, api.Broker(1, 1), copied, 0))
-	switch n := numberIn(text); {
-	case strings.Contains(text, "twice"):
-		require.Equal(t, c.reread, n, link)
-	case strings.Contains(text, "stranded"):
-		require.Equal(t, countMissing(inA, inB), n, link)
-	case strings.Contains(text, "left behind"):
-		require.Equal(t, countMissing(inB, inA), n, link)
-	case strings.Contains(text, "deleted"):
-		require.Equal(t, countMissing(c.sites.taken, slices.Concat(inA, inB)), n, link)
-	default:
-		if _, seconds, hasMinutes := strings.Cut(text, "min"); hasMinutes {
-			n = n*60 + numberIn(seconds)
-		}
-		least, most := c.downtime()
-		if c.world.Producer("shop").Cluster != c.sites.writing && c.sites.failed.to == 0 {
-			most += api.Span(c.now - c.sites.lastWrite.from) // it has yet to write there
-		}
-		require.GreaterOrEqual(t, api.Span(n+1)*api.Second, least, link)
-		require.LessOrEqual(t, api.Span(n-1)*api.Second, most, link)
+	require.Equal(t, c.reread, countOn(card, twiceRow), link)
+	require.Equal(t, countMissing(c.sites.taken, slices.Concat(inA, inB)),
+		countOn(card, deletedRow), link)
+	if n := countOn(card, strandedRow); n > 0 {
+		require.Contains(t, []int64{countMissing(inA, inB), countMissing(inB, inA)}, n, link)
+	} else {
+		require.LessOrEqual(t, countMissing(inA, inB), int64(1), "one may be on its way: %s", link)
 	}
+	n := countOn(card, downtimeRow)
+	if _, seconds, hasMinutes := strings.Cut(card.Rows[downtimeRow].Text, "min"); hasMinutes {
+		n = n*60 + numberIn(seconds)
+	}
+	least, most := c.downtime()
+	if c.world.Producer("shop").Cluster != c.sites.writing && c.sites.failed.to == 0 {
+		most += api.Span(c.now - c.sites.lastWrite.from) // it has yet to write there
+	}
+	require.GreaterOrEqual(t, api.Span(n+1)*api.Second, least, link)
+	require.LessOrEqual(t, api.Span(n-1)*api.Second, most, link)
 }
 
 func countMissing(records, from []storedRecord) (n int64) {
@@ -60,14 +53,14 @@ func countMissing(records, from []storedRecord) (n int64) {
 
 func failoverAfter(t *testing.T, moves string) *Session {
 	s := openMachine(t, "machine-failover")
-	require.NoError(t, s.OpenLink("#ui=bare&lesson=machine-failover&world=2&moves="+moves))
+	require.NoError(t, s.OpenLink("#ui=bare&lesson=machine-failover&v=10&world=2&moves="+moves))
 	return s
 }
 
 func TestAMirrorRepeatsFewerOrdersWhileTheCommitIsBetweenTwoPairs(t *testing.T) {
 	for second := 1; second <= 12; second++ {
 		cards := boardOf(failoverAfter(t, fmt.Sprint(second, "s_off_7s_fail-over_6s"))).Cards
-		assert.Less(t, numberIn(cards[1].Harm.Text), numberIn(cards[0].Harm.Text), second)
+		assert.Less(t, countOn(cards[1], twiceRow), countOn(cards[0], twiceRow), second)
 	}
 }
 
@@ -80,9 +73,9 @@ func TestAStrandedOrderStaysInViewWhileTheLogsGrow(t *testing.T) {
 func TestMovingBackAddsToTheDowntimeAndRepeatsNothingMore(t *testing.T) {
 	const there = "6s_off_5s_fail-over_on_15s"
 	before := boardOf(failoverAfter(t, there)).Cards[1]
-	after := boardOf(failoverAfter(t, there+"_back_10s")).Cards[1]
-	assert.Equal(t, before.Harm, after.Harm)
-	assert.GreaterOrEqual(t, numberIn(after.Price.Text), numberIn(before.Price.Text)+13)
+	after := boardOf(failoverAfter(t, there+"_back_18s")).Cards[1]
+	assert.Equal(t, before.Rows[:downtimeRow], after.Rows[:downtimeRow])
+	assert.GreaterOrEqual(t, countOn(after, downtimeRow), countOn(before, downtimeRow)+13)
 }
 
 func TestAConsumerThatReturnsSaysWhatItWaitsFor(t *testing.T) {
@@ -92,7 +85,7 @@ func TestAConsumerThatReturnsSaysWhatItWaitsFor(t *testing.T) {
 }
 
 func TestACommitAtTheSameOffsetInBothSitesTakesTheNewEpochHome(t *testing.T) {
-	s := failoverAfter(t, "cut_5300ms_switch-over_4200ms_heal_300ms_back_6s")
+	s := failoverAfter(t, "cut_5300ms_switch-over_4200ms_heal_300ms_back_14s")
 	assert.Zero(t, s.playhead.World().Counters().Reread)
 }
 

@@ -3,6 +3,7 @@ package app
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -31,11 +32,28 @@ func boardOf(s *Session) machine.Board { return *s.machineView().Panel.Board }
 
 func clocked(s *Session) api.Span { return s.run().Clocked(s.playhead.Told()) }
 
+// playOn is perform for a reader who does not let the clock wait on a won dare.
+func playOn(t testing.TB, s *Session, moves string) {
+	for move := range strings.SplitSeq(moves, "; ") {
+		left, notTime := time.ParseDuration(move)
+		if notTime != nil {
+			perform(t, s, move)
+		}
+		for ; left > 0; left -= tickTime {
+			s.Tick(left)
+			s.playhead.Playing = true
+		}
+	}
+}
+
+// countOn is the number in a row of a card.
+func countOn(card machine.Card, row int) int64 { return numberIn(card.Rows[row].Text) }
+
 func requireTones(t *testing.T, s *Session, want ...subject.Tone) {
 	t.Helper()
 	for i, card := range boardOf(s).Cards {
 		require.False(t, card.Closed)
-		require.Equal(t, want[i], card.Harm.Tone, card.Press.Name)
+		require.Equal(t, want[i], card.Tone(), card.Press.Name)
 	}
 }
 
@@ -62,47 +80,51 @@ func requireSoundFrames(t *testing.T, s *Session) {
 		perform(t, s, command)
 		for _, width := range []float32{phoneFigure, wideFigure} {
 			require.Empty(t, draw.Check(figureFrame(s, width)), s.Link())
+			assertBoardIsWhole(t, s, width)
 		}
 	}
 }
 
-func TestTheOtherWorldReplaysTheAccidentWithoutTheLoss(t *testing.T) {
+// assertBoardIsWhole looks for the cards' rows and the line among the drawn words.
+func assertBoardIsWhole(t *testing.T, s *Session, width float32) {
+	board := boardOf(s)
+	texts := []string{board.Line}
+	for _, card := range board.Cards {
+		for _, row := range card.Rows {
+			if !card.Closed {
+				texts = append(texts, card.Title, row.Note, row.Text)
+			}
+		}
+	}
+	unspaced := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	drawn := unspaced(strings.Join(drawnWords(figureFrame(s, width)), ""))
+	for _, text := range texts {
+		assert.True(t, strings.Contains(drawn, unspaced(plain(text))), "cut: %s", text)
+	}
+}
+
+func TestAReplayRestsWithTheSavedRecordsMarked(t *testing.T) {
 	s := openMachine(t, "machine-acks")
 	perform(t, s, accident)
-	assert.Contains(t, machineLine(s), "Broker 2 became the leader without #")
-	assert.True(t, boardOf(s).Cards[1].Closed)
 	assert.Regexp(t, "Broker 1, offline.*alice.*Broker 2, leader", describedPicture(s, wideFigure))
-
-	perform(t, s, "machine world=2")
-	assert.Equal(t, 6*api.Second, clocked(s), "just before the fatal move")
-	assert.Equal(t, 1, daresDone(s), "a rewind takes no tick away")
-	perform(t, s, "12s")
+	perform(t, s, "machine world=2; 20s")
+	require.True(t, s.Idle())
+	assert.Greater(t, clocked(s), 25*api.Second, "the pauses are shortened")
 	requireTones(t, s, subject.Bad, subject.Good)
+	assert.Regexp(t, "#5: saved.*#6: saved", describedPicture(s, phoneFigure))
+	assert.Equal(t, s.machineReport(), requireLinkReopens(t, s).machineReport())
 
 	perform(t, s, "move off on=b3; 10s; machine world=1")
-	assert.Equal(t, 28*api.Second, clocked(s), "a card keeps the moment")
 	assert.False(t, cluster.Up(s.playhead.World(), 3), "a move acts in both")
 	assert.True(t, s.solved())
 	perform(t, s, "machine world=2; begin")
 	assert.Equal(t, openMachine(t, "machine-acks").Link(), s.Link())
-}
-
-func TestTheCardsSayWhenTheFixChangesNothing(t *testing.T) {
-	s := openMachine(t, "machine-acks")
-	perform(t, s, "machine world=2; move off on=b3; 10s")
-	assert.Equal(t, "only the price differs", boardOf(s).Cards[1].Remark)
-	assert.Equal(t, "the same so far", boardOf(failoverAfter(t, "cut_5s")).Cards[1].Remark)
-	perform(t, s, "move off on=b2; 10s")
-	assert.Empty(t, boardOf(s).Cards[1].Remark)
-	assert.True(t, s.goals()[1].Done, "the second dare counts before the first")
-	perform(t, s, "begin; machine world=2; move off on=b2; move off on=b3; move off on=b1; 10s")
-	requireTones(t, s, subject.Warn, subject.Warn)
-	assert.Empty(t, boardOf(s).Cards[1].Remark, "both are still waiting")
+	assert.True(t, isOffered(s, "machine restore"))
 }
 
 func TestAMoveAfterARewindReplacesTheLaterOnes(t *testing.T) {
 	s := openMachine(t, "machine-acks")
-	perform(t, s, accident)
+	playOn(t, s, accident)
 	end := s.playhead.World().Hash()
 	perform(t, s, "machine share=0; machine later; play; 17s")
 	assert.Equal(t, end, s.playhead.World().Hash())
@@ -112,11 +134,11 @@ func TestAMoveAfterARewindReplacesTheLaterOnes(t *testing.T) {
 	assert.Equal(t, end, s.playhead.World().Hash())
 }
 
-func TestWhyHoldsTheClockAndTellsTheChain(t *testing.T) {
+func TestWhyHoldsTheClockAndTellsTheMoves(t *testing.T) {
 	s := openMachine(t, "machine-acks")
-	perform(t, s, accident+"; machine why")
+	playOn(t, s, accident+"; machine why")
 	assert.True(t, s.Idle())
-	assert.Regexp(t, "broker.session.timeout.ms=4000.*never sends", s.machineReport().State)
+	assert.Regexp(t, "Slow down.*Switch off.*never sends", s.machineReport().State)
 	perform(t, s, "machine why")
 	assert.False(t, s.Idle())
 	assert.Empty(t, boardOf(s).Reasons)
@@ -127,7 +149,7 @@ func TestASharedAccidentPlaysFromTheFirstMoveToBothCards(t *testing.T) {
 	perform(t, s, "30s; "+accident+"; 1m")
 	link := s.machineReport().Game.Tour
 	require.NoError(t, s.OpenLink(link))
-	assert.Equal(t, 29500*api.Millisecond, clocked(s))
+	assert.Equal(t, 30500*api.Millisecond, clocked(s))
 	assert.Zero(t, daresDone(s))
 	perform(t, s, "50s")
 	assert.True(t, s.Idle())
@@ -153,6 +175,8 @@ func TestAGamesLinkNamesWhatIsWrongWithIt(t *testing.T) {
 		"moves=1s&clock=2s":   "from 0s to 1s",
 		"world=3":             "from 1 to 2",
 		"won=all":             `no dare "all"`,
+		"dare=all":            `no dare "all"`,
+		"tour=done":           "with moves= and world=",
 		"tour=yes":            "tour=on",
 	} {
 		assert.ErrorContains(t, s.OpenLink("#lesson=machine-acks&"+keys), want)
@@ -226,6 +250,9 @@ func TestAMistakeInAGameIsNamed(t *testing.T) {
 		{"(lose, 15s)", "(lose, 1s)", "does not meet its until="},
 		{"(kill @)", "(set safe=true)", "use worlds="},
 		{"outcome harm", "outcome harm cause=luck", `no event "luck"`},
+		{"card=harm", "card=(harm, harm, harm, harm, harm, harm)", "up to 5 outcomes"},
+		{"sandbox at", "outcome line saves=hurt\nen: {b1.leo}\n\nsandbox account=line at", "saves=hurt"},
+		{"(kill @)", "(2s, kill @)", `in "2s"`},
 		{"(false, true)", "(false, maybe)", "maybe"},
 	} {
 		s, err := openOwnGame(t, strings.Replace(ownGame, c.old, c.mistake, 1))
@@ -242,7 +269,7 @@ func TestAGamesPictureAgreesWithItsWorld(t *testing.T) {
 			moves: "4000ms_off~b1_4000ms_on~b1_2000ms_off~b3_2000ms_off~b1_10000ms"},
 		{name: "an unaware leader", world: "1", want: "has not heard yet",
 			moves: "6500ms_slow~b2_10000ms_off~b3_6500ms_off~b1_4000ms"},
-		{name: "its badge", world: "1", want: "Broker 2 elected", wrong: "None lost",
+		{name: "its badge", world: "1", want: "Broker 2 elected", wrong: "no Shop stopped",
 			moves: "6500ms_slow~b2_10000ms_off~b3_6500ms_off~b1_4000ms"},
 		{name: "a leader's short log", world: "2", want: "log end offset: 7",
 			moves: "3000ms_slow~b3_8000ms_off~b1_2000ms_on~b1_6500ms_slow~b1" +

@@ -33,6 +33,7 @@ type restlessReader struct {
 	heights map[string]float32 // by language and width
 
 	moves   int
+	rests   int // on won dares
 	watched time.Duration
 	// costs has the allocations of each frame that follows a tick.
 	costs []uint64
@@ -54,6 +55,10 @@ func (r *restlessReader) watch() {
 	}
 	for range ticks {
 		r.s.Tick(tickTime)
+		if r.s.Idle() && r.rests < daresDone(r.s) && r.s.menu.problem == "" {
+			r.rests++
+			perform(r.t, r.s, "play")
+		}
 		r.recount.follow(r.s)
 		r.watched += tickTime
 	}
@@ -125,6 +130,7 @@ func (r *restlessReader) reset() {
 	require.Equal(r.t, plain(r.s.say("error.machine-limit")), r.s.machineReport().Line)
 	r.t.Logf("%s: the history has reached its limit", r.where())
 	perform(r.t, r.s, "begin")
+	r.rests = 0
 	r.recount = newRecount(r.t)
 	r.recount.follow(r.s)
 }

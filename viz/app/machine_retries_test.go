@@ -2,7 +2,6 @@ package app
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -21,20 +20,8 @@ import (
 )
 
 func recountRetries(t *testing.T, c *recount, card machine.Card, link string) {
-	duplicated := c.number("total.duplicated")
-	if duplicated > 0 {
-		require.Contains(t, card.Harm.Text, "duplicate", link)
-		require.Equal(t, duplicated, numberIn(card.Harm.Text), link)
-	}
-	text := spaced(card.Harm.Text + "; " + card.Price.Text)
-	require.Equal(t, duplicated > 0, strings.Contains(text, "duplicate"), link)
-	if late := countLate(c.all(cluster.Log(c.world, 1, 0, 0))); late > 0 {
-		require.Contains(t, text, strconv.Itoa(late)+" out of order", link)
-	} else {
-		require.NotContains(t, text, "out of order", link)
-	}
-	_, retries, _ := strings.Cut(text, "retries")
-	require.Equal(t, c.retries, numberIn(retries), link)
+	require.Equal(t, c.number("total.duplicated"), countOn(card, 0), link)
+	require.EqualValues(t, countLate(c.all(cluster.Log(c.world, 1, 0, 0))), countOn(card, 1), link)
 }
 
 // countLate counts the orders that were first written after one with a higher number.
@@ -50,10 +37,8 @@ func countLate(records []storedRecord) (late int) {
 }
 
 func recountBookmark(t *testing.T, c *recount, card machine.Card, link string) {
-	require.Equal(t, c.reread, numberIn(card.Harm.Text), link)
-	totals := strings.Split(card.Price.Text, ",")
-	require.Equal(t, c.appended, numberIn(totals[0]), link)
-	require.Equal(t, c.appended-c.committed, numberIn(totals[1]), link)
+	require.Equal(t, c.reread, countOn(card, 0), link)
+	require.Equal(t, c.appended-c.committed, countOn(card, 2), link)
 }
 
 // isAbout reports whether a move on a message means a record, in a run that began at a time.
@@ -109,7 +94,7 @@ func TestTheProducersMachineShowsWhatBecomesOfARequest(t *testing.T) {
 			moves: lostOK + "9s" + strings.Repeat("; move send; 3s", 9)},
 		{name: "a stranger", world: "2", moves: lostOK + "2s; move crash; 3s", want: "a new PID"},
 		{name: "a harmless crash", world: "2", moves: twoLost + "1s; move crash; 5s",
-			want: "Once, in order", wrong: "dup"},
+			want: "0 Duplicates 0 Out of order", wrong: "dup"},
 	} {
 		s := openMachine(t, "machine-retries")
 		perform(t, s, "machine world="+c.world+"; "+c.moves)

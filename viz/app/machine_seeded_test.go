@@ -43,7 +43,7 @@ func playSeededGame(t *testing.T, s *Session, seed uint64) (moves []timedMove) {
 		offered := usefulMoves(s, offeredMoves(s, phoneFigure))
 		move := timedMove{at: clocked(s), line: offered[random.IntN(len(offered))].Line}
 		moves = slices.DeleteFunc(moves, func(m timedMove) bool { return m.at > move.at })
-		perform(t, s, fmt.Sprintf("%s; %d00ms", move.line, random.IntN(ticksMax)))
+		playOn(t, s, fmt.Sprintf("%s; %d00ms", move.line, random.IntN(ticksMax)))
 		if !strings.Contains(move.line, " on=") {
 			move.record = s.run().Following.Script[len(moves)].Object
 		}
@@ -60,6 +60,7 @@ func playAfresh(t *testing.T, fresh *Session, home *player.Run, moves []timedMov
 	plain := *home
 	plain.Stops = []lesson.Stop{home.Stops[0]}
 	plain.Stops[0].Game = nil
+	sequels := cutAtPauses(&plain.Stops[0])
 	fresh.start(&plain)
 	count = newRecount(t)
 	count.follow(fresh)
@@ -72,21 +73,63 @@ func playAfresh(t *testing.T, fresh *Session, home *player.Run, moves []timedMov
 		}
 		return over
 	}
+	var due sequel
+	giveDue := func() {
+		if left := due.after - clocked(fresh); left > 0 {
+			due.commands = append([]string{"jump " + left.String()}, due.commands...)
+		}
+		if due.commands != nil {
+			require.NoError(t, fresh.performAll(due.commands))
+			count.follow(fresh)
+		}
+		due = sequel{}
+	}
 	for _, move := range append(slices.Clip(moves), timedMove{at: end, line: "pause"}) {
 		for clocked(fresh) < move.at {
 			fresh.Tick(tickTime / 2)
 			count.follow(fresh)
 			waiting = slices.DeleteFunc(waiting, isOver)
+			if clocked(fresh) >= due.after {
+				giveDue()
+			}
+		}
+		id, isMove := strings.CutPrefix(move.line, "move ")
+		if isMove {
+			giveDue()
 		}
 		if move.record != "" {
 			waiting = append(waiting, move)
 		} else if fresh.Do(move.line) != nil {
 			refused++
+		} else {
+			due = sequels[strings.Fields(id)[0]]
+			due.after += move.at
 		}
 		count.follow(fresh)
 		waiting = slices.DeleteFunc(waiting, isOver)
 	}
 	return count, refused
+}
+
+// sequel is the commands of a move that come after its pause.
+type sequel struct {
+	after    api.Span
+	commands []string
+}
+
+// cutAtPauses leaves each move its first commands, and returns the others by its name.
+func cutAtPauses(stop *lesson.Stop) map[string]sequel {
+	sequels := map[string]sequel{}
+	stop.Moves = slices.Clone(stop.Moves)
+	for i, move := range stop.Moves {
+		for j, command := range move.Commands {
+			if pause, notTime := api.ParseSpan(command); notTime == nil {
+				sequels[move.ID] = sequel{after: pause, commands: move.Commands[j+1:]}
+				stop.Moves[i].Commands = move.Commands[:j]
+			}
+		}
+	}
+	return sequels
 }
 
 var digitRun = regexp.MustCompile(`\d+`)
@@ -104,24 +147,13 @@ var cardRecounts = map[string]func(*testing.T, *recount, machine.Card, string){
 	"machine-failover":  recountFailoverCard,
 	"machine-acks": func(t *testing.T, c *recount, card machine.Card, link string) {
 		const rounding = 600 * api.Millisecond // to a second, and to a tick
-		if strings.Contains(card.Harm.Text, "twice") {
-			require.Zero(t, c.lost, link)
-			require.Equal(t, c.repeated, numberIn(card.Harm.Text), link)
-		} else {
-			require.Equal(t, c.lost, numberIn(card.Harm.Text), link)
-		}
-		pending := c.world.Producer("shop").Sent - c.acknowledged
+		require.Equal(t, c.lost, countOn(card, 0), link)
+		require.Equal(t, c.repeated, countOn(card, 1), link)
 		longest := c.longestWait
 		for batch := range c.pending {
 			longest = max(longest, c.waitOf(batch))
 		}
-		if price := numberIn(card.Price.Text); strings.Contains(card.Price.Text, "waiting") {
-			require.EqualValues(t, pending, price, link)
-		} else if strings.Contains(card.Price.Text, "twice") {
-			require.Equal(t, c.repeated, price, link)
-		} else {
-			require.InDelta(t, int64(longest), price*int64(api.Second), float64(rounding), link)
-		}
+		require.InDelta(t, int64(longest), countOn(card, 3)*int64(api.Second), float64(rounding), link)
 	},
 	"machine-bookmark": recountBookmark,
 	"machine-retries":  recountRetries,

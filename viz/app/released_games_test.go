@@ -38,8 +38,9 @@ func playGame(t *testing.T, link string) playedGame {
 		if card.Press.Chosen {
 			played.World = i + 1
 		}
-		harm := append([]string{tones[card.Harm.Tone]},
-			regexp.MustCompile(`\d+`).FindAllString(card.Harm.Text, -1)...)
+		gravest := card.Rows[subject.Gravest(card.Rows)]
+		harm := append([]string{tones[gravest.Tone]},
+			regexp.MustCompile(`[1-9]\d*`).FindAllString(gravest.Text, -1)...)
 		if card.Closed {
 			harm = []string{"closed"}
 		}

@@ -161,7 +161,11 @@ func (s *Session) Tick(elapsed time.Duration) {
 	if seconds == 0 || s.held() {
 		return
 	}
-	moved, err := s.playhead.Advance(seconds, s.lang)
+	pace := float32(1)
+	if s.machine != nil {
+		pace = s.machine.Pace()
+	}
+	moved, err := s.playhead.Advance(seconds*pace, s.lang)
 	s.noteClock(err)
 	if moved {
 		s.followMachine()

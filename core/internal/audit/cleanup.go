@@ -62,6 +62,12 @@ func (a *Audit) Cleaned(broker api.NodeID, tp api.TP, offset int64, isExpiredTom
 	}
 }
 
+// RaisedMTRO notes a replica's new limit for tombstones.
+func RaisedMTRO(a *Audit, cluster int, tp api.TP, mtro int64) {
+	h := a.history(cluster, tp)
+	h.highestMTRO = max(h.highestMTRO, mtro)
+}
+
 // writeAt is the write of the latest epoch that has an offset in a cluster, or nil.
 func (a *Audit) writeAt(cluster int, tp api.TP, offset int64) (last *Write) {
 	for _, w := range a.writesIn(tp, offset, offset+1) {
@@ -77,6 +83,9 @@ type Cleanup struct {
 	Pass Pass
 	// LongestTombstone is the greatest age at which any replica has removed an expired tombstone.
 	LongestTombstone api.Span
+	// HighestMTRO is the highest that any replica has had, or 0. It stays true when a broker that
+	// restarts forgets it.
+	HighestMTRO int64
 
 	audit   *Audit
 	cluster int
@@ -94,6 +103,7 @@ func (a *Audit) CleanupOf(broker api.NodeID, tp api.TP, l *log.Log, read Reader)
 	for i := range a.histories {
 		if h := &a.histories[i]; h.cluster == c.cluster && h.tp == tp {
 			c.LongestTombstone = h.longestTombstone
+			c.HighestMTRO = h.highestMTRO
 		}
 	}
 	return c

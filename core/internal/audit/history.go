@@ -25,6 +25,7 @@ type history struct {
 	// tombstoneRetention is delete.retention.ms when a tombstone last expired, or empty.
 	tombstoneRetention string
 	longestTombstone   api.Span
+	highestMTRO        int64
 }
 
 // Commit is records that a leader's high watermark passed.

@@ -93,6 +93,11 @@ func digestIn(version int, l *lesson.Lesson) string {
 	for _, p := range l.Params {
 		fmt.Fprintln(sum, p.Values)
 	}
+	for _, b := range l.Blocks {
+		if version >= FirstWithGames && b.Verb == "move" && l.IsMachine() { // a link only names it
+			fmt.Fprintln(sum, strings.Fields(b.Text))
+		}
+	}
 	return fmt.Sprintf("%s-%.3x", digest(l), sum.Sum(nil))
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/internal/base/markup"
 	"highwater/viz/i18n"
@@ -13,15 +12,12 @@ import (
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/replay"
 	"highwater/viz/internal/words/damage"
-	"highwater/viz/story"
 )
 
 const (
 	// newsTime is for how long the line tells an event, and missedTime a move that was not made.
 	newsTime   = 8 * api.Second
 	missedTime = 4 * api.Second
-	// causesMax is how many events "Why?" goes back.
-	causesMax = 4
 )
 
 // Account is a machine's line, with what explains it.
@@ -51,6 +47,9 @@ func news(texts *i18n.Texts, lang i18n.Lang, r *player.Run, step int) (a Account
 
 // account is the line of the frame on screen. The lesson's words come before the simulator's.
 func (w writer) account() (a Account) {
+	if rescue := w.rescue(); rescue.Text != "" {
+		return Account{Text: rescue.Text, because: rescue.Because}
+	}
 	for i := range w.worlds {
 		missed := w.notes(i, replay.Missed, w.now)
 		if n := len(missed); n > 0 && w.isOpen(i) && w.now < missed[n-1].At+missedTime {
@@ -79,25 +78,4 @@ func (w writer) account() (a Account) {
 	}
 	a.Text = cmp.Or(a.Text, stop.Say.In(string(w.lang)))
 	return a
-}
-
-// reasons is the chain of events behind an account, oldest first, and then its explanation.
-func (w writer) reasons(a Account) (list []string) {
-	if r := w.followed; a.cause != nil {
-		for _, link := range incident.Causes(r.Timeline, a.cause) {
-			if link.Event.Kind == event.None || len(list) == causesMax {
-				continue
-			}
-			text := story.Sentence(w.texts, w.lang, r.World(link.Step), link.Event)
-			if set := link.Setting; set.Key != "" {
-				text += " " + w.say("machine.setting", "setting", set.Key+"="+set.Value)
-			}
-			list = append(list, text)
-		}
-		slices.Reverse(list)
-	}
-	if a.because != "" {
-		list = append(list, a.because)
-	}
-	return slices.Compact(list)
 }

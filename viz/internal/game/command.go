@@ -26,8 +26,13 @@ func (g *scripted) Do(l line.Line) error {
 	case "later":
 		return g.restAt(g.now + api.Second)
 	case "why":
-		g.toggleWhy()
-		return nil
+		return g.toggleWhy()
+	case "replay":
+		return g.compare()
+	case "dare":
+		return g.takeNextDare()
+	case "restore":
+		return g.restore()
 	}
 	if next := g.next(); next != nil {
 		return next()
@@ -37,29 +42,19 @@ func (g *scripted) Do(l line.Line) error {
 
 func worldLine(world int) string { return "machine world=" + strconv.Itoa(world+1) }
 
-// choose shows a world at the same moment or, the first time, from just before the two part.
+// choose shows a world at the same moment or, the first time, replays the moves in it.
 func (g *scripted) choose(world int) error {
-	if world >= len(g.worlds) {
+	switch {
+	case world >= len(g.worlds):
 		return ErrNothingToShow
-	}
-	at := g.now
-	if !g.isOpen(world) {
-		g.compares, g.show = true, noShow
-		if !g.head.Reduced {
-			at, g.head.Playing = g.beforeParting(), true
-		}
+	case g.isOpen(world):
+	case g.hasMoves():
+		return g.compare()
+	default:
+		g.compares, g.head.Playing = true, !g.head.Reduced
 	}
 	g.shown = world
-	return g.goTo(at)
-}
-
-// bar is the stretch of time on the bar. It leaves out a long wait before the first move.
-func (g *scripted) bar() (from, length api.Span) {
-	const beforeFirstMove, lengthLeast = 4 * api.Second, 15 * api.Second
-	if len(g.script) > 0 {
-		from = max(min(g.script[0].At-beforeFirstMove, g.now), 0)
-	}
-	return from, max(g.end-from, lengthLeast)
+	return g.goTo(g.now)
 }
 
 func (g *scripted) scrub(text string) error {
@@ -67,23 +62,23 @@ func (g *scripted) scrub(text string) error {
 	if err != nil || !(share >= 0 && share <= 1) {
 		return &line.Error{Key: line.ErrChoice, Got: text, Want: "0 … 1"}
 	}
-	from, length := g.bar()
-	at := from + api.Span(share*float64(length))
+	at := g.axis().time(share)
+	if c := g.comparison; c != nil && max(at-c.at, c.at-at) <= lookEvery { // a hand is not exact
+		return g.restAt(min(c.at, g.end))
+	}
 	return g.restAt(min(at-at%player.TickLength, g.end))
 }
 
+// restAt pauses at a time. From before the point of a replay, playing leads to that point again.
 func (g *scripted) restAt(at api.Span) error {
-	g.show, g.head.Playing = noShow, false
-	return g.goTo(at)
-}
-
-// toggleWhy holds the clock while the reader reads.
-func (g *scripted) toggleWhy() {
-	g.explains, g.view = !g.explains, nil
-	if g.explains {
-		g.resumes = g.head.Playing
-		g.head.Pause()
-	} else {
-		g.head.Playing = g.resumes
+	g.head.Playing = false
+	if g.show != showReplay {
+		g.show = noShow
+	} else if rests, err := g.restOnPoint(at); rests || err != nil {
+		return err
 	}
+	if c := g.comparison; c != nil && c.verdict != undecided {
+		g.restsAt = c.at
+	}
+	return g.goTo(at)
 }

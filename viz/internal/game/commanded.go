@@ -36,6 +36,7 @@ type commanded struct {
 
 func (commanded) Follow() error                    { return nil }
 func (commanded) Do(line.Line) error               { return ErrNoCards }
+func (commanded) Pace() float32                    { return 1 }
 func (commanded) Dares() []Dare                    { return nil }
 func (commanded) Style(*invite.Move, *lesson.Move) {}
 

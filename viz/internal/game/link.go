@@ -19,6 +19,9 @@ const itemSeparator = "_"
 // clock=2s~1 is one step before the end of the moves that were made at 2 s.
 const backSeparator = "~"
 
+// tour=on plays the moves in both worlds, and tour=done is where their replay rests.
+const tourOn, tourDone = "on", "done"
+
 var (
 	packItem   = strings.NewReplacer("%", "%25", "_", "%5F", "~", "%7E", " ", "~")
 	unpackItem = strings.NewReplacer("%25", "%", "%5F", "_", "%7E", "~", "~", " ")
@@ -81,6 +84,25 @@ func (g *scripted) stateKeys(add func(name, value string)) {
 	if won != nil {
 		add("won", pack(won))
 	}
+	if g.current != g.likelyDare() {
+		add("dare", g.dares[g.current].ID)
+	}
+	if g.isOnPoint() {
+		add("tour", tourDone)
+	}
+}
+
+// likelyDare is the current one in a link that names none: the first that is open, though one that
+// is won stays until the other world has been seen.
+func (g *scripted) likelyDare() int {
+	open := slices.IndexFunc(g.dares, func(d Dare) bool { return !d.Won })
+	switch {
+	case open < 0:
+		return max(len(g.dares)-1, 0)
+	case open > 0 && g.hasUnseenWorld():
+		return open - 1
+	}
+	return open
 }
 
 // stepsAhead counts the steps of this instant's moves that a lesson's page has stepped back over.
@@ -93,7 +115,11 @@ func (g *scripted) stepsAhead() (n int) {
 }
 
 // stepBack is the inverse of stepsAhead.
-func (g *scripted) stepBack(text string) error {
+func (g *scripted) stepBack(clock string) error {
+	_, text, found := strings.Cut(clock, backSeparator)
+	if !found {
+		return nil
+	}
 	most := g.head.Told() - g.head.Run.Home().Steps[0]
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 0 || n > most {
@@ -110,40 +136,48 @@ func (g *scripted) hasMoves() bool { return len(g.script) > 0 }
 func (g *scripted) tourKeys(add func(name, value string)) {
 	last, _ := g.eventsAround(g.end)
 	add("moves", g.movesUntil(max(g.script.End()+aftermath, min(g.end, last+aftermath))))
-	add("tour", "on")
+	add("tour", tourOn)
 }
 
 // Open applies the keys of a link to a new game, and reports those that it cannot.
 func (g *scripted) Open(keys map[string]string, invalid func(key string, err error)) {
-	beat, isInSetup := g.head.Beat, g.head.Told() < g.head.Run.Home().Steps[0]
-	for _, key := range []struct {
-		name string
-		open func(value string) error
-	}{{"world", g.openWorld}, {"moves", g.openMoves}, {"clock", g.openClock}, {"won", g.openWon},
-		{"tour", g.openTour}} {
-		if value := keys[key.name]; value != "" {
-			if err := key.open(value); err != nil {
-				invalid(key.name, err)
+	apply := func(key string, open func(value string) error) {
+		if value := keys[key]; value != "" {
+			if err := open(value); err != nil {
+				invalid(key, err)
 			}
 		}
 	}
-	if cmp.Or(keys["world"], keys["moves"], keys["clock"], keys["won"]) == "" {
-		return
+	apply("world", g.openWorld)
+	apply("moves", g.openMoves)
+	apply("clock", g.openClock)
+	apply("won", g.openWon)
+	if cmp.Or(keys["world"], keys["moves"], keys["clock"], keys["won"]) != "" {
+		if err := g.openMoment(); err != nil {
+			invalid("moves", err)
+		} else {
+			apply("clock", g.stepBack)
+		}
 	}
-	g.head.Playing = g.show != noShow
+	for i := range g.dares {
+		g.dares[i].isUntold = false
+	}
+	g.current, g.restsAt = g.likelyDare(), 0
+	apply("dare", g.openDare)
+	apply("tour", g.openTour)
+	g.view = nil
+}
+
+func (g *scripted) openMoment() error {
+	beat, isInSetup := g.head.Beat, g.head.Told() < g.head.Run.Home().Steps[0]
+	g.head.Playing = false
 	err := g.goTo(g.now)
 	if err == nil && isInSetup && g.now == 0 { // the lesson's timeline keeps the moves ahead
 		err = g.goTo(g.end)
 		g.head.Beat = beat
 		err = cmp.Or(err, g.Follow())
 	}
-	if err != nil {
-		invalid("moves", err)
-	} else if _, back, found := strings.Cut(keys["clock"], backSeparator); found {
-		if err := g.stepBack(back); err != nil {
-			invalid("clock", err)
-		}
-	}
+	return err
 }
 
 func (g *scripted) openWorld(text string) error {
@@ -185,20 +219,35 @@ func (g *scripted) openClock(text string) error {
 
 func (g *scripted) openWon(text string) error {
 	for _, id := range unpack(text) {
-		dare := g.dare(id)
-		if dare == nil {
-			return fmt.Errorf("the machine has no dare %.40q", id)
+		if err := g.openDare(id); err != nil {
+			return err
 		}
-		dare.Won = true
+		g.dares[g.current].Won = true
 	}
 	return nil
 }
 
-func (g *scripted) openTour(text string) error {
-	if text != "on" {
-		return errors.New("expected tour=on")
+func (g *scripted) openDare(id string) error {
+	if g.dareIndex(id) < 0 {
+		return fmt.Errorf("the machine has no dare %.40q", id)
 	}
-	return g.tour()
+	g.current = g.dareIndex(id)
+	return nil
+}
+
+func (g *scripted) openTour(text string) error {
+	switch {
+	case text == tourOn:
+		g.author = bySender
+		return g.tour()
+	case text != tourDone || !g.compares || !g.hasMoves():
+		return errors.New("expected tour=on, or tour=done with moves= and world=")
+	}
+	g.shown = 1 - g.shown
+	if err := g.compare(); err != nil || g.show == noShow {
+		return err
+	}
+	return g.endShow()
 }
 
 // moveOf returns the declaration of a press's move in any world, or nil.

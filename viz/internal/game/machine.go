@@ -26,6 +26,8 @@ type Machine interface {
 	Do(line.Line) error
 	// Restart begins again, with the values that the reader has set.
 	Restart() error
+	// Pace is how many seconds its clock runs in one of the reader's.
+	Pace() float32
 
 	// Dares are those that it judges itself. It has none if they are its host's tasks.
 	Dares() []Dare

@@ -6,6 +6,8 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
+	"highwater/internal/base/subject"
+	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/replay"
 )
@@ -19,65 +21,84 @@ type side struct {
 
 func (s *side) stop() *lesson.Stop { return &s.home.Stops[0] }
 
-// Dare is a task of either world. Once it is won it stays so, whatever is rewound.
-type Dare struct {
-	*lesson.Task
-	Won bool
-	// Result is empty if the moves that won it have been taken back since a link was made.
-	Result lesson.Say
-
-	world int // the first that has it
+func (s *side) rows(lang i18n.Lang) []subject.Outcome {
+	return s.stop().Game.Rows(s.moment.World, s.moment.Timeline, string(lang))
 }
 
-// scripted is a machine with cards.
-type scripted struct {
-	dares  []Dare
-	head   *player.Playhead
+func (s *side) harms() []subject.Harm {
+	return s.stop().Game.Harms(s.moment.World, s.moment.Timeline)
+}
+
+// round is one script, and what has come of it.
+type round struct {
 	worlds []side
-	// first is the world in which the reader began, and shown the one on screen.
-	first, shown int
+	shown  int // the world on screen
 	// compares is set once the reader has seen the other world.
 	compares bool
 	script   replay.Script
+	author   author
 	// now is the time on display, and end the furthest that the script has been played or planned.
 	now, end api.Span
-	show     show
-	// explains is set while "Why?" is open, and resumes if that has paused the clock.
-	explains, resumes bool
+	// current is the index of the dare that heads the picture.
+	current int
+	// comparison is nil until the script has been replayed in the other world.
+	comparison *comparison
 
-	followed    *player.Run
-	followedAt  int
 	linkedMoves string // the script, as a link has it
-	view        *View  // nil when it is out of date
+}
+
+// author says whose moves a script has.
+type author int
+
+const (
+	byReader author = iota
+	byLesson
+	bySender
+)
+
+// scripted is a machine with cards.
+type scripted struct {
+	round
+	dares []Dare
+	// shelf has the accidents that other moves have replaced, the latest last.
+	shelf []round
+
+	head *player.Playhead
+	// first is the world in which the reader began.
+	first int
+	show  show
+	// restsAt is the time at which the clock is to wait, or 0.
+	restsAt api.Span
+	// story is nil unless "Why?" is open. resumes is set if that has paused the clock.
+	story   *story
+	resumes bool
+
+	followed   *player.Run
+	followedAt int
+	view       *View // nil when it is out of date
 }
 
 func newScripted(head *player.Playhead, homes []*player.Run) *scripted {
 	g := &scripted{head: head, first: slices.Index(homes, head.Run.Home())}
-	for i, home := range homes {
-		stop := &home.Stops[0]
-		g.worlds = append(g.worlds,
-			side{home: home, course: replay.NewCourse(stop, home.Timeline, player.TickLength)})
-		for j := range stop.Tasks {
-			if g.dare(stop.Tasks[j].ID) == nil {
-				g.dares = append(g.dares, Dare{Task: &stop.Tasks[j], world: i})
-			}
-		}
+	for _, home := range homes {
+		g.worlds = append(g.worlds, side{home: home})
 	}
-	g.shown, g.followed = g.first, head.Run.Home()
+	g.listDares()
+	g.clear(g.first)
+	g.followed = head.Run.Home()
 	g.followedAt = g.followed.Timeline.Len()
 	return g
 }
 
-func (g *scripted) Dares() []Dare { return g.dares }
-
-func (g *scripted) Restart() error {
-	var homes []*player.Run
-	for _, w := range g.worlds {
-		homes = append(homes, w.home)
+// clear begins a round without moves in a world.
+func (g *scripted) clear(world int) {
+	for i := range g.worlds {
+		w := &g.worlds[i]
+		w.course = replay.NewCourse(w.stop(), w.home.Timeline, player.TickLength)
 	}
-	g.head.Open(homes[g.first])
-	*g = *newScripted(g.head, homes)
-	return g.reach(0)
+	g.setScript(nil)
+	g.shown = world
+	g.compares = g.compares || world != g.first
 }
 
 // Worlds plays a machine with each value of the parameter that it compares.
@@ -101,13 +122,6 @@ func (g *scripted) worldOf(r *player.Run) int {
 	return slices.IndexFunc(g.worlds, func(s side) bool { return s.home == r.Home() })
 }
 
-func (g *scripted) dare(id string) *Dare {
-	if i := slices.IndexFunc(g.dares, func(d Dare) bool { return d.ID == id }); i >= 0 {
-		return &g.dares[i]
-	}
-	return nil
-}
-
 // isOpen reports whether the reader sees the result of a world.
 func (g *scripted) isOpen(world int) bool { return g.compares || world == g.shown }
 
@@ -118,8 +132,8 @@ func (g *scripted) hasUnseenWorld() bool { return len(g.worlds) > 1 && !g.compar
 // makes the presses that have become due.
 func (g *scripted) Follow() error {
 	r, step := g.head.Run, g.head.Told()
-	if g.explains && g.head.Playing {
-		g.explains, g.view = false, nil
+	if g.story != nil && g.head.Playing {
+		g.story, g.view = nil, nil
 	}
 	if r == g.followed && step == g.followedAt {
 		return nil
@@ -130,19 +144,37 @@ func (g *scripted) Follow() error {
 	if !slices.Equal(g.script, r.Following.Script) {
 		g.setScript(r.Following.Script)
 	}
-	if err := g.reach(r.Clocked(step)); err != nil {
+	if err := g.advance(r.Clocked(step)); err != nil {
+		g.show = noShow
 		g.head.Pause()
 		return cmp.Or(g.goTo(g.now), err)
 	}
-	if r.Following.IsTyped || g.worlds[g.shown].moment.Made > r.Following.Made {
+	following := g.head.Run.Following
+	if following.IsTyped || g.worlds[g.shown].moment.Made > following.Made {
 		g.display()
 	}
 	return g.continueShow()
 }
 
+// advance is reach, unless the clock is to wait on its way.
+func (g *scripted) advance(to api.Span) error {
+	if g.show == showReplay {
+		if rests, err := g.restOnPoint(to); rests || err != nil {
+			return err
+		}
+	}
+	if at := g.restsAt; g.head.Playing && g.now < at && at <= to {
+		g.restsAt, g.head.Playing = 0, false
+		return g.goTo(at)
+	}
+	return g.reach(to)
+}
+
 func (g *scripted) setScript(s replay.Script) {
 	g.script, g.end = s, s.End()
-	g.show, g.linkedMoves = noShow, ""
+	g.show, g.restsAt = noShow, 0
+	g.author, g.comparison = byReader, nil
+	g.linkedMoves = ""
 	for _, w := range g.worlds {
 		w.course.Follow(s)
 	}
@@ -150,7 +182,7 @@ func (g *scripted) setScript(s replay.Script) {
 
 // reach brings all worlds to a time.
 func (g *scripted) reach(at api.Span) error {
-	g.explains, g.view = false, nil
+	g.story, g.view = nil, nil
 	for i := range g.worlds {
 		moment, err := g.worlds[i].course.At(at)
 		if err != nil {
@@ -159,14 +191,7 @@ func (g *scripted) reach(at api.Span) error {
 		g.worlds[i].moment = moment
 	}
 	g.now, g.end = at, max(g.end, at)
-	for i, w := range g.worlds {
-		for j := range g.dares {
-			dare := &g.dares[j]
-			if met := w.course.Met(dare.ID); met != nil && met.At <= at && g.isOpen(i) {
-				dare.Won, dare.Result = true, met.Result
-			}
-		}
-	}
+	g.noteWins()
 	return nil
 }
 
@@ -189,9 +214,13 @@ func (g *scripted) goTo(at api.Span) error {
 // Press makes a move in all worlds, in place of whatever came after this moment. It changes nothing
 // if the world on screen refuses.
 func (g *scripted) Press(target replay.Target) error {
-	script, end := g.script, g.end
+	earlier := *g
 	before, beat := g.head.Run, g.head.Beat
-	g.setScript(script.With(replay.Press{At: g.now, Move: target.Move.ID, Object: target.Object}))
+	if g.now < max(g.script.End(), g.lastHarm()) {
+		g.shelve()
+	}
+	press := replay.Press{At: g.now, Move: target.Move.ID, Object: target.Object}
+	g.setScript(g.script.With(press))
 	err := g.reach(g.now)
 	for _, missed := range g.notes(g.shown, replay.Missed, g.now) {
 		if missed.Press == len(g.script)-1 {
@@ -199,9 +228,9 @@ func (g *scripted) Press(target replay.Target) error {
 		}
 	}
 	if err != nil {
-		g.setScript(script)
-		g.end = end
-		return cmp.Or(g.reach(g.now), err)
+		loadErr := g.load(earlier.script, earlier.end)
+		*g = earlier
+		return cmp.Or(loadErr, g.reach(g.now), err)
 	}
 	g.display()
 	g.head.Run.Before, g.head.Run.BeforeBeat = before, beat
@@ -218,4 +247,26 @@ func (g *scripted) notes(world int, kind replay.NoteKind, until api.Span) (list 
 		}
 	}
 	return list
+}
+
+// noHarm is the time of a harm that has not happened.
+const noHarm api.Span = -1
+
+// lastHarmIn is the latest time at which a harm is known to grow in a world, or noHarm.
+func (g *scripted) lastHarmIn(world int) api.Span {
+	if harms := g.notes(world, replay.Damaged, g.end); harms != nil {
+		return harms[len(harms)-1].At
+	}
+	return noHarm
+}
+
+// lastHarm is lastHarmIn for all open worlds.
+func (g *scripted) lastHarm() api.Span {
+	last := noHarm
+	for world := range g.worlds {
+		if g.isOpen(world) {
+			last = max(last, g.lastHarmIn(world))
+		}
+	}
+	return last
 }

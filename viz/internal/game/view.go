@@ -2,7 +2,6 @@ package game
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"highwater/core/api"
@@ -10,22 +9,18 @@ import (
 	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
 	"highwater/internal/ui/bare"
-	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/replay"
-	"highwater/viz/internal/words/damage"
 )
-
-// pinsMax is how many moves, and how many harms, the bar shows around the present.
-const pinsMax = 24
 
 // writer words a game.
 type writer struct {
 	*scripted
 	texts *i18n.Texts
 	lang  i18n.Lang
+	scale axis
 }
 
 func (w writer) say(key string, args ...any) string { return w.texts.Say(w.lang, key, args...) }
@@ -35,12 +30,17 @@ func (g *scripted) View(texts *i18n.Texts, lang i18n.Lang) *View {
 	if g.view != nil && g.view.lang == lang {
 		return g.view
 	}
-	w := writer{scripted: g, texts: texts, lang: lang}
-	board := &machine.Board{Bar: w.timeBar(), Cards: w.cards()}
+	w := writer{scripted: g, texts: texts, lang: lang, scale: g.axis()}
+	board := &machine.Board{Title: w.title(), Action: w.action(), Cards: w.cards()}
+	board.Bar = w.timeBar(board.Cards[g.shown].Rows)
+	if len(g.shelf) > 0 && g.show == noShow {
+		board.Restore = w.button("machine restore", "machine.restore")
+	}
 	w.addDares(board)
 	w.addLine(board)
 	v := &View{lang: lang, Line: board.Line, State: stateOf(board), Report: new(w.report()),
 		Panel: machine.Panel{Board: board}}
+	v.Panel.Saved = machine.Saved{Label: w.rescue().Badge, Records: w.rescue().Records}
 	if g.hasMoves() {
 		v.Share = new(g.linkWith(g.tourKeys))
 	}
@@ -64,29 +64,74 @@ func wordDare(texts *i18n.Texts, lang i18n.Lang, task *lesson.Task, isDone bool)
 func (w writer) addDares(b *machine.Board) {
 	for i, d := range w.dares {
 		dare := wordDare(w.texts, w.lang, d.Task, d.Won)
-		dare.Next = i == w.currentDare()
+		dare.Next = i == w.current
 		b.Dares = append(b.Dares, dare)
 	}
-	if w.solvable() != nil {
-		b.Solve = w.button("machine solve", "machine.solve")
+}
+
+// title says what is playing, or how a replay has ended. It is empty while the reader plays.
+func (w writer) title() string {
+	var key string
+	switch c := w.comparison; {
+	case w.isOnPoint() && c.verdict == didNotHelp:
+		key = "machine.title-no-help"
+	case w.isOnPoint() && w.lastHarm() == noHarm:
+		key = "machine.title-no-harm"
+	case c != nil && w.now <= c.at && w.author == byReader:
+		key = "machine.title-yours"
+	case c != nil && w.now <= c.at:
+		key = "machine.title-same"
+	case w.author == bySender && c == nil && w.now <= w.script.End()+aftermath:
+		key = "machine.title-shared"
+	default:
+		return ""
 	}
+	return w.say(key, "world", w.worldName(w.shown))
+}
+
+// action is the button beside the title.
+func (w writer) action() (button invite.Move) {
+	switch {
+	case w.show != noShow:
+		return w.button("machine next", "machine.skip")
+	case w.solvable() != nil:
+		return w.button("machine solve", "machine.solve")
+	case w.isWorthComparing():
+		button = w.button("machine replay", "machine.compare")
+	case w.comingDare() >= 0:
+		button = w.button("machine dare", "machine.next-dare")
+	}
+	button.Urges = true
+	return button
+}
+
+// rescue is zero unless a replay rests on one.
+func (w writer) rescue() subject.Rescue {
+	if !w.isOnPoint() {
+		return subject.Rescue{}
+	}
+	return w.comparison.rescue[w.lang]
 }
 
 func (w writer) addLine(b *machine.Board) {
 	account := w.account()
 	b.Line = account.Text
 	switch {
-	case w.explains:
+	case w.story != nil:
 		b.Why, b.Reasons = w.button("machine why", "machine.close"), w.reasons(account)
+		b.Because = account.because
 	case account.because != "" || account.cause != nil:
 		b.Why = w.button("machine why", "machine.why")
 	}
 }
 
 func stateOf(b *machine.Board) string {
-	sentences := slices.Clone(b.Reasons)
-	for i := range sentences {
-		sentences[i] = markup.Plain(sentences[i])
+	var sentences []string
+	if b.Title != "" {
+		sentences = append(sentences, markup.Plain(b.Title)+".")
+	}
+	for _, reason := range b.Explanation() {
+		sentences = append(sentences, markup.Plain(reason))
 	}
 	for _, card := range b.Cards {
 		if !card.Closed {
@@ -101,123 +146,9 @@ func stateOf(b *machine.Board) string {
 	return strings.Join(sentences, " ")
 }
 
-func (w writer) worldName(world int) string {
-	param := w.worlds[world].stop().Game.Worlds
-	if param == nil {
-		return w.say("machine.result")
-	}
-	label := w.worlds[world].home.Played.Rename(param.Labels[world].In(string(w.lang)))
-	return cmp.Or(label, param.Name+"="+param.Values[world])
-}
-
-func (w writer) cards() (cards []machine.Card) {
-	for i, s := range w.worlds {
-		card := machine.Card{Title: markup.Plain(w.worldName(i)), Closed: !w.isOpen(i)}
-		card.Harm, card.Price = s.stop().Game.Card(s.moment.World, s.moment.Timeline,
-			string(w.lang))
-		cards = append(cards, card)
-	}
-	for i := range cards {
-		card := &cards[i]
-		if card.Closed {
-			card.Press = w.invitation(i)
-			card.Press.Name = card.Title + ": " + card.Press.Label
-			continue
-		}
-		if missed := len(w.notes(i, replay.Missed, w.now)); missed > 0 {
-			card.Remark = w.say("machine.skipped", "n", missed)
-		} else if i != w.first && w.hasMoves() && w.now == w.end &&
-			endAlike(card, &cards[w.first]) && w.hasSameDamage(i) {
-			card.Remark = w.say("machine.same")
-			if card.Price != cards[w.first].Price {
-				card.Remark = w.say("machine.other-price")
-			}
-		}
-		said := slices.DeleteFunc([]string{card.Harm.Text, card.Price.Text, card.Remark},
-			func(text string) bool { return text == "" })
-		card.Press = invite.Move{Line: worldLine(i), Setting: card.Title, Chosen: i == w.shown,
-			Name: card.Title + ": " + markup.Plain(strings.Join(said, ", "))}
-	}
-	return cards
-}
-
-// endAlike reports whether two cards tell the same harm. A warning is no result yet, and a price
-// counts if it is a harm itself.
-func endAlike(card, other *machine.Card) bool {
-	isHarm := card.Price.Tone == subject.Bad || other.Price.Tone == subject.Bad
-	return card.Harm == other.Harm && card.Harm.Tone != subject.Warn &&
-		(!isHarm || card.Price == other.Price)
-}
-
-// hasSameDamage compares a world with the first one, also in what their cards do not tell.
-func (w writer) hasSameDamage(world int) bool {
-	own, first := w.worlds[world].moment.World, w.worlds[w.first].moment.World
-	return !slices.ContainsFunc(damage.Kinds[:], func(kind string) bool {
-		return damage.Total(own.Counters(), nil, kind) != damage.Total(first.Counters(), nil, kind)
-	})
-}
-
-// invitation is the button on the card of a world that the reader has not seen.
-func (w writer) invitation(world int) invite.Move {
-	if !w.hasMoves() {
-		return w.button(worldLine(world), "machine.try")
-	}
-	button := w.button(worldLine(world), "machine.replay")
-	button.Urges = slices.ContainsFunc(w.dares, func(d Dare) bool { return d.Won })
-	return button
-}
-
-func (w writer) timeBar() machine.Bar {
-	from, length := w.bar()
-	share := func(at api.Span) float32 { return float32(max(at-from, 0)) / float32(length) }
-	bar := machine.Bar{Now: share(w.now), End: share(w.end), Name: w.say("embed.timeline"),
-		Line: "machine share="}
-	known := w.end
-	if w.show != noShow { // it does not give its end away
-		known = w.now
-	}
-	missed := w.notes(w.shown, replay.Missed, w.end)
-	last := min(len(w.script.Until(w.now))+pinsMax/2, len(w.script.Until(known)))
-	for i := max(last-pinsMax, 0); i < last; i++ {
-		pin := w.pinOf(w.script[i])
-		pin.At = share(w.script[i].At)
-		pin.Missed = slices.ContainsFunc(missed, func(n replay.Note) bool { return n.Press == i })
-		bar.Pins = append(bar.Pins, pin)
-	}
-	harms := w.notes(w.shown, replay.Damaged, known)
-	for _, n := range harms[max(len(harms)-pinsMax, 0):] {
-		verb := markup.Plain(n.Result.In(string(w.lang)))
-		bar.Pins = append(bar.Pins, machine.Pin{At: share(n.At), Verb: verb, Harm: true})
-	}
-	return bar
-}
-
-// pinOf names a press: a broker by its number, and a message by its record's value.
-func (w writer) pinOf(p replay.Press) machine.Pin {
-	move := w.moveOf(p)
-	if move == nil {
-		verb, _, _ := strings.Cut(p.Object, " ")
-		return machine.Pin{Verb: verb}
-	}
-	pin := machine.Pin{Verb: markup.Plain(move.Title.In(string(w.lang)))}
-	if replay.IsOnMessage(move) && p.Object != replay.Next || move.On == subject.AnyRecord {
-		pin.Object = p.Object[strings.IndexByte(p.Object, '=')+1:]
-	}
-	if move.On == subject.AnyRecord && move.From != "" { // its title only says how to drag
-		pin.Verb = "→ offset"
-	}
-	for _, id := range cluster.Brokers(w.worlds[w.shown].moment.World) {
-		if id.String() == p.Object {
-			name := strings.Fields(w.say("stage.broker", "n", cluster.Number(id)))
-			pin.Object = name[len(name)-1]
-		}
-	}
-	return pin
-}
-
 func (w writer) report() bare.Game {
-	from, length := w.bar()
-	r := bare.Game{Second: int((w.now - from) / api.Second), Seconds: int(length / api.Second),
+	r := bare.Game{Second: int(w.scale.place(w.now) / api.Second),
+		Seconds: int(w.scale.length / api.Second),
 		HasNext: w.next() != nil, Time: i18n.Duration(w.lang, (w.now - w.now%api.Second).MS())}
 	past := w.script.Until(w.now)
 	if len(past) > 0 && w.now < past.End()+api.Second {
@@ -227,8 +158,8 @@ func (w writer) report() bare.Game {
 	case len(past) < len(w.script):
 		p := w.script[len(past)]
 		r.Coming, r.ComingIn = w.lineOf(p), (p.At - w.now).MS()
-	case w.show == bothWorlds && w.hasUnseenWorld():
-		r.Coming, r.ComingIn = worldLine(1-w.shown), (w.end - w.now).MS()
+	case w.show == showTour && w.hasUnseenWorld():
+		r.Coming, r.ComingIn = worldLine(1-w.shown), (w.showEnd() - w.now).MS()
 	}
 	return r
 }
@@ -250,9 +181,9 @@ func (g *scripted) Style(button *invite.Move, move *lesson.Move) {
 		button.Object, button.Name = "", button.Label
 		button.Chosen = g.awaits(move.ID)
 	}
-	if g.hasMoves() {
-		coming := g.script[len(g.script.Until(g.now)):]
-		button.Urges = len(coming) > 0 && coming[0].At-g.now <= api.Second &&
-			g.lineOf(coming[0]) == button.Line
-	}
+	coming := g.script[len(g.script.Until(g.now)):]
+	button.Urges = button.Urges && !g.hasMoves() && g.current == 0
+	button.Quiet = g.show != noShow || g.isOnPoint()
+	button.Pressed = len(coming) > 0 && coming[0].At-g.now <= leadIn && !g.isOnPoint() &&
+		g.lineOf(coming[0]) == button.Line
 }

@@ -14,6 +14,7 @@ import (
 // The sizes of a board, in points.
 const (
 	linkWidth, tickPitch      = 72, 22
+	actionWidth               = 84
 	lineRow, narrowLineRow    = 40, 60
 	leadingExtra              = 4
 	boardRadius, boardPadding = 10, 10
@@ -26,23 +27,25 @@ const (
 type Board struct {
 	// Alone is set in a figure. A lesson's page tells the dares and the line itself.
 	Alone bool
-	// Of the Dares, only the one that is Next has its text shown.
-	Dares      []Dare
-	Line       string
-	Solve, Why invite.Move
-	// Reasons lie over the picture, while "Why?" is open.
+	// Of the Dares, only the one that is Next has its text shown. A Title takes their place.
+	Dares       []Dare
+	Title, Line string
+	// Action stands beside the title, and Restore beside the bar.
+	Action, Why, Restore invite.Move
+	// While "Why?" is open, its Reasons lie over the picture in order, and Because after them.
 	Reasons []string
+	Because string
 	Bar     Bar
 	Cards   []Card
 }
 
 // Around returns the moves of the picture among the board's buttons, in the order of reading.
 func (b *Board) Around(moves invite.Moves) invite.Moves {
-	all := invite.Moves{b.Solve}
-	if len(b.Reasons) == 0 || !b.Alone {
-		all = append(all, moves...)
+	all := invite.Moves{}
+	if len(b.Explanation()) == 0 || !b.Alone {
+		all = append(invite.Moves{b.Action}, moves...)
 	}
-	all = append(all, b.Why)
+	all = append(all, b.Why, b.Restore)
 	for _, card := range b.Cards {
 		all = append(all, card.Press)
 	}
@@ -51,20 +54,33 @@ func (b *Board) Around(moves invite.Moves) invite.Moves {
 
 // DrawHead draws the dare at the top of an area, and returns the rest.
 func (b *Board) DrawHead(k ui.Kit, area draw.Box) draw.Box {
-	if !b.Alone || len(b.Dares) == 0 {
+	if !b.Alone || len(b.Dares) == 0 && len(b.Cards) == 1 {
 		return area
 	}
 	ticksWidth := float32(len(b.Dares) * tickPitch)
-	width := area.W - 2*margin - ticksWidth - invite.Gap - linkWidth
-	words, height := dareWords(k.T), float32(invite.Height)
+	width := area.W - 2*margin - ticksWidth - 2*invite.Gap - actionWidth
+	words, height := dareWords(k.T), float32(invite.Height+2*leadingExtra)
 	if area.W < inLineFrom {
 		words = words.Size(theme.Body)
 	}
 	for _, dare := range b.Dares {
 		height = max(height, textHeight(dare.Text, words, width))
 	}
-	row, rest := area.CutTop(height, invite.Gap)
-	link, row := row.Pad(margin, 0).CutRight(linkWidth, 0)
+	row, rest := area.CutTop(height, 0)
+	if len(b.Explanation()) > 0 { // it lies here
+		return rest
+	}
+	action, row := row.Pad(margin, 0).CutRight(actionWidth, invite.Gap)
+	if b.Title != "" {
+		note(k, "title", "", row, func() { writeFitted(k, row, b.Title, words) })
+	} else {
+		b.drawDares(k, row, words)
+	}
+	drawLink(k, &b.Action, action)
+	return rest
+}
+
+func (b *Board) drawDares(k ui.Kit, row draw.Box, words draw.Words) {
 	isLater := func(d Dare) bool { return !d.Next && !d.Done }
 	shown := slices.DeleteFunc(slices.Clone(b.Dares), isLater)
 	ticks, text := row.CutLeft(float32(len(shown)*tickPitch), invite.Gap)
@@ -81,8 +97,6 @@ func (b *Board) DrawHead(k ui.Kit, area draw.Box) draw.Box {
 			}
 		})
 	}
-	drawLink(k, &b.Solve, link)
-	return rest
 }
 
 // rows returns the heights of the line and the bar on a stage of a size.
@@ -101,7 +115,7 @@ func (b *Board) rows(stage draw.Pt) (line, bar float32) {
 // Height is the room that the board needs under the picture. It is the same at every moment.
 func (b *Board) Height(stage draw.Pt) float32 {
 	line, bar := b.rows(stage)
-	return line + bar + CardHeight(stage.X)
+	return line + bar + b.Cards[0].height(stage.X, len(b.Cards))
 }
 
 // Draw draws the line, the bar and the cards.
@@ -114,8 +128,13 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 		text.H -= leadingExtra // the play button is higher than the rail
 		note(k, "line", "", text, func() { writeFitted(k, text, b.Line, k.T.Words(theme.Lead)) })
 		drawLink(k, &b.Why, link)
-		b.drawReasons(k, draw.B(line.X, rowGap, line.W, line.Y-rowGap))
+		b.drawReasons(k, draw.B(line.X, leadingExtra, line.W, line.Y-leadingExtra))
 		_, bar = bar.CutLeft(playRoom, 0)
+	}
+	if barHeight > 0 && b.Restore.Line != "" {
+		var link draw.Box
+		link, bar = bar.CutRight(linkWidth, invite.Gap)
+		drawLink(k, &b.Restore, link)
 	}
 	if barHeight > 0 {
 		b.Bar.draw(k, bar)
@@ -124,45 +143,8 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 	for i := range b.Cards {
 		var place draw.Box
 		place, room = room.CutLeft(width, rowGap)
-		b.Cards[i].draw(k, place.Pad(0, 1))
+		b.Cards[i].draw(k, place.Pad(0, cardAir))
 	}
-}
-
-// drawReasons numbers the reasons on a sheet at the bottom of a room. The first ones give way.
-func (b *Board) drawReasons(k ui.Kit, room draw.Box) {
-	const numberWidth = 20
-	words, width := k.T.Words(theme.Body), room.W-2*boardPadding-numberWidth
-	height, first := float32(2*boardPadding-rowGap), len(b.Reasons)
-	for ; first > 0; first-- {
-		more := textHeight(b.Reasons[first-1], words, width) + rowGap
-		if height+more > room.H && first < len(b.Reasons) {
-			break
-		}
-		height += more
-	}
-	if first == len(b.Reasons) {
-		return
-	}
-	sheet, _ := room.CutBottom(min(height, room.H), 0)
-	k.Ops = slices.DeleteFunc(k.Ops, func(op draw.Op) bool { // or its edge would cut them in half
-		return op.Kind == draw.KindText && !op.Box().Meet(sheet).Empty()
-	})
-	note(k, "reasons", "", sheet, func() {
-		k.At(draw.Over, func() {
-			k.Rect(sheet, draw.Fill(k.T.Card).Edged(k.T.Flight.Edge, 2).Round(boardRadius))
-			rest := sheet.Inset(boardPadding)
-			for i, reason := range b.Reasons[first:] {
-				var row draw.Box
-				row, rest = rest.CutTop(min(textHeight(reason, words, width), rest.H), rowGap)
-				number, text := row.CutLeft(numberWidth, 0)
-				number.H = words.Px + leadingExtra
-				if len(b.Reasons) > 1 {
-					k.TextIn(number, strconv.Itoa(i+1), words.Bold().In(k.T.Flight.Edge))
-				}
-				writeFitted(k, text, reason, words)
-			}
-		})
-	})
 }
 
 func note(k ui.Kit, id, say string, b draw.Box, paint func()) {
@@ -170,14 +152,25 @@ func note(k ui.Kit, id, say string, b draw.Box, paint func()) {
 		func() { k.At(draw.Labels, paint) })
 }
 
-// drawLink draws a button that is only its label.
+// drawLink draws a button that is only its label, unless it urges. A long one takes two lines.
 func drawLink(k ui.Kit, m *invite.Move, b draw.Box) {
 	if m.Line == "" {
 		return
 	}
 	b = b.Pad(0, (b.H-invite.Height)/2)
 	words := k.T.Words(theme.Body).Bold().In(k.T.Flight.Edge).At(draw.Middle)
-	note(k, m.Line, "", b, func() { k.TextIn(b, m.Label, words) })
+	first, second, _ := strings.Cut(m.Label, " ")
+	switch upper, lower := b.CutTop(b.H/2, 0); {
+	case m.Urges:
+		m.Paint(k, b)
+	case words.Width(m.Label) <= b.W:
+		note(k, m.Line, "", b, func() { k.TextIn(b, m.Label, words) })
+	default:
+		note(k, m.Line, "", b, func() {
+			k.TextIn(upper, first, words.Size(theme.Tiny))
+			k.TextIn(lower, second, words.Size(theme.Tiny))
+		})
+	}
 	m.Target(k, b)
 }
 

@@ -13,13 +13,17 @@ import (
 const (
 	wideCard, narrowCard = 76, 88
 	titleRow, harmRow    = 18, 26
+	cardAir              = 1
 )
 
 // Card is the result of one world.
 type Card struct {
 	// Title and Remark are plain text.
 	Title, Remark string
-	Harm, Price   subject.Outcome
+	// Rows are the harms and then the price, each with its label as its Note. The one at Lead is
+	// drawn first, and large. One or two without labels are a headline and the line under it.
+	Rows []subject.Outcome
+	Lead int
 	// Closed hides the result behind the button of Press.
 	Closed bool
 	// Press shows the world. It is Chosen for the one on screen.
@@ -36,21 +40,28 @@ func CardHeight(stageWidth float32) float32 {
 
 func (c *Card) style(t *theme.Theme) draw.Style {
 	const dash, gap, chosenEdge = 4, 3, 2
-	fill := t.Card
-	switch {
-	case c.Closed:
-		return draw.Fill(fill).Edged(t.Mute, 1).Dashed(dash, gap)
-	case !c.Press.Chosen:
-		return draw.Fill(fill).Edged(t.Mute, 1)
-	case c.Harm.Tone == subject.Good:
-		fill = t.Live.Fill
-	case c.Harm.Tone == subject.Warn:
-		fill = t.Wait.Fill
-	case c.Harm.Tone == subject.Bad:
-		fill = t.Gone.Fill
+	const paleShare = 0.55
+	if c.Closed {
+		return draw.Fill(t.Card).Edged(t.Mute, 1).Dashed(dash, gap)
 	}
-	return draw.Fill(fill).Edged(t.Ink, chosenEdge)
+	tint := theme.Pair{Fill: t.Card, Edge: t.Mute}
+	switch tone := c.Tone(); {
+	case !c.Press.Chosen && !c.isTable():
+	case tone == subject.Good:
+		tint = t.Live
+	case tone == subject.Warn:
+		tint = t.Wait
+	case tone == subject.Bad:
+		tint = t.Gone
+	}
+	if c.Press.Chosen {
+		return draw.Fill(tint.Fill).Edged(t.Ink, chosenEdge)
+	}
+	return draw.Fill(t.Card.Mix(tint.Fill, paleShare)).Edged(tint.Edge, 1)
 }
+
+// Tone is that of its gravest row.
+func (c *Card) Tone() subject.Tone { return c.Rows[subject.Gravest(c.Rows)].Tone }
 
 func (c *Card) draw(k ui.Kit, b draw.Box) {
 	note(k, "card-"+c.Title, c.Press.Name, b, func() { c.Paint(k, b) })
@@ -67,17 +78,36 @@ func (c *Card) Paint(k ui.Kit, b draw.Box) {
 		c.Press.Paint(k, rest.Pad(spare/2, (rest.H-invite.Height)/2))
 		return
 	}
-	harm, price := rest.CutTop(harmRow, 0)
-	priceText, small := c.Price.Text, k.T.Words(theme.Tiny).At(draw.End)
-	if _, beside := title.CutLeft(width, invite.Gap); small.Width(c.Remark) <= beside.W {
-		k.TextIn(beside, c.Remark, small)
-	} else if c.Remark != "" {
-		priceText = c.Remark + " · " + priceText
+	_, beside := title.CutLeft(width, invite.Gap)
+	c.drawRemark(k, beside, b)
+	if c.isTable() {
+		c.drawTable(k, rest)
+		return
 	}
-	if priceText == "" {
-		harm = rest
+	headline, below := rest.CutTop(harmRow, 0)
+	var price string
+	if len(c.Rows) > 1 {
+		price = c.Rows[1].Labelled()
 	}
-	writeFitted(k, harm, c.Harm.Text,
-		k.T.Words(theme.Title).Bold().In(verdict.Ink(k.T, c.Harm.Tone)))
-	writeFitted(k, price, priceText, k.T.Words(theme.Body))
+	if price == "" {
+		headline = rest
+	}
+	writeFitted(k, headline, c.Rows[0].Text,
+		k.T.Words(theme.Title).Bold().In(verdict.Ink(k.T, c.Rows[0].Tone)))
+	writeFitted(k, below, price, k.T.Words(theme.Body))
+}
+
+// drawRemark puts it beside the title, or else on the card's upper edge.
+func (c *Card) drawRemark(k ui.Kit, beside, card draw.Box) {
+	const tabHeight = 14
+	words := k.T.Words(theme.Tiny)
+	width := words.Width(c.Remark)
+	if width <= beside.W || c.Remark == "" {
+		k.TextIn(beside, c.Remark, words.At(draw.End))
+		return
+	}
+	width = min(width+2*invite.Gap, card.W-boardRadius)
+	tab := draw.B(card.Right()-boardRadius-width, card.Y-tabHeight/2, width, tabHeight)
+	k.Rect(tab, draw.Fill(k.T.Card).Edged(k.T.Mute, 1).Round(tabHeight/2).MayCross())
+	k.TextIn(tab, c.Remark, words.At(draw.Middle))
 }

@@ -1,5 +1,7 @@
 package machine
 
+import "highwater/internal/base/subject"
+
 // Saved is the records that the other world harmed and this one has not, where a replay rests.
 type Saved struct {
 	// Label is the word on each one's badge.
@@ -7,8 +9,8 @@ type Saved struct {
 	Records []Record
 }
 
-// Record names a record of the machine's partition in any world, whatever its offset is there.
-type Record struct {
-	// Without a Value, it is the newest record of its Key, which may be a tombstone.
-	Key, Value string
-}
+// Record names one in any world.
+type Record = subject.RecordName
+
+// MarksRecords reports whether there is a panel with saved records. No note may distract from them.
+func (p *Panel) MarksRecords() bool { return p != nil && p.Saved.Records != nil }

@@ -13,8 +13,6 @@ import (
 )
 
 const (
-	// keepEvery is the time after which a course keeps its place, which bounds a rewind's work.
-	keepEvery = 15 * api.Second
 	// patience is how long a press waits for its message, which another world may send later.
 	patience = 10 * api.Second
 	// workMax bounds the work of a script's commands, and so the time that a link takes to open.
@@ -22,40 +20,24 @@ const (
 	bytesPerWork = 32
 )
 
-// NoteKind says what a course has noticed.
-type NoteKind int
-
-// The kinds of notes.
-const (
-	Met     NoteKind = iota // a dare, whose ID is the Name
-	Damaged                 // the card tells a new harm
-	Judged                  // the harm on the card has become Name
-	Missed                  // a press could not be made
-	Made                    // a press has acted
-)
-
-// Note is something that has happened in a course.
-type Note struct {
-	At   api.Span
-	Kind NoteKind
-	Name string
-	// Result is that of a dare, or the words of a harm.
-	Result lesson.Say
-	// Press is the index of one that was made or missed, and Err the reason.
-	Press int
-	Err   error
-}
-
 // place is how far a course has followed its script.
 type place struct {
 	at      api.Span
 	next    int   // the index of the next press
 	waiting []int // presses that are due, and neither made nor missed
-	made    int   // the number of presses
+	made    int   // the number of presses and sequels
 	movedAt int   // the step after which the latest one was made
 	step    int   // of the timeline, if the place is kept
 	notes   []Note
-	harm    string
+	harms   []subject.Harm
+	sequel  sequel
+}
+
+// sequel is the commands of a press that follow a pause. It has none if no move is under way.
+type sequel struct {
+	press    int
+	at       api.Span
+	commands []string
 }
 
 // Course is one world of a machine, which follows a script. It can show any moment so far.
@@ -81,9 +63,6 @@ func NewCourse(stop *lesson.Stop, tl *trace.Timeline, tick api.Span) *Course {
 	return c
 }
 
-// Notes are those up to the furthest moment, oldest first.
-func (c *Course) Notes() []Note { return c.notes }
-
 // Follow changes the script, and goes back to where the new one still agrees with the old.
 func (c *Course) Follow(s Script) {
 	shared := 0
@@ -105,7 +84,7 @@ func (c *Course) Follow(s Script) {
 type Moment struct {
 	World    *world.World
 	Timeline *trace.Timeline // which ends at it
-	Made     int             // the number of presses so far
+	Made     int             // the number of presses and sequels so far
 }
 
 // At returns the moment at a time, after the presses of that time.
@@ -139,6 +118,9 @@ func (c *Course) reach(end api.Span) error {
 		if c.next < len(c.script) {
 			until = min(until, c.script[c.next].At)
 		}
+		if len(c.sequel.commands) > 0 {
+			until = min(until, c.sequel.at)
+		}
 		if err := c.player.RunClock(until - c.at); err != nil {
 			return err
 		}
@@ -154,24 +136,16 @@ func (c *Course) reach(end api.Span) error {
 	return nil
 }
 
-// folded returns another player, in which the ticks since the last kept place are one step.
-func (c *Course) folded() *trace.Player {
-	tl := c.player.Timeline().FoldClock(c.player.Len(), 0)
-	if c.at%keepEvery == 0 {
-		tl = tl.WithBoundary(tl.Len())
-	}
-	return trace.NewPlayer(tl, tl.Len())
-}
-
-func (c *Course) keep() {
-	c.step = c.player.Len()
-	c.kept = append(c.kept, c.place)
-}
-
 func (c *Course) makeDuePresses() {
 	made := c.made
+	if len(c.sequel.commands) > 0 && c.sequel.at <= c.at {
+		c.giveSequel()
+	}
 	c.tryPresses(c.waiting)
 	for ; c.next < len(c.script) && c.script[c.next].At <= c.at; c.next++ {
+		for len(c.sequel.commands) > 0 { // one move is under way at a time
+			c.giveSequel()
+		}
 		c.tryPresses(append(slices.Clip(c.waiting), c.next))
 		c.tryPresses(c.waiting) // that press may have sent their message
 	}
@@ -184,7 +158,7 @@ func (c *Course) makeDuePresses() {
 func (c *Course) tryPresses(due []int) {
 	c.waiting = nil
 	for _, i := range due {
-		switch err := c.makePress(c.script[i]); {
+		switch err := c.makePress(i); {
 		case err == nil:
 			c.note(Note{Kind: Made, Press: i})
 			c.observe()
@@ -202,18 +176,39 @@ func (c *Course) mayWait(p Press) bool {
 		func(m lesson.Move) bool { return m.ID == p.Move && IsOnMessage(&m) })
 }
 
-// makePress gives all commands of a press, or none.
-func (c *Course) makePress(p Press) error {
-	if c.player.Work()+c.player.Sent()/bytesPerWork > workMax {
-		return trace.ErrClockLimit
-	}
-	commands, err := c.commandsOf(p)
+func (c *Course) makePress(press int) error {
+	commands, err := c.commandsOf(c.script[press])
 	if err != nil {
 		return err
 	}
+	return c.give(press, commands)
+}
+
+// giveSequel jumps over what is left of the pause before it.
+func (c *Course) giveSequel() {
+	due := c.sequel
+	c.sequel = sequel{}
+	if left := due.at - c.at; left > 0 {
+		due.commands = append([]string{"jump " + left.String()}, due.commands...)
+	}
+	if err := c.give(due.press, due.commands); err != nil {
+		c.note(Note{Kind: Missed, Press: due.press, Err: err})
+	}
+	c.observe()
+}
+
+// give performs all commands up to the first pause, or none. The rest become the sequel.
+func (c *Course) give(press int, commands []string) error {
+	if c.player.Work()+c.player.Sent()/bytesPerWork > workMax {
+		return trace.ErrClockLimit
+	}
 	player := c.folded()
 	before := player.Len()
-	for _, command := range commands {
+	for i, command := range commands {
+		if pause, notTime := api.ParseSpan(command); notTime == nil && i > 0 {
+			c.sequel = sequel{press: press, at: c.at + pause, commands: commands[i+1:]}
+			break
+		}
 		if err := player.Do(command, trace.StepsMax); err != nil {
 			return err
 		}
@@ -235,38 +230,4 @@ func (c *Course) commandsOf(p Press) ([]string, error) {
 		return nil, ErrNotOffered
 	}
 	return target.Move.CommandsIn(c.player.World(), target.Name)
-}
-
-func (c *Course) note(n Note) {
-	n.At = c.at
-	c.notes = append(c.notes, n)
-}
-
-// observe notes what the latest step has brought.
-func (c *Course) observe() {
-	w, tl := c.player.World(), c.player.Timeline()
-	if harm, _ := c.stop.Game.Card(w, tl, "en"); harm.Text != c.harm {
-		c.harm = harm.Text
-		c.note(Note{Kind: Judged, Name: harm.Text})
-		if harm.Tone == subject.Bad {
-			russian, _ := c.stop.Game.Card(w, tl, "ru")
-			c.note(Note{Kind: Damaged, Result: lesson.Say{RU: russian.Text, EN: harm.Text}})
-		}
-	}
-	for i := range c.stop.Tasks {
-		dare := &c.stop.Tasks[i]
-		if c.made > 0 && c.Met(dare.ID) == nil && dare.Holds(w, tl, c.movedAt, tl.Len()) {
-			c.note(Note{Kind: Met, Name: dare.ID, Result: dare.Result(tl, tl.Len())})
-		}
-	}
-}
-
-// Met returns the note of a dare, or nil if the course has not met it.
-func (c *Course) Met(dare string) *Note {
-	for i := range c.notes {
-		if n := &c.notes[i]; n.Kind == Met && n.Name == dare {
-			return n
-		}
-	}
-	return nil
 }

@@ -82,16 +82,16 @@ func (s *Strip) drawCard(k ui.Kit, b draw.Box, position int, title string) {
 	cards, tick := s.Slider.Cards, s.Ticks[position]
 	isShown := tick.Value == s.Slider.Handle.Value
 	card := machine.Card{Title: title, Closed: !isShown || s.Slider.Urges,
-		Price: subject.Outcome{Text: cards.Shown}}
+		Rows: []subject.Outcome{{}, {Text: cards.Shown}}}
 	card.Press = invite.Move{Line: pressLine(position), Label: cards.Try, Chosen: !card.Closed,
 		Urges: s.Slider.Urges || !s.Slider.Ahead}
 	card.Paint(k, b.Inset(0.5)) // so that its edge is covered too
 
 	card.Closed, card.Press.Chosen = false, isShown
-	card.Harm = cards.Results[position]
-	card.Price.Text = card.Harm.Note
-	if k.T.Words(theme.Body).Bold().Width(card.Harm.Text)+titleMargins > b.W {
-		card.Price.Text = "" // the result needs its row
+	result := cards.Results[position]
+	card.Rows = []subject.Outcome{{Text: result.Text, Tone: result.Tone}, {Text: result.Note}}
+	if k.T.Words(theme.Body).Bold().Width(result.Text)+titleMargins > b.W {
+		card.Rows[1].Text = "" // the result needs its row
 	}
 	s.finding(k, tick.At, b, func() { k.At(draw.Over, func() { card.Paint(k, b) }) })
 }

@@ -92,17 +92,22 @@ func (f *flow) drawSweep(l *shownLog, bar logview.Bar, box draw.Box) bool {
 	return true
 }
 
-// drawMTRO draws the leader's limit for tombstones through all replicas, and names it under them.
+// drawMTRO draws the agreed limit for tombstones through all replicas, and names it under them.
 func (f *flow) drawMTRO() {
 	row, leader := f.Row(rowLimit), f.leading(f.partitions[0])
+	for _, l := range f.logs { // the limit outlasts an election
+		if leader == nil && cluster.Up(f.World, l.id) {
+			leader = l
+		}
+	}
 	if row.Empty() || leader == nil {
 		return
 	}
-	agreed := cluster.ReplicaOf(f.World, leader.id, leader.tp.Topic, leader.tp.Partition).Agreed
-	if agreed == nil {
+	replica := cluster.ReplicaOf(f.World, leader.id, leader.tp.Topic, leader.tp.Partition)
+	if replica == nil || replica.Agreed == nil {
 		return
 	}
-	limit := int64(max(agreed.MTRO, 0))
+	limit := f.World.Cleanup(leader.id, leader.tp).HighestMTRO
 	marker := logview.Marker{ID: "MTRO", Names: "mtro", Tint: f.T.State,
 		Label: f.in.Say("flow.mtro", "n", limit)}
 	holdsLimit := func(l *shownLog) bool {
@@ -112,7 +117,7 @@ func (f *flow) drawMTRO() {
 	if !slices.ContainsFunc(f.logs, holdsLimit) {
 		marker.Label = f.in.Say("flow.mtro-stale", "n", limit)
 	}
-	if agreed.MTRO < 0 {
+	if limit == 0 && replica.Agreed.MTRO < 0 {
 		marker.Label, marker.Hollow = f.in.Say("replicas.no-limit", "name", "MTRO"), true
 	}
 	for _, c := range leader.window.Cols {

@@ -39,6 +39,8 @@ type Move struct {
 	Choice string
 	// Urges is set for a move that the picture waits for, or suggests as the first.
 	Urges bool
+	// Quiet is set while a replay has the controls, and Pressed when that is about to make the move.
+	Quiet, Pressed bool
 	// ButtonOnly leaves a click on its object to select that, as on a lesson's page.
 	ButtonOnly bool
 	// Term is what prose calls its button, and UrgingTerm is added while it urges.
@@ -156,8 +158,12 @@ func (m *Move) Paint(k ui.Kit, b draw.Box) {
 	tint := cmp.Or(m.Tint, theme.Pair{Fill: t.Card, Edge: t.Ink})
 	style, words := tint.Style(1.5, Height/2), labelWords(t).In(tint.Edge)
 	switch {
+	case m.Pressed:
+		style, words = draw.Fill(t.Line).Edged(t.Mute, 1).Round(Height/2), words.In(t.Ink)
 	case m.Chosen:
 		style, words = draw.Fill(t.Wood).Round(settingRadius), words.In(t.Pale)
+	case m.Quiet:
+		style, words = draw.Fill(t.Card).Edged(t.Line, 1).Round(Height/2), words.In(t.Mute)
 	case m.Setting != "":
 		style = draw.Fill(t.Card).Edged(t.Wood, 1.5).Round(settingRadius)
 	case m.Urges && m.Key == "":

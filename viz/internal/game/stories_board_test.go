@@ -20,16 +20,21 @@ func (r *reader) board() string {
 		clock = "runs"
 	}
 	fmt.Fprintln(&out, clock, "at", r.head.Run.Clocked(r.head.Told()))
+	row("title", b.Title)
 	for _, dare := range b.Dares {
-		if dare.Next {
+		if dare.Next && b.Title == "" {
 			row("dare", dare.Say)
 		}
 	}
 	row("line", b.Line)
-	for _, reason := range b.Reasons {
+	for _, reason := range b.Explanation() {
 		row("why", reason)
 	}
-	row("pins", pinTexts(b.Bar.Pins)...)
+	row("moves", pinTexts(b.Bar.Moves)...)
+	row("pins", pinTexts(b.Bar.Results)...)
+	if saved := r.view().Panel.Saved; saved.Records != nil {
+		row("marked", fmt.Sprint(saved.Records))
+	}
 	for _, card := range b.Cards {
 		if card.Press.Chosen {
 			row("card >", card.Press.Name)
@@ -37,16 +42,20 @@ func (r *reader) board() string {
 			row("card", card.Press.Name)
 		}
 	}
-	row("button", b.Solve.Label)
+	row("button", b.Action.Label)
+	row("button", b.Restore.Label)
 	return out.String()
 }
 
 // pinTexts has each pin's place on the bar.
 func pinTexts(pins []machine.Pin) (texts []string) {
 	for _, pin := range pins {
-		text := fmt.Sprintf("%.0f%% %s", 100*pin.At, pin.Label())
+		text := strings.TrimSpace(fmt.Sprintf("%.0f%% %s", 100*pin.At, pin.Label()))
+		if pin.Tone != "" {
+			text += " [" + string(pin.Tone) + "]"
+		}
 		if pin.Missed {
-			text += " (missed)"
+			text += " [not here]"
 		}
 		texts = append(texts, text)
 	}

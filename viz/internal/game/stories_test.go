@@ -25,7 +25,8 @@ import (
 //	link               opens the keys below, or else the machine's own link, in a new game
 //
 // A reader's actions are separated by "; ": a move such as "off b1", a time to watch, "rest" to
-// watch until the clock waits, "resume", "begin", or the command "machine".
+// watch until the clock waits, "resume", "begin", or the command "machine". In a lesson, a dot
+// stands for an empty line.
 func TestStories(t *testing.T) {
 	texts, err := i18n.Parse(assets.Texts)
 	require.NoError(t, err)
@@ -50,7 +51,7 @@ type reader struct {
 func (r *reader) run(d *datadriven.TestData) string {
 	switch d.Cmd {
 	case "open":
-		r.open(d.CmdArgs[0].Key, d.Input, d.HasArg("still"))
+		r.open(d.CmdArgs[0].Key, strings.ReplaceAll(d.Input, "\n.\n", "\n\n"), d.HasArg("still"))
 		return ""
 	case "play":
 		return r.play(d.Input) + r.board()
@@ -153,7 +154,7 @@ func (r *reader) press(p replay.Press) error {
 func (r *reader) watch(span api.Span) {
 	const tickSeconds = float32(player.TickLength) / float32(api.Second)
 	for ; span > 0 && r.head.Playing; span -= player.TickLength {
-		_, err := r.head.Advance(tickSeconds, i18n.EN)
+		_, err := r.head.Advance(tickSeconds*r.machine.Pace(), i18n.EN)
 		require.NoError(r.t, err)
 		require.NoError(r.t, r.machine.Follow())
 	}

@@ -1,0 +1,102 @@
+package lesson
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/core/trace"
+	"highwater/core/world"
+	"highwater/internal/base/subject"
+)
+
+// cardRowsMax is how many outcomes a machine's card may have.
+const cardRowsMax = 5
+
+// Rows returns those of the card of w, the world at the end of a timeline. The Note of each is its
+// label.
+func (g *Game) Rows(w *world.World, tl *trace.Timeline, lang string) (rows []subject.Outcome) {
+	history := timelinePrefix{tl, tl.Len()}
+	for i := range g.rows {
+		rows = append(rows, g.rows[i].of("", w, history, lang))
+	}
+	return rows
+}
+
+// Card returns the gravest harm and the price among the Rows, each with its label in its text.
+func (g *Game) Card(w *world.World, tl *trace.Timeline, lang string) (harm, price subject.Outcome) {
+	rows := g.Rows(w, tl, lang)
+	if last := len(rows) - 1; last > 0 {
+		rows, price = rows[:last], rows[last]
+	}
+	if len(rows) > 0 {
+		harm = rows[subject.Gravest(rows)]
+	}
+	harm.Text = harm.Labelled()
+	price.Text = price.Labelled()
+	return harm, price
+}
+
+// labelRow gives the note of a row's first block to those that have none.
+func (o *outcome) labelRow() {
+	for i := range o.cases {
+		o.cases[i].note = cmp.Or(o.cases[i].note, o.cases[0].note)
+	}
+}
+
+// Harms measures each of the Rows, whatever its words are.
+func (g *Game) Harms(w *world.World, tl *trace.Timeline) []subject.Harm {
+	history := timelinePrefix{tl, tl.Len()}
+	harms := make([]subject.Harm, len(g.rows))
+	for i, row := range g.rows {
+		for _, c := range slices.Backward(row.cases) {
+			if allHold(c.conditions, w, history, row.since) {
+				harms[i] = c.harm(w, history)
+				break
+			}
+		}
+	}
+	return harms
+}
+
+// harm measures a bad case by the fact of its first condition, or else as 1.
+func (c *outcomeCase) harm(w *world.World, history timelinePrefix) subject.Harm {
+	harm := subject.Harm{Tone: c.tone}
+	if c.tone != subject.Bad {
+		return harm
+	}
+	harm.Count = 1
+	if len(c.conditions) == 0 {
+		return harm
+	}
+	fact := c.conditions[0].subject
+	// An event or an invariant is no fact.
+	if v, err := find(w, history, fact); err == nil && !v.time && v.n > 0 {
+		harm.Fact, harm.Count = fact, v.n
+	}
+	return harm
+}
+
+// countedRecords lists what a fact counts, as far as that is known. A key stands for its newest
+// record.
+func countedRecords(w *world.World, fact string) (records []subject.RecordName) {
+	v, err := find(w, nil, fact)
+	if err != nil {
+		return nil // there is no such fact, or it is one of a history
+	}
+	for _, r := range v.keys {
+		records = append(records, subject.RecordName{Key: r.Key})
+	}
+	who, kind, _ := strings.Cut(fact, ".")
+	for _, d := range w.Damage() {
+		if who != "total" && who != "sites" || string(d.Kind) != kind {
+			continue
+		}
+		for _, r := range d.Records {
+			if named := (subject.RecordName{Key: r.Key, Value: r.Value}); !slices.Contains(records, named) {
+				records = append(records, named)
+			}
+		}
+	}
+	return records
+}

@@ -1,0 +1,97 @@
+package lesson
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/core/internal/audit"
+	"highwater/core/record"
+	"highwater/core/trace"
+	"highwater/core/world"
+	"highwater/internal/base/subject"
+)
+
+// savedRecords stands for them in the text of a case with saves=.
+const savedRecords = "@"
+
+// takeRescues moves the cases with saves= out of the account.
+func (g *Game) takeRescues(rowNames []string) error {
+	var lines []outcomeCase
+	for _, c := range g.account.cases {
+		switch {
+		case c.saves == "":
+			lines = append(lines, c)
+		case g.Worlds == nil || !slices.Contains(rowNames, c.saves):
+			return fmt.Errorf("outcome %s: saves=%s needs worlds=, and a row of that name in card=",
+				g.account.name, c.saves)
+		default:
+			g.rescues = append(g.rescues, c)
+		}
+	}
+	g.account.cases = lines
+	return nil
+}
+
+// Rescue tells how w, the world at the end of a timeline, has avoided a harm that a row counts by a
+// fact in another world. It has no text while no case with saves= holds. A case with a note also
+// waits until consumers can read the saved records.
+func (g *Game) Rescue(row int, fact string, harmed, w *world.World, tl *trace.Timeline,
+	lang string) subject.Rescue {
+	alsoHarmed := countedRecords(w, fact)
+	saved := slices.DeleteFunc(countedRecords(harmed, fact),
+		func(r subject.RecordName) bool { return slices.Contains(alsoHarmed, r) })
+	areThere := len(saved) > 0 && areReadable(w, saved)
+	possible := outcome{since: g.account.since}
+	for _, c := range g.rescues {
+		lacksNames := len(saved) == 0 && strings.Contains(c.text.In(lang), savedRecords)
+		if c.saves == g.rows[row].name && (c.note == Say{} || areThere) && !lacksNames {
+			possible.cases = append(possible.cases, c)
+		}
+	}
+	history := timelinePrefix{tl, tl.Len()}
+	told, c := possible.withCase("", w, history, lang)
+	rescue := subject.Rescue{Badge: told.Note}
+	rescue.IsAwaited = told.Text == "" && slices.ContainsFunc(g.rescues,
+		func(c outcomeCase) bool { return c.saves == g.rows[row].name })
+	rescue.Text = strings.ReplaceAll(told.Text, savedRecords, recordNames(saved))
+	// It stays empty if the reader has removed what one of its facts is about.
+	rescue.Because, _ = facts(w, history, c.because.In(lang), lang)
+	if rescue.Badge != "" {
+		rescue.Records, rescue.Names = saved, recordNames(saved)
+	}
+	return rescue
+}
+
+func recordNames(records []subject.RecordName) string {
+	var names []string
+	for _, r := range records {
+		if r.Value == "" {
+			names = append(names, r.Key)
+		} else {
+			names = append(names, r.Value)
+		}
+	}
+	return valuesFact(names).words("")
+}
+
+// areReadable reports whether the leaders of the site that takes the writes serve some records.
+func areReadable(w *world.World, records []subject.RecordName) bool {
+	missing := slices.Clone(records)
+	find := func(r *record.Record) bool {
+		found := audit.Describe(r, 0)
+		missing = slices.DeleteFunc(missing, func(m subject.RecordName) bool {
+			return m.Key == found.Key && (m.Value == "" || m.Value == found.Value)
+		})
+		return len(missing) > 0
+	}
+	site := &w.Clusters[max(w.WritingSite(), 0)]
+	for t, topic := range site.Image().Topics {
+		for p := range topic.Parts {
+			if leader := site.LeaderReplica(int32(t), int32(p)); leader != nil && !topic.Internal() {
+				world.Poll(leader.Log, true, leader.Log.LogStart, find)
+			}
+		}
+	}
+	return len(missing) == 0
+}
