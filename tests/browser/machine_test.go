@@ -135,17 +135,14 @@ func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 	}
 }
 
-func TestASolutionStandsInUntilTheSimulatorArrives(t *testing.T) {
+func TestAFirstPressStartsTheReadersOwnGame(t *testing.T) {
 	p := openPost(t, setup{before: savingData}, "lesson: machine-acks")
-	p.partBox(moveButton("fast on=b2"))
-	p.partBox(".demo")
+	p.await("the recording's end", figureRests+` && /moves=\w+&/.test(`+machineLink+`)`)
 	p.assertNoSimulator()
 
-	p = openPost(t, setup{}, "lesson: machine-acks")
-	p.awaitSimulator()
-	p.await("a machine without moves", `/moves=[3-9]s\d*m?s?&/.test(`+machineLink+`)`)
 	p.pressPart(moveButton("slow on=b3"))
 	p.partBox(".share")
+	assert.Regexp(t, `moves=[\dms]+_slow~b3_[\dms]+&`, eval[string](p, machineLink))
 	p.pressPart(".play")
 	p.assertStands("after a pause")
 	assert.Empty(t, eval[[]string](p, failures))

@@ -252,7 +252,6 @@ export class Bare extends View {
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !!status?.endless || this.#isMachine,
       takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves: status?.offer?.moves ?? [],
-      isDemo: this.#engine instanceof Recorded && !!machine?.game?.tour,
       game: machine?.game, timeBar, tour: tour ? this.#addressOf(tour) : "",
       parameter: status?.control, typed: element.hasAttribute("typed"),
       refusal: this.exercise instanceof Task ? "" : this.#refusal,

@@ -23,7 +23,6 @@ import { ValueControl } from "./value.js";
  * @property {number} position in stops
  * @property {string} title of the last stop reached
  * @property {string | null} line null if the figure has no such row
- * @property {boolean} isDemo a machine's moves are those of its recording
  * @property {boolean} lineIsPast
  * @property {string} lineCue the key of the words before it, or empty
  * @property {boolean} hasMovesAhead which the picture does not offer yet
@@ -54,7 +53,6 @@ export class Controls {
   #ahead = create("button", { type: "button", className: "ahead" });
   #play = create("button", { type: "button", className: "play" });
   #takeBack = create("button", { type: "button", className: "back" });
-  #demo = create("span", { className: "demo" });
   #share = create("button", { type: "button", className: "share" });
   /** The key of its text. */ #shareKey = "share";
   #row = create("div", { className: "row" });
@@ -86,7 +84,7 @@ export class Controls {
     }
     const row = this.#row;
     row.part.add("row");
-    row.append(this.#play, this.timeline.element, this.#demo, this.#share, this.#takeBack, this.#menu.element);
+    row.append(this.#play, this.timeline.element, this.#share, this.#takeBack, this.#menu.element);
     keepKeysFromSlides(row);
     keepKeysFromSlides(this.#timeBar);
     this.element.append(this.#line, this.value.row, row, this.#refusal, this.#announced);
@@ -107,8 +105,6 @@ export class Controls {
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#showShare(state);
-    this.#demo.hidden = !state.isDemo;
-    setText(this.#demo, word(state.language, "demo"));
     this.#showTakeBack(state);
     this.#showLoading(state);
     this.moves.show(failed ? [] : state.moves);

@@ -46,6 +46,15 @@ const [restLeast, turnMost, reportTime] = [0.7, 0.1, 0.1];
 /** A download that failed may succeed later. */
 class DownloadError extends Error {}
 
+/**
+ * Earlier releases recorded a machine's solution too. Such a take ends before its first move.
+ * @param {Take} take
+ */
+function dropSolution({ moments, stops }) {
+  const moved = moments.findIndex(({ offer }) => offer?.machine?.game?.tour);
+  if (moved > 0) stops[stops.length - 1].frame = moments[moved - 1].frame;
+}
+
 export class Recorded {
   #shapes = new Shapes((colour) => `var(${colourVariable(colour)})`);
   svg = this.#shapes.svg;
@@ -99,6 +108,7 @@ export class Recorded {
     const { resume, covers } = this.options;
     const [first] = await Promise.all([this.#load(""), loadFonts()]);
     if (this.#closed || !covers(first.attributes ?? {})) return;
+    dropSolution(first);
     this.#control = first.control;
     const positions = first.control?.positions ?? [];
     const at = positions.findIndex((p) => resume?.choice ? p.line === resume.choice : !p.file);

@@ -220,7 +220,7 @@ export class Rules {
 
   get #hasCards() { return !!this.status?.offer?.machine?.game; }
 
-  /** The end of a machine's recording is no pause, and its moves are not the reader's. */
+  /** The end of a machine's recording is no pause. An untouched game starts afresh. */
   simulatorArrived() {
     this.played &&= this.#touched;
     if (this.#hasCards && !this.#touched) this.status = null;

@@ -17,8 +17,7 @@ import (
 // LengthMax limits the motion of a figure, over all values of its control.
 const LengthMax = 10 * time.Minute
 
-// machineLength is for how long a recorded machine runs untouched. The simulator usually arrives
-// within that time, before the solution is given away.
+// machineLength is for how long a recorded machine runs.
 const machineLength = 6 * time.Second
 
 // momentEvery is how many frames pass between two looks at a moving figure's report.
@@ -145,7 +144,7 @@ func newTake(report bare.Report) *Take {
 		Title: markup.Plain(report.Title), Still: report.Still, Colours: map[string]Colour{}}
 }
 
-// machineTake lets a machine run, and then plays the solution of its first dare, if it has one.
+// machineTake lets a machine run untouched. A move would give its dare away.
 func (r *recorder) machineTake() (*Take, error) {
 	s, t := r.session, newTake(r.session.FigureReport())
 	if err := s.Do("play"); err != nil {
@@ -153,23 +152,16 @@ func (r *recorder) machineTake() (*Take, error) {
 	}
 	encoder := vector.Encoder{WithNames: true}
 	frames := int(machineLength.Seconds()) * FrameRate
-	game := s.FigureReport().Offer.Machine.Game
-	solves := game != nil && game.HasNext
 	for frame := 0; ; frame++ {
 		if err := r.addFrame(t, &encoder); err != nil {
 			return nil, err
 		}
-		isLast := s.Idle() || !solves && frame == frames
+		isLast := s.Idle() || frame == frames
 		if frame%momentEvery == 0 || isLast {
 			t.addMoment(s.FigureReport())
 		}
 		if isLast {
 			break
-		}
-		if solves && frame == frames {
-			if err := s.Do("machine next"); err != nil {
-				return nil, err
-			}
 		}
 		r.tick()
 	}

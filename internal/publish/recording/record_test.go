@@ -181,3 +181,12 @@ func TestARecordingEndsAtItsLimit(t *testing.T) {
 	full := recorder{frames: int(LengthMax.Seconds()) * FrameRate}
 	require.ErrorContains(t, full.addFrame(new(Take), new(vector.Encoder)), "more than 10 minutes")
 }
+
+func TestAMachinesRecordingMakesNoMove(t *testing.T) {
+	scripts, first := record(t, "machine-acks", "")
+	take := parse(t, scripts[first])
+	require.Greater(t, len(take.Frames), FrameRate)
+	for _, moment := range take.Moments {
+		require.Empty(t, moment.Offer.Machine.Game.Tour, moment.Frame)
+	}
+}
