@@ -71,7 +71,7 @@ export class Controls {
   constructor(actions) {
     this.timeline = new Slider(actions.scrub, actions.step);
     this.moves = new Moves(actions.move, actions.picture);
-    this.overlay.append(this.#ahead, this.moves.element, this.#timeBar);
+    this.overlay.append(this.#ahead, this.moves.element, this.#timeBar, this.moves.later.element);
     this.value = new ValueControl(actions, this.overlay);
     this.#loading.append(this.#loadingText, this.#progress);
     this.overlay.append(this.#loading);
@@ -107,7 +107,7 @@ export class Controls {
     this.#showShare(state);
     this.#showTakeBack(state);
     this.#showLoading(state);
-    this.moves.show(failed ? [] : state.moves);
+    this.moves.show(failed ? [] : state.moves, state.timeBar);
     this.value.show(failed ? undefined : state.parameter, state);
     this.#showAhead(state);
     const typing = { key: "type-value", choose: () => this.value.startTyping() };

@@ -19,6 +19,27 @@ function holdsMiddleOf([left, top, width, height], inner) {
   return x >= left && x <= left + width && y >= top && y <= top + height;
 }
 
+/**
+ * Sorts from top to bottom, and each row from left to right.
+ * @template {{box: Box}} T
+ * @param {T[]} targets
+ */
+function inReadingOrder(targets) {
+  /** @type {T[][]} */ const rows = [];
+  for (const target of [...targets].sort((a, b) => a.box[1] - b.box[1])) {
+    const row = rows.at(-1);
+    if (row && !isBelow(target.box, row[0].box)) row.push(target);
+    else rows.push([target]);
+  }
+  return rows.flatMap((row) => row.sort((a, b) => a.box[0] - b.box[0]));
+}
+
+/**
+ * @param {Box} box
+ * @param {Box} other
+ */
+const isBelow = (box, [, top, , height]) => box[1] > top + height / 2;
+
 /** Elements that outlive the reports, so that a press or the focus stays with a moving object. */
 class Targets {
   element = create("div");
@@ -38,18 +59,27 @@ class Targets {
     for (const key of [...this.#shown.keys()]) {
       if (!wanted.has(key)) this.#withdraw(key, wanted);
     }
-    /** @type {HTMLElement | null} */ let previous = null;
     for (const [key, { move, box }] of wanted) {
       const node = this.#shown.get(key)?.node ?? create(this.tag);
-      if (!node.isConnected) this.element.insertBefore(node, previous?.nextSibling ?? null);
+      if (!node.isConnected) this.element.append(node);
       this.#shown.set(key, { move, box, node });
-      previous = node;
       moveTo(node, box);
       node.onclick = () => this.press(move);
       if (this.tag !== "button") continue;
       setAttributes(node, { type: "button", value: move.line, "aria-label": move.name,
         "aria-disabled": null, "aria-pressed": move.setting ? String(!!move.chosen) : null });
     }
+    if (this.tag === "button") this.#order();
+  }
+
+  /** Keeps the order of Tab. A button that is moved would lose its focus or its press. */
+  #order() {
+    const nodes = inReadingOrder([...this.#shown.values()]).map(({ node }) => node);
+    const isInOrder = nodes.every((node, i) => node === this.element.children[i]);
+    if (isInOrder || nodes.some((node) => node.matches(":active"))) return;
+    const fixed = Math.max(nodes.findIndex((node) => node.matches(":focus")), 0);
+    nodes[fixed].before(...nodes.slice(0, fixed));
+    nodes[fixed].after(...nodes.slice(fixed + 1));
   }
 
   /**
@@ -87,20 +117,29 @@ export class Moves {
     this.margins.element.className = "margins";
     this.objects = new Targets("span", press);
     this.buttons = new Targets("button", press);
+    /** The buttons under a machine's time bar, which Tab reaches after that. */
+    this.later = new Targets("button", press);
+    this.later.element.className = "moves";
     this.grips = new Grips(press, picture);
     this.element.append(this.margins.element, this.objects.element, this.grips.element,
       this.buttons.element);
     keepKeysFromSlides(this.element);
+    keepKeysFromSlides(this.later.element);
   }
 
-  /** @param {Move[]} moves */
-  show(moves) {
+  /**
+   * @param {Move[]} moves
+   * @param {Box} [timeBar]
+   */
+  show(moves, timeBar) {
     this.objects.show(new Map(moves.flatMap((move) =>
       move.targets.slice(0, -1).map((box, i) => [`${move.line} ${i}`, { move, box }]))));
     const buttons = new Map(moves.map((move) =>
       [move.line, { move, box: move.targets[move.targets.length - 1] }]));
     this.margins.show(buttons);
-    this.buttons.show(buttons);
+    const later = new Map([...buttons].filter(([, { box }]) => timeBar && isBelow(box, timeBar)));
+    this.buttons.show(new Map([...buttons].filter(([line]) => !later.has(line))));
+    this.later.show(later);
     this.grips.show(moves);
   }
 }
