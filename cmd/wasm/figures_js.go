@@ -7,16 +7,14 @@ import (
 	"syscall/js"
 	"time"
 
-	"highwater/assets"
 	"highwater/viz/app"
 )
 
 // figures are the sessions of a page's bare figures, which share one worker. Each function takes a
 // session's number first. web/js/picture-worker.js calls them.
 type figures struct {
-	lessons []app.Source
-	open    map[int]*liveFigure
-	lastID  int
+	open   map[int]*liveFigure
+	lastID int
 }
 
 type liveFigure struct {
@@ -25,9 +23,9 @@ type liveFigure struct {
 }
 
 // serveFigures never returns.
-func serveFigures(host js.Value, lessons []app.Source) {
+func serveFigures(host js.Value) {
 	paceCollector()
-	f := &figures{lessons: lessons, open: map[int]*liveFigure{}}
+	f := &figures{open: map[int]*liveFigure{}}
 	of := func(do func(*liveFigure, []js.Value) any) js.Func {
 		return js.FuncOf(func(_ js.Value, args []js.Value) any {
 			return do(f.open[args[0].Int()], args[1:])
@@ -54,7 +52,8 @@ func (f *figures) add(_ js.Value, args []js.Value) any {
 }
 
 func (f *figures) openSession(ask js.Value) (*app.Session, error) {
-	session, err := app.New(app.Options{Lessons: f.lessons, Texts: assets.Texts, Chrome: app.Canvas,
+	session, err := app.New(app.Options{Lessons: lessons(ask.Get("lessons")),
+		Texts: ask.Get("texts").String(), Chrome: app.Canvas,
 		Start: ask.Get("lesson").String(), DeferParsing: true, Lang: ask.Get("lang").String(),
 		Theme: "auto", Motion: "auto", SystemReduced: ask.Get("reduced").Bool()})
 	if err != nil {

@@ -45,7 +45,7 @@ func newSession(ask js.Value) (*app.Session, error) {
 func run(host js.Value) error {
 	ask := host.Call("options")
 	if ask.Get("figures").Truthy() {
-		serveFigures(host, lessons(ask.Get("lessons")))
+		serveFigures(host)
 	}
 	restoreGC := postponeGC()
 	session, err := newSession(ask)

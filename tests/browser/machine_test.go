@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -98,10 +99,16 @@ func machineButton(command string) string {
 	return fmt.Sprintf(`.moves [value="machine %s"]:not([aria-disabled])`, command)
 }
 
+// stepsBackOfTab lists the controls over a picture that lie wholly above the one before them.
+const stepsBackOfTab = `[...part("f", ".overlay").querySelectorAll("button, [role=slider]")]
+	.filter((e) => e.checkVisibility())
+	.filter((e, i, all) => e.getBoundingClientRect().bottom < all[i - 1]?.getBoundingClientRect().top)
+	.map((e) => e.ariaLabel)`
+
 func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 	const slider = `part("f", ".time .slider")`
-	for name, s := range map[string]setup{"laptop": {w: 1440, h: 900},
-		"phone": {w: 390, h: 844, touch: true}} {
+	for _, s := range []setup{{w: 390, h: 844, touch: true}, {w: 1440, h: 900}} {
+		name := fmt.Sprint(s.w)
 		t.Run(name, func(t *testing.T) {
 			s.before, s.media = fakeClipboard, reducedMotion()
 			p := openPost(t, s, "lesson: machine-acks")
@@ -111,10 +118,13 @@ func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 			p.pressPart(machineButton("why"))
 			p.await("the causes, told", announcedText+`.includes("broker.session.timeout.ms")`)
 			p.look(name + "-why")
+			p.press(kb.Escape)
+			p.awaitState(`^acks=1: 2`)
 			p.pressPart(machineButton("world=2"))
 			p.awaitState(`^acks=1: 2.*acks=all: `)
 			p.axe("both worlds")
 			p.look(name + "-both-worlds")
+			assert.Empty(t, eval[[]string](p, stepsBackOfTab))
 
 			p.pressPart(".time .slider")
 			p.await("the middle", slider+`.ariaValueNow < 12`)
@@ -129,10 +139,54 @@ func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 			assert.Empty(t, eval[[]string](p, "shifts"))
 
 			p.visit(eval[string](p, `window.copied`))
-			p.await("both cards", loaded+` && highwater.last.link.includes("world=2")`)
+			p.await("both cards", machineLink+`.includes("world=2")`)
 			p.look(name + "-shared")
 		})
 	}
+}
+
+func TestASharedLinkOpensItsOwnMachineOrSaysWhyNot(t *testing.T) {
+	const block = "```highwater\nlesson: machine-acks\n%s\n```\n\n"
+	p, _ := openProse(t, setup{w: 390, h: 844, before: savingData + fakeClipboard,
+		media: reducedMotion()}, fmt.Sprintf(block+"%s\n\n"+block, "id: f", tall,
+		"id: second\nrename: shop=Till"))
+	const turnToSecond = `f.id = "first"; second.id = "f";`
+	p.do(turnToSecond + "f.scrollIntoView()")
+	p.pressPart(moveButton("slow on=b3"))
+	p.pressPart(".share")
+	p.await("the link", "window.copied")
+	link := eval[string](p, "copied")
+	assert.Contains(t, link, eval[string](p, "location.href")+"#machine=machine-acks~2&")
+
+	p.visit(link)
+	p.do(turnToSecond)
+	p.await("the game", `f.view.inView && heard.at(-1).link.includes("slow~b3")`)
+	p.awaitInPicture("Till")
+	assert.Empty(t, eval[[]string](p, failures))
+
+	for _, damaged := range []struct{ link, figure, cause string }{
+		{link: strings.Replace(link, "slow~", "slov~", 1), figure: "f", cause: "slov"},
+		{link: link[:strings.Index(link, "slow~")], figure: "f", cause: "incomplete"},
+		{link: strings.Replace(link, "acks~2", "gone", 1), figure: "first", cause: "machine-gone"},
+	} {
+		p.do(fmt.Sprintf("location.href = %q", damaged.link))
+		p.awaitError(damaged.figure, damaged.cause)
+		assert.Contains(t, eval[string](p, fmt.Sprintf(`part(%q, ".refusal").innerText`,
+			damaged.figure)), damaged.cause)
+		p.look("damaged-" + damaged.cause)
+	}
+
+	p.open("en/machine-acks/#at=free&moves=1500ms_slow~b2_1s_slow~b3_5500ms_off~b1_12s&tour=on")
+	p.await("a released link's game", `highwater.last.link.includes("off~b1")`)
+}
+
+func TestACommandReachesALessonAndALanguageThatTheFigureDidNotFetch(t *testing.T) {
+	p := openFigureWith(t, setup{media: reducedMotion()}, "replication", "[machine]")
+	p.awaitSimulator()
+	p.do(`f.say({ do: "lang ru" }); f.say({ do: "lesson machine-retries" })`)
+	p.await("the other lesson", `lastMoment("f").lesson === "machine-retries"`)
+	assert.Regexp(t, "[а-я]",
+		eval[string](p, fmt.Sprintf(`part("f", %q).ariaLabel`, machineButton("solve"))))
 }
 
 func TestAFirstPressStartsTheReadersOwnGame(t *testing.T) {

@@ -2,15 +2,16 @@
 // it has one that fits, and otherwise the simulator. One that has stopped keeps its last picture.
 import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
-import { savesData } from "./connection.js";
 import { Controls } from "./controls.js";
 import { exerciseOf, isQuestionInView, Task } from "./exercise.js";
 import { colourProbes, layOut, lookOf } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
 import { fragmentOf, keysOf, lessonFragment } from "./place.js";
+import { reader } from "./reader.js";
 import { Recorded } from "./recorded.js";
 import { Rules } from "./rules.js";
-import { refresh } from "./schedule.js";
+import { refresh, views } from "./schedule.js";
+import { linkWithGame, sharedAddress } from "./shared-game.js";
 import { Simulated } from "./simulated.js";
 import { Simulator } from "./simulator.js";
 import { Standby } from "./standby.js";
@@ -32,6 +33,7 @@ export class Bare extends View {
   #announcer = new Announcer((text) => this.controls.announce(text));
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
   /** It has asked for the takes of its presses. */ #prefetched = false;
+  /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
   /** The heading that it stands under. */ #heading = "";
   /** @type {(() => void)[]} what the reader asked before the engine was ready */ #pending = [];
   /** The size and colours that the engine was last given, and those of the picture. */
@@ -174,33 +176,43 @@ export class Bare extends View {
     layOut(this, look.height || this.#status?.height || 0,
       { layers: [this.live, this.controls.overlay], under: this.controls.element });
     this.#showControls();
-    if (this.ready) this.#fetchAhead();
     const seen = this.visible && this.share > 0 && !document.hidden;
+    if (this.#recording && !this.failure) this.#fetchAhead(seen);
     if (this.ready) this.#rules.follow({ seen, inView: this.inView });
   }
 
   /**
    * Fetches what the reader's hand will need. A press plays another take at once. A machine's
    * recording only stands in for the simulator, and a handle uses that if the page has it.
+   * @param {boolean} seen
    */
-  #fetchAhead() {
-    if (!(this.#engine instanceof Recorded)) return;
+  #fetchAhead(seen) {
     const control = this.#status?.control;
-    if (this.share > 0 && !this.#prefetched && (control?.byMoves || control?.handle?.form)) {
+    if (this.ready && seen && !this.#prefetched && (control?.byMoves || control?.handle?.form)) {
       this.#prefetched = true;
       this.prepare();
     }
-    const isWanted = this.#isMachine || this.element.closest("[data-highwater-preload]");
-    if (isWanted && !this.#preloaded && !savesData(window)) {
-      this.#preloaded = true;
-      this.#simulator.keep();
-    }
-    const needed = this.#isMachine || this.#hasMoreValues && this.share > 0;
+    if (!this.#preloaded) this.#preload(seen);
+    const needed = this.#isMachine ? this.visible : this.ready && seen && this.#hasMoreValues;
     if (needed && Simulator.running(this.site)) this.#standby.start();
-    if (this.#isMachine && this.#standby.ready) {
+    if (this.#isMachine && this.running && this.#standby.ready) {
       this.#rules.simulatorArrived();
       this.#leaveRecording();
     }
+  }
+
+  #preload(/** @type {boolean} */ seen) {
+    const preloads = !!this.element.closest("[data-highwater-preload]");
+    const awaitsRecording = [...views.values()].some((view) =>
+      view instanceof Bare && view.near && view.visible && !view.ready && !view.failure && view.#recording);
+    this.#preloaded = this.#rules.fetchesSimulator(reader, { seen, preloads, awaitsRecording });
+    if (this.#preloaded) this.#simulator.keep(this.#needs);
+  }
+
+  /** Its lesson and language, if it is known to need no others. A route has several lessons. */
+  get #needs() {
+    if (!this.still.folder || this.#commanded || this.keys.has("route")) return undefined;
+    return { lesson: this.file ? "" : this.keys.get("lesson") ?? "", language: this.language };
   }
 
   /** The line under the picture for a stop, or null if the figure has no lines. */
@@ -252,7 +264,7 @@ export class Bare extends View {
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !!status?.endless || this.#isMachine,
       takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves: status?.offer?.moves ?? [],
-      game: machine?.game, timeBar, tour: tour ? this.#addressOf(tour) : "",
+      game: machine?.game, timeBar, tour: tour ? sharedAddress(element, tour) || this.#addressOf(tour) : "",
       parameter: status?.control, typed: element.hasAttribute("typed"),
       refusal: this.exercise instanceof Task ? "" : this.#refusal,
       loaded: this.#pending.length && this.#edited && this.#loaded < 1 ? this.#loaded : null });
@@ -305,11 +317,38 @@ export class Bare extends View {
 
   go(/** @type {string} */ stop) { this.#rules.go(stop, () => this.refuse(stop)); }
 
+  escape() { return this.#rules.escape(); }
+
+  /** @param {string} keys of a game that somebody has shared */
+  playGame(keys) {
+    this.far = false; // it has been scrolled to, which the observers report a frame later
+    this.#askSimulator();
+    this.#rules.act(async () => {
+      const engine = this.#engine;
+      if (!(engine instanceof Simulated)) return;
+      const before = this.#status?.link ?? "";
+      const refusal = await engine.attempt([], linkWithGame(before, keys));
+      if (!refusal) return;
+      await engine.attempt([], before); // a part of the game would tell another story
+      this.refuseGame(refusal);
+    });
+  }
+
+  /** @param {string} cause */
+  refuseGame(cause) {
+    this.#refusal = word(this.language, "no-game", { cause });
+    this.#showControls();
+    this.controls.element.scrollIntoView({ block: "nearest", behavior: "instant" });
+    this.warn(this.#refusal);
+  }
+
   /** @param {Message} message */
   say(message) {
     if (message.lang) this.element.setAttribute("lang", message.lang);
     if (message.theme) this.element.setAttribute("theme", message.theme);
     if (message.do) {
+      if (this.#needs) this.stop();
+      this.#commanded = true;
       this.#leaveRecording();
       this.#rules.act(() => this.#engine instanceof Simulated && this.#engine.run(message.do));
     }
@@ -318,7 +357,7 @@ export class Bare extends View {
 
   #leaveRecording() {
     this.#edited = true;
-    if (!(this.#engine instanceof Recorded)) return;
+    if (this.#engine instanceof Simulated) return;
     if (this.#standby.ready) this.#loaded = 1;
     const engine = this.#standby.take();
     this.stop();
@@ -372,7 +411,7 @@ export class Bare extends View {
     keys.set("lang", this.language);
     keys.set("theme", look.theme);
     return new Simulated(listener, { simulator: this.#simulator, look, resume, link: fragmentOf(keys),
-      file: this.#lessonFile(), reduced: reducedMotion.matches });
+      file: this.#lessonFile(), needs: this.#needs, reduced: reducedMotion.matches });
   }
 
   /** The site fetches a file from its own origin, and the page any other. */

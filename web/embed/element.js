@@ -6,7 +6,9 @@ import { setAttributes, tagName } from "./basics.js";
 import { keyAttributes, keysOf } from "./place.js";
 import { listenToFrames, Player } from "./player.js";
 import { followReader, listenToProse } from "./prose.js";
+import { listenToReader } from "./reader.js";
 import { enrol, refresh, views, withdraw } from "./schedule.js";
+import { followSharedGame } from "./shared-game.js";
 import { litStyle, styles } from "./styles.js";
 import { listenToTerms, prepareTerms } from "./terms.js";
 import { watchMutations, watchPage } from "./theme.js";
@@ -84,20 +86,32 @@ export class Figure extends HTMLElement {
   }
 }
 
+/** Not every browser gives a pressed button the focus, so the key counts anywhere in the page. */
+function closeOnEscape(/** @type {KeyboardEvent} */ event) {
+  if (event.key !== "Escape") return;
+  const closed = [...views.values()].some((view) => view instanceof Bare && view.share > 0 && view.escape());
+  if (closed) event.stopPropagation(); // a slide deck has its own use for it
+}
+
 function define() {
   if (customElements.get(tagName)) return; // every snippet includes this script
   listenToAsides();
   listenToFrames();
   listenToProse();
+  listenToReader();
   listenToTerms();
   watchPage(() => {
     refresh();
     followReader();
     prepareTerms();
+    followSharedGame();
   });
   customElements.define(tagName, Figure);
   prepareTerms();
   followReader();
+  followSharedGame();
+  addEventListener("hashchange", followSharedGame);
+  document.documentElement.addEventListener("keydown", closeOnEscape);
   addEventListener("beforeprint", () => views.forEach((view) => view.beforePrint()));
   // A hidden page gets no animation frames, so refresh would come too late.
   document.addEventListener("visibilitychange", () => views.forEach((view) => view.update()));

@@ -19,7 +19,7 @@
  * @typedef {{id: string, title: string, beat?: number, waits?: boolean}} Stop
  * @typedef {{line: string, name: string, targets: Box[], grip?: Box, choice?: string,
  *   setting?: boolean, chosen?: boolean}} Move
- * @typedef {{second: number, seconds: number, time: string, tour?: string}} Game
+ * @typedef {{second: number, seconds: number, time: string, tour?: string, escape?: string}} Game
  * @typedef {{line: string, state: string, game?: Game}} Machine
  * @typedef {{moves?: Move[], machine?: Machine, picture?: string, timeBar?: Box}} Offer
  *

@@ -29,7 +29,7 @@ export const isCustom = (/** @type {URLSearchParams} */ keys) =>
   [...keys.keys()].some((key) => /^(j$|moves$|world$|compare$|cure$|rename$|set\.)/.test(key));
 
 // The keys that mean nothing to the lesson's own page.
-const figureKeys = ["ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"];
+export const figureKeys = ["ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"];
 
 /**
  * The fragment that opens a bare figure's moment on its lesson's page.

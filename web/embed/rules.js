@@ -218,6 +218,18 @@ export class Rules {
     this.#interrupted = true;
   }
 
+  /**
+   * Whether the simulator is fetched before the reader asks for it. A slow link needs that most.
+   * @param {{savesData: boolean, hasActed: boolean}} reader
+   * @param {{seen: boolean, preloads: boolean, awaitsRecording: boolean}} page whether it shows this
+   *   figure, wants the simulator for scenes too, and waits for the recording of any figure
+   */
+  fetchesSimulator({ savesData, hasActed }, { seen, preloads, awaitsRecording }) {
+    if (savesData) return false;
+    const { isMachine } = this.#traits;
+    return isMachine && seen || (isMachine || preloads) && hasActed && !awaitsRecording;
+  }
+
   get #hasCards() { return !!this.status?.offer?.machine?.game; }
 
   /** The end of a machine's recording is no pause. An untouched game starts afresh. */
@@ -304,6 +316,13 @@ export class Rules {
       this.choice = move.choice ?? this.choice;
       this.#engine?.move(move);
     });
+  }
+
+  /** Closes what lies over the picture, and tells whether anything did. */
+  escape() {
+    const line = this.status?.offer?.machine?.game?.escape;
+    if (line) this.simulate([line]);
+    return !!line;
   }
 
   takeBack() {

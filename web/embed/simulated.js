@@ -11,6 +11,7 @@ import { hex } from "./theme.js";
  * @property {import("./simulator.js").Simulator} simulator
  * @property {string} link
  * @property {Promise<{src?: string, blob?: Blob}>} file
+ * @property {import("../js/figure-content.js").Needs} [needs]
  * @property {Look} look
  * @property {import("./engine.js").Resume | null} resume
  * @property {boolean} reduced motion
@@ -48,7 +49,7 @@ export class Simulated {
    * @param {import("./engine.js").Listener} listener
    * @param {SimulatedOptions} options
    */
-  constructor(listener, { simulator, link, file, look, resume, reduced }) {
+  constructor(listener, { simulator, link, file, needs, look, resume, reduced }) {
     const { port1, port2 } = new MessageChannel();
     this.listener = listener;
     this.simulator = simulator;
@@ -56,7 +57,7 @@ export class Simulated {
     port1.onmessage = ({ data }) => this.#hear(data);
     simulator.join(this, port2, file).catch((error) => this.fail(error.message));
     loadFonts();
-    this.#post({ open: { link, reduced } });
+    this.#post({ open: { link, reduced }, needs });
     this.takeOver(listener, look, resume);
   }
 
@@ -109,10 +110,11 @@ export class Simulated {
   /**
    * Runs commands of the reader, whose mistakes are no error of the page.
    * @param {string[]} lines
+   * @param {string} [link] is opened first
    * @returns {Promise<string>} why one was refused, or nothing
    */
-  attempt(lines) {
-    this.#post({ lines, attempt: true });
+  attempt(lines, link) {
+    this.#post({ link, lines, attempt: true });
     return new Promise((resolve) => { this.#attempts.set(this.#serial, resolve); });
   }
 

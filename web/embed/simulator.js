@@ -12,7 +12,7 @@ export class Simulator {
   /** @type {Set<{fail: (text: string) => void}>} */ #users = new Set();
   #timer = 0;
   #greeted = false;
-  #kept = false;
+  /** @type {MessagePort | null} asks for downloads, which follow one another */ #ahead = null;
   #greeting;
 
   /**
@@ -30,13 +30,15 @@ export class Simulator {
   /**
    * Starts the download, and keeps the simulator for as long as the page is open. A failure is told
    * to the figure that needs it.
+   * @param {import("../js/figure-content.js").Needs} [needs]
    */
-  keep() {
-    if (this.#kept) return;
-    this.#kept = true;
-    const { port1, port2 } = new MessageChannel();
-    this.join({ fail: () => {} }, port2, Promise.resolve({}));
-    port1.postMessage({ load: true });
+  keep(needs) {
+    if (!this.#ahead) {
+      const { port1, port2 } = new MessageChannel();
+      this.#ahead = port1;
+      this.join({ fail: () => {} }, port2, Promise.resolve({}));
+    }
+    this.#ahead.postMessage({ load: true, needs });
   }
 
   /**

@@ -121,7 +121,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .menu div > * { display: block; box-sizing: border-box; width: 100%; padding: 0 12px; border-radius: 8px;
   color: inherit; line-height: 40px; text-align: left; text-decoration: none; white-space: nowrap; }
 .menu div > :hover { background: #fff2; }
-.refusal { margin: 0; text-align: right; }
+.refusal { margin: 0; overflow-wrap: anywhere; text-align: right; }
 .loading { position: absolute; inset: 8px 0 auto; pointer-events: none;
   display: grid; gap: 6px; width: fit-content;
   margin: 0 auto; padding: 10px 16px; border-radius: 12px; background: #2e2619; color: #fbf7ec;

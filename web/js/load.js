@@ -20,8 +20,8 @@ export async function checkWebAssembly() {
 }
 
 // load resolves when the program is ready to run. Progress is told in bytes.
-export async function load(url, loader, size, progress) {
-  const [response, loaderError] = await Promise.all([get(url, "application/wasm"),
+export async function load(url, loader, size, progress, priority = "auto") {
+  const [response, loaderError] = await Promise.all([get(url, "application/wasm", priority),
     import(loader).then(() => "", String)]);
   if (typeof Go !== "function") throw new Failure("loader", loaderError);
   const go = new Go();
@@ -62,10 +62,10 @@ export async function loadFonts(urls) {
   ])));
 }
 
-async function get(url, type) {
+async function get(url, type, priority) {
   let response;
   try {
-    response = await fetch(url, { credentials: "omit" });
+    response = await fetch(url, { credentials: "omit", priority });
     if (response.ok && /\.gz($|\?)/.test(url)) response = await gunzip(response, type);
   } catch (e) {
     throw new Failure(navigator.onLine === false ? "offline" : "network", String(e));
@@ -77,8 +77,8 @@ async function get(url, type) {
   return response;
 }
 
-// The response itself goes to the compiler untouched: a wrapped one would lose the browser's cache
-// of compiled code. What has arrived is counted on a clone.
+// What has arrived is counted on a clone, because a wrapped response loses the browser's cache of
+// compiled code. A .gz file is wrapped already, so only a host that compresses gets that cache.
 async function instantiate(response, go, size, progress) {
   const streams = WebAssembly.instantiateStreaming &&
     response.headers.get("Content-Type")?.split(";")[0].trim() === "application/wasm";

@@ -1,10 +1,13 @@
 // Runs the simulator for all bare figures of a page, away from the page's thread. Each figure has a
 // port and a session. This is the host that cmd/wasm/figures_js.go calls.
-import { checkWebAssembly, Failure, load, loadFonts, loadLessons } from "./load.js";
+import { contentFor } from "./figure-content.js";
+import { checkWebAssembly, Failure, load, loadFonts } from "./load.js";
 import { words } from "./words.js";
 
 /**
- * @typedef {{program: string, size: number, loader: string, lessons: string, fonts: string[]}} Downloads
+ * @typedef {{program: string, size: number, loader: string, lessons: string, fonts: string[],
+ *   texts: Record<string, string>}} Downloads
+ * @typedef {import("./figure-content.js").Needs} Needs
  * @typedef {import("./file-drop.js").LessonFile | null} LessonFile
  * @typedef {import("../embed/engine.js").Report} Report
  * @typedef {import("../embed/engine.js").Stop} Stop
@@ -12,10 +15,11 @@ import { words } from "./words.js";
  * @typedef {object} Request what a figure sends; web/embed/simulated.js
  * @property {boolean} [load] it has no figure, and only starts the download
  * @property {{link: string, reduced: boolean}} [open] comes first
+ * @property {Needs} [needs] of either
  * @property {{width: number, height: number}} [size] a height of 0 follows the content
  * @property {string} [link] to a state that it had, which is opened before the lines
  * @property {string[]} [lines] commands
- * @property {boolean} [attempt] they are the reader's, who is told how they went
+ * @property {boolean} [attempt] they and the link are the reader's, who is told how they went
  * @property {boolean} [close]
  * @property {number} serial
  */
@@ -45,15 +49,16 @@ function tellProgress(got, size) {
 
 /**
  * @param {Downloads} downloads
+ * @param {Needs} [needs] of the first figure
  * @returns {Promise<Program>}
  */
-async function start(downloads) {
-  await checkWebAssembly();
-  const [{ go, instance }, { lessons, texts, kept }, fonts] = await Promise.all([
-    load(downloads.program, downloads.loader, downloads.size, tellProgress),
-    loadLessons(downloads.lessons), loadFonts(downloads.fonts)]);
+async function start(downloads, needs) {
+  const [{ go, instance }, { texts, kept }, fonts] = await Promise.all([
+    load(downloads.program, downloads.loader, downloads.size, tellProgress, "low"), // behind the recordings
+    contentFor(downloads, needs), loadFonts(downloads.fonts)]);
+  postMessage("arrived");
   return new Promise((connect, reject) => {
-    const host = { options: () => ({ figures: true, lessons }), texts: () => texts, connect,
+    const host = { options: () => ({ figures: true }), texts: () => texts, connect,
       kept: () => kept, font: (/** @type {string} */ name) => fonts.get(name) };
     Object.assign(globalThis, { highwater: { host } });
     go.run(instance).finally(() => {
@@ -65,13 +70,18 @@ async function start(downloads) {
   });
 }
 
-/** @param {Downloads} downloads */
-function program(downloads) {
-  started ??= start(downloads).catch((error) => {
+/**
+ * Waits for the program, and for a figure's content.
+ * @param {Downloads} downloads
+ * @param {Needs} [needs]
+ */
+async function prepare(downloads, needs) {
+  await checkWebAssembly();
+  started ??= start(downloads, needs).catch((error) => {
     started = null; // the next figure tries the download again
     throw error;
   });
-  return started;
+  return Promise.all([started, contentFor(downloads, needs)]);
 }
 
 function wake() {
@@ -114,13 +124,13 @@ class Session {
   }
 
   /** @param {Request} request */
-  async #serve({ load, open, size, link, lines = [], attempt, close, serial }) {
-    if (load) await program(this.downloads);
-    if (open) await this.#open(open.link, open.reduced);
+  async #serve({ load, open, needs, size, link, lines = [], attempt, close, serial }) {
+    if (load) await prepare(this.downloads, needs);
+    if (open) await this.#open(open.link, open.reduced, needs);
     if (!sessions.has(this)) return;
     if (close) return this.#close(true);
     let refusal = link ? this.#program.resume(this.#id, link) : "";
-    if (refusal) this.port.postMessage({ type: "error", text: refusal });
+    if (refusal && !attempt) this.port.postMessage({ type: "error", text: refusal });
     for (const line of lines) {
       refusal = this.#program.say(this.#id, line);
       if (refusal && attempt) break;
@@ -139,13 +149,16 @@ class Session {
    * The link is the author's, so any mistake in it is fatal.
    * @param {string} link
    * @param {boolean} reduced
+   * @param {Needs} [needs]
    */
-  async #open(link, reduced) {
+  async #open(link, reduced, needs) {
     const keys = new URLSearchParams(link.slice(1));
     this.#language = keys.get("lang") ?? "en";
     waiting.add(this.port);
-    this.#program = await program(this.downloads).finally(() => waiting.delete(this.port));
-    const { id, error } = this.#program.open({ link, reduced, lang: this.#language,
+    const [program, { lessons, texts }] =
+      await prepare(this.downloads, needs).finally(() => waiting.delete(this.port));
+    this.#program = program;
+    const { id, error } = program.open({ link, reduced, lessons, texts, lang: this.#language,
       lesson: keys.get("lesson") ?? "", file: this.file });
     if (error) throw new Error(error);
     this.#id = id;

@@ -12,9 +12,11 @@ const tell = (message) => window.parent.postMessage({ highwater: 1, ...message }
 const worker = new Worker(site.worker, { type: "module" });
 worker.onerror = (/** @type {ErrorEvent} */ { message }) =>
   tell({ type: "error", text: message || `${absolute(site.worker)}: cannot start` });
+worker.onmessage = () => tell({ type: "arrived" }); // for web/js/keep-page.js
 
 const downloads = downloadSuffix(site.program).then((suffix) => ({
   program: absolute(site.program + suffix), lessons: absolute(site.lessons + suffix),
+  texts: { en: absolute(site.textsEn), ru: absolute(site.textsRu) },
   size: Number(site.size), loader: absolute(site.loader), fonts: site.fonts.split(" ").map(absolute),
 }));
 

@@ -81,7 +81,7 @@ func (s site) dropUnusedAssets() {
 	unused := map[string]bool{}
 	var queue []*file
 	for name, f := range s {
-		if f.forever && path.Ext(name) != ".lesson" { // only the packed lessons name a kept file
+		if f.forever && !strings.Contains(name, ".lesson") { // only packed files name a lesson
 			unused[name] = true
 		} else {
 			queue = append(queue, f)

@@ -51,8 +51,11 @@ func (s site) addCompiled(src sources, name string) string {
 func (s site) addDownloads(src sources, a *hashed) (err error) {
 	files := modules{}
 	maps.Copy(files, src.modules)
-	content := map[string]any{"lessons": src.lessons, "texts": playerTexts(src.texts),
-		"kept": s.addKeptLessons(src)}
+	kept := s.addKeptLessons(src)
+	if err := s.addFigureContent(src, kept, a); err != nil {
+		return err
+	}
+	content := map[string]any{"lessons": src.lessons, "texts": playerTexts(src.texts), "kept": kept}
 	if files[lessonsFile], err = json.Marshal(content); err != nil {
 		return err
 	}

@@ -78,6 +78,8 @@ type Game struct {
 	Time    string `json:"time"`
 	// Tour is the link that plays the reader's moves, if there are any.
 	Tour string `json:"tour,omitempty"`
+	// Escape is the command that closes what lies over the picture, while something does.
+	Escape string `json:"escape,omitempty"`
 	// HasNext is set while "machine next" has something to show.
 	HasNext bool `json:"-"`
 	// Coming is the line of the button that a replay presses next, in ComingIn milliseconds.

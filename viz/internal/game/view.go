@@ -44,6 +44,9 @@ func (g *scripted) View(texts *i18n.Texts, lang i18n.Lang) *View {
 	if g.hasMoves() {
 		v.Share = new(g.linkWith(g.tourKeys))
 	}
+	if g.story != nil {
+		v.Report.Escape = board.Why.Line
+	}
 	g.view = v
 	return v
 }

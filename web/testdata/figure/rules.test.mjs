@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { choiceLines, playLines, positionLine, slideLines } from "../../embed/commands.js";
-import { savesData } from "../../embed/connection.js";
 import { Rules } from "../../embed/rules.js";
 
 const beatsPerStop = 10;
@@ -12,25 +11,15 @@ const ignore = () => {};
 /** Reads words such as "at=b playing". */
 const wordsOf = (text) => Object.fromEntries(text.split(" ").map((word) => [...word.split("="), true]));
 
-function reportOf(traits, { at = "a", n = "2", beyond, playing, choices }) {
+function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, why }) {
   const ids = [...traits.still || traits.machine ? "a" : "abcde"];
   return {
     stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id) })),
     stop: at, position: ids.indexOf(at) + (beyond ? 0.5 : 0), playing, endless: traits.machine,
     control: { choice: `set n=${n}`, at: n - 1, byMoves: traits["by-moves"],
       handle: { form: traits.form, preview: traits.preview, awaited: traits.awaited, places: [0, 0.5, 1] } },
-    offer: { moves: choices ? [{ choice: "set n=3" }] : [], machine: traits.cards && { game: {} } },
-  };
-}
-
-function browserOf({ network, got, "save-data": saveData }) {
-  const entries = (got?.split(",") ?? []).map((download) => {
-    const [kilobytes, responseStart, responseEnd] = download.split(/[@-]/).map(Number);
-    return { transferSize: 1000 * kilobytes, responseStart, responseEnd };
-  });
-  return {
-    navigator: network || saveData ? { connection: { saveData, effectiveType: network } } : {},
-    performance: { getEntriesByType: (type) => type === "resource" ? entries : [] },
+    offer: { moves: choices ? [{ choice: "set n=3" }] : [],
+      machine: traits.cards && { game: { escape: why && "machine why" } } },
   };
 }
 
@@ -93,7 +82,9 @@ const actionsOf = (rules, run) => ({
   scrub: (share) => rules.scrub(Number(share)),
   go: (stop) => rules.go(stop, ignore),
   button: () => rules.takeBackKey === null || run(rules.takeBackKey || "disabled"),
-  preload: (_, report) => savesData(browserOf(report)) || run("fetch"),
+  escape: () => rules.escape(),
+  preload: (_, { "save-data": savesData, acted, seen, chapter, recording }) => rules.fetchesSimulator(
+    { savesData, hasActed: acted }, { seen, preloads: chapter, awaitsRecording: recording }) && run("fetch"),
 });
 
 const table = readFileSync(new URL("rules.txt", import.meta.url), "utf8");
