@@ -10,25 +10,82 @@ const root = new URL("./", self.location).href;
 const query = new URLSearchParams(self.location.search);
 
 self.addEventListener("install", (e) => e.waitUntil(install()));
-self.addEventListener("activate", (e) => e.waitUntil(deleteOldBuilds()));
+self.addEventListener("activate", (e) => e.waitUntil(deleteOldBuilds().then(() => self.clients.claim())));
 self.addEventListener("fetch", (e) => {
   const { request } = e;
   if (request.method !== "GET" || !request.url.startsWith(root)) return;
-  if (request.url.startsWith(`${root}a/`)) e.respondWith(asset(e));
+  if (isHashed(pathOf(request.url))) e.respondWith(asset(e));
   else if (request.mode === "navigate") e.respondWith(page(e));
   else if (ownPath.test(pathOf(request.url))) e.respondWith(pagePart(request));
 });
-self.addEventListener("message", (e) => e.waitUntil(Promise.allSettled(e.data.keep.map(keep))));
+self.addEventListener("message", (e) => e.waitUntil(keepRead(e.data)));
 
 const pathOf = (url) => url.slice(root.length).replace(/(index\.html)?([?#].*)?$/, "");
-const ownPath = /^((a|en|ru|figures)\/.*|embed\.js|figure(\.css|-fonts\.js)|picture\.html|)$/;
+const ownPath = /^((a|en|ru|figures)\/.*|embed\.js|figure(\.css|-fonts\.js)|)$/;
+const isHashed = (path) => /^(a|figures)\//.test(path);
+const simulatorFrame = "picture.html";
 
-// keep stores a page that has been read, or something that it has loaded.
-async function keep(url) {
-  if (!url.startsWith(root) || !ownPath.test(pathOf(url))) return;
-  const [cache, response] = await Promise.all([caches.open(prefix + version), fetch(url, { cache: "force-cache" })]);
-  const isPage = /(\/|\.html)$/.test(url) && response.ok && !response.redirected;
-  if (isPage || isAsset(response)) await cache.put(root + pathOf(url), response);
+/** So many files are fetched at once, which leaves room for the scene that the reader comes to. */
+const lanes = 3;
+
+/**
+ * Keeps what a page has loaded, and all of a chapter; see web/js/keep-page.js.
+ * @param {{keep: string[], chapter?: string}} request
+ */
+async function keepRead({ keep: urls, chapter = "" }) {
+  const paths = urls.filter((url) => url.startsWith(root)).map(pathOf).filter((path) => ownPath.test(path));
+  await Promise.allSettled(paths.map(keep));
+  if (site.chapters.includes(pathOf(chapter))) await keepChapter(pathOf(chapter), true);
+}
+
+/** @param {string} path */
+async function keep(path) {
+  const cache = await caches.open(prefix + version);
+  if (isHashed(path) && await cache.match(root + path)) return;
+  await cache.put(root + path, await (isHashed(path) ? download(path) : downloadLatest(path)));
+}
+
+/** @param {string[]} paths */
+function keepAll(paths) {
+  const queue = [...paths];
+  return Promise.all(Array.from({ length: lanes }, async () => {
+    while (queue.length) await keep(queue.shift());
+  }));
+}
+
+/**
+ * Keeps the files that internal/publish/site/chapter_files.go lists. A page is stored after them.
+ * @param {string} path
+ * @param {boolean} withSimulator
+ */
+async function keepChapter(path, withSimulator) {
+  const list = await (await downloadLatest(`${path}files.json`)).json();
+  if (withSimulator) {
+    await keepAll([await programOf(list), ...list.simulator]);
+    await keep(simulatorFrame);
+  }
+  await keepAll(list.page);
+  await keep(path);
+}
+
+/**
+ * The copy that the page downloads, by the rule of web/js/download.js.
+ * @param {{program: string, delivery: string}} list
+ */
+async function programOf({ program, delivery }) {
+  if (delivery !== "precompressed") return program;
+  const response = await fetch(root + program, { method: "HEAD" });
+  return response.ok && response.headers.has("Content-Encoding") ? program : `${program}.gz`;
+}
+
+/** Keeps this build's version of each chapter that was read. Until it has, the old build stays. */
+async function carryChapters() {
+  for (const cacheName of await oldBuilds()) {
+    const had = async (path) => !!await caches.match(root + path, { cacheName });
+    for (const path of site.chapters) {
+      if (await had(path)) await keepChapter(path, await had(simulatorFrame));
+    }
+  }
 }
 
 const pagePart = (request) =>
@@ -39,10 +96,9 @@ async function install() {
   const downloads = ["lessons", query.get("player") === "svg" ? "svg" : "canvas"]
     .map((key) => site.downloads[key])
     .map((file) => (query.has("gz") && !file.endsWith(".gz") ? `${file}.gz` : file));
-  await Promise.all([...site.files, ...query.has("player") ? downloads : []].map(async (file) => {
-    await cache.put(root + file, await download(file));
-  }));
+  await keepAll([...site.files, ...query.has("player") ? downloads : []]);
   await cachePages(cache);
+  await carryChapters();
   await self.skipWaiting();
 }
 
@@ -60,6 +116,16 @@ async function download(file) {
   throw new Error(`${file}: HTTP ${response.status}, ${response.headers.get("Content-Type")}`);
 }
 
+/** Returns a file whose name has no hash. @param {string} path */
+async function downloadLatest(path) {
+  const response = await fetch(root + path, { cache: "no-cache" });
+  const isPage = /(^|\/|\.html)$/.test(path);
+  // Some hosts redirect NAME.html to NAME. A redirected response cannot answer a navigation, but a copy can.
+  const isElsewhere = response.redirected && `${response.url.replace(/\/$/, "")}.html` !== root + path;
+  if (isPage ? response.ok && !isElsewhere : isAsset(response)) return new Response(response.body, response);
+  throw new Error(`${path}: HTTP ${response.status} from ${response.url}`);
+}
+
 async function cachePages(cache) {
   const response = await download(site.pages);
   const bytes = new Uint8Array(await response.arrayBuffer());
@@ -72,10 +138,13 @@ async function cachePages(cache) {
 }
 
 // Other Highwater sites on this origin keep their caches. Names without a path predate that rule.
-async function deleteOldBuilds() {
-  const old = (await caches.keys()).filter((name) => name !== prefix + version &&
+async function oldBuilds() {
+  return (await caches.keys()).filter((name) => name !== prefix + version &&
     (name.startsWith(prefix) || /^highwater-[a-z2-7]{16}$/.test(name)));
-  await Promise.all(old.map((name) => caches.delete(name)));
+}
+
+async function deleteOldBuilds() {
+  await Promise.all((await oldBuilds()).map((name) => caches.delete(name)));
 }
 
 async function asset(e) {

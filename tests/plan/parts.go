@@ -66,7 +66,7 @@ var smallParts = map[string][]selection{
 	"player": {
 		{dir: "web"},
 		{dir: browserTests, files: "article|box|chapter|embed|figure|front|hand|hosting|machine|" +
-			"markdown|released_files|scene|series|tutorial"},
+			"markdown|offline|released_files|scene|series|tutorial"},
 		{dir: browserTests, tests: "FiguresMoveNothing"},
 	},
 	"box": {

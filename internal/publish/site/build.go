@@ -117,10 +117,10 @@ func assemble(src sources, lessons renderedLessons) (site, error) {
 	for name, body := range src.plain {
 		s.page(name, body)
 	}
-	if err := s.addPages(g, src, a, lessons); err != nil {
+	if err := s.addFigurePages(src, a); err != nil {
 		return nil, err
 	}
-	if err := s.addFigurePages(src, a); err != nil {
+	if err := s.addPages(g, src, a, lessons); err != nil {
 		return nil, err
 	}
 	if src.forArticle {

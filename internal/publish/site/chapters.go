@@ -73,6 +73,9 @@ func (s site) addChapters(t *template.Template, base sheet) error {
 		if err := s.addChapter(t, p); err != nil {
 			return err
 		}
+		if err := s.addChapterList(p); err != nil {
+			return err
+		}
 	}
 	for _, r := range course.Builtin() {
 		target := "../../"

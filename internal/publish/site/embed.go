@@ -28,9 +28,11 @@ func fontsScript(fonts map[string][]byte) []byte {
 	return append(script, "}\n"...)
 }
 
+const simulatorFrame = "picture.html"
+
 // figurePages are the frame that owns the figures' worker, and the page that shows a link with
 // ui=bare.
-var figurePages = []string{"picture.html", "figure.html"}
+var figurePages = []string{simulatorFrame, "figure.html"}
 
 // joinEmbedScript joins the modules of web/embed into a classic script, which needs no CORS
 // headers. It is ASCII, because some hosts send no charset.

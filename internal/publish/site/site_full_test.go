@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"image/png"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -133,5 +134,17 @@ func TestAContactSheetShowsEverySceneWideAndNarrow(t *testing.T) {
 		name := "following.scene." + width + ".svg"
 		assert.Contains(t, page, `src="`+name+`"`)
 		assert.Contains(t, string(s["ru/wrong-address/"+name].body), `viewBox="0 0 `+width+" ")
+	}
+}
+
+func TestAChaptersListNamesOnlyFilesOfTheSite(t *testing.T) {
+	s := madeSite(t)
+	require.Len(t, s.listedChapters(), len(languages)*len(course.Builtin().Chapters()))
+	for _, page := range s.listedChapters() {
+		var list chapterFiles
+		require.NoError(t, json.Unmarshal(s[page+chapterList].body, &list))
+		for _, name := range slices.Concat(list.Page, list.Simulator, []string{list.Program}) {
+			assert.NotNil(t, s[name], "%s lists %s", page, name)
+		}
 	}
 }

@@ -1,0 +1,69 @@
+package site
+
+import (
+	"encoding/json"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+)
+
+// chapterList lies beside a chapter's page, and holds its chapterFiles.
+const chapterList = "files.json"
+
+// chapterFiles is what a chapter needs offline, by paths from the root. web/keeper.js reads it.
+type chapterFiles struct {
+	// Page has its scripts, style sheets, stills and recordings.
+	Page []string `json:"page"`
+	// Simulator has what its figures need to run live, besides the Program and its frame.
+	Simulator []string `json:"simulator"`
+	Program   string   `json:"program"`
+	Delivery  delivery `json:"delivery"`
+}
+
+var scriptOrStyleRef = regexp.MustCompile(`"[./]*(` + assetDir + `/[^"]+\.(?:js|css))"`)
+
+func scriptsAndStyles(page *file) (names []string) {
+	for _, m := range scriptOrStyleRef.FindAllSubmatch(page.body, -1) {
+		names = append(names, string(m[1]))
+	}
+	return names
+}
+
+// addChapterList needs the chapter's page and the simulator's frame to be in the site.
+func (s site) addChapterList(p chapterPage) error {
+	page, frame := s[p.Chapter.Href+"index.html"], s[simulatorFrame]
+	asset := func(name string) string { return path.Join(assetDir, p.names[name]) }
+	build := func(to site) error {
+		list := chapterFiles{Program: asset(svgProgram), Delivery: p.Delivery,
+			Page:      append(scriptsAndStyles(page), embedScript, figureStyles),
+			Simulator: append(scriptsAndStyles(frame), asset(languageFile(p.Lang)))}
+		figures := site{}
+		for _, block := range p.Chapter.doc.Figures {
+			f, err := figures.addFigure(p.sheet, block.Source)
+			if err != nil {
+				return err
+			}
+			if name := asset(singleLessonFile(f.Lesson)); !slices.Contains(list.Simulator, name) {
+				list.Simulator = append(list.Simulator, name)
+			}
+		}
+		maps.Copy(to, figures)
+		list.Page = append(list.Page, sorted(figures)...)
+		body, err := json.Marshal(list)
+		to.page(p.Chapter.Href+chapterList, body)
+		return err
+	}
+	return p.schedule.add(s, build, p.Chapter.Href+chapterList)
+}
+
+// listedChapters returns the addresses of the pages that have a chapterList.
+func (s site) listedChapters() []string {
+	pages := []string{}
+	for _, name := range sorted(s) {
+		if dir, base := path.Split(name); base == chapterList {
+			pages = append(pages, dir)
+		}
+	}
+	return pages
+}

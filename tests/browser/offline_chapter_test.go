@@ -1,0 +1,76 @@
+//go:build full
+
+package browser
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// forgetfulHost lets the browser cache nothing, and redirects NAME.html to NAME as some hosts do.
+func forgetfulHost(t *testing.T, dir string, isDown *atomic.Bool) (root string) {
+	files := http.StripPrefix("/book", http.FileServer(http.Dir(dir)))
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if isDown.Load() {
+			panic(http.ErrAbortHandler)
+		}
+		assert.NotRegexp(t, `lessons\.json|texts-ru|reorder\.lesson`, r.URL.Path, "not needed")
+		w.Header().Set("Cache-Control", "no-store")
+		if name, found := strings.CutSuffix(r.URL.Path, ".html"); found {
+			http.Redirect(w, r, name, http.StatusFound)
+			return
+		}
+		r.URL.Path = strings.Replace(r.URL.Path, "/book/picture", "/book/picture.html", 1)
+		files.ServeHTTP(w, r)
+	}))
+	t.Cleanup(server.Close)
+	return withHostName(server.URL) + "/book/"
+}
+
+// chapterIsKept holds once a single cache has the simulator's frame and a chapter's figures.
+const chapterIsKept = `fetch("%[1]sen/articles/basics/files.json").then(async (response) => {
+	const names = [...(await response.json()).page, "picture.html"];
+	const kept = await Promise.all(names.map((name) => caches.match("%[1]s" + name)));
+	return kept.every(Boolean) && (await caches.keys()).length === 1;
+})`
+
+func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
+	w := newWorkspace(t)
+	w.run("highwater site -o public -lang en -article basics")
+	var isDown atomic.Bool
+	root := forgetfulHost(t, w.path("public"), &isDown)
+	chapter := root + "en/articles/basics/"
+	p := newTab(t, setup{before: figureProbes + openAsides, media: reducedMotion()})
+	readOffline := func() (build string) {
+		p.await("the offline copy", fmt.Sprintf(chapterIsKept, root))
+		p.visit("about:blank")
+		isDown.Store(true)
+		defer isDown.Store(false)
+		p.visit(chapter)
+		assert.Greater(t, p.showEveryFigure(), 1)
+		p.do(`document.querySelector("[machine]").id = "f"; f.scrollIntoView()`)
+		p.awaitSimulator()
+		return eval[string](p, "document.documentElement.dataset.build")
+	}
+
+	p.visit(chapter)
+	p.await("the page", firstFigure+".ready && "+workerActive)
+	assertValue(p, 0, frameCount, "the reader has done nothing yet")
+	p.do("scrollBy(0, 10)")
+	first := readOffline()
+
+	cache := eval[[]string](p, "caches.keys()")[0]
+	p.expect("favicon.ico")
+	p.visit(root + "build.txt") // the chapter is not opened again before the host goes down
+	w.run("highwater site -o public -lang en -article basics reorder")
+	p.do(`void navigator.serviceWorker.ready.then((registration) => registration.update())`)
+	p.await("the new worker", fmt.Sprintf("caches.has(%q).then((has) => !has)", cache))
+	p.resize(setup{w: 390, h: 844}) // which has other recordings
+	assert.NotEqual(t, first, readOffline())
+}
