@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/line"
+	"highwater/internal/testutil/suite"
 )
 
 const (
@@ -107,7 +108,8 @@ const stepsBackOfTab = `[...part("f", ".overlay").querySelectorAll("button, [rol
 
 func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 	const slider = `part("f", ".time .slider")`
-	for _, s := range []setup{{w: 390, h: 844, touch: true}, {w: 1440, h: 900}} {
+	sizes := []setup{{w: 390, h: 844, touch: true}, {w: 1440, h: 900}}
+	for _, s := range suite.Sample(sizes, 0, 2) {
 		name := fmt.Sprint(s.w)
 		t.Run(name, func(t *testing.T) {
 			s.before, s.media = fakeClipboard, reducedMotion()

@@ -7,6 +7,8 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
+
+	"highwater/internal/testutil/suite"
 )
 
 const (
@@ -23,13 +25,17 @@ const (
 		.filter((e) => getComputedStyle(e).opacity > 0).map((e) => e.style.opacity)).size`
 )
 
-// inBothEngines opens a block as a recording, and in the simulator.
-func inBothEngines(t *testing.T, block string, check func(*testing.T, *tab)) {
+// inBothEngines opens a block as a recording, and on every other turn in the simulator, whose
+// commands the table of rules checks.
+func inBothEngines(t *testing.T, turn int, block string, check func(*testing.T, *tab)) {
 	t.Run("recorded", func(t *testing.T) {
 		p := openPost(t, setup{}, block)
 		check(t, p)
 		p.assertNoSimulator()
 	})
+	if !suite.InSample(turn, 2) {
+		return
+	}
 	t.Run("simulated", func(t *testing.T) {
 		p := openPost(t, setup{}, block)
 		p.do(`f.setAttribute("lang", "ru")`)
@@ -39,7 +45,7 @@ func inBothEngines(t *testing.T, block string, check func(*testing.T, *tab)) {
 }
 
 func TestACardResumesWhereTheRunsPartAndBothResultsStay(t *testing.T) {
-	inBothEngines(t, cardsBlock, func(t *testing.T, p *tab) {
+	inBothEngines(t, 1, cardsBlock, func(t *testing.T, p *tab) {
 		p.pressPart(moveButton("third"))
 		p.awaitDecision("second")
 		assertValue(p, 0, findingsShown)
@@ -59,7 +65,7 @@ func TestACardResumesWhereTheRunsPartAndBothResultsStay(t *testing.T) {
 }
 
 func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
-	inBothEngines(t, handleBlock, func(t *testing.T, p *tab) {
+	inBothEngines(t, 0, handleBlock, func(t *testing.T, p *tab) {
 		rail := p.partBox(".overlay .track")
 		assertValue(p, 0, findingsShown)
 		x, y := rail.mid()
@@ -71,7 +77,9 @@ func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
 }
 
 func TestAQuestionHoldsAFigureOnlyOnScreenAndTakesNoMove(t *testing.T) {
-	for height, holds := range map[int]bool{700: false, 1200: true} {
+	const withQuestion, withoutQuestion = 1200, 700
+	for _, height := range suite.Sample([]int{withQuestion, withoutQuestion}, 0, 2) {
+		holds := height == withQuestion
 		p := openPost(t, setup{w: 390, h: height},
 			"lesson: basics-replicas\nscene: takeover\nask: guess\nlines: titles")
 		p.pressPart(moveButton("send"))

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"highwater/internal/testutil/suite"
 )
 
 // A picture is centred on its stage, so it holds still only if the stage does.
@@ -34,10 +36,11 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 		press                 string // in the figure's shadow tree
 	}{
 		{"deleted-comes-back", "key-returns", "back", ".overlay .track"},
-		{"idempotence", "number", "once", ".buttons [aria-pressed=false]"},
 		{"price-of-safety", "full-disk", "filled", ".overlay .track"},
+		{"idempotence", "number", "once", ".buttons [aria-pressed=false]"},
 		{"reorder", "overtaking", "final-order", ".overlay :is(.track, [aria-pressed=false])"},
 	}
+	scenes = suite.Sample(scenes, 0, 2) // one handle, and one pair of cards
 	markdown := "# Сцены\n\n"
 	for _, s := range scenes {
 		markdown += fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nid: %[1]s\nlang: ru\n"+

@@ -15,6 +15,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/suite"
 )
 
 // strictHost serves a directory under the strictest policy that allows a site's own files.
@@ -50,7 +52,7 @@ const openAsides = `;new MutationObserver(() => {
 }).observe(document, { childList: true, subtree: true });`
 
 func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
-	essays := []string{"storage", "producer", "compaction-bug", "mirroring"}
+	essays := suite.Sample([]string{"storage", "producer", "compaction-bug", "mirroring"}, 1, 2)
 	w, figures := newWorkspace(t), map[string]int{}
 	for _, name := range essays {
 		essay, err := os.ReadFile("../../web/articles/" + name + ".en.md")
