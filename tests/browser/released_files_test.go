@@ -141,6 +141,14 @@ func TestReleasedRecordedAsideCardsAndWorldsPlay(t *testing.T) {
 	assert.Empty(t, eval[[]string](p, failures))
 }
 
+func TestReleasedRecordedMachineEndsBeforeItsSolution(t *testing.T) {
+	p := newTab(t, setup{before: figureProbes + savingData})
+	p.visit(serveRecordedPost(t, released.Dir67625bfe+"/data/recorded"))
+	p.do(`document.getElementById("machine").id = "f"; f.scrollIntoView()`)
+	p.await("the recording's end", figureRests+" && "+machineLink+`.includes("moves=")`)
+	assert.Regexp(t, `moves=[\dms]+&`, eval[string](p, machineLink))
+}
+
 // lessonDownloads lists the lesson files that the tab has asked for.
 func (p *tab) lessonDownloads() []string {
 	p.mu.Lock()
