@@ -87,7 +87,7 @@ func (r *remote) playMachine() {
 	r.turnTo(2)
 	r.await("the simulator", `part("f", ".live svg").style.length === 0`)
 	r.pressPart(machineButton("solve"))
-	r.await("the loss", "/^acks=1: 2/.test("+state+") && "+figureRests)
+	r.await("the loss", "/acks=1: Orders lost: 2/.test("+state+") && "+figureRests)
 	r.pressPart(machineButton("world=2"))
 	r.await("the other world", "/acks=all: /.test("+state+")")
 }
