@@ -103,7 +103,8 @@ func machineButton(command string) string {
 // stepsBackOfTab lists the controls over a picture that lie wholly above the one before them.
 const stepsBackOfTab = `[...part("f", ".overlay").querySelectorAll("button, [role=slider]")]
 	.filter((e) => e.checkVisibility())
-	.filter((e, i, all) => e.getBoundingClientRect().bottom < all[i - 1]?.getBoundingClientRect().top)
+	.filter((e, i, all) =>
+		e.getBoundingClientRect().bottom < all[i - 1]?.getBoundingClientRect().top)
 	.map((e) => e.ariaLabel)`
 
 func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
@@ -129,7 +130,8 @@ func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 			assert.Empty(t, eval[[]string](p, stepsBackOfTab))
 
 			p.pressPart(".time .slider")
-			p.await("the middle", slider+`.ariaValueNow < 12`)
+			p.await("the middle",
+				`((s) => Math.abs(s.ariaValueNow - s.ariaValueMax / 2) < 2)(`+slider+`)`)
 			p.do(slider + `.focus()`)
 			p.press(kb.Home)
 			p.await("the start", machineLink+`.includes("clock=0")`)

@@ -119,6 +119,7 @@ func TestAChapterThatWasReadOpensOfflineAndAnotherPageSaysSo(t *testing.T) {
 	site := strings.Replace(h.URL, "127.0.0.1", "highwater.localhost", 1)
 	p.visit(site + "/en/articles/producer/")
 	p.await("the figure", firstFigure+"?.ready")
+	p.await("all figures", `!document.querySelector(".awaited:not(details *)")`)
 	p.await("all that it has loaded", `Promise.all([location.href,
 		...performance.getEntriesByType("resource").map((entry) => entry.name)]
 		.map((url) => caches.match(url))).then((kept) => kept.every(Boolean))`)
