@@ -1,6 +1,7 @@
 package app
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -67,6 +68,70 @@ func TestSavedRecordsStayInViewInTheLogThatClientsUse(t *testing.T) {
 			for i, r := range saved.Records {
 				assert.Contains(t, badges[i], r.Key+" "+r.Value)
 			}
+		}
+	}
+}
+
+func TestNoMessageCoversAWordOrABrokerWhereverAMachineIsPaused(t *testing.T) {
+	for name, moves := range map[string]string{"machine-acks": acksMoves + "_5s",
+		"machine-tombstone": "1s_delete_100ms_reopen_100ms"} {
+		s, flying := machineAfter(t, name, moves), 0
+		perform(t, s, "play")
+		for range 40 {
+			perform(t, s, "200ms")
+			for _, width := range []float32{phoneFigure, wideFigure} {
+				flying += requireClearFlights(t, figureFrame(s, width))
+			}
+		}
+		assert.NotZero(t, flying, name)
+	}
+}
+
+func requireClearFlights(t *testing.T, f *draw.Frame) (flying int) {
+	for _, message := range f.Ops {
+		if message.Kind != draw.KindRect || message.Layer != draw.UI ||
+			message.Flags&draw.Fading == 0 {
+			continue
+		}
+		flying++
+		b := message.Box().Inset(1)
+		for _, g := range f.Groups {
+			require.True(t, g.Role != draw.RoleBroker || g.Box.Meet(b).Empty(), g.Say)
+		}
+		for _, op := range f.Ops {
+			if op.Kind == draw.KindText && op.Group != message.Group {
+				require.True(t, op.Box().Meet(b).Empty(), op.Text)
+			}
+		}
+	}
+	return flying
+}
+
+func TestLostAndDeletedOrdersKeepTheirNumbers(t *testing.T) {
+	const movedBack = "2s_cut_7s_switch-over_8s_heal_5s_back_1m"
+	for _, width := range []float32{phoneFigure, wideFigure} {
+		words := func(name, moves string) []string {
+			f := figureFrame(machineAfter(t, name, moves), width)
+			assert.Empty(t, draw.Check(f))
+			return drawnWords(f)
+		}
+		assert.Subset(t, words("machine-acks", acksMoves+"_10s"), []string{"#5", "#6", "lost"})
+		assert.Subset(t, words("machine-failover", movedBack+"&world=2"), []string{"#10", "#11"})
+		mirrored := machineAfter(t, "machine-failover", movedBack+"&world=2")
+		assert.Regexp(t, `Site A.*alice #10 \(lost\).*Site B`,
+			spaced(describedPicture(mirrored, width)))
+		assert.NotContains(t, fmt.Sprint(words("machine-failover", movedBack)), "deleted:")
+	}
+}
+
+func TestEveryMachineFitsAPhoneUnderTheHeading(t *testing.T) {
+	const screen, heading, buttons = 844, 38, 44
+	for _, name := range gameNames(t) {
+		s := openMachine(t, name)
+		for _, lang := range []string{"en", "ru"} {
+			perform(t, s, "lang "+lang)
+			assert.LessOrEqual(t, s.FigureHeight(phoneFigure), float32(screen-heading-buttons),
+				name)
 		}
 	}
 }

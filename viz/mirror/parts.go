@@ -187,6 +187,9 @@ func (p *planner) clientsPart() part {
 		row.Priority = fit.Essential
 	} else {
 		row.Size, row.Least = lines*cardHeight+min(lines, 1)*wireLength/2, lines*cardLeast
+		if p.in.Machine != nil { // it has to fit a phone's screen
+			row.Size = lines * cardHeight
+		}
 	}
 	return row
 }

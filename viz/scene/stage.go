@@ -140,6 +140,9 @@ func stageRows(in *view.Input, area draw.Box, withOutcome bool) fit.Table[moment
 	for _, row := range []fit.Part[moment]{outcome, foot} {
 		if row.Named = true; row.Size > 0 {
 			gap := fit.Part[moment]{Size: air, Least: airLeast, Priority: fit.Essential}
+			if in.Machine != nil && area.W < figureWidth { // it has to fit a phone's screen
+				gap.Size = airLeast
+			}
 			rows = append(rows, gap, row)
 		}
 	}

@@ -20,6 +20,8 @@ type Run struct {
 	Broker api.NodeID
 	// Records are set for lost records, which a log may no longer have. They must not be changed.
 	Records []Record
+	// Origin is the cluster that had the lost records. After a failover, Cluster never got them.
+	Origin int
 
 	// mirrored is set if other clusters have the same offsets and leader epochs.
 	mirrored bool
@@ -32,7 +34,10 @@ func (a *Audit) addRun(d *Damage, epoch int32, records func(room int64) []Record
 		Range: Range{TP: d.TP, From: d.From, To: d.To, Epoch: epoch}}
 	switch d.Kind {
 	case Lost:
-		run.Records = records(d.Count)
+		run.Records, run.Origin = records(d.Count), d.Cluster
+		if d.Cause.Reason == failover {
+			run.Origin = d.Cause.Broker.Cluster()
+		}
 	case Resurrected:
 		run.Broker = d.Cause.Broker
 	}

@@ -33,7 +33,7 @@ func (d *draft) nameWidthAbove() float32 { return min(d.brokers.Name.X+cardGap, 
 // brokerRows puts a broker's padding, name and outcome around the screen's rows.
 func (d *draft) brokerRows(i int, rows *Rows) []Row {
 	const nameRow, nameRowLeast, crampedPadding = 25, 21, 2
-	padding := Row{Name: rowPadding, Size: 7, Least: 4, Priority: fit.Essential}
+	padding := Row{Name: rowPadding, Size: d.cast.spacing(4, 7), Least: 4, Priority: fit.Essential}
 	if rows.Cramped {
 		padding.Least = crampedPadding
 	}

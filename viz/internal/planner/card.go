@@ -13,6 +13,7 @@ import (
 const (
 	cardGap, cardGapLeast         = 8, 3
 	cardPadding, cardPaddingLeast = 5, 2
+	cardPaddingDense              = 3
 	nameHeight, nameHeightLeast   = 22, 19
 	lineHeight, lineHeightLeast   = 17, 15
 	// Words and outcomes are wrapped at these widths, unless a card has more.
@@ -236,7 +237,7 @@ func (s cardSizer) card(c *Client, width float32) Card {
 func (s cardSizer) cardInForm(c *Client, width float32, form cardForm) (card Card, fits bool) {
 	const outcomeLeast = 110
 	card = Card{Client: c, Side: s.side}
-	padding := s.height(cardPaddingLeast, cardPadding)
+	padding := s.height(cardPaddingLeast, s.cast.spacing(cardPaddingDense, cardPadding))
 	head := draw.B(nodeview.Padding, padding, width-2*nodeview.Padding, 0)
 	body := head
 	if form.headBeside {

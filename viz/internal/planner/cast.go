@@ -33,6 +33,10 @@ type Cast struct {
 	ConsumersBelow bool
 	// ProducersAbove keeps the producers above the brokers and the consumers below, at any width.
 	ProducersAbove bool
+	// Dense gives cards and brokers their least padding, and the least gaps between them.
+	Dense bool
+	// UnlinkedConsumers is set if no arrow leads to the consumers, although the cast is Linked.
+	UnlinkedConsumers bool
 
 	// Every arrangement that Plan tries measures the same texts again.
 	outcomeSizes map[outcomeKey]outcomeSize
@@ -127,6 +131,14 @@ const (
 	KeepNamedProducers
 	KeepOutcomes
 )
+
+// spacing chooses the size of a gap.
+func (c *Cast) spacing(dense, usual float32) float32 {
+	if c.Dense {
+		return dense
+	}
+	return usual
+}
 
 func isOwnedBy(o *subject.Outcome, owners []string) bool {
 	return o.Owner != "" && slices.Contains(owners, o.Owner)

@@ -31,8 +31,8 @@ func (d *draft) divideHeight() {
 	for i := range inside {
 		inside[i] = d.brokerRows(i, &rows)
 	}
-	between := append([]Row{{Name: rowGap, Size: 10, Least: 4, Priority: fit.Essential}},
-		rows.Between...)
+	gap := Row{Name: rowGap, Size: d.cast.spacing(4, 10), Least: 4, Priority: fit.Essential}
+	between := append([]Row{gap}, rows.Between...)
 	table := slices.Concat(rows.Header, []Row{d.blockRow(&d.producerCards)}, rows.Above,
 		slices.Concat(inside...), slices.Repeat(between, max(len(inside)-1, 0)), rows.Below,
 		[]Row{d.blockRow(&d.consumerCards)})
@@ -72,10 +72,10 @@ func (d *draft) linkRoom(side draw.Side) (usual, least float32) {
 	switch {
 	case !d.linked:
 		return plain, plain
-	case side == draw.Up:
-		return plain, aboveLane
+	case side == draw.Up, d.cast.UnlinkedConsumers:
+		return d.cast.spacing(aboveLane, plain), aboveLane
 	}
-	return linked, linkedLeast
+	return d.cast.spacing(linkedLeast, linked), linkedLeast
 }
 
 // blockRow is the row of the cards above or below the brokers. It has no size if they are beside.

@@ -20,6 +20,7 @@ type flow struct {
 	windows []story.Window // of the step's events; nil once the step is over
 	logs    []*shownLog    // those that this frame has drawn so far
 	losses  []draw.Box     // likewise, the crosses of lost messages
+	detours []draw.Box     // and the messages beside the brokers
 	saved   []int64        // the offsets that a machine's fix has saved, in its leader's log
 	// settled is what readers see: the earlier world, until the step's writes have landed.
 	settled *Summary

@@ -15,6 +15,7 @@ import (
 // cast is all that the stops of a scene put on stage. Clients go by their names, because their IDs
 // can differ between the values of a control.
 type cast struct {
+	width      float32 // of the stage
 	stops      []*view.Input
 	partitions []castPartition
 	producers  []string

@@ -67,7 +67,7 @@ type flowLayout struct {
 func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	const edge, rowsUsual = 2, 4
 	c := castOf(in)
-	if c.live = live; live {
+	if c.live, c.width = live, area.W; live {
 		c.columns = liveColumns
 		if c.names(partSegments) {
 			c.columns = filedColumns
@@ -308,6 +308,9 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 	if !isLast {
 		rows[logGap] = planner.Row{Name: "log gaps", Size: flowGap, Least: gapLeast,
 			Priority: fit.Essential}
+	}
+	if c.isDense() {
+		c.tighten(&rows)
 	}
 	return rows
 }

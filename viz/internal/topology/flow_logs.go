@@ -317,6 +317,9 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 		view.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.Box.Y, progress)) })
 	case progress < 1:
 		f.fly(c, from, b, progress)
+	case f.live != nil && c.Marks&logview.Lost != 0:
+		f.drawLost(c, b)
+		row.Target(record, ui.Target(b), "")
 	default:
 		if row.Selects(&f.in.Cue.Focus, record.Offset) {
 			c.Marks |= logview.Selected

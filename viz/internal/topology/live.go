@@ -40,6 +40,7 @@ const (
 	flightLane, pressedLane = 22, 84
 	gripRow                 = 32 // under a log, for a pointer that can be dragged
 	tagLine                 = 14 // of the words on a record's edge
+	denseLine               = 16 // of words, on a phone
 	liveColumns             = 7  // that a log has on a wide stage
 )
 
@@ -68,10 +69,18 @@ func atOnce(moves invite.Moves) invite.Moves {
 	})
 }
 
+// isDense is true of a machine on a phone, where it shares one screen with its line and its cards.
+func (c *cast) isDense() bool {
+	const phoneWidth = 480
+	return c.live && c.width < phoneWidth
+}
+
 // makeLive gives the clients of a machine room for their buttons, beside their records.
 func (c *cast) makeLive(clients *planner.Cast) {
 	t := c.stops[0].Theme
-	clients.ProducersAbove = true
+	clients.ProducersAbove, clients.Dense = true, c.isDense()
+	clients.UnlinkedConsumers = c.names(partFreshTable) && c.names(partFollowers) &&
+		len(c.replicaHosts()) > 1
 	for i := range clients.Producers {
 		p := &clients.Producers[i]
 		p.Records = max(atOnce(c.moves().On(p.Name)).BriefWidth(t)/clients.RecordLeast.X, 2)
@@ -100,7 +109,7 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 		b.Names, b.Name.Y, b.NameLeast.Y = planner.NamesAbove, textLine, textLine
 	}
 	if widest > 0 {
-		b.NameRow = invite.Height + gapLeast
+		b.NameRow = invite.Height + 1
 	}
 	b.Width.Most = c.stops[0].W
 }
@@ -110,11 +119,30 @@ func (c *cast) liveRows(rows *planner.Rows) {
 	lane := planner.Row{Name: rowLane, Size: flightLane, Priority: keepBrokers, Named: true}
 	if c.drawsRequests() {
 		lane.Size = batchesRow + networkRow - flightLane
-		rows.Below = append(rows.Below, planner.Row{Name: rowTopic, Size: textLine})
+		if c.isDense() { // the network has the gap under the producer too
+			lane.Size += flowGap
+		}
+		rows.Below = slices.Insert(rows.Below, 0, planner.Row{Name: rowTopic, Size: textLine})
 	} else if c.pressesMessages() {
 		lane.Size = pressedLane
+	} else if c.isDense() && !c.names("timers") { // a countdown needs the usual lane
+		lane.Size = denseLine
 	}
 	rows.Above = []planner.Row{lane}
+}
+
+// tighten lowers the rows of a log on a phone. The tags of its records keep their room.
+func (c *cast) tighten(rows *[logRowCount]planner.Row) {
+	if rows[logAbove].Size == textLine {
+		rows[logAbove].Size = denseLine
+	}
+	switch {
+	case c.names(partSegments):
+	case c.names(partCleaner):
+		rows[logTopMargin].Size, rows[logBottomMargin].Size = gapLeast, gapLeast
+	case rows[logGap].Size == 0:
+		rows[logGap] = planner.Row{Name: "tags", Size: cellGap, Least: 1, Priority: keepQuiet}
+	}
 }
 
 // liveWindow has a column for each of the newest records that some replica has, and for those
@@ -153,6 +181,13 @@ func (f *flow) lostMark(l *shownLog, offset int64) logview.Mark {
 	return 0
 }
 
+// drawLost keeps the value of such a record, by which a machine's line names it.
+func (f *flow) drawLost(cell logview.Cell, b draw.Box) {
+	cell.Say = cell.Words() + " (" + f.in.Say("cell.lost") + ")"
+	cell.Draw(f.Kit, b)
+	f.tag(&cell, b, f.solid(f.T.Gone), f.in.Say("flow.lost"))
+}
+
 // damageWords name what is wrong with a record, the longest form first. A lost one says so itself.
 func (f *flow) damageWords(marks logview.Mark) []string {
 	say := f.in.Say
@@ -167,8 +202,8 @@ func (f *flow) damageWords(marks logview.Mark) []string {
 	return nil
 }
 
-// tagRecord says what is wrong with a record in a machine's log or, on the leader, that it was saved
-// or has its OK.
+// tagRecord says what is wrong with a record in a machine's log or, on the leader, that it was
+// saved or has its OK.
 func (f *flow) tagRecord(l *shownLog, offset int64, cell *logview.Cell, b draw.Box) {
 	isReordered := func(run world.DamagedRun) bool {
 		return run.Kind == "reordered" && run.Covers(l.id, l.log, offset)
@@ -345,7 +380,7 @@ func (f *flow) withoutButtons(h *host) (place planner.Broker, buttons draw.Box) 
 	place, buttons = *h.Broker, h.Aside
 	if moves := f.in.Moves.On(h.broker.String()); len(moves) > 0 && h.NameInLine {
 		buttons, place.Name = h.Name.CutRight(moves.BriefWidth(f.T), invite.Gap)
-		buttons.Y -= gapLeast // level with the name
+		buttons.Y-- // level with the name
 	}
 	return place, buttons
 }

@@ -12,7 +12,6 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/planner"
@@ -189,25 +188,17 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 		}
 		return
 	}
-	progress := f.progressOf(m)
-	cell, at := f.in.Cell(l.tp.Topic, r), from.Lerp(to, progress)
-	if f.hasButtonsAboveLogs() {
-		at = f.detour(m, from.Mid().Y, to, index)
-	} else if m.Answer { // a copy is small on its way, so that it hides no log
-		const shrinks, quickly = 0.25, 6
-		share := shrinks * theme.Clamp(quickly*min(progress, 1-progress))
-		at = at.Pad(at.W*share, at.H*share)
-		if cell.Value != "" && !logview.Holds(f.T, at, cell.Key) { // its colour tells the key
-			cell.Relabel(cell.Value)
-			cell.Value = ""
-		}
-	}
+	cell, at := f.in.Cell(l.tp.Topic, r), from.Lerp(to, f.progressOf(m))
 	cell.ID = network.MessageName(m.ID) + "-" + number(index)
 	if !m.Answer {
 		cell.Names = subject.AnyRequest
 	}
-	view.InFlight(f.Kit, func() { cell.Draw(f.Kit, at) })
-	if index == 0 && !m.Answer {
+	if f.takesDetours() {
+		at = f.drawDetour(m, cell, from.Mid().Y, l, r.Offset)
+	} else {
+		view.InFlight(f.Kit, func() { cell.Draw(f.Kit, at) })
+	}
+	if index == 0 && !m.Answer && !at.Empty() {
 		f.offerOn(subject.AnyRequest, m, at, from.Join(to))
 	}
 }
@@ -238,13 +229,20 @@ func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card)
 	}
 	at := from.Lerp(to, f.progressOf(m))
 	paint := func() { view.Token(f.Kit, at.Mid(), text, tint, theme.Body) }
-	if f.hasButtonsAboveLogs() { // it goes back along the producer's arrow
+	if f.takesDetours() { // it goes back along the producer's arrow
 		words := f.T.Words(theme.Tiny).Bold().In(tint.Edge).At(draw.Middle)
-		at = draw.B(1, at.Y, words.Width(text)+cellGap, textLine)
+		sign := text
+		if words.Width(text) > detourWidth {
+			sign = "×"
+		}
+		at = f.detour(draw.Left, from.Mid().Y, to.Mid().Y, f.progressOf(m))
+		if at.Empty() {
+			return
+		}
 		paint = func() {
 			view.InFlight(f.Kit, func() {
 				f.Rect(at, tint.Style(1, flowGap))
-				f.TextIn(at, text, words)
+				f.TextIn(at, sign, words)
 			})
 		}
 	}
