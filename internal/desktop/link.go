@@ -129,12 +129,48 @@ func (a *App) showShare() {
 				c.hint(a.say("desktop.link-needs-file"))
 			}
 			c.heading(a.say("desktop.site"))
-			a.drawField(c.row(fieldHeight), &site, defaultSite, t.Data(theme.Body))
-			if c.y += 8; !validSite(address) {
-				c.rich(a.say("desktop.site-invalid"), t.Words(theme.Body).In(t.Gone.Edge))
-			}
-			c.hint(a.say("desktop.site-about"))
+			a.drawSiteField(c, &site)
 			c.heading(a.say("desktop.picture"))
 			c.buttons(a.pictureActions()...)
+		}})
+}
+
+func (a *App) drawSiteField(c *column, site *field) {
+	t := c.kit.T
+	a.drawField(c.row(fieldHeight), site, defaultSite, t.Data(theme.Body))
+	if c.y += controlsGap; !validSite(strings.TrimSpace(site.String())) {
+		c.rich(a.say("desktop.site-invalid"), t.Words(theme.Body).In(t.Gone.Edge))
+	}
+	c.hint(a.say("desktop.site-about"))
+}
+
+// copyAddress copies a figure's link. The default site is the user's own computer, so it asks once
+// for another.
+func (a *App) copyAddress(link string) {
+	switch isLocal := a.settings.Site == defaultSite; {
+	case isLocal && !a.settings.SiteAsked:
+		a.askForSite(link)
+	case !a.Copy(a.siteAddress() + link):
+	case isLocal:
+		a.notify(a.say("desktop.copied-local"))
+	default:
+		a.notify(a.say("page.copied"))
+	}
+}
+
+func (a *App) askForSite(link string) {
+	var site field
+	site.set(a.settings.Site)
+	submit := func() {
+		if address := strings.TrimSpace(site.String()); validSite(address) {
+			a.settings.Site, a.settings.SiteAsked = address, true
+			a.closeDialog()
+			a.copyAddress(link)
+		}
+	}
+	a.setDialog(&dialog{title: a.say("desktop.site"), field: &site, submit: submit,
+		body: func(c *column) {
+			a.drawSiteField(c, &site)
+			c.buttons(action{label: a.say("desktop.copy-link"), run: submit, on: true})
 		}})
 }

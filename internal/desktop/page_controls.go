@@ -95,12 +95,6 @@ func (v figureView) drawShare(row draw.Box) {
 	}
 }
 
-func (v figureView) copyAddress(link string) {
-	if v.Copy(v.siteAddress() + link) {
-		v.notify(v.say("page.copied"))
-	}
-}
-
 // drawTakeBack keeps its room and the focus while it has no use.
 func (v figureView) drawTakeBack(b draw.Box, label string, usable bool) {
 	const iconRoom, iconSize, quiet = 26, 14, 0.35

@@ -25,6 +25,8 @@ type settings struct {
 	Site     string `json:"site"`
 	Folder   string `json:"folder,omitempty"` // where file dialogs start
 	Place    place  `json:"place"`
+	// SiteAsked is set once the user has confirmed the Site for a figure's link.
+	SiteAsked bool `json:"siteAsked,omitempty"`
 	// Window is the width and height of the window outside full screen, in points.
 	Window [2]int `json:"window,omitzero"`
 	course.Progress

@@ -140,7 +140,7 @@ func (a *App) figureOn(s *slide) *pageFigure {
 	}
 	f, t := &a.book.page.figures[s.Figure], &a.book.talk
 	if f.player != nil && t.fresh {
-		a.reportOpenError(f.player.Begin())
+		a.reportOpenError(f.player.Enter())
 		t.fresh = false
 	}
 	return f
@@ -162,7 +162,7 @@ func (a *App) advance(s *slide) {
 func (a *App) retreat(s *slide) {
 	t := &a.book.talk
 	if f := a.figureOn(s); f != nil && f.player != nil && f.player.HasBegun() {
-		t.fresh = true
+		a.reportOpenError(f.player.Begin())
 	} else if t.at > 0 {
 		a.turnTo(t.at-1, false)
 	}
@@ -184,6 +184,7 @@ const (
 	slideHeading, slideLine      = 24, 19
 	slideProse, slideQuote       = 23, 30
 	slideExercise, exerciseShare = 17, 0.4
+	landscapeFigure              = 800
 	slideTextWidth               = 820
 )
 
@@ -249,7 +250,11 @@ func (a *App) drawFigureSlide(p *page, index int, area draw.Box) {
 	if area.W < wideFigure*leastScale && area.H > area.W { // beside a question, on a screen of 4:3
 		width = narrowFigure
 	}
-	v.SetLook(a.figureLook(width))
+	look := a.figureLook(width)
+	if v.Game() != nil && area.W > area.H {
+		look.Width, look.Landscape = landscapeFigure, true
+	}
+	v.SetLook(look)
 	scale := min(area.W/v.Frame.W, area.H/v.Frame.H)
 	v.picture = area.Pad((area.W-v.Frame.W*scale)/2, (area.H-v.Frame.H*scale)/2)
 	v.pageColumn = pageColumn{column: &column{App: a, view: a.layout.window}, page: p}

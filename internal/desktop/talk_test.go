@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/desktop/figure"
 	"highwater/viz/draw"
 )
 
@@ -118,4 +119,49 @@ func TestATalkSkipsAnAsideUntilItIsOpened(t *testing.T) {
 	assert.Contains(t, u.text(), "Because.")
 	u.press("PageDown")
 	assert.Contains(t, u.text(), "Second.")
+}
+
+// playedMachine opens a chapter at its machine, and makes a move in it.
+func playedMachine(t *testing.T) (*user, *figure.Player) {
+	u := openChapter(t, "en/articles/producer/#your-turn")
+	u.tabToPage("Show me")
+	u.press("Enter")
+	return u, u.player(len(u.book.page.figures) - 1)
+}
+
+func TestAMachineFillsItsSlideAndKeepsItsGame(t *testing.T) {
+	u, machine := playedMachine(t)
+	prepared := machine.Game().Tour
+	require.NotEmpty(t, prepared)
+	u.size = draw.P(1280, 800)
+	u.press("F5", "End")
+	assert.Equal(t, prepared, machine.Game().Tour)
+	assert.Greater(t, machine.Frame.W/machine.Frame.H, float32(16.0/9))
+	assert.Empty(t, draw.Check(machine.Frame))
+	u.press("PageUp")
+	assert.Empty(t, machine.Game().Tour)
+	u.press("Escape")
+	assert.Less(t, machine.Frame.W/machine.Frame.H, float32(4.0/3))
+}
+
+func TestSharingAnAccidentAsksOnceForASite(t *testing.T) {
+	for _, site := range []string{defaultSite, "https://example.org/kafka/"} {
+		u, _ := playedMachine(t)
+		u.tabToPage("Share my accident")
+		u.press("Enter", "Control+KeyA")
+		u.enter("example")
+		require.Empty(t, u.os.clipboard)
+		u.press("Control+KeyA")
+		u.enter(site)
+		assert.Contains(t, u.os.clipboard, site)
+		u.os.clipboard = ""
+		u.tabToPage("Share my accident")
+		u.press("Enter")
+		assert.Contains(t, u.os.clipboard, site)
+	}
+}
+
+func TestWhatHappenedWritesLongTimesInDays(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Link: "#lesson=machine-cleanup&moves=1s_wait_2s_wait_1s"})
+	assert.Regexp(t, `3.d 0:00:\d\d`, u.text())
 }

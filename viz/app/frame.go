@@ -68,6 +68,9 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 	in := s.input(s.run(), s.playhead.Beat, w, h)
 	if in.Bare {
 		in.Panel = &view.Panel{}
+		if s.display.presenting {
+			in.Panel.Slide = s.title()
+		}
 	} else {
 		in.Panel, in.Track, in.Odds = s.panelOf(), s.track(), s.odds()
 	}

@@ -14,13 +14,18 @@ import (
 // picture draws the screen, and under it an outcome without an owner, the strip and a task's
 // buttons.
 func picture(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
-	if in.Topic != nil {
+	switch {
+	case in.Topic != nil:
 		answers(k, in, area)
-		return
+	case hasBoard(in):
+		withBoard(k, in, area, form)
+	default:
+		staged(k, in, area, form)
 	}
-	if in.Machine != nil && in.Machine.Board != nil {
-		area = in.Machine.Board.DrawHead(k, area)
-	}
+}
+
+// staged draws the screen and its rows where they stand throughout the scene.
+func staged(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	st := view.Once(in, stageKey{area, form, in.Room.LegendRows, in.View.Zoom > 1},
 		func() stage { return setStage(in, area, form) })
 	start := lengthsOf(k.Frame)

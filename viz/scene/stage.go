@@ -128,7 +128,7 @@ func stageRows(in *view.Input, area draw.Box, withOutcome bool) fit.Table[moment
 		if withOutcome && stop.Cue.HasOutcome {
 			outcome.Size = max(outcome.Size, outcomeHeight(stop, area.W))
 		}
-		foot.Size = max(foot.Size, footOf(stop, area.W, area.H).height())
+		foot.Size = max(foot.Size, footOf(withBoardOf(in, stop), area.W, area.H).height())
 	}
 	if in.Beside == nil && area.H-foot.Size-outcome.Size < besideStrip {
 		outcome.Least = outcomeLeast

@@ -20,6 +20,8 @@ type Look struct {
 	Theme   string
 	Page    theme.Page
 	Reduced bool // motion
+	// Landscape puts the cards of a machine beside its picture.
+	Landscape bool
 }
 
 // session is what a player asks of an app.Session.
@@ -108,6 +110,9 @@ func (p *Player) Restart() error {
 // SetLook draws the figure anew, if the look has changed.
 func (p *Player) SetLook(look Look) {
 	if look != p.look {
+		if look.Landscape != p.look.Landscape {
+			p.Session.Present(look.Landscape)
+		}
 		p.look = look
 		p.run(p.lookCommands()...)
 	}

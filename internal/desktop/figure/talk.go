@@ -23,6 +23,14 @@ func (p *Player) Begin() error {
 	return err
 }
 
+// Enter is Begin for a slide that comes on screen. A machine keeps a prepared game.
+func (p *Player) Enter() error {
+	if p.IsMachine && p.touched {
+		return nil
+	}
+	return p.Begin()
+}
+
 // HasBegun reports whether anybody has operated the figure.
 func (p *Player) HasBegun() bool { return p.touched }
 

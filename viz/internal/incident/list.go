@@ -66,7 +66,7 @@ func (w Words) List(first int, actions []Action, harms []Harm) (items []Item, om
 		}
 		if n.Number >= first {
 			text, tone := w.Notable(n)
-			item := newItem(fmt.Sprint("event-", n.Number), n.At, tone, text)
+			item := w.newItem(fmt.Sprint("event-", n.Number), n.At, tone, text)
 			if item.Notable = n; n.Number >= latest.notablesAfter {
 				item.before = latest.harmsAfter
 			}
@@ -78,7 +78,7 @@ func (w Words) List(first int, actions []Action, harms []Harm) (items []Item, om
 	}
 	for _, h := range harms {
 		if !omitted || h.At >= notables[0].At {
-			items = withHarm(items, h)
+			items = w.withHarm(items, h)
 		}
 	}
 	return items[max(len(items)-EntriesMax, 0):], omitted || len(items) > EntriesMax
@@ -117,8 +117,8 @@ func isFullJoin(n *world.Notable) bool {
 	return e.Kind == event.ISRChanged && e.JoinedISR() && e.ISRSize() >= n.Limit
 }
 
-func newItem(id string, at api.Time, tone, text string) Item {
-	return Item{At: at, Entry: Entry{ID: id, Time: Clock(at), Tone: tone, Text: text,
+func (w Words) newItem(id string, at api.Time, tone, text string) Item {
+	return Item{At: at, Entry: Entry{ID: id, Time: w.clock(at), Tone: tone, Text: text,
 		Line: RewindLine(at), Why: Why{Line: "why " + id}}}
 }
 
@@ -128,7 +128,7 @@ func RewindLine(at api.Time) string {
 }
 
 func (w Words) actionItem(a *Action) Item {
-	item := newItem(fmt.Sprintf("action-%d-%d", a.At.Since().MS(), a.Ordinal), a.At,
+	item := w.newItem(fmt.Sprintf("action-%d-%d", a.At.Since().MS(), a.Ordinal), a.At,
 		events.Action, a.Sentence)
 	item.Line, item.Step, item.before = fmt.Sprint("seek ", a.Step), a.Step, a.Harms
 	if item.Hint = a.Hint; a.Hint != "" {
@@ -140,7 +140,7 @@ func (w Words) actionItem(a *Action) Item {
 
 // withHarm inserts damage after the events of its time, unless it has been announced since the
 // user's last action.
-func withHarm(items []Item, h Harm) []Item {
+func (w Words) withHarm(items []Item, h Harm) []Item {
 	at := slices.IndexFunc(items, func(item Item) bool {
 		return item.At > h.At || slices.Contains(item.before, h)
 	})
@@ -156,7 +156,7 @@ func withHarm(items []Item, h Harm) []Item {
 		}
 	}
 	id := fmt.Sprintf("harm-%s-%d", h.Subject, h.At.Since().MS())
-	item := newItem(id, h.At, events.Damage, h.Text)
+	item := w.newItem(id, h.At, events.Damage, h.Text)
 	item.Reasons, item.subject = []string{h.Cause}, h.Subject
 	return slices.Insert(items, at, item)
 }

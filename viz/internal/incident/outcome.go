@@ -127,7 +127,7 @@ func (w Words) lastAction(o *world.Outcome, actions []Action) []string {
 	}
 	for _, a := range slices.Backward(actions) {
 		if began != api.Never && a.At <= began.Add(underWay) && !PassesTime(a.Command) {
-			return []string{w.say("outcome.after-action", "clock", Clock(a.At),
+			return []string{w.say("outcome.after-action", "clock", w.clock(a.At),
 				"action", a.Sentence)}
 		}
 	}
@@ -242,7 +242,7 @@ func (w Words) stalled(key string, s *world.Stall) string {
 		key += "-often"
 	}
 	return w.say(key, "parts", w.partitions(s.Partitions), "client", s.Client,
-		"clock", Clock(s.From))
+		"clock", w.clock(s.From))
 }
 
 func (w Words) obstacle(o world.Obstacle) string {

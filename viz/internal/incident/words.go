@@ -74,3 +74,13 @@ func Clock(at api.Time) string {
 	}
 	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
+
+// clock is Clock, with days once there are any.
+func (w Words) clock(at api.Time) string {
+	days := at.Since() / api.Day * api.Day
+	if days == 0 {
+		return Clock(at)
+	}
+	s := int64((at.Since() - days) / api.Second)
+	return fmt.Sprintf("%s %d:%02d:%02d", i18n.Duration(w.Lang, days.MS()), s/3600, s/60%60, s%60)
+}

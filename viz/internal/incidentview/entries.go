@@ -46,7 +46,7 @@ func (p painter) entry(e *incident.Entry) {
 		words, stripe = words.In(p.T.Gone.Edge), p.T.Gone.Edge
 	}
 	small, label := p.T.Words(theme.Small), p.in.Say("page.incident-why")
-	indent, top := max(small.Width(label), timeLeast)+column.Gap, p.Y
+	indent, top := max(small.Width(label), small.Width(e.Time), timeLeast)+column.Gap, p.Y
 	time := draw.B(p.X, top+pad, indent, theme.Leading(words.Px))
 	p.At(draw.Labels, func() { p.TextIn(time, e.Time, small) })
 	p.Y += pad

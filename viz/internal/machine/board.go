@@ -128,7 +128,6 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 		text.H -= leadingExtra // the play button is higher than the rail
 		note(k, "line", "", text, func() { writeFitted(k, text, b.Line, k.T.Words(theme.Lead)) })
 		drawLink(k, &b.Why, link)
-		b.drawReasons(k, draw.B(line.X, leadingExtra, line.W, line.Y-leadingExtra))
 		_, bar = bar.CutLeft(playRoom, 0)
 	}
 	if barHeight > 0 && b.Restore.Line != "" {

@@ -17,10 +17,11 @@ func (b *Board) Explanation() []string {
 	return append(slices.Clip(b.Reasons), b.Because)
 }
 
-// drawReasons numbers the reasons on a sheet at the top of a room, which leaves the consumer in
+// DrawReasons numbers the reasons on a sheet at the top of a room, which leaves the consumer in
 // view. The first ones give way.
-func (b *Board) drawReasons(k ui.Kit, room draw.Box) {
+func (b *Board) DrawReasons(k ui.Kit, room draw.Box) {
 	const numberWidth = 20
+	room = room.Pad(margin, 0)
 	texts := b.Explanation()
 	words, width := k.T.Words(theme.Body), room.W-2*boardPadding-numberWidth
 	height, first := float32(2*boardPadding-rowGap), len(texts)
