@@ -29,6 +29,8 @@ func (t target) usable() bool { return t.Line != "" && !t.Off }
 
 func (t target) isSlider() bool { return strings.HasPrefix(t.Line, "slide share") }
 
+func (t target) isTimeBar() bool { return strings.HasPrefix(t.Line, "machine share") }
+
 // takesFocus leaves out what has keys of its own: the picture's objects and the timeline. A button
 // that cannot be used now keeps the focus that it has.
 func (t target) takesFocus() bool {
@@ -38,7 +40,7 @@ func (t target) takesFocus() bool {
 		strings.HasPrefix(t.Line, "menu ") && !strings.HasPrefix(t.Line, "menu *"):
 		return false
 	case t.Drag != draw.NoDrag:
-		return t.isSlider()
+		return t.isSlider() || t.isTimeBar()
 	}
 	return t.Line != "" || t.Layer == draw.UI
 }
@@ -176,7 +178,7 @@ func (a *App) drawFocus() {
 		a.focus.view, a.dirty = view, true
 		a.revealFocus()
 	}
-	if t.isSlider() {
+	if t.isSlider() || t.isTimeBar() {
 		t.Box = t.Box.Pad(0, (t.Box.H-sliderRing)/2)
 	}
 	a.kit.Clipped(view, func() { a.ring(t.Box) })
@@ -213,6 +215,8 @@ func (a *App) ring(b draw.Box) {
 var (
 	sliderKeys = map[string]string{"ArrowLeft": "slide less", "ArrowDown": "slide less",
 		"ArrowRight": "slide more", "ArrowUp": "slide more"}
+	timeBarKeys = map[string]string{"ArrowLeft": "machine earlier", "ArrowRight": "machine later",
+		"Home": "machine share=0", "End": "machine share=1", "Enter": "toggle", "Space": "toggle"}
 	scrollKeys = map[string]float32{"ArrowUp": -60, "ArrowDown": 60} // points
 )
 
@@ -231,6 +235,8 @@ func (a *App) focusKey(chord string) bool {
 	case chord == "Escape":
 		a.focus.at = 0
 		a.previewFocus()
+	case t.isTimeBar() && timeBarKeys[chord] != "":
+		a.do(timeBarKeys[chord])
 	case t.isSlider() && sliderKeys[chord] != "":
 		a.do(sliderKeys[chord])
 	case t.isSlider() && chord == "Enter":

@@ -328,3 +328,10 @@ func TestATasksButtonsStayUsableWhileAMovePlays(t *testing.T) {
 	assert.Contains(t, u.session.Status().Fork.Lines, "restart shop on=2")
 	assert.NotContains(t, u.text(), "brief", "the column shows no commands")
 }
+
+func TestTheTimeBarOfAMachinesLessonTakesTheKeyboard(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Link: "#lesson=machine-cleanup&moves=1s_wait_5s"})
+	u.tabTo("machine share=")
+	u.press("Home", "ArrowRight", "ArrowRight")
+	assert.Contains(t, u.session.Link(), "clock=2s")
+}

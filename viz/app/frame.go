@@ -20,6 +20,7 @@ type output struct {
 	handle      *Handle
 	handleShare float32
 	moves       []bare.Move
+	board       bare.Board
 	stage       staging
 	scenes      map[sceneKey]*view.Scene
 
@@ -43,6 +44,7 @@ func (s *Session) Frame(w, h float32) *draw.Frame {
 	switch from, to, restages := s.run().Restaging(s.playhead.Beat); {
 	case s.showsMachine():
 		s.noteMoves(s.buildMachine(next, size), next)
+		s.output.noteBoard(next)
 	case restages && !s.display.reduced():
 		s.restage(next, from, to, size)
 		s.output.moves = nil

@@ -202,7 +202,7 @@ func (s *Session) textCommands() []string {
 
 // drawnGoals are the tasks for a frame that draws its own texts.
 func (s *Session) drawnGoals() (out []view.Goal) {
-	for _, goal := range s.goals() {
+	for _, goal := range s.offeredGoals() {
 		if goal.Done {
 			goal.Text = cmp.Or(goal.Result, "*"+s.say("page.task-done")+"* "+goal.Text)
 		}

@@ -41,6 +41,9 @@ func (s *Session) incidentPanel() *incident.Panel {
 	if !s.run().Live() {
 		return nil
 	}
+	if board := s.board(); board != nil {
+		return withVerdict(*s.account().panel, board)
+	}
 	return s.account().panel
 }
 
@@ -67,7 +70,9 @@ func (s *Session) account() *incidentState {
 	w := r.World(at.told)
 	a.of, a.panel = at, s.incidentAt(at.told, w)
 	a.outcome, a.damage = w.Outcome(), w.Damage()
-	s.addOutcome(a.panel, w, &a.outcome)
+	if s.board() == nil {
+		s.addOutcome(a.panel, w, &a.outcome)
+	}
 	gravest := damage.Headline(s.texts, s.lang, w)
 	if card := a.panel.Outcome; card != nil && card.AboveDamage > 0 {
 		gravest = card.Causes[0]

@@ -28,7 +28,7 @@ func (s *Session) showsMachine() bool {
 func (s *Session) machineInput(in *view.Input, r *player.Run, beat float32) {
 	told, home := r.Complete(beat), r.Home()
 	live := &topology.Live{Now: in.Clock(), ReadAt: func(step int) api.Time {
-		if r.IsTick(step) && !in.Reduced {
+		if r.IsTick(step) && !in.Reduced && s.playhead.Playing {
 			return r.Timeline.Step(step).At
 		}
 		return 0

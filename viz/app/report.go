@@ -21,6 +21,7 @@ func (s *Session) Status() Status {
 	s.reportPlayhead(&st)
 	s.reportTexts(&st)
 	s.reportControls(&st)
+	s.reportBoard(&st)
 	if _, still := s.playhead.Step(); still && s.Idle() {
 		st.Tables, st.Transcript = s.Tables(), s.transcript(st.Step)
 		st.Description = s.description(&st)

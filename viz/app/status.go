@@ -2,6 +2,7 @@ package app
 
 import (
 	"highwater/internal/course"
+	"highwater/internal/ui/bare"
 	"highwater/internal/ui/form"
 	"highwater/viz/internal/incident"
 )
@@ -116,6 +117,8 @@ type Status struct {
 	Advice *Control `json:"advice,omitempty"`
 
 	Figure *Figure `json:"figure,omitempty"` // only if the layout is bare
+
+	Board *bare.Board `json:"board,omitempty"` // only on the lesson page of a machine with cards
 
 	Incident *incident.Panel `json:"incident,omitempty"` // only while the clock runs by itself
 	// News, if set, replaces Caption while the incident's outcome is in view.

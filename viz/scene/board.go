@@ -1,22 +1,47 @@
 package scene
 
 import (
+	"slices"
+	"strings"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
+	"highwater/viz/internal/parts/invite"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// boardColumn is the width of a board that stands beside its picture, in points.
-const boardColumn = 360
+// The sizes of a machine with cards, in points.
+const (
+	boardColumn = 360 // beside the picture
+	// The least stage on which the whole board stands beside the picture, and under it.
+	boardBesideWidth, boardBesideHeight = 720, 370
+	boardUnderHeight                    = 660
+)
+
+// The stage that it is designed for, and the largest that it fills.
+var boardStageUsual, boardStageMost = draw.P(780, boardUnderHeight), draw.P(1100, 760)
 
 func hasBoard(in *view.Input) bool { return in.Machine != nil && in.Machine.Board != nil }
 
-// withBoard draws a machine with cards. On a slide, its board stands beside the picture.
+// placeBoard reports whether a stage shows the whole board, and whether beside the picture.
+func placeBoard(in *view.Input, area draw.Box) (whole, isBeside bool) {
+	switch {
+	case in.Chrome == view.Plate:
+		return in.Bare, in.Bare && in.Panel != nil && in.Panel.Slide != ""
+	case area.H >= boardUnderHeight:
+		return true, false
+	}
+	isBeside = area.W >= boardBesideWidth && area.H >= boardBesideHeight
+	return isBeside, isBeside
+}
+
+// withBoard draws a machine with cards.
 func withBoard(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
-	panel := in.Machine
-	defer func() { in.Machine = panel }()
-	if in.Bare && in.Panel != nil && in.Panel.Slide != "" {
+	defer func(given *machine.Panel) { in.Machine = given }(in.Machine)
+	whole, isBeside := placeBoard(in, area)
+	panel := in.Machine.On(whole, "")
+	if in.Machine = panel; isBeside {
 		var column draw.Box
 		column, area = area.CutRight(boardColumn, 0)
 		in.Machine = &machine.Panel{Saved: panel.Saved}
@@ -48,8 +73,35 @@ func withBoardOf(in, stop *view.Input) *view.Input {
 		return stop
 	}
 	stop = new(*stop)
-	if !hasBoard(in) {
+	if hasBoard(in) {
+		stop.Machine = stop.Machine.On(in.Machine.Board.Alone, "")
+	} else {
 		stop.Machine = in.Machine
 	}
 	return stop
+}
+
+// hasDrawn reports whether a frame has a part of a board so far.
+func hasDrawn(k ui.Kit, id string) bool {
+	_, found := invite.Find(k.Frame, id)
+	return found
+}
+
+// boardWords writes what the stage lacks of a board, and then the dares with their hints.
+func (c panel) boardWords() {
+	board := c.in.Machine.Board
+	if !hasDrawn(c.Kit, machine.LineID) {
+		c.prose(strings.TrimPrefix(board.Title+". "+board.Line, ". "), c.lead)
+	}
+	var list []view.Button
+	for _, m := range board.Around(nil) {
+		if !slices.ContainsFunc(c.Hits, func(h draw.Hit) bool { return h.Line == m.Line }) {
+			list = append(list, view.Button{Label: m.Name, Line: m.Line, On: m.Urges})
+		}
+	}
+	c.buttons(list...)
+	c.place()
+	for _, goal := range c.in.Panel.Goals {
+		c.goal(goal)
+	}
 }

@@ -108,7 +108,9 @@ func magnification(in *view.Input, area draw.Box) (zoom float32, used draw.Box) 
 		return 1, area
 	}
 	usual, most := stageUsual, stageMost
-	if !in.Cue.Parts.ByName {
+	if hasBoard(in) {
+		usual, most = boardStageUsual, boardStageMost
+	} else if !in.Cue.Parts.ByName {
 		usual, most = fullStageUsual, fullStageMost
 	}
 	zoom = min(max(min(area.W/usual.X, area.H/usual.Y), 1), likeProse)

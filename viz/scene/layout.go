@@ -65,7 +65,12 @@ func arrange(k ui.Kit, in *view.Input) plan {
 // wordsUnder is how much of a height the column takes under the stage. It is the same throughout a
 // scene. In a low frame it leaves more to the picture, unless the scene asks for something.
 func wordsUnder(k ui.Kit, in *view.Input, height float32) float32 {
-	const share, stageWanted, least, asking = 0.45, 256, 88, 264
+	const share, stageWanted, least, asking, narrowBoard = 0.45, 256, 88, 264, 130
+	if hasBoard(in) && in.W < figureWidth { // for its line and its buttons
+		return min(height*share, narrowBoard)
+	} else if hasBoard(in) {
+		return min(height*share, least)
+	}
 	if in.Scene != nil && in.Scene.Asks {
 		return min(height*share, asking)
 	}

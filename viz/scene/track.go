@@ -3,6 +3,7 @@ package scene
 import (
 	"cmp"
 	"highwater/viz/draw"
+	"highwater/viz/internal/machine"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -130,7 +131,7 @@ func evenly(tr *view.Track) float32 {
 func slider(k ui.Kit, in *view.Input, b draw.Box) {
 	const reach, beadWidth = 14, 16 // of a stop's target
 	tr, t, y := in.Track, in.Theme, b.Mid().Y
-	if tr == nil || tr.Total <= 0 {
+	if tr == nil || tr.Total <= 0 || hasDrawn(k, machine.BarID) {
 		return
 	}
 	at := func(beat float32) float32 { return b.X + float32(b.W*beat/tr.Total) }

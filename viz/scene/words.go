@@ -122,6 +122,10 @@ func wordsHeight(k ui.Kit, in *view.Input) float32 {
 func (c panel) told() {
 	const usualWidth = 70 // of a running cluster's caption on one line, in ems
 	p := c.in.Panel
+	if hasBoard(c.in) {
+		c.boardWords()
+		return
+	}
 	c.place()
 	c.Paragraph(p.Heading, c.lead.Bold())
 	if !beside(c.in) {

@@ -1,5 +1,6 @@
 // The strip under the stage: buttons, the playhead and the speed. The range input is the playhead;
 // what the canvas shows moves the same one.
+import { hasMachineBar, showBoard, wireBoard } from "./board.js";
 import { $, el, icon, part, setAttribute, text } from "./dom.js";
 import { say } from "./program.js";
 
@@ -35,7 +36,9 @@ function stopPosition(beat) {
 
 export function wire() {
   const range = $("playhead");
+  wireBoard();
   range.addEventListener("input", () => {
+    if (hasMachineBar()) return;
     if (!reading()) return say(`seek beat=${Number(range.value).toFixed(3)}`);
     range.value = String(Math.round(range.value));
     say(stops[range.value].line);
@@ -80,6 +83,8 @@ export function navigation(s) {
     text($(name), s.picture?.label ?? "");
   }
 
+  showBoard(s.board);
+  if (hasMachineBar()) return;
   stops = s.stops.filter((stop) => !stop.aside);
   const [length, position] = reading() ? [stops.length - 1, stopPosition] : [s.beats, (beat) => beat];
   const share = (beat) => length > 0 ? position(beat) / length : 0;

@@ -85,6 +85,14 @@ type Game struct {
 	ComingIn int64  `json:"-"`
 }
 
+// Board tells a lesson's page which parts of such a machine its picture has room for.
+type Board struct {
+	HasBar bool `json:"hasBar"`
+	// HasLine is set if it has the line, the dare or the title, and their buttons.
+	HasLine bool  `json:"hasLine"`
+	Game    *Game `json:"game"`
+}
+
 // Control is the parameter that the reader can change.
 type Control struct {
 	Label     string     `json:"label"`

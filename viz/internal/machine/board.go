@@ -18,14 +18,17 @@ const (
 	lineRow, narrowLineRow    = 40, 60
 	leadingExtra              = 4
 	boardRadius, boardPadding = 10, 10
-	// A lesson's page has a timeline of its own, so only a stage this high gets the bar too.
+	// On a lower stage, the timeline of a lesson's page stands in for the bar.
 	barFrom = 470
 )
+
+// LineID names the group of the line.
+const LineID = "line"
 
 // Board is what stands around the picture of a machine with cards. Its texts have markup, and a
 // button without a Line is absent.
 type Board struct {
-	// Alone is set in a figure. A lesson's page tells the dares and the line itself.
+	// Alone is set unless a page with a small stage tells the dares and the line itself.
 	Alone bool
 	// Of the Dares, only the one that is Next has its text shown. A Title takes their place.
 	Dares       []Dare
@@ -42,7 +45,7 @@ type Board struct {
 // Around returns the moves of the picture among the board's buttons, in the order of reading.
 func (b *Board) Around(moves invite.Moves) invite.Moves {
 	all := invite.Moves{}
-	if len(b.Explanation()) == 0 || !b.Alone {
+	if len(b.Explanation()) == 0 {
 		all = append(invite.Moves{b.Action}, moves...)
 	}
 	all = append(all, b.Why, b.Restore)
@@ -126,7 +129,7 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 	if b.Alone {
 		link, text := line.CutRight(linkWidth, invite.Gap)
 		text.H -= leadingExtra // the play button is higher than the rail
-		note(k, "line", "", text, func() { writeFitted(k, text, b.Line, k.T.Words(theme.Lead)) })
+		note(k, LineID, "", text, func() { writeFitted(k, text, b.Line, k.T.Words(theme.Lead)) })
 		drawLink(k, &b.Why, link)
 		_, bar = bar.CutLeft(playRoom, 0)
 	}

@@ -22,6 +22,7 @@ const (
 	cellNarrowest, cellWidest = 38, 110
 	cellWithSequence          = 49
 	cellWithTag               = 41
+	cellWithBadge             = 43
 	cellGap                   = 4
 	poleGap                   = 12 // between records, for the pole of a flag
 	heldTile                  = 16 // a record outside the subject, in a consumer
@@ -173,6 +174,8 @@ func (c *cast) leastCell() draw.Pt {
 		size.X = max(size.X, cellWithSequence)
 	} else if c.live && c.names(partCommits) {
 		size.X = max(size.X, cellWithTag)
+	} else if c.live && c.names(partAcks) {
+		size.X = max(size.X, cellWithBadge)
 	}
 	if c.hasMarkers {
 		size.Y = markerWithWord

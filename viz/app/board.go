@@ -1,0 +1,94 @@
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/internal/base/subject"
+	"highwater/internal/ui/bare"
+	"highwater/viz/draw"
+	"highwater/viz/internal/incident"
+	"highwater/viz/internal/machine"
+	"highwater/viz/internal/parts/invite"
+	"highwater/viz/view"
+)
+
+// The lesson page of a machine with cards shows as much of its board as the stage has room for.
+// The page's own words, buttons and timeline stand in for the rest.
+
+// board is nil unless a machine with cards judges what is on display.
+func (s *Session) board() *machine.Board {
+	if s.machine == nil || s.replaying() {
+		return nil
+	}
+	return s.machineView().Panel.Board
+}
+
+// hasBoardOnStage reports whether a lesson's page shows the picture of such a machine.
+func (s *Session) hasBoardOnStage() bool {
+	return !s.figure.IsBare() && s.showsMachine() && s.board() != nil
+}
+
+// noteBoard remembers which parts of a board a frame has.
+func (o *output) noteBoard(f *draw.Frame) {
+	var drawn bare.Board
+	_, drawn.HasBar = invite.Find(f, machine.BarID)
+	_, drawn.HasLine = invite.Find(f, machine.LineID)
+	if drawn != o.board {
+		o.board, o.fresh = drawn, false
+		o.version++
+	}
+}
+
+// offeredGoals leaves out the dares that wait for a press on the board.
+func (s *Session) offeredGoals() (goals []Goal) {
+	if !s.hasBoardOnStage() {
+		return s.goals()
+	}
+	for i, goal := range s.goals() {
+		if goal.Done || s.board().Dares[i].Next {
+			goals = append(goals, goal)
+		}
+	}
+	return goals
+}
+
+// reportBoard gives a page the board's title and all buttons of the picture.
+func (s *Session) reportBoard(st *Status) {
+	if !s.hasBoardOnStage() {
+		return
+	}
+	board := s.board()
+	st.Board, st.Goals = new(s.output.board), s.offeredGoals()
+	st.Board.Game, st.Heading = s.machineView().Report, plain(board.Title)
+	if st.Board.HasLine { // only a screen reader gets the caption then
+		st.Caption = strings.Join(append([]string{st.Caption}, board.Explanation()...), "\n")
+	}
+	in := &view.Input{After: s.playhead.World(), Theme: s.display.colours()}
+	for _, m := range board.Around(s.machineMoves(in, s.run().State(s.playhead.Told()), false)) {
+		c := Control{ID: m.Line, Label: m.Name, Line: m.Line}
+		if i := slices.Index([]string{board.Action.Line, board.Why.Line, board.Restore.Line},
+			m.Line); i >= 0 { // it keeps the focus when its command changes
+			c.ID = "board-" + itoa(i)
+		}
+		st.TaskActions = append(st.TaskActions, c)
+	}
+}
+
+// withVerdict gives an incident the result on a board's cards. Its damage only explains a harm.
+func withVerdict(p incident.Panel, board *machine.Board) *incident.Panel {
+	p.Outcome = &incident.Card{Causes: []string{board.Line}}
+	for _, card := range board.Cards {
+		if card.Press.Chosen {
+			gravest := card.Rows[subject.Gravest(card.Rows)]
+			p.Outcome.Headline = card.Title + " — " + plain(gravest.Labelled())
+			p.Outcome.Tone, p.Outcome.Totals = string(card.Tone()), card.Press.Name+"."
+		} else if !card.Closed {
+			p.Outcome.Causes = append(p.Outcome.Causes, card.Press.Name+".")
+		}
+	}
+	if p.Outcome.Tone != string(subject.Bad) {
+		p.Damage = nil
+	}
+	return &p
+}
