@@ -102,7 +102,7 @@ func TestADeleteThatCameTooEarlyNeedsNoFreshStart(t *testing.T) {
 	assert.Regexp(t, "MCCO 6.*MCCO 1.*MTRO 1", describedPicture(s, wideFigure))
 	playOn(t, s, "move on on=b2; 8s; move off on=b1; 3s")
 	requireTones(t, s, subject.Bad, subject.Good)
-	perform(t, s, "move delete; 5s")
+	perform(t, s, "move delete; 8s") // the shop has to find the new leader
 	requireTones(t, s, subject.Good, subject.Good)
 }
 

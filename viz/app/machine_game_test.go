@@ -65,7 +65,7 @@ func TestATalkSolvesEveryDareAndEachFrameIsSound(t *testing.T) {
 		for presses := 0; s.machineReport().Game.HasNext; presses++ {
 			require.Less(t, presses, 5, name)
 			perform(t, s, "machine next")
-			for !s.Idle() {
+			for boardOf(s).Action.Line == "machine next" {
 				perform(t, s, "2s")
 				requireSoundFrames(t, s)
 			}
