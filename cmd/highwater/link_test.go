@@ -141,3 +141,12 @@ func TestAReleasedLinkWithAThrottledMirrorKeepsItsWaits(t *testing.T) {
 	assert.Contains(t, out, "@43s377ms wait 20s")
 	assert.Contains(t, out, "@45s405ms wait 2s")
 }
+
+func TestRunMakesTheMovesOfASharedAccident(t *testing.T) {
+	status, out, errs := runWith("run", "-json", "-link",
+		"#lesson=machine-acks&moves=1500ms_slow~b2_1s_slow~b3_5500ms_off~b1_12s&tour=on&lang=en")
+	require.Zero(t, status, errs)
+	var result struct{ Totals struct{ Lost int } }
+	require.NoError(t, json.Unmarshal([]byte(out), &result))
+	assert.Equal(t, 2, result.Totals.Lost)
+}

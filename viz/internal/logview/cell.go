@@ -96,11 +96,6 @@ func (c Cell) Words() string {
 	return text
 }
 
-// InColumn is the box of a cell in its column of a track.
-func InColumn(b draw.Box) draw.Box {
-	return b.Pad(theme.Clamp((b.W-30)/20)*3+1, min(8, b.H/11))
-}
-
 // Radius is that of a cell's corners. In a narrow cell they would run into the text.
 func Radius(b draw.Box) float32 { return min(theme.Clamp(b.W/20-1.2)*6+2, max(b.H/4-3, 2)) }
 

@@ -13,7 +13,7 @@ func frameOf(c Cell, width, height float32) *draw.Frame {
 	t := theme.Light()
 	k := ui.Kit{Pen: draw.On(draw.New(400, 200, t.Paper)), T: t}
 	c.Tint = t.Key(0)
-	c.Draw(k, InColumn(draw.B(10, 10, width, height)))
+	c.Draw(k, draw.B(10, 10, width, height).Pad(theme.Clamp((width-30)/20)*3+1, min(8, height/11)))
 	k.Done()
 	return k.Frame
 }

@@ -10,11 +10,11 @@
 //
 //	c := in.Cell(topic, record)
 //	c.Marks |= logview.Unreadable
-//	in.DrawCell(k, c, logview.InColumn(column))
+//	in.DrawCell(k, c, column)
 //
 // Any other caller fills in a Cell:
 //
-//	logview.Cell{Key: "alice", Value: "100", Tint: k.T.Key(0)}.Draw(k, logview.InColumn(column))
+//	logview.Cell{Key: "alice", Value: "100", Tint: k.T.Key(0)}.Draw(k, column)
 //	logview.Offset(k, above, 7, 8, theme.Small)
 //	logview.Pointer{X: column.X, Label: "billing"}.Draw(k, below)
 //
