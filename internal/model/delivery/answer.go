@@ -48,7 +48,12 @@ type Verdict struct {
 }
 
 // Title names the question.
-func (v Verdict) Title() forecast.Text { return forecast.Say("delivery.title." + string(v.Kind)) }
+func (v Verdict) Title() forecast.Text {
+	if v.Kind == Outage && v.Decides == Retries {
+		return forecast.Say("delivery.title.rejected")
+	}
+	return forecast.Say("delivery.title." + string(v.Kind))
+}
 
 // Answer has no verdicts if the client is not Java's, or if it would not work at all.
 type Answer struct {
@@ -58,7 +63,7 @@ type Answer struct {
 	Main Verdict
 	// Survives is a partition's outage in milliseconds, and SurvivesUnreachable the cluster's.
 	Survives, SurvivesUnreachable int64
-	// Buffer is the rate of writes that the first allows.
+	// Buffer is the rate of writes at which the buffer lasts while a leader is down.
 	Buffer      forecast.Text
 	Assumptions []forecast.Text
 }
@@ -98,7 +103,7 @@ func (s Settings) Answer() Answer {
 		SurvivesUnreachable: survivesUnreachable,
 	}
 	if survives > 0 {
-		a.Buffer = buffer(c, survives)
+		a.Buffer = s.buffer(c)
 	}
 	for i, v := range a.Verdicts {
 		a.Verdicts[i].Scene = sceneOf(c, v)
@@ -124,12 +129,12 @@ func (a *Answer) sumUp() {
 	key := "safe"
 	if a.Survives == 0 {
 		key = "fragile"
+	} else if a.Main.Decides == Retries {
+		key = "few-retries"
 	} else if a.SurvivesUnreachable == 0 {
 		key = "safe-if-reachable"
 	} else if a.SurvivesUnreachable < a.Survives {
 		key = "safe-two-times"
-	} else if a.Main.Decides == Retries {
-		key = "few-retries"
 	}
 	key = cmp.Or(strings.Join(harms, "-"), key)
 	a.Headline = forecast.Say("delivery.headline."+key, "time", a.Survives,

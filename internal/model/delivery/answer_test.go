@@ -33,7 +33,7 @@ func TestVerdictsFollowTheClientsRules(t *testing.T) {
 		{"acks=1", Can, Can, Can, 116_000, "`acks=1` turns idempotence off"},
 		{"acks=0", Can, Cannot, Rare, 0, "without any error"},
 		{"retries=0", Cannot, Cannot, Rare, 0, "`retries=0` turns idempotence off"},
-		{"retries=3", Cannot, Cannot, Cannot, 80 + 160 + 320, "retries can run out"},
+		{"retries=3", Cannot, Cannot, Cannot, 80 + 160 + 320, "use up the retries"},
 		{"enable.idempotence=false flight=1", Cannot, Can, Rare, 116_000, "*duplicate* records"},
 		{"request.timeout.ms=400s", Cannot, Cannot, Cannot, 397_000, "without loss"},
 		{"transactional=true", Cannot, Cannot, Cannot, 56_000, "Idempotence is on:"},
@@ -74,6 +74,21 @@ func TestAProducerThatCannotWorkOrIsNotJavasHasNoVerdicts(t *testing.T) {
 	}
 }
 
+// A real 4.2.0 producer with retries=3 delivered all after its only broker was away for 45 s.
+func TestFewRetriesLimitOnlyRejectedWrites(t *testing.T) {
+	for settings, survives := range map[string]int64{
+		"retries=3": 56_000,
+		"retries=3 metadata.recovery.strategy=none":    116_000,
+		"retries=3 max.block.ms=1h transactional=true": 56_000,
+		"retries=0": 0,
+	} {
+		a := settingsOf(t, settings).Answer()
+		assert.Equal(t, survives, a.SurvivesUnreachable, settings)
+		assert.Equal(t, "Survives rejected writes", a.Main.Title().In(amount.EN), settings)
+	}
+	assert.Equal(t, settingsOf(t, "").Answer().Buffer, settingsOf(t, "retries=3").Answer().Buffer)
+}
+
 func TestAnUnreachableClusterLeavesOnlyMaxBlockToAClientThatRebootstraps(t *testing.T) {
 	for settings, survives := range map[string]int64{
 		"":                                56_000,
@@ -81,7 +96,6 @@ func TestAnUnreachableClusterLeavesOnlyMaxBlockToAClientThatRebootstraps(t *test
 		"max.block.ms=5s":                 1900,
 		"max.block.ms=0":                  0,
 		"max.block.ms=1h":                 116_000,
-		"retries=3":                       560,
 		"metadata.recovery.strategy=none": 116_000,
 		"client=Java-3.7-3.9":             117_000,
 		"client=Java-3.7-3.9 metadata.recovery.strategy=rebootstrap": 57_000,

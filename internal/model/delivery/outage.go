@@ -58,17 +58,22 @@ func roundDown(ms int64) int64 {
 	return ms
 }
 
+// deadline is how long a record may wait, and the setting that says so.
+func (s Settings) deadline(c producer.Config) (name string, ms int64) {
+	if limit := int64(c.TransactionTimeoutMS); s.transactional() && limit < c.DeliveryTimeoutMS {
+		return TransactionTimeout, limit
+	}
+	if s.before(Java21) {
+		return RequestTimeout, c.DeliveryTimeoutMS
+	}
+	return DeliveryTimeout, c.DeliveryTimeoutMS
+}
+
 // outage returns the verdict, and the time for which a partition can refuse writes or connections
 // without a failed send.
 func (s Settings) outage(c producer.Config) (v Verdict, survives int64) {
-	v = Verdict{Kind: Outage, Decides: DeliveryTimeout}
-	deadline := c.DeliveryTimeoutMS
-	if s.before(Java21) {
-		v.Decides = RequestTimeout
-	}
-	if limit := int64(c.TransactionTimeoutMS); s.transactional() && limit < deadline {
-		v.Decides, deadline = TransactionTimeout, limit
-	}
+	name, deadline := s.deadline(c)
+	v = Verdict{Kind: Outage, Decides: name}
 	survives = beforeDeadline(c, deadline)
 	args := []any{"name", v.Decides, "deadline", deadline, "n", int64(c.Retries)}
 	switch retrying := pauses(c, c.Retries, shortestPause); {
@@ -100,6 +105,13 @@ func (s Settings) outage(c producer.Config) (v Verdict, survives int64) {
 func (s Settings) unreachable(c producer.Config, leader Verdict, survives int64) (Verdict, int64) {
 	v := Verdict{Kind: Unreachable, Decides: leader.Decides, Value: leader.Value,
 		Why: forecast.Say("delivery.unreachable.same")}
+	if leader.Decides == Retries && c.Retries > 0 { // waiting for a connection uses up none
+		name, deadline := s.deadline(c)
+		survives = beforeDeadline(c, deadline)
+		v.Decides = name
+		v.Value = outageWords(survives)
+		v.Why = forecast.Say("delivery.unreachable.waits", "name", name, "deadline", deadline)
+	}
 	forgets := !s.before(Java37) && s.outside(Recovery) == rebootstrap
 	blocked := beforeDeadline(c, c.MaxBlockMS)
 	if !forgets || blocked >= survives {
@@ -118,12 +130,15 @@ func outageWords(survives int64) forecast.Text {
 	return forecast.Say("delivery.up-to", "time", survives)
 }
 
-// buffer says at which rate of writes the buffer lasts for an outage.
-func buffer(c producer.Config, outage int64) forecast.Text {
+// buffer says at which rate of writes the buffer lasts for as long as a record can wait.
+func (s Settings) buffer(c producer.Config) forecast.Text {
 	const year = 365 * 24 * 60 * minute
+	_, deadline := s.deadline(c)
+	outage := beforeDeadline(c, deadline)
 	key := "delivery.buffer"
 	if c.MaxBlockMS > year {
 		key = "delivery.buffer-blocks"
 	}
-	return forecast.Say(key, "rate", c.BufferMemory*second/outage, "block", c.MaxBlockMS)
+	return forecast.Say(key, "rate", c.BufferMemory*second/outage, "time", outage,
+		"block", c.MaxBlockMS)
 }

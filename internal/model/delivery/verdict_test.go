@@ -98,6 +98,7 @@ func TestTheHeadlineAndTheFieldsOnWhichItRests(t *testing.T) {
 		{"", "safe-two-times", Outage, all},
 		{"max.block.ms=0", "safe-if-reachable", Outage, all},
 		{"retries=3", "few-retries", Outage, all},
+		{"retries=3 max.block.ms=0", "few-retries", Outage, all},
 		{"retries=0", "fragile", Outage, all},
 		{"acks=0", "loss", Loss, own},
 		{"acks=1", "loss-duplicate-reorder", Loss, own},
@@ -141,7 +142,8 @@ func TestWhatAnAnswerSays(t *testing.T) {
 	for block, key := range map[int64]string{365 * 24 * 60 * minute: "buffer",
 		1e11: "buffer-blocks"} {
 		a := settingsOf(t, fmt.Sprint("buffer.memory=1160000 max.block.ms=", block)).Answer()
-		assert.Equal(t, forecast.Say("delivery."+key, "rate", int64(10_000), "block", block),
+		assert.Equal(t, forecast.Say("delivery."+key, "rate", int64(10_000), "block", block,
+			"time", int64(116_000)),
 			a.Buffer)
 	}
 }
