@@ -14,6 +14,8 @@ func TestWhatALineAndItsExceptionMeanTogether(t *testing.T) {
 	const (
 		exit    = "ERROR Error processing message, terminating consumer process:\n"
 		timeout = "org.apache.kafka.common.errors.TimeoutException"
+		fatal   = "ERROR Fatal error during KafkaServer startup. Prepare to shutdown\n"
+		exists  = "KeeperException$NodeExistsException: KeeperErrorCode = NodeExists\n"
 		vague   = "ERROR Failed to construct kafka producer\n"
 	)
 	for _, c := range []struct {
@@ -25,6 +27,8 @@ func TestWhatALineAndItsExceptionMeanTogether(t *testing.T) {
 		{"a trace explains the line above it", "ERROR No sale\nProducerFencedException: x",
 			"producer-fenced", 0},
 		{"but no earlier one", "ERROR No sale\n\nProducerFencedException: x", "producer-fenced", 1},
+		{"a low-level cause leads its wrapper", fatal + exists, "znode-exists", 0},
+		{"also a more frequent one", fatal + fatal + exists + fatal, "znode-exists", 0},
 		{"a reason leads a vague message", vague + vague + "ERROR Too many open files",
 			"too-many-files", 0},
 	} {

@@ -230,6 +230,9 @@ func (s *Scanner) count(m *message, rootCause string, entry []message) {
 			f.effects = append(f.effects, key)
 		}
 	}
+	if m.exception && !pointsToTrace(m.kind) {
+		f.noteWrappers(entry)
+	}
 	if f.Weight < pasted.Stuck && pasted.IsFatal(m.Text) {
 		f.Weight = pasted.Stuck
 	}
@@ -239,6 +242,18 @@ func (s *Scanner) count(m *message, rootCause string, entry []message) {
 	cause := f.ProvenCause(cmp.Or(rootCause, m.Text))
 	if cause != "" && !slices.Contains(f.proven, cause) {
 		f.proven = append(f.proven, cause)
+	}
+}
+
+// pointsToTrace reports whether a kind's likeliest cause is only "see the stack trace".
+func pointsToTrace(k *pasted.Kind) bool { return slices.Index(k.Causes, "next-lines") == 0 }
+
+// noteWrappers takes the messages that point to this exception for its effects.
+func (f *Finding) noteWrappers(entry []message) {
+	for _, m := range entry {
+		if m.wrapper && pointsToTrace(m.kind) && !slices.Contains(f.effects, m.kind.Key) {
+			f.effects = append(f.effects, m.kind.Key)
+		}
 	}
 }
 
