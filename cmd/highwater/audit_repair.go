@@ -41,8 +41,8 @@ func auditRepair(r *clusteraudit.Report, planned bool) []string {
 	}
 	if len(internal) > 0 {
 		steps = append(steps, "Producers cannot write to "+
-			strings.Join(slices.Compact(internal), " or ")+". Correct a stopped group's offsets "+
-			"by the procedure that highwater explain reset-offsets prints; anything else "+
+			strings.Join(slices.Compact(internal), " or ")+". For a group's wrong offsets, "+
+			"see highwater explain reset-offsets; anything else "+
 			"there needs a rebuild.")
 	}
 	switch {
@@ -184,8 +184,9 @@ func (k kafkaTools) steps(reordered []plannedPartition, rounds []rebuildRound) [
 	}
 	steps := []auditStep{
 		{"Put the chosen replica first in the assignment.", k.reassign("order.json", reordered)},
-		{"Make it the leader. Go on only when all replicas are in the ISR and the leader is: " +
-			strings.Join(leaders, ", ") + ".", election},
+		{"Make it the leader: a stale replica must not lead meanwhile. Go on only when all " +
+			"replicas are in the ISR and the leader is: " + strings.Join(leaders, ", ") + ".",
+			election},
 	}
 	for i, round := range rounds {
 		steps = append(steps, auditStep{"Remove " + strings.Join(round.removed, "; ") + ". " +

@@ -80,7 +80,7 @@ func TestCompareUsesSavedSettingsUnlessOthersAreGiven(t *testing.T) {
 		"1/t-0": slices.Concat(keyedBatch(0, "K", "old"), cleaned), "2/t-0": cleaned})
 	put(t, root+"/1/t-0", logdir.SettingsFile, []byte("cleanup.policy=delete\n"))
 	out := expectRun(t, exitFailed, `Rebuild B.*delete from `+logdir.SettingsFile, "compare", root)
-	assert.Contains(t, out, "kafka-leader-election.sh")
+	assert.Contains(t, out, "make it the leader")
 	assert.NotContains(t, out, "compaction")
 	expectRun(t, exitOK, `The replicas agree.*Not checked`, "compare", root, policyCompact)
 }

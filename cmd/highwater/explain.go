@@ -19,7 +19,7 @@ to run next, a related lesson and a simulation that reproduces it. For a whole l
 messages by kind, lists the errors that it does not recognise and explains the most severe of
 the rest. Takes a line, an error name or code, standard input, or any number of files and
 directories: text or JSON, compressed or archived. Given the name of a procedure, such as
-rebuild-replica, prints its checks and commands; see docs/on-call.md.
+rebuild-replica, explains that repair and its risks; see docs/on-call.md.
 
   -lang L          language, ru or en (default en)
   -scene           print only the simulation commands, for highwater run

@@ -21,8 +21,12 @@ func TestAnAnswerHasItsBasisAndItsWholeProcedure(t *testing.T) {
 	for _, lang := range []string{"en", "ru"} {
 		status, procedure := highwater("explain", "reset-offsets", "-lang", lang)
 		require.Equal(t, exitOK, status, procedure)
-		assert.Less(t, strings.Index(procedure, "--dry-run"), strings.Index(procedure, "--execute"))
+		assert.Contains(t, procedure, "--dry-run")
 		assert.Contains(t, procedure, `--topic "$TOPIC:$PARTITION"`)
+		// An answer lists the links before its cards.
+		link := strings.LastIndex(procedure, "\n\n")
+		assert.Contains(t, procedure[link:], "https://kafka.apache.org/")
+		procedure = procedure[:link]
 
 		_, text := highwater("explain", outOfRange, "-lang", lang)
 		assert.Contains(t, text, procedure)
@@ -32,7 +36,7 @@ func TestAnAnswerHasItsBasisAndItsWholeProcedure(t *testing.T) {
 		require.NoError(t, json.Unmarshal([]byte(text), &report))
 		answer := report.Kinds[0]
 		assert.Contains(t, answer.Remedy, strings.TrimSpace(procedure))
-		assert.Subset(t, answer.Basis, []string{"tried", "unchecked"})
+		assert.Equal(t, []string{"read", "unchecked"}, answer.Basis)
 
 		var alone jsonProcedure
 		_, text = highwater("explain", "reset-offsets", "-json", "-lang", lang)
@@ -49,8 +53,8 @@ func TestAdviceWithoutATrialSaysSo(t *testing.T) {
 
 // The commands that work on files refer to a procedure by this command.
 func TestEveryProcedureThatATextNamesExists(t *testing.T) {
-	named := regexp.MustCompile(`rocedure (?:that|in) .?highwater explain ([a-z-]+)|` +
-		`из .highwater explain ([a-z-]+)`)
+	named := regexp.MustCompile(`(?:rocedure that|rocedure in|see) .?highwater explain ([a-z-]+)|` +
+		`(?:из|см\.) .highwater explain ([a-z-]+)`)
 	joints := regexp.MustCompile(`" ?\+\s*"`)
 	found := 0
 	for _, dir := range []string{"../../assets", "../../core/compare", "../../core/inspect",
@@ -60,7 +64,7 @@ func TestEveryProcedureThatATextNamesExists(t *testing.T) {
 				return err
 			}
 			text, err := os.ReadFile(path)
-			if !strings.Contains(string(text), "rocedure") {
+			if !strings.Contains(string(text), "highwater explain") {
 				return err
 			}
 			joined := joints.ReplaceAllString(string(text), "")

@@ -301,8 +301,8 @@ func change(c *cleaner.Change) string {
 	case cleaner.EndTransaction:
 		return fmt.Sprintf("let producer %d finish its transaction. If "+
 			"kafka-transactions.sh find-hanging lists it for this broker's --broker-id, "+
-			"run highwater compare, then follow the procedure that highwater explain "+
-			"abort-transaction prints; it discards the records and works only on the leader",
+			"run highwater compare, then see highwater explain "+
+			"abort-transaction; an abort discards the records and works only on the leader",
 			c.Value)
 	case cleaner.CatchUp:
 		return "pass the current high watermark with -hw, and check the ISR if it is still behind"

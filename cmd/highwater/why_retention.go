@@ -111,8 +111,8 @@ func keeps(l *log.Log, k *log.Kept) string {
 				"which also blocks time-based retention of later segments. Either a "+
 				"producer's clock or units are wrong, or the clock assumed below is (see "+
 				"-now). Set message.timestamp.after.max.ms to reject such "+
-				"records. To free space, follow the procedure that highwater explain "+
-				"delete-records prints; it deletes valid records too.",
+				"records. To free space, see highwater explain "+
+				"delete-records; that deletes valid records too.",
 				inspect.Clock(k.C))
 		}
 		text := stays + fmt.Sprintf("its newest record is %s old, and retention.ms is %s, "+

@@ -38,14 +38,13 @@ var actionTexts = map[Action]string{
 		"confirmed delete. If you cannot tell, stop here.",
 	CheckTransaction: "Locate the transaction with kafka-transactions.sh find-hanging " +
 		"--broker-id and the ID of {copy}'s broker. Check that {other} has those of its " +
-		"records that you need. If it hangs, follow the procedure that highwater explain " +
-		"abort-transaction prints; it works only while {copy} is the leader.",
+		"records that you need. If it hangs, see highwater explain " +
+		"abort-transaction; an abort works only while {copy} is the leader.",
 	KeepBoth: "Do not delete or rebuild either replica: either may hold data that the other " +
 		"lacks. If records that should exist are missing, export them from the backups " +
 		"(highwater inspect -records -json) and produce them again. Then repeat the comparison.",
-	MoveLeader: "Check that {copy} is in the ISR and make it the leader: put its broker first " +
-		"in the replica list with kafka-reassign-partitions.sh, then run " +
-		"kafka-leader-election.sh --election-type preferred. A rebuilt replica copies the " +
+	MoveLeader: "Check that {copy} is in the ISR and make it the leader: a preferred " +
+		"election chooses the first broker in the replica list. A rebuilt replica copies the " +
 		"leader's log, including any faults.",
 	Rebuild: "Rebuild {copy} by the procedure that highwater explain rebuild-replica prints. " +
 		"This deletes {copy}'s data.",
@@ -55,8 +54,8 @@ var actionTexts = map[Action]string{
 // brokerWritten replaces the Reconcile step for the topics that reject producers
 // (Topic.isInternal).
 var brokerWritten = map[string]string{
-	"__consumer_offsets": "Producers cannot write to this topic. Correct the offset behind each " +
-		"listed key by the procedure that highwater explain reset-offsets prints. " +
+	"__consumer_offsets": "Producers cannot write to this topic. Check the offset behind each " +
+		"listed key; for a wrong one, see highwater explain reset-offsets. " +
 		"If you cannot tell, stop here.",
 	"__transaction_state": "Producers cannot write to this topic. Each listed key is a " +
 		"transactional.id: check its state with kafka-transactions.sh describe, and restart its " +

@@ -231,8 +231,8 @@ func (d *directory) readEpochs() {
 		d.loadFails = what
 		d.found.file(Error, "epochs-file", epochsName, at, what,
 			"The log fails to load with an IOException, and the log directory goes offline. "+
-				"If another broker is the leader, follow the procedure that highwater explain "+
-				"rebuild-in-place prints. Otherwise back up the partition directory outside "+
+				"If another broker is the leader, see highwater explain "+
+				"rebuild-in-place. Otherwise back up the partition directory outside "+
 				"log.dirs, because it may be the only copy.")
 		return
 	}

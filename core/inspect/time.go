@@ -28,7 +28,7 @@ func (d *directory) oddTimes() {
 				"Until then, retention.ms deletes neither this segment nor later ones. "+
 					"Check the producer's clock and units, and set "+
 					"message.timestamp.after.max.ms to reject such records. To free space, "+
-					"follow the procedure that highwater explain delete-records prints; it "+
+					"see highwater explain delete-records; that "+
 					"deletes valid records too.")
 			return
 		case s.MaxTimestamp > 0 && s.MaxTimestamp < secondsBelow:
@@ -93,8 +93,8 @@ func (d *directory) openTransactions() {
 			"Compaction and read_committed consumers stop at offset %d. The transaction may "+
 				"be running or hanging, or this replica may have missed its marker. Run "+
 				"kafka-transactions.sh find-hanging with this broker's --broker-id, and "+
-				"highwater compare against another replica. If it hangs on the leader, follow "+
-				"the procedure that highwater explain abort-transaction prints; it discards "+
+				"highwater compare against another replica. If it hangs on the leader, see "+
+				"highwater explain abort-transaction; an abort discards "+
 				"the transaction's records.",
 			oldest.OpenFirst,
 		),

@@ -10,6 +10,7 @@ import (
 	"highwater/internal/course"
 	"highwater/internal/ops/advice"
 	"highwater/internal/publish/article"
+	"highwater/internal/ui/form"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )
@@ -193,6 +194,7 @@ func (a *App) showProcedure(name string) {
 			a.setDialog(&dialog{title: p.Title, wide: true, body: func(c *column) {
 				c.form.stops = nil // its button is no part of a form
 				c.procedure("procedure", p)
+				c.references("procedure", form.Part{Links: procedure.Links(c.lang())})
 				c.buttons(action{label: c.say("desktop.back"), run: c.closeDialog, on: true})
 			}})
 			return

@@ -17,7 +17,7 @@ func TestARemedyOpensTheSameProcedureAsThePage(t *testing.T) {
 	p := openBox(t)
 	p.fillBox("NoReplicaOnlineException: No replica for partition [orders,0] is alive")
 	p.press(kb.Enter)
-	p.awaitAnswer("The procedures were tried on Kafka")
+	p.awaitAnswer("an explanation, not a runbook")
 	p.click(card + " summary")
 	assertValue(p, true,
 		`document.querySelector('`+card+` [data-kind=checks] pre').checkVisibility()`)
@@ -30,4 +30,6 @@ func TestARemedyOpensTheSameProcedureAsThePage(t *testing.T) {
 	p.visit(siteURL + "en/procedures/#elect-unclean")
 	assert.Equal(t, inAnswer, eval[[]string](p, fmt.Sprintf(stages, "#elect-unclean")))
 	assertValue(p, scene, `document.querySelector("#elect-unclean a").href`)
+	assertValue(p, "kafka.apache.org",
+		`document.querySelector("#elect-unclean > :last-child a").host`)
 }

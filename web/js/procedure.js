@@ -13,7 +13,7 @@ function stageOf({ kind, title, steps }) {
   const items = steps.map(({ text, commands = [] }) =>
     el("li", {}, rich(text), commands.map((command) => el("pre", {}, command))));
   return el("div", { class: "procedure-stage", "data-kind": kind },
-    el("p", {}, rich(title)), el(kind === "steps" ? "ol" : "ul", {}, items));
+    el("p", {}, rich(title)), el(kind === "steps" && steps.length > 1 ? "ol" : "ul", {}, items));
 }
 
 /**

@@ -205,6 +205,8 @@ func TestTheScriptRepeatsTheStepsWithTheirPauses(t *testing.T) {
 			`^# step\n# step\nsleep 1\n# step\n# step$`},
 		{"a client gets the other address", byMirror, "", "restart shop on=2; restart shop",
 			`^# step\n#   bootstrap.servers=\S+\n# step$`},
+		{"a simulated offset is no real one", byMirror, "", "reset-offsets billing orders to=3",
+			`^# step$`},
 		{"the first mirror exists", byMirror, "", "mirror a-to-b start from=1 on=2 topics=(orders)",
 			`^# step\n.*--start.*$`},
 		{"another is created once", byMirror, "a-to-b b-to-a", back + "; " + back,

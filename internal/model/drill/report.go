@@ -62,8 +62,8 @@ type Step struct {
 	At api.Span
 }
 
-// Script writes the steps for a shell, with every pause. A step that no tool of Kafka performs is
-// only a comment. opening is the comment on the copying that ran before the first step.
+// Script writes the steps for a shell, with every pause. A step that does not control the copying
+// is only a comment. opening is the comment on the copying that ran before the first step.
 func (w Workload) Script(now *world.World, opening string, steps []Step) (lines []string) {
 	names, _ := castOf(now)
 	if w.UsesMaker() { // a later step may need its config file or its process ID

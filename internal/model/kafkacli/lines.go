@@ -10,15 +10,9 @@ import (
 // Address is a bootstrap address that names a cluster, such as site-b:9092.
 func Address(cluster int) string { return "site-" + clusterWords[cluster][0] + port }
 
-// Lines writes a command on a mirror or on a group's offsets for a shell. For any other command,
-// it returns nil.
+// Lines writes a command on a mirror for a shell. For any other command, it returns nil.
 func Lines(w *world.World, c world.Command) []string {
 	at := max(c.On-1, 0)
-	if c.Verb == world.ResetOffsets {
-		return []string{fmt.Sprintf("kafka-consumer-groups.sh --bootstrap-server %s --group %s "+
-			"--topic %s:%d --reset-offsets --to-offset %d --execute", Address(at), c.Group, c.Topic,
-			max(c.Part, 0), c.Offset)}
-	}
 	if c.Verb != world.Mirror || c.How == "connect" {
 		return nil
 	}

@@ -61,6 +61,10 @@ func (n *Notes) Add(p *Procedure) {
 		return
 	}
 	n.procedures = append(n.procedures, p)
+	n.referFrom(p)
+}
+
+func (n *Notes) referFrom(p *Procedure) {
 	for _, key := range texts().Keys() {
 		if strings.HasPrefix(key, p.Name+".") {
 			n.refer(texts().Say(i18n.Lang(n.Lang), key))
@@ -114,7 +118,7 @@ func (n *Notes) Grounds() (list []string) {
 			list = append(list, ground)
 		}
 	}
-	add(len(n.procedures) > 0, "tried")
+	add(slices.ContainsFunc(n.procedures, (*Procedure).hasSteps), "tried")
 	add(n.Simulated, "simulated")
 	add(len(n.sources) > 0, "read")
 	add(n.unchecked, "unchecked")
@@ -129,7 +133,7 @@ func (n *Notes) Basis() string {
 			ground = "rest-unchecked"
 		}
 		sentences = append(sentences, say(n.Lang, "basis."+ground, "release", Release,
-			"n", len(n.procedures), "sources", "`"+strings.Join(n.sources, "`, `")+"`"))
+			"sources", "`"+strings.Join(n.sources, "`, `")+"`"))
 	}
 	return strings.Join(sentences, " ")
 }

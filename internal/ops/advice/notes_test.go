@@ -13,8 +13,11 @@ import (
 const sampleTexts = `believed
 all: Wait for {value}.
 
+rebuild
+all: Follow {procedure-rebuild-replica}.
+
 risky
-all: Follow {procedure-reset-offsets}, or see {docs-kafka}.
+all: Read {procedure-reset-offsets}, or see {docs-kafka}.
 
 read
 all: Segments stay.
@@ -37,8 +40,10 @@ func TestTheBasisClaimsOnlyWhatTheTextsHave(t *testing.T) {
 		basis     string
 	}{
 		{[]string{"believed"}, false, []string{"unchecked"}, "This advice was not checked."},
-		{[]string{"risky"}, false, []string{"tried", "unchecked"},
-			"The procedure was tried on Kafka 4.2.0. The rest was not checked."},
+		{[]string{"risky"}, false, []string{"unchecked"}, "This advice was not checked."},
+		{[]string{"rebuild"}, false, []string{"tried", "unchecked"},
+			"The steps of a rebuild by reassignment were tried on Kafka 4.2.0. " +
+				"The rest was not checked."},
 		{[]string{"believed"}, true, []string{"simulated", "unchecked"},
 			"The simulator reproduces the message, but not its cure. The rest was not checked."},
 		{[]string{"read", "believed"}, false, []string{"read", "unchecked"},
@@ -57,13 +62,13 @@ func TestTheBasisClaimsOnlyWhatTheTextsHave(t *testing.T) {
 func TestAReferenceIsNamedInTheTextAndListedOnce(t *testing.T) {
 	notes := Notes{Lang: amount.EN}
 	for range 2 {
-		assert.Equal(t, "Follow “Move a group's offset in one partition”, or see Apache Kafka.",
+		assert.Equal(t, "Read “Move a group's offset in one partition”, or see Apache Kafka.",
 			notes.Say(sample(t), "risky"))
 	}
 	require.Len(t, notes.Procedures(), 1)
 	assert.Equal(t, "reset-offsets", notes.Procedures()[0].Name)
-	require.Len(t, notes.Links(), 1)
-	assert.Equal(t, "Apache Kafka documentation", notes.Links()[0].Label)
+	require.Len(t, notes.Links(), 2)
+	assert.Equal(t, "Apache Kafka documentation", notes.Links()[1].Label)
 }
 
 func TestAProcedureBringsWhatItRefersTo(t *testing.T) {
@@ -71,7 +76,7 @@ func TestAProcedureBringsWhatItRefersTo(t *testing.T) {
 	notes.Add(Find("elect-unclean"))
 	require.Len(t, notes.Procedures(), 2)
 	assert.Equal(t, "replace-broker", notes.Procedures()[1].Name)
-	assert.Len(t, notes.Links(), 1)
+	assert.Len(t, notes.Links(), 2)
 }
 
 func TestAPastedValueIsNoReference(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"highwater/viz/i18n"
 )
 
-// Release is the Kafka on which the procedures were recorded, and whose source the texts cite.
+// Release is the Kafka on which rebuild-replica was recorded, and whose source the texts cite.
 const Release = "4.2.0"
 
 //go:embed procedures.txt
@@ -26,29 +26,20 @@ var texts = sync.OnceValue(func() *i18n.Texts {
 	return parsed
 })
 
-// Cluster is a kind of cluster in the recordings. Its words are in procedures.txt.
-type Cluster string
-
-// Every procedure is recorded on BothRoles, if only to show that its first check fails there.
-const (
-	BothRoles          Cluster = "both-roles"
-	SeparateController Cluster = "separate-controller"
-	ThreeControllers   Cluster = "three-controllers"
-	OneNode            Cluster = "one-node"
-)
-
 // Procedure is a repair that can lose data. Its words are in procedures.txt, under its name.
 type Procedure struct {
 	Name string
-	// TriedOn are the clusters on which all its checks held and it worked.
-	TriedOn []Cluster
-	// Checks change nothing, and must all hold before the Steps. Proofs show that it worked.
-	Checks, Steps, Proofs []Step
-	// Scene makes a link to the moment that shows what a skipped check costs. It may be nil.
+	// Checks are what to look at first, and Proofs afterwards. Neither changes a cluster.
+	Checks, Proofs []Step
+	// Steps is nil if the repair is only explained.
+	Steps []Step
+	// Traps are the keys of the ways in which it is known to go wrong.
+	Traps []string
+	// Scene makes a link to a moment that shows a loss. It may be nil.
 	Scene func() string
 }
 
-// Step is one instruction. Without commands, the operator carries it out in the usual way.
+// Step is an instruction, or a thing to look at.
 type Step struct {
 	Key string
 	// Commands are lines for a shell in which the procedure's variables are set.
@@ -78,51 +69,54 @@ func (p *Procedure) Variables() (names []string) {
 	return names
 }
 
-// Introduction says how the procedures were tried.
+// Introduction says what the cards are, and what they rest on.
 func Introduction(lang amount.Lang) string { return say(lang, "introduction", "release", Release) }
 
 // Title names the procedure.
 func (p *Procedure) Title(lang amount.Lang) string { return say(lang, p.Name+".title") }
 
-// In words the procedure in a language.
+// hasSteps reports whether the repair is prescribed, and not only explained.
+func (p *Procedure) hasSteps() bool { return p.Steps != nil }
+
+// In words the procedure in a language. An explanation has the same kinds of stages.
 func (p *Procedure) In(lang amount.Lang) form.Procedure {
-	own := func(key string) string { return p.say(lang, key) }
-	section := func(kind string, steps ...form.Step) form.Stage {
-		return form.Stage{Kind: kind, Title: say(lang, "stage."+kind), Steps: steps}
-	}
-	worded := func(steps []Step) (list []form.Step) {
+	stage := func(kind, title string, steps ...Step) form.Stage {
+		s := form.Stage{Kind: kind, Title: say(lang, "stage."+title)}
 		for _, step := range steps {
-			list = append(list, form.Step{Text: own(step.Key), Commands: step.Commands})
+			s.Steps = append(s.Steps,
+				form.Step{Text: p.say(lang, step.Key), Commands: step.Commands})
 		}
-		return list
+		return s
 	}
-	out := form.Procedure{Name: p.Name, Title: p.Title(lang), When: own("when"),
-		Basis: p.basis(lang),
-		Stages: []form.Stage{
-			section("variables", p.variablesIn(lang)...),
-			section("checks", worded(p.Checks)...),
-			section("steps", worded(p.Steps)...),
-			section("cost", form.Step{Text: own("cost")}),
-			section("proofs", worded(p.Proofs)...),
-			section("skipped", form.Step{Text: own("skipped")}),
-		}}
+	variables := stage("variables", "variables")
+	variables.Steps = p.variablesIn(lang)
+	out := form.Procedure{Name: p.Name, Title: p.Title(lang), When: p.say(lang, "when")}
+	if p.hasSteps() {
+		out.Basis = say(lang, "procedure.basis", "release", Release)
+		out.Stages = []form.Stage{variables, stage("checks", "checks", p.Checks...),
+			stage("steps", "steps", p.Steps...)}
+	} else {
+		out.Basis = say(lang, "explanation.basis")
+		out.Stages = []form.Stage{stage("steps", "does", step("does")), variables,
+			stage("checks", "looks", p.Checks...)}
+	}
+	var traps []Step
+	for _, key := range p.Traps {
+		traps = append(traps, step(key))
+	}
+	out.Stages = append(out.Stages, stage("cost", "cost", step("cost")),
+		stage("skipped", "skipped", traps...), stage("proofs", "proofs", p.Proofs...))
 	if p.Scene != nil {
 		out.Scene = &form.Scene{Label: say(lang, "procedure.scene"), Link: p.Scene()}
 	}
 	return out
 }
 
-func (p *Procedure) basis(lang amount.Lang) string {
-	var clusters []string
-	for _, cluster := range p.TriedOn {
-		clusters = append(clusters, say(lang, "cluster."+string(cluster)))
-	}
-	basis := say(lang, "procedure.basis", "release", Release,
-		"clusters", strings.Join(clusters, "; "))
-	if !slices.Contains(p.TriedOn, BothRoles) {
-		basis += " " + say(lang, "procedure.not-both-roles")
-	}
-	return basis
+// Links lead to the documentation that the card's own texts name.
+func (p *Procedure) Links(lang amount.Lang) []form.Link {
+	notes := Notes{Lang: lang, procedures: Procedures} // so that no other card is added
+	notes.referFrom(p)
+	return notes.Links()
 }
 
 // say gives the procedure's own text for a key, or else the one that all share.

@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -38,16 +39,48 @@ func TestATextNamesOnlyItsProceduresVariables(t *testing.T) {
 	}
 }
 
-// The recordings hold the commands. These are the words without which they would be misread.
-func TestACardSaysHowToReadItsCommands(t *testing.T) {
-	for _, c := range []struct{ procedure, key, words string }{
-		{"abort-transaction", "access", "`Describe`.*DENY.*TRANSACTIONAL_ID"},
-		{"elect-unclean", "best", "`Leader epochs`.*offset"},
-		{"elect-unclean", "lost", "(only once|только когда) `Elr`"},
-		{"lower-min-isr", "lower", "__consumer_offsets.*__transaction_state"},
+// Each of these did harm on a real cluster.
+func TestACardNamesItsTraps(t *testing.T) {
+	for _, c := range []struct{ procedure, words string }{
+		{"abort-transaction", "`Describe`.*DENY.*TRANSACTIONAL_ID"},
+		{"elect-unclean", "`Leader epochs`.*offset"},
+		{"elect-unclean", "(only once|только когда) `Elr`"},
+		{"lower-min-isr", "__consumer_offsets.*__transaction_state"},
+		{"lower-min-isr", "(clears|очищает) `Elr`"},
+		{"reset-offsets", "`auto.offset.reset`.*(next to expire|истекает первым)"},
+		{"shorten-retention", "`auto.offset.reset`.*`LAG` (of )?1"},
+		{"delete-records", "`auto.offset.reset`.*`delete`.*retention"},
+		{"rebuild-in-place", "`Elr`.*`cleaner-offset-checkpoint`"},
+		{"small-cluster", "share.coordinator.state.topic.min.isr"},
+		{"rebuild-replica", "must not lead|не должна быть лидером"},
 	} {
 		for _, lang := range []amount.Lang{amount.EN, amount.RU} {
-			assert.Regexp(t, c.words, Find(c.procedure).say(lang, c.key))
+			assert.Regexp(t, c.words, fmt.Sprint(Find(c.procedure).In(lang)))
+		}
+	}
+}
+
+func TestAnExplanationClaimsNoSuccessAndLeadsToKafkasManual(t *testing.T) {
+	for _, p := range Procedures {
+		for _, lang := range []amount.Lang{amount.EN, amount.RU} {
+			card := fmt.Sprint(p.In(lang))
+			assert.NotRegexp(t, "worked|skips nothing|получилось|ничего не пропускает", card)
+			assert.Equal(t, p.hasSteps(), strings.Contains(card, Release), p.Name)
+			assert.Contains(t, fmt.Sprint(p.Links(lang)), ".apache.org/", p.Name)
+		}
+	}
+	assert.Len(t, Find("elect-unclean").Links(amount.EN), 1, "not those of the card that it names")
+}
+
+// A login with some ACLs gets no error from these commands, but a part of the truth.
+func TestTheCheckOfAccessPrecedesEveryFilteredList(t *testing.T) {
+	const filtered = `--list|--all-groups|--un[a-z-]+-partitions|find-hanging|'__\.\*'`
+	for _, p := range Procedures {
+		for _, step := range slices.Concat(p.Checks, p.Steps, p.Proofs) {
+			if step.Key == access.Key {
+				break
+			}
+			assert.NotRegexp(t, filtered, strings.Join(step.Commands, "\n"), p.Name)
 		}
 	}
 }

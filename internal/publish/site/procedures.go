@@ -27,6 +27,11 @@ func (s site) addProcedures(t *template.Template, base sheet) error {
 	return s.render(t, p, base.Lang+"/procedures/index.html")
 }
 
+// Links lead to Kafka's documentation of a repair.
+func (p proceduresPage) Links(name string) []form.Link {
+	return advice.Find(name).Links(amount.Lang(p.Lang))
+}
+
 // SceneAddress leads from the directory of a language to a scene, in the book if it can.
 func (p proceduresPage) SceneAddress(scene form.Scene) (string, error) {
 	keys, err := url.ParseQuery(strings.TrimPrefix(scene.Link, "#"))

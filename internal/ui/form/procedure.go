@@ -7,23 +7,24 @@ type Procedure struct {
 	Title string `json:"title"`
 	// When says what it is for.
 	When string `json:"when"`
-	// Basis names the releases that it fits, and the release and clusters that it was tried on.
+	// Basis names the releases that it fits, and says where it was tried or that it only explains.
 	Basis  string  `json:"basis"`
 	Stages []Stage `json:"stages"`
-	// Scene shows what a skipped check costs. It may be nil.
+	// Scene shows a loss. It may be nil.
 	Scene *Scene `json:"scene,omitempty"`
 }
 
 // Stage is a titled part of a procedure.
 type Stage struct {
-	// Kind is variables, checks, steps, cost, proofs or skipped.
+	// Kind is variables, checks, steps, cost, proofs or skipped. In an explanation, steps is one
+	// paragraph on what the repair does.
 	Kind  string `json:"kind"`
 	Title string `json:"title"`
 	Steps []Step `json:"steps"`
 }
 
 // Numbered reports whether the stage's steps are referred to by number.
-func (s Stage) Numbered() bool { return s.Kind == "steps" }
+func (s Stage) Numbered() bool { return s.Kind == "steps" && len(s.Steps) > 1 }
 
 // Step is an instruction, and the shell commands that carry it out.
 type Step struct {

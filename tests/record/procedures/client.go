@@ -2,8 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/binary"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -37,14 +35,10 @@ func (r *run) connect(options ...kgo.Opt) *kgo.Client {
 }
 
 func (r *run) newClient(user string, options ...kgo.Opt) *kgo.Client {
-	if r.login {
-		options = append(options, kgo.SASL(plain.Auth{User: user, Pass: user}.AsMechanism()))
-	}
+	options = append(options, kgo.SASL(plain.Auth{User: user, Pass: user}.AsMechanism()))
 	var seeds []string
 	for _, n := range r.nodes {
-		if n.address != "" {
-			seeds = append(seeds, n.address)
-		}
+		seeds = append(seeds, n.address)
 	}
 	client, err := kgo.NewClient(append([]kgo.Opt{kgo.SeedBrokers(seeds...),
 		kgo.MetadataMinAge(200 * time.Millisecond), kgo.UnknownTopicRetries(1000),
@@ -64,51 +58,24 @@ func (r *run) retry(what string, try func(ctx context.Context) bool) {
 	})
 }
 
-// waitForBroker waits until clients are told of a broker, or no longer are.
-func (r *run) waitForBroker(id int32, listed bool) {
+// waitForBroker waits until clients are told of a broker.
+func (r *run) waitForBroker(id int32) {
 	r.retry(fmt.Sprint("broker ", id), func(ctx context.Context) bool {
 		request := kmsg.NewPtrMetadataRequest()
 		request.Topics = []kmsg.MetadataRequestTopic{}
-		client := r.newClient(superUser, kgo.SeedBrokers(r.askAbout(id, listed)))
+		client := r.newClient(superUser, kgo.SeedBrokers(r.nodes[id].address))
 		defer client.Close()
 		response, err := request.RequestWith(ctx, client)
-		return err == nil && listed == slices.ContainsFunc(response.Brokers,
+		return err == nil && slices.ContainsFunc(response.Brokers,
 			func(b kmsg.MetadataResponseBroker) bool { return b.NodeID == id })
 	})
 }
 
-// askAbout is the address of the broker itself if it should run, and else of one that does.
-func (r *run) askAbout(id int32, running bool) string {
-	for other, n := range r.nodes {
-		if !running && n.address != "" && r.isRunning(other) {
-			return n.address
-		}
-	}
-	return r.nodes[id].address
-}
-
-// everyBroker assigns a partition to all brokers.
-func (r *run) everyBroker() string {
-	return strings.Join([]string{"1", "2", "3"}[:r.brokers], ":")
-}
-
-func (r *run) create(assignment string, configs ...string) {
-	r.createTopic(topic, assignment, configs...)
-}
-
-// createTopic takes an assignment such as 1:2,2:3, and NAME=VALUE configs.
-func (r *run) createTopic(name, assignment string, configs ...string) {
-	r.note("Topic %s has the replicas %s. %s", name, assignment, strings.Join(configs, " "))
-	wanted := kmsg.CreateTopicsRequestTopic{Topic: name, NumPartitions: -1, ReplicationFactor: -1}
-	for i, replicas := range strings.Split(assignment, ",") {
-		partition := kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(i)}
-		for replica := range strings.SplitSeq(replicas, ":") {
-			id, err := strconv.Atoi(replica)
-			must(err)
-			partition.Replicas = append(partition.Replicas, int32(id))
-		}
-		wanted.ReplicaAssignment = append(wanted.ReplicaAssignment, partition)
-	}
+// createTopic makes one partition, and takes NAME=VALUE configs.
+func (r *run) createTopic(name string, replicas []int32, configs ...string) {
+	r.note("Topic %s has the replicas %v. %s", name, replicas, strings.Join(configs, " "))
+	wanted := kmsg.CreateTopicsRequestTopic{Topic: name, NumPartitions: -1, ReplicationFactor: -1,
+		ReplicaAssignment: []kmsg.CreateTopicsRequestTopicReplicaAssignment{{Replicas: replicas}}}
 	for _, config := range configs {
 		key, value, _ := strings.Cut(config, "=")
 		wanted.Configs = append(wanted.Configs,
@@ -121,136 +88,58 @@ func (r *run) createTopic(name, assignment string, configs ...string) {
 	must(kerr.ErrorForCode(response.Topics[0].ErrorCode))
 }
 
-func (r *run) waitForPartition(topic, what string, is func(kadm.PartitionDetail) bool) {
-	r.retry(what, func(ctx context.Context) bool {
-		topics, err := r.admin.ListTopicsWithInternal(ctx, topic)
-		p, found := topics[topic].Partitions[0]
-		return err == nil && found && is(p)
-	})
-}
-
-func (r *run) waitForISR(size int) {
-	r.waitForPartition(topic, fmt.Sprint("an ISR of ", size), func(p kadm.PartitionDetail) bool {
-		return len(p.ISR) == size
-	})
-}
-
-func (r *run) waitForLeader(id int32) {
-	r.waitForPartition(topic, fmt.Sprint("the leader ", id), func(p kadm.PartitionDetail) bool {
-		return p.Leader == id
-	})
-}
-
-// span is the records with numbers from first up to, but without, end.
-type span struct{ first, end int }
-
-func (s span) size() int { return s.end - s.first }
-
-func (s span) records(partition int32, age time.Duration) (list []*kgo.Record) {
-	for n := s.first; n < s.end; n++ {
-		value := make([]byte, recordSize)
-		binary.BigEndian.PutUint32(value, uint32(n))
-		list = append(list, &kgo.Record{Topic: topic, Partition: partition, Value: value,
-			Key: fmt.Append(nil, "key-", n), Timestamp: time.Now().Add(-age)})
+// waitForPartitions waits for the partition of each of the run's topics.
+func (r *run) waitForPartitions(what string, is func(kadm.PartitionDetail) bool) {
+	for _, name := range r.topics() {
+		r.retry(what, func(ctx context.Context) bool {
+			topics, err := r.admin.ListTopics(ctx, name)
+			p, found := topics[name].Partitions[0]
+			return err == nil && found && is(p)
+		})
 	}
-	return list
 }
 
-// produce writes with acks=all, and returns when all is acknowledged.
-func (r *run) produce(partition int32, s span, age time.Duration) {
+func (r *run) waitForFullISR() {
+	r.waitForPartitions("a full ISR", func(p kadm.PartitionDetail) bool {
+		return len(p.ISR) == len(nodeIDs)
+	})
+}
+
+// send writes the keys from first up to end to each topic with acks=all. A nil value deletes them.
+func (r *run) send(first, end int, value []byte) {
+	var records []*kgo.Record
+	for _, name := range r.topics() {
+		for n := first; n < end; n++ {
+			records = append(records, &kgo.Record{Topic: name, Key: keyOf(n), Value: value})
+		}
+	}
 	ctx, cancel := context.WithTimeout(r.ctx, patience)
 	defer cancel()
-	must(r.connect().ProduceSync(ctx, s.records(partition, age)...).FirstErr())
-	r.note("Records %d to %d are acknowledged in partition %d. Their age is %v.", s.first,
-		s.end-1, partition, age)
+	must(r.connect().ProduceSync(ctx, records...).FirstErr())
 }
 
-func (r *run) commit(partition int32, offset int64) {
+func keyOf(number int) []byte { return fmt.Append(nil, "key-", number) }
+
+func numberOf(key []byte) int {
+	number, err := strconv.Atoi(strings.TrimPrefix(string(key), "key-"))
+	must(err)
+	return number
+}
+
+// produce writes records with new keys.
+func (r *run) produce(count int) {
+	r.send(r.written, r.written+count, make([]byte, recordSize))
+	r.note("Records %d to %d are acknowledged.", r.written, r.written+count-1)
+	r.written += count
+}
+
+func (r *run) commitStart() {
 	var offsets kadm.Offsets
-	offsets.AddOffset(topic, partition, offset, -1)
+	for _, name := range r.topics() {
+		offsets.AddOffset(name, 0, 0, -1)
+	}
 	r.retry("a commit", func(ctx context.Context) bool {
 		return r.admin.CommitAllOffsets(ctx, group, offsets) == nil
 	})
-	r.note("Group %s has committed offset %d in partition %d.", group, offset, partition)
-}
-
-// committed is the group's offset, or -1.
-func (r *run) committed(partition int32) (offset int64) {
-	r.retry("the group's offset", func(ctx context.Context) bool {
-		offsets, err := r.admin.FetchOffsetsForTopics(ctx, group, topic)
-		found, _ := offsets.Lookup(topic, partition)
-		offset = found.At
-		return err == nil && found.Err == nil
-	})
-	return offset
-}
-
-// The timestamps that stand for the ends of a log.
-const logStart, lastStable = -2, -1
-
-// offset asks one partition's leader, because the topic's others may have none.
-func (r *run) offset(topic string, which int64, partition int32) (offset int64) {
-	const readCommitted = 1
-	wanted := kmsg.NewListOffsetsRequestTopicPartition()
-	wanted.Partition = partition
-	wanted.Timestamp = which
-	request := kmsg.NewPtrListOffsetsRequest()
-	request.IsolationLevel = readCommitted
-	request.Topics = []kmsg.ListOffsetsRequestTopic{
-		{Topic: topic, Partitions: []kmsg.ListOffsetsRequestTopicPartition{wanted}}}
-	client := r.connect()
-	r.retry("an offset", func(ctx context.Context) bool {
-		response, err := request.RequestWith(ctx, client)
-		if err != nil {
-			return false
-		}
-		found := response.Topics[0].Partitions[0]
-		offset = found.Offset
-		return found.ErrorCode == 0
-	})
-	return offset
-}
-
-// readable has the numbers of the records that a read_committed consumer gets from an offset on.
-// An offset outside the log counts as its start.
-func (r *run) readable(topic string, partition int32, from int64) map[int]bool {
-	start := max(from, r.offset(topic, logStart, partition))
-	end := r.offset(topic, lastStable, partition)
-	consumer := r.newClient(superUser, kgo.FetchIsolationLevel(kgo.ReadCommitted()),
-		kgo.KeepControlRecords(),
-		kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{
-			topic: {partition: kgo.NewOffset().At(start)}}))
-	defer consumer.Close()
-	ctx, cancel := context.WithTimeout(r.ctx, patience)
-	defer cancel()
-	got := map[int]bool{}
-	for next := start; next < end; {
-		fetches := consumer.PollFetches(ctx)
-		must(errors.Join(ctx.Err(), fetches.Err()))
-		for record := range fetches.RecordsAll() {
-			next = record.Offset + 1
-			if !record.Attrs.IsControl() {
-				got[int(binary.BigEndian.Uint32(record.Value))] = true
-			}
-		}
-	}
-	return got
-}
-
-// missing counts the records of a span that are not readable.
-func (r *run) missing(partition int32, from int64, s span) int {
-	got := r.readable(topic, partition, from)
-	lost := 0
-	for n := s.first; n < s.end; n++ {
-		if !got[n] {
-			lost++
-		}
-	}
-	return lost
-}
-
-// acknowledged counts the records of partition 0 that are lost, among them those of the cost.
-func (r *run) acknowledged(all, cost span) result {
-	return result{of: "acknowledged records", before: all.size(), lost: r.missing(0, 0, all),
-		cost: r.missing(0, 0, cost)}
+	r.note("Group %s has committed offset 0, and is stopped.", group)
 }

@@ -7,14 +7,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
-
-	"highwater/internal/ops/advice"
 )
 
 const clusterID = "aGlnaHdhdGVyLXRyaWFscw"
@@ -42,18 +39,11 @@ num.network.threads=1
 num.io.threads=2
 `
 
-// oneBroker lets a single broker create the internal topics.
-const oneBroker = `offsets.topic.replication.factor=1
-transaction.state.log.replication.factor=1
-transaction.state.log.min.isr=1
-`
-
-// nodeScript starts and stops the nodes, for the recorder and for a person alike.
+// nodeScript starts and stops the nodes.
 const nodeScript = `#!/bin/bash
 cd "$(dirname "$0")" || exit
 running() { [ -f "$1.pid" ] && ps -o stat= -p "$(cat "$1.pid")" | grep -qv Z; }
 case $1 in
-running) running "$2" ;;
 start)
 	running "$2" && exit
 	%s/kafka-server-start.sh "$2.properties" >>"$2.log" 2>&1 </dev/null &
@@ -68,60 +58,20 @@ stop | kill)
 esac
 `
 
-// The controllers of a cluster with separate roles are numbered from firstController.
-const firstController = 91
+// Each node is both a broker and a controller.
+var nodeIDs = []int32{1, 2, 3}
 
-type node struct{ roles, address, quorumAddress string }
+type node struct{ address, quorumAddress string }
 
 type cluster struct {
-	layout
 	traffic *traffic
 	nodes   map[int32]node
 	clients []*kgo.Client
 	admin   *kadm.Client
-	// transaction is a producer whose transaction is open, or nil.
-	transaction *kgo.Client
-}
-
-// layout says which nodes a cluster has. With no controllers, each broker is one too.
-type layout struct {
-	// kind is empty for a cluster that no card names.
-	kind advice.Cluster
-	// login turns on SASL and ACLs.
-	login bool
-	// internal assigns the internal topics' replicas, which Kafka would do at random.
-	internal             string
-	brokers, controllers int32
-	// planned is how many of the brokers, the last ones, have yet to start for the first time.
-	planned    int32
-	properties string
-}
-
-const minimumOfTwo = "min.insync.replicas=2\n"
-
-var (
-	usual = layout{kind: advice.BothRoles, brokers: 3, login: true, internal: "1:2:3",
-		properties: minimumOfTwo}
-	separateController = layout{kind: advice.SeparateController, brokers: 3, controllers: 1,
-		login: true, internal: "1:2:3", properties: minimumOfTwo}
-	threeControllers = layout{kind: advice.ThreeControllers, brokers: 1, controllers: 3,
-		login: true, properties: oneBroker}
-	threeBrokers = layout{brokers: 3, controllers: 1}
-	singleNode   = layout{brokers: 1, properties: oneBroker}
-)
-
-// bootUsualOr starts the usual cluster, or another one for the broken run.
-func (r *run) bootUsualOr(ifBroken layout) {
-	if r.broken {
-		r.boot(ifBroken)
-	} else {
-		r.boot(usual)
-	}
 }
 
 func (r *run) config(id int32) string { return fmt.Sprintf("%s/%d.properties", r.dir, id) }
 func (r *run) logDir(id int32) string { return fmt.Sprintf("%s/data-%d", r.dir, id) }
-func (r *run) output(id int32) string { return fmt.Sprintf("%s/%d.log", r.dir, id) }
 
 // givenOut has the addresses of all runs, whose nodes may not be listening at the moment.
 var givenOut sync.Map
@@ -141,89 +91,46 @@ func freeAddress() string {
 	}
 }
 
-func (r *run) boot(l layout) {
-	r.layout = l
+func (r *run) boot() {
 	r.nodes = map[int32]node{}
-	for id := int32(1); id <= l.brokers; id++ {
-		r.nodes[id] = node{roles: "broker", address: freeAddress()}
-	}
-	for id := range l.controllers {
-		r.nodes[firstController+id] = node{roles: "controller", quorumAddress: freeAddress()}
-	}
-	if l.controllers == 0 {
-		for id, n := range r.nodes {
-			r.nodes[id] = node{roles: "broker,controller", address: n.address,
-				quorumAddress: freeAddress()}
-		}
+	for _, id := range nodeIDs {
+		r.nodes[id] = node{address: freeAddress(), quorumAddress: freeAddress()}
 	}
 	script := fmt.Appendf(nil, nodeScript, r.tools.dir)
 	must(os.WriteFile(filepath.Join(r.dir, "node"), script, 0o755))
-	for id := range r.nodes {
+	for _, id := range nodeIDs {
 		must(os.WriteFile(r.config(id), []byte(r.nodeProperties(id)), 0o644))
-		r.format(id)
+		r.do("kafka-storage.sh format --cluster-id %s --config %s", clusterID, r.config(id))
 	}
-	present := l.brokers - l.planned
-	for id := range r.nodes {
-		if id <= present || id >= firstController {
-			r.do("./node start %d", id)
-		}
-	}
+	r.note("Three nodes have both roles, a login, ACLs and min.insync.replicas=2.")
+	r.start(nodeIDs...)
 	r.admin = kadm.NewClient(r.connect())
-	for id := int32(1); id <= present; id++ {
-		r.waitForBroker(id, true)
-	}
-	if l.kind != "" {
-		r.write("cluster %s", l.kind)
-	}
-	r.note("Brokers: %d. Separate controllers: %d. Login and ACLs: %t. %s", present,
-		l.controllers, l.login, strings.Join(strings.Fields(l.properties), " "))
 	r.createLogins()
-	if l.internal != "" {
-		r.createTopic(offsetsTopic, l.internal, "cleanup.policy=compact")
-		r.createTopic(transactionsTopic, l.internal, "cleanup.policy=compact",
-			"min.insync.replicas=2")
-	}
-	if l.planned > 0 {
-		r.note("%d more brokers are planned.", l.planned)
-	}
-	r.set("BOOTSTRAP", r.nodes[1].address, "TOPIC", topic, "PARTITION", 0, "GROUP", group,
+	r.createTopic(offsetsTopic, nodeIDs, "cleanup.policy=compact")
+	r.createTopic(transactionsTopic, nodeIDs, "cleanup.policy=compact")
+	r.set("BOOTSTRAP", r.nodes[1].address, "TOPIC", topic, "PARTITION", 0,
 		"BACKUP", r.dir+"/backup")
 }
 
 func (r *run) nodeProperties(id int32) string {
-	var voters, listeners []string
-	for id, n := range r.nodes {
-		if n.quorumAddress != "" {
-			voters = append(voters, fmt.Sprint(id, "@", n.quorumAddress))
-		}
+	var voters []string
+	for _, voter := range nodeIDs {
+		voters = append(voters, fmt.Sprint(voter, "@", r.nodes[voter].quorumAddress))
 	}
-	slices.Sort(voters)
-	n := r.nodes[id]
-	if n.address != "" {
-		listeners = append(listeners, "BROKER://"+n.address)
-	}
-	if n.quorumAddress != "" {
-		listeners = append(listeners, "CONTROLLER://"+n.quorumAddress)
-	}
-	return fmt.Sprintf("process.roles=%s\nnode.id=%d\nlog.dirs=%s\nlisteners=%s\n"+
-		"controller.quorum.voters=%s\n%s", n.roles, id, r.logDir(id), strings.Join(listeners, ","),
-		strings.Join(voters, ","), serverProperties+r.securityProperties(id)+r.properties)
+	return fmt.Sprintf("process.roles=broker,controller\nmin.insync.replicas=2\nnode.id=%d\n"+
+		"log.dirs=%s\nlisteners=BROKER://%s,CONTROLLER://%s\ncontroller.quorum.voters=%s\n%s",
+		id, r.logDir(id), r.nodes[id].address, r.nodes[id].quorumAddress,
+		strings.Join(voters, ","), serverProperties+securityProperties())
 }
 
-func (r *run) format(id int32) {
-	r.do("kafka-storage.sh format --cluster-id %s --config %s", clusterID, r.config(id))
-}
-
-// start returns when the brokers among the nodes serve clients.
+// start returns when the nodes serve clients.
 func (r *run) start(ids ...int32) {
 	for _, id := range ids {
 		r.note("Node %d starts.", id)
 		r.do("./node start %d", id)
 	}
 	for _, id := range ids {
-		if r.nodes[id].address != "" {
-			r.waitForBroker(id, true)
-		}
+		r.waitForBroker(id)
 	}
 }
 
@@ -231,21 +138,6 @@ func (r *run) start(ids ...int32) {
 func (r *run) stop(id int32) {
 	r.note("Node %d shuts down.", id)
 	r.do("./node stop %d", id)
-}
-
-func (r *run) kill(id int32) {
-	r.note("Node %d is killed.", id)
-	r.do("./node kill %d", id)
-}
-
-func (r *run) loseDisk(id int32) {
-	r.note("The disk of node %d is lost.", id)
-	must(os.RemoveAll(r.logDir(id)))
-}
-
-func (r *run) isRunning(id int32) bool {
-	_, status := r.shell(fmt.Sprint("./node running ", id))
-	return status == 0
 }
 
 // shutDown works after an interrupt too.

@@ -20,21 +20,16 @@ const patience = 8 * time.Minute
 // run is one recording: a cluster, and the shell of the operator who repairs it.
 type run struct {
 	cluster
-	ctx        context.Context
-	tools      tools
-	procedure  *advice.Procedure
-	situation  string
-	broken     bool
-	warned     bool // a check has failed
-	dir        string
-	variables  map[string]string
-	transcript strings.Builder
-}
-
-// result counts what a run started with, and what a consumer can no longer get.
-type result struct {
-	of                 string
-	before, lost, cost int
+	ctx       context.Context
+	tools     tools
+	procedure *advice.Procedure
+	situation string
+	broken    bool
+	// written counts the numbered records. The keys of the first ones may be deleted.
+	written, deleted int
+	dir              string
+	variables        map[string]string
+	transcript       strings.Builder
 }
 
 func (r *run) name() string { return r.procedure.Name + "." + r.situation }
@@ -56,14 +51,12 @@ func (r *run) write(format string, args ...any) {
 
 func (r *run) note(format string, args ...any) { r.write("# "+format, args...) }
 
-// set takes pairs of a variable and its value, and ignores those that the procedure lacks.
+// set takes pairs of a variable and its value.
 func (r *run) set(pairs ...any) {
 	for pair := range slices.Chunk(pairs, 2) {
 		name, value := pair[0].(string), fmt.Sprint(pair[1])
-		if slices.Contains(r.procedure.Variables(), name) && r.variables[name] != value {
-			r.variables[name] = value
-			r.write("set %s=%s", name, value)
-		}
+		r.variables[name] = value
+		r.write("set %s=%s", name, value)
 	}
 }
 
@@ -155,14 +148,12 @@ func verdict(holds bool) string {
 func (r *run) check(key string, holds reading) {
 	a := r.attempt(r.procedure.Checks, key)
 	held := holds(a.output)
-	r.warned = r.warned || !held
 	r.keep("check "+key+" "+verdict(held), a)
-	if r.situation != met || !r.login || !strings.Contains(strings.Join(a.lines, ""), "$CLIENT") {
+	if r.situation != met {
 		return
 	}
 	own := maps.Clone(r.variables)
 	r.variables["CLIENT"] = r.clientFile(guest)
-	r.variables["PRINCIPAL"] = "User:" + guest
 	r.variables["BACKUP"] = r.dir + "/guest-backup"
 	a = r.attempt(r.procedure.Checks, key)
 	r.variables = own
@@ -207,15 +198,4 @@ func (r *run) waitFor(what string, done func() bool) {
 		}
 		time.Sleep(time.Second)
 	}
-}
-
-// printManual tells a person how to reach the cluster.
-func (r *run) printManual() {
-	fmt.Printf("\nexport PATH=%s:$PATH\n", r.tools.dir)
-	for _, id := range slices.Sorted(maps.Keys(r.nodes)) {
-		fmt.Printf("node %d: address %s, config %s, log.dirs %s, log %s\n", id,
-			r.nodes[id].address, r.config(id), r.logDir(id), r.output(id))
-	}
-	fmt.Printf("The client properties are in %s.\n", r.clientFile(operator))
-	fmt.Printf("%s/node start|stop ID runs a node. Press Enter to count what is left.\n", r.dir)
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/binary"
 	"fmt"
 	"slices"
 	"sync"
@@ -13,7 +12,6 @@ import (
 )
 
 const (
-	otherTopic = "events"
 	// trafficID names the group and the transactional producer.
 	trafficID = "shipping"
 	// firstTrafficRecord is above the numbers of a trial's own records.
@@ -24,7 +22,6 @@ const (
 // traffic is a producer, a transactional producer and a group that use one partition
 // throughout a run.
 type traffic struct {
-	topic                         string
 	stop                          context.CancelFunc
 	numbered                      atomic.Uint32
 	producer, transactions, group worker
@@ -46,12 +43,12 @@ func (w *worker) numbers() (list []int) {
 }
 
 // startTraffic returns when all clients work. A broken run has none.
-func (r *run) startTraffic(topic string) {
+func (r *run) startTraffic() {
 	if r.broken {
 		return
 	}
 	ctx, stop := context.WithCancel(r.ctx)
-	t := &traffic{topic: topic, stop: stop}
+	t := &traffic{stop: stop}
 	r.traffic = t
 	go r.keepWorking(ctx, &t.producer, t.write)
 	go r.keepWorking(ctx, &t.transactions, t.transact, kgo.TransactionalID(trafficID))
@@ -84,8 +81,7 @@ func (r *run) keepWorking(ctx context.Context, w *worker, work round, options ..
 
 func (t *traffic) send(ctx context.Context, client *kgo.Client) (number int, err error) {
 	n := firstTrafficRecord + t.numbered.Add(1)
-	record := &kgo.Record{Topic: t.topic, Key: fmt.Append(nil, "key-", n),
-		Value: binary.BigEndian.AppendUint32(nil, n)}
+	record := &kgo.Record{Topic: topic, Key: keyOf(int(n)), Value: []byte("order")}
 	return int(n), client.ProduceSync(ctx, record).FirstErr()
 }
 
@@ -121,7 +117,7 @@ func (t *traffic) read(ctx context.Context, client *kgo.Client) error {
 		return err
 	}
 	for record := range fetches.RecordsAll() {
-		t.group.records.Store(int(binary.BigEndian.Uint32(record.Value)), true)
+		t.group.records.Store(numberOf(record.Key), true)
 	}
 	return client.CommitRecords(ctx, fetches.Records()...)
 }
@@ -132,19 +128,17 @@ func (w *worker) watch() func() bool {
 	return func() bool { return w.rounds.Load() >= before+2 }
 }
 
-// watchClients records which clients work, as soon as all do or when the time is over.
-func (r *run) watchClients(limit time.Duration) {
+// awaitClients records which clients work, as soon as all do or when the time is over.
+func (r *run) awaitClients() {
 	producer := r.traffic.producer.watch()
 	transactions := r.traffic.transactions.watch()
 	group := r.traffic.group.watch()
 	start := time.Now()
 	r.waitFor("the clients", func() bool {
-		return producer() && transactions() && group() || time.Since(start) > limit
+		return producer() && transactions() && group() || time.Since(start) > patience/2
 	})
 	r.write("working producer=%t transactions=%t group=%t", producer(), transactions(), group())
 }
-
-func (r *run) awaitClients() { r.watchClients(patience / 2) }
 
 // awaitGroup waits until the group has read past all that was sent so far.
 func (r *run) awaitGroup() {
@@ -154,19 +148,23 @@ func (r *run) awaitGroup() {
 	})
 }
 
-// countTraffic looks for each record written so far in the log, and among those that the group got.
-func (r *run) countTraffic() {
-	t := r.traffic
+// endTraffic stops the clients, and returns the records that were written for certain.
+func (r *run) endTraffic() []int {
 	r.awaitClients()
-	written := append(t.producer.numbers(), t.transactions.numbers()...)
+	written := append(r.traffic.producer.numbers(), r.traffic.transactions.numbers()...)
 	r.awaitGroup()
-	kept := r.readable(t.topic, 0, 0)
+	r.traffic.stop()
+	return written
+}
+
+// countTraffic looks for each of those among the kept keys, and among those that the group got.
+func (r *run) countTraffic(written []int, kept map[int]bool) {
 	lost, skipped := 0, 0
 	for _, number := range written {
 		if !kept[number] {
 			lost++
 		}
-		if _, read := t.group.records.Load(number); !read {
+		if _, read := r.traffic.group.records.Load(number); !read {
 			skipped++
 		}
 	}
