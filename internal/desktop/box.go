@@ -129,15 +129,20 @@ func (c *column) boxResults() {
 	}
 }
 
-// otherKinds draws the button that corrects what a text was taken for.
+// otherKinds draws the buttons that correct what a text was taken for.
 func (c *column) otherKinds(takenFor string) {
 	var kinds []action
 	for _, kind := range c.boxView().Kinds {
 		kinds = append(kinds, action{label: kind.Label, on: kind.On, run: c.takeAs(kind.ID)})
 	}
 	at := draw.P(c.x, c.y+buttonHeight+formGap)
-	c.buttons(action{label: takenFor + c.say("front.box-other"),
-		run: func() { c.showMenu(c.say("page.box-taken"), at, kinds) }})
+	buttons := []action{{label: takenFor + c.say("front.box-other"),
+		run: func() { c.showMenu(c.say("page.box-taken"), at, kinds) }}}
+	for _, way := range c.boxView().Ways {
+		buttons = append(buttons,
+			action{label: way.Title, run: func() { c.showAnswer(c.own.See(way.ID)) }})
+	}
+	c.buttons(buttons...)
 }
 
 func (a *App) boxSheet() *sheet {

@@ -61,12 +61,12 @@ func TestAnAnswerFollowsItsFieldsAndASecondPasteAndReturnsFromItsLink(t *testing
 	u.press("Escape")
 	u.Type("3")
 	u.click("delivery.timeout.ms")
-	assert.Contains(t, u.text(), "run out after 560 ms")
+	assert.Contains(t, u.text(), "use up the retries in 560 ms")
 	u.pasteText("producer.retry.backoff.ms=1000")
-	assert.Contains(t, u.text(), "run out after 3 s")
+	assert.Contains(t, u.text(), "use up the retries in 3 s")
 	u.click("Copy a link", "Ask something else")
 	u.press("Control+KeyV")
-	assert.Contains(t, u.text(), "run out after 3 s")
+	assert.Contains(t, u.text(), "use up the retries in 3 s")
 	u.click("Taken for", "A topic's or broker's configs")
 	assert.Equal(t, box.Topic, u.boxView().Kind)
 }
@@ -136,12 +136,19 @@ func TestAProcedureOpensUnderItsRemedy(t *testing.T) {
 	const title = "Delete the records below an offset"
 	u := launch(t, Options{Lang: "en"})
 	u.pasteText("ERROR Records of partition t-0 can not be deleted due to the configured policy")
-	assert.Contains(t, u.text(), "The procedure was tried on")
-	assert.NotContains(t, u.text(), "Check first")
+	assert.NotContains(t, u.text(), "tried on")
+	assert.NotContains(t, u.text(), "What to look at first")
 	u.click(title)
-	assert.Contains(t, u.text(), "Check first")
+	assert.Contains(t, u.text(), "What to look at first")
 	u.click(title)
-	assert.NotContains(t, u.text(), "Check first")
+	assert.NotContains(t, u.text(), "What to look at first")
+}
+
+func TestAQuestionOffersSymptomsToo(t *testing.T) {
+	u := launch(t, Options{Lang: "en"})
+	u.pasteText("Сообщения пропадают")
+	u.click("Suggested symptoms")
+	assert.Contains(t, u.text(), "Records are lost or skipped")
 }
 
 func TestADroppedFileOfSeveralTopicsGivesAChoice(t *testing.T) {

@@ -167,6 +167,14 @@ func TestTheBoxRefusesCorrectsAndTakesADirectory(t *testing.T) {
 	p.look("box-inspector")
 }
 
+func TestAQuestionOffersSymptomsToo(t *testing.T) {
+	p := openBox(t)
+	p.fillBox("Why do we lose messages?")
+	p.await("the results", `document.getElementById("box-suggest").checkVisibility()`)
+	p.click("#box-suggest")
+	p.awaitAnswer("Records are lost or skipped")
+}
+
 func TestAnUnrecognisedTextStillLeadsToTheSymptoms(t *testing.T) {
 	p := openBox(t)
 	p.fillBox("ERROR The printer hush is on fire")

@@ -19,6 +19,8 @@ const QUOTED_MAX = 4000;
 const ROWS_MAX = 8;
 /** The address of an answer that no link can hold. */
 const UNLINKED = "#setup";
+/** The place of the symptoms that fit the reader's words. */
+const SUGGESTIONS = "*";
 /** The values of an empty form, with a warning that the text was not read. */
 const UNRECOGNISED = "note.unrecognised:-";
 
@@ -56,6 +58,7 @@ function refuse(message) {
 function offerKinds(isQuestion) {
   byID("taken").hidden = false;
   byID("taken-question").hidden = !isQuestion;
+  byID("box-suggest").hidden = !isQuestion;
   byID("box-as-log").toggleAttribute("disabled", !isQuestion);
 }
 
@@ -269,6 +272,8 @@ export function wireBox() {
     }
     correction.selectedIndex = 0;
   });
+  byID("box-suggest").addEventListener("click", () =>
+    begin({ verb: "begin", text: input.value }, { verb: "see", text: SUGGESTIONS }));
   byID("box").hidden = false;
   byID("box-go").addEventListener("click", () => submit(true));
   refuseOversized(input, refuse);

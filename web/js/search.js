@@ -6,7 +6,7 @@ import { lookUp } from "./search-index.js";
 /**
  * @typedef {{index: import("./search-index.js").Index, summaries: Summary[], terms: Summary[],
  *   forms: (Summary & {pattern: string})[], signs: string, phrases: string[][],
- *   reportWordsMin: number}} SearchData
+ *   reportLengthMin: number}} SearchData
  */
 
 /** A question with a value of one of Kafka's configs may be a complaint. */
@@ -60,7 +60,7 @@ export function mayBeMore(text, data) {
  * @param {SearchData | null} data
  */
 export function mayBeComplaint(text, data) {
-  return SETTING.test(text) || !!data && text.split(/\s+/).length >= data.reportWordsMin;
+  return SETTING.test(text) || !!data && text.length >= data.reportLengthMin;
 }
 
 /** @param {Summary} summary */

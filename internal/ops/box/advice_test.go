@@ -105,8 +105,8 @@ func TestTheAdviceOnAMessageKeepsTheRecords(t *testing.T) {
 			"но не пропуск.*сразу.*procedure-rebuild-replica"}},
 		{"OffsetOutOfRangeException: Offsets out of range with no configured reset policy",
 			expectation{"a reset leaves healthy partitions alone",
-				"procedure-reset-offsets} for that partition only",
-				"procedure-reset-offsets} только для этой партиции"}},
+				"Only that partition.*procedure-reset-offsets",
+				"только этой партиции.*procedure-reset-offsets"}},
 		{"INFO Custom metadata size 1000 exceeds configured limit 128. Copying will be stopped",
 			expectation{"retention keeps what is not uploaded",
 				"no retention setting frees", "никакая настройка retention не удалит"}},
@@ -127,7 +127,7 @@ func TestTheAdviceFitsKafka4(t *testing.T) {
 		"Remove `log.cleaner.enable`, which is deprecated", "`log.cleaner.enable`, устаревшую"}
 	for key, want := range map[string]expectation{
 		"symptoms.new-broker-id.cure": {"an empty broker erases the other replicas",
-			"only if it still has its data.*elect-unclean.*only then {procedure-replace-broker",
+			"only if it still has its data.*elect-unclean.*only then.*{procedure-replace-broker",
 			"только если сохранились данные.*elect-unclean.*только затем.*replace-broker"},
 		"symptoms.last-in-sync.cure": {"an empty broker erases the other replicas",
 			"`Elr`.*only with \\w+ data", "`Elr`.*только с \\S+ данными"},
@@ -148,6 +148,15 @@ func TestTheAdviceFitsKafka4(t *testing.T) {
 			`^Since 0\.10\.1.*neither a Java consumer`, `^С версии 0\.10\.1.*ни Java-консьюмер`},
 	} {
 		want.check(t, texts[key])
+	}
+}
+
+func TestOnlyARepairWithStepsIsToBeFollowed(t *testing.T) {
+	followed := regexp.MustCompile(`(?:[Ff]ollow|процедуру) \{procedure-([a-z-]+)`)
+	for key, text := range adviceTexts() {
+		for _, found := range followed.FindAllStringSubmatch(text.en+text.ru, -1) {
+			assert.NotEmpty(t, advice.Find(found[1]).Steps, key)
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package box
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -12,7 +13,7 @@ import (
 
 func TestEveryAnswerAndSymptomStatesItsBasis(t *testing.T) {
 	for text, want := range map[string]string{
-		"NOT_ENOUGH_REPLICAS":                    "tried on Kafka 4.2.0. The simulator",
+		"NOT_ENOUGH_REPLICAS":                    "The simulator reproduces the message",
 		"acks=all\nretries=5":                    "real Kafka 4.2.0 producers",
 		"acks=ALL\nretries=5":                    "not checked on a cluster",
 		"cleanup.policy=compact":                 "typical ranges are simulated",
@@ -29,8 +30,8 @@ func TestEveryAnswerAndSymptomStatesItsBasis(t *testing.T) {
 		for _, symptom := range answer.Symptoms {
 			first := b.evidence().Causes(symptom.ID)[0]
 			cause, diagnosis, _ := b.evidence().Diagnose(symptom.ID, first, amount.RU)
-			assert.Equal(t, diagnosis.Remedy != nil && diagnosis.Remedy.Procedures != nil,
-				strings.Contains(cause.Basis, "Процедур"), "%s: %s", text, cause.Headline)
+			assert.Equal(t, strings.Contains(fmt.Sprint(diagnosis.Remedy), "rebuild-replica"),
+				strings.Contains(cause.Basis, "проверены на Kafka"), "%s: %s", text, cause.Headline)
 		}
 		assert.Regexp(t, "[а-я]", answer.Headline, text)
 	}

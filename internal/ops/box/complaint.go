@@ -3,6 +3,7 @@ package box
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"highwater/internal/base/rank"
 	"highwater/internal/ops/pastesigns"
@@ -75,9 +76,7 @@ func (b *Box) hear(r *reading) {
 		c.messages = append(slices.Clip(c.messages), f.Key)
 	}
 	if r.heard.NamesSymptom || r.complain {
-		words := rank.Words(strings.Join(r.sentences, " "))
-		c.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
-		c.suggested = b.evidence().Closest(r.heard)
+		b.suggest(r.sentences, r.heard)
 		c.place = suggestions
 	}
 	if kind := b.faultyKind(); kind != "" && c.isOpen() {
@@ -87,6 +86,12 @@ func (b *Box) hear(r *reading) {
 	if r.claims(Log) {
 		c.place = ownAnswer
 	}
+}
+
+func (b *Box) suggest(sentences []string, heard symptom.Complaint) {
+	words := rank.Words(strings.Join(sentences, " "))
+	b.complaint.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
+	b.complaint.suggested = b.evidence().Closest(heard)
 }
 
 // faultyKind is the first whose values cannot work, or "".
@@ -102,7 +107,7 @@ func (b *Box) faultyKind() Kind {
 // isReport reports whether a text in which nothing was read is answered by its sentences alone. A
 // line of a few words is for the search.
 func (r *reading) isReport() bool {
-	isBrief := r.isShortLine() && len(strings.Fields(r.text)) < pastesigns.ReportWordsMin
+	isBrief := r.isShortLine() && utf8.RuneCountInString(r.text) < pastesigns.ReportLengthMin
 	isRoutineLog := len(r.found) == 1 && r.has(Log)
 	return r.complain && r.heard.SharesWords() && !isBrief && (len(r.found) == 0 || isRoutineLog)
 }

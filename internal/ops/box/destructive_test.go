@@ -50,7 +50,7 @@ const (
 	copies    = "`[\\w.]*(min\\.insync|min\\.isr|replication\\.factor)"
 )
 
-// destructiveSteps are what only a procedure may tell the reader to do. Each has an example.
+// destructiveSteps are what no remedy may tell the reader to do. Each has an example.
 var destructiveSteps = []struct {
 	en, ru  order
 	example adviceText
@@ -121,7 +121,7 @@ var destructiveCode = strings.Fields(`--reset-offsets --delete-offsets --execute
 // describingTexts have such words only to say what has happened.
 var describingTexts = []string{"explain.cause-delete-records", "explain.kind-connect-send-failed",
 	"explain.kind-connect-conversion", "explain.kind-connect-offsets-change",
-	"explain.kind-throttled"}
+	"explain.kind-throttled", "symptoms.age-by-timestamp"}
 
 const startsAtEnd = "`auto.offset.reset=latest`"
 

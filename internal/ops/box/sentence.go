@@ -45,6 +45,9 @@ var (
 	wondering = regexp.MustCompile(`(?i)^((is|are|will|would|should) (\S+ )*?` +
 		`(safe|enough|ok|okay|fine|correct|right|guaranteed?)\b|will |would |what (happens|if) |` +
 		`что будет|(\S+ ){0,4}(безопас|достаточн|над[её]жн|хватит|будет ли|будут ли)).*\?$`)
+	// measuring matches a question about a time or an amount, which is computed.
+	measuring = regexp.MustCompile(`(?i)^((for )?how (long|soon|much|many|big|large)|` +
+		`when (will|do|does|is|are)|(через )?сколько|как (долго|быстро|скоро)|когда) [^,]*\?$`)
 	// lead matches a sentence that only introduces what follows it.
 	lead = regexp.MustCompile(`(?i)^(here|this is|these are|below|вот|ниже)\PL|` +
 		`(\b(is|are|with|use|set|have|follows?|this|config\w*|settings|properties)|конфиг\pL*|` +
@@ -85,7 +88,8 @@ func isProse(line string) bool {
 
 func (w *ownWords) add(piece string) {
 	sentence := strings.TrimSpace(statedValue.ReplaceAllString(piece, ""))
-	if isSentence(sentence) && !lead.MatchString(sentence) && !wondering.MatchString(sentence) {
+	isComputed := wondering.MatchString(sentence) || measuring.MatchString(sentence)
+	if isSentence(sentence) && !lead.MatchString(sentence) && !isComputed {
 		w.sentences = append(w.sentences, sentence)
 		isLabel := ordinaryWords(sentence) == sentenceWordsMin
 		w.complain = w.complain || doubt.MatchString(piece) ||

@@ -14,8 +14,9 @@ const Signs = `[=:{\[]|\s--\w|[a-z](Exception|Error)\b|[A-Z]_[A-Z]|` +
 	`\.[a-z]+\W* (is |was )?(set )?(to|with|as|at|is|of) \W?\d|` +
 	`([Rr]eplication factor|[Фф]актор\S* репликации) \d`
 
-// ReportWordsMin is the length from which an entered line may be a report, and goes to the box.
-const ReportWordsMin = 20
+// ReportLengthMin is the length from which an entered line may be a report, and goes to the box.
+// It counts characters, because Russian says the same in fewer words.
+const ReportLengthMin = 100
 
 // Phrases has, for each known log message that can come without Signs, pieces that it contains.
 func Phrases() (phrases [][]string) {

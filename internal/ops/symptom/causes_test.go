@@ -111,8 +111,8 @@ func TestWhichCausesAConsumerHas(t *testing.T) {
 	const spring, java = "client:Spring", "client:Java"
 	check(t, Consumer, []rule{
 		{"manual-commit", in{2: manual, 0: " " + spring + "," + manual}},
-		{"auto-commit-late", in{1: " " + spring + "," + auto, 0: manual + " client:Flink " +
-			spring}},
+		{"auto-commit-late", in{1: " " + spring + "," + auto + " " + manual + " " + spring,
+			0: "client:Flink"}},
 		{"auto-commit-early", in{2: "", 0: manual}},
 		{"starts-at-end", in{3: " client:Streams,auto.offset.reset:latest",
 			0: "auto.offset.reset:earliest client:Streams client:Connect client:kafka-go"}},

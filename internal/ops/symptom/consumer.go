@@ -84,13 +84,14 @@ func (l *list) position(s Stated) {
 	l.addBy(autoCommit, manual, "manual-commit")
 	l.addIf(client != "", s.commits())
 	l.addIf(s.isJob(), client+"-start")
-	l.addIf(automatic, "auto-commit-late")
+	l.addIf(automatic || !s.isJob(), "auto-commit-late")
 	l.add("no-commits", "slow-poll", "separate-groups", "commit-gone", "bad-record")
 
 	l.alsoExplains("duplicates")
 	l.add("read-again")
 
 	l.symptom("lost")
+	l.addIf(len(s.values) == 0, "commit-covers") // it needs no particular setting or client
 	l.addIf(s.mayStartAtEnd(), "starts-at-end")
 	l.addIf(automatic, "auto-commit-early")
 	l.addIf(s.isJob() || s.uses(kafkaconfig.ZooKeeperConsumer), client+"-start")

@@ -29,7 +29,7 @@ func (l *list) mirror(w drill.Workload) {
 	l.add("translation", "old-translation", "no-own-group")
 
 	l.symptom("copy-start")
-	l.add("copy-position", "copy-start")
+	l.add("copy-position", "copy-start", "copy-expired")
 
 	l.symptom("names")
 	l.addIf(prefixed, "copy-prefixed")
@@ -40,14 +40,14 @@ func (l *list) mirror(w drill.Workload) {
 	l.add("copy-tasks", "copy-behind", "copy-producer", "idle-connection", "no-own-group")
 
 	l.symptom("copy-differs")
-	l.add("copy-duplicates", "copy-tail", "copy-configs")
+	l.add("copy-duplicates", "copy-tail", "copy-expired", "copy-configs")
 
 	l.alsoExplains("duplicates")
 	l.addBy(drill.Policy, identity, "identity-loop")
 	l.add("copy-duplicates")
 
 	l.alsoExplains("lost")
-	l.add("copy-tail")
+	l.add("copy-tail", "copy-expired")
 
 	l.symptom("too-large")
 	l.add("size-limits", "copy-producer")

@@ -102,6 +102,7 @@ func (l *list) compaction(s storage) {
 	l.addIf(!s.compacts && l.setup.States(forecast.CleanupPolicy), "no-compaction")
 	obstacles()
 	l.addIf(!s.compacts, "no-compaction")
+	l.add("other-hash", "added-partitions")
 
 	l.symptom("tombstones")
 	l.addIf(!s.compacts && l.setup.States(forecast.CleanupPolicy), "no-compaction")

@@ -33,7 +33,7 @@ func (s site) addSearchIndex(base sheet) error {
 	}
 	body, err := json.Marshal(map[string]any{"index": index, "summaries": summaries,
 		"terms": terms, "forms": base.forms(), "signs": pastesigns.Signs,
-		"phrases": pastesigns.Phrases(), "reportWordsMin": pastesigns.ReportWordsMin})
+		"phrases": pastesigns.Phrases(), "reportLengthMin": pastesigns.ReportLengthMin})
 	s.page(base.SearchIndex(), body)
 	return err
 }
