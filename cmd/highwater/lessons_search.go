@@ -74,36 +74,25 @@ func searchLessons(out io.Writer, query, lang string) (int, error) {
 	}
 	for _, place := range places {
 		l := lessons[slices.Index(names, place.Lesson)]
-		if err := printMatch(out, l, place, lang); err != nil {
-			return exitUsage, err
-		}
+		printMatch(out, l, place, lang)
 	}
 	return exitOK, nil
 }
 
-func printMatch(out io.Writer, l *lesson.Lesson, place lessonsearch.Place, lang string) error {
-	text, command := place.Summary, "highwater run "+l.ID
+func printMatch(out io.Writer, l *lesson.Lesson, place lessonsearch.Place, lang string) {
+	command := "highwater run " + l.ID
 	if place.Variant != "" {
 		command += " -variant " + place.Variant
 	}
 	if place.Stop != "" {
-		_, stops, err := l.Run(place.Variant)
-		if err != nil {
-			return err
-		}
-		at := slices.IndexFunc(stops, func(s lesson.Stop) bool { return s.ID == place.Stop })
 		command += " -until " + place.Stop
-		if text == l.Claim { // the place has no answer of its own
-			text = stops[at].Say
-		}
 	}
 	if lang != "en" {
 		command += " -lang " + lang
 	}
 	fmt.Fprintf(out, "%-26s %s\n", l.ID, cmp.Or(place.Scenario, l.Title).In(lang))
-	for _, line := range inspect.Fold("    ", text.In(lang)) {
+	for _, line := range inspect.Fold("    ", place.Summary.In(lang)) {
 		fmt.Fprintln(out, line)
 	}
 	fmt.Fprintf(out, "    $ %s\n", command)
-	return nil
 }

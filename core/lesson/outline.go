@@ -13,8 +13,9 @@ type Section struct {
 	Texts CaseSay
 	// Commands lead from the previous stop to this one; Output is their recorded output.
 	Commands, Output []string
-	// Scene is the name of the stop's scene, or "".
+	// Scene is the name of the stop's scene, or "". Claim is that scene's, unexpanded too.
 	Scene string
+	Claim Say
 }
 
 // Outline lists the stops of a variant without running the simulation. It has every stop and
@@ -46,10 +47,13 @@ func (l *Lesson) Outline(variant string) ([]Section, error) {
 			return nil, err
 		}
 		if possible.all(shownIf) && !b.isStop() {
-			next.Scene = ln.Value("name")
+			next.Scene, next.Claim = ln.Value("name"), Say{}
+			if len(b.Says) > 0 {
+				next.Claim = b.say(l.assuming(set, false)).Say
+			}
 		} else if possible.all(shownIf) {
 			next.Stop, next.Texts = ln.Value("at"), b.say(l.assuming(set, false))
-			sections, next = append(sections, next), Section{Scene: next.Scene}
+			sections, next = append(sections, next), Section{Scene: next.Scene, Claim: next.Claim}
 		}
 	}
 	return sections, nil

@@ -33,6 +33,33 @@ func TestEverySceneAndAsideIsFoundByItsHeading(t *testing.T) {
 	}
 }
 
+func TestEveryResultShowsAClaimThatStandsAlone(t *testing.T) {
+	const leans = `^(It|Yes|No|So|But|That|This|Да|Нет|Но|Это|Он|Она|Оно)[ .,:]|[${?]|` +
+		`alice|bob|carol|billing|\bshop\b|(roker|рокер\pL*)\pZ\d|\pL [AB]\b`
+	systems := map[string]string{"redpanda": "Redpanda",
+		"kip-1279": "KIP-1279|MirrorMaker|asynchronous|асинхронно|second cluster|втором кластере"}
+	names := map[string]string{}
+	for _, l := range builtinLessons() {
+		names[l.ID] = systems[l.Differs]
+	}
+	seen := map[string]bool{}
+	for _, p := range builtinIndex().Places {
+		for _, text := range []string{p.Summary.EN, p.Summary.RU} {
+			if !seen[p.Lesson+text] {
+				assert.Regexp(t, `\.$`, text, p.Key())
+				assert.NotRegexp(t, leans, text)
+				assert.Regexp(t, names[p.Lesson], text, "it would pass for a rule of Apache Kafka")
+			}
+			seen[p.Lesson+text] = true
+		}
+	}
+	for _, query := range []string{"Does compaction keep the last value of each key?",
+		"Does compaction remove old values of a key?"} {
+		found, _ := builtinIndex().Search(query)
+		assert.Regexp(t, "keeps at least the last value.*removes older", found[0].Summary.EN)
+	}
+}
+
 func TestAQuestionTheContentsAndATermLeadIntoTheBook(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	u.enter("why do I get duplicates")

@@ -2,6 +2,7 @@ package lessonsearch
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,8 +25,9 @@ type Section struct {
 	Chapter       string
 	Anchor, Title lesson.Say
 	Paragraphs    []lesson.Say
-	// Answer is the paragraph after its figure, or else its first.
-	Answer lesson.Say
+	// Claim is what a result shows: that of its heading, or else of its figure. A paragraph would
+	// not do, as it leans on those before it.
+	Claim lesson.Say
 	// Terms are the words that it introduces in emphasis, one to a line.
 	Terms              lesson.Say
 	IsAside, HasFigure bool
@@ -57,20 +59,28 @@ func (b Book) Find(p Place) *Section {
 	return cmp.Or(b.Drawn[p.Key()], b.Drawn[Place{Lesson: p.Lesson, Stop: p.Stop}.Key()])
 }
 
-// addSections makes each a document, and returns their first places.
-func (x *Index) addSections(sections []*Section) map[*Section]int {
+// addSections makes a document of each that has prose or a figure, and returns their
+// first places.
+func (x *Index) addSections(sections []*Section) (map[*Section]int, error) {
 	heads := map[*Section]int{}
 	for _, s := range sections {
+		if s.Paragraphs == nil && !s.HasFigure {
+			continue
+		}
+		if s.Claim.EN == "" || s.Claim.RU == "" {
+			return nil, fmt.Errorf(`%s: the heading %q needs {claim="…"} in both languages`,
+				s.Chapter, s.Title.EN)
+		}
 		heads[s] = len(x.Places)
-		x.addPlace(Place{Section: s, Summary: s.Answer}, heads[s])
+		x.addPlace(Place{Section: s, Summary: s.Claim}, heads[s])
 		x.addHeading(rank.TitleWeight, s.Title)
 		x.addHeading(rank.QuestionWeight, s.Terms)
 		for _, paragraph := range s.Paragraphs {
-			x.addPlace(Place{Section: s, Summary: paragraph}, heads[s])
+			x.addPlace(Place{Section: s, Summary: s.Claim}, heads[s])
 			x.addTexts(proseWeight, paragraph)
 		}
 	}
-	return heads
+	return heads, nil
 }
 
 // moveInto gives each section the places that it draws. The rest of a lesson stays one document.
@@ -81,7 +91,7 @@ func (x *Index) moveInto(book Book, heads map[*Section]int) {
 		if s := book.Find(*place); s != nil {
 			place.Section, x.Owners[i] = s, heads[s]
 			if !place.hasAnswer {
-				place.Summary = s.Answer
+				place.Summary = s.Claim
 			}
 			continue
 		}

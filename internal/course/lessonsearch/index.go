@@ -22,7 +22,8 @@ type Place struct {
 	Question lesson.Say `json:"-"`
 	// Section, unless it is nil, shows the place in the book. The result then leads there.
 	Section *Section `json:"-"`
-	// Summary stands under the title: the question's own answer, or else the lesson's claim.
+	// Summary stands under the title: the question's own answer, or else the claim of the section
+	// or the lesson.
 	Summary   lesson.Say `json:"-"`
 	hasAnswer bool
 }
@@ -59,7 +60,7 @@ func (x *Index) Search(query string) (places []Place, ok bool) {
 }
 
 // Build indexes the lessons and the book, which may be empty. It fails if a question names a place
-// that does not exist.
+// that does not exist, or if a section has no claim.
 func Build(lessons []*lesson.Lesson, book Book) (*Index, error) {
 	scores, err := rank.New(errorSynonyms() + rank.Vocabulary)
 	if err != nil {
@@ -70,7 +71,10 @@ func Build(lessons []*lesson.Lesson, book Book) (*Index, error) {
 	if err != nil {
 		return nil, err
 	}
-	heads := x.addSections(book.Sections)
+	heads, err := x.addSections(book.Sections)
+	if err != nil {
+		return nil, err
+	}
 	for _, l := range lessons {
 		if err := x.addLesson(l, texts); err != nil {
 			return nil, fmt.Errorf("indexing %s: %w", l.ID, err)

@@ -192,3 +192,10 @@ func TestQueriesWithoutAnAnswer(t *testing.T) {
 	_, ok := x.Search(strings.Repeat("log ", WordsMax+1))
 	assert.False(t, ok)
 }
+
+func TestASectionNeedsAClaimInBothLanguages(t *testing.T) {
+	s := &Section{Title: lesson.Say{EN: "Limits"}, Paragraphs: []lesson.Say{{EN: "It does not."}},
+		Claim: lesson.Say{EN: "A log only grows."}}
+	_, err := Build(nil, Book{Sections: []*Section{s}})
+	assert.ErrorContains(t, err, `the heading "Limits" needs {claim=`)
+}

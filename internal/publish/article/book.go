@@ -65,12 +65,10 @@ func (r *bookReader) readChapter(chapter string, english, russian *Document) err
 		switch text := (lesson.Say{EN: PlainText(b.Spans), RU: PlainText(ru[i].Spans)}); b.Kind {
 		case Heading:
 			s = &lessonsearch.Section{Chapter: chapter, Title: text, IsAside: b.IsAside(),
-				Anchor: lesson.Say{EN: b.ID, RU: ru[i].ID}}
+				Anchor: lesson.Say{EN: b.ID, RU: ru[i].ID},
+				Claim:  lesson.Say{EN: b.Claim, RU: ru[i].Claim}}
 			r.Sections = append(r.Sections, s)
 		case Paragraph:
-			if s.Paragraphs == nil || en[i-1].Kind == FigureBlock {
-				s.Answer = text
-			}
 			s.Paragraphs = append(s.Paragraphs, text)
 			s.Terms.EN += emphasised(b.Spans)
 			s.Terms.RU += emphasised(ru[i].Spans)
@@ -84,8 +82,8 @@ func (r *bookReader) readChapter(chapter string, english, russian *Document) err
 	return nil
 }
 
-// readFigure gives a section the stops of its figure. If several draw one, the first has it, and an
-// aside comes last.
+// readFigure gives a section the claim and the stops of its figure. If several draw a stop, the
+// first has it, and an aside comes last.
 func (r *bookReader) readFigure(f *Figure, s *lessonsearch.Section) error {
 	id, variant := f.value("lesson"), f.value("variant")
 	at := slices.IndexFunc(r.lessons, func(l *lesson.Lesson) bool { return l.ID == id })
@@ -96,19 +94,20 @@ func (r *bookReader) readFigure(f *Figure, s *lessonsearch.Section) error {
 	if err != nil {
 		return err
 	}
-	claim := func(variant, stop string) {
+	take := func(variant, stop string) {
 		key := lessonsearch.Place{Lesson: id, Variant: variant, Stop: stop}.Key()
 		if other := r.Drawn[key]; other == nil || other.IsAside && !s.IsAside {
 			r.Drawn[key] = s
 		}
 	}
-	claim("", "")
+	take("", "")
 	first := slices.IndexFunc(stops,
 		func(s lesson.Section) bool { return s.Stop == f.value("from") })
 	for _, stop := range stops[max(first, 0):] {
 		if f.Scene() == "" || stop.Scene == f.value("scene") {
-			claim(variant, stop.Stop)
-			claim("", stop.Stop)
+			take(variant, stop.Stop)
+			take("", stop.Stop)
+			s.Claim = cmp.Or(s.Claim, stop.Claim, r.lessons[at].Claim)
 		}
 		if stop.Stop == f.value("to") {
 			break

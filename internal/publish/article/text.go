@@ -42,6 +42,7 @@ type Block struct {
 	Level    int
 	ID       string
 	FormerID string // a heading's attribute "was"
+	Claim    string // and its attribute "claim"
 	Folded   bool   // the heading hides the text under it
 
 	Figure   int // an index of Document.Figures
@@ -117,7 +118,8 @@ func (r blockReader) blocksOf(node ast.Node) []Block {
 		}
 	case *ast.Heading:
 		b = Block{Kind: Heading, Spans: r.spans(n, Span{}), Level: n.Level,
-			ID: attribute(n, "id"), FormerID: attribute(n, "was"), Folded: isFolded(n)}
+			ID: attribute(n, "id"), FormerID: attribute(n, "was"), Folded: isFolded(n),
+			Claim: attribute(n, "claim")}
 	case *ast.Blockquote:
 		b = Block{Kind: Quote, Blocks: r.children(n)}
 	case *ast.List:

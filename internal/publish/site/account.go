@@ -15,9 +15,9 @@ type account struct {
 	ID, Part, Title, Claim  string
 	Alt                     string // its first picture in words
 	Moments                 []moment
-	Captions                map[lessonsearch.Place]string // of every stop in every variant
-	Experimenting, Incident bool                          // at the first stop
-	Wide, Tall, Card        picture                       // only a partial site has cards
+	Places                  map[lessonsearch.Place]bool // every stop in every variant
+	Experimenting, Incident bool                        // at the first stop
+	Wide, Tall, Card        picture                     // only a partial site has cards
 	lesson                  *lesson.Lesson
 	dropped                 []moment           // the stops that only the released file has
 	runs                    []contactsheet.Run // of each variant

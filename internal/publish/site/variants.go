@@ -42,7 +42,7 @@ type stillEntry struct {
 	Version int      `json:"version,omitempty"` // of a kept file
 }
 
-// addStills draws every stop of every variant of a lesson, and notes the runs and captions. The
+// addStills draws every stop of every variant of a lesson, and notes the runs and stops. The
 // files of aliases, and of the default variant under its name, are copies.
 func (s site) addStills(draw *studio, p still, a *account) error {
 	if draw.content.forArticle {
@@ -52,11 +52,11 @@ func (s site) addStills(draw *studio, p still, a *account) error {
 	if err != nil {
 		return err
 	}
-	a.runs, a.Captions = runs, map[lessonsearch.Place]string{}
+	a.runs, a.Places = runs, map[lessonsearch.Place]bool{}
 	for _, entry := range entries {
 		for _, variant := range entry.Variant {
 			place := lessonsearch.Place{Lesson: p.lesson, Variant: variant, Stop: entry.Stop[0]}
-			a.Captions[place] = entry.Caption
+			a.Places[place] = true
 		}
 	}
 	index := stillIndex{Title: plain(a.Title), Stills: []stillEntry{},
@@ -133,7 +133,7 @@ func (s site) addKeptStills(draw *studio, p still, a *account) ([]stillEntry, er
 	}
 	for _, entry := range entries {
 		p.stop = entry.Stop[0]
-		_, stays := a.Captions[lessonsearch.Place{Lesson: p.lesson, Stop: p.stop}]
+		stays := a.Places[lessonsearch.Place{Lesson: p.lesson, Stop: p.stop}]
 		isTaken := slices.ContainsFunc(a.dropped, func(m moment) bool { return m.ID == p.stop })
 		if stays || isTaken || entry.Variant[0] != "" {
 			continue
@@ -225,13 +225,9 @@ func (p sheet) summarize(lessons []account, place lessonsearch.Place) (summary, 
 		return out, nil
 	}
 	stop := lessonsearch.Place{Lesson: place.Lesson, Variant: place.Variant, Stop: place.Stop}
-	caption, ok := a.Captions[stop]
-	if !ok {
+	if !a.Places[stop] {
 		return out, fmt.Errorf("lesson %s has no stop %q in variant %q", a.ID, place.Stop,
 			cmp.Or(place.Variant, "default"))
-	}
-	if place.Question.In(lang) == "" { // the stop was found by its own words
-		out.Caption = caption
 	}
 	out.Href += "#at=" + place.Stop
 	if place.Variant != "" {
