@@ -196,7 +196,8 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 		for _, c := range s.room.tiles.split(l, from, to) {
 			cell := logview.Cell{ID: fmt.Sprint("absent ", c.From), Marks: mark}
 			if mark == logview.Lost && s.room.tiles.named {
-				if was := logrow.Held(s.in, &l.Log, c.From); was != nil {
+				// This step may be bringing another record to the same offset.
+				if was := logrow.HeldUntil(s.in, &l.Log, c.From, s.in.Step.N-1); was != nil {
 					cell.Key, cell.Value = was.Key, was.Value
 				}
 			}

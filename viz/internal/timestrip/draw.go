@@ -25,6 +25,7 @@ const (
 	railHeight            = 4
 	signSize              = 4
 	labelGap              = 8
+	thresholdGap          = 20
 	// Below this width, the labels of a limit's parts take two lines, in a taller bar.
 	oneLineFrom, barTall = 720, 31
 	leading              = 14
@@ -315,7 +316,7 @@ func (p *painter) ticks(row draw.Box) {
 		p.label(p.Slider.Handle, p.place(p.Slider.Handle.Value), row, p.words.Bold(), 0.5)
 		for _, t := range p.Slider.Thresholds { // they may stand aside
 			placed := len(p.labels)
-			if p.label(t, p.place(t.Value), row, p.words, 0.5, 0, 1); len(p.labels) > placed {
+			if p.label(t, p.place(t.Value), row, p.words, 0.5, 0, 1, -0.5); len(p.labels) > placed {
 				p.labels[placed].signAfter = true
 			}
 		}
@@ -386,11 +387,8 @@ func (p *painter) label(tick Tick, at float32, row draw.Box, words draw.Words, l
 		x := min(max(p.x(at)-float32(left*width), row.X), row.Right()-width)
 		b := draw.B(x, row.Y+3, width, row.H-3)
 		near := func(l label) bool {
-			if l.signAfter && len(lefts) == 1 { // two signs in a row would read as one
-				l.box.W += 2 * labelGap
-			}
-			if len(lefts) > 1 && l.Tone != subject.Plain { // a threshold's sign follows its text
-				l.box.X, l.box.W = l.box.X-2*labelGap, l.box.W+2*labelGap
+			if l.signAfter || len(lefts) > 1 { // "24 h" and "≥ 26 h" would read as one
+				l.box = l.box.Pad(-thresholdGap, 0)
 			}
 			return !l.box.Pad(-labelGap/2, 0).Meet(b).Empty()
 		}

@@ -84,7 +84,7 @@ func (r *Row) Draw(p Painter) {
 		r.Hit(draw.Hit{Box: ui.Target(ground), Line: "select " + name + "/" + r.Log.Node.String(),
 			Say: name})
 	}
-	r.drawJump()
+	r.drawMissedFetch()
 }
 
 // cellIn is the box of a cell in its column. The margins give way before the words do.
@@ -343,8 +343,13 @@ func (r *Row) Gap(was *view.Record, b draw.Box, tip string) {
 
 // Held is the last record that a log has had at an offset so far; nil if there was none.
 func Held(in *view.Input, l *strip.Log, offset int64) *view.Record {
+	return HeldUntil(in, l, offset, in.Step.N)
+}
+
+// HeldUntil is Held as of the end of a step.
+func HeldUntil(in *view.Input, l *strip.Log, offset int64, step int) *view.Record {
 	for i := len(in.Copies.Held) - 1; i >= 0; i-- {
-		if h := &in.Copies.Held[i]; h.Offset == offset && h.Step <= in.Step.N && h.Node == l.Node &&
+		if h := &in.Copies.Held[i]; h.Offset == offset && h.Step <= step && h.Node == l.Node &&
 			h.Topic == l.Topic && h.Part == l.Part {
 			return &h.Record
 		}
