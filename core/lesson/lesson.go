@@ -144,6 +144,8 @@ type Stop struct {
 	// Scene is the one that the stop belongs to, and Claim what that scene shows, if it says so.
 	Scene subject.Scene
 	Claim Say
+	// Premise is the note of that scene: the changed rules and settings on which it rests.
+	Premise Say
 
 	outcome outcome
 	tone    string // of the outcome, as conditions name it

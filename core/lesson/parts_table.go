@@ -12,7 +12,7 @@ var partsByScreen = []struct {
 	{nil, []part{
 		{"legend", "the symbols on the stage"},
 		{"outcome", "a stop's outcome, unless hidden"},
-		{"notes", "a stop's note, unless hidden"},
+		{"notes", "the notes of a stop and of a scene, unless hidden"},
 		{"moves", "in a figure, a stop's moves, unless hidden"},
 		{"timers", "countdowns of the waits that follow a fault; hiding it hides all countdowns"},
 		{"removal-timer", "‡ the countdown of `delete.retention.ms`"},

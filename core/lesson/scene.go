@@ -21,9 +21,10 @@ const (
 // markedScene is a scene mark that has been played. Its cast may be created later.
 type markedScene struct {
 	subject.Scene
-	claim Say
-	cast  []string
-	line  int
+	claim   Say
+	premise Say
+	cast    []string
+	line    int
 }
 
 // checkScenes requires that each scene has a name of its own, and a stop.
@@ -122,7 +123,10 @@ func (r *runner) beginScene(b *Block, ln line.Line) error {
 	cast, _ := ln.Get("cast")
 	mark := markedScene{Scene: scene, cast: cast.Vals, line: b.At}
 	if err == nil && len(b.Says) > 0 {
-		mark.claim, err = r.withParams(b.say(r.now()).Say)
+		texts := b.say(r.now())
+		if mark.claim, err = r.withParams(texts.Say); err == nil {
+			mark.premise, err = r.withParams(texts.Note)
+		}
 	}
 	r.scenes = append(r.scenes, mark)
 	r.time = nil
@@ -136,7 +140,7 @@ func (r *runner) joinScene(s *Stop) error {
 	}
 	mark := &r.scenes[len(r.scenes)-1]
 	mark.From = min(mark.From, s.Step) // back= can reach behind the mark
-	s.Scene, s.Claim = mark.Scene, mark.claim
+	s.Scene, s.Claim, s.Premise = mark.Scene, mark.claim, mark.premise
 	if mark.Control == "" {
 		return nil
 	}

@@ -121,6 +121,7 @@ func (s *Session) input(r *player.Run, beat, w, h float32) *view.Input {
 	in.Texts = s.texts.WithBrokers(r.ShownBrokers())
 	if in.Bare = s.figure.IsBare(); in.Bare {
 		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
+		in.Premise = s.premise(r, beat)
 	}
 	after := r.State(n)
 	before := after

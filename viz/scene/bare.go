@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -13,7 +14,7 @@ import (
 // bare draws the picture alone, with the author's caption if there is one. Only its moves can be
 // pressed.
 func bare(k ui.Kit, in *view.Input) {
-	stage := draw.B(0, 0, in.W, in.H).Pad(0, 4)
+	stage := premise(k, in, draw.B(0, 0, in.W, in.H).Pad(0, 4))
 	if in.Panel != nil && in.Panel.Caption != "" {
 		w := k.T.Words(theme.Body)
 		var words draw.Box
@@ -27,4 +28,23 @@ func bare(k ui.Kit, in *view.Input) {
 		isOwn := func(m invite.Move) bool { return m.Line == h.Line }
 		return !slices.ContainsFunc(in.Moves, isOwn)
 	})
+}
+
+// premise writes what the scene rests on, in room for every value of its control, and returns the
+// rest of the stage.
+func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
+	const margin, gap = 8, 3
+	words := k.T.Words(theme.Body).In(k.T.Mute)
+	var height float32
+	for _, stop := range append([]*view.Input{in}, in.Stops()...) {
+		if stop.Premise != "" {
+			height = max(height, textHeight(stop.Premise, words, stage.W-2*margin)+gap)
+		}
+	}
+	row, stage := stage.CutTop(height, 0)
+	if in.Premise != "" {
+		row = row.Pad(margin, 0)
+		logview.Note(k, "premise", row, func() { paragraph(k, row, in.Premise, words) })
+	}
+	return stage
 }

@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/planner"
 	"highwater/viz/theme"
@@ -26,7 +28,7 @@ func (in *Input) noticeLines(rules []string, width float32) (lines []string) {
 }
 
 func (in *Input) noticeHeight(rules []string, width float32) float32 {
-	if len(rules) == 0 || in.Bare && !in.Cue.Parts.Names("notes") { // its author is told instead
+	if len(rules) == 0 || in.Bare && slices.Contains(in.Cue.Parts.Hidden, "notes") {
 		return 0
 	}
 	return float32(len(in.noticeLines(rules, width))*noticeLine + noticeGap)

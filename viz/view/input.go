@@ -41,7 +41,9 @@ type Input struct {
 	NoHeader bool
 	// Bare draws only the picture, with the Plate chrome.
 	Bare bool
-	Room Room
+	// Premise stands over a bare picture, which has no caption to say what it rests on.
+	Premise string
+	Room    Room
 
 	Cache    *Cache
 	Overview *Overview

@@ -95,12 +95,12 @@ func TestTheOutcomeAndTheNotesCanBeHidden(t *testing.T) {
 	assert.NotEqual(t, still("at: written"), still("at: written\nhide: notes"))
 }
 
-func TestARemarkAboutTheModelGoesToTheAuthor(t *testing.T) {
+func TestARemarkAboutTheModelGoesToTheAuthorAndTheReader(t *testing.T) {
 	const figure = "lesson: unclean-source\nat: decided\n"
 	plain := played(t, fenced(figure), Options{Images: "png"})
 	assert.Contains(t, strings.Join(plain.Differences(), "\n"), "a rule changed on purpose")
-	asked := played(t, fenced(figure+"show: notes"), Options{Images: "png"})
-	assert.NotEqual(t, plain.Files(), asked.Files())
+	hidden := played(t, fenced(figure+"hide: notes"), Options{Images: "png"})
+	assert.NotEqual(t, plain.Files(), hidden.Files())
 }
 
 func TestAnImageLinksToItsStop(t *testing.T) {
