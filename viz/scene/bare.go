@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -44,7 +43,8 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 	row, stage := stage.CutTop(height, 0)
 	if in.Premise != "" {
 		row = row.Pad(margin, 0)
-		logview.Note(k, "premise", row, func() { paragraph(k, row, in.Premise, words) })
+		k.Group(draw.Group{ID: "premise", Role: draw.RoleNote, Box: row},
+			func() { paragraph(k, row, in.Premise, words) })
 	}
 	return stage
 }
