@@ -45,7 +45,8 @@ func openLink(link string, chrome app.Chrome, overrides []string) (*app.Session,
 func followLink(s *app.Session, link string, overrides []string) error {
 	link = strings.ReplaceAll(strings.TrimSpace(link), "&amp;", "&")
 	path, _, _ := strings.Cut(link, "#")
-	if !strings.Contains(link, "lesson=") && !strings.Contains(path, "/") {
+	isNamed := strings.Contains(link, "lesson=") || strings.Contains(link, "#machine=")
+	if !isNamed && !strings.Contains(path, "/") {
 		return errors.New("-link: the link names no lesson; quote the whole URL")
 	}
 	link = strings.Replace(link, "&tour=on", "", 1) // nobody watches, so its moves are made at once

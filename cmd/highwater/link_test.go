@@ -143,10 +143,15 @@ func TestAReleasedLinkWithAThrottledMirrorKeepsItsWaits(t *testing.T) {
 }
 
 func TestRunMakesTheMovesOfASharedAccident(t *testing.T) {
-	status, out, errs := runWith("run", "-json", "-link",
-		"#lesson=machine-acks&moves=1500ms_slow~b2_1s_slow~b3_5500ms_off~b1_12s&tour=on&lang=en")
-	require.Zero(t, status, errs)
-	var result struct{ Totals struct{ Lost int } }
-	require.NoError(t, json.Unmarshal([]byte(out), &result))
-	assert.Equal(t, 2, result.Totals.Lost)
+	const game = "&moves=1500ms_slow~b2_1s_slow~b3_5500ms_off~b1_12s&tour=on"
+	const inChapter = "https://example.org/en/articles/replication/#machine=machine-acks~2&v=10"
+	for _, link := range []string{"#lesson=machine-acks" + game, inChapter + game + "&end"} {
+		status, out, errs := runWith("run", "-json", "-link", link)
+		require.Zero(t, status, errs)
+		var result struct{ Totals struct{ Lost int } }
+		require.NoError(t, json.Unmarshal([]byte(out), &result))
+		assert.Equal(t, 2, result.Totals.Lost)
+	}
+	_, _, errs := runWith("run", "-link", inChapter+"&moves=1500ms")
+	assert.Contains(t, errs, "incomplete")
 }

@@ -31,7 +31,7 @@ func TestTheReadmeShowsBothWorldsOfAMachine(t *testing.T) {
 		require.NoError(t, s.OpenLink(m[1]))
 		require.NoError(t, s.Do("motion none"))
 		require.NoError(t, s.Do("machine tour"))
-		assert.Regexp(t, `acks=1: 2.orders lost.*acks=all: None lost.*Done\.`,
+		assert.Regexp(t, `acks=1: Orders lost: 2.*acks=all: Orders lost: 0.*Done\.`,
 			s.FigureReport().Offer.Machine.State)
 
 		made := filepath.Join(t.TempDir(), "made.gif")

@@ -16,12 +16,13 @@ const defaultSite = "http://127.0.0.1:8080/"
 
 var (
 	lessonInFragment = regexp.MustCompile(`(?:^|[#&])lesson=([^&#]+)`)
+	sharedMachine    = regexp.MustCompile(`#machine=([^&~]+)`)
 	lessonInPath     = regexp.MustCompile(`^https?://[^#?]*/(?:en|ru)/([^/#?]+)`)
 )
 
 // linkedLesson returns the ID of the lesson that a link names, or "".
 func linkedLesson(link string) string {
-	for _, pattern := range []*regexp.Regexp{lessonInFragment, lessonInPath} {
+	for _, pattern := range []*regexp.Regexp{lessonInFragment, sharedMachine, lessonInPath} {
 		if m := pattern.FindStringSubmatch(link); m != nil {
 			return m[1]
 		}
@@ -58,8 +59,10 @@ func (a *App) openLink(link string) error {
 	if box.IsLink(link) {
 		return a.openBoxLink(link)
 	}
-	if isOwn, err := a.openBookLink(link); isOwn {
-		return err
+	if !sharedMachine.MatchString(link) { // its page may be a post that the app does not have
+		if isOwn, err := a.openBookLink(link); isOwn {
+			return err
+		}
 	}
 	id := linkedLesson(link)
 	if id == "" {

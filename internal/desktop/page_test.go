@@ -159,7 +159,7 @@ func TestBothWorldsOfAMachineByKeyboardAlone(t *testing.T) {
 		u.tabToPage(label)
 		u.press("Enter")
 	}
-	assert.Regexp(t, "orders lost.*acks=all: None lost", machine.Report.Offer.Machine.State)
+	assert.Regexp(t, "lost: 2.*acks=all: Orders lost: 0", machine.Report.Offer.Machine.State)
 	second := machine.Game().Second
 	u.tabToPage("Timeline")
 	u.press("ArrowLeft")

@@ -144,6 +144,12 @@ func TestAMachineFillsItsSlideAndKeepsItsGame(t *testing.T) {
 	assert.Less(t, machine.Frame.W/machine.Frame.H, float32(4.0/3))
 }
 
+func TestAnAccidentFromAPageOpensInTheWindow(t *testing.T) {
+	u := launch(t, Options{Lang: "en", Link: "https://example.org/en/articles/storage/" +
+		"#machine=machine-cleanup&v=10&moves=1s_wait_2s_wait_4s&tour=on&end"})
+	assert.Contains(t, u.session.Link(), "moves=1s_wait_2s_wait_4s")
+}
+
 func TestSharingAnAccidentAsksOnceForASite(t *testing.T) {
 	for _, site := range []string{defaultSite, "https://example.org/kafka/"} {
 		u, _ := playedMachine(t)

@@ -101,6 +101,7 @@ func (s *Session) OpenLink(link string) error {
 	var faults []string
 	fault := func(key string, args ...any) { faults = append(faults, s.say(key, args...)) }
 	p := splitLink(link, fault)
+	readSharedGame(link, p, fault)
 	s.readPath(link, p, fault)
 	s.take(p, fault)
 	id := cmp.Or(p["lesson"], s.run().Lesson.ID)
@@ -129,7 +130,7 @@ func (s *Session) OpenLink(link string) error {
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
 	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
-	"scene", "topic", "move", "moves", "clock", "world", "won", "dare", "tour"}
+	"scene", "topic", "move", "moves", "clock", "world", "won", "dare", "tour", "machine"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.
 const paramPrefix = "set."

@@ -2,6 +2,7 @@ package app
 
 import (
 	"errors"
+	"strings"
 
 	"highwater/core/line"
 	"highwater/viz/internal/game"
@@ -68,6 +69,17 @@ func (h machineHost) Tasks() (tasks []game.Task) {
 type keyWriter func(add func(name, value string))
 
 func (s *Session) machineLink(l game.Link) string { return s.linkIn(l.Run, l.Place, l.Keys) }
+
+// readSharedGame takes the lesson from a link to a page's machine; see web/embed/shared-game.js.
+func readSharedGame(link string, keys map[string]string, report reportFunc) {
+	if keys["machine"] == "" || keys["lesson"] != "" {
+		return
+	}
+	keys["lesson"], _, _ = strings.Cut(keys["machine"], "~")
+	if !strings.Contains(link, "&end") {
+		report("embed.link-cut")
+	}
+}
 
 func (s *Session) openGame(keys map[string]string, invalid func(key string), report reportFunc) {
 	s.followMachine()
