@@ -108,7 +108,6 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .back::before { content: ""; display: inline-block; width: 16px; height: 16px; margin-right: 5px;
   vertical-align: -3px; background: currentColor; clip-path: path("M1 6 6 1v4h4a5 5 0 0 1 0 10H5v-2h5\
   a3 3 0 0 0 0-6H6v4z"); }
-.demo { align-self: center; padding-left: 14px; font-weight: 600; line-height: 1.2; }
 .row .share { flex: 0 1 auto; padding: 0 14px; text-align: left; }
 :is(.back, .share):hover { text-decoration: underline; }
 .row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }
@@ -122,7 +121,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .menu div > * { display: block; box-sizing: border-box; width: 100%; padding: 0 12px; border-radius: 8px;
   color: inherit; line-height: 40px; text-align: left; text-decoration: none; white-space: nowrap; }
 .menu div > :hover { background: #fff2; }
-.refusal { margin: 0; text-align: right; }
+.refusal { margin: 0; overflow-wrap: anywhere; text-align: right; }
 .loading { position: absolute; inset: 8px 0 auto; pointer-events: none;
   display: grid; gap: 6px; width: fit-content;
   margin: 0 auto; padding: 10px 16px; border-radius: 12px; background: #2e2619; color: #fbf7ec;
