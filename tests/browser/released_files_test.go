@@ -129,10 +129,11 @@ func TestReleasedRecordedAsideCardsAndWorldsPlay(t *testing.T) {
 	p.do(`document.getElementById("machine").id = "f"`)
 	p.await("the simulator", frameCount)
 	p.pressPart(moveButton("off on=b2"))
-	p.partBox(moveButton("on on=b2"))
+	p.pressPart(machineButton("world=2"))
+	p.awaitState(`on one disk.*on one disk.*Broker 2, offline`)
 
 	p.do(`f.id = "machine"; document.getElementById("cards").id = "f"`)
-	p.click(`[href="#no-retry"]`)
+	p.do(`location.hash = "no-retry"`)
 	p.await("the aside", `document.querySelector(".highwater-aside").open && f.ready`)
 	p.pressPart(".buttons button:first-of-type")
 	p.awaitInPicture("Never written")
