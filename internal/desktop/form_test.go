@@ -121,7 +121,7 @@ func TestAProducersFieldsStandBesideTheSandbox(t *testing.T) {
 	u.click("select shop", "tune shop", "retries")
 	u.enter("7")
 	assert.Contains(t, u.session.IncidentReport(""), "retries=7")
-	assert.Contains(t, u.text(), "retries can run out")
+	assert.Contains(t, u.text(), "use up the retries")
 	u.find("select b1")
 	u.click("Close the settings")
 	assert.Nil(t, u.sheet())
