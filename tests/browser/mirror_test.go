@@ -70,7 +70,7 @@ func TestADrillFromTheTaskToTheReport(t *testing.T) {
 	v.click("#incident-open")
 	report := v.copyReport()
 	assert.Regexp(t, `(?s)From A to B: .* not copied.*From B to A.* 0 lost.* 0 skipped`, report)
-	assert.Contains(t, report, "connect-mirror-maker.sh b-to-a.properties")
+	assert.Contains(t, report, "B->A.enabled=true")
 	assert.NotContains(t, report, "hunter2")
 	for _, form := range []string{"location.href",
 		"JSON.stringify([highwater.last, localStorage])"} {

@@ -74,8 +74,7 @@ func TestTheReportHasMirrorMakersUnscaledConfig(t *testing.T) {
 	s := operate(t, "variant drill; drill offset.lag.max=5000; play")
 	pressInDrill(t, s, "b-to-a")
 	assert.EqualValues(t, 5, s.playhead.World().Maker("b-to-a").Worker.Config.OffsetLagMax)
-	assert.Regexp(t, `(?s)B->A.enabled=true.*\noffset.lag.max=5000\n.*connect-mirror-maker.sh`,
-		s.IncidentReport(""))
+	assert.Regexp(t, `(?s)B->A.enabled=true.* offset.lag.max=5000\n`, s.IncidentReport(""))
 }
 
 func TestTheWorkloadsFormRefusesRestartsAndUndoes(t *testing.T) {

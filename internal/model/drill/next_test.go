@@ -198,26 +198,17 @@ func TestWhatADrillHasCost(t *testing.T) {
 	}
 }
 
-func TestTheScriptRepeatsTheStepsWithTheirPauses(t *testing.T) {
-	const back = "mirror b-to-a start from=2 on=1 topics=(orders)"
+func TestTheScriptTellsTheStepsAndRunsNothing(t *testing.T) {
 	for _, c := range []struct{ name, workload, steps, commands, want string }{
-		{"pauses are rounded without drift", byMirror, "", "clock 1s; clock 1s; clock 1s; clock 1s",
-			`^# step\n# step\nsleep 1\n# step\n# step$`},
-		{"a client gets the other address", byMirror, "", "restart shop on=2; restart shop",
-			`^# step\n#   bootstrap.servers=\S+\n# step$`},
 		{"a simulated offset is no real one", byMirror, "", "reset-offsets billing orders to=3",
 			`^# step$`},
-		{"the first mirror exists", byMirror, "", "mirror a-to-b start from=1 on=2 topics=(orders)",
-			`^# step\n.*--start.*$`},
-		{"another is created once", byMirror, "a-to-b b-to-a", back + "; " + back,
-			`(?s)^# step\n.*--create.*--start.*# step\n[^\n]*--start[^\n]*$`},
+		{"a reverse mirror deletes records", byMirror, "a-to-b b-to-a",
+			"mirror b-to-a start from=2 on=1 topics=(orders)", `^# step$`},
 		{"MirrorMaker's settings are not scaled", "", "", "close a-to-b; restart a-to-b",
-			`(?s)A->B.enabled=true.*offset.lag.max=100\nB.offset.flush.*--clusters B.*` +
-				`done\n# step\nkill [^\n]*a-to-b.pid[^\n]*\n# step\nconnect-mirror-maker`},
-		{"synced offsets need a round", synced, "", "clock 1s", `done\nsleep 130\n# step$`},
+			`^# start\n(#   .*\n)+#   offset.lag.max=100\n(#   .*\n)+# step\n# step$`},
 		{"a reader's own settings are kept", "", "b-to-a",
 			"mirrormaker b-to-a from=2 on=1 clusters=(B, A) offset.lag.max=7",
-			`B->A.enabled=true\noffset.lag.max=7\nEND`},
+			`#   B->A.enabled=true\n#   offset.lag.max=7$`},
 	} {
 		w, now := drilled(t, c.workload, c.steps)
 		var steps []Step

@@ -38,12 +38,11 @@ var mentions = map[string]string{
 	"LESSONS.md":                "--alter|--delete|leader-election|abort",
 	"assets/texts/console.txt":  "--alter|--delete|abort",
 
-	// What an operator has done in a simulation. A drill's report repeats how it copied.
-	"assets/lessons/":                "cluster-mirrors|transactions.sh abort|--delete",
-	"assets/texts/failures.txt":      "leader-election|unregister",
-	"core/history/sentence.go":       "transactions.sh abort",
-	"internal/model/drill/report.go": "connect-mirror-maker",
-	"docs/on-call/":                  "rm (kafka|scratch)/",
+	// What an operator has done in a simulation.
+	"assets/lessons/":           "cluster-mirrors|transactions.sh abort|--delete",
+	"assets/texts/failures.txt": "leader-election|unregister",
+	"core/history/sentence.go":  "transactions.sh abort",
+	"docs/on-call/":             "rm (kafka|scratch)/",
 
 	// What a reader may paste.
 	"core/pasted/catalog/":         "--execute",
