@@ -87,8 +87,9 @@ func areReadable(w *world.World, records []subject.RecordName) bool {
 	}
 	site := &w.Clusters[max(w.WritingSite(), 0)]
 	for t, topic := range site.Image().Topics {
-		for p := range topic.Parts {
-			if leader := site.LeaderReplica(int32(t), int32(p)); leader != nil && !topic.Internal() {
+		for p, partition := range topic.Parts {
+			leader := site.LeaderReplica(int32(t), int32(p))
+			if leader != nil && w.Broker(partition.Leader).Up && !topic.Internal() {
 				world.Poll(leader.Log, true, leader.Log.LogStart, find)
 			}
 		}

@@ -221,10 +221,12 @@ func (t *Timeline) FoldClock(end, keep int) *Timeline {
 			merged.Cause, merged.Hash = clockCause(span), t.Step(n).Hash
 			merged.Events = latestEvents(merged.Events)
 			out.appendClock(merged, span)
-			s = snap{at: n, run: t.run(n)}
+			if n == last || span > t.ClockSpan(n) { // an earlier fold may have been thinned out
+				s = snap{at: n, run: t.run(n)}
+			}
 			merged, span = event.Step{}, 0
 		}
-		if foldEnds || n > last && s.at == n {
+		if (foldEnds || n > last) && s.at == n {
 			out.snaps = append(out.snaps, snap{at: out.Len(), entry: len(out.commands), run: s.run})
 		}
 	}

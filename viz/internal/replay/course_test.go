@@ -99,11 +99,11 @@ func TestTheClockRunsInAMovesPauseUntilAnotherMoveCutsItShort(t *testing.T) {
 func TestAnOldMomentIsPlayedAgainFromFewStoredWorlds(t *testing.T) {
 	c := courseAfter(t, "50s, blink, 20m")
 	stored := 0
-	c.player.Timeline().Thinned(func(int) bool {
+	c.player.Timeline().FoldClock(c.player.Len(), 0).Thinned(func(int) bool {
 		stored++
 		return true
 	})
-	assert.Less(t, stored, 25, "of 84 kept places")
+	assert.Less(t, stored, 25, "of 84 kept places; a fold must not play the others again")
 	for _, after := range []api.Span{api.Second, 200 * api.Second} {
 		fresh := courseAfter(t, "50s, blink, "+after.String())
 		assert.Equal(t, fresh.player.World().Hash(), momentAt(t, c, fresh.at).World.Hash())
