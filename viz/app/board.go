@@ -59,7 +59,12 @@ func (s *Session) reportBoard(st *Status) {
 		return
 	}
 	board := s.board()
-	st.Board, st.Goals = new(s.output.board), s.offeredGoals()
+	st.Board = new(s.output.board)
+	for _, goal := range s.offeredGoals() {
+		if !goal.Done {
+			st.Board.Dare = goal.ID
+		}
+	}
 	st.Board.Game, st.Heading = s.machineView().Report, plain(board.Title)
 	if st.Board.HasLine { // only a screen reader gets the caption then
 		st.Caption = strings.Join(append([]string{st.Caption}, board.Explanation()...), "\n")

@@ -12,8 +12,9 @@ import (
 
 func TestAMachinesPageAndReportHaveTheVerdictOfItsCard(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Start: "machine-cleanup"})
+	assert.Equal(t, s.Status().Goals[0].ID, s.Status().Board.Dare)
 	require.NoError(t, s.OpenLink("#lesson=machine-cleanup&moves="+cleanupMoves+"_4s"))
-	assert.Len(t, s.Status().Goals, 1, "the second dare waits for a press")
+	assert.Empty(t, s.Status().Board.Dare, "the second dare waits for a press")
 	for range 2 {
 		assert.Equal(t, "bad", s.Status().Incident.Outcome.Tone)
 		assert.Nil(t, s.Status().Incident.Again)

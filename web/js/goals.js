@@ -13,15 +13,15 @@ let completed = 0;
 let lastFeedback = "";
 
 /**
- * @param {{goals: Goal[], caption: string, incident?: object}} status
+ * @param {{goals: Goal[], caption: string, incident?: object, board?: {dare: string}}} status
  * @param {(text: string) => Node[]} prose renders a text, with its commands as buttons
  */
-export function showGoals({ goals, caption, incident }, prose) {
+export function showGoals({ goals, caption, incident, board }, prose) {
   // A lesson sets one task at a time; a challenge shows all its steps.
   const current = goals.find((goal) => !goal.done);
   // A task that the caption states is not repeated.
   // A result takes its task's place, unless the caption has it.
-  const rows = goals.filter((goal) => incident || goal.done || goal === current)
+  const rows = goals.filter((goal) => goal.done || (board ? goal.id === board.dare : incident || goal === current))
     .map((goal) => ({ ...goal,
       text: [goal.result, goal.text].find((text) => text && text !== caption) ?? "" }))
     .filter((goal) => goal.text || goal.done || goal.hintLine || goal.feedback);

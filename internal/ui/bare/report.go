@@ -93,6 +93,8 @@ type Board struct {
 	// HasLine is set if it has the line, the dare or the title, and their buttons.
 	HasLine bool  `json:"hasLine"`
 	Game    *Game `json:"game"`
+	// Dare is the ID of the open goal that is on offer, if there is one.
+	Dare string `json:"dare"`
 }
 
 // Control is the parameter that the reader can change.
