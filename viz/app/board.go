@@ -85,7 +85,8 @@ func withVerdict(p incident.Panel, board *machine.Board) *incident.Panel {
 	p.Outcome = &incident.Card{Causes: []string{board.Line}}
 	for _, card := range board.Cards {
 		if card.Press.Chosen {
-			gravest := card.Rows[subject.Gravest(card.Rows)]
+			rows := card.Ordered()
+			gravest := rows[subject.Gravest(rows)]
 			p.Outcome.Headline = card.Title + " — " + plain(gravest.Labelled())
 			p.Outcome.Tone, p.Outcome.Totals = string(card.Tone()), card.Press.Name+"."
 		} else if !card.Closed {
