@@ -155,7 +155,7 @@ func TestAMachineByKeyboardAlone(t *testing.T) {
 func TestBothWorldsOfAMachineByKeyboardAlone(t *testing.T) {
 	u := openChapter(t, "en/articles/replication/#your-turn")
 	machine := u.player(len(u.book.page.figures) - 1)
-	for _, label := range []string{"Show me", "acks=all: Replay my moves"} {
+	for _, label := range []string{"Show me", "acks=all: Replay the moves"} {
 		u.tabToPage(label)
 		u.press("Enter")
 	}
