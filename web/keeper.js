@@ -59,7 +59,7 @@ function keepAll(paths) {
  * @param {boolean} withSimulator
  */
 async function keepChapter(path, withSimulator) {
-  const list = await (await downloadLatest(`${path}files.json`)).json();
+  const list = await (await downloadLatest(`${path}offline-files.json`)).json();
   if (withSimulator) {
     await keepAll([await programOf(list), ...list.simulator]);
     await keep(simulatorFrame);

@@ -93,7 +93,8 @@ func countedRecords(w *world.World, fact string) (records []subject.RecordName) 
 			continue
 		}
 		for _, r := range d.Records {
-			if named := (subject.RecordName{Key: r.Key, Value: r.Value}); !slices.Contains(records, named) {
+			named := subject.RecordName{Key: r.Key, Value: r.Value}
+			if !slices.Contains(records, named) {
 				records = append(records, named)
 			}
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/internal/audit"
 	"highwater/core/record"
 	"highwater/core/trace"
 	"highwater/core/world"
@@ -79,9 +78,8 @@ func recordNames(records []subject.RecordName) string {
 func areReadable(w *world.World, records []subject.RecordName) bool {
 	missing := slices.Clone(records)
 	find := func(r *record.Record) bool {
-		found := audit.Describe(r, 0)
 		missing = slices.DeleteFunc(missing, func(m subject.RecordName) bool {
-			return m.Key == found.Key && (m.Value == "" || m.Value == found.Value)
+			return isSpelled(r.Key, m.Key) && (m.Value == "" || isSpelled(r.Value, m.Value))
 		})
 		return len(missing) > 0
 	}
@@ -95,4 +93,10 @@ func areReadable(w *world.World, records []subject.RecordName) bool {
 		}
 	}
 	return len(missing) == 0
+}
+
+// isSpelled compares a key or a value with that of a damaged record, which may be shortened.
+func isSpelled(data []byte, name string) bool {
+	start, isShortened := strings.CutSuffix(name, "…")
+	return string(data) == name || isShortened && strings.HasPrefix(string(data), start)
 }

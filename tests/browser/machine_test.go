@@ -103,7 +103,8 @@ func machineButton(command string) string {
 // stepsBackOfTab lists the controls over a picture that lie wholly above the one before them.
 const stepsBackOfTab = `[...part("f", ".overlay").querySelectorAll("button, [role=slider]")]
 	.filter((e) => e.checkVisibility())
-	.filter((e, i, all) => e.getBoundingClientRect().bottom < all[i - 1]?.getBoundingClientRect().top)
+	.filter((e, i, all) => e.getBoundingClientRect().bottom <
+		all[i - 1]?.getBoundingClientRect().top)
 	.map((e) => e.ariaLabel)`
 
 func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {

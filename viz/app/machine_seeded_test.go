@@ -153,7 +153,8 @@ var cardRecounts = map[string]func(*testing.T, *recount, machine.Card, string){
 		for batch := range c.pending {
 			longest = max(longest, c.waitOf(batch))
 		}
-		require.InDelta(t, int64(longest), countOn(card, 3)*int64(api.Second), float64(rounding), link)
+		require.InDelta(t, int64(longest), countOn(card, 3)*int64(api.Second),
+			float64(rounding), link)
 	},
 	"machine-bookmark": recountBookmark,
 	"machine-retries":  recountRetries,

@@ -9,7 +9,7 @@ import (
 )
 
 // chapterList lies beside a chapter's page, and holds its chapterFiles.
-const chapterList = "files.json"
+const chapterList = "offline-files.json"
 
 // chapterFiles is what a chapter needs offline, by paths from the root. web/keeper.js reads it.
 type chapterFiles struct {

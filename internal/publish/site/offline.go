@@ -54,7 +54,8 @@ func (s site) addKeeper(src sources, a hashed, whole site) error {
 		lessons = append(lessons, published.IDOf(l.Name))
 	}
 	list, err := json.Marshal(map[string]any{"build": a.build, "files": sorted(files),
-		"downloads": large, "pages": packed, "lessons": lessons, "chapters": whole.listedChapters()})
+		"downloads": large, "pages": packed, "lessons": lessons,
+		"chapters": whole.listedChapters()})
 	s.page(keeper, fmt.Appendf(nil, "const version = %q;\nconst site = %s;\n%s", digest(list), list,
 		src.keeper))
 	return err

@@ -72,7 +72,8 @@ func describeCard(card *machine.Card) string {
 	for _, row := range card.Ordered() {
 		said = append(said, row.Labelled())
 	}
-	said = slices.DeleteFunc(append(said, card.Remark), func(text string) bool { return text == "" })
+	said = slices.DeleteFunc(append(said, card.Remark),
+		func(text string) bool { return text == "" })
 	return card.Title + ": " + markup.Plain(strings.Join(said, ", "))
 }
 

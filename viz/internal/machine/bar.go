@@ -69,7 +69,8 @@ func (b *Bar) draw(k ui.Kit, row draw.Box) {
 func (p Pin) draw(k ui.Kit, at draw.Pt) {
 	switch {
 	case p.Tone == subject.Good: // it shows around the knob, which rests on it
-		k.Circle(at, savedRadius, draw.Fill(k.T.Live.Fill).Edged(k.T.Live.Edge, railThickness).MayCross())
+		k.Circle(at, savedRadius,
+			draw.Fill(k.T.Live.Fill).Edged(k.T.Live.Edge, railThickness).MayCross())
 	case p.Tone != "":
 		style := draw.Fill(verdict.Ink(k.T, p.Tone))
 		if p.Missed {

@@ -30,7 +30,8 @@ func moveTexts(t *testing.T, width float32, pins ...Pin) (texts []string) {
 func TestCrowdedMovesAreNamedInOrderWithoutAHole(t *testing.T) {
 	pins := []Pin{{Verb: "Go"}, {At: 0.4, Verb: "Lose a response"}, {At: 0.6, Verb: "Crash it"},
 		{At: 0.62, Verb: "Send"}}
-	assert.Equal(t, []string{"Go", "Lose a response", "Crash it", "Send"}, moveTexts(t, 400, pins...))
+	assert.Equal(t, []string{"Go", "Lose a response", "Crash it", "Send"},
+		moveTexts(t, 400, pins...))
 	assert.Equal(t, []string{"Go", "3 moves"}, moveTexts(t, 120, pins...))
 }
 
@@ -43,7 +44,8 @@ func TestABurstOfMovesHasOneLabel(t *testing.T) {
 }
 
 func TestOneMoveSharesALabelUnlessItWasMissed(t *testing.T) {
-	first, second := Pin{At: 0.5, Verb: "Slow", Object: "2"}, Pin{At: 0.51, Verb: "Slow", Object: "3"}
+	first := Pin{At: 0.5, Verb: "Slow", Object: "2"}
+	second := Pin{At: 0.51, Verb: "Slow", Object: "3"}
 	assert.Equal(t, []string{"Slow 2, 3"}, moveTexts(t, 600, first, second))
 	assert.Equal(t, []string{"Slow ×2"}, moveTexts(t, 600, first, first))
 	second.Missed = true

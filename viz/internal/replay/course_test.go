@@ -72,7 +72,8 @@ func timesOf(c *Course, kind NoteKind) (times []api.Span) {
 
 func TestAPressWaitsTenSecondsForARecordThatNobodyHasSentYet(t *testing.T) {
 	assert.Len(t, timesOf(courseAfter(t, "lose bob=#2, 12s"), Made), 1)
-	assert.Equal(t, []api.Span{10 * api.Second}, timesOf(courseAfter(t, "lose bob=#8, 40s"), Missed))
+	assert.Equal(t, []api.Span{10 * api.Second},
+		timesOf(courseAfter(t, "lose bob=#8, 40s"), Missed))
 }
 
 func TestADareIsNotMetBeforeAMove(t *testing.T) {

@@ -39,7 +39,7 @@ type Move struct {
 	Choice string
 	// Urges is set for a move that the picture waits for, or suggests as the first.
 	Urges bool
-	// Quiet is set while a replay has the controls, and Pressed when that is about to make the move.
+	// Quiet is set while a replay has the controls, and Pressed just before that makes the move.
 	Quiet, Pressed bool
 	// ButtonOnly leaves a click on its object to select that, as on a lesson's page.
 	ButtonOnly bool
