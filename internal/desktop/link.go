@@ -16,12 +16,13 @@ const defaultSite = "http://127.0.0.1:8080/"
 
 var (
 	lessonInFragment = regexp.MustCompile(`(?:^|[#&])lesson=([^&#]+)`)
+	sharedMachine    = regexp.MustCompile(`#machine=([^&~]+)`)
 	lessonInPath     = regexp.MustCompile(`^https?://[^#?]*/(?:en|ru)/([^/#?]+)`)
 )
 
 // linkedLesson returns the ID of the lesson that a link names, or "".
 func linkedLesson(link string) string {
-	for _, pattern := range []*regexp.Regexp{lessonInFragment, lessonInPath} {
+	for _, pattern := range []*regexp.Regexp{lessonInFragment, sharedMachine, lessonInPath} {
 		if m := pattern.FindStringSubmatch(link); m != nil {
 			return m[1]
 		}
@@ -58,8 +59,10 @@ func (a *App) openLink(link string) error {
 	if box.IsLink(link) {
 		return a.openBoxLink(link)
 	}
-	if isOwn, err := a.openBookLink(link); isOwn {
-		return err
+	if !sharedMachine.MatchString(link) { // its page may be a post that the app does not have
+		if isOwn, err := a.openBookLink(link); isOwn {
+			return err
+		}
 	}
 	id := linkedLesson(link)
 	if id == "" {
@@ -129,12 +132,48 @@ func (a *App) showShare() {
 				c.hint(a.say("desktop.link-needs-file"))
 			}
 			c.heading(a.say("desktop.site"))
-			a.drawField(c.row(fieldHeight), &site, defaultSite, t.Data(theme.Body))
-			if c.y += 8; !validSite(address) {
-				c.rich(a.say("desktop.site-invalid"), t.Words(theme.Body).In(t.Gone.Edge))
-			}
-			c.hint(a.say("desktop.site-about"))
+			a.drawSiteField(c, &site)
 			c.heading(a.say("desktop.picture"))
 			c.buttons(a.pictureActions()...)
+		}})
+}
+
+func (a *App) drawSiteField(c *column, site *field) {
+	t := c.kit.T
+	a.drawField(c.row(fieldHeight), site, defaultSite, t.Data(theme.Body))
+	if c.y += controlsGap; !validSite(strings.TrimSpace(site.String())) {
+		c.rich(a.say("desktop.site-invalid"), t.Words(theme.Body).In(t.Gone.Edge))
+	}
+	c.hint(a.say("desktop.site-about"))
+}
+
+// copyAddress copies a figure's link. The default site is the user's own computer, so it asks once
+// for another.
+func (a *App) copyAddress(link string) {
+	switch isLocal := a.settings.Site == defaultSite; {
+	case isLocal && !a.settings.SiteAsked:
+		a.askForSite(link)
+	case !a.Copy(a.siteAddress() + link):
+	case isLocal:
+		a.notify(a.say("desktop.copied-local"))
+	default:
+		a.notify(a.say("page.copied"))
+	}
+}
+
+func (a *App) askForSite(link string) {
+	var site field
+	site.set(a.settings.Site)
+	submit := func() {
+		if address := strings.TrimSpace(site.String()); validSite(address) {
+			a.settings.Site, a.settings.SiteAsked = address, true
+			a.closeDialog()
+			a.copyAddress(link)
+		}
+	}
+	a.setDialog(&dialog{title: a.say("desktop.site"), field: &site, submit: submit,
+		body: func(c *column) {
+			a.drawSiteField(c, &site)
+			c.buttons(action{label: a.say("desktop.copy-link"), run: submit, on: true})
 		}})
 }

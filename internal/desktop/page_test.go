@@ -155,11 +155,11 @@ func TestAMachineByKeyboardAlone(t *testing.T) {
 func TestBothWorldsOfAMachineByKeyboardAlone(t *testing.T) {
 	u := openChapter(t, "en/articles/replication/#your-turn")
 	machine := u.player(len(u.book.page.figures) - 1)
-	for _, label := range []string{"Show me", "acks=all: Replay my moves"} {
+	for _, label := range []string{"Show me", "acks=all: Replay the moves"} {
 		u.tabToPage(label)
 		u.press("Enter")
 	}
-	assert.Regexp(t, "orders lost.*acks=all: None lost", machine.Report.Offer.Machine.State)
+	assert.Regexp(t, "lost: 2.*acks=all: Orders lost: 0", machine.Report.Offer.Machine.State)
 	second := machine.Game().Second
 	u.tabToPage("Timeline")
 	u.press("ArrowLeft")

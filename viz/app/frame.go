@@ -20,6 +20,7 @@ type output struct {
 	handle      *Handle
 	handleShare float32
 	moves       []bare.Move
+	board       bare.Board
 	stage       staging
 	scenes      map[sceneKey]*view.Scene
 
@@ -43,6 +44,7 @@ func (s *Session) Frame(w, h float32) *draw.Frame {
 	switch from, to, restages := s.run().Restaging(s.playhead.Beat); {
 	case s.showsMachine():
 		s.noteMoves(s.buildMachine(next, size), next)
+		s.output.noteBoard(next)
 	case restages && !s.display.reduced():
 		s.restage(next, from, to, size)
 		s.output.moves = nil
@@ -68,6 +70,9 @@ func (s *Session) frameInput(w, h float32) *view.Input {
 	in := s.input(s.run(), s.playhead.Beat, w, h)
 	if in.Bare {
 		in.Panel = &view.Panel{}
+		if s.display.presenting {
+			in.Panel.Slide = s.title()
+		}
 	} else {
 		in.Panel, in.Track, in.Odds = s.panelOf(), s.track(), s.odds()
 	}
@@ -122,6 +127,7 @@ func (s *Session) input(r *player.Run, beat, w, h float32) *view.Input {
 	in.Texts = s.texts.WithBrokers(r.ShownBrokers())
 	if in.Bare = s.figure.IsBare(); in.Bare {
 		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
+		in.Premise = s.premise(r, beat)
 	}
 	after := r.State(n)
 	before := after

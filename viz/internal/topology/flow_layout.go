@@ -22,6 +22,7 @@ const (
 	cellNarrowest, cellWidest = 38, 110
 	cellWithSequence          = 49
 	cellWithTag               = 41
+	cellWithBadge             = 43
 	cellGap                   = 4
 	poleGap                   = 12 // between records, for the pole of a flag
 	heldTile                  = 16 // a record outside the subject, in a consumer
@@ -67,7 +68,7 @@ type flowLayout struct {
 func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	const edge, rowsUsual = 2, 4
 	c := castOf(in)
-	if c.live = live; live {
+	if c.live, c.width = live, area.W; live {
 		c.columns = liveColumns
 		if c.names(partSegments) {
 			c.columns = filedColumns
@@ -173,6 +174,8 @@ func (c *cast) leastCell() draw.Pt {
 		size.X = max(size.X, cellWithSequence)
 	} else if c.live && c.names(partCommits) {
 		size.X = max(size.X, cellWithTag)
+	} else if c.live && c.names(partAcks) {
+		size.X = max(size.X, cellWithBadge)
 	}
 	if c.hasMarkers {
 		size.Y = markerWithWord
@@ -308,6 +311,9 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 	if !isLast {
 		rows[logGap] = planner.Row{Name: "log gaps", Size: flowGap, Least: gapLeast,
 			Priority: fit.Essential}
+	}
+	if c.isDense() {
+		c.tighten(&rows)
 	}
 	return rows
 }
