@@ -130,7 +130,8 @@ func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 			assert.Empty(t, eval[[]string](p, stepsBackOfTab))
 
 			p.pressPart(".time .slider")
-			p.await("the middle", slider+`.ariaValueNow < 12`)
+			p.await("the middle",
+				`((s) => Math.abs(s.ariaValueNow - s.ariaValueMax / 2) < 2)(`+slider+`)`)
 			p.do(slider + `.focus()`)
 			p.press(kb.Home)
 			p.await("the start", machineLink+`.includes("clock=0")`)
