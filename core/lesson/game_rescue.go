@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/trace"
 	"highwater/core/world"
@@ -34,13 +35,13 @@ func (g *Game) takeRescues(rowNames []string) error {
 
 // Rescue tells how w, the world at the end of a timeline, has avoided a harm that a row counts by a
 // fact in another world. It has no text while no case with saves= holds. A case with a note also
-// waits until consumers can read the saved records.
+// waits until consumers can read the saved records, and their producer has its OK.
 func (g *Game) Rescue(row int, fact string, harmed, w *world.World, tl *trace.Timeline,
 	lang string) subject.Rescue {
 	alsoHarmed := countedRecords(w, fact)
 	saved := slices.DeleteFunc(countedRecords(harmed, fact),
 		func(r subject.RecordName) bool { return slices.Contains(alsoHarmed, r) })
-	areThere := len(saved) > 0 && areReadable(w, saved)
+	areThere := len(saved) > 0 && areReadable(w, saved) && !isAnyPending(w, saved)
 	possible := outcome{since: g.account.since}
 	for _, c := range g.rescues {
 		lacksNames := len(saved) == 0 && strings.Contains(c.text.In(lang), savedRecords)
@@ -93,6 +94,26 @@ func areReadable(w *world.World, records []subject.RecordName) bool {
 		}
 	}
 	return len(missing) == 0
+}
+
+// isAnyPending reports whether a producer still waits for the OK of one of some records.
+func isAnyPending(w *world.World, records []subject.RecordName) bool {
+	for i := range w.Producers {
+		client := &w.Producers[i].Client
+		for _, batch := range client.Batches {
+			if batch.Final != producer.Pending || client.Closed {
+				continue
+			}
+			for _, sent := range batch.Records {
+				name := subject.RecordName{Key: string(sent.Record.Key),
+					Value: string(sent.Record.Value)}
+				if slices.Contains(records, name) {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }
 
 // isSpelled compares a key or a value with that of a damaged record, which may be shortened.

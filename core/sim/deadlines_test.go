@@ -100,3 +100,16 @@ func TestAHealthyClusterHasNoFaultDeadlines(t *testing.T) {
 		}
 	}
 }
+
+func TestAFencedFollowerHasNoDeadlineToLeaveTheISR(t *testing.T) {
+	r := sim.NewRun()
+	endure(t, r, "cluster brokers=2 latency=400ms", "topic t replicas=2", "producer p acks=1",
+		"produce p t", "kill b2", "send p t")
+	for len(r.W.Clusters[0].Image().Topics[0].Parts[0].ISR) > 1 {
+		endure(t, r, "wait 100ms")
+	}
+	require.Len(t, r.W.Clusters[0].LeaderReplica(0, 0).ISR, 2, "the leader has not heard yet")
+	for _, d := range r.W.Deadlines() {
+		require.NotEqual(t, world.ISRShrink, d.Kind)
+	}
+}

@@ -151,12 +151,22 @@ func (c *Cluster) uncleanDeadlines() (list []Deadline) {
 	return list
 }
 
+// hasLeftISR reports whether the controller has a partition, but not a broker in its ISR.
+func (w *World) hasLeftISR(id api.NodeID, tp api.TP) bool {
+	topics := w.Of(id).Image().Topics
+	return int(tp.Topic) < len(topics) && int(tp.Partition) < len(topics[tp.Topic].Parts) &&
+		!slices.Contains(topics[tp.Topic].Parts[tp.Partition].ISR, id)
+}
+
 func (w *World) replicaDeadlines(b *broker.Broker, r *broker.Replica) (list []Deadline) {
 	if r.Role != broker.Leader || b.Paused {
 		return nil
 	}
 	lag := millis(b.Config.ReplicaLagMS)
 	for _, f := range r.Books {
+		if w.hasLeftISR(f.ID, r.TP()) { // the leader has yet to hear of it
+			continue
+		}
 		late := w.silent(f.ID, b.ID) || w.Broker(f.ID).FetchDelay > lag
 		// A leader needs the controller to shrink its ISR.
 		if f.LEO != r.Log.EndOffset && slices.Contains(r.ISR, f.ID) && late &&

@@ -106,6 +106,14 @@ func TestADeleteThatCameTooEarlyNeedsNoFreshStart(t *testing.T) {
 	requireTones(t, s, subject.Good, subject.Good)
 }
 
+func TestAReplicaStrikesOutOnlyWhatItHadItself(t *testing.T) {
+	s := openMachine(t, "machine-tombstone")
+	playOn(t, s, "move off on=b2; 2s; "+strings.Repeat("move wait; 4s; ", 3)+"move on on=b2; 9s")
+	written := writtenIn(figureFrame(s, wideFigure))
+	assert.Equal(t, 2, strings.Count(written, "|10|"), "both have removed the first balance of bob")
+	assert.Equal(t, 1, strings.Count(written, "|20|"), "the second was gone before it was copied")
+}
+
 func TestTheDrawnMTRORisesWithTheReturnOfABrokerAndNeverFalls(t *testing.T) {
 	s := openMachine(t, "machine-tombstone")
 	perform(t, s, "machine world=2")

@@ -81,7 +81,9 @@ func (s *scene) mirrorFlow() flow {
 	}
 	if p != nil && s.isLive() && s.in.Cue.Parts.Names(partStates) { // there is no row for them
 		state := p.State.String()
-		f.status = []string{state + ", " + say("mirror.epoch", "n", int(to.epoch)), state}
+		if !f.broken || p.State != mirror.Mirroring { // it may have yet to notice a cut
+			f.status = []string{state + ", " + say("mirror.epoch", "n", int(to.epoch)), state}
+		}
 	}
 	return f
 }
@@ -264,6 +266,9 @@ func (s *scene) drawGroupSync(f flow, b draw.Box) {
 	all := s.account().mirroring
 	i := slices.IndexFunc(all, func(m world.Mirroring) bool { return m.Name == f.object })
 	if i < 0 || !s.room.wide && b.H < 2*textLeast+2 { // its status alone would be a riddle
+		return
+	}
+	if s.savedIn(&s.lanes[f.to]) != nil { // the picture is about the commit that has crossed
 		return
 	}
 	next, status := s.told().NextGroupSync(&all[i]), s.in.Say("sites.sync-off")

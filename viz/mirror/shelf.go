@@ -100,7 +100,7 @@ func (s *scene) framesLosses() bool {
 
 // onlyMarks frames the records that no other site has: what the loss of this one would cost.
 func (s *scene) onlyMarks(l *lane) []mark {
-	if !s.framesLosses() {
+	if !s.framesLosses() || s.savedIn(l) != nil {
 		return nil
 	}
 	m, records := mark{id: partLosses, shape: framed, tone: view.ToneWait}, int64(0)

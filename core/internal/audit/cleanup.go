@@ -17,7 +17,16 @@ type Pass struct {
 	broker  api.NodeID
 	tp      api.TP
 	offsets [MaxRecords]int64 // of the last records that it has removed
+	history removals
 }
+
+// removals are the last offsets that any pass has removed from a replica, in a ring.
+type removals struct {
+	offsets [removalsKept]int64
+	count   int
+}
+
+const removalsKept = 32
 
 // Offsets lists the last MaxRecords records that the pass has removed, in no order.
 func (p *Pass) Offsets() []int64 { return p.offsets[:min(p.Removed, MaxRecords)] }
@@ -35,6 +44,7 @@ func (a *Audit) passOf(broker api.NodeID, tp api.TP) *Pass {
 func (a *Audit) PassStarted(now api.Time, broker api.NodeID, tp api.TP) {
 	pass := Pass{At: now, broker: broker, tp: tp}
 	if earlier := a.passOf(broker, tp); earlier != nil {
+		pass.history = earlier.history
 		*earlier = pass
 	} else {
 		a.passes = append(a.passes, pass)
@@ -49,6 +59,8 @@ func (a *Audit) Cleaned(broker api.NodeID, tp api.TP, offset int64, isExpiredTom
 	}
 	p.offsets[p.Removed%MaxRecords] = offset
 	p.Removed++
+	p.history.offsets[p.history.count%removalsKept] = offset
+	p.history.count++
 	if !isExpiredTombstone {
 		return
 	}
@@ -115,6 +127,14 @@ func (c Cleanup) Written(offset int64) (r Record, known bool) {
 		return w.records(offset, 1)[0], true
 	}
 	return r, false
+}
+
+// HasRemoved reports whether an offset is before the log's start, or among the last that the
+// replica's own cleaner has removed. A gap that it has copied from the leader is neither.
+func (c Cleanup) HasRemoved(offset int64) bool {
+	removed := c.Pass.history
+	return offset < c.log.LogStart ||
+		slices.Contains(removed.offsets[:min(removed.count, removalsKept)], offset)
 }
 
 // Forgotten lists the last values of the keys that nobody has deleted, and that now lie before the

@@ -35,7 +35,7 @@ func (w writer) cards() (cards []machine.Card) {
 		cards = append(cards, machine.Card{Title: markup.Plain(w.worldName(i)),
 			Closed: !w.isOpen(i), Rows: w.rowsOf(i)})
 	}
-	lead := leadingRow(cards)
+	lead := w.leadingRow(cards)
 	for i := range cards {
 		card := &cards[i]
 		card.Lead = lead
@@ -55,8 +55,8 @@ func (w writer) cards() (cards []machine.Card) {
 	return cards
 }
 
-// leadingRow is the first that is a harm on an open card, or else the first of all.
-func leadingRow(cards []machine.Card) int {
+// leadingRow is the first that is a harm on an open card, or else the one that the dare is about.
+func (w writer) leadingRow(cards []machine.Card) int {
 	for row := range cards[0].Rows {
 		for _, card := range cards {
 			if !card.Closed && row < len(card.Rows) && card.Rows[row].Tone == subject.Bad {
@@ -64,7 +64,10 @@ func leadingRow(cards []machine.Card) int {
 			}
 		}
 	}
-	return 0
+	if len(w.dares) == 0 {
+		return 0
+	}
+	return w.worlds[w.shown].stop().Game.RowOf(w.dares[w.current].Task)
 }
 
 func describeCard(card *machine.Card) string {

@@ -275,6 +275,11 @@ func Diamond(k ui.Kit, letter, word string, b draw.Box, style draw.Style, ink dr
 
 // Pile draws n folded records as a pile of cards.
 func Pile(k ui.Kit, b draw.Box, n int, style draw.Style, px float32) {
+	LabelledPile(k, b, fmt.Sprint("×", n), style, px)
+}
+
+// LabelledPile is a Pile with any short text.
+func LabelledPile(k ui.Kit, b draw.Box, label string, style draw.Style, px float32) {
 	k.At(draw.Boxes, func() {
 		for i := range 3 {
 			k.Rect(draw.B(b.X+float32(i), b.Y+float32(2*i), b.W-2, b.H-4), style)
@@ -282,6 +287,6 @@ func Pile(k ui.Kit, b draw.Box, n int, style draw.Style, px float32) {
 	})
 	if b.H >= max(k.T.Least, theme.Tiny)+6 {
 		Whole(k, draw.B(b.X+3, b.Y+4, b.W-4, b.H-4),
-			k.T.Words(min(px, b.H-6)).Bold().At(draw.Middle), fmt.Sprint("×", n))
+			k.T.Words(min(px, b.H-6)).Bold().At(draw.Middle), label)
 	}
 }

@@ -47,27 +47,32 @@ func (c *Card) drawTable(k ui.Kit, room draw.Box) {
 		label, leadLabel = leadLabel, k.T.Words(theme.Lead)
 	}
 	for i, row := range c.Ordered() {
-		if row.Tone != c.Tone() { // another colour would be pale on the card's
+		value := k.T.Words(theme.Body).Bold()
+		isQuiet := i > 0 && row.Tone == subject.Good
+		if isQuiet {
+			value = label
+		}
+		if isQuiet || row.Tone != c.Tone() { // another colour would be pale on the card's
 			row.Tone = subject.Plain
 		}
 		var place draw.Box
 		switch i {
 		case 0:
 			place, room = room.CutTop(leadRow, 0)
-			drawRow(k, place, row, leadLabel, k.T.Words(theme.Title))
+			drawRow(k, place, row, leadLabel, k.T.Words(theme.Title).Bold())
 		case len(c.Rows) - 1:
 			_, place = room.CutTop(priceGap, 0)
-			drawRow(k, place, row, label, k.T.Words(theme.Body))
+			drawRow(k, place, row, label, value)
 		default:
 			place, room = room.CutTop(tableRow, 0)
-			drawRow(k, place, row, label, k.T.Words(theme.Body))
+			drawRow(k, place, row, label, value)
 		}
 	}
 }
 
 func drawRow(k ui.Kit, b draw.Box, row subject.Outcome, label, value draw.Words) {
 	name, text := markup.Plain(row.Note), markup.Plain(row.Text)
-	value = value.Bold().In(verdict.Ink(k.T, row.Tone)).At(draw.End)
+	value = value.In(verdict.Ink(k.T, row.Tone)).At(draw.End)
 	if b.H > leadRow+1 {
 		above, below := b.CutTop(b.H/2, 0)
 		k.TextIn(above, name, shrunk(label, name, b.W))

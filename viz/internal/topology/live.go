@@ -216,6 +216,8 @@ func (f *flow) tagRecord(l *shownLog, offset int64, cell *logview.Cell, b draw.B
 		slices.ContainsFunc(logrow.Damage(f.in, l.tp.Topic, l.tp.Partition), isReordered):
 		f.tag(cell, b, f.solid(f.T.Gone), f.in.Say("damage.mark.reordered"),
 			f.in.Say("flow.swapped"))
+	case !l.leads && l.harmed.markOf(offset) == logview.Wrong: // nobody reads it yet
+		f.tag(cell, b, f.solid(f.T.Gone), f.in.Say("flow.stale"), f.in.Say("flow.stale-short"))
 	case f.damageWords(cell.Marks) != nil:
 		f.nameDamage(cell, b)
 	case slices.Contains(f.recognisedOffsets(), offset):

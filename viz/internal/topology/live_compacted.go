@@ -85,6 +85,7 @@ func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64
 		}
 		named = append(named, f.newestNamed(tp, replica.Log, kept)...)
 		removed = append(removed, pass.Offsets()...)
+		named = append(named, f.removedTombstones(b.ID, tp)...)
 		agreed := cluster.ReplicaOf(f.World, b.ID, tp.Topic, tp.Partition).Agreed
 		if agreed != nil && agreed.MTRO > 0 { // its line needs a column's edge
 			limits = append(limits, int64(agreed.MTRO)-1)
@@ -92,6 +93,17 @@ func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64
 	}
 	slices.Reverse(removed)
 	return slices.Concat(f.saved, telling, named, limits), removed
+}
+
+// removedTombstones lists those of a replica's latest pass.
+func (f *flow) removedTombstones(id api.NodeID, tp api.TP) (offsets []int64) {
+	cleanup := f.World.Cleanup(id, tp)
+	for _, offset := range cleanup.Pass.Offsets() {
+		if was, _ := cleanup.Written(offset); was.Tombstone {
+			offsets = append(offsets, offset)
+		}
+	}
+	return offsets
 }
 
 // activeOffsets lists the newest of the active segment, if the picture shows how that fills.
@@ -173,16 +185,20 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 		return
 	}
 	cell := logview.Cell{ID: number(c.From)}
-	if was, known := f.World.Cleanup(l.id, l.tp).Written(c.From); known && c.Single() {
+	cleanup, mark := f.World.Cleanup(l.id, l.tp), l.harmed.markOf(c.From)
+	was, isKnown := cleanup.Written(c.From)
+	if isKnown && c.Single() && (mark != 0 || cleanup.HasRemoved(c.From)) {
 		cell = f.writtenCell(l.tp, was)
-		cell.Marks = l.harmed.markOf(c.From)
+		cell.Marks = mark
 	}
 	if cell.Marks == 0 {
 		cell.Marks = logview.Removed
+	} else if cell.Marks == logview.Missed { // it was never there, so nothing is struck out
+		cell.Caption = [2]string{f.in.Say("flow.without"), "∅"}
 	}
 	f.in.DrawCell(f.Kit, cell, b)
 	if cell.Marks == logview.Missed {
-		f.tag(&cell, b, f.solid(f.T.Gone), f.in.Say("flow.missed"))
+		f.tag(&cell, b, f.solid(f.T.Gone), f.in.Say("flow.missed"), f.in.Say("flow.missed-short"))
 	}
 }
 
