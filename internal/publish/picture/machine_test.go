@@ -90,5 +90,5 @@ func TestALongPauseOfAMachineIsShortened(t *testing.T) {
 func TestAnUntouchedMachineWithCardsPlaysItsSolutionInBothWorlds(t *testing.T) {
 	buttons, _ := pressedButtons(t, machine(t, "machine-acks"))
 	assert.Equal(t, []string{"move slow on=b2", "move slow on=b3", "move off on=b1",
-		"machine world=2", "move off on=b1"}, buttons)
+		"machine world=2", "move slow on=b2", "move slow on=b3", "move off on=b1"}, buttons)
 }
