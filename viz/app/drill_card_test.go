@@ -146,9 +146,9 @@ func TestASingleCopyIsInView(t *testing.T) {
 	assert.Contains(t, strings.Join(card.Causes[:card.InView], " "), "have a single copy")
 }
 
-func TestTheScriptKeepsEveryPauseAndWaitsForTheCopy(t *testing.T) {
+func TestTheReportTellsWhenEachStepWasTaken(t *testing.T) {
 	s := operate(t, syncedDrill+"; wait 7s; network cut 1 2; wait 2s; restart billing on=2; "+
 		"wait 3s; pause")
-	assert.Regexp(t, `a-to-b.pid\nwhile .*MirrorSourceConnector.*done\nsleep 130\nsleep 7\n#.*\n`+
-		`sleep 2\n#.*\n#.*\nsleep 3\n`, s.IncidentReport(""))
+	assert.Regexp(t, `# 4:43 .* was cut.\n# 4:45 .* was moved .*\n# 4:48 The drill ends`,
+		s.IncidentReport(""))
 }

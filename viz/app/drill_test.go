@@ -56,20 +56,6 @@ func TestADrillGoesThereAndBackInTwelvePresses(t *testing.T) {
 	}
 }
 
-func TestTheReportsMirrorCommandsRunAsTheyAreWritten(t *testing.T) {
-	const start = "variant drill; drill tool=KIP-1279; play"
-	s, again := operate(t, start), operate(t, start)
-	pressInDrill(t, s, "a-to-b b-to-a")
-	for text := range strings.Lines(s.IncidentReport("")) {
-		if strings.HasPrefix(text, "kafka-") {
-			perform(t, again, text+"; wait 5s")
-		}
-	}
-	mirror := again.playhead.World().Mirroring()[0]
-	assert.Equal(t, "b-to-a", mirror.Name)
-	assert.False(t, mirror.Stopped)
-}
-
 func TestTheReportHasMirrorMakersUnscaledConfig(t *testing.T) {
 	s := operate(t, "variant drill; drill offset.lag.max=5000; play")
 	pressInDrill(t, s, "b-to-a")
@@ -136,7 +122,7 @@ func TestADrillsButtonsFollowARenamedCast(t *testing.T) {
 		pressInDrill(t, s, presses)
 		assert.Len(t, s.playhead.World().Switchovers(), 2, tool)
 		report, _, _ := strings.Cut(s.IncidentReport(""), "#lesson=") // the link has both names
-		assert.Regexp(t, "topics(=| ')sales", report)
+		assert.Regexp(t, "Topic `sales`", report)
 		assert.NotRegexp(t, "shop|billing|orders", report)
 	}
 }
@@ -151,13 +137,6 @@ func TestASiteThatIsCutOffKeepsTakingOrders(t *testing.T) {
 		assert.InDelta(t, 60+4*4, w.Switchovers()[0].Missing, 1, tool) // one a second
 		assert.NotEqual(t, "good", s.Status().Incident.Outcome.Tone, tool)
 	}
-}
-
-func TestTheReportKeepsPausesAndStopsOnlyWhatItStarted(t *testing.T) {
-	s := operate(t, "variant drill; play")
-	pressInDrill(t, s, "producer wait a-to-b")
-	assert.Regexp(t, `(?s)> a-to-b.pid\n.*\nsleep 6\d\n.*\nkill "\$\(cat a-to-b.pid`,
-		s.IncidentReport(""))
 }
 
 func TestTheAddMenuHasMirrorMaker(t *testing.T) {
