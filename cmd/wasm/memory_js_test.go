@@ -39,7 +39,5 @@ func BenchmarkMachineMemory(b *testing.B) {
 		b.ReportMetric(float64(stats.Sys>>20), unit)
 	}
 	play(30, "MiB/30min")
-	if !testing.Short() {
-		play(90, "MiB/2h")
-	}
+	play(90, "MiB/2h")
 }

@@ -40,9 +40,13 @@ func (g *Game) Card(w *world.World, tl *trace.Timeline, lang string) (harm, pric
 // RowOf is the first of the Rows that counts a fact which a dare asks for, or else 0.
 func (g *Game) RowOf(dare *Task) int {
 	counts := func(c outcomeCase) bool {
-		return c.tone == subject.Bad && len(c.conditions) > 0 &&
-			slices.ContainsFunc(dare.conditions,
-				func(asked taskCondition) bool { return asked.subject == c.conditions[0].subject })
+		return slices.ContainsFunc(dare.conditions, func(asked taskCondition) bool {
+			if len(c.conditions) == 0 {
+				return c.text.In("en") == "{"+asked.subject+"}"
+			}
+			isHarm := c.tone == subject.Bad || c.tone == subject.Warn
+			return isHarm && asked.subject != "" && asked.subject == c.conditions[0].subject
+		})
 	}
 	return max(0, slices.IndexFunc(g.rows,
 		func(row outcome) bool { return slices.ContainsFunc(row.cases, counts) }))

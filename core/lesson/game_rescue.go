@@ -58,7 +58,7 @@ func (g *Game) Rescue(row int, fact string, harmed, w *world.World, tl *trace.Ti
 	// It stays empty if the reader has removed what one of its facts is about.
 	rescue.Because, _ = facts(w, history, c.because.In(lang), lang)
 	if rescue.Badge != "" {
-		rescue.Records, rescue.Names = saved, recordNames(saved)
+		rescue.Records = saved
 	}
 	return rescue
 }

@@ -34,7 +34,8 @@ func forgetfulHost(t *testing.T, dir string, isDown *atomic.Bool) (root string) 
 }
 
 // chapterIsKept holds once a single cache has the simulator's frame and a chapter's figures.
-const chapterIsKept = `fetch("%[1]sen/articles/basics/offline-files.json").then(async (response) => {
+const chapterIsKept = `fetch("%[1]sen/articles/basics/offline-files.json")
+	.then(async (response) => {
 	const names = [...(await response.json()).page, "picture.html"];
 	const kept = await Promise.all(names.map((name) => caches.match("%[1]s" + name)));
 	return kept.every(Boolean) && (await caches.keys()).length === 1;

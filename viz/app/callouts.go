@@ -116,6 +116,10 @@ func (s *Session) countdown(d world.Deadline, now api.Time) view.Callout {
 		config = d.Config
 	}
 	forms := [][]string{{what}, {s.say("countdown.time", "ms", roundedUp(left).MS())}, nil}
+	if s.run().IsMachine() && (d.Kind == world.RequestTimeout || d.Kind == world.DeliveryTimeout) {
+		// No line speaks of these, so their name matters more than their time.
+		forms = slices.Insert(forms, 1, []string{s.say("countdown.timeout")})
+	}
 	if d.Kind != world.PreferredElection { // it stays for minutes, so it is kept small
 		forms = append([][]string{{what, config}, {what, d.Config}, {what + " · " + d.Config},
 			append(halves(what), d.Config)}, forms...)

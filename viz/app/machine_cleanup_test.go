@@ -79,7 +79,7 @@ func TestRecordsWithoutRoomArePiledAndCounted(t *testing.T) {
 	s := openMachine(t, "machine-cleanup")
 	perform(t, s, strings.Repeat("move bob; 2s; ", 6)+"pause")
 	words := drawnWords(figureFrame(s, phoneFigure))
-	assert.Subset(t, words, []string{"0", "1", "×5", "7", "8"})
+	assert.Subset(t, words, []string{"0", "1", "+5", "7", "8"})
 	assert.NotContains(t, words, "2")
 }
 

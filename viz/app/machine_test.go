@@ -289,5 +289,5 @@ func TestRecordsWithoutRoomDoNotLookCompacted(t *testing.T) {
 	s := openMachine(t, "machine-storage")
 	assert.NotContains(t, drawnWords(figureFrame(s, phoneFigure)), "×3")
 	press(t, s, strings.Repeat("move send-bob; 2s; ", 4)+"pause")
-	assert.Contains(t, drawnWords(figureFrame(s, phoneFigure)), "×3")
+	assert.Contains(t, drawnWords(figureFrame(s, phoneFigure)), "+3")
 }

@@ -67,8 +67,7 @@ func (s *scene) drawPiles(l *lane) {
 		pile := draw.Group{ID: fmt.Sprint("pile ", c.From), Role: draw.RoleNote,
 			Box: s.tileBox(l, c), Say: s.in.Say("sites.risk-brief", "n", n)}
 		s.Group(pile, func() {
-			label := fmt.Sprint("+", n) // "×2" would look like an order that was read twice
-			logview.LabelledPile(s.Kit, pile.Box, label, s.T.Plain.Style(1, radius), theme.Body)
+			logview.MorePile(s.Kit, pile.Box, int(n), s.T.Plain.Style(1, radius), theme.Body)
 		})
 	}
 }

@@ -60,11 +60,15 @@ func (p *Play) Pile(k ui.Kit, l *Log, c Column, b draw.Box, dy float32, style dr
 	if t >= 1 {
 		had = has
 	}
+	stack := view.Stack
+	if p.in.Machine != nil {
+		stack = logview.MorePile
+	}
 	if had > 0 {
-		view.Stack(k, b, had, style, px)
+		stack(k, b, had, style, px)
 	}
 	if has > had {
-		Arrive(k, b, dy, t, func(b draw.Box) { view.Stack(k, b, has-had, style, px) })
+		Arrive(k, b, dy, t, func(b draw.Box) { stack(k, b, has-had, style, px) })
 	}
 	tip := p.in.Say("replicas.folded", "n", has, "from", c.From, "to", c.To-1)
 	k.Hit(draw.Hit{Box: ui.Target(b), Tip: tip, Say: tip})

@@ -39,8 +39,7 @@ type Rescue struct {
 	Text, Because string
 	// IsAwaited is set if the lesson tells of one, which has not happened yet.
 	IsAwaited bool
-	// Badge is the word on each of the Records, and Names lists the first of them. All three are
-	// empty if nothing is to be marked.
-	Badge, Names string
-	Records      []RecordName
+	// Badge is the word on each of the Records. Both are empty if nothing is to be marked.
+	Badge   string
+	Records []RecordName
 }

@@ -79,12 +79,8 @@ func (w writer) replayPins() []machine.Pin {
 		return nil
 	}
 	if c.verdict == helped {
-		pin := machine.Pin{At: w.scale.share(c.at), Tone: subject.Good,
-			Verb: w.say("machine.helped")}
-		if rescue := c.rescue[w.lang]; rescue.Badge != "" {
-			pin.Verb = markup.Plain(rescue.Names + ": " + rescue.Badge)
-		}
-		return []machine.Pin{pin}
+		return []machine.Pin{{At: w.scale.share(c.at), Tone: subject.Good,
+			Verb: w.say("machine.helped")}}
 	}
 	harms := w.harmPins(c.harmed, w.end)
 	if c.verdict != undecided || harms == nil {

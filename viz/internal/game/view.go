@@ -123,7 +123,7 @@ func (w writer) addLine(b *machine.Board) {
 	case w.story != nil:
 		b.Why, b.Reasons = w.button("machine why", "machine.close"), w.reasons(account)
 		b.Because = account.because
-	case account.because != "" || account.cause != nil:
+	case account.because != "" || account.cause != nil || w.hasWonCurrent() && w.episodes() != nil:
 		b.Why = w.button("machine why", "machine.why")
 	}
 }

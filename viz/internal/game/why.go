@@ -3,6 +3,7 @@ package game
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -108,7 +109,7 @@ func (w writer) reasons(a Account) (texts []string) {
 		if i == len(w.story.episodes)-1 && causes == nil {
 			line = a.Text
 		}
-		text := "*" + markup.Escape(w.labelOf(e.presses)) + ".*"
+		text := emphasised(w.labelOf(e.presses) + ".")
 		if line != told && line != "" {
 			text += " " + line
 		}
@@ -121,6 +122,18 @@ func (w writer) reasons(a Account) (texts []string) {
 		texts = append(texts, r.text)
 	}
 	return slices.Compact(texts)
+}
+
+// emphasised leaves out the signs with which a text begins, because emphasis starts at a word.
+func emphasised(text string) string {
+	words := strings.Fields(markup.Escape(text))
+	for i := range words {
+		rest := strings.Join(words[i:], " ")
+		if marked := "*" + rest + "*"; markup.Plain(marked) == markup.Plain(rest) {
+			return strings.Join(append(words[:i], marked), " ")
+		}
+	}
+	return markup.Escape(text)
 }
 
 func (w writer) labelOf(presses replay.Script) string {

@@ -275,11 +275,15 @@ func Diamond(k ui.Kit, letter, word string, b draw.Box, style draw.Style, ink dr
 
 // Pile draws n folded records as a pile of cards.
 func Pile(k ui.Kit, b draw.Box, n int, style draw.Style, px float32) {
-	LabelledPile(k, b, fmt.Sprint("×", n), style, px)
+	labelledPile(k, b, fmt.Sprint("×", n), style, px)
 }
 
-// LabelledPile is a Pile with any short text.
-func LabelledPile(k ui.Kit, b draw.Box, label string, style draw.Style, px float32) {
+// MorePile is the Pile of a machine, where "×2" would look like the duplicate that its card counts.
+func MorePile(k ui.Kit, b draw.Box, n int, style draw.Style, px float32) {
+	labelledPile(k, b, fmt.Sprint("+", n), style, px)
+}
+
+func labelledPile(k ui.Kit, b draw.Box, label string, style draw.Style, px float32) {
 	k.At(draw.Boxes, func() {
 		for i := range 3 {
 			k.Rect(draw.B(b.X+float32(i), b.Y+float32(2*i), b.W-2, b.H-4), style)

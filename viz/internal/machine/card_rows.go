@@ -21,7 +21,7 @@ func (c *Card) isTable() bool { return len(c.Rows) > 2 || len(c.Rows) > 0 && c.R
 
 // Ordered returns the rows as they stand on the card.
 func (c *Card) Ordered() []subject.Outcome {
-	if !c.isTable() || c.Lead >= len(c.Rows)-1 {
+	if !c.isTable() || c.Lead >= len(c.Rows) {
 		return c.Rows
 	}
 	return slices.Concat(c.Rows[c.Lead:c.Lead+1], c.Rows[:c.Lead], c.Rows[c.Lead+1:])

@@ -180,7 +180,7 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 		group := draw.Group{ID: "pile-" + number(c.From), Role: draw.RoleNote, Box: b,
 			Say: f.in.Say("replicas.folded", "n", count, "from", c.From, "to", c.To-1)}
 		f.Group(group, func() {
-			logview.Pile(f.Kit, b, count, f.T.Plain.Style(1, logview.Radius(b)), theme.Body)
+			logview.MorePile(f.Kit, b, count, f.T.Plain.Style(1, logview.Radius(b)), theme.Body)
 		})
 		return
 	}
