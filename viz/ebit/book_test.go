@@ -169,6 +169,7 @@ func TestASceneAndAMachineInAWindowByMouseAndByKeyboard(t *testing.T) {
 	require.Contains(t, r.text(), "twice")
 	r.click("The rule to remember")
 	r.click("shop: Crash it")
+	r.press("PageDown")
 	require.Contains(t, r.text(), "Share my accident")
 	require.NoError(t, x.stopApplication())
 
