@@ -15,7 +15,7 @@ import (
 // BenchmarkMachineMemory leaves the largest machine running in both worlds, under the collector of
 // a page's figures. It reports the WebAssembly memory, which never shrinks.
 func BenchmarkMachineMemory(b *testing.B) {
-	const name, tick, ticksPerMinute = "machine-failover", 100 * time.Millisecond, 75
+	const name, tick, ticksPerMinute = "machine-two-sites", 100 * time.Millisecond, 75
 	paceCollector()
 	text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
 	require.NoError(b, err)

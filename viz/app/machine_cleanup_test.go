@@ -95,7 +95,7 @@ func TestTheLineOfAnErasedKeyEndsWithItsNextRecord(t *testing.T) {
 }
 
 func TestADeleteThatCameTooEarlyNeedsNoFreshStart(t *testing.T) {
-	s := openMachine(t, "machine-tombstone")
+	s := openMachine(t, "machine-deleted-key")
 	perform(t, s, "machine world=2; move delete; 4s; move reopen; 4s; move off on=b2; 2s; "+
 		"move delete; 3s; move wait; 5s; move wait; 6s")
 	requireTones(t, s, subject.Warn, subject.Good)
@@ -107,7 +107,7 @@ func TestADeleteThatCameTooEarlyNeedsNoFreshStart(t *testing.T) {
 }
 
 func TestAReplicaStrikesOutOnlyWhatItHadItself(t *testing.T) {
-	s := openMachine(t, "machine-tombstone")
+	s := openMachine(t, "machine-deleted-key")
 	playOn(t, s, "move off on=b2; 2s; "+strings.Repeat("move wait; 4s; ", 3)+"move on on=b2; 9s")
 	written := writtenIn(figureFrame(s, wideFigure))
 	assert.Equal(t, 2, strings.Count(written, "|10|"), "both have removed the first balance of bob")
@@ -115,7 +115,7 @@ func TestAReplicaStrikesOutOnlyWhatItHadItself(t *testing.T) {
 }
 
 func TestTheDrawnMTRORisesWithTheReturnOfABrokerAndNeverFalls(t *testing.T) {
-	s := openMachine(t, "machine-tombstone")
+	s := openMachine(t, "machine-deleted-key")
 	perform(t, s, "machine world=2")
 	var drawn []string
 	for _, move := range []string{"off on=b2", "on on=b2", "off on=b1", "on on=b1", "off on=b2",

@@ -142,9 +142,9 @@ func numberIn(text string) int64 {
 
 // cardRecounts has the check of each machine's card.
 var cardRecounts = map[string]func(*testing.T, *recount, machine.Card, string){
-	"machine-cleanup":   recountCleanup,
-	"machine-tombstone": recountTombstone,
-	"machine-failover":  recountFailoverCard,
+	"machine-cleanup":     recountCleanup,
+	"machine-deleted-key": recountTombstone,
+	"machine-two-sites":   recountFailoverCard,
 	"machine-acks": func(t *testing.T, c *recount, card machine.Card, link string) {
 		const rounding = 600 * api.Millisecond // to a second, and to a tick
 		require.Equal(t, c.lost, countOn(card, 0), link)

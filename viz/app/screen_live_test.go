@@ -42,9 +42,9 @@ func TestSavedRecordsStayInViewInTheLogThatClientsUse(t *testing.T) {
 			records: "alice=#2", owner: "Broker 1"},
 		{name: "machine-cleanup", moves: cleanupMoves + "_4s", label: "цел",
 			records: "carol", owner: "Broker 1"},
-		{name: "machine-tombstone", moves: tombstoneMoves + "_4s", label: "дошёл",
+		{name: "machine-deleted-key", moves: tombstoneMoves + "_4s", label: "дошёл",
 			records: "alice", owner: "Broker 2"},
-		{name: "machine-failover", moves: "4s_off_2s_fail-over_30s", label: "1 раз",
+		{name: "machine-two-sites", moves: "4s_off_2s_fail-over_30s", label: "1 раз",
 			records: "bob=#5 carol=#6 alice=#7 bob=#8 carol=#9", owner: "Site B"},
 	} {
 		s, saved := machineAfter(t, c.name, c.moves+"&world=2"), machine.Saved{Label: c.label}
@@ -74,7 +74,7 @@ func TestSavedRecordsStayInViewInTheLogThatClientsUse(t *testing.T) {
 
 func TestNoMessageCoversAWordOrABrokerWhereverAMachineIsPaused(t *testing.T) {
 	for name, moves := range map[string]string{"machine-acks": acksMoves + "_5s",
-		"machine-tombstone": "1s_delete_100ms_reopen_100ms"} {
+		"machine-deleted-key": "1s_delete_100ms_reopen_100ms"} {
 		s, flying := machineAfter(t, name, moves), 0
 		perform(t, s, "play")
 		for range 40 {
@@ -116,11 +116,11 @@ func TestLostAndDeletedOrdersKeepTheirNumbers(t *testing.T) {
 			return drawnWords(f)
 		}
 		assert.Subset(t, words("machine-acks", acksMoves+"_10s"), []string{"#5", "#6", "lost"})
-		assert.Subset(t, words("machine-failover", movedBack+"&world=2"), []string{"#10", "#11"})
-		mirrored := machineAfter(t, "machine-failover", movedBack+"&world=2")
+		assert.Subset(t, words("machine-two-sites", movedBack+"&world=2"), []string{"#10", "#11"})
+		mirrored := machineAfter(t, "machine-two-sites", movedBack+"&world=2")
 		assert.Regexp(t, `Site A.*alice #10 \(lost\).*Site B`,
 			spaced(describedPicture(mirrored, width)))
-		assert.NotContains(t, fmt.Sprint(words("machine-failover", movedBack)), "deleted:")
+		assert.NotContains(t, fmt.Sprint(words("machine-two-sites", movedBack)), "deleted:")
 	}
 }
 
