@@ -89,7 +89,8 @@ func TestLosingACluster(t *testing.T) {
 	v.look("cluster-back")
 	report := v.copyReport()
 	assert.Regexp(t, `(?s)From A to B.*From B to A.*in records: \d+.?000 lost`, report)
-	assert.Contains(t, report, "--bootstrap-server site-b:9092 --stop --mirror a-to-b")
+	assert.Contains(t, report, "mirror a-to-b was told to stop copying orders")
+	assert.NotContains(t, report, "--stop")
 }
 
 // cpuMS is the CPU time that the page's main thread has used. Unlike mainThreadTime, it does
