@@ -15,7 +15,8 @@ import (
 const (
 	boardColumn = 360 // beside the picture
 	// The least stage on which the whole board stands beside the picture, and under it.
-	boardBesideWidth, boardBesideHeight = 720, 370
+	// A figure in an article is narrower, and so keeps the layout of its still.
+	boardBesideWidth, boardBesideHeight = 780, 370
 	boardUnderHeight                    = 660
 )
 
