@@ -21,7 +21,9 @@ var stopsWithoutPages = []string{"aborted-becomes-committed/emptied",
 	"aborted-becomes-committed/second-commit", "unclean-source/truncated",
 	"unclean-source/recovery", "failover/running", "failover/unplugged", "failover/saved",
 	"failover/bumped", "failover/closed", "failover/forgotten", "failover/writable",
-	"epoch-ratchet/margin", "epoch-ratchet/ratchet"}
+	"epoch-ratchet/margin", "epoch-ratchet/ratchet", "epoch-ratchet/far", "epoch-ratchet/jumped",
+	"epoch-ratchet/near", "failover/step-0", "failover/step-1", "failover/step-2",
+	"failover/step-3", "failover/step-4", "failover/step-5"}
 
 func TestReleasedRoutes(t *testing.T) {
 	s := madeSite(t)

@@ -49,6 +49,9 @@ var forbiddenInPages = []struct {
 
 var reference = regexp.MustCompile(`(?:href|src|srcset|data-program)="([^"]*)"`)
 
+// kafkaManualLink begins a link to the place where Kafka documents a repair.
+var kafkaManualLink = regexp.MustCompile(`^href="https://(kafka|cwiki)\.apache\.org/`)
+
 func checkPages(t *testing.T, s site) (pages int) {
 	for name, f := range s {
 		if !strings.HasSuffix(name, ".html") {
@@ -57,7 +60,8 @@ func checkPages(t *testing.T, s site) (pages int) {
 		pages++
 		for _, m := range reference.FindAllStringSubmatch(string(f.body), -1) {
 			ref, _, _ := strings.Cut(m[1], "#")
-			cites := strings.Contains(name, "/articles/") && ref == redpandaArticle
+			cites := strings.Contains(name, "/articles/") && ref == redpandaArticle ||
+				strings.Contains(name, "/procedures/") && kafkaManualLink.MatchString(m[0])
 			if ref == "" || strings.HasPrefix(ref, "data:") || cites {
 				continue
 			}
