@@ -29,7 +29,7 @@ func Saved(in *view.Input, l *log.Log) (offsets []int64) {
 
 // MarkSaved puts a green ring around such a record, and its badge on the lower edge.
 func MarkSaved(k ui.Kit, in *view.Input, cell *logview.Cell, b draw.Box) {
-	const overlap, overhang, height, radius, ring = 4, 1.5, 16, 4, 3
+	const overlap, overhang, height, radius, ring = 4, 1.5, 15, 4, 3
 	label := in.Machine.Saved.Label
 	words := logview.Fitting(label, b.W, k.T.Words(theme.Body).Bold().In(k.T.Pale).At(draw.Middle))
 	width := max(b.W+2*overhang, words.Width(label)+overhang)
