@@ -99,7 +99,8 @@ func TestYourDrillWithAMirrorByClicking(t *testing.T) {
 		"Take A down", "Stop A → B", "Move billing to B", "Move shop to B", "Bring A back",
 		"Wait 1 min", "Copy B → A", "Wait 1 min", "Move shop to A", "Stop B → A",
 		"Move billing to A", "Wait 1 min")
-	assert.Contains(t, u.session.IncidentReport(""), "mirror b-to-a was told to stop copying orders")
+	report := u.session.IncidentReport("")
+	assert.Contains(t, report, "mirror b-to-a was told to stop copying orders")
 }
 
 func goThereAndBack(t *testing.T, u *user, buttons ...string) {
