@@ -18,7 +18,7 @@ func TestCoreIsDeterministic(t *testing.T) {
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes |
 			packages.NeedTypesInfo | packages.NeedImports,
 	}
-	loaded, err := packages.Load(cfg, "./core/...", "./internal/model/...")
+	loaded, err := packages.Load(cfg, "./core/...", "./internal/model/...", "./internal/gameplay")
 	require.NoError(t, err)
 	require.NotEmpty(t, loaded)
 	for _, p := range loaded {

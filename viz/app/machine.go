@@ -7,13 +7,13 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
+	"highwater/internal/gameplay"
 	"highwater/internal/ui/bare"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/game"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
 	"highwater/viz/internal/topology"
 	"highwater/viz/view"
 )
@@ -25,7 +25,7 @@ func (s *Session) makeMachineMove(id, object string) error {
 	s.followMachine()
 	r, step := s.run(), s.playhead.Told()
 	w, stop := r.World(step), &r.Home().Stops[0]
-	target, found := replay.Press{Move: id, Object: object}.In(stop, w, r.Timeline, step)
+	target, found := gameplay.Press{Move: id, Object: object}.In(stop, w, r.Timeline, step)
 	switch {
 	case !found:
 		return s.refuseMove(id, stop)

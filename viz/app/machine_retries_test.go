@@ -13,10 +13,10 @@ import (
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/why"
+	"highwater/internal/gameplay"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
-	"highwater/viz/internal/replay"
 )
 
 func recountRetries(t *testing.T, c *recount, card machine.Card, link string) {
@@ -44,7 +44,7 @@ func recountBookmark(t *testing.T, c *recount, card machine.Card, link string) {
 // isAbout reports whether a move on a message means a record, in a run that began at a time.
 func (m timedMove) isAbout(r record.Record, start api.Time) bool {
 	return m.record == string(r.Key)+"="+string(r.Value) ||
-		m.record == replay.Next && r.Timestamp >= start.Add(m.at).MS()
+		m.record == gameplay.Next && r.Timestamp >= start.Add(m.at).MS()
 }
 
 // dropByHand drops the oldest message that a move means. It gives up on one that nobody will send.
@@ -68,7 +68,7 @@ func dropByHand(t *testing.T, s *Session, move timedMove) (isOver, isRefused boo
 		return slices.ContainsFunc(b.Records,
 			func(r producer.Sent) bool { return isMeant(r.Record) })
 	})
-	isRefused = move.record != replay.Next && !isKept && clocked(s) >= move.at+patience
+	isRefused = move.record != gameplay.Next && !isKept && clocked(s) >= move.at+patience
 	return isRefused, isRefused
 }
 

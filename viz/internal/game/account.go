@@ -7,10 +7,10 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/internal/base/markup"
+	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/incident"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
 	"highwater/viz/internal/words/damage"
 )
 
@@ -51,7 +51,7 @@ func (w writer) account() (a Account) {
 		return Account{Text: rescue.Text, because: rescue.Because}
 	}
 	for i := range w.worlds {
-		missed := w.notes(i, replay.Missed, w.now)
+		missed := w.notes(i, gameplay.Missed, w.now)
 		if n := len(missed); n > 0 && w.isOpen(i) && w.now < missed[n-1].At+missedTime {
 			pin := w.pinOf(w.script[missed[n-1].Press])
 			return Account{Text: w.say("machine.missed", "world", w.worldName(i),
@@ -61,7 +61,7 @@ func (w writer) account() (a Account) {
 	r, step, stop := w.followed, w.followedAt, w.worlds[w.shown].stop()
 	isBusy := func(p *world.Producer) bool { return p.Pending() > 0 }
 	for _, p := range w.waiting() {
-		if p.Object == replay.Next && !slices.ContainsFunc(r.World(step).Producers, isBusy) {
+		if p.Object == gameplay.Next && !slices.ContainsFunc(r.World(step).Producers, isBusy) {
 			return Account{Text: w.say("machine.waits", "move", markup.Escape(w.pinOf(p).Verb))}
 		}
 	}

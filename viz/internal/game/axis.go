@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/viz/internal/replay"
+	"highwater/internal/gameplay"
 )
 
 const (
@@ -19,7 +19,7 @@ func (g *scripted) events() (times []api.Span) {
 		times = append(times, p.At)
 	}
 	for world := range g.worlds {
-		for _, n := range g.notes(world, replay.Damaged, g.end) {
+		for _, n := range g.notes(world, gameplay.Damaged, g.end) {
 			times = append(times, n.At)
 		}
 	}

@@ -7,9 +7,9 @@ import (
 
 	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
+	"highwater/internal/gameplay"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
-	"highwater/viz/internal/replay"
 	"highwater/viz/internal/words/damage"
 )
 
@@ -44,7 +44,7 @@ func (w writer) cards() (cards []machine.Card) {
 			card.Press.Name = card.Title + ": " + card.Press.Label
 			continue
 		}
-		if missed := len(w.notes(i, replay.Missed, w.now)); missed > 0 {
+		if missed := len(w.notes(i, gameplay.Missed, w.now)); missed > 0 {
 			card.Remark = w.say("machine.skipped", "n", missed)
 		} else if i != w.first && w.hasMoves() && w.now == w.end && w.agree(cards) {
 			card.Remark = w.say("machine.same")

@@ -7,10 +7,10 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
 )
 
 // Host runs the commands and the tasks of a machine without cards, as it does a sandbox's.
@@ -55,7 +55,7 @@ func (c commanded) Restart() error {
 	return nil
 }
 
-func (c commanded) Press(target replay.Target) error {
+func (c commanded) Press(target gameplay.Target) error {
 	commands, err := target.Move.CommandsIn(c.head.World(), target.Name)
 	if err != nil {
 		return err

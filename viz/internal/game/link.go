@@ -10,7 +10,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
-	"highwater/viz/internal/replay"
+	"highwater/internal/gameplay"
 )
 
 // A link has the script as its items, as in moves=2s_off~b1_9s.
@@ -190,12 +190,12 @@ func (g *scripted) openWorld(text string) error {
 }
 
 func (g *scripted) openMoves(text string) error {
-	script, end, err := replay.ParseScript(unpack(text))
+	script, end, err := gameplay.ParseScript(unpack(text))
 	if err != nil {
 		return err
 	}
 	for _, p := range script {
-		if p.Move != replay.Typed && g.moveOf(p) == nil {
+		if p.Move != gameplay.Typed && g.moveOf(p) == nil {
 			return fmt.Errorf("the machine has no move %.40q", p.Move)
 		}
 	}
@@ -251,7 +251,7 @@ func (g *scripted) openTour(text string) error {
 }
 
 // moveOf returns the declaration of a press's move in any world, or nil.
-func (g *scripted) moveOf(p replay.Press) *lesson.Move {
+func (g *scripted) moveOf(p gameplay.Press) *lesson.Move {
 	for _, w := range g.worlds {
 		moves := w.stop().Moves
 		i := slices.IndexFunc(moves, func(m lesson.Move) bool { return m.ID == p.Move })

@@ -5,12 +5,12 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/internal/gameplay"
 	"highwater/internal/ui/bare"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
 )
 
 // ErrNoCards says that only a machine with cards can do something.
@@ -21,7 +21,7 @@ type Machine interface {
 	// Follow is called after anything that may have moved the playhead.
 	Follow() error
 	// Press makes a move that the world on screen offers.
-	Press(replay.Target) error
+	Press(gameplay.Target) error
 	// Do performs the command "machine".
 	Do(line.Line) error
 	// Restart begins again, with the values that the reader has set.

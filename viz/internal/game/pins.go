@@ -8,9 +8,9 @@ import (
 	"highwater/core/api"
 	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
+	"highwater/internal/gameplay"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/machine"
-	"highwater/viz/internal/replay"
 )
 
 // pinsMax is how many moves, and how many harms, the bar shows around the present.
@@ -30,12 +30,12 @@ func (w writer) timeBar(rows []subject.Outcome) machine.Bar {
 	if w.show == showReplay {
 		known = w.end
 	}
-	missed := w.notes(w.shown, replay.Missed, w.end)
+	missed := w.notes(w.shown, gameplay.Missed, w.end)
 	last := min(len(w.script.Until(w.now))+pinsMax/2, len(w.script.Until(known)))
 	for i := max(last-pinsMax, 0); i < last; i++ {
 		pin := w.pinOf(w.script[i])
 		pin.At = w.scale.share(w.script[i].At)
-		pin.Missed = slices.ContainsFunc(missed, func(n replay.Note) bool { return n.Press == i })
+		pin.Missed = slices.ContainsFunc(missed, func(n gameplay.Note) bool { return n.Press == i })
 		bar.Moves = append(bar.Moves, pin)
 	}
 	return bar
@@ -43,8 +43,8 @@ func (w writer) timeBar(rows []subject.Outcome) machine.Bar {
 
 // harmPins marks where each harm has grown, and names the latest of each row. The gravest is last.
 func (w writer) harmPins(world int, until api.Span) (pins []machine.Pin) {
-	harms := w.notes(world, replay.Damaged, until)
-	slices.SortStableFunc(harms, func(x, y replay.Note) int { return y.Row - x.Row })
+	harms := w.notes(world, gameplay.Damaged, until)
+	slices.SortStableFunc(harms, func(x, y gameplay.Note) int { return y.Row - x.Row })
 	for i, n := range harms {
 		isFollowed := func(by int) bool { return i+by < len(harms) && harms[i+by].Row == n.Row }
 		if isFollowed(pinsMax) {
@@ -62,7 +62,7 @@ func (w writer) harmPins(world int, until api.Span) (pins []machine.Pin) {
 // warningPins marks where each warning that still holds began.
 func (w writer) warningPins(rows []subject.Outcome) (pins []machine.Pin) {
 	var pinned []int
-	for _, n := range slices.Backward(w.notes(w.shown, replay.Warned, w.now)) {
+	for _, n := range slices.Backward(w.notes(w.shown, gameplay.Warned, w.now)) {
 		if row := rows[n.Row]; row.Tone == subject.Warn && !slices.Contains(pinned, n.Row) {
 			pinned = append(pinned, n.Row)
 			pins = append(pins, machine.Pin{At: w.scale.share(n.At), Tone: subject.Warn,
@@ -93,14 +93,14 @@ func (w writer) replayPins() []machine.Pin {
 }
 
 // pinOf names a press: a broker by its number, and a message by its record's value.
-func (w writer) pinOf(p replay.Press) machine.Pin {
+func (w writer) pinOf(p gameplay.Press) machine.Pin {
 	move := w.moveOf(p)
 	if move == nil {
 		verb, _, _ := strings.Cut(p.Object, " ")
 		return machine.Pin{Verb: verb}
 	}
 	pin := machine.Pin{Verb: markup.Plain(move.Title.In(string(w.lang)))}
-	if replay.IsOnMessage(move) && p.Object != replay.Next || move.On == subject.AnyRecord {
+	if gameplay.IsOnMessage(move) && p.Object != gameplay.Next || move.On == subject.AnyRecord {
 		pin.Object = p.Object[strings.IndexByte(p.Object, '=')+1:]
 	}
 	if move.On == subject.AnyRecord && move.From != "" { // its title only says how to drag

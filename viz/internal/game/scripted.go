@@ -7,16 +7,16 @@ import (
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/internal/base/subject"
+	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
 )
 
 // side is one world.
 type side struct {
 	home   *player.Run
-	course *replay.Course
-	moment replay.Moment // at the game's time
+	course *gameplay.Course
+	moment gameplay.Moment // at the game's time
 }
 
 func (s *side) stop() *lesson.Stop { return &s.home.Stops[0] }
@@ -35,7 +35,7 @@ type round struct {
 	shown  int // the world on screen
 	// compares is set once the reader has seen the other world.
 	compares bool
-	script   replay.Script
+	script   gameplay.Script
 	author   author
 	// now is the time on display, and end the furthest that the script has been played or planned.
 	now, end api.Span
@@ -94,7 +94,7 @@ func newScripted(head *player.Playhead, homes []*player.Run) *scripted {
 func (g *scripted) clear(world int) {
 	for i := range g.worlds {
 		w := &g.worlds[i]
-		w.course = replay.NewCourse(w.stop(), w.home.Timeline, player.TickLength)
+		w.course = gameplay.NewCourse(w.stop(), w.home.Timeline, player.TickLength)
 	}
 	g.setScript(nil)
 	g.shown = world
@@ -170,7 +170,7 @@ func (g *scripted) advance(to api.Span) error {
 	return g.reach(to)
 }
 
-func (g *scripted) setScript(s replay.Script) {
+func (g *scripted) setScript(s gameplay.Script) {
 	g.script, g.end = s, s.End()
 	g.show, g.restsAt = noShow, 0
 	g.author, g.comparison = byReader, nil
@@ -213,16 +213,16 @@ func (g *scripted) goTo(at api.Span) error {
 
 // Press makes a move in all worlds, in place of whatever came after this moment. It changes nothing
 // if the world on screen refuses.
-func (g *scripted) Press(target replay.Target) error {
+func (g *scripted) Press(target gameplay.Target) error {
 	earlier := *g
 	before, beat := g.head.Run, g.head.Beat
 	if g.now < max(g.script.End(), g.lastHarm()) {
 		g.shelve()
 	}
-	press := replay.Press{At: g.now, Move: target.Move.ID, Object: target.Object}
+	press := gameplay.Press{At: g.now, Move: target.Move.ID, Object: target.Object}
 	g.setScript(g.script.With(press))
 	err := g.reach(g.now)
-	for _, missed := range g.notes(g.shown, replay.Missed, g.now) {
+	for _, missed := range g.notes(g.shown, gameplay.Missed, g.now) {
 		if missed.Press == len(g.script)-1 {
 			err = missed.Err
 		}
@@ -240,7 +240,7 @@ func (g *scripted) Press(target replay.Target) error {
 }
 
 // notes lists those of one kind in a world, up to a time.
-func (g *scripted) notes(world int, kind replay.NoteKind, until api.Span) (list []replay.Note) {
+func (g *scripted) notes(world int, kind gameplay.NoteKind, until api.Span) (list []gameplay.Note) {
 	for _, n := range g.worlds[world].course.Notes() {
 		if n.Kind == kind && n.At <= until {
 			list = append(list, n)
@@ -254,7 +254,7 @@ const noHarm api.Span = -1
 
 // lastHarmIn is the latest time at which a harm is known to grow in a world, or noHarm.
 func (g *scripted) lastHarmIn(world int) api.Span {
-	if harms := g.notes(world, replay.Damaged, g.end); harms != nil {
+	if harms := g.notes(world, gameplay.Damaged, g.end); harms != nil {
 		return harms[len(harms)-1].At
 	}
 	return noHarm

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/viz/internal/replay"
+	"highwater/internal/gameplay"
 )
 
 // shelfMax is how many replaced accidents can be brought back. Each keeps its worlds in memory.
@@ -14,7 +14,7 @@ const shelfMax = 5
 func (g *scripted) accidentAt() api.Span {
 	last := g.lastHarm()
 	for world := range g.worlds {
-		if met := g.notes(world, replay.Met, g.end); met != nil && g.isOpen(world) {
+		if met := g.notes(world, gameplay.Met, g.end); met != nil && g.isOpen(world) {
 			last = max(last, met[len(met)-1].At)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"highwater/core/api"
-	"highwater/viz/internal/replay"
+	"highwater/internal/gameplay"
 )
 
 // show is a playback that ends by itself.
@@ -52,7 +52,7 @@ func (g *scripted) solve() error {
 	if dare == nil {
 		return ErrNothingToShow
 	}
-	script, length, err := replay.ParseScript(dare.Solution)
+	script, length, err := gameplay.ParseScript(dare.Solution)
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (g *scripted) solve() error {
 }
 
 // load plays a script to its end unseen, so that all its notes are known.
-func (g *scripted) load(script replay.Script, end api.Span) error {
+func (g *scripted) load(script gameplay.Script, end api.Span) error {
 	g.setScript(script)
 	g.end = max(g.end, end)
 	for _, w := range g.worlds {

@@ -12,9 +12,9 @@ import (
 	"highwater/assets"
 	"highwater/core/api"
 	"highwater/core/line"
+	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
 )
 
 // TestStories plays the files in testdata; -args -rewrite updates their output. Their commands:
@@ -136,16 +136,16 @@ func (r *reader) act(action string) error {
 		require.NoError(r.t, err)
 		return r.machine.Do(command)
 	default:
-		return r.press(replay.Press{Move: verb, Object: object})
+		return r.press(gameplay.Press{Move: verb, Object: object})
 	}
 	return nil
 }
 
-func (r *reader) press(p replay.Press) error {
+func (r *reader) press(p gameplay.Press) error {
 	run := r.head.Run
 	target, found := p.In(&run.Home().Stops[0], r.head.World(), run.Timeline, r.head.Told())
 	if !found {
-		return replay.ErrNotOffered
+		return gameplay.ErrNotOffered
 	}
 	return r.machine.Press(target)
 }

@@ -8,11 +8,11 @@ import (
 	"highwater/core/lesson"
 	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
+	"highwater/internal/gameplay"
 	"highwater/internal/ui/bare"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
-	"highwater/viz/internal/replay"
 )
 
 // writer words a game.
@@ -168,11 +168,11 @@ func (w writer) report() bare.Game {
 }
 
 // lineOf is the command of the button that makes a press.
-func (g *scripted) lineOf(p replay.Press) string {
+func (g *scripted) lineOf(p gameplay.Press) string {
 	switch move := g.moveOf(p); {
 	case move == nil:
 		return p.Object
-	case move.On == "" || replay.IsOnMessage(move):
+	case move.On == "" || gameplay.IsOnMessage(move):
 		return "move " + p.Move
 	default:
 		return "move " + p.Move + " on=" + cmp.Or(p.Object, move.On)
@@ -180,7 +180,7 @@ func (g *scripted) lineOf(p replay.Press) string {
 }
 
 func (g *scripted) Style(button *invite.Move, move *lesson.Move) {
-	if replay.IsOnMessage(move) { // it stands still, under the picture
+	if gameplay.IsOnMessage(move) { // it stands still, under the picture
 		button.Object, button.Name = "", button.Label
 		button.Chosen = g.awaits(move.ID)
 	}

@@ -3,15 +3,15 @@ package game
 import (
 	"slices"
 
-	"highwater/viz/internal/replay"
+	"highwater/internal/gameplay"
 )
 
 // waiting lists the presses whose message the world on screen has yet to send.
-func (g *scripted) waiting() (presses []replay.Press) {
+func (g *scripted) waiting() (presses []gameplay.Press) {
 	past := g.script.Until(g.now)
 	isOver := make([]bool, len(g.script))
 	for _, n := range g.worlds[g.shown].course.Notes() {
-		if (n.Kind == replay.Made || n.Kind == replay.Missed) && n.At <= g.now {
+		if (n.Kind == gameplay.Made || n.Kind == gameplay.Missed) && n.At <= g.now {
 			isOver[n.Press] = true
 		}
 	}
@@ -25,5 +25,5 @@ func (g *scripted) waiting() (presses []replay.Press) {
 
 // awaits reports whether a move has been pressed, and waits for its message.
 func (g *scripted) awaits(move string) bool {
-	return slices.ContainsFunc(g.waiting(), func(p replay.Press) bool { return p.Move == move })
+	return slices.ContainsFunc(g.waiting(), func(p gameplay.Press) bool { return p.Move == move })
 }

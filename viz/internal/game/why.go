@@ -8,11 +8,11 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/internal/base/markup"
+	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/incident"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
 	sentences "highwater/viz/story"
 )
 
@@ -28,7 +28,7 @@ type story struct{ episodes []episode }
 
 // episode is one move, made once or several times in a row, and the line that it led to.
 type episode struct {
-	presses replay.Script
+	presses gameplay.Script
 	beganAt api.Time
 	// line is empty for the latest, whose line is on screen.
 	line map[i18n.Lang]string
@@ -57,9 +57,9 @@ func (g *scripted) toggleWhy() error {
 // episodes groups the latest moves that the world on screen has made.
 func (g *scripted) episodes() (list []episode) {
 	past := g.script.Until(g.now)
-	missed := g.notes(g.shown, replay.Missed, g.now)
+	missed := g.notes(g.shown, gameplay.Missed, g.now)
 	for i, p := range past {
-		if slices.ContainsFunc(missed, func(n replay.Note) bool { return n.Press == i }) {
+		if slices.ContainsFunc(missed, func(n gameplay.Note) bool { return n.Press == i }) {
 			continue
 		}
 		if len(list) == 0 || list[len(list)-1].presses[0].Move != p.Move {
@@ -136,7 +136,7 @@ func emphasised(text string) string {
 	return markup.Escape(text)
 }
 
-func (w writer) labelOf(presses replay.Script) string {
+func (w writer) labelOf(presses gameplay.Script) string {
 	var pins []machine.Pin
 	for _, p := range presses {
 		pins = append(pins, w.pinOf(p))

@@ -5,13 +5,13 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/trace"
-	"highwater/viz/internal/replay"
+	"highwater/internal/gameplay"
 )
 
 // Following ties a run to the script that it follows, so that Undo brings both back.
 type Following struct {
 	// Script may go on after the end of the run.
-	Script replay.Script
+	Script gameplay.Script
 	// Made is the number of presses in the timeline.
 	Made int
 	// IsTyped is set after a typed command, until the run has been played from its script.
@@ -44,7 +44,7 @@ func (r *Run) gameWithCommands(tl *trace.Timeline, step int) Following {
 		case entry.IsClock():
 			at += tl.ClockSpan(entry.At + 1)
 		default:
-			g.Script = g.Script.With(replay.Press{At: at, Move: replay.Typed,
+			g.Script = g.Script.With(gameplay.Press{At: at, Move: gameplay.Typed,
 				Object: entry.Command()})
 		}
 	}

@@ -1,4 +1,4 @@
-package replay
+package gameplay
 
 import (
 	"errors"

@@ -1,4 +1,4 @@
-package replay
+package gameplay
 
 import (
 	"errors"
@@ -15,7 +15,6 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
-	"highwater/viz/cluster"
 )
 
 const (
@@ -130,7 +129,7 @@ func (p Press) In(stop *lesson.Stop, w *world.World, tl *trace.Timeline, step in
 // onMessage finds the oldest Produce request or response in flight that has the press's record.
 func (p Press) onMessage(move *lesson.Move, w *world.World) (t Target, found bool) {
 	var oldest int64
-	for _, m := range cluster.MessageList(w) {
+	for _, m := range w.Net.Messages {
 		if m.Request.Kind != api.Produce || m.Answer != (move.On == subject.AnyResponse) ||
 			m.Arrived || m.Lost != why.None || found && m.ID > oldest {
 			continue
