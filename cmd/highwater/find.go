@@ -27,6 +27,9 @@ const findHelp = `
 Searches for the shortest schedule of commands and faults that violates any of the given
 invariants. Prints it as a lesson, which you can play with highwater run or open in the browser.
 
+With -lesson and no invariant, attacks every design of a level, and prints the verdicts as lines to
+put at the end of its file. That takes only -steps, -states (default 200000), -memory and -workers.
+
   -lesson L        start with a lesson's cluster, topics and clients (default: a small cluster)
   -setup FILE      start with the commands in a file
   -coordinated     enable coordinated compaction
@@ -45,7 +48,8 @@ Invariants:
 Rules:
   %s
 
-Exit status: 0 a schedule was found, 1 none was found within the printed bounds, 2 invalid flags.`
+Exit status: 0 a schedule was found, 1 none was found within the printed bounds, 2 invalid flags.
+For a level: 0 all verdicts are printed, 1 a search was cut short or an accident is unexplained.`
 
 // Bounds of -memory, in megabytes.
 const (
@@ -93,8 +97,8 @@ func runFind(args []string, out io.Writer) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
-	if len(rest) == 0 {
-		return exitUsage, errors.New("specify an invariant; `highwater find -h` lists them")
+	if len(rest) == 0 && *name == "" {
+		return exitUsage, errNoInvariant
 	}
 	if *workers < 1 || o.Steps < 1 || o.States < 1 || o.Repeats < 1 {
 		return exitUsage, errors.New("-workers, -steps, -states and -repeat must be at least 1")
@@ -102,6 +106,10 @@ func runFind(args []string, out io.Writer) (int, error) {
 	if o.MemoryMB < findMemoryMin || o.MemoryMB > findMemoryMax {
 		return exitUsage, fmt.Errorf("-memory %d: expected megabytes, from %d to %d", o.MemoryMB,
 			findMemoryMin, findMemoryMax)
+	}
+	k := finder{workers: min(*workers, workersMax), memoryMB: o.MemoryMB}
+	if len(rest) == 0 {
+		return k.judgeLevel(out, *name, f, o)
 	}
 	o.Invariants = rest
 	if o.Faults, err = search.ParseFaults(*faults); err != nil {
@@ -126,9 +134,7 @@ func runFind(args []string, out io.Writer) (int, error) {
 		fmt.Fprintln(out, strings.Join(s.Moves(), "\n"))
 		return exitOK, nil
 	}
-	now := time.Now()
-	k := finder{search: s, workers: min(*workers, workersMax), memoryMB: o.MemoryMB,
-		began: now, told: now}
+	k.search = s
 	status, err := k.run(out, "highwater find "+shellCommand(args))
 	if status == exitFailed {
 		return printSearched(out, o)
@@ -174,22 +180,31 @@ func readSetup(invariants []string, name, file string) (search.Setup, error) {
 	return search.SetupFor(invariants...), nil
 }
 
-// run searches until something is found, a limit is reached, or somebody presses Ctrl-C.
-func (k *finder) run(out io.Writer, line string) (int, error) {
+// work searches until something is found, a limit is reached, or somebody presses Ctrl-C. A worker
+// takes so many states at a time.
+func (k *finder) work(share int) search.Progress {
+	k.began = time.Now()
+	k.told = k.began
 	// Little is live, so collect rarely: the heap limit bounds the garbage.
 	defer debug.SetGCPercent(debug.SetGCPercent(1600))
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(k.heapLimit()))
 	interrupt, cancel := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer cancel()
 	own := make([]search.Worker, k.workers)
-	for over := false; !over; k.report() {
-		b := k.search.Batch(statesPerWorker * k.workers)
+	for over := k.search.Progress().End != search.Open; !over; k.report() {
+		b := k.search.Batch(share * k.workers)
 		over = !k.expand(interrupt, b, own) || k.search.Merge(b)
 	}
 	p := k.search.Progress()
 	if p.End == search.Open && interrupt.Err() == nil {
 		p.End = search.MemoryReached
 	}
+	return p
+}
+
+// run prints what the search for an invariant finds.
+func (k *finder) run(out io.Writer, line string) (int, error) {
+	p := k.work(statesPerWorker)
 	fmt.Fprintf(out, "# %s\n# %s\n", line, k.covered(&p))
 	if p.End != search.Found {
 		return exitFailed, nil

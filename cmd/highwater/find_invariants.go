@@ -45,6 +45,10 @@ func printSearched(out io.Writer, o search.Options) (int, error) {
 		return exitUsage, err
 	}
 	fmt.Fprintf(out, "# The search looked only for violations of:\n%s\n", invariants)
+	if o.Faults[search.Drop] == 0 && o.Faults[search.Delay] == 0 {
+		fmt.Fprintln(out, "# Faults struck only between whole commands, and never while a message "+
+			"was on its way.\n# To search those moments too, add drop=1 or delay=1 to -faults.")
+	}
 	switch {
 	case !slices.Contains(o.Invariants, check.AcknowledgedKept):
 	case o.AnyAck:

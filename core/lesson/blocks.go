@@ -76,6 +76,10 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 		if slices.Contains(later, word) {
 			known = strings.Contains(text, "=")
 		}
+		// Likewise, and a level's block always has a list.
+		if slices.Contains([]string{"round", "promise", "verdict"}, word) {
+			known = strings.Contains(text, "=(")
+		}
 		if known && verb.Group != line.OnSession || word == "#" {
 			found.add(firstLine+i, fmt.Errorf(
 				"%.40q: put a blank line before it, or indent it to continue the text", text))

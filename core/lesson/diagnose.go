@@ -49,8 +49,7 @@ func (r *runner) noteCommand(b *Block, ln line.Line, steps []event.Step) {
 	}
 	refused := func(e event.Event) bool { return e.Kind == event.ConfigRefused }
 	if len(steps) > 0 && slices.ContainsFunc(steps[0].Events, refused) {
-		r.refusal = &Error{r.Lesson.Name, b.At,
-			fmt.Errorf("rejected by Kafka: %s", steps[0].Words)}
+		r.refusal = &Error{r.Lesson.Name, b.At, &Refusal{Reason: steps[0].Words}}
 		if ln.Verb == "topic" {
 			r.refusedTopics[ln.Value("topic")] = r.refusal
 		}

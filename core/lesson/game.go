@@ -29,6 +29,8 @@ type Game struct {
 	rows    []outcome
 	account outcome
 	rescues []outcomeCase
+	causes  []outcomeCase
+	round   *Round
 }
 
 // Account says what is going on in w, the world after a step, and why. cause is the kind of event
@@ -74,7 +76,8 @@ func (r *runner) bindGame(s *Stop, ln line.Line, w *world.World) error {
 	}
 	var err error
 	g.account, err = r.gameOutcome(account, w, accountLengthMax)
-	return cmp.Or(err, g.takeRescues(card.Vals))
+	isLevel := r.Lesson.IsLevel()
+	return cmp.Or(err, g.takeRescues(card.Vals, isLevel), g.takeCauses(card.Vals, isLevel))
 }
 
 // gameOutcome resolves an outcome against the machine's first world. Without a name it is empty.

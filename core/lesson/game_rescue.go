@@ -16,13 +16,13 @@ import (
 const savedRecords = "@"
 
 // takeRescues moves the cases with saves= out of the account.
-func (g *Game) takeRescues(rowNames []string) error {
+func (g *Game) takeRescues(rowNames []string, isLevel bool) error {
 	var lines []outcomeCase
 	for _, c := range g.account.cases {
 		switch {
 		case c.saves == "":
 			lines = append(lines, c)
-		case g.Worlds == nil || !slices.Contains(rowNames, c.saves):
+		case g.Worlds == nil && !isLevel || !slices.Contains(rowNames, c.saves):
 			return fmt.Errorf("outcome %s: saves=%s needs worlds=, and a row of that name in card=",
 				g.account.name, c.saves)
 		default:

@@ -51,6 +51,9 @@ type Lesson struct {
 	// Sections group the variants of a live scenario by theme.
 	Sections []VariantGroup
 
+	verdicts []storedVerdict
+	rules    string // the checksum of a level
+
 	translations translations
 	limited      bool // Limit was called
 	needsStop    bool // opened with Load

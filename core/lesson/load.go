@@ -82,6 +82,9 @@ func (r *runner) playBlocks() error {
 			continue
 		}
 		out, err := r.block(b)
+		if r.refusal != nil && l.IsLevel() { // there is nothing to attack
+			return r.refusal
+		}
 		err, r.unjudged = cmp.Or(r.unjudged, err), nil
 		found.add(r.blame(b, err))
 		r.Outputs, r.Ends = append(r.Outputs, out), append(r.Ends, r.player.Len())

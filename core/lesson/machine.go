@@ -234,5 +234,5 @@ func checkMachine(stop *Stop) error {
 	case len(stop.Tasks) > daresMax:
 		return fmt.Errorf("too many tasks: a machine has at most %d", daresMax)
 	}
-	return checkGameMoves(stop)
+	return cmp.Or(checkGameMoves(stop), finishRound(stop))
 }

@@ -35,6 +35,8 @@ type outcomeCase struct {
 	cause   string
 	// saves is the row of the card whose harm the case tells of avoiding.
 	saves string
+	// breaks is the promise whose accident it explains, and scene the one that teaches that.
+	breaks, scene string
 }
 
 // OutcomeAt returns the stop's outcome in w, the world after a step of a timeline: the last case
@@ -176,7 +178,8 @@ func (r *runner) declareOutcome(b *Block, ln line.Line) error {
 	}
 	o.cases = append(o.cases, outcomeCase{given: given.Vals, text: text, note: note,
 		tone: subject.Tone(ln.Value("tone")), owner: ln.Value("owner"), because: because,
-		cause: ln.Value("cause"), saves: ln.Value("saves")})
+		cause: ln.Value("cause"), saves: ln.Value("saves"), breaks: ln.Value("breaks"),
+		scene: ln.Value("see")})
 	r.outcomes[name] = o
 	return cmp.Or(textErr, noteErr, becauseErr)
 }

@@ -113,6 +113,8 @@ func build(blocks []Block, found *problems) (*Lesson, error) {
 	}
 	l.checkStops(found)
 	l.checkRunningClock(found)
+	l.checkRounds(found)
+	l.rules = l.rulesChecksum()
 	l.upgradeReleasedSandbox()
 	if err := found.err(); err != nil {
 		return nil, err
@@ -210,6 +212,8 @@ func (l *Lesson) take(b *Block, i int) error {
 		return err
 	case ln.Verb == "scene" && len(b.Says) == 0: // its claim is optional
 		return nil
+	case ln.Verb == "verdict":
+		return l.takeVerdict(b, ln)
 	case v.Group == line.OnStory && !isTiming(ln):
 		return l.takeStory(b, ln)
 	}

@@ -70,6 +70,7 @@ type runner struct {
 	scenes         []markedScene
 	moveObjects    []moveObject
 	drill          *Drill
+	openRound      *Round // the latest one declared, if it is this run's
 	stopShown      bool   // the latest stop of the file is one of this run
 	latestTask     string // the name of the one that was declared last, shown or not
 }
@@ -116,7 +117,7 @@ func (r *runner) block(b *Block) ([]string, error) {
 	// A command may exclude with "when" a value that it cannot take, such as count=0.
 	v, known := line.Find(b.Verb)
 	acts := known && (v.Group == line.OnWorld || b.Verb == "clock" || b.Verb == "drill")
-	if acts && !b.given(r.now()) {
+	if acts && !b.given(r.now()) || b.Verb == "verdict" {
 		return nil, nil
 	}
 	text, err := r.Lesson.fillCommand(b.Text, r.Set)
@@ -137,6 +138,11 @@ func (r *runner) block(b *Block) ([]string, error) {
 	if v.Group == line.OnWorld {
 		return r.act(b, ln, text)
 	}
+	return r.tell(b, ln)
+}
+
+// tell plays a block that is no command to the cluster.
+func (r *runner) tell(b *Block, ln line.Line) ([]string, error) {
 	switch ln.Verb {
 	case "say", "ask", "sandbox":
 		if err := r.stop(b, ln); err != nil {
@@ -151,6 +157,10 @@ func (r *runner) block(b *Block) ([]string, error) {
 		return nil, r.move(b, ln)
 	case "counter":
 		return nil, r.counter(b, ln)
+	case "round":
+		return nil, r.beginRound(b, ln)
+	case "promise":
+		return nil, r.promise(b, ln)
 	case "feedback":
 		return nil, r.feedback(b, ln)
 	case "outcome":

@@ -78,8 +78,9 @@ func (b *Block) checkStopTexts() error {
 		switch {
 		case c.Watch != (Say{}) && !b.isStop():
 			return errors.New("a watch text belongs to say, ask or sandbox")
-		case c.Note != (Say{}) && !b.isStop() && b.Verb != "outcome" && b.Verb != "scene":
-			return errors.New("a note belongs to say, ask, sandbox, outcome or scene")
+		case c.Note != (Say{}) && !b.isStop() && b.Verb != "outcome" && b.Verb != "scene" &&
+			b.Verb != "promise":
+			return errors.New("a note belongs to say, ask, sandbox, outcome, scene or promise")
 		case c.Why != (Say{}) && b.Verb != "say":
 			return errors.New("a why text belongs to say")
 		case c.Why != (Say{}) && c.Because == (Say{}):

@@ -50,8 +50,8 @@ func filledAt(result Say, tl *trace.Timeline, step int) Say {
 }
 
 func (b *Block) followsSandbox() bool {
-	return slices.Contains([]string{"task", "move", "feedback", "remedy", "incident", "counter"},
-		b.Verb)
+	return slices.Contains([]string{"task", "move", "feedback", "remedy", "incident", "counter",
+		"round", "promise"}, b.Verb)
 }
 
 // declared holds the names of the tasks, remedies and incidents so far.
@@ -96,7 +96,7 @@ func (l *Lesson) checkTask(b *Block, names *declared) error {
 	}
 	until, isTask := ln.Get("until")
 	for _, c := range b.Says {
-		if c.Hint != (Say{}) && !isTask {
+		if c.Hint != (Say{}) && !isTask && b.Verb != "round" {
 			return errors.New("a hint belongs to a task, or to a sandbox stop with until=")
 		}
 	}

@@ -34,10 +34,14 @@ func sandboxVerbs() []Verb {
 		session("machine", "Operates a machine with cards. solve plays the open dare's solution, "+
 			"replay your moves in the other world, tour in both, and next whatever a talk shows "+
 			"next. dare goes on to the next dare, and restore back to a replaced accident. world= "+
-			"shows a world, and share= a place on the time bar, from 0 to 1.",
+			"shows a world, and share= a place on the time bar, from 0 to 1. In a level, round=, "+
+			"dial=NAME:VALUE and design= choose, attack lets the ghost try, by-hand the reader, "+
+			"and impossible answers that no design holds.",
 			optional(must2(choice("action", "solve", "tour", "next", "why", "earlier", "later",
-				"replay", "dare", "restore"))),
-			number("world", 1, 2), Spec{Name: "share", Kind: IsText}),
+				"replay", "dare", "restore", "attack", "by-hand", "impossible", "hint"))),
+			number("world", 1, 2), Spec{Name: "share", Kind: IsText},
+			Spec{Name: "round", Kind: IsName}, Spec{Name: "dial", Kind: IsText},
+			Spec{Name: "design", Kind: IsList}, Spec{Name: "promise", Kind: IsName}),
 		session("guess", "In the sandbox, hides what other settings would do. reveal shows the "+
 			"result of the comparison on screen.", must2(choice("state", "on", "off", "reveal"))),
 	}

@@ -3,8 +3,8 @@ package line
 import "slices"
 
 func otherVerbs() []Verb {
-	return slices.Concat(storyVerbs(), taskVerbs(), lookVerbs(), playbackVerbs(), sessionVerbs(),
-		sandboxVerbs())
+	return slices.Concat(storyVerbs(), taskVerbs(), levelVerbs(), lookVerbs(), playbackVerbs(),
+		sessionVerbs(), sandboxVerbs())
 }
 
 func storyVerbs() []Verb {
@@ -80,11 +80,13 @@ func outcomeVerb() Verb {
 		Help: "Adds a case to the outcome NAME, which a stop draws with outcome=NAME. The " +
 			"last case whose given= conditions hold is shown. In a machine's account, " +
 			"cause= is the kind of event that \"Why?\" follows back, and saves= the row of " +
-			"the card whose harm a replay has avoided.",
+			"the card whose harm a replay has avoided. In a level, breaks= is the promise " +
+			"whose accident it explains, and see= the LESSON/SCENE that teaches that.",
 		Args: []Spec{place("name", IsName), {Name: "given", Kind: IsList},
 			choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList},
 			{Name: "owner", Kind: IsText}, {Name: "cause", Kind: IsName},
-			{Name: "saves", Kind: IsName}}}
+			{Name: "saves", Kind: IsName}, {Name: "breaks", Kind: IsName},
+			{Name: "see", Kind: IsText}}}
 }
 
 func paramVerb() Verb {

@@ -21,6 +21,9 @@
 // goroutine, and Merge takes what they found in their order. That is why the result, and every
 // number in Progress, is the same for any number of workers.
 //
+// Against prepares the same search for a level. Its moves are then those of a machine, each after a
+// pause, and its goal is a broken promise. What it finds is a script that the machine plays.
+//
 // Invariants:
 //   - A schedule that is found breaks the invariant when its lines are played one after another.
 //   - No line of it can be left out, but for those that it says are there to show what has broken.

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"highwater/core/check"
-	"highwater/core/event"
 	"highwater/core/key"
 	"highwater/core/line"
 	"highwater/core/sim"
@@ -53,6 +52,8 @@ const (
 	StatesReached
 	// MemoryReached: more states would not fit in Options.MemoryMB.
 	MemoryReached
+	// Failed: a move of a level could not be played. Verdict has the error.
+	Failed
 )
 
 // Progress are the numbers of a search so far.
@@ -81,9 +82,16 @@ type Search struct {
 	options Options
 	goal    goal
 	moves   []Move
-	root    *state
-	nodes   []node
-	seen    map[key.Sum]struct{}
+	// siege is nil unless the moves and the goal are those of a level.
+	siege *siege
+	// root returns the first position, for a worker. In each position, so many choices are tried.
+	root    func() position
+	choices int
+	// conclude ends the search at a node that has broken a goal.
+	conclude func(node int32, goal string)
+	err      error
+	nodes    []node
+	seen     map[key.Sum]struct{}
 	// The nodes are in breadth-first order. Those from at up to levelEnd wait in this step, and the
 	// later ones wait for the next.
 	at, levelEnd int
@@ -105,27 +113,35 @@ func New(setup Setup, o Options) (*Search, error) {
 	}
 	o.Steps, o.States = or(o.Steps, DefaultSteps), or(o.States, DefaultStates)
 	o.Repeats = or(o.Repeats, 1)
-	s := &Search{setup: setup.small(), options: o, goal: newGoal(o.Invariants),
-		root: &state{run: sim.NewRun(), left: o.Faults}, seen: map[key.Sum]struct{}{}}
-	s.root.run.History.AnyAck = o.AnyAck
+	s := &Search{setup: setup.small(), options: o, goal: newGoal(o.Invariants)}
+	root := &state{run: sim.NewRun(), left: o.Faults}
+	root.run.History.AnyAck = o.AnyAck
 	for _, text := range s.setup {
 		c, err := command(text)
 		if err != nil {
 			return nil, err
 		}
-		if _, err := s.goal.say(s.root, &c); err != nil {
+		if _, err := s.goal.say(root, &c); err != nil {
 			return nil, fmt.Errorf("%s: %w", text, err)
 		}
 	}
 	var err error
-	if s.moves, err = newAlphabet(s.root.run.W, o.Faults); err != nil {
+	if s.moves, err = newAlphabet(root.run.W, o.Faults); err != nil {
 		return nil, err
 	}
-	s.seen[s.goal.key(&s.own.key, s.root)] = struct{}{}
-	s.nodes, s.levelEnd = []node{{parent: -1}}, 1
-	s.root = s.root.clone() // a clone owns nothing, so workers can clone it without writing to it
-	s.progress = Progress{Steps: 1, States: 1, Waiting: 1}
+	root = root.clone() // a clone owns nothing, so workers can clone it without writing to it
+	s.root = func() position { return &commanded{search: s, state: root} }
+	s.conclude = s.finish
+	s.start(len(s.moves))
 	return s, nil
+}
+
+// start puts the root in the queue.
+func (s *Search) start(choices int) {
+	s.choices = choices
+	s.seen = map[key.Sum]struct{}{s.root().sum(&s.own.key): {}}
+	s.nodes, s.levelEnd = []node{{parent: -1}}, 1
+	s.progress = Progress{Steps: 1, States: 1, Waiting: 1}
 }
 
 func or(n, other int) int {
@@ -159,7 +175,8 @@ func (s *Search) Moves() []string {
 type Worker struct {
 	key key.Key
 	// path holds the states from the root to the one that the worker expanded last.
-	path []visit
+	path   []visit
+	search *Search // whose states those are
 }
 
 // Batch are worlds that are looked at together.
@@ -173,7 +190,8 @@ type Batch struct {
 type successor struct {
 	sum    key.Sum
 	move   uint8
-	broken *event.Violation
+	broken string
+	err    error
 }
 
 // Batch hands out the next worlds of this step, at most n.
@@ -192,22 +210,12 @@ func (b *Batch) Len() int { return len(b.found) }
 func (b *Batch) Expand(w *Worker, i int) {
 	s := b.s
 	st := s.replay(w, int32(b.first+i))
-	silent := begun(st.run.W)
-	for m := range s.moves {
-		move := &s.moves[m]
-		if move.may != nil && !move.may(st) || silent && !move.sends(st) {
-			continue
+	for choice := range s.choices {
+		if next := st.after(choice); next != nil {
+			found := successor{move: uint8(choice), sum: next.sum(&w.key)}
+			found.broken, found.err = next.broken()
+			b.found[i] = append(b.found[i], found)
 		}
-		next := st.clone()
-		if !next.take(move, s.options.Repeats) {
-			continue
-		}
-		broken, err := s.goal.say(next, &move.command)
-		if err != nil {
-			continue
-		}
-		b.found[i] = append(b.found[i], successor{move: uint8(m), broken: broken,
-			sum: s.goal.key(&w.key, next)})
 	}
 }
 
@@ -227,16 +235,19 @@ func (s *Search) Merge(b *Batch) bool {
 	p := &s.progress
 	for i := range b.found {
 		for _, x := range b.found[i] {
+			if s.err = x.err; x.err != nil {
+				return s.over(Failed)
+			}
 			p.Lines++
-			if _, old := s.seen[x.sum]; old && x.broken == nil {
+			if _, old := s.seen[x.sum]; old && x.broken == "" {
 				p.Equal++
 				continue
 			}
 			s.seen[x.sum] = struct{}{}
 			s.nodes = append(s.nodes, node{parent: int32(b.first + i), move: x.move})
 			p.States++
-			if x.broken != nil {
-				s.finish(int32(len(s.nodes)-1), x.broken.Name)
+			if x.broken != "" {
+				s.conclude(int32(len(s.nodes)-1), x.broken)
 				return true
 			}
 			if p.States == s.options.States {

@@ -3,6 +3,7 @@ package player
 import (
 	"highwater/core/api"
 	"highwater/core/trace"
+	"highwater/internal/gameplay"
 	"highwater/viz/story"
 )
 
@@ -12,7 +13,7 @@ import (
 
 const (
 	// TickLength is the simulated time of a tick.
-	TickLength = 100 * api.Millisecond
+	TickLength = gameplay.Tick
 	// ticksKept is how many ticks can be rewound one by one; foldEvery more trigger a fold.
 	ticksKept = 300
 	foldEvery = 128

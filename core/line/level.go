@@ -1,0 +1,30 @@
+package line
+
+// The limits of a promise's search.
+const (
+	promiseStepsMax = 16
+	attacksMax      = 1 << 30
+)
+
+// levelVerbs declare a level: a machine whose reader chooses the settings, and a search the moves.
+func levelVerbs() []Verb {
+	return []Verb{
+		{Name: "round", Group: OnStory,
+			Help: "Makes a machine's variant a round of a level. dials= are the parameters that " +
+				"the reader sets to keep the promises below it.",
+			Args: []Spec{place("variant", IsName), must("dials", IsList)}},
+		{Name: "promise", Group: OnStory,
+			Help: "Promises that a row of the card never turns bad. A search makes up to steps= " +
+				"of the moves=, within limits=, each after one of the pauses=, and then lets the " +
+				"cluster run for the aftermath=.",
+			Args: []Spec{place("row", IsName), must("moves", IsList),
+				{Name: "limits", Kind: IsList}, must("pauses", IsList),
+				number("steps", 1, promiseStepsMax), must("aftermath", IsSpan)}},
+		{Name: "verdict", Group: OnStory,
+			Help: "Stores what highwater find has found for a design: an accident=, or none in " +
+				"so many attacks=. It counts only while rules= is the checksum of the level.",
+			Args: []Spec{place("round", IsName), place("promise", IsName), must("design", IsList),
+				{Name: "accident", Kind: IsList}, number("attacks", 1, attacksMax),
+				must("rules", IsText)}},
+	}
+}
