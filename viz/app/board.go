@@ -93,8 +93,24 @@ func withVerdict(p incident.Panel, board *machine.Board) *incident.Panel {
 			p.Outcome.Causes = append(p.Outcome.Causes, card.Press.Name+".")
 		}
 	}
+	if board.Level != nil {
+		addPromises(p.Outcome, board.Level.Promises)
+	}
 	if p.Outcome.Tone != string(subject.Bad) {
 		p.Damage = nil
 	}
 	return &p
+}
+
+// addPromises heads an outcome with a broken promise, or else with the first.
+func addPromises(outcome *incident.Card, promises []machine.Promise) {
+	isBroken := func(p machine.Promise) bool { return p.Tone == subject.Bad }
+	lead := max(slices.IndexFunc(promises, isBroken), 0)
+	for i, promise := range promises {
+		if i == lead {
+			outcome.Headline, outcome.Tone = promise.Press.Name, string(promise.Tone)
+		} else {
+			outcome.Causes = append(outcome.Causes, promise.Press.Name+".")
+		}
+	}
 }

@@ -74,7 +74,9 @@ func (s *Session) machineMoves(in *view.Input, now *player.State, all bool) (lis
 			m.Chosen = move.Chosen(w, r.Timeline, now.Step)
 			m.Urges = !r.Forked && (i == 0 || move.On == subject.AnyRecord)
 			s.machine.Style(&m, move)
-			list = append(list, m)
+			if all || !m.Hidden {
+				list = append(list, m)
+			}
 		}
 	}
 	return list
@@ -144,6 +146,9 @@ func (s *Session) machineReport() *bare.Machine {
 	}
 	if shown.Share != nil {
 		report.Game.Tour = s.machineLink(*shown.Share)
+	}
+	if shown.Progress != nil {
+		report.Game.Level.Progress = s.machineLink(*shown.Progress)
 	}
 	return report
 }

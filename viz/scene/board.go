@@ -18,6 +18,9 @@ const (
 	// A figure in an article is narrower, and so keeps the layout of its still.
 	boardBesideWidth, boardBesideHeight = 780, 370
 	boardUnderHeight                    = 660
+	// Likewise for a level.
+	levelBesideWidth, levelBesideHeight = 640, 560
+	levelUnderHeight                    = 840
 )
 
 // The stage that it is designed for, and the largest that it fills.
@@ -40,6 +43,10 @@ func placeBoard(in *view.Input, area draw.Box) (whole, isBeside bool) {
 // withBoard draws a machine with cards.
 func withBoard(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	defer func(given *machine.Panel) { in.Machine = given }(in.Machine)
+	if in.Machine.Board.Level != nil {
+		withLevel(k, in, area, form)
+		return
+	}
 	whole, isBeside := placeBoard(in, area)
 	panel := in.Machine.On(whole, "")
 	if in.Machine = panel; isBeside {
@@ -53,6 +60,23 @@ func withBoard(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 		area.H -= panel.Board.Height(draw.P(area.W, area.H))
 	}
 	panel.Board.DrawReasons(k, area)
+}
+
+// withLevel draws a level. On a small stage, the page's own buttons stand in for its board.
+func withLevel(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
+	isBeside := area.W >= levelBesideWidth
+	whole := in.Bare || isBeside && area.H >= levelBesideHeight || area.H >= levelUnderHeight
+	in.Machine = in.Machine.On(whole, "")
+	board, room := in.Machine.Board, area
+	if whole {
+		var least float32
+		room, least = board.Level.Draw(k, area, board.Title, isBeside)
+		in.Need(area.H, least)
+	}
+	staged(k, in, room, form)
+	board.Level.DrawGhost(k)
+	room.H -= board.Height(draw.P(room.W, room.H))
+	board.DrawReasons(k, room)
 }
 
 // boardBeside draws the dare, the moves without an object and the board in the middle of a column.

@@ -80,11 +80,21 @@ type Game struct {
 	Tour string `json:"tour,omitempty"`
 	// Escape is the command that closes what lies over the picture, while something does.
 	Escape string `json:"escape,omitempty"`
+	// Level is nil unless the machine is one.
+	Level *Level `json:"level,omitempty"`
 	// HasNext is set while "machine next" has something to show.
 	HasNext bool `json:"-"`
 	// Coming is the line of the button that a replay presses next, in ComingIn milliseconds.
 	Coming   string `json:"-"`
 	ComingIn int64  `json:"-"`
+}
+
+// Level is the state of a level.
+type Level struct {
+	// Progress is the link that opens what the reader has chosen, tried and won.
+	Progress string `json:"progress"`
+	// Scene teaches the accident on screen, as LESSON/SCENE. It is empty without one.
+	Scene string `json:"scene,omitempty"`
 }
 
 // Board tells a lesson's page which parts of such a machine its picture has room for.

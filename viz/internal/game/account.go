@@ -45,8 +45,8 @@ func news(texts *i18n.Texts, lang i18n.Lang, r *player.Run, step int) (a Account
 	return a
 }
 
-// account is the line of the frame on screen. The lesson's words come before the simulator's.
-func (w writer) account() (a Account) {
+// account is the line of the frame on screen.
+func (w writer) account() Account {
 	if rescue := w.rescue(); rescue.Text != "" {
 		return Account{Text: rescue.Text, because: rescue.Because}
 	}
@@ -58,6 +58,11 @@ func (w writer) account() (a Account) {
 				"move", markup.Escape(pin.Label()))}
 		}
 	}
+	return w.ownAccount()
+}
+
+// ownAccount is about the world on screen alone. The lesson's words come before the simulator's.
+func (w writer) ownAccount() (a Account) {
 	r, step, stop := w.followed, w.followedAt, w.worlds[w.shown].stop()
 	isBusy := func(p *world.Producer) bool { return p.Pending() > 0 }
 	for _, p := range w.waiting() {

@@ -60,6 +60,8 @@ type View struct {
 	Report *bare.Game
 	// Share plays the reader's moves. It is nil if there are none.
 	Share *Link
+	// Progress is nil unless it is a level. It opens what the reader has chosen, tried and won.
+	Progress *Link
 
 	lang i18n.Lang
 }
@@ -67,6 +69,7 @@ type View struct {
 // For returns the machine of the run under a playhead: an earlier one if that has the run's world,
 // a new one otherwise, or nil if the run is no machine.
 func For(earlier Machine, head *player.Playhead, lib *player.Library, host Host) (Machine, error) {
+	l, wasLevel := earlier.(*level)
 	switch g, hadCards := earlier.(*scripted); {
 	case !head.Run.IsMachine():
 		return nil, nil
@@ -74,6 +77,10 @@ func For(earlier Machine, head *player.Playhead, lib *player.Library, host Host)
 		return commanded{head: head, host: host}, nil
 	case hadCards && g.worldOf(head.Run) >= 0:
 		return g, nil
+	case wasLevel && l.worldOf(head.Run) >= 0:
+		return l, nil
+	case head.Run.Home().Played.Round() != nil:
+		return newLevel(head, lib)
 	}
 	homes, err := Worlds(head.Run.Home(), lib)
 	if err != nil {

@@ -16,6 +16,7 @@ const (
 	showSolution
 	showTour // it goes on with a replay
 	showReplay
+	showAttack // the ghost's, in a level
 )
 
 const (
@@ -26,6 +27,8 @@ const (
 	// A replay runs at hurriedPace, unless a move or a harm is less than closeLook behind it.
 	closeLook   = 2500 * api.Millisecond
 	hurriedPace = 3
+	// firstLook takes its place for moves that the reader has not seen before.
+	firstLook = 7 * api.Second
 	// replayedMax is how many moves before its point a replay shows.
 	replayedMax = 16
 )
@@ -158,11 +161,14 @@ func (g *scripted) continueShow() error {
 }
 
 func (g *scripted) Pace() float32 {
-	if g.show != showTour && g.show != showReplay {
+	if g.show == noShow || g.show == showSolution {
 		return 1
 	}
 	last, next := g.eventsAround(g.now)
 	isEnding := g.show == showTour && g.now >= g.showEnd()-closeLook
+	if g.show == showAttack && g.now < last+firstLook {
+		return 1
+	}
 	if g.now < last+closeLook || next < g.end && g.now >= next-leadIn || isEnding {
 		return 1
 	}

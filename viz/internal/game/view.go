@@ -37,7 +37,7 @@ func (g *scripted) View(texts *i18n.Texts, lang i18n.Lang) *View {
 		board.Restore = w.button("machine restore", "machine.restore")
 	}
 	w.addDares(board)
-	w.addLine(board)
+	w.addLine(board, w.account())
 	v := &View{lang: lang, Line: board.Line, State: stateOf(board), Report: new(w.report()),
 		Panel: machine.Panel{Board: board}}
 	v.Panel.Saved = machine.Saved{Label: w.rescue().Badge, Records: w.rescue().Records}
@@ -116,8 +116,7 @@ func (w writer) rescue() subject.Rescue {
 	return w.comparison.rescue[w.lang]
 }
 
-func (w writer) addLine(b *machine.Board) {
-	account := w.account()
+func (w writer) addLine(b *machine.Board, account Account) {
 	b.Line = account.Text
 	switch {
 	case w.story != nil:
@@ -139,6 +138,11 @@ func stateOf(b *machine.Board) string {
 	for _, card := range b.Cards {
 		if !card.Closed {
 			sentences = append(sentences, card.Press.Name+".")
+		}
+	}
+	if b.Level != nil {
+		for _, promise := range b.Level.Promises {
+			sentences = append(sentences, promise.Press.Name+".")
 		}
 	}
 	for _, dare := range b.Dares {

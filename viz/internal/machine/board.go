@@ -40,6 +40,8 @@ type Board struct {
 	Because string
 	Bar     Bar
 	Cards   []Card
+	// Level is nil unless it takes the place of the dares and the cards.
+	Level *Level
 }
 
 // Around returns the moves of the picture among the board's buttons, in the order of reading.
@@ -51,6 +53,9 @@ func (b *Board) Around(moves invite.Moves) invite.Moves {
 	all = append(all, b.Why, b.Restore)
 	for _, card := range b.Cards {
 		all = append(all, card.Press)
+	}
+	if b.Level != nil {
+		all = b.Level.around(all)
 	}
 	return all.Where(func(m *invite.Move) bool { return m.Line != "" })
 }
@@ -118,6 +123,9 @@ func (b *Board) rows(stage draw.Pt) (line, bar float32) {
 // Height is the room that the board needs under the picture. It is the same at every moment.
 func (b *Board) Height(stage draw.Pt) float32 {
 	line, bar := b.rows(stage)
+	if b.Level != nil {
+		return line + bar
+	}
 	return line + bar + b.Cards[0].height(stage.X, len(b.Cards))
 }
 
@@ -128,6 +136,11 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 	bar, room := room.CutTop(barHeight, 0)
 	if b.Alone {
 		link, text := line.CutRight(linkWidth, invite.Gap)
+		if b.Level != nil { // its lines are longer
+			text = line
+			link, bar = bar.CutRight(linkWidth, 0)
+			link.H = railRow + 2*harmRoom
+		}
 		text.H -= leadingExtra // the play button is higher than the rail
 		note(k, LineID, "", text, func() { writeFitted(k, text, b.Line, k.T.Words(theme.Lead)) })
 		drawLink(k, &b.Why, link)

@@ -44,20 +44,26 @@ func (c *Card) style(t *theme.Theme) draw.Style {
 	if c.Closed {
 		return draw.Fill(t.Card).Edged(t.Mute, 1).Dashed(dash, gap)
 	}
-	tint := theme.Pair{Fill: t.Card, Edge: t.Mute}
-	switch tone := c.Tone(); {
-	case !c.Press.Chosen && !c.isTable():
-	case tone == subject.Good:
-		tint = t.Live
-	case tone == subject.Warn:
-		tint = t.Wait
-	case tone == subject.Bad:
-		tint = t.Gone
+	tint := tintOf(t, subject.Plain)
+	if c.Press.Chosen || c.isTable() {
+		tint = tintOf(t, c.Tone())
 	}
 	if c.Press.Chosen {
 		return draw.Fill(tint.Fill).Edged(t.Ink, chosenEdge)
 	}
 	return draw.Fill(t.Card.Mix(tint.Fill, paleShare)).Edged(tint.Edge, 1)
+}
+
+func tintOf(t *theme.Theme, tone subject.Tone) theme.Pair {
+	switch tone {
+	case subject.Good:
+		return t.Live
+	case subject.Warn:
+		return t.Wait
+	case subject.Bad:
+		return t.Gone
+	}
+	return theme.Pair{Fill: t.Card, Edge: t.Mute}
 }
 
 // Tone is that of its gravest row.

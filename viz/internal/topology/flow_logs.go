@@ -158,7 +158,12 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 	head, cells := row.box.CutLeft(f.nameWidth, 0)
 	ground, ink := logview.Log{ID: name, Say: name}, f.T.Ink
 	ground.Topic = cluster.TopicName(f.World, tp.Topic)
-	if l.log == nil {
+	isWiped := l.log == nil && h.broker != 0 &&
+		(f.live != nil || node.Condition(f.World, id).Halted())
+	if isWiped {
+		ground.Say = sentence(name, f.in.Say("flow.empty-disk"))
+	}
+	if l.log == nil && !isWiped {
 		ground.Say = sentence(name, f.in.Say("cluster.no-leader"))
 	} else if node.Condition(f.World, id).Halted() {
 		ground.Role, ink = logview.Offline, f.T.Off().Edge
@@ -167,13 +172,18 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		l.gap = max(l.gap, filedGap)
 	}
 	ground.Draw(f.Kit, row.box, func() {
-		if l.log == nil {
+		if l.log == nil && !isWiped {
 			f.drawLogName(l, head, ink)
 			f.label(cells, f.T.Words(theme.Body).In(f.T.Gone.Edge), f.in.Say("cluster.no-leader"))
 			return
 		}
 		l.window = f.windowOf(tp,
 			cells.Pad(0, max((cells.H-f.cell.Y)/2, min(gapLeast, cells.H/20))))
+		if isWiped {
+			f.drawLogName(l, head, ink)
+			f.drawWiped(l, cells, ink)
+			return
+		}
 		l.harmed = f.harmedIn(id, tp)
 		f.logs = append(f.logs, l)
 		f.replicaTarget(row.box, &l.replica)

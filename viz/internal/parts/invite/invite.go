@@ -41,6 +41,8 @@ type Move struct {
 	Urges bool
 	// Quiet is set while a replay has the controls, and Pressed just before that makes the move.
 	Quiet, Pressed bool
+	// Hidden is set for one that only has its room kept.
+	Hidden bool
 	// ButtonOnly leaves a click on its object to select that, as on a lesson's page.
 	ButtonOnly bool
 	// Term is what prose calls its button, and UrgingTerm is added while it urges.

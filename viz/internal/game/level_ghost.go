@@ -1,0 +1,214 @@
+package game
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/lesson"
+	"highwater/core/world"
+	"highwater/internal/base/subject"
+	"highwater/internal/gameplay"
+	"highwater/viz/i18n"
+)
+
+// accident is the stored one of a design, which the ghost may also try on another.
+type accident struct {
+	design  lesson.Design
+	promise int
+	// end is where it rests in the design on screen.
+	end api.Span
+	// rescue is empty unless that design survives it in a way that the lesson tells.
+	rescue map[i18n.Lang]subject.Rescue
+}
+
+func (l *level) promise(index int) *lesson.Promise { return &l.rules().Promises[index] }
+
+// brokenIn is the index of the first promise that a design has an accident for, or -1.
+func (l *level) brokenIn(design lesson.Design) int {
+	return slices.IndexFunc(l.rules().Promises,
+		func(p lesson.Promise) bool { return l.rules().Verdict(design, &p).Accident != nil })
+}
+
+func (l *level) promiseIndex(name string) (int, error) {
+	index := slices.IndexFunc(l.rules().Promises,
+		func(p lesson.Promise) bool { return p.Name == name })
+	if index < 0 {
+		return 0, fmt.Errorf("the round has no promise %.40q", name)
+	}
+	return index, nil
+}
+
+// attack plays the design's accident for a promise, or without a name its first. Against a design
+// that holds, the ghost fails with the moves that have beaten another.
+func (l *level) attack(promise string) (err error) {
+	own := accident{design: l.design, promise: l.brokenIn(l.design)}
+	switch {
+	case l.refusal != "":
+		return ErrNothingToShow
+	case own.promise < 0 && !l.rules().Holds(l.design):
+		l.remark = notSearched
+		return nil
+	case own.promise < 0:
+		return l.play(attacking, l.vainAccident())
+	case promise != "":
+		if own.promise, err = l.promiseIndex(promise); err != nil {
+			return err
+		}
+	}
+	return l.play(attacking, &own)
+}
+
+// vainAccident is the latest, or else that of the most similar design. It is nil if all hold.
+func (l *level) vainAccident() (nearest *accident) {
+	if l.latest != nil {
+		return l.latest
+	}
+	least := len(l.design) + 1
+	for _, design := range l.rules().Designs() {
+		differences := 0
+		for i := range design {
+			if design[i] != l.design[i] {
+				differences++
+			}
+		}
+		if broken := l.brokenIn(design); broken >= 0 && differences < least {
+			nearest, least = &accident{design: design, promise: broken}, differences
+		}
+	}
+	return nearest
+}
+
+// canRepeat reports whether the dials have changed since the latest accident.
+func (l *level) canRepeat() bool {
+	return l.latest != nil && l.refusal == "" && !slices.Equal(l.latest.design, l.design)
+}
+
+func (l *level) repeatLatest() error {
+	if !l.canRepeat() {
+		return ErrNothingToShow
+	}
+	return l.play(repeating, l.latest)
+}
+
+// play lets the ghost make the moves of an accident in the design on screen.
+func (l *level) play(phase phase, stored *accident) error {
+	if stored == nil {
+		err := l.enter(l.home())
+		l.phase = phase
+		return err
+	}
+	a := &accident{design: stored.design, promise: stored.promise}
+	items := l.rules().Verdict(a.design, l.promise(a.promise)).Accident
+	if items == nil {
+		return ErrNothingToShow
+	}
+	script, end, err := gameplay.ParseScript(items)
+	if err == nil {
+		err = l.enter(l.home())
+	}
+	if a.end = end; err == nil {
+		err = l.rehearse(a, script)
+	}
+	if err != nil {
+		return errors.Join(err, l.enter(l.home()))
+	}
+	l.phase, l.playing, l.author = phase, a, byLesson
+	return l.begin(showAttack, 0)
+}
+
+// rehearse plays an accident unseen, and finds where it rests.
+func (l *level) rehearse(a *accident, script gameplay.Script) error {
+	l.setScript(script)
+	course := l.worlds[0].course
+	breach, err := course.AwaitBreach(l.promise(a.promise))
+	switch isOwn := slices.Equal(a.design, l.design); {
+	case err != nil:
+	case isOwn && breach == nil:
+		err = gameplay.ErrNoAccident
+	case isOwn:
+		l.latest = a
+	case breach != nil:
+		a.end, err = course.RestAfter(breach)
+	default:
+		err = l.findRescue(a, script)
+	}
+	l.end = a.end
+	return err
+}
+
+// findRescue moves the end of an accident that has failed to the first moment that shows why.
+func (l *level) findRescue(a *accident, script gameplay.Script) error {
+	harmed, fact, err := l.harmOf(a, script)
+	game, row := l.worlds[0].stop().Game, l.promise(a.promise).Row
+	for at := a.end; err == nil && at <= a.end+aftermath; at += lookEvery {
+		var moment gameplay.Moment
+		if moment, err = l.worlds[0].course.At(at); err != nil {
+			break
+		}
+		rescue := map[i18n.Lang]subject.Rescue{}
+		for _, lang := range languages {
+			rescue[lang] = game.Rescue(row, fact, harmed, moment.World, moment.Timeline,
+				string(lang))
+		}
+		if !rescue[languages[0]].IsAwaited {
+			a.end, a.rescue = at, rescue
+			break
+		}
+	}
+	return err
+}
+
+// harmOf returns the world in which an accident ends with its own design, and the fact of its harm.
+func (l *level) harmOf(a *accident, script gameplay.Script) (*world.World, string, error) {
+	beaten, err := l.runOf(a.design)
+	if err != nil {
+		return nil, "", err
+	}
+	course := gameplay.NewCourse(&beaten.Stops[0], beaten.Timeline, gameplay.Tick)
+	course.Follow(script)
+	moment, err := course.At(a.end)
+	harms := beaten.Stops[0].Game.Harms(moment.World, moment.Timeline)
+	return moment.World, harms[l.promise(a.promise).Row].Fact, err
+}
+
+// breach is the first harm to a promise, if that has happened by now.
+func (l *level) breach(promise int) *gameplay.Note {
+	if n := l.worlds[0].course.Breach(l.promise(promise)); n != nil && n.At <= l.now {
+		return n
+	}
+	return nil
+}
+
+// isCovered reports whether a promise had to survive the moves that were made before its breach.
+func (l *level) isCovered(promise int, breach *gameplay.Note) bool {
+	var moves []string
+	for _, made := range l.notes(0, gameplay.Made, breach.At) {
+		moves = append(moves, l.script[made.Press].Move)
+	}
+	return l.promise(promise).Covers(moves)
+}
+
+// hasEnded reports whether the ghost has played to the end.
+func (l *level) hasEnded() bool { return l.playing == nil || l.now >= l.playing.end }
+
+// isVictory reports whether the ghost has just failed against a design that holds.
+func (l *level) isVictory() bool {
+	return l.phase == attacking && l.hasEnded() && l.rules().Holds(l.design) &&
+		(l.playing == nil || l.breach(l.playing.promise) == nil)
+}
+
+func (l *level) isDesign(other lesson.Design) bool { return slices.Equal(other, l.design) }
+
+func (l *level) isTried() bool { return slices.ContainsFunc(l.record().tries, l.isDesign) }
+
+// noteVerdict records a try when its attack has ended.
+func (l *level) noteVerdict() {
+	if l.phase != attacking || !l.hasEnded() {
+		return
+	}
+	r := l.record()
+	r.tries = append(slices.DeleteFunc(r.tries, l.isDesign), l.design)
+	r.isWon = r.isWon || l.isVictory()
+}

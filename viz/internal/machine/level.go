@@ -1,0 +1,207 @@
+package machine
+
+import (
+	"slices"
+	"strconv"
+
+	"highwater/internal/base/subject"
+	"highwater/viz/draw"
+	"highwater/viz/internal/parts/invite"
+	"highwater/viz/internal/parts/verdict"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// The sizes of a level's board, in points.
+const (
+	levelHead, levelColumn = 36, 270
+	smallWords             = 12
+	promisePad, statusRow  = 7, 20
+	triesRow, tryHeight    = 46, 40
+	wonRadius              = 6
+	lowestPicture          = 150
+)
+
+// Level is what a level has around its picture, in place of a board's dares and cards.
+type Level struct {
+	Rounds   []RoundTab
+	Promises []Promise
+	// Dials have their values, each with the dial's title as its Setting.
+	Dials []invite.Moves
+	// Main is a button, and the others are links.
+	Main, Other, GiveUp, Help invite.Move
+	// Tries are drawn only where the choices stand beside the picture.
+	Tries      []Try
+	TriesLabel string
+	// Ghost is the line of the button that it is about to press, or empty.
+	Ghost string
+}
+
+// RoundTab opens a round.
+type RoundTab struct {
+	Press invite.Move
+	IsWon bool
+}
+
+// Promise is a card. Its Title and Faults have markup.
+type Promise struct {
+	Title, Faults, Status string
+	Tone                  subject.Tone
+	// Press always has a Name, and a Line if there is an accident to watch.
+	Press invite.Move
+}
+
+// Try is a design that the ghost has attacked.
+type Try struct {
+	Press  invite.Move
+	Result string
+	Tone   subject.Tone
+}
+
+// around returns the buttons of the picture and the line among the level's own.
+func (l *Level) around(middle invite.Moves) (all invite.Moves) {
+	for _, tab := range l.Rounds {
+		all = append(all, tab.Press)
+	}
+	for _, promise := range l.Promises {
+		all = append(all, promise.Press)
+	}
+	all = slices.Concat(all, middle, slices.Concat(l.Dials...))
+	all = append(all, l.Main, l.Other, l.GiveUp, l.Help)
+	for _, try := range l.Tries {
+		all = append(all, try.Press)
+	}
+	return all
+}
+
+// Draw draws all but the picture, the line and the bar. It returns their room, and the least height
+// of the whole area.
+func (l *Level) Draw(k ui.Kit, area draw.Box, title string, isBeside bool) (draw.Box, float32) {
+	head, rest := area.CutTop(levelHead, 0)
+	l.drawHead(k, head.Pad(margin, 0), title)
+	if isBeside {
+		tries, rest := rest.CutBottom(triesRow, 0)
+		l.drawTries(k, tries.Pad(margin, 0))
+		column, rest := rest.CutRight(levelColumn+margin, 0)
+		column.W = levelColumn
+		return rest, levelHead + triesRow + l.drawColumn(k, column)
+	}
+	inner := rest.Pad(margin, 0)
+	cards := l.drawPromisesInRow(k, inner) + invite.Gap
+	controls := l.controlsHeight(k.T, inner.W, false)
+	l.drawControls(k, draw.B(inner.X, inner.Bottom()-controls, inner.W, controls), false)
+	rest.Y += cards
+	rest.H = max(rest.H-cards-controls, lowestPicture)
+	return rest, levelHead + cards + controls + lowestPicture
+}
+
+func (l *Level) drawHead(k ui.Kit, row draw.Box, title string) {
+	for _, tab := range slices.Backward(l.Rounds) {
+		var place draw.Box
+		place, row = row.CutRight(invite.Height, invite.Gap)
+		place = place.Pad(0, (levelHead-invite.Height)/2)
+		tab.Press.Draw(k, place)
+		if corner := draw.P(place.Right()-1, place.Y+wonRadius-2); tab.IsWon {
+			k.At(draw.Over, func() {
+				k.Circle(corner, wonRadius, draw.Fill(k.T.Live.Edge).MayCross())
+				k.Icon(ui.Check, corner, wonRadius+1, k.T.Pale)
+			})
+		}
+	}
+	note(k, "title", "", row, func() { writeFitted(k, row, title, dareWords(k.T)) })
+}
+
+// drawColumn returns the height that it takes.
+func (l *Level) drawColumn(k ui.Kit, column draw.Box) float32 {
+	y := column.Y + invite.Gap
+	for i := range l.Promises {
+		height := l.Promises[i].height(k.T, column.W)
+		l.Promises[i].draw(k, i, draw.B(column.X, y, column.W, height))
+		y += height + rowGap
+	}
+	controls := l.controlsHeight(k.T, column.W, true)
+	l.drawControls(k, draw.B(column.X, y, column.W, controls), true)
+	return y + controls - column.Y
+}
+
+// drawPromisesInRow returns the height that they take.
+func (l *Level) drawPromisesInRow(k ui.Kit, room draw.Box) (height float32) {
+	pitch := (room.W + invite.Gap) / float32(len(l.Promises))
+	for i := range l.Promises {
+		height = max(height, l.Promises[i].height(k.T, pitch-invite.Gap))
+	}
+	for i := range l.Promises {
+		x := room.X + float32(float32(i)*pitch)
+		l.Promises[i].draw(k, i, draw.B(x, room.Y, pitch-invite.Gap, height))
+	}
+	return height
+}
+
+func promiseWords(t *theme.Theme) (title, faults draw.Words) {
+	return t.Words(theme.Body).Bold(), t.Words(smallWords)
+}
+
+func (p *Promise) height(t *theme.Theme, width float32) float32 {
+	title, faults := promiseWords(t)
+	width -= 2 * promisePad
+	return textHeight(p.Title, title, width) + textHeight(p.Faults, faults, width) + statusRow +
+		2*leadingExtra
+}
+
+func (p *Promise) draw(k ui.Kit, index int, b draw.Box) {
+	titleWords, faultsWords := promiseWords(k.T)
+	status, rest := b.Pad(promisePad, leadingExtra).CutBottom(statusRow, 0)
+	title, faults := rest.CutTop(textHeight(p.Title, titleWords, rest.W), 0)
+	faults.H = textHeight(p.Faults, faultsWords, rest.W)
+	statusWords := k.T.Words(theme.Lead).Bold().In(verdict.Ink(k.T, p.Tone))
+	if p.Tone == subject.Plain {
+		statusWords = statusWords.In(k.T.Mute)
+	}
+	note(k, "promise-"+strconv.Itoa(index), p.Press.Name, b, func() {
+		k.Rect(b, tintOf(k.T, p.Tone).Style(1, boardRadius))
+		writeFitted(k, title, p.Title, titleWords)
+		writeFitted(k, faults, p.Faults, faultsWords)
+		k.TextIn(status, p.Status, shrunk(statusWords, p.Status, status.W))
+	})
+	if p.Press.Line != "" {
+		p.Press.Target(k, b)
+	}
+}
+
+// drawTries draws the latest ones that fit.
+func (l *Level) drawTries(k ui.Kit, row draw.Box) {
+	if len(l.Tries) == 0 {
+		return
+	}
+	row.H = tryHeight
+	words := k.T.Words(smallWords)
+	label, row := row.CutLeft(words.Width(l.TriesLabel)+1, rowGap)
+	note(k, "tries", "", label, func() { k.TextIn(label, l.TriesLabel, words.In(k.T.Mute)) })
+	widthOf := func(try Try) float32 {
+		return max(words.Bold().Width(try.Press.Label), words.Width(try.Result)) + 2*promisePad + 1
+	}
+	first := len(l.Tries)
+	for left := row.W; first > 0 && widthOf(l.Tries[first-1]) <= left; first-- {
+		left -= widthOf(l.Tries[first-1]) + invite.Gap
+	}
+	for _, try := range l.Tries[first:] {
+		var place draw.Box
+		place, row = row.CutLeft(widthOf(try), invite.Gap)
+		try.draw(k, place, words)
+	}
+}
+
+func (try *Try) draw(k ui.Kit, b draw.Box, words draw.Words) {
+	edge := k.T.Line
+	if try.Press.Chosen {
+		edge = k.T.Ink
+	}
+	inner := b.Pad(promisePad, leadingExtra)
+	upper, lower := inner.CutTop(inner.H/2, 0)
+	note(k, try.Press.Line, "", b, func() {
+		k.Rect(b, draw.Fill(k.T.Card).Edged(edge, 1).Round(rowGap))
+		k.TextIn(upper, try.Press.Label, words.Bold())
+		k.TextIn(lower, try.Result, words.In(verdict.Ink(k.T, try.Tone)))
+	})
+	try.Press.Target(k, b)
+}
