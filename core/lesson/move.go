@@ -27,6 +27,8 @@ type Move struct {
 	Key, Icon string
 	// Setting names the row of a machine in which it is one of the values.
 	Setting string
+	// Optional says that a bare figure offers it only if its author asks for the moves.
+	Optional bool
 
 	given, chosen []taskCondition
 	// changesValues says that its command sets a parameter to another value than the run has.
@@ -90,7 +92,8 @@ func (l *Lesson) checkSceneMove(block int) error {
 				control.Name)
 		}
 	}
-	return cmp.Or(onlyArguments(ln, "a move after say", "on", "from", "do", "key", "icon"),
+	return cmp.Or(
+		onlyArguments(ln, "a move after say", "on", "from", "do", "key", "icon", "optional"),
 		l.checkShownIf(b, ln))
 }
 
@@ -140,6 +143,7 @@ func (r *runner) move(b *Block, ln line.Line) error {
 	_, factErr := r.expand(texts.Because) // its facts must exist at the stop
 	failure, paramErr := r.withParams(texts.Because)
 	move := Move{ID: ln.Value("name"), Title: title, Commands: commands.Vals, failure: failure}
+	_, move.Optional = ln.Get("optional")
 	stop := &r.Stops[len(r.Stops)-1]
 	if !stop.Sandbox || r.Lesson.declaresClock {
 		return cmp.Or(r.addObjectMoves(stop, move, b, ln), titleErr, factErr, paramErr)

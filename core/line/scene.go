@@ -42,6 +42,7 @@ func moveVerb() Verb {
 			list("given"),
 			{Name: "setting", Kind: IsText},
 			list("chosen"),
+			{Name: "optional", Kind: IsFlag},
 		}}
 }
 

@@ -51,13 +51,33 @@ func (p *Progress) RecordScene(scene string) {
 	}
 }
 
-// CountRead counts the scenes whose figure has been seen, or whose lesson is completed.
+// CountRead counts the scenes that have been read, under any of their names.
 func (p *Progress) CountRead(scenes []string) (read int) {
 	for _, scene := range scenes {
-		if lesson, _, _ := strings.Cut(scene, "/"); slices.Contains(p.Scenes, scene) ||
-			p.Done(lesson) {
+		if slices.ContainsFunc(Builtin().NamesOf(scene), p.hasRead) {
 			read++
 		}
 	}
 	return read
+}
+
+// hasRead reports whether a scene's figure has been seen, or its lesson completed.
+func (p *Progress) hasRead(scene string) bool {
+	lesson, _, _ := strings.Cut(scene, "/")
+	return slices.Contains(p.Scenes, scene) || p.Done(lesson)
+}
+
+// NamesOf lists a scene and all its predecessors, as LESSON/SCENE.
+func (rs Routes) NamesOf(scene string) []string {
+	names := []string{scene}
+	for i := 0; i < len(names); i++ {
+		for _, r := range rs {
+			for _, retold := range r.retold {
+				if retold.now == names[i] && !slices.Contains(names, retold.was) {
+					names = append(names, retold.was)
+				}
+			}
+		}
+	}
+	return names
 }

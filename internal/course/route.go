@@ -27,7 +27,8 @@ type Route struct {
 	Lessons          []Lesson
 	Moved            []Moved
 
-	hook bool
+	hook   bool
+	retold []retelling
 }
 
 // Lesson is a lesson's place on a route.
@@ -43,6 +44,9 @@ type Moved struct {
 	Anchor string
 	To     string // an address in the anchor's language
 }
+
+// retelling names a scene of an earlier release and its successor, both as LESSON/SCENE.
+type retelling struct{ was, now string }
 
 // Stop is a stop of a lesson.
 type Stop struct{ Lesson, ID string }

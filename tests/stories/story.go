@@ -62,7 +62,9 @@ func controlOf(control *app.FigureControl) string {
 // movesAt lists a stop's moves, and its tasks or dares with theirs.
 func movesAt(stop *lesson.Stop) (names []string) {
 	for _, move := range stop.Moves {
-		names = append(names, stop.ID+"/"+move.ID)
+		if !move.Optional { // a published block does not wait for it
+			names = append(names, stop.ID+"/"+move.ID)
+		}
 	}
 	for _, task := range stop.Tasks {
 		names = append(names, "task:"+task.ID)

@@ -93,6 +93,22 @@ func TestASceneWaitsAtEachDecision(t *testing.T) {
 	assert.Equal(t, []string{"off"}, waiting(s))
 }
 
+func TestOnlyAFigureThatAsksForMovesWaitsForAnOptionalOne(t *testing.T) {
+	text := strings.Replace(decisionLesson, "is idle.\n",
+		"is idle.\n\nmove open on=shop optional\nen: Open\n", 1)
+	for keys, want := range map[string][]string{
+		"":            {"first", "move one", "move two"},
+		"&show=moves": {"idle", "move open"},
+	} {
+		s, err := New(Options{Lessons: []Source{{Name: "x.lesson", Text: text}},
+			Texts: assets.Texts, Chrome: Canvas, Lang: "en"})
+		require.NoError(t, err)
+		require.NoError(t, s.OpenLink("#lesson=x&ui=bare&scene=shop"+keys))
+		do(t, s, "play until=move")
+		assert.Equal(t, want, waiting(s))
+	}
+}
+
 func TestSeekingBackOffersTheOtherMove(t *testing.T) {
 	s := openDecisions(t, "")
 	do(t, s, "play until=move", "move two", "move off", "seek stop=first")

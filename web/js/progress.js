@@ -39,10 +39,14 @@ function store(key, words) {
 
 export const completed = () => load(completedKey);
 
-/** A scene counts as read if its figure was seen, or its lesson completed. */
-export function readScenes(/** @type {string[]} as LESSON/SCENE */ scenes) {
+/**
+ * A scene counts as read if its figure or a predecessor was seen, or the lesson of either completed.
+ * @param {string[]} scenes each as LESSON/SCENE, followed by its former names after commas
+ */
+export function readScenes(scenes) {
   const [seen, done] = [load(scenesKey), completed()];
-  return scenes.filter((scene) => seen.includes(scene) || done.includes(scene.split("/")[0]));
+  return scenes.filter((names) =>
+    names.split(",").some((scene) => seen.includes(scene) || done.includes(scene.split("/")[0])));
 }
 
 /** @param {string} scene as LESSON/SCENE */

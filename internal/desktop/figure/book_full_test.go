@@ -4,6 +4,7 @@ package figure
 
 import (
 	"os"
+	"path"
 	"slices"
 	"testing"
 	"time"
@@ -138,6 +139,27 @@ func TestNoLineOfASceneComesBeforeItsEvent(t *testing.T) {
 		}
 		waited := func(action string, _ time.Duration) { assert.NotEmpty(t, p.Line(), action) }
 		reader{Player: p, sees: sees, waited: waited}.playAll(t)
+	})
+}
+
+func TestNoResultComesBeforeTheReaderActs(t *testing.T) {
+	forEachScene(t, func(t *testing.T, p *Player) {
+		require.NoError(t, p.Restart())
+		if !p.CanPlay() { // only its control changes it
+			return
+		}
+		p.Arrive()
+		p.finish()
+		assert.True(t, p.waits(), "it plays to %s by itself; give it a move", p.Report.Stop)
+		stops := p.Session.History().Stops
+		if climax := lesson.Climax(stops, path.Base(p.Scene)); climax >= 0 {
+			at := p.stopIndex(stops[climax].ID)
+			assert.True(t, at < 0 || p.Position() < float32(at), "it shows its outcome untouched")
+		}
+		if p.Quiz != nil {
+			assert.True(t, p.Report.Stops[p.stopIndex(p.Hold)].Waits,
+				"it can play past its question; give the stop %s a move", p.Hold)
+		}
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -163,4 +164,42 @@ func TestTheLongestAnswerIsRightNoMoreOftenThanByChance(t *testing.T) {
 		}
 		assert.LessOrEqual(t, longestIsRight, questions/answers, lang)
 	}
+}
+
+func TestAReaderOfAnEarlierBookKeepsEveryMark(t *testing.T) {
+	// These stood in sections, and have no successor in the book.
+	dropped := []string{"take-a-rule-away/no-exceptions"}
+	var scenes []string
+	for _, chapter := range course.Builtin().Chapters() {
+		for _, f := range readChapter(t, chapter.ID, "en").Figures {
+			scenes = append(scenes, f.Scene())
+		}
+	}
+	released, err := filepath.Glob("../../../tests/testdata/released/*/chapters/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, released)
+	for _, file := range released {
+		doc, err := article.Read(file)
+		require.NoError(t, err)
+		for _, scene := range scenesOfSections(doc) {
+			progress := course.Progress{Scenes: []string{scene}}
+			assert.True(t, progress.CountRead(scenes) > 0 || slices.Contains(dropped, scene),
+				"routes.txt needs: retold %s>LESSON/SCENE", scene)
+		}
+	}
+}
+
+// scenesOfSections leaves out the asides of a released chapter, which show no mark.
+func scenesOfSections(doc *article.Document) (scenes []string) {
+	const asideLevel = 3
+	inAside := false
+	for _, b := range doc.Blocks() {
+		if b.Kind == article.Heading {
+			inAside = b.Level == asideLevel
+		}
+		if b.Kind == article.FigureBlock && !inAside && doc.Figures[b.Figure].Scene() != "" {
+			scenes = append(scenes, doc.Figures[b.Figure].Scene())
+		}
+	}
+	return scenes
 }

@@ -23,8 +23,18 @@ type chapter struct {
 	doc *article.Document
 }
 
-// Scenes lists them as LESSON/SCENE, with spaces between.
-func (c chapter) Scenes() string { return strings.Join(c.Outline.Scenes(), " ") }
+// Scenes lists those of the whole chapter, as Marks does.
+func (c chapter) Scenes() string { return c.Marks(c.Outline.Scenes()) }
+
+// Marks lists scenes for web/js/progress.js, with spaces between them, and commas between the names
+// that each has had.
+func (chapter) Marks(scenes []string) string {
+	var marks []string
+	for _, scene := range scenes {
+		marks = append(marks, strings.Join(course.Builtin().NamesOf(scene), ","))
+	}
+	return strings.Join(marks, " ")
+}
 
 // chapters reads those that the site has.
 func (p sheet) chapters() (list []chapter, err error) {

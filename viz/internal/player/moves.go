@@ -54,6 +54,9 @@ func (f *Figure) MovesAt(r *Run, stop int) []lesson.Move {
 	}
 	control := r.Stops[stop].Scene.Control
 	return slices.DeleteFunc(slices.Clone(r.Stops[stop].Moves), func(m lesson.Move) bool {
+		if m.Optional && !slices.Contains(f.Show, movesPart) {
+			return true
+		}
 		if m.Commands == nil || f.Control == control {
 			return false
 		}
