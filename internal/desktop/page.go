@@ -86,6 +86,19 @@ func (p *page) title() string {
 	return filepath.Base(p.path)
 }
 
+// headingOf is the text of the last heading above a figure.
+func (p *page) headingOf(figure int) (heading string) {
+	for _, b := range p.blocks {
+		if b.Kind == article.FigureBlock && b.Figure == figure {
+			break
+		}
+		if b.Kind == article.Heading {
+			heading = article.PlainText(b.Spans)
+		}
+	}
+	return heading
+}
+
 func parseChapter(chapter, lang string) (*article.Document, error) {
 	name := "articles/" + chapter + "." + lang + ".md"
 	return article.Parse(name, builtin(fs.ReadFile(web.Chapters, name)))

@@ -15,7 +15,11 @@ const (
 
 func (v figureView) drawControls(row draw.Box) {
 	menu, row := row.CutRight(controlsHeight, 0)
-	var back draw.Box
+	var lesson, back draw.Box
+	if v.OffersLesson() {
+		width := v.kit.T.Words(controlsText).Width(v.say("embed.lesson"))
+		lesson, row = row.CutRight(width+controlsGap, 0)
+	}
 	key, usable := v.TakeBackKey()
 	if key != "" {
 		const leastWidth, iconRoom = 104, 34
@@ -34,7 +38,18 @@ func (v figureView) drawControls(row draw.Box) {
 	if key != "" {
 		v.drawTakeBack(back, v.say(key), usable)
 	}
+	if v.OffersLesson() {
+		v.drawLessonButton(lesson)
+	}
 	v.drawMenuButton(menu)
+}
+
+func (v figureView) drawLessonButton(b draw.Box) {
+	label := v.say("embed.lesson")
+	v.offerButton(pageStop{id: v.id("lesson"), label: label, box: b, press: v.openLesson})
+	if v.visible(b) {
+		v.kit.TextIn(b, label, v.kit.T.Words(controlsText).At(draw.Middle))
+	}
 }
 
 func (v figureView) drawPlay(b draw.Box) {
@@ -127,7 +142,7 @@ func (v figureView) drawMenuButton(b draw.Box) {
 }
 
 func (v figureView) menuItems() (items []action) {
-	if !v.IsInline {
+	if !v.IsInline && !v.OffersLesson() {
 		items = append(items, action{label: v.say("embed.lesson"), run: v.openLesson})
 	}
 	if h := v.Handle(); v.Typed != "" && h != nil && h.Form == "" {
@@ -147,6 +162,9 @@ func (v figureView) openLesson() {
 	}
 	if err == nil {
 		err = v.openLink(v.LessonLink())
+	}
+	if stops := v.Report.Stops; err == nil && v.page.chapter != nil && v.Scene != "" {
+		v.session.NameExcerpt(v.page.headingOf(v.index), stops[0].ID, stops[len(stops)-1].ID)
 	}
 	v.reportOpenError(err)
 }

@@ -19,7 +19,9 @@ const (
 	wideFigure, narrowFigure = 720, 360
 	// leastScale keeps its smallest text legible.
 	leastScale, mostNarrowScale = 0.85, 1.25
-	awaitedHeight               = 440
+	// lowScale keeps its labels at 12 points in a low window, as in web/css/chapter.css.
+	lowScale      = 0.925
+	awaitedHeight = 440
 )
 
 func figureWidthIn(room float32) float32 {
@@ -66,14 +68,18 @@ func (c pageColumn) figure(index int) {
 		f.player.SetLook(c.figureLook(figureWidthIn(c.width)))
 	}
 	v := figureView{pageColumn: c, Player: f.player, index: index}
+	if v.AsksFirst {
+		v.exercise()
+		c.y += controlsGap
+	}
 	under := v.lineHeight() + controlsHeight
 	scale := c.width / v.Frame.W
 	if v.Frame.W == narrowFigure {
 		scale = min(scale, mostNarrowScale)
 	} else if c.view.H < largeHeight { // so that it fits with the words that lead to it
-		scale = leastScale
+		scale = min(scale, lowScale)
 	}
-	scale = min(scale, max((c.view.H-under-c.px)/v.Frame.H, leastScale))
+	scale = min(scale, max((c.view.H-under-c.px)/v.Frame.H, lowScale))
 	v.picture = c.row(float32(int(v.Frame.H * scale)))
 	v.picture = v.picture.Pad(float32(int(c.width-v.Frame.W*scale)/2), 0)
 	v.drawPicture()
@@ -91,9 +97,11 @@ func (c pageColumn) figure(index int) {
 		c.verbatim(v.Caption, c.kit.T.Words(lineSize).In(c.kit.T.Mute))
 	}
 	if v.Quiz != nil {
-		v.Quiz.InView = c.y+questionHead <= c.view.Bottom()
+		v.Quiz.InView = v.AsksFirst || c.y+questionHead <= c.view.Bottom()
 	}
-	v.exercise()
+	if !v.AsksFirst {
+		v.exercise()
+	}
 }
 
 // awaited keeps the place of a figure that is being opened, or shows why it cannot be.
@@ -129,14 +137,9 @@ func (v figureView) drawLine(b draw.Box, w draw.Words) {
 	if v.Game() != nil {
 		return
 	}
-	if v.LineIsPast() {
-		w = w.In(v.kit.T.Mute)
-	}
 	text := v.Line()
-	if cue := v.LineCue(); cue == "embed.replay" && text != "" {
-		text = v.say(cue)
-	} else if cue != "" && text != "" && (v.Report.Playing || !v.isTalking()) {
-		text = v.say(cue) + " " + text
+	if v.PointsToQuestion() && text != "" && !v.isTalking() {
+		text = v.say("embed.question-below") + " " + text
 	}
 	for _, line := range wrap(text, w, b.W) {
 		var row draw.Box

@@ -82,7 +82,7 @@ func (a *App) loadFigure() {
 		var player *figure.Player
 		live, err := p.doc.Open(index, options)
 		if err == nil {
-			player, err = figure.New(live, look)
+			player, err = figure.New(live, look, p.chapter != nil)
 		}
 		a.book.loaded <- func() {
 			p.figures[index].player, p.figures[index].problem = player, err

@@ -46,6 +46,7 @@ type Handle struct {
 // place, which is empty if it has none.
 func (s *Session) readFigure(keys map[string]string, place string, report reportFunc) {
 	f := &s.figure
+	f.HasLines = keys["lines"] == "on"
 	shown := player.SplitList(keys["show"])
 	f.Full = slices.Contains(shown, fullPicture)
 	shown = slices.DeleteFunc(shown, func(name string) bool { return name == fullPicture })

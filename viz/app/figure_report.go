@@ -25,10 +25,11 @@ func (s *Session) FigureReport() bare.Report {
 			report.Offer.TimeBar = new(inShares(bar, f))
 		}
 	}
-	decisions := s.decisions()
-	for _, i := range s.figure.Span(r).Stops {
+	decisions, span := s.decisions(), s.figure.Span(r)
+	for _, i := range span.Stops {
 		report.Stops = append(report.Stops, bare.Stop{ID: r.Stops[i].ID, Beat: r.StopBeat(i),
-			Title: plain(r.StopTitle(i, s.lang)), Waits: slices.Contains(decisions, i)})
+			Title: plain(r.StopTitle(i, s.lang)), Action: span.Action(r, i, s.lang),
+			Waits: slices.Contains(decisions, i)})
 	}
 	if i := r.StopAt(p.Beat); i >= 0 {
 		report.Stop = r.Stops[i].ID

@@ -130,7 +130,8 @@ func (s *Session) OpenLink(link string) error {
 var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "theme", "motion",
 	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
-	"scene", "topic", "move", "moves", "clock", "world", "won", "dare", "tour", "machine"}
+	"scene", "topic", "move", "moves", "clock", "world", "won", "dare", "tour", "machine",
+	"lines"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.
 const paramPrefix = "set."

@@ -80,7 +80,10 @@ func (s *Session) stopOf() string {
 	if r.Live() {
 		return ""
 	}
-	path := r.Path()
+	path := s.excerptPath()
+	if path == nil {
+		path = r.Path()
+	}
 	reached, _ := slices.BinarySearch(path, r.StopAt(s.playhead.Beat)+1)
 	if reached == 0 {
 		return s.say("ui.before-stops")

@@ -116,11 +116,15 @@ func (s *Session) makeSceneMove(moves []lesson.Move, id string) error {
 		}
 		decided := s.playhead.Beat
 		target, _ := actions.ParseObject(move.On, s.run().Timeline.World(s.playhead.Shown()))
-		if move.From != "" && target.Kind != view.SelectCluster {
+		jumps := move.From != "" && target.Kind != view.SelectCluster
+		if jumps {
 			s.playhead.StopBy(1, s.lang)
 			s.playhead.Settle()
 		}
 		s.playhead.PlayOn()
+		if jumps {
+			s.playhead.RestToRead()
+		}
 		s.waitAtDecision(decided + player.Reached)
 		return nil
 	}

@@ -1,9 +1,10 @@
 // A figure that is only a picture, with controls that belong to the page. It plays its recording if
 // it has one that fits, and otherwise the simulator. One that has stopped keeps its last picture.
+import { loadDetour, storeDetour } from "../js/detour.js";
 import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { Controls } from "./controls.js";
-import { exerciseOf, isQuestionInView, Task } from "./exercise.js";
+import { exerciseOf, isQuestionInView, Prediction, Task } from "./exercise.js";
 import { colourProbes, layOut, lookOf } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
 import { fragmentOf, keysOf, lessonFragment } from "./place.js";
@@ -62,6 +63,7 @@ export class Bare extends View {
       choose: (line, released) => this.#rules.choose(line, released),
       slide: (share, released) => this.#slide(share, released),
       preview: (line) => this.#rules.preview(line),
+      leave: () => this.#beginDetour(),
       approach: () => this.prepare(),
       type: (text) => this.#rules.type(text),
     });
@@ -84,6 +86,29 @@ export class Bare extends View {
     shadow.append(this.controls.element, this.caption, ...this.probes);
     this.resizes = new ResizeObserver(refresh);
     for (const target of [element, own]) if (target) this.resizes.observe(target);
+    this.#endDetour();
+  }
+
+  /** It stands in a chapter; see web/chapter.html. */
+  get #isInBook() { return !!this.element.closest("[data-route] [data-scene]"); }
+
+  #beginDetour() {
+    const { exercise, language } = this;
+    const { memory } = this.#rules;
+    const figure = this.element.getAttribute("recording");
+    const isKept = memory && figure && this.#isInBook && (this.#edited || !this.#isMachine);
+    if (!isKept) return;
+    storeDetour({ figure, language, memory, heading: this.#heading, edited: this.#edited,
+      answer: exercise instanceof Prediction ? exercise.answer : -1 });
+  }
+
+  #endDetour() {
+    const detour = this.#isInBook && loadDetour();
+    if (!detour || detour.figure !== this.element.getAttribute("recording")) return;
+    storeDetour(null);
+    this.#rules.recall(detour.memory);
+    this.#edited = detour.edited;
+    if (this.exercise instanceof Prediction) this.exercise.recall(detour.answer);
   }
 
   /**
@@ -93,7 +118,7 @@ export class Bare extends View {
   #newRules(hold) {
     return new Rules({
       traits: () => ({ isScene: this.keys.has("scene"), isMachine: this.#isMachine,
-        isTask: this.exercise instanceof Task, reduced: this.#reduced,
+        isTask: this.exercise instanceof Task, reduced: this.#reduced, inBook: this.#isInBook,
         opening: this.#heldStill ?? this.keys.get("at") ?? "",
         waits: this.element.getAttribute("waits")?.split(" ") ?? [],
         question: this.element.getAttribute("hold") ?? "", typed: this.element.getAttribute("typed") ?? "" }),
@@ -215,16 +240,19 @@ export class Bare extends View {
     return { lesson: this.file ? "" : this.keys.get("lesson") ?? "", language: this.language };
   }
 
-  /** The line under the picture for a stop, or null if the figure has no lines. */
+  /** It is empty if the figure has no lines. */
   #lineOf(/** @type {string} */ stop) {
-    if (this.#hasCards) return null;
-    if (this.#isMachine) return this.#status?.offer?.machine?.line ?? "";
-    if (!this.element.hasAttribute("lines")) return null;
+    if (!this.element.hasAttribute("lines")) return "";
     return this.element.getAttribute(`line-${stop}`) ??
       this.#status?.stops.find(({ id }) => id === stop)?.title ?? "";
   }
 
-  get #line() { return this.#lineOf(this.#rules.toldStop); }
+  /** The line under the picture, or null if the figure has no such row. */
+  get #line() {
+    if (this.#hasCards) return null;
+    if (this.#isMachine) return this.#status?.offer?.machine?.line ?? "";
+    return this.element.hasAttribute("lines") ? this.#rules.lineWith((stop) => this.#lineOf(stop)) : null;
+  }
 
   /** The lesson's page at the figure's moment, if it has one. */
   get #href() { return this.#addressOf(this.#status?.link); }
@@ -259,8 +287,8 @@ export class Bare extends View {
     this.controls.element.classList.toggle("machine", this.#isMachine);
     this.controls.show({ language, position, href: this.#href, count: this.stops?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
-      lineCue: this.#rules.lineCue,
-      lineIsPast: this.#rules.lineIsPast, hasMovesAhead: this.#rules.hasMovesAhead,
+      pointsToQuestion: this.#rules.pointsToQuestion, offersLesson: this.#rules.offersLesson,
+      hasMovesAhead: this.#rules.hasMovesAhead,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !!status?.endless || this.#isMachine,
       takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves: status?.offer?.moves ?? [],
@@ -394,7 +422,7 @@ export class Bare extends View {
       heading.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING)?.textContent ?? "";
     this.#engine = !url ? this.#openSimulated(this, resume) : new Recorded(this, { url, look, resume,
       language, reduced: () => this.#reduced, covers: (attributes) => this.#covers(attributes),
-      readingTime: (stop) => (this.#lineOf(stop)?.length ?? 0) / lettersPerSecond });
+      readingTime: (stop) => this.#lineOf(stop).length / lettersPerSecond });
   }
 
   get #simulator() {
@@ -410,6 +438,7 @@ export class Bare extends View {
     const keys = new URLSearchParams(this.keys);
     keys.set("lang", this.language);
     keys.set("theme", look.theme);
+    if (this.element.hasAttribute("lines")) keys.set("lines", "on");
     return new Simulated(listener, { simulator: this.#simulator, look, resume, link: fragmentOf(keys),
       file: this.#lessonFile(), needs: this.#needs, reduced: reducedMotion.matches });
   }

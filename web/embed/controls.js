@@ -14,6 +14,7 @@ import { ValueControl } from "./value.js";
  * @property {() => void} takeBack goes to the last decision, or starts a machine again
  * @property {(move: import("./engine.js").Move) => void} move
  * @property {() => void} goToFirstMove
+ * @property {() => void} leave the reader follows the link to the lesson
  * @property {() => void} approach the reader may be about to choose
  * @property {() => SVGElement | null} picture
  * @typedef {object} State
@@ -23,8 +24,8 @@ import { ValueControl } from "./value.js";
  * @property {number} position in stops
  * @property {string} title of the last stop reached
  * @property {string | null} line null if the figure has no such row
- * @property {boolean} lineIsPast
- * @property {string} lineCue the key of the words before it, or empty
+ * @property {boolean} pointsToQuestion the line says that one waits below
+ * @property {boolean} offersLesson its link stands beside the menu
  * @property {boolean} hasMovesAhead which the picture does not offer yet
  * @property {boolean} playing
  * @property {boolean} waiting to do what the reader asked
@@ -58,7 +59,7 @@ export class Controls {
   #row = create("div", { className: "row" });
   /** It holds play and the slider over a bar that the picture draws. */
   #timeBar = create("div", { className: "time" });
-  #menu = new Menu();
+  #menu;
   #refusal = create("p", { className: "refusal", role: "alert" });
   #announced = create("p", { className: "announced", role: "status" });
   #loading = create("p", { className: "loading" });
@@ -69,6 +70,7 @@ export class Controls {
 
   /** @param {TimeActions & import("./value.js").ValueActions} actions */
   constructor(actions) {
+    this.#menu = new Menu(actions.leave);
     this.timeline = new Slider(actions.scrub, actions.step);
     this.moves = new Moves(actions.move, actions.picture);
     this.overlay.append(this.#ahead, this.moves.element, this.#timeBar, this.moves.later.element);
@@ -99,9 +101,9 @@ export class Controls {
     setAttributes(this.element, { lang: language, "aria-label": state.name });
     setAttributes(this.overlay, { lang: language });
     this.#line.hidden = state.line === null;
-    setText(this.#line, state.lineCue === "replay" ? "" : state.line ?? "");
-    this.#line.classList.toggle("past", state.lineIsPast);
-    setAttributes(this.#line, { "data-cue": state.line && state.lineCue ? word(state.language, state.lineCue) : null });
+    setText(this.#line, state.line ?? "");
+    setAttributes(this.#line,
+      { "data-cue": state.line && state.pointsToQuestion ? word(language, "question-below") : null });
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#showShare(state);
@@ -111,7 +113,7 @@ export class Controls {
     this.value.show(failed ? undefined : state.parameter, state);
     this.#showAhead(state);
     const typing = { key: "type-value", choose: () => this.value.startTyping() };
-    this.#menu.show(language, failed ? "" : state.href,
+    this.#menu.show(language, { href: failed ? "" : state.href, inSight: state.offersLesson },
       [...this.value.takesTyping ? [typing] : [], ...state.items]);
   }
 

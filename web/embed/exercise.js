@@ -1,4 +1,4 @@
-// The question or the task under a figure; internal/publish/article writes their markup.
+// The question or the task of a figure; internal/publish/article writes their markup.
 import { create, setAttributes, word } from "./basics.js";
 import { pieces } from "../js/markup.js";
 import { refresh } from "./schedule.js";
@@ -14,12 +14,18 @@ import { refresh } from "./schedule.js";
  * @property {() => void} reveal scrolls the picture into view
  */
 
+/** A question stands before a figure whose first press answers it. */
+function questionBefore(/** @type {HTMLElement} */ figure) {
+  const card = figure.previousElementSibling;
+  return card?.matches("figure.highwater > [data-highwater=ask]") ? card : null;
+}
+
 /**
  * @param {HTMLElement} figure
  * @param {Stage} stage
  */
 export function exerciseOf(figure, stage) {
-  const card = figure.nextElementSibling;
+  const card = questionBefore(figure) ?? figure.nextElementSibling;
   if (!(card instanceof HTMLFieldSetElement)) return null;
   if (card.dataset.highwater === "task") return new Task(card, stage);
   return card.dataset.highwater === "ask" ? new Prediction(card, stage) : null;
@@ -31,12 +37,14 @@ const lastButton = (card) => /** @type {HTMLButtonElement} */ (card.lastElementC
 /** How much of a question must be on screen for a reader to notice it, in pixels. */
 const questionHead = 110;
 
-/** Its place is under the figure, even while it is not shown. */
-export const isQuestionInView = (/** @type {HTMLElement} */ figure) =>
-  figure.getBoundingClientRect().bottom + questionHead <= innerHeight;
+/** One that is not shown yet has its place under the figure. */
+export function isQuestionInView(/** @type {HTMLElement} */ figure) {
+  const [shown] = (questionBefore(figure) ?? figure.nextElementSibling)?.getClientRects() ?? [];
+  return Math.min(shown?.top ?? Infinity, figure.getBoundingClientRect().bottom) + questionHead <= innerHeight;
+}
 
 /** The first answer is judged when the picture has shown what happens. */
-class Prediction {
+export class Prediction {
   /** @type {HTMLDetailsElement | null} it waits for its verdict */ #chosen = null;
   #begun = false;
 
@@ -47,7 +55,7 @@ class Prediction {
   constructor(card, stage) {
     this.card = card;
     this.stage = stage;
-    new IntersectionObserver(refresh, { threshold: [0, 0.1, 0.2] }).observe(card);
+    new IntersectionObserver(refresh, { threshold: [0, 0.1, 0.2, 0.4, 0.6, 1] }).observe(card);
     const skip = lastButton(card);
     const begin = (/** @type {boolean} */ again) => {
       this.#begun = true;
@@ -66,6 +74,18 @@ class Prediction {
         begin(false);
       };
     }
+  }
+
+  get #answers() { return [...this.card.querySelectorAll("details")]; }
+
+  /** The index of the reader's prediction, or -1. */
+  get answer() { return this.#answers.findIndex((answer) => answer.hasAttribute("data-chosen")); }
+
+  /** @param {number} index of the prediction that the reader made before a detour, or -1 */
+  recall(index) {
+    this.#chosen = this.#answers[index] ?? null;
+    this.#chosen?.setAttribute("data-chosen", "");
+    this.#begun = !!this.#chosen;
   }
 
   /**

@@ -42,7 +42,9 @@ export class Menu {
   #language = "en";
   /** @type {Item[]} */ #items = [];
 
-  constructor() {
+  /** @param {() => void} leave is called when the reader follows the link */
+  constructor(leave) {
+    this.#link.onclick = leave;
     this.#link.part.add("lesson");
     this.#list.append(this.#link);
     this.element.append(this.#button, this.#list);
@@ -67,7 +69,8 @@ export class Menu {
   #setOpen(open) {
     this.#list.hidden = !open;
     setAttributes(this.#button, { "aria-expanded": String(open) });
-    this.#list.replaceChildren(this.#link, ...open ? this.#items.map((item) => this.#entry(item)) : []);
+    for (const entry of this.#list.querySelectorAll("button")) entry.remove();
+    if (open) this.#list.append(...this.#items.map((item) => this.#entry(item)));
     if (open) addEventListener("pointerdown", this.#closeFromOutside, true);
     else removeEventListener("pointerdown", this.#closeFromOutside, true);
   }
@@ -89,13 +92,16 @@ export class Menu {
 
   /**
    * @param {string} language
-   * @param {string} href of the lesson; empty if it has no page
+   * @param {{href: string, inSight: boolean}} lesson its address is empty if it has no page
    * @param {Item[]} items
    */
-  show(language, href, items) {
+  show(language, { href, inSight }, items) {
     this.#language = language;
     this.#items = items;
     this.element.hidden = !href && !items.length;
+    this.#button.hidden = inSight && !items.length;
+    const holder = inSight ? this.element : this.#list;
+    if (this.#link.parentNode !== holder) holder.prepend(this.#link);
     setAttributes(this.#button, { "aria-label": word(language, "more") });
     setText(this.#link, word(language, "lesson"));
     setAttributes(this.#link, { href: href || null, hidden: href ? null : "" });

@@ -16,7 +16,7 @@ import { loadFonts } from "./fonts.js";
  * @property {Record<string, string>} [attributes]
  * @property {{label: string, positions: RecordedPosition[], stills?: string,
  *   handle?: import("./engine.js").Handle, byMoves?: boolean}} [control]
- * @property {{id: string, title: string, frame: number, rest: number, waits?: boolean}[]} stops
+ * @property {(import("./engine.js").Stop & {frame: number, rest: number})[]} stops
  * @property {{frame: number, stop: string, step: number, caption: string, link: string,
  *   offer?: import("./engine.js").Offer}[]} moments
  * @property {import("../js/shapes.js").Changes[]} frames
@@ -173,7 +173,8 @@ export class Recorded {
     const playOn = () => {
       const decided = this.#stopIndex;
       if (grip) this.seek(decided + 1); // the reader has brought the object there
-      this.#withMotion(() => this.#run(this.#nextWait(decided + 1), 0));
+      const rest = grip ? this.options.readingTime(this.#stops[this.#stopIndex].id) : 0;
+      this.#withMotion(() => this.#run(this.#nextWait(decided + 1), rest));
     };
     if (choice && this.#control) this.#change(choice, () => id, playOn);
     else playOn();
@@ -273,11 +274,13 @@ export class Recorded {
     this.#playing = null;
   }
 
-  /** In seconds. The line can still be read on the way to the next stop, unless a decision clears it. */
+  /** In seconds. Unless the way has an action of its own, the line has already been shown there. */
   #restAt(/** @type {number} */ index) {
-    const [stop, next = stop] = this.#stops.slice(index, index + 2);
+    const stop = this.#stops[index];
+    const previous = this.#stops[index - 1] ?? stop;
     const rate = this.#take?.rate ?? 1;
-    const way = stop.waits || this.options.reduced() ? 0 : (next.frame - stop.frame) / rate;
+    const isNew = stop.action && stop.action !== stop.title || this.options.reduced();
+    const way = isNew ? 0 : (stop.frame - previous.frame) / rate;
     return Math.max(stop.rest / rate, restLeast, this.options.readingTime(stop.id) - way);
   }
 

@@ -8,11 +8,20 @@
  * @property {boolean} isScene
  * @property {boolean} isMachine
  * @property {boolean} isTask
+ * @property {boolean} inBook it keeps its result back until the reader acts
  * @property {boolean} reduced motion
  * @property {string} question the stop at which it asks one, or empty
  * @property {string[]} waits the stops at which the reader decides, as its markup has them
  * @property {string} opening the stop of its still, or empty for the last
  * @property {string} typed the parameter whose value can be typed, or empty
+ *
+ * @typedef {object} Memory what the reader has done with it
+ * @property {Report} status
+ * @property {string} choice
+ * @property {string} usualChoice
+ * @property {string} hold
+ * @property {{from: number, to: number} | null} visited
+ * @property {boolean} finished
  *
  * @typedef {object} Figure what the rules need of the page
  * @property {() => Traits} traits
@@ -41,6 +50,7 @@ export class Rules {
   /** The command with which the reader set the parameter. */ choice = "";
   /** @type {string[]} the commands of the reader's moves in a task */ moves = [];
   /** The reader has used it. */ #touched = false;
+  /** The reader has been at its end. */ #finished = false;
   /** It left the viewport while playing. */ #interrupted = false;
   /** Its last play was to pause at the next decision. */ #waits = true;
   /** The command of the author's own value. */ #usualChoice = "";
@@ -87,21 +97,39 @@ export class Rules {
       (choice !== this.#usualChoice || !this.#hasOtherValue);
   }
 
-  /** Whether the picture has moved on from what the line tells. */
-  get lineIsPast() { return !this.#traits.isMachine && !Number.isInteger(this.position); }
-
-  /** The last stop reached, whose line is shown. It is empty on the way from a decision. */
-  get toldStop() {
+  /**
+   * The line of the stop at which it rests, or else the action on the way to the next. Without an
+   * action, that stop's line comes early, and without that, the last one stays.
+   * @param {(stop: string) => string} lineOf
+   */
+  lineWith(lineOf) {
     const index = Math.floor(this.position);
-    return this.lineIsPast && this.status?.stops[index]?.waits ? "" : this.#figure.stops()?.[index] ?? "";
+    const ahead = index < this.position && this.status?.stops[index + 1];
+    return ahead && (ahead.action || lineOf(ahead.id)) || lineOf(this.#figure.stops()?.[index] ?? "");
   }
 
-  /** The key of the words before the line, which say why the picture differs from it or stands still. */
-  get lineCue() {
-    const isAtParting = this.status?.playing && this.toldStop === this.#handle?.preview;
-    if (isAtParting && this.#touched && this.found && !this.#handle?.form) return "replay";
-    if (this.lineIsPast) return this.toldStop && "before";
-    return this.#isHeld ? "question-below" : "";
+  /** The line says so if nothing else keeps the figure still, or if a move would answer it unseen. */
+  get pointsToQuestion() { return this.#isHeld || this.#restsAtQuestion && !this.#figure.isQuestionInView(); }
+
+  /** "Step by step" leaves the menu once a scene has played. */
+  get offersLesson() { return this.#traits.isScene && this.#finished; }
+
+  /** @returns {Memory | null} */
+  get memory() {
+    const { status, choice } = this;
+    return status && { status: { ...status, playing: false }, choice, usualChoice: this.#usualChoice,
+      hold: this.#hold, visited: this.found, finished: this.#finished };
+  }
+
+  /** The first engine then resumes from there. */
+  recall(/** @type {Memory} */ memory) {
+    this.played = this.#touched = true;
+    this.status = memory.status;
+    this.choice = memory.choice;
+    this.#usualChoice = memory.usualChoice;
+    this.#hold = memory.hold;
+    this.#visited = memory.visited ?? this.#visited;
+    this.#finished = memory.finished;
   }
 
   /** Its index, or -1. */
@@ -153,13 +181,22 @@ export class Rules {
    * @param {Report} status
    */
   hear(status) {
-    if (this.#holdsForAnswer(status)) return false;
+    if (this.#keepsResultBack(status) || this.#holdsForAnswer(status)) return false;
     const isWatched = this.played && !!this.status || this.#traits.reduced;
     this.status = status;
     if (this.#slid) this.choice = status.control?.choice ?? "";
     if (!this.choice) this.#usualChoice = status.control?.choice ?? "";
     this.#noteSeen(status, isWatched);
     return true;
+  }
+
+  /** An engine opens at the still. In the book it goes to the start, or without motion to the first decision. */
+  #keepsResultBack(/** @type {Report} */ { stops, position }) {
+    const { inBook, reduced } = this.#traits;
+    const decision = stops.findIndex(({ waits }) => waits);
+    const keeps = inBook && !this.played && decision >= 0 && position > decision;
+    if (keeps) this.#engine?.seek(reduced ? decision : 0);
+    return keeps;
   }
 
   /** It opens at its question, and stops there if that is in view before the next stop is reached. */
@@ -179,6 +216,7 @@ export class Rules {
    * @param {boolean} isWatched false for the picture that it opens with, before it plays
    */
   #noteSeen({ position, control }, isWatched) {
+    this.#finished ||= isWatched && this.played && this.hasEnded;
     this.#reachedQuestion ||= isWatched && position >= this.#indexOf(this.#traits.question);
     if (!control?.handle || control.handle.form && !(isWatched && this.hasEnded)) return;
     const { places, share = 0 } = control.handle;
@@ -205,11 +243,12 @@ export class Rules {
     }
   }
 
-  /** Only its question keeps it from playing on. */
-  get #isHeld() {
-    return this.played && !!this.#hold && !this.status?.playing && !this.waits &&
-      this.position === this.#indexOf(this.#hold);
+  get #restsAtQuestion() {
+    return this.played && !!this.#hold && !this.status?.playing && this.position === this.#indexOf(this.#hold);
   }
+
+  /** Only its question keeps it from playing on. */
+  get #isHeld() { return this.#restsAtQuestion && !this.waits; }
 
   /** The next engine goes on with what the last one was playing. */
   engineClosed() {

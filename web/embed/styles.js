@@ -43,9 +43,9 @@ export const styles = `
   box-sizing: border-box; height: 44px; margin: 0; padding-top: 6px; line-height: 19px;
   text-align: center; }
 :host([machine]) .line, .machine .line { -webkit-line-clamp: 3; height: 63px; }
+@media (max-width: 520px) { .line { -webkit-line-clamp: 3; height: 63px; } }
 .line[data-cue] { overflow: visible; -webkit-line-clamp: 3; }
 .line[data-cue]::before { content: attr(data-cue) " "; font-weight: 600; }
-.line.past { opacity: .68; }
 .ahead { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 12px; background: none; }
 .announced { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
 .overlay { position: absolute; inset: 0; pointer-events: none; }
@@ -112,7 +112,12 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 :is(.back, .share):hover { text-decoration: underline; }
 .row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }
 .back[aria-disabled] { opacity: .35; text-decoration: none; cursor: default; }
-.menu { position: relative; margin-left: auto; }
+.menu { position: relative; display: flex; margin-left: auto; }
+.menu > a { padding-left: 10px; color: inherit; line-height: 40px; white-space: nowrap; text-underline-offset: 3px; }
+@media (max-width: 380px) { /* the link needs the room */
+  .row:has(.menu > a) { gap: 0; font-size: 12px; }
+  .row:has(.menu > a) :is(.back, .slider) { min-width: 24px; }
+}
 .back:not([hidden]) + .menu { margin-left: -8px; }
 .row .more { display: block; width: 40px; background: radial-gradient(circle, currentColor 2px,
   transparent 2.6px) center / 7px 7px repeat-x content-box; padding: 0 9.5px; }

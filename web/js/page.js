@@ -11,7 +11,7 @@ import { captionBesidePanel, showIncident, wireIncident } from "./incident.js";
 import { showActionBar, showMenu, wireMenu } from "./menu.js";
 import { side } from "./side.js";
 import { say } from "./program.js";
-import { showRoute } from "./route.js";
+import { excerptOf, showRoute } from "./route.js";
 import { showForm, wireForm } from "./form.js";
 import { language, speak, t } from "./say.js";
 import { showSlider, wireSlider } from "./slider.js";
@@ -82,8 +82,9 @@ export function show(s) {
 
 // showStop writes what a reader needs.
 function showStop(s) {
-  const n = s.stops.filter((stop, i) => !stop.aside && i <= s.stopIndex).length;
-  const of = s.stops.filter((stop) => !stop.aside).length;
+  const { first, last } = excerptOf(s);
+  const [n, of] = [s.stopIndex, last].map((end) =>
+    s.stops.slice(first, end + 1).filter((stop) => !stop.aside).length);
   part($("place"), [n, of], () => of ? [
     el("span", { "aria-hidden": "true" }, `${n} / ${of}`),
     el("span", { class: "unseen" }, t("stop-of", { n, of })),
@@ -113,7 +114,7 @@ export function over(thing) {
 
 function head(s) {
   showRoute(s);
-  text($("title"), s.title);
+  text($("title"), excerptOf(s).title);
   document.title = `${s.title} · Highwater`;
   part($("keys"), s.keys, (list) => list.map(([key, does]) =>
     [el("dt", {}, key), el("dd", {}, does)]));

@@ -1,14 +1,32 @@
 // The way from a lesson's page back to the book.
 import { addressOf, sectionOf } from "./book.js";
+import { loadDetour } from "./detour.js";
 import { byID, setAttribute, text } from "./dom.js";
 import { isFromFile } from "./link.js";
 import { say } from "./program.js";
-import { t } from "./say.js";
+import { language, t } from "./say.js";
 
 const framed = window.parent !== window; // a figure in an article stays a figure
 
 /** Where the reader has entered the lesson. A reload keeps it. @type {import("./book.js").Place} */
 let entry = history.state?.entry ?? { lesson: "" };
+
+const detour = framed ? null : loadDetour();
+
+/**
+ * Among the stops of the figure from which the reader has come, the page has that figure's heading,
+ * and counts only those stops. Session.NameExcerpt does the same for the window.
+ * @param {{lesson: string, title: string, stopIndex: number, stops: {id: string}[]}} s
+ * @returns {{title: string, first: number, last: number}}
+ */
+export function excerptOf({ lesson, title, stopIndex, stops }) {
+  const whole = { title, first: 0, last: stops.length - 1 };
+  if (!detour || detour.language !== language()) return whole;
+  const figure = detour.memory.status;
+  const [first, last] = [0, -1].map((end) => stops.findIndex(({ id }) => id === figure.stops.at(end)?.id));
+  const isInside = figure.lesson === lesson && !figure.endless && first >= 0 && first <= stopIndex && stopIndex <= last;
+  return isInside ? { title: detour.heading, first, last } : whole;
+}
 
 /**
  * Points the links at the section in which the detour began, and returns that.

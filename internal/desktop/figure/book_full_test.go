@@ -6,8 +6,10 @@ import (
 	"os"
 	"path"
 	"slices"
+	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -21,7 +23,7 @@ import (
 	"highwater/viz/app"
 )
 
-// The limits of a scene, in playback time.
+// The limits of a scene, in the time for which its picture moves.
 const (
 	firstDecisionWithin = 5 * time.Second
 	outcomeWithin       = 10 * time.Second
@@ -49,7 +51,7 @@ func forEachScene(t *testing.T, check func(*testing.T, *Player)) {
 				live.Theme = "light"
 				if !live.IsMachine {
 					check(t, &Player{Live: live, session: live.Session,
-						look: Look{Width: 720}})
+						look: Look{Width: 720}, inBook: true})
 				}
 			})
 		}
@@ -61,10 +63,12 @@ type reader struct {
 	*Player
 	// sees is called at every tick, and waited whenever an action has been played.
 	sees   func()
-	waited func(action string, playback time.Duration)
+	waited func(action string)
 }
 
 const opening = "the start"
+
+const tick = 50 * time.Millisecond
 
 func (r reader) playAll(t *testing.T) {
 	require.NoError(t, r.Begin())
@@ -86,14 +90,12 @@ func (r reader) playAll(t *testing.T) {
 
 // watch plays what an action has begun, and then all that can follow.
 func (r reader) watch(action string) {
-	const tick = 50 * time.Millisecond
-	var playback time.Duration
-	for ; !r.Session.Idle(); playback += tick {
+	for !r.Session.Idle() {
 		r.pass(tick)
 		r.sees()
 	}
 	r.update()
-	r.waited(action, playback)
+	r.waited(action)
 	place, moves := r.PlaceOf(r.Report.Stop), r.Report.Offer.Moves
 	if len(moves) == 0 && !r.waits() && r.waitsForAnswer() {
 		r.PlayOn(false)
@@ -109,37 +111,75 @@ func (r reader) watch(action string) {
 	}
 }
 
+// The time that the lines take to read has no limit, so this plays without them.
 func TestASceneComesToItsDecisionAndToItsOutcomeSoon(t *testing.T) {
 	forEachScene(t, func(t *testing.T, p *Player) {
-		waited := func(action string, playback time.Duration) {
+		p.Link = strings.Replace(p.Link, "&lines=on", "", 1)
+		var motion time.Duration
+		version := 0
+		sees := func() {
+			if version != p.Session.Version() {
+				motion += tick
+			}
+			version = p.Session.Version()
+		}
+		waited := func(action string) {
 			limit := outcomeWithin
 			if action == opening && p.hasEnded() {
 				limit += firstDecisionWithin
 			} else if action == opening {
 				limit = firstDecisionWithin
 			}
-			if playback > limit {
-				t.Errorf("from %s to %s: %v, over %v", action, p.Report.Stop, playback, limit)
-			}
+			assert.LessOrEqual(t, motion, limit, "from %s to %s", action, p.Report.Stop)
+			motion = 0
 		}
-		reader{Player: p, sees: func() {}, waited: waited}.playAll(t)
+		reader{Player: p, sees: sees, waited: waited}.playAll(t)
 	})
 }
 
-func TestNoLineOfASceneComesBeforeItsEvent(t *testing.T) {
+func TestTheLineTellsEachActionForLongEnoughToRead(t *testing.T) {
+	const lettersPerSecond = 25
 	forEachScene(t, func(t *testing.T, p *Player) {
+		var line string
+		var shown time.Duration
 		sees := func() {
 			p.Report = p.Session.FigureReport()
-			line := p.Line()
-			hasHappened := func(stop lesson.Stop) bool {
-				return stop.Step <= p.Report.Step && markup.Plain(stop.Line.RU) == line
+			if p.Line() != line {
+				read := int(lettersPerSecond * (shown + tick).Seconds())
+				assert.GreaterOrEqual(t, read, utf8.RuneCountInString(line), line)
+				line, shown = p.Line(), 0
 			}
-			isDue := line == "" || slices.ContainsFunc(p.Session.History().Stops, hasHappened)
-			require.True(t, isDue, "%q at step %d", line, p.Report.Step)
+			shown += tick
+			require.NotEmpty(t, line)
+			if at := int(p.Position()); p.Position() > float32(at) {
+				require.Contains(t, sentencesTowards(p, at+1), line)
+			}
 		}
-		waited := func(action string, _ time.Duration) { assert.NotEmpty(t, p.Line(), action) }
+		waited := func(action string) {
+			assert.NotEmpty(t, p.Line(), action)
+			assert.Equal(t, p.Live.Line(p.Report.Stop), p.Line(), action)
+			line = ""
+		}
 		reader{Player: p, sees: sees, waited: waited}.playAll(t)
 	})
+}
+
+// sentencesTowards lists what the lesson allows on the way to a stop of the figure. That includes
+// the stop's own line only if nothing happens there.
+func sentencesTowards(p *Player, position int) (sentences []string) {
+	stops := p.Session.History().Stops
+	find := func(position int) int {
+		id := p.Report.Stops[position].ID
+		return slices.IndexFunc(stops, func(stop lesson.Stop) bool { return stop.ID == id })
+	}
+	from, to := find(position-1), find(position)
+	for _, stop := range stops[from+1 : to+1] {
+		sentences = append(sentences, markup.Plain(stop.Watch.RU))
+	}
+	if stops[from].Step == stops[to].Step {
+		sentences = append(sentences, markup.Plain(stops[to].Line.RU))
+	}
+	return sentences
 }
 
 func TestNoResultComesBeforeTheReaderActs(t *testing.T) {
@@ -160,6 +200,10 @@ func TestNoResultComesBeforeTheReaderActs(t *testing.T) {
 			assert.True(t, p.Report.Stops[p.stopIndex(p.Hold)].Waits,
 				"it can play past its question; give the stop %s a move", p.Hold)
 		}
+		decision := p.Report.Stop
+		p.look.Reduced = true
+		require.NoError(t, p.Restart())
+		assert.Equal(t, decision, p.Report.Stop, "without motion")
 	})
 }
 

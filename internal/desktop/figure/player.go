@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -60,6 +61,10 @@ type Player struct {
 	chosenAt string
 	// played is set once it has begun by itself, and touched once the reader has used it.
 	played, touched bool
+	// finished is set once the reader has been at its end.
+	finished bool
+	// inBook keeps its result back until the reader acts, even with reduced motion.
+	inBook bool
 	// opened is set once it is at its first picture.
 	opened bool
 	// contrasted is set once a talk has shown the other outcome.
@@ -67,9 +72,10 @@ type Player struct {
 	found      found
 }
 
-// New returns a figure at its start or, with reduced motion, at its still.
-func New(live *article.Live, look Look) (*Player, error) {
-	p := &Player{Live: live, session: live.Session, look: look}
+// New returns a figure at its start or, with reduced motion, at its still. One of the book is then
+// at its first decision.
+func New(live *article.Live, look Look, inBook bool) (*Player, error) {
+	p := &Player{Live: live, session: live.Session, look: look, inBook: inBook}
 	if err := p.Restart(); err != nil {
 		return nil, err
 	}
@@ -81,7 +87,7 @@ func New(live *article.Live, look Look) (*Player, error) {
 
 // Restart forgets all that the reader has done.
 func (p *Player) Restart() error {
-	*p = Player{Live: p.Live, session: p.session, look: p.look, hold: p.Hold}
+	*p = Player{Live: p.Live, session: p.session, look: p.look, hold: p.Hold, inBook: p.inBook}
 	if p.Question != nil {
 		p.Quiz = NewQuiz(p.Question)
 	}
@@ -96,6 +102,8 @@ func (p *Player) Restart() error {
 	case p.IsMachine || p.Task != nil:
 	case !p.look.Reduced:
 		p.seek(0)
+	case p.inBook && p.firstDecision() >= 0:
+		p.seek(float32(p.firstDecision()))
 	case p.hold != "":
 		p.run("seek stop=" + p.hold)
 	}
@@ -148,6 +156,7 @@ func (p *Player) update() {
 	if p.Quiz != nil {
 		p.followQuestion()
 	}
+	p.finished = p.finished || p.played && p.hasEnded()
 	p.noteFound()
 	p.Frame = p.found.hideOthers(p.Frame)
 }
@@ -254,35 +263,27 @@ func (p *Player) Line() string {
 	if machine := p.Report.Offer.Machine; machine != nil {
 		return machine.Line
 	}
-	if stop := p.toldStop(); stop != "" {
-		return p.Live.Line(stop)
-	}
-	return ""
+	return p.lineWith(p.Live.Line)
 }
 
-// toldStop is the last stop reached, whose line is shown. It is empty on the way from a decision.
-func (p *Player) toldStop() string {
+// lineWith is the line of the stop at which the figure rests, or else the action on the way to the
+// next. Without an action, that stop's line comes early, and without that, the last one stays.
+func (p *Player) lineWith(lineOf func(stop string) string) string {
 	stops, at := p.Report.Stops, int(p.Position())
-	if len(stops) == 0 || stops[at].Waits && p.LineIsPast() {
+	switch {
+	case len(stops) == 0:
 		return ""
+	case p.Position() == float32(at):
+		return lineOf(stops[at].ID)
 	}
-	return stops[at].ID
+	return cmp.Or(stops[at+1].Action, lineOf(stops[at+1].ID), lineOf(stops[at].ID))
 }
 
-// LineIsPast reports whether the picture has moved on from what the line tells.
-func (p *Player) LineIsPast() bool { return p.Position() > float32(int(p.Position())) }
-
-// LineCue is the key of the words before the line, which say why the picture differs from it or
-// stands still. It may be empty.
-func (p *Player) LineCue() string {
-	switch h, stop := p.Handle(), p.toldStop(); {
-	case p.IsMachine || stop == "":
-	case h != nil && h.Form == "" && h.Preview == stop && p.Report.Playing && p.found.shown:
-		return "embed.replay"
-	case p.LineIsPast():
-		return "embed.before"
-	case p.played && p.waitsForAnswer() && !p.waits():
-		return "embed.question-below"
-	}
-	return ""
+// PointsToQuestion reports whether the line says that a question waits below: if nothing else
+// keeps the figure still, or if a move would answer it unseen.
+func (p *Player) PointsToQuestion() bool {
+	return p.played && p.waitsForAnswer() && (!p.waits() || !p.Quiz.InView)
 }
+
+// OffersLesson reports whether "Step by step" has left the menu, once a scene has played.
+func (p *Player) OffersLesson() bool { return p.Scene != "" && !p.IsInline && p.finished }

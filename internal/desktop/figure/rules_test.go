@@ -26,6 +26,7 @@ type scripted struct {
 	session
 	report   bare.Report
 	commands []string
+	silent   string // the stop without a line
 }
 
 func (s *scripted) OpenLink(string) error          { return nil }
@@ -39,6 +40,8 @@ func (s *scripted) Do(command string) error {
 	s.commands = append(s.commands, command)
 	return nil
 }
+
+func (s *scripted) lineOf(stop string) string { return strings.TrimPrefix(stop, s.silent) }
 
 func (s *scripted) noteIf(holds bool, text string) {
 	if holds {
@@ -72,6 +75,9 @@ func reportOf(traits, state words) bare.Report {
 	for i, id := range ids {
 		r.Stops = append(r.Stops, bare.Stop{ID: string(id), Beat: beatsPerStop * float32(i),
 			Waits: strings.ContainsRune(traits["waits"], id)})
+		if strings.ContainsRune(traits["actions"], id) {
+			r.Stops[i].Action = "towards " + string(id)
+		}
 	}
 	value := cmp.Or(state["n"], "2")
 	r.Control = &bare.Control{Choice: "set n=" + value, ByMoves: traits.has("by-moves"),
@@ -116,11 +122,9 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 				p.GoToFirstMove()
 			}
 		},
-		"line": func() {
-			s.noteIf(true, p.toldStop())
-			s.noteIf(p.toldStop() != "" && p.LineIsPast(), "muted")
-		},
-		"cue":      func() { s.noteIf(true, strings.TrimPrefix(p.LineCue(), "embed.")) },
+		"line":     func() { s.noteIf(true, p.lineWith(s.lineOf)) },
+		"cue":      func() { s.noteIf(p.PointsToQuestion(), "question-below") },
+		"lesson":   func() { s.noteIf(p.OffersLesson(), "in sight") },
 		"question": func() { s.noteIf(p.ShowsQuestion(), "shown") },
 		"verdict":  func() { s.noteIf(p.hasEnded(), "due") },
 		"found":    func() { s.noteIf(p.found.shown, fmt.Sprint(p.found.from, "..", p.found.to)) },
@@ -147,7 +151,7 @@ func playRule(t *testing.T, traits words, rows string) {
 	if traits.has("task") {
 		live.Task = &lesson.Task{}
 	}
-	s := &scripted{report: reportOf(traits, nil)}
+	s := &scripted{report: reportOf(traits, nil), silent: traits["silent"]}
 	p := &Player{Live: live, session: s, look: Look{Reduced: traits.has("reduced")}}
 	require.NoError(t, p.Restart())
 	for row := range strings.Lines(rows) {

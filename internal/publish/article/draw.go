@@ -73,7 +73,7 @@ func (f *Figure) drawingKey(o Options) drawingKey {
 	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
 		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
 		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
-		hasLines: o.Images != "" && f.hasLines()}
+		hasLines: f.hasLines()}
 }
 
 func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
@@ -147,7 +147,7 @@ func (f *Figure) draw(o Options) error {
 	if err := f.drawStills(s, o.LightStills); err != nil {
 		return err
 	}
-	return f.record(s, link, o.Progress)
+	return f.record(s, link+f.paceKey(), o.Progress)
 }
 
 func (f *Figure) drawStills(s *app.Session, light bool) error {

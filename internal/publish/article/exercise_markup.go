@@ -14,7 +14,12 @@ import (
 
 func (f *Figure) say(key string) string { return f.texts.Say(i18n.Lang(f.lang), key) }
 
-// exerciseMarkup stands under a figure's picture.
+// asksFirst reports whether the figure's first press leads to the answer of its question.
+func (f *Figure) asksFirst() bool {
+	return f.question != nil && len(f.waits) > 0 && f.waits[0] == f.hold
+}
+
+// exerciseMarkup stands under a figure's picture, unless it asks first.
 func (f *Figure) exerciseMarkup() string {
 	switch {
 	case f.task != nil:

@@ -33,6 +33,14 @@ func splitLineKey(key string) (stop, tone string) {
 
 func (f *Figure) hasLines() bool { return f.value("lines") != "" || len(f.lineKeys()) > 0 }
 
+// paceKey is the part of a link that gives the lines time to be read.
+func (f *Figure) paceKey() string {
+	if f.hasLines() {
+		return "&lines=on"
+	}
+	return ""
+}
+
 // lineReplacesOutcome reports whether the outcome would only repeat the line. That of a scene is
 // its point, and that of a control is what the reader watches.
 func (f *Figure) lineReplacesOutcome() bool {

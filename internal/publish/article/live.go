@@ -28,6 +28,8 @@ type Live struct {
 	Question *Question
 	Hold     string
 	Task     *lesson.Task
+	// AsksFirst puts the question before the picture.
+	AsksFirst bool
 	// Goal is the text of Task, and Lang the figure's language.
 	Goal, Lang string
 	// Typed names the parameter of the control, if the reader can type its value.
@@ -56,10 +58,11 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 	if f.link == "" {
 		return nil, d.named(slices.Clone(f.problems))
 	}
-	l := &Live{Session: session, Link: f.link + "&lang=" + f.lang, Source: f.Source,
+	l := &Live{Session: session, Link: f.link + f.paceKey() + "&lang=" + f.lang, Source: f.Source,
 		IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
-		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), figure: f}
+		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), AsksFirst: f.asksFirst(),
+		figure: f}
 	if f.isOwn() && !l.IsInline {
 		l.File = f.source.own.Name
 	}

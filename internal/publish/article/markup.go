@@ -221,7 +221,11 @@ func (f *Figure) figure(p page) string {
 		fmt.Fprintf(&b, `%s<script defer src="%sembed.js"></script>`, p.styleSheet(),
 			escapeAttribute(root))
 	}
-	b.WriteString(`<highwater-figure ui="bare"`)
+	before, after := "", f.exerciseMarkup()
+	if f.asksFirst() {
+		before, after = after, ""
+	}
+	b.WriteString(before + `<highwater-figure ui="bare"`)
 	if f.file != "" {
 		attribute("src", root+f.file)
 	} else {
@@ -237,14 +241,7 @@ func (f *Figure) figure(p page) string {
 	attribute("hold", f.hold)
 	attribute("waits", strings.Join(f.waits, " "))
 	attribute("typed", f.typed)
-	if f.hasCards {
-		b.WriteString(` machine="cards"`)
-	} else if f.machine {
-		b.WriteString(` machine=""`)
-	}
-	if f.hasLines() {
-		b.WriteString(` lines=""`)
-	}
+	b.WriteString(f.rowAttributes())
 	for _, key := range f.lineKeys() {
 		if stop, _ := splitLineKey(key); f.isFixed(key) {
 			attribute("line-"+stop, f.value(key))
@@ -267,11 +264,24 @@ func (f *Figure) figure(p page) string {
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}
-	b.WriteString("</highwater-figure>" + f.exerciseMarkup())
+	b.WriteString("</highwater-figure>" + after)
 	if caption := f.value("caption"); caption != "" {
 		b.WriteString("<figcaption>" + escape(caption) + "</figcaption>")
 	}
 	return b.String() + "</figure>"
+}
+
+// rowAttributes tell which rows stand under the picture.
+func (f *Figure) rowAttributes() (text string) {
+	if f.hasCards {
+		text = ` machine="cards"`
+	} else if f.machine {
+		text = ` machine=""`
+	}
+	if f.hasLines() {
+		text += ` lines=""`
+	}
+	return text
 }
 
 // escape writes text with character references, which mean the same in HTML and in every dialect

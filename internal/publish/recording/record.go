@@ -243,7 +243,7 @@ func (r *recorder) addStop(t *Take, report bare.Report) {
 	stop := Stop{ID: report.Stop, Frame: len(t.Frames) - 1}
 	for _, listed := range report.Stops {
 		if listed.ID == stop.ID {
-			stop.Title, stop.Waits = listed.Title, listed.Waits
+			stop.Title, stop.Action, stop.Waits = listed.Title, listed.Action, listed.Waits
 		}
 	}
 	run := r.session.History()

@@ -42,6 +42,8 @@ type Stop struct {
 	Title string `json:"title"`
 	Frame int    `json:"frame"`
 	Rest  int    `json:"rest"` // in frames, on the way through the range
+	// Action is the line on the way to it.
+	Action string `json:"action,omitempty"`
 	// Waits is set if the figure goes on only when the reader has decided.
 	Waits bool `json:"waits,omitempty"`
 }

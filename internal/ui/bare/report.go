@@ -38,6 +38,8 @@ type Stop struct {
 	ID    string  `json:"id"`
 	Title string  `json:"title"`
 	Beat  float32 `json:"beat"`
+	// Action is the line on the way to it. Without one, its Title is shown there.
+	Action string `json:"action,omitempty"`
 	// Waits is set if the figure goes on only when the reader has decided.
 	Waits bool `json:"waits,omitempty"`
 }

@@ -26,11 +26,17 @@ type Figure struct {
 	Control    string // the parameter that the reader can change
 	// ControlValue is the one that the author gave it.
 	ControlValue string
-	dormant      []renaming // of names that the current variant and parameters do not use
-	fit          Fit
-	fitFor       Drawing
-	parting      parting
+	// HasLines says that its player shows lines, which need time to be read.
+	HasLines bool
+	Excerpt  Excerpt
+	dormant  []renaming // of names that the current variant and parameters do not use
+	fit      Fit
+	fitFor   Drawing
+	parting  parting
 }
+
+// Excerpt is the part of a lesson that a figure of a text shows, under its heading there.
+type Excerpt struct{ Title, Lang, First, Last string }
 
 // Reset drops what belongs to the open lesson.
 func (f *Figure) Reset() {

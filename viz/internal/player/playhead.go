@@ -242,7 +242,7 @@ func (p *Playhead) StepBy(steps int) (err error) {
 func (p *Playhead) StopBy(direction int, lang i18n.Lang) {
 	p.Settle()
 	if p.HasRange() {
-		p.stopInRange(direction)
+		p.stopInRange(direction, lang)
 		return
 	}
 	r := p.Run

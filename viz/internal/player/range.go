@@ -2,7 +2,6 @@ package player
 
 import (
 	"slices"
-	"unicode/utf8"
 
 	"highwater/viz/i18n"
 )
@@ -13,9 +12,6 @@ const (
 	stopRest  = 1.2
 	noteRest  = 2.5 // at a stop with a note to read
 )
-
-// lineLettersPerSecond is how fast a figure's line is read.
-const lineLettersPerSecond = 22
 
 // HasRange reports whether playback is limited to a figure's range.
 func (p *Playhead) HasRange() bool { return p.figure.HasRange(p.Run) }
@@ -45,11 +41,12 @@ func (p *Playhead) PauseAt(beat float32) {
 	p.Playing = p.Playing && beat > p.Beat+Reached
 }
 
-func (p *Playhead) stopInRange(direction int) {
-	rests := p.figure.Span(p.Run).Rests(p.Run)
-	previous, next := around(rests, p.Beat+float32(direction)*Reached)
+func (p *Playhead) stopInRange(direction int, lang i18n.Lang) {
+	span := p.figure.Span(p.Run)
+	previous, next := around(span.Rests(p.Run), p.Beat+float32(direction)*Reached)
 	if direction > 0 {
 		p.GoTo(next)
+		p.aim.rate = p.rangeRate(span, lang)
 	} else {
 		p.GoTo(previous)
 	}
@@ -73,8 +70,8 @@ func (p *Playhead) playRange(seconds float32, lang i18n.Lang) bool {
 	}
 	r := p.Run
 	span := p.figure.Span(r)
-	previous, next := around(span.Rests(r), p.Beat+Reached)
-	p.Beat += float32(seconds * max(1, (next-previous)/forwardMost))
+	_, next := around(span.Rests(r), p.Beat+Reached)
+	p.Beat += float32(seconds * p.rangeRate(span, lang))
 	if p.Beat >= next-Reached {
 		p.Beat, p.Playing, p.resting = next, next < span.Last && next != p.pausesAt, stopRest
 		p.unread = true
@@ -85,19 +82,13 @@ func (p *Playhead) playRange(seconds float32, lang i18n.Lang) bool {
 	return true
 }
 
-// readingRest is the rest that the present stop's line needs, in seconds. It can still be read on
-// the way to the next stop, unless a move clears it.
-func (p *Playhead) readingRest(lang i18n.Lang) float32 {
-	r, stop := p.Run, p.Run.StopAt(p.Beat)
-	if stop < 0 {
-		return 0
+// rangeRate is the speed on the way to the next rest, in beats a second.
+func (p *Playhead) rangeRate(span Span, lang i18n.Lang) float32 {
+	from, to := around(span.Rests(p.Run), p.Beat+Reached)
+	if from == to {
+		return 1
 	}
-	reading := float32(utf8.RuneCountInString(r.StopTitle(stop, lang))) / lineLettersPerSecond
-	if len(p.figure.MovesAt(r, stop)) > 0 {
-		return reading
-	}
-	_, next := around(p.figure.Span(r).Rests(r), p.Beat+Reached)
-	return reading - min(next-p.Beat, forwardMost)
+	return (to - from) / p.wayTime(span, from, to, lang)
 }
 
 // RestingStop is the stop whose note and focus are drawn, or -1. idle says that time stands still.

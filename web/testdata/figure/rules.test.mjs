@@ -14,7 +14,8 @@ const wordsOf = (text) => Object.fromEntries(text.split(" ").map((word) => [...w
 function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, why }) {
   const ids = [...traits.still || traits.machine ? "a" : "abcde"];
   return {
-    stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id) })),
+    stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id),
+      action: traits.actions?.includes(id) ? `towards ${id}` : "" })),
     stop: at, position: ids.indexOf(at) + (beyond ? 0.5 : 0), playing, endless: traits.machine,
     control: { choice: `set n=${n}`, at: n - 1, byMoves: traits["by-moves"],
       handle: { form: traits.form, preview: traits.preview, awaited: traits.awaited, places: [0, 0.5, 1] } },
@@ -38,7 +39,7 @@ function open(traits, run) {
   };
   const rules = new Rules({
     traits: () => ({ isScene: traits.scene, isMachine: traits.machine, isTask: traits.task,
-      reduced: traits.reduced, question: traits.asks, typed: "n" }),
+      inBook: traits.book, reduced: traits.reduced, question: traits.asks, typed: "n" }),
     stops: () => first.stops.map(({ id }) => id),
     engine: () => engine,
     isRecorded: () => false,
@@ -55,7 +56,7 @@ function open(traits, run) {
   return rules;
 }
 
-const actionsOf = (rules, run) => ({
+const actionsOf = (rules, run, traits) => ({
   "": ignore,
   arrive: () => rules.follow({ seen: true, inView: true }),
   leave: () => rules.follow({ seen: false, inView: false }),
@@ -63,8 +64,9 @@ const actionsOf = (rules, run) => ({
   answer: () => rules.playOn(false),
   show: () => rules.playOn(true),
   tab: () => rules.hasMovesAhead && rules.goToFirstMove(),
-  line: () => rules.toldStop && run(rules.toldStop, ...rules.lineIsPast ? ["muted"] : []),
-  cue: () => rules.lineCue && run(rules.lineCue),
+  line: () => run(rules.lineWith((stop) => stop === traits.silent ? "" : stop)),
+  cue: () => rules.pointsToQuestion && run("question-below"),
+  lesson: () => rules.offersLesson && run("in sight"),
   question: () => rules.showsQuestion && run("shown"),
   verdict: () => rules.hasEnded && run("due"),
   found: () => rules.found && run(`${rules.found.from}..${rules.found.to}`),
@@ -100,7 +102,7 @@ for (const rule of table.trim().split("\n\n").slice(1)) {
       const [, verb, argument] = action.match(/(\S*) ?(.*)/);
       if (report) traits.below = wordsOf(report).below;
       if (report) rules.hear(reportOf(traits, wordsOf(report)));
-      await actionsOf(rules, run)[verb](argument, wordsOf(report));
+      await actionsOf(rules, run, traits)[verb](argument, wordsOf(report));
       assert.equal(commands.splice(0).join("; "), want, row);
     }
   });
