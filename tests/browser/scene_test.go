@@ -38,7 +38,7 @@ func TestRecordedScenesHaveWorkingControls(t *testing.T) {
 		{"deleted-comes-back", "key-returns", "back", ".overlay .track"},
 		{"price-of-safety", "full-disk", "filled", ".overlay .track"},
 		{"idempotence", "number", "once", ".buttons [aria-pressed=false]"},
-		{"reorder", "overtaking", "final-order", ".overlay :is(.track, [aria-pressed=false])"},
+		{"reorder", "late-retry", "final-order", ".overlay :is(.track, [aria-pressed=false])"},
 	}
 	scenes = suite.Sample(scenes, 0, 2) // one handle, and one pair of cards
 	markdown := "# Сцены\n\n"

@@ -32,11 +32,11 @@ func TestAStillShowsTheCauseOfItsOutcome(t *testing.T) {
 		{"lesson=compaction&scene=last-value", "updated", []string{"no pass yet"}},
 		{"lesson=compaction&scene=last-value", "rebuilt", []string{"alice → 4", "bob → 3"}},
 		{"lesson=compaction&scene=experiment&variant=article", "count-506",
-			[]string{"34 → 258 → 506", "−24", "biz-key-1", "biz-key-6"}},
+			[]string{"258 + 250 new − 2 tombstones = 506", "−24", "biz-key-1", "biz-key-6"}},
 		{"lesson=beyond-idempotence&scene=no-commit", "reread", []string{"committed offset 0"}},
 		{"lesson=offsets-mm2&scene=rounding&set.sync=false", "repeats", []string{"with earliest"}},
 		{"lesson=configs&scene=no-restart", "dynamic", []string{"cleanup.policy", "compact"}},
-		{"lesson=reorder&scene=overtaking&variant=article-idempotent", "final-order",
+		{"lesson=reorder&scene=late-retry&variant=article-idempotent", "final-order",
 			[]string{"NOT_ENOUGH_REPLICAS", "OUT_OF_ORDER_SEQUENCE_NUMBER"}},
 	} {
 		s := bareScene(t, c.link)

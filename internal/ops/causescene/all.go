@@ -60,7 +60,7 @@ var All = []Scene{
 		Has: []string{"enable.idempotence=true"}},
 	{Name: "two-sends", keys: of("idempotence", "second-click"),
 		Has: []string{"enable.idempotence=true"}},
-	{Name: "overtaken", keys: of("reorder", "overtaking"),
+	{Name: "overtaken", keys: of("reorder", "late-retry"),
 		Has: []string{"enable.idempotence=false", "max.in.flight.requests.per.connection=5"}},
 	{Name: "late-request", keys: of("your-producer", "late", "set: flight=1"),
 		Has: []string{"enable.idempotence=false", "max.in.flight.requests.per.connection=1"}},

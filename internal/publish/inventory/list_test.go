@@ -164,7 +164,7 @@ func TestATermLightsAllOfItsObjectAndNoMore(t *testing.T) {
 		{figure: "new-leader&scene=leader-change", term: "broker", count: 3, words: "MTRO"},
 		{figure: "first-mirror&scene=copy", term: "record", count: 8, words: "carol"},
 		{figure: "idempotence&scene=number", term: "part:memory", count: 1, words: "^seq.0seq.1$"},
-		{figure: "reorder&variant=article-idempotent&scene=overtaking&at=pause",
+		{figure: "reorder&variant=article-idempotent&scene=late-retry&at=pause",
 			term: "part:verdict", count: 5, words: "OUT_OF_ORDER"},
 	} {
 		require.NoError(t, s.OpenLink(bare+c.figure))
