@@ -41,8 +41,8 @@ func logDeadlines(node api.NodeID, r *broker.Replica) (list []Deadline) {
 		}
 	}
 	for _, p := range l.Producers.Entries {
-		if batches := p.Cached(); p.TxnFirstOffset < 0 && len(batches) > 0 {
-			add(ProducerIDExpiry, batches[len(batches)-1].LastOffset, p.LastTimestamp,
+		if p.TxnFirstOffset < 0 {
+			add(ProducerIDExpiry, p.LastDataOffset(), p.LastTimestamp,
 				l.Config.ProducerIDExpirationMs, "producer.id.expiration.ms")
 		}
 	}

@@ -13,8 +13,9 @@ import (
 
 // isUntold reports whether the picture of a round has a running replica without the leader's limit.
 func (s *scene) isUntold(l *lane, r round) bool {
-	return s.hasReports() && s.lead() != nil && l.agreed != nil && l.state != down &&
-		max(r.limit(l.settled()), 0) < r.limit(s.lead().settled())
+	return s.lead() != nil && l.agreed != nil && l.state != down &&
+		max(r.limit(l.settled()), 0) < r.limit(s.lead().settled()) &&
+		(s.hasReports() || s.hasLateAnnouncement())
 }
 
 // drawUntold says why the limit's pole is dashed, on the side of it where a row has more room.
@@ -51,10 +52,18 @@ func (s *scene) lateAnnouncement(w *cluster.World, l *lane) (from api.NodeID,
 }
 
 func (s *scene) hasLateAnnouncement() bool {
-	return s.hasReports() && slices.ContainsFunc(s.lanes, func(l lane) bool {
+	return s.lead() != nil && len(s.rounds()) > 0 && slices.ContainsFunc(s.lanes, func(l lane) bool {
 		from, _ := s.lateAnnouncement(s.in.After, &l)
 		return from != 0
 	})
+}
+
+func (s *scene) drawLateAnnouncements() {
+	for i := range s.seats {
+		if l := s.laneIn(&s.seats[i]); l != nil && s.roundShown().isShown(s, l) {
+			s.drawLateAnnouncement(l, s.roundShown(), s.seats[i].Box)
+		}
+	}
 }
 
 // drawLateAnnouncement draws one above its replica: while it waits, and once it has come in vain.

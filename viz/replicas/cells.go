@@ -47,6 +47,9 @@ func (s *scene) note(l *lane, r *view.Record, b draw.Box) string {
 		return ""
 	}
 	name := s.in.Say("cell.tombstone")
+	if s.isCloseUp() { // without its name, its dashes would look like those of a removed record
+		return logview.FirstFitting(s.T.Words(theme.Body), b.W-margins, name)
+	}
 	return logview.FirstFitting(s.T.Words(theme.Body), b.W-margins,
 		cmp.Or(s.fate(l, r), name), name)
 }

@@ -181,7 +181,6 @@ func (s *scene) drawRound() {
 			s.roundArrow(report, minimum, s.T.Flight.Edge)
 		}
 		s.roundTokens(lead, l, r, report, minimum)
-		s.drawLateAnnouncement(l, r, s.seats[i].Box)
 	}
 }
 

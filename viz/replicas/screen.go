@@ -197,6 +197,7 @@ func (s *scene) draw() {
 	}
 	s.drawLimits()
 	s.drawRound()
+	s.drawLateAnnouncements()
 	if s.in.Cue.Parts.Shows(partFetches) {
 		s.wires()
 	}

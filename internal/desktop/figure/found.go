@@ -38,7 +38,12 @@ func (f found) hideOthers(frame *draw.Frame) *draw.Frame {
 		return frame
 	}
 	shown := *frame
-	shown.Ops = slices.DeleteFunc(slices.Clone(frame.Ops),
-		func(op draw.Op) bool { return isHidden(frame.Groups[op.Group]) })
+	shown.Ops = slices.DeleteFunc(slices.Clone(frame.Ops), func(op draw.Op) bool {
+		group := op.Group
+		for group != 0 && !isHidden(frame.Groups[group]) {
+			group = frame.Groups[group].Parent
+		}
+		return group != 0
+	})
 	return &shown
 }

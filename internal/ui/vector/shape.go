@@ -216,11 +216,10 @@ func AppendFrame(shapes []Shape, f *draw.Frame) []Shape {
 			shapes = append(shapes, Box(Clip, box))
 		}
 		first := len(shapes)
-		if shapes = AppendOp(shapes, f, op); op.Group == 0 {
-			continue
-		}
-		if place, isFinding := bare.FindingPlace(f.Groups[op.Group].ID); isFinding {
-			for n := first; n < len(shapes); n++ {
+		shapes = AppendOp(shapes, f, op)
+		for group := op.Group; group != 0; group = f.Groups[group].Parent {
+			place, isFinding := bare.FindingPlace(f.Groups[group].ID)
+			for n := first; isFinding && n < len(shapes); n++ {
 				shapes[n].Finding = strconv.Itoa(place)
 			}
 		}

@@ -144,11 +144,13 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 		row, b = b.CutTop(s.laneHeight(i, p.width), 0)
 		group := draw.Group{ID: s.Lanes[i].Name, Role: draw.RoleBar, Say: s.sentence(i), Box: row,
 			Names: subject.PartPrefix + "strip"}
-		k.Group(group, func() { tracks = append(tracks, p.lane(i, row)) })
+		k.Group(group, func() {
+			p.untilFound(i, row, func() { tracks = append(tracks, p.lane(i, row)) })
+		})
 	}
 	for i, lane := range s.Lanes {
 		if lane.Limit > 0 {
-			p.limit(lane.Limit, tracks[i:])
+			p.untilFound(i, tracks[i], func() { p.limit(lane.Limit, tracks[i:]) })
 		}
 	}
 	b.H = tickRow
@@ -161,6 +163,18 @@ func (s *Strip) Draw(k ui.Kit, b draw.Box) (rail draw.Box) {
 		rail = p.handle(tracks[len(tracks)-1])
 	}
 	return rail
+}
+
+// untilFound makes the lane of a limit a finding while an outage ends before it. Its bar would give
+// away the threshold that the reader is looking for.
+func (p *painter) untilFound(lane int, b draw.Box, paint func()) {
+	limit := p.Lanes[lane].Limit
+	if p.Slider == nil || !p.unsigned || p.hasHandle(lane) || limit <= p.HandleShare() ||
+		limit >= p.Ticks[len(p.Ticks)-1].At {
+		paint()
+		return
+	}
+	p.finding(p.Kit, limit, b, paint)
 }
 
 func (p *painter) x(share float32) float32 { return p.axis.X + float32(share*p.axis.W) }
