@@ -27,6 +27,7 @@ func TestFindSaysWhatItsInvariantsCover(t *testing.T) {
 	status := run([]string{"find", "acknowledged-kept", "-steps", "1"}, &out, &errs)
 	require.Equal(t, exitFailed, status, errs.String())
 	require.Regexp(t, "(?s)none found.*"+promise+".*unclean election.*-without acks-all", &out)
+	require.Contains(t, out.String(), "Faults struck only between whole commands")
 
 	require.Zero(t, run([]string{"help", "find"}, &help, &errs))
 	require.Contains(t, help.String(), promise)

@@ -250,7 +250,7 @@ func (s *Search) Merge(b *Batch) bool {
 				s.conclude(int32(len(s.nodes)-1), x.broken)
 				return true
 			}
-			if p.States == s.options.States {
+			if p.States >= s.options.States {
 				return s.over(StatesReached)
 			}
 			if s.memoryFull() {

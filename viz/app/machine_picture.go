@@ -85,8 +85,7 @@ func (s *Session) offer(in *view.Input, moves invite.Moves) {
 }
 
 // machineScene lays a machine out for its start, with room for all its moves.
-func (s *Session) machineScene() *view.Scene {
-	home := s.run().FirstWorld()
+func (s *Session) machineScene(home *player.Run) *view.Scene {
 	defer func(step int) { s.output.stage.earlierStep = step }(s.output.stage.earlierStep)
 	s.output.stage.earlierStep = 0
 	start := s.input(home, home.StopBeat(0), 0, 0)

@@ -51,7 +51,7 @@ func (s *Session) addScene(in *view.Input) {
 		*known = map[sceneKey]*view.Scene{}
 	}
 	if in.Machine != nil {
-		in.Scene = s.machineScene()
+		in.Scene = s.machineScene(r)
 	} else {
 		in.Scene = s.sceneNamed(r, key.scene)
 	}

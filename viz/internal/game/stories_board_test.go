@@ -2,6 +2,7 @@ package game
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"highwater/viz/internal/machine"
@@ -42,9 +43,37 @@ func (r *reader) board() string {
 			row("card", card.Press.Name)
 		}
 	}
+	if level := b.Level; level != nil {
+		printLevel(level, row)
+	}
 	row("button", b.Action.Label)
 	row("button", b.Restore.Label)
 	return out.String()
+}
+
+func printLevel(level *machine.Level, row func(name string, items ...string)) {
+	var chosen, won []string
+	for _, value := range slices.Concat(level.Dials...) {
+		if value.Chosen {
+			chosen = append(chosen, value.Label)
+		}
+	}
+	for _, tab := range level.Rounds {
+		if tab.IsWon {
+			won = append(won, tab.Press.Label)
+		}
+	}
+	row("dials", chosen...)
+	row("ghost", level.Ghost)
+	for _, promise := range level.Promises {
+		row("promise", promise.Title, promise.Status+" ["+string(promise.Tone)+"]")
+	}
+	for _, try := range level.Tries {
+		row("try", try.Press.Label, try.Result)
+	}
+	row("won", won...)
+	row("buttons", slices.DeleteFunc([]string{level.Main.Label, level.Other.Label,
+		level.Help.Label}, func(label string) bool { return label == "" })...)
 }
 
 // pinTexts has each pin's place on the bar.

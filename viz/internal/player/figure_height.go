@@ -34,7 +34,7 @@ type Drawing struct {
 // Fit measures the figure at every stop of its range, and for every value of its control. input
 // returns the input of the frame at any moment of any run.
 func (f *Figure) Fit(lib *Library, d Drawing, input func(r *Run, beat float32) *view.Input) Fit {
-	d.caption = f.Caption
+	d.caption, d.Run = f.Caption, lib.firstDesign(d.Run)
 	if f.fitFor != d {
 		var moments []*view.Input
 		for _, r := range f.RunsOf(lib, d.Run, f.Controls(d.Run, "")...) {
@@ -45,6 +45,19 @@ func (f *Figure) Fit(lib *Library, d Drawing, input func(r *Run, beat float32) *
 		f.fit, f.fitFor = fitAll(moments), d
 	}
 	return f.fit
+}
+
+// firstDesign is that of a level's round, or else the run itself. A level keeps its height, or its
+// dials would move under the reader's finger.
+func (lib *Library) firstDesign(r *Run) *Run {
+	if !r.HasCards() || r.Home().Played.Round() == nil {
+		return r
+	}
+	first, err := lib.Play(r.Lesson, r.Variant, r.Home().Played.Round().Settings(nil))
+	if err != nil { // Kafka refuses it, and the figure has set another
+		return r
+	}
+	return first
 }
 
 // fitAll draws the moments in turn, and adds height until none of them lacks any.

@@ -97,12 +97,6 @@ func (f *Figure) Ticks(r *Run, p *lesson.Param) []string {
 // Anchor is the run for which a figure is measured and laid out. That is the one with the author's
 // value, for every value on the control's axis, so that the picture holds still under the handle.
 func (f *Figure) Anchor(lib *Library, r *Run) *Run {
-	if r.HasCards() && r.Home().Played.Round() != nil { // its dials must not move under a finger
-		opening, err := lib.Play(r.Lesson, r.Variant, r.Home().Played.Round().Settings(nil))
-		if err == nil {
-			return opening
-		}
-	}
 	if r.IsMachine() {
 		return r.FirstWorld()
 	}

@@ -333,7 +333,9 @@ func (f *flow) drawLag(l *shownLog, ink draw.RGBA) {
 		return
 	}
 	text := f.in.Say("flow.behind", "n", l.window.end-l.log.EndOffset)
-	if l.leads {
+	if l.log.EndOffset == 0 {
+		text = f.in.Say("flow.empty-log")
+	} else if l.leads {
 		text = f.in.Say("flow.ends", "n", l.log.EndOffset)
 	}
 	f.label(l.window.box.Pad(flowGap, 0), f.T.Words(theme.Body).In(ink), text)
