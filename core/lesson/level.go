@@ -80,6 +80,14 @@ type Refusal struct{ Reason string }
 // Error has Kafka's own words.
 func (r *Refusal) Error() string { return "rejected by Kafka: " + r.Reason }
 
+// refusalOf is nil unless a broker or a client has refused the configs of a block.
+func (r *runner) refusalOf(b *Block, err error) *Error {
+	if e, isLine := errors.AsType[*line.Error](err); isLine && e.Key == line.ErrSetting {
+		return &Error{File: r.Lesson.Name, Line: b.At, Err: &Refusal{Reason: e.Error()}}
+	}
+	return r.refusal
+}
+
 // checkRounds validates the places and names of a level's blocks.
 func (l *Lesson) checkRounds(found *problems) {
 	var rounds []string

@@ -82,8 +82,8 @@ func (r *runner) playBlocks() error {
 			continue
 		}
 		out, err := r.block(b)
-		if r.refusal != nil && l.IsLevel() { // there is nothing to attack
-			return r.refusal
+		if refusal := r.refusalOf(b, err); refusal != nil && l.IsLevel() {
+			return refusal
 		}
 		err, r.unjudged = cmp.Or(r.unjudged, err), nil
 		found.add(r.blame(b, err))

@@ -18,10 +18,10 @@ import (
 // accident loses orders in machine-acks.
 const accident = "1500ms; move slow on=b2; 1s; move slow on=b3; 5500ms; move off on=b1; 10s"
 
-// gameNames lists the built-in machines with cards.
+// gameNames lists the built-in machines with cards, which a level lacks.
 func gameNames(t testing.TB) (names []string) {
 	for _, name := range machineNames(t) {
-		if openMachine(t, name).run().HasCards() {
+		if r := openMachine(t, name).run(); r.HasCards() && !r.Lesson.IsLevel() {
 			names = append(names, name)
 		}
 	}

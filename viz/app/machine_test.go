@@ -137,7 +137,7 @@ func machineNames(t testing.TB) (names []string) {
 }
 
 func TestEveryMachineHasAScript(t *testing.T) {
-	scripted := gameNames(t) // their files have the solutions
+	scripted := append(gameNames(t), builtInLevels(t)...) // their files have the solutions
 	for _, script := range machineScripts {
 		if _, _, isRetired := published.Retired(script.lesson); !isRetired {
 			scripted = append(scripted, script.lesson)

@@ -1,0 +1,112 @@
+package app
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/base/subject"
+	"highwater/viz/draw"
+)
+
+// builtInLevels lists the built-in levels.
+func builtInLevels(t testing.TB) (names []string) {
+	for _, l := range allLessons(t, open(t, Options{})) {
+		if l.IsLevel() {
+			names = append(names, l.ID)
+		}
+	}
+	return names
+}
+
+// eachRound opens every round of the built-in levels, without motion.
+func eachRound(t *testing.T, check func(*testing.T, *Session)) {
+	for _, name := range builtInLevels(t) {
+		for _, round := range openMachine(t, name).run().Lesson.Variants {
+			t.Run(name+"/"+round.ID, func(t *testing.T) {
+				s := openMachine(t, name)
+				perform(t, s, "motion none; machine round="+round.ID)
+				check(t, s)
+			})
+		}
+	}
+}
+
+func assertLevelIsWhole(t *testing.T, s *Session) {
+	unspaced := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	for _, lang := range []string{"ru", "en"} {
+		perform(t, s, "lang "+lang)
+		board := boardOf(s)
+		texts := []string{board.Title, board.Line, board.Level.Main.Label, board.Level.GiveUp.Label}
+		for _, promise := range board.Level.Promises {
+			texts = append(texts, promise.Title, promise.Faults, promise.Status)
+		}
+		for _, value := range slices.Concat(board.Level.Dials...) {
+			texts = append(texts, value.Setting, value.Label)
+		}
+		for _, width := range []float32{phoneFigure, wideFigure} {
+			frame := figureFrame(s, width)
+			require.Empty(t, draw.Check(frame), "%v %s", width, s.Link())
+			drawn := unspaced(strings.Join(drawnWords(frame), ""))
+			for _, text := range texts {
+				assert.True(t, strings.Contains(drawn, unspaced(plain(text))), "cut: %s", text)
+			}
+		}
+	}
+}
+
+func TestEveryDesignOfALevelRestsOnItsVerdict(t *testing.T) {
+	eachRound(t, func(t *testing.T, s *Session) {
+		round, height := s.run().Home().Played.Round(), s.FigureHeight(phoneFigure)
+		var seen []string
+		for _, design := range round.Designs() {
+			perform(t, s, "machine design=("+strings.Join(design, ", ")+")")
+			if boardOf(s).Level.Main.Line != "" { // or Kafka refuses it
+				perform(t, s, "machine attack")
+			}
+			for i, card := range boardOf(s).Level.Promises {
+				isBroken := round.Verdict(design, &round.Promises[i]).Accident != nil
+				assert.Equal(t, isBroken, card.Tone == subject.Bad, s.Link())
+			}
+			assert.Equal(t, height, s.FigureHeight(phoneFigure), "the dials have moved")
+			if line := boardOf(s).Line; !slices.Contains(seen, line) {
+				seen = append(seen, line)
+				assertLevelIsWhole(t, s)
+			}
+		}
+	})
+}
+
+func TestALevelFitsAPhoneAndLeadsToItsAnswer(t *testing.T) {
+	const screen, heading = 844, 38
+	eachRound(t, func(t *testing.T, s *Session) {
+		for _, lang := range []string{"ru", "en"} {
+			perform(t, s, "lang "+lang)
+			assert.LessOrEqual(t, s.FigureHeight(phoneFigure), float32(screen-heading), lang)
+		}
+		assert.Equal(t, "machine hint", boardOf(s).Level.Help.Line)
+		for _, command := range []string{"machine by-hand", "machine hint", "machine solve"} {
+			assertLevelIsWhole(t, s)
+			perform(t, s, command)
+		}
+		assertLevelIsWhole(t, s)
+		perform(t, s, "machine attack")
+		assert.Contains(t, s.machineReport().Game.Level.Progress, "won=")
+	})
+}
+
+func TestALevelsWindowHasEachButtonOnce(t *testing.T) {
+	for _, name := range builtInLevels(t) {
+		s := open(t, Options{Chrome: Full, Lang: "ru", Start: name})
+		perform(t, s, "motion none; machine attack")
+		for _, size := range []draw.Pt{{X: 1440, Y: 900}, {X: 1366, Y: 650}, {X: 390, Y: 844}} {
+			f := s.Frame(size.X, size.Y)
+			assert.Empty(t, draw.Check(f), "%s %v", name, size)
+			isOther := func(h draw.Hit) bool { return h.Line != "machine attack" }
+			assert.Len(t, slices.DeleteFunc(slices.Clone(f.Hits), isOther), 1, "%s %v", name, size)
+		}
+	}
+}
