@@ -174,11 +174,14 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 		for _, t := range pool.threads {
 			tint, job := s.white(s.T.Flight), strings.Join(t.partitions, ", ")
 			names := nameFetcher
+			if len(t.topics) > 0 { // its records show what it copies
+				job = s.in.Say("mirror.job-thread")
+			}
 			if !t.runs {
 				names += " " + subject.NameStopped
-				tint, job = s.T.Wait, s.in.Say("clients.stopped")
+				tint, job = s.T.Wait, s.in.Say("mirror.thread-off")
 			}
-			s.card(names, row, tint, "MirrorFetcherThread", job)
+			s.component(names, row, tint, "MirrorFetcherThread", job)
 			if _, drawn := sources[t.source]; !drawn || len(t.topics) > 0 {
 				sources[t.source] = draw.B(peers.X, row.Y, peers.W, card)
 				s.card(clusterObject(t.source.Cluster()), sources[t.source], s.T.Plain,
@@ -204,6 +207,15 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 	if p.control {
 		s.control(draw.B(free.X, free.Y+controlGap-framePadding, free.W, card), peers)
 	}
+}
+
+// component draws the card of a class. Where records show it at work, its job is the title.
+func (s *scene) component(object string, b draw.Box, tint theme.Pair, class, job string) {
+	if s.in.Cue.Parts.Names(partTiles) {
+		s.card(object, b, tint, job, class)
+		return
+	}
+	s.card(object, b, tint, class, job)
 }
 
 // poolFrame draws the frame of a mirror's threads, and returns the room for them.
@@ -236,8 +248,8 @@ func (s *scene) control(manager, peers draw.Box) {
 	coordinator := manager.Shift(0, manager.H+controlGap)
 	controller := draw.B(peers.X, manager.Y, peers.W, manager.H)
 	topic := draw.B(peers.X, coordinator.Y, peers.W, manager.H)
-	s.card(nameManager, manager, pair, "MirrorMetadataManager", say("mirror.job-manager"))
-	s.card(nameCoordinator, coordinator, pair, "ClusterMirrorCoordinator",
+	s.component(nameManager, manager, pair, "MirrorMetadataManager", say("mirror.job-manager"))
+	s.component(nameCoordinator, coordinator, pair, "ClusterMirrorCoordinator",
 		say("mirror.job-coordinator"))
 	s.card("controller", controller, s.T.Plain, say("mirror.controller"),
 		say("mirror.of-cluster", "n", cluster.Letter(s.link.To)))

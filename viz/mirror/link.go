@@ -2,6 +2,7 @@ package mirror
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -74,6 +75,8 @@ func (s *scene) mirrorFlow() flow {
 		}
 	case s.link.Held && to.Now.EndOffset == to.After.EndOffset: // once the quota is seen used up
 		f.status, f.tint = []string{say("mirror.held", "n", to.After.EndOffset)}, s.T.Wait
+	case s.isThrottled() && s.needsTiles():
+		f.status, f.tint = []string{say("mirror.throttled")}, s.T.Wait
 	case s.needsTiles():
 		f.status = s.capacity()
 	case !s.in.Cue.Question:
@@ -104,6 +107,15 @@ func (s *scene) relayFlow(r *cluster.Relay) flow {
 		f.status, f.tint, f.broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
 	}
 	return f
+}
+
+// isThrottled reports whether the broker that copies has a limit on its rate.
+func (s *scene) isThrottled() bool {
+	if s.link == nil || s.link.Copy == nil {
+		return false
+	}
+	leader := s.in.After.Broker(s.lanes[s.link.To].Node)
+	return leader != nil && leader.Config.Mirror.Rate < math.MaxInt64
 }
 
 // capacity says how many records the link can carry, if it has a limit.
@@ -141,6 +153,9 @@ func (s *scene) pipeBox() draw.Box {
 	}
 	if least > 0 && least < most {
 		width = draw.Lerp(narrowest, widest, float32(own)/float32(most))
+	}
+	if s.isThrottled() {
+		width = narrowest
 	}
 	x := s.room.logs.X + usual
 	if s.room.gable > 0 {

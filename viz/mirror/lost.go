@@ -55,9 +55,10 @@ func (s *scene) siteOfLoss(lost *world.DamagedRun, offset int64) int {
 	return site
 }
 
-// doomedMarks brackets the lost records that an offline follower still has on its disk.
+// doomedMarks brackets the lost records that an offline follower still has on its disk. It
+// waits until the mirror has found the conflict, whose own mark comes first.
 func (s *scene) doomedMarks(l *lane) []mark {
-	if l.up || !s.lanes[l.at].up || !s.in.Cue.Parts.Shows(partLosses) {
+	if l.up || !s.lanes[l.at].up || !s.in.Cue.Parts.Shows(partLosses) || s.divergenceAhead() {
 		return nil
 	}
 	m := mark{id: "doomed", shape: bracketed, tone: view.ToneGone,

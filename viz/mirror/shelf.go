@@ -103,6 +103,9 @@ func (s *scene) onlyMarks(l *lane) []mark {
 	if !s.framesLosses() || s.savedIn(l) != nil {
 		return nil
 	}
+	if l.replica && s.link != nil && l.at == s.link.From && !s.in.Cue.Subject.HasAll() {
+		return nil // among a source's replicas, it would compete with the mark on the copy
+	}
 	m, records := mark{id: partLosses, shape: framed, tone: view.ToneWait}, int64(0)
 	runs := l.earlier
 	if s.hasLanded() || slices.ContainsFunc(s.logs, s.isStruckOut) {

@@ -74,7 +74,7 @@ func (s *scene) metadataRows(w *cluster.World) (rows [][]string) {
 	stops := s.in.Stops() // a config has its row before it is set
 	if end := cluster.TopicIn(stops[len(stops)-1].After, s.link.From, s.topic); end != nil {
 		for _, setting := range end.Settings[max(len(end.Settings)-2, 0):] {
-			add(setting.Key, func(in int) string { return s.override(w, in, setting.Key) })
+			add(setting.Key, func(in int) string { return s.config(w, in, setting.Key) })
 		}
 	}
 	add(say("mirror.row-denied"), func(in int) string {
@@ -89,14 +89,19 @@ func (s *scene) metadataRows(w *cluster.World) (rows [][]string) {
 	return rows
 }
 
-// override is the topic's own value of a config in a cluster, empty if it has none.
-func (s *scene) override(w *cluster.World, in int, key string) string {
-	if t := cluster.TopicIn(w, in, s.topic); t != nil {
-		for _, setting := range slices.Backward(t.Settings) {
-			if setting.Key == key {
-				return setting.Value
-			}
+// config is the topic's own value of a config in a cluster, or else the default that applies.
+func (s *scene) config(w *cluster.World, in int, key string) string {
+	t := cluster.TopicIn(w, in, s.topic)
+	if t == nil {
+		return ""
+	}
+	for _, setting := range slices.Backward(t.Settings) {
+		if setting.Key == key {
+			return setting.Value
 		}
+	}
+	if value, known := t.Config.Get(key); known {
+		return s.in.Say("mirror.by-default", "value", value)
 	}
 	return ""
 }
