@@ -61,8 +61,8 @@ func TestALostResponseDiesWithinHalfASecond(t *testing.T) {
 func TestAFigureSaysWhatItRestsOn(t *testing.T) {
 	for _, c := range []struct{ link, words, unless string }{
 		{"failover&scene=blackout", "prototype refuses", "hide=notes"},
-		{"first-mirror&scene=inside", "proposal KIP-1279", "hide=notes"},
-		{"pause-resume&scene=round-trip", "long pause misses", "hide=notes"},
+		{"first-mirror&scene=in-the-broker", "proposal KIP-1279", "hide=notes"},
+		{"pause-resume&scene=maintenance", "long pause misses", "hide=notes"},
 		{"mcco-mtro&scene=long-wait", "Redpanda", "hide=notes"},
 		{"new-leader&set.rule=unknown-blocks", "missing reports are ignored", "hide=notes"},
 		{"stuck-lso&scene=frozen&variant=coordinated", "Redpanda", "variant=kafka"},

@@ -156,3 +156,29 @@ func TestThreeNamedValuesAreButtonsWithTheirLabelsOnAPhone(t *testing.T) {
 	assert.Contains(t, writtenIn(figureFrame(s, phoneFigure)), "follows A")
 	assert.Equal(t, "buttons", s.Status().Figure.Control.Handle.Form)
 }
+
+func TestASceneOfTwoSitesMarksItsPointAndNothingElse(t *testing.T) {
+	for _, c := range []struct{ figure, stop, shown, hidden string }{
+		{"failover&scene=blackout", "reopened", "2 only in A", "only in B"},
+		{"failover&scene=blackout", "reopened", "2 read twice", "only in B"},
+		{"unclean-source&scene=divergence", "elected", "A has carol here", "B has bob here"},
+		{"unclean-source&scene=divergence", "elected", "A has carol here", "deletes these"},
+		{"unclean-source&scene=divergence", "verdict", "deleted for good", "only in A"},
+		{"first-mirror&scene=settings", "refreshed", "1 (default)", "604800000"},
+		{"first-mirror&scene=in-the-broker", "opened", "New order", "standby"},
+		{"first-mirror&scene=in-the-broker", "unfetched", "thread is off", "thread copies"},
+	} {
+		s := bareScene(t, "lesson="+c.figure)
+		do(t, s, "seek stop="+c.stop)
+		for _, width := range []float32{phoneFigure, wideFigure} {
+			assert.Contains(t, figureText(s, width), c.shown, c.figure)
+			assert.NotContains(t, figureText(s, width), c.hidden, c.figure)
+		}
+	}
+}
+
+func TestALinkIsThrottledBeforeTheNextOrderArrives(t *testing.T) {
+	s := open(t, Options{Start: "pause-resume", Chrome: Canvas, Lang: "en", Motion: "full"})
+	do(t, s, "variant stop", "seek stop=slowed")
+	assert.Less(t, firstSeen(t, s, "slowed", "throttled"), firstSeen(t, s, "slowed", "#22"))
+}

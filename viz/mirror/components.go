@@ -184,16 +184,15 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 			s.component(names, row, tint, "MirrorFetcherThread", job)
 			if _, drawn := sources[t.source]; !drawn || len(t.topics) > 0 {
 				sources[t.source] = draw.B(peers.X, row.Y, peers.W, card)
-				s.card(clusterObject(t.source.Cluster()), sources[t.source], s.T.Plain,
-					s.in.Say("stage.broker", "n", int(t.source.Local())),
-					s.in.Say("mirror.of-cluster", "n", cluster.Letter(t.source.Cluster())))
+				s.threadSource(&t, sources[t.source])
 			}
 			if t.runs {
 				s.elbow(sources[t.source], row, (peers.Right()+free.X-framePadding)/2)
 			}
 			row.Y += card + framePadding
 			for _, topic := range t.topics {
-				s.drawThreadRecords(topic, draw.B(peers.X, row.Y, peers.W, card), row)
+				originals := draw.B(peers.X, row.Y, peers.W, card).Pad(logMargin, 0)
+				s.drawThreadRecords(topic, originals, row)
 				row.Y += card + framePadding
 			}
 		}
@@ -207,6 +206,20 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 	if p.control {
 		s.control(draw.B(free.X, free.Y+controlGap-framePadding, free.W, card), peers)
 	}
+}
+
+// threadSource draws the broker that a thread fetches from or, around its records, the cluster.
+func (s *scene) threadSource(t *thread, b draw.Box) {
+	site := t.source.Cluster()
+	if len(t.topics) == 0 {
+		s.card(clusterObject(site), b, s.T.Plain,
+			s.in.Say("stage.broker", "n", int(t.source.Local())),
+			s.in.Say("mirror.of-cluster", "n", cluster.Letter(site)))
+		return
+	}
+	whole := b
+	whole.H = float32(1+len(t.topics)) * (b.H + framePadding)
+	s.server(site, whole, b, s.in.Say("mirror.cluster", "n", cluster.Letter(site)), func() {})
 }
 
 // component draws the card of a class. Where records show it at work, its job is the title.

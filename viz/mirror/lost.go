@@ -56,9 +56,9 @@ func (s *scene) siteOfLoss(lost *world.DamagedRun, offset int64) int {
 }
 
 // doomedMarks brackets the lost records that an offline follower still has on its disk. It
-// waits until the mirror has found the conflict, whose own mark comes first.
+// gives way to the mark of a conflict that the mirror has yet to settle.
 func (s *scene) doomedMarks(l *lane) []mark {
-	if l.up || !s.lanes[l.at].up || !s.in.Cue.Parts.Shows(partLosses) || s.divergenceAhead() {
+	if l.up || !s.lanes[l.at].up || !s.in.Cue.Parts.Shows(partLosses) {
 		return nil
 	}
 	m := mark{id: "doomed", shape: bracketed, tone: view.ToneGone,
@@ -70,8 +70,14 @@ func (s *scene) doomedMarks(l *lane) []mark {
 			}
 		}
 	}
-	if m.To == 0 {
+	if m.To == 0 || s.conflictAt(&s.lanes[l.at], m.From) != "" && !s.hasTruncatedCopy() {
 		return nil
 	}
 	return []mark{m}
+}
+
+// hasTruncatedCopy reports whether the mirror has removed the end of its log.
+func (s *scene) hasTruncatedCopy() bool {
+	l := &s.lanes[s.link.To]
+	return l.cutTo < l.cutFrom
 }

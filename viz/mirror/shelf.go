@@ -141,6 +141,9 @@ func (s *scene) onlyMarks(l *lane) []mark {
 	case !l.up || !isCopied && !slices.ContainsFunc(s.clients, writes):
 		m.tone = view.ToneGone
 	case !isCopied && s.needsTiles(): // the site's own new records
+		if !s.isLive() && s.readMarks(l) != nil { // the harm has the row to itself
+			return nil
+		}
 		m.tone = view.ToneState
 	}
 	return []mark{m}
