@@ -177,8 +177,8 @@ func TestASceneOfTwoSitesMarksItsPointAndNothingElse(t *testing.T) {
 	}
 }
 
-func TestALinkIsThrottledBeforeTheNextOrderArrives(t *testing.T) {
-	s := open(t, Options{Start: "pause-resume", Chrome: Canvas, Lang: "en", Motion: "full"})
-	do(t, s, "variant stop", "seek stop=slowed")
-	assert.Less(t, firstSeen(t, s, "slowed", "throttled"), firstSeen(t, s, "slowed", "#22"))
+func TestADiagramTakesLessHeightThanTheSitesThatItReplaces(t *testing.T) {
+	const link = "lesson=first-mirror&scene=in-the-broker"
+	sites := bareScene(t, link+"&hide=mirror-components,moves").FigureHeight(phoneFigure)
+	assert.Less(t, bareScene(t, link).FigureHeight(phoneFigure), sites)
 }

@@ -30,12 +30,12 @@ const (
 )
 
 // diagram draws the diagram that the stop asks for, if any, in place of the logs.
-func (s *scene) diagram(area draw.Box) (drawn bool) {
+func (s *scene) diagram(area draw.Box) (drawn, wanted bool) {
 	var paint func(draw.Box)
 	var height float32
 	switch cue := &s.in.Cue; {
 	case s.link == nil || s.link.Copy == nil:
-		return false
+		return false, false
 	case cue.Parts.Wants("mirror-components") && s.relays != nil:
 		paint, height = s.processes, routesHeight(area)
 	case cue.Parts.Wants("mirror-components"):
@@ -45,14 +45,14 @@ func (s *scene) diagram(area draw.Box) (drawn bool) {
 	case cue.Parts.Wants("mirror-batches") && s.relays != nil:
 		paint, height = s.batches, routesHeight(area)
 	default:
-		return false
+		return false, false
 	}
 	if s.in.Need(area.H, height); area.H < diagramLeast {
-		return false
+		return false, true
 	}
 	area.H = min(area.H, height)
 	paint(area.Pad(max(area.W-diagramWidest, 0)/2, 2))
-	return true
+	return true, true
 }
 
 // card draws a box with a bold title and as many of the following lines as fit.

@@ -178,12 +178,15 @@ func (s *scene) isLive() bool { return s.in.Mirrors == nil }
 
 // draw draws the stop's diagram, or else the sites.
 func (s *scene) draw(area draw.Box) {
-	if s.diagram(area) {
+	drawn, wanted := s.diagram(area)
+	if drawn {
 		return
 	}
 	y := s.layoutIn(area)
 	s.room, s.ax = y, y.ax
-	s.in.Report(y.shortage)
+	if !wanted { // a figure grows to the height of its diagram, and not of this substitute
+		s.in.Report(y.shortage)
+	}
 	y.notice.Around(s.in, y.body, s.weakened()).Draw(s.Kit, nil)
 	for site := range s.lanes {
 		s.drawSite(site)
