@@ -131,10 +131,10 @@ func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
 	}
 }
 
-func TestALinkIsThrottledBeforeTheNextOrderArrives(t *testing.T) {
+func TestALinkIsThrottledFromTheFirstFrame(t *testing.T) {
 	s := open(t, Options{Start: "pause-resume", Chrome: Canvas, Lang: "en", Motion: "full"})
 	do(t, s, "variant stop", "seek stop=slowed")
-	assert.Less(t, firstSeen(t, s, "slowed", "throttled"), firstSeen(t, s, "slowed", "#22"))
+	assert.Equal(t, 1, firstSeen(t, s, "slowed", "throttled"))
 }
 
 // firstSeen is the first frame of the transition to a stop with a text that starts with some words.
