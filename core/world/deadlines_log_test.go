@@ -30,3 +30,17 @@ func TestALogAnnouncesItsEarliestDeadlineOfAKind(t *testing.T) {
 		assert.Equal(t, []int64{wantOffset}, offsets, writers)
 	}
 }
+
+func TestAProducerWhoseLastBatchIsAMarkerExpiresToo(t *testing.T) {
+	p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+	for _, text := range []string{"cluster brokers=3", "topic t replicas=1",
+		"producer p transactional.id=p", "txn p init", "txn p begin", "produce p t", "txn p abort",
+		"wait 1s"} {
+		require.NoError(t, p.Do(text, trace.StepsMax))
+	}
+	var kinds []world.DeadlineKind
+	for _, d := range p.World().Deadlines() {
+		kinds = append(kinds, d.Kind)
+	}
+	assert.Contains(t, kinds, world.ProducerIDExpiry)
+}

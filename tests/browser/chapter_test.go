@@ -39,6 +39,8 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.await("the stop before the question", `heard.findLast((m) =>
 		m.lesson === f.getAttribute("lesson"))?.stop === f.getAttribute("hold")`)
 	p.click(`#f + * [data-right="false"] summary`)
+	p.awaitStop("f", "stuck")
+	p.pressPart(moveButton("elect"))
 	p.await("the verdict", `document.querySelector("#f + * [open]")`)
 	assertValue(p, true, `f.getAttribute("stops").endsWith(" " + lastMoment("f").stop)`)
 	assert.Contains(t, p.text("#f + * [open]"), "Not quite.")
@@ -50,7 +52,7 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.do(`f.scrollIntoView()`)
 	p.await("the progress", `localStorage.getItem("highwater.scenes")
 		?.includes(f.getAttribute("lesson") + "/" + f.getAttribute("scene"))`)
-	assert.Regexp(t, `^Scene \d of 8$`, p.text("#contents summary"))
+	assert.Regexp(t, `^Scene \d of 10$`, p.text("#contents summary"))
 	p.do("localStorage.clear()")
 }
 

@@ -22,6 +22,7 @@ func replicaGroups(s *Session) map[string]draw.Group {
 
 func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 	s := builtinLesson(t, "mcco-mtro")
+	do(t, s, "seek stop=start") // as released
 	assert.Empty(t, replicaGroups(s)["b1/cleaner"].Say, "it has not tried yet")
 	do(t, s, "seek stop=held")
 	assert.Equal(t, "the MTRO stops the cleaner", replicaGroups(s)["b1/cleaner"].Say)
@@ -48,6 +49,14 @@ func TestALateAnnouncementWaitsAndIsThenIgnored(t *testing.T) {
 	assert.NotContains(t, textsOf("resent"), "MTRO not received")
 	assert.Contains(t, textsOf("advanced"), "stuck: MTRO 2 from broker 1")
 	assert.Contains(t, textsOf("ignored"), "ignored: MTRO 2 from broker 1")
+}
+
+func TestALateAnnouncementIsDrawnWithoutTheReports(t *testing.T) {
+	s := bareScene(t, "lesson=new-leader&scene=stale-message&at=untold")
+	written := writtenIn(figureFrame(s, wideFigure))
+	assert.Contains(t, written, "stuck: MTRO 2 from broker 1")
+	assert.NotContains(t, written, "reported")
+	assert.NotContains(t, written, "not expired", "a tombstone keeps its name in a close-up")
 }
 
 func TestAnAbortedTransactionsBarSparesAnOrdinaryRecord(t *testing.T) {

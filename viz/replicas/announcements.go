@@ -11,11 +11,13 @@ import (
 	"highwater/viz/internal/logview"
 )
 
+// hasMessages reports whether the picture shows how the replicas learn the limit.
+func (s *scene) hasMessages() bool { return s.hasReports() || s.hasLateAnnouncement() }
+
 // isUntold reports whether the picture of a round has a running replica without the leader's limit.
 func (s *scene) isUntold(l *lane, r round) bool {
-	return s.lead() != nil && l.agreed != nil && l.state != down &&
-		max(r.limit(l.settled()), 0) < r.limit(s.lead().settled()) &&
-		(s.hasReports() || s.hasLateAnnouncement())
+	return s.hasMessages() && s.lead() != nil && l.agreed != nil && l.state != down &&
+		max(r.limit(l.settled()), 0) < r.limit(s.lead().settled())
 }
 
 // drawUntold says why the limit's pole is dashed, on the side of it where a row has more room.

@@ -135,8 +135,7 @@ func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity flo
 	fill(u.values, logview.Bar{ID: "values", Tint: theme.Pair{Fill: k.T.Plain.Fill, Edge: k.T.Ink},
 		Labels: []string{in.Say("replicas.disk-values")}})
 	last := logview.Bar{ID: "tombstones", Names: subject.NameTombstone, Tint: k.T.Wait,
-		Labels: []string{in.Say("replicas.disk-recent"), in.Say("replicas.disk-recent-short"),
-			in.Say("replicas.disk-recent-least")}}
+		Labels: []string{in.Say("replicas.disk-recent"), in.Say("replicas.disk-recent-short")}}
 	labelled := fill(u.tombstones, last)
 	if u.overdue > 0 {
 		last.ID, last.Solid = "overdue", true

@@ -208,7 +208,7 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 		if i < len(s.seats)-1 {
 			bottom += s.Gap
 		}
-		if s.hasReports() && l.state != down && int64(max(r.limit(l.settled()), 0)) < limit {
+		if s.hasMessages() && l.state != down && int64(max(r.limit(l.settled()), 0)) < limit {
 			pen = pen.Dashed(4, 5)
 		}
 		s.At(draw.Links, func() {

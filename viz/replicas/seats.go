@@ -86,7 +86,7 @@ func alike(stops []*scene, a, b api.NodeID) bool {
 
 // reportsDiffer reports whether the picture has different reports or limits of two replicas.
 func (s *scene) reportsDiffer(a, b api.NodeID) bool {
-	if s.lead() == nil || !s.hasReports() && !s.hasLateAnnouncement() {
+	if !s.hasMessages() || s.lead() == nil {
 		return false
 	}
 	first, _ := s.reportOf(s.lead(), a)

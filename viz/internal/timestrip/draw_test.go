@@ -9,6 +9,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/internal/base/subject"
+	"highwater/internal/ui/vector"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -59,6 +60,20 @@ func TestAControlOffersItsOtherValues(t *testing.T) {
 		assert.Equal(t, c.offers, offers, c.name)
 		assert.Equal(t, c.says, frame.Groups[1].Say, c.name)
 		assert.Equal(t, c.filled, filled, c.name)
+	}
+}
+
+func TestALimitIsAFindingWhileTheOutageEndsBeforeIt(t *testing.T) {
+	for away, hidden := range map[api.Span]bool{12 * hour: true, 2 * day: false} {
+		race := outages(t, away, horizon(hour, day))
+		race.Slider.HasFindings = true
+		var findings []bool
+		for _, shape := range vector.AppendFrame(nil, frameOf(Of(race), 720)) {
+			if strings.Contains(shape.Text, "delete.retention.ms") {
+				findings = append(findings, shape.Finding != "")
+			}
+		}
+		assert.Equal(t, []bool{hidden}, findings, away)
 	}
 }
 
