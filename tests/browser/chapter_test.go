@@ -39,7 +39,7 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.await("the stop before the question", `heard.findLast((m) =>
 		m.lesson === f.getAttribute("lesson"))?.stop === f.getAttribute("hold")`)
 	p.click(`#f + * [data-right="false"] summary`)
-	p.awaitStop("f", "stuck")
+	p.awaitDecision("elect")
 	p.pressPart(moveButton("elect"))
 	p.await("the verdict", `document.querySelector("#f + * [open]")`)
 	assertValue(p, true, `f.getAttribute("stops").endsWith(" " + lastMoment("f").stop)`)

@@ -288,7 +288,8 @@ func (r *Race) racingLane(a axis) Lane {
 		if lane.Late = r.Texts.Say(r.Lang, "strip.too-late"); bar.Look == Missing {
 			lane.Late = r.Texts.Say(r.Lang, "strip.too-early")
 		}
-	} else if r.isOutage() && len(r.Intervals) > 1 && r.Harmless && !missed && !r.Undecided {
+	} else if r.isOutage() && len(r.Intervals) > 1 && r.Harmless && !missed && !r.Undecided &&
+		v.To.Known(r.Step) {
 		lane.InTime = r.Texts.Say(r.Lang, "strip.in-time")
 	}
 	return lane
