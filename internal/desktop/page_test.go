@@ -225,7 +225,7 @@ func TestANarrowWindowHasTheContentsBehindAButton(t *testing.T) {
 
 func TestTermsAndProceduresOpenInTheWindowAndOtherSitesDoNot(t *testing.T) {
 	u := openChapter(t, "en/articles/compaction-bug/#production-checklist")
-	u.click("rebuild one")
+	u.click("rebuild its replicas")
 	assert.Contains(t, u.text(), "Tried on 4.2.0")
 	u.press("Escape")
 	assert.Equal(t, pageScreen, u.screen)

@@ -54,7 +54,8 @@ func (s *scene) lateAnnouncement(w *cluster.World, l *lane) (from api.NodeID,
 }
 
 func (s *scene) hasLateAnnouncement() bool {
-	return s.lead() != nil && len(s.rounds()) > 0 && slices.ContainsFunc(s.lanes, func(l lane) bool {
+	hasLimit := s.lead() != nil && len(s.rounds()) > 0
+	return hasLimit && slices.ContainsFunc(s.lanes, func(l lane) bool {
 		from, _ := s.lateAnnouncement(s.in.After, &l)
 		return from != 0
 	})
