@@ -47,7 +47,8 @@ func (a *App) drawDialog() {
 	}
 	b.X = (window.W - b.W) / 2
 	if isMenu {
-		b = draw.B(0, d.anchor.Y, min(360, b.W), window.H-d.anchor.Y-8)
+		top := min(d.anchor.Y, window.H-leastMenuHeight) // the window may have shrunk since
+		b = draw.B(0, top, min(360, b.W), window.H-top-8)
 		b.X = min(d.anchor.X, window.W-b.W-8)
 		_, outside = window.CutTop(toolbarHeight, 0)
 	} else {
@@ -158,3 +159,6 @@ func (a *App) drawNotice() {
 	a.clickable(b.Pad(-14, -10), "notice", a.notice.text, func() { a.notify("") })
 	(&column{App: a, x: b.X, y: b.Y, width: width, view: window}).verbatim(a.notice.text, w)
 }
+
+// leastMenuHeight is the room that a menu keeps above the bottom of the window.
+const leastMenuHeight = 150

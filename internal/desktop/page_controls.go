@@ -131,8 +131,8 @@ func (v figureView) drawTakeBack(b draw.Box, label string, usable bool) {
 }
 
 func (v figureView) drawMenuButton(b draw.Box) {
-	const dot, pitch, menuHeight = 2, 7, 150
-	anchor := draw.P(b.X, min(b.Bottom(), v.layout.window.H-menuHeight))
+	const dot, pitch = 2, 7
+	anchor := draw.P(b.X, b.Bottom())
 	label := v.say("embed.more")
 	v.offerButton(pageStop{id: v.id("menu"), label: label, box: b,
 		press: func() { v.showMenu(label, anchor, v.menuItems()) }})

@@ -1,10 +1,13 @@
 package desktop
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"highwater/internal/publish/article"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )
@@ -74,4 +77,36 @@ func TestTabReachesAMoveThatIsNotDrawnYet(t *testing.T) {
 	u.do("motion none")
 	u.rereadPage()
 	u.tabToPage(move)
+}
+
+func TestStepByStepNamesItsAsideAndLeadsBackToTheSameFigure(t *testing.T) {
+	u := openChapter(t, "en/articles/producer/#delivery-timeout")
+	assert.NotContains(t, u.text(), "Step by step")
+	index := slices.IndexFunc(u.book.page.doc.Figures,
+		func(f *article.Figure) bool { return f.Aside == "delivery-timeout" })
+	u.player(index).Scrub(1)
+	u.dirty = true
+	u.scrollTo("Step by step")
+	before := u.text()
+	u.click("Step by step")
+	assert.Regexp(t, `\?$`, u.session.Status().Title)
+	assert.Contains(t, u.text(), fmt.Sprintf("%d of %[1]d", len(u.player(index).Report.Stops)))
+	u.do("begin")
+	assert.Equal(t, u.player(index).Report.Title, u.session.Status().Title)
+	u.click("← Back to the text")
+	assert.Equal(t, before, u.text())
+}
+
+func TestInALowWindowAQuestionComesFirstAndLabelsKeepTheirSize(t *testing.T) {
+	const leastLabel = 12
+	u := openBlock(t, "lesson: blocked-consumer\nscene: on-call\nask: guess")
+	u.size = draw.P(1366, 650)
+	answer := u.find(u.player(0).Quiz.Answers[0].Text)
+	picture, frame := u.book.page.figures[0].box, u.player(0).Frame
+	assert.Less(t, answer.Bottom(), picture.Y)
+	for _, op := range frame.Ops {
+		if op.Text != "" {
+			assert.GreaterOrEqual(t, op.Px*picture.W/frame.W, float32(leastLabel), op.Text)
+		}
+	}
 }

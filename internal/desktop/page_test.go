@@ -128,6 +128,7 @@ func TestAnObjectCanBeDraggedToItsTarget(t *testing.T) {
 	u.book.page.goToAnchor(u.book.page.outline.Sections[1].ID)
 	u.look()
 	reading := u.player(1)
+	reading.Scrub(1)
 	reading.TakeBack()
 	u.dirty = true
 	start, grip := reading.Position(), u.find("@figure/1/grip/1").Mid()

@@ -5,6 +5,8 @@ package browser
 import (
 	"fmt"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 func TestAnAsideLoadsWhenItIsOpenedAndItsDetourLeadsBack(t *testing.T) {
@@ -22,17 +24,47 @@ func TestAnAsideLoadsWhenItIsOpenedAndItsDetourLeadsBack(t *testing.T) {
 
 	id := eval[string](p, aside+`.querySelector("summary > *").id`)
 	p.do(figure + `.setAttribute("id", "f")`)
-	p.pressPart(".more")
+	assertValue(p, false, `part("f", ".menu a").checkVisibility()`)
+	p.do(`part("f", ".row .slider").focus()`)
+	p.press(kb.End)
+	p.awaitEnd()
+	heading, line := p.text("#"+id), eval[string](p, lineText)
+	stops := eval[int](p, "f.view.stops.length")
 	p.pressPart(".menu a")
 	p.await("the lesson", "window.highwater?.last && "+loaded)
+	p.assertText(heading, "#title")
+	p.assertText(fmt.Sprintf("%d / %[1]d", stops), "#place [aria-hidden]")
 	p.say("end")
 	p.atRest()
 	p.assertOnScreen("#part")
 	p.click("#part")
 	p.await("the aside", fmt.Sprintf(`location.hash === "#%s" && %s?.ready`, id, figure))
+	assertValue(p, line, figure+`.shadowRoot.querySelector(".line").textContent`)
 
 	p.visit(siteURL + "ru/contents/")
 	p.click(fmt.Sprintf(`[href$="/producer/#%s"]`, id))
 	p.await("the aside", aside+"?.open")
+	p.do("localStorage.clear()")
+}
+
+func TestOnALowLaptopAChapterIsLegibleAndKeepsAChoiceOverADetour(t *testing.T) {
+	const figure = `document.querySelector("[scene=dilemma]")`
+	p := openFigureWith(t, setup{w: 1366, h: 650, before: savingData, media: reducedMotion()},
+		"replication", "[scene=dilemma]")
+	assertValue(p, true, `[...f.shadowRoot.querySelectorAll(".live text")].every((label) =>
+		parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a >= 12)`)
+	p.pressPart(moveButton("wait"))
+	p.await("its result", figureRests+" && "+lineText+` && lastMoment("f").stop === "decided"`)
+	line := eval[string](p, lineText)
+	p.pressPart(".more")
+	p.pressPart(".menu a")
+	p.await("the way back", `document.querySelector('#part[href*="articles"]')`)
+	p.click("#part")
+	p.await("the figure", figure+"?.ready")
+	assertValue(p, line, figure+`.shadowRoot.querySelector(".line").textContent`)
+
+	p.do(`document.querySelector("footer").scrollIntoView({ behavior: "instant" })`)
+	assertValue(p, true, `document.querySelector("#contents").getBoundingClientRect().bottom <=
+		document.querySelector("footer").getBoundingClientRect().top`)
 	p.do("localStorage.clear()")
 }

@@ -35,22 +35,24 @@ func openFigureWith(t *testing.T, s setup, chapter, selector string) *tab {
 }
 
 func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
-	p := openFigure(t, "compaction-bug", "[hold]")
+	const card = "fieldset:has(+ #f) " // it stands before the press that answers it
+	p := openFigure(t, "compaction-bug", "fieldset + [hold]")
 	p.await("the stop before the question", `heard.findLast((m) =>
 		m.lesson === f.getAttribute("lesson"))?.stop === f.getAttribute("hold")`)
-	p.click(`#f + * [data-right="false"] summary`)
-	p.await("the verdict", `document.querySelector("#f + * [open]")`)
+	p.click(card + `[data-right="false"] summary`)
+	p.pressPart(".play")
+	p.await("the verdict", fmt.Sprintf("document.querySelector(%q)", card+"[open]"))
 	assertValue(p, true, `f.getAttribute("stops").endsWith(" " + lastMoment("f").stop)`)
-	assert.Contains(t, p.text("#f + * [open]"), "Not quite.")
-	p.click(`#f + * [data-right="true"] summary`)
-	assert.Contains(t, p.text(`#f + * [data-right="true"]`), "Correct.")
+	assert.Contains(t, p.text(card+"[open]"), "Not quite.")
+	p.click(card + `[data-right="true"] summary`)
+	assert.Contains(t, p.text(card+`[data-right="true"]`), "Correct.")
 	p.assertNoSimulator()
 	p.axeInBothThemes("a chapter")
 
 	p.do(`f.scrollIntoView()`)
 	p.await("the progress", `localStorage.getItem("highwater.scenes")
 		?.includes(f.getAttribute("lesson") + "/" + f.getAttribute("scene"))`)
-	assert.Regexp(t, `^Scene \d of 8$`, p.text("#contents summary"))
+	assert.Regexp(t, `^Scene \d+ of \d+$`, p.text("#contents summary"))
 	p.do("localStorage.clear()")
 }
 

@@ -39,6 +39,12 @@ func TestDamagedProgressIsIgnored(t *testing.T) {
 	p.assertText("Continue: Storage", "#learn")
 }
 
+func TestARetoldSceneKeepsItsMark(t *testing.T) {
+	p := newLearner(t, setup{}, "en",
+		map[string]string{"highwater.scenes": "policies/three-policies"})
+	p.assertText("1 of 7 scenes read", "#route-storage [data-count]")
+}
+
 func TestTheFirstScreenHasTheHookWithOneHandle(t *testing.T) {
 	for _, size := range []setup{{w: 1440, h: 900}, {w: 1366, h: 650}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}, {w: 320, h: 568, touch: true}} {

@@ -18,7 +18,9 @@ const (
 	otherCard   = ".buttons [aria-pressed=false]"
 	figurePlays = `part("f", ".play[data-state=playing]")`
 	lineText    = `part("f", ".line").textContent`
-	atLastStop  = `((s) => s.getAttribute("aria-valuenow") === s.getAttribute("aria-valuemax"))(
+	// lineTellsAction compares it with the caption, which between stops is the lesson's watch text.
+	lineTellsAction = lineText + ` === lastMoment("f").caption.replace(/[\x60*]/g, "")`
+	atLastStop      = `((s) => s.getAttribute("aria-valuenow") === s.getAttribute("aria-valuemax"))(
 		part("f", ".row .slider"))`
 	// findingsShown counts the places of the control's axis whose results can be seen.
 	findingsShown = `new Set([...f.shadowRoot.querySelectorAll(".live [style*=opacity]")]
@@ -50,7 +52,7 @@ func TestACardResumesWhereTheRunsPartAndBothResultsStay(t *testing.T) {
 		p.awaitDecision("second")
 		assertValue(p, 0, findingsShown)
 		p.pressPart(moveButton("second"))
-		p.await("no line on the way", figurePlays+" && !"+lineText)
+		p.await("the action on the way", figurePlays+" && "+lineTellsAction)
 		p.awaitEnd()
 		assertValue(p, 1, findingsShown)
 
@@ -70,6 +72,7 @@ func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
 		assertValue(p, 0, findingsShown)
 		x, y := rail.mid()
 		p.drag([][2]float64{{x, y}, {rail.X, y}}, func(int) { p.awaitEnd() })
+		p.await("the action on the way", figurePlays+" && "+lineTellsAction)
 		p.await("a stop on the way", figurePlays+" && "+lineText+" && "+
 			announcedText+" === "+lineText)
 		p.await("the threshold", findingsShown+" > 0")

@@ -313,7 +313,7 @@ export class Rules {
   /**
    * Shows what the question is about, and leaves every move to the reader. It is about the figure's own
    * value, so one that the reader has set with the control is dropped.
-   * @param {boolean} again even if the figure has ended
+   * @param {boolean} again even if the figure has ended, or waits for a move at its question
    */
   playOn(again) {
     const { question } = this.#traits;
@@ -324,8 +324,10 @@ export class Rules {
         this.#showAt(this.#usualChoice, { stop: question, play });
         return;
       }
-      if (rewinds) this.#seek(Math.max(this.#indexOf(question), 0));
-      if (!this.hasEnded) this.#play(play);
+      const at = this.#indexOf(question);
+      const leaves = again && this.status?.stops[at]?.waits && (rewinds || this.position === at);
+      if (rewinds || leaves) this.#seek(Math.max(at, 0));
+      if (!this.hasEnded) this.#play({ ...play, leaves });
     });
   }
 

@@ -59,7 +59,7 @@ func (p *Player) Answer(answer int) {
 
 // PlayOn shows what the question is about, and leaves every move to the reader. It is about the
 // figure's own value, so one that the reader has set with the control goes. A figure that has ended
-// stays there, unless it is to play again.
+// stays there, unless it is to play again: "Show me" does that, and makes the question's move too.
 func (p *Player) PlayOn(again bool) {
 	p.act()
 	p.Quiz.begun = true
@@ -70,11 +70,18 @@ func (p *Player) PlayOn(again bool) {
 	switch {
 	case h != nil && p.hasOtherValue():
 		p.playWith(p.usualChoice, p.Hold, play)
+	case again && p.isMoveAtQuestion() && (p.hasEnded() || p.Report.Stop == p.Hold && p.waits()):
+		p.run("seek stop="+p.Hold, "play", play)
 	case !p.hasEnded():
 		p.run(play)
 	case again:
 		p.run("seek stop="+p.Hold, play)
 	}
+}
+
+func (p *Player) isMoveAtQuestion() bool {
+	at := p.stopIndex(p.Hold)
+	return at >= 0 && p.Report.Stops[at].Waits
 }
 
 // hasEnded reports whether the figure rests at its last stop.
