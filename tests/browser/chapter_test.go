@@ -40,7 +40,11 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.await("the stop before the question", `heard.findLast((m) =>
 		m.lesson === f.getAttribute("lesson"))?.stop === f.getAttribute("hold")`)
 	p.click(card + `[data-right="false"] summary`)
-	p.pressPart(".play")
+	for _, move := range []string{"return", "elect"} {
+		p.awaitDecision(move)
+		p.do(`f.scrollIntoView({ block: "center", behavior: "instant" })`)
+		p.pressPart(moveButton(move))
+	}
 	p.await("the verdict", fmt.Sprintf("document.querySelector(%q)", card+"[open]"))
 	assertValue(p, true, `f.getAttribute("stops").endsWith(" " + lastMoment("f").stop)`)
 	assert.Contains(t, p.text(card+"[open]"), "Not quite.")
@@ -52,7 +56,7 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.do(`f.scrollIntoView()`)
 	p.await("the progress", `localStorage.getItem("highwater.scenes")
 		?.includes(f.getAttribute("lesson") + "/" + f.getAttribute("scene"))`)
-	assert.Regexp(t, `^Scene \d+ of \d+$`, p.text("#contents summary"))
+	assert.Regexp(t, `^Scene \d of 10$`, p.text("#contents summary"))
 	p.do("localStorage.clear()")
 }
 
