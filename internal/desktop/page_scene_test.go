@@ -110,3 +110,12 @@ func TestInALowWindowAQuestionComesFirstAndLabelsKeepTheirSize(t *testing.T) {
 		}
 	}
 }
+
+func TestAPredictionIsJudgedBeforeAMoveChangesItsAnswer(t *testing.T) {
+	u := openBlock(t, "lesson: blocked-consumer\nscene: on-call\nask: guess")
+	u.click(u.player(0).Quiz.Answers[0].Text)
+	assert.False(t, u.player(0).Quiz.Shown[0])
+	u.makeFirstMove()
+	assert.True(t, u.player(0).Quiz.Shown[0])
+	assert.NotEmpty(t, u.player(0).Report.Offer.Moves)
+}

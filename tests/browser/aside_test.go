@@ -64,7 +64,7 @@ func TestOnALowLaptopAChapterIsLegibleAndKeepsAChoiceOverADetour(t *testing.T) {
 	assertValue(p, line, figure+`.shadowRoot.querySelector(".line").textContent`)
 
 	p.do(`document.querySelector("footer").scrollIntoView({ behavior: "instant" })`)
-	assertValue(p, true, `document.querySelector("#contents").getBoundingClientRect().bottom <=
-		document.querySelector("footer").getBoundingClientRect().top`)
+	assertValue(p, true, `document.querySelector("#contents details").getBoundingClientRect()
+		.bottom <= document.querySelector("footer").getBoundingClientRect().top`)
 	p.do("localStorage.clear()")
 }

@@ -40,13 +40,10 @@ func TestAFigureWaitsForThePredictionAndThenShowsWhoWasRight(t *testing.T) {
 	p.await("the stop before the question", `heard.findLast((m) =>
 		m.lesson === f.getAttribute("lesson"))?.stop === f.getAttribute("hold")`)
 	p.click(card + `[data-right="false"] summary`)
-	for _, move := range []string{"return", "elect"} {
-		p.awaitDecision(move)
-		p.do(`f.scrollIntoView({ block: "center", behavior: "instant" })`)
-		p.pressPart(moveButton(move))
-	}
+	p.do(`f.scrollIntoView({ block: "center", behavior: "instant" })`)
+	p.pressPart(moveButton("return"))
 	p.await("the verdict", fmt.Sprintf("document.querySelector(%q)", card+"[open]"))
-	assertValue(p, true, `f.getAttribute("stops").endsWith(" " + lastMoment("f").stop)`)
+	p.awaitDecision("elect") // which would change the answer
 	assert.Contains(t, p.text(card+"[open]"), "Not quite.")
 	p.click(card + `[data-right="true"] summary`)
 	assert.Contains(t, p.text(card+`[data-right="true"]`), "Correct.")

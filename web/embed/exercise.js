@@ -1,5 +1,5 @@
 // The question or the task of a figure; internal/publish/article writes their markup.
-import { create, setAttributes, word } from "./basics.js";
+import { create, setAttributes, tagName, word } from "./basics.js";
 import { pieces } from "../js/markup.js";
 import { refresh } from "./schedule.js";
 
@@ -76,6 +76,8 @@ export class Prediction {
     }
   }
 
+  get #figureTop() { return this.card.parentElement?.querySelector(tagName)?.getBoundingClientRect().top ?? 0; }
+
   get #answers() { return [...this.card.querySelectorAll("details")]; }
 
   /** The index of the reader's prediction, or -1. */
@@ -94,8 +96,12 @@ export class Prediction {
    */
   show(status, failure) {
     setAttributes(this.card, { "data-later": failure || this.stage.showsQuestion() ? null : "" });
-    if (!this.#chosen || !failure && !(status && this.stage.hasEnded())) return;
+    const isDue = status && (this.stage.hasEnded() || status.stop === this.card.dataset.judgedAt);
+    if (!this.#chosen || !failure && !isDue) return;
+    const top = this.#figureTop;
     this.#chosen.open = true;
+    const pushed = this.#figureTop - top; // by a verdict above it
+    if (pushed) scrollBy({ top: pushed, behavior: "instant" });
     this.#chosen = null;
   }
 }

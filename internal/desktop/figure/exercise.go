@@ -93,12 +93,12 @@ func (p *Player) ShowsQuestion() bool {
 	return p.Quiz != nil && (p.Quiz.reached || first < 0 || first >= p.stopIndex(p.Hold))
 }
 
-// followQuestion judges an answer at the end.
+// followQuestion judges an answer once the picture has shown it.
 func (p *Player) followQuestion() {
 	if p.isWatched() && p.Position() >= float32(p.stopIndex(p.Hold)) {
 		p.Quiz.reached = true
 	}
-	if p.hasEnded() {
+	if p.hasEnded() || p.Report.Stop == p.Quiz.JudgedAt {
 		p.Quiz.judge()
 	}
 }

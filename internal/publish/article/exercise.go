@@ -31,6 +31,9 @@ type exercise struct {
 type Question struct {
 	ID, Text string
 	Answers  []Answer
+	// JudgedAt is the stop that shows the answer, if the figure waits there for a move that may
+	// change it. Otherwise it is empty, and the answer is judged at the end.
+	JudgedAt string
 }
 
 // Answer is a choice, and what is said to the reader who makes it.
@@ -142,6 +145,9 @@ func (f *Figure) readAsk(stops []lesson.Stop) {
 		}
 		if stop.Named(f.value("ask")) {
 			f.hold, f.question = before, questionOf(stop.Ask, f.lang)
+			if slices.Contains(f.waits, stop.Ask.Result) {
+				f.question.JudgedAt = stop.Ask.Result
+			}
 			return
 		}
 		offered = append(offered, stop.ID)

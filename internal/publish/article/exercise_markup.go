@@ -25,12 +25,15 @@ func (f *Figure) exerciseMarkup() string {
 	case f.task != nil:
 		return f.taskMarkup()
 	case f.question != nil:
-		later := ""
+		timing := ""
 		if len(f.waits) > 0 && slices.Index(f.stops, f.waits[0]) < slices.Index(f.stops, f.hold) {
-			later = ` data-later=""` // hiding it from a script would move the page
+			timing = ` data-later=""` // hiding it from a script would move the page
+		}
+		if stop := f.question.JudgedAt; stop != "" {
+			timing += ` data-judged-at="` + escapeAttribute(stop) + `"`
 		}
 		return fmt.Sprintf(`<fieldset data-highwater="ask"%s><legend><small>%s</small> %s</legend>`+
-			`%s<button type="button" hidden>%s</button></fieldset>`, later,
+			`%s<button type="button" hidden>%s</button></fieldset>`, timing,
 			f.say("exercise.predict"),
 			rich(f.question.Text), f.answersMarkup(), f.say("exercise.show"))
 	}
