@@ -61,8 +61,10 @@ func TestALateAnnouncementIsDrawnWithoutTheReports(t *testing.T) {
 
 func TestAnOutageIsNotInTimeBeforeItHasEnded(t *testing.T) {
 	const phone = 358
-	for stop, want := range map[string]bool{"first-pass": false, "back": true} {
+	for stop, want := range map[string]bool{"forgotten": false, "back": true} {
 		s := bareScene(t, "lesson=deleted-comes-back&scene=key-returns&set.outage=6h&at="+stop)
+		for s.Study(1) {
+		}
 		written := writtenIn(figureFrame(s, phone))
 		assert.Equal(t, want, strings.Contains(written, "back in time"), stop)
 	}
