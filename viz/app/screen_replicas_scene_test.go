@@ -59,17 +59,6 @@ func TestALateAnnouncementIsDrawnWithoutTheReports(t *testing.T) {
 	assert.NotContains(t, written, "not expired", "a tombstone keeps its name in a close-up")
 }
 
-func TestAnOutageIsNotInTimeBeforeItHasEnded(t *testing.T) {
-	const phone = 358
-	for stop, want := range map[string]bool{"forgotten": false, "back": true} {
-		s := bareScene(t, "lesson=deleted-comes-back&scene=key-returns&set.outage=6h&at="+stop)
-		for s.Study(1) {
-		}
-		written := writtenIn(figureFrame(s, phone))
-		assert.Equal(t, want, strings.Contains(written, "back in time"), stop)
-	}
-}
-
 func TestAnAbortedTransactionsBarSparesAnOrdinaryRecord(t *testing.T) {
 	s := builtinLesson(t, "committed-becomes-aborted")
 	do(t, s, "variant overwritten", "seek stop=leads")

@@ -77,6 +77,14 @@ func TestALimitIsAFindingWhileTheOutageEndsBeforeIt(t *testing.T) {
 	}
 }
 
+func TestAnOutageIsNotInTimeBeforeItHasEnded(t *testing.T) {
+	race := outages(t, 12*hour, horizon(hour, day))
+	race.Harmless = true
+	assert.NotEmpty(t, Of(race).Lanes[1].InTime)
+	race.Intervals[0].To.Step = race.Step + 1
+	assert.Empty(t, Of(race).Lanes[1].InTime)
+}
+
 func TestALaneShowsTheFullestTextThatFits(t *testing.T) {
 	const away = 16 * second
 	late := Of(raceAt(t, away, outage(known(away)), fencing(8*second)))
