@@ -279,6 +279,11 @@ func requireLinkShowsTheSame(rt require.TestingT, walk, fresh *app.Session) {
 	require.NoError(rt, fresh.OpenLink(want.Link), want.Link)
 	skipQuestions(rt, fresh)
 	answers(want, fresh)
+	if want.Board != nil { // it tells what the last frame had room for
+		walk.Frame(forms[0].w, forms[0].h)
+		fresh.Frame(forms[0].w, forms[0].h)
+		want = walk.Status()
+	}
 	got := fresh.Status()
 	if tl := walk.History().Timeline; tl.ClockSpan(tl.Len()) > 0 {
 		// A link folds the last clock steps into one, so the timelines differ.

@@ -106,7 +106,9 @@ func TestALevelsWindowHasEachButtonOnce(t *testing.T) {
 			f := s.Frame(size.X, size.Y)
 			assert.Empty(t, draw.Check(f), "%s %v", name, size)
 			isOther := func(h draw.Hit) bool { return h.Line != "machine attack" }
-			assert.Len(t, slices.DeleteFunc(slices.Clone(f.Hits), isOther), 1, "%s %v", name, size)
+			count := len(slices.DeleteFunc(slices.Clone(f.Hits), isOther))
+			mayScroll := size.X < size.Y // the buttons are then in the column of words
+			assert.True(t, count == 1 || count == 0 && mayScroll, "%s %v", name, size)
 		}
 	}
 }
