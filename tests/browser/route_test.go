@@ -74,7 +74,7 @@ func TestSeeWhyStartsTheStoryOfTheFrontPage(t *testing.T) {
 	p := newLearner(t, setup{w: 1366, h: 650}, "en", nil)
 	p.assertOnScreen("#see-why")
 	p.click("#see-why")
-	p.await("the chapter", firstFigure+`?.getAttribute("stops").includes(" back")`)
+	p.await("the story in its chapter", `document.querySelector(".scene [stops~=back]")`)
 	assertValue(p, "/en/articles/compaction-bug/", "location.pathname")
 }
 
