@@ -99,7 +99,8 @@ func TestADeleteThatCameTooEarlyNeedsNoFreshStart(t *testing.T) {
 	perform(t, s, "machine world=2; move delete; 4s; move reopen; 4s; move off on=b2; 2s; "+
 		"move delete; 3s; move wait; 5s; move wait; 6s")
 	requireTones(t, s, subject.Warn, subject.Good)
-	assert.Regexp(t, "MCCO 6.*MCCO 1.*MTRO 1", describedPicture(s, wideFigure))
+	assert.Regexp(t, "MCCO 6.*MCCO 1.*MTRO 1: beyond it, wait for broker 2",
+		spaced(describedPicture(s, wideFigure)))
 	playOn(t, s, "move on on=b2; 8s; move off on=b1; 3s")
 	requireTones(t, s, subject.Bad, subject.Good)
 	perform(t, s, "move delete; 8s") // the shop has to find the new leader
@@ -128,4 +129,10 @@ func TestTheDrawnMTRORisesWithTheReturnOfABrokerAndNeverFalls(t *testing.T) {
 		}
 	}
 	assert.Equal(t, []string{"MTRO 1", "MTRO 4"}, slices.Compact(drawn))
+}
+
+func TestAWaitAgesTheFilesOfACompactedLogToo(t *testing.T) {
+	s := openMachine(t, "machine-cleanup")
+	perform(t, s, "motion none; machine solve; machine world=2")
+	assert.Regexp(t, `\d+ d old`, spaced(describedPicture(s, wideFigure)))
 }

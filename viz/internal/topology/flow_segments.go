@@ -106,7 +106,8 @@ func (f *flow) drawSegment(k ui.Kit, l *shownLog, index int, b draw.Box) {
 	})
 }
 
-// segmentLabels name a segment, the fullest first. Its age is told where retention goes by it.
+// segmentLabels name a segment, the fullest first. Its age is told where retention goes by it, and
+// in a machine, where nothing else shows that a wait has passed.
 func (f *flow) segmentLabels(l *log.Log, index int) []string {
 	segment := &l.Segments[index]
 	long, short := f.in.Say("flow.rolled-segment"), f.in.Say("flow.rolled")
@@ -114,7 +115,7 @@ func (f *flow) segmentLabels(l *log.Log, index int) []string {
 		long, short = f.in.Say("flow.active-segment"), f.in.Say("flow.active")
 	}
 	var age api.Span
-	if n := len(segment.Batches); n > 0 && l.Config.Delete {
+	if n := len(segment.Batches); n > 0 && (l.Config.Delete || f.live != nil) {
 		age = api.Span(f.World.Now - api.FromMS(segment.Batches[n-1].MaxTimestamp))
 	}
 	if age < api.Hour {

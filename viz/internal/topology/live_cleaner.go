@@ -58,7 +58,9 @@ func (f *flow) cleanBar(l *shownLog) (bar logview.Bar, end int64) {
 	}
 	end = int64(max(agreed.MCCO, agreed.Measured.MCCO, 0))
 	name := fmt.Sprint("MCCO ", end)
-	bar = logview.Bar{ID: "MCCO", Names: "mcco", Labels: []string{name + ": " + meaning, name}}
+	brief := f.in.Say("flow.compacted")
+	bar = logview.Bar{ID: "MCCO", Names: "mcco",
+		Labels: []string{name + ": " + meaning, name + ": " + brief, name}}
 	return bar, end
 }
 
@@ -116,6 +118,11 @@ func (f *flow) drawMTRO() {
 	}
 	if !slices.ContainsFunc(f.logs, holdsLimit) {
 		marker.Label = f.in.Say("flow.mtro-stale", "n", limit)
+	}
+	for _, l := range f.logs {
+		if holdsLimit(l) && !cluster.Up(f.World, l.id) {
+			marker.Label = f.in.Say("flow.mtro-held", "n", limit, "broker", cluster.Number(l.id))
+		}
 	}
 	if limit == 0 && replica.Agreed.MTRO < 0 {
 		marker.Label, marker.Hollow = f.in.Say("replicas.no-limit", "name", "MTRO"), true
