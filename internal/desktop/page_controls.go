@@ -15,7 +15,11 @@ const (
 
 func (v figureView) drawControls(row draw.Box) {
 	menu, row := row.CutRight(controlsHeight, 0)
-	var back draw.Box
+	var lesson, back draw.Box
+	if v.OffersLesson() {
+		width := v.kit.T.Words(controlsText).Width(v.say("embed.lesson"))
+		lesson, row = row.CutRight(width+controlsGap, 0)
+	}
 	key, usable := v.TakeBackKey()
 	if key != "" {
 		const leastWidth, iconRoom = 104, 34
@@ -34,7 +38,18 @@ func (v figureView) drawControls(row draw.Box) {
 	if key != "" {
 		v.drawTakeBack(back, v.say(key), usable)
 	}
+	if v.OffersLesson() {
+		v.drawLessonButton(lesson)
+	}
 	v.drawMenuButton(menu)
+}
+
+func (v figureView) drawLessonButton(b draw.Box) {
+	label := v.say("embed.lesson")
+	v.offerButton(pageStop{id: v.id("lesson"), label: label, box: b, press: v.openLesson})
+	if v.visible(b) {
+		v.kit.TextIn(b, label, v.kit.T.Words(controlsText).At(draw.Middle))
+	}
 }
 
 func (v figureView) drawPlay(b draw.Box) {
@@ -116,8 +131,8 @@ func (v figureView) drawTakeBack(b draw.Box, label string, usable bool) {
 }
 
 func (v figureView) drawMenuButton(b draw.Box) {
-	const dot, pitch, menuHeight = 2, 7, 150
-	anchor := draw.P(b.X, min(b.Bottom(), v.layout.window.H-menuHeight))
+	const dot, pitch = 2, 7
+	anchor := draw.P(b.X, b.Bottom())
 	label := v.say("embed.more")
 	v.offerButton(pageStop{id: v.id("menu"), label: label, box: b,
 		press: func() { v.showMenu(label, anchor, v.menuItems()) }})
@@ -127,7 +142,7 @@ func (v figureView) drawMenuButton(b draw.Box) {
 }
 
 func (v figureView) menuItems() (items []action) {
-	if !v.IsInline {
+	if !v.IsInline && !v.OffersLesson() {
 		items = append(items, action{label: v.say("embed.lesson"), run: v.openLesson})
 	}
 	if h := v.Handle(); v.Typed != "" && h != nil && h.Form == "" {
@@ -147,6 +162,9 @@ func (v figureView) openLesson() {
 	}
 	if err == nil {
 		err = v.openLink(v.LessonLink())
+	}
+	if stops := v.Report.Stops; err == nil && v.page.chapter != nil && v.Scene != "" {
+		v.session.NameExcerpt(v.page.headingOf(v.index), stops[0].ID, stops[len(stops)-1].ID)
 	}
 	v.reportOpenError(err)
 }

@@ -14,18 +14,26 @@ import (
 
 func (f *Figure) say(key string) string { return f.texts.Say(i18n.Lang(f.lang), key) }
 
-// exerciseMarkup stands under a figure's picture.
+// asksFirst reports whether the figure's first press leads to the answer of its question.
+func (f *Figure) asksFirst() bool {
+	return f.question != nil && len(f.waits) > 0 && f.waits[0] == f.hold
+}
+
+// exerciseMarkup stands under a figure's picture, unless it asks first.
 func (f *Figure) exerciseMarkup() string {
 	switch {
 	case f.task != nil:
 		return f.taskMarkup()
 	case f.question != nil:
-		later := ""
+		timing := ""
 		if len(f.waits) > 0 && slices.Index(f.stops, f.waits[0]) < slices.Index(f.stops, f.hold) {
-			later = ` data-later=""` // hiding it from a script would move the page
+			timing = ` data-later=""` // hiding it from a script would move the page
+		}
+		if stop := f.question.JudgedAt; stop != "" {
+			timing += ` data-judged-at="` + escapeAttribute(stop) + `"`
 		}
 		return fmt.Sprintf(`<fieldset data-highwater="ask"%s><legend><small>%s</small> %s</legend>`+
-			`%s<button type="button" hidden>%s</button></fieldset>`, later,
+			`%s<button type="button" hidden>%s</button></fieldset>`, timing,
 			f.say("exercise.predict"),
 			rich(f.question.Text), f.answersMarkup(), f.say("exercise.show"))
 	}
