@@ -131,7 +131,7 @@ var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "
 	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
 	"scene", "topic", "move", "moves", "clock", "world", "won", "dare", "tour", "machine",
-	"round", "design", "tries", "by", "accident", "lines"}
+	"lines", "round", "design", "tries", "by", "accident"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.
 const paramPrefix = "set."
