@@ -85,6 +85,7 @@ type Param struct {
 	Range quantity.Range
 	// Unlisted keeps the parameter for links and figures: the player does not offer it.
 	Unlisted bool
+	Config   DialConfig
 }
 
 // Setting is a parameter's value.

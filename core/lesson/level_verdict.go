@@ -58,7 +58,9 @@ func (l *Lesson) rulesChecksum() string {
 			b.Verb == "outcome" && !slices.ContainsFunc(words, isPromised) {
 			continue
 		}
-		rules = append(rules, words...)
+		rules = append(rules, slices.DeleteFunc(words, func(word string) bool {
+			return b.Verb == "param" && strings.HasPrefix(word, "config=")
+		})...)
 		for _, c := range b.Says {
 			if !slices.Contains(told, b.Verb) && len(c.When) > 0 {
 				rules = append(rules, fmt.Sprint(c.When))

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -287,7 +288,7 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 		if p.Labels, err = b.labels(&p); err != nil {
 			return err
 		}
-		err = p.takeRange(ln)
+		err = cmp.Or(p.takeRange(ln), p.takeConfig(ln.Value("config")))
 		if l.Params = append(l.Params, p); err != nil {
 			return err
 		}

@@ -92,10 +92,12 @@ func outcomeVerb() Verb {
 func paramVerb() Verb {
 	return Verb{Name: "param", Group: OnStory,
 		Help: "Declares a parameter; later commands use its value as $name. With unit=, it " +
-			"takes any value of range=LOW..HIGH. unlisted keeps it for figures and links.",
+			"takes any value of range=LOW..HIGH. unlisted keeps it for figures and links. " +
+			"config= says what a level's dial is in Kafka.",
 		Args: []Spec{place("name", IsName), must("is", IsText),
 			{Name: "values", Kind: IsList}, choice("unit", "time", "ms", "bytes", "count"),
-			{Name: "range", Kind: IsText}, {Name: "unlisted", Kind: IsFlag}}}
+			{Name: "range", Kind: IsText}, {Name: "unlisted", Kind: IsFlag},
+			{Name: "config", Kind: IsText}}}
 }
 
 // taskVerbs follow a sandbox stop.

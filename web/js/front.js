@@ -19,7 +19,8 @@ function offerContinue() {
   const read = (chapter) => readScenes(scenesOf(chapter)).length;
   const last = chapters.find((c) => c.dataset.route === route) ?? chapters.findLast(read);
   const inLesson = lessons.split(" ").includes(lesson) && !completed().includes(lesson);
-  const chapter = last && chapters.slice(chapters.indexOf(last)).find((c) => read(c) < scenesOf(c).length);
+  const isOpen = (c) => read(c) < scenesOf(c).length || !scenesOf(c).length; // levels have no last scene
+  const chapter = last && chapters.slice(chapters.indexOf(last)).find(isOpen);
   const link = $("learn");
   if (inLesson) {
     link.href = `${root}${lang}/${lesson}/#${new URLSearchParams({ route, at: stop })}`;

@@ -41,12 +41,16 @@ func TestAChapterOpensOnASceneAndEndsInAMachine(t *testing.T) {
 		for _, lang := range languages {
 			paragraphs, figures := readEssay(t, name, lang)
 			assert.Equal(t, "Figure:", paragraphs[2], "one paragraph stands before the first scene")
+			assert.Contains(t, strings.Join(paragraphs, "\n"), "\n> ", "the rule to remember")
+			if course.Builtin().After(course.Builtin().Find(name)) == nil {
+				checkOnlyLevels(t, readChapter(t, name, lang))
+				continue
+			}
 			last := figures[len(figures)-1]
 			id := strings.Fields(last)[2]
 			machine, err := lesson.Parse(id, readLesson(t, id))
 			require.NoError(t, err)
 			assert.True(t, machine.IsMachine(), id)
-			assert.Contains(t, strings.Join(paragraphs, "\n"), "\n> ", "the rule to remember")
 			blocks := strings.Join(figures, "")
 			count := func(key string) int { return strings.Count(blocks, "\n"+key) }
 			unasked := func(f *article.Figure) bool {
@@ -57,6 +61,14 @@ func TestAChapterOpensOnASceneAndEndsInAMachine(t *testing.T) {
 			assert.Equal(t, count("lesson: ")-1, count("scene: "), "any other figure is a scene")
 		}
 	})
+}
+
+// checkOnlyLevels requires the last chapter to show every level, and no other figure.
+func checkOnlyLevels(t *testing.T, doc *article.Document) {
+	levels := slices.DeleteFunc(slices.Clone(assets.LessonNames()), func(id string) bool {
+		return !strings.Contains(string(readLesson(t, id)), "\nround ")
+	})
+	assert.ElementsMatch(t, levels, doc.Lessons())
 }
 
 func TestAsidesAreFewAndHaveOneSceneAndOneAddress(t *testing.T) {
