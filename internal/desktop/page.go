@@ -48,6 +48,10 @@ type page struct {
 	checked  bool
 	problems error
 
+	shop shop
+	// sharedTries are those of a link to somebody's shop.
+	sharedTries []string
+
 	quizzes  map[*article.Question]*quiz
 	unfolded map[string]bool // by the heading's id
 	layouts  map[any]laidText
@@ -236,6 +240,7 @@ func (a *App) rereadPage() {
 	}
 	fresh.place.goTo(old.place.block, old.place.within)
 	fresh.unfolded = old.unfolded
+	fresh.sharedTries = old.sharedTries
 	for i := range min(len(old.figures), len(fresh.figures)) {
 		fresh.figures[i].height = old.figures[i].height
 	}

@@ -102,6 +102,9 @@ func (v figureView) drawShare(row draw.Box) {
 		return
 	}
 	label, words := v.say("embed.share"), v.kit.T.Words(controlsText).At(draw.Middle)
+	if v.Level() != nil {
+		label = v.say("embed.share-design")
+	}
 	b, _ := row.CutRight(words.Width(label)+2*controlsGap, 0)
 	v.offerButton(pageStop{id: v.id("share"), label: label, box: b,
 		press: func() { v.copyAddress(v.TourLink()) }})

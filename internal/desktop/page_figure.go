@@ -90,6 +90,7 @@ func (c pageColumn) figure(index int) {
 		v.drawLine(line.Pad(0, lineMargin), c.kit.T.Words(lineSize))
 	}
 	v.drawControls(c.row(controlsHeight).Pad(v.picture.X-c.x, 0))
+	v.drawTaught()
 	if v.Refusal != "" && v.Task == nil {
 		c.rich(v.Refusal, c.kit.T.Words(lineSize).In(c.kit.T.Gone.Edge))
 	}

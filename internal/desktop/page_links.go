@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"highwater/internal/course"
+	"highwater/internal/ending"
 	"highwater/internal/ops/advice"
 	"highwater/internal/publish/article"
 	"highwater/internal/ui/form"
@@ -128,6 +129,9 @@ func (a *App) openChapter(r *course.Route, anchor string) error {
 	p := a.book.page
 	if p == nil || p.chapter != r || p.lang != string(a.lang()) {
 		p = a.chapterPage(r)
+	}
+	if p.sharedTries = ending.SharedTries(anchor); p.sharedTries != nil {
+		anchor = article.EndingID
 	}
 	if anchor == continueAnchor {
 		anchor = a.firstUnread(p.outline)

@@ -21,6 +21,8 @@ type pageFigure struct {
 	ledTo    figure.Place      // by the last term or link
 	height   float32           // that it took in the last frame
 	box      draw.Box          // of its picture and controls
+	saved    string            // the progress of a level
+	inTalk   bool              // when it was last in view
 	// share is how much of it was in view in the last frame, and seenAt when most of it came there.
 	share  float32
 	seenAt time.Time
@@ -56,6 +58,9 @@ func (a *App) articleOptions(lang string) article.Options {
 // come first. After the last, it checks the links into them.
 func (a *App) loadFigure() {
 	p := a.shownPage()
+	if p != nil && p.checked {
+		a.loadShop(p)
+	}
 	if p == nil || p.checked || a.book.loading {
 		return
 	}
@@ -88,6 +93,8 @@ func (a *App) loadFigure() {
 			p.figures[index].player, p.figures[index].problem = player, err
 			if err == nil {
 				p.tieTerms(index, live)
+				p.figures[index].saved = a.settings.Levels[player.Report.Lesson]
+				player.Resume(p.figures[index].saved)
 			}
 		}
 	}()
@@ -137,6 +144,7 @@ func (a *App) tickFigures(elapsed time.Duration) {
 		}
 		moved := f.player.Tick(elapsed)
 		a.dirty = a.dirty || moved || f.player.Report.Playing != playing
+		a.saveLevel(p, f)
 	}
 }
 

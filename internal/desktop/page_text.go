@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"highwater/internal/base/markup"
 	"highwater/internal/desktop/prose"
 	"highwater/internal/publish/article"
 	"highwater/viz/app"
@@ -97,6 +96,8 @@ func (c pageColumn) block(b *article.Block, first bool) {
 		c.ringStandIn(b.Figure)
 	case article.QuestionBlock:
 		c.question(b.Question)
+	case article.Ending:
+		c.drawShop()
 	}
 }
 
@@ -178,12 +179,8 @@ func (c pageColumn) text(spans []article.Span, px, leading float32, colour draw.
 // marked draws a text with `code` and *emphasis*.
 func (c pageColumn) marked(text string, px float32) {
 	const leading = 1.4
-	c.drawText(c.lay(text, px, leading, func() (spans []article.Span) {
-		for _, p := range markup.Pieces(text) {
-			spans = append(spans, article.Span{Text: p.Text, Code: p.Code, Emphasis: p.Emphasis})
-		}
-		return spans
-	}), c.kit.T.Ink)
+	spans := func() []article.Span { return spansOf(text, nil) }
+	c.drawText(c.lay(text, px, leading, spans), c.kit.T.Ink)
 }
 
 // lay keeps a layout until its style changes.

@@ -30,7 +30,9 @@ type settings struct {
 	// Window is the width and height of the window outside full screen, in points.
 	Window [2]int `json:"window,omitzero"`
 	course.Progress
-	History []string `json:"history,omitempty"` // console commands, oldest first
+	// Levels has the progress in each, as keys of its link.
+	Levels  map[string]string `json:"levels,omitempty"`
+	History []string          `json:"history,omitempty"` // console commands, oldest first
 }
 
 // place is where the user left off.

@@ -48,6 +48,9 @@ const sessionProbe = `;{
 func eachMachine(b *testing.B, site string, open func(*testing.B) *tab,
 	measure func(*testing.B, *tab)) {
 	for _, chapter := range course.Builtin().Chapters() {
+		if chapter.ID == "design" { // BenchmarkLevelAttack has its levels
+			continue
+		}
 		b.Run(chapter.ID, func(b *testing.B) {
 			p := open(b)
 			call(p, page.AddScriptToEvaluateOnNewDocument,

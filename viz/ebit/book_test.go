@@ -156,7 +156,8 @@ func TestEveryChapterIsReadToItsEndInAWindow(t *testing.T) {
 				before = r.text()
 			}
 		}
-		require.Contains(t, r.text(), "KIP-1279")
+		require.Contains(t, r.text(), map[string]string{"en": "Your system will have",
+			"ru": "В вашей системе будут"}[lang])
 		require.NoError(t, x.stopApplication())
 	}
 }

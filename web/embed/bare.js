@@ -5,7 +5,8 @@ import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { Controls } from "./controls.js";
 import { exerciseOf, isQuestionInView, Prediction, Task } from "./exercise.js";
-import { colourProbes, layOut, lookOf } from "./look.js";
+import { LevelProgress } from "./level.js";
+import { colourProbes, followContent, layOut, lookOf } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
 import { fragmentOf, keysOf, lessonFragment } from "./place.js";
 import { reader } from "./reader.js";
@@ -31,6 +32,7 @@ export class Bare extends View {
   #rules = this.#newRules(this.element.getAttribute("hold") ?? "");
   /** The reader has asked for what only the simulator can show. */ #asked = false;
   #standby = new Standby((listener) => this.#openSimulated(listener, null), refresh);
+  #progress = new LevelProgress(this.element);
   #announcer = new Announcer((text) => this.controls.announce(text));
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
   /** It has asked for the takes of its presses. */ #prefetched = false;
@@ -56,8 +58,14 @@ export class Bare extends View {
       toggle: () => this.#rules.toggle(),
       scrub: (share) => this.#rules.scrub(share),
       step: (by) => this.#rules.step(by),
-      takeBack: () => this.#rules.takeBack(),
-      move: (move) => this.#rules.move(move),
+      takeBack: () => {
+        this.#rules.takeBack();
+        this.#progress.notePress("begin");
+      },
+      move: (move) => {
+        this.#rules.move(move);
+        this.#progress.notePress(move.line);
+      },
       picture: () => this.#engine?.svg ?? null,
       goToFirstMove: () => this.#rules.goToFirstMove(),
       choose: (line, released) => this.#rules.choose(line, released),
@@ -150,6 +158,9 @@ export class Bare extends View {
   /** Such a machine draws its own line and time bar. */
   get #hasCards() { return this.element.getAttribute("machine") === "cards" || !!this.#status?.offer?.machine?.game; }
 
+  /** It is set for a level that the simulator plays, or has played. */
+  get #level() { return this.#engine instanceof Recorded ? undefined : this.#status?.offer?.machine?.game?.level; }
+
   /** Its handle has values that the recording lacks. */
   get #hasMoreValues() {
     const handle = this.#status?.control?.handle;
@@ -189,6 +200,7 @@ export class Bare extends View {
     if (engine instanceof Recorded && engine.options.url.href !== this.#recording?.href) this.stop();
 
     const look = lookOf(this, this.probes);
+    if (this.#level && still.own) followContent(look, still.own, this.#status?.height);
     const wanted = JSON.stringify(look);
     if (this.#engine && look.width && this.#look.sent !== wanted) {
       this.#look.sent = wanted;
@@ -355,7 +367,9 @@ export class Bare extends View {
       const engine = this.#engine;
       if (!(engine instanceof Simulated)) return;
       const before = this.#status?.link ?? "";
-      const refusal = await engine.attempt([], linkWithGame(before, keys));
+      const open = (/** @type {string} */ game) => engine.attempt([], linkWithGame(before, game));
+      if (this.#level && !await open(this.#progress.visit(keys))) return; // else the save may be at fault
+      const refusal = await open(keys);
       if (!refusal) return;
       await engine.attempt([], before); // a part of the game would tell another story
       this.refuseGame(refusal);
@@ -498,7 +512,7 @@ export class Bare extends View {
     const before = this.#status;
     if (!this.#rules.hear(status)) return;
     const first = !this.ready;
-    const settled = first || !status.playing || this.#look.drawn !== this.#look.sent;
+    const settled = first || before?.height !== status.height || !status.playing || this.#look.drawn !== this.#look.sent;
     const { lesson, stop, step, caption, link, own = false } = status;
     this.#look.drawn = this.#look.sent;
     this.ready = true;
@@ -511,7 +525,20 @@ export class Bare extends View {
       this.emit({ type: "moment", lesson, stop, step, caption, link, own });
     }
     if (!this.#pending.length) this.#announcer.hear(status, this.#line ?? caption.replace(/[`*]/g, ""));
+    this.#followProgress(status, first);
     while (this.ready && this.#pending.length) this.#pending.shift()?.();
+  }
+
+  /**
+   * A save that no longer fits opens as far as it does.
+   * @param {Report} status
+   * @param {boolean} first of its engine
+   */
+  #followProgress({ link }, first) {
+    if (!this.#level || !(this.#engine instanceof Simulated)) return;
+    const resumed = first && this.#progress.resumed(link);
+    if (resumed) this.#engine.attempt([], resumed);
+    else this.#progress.save(this.#level.progress);
   }
 
   /** @param {string} name of an attribute that was set */

@@ -1,5 +1,6 @@
 // The controls of a bare figure. Under the picture are its line, and a row with play, the bar of
 // time and the menu. Its moves and the control of its parameter lie over it.
+import { showTaught } from "../js/taught.js";
 import { create, keepKeysFromSlides, placeAt, setAttributes, setText, word } from "./basics.js";
 import { copyItem, Menu } from "./menu.js";
 import { Moves } from "./moves.js";
@@ -55,7 +56,8 @@ export class Controls {
   #play = create("button", { type: "button", className: "play" });
   #takeBack = create("button", { type: "button", className: "back" });
   #share = create("button", { type: "button", className: "share" });
-  /** The key of its text. */ #shareKey = "share";
+  /** The key of its text while it tells what it has done. */ #shareKey = "";
+  #taught = create("a", { className: "taught", hidden: true });
   #row = create("div", { className: "row" });
   /** It holds play and the slider over a bar that the picture draws. */
   #timeBar = create("div", { className: "time" });
@@ -78,6 +80,7 @@ export class Controls {
     this.#loading.append(this.#loadingText, this.#progress);
     this.overlay.append(this.#loading);
     this.#ahead.onfocus = this.#ahead.onclick = actions.goToFirstMove;
+    this.#taught.onclick = actions.leave;
     this.#play.onclick = actions.toggle;
     this.#takeBack.onclick = () => this.#takeBack.ariaDisabled || actions.takeBack();
     for (const type of ["pointerenter", "focusin"]) {
@@ -89,7 +92,7 @@ export class Controls {
     row.append(this.#play, this.timeline.element, this.#share, this.#takeBack, this.#menu.element);
     keepKeysFromSlides(row);
     keepKeysFromSlides(this.#timeBar);
-    this.element.append(this.#line, this.value.row, row, this.#refusal, this.#announced);
+    this.element.append(this.#line, this.value.row, this.#taught, row, this.#refusal, this.#announced);
   }
 
   /** @param {string} text the result of the reader's action, for a screen reader */
@@ -106,6 +109,7 @@ export class Controls {
       { "data-cue": state.line && state.pointsToQuestion ? word(language, "question-below") : null });
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
+    showTaught(this.#taught, state.game?.level?.scene, language);
     this.#showShare(state);
     this.#showTakeBack(state);
     this.#showLoading(state);
@@ -145,17 +149,17 @@ export class Controls {
   }
 
   /** @param {State} state */
-  #showShare({ language, tour, failed }) {
+  #showShare({ language, tour, failed, game }) {
     const label = (/** @type {string} */ key) => {
       this.#shareKey = key;
-      setText(this.#share, word(language, key));
+      setText(this.#share, word(language, key || (game?.level ? "share-design" : "share")));
     };
     label(this.#shareKey);
     this.#share.hidden = failed || !tour;
     this.#share.onclick = async () => {
-      label(await copyItem(() => tour).choose() || "share");
+      label(await copyItem(() => tour).choose() || "");
       this.announce(word(language, this.#shareKey));
-      setTimeout(label, noticeTime, "share");
+      setTimeout(label, noticeTime, "");
     };
   }
 

@@ -8,7 +8,7 @@ import { listenToFrames, Player } from "./player.js";
 import { followReader, listenToProse } from "./prose.js";
 import { listenToReader } from "./reader.js";
 import { enrol, refresh, views, withdraw } from "./schedule.js";
-import { followSharedGame } from "./shared-game.js";
+import { followNewAddress, followSharedGame } from "./shared-game.js";
 import { litStyle, styles } from "./styles.js";
 import { listenToTerms, prepareTerms } from "./terms.js";
 import { watchMutations, watchPage } from "./theme.js";
@@ -110,7 +110,7 @@ function define() {
   prepareTerms();
   followReader();
   followSharedGame();
-  addEventListener("hashchange", followSharedGame);
+  addEventListener("hashchange", followNewAddress);
   document.documentElement.addEventListener("keydown", closeOnEscape);
   addEventListener("beforeprint", () => views.forEach((view) => view.beforePrint()));
   // A hidden page gets no animation frames, so refresh would come too late.

@@ -19,7 +19,8 @@
  * @typedef {{id: string, title: string, action?: string, beat?: number, waits?: boolean}} Stop
  * @typedef {{line: string, name: string, targets: Box[], grip?: Box, choice?: string,
  *   setting?: boolean, chosen?: boolean}} Move
- * @typedef {{second: number, seconds: number, time: string, tour?: string, escape?: string}} Game
+ * @typedef {{second: number, seconds: number, time: string, tour?: string, escape?: string,
+ *   level?: {progress: string, scene?: string}}} Game
  * @typedef {{line: string, state: string, game?: Game}} Machine
  * @typedef {{moves?: Move[], machine?: Machine, picture?: string, timeBar?: Box}} Offer
  *

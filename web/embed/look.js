@@ -22,6 +22,17 @@ export function lookOf({ theme, element, still, box }, probes) {
 }
 
 /**
+ * Lets the picture decide its height, and gives the still's box that shape.
+ * @param {import("./engine.js").Look} look
+ * @param {HTMLElement} still
+ * @param {number} [height] of the last picture
+ */
+export function followContent(look, still, height) {
+  look.height = 0;
+  if (height) Object.assign(still.style, { aspectRatio: `${look.width} / ${height}`, objectFit: "contain" });
+}
+
+/**
  * Lays the picture over the author's still, or else gives the box the picture's height.
  * @param {View} view
  * @param {number} height

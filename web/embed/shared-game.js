@@ -14,7 +14,7 @@ const isOwn = (/** @type {string} */ item) => ownKeys.includes(item.split("=")[0
 const gameKeys = (/** @type {string} */ keys) => keys.split("&").filter((item) => !isOwn(item));
 
 /** A lesson file is named without its hash, so that a link outlives an edit. */
-const lessonOf = (/** @type {Element} */ figure) => figure.getAttribute("lesson") ??
+export const lessonOf = (/** @type {Element} */ figure) => figure.getAttribute("lesson") ??
   figure.getAttribute("src")?.replace(/.*\/|(-[\da-f]{12})?\.lesson$/g, "") ?? "";
 
 const bareFigures = () => /** @type {Machine[]} */ ([...document.querySelectorAll(`${tagName}[data-form=bare]`)]);
@@ -69,4 +69,10 @@ export function followSharedGame() {
   if (!keys) view.refuseGame(word(view.language, "link-cut"));
   else if (!named) view.refuseGame(word(view.language, "no-machine", { name }));
   else view.playGame(keys);
+}
+
+/** A page may ask for the same game again. */
+export function followNewAddress() {
+  followed = "";
+  followSharedGame();
 }

@@ -108,6 +108,8 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .back::before { content: ""; display: inline-block; width: 16px; height: 16px; margin-right: 5px;
   vertical-align: -3px; background: currentColor; clip-path: path("M1 6 6 1v4h4a5 5 0 0 1 0 10H5v-2h5\
   a3 3 0 0 0 0-6H6v4z"); }
+.taught { display: block; width: fit-content; padding: 10px 14px; color: inherit; font-weight: 600; line-height: 20px; }
+.taught::after { content: " →" / ""; }
 .row .share { flex: 0 1 auto; padding: 0 14px; text-align: left; }
 :is(.back, .share):hover { text-decoration: underline; }
 .row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }

@@ -2,8 +2,10 @@
 // playhead is unseen, and operates that bar for the keyboard.
 import { byID, setAttribute } from "./dom.js";
 import { say } from "./program.js";
+import { language } from "./say.js";
+import { showTaught } from "./taught.js";
 
-/** @typedef {{hasBar: boolean, hasLine: boolean, game: {second: number, seconds: number, time: string}}} Board */
+/** @typedef {{hasBar: boolean, hasLine: boolean, game: import("../embed/engine.js").Game}} Board */
 
 const html = document.documentElement;
 const playhead = () => /** @type {HTMLInputElement} */ (byID("playhead"));
@@ -31,6 +33,7 @@ export function showBoard(board) {
   html.toggleAttribute("data-board", !!board);
   html.toggleAttribute("data-board-bar", !!board?.hasBar);
   html.toggleAttribute("data-board-line", !!board?.hasLine);
+  showTaught(/** @type {HTMLAnchorElement} */ (byID("taught")), board?.game?.level?.scene, language());
   if (!board?.hasBar) return;
   const range = playhead();
   range.disabled = false;

@@ -1,4 +1,5 @@
 // A chapter's page: the place in its contents, the record of progress and the definitions of terms.
+import { wireEnding } from "./ending.js";
 import { countText, scenesOf } from "./marks.js";
 import { leaveAt, readScenes, recordScene } from "./progress.js";
 import { wireSource } from "./snippet.js";
@@ -51,7 +52,8 @@ const inView = new IntersectionObserver((entries) => {
 
 /** @param {HTMLElement} scene */
 function wireScene(scene) {
-  wireSource(scene);
+  if (scene.id === "ending") wireEnding(scene);
+  else wireSource(scene);
   if (scene.dataset.scene) inView.observe(scene.querySelector("highwater-figure") ?? scene);
 }
 
@@ -90,7 +92,7 @@ for (const link of all("a[data-definition]")) {
 wireTerms();
 addEventListener("load", followAnchor);
 addEventListener("hashchange", followAnchor);
-all(".scene").forEach(wireScene);
+all(".scene, #ending").forEach(wireScene);
 foldContents();
 showPlace();
 showProgress();

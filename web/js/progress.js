@@ -7,6 +7,7 @@
 const completedKey = "highwater.read"; // lessons, separated by spaces; only earlier releases wrote it
 const scenesKey = "highwater.scenes"; // LESSON/SCENE of the figures seen in chapters, likewise
 const placeKey = "highwater.place"; // route, lesson and stop, likewise
+const levelPrefix = "highwater.level."; // and its lesson
 
 /** What could not be stored lasts as long as the page. @type {Map<string, string>} */
 const unsaved = new Map();
@@ -61,3 +62,18 @@ export function lastPlace() {
 /** @param {Place} place */
 export const leaveAt = ({ route, lesson, stop }) =>
   store(placeKey, [route, lesson, stop].filter(Boolean));
+
+/**
+ * @param {string} level
+ * @returns {string} the keys of its link that hold the reader's progress
+ */
+export const savedLevel = (level) => load(levelPrefix + level).join("");
+
+/**
+ * @param {string} level
+ * @param {string} keys
+ */
+export const keepLevel = (level, keys) => store(levelPrefix + level, [keys]);
+
+/** A figure tells its page of a save. The event has the arguments of keepLevel, as storage may be blocked. */
+export const levelEvent = "highwater-level";

@@ -18,6 +18,8 @@ type Book struct {
 	Sections []*Section
 	// Drawn is keyed by LESSON/VARIANT/STOP. The variant may be empty, and then the stop too.
 	Drawn map[string]*Section
+	// Taught has the scenes that the levels' accidents refer to, by LESSON/SCENE.
+	Taught map[string]*Section
 }
 
 // Section is a section of a chapter, or an aside.

@@ -170,7 +170,7 @@ func (x *Index) addScenarios(l *lesson.Lesson, texts *i18n.Texts) error {
 		if len(v.Set) > 0 {
 			seen[v.Set[0]] = true
 		}
-		if i > 0 {
+		if i > 0 && !l.IsLevel() { // its rounds are one result
 			key := "search.scenario"
 			if v.Challenge {
 				key = "search.challenge"

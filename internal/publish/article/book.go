@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/lesson"
 	"highwater/internal/course/lessonsearch"
@@ -13,7 +14,8 @@ import (
 // nothing.
 func ReadBook(chapters []string, parse func(chapter, lang string) (*Document, error),
 	lessons []*lesson.Lesson) (lessonsearch.Book, error) {
-	r := bookReader{lessons: lessons}
+	r := bookReader{lessons: lessons, referred: referredScenes(lessons)}
+	r.Taught = map[string]*lessonsearch.Section{}
 	r.Drawn = map[string]*lessonsearch.Section{}
 	for _, chapter := range chapters {
 		english, englishErr := parse(chapter, "en")
@@ -30,7 +32,21 @@ func ReadBook(chapters []string, parse func(chapter, lang string) (*Document, er
 
 type bookReader struct {
 	lessonsearch.Book
-	lessons []*lesson.Lesson
+	lessons  []*lesson.Lesson
+	referred []string
+}
+
+// referredScenes are those that teach the accidents of levels.
+func referredScenes(lessons []*lesson.Lesson) (scenes []string) {
+	for _, l := range lessons {
+		for _, b := range l.Blocks {
+			if _, rest, refers := strings.Cut(b.Text, " see="); refers && b.Verb == "outcome" {
+				scene, _, _ := strings.Cut(rest, " ")
+				scenes = append(scenes, scene)
+			}
+		}
+	}
+	return scenes
 }
 
 // leaves replaces quotes and the items of lists with their contents.
@@ -101,6 +117,9 @@ func (r *bookReader) readFigure(f *Figure, s *lessonsearch.Section) error {
 		}
 	}
 	take("", "")
+	if slices.Contains(r.referred, f.Scene()) {
+		r.Taught[f.Scene()] = cmp.Or(r.Taught[f.Scene()], s)
+	}
 	first := slices.IndexFunc(stops,
 		func(s lesson.Section) bool { return s.Stop == f.value("from") })
 	for _, stop := range stops[max(first, 0):] {

@@ -29,6 +29,7 @@ const (
 	Rule                           // a line across the page
 	FigureBlock                    // Figure
 	QuestionBlock                  // Question and ID
+	Ending                         // ID: the place of the reader's designs
 )
 
 // Block is a part of a document, for a reader that draws the text itself.
@@ -165,6 +166,9 @@ func (r blockReader) verbatim(n ast.Node) []Block {
 		return []Block{{Kind: FigureBlock, Figure: slices.Index(r.Figures, f), ID: f.value("id")}}
 	} else if f != nil && len(f.problems) == 0 {
 		return []Block{{Kind: QuestionBlock, Question: f.question, ID: f.question.ID}}
+	}
+	if r.isEnding(n) {
+		return []Block{{Kind: Ending, ID: EndingID}}
 	}
 	text := string(n.Lines().Value(r.body))
 	if html, isHTML := n.(*ast.HTMLBlock); isHTML {

@@ -110,6 +110,9 @@ func (p sheet) hasLesson(id string) bool {
 func (s site) addChapter(t *template.Template, p chapterPage) error {
 	doc := p.Chapter.doc
 	doc.SetTexts(p.texts, p.Lang)
+	if err := doc.FillEnding(func() (string, error) { return s.addEnding(t, p) }); err != nil {
+		return err
+	}
 	body, err := doc.HTML(func(f *article.Figure) (string, error) {
 		if !p.schedule.onRequest {
 			return s.addScene(t, p.sheet, f.Source)

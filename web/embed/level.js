@@ -1,0 +1,57 @@
+// Keeps a level's progress between visits. internal/desktop/figure/level.go does so in the window.
+import { keepLevel, levelEvent, savedLevel } from "../js/progress.js";
+import { lessonOf } from "./shared-game.js";
+
+const recordKeys = ["tries", "won"];
+const progressKeys = ["round", "design", ...recordKeys];
+
+/** The commands with which a reader only watches a game. */
+const watching = /^machine (next|why)\b/;
+
+/**
+ * @param {string} link
+ * @param {string[]} names
+ */
+const itemsOf = (link, names) => link.split(/[#&]/).filter((item) => names.includes(item.split("=")[0]));
+
+export class LevelProgress {
+  /** The game on screen is the reader's, and no shared one. */ #isOwn = false;
+  /** @type {string | null} an unchanged game must not overwrite that of another tab */ #last = null;
+
+  /** @param {HTMLElement} element */
+  constructor(element) { this.element = element; }
+
+  get #saved() { return savedLevel(lessonOf(this.element)); }
+
+  /** @param {string} line a command of the reader */
+  notePress(line) { this.#isOwn ||= !watching.test(line); }
+
+  /**
+   * The link that resumes the saved game. It is empty without one, or if a game is under way.
+   * @param {string} link the figure's own
+   */
+  resumed(link) {
+    const saved = itemsOf(this.#saved, progressKeys);
+    if (!saved.length || itemsOf(link, [...progressKeys, "by"]).length) return "";
+    return [link, ...saved].join("&");
+  }
+
+  /**
+   * Adds the reader's tries and wins to a shared game, so that they can play on from it.
+   * @param {string} keys of that game
+   */
+  visit(keys) {
+    this.#isOwn = false;
+    return [keys, ...itemsOf(this.#saved, recordKeys)].join("&");
+  }
+
+  /** @param {string} link that of the level's progress */
+  save(link) {
+    const keys = itemsOf(link, progressKeys).join("&");
+    if (!this.#isOwn || keys === this.#last) return;
+    this.#last = keys;
+    const level = lessonOf(this.element);
+    keepLevel(level, keys);
+    dispatchEvent(new CustomEvent(levelEvent, { detail: { level, keys } }));
+  }
+}
