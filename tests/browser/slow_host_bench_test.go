@@ -98,6 +98,9 @@ const slowReader = `
 func BenchmarkSlowReading(b *testing.B) {
 	eachSite(b, func(b *testing.B, site string) {
 		for _, chapter := range course.Builtin().Chapters() {
+			if chapter.ID == "design" { // it has no scene
+				continue
+			}
 			b.Run(chapter.ID, func(b *testing.B) {
 				for b.Loop() {
 					readSlowly(b, slowHost(b, site)+"ru/articles/"+chapter.ID+"/")

@@ -58,6 +58,7 @@ func TestLayoutTableAgreesWithKilledBrokers(t *testing.T) {
 		return fmt.Sprint(layoutProperties, "broker.rack=z", id)
 	}
 	c.boot()
+	c.checkCopiedConfigs() // it needs three brokers too
 	c.createLayout()
 	bootstrap := []string{"--bootstrap-server", c.addresses["PLAINTEXT"]}
 	tool := func(class string, args ...string) string {

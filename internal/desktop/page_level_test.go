@@ -1,0 +1,78 @@
+package desktop
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
+	const outdated = `{"siteAsked": true, "levels": {"level-orders": "round=gone&tries=%&ui=x"}}`
+	options := Options{Args: []string{defaultSite + "en/articles/design/"},
+		SettingsFile: tempFile(t, "desktop.json", outdated)}
+	u := launch(t, options)
+	reach := func(label string) {
+		u.tabToPage(label)
+		u.press("Enter")
+		u.look()
+	}
+	assert.Contains(t, u.book.page.shop.summaries[0].Configs, "min.insync.replicas=2")
+	reach("acks: all")
+	reach("Let the ghost try")
+	assert.Equal(t, u.say("level.attack-again"), u.book.page.hand.focus.label)
+	assert.Contains(t, u.text(), "Share my design")
+	u.click("Replication › “All” can be a single broker\u00a0→")
+	assert.Equal(t, "replication", u.book.page.chapter.ID)
+	u.Close()
+
+	u = launch(t, options)
+	saved := u.settings.Levels["level-orders"]
+	require.Contains(t, saved, "tries=stops~all~3~1~false")
+	assert.Contains(t, u.player(0).Level().Progress, saved)
+	u.press("F5", "PageDown", "PageDown", "PageDown", "Escape")
+	reach("Copy the configs")
+	assert.Contains(t, u.os.clipboard, "min.insync.replicas=1")
+	reach("Share my shop")
+	reach("3 → one crash stops the shop")
+	assert.Contains(t, u.session.Link(), "accident=stopped_all_3_3_false")
+	assert.Equal(t, saved, u.settings.Levels["level-orders"], "after a talk and an accident")
+
+	u = launch(t, Options{Args: []string{u.os.clipboard}})
+	assert.Contains(t, u.text(), "A shared design")
+	assert.Contains(t, u.text(), "min.insync.replicas : 1")
+	assert.Empty(t, u.settings.Levels)
+}
+
+func TestEveryAccidentsSceneIsInTheBook(t *testing.T) {
+	require.NotEmpty(t, builtinBook().Taught)
+	for _, l := range builtinLessons() {
+		for _, b := range l.Blocks {
+			if _, rest, refers := strings.Cut(b.Text, " see="); refers {
+				assert.NotNil(t, builtinBook().Taught[strings.Fields(rest)[0]], b.Text)
+			}
+		}
+	}
+}
+
+func TestAQuestionOfDesignLeadsToTheLastChapter(t *testing.T) {
+	u := launch(t, Options{})
+	for query, anchor := range map[string]string{
+		"How do I never lose a message?":                   "lose-no-order",
+		"Как никогда не терять сообщения?":                 "lose-no-order",
+		"which settings does a new payments topic need":    "lose-no-order",
+		"Какие настройки нужны новому топику с платежами?": "lose-no-order",
+		"Is auto commit safe?":                             "auto-commit",
+		"Безопасен ли автокоммит?":                         "auto-commit",
+	} {
+		found, _ := builtinIndex().Search(query)
+		require.NotEmpty(t, found, query)
+		require.NotNil(t, found[0].Section, query)
+		assert.Equal(t, "articles/design/#"+anchor, found[0].Section.Address("en"), query)
+		u.showStart()
+		u.catalog.query.set("")
+		u.pasteText(query)
+		assert.Contains(t, u.text(), found[0].Section.Title.In(string(u.lang())), "the box")
+	}
+}

@@ -1,0 +1,94 @@
+package ending
+
+import (
+	"io/fs"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
+	"highwater/core/lesson"
+	"highwater/viz/i18n"
+)
+
+// parseOrders reads the level with some of its words replaced.
+func parseOrders(t *testing.T, replacements ...string) (*lesson.Lesson, error) {
+	text, err := fs.ReadFile(assets.Lessons(), "level-orders.lesson")
+	require.NoError(t, err)
+	edited := strings.NewReplacer(replacements...).Replace(string(text))
+	return lesson.Parse("level-orders", []byte(edited))
+}
+
+func orders(t *testing.T, replacements ...string) *Part {
+	l, err := parseOrders(t, replacements...)
+	require.NoError(t, err)
+	parts, err := Parts([]*lesson.Lesson{l})
+	require.NoError(t, err)
+	require.Len(t, parts, 1, "both rounds have the same dials")
+	return parts[0]
+}
+
+func summarize(t *testing.T, p *Part, design ...string) Summary {
+	texts, err := i18n.Parse(assets.Texts)
+	require.NoError(t, err)
+	s, err := p.Summarize(design, texts, "en")
+	require.NoError(t, err)
+	return s
+}
+
+func TestAChoiceHasTheAccidentsOfItsOtherValues(t *testing.T) {
+	p := orders(t)
+	s := summarize(t, p, p.Example()...)
+	const page = "../../level-orders/#round="
+	assert.Equal(t, []Accident{
+		{Condition: "1", Name: `"all" is one disk`,
+			Address: page + "stops&design=all_3_1_false&by=ghost&accident=lost"},
+		{Condition: "3", Name: "one crash stops the shop",
+			Address: page + "stops&design=all_3_3_false&by=ghost&accident=stopped"},
+	}, s.Choices[2].Prevents)
+	require.Len(t, s.Threats, 1)
+	assert.Equal(t, page+"crashes&design=all_3_2_false&by=ghost&accident=lost",
+		s.Threats[0].Address)
+	assert.Len(t, s.Searched, 2)
+	assert.Equal(t, "# Lose no order\n# When you create the topic\n#   replication.factor=3\n"+
+		"# Topic\nmin.insync.replicas=2\nunclean.leader.election.enable=false\n"+
+		"# Producer\nacks=all\n", s.Configs)
+}
+
+func TestALoserGetsNoCreditForAPromiseThatItBreaks(t *testing.T) {
+	s := summarize(t, orders(t), "1", "3", "2", "false")
+	for _, choice := range s.Choices {
+		assert.Empty(t, choice.Prevents, choice.Label)
+	}
+	assert.Contains(t, s.Configs, "# Warning")
+}
+
+func TestTheReadersDesignIsTheLastThatHeldOrElseTheLast(t *testing.T) {
+	p := orders(t)
+	for tries, want := range map[string]string{
+		"":                                     "",
+		"gone~1~3~1~false_stops~9_%":           "",
+		"stops~1~3~1~false_crashes~1~2~1~true": "1 2 1 true",
+		"stops~all~3~2~false_stops~1~2~1~true": "all 3 2 false",
+	} {
+		assert.Equal(t, want, strings.Join(p.Choose(Tries("level-orders", tries)), " "), tries)
+	}
+}
+
+func TestConfigsAreDeclaredWithoutANewSearch(t *testing.T) {
+	p := orders(t, "topic:unclean.leader.election.enable", "lacks:false",
+		" config=producer:acks", "")
+	s := summarize(t, p, p.Example()...)
+	assert.True(t, s.Holds)
+	assert.Contains(t, s.Configs, "off (Apache Kafka lacks this)")
+	assert.Contains(t, s.Configs, "# In your application. acks: all")
+	assert.NotRegexp(t, `(?m)^\w`, s.Configs, "no value holds without what Kafka lacks")
+	assert.Equal(t, "345600000", inKafkasUnit("4d"))
+
+	for _, wrong := range []string{"acks", "topic:", "shop:acks", "lacks:2"} {
+		_, err := parseOrders(t, "producer:acks", wrong)
+		assert.ErrorContains(t, err, "expected topic:NAME", wrong)
+	}
+}

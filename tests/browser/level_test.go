@@ -1,0 +1,89 @@
+//go:build full
+
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+)
+
+// showLevel gives the id f to a level of the open chapter.
+func (p *tab) showLevel(index int) {
+	p.await("the figures", `document.querySelector("#ending") && !document.querySelector(".awaited")`)
+	p.do(fmt.Sprintf(`document.querySelectorAll("[machine]")[%d].id = "f";
+		f.scrollIntoView({ block: "center", behavior: "instant" })`, index))
+	p.await("the level", "f.ready")
+}
+
+func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
+	const saved = `localStorage["highwater.level.level-orders"]`
+	const configs = `document.querySelector("#ending pre").textContent`
+	chapter := siteURL + "en/articles/design/"
+	p := newTab(t, setup{before: figureProbes + ";" + savingData +
+		`;if (location.host) ` + saved + ` ??= "round=gone&tries=%&ui=x"`})
+	p.visit(chapter)
+	p.showLevel(0)
+	assert.Contains(t, eval[string](p, configs), "min.insync.replicas=2", "the example")
+	p.assertNoSimulator()
+	p.pressPart(machineButton("dial=acks:all"))
+	p.await("the press on the recording", saved+`.includes("design=all_3_1_false")`)
+
+	p.do(fmt.Sprintf(`part("f", %q).focus()`, machineButton("attack")))
+	p.press(kb.Enter)
+	p.await("the focus to stay", `f.shadowRoot.activeElement.value === "machine next"`)
+	p.press(kb.Enter)
+	p.await("its section", `part("f", ".taught").href.endsWith("#all-can-be-a-single-broker")`)
+	p.await("the cause, told", announcedText+`.includes("empty disk")`)
+	p.await("the reader's design", configs+`.includes("min.insync.replicas=1")`)
+	assertValue(p, "Share my design", `part("f", ".share").textContent`)
+	p.axe("a level and the ending")
+
+	own := eval[string](p, saved)
+	p.do(`document.querySelector("#ending td a").click()`)
+	p.await("the row's accident", machineLink+`.includes("accident=stopped_all_3_3_false")`)
+	p.pressPart(machineButton("next"))
+	p.await("its end", fmt.Sprintf(`part("f", %q)`, machineButton("attack")))
+	assertValue(p, own, saved)
+
+	p.visit(siteURL + "en/")
+	p.visit(chapter + "#shop=level-orders~stops~1~2~3~true")
+	p.showLevel(0)
+	assert.Contains(t, eval[string](p, configs), "min.insync.replicas=3", "a shared shop")
+	p.pressPart(machineButton("dial=replicas:2"))
+	p.await("the saved game", saved+`.includes("design=all_2_1_false&tries=stops~all~3~1~false")`)
+	assert.Empty(t, eval[[]string](p, failures))
+}
+
+// BenchmarkLevelAttack times the first attack of each level, and those after a turn of each dial,
+// from the press to its painted picture.
+func BenchmarkLevelAttack(b *testing.B) {
+	const limit = 200.0 // milliseconds
+	p := newTab(b, setup{pixels: true, before: figureProbes + sessionProbe})
+	press := func(selector string) float64 {
+		return eval[float64](p, fmt.Sprintf(`timeAnswer(() => part("f", %q).click())`, selector))
+	}
+	slowest := 0.0
+	for b.Loop() {
+		for level, levels := 0, 1; level < levels; level++ {
+			p.visit(siteURL + "en/articles/design/")
+			p.showLevel(level)
+			levels = eval[int](p, `document.querySelectorAll("[machine]").length`)
+			p.do(`document.querySelectorAll("[machine]:not(#f)").forEach((e) => e.remove())`)
+			p.awaitSimulator()
+			p.do(`part("f", ".back").click()`)
+			for _, dial := range eval[[]string](p, `[...f.shadowRoot.querySelectorAll(
+				'[value^="machine dial="]')].map((e) => e.value.replace("machine ", ""))`) {
+				press(machineButton(dial))
+				if eval[bool](p, fmt.Sprintf(`!!part("f", %q)`, machineButton("attack"))) {
+					slowest = max(slowest, press(machineButton("attack")))
+				}
+			}
+		}
+	}
+	b.ReportMetric(slowest, "attack-ms")
+	b.ReportMetric(0, "ns/op")
+	assert.Less(b, slowest, limit)
+}
