@@ -36,7 +36,7 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	p.await("the focus to stay", `f.shadowRoot.activeElement.value === "machine next"`)
 	p.press(kb.Enter)
 	p.await("its section", `part("f", ".taught").href.endsWith("#all-can-be-a-single-broker")`)
-	p.await("the cause, told", announcedText+`.includes("empty disk")`)
+	p.await("the cause, told", announcedText+`.includes("With a minimum of 1")`)
 	p.await("the reader's design", configs+`.includes("min.insync.replicas=1")`)
 	assertValue(p, "Share my design", `part("f", ".share").textContent`)
 	p.axe("a level and the ending")

@@ -70,10 +70,13 @@ func (s *Session) reportBoard(st *Status) {
 		st.Caption = strings.Join(append([]string{st.Caption}, board.Explanation()...), "\n")
 	}
 	in := &view.Input{After: s.playhead.World(), Theme: s.display.colours()}
+	places := []string{board.Action.Line, board.Why.Line, board.Restore.Line}
+	if l := board.Level; l != nil {
+		places = append(places, l.Main.Line, l.Other.Line, l.Help.Line)
+	}
 	for _, m := range board.Around(s.machineMoves(in, s.run().State(s.playhead.Told()), false)) {
-		c := Control{ID: m.Line, Label: m.Name, Line: m.Line}
-		if i := slices.Index([]string{board.Action.Line, board.Why.Line, board.Restore.Line},
-			m.Line); i >= 0 { // it keeps the focus when its command changes
+		c := Control{ID: m.Line, Label: m.Name, Line: m.Line, On: m.Chosen && board.Level != nil}
+		if i := slices.Index(places, m.Line); i >= 0 { // it keeps the focus when its command changes
 			c.ID = "board-" + itoa(i)
 		}
 		st.TaskActions = append(st.TaskActions, c)

@@ -31,6 +31,7 @@ export function wireBoard() {
 /** @param {Board} [board] */
 export function showBoard(board) {
   html.toggleAttribute("data-board", !!board);
+  html.toggleAttribute("data-level", !!board?.game?.level);
   html.toggleAttribute("data-board-bar", !!board?.hasBar);
   html.toggleAttribute("data-board-line", !!board?.hasLine);
   showTaught(/** @type {HTMLAnchorElement} */ (byID("taught")), board?.game?.level?.scene, language());

@@ -22,7 +22,7 @@ type Section struct {
 }
 
 // A reader's pace.
-const wordsPerMinute, figuresPerMinute = 200, 2
+const wordsPerMinute, figuresPerMinute, minutesPerLevel = 200, 2, 5
 
 // Outline must be called before HTML.
 func (d *Document) Outline() (o Outline) {
@@ -53,6 +53,9 @@ func (d *Document) Outline() (o Outline) {
 		return ast.WalkContinue, nil
 	})
 	o.Minutes = o.Words/wordsPerMinute + shown/figuresPerMinute + 1
+	if d.ending() != nil { // its figures are levels
+		o.Minutes += shown * minutesPerLevel
+	}
 	return o
 }
 
