@@ -37,7 +37,8 @@ func eachBookScene(t *testing.T, check func(*testing.T, bookScene)) {
 		text, err := os.ReadFile(chapter)
 		require.NoError(t, err)
 		found := sceneBlock.FindAllStringSubmatch(string(text), -1)
-		require.NotEmpty(t, found, chapter)
+		hasLevels := filepath.Base(chapter) == "design.en.md"
+		require.Equal(t, hasLevels, found == nil, "only levels stand in for scenes: %s", chapter)
 		blocks = append(blocks, found...)
 	}
 	for i, block := range blocks {

@@ -237,6 +237,9 @@ func TestMarkdown(t *testing.T) {
 			target := filepath.Join(root, filepath.Dir(name), m[1])
 			if m[1] == "../../procedures/" || m[1] == "../../glossary/" { // pages of the site
 				target = filepath.Join(root, "web", filepath.Base(m[1])+".html")
+			} else if filepath.Dir(target) == filepath.Join(root, "web") &&
+				strings.HasPrefix(name, "web/articles/") { // another chapter
+				target = filepath.Join(root, "web/articles", filepath.Base(m[1])+".en.md")
 			} else if strings.HasPrefix(name, "web/articles/") { // it links to the pages of lessons
 				target = filepath.Join(root, "assets/lessons", filepath.Base(m[1])+".lesson")
 			}

@@ -69,7 +69,12 @@ func (p *Part) heldIn(design lesson.Design) int {
 func (p *Part) Example() lesson.Design {
 	winners := slices.DeleteFunc(p.Designs(), func(d lesson.Design) bool { return p.heldIn(d) < 0 })
 	inKafka := slices.DeleteFunc(slices.Clone(winners), p.isLacked)
-	return slices.Concat(inKafka, winners, []lesson.Design{p.rounds[0].Design})[0]
+	for _, designs := range [][]lesson.Design{inKafka, winners} {
+		if len(designs) > 0 {
+			return designs[len(designs)/2] // the outer ones have the least margin
+		}
+	}
+	return p.rounds[0].Design
 }
 
 // A try is LESSON~ROUND~VALUE~…, and a list of them is written as in a level's link.

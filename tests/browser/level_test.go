@@ -12,7 +12,8 @@ import (
 
 // showLevel gives the id f to a level of the open chapter.
 func (p *tab) showLevel(index int) {
-	p.await("the figures", `document.querySelector("#ending") && !document.querySelector(".awaited")`)
+	p.await("the figures",
+		`document.querySelector("#ending") && !document.querySelector(".awaited")`)
 	p.do(fmt.Sprintf(`document.querySelectorAll("[machine]")[%d].id = "f";
 		f.scrollIntoView({ block: "center", behavior: "instant" })`, index))
 	p.await("the level", "f.ready")
@@ -78,7 +79,9 @@ func BenchmarkLevelAttack(b *testing.B) {
 				'[value^="machine dial="]')].map((e) => e.value.replace("machine ", ""))`) {
 				press(machineButton(dial))
 				if eval[bool](p, fmt.Sprintf(`!!part("f", %q)`, machineButton("attack"))) {
-					slowest = max(slowest, press(machineButton("attack")))
+					took := press(machineButton("attack"))
+					b.Logf("level %d, %s: %.0f ms", level+1, dial, took)
+					slowest = max(slowest, took)
 				}
 			}
 		}

@@ -76,7 +76,7 @@ func (s *Session) reportBoard(st *Status) {
 	}
 	for _, m := range board.Around(s.machineMoves(in, s.run().State(s.playhead.Told()), false)) {
 		c := Control{ID: m.Line, Label: m.Name, Line: m.Line, On: m.Chosen && board.Level != nil}
-		if i := slices.Index(places, m.Line); i >= 0 { // it keeps the focus when its command changes
+		if i := slices.Index(places, m.Line); i >= 0 { // the focus outlives a new command
 			c.ID = "board-" + itoa(i)
 		}
 		st.TaskActions = append(st.TaskActions, c)

@@ -110,6 +110,9 @@ func magnification(in *view.Input, area draw.Box) (zoom float32, used draw.Box) 
 	usual, most := stageUsual, stageMost
 	if hasBoard(in) {
 		usual, most = boardStageUsual, boardStageMost
+		if in.Machine.Board.Level != nil && area.W < levelBesideWidth {
+			most.Y = levelUnderHeight
+		}
 	} else if !in.Cue.Parts.ByName {
 		usual, most = fullStageUsual, fullStageMost
 	}

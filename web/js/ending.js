@@ -5,7 +5,8 @@ import { copyText, wireSource } from "./snippet.js";
 /** @type {(within: ParentNode, selector: string) => HTMLElement[]} */
 const all = (within, selector) => /** @type {HTMLElement[]} */ ([...within.querySelectorAll(selector)]);
 
-const triesOf = (/** @type {HTMLElement} */ design) => design.dataset.tries?.match(/\S+/g) ?? [];
+/** @type {(design: HTMLElement) => string[]} */
+const triesOf = (design) => design.dataset.tries?.match(/\S+/g) ?? [];
 
 const sharedTries = () => new URLSearchParams(location.hash.slice(1)).get("shop")?.split("_");
 
