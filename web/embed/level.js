@@ -5,8 +5,8 @@ import { lessonOf } from "./shared-game.js";
 const recordKeys = ["tries", "won"];
 const progressKeys = ["round", "design", ...recordKeys];
 
-/** The commands with which a reader only watches a game. */
-const watching = /^machine (next|why)\b/;
+/** The commands with which a reader makes a shared game their own. */
+const choosing = /^(begin|machine (dial|design|round|solve|impossible))\b/;
 
 /**
  * @param {string} link
@@ -15,7 +15,8 @@ const watching = /^machine (next|why)\b/;
 const itemsOf = (link, names) => link.split(/[#&]/).filter((item) => names.includes(item.split("=")[0]));
 
 export class LevelProgress {
-  /** The game on screen is the reader's, and no shared one. */ #isOwn = false;
+  /** The reader has played the game on screen. */ #isOwn = false;
+  /** A link has opened a game in it. */ #wasShared = false;
   /** @type {string | null} an unchanged game must not overwrite that of another tab */ #last = null;
 
   /** @param {HTMLElement} element */
@@ -24,7 +25,7 @@ export class LevelProgress {
   get #saved() { return savedLevel(lessonOf(this.element)); }
 
   /** @param {string} line a command of the reader */
-  notePress(line) { this.#isOwn ||= !watching.test(line); }
+  notePress(line) { this.#isOwn ||= !this.#wasShared || choosing.test(line); }
 
   /**
    * The link that resumes the saved game. It is empty without one, or if a game is under way.
@@ -42,6 +43,7 @@ export class LevelProgress {
    */
   visit(keys) {
     this.#isOwn = false;
+    this.#wasShared = true;
     return [keys, ...itemsOf(this.#saved, recordKeys)].join("&");
   }
 
