@@ -19,6 +19,7 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 		u.look()
 	}
 	assert.Contains(t, u.book.page.shop.summaries[0].Configs, "min.insync.replicas=2")
+	assert.False(t, u.chapterCard(u.book.page.chapter).done, "it has no scenes, and is unread")
 	reach("acks: all")
 	reach("Let the ghost try")
 	assert.Equal(t, u.say("level.attack-again"), u.book.page.hand.focus.label)

@@ -112,7 +112,7 @@ func (a *App) chapterCard(r *course.Route) card {
 	scenes := a.outlineOf(r).Scenes()
 	read := a.settings.CountRead(scenes)
 	entry := card{title: a.say(r.TitleKey()), detail: a.say(r.AboutKey()), note: a.chapterLength(r),
-		open: a.chapterOpener(r, ""), done: read == len(scenes)}
+		open: a.chapterOpener(r, ""), done: read > 0 && read == len(scenes)}
 	if read > 0 {
 		entry.note = a.say("route.scenes-read", "n", read, "of", len(scenes))
 	}

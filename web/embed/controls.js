@@ -92,7 +92,7 @@ export class Controls {
     row.append(this.#play, this.timeline.element, this.#share, this.#takeBack, this.#menu.element);
     keepKeysFromSlides(row);
     keepKeysFromSlides(this.#timeBar);
-    this.element.append(this.#line, this.value.row, this.#taught, row, this.#refusal, this.#announced);
+    this.element.append(this.#line, this.value.row, row, this.#refusal, this.#announced);
   }
 
   /** @param {string} text the result of the reader's action, for a screen reader */
@@ -109,6 +109,7 @@ export class Controls {
       { "data-cue": state.line && state.pointsToQuestion ? word(language, "question-below") : null });
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
+    if (state.game?.level && !this.#taught.parentNode) this.#row.before(this.#taught);
     showTaught(this.#taught, state.game?.level?.scene, language);
     this.#showShare(state);
     this.#showTakeBack(state);
