@@ -128,6 +128,7 @@ func TestAnObjectCanBeDraggedToItsTarget(t *testing.T) {
 	u.book.page.goToAnchor(u.book.page.outline.Sections[1].ID)
 	u.look()
 	reading := u.player(1)
+	reading.Scrub(1)
 	reading.TakeBack()
 	u.dirty = true
 	start, grip := reading.Position(), u.find("@figure/1/grip/1").Mid()
@@ -225,7 +226,7 @@ func TestANarrowWindowHasTheContentsBehindAButton(t *testing.T) {
 
 func TestTermsAndProceduresOpenInTheWindowAndOtherSitesDoNot(t *testing.T) {
 	u := openChapter(t, "en/articles/compaction-bug/#production-checklist")
-	u.click("rebuild one")
+	u.click("rebuild its replicas")
 	assert.Contains(t, u.text(), "Tried on 4.2.0")
 	u.press("Escape")
 	assert.Equal(t, pageScreen, u.screen)

@@ -103,6 +103,9 @@ func (s *scene) onlyMarks(l *lane) []mark {
 	if !s.framesLosses() || s.savedIn(l) != nil {
 		return nil
 	}
+	if l.replica && s.link != nil && l.at == s.link.From && !s.in.Cue.Subject.HasAll() {
+		return nil // among a source's replicas, it would compete with the mark on the copy
+	}
 	m, records := mark{id: partLosses, shape: framed, tone: view.ToneWait}, int64(0)
 	runs := l.earlier
 	if s.hasLanded() || slices.ContainsFunc(s.logs, s.isStruckOut) {
@@ -138,6 +141,9 @@ func (s *scene) onlyMarks(l *lane) []mark {
 	case !l.up || !isCopied && !slices.ContainsFunc(s.clients, writes):
 		m.tone = view.ToneGone
 	case !isCopied && s.needsTiles(): // the site's own new records
+		if !s.isLive() && s.readMarks(l) != nil { // the harm has the row to itself
+			return nil
+		}
 		m.tone = view.ToneState
 	}
 	return []mark{m}
