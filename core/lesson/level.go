@@ -27,6 +27,8 @@ type Round struct {
 	Promises          []Promise
 	// Design is that of the run.
 	Design Design
+	// Rival, if any, is the design whose accident the ghost tries on a winner.
+	Rival Design
 
 	lesson  *Lesson
 	variant string
@@ -141,6 +143,13 @@ func (r *runner) beginRound(b *Block, ln line.Line) error {
 	game.round, r.openRound = round, round
 	dials, _ := ln.Get("dials")
 	err := r.bindDials(round, dials.Vals)
+	if rival, isGiven := ln.Get("rival"); isGiven && err == nil {
+		round.Rival = rival.Vals
+		isRival := func(d Design) bool { return slices.Equal(d, round.Rival) }
+		if !slices.ContainsFunc(round.Designs(), isRival) {
+			err = errors.New("rival=: expected a value for each dial")
+		}
+	}
 	expand := func(text Say) Say {
 		text, textErr := r.expand(text)
 		err = cmp.Or(err, textErr)

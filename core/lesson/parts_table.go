@@ -137,6 +137,7 @@ var partsByScreen = []struct {
 		{"hash", "‡ in a producer, how the hash of its latest key picks the partition"},
 		{"segments", "‡ each segment as a file, with its age or its free places"},
 		{"cleaner", "‡ how far each log is compacted, a machine's passes, and the MTRO"},
+		{"ledgers", "‡ in a machine, the sends and the bills of two clients with `keep=`"},
 		{"fresh-table", "‡ in a machine's consumer, what a read from the start gives now"},
 		{"watermarks", "‡ the leader's high watermark, through all replicas"},
 	}},

@@ -70,6 +70,8 @@ func (l Line) Command() (world.Command, error) {
 		return l.restart(c)
 	case "add-mirror":
 		c.Verb, c.How = world.AddMirror, l.Value("mirrormaker")
+	case "producer":
+		c.Verb, c.Keep = world.MakeProducer, l.Value("keep")
 	case "abort-transaction":
 		c.Verb, c.How = world.AbortTxn, l.Value("if-open")
 	case "consumer", "poll", "traffic", "add-broker", "jump", "processing-time", "restart-group":
@@ -193,8 +195,6 @@ func (l Line) lists(names ...string) (out []metadata.Setting) {
 // simple are the verbs whose arguments are read above for all alike.
 func simple(verb string) world.Verb {
 	switch verb {
-	case "producer":
-		return world.MakeProducer
 	case "offsets":
 		return world.ListOffsets
 	case "delete-topic":

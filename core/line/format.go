@@ -108,7 +108,7 @@ type builder struct{ parts []string }
 func (b *builder) rest(c world.Command) {
 	switch c.Verb {
 	case world.MakeProducer:
-		b.words("producer", c.Who)
+		b.words("producer", c.Who).text("keep", c.Keep)
 	case world.RestartClient:
 		b.words("restart", c.Who).span("after", c.Span, 0).flag("resend", c.How != "")
 	case world.CrashClient:

@@ -15,9 +15,12 @@ func liveVerbs() []Verb {
 	return []Verb{
 		{Name: "consumer", Help: "Starts a consumer that joins a group and polls continuously. " +
 			"processing is its time per record. With copies, it also reads MirrorMaker's copy " +
-			"of the other cluster's topic, such as A.orders.",
+			"of the other cluster's topic, such as A.orders. commit= replaces automatic commits " +
+			"with one before or after the work on each batch. keep= saves a result for each " +
+			"record; with ids, a known record is skipped.",
 			Args: []Spec{client, topic, must("group", IsName), {Name: "processing", Kind: IsSpan},
-				on(), {Name: "copies", Kind: IsFlag}}, Settings: true},
+				on(), {Name: "copies", Kind: IsFlag}, choice("commit", "first", "after"),
+				choice("keep", "results", "ids")}, Settings: true},
 		{Name: "processing-time", Help: "Sets the time that a consumer, or with whole-group each " +
 			"member of a group, takes per record from its next poll on.",
 			Args: []Spec{place("name", IsName), place("time", IsSpan),
@@ -53,6 +56,7 @@ func (l Line) live(c world.Command) world.Command {
 	case "consumer":
 		c.Verb, c.Group = world.MakeMember, l.Value("group")
 		c.Span, c.How = l.span("processing", 0), l.Value("copies")
+		c.Commit, c.Keep = l.Value("commit"), l.Value("keep")
 	case "processing-time":
 		c.Verb, c.Who, c.Span = world.SetProcessing, l.Value("name"), l.span("time", 0)
 		if _, whole := l.Get("whole-group"); whole {
@@ -85,7 +89,7 @@ func (b *builder) live(c world.Command) {
 	switch c.Verb {
 	case world.MakeMember:
 		b.words("consumer", c.Who, c.Topic).text("group", c.Group).span("processing", c.Span, 0)
-		b.flag("copies", c.How == "copies")
+		b.flag("copies", c.How == "copies").text("commit", c.Commit).text("keep", c.Keep)
 	case world.SetProcessing:
 		b.words("processing-time", c.Who+c.Group, c.Span.String()).flag("whole-group", c.Who == "")
 	case world.RestartGroup:

@@ -108,9 +108,11 @@ func clusterVerbs() []Verb {
 			Args: []Spec{place("topic", IsName), number("partitions", 1, PartitionsMax),
 				number("replicas", 1, BrokersMax), {Name: "assignment", Kind: IsList},
 				on(), {Name: "shown", Kind: IsList}}},
-		{Name: "producer", Help: "Creates a producer with the given configs.",
+		{Name: "producer", Help: "Creates a producer with the given configs. keep= is where its " +
+			"application has a record until the OK: an outbox sends it again after a failure or " +
+			"a restart.",
 			Settings: true,
-			Args:     []Spec{place("client", IsName), on()}},
+			Args:     []Spec{place("client", IsName), on(), choice("keep", "memory", "outbox")}},
 		{Name: "produce", Help: "Sends records and waits for all the results, in a single step.",
 			Args: append([]Spec{place("client", IsName), place("topic", IsName)}, records()...)},
 		{Name: "send", Help: "Calls send without waiting for the result. brief hides the " +

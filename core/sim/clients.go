@@ -193,6 +193,7 @@ func (s *step) outcome(id api.NodeID, o *producer.Outcome) {
 	} else {
 		p.Failed++
 	}
+	p.Sends.Settle(s.w.Now, o)
 	s.makerWrote(id, o)
 	e := plain(event.SendDone, id)
 	e.Topic, e.Part, e.From = o.TP.Topic, max(o.TP.Partition, 0), int64(o.Batch)

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/internal/audit"
 	"highwater/core/line"
 	"highwater/core/metadata"
 	"highwater/core/network"
@@ -209,6 +210,10 @@ func (s *step) crashClient(c *world.Command) error {
 		s.client(id).Client = producer.New(c.Who, cfg, s.w.Rand.Next())
 		s.client(id).Cluster = s.at
 		s.emit(plain(event.ClientMade, id))
+		if p.Sends.IsOutbox {
+			audit.Resends(s.w.EditAudit(), s.w.Now, id)
+			s.sendOutbox(id)
+		}
 	}
 	s.alarm(id)
 	return nil
@@ -227,7 +232,10 @@ func (s *step) leaveGroup(k *world.Consumer) error {
 
 // end is the end of a producer with its connections. It returns how many sends had no answer.
 func (s *step) end(id api.NodeID) (lost int64) {
-	s.countBuffer(id)
+	if !s.client(id).Sends.IsOutbox {
+		s.countBuffer(id)
+	}
+	s.client(id).Sends.Crash(s.w.Now)
 	lost = s.client(id).Client.Crash()
 	for _, conn := range s.w.Net.OpenedBy(id) {
 		s.lose(s.w.Net.Conn(conn.ID), why.ClientIsGone)

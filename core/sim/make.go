@@ -13,6 +13,7 @@ import (
 	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/internal/ledger"
 	"highwater/core/line"
 	"highwater/core/log"
 	"highwater/core/metadata"
@@ -244,7 +245,8 @@ func (s *step) makeProducer(c *world.Command) error {
 		s.makeInternal(metadata.TransactionState)
 	}
 	s.w.Producers = append(s.w.Producers, &world.Producer{ID: s.w.NextClient, Cluster: s.at,
-		Client: producer.New(c.Who, cfg, s.w.Rand.Next())})
+		Client: producer.New(c.Who, cfg, s.w.Rand.Next()),
+		Sends:  ledger.Sends{IsKept: c.Keep != "", IsOutbox: c.Keep == "outbox"}})
 	s.emit(plain(event.ClientMade, s.w.NextClient))
 	s.warnIgnored(c.Settings)
 	s.w.NextClient++

@@ -27,6 +27,7 @@ func (s *step) makeMember(c *world.Command) error {
 		fitsGroup(&m, s.w.Members), s.checkCopyReader(c)); err != nil {
 		return err
 	}
+	setUpApplication(&m, c)
 	s.w.NextClient++
 	s.w.Members = append(s.w.Members, m)
 	if c.How == "copies" {

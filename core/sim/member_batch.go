@@ -33,7 +33,7 @@ func (s *step) pollBatch(m *world.Member) {
 		}
 	}
 	if m.Busy() {
-		b.Start, b.End = s.w.Now, s.w.Now.Add(api.Span(b.Records)*m.Processing)
+		b.Start, b.End = s.w.Now, s.w.Now.Add(api.Span(b.Records)*m.Processing+s.commitDelay(m))
 		b.LogEnds, _ = s.backlog(m)
 		s.watchPoll(m)
 	}

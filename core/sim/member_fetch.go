@@ -29,9 +29,11 @@ func (s *step) source(m *world.Member, p *world.Position) (api.NodeID, *log.Log)
 	return leader, r.Log
 }
 
-// hasRecords reports whether a fetch at a valid position would advance it.
+// hasRecords reports whether a fetch at a valid position would advance it. An application that
+// commits first takes no records while it cannot commit.
 func (s *step) hasRecords(m *world.Member, p world.Position, l *log.Log) bool {
-	return p.Offset < m.Config.End(l) && s.w.PositionWait(m, p) == "" && !m.Throws()
+	return p.Offset < m.Config.End(l) && s.w.PositionWait(m, p) == "" && !m.Throws() &&
+		(!m.CommitsFirst || s.canCommit(m))
 }
 
 // needsFetch reports whether poll would change something.
@@ -99,6 +101,7 @@ func (s *step) fetchRecords(m *world.Member, p *world.Position, leader api.NodeI
 	e.A, e.B, stoppedAt = s.countReads(fetch, l, m.Config.ReadCommitted, limit)
 	m.Records += e.A
 	p.Offset = min(m.Config.End(l), stoppedAt)
+	s.beginWork(m, &fetch, l, p.Offset)
 	p.Epoch, _ = l.Epochs.EpochAt(p.Offset - 1)
 	e.Peer, e.To = leader, p.Offset
 	if e.B > 0 {

@@ -76,9 +76,10 @@ func (s *step) autoCommit(m *world.Member) {
 	}
 }
 
-// commitProcessed is the commitSync of an application that has processed all that it has polled.
+// commitProcessed is the commitSync of an application that has processed all that it has polled,
+// or that does not wait for that.
 func (s *step) commitProcessed(m *world.Member) {
-	if m.Config.CommitSync && !m.Busy() && s.canCommit(m) {
+	if (m.CommitsFirst || m.Config.CommitSync && !m.Busy()) && s.canCommit(m) {
 		s.commitPositions(m)
 	}
 }

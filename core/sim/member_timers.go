@@ -56,7 +56,7 @@ func nextPeriod(start api.Time, period api.Span, now api.Time) api.Time {
 // nextMemberTimer includes the session timeouts of the member's earlier processes, and the timers
 // of its group.
 func (s *step) nextMemberTimer(m *world.Member) api.Time {
-	at := min(m.HeartbeatAt, m.FetchAt, m.CommitAt, m.PollDeadline)
+	at := min(m.HeartbeatAt, m.FetchAt, m.CommitAt, m.PollDeadline, m.Results.NextSave())
 	at = min(at, orNever(m.Batch.End), orNever(m.MetadataAt), orNever(m.StartsAt))
 	for i := range s.w.Groups {
 		g := &s.w.Groups[i]
@@ -110,6 +110,7 @@ func (s *step) fireMemberTimers(m *world.Member) {
 	if orNever(m.MetadataAt) <= s.w.Now {
 		m.MetadataAt, m.Rejoining = 0, m.Rejoining || s.missesPartitions(m)
 	}
+	m.Results.Save(s.w.Now)
 	if orNever(m.Batch.End) <= s.w.Now {
 		s.endBatch(m)
 	}

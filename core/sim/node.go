@@ -132,7 +132,7 @@ func (s *step) wake(id api.NodeID) (api.Time, event.TimerKind) {
 	case id.IsClient() && s.w.MemberByID(id) != nil:
 		return s.nextMemberTimer(s.w.MemberByID(id)), event.TimerConsumer
 	case produces(id):
-		return min(s.clientWakesInJump(id), s.nextTraffic(id)), event.TimerClient
+		return min(s.clientWakesInJump(id), s.nextTraffic(id), s.nextResend(id)), event.TimerClient
 	case id.IsController():
 		c := &s.w.Clusters[id.Cluster()]
 		if t := c.Maintenance; t.Phase != maintenance.Idle && t.CheckAt < c.Controller.Wake() {
@@ -160,6 +160,7 @@ func (s *step) ring(a world.Alarm) event.Cause {
 	case a.Kind == event.TimerConsumer:
 		s.fireMemberTimers(s.w.MemberByID(a.Node))
 	case produces(a.Node):
+		s.sendOutbox(a.Node)
 		s.sendTraffic(a.Node)
 		s.clientActs(a.Node)
 	case a.Node.IsController():

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 
+	"highwater/core/internal/ledger"
 	"highwater/core/line"
 	"highwater/core/record"
 	"highwater/core/world"
@@ -102,10 +103,17 @@ func (s *step) target(c *world.Command) (*world.Producer, int32, error) {
 	return p, topic, s.partition(topic, c.Part)
 }
 
-// call is one call of KafkaProducer.send with the turns of the sender thread that follow at once.
+// call sends a new record.
 func (s *step) call(id api.NodeID, tp api.TP, r record.Record) {
 	p := s.client(id)
 	p.Sent++
+	p.Sends.Take(ledger.Send{TP: tp, Record: r, Call: p.Client.NextSend, TakenAt: s.w.Now})
+	s.hand(id, tp, r)
+}
+
+// hand is one call of KafkaProducer.send with the turns of the sender thread that follow at once.
+func (s *step) hand(id api.NodeID, tp api.TP, r record.Record) {
+	p := s.client(id)
 	s.work += 4 + int64(len(r.Value))/1000
 	_, e := p.Client.Send(s.w.Now, tp, r)
 	s.apply(id, e)

@@ -3,6 +3,7 @@ package sim
 import (
 	"highwater/core/api"
 	"highwater/core/internal/audit"
+	"highwater/core/line"
 	"highwater/core/record"
 	"highwater/core/world"
 )
@@ -12,6 +13,9 @@ func (s *step) restartAndResend(c world.Command) error {
 	p := s.w.Producer(c.Who)
 	if p == nil || p.Client.Closed {
 		return s.noClient(c.Who)
+	}
+	if p.Sends.IsKept {
+		return &line.Error{Key: line.ErrTogether, Got: "resend", Want: "keep="}
 	}
 	type kept struct {
 		tp     api.TP
@@ -41,10 +45,39 @@ func (s *step) restartAndResend(c world.Command) error {
 	s.w.EditAudit().Dropped = dropped // the outbox still has them
 	audit.Resends(s.w.EditAudit(), s.w.Now, p.ID)
 	for _, k := range outbox {
-		s.client(p.ID).Sent-- // each record counts once
-		k.tp.Topic = s.currentTopic(s.at, k.tp.Topic)
-		s.warm(p.ID, k.tp.Topic)
-		s.call(p.ID, k.tp, k.record)
+		s.sendAgain(p.ID, k.tp, k.record)
 	}
 	return nil
+}
+
+// sendAgain is a new call of send for a record, which still counts once.
+func (s *step) sendAgain(id api.NodeID, tp api.TP, r record.Record) {
+	tp.Topic = s.currentTopic(s.client(id).Cluster, tp.Topic)
+	s.warm(id, tp.Topic)
+	s.hand(id, tp, r)
+}
+
+// nextResend is when a running producer's outbox has a record to send again.
+func (s *step) nextResend(id api.NodeID) api.Time {
+	if p := s.client(id); !p.Client.Closed {
+		return max(p.Sends.NextRetry(), s.w.Now)
+	}
+	return api.Never
+}
+
+// sendOutbox sends those that are due.
+func (s *step) sendOutbox(id api.NodeID) {
+	p := s.client(id)
+	for i := range p.Sends.List {
+		send := &p.Sends.List[i]
+		if send.RetryAt == 0 || send.RetryAt > s.w.Now || p.Client.Closed {
+			continue
+		}
+		send.Call, send.RetryAt = p.Client.NextSend, 0
+		r := send.Record
+		if r.Timestamp < 0 {
+			r.Timestamp = send.TakenAt.MS()
+		}
+		s.sendAgain(id, send.TP, r)
+	}
 }

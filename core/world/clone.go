@@ -81,6 +81,7 @@ func (w *World) EditProducer(i int) *Producer {
 	if w.owned.producers&(1<<i) == 0 {
 		p := *w.Producers[i]
 		p.Client = p.Client.Clone()
+		p.Sends.List = slices.Clone(p.Sends.List)
 		w.Producers[i] = &p
 		w.owned.producers |= 1 << i
 	}

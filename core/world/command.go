@@ -242,6 +242,9 @@ type Command struct {
 	Scale int64
 	// PeakEvery is the time from one background record to the next, for the first PeakFor.
 	PeakEvery, PeakFor api.Span
+	// Keep is what a new client's application keeps: memory or outbox; results or ids. Commit is
+	// when a member's application commits a batch: first or after.
+	Keep, Commit string
 }
 
 // FirstMessage and LastMessage stand for the oldest and the newest message on the way.

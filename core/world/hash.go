@@ -79,6 +79,7 @@ func (p *Producer) Mix(k *key.Key) {
 	k.Two(int64(p.ID)<<8|int64(p.Cluster), p.Sent)
 	k.Two(p.Acked, p.Failed)
 	p.Client.Mix(k, p.ID.Number())
+	p.Sends.Mix(k)
 }
 
 func (c *Consumer) mix(k *key.Key) {

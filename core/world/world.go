@@ -9,6 +9,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/internal/chronicle"
 	"highwater/core/internal/consumer"
+	"highwater/core/internal/ledger"
 	"highwater/core/internal/maintenance"
 	"highwater/core/key"
 	"highwater/core/metadata"
@@ -69,6 +70,8 @@ type Producer struct {
 	Client  producer.Client
 	// Acked and Failed count the sends that the application has heard of.
 	Sent, Acked, Failed int64
+	// Sends follows each record, if the producer was made with keep=.
+	Sends ledger.Sends
 
 	// kept is what it gives to keys, until it is edited.
 	kept key.Kept

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/internal/ledger"
 	"highwater/core/log"
 	"highwater/core/why"
 )
@@ -48,6 +49,10 @@ type Member struct {
 	// CopyOf is the member in whose application this one reads MirrorMaker's copy of the other
 	// cluster's topic, or 0.
 	CopyOf api.NodeID
+	// CommitsFirst is set if the application commits each batch before it processes it.
+	CommitsFirst bool
+	// Results are in the application's database.
+	Results ledger.Results
 }
 
 // JoinStep is a classic member's progress in a rebalance. A poll that returns records does not wait
@@ -171,6 +176,7 @@ func (m *Member) Stop() {
 	m.PollDeadline, m.MetadataAt, m.StartsAt = api.Never, 0, 0
 	m.Batch, m.Trend, m.Rejoining, m.Rejected = Batch{}, Trend{}, false, false
 	m.Step = NotJoining
+	m.Results.InWork = nil
 }
 
 // Start begins a new process, which has a new member ID.

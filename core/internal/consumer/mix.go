@@ -34,6 +34,8 @@ func (m *Member) Mix(k *key.Key) {
 		m.Batch.FetchedTo, key.Flag(m.Batch.Reconciling), int64(m.Batch.Unreleased))
 	mixIfSet(k, int64(m.Step))
 	mixIfSet(k, -int64(m.CopyOf))
+	mixIfSet(k, 0, key.Flag(m.CommitsFirst))
+	m.Results.Mix(k)
 	mixTimes(k, m.Batch.Start, m.Batch.End, m.MetadataAt, m.StartsAt)
 }
 

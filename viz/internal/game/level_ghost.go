@@ -60,8 +60,12 @@ func (l *level) attack(promise string) (err error) {
 	return l.play(attacking, &own)
 }
 
-// vainAccident is the latest, or else that of the most similar design. It is nil if all hold.
+// vainAccident is that of the round's rival, or the latest, or else that of the most similar
+// design. It is nil if all hold.
 func (l *level) vainAccident() (nearest *accident) {
+	if rival := l.rules().Rival; rival != nil && l.brokenIn(rival) >= 0 {
+		return &accident{design: rival, promise: l.brokenIn(rival)}
+	}
 	if l.latest != nil {
 		return l.latest
 	}

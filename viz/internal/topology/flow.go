@@ -73,6 +73,10 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	if f.live != nil {
 		f.saved = logrow.Saved(s.in, f.leaderLog(0, f.partitions[0]))
 	}
+	if f.withLedgers {
+		f.drawLedgers()
+		return
+	}
 	f.drawSenders()
 	for i := range f.hosts {
 		f.drawHost(&f.hosts[i])

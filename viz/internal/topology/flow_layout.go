@@ -59,6 +59,7 @@ type flowLayout struct {
 	labelsSlow bool    // a slow follower says so under its name
 	// withRequests is set if a machine draws the part "requests".
 	withRequests bool
+	withLedgers  bool // likewise
 
 	hosts  []host
 	panels []panel
@@ -77,6 +78,9 @@ func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	stage := planner.Stage{Area: area.Pad(0, edge), Theme: in.Theme, Grows: in.Bare}
 	stage.Demands.Named = in.Demands().Named // large records are as high as they are wide
 	clients, rows := c.clients(area.W), len(c.partitions)
+	if c.drawsLedgers() {
+		return c.planLedgers(stage, clients)
+	}
 	if live {
 		c.makeLive(&clients)
 	}
@@ -170,7 +174,9 @@ func (c *cast) leastCell() draw.Pt {
 	const margins, markerWithWord = 6, 38
 	size := draw.P(min(max(c.textWidth+margins, cellNarrowest), cellWidest),
 		logview.RecordHeightLeast)
-	if c.drawsRequests() {
+	if c.drawsLedgers() {
+		size = draw.P(max(size.X, ledgerTileWide), ledgerTile)
+	} else if c.drawsRequests() {
 		size.X = max(size.X, cellWithSequence)
 	} else if c.live && c.names(partCommits) {
 		size.X = max(size.X, cellWithTag)
@@ -189,6 +195,8 @@ func (c *cast) usualCell() draw.Pt {
 	size := draw.P(logview.RecordWidth, logview.RecordHeight)
 	if slices.Contains(c.stops[0].Cue.Scene.Large, rowRecords) {
 		size = draw.P(largeWidth, largeHeight)
+	} else if c.drawsLedgers() {
+		size.Y = ledgerTile
 	}
 	return draw.P(max(size.X, c.leastCell().X), size.Y)
 }
@@ -244,7 +252,9 @@ func (c *cast) rows(l *flowLayout, columns planner.Columns) planner.Rows {
 		limit.Size = logview.MarkerHeight + cellGap
 	}
 	rows.Below = []planner.Row{watermark, limit, c.brokersRow(l), damage}
-	if c.live {
+	if c.drawsLedgers() {
+		ledgerRows(&rows)
+	} else if c.live {
 		c.liveRows(&rows)
 	}
 	return rows
@@ -256,6 +266,7 @@ const (
 	logTopMargin
 	logRecords
 	logBottomMargin
+	logTags
 	logSegments
 	logCleaner
 	logPointers
@@ -296,7 +307,7 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 		rows[logPointers] = planner.Row{Name: rowPointers, Size: lines * textLine,
 			Least: lines * (theme.Body + 3), Priority: keepPointers,
 			Named: c.names(partPositions) || c.names(partCommits)}
-		if c.live {
+		if c.live && !c.drawsLedgers() {
 			rows[logPointers].Size, rows[logPointers].Least = lines*gripRow, lines*gripRow
 		}
 		if lines > groupsUsual { // dropping the small parts would not save so many lines
@@ -312,7 +323,10 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 		rows[logGap] = planner.Row{Name: "log gaps", Size: flowGap, Least: gapLeast,
 			Priority: fit.Essential}
 	}
-	if c.isDense() {
+	if c.drawsLedgers() { // the tags of its records stand above the pointers
+		rows[logTopMargin].Size, rows[logBottomMargin].Size = gapLeast, gapLeast
+		rows[logTags] = planner.Row{Name: "tags", Size: flowGap, Priority: fit.Essential}
+	} else if c.isDense() {
 		c.tighten(&rows)
 	}
 	return rows

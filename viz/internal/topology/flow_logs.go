@@ -82,7 +82,7 @@ func (f *flow) drawHost(h *host) {
 			f.drawRow(k, h, &h.rows[i])
 		}
 		f.drawOthers(k, h)
-		if p := f.requester(); p != nil && len(f.logs) > 0 {
+		if p := f.requester(); p != nil && f.withRequests && len(f.logs) > 0 {
 			f.drawMemory(p, f.logs[0], afterLabel)
 		}
 		if f.live != nil && h.broker != 0 {

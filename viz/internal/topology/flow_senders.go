@@ -208,7 +208,7 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 		return node.Stopped.Text(f.in, words)
 	case f.live != nil && slices.ContainsFunc(p.Client.Nodes, isConnecting):
 		return say(f.T.Wait.Edge, f.in.Say("flow.connecting"))
-	case f.withRequests && p.Failed == 0:
+	case (f.withRequests || f.withLedgers) && p.Failed == 0:
 		return f.requesterStatus(p)
 	case p.Failed > 0:
 		return say(f.T.Gone.Edge, f.in.Say("cluster.failed", "n", p.Failed))

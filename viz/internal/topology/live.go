@@ -108,6 +108,9 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	if l.withRequests {
 		b.Names, b.Name.Y, b.NameLeast.Y = planner.NamesAbove, textLine, textLine
 	}
+	if c.drawsLedgers() {
+		l.nameWidth = cellGap
+	}
 	if widest > 0 {
 		b.NameRow = invite.Height + 1
 	}
@@ -221,7 +224,7 @@ func (f *flow) tagRecord(l *shownLog, offset int64, cell *logview.Cell, b draw.B
 	case f.damageWords(cell.Marks) != nil:
 		f.nameDamage(cell, b)
 	case slices.Contains(f.recognisedOffsets(), offset):
-		f.tag(cell, b, f.solid(f.T.State), f.in.Say("requests.seen"))
+		f.tag(cell, b, f.solid(f.T.State), f.in.Say("requests.seen"), f.in.Say("ledger.once"))
 	case l.leads && f.in.Cue.Parts.Names(partAcks) && f.World.IsAcknowledged(l.id, l.tp, offset):
 		tint := f.solid(f.T.Live)
 		if len(f.saved) > 0 { // only their badges stand out

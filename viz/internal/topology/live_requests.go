@@ -37,7 +37,7 @@ func (c *cast) drawsRequests() bool {
 
 // requester is the producer whose requests are drawn, or nil.
 func (f *flow) requester() *world.Producer {
-	if !f.withRequests || len(f.Producers) == 0 || f.Row(rowLane).Empty() {
+	if !f.withLedgers && (!f.withRequests || len(f.Producers) == 0 || f.Row(rowLane).Empty()) {
 		return nil
 	}
 	return f.World.Producer(f.Producers[0].Client.Name)
@@ -103,7 +103,7 @@ func isCrowded(attempts []world.Attempt) bool {
 // drawRequests draws a producer's batches, from above the oldest one's place in the log.
 func (f *flow) drawRequests(p *world.Producer, l *shownLog) {
 	attempts, w := f.World.Attempts(p), l.window
-	end := f.drawAbandoned(attempts, l)
+	end := f.drawAbandoned(attempts, l, f.Producers[0].Box.Bottom()+batchesRow)
 	left, first := int(p.Pending()), end
 	if len(attempts) > 0 && attempts[0].Offset >= 0 {
 		first = attempts[0].Offset
@@ -135,7 +135,7 @@ func (f *flow) drawRequests(p *world.Producer, l *shownLog) {
 }
 
 // drawAbandoned draws requests that outlive their process, and returns the log's end after them.
-func (f *flow) drawAbandoned(attempts []world.Attempt, l *shownLog) (end int64) {
+func (f *flow) drawAbandoned(attempts []world.Attempt, l *shownLog, top float32) (end int64) {
 	end = l.log.EndOffset
 	for _, m := range cluster.MessageList(f.World) {
 		records := f.cargo(m, l)
@@ -144,8 +144,7 @@ func (f *flow) drawAbandoned(attempts []world.Attempt, l *shownLog) (end int64) 
 			continue
 		}
 		cell, x := f.in.Cell(l.tp.Topic, &records[0]), l.slot(end).Mid().X
-		from := draw.P(x, f.Producers[0].Box.Bottom()+batchesRow)
-		f.drawToken(m, from, draw.P(x, l.host.Box.Y), cell.Value, cell.Tint)
+		f.drawToken(m, draw.P(x, top), draw.P(x, l.host.Box.Y), cell.Value, cell.Tint)
 		end += int64(len(records))
 	}
 	return end

@@ -1,0 +1,3 @@
+// Package ledger holds what applications keep beside Kafka: the records that a producer's has
+// taken, and the results that a consumer's has saved. A record's key and value are its ID.
+package ledger
