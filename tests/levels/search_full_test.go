@@ -90,9 +90,19 @@ func (c trial) randomAccident(t *testing.T, seed int) (items []string, isBroken 
 }
 
 func TestRandomGamesBeatALoserAndNoWinner(t *testing.T) {
+	byLevel := map[string][]trial{}
+	for _, c := range allTrials(t) {
+		byLevel[c.level.ID] = append(byLevel[c.level.ID], c)
+	}
+	for level, trials := range byLevel {
+		t.Run(level, func(t *testing.T) { playRandomGames(t, trials) })
+	}
+}
+
+func playRandomGames(t *testing.T, trials []trial) {
 	games := setting(t, "HIGHWATER_LEVEL_GAMES", 100)
 	isBeaten := map[string]bool{} // for each promise of a round that has a loser
-	for _, c := range allTrials(t) {
+	for _, c := range trials {
 		promise := c.level.ID + " " + c.name[0] + " " + c.name[1]
 		for seed := 0; seed < games && c.isWinner(); seed++ {
 			items, isBroken := c.randomAccident(t, seed)

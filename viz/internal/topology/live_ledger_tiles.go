@@ -38,8 +38,10 @@ func (t *tile) markAbsent(mark logview.Mark, tag string, tint theme.Pair) {
 	t.tag, t.tint = tag, tint
 }
 
+// sendTiles give the time of an OK that was late without any fault.
 func (f *flow) sendTiles(p *world.Producer) (tiles []tile) {
 	const promptTrips = 3 // an OK needs two
+	retries := f.World.Retries(p)
 	for i, send := range p.Sends.List {
 		t := f.newTile("send-"+number(i), string(send.Record.Key), string(send.Record.Value))
 		t.call, t.isSent = send.Call, send.IsOpen() && send.RetryAt == 0
@@ -52,11 +54,10 @@ func (f *flow) sendTiles(p *world.Producer) (tiles []tile) {
 			t.tag = f.attemptWords(p, send.Call)
 		case send.IsOpen():
 			t.tag = f.in.Say("ledger.no-ok")
-		default:
+		case wait > promptTrips*f.World.Net.Latency && retries.Count == 0 && retries.ResentAt == 0:
 			t.tag = f.in.Say("ledger.ok", "n", int64((wait+api.Second/2)/api.Second))
-			if wait <= promptTrips*f.World.Net.Latency {
-				t.tint = f.T.Live
-			}
+		default:
+			t.tag, t.tint = "OK", f.T.Live
 		}
 		tiles = append(tiles, t)
 	}

@@ -26,8 +26,8 @@ const rowSends, rowResults = "sends", "results"
 const (
 	ledgerHead                 = invite.Height + 2
 	ledgerCard                 = ledgerHead + ledgerTile + tagLine
-	ledgerTile, ledgerTileWide = 35, 62
-	ledgerLane, ledgerLink     = 50, 6
+	ledgerTile, ledgerTileWide = 36, 60
+	ledgerLane, ledgerLink     = 63, 7
 )
 
 // drawsLedgers is true of a machine that names the part, and has one log between two clients.
