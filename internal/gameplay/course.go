@@ -225,6 +225,7 @@ func (c *Course) commandsOf(p Press) ([]string, error) {
 	if p.Object == Next {
 		p.sentFrom = c.player.World().Now.Add(p.At - c.at)
 	}
+	p.isDue = true
 	target, found := p.In(c.stop, c.player.World(), c.player.Timeline(), c.player.Len())
 	if !found || IsOnMessage(target.Move) && target.Name == "" {
 		return nil, ErrNotOffered

@@ -38,6 +38,7 @@ type Press struct {
 	Move, Object string
 
 	sentFrom api.Time // At, on the clock of the world in which a course looks for Next
+	isDue    bool     // a course is making it, and has no use for a message that is yet to be sent
 }
 
 // Script is what a reader has done with a machine, in order of time. It is never changed in place.
@@ -112,7 +113,8 @@ func (p Press) In(stop *lesson.Stop, w *world.World, tl *trace.Timeline, step in
 		switch {
 		case move.ID != p.Move || !move.Offered(w, tl, step):
 		case IsOnMessage(move):
-			if t, found := p.onMessage(move, w); found || stop.Game == nil || p.Object != "" {
+			if t, found := p.onMessage(move, w); found || stop.Game == nil || p.Object != "" ||
+				p.isDue {
 				return t, found
 			}
 			return Target{Move: move, Object: comingRecord(trace.NewPlayer(tl, step))}, true

@@ -26,7 +26,7 @@ const rowSends, rowResults = "sends", "results"
 const (
 	ledgerHead                 = invite.Height + 2
 	ledgerCard                 = ledgerHead + ledgerTile + tagLine
-	ledgerTile, ledgerTileWide = 36, 60
+	ledgerTile, ledgerTileWide = 36, 68
 	ledgerLane, ledgerLink     = 63, 7
 )
 
