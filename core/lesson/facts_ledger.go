@@ -46,7 +46,7 @@ func debtFact(w *world.World, m *world.Member, what string) value {
 			cause = "removed"
 		}
 		missed++
-		last = recordValue(debt.Record.Value)
+		last = recordValue(debt.Record().Value)
 	}
 	switch what {
 	case "missed":

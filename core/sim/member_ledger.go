@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"highwater/core/api"
 	"highwater/core/internal/audit"
 	"highwater/core/internal/ledger"
@@ -26,7 +24,7 @@ func (s *step) beginWork(m *world.Member, fetch *audit.Fetch, l *log.Log, end in
 	if !m.Results.IsKept {
 		return
 	}
-	work, at := slices.Clip(m.Results.InWork), fetch.Start
+	work, at := m.Results.InWork, fetch.Start
 	world.Poll(l, m.Config.ReadCommitted, fetch.From, func(r *record.Record) bool {
 		if r.Offset >= end {
 			return false

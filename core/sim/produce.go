@@ -6,7 +6,6 @@ import (
 
 	"highwater/core/api"
 
-	"highwater/core/internal/ledger"
 	"highwater/core/line"
 	"highwater/core/record"
 	"highwater/core/world"
@@ -107,7 +106,7 @@ func (s *step) target(c *world.Command) (*world.Producer, int32, error) {
 func (s *step) call(id api.NodeID, tp api.TP, r record.Record) {
 	p := s.client(id)
 	p.Sent++
-	p.Sends.Take(ledger.Send{TP: tp, Record: r, Call: p.Client.NextSend, TakenAt: s.w.Now})
+	p.Sends.Take(s.w.Now, p.Client.NextSend, tp, &r)
 	s.hand(id, tp, r)
 }
 

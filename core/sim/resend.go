@@ -74,10 +74,6 @@ func (s *step) sendOutbox(id api.NodeID) {
 			continue
 		}
 		send.Call, send.RetryAt = p.Client.NextSend, 0
-		r := send.Record
-		if r.Timestamp < 0 {
-			r.Timestamp = send.TakenAt.MS()
-		}
-		s.sendAgain(id, send.TP, r)
+		s.sendAgain(id, send.TP, send.Record())
 	}
 }

@@ -18,7 +18,7 @@ func (w *World) Debts(m *Member) (debts []ledger.Debt) {
 			if p.Cluster != m.Cluster || send.TP.Topic != m.Topic || !m.Results.Lacks(send) {
 				continue
 			}
-			debt, id := ledger.Debt{Send: send}, ledger.IDOf(&send.Record)
+			debt, id := ledger.Debt{Send: send}, send.ID
 			isOwn := func(r ledger.Result) bool { return r.ID == id }
 			if !send.IsOpen() && !slices.ContainsFunc(m.Results.InWork, isOwn) {
 				isWritten, isAhead := w.findAhead(m, id)

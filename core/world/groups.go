@@ -178,6 +178,8 @@ func (w *World) detachGroups() {
 	w.Traffic = slices.Clone(w.Traffic)
 	for i := range w.Members {
 		w.Members[i].Owned = slices.Clone(w.Members[i].Owned)
+		results := &w.Members[i].Results
+		results.Saved, results.InWork = slices.Clone(results.Saved), slices.Clone(results.InWork)
 	}
 	for i := range w.Groups {
 		g := &w.Groups[i]

@@ -35,7 +35,11 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Groups.Classic.Deadline", "Groups.Expiry.EmptySince", "Groups.Expiry.At",
 			"Groups.Offsets.CommittedAt", "Members.StartsAt",
 			"Groups.Sessions.HeardAt", "Groups.Sessions.ExpiresAt", "Traffic.NextAt",
-			"Traffic.PeakUntil", "Link.BusyUntil"},
+			"Traffic.PeakUntil", "Link.BusyUntil", "Members.Results.Saved.At",
+			"Members.Results.Saved.SentAt", "Members.Results.InWork.At",
+			"Members.Results.InWork.SentAt", "Producers.Sends.List.TakenAt",
+			"Producers.Sends.List.AckedAt", "Producers.Sends.List.RetryAt"},
+		Millis: []string{"Producers.Sends.List.Timestamp"},
 		Except: map[string]string{
 			"Now":                 "is the moment that times count from",
 			"Net":                 "is held to its struct in network",
@@ -63,7 +67,9 @@ func TestEveryFieldOfAMirrorMakerShowsInTheKey(t *testing.T) {
 		Mix:       m.Mix,
 		Interface: func() any { return &mirrormaker.Produced{} },
 		IDs:       map[string]string{"Errands.ID": "call"},
-		Micros:    []string{"Errands.At"},
+		Micros: []string{"Errands.At", "Clients.Sends.List.TakenAt",
+			"Clients.Sends.List.AckedAt", "Clients.Sends.List.RetryAt"},
+		Millis: []string{"Clients.Sends.List.Timestamp"},
 		Except: map[string]string{
 			"Worker":         "is held to its struct in mirrormaker",
 			"Clients.Client": "is held to its struct in producer",

@@ -52,6 +52,7 @@ func (w *World) EditMaker(i int) *MirrorMaker {
 		m.Clients = slices.Clone(m.Clients)
 		for j := range m.Clients {
 			m.Clients[j].Client = m.Clients[j].Client.Clone()
+			m.Clients[j].Sends.List = slices.Clone(m.Clients[j].Sends.List)
 		}
 		m.Errands = slices.Clone(m.Errands)
 		for j := range m.Errands {

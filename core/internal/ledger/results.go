@@ -25,7 +25,7 @@ type Result struct {
 type Results struct {
 	// With HasIDs, a repeat is recognised and has no effect.
 	IsKept, HasIDs bool
-	// Saved ones survive a crash, unlike those that are InWork. No element is changed in place.
+	// Saved ones survive a crash, unlike those that are InWork.
 	Saved, InWork []Result
 }
 
@@ -39,7 +39,6 @@ func (l *Results) NextSave() api.Time {
 
 // Save finishes the work that is due.
 func (l *Results) Save(now api.Time) {
-	l.Saved = slices.Clip(l.Saved)
 	for ; l.NextSave() <= now; l.InWork = l.InWork[1:] {
 		result := l.InWork[0]
 		for _, earlier := range l.Saved {
@@ -55,9 +54,8 @@ func (l *Results) Save(now api.Time) {
 
 // Lacks reports whether a send has no saved result, and is too recent for one to be forgotten.
 func (l *Results) Lacks(s *Send) bool {
-	id := IDOf(&s.Record)
 	return (len(l.Saved) < resultsMax || s.TakenAt > l.Saved[0].At) &&
-		!slices.ContainsFunc(l.Saved, func(r Result) bool { return r.ID == id })
+		!slices.ContainsFunc(l.Saved, func(r Result) bool { return r.ID == s.ID })
 }
 
 // Mix adds nothing for the zero value.

@@ -20,14 +20,28 @@ func IDOf(r *record.Record) ID { return ID{Key: string(r.Key), Value: string(r.V
 
 // Send is a record that an application has taken on.
 type Send struct {
-	TP     api.TP
-	Record record.Record
+	ID
+	TP               api.TP
+	HasKey, HasValue bool
+	Timestamp        int64
 	// Call is its latest call of send.
 	Call producer.SendID
 	// AckedAt is 0 without an OK, and RetryAt unless an outbox waits to send it again.
 	TakenAt, AckedAt, RetryAt api.Time
 	// Without an outbox, it is given up when its send has Failed, and Forgotten in a crash.
 	Failed, Forgotten bool
+}
+
+// Record is the one to send again.
+func (s *Send) Record() record.Record {
+	r := record.Record{Timestamp: s.Timestamp}
+	if s.HasKey {
+		r.Key = []byte(s.Key)
+	}
+	if s.HasValue {
+		r.Value = []byte(s.Value)
+	}
+	return r
 }
 
 // IsOpen reports whether the application still means to deliver it.
@@ -40,10 +54,16 @@ type Sends struct {
 }
 
 // Take notes a new record.
-func (l *Sends) Take(send Send) {
-	if l.IsKept {
-		l.List = append(l.List, send)
+func (l *Sends) Take(now api.Time, call producer.SendID, tp api.TP, r *record.Record) {
+	if !l.IsKept {
+		return
 	}
+	send := Send{ID: IDOf(r), TP: tp, HasKey: r.Key != nil, HasValue: r.Value != nil,
+		Timestamp: r.Timestamp, Call: call, TakenAt: now}
+	if r.Timestamp < 0 {
+		send.Timestamp = now.MS()
+	}
+	l.List = append(l.List, send)
 	for len(l.List) > settledMax && !l.List[0].IsOpen() {
 		l.List = l.List[1:]
 	}
@@ -94,8 +114,10 @@ func (l *Sends) Mix(k *key.Key) {
 	}
 	for i := range l.List {
 		s := &l.List[i]
-		k.Bytes(s.Record.Key)
-		k.Bytes(s.Record.Value)
+		k.Text(s.Key)
+		k.Text(s.Value)
+		k.Two(key.Flag(s.HasKey), key.Flag(s.HasValue))
+		k.Millis(s.Timestamp)
 		k.Two(int64(s.TP.Topic), int64(s.TP.Partition))
 		k.Two(int64(s.Call), key.Flag(s.Failed)<<1|key.Flag(s.Forgotten))
 		for _, at := range [...]api.Time{s.TakenAt, s.AckedAt, s.RetryAt} {

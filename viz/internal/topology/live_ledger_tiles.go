@@ -43,7 +43,7 @@ func (f *flow) sendTiles(p *world.Producer) (tiles []tile) {
 	const promptTrips = 3 // an OK needs two
 	retries := f.World.Retries(p)
 	for i, send := range p.Sends.List {
-		t := f.newTile("send-"+number(i), string(send.Record.Key), string(send.Record.Value))
+		t := f.newTile("send-"+number(i), send.Key, send.Value)
 		t.call, t.isSent = send.Call, send.IsOpen() && send.RetryAt == 0
 		switch wait := api.Span(send.AckedAt - send.TakenAt); {
 		case send.Failed:
@@ -103,7 +103,7 @@ func (f *flow) resultTiles(m *world.Member) (tiles []tile) {
 		if !debt.IsMissed {
 			continue
 		}
-		t := f.newTile("missed-"+number(i), string(debt.Record.Key), string(debt.Record.Value))
+		t := f.newTile("missed-"+number(i), debt.Key, debt.Value)
 		t.markAbsent(logview.Missed, f.in.Say("ledger.missed"), f.T.Gone)
 		later := slices.IndexFunc(tiles, func(t tile) bool { return t.sentAt > debt.TakenAt })
 		if later < 0 {
