@@ -115,11 +115,11 @@ func (f *flow) resultTiles(m *world.Member) (tiles []tile) {
 }
 
 func (f *flow) sendsStatus(p *world.Producer) []string {
-	store := "ledger.memory"
+	store, short := "ledger.memory", "ledger.memory-short"
 	if p.Sends.IsOutbox {
-		store = "ledger.outbox"
+		store, short = "ledger.outbox", "ledger.outbox-short"
 	}
-	forms := []string{f.in.Say(store), f.in.Say(store + "-short")}
+	forms := []string{f.in.Say(store), f.in.Say(short)}
 	if now := f.producerStatus(p.Client.Name).Forms; len(now) > 0 {
 		forms = slices.Insert(forms, 0, forms[0]+" · "+now[0], forms[1]+" · "+now[0])
 	}
