@@ -53,7 +53,7 @@ func TestAnyValueOfARangePlaysToTheEnd(t *testing.T) {
 	for _, file := range lessonFiles(t) {
 		l := parseFile(t, file)
 		for i, p := range l.Params {
-			if p.Range.Unit == "" {
+			if p.Range.Unit == "" || l.IsLevel() { // a dial takes only its listed values
 				continue
 			}
 			t.Run(l.ID+"/"+p.Name, func(t *testing.T) {
