@@ -276,11 +276,15 @@ func (l *level) handOver() error {
 	return err
 }
 
-// Restart ends the reader's own attack, and otherwise the whole game.
+// Restart ends the reader's own attack, or else returns to the round's first design. The tries and
+// the wins stay.
 func (l *level) Restart() error {
 	if l.phase == byHand && l.hasMoves() {
 		return l.handOver()
 	}
-	clear(l.records)
-	return l.enterRound(l.opened.Variant)
+	home, err := l.opening(l.home().Variant)
+	if err != nil {
+		return err
+	}
+	return l.enter(home)
 }
