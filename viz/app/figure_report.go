@@ -29,7 +29,7 @@ func (s *Session) FigureReport() bare.Report {
 	for _, i := range span.Stops {
 		report.Stops = append(report.Stops, bare.Stop{ID: r.Stops[i].ID, Beat: r.StopBeat(i),
 			Title: plain(r.StopTitle(i, s.lang)), Action: span.Action(r, i, s.lang),
-			Waits: slices.Contains(decisions, i)})
+			Waits: slices.Contains(decisions, i), Forks: len(s.figure.MovesAt(r, i)) > 1})
 	}
 	if i := r.StopAt(p.Beat); i >= 0 {
 		report.Stop = r.Stops[i].ID

@@ -16,7 +16,7 @@
  *   preview?: string, awaited?: boolean, share?: number}} Handle
  * @typedef {{label: string, positions: Position[], at: number, value?: string, choice: string,
  *   handle?: Handle, byMoves?: boolean}} Parameter
- * @typedef {{id: string, title: string, action?: string, beat?: number, waits?: boolean}} Stop
+ * @typedef {{id: string, title: string, action?: string, beat?: number, waits?: boolean, forks?: boolean}} Stop
  * @typedef {{line: string, name: string, targets: Box[], grip?: Box, choice?: string,
  *   setting?: boolean, chosen?: boolean}} Move
  * @typedef {{second: number, seconds: number, time: string, tour?: string, escape?: string,

@@ -167,12 +167,20 @@ export class Rules {
     return this.status?.stops.findLastIndex(({ waits }, i) => waits && i < this.position) ?? -1;
   }
 
+  get #offersOtherWay() { return this.#touched && this.hasEnded && !!this.status?.control?.byMoves; }
+
+  /** "Or else?" skips the decisions without a choice. An older recording does not tell them apart. */
+  get #takenBackTo() {
+    const fork = this.status?.stops.findLastIndex(({ forks }) => forks) ?? -1;
+    return this.#offersOtherWay && fork >= 0 ? fork : Math.max(this.#lastDecision, 0);
+  }
+
   /** The text of the button that takes back: null without one, and empty while it cannot be used. */
   get takeBackKey() {
     if (this.#traits.isMachine) return "start-again";
     if (!this.status?.stops.some(({ waits }) => waits)) return null;
     if (this.#lastDecision < 0) return "";
-    if (this.#touched && this.hasEnded && this.status.control?.byMoves) return "other-way";
+    if (this.#offersOtherWay) return "other-way";
     return this.#touched ? "take-back" : "try-it";
   }
 
@@ -369,7 +377,7 @@ export class Rules {
   takeBack() {
     const { isMachine, reduced } = this.#traits;
     if (!isMachine) {
-      this.act(() => this.#seek(Math.max(this.#lastDecision, 0)));
+      this.act(() => this.#seek(this.#takenBackTo));
     } else if (this.#figure.isRecorded() && !this.#hasCards) {
       this.act(() => reduced ? this.#seek(0) : this.#play({ fromStart: true }));
     } else {

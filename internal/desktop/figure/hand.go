@@ -159,7 +159,7 @@ func (p *Player) TakeBackKey() (key string, usable bool) {
 		return "embed.start-again", true
 	case p.firstDecision() < 0:
 		return "", false
-	case p.touched && p.hasEnded() && p.Report.Control != nil && p.Report.Control.ByMoves:
+	case p.offersOtherWay():
 		return "embed.other-way", true
 	case p.touched || p.lastDecision() < 0:
 		return "embed.take-back", p.lastDecision() >= 0
@@ -167,12 +167,26 @@ func (p *Player) TakeBackKey() (key string, usable bool) {
 	return "embed.try-it", true
 }
 
-// TakeBack goes to the last decision, or starts a machine again.
+func (p *Player) offersOtherWay() bool {
+	return p.touched && p.hasEnded() && p.Report.Control != nil && p.Report.Control.ByMoves
+}
+
+// takenBackTo is the index of the last decision. "Or else?" skips those without a choice.
+func (p *Player) takenBackTo() int {
+	for i, stop := range slices.Backward(p.Report.Stops) {
+		if stop.Forks && p.offersOtherWay() {
+			return i
+		}
+	}
+	return max(p.lastDecision(), 0)
+}
+
+// TakeBack returns to a decision, or starts a machine again.
 func (p *Player) TakeBack() {
 	p.act()
 	switch {
 	case !p.IsMachine:
-		p.seek(float32(max(p.lastDecision(), 0)))
+		p.seek(float32(p.takenBackTo()))
 	case p.look.Reduced:
 		p.run("begin", "pause")
 	default:

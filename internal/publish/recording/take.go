@@ -46,6 +46,8 @@ type Stop struct {
 	Action string `json:"action,omitempty"`
 	// Waits is set if the figure goes on only when the reader has decided.
 	Waits bool `json:"waits,omitempty"`
+	// Forks is set if the reader has several moves to choose from.
+	Forks bool `json:"forks,omitempty"`
 }
 
 // Moment is what the element's events say from a frame on.

@@ -42,6 +42,8 @@ type Stop struct {
 	Action string `json:"action,omitempty"`
 	// Waits is set if the figure goes on only when the reader has decided.
 	Waits bool `json:"waits,omitempty"`
+	// Forks is set if the reader has several moves to choose from.
+	Forks bool `json:"forks,omitempty"`
 }
 
 // Box is the left, top, width and height of a place, in shares of the picture.

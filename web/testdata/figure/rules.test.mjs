@@ -15,6 +15,7 @@ function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, why }) 
   const ids = [...traits.still || traits.machine ? "a" : "abcde"];
   return {
     stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id),
+      forks: traits.forks?.includes(id),
       action: traits.actions?.includes(id) ? `towards ${id}` : "" })),
     stop: at, position: ids.indexOf(at) + (beyond ? 0.5 : 0), playing, endless: traits.machine,
     control: { choice: `set n=${n}`, at: n - 1, byMoves: traits["by-moves"],
