@@ -52,7 +52,7 @@ var partsByScreen = []struct {
 		{"followers", "followers in trouble"},
 		{"positions", "consumers' pointers"},
 		{"costs", "‡ a failover's loss and downtime on one strip; with both tools, a table"},
-		{"translation", "‡ the last commit that MirrorMaker 2 has translated, as a tie"},
+		{"translation", "‡ the last commit that has been synced to a copy, as a tie"},
 		{"offset-syncs", "†‡ MirrorMaker 2's offset syncs, as ties between the logs"},
 		{"mirror-components", "†‡ a diagram of the fetcher threads"},
 		{"state-graph", "‡ the state machine, whose arrows are buttons"},

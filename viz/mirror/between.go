@@ -146,7 +146,7 @@ func (s *scene) drawTiesStatus() {
 		return
 	}
 	if t, ok := s.translation(); ok {
-		_, b = b.CutLeft(s.x(t.copy.source, t.Upstream)-b.X, sitePadding)
+		_, b = b.CutLeft(s.x(t.source, t.Upstream)-b.X, sitePadding)
 	}
 	words := s.T.Words(theme.Body).In(f.tint.Edge).At(draw.End)
 	s.writeOn(s.Kit, s.T.Paper, b, words, f.status[len(f.status)-1])

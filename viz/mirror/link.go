@@ -160,7 +160,7 @@ func (s *scene) pipeBox() draw.Box {
 	x := s.room.logs.X + usual
 	if s.room.gable > 0 {
 		x = s.room.body.X + usual
-	} else if s.room.tiles != nil {
+	} else if s.room.tiles != nil && !s.room.hasTranslation() {
 		x = gap.X + float32(gap.W*leftShare)
 	}
 	return draw.B(x-width/2, gap.Y, width, gap.H)
@@ -179,6 +179,9 @@ func (s *scene) drawLink() {
 	if s.room.gable > 0 { // the other half is the outcome's
 		_, left = left.CutLeft(gap.W/2-2*wireLength, 0)
 		right.W = max(right.W-gap.W/2, 0)
+	}
+	if s.room.hasTranslation() && s.namesTies() {
+		right.H = s.tieRow(tieRowTranslation).Y - right.Y
 	}
 	say := strings.TrimSuffix(f.title+": "+cmp.Or(f.status...), ": ")
 	right = s.drawLinkMoves(f, left, right)

@@ -122,12 +122,14 @@ func (p *planner) table() table {
 
 // gapHeight is that of the space between two sites.
 func (p *planner) gapHeight() float32 {
-	const usual, withButtons = 54, 76
+	const usual, withButtons, oneOfSeveral = 54, 76, 44
 	switch {
-	case p.hasTies():
+	case p.hasTies(), p.hasTranslation():
 		return tiesHeight
 	case p.in.Machine != nil && !p.wide && p.asksFor(partGroupSync):
 		return withButtons
+	case len(p.seats) > 2:
+		return oneOfSeveral
 	}
 	return usual
 }

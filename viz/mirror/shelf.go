@@ -52,10 +52,21 @@ func (m mark) names() string {
 	return subject.PartPrefix + kind
 }
 
-// hasMarks reports whether a log needs the row under it. Tiles can get marks between two stops.
-func (s *scene) hasMarks(l *lane) bool {
-	return s.needsTiles() && !l.follows && (s.isLive() || !l.isReadOnly() || s.showsMachine()) ||
-		len(s.marksOf(l)) > 0
+// hasMarks reports whether a log needs the row under it.
+func (s *scene) hasMarks(l *lane) bool { return s.mayGetMarks(l) || len(s.marksOf(l)) > 0 }
+
+// mayGetMarks reports whether a log of tiles can get marks between two stops.
+func (s *scene) mayGetMarks(l *lane) bool {
+	switch {
+	case !s.needsTiles() || l.follows:
+		return false
+	case s.isLive() || s.showsMachine():
+		return true
+	case l.isReadOnly():
+		return false
+	}
+	return !slices.Contains(s.in.Cue.Parts.Hidden, partLosses) || len(l.readers) > 0 ||
+		slices.ContainsFunc(l.Has, func(r *view.Record) bool { return r.Kind > view.KindTombstone })
 }
 
 // marksOf lists the marks of a log, the most important first.
@@ -123,6 +134,9 @@ func (s *scene) onlyMarks(l *lane) []mark {
 	if source := s.sourceOf(l); source != nil && source.replica { // an offline one may have them
 		m.text = s.in.Say("sites.leader-lacks", "n", records*s.scale(),
 			"site", cluster.Letter(source.at))
+		if records*s.scale() == 1 {
+			m.text = s.in.Say("sites.leader-lacks-one", "site", cluster.Letter(source.at))
+		}
 	} else if s.partitions() > 1 {
 		m.short = m.text
 		m.text = s.in.Say("sites.in-all", "text", m.text,
@@ -272,6 +286,8 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 			return !other.Committed() && other.Group == r.Group
 		}
 		switch {
+		case s.isTranslated(l, r):
+			continue
 		case !r.Committed():
 			m.shape, m.text = positionPointer, s.in.After.Name(s.consumerOf(r.Client))
 		case member < 0:
@@ -399,7 +415,7 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 
 // writeOn writes the first text that fits on a patch of its ground, so that ties pass behind it.
 func (s *scene) writeOn(k ui.Kit, ground draw.RGBA, b draw.Box, words draw.Words, texts ...string) {
-	crossed := s.marksEnd() || s.showsSyncs()
+	crossed := s.marksEnd() || s.showsSyncs() || s.in.Cue.Parts.Names(partTranslation)
 	if view.Whole(k, b, words, texts...) > 0 && crossed {
 		patch := k.Ops[len(k.Ops)-1].Box().Inset(-2)
 		k.At(draw.Boxes, func() { k.Rect(patch, draw.Fill(ground)) })

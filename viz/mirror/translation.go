@@ -2,44 +2,82 @@ package mirror
 
 import (
 	"cmp"
+	"slices"
 
+	"highwater/core/mirror"
 	"highwater/core/mirrormaker"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// translation is a group's commit, as MirrorMaker 2 has translated it for a copy.
+// translation is a group's commit, and the offset that a copy has got for it.
 type translation struct {
 	mirrormaker.Checkpoint
-	copy *lane
-	// synced is set if MirrorMaker also commits it in the target.
+	source, copy *lane
+	// synced is set if it is also committed in the target.
 	synced bool
 }
 
 // translation is the first of those on stage, if the stop shows one.
 func (s *scene) translation() (translation, bool) {
+	if !s.in.Cue.Parts.Names(partTranslation) {
+		return translation{}, false
+	}
+	if s.relays == nil && s.link != nil {
+		return s.mirroredCommit()
+	}
 	for _, l := range s.logs {
-		if l.relay == nil || !s.in.Cue.Parts.Names(partTranslation) {
+		if l.relay == nil {
 			continue
 		}
 		worker := cmp.Or(s.told().Maker(l.relay.Name), s.in.After.Maker(l.relay.Name)).Worker
 		for _, c := range worker.Checkpoints() {
 			if c.Topic == cluster.TopicName(s.in.After, l.Topic) && c.Number == l.Part {
-				return translation{Checkpoint: c, copy: l, synced: worker.Config.SyncGroups}, true
+				return translation{Checkpoint: c, source: l.source, copy: l,
+					synced: worker.Config.SyncGroups}, true
 			}
 		}
 	}
 	return translation{}, false
 }
 
+// mirroredCommit is the first commit in the source that the mirror has brought to its copy.
+func (s *scene) mirroredCommit() (translation, bool) {
+	t := translation{source: &s.lanes[s.link.From], copy: &s.lanes[s.link.To], synced: true}
+	for _, original := range t.source.readers {
+		commit := mirror.GroupOffset{Offset: original.Offset}
+		for _, copied := range t.copy.readers {
+			if original.Committed() && copied.Committed() && original.Group == copied.Group &&
+				copied.Offset == commit.Within(t.copy.After) {
+				t.Group, t.Upstream, t.Downstream = copied.Group, original.Offset, copied.Offset
+				return t, true
+			}
+		}
+	}
+	return translation{}, false
+}
+
+// hasTranslation reports whether some stop leads a commit across the space between the sites.
+func (y *layout) hasTranslation() bool {
+	return slices.ContainsFunc(y.stops,
+		func(s *scene) bool { return s.in.Cue.Parts.Names(partTranslation) })
+}
+
+// isTranslated reports whether the translation's mark already stands for a pointer.
+func (s *scene) isTranslated(l *lane, r logrow.Reader) bool {
+	t, ok := s.translation()
+	return ok && t.source == l && t.Group == r.Group && t.Upstream == r.Offset
+}
+
 // translationMarks point at that commit in the source.
 func (s *scene) translationMarks(l *lane) []mark {
 	t, ok := s.translation()
-	if !ok || t.copy.source != l {
+	if !ok || t.source != l {
 		return nil
 	}
 	return []mark{{Column: strip.Column{From: t.Upstream, To: t.Upstream}, id: partTranslation,
@@ -53,10 +91,10 @@ func (s *scene) translationMarks(l *lane) []mark {
 func (s *scene) drawTranslation() {
 	const head = 9
 	t, ok := s.translation()
-	if !ok || s.selectsRecord() || t.copy.at < t.copy.source.at {
+	if !ok || s.selectsRecord() || t.copy.at < t.source.at {
 		return
 	}
-	ink, source := s.T.State.Edge, t.copy.source
+	ink, source := s.T.State.Edge, t.source
 	from := draw.P(s.x(source, t.Upstream), s.room.logRow(source, rowMarks).Bottom())
 	to := draw.P(s.x(t.copy, t.Downstream), s.room.logRow(t.copy, partRecords).Y)
 	turn := draw.P(from.X, s.gap().Bottom()-partsApart)
@@ -92,6 +130,8 @@ func (s *scene) translationLabel(t translation) (string, draw.RGBA) {
 	switch {
 	case !t.synced:
 		return s.in.Say("sites.not-synced"), s.T.Gone.Edge
+	case t.copy.relay == nil:
+		key = "sites.copied-commit"
 	case t.Downstream+t.copy.shift < t.Upstream:
 		key = "sites.rounded"
 	}

@@ -242,6 +242,9 @@ func (s *scene) does() string {
 			return say("mirror.does-fail", "why", reason)
 		}
 		left := max(p.RetryAt.MS()-s.in.Clock().MS(), 0)
+		if second := api.Second.MS(); left > second {
+			left = (left + second/2) / second * second
+		}
 		return say("mirror.does-retry", "ms", left, "why", reason, "delays", s.backoffs(p.Attempt))
 	}
 	return say("mirror.does-read")

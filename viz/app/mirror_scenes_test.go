@@ -1,0 +1,64 @@
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// saidOnTheWay lists what a figure says while it moves to a stop.
+func saidOnTheWay(t *testing.T, s *Session, stop string, width float32) []string {
+	return changesOnTheWay(t, s, stop, func() string { return writtenIn(figureFrame(s, width)) })
+}
+
+func TestAMirroredCommitGetsItsTieWhenItIsCopied(t *testing.T) {
+	s := bareScene(t, "lesson=pause-resume&variant=stop&scene=overtaken")
+	for _, width := range []float32{phoneFigure, wideFigure} {
+		texts := saidOnTheWay(t, s, "clamped", width)
+		assert.Contains(t, texts[len(texts)-1], "copied: 4 → 2")
+		assert.NotContains(t, strings.Join(texts, "|"), "4 → 1")
+	}
+}
+
+func TestATranslatedCommitHasOneLabel(t *testing.T) {
+	s := bareScene(t, "lesson=offsets-mm2&scene=rounding")
+	for _, text := range saidOnTheWay(t, s, "repeats", wideFigure) {
+		assert.Contains(t, text, "commit: offset 56")
+		assert.NotContains(t, text, "billing's commit")
+	}
+}
+
+func TestThreeSitesLeaveRoomForTheControlsInALowWindow(t *testing.T) {
+	const window, lineAndControls = 650, 90
+	const scale = 666.0 / wideFigure // of a figure in a chapter, in such a window
+	s := bareScene(t, "lesson=wrong-address&scene=impostor")
+	assert.LessOrEqual(t, scale*s.FigureHeight(wideFigure), float32(window-lineAndControls))
+}
+
+func TestTheReplicaThatLacksAnOrderIsShownBeforeItLeads(t *testing.T) {
+	s := bareScene(t, "lesson=unclean-source&variant=mirrormaker&scene=unnoticed")
+	do(t, s, "seek stop=relayed")
+	text := writtenIn(figureFrame(s, wideFigure))
+	assert.Equal(t, 3, strings.Count(text, "#1"))
+	assert.Equal(t, 2, strings.Count(text, "#2"))
+	do(t, s, "seek stop=shortened")
+	assert.Contains(t, writtenIn(figureFrame(s, wideFigure)), "A's leader lacks this one")
+}
+
+func TestAMirrorCountsDownInWholeSeconds(t *testing.T) {
+	s := bareScene(t, "lesson=when-it-fails&scene=patience&set.outage=45m")
+	text := strings.Join(saidOnTheWay(t, s, "waits", wideFigure), "|")
+	assert.Contains(t, text, "retrying in")
+	assert.NotRegexp(t, `retrying in (\d+ min )?\d+\.\d`, text)
+}
+
+func TestOnlyAStopWithSeveralMovesForks(t *testing.T) {
+	var forks []string
+	for _, stop := range bareScene(t, "lesson=failover&scene=blackout").FigureReport().Stops {
+		if stop.Forks {
+			forks = append(forks, stop.ID)
+		}
+	}
+	assert.Equal(t, []string{"stranded"}, forks)
+}
