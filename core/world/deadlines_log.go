@@ -42,7 +42,11 @@ func logDeadlines(node api.NodeID, r *broker.Replica) (list []Deadline) {
 	}
 	for _, p := range l.Producers.Entries {
 		if p.TxnFirstOffset < 0 {
-			add(ProducerIDExpiry, p.LastDataOffset(), p.LastTimestamp,
+			offset := p.LastDataOffset()
+			if offset < 0 { // its marker has begun a new epoch
+				offset = lastBatchOffset(l, p.ID)
+			}
+			add(ProducerIDExpiry, offset, p.LastTimestamp,
 				l.Config.ProducerIDExpirationMs, "producer.id.expiration.ms")
 		}
 	}
@@ -72,4 +76,17 @@ func retentionConfig(c *log.Config) string {
 		return "local.retention.ms"
 	}
 	return "retention.ms"
+}
+
+// lastBatchOffset is where a producer's last batch in a log begins, or -1.
+func lastBatchOffset(l *log.Log, producer int64) int64 {
+	for i := len(l.Segments) - 1; i >= 0; i-- {
+		batches := l.Segments[i].Batches
+		for j := len(batches) - 1; j >= 0; j-- {
+			if batches[j].ProducerID == producer {
+				return batches[j].BaseOffset
+			}
+		}
+	}
+	return -1
 }

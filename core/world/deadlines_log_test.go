@@ -41,6 +41,9 @@ func TestAProducerWhoseLastBatchIsAMarkerExpiresToo(t *testing.T) {
 	var kinds []world.DeadlineKind
 	for _, d := range p.World().Deadlines() {
 		kinds = append(kinds, d.Kind)
+		if d.Kind == world.ProducerIDExpiry {
+			assert.EqualValues(t, 1, d.Offset, "the marker")
+		}
 	}
 	assert.Contains(t, kinds, world.ProducerIDExpiry)
 }

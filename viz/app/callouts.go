@@ -42,13 +42,42 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 		parts.Shown = parts.Wanted
 	}
 	inStrip := s.figure.Intervals(r, r.StopAhead(s.playhead.Beat))
-	for _, d := range drawnDeadlines(at.Deadlines(), &parts) {
+	deadlines := at.Deadlines()
+	if parts.Names(timerParts[world.TombstoneRemoval]) { // each broker's cleaner starts its own
+		deadlines = slices.DeleteFunc(slices.Clone(deadlines), func(d world.Deadline) bool {
+			isRemoval := d.Kind == world.TombstoneRemoval || d.Kind == world.MarkerRemoval
+			return isRemoval && !in.Cue.Scene.Cast.Brokers.Allows(d.Node.String())
+		})
+	}
+	if parts.Names(timerParts[world.ProducerIDExpiry]) {
+		deadlines = slices.Concat(deadlines, s.expiredProducers(in))
+	}
+	for _, d := range drawnDeadlines(deadlines, &parts) {
 		if in.Strip == nil || !slices.ContainsFunc(inStrip,
 			func(v interval.Interval) bool { return v.Config == d.Config }) {
 			list = append(list, s.countdown(d, now))
 		}
 	}
 	return append(list, s.transitionCallouts(in)...)
+}
+
+// expiredProducers are the deadlines of those that have expired on the way to a stop, while their
+// batches are still in the log.
+func (s *Session) expiredProducers(in *view.Input) (list []world.Deadline) {
+	if in.Told() >= in.Cue.To {
+		return nil
+	}
+	for _, d := range s.run().State(in.Cue.From).Deadlines() {
+		if d.Kind != world.ProducerIDExpiry || d.At > in.Clock() {
+			continue
+		}
+		l := cluster.Log(in.Before, d.Node, d.TP.Topic, d.TP.Partition)
+		if l != nil && l.Holding(d.Offset) != nil {
+			in.Cache.Each(l.Holding(d.Offset), d.Offset, d.Offset+1,
+				func(*view.Record) { list = append(list, d) })
+		}
+	}
+	return list
 }
 
 // note returns that of a stop, if it has one. The stop may be -1.
@@ -80,7 +109,8 @@ func (s *Session) premise(r *player.Run, beat float32) string {
 }
 
 // drawnDeadlines picks the earliest deadline of each kind that is asked for, those after a fault
-// first. A broker that will be fenced before it can lag needs only one of the two.
+// first. A broker that will be fenced before it can lag needs only one of the two. A marker's
+// timer is shown before its producer's.
 func drawnDeadlines(all []world.Deadline, p *subject.Parts) (picked []world.Deadline) {
 	if slices.Contains(p.Hidden, "timers") {
 		return nil
@@ -94,6 +124,7 @@ func drawnDeadlines(all []world.Deadline, p *subject.Parts) (picked []world.Dead
 		part, routine := timerParts[d.Kind]
 		covered := slices.ContainsFunc(picked, func(o world.Deadline) bool {
 			return o.Kind == d.Kind && d.Kind != world.BrokerFencing ||
+				o.Kind == world.MarkerRemoval && d.Kind == world.ProducerIDExpiry && o.TP == d.TP ||
 				o.Kind == world.BrokerFencing && o.Node == d.Node && d.Kind == world.ISRShrink
 		})
 		// Some routine wait is always pending, so even the full picture has only the named ones.
@@ -153,7 +184,7 @@ func (s *Session) waitingObjects(d world.Deadline) (names []string) {
 		names = append(names, s.callings(&sel)...)
 	}
 	switch d.Kind {
-	case world.TombstoneRemoval, world.MarkerRemoval:
+	case world.TombstoneRemoval, world.MarkerRemoval, world.ProducerIDExpiry:
 		name(view.SelectRecord)
 	case world.SegmentRetention:
 		name(view.SelectSegment)

@@ -9,6 +9,8 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // hasMessages reports whether the picture shows how the replicas learn the limit.
@@ -64,13 +66,13 @@ func (s *scene) hasLateAnnouncement() bool {
 func (s *scene) drawLateAnnouncements() {
 	for i := range s.seats {
 		if l := s.laneIn(&s.seats[i]); l != nil && s.roundShown().isShown(s, l) {
-			s.drawLateAnnouncement(l, s.roundShown(), s.seats[i].Box)
+			s.drawLateAnnouncement(l, s.roundShown(), &s.seats[i])
 		}
 	}
 }
 
-// drawLateAnnouncement draws one above its replica: while it waits, and once it has come in vain.
-func (s *scene) drawLateAnnouncement(l *lane, r round, seat draw.Box) {
+// drawLateAnnouncement draws one above its replica while it waits, and then its arrival in vain.
+func (s *scene) drawLateAnnouncement(l *lane, r round, seat *seat) {
 	if s.Gap < logview.MarkerHeight {
 		return
 	}
@@ -85,5 +87,39 @@ func (s *scene) drawLateAnnouncement(l *lane, r round, seat draw.Box) {
 	}
 	badge.Label = s.in.Say(key, "name", r.limitName, "n", boundText(limit),
 		"broker", int(from.Local()))
-	badge.Badge(s.Kit, draw.P(seat.X+sideGap+badge.Width(s.T)/2, seat.Y-s.Gap/2))
+	at := draw.P(seat.Box.X+sideGap+badge.Width(s.T)/2, seat.Box.Y-s.Gap/2)
+	way := s.deliveryProgress(l)
+	if way == 0 || s.hasReports() || seat.NameInLine { // those leave no room in the broker
+		badge.Badge(s.Kit, at)
+		return
+	}
+	badge.Say, badge.Label = badge.Label, r.limitName+" "+boundText(limit)
+	if !badge.Hollow {
+		badge.Label = "✗ " + badge.Label + " < " + boundText(r.limit(l.settled()))
+		badge.Badge(s.Kit, s.underName(seat, badge.Width(s.T)))
+		return
+	}
+	const turn, besideName = 0.6, 150 // it goes down beside the name, and then under it
+	end := s.underName(seat, badge.Width(s.T))
+	at = draw.P(draw.Lerp(seat.Box.X+besideName, end.X, theme.Phase(way, turn, 1)),
+		draw.Lerp(at.Y, end.Y, theme.Phase(way, 0, turn)))
+	view.InFlight(s.Kit, func() { badge.Badge(s.Kit, at) })
+}
+
+// deliveryProgress is 0 unless a late announcement reaches a replica on the way to the stop.
+func (s *scene) deliveryProgress(l *lane) float32 {
+	if from, _ := s.lateAnnouncement(cmp.Or(s.in.Cue.End, s.in.After), l); from != 0 {
+		return 0
+	}
+	return elapsed(s.in)
+}
+
+// underName is the middle of a badge of some width under a broker's name.
+func (y *layout) underName(seat *seat, width float32) draw.Pt {
+	const inset = logview.MarkerHeight/2 + 4
+	bottom := seat.Box.Bottom()
+	if y.Name == 0 {
+		bottom = y.logBox(seat).Y
+	}
+	return draw.P(seat.Box.X+narrowEdge+width/2, bottom-inset)
 }

@@ -51,12 +51,35 @@ func (s *scene) stopsCleanerAtStart() bool {
 // poleClearance is the room between the cleaner and what stops it.
 const poleClearance = 3
 
+// hasSweep reports whether a close-up plays the passes of a cleaner that no limit stops. The first
+// replica stands for the others.
+func (s *scene) hasSweep(l *lane) bool {
+	return l == &s.lanes[0] && l.agreed == nil && l.state != down && s.isCloseUp() &&
+		slices.Contains(s.in.Cue.Scene.Play, event.MapBuilt.String())
+}
+
+// drawSweep draws a cleaner that waits at the start of the log, and in a pass runs to its end.
+func (b *broker) drawSweep(row draw.Box) {
+	box := draw.B(row.X, row.Y, cleanerWidth, row.H)
+	isPass := func(e event.Event) bool { return e.Kind == event.MapBuilt && b.lane.About(&e) }
+	if b.in.Phase < 1 && slices.ContainsFunc(b.in.Step.Events, isPass) {
+		end := max(b.ax.Left(b.ax.End())-box.W, box.X)
+		box.X = draw.Lerp(box.X, end, b.play.Scanned(&b.lane.Log))
+	}
+	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: box,
+		Names: subject.NameCleaner}
+	b.Group(group, func() { logview.Cleaner(b.Kit, box, b.in.Say("replicas.cleaner")) })
+}
+
 // drawCleaner draws the cleaner that removes tombstones, or the lock on a marker, and what stays.
 func (b *broker) drawCleaner(row draw.Box) {
+	row.H = cleanerHeight - 2
+	if b.hasSweep(b.lane) {
+		b.drawSweep(row)
+	}
 	if len(b.rounds()) == 0 || b.lane.agreed == nil || b.lane.state == down {
 		return
 	}
-	row.H = cleanerHeight - 2
 	list := b.attempts(b.lane)
 	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: row,
 		Names: subject.NameCleaner}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -32,6 +33,10 @@ type usage struct {
 	// holder is the number of the broker that they wait for.
 	holder      int
 	coordinated bool
+	// changing is set between two stops with different counts.
+	changing bool
+	cluster  int
+	replicas []api.NodeID
 }
 
 // usages has that of each cluster in which the partition has a leader, Apache Kafka first.
@@ -49,8 +54,42 @@ func usages(in *view.Input) (list []usage) {
 	return list
 }
 
+// usagesShown moves all disks together from one stop to the next. In between, the clusters are
+// written to and compacted in turn, so their logs cannot be compared.
+func usagesShown(in *view.Input) []usage {
+	list, t := usages(in), elapsed(in)
+	if t >= 1 {
+		return list
+	}
+	from, to := usagesIn(in, in.Cue.Start), usagesIn(in, in.Cue.End)
+	if len(from) != len(list) || len(to) != len(list) {
+		return list
+	}
+	for i := range list {
+		u, a, b := &list[i], from[i], to[i]
+		u.values = draw.Lerp(a.values, b.values, t)
+		u.tombstones = draw.Lerp(a.tombstones, b.tombstones, t)
+		u.overdue = draw.Lerp(a.overdue, b.overdue, t)
+		u.count, u.changing = a.count, t > 0 && a.count != b.count
+		if u.holder = b.holder; b.overdue == 0 {
+			u.holder = a.holder
+		}
+	}
+	return list
+}
+
+func usagesIn(in *view.Input, w *cluster.World) []usage {
+	type key struct{ world *cluster.World }
+	return view.Once(in, key{world: w}, func() []usage {
+		still := *in
+		still.Before, still.After, still.Phase = w, w, 1
+		return usages(&still)
+	})
+}
+
 func (s *scene) usageOf(l *lane) usage {
-	u := usage{broker: l.Node.String(), coordinated: l.agreed != nil}
+	u := usage{broker: l.Node.String(), coordinated: l.agreed != nil, cluster: s.at,
+		replicas: cluster.PartitionIn(s.in.After, s.at, s.topic, s.part).Replicas}
 	if u.coordinated {
 		u.holder = int(s.slowest(tombstoneRound).Node.Local())
 	}
@@ -83,23 +122,28 @@ func drawDisks(k ui.Kit, in *view.Input, area draw.Box) {
 		return max(most*spare, 1)
 	})
 	area = area.Pad(max(area.W-diskWidthMost, 0)/2, 0)
-	list := usages(in)
-	var outcomes float32
+	list := usagesShown(in)
+	var below float32
 	for _, u := range list {
-		outcomes += in.OutcomeRoom(area.W, u.broker).Y
+		below += u.roomBelow(in, area.W)
 	}
 	count, least := float32(max(len(list), 1)), float32(diskLeast)
 	if in.Bare {
 		least = diskHeight
 	}
-	in.Need(area.H, float32(count*(diskTitle+least+diskGap))+outcomes)
-	pitch := min((area.H-outcomes)/count, diskTitle+diskHeight+diskGap)
-	area = area.Pad(0, (area.H-outcomes-float32(count*pitch))/2)
+	in.Need(area.H, float32(count*(diskTitle+least+diskGap))+below)
+	pitch := min((area.H-below)/count, diskTitle+diskHeight+diskGap)
+	area = area.Pad(0, (area.H-below-float32(count*pitch))/2)
 	for _, u := range list {
 		var row draw.Box
-		row, area = area.CutTop(pitch+in.OutcomeRoom(area.W, u.broker).Y, 0)
+		row, area = area.CutTop(pitch+u.roomBelow(in, area.W), 0)
 		u.draw(k, in, row, capacity)
 	}
+}
+
+// roomBelow is the height of the list of replicas and of the outcome.
+func (u usage) roomBelow(in *view.Input, width float32) float32 {
+	return sizeIf(u.formerReplicas(in) != nil, assignmentRow) + in.OutcomeRoom(width, u.broker).Y
 }
 
 func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
@@ -108,11 +152,19 @@ func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
 		name = "Redpanda"
 	}
 	count := fmt.Sprint(u.count, " ", in.Say("cell.tombstones", "n", u.count))
+	if u.changing {
+		count = "…"
+	}
 	group := draw.Group{ID: u.broker, Role: draw.RoleBroker, Box: row,
 		Say: name + ", " + count, Names: subject.NameLog}
 	k.Group(group, func() {
 		outcome, rest := row.CutBottom(in.OutcomeRoom(row.W, u.broker).Y, diskGap)
 		in.DrawOutcome(k, outcome, u.broker)
+		if former := u.formerReplicas(in); former != nil {
+			var list draw.Box
+			list, rest = rest.CutBottom(flagRow, assignmentRow-flagRow)
+			u.drawAssignment(k, in, list, former)
+		}
 		title, disk := rest.CutTop(min(diskTitle, rest.H/2), 0)
 		words := k.T.Words(theme.Body).In(k.T.Mute)
 		_, title = title.CutLeft(view.Whole(k, title, k.T.Words(theme.Lead).Bold(), name), sideGap)
@@ -141,6 +193,10 @@ func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity flo
 		last.ID, last.Solid = "overdue", true
 		last.Labels = []string{in.Say("replicas.disk-held", "n", u.holder),
 			in.Say("replicas.disk-held-short", "n", u.holder)}
+		isHolder := func(id api.NodeID) bool { return int(id.Local()) == u.holder }
+		if !slices.ContainsFunc(u.replicas, isHolder) {
+			last.Labels = []string{in.Say("countdown.tombstone-due")}
+		}
 		labelled = fill(u.overdue, last)
 	}
 	words := k.T.Words(theme.Body).Bold().In(k.T.Wait.Edge)
@@ -148,7 +204,8 @@ func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity flo
 		return
 	}
 	if last.Solid {
-		writeInTwoLines(k, b.Inset(diskPadding), words.In(k.T.Card).At(draw.Middle), last.Labels[1])
+		writeInTwoLines(k, b.Inset(diskPadding), words.In(k.T.Card).At(draw.Middle),
+			last.Labels[len(last.Labels)-1])
 	}
 }
 

@@ -71,6 +71,12 @@ func (s *scene) showsWatermarks(l *lane) bool {
 		parts.Shows(partFetches) && parts.Wants(partWatermarks) && !l.state.Halted()
 }
 
+// mayFetchGap reports whether a replica may return to ask for a record that has been removed. The
+// label of that fetch stands over its log.
+func (s *scene) mayFetchGap(l *lane) bool {
+	return l.state == down && l.After.Config.Compact && (l.agreed == nil || s.transactional())
+}
+
 // hasTransactions reports whether replicas have their transactions under their logs.
 func (s *scene) hasTransactions(*lane) bool {
 	return s.in.Cue.Parts.ShowsIf(partTransactions, s.transactional())

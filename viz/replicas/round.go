@@ -83,21 +83,43 @@ func boundText(b coordinate.Bound) string {
 // settled is a replica's coordination state without the messages that are still in flight.
 func (l *lane) settled() *coordinate.Coordinator { return cmp.Or(l.agreedBefore, l.agreed) }
 
-// roundTokens draws a follower's report and the leader's limit as dots on the bracket between their
-// chips.
-func (s *scene) roundTokens(lead, l *lane, r round, follower, leader draw.Box) {
-	const radius = 6
-	dot := func(from, to draw.Box, t float32, tint theme.Pair) {
-		at := draw.P(from.X+bracketOut, draw.Lerp(from.Mid().Y, to.Mid().Y, t))
-		view.InFlight(s.Kit, func() { s.Circle(at, radius, draw.Fill(tint.Edge)) })
+// roundTokens draws a follower's report and the leader's limit on their way.
+func (s *scene) roundTokens(lead, l *lane, r round, place int) {
+	const arrival = 0.7 // of the step; a message then rests, so that it can be read
+	send := func(name string, bound coordinate.Bound, toLeader float32, tint theme.Pair) {
+		chip := logview.Marker{ID: fmt.Sprint("message ", name, " ", l.Node), Tint: tint,
+			Label: name + " " + boundText(bound)}
+		from, to := s.messageEnds(s.seatOf(l.Node), s.seatOf(lead.Node), chip.Width(s.T), place)
+		at := draw.P(draw.Lerp(from.X, to.X, toLeader), draw.Lerp(from.Y, to.Y, toLeader))
+		view.InFlight(s.Kit, func() { chip.Badge(s.Kit, at) })
 	}
 	heard, _ := s.reportOf(lead, l.Node)
-	if next, _ := lead.agreed.ReportOf(l.Node); r.report(next) > r.report(heard) {
-		dot(follower, leader, theme.Phase(s.play.T, 0, reportsFor), s.T.Flight)
+	next, _ := lead.agreed.ReportOf(l.Node)
+	reports, learns := r.report(next) > r.report(heard), r.limit(l.agreed) > r.limit(l.settled())
+	t := s.play.T
+	if reports && learns { // one after the other
+		reports, t = t < reportsFor, theme.Phase(t, 0, reportsFor)
+		if !reports {
+			t = theme.Phase(s.play.T, reportsFor, 1)
+		}
 	}
-	if r.limit(l.agreed) > r.limit(l.settled()) {
-		dot(leader, follower, theme.InOut(s.in.Phase), s.T.State)
+	if way := theme.Phase(t, 0, arrival); reports {
+		send(r.reportName, r.report(next), way, s.T.Flight)
+	} else if learns {
+		send(r.limitName, r.limit(l.agreed), 1-way, s.T.State)
 	}
+}
+
+// messageEnds are the places without words in a follower and in the leader, between which a message
+// of some width travels. At the leader, the followers' messages stand side by side.
+func (y *layout) messageEnds(follower, leader *seat, width float32, place int) (from, to draw.Pt) {
+	const inset, afterName = logview.MarkerHeight/2 + 5, 112
+	to = draw.P(leader.Box.Right()-narrowEdge-width/2-float32(float32(place)*width),
+		leader.Box.Bottom()-inset)
+	if y.Name > 0 {
+		return draw.P(to.X, follower.Box.Bottom()-inset), to
+	}
+	return draw.P(follower.Box.X+afterName+width/2, follower.Box.Y+inset), to
 }
 
 // bracketOut is where the bracket between the chips runs, from their left edge.
@@ -164,23 +186,24 @@ func (b *broker) drawReport(afterName draw.Box) {
 // drawRound joins the followers' reports to the leader's minimum.
 func (s *scene) drawRound() {
 	lead, r := s.lead(), s.roundShown()
-	if lead == nil || !s.hasReports() || s.seatOf(lead.Node) == nil {
+	if lead == nil || !s.hasMessages() || s.seatOf(lead.Node) == nil {
 		return
 	}
-	minimum := s.reportBox(s.seatOf(lead.Node))
+	minimum, place := s.reportBox(s.seatOf(lead.Node)), 0
 	for i := range s.seats {
 		l, report := s.laneIn(&s.seats[i]), s.reportBox(&s.seats[i])
 		if l == nil || l == lead || l.agreed == nil {
 			continue
 		}
 		switch {
-		case s.Outcome == 0:
+		case s.Outcome == 0 || !s.hasReports():
 		case s.justTold(lead, l, r):
 			s.roundArrow(minimum, report, s.T.State.Edge)
 		default:
 			s.roundArrow(report, minimum, s.T.Flight.Edge)
 		}
-		s.roundTokens(lead, l, r, report, minimum)
+		s.roundTokens(lead, l, r, place)
+		place++
 	}
 }
 

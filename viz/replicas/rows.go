@@ -115,9 +115,13 @@ func (n *needs) brokerParts(c planner.Columns, cramped bool) []brokerPart {
 		Priority: keepCleaner, Named: true}
 	watermarks := planner.Row{Name: partWatermarks, Size: flagRow, Least: logview.MarkerHeight,
 		Priority: keepWatermarks}
+	hasFlags := func(s *scene, l *lane) bool {
+		return s.showsWatermarks(l) || c.Name == 0 && n.in.Bare && s.mayFetchGap(l)
+	}
+	hasCleaner := func(s *scene, l *lane) bool { return s.hasCleaner(l) || s.hasSweep(l) }
 	return append([]brokerPart{
-		{Row: cleaner, needed: (*scene).hasCleaner, draw: (*broker).drawCleaner},
-		{Row: watermarks, needed: (*scene).showsWatermarks, draw: (*broker).drawWatermarks},
+		{Row: cleaner, needed: hasCleaner, draw: (*broker).drawCleaner},
+		{Row: watermarks, needed: hasFlags, draw: (*broker).drawWatermarks},
 		recordsRow: {Row: records, draw: (*broker).drawLog},
 		{needed: (*scene).hasBatchEpochs, draw: (*broker).drawBatchEpochs,
 			Row: planner.Row{Name: "batch epochs", Size: textRow, Priority: keepEpochs}},

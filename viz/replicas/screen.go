@@ -77,6 +77,15 @@ func (s *scene) parts(other *scene, y float32) {
 	}
 }
 
+// elapsed is the share of the simulated time between two stops that has passed.
+func elapsed(in *view.Input) float32 {
+	start, end := in.Cue.Start, in.Cue.End
+	if start == nil || end == nil || end.Now <= start.Now {
+		return 1
+	}
+	return float32(max(in.Clock()-start.Now, 0)) / float32(end.Now-start.Now)
+}
+
 // leading is the lane of the leader, nil if there is none.
 func (s *scene) leading() *lane {
 	for i := range s.lanes {

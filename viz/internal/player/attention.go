@@ -34,6 +34,7 @@ type attention struct {
 	subject *subject.Subject    // nil if every record belongs to it
 	asked   map[logOffset]int64 // see fetchOffsets
 	records *view.Cache
+	worldAt func(step int) *world.World
 }
 
 func (a attention) weight(e event.Event) float32 {
@@ -168,6 +169,9 @@ func (a attention) mayMoveSubject(e *event.Event) bool {
 		from = asked
 	}
 	l := cluster.Log(a.world, e.Node, e.Topic, e.Part)
+	if l == nil && a.screen == "replicas" && a.worldAt != nil { // a later scene deletes the topic
+		l = cluster.Log(a.worldAt(a.stop.Step), e.Node, e.Topic, e.Part)
+	}
 	if l == nil || to-from > searched {
 		return true
 	}

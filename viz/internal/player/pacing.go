@@ -37,7 +37,8 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 			from = max(from, stop.Scene.From)
 			a := attention{screen: r.ScreenAt(i), world: w, stop: stop, inFlight: inFlight,
 				records: r.caches.records, asked: asked, truncated: r.truncating(from, stop.Step),
-				newLeaders: r.learnsLeaders(from, stop.Step), parts: r.partsAt(i, false)}
+				newLeaders: r.learnsLeaders(from, stop.Step), parts: r.partsAt(i, false),
+				worldAt: r.World}
 			if declared := stop.Picture.Subject; declared != nil && !declared.All {
 				a.subject = r.resolve(*declared, w, nil)
 			}
