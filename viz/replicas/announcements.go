@@ -99,7 +99,7 @@ func (s *scene) drawLateAnnouncement(l *lane, r round, seat *seat) {
 		badge.Badge(s.Kit, s.underName(seat, badge.Width(s.T)))
 		return
 	}
-	const turn, besideName = 0.6, 150 // it goes down beside the name, and then under it
+	const turn, besideName = 0.6, 126 // it goes down beside the name, and then under it
 	end := s.underName(seat, badge.Width(s.T))
 	at = draw.P(draw.Lerp(seat.Box.X+besideName, end.X, theme.Phase(way, turn, 1)),
 		draw.Lerp(at.Y, end.Y, theme.Phase(way, 0, turn)))

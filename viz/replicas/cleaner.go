@@ -63,7 +63,7 @@ func (b *broker) drawSweep(row draw.Box) {
 	box := draw.B(row.X, row.Y, cleanerWidth, row.H)
 	isPass := func(e event.Event) bool { return e.Kind == event.MapBuilt && b.lane.About(&e) }
 	if b.in.Phase < 1 && slices.ContainsFunc(b.in.Step.Events, isPass) {
-		end := max(b.ax.Left(b.ax.End())-box.W, box.X)
+		end := max(b.ax.Left(min(b.lane.Now.EndOffset, b.ax.End()))-box.W, box.X)
 		box.X = draw.Lerp(box.X, end, b.play.Scanned(&b.lane.Log))
 	}
 	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: box,
