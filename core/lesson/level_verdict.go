@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -39,6 +40,9 @@ func (l *Lesson) takeVerdict(b *Block, ln line.Line) error {
 	return nil
 }
 
+// shownOnly matches the arguments of a param or a round that no search reads.
+var shownOnly = regexp.MustCompile(` config=\S+| rival=\([^)]*\)`)
+
 // rulesChecksum covers all that a search depends on. Texts and explanations may change after it.
 func (l *Lesson) rulesChecksum() string {
 	var promised []string
@@ -52,15 +56,13 @@ func (l *Lesson) rulesChecksum() string {
 	}
 	var rules []string
 	for _, b := range l.Blocks {
-		words := strings.Fields(b.Text)
+		words := strings.Fields(shownOnly.ReplaceAllString(b.Text, ""))
 		isPromised := func(word string) bool { return slices.Contains(promised, word) }
 		if slices.Contains([]string{"lesson", "claim", "sandbox", "verdict"}, b.Verb) ||
 			b.Verb == "outcome" && !slices.ContainsFunc(words, isPromised) {
 			continue
 		}
-		rules = append(rules, slices.DeleteFunc(words, func(word string) bool {
-			return b.Verb == "param" && strings.HasPrefix(word, "config=")
-		})...)
+		rules = append(rules, words...)
 		for _, c := range b.Says {
 			if !slices.Contains(told, b.Verb) && len(c.When) > 0 {
 				rules = append(rules, fmt.Sprint(c.When))

@@ -68,10 +68,11 @@ func TestALoserGetsNoCreditForAPromiseThatItBreaks(t *testing.T) {
 func TestTheReadersDesignIsTheLastThatHeldOrElseTheLast(t *testing.T) {
 	p := orders(t)
 	for tries, want := range map[string]string{
-		"":                                     "",
-		"gone~1~3~1~false_stops~9_%":           "",
-		"stops~1~3~1~false_crashes~1~2~1~true": "1 2 1 true",
-		"stops~all~3~2~false_stops~1~2~1~true": "all 3 2 false",
+		"":                                       "",
+		"gone~1~3~1~false_stops~9_%":             "",
+		"stops~1~3~1~false_crashes~1~2~1~true":   "1 2 1 true",
+		"stops~all~3~2~false_stops~1~2~1~true":   "all 3 2 false",
+		"crashes~all~3~2~false_stops~1~2~1~true": "1 2 1 true",
 	} {
 		assert.Equal(t, want, strings.Join(p.Choose(Tries("level-orders", tries)), " "), tries)
 	}
@@ -81,7 +82,7 @@ func TestConfigsAreDeclaredWithoutANewSearch(t *testing.T) {
 	p := orders(t, "topic:unclean.leader.election.enable", "lacks:false",
 		" config=producer:acks", "")
 	s := summarize(t, p, p.Example()...)
-	assert.True(t, s.Holds)
+	assert.NotEmpty(t, s.Wins)
 	assert.Contains(t, s.Configs, "off (Apache Kafka lacks this)")
 	assert.Contains(t, s.Configs, "# In your application. acks: all")
 	assert.NotRegexp(t, `(?m)^\w`, s.Configs, "no value holds without what Kafka lacks")

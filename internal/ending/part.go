@@ -19,6 +19,7 @@ type Part struct {
 type round struct {
 	*lesson.Round
 	variant lesson.Variant
+	number  int
 }
 
 // Parts lists those of the levels among some lessons.
@@ -27,7 +28,7 @@ func Parts(lessons []*lesson.Lesson) (parts []*Part, err error) {
 		if !l.IsLevel() {
 			continue
 		}
-		for _, variant := range l.Variants {
+		for i, variant := range l.Variants {
 			run, err := l.Play(variant.ID, nil)
 			if err != nil {
 				return nil, err
@@ -38,7 +39,8 @@ func Parts(lessons []*lesson.Lesson) (parts []*Part, err error) {
 				at = len(parts)
 				parts = append(parts, &Part{Lesson: l, causes: map[string]string{}})
 			}
-			parts[at].rounds = append(parts[at].rounds, round{Round: run.Round(), variant: variant})
+			parts[at].rounds = append(parts[at].rounds,
+				round{Round: run.Round(), variant: variant, number: i + 1})
 		}
 	}
 	return parts, nil
@@ -89,6 +91,16 @@ func (p *Part) triesOf(design lesson.Design) (tries []string) {
 	return tries
 }
 
+// winsOf are those of its tries that hold.
+func (p *Part) winsOf(design lesson.Design) (wins []string) {
+	for i, try := range p.triesOf(design) {
+		if p.rounds[i].Holds(design) {
+			wins = append(wins, try)
+		}
+	}
+	return wins
+}
+
 // Tries reads the key tries= of a level's link.
 func Tries(level, value string) (tries []string) {
 	for item := range strings.SplitSeq(value, itemSeparator) {
@@ -99,12 +111,15 @@ func Tries(level, value string) (tries []string) {
 
 // Choose returns the last try that holds, or else the last, or nil. So does web/js/ending.js.
 func (p *Part) Choose(tries []string) (chosen lesson.Design) {
-	designs := p.Designs()
+	designs, hasWon := p.Designs(), false
 	for _, try := range tries {
 		at := slices.IndexFunc(designs,
 			func(d lesson.Design) bool { return slices.Contains(p.triesOf(d), try) })
-		if at >= 0 && (p.heldIn(designs[at]) >= 0 || p.heldIn(chosen) < 0) {
-			chosen = designs[at]
+		if at < 0 {
+			continue
+		}
+		if wins := slices.Contains(p.winsOf(designs[at]), try); wins || !hasWon {
+			chosen, hasWon = designs[at], wins
 		}
 	}
 	return chosen

@@ -14,10 +14,9 @@ import (
 // Summary tells one design of a part. Its texts have markup, except Configs.
 type Summary struct {
 	Title string
-	// Tries name the design in each round, and Holds is set if it holds in any.
-	Tries   []string
-	Holds   bool
-	Choices []Choice
+	// Tries name the design in each round, and Wins in those where it holds.
+	Tries, Wins []string
+	Choices     []Choice
 	// Threats are the accidents that still beat it.
 	Threats []Accident
 	// Searched has the limits of each search that has found no accident.
@@ -58,7 +57,7 @@ func (w *writer) say(key string, args ...any) string {
 // Summarize plays the accidents that it names.
 func (p *Part) Summarize(design lesson.Design, texts *i18n.Texts, lang string) (Summary, error) {
 	w := &writer{Part: p, design: design, texts: texts, lang: lang}
-	s := Summary{Title: w.title(), Tries: p.triesOf(design), Holds: p.heldIn(design) >= 0,
+	s := Summary{Title: w.title(), Tries: p.triesOf(design), Wins: p.winsOf(design),
 		Configs: w.configs()}
 	for dial := range design {
 		s.Choices = append(s.Choices, Choice{Label: w.label(dial), Prevents: w.prevented(dial)})
@@ -66,7 +65,7 @@ func (p *Part) Summarize(design lesson.Design, texts *i18n.Texts, lang string) (
 	for _, r := range p.rounds {
 		for _, promise := range r.Promises {
 			if a, isFound := w.accident(r, design, &promise); isFound {
-				a.Condition = r.variant.Title.In(lang)
+				a.Condition = w.say("ending.round", "n", r.number)
 				s.Threats = withAccident(s.Threats, a)
 			}
 			limits := w.say("ending.searched", "promise", promise.Title.In(lang),

@@ -112,3 +112,16 @@ func TestALevelsWindowHasEachButtonOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestALevelsPictureShowsWhatItsAccidentRestsOn(t *testing.T) {
+	for link, words := range map[string]string{
+		"level-orders&clock=3s":                            "empty disk",
+		"level-orders&design=all_3_1_false&clock=20s700ms": "empty log: #1 to #8 are lost",
+		"level-orders&round=crashes&clock=20s400ms":        "may lack records",
+		"level-erasure&clock=12s":                          "has 6 h left",
+	} {
+		s := open(t, Options{Chrome: Canvas, Lang: "en"})
+		require.NoError(t, s.OpenLink("#ui=bare&by=ghost&lesson="+link))
+		assert.Contains(t, spaced(strings.Join(drawnWords(figureFrame(s, wideFigure)), " ")), words)
+	}
+}

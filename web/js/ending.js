@@ -21,8 +21,9 @@ const ownTries = (/** @type {string} */ level) =>
 function showPart(part, shared) {
   const designs = all(/** @type {HTMLTemplateElement} */ (all(part, "template")[0]).content, ".design");
   const named = (/** @type {string} */ name) => designs.filter((design) => triesOf(design).includes(name));
-  const tried = (shared ?? ownTries(part.dataset.level ?? "")).flatMap(named);
-  const chosen = tried.findLast((design) => design.hasAttribute("data-holds")) ?? tried.at(-1);
+  const tries = shared ?? ownTries(part.dataset.level ?? "");
+  const wins = tries.filter((name) => named(name)[0]?.dataset.wins?.split(" ").includes(name));
+  const chosen = [...tries, ...wins].flatMap(named).at(-1);
   const [shown] = all(part, ".design");
   const design = chosen ?? named(part.dataset.example ?? "")[0] ?? shown;
   if (design.dataset.tries !== shown.dataset.tries) shown.replaceWith(design.cloneNode(true));

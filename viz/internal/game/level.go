@@ -38,6 +38,8 @@ type level struct {
 type record struct {
 	// tries are the designs that the ghost has attacked, the latest last.
 	tries []lesson.Design
+	// harms has the words of those that the reader has watched, by the command of their design.
+	harms map[string]lesson.Say
 	hints int
 	isWon bool
 	// isSearched is nil until that has been asked.
@@ -145,6 +147,26 @@ func (l *level) enterRound(name string) error {
 	return err
 }
 
+// goToRound takes a design that has won along into a round that the reader has not tried.
+func (l *level) goToRound(name string) error {
+	left, design := l.rules(), l.design
+	hasWon := l.isTried() && left.Holds(design)
+	if err := l.enterRound(name); err != nil || !hasWon || len(l.record().tries) > 0 {
+		return err
+	}
+	carried := slices.Clone(l.design)
+	for i, dial := range left.Dials {
+		if at := dialIndex(l.rules(), dial.Name); at >= 0 {
+			carried[at] = design[i]
+		}
+	}
+	return l.setDials(carried)
+}
+
+func designLine(design lesson.Design) string {
+	return "machine design=(" + strings.Join(design, ", ") + ")"
+}
+
 func (l *level) setDials(design lesson.Design) error {
 	home, err := l.runOf(design)
 	refusal, isRefused := errors.AsType[*lesson.Refusal](err)
@@ -184,7 +206,7 @@ func (l *level) operate(command line.Line) error {
 	}
 	switch action := command.Value("action"); {
 	case command.Value("round") != "":
-		return l.enterRound(command.Value("round"))
+		return l.goToRound(command.Value("round"))
 	case command.Value("dial") != "":
 		return l.turnDial(command.Value("dial"))
 	case action == "attack", action == "tour":
@@ -222,7 +244,7 @@ func (l *level) nextInTalk() func() error {
 	case l.record().isWon && l.nextRound() == "":
 		return nil
 	case l.record().isWon:
-		return func() error { return l.enterRound(l.nextRound()) }
+		return func() error { return l.goToRound(l.nextRound()) }
 	case l.refusal == "" && !l.isTried():
 		return func() error { return l.attack("") }
 	}

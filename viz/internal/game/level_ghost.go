@@ -215,4 +215,12 @@ func (l *level) noteVerdict() {
 	r := l.record()
 	r.tries = append(slices.DeleteFunc(r.tries, l.isDesign), l.design)
 	r.isWon = r.isWon || l.isVictory()
+	if r.harms == nil {
+		r.harms = map[string]lesson.Say{}
+	}
+	if a := l.playing; a != nil && l.now == a.end && l.breach(a.promise) != nil {
+		side, row := &l.worlds[0], l.promise(a.promise).Row
+		r.harms[designLine(l.design)] = lesson.Say{RU: side.rows(i18n.RU)[row].Labelled(),
+			EN: side.rows(i18n.EN)[row].Labelled()}
+	}
 }

@@ -70,7 +70,8 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 	case breach != nil:
 		return w.say("level.status-beyond"), subject.Warn
 	case isTarget && !w.hasEnded():
-		return w.say("level.status-attacked"), subject.Plain
+		row := w.worlds[0].rows(w.game.lang)[w.promise(promise).Row]
+		return cmp.Or(markup.Plain(row.Labelled()), w.say("level.status-attacked")), subject.Plain
 	case !w.isTried() && isTarget:
 		return w.say("level.status-survived"), subject.Plain
 	case !w.isTried():
@@ -79,7 +80,10 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 		return w.say("level.status-broken"), subject.Bad
 	case verdict.Attacks == 0:
 		return w.say("level.status-untried"), subject.Plain
-	case w.breach(promise) != nil: // green would deny the picture
+	case w.breach(promise) != nil:
+		return w.say("level.status-beyond"), subject.Plain
+	case w.breachPins() != nil && !w.promise(promise).Covers(w.script.Moves()):
+		// Green would seem to be about the accident on screen.
 		return w.say("level.status-holds"), subject.Plain
 	}
 	return w.say("level.status-holds"), subject.Good
@@ -94,7 +98,7 @@ func (w levelWriter) tries() (tries []machine.Try) {
 		}
 		var try machine.Try
 		try.Result, try.Tone = w.resultOf(design)
-		try.Press = invite.Move{Line: "machine design=(" + strings.Join(design, ", ") + ")",
+		try.Press = invite.Move{Line: designLine(design),
 			Label: strings.Join(labels, " · "), Name: strings.Join(named, ", ") + ": " + try.Result,
 			Setting: "try", Chosen: w.isDesign(design)}
 		tries = append(tries, try)
@@ -105,8 +109,8 @@ func (w levelWriter) tries() (tries []machine.Try) {
 func (w levelWriter) resultOf(design lesson.Design) (string, subject.Tone) {
 	switch broken := w.brokenIn(design); {
 	case broken >= 0:
-		label := w.worlds[0].rows(w.game.lang)[w.promise(broken).Row].Note
-		return cmp.Or(markup.Plain(label), w.say("level.status-broken")), subject.Bad
+		harm := w.words(w.record().harms[designLine(design)])
+		return markup.Plain(cmp.Or(harm, "✗ "+w.words(w.promise(broken).Title))), subject.Bad
 	case w.rules().Holds(design):
 		return w.say("level.status-holds"), subject.Good
 	}

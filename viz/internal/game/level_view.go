@@ -49,6 +49,10 @@ func (l *level) View(texts *i18n.Texts, lang i18n.Lang) *View {
 	board.Bar.Results = w.breachPins()
 	w.addButtons(board.Level)
 	w.game.addLine(board, w.line())
+	if l.story != nil { // the last move led to what happened, whatever the line says of the round
+		told := cmp.Or(w.cause().Text, w.rescue().Text, w.game.ownAccount().Text)
+		board.Reasons = w.game.reasons(Account{Text: told})
+	}
 	v := &View{lang: lang, Line: board.Line, State: stateOf(board), Report: new(w.game.report()),
 		Panel: machine.Panel{Board: board}, Share: new(l.linkTo(l.sharedKeys))}
 	v.Panel.Saved = machine.Saved{Label: w.rescue().Badge, Records: w.rescue().Records}
@@ -212,7 +216,7 @@ func (w levelWriter) line() Account {
 		return Account{Text: cause.Text, because: cause.Because}
 	case w.isVictory():
 		return Account{Text: cmp.Or(w.words(w.rules().Conclusion), w.say("level.holds")),
-			because: strings.TrimSpace(rescue.Text + " " + w.limits())}
+			because: w.limits()}
 	case w.phase == repeating && w.hasEnded() && w.breach(w.playing.promise) == nil:
 		return Account{Text: cmp.Or(rescue.Text, w.say("level.survived")), because: rescue.Because}
 	case w.phase == choosing:

@@ -112,6 +112,8 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	}
 	if f.live != nil && state.Halted() {
 		label.Note = f.takeFencing(h.broker)
+	} else if f.live != nil {
+		label.Note = f.replicaNote(h.broker, tp)
 	}
 	if f.live != nil && state == node.Leader &&
 		!cluster.ActsAsLeader(f.World, h.broker, tp.Topic, tp.Partition) {

@@ -337,7 +337,7 @@ func (f *flow) drawLag(l *shownLog, ink draw.RGBA) {
 	}
 	text := f.in.Say("flow.behind", "n", l.window.end-l.log.EndOffset)
 	if l.log.EndOffset == 0 {
-		text = f.in.Say("flow.empty-log")
+		text = f.emptyLogWords(l)
 	} else if l.leads {
 		text = f.in.Say("flow.ends", "n", l.log.EndOffset)
 	}

@@ -1,0 +1,56 @@
+package topology
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/world"
+	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/theme"
+)
+
+const partRemovalTimer = "removal-timer"
+
+// replicaNote stands beside the name of a machine's running broker. It may have no text.
+func (f *flow) replicaNote(id api.NodeID, tp api.TP) nodeview.Text {
+	note := nodeview.Text{Words: f.T.Words(theme.Body).Bold().In(f.T.Wait.Edge)}
+	p := f.World.Clusters[0].Partition(tp.Topic, tp.Partition)
+	if p != nil && p.Leader == 0 && f.in.Cue.Parts.Names(partAcks) &&
+		!p.InISR(id) && !slices.Contains(p.ELR, id) {
+		note.Forms = []string{f.in.Say("flow.not-eligible"), f.in.Say("flow.not-eligible-short")}
+	}
+	if !f.in.Cue.Parts.Names(partRemovalTimer) {
+		return note
+	}
+	for _, d := range f.World.Deadlines() {
+		if d.Kind != world.TombstoneRemoval || d.Node != id {
+			continue
+		}
+		left := api.Span(d.At - f.World.Now)
+		if left > api.Hour {
+			left = (left + api.Hour/2) / api.Hour * api.Hour
+		}
+		note.Forms = []string{f.in.Say("flow.tombstone-left", "ms", (left - left%api.Second).MS())}
+		if left <= 0 {
+			note.Forms = []string{f.in.Say("flow.tombstone-due")}
+		}
+	}
+	return note
+}
+
+// emptyLogWords name the first and the last record that a leader with an empty log has lost, if all
+// of them are known.
+func (f *flow) emptyLogWords(l *shownLog) string {
+	var lost []world.DamagedRecord
+	for _, d := range f.World.Damage() {
+		if d.Kind == "lost" && d.TP == l.tp {
+			lost = append(lost, d.Records...)
+		}
+	}
+	if !l.leads || len(lost) < 2 || int64(len(lost)) != f.World.Counters().Lost {
+		return f.in.Say("flow.empty-log")
+	}
+	byOffset := func(x, y world.DamagedRecord) int { return int(x.Offset - y.Offset) }
+	return f.in.Say("flow.empty-log-lost", "first", slices.MinFunc(lost, byOffset).Value,
+		"last", slices.MaxFunc(lost, byOffset).Value)
+}
