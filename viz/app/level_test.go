@@ -118,6 +118,7 @@ func TestALevelsPictureShowsWhatItsAccidentRestsOn(t *testing.T) {
 		"level-orders&clock=3s":                            "empty disk",
 		"level-orders&design=all_3_1_false&clock=20s700ms": "empty log: #1 to #8 are lost",
 		"level-orders&round=crashes&clock=20s400ms":        "may lack records",
+		"level-erasure&round=outage&clock=16s":             "awaits broker 2",
 		"level-erasure&clock=12s":                          "has 6 h left",
 	} {
 		s := open(t, Options{Chrome: Canvas, Lang: "en"})

@@ -64,7 +64,7 @@ export function followSharedGame() {
   if (!view) return;
   followed = location.hash;
   unfold(figure);
-  figure.scrollIntoView({ block: "center", behavior: "instant" });
+  figure.scrollIntoView({ block: figure.offsetHeight > innerHeight ? "start" : "center", behavior: "instant" });
   const keys = rest.match(/^&(.+)&end\b/)?.[1];
   if (!keys) view.refuseGame(word(view.language, "link-cut"));
   else if (!named) view.refuseGame(word(view.language, "no-machine", { name }));

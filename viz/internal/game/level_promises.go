@@ -69,6 +69,8 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 		return w.harmWords(breach.Row), subject.Bad
 	case breach != nil:
 		return w.say("level.status-beyond"), subject.Warn
+	case w.phase == byHand && !w.promise(promise).Covers(w.script.Until(w.now).Moves()):
+		return w.say("level.status-beyond"), subject.Plain
 	case isTarget && !w.hasEnded():
 		row := w.worlds[0].rows(w.game.lang)[w.promise(promise).Row]
 		return cmp.Or(markup.Plain(row.Labelled()), w.say("level.status-attacked")), subject.Plain
@@ -107,10 +109,10 @@ func (w levelWriter) tries() (tries []machine.Try) {
 }
 
 func (w levelWriter) resultOf(design lesson.Design) (string, subject.Tone) {
-	switch broken := w.brokenIn(design); {
-	case broken >= 0:
+	switch {
+	case w.brokenIn(design) >= 0:
 		harm := w.words(w.record().harms[designLine(design)])
-		return markup.Plain(cmp.Or(harm, "✗ "+w.words(w.promise(broken).Title))), subject.Bad
+		return markup.Plain(cmp.Or(harm, w.say("level.try-broken"))), subject.Bad
 	case w.rules().Holds(design):
 		return w.say("level.status-holds"), subject.Good
 	}

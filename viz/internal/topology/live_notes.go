@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/world"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 )
@@ -21,6 +22,12 @@ func (f *flow) replicaNote(id api.NodeID, tp api.TP) nodeview.Text {
 	}
 	if !f.in.Cue.Parts.Names(partRemovalTimer) {
 		return note
+	}
+	if r := cluster.ReplicaOf(f.World, id, tp.Topic, tp.Partition); r != nil && r.Agreed != nil {
+		if holder := r.Agreed.Held.Node; holder != 0 && !cluster.Up(f.World, holder) {
+			note.Forms = []string{f.in.Say("flow.tombstone-held", "n", cluster.Number(holder))}
+			return note
+		}
 	}
 	for _, d := range f.World.Deadlines() {
 		if d.Kind != world.TombstoneRemoval || d.Node != id {
