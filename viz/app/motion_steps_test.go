@@ -185,3 +185,21 @@ wait 1m`, "outcome=kept")))
 	}
 	t.Fatal("the tombstone was never removed")
 }
+
+func TestATransactionsRecordIsUndecidedAsItLands(t *testing.T) {
+	const frames = 40
+	s := bareScene(t, "lesson=tombstones-and-markers&scene=clean-transfer")
+	do(t, s, "motion full")
+	r, seen := s.run(), 0
+	from, to := r.StopBeat(r.FindStop("funded")), r.StopBeat(r.FindStop("undecided"))
+	for frame := range frames {
+		s.rest(from + (to-from)*float32(frame)/frames)
+		for _, group := range figureFrame(s, wideFigure).Groups {
+			if group.Role == draw.RoleRecord && strings.Contains(group.Say, "bob") {
+				seen++
+				assert.Contains(t, group.Say, s.say("describe.undecided"), "frame %d", frame)
+			}
+		}
+	}
+	assert.Positive(t, seen)
+}

@@ -86,8 +86,10 @@ func (s *scene) marksOf(l *lane) []mark {
 		return marks
 	}
 	if !s.isLive() { // a reader that has only passed the marker would take its words
-		marks = slices.DeleteFunc(marks,
-			func(m mark) bool { return m.shape == positionPointer && m.To == marker.To })
+		marks = slices.DeleteFunc(marks, func(m mark) bool {
+			isReading := s.in.Phase < 1 && m.From < marker.From
+			return m.shape == positionPointer && m.To == marker.To && !isReading
+		})
 	}
 	return append(marks, marker)
 }

@@ -214,7 +214,11 @@ func (p *Play) High(l *Log, ax *Axis) Mark {
 
 // Undecided tells that a record belongs to a transaction that is still open on this replica.
 func (l *Log) Undecided(r *view.Record) bool {
-	for _, t := range l.Now.Producers.Ongoing {
+	ongoing := l.Now.Producers.Ongoing
+	if r.Offset >= l.Now.EndOffset { // it is still landing
+		ongoing = l.After.Producers.Ongoing
+	}
+	for _, t := range ongoing {
 		if r.Txn && t.ProducerID == r.Pid && r.Offset >= t.FirstOffset {
 			return true
 		}
