@@ -40,6 +40,9 @@ func eachSite(b *testing.B, run func(b *testing.B, site string)) {
 // eachFigure shows each figure of the book that matches a selector, with the id f.
 func eachFigure(p *tab, site, selector string, use func(name string)) {
 	for _, chapter := range course.Builtin().Chapters() {
+		if chapter.ID == "design" { // it has no scene, and the baseline lacks it
+			continue
+		}
 		p.visit(site + "en/articles/" + chapter.ID + "/")
 		p.do(`document.querySelectorAll(".highwater-aside").forEach((aside) => aside.open = true)`)
 		for i := range eval[int](p, fmt.Sprintf("document.querySelectorAll(%q).length", selector)) {

@@ -23,11 +23,9 @@ func (f *flow) replicaNote(id api.NodeID, tp api.TP) nodeview.Text {
 	if !f.in.Cue.Parts.Names(partRemovalTimer) {
 		return note
 	}
-	if r := cluster.ReplicaOf(f.World, id, tp.Topic, tp.Partition); r != nil && r.Agreed != nil {
-		if holder := r.Agreed.Held.Node; holder != 0 && !cluster.Up(f.World, holder) {
-			note.Forms = []string{f.in.Say("flow.tombstone-held", "n", cluster.Number(holder))}
-			return note
-		}
+	if absent := f.awaitedReplica(id, tp); absent != 0 {
+		note.Forms = []string{f.in.Say("flow.tombstone-held", "n", cluster.Number(absent))}
+		return note
 	}
 	for _, d := range f.World.Deadlines() {
 		if d.Kind != world.TombstoneRemoval || d.Node != id {
@@ -43,6 +41,21 @@ func (f *flow) replicaNote(id api.NodeID, tp api.TP) nodeview.Text {
 		}
 	}
 	return note
+}
+
+// awaitedReplica is one that is off, and whose last report is behind a coordinating leader, or 0.
+func (f *flow) awaitedReplica(leader api.NodeID, tp api.TP) api.NodeID {
+	r := cluster.ReplicaOf(f.World, leader, tp.Topic, tp.Partition)
+	if r == nil || r.Agreed == nil {
+		return 0
+	}
+	for _, peer := range r.Agreed.Peers {
+		if !cluster.Up(f.World, peer.Node) &&
+			peer.Report.MCCO < max(r.Agreed.MCCO, r.Agreed.Measured.MCCO) {
+			return peer.Node
+		}
+	}
+	return 0
 }
 
 // emptyLogWords name the first and the last record that a leader with an empty log has lost, if all
