@@ -68,7 +68,7 @@ func TestAHandleShowsTheThresholdThatItCrossesAndPlaysWhenLetGo(t *testing.T) {
 	assert.Contains(t, u.text(), "25 h")
 	u.Pointer(rail.X+1, rail.Mid().Y, app.PointerUp)
 	assert.True(t, u.player(0).Report.Playing)
-	assert.Equal(t, "forgotten", u.player(0).Report.Stop)
+	assert.Equal(t, "first-pass", u.player(0).Report.Stop, "the last stop before the stories part")
 }
 
 func TestTabReachesAMoveThatIsNotDrawnYet(t *testing.T) {
