@@ -165,7 +165,6 @@ func TestEveryChapterIsReadToItsEndInAWindow(t *testing.T) {
 func TestASceneAndAMachineInAWindowByMouseAndByKeyboard(t *testing.T) {
 	x := newX11(t)
 	r := openBook(x, "/en/articles/producer/")
-	r.click("Try it")
 	r.click("The response: Lose it")
 	require.Contains(t, r.text(), "twice")
 	r.click("The rule to remember")
