@@ -62,3 +62,10 @@ func TestOnlyAStopWithSeveralMovesForks(t *testing.T) {
 	}
 	assert.Equal(t, []string{"stranded"}, forks)
 }
+
+func TestAStillOfAPausedMirrorKeepsItsThread(t *testing.T) {
+	s := bareScene(t, "lesson=first-mirror&at=unfetched")
+	text := writtenIn(figureFrame(s, wideFigure))
+	assert.Contains(t, text, "The thread is off")
+	assert.Contains(t, text, "Cluster A")
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/mirror"
 	"highwater/internal/base/subject"
@@ -59,6 +60,9 @@ func (s *scene) pools(most int) (list []pool, others int) {
 			all = there
 		}
 	}
+	if len(all) == 0 {
+		all = s.idleThread(w.Broker(leader))
+	}
 	shown := min(most, len(all))
 	for _, replicas := range all[:shown] {
 		of := replicas[0].Mirror
@@ -80,6 +84,20 @@ func (s *scene) pools(most int) (list []pool, others int) {
 		list[i].threads = append(list[i].threads, t)
 	}
 	return list, len(all) - shown
+}
+
+// idleThread stands in where no thread runs at any stop: it is that of the mirror in the picture.
+func (s *scene) idleThread(b *broker.Broker) [][]*broker.Replica {
+	var replicas []*broker.Replica
+	for _, r := range b.Replicas {
+		if r.Mirror != nil && r.Mirror.Of == s.link.Copy.Of && r.Mirror.Source.IsBroker() {
+			replicas = append(replicas, r)
+		}
+	}
+	if replicas == nil {
+		return nil
+	}
+	return [][]*broker.Replica{replicas}
 }
 
 // destinationBroker names the broker that leads the mirror partition.
