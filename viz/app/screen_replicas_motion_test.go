@@ -3,6 +3,7 @@ package app
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -98,5 +99,17 @@ func TestTheListOfReplicasTellsAddingFromReplacing(t *testing.T) {
 		phoneFramesTo(t, link, "repaired", func(f *draw.Frame) { last = f })
 		assert.Len(t, boxesOf(last, "replica b4"), 1)
 		assert.Equal(t, stays, strings.Contains(writtenIn(last), "3 offline"), repair)
+	}
+}
+
+func TestCoordinatedCompactionIsDrawnWithoutALeader(t *testing.T) {
+	for id, stop := range map[string]string{"new-replica": "joined", "price-of-safety": "filled"} {
+		s := builtinLesson(t, id)
+		do(t, s, "seek stop="+stop, "do wait 10s", "end", "do kill b1 losing=1", "do wait 20s")
+		const frames = 100
+		for range frames {
+			s.Tick(100 * time.Millisecond)
+			require.NotEmpty(t, writtenIn(s.Frame(390, 844)), id)
+		}
 	}
 }

@@ -70,10 +70,20 @@ func (s *scene) doomedMarks(l *lane) []mark {
 			}
 		}
 	}
-	if m.To == 0 || s.conflictAt(&s.lanes[l.at], m.From) != "" && !s.hasTruncatedCopy() {
+	if m.To == 0 || s.isTruncatingCopy() ||
+		s.conflictAt(&s.lanes[l.at], m.From) != "" && !s.hasTruncatedCopy() {
 		return nil
 	}
 	return []mark{m}
+}
+
+// isTruncatingCopy reports whether the step that plays removes the end of the mirror's log.
+func (s *scene) isTruncatingCopy() bool {
+	if s.link == nil {
+		return false
+	}
+	l := &s.lanes[s.link.To]
+	return l.Before != nil && l.After.EndOffset < l.Before.EndOffset
 }
 
 // hasTruncatedCopy reports whether the mirror has removed the end of its log.

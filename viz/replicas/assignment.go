@@ -45,17 +45,22 @@ func (u usage) drawAssignment(k ui.Kit, in *view.Input, row draw.Box, former []a
 		n := int(id.Local())
 		chip := logview.Marker{ID: "replica " + id.String(), Label: fmt.Sprint(n), Tint: k.T.Live,
 			Hollow: slices.Contains(former, id), Gone: !slices.Contains(u.replicas, id)}
-		switch {
-		case chip.Gone || !chip.Hollow:
-			chip.Label = in.Say("stage.broker", "n", cluster.Number(id))
-		case !cluster.Up(in.After, id):
-			chip.Label, chip.Tint = in.Say("replicas.assigned-offline", "n", n), k.T.Wait
+		named, offline := chip, chip
+		named.Label = in.Say("stage.broker", "n", cluster.Number(id))
+		offline.Label, offline.Tint = in.Say("replicas.assigned-offline", "n", n), k.T.Wait
+		var width float32
+		if !cluster.Up(in.After, id) { // its neighbours hold still when it is struck
+			chip, width = offline, max(named.Width(k.T), offline.Width(k.T))
 		}
-		if chip.Width(k.T) > row.W {
+		if chip.Gone || !chip.Hollow {
+			chip = named
+		}
+		width = max(width, chip.Width(k.T))
+		if width > row.W {
 			return
 		}
 		var place draw.Box
-		place, row = row.CutLeft(chip.Width(k.T), diskPadding)
+		place, row = row.CutLeft(width, diskPadding)
 		chip.Badge(k, place.Mid())
 	}
 }

@@ -176,12 +176,15 @@ func (s *scene) drawProtected(flagRight float32, row draw.Box) {
 	}
 }
 
-// slowest is the replica with the shortest bar of a round.
+// slowest is the replica with the shortest bar of a round. The partition may have no leader.
 func (s *scene) slowest(r round) *lane {
 	slowest := s.lead()
 	for i := range s.lanes {
 		l := &s.lanes[i]
-		if l.agreed != nil && r.report(l.settled().Report) < r.report(slowest.settled().Report) {
+		if l.agreed == nil {
+			continue
+		}
+		if slowest == nil || r.report(l.settled().Report) < r.report(slowest.settled().Report) {
 			slowest = l
 		}
 	}
