@@ -17,10 +17,15 @@ func TestArticlePagesShowTheSameFiguresInBothLanguages(t *testing.T) {
 		en := string(madeSite(t)["en/articles/"+name+"/index.html"].body)
 		ru := string(madeSite(t)["ru/articles/"+name+"/index.html"].body)
 		figures := element.FindAllString(translated.ReplaceAllString(en, " $1"), -1)
-		assert.GreaterOrEqual(t, len(figures), 4, name)
+		if name == "design" { // it has only its levels, and the same anchors in both languages
+			assert.Len(t, figures, 3)
+			assert.Contains(t, ru, `<h2 id="your-shop"`)
+		} else {
+			assert.GreaterOrEqual(t, len(figures), 4, name)
+			assert.Regexp(t, `<h2 id="[а-я]{3,}`, ru)
+		}
 		assert.Equal(t, figures, element.FindAllString(translated.ReplaceAllString(ru, " $1"), -1))
 		assert.Equal(t, len(figures), strings.Count(ru, "```highwater\n"), "blocks to copy")
-		assert.Regexp(t, `<h2 id="[а-я]{3,}`, ru)
 		assert.Contains(t, en, `property="og:image"`)
 	}
 }
