@@ -68,7 +68,7 @@ func (a *App) drawStart(b draw.Box) {
 			chapters = append(chapters, a.chapterCard(r))
 		}
 		c.heading(a.say("front.book"))
-		c.cards("chapter", max(chapterCardWidth, c.width/4), chapters)
+		c.cards("chapter", chapterCardWidth, chapters)
 		c.heading(a.say("front.odd"))
 		c.boxField()
 		c.y += startGap
