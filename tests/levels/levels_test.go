@@ -14,6 +14,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/lesson"
+	"highwater/core/search"
 	"highwater/internal/gameplay"
 	_ "highwater/internal/testutil/lessgc"
 )
@@ -129,4 +130,16 @@ func TestEveryAccidentHappensWithinItsFaultsAndIsExplained(t *testing.T) {
 		}
 		assert.True(t, slices.ContainsFunc(builtIn(t, id+".lesson").Blocks, isMark), name)
 	}
+}
+
+func TestASearchWithFewerMovesThanThePromiseIsNoWin(t *testing.T) {
+	trials := allTrials(t)
+	i := slices.IndexFunc(trials,
+		func(c trial) bool { return c.verdict.Attacks > 0 && c.promise.Steps > 1 })
+	require.GreaterOrEqual(t, i, 0)
+	s := search.Against(trials[i].run, trials[i].promise, search.Options{Steps: 1})
+	for !s.Work(1) {
+	}
+	_, err := s.Verdict()
+	assert.ErrorIs(t, err, search.ErrCutShort)
 }
