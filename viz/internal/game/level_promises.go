@@ -67,6 +67,8 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 		return w.say("level.status-refused"), subject.Warn
 	case breach != nil && w.isCovered(promise, breach):
 		return w.harmWords(breach.Row), subject.Bad
+	case breach != nil && w.phase != byHand && w.isTried() && verdict.Attacks > 0:
+		return w.say("level.status-within"), subject.Warn
 	case breach != nil:
 		return w.say("level.status-beyond"), subject.Warn
 	case w.phase == byHand && !w.promise(promise).Covers(w.script.Until(w.now).Moves()):
@@ -82,11 +84,12 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 		return w.say("level.status-broken"), subject.Bad
 	case verdict.Attacks == 0:
 		return w.say("level.status-untried"), subject.Plain
-	case w.breach(promise) != nil:
-		return w.say("level.status-beyond"), subject.Plain
-	case w.breachPins() != nil && !w.promise(promise).Covers(w.script.Moves()):
+	case w.breach(promise) != nil,
+		w.breachPins() != nil && !w.promise(promise).Covers(w.script.Moves()):
 		// Green would seem to be about the accident on screen.
-		return w.say("level.status-holds"), subject.Plain
+		return w.say("level.status-within"), subject.Plain
+	case !w.promise(promise).Covers(w.script.Moves()):
+		return w.say("level.status-within"), subject.Good
 	}
 	return w.say("level.status-holds"), subject.Good
 }
