@@ -214,3 +214,13 @@ func ReplicasIn(w *world.World, in int) (out []Replica) {
 	}
 	return out
 }
+
+// Mirrored lists a broker's replicas that belong to a mirror, and know their source broker.
+func Mirrored(w *World, id api.NodeID, mirrorName string) (replicas []*broker.Replica) {
+	for _, r := range w.Broker(id).Replicas {
+		if r.Mirror != nil && r.Mirror.Of == mirrorName && r.Mirror.Source.IsBroker() {
+			replicas = append(replicas, r)
+		}
+	}
+	return replicas
+}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/mirror"
 	"highwater/internal/base/subject"
@@ -60,8 +59,8 @@ func (s *scene) pools(most int) (list []pool, others int) {
 			all = there
 		}
 	}
-	if len(all) == 0 {
-		all = s.idleThread(w.Broker(leader))
+	if idle := cluster.Mirrored(w, leader, s.link.Copy.Of); len(all) == 0 && idle != nil {
+		all = append(all, idle) // so does one that runs at none of the stops
 	}
 	shown := min(most, len(all))
 	for _, replicas := range all[:shown] {
@@ -84,20 +83,6 @@ func (s *scene) pools(most int) (list []pool, others int) {
 		list[i].threads = append(list[i].threads, t)
 	}
 	return list, len(all) - shown
-}
-
-// idleThread stands in where no thread runs at any stop: it is that of the mirror in the picture.
-func (s *scene) idleThread(b *broker.Broker) [][]*broker.Replica {
-	var replicas []*broker.Replica
-	for _, r := range b.Replicas {
-		if r.Mirror != nil && r.Mirror.Of == s.link.Copy.Of && r.Mirror.Source.IsBroker() {
-			replicas = append(replicas, r)
-		}
-	}
-	if replicas == nil {
-		return nil
-	}
-	return [][]*broker.Replica{replicas}
 }
 
 // destinationBroker names the broker that leads the mirror partition.
