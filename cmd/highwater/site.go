@@ -32,7 +32,7 @@ highwater lessons or a .lesson file. Without LESSON or -article, the whole site 
 
   -o DIR           output directory: new, empty or previously written by this command
   -article NAME    include a chapter's page and lessons: basics, replication, storage, producer,
-                   compaction-bug or mirroring; can be repeated
+                   compaction-bug, mirroring or design; can be repeated
   -url URL         the site's public URL; adds a link preview for every stop
   -lang L          with selected lessons: write stills and previews only in ru or en
   -dark            with selected lessons: also write stills in the dark theme
