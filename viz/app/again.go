@@ -139,9 +139,9 @@ func (s *Session) fix(l line.Line) error {
 func (s *Session) remedy() *lesson.Remedy { return s.remedyAt(s.playhead.Told()) }
 
 // finalRemedy is that for the end of the history.
-func (s *Session) finalRemedy() *lesson.Remedy { return s.remedyAt(s.run().Timeline.Len()) }
+func (s *snapshot) finalRemedy() *lesson.Remedy { return s.remedyAt(s.run().Timeline.Len()) }
 
-func (s *Session) remedyAt(step int) *lesson.Remedy {
+func (s *snapshot) remedyAt(step int) *lesson.Remedy {
 	r := s.run()
 	if !r.Live() || !r.Forked || len(r.Stops) == 0 {
 		return nil
@@ -198,7 +198,7 @@ func (s *Session) guess(state string) error {
 }
 
 // againKeys are the part of a link that opens the comparison on screen.
-func (s *Session) againKeys() string {
+func (s *snapshot) againKeys() string {
 	keys := "&fix=on"
 	if c := s.comparison.Replay().Change; c.Remedy == nil {
 		keys = "&again=" + escape(c.Setting.Key+"="+c.Value)
@@ -210,13 +210,13 @@ func (s *Session) againKeys() string {
 }
 
 // sliderChanges are the values of a change's setting, if that is numeric.
-func (s *Session) sliderChanges(c replay.Change) []replay.Change {
+func (s *snapshot) sliderChanges(c replay.Change) []replay.Change {
 	own, _ := s.comparison.Own(&s.playhead)
 	return c.Slider(own.World(own.Timeline.Len()))
 }
 
 // settingSlider moves the setting of the comparison on screen. It is nil unless that is numeric.
-func (s *Session) settingSlider() *Slider {
+func (s *snapshot) settingSlider() *Slider {
 	shown, words := s.comparison.Replay().Change, s.incidentWords()
 	changes := s.sliderChanges(shown)
 	if len(changes) == 0 || s.comparison.Hidden {

@@ -11,7 +11,7 @@ import (
 const allSettings = "settings"
 
 // againList has the changes that suit the incident's causes and, on request, all other settings.
-func (s *Session) againList(p *incident.Panel) *incident.Again {
+func (s *snapshot) againList(p *incident.Panel) *incident.Again {
 	study, words := &s.incident.whatIf, s.incidentWords()
 	list := &incident.Again{Title: s.say("again.title")}
 	button := func(key, line string) {
@@ -67,7 +67,7 @@ func foldSuggestions(repairs, changes []incident.Choice, ranked []replay.Advice)
 }
 
 // againNote says how far a list of so many changes can be relied on.
-func (s *Session) againNote(listed int, card *incident.Card) string {
+func (s *snapshot) againNote(listed int, card *incident.Card) string {
 	study := &s.incident.whatIf
 	done, all := study.Progress()
 	switch end := s.incidentWords().World.Now; {
@@ -91,7 +91,7 @@ func (s *Session) againNote(listed int, card *incident.Card) string {
 
 // settingsMenu has a button for each setting of the history that is not listed already, and one for
 // the scenario's remedy.
-func (s *Session) settingsMenu(listed []replay.Change) (choices []incident.Choice) {
+func (s *snapshot) settingsMenu(listed []replay.Change) (choices []incident.Choice) {
 	words := s.incidentWords()
 	changes := replay.Menu(words.World)
 	if remedy := s.finalRemedy(); remedy != nil {
@@ -107,7 +107,7 @@ func (s *Session) settingsMenu(listed []replay.Change) (choices []incident.Choic
 }
 
 // comparisonTable is the result of the comparison on screen.
-func (s *Session) comparisonTable() *incident.Table {
+func (s *snapshot) comparisonTable() *incident.Table {
 	hidden := s.comparison.Hidden
 	table := s.incidentWords().Table(&s.comparison.Replay().Effect, hidden)
 	first := incident.Choice{Label: s.say("again.hide-result"), Line: "guess on"}
@@ -119,7 +119,7 @@ func (s *Session) comparisonTable() *incident.Table {
 }
 
 // comparisonCaption is the caption while two runs of the history are on screen.
-func (s *Session) comparisonCaption() string {
+func (s *snapshot) comparisonCaption() string {
 	both, words := s.comparison.Replay(), s.incidentWords()
 	if s.comparison.Hidden {
 		return s.say("again.guess", "with", words.With(&both.Effect))
@@ -132,7 +132,7 @@ func (s *Session) comparisonCaption() string {
 }
 
 // replayNames are the headings of the two pictures, each with the measure in which they part.
-func (s *Session) replayNames() (own, other string) {
+func (s *snapshot) replayNames() (own, other string) {
 	both, words := s.comparison.Replay(), s.incidentWords()
 	own, other = s.say("fix.original"), words.With(&both.Effect)
 	if both.Measure == nil {

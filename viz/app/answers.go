@@ -39,7 +39,7 @@ func (s *Session) announceAnswer(q *lesson.Question, choice int) {
 }
 
 // question is the prediction that is asked for at this moment, nil if there is none.
-func (s *Session) question() *Question {
+func (s *snapshot) question() *Question {
 	r := s.run()
 	i := r.StopAt(s.playhead.Beat)
 	if i < 0 || r.Stops[i].Ask == nil || s.playhead.Shown() != r.Steps[i] || s.figure.IsBare() {
@@ -50,7 +50,7 @@ func (s *Session) question() *Question {
 	out := &Question{ID: r.Stops[i].ID, Text: q.Ask.In(lang), Skip: "answer " + r.Stops[i].ID +
 		" 0"}
 	chosen, answered := s.reader.answers[r.Stops[i].ID]
-	if answered && !s.Idle() { // its marks would come before the result
+	if answered && !s.idle() { // its marks would come before the result
 		return nil
 	}
 	out.Answered = answered
@@ -73,7 +73,7 @@ func (s *Session) question() *Question {
 
 // prediction returns the latest answered question whose result the moment has not passed, the
 // answer chosen, and whether the picture shows that result. The question is nil if there is none.
-func (s *Session) prediction() (q *lesson.Question, choice int, shown bool) {
+func (s *snapshot) prediction() (q *lesson.Question, choice int, shown bool) {
 	r := s.run()
 	if s.figure.IsBare() {
 		return nil, 0, false
@@ -96,7 +96,7 @@ func (s *Session) prediction() (q *lesson.Question, choice int, shown bool) {
 }
 
 // verdict repeats the chosen answer until the picture shows the result, and then judges it.
-func (s *Session) verdict() string {
+func (s *snapshot) verdict() string {
 	q, choice, shown := s.prediction()
 	switch {
 	case q == nil:
@@ -108,7 +108,7 @@ func (s *Session) verdict() string {
 }
 
 // judge says whether an answer is right. The reply to a wrong one comes before the right one.
-func (s *Session) judge(q *lesson.Question, choice int) string {
+func (s *snapshot) judge(q *lesson.Question, choice int) string {
 	i := slices.IndexFunc(q.Answers, func(a lesson.Answer) bool { return a.Right })
 	right := q.Answers[i].Say.In(string(s.lang))
 	if i+1 == choice {
@@ -118,10 +118,10 @@ func (s *Session) judge(q *lesson.Question, choice int) string {
 }
 
 // answerWhy offers the explanation of the question whose result this stop shows.
-func (s *Session) answerWhy() []WhyItem {
+func (s *snapshot) answerWhy() []WhyItem {
 	const key = "answer"
 	q, _, shown := s.prediction()
-	if !shown || q.Because == (lesson.Say{}) || !s.Idle() {
+	if !shown || q.Because == (lesson.Say{}) || !s.idle() {
 		return nil
 	}
 	return []WhyItem{{Key: key, Title: s.say("answer.why"), Text: q.Because.In(string(s.lang)),
@@ -129,23 +129,23 @@ func (s *Session) answerWhy() []WhyItem {
 }
 
 // replyTo quotes a wrong answer, counted from 1, with the question's reply to it.
-func (s *Session) replyTo(q *lesson.Question, choice int) string {
+func (s *snapshot) replyTo(q *lesson.Question, choice int) string {
 	if choice < 1 || q.Answers[choice-1].Right {
 		return ""
 	}
 	return s.quoteAnswer(q, choice, q.Replies[choice-1].In(string(s.lang)))
 }
 
-func (s *Session) quoteAnswer(q *lesson.Question, choice int, reply string) string {
+func (s *snapshot) quoteAnswer(q *lesson.Question, choice int, reply string) string {
 	chosen := q.Answers[choice-1].Say.In(string(s.lang))
 	return strings.TrimSpace(s.say("answer.chosen", "chosen", chosen, "reply", reply))
 }
 
 // questionOpen reports that the moment is at a question without an answer, or on the way to it.
 // Whatever judges the state is held back then.
-func (s *Session) questionOpen() bool { return s.questionOpenAt(s.run(), s.playhead.Beat) }
+func (s *snapshot) questionOpen() bool { return s.questionOpenAt(s.run(), s.playhead.Beat) }
 
-func (s *Session) questionOpenAt(r *player.Run, beat float32) bool {
+func (s *snapshot) questionOpenAt(r *player.Run, beat float32) bool {
 	i := r.StopAhead(beat)
 	if i >= len(r.Stops) || r.Stops[i].Ask == nil || s.figure.IsBare() {
 		return false
@@ -154,7 +154,7 @@ func (s *Session) questionOpenAt(r *player.Run, beat float32) bool {
 	return !answered
 }
 
-func (s *Session) questionCard() *view.Question {
+func (s *snapshot) questionCard() *view.Question {
 	q := s.question()
 	if q == nil || s.menu.problem != "" { // an error needs the caption's place
 		return nil

@@ -17,21 +17,21 @@ const asksMax = 3
 
 // asks collects the questions "why?" of a moment, each reason and each question once.
 type asks struct {
-	*Session
+	*snapshot
 	seen map[why.Why]bool
 	out  []WhyItem
 }
 
 // whys answers "why?" for what is selected, else for what the sentence of the stop makes one ask,
 // and else for what happens at this moment.
-func (s *Session) whys() []WhyItem { return append(s.answerWhy(), s.momentWhys()...) }
+func (s *snapshot) whys() []WhyItem { return append(s.answerWhy(), s.momentWhys()...) }
 
-func (s *Session) momentWhys() []WhyItem {
-	a := asks{Session: s, seen: map[why.Why]bool{}}
+func (s *snapshot) momentWhys() []WhyItem {
+	a := asks{snapshot: s, seen: map[why.Why]bool{}}
 	if a.ofSelection(); len(a.out) > 0 {
 		return a.out
 	}
-	if !s.Idle() || s.run().Live() {
+	if !s.idle() || s.run().Live() {
 		return nil // questions that change with every step cannot be read, and the event list asks
 	}
 	i, n := s.playhead.StopNow(), s.run().LatestEventful(s.playhead.Told())

@@ -16,7 +16,7 @@ const linksMax = 12
 
 // whyOf puts the numbers of event i of step n into the text of its reason, and follows the reason
 // down to a setting or a command.
-func (s *Session) whyOf(n, i int) WhyItem {
+func (s *snapshot) whyOf(n, i int) WhyItem {
 	e := s.run().Timeline.Step(n).Events[i]
 	key := e.Why.Key()
 	title := "ask.any"
@@ -39,7 +39,7 @@ func (s *Session) whyOf(n, i int) WhyItem {
 	return out
 }
 
-func (s *Session) chainLabel(list []Because) string {
+func (s *snapshot) chainLabel(list []Because) string {
 	if n := len(s.rungs(list)); n > 0 {
 		return s.say("chain.label", "n", n)
 	}
@@ -47,7 +47,7 @@ func (s *Session) chainLabel(list []Because) string {
 }
 
 // proof says how many recordings of a real Kafka come to the same reason, or that none does.
-func (s *Session) proof(reason string) string {
+func (s *snapshot) proof(reason string) string {
 	p := assets.ProofOf(reason)
 	switch basis := why.Parse(reason).Basis(); {
 	case basis == why.Proposed:
@@ -70,7 +70,7 @@ func (s *Session) proof(reason string) string {
 }
 
 // chainLinks tells what comes behind the first link: the reasons it rests on, then the command.
-func (s *Session) chainLinks(links []chain.Link) []Because {
+func (s *snapshot) chainLinks(links []chain.Link) []Because {
 	var out []Because
 	seen := map[string]bool{}
 	for i, l := range links {
@@ -101,7 +101,7 @@ func (s *Session) chainLinks(links []chain.Link) []Because {
 }
 
 // linkText is the reason of a link, or what happened if it has none.
-func (s *Session) linkText(l chain.Link) string {
+func (s *snapshot) linkText(l chain.Link) string {
 	args := story.LocalArgs(s.texts, s.lang, s.run().World(l.Step), l.Event)
 	if key := "why." + l.Event.Why.Key(); l.Event.Why != why.None && s.texts.Has(key) {
 		text, _ := story.Sourced(s.say(key, args...))
@@ -123,7 +123,7 @@ func joined(a, b string) string {
 }
 
 // whyCards are the answers as the drawn panel has them.
-func (s *Session) whyCards() []view.Why {
+func (s *snapshot) whyCards() []view.Why {
 	var out []view.Why
 	for _, w := range s.whys() {
 		c := view.Why{Title: w.Title, Text: w.Text, Source: w.Source, Line: w.Line, Open: w.Open,
@@ -137,7 +137,7 @@ func (s *Session) whyCards() []view.Why {
 }
 
 // rungs are the links of a chain, each with one line to say.
-func (s *Session) rungs(list []Because) []view.Rung {
+func (s *snapshot) rungs(list []Because) []view.Rung {
 	var out []view.Rung
 	for _, b := range list {
 		if b.Text != "" {

@@ -17,7 +17,7 @@ import (
 // The page's own words, buttons and timeline stand in for the rest.
 
 // board is nil unless a machine with cards judges what is on display.
-func (s *Session) board() *machine.Board {
+func (s *snapshot) board() *machine.Board {
 	if s.machine == nil || s.replaying() {
 		return nil
 	}
@@ -25,23 +25,23 @@ func (s *Session) board() *machine.Board {
 }
 
 // hasBoardOnStage reports whether a lesson's page shows the picture of such a machine.
-func (s *Session) hasBoardOnStage() bool {
+func (s *snapshot) hasBoardOnStage() bool {
 	return !s.figure.IsBare() && s.showsMachine() && s.board() != nil
 }
 
 // noteBoard remembers which parts of a board a frame has.
-func (o *output) noteBoard(f *draw.Frame) {
+func (s *Session) noteBoard(f *draw.Frame) {
 	var drawn bare.Board
 	_, drawn.HasBar = invite.Find(f, machine.BarID)
 	_, drawn.HasLine = invite.Find(f, machine.LineID)
-	if drawn != o.board {
+	if o := &s.output; drawn != o.board {
 		o.board, o.fresh = drawn, false
-		o.version++
+		s.version++
 	}
 }
 
 // offeredGoals leaves out the dares that wait for a press on the board.
-func (s *Session) offeredGoals() (goals []Goal) {
+func (s *snapshot) offeredGoals() (goals []Goal) {
 	if !s.hasBoardOnStage() {
 		return s.goals()
 	}

@@ -27,14 +27,14 @@ var timerParts = map[world.DeadlineKind]string{
 const countdownsMax = 3
 
 // callouts returns the note and the countdowns of the moment on display.
-func (s *Session) callouts(in *view.Input) (list []view.Callout) {
+func (s *snapshot) callouts(in *view.Input) (list []view.Callout) {
 	if s.compared() != player.NoComparison || in.Odds != nil {
 		return nil
 	}
 	r := s.run()
 	parts := s.figure.Parts(r, s.playhead.Beat)
 	if !s.questionOpen() {
-		list = s.note(s.playhead.RestingStop(s.Idle()))
+		list = s.note(s.playhead.RestingStop(s.idle()))
 	}
 	// A countdown appears once the step that starts it is complete.
 	at, now := r.State(in.Told()), in.Clock()
@@ -63,7 +63,7 @@ func (s *Session) callouts(in *view.Input) (list []view.Callout) {
 
 // expiredProducers are the deadlines of those that have expired on the way to a stop, while their
 // batches are still in the log.
-func (s *Session) expiredProducers(in *view.Input) (list []world.Deadline) {
+func (s *snapshot) expiredProducers(in *view.Input) (list []world.Deadline) {
 	if in.Told() >= in.Cue.To {
 		return nil
 	}
@@ -81,7 +81,7 @@ func (s *Session) expiredProducers(in *view.Input) (list []world.Deadline) {
 }
 
 // note returns that of a stop, if it has one. The stop may be -1.
-func (s *Session) note(stop int) []view.Callout {
+func (s *snapshot) note(stop int) []view.Callout {
 	r := s.run()
 	if stop < 0 || slices.Contains(s.figure.Parts(r, s.playhead.Beat).Hidden, "notes") {
 		return nil
@@ -95,7 +95,7 @@ func (s *Session) note(stop int) []view.Callout {
 
 // premise returns the note of a moment's scene, or else that of the system which its lesson models.
 // A machine names its systems on its cards.
-func (s *Session) premise(r *player.Run, beat float32) string {
+func (s *snapshot) premise(r *player.Run, beat float32) string {
 	if len(r.Stops) == 0 || r.Lesson.IsMachine() ||
 		slices.Contains(s.figure.Parts(r, beat).Hidden, "notes") {
 		return ""
@@ -136,7 +136,7 @@ func drawnDeadlines(all []world.Deadline, p *subject.Parts) (picked []world.Dead
 	return picked
 }
 
-func (s *Session) countdown(d world.Deadline, now api.Time) view.Callout {
+func (s *snapshot) countdown(d world.Deadline, now api.Time) view.Callout {
 	left := max(api.Span(d.At-now), 0)
 	what := s.say("countdown."+string(d.Kind), "ms", roundedUp(left).MS())
 	if left == 0 {
@@ -176,7 +176,7 @@ func unitOf(span api.Span) api.Span {
 }
 
 // waitingObjects names what waits for a deadline, and then the objects that contain it.
-func (s *Session) waitingObjects(d world.Deadline) (names []string) {
+func (s *snapshot) waitingObjects(d world.Deadline) (names []string) {
 	sel := view.Selection{Kind: view.SelectBroker, Node: d.Node, Topic: d.TP.Topic,
 		Part: d.TP.Partition, ID: d.Offset}
 	name := func(kind view.SelectKind) {
@@ -207,7 +207,7 @@ func (s *Session) waitingObjects(d world.Deadline) (names []string) {
 }
 
 // objectsNamed returns the click targets for a name in a lesson, and then for what contains it.
-func (s *Session) objectsNamed(name string) []string {
+func (s *snapshot) objectsNamed(name string) []string {
 	sel, ok := actions.ParseObject(name, s.playhead.World())
 	if !ok {
 		return []string{name}

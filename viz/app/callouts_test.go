@@ -46,7 +46,7 @@ func TestTheTombstoneCountsDown(t *testing.T) {
 	from, to := s.playhead.Beat, s.run().StopBeat(s.run().FindStop("forgotten"))
 	for i := range 100 {
 		do(t, s, fmt.Sprint("seek beat=", draw.Lerp(from, to, float32(i)/100)))
-		in := s.input(s.run(), s.playhead.Beat, 760, 460)
+		in := s.input(s.run(), s.playhead.Beat, shot{size: draw.P(760, 460)})
 		for _, c := range s.callouts(in) {
 			seen[c.Forms[0][0]] = true
 		}
@@ -88,7 +88,7 @@ func TestATransitionPointsAtTheOldAndTheNewLeader(t *testing.T) {
 		var seen []string
 		for i := range 200 {
 			beat := draw.Lerp(s.run().StopBeat(0), s.run().StopBeat(1), float32(i)/200)
-			for _, c := range s.callouts(s.input(s.run(), beat, 760, 460)) {
+			for _, c := range s.callouts(s.input(s.run(), beat, shot{size: draw.P(760, 460)})) {
 				if c.Highlight > 0 {
 					seen = append(seen, c.Objects[slices.IndexFunc(c.Objects,
 						func(name string) bool { return strings.HasPrefix(name, "t-0/") })])

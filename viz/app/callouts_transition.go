@@ -12,7 +12,7 @@ import (
 )
 
 // transitionCallouts show where a state changes, which screens do not animate.
-func (s *Session) transitionCallouts(in *view.Input) (list []view.Callout) {
+func (s *snapshot) transitionCallouts(in *view.Input) (list []view.Callout) {
 	if in.Phase >= 1 || in.Reduced || s.run().Live() {
 		return nil
 	}
@@ -29,7 +29,7 @@ func (s *Session) transitionCallouts(in *view.Input) (list []view.Callout) {
 }
 
 // changedBy names the object whose label or colour an event changes, or returns nil.
-func (s *Session) changedBy(e *event.Event, w *world.World) []string {
+func (s *snapshot) changedBy(e *event.Event, w *world.World) []string {
 	node := e.Node
 	switch e.Kind {
 	case event.LeaderChanged:

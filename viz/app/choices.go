@@ -24,14 +24,14 @@ type offer struct {
 }
 
 // choiceGroups returns the choices of the current stop, or all of them while experimenting.
-func (s *Session) choiceGroups() []ChoiceGroup {
+func (s *snapshot) choiceGroups() []ChoiceGroup {
 	r := s.run()
 	if r.Live() {
 		return nil // they are in the Scenarios menu
 	}
 	var groups []ChoiceGroup
 	for _, o := range s.reader.offers {
-		offered := s.experimenting() || s.Idle() && s.playhead.StopNow() >= 0 &&
+		offered := s.experimenting() || s.idle() && s.playhead.StopNow() >= 0 &&
 			s.playhead.StopNow() == r.FindStop(o.stop) && !slides(r, o.param)
 		if offered && (o.param == nil || !r.Lesson.Ignores(r.Variant, o.param.Name)) {
 			groups = append(groups, s.choiceGroup(o.param))
@@ -41,7 +41,7 @@ func (s *Session) choiceGroups() []ChoiceGroup {
 }
 
 // obeyedParams are the parameters that the reader can change in the open variant.
-func (s *Session) obeyedParams() []lesson.Param {
+func (s *snapshot) obeyedParams() []lesson.Param {
 	r := s.run()
 	return slices.DeleteFunc(slices.Clone(r.Lesson.Params), func(p lesson.Param) bool {
 		return len(p.Values) == 0 || r.Lesson.Ignores(r.Variant, p.Name)
@@ -50,7 +50,7 @@ func (s *Session) obeyedParams() []lesson.Param {
 
 // ignoredNote follows the caption if a link or a command has set what the variant ignores. For a
 // bare figure, its author is warned instead.
-func (s *Session) ignoredNote() (note string) {
+func (s *snapshot) ignoredNote() (note string) {
 	r := s.run()
 	for _, own := range r.Settings {
 		if !s.figure.IsBare() && r.Lesson.Ignores(r.Variant, own.Name) {
@@ -66,7 +66,7 @@ func slides(r *player.Run, p *lesson.Param) bool {
 		slices.ContainsFunc(r.Stops, func(stop lesson.Stop) bool { return stop.Slider == p.Name })
 }
 
-func (s *Session) choiceGroup(p *lesson.Param) ChoiceGroup {
+func (s *snapshot) choiceGroup(p *lesson.Param) ChoiceGroup {
 	l, lang := s.run().Lesson, string(s.lang)
 	if p == nil {
 		group := ChoiceGroup{Label: s.say("ui.variant"), Options: s.variantChoices()}
@@ -83,7 +83,7 @@ func (s *Session) choiceGroup(p *lesson.Param) ChoiceGroup {
 	return group
 }
 
-func (s *Session) drawnChoices() []view.ChoiceGroup {
+func (s *snapshot) drawnChoices() []view.ChoiceGroup {
 	var out []view.ChoiceGroup
 	for _, group := range s.choiceGroups() {
 		drawn := view.ChoiceGroup{Label: group.Label}

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"testing"
 
+	"highwater/viz/draw"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -31,7 +33,7 @@ func TestWithoutMotionThereAreOnlyStates(t *testing.T) {
 		for n := 1; n <= s.run().Timeline.Len(); n++ {
 			b := s.run().Plan.Beats[n-1]
 			for _, phase := range []float32{0.2, 0.5, 0.8} {
-				in := s.input(s.run(), b.Start+phase*b.Dur, 1000, 640)
+				in := s.input(s.run(), b.Start+phase*b.Dur, shot{size: draw.P(1000, 640)})
 				assert.EqualValues(t, 1, in.Phase)
 				assert.Contains(t, []int{n - 1, n}, in.Step.N)
 				assert.Same(t, in.Before, in.After)

@@ -81,7 +81,7 @@ func (s *Session) zoomTo(l line.Line) error {
 }
 
 // zoomLevel is the level on display: the whole cluster while the chosen partition does not exist.
-func (s *Session) zoomLevel() int {
+func (s *snapshot) zoomLevel() int {
 	if s.closeUp.level == levelCluster || !inPartition(s.playhead.World(), &s.closeUp.place) {
 		return levelCluster
 	}
@@ -98,7 +98,7 @@ func inPartition(w *world.World, sel *view.Selection) bool {
 }
 
 // zoomControls offer the other zoom levels of the selected object.
-func (s *Session) zoomControls(w *world.World, sel *view.Selection) (list []Control) {
+func (s *snapshot) zoomControls(w *world.World, sel *view.Selection) (list []Control) {
 	for level := levelReplicas; level <= levelBytes && inPartition(w, sel); level++ {
 		object := s.callings(sel)[0]
 		if sel.Kind == view.SelectPartition {
@@ -117,7 +117,7 @@ func (s *Session) zoomControls(w *world.World, sel *view.Selection) (list []Cont
 	return list
 }
 
-func (s *Session) crumbs() (list []view.Button) {
+func (s *snapshot) crumbs() (list []view.Button) {
 	place := s.closeUp.place
 	partition := s.playhead.World().PartName(place.Topic, place.Part)
 	for level, name := range levelNames {
@@ -129,7 +129,7 @@ func (s *Session) crumbs() (list []view.Button) {
 }
 
 // closeUpInput points the screen of the zoom level at the chosen replica.
-func (s *Session) closeUpInput(in *view.Input, before, after *player.State) view.Screen {
+func (s *snapshot) closeUpInput(in *view.Input, before, after *player.State) view.Screen {
 	var inner screen = replicasScreen{}
 	switch s.zoomLevel() {
 	case levelBytes:

@@ -25,7 +25,7 @@ func (s *Session) compare(id string) error {
 	if _, ok := r.Lesson.Variant(id); !ok {
 		return s.setVariant(id)
 	}
-	other, err := s.figure.OtherVariant(&s.library, r, id)
+	other, err := s.figure.OtherVariant(s.library, r, id)
 	if err == nil {
 		s.comparison.OpenVariant(&s.playhead, other)
 	}
@@ -33,13 +33,13 @@ func (s *Session) compare(id string) error {
 }
 
 // compared is the kind of comparison on screen.
-func (s *Session) compared() player.ComparisonKind { return s.comparison.Kind(&s.playhead) }
+func (s *snapshot) compared() player.ComparisonKind { return s.comparison.Kind(&s.playhead) }
 
 // replaying reports whether the history is on screen beside a run with another setting.
-func (s *Session) replaying() bool { return s.compared() == player.Replayed }
+func (s *snapshot) replaying() bool { return s.compared() == player.Replayed }
 
 // sideNames are the headings of the two runs on screen.
-func (s *Session) sideNames() (own, other string) {
+func (s *snapshot) sideNames() (own, other string) {
 	switch s.compared() {
 	case player.Cure:
 		return s.cureNames(s.run().Stops[s.playhead.CureStop()].Cure)
@@ -82,7 +82,7 @@ func (s *Session) toggleCure() error {
 }
 
 // cureCaption says what differs between the two outcomes; it is empty unless they are on screen.
-func (s *Session) cureCaption() string {
+func (s *snapshot) cureCaption() string {
 	if s.compared() != player.Cure {
 		return ""
 	}
@@ -90,7 +90,7 @@ func (s *Session) cureCaption() string {
 }
 
 // cureControl is the button of a stop with a cure, or nil.
-func (s *Session) cureControl() *Control {
+func (s *snapshot) cureControl() *Control {
 	i := s.playhead.CureStop()
 	if i < 0 {
 		return nil
@@ -103,7 +103,7 @@ func (s *Session) cureControl() *Control {
 }
 
 // cureNames names the current run and the cured one by what differs: the variant or the parameters.
-func (s *Session) cureNames(cure *lesson.Cure) (before, after string) {
+func (s *snapshot) cureNames(cure *lesson.Cure) (before, after string) {
 	const phraseWords = 4 // a label this long speaks for itself
 	r, lang := s.run(), string(s.lang)
 	cured := &player.Run{Lesson: r.Lesson, Variant: cure.Variant, Settings: cure.Set}

@@ -9,7 +9,7 @@ import (
 	"highwater/viz/internal/words/verbs"
 )
 
-func (s *Session) narrator(r *player.Run) verbs.Narrator {
+func (s *snapshot) narrator(r *player.Run) verbs.Narrator {
 	return verbs.Narrator{Texts: s.texts, Lang: s.lang, Timeline: r.Timeline, World: r.World}
 }
 

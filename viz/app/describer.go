@@ -22,7 +22,7 @@ type describer struct {
 	selected string // the name of the selected object
 }
 
-func (s *Session) describer() describer {
+func (s *snapshot) describer() describer {
 	return describer{s.texts, s.lang, s.playhead.World().Now, s.shownCluster(), s.selectedName}
 }
 

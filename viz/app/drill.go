@@ -34,7 +34,7 @@ type drillMoment struct {
 }
 
 // drill is that of the live scenario on screen, or nil.
-func (s *Session) drill() *lesson.Drill {
+func (s *snapshot) drill() *lesson.Drill {
 	if !s.run().Live() || s.replaying() {
 		return nil
 	}
@@ -42,7 +42,7 @@ func (s *Session) drill() *lesson.Drill {
 }
 
 // drillControls are the drill's buttons. They stand where a task has its moves.
-func (s *Session) drillControls() (list []Control) {
+func (s *snapshot) drillControls() (list []Control) {
 	d := s.drill()
 	if d == nil || s.figure.IsBare() || s.comparison.Beside() != nil ||
 		s.reader.drill.formShown { // the form takes their room
@@ -63,13 +63,13 @@ func (s *Session) drillControls() (list []Control) {
 	return list
 }
 
-func (s *Session) drillLabel(b drill.Button) string {
+func (s *snapshot) drillLabel(b drill.Button) string {
 	return s.say(b.Label, "from", b.From, "to", b.To, "client", b.Client)
 }
 
 // addDrillAdvice puts a drill's next button before the repairs, and says beside the damage how it
 // would differ outside the drill.
-func (s *Session) addDrillAdvice(p *incident.Panel, w *world.World) {
+func (s *snapshot) addDrillAdvice(p *incident.Panel, w *world.World) {
 	d, lang := s.drill(), amount.Lang(s.lang)
 	if d == nil {
 		return
@@ -116,7 +116,7 @@ func (s *Session) editDrill(l line.Line) error {
 }
 
 // workloadForm has the fields and the estimate of a workload.
-func (s *Session) workloadForm(w drill.Workload) *form.Form {
+func (s *snapshot) workloadForm(w drill.Workload) *form.Form {
 	state := &s.reader.drill
 	if state.estimated == nil || *state.estimated != w {
 		state.estimated = &w
@@ -140,7 +140,7 @@ func (s *Session) drillForm() *form.Form {
 }
 
 // drillCaption is the estimate, from a visit to the form until the reader acts.
-func (s *Session) drillCaption() string {
+func (s *snapshot) drillCaption() string {
 	if !s.reader.drill.formShown || s.drill() == nil {
 		return ""
 	}
@@ -151,14 +151,14 @@ func (s *Session) drillCaption() string {
 const openFullDrill = "link #lesson=sandbox&variant=drill"
 
 // endsScriptedDrill reports whether the reader is at the last stop of a lesson with a drill block.
-func (s *Session) endsScriptedDrill() bool {
+func (s *snapshot) endsScriptedDrill() bool {
 	r := s.run()
 	stop := r.StopAt(s.playhead.Beat)
 	return !r.Live() && stop >= 0 && stop >= len(r.Home().Stops)-1 && r.Stops[0].Drill != nil
 }
 
 // workloadControl opens or closes the form, or leads from a lesson's drill to the full one.
-func (s *Session) workloadControl() *Control {
+func (s *snapshot) workloadControl() *Control {
 	switch d := s.drill(); {
 	case s.figure.IsBare():
 		return nil

@@ -21,7 +21,7 @@ type refusal struct {
 
 func (r *refusal) Error() string { return r.english }
 
-func (s *Session) refuse(key string, args ...any) error {
+func (s *snapshot) refuse(key string, args ...any) error {
 	return &refusal{key: key, english: s.texts.Say(i18n.EN, key, args...), args: args}
 }
 
@@ -50,7 +50,7 @@ func isHistoryLimit(err error) bool {
 }
 
 // words tells an error in the session's language.
-func (s *Session) words(err error) string {
+func (s *snapshot) words(err error) string {
 	if isHistoryLimit(err) && s.machine != nil { // its reader has no console and no Undo
 		return s.say("error.machine-limit")
 	}

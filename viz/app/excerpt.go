@@ -12,7 +12,7 @@ func (s *Session) NameExcerpt(title, first, last string) {
 }
 
 // excerptPath lists the stops of the excerpt. It is nil while the playhead is elsewhere.
-func (s *Session) excerptPath() []int {
+func (s *snapshot) excerptPath() []int {
 	r, excerpt := s.run(), &s.figure.Excerpt
 	if excerpt.Title == "" || excerpt.Lang != string(s.lang) {
 		return nil

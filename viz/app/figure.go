@@ -45,7 +45,7 @@ type Handle struct {
 // readFigure applies a link's figure options to the open lesson. The playhead is at the link's
 // place, which is empty if it has none.
 func (s *Session) readFigure(keys map[string]string, place string, report reportFunc) {
-	f := &s.figure
+	f := s.figure
 	f.HasLines = keys["lines"] == "on"
 	shown := player.SplitList(keys["show"])
 	f.Full = slices.Contains(shown, fullPicture)
@@ -139,7 +139,7 @@ func reportChoice(report reportFunc, key, value string, valid []string) {
 }
 
 func (s *Session) readRange(keys map[string]string, place string, report reportFunc) {
-	f, r := &s.figure, s.run()
+	f, r := s.figure, s.run()
 	end := func(key string) string {
 		if _, ok := r.BeatOf(keys[key]); !ok && keys[key] != "" {
 			reportChoice(report, key, keys[key], r.StopIDs())
@@ -175,8 +175,8 @@ func (s *Session) readRange(keys map[string]string, place string, report reportF
 }
 
 // figureKeys adds the figure's options to a link.
-func (s *Session) figureKeys(add func(name, value string)) {
-	f := &s.figure
+func (s *snapshot) figureKeys(add func(name, value string)) {
+	f := s.figure
 	shown := f.Show
 	if f.Full {
 		shown = append([]string{fullPicture}, shown...)
@@ -205,7 +205,7 @@ func (s *Session) figureStatus() *Figure {
 	if !s.figure.IsBare() {
 		return nil
 	}
-	f, r := &s.figure, s.run()
+	f, r := s.figure, s.run()
 	const usualWidth = 720 // before the first frame
 	out := &Figure{Height: float64(s.FigureHeight(cmp.Or(s.output.size.X, usualWidth)))}
 	for _, i := range f.Span(r).Stops {

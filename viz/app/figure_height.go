@@ -16,33 +16,24 @@ func (s *Session) FigureHeight(width float32) float32 {
 	return s.fitFigure(width).Height
 }
 
-// inputAt is the input of a frame at another moment.
-func (s *Session) inputAt(r *player.Run, beat, w, h float32) *view.Input {
-	defer func(now player.Playhead) { s.playhead = now }(s.playhead)
-	s.playhead.Run, s.playhead.Beat = r, beat
-	return s.frameInput(w, h)
-}
-
 // legendRows is the room for the legend of a picture that cannot show the rest of it on hover.
-func (s *Session) legendRows(w, h float32) int {
+func (s *snapshot) legendRows(size draw.Pt) int {
 	if s.figure.IsBare() {
-		return s.fitFigure(w).LegendRows
+		return s.fitFigure(size.X).LegendRows
 	}
 	r, beat := s.run(), s.playhead.Beat
 	if i := r.StopAhead(beat); i < len(r.Stops) && !r.Forked {
 		beat = r.StopBeat(i) // the layout holds still during a transition
 	}
-	in := s.inputAt(r, beat, w, h)
+	in := s.at(r, beat).frameInput(shot{size: size})
 	scene.Build(new(draw.Frame), in)
 	return in.Room.LegendRows
 }
 
-func (s *Session) fitFigure(width float32) player.Fit {
-	// Measuring another run would make the tasks of this one be checked from its start again.
-	defer func(progress taskProgress) { s.progress = progress }(s.progress)
-	drawing := player.Drawing{Run: s.figure.Anchor(&s.library, s.run()),
+func (s *snapshot) fitFigure(width float32) player.Fit {
+	drawing := player.Drawing{Run: s.figure.Anchor(s.library, s.run()),
 		Beside: s.comparison.Beside(), Width: width, Lang: s.lang}
-	return s.figure.Fit(&s.library, drawing, func(r *player.Run, beat float32) *view.Input {
-		return s.inputAt(r, beat, width, 0)
+	return s.figure.Fit(s.library, drawing, func(r *player.Run, beat float32) *view.Input {
+		return s.at(r, beat).frameInput(shot{size: draw.P(width, 0)})
 	})
 }

@@ -22,7 +22,7 @@ func (s *Session) form() *form.Form {
 	return out
 }
 
-func (s *Session) valueForm() *form.Form {
+func (s *snapshot) valueForm() *form.Form {
 	field := form.Field{Label: s.say("ui.own-value")}
 	p, stop := s.run().SliderAhead(s.playhead.Beat)
 	if s.replaying() {
@@ -45,7 +45,7 @@ func (s *Session) valueForm() *form.Form {
 
 // topicPolicy is the cleanup.policy with which the current stop takes a topic, or "" if it does
 // not.
-func (s *Session) topicPolicy() string {
+func (s *snapshot) topicPolicy() string {
 	if i := s.run().StopAt(s.playhead.Beat); i >= 0 && !s.figure.IsBare() {
 		return s.run().Stops[i].Forecast
 	}
@@ -53,7 +53,7 @@ func (s *Session) topicPolicy() string {
 }
 
 // shownTopic is the reader's topic while its answers take the place of the picture, or else nil.
-func (s *Session) shownTopic() *form.Topic {
+func (s *snapshot) shownTopic() *form.Topic {
 	if !s.reader.topicShown || s.topicPolicy() == "" {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (s *Session) showTopic(before *form.Topic, entries []forecast.Entry) error 
 }
 
 // topicControl opens or closes the reader's topic.
-func (s *Session) topicControl() *Control {
+func (s *snapshot) topicControl() *Control {
 	switch {
 	case s.shownTopic() != nil:
 		return &Control{ID: "topic", Label: s.say("topic.close"), Line: "forecast off", On: true}
@@ -107,7 +107,7 @@ func (s *Session) topicControl() *Control {
 }
 
 // topicCaption stands under the answers.
-func (s *Session) topicCaption() string {
+func (s *snapshot) topicCaption() string {
 	topic := s.shownTopic()
 	if topic == nil {
 		return cmp.Or(s.producerCaption(), s.drillCaption())

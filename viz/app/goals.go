@@ -57,7 +57,7 @@ func (p *taskProgress) result(task *lesson.Task, i int) lesson.Say {
 }
 
 // taskStop returns the stop whose tasks the learner is working on, or nil.
-func (s *Session) taskStop() *lesson.Stop {
+func (s *snapshot) taskStop() *lesson.Stop {
 	r, beat := s.comparison.Own(&s.playhead)
 	if i := r.StopAt(beat); i >= 0 && len(r.Stops[i].Tasks) > 0 && s.shownTopic() == nil {
 		return &r.Stops[i]
@@ -84,7 +84,7 @@ func (p *taskProgress) update(stop *lesson.Stop, r *player.Run) {
 }
 
 // goals lists the current tasks. A task is ticked once playback reaches the step that completed it.
-func (s *Session) goals() []Goal {
+func (s *snapshot) goals() []Goal {
 	if s.machine != nil && s.machine.Dares() != nil {
 		return s.gameGoals()
 	}
@@ -146,7 +146,7 @@ func (s *Session) toggleOpened(key string) {
 }
 
 // addHints gives a goal the hints that are open, and the button for the next one.
-func (s *Session) addHints(goal *Goal, hints []lesson.Say) {
+func (s *snapshot) addHints(goal *Goal, hints []lesson.Say) {
 	if len(hints) == 0 {
 		return
 	}
@@ -165,7 +165,7 @@ func (s *Session) addHints(goal *Goal, hints []lesson.Say) {
 
 // resultCaption is the result of the last task that the learner's latest command has completed,
 // once that command has played.
-func (s *Session) resultCaption() string {
+func (s *snapshot) resultCaption() string {
 	r := s.run()
 	if !r.Forked || r.Live() || s.playhead.Told() != r.Timeline.Len() || s.taskStop() == nil {
 		return ""
@@ -180,13 +180,13 @@ func (s *Session) resultCaption() string {
 }
 
 // solved reports whether there are tasks and all of them are done.
-func (s *Session) solved() bool {
+func (s *snapshot) solved() bool {
 	goals := s.goals()
 	return len(goals) > 0 && !slices.ContainsFunc(goals, func(g Goal) bool { return !g.Done })
 }
 
 // textCommands lists the commands in the current stop's caption, its tasks and their open hints.
-func (s *Session) textCommands() []string {
+func (s *snapshot) textCommands() []string {
 	texts := []string{s.task()}
 	if i := s.playhead.StopNow(); i >= 0 {
 		texts[0] = s.run().Stops[i].Say.In(string(s.lang))
@@ -201,7 +201,7 @@ func (s *Session) textCommands() []string {
 }
 
 // drawnGoals are the tasks for a frame that draws its own texts.
-func (s *Session) drawnGoals() (out []view.Goal) {
+func (s *snapshot) drawnGoals() (out []view.Goal) {
 	for _, goal := range s.offeredGoals() {
 		if goal.Done {
 			goal.Text = cmp.Or(goal.Result, "*"+s.say("page.task-done")+"* "+goal.Text)
@@ -217,10 +217,10 @@ func (s *Session) drawnGoals() (out []view.Goal) {
 }
 
 // commandButtons are the commands in the texts. At rest, one that cannot run is disabled.
-func (s *Session) commandButtons() (out []view.Button) {
+func (s *snapshot) commandButtons() (out []view.Button) {
 	for _, command := range s.textCommands() {
 		b := view.Button{Label: command, Line: "do " + command}
-		if s.Idle() {
+		if s.idle() {
 			b.Tip = s.menuItem(menuPage{}, actions.Action{Command: command}).Reason
 			b.Off = b.Tip != ""
 		}

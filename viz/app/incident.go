@@ -37,7 +37,7 @@ type incidentMoment struct {
 }
 
 // incidentPanel is the account of a running cluster, or nil in a lesson whose clock stands still.
-func (s *Session) incidentPanel() *incident.Panel {
+func (s *snapshot) incidentPanel() *incident.Panel {
 	if !s.run().Live() {
 		return nil
 	}
@@ -48,9 +48,9 @@ func (s *Session) incidentPanel() *incident.Panel {
 }
 
 // account is up to date with the moment on display.
-func (s *Session) account() *incidentState {
+func (s *snapshot) account() *incidentState {
 	r, beat := s.comparison.Own(&s.playhead)
-	a := &s.incident
+	a := s.incident
 	at := incidentMoment{run: r, told: r.Complete(beat), end: r.Timeline.Len(), lang: s.lang,
 		replay: s.comparison.Replay()}
 	if s.playhead.Ticking() {
@@ -83,7 +83,7 @@ func (s *Session) account() *incidentState {
 }
 
 // newsBeside returns what replaces a caption that repeats the outcome's card, or else "".
-func (s *Session) newsBeside(caption string) string {
+func (s *snapshot) newsBeside(caption string) string {
 	if !s.run().Live() {
 		return ""
 	}
@@ -96,13 +96,13 @@ func (s *Session) newsBeside(caption string) string {
 }
 
 // incidentWords writes about the learner's own history.
-func (s *Session) incidentWords() incident.Words {
+func (s *snapshot) incidentWords() incident.Words {
 	r, _ := s.comparison.Own(&s.playhead)
 	return incident.Words{Texts: s.texts, Lang: s.lang, World: r.World(r.Timeline.Len())}
 }
 
 // addOutcome gives a panel the outcome and the other settings, once something has happened.
-func (s *Session) addOutcome(p *incident.Panel, w *world.World, o *world.Outcome) {
+func (s *snapshot) addOutcome(p *incident.Panel, w *world.World, o *world.Outcome) {
 	card := incident.Words{Texts: s.texts, Lang: s.lang, World: w}.Card(o, s.incident.Actions)
 	if s.replaying() {
 		p.Table = s.comparisonTable()
@@ -119,8 +119,8 @@ func (s *Session) addOutcome(p *incident.Panel, w *world.World, o *world.Outcome
 	}
 }
 
-func (s *Session) incidentAt(told int, w *world.World) *incident.Panel {
-	a := &s.incident
+func (s *snapshot) incidentAt(told int, w *world.World) *incident.Panel {
+	a := s.incident
 	words := incident.Words{Texts: s.texts, Lang: s.lang, World: w}
 	p := &incident.Panel{Damage: damage.Describe(s.texts, s.lang, w)}
 	for i, d := range p.Damage {
@@ -154,7 +154,7 @@ func (s *Session) incidentAt(told int, w *world.World) *incident.Panel {
 }
 
 // reasonsOf follows an event back to the configs and the command that caused it.
-func (s *Session) reasonsOf(item *incident.Item) (reasons []string) {
+func (s *snapshot) reasonsOf(item *incident.Item) (reasons []string) {
 	if item.Notable == nil {
 		return item.Reasons
 	}
@@ -178,7 +178,7 @@ func (s *Session) reasonsOf(item *incident.Item) (reasons []string) {
 }
 
 // runningCaption is the caption while the clock runs; it is empty at any other moment.
-func (s *Session) runningCaption() string {
+func (s *snapshot) runningCaption() string {
 	r, n := s.run(), s.playhead.Told()
 	switch {
 	case s.replaying():

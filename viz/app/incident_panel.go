@@ -12,12 +12,12 @@ import (
 const incidentName = "incident"
 
 // addIncident gives a frame the "What happened" panel, and takes away what that replaces.
-func (s *Session) addIncident(p *view.Panel) {
+func (s *snapshot) addIncident(p *view.Panel) {
 	model := s.incidentPanel()
 	if model == nil || s.chrome == Plate && len(model.Entries)+len(model.Damage) == 0 {
 		return
 	}
-	p.Incident = incidentview.Panel{Panel: model, Column: &s.column,
+	p.Incident = incidentview.Panel{Panel: model, Column: s.column,
 		Unfolded: s.reader.opened[incidentview.DetailsKey]}
 	if s.figure.Caption == nil {
 		p.News = s.newsBeside(p.Caption)

@@ -15,10 +15,12 @@ import (
 )
 
 // Link names the present moment: "#lesson=…&at=…", with the journal if the learner has acted.
-func (s *Session) Link() string { return s.linkTo(s.playhead.Place()) }
+func (s *Session) Link() string { return s.link() }
+
+func (s *snapshot) link() string { return s.linkTo(s.playhead.Place()) }
 
 // linkTo names another moment of the present run.
-func (s *Session) linkTo(place string) string {
+func (s *snapshot) linkTo(place string) string {
 	if s.replaying() {
 		return s.comparison.OwnLink + s.againKeys()
 	}
@@ -29,7 +31,7 @@ func (s *Session) linkTo(place string) string {
 }
 
 // linkIn names a place in a run. more adds further keys, unless it is nil.
-func (s *Session) linkIn(r *player.Run, place string, more keyWriter) string {
+func (s *snapshot) linkIn(r *player.Run, place string, more keyWriter) string {
 	var keys []string
 	add := func(name, value string) { keys = append(keys, name+"="+escape(value)) }
 	add("lesson", r.Lesson.ID)

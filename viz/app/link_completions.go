@@ -14,7 +14,7 @@ import (
 // So that a solved link opens solved, its journal has an entry end wherever a task was completed.
 
 // journalUpTo returns the journal for a link to a place of a forked run, and the place in it.
-func (s *Session) journalUpTo(place string) (journal, at string) {
+func (s *snapshot) journalUpTo(place string) (journal, at string) {
 	r, stop := s.run(), s.taskStop()
 	text, relative := strings.CutPrefix(place, "~")
 	span, err := api.ParseSpan(text)

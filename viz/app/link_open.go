@@ -52,7 +52,7 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 			invalid(key)
 		}
 	}
-	l, err := findLesson(&s.library, id)
+	l, err := findLesson(s.library, id)
 	if err != nil {
 		return err
 	}

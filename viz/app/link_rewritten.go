@@ -79,7 +79,7 @@ func (s *Session) linkRequest(keys map[string]string) published.Request {
 }
 
 // needsVersion reports whether a link to a place would open in another file without the key v.
-func (s *Session) needsVersion(place string) bool {
+func (s *snapshot) needsVersion(place string) bool {
 	if s.machine != nil {
 		return true
 	}
@@ -117,11 +117,11 @@ func (s *Session) performInAnyFile(text, whole string) error {
 	if file == r.Lesson {
 		return failure
 	}
-	place, figure := s.playhead.Place(), s.figure
+	place, figure := s.playhead.Place(), *s.figure
 	if s.openVersion(file, s.chosenVariant(), r.Settings) != nil {
 		return failure // the values in force are the rewritten lesson's alone
 	}
-	s.figure = figure
+	*s.figure = figure
 	s.playhead.GoToPlace(place)
 	return s.perform(text, whole)
 }

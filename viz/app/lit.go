@@ -18,11 +18,11 @@ import (
 // word that names what is under the pointer.
 
 // lit are the things that shine, by their names in lines.
-func (s *Session) lit() []string {
+func (s *snapshot) lit() []string {
 	if len(s.pointer.named) > 0 {
 		return s.pointer.named
 	}
-	i := s.playhead.RestingStop(s.Idle())
+	i := s.playhead.RestingStop(s.idle())
 	if i < 0 || s.run().Stops[i].Focus == "" {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (s *Session) lit() []string {
 }
 
 // callings are the names that the picture may give a thing.
-func (s *Session) callings(sel *view.Selection) []string {
+func (s *snapshot) callings(sel *view.Selection) []string {
 	w, node, id := s.playhead.World(), sel.Node.String(), strconv.FormatInt(sel.ID, 10)
 	switch sel.Kind {
 	case view.SelectMessage:

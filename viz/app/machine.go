@@ -59,7 +59,7 @@ func (s *Session) expireRefusal(seconds float32) {
 }
 
 // machineMoves lists the moves of a machine in a state: those on offer, or else all that it has.
-func (s *Session) machineMoves(in *view.Input, now *player.State, all bool) (list invite.Moves) {
+func (s *snapshot) machineMoves(in *view.Input, now *player.State, all bool) (list invite.Moves) {
 	r, w := now.Run, now.World
 	for i := range r.Home().Stops[0].Moves {
 		move := &r.Home().Stops[0].Moves[i]
@@ -113,7 +113,7 @@ func movePlaces(w *world.World, move *lesson.Move) (places []movePlace) {
 }
 
 // machinePanel is what stands under a machine's picture in a world.
-func (s *Session) machinePanel(stop *lesson.Stop, w *world.World) *machine.Panel {
+func (s *snapshot) machinePanel(stop *lesson.Stop, w *world.World) *machine.Panel {
 	lang, panel := string(s.lang), s.machineView().Panel
 	for i := range stop.Counters {
 		reading := stop.Counters[i].In(w, lang)
@@ -125,7 +125,7 @@ func (s *Session) machinePanel(stop *lesson.Stop, w *world.World) *machine.Panel
 	return panel.On(s.figure.IsBare(), s.menu.problem)
 }
 
-func (s *Session) machineView() *game.View { return s.machine.View(s.texts, s.lang) }
+func (s *snapshot) machineView() *game.View { return s.machine.View(s.texts, s.lang) }
 
 // machineReport is nil unless the run is a machine.
 func (s *Session) machineReport() *bare.Machine {

@@ -24,7 +24,7 @@ func (s *Session) followMachine() {
 		return
 	}
 	var err error
-	s.machine, err = game.For(s.machine, &s.playhead, &s.library, machineHost{s})
+	s.machine, err = game.For(s.machine, &s.playhead, s.library, machineHost{s})
 	if s.machine != nil && err == nil {
 		err = s.machine.Follow()
 	}
@@ -68,7 +68,7 @@ func (h machineHost) Tasks() (tasks []game.Task) {
 // keyWriter adds keys to a link.
 type keyWriter func(add func(name, value string))
 
-func (s *Session) machineLink(l game.Link) string { return s.linkIn(l.Run, l.Place, l.Keys) }
+func (s *snapshot) machineLink(l game.Link) string { return s.linkIn(l.Run, l.Place, l.Keys) }
 
 // readSharedGame takes the lesson from a link to a page's machine; see web/embed/shared-game.js.
 func readSharedGame(link string, keys map[string]string, report reportFunc) {
@@ -93,7 +93,7 @@ func (s *Session) openGame(keys map[string]string, invalid func(key string), rep
 	}
 }
 
-func (s *Session) gameGoals() (goals []Goal) {
+func (s *snapshot) gameGoals() (goals []Goal) {
 	lang := string(s.lang)
 	for _, dare := range s.machine.Dares() {
 		goal := Goal{ID: dare.ID, Text: dare.Text.In(lang), Done: dare.Won}

@@ -1,31 +1,30 @@
 package app
 
 import (
+	"cmp"
+
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
-	"highwater/viz/draw"
-	"highwater/viz/internal/morph"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/readlog"
 	"highwater/viz/internal/topology"
 	pictures "highwater/viz/mirror"
-	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
 // showsMachine reports whether the picture is a machine's own, and not one of the sandbox's.
-func (s *Session) showsMachine() bool {
+func (s *snapshot) showsMachine() bool {
 	return s.machine != nil && !s.figure.Full && !s.closeUp.grid &&
 		s.zoomLevel() == levelCluster && s.compared() == player.NoComparison
 }
 
 // machineInput turns a moment into a machine's: the world after the last complete step, at rest,
 // with the messages where they are now.
-func (s *Session) machineInput(in *view.Input, r *player.Run, beat float32) {
+func (s *snapshot) machineInput(in *view.Input, r *player.Run, beat float32, earlierStep int) {
 	told, home := r.Complete(beat), r.Home()
 	live := &topology.Live{Now: in.Clock(), ReadAt: func(step int) api.Time {
 		if r.IsTick(step) && !in.Reduced && s.playhead.Playing {
@@ -37,10 +36,7 @@ func (s *Session) machineInput(in *view.Input, r *player.Run, beat float32) {
 	for n := told; n > told-topology.LossTicks && r.IsTick(n); n-- {
 		live.Recent = append(live.Recent, r.Timeline.Step(n))
 	}
-	shown := r.State(told)
-	if earlier := s.output.stage.earlierStep; earlier > 0 {
-		shown = r.State(earlier)
-	}
+	shown := r.State(cmp.Or(earlierStep, told))
 	in.Before, in.After, in.Phase = shown.World, shown.World, 1
 	in.Step = r.Timeline.Step(max(shown.Step, 1))
 	in.Cue = s.figure.Cue(home, home.StopBeat(0))
@@ -79,34 +75,16 @@ func urgeGrips(offered invite.Moves, declared []lesson.Move) {
 }
 
 // offer gives a machine's picture its moves.
-func (s *Session) offer(in *view.Input, moves invite.Moves) {
+func (s *snapshot) offer(in *view.Input, moves invite.Moves) {
 	in.Moves = moves
 	in.Machine.Moves = moves.Where(func(m *invite.Move) bool { return m.Object == "" })
 }
 
 // machineScene lays a machine out for its start, with room for all its moves.
-func (s *Session) machineScene(home *player.Run) *view.Scene {
-	defer func(step int) { s.output.stage.earlierStep = step }(s.output.stage.earlierStep)
-	s.output.stage.earlierStep = 0
-	start := s.input(home, home.StopBeat(0), 0, 0)
+func (s *snapshot) machineScene(home *player.Run) *view.Scene {
+	start := s.input(home, home.StopBeat(0), shot{})
 	start.Panel, start.View = &view.Panel{}, view.View{Zoom: 1}
 	s.offer(start, s.machineMoves(start, home.State(home.Steps[0]), true))
 	start.Scene = &view.Scene{Stops: []*view.Input{start}}
 	return start.Scene
-}
-
-// buildMachine draws a machine. For a moment after each change, its picture is on the way from that
-// of the world before.
-func (s *Session) buildMachine(f *draw.Frame, size draw.Pt) *view.Input {
-	earlier, share := s.run().LatestChange(s.playhead.Beat)
-	if share >= 1 || !s.playhead.Playing || s.display.reduced() {
-		return s.build(f, s.playhead.Beat, size)
-	}
-	st := &s.output.stage
-	st.earlierStep, st.endsFor = earlier, stagedMoment{}
-	s.build(&st.ends[0], s.playhead.Beat, size)
-	st.earlierStep = 0
-	in := s.build(&st.ends[1], s.playhead.Beat, size)
-	morph.Blend(f, &st.ends[0], &st.ends[1], theme.Out(share))
-	return in
 }

@@ -56,17 +56,17 @@ type menuState struct {
 	problemSeconds float32
 }
 
-func (s *Session) menuOpen() bool { return s.menu.panel == menuPanel && len(s.menu.trail) > 0 }
+func (s *snapshot) menuOpen() bool { return s.menu.panel == menuPanel && len(s.menu.trail) > 0 }
 
 // held reports that time stands still, so that a moving object can be clicked and acted on.
-func (s *Session) held() bool {
+func (s *snapshot) held() bool {
 	if s.timeMenuOpen() && s.playhead.Seeking() {
 		return false // one of its steps is playing
 	}
 	return s.menuOpen() || s.pointer.held && strings.HasPrefix(s.pointer.pressed.Line, "select ")
 }
 
-func (s *Session) timeMenuOpen() bool {
+func (s *snapshot) timeMenuOpen() bool {
 	return s.menuOpen() &&
 		s.menu.trail[len(s.menu.trail)-1] == menuPage{object: indexMenu, path: timeMenu}
 }
@@ -190,7 +190,7 @@ func (s *Session) dismiss() {
 	}
 }
 
-func (s *Session) menuStatus() *Menu {
+func (s *snapshot) menuStatus() *Menu {
 	if !s.menuOpen() {
 		return nil
 	}
@@ -205,7 +205,7 @@ func (s *Session) menuStatus() *Menu {
 }
 
 // drawnMenu is the open menu for a frame that draws its own controls.
-func (s *Session) drawnMenu() *view.Menu {
+func (s *snapshot) drawnMenu() *view.Menu {
 	m := s.menuStatus()
 	if m == nil {
 		return nil

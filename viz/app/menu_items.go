@@ -15,7 +15,7 @@ import (
 // menuExtender is a screen with menu entries of its own. An entry with the ID "time/x" goes into
 // the submenu that the text menu.time labels.
 type menuExtender interface {
-	menuExtras(s *Session, w *world.World, sel *view.Selection) []Control
+	menuExtras(s *snapshot, w *world.World, sel *view.Selection) []Control
 }
 
 // menuCache keeps the last page built, because building one tries each of its commands.
@@ -31,14 +31,14 @@ type menuKey struct {
 	version int
 }
 
-func (s *Session) actionContext() *actions.Context {
+func (s *snapshot) actionContext() *actions.Context {
 	return &actions.Context{World: s.playhead.World(), Say: s.say, Cluster: s.shownCluster(),
 		Storage: !screenOf(s.run()).runsOn(), Live: s.run().Live()}
 }
 
 // menuItems returns a page of a menu; it is empty if there is no such page.
-func (s *Session) menuItems(page menuPage) (title string, items []MenuItem) {
-	key := menuKey{page, s.lang, s.output.version}
+func (s *snapshot) menuItems(page menuPage) (title string, items []MenuItem) {
+	key := menuKey{page, s.lang, s.version}
 	if c := &s.menu.cache; c.key == key {
 		return c.title, c.items
 	}
@@ -54,7 +54,7 @@ func (s *Session) menuItems(page menuPage) (title string, items []MenuItem) {
 	return title, items
 }
 
-func (s *Session) menuItem(page menuPage, a actions.Action) MenuItem {
+func (s *snapshot) menuItem(page menuPage, a actions.Action) MenuItem {
 	item := MenuItem{ID: a.ID, Label: a.Label, Line: a.Command, Current: a.Current,
 		Reason: a.Disabled}
 	switch {
@@ -77,7 +77,7 @@ func (s *Session) menuItem(page menuPage, a actions.Action) MenuItem {
 }
 
 // cannotAct says why no command can run at this moment, or returns "".
-func (s *Session) cannotAct() string {
+func (s *snapshot) cannotAct() string {
 	switch {
 	case !cluster.Made(s.playhead.World()):
 		return s.say("verb-off.no-cluster")
@@ -88,7 +88,7 @@ func (s *Session) cannotAct() string {
 }
 
 // menuTree returns the title and all entries of an object's menu.
-func (s *Session) menuTree(object string) (title string, entries []actions.Action) {
+func (s *snapshot) menuTree(object string) (title string, entries []actions.Action) {
 	w, c := s.playhead.World(), s.actionContext()
 	sel, exists := actions.ParseObject(object, w)
 	switch {
@@ -123,7 +123,7 @@ func (s *Session) menuTree(object string) (title string, entries []actions.Actio
 
 // lessonEntries offer the commands in the lesson's texts, and its parameters. They make both
 // reachable by keyboard and in small layouts.
-func (s *Session) lessonEntries() []actions.Action {
+func (s *snapshot) lessonEntries() []actions.Action {
 	var commands []Control
 	for i, command := range s.textCommands() {
 		commands = append(commands, Control{ID: "task/" + itoa(i+1), Label: command, Line: command})
@@ -143,7 +143,7 @@ func (s *Session) lessonEntries() []actions.Action {
 }
 
 // groupControls converts controls to entries, collecting those with an ID "group/x" in submenus.
-func (s *Session) groupControls(controls []Control) (entries []actions.Action) {
+func (s *snapshot) groupControls(controls []Control) (entries []actions.Action) {
 	for _, c := range controls {
 		entry := actions.Action{ID: c.ID, Label: c.Label, Current: c.On, Disabled: c.Reason,
 			Command: strings.TrimPrefix(c.Line, "do ")}
@@ -163,7 +163,7 @@ func (s *Session) groupControls(controls []Control) (entries []actions.Action) {
 }
 
 // objectFacts describes an object, and reports whether it exists.
-func (s *Session) objectFacts(w *world.World, sel *view.Selection, out *Selected) bool {
+func (s *snapshot) objectFacts(w *world.World, sel *view.Selection, out *Selected) bool {
 	kinds := map[view.SelectKind]string{view.SelectPartition: "partition",
 		view.SelectTopic: "topic", view.SelectGroup: "group", view.SelectCluster: "cluster",
 		view.SelectRoute: "link", view.SelectClusterLink: "link", view.SelectSplit: "link",
@@ -203,7 +203,7 @@ func (s *Session) verbControls() []Control {
 // timeJumps are the buttons that let time pass, shortest first.
 var timeJumps = [...]struct{ verb, span string }{{"wait", "10s"}, {"jump", "1h"}, {"jump", "1d"}}
 
-func (s *Session) jumpControls() (list []Control) {
+func (s *snapshot) jumpControls() (list []Control) {
 	reason := s.cannotAct()
 	for _, jump := range timeJumps {
 		span, command := jump.span, jump.verb+" "+jump.span
@@ -216,7 +216,7 @@ func (s *Session) jumpControls() (list []Control) {
 
 // actionBar is the Actions button and the time jumps, which are always on screen. The sandbox has
 // the long jumps in its Time menu.
-func (s *Session) actionBar() []Control {
+func (s *snapshot) actionBar() []Control {
 	bar := append([]Control{s.menuButton("actions", s.say("side.verbs"), "")}, s.jumpControls()...)
 	if !s.run().Live() {
 		return bar
@@ -231,7 +231,7 @@ func (s *Session) actionBar() []Control {
 }
 
 // menuButton opens or closes a page of the Actions menu.
-func (s *Session) menuButton(id, label, path string) Control {
+func (s *snapshot) menuButton(id, label, path string) Control {
 	page := menuPage{object: indexMenu, path: path}
 	c := Control{ID: id, Label: label, Line: page.line(), Off: !cluster.Made(s.playhead.World())}
 	if s.menuOpen() && s.menu.trail[0] == page {

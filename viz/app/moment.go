@@ -17,7 +17,7 @@ import (
 
 // caption says what has happened. Of two runs beside each other each has its own sentence, unless
 // the same is true of both.
-func (s *Session) caption() string {
+func (s *snapshot) caption() string {
 	if s.menu.problem != "" {
 		return s.menu.problem
 	}
@@ -40,7 +40,7 @@ func (s *Session) caption() string {
 
 // captionOf returns the stop's caption at a stop, and the author's transition sentence between
 // stops. Only steps that the lesson has no words for are described from their events.
-func (s *Session) captionOf(r *player.Run, beat float32) string {
+func (s *snapshot) captionOf(r *player.Run, beat float32) string {
 	lang, at := string(s.lang), r.StopAt(beat)
 	shown, _ := r.Plan.At(beat)
 	if next := at + 1; next < len(r.Stops) && (at < 0 || shown > r.Steps[at]) {
@@ -75,7 +75,7 @@ func (s *Session) captionOf(r *player.Run, beat float32) string {
 	return s.tell(r, told)
 }
 
-func (s *Session) stopOf() string {
+func (s *snapshot) stopOf() string {
 	r := s.run()
 	if r.Live() {
 		return ""
@@ -95,7 +95,7 @@ func (s *Session) stopOf() string {
 func plain(text string) string { return markup.Plain(text) }
 
 // checks are the invariants that are broken at this moment.
-func (s *Session) checks() []Check {
+func (s *snapshot) checks() []Check {
 	var out []Check
 	if n := s.playhead.Shown(); n > 0 && !s.questionOpen() {
 		for _, v := range s.run().Timeline.Step(n).Broken {
@@ -105,7 +105,7 @@ func (s *Session) checks() []Check {
 	return out
 }
 
-func (s *Session) forkInfo() *Fork {
+func (s *snapshot) forkInfo() *Fork {
 	if !s.run().Forked || s.run().Live() {
 		return nil
 	}
@@ -113,7 +113,7 @@ func (s *Session) forkInfo() *Fork {
 }
 
 // left says what a new value left behind, "" if that is nothing.
-func (s *Session) left() string {
+func (s *snapshot) left() string {
 	p := s.run()
 	if p.Forked || p.Live() {
 		return ""
@@ -138,20 +138,20 @@ func (s *Session) tryControls() (out []Control) {
 }
 
 // valueControls are those of one parameter.
-func (s *Session) valueControls(p *lesson.Param) (out []Control) {
+func (s *snapshot) valueControls(p *lesson.Param) (out []Control) {
 	for _, v := range s.figure.Values(s.run(), p) {
 		out = append(out, s.valueControl(p, v))
 	}
 	return out
 }
 
-func (s *Session) valueControl(p *lesson.Param, v string) Control {
+func (s *snapshot) valueControl(p *lesson.Param, v string) Control {
 	return Control{ID: p.Name + "=" + v, Line: "set " + p.Name + "=" + v, Label: s.valueLabel(p, v),
 		On: v == s.run().ValueOf(p.Name, p.Default)}
 }
 
 // renamed is a text of a parameter as plain text, with the names that the run has.
-func (s *Session) renamed(text lesson.Say) string {
+func (s *snapshot) renamed(text lesson.Say) string {
 	if played := s.run().Home().Played; played != nil {
 		return plain(played.Rename(text.In(string(s.lang))))
 	}
@@ -159,7 +159,7 @@ func (s *Session) renamed(text lesson.Say) string {
 }
 
 // valueLabel is a value as a person says it: 1 day, not 86400000, for a setting in milliseconds.
-func (s *Session) valueLabel(p *lesson.Param, v string) string {
+func (s *snapshot) valueLabel(p *lesson.Param, v string) string {
 	if i := slices.Index(p.Values, v); i >= 0 && p.Labels[i] != (lesson.Say{}) {
 		return s.renamed(p.Labels[i])
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // navigation returns the Back and Next buttons, which move by stops.
-func (s *Session) navigation() []Control {
+func (s *snapshot) navigation() []Control {
 	r := s.run()
 	if r.Live() { // it has no stops to move between
 		return []Control{
@@ -26,7 +26,7 @@ func (s *Session) navigation() []Control {
 }
 
 // nextControl goes to the next stop.
-func (s *Session) nextControl() Control {
+func (s *snapshot) nextControl() Control {
 	next := Control{ID: "next", Label: s.say("ui.nav-next"), Line: "next", Keys: keyOf("next"),
 		Off: s.playhead.AtEnd() || s.playhead.Ticking()}
 	if i := s.playhead.StopNow(); i >= 0 && !s.experimenting() {
@@ -36,7 +36,7 @@ func (s *Session) nextControl() Control {
 }
 
 // takeaway is the lesson's claim. It waits for the last stop and its tasks, to give no answer away.
-func (s *Session) takeaway() string {
+func (s *snapshot) takeaway() string {
 	claim := s.run().Lesson.Claim.In(string(s.lang))
 	isDue := s.solved() || s.taskStop() == nil && !s.run().Forked && s.playhead.AtLastStop()
 	if claim == "" || s.run().Live() || !isDue || s.shownTopic() != nil {
@@ -71,7 +71,7 @@ func actsOnWorld(command string) bool {
 }
 
 // task is the lesson's closing exercise, kept on screen while the learner works on it.
-func (s *Session) task() string {
+func (s *snapshot) task() string {
 	r := s.run()
 	if r.Live() || s.shownTopic() != nil {
 		return ""

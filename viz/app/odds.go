@@ -39,7 +39,7 @@ func (s *Session) roll(l line.Line) error {
 }
 
 // odds are what has been counted, as the stage shows it; nil while it shows a world.
-func (s *Session) odds() *view.Odds {
+func (s *snapshot) odds() *view.Odds {
 	st, odds := sweep.Named(s.run().Lesson.Study), s.quests.trail.Odds
 	if st == nil || odds == nil || odds.Runs == 0 || s.countsAside() || s.playhead.Playing {
 		return nil

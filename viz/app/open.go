@@ -14,7 +14,7 @@ import (
 
 // open shows a lesson from its first stop.
 func (s *Session) open(id, variant string, own []lesson.Setting) error {
-	l, err := findLesson(&s.library, id)
+	l, err := findLesson(s.library, id)
 	if err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (s *Session) openVersion(l *lesson.Lesson, variant string, own []lesson.Set
 	if err != nil {
 		return err
 	}
-	if _, err := game.Worlds(r, &s.library); err != nil {
+	if _, err := game.Worlds(r, s.library); err != nil {
 		return err
 	}
 	s.comparison.Close(&s.playhead, player.Variants, player.Cure, player.Replayed)
@@ -69,10 +69,10 @@ func (s *Session) OpenLesson(src Source) error {
 			return err != nil
 		})
 	}
-	library := s.library
-	s.library = library.With(l)
+	library := *s.library
+	*s.library = library.With(l)
 	if err := s.open(l.ID, variant, params); err != nil {
-		s.library = library
+		*s.library = library
 		return err
 	}
 	if stop >= 0 && !s.playhead.GoToPlace(previous.Stops[stop].ID) { // renamed or removed
@@ -137,7 +137,7 @@ func (s *Session) set(l line.Line) error {
 // replay plays the lesson otherwise and stays at the same stop. What the learner did under the old
 // values is left behind, which is said, and undo leads back to it.
 func (s *Session) replay(variant string, own []lesson.Setting) error {
-	r, err := s.figure.Replay(&s.library, s.run(), variant, own)
+	r, err := s.figure.Replay(s.library, s.run(), variant, own)
 	if err != nil {
 		return err
 	}

@@ -91,7 +91,7 @@ func (s *Session) consoleWithNumbers() Console {
 
 // offerTopicShapes turns the entry that adds a topic into a choice of partitions, and then of the
 // replication factor.
-func (s *Session) offerTopicShapes(entries []actions.Action) {
+func (s *snapshot) offerTopicShapes(entries []actions.Action) {
 	additions := entryWithID(entries, "add").Children
 	i := slices.IndexFunc(additions, func(a actions.Action) bool { return a.ID == "topic" })
 	if i < 0 {

@@ -17,7 +17,7 @@ import (
 func itoa(n int) string { return strconv.Itoa(n) }
 
 // panelOf is what stands around the stage, from the same parts as the status.
-func (s *Session) panelOf() *view.Panel {
+func (s *snapshot) panelOf() *view.Panel {
 	p := &view.Panel{Title: s.title(), Caption: s.caption(), Question: s.questionCard()}
 	if s.chrome != Plate {
 		p.TaskActions, p.Slider = s.taskActions(), s.comparisonSlider()
@@ -26,7 +26,7 @@ func (s *Session) panelOf() *view.Panel {
 	if s.chrome == Canvas { // the page shows the rest
 		return p
 	}
-	p.Column, p.Heading, p.Why = &s.column, s.heading(), s.whyCards()
+	p.Column, p.Heading, p.Why = s.column, s.heading(), s.whyCards()
 	p.LongestCaption = *cmp.Or(s.figure.Caption, new(s.run().LongestCaption(s.lang)))
 	s.addIncident(p)
 	if s.chrome == Full {
@@ -39,7 +39,7 @@ func (s *Session) panelOf() *view.Panel {
 }
 
 // slideLine is all that a presentation says at this moment, or "" if it needs the column.
-func (s *Session) slideLine(p *view.Panel) string {
+func (s *snapshot) slideLine(p *view.Panel) string {
 	r := s.run()
 	stop := r.StopAhead(s.playhead.Beat)
 	if !s.display.presenting || !p.Reading || stop < 0 || stop >= len(r.Stops) || r.Forked ||
@@ -50,7 +50,7 @@ func (s *Session) slideLine(p *view.Panel) string {
 }
 
 // addTools adds the header and the transport.
-func (s *Session) addTools(p *view.Panel) {
+func (s *snapshot) addTools(p *view.Panel) {
 	r := s.run()
 	if len(s.variantChoices()) > 1 && !r.Live() { // a sandbox has them in its menus
 		p.Tools = append(p.Tools, view.Button{Icon: ui.Split, Label: s.say("ui.compare"),
@@ -71,7 +71,7 @@ func (s *Session) addTools(p *view.Panel) {
 }
 
 // addWords adds what the column says besides the caption.
-func (s *Session) addWords(p *view.Panel) {
+func (s *snapshot) addWords(p *view.Panel) {
 	p.StopOf, p.Clock, p.Verdict = s.stopOf(), s.clock(), s.verdict()
 	p.Goals, p.Takeaway, p.Commands = s.drawnGoals(), s.takeaway(), s.commandButtons()
 	if s.taskStop() == nil {
@@ -101,7 +101,7 @@ func (s *Session) addWords(p *view.Panel) {
 }
 
 // addLinks adds the column's choices and its ways on.
-func (s *Session) addLinks(p *view.Panel) {
+func (s *snapshot) addLinks(p *view.Panel) {
 	p.Choices, p.Quests, p.QuestTitle = s.drawnChoices(), buttons(s.questControls()), s.questTitle()
 	if c := s.cureControl(); c != nil {
 		p.Cure = view.Button{Label: c.Label, Line: c.Line, On: !c.On} // filled until it is pressed
@@ -143,7 +143,7 @@ func button(c Control) view.Button {
 }
 
 // transport is the five buttons.
-func (s *Session) transport() []Control {
+func (s *snapshot) transport() []Control {
 	play := Control{ID: "play", Label: s.say("ui.play"), Line: "toggle"}
 	if s.playhead.Moving() {
 		play = Control{ID: "pause", Label: s.say("ui.pause"), Line: "toggle", On: true}
@@ -162,7 +162,7 @@ func (s *Session) transport() []Control {
 	return list
 }
 
-func (s *Session) speedControls() []Control {
+func (s *snapshot) speedControls() []Control {
 	var out []Control
 	for _, sp := range speeds {
 		out = append(out, Control{ID: sp.name, Short: sp.mark, Line: "speed " + sp.name,
@@ -173,7 +173,7 @@ func (s *Session) speedControls() []Control {
 }
 
 // toolControls are the settings that a frame with full chrome draws.
-func (s *Session) toolControls() []Control {
+func (s *snapshot) toolControls() []Control {
 	lang := "ru"
 	if s.lang == i18n.RU {
 		lang = "en"
@@ -196,14 +196,14 @@ func (s *Session) toolControls() []Control {
 	}
 }
 
-func (s *Session) variantName(r *player.Run) string {
+func (s *snapshot) variantName(r *player.Run) string {
 	if v, ok := r.Lesson.Variant(r.Variant); ok {
 		return v.Title.In(string(s.lang))
 	}
 	return r.Variant
 }
 
-func (s *Session) variantChoices() []Choice {
+func (s *snapshot) variantChoices() []Choice {
 	var out []Choice
 	for _, v := range s.run().Lesson.Variants {
 		if v.Unlisted && v.ID != s.run().Variant {
@@ -221,7 +221,7 @@ func (s *Session) variantChoices() []Choice {
 }
 
 // part is the heading of a group of lessons.
-func (s *Session) part(key string) string {
+func (s *snapshot) part(key string) string {
 	if chapter := course.Builtin().OfPart(key); chapter != nil {
 		return s.say(chapter.TitleKey())
 	}
@@ -232,7 +232,7 @@ func (s *Session) part(key string) string {
 }
 
 // clock is the simulated time since the beginning, in words.
-func (s *Session) clock() string {
+func (s *snapshot) clock() string {
 	n, phase := s.run().Plan.At(s.playhead.Beat)
 	now := s.run().TimeAfter(n)
 	if phase < 1 {
@@ -249,7 +249,7 @@ func (s *Session) clock() string {
 }
 
 // dialog is the list that takes the picture's place, if one is open.
-func (s *Session) dialog() *view.Dialog {
+func (s *snapshot) dialog() *view.Dialog {
 	d := &view.Dialog{At: s.menu.item,
 		Close: view.Button{Label: s.say("ui.close"), Line: "panel " + s.menu.panel}}
 	switch s.menu.panel {
@@ -260,7 +260,7 @@ func (s *Session) dialog() *view.Dialog {
 				On: l.Current})
 		}
 	case "link":
-		d.Title, d.Text, d.Data = s.say("ui.share"), s.say("ui.share-how"), s.Link()
+		d.Title, d.Text, d.Data = s.say("ui.share"), s.say("ui.share-how"), s.link()
 	case "keys":
 		d.Title = s.say("ui.keys")
 		for _, k := range s.keyList() {

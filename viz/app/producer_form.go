@@ -12,7 +12,7 @@ import (
 )
 
 // tunedProducer is the one whose form is open, or nil.
-func (s *Session) tunedProducer() *world.Producer {
+func (s *snapshot) tunedProducer() *world.Producer {
 	if s.reader.tuned == "" || s.replaying() || s.shownTopic() != nil {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (s *Session) tune(l line.Line) error {
 }
 
 // producerForm has the configs of the tuned producer, and what they guarantee. It may be nil.
-func (s *Session) producerForm() *form.Form {
+func (s *snapshot) producerForm() *form.Form {
 	p := s.tunedProducer()
 	if p == nil {
 		return nil
@@ -74,7 +74,7 @@ func (s *Session) producerForm() *form.Form {
 }
 
 // producerCaption is the headline of that form, or "".
-func (s *Session) producerCaption() string {
+func (s *snapshot) producerCaption() string {
 	f := s.producerForm()
 	if f == nil {
 		return ""

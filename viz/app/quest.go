@@ -42,7 +42,7 @@ type quests struct {
 // reset forgets what is known of another lesson, or of another variant.
 func (q *quests) reset() { *q = quests{trail: Trail{ID: q.trail.ID}} }
 
-func (s *Session) countsAside() bool { return s.quests.shownAt != s.playhead.Seeks }
+func (s *snapshot) countsAside() bool { return s.quests.shownAt != s.playhead.Seeks }
 
 // find begins a search, or ends the one that goes on.
 func (s *Session) find() error {
@@ -100,7 +100,7 @@ func (s *Session) playFrom(lines []string) error {
 
 // questControls begin a search, or end it and tell how far it is; none if the lesson has nothing to
 // look for.
-func (s *Session) questControls() []Control {
+func (s *snapshot) questControls() []Control {
 	if s.run().Live() {
 		_, list := s.suggestions()
 		return list
@@ -122,7 +122,7 @@ func (s *Session) questControls() []Control {
 }
 
 // questTitle says what is looked for, how far the search is, or what has come of it.
-func (s *Session) questTitle() string {
+func (s *snapshot) questTitle() string {
 	if s.run().Live() {
 		title, _ := s.suggestions()
 		return title

@@ -29,19 +29,19 @@ func newReader(l *lesson.Lesson) reader {
 }
 
 // experimenting reports whether all controls are shown.
-func (s *Session) experimenting() bool {
+func (s *snapshot) experimenting() bool {
 	return s.shownTopic() == nil && (s.reader.experiment || s.run().Forked && !s.forkedInTask() ||
 		s.comparison.Beside() != nil || s.handsOn())
 }
 
 // forkedInTask reports whether the learner's own commands all follow a stop with tasks.
-func (s *Session) forkedInTask() bool {
+func (s *snapshot) forkedInTask() bool {
 	r := s.run()
 	return r.Forked && len(r.Stops) > 0 && len(r.Stops[len(r.Stops)-1].Tasks) > 0
 }
 
 // handsOn reports that the layout or the stop itself calls for all controls.
-func (s *Session) handsOn() bool {
+func (s *snapshot) handsOn() bool {
 	r := s.run()
 	i := r.StopAt(s.playhead.Beat)
 	return s.figure.Layout == "lab" || r.Live() || len(r.Stops) == 0 ||
@@ -65,7 +65,7 @@ func (s *Session) setExperiment(state string) error {
 }
 
 // experimentControl switches between reading and experimenting. It is off where only one applies.
-func (s *Session) experimentControl() Control {
+func (s *snapshot) experimentControl() Control {
 	if !s.experimenting() {
 		return Control{ID: "experiment", Label: s.say("ui.experiment"),
 			Short: s.say("ui.experiment-short"), Line: "experiment on", Keys: keyOf("experiment")}
@@ -75,7 +75,7 @@ func (s *Session) experimentControl() Control {
 }
 
 // heading stands above the caption of advice.
-func (s *Session) heading() string {
+func (s *snapshot) heading() string {
 	r := s.run()
 	if i := s.playhead.StopNow(); i >= 0 && r.Stops[i].Advice && s.menu.problem == "" &&
 		s.captionOf(r, s.playhead.Beat) == r.Stops[i].Say.In(string(s.lang)) {
@@ -85,7 +85,7 @@ func (s *Session) heading() string {
 }
 
 // offersSearch reports whether the failure search is offered: only after the failure was shown.
-func (s *Session) offersSearch() bool {
+func (s *snapshot) offersSearch() bool {
 	q := &s.quests
 	begun := q.now != nil || q.trail.Over || q.trail.Failed
 	return s.run().Lesson.Find != "" && (s.playhead.AtLastStop() && !s.inTask() || begun)
@@ -97,7 +97,7 @@ func (s *Session) setExtent(extent string) {
 }
 
 // pictureControl is the switch for the full picture; nil if no stop has a subject.
-func (s *Session) pictureControl() *Control {
+func (s *snapshot) pictureControl() *Control {
 	if !slices.ContainsFunc(s.run().Home().Stops,
 		func(stop lesson.Stop) bool { return stop.Picture.Subject != nil }) {
 		return nil
@@ -107,7 +107,7 @@ func (s *Session) pictureControl() *Control {
 }
 
 // adviceControl, at the last stop, opens the advice that Next has passed by.
-func (s *Session) adviceControl() *Control {
+func (s *snapshot) adviceControl() *Control {
 	r := s.run()
 	if r.StopAt(s.playhead.Beat) != len(r.Stops)-1 {
 		return nil

@@ -7,7 +7,7 @@ import (
 )
 
 // repairChoices are the buttons of the repairs that apply to a world.
-func (s *Session) repairChoices(w *world.World, o *world.Outcome) (choices []incident.Choice) {
+func (s *snapshot) repairChoices(w *world.World, o *world.Outcome) (choices []incident.Choice) {
 	for _, r := range repair.Offered(w, o) {
 		if r.BetweenSites && s.drill() != nil && !w.IsDark(1) {
 			continue // the drill has a button for it, and says when to press that

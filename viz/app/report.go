@@ -14,7 +14,7 @@ func (s *Session) Status() Status {
 	if s.output.fresh {
 		return s.output.status
 	}
-	st := Status{Version: s.output.version, Link: s.Link(), Console: s.consoleWithNumbers(),
+	st := Status{Version: s.version, Link: s.Link(), Console: s.consoleWithNumbers(),
 		Alert: s.notices.alert, Said: s.notices.said, SaidID: s.notices.saidID}
 	s.reportDisplay(&st)
 	s.reportLesson(&st)
@@ -33,7 +33,7 @@ func (s *Session) Status() Status {
 }
 
 // description puts the picture into words. That of a lesson joins the sentences of its groups.
-func (s *Session) description(st *Status) (text string) {
+func (s *snapshot) description(st *Status) (text string) {
 	const width, height = 1000, 640 // room for the labels in full
 	if s.shownTopic() != nil {
 		return plain(st.Form.Text())
@@ -41,7 +41,7 @@ func (s *Session) description(st *Status) (text string) {
 	if st.Outcome != "" {
 		text = s.say("ui.outcome", "text", st.Outcome) + " "
 	}
-	in := s.input(s.run(), s.playhead.Beat, width, height)
+	in := s.input(s.run(), s.playhead.Beat, shot{size: draw.P(width, height)})
 	if in.Cue.Subject == nil {
 		return text + s.describer().describe(s.playhead.World())
 	}
@@ -130,10 +130,12 @@ func (st *Status) questionText() string {
 }
 
 // Tables returns the state tables of the current step. Status has them only at rest.
-func (s *Session) Tables() []Table { return screenOf(s.run()).tables(s, s.playhead.World()) }
+func (s *Session) Tables() []Table {
+	return screenOf(s.run()).tables(&s.snapshot, s.playhead.World())
+}
 
 // keyList is the table of keys in words; neighbours that do the same share a row.
-func (s *Session) keyList() [][2]string {
+func (s *snapshot) keyList() [][2]string {
 	var out [][2]string
 	for i := range keys {
 		switch {
@@ -146,7 +148,7 @@ func (s *Session) keyList() [][2]string {
 	return out
 }
 
-func (s *Session) lessonList() []LessonItem {
+func (s *snapshot) lessonList() []LessonItem {
 	var out []LessonItem
 	for _, l := range s.library.Lessons {
 		if l == s.run().Lesson || !isKept(l) {
@@ -156,7 +158,7 @@ func (s *Session) lessonList() []LessonItem {
 	return out
 }
 
-func (s *Session) lessonItem(l *lesson.Lesson) LessonItem {
+func (s *snapshot) lessonItem(l *lesson.Lesson) LessonItem {
 	stops := 0
 	for i := range l.Blocks {
 		switch l.Blocks[i].Verb {
@@ -210,7 +212,7 @@ func (s *Session) laneList() []Lane {
 	return out
 }
 
-func (s *Session) stopList() []StopItem {
+func (s *snapshot) stopList() []StopItem {
 	r := s.run()
 	now := r.StopAt(s.playhead.Beat)
 	out := slices.Grow([]StopItem(nil), len(r.Stops))

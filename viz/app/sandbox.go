@@ -38,7 +38,7 @@ var additions = []string{"broker", "topic", "partition", "producer", "consumer",
 	"mirrormaker"}
 
 // title names the lesson and, in the sandbox, the preset or challenge.
-func (s *Session) title() string {
+func (s *snapshot) title() string {
 	if s.excerptPath() != nil {
 		return s.figure.Excerpt.Title
 	}
@@ -77,7 +77,7 @@ func (s *Session) actNow(l line.Line, text string) error {
 }
 
 // checkRoom refuses a world that has outgrown the sandbox. A lesson may set a larger scene.
-func (s *Session) checkRoom(w *world.World) error {
+func (s *snapshot) checkRoom(w *world.World) error {
 	if !s.run().Live() {
 		return nil
 	}
@@ -143,7 +143,7 @@ func entryWithID(entries []actions.Action, id string) actions.Action {
 	return actions.Action{}
 }
 
-func (s *Session) sandboxBar(picture view.Screen) topology.Bar {
+func (s *snapshot) sandboxBar(picture view.Screen) topology.Bar {
 	bar := topology.Bar{Inner: picture}
 	for _, c := range s.viewControls() {
 		if c.ID != "picture" || c.On { // the Actions menu leads to the full picture
@@ -161,7 +161,7 @@ func (s *Session) sandboxBar(picture view.Screen) topology.Bar {
 }
 
 // closeControl closes the second run on screen; it is nil if there is none.
-func (s *Session) closeControl() *Control {
+func (s *snapshot) closeControl() *Control {
 	switch {
 	case s.replaying():
 		return &Control{ID: "fix", Label: s.say("fix.close"), Line: "fix"}
@@ -172,7 +172,7 @@ func (s *Session) closeControl() *Control {
 }
 
 // menuExtras offers the zoom levels. The sandbox's other menus are pages of the Actions menu.
-func (clusterScreen) menuExtras(s *Session, w *world.World, sel *view.Selection) []Control {
+func (clusterScreen) menuExtras(s *snapshot, w *world.World, sel *view.Selection) []Control {
 	list := s.zoomControls(w, sel)
 	if sel.Kind != view.SelectNothing || !s.run().Live() {
 		return list
@@ -197,7 +197,7 @@ func (clusterScreen) menuExtras(s *Session, w *world.World, sel *view.Selection)
 
 // scenarioControls are the user's own cluster, and the presets and challenges under their headings.
 // A lesson without sections lists all its variants.
-func (s *Session) scenarioControls() []Control {
+func (s *snapshot) scenarioControls() []Control {
 	const prefix = scenariosMenu + "/"
 	l, lang := s.run().Lesson, string(s.lang)
 	list := []Control{{ID: prefix + "layout", Label: s.say("layout.open"), Line: openLayout}}
@@ -226,7 +226,7 @@ func (s *Session) scenarioControls() []Control {
 }
 
 // timeControls are the steps, the long jumps and the speeds.
-func (s *Session) timeControls() []Control {
+func (s *snapshot) timeControls() []Control {
 	list := []Control{{ID: "step", Label: s.say("ui.forward"), Line: "step"},
 		{ID: "back", Label: s.say("ui.back"), Line: "back"}}
 	for _, jump := range s.jumpControls()[1:] {
@@ -242,7 +242,7 @@ func (s *Session) timeControls() []Control {
 
 // suggestions are the challenges to offer beside the caption: a restart of the current one, or
 // the next one after it is solved. The Scenarios menu lists them all.
-func (s *Session) suggestions() (title string, list []Control) {
+func (s *snapshot) suggestions() (title string, list []Control) {
 	for _, v := range s.run().Lesson.Variants {
 		if v.Challenge {
 			list = append(list, Control{ID: v.ID, Label: plain(v.Title.In(string(s.lang))),

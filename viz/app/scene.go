@@ -30,20 +30,20 @@ type sceneKey struct {
 
 // addScene gives a moment of the run on screen the stops that it shares its layout with. Without
 // one, as for two runs or a close-up, a picture is laid out for its own stop.
-func (s *Session) addScene(in *view.Input) {
-	r, f := s.run(), &s.figure
+func (s *snapshot) addScene(in *view.Input) {
+	r, f := s.run(), s.figure
 	_, isFlow := in.Screen.(topology.Screen) // a machine's sites are laid out for each moment
 	if r.Live() && (in.Machine == nil || !isFlow) || len(r.Stops) == 0 || in.Cue.End == nil ||
 		in.Beside != nil || r.OnClusterScreen() && s.zoomLevel() != levelCluster {
 		return
 	}
-	r = f.Anchor(&s.library, r)
+	r = f.Anchor(s.library, r)
 	key := sceneKey{run: r, steps: r.Timeline.Len(), scene: in.Cue.Scene.Name, lang: s.lang,
 		selected: in.Select, deferred: s.sliderDeferred, experimenting: s.reader.experiment,
 		compared: s.compared(),
 		figure: fmt.Sprintln(f.Layout, f.Full, f.From, f.To, f.Still, f.Show, f.Hide, f.Control,
 			f.ControlValue)}
-	known := &s.output.scenes
+	known := &s.layouts.scenes
 	if in.Scene = (*known)[key]; in.Scene != nil {
 		return
 	}
@@ -53,19 +53,19 @@ func (s *Session) addScene(in *view.Input) {
 	if in.Machine != nil {
 		in.Scene = s.machineScene(r)
 	} else {
-		in.Scene = s.sceneNamed(r, key.scene)
+		// A close-up may be waiting for its log, which exists at the stops.
+		whole := *s
+		whole.closeUp = closeUp{}
+		in.Scene = whole.sceneNamed(r, key.scene)
 	}
 	(*known)[key] = in.Scene
 }
 
-func (s *Session) sceneNamed(r *player.Run, name string) *view.Scene {
-	// A close-up may be waiting for its log, which exists at the stops.
-	defer func(now closeUp) { s.closeUp = now }(s.closeUp)
-	s.closeUp = closeUp{}
+func (s *snapshot) sceneNamed(r *player.Run, name string) *view.Scene {
 	scene := &view.Scene{}
 	runs := []*player.Run{r.Home()}
 	if !s.sliderDeferred {
-		runs = s.figure.RunsOf(&s.library, r.Home(), s.figure.Controls(r.Home(), name)...)
+		runs = s.figure.RunsOf(s.library, r.Home(), s.figure.Controls(r.Home(), name)...)
 	}
 	for i, run := range runs {
 		for _, stop := range s.figure.ShownStops(run, name) {
@@ -91,8 +91,7 @@ func (s *Session) sceneNamed(r *player.Run, name string) *view.Scene {
 }
 
 // afterFirstMoves are the moments that one press leads to in a scene's task.
-func (s *Session) afterFirstMoves(r *player.Run, scene string) (moments []*view.Input) {
-	defer func(now player.Playhead) { s.playhead = now }(s.playhead)
+func (s *snapshot) afterFirstMoves(r *player.Run, scene string) (moments []*view.Input) {
 	for _, i := range s.figure.ShownStops(r, scene) {
 		if !hasMoves(&r.Stops[i]) {
 			continue
@@ -102,32 +101,29 @@ func (s *Session) afterFirstMoves(r *player.Run, scene string) (moments []*view.
 			if giveAll(p, move.Commands) != nil {
 				continue // it is reported when it is pressed
 			}
-			s.playhead.Run = r
-			s.playhead.Fork(p.Timeline(), r.Steps[i], move.Commands[0])
-			moments = append(moments, s.stopInput(s.run(), s.run().Plan.Total))
+			moved := s.at(r, s.playhead.Beat)
+			moved.playhead.Fork(p.Timeline(), r.Steps[i], move.Commands[0])
+			moments = append(moments, moved.stopInput(moved.run(), moved.run().Plan.Total))
 		}
 	}
 	return moments
 }
 
 // stopInput is a moment at rest with all that takes room on the stage, and nothing held back.
-func (s *Session) stopInput(r *player.Run, beat float32) *view.Input {
-	defer func(now player.Playhead) { s.playhead = now }(s.playhead)
-	selected := s.selection()
-	s.playhead.Run = r
-	s.playhead.Rest(beat)
-	in := s.input(r, beat, 0, 0)
-	in.Cue.Question, in.View, in.Select = false, view.View{Zoom: 1}, selected
-	in.Strip = s.strip(in)
-	in.Callouts, in.Moves = s.note(r.StopAt(beat)), s.sceneMoves(in)
-	if in.Panel = new(view.Panel); s.inTask() && s.chrome != Plate {
-		in.Panel.InTask, in.Panel.TaskActions = true, s.taskActions()
+func (s *snapshot) stopInput(r *player.Run, beat float32) *view.Input {
+	stop := s.restingAt(r, beat)
+	in := stop.input(r, beat, shot{})
+	in.Cue.Question, in.View, in.Select = false, view.View{Zoom: 1}, s.selection()
+	in.Strip = stop.strip(in)
+	in.Callouts, in.Moves = stop.note(r.StopAt(beat)), stop.sceneMoves(in)
+	if in.Panel = new(view.Panel); stop.inTask() && s.chrome != Plate {
+		in.Panel.InTask, in.Panel.TaskActions = true, stop.taskActions()
 	}
 	return in
 }
 
 // DroppedParts names what the current scene asks for, and a viewport has no room for.
 func (s *Session) DroppedParts(w, h float32) []string {
-	dropped := s.build(new(draw.Frame), s.playhead.Beat, draw.P(w, h)).Dropped
+	dropped := s.build(new(draw.Frame), shot{size: draw.P(w, h)}).Dropped
 	return slices.Compact(slices.Sorted(slices.Values(dropped)))
 }

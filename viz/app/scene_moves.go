@@ -22,7 +22,7 @@ import (
 // buttons, its switch or its arrows first make a difference.
 
 // decisions are the stops at which the figure waits.
-func (s *Session) decisions() (stops []int) {
+func (s *snapshot) decisions() (stops []int) {
 	r := s.run()
 	if !s.playhead.HasRange() || r.Forked || !s.figure.Waits() {
 		return nil
@@ -39,7 +39,7 @@ func (s *Session) decisions() (stops []int) {
 }
 
 // controlDecision is the stop from which a press of a figure's control plays, or -1.
-func (s *Session) controlDecision() int {
+func (s *snapshot) controlDecision() int {
 	r := s.run()
 	p, stops := s.figure.Controlled(r.Lesson), s.figure.Span(r).Stops
 	if p == nil || len(stops) < 2 || r.FormOf(p, stops[0]) == subject.Handle {
@@ -49,7 +49,7 @@ func (s *Session) controlDecision() int {
 	if i := slices.IndexFunc(stops, func(i int) bool { return r.Stops[i].ID == preview }); i >= 0 {
 		return stops[max(i-1, 0)]
 	}
-	return s.figure.Parting(&s.library, r)
+	return s.figure.Parting(s.library, r)
 }
 
 // play performs play. A figure that is already playing has left its stop, and does not wait there.
@@ -89,7 +89,7 @@ func (s *Session) move(l line.Line) error {
 
 // restingMoves are those of the stop at which the picture rests. A lesson's page offers them while
 // it is read.
-func (s *Session) restingMoves() []lesson.Move {
+func (s *snapshot) restingMoves() []lesson.Move {
 	r, stop := s.run(), s.playhead.RestingStop(true)
 	isPage := s.chrome != Plate && !s.figure.IsBare() && s.figure.Layout != "figure"
 	if isPage && stop >= 0 && !r.Forked && !s.experimenting() && s.figure.Waits() {
@@ -132,7 +132,7 @@ func (s *Session) makeSceneMove(moves []lesson.Move, id string) error {
 }
 
 // sceneMoves are those that the picture offers at the stop at which it rests.
-func (s *Session) sceneMoves(in *view.Input) (list invite.Moves) {
+func (s *snapshot) sceneMoves(in *view.Input) (list invite.Moves) {
 	for _, move := range s.restingMoves() {
 		m := s.invitation(in, &move, s.objectIn(in.After, move.On))
 		m.Urges, m.Choice = true, cmp.Or(move.Commands...)
@@ -143,7 +143,7 @@ func (s *Session) sceneMoves(in *view.Input) (list invite.Moves) {
 }
 
 // objectIn returns the name by which a picture knows an object of a lesson.
-func (s *Session) objectIn(w *world.World, name string) string {
+func (s *snapshot) objectIn(w *world.World, name string) string {
 	if name == subject.AnyRequest || name == subject.AnyResponse {
 		return network.MessageName(cluster.OldestProduce(w, name == subject.AnyResponse))
 	}
@@ -154,7 +154,7 @@ func (s *Session) objectIn(w *world.World, name string) string {
 }
 
 // invitation is a move as the picture offers it on an object.
-func (s *Session) invitation(in *view.Input, move *lesson.Move, object string) invite.Move {
+func (s *snapshot) invitation(in *view.Input, move *lesson.Move, object string) invite.Move {
 	label := plain(move.Title.In(string(s.lang)))
 	m := invite.Move{Line: "move " + move.ID, Label: label, Name: label, Object: object,
 		From: move.From, Key: move.Key, Power: move.Icon != "", Setting: move.Setting,
@@ -169,7 +169,7 @@ func (s *Session) invitation(in *view.Input, move *lesson.Move, object string) i
 }
 
 // objectTitle says in words which object a move is on. Its label alone may not tell.
-func (s *Session) objectTitle(w *world.World, declared, object string) string {
+func (s *snapshot) objectTitle(w *world.World, declared, object string) string {
 	if declared == subject.AnyRequest || declared == subject.AnyResponse {
 		return s.say("move." + declared)
 	}

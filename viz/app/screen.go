@@ -16,11 +16,11 @@ type screen interface {
 	// moment adds to a moment what the picture needs besides its worlds.
 	moment(in *view.Input, before, after *player.State)
 	// facts describes what is selected, and tells whether there is such a thing.
-	facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool
+	facts(s *snapshot, w *world.World, sel *view.Selection, out *Selected) bool
 	// tables tell the picture in words, for those who do not see it.
-	tables(s *Session, w *world.World) []Table
+	tables(s *snapshot, w *world.World) []Table
 	// lanes are what lasts in a run, under the timeline: nil where the picture itself shows it.
-	lanes(s *Session, r *player.Run) []view.TrackLane
+	lanes(s *snapshot, r *player.Run) []view.TrackLane
 	// jumps tells that without motion there are only states.
 	jumps() bool
 	// runsOn reports that the screen animates requests, so its menus use send instead of produce.
@@ -45,9 +45,9 @@ var screens = map[string]screen{
 func screenOf(r *player.Run) screen { return screens[r.Lesson.Screen] }
 
 // still is the picture's input at the last complete step.
-func (s *Session) still() *view.Input {
+func (s *snapshot) still() *view.Input {
 	n, _ := s.playhead.Step()
-	return s.input(s.run(), s.run().Plan.Beat(n), 0, 0)
+	return s.input(s.run(), s.run().Plan.Beat(n), shot{})
 }
 
 // free tells that the world is the reader's own: something may be done without a thing selected.
@@ -61,17 +61,17 @@ type usualScreen struct{}
 
 func (usualScreen) moment(*view.Input, *player.State, *player.State) {}
 
-func (usualScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil }
+func (usualScreen) lanes(*snapshot, *player.Run) []view.TrackLane { return nil }
 
 func (usualScreen) jumps() bool { return true }
 
 func (usualScreen) runsOn() bool { return true }
 
-func (usualScreen) tables(s *Session, w *world.World) []Table {
+func (usualScreen) tables(s *snapshot, w *world.World) []Table {
 	return s.describer().replicaTables(w)
 }
 
-func (usualScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
+func (usualScreen) facts(s *snapshot, w *world.World, sel *view.Selection, out *Selected) bool {
 	switch sel.Kind {
 	case view.SelectBroker:
 		s.describer().brokerFacts(w, sel, out)

@@ -16,15 +16,11 @@ import (
 // depends on the zoom level, so clusterInput chooses the picture for each frame.
 type clusterScreen struct{ mirrorScreen }
 
-func (clusterScreen) lanes(*Session, *player.Run) []view.TrackLane { return nil }
+func (clusterScreen) lanes(*snapshot, *player.Run) []view.TrackLane { return nil }
 
 // clusterInput completes a frame's input. Unless zoomed in, it reads no more than the last steps.
-func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat float32) {
+func (s *snapshot) clusterInput(in *view.Input, before, after *player.State, beat float32) {
 	r := after.Run
-	if r.IsMachine() && s.showsMachine() {
-		s.machineInput(in, r, beat)
-		return
-	}
 	if r.OnClusterScreen() && s.zoomLevel() != levelCluster {
 		in.Screen = topology.Bar{Inner: s.closeUpInput(in, before, after), Crumbs: s.crumbs()}
 		return
@@ -51,7 +47,7 @@ func (s *Session) clusterInput(in *view.Input, before, after *player.State, beat
 
 // addLesson tells the cluster screen about a lesson's stop. A world that no flow can hold gets the
 // sandbox's grid, with all records in colour.
-func (s *Session) addLesson(in *view.Input, picture *topology.Screen, r *player.Run, beat float32) {
+func (s *snapshot) addLesson(in *view.Input, picture *topology.Screen, r *player.Run, beat float32) {
 	cue := s.cue(r, beat)
 	in.Overview = r.Overview()
 	switch {
@@ -68,7 +64,7 @@ func (s *Session) addLesson(in *view.Input, picture *topology.Screen, r *player.
 	}
 }
 
-func (clusterScreen) tables(s *Session, w *world.World) []Table {
+func (clusterScreen) tables(s *snapshot, w *world.World) []Table {
 	if s.zoomLevel() == levelBytes {
 		t := s.describer().clusterTable("level-bytes", "title", "level-bytes", "value")
 		for _, f := range s.closeUp.bytes(w).Fields() {

@@ -12,7 +12,7 @@ import (
 const damageView = "damage"
 
 // damagedPartitions are those that the sandbox can show in place of its grid, the worst first.
-func (s *Session) damagedPartitions() []api.TP {
+func (s *snapshot) damagedPartitions() []api.TP {
 	if !s.run().Live() || s.compared() != player.NoComparison || s.hasSites() {
 		return nil
 	}
@@ -20,7 +20,7 @@ func (s *Session) damagedPartitions() []api.TP {
 }
 
 // shownDamage is the partition that stands in place of the grid, or nil.
-func (s *Session) shownDamage() *api.TP {
+func (s *snapshot) shownDamage() *api.TP {
 	list := s.damagedPartitions()
 	if len(list) == 0 || s.closeUp.grid {
 		return nil
@@ -50,10 +50,10 @@ func (s *Session) viewDamage(object string) error {
 }
 
 // hasOtherView reports whether the sandbox has a picture that takes the place of its grid.
-func (s *Session) hasOtherView() bool { return s.hasSites() || len(s.damagedPartitions()) > 0 }
+func (s *snapshot) hasOtherView() bool { return s.hasSites() || len(s.damagedPartitions()) > 0 }
 
 // viewControls switch between the grid and that picture, and show or hide the grid's numbers.
-func (s *Session) viewControls() (list []Control) {
+func (s *snapshot) viewControls() (list []Control) {
 	switch {
 	case s.hasSites():
 		list = append(list, s.otherViewControl())
@@ -73,7 +73,7 @@ func (s *Session) viewControls() (list []Control) {
 }
 
 // linkedView is the value of view in a link. It is empty for the picture that opens by itself.
-func (s *Session) linkedView() string {
+func (s *snapshot) linkedView() string {
 	switch shown := s.shownDamage(); {
 	case s.zoomLevel() != levelCluster:
 		return levelNames[s.zoomLevel()] + " " + s.closeUp.object

@@ -53,7 +53,7 @@ func TestSavedRecordsStayInViewInTheLogThatClientsUse(t *testing.T) {
 			saved.Records = append(saved.Records, machine.Record{Key: key, Value: value})
 		}
 		for _, width := range []float32{phoneFigure, wideFigure} {
-			in, f := s.frameInput(width, s.FigureHeight(width)), new(draw.Frame)
+			in, f := s.frameInput(shot{size: draw.P(width, s.FigureHeight(width))}), new(draw.Frame)
 			in.Machine.Saved = saved
 			scene.Build(f, in)
 			assert.Empty(t, draw.Check(f), c.name)

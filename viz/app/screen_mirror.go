@@ -25,7 +25,7 @@ func (mirrorScreen) moment(in *view.Input, _, after *player.State) {
 	in.Copies, in.Mirrors = after.Run.Copies(), after.Run.Mirrors()
 }
 
-func (mirrorScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
+func (mirrorScreen) facts(s *snapshot, w *world.World, sel *view.Selection, out *Selected) bool {
 	if m := w.MakerOf(sel.Node); m != nil && sel.Kind == view.SelectClient {
 		s.describer().makerFacts(w, m, out)
 		return true
@@ -69,7 +69,7 @@ func (d describer) mirrorFacts(w *world.World, sel *view.Selection, out *Selecte
 
 // lanes are the lives of the clusters, and under the first one those of the copies, in the order in
 // which they began.
-func (mirrorScreen) lanes(s *Session, r *player.Run) []view.TrackLane {
+func (mirrorScreen) lanes(s *snapshot, r *player.Run) []view.TrackLane {
 	var clusters, copies []view.TrackLane
 	for i := range cluster.Clusters(r.World(r.Timeline.Len())) {
 		clusters = append(clusters, s.clusterLane(r, i))
@@ -84,7 +84,7 @@ func (mirrorScreen) lanes(s *Session, r *player.Run) []view.TrackLane {
 }
 
 // clusterLane marks when a cluster got records of its clients, and when it had no leader.
-func (s *Session) clusterLane(r *player.Run, at int) view.TrackLane {
+func (s *snapshot) clusterLane(r *player.Run, at int) view.TrackLane {
 	l := view.TrackLane{Name: s.say("mirror.cluster", "n", cluster.Letter(at))}
 	for n := 1; n <= r.Timeline.Len(); n++ {
 		for _, e := range r.Timeline.Step(n).Events {
@@ -113,7 +113,7 @@ func (s *Session) clusterLane(r *player.Run, at int) view.TrackLane {
 }
 
 // copyLane is the life of the copy that a cluster makes, by its states.
-func (s *Session) copyLane(r *player.Run, at int) view.TrackLane {
+func (s *snapshot) copyLane(r *player.Run, at int) view.TrackLane {
 	l := view.TrackLane{}
 	var now view.Span
 	for _, n := range r.Mirrors().Notes {

@@ -17,7 +17,7 @@ const partNextCommand = "next-command"
 func isArrow(line string) bool { return strings.HasPrefix(line, "do mirror ") }
 
 // aimedArrow is the command whose price the picture shows, or empty.
-func (s *Session) aimedArrow(in *view.Input) string {
+func (s *snapshot) aimedArrow(in *view.Input) string {
 	switch r := s.run(); {
 	case s.pointer.arrow != "":
 		return s.pointer.arrow
@@ -31,7 +31,7 @@ func (s *Session) aimedArrow(in *view.Input) string {
 }
 
 // previewStop is the stop of a figure's scene that shows the price of its arrow, or empty.
-func (s *Session) previewStop(scene string) string {
+func (s *snapshot) previewStop(scene string) string {
 	r := s.run()
 	for _, i := range s.figure.ShownStops(r, scene) {
 		if slices.Contains(r.Stops[i].Picture.Show, partNextCommand) {

@@ -15,18 +15,18 @@ import (
 const sitesView = "sites"
 
 // hasSites reports whether the sandbox has two clusters, and so two pictures of them.
-func (s *Session) hasSites() bool {
+func (s *snapshot) hasSites() bool {
 	return s.run().Live() && cluster.Clusters(s.playhead.World()) > 1 &&
 		s.compared() == player.NoComparison
 }
 
 // showsSites reports whether the sandbox is drawn as two sites, and not as a grid.
-func (s *Session) showsSites() bool {
+func (s *snapshot) showsSites() bool {
 	return s.hasSites() && !s.closeUp.grid && s.zoomLevel() == levelCluster
 }
 
 // otherViewControl switches between those two.
-func (s *Session) otherViewControl() Control {
+func (s *snapshot) otherViewControl() Control {
 	if s.showsSites() {
 		return Control{ID: "view-grid", Label: s.say("sites.view-grid"), Line: "view cluster"}
 	}
@@ -34,7 +34,7 @@ func (s *Session) otherViewControl() Control {
 }
 
 // sitesInput completes a frame of the sandbox's two sites. It reads no more than the last steps.
-func (s *Session) sitesInput(in *view.Input, r *player.Run) {
+func (s *snapshot) sitesInput(in *view.Input, r *player.Run) {
 	const recentTicks = int(api.Second / player.TickLength)
 	parts := []string{"tiles", "positions", "losses", "group-sync", "costs", "state-graph"}
 	in.Cue = view.Cue{Subject: &subject.Subject{All: true},

@@ -47,7 +47,7 @@ func (p producerPicture) flow() topology.Screen {
 		Reads: topology.Reads(p.after.Run.Timeline)}
 }
 
-func (producerScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
+func (producerScreen) facts(s *snapshot, w *world.World, sel *view.Selection, out *Selected) bool {
 	ok := usualScreen{}.facts(s, w, sel, out)
 	if m := cluster.MessageNamed(w, sel.ID); m != nil && sel.Kind == view.SelectMessage {
 		out.addFacts(wire.MessageFacts(s.still(), m))
@@ -56,7 +56,7 @@ func (producerScreen) facts(s *Session, w *world.World, sel *view.Selection, out
 }
 
 // tables are the picture in words, and under it the nodes and the replicas.
-func (producerScreen) tables(s *Session, w *world.World) []Table {
+func (producerScreen) tables(s *snapshot, w *world.World) []Table {
 	var out []Table
 	for _, t := range wire.Tables(s.still()) {
 		table := Table{Title: t.Title, Columns: t.Columns}

@@ -39,7 +39,7 @@ func TestClientsAreLaidAroundTheLogsOfAnotherProgram(t *testing.T) {
 	do(t, s, "seek stop=back")
 	area, all := draw.B(20, 30, 1100, 400), func(*view.Action) bool { return true }
 	for _, beside := range []bool{false, true} {
-		lay, in := view.LayClients, s.frameInput(area.Right(), area.Bottom())
+		lay, in := view.LayClients, s.frameInput(shot{size: draw.P(area.Right(), area.Bottom())})
 		if beside {
 			lay = view.LayClientsBeside
 		}

@@ -25,7 +25,7 @@ func (replicasScreen) moment(in *view.Input, _, after *player.State) {
 }
 
 // shownCluster is the cluster on the replicas screen, and cluster.All on any other.
-func (s *Session) shownCluster() int {
+func (s *snapshot) shownCluster() int {
 	if _, ok := screenOf(s.run()).(replicasScreen); !ok {
 		return cluster.All
 	}
@@ -35,7 +35,7 @@ func (s *Session) shownCluster() int {
 
 // lanes are the lives of the brokers: when each led, when it was away, its passes, and what was
 // lost there for good.
-func (replicasScreen) lanes(s *Session, r *player.Run) []view.TrackLane {
+func (replicasScreen) lanes(s *snapshot, r *player.Run) []view.TrackLane {
 	var out []view.TrackLane
 	for b := range r.World(r.Timeline.Len()).AllBrokers() {
 		if b.ID.Cluster() == s.shownCluster() {
@@ -46,7 +46,7 @@ func (replicasScreen) lanes(s *Session, r *player.Run) []view.TrackLane {
 }
 
 // brokerLane is the life of one broker.
-func (s *Session) brokerLane(r *player.Run, id api.NodeID) view.TrackLane {
+func (s *snapshot) brokerLane(r *player.Run, id api.NodeID) view.TrackLane {
 	l := view.TrackLane{Name: s.say("stage.broker", "n", cluster.Number(id))}
 	var now view.Span
 	d := s.describer()

@@ -30,7 +30,7 @@ func (stageScreen) moment(in *view.Input, before, after *player.State) {
 
 // tables adds what the picture has room for only in part: the consumers' tables, and the history of
 // compaction.
-func (sc stageScreen) tables(s *Session, w *world.World) []Table {
+func (sc stageScreen) tables(s *snapshot, w *world.World) []Table {
 	d := s.describer()
 	step, _ := s.playhead.Step()
 	diary, readings := s.run().Diary()
@@ -39,7 +39,7 @@ func (sc stageScreen) tables(s *Session, w *world.World) []Table {
 }
 
 // facts adds the ages of a segment's records.
-func (sc stageScreen) facts(s *Session, w *world.World, sel *view.Selection, out *Selected) bool {
+func (sc stageScreen) facts(s *snapshot, w *world.World, sel *view.Selection, out *Selected) bool {
 	found := sc.usualScreen.facts(s, w, sel, out)
 	l := cluster.Log(w, sel.Node, sel.Topic, sel.Part)
 	if l != nil && sel.Kind == view.SelectSegment {

@@ -22,7 +22,7 @@ func (s *Session) pick(thing string) error {
 }
 
 // selection is what is selected now; a thing that the present world does not have is not.
-func (s *Session) selection() view.Selection {
+func (s *snapshot) selection() view.Selection {
 	if s.selectedName == "" {
 		return view.Selection{}
 	}

@@ -8,7 +8,6 @@ import (
 	"highwater/internal/course/published"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/column"
-	"highwater/viz/internal/game"
 	"highwater/viz/internal/glossary"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
@@ -51,36 +50,12 @@ type Options struct {
 
 // Session is one learner's view of one lesson at one moment.
 type Session struct {
-	chrome Chrome
-	texts  *i18n.Texts
-	lang   i18n.Lang
+	snapshot // of the present moment
 
-	library    player.Library
-	playhead   player.Playhead
-	comparison player.Comparison
-	figure     player.Figure
-	machine    game.Machine // nil unless the run is one
-
-	display      display
-	view         view.View
-	closeUp      closeUp
-	selectedName string // as commands write it
-	pointer      pointer
-	menu         menuState
-	column       column.Column
-	columnTopic  columnTopic
-
-	sliderDeferred bool
-
-	reader   reader
-	journey  journey
-	progress taskProgress
-	quests   quests
-	incident incidentState
-
-	notices notices
-	terms   map[i18n.Lang]glossary.Glossary
-	output  output
+	columnTopic columnTopic
+	notices     notices
+	terms       map[i18n.Lang]glossary.Glossary
+	output      output
 }
 
 // notices are what the session has last said to the learner.
@@ -111,10 +86,11 @@ func newLibrary(o Options) (player.Library, error) {
 }
 
 func newSession(o Options, library player.Library) (*Session, error) {
-	s := &Session{chrome: o.Chrome, library: library,
-		figure: player.Figure{Layout: o.UI}, display: newDisplay(o),
-		terms: map[i18n.Lang]glossary.Glossary{}}
-	s.playhead = player.NewPlayhead(&s.figure)
+	s := &Session{terms: map[i18n.Lang]glossary.Glossary{}}
+	s.snapshot = snapshot{chrome: o.Chrome, display: newDisplay(o), library: &library,
+		figure: &player.Figure{Layout: o.UI}, column: &column.Column{},
+		incident: &incidentState{}, layouts: &layouts{}}
+	s.playhead = player.NewPlayhead(s.figure)
 	s.playhead.Reduced = s.display.reduced()
 	var err error
 	if s.texts, err = i18n.Parse(o.Texts); err != nil {
@@ -124,26 +100,23 @@ func newSession(o Options, library player.Library) (*Session, error) {
 		return nil, fmt.Errorf("no lessons")
 	}
 	s.setLang(o.Lang)
-	s.journey = newJourney(&s.library)
+	s.journey = newJourney(s.library)
 	if _, _, isRetired := published.Retired(o.Start); isRetired {
 		return s, s.openLesson(o.Start)
 	}
 	return s, s.open(s.library.Lessons[max(s.library.Index(o.Start), 0)].ID, "", nil)
 }
 
-// run is the history on screen.
-func (s *Session) run() *player.Run { return s.playhead.Run }
-
 // changed notes that the picture and the status are out of date.
 func (s *Session) changed() {
-	s.output.stage.forget()
+	s.forgetTransition()
 	s.moved()
 }
 
 // moved is changed, where only the moment has.
 func (s *Session) moved() {
 	s.output.built, s.output.fresh = false, false
-	s.output.version++
+	s.version++
 	s.texts = s.texts.WithBrokers(s.run().ShownBrokers())
 	s.playhead.Reduced = s.display.reduced()
 	s.journey.arrive(s.run(), s.playhead.Beat, s.reader.answers)
@@ -175,7 +148,7 @@ func (s *Session) Tick(elapsed time.Duration) {
 }
 
 // Idle reports that no call of Tick will change the picture until a line arrives.
-func (s *Session) Idle() bool { return s.held() || !s.playhead.Moving() }
+func (s *Session) Idle() bool { return s.idle() }
 
 // History returns the timeline on screen, including the learner's own commands, with its stops.
 // Failed and Warnings are those of the lesson itself.
@@ -189,9 +162,7 @@ func (s *Session) History() *lesson.Run {
 }
 
 // Version grows by one whenever Status would answer differently.
-func (s *Session) Version() int { return s.output.version }
-
-func (s *Session) say(key string, args ...any) string { return s.texts.Say(s.lang, key, args...) }
+func (s *Session) Version() int { return s.version }
 
 // Words are the page's own labels (keys "page.…" of assets/texts) in the session's language.
 func (s *Session) Words() map[string]string {

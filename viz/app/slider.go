@@ -36,7 +36,7 @@ type SliderPosition struct {
 // lesson each, for which a front end's first picture need not wait.
 func (s *Session) DeferSlider(on bool) {
 	s.sliderDeferred = on
-	s.output.stage.forget()
+	s.forgetTransition()
 	if r := s.run(); s.figure.Controls(r, r.SceneAt(r.StopAhead(s.playhead.Beat)).Name) != nil {
 		s.changed()
 	}
@@ -67,7 +67,7 @@ func (s *Session) PrepareSlider() bool {
 }
 
 // slider is that of the current stop, or nil.
-func (s *Session) slider() *Slider {
+func (s *snapshot) slider() *Slider {
 	if s.replaying() && s.chrome != Plate {
 		return s.settingSlider()
 	}
@@ -94,7 +94,7 @@ func (s *Session) slider() *Slider {
 
 // controlIsReady reports whether the reader can use the control of a stop now. That of a scene
 // works throughout, except while a question waits for its answer.
-func (s *Session) controlIsReady(stop int) bool {
+func (s *snapshot) controlIsReady(stop int) bool {
 	switch r := s.run(); {
 	case s.sliderDeferred:
 		return false
@@ -106,12 +106,12 @@ func (s *Session) controlIsReady(stop int) bool {
 	return s.playhead.StopNow() < 0 || !s.questionOpen()
 }
 
-func (s *Session) sliderPositions(p *lesson.Param, stop string) []SliderPosition {
+func (s *snapshot) sliderPositions(p *lesson.Param, stop string) []SliderPosition {
 	return s.positionsOf(p, s.figure.Values(s.run(), p), stop)
 }
 
 // positionsOf gives each of some values its outcome at a stop.
-func (s *Session) positionsOf(p *lesson.Param, values []string,
+func (s *snapshot) positionsOf(p *lesson.Param, values []string,
 	stop string) (positions []SliderPosition) {
 	for _, value := range values {
 		c := s.valueControl(p, value)
@@ -172,7 +172,7 @@ func (s *Session) chooseValue(position int) error {
 }
 
 // choiceIsPending reports whether a scene's buttons all lead through the moment on display.
-func (s *Session) choiceIsPending(p *lesson.Param, stop int) bool {
+func (s *snapshot) choiceIsPending(p *lesson.Param, stop int) bool {
 	r, step := s.run(), s.playhead.Shown()
 	if s.figure.IsBare() {
 		decision := s.controlDecision()
@@ -186,14 +186,14 @@ func (s *Session) choiceIsPending(p *lesson.Param, stop int) bool {
 }
 
 // valuesDifferAt reports whether some value of a parameter gives another world at a step.
-func (s *Session) valuesDifferAt(p *lesson.Param, step int) bool {
-	return s.run().DiffersFrom(s.figure.RunsOf(&s.library, s.run(), p), step)
+func (s *snapshot) valuesDifferAt(p *lesson.Param, step int) bool {
+	return s.run().DiffersFrom(s.figure.RunsOf(s.library, s.run(), p), step)
 }
 
 // dragSlider moves a lesson's slider to the tick at a share of its axis, or to a value between two.
 func (s *Session) dragSlider(share float32) error {
 	p, _ := s.stripSlider()
-	strip := s.strip(s.input(s.run(), s.playhead.Beat, 0, 0))
+	strip := s.strip(s.input(s.run(), s.playhead.Beat, shot{}))
 	if strip == nil || strip.Slider == nil {
 		return s.refuse("error.no-slider")
 	}
@@ -209,7 +209,7 @@ func (s *Session) slideTo(p *lesson.Param, value string) error {
 		return nil
 	}
 	if s.figure.IsBare() && !r.Forked {
-		dragged, err := s.figure.Drag(&s.library, r, p, value)
+		dragged, err := s.figure.Drag(s.library, r, p, value)
 		if err == nil {
 			s.playhead.Switch(dragged, false)
 		}
@@ -234,7 +234,7 @@ func (s *Session) checkTypedValue(l line.Line) error {
 }
 
 // comparisonSlider is the slider of a replay, or nil.
-func (s *Session) comparisonSlider() *view.Slider {
+func (s *snapshot) comparisonSlider() *view.Slider {
 	if !s.replaying() || s.slider() == nil {
 		return nil
 	}

@@ -7,7 +7,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
 	"highwater/viz/internal/player"
-	"highwater/viz/scene"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -16,11 +15,6 @@ import (
 type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
-	slider  sliderTicks
-	// leaving is set while a stop is drawn without its moves, which would seem to press themselves.
-	leaving bool
-	// earlierStep is set while a machine is drawn as it was after that step.
-	earlierStep int
 }
 
 type stagedMoment struct {
@@ -29,38 +23,35 @@ type stagedMoment struct {
 	size draw.Pt
 }
 
-func (st *staging) forget() { st.endsFor, st.slider = stagedMoment{}, sliderTicks{} }
-
-// build draws a moment of the run on screen, and returns what it was drawn from.
-func (s *Session) build(f *draw.Frame, beat float32, size draw.Pt) *view.Input {
-	defer func(now float32) { s.playhead.Beat = now }(s.playhead.Beat)
-	s.playhead.Beat = beat
-	in := s.frameInput(size.X, size.Y)
-	if in.Chrome == Plate {
-		in.Room.LegendRows = s.legendRows(size.X, size.Y)
-	}
-	scene.Build(f, in)
-	return in
-}
-
-// buildAtRest is build for a stop, whose note is drawn only at rest.
-func (s *Session) buildAtRest(f *draw.Frame, stop float32, size draw.Pt) *view.Input {
-	defer func(moving player.Playhead) { s.playhead = moving }(s.playhead)
-	s.playhead.Rest(stop)
-	return s.build(f, s.playhead.Beat, size)
+func (s *Session) forgetTransition() {
+	s.output.stage.endsFor, s.layouts.slider = stagedMoment{}, sliderTicks{}
 }
 
 // restage draws the way from the picture of one moment to that of the next.
-func (s *Session) restage(f *draw.Frame, from, to float32, size draw.Pt) {
-	st := &s.output.stage
-	if key := (stagedMoment{s.run(), from, size}); st.endsFor != key {
-		st.leaving = s.figure.IsBare() // on a lesson's page, Next makes the move
-		s.buildAtRest(&st.ends[0], from, size)
-		st.leaving = false
-		s.build(&st.ends[1], to, size)
+func (st *staging) restage(f *draw.Frame, now *snapshot, from, to float32, size draw.Pt) {
+	r := now.run()
+	if key := (stagedMoment{r, from, size}); st.endsFor != key {
+		// On a lesson's page, Next makes the move.
+		leaving := shot{size: size, withoutMoves: now.figure.IsBare()}
+		now.restingAt(r, from).build(&st.ends[0], leaving)
+		now.at(r, to).build(&st.ends[1], shot{size: size})
 		st.endsFor = key
 	}
-	morph.Blend(f, &st.ends[0], &st.ends[1], theme.InOut((s.playhead.Beat-from)/(to-from)))
+	morph.Blend(f, &st.ends[0], &st.ends[1], theme.InOut((now.playhead.Beat-from)/(to-from)))
+}
+
+// buildMachine draws a machine. For a moment after each change, its picture is on the way from that
+// of the world before.
+func (st *staging) buildMachine(f *draw.Frame, now *snapshot, size draw.Pt) *view.Input {
+	earlier, share := now.run().LatestChange(now.playhead.Beat)
+	if share >= 1 || !now.playhead.Playing || now.display.reduced() {
+		return now.build(f, shot{size: size})
+	}
+	st.endsFor = stagedMoment{}
+	now.build(&st.ends[0], shot{size: size, earlierStep: earlier})
+	in := now.build(&st.ends[1], shot{size: size})
+	morph.Blend(f, &st.ends[0], &st.ends[1], theme.Out(share))
+	return in
 }
 
 // noteHandle remembers where a bare figure has drawn its slider, for the status.
@@ -84,7 +75,7 @@ func (s *Session) noteHandle(in *view.Input, f *draw.Frame) {
 	}
 	if strip.Slider.Form == subject.Arrows {
 		handle.Preview = s.previewStop(in.Cue.Scene.Name)
-	} else if stop := s.figure.Parting(&s.library, s.run()); stop >= 0 {
+	} else if stop := s.figure.Parting(s.library, s.run()); stop >= 0 {
 		handle.Preview = s.run().Stops[stop].ID
 	}
 	s.output.handleShare = strip.HandleShare()
@@ -94,6 +85,6 @@ func (s *Session) noteHandle(in *view.Input, f *draw.Frame) {
 	if old := s.output.handle; old == nil || old.Rail != handle.Rail ||
 		old.Preview != handle.Preview || !slices.Equal(old.Places, handle.Places) {
 		s.output.handle, s.output.fresh = handle, false
-		s.output.version++
+		s.version++
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // declaredIncidents are those of the variant on screen.
-func (s *Session) declaredIncidents() []lesson.Incident {
+func (s *snapshot) declaredIncidents() []lesson.Incident {
 	if !s.run().Live() {
 		return nil
 	}
@@ -18,7 +18,7 @@ func (s *Session) declaredIncidents() []lesson.Incident {
 }
 
 // starters are the incidents to offer. There are none once the user has acted.
-func (s *Session) starters() (list []incident.Starter) {
+func (s *snapshot) starters() (list []incident.Starter) {
 	if s.run().Forked || s.replaying() {
 		return nil
 	}

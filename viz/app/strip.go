@@ -15,7 +15,7 @@ import (
 )
 
 // strip is the time strip of the moment on display, or nil.
-func (s *Session) strip(in *view.Input) *timestrip.Strip {
+func (s *snapshot) strip(in *view.Input) *timestrip.Strip {
 	r := s.run()
 	if in.Machine != nil {
 		return nil
@@ -34,7 +34,7 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 	if p != nil {
 		s.addSlider(&race, p, stop)
 		if race.Slider != nil && len(race.Intervals) == 0 && in.Cue.Parts.Names("mtro") {
-			race.Slider.OnBar = s.output.stage.slider.onBar
+			race.Slider.OnBar = s.layouts.slider.onBar
 		}
 		// The lanes have their places from the start, and their bars from the stop that names them.
 		if now := r.StopAhead(s.playhead.Beat); now < stop && !s.figure.IsBare() &&
@@ -53,7 +53,7 @@ func (s *Session) strip(in *view.Input) *timestrip.Strip {
 
 // stripSlider returns the parameter that the strip lets the reader move, which may be nil, and the
 // stop whose intervals it shows. A control has one strip for its whole scene or range.
-func (s *Session) stripSlider() (*lesson.Param, int) {
+func (s *snapshot) stripSlider() (*lesson.Param, int) {
 	r := s.run()
 	if p := s.figure.Controlled(r.Lesson); p != nil && s.playhead.HasRange() {
 		if still := s.figure.StillStop(r); still >= 0 && s.figure.ChoosesByMoves(r, p) {
@@ -74,7 +74,7 @@ func (s *Session) stripSlider() (*lesson.Param, int) {
 
 // timedStop is the stop whose intervals a control's strip has: its climax, unless an earlier stop
 // of a lesson names others.
-func (s *Session) timedStop(climax int) int {
+func (s *snapshot) timedStop(climax int) int {
 	r := s.run()
 	now := r.StopAhead(s.playhead.Beat)
 	if now < 0 || now >= climax || s.figure.IsBare() {
@@ -107,8 +107,8 @@ type sliderTicks struct {
 	cards  *timestrip.Cards
 }
 
-func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
-	r, known := s.run(), &s.output.stage.slider
+func (s *snapshot) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
+	r, known := s.run(), &s.layouts.slider
 	// While the slider is deferred, the other runs can wait, but the lanes need their room.
 	ready := s.controlIsReady(stop)
 	// Before its climax, a lesson does not tell what each value leads to.
@@ -135,7 +135,7 @@ func (s *Session) addSlider(race *timestrip.Race, p *lesson.Param, stop int) {
 	}
 }
 
-func (s *Session) ticksOf(key sliderKey) sliderTicks {
+func (s *snapshot) ticksOf(key sliderKey) sliderTicks {
 	r, p, found := key.run, key.param, sliderTicks{key: key}
 	id, own := r.Stops[key.stop].ID, r.ValueOf(p.Name, p.Default)
 	if !slices.Contains(s.figure.Values(r, p), own) {
@@ -157,10 +157,10 @@ func (s *Session) ticksOf(key sliderKey) sliderTicks {
 		found.ticks = append(found.ticks, tick(value))
 	}
 	if key.judged && s.figure.IsBare() && r.FormOf(p, key.stop) == subject.Handle {
-		found.onBar = mccoSetBy(p, s.figure.RunsOf(&s.library, r, p), id)
+		found.onBar = mccoSetBy(p, s.figure.RunsOf(s.library, r, p), id)
 	}
 	if !s.sliderDeferred {
-		found.others = s.figure.IntervalsByValue(&s.library, r, p, r.Stops[key.timed].ID)
+		found.others = s.figure.IntervalsByValue(s.library, r, p, r.Stops[key.timed].ID)
 	}
 	if key.judged && s.figure.HasCards(r, p, key.stop) {
 		found.cards = s.cardsOf(p, id)
@@ -169,7 +169,7 @@ func (s *Session) ticksOf(key sliderKey) sliderTicks {
 }
 
 // cardsOf is nil unless each value has an outcome at the stop.
-func (s *Session) cardsOf(p *lesson.Param, stop string) *timestrip.Cards {
+func (s *snapshot) cardsOf(p *lesson.Param, stop string) *timestrip.Cards {
 	cards := &timestrip.Cards{Try: s.say("strip.card-try"), Shown: s.say("strip.card-shown"),
 		IsConfig: p.Title.In(string(s.lang)) == "`"+s.renamed(p.Title)+"`"}
 	for _, value := range s.figure.Ticks(s.run(), p) {
@@ -185,7 +185,7 @@ func (s *Session) cardsOf(p *lesson.Param, stop string) *timestrip.Cards {
 
 // thresholds are those found so far at which the race passes one of its limits. A tone may also
 // change where Kafka has no limit, and that gets no mark.
-func (s *Session) thresholds(race *timestrip.Race, p *lesson.Param,
+func (s *snapshot) thresholds(race *timestrip.Race, p *lesson.Param,
 	stop string) (marks []timestrip.Tick) {
 	search, unit := s.library.Search(s.run(), p, stop), p.Range.Unit
 	if search == nil {
@@ -220,7 +220,7 @@ func (s *Session) studySlider(pieces int) bool {
 	return search != nil && !search.Done
 }
 
-func (s *Session) nameInStrip(in *view.Input, v interval.Interval) string {
+func (s *snapshot) nameInStrip(in *view.Input, v interval.Interval) string {
 	switch {
 	case v.Node.IsBroker() && cluster.Clusters(in.After) > 1:
 		return s.say("strip.broker-in", "n", cluster.Number(v.Node),

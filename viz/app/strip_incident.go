@@ -13,7 +13,7 @@ import (
 
 // incidentStrip shows the user's actions in a sandbox, the damage, and when writes and reads stood.
 // It is nil until something has happened, in a close-up, and under two sites, which have their own.
-func (s *Session) incidentStrip() *timestrip.Strip {
+func (s *snapshot) incidentStrip() *timestrip.Strip {
 	a := s.account()
 	if a.panel.Outcome == nil || s.zoomLevel() != levelCluster || s.showsSites() {
 		return nil
@@ -50,18 +50,18 @@ func (s *Session) incidentStrip() *timestrip.Strip {
 	return timestrip.OfHistory(history)
 }
 
-func (s *Session) writesFlow(o *world.Outcome) timestrip.Flow {
+func (s *snapshot) writesFlow(o *world.Outcome) timestrip.Flow {
 	return timestrip.Flow{Name: s.say("strip.writes"), Stood: o.WritesStood,
 		Details: s.stallDetails(&o.Writes)}
 }
 
-func (s *Session) readsFlow(o *world.Outcome) timestrip.Flow {
+func (s *snapshot) readsFlow(o *world.Outcome) timestrip.Flow {
 	return timestrip.Flow{Name: s.say("strip.reads"), Stood: o.ReadsStood,
 		Details: s.stallDetails(&o.Reads)}
 }
 
 // stallDetails label a lane with the number that the card has for it.
-func (s *Session) stallDetails(stall *world.Stall) []string {
+func (s *snapshot) stallDetails(stall *world.Stall) []string {
 	if stall.Length == 0 {
 		return nil
 	}
@@ -74,7 +74,7 @@ func (s *Session) stallDetails(stall *world.Stall) []string {
 }
 
 // bothFlows are the lanes of writes or reads in two runs, unless they stood in neither.
-func (s *Session) bothFlows(own, other timestrip.Flow) []timestrip.Flow {
+func (s *snapshot) bothFlows(own, other timestrip.Flow) []timestrip.Flow {
 	if len(own.Stood)+len(other.Stood) == 0 {
 		return nil
 	}

@@ -213,5 +213,5 @@ func TestAFigureTellsWhereItsHandleIs(t *testing.T) {
 }
 
 func stripNow(s *Session) *timestrip.Strip {
-	return s.strip(s.input(s.run(), s.playhead.Beat, 0, 0))
+	return s.strip(s.input(s.run(), s.playhead.Beat, shot{}))
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // inTask reports whether the learner works on a lesson's task with only its own actions on screen.
-func (s *Session) inTask() bool {
+func (s *snapshot) inTask() bool {
 	return s.taskStop() != nil && !s.experimenting() && !s.figure.IsBare()
 }
 
@@ -44,7 +44,7 @@ func hasMoves(stop *lesson.Stop) bool {
 
 // offeredMoves returns the task whose buttons are on screen, and whether they can be pressed. Those
 // of the last task stay when it is done, so that the stage keeps its size.
-func (s *Session) offeredMoves() (task *lesson.Task, enabled bool) {
+func (s *snapshot) offeredMoves() (task *lesson.Task, enabled bool) {
 	for i, goal := range s.goals() {
 		if task = &s.taskStop().Tasks[i]; !goal.Done {
 			return task, goal.UndoLine == ""
@@ -54,7 +54,7 @@ func (s *Session) offeredMoves() (task *lesson.Task, enabled bool) {
 }
 
 // taskControls are the buttons of a task, for the keyboard and for screen readers.
-func (s *Session) taskControls() (list []Control) {
+func (s *snapshot) taskControls() (list []Control) {
 	if !s.inTask() {
 		return s.drillControls()
 	}
@@ -69,7 +69,7 @@ func (s *Session) taskControls() (list []Control) {
 }
 
 // taskActions are the same buttons for the picture.
-func (s *Session) taskActions() (list []view.TaskAction) {
+func (s *snapshot) taskActions() (list []view.TaskAction) {
 	for _, c := range s.taskControls() {
 		action := view.TaskAction{Label: c.Label, Name: c.Label, Line: c.Line, Chosen: c.On}
 		if c.Off {
@@ -160,7 +160,7 @@ func moveFailure(r *player.Run, task *lesson.Task) lesson.Say {
 }
 
 // moveCaption names the move that plays, or has just played.
-func (s *Session) moveCaption() string {
+func (s *snapshot) moveCaption() string {
 	for _, c := range s.taskControls() {
 		if c.On {
 			return s.say("task.chosen", "move", markup.Escape(c.Label))

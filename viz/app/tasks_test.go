@@ -111,7 +111,7 @@ func useTimeButtons(t *testing.T, s *Session, left api.Span) {
 // clickableObjects lists what a large picture of the moment shows, and then the index.
 func (s *Session) clickableObjects() (objects []string) {
 	const width, height = 1440, 900
-	in := s.input(s.run(), s.playhead.Beat, width, height)
+	in := s.input(s.run(), s.playhead.Beat, shot{size: draw.P(width, height)})
 	in.Chrome = Canvas
 	var frame draw.Frame
 	scene.Build(&frame, in)

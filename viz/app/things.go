@@ -15,7 +15,7 @@ import (
 )
 
 // selected describes the thing that is selected, with the numbers of the moment.
-func (s *Session) selected() *Selected {
+func (s *snapshot) selected() *Selected {
 	sel := s.selection()
 	out := &Selected{Line: "select " + s.selectedName}
 	if sel.Kind == view.SelectNothing || !s.objectFacts(s.playhead.World(), &sel, out) {

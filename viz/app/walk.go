@@ -97,7 +97,7 @@ func (s *Session) event(by int) error {
 }
 
 // eventBeats are the moments of the selected thing's events, for the timeline.
-func (s *Session) eventBeats() []float32 {
+func (s *snapshot) eventBeats() []float32 {
 	sel := s.selection()
 	switch sel.Kind {
 	case view.SelectNothing, view.SelectBroker, view.SelectClient: // have lanes

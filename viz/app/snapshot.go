@@ -1,0 +1,76 @@
+package app
+
+import (
+	"highwater/viz/i18n"
+	"highwater/viz/internal/column"
+	"highwater/viz/internal/game"
+	"highwater/viz/internal/player"
+	"highwater/viz/view"
+)
+
+// snapshot is all that a frame is drawn from: a moment of a run, and how the reader looks at it.
+//
+// One frame needs many moments: a scene is laid out for all its stops, a figure is measured for
+// every value of its control, and a transition blends two pictures. Each of them is a copy, from
+// at or restingAt, so the session stays where the reader is, and nothing has to be put back.
+//
+// Its methods draw, measure and describe, and write only to caches. Commands are methods of
+// Session, which a snapshot cannot reach.
+type snapshot struct {
+	chrome Chrome
+	texts  *i18n.Texts
+	lang   i18n.Lang
+	// version grows whenever the session's status changes.
+	version int
+
+	playhead   player.Playhead
+	comparison player.Comparison
+
+	display        display
+	view           view.View
+	closeUp        closeUp
+	selectedName   string // as commands write it
+	pointer        pointer
+	menu           menuState
+	sliderDeferred bool
+
+	reader   reader
+	journey  journey
+	progress taskProgress
+	quests   quests
+
+	// All copies share the rest.
+	library  *player.Library
+	figure   *player.Figure
+	machine  game.Machine // nil unless the run is one
+	column   *column.Column
+	incident *incidentState
+	layouts  *layouts
+}
+
+// layouts keeps what many frames share. Each entry is under a key that names what it depends on.
+type layouts struct {
+	scenes map[sceneKey]*view.Scene
+	slider sliderTicks
+}
+
+// at returns a copy for another moment, which moves or rests as this one does.
+func (s *snapshot) at(r *player.Run, beat float32) *snapshot {
+	other := *s
+	other.playhead.Run, other.playhead.Beat = r, beat
+	return &other
+}
+
+// restingAt returns a copy that has stopped at a moment. Only then is a stop's note drawn.
+func (s *snapshot) restingAt(r *player.Run, beat float32) *snapshot {
+	other := s.at(r, beat)
+	other.playhead.Rest(beat)
+	return other
+}
+
+// run is the history on screen.
+func (s *snapshot) run() *player.Run { return s.playhead.Run }
+
+func (s *snapshot) idle() bool { return s.held() || !s.playhead.Moving() }
+
+func (s *snapshot) say(key string, args ...any) string { return s.texts.Say(s.lang, key, args...) }

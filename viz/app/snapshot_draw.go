@@ -1,0 +1,167 @@
+package app
+
+import (
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/internal/player"
+	"highwater/viz/scene"
+	"highwater/viz/view"
+)
+
+// shot says how a snapshot is to be drawn. It applies to one picture, and never to the other
+// moments that are measured for that picture's layout.
+type shot struct {
+	size draw.Pt
+	// withoutMoves is for a stop that is being left, whose moves would seem to press themselves.
+	withoutMoves bool
+	// earlierStep, unless it is 0, draws a machine as it was after that step.
+	earlierStep int
+}
+
+// build draws the moment, and returns what it was drawn from.
+func (s *snapshot) build(f *draw.Frame, how shot) *view.Input {
+	in := s.frameInput(how)
+	if in.Chrome == Plate {
+		in.Room.LegendRows = s.legendRows(how.size)
+	}
+	scene.Build(f, in)
+	return in
+}
+
+// frameInput is the current moment with everything that is drawn around it.
+func (s *snapshot) frameInput(how shot) *view.Input {
+	in := s.input(s.run(), s.playhead.Beat, how)
+	if in.Bare {
+		in.Panel = &view.Panel{}
+		if s.display.presenting {
+			in.Panel.Slide = s.title()
+		}
+	} else {
+		in.Panel, in.Track, in.Odds = s.panelOf(), s.track(), s.odds()
+	}
+	if s.figure.Caption != nil {
+		in.Panel.Caption, in.Panel.LongestCaption = *s.figure.Caption, *s.figure.Caption
+		in.Panel.Heading, in.Panel.Question, in.Panel.Why = "", nil, nil
+	}
+	if in.Chrome == Full {
+		in.Dialog, in.Menu = s.dialog(), s.drawnMenu()
+	}
+	in.NoHeader = s.display.noHeader
+	in.Hover, in.Tip, in.Lit = s.pointer.at, s.pointer.tip, s.lit()
+	if arrow := s.aimedArrow(in); arrow != "" {
+		in.Lit = []string{arrow}
+	}
+	in.Strip = s.strip(in)
+	in.Topic = s.shownTopic()
+	if in.Topic == nil && !s.showsSites() && !in.Machine.MarksRecords() {
+		in.Callouts = s.callouts(in)
+	}
+	if other, beat := s.comparison.Moment(&s.playhead); other != nil {
+		in.Beside = s.input(other, beat, shot{size: how.size})
+		in.Name, in.Beside.Name = s.sideNames()
+		in.Cue.Owner, in.Beside.Cue.Owner = "", "" // their outcomes stand side by side
+		in.Outcomes, in.Beside.Outcomes = nil, nil
+	}
+	if in.Machine == nil && !how.withoutMoves {
+		in.Moves = s.sceneMoves(in)
+	}
+	s.addScene(in)
+	return in
+}
+
+// input is a run's moment as the scene needs it.
+func (s *snapshot) input(r *player.Run, beat float32, how shot) *view.Input {
+	n, phase := r.Plan.At(beat)
+	drawnBy := screens[r.ScreenAt(r.StopAhead(beat))]
+	if phase < 1 && s.display.reduced() && drawnBy.jumps() {
+		n, phase = n-1+int(phase+0.5), 1 // without motion there are only states
+	}
+	in := &view.Input{W: how.size.X, H: how.size.Y, Theme: s.display.colours(), Lang: s.lang,
+		Chrome: s.chrome, Figure: s.figure.Layout == "figure", Cache: r.Records(),
+		Phase: phase, Reduced: s.display.reduced(), Screen: drawnBy, View: s.view,
+		Select: s.selection()}
+	in.Texts = s.texts.WithBrokers(r.ShownBrokers())
+	if in.Bare = s.figure.IsBare(); in.Bare {
+		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
+		in.Premise = s.premise(r, beat)
+	}
+	after := r.State(n)
+	before := after
+	if n > 0 {
+		in.Step, in.Beat = r.Timeline.Step(n), r.Plan.Beats[n-1]
+		if phase < 1 {
+			before = r.State(n - 1)
+		}
+	}
+	in.Before, in.After = before.World, after.World
+	switch _, isCluster := drawnBy.(clusterScreen); {
+	case isCluster && r.IsMachine() && s.showsMachine():
+		s.machineInput(in, r, beat, how.earlierStep)
+	case isCluster:
+		s.clusterInput(in, before, after, beat)
+	default:
+		in.Overview = r.Overview()
+		drawnBy.moment(in, before, after)
+		in.Cue = s.cue(r, beat)
+	}
+	s.addOutcomes(in, r, beat)
+	return in
+}
+
+func (s *snapshot) addOutcomes(in *view.Input, r *player.Run, beat float32) {
+	outcomes := r.OutcomesAt(beat, s.lang)
+	if in.Phase < 1 && in.Current() == in.After &&
+		!slices.Equal(r.OutcomesAt(in.Beat.End(), s.lang), outcomes) {
+		return // the old one is no longer true, and the new one is not yet
+	}
+	in.Outcome = r.OutcomeAt(beat, s.lang)
+	if !slices.Contains(in.Cue.Parts.Hidden, "outcome") {
+		in.Outcomes = outcomes
+	}
+	if slices.Contains(in.Cue.Scene.Large, "outcome") {
+		in.Outcomes = slices.Clone(in.Outcomes)
+		for i := range in.Outcomes {
+			in.Outcomes[i].Large = true
+		}
+	}
+}
+
+// track is the timeline: its lanes are made once for a run and language.
+func (s *snapshot) track() *view.Track {
+	r := s.run()
+	tr := &view.Track{Total: s.playhead.TrackLength(), Now: s.playhead.Beat, Lanes: s.lanes(),
+		Chosen: s.eventBeats()}
+	now := r.StopAt(s.playhead.Beat)
+	for i, stop := range s.stopList() {
+		if stop.Aside {
+			continue
+		}
+		tr.Stops = append(tr.Stops, view.TrackStop{At: r.StopBeat(i), Now: i == now,
+			Passed: stop.Passed, Name: stop.Title, Line: stop.Line})
+	}
+	return tr
+}
+
+// lanes are what lasts in the run.
+func (s *snapshot) lanes() []view.TrackLane { return s.lanesOf(s.run()) }
+
+func (s *snapshot) lanesOf(r *player.Run) []view.TrackLane {
+	return r.Lanes(player.LanesKey{Lang: s.lang, Cluster: s.shownCluster()},
+		func() []view.TrackLane { return screenOf(r).lanes(s, r) })
+}
+
+// tell says what happened in a step.
+func (s *snapshot) tell(r *player.Run, n int) string {
+	if n <= 0 {
+		return s.say("ui.before-stops")
+	}
+	return r.Sentence(s.texts, s.lang, n)
+}
+
+// cue is the figure's cue, which is a question only until it is answered.
+func (s *snapshot) cue(r *player.Run, beat float32) view.Cue {
+	c := s.figure.Cue(r, beat)
+	c.Question = s.questionOpenAt(r, beat)
+	return c
+}
