@@ -12,6 +12,7 @@ import { copyItem, sourceItem } from "./menu.js";
 import { fragmentOf, keysOf, lessonFragment } from "./place.js";
 import { reader } from "./reader.js";
 import { Recorded } from "./recorded.js";
+import { Recovery } from "./recovery.js";
 import { Rules } from "./rules.js";
 import { refresh, views } from "./schedule.js";
 import { linkWithGame, sharedAddress } from "./shared-game.js";
@@ -35,6 +36,7 @@ export class Bare extends View {
   /** The reader has asked for what only the simulator can show. */ #asked = false;
   #standby = new Standby((listener) => this.#openSimulated(listener, null), refresh);
   #progress = new LevelProgress(this.element);
+  #recovery = new Recovery((keepsMoves) => this.#restart(keepsMoves));
   #announcer = new Announcer((text) => this.controls.announce(text));
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
   /** It has asked for the takes of its presses. */ #prefetched = false;
@@ -93,6 +95,7 @@ export class Bare extends View {
     this.live = create("div", { className: "live", role: "img" });
     this.caption = create("p", { className: "caption" });
     this.probes = colourProbes();
+    this.controls.overlay.append(this.#recovery.element);
     this.box.append(this.live, this.controls.overlay);
     shadow.append(this.controls.element, this.caption, ...this.probes);
     this.resizes = new ResizeObserver(refresh);
@@ -432,6 +435,7 @@ export class Bare extends View {
 
   start() {
     super.start();
+    this.#recovery.hide();
     const { language, element } = this;
     const look = lookOf(this, this.probes);
     const resume = this.#resume;
@@ -501,6 +505,21 @@ export class Bare extends View {
     this.#refusal = text;
     this.stop();
     this.warn(text);
+  }
+
+  /** The last report has the reader's moves, so the next engine can resume from it. */
+  simulatorDied() {
+    this.failure = word(this.language, "died");
+    this.#pending = [];
+    this.stop();
+    this.#recovery.show(this.language, !!this.shadow.activeElement);
+    this.emit({ type: "error", text: this.failure, fatal: true });
+  }
+
+  #restart(/** @type {boolean} */ keepsMoves) {
+    if (!keepsMoves) this.#rules = this.#newRules("");
+    this.failure = "";
+    refresh();
   }
 
   dispose() { this.resizes.disconnect(); }

@@ -50,6 +50,7 @@
  * @typedef {object} Listener
  * @property {(report: Report) => void} report
  * @property {(text: string, passing?: boolean) => void} fail passing, if it is worth another try
+ * @property {() => void} simulatorDied
  * @property {(text: string, line: string) => void} refuseChoice
  * @property {(share: number) => void} progress of the simulator's download
  * @property {(message: Record<string, any>) => void} emit

@@ -104,6 +104,10 @@ export class Simulated {
     if (!this.#closed) this.listener.fail(text);
   }
 
+  simulatorDied() {
+    if (!this.#closed) this.listener.simulatorDied();
+  }
+
   /** @param {string[]} lines */
   run(...lines) { this.#post({ lines }); }
 

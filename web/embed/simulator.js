@@ -5,11 +5,17 @@ import { create, greetingTime } from "./basics.js";
 // How long the simulator waits for another figure, in milliseconds.
 const idleTime = 30_000;
 
+/**
+ * @typedef {object} User
+ * @property {(text: string) => void} fail the simulator cannot start
+ * @property {() => void} simulatorDied
+ */
+
 /** @type {Map<string, Simulator>} by the site's address */
 const simulators = new Map();
 
 export class Simulator {
-  /** @type {Set<{fail: (text: string) => void}>} */ #users = new Set();
+  /** @type {Set<User>} */ #users = new Set();
   #timer = 0;
   #greeted = false;
   /** @type {MessagePort | null} asks for downloads, which follow one another */ #ahead = null;
@@ -36,7 +42,7 @@ export class Simulator {
     if (!this.#ahead) {
       const { port1, port2 } = new MessageChannel();
       this.#ahead = port1;
-      this.join({ fail: () => {} }, port2, Promise.resolve({}));
+      this.join({ fail: () => {}, simulatorDied: () => {} }, port2, Promise.resolve({}));
     }
     this.#ahead.postMessage({ load: true, needs });
   }
@@ -55,7 +61,7 @@ export class Simulator {
       addEventListener("message", ({ source, origin, data }) => {
         if (source !== this.frame.contentWindow || origin !== site.origin) return;
         this.#greeted = true;
-        if (data.type === "error") this.#end(data.text);
+        if (data.type === "error") this.#end(data.text, data.died);
         else resolve(null);
       }, { signal: this.listening.signal });
     });
@@ -65,7 +71,7 @@ export class Simulator {
 
   /**
    * Gives the worker one end of a figure's channel.
-   * @param {{fail: (text: string) => void}} user
+   * @param {User} user
    * @param {MessagePort} port
    * @param {Promise<{src?: string, blob?: Blob}>} file the figure's lesson file, if it has one
    */
@@ -76,16 +82,22 @@ export class Simulator {
     this.frame.contentWindow?.postMessage({ highwater: 1, ...source }, this.site.origin, [port]);
   }
 
-  /** @param {{fail: (text: string) => void}} user */
+  /** @param {User} user */
   leave(user) {
     if (!this.#users.delete(user) || this.#users.size) return;
     this.#timer = window.setTimeout(() => this.#end(""), idleTime);
   }
 
-  /** @param {string} reason */
-  #end(reason) {
+  /**
+   * @param {string} reason
+   * @param {boolean} [died] after it had started
+   */
+  #end(reason, died) {
     this.listening.abort();
     this.frame.remove();
-    for (const user of this.#users) user.fail(reason);
+    for (const user of this.#users) {
+      if (died) user.simulatorDied();
+      else user.fail(reason);
+    }
   }
 }

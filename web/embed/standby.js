@@ -25,15 +25,16 @@ export class Standby {
   start() {
     if (this.#engine || this.#failed) return;
     const ignore = () => {};
+    const fail = () => {
+      this.#failed = true;
+      this.close();
+    };
     this.#engine = this.open({
       report: () => {
         this.ready = true;
         this.changed();
       },
-      fail: () => {
-        this.#failed = true;
-        this.close();
-      },
+      fail, simulatorDied: fail,
       refuseChoice: ignore, progress: ignore, emit: ignore,
     });
   }

@@ -129,11 +129,16 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
   color: inherit; line-height: 40px; text-align: left; text-decoration: none; white-space: nowrap; }
 .menu div > :hover { background: #fff2; }
 .refusal { margin: 0; overflow-wrap: anywhere; text-align: right; }
-.loading { position: absolute; inset: 8px 0 auto; pointer-events: none;
+:is(.loading, .recovery) { position: absolute; inset: 8px 0 auto; pointer-events: none;
   display: grid; gap: 6px; width: fit-content;
   margin: 0 auto; padding: 10px 16px; border-radius: 12px; background: #2e2619; color: #fbf7ec;
   font-size: 14px; }
 .loading progress { width: 100%; }
+.recovery { top: 35%; max-width: 260px; pointer-events: auto; text-align: center; }
+.recovery p { margin: 0 0 4px; }
+.recovery button { min-height: 40px; border: 1px solid; border-radius: 20px; background: none;
+  color: inherit; font: inherit; cursor: pointer; }
+.box:has(.recovery:not([hidden])) .message { display: none; }
 
 .play { position: relative; width: 40px; }
 .play::before, .play::after, .track::before, .track::after { content: ""; position: absolute;

@@ -31,6 +31,7 @@ const marks = /[`*]/g;
 
 /** @type {Promise<Program> | null} */
 let started = null;
+let isDead = false;
 
 /** @type {Set<Session>} */
 const sessions = new Set();
@@ -57,17 +58,40 @@ async function start(downloads, needs) {
     load(downloads.program, downloads.loader, downloads.size, tellProgress, "low"), // behind the recordings
     contentFor(downloads, needs), loadFonts(downloads.fonts)]);
   postMessage("arrived");
-  return new Promise((connect, reject) => {
+  return new Promise((resolve) => {
+    const connect = (/** @type {Program} */ program) => resolve(guarded(program, go));
     const host = { options: () => ({ figures: true }), texts: () => texts, connect,
       kept: () => kept, font: (/** @type {string} */ name) => fonts.get(name) };
     Object.assign(globalThis, { highwater: { host } });
-    go.run(instance).finally(() => {
-      const failure = new Failure("ended");
-      started = null;
-      reject(failure);
-      for (const session of sessions) session.fail(failure, false);
-    });
+    go.run(instance).finally(die);
   });
+}
+
+/** Ends the worker. The figures keep their readers' moves, and can ask for another. */
+function die() {
+  isDead = true;
+  postMessage("died");
+  close();
+}
+
+/**
+ * A call that panics returns as if it had no result, and one that overflows the stack throws.
+ * The program survives neither.
+ * @param {Program} program
+ * @param {{exited?: boolean}} go
+ * @returns {Program}
+ */
+function guarded(program, go) {
+  return Object.fromEntries(Object.entries(program).map(([name, call]) => [name, (...args) => {
+    try {
+      const result = call(...args);
+      if (go.exited) throw new Failure("ended");
+      return result;
+    } catch (error) {
+      die();
+      throw error;
+    }
+  }]));
 }
 
 /**
@@ -128,7 +152,7 @@ class Session {
     if (load) await prepare(this.downloads, needs);
     if (open) await this.#open(open.link, open.reduced, needs);
     if (!sessions.has(this)) return;
-    if (close) return this.#close(true);
+    if (close) return this.#close();
     let refusal = link ? this.#program.resume(this.#id, link) : "";
     if (refusal && !attempt) this.port.postMessage({ type: "error", text: refusal });
     for (const line of lines) {
@@ -168,20 +192,17 @@ class Session {
     this.#studying = !!control && !endless;
   }
 
-  /** @param {boolean} running the program is */
-  #close(running) {
-    if (sessions.delete(this) && running) this.#program.close(this.#id);
+  #close() {
+    if (sessions.delete(this)) this.#program.close(this.#id);
     this.port.close();
   }
 
-  /**
-   * @param {Error & {code?: string}} error
-   * @param {boolean} running the program is
-   */
-  fail(error, running = true) {
+  /** @param {Error & {code?: string}} error */
+  fail(error) {
+    if (isDead) return; // the frame tells every figure at once
     const text = words[this.#language][`fail-${error.code}`] ?? error.message;
     this.port.postMessage({ type: "error", fatal: true, text });
-    this.#close(running);
+    this.#close();
   }
 
   /**

@@ -10,9 +10,15 @@ const absolute = (/** @type {string} */ url) => new URL(url, location.href).href
 const tell = (message) => window.parent.postMessage({ highwater: 1, ...message }, "*");
 
 const worker = new Worker(site.worker, { type: "module" });
+let hasArrived = false;
+const tellFailure = (/** @type {string} */ text) => tell({ type: "error", text, died: hasArrived });
 worker.onerror = (/** @type {ErrorEvent} */ { message }) =>
-  tell({ type: "error", text: message || `${absolute(site.worker)}: cannot start` });
-worker.onmessage = () => tell({ type: "arrived" }); // for web/js/keep-page.js
+  tellFailure(message || `${absolute(site.worker)}: cannot start`);
+worker.onmessage = ({ data }) => {
+  hasArrived = true;
+  if (data === "died") tellFailure("the simulator has stopped");
+  else tell({ type: "arrived" }); // for web/js/keep-page.js
+};
 
 const downloads = downloadSuffix(site.program).then((suffix) => ({
   program: absolute(site.program + suffix), lessons: absolute(site.lessons + suffix),
