@@ -56,7 +56,8 @@ func (c *Client) reap(id api.BatchID) {
 		return
 	}
 	c.BufferUsed -= b.Memory
-	c.Batches = slices.DeleteFunc(c.Batches, func(x Batch) bool { return x.ID == id })
+	i := sort.Search(len(c.Batches), func(i int) bool { return c.Batches[i].ID >= id })
+	c.Batches = slices.Delete(c.Batches, i, i+1)
 }
 
 // Node is the client's side of a connection, and whether it has heard of the broker.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"sync"
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
@@ -48,8 +49,15 @@ type Builder struct {
 	zstdWindow           int
 }
 
+// idleBuilders keeps encoders between calls. A batch's bytes do not depend on which one made it.
+var idleBuilders = sync.Pool{New: func() any { return new(Builder) }}
+
 // Build is Builder.Build for a single batch.
-func Build(spec Spec, recs []Record) Batch { return new(Builder).Build(spec, recs) }
+func Build(spec Spec, recs []Record) Batch {
+	b := idleBuilders.Get().(*Builder)
+	defer idleBuilders.Put(b)
+	return b.Build(spec, recs)
+}
 
 // Build encodes a batch as MemoryRecordsBuilder does: the base timestamp is that of the first
 // record (or the delete horizon), the largest timestamp that of the records (or the append

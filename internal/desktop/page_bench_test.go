@@ -34,6 +34,20 @@ func BenchmarkChapterText(b *testing.B) {
 	}
 }
 
+// BenchmarkChapterFigures is the time until the figures of all chapters are open.
+func BenchmarkChapterFigures(b *testing.B) {
+	a := benchmarkedApp(b, Options{Lang: "ru"})
+	for b.Loop() {
+		for _, r := range course.Builtin().Chapters() {
+			a.book.page = nil
+			require.NoError(b, a.openChapter(r, ""))
+			a.Frame(1440, 900)
+			a.Wait()
+			require.Negative(b, a.book.page.nextFigure())
+		}
+	}
+}
+
 // BenchmarkFrame compares a chapter that is scrolled, while its figures play, with a lesson that
 // plays.
 func BenchmarkFrame(b *testing.B) {

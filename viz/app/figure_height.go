@@ -2,6 +2,7 @@ package app
 
 import (
 	"highwater/viz/draw"
+	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/scene"
 	"highwater/viz/view"
@@ -26,14 +27,40 @@ func (s *snapshot) legendRows(size draw.Pt) int {
 		beat = r.StopBeat(i) // the layout holds still during a transition
 	}
 	in := s.at(r, beat).frameInput(shot{size: size})
+	if !in.Cue.Parts.Shows("legend") {
+		return 0
+	}
 	scene.Build(new(draw.Frame), in)
 	return in.Room.LegendRows
 }
 
+// fitsMax is how many measurements a session keeps. A resized window asks for many.
+const fitsMax = 32
+
+// fitKey is all that a figure's height depends on. It outlives the link that has opened the figure.
+type fitKey struct {
+	run, beside *player.Run
+	framing     player.Framing
+	caption     *string
+	width       float32
+	lang        i18n.Lang
+	chrome      Chrome
+	presenting  bool
+}
+
 func (s *snapshot) fitFigure(width float32) player.Fit {
-	drawing := player.Drawing{Run: s.figure.Anchor(s.library, s.run()),
-		Beside: s.comparison.Beside(), Width: width, Lang: s.lang}
-	return s.figure.Fit(s.library, drawing, func(r *player.Run, beat float32) *view.Input {
+	key := fitKey{run: s.library.FirstDesign(s.figure.Anchor(s.library, s.run())),
+		beside: s.comparison.Beside(), framing: s.figure.Framing(), caption: s.figure.Caption,
+		width: width, lang: s.lang, chrome: s.chrome, presenting: s.display.presenting}
+	if fit, known := s.layouts.fits[key]; known {
+		return fit
+	}
+	fit := s.figure.Fit(s.library, key.run, func(r *player.Run, beat float32) *view.Input {
 		return s.at(r, beat).frameInput(shot{size: draw.P(width, 0)})
 	})
+	if s.layouts.fits == nil || len(s.layouts.fits) >= fitsMax {
+		s.layouts.fits = map[fitKey]player.Fit{}
+	}
+	s.layouts.fits[key] = fit
+	return fit
 }

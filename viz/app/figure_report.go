@@ -18,7 +18,8 @@ func (s *Session) FigureReport() bare.Report {
 	p, r := &s.playhead, s.run()
 	report := bare.Report{Lesson: r.Lesson.ID, Title: s.title(), Step: p.Told(), Beat: p.Beat,
 		Playing: p.Moving(), Caption: s.caption(), Link: s.Link(), Own: s.forkInfo() != nil,
-		Endless: r.Live(), Offer: bare.Offer{Moves: s.output.moves, Machine: s.machineReport()}}
+		Endless: r.Live(), Offer: bare.Offer{Moves: s.output.moves, Machine: s.machineReport()},
+		Lang: string(s.lang), Theme: s.display.theme, IsBare: s.figure.IsBare()}
 	if f := s.output.frame(); r.IsMachine() {
 		report.Offer.Picture = machine.Describe(f)
 		if bar, found := invite.Find(f, machine.BarID); found {
@@ -51,7 +52,7 @@ func (s *Session) FigureReport() bare.Report {
 func (s *Session) controlReport(p *lesson.Param, still string) *bare.Control {
 	r := s.run()
 	ticks, own := s.figure.Ticks(r, p), s.valueControl(p, r.ValueOf(p.Name, p.Default))
-	control := &bare.Control{Label: s.renamed(p.Title), Value: own.Label,
+	control := &bare.Control{Name: p.Name, Label: s.renamed(p.Title), Value: own.Label,
 		Choice: own.Line, At: slices.Index(ticks, r.ValueOf(p.Name, p.Default)),
 		ByMoves: s.figure.ChoosesByMoves(r, p)}
 	for _, position := range s.positionsOf(p, ticks, still) {

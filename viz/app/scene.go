@@ -1,7 +1,6 @@
 package app
 
 import (
-	"fmt"
 	"slices"
 
 	"highwater/core/trace"
@@ -21,8 +20,9 @@ type sceneKey struct {
 	steps    int
 	scene    string
 	lang     i18n.Lang
+	chrome   Chrome
 	selected view.Selection
-	figure   string
+	figure   player.Framing
 	// The modes that add to the stage, or take from it.
 	deferred, experimenting bool
 	compared                player.ComparisonKind
@@ -40,9 +40,7 @@ func (s *snapshot) addScene(in *view.Input) {
 	r = f.Anchor(s.library, r)
 	key := sceneKey{run: r, steps: r.Timeline.Len(), scene: in.Cue.Scene.Name, lang: s.lang,
 		selected: in.Select, deferred: s.sliderDeferred, experimenting: s.reader.experiment,
-		compared: s.compared(),
-		figure: fmt.Sprintln(f.Layout, f.Full, f.From, f.To, f.Still, f.Show, f.Hide, f.Control,
-			f.ControlValue)}
+		compared: s.compared(), figure: f.Framing(), chrome: s.chrome}
 	known := &s.layouts.scenes
 	if in.Scene = (*known)[key]; in.Scene != nil {
 		return

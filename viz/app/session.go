@@ -43,6 +43,10 @@ type Options struct {
 	// DeferParsing starts faster: each lesson is parsed, and its errors found, when it is opened.
 	DeferParsing bool
 
+	// SharesWith is a session with the same Lessons and Texts. Both then use the runs that either
+	// has played and the figures that it has laid out, so they must not be used concurrently.
+	SharesWith *Session
+
 	SystemDark     bool // what "auto" means for the theme
 	SystemReduced  bool // what "auto" means for motion
 	SystemContrast bool // "auto" means the theme of high contrast
@@ -76,6 +80,9 @@ func New(o Options) (*Session, error) {
 }
 
 func newLibrary(o Options) (player.Library, error) {
+	if o.SharesWith != nil {
+		return *o.SharesWith.library, nil
+	}
 	library := player.NewLibrary()
 	for _, src := range o.Lessons {
 		if err := library.Add(src.Name, src.Text, o.DeferParsing); err != nil {
@@ -85,11 +92,19 @@ func newLibrary(o Options) (player.Library, error) {
 	return library, nil
 }
 
+const exportedRunsKept = 128
+
 func newSession(o Options, library player.Library) (*Session, error) {
 	s := &Session{terms: map[i18n.Lang]glossary.Glossary{}}
 	s.snapshot = snapshot{chrome: o.Chrome, display: newDisplay(o), library: &library,
 		figure: &player.Figure{Layout: o.UI}, column: &column.Column{},
 		incident: &incidentState{}, layouts: &layouts{}}
+	if o.SharesWith != nil {
+		s.layouts = o.SharesWith.layouts
+	}
+	if o.Chrome == Plate { // an export goes through every variant and value, once for each language
+		s.library.RunsKept = max(s.library.RunsKept, exportedRunsKept)
+	}
 	s.playhead = player.NewPlayhead(s.figure)
 	s.playhead.Reduced = s.display.reduced()
 	var err error

@@ -51,6 +51,7 @@ type snapshot struct {
 // layouts keeps what many frames share. Each entry is under a key that names what it depends on.
 type layouts struct {
 	scenes map[sceneKey]*view.Scene
+	fits   map[fitKey]player.Fit
 	slider sliderTicks
 }
 

@@ -15,6 +15,7 @@ import (
 type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
+	pairing *morph.Pairing // of those ends
 }
 
 type stagedMoment struct {
@@ -35,9 +36,9 @@ func (st *staging) restage(f *draw.Frame, now *snapshot, from, to float32, size 
 		leaving := shot{size: size, withoutMoves: now.figure.IsBare()}
 		now.restingAt(r, from).build(&st.ends[0], leaving)
 		now.at(r, to).build(&st.ends[1], shot{size: size})
-		st.endsFor = key
+		st.endsFor, st.pairing = key, morph.Pair(&st.ends[0], &st.ends[1])
 	}
-	morph.Blend(f, &st.ends[0], &st.ends[1], theme.InOut((now.playhead.Beat-from)/(to-from)))
+	st.pairing.Blend(f, theme.InOut((now.playhead.Beat-from)/(to-from)))
 }
 
 // buildMachine draws a machine. For a moment after each change, its picture is on the way from that

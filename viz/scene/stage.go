@@ -37,6 +37,9 @@ type stageKey struct {
 	zoomed     bool
 }
 
+// Colourless tells view.Once that a stage has only places.
+func (stageKey) Colourless() {}
+
 // stage is where things stand throughout a scene.
 type stage struct {
 	view.Placement

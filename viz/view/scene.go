@@ -49,6 +49,9 @@ type layoutKey[K comparable, V any] struct {
 	bare   bool
 }
 
+// colourless is the key of a layout that holds no colour, and so serves light and dark pages alike.
+type colourless interface{ Colourless() }
+
 // Once returns what layOut has returned for the same scene, viewport, theme, key and type. layOut
 // must read only Stops, and its result must not be changed.
 func Once[K comparable, V any](in *Input, key K, layOut func() V) V {
@@ -57,6 +60,9 @@ func Once[K comparable, V any](in *Input, key K, layOut func() V) V {
 		return layOut()
 	}
 	full := layoutKey[K, V]{key, draw.P(in.W, in.H), *in.Theme, in.Chrome, in.Bare}
+	if _, isShared := any(key).(colourless); isShared {
+		full.theme = theme.Theme{Least: in.Theme.Least, High: in.Theme.High}
+	}
 	if known, ok := scene.layouts[full]; ok {
 		return known.(V)
 	}

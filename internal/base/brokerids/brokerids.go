@@ -105,7 +105,7 @@ const factMark = " among "
 // Prose renames the numbers after the word "broker" in a lesson's text. A fact in that place is
 // marked for CutFact, because its value is not known yet.
 func (s Shown) Prose(text string) string {
-	if s == "" {
+	if s == "" || !strings.ContainsAny(text, "0123456789{") {
 		return text
 	}
 	return mention.ReplaceAllStringFunc(text, func(words string) string {

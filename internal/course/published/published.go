@@ -72,6 +72,9 @@ func VersionOf(l *lesson.Lesson) int {
 	if l.ColdDrill {
 		return LastWithColdDrill
 	}
+	if !strings.HasSuffix(l.Name, l.ID) { // every link asks, and scanning is slow
+		return Version
+	}
 	var version int
 	var id string
 	if _, err := fmt.Sscanf(l.Name, keptName, &version, &id); err != nil || id != l.ID {

@@ -13,7 +13,7 @@ import (
 // controlledRuns are the runs between which a figure's reader can choose, and the commands that
 // choose them. The session is at the figure's link.
 func (f *Figure) controlledRuns(s *app.Session) (runs []*lesson.Run, choices []string) {
-	control := s.Status().Figure.Control
+	control := s.FigureReport().Control
 	if control == nil {
 		return []*lesson.Run{s.History()}, nil
 	}
@@ -30,7 +30,7 @@ func (f *Figure) controlledRuns(s *app.Session) (runs []*lesson.Run, choices []s
 // stops at which it does.
 func (f *Figure) warnOfControl(name string, s *app.Session, runs []*lesson.Run,
 	choices []string) {
-	control := s.Status().Figure.Control.Name
+	control := s.FigureReport().Control.Name
 	decided, hasOutcome := decidedStops(runs, control), false
 	for _, stop := range runs[0].Stops {
 		hasOutcome = hasOutcome || stop.Outcome != "" && slices.Contains(f.stops, stop.ID)

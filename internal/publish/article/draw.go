@@ -121,13 +121,14 @@ func (d *Document) drawFigures(o Options) {
 
 // draw fills in the figure's drawing. It has a session of its own, so no other figure affects it.
 func (f *Figure) draw(o Options) error {
-	s, err := f.source.session(o.Texts)
+	s, err := o.Sessions.open(f.source, o.Texts)
 	if err == nil && f.isOwn() {
 		err = s.OpenLesson(f.source.own)
 	}
 	if err != nil {
 		return err
 	}
+	defer o.Sessions.retire(f.source, s)
 	link := f.link + "&lang=" + f.lang + "&theme=" + cmp.Or(f.forcedTheme(), "light")
 	if o.Images != "" && !f.machine {
 		link = f.withoutMoves(link)
@@ -135,11 +136,12 @@ func (f *Figure) draw(o Options) error {
 	if err := s.OpenLink(link); err != nil {
 		return err
 	}
-	for s.Status().Incident == nil && s.Study(1) { // the thresholds of its slider
+	for !s.History().Lesson.ClockRuns && s.Study(1) { // the thresholds of its slider
 	}
 	f.files = map[string][]byte{}
-	status := s.Status()
-	f.caption = cmp.Or(markup.Plain(status.Caption), status.Description)
+	if f.caption = markup.Plain(s.FigureReport().Caption); f.caption == "" {
+		f.caption = s.Status().Description
+	}
 	if o.Images != "" {
 		return f.drawImage(s, link, o)
 	}

@@ -99,7 +99,7 @@ func (f *Figure) readQuestion() {
 // readExercise takes what a figure names from its lesson. The session is at the figure's link.
 func (f *Figure) readExercise(s *app.Session) {
 	run := s.History()
-	if control := s.Status().Figure.Control; control != nil {
+	if control := s.FigureReport().Control; control != nil {
 		for _, p := range run.Lesson.Params {
 			if p.Name == control.Name && hasUnlistedValues(&p) {
 				f.typed = p.Name

@@ -31,6 +31,8 @@ type Options struct {
 	Images string
 	Wide   bool   // plain images have the layout for a large screen
 	Cache  *Cache // optional
+	// Sessions, if set, is shared with other documents that have the same Texts.
+	Sessions *Sessions
 	// NoWarnings saves the time that looking for them takes.
 	NoWarnings bool
 	// TrustsTerms saves the time that checking their objects takes, for a tested text.
@@ -44,6 +46,7 @@ type Options struct {
 // Play checks every block and link, and draws the figures that have no mistakes. If there are
 // mistakes, its error is Problems.
 func (d *Document) Play(o Options) error {
+	o.Sessions = cmp.Or(o.Sessions, &Sessions{})
 	err := d.Check(o)
 	if _, areMistakes := errors.AsType[Problems](err); err != nil && !areMistakes {
 		return err
@@ -87,7 +90,10 @@ func (d *Document) Check(o Options) error {
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for _, figures := range byLesson {
 		group.Go(func() error {
-			_, err := d.checkLesson(figures, o)
+			s, err := d.checkLesson(figures, o)
+			if s != nil {
+				o.Sessions.retire(figures[0].source, s)
+			}
 			return err
 		})
 	}
@@ -132,11 +138,6 @@ type lessonSource struct {
 	published string // the text of an own lesson
 }
 
-func (l lessonSource) session(texts string) (*app.Session, error) {
-	return app.New(app.Options{Lessons: []app.Source{l.builtin}, Texts: texts, Chrome: app.Plate,
-		Theme: "light", Motion: "none"})
-}
-
 func (f *Figure) isOwn() bool { return f.holder != nil || isLessonFile(f.value("lesson")) }
 
 // checkLesson checks the figures of one lesson in one session, which keeps their runs. It
@@ -156,7 +157,7 @@ func (d *Document) checkLesson(figures []*Figure, o Options) (*app.Session, erro
 		return nil, nil
 	}
 	source := lessonSource{builtin: builtin}
-	s, err := source.session(o.Texts)
+	s, err := o.Sessions.open(source, o.Texts)
 	if err != nil {
 		return nil, err
 	}
@@ -320,8 +321,9 @@ func (f *Figure) check(s *app.Session) string {
 	link, parts := "#ui=bare&lesson="+f.Lesson+f.releaseKey(), f.linkParts()
 	open := func(link string) error {
 		err := s.OpenLink(link + "&lang=en") // the language of the messages
-		if figure := s.Status().Figure; err == nil {
-			f.stops, f.Still = append([]string{}, figure.Stops...), figure.Still
+		if err == nil {
+			figure := s.FigureReport()
+			f.stops, f.Still = append([]string{}, figure.StopIDs()...), figure.Still
 		}
 		return err
 	}

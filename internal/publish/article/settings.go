@@ -18,7 +18,7 @@ func (f *Figure) warnOfSettings(name string, s *app.Session, choices []string) e
 	if err := s.OpenLink(f.link); err != nil {
 		return err
 	}
-	run, control := s.History(), s.Status().Figure.Control
+	run, control := s.History(), s.FigureReport().Control
 	for _, pair := range pairs {
 		param, value, _ := strings.Cut(pair, "=")
 		isWarnedOf := run.Lesson.Ignores(run.Variant.ID, param)
@@ -45,7 +45,7 @@ func (f *Figure) looksTheSame(s *app.Session, other, command string) bool {
 		if err != nil {
 			return false // it lacks a stop
 		}
-		run, stops := s.History(), s.Status().Figure.Stops
+		run, stops := s.History(), s.FigureReport().StopIDs()
 		looks[i] = append(pictures, stops...)
 		for n := range run.Stops {
 			if slices.Contains(stops, run.Stops[n].ID) {

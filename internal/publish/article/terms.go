@@ -126,7 +126,7 @@ func (d *Document) takeInventory(f *Figure, s *app.Session, o Options) (err erro
 		return nil
 	}
 	if !checksRename && o.TrustsTerms {
-		f.list, err = inventory.Glance(s, f.link)
+		f.list, err = inventory.Glance(s, f.link, f.lang)
 		return err
 	}
 	if f.list, err = inventory.Of(s, f.link); err != nil {

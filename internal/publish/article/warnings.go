@@ -40,7 +40,9 @@ func (f *Figure) warnAt(name, key, format string, args ...any) {
 
 // review looks for what is suspicious in a figure without mistakes. The session is at its link.
 func (d *Document) review(f *Figure, s *app.Session, o Options) error {
-	if at := s.Status().StopIndex; at >= 0 {
+	still := s.FigureReport().Stop
+	isStill := func(stop lesson.Stop) bool { return stop.ID == still }
+	if at := slices.IndexFunc(s.History().Stops, isStill); at >= 0 {
 		f.stillLine = f.shownLine(s.History(), &s.History().Stops[at])
 	}
 	if o.NoWarnings {

@@ -30,17 +30,20 @@ type List struct {
 }
 
 // Of lists the bare figure that a link opens, and leaves the session at that link.
-func Of(s *app.Session, link string) (*List, error) { return take(s, link, false) }
+func Of(s *app.Session, link string) (*List, error) {
+	// In Russian, no word of a sentence can pass for a name, as "orders" does in English.
+	return take(s, link, "ru", false)
+}
 
 // Glance is a quicker Of, which is enough to tie terms but not to check them. It sees the figure
-// only on a wide screen, and with its own value.
-func Glance(s *app.Session, link string) (*List, error) { return take(s, link, true) }
+// only on a wide screen, with its own value, and in the language in which it is about to be shown.
+func Glance(s *app.Session, link, lang string) (*List, error) { return take(s, link, lang, true) }
 
-func take(s *app.Session, link string, partial bool) (*List, error) {
-	l, before := &List{drawn: map[string]Object{}, Partial: partial}, s.Status()
+func take(s *app.Session, link, lang string, partial bool) (*List, error) {
+	l, before := &List{drawn: map[string]Object{}, Partial: partial}, s.FigureReport()
 	shown := newWording()
-	// In Russian, no word of a sentence can pass for a name, as "orders" does in English.
-	t := tour{Session: s, link: link + "&lang=ru&theme=light", width: wide, keepsValue: partial}
+	t := tour{Session: s, link: link + "&theme=light&lang=" + lang, width: wide,
+		keepsValue: partial}
 	t.see = func(at sight) error {
 		l.noteObjects(at)
 		if partial {
@@ -73,11 +76,11 @@ func take(s *app.Session, link string, partial bool) (*List, error) {
 
 // readLesson takes what the open figure declares.
 func (l *List) readLesson(s *app.Session) {
-	run, figure := s.History(), s.Status().Figure
-	if figure == nil { // the link opens the whole lesson
+	run, figure := s.History(), s.FigureReport()
+	if !figure.IsBare { // the link opens the whole lesson
 		return
 	}
-	l.Stops, l.IsMachine = figure.Stops, run.Lesson.IsMachine()
+	l.Stops, l.IsMachine = figure.StopIDs(), run.Lesson.IsMachine()
 	if figure.Control != nil {
 		l.Control = figure.Control.Name
 	}

@@ -58,7 +58,7 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 	if o.Caption != nil {
 		s.ReplaceCaption(*o.Caption)
 	}
-	for s.Status().Incident == nil && s.Study(1) { // the thresholds of a slider
+	for !s.History().Lesson.ClockRuns && s.Study(1) { // the thresholds of a slider
 	}
 	fitted := o.Height == 0
 	if fitted {
@@ -67,7 +67,7 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 	switch o.Format {
 	case "svg":
 		return svg.Write(w, o.frame(s), svg.Options{Glyphs: !o.SystemFonts,
-			Lang: s.Status().Lang})
+			Lang: s.FigureReport().Lang})
 	case "png":
 		if err := o.checkSize(MaxPixelsPNG); err != nil {
 			return err

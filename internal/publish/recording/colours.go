@@ -80,7 +80,8 @@ func (r *recorder) setLook(l look) error {
 }
 
 // coloursOf lists the fill and the edge of each operation.
-func coloursOf(f *draw.Frame) (colours []draw.RGBA) {
+func coloursOf(f *draw.Frame) []draw.RGBA {
+	colours := make([]draw.RGBA, 0, 2*len(f.Ops))
 	for i := range f.Ops {
 		colours = append(colours, f.Ops[i].Fill, f.Ops[i].Edge)
 	}
@@ -88,12 +89,14 @@ func coloursOf(f *draw.Frame) (colours []draw.RGBA) {
 }
 
 // learnColours draws the current frame in the other looks, if it has a colour that is new.
-func (r *recorder) learnColours(f *draw.Frame) error {
+func (r *recorder) learnColours(recorded []draw.RGBA) error {
 	isNew := func(c draw.RGBA) bool {
+		if c.A == 0 {
+			return false
+		}
 		_, known := r.colours[opaque(c)]
-		return c.A > 0 && !known
+		return !known
 	}
-	recorded := coloursOf(f)
 	if !slices.ContainsFunc(recorded, isNew) {
 		return nil
 	}

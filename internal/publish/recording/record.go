@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"time"
 
 	"highwater/core/lesson"
@@ -39,16 +40,18 @@ type recorder struct {
 	Options
 	session *app.Session
 	colours map[draw.RGBA]Colour
-	frames  int // of all takes
-	takes   int // that have begun
+	listed  map[draw.RGBA]bool // in the present take
+	last    draw.Frame         // a picture often stands still while its line is read
+	frames  int                // of all takes
+	takes   int                // that have begun
 }
 
 // Record plays the bare figure that a session has open, once for each value of its control. It
 // returns the name of the first take. It leaves the session at another moment and in another look.
 func Record(s *app.Session, o Options) (string, error) {
-	status, isMachine := s.Status(), s.FigureReport().Offer.Machine != nil
-	if status.Figure == nil || !isMachine && (len(status.Figure.Stops) == 0 ||
-		status.Incident != nil) {
+	report := s.FigureReport()
+	isMachine := report.Offer.Machine != nil
+	if !report.IsBare || !isMachine && (len(report.Stops) == 0 || report.Endless) {
 		return "", errors.New("it has no range of stops")
 	}
 	r := &recorder{Options: o, session: s, colours: map[draw.RGBA]Colour{}}
@@ -225,14 +228,27 @@ func (r *recorder) addFrame(t *Take, encoder *vector.Encoder) error {
 	if r.frames > int(LengthMax.Seconds())*FrameRate {
 		return fmt.Errorf("it moves for more than %.0f minutes", LengthMax.Minutes())
 	}
+	if len(t.Frames) == 0 {
+		r.listed = map[draw.RGBA]bool{}
+	}
 	f := r.frame()
+	if last := &r.last; len(t.Frames) > 0 && slices.Equal(f.Ops, last.Ops) &&
+		slices.Equal(f.Pts, last.Pts) && slices.Equal(f.Boxes, last.Boxes) &&
+		slices.Equal(f.Groups, last.Groups) {
+		t.Frames = append(t.Frames, []byte(vector.NoChanges))
+		return nil
+	}
+	r.last = draw.Frame{Ops: append(r.last.Ops[:0], f.Ops...),
+		Pts: append(r.last.Pts[:0], f.Pts...), Boxes: append(r.last.Boxes[:0], f.Boxes...),
+		Groups: append(r.last.Groups[:0], f.Groups...)}
 	used := coloursOf(f)
 	t.Frames = append(t.Frames, encoder.Append(nil, f))
-	if err := r.learnColours(f); err != nil {
+	if err := r.learnColours(used); err != nil {
 		return err
 	}
-	for i, c := range used {
-		if c.A > 0 && (i < 2 || c != used[i-2]) {
+	for _, c := range used {
+		if c.A > 0 && !r.listed[c] {
+			r.listed[c] = true
 			t.Colours[vector.Hex(c)] = r.colours[opaque(c)]
 		}
 	}

@@ -2,6 +2,7 @@ package site
 
 import (
 	"fmt"
+	"strings"
 	"sync"
 
 	"highwater/internal/ops/causescene"
@@ -19,9 +20,10 @@ const hookSource = "hook"
 // Each is a document of its own, so that no figure waits for another.
 func planFigures(src sources) (map[blockKey]func() (*article.Document, error), error) {
 	planned := map[blockKey]func() (*article.Document, error){}
+	sessions := &article.Sessions{}
 	plan := func(name string, key blockKey) {
 		planned[key] = sync.OnceValues(func() (*article.Document, error) {
-			return playBlock(src, name, key)
+			return playBlock(src, sessions, name, key)
 		})
 	}
 	for _, lang := range languages {
@@ -58,10 +60,11 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 	return planned, nil
 }
 
-func playBlock(src sources, name string, key blockKey) (doc *article.Document, err error) {
+func playBlock(src sources, sessions *article.Sessions, name string,
+	key blockKey) (doc *article.Document, err error) {
 	isHook := key.source == hookSource
 	o := article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang, NoWarnings: true,
-		LightStills: !isHook}
+		LightStills: !isHook, Sessions: sessions}
 	if isHook {
 		if key.source, err = article.HookBlock(o); err != nil {
 			return nil, err
@@ -83,4 +86,13 @@ func (s site) addFigure(base sheet, block blockKey) (*article.Figure, error) {
 		s.page(name, content)
 	}
 	return doc.Figures[0], nil
+}
+
+// byLesson brings the blocks of one lesson together, so that they find its runs already played.
+func byLesson(a, b blockKey) int {
+	fromLesson := func(key blockKey) string {
+		_, rest, _ := strings.Cut(key.source, "lesson:")
+		return rest
+	}
+	return strings.Compare(fromLesson(a), fromLesson(b))
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path"
 	"runtime"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -48,9 +49,9 @@ func renderLessons(src sources) (renderedLessons, error) {
 	var group errgroup.Group
 	group.SetLimit(out.studios)
 	group.Go(func() error { return out.play(languages...) })
-	for _, play := range out.figures {
+	for _, key := range slices.SortedFunc(maps.Keys(out.figures), byLesson) {
 		group.Go(func() error {
-			_, err := play()
+			_, err := out.figures[key]()
 			return err
 		})
 	}

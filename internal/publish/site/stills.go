@@ -53,6 +53,7 @@ type studio struct {
 	guide
 	ownFiles map[string]string // by lesson; they have no kept files
 	open     map[app.Chrome]*sitting
+	first    *app.Session // the others share its runs
 	content  Content
 	lists    map[string]*inventory.List // by their links
 	// onDemand leaves the figures' stills to be drawn by the server, under mu.
@@ -75,10 +76,12 @@ func (s *studio) at(p still) (*app.Session, error) {
 	in := s.open[p.shape.chrome]
 	if in == nil {
 		session, err := app.New(app.Options{Lessons: s.lessons, Texts: s.texts, Start: p.lesson,
-			Chrome: p.shape.chrome, Lang: p.lang, Theme: p.theme, Motion: "none"})
+			Chrome: p.shape.chrome, Lang: p.lang, Theme: p.theme, Motion: "none",
+			SharesWith: s.first})
 		if err != nil {
 			return nil, err
 		}
+		s.first = cmp.Or(s.first, session)
 		in = &sitting{Session: session}
 		s.open[p.shape.chrome] = in
 	}

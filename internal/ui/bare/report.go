@@ -20,6 +20,10 @@ type Report struct {
 	Control *Control `json:"control,omitempty"`
 	Goal    *Goal    `json:"goal,omitempty"` // of its task
 	Offer   Offer    `json:"offer"`
+
+	// A page knows these. IsBare is false for a session that shows a whole lesson.
+	Lang, Theme string `json:"-"`
+	IsBare      bool   `json:"-"`
 }
 
 // Offer is what the last frame lets the reader do.
@@ -111,8 +115,17 @@ type Board struct {
 	Dare string `json:"dare"`
 }
 
+// StopIDs names the stops of the range.
+func (r Report) StopIDs() (ids []string) {
+	for _, stop := range r.Stops {
+		ids = append(ids, stop.ID)
+	}
+	return ids
+}
+
 // Control is the parameter that the reader can change.
 type Control struct {
+	Name      string     `json:"-"` // of the parameter
 	Label     string     `json:"label"`
 	Positions []Position `json:"positions"`
 	// At is the position in effect, or -1 for a value between two. Value is that value in words,

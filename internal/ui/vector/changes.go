@@ -21,6 +21,9 @@ type Encoder struct {
 	pending int // shapes that are kept (above 0) or removed (below 0), and not yet written
 }
 
+// NoChanges is what Append adds for a frame that equals the previous one.
+const NoChanges = "[]"
+
 // Append adds the changes from the previous frame to this one.
 func (e *Encoder) Append(out []byte, f *draw.Frame) []byte {
 	was, now := e.shown, AppendFrame(e.spare[:0], f)

@@ -1,7 +1,6 @@
 package vector
 
 import (
-	"slices"
 	"strings"
 
 	"highwater/internal/base/subject"
@@ -65,8 +64,10 @@ var roleNames = map[draw.Role]string{
 
 // NamesOf returns all names of a group, with spaces between.
 func NamesOf(g *draw.Group) string {
-	if slices.Contains(strings.Fields(g.Names), subject.NameGap) { // only laid out as a record
-		return g.Names
+	for name := range strings.FieldsSeq(g.Names) {
+		if name == subject.NameGap { // only laid out as a record
+			return g.Names
+		}
 	}
 	return strings.TrimSpace(g.Names + " " + roleNames[g.Role])
 }

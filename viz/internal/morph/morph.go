@@ -9,18 +9,34 @@ import (
 
 // Blend writes the picture that is a share t of the way from one to another. A group that both
 // have moves; any other fades, and follows the group around it.
-func Blend(out, from, to *draw.Frame, t float32) {
+func Blend(out, from, to *draw.Frame, t float32) { Pair(from, to).Blend(out, t) }
+
+// Pairing says which stroke of one picture becomes which of another, so that the frames of a
+// transition need not each find out. It holds for as long as neither picture changes.
+type Pairing struct {
+	from, to side
+	partners []int
+}
+
+// Pair matches two pictures.
+func Pair(from, to *draw.Frame) *Pairing {
+	b := blend{from: sideOf(from), to: sideOf(to)}
+	return &Pairing{from: b.from, to: b.to, partners: b.partners()}
+}
+
+// Blend is the function of that name for the two pictures.
+func (p *Pairing) Blend(out *draw.Frame, t float32) {
+	from, to, partners := p.from.Frame, p.to.Frame, p.partners
 	out.Reset(to.W, to.H, to.Ground)
 	out.Title, out.Say, out.Transparent = to.Title, to.Say, to.Transparent
 	out.Hits = append(out.Hits, to.Hits...)
-	b := blend{out: out, from: sideOf(from), to: sideOf(to), t: t}
+	b := blend{out: out, from: p.from, to: p.to, t: t}
 	out.Groups = append(out.Groups[:0], to.Groups...)
 	for i, name := range b.to.names {
 		if twin, ok := b.from.groups[name]; ok {
 			out.Groups[i].Box = from.Groups[twin].Box.Lerp(to.Groups[i].Box, t)
 		}
 	}
-	partners := b.partners()
 	paired := make([]bool, len(from.Ops))
 	for _, i := range partners {
 		if i >= 0 {

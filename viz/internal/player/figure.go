@@ -30,8 +30,6 @@ type Figure struct {
 	HasLines bool
 	Excerpt  Excerpt
 	dormant  []renaming // of names that the current variant and parameters do not use
-	fit      Fit
-	fitFor   Drawing
 	parting  parting
 }
 
@@ -80,7 +78,7 @@ func InStory(st *lesson.Stop) bool {
 // parameter, becomes that end of the story.
 func (f *Figure) Span(r *Run) Span {
 	named := []int{r.FindStop(f.From), r.FindStop(f.To), r.FindStop(f.Still)}
-	sp := Span{Last: r.Plan.Total}
+	sp := Span{Last: r.Plan.Total, Stops: make([]int, 0, len(r.Stops))}
 	for i := range r.Stops {
 		if InStory(&r.Stops[i]) || slices.Contains(named, i) {
 			sp.Stops = append(sp.Stops, i)

@@ -2,9 +2,9 @@ package player
 
 import (
 	"math"
+	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
 	"highwater/viz/scene"
 	"highwater/viz/view"
 )
@@ -23,33 +23,34 @@ type Fit struct {
 	LegendRows int
 }
 
-// Drawing is how the figure is drawn now, and so what a Fit is measured for.
-type Drawing struct {
-	Run, Beside *Run
-	Width       float32
-	Lang        i18n.Lang
-	caption     *string
+// Framing is what an author has asked of a figure, in a form that can be a cache's key.
+type Framing struct {
+	layout, from, to, still, show, hide, control, controlValue string
+	full                                                       bool
+}
+
+// Framing returns the figure's present one.
+func (f *Figure) Framing() Framing {
+	return Framing{layout: f.Layout, from: f.From, to: f.To, still: f.Still, full: f.Full,
+		show: strings.Join(f.Show, ","), hide: strings.Join(f.Hide, ","), control: f.Control,
+		controlValue: f.ControlValue}
 }
 
 // Fit measures the figure at every stop of its range, and for every value of its control. input
 // returns the input of the frame at any moment of any run.
-func (f *Figure) Fit(lib *Library, d Drawing, input func(r *Run, beat float32) *view.Input) Fit {
-	d.caption, d.Run = f.Caption, lib.firstDesign(d.Run)
-	if f.fitFor != d {
-		var moments []*view.Input
-		for _, r := range f.RunsOf(lib, d.Run, f.Controls(d.Run, "")...) {
-			for _, beat := range f.Span(r).Rests(r) {
-				moments = append(moments, input(r, beat))
-			}
+func (f *Figure) Fit(lib *Library, run *Run, input func(r *Run, beat float32) *view.Input) Fit {
+	var moments []*view.Input
+	for _, r := range f.RunsOf(lib, run, f.Controls(run, "")...) {
+		for _, beat := range f.Span(r).Rests(r) {
+			moments = append(moments, input(r, beat))
 		}
-		f.fit, f.fitFor = fitAll(moments), d
 	}
-	return f.fit
+	return fitAll(moments)
 }
 
-// firstDesign is that of a level's round, or else the run itself. A level keeps its height, or its
+// FirstDesign is that of a level's round, or else the run itself. A level keeps its height, or its
 // dials would move under the reader's finger.
-func (lib *Library) firstDesign(r *Run) *Run {
+func (lib *Library) FirstDesign(r *Run) *Run {
 	if !r.HasCards() || r.Home().Played.Round() == nil {
 		return r
 	}

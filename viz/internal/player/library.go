@@ -1,8 +1,8 @@
 package player
 
 import (
-	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"highwater/core/lesson"
@@ -139,7 +139,7 @@ func (lib *Library) newRun(played *lesson.Run, variant string, own []lesson.Sett
 
 // runKey tells the kept files of a lesson from each other, and from the lesson itself.
 func runKey(l *lesson.Lesson, variant string, own []lesson.Setting) string {
-	key := fmt.Sprintf("%s %q %t %s", l.ID, l.Name, l.ColdDrill, variant)
+	key := l.ID + " " + l.Name + "\n" + strconv.FormatBool(l.ColdDrill) + " " + variant
 	for _, setting := range own {
 		key += " " + setting.Name + "=" + setting.Value
 	}

@@ -3,6 +3,7 @@ package logrow
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"highwater/core/log"
@@ -280,10 +281,13 @@ func (r *Row) Target(record *view.Record, b draw.Box, more string) {
 	if b.Empty() {
 		return
 	}
-	tip := strings.TrimSpace(r.In.TipOf(record) + "\n" + more)
+	var tip string
+	if !r.In.Bare { // which has no tips
+		tip = strings.TrimSpace(r.In.TipOf(record) + "\n" + more)
+	}
 	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip,
-		Line: fmt.Sprintf("select %s/%s/%d", r.In.After.PartName(r.Log.Topic, r.Log.Part),
-			r.Log.Node, record.Offset)})
+		Line: "select " + r.In.After.PartName(r.Log.Topic, r.Log.Part) + "/" +
+			r.Log.Node.String() + "/" + strconv.FormatInt(record.Offset, 10)})
 }
 
 // Absent draws a record that the log does not have; was is nil if it is unknown.
