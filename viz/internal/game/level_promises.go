@@ -67,8 +67,6 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 		return w.say("level.status-refused"), subject.Warn
 	case breach != nil && w.isCovered(promise, breach):
 		return w.harmWords(breach.Row), subject.Bad
-	case breach != nil && w.phase != byHand && w.isTried() && verdict.Attacks > 0:
-		return w.say("level.status-within"), subject.Warn
 	case breach != nil:
 		return w.say("level.status-beyond"), subject.Warn
 	case w.phase == byHand && !w.promise(promise).Covers(w.script.Until(w.now).Moves()):
