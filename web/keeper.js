@@ -13,9 +13,12 @@ self.addEventListener("install", (e) => e.waitUntil(install()));
 self.addEventListener("activate", (e) => e.waitUntil(deleteOldBuilds().then(() => self.clients.claim())));
 self.addEventListener("fetch", (e) => {
   const { request } = e;
-  if (request.method !== "GET" || !request.url.startsWith(root)) return;
-  if (isHashed(pathOf(request.url))) e.respondWith(asset(e));
-  else if (request.mode === "navigate") e.respondWith(page(e));
+  if (!request.url.startsWith(root)) return;
+  const hasHash = isHashed(pathOf(request.url));
+  if (request.method === "HEAD" && hasHash) e.respondWith(assetHead(request.url));
+  if (request.method !== "GET") return;
+  if (hasHash) e.respondWith(asset(e));
+  else if (request.mode === "navigate") e.respondWith(page(request));
   else if (ownPath.test(pathOf(request.url))) e.respondWith(pagePart(request));
 });
 self.addEventListener("message", (e) => e.waitUntil(keepRead(e.data)));
@@ -74,7 +77,7 @@ async function keepChapter(path, withSimulator) {
  */
 async function programOf({ program, delivery }) {
   if (delivery !== "precompressed") return program;
-  const response = await fetch(root + program, { method: "HEAD" });
+  const response = await assetHead(root + program);
   return response.ok && response.headers.has("Content-Encoding") ? program : `${program}.gz`;
 }
 
@@ -87,9 +90,6 @@ async function carryChapters() {
     }
   }
 }
-
-const pagePart = (request) =>
-  fetch(request).catch(async () => await caches.match(root + pathOf(request.url)) ?? Response.error());
 
 async function install() {
   const cache = await caches.open(prefix + version);
@@ -157,25 +157,88 @@ async function asset(e) {
   return response;
 }
 
-async function page(e) {
+/**
+ * Answers the question of web/js/download.js so that the page takes the module that is kept.
+ * @param {string} url
+ */
+async function assetHead(url) {
   const cache = await caches.open(prefix + version);
-  const path = pathOf(e.request.url);
-  const response = await fetch(e.request, { cache: "no-cache" }).catch(() => null);
-  if (response && response.status < 500) return response;
-  return await cache.match(root + path) ?? await substitute(cache, path) ?? response ??
-    Response.error();
+  const plain = await cache.match(url);
+  if (plain) return new Response(null, { headers: plain.headers });
+  return await cache.match(`${url}.gz`) ? new Response() : fetch(url, { method: "HEAD" });
 }
 
-// substitute answers offline for a page that is not cached.
-function substitute(cache, path) {
+/** A file that has a copy must arrive whole in so many milliseconds. */
+const patience = 3000;
+
+/** A wait has run out. The rest of that page does not wait again, but the next page does. */
+let isHostSlow = false;
+
+/**
+ * Returns the host's answer, or the copy if the host fails or is slow. Without a copy it waits.
+ * @param {Request} request
+ * @param {Response | undefined} copy
+ * @param {RequestInit} [options]
+ */
+async function latestOr(request, copy, options) {
+  if (!copy) return fetch(request, options).catch(() => Response.error());
+  if (isHostSlow) return copy;
+  const wait = new AbortController();
+  const timer = setTimeout(() => {
+    isHostSlow = true;
+    wait.abort();
+  }, patience);
+  try {
+    const response = await fetch(request, { ...options, signal: wait.signal });
+    await response.clone().arrayBuffer(); // a link can also hang after the headers
+    return hasFailed(response) ? copy : response;
+  } catch {
+    return copy;
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** @param {Response} response */
+const hasFailed = (response) => response.type === "error" || response.status >= 500;
+
+/** @param {Request} request */
+async function pagePart(request) {
+  const cache = await caches.open(prefix + version);
+  return latestOr(request, await cache.match(root + pathOf(request.url)));
+}
+
+/** @param {Request} request */
+async function page(request) {
+  const cache = await caches.open(prefix + version);
+  const path = pathOf(request.url);
+  if (request.destination === "document") isHostSlow = false;
+  const copy = await cache.match(root + path) ?? await lessonPage(cache, new URL(request.url));
+  const response = await latestOr(request, copy, { cache: "no-cache" });
+  return hasFailed(response) ? substitute(path) ?? response : response;
+}
+
+/** Matches a language, a lesson and a stop. */
+const pagePath = /^(en|ru)\/(?:([^/]+)\/)?(?:([^/]+)\/)?$/;
+
+/**
+ * The page that opens lesson files is the copy of every lesson's.
+ * @param {Cache} cache
+ * @param {URL} url
+ */
+function lessonPage(cache, { href, search, hash }) {
+  const [, lang, lesson, stop] = pathOf(href).match(pagePath) ?? [];
+  if (!site.lessons.includes(lesson) || !query.has("player")) return undefined;
+  if (!stop) return cache.match(`${root}${lang}/open/`);
+  const keys = /[#&]at=/.test(hash) ? hash : `#at=${stop}${hash.replace("#", "&")}`;
+  return Response.redirect(`${root}${lang}/${lesson}/${search}${keys}`);
+}
+
+// substitute answers offline for a page that has no copy.
+function substitute(path) {
   const preferred = navigator.language.startsWith("ru") ? "ru/" : "en/";
-  const [, lang, lesson, stop] =
-    (path || preferred).match(/^(en|ru)\/(?:([^/]+)\/)?(?:([^/]+)\/)?$/) ?? [];
+  const [, lang, lesson, stop] = (path || preferred).match(pagePath) ?? [];
   if (!lang) return path.startsWith("docs/") ? Response.redirect(`${root}${preferred}contents/#offline`) : null;
   if (lesson === "routes" && stop) return Response.redirect(`${root}${lang}/articles/${stop}/`);
-  if (!site.lessons.includes(lesson) || !query.has("player")) {
-    return Response.redirect(`${root}${lang}/contents/#offline`);
-  }
-  if (stop) return Response.redirect(`${root}${lang}/${lesson}/#at=${stop}`);
-  return cache.match(`${root}${lang}/open/`);
+  return Response.redirect(`${root}${lang}/contents/#offline`);
 }

@@ -11,15 +11,22 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Node runs on a copy, so that Go's test cache sees every file that it reads.
 func TestThePageFollowsTheRulesOfAFigure(t *testing.T) {
+	runNodeTest(t, "testdata/figure/rules.test.mjs")
+}
+
+func TestTheServiceWorkerChoosesBetweenHostAndCopy(t *testing.T) {
+	runNodeTest(t, "testdata/keeper.test.mjs")
+}
+
+// Node runs on a copy, so that Go's test cache sees every file that it reads.
+func runNodeTest(t *testing.T, file string) {
 	dir := t.TempDir()
-	require.NoError(t, os.CopyFS(dir, Scripts))
-	require.NoError(t, os.CopyFS(filepath.Join(dir, "testdata"), os.DirFS("testdata")))
+	require.NoError(t, os.CopyFS(dir, os.DirFS(".")))
 	require.NoError(t,
 		os.WriteFile(filepath.Join(dir, "package.json"), []byte(`{"type": "module"}`), 0o644))
 
-	node := exec.Command("node", "--test", "--test-reporter=tap", "testdata/figure/rules.test.mjs")
+	node := exec.Command("node", "--test", "--test-reporter=tap", file)
 	node.Dir = dir
 	output, err := node.CombinedOutput()
 	require.NoError(t, err, "%s", output)

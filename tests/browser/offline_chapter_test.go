@@ -4,13 +4,17 @@ package browser
 
 import (
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // forgetfulHost lets the browser cache nothing, and redirects NAME.html to NAME as some hosts do.
@@ -74,4 +78,58 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 	p.await("the new worker", fmt.Sprintf("caches.has(%q).then((has) => !has)", cache))
 	p.resize(setup{w: 390, h: 844}) // which has other recordings
 	assert.NotEqual(t, first, readOffline())
+}
+
+// blogHost has a service worker of its own, and the site under /kafka/. The browser caches nothing.
+func blogHost(t *testing.T, isSilent *atomic.Bool) (origin string) {
+	site, err := url.Parse(siteURL)
+	require.NoError(t, err)
+	book := http.StripPrefix("/kafka", &httputil.ReverseProxy{
+		Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(site) }})
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Cache-Control", "no-store")
+		switch {
+		case isSilent.Load():
+			<-t.Context().Done()
+		case strings.HasPrefix(r.URL.Path, "/kafka/"):
+			book.ServeHTTP(w, r)
+		case r.URL.Path == "/worker.js":
+			w.Header().Set("Content-Type", "text/javascript")
+		default:
+			_, err := io.WriteString(w, "<!DOCTYPE html><title>A blog</title>")
+			assert.NoError(t, err)
+		}
+	}))
+	t.Cleanup(server.Close)
+	return withHostName(server.URL)
+}
+
+func TestAChapterInABlogOpensWithItsAsideWhenTheHostHangs(t *testing.T) {
+	const aside = `document.querySelector(".highwater-aside")`
+	var isSilent atomic.Bool
+	blog := blogHost(t, &isSilent)
+	chapter := blog + "/kafka/en/articles/producer/"
+	p := newTab(t, setup{before: savingData, media: reducedMotion()})
+	p.visit(blog)
+	p.do(`void navigator.serviceWorker.register("/worker.js")`)
+	p.await("the blog's worker", workerActive)
+
+	p.visit(chapter)
+	p.await("the figure", firstFigure+"?.ready")
+	p.await("all figures", `!document.querySelector(".awaited:not(details *)")`)
+	p.do(aside + `.scrollIntoView({ behavior: "instant" })`)
+	p.await("the still in the folded aside", `(async (aside) => {
+		const awaited = aside.querySelector(".awaited")?.dataset.src;
+		const markup = awaited ? await (await caches.match(awaited)).text() : aside.innerHTML;
+		return performance.getEntriesByType("resource").some(({ name }) =>
+			name.endsWith(".svg") && markup.includes(name.split("/").pop()));
+	})(`+aside+`)`)
+	p.await("all that it has loaded", loadedIsKept)
+
+	p.visit("about:blank")
+	isSilent.Store(true)
+	p.do(fmt.Sprintf("location.href = %q", chapter)) // a still without a copy may delay "load"
+	p.await("the figure", firstFigure+"?.ready")
+	p.do(aside + `.open = true; ` + aside + `.scrollIntoView({ behavior: "instant" })`)
+	p.await("the aside's still", aside+`.querySelector("img")?.naturalWidth`)
 }

@@ -113,6 +113,10 @@ func TestWithoutANetwork(t *testing.T) {
 	p.await("the front door", `document.querySelector("#chapters a")`)
 }
 
+const loadedIsKept = `Promise.all([location.href,
+	...performance.getEntriesByType("resource").map((entry) => entry.name)]
+	.map((url) => caches.match(url))).then((kept) => kept.every(Boolean))`
+
 func TestAChapterThatWasReadOpensOfflineAndAnotherPageSaysSo(t *testing.T) {
 	p := newTab(t, setup{before: savingData})
 	h := newHost(t)
@@ -120,9 +124,7 @@ func TestAChapterThatWasReadOpensOfflineAndAnotherPageSaysSo(t *testing.T) {
 	p.visit(site + "/en/articles/producer/")
 	p.await("the figure", firstFigure+"?.ready")
 	p.await("all figures", `!document.querySelector(".awaited:not(details *)")`)
-	p.await("all that it has loaded", `Promise.all([location.href,
-		...performance.getEntriesByType("resource").map((entry) => entry.name)]
-		.map((url) => caches.match(url))).then((kept) => kept.every(Boolean))`)
+	p.await("all that it has loaded", loadedIsKept)
 
 	h.CloseClientConnections()
 	h.Close()

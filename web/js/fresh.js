@@ -6,7 +6,9 @@ import "./keep-page.js";
   const [navigation] =
     /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   if (!navigation || navigation.transferSize > 0 || navigation.type === "reload") return;
-  if (navigation.workerStart > 0) return; // the service worker has already asked the host
+  const worker = navigation.workerStart > 0 ? navigator.serviceWorker?.controller : null;
+  const keeper = new URL(`${root}keeper.js`, location.href).href;
+  if (worker?.scriptURL.startsWith(keeper)) return; // it has already asked the host
   const response = await fetch(`${root}build.txt`, { cache: "no-cache" }).catch(() => null);
   if (response?.ok && await response.text() !== build) location.reload();
 })();

@@ -1,18 +1,27 @@
 // Has the service worker keep a page of the book, with all that it loads. A chapter installs the worker,
 // and is kept whole once its simulator has arrived, so that the two downloads do not compete.
-import { keep } from "./offline.js";
+import { canKeep, keep } from "./offline.js";
 
 /** The first figure has the network to itself for so many milliseconds. */
 const headStart = 2000;
 
+const { root = "", route } = document.documentElement.dataset;
 const address = location.origin + location.pathname;
 const loaded = new Set([address]);
 let hasSimulator = false;
 
-/** @param {{keep?: string[], chapter?: string}} request */
+/** The site may lie in the scope of another worker, such as a blog's, which does not count. */
+async function ownRegistration() {
+  const registration = await navigator.serviceWorker.getRegistration();
+  return registration?.scope === new URL(root || ".", address).href ? registration : undefined;
+}
+
+/**
+ * A worker that is not active yet is told everything when it takes the page over.
+ * @param {{keep?: string[], chapter?: string}} request
+ */
 async function tellWorker(request) {
-  const { active } = await navigator.serviceWorker.ready;
-  active?.postMessage({ keep: [], ...request });
+  (await ownRegistration())?.active?.postMessage({ keep: [], ...request });
 }
 
 /** @param {MessageEvent} event from web/js/picture.js */
@@ -22,10 +31,37 @@ function noteSimulator({ origin, data }) {
   tellWorker({ chapter: address });
 }
 
+/**
+ * Loads, and thereby keeps, the stills of an aside that the reader may leave folded.
+ * @param {Element} aside
+ */
+async function loadStills(aside) {
+  const images = [...aside.querySelectorAll("img")];
+  for (const place of aside.querySelectorAll(".awaited")) { // see awaited.js
+    const response = await fetch(place.getAttribute("data-src") ?? "").catch(() => null);
+    if (!response?.ok) continue;
+    const figure = new DOMParser().parseFromString(await response.text(), "text/html");
+    for (const picture of figure.querySelectorAll("picture")) {
+      images.push(...document.adoptNode(picture).querySelectorAll("img"));
+    }
+  }
+  for (const image of images) image.loading = "eager";
+}
+
+function watchAsides() {
+  const observer = new IntersectionObserver((entries) => {
+    for (const { target } of entries.filter((entry) => entry.isIntersecting)) {
+      observer.unobserve(target);
+      loadStills(target);
+    }
+  });
+  for (const aside of document.querySelectorAll(".highwater-aside")) observer.observe(aside);
+}
+
 async function keepPage() {
-  const { root, route } = document.documentElement.dataset;
+  watchAsides();
   const workers = navigator.serviceWorker;
-  if (!await workers.getRegistration()) {
+  if (!await ownRegistration()) {
     if (!route) return;
     await new Promise((resolve) => setTimeout(resolve, headStart));
     keep(root, "", false);
@@ -40,7 +76,7 @@ async function keepPage() {
   }).observe({ type: "resource", buffered: true });
 }
 
-if (window.parent === window && navigator.serviceWorker && !("lesson" in document.documentElement.dataset)) {
+if (canKeep() && !("lesson" in document.documentElement.dataset)) {
   addEventListener("load", keepPage);
   addEventListener("message", noteSimulator);
 }
