@@ -121,6 +121,9 @@ func hostHeaders() []byte {
 	for _, h := range commonHeaders {
 		fmt.Fprintf(&b, "  %s: %s\n", h[0], h[1])
 	}
-	fmt.Fprintf(&b, "/%s/*\n  Cache-Control: %s\n", assetDir, cacheForever)
+	// The names of figures/*.html have no hash; see addCauseScenes.
+	for _, hashed := range []string{assetDir + "/*", "figures/*.js", "figures/*.svg"} {
+		fmt.Fprintf(&b, "/%s\n  Cache-Control: %s\n", hashed, cacheForever)
+	}
 	return []byte(b.String())
 }

@@ -32,8 +32,11 @@ func TestWrittenTwice(t *testing.T) {
 	assert.Len(t, scripts, 1)
 	headers, err := os.ReadFile(filepath.Join(dir, "_headers"))
 	require.NoError(t, err)
-	assert.Contains(t, string(headers),
-		"/a/*\n  Cache-Control: public, max-age=31536000, immutable")
+	for _, hashed := range []string{"/a/*", "/figures/*.js", "/figures/*.svg"} {
+		assert.Contains(t, string(headers),
+			hashed+"\n  Cache-Control: public, max-age=31536000, immutable")
+	}
+	assert.NotContains(t, string(headers), "/figures/*\n", "the box's figures keep their names")
 }
 
 // TestForeignFolder: a folder with other things in it is left as it is.
