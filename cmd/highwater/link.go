@@ -38,7 +38,19 @@ func openLink(link string, chrome app.Chrome, overrides []string) (*app.Session,
 	if err != nil {
 		return nil, err
 	}
-	return s, followLink(s, link, overrides)
+	if err := followLink(s, link, overrides); err != nil {
+		return s, err
+	}
+	return s, finishAttack(s)
+}
+
+// finishAttack makes the ghost's moves at once, if a link has set them playing. One with clock=
+// rests at that time.
+func finishAttack(s *app.Session) error {
+	if !s.History().Lesson.IsLevel() || s.Idle() || !strings.Contains(s.Link(), "&accident=") {
+		return nil
+	}
+	return s.Do("machine next")
 }
 
 // followLink opens a link as the page does. The URL is only parsed, never fetched.

@@ -155,3 +155,35 @@ func TestRunMakesTheMovesOfASharedAccident(t *testing.T) {
 	_, _, errs := runWith("run", "-link", inChapter+"&moves=1500ms")
 	assert.Contains(t, errs, "incomplete")
 }
+
+func TestRunPlaysTheAttackOnASharedDesign(t *testing.T) {
+	const level = "en/articles/design/#machine=level-orders&variant=stops&v=10&at=free&round=stops"
+	type totals struct{ Acknowledged, Lost int }
+	totalsOf := func(keys string) totals {
+		status, out, errs := runWith("run", "-json", "-link", level+"&design="+keys+"&end")
+		require.Zero(t, status, errs)
+		var result struct{ Totals totals }
+		require.NoError(t, json.Unmarshal([]byte(out), &result))
+		return result.Totals
+	}
+	assert.Equal(t, 8, totalsOf("all_3_1_false&by=ghost").Lost)
+	assert.Equal(t, 8, totalsOf("all_3_1_false&by=replay&accident=lost_all_3_1_false").Lost)
+	assert.Zero(t, totalsOf("all_3_1_false").Lost)
+	assert.Equal(t, totalsOf("all_3_1_false"), totalsOf("all_3_1_false&by=ghost&clock=0s"))
+
+	winner := totalsOf("all_3_2_false&by=ghost")
+	assert.Zero(t, winner.Lost)
+	assert.Greater(t, winner.Acknowledged, totalsOf("all_3_2_false").Acknowledged)
+
+	_, trace, _ := runWith("run", "-link", "#lesson=level-orders&design=all_3_1_false&by=ghost")
+	assert.Contains(t, trace, "wipe b")
+}
+
+func TestAStillOfASharedDesignShowsTheEndOfTheAttack(t *testing.T) {
+	for file, isAtStart := range map[string]bool{"a.png": false, "a.gif": true} {
+		flags := shotFlags{out: file, link: "#lesson=level-orders&design=all_3_1_false&by=ghost"}
+		s, err := flags.open()
+		require.NoError(t, err)
+		assert.Equal(t, isAtStart, !s.Idle(), file)
+	}
+}

@@ -374,7 +374,11 @@ func (o *shotFlags) open() (*app.Session, error) {
 		if o.ui == "bare" && strings.Contains(o.link, "#") { // its stop then gives the range
 			o.link = strings.TrimSpace(o.link) + "&ui=bare"
 		}
-		return s, followLink(s, o.link, o.overrides)
+		err := followLink(s, o.link, o.overrides)
+		if err != nil || filepath.Ext(o.out) == ".gif" { // which plays the attack
+			return s, err
+		}
+		return s, finishAttack(s)
 	}
 	l, err := published.For(s.History().Lesson, published.Request{Variants: []string{o.variant}})
 	if err == nil {
