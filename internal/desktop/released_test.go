@@ -4,11 +4,14 @@ package desktop
 
 import (
 	"encoding/json"
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/course/published"
+	"highwater/internal/ending"
 	"highwater/internal/testutil/released"
 )
 
@@ -40,6 +43,22 @@ func TestReleasedProgressWithAsidesIsKept(t *testing.T) {
 	assert.Positive(t, u.book.page.scroller.Offset, "the place is a section")
 }
 
+func TestReleasedLevelAndShopAreKept(t *testing.T) {
+	shop := released.ReadBrowser(t, released.Dir7b9989c3).Shop
+	u := launchWithReleasedSettings(t, released.Dir7b9989c3, defaultSite+"en/articles/design/")
+	saved := u.settings.Levels["level-orders"]
+	require.NotEmpty(t, saved)
+	assert.Contains(t, u.player(0).Level().Progress, saved)
+	assert.Contains(t, u.player(0).Level().Progress, fmt.Sprint("&v=", published.Version))
+
+	u = launch(t, Options{Args: []string{defaultSite + shop}})
+	shown := u.book.page.shop
+	assert.Equal(t, shop, "en/articles/design/#"+ending.ShareAnchor(shown.summaries))
+	for _, part := range shown.parts {
+		assert.NotNil(t, part.Choose(shown.tries), "%s shows its example", part.Lesson.ID)
+	}
+}
+
 // checkSettings wants the lesson, stop, language, theme and, if given, variant behind a button.
 func checkSettings(t *testing.T, dir, button string, want ...string) *user {
 	u := launchWithReleasedSettings(t, dir)
@@ -51,7 +70,7 @@ func checkSettings(t *testing.T, dir, button string, want ...string) *user {
 }
 
 // launchWithReleasedSettings first checks that saving the settings again loses nothing.
-func launchWithReleasedSettings(t *testing.T, dir string) *user {
+func launchWithReleasedSettings(t *testing.T, dir string, args ...string) *user {
 	text := fileText(t, dir+"/desktop.json")
 	file := tempFile(t, "desktop.json", text+"\n\n")
 	a, err := New(&fakeSystem{}, Options{SettingsFile: file})
@@ -62,5 +81,5 @@ func launchWithReleasedSettings(t *testing.T, dir string) *user {
 	require.NoError(t, json.Unmarshal([]byte(text), &was))
 	require.NoError(t, json.Unmarshal([]byte(fileText(t, file)), &now))
 	assert.Subset(t, now, was)
-	return launch(t, Options{SettingsFile: file})
+	return launch(t, Options{SettingsFile: file, Args: args})
 }

@@ -22,6 +22,9 @@ import (
 func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 	p := newTab(t, setup{before: heard})
 	for i, link := range released.Links(t) {
+		if strings.Contains(link.Link, "#machine=") { // see TestReleasedSaveShopAndDesignOpen
+			continue
+		}
 		isBare := strings.Contains(link.Link, "&ui=bare")
 		if !isBare && link.File == "" && !suite.InSample(i, 5) {
 			continue
@@ -69,6 +72,27 @@ func TestReleasedSeenScenesAreCounted(t *testing.T) {
 	p := newLearner(t, setup{}, "en",
 		map[string]string{"highwater.scenes": "segments/full-file retention/files"})
 	p.assertText("2 of 7 scenes read", "#route-storage [data-count]")
+	p.do("localStorage.clear()")
+}
+
+func TestReleasedSaveShopAndDesignOpen(t *testing.T) {
+	const shown = `[...document.querySelectorAll("#ending .design")]
+		.map((design) => design.dataset.tries.trim().split(" ")[0]).join("_")`
+	stored := released.ReadBrowser(t, released.Dir7b9989c3)
+	chapter, shop, _ := strings.Cut(stored.Shop, "#shop=")
+	p := newLearner(t, setup{before: figureProbes, media: reducedMotion()}, "en",
+		stored.LocalStorage)
+	p.visit(siteURL + stored.Shop)
+	p.showLevel(0)
+	assertValue(p, shop, shown)
+	assertValue(p, true, `[...document.querySelectorAll("#ending [data-shared]")]
+		.every((owner) => owner.textContent === owner.dataset.shared)`)
+	p.await("the saved game", fmt.Sprintf("%s?.includes(%q)", machineLink,
+		stored.LocalStorage["highwater.level.level-orders"]))
+
+	design := released.Read[released.Link](t, "links.json", released.Dir7b9989c3)[0]
+	p.do(fmt.Sprintf("location.hash = %q", strings.TrimPrefix(design.Link, chapter)))
+	p.await("the attack", machineLink+`.includes("by=ghost&accident=lost_all_3_1_false")`)
 	p.do("localStorage.clear()")
 }
 

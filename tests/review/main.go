@@ -19,7 +19,7 @@ import (
 const (
 	outputDir     = "dist/review"
 	renderer      = "tests/review/render"
-	latestRelease = "67625bfe"
+	latestRelease = "7b9989c3"
 )
 
 // request is the command line.

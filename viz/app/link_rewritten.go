@@ -40,14 +40,14 @@ func predatesDecisions(l *lesson.Lesson, keys map[string]string) bool {
 // fileForNames returns the file in which to open a link without a journal.
 func (s *Session) fileForNames(l *lesson.Lesson, keys map[string]string,
 	report reportFunc) *lesson.Lesson {
-	file, err := published.For(l, s.linkRequest(keys))
+	file, err := published.For(l, s.linkRequest(l, keys))
 	if err != nil {
 		report("link.journal", "error", err.Error())
 	}
 	return file
 }
 
-func (s *Session) linkRequest(keys map[string]string) published.Request {
+func (s *Session) linkRequest(l *lesson.Lesson, keys map[string]string) published.Request {
 	r := published.Request{Variants: []string{keys["variant"], keys["compare"]}}
 	for _, key := range slices.Sorted(maps.Keys(keys)) {
 		if name, ok := strings.CutPrefix(key, paramPrefix); ok && name != player.RenameKey {
@@ -61,7 +61,8 @@ func (s *Session) linkRequest(keys map[string]string) published.Request {
 		r.Control = keys["control"]
 	}
 	r.Version, _ = strconv.Atoi(keys["v"]) // linkedLesson has reported a wrong one
-	if r.Version == 0 && cmp.Or(keys["moves"], keys["clock"], keys["world"], keys["won"]) != "" {
+	hasGame := cmp.Or(keys["moves"], keys["clock"], keys["world"], keys["won"]) != ""
+	if r.Version == 0 && hasGame && !l.IsLevel() { // saved progress goes on in today's level
 		r.Version = published.FirstWithGames
 	}
 	r.Range = published.Range{Scene: keys["scene"], From: keys["from"], To: keys["to"],

@@ -170,6 +170,9 @@ func TestAGameWithoutAVersionIsOfTheFirstReleaseWithGames(t *testing.T) {
 		s.Link():                        published.Version,
 		s.machineReport().Game.Tour:     published.Version,
 	} {
-		assert.Equal(t, version, s.linkRequest(splitLink(link, t.Errorf)).Version, link)
+		request := s.linkRequest(s.run().Lesson, splitLink(link, t.Errorf))
+		assert.Equal(t, version, request.Version, link)
 	}
+	level := openMachine(t, "level-orders").run().Lesson
+	assert.Zero(t, s.linkRequest(level, map[string]string{"won": "stops"}).Version, "a save")
 }

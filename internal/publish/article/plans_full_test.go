@@ -4,6 +4,8 @@ package article
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/publish/plans"
+	"highwater/internal/testutil/released"
 )
 
 // standIn is a short text with the sections and paragraphs that a plan names.
@@ -49,5 +52,25 @@ func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
 				assert.Regexp(t, `^post.md:\d+: (.* сказано: |.*правило изменено)`, note)
 			}
 		})
+	}
+}
+
+// A plan may change, but -source has copied these blocks into posts.
+func TestReleasedBlocksOfPlansBuild(t *testing.T) {
+	posts := map[string]string{}
+	blocks := released.Read[map[string]string](t, "plans.json", "../"+released.Dir7b9989c3)
+	for _, block := range blocks {
+		var lines []string
+		for _, key := range slices.Sorted(maps.Keys(block)) {
+			if !slices.Contains([]string{"plan", "section", "after"}, key) {
+				lines = append(lines, key+": "+block[key])
+			}
+		}
+		posts[block["plan"]] += fenced(strings.Join(lines, "\n"))
+	}
+	for plan, post := range posts {
+		d, o := unplayed(t, post)
+		assert.NoError(t, d.Check(o), plan)
+		assert.Len(t, d.Figures, strings.Count(post, "\nlesson: "), plan)
 	}
 }

@@ -38,7 +38,7 @@ func TestReleasedRoutes(t *testing.T) {
 			"articles/producer", "articles/compaction-bug", "articles/mirroring", "routes/basics",
 			"routes/tour", "routes/storage", "routes/producer", "routes/compaction-bug",
 			"routes/mirroring", "articles/basics", "articles/replication", "procedures",
-			"glossary"} {
+			"glossary", "articles/design"} {
 			routes = append(routes, path.Join(lang, page, "index.html"))
 		}
 		for _, l := range lessons {
@@ -78,7 +78,7 @@ func TestReleasedAnchorsOfChapters(t *testing.T) {
 	}
 	server, _ := serving(t, bundledBuilder(t, Content{})) // it records no figure for a page
 	for _, want := range released.Read[chapter](t, "anchors.json",
-		"../"+released.Dir8989d5c7, "../"+released.Dir67625bfe) {
+		"../"+released.Dir8989d5c7, "../"+released.Dir67625bfe, "../"+released.Dir7b9989c3) {
 		_, page := fetch(t, server, want.Page+"index.html")
 		for _, anchor := range want.Anchors {
 			assert.True(t, strings.Contains(page, ` id="`+anchor+`"`), "%s#%s", want.Page, anchor)

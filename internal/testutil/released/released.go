@@ -27,11 +27,12 @@ const (
 	Dir26caff11 = Dir + "/26caff11"
 	Dir8989d5c7 = Dir + "/8989d5c7"
 	Dir67625bfe = Dir + "/67625bfe"
+	Dir7b9989c3 = Dir + "/7b9989c3"
 )
 
 // Dirs has a directory for each release with names, links, commands and runs.
 var Dirs = []string{Dir, Dir3425614a, DirBc47ebae, Dir0f2c8a04, Dir1ce5c472, Dir26caff11,
-	Dir8989d5c7, Dir67625bfe}
+	Dir8989d5c7, Dir67625bfe, Dir7b9989c3}
 
 // Read decodes the JSON lists of that name in the given directories.
 func Read[T any](t testing.TB, name string, dirs ...string) (all []T) {
@@ -46,6 +47,21 @@ func Read[T any](t testing.TB, name string, dirs ...string) (all []T) {
 		all = append(all, rows...)
 	}
 	return all
+}
+
+// Browser is browser.json: what a browser has stored, and the link of "Share my shop".
+type Browser struct {
+	LocalStorage map[string]string
+	Shop         string
+}
+
+// ReadBrowser decodes that file of a directory.
+func ReadBrowser(t testing.TB, dir string) (b Browser) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(dir, "browser.json"))
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(text, &b))
+	return b
 }
 
 // Lesson is a row of names.json.
@@ -110,7 +126,7 @@ func (l Link) Check(t testing.TB, got app.Status) {
 		return
 	}
 	if want.Lesson == "" { // only the stop was recorded
-		assert.Contains(t, l.Link, "#lesson="+got.Lesson+"&")
+		assert.Regexp(t, "#(lesson|machine)="+got.Lesson+"&", l.Link)
 	} else {
 		assert.Equal(t, []any{want.Lesson, want.Variant, want.Lang, want.Own, want.Compare},
 			[]any{got.Lesson, got.Variant, got.Lang, got.Fork != nil, got.Compare})
