@@ -20,6 +20,9 @@ type Library struct {
 	Lessons []*lesson.Lesson
 	// RunsKept is how many played runs it keeps.
 	RunsKept int
+	// Retraces trades memory for time: a run keeps the world of each step, and takes over the steps
+	// that it shares with the run before.
+	Retraces bool
 
 	skimmed map[*lesson.Lesson]string // the text of those that are not parsed yet
 	played  *playedRuns
@@ -120,13 +123,26 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	if r := lib.played.use(key); r != nil {
 		return r, nil
 	}
-	played, err := l.Play(variant, own)
+	played, err := l.PlayUntil("", variant, own, lib.similarTo(l))
 	if err != nil {
 		return nil, err
 	}
 	r := lib.newRun(played, variant, own)
 	lib.played.add(key, r, lib.RunsKept)
 	return r, nil
+}
+
+// similarTo returns the timeline that a new run of a lesson retraces, or nil.
+func (lib *Library) similarTo(l *lesson.Lesson) *trace.Timeline {
+	if !lib.Retraces || l.ClockRuns {
+		return nil
+	}
+	for _, key := range slices.Backward(lib.played.order) {
+		if r := lib.played.byKey[key]; r.Lesson.ID == l.ID && !r.Live() {
+			return r.Timeline
+		}
+	}
+	return trace.Empty(trace.Journal{})
 }
 
 func (lib *Library) newRun(played *lesson.Run, variant string, own []lesson.Setting) *Run {
