@@ -100,7 +100,8 @@ func countedRecords(w *world.World, fact string) (records []subject.RecordName) 
 		return nil // there is no such fact, or it is one of a history
 	}
 	for _, r := range v.keys {
-		records = append(records, subject.RecordName{Key: r.Key})
+		key, _ := r.Whole()
+		records = append(records, subject.RecordName{Key: key})
 	}
 	who, kind, _ := strings.Cut(fact, ".")
 	for _, d := range w.Damage() {
@@ -108,7 +109,8 @@ func countedRecords(w *world.World, fact string) (records []subject.RecordName) 
 			continue
 		}
 		for _, r := range d.Records {
-			named := subject.RecordName{Key: r.Key, Value: r.Value}
+			var named subject.RecordName
+			named.Key, named.Value = r.Whole()
 			if !slices.Contains(records, named) {
 				records = append(records, named)
 			}

@@ -67,9 +67,9 @@ func recordNames(records []subject.RecordName) string {
 	var names []string
 	for _, r := range records {
 		if r.Value == "" {
-			names = append(names, r.Key)
+			names = append(names, clip(r.Key))
 		} else {
-			names = append(names, r.Value)
+			names = append(names, clip(r.Value))
 		}
 	}
 	return valuesFact(names).words("")
@@ -80,7 +80,7 @@ func areReadable(w *world.World, records []subject.RecordName) bool {
 	missing := slices.Clone(records)
 	find := func(r *record.Record) bool {
 		missing = slices.DeleteFunc(missing, func(m subject.RecordName) bool {
-			return isSpelled(r.Key, m.Key) && (m.Value == "" || isSpelled(r.Value, m.Value))
+			return string(r.Key) == m.Key && (m.Value == "" || string(r.Value) == m.Value)
 		})
 		return len(missing) > 0
 	}
@@ -114,10 +114,4 @@ func isAnyPending(w *world.World, records []subject.RecordName) bool {
 		}
 	}
 	return false
-}
-
-// isSpelled compares a key or a value with that of a damaged record, which may be shortened.
-func isSpelled(data []byte, name string) bool {
-	start, isShortened := strings.CutSuffix(name, "…")
-	return string(data) == name || isShortened && strings.HasPrefix(string(data), start)
 }

@@ -3,6 +3,7 @@ package world
 import (
 	"cmp"
 	"errors"
+	"hash/crc32"
 	"slices"
 
 	"highwater/core/log"
@@ -28,13 +29,45 @@ type Reading struct {
 // RowsMax is how many rows of a table are kept.
 const RowsMax = 64
 
-// rowBytes is how much of a key or value a row shows.
+// rowBytes is how much of a value a row shows.
 const rowBytes = 48
 
-// Row is one key of a consumer's table.
+// Row is one key of a consumer's table. Its Key is whole, and its Value shortened.
 type Row struct {
 	Key, Value string
 	Offset     int64
+}
+
+// TableRow is a Row that can be compared with another replica's, however long its value is.
+type TableRow struct {
+	Row
+	restSum uint32 // the checksum of what Value leaves out
+}
+
+// SameValue compares the whole values of two rows.
+func (r TableRow) SameValue(other TableRow) bool {
+	return r.Value == other.Value && r.restSum == other.restSum
+}
+
+// Table returns all the rows of Read by their keys, however many there are.
+func Table(l *log.Log, committed bool) map[string]TableRow {
+	rows := map[string]TableRow{}
+	Poll(l, committed, l.LogStart, func(r *record.Record) bool {
+		switch {
+		case r.Key == nil:
+		case r.Value == nil:
+			delete(rows, string(r.Key))
+		default:
+			rest := r.Value[min(len(r.Value), rowBytes):]
+			rows[string(r.Key)] = TableRow{Row: rowOf(r), restSum: crc32.ChecksumIEEE(rest)}
+		}
+		return true
+	})
+	return rows
+}
+
+func rowOf(r *record.Record) Row {
+	return Row{Key: string(r.Key), Value: text(r.Value), Offset: r.Offset}
 }
 
 // FetchBytes is max.partition.fetch.bytes.
@@ -162,7 +195,7 @@ func (t *table) add(r *record.Record) bool {
 		return true
 	}
 	t.at[string(r.Key)] = len(t.rows)
-	t.rows = append(t.rows, Row{Key: text(r.Key), Value: text(r.Value), Offset: r.Offset})
+	t.rows = append(t.rows, rowOf(r))
 	return true
 }
 

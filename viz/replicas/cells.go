@@ -113,7 +113,7 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 	}
 	c := row.Cell(r)
 	c.Dim = c.Dim && !s.in.Cue.Parts.Shows(partWatermarks) // there, pale means unreadable
-	if c.Quiet && !s.undead(l, r) {                        // a newer record has put it right
+	if c.Quiet && !l.isStale(r) {                          // a newer record has put it right
 		c.Marks &^= logview.Wrong
 	}
 	if s.uncommitted(l, r) {
@@ -146,7 +146,7 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 		c.Note = s.note(l, r, b)
 	case s.isCloseUp(): // the gap of what the replica missed has words, and a ring has none
 		c.Marks &^= logview.Wrong
-	case !s.in.Cue.Question && s.undead(l, r):
+	case !s.in.Cue.Question && l.isStale(r):
 		s.in.Explain(view.SymbolStale)
 		c.Marks |= logview.Wrong
 	}
@@ -206,7 +206,7 @@ func (s *scene) isUnaware(l *lane, r *view.Record) bool {
 	if r.Kind != view.KindTombstone && slices.ContainsFunc(s.copies.Held, endsEarlier) {
 		return false
 	}
-	return s.copies.Last(s.topic, s.part, r.Offset, s.in.Told()) != nil && l.awaits(r)
+	return s.copies.Last(s.topic, s.part, r.Offset, s.in.Told()) != nil && s.awaits(l, r)
 }
 
 // drawUnaware says in an offline log what has been written without it.

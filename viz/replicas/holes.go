@@ -3,6 +3,8 @@ package replicas
 import (
 	"slices"
 
+	"highwater/core/log"
+	"highwater/core/world"
 	"highwater/viz/view"
 )
 
@@ -16,29 +18,29 @@ func (s *scene) misses(l *lane, o int64, was *view.Copy) bool {
 	}
 	step := s.in.Told()
 	if s.copies.MissOf(l.Node, s.topic, s.part, o, step) != nil {
-		return len(l.stale) > 0 || l.awaits(&was.Record)
+		return len(l.stale) > 0 || s.awaits(l, &was.Record)
 	}
-	return l.Has.At(o) == nil && l.awaits(&was.Record) &&
-		!s.copies.Had(l.Node, s.topic, s.part, &was.Record, step)
+	return l.Has.At(o) == nil && !s.copies.Had(l.Node, s.topic, s.part, &was.Record, step) &&
+		s.awaits(l, &was.Record)
 }
 
-// awaits reports whether a lane holds what a tombstone or a marker was to end: the latest value of
-// its key, or a record of its transaction.
-func (l *lane) awaits(end *view.Record) bool {
-	return slices.ContainsFunc(l.Has, func(r *view.Record) bool {
-		if r.Offset >= end.Offset || r.Kind != view.KindValue {
-			return false
-		}
-		if end.Kind == view.KindTombstone {
-			return !r.NoKey && r.Key == end.Key && l.newest(r)
-		}
-		return r.Txn && r.Pid == end.Pid
-	})
+// endingIn is the key under which a cache has the core's answer about an ending and a log.
+type endingIn struct {
+	ending world.Ending
+	log    *log.Log
+}
+
+// awaits reports whether a lane holds what a tombstone or a marker was to end.
+func (s *scene) awaits(l *lane, was *view.Record) bool {
+	type awaited endingIn
+	ending, ok := was.Ending()
+	return ok && view.Memo(s.in.Cache, awaited{ending: ending, log: l.After},
+		func() bool { return ending.Ends(l.After) != nil })
 }
 
 // clash tells that two replicas hold different records at one offset: their histories part there.
 func (s *scene) clash(o int64) bool {
-	var first *view.Record
+	var first *log.Log
 	for i := range s.lanes {
 		r := s.lanes[i].Has.At(o)
 		if r == nil || r.Kind == view.KindEmpty {
@@ -47,32 +49,35 @@ func (s *scene) clash(o int64) bool {
 		if l := &s.lanes[i]; l.Had.At(o) == nil && s.play.Comes(&l.Log, o) < 1 {
 			continue // it is still on its way
 		}
-		if first != nil && (first.Key != r.Key || first.Value != r.Value || first.Kind != r.Kind) {
+		if first != nil && world.Diverge(first, s.lanes[i].After, o) {
 			return true
 		}
-		first = r
+		first = s.lanes[i].After
 	}
 	return false
 }
 
-// undead tells that a replica still gives out what has been put an end to: the tombstone or marker
-// that did so cannot reach it any more.
-func (s *scene) undead(l *lane, r *view.Record) bool {
+// staleIn lists the records whose tombstone or marker cannot reach a replica any more.
+func (s *scene) staleIn(l *lane) (stale []*view.Record) {
 	for i := range s.copies.Misses {
 		m := &s.copies.Misses[i]
-		if m.Step > s.in.Told() || m.Node != l.Node || m.Topic != s.topic || m.Part != s.part ||
-			r.Offset >= m.Offset || r.Kind != view.KindValue {
+		if m.Step > s.in.Told() || m.Node != l.Node || m.Topic != s.topic || m.Part != s.part {
 			continue
 		}
-		switch {
-		case m.Kind == view.KindTombstone && m.Key == r.Key && !r.NoKey && l.newest(r),
-			m.Kind == view.KindAbort && r.Txn && r.Pid == m.Pid && !l.Aborted(r),
-			m.Kind == view.KindCommit && r.Txn && r.Pid == m.Pid &&
-				(l.Undecided(r) || l.Aborted(r)):
-			return true
+		ending, _ := m.Ending()
+		for _, offset := range view.Memo(s.in.Cache, endingIn{ending: ending, log: l.Now},
+			func() []int64 { return ending.Stale(l.Now) }) {
+			if r := l.Has.At(offset); r != nil {
+				stale = append(stale, r)
+			}
 		}
 	}
-	return false
+	return stale
+}
+
+// isStale reports whether a record of the lane is among its stale ones.
+func (l *lane) isStale(r *view.Record) bool {
+	return slices.ContainsFunc(l.stale, func(s *view.Record) bool { return s.Offset == r.Offset })
 }
 
 // unfolded returns the offsets that explain why replicas disagree: what a replica has missed,
@@ -103,14 +108,4 @@ func (s *scene) unfolded() map[int64]bool {
 		}
 	}
 	return offsets
-}
-
-// newest tells that a lane has no later record of a record's key.
-func (l *lane) newest(r *view.Record) bool {
-	for i := len(l.Has) - 1; i >= 0 && l.Has[i].Offset > r.Offset; i-- {
-		if l.Has[i].Key == r.Key && !l.Has[i].NoKey {
-			return false
-		}
-	}
-	return true
 }

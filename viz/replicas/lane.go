@@ -47,11 +47,7 @@ func (s *scene) laneOf(r *cluster.Replica) lane {
 	l.Log = s.play.Log(r.Node, r.Topic, r.Part, before, r.Log)
 	l.status = node.ReplicaOf(s.in.Current(), r.Node, r.Topic, r.Part)
 	l.state, l.deposed = l.status.State(), l.status.Deposed
-	for _, record := range l.Has {
-		if s.undead(&l, record) {
-			l.stale = append(l.stale, record)
-		}
-	}
+	l.stale = s.staleIn(&l)
 	l.reads, l.dirty = s.tableOf(l.Now, true), s.tableOf(l.Now, false)
 	return l
 }

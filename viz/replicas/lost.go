@@ -11,7 +11,8 @@ func (s *scene) lost() (list []promise) {
 	for _, run := range logrow.Lost(s.in, s.topic, s.part) {
 		for _, r := range run.Records {
 			if run.Cluster == s.at {
-				list = append(list, promise{offset: r.Offset, key: r.Key, fate: broken})
+				key, _ := r.Whole()
+				list = append(list, promise{offset: r.Offset, key: key, fate: broken})
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func TestAReplicaThatWasAwayTooLong(t *testing.T) {
 		l := &s.lanes[i]
 		assert.Equal(t, l.Node == m.Node, s.misses(l, m.Offset, &m), "b%d", l.Node)
 		for _, r := range l.Has {
-			if s.undead(l, r) {
+			if l.isStale(r) {
 				assert.Equal(t, m.Key, r.Key)
 				marked++
 			}

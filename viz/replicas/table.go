@@ -6,39 +6,23 @@ import (
 	"slices"
 
 	"highwater/core/log"
-	"highwater/core/record"
 	"highwater/core/world"
 	"highwater/viz/draw"
-	"highwater/viz/font"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
 // table is the latest value of every key that a consumer reads from one replica.
-type table struct{ Rows map[string]world.Row }
+type table struct{ Rows map[string]world.TableRow }
 
 func (s *scene) tableOf(l *log.Log, committed bool) table {
 	type key struct {
 		log       *log.Log
 		committed bool
 	}
-	return view.Memo(s.in.Cache, key{l, committed}, func() table { return readTable(l, committed) })
-}
-
-func readTable(l *log.Log, committed bool) table {
-	t := table{Rows: map[string]world.Row{}}
-	world.Poll(l, committed, l.LogStart, func(r *record.Record) bool {
-		switch key := view.Clip(r.Key); {
-		case r.Key == nil:
-		case r.Value == nil:
-			delete(t.Rows, key)
-		default:
-			t.Rows[key] = world.Row{Key: key, Value: view.Clip(r.Value), Offset: r.Offset}
-		}
-		return true
-	})
-	return t
+	return view.Memo(s.in.Cache, key{l, committed},
+		func() table { return table{Rows: world.Table(l, committed)} })
 }
 
 // value is the text of a key's cell.
@@ -47,6 +31,13 @@ func (t table) value(key string) string {
 		return row.Value
 	}
 	return "—"
+}
+
+// agrees reports whether two tables have the same value for a key, or both none.
+func (t table) agrees(other table, key string) bool {
+	row, has := t.Rows[key]
+	otherRow, otherHas := other.Rows[key]
+	return has == otherHas && row.SameValue(otherRow)
 }
 
 // compare lists the keys of the tables, the story's keys first, and finds those on which the
@@ -62,7 +53,7 @@ func (s *scene) compare() {
 			}
 			deleted[r.Key] = deleted[r.Key] || r.Kind == view.KindTombstone
 			s.isolated = s.isolated || s.lanes[i].state != down &&
-				s.lanes[i].reads.value(r.Key) != s.lanes[i].dirty.value(r.Key)
+				!s.lanes[i].reads.agrees(s.lanes[i].dirty, r.Key)
 		}
 	}
 	for _, subject := range s.in.Cue.Subjects {
@@ -115,7 +106,7 @@ func (s *scene) disagree(key string) bool {
 			return true
 		}
 		if s.abreast(l) {
-			if first = cmp.Or(first, l); first.reads.value(key) != l.reads.value(key) {
+			if first = cmp.Or(first, l); !first.reads.agrees(l.reads, key) {
 				return true
 			}
 		}
@@ -126,7 +117,7 @@ func (s *scene) disagree(key string) bool {
 func (s *scene) servesStale(l *lane, key string) bool {
 	row, ok := l.reads.Rows[key]
 	r := l.Has.At(row.Offset)
-	return ok && r != nil && l.state != down && s.undead(l, r)
+	return ok && r != nil && l.state != down && l.isStale(r)
 }
 
 // abreast tells that a replica says it knows all that can be read: one that is only behind differs,
@@ -208,7 +199,7 @@ func (s *scene) table(l *lane, b draw.Box) {
 	for _, key := range keys {
 		name, values := s.columns(row)
 		kw, vw := s.entry(l, key, row)
-		view.Whole(s.Kit, name, kw, key, font.Ellipsis(kw.Face, theme.Tiny, key, name.W))
+		view.Whole(s.Kit, name, kw, key, s.keyLabel(key, kw, name.W))
 		for i, cell := range values {
 			text := [2]table{l.reads, l.dirty}[i].value(key)
 			if len(values) == 1 && vw.Width(text) > cell.W { // borrow what the key leaves
@@ -231,8 +222,9 @@ func (s *scene) tableRows(l *lane, b draw.Box) {
 		return
 	}
 	mute, headings := s.T.Words(theme.Tiny).In(s.T.Mute), s.headings()
+	label := func(key string) string { return s.keyLabel(key, mute.Bold(), b.W/3) + ":" }
 	width := func(key string) float32 {
-		return mute.Bold().Width(key+":") + 12 +
+		return mute.Bold().Width(label(key)) + 12 +
 			max(mute.Width(l.reads.value(key)), mute.Width(l.dirty.value(key)))
 	}
 	for i, heading := range headings {
@@ -247,18 +239,24 @@ func (s *scene) tableRows(l *lane, b draw.Box) {
 		keys := slices.Clone(s.keys[:shown])
 		slices.Sort(keys)
 		for _, key := range keys {
-			name := mute.Bold().Width(key+":") + 1
+			name := mute.Bold().Width(label(key)) + 1
 			var cell draw.Box
 			cell, rest = rest.CutLeft(width(key), 2)
 			kw, vw := s.entry(l, key, cell)
 			left, right := cell.Pad(3, 0).CutLeft(name, 3)
-			view.Whole(s.Kit, left, kw, key+":")
+			view.Whole(s.Kit, left, kw, label(key))
 			view.Whole(s.Kit, right, vw, values.value(key))
 		}
 		if n := values.omitted(keys); n > 0 {
 			view.Whole(s.Kit, rest, mute, s.in.Say("replicas.more", "n", n), fmt.Sprint("+", n))
 		}
 	}
+}
+
+// keyLabel shortens a key as its cell does, so that keys which begin alike stay apart.
+func (s *scene) keyLabel(key string, w draw.Words, room float32) string {
+	label, _ := view.FitText(w, key, s.in.Overview.Prefix[s.topic][0], room)
+	return label
 }
 
 // entry highlights a key on which the replicas disagree, and returns the styles of key and value.

@@ -69,7 +69,7 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 				w = src.World(n)
 			}
 			if e.Kind == event.RecordRemoved {
-				c.miss(n, e, w, cache)
+				c.miss(n, e, w)
 				continue
 			}
 			from := len(c.Held)
@@ -121,48 +121,32 @@ func (c *Copies) acked(b *Batch) {
 	}
 }
 
-// miss notes that the record which a pass has removed is now nowhere, though a replica that never
-// had it still has what it was to put an end to: an older value of its key, or a transaction.
-func (c *Copies) miss(n int, e *event.Event, w *world.World, cache *Cache) {
+// miss notes the replicas that can no longer get the record which a pass has removed, and need it.
+func (c *Copies) miss(n int, e *event.Event, w *world.World) {
 	was := c.Last(e.Topic, e.Part, e.From, n)
-	if was == nil || was.Kind == KindValue {
+	if was == nil {
 		return
 	}
+	ending, ok := was.Ending()
+	if !ok {
+		return
+	}
+	var logs []*log.Log
 	for r := range cluster.AssignedIn(w, e.Node.Cluster(), e.Topic, e.Part) {
-		if holds(r.Log, &was.Record, cache) {
-			return
-		}
+		logs = append(logs, r.Log)
 	}
 	for r := range cluster.AssignedIn(w, e.Node.Cluster(), e.Topic, e.Part) {
-		if r.Log.EndOffset <= e.From && needs(r.Log, &was.Record, cache) &&
-			c.MissOf(r.Node, e.Topic, e.Part, e.From, n) == nil {
+		if ending.MissedBy(r.Log, logs) && c.MissOf(r.Node, e.Topic, e.Part, e.From, n) == nil {
 			c.Misses = append(c.Misses, Copy{n, r.Node, e.Topic, e.Part, was.Record})
 		}
 	}
 }
 
-// needs tells that a log has what a tombstone or a marker is to put an end to.
-func needs(l *log.Log, end *Record, cache *Cache) bool {
-	if end.Kind != KindTombstone {
-		for _, t := range l.Producers.Ongoing {
-			if t.ProducerID == end.Pid && t.FirstOffset < end.Offset {
-				return true
-			}
-		}
-		return false
-	}
-	found := false
-	cache.eachIn(l, 0, end.Offset, func(r *Record) {
-		found = found || r.Kind == KindValue && !r.NoKey && r.Key == end.Key
-	})
-	return found
-}
-
-// holds tells that a log has a record at its offset.
-func holds(l *log.Log, want *Record, cache *Cache) bool {
-	found := false
-	cache.eachIn(l, want.Offset, want.Offset+1, func(r *Record) { found = found || *r == *want })
-	return found
+// Ending is a tombstone or a marker as the core judges it. ok is false for any other record.
+func (r *Record) Ending() (e world.Ending, ok bool) {
+	e = world.Ending{Offset: r.Offset, Key: r.Key, ProducerID: r.Pid,
+		Marker: r.Kind == KindCommit || r.Kind == KindAbort, Commits: r.Kind == KindCommit}
+	return e, e.Marker || r.Kind == KindTombstone && !r.NoKey
 }
 
 // In returns the copies of one cluster.

@@ -7,7 +7,6 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
-	"highwater/core/log"
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/why"
@@ -98,19 +97,26 @@ type Return struct {
 	Why  why.Why
 }
 
-// SentRecord is what a record says.
+// SentRecord is what a record says. Two are equal only if their whole keys and values are.
 type SentRecord struct {
 	Key, Value  string
 	NoKey, Null bool
+
+	restSum uint32 // the checksum of what Value leaves out
+}
+
+// SentAs is a producer's record as deliveries tell it.
+func SentAs(r *record.Record) SentRecord {
+	return SentRecord{Key: string(r.Key), Value: Clip(r.Value), NoKey: r.Key == nil,
+		Null: r.Value == nil, restSum: restSum(r.Value)}
 }
 
 // Send is one call of send.
 type Send struct {
 	Step        int
 	Client      api.NodeID
-	life        int32
 	Topic, Part int32
-	batch       api.BatchID // 0 in a burst, whose batches are not told
+	Call        world.SendCall // without a Batch in a burst, whose batches are not told
 	Record      SentRecord
 }
 
@@ -206,39 +212,15 @@ func (t *Deliveries) decided(n int, e *event.Event) {
 // unnumbered notes that a batch without a PID has been written in a place that wants a reason: a
 // second time, or behind what was sent after it.
 func (t *Deliveries) unnumbered(n int, e *event.Event, w *world.World) {
-	l := cluster.Log(w, e.Node, e.Topic, e.Part)
-	for i := range t.Batches {
-		b := &t.Batches[i]
-		if b.Client != e.Peer || b.Topic != e.Topic || b.Part != e.Part || len(b.Turns) == 0 {
-			continue
-		}
-		at := PlacesOf(l, b.Heads)
-		if len(at) == 0 || at[len(at)-1] != e.From {
-			continue
-		}
-		word := Decision{Step: n, Until: n + wordMax, Event: *e, Again: "again", First: at[0]}
-		if len(at) == 1 {
-			word.Again, word.First = "behind", t.overtaken(l, i)
-		}
-		if len(at) > 1 || word.First >= 0 {
-			t.Decisions = append(t.Decisions, word)
-		}
+	kind, earlier := w.HarmOfWrite(e.Node, api.TP{Topic: e.Topic, Partition: e.Part}, e.From)
+	if kind == "" {
 		return
 	}
-}
-
-// overtaken is the first offset of a batch that was begun later and written before, or -1.
-func (t *Deliveries) overtaken(l *log.Log, i int) int64 {
-	b := &t.Batches[i]
-	for j := i + 1; j < len(t.Batches); j++ {
-		c := &t.Batches[j]
-		if c.Client == b.Client && c.Topic == b.Topic && c.Part == b.Part {
-			if at := PlacesOf(l, c.Heads); len(at) > 0 {
-				return at[0]
-			}
-		}
+	word := Decision{Step: n, Until: n + wordMax, Event: *e, Again: "again", First: earlier}
+	if kind == "reordered" {
+		word.Again = "behind"
 	}
-	return -1
+	t.Decisions = append(t.Decisions, word)
 }
 
 func (t *Deliveries) read(n int, e *event.Event, at func() *world.World) {
@@ -358,13 +340,13 @@ func (t *Deliveries) Find(k BatchKey) *Batch {
 
 // Pending tells that the client still tries to get a send written.
 func (t *Deliveries) Pending(s *Send, step int) bool {
-	b := t.Find(BatchKey{s.Client, s.life, s.batch})
+	b := t.Find(BatchKey{s.Client, s.Call.Life, s.Call.Batch})
 	return b != nil && (b.Ended == 0 || b.Ended > step)
 }
 
 // Failed tells that the client has given a send up.
 func (t *Deliveries) Failed(s *Send, step int) bool {
-	b := t.Find(BatchKey{s.Client, s.life, s.batch})
+	b := t.Find(BatchKey{s.Client, s.Call.Life, s.Call.Batch})
 	return b != nil && b.Ended > 0 && b.Ended <= step &&
 		(b.Fate == FateFailed || b.Fate == FateCrashed)
 }
@@ -380,8 +362,8 @@ func (t *Deliveries) appended(n int, e *event.Event, w *world.World) {
 	}
 	r := recordOf(w, e.Node, k.Id, producer.SendID(e.A))
 	b.Records = append(b.Records, r)
-	t.Sends = append(t.Sends, Send{Step: n, Client: e.Node, life: k.Life, Topic: e.Topic,
-		Part: e.Part, batch: k.Id, Record: r})
+	t.Sends = append(t.Sends, Send{Step: n, Client: e.Node, Topic: e.Topic, Part: e.Part, Record: r,
+		Call: world.SendCall{Producer: e.Node, Life: k.Life, Send: e.A, Batch: k.Id}})
 }
 
 // note keeps the header under which the batch goes out, so that it can be found in a log.
@@ -403,8 +385,7 @@ func recordOf(w *world.World, client api.NodeID, id api.BatchID,
 		b := p.Client.Batch(id)
 		for j := 0; b != nil && j < len(b.Records); j++ {
 			if r := &b.Records[j]; r.Send == send {
-				return SentRecord{Key: Clip(r.Record.Key), Value: Clip(r.Record.Value),
-					NoKey: r.Record.Key == nil, Null: r.Record.Value == nil}
+				return SentAs(&r.Record)
 			}
 		}
 	}
@@ -418,8 +399,11 @@ func (t *Deliveries) burst(n int, st *event.Step, at func() *world.World, cache 
 		if e.Kind != event.Appended || !e.Peer.IsClient() {
 			continue
 		}
-		cache.eachIn(cluster.Log(at(), e.Node, e.Topic, e.Part), e.From, e.To+1, func(r *Record) {
-			t.Sends = append(t.Sends, Send{Step: n, Client: e.Peer, life: t.life(e.Peer),
+		l := cluster.Log(at(), e.Node, e.Topic, e.Part)
+		cache.eachIn(l, e.From, e.To+1, func(r *Record) {
+			call := world.SendCall{Producer: e.Peer, Life: t.life(e.Peer), Offset: r.Offset}
+			call.Epoch, _ = l.Epochs.EpochAt(r.Offset)
+			t.Sends = append(t.Sends, Send{Step: n, Client: e.Peer, Call: call,
 				Topic: e.Topic, Part: e.Part, Record: RecordAs(r)})
 		})
 		if len(t.Sends) > sendsMax {
@@ -430,5 +414,6 @@ func (t *Deliveries) burst(n int, st *event.Step, at func() *world.World, cache 
 
 // RecordAs is a record of a log as deliveries tell it.
 func RecordAs(r *Record) SentRecord {
-	return SentRecord{Key: r.Key, Value: r.Value, NoKey: r.NoKey, Null: r.Kind == KindTombstone}
+	return SentRecord{Key: r.Key, Value: r.Value, NoKey: r.NoKey, Null: r.Kind == KindTombstone,
+		restSum: r.restSum}
 }

@@ -22,7 +22,7 @@ func (t *Deliveries) unawaited(m *cluster.Message, cache *Cache) {
 		}
 		rest := b.Records
 		for i, s := range t.Sends {
-			key := BatchKey{Client: s.Client, Life: s.life, Id: s.batch}
+			key := BatchKey{Client: s.Client, Life: s.Call.Life, Id: s.Call.Batch}
 			if len(rest) > 0 && key == b.BatchKey {
 				t.Sends[i].Record, rest = rest[0], rest[1:]
 			}

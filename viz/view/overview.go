@@ -91,7 +91,7 @@ func NewOverview(src Source, cache *Cache) *Overview {
 	}
 	c.Deliveries = newDeliveries(src, cache)
 	for i := range c.Deliveries.Sends { // before logs, so that both sides of a comparison agree
-		if r := &c.Deliveries.Sends[i]; !r.Record.NoKey && r.batch > 0 {
+		if r := &c.Deliveries.Sends[i]; !r.Record.NoKey && r.Call.Batch > 0 {
 			c.name(r.Record.Key)
 			c.meet(r.Record.Key, r.Step)
 		}

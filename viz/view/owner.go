@@ -71,4 +71,4 @@ func (t *Deliveries) Writers(topic, part int32) int {
 }
 
 // Restarted tells that between two sends of a client its process was started anew.
-func (s *Send) Restarted(o *Send) bool { return s.Client == o.Client && s.life != o.life }
+func (s *Send) Restarted(o *Send) bool { return s.Client == o.Client && s.Call.Life != o.Call.Life }

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"hash/crc32"
 	"sort"
 
 	"highwater/core/log"
@@ -19,7 +20,7 @@ const (
 	KindReset // the record after which a log that was a copy forgets its producers
 )
 
-// Record is what the picture needs of one record.
+// Record is what the picture needs of one record. Its Key is whole, and its Value clipped.
 type Record struct {
 	Offset     int64
 	Key, Value string
@@ -28,6 +29,13 @@ type Record struct {
 	Pid        int64
 	Txn        bool
 	Size       int // bytes of the value
+
+	restSum uint32 // the checksum of what Value leaves out
+}
+
+// HasValue compares a text with the record's whole value.
+func (r *Record) HasValue(value string) bool {
+	return r.Value == Clip([]byte(value)) && r.restSum == restSum([]byte(value))
 }
 
 // Records is a decoded batch.
@@ -80,8 +88,9 @@ func decode(b *record.Batch) *Records {
 	}
 	d := &Records{Records: make([]Record, 0, len(recs))}
 	for _, r := range recs {
-		v := Record{Offset: r.Offset, Key: Clip(r.Key), Value: Clip(r.Value), NoKey: r.Key == nil,
-			Pid: b.ProducerID, Txn: b.Transactional(), Size: len(r.Value)}
+		v := Record{Offset: r.Offset, Key: string(r.Key), Value: Clip(r.Value), NoKey: r.Key == nil,
+			Pid: b.ProducerID, Txn: b.Transactional(), Size: len(r.Value),
+			restSum: restSum(r.Value)}
 		if r.Value == nil {
 			v.Kind = KindTombstone
 		}
@@ -90,11 +99,13 @@ func decode(b *record.Batch) *Records {
 	return d
 }
 
-// Clip keeps what a label can show of a key or value.
-func Clip(p []byte) string {
-	const most = 64
-	return string(p[:min(len(p), most)])
-}
+// labelBytes is how much of a value a label can show.
+const labelBytes = 64
+
+// Clip keeps what a label can show of a value. It does not identify the value.
+func Clip(p []byte) string { return string(p[:min(len(p), labelBytes)]) }
+
+func restSum(p []byte) uint32 { return crc32.ChecksumIEEE(p[min(len(p), labelBytes):]) }
 
 // BatchAt finds the index of the first batch of a segment that ends at or behind offset o.
 func BatchAt(s *log.Segment, o int64) int {

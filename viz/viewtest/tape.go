@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"highwater/assets"
 	"highwater/core/lesson"
@@ -63,7 +64,26 @@ func play(out []*Tape, file string, texts *i18n.Texts) ([]*Tape, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, err := lesson.Parse(filepath.Base(file), src)
+	return playText(out, filepath.Base(file), src, texts)
+}
+
+// Commands plays commands that are separated by semicolons.
+func Commands(list string) (*Tape, error) {
+	texts, err := i18n.Parse(assets.Texts)
+	if err != nil {
+		return nil, err
+	}
+	src := "lesson id=commands screen=cluster\nen: Commands\n\n" +
+		strings.ReplaceAll(list, "; ", "\n") + "\n"
+	out, err := playText(nil, "commands.lesson", []byte(src), texts)
+	if err != nil {
+		return nil, err
+	}
+	return out[0], nil
+}
+
+func playText(out []*Tape, name string, src []byte, texts *i18n.Texts) ([]*Tape, error) {
+	l, err := lesson.Parse(name, src)
 	if err != nil {
 		return nil, err
 	}

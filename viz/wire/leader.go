@@ -2,6 +2,7 @@ package wire
 
 import (
 	"fmt"
+	"slices"
 
 	"highwater/core/api"
 	"highwater/internal/base/subject"
@@ -246,7 +247,7 @@ func (d *diagram) logRow(id partID) *logrow.Row {
 // logCell is the cell of a record in a leader's log.
 func (d *diagram) logCell(id partID, r *view.Record) logview.Cell {
 	c := d.logRow(id).Cell(r)
-	if d.marks[id][r.Offset] == cellAgain && !d.in.Cue.Question {
+	if slices.Contains(d.orderOf(id).repeats, r.Offset) && !d.in.Cue.Question {
 		c.Marks |= logview.Duplicate
 	}
 	if c.Quiet { // what happened to it is not this stop's business

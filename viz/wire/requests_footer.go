@@ -190,8 +190,7 @@ func (d *diagram) drawOrder(id partID, row draw.Box) {
 	if len(d.parts) > 1 {
 		name = d.partName(id)
 	}
-	result := d.compare(id)
-	text, tone := result.word(d.in)
+	text, tone := d.orderWords(id)
 	b := underGap(row).Pad(nodeview.Padding, 0)
 	logview.Note(d.Kit, "order "+name, b, func() {
 		_, b = b.CutLeft(view.Whole(d.Kit, b, words, name), nodeview.Padding)

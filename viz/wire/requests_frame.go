@@ -48,7 +48,6 @@ func (s *scene) drawRequests(area draw.Box) {
 	l := view.Once(s.in, key{area: area, partitions: len(s.parts)},
 		func() *layout { return s.layOut(area) })
 	s.in.Report(l.rows.Shortage)
-	s.findRepeats()
 	d := s.newDiagram(l)
 	d.drawActors()
 	d.drawOutbox(l.sender.outbox)

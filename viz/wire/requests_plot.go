@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/record"
 	"highwater/viz/draw"
 	"highwater/viz/internal/requestlog"
 	"highwater/viz/strip"
@@ -227,8 +228,9 @@ func (p *plot) send(m *requestlog.Mark) {
 		t.records = b.Records
 	}
 	for _, named := range r.Named {
-		t.records = append(t.records, view.SentRecord{Key: view.Clip([]byte(named.Key)),
-			Value: view.Clip([]byte(named.Value)), NoKey: named.NoKey, Null: named.Null})
+		r := view.SentAs(&record.Record{Key: []byte(named.Key), Value: []byte(named.Value)})
+		r.NoKey, r.Null = named.NoKey, named.Null
+		t.records = append(t.records, r)
 	}
 	p.measureBackoff(r)
 	p.store(t.part, r.LogEnd)
@@ -348,8 +350,7 @@ func (p *plot) holdCalls(pick func(*requestlog.Blocked) bool) {
 		if b.Client != p.client || !pick(b) {
 			continue
 		}
-		record := view.SentRecord{Key: view.Clip(b.Record.Key), Value: view.Clip(b.Record.Value),
-			NoKey: b.Record.Key == nil, Null: b.Record.Value == nil}
+		record := view.SentAs(&b.Record)
 		cells := batchCells{key: view.BatchKey{Id: api.BatchID(-1 - i)},
 			part: partID{b.TP.Topic, b.TP.Partition}, records: []view.SentRecord{record}}
 		p.hold(unsent{batchCells: cells, blocked: true, lost: b.Lost && b.Until <= p.in.Told(),

@@ -141,9 +141,7 @@ func rowOf(b *view.Batch, step int) row {
 func recordsOf(b *producer.Batch) []view.SentRecord {
 	var out []view.SentRecord
 	for i := range b.Records {
-		r := &b.Records[i].Record
-		out = append(out, view.SentRecord{Key: view.Clip(r.Key), Value: view.Clip(r.Value),
-			NoKey: r.Key == nil, Null: r.Value == nil})
+		out = append(out, view.SentAs(&b.Records[i].Record))
 	}
 	return out
 }

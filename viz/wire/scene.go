@@ -28,7 +28,6 @@ type scene struct {
 	clock  float64 // microseconds since the start
 	client api.NodeID
 	parts  []partID
-	marks  map[partID]map[int64]cellState // what is wrong with a record, by its offset
 }
 
 // newScene chooses the producer and the partitions of a diagram.

@@ -179,24 +179,24 @@ func (s *scene) orders() Table {
 	t := Table{Title: s.in.Say("order.title"), Columns: []string{"", s.in.Say("table.records"),
 		s.in.Say("table.judgement")}}
 	for _, id := range s.parts {
-		where, result := "", s.compare(id)
+		where, result := "", s.orderOf(id)
 		if len(s.parts) > 1 {
 			where = s.partName(id) + ": "
 		}
 		var sent, read []string
-		for i, send := range sentIn(s.in, id) {
+		for _, send := range result.sent {
 			text := s.named(&row{seq: -1, recs: []view.SentRecord{send.Record}})
-			if !result.there[i] {
+			if !send.readable {
 				text += " (" + s.in.Say("net.not-in-log") + ")"
 			}
 			sent = append(sent, text)
 		}
-		for _, c := range result.cells {
-			read = append(read, s.named(&row{seq: -1, recs: []view.SentRecord{c.rec}}))
+		for _, r := range result.read {
+			read = append(read, s.named(&row{seq: -1, recs: []view.SentRecord{r}}))
 		}
 		judgement := ""
 		if !s.in.Cue.Question { // it would give the answer away
-			judgement, _ = result.word(s.in)
+			judgement, _ = s.orderWords(id)
 		}
 		t.add("", where+s.in.Say("order.sent"), newest(sent), "")
 		t.add("", where+s.in.Say("order.read"), newest(read), judgement)

@@ -105,6 +105,9 @@ func (a *Audit) reportResent(w, overtaker *Write, l *log.Log) bool {
 		default:
 			continue
 		}
+		if d.Kind == Reordered {
+			w.related = harmed.Related
+		}
 		a.report(d, w.Epoch, func(int64) []Record { return []Record{harmed} })
 	}
 	return true

@@ -22,6 +22,31 @@ func batchesIn(l *log.Log, from, to int64) iter.Seq[*record.Batch] {
 	}
 }
 
+// dataIn returns a log's local records from one offset up to another, without control records.
+func dataIn(l *log.Log, from, to int64) iter.Seq[*record.Record] {
+	return func(yield func(*record.Record) bool) {
+		for b := range batchesIn(l, from, to) {
+			records, _ := b.Records() // a corrupt batch has none
+			for i := 0; i < len(records) && !b.Control(); i++ {
+				if r := &records[i]; from <= r.Offset && r.Offset < to && !yield(r) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// recordAt is nil if a cleaner has removed the record, or the batch is corrupt.
+func recordAt(b *record.Batch, offset int64) *record.Record {
+	records, _ := b.Records()
+	for i := range records {
+		if records[i].Offset == offset {
+			return &records[i]
+		}
+	}
+	return nil
+}
+
 // recordsOf counts a batch's records from one offset up to another.
 func recordsOf(b *record.Batch, from, to int64) (n int64) {
 	if from <= b.BaseOffset && b.LastOffset() < to {

@@ -61,6 +61,9 @@ type Record struct {
 	Related int64
 	// Error made the producer retry a duplicated or reordered record.
 	Error errcode.Code
+
+	// These are set only where Key and Value differ from them.
+	wholeKey, wholeValue string
 }
 
 // Cause is what decided the damage, with the configs as they were then. A field is zero unless the

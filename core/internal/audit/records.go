@@ -10,8 +10,20 @@ import (
 
 // Describe returns what is remembered of a record.
 func Describe(r *record.Record, epoch int32) Record {
-	return Record{Offset: r.Offset, Epoch: epoch, Key: shorten(r.Key), Value: shorten(r.Value),
+	d := Record{Offset: r.Offset, Epoch: epoch, Key: shorten(r.Key), Value: shorten(r.Value),
 		Tombstone: r.Value == nil, Related: -1}
+	if d.Key != string(r.Key) {
+		d.wholeKey = string(r.Key)
+	}
+	if d.Value != string(r.Value) {
+		d.wholeValue = string(r.Value)
+	}
+	return d
+}
+
+// Whole returns the key and the value as they were written. Only these may be compared.
+func (r Record) Whole() (key, value string) {
+	return cmp.Or(r.wholeKey, r.Key), cmp.Or(r.wholeValue, r.Value)
 }
 
 func shorten(b []byte) string {

@@ -29,6 +29,9 @@ type Write struct {
 	at       api.Time
 	process  process
 	previous *Write
+	// harm is what a retry has done. related is the offset of its original or of its overtaker.
+	harm    Kind
+	related int64
 }
 
 // Sender is the producer of a request, and the configs that it was sent with.
@@ -139,6 +142,7 @@ func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, l *log.Log)
 
 // reportWrite remembers a write that repeats an earlier one, or that an earlier one overtook.
 func (a *Audit) reportWrite(now api.Time, kind Kind, w, earlier *Write, again *retry) {
+	w.harm, w.related = kind, earlier.From
 	cause := Cause{Reason: retried, Client: w.Producer, Acks: w.Acks}
 	this, that := parse(w.Data), parse(earlier.Data)
 	switch {

@@ -2,7 +2,6 @@ package counterpart
 
 import (
 	"slices"
-	"strings"
 
 	"highwater/core/api"
 	"highwater/core/log"
@@ -102,8 +101,10 @@ func hasEscaped(d *world.Damage, fate *Fate, l *log.Log) bool {
 }
 
 func (c *Runs) suffersToo(d *world.Damage, r world.DamagedRecord) bool {
+	key, value := r.Whole()
 	alike := func(x world.DamagedRecord) bool {
-		return x.Key == r.Key && x.Value == r.Value && x.Tombstone == r.Tombstone
+		otherKey, otherValue := x.Whole()
+		return otherKey == key && otherValue == value && x.Tombstone == r.Tombstone
 	}
 	return slices.ContainsFunc(c.otherDamage, func(other world.Damage) bool {
 		return other.Kind == d.Kind && other.TP == d.TP && slices.ContainsFunc(other.Records, alike)
@@ -141,9 +142,10 @@ func (c *Runs) overtakerOf(d *world.Damage, r world.DamagedRecord,
 	l *log.Log) (overtaker *world.DamagedRecord) {
 	original, _ := logOf(c.original, d)
 	c.each(original, r.Related, r.Related+1, func(x *record.Record) {
-		r.Offset, r.Key, r.Value = x.Offset, text(x.Key), text(x.Value)
-		r.Tombstone = x.Value == nil
-		if found, _ := c.locate(l, r); found.Offset >= 0 {
+		wanted := world.DamagedRecord{At: r.At, Offset: x.Offset, Related: r.Related,
+			Key: string(x.Key), Value: string(x.Value), Tombstone: x.Value == nil}
+		if found, _ := c.locate(l, wanted); found.Offset >= 0 {
+			found.Key, found.Value = text(x.Key), text(x.Value)
 			overtaker = &found
 		}
 	})
@@ -152,7 +154,8 @@ func (c *Runs) overtakerOf(d *world.Damage, r world.DamagedRecord,
 
 // tombstoneOf returns where the broker that had missed a key's tombstone has it, or -1.
 func (c *Runs) tombstoneOf(d *world.Damage, r world.DamagedRecord) int64 {
-	tombstone := world.DamagedRecord{Key: r.Key, Tombstone: true, Offset: r.Related}
+	key, _ := r.Whole()
+	tombstone := world.DamagedRecord{Key: key, Tombstone: true, Offset: r.Related}
 	offsets := c.offsetsOf(replicaLog(c.other, d.Cause.Broker, d.TP), tombstone)
 	if len(offsets) == 0 {
 		return -1
@@ -242,15 +245,8 @@ func replicaLog(w *world.World, id api.NodeID, tp api.TP) *log.Log {
 }
 
 func matches(r world.DamagedRecord, x *record.Record) bool {
-	return r.Tombstone == (x.Value == nil) && sameText(r.Value, x.Value) && sameText(r.Key, x.Key)
-}
-
-// sameText compares a key or value with what a damage remembers of it, which may be shortened.
-func sameText(remembered string, actual []byte) bool {
-	if start, shortened := strings.CutSuffix(remembered, "…"); shortened {
-		return strings.HasPrefix(text(actual), start)
-	}
-	return remembered == string(actual)
+	key, value := r.Whole()
+	return r.Tombstone == (x.Value == nil) && value == string(x.Value) && key == string(x.Key)
 }
 
 // text replaces the bytes that are not UTF-8, as the shortened form of a key or value does.

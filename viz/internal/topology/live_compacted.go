@@ -164,7 +164,8 @@ func (h harmedKeys) markOf(offset int64) logview.Mark {
 }
 
 func (f *flow) writtenCell(tp api.TP, r world.DamagedRecord) logview.Cell {
-	record := view.Record{Offset: r.Offset, Key: r.Key, Value: r.Value, NoKey: r.Key == ""}
+	key, _ := r.Whole()
+	record := view.Record{Offset: r.Offset, Key: key, Value: r.Value, NoKey: r.Key == ""}
 	if r.Tombstone {
 		record.Kind = view.KindTombstone
 	}
@@ -226,7 +227,7 @@ func (f *flow) freshTable() (held []heldRecord) {
 		func(a, b world.DamagedRecord) int { return cmp.Compare(a.Key, b.Key) })
 	for _, r := range records {
 		cell := f.writtenCell(l.tp, r)
-		cell.ID, cell.Marks = "table-"+r.Key, l.harmed.markOf(r.Offset)
+		cell.ID, cell.Marks = "table-"+cell.Key, l.harmed.markOf(r.Offset)
 		held = append(held, heldRecord{cell: cell, progress: 1})
 	}
 	return held

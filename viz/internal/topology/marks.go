@@ -26,7 +26,8 @@ func (s *scene) remembered(p *pin, marks logview.Mark) logview.Cell {
 	if p == nil {
 		return logview.Cell{Marks: marks}
 	}
-	c := logview.Cell{Key: p.Key, Value: p.Value, Tint: s.T.Key(subject.Colour(p.Key)),
+	key, _ := p.Whole()
+	c := logview.Cell{Key: p.Key, Value: p.Value, Tint: s.T.Key(subject.Colour(key)),
 		Marks: marks}
 	if p.Tombstone {
 		c.Kind = logview.Tombstone

@@ -73,11 +73,13 @@ func pinSet(d *world.Damage, r world.DamagedRecord) []*pin {
 		Epoch: log.UndefinedEpoch}}
 	switch {
 	case d.Kind == "duplicated":
-		other.Key, other.Value, other.Tombstone = r.Key, r.Value, r.Tombstone
+		other.Key, _ = r.Whole()
+		other.Value, other.Tombstone = r.Value, r.Tombstone
 	case d.Kind == "reordered":
 		other.word = "damage.mark.overtook"
 	case d.Kind == "resurrected":
-		other.Key, other.Tombstone, other.word = r.Key, true, "damage.mark.tombstone"
+		other.Key, _ = r.Whole()
+		other.Tombstone, other.word = true, "damage.mark.tombstone"
 	case d.Kind == "blocked" && r.Offset == r.Related:
 		p.word = "damage.mark.transaction"
 		fallthrough

@@ -18,7 +18,7 @@ func Saved(in *view.Input, l *log.Log) (offsets []int64) {
 		for offset := l.EndOffset - 1; offset >= l.LogStart; offset-- {
 			r := RecordAt(in, l, offset)
 			if r != nil && r.Kind <= view.KindTombstone && r.Key == saved.Key &&
-				(saved.Value == "" || r.Value == saved.Value) {
+				(saved.Value == "" || r.HasValue(saved.Value)) {
 				offsets = append(offsets, offset)
 				break
 			}
