@@ -63,6 +63,18 @@ func (s *shot) list() []file {
 	return append(append(out, s.staged()...), s.doomed()...)
 }
 
+// activeFile is the one that takes records at this moment. A step may fill and roll several, so it
+// need not be the active segment of either log.
+func (s *shot) activeFile() file {
+	for _, f := range s.list() {
+		isFilling := f.seg != nil && !f.fresh && f.size < int64(f.seg.Size) // as its roll begins
+		if f.state == active || isFilling {
+			return f
+		}
+	}
+	return s.stays(s.after.ActiveSegment())
+}
+
 // staged are the files that a pass had written when its broker died, and those that the broker has
 // thrown away at its start.
 func (s *shot) staged() []file {

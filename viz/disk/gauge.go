@@ -107,7 +107,7 @@ func (s *shot) hasFillLevel() bool { return s.form() == asCells && s.asks("size-
 
 // fillLevel is the active segment against segment.bytes, which equal cells do not show.
 func (s *shot) fillLevel() gauge {
-	size, limit := s.written(s.now().ActiveSegment()), s.now().Config.SegmentSize()
+	size, limit := s.activeFile().size, s.now().Config.SegmentSize()
 	limitText := i18n.Size(s.in.Lang, limit)
 	return gauge{amounts: []int64{size}, limit: limit, most: limit,
 		labels:      []string{s.in.Say("disk.fill", "n", size)},

@@ -106,7 +106,7 @@ func (s *shot) sharedLabels() {
 
 // ageLabels tell the age of a segment, the fullest first.
 func (s *shot) ageLabels(base int64) []string {
-	if base == s.now().ActiveSegment().BaseOffset {
+	if base == s.activeFile().base {
 		return []string{s.in.Say("disk.active-segment"), s.in.Say("stage.active")}
 	}
 	seg := segmentAt(base, append([]*log.Log{s.now()}, logsOf(s.layout.stops)...)...)

@@ -1,0 +1,36 @@
+package disk
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/ui"
+	"highwater/viz/viewtest"
+)
+
+func TestGaugesFollowTheRecordsThroughAStepThatRollsTwice(t *testing.T) {
+	const frames = 400
+	p, err := viewtest.Commands("cluster; topic t internal.segment.bytes=2000; producer p; " +
+		"produce p t count=1; produce p t count=70 every=10ms")
+	require.NoError(t, err)
+	from := p.Plan.Beat(p.Run.Len() - 1)
+	var filled, rolled, rolls int64
+	for frame := range frames + 1 {
+		s := screen{}.open(ui.Kit{}, p.At(from+(p.Plan.Total-from)*float32(frame)/frames), area)
+		g := s.fillLevel()
+		if g.amounts[0] < filled {
+			assert.Greater(t, filled, g.limit*9/10, "frame %d: it empties before it is full", frame)
+			rolled += int64(s.after.Segments[rolls].Size)
+			rolls++
+		}
+		filled = g.amounts[0]
+		var sum int64
+		for _, size := range s.sizeLimit().amounts {
+			sum += size
+		}
+		assert.Equal(t, rolled+filled, sum, "frame %d: the two gauges disagree", frame)
+	}
+	assert.EqualValues(t, 2, rolls)
+}
