@@ -137,10 +137,11 @@ func (s *shot) sized(of *record.Batch, r *view.Record, column draw.Box) {
 				i18n.Size(s.in.Lang, int64(of.Size())))
 		}
 		var lines []word
+		var name string
 		if tint != s.quietTint() && !s.indexed {
-			lines = []word{{fmt.Sprint(r.Offset), words}, size}
+			lines, name = []word{{fmt.Sprint(r.Offset), words}, size}, subject.OffsetName(r.Offset)
 		}
-		s.block(r.Offset, "", b, tint, lines...)
+		s.block(r.Offset, name, b, tint, lines...)
 	}
 	s.mark(view.SelectRecord, r.Offset, b)
 	s.logRow().Target(r, b, "")

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
@@ -27,7 +28,7 @@ func (s *scene) drawThreadRecords(topic int32, source, destination draw.Box) {
 		start := draw.B(left, source.Y, pitch, source.H).Pad(apart, 0)
 		end := start.Shift(destination.X-source.X, 0)
 		cell := s.in.Cell(topic, record)
-		cell.ID = from.id + " " + cell.ID
+		cell.ID, cell.Names = from.id+" "+cell.ID, subject.OffsetName(offset)
 		s.Faded(written, func() { cell.Draw(s.Kit, start) })
 		cell.ID += " copy"
 		switch copied := s.arrival(&to, offset); {

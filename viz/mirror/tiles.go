@@ -256,7 +256,11 @@ func (s *scene) drawMarkers(l *lane, kept int64) {
 			shown = s.play.Comes(&l.Log, offset)
 		}
 		b := s.tileBox(l, strip.Column{From: offset, To: offset + 1})
-		s.Faded(shown, func() { s.diamond(logrow.RecordAt(s.in, l.After, offset), b) })
+		group := draw.Group{ID: fmt.Sprint("marker ", offset), Role: draw.RoleRecord, Box: b,
+			Names: subject.NameMarker + " " + subject.OffsetName(offset)}
+		s.Faded(shown, func() {
+			s.Group(group, func() { s.diamond(logrow.RecordAt(s.in, l.After, offset), b) })
+		})
 	}
 }
 

@@ -14,9 +14,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/trace"
+	"highwater/internal/base/subject"
 	"highwater/internal/testutil/released"
 	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
+	"highwater/viz/draw"
 )
 
 func TestReleasedObjectsStayNameable(t *testing.T) {
@@ -99,6 +101,7 @@ func TestARenameReachesEverything(t *testing.T) {
 					shown := newWording()
 					see := func(at sight) error {
 						shown.note(s, at)
+						checkMarkersHaveNames(t, figure, at.Frame) // it shares this tour
 						return nil
 					}
 					visit := tour{Session: s, link: link + "&lang=" + lang, width: wide, see: see}
@@ -111,6 +114,18 @@ func TestARenameReachesEverything(t *testing.T) {
 				checkCopiedLink(t, s)
 			}
 		})
+	}
+}
+
+// checkMarkersHaveNames requires a picture with the sign of a marker to have the term for it.
+func checkMarkersHaveNames(t *testing.T, figure string, f *draw.Frame) {
+	isSign := func(op draw.Op) bool { // a note may speak of a marker that is not there
+		return (op.Text == "ABORT" || op.Text == "COMMIT") &&
+			f.Groups[op.Group].Role != draw.RoleNote
+	}
+	isNamed := func(g draw.Group) bool { return hasName(&g, subject.NameMarker) }
+	if slices.ContainsFunc(f.Ops, isSign) {
+		assert.True(t, slices.ContainsFunc(f.Groups, isNamed), "%s: a marker has no name", figure)
 	}
 }
 

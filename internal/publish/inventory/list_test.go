@@ -249,3 +249,18 @@ func TestTheArticlesMachineNumbersItsOrdersFromFirst(t *testing.T) {
 		"&moves=1s_send_1300ms_lose-response_1s"))
 	assert.Regexp(t, "written.#42.*Orders", s.FigureReport().Offer.Machine.Line)
 }
+
+func TestARecordOrMarkerCanBeNamedHoweverItIsDrawn(t *testing.T) {
+	s := session(t)
+	for figure, terms := range map[string][]string{
+		"failover&variant=article&scene=five-steps": {"marker", "offset:2", "offset:3"},
+		"first-mirror&scene=in-the-broker":          {"offset:0"},
+	} {
+		list, err := Of(s, bare+figure)
+		require.NoError(t, err)
+		for _, term := range terms {
+			_, found := list.Find(term)
+			assert.True(t, found, "%s: %s", figure, term)
+		}
+	}
+}
