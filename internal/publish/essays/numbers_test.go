@@ -16,7 +16,7 @@ import (
 var (
 	figureBlock = regexp.MustCompile("(?s)```highwater\n(.*?)```")
 	// figureWords matches the keys of a block whose values are prose.
-	figureWords   = regexp.MustCompile(`(?m)^(alt|caption|line \S+): (.*)\n`)
+	figureWords   = regexp.MustCompile(`(?m)^(alt|caption|line [^:\n]+): (.*)\n`)
 	questionWords = regexp.MustCompile(`(?m)^(question|answer\d|reply\d): .*\n`)
 	linkTarget    = regexp.MustCompile(`\]\([^)]*\)| \{#[^}]*\}`)
 	// numberOrName takes names with digits whole, such as lz4, #42 and KIP-405, to skip them.
