@@ -5,6 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/stretchr/testify/assert"
+
+	"highwater/internal/base/markup"
+	"highwater/internal/base/subject"
 	"highwater/viz/internal/machine"
 )
 
@@ -17,6 +21,7 @@ func (r *reader) board() string {
 		}
 	}
 	b, clock := r.view().Panel.Board, "rests"
+	r.checkCards(b)
 	if r.head.Playing {
 		clock = "runs"
 	}
@@ -49,6 +54,20 @@ func (r *reader) board() string {
 	row("button", b.Action.Label)
 	row("button", b.Restore.Label)
 	return out.String()
+}
+
+// checkCards holds every board to two rules: all cards have the same measures in the same order,
+// and each harm on the chosen card has a pin.
+func (r *reader) checkCards(b *machine.Board) {
+	pins := strings.Join(pinTexts(b.Bar.Results), " | ")
+	for _, card := range b.Cards {
+		for i, row := range card.Ordered() {
+			assert.Equal(r.t, b.Cards[0].Ordered()[i].Note, row.Note)
+			if card.Press.Chosen && row.Tone == subject.Bad {
+				assert.Contains(r.t, pins, markup.Plain(row.Note))
+			}
+		}
+	}
 }
 
 func printLevel(level *machine.Level, row func(name string, items ...string)) {
