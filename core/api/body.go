@@ -47,6 +47,8 @@ type FetchedPart struct {
 	Code     errcode.Code
 	HW       int64
 	LogStart int64
+	// LastStable is the leader's last stable offset. No follower acts on it.
+	LastStable int64
 	// Diverges says that the follower's history parts from the leader's: the leader's largest
 	// epoch not above the one asked for is Epoch, and it ended at EndOffset. There is no data then.
 	Diverges  bool

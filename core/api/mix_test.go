@@ -24,7 +24,8 @@ func TestEveryBodyShowsInTheKey(t *testing.T) {
 		s := keytest.Subject{State: b, Mix: func(k *key.Key) { b.Mix(k) }}
 		if _, ok := b.(*FetchResponse); ok {
 			s.Millis = []string{"Parts.Batches.BaseTimestamp", "Parts.Batches.MaxTimestamp"}
-			s.Except = map[string]string{"Parts.Batches.CRC": "follows from the rest of the batch"}
+			s.Except = map[string]string{"Parts.Batches.CRC": "follows from the rest of the batch",
+				"Parts.LastStable": "no node reads it"}
 		}
 		keytest.Check(t, s)
 	}

@@ -91,6 +91,7 @@ func (b *Broker) read(ask *api.FetchPart, from api.NodeID, e *effect.Effects) ap
 		iso = log.ReadUncommitted
 	}
 	out = replica.Read(r.Log, *ask, iso, int(ask.MaxBytes))
+	out.LastStable = r.Log.LastStableOffset()
 	out.MTRO, out.MXRO = int64(r.limits().MTRO), int64(r.limits().MXRO)
 	return out
 }

@@ -118,7 +118,9 @@ func (b *Broker) proposal(r *Replica) *api.AlterPartitionRequest {
 		Recovered: true, Reason: r.Proposed.Reason}
 	for _, id := range q.ISR {
 		epoch := int64(-1)
-		if f := r.book(id); f != nil {
+		if id == b.ID {
+			epoch = b.Life.Epoch
+		} else if f := r.book(id); f != nil {
 			epoch = f.Epoch
 		}
 		q.Epochs = append(q.Epochs, epoch)

@@ -82,6 +82,9 @@ func (b *Broker) appendPart(now api.Time, in Incoming, part *api.RequestPart, v 
 	if x.Code == errcode.None {
 		x.Code, x.Why, x.A, x.B = v.Code, v.Why, v.Want, v.Got
 	}
+	if x.Why == why.TooFewInSync { // ReplicaManager.processFailedRecord
+		out.LogStartOffset = b.Replica(part.Topic, part.Partition).Log.LogStart
+	}
 	if out.Code = x.Code; out.Code != errcode.None {
 		e.Tell(x)
 		return out, need

@@ -50,6 +50,7 @@ func (s *step) jump(span api.Span) error {
 		j.run(s.retriesAt)
 		s.holdRetries(0)
 	}
+	s.observer.Resume()
 	e := plain(event.Waited, 0)
 	e.From, e.To = int64(start), int64(s.w.Now)
 	if s.w.Now < end {
@@ -75,6 +76,7 @@ func (s *step) shiftTraffic(by api.Span) {
 
 // holdRetries postpones all retry timers to a time, or releases them if it is 0.
 func (s *step) holdRetries(until api.Time) {
+	s.observer.Resume()
 	held := s.retriesAt
 	s.retriesAt = until
 	for _, a := range slices.Clone(s.w.Alarms) {
@@ -125,7 +127,7 @@ func (j *jumper) run(until api.Time) {
 	for j.fell < fallsMax {
 		j.fell++
 		if at, _ := j.nextAt(); at > until {
-			j.w.Now = until
+			j.passTo(until)
 			return
 		}
 		known := len(j.events)

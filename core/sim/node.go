@@ -84,6 +84,7 @@ func (s *step) carryOut(node api.NodeID, e *effect.Effects) {
 	for _, h := range e.Hangups {
 		s.hangUp(node, h.To, h.Channel)
 	}
+	s.answerBeforeMarkers(e)
 	for i := range e.Sends {
 		s.send(node, &e.Sends[i])
 	}
@@ -163,6 +164,7 @@ func (s *step) wake(id api.NodeID) (api.Time, event.TimerKind) {
 // ring lets a node do what its alarm was set for.
 func (s *step) ring(a world.Alarm) event.Cause {
 	cause := event.Cause{Kind: event.CauseTimer, Timer: a.Kind, Node: a.Node}
+	s.observer.Begin(cause, nil)
 	s.w.Alarms = slices.DeleteFunc(s.w.Alarms, func(x world.Alarm) bool { return x == a })
 	switch {
 	case a.Kind == event.TimerMaker:
@@ -178,6 +180,7 @@ func (s *step) ring(a world.Alarm) event.Cause {
 	case a.Node.IsController():
 		s.controller(a.Node.Cluster(), func(c *controller.Controller, e *effect.Effects) {
 			cause.Timer = c.Tick(s.w.Now, e)
+			s.observer.Fired(cause.Timer)
 		})
 	default:
 		s.broker(a.Node, func(b *broker.Broker, e *effect.Effects) { b.Tick(s.w.Now, a.Kind, e) })
@@ -195,6 +198,7 @@ func (s *step) serve(conn int64) {
 		if !ok {
 			return
 		}
+		s.observer.Served(m)
 		s.handle(*m)
 	}
 }
@@ -264,8 +268,11 @@ func (s *step) reply(r *effect.Reply) {
 			s.applyPendingDrop(a)
 			s.delayForSlowFollower(a)
 			s.delayMirrorFetch(a, crossing)
-		} else if a.To.IsClient() {
-			s.tellLost(a, why.ConnClosed)
+		} else {
+			s.observer.Dropped(a, why.ConnClosed)
+			if a.To.IsClient() {
+				s.tellLost(a, why.ConnClosed)
+			}
 		}
 	}
 	s.serve(conn)

@@ -4,6 +4,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/check"
 	"highwater/core/event"
+	"highwater/core/internal/observe"
 	"highwater/core/world"
 )
 
@@ -24,6 +25,8 @@ type Run struct {
 	History check.History
 	// KeepOffsets makes clusters keep committed offsets unless offsets.retention.minutes is set.
 	KeepOffsets bool
+	// Observer is nil unless core/trace plays steps again to look inside them. A clone has none.
+	Observer *observe.Observer
 
 	// waits are the members' current waits, which have been reported. Clones share the list.
 	waits []event.Event
@@ -46,6 +49,7 @@ func NewRun() *Run { return &Run{W: world.New()} }
 // Clone returns a run that goes on by itself.
 func (r *Run) Clone() *Run {
 	c := *r
+	c.Observer = nil
 	c.W, c.History = r.W.Clone(), r.History.Clone()
 	return &c
 }

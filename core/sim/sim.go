@@ -6,6 +6,7 @@ import (
 	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/internal/observe"
 	"highwater/core/internal/trait"
 	"highwater/core/line"
 	"highwater/core/world"
@@ -46,6 +47,9 @@ type step struct {
 	unmodelled unmodelled
 	// spent are a broker's effects that have been carried out, or nil.
 	spent *effect.Effects
+	// observer is Run.Observer. It may clone the world, so nothing that an Edit method has returned
+	// may be changed after time has passed.
+	observer *observe.Observer
 }
 
 // Do carries out one command. An error says why it cannot be done; then nothing has changed.
@@ -53,7 +57,8 @@ func Do(r *Run, c world.Command) (event.Step, error) {
 	if len(r.W.Clusters) == 0 && c.Verb != world.MakeCluster {
 		return event.Step{}, &line.Error{Key: line.ErrFirst, Want: "cluster brokers=1"}
 	}
-	s := step{w: r.W, sent: &r.Sent, keepOffsets: r.KeepOffsets, jumping: c.Verb == world.Jump}
+	s := step{w: r.W, sent: &r.Sent, keepOffsets: r.KeepOffsets, jumping: c.Verb == world.Jump,
+		observer: r.Observer}
 	if c.Verb == world.WaitFor {
 		if err := r.beginWait(c); err != nil {
 			return event.Step{}, err
@@ -234,6 +239,7 @@ func (s *step) emit(e event.Event) {
 	}
 	s.count(&e)
 	s.chronicle(&e)
+	s.observer.Emitted(&e)
 	if s.quiet && e.Kind == event.ClientAcked ||
 		e.Kind == event.HighWatermarkMoved && s.inside(&e) {
 		s.acks = append(s.acks, e)

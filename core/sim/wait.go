@@ -34,7 +34,7 @@ func Next(r *Run) (event.Step, bool) {
 	if r.Wait.Kind == world.WaitNone {
 		return event.Step{}, false
 	}
-	s := step{w: r.W, fell: r.Wait.Fell}
+	s := step{w: r.W, fell: r.Wait.Fell, observer: r.Observer}
 	for ; s.fell < fallsMax && !r.waitOver(&s); s.fell++ {
 		at, ok := s.nextAt()
 		if !ok || at > r.Wait.Until {
@@ -44,6 +44,9 @@ func Next(r *Run) (event.Step, bool) {
 		if len(s.events) == 0 {
 			s.countLosses() // or the moment of a loss would depend on where the wait ends
 			continue
+		}
+		if r.Wait.Kind == world.WaitQuiet {
+			s.deliverSilentMarkers()
 		}
 		// A step costs more the more there is on the wire: its invariants look at all of it.
 		r.Wait.Fell = s.fell + 1 + len(r.W.Net.Conns)*len(r.W.Net.Messages)/64
@@ -57,7 +60,9 @@ func Next(r *Run) (event.Step, bool) {
 }
 
 // waitOver tells whether what the wait is for has come.
-func (r *Run) waitOver(s *step) bool { return r.Wait.Kind == world.WaitQuiet && s.calm() }
+func (r *Run) waitOver(s *step) bool {
+	return r.Wait.Kind == world.WaitQuiet && s.calm() && !s.markerArrivesNow()
+}
 
 // endWait makes the step in which the rest of a wait passes. A wait for time always ends with one,
 // so that whether a wait is over is a fact of the run and never has to be tried out. A wait in
@@ -70,8 +75,9 @@ func (r *Run) endWait(s *step) event.Step {
 	case s.fell >= fallsMax:
 		e.Why, e.A = why.TooMuchHappened, int64(s.fell)
 	case wait.Kind != world.WaitQuiet || !s.calm():
-		r.W.Now = max(r.W.Now, wait.Until)
+		s.passTo(wait.Until)
 	}
+	s.observer.Resume()
 	e.From, e.To = int64(wait.From), int64(r.W.Now)
 	s.emit(e)
 	return r.finish(s, event.Cause{Kind: event.CauseLine, Line: wait.Line})
@@ -82,11 +88,12 @@ func (s *step) runUntil(t api.Time) {
 	for ; s.fell < fallsMax; s.fell++ {
 		at, ok := s.nextAt()
 		if !ok || at > t {
-			s.w.Now = max(s.w.Now, t)
+			s.passTo(t)
 			return
 		}
 		s.fall()
 	}
+	s.observer.Resume()
 	e := plain(event.Waited, 0)
 	e.Why, e.A, e.From, e.To = why.TooMuchHappened, int64(s.fell), int64(s.w.Now), int64(s.w.Now)
 	s.emit(e)
@@ -116,6 +123,7 @@ func (s *step) nextAt() (api.Time, bool) {
 
 // fall lets happen what is due first, and returns the cause of what followed.
 func (s *step) fall() event.Cause {
+	s.observer.End()
 	defer s.scheduleMembers()
 	d, i := s.w.Net.Next(), s.firstAlarm()
 	s.work += 2

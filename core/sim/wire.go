@@ -94,13 +94,16 @@ func (s *step) falls(d network.Due) event.Cause {
 		c := s.w.Net.Conn(d.ID)
 		cause := event.Cause{Kind: event.CauseTimer, Timer: event.TimerConnect, Node: c.Client,
 			Msg: d.ID}
+		s.observer.Begin(cause, nil)
 		s.connected(d.ID)
 		return cause
 	case network.Resetting:
 		c := s.w.Net.Conn(d.ID)
 		cause := event.Cause{Kind: event.CauseTimer, Timer: event.TimerConnect, Node: c.Node,
 			Msg: d.ID}
+		s.observer.Begin(cause, nil)
 		for _, m := range s.w.Net.Reset(d.ID) {
+			s.observer.Dropped(&m, why.ConnReset)
 			s.tellLost(&m, why.ConnReset)
 		}
 		return cause
@@ -111,15 +114,18 @@ func (s *step) falls(d network.Due) event.Cause {
 
 // deliver ends the journey of a message: it arrives, or breaks.
 func (s *step) deliver(id int64) event.Cause {
-	if p := s.w.Net.Message(id); s.paused(p.To) && p.Answer && p.Lost == why.None {
+	p := s.w.Net.Message(id)
+	if s.paused(p.To) && p.Answer && p.Lost == why.None {
+		s.observer.Resume() // it is delivered when the broker resumes
 		s.w.Net.Pause(id)
 		return event.Cause{}
 	}
-	m, arrived := s.w.Net.Deliver(id)
-	cause := event.Cause{Kind: event.CauseMessage, Node: m.To, Msg: m.ID}
-	if m.Internal() {
-		cause.Msg, cause.API, cause.Answer = 0, m.Request.Kind, m.Answer
+	cause := event.Cause{Kind: event.CauseMessage, Node: p.To, Msg: p.ID}
+	if p.Internal() {
+		cause.Msg, cause.API, cause.Answer = 0, p.Request.Kind, p.Answer
 	}
+	s.observeDelivery(id, cause)
+	m, arrived := s.w.Net.Deliver(id)
 	if !arrived {
 		s.tellLost(&m, m.Lost)
 		return cause
@@ -154,6 +160,9 @@ func (s *step) tellLost(m *network.Message, reason why.Why) {
 // tellMessage tells of a message of a client. What brokers say to each other goes on all the time;
 // it is told when something comes of it.
 func (s *step) tellMessage(k event.Kind, node, peer api.NodeID, m *network.Message) {
+	if k == event.Sent {
+		s.observer.Sent(m)
+	}
 	if m.Internal() {
 		return
 	}

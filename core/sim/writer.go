@@ -204,6 +204,7 @@ func (s *step) tellCopied(m *world.MirrorMaker, r *mirrormaker.Record, offset in
 		if last.Kind == x.Kind && last.Node == x.Node && last.Topic == x.Topic &&
 			last.Part == x.Part && last.To+1 == offset {
 			last.To, last.B = offset, r.Offset
+			s.observer.Emitted(&x)
 			return
 		}
 	}

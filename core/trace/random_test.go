@@ -50,6 +50,7 @@ func TestRandomHistoriesKeepEveryInvariant(t *testing.T) {
 		for n := 1; n <= tl.Len(); n++ {
 			require.Empty(t, tl.Step(n).Broken, "step %d", n)
 		}
+		requireFaithfulReplay(t, tl)
 		again, err := Play(tl.Journal())
 		require.NoError(t, err)
 		require.Equal(t, tl.World(tl.Len()).Hash(), again.World(again.Len()).Hash())

@@ -1,0 +1,28 @@
+package sim
+
+import (
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/why"
+)
+
+// passTo moves the clock on to a time before which nothing is due, and returns to the command.
+func (s *step) passTo(t api.Time) {
+	if t > s.w.Now {
+		s.observer.End()
+		s.w.Now = t
+	}
+	s.observer.Resume()
+}
+
+// observeDelivery announces a message and its fate, while the world still has it on the wire.
+func (s *step) observeDelivery(id int64, cause event.Cause) {
+	if s.observer == nil {
+		return
+	}
+	m := *s.w.Net.Message(id)
+	if m.Lost == why.None && s.w.Net.IsCut(m.From, m.To) {
+		m.Lost = why.LinkCut
+	}
+	s.observer.Begin(cause, &m)
+}
