@@ -1,0 +1,82 @@
+package protocol
+
+import (
+	"highwater/core/api"
+	"highwater/core/broker"
+	"highwater/core/coordinate"
+	"highwater/core/errcode"
+)
+
+// mirrors reports whether the message is between two clusters. The source takes a mirror for a
+// consumer, so the fields that identify a replica are not shown.
+func (d *describer) mirrors() bool { return d.m.From.Cluster() != d.m.To.Cluster() }
+
+// asksEpoch tells OffsetForLeaderEpoch from Fetch, whose bodies it borrows in the simulator.
+func (d *describer) asksEpoch() bool { return d.m.Request.Kind == api.OffsetForLeaderEpoch }
+
+func (d *describer) fetchRequest(q *api.FetchRequest) {
+	follows := !d.mirrors()
+	d.add(field("replicaId", d.nodeID(q.Replica)).onlyIf(follows))
+	if d.asksEpoch() {
+		for _, p := range q.Parts {
+			d.partition(p.TP, field("currentLeaderEpoch", p.LeaderEpoch),
+				deciding("leaderEpoch", p.LastEpoch))
+		}
+		return
+	}
+	modern := !d.w.Broker(d.m.To).Config.OldFetch
+	d.add(field("replicaEpoch", q.Epoch).onlyIf(follows && modern),
+		field("maxWaitMs", q.MaxWaitMS).onlyIf(follows))
+	for _, p := range q.Parts {
+		part := d.partition(p.TP, field("currentLeaderEpoch", p.LeaderEpoch),
+			deciding("fetchOffset", p.Offset),
+			field("lastFetchedEpoch", p.LastEpoch).onlyIf(modern),
+			field("logStartOffset", p.LogStart).onlyIf(follows),
+			field("partitionMaxBytes", p.MaxBytes).onlyIf(follows),
+			d.proposed(p.TP, "MCCO", p.MCCO), d.proposed(p.TP, "MXFO", p.MXFO))
+		part.Idle = d.repeatsFetch(q, &p)
+	}
+}
+
+func (d *describer) fetched(p *api.FetchedPart) {
+	switch {
+	case d.asksEpoch():
+		d.partition(p.TP, unlessFailed(p.Code, deciding("leaderEpoch", p.Epoch),
+			deciding("endOffset", p.EndOffset))...)
+	case p.Code != errcode.None:
+		hints := p.Leader != 0 && // KafkaApis.handleFetchRequest
+			(p.Code == errcode.NotLeaderOrFollower || p.Code == errcode.FencedLeaderEpoch)
+		d.partition(p.TP, failure(p.Code),
+			field("currentLeader.leaderId", d.nodeID(p.Leader)).onlyIf(hints),
+			field("currentLeader.leaderEpoch", p.LeaderEpoch).onlyIf(hints))
+	default:
+		part := d.partition(p.TP, field("highWatermark", p.HW).decidesIf(!p.Diverges),
+			field("lastStableOffset", p.LastStable).decidesIf(p.LastStable < p.HW && !p.Diverges),
+			field("logStartOffset", p.LogStart),
+			deciding("divergingEpoch.epoch", p.Epoch).onlyIf(p.Diverges),
+			deciding("divergingEpoch.endOffset", p.EndOffset).onlyIf(p.Diverges),
+			d.proposed(p.TP, "MTRO", p.MTRO), d.proposed(p.TP, "MXRO", p.MXRO))
+		part.Batches, part.Idle = p.Batches, d.bringsNoNews(p)
+	}
+}
+
+// bound is an offset of coordinated compaction, which is absent until it has been measured.
+func bound(name string, offset int64) Field {
+	return deciding(name, offset).onlyIf(coordinate.Bound(offset) != coordinate.Unset)
+}
+
+func (d *describer) proposed(tp api.TP, name string, offset int64) Field {
+	f := bound(name, offset)
+	f.Origin = Proposal
+	return f.onlyIf(d.carriesBounds(tp))
+}
+
+// carriesBounds reports whether the fetches of a partition follow compaction=proposed.
+func (d *describer) carriesBounds(tp api.TP) bool {
+	r := d.replica(d.m.From, tp)
+	return !d.mirrors() && r != nil && r.Coordinator != nil && r.Coordinator.Config.Carried
+}
+
+func (d *describer) replica(id api.NodeID, tp api.TP) *broker.Replica {
+	return d.w.Broker(id).Replica(tp.Topic, tp.Partition)
+}
