@@ -120,7 +120,12 @@ func (s *scene) resolveIn(at int) bool {
 	s.topic, s.part = s.chosen()
 	s.at = at
 	if s.copies = s.in.Copies; cluster.Clusters(s.in.After) > 1 {
-		s.copies = s.copies.In(s.at)
+		type key struct {
+			all     *view.Copies
+			cluster int
+		}
+		s.copies = view.Memo(s.in.Cache, key{all: s.copies, cluster: at},
+			func() *view.Copies { return s.in.Copies.In(at) })
 	}
 	p := cluster.PartitionIn(s.in.After, s.at, s.topic, s.part)
 	if p == nil {
