@@ -2,7 +2,6 @@ package protocol
 
 import (
 	"highwater/core/api"
-	"highwater/core/mirror"
 	"highwater/core/record"
 )
 
@@ -37,14 +36,9 @@ func (d *describer) request(r *api.Request) {
 		d.partition(b.TP)
 	case *api.AnnounceRemovableOffsetsRequest:
 		d.partition(b.TP, bound("MTRO", b.MTRO), bound("MXRO", b.MXRO))
-	case *mirror.StatesRequest:
-		d.partition(b.TP)
-	case *mirror.DescribeRequest:
-		d.partition(b.TP)
-	case *mirror.RaiseRequest:
-		d.partition(b.TP)
 	default:
 		d.transactionRequest(b)
+		d.mirrorBody(b)
 	}
 	if r.Kind == api.Produce {
 		d.add(deciding("acks", r.Acks), field("timeoutMs", r.TimeoutMS))

@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/errcode"
-	"highwater/core/mirror"
 )
 
 func (d *describer) response(r *api.Response) {
@@ -26,6 +25,8 @@ func (d *describer) response(r *api.Response) {
 		}
 	case r.Kind == api.FetchMetadataLog:
 		d.add(deciding("topic", metadataTopic))
+	case r.Body == nil:
+		d.add(failure(r.Code))
 	default:
 		d.responseBody(r.Body)
 	}
@@ -77,12 +78,9 @@ func (d *describer) responseBody(body api.Body) {
 			bound("MXFO", b.MXFO).onlyIf(b.Known))
 	case *api.AnnounceRemovableOffsetsResponse:
 		d.partition(b.TP)
-	case *mirror.StatesResponse:
-		d.partition(b.TP, failure(b.Code))
-	case *mirror.DescribeResponse:
-		d.partition(d.m.Request.Body.(*mirror.DescribeRequest).TP, failure(d.m.Response.Code))
 	default:
 		d.transactionResponse(b)
+		d.mirrorBody(b)
 	}
 }
 
