@@ -66,8 +66,9 @@ func requireFaithfulReplay(t require.TestingT, tl *Timeline) {
 }
 
 func TestObservingRepeatsCommandsWaitsJumpsAndTheClock(t *testing.T) {
-	p := playedOnThree(t, "produce p t count=3 every=1s", "suspend b2", "send p t count=2", "wait 1s",
-		"resume b2", "stop b3", "jump 1h", "start b3", "cut b1 b2", "send p t count=1")
+	p := playedOnThree(t, "produce p t count=3 every=1s", "suspend b2", "send p t count=2",
+		"wait 1s", "resume b2", "stop b3", "jump 1h", "start b3", "cut b1 b2",
+		"send p t count=1")
 	require.NoError(t, p.RunClock(2500*api.Millisecond))
 	require.NoError(t, p.RunClock(api.Second))
 	tl := p.Timeline()
