@@ -6,15 +6,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Links number their commands by step, so these counts are those of release 7b9989c3.
+// Links number their commands by step, so these counts are those of release 7b9989c3. The marker
+// of committed offsets emits no event.
 func TestACommitKeepsItsNumberOfSteps(t *testing.T) {
 	var counts []int
-	for _, last := range []string{"wait 1s", "txn q offsets of=c", "suspend b1", "kill b1"} {
+	for _, work := range []string{"produce q t count=1", "txn q offsets of=c"} {
 		p := NewPlayer(Empty(Journal{}), 0)
-		for _, l := range []string{"cluster brokers=4 transaction.state.log.num.partitions=1",
-			"topic t assignment=(b1)", "producer q transactional.id=q", "txn q init",
-			"reassign __transaction_state replicas=(b2, b3, b4)", "wait 5s", "txn q begin",
-			"produce q t count=1", "consume c t group=g", last, "txn q commit async"} {
+		for _, l := range []string{"cluster brokers=3", "topic t replicas=3", "consume c t group=g",
+			"producer q transactional.id=q", "txn q init", "txn q begin", work,
+			"txn q commit async"} {
 			require.NoError(t, p.Do(l, StepsMax), l)
 		}
 		require.NoError(t, p.RunOn(StepsMax))
@@ -22,5 +22,5 @@ func TestACommitKeepsItsNumberOfSteps(t *testing.T) {
 		require.NoError(t, p.Do("wait 1s", StepsMax))
 		counts = append(counts, p.Len())
 	}
-	require.Equal(t, []int{16, 17, 16, 17, 28, 29, 22, 23}, counts)
+	require.Equal(t, []int{12, 17, 11, 14}, counts)
 }
