@@ -35,7 +35,10 @@ func TestChaptersAndLessonsPrintNoStepThatCanLoseRecords(t *testing.T) {
 
 func TestChecklistsNameTheSettingsWhoseDefaultsSkipOrCorruptRecords(t *testing.T) {
 	for name, settings := range map[string][]string{
-		"storage": {"offsets.retention.minutes"},
+		"basics":      {"auto.offset.reset=earliest"},
+		"replication": {"eligible.leader.replicas.version"},
+		"producer":    {"enable.auto.commit=false"},
+		"storage":     {"offsets.retention.minutes", "max.compaction.lag.ms"},
 		"mirroring": {"sync.group.offsets.enabled", "auto.offset.reset=earliest",
 			"consumer.isolation.level=read_committed"},
 	} {
