@@ -80,6 +80,10 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 		if slices.Contains([]string{"round", "promise", "verdict"}, word) {
 			known = strings.Contains(text, "=(")
 		}
+		if word == "configs" {
+			_, err := line.Parse(text)
+			known = err == nil && strings.Contains(text, "=")
+		}
 		if known && verb.Group != line.OnSession || word == "#" {
 			found.add(firstLine+i, fmt.Errorf(
 				"%.40q: put a blank line before it, or indent it to continue the text", text))

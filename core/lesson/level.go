@@ -29,6 +29,8 @@ type Round struct {
 	Design Design
 	// Rival, if any, is the design whose accident the ghost tries on a winner.
 	Rival Design
+	// Configs are those of the run, without what its configs blocks omit.
+	Configs []*Configs
 
 	lesson  *Lesson
 	variant string
@@ -102,6 +104,8 @@ func (l *Lesson) checkRounds(found *problems) {
 			found.add(b.At, errors.New("a promise must follow its round"))
 		case b.Verb == "move" && rounds != nil:
 			found.add(b.At, errors.New("a level's moves go before its first round"))
+		case b.Verb == "configs" && (rounds != nil || !l.IsLevel()):
+			found.add(b.At, errors.New("configs belongs to a level, before its first round"))
 		case b.Verb == "task" && l.IsLevel():
 			found.add(b.At, errors.New("a level has promises in place of tasks"))
 		}
@@ -139,7 +143,7 @@ func (r *runner) beginRound(b *Block, ln line.Line) error {
 	if game == nil || game.Worlds != nil {
 		return errors.New("a round needs a machine with card=, and without worlds=")
 	}
-	round := &Round{lesson: r.Lesson, variant: r.Variant.ID}
+	round := &Round{lesson: r.Lesson, variant: r.Variant.ID, Configs: r.setup.owners}
 	game.round, r.openRound = round, round
 	dials, _ := ln.Get("dials")
 	err := r.bindDials(round, dials.Vals)

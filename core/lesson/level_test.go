@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -89,14 +90,48 @@ func TestAVerdictCountsOnlyForTheRulesThatWereSearched(t *testing.T) {
 	assert.True(t, holds("en: Choose.", "en: Pick one."))
 	assert.True(t, holds("breaks=lost given=(b1.up=0)", "breaks=lost given=(b1.up=1)"))
 	assert.True(t, holds("", "", Setting{Name: "rename", Value: "shop=app"}))
+	assert.True(t, holds("en: Choose.", "en: Choose the\nconfigs with acks=all."))
+	assert.True(t, holds("round first",
+		"configs client=shop omit=(enable.idempotence)\nen: Free.\n\nround first",
+		Setting{Name: "rename", Value: "shop=app"}))
 	assert.False(t, holds("crash<=1", "crash<=2"))
 	assert.False(t, holds("total.lost>0", "total.duplicated>0"))
 	assert.False(t, holds("kill @", "kill @ losing=1"))
 	assert.False(t, holds("", "", Setting{Name: "delay", Value: "1s"}))
 }
 
+func TestARoundHasWhatItsCommandsHaveLastSet(t *testing.T) {
+	run, err := playLevel(strings.Replace(smallLevel, "\noutcome lost", `
+topic bills retention.ms=5000 segment.ms=1000
+alter bills retention.ms=7000 delete=(segment.ms)
+configure min.insync.replicas=1
+restart shop max.in.flight.requests.per.connection=2
+consumer billing orders group=bills commit=after
+consume audit orders isolation=read_committed
+configs client=shop omit=(enable.idempotence)
+
+outcome lost`, 1))
+	require.NoError(t, err)
+	var got []string
+	for _, c := range run.Round().Configs {
+		got = append(got, fmt.Sprintf("%s %s %v", c.Scope, c.Name, c.Settings))
+	}
+	assert.Equal(t, []string{
+		"broker  [{min.insync.replicas 1}]",
+		"topic orders []",
+		"producer shop [{max.in.flight.requests.per.connection 2}]",
+		"topic bills [{retention.ms 7000}]",
+		"consumer billing [{group.id bills} {group.protocol consumer} {enable.auto.commit false}]",
+		"consumer audit [{isolation.level read_committed}]",
+	}, got)
+}
+
 func TestMistakesInALevel(t *testing.T) {
 	for _, c := range []struct{ old, edited, message string }{
+		{"round first", "configs client=till\n\nround first", "no command above creates till"},
+		{"round first", "configs omit=(acks)\n\nround first", `no command above sets "acks"`},
+		{"round first", "configs topic=orders client=shop\n\nround first", "not both"},
+		{"promise lost", "configs topic=orders\n\npromise lost", "before its first round"},
 		{"round first", "round second", "no variant of that name"},
 		{"dials=(flight)", "dials=(speed)", `no param "speed"`},
 		{"dials=(flight)", "dials=(flight, flight)", "named twice"},

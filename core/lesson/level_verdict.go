@@ -58,7 +58,7 @@ func (l *Lesson) rulesChecksum() string {
 	for _, b := range l.Blocks {
 		words := strings.Fields(shownOnly.ReplaceAllString(b.Text, ""))
 		isPromised := func(word string) bool { return slices.Contains(promised, word) }
-		if slices.Contains([]string{"lesson", "claim", "sandbox", "verdict"}, b.Verb) ||
+		if slices.Contains([]string{"lesson", "claim", "sandbox", "verdict", "configs"}, b.Verb) ||
 			b.Verb == "outcome" && !slices.ContainsFunc(words, isPromised) {
 			continue
 		}

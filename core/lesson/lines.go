@@ -10,7 +10,8 @@ const LinesID = "lines"
 
 // told are the verbs that only a file with texts has.
 var told = []string{"lesson", "claim", "param", "say", "ask", "sandbox", "task",
-	"feedback", "remedy", "outcome", "section", "incident", "move", "counter", "round", "promise"}
+	"feedback", "remedy", "outcome", "section", "incident", "move", "counter", "round", "promise",
+	"configs"}
 
 // ParseLines makes a lesson of lines as the console takes them, without texts and outputs.
 func ParseLines(name string, src []byte) (*Lesson, error) {

@@ -253,6 +253,9 @@ func (b *Block) silent() error {
 }
 
 func (l *Lesson) takeStory(b *Block, ln line.Line) error {
+	if ln.Verb == "configs" && len(b.Says) == 0 {
+		return nil
+	}
 	say, err := b.oneSay()
 	if err == nil {
 		err = l.known(b, ln)

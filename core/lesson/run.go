@@ -73,6 +73,7 @@ type runner struct {
 	scenes         []markedScene
 	moveObjects    []moveObject
 	drill          *Drill
+	setup          setup
 	openRound      *Round // the latest one declared, if it is this run's
 	stopShown      bool   // the latest stop of the file is one of this run
 	latestTask     string // the name of the one that was declared last, shown or not
@@ -160,6 +161,8 @@ func (r *runner) tell(b *Block, ln line.Line) ([]string, error) {
 		return nil, r.move(b, ln)
 	case "counter":
 		return nil, r.counter(b, ln)
+	case "configs":
+		return nil, r.describeConfigs(b, ln)
 	case "round":
 		return nil, r.beginRound(b, ln)
 	case "promise":
@@ -221,6 +224,7 @@ func (r *runner) command(ln line.Line, text string, brief bool) ([]string, error
 	if err := r.player.Give(ln, text, limit); err != nil {
 		return nil, err
 	}
+	r.setup.follow(ln)
 	steps := r.player.Last(n)
 	if brief {
 		return []string{fmt.Sprintf("%d steps, now %s", len(steps), r.player.World().Now)}, nil

@@ -1,6 +1,7 @@
 package desktop
 
 import (
+	"fmt"
 	"net/url"
 	"slices"
 
@@ -16,7 +17,8 @@ type shop struct {
 	// tries are those that the summaries were made for.
 	tries     []string
 	summaries []ending.Summary
-	blocks    []article.Block
+	// blocks has the text of each summary, which its configs follow.
+	blocks [][]article.Block
 }
 
 // shopTries are somebody else's until the reader plays.
@@ -70,11 +72,8 @@ func (w shopWriter) fill(s *shop) {
 		}
 		summary := builtin(part.Summarize(design, w.texts, w.lang))
 		s.summaries = append(s.summaries, summary)
-		s.blocks = append(s.blocks, w.blocksOf(summary, w.say(ownerKey))...)
+		s.blocks = append(s.blocks, w.blocksOf(summary, w.say(ownerKey)))
 	}
-	s.blocks = append(s.blocks, article.Block{Kind: article.Rule},
-		paragraphOf(w.say("ending.configs"), nil),
-		article.Block{Kind: article.Verbatim, Text: ending.Configs(s.summaries)})
 }
 
 func (w shopWriter) blocksOf(s ending.Summary, owner string) []article.Block {
@@ -123,17 +122,32 @@ func (c pageColumn) drawShop() {
 	if s.blocks == nil {
 		return
 	}
-	c.blocks(s.blocks)
-	c.y += c.px * blockGap
-	copyConfigs := func() {
-		if c.Copy(ending.Configs(s.summaries)) {
-			c.notify(c.say("ending.copied"))
+	for i, summary := range s.summaries {
+		c.blocks(s.blocks[i])
+		for j, block := range summary.Configs {
+			c.drawConfigs(fmt.Sprint("configs/", i, "/", j), block)
 		}
 	}
+	c.blocks([]article.Block{{Kind: article.Rule}, paragraphOf(c.say("ending.configs"), nil)})
+	c.y += c.px * blockGap
 	share := func() {
 		c.copyAddress(c.page.lang + "/articles/" + c.page.chapter.ID + "/#" +
 			ending.ShareAnchor(s.summaries))
 	}
-	c.offerButtons(action{label: c.say("ending.copy"), run: copyConfigs, on: true},
-		action{label: c.say("ending.share"), run: share})
+	c.offerButtons(action{label: c.say("ending.share"), run: share})
+}
+
+// drawConfigs needs an id for the keyboard, because several buttons have one label.
+func (c pageColumn) drawConfigs(id string, block ending.Block) {
+	c.y += c.px * blockGap
+	c.blocks([]article.Block{{Kind: article.Verbatim, Text: block.Text}})
+	c.y += c.px * blockGap
+	copyText := func() {
+		if c.Copy(block.Text) {
+			c.notify(c.say("ending.copied"))
+		}
+	}
+	box := c.buttons(action{label: block.Action, run: copyText, on: true})[0]
+	c.offerToKeyboard(pageStop{id: id, label: block.Action, box: box, press: copyText})
+	c.y += c.px * blockGap
 }

@@ -52,9 +52,29 @@ func TestAChoiceHasTheAccidentsOfItsOtherValues(t *testing.T) {
 	assert.Equal(t, page+"crashes&design=all_3_2_false&by=ghost&accident=lost",
 		s.Threats[0].Address)
 	assert.Len(t, s.Searched, 2)
-	assert.Equal(t, "# Lose no order\n# When you create the topic\n#   replication.factor=3\n"+
-		"# Topic\nmin.insync.replicas=2\nunclean.leader.election.enable=false\n"+
-		"# Producer\nacks=all\n", s.Configs)
+}
+
+func TestEachOwnerHasABlockWithItsConditions(t *testing.T) {
+	blocks := summarize(t, orders(t), "all", "3", "2", "false").Configs
+	require.Len(t, blocks, 2)
+	for i, want := range []string{
+		"# Topic orders · Lose no order\n# When you create the topic\n#   replication.factor=3\n" +
+			"min.insync.replicas=2\nunclean.leader.election.enable=false",
+		"# Producer shop · Lose no order\nacks=all",
+	} {
+		settings, conditions, _ := strings.Cut(blocks[i].Text, "\n\n")
+		assert.Equal(t, want, settings)
+		assert.Regexp(t, `The price .*\n# A search .*3 stops.*\n# Broken: .*3 crashes`, conditions)
+	}
+}
+
+func TestASettingIsCopiedUnlessItsAuthorOmitsIt(t *testing.T) {
+	p := orders(t, "omit=(broker.session.timeout.ms, ", "omit=(", " omit=(linger.ms)", "",
+		"topic:min.insync.replicas", "producer:retries")
+	blocks := summarize(t, p, p.Example()...).Configs
+	require.Len(t, blocks, 3)
+	assert.Contains(t, blocks[0].Text, "\nbroker.session.timeout.ms=4000\n\n")
+	assert.Contains(t, blocks[2].Text, "\nacks=all\nlinger.ms=0\nretries=2\n\n")
 }
 
 func TestALoserGetsNoCreditForAPromiseThatItBreaks(t *testing.T) {
@@ -62,7 +82,8 @@ func TestALoserGetsNoCreditForAPromiseThatItBreaks(t *testing.T) {
 	for _, choice := range s.Choices {
 		assert.Empty(t, choice.Prevents, choice.Label)
 	}
-	assert.Contains(t, s.Configs, "# Warning")
+	assert.Contains(t, s.Configs[0].Text, "# Warning")
+	assert.Contains(t, s.Configs[1].Text, "# Warning")
 }
 
 func TestTheReadersDesignIsTheLastThatHeldOrElseTheLast(t *testing.T) {
@@ -83,9 +104,12 @@ func TestConfigsAreDeclaredWithoutANewSearch(t *testing.T) {
 		" config=producer:acks", "")
 	s := summarize(t, p, p.Example()...)
 	assert.NotEmpty(t, s.Wins)
-	assert.Contains(t, s.Configs, "off (Apache Kafka lacks this)")
-	assert.Contains(t, s.Configs, "# In your application. acks: all")
-	assert.NotRegexp(t, `(?m)^\w`, s.Configs, "no value holds without what Kafka lacks")
+	require.NotEmpty(t, s.Configs)
+	for _, block := range s.Configs {
+		assert.Contains(t, block.Text, "off (Apache Kafka lacks this)")
+		assert.Contains(t, block.Text, "# In your application. acks: all")
+		assert.NotRegexp(t, `(?m)^\w`, block.Text, "no value holds without what Kafka lacks")
+	}
 	assert.Equal(t, "345600000", inKafkasUnit("4d"))
 
 	for _, wrong := range []string{"acks", "topic:", "shop:acks", "lacks:2"} {

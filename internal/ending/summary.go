@@ -21,7 +21,7 @@ type Summary struct {
 	Threats []Accident
 	// Searched has the limits of each search that has found no accident.
 	Searched []string
-	Configs  string
+	Configs  []Block
 }
 
 // Choice is the value of a dial, with the accidents that appear if only that dial is turned.
@@ -57,8 +57,8 @@ func (w *writer) say(key string, args ...any) string {
 // Summarize plays the accidents that it names.
 func (p *Part) Summarize(design lesson.Design, texts *i18n.Texts, lang string) (Summary, error) {
 	w := &writer{Part: p, design: design, texts: texts, lang: lang}
-	s := Summary{Title: w.title(), Tries: p.triesOf(design), Wins: p.winsOf(design),
-		Configs: w.configs()}
+	s := Summary{Title: w.title(), Tries: p.triesOf(design), Wins: p.winsOf(design)}
+	s.Configs, w.err = w.blocks()
 	for dial := range design {
 		s.Choices = append(s.Choices, Choice{Label: w.label(dial), Prevents: w.prevented(dial)})
 	}
@@ -100,9 +100,12 @@ func (w *writer) label(index int) string {
 	return label
 }
 
+// judgedRound is the last in which the design holds, or else the first.
+func (w *writer) judgedRound() round { return w.rounds[max(w.heldIn(w.design), 0)] }
+
 // prevented counts only the promises that the design keeps, and tries the nearest values first.
 func (w *writer) prevented(index int) (accidents []Accident) {
-	r, dial := w.rounds[max(w.heldIn(w.design), 0)], w.dials()[index]
+	r, dial := w.judgedRound(), w.dials()[index]
 	at := slices.Index(dial.Values, w.design[index])
 	lower := slices.Clone(dial.Values[:at])
 	slices.Reverse(lower)

@@ -40,6 +40,12 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	p.await("the cause, told", announcedText+`.includes("With a minimum of 1")`)
 	p.await("the reader's design", configs+`.includes("min.insync.replicas=1")`)
 	assertValue(p, "Share my design", `part("f", ".share").textContent`)
+	p.do(`window.copies = [];
+		navigator.clipboard.writeText = async (text) => { copies.push(text) };
+		document.querySelectorAll("#ending pre + button:not([hidden])").forEach((b) => b.click())`)
+	assert.Equal(t, eval[[]string](p,
+		`[...document.querySelectorAll("#ending pre")].map((e) => e.textContent)`),
+		eval[[]string](p, "copies"), "each block has its own button")
 	p.axe("a level and the ending")
 
 	own := eval[string](p, saved)

@@ -72,6 +72,7 @@ func firstAccident(t *testing.T, level, round string, design lesson.Design) game
 func TestKafkaHasTheAccidentsOfTheLevels(t *testing.T) {
 	c := startWithWitness(t)
 	c.checkEarlyCommit(t)
+	c.checkCopiedPromises()
 	c.reviveAlice(firstAccident(t, "level-erasure", "timer", lesson.Design{"1h"}))
 	script := firstAccident(t, "level-orders", "crashes", lesson.Design{"all", "3", "2", "false"})
 	if !kafka3 { // it has no eligible leader replicas

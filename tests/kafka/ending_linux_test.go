@@ -18,7 +18,7 @@ import (
 )
 
 // copiedConfigs are those of the worked examples at the end of the book.
-func (c *cluster) copiedConfigs() (configs []string) {
+func (c *cluster) copiedConfigs() (configs []ending.Block) {
 	var lessons []*lesson.Lesson
 	for _, name := range assets.LessonNames() {
 		text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
@@ -34,41 +34,47 @@ func (c *cluster) copiedConfigs() (configs []string) {
 	for _, part := range parts {
 		summary, err := part.Summarize(part.Example(), texts, "en")
 		require.NoError(c.t, err)
-		configs = append(configs, summary.Configs)
+		configs = append(configs, summary.Configs...)
 	}
 	return configs
 }
 
-// propertiesUnder returns the lines between a comment and the next.
-func propertiesUnder(comment, configs string) string {
-	_, rest, _ := strings.Cut(configs, "# "+comment+"\n")
-	properties, _, _ := strings.Cut(rest, "#")
-	return properties
+// settingsOf returns the lines that are no comments.
+func settingsOf(block ending.Block) []string {
+	return regexp.MustCompile(`(?m)^[^#\n].*`).FindAllString(block.Text, -1)
 }
 
-// checkCopiedConfigs creates a topic with each set, and writes to it with Kafka's own producer.
+// checkCopiedConfigs gives each block to the part of Kafka that it is for.
 func (c *cluster) checkCopiedConfigs() {
+	blocks := map[string][]ending.Block{}
+	for _, block := range c.copiedConfigs() {
+		blocks[block.Scope] = append(blocks[block.Scope], block)
+	}
 	var topics []string
-	producer := ""
-	for i, configs := range c.copiedConfigs() {
-		producer += propertiesUnder("Producer", configs)
-		if properties := propertiesUnder("Topic", configs); properties != "" {
-			topics = append(topics, fmt.Sprint("shop-", i))
-			c.create(1, "cleanup.policy=delete "+properties, topics[len(topics)-1])
-		}
+	for i, block := range blocks["topic"] {
+		topics = append(topics, fmt.Sprint("shop-", i))
+		c.create(1, "cleanup.policy=delete "+strings.Join(settingsOf(block), " "), topics[i])
 	}
 	require.NotEmpty(c.t, topics)
-	require.NotEmpty(c.t, producer)
-	known := c.run(c.java("org.apache.kafka.clients.producer.ProducerConfig"))
-	for _, name := range regexp.MustCompile(`(?m)^[^=\s]+`).FindAllString(producer, -1) {
-		assert.True(c.t, strings.Contains(known, ">"+name+"<"), "the client would ignore %s", name)
-	}
-	for _, topic := range topics {
+	c.checkNames("producer.ProducerConfig", blocks["producer"])
+	c.checkNames("consumer.ConsumerConfig", blocks["consumer"])
+	for _, block := range blocks["producer"] {
 		assert.Contains(c.t, c.run(c.java("org.apache.kafka.tools.VerifiableProducer",
-			"--bootstrap-server", c.addresses["PLAINTEXT"], "--topic", topic, "--max-messages", "1",
-			"--producer.config", c.write("shop.properties", producer))), `"acked":1`)
+			"--bootstrap-server", c.addresses["PLAINTEXT"], "--topic", topics[0], "--max-messages",
+			"1", "--producer.config", c.write("shop.properties", block.Text))), `"acked":1`)
 	}
 	deleted, err := c.admin.DeleteTopics(c.t.Context(), topics...)
 	require.NoError(c.t, err)
 	require.NoError(c.t, deleted.Error())
+}
+
+func (c *cluster) checkNames(class string, blocks []ending.Block) {
+	require.NotEmpty(c.t, blocks)
+	known := c.run(c.java("org.apache.kafka.clients." + class))
+	for _, block := range blocks {
+		for _, setting := range settingsOf(block) {
+			name, _, _ := strings.Cut(setting, "=")
+			assert.True(c.t, strings.Contains(known, ">"+name+"<"), "%s lacks %s", class, name)
+		}
+	}
 }

@@ -26,7 +26,10 @@ function showPart(part, shared) {
   const chosen = [...tries, ...wins].flatMap(named).at(-1);
   const [shown] = all(part, ".design");
   const design = chosen ?? named(part.dataset.example ?? "")[0] ?? shown;
-  if (design.dataset.tries !== shown.dataset.tries) shown.replaceWith(design.cloneNode(true));
+  if (design.dataset.tries !== shown.dataset.tries) {
+    shown.replaceWith(design.cloneNode(true));
+    all(part, ".configs").forEach(wireSource);
+  }
   const [owner] = all(part, ".eyebrow");
   owner.textContent = owner.dataset[!chosen ? "example" : shared ? "shared" : "own"] ?? "";
   return design;
@@ -52,7 +55,6 @@ export function wireEnding(ending) {
   /** @type {string[] | undefined} somebody else's, until the reader plays */ let shared;
   const show = () => {
     const designs = all(ending, "section").map((part) => showPart(part, shared));
-    all(ending, "pre")[0].textContent = designs.map((design) => design.dataset.configs).join("\n");
     const address = `${location.href.split("#")[0]}#shop=${designs.map((design) => triesOf(design)[0]).join("_")}`;
     share.onclick = async () => {
       if (!await copyText(share, address, share.dataset.done ?? "")) location.assign(address);
@@ -63,7 +65,7 @@ export function wireEnding(ending) {
     show();
     if (sharedTries()) ending.scrollIntoView({ behavior: "instant" });
   };
-  wireSource(ending);
+  all(ending, ".configs").forEach(wireSource);
   share.hidden = false;
   ending.addEventListener("click", playAccident);
   addEventListener("hashchange", followAddress);

@@ -45,7 +45,6 @@ func (p chapterPage) endingMarkup(t *template.Template) (string, error) {
 		return "", err
 	}
 	var shown []endingPart
-	var examples []ending.Summary
 	for _, part := range parts {
 		all := endingPart{Lesson: part.Lesson.ID}
 		for _, design := range slices.Insert(part.Designs(), 0, part.Example()) {
@@ -57,10 +56,9 @@ func (p chapterPage) endingMarkup(t *template.Template) (string, error) {
 		}
 		all.Example, all.Designs = all.Designs[0], all.Designs[1:]
 		shown = append(shown, all)
-		examples = append(examples, all.Example.Summary)
 	}
 	return execute(t, "ending",
-		map[string]any{"Page": p, "Parts": shown, "Configs": ending.Configs(examples),
+		map[string]any{"Page": p, "Parts": shown,
 			"Advice": rich(p.texts.Say(i18n.Lang(p.Lang), "ending.configs"))})
 }
 
