@@ -75,8 +75,8 @@ func (l *Lesson) checkSceneMove(block int) error {
 	if err != nil || parseErr != nil { // take has reported it
 		return nil
 	}
-	on, _ := ln.Get("on")
-	if len(on.Vals) != 1 {
+	// A move without an object is one of waiting, to which nothing can be dragged.
+	if on, given := ln.Get("on"); len(on.Vals) != 1 && (given || ln.Value("from") != "") {
 		return errors.New("a move after say needs the one object that invites it, as in on=b1")
 	}
 	if commands, given := ln.Get("do"); given {
