@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/testutil/stagecheck"
 	"highwater/internal/testutil/suite"
 	"highwater/internal/ui/bare"
 	"highwater/viz/app"
@@ -54,7 +55,9 @@ func eachBookScene(t *testing.T, check func(*testing.T, bookScene)) {
 
 // look checks the frame of a width, and returns what the page is told about it.
 func (s bookScene) look(t *testing.T, width float32, where string) bare.Report {
-	assert.Empty(t, draw.Check(s.Frame(width, s.FigureHeight(width))), "%s at %v", where, width)
+	f := s.Frame(width, s.FigureHeight(width))
+	assert.Empty(t, draw.Check(f), "%s at %v", where, width)
+	assert.Empty(t, stagecheck.Buttons(f), "%s at %v", where, width)
 	return s.FigureReport()
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/internal/testutil/stagecheck"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 
@@ -133,6 +134,9 @@ func checkFrame(t *testing.T, where string, l look, s *app.Session, f *draw.Fram
 	var faults []draw.Fault
 	if l.theme == light.theme {
 		faults = targets(s, f)
+		for _, fault := range stagecheck.Buttons(f) {
+			t.Errorf("%s %s %s: %s", where, l, size{f.W, f.H}, fault)
+		}
 	} else {
 		allowCollisions(f)
 	}

@@ -234,6 +234,8 @@ func (l *layout) brokerParts(squeezed float32) fit.Table[*shot] {
 	if l.topics > 1 {
 		bottom.Size = bottom.Least
 	}
+	foot := l.stops[0].in.Demands().Feet.Of(l.stops[0].node.String())
+	bottom.Size, bottom.Least = bottom.Size+foot, bottom.Least+foot
 	return fit.Table[*shot]{
 		top,
 		head,

@@ -112,6 +112,7 @@ func (p *planner) table() table {
 		for _, key := range p.rowsOf(site) {
 			counts[key.part]++
 		}
+		rows = append(rows, p.feet(site)...)
 	}
 	for _, row := range p.siteParts() {
 		row.Count = counts[row.Name]
@@ -206,7 +207,7 @@ func (p *planner) rowsOf(site int) []rowKey {
 	visited := (p.writers.reserved[0]|p.readers.reserved[0])&(1<<site) != 0
 	clientsLast := p.wide || site > 0 && p.hasTies()
 	if visited && !clientsLast {
-		keys = append(keys, rowKey{part: partClients})
+		keys = append(keys, rowKey{part: partClients}, rowKey{part: footOf(site, underClients)})
 	}
 	for i, id := range p.seats[site].logs {
 		add := func(part string, needed func(*scene, *lane) bool) {
@@ -232,17 +233,18 @@ func (p *planner) rowsOf(site int) []rowKey {
 		})
 		add(partEpochs,
 			func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
+		keys = append(keys, rowKey{part: footOf(site, id), log: id})
 	}
 	if visited && clientsLast {
 		if !p.wide {
 			keys = append(keys, rowKey{part: rowMargin})
 		}
-		keys = append(keys, rowKey{part: partClients})
+		keys = append(keys, rowKey{part: partClients}, rowKey{part: footOf(site, underClients)})
 	}
 	if p.outcomeHeight(site) > 0 {
 		keys = append(keys, rowKey{part: partOutcome})
 	}
-	return append(keys, rowKey{part: rowMargin})
+	return append(keys, rowKey{part: footOf(site, "")}, rowKey{part: rowMargin})
 }
 
 func (p *planner) partsUnderSites() table {

@@ -58,7 +58,7 @@ func (s *scene) drawSite(site int) {
 				continue
 			}
 			broker := draw.Group{ID: l.id, Role: draw.RoleBroker,
-				Box:   s.room.logRow(l, partRecords),
+				Box:   s.room.brokerBox(l),
 				Say:   s.in.Say("stage.broker", "n", int(l.Node.Local())),
 				Names: subject.NameBroker + " " + l.Node.String()}
 			s.Group(broker, func() { s.drawLog(words, l) })

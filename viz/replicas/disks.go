@@ -143,7 +143,8 @@ func drawDisks(k ui.Kit, in *view.Input, area draw.Box) {
 
 // roomBelow is the height of the list of replicas and of the outcome.
 func (u usage) roomBelow(in *view.Input, width float32) float32 {
-	return sizeIf(u.formerReplicas(in) != nil, assignmentRow) + in.OutcomeRoom(width, u.broker).Y
+	return sizeIf(u.formerReplicas(in) != nil, assignmentRow) + in.OutcomeRoom(width, u.broker).Y +
+		in.Demands().Feet.Of(u.broker)
 }
 
 func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
@@ -158,7 +159,8 @@ func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
 	group := draw.Group{ID: u.broker, Role: draw.RoleBroker, Box: row,
 		Say: name + ", " + count, Names: subject.NameLog}
 	k.Group(group, func() {
-		outcome, rest := row.CutBottom(in.OutcomeRoom(row.W, u.broker).Y, diskGap)
+		_, rest := row.CutBottom(in.Demands().Feet.Of(u.broker), 0)
+		outcome, rest := rest.CutBottom(in.OutcomeRoom(row.W, u.broker).Y, diskGap)
 		in.DrawOutcome(k, outcome, u.broker)
 		if former := u.formerReplicas(in); former != nil {
 			var list draw.Box

@@ -28,21 +28,17 @@ func picture(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 func staged(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	st := view.Once(in, stageKey{area, form, in.Room.LegendRows, in.View.Zoom > 1},
 		func() stage { return setStage(in, area, form) })
-	start := lengthsOf(k.Frame)
-	in.Room.Placement, in.Room.Outcome, in.Dropped = st.Placement, draw.Box{}, nil
-	in.Screen.Draw(k, in, st.screen, form)
+	start, lacking := lengthsOf(k.Frame), in.Room.Lacking
 	if in.View.Zoom > 1 { // it takes the whole width
 		st.Shift.X = 0
 	}
+	st.drawWithMoves(k, in, area, form)
 	start.shiftRest(k.Frame, st.Shift)
 	in.Room.Crowded = callout.Draw(k, in.Callouts, st.callouts).Crowded
-	beforeMoves := lengthsOf(k.Frame)
-	if cost := callout.DrawMoves(k, in.Moves, st.callouts); in.Bare || in.Machine != nil {
-		in.Room.Crowded = in.Room.Crowded || cost > 0
-	} else if callout.Covers(cost) { // a lesson's page also has Next
-		beforeMoves.rewind(k.Frame)
-	}
 	in.Report(st.rows.Shortage)
+	if st.lacking > 0 {
+		in.Room.Lacking = max(lacking, st.lacking)
+	}
 	if footOf(in, area.W, area.H).lacksTime {
 		in.Dropped = append(in.Dropped, "time")
 	}

@@ -35,9 +35,9 @@ func (l lengths) shiftRest(f *draw.Frame, by draw.Pt) {
 	}
 }
 
-// extent is the box around all that a frame has.
-func extent(f *draw.Frame) (box draw.Box) {
-	for i := range f.Ops {
+// extent is the box around all that a frame has gained.
+func (l lengths) extent(f *draw.Frame) (box draw.Box) {
+	for i := l.ops; i < len(f.Ops); i++ {
 		op := &f.Ops[i]
 		box = box.Join(op.Box().Inset(-1).Meet(f.Boxes[op.Clip]))
 	}

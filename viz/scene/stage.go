@@ -1,12 +1,9 @@
 package scene
 
 import (
-	"slices"
-
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/parts/callout"
-	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/parts/verdict"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -24,9 +21,8 @@ const (
 	air, airLeast             = 18, 4
 	outcomeMargin, outcomeGap = 14, 4
 	outcomeLeast              = 24
-	// A note's lane has one line, or two on a narrow stage. One for moves has a row of buttons.
+	// A note's lane has one line, or two on a narrow stage.
 	noteLane, noteLaneNarrow = 34, 50
-	moveLane                 = invite.Height + 8
 	calloutMargin            = 4
 )
 
@@ -37,67 +33,107 @@ type stageKey struct {
 	zoomed     bool
 }
 
+// reserve is the room that a stage keeps for what its screen does not draw. It is the same at all
+// stops of a scene.
+type reserve struct {
+	view.Placement
+	outcome bool
+	feet    *fit.Feet
+	moveRow float32
+}
+
 // stage is where things stand throughout a scene.
 type stage struct {
-	view.Placement
+	reserve
 	// rows has the screen, and then what stands in the box below.
 	rows                    fit.Plan[moment]
 	screen, callouts, below draw.Box
+	// lacking, if set, is all that a figure should grow by for now. A squeezed picture reserves
+	// more for its buttons than it will need when it is whole.
+	lacking float32
 }
 
 // rehearsal is what drawing every stop of a scene has shown.
 type rehearsal struct {
 	picture, withNotes draw.Box
 	noteCost, lacking  float32
-	dropped            int
+	dropped, things    int
 	crowded            bool
 	looseOutcome       bool
+	// unplaced counts the buttons that are not at their objects. feet and moveRow are for them.
+	unplaced int
+	feet     fit.Feet
+	moveRow  float32
+}
+
+// draft is a stage in the making, with the rehearsal of that very stage.
+type draft struct {
+	stage
+	seen rehearsal
+	in   *view.Input
+	area draw.Box
+	form view.Form
+}
+
+// with rehearses the scene with another reserve.
+func (d draft) with(r reserve) draft {
+	lacking := d.lacking
+	d.stage = divide(d.in, d.area, r)
+	d.seen, d.lacking = d.rehearse(d.in, d.form), lacking
+	if lacking == 0 && d.in.Bare && anyMoves(d.in) {
+		d.lacking = max(d.seen.lacking, d.rows.Lacking)
+	}
+	return d
 }
 
 // setStage lays out and centres a scene, for all its stops.
 func setStage(in *view.Input, area draw.Box, form view.Form) stage {
+	d := draft{in: in, area: area, form: form}
 	if in.Scene == nil || in.Cue.Subject == nil { // two runs, or a grid, take all that there is
-		return divide(in, area, in.Cue.HasOutcome, view.Placement{})
+		r := reserve{outcome: in.Cue.HasOutcome}
+		if in.Scene == nil || !anyMoves(in) {
+			return divide(in, area, r)
+		}
+		return d.with(r).withMoveRow().stage
 	}
-	loose := anyUnowned(in)
-	best := divide(in, area, loose, view.Placement{})
-	seen := best.rehearse(in, form)
-	if seen.looseOutcome && !loose {
-		loose = true
-		best = divide(in, area, loose, view.Placement{})
-		seen = best.rehearse(in, form)
+	d = d.with(reserve{outcome: anyUnowned(in)})
+	if d.seen.looseOutcome && !d.outcome {
+		d = d.with(reserve{outcome: true})
 	}
-	lane := laneFor(in, area.W)
-	for _, lanes := range []view.Placement{{Above: lane}, {Below: lane}} {
-		other := divide(in, area, loose, lanes)
-		if seen.noteCost == 0 || other.screen.H < screenLeast && !anyMoves(in) {
+	if d.lacking <= area.H { // or else the figure has less than half its height, and is growing
+		d = d.withFeetOrLane().withMoveRow()
+	}
+	d.centre(area, &d.seen)
+	return d.stage
+}
+
+// withLane adds a lane for the notes and buttons that find no place in the picture.
+func (d draft) withLane() draft {
+	lane := float32(noteLane)
+	if d.area.W < figureWidth && d.seen.noteCost > 0 {
+		lane = noteLaneNarrow
+	} else if d.seen.unplaced > 0 {
+		lane = callout.MoveLane
+	}
+	isLow := d.screen.H-lane < screenLeast && !anyMoves(d.in)
+	best, r := d, d.reserve
+	for _, r.Placement = range []view.Placement{{Above: lane}, {Below: lane}} {
+		seen := best.seen
+		if seen.unplaced == 0 && (seen.noteCost == 0 || isLow) {
 			break
 		}
 		// A lane that is not needed must not cost the picture anything. A figure grows for it.
-		with := other.rehearse(in, form)
-		affordable := in.Bare || with.lacking <= seen.lacking ||
+		other := d.with(r)
+		with := other.seen
+		affordable := d.in.Bare || with.lacking <= seen.lacking ||
 			seen.crowded && with.dropped <= seen.dropped
-		if with.noteCost < seen.noteCost && affordable && (loose || !with.looseOutcome) {
-			best, seen = other, with
+		forNotes := with.noteCost < seen.noteCost && with.unplaced <= seen.unplaced && affordable
+		forMoves := with.unplaced < seen.unplaced && best.affords(&other)
+		if (forNotes || forMoves) && (d.outcome || !with.looseOutcome) {
+			best = other
 		}
 	}
-	best.centre(area, &seen)
 	return best
-}
-
-// laneFor is the height of a lane for the notes and moves that find no place in the picture.
-func laneFor(in *view.Input, width float32) float32 {
-	switch {
-	case width < figureWidth:
-		return noteLaneNarrow
-	case anyMoves(in):
-		return moveLane
-	}
-	return noteLane
-}
-
-func anyMoves(in *view.Input) bool {
-	return slices.ContainsFunc(in.Stops(), func(s *view.Input) bool { return len(s.Moves) > 0 })
 }
 
 func anyUnowned(in *view.Input) bool {
@@ -110,22 +146,22 @@ func anyUnowned(in *view.Input) bool {
 }
 
 // divide gives the rows under the screen their room, and the screen the rest.
-func divide(in *view.Input, area draw.Box, withOutcome bool, lanes view.Placement) stage {
-	st := stage{Placement: lanes}
-	st.rows = stageRows(in, area, withOutcome).Fit(area.H, fit.Demands{})
+func divide(in *view.Input, area draw.Box, r reserve) stage {
+	st := stage{reserve: r}
+	st.rows = stageRows(in, area, r).Fit(area.H, fit.Demands{})
 	st.below, area = area.CutBottom(st.rows.Table[1:].Total(), 0)
 	st.callouts = area.Pad(calloutMargin, 0)
-	st.screen = draw.B(area.X, area.Y+lanes.Above, area.W, area.H-lanes.Above-lanes.Below)
+	st.screen = draw.B(area.X, area.Y+r.Above, area.W, area.H-r.Above-r.Below)
 	return st
 }
 
 // stageRows is the table of a stage's parts, each as high as any stop needs it.
-func stageRows(in *view.Input, area draw.Box, withOutcome bool) fit.Table[moment] {
+func stageRows(in *view.Input, area draw.Box, r reserve) fit.Table[moment] {
 	screen := fit.Part[moment]{Size: screenUsual, Least: screenLeast, Priority: fit.Essential}
 	outcome := fit.Part[moment]{Name: "outcome", Priority: 1, Draw: moment.outcomes}
 	foot := fit.Part[moment]{Name: "control", Priority: 2, Draw: moment.foot}
 	for _, stop := range in.Stops() {
-		if withOutcome && stop.Cue.HasOutcome {
+		if r.outcome && stop.Cue.HasOutcome {
 			outcome.Size = max(outcome.Size, outcomeHeight(stop, area.W))
 		}
 		foot.Size = max(foot.Size, footOf(withBoardOf(in, stop), area.W, area.H).height())
@@ -136,11 +172,12 @@ func stageRows(in *view.Input, area draw.Box, withOutcome bool) fit.Table[moment
 	if in.Bare { // the screen itself says what it lacks
 		screen.Size = screenLeast / 2
 	}
-	rows := fit.Table[moment]{screen}
+	rows := fit.Table[moment]{screen, {Name: rowMoves, Size: r.moveRow, Priority: fit.Essential}}
 	for _, row := range []fit.Part[moment]{outcome, foot} {
 		if row.Named = true; row.Size > 0 {
 			gap := fit.Part[moment]{Size: air, Least: airLeast, Priority: fit.Essential}
-			if in.Machine != nil && area.W < figureWidth { // it has to fit a phone's screen
+			// A machine has to fit a phone's screen, and a row of buttons is mostly air.
+			if in.Machine != nil && area.W < figureWidth || r.moveRow > 0 {
 				gap.Size = airLeast
 			}
 			rows = append(rows, gap, row)
@@ -161,6 +198,7 @@ func outcomeHeight(in *view.Input, width float32) (height float32) {
 // rehearse draws every stop of the scene.
 func (st *stage) rehearse(in *view.Input, form view.Form) (seen rehearsal) {
 	var frame draw.Frame
+	seen.feet = fit.Feet{}
 	for _, shared := range in.Stops() {
 		stop := *shared
 		if in.View.Zoom > 1 { // the picture may have more parts
@@ -169,16 +207,20 @@ func (st *stage) rehearse(in *view.Input, form view.Form) (seen rehearsal) {
 		stop.Room, stop.Dropped = view.Room{LegendRows: in.Room.LegendRows}, nil
 		frame.Reset(in.W, in.H, in.Theme.Paper)
 		k := ui.Kit{Pen: draw.On(&frame), T: in.Theme}
-		stop.Screen.Draw(k, &stop, st.screen, form)
-		seen.picture = seen.picture.Join(extent(&frame))
+		st.drawScreen(k, &stop, form)
+		picture := lengths{}.extent(&frame)
+		seen.picture = seen.picture.Join(picture)
+		seen.things += len(frame.Groups)
+		if len(stop.Moves) > 0 {
+			seen.addButtons(&stop, st.drawMoves(k, &stop, picture), st.screen.W)
+		}
 		if len(stop.Callouts) > 0 {
 			notes := callout.Draw(k, stop.Callouts, st.callouts)
 			seen.noteCost += notes.NoteCost
 			seen.crowded = seen.crowded || notes.Crowded
 		}
-		seen.noteCost += callout.DrawMoves(k, stop.Moves, st.callouts)
 		if len(stop.Callouts)+len(stop.Moves) > 0 {
-			seen.withNotes = seen.withNotes.Join(extent(&frame))
+			seen.withNotes = seen.withNotes.Join(lengths{}.extent(&frame))
 		}
 		seen.lacking = max(seen.lacking, stop.Room.Lacking)
 		seen.dropped += len(stop.Dropped)

@@ -21,6 +21,8 @@ type Scene struct {
 	Stops []*Input
 	// Asks is set if one of them has a question or a task.
 	Asks bool
+	// Feet is the room that actors keep for their buttons. It is set while a stage draws a screen.
+	Feet *fit.Feet
 
 	layouts map[any]any
 }
@@ -47,6 +49,7 @@ type layoutKey[K comparable, V any] struct {
 	theme  theme.Theme
 	chrome Chrome
 	bare   bool
+	feet   *fit.Feet
 }
 
 // Once returns what layOut has returned for the same scene, viewport, theme, key and type. layOut
@@ -56,7 +59,7 @@ func Once[K comparable, V any](in *Input, key K, layOut func() V) V {
 	if scene == nil {
 		return layOut()
 	}
-	full := layoutKey[K, V]{key, draw.P(in.W, in.H), *in.Theme, in.Chrome, in.Bare}
+	full := layoutKey[K, V]{key, draw.P(in.W, in.H), *in.Theme, in.Chrome, in.Bare, scene.Feet}
 	if known, ok := scene.layouts[full]; ok {
 		return known.(V)
 	}
@@ -71,6 +74,9 @@ func Once[K comparable, V any](in *Input, key K, layOut func() V) V {
 // Demands are what the scene asks of a screen's table of parts.
 func (in *Input) Demands() fit.Demands {
 	demands := fit.Demands{Large: in.Cue.Scene.Large}
+	if in.Scene != nil {
+		demands.Feet = in.Scene.Feet
+	}
 	for _, stop := range in.Stops() {
 		demands.Named = append(demands.Named, stop.Cue.Parts.Wanted...)
 	}

@@ -1,2 +1,2 @@
-// Package stagecheck finds what moves on the stage of a scene.
+// Package stagecheck finds what moves on the stage of a scene, and what its buttons cover.
 package stagecheck

@@ -35,7 +35,10 @@ type Part[S any] struct {
 type Table[S any] []Part[S]
 
 // Demands are the parts that a scene's stops show, and those that it makes large.
-type Demands struct{ Named, Large []string }
+type Demands struct {
+	Named, Large []string
+	Feet         *Feet
+}
 
 // Shortage is what a room was too small for.
 type Shortage struct {

@@ -2,6 +2,7 @@ package planner
 
 import (
 	"slices"
+	"strconv"
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/fit"
@@ -20,7 +21,7 @@ type Broker struct {
 }
 
 // headRows and footRows are how many of a broker's rows come before and after the screen's own.
-const headRows, footRows = 3, 2
+const headRows, footRows = 3, 3
 
 // outcomeAir is the space between an outcome and the rows, in points.
 const outcomeAir = 2
@@ -60,7 +61,9 @@ func (d *draft) brokerRows(i int, rows *Rows) []Row {
 		size, least := d.cast.outcomeSize(d.stage.Theme, owners, d.Name+d.Rows)
 		under.Size, under.Least = size.Y+outcomeAir, least
 	}
-	return slices.Concat([]Row{padding, name, above}, rows.Inside[i], []Row{under, padding})
+	foot := Row{Name: rowFoot + strconv.Itoa(i), Priority: fit.Essential,
+		Size: d.stage.Demands.Feet.Of(d.brokers.Owners[i]...)}
+	return slices.Concat([]Row{padding, name, above}, rows.Inside[i], []Row{under, foot, padding})
 }
 
 func (d *draft) placeBroker(rows []Row, top float32, heights fit.Table[struct{}]) Broker {
@@ -85,7 +88,8 @@ func (d *draft) placeBroker(rows []Row, top float32, heights fit.Table[struct{}]
 		}
 	} else {
 		under, inner := boxes[len(boxes)-footRows], b.Box.Pad(d.edge(), 0)
-		inner.H -= under.H
+		foot := boxes[len(boxes)-footRows+1]
+		inner.H -= under.H + foot.H
 		b.Name, _ = inner.Pad(0, nameMargin).CutLeft(d.Name-nameGap/2, 0)
 		b.Aside, _ = inner.Pad(0, asideMargin).CutRight(max(d.Outcome-outcomeGap, 0), 0)
 		b.Outcome = draw.B(inner.X, under.Y+outcomeAir, inner.W, under.H)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 )
@@ -53,6 +54,7 @@ func (c Card) shifted(dx, dy float32) Card {
 type cardSizer struct {
 	cast   *Cast
 	theme  *theme.Theme
+	feet   *fit.Feet
 	side   draw.Side
 	record draw.Pt
 	// crowded lets a card hold fewer records than it should.
@@ -267,7 +269,7 @@ func (s cardSizer) cardInForm(c *Client, width float32, form cardForm) (card Car
 			b.Y += (bottom - b.Bottom()) / 2
 		}
 	}
-	card.Box = draw.B(0, 0, width, bottom+padding)
+	card.Box = draw.B(0, 0, width, bottom+padding+s.feet.Of(c.Name))
 	if c.Records > 0 {
 		card.Box.H += padding / 2
 	}

@@ -16,6 +16,7 @@ const (
 	rowPadding   = "padding"
 	rowNames     = "names"
 	rowOutcome   = "outcome"
+	rowFoot      = "buttons-"
 	rowGap       = "gaps"
 )
 

@@ -51,7 +51,7 @@ func (d *draft) divideWidth() bool {
 
 func (d *draft) makeBlocks() {
 	sizer := cardSizer{cast: d.cast, theme: d.stage.Theme, record: d.cast.RecordLeast,
-		crowded: d.tight, cramped: d.cramped, ease: 1}
+		crowded: d.tight, cramped: d.cramped, ease: 1, feet: d.stage.Demands.Feet}
 	d.producerCards = cardBlock{cardSizer: sizer, clients: d.cast.Producers}
 	d.consumerCards = cardBlock{cardSizer: sizer, clients: d.cast.Consumers}
 	d.producerCards.side, d.consumerCards.side = d.producers, d.consumers

@@ -76,6 +76,7 @@ func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 		}
 	}
 	stage := planner.Stage{Area: area.Pad(0, edge), Theme: in.Theme, Grows: in.Bare}
+	stage.Demands.Feet = in.Demands().Feet
 	stage.Demands.Named = in.Demands().Named // large records are as high as they are wide
 	clients, rows := c.clients(area.W), len(c.partitions)
 	if c.drawsLedgers() {

@@ -2,15 +2,26 @@ package callout
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/fit"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/ui"
 )
 
-// DrawMoves adds the moves that the screen has not drawn. The buttons of one object stand together,
-// on it or next to it. The cost is 0 if all of them have found such a place.
-func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) (cost float32) {
+// Unplaced is what a picture lacks for its buttons. It is empty if all stand where they should.
+type Unplaced struct {
+	// Moves have no button yet.
+	Moves invite.Moves
+	// Feet would bring buttons into their actors.
+	Feet fit.Feet
+}
+
+// DrawMoves adds the moves on objects that the screen has not drawn. The buttons of one object
+// stand together, in its corner or at its side.
+func DrawMoves(k ui.Kit, moves invite.Moves, room Room) Unplaced {
+	left := Unplaced{Feet: fit.Feet{}}
 	moves = moves.Where(func(m *invite.Move) bool { return m.Object != "" && !m.Drawn(k.Frame) })
 	var done []string
 	for _, m := range moves {
@@ -22,18 +33,17 @@ func DrawMoves(k ui.Kit, moves invite.Moves, stage draw.Box) (cost float32) {
 			if !slices.Contains(done, m.From) {
 				done = append(done, m.From)
 				drags := moves.Where(func(other *invite.Move) bool { return other.From == m.From })
-				cost += drawGrip(k, drags, stage)
+				left.drawGrip(k, drags, room)
 			}
 		case !slices.Contains(done, m.Object):
 			done = append(done, m.Object)
-			cost += drawButtons(k, moves.On(m.Object), object, stage)
+			left.drawButtons(k, moves.On(m.Object), object, room)
 		}
 	}
-	return cost
+	return left
 }
 
-// Covers reports whether a cost of DrawMoves means that a button has found no free place.
-func Covers(cost float32) bool { return cost >= missing }
+func rowOf(width float32) draw.Pt { return draw.P(width+1, invite.Height) }
 
 // small is the size up to which an object is ringed, and its buttons stand beside it.
 const small = 48
@@ -42,28 +52,35 @@ func isSmall(object draw.Box) bool { return max(object.W, object.H) <= small }
 
 // drawGrip rings what can be dragged, and labels it while the move urges. The label looks like a
 // button, so a press on it takes the grip one place back.
-func drawGrip(k ui.Kit, drags invite.Moves, stage draw.Box) (cost float32) {
+func (u *Unplaced) drawGrip(k ui.Kit, drags invite.Moves, room Room) {
 	m := drags[0]
 	source, found := invite.Find(k.Frame, m.From)
 	if !found {
-		return 0
+		return
 	}
 	if source = ring(k, source); !m.Urges {
-		return 0
+		return
 	}
-	at := placeButtons(k.Frame, source, stage, draw.P(m.Width(k.T), invite.Height))
-	if at.cost >= missing { // it would hide the grip
-		return at.cost
+	s := surroundingsOf(k.Frame, source, room)
+	if s.host != nil { // the label has room under the grip, wherever in its row that is
+		name, _, _ := strings.Cut(s.host.Names, " ")
+		if foot := source.Bottom() + MoveLane + margin - s.host.Box.Bottom(); foot > 0 {
+			u.Feet[name] = max(u.Feet[name], foot)
+		}
 	}
-	tie(k, at)
-	m.Paint(k, at.box)
+	at, found := s.beside(rowOf(m.Width(k.T)))
+	if !found {
+		u.Moves = append(u.Moves, m)
+		return
+	}
+	tie(k, at, source)
+	m.Paint(k, at)
 	for _, drag := range slices.Backward(drags) {
 		if place, found := invite.Find(k.Frame, drag.Object); found && place.Mid().X < source.X {
-			drag.Target(k, at.box)
+			drag.Target(k, at)
 			break
 		}
 	}
-	return at.cost
 }
 
 // ring draws a halo around an object, and returns what that takes.
@@ -79,30 +96,42 @@ func ring(k ui.Kit, object draw.Box) draw.Box {
 	return object
 }
 
-func drawButtons(k ui.Kit, moves invite.Moves, object, stage draw.Box) (cost float32) {
+func (u *Unplaced) drawButtons(k ui.Kit, moves invite.Moves, object draw.Box, room Room) {
 	if isSmall(object) {
 		object = ring(k, object)
 	}
 	if len(moves) == 1 && !moves[0].ButtonOnly {
 		moves[0].Target(k, object)
 	}
-	row := draw.P(moves.Width(k.T)+1, invite.Height)
-	at := placeButtons(k.Frame, object, stage, row, moves.Column(k.T))
-	if at.cost >= missing { // a power switch can do without its label
-		at = placeButtons(k.Frame, object, stage, draw.P(moves.BriefWidth(k.T)+1, invite.Height))
+	s := surroundingsOf(k.Frame, object, room)
+	row, column := rowOf(moves.Width(k.T)), moves.Column(k.T)
+	at, found := s.inside(row, column)
+	if !found {
+		at, found = s.beside(row, column)
+		// Brokers stand close together, so a button beside one might be its neighbour's.
+		if foot := s.foot(row, column); foot > 0 && (!found || s.role == draw.RoleBroker) {
+			u.Feet[moves[0].Object] = foot
+		}
 	}
-	tie(k, at)
-	moves.Draw(k, at.box)
-	return at.cost
+	if !found { // a power switch can do without its label
+		at, found = s.inside(rowOf(moves.BriefWidth(k.T)))
+	}
+	if !found {
+		u.Moves = append(u.Moves, moves...)
+		return
+	}
+	tie(k, moves.Places(k.T, at)[0], object)
+	moves.Draw(k, at)
 }
 
-// tie draws the line from buttons to their object, unless they touch it.
-func tie(k ui.Kit, at spot) {
-	if at.from == at.to {
+// tie draws the line from buttons to their object, unless they are inside it.
+func tie(k ui.Kit, buttons, object draw.Box) {
+	from, to := shortestLine(buttons.Pad(invite.Height/2, 0), object) // their ends are round
+	if from == to {
 		return
 	}
 	const width = 2
-	k.Group(draw.Group{ID: "tie", Role: draw.RoleNote, Box: at.box}, func() {
-		k.At(draw.Fx, func() { k.Line(draw.Edge(k.T.Ink, width).MayCross(), at.from, at.to) })
+	k.Group(draw.Group{ID: "tie", Role: draw.RoleNote, Box: buttons}, func() {
+		k.At(draw.Fx, func() { k.Line(draw.Edge(k.T.Ink, width).MayCross(), from, to) })
 	})
 }

@@ -7,120 +7,134 @@ import (
 	"highwater/viz/internal/parts/invite"
 )
 
-// The search for a place for buttons, in points.
+// The distances of buttons, in points: from what is drawn, from the edges of the actor that holds
+// them, and from an object that they stand beside.
 const (
-	// Buttons keep this much air around them, for their halo.
-	buttonAir = 3
-	// Up to nextTo away from their object, buttons are plainly its own. None is beyond farthest.
-	nextTo, farthest = 16, 56
-	// overhang is how far their middle may be to the side of their object.
-	overhang   = 80
-	stepAcross = 4
-	stepDown   = 2
+	buttonAir              = 4
+	insetAcross, insetDown = 9, 6
+	besideGap              = 8
 )
 
-// What makes one free place worse than another, as a distance from the object in points.
-const (
-	beingOutside, beingStacked, beingByText, beingOnRule = 6, 5, 2, 24
-	// perOffCentre is the share of the distance between the two middles that counts.
-	perOffCentre = 0.03
-)
+// MoveLane is the height that buttons need above or under their object.
+const MoveLane = besideGap + invite.Height + buttonAir
+
+// Room is where buttons may stand.
+type Room struct {
+	Bounds draw.Box
+	// Runs is set while the picture moves. What is in flight then passes under the buttons.
+	Runs bool
+}
 
 // surroundings are what the buttons of one object must keep clear of.
 type surroundings struct {
-	occupied
-	object draw.Box
-	// strangers are the boxes of other actors, whose own the buttons would seem to be.
-	strangers []draw.Box
+	object, bounds draw.Box
+	// role is that of the object if it is an actor, and otherwise 0.
+	role draw.Role
+	// host is the actor that the object is in, if any.
+	host  *draw.Group
+	taken []draw.Box
+	// lines are covered only if no place is free of them.
+	lines []draw.Box
 }
 
-func surroundingsOf(f *draw.Frame, object, stage draw.Box) surroundings {
-	s := surroundings{occupied: occupiedIn(f, stage, true), object: object}
-	for _, g := range f.Groups {
-		isActor := g.Role == draw.RoleClient || g.Role == draw.RoleBroker
-		if isActor && !g.Box.Holds(object, buttonAir) || g.Role == draw.RoleRecord {
-			s.strangers = append(s.strangers, g.Box)
+func surroundingsOf(f *draw.Frame, object draw.Box, room Room) *surroundings {
+	s := &surroundings{object: object, bounds: room.Bounds}
+	for i := range f.Groups {
+		g := &f.Groups[i]
+		switch isActor := g.Role == draw.RoleClient || g.Role == draw.RoleBroker; {
+		case isActor && g.Box == object:
+			s.role = g.Role
+		case isActor && g.Box.Has(object.Mid()) && !object.Holds(g.Box, 0):
+			s.host = g
+		case isActor:
+			s.taken = append(s.taken, g.Box)
 		}
 	}
-	if isSmall(object) {
-		s.strangers = append(s.strangers, object.Inset(-buttonAir))
+	for i := range f.Ops {
+		switch op := &f.Ops[i]; {
+		case room.Runs && op.Layer == draw.UI && op.Flags&draw.Fading != 0:
+		case f.Groups[op.Group].Role == draw.RoleRecord:
+			s.taken = append(s.taken, f.Groups[op.Group].Box, op.Box())
+		case op.Kind == draw.KindLine:
+			s.lines = append(s.lines, op.Box().Inset(-1))
+		case op.Kind != draw.KindGlow && !isGround(f, op, object):
+			s.taken = append(s.taken, op.Box().Meet(f.Boxes[op.Clip]))
+		}
 	}
 	return s
 }
 
-// placeButtons finds the best free place for one of the sizes that an object's buttons can have:
-// that of a row, then that of a column. If there is none, they cover the middle of the object.
-func placeButtons(f *draw.Frame, object, stage draw.Box, sizes ...draw.Pt) spot {
-	s, room := surroundingsOf(f, object, stage), stage.Pad(0, buttonAir)
-	fits := slices.IndexFunc(sizes, func(size draw.Pt) bool { return size.X <= room.W })
-	best := spot{box: centredIn(room, object.Mid(), sizes[max(fits, 0)]), cost: missing}
-	least := float32(missing)
+// isGround reports whether an op is the body of an object, or that of something around it. Only the
+// lower half counts, because a site's body ends under its roof.
+func isGround(f *draw.Frame, op *draw.Op, object draw.Box) bool {
+	lower, _ := object.CutBottom(object.H/2, 0)
+	return op.Kind != draw.KindText && f.Groups[op.Group].Role != draw.RoleLog &&
+		op.Box().Holds(lower, 1)
+}
+
+// corners are the places inside an actor. The first is the one that a foot makes free.
+func (s *surroundings) corners(size draw.Pt) []draw.Box {
+	room := s.object.Pad(insetAcross, insetDown)
+	if s.role == 0 || size.X > room.W {
+		return nil
+	}
+	lower := draw.B(room.Right()-size.X, room.Bottom()-size.Y, size.X, size.Y)
+	return []draw.Box{lower, lower.Shift(0, room.Y-lower.Y)}
+}
+
+// sides are the places next to the object: right of it, under it, above it, left of it, and above
+// the words that may follow it.
+func (s *surroundings) sides(size draw.Pt) []draw.Box {
+	around, mid := s.object.Inset(-besideGap), centredIn(s.bounds, s.object.Mid(), size)
+	at := func(x, y float32) draw.Box { return draw.B(x, y, size.X, size.Y) }
+	return []draw.Box{at(around.Right(), mid.Y), at(mid.X, around.Bottom()),
+		at(mid.X, around.Y-size.Y), at(around.X-size.X, mid.Y),
+		at(around.Right(), s.object.Y-size.Y)}
+}
+
+// firstFree returns the first of some places that is within a room and covers nothing.
+func (s *surroundings) firstFree(room draw.Box, places []draw.Box) (draw.Box, bool) {
+	const rounding = 0.5
+	places = slices.DeleteFunc(places, func(b draw.Box) bool {
+		return !room.Holds(b, rounding) || overlaps(s.taken, b.Inset(rounding-buttonAir))
+	})
+	if len(places) == 0 {
+		return draw.Box{}, false
+	}
+	isClear := func(b draw.Box) bool { return !overlaps(s.lines, b) }
+	return places[max(slices.IndexFunc(places, isClear), 0)], true
+}
+
+// inside and beside return a free place for the first size that has one.
+func (s *surroundings) inside(sizes ...draw.Pt) (b draw.Box, found bool) {
+	for i := 0; i < len(sizes) && !found; i++ {
+		b, found = s.firstFree(s.object.Inset(buttonAir), s.corners(sizes[i]))
+	}
+	return b, found
+}
+
+func (s *surroundings) beside(sizes ...draw.Pt) (b draw.Box, found bool) {
+	for i := 0; i < len(sizes) && !found; i++ {
+		b, found = s.firstFree(s.bounds, s.sides(sizes[i]))
+	}
+	return b, found
+}
+
+// foot is how much higher an actor must be for its lower corner to be free. It is 0 if the actor is
+// too narrow for all the sizes.
+func (s *surroundings) foot(sizes ...draw.Pt) float32 {
 	for _, size := range sizes {
-		area := object.Pad(-size.X-farthest, -size.Y-farthest).Meet(room)
-		for y := area.Y; y+size.Y <= area.Bottom(); y += stepDown {
-			var blocker draw.Box
-			for x := area.X; x+size.X <= area.Right(); x += stepAcross {
-				if !blocker.Empty() && x-buttonAir < blocker.Right() {
-					continue
-				}
-				place := draw.B(x, y, size.X, size.Y)
-				if s.isFartherThan(place, least) {
-					continue
-				}
-				var isBlocked bool
-				if blocker, isBlocked = s.blockerOf(place.Inset(-buttonAir)); isBlocked {
-					continue
-				}
-				if at, badness := s.judge(place, least); badness < least {
-					best, least = at, badness
+		if corners := s.corners(size); corners != nil {
+			place, top := corners[0].Inset(-insetDown), s.object.Y
+			for _, b := range s.taken {
+				if b.Y < s.object.Bottom()-insetDown && !b.Meet(place).Empty() {
+					top = max(top, min(b.Bottom(), s.object.Bottom()))
 				}
 			}
+			return max(top-place.Y, 0)
 		}
 	}
-	return best
-}
-
-func (s *surroundings) isFartherThan(b draw.Box, distance float32) bool {
-	return s.object.X-b.Right() > distance || b.X-s.object.Right() > distance ||
-		s.object.Y-b.Bottom() > distance || b.Y-s.object.Bottom() > distance
-}
-
-// blockerOf finds something that buttons in a box would cover.
-func (s *surroundings) blockerOf(b draw.Box) (draw.Box, bool) {
-	for _, list := range [...][]draw.Box{s.strangers, s.shapes, s.texts} {
-		if overlaps(list, b) {
-			return list[0], true // overlaps has moved it there
-		}
-	}
-	return draw.Box{}, false
-}
-
-// judge says how bad a free place is. It stops as soon as that has reached a limit.
-func (s *surroundings) judge(b draw.Box, limit float32) (at spot, badness float32) {
-	at.box = b
-	at.from, at.to = shortestLine(b.Pad(invite.Height/2, 0), s.object) // its ends are round
-	from, to := shortestLine(b, s.object)
-	gap := abs(to.X-from.X) + abs(to.Y-from.Y)
-	offCentre := abs(b.Mid().X-s.object.Mid().X) + abs(b.Mid().Y-s.object.Mid().Y)
-	badness = gap + float32(perOffCentre*offCentre)
-	if !s.object.Holds(b, 0) {
-		badness += beingOutside
-	}
-	if b.H > invite.Height {
-		badness += beingStacked
-	}
-	if badness >= limit {
-		return at, missing
-	}
-	if overlaps(s.rules, b.Inset(-buttonAir)) {
-		badness += beingOnRule
-	}
-	if overlaps(s.texts, b.Pad(-nextTo, 0)) { // they would read as one line
-		badness += beingByText
-	}
-	middle, nearest := shortestLine(draw.B(b.Mid().X, b.Y, 0, b.H), s.object)
-	at.cost = max(gap-nextTo, 0) + max(abs(nearest.X-middle.X)-overhang, 0) + s.crossing(from, to)
-	return at, badness + at.cost
+	return 0
 }
 
 // centredIn is the box of a size that is inside a room, and as near as it can be around a point.

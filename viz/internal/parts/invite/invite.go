@@ -15,8 +15,8 @@ const (
 	Height = 30
 	Gap    = 6
 
-	padding, iconSize, iconGap = 12, 15, 5
-	haloWidth, stackedGap      = 4, 3
+	padding, iconSize, iconGap       = 12, 15, 5
+	haloWidth, stackedGap, haloedGap = 4, 5, 11
 	// The values of a setting are square, as those of a figure's control are.
 	settingRadius = 8
 )
@@ -73,16 +73,25 @@ func (m *Move) Width(t *theme.Theme) float32 {
 	return max(width, Height)
 }
 
+// gaps are those in a row and in a column. They are wider if all the buttons have a halo.
+func (ms Moves) gaps() (across float32, down int) {
+	if slices.ContainsFunc(ms, func(m Move) bool { return !m.Urges }) {
+		return Gap, stackedGap
+	}
+	return Gap + 2*haloWidth, haloedGap
+}
+
 // widths are those of the buttons. Where they are brief, a power switch has no label.
 func (ms Moves) widths(t *theme.Theme, brief bool) (each []float32, sum float32) {
+	gap, _ := ms.gaps()
 	for i := range ms {
 		width := ms[i].Width(t)
 		if brief && ms[i].Power {
 			width = Height
 		}
-		each, sum = append(each, width), sum+width+Gap
+		each, sum = append(each, width), sum+width+gap
 	}
-	return each, max(sum-Gap, 0)
+	return each, max(sum-gap, 0)
 }
 
 // Width is that of the buttons in one row.
@@ -105,7 +114,8 @@ func (ms Moves) Widest(t *theme.Theme) float32 {
 
 // Column is the size of the buttons above each other.
 func (ms Moves) Column(t *theme.Theme) draw.Pt {
-	return draw.P(ms.Widest(t), float32(len(ms)*(Height+stackedGap)-stackedGap))
+	_, gap := ms.gaps()
+	return draw.P(ms.Widest(t), float32(len(ms)*(Height+gap)-gap))
 }
 
 // Places returns the box of each button, at the right of a room: in a row, or else above each
@@ -114,10 +124,11 @@ func (ms Moves) Places(t *theme.Theme, room draw.Box) []draw.Box {
 	boxes := make([]draw.Box, len(ms))
 	widths, sum := ms.widths(t, false)
 	column := ms.Column(t).Y
+	across, down := ms.gaps()
 	if sum > room.W && column <= room.H {
 		width := min(ms.Widest(t), room.W)
 		for i := range boxes {
-			y := room.Mid().Y - column/2 + float32(i*(Height+stackedGap))
+			y := room.Mid().Y - column/2 + float32(i*(Height+down))
 			boxes[i] = draw.B(room.Right()-width, y, width, Height)
 		}
 		return boxes
@@ -129,7 +140,7 @@ func (ms Moves) Places(t *theme.Theme, room draw.Box) []draw.Box {
 	x := room.Right() - float32(sum*scale)
 	for i, width := range widths {
 		boxes[i] = draw.B(x, room.Mid().Y-Height/2, width*scale, Height)
-		x += float32((width + Gap) * scale)
+		x += float32((width + across) * scale)
 	}
 	return boxes
 }
