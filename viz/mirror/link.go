@@ -225,7 +225,7 @@ func (s *scene) drawLinkMoves(f flow, left, right draw.Box) draw.Box {
 	default:
 		room, right = right.CutRight(width, sitePadding)
 	}
-	moves.Draw(s.Kit, room)
+	s.drawButtons(moves, room)
 	return right
 }
 

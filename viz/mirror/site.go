@@ -127,7 +127,7 @@ func (s *scene) drawSiteMoves(site int, row draw.Box) draw.Box {
 		width = moves.Width(s.T)
 	}
 	buttons, rest := row.CutRight(width+1, 0)
-	moves.Draw(s.Kit, buttons)
+	s.drawButtons(moves, buttons)
 	return rest
 }
 

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"highwater/viz/draw"
@@ -32,7 +31,8 @@ func (seen *rehearsal) addButtons(stop *view.Input, left callout.Unplaced, width
 // for it. On a lesson's page the picture may shrink, but must lose nothing.
 func (d *draft) affords(other *draft) bool {
 	was, is := &d.seen, &other.seen
-	return d.in.Bare || is.things >= was.things && is.dropped <= was.dropped &&
+	isLow := is.lacking > 0 && other.screen.H-other.feet.Highest() < screenLeast
+	return d.in.Bare || !isLow && is.things >= was.things && is.dropped <= was.dropped &&
 		len(other.rows.Dropped) <= len(d.rows.Dropped) && is.noteCost <= was.noteCost &&
 		is.looseOutcome == was.looseOutcome
 }
@@ -49,8 +49,7 @@ func (d draft) withFeetOrLane() draft {
 	if !d.affords(&higher) {
 		return d.withLane()
 	}
-	highest := slices.Max(slices.Collect(maps.Values(d.seen.feet)))
-	if higher.seen.unplaced > 0 || highest > callout.MoveLane {
+	if higher.seen.unplaced > 0 || r.feet.Highest() > callout.MoveLane {
 		if other := d.withLane(); other.seen.unplaced == 0 {
 			return other
 		}

@@ -14,3 +14,14 @@ func (f *Feet) Of(names ...string) (height float32) {
 	}
 	return height
 }
+
+// Highest is the most that any actor keeps.
+func (f *Feet) Highest() (height float32) {
+	if f == nil {
+		return 0
+	}
+	for _, own := range *f {
+		height = max(height, own)
+	}
+	return height
+}

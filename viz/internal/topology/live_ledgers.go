@@ -53,7 +53,7 @@ func (c *cast) planLedgers(stage planner.Stage, clients planner.Cast) *flowLayou
 		head, rest := b.Pad(flowGap, 0).CutTop(ledgerHead, 0)
 		label := nodeview.Label{Name: client.Name, Shape: client.Shape, Px: nodeview.NameSize}
 		name, status := head.CutLeft(label.Width(stage.Theme), flowGap)
-		rest.H = ledgerTile
+		rest.H = min(rest.H, ledgerTile)
 		return []planner.Card{{Client: client, Box: b, Name: name, Records: rest,
 			Lines: []draw.Box{status}}}
 	}

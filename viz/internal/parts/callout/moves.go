@@ -120,7 +120,9 @@ func (u *Unplaced) drawButtons(k ui.Kit, moves invite.Moves, object draw.Box, ro
 		u.Moves = append(u.Moves, moves...)
 		return
 	}
-	tie(k, moves.Places(k.T, at)[0], object)
+	if s.role != 0 || max(object.W, object.H) <= 2*small { // others may end in words
+		tie(k, moves.Places(k.T, at)[0], object)
+	}
 	moves.Draw(k, at)
 }
 

@@ -41,3 +41,11 @@ func (y *layout) brokerBox(l *lane) draw.Box {
 	return y.logRow(l, partRecords).Join(y.logRow(l, rowMarks)).
 		Join(y.logRow(l, footOf(l.at, l.id)))
 }
+
+// drawButtons draws moves on a roof or between two sites. On a low stage they shrink with that row.
+func (s *scene) drawButtons(moves invite.Moves, row draw.Box) {
+	const overhang = 1
+	for i, b := range moves.Places(s.T, row) {
+		moves[i].Draw(s.Kit, b.Pad(0, max((b.H-max(row.H, labelRow))/2-overhang, 0)))
+	}
+}
