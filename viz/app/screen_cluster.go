@@ -47,7 +47,8 @@ func (s *snapshot) clusterInput(in *view.Input, before, after *player.State, bea
 
 // addLesson tells the cluster screen about a lesson's stop. A world that no flow can hold gets the
 // sandbox's grid, with all records in colour.
-func (s *snapshot) addLesson(in *view.Input, picture *topology.Screen, r *player.Run, beat float32) {
+func (s *snapshot) addLesson(in *view.Input, picture *topology.Screen, r *player.Run,
+	beat float32) {
 	cue := s.cue(r, beat)
 	in.Overview = r.Overview()
 	switch {
