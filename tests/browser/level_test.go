@@ -41,6 +41,7 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	p.await("the reader's design", configs+`.includes("min.insync.replicas=1")`)
 	assertValue(p, "Share my design", `part("f", ".share").textContent`)
 	p.do(`window.copies = [];
+		document.querySelectorAll(".take-home summary").forEach((fold) => fold.click());
 		navigator.clipboard.writeText = async (text) => { copies.push(text) };
 		document.querySelectorAll("#ending pre + button:not([hidden])").forEach((b) => b.click())`)
 	assert.Equal(t, eval[[]string](p,
