@@ -27,6 +27,17 @@ func (seen *rehearsal) addButtons(stop *view.Input, left callout.Unplaced, width
 	}
 }
 
+// thingsIn counts the objects and the labels of a picture.
+func thingsIn(f *draw.Frame) int {
+	count := len(f.Groups)
+	for i := range f.Ops {
+		if f.Ops[i].Kind == draw.KindText {
+			count++
+		}
+	}
+	return count
+}
+
 // affords reports whether buttons may have the room that another draft gives them. A figure grows
 // for it. On a lesson's page the picture may shrink, but must lose nothing.
 func (d *draft) affords(other *draft) bool {

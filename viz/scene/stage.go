@@ -210,7 +210,7 @@ func (st *stage) rehearse(in *view.Input, form view.Form) (seen rehearsal) {
 		st.drawScreen(k, &stop, form)
 		picture := lengths{}.extent(&frame)
 		seen.picture = seen.picture.Join(picture)
-		seen.things += len(frame.Groups)
+		seen.things += thingsIn(&frame)
 		if len(stop.Moves) > 0 {
 			seen.addButtons(&stop, st.drawMoves(k, &stop, picture), st.screen.W)
 		}
