@@ -16,7 +16,7 @@ func TestThePageFollowsTheRulesOfAFigure(t *testing.T) {
 }
 
 func TestTheServiceWorkerChoosesBetweenHostAndCopy(t *testing.T) {
-	runNodeTest(t, "testdata/keeper.test.mjs")
+	runNodeTest(t, "testdata/keeper/keeper.test.mjs")
 }
 
 // Node runs on a copy, so that Go's test cache sees every file that it reads.

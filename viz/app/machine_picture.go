@@ -85,6 +85,7 @@ func (s *snapshot) machineScene(home *player.Run) *view.Scene {
 	start := s.input(home, home.StopBeat(0), shot{})
 	start.Panel, start.View = &view.Panel{}, view.View{Zoom: 1}
 	s.offer(start, s.machineMoves(start, home.State(home.Steps[0]), true))
+	urgeGrips(start.Moves, home.Stops[0].Moves) // their labels need room, however the game stands
 	start.Scene = &view.Scene{Stops: []*view.Input{start}}
 	return start.Scene
 }

@@ -115,11 +115,11 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 }
 
 // drawSiteMoves draws a site's buttons at the right of its roof, and returns the rest of the row.
-// In a scene, the roof has room only for a power switch.
+// In a scene, the roof has room for one button, and on a phone only for a power switch.
 func (s *scene) drawSiteMoves(site int, row draw.Box) draw.Box {
 	moves := s.in.Moves.On(clusterObject(site))
-	isSwitch := len(moves) == 1 && moves[0].Power
-	if len(moves) == 0 || s.in.Machine == nil && !isSwitch {
+	fits := len(moves) == 1 && (moves[0].Power || s.room.wide)
+	if len(moves) == 0 || s.in.Machine == nil && !fits {
 		return row
 	}
 	width := moves.BriefWidth(s.T)

@@ -119,7 +119,7 @@ func TestATermHasOneStopOrAStandIn(t *testing.T) {
 		{figure: "machine-producer", term: "response", standIn: "part:route"},
 	} {
 		for _, partial := range []bool{false, true} {
-			list, err := take(s, bare+c.figure, partial)
+			list, err := take(s, bare+c.figure, "ru", partial)
 			require.NoError(t, err)
 			object, _ := list.Find(c.term)
 			assert.Equal(t, c.stop, object.Stop, c)
