@@ -81,7 +81,7 @@ func (b builder) compileAndRender(src sources) (site, error) {
 		compiled, src.compiler = modules{loader: store.loader}, store
 	} else {
 		compiler.Go(func() (err error) {
-			compiled, err = store.all()
+			compiled, err = store.neededFor(src.Content)
 			return err
 		})
 	}

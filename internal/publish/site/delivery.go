@@ -47,6 +47,10 @@ func (s site) addCompiled(src sources, name string) string {
 	return versioned
 }
 
+func (c Content) omitsDownload(name string) bool {
+	return (name == reader || name == boxProgram) && c.partial() || c.omits(name)
+}
+
 // addDownloads adds the lessons and the WebAssembly modules, and records their names and sizes.
 func (s site) addDownloads(src sources, a *hashed) (err error) {
 	files := modules{}
@@ -61,7 +65,7 @@ func (s site) addDownloads(src sources, a *hashed) (err error) {
 	}
 	a.names[loader] = s.asset(loader, files[loader])
 	for _, name := range downloads {
-		if (name == reader || name == boxProgram) && src.partial() || src.omits(name) {
+		if src.omitsDownload(name) {
 			continue
 		}
 		if src.compiler != nil && name != lessonsFile {
@@ -72,7 +76,7 @@ func (s site) addDownloads(src sources, a *hashed) (err error) {
 		a.sizes[name] = len(body)
 		if src.delivery == gzipOnly {
 			if gzipped == nil {
-				if gzipped, err = gzipModule(body); err != nil {
+				if gzipped, err = gzipKept(name, body); err != nil {
 					return err
 				}
 			}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
@@ -53,8 +54,11 @@ func (m *moduleStore) versioned(name string) string {
 }
 
 // all compiles what is missing.
-func (m *moduleStore) all() (modules, error) {
-	for _, name := range sorted(builds) {
+func (m *moduleStore) all() (modules, error) { return m.neededFor(Content{}) }
+
+// neededFor leaves out the modules that a post or a partial site does without.
+func (m *moduleStore) neededFor(c Content) (modules, error) {
+	for _, name := range slices.DeleteFunc(sorted(builds), c.omitsDownload) {
 		if _, err := m.get(name); err != nil {
 			return nil, err
 		}
