@@ -42,8 +42,9 @@ func TestEveryLesson(t *testing.T) {
 	for _, name := range suite.Lessons() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			l := lessonSessions{name: name, window: session(t, app.Options{Start: name}),
-				canvas: session(t, app.Options{Start: name, Chrome: app.Canvas})}
+			l := lessonSessions{name: name, window: session(t, app.Options{Start: name})}
+			l.canvas = session(t,
+				app.Options{Start: name, Chrome: app.Canvas, SharesWith: l.window})
 			for _, check := range checks {
 				t.Run(check.name, func(t *testing.T) {
 					l.reset(t)

@@ -133,12 +133,13 @@ func New(system System, o Options) (*App, error) {
 	s := &a.settings
 	s.TextSize, s.Site = cmp.Or(o.TextSize, s.TextSize, 100), cmp.Or(o.Site, s.Site, defaultSite)
 	a.session, err = app.New(app.Options{Lessons: a.sources, Texts: assets.Texts, Chrome: app.Full,
-		Start: course.DefaultLesson,
-		Lang:  cmp.Or(o.Lang, s.Lang, o.SystemLang), Theme: cmp.Or(o.Theme, s.Theme, "light"),
+		Start: course.DefaultLesson, DeferParsing: true,
+		Lang: cmp.Or(o.Lang, s.Lang, o.SystemLang), Theme: cmp.Or(o.Theme, s.Theme, "light"),
 		Motion: cmp.Or(o.Motion, s.Motion, "full")})
 	if err != nil {
 		return nil, err
 	}
+	a.session.DeferSlider(true) // each value costs a run, and the lesson may never be shown
 	if unreadable != nil {
 		system.Log(unreadable.Error())
 		a.notify(a.say("desktop.settings-damaged"))
@@ -307,7 +308,10 @@ func (a *App) show(s screen) {
 		b.leftByLink = false
 	}
 	a.screen, a.dirty = s, true
-	a.started = a.started || s == lessonScreen
+	if s == lessonScreen && !a.started {
+		a.started = true
+		a.session.DeferSlider(false)
+	}
 	a.setDialog(nil)
 }
 

@@ -104,7 +104,6 @@ func newSession(o Options, library player.Library) (*Session, error) {
 	}
 	if o.Chrome == Plate { // an export goes through every variant and value, once for each language
 		s.library.RunsKept = max(s.library.RunsKept, exportedRunsKept)
-		s.library.Retraces = true
 	}
 	s.playhead = player.NewPlayhead(s.figure)
 	s.playhead.Reduced = s.display.reduced()

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,9 +21,6 @@ type Library struct {
 	Lessons []*lesson.Lesson
 	// RunsKept is how many played runs it keeps.
 	RunsKept int
-	// Retraces trades memory for time: a run keeps the world of each step, and takes over the steps
-	// that it shares with the run before.
-	Retraces bool
 
 	skimmed map[*lesson.Lesson]string // the text of those that are not parsed yet
 	played  *playedRuns
@@ -132,9 +130,13 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	return r, nil
 }
 
+// retraces trades memory for time: a run keeps the world of each step, and takes over the steps
+// that it shares with the run before. A page does without, because its heap never shrinks.
+const retraces = runtime.GOARCH != "wasm"
+
 // similarTo returns the timeline that a new run of a lesson retraces, or nil.
 func (lib *Library) similarTo(l *lesson.Lesson) *trace.Timeline {
-	if !lib.Retraces || l.ClockRuns {
+	if !retraces || l.ClockRuns {
 		return nil
 	}
 	for _, key := range slices.Backward(lib.played.order) {
