@@ -27,6 +27,12 @@ func (b *Broker) leadTransactions(now api.Time, e *effect.Effects) {
 	}
 	if b.Txn != nil {
 		b.informCoordinator(now, e)
+		// A replica that was reassigned is gone by now (BrokerMetadataPublisher.updateCoordinator).
+		for _, led := range slices.Clone(b.Txn.Shards) {
+			if r := b.Replica(topic, led.Partition); r == nil || r.Role != Leader {
+				b.coordinator(now, e).Resign(led.Partition)
+			}
+		}
 	}
 	for _, r := range b.Replicas {
 		if r.Topic != topic {
@@ -36,15 +42,12 @@ func (b *Broker) leadTransactions(now api.Time, e *effect.Effects) {
 		if b.Txn != nil {
 			led = b.Txn.Shard(r.Part)
 		}
-		switch {
-		case r.Role == Leader && (led == nil || led.Epoch != r.LeaderEpoch):
+		if r.Role == Leader && (led == nil || led.Epoch != r.LeaderEpoch) {
 			part, epoch, records := r.Part, r.LeaderEpoch, logged(r.Log)
 			b.coordinator(now, e).Elect(part, epoch)
 			b.coordinate(now, e, func(c *txn.Coordinator) txn.Effects {
 				return c.Load(now, part, records)
 			})
-		case r.Role != Leader && led != nil:
-			b.coordinator(now, e).Resign(r.Part)
 		}
 	}
 }
