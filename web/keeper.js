@@ -1,5 +1,5 @@
-// The service worker: a page that was read opens offline, and after one lesson all of them do.
-// The builder prepends `version` and
+// The service worker: a page that was read opens offline, and so does every lesson once a
+// simulator has arrived. The builder prepends `version` and
 // `site`, which lists this build's files by their hashed names. The query of this script's address says
 // which player the browser uses; the other modules are cached when they are first used.
 //
@@ -63,13 +63,19 @@ function keepAll(paths) {
  */
 async function keepChapter(path, withSimulator) {
   const list = await (await downloadLatest(`${path}offline-files.json`)).json();
-  if (withSimulator) {
-    await keepAll([await programOf(list), ...list.simulator]);
+  const program = withSimulator && await programOf(list);
+  if (program) {
+    await keepAll([program, ...list.simulator]);
     await keep(simulatorFrame);
   }
   await keepAll(list.page);
   await keep(path);
+  // This is all that a lesson's page needs besides the chapter's simulator.
+  if (program) await keep(copyOf(site.downloads.lessons, program.endsWith(".gz")));
 }
+
+/** @type {(file: string, isGzip: boolean) => string} */
+const copyOf = (file, isGzip) => (isGzip && !file.endsWith(".gz") ? `${file}.gz` : file);
 
 /**
  * The copy that the page downloads, by the rule of web/js/download.js.
@@ -94,8 +100,7 @@ async function carryChapters() {
 async function install() {
   const cache = await caches.open(prefix + version);
   const downloads = ["lessons", query.get("player") === "svg" ? "svg" : "canvas"]
-    .map((key) => site.downloads[key])
-    .map((file) => (query.has("gz") && !file.endsWith(".gz") ? `${file}.gz` : file));
+    .map((key) => copyOf(site.downloads[key], query.has("gz")));
   await keepAll([...site.files, ...query.has("player") ? downloads : []]);
   await cachePages(cache);
   await carryChapters();
@@ -226,9 +231,11 @@ const pagePath = /^(en|ru)\/(?:([^/]+)\/)?(?:([^/]+)\/)?$/;
  * @param {Cache} cache
  * @param {URL} url
  */
-function lessonPage(cache, { href, search, hash }) {
+async function lessonPage(cache, { href, search, hash }) {
   const [, lang, lesson, stop] = pathOf(href).match(pagePath) ?? [];
-  if (!site.lessons.includes(lesson) || !query.has("player")) return undefined;
+  if (!site.lessons.includes(lesson)) return undefined;
+  const lessons = root + site.downloads.lessons;
+  if (!await cache.match(lessons) && !await cache.match(`${lessons}.gz`)) return undefined;
   if (!stop) return cache.match(`${root}${lang}/open/`);
   const keys = /[#&]at=/.test(hash) ? hash : `#at=${stop}${hash.replace("#", "&")}`;
   return Response.redirect(`${root}${lang}/${lesson}/${search}${keys}`);

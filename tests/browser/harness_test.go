@@ -201,6 +201,10 @@ const hardware = `
 		return name === 0x9246 ? "A graphics card" : ask.call(this, name);
 	};`
 
+// asksForCanvas keeps a page from starting with the SVG player that an earlier test has loaded.
+const asksForCanvas = `
+	if (origin !== "null" && parent === window) sessionStorage["highwater.renderer"] = "canvas";`
+
 // newTab opens an empty tab, for a test of how a page loads; other tests use warm. At the end of
 // the test it must not have complained about anything nor have asked anybody else for anything.
 func newTab(t testing.TB, s setup) *tab {
@@ -222,7 +226,7 @@ func openTab(t testing.TB, s setup) *tab {
 	p.resize(s)
 	p.emulateMedia(s.media)
 	if s.canvas {
-		s.before = hardware + s.before
+		s.before = hardware + asksForCanvas + s.before
 	}
 	if !s.pixels && os.Getenv("HIGHWATER_LOOK") == "" {
 		s.before = emptyDraws + lowFrameRate + s.before

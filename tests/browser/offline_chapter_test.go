@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -17,6 +18,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+var lessonsFile = regexp.MustCompile(`lessons\.(\w+\.)?json`)
+
 // forgetfulHost lets the browser cache nothing, and redirects NAME.html to NAME as some hosts do.
 func forgetfulHost(t *testing.T, dir string, isDown *atomic.Bool) (root string) {
 	files := http.StripPrefix("/book", http.FileServer(http.Dir(dir)))
@@ -24,7 +27,10 @@ func forgetfulHost(t *testing.T, dir string, isDown *atomic.Bool) (root string) 
 		if isDown.Load() {
 			panic(http.ErrAbortHandler)
 		}
-		assert.NotRegexp(t, `lessons\.json|texts-ru|reorder\.lesson`, r.URL.Path, "not needed")
+		assert.NotRegexp(t, `texts-ru|reorder\.lesson`, r.URL.Path, "not needed")
+		if lessonsFile.MatchString(r.URL.Path) {
+			assert.Contains(t, r.Referer(), "keeper.js", "only the offline copy needs it")
+		}
 		w.Header().Set("Cache-Control", "no-store")
 		if name, found := strings.CutSuffix(r.URL.Path, ".html"); found {
 			http.Redirect(w, r, name, http.StatusFound)
@@ -51,7 +57,7 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 	var isDown atomic.Bool
 	root := forgetfulHost(t, w.path("public"), &isDown)
 	chapter := root + "en/articles/basics/"
-	p := newTab(t, setup{before: figureProbes + openAsides, media: reducedMotion()})
+	p := newTab(t, setup{before: hardware + figureProbes + openAsides, media: reducedMotion()})
 	readOffline := func() (build string) {
 		p.await("the offline copy", fmt.Sprintf(chapterIsKept, root))
 		p.visit("about:blank")
@@ -69,6 +75,16 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 	assertValue(p, 0, frameCount, "the reader has done nothing yet")
 	p.do("scrollBy(0, 10)")
 	first := readOffline()
+
+	p.await("the lessons", fmt.Sprintf(`caches.keys().then(([name]) => caches.open(name))
+		.then((cache) => cache.keys()).then((kept) => kept.some(({ url }) => url.match(%q)))`,
+		lessonsFile))
+	itsLesson := eval[string](p, firstFigure+`.getAttribute("lesson")`)
+	isDown.Store(true)
+	p.expect("net::ERR_FAILED")          // the player for the next page
+	p.expect("when fetching the script") // the worker that would keep a player
+	assert.Equal(t, "svg", p.rendererAt(root+"en/"+itsLesson+"/"))
+	isDown.Store(false)
 
 	cache := eval[[]string](p, "caches.keys()")[0]
 	p.expect("favicon.ico")

@@ -18,6 +18,7 @@ import * as page from "./page.js";
 import { showLinkedStill } from "./poster.js";
 import { connect, disconnect, program, say } from "./program.js";
 import { search } from "./quest.js";
+import { choosePlayer, noteDownloaded, prefetchCanvas } from "./renderer.js";
 import { showWayBack } from "./route.js";
 import { languages, named, onSpeak, speak, t } from "./say.js";
 import { Shapes } from "./shapes.js";
@@ -260,9 +261,11 @@ const headStart = 4000;
 // download fetches the program that suits this browser, and everything that it needs to start.
 async function download(firstPicture, progress) {
   const data = html.dataset;
-  picture = painter();
-  const [player, url, size] = picture === "canvas"
-    ? ["canvas", data.program, data.size] : ["svg", data.svgProgram, data.svgSize];
+  const ability = painter();
+  const modules = { canvas: data.program, svg: data.svgProgram };
+  const { player, isStandIn } = await choosePlayer(ability, modules);
+  picture = player === "svg" && ability !== "svg" ? "soft" : player; // a choice needs no notice
+  const [url, size] = [modules[player], player === "canvas" ? data.size : data.svgSize];
   const file = loadLessonFile();
   const [suffix] = await Promise.all([downloadSuffix(url), checkWebAssembly(),
     Promise.race([firstPicture, new Promise((resolve) => setTimeout(resolve, headStart))])]);
@@ -272,6 +275,8 @@ async function download(firstPicture, progress) {
     loadLessons(data.lessons + suffix), loadFonts(data.fonts.split(" ")), file]);
   setExportContent({ lessons, texts, kept, fonts });
   keep(data.root, player, suffix);
+  noteDownloaded(player, url);
+  if (isStandIn) prefetchCanvas(modules.canvas, suffix);
   return loaded;
 }
 

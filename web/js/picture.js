@@ -2,6 +2,7 @@
 // gives each figure's port to the worker, with the addresses of what the simulator needs.
 import { downloadSuffix } from "./download.js";
 import { readLesson } from "./file-drop.js";
+import { noteDownloaded } from "./renderer.js";
 
 const site = /** @type {Record<string, string>} */ (document.documentElement.dataset);
 const absolute = (/** @type {string} */ url) => new URL(url, location.href).href;
@@ -16,6 +17,7 @@ worker.onerror = (/** @type {ErrorEvent} */ { message }) =>
   tellFailure(message || `${absolute(site.worker)}: cannot start`);
 worker.onmessage = ({ data }) => {
   hasArrived = true;
+  noteDownloaded("svg", site.program);
   if (data === "died") tellFailure("the simulator has stopped");
   else tell({ type: "arrived" }); // for web/js/keep-page.js
 };

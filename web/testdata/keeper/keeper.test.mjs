@@ -7,7 +7,8 @@ import { runInNewContext } from "node:vm";
 
 const root = "https://example.org/kafka/";
 const chapter = "en/articles/basics/";
-const kept = [chapter, "en/open/", "embed.js", "picture.html", "a/plain.wasm", "a/packed.wasm.gz"];
+const kept = [chapter, "en/open/", "embed.js", "picture.html", "a/plain.wasm", "a/packed.wasm.gz",
+  "a/lessons.json.gz"];
 
 const hosts = {
   up: async () => new Response("latest"),
@@ -21,15 +22,15 @@ const hosts = {
 };
 
 /** Returns a function that makes one request, lets every timer run out, and tells the result. */
-function startWorker() {
+function startWorker(lessons = "a/lessons.json") {
   const listeners = {};
   const timers = new Set();
   const headers = { "Content-Encoding": "br" };
   const match = async (url) =>
     kept.includes(url.slice(root.length)) ? new Response("copy", { headers }) : undefined;
   const scope = {
-    version: "1", site: { lessons: ["index"] }, navigator: { language: "en" },
-    self: { location: new URL(`${root}keeper.js?player=svg`),
+    version: "1", site: { lessons: ["index"], downloads: { lessons } }, navigator: { language: "en" },
+    self: { location: new URL(`${root}keeper.js`),
       addEventListener: (type, listener) => { listeners[type] = listener; } },
     caches: { open: async () => ({ match }) },
     setTimeout: (run) => timers.add(run) && run, clearTimeout: (run) => timers.delete(run),
@@ -80,6 +81,10 @@ test("a page without a copy is not given up on a slow link", async () => {
   const ask = startWorker();
   assert.equal(await ask("silent", "en/glossary/", page), "waits");
   assert.equal(await ask("down", "en/glossary/", page), "en/contents/#offline");
+});
+
+test("a lesson has no copy until the lessons are kept", async () => {
+  assert.equal(await startWorker("a/other.json")("down", "en/index/", page), "en/contents/#offline");
 });
 
 test("a stop's link keeps its keys", async () => {
