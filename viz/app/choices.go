@@ -23,7 +23,7 @@ type offer struct {
 	stop  string        // where it is shown while reading
 }
 
-// choiceGroups returns the choices of the current stop, or all of them while experimenting.
+// choiceGroups returns the choices of the current stop, or of its scene while experimenting.
 func (s *snapshot) choiceGroups() []ChoiceGroup {
 	r := s.run()
 	if r.Live() {
@@ -31,13 +31,29 @@ func (s *snapshot) choiceGroups() []ChoiceGroup {
 	}
 	var groups []ChoiceGroup
 	for _, o := range s.reader.offers {
-		offered := s.experimenting() || s.idle() && s.playhead.StopNow() >= 0 &&
+		offered := s.idle() && s.playhead.StopNow() >= 0 &&
 			s.playhead.StopNow() == r.FindStop(o.stop) && !slides(r, o.param)
+		if s.experimenting() {
+			offered = s.inExperiment(o.param)
+		}
 		if offered && (o.param == nil || !r.Lesson.Ignores(r.Variant, o.param.Name)) {
 			groups = append(groups, s.choiceGroup(o.param))
 		}
 	}
 	return groups
+}
+
+// inExperiment reports whether an experiment offers a parameter, or for nil the variants. It leaves
+// out what belongs to another scene, and what the picture's own control already changes.
+func (s *snapshot) inExperiment(p *lesson.Param) bool {
+	r, slider := s.run().Home(), s.slider()
+	isDrawn := func(p *lesson.Param) bool { return slider != nil && slider.Name == p.Name }
+	if p == nil {
+		varied := variedParams(r.Lesson)
+		return len(varied) != 1 || !isDrawn(varied[0]) || !reproduces(r.Lesson, varied[0])
+	}
+	scene := s.run().SceneAt(s.run().StopAhead(s.playhead.Beat))
+	return !isDrawn(p) && (r.Played == nil || r.Played.SceneUses(scene.Name, p.Name))
 }
 
 // obeyedParams are the parameters that the reader can change in the open variant.

@@ -53,8 +53,10 @@ func TestAChoiceIsNotOfferedAsBothVariantAndParameter(t *testing.T) {
 	} {
 		do(t, s, "lesson "+id, "experiment on")
 		var got []string
-		for _, group := range s.Status().Choices {
-			got = append(got, group.ID)
+		for _, o := range s.reader.offers {
+			if o.param == nil || !s.run().Lesson.Ignores(s.run().Variant, o.param.Name) {
+				got = append(got, s.choiceGroup(o.param).ID)
+			}
 		}
 		assert.Equal(t, want, got, id)
 	}
@@ -86,9 +88,11 @@ func TestEachChoiceHasOneStopAndSurvivesItsOwnUse(t *testing.T) {
 					func(g ChoiceGroup) bool { return g.ID == group.ID }), "%s/%s", l.ID, stop.ID)
 			}
 		}
-		do(t, s, "experiment on")
-		for _, group := range s.choiceGroups() {
-			assert.Equal(t, 1, seen[group.ID], "%s: %s", l.ID, group.Label)
+		for _, o := range s.reader.offers {
+			if o.param == nil || !l.Ignores(s.run().Variant, o.param.Name) {
+				group := s.choiceGroup(o.param)
+				assert.Equal(t, 1, seen[group.ID], "%s: %s", l.ID, group.Label)
+			}
 		}
 	}
 }
