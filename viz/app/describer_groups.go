@@ -4,12 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/ui/bare"
 	"highwater/viz/draw"
 )
 
 // describeGroups gives each outermost thing in a picture a sentence, which lists what it holds. A
-// picture's only outcome is left to the caller.
-func describeGroups(f *draw.Frame) string {
+// picture's only outcome is left to the caller, except in a bare figure. There the findings are
+// left out, because its player hides them until the reader has found them.
+func describeGroups(f *draw.Frame, isBare bool) string {
 	words := make([]string, len(f.Groups))
 	outcomes := 0
 	for i, g := range f.Groups {
@@ -26,8 +28,11 @@ func describeGroups(f *draw.Frame) string {
 	held := make([][]string, len(f.Groups))
 	for i := len(f.Groups) - 1; i > 0; i-- { // a group stands before those inside it
 		g := &f.Groups[i]
+		if _, isFinding := bare.FindingPlace(g.ID); isFinding && isBare {
+			continue
+		}
 		text := withList(strings.TrimRight(strings.TrimSpace(words[i]), ".:"), held[i])
-		if text != "" && (g.Role != draw.RoleOutcome || outcomes > 1) {
+		if text != "" && (g.Role != draw.RoleOutcome || outcomes > 1 || isBare) {
 			held[g.Parent] = slices.Insert(held[g.Parent], 0, text)
 		}
 	}

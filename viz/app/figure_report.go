@@ -8,6 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
+	"highwater/viz/internal/player"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -25,6 +26,8 @@ func (s *Session) FigureReport() bare.Report {
 		if bar, found := invite.Find(f, machine.BarID); found {
 			report.Offer.TimeBar = new(inShares(bar, f))
 		}
+	} else {
+		report.Offer.Picture = s.sceneInWords(f)
 	}
 	decisions, span := s.decisions(), s.figure.Span(r)
 	for _, i := range span.Stops {
@@ -47,6 +50,18 @@ func (s *Session) FigureReport() bare.Report {
 			UndoLine: g.UndoLine}
 	}
 	return report
+}
+
+// sceneInWords describes a picture at rest. In motion it gives only the scene's note: nobody can
+// read a text that keeps changing, and a recording would store each version.
+func (s *Session) sceneInWords(f *draw.Frame) string {
+	p, r := &s.playhead, s.run()
+	stop := p.StopNow()
+	atStop := stop >= 0 && p.Beat <= r.StopBeat(stop)+player.Reached
+	if len(f.Groups) == 0 || p.Moving() && !atStop {
+		return s.premise(r, p.Beat)
+	}
+	return describeGroups(f, s.figure.IsBare())
 }
 
 func (s *Session) controlReport(p *lesson.Param, still string) *bare.Control {

@@ -1,6 +1,8 @@
 package app
 
 import (
+	"strings"
+
 	"slices"
 
 	"highwater/core/lesson"
@@ -43,14 +45,15 @@ func (s *snapshot) description(st *Status) (text string) {
 	}
 	in := s.input(s.run(), s.playhead.Beat, shot{size: draw.P(width, height)})
 	if in.Cue.Subject == nil {
-		return text + s.describer().describe(s.playhead.World())
+		return strings.TrimSpace(in.Premise + " " + text +
+			s.describer().describe(s.playhead.World()))
 	}
 	in.Chrome, in.Bare, in.Panel, in.View = Canvas, false, &view.Panel{}, view.View{Zoom: 1}
 	s.addScene(in)
 	in.Strip = s.strip(in)
 	var f draw.Frame
 	scene.Build(&f, in)
-	return text + describeGroups(&f)
+	return text + describeGroups(&f, false)
 }
 
 func (s *Session) reportDisplay(st *Status) {

@@ -84,8 +84,8 @@ func (s *snapshot) input(r *player.Run, beat float32, how shot) *view.Input {
 	in.Texts = s.texts.WithBrokers(r.ShownBrokers())
 	if in.Bare = s.figure.IsBare(); in.Bare {
 		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
-		in.Premise = s.premise(r, beat)
 	}
+	in.Premise = s.premise(r, beat)
 	after := r.State(n)
 	before := after
 	if n > 0 {

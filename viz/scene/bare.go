@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
+	"highwater/viz/font"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -30,9 +31,12 @@ func bare(k ui.Kit, in *view.Input) {
 }
 
 // premise writes what the scene rests on, in room for every value of its control, and returns the
-// rest of the stage.
+// rest of the stage. Only a bare figure can grow, so another stage that is too low goes without it.
 func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
-	const margin, gap = 8, 3
+	const margin, gap, stageLeast = 8, 3, 300
+	if !in.Bare && stage.H < stageLeast {
+		return stage
+	}
 	words := k.T.Words(theme.Body).In(k.T.Mute)
 	var height float32
 	for _, stop := range append([]*view.Input{in}, in.Stops()...) {
@@ -43,7 +47,8 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 	row, stage := stage.CutTop(height, 0)
 	if in.Premise != "" {
 		row = row.Pad(margin, 0)
-		k.Group(draw.Group{ID: "premise", Role: draw.RoleNote, Box: row},
+		k.Group(draw.Group{ID: "premise", Role: draw.RoleNote, Box: row,
+			Say: font.Plain(in.Premise)},
 			func() { paragraph(k, row, in.Premise, words) })
 	}
 	return stage

@@ -41,11 +41,13 @@ func content(k ui.Kit, in *view.Input) {
 	case view.Plate:
 		figure(k, in)
 	case view.Canvas:
-		form := view.FormCanvas
+		form, stage := view.FormCanvas, draw.B(0, 0, in.W, in.H).Pad(0, 8)
 		if in.Figure { // the same margins as in its still
 			form = view.FormFigure
+		} else {
+			stage = premise(k, in, stage)
 		}
-		onStage(k, in, draw.B(0, 0, in.W, in.H).Pad(0, 8), form)
+		onStage(k, in, stage, form)
 	default:
 		if in.Panel != nil && in.Panel.Slide != "" {
 			slide(k, in)
@@ -56,7 +58,7 @@ func content(k ui.Kit, in *view.Input) {
 			header(k, in, p.header)
 		}
 		if !p.stage.Empty() {
-			onStage(k, in, p.stage, p.form)
+			onStage(k, in, premise(k, in, p.stage), p.form)
 		}
 		words(k, in, p.words)
 		transport(k, in, p.transport, p.form)
@@ -68,7 +70,7 @@ func content(k ui.Kit, in *view.Input) {
 func slide(k ui.Kit, in *view.Input) {
 	const lineSize, lineRows, margin = 19, 2, 16
 	line, stage := draw.B(0, 0, in.W, in.H).CutBottom(lineRows*theme.Leading(lineSize), 0)
-	onStage(k, in, stage.Pad(0, stageUnder), formOf(in))
+	onStage(k, in, premise(k, in, stage.Pad(0, stageUnder)), formOf(in))
 	paragraph(k, line.Pad(margin, 0), in.Panel.Slide, k.T.Words(lineSize).Bold().At(draw.Middle))
 }
 

@@ -41,7 +41,7 @@ type Input struct {
 	NoHeader bool
 	// Bare draws only the picture, with the Plate chrome.
 	Bare bool
-	// Premise stands over a bare picture, which has no caption to say what it rests on.
+	// Premise stands over the picture, and says what it rests on.
 	Premise string
 	Room    Room
 

@@ -31,7 +31,7 @@ type Offer struct {
 	Moves []Move `json:"moves,omitempty"`
 	// Machine is nil unless the figure is one.
 	Machine *Machine `json:"machine,omitempty"`
-	// Picture tells a machine's actors and logs, for those who do not see them.
+	// Picture tells what is drawn, for a screen reader. A scene in motion has only its note.
 	Picture string `json:"picture,omitempty"`
 	// TimeBar is where a machine with cards has drawn its own. The play button goes to its left.
 	TimeBar *Box `json:"timeBar,omitempty"`
