@@ -33,8 +33,9 @@ func bare(k ui.Kit, in *view.Input) {
 // premise writes what the scene rests on, in room for every value of its control, and returns the
 // rest of the stage. Only a bare figure can grow, so another stage that is too low goes without it.
 func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
-	const margin, gap, stageLeast = 8, 3, 300
-	if !in.Bare && stage.H < stageLeast {
+	const margin, gap = 8, 3
+	const stageLeast, fullStageLeast = 300, 460 // the full picture has more parts
+	if !in.Bare && (stage.H < stageLeast || !in.Cue.Parts.ByName && stage.H < fullStageLeast) {
 		return stage
 	}
 	words := k.T.Words(theme.Body).In(k.T.Mute)

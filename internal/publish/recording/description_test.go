@@ -21,8 +21,8 @@ func TestARecordingDescribesItsPictureOnlyAtItsStops(t *testing.T) {
 }
 
 func TestADescriptionDoesNotGiveAwayAnotherCardsResult(t *testing.T) {
-	s := openFigure(t, "lost-response", "scene=one-attempt&at=only-attempt")
+	s := openFigure(t, "lost-response", "scene=one-attempt&at=no-retry")
 	s.Frame(testWidth, s.FigureHeight(testWidth))
-	assert.Contains(t, s.FigureReport().Offer.Picture, "bob paid")
-	assert.NotContains(t, s.FigureReport().Offer.Picture, "Never written")
+	assert.Contains(t, s.FigureReport().Offer.Picture, "Never written")
+	assert.NotContains(t, s.FigureReport().Offer.Picture, "Written")
 }
