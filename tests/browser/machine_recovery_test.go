@@ -34,7 +34,8 @@ func TestAGameSurvivesATurnedPhoneAndADeadSimulator(t *testing.T) {
 	}
 	assert.Empty(t, eval[[]string](p, failures))
 
-	p.expect("")
+	p.expect("exit code: 2")
+	p.expect("The simulator stopped")
 	die := func() {
 		p.do(panicAtNextRequest)
 		p.pressPart(".play")
@@ -43,7 +44,8 @@ func TestAGameSurvivesATurnedPhoneAndADeadSimulator(t *testing.T) {
 	die()
 	p.look("dead-simulator")
 	p.pressPart(".go-on")
-	p.await("a new simulator", "f.ready")
+	p.await("a new simulator", "f.ready && "+hasMove)
+	p.pressPart(".play") // the fatal press was a pause
 	goesOn("the game to go on from the move")
 	die()
 	p.pressPart(".afresh")
