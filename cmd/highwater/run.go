@@ -37,6 +37,8 @@ follows the file's name.
   -variant V       lesson variant (default: the first)
   -until STOP      end at this stop
   -lang L          caption language, ru or en (default en)
+  -steps           print the messages and decisions of "Step by step" instead of the trace; with
+                   a link, those of its scene or accident
   -json            with a link to the sandbox, print its outcome in numbers and words, its events
                    and the measured changes of "Run again with…" as JSON, instead of the trace
 
@@ -183,6 +185,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 	until := f.String("until", "", "stop")
 	lang := f.String("lang", "en", "language of the sentences, ru or en")
 	asJSON := f.Bool("json", false, "print a sandbox's outcome as JSON")
+	inSteps := f.Bool("steps", false, "print messages and decisions")
 	rest, err := parseMixed(f, args)
 	if errors.Is(err, flag.ErrHelp) {
 		fmt.Fprintln(out, "usage: highwater run LESSON [flags]"+runHelp)
@@ -194,9 +197,14 @@ func runRun(args []string, out io.Writer) (int, error) {
 	if *asJSON && (*link == "" || *until != "") {
 		return exitUsage, errors.New("-json needs -link, and cannot be combined with -until")
 	}
+	if *inSteps && *link != "" && (*asJSON || *until != "") {
+		return exitUsage, errors.New("-steps with -link cannot be combined with -json or -until")
+	}
 	if *link != "" {
 		if err = checkLinkArgs(rest, *variant); err == nil && *asJSON {
 			err = printIncident(out, *link, linkOverrides(f))
+		} else if err == nil && *inSteps {
+			err = printLinkSteps(out, *link, linkOverrides(f))
 		} else if err == nil {
 			err = runLink(out, *link, *until, linkOverrides(f))
 		}
@@ -211,7 +219,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 	if *lang != "ru" && *lang != "en" {
 		return exitUsage, fmt.Errorf("-lang %s: expected ru or en", *lang)
 	}
-	o := runOptions{variant: *variant, until: *until, lang: *lang}
+	o := runOptions{variant: *variant, until: *until, lang: *lang, steps: *inSteps}
 	if isMarkdown(rest[0]) {
 		return o.runMarkdown(out, rest[0], strings.Join(rest[1:], ""))
 	}
@@ -219,7 +227,10 @@ func runRun(args []string, out io.Writer) (int, error) {
 }
 
 // runOptions are the flags of run.
-type runOptions struct{ variant, until, lang string }
+type runOptions struct {
+	variant, until, lang string
+	steps                bool
+}
 
 func (o runOptions) runLesson(out io.Writer, name string) (int, error) {
 	r, broken := playUpToError(name, o.variant, o.until)
@@ -264,7 +275,11 @@ func (o runOptions) print(out io.Writer, name string, r *lesson.Run, broken erro
 	if r == nil {
 		return exitUsage, broken
 	}
-	if r.Lesson.ID == lesson.LinesID {
+	if o.steps {
+		if err := o.printSteps(out, r); err != nil {
+			return exitUsage, cmp.Or(broken, err)
+		}
+	} else if r.Lesson.ID == lesson.LinesID {
 		texts, err := i18n.Parse(assets.Texts)
 		if err != nil {
 			return exitUsage, err
@@ -287,9 +302,8 @@ func (o runOptions) print(out io.Writer, name string, r *lesson.Run, broken erro
 	return reportRun(out, r.Failed, append(warnings, lessonfile.Errors(broken)...)), nil
 }
 
-// printTrace prints every step with what the lesson says at its stops, up to a stop if one is
-// named.
-func printTrace(out io.Writer, r *lesson.Run, last int, until, lang string) error {
+// lastStep is the step of the stop until, or last if none is named.
+func lastStep(r *lesson.Run, last int, until string) (int, error) {
 	if until != "" {
 		var ids []string
 		last = -1
@@ -300,9 +314,19 @@ func printTrace(out io.Writer, r *lesson.Run, last int, until, lang string) erro
 			}
 		}
 		if last < 0 {
-			return fmt.Errorf("lesson %s has no stop %q; it has %s", r.Lesson.ID, until,
+			return 0, fmt.Errorf("lesson %s has no stop %q; it has %s", r.Lesson.ID, until,
 				strings.Join(ids, ", "))
 		}
+	}
+	return last, nil
+}
+
+// printTrace prints every step with what the lesson says at its stops, up to a stop if one is
+// named.
+func printTrace(out io.Writer, r *lesson.Run, last int, until, lang string) error {
+	last, err := lastStep(r, last, until)
+	if err != nil {
+		return err
 	}
 	texts, err := i18n.Parse(assets.Texts)
 	if err != nil {

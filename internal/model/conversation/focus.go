@@ -1,0 +1,119 @@
+package conversation
+
+import (
+	"errors"
+	"slices"
+	"sort"
+
+	"highwater/core/api"
+	"highwater/core/broker"
+	"highwater/core/record"
+	"highwater/core/world"
+	"highwater/internal/base/subject"
+)
+
+// Focus is what the reader follows. The zero Focus follows all but Kafka's internal topics.
+type Focus struct {
+	Cast    subject.Cast
+	Subject *subject.Subject
+	// Stressed names the kinds of events that are among the last to be folded.
+	Stressed []string
+}
+
+// draws reports whether the picture has a turn's nodes and topic.
+func (f *Focus) draws(t *Turn) bool {
+	w, e := t.After, &t.Event
+	if e.Topic >= 0 && int(e.Topic) < len(w.Topics()) {
+		if topic := &w.Topics()[e.Topic]; topic.Internal() || !f.Cast.Topics.Allows(topic.Name) {
+			return false
+		}
+	}
+	drawn := func(id api.NodeID) bool {
+		if id.IsBroker() {
+			return t.has(anyBroker) || f.Cast.Brokers.Allows(id.String())
+		}
+		return !id.IsClient() || f.Cast.Clients.Allows(w.Name(id)) ||
+			slices.Contains(f.Cast.Clients, e.Group)
+	}
+	return drawn(e.Node) && (t.Kind != Message && !t.has(needsPeer) || drawn(e.Peer))
+}
+
+// follows is false for a turn that is only about other records than the subject's.
+func (f *Focus) follows(t *Turn) bool {
+	s := f.Subject
+	if s.HasAll() || len(s.Keys)+len(s.Offsets)+len(s.ProducerIDs) == 0 || len(t.Records) == 0 {
+		return true
+	}
+	return slices.ContainsFunc(t.Records, func(r Record) bool {
+		r.Partition = subject.Partition{Topic: t.Event.Topic, Index: t.Event.Part}
+		return s.HasRecord(r.Record)
+	})
+}
+
+// Record is enough of a record to name it and to find it in a subject.
+type Record struct {
+	subject.Record
+	Tombstone bool
+	// Marker is the type of a control record, such as COMMIT.
+	Marker string
+}
+
+const (
+	recordsMax = 16 // of one turn
+	textMax    = 64 // bytes of a key or value
+)
+
+var errEnough = errors.New("enough records")
+
+// appendRecords adds those of a batch at offsets from to last.
+func appendRecords(list []Record, b record.Batch, from, last int64) []Record {
+	if len(list) == recordsMax {
+		return list
+	}
+	clip := func(p []byte) string { return string(p[:min(len(p), textMax)]) }
+	// A batch that cannot be decoded is told by its offsets alone.
+	_ = b.Walk(&record.Scratch{}, func(r *record.Record) error {
+		if r.Offset > last || len(list) == recordsMax {
+			return errEnough
+		}
+		named := Record{Record: subject.Record{Offset: r.Offset, ProducerID: -1}}
+		if b.Transactional() {
+			named.ProducerID = b.ProducerID
+		}
+		if !b.Control() {
+			named.Key, named.Value, named.Tombstone = clip(r.Key), clip(r.Value), r.Value == nil
+		} else if control, err := record.ParseControlRecord(r); err == nil {
+			named.Marker = control.Type.String()
+		}
+		if r.Offset >= from {
+			list = append(list, named)
+		}
+		return nil
+	})
+	return list
+}
+
+// recordsIn reads offsets from to last of a replica, which may be nil.
+func recordsIn(r *broker.Replica, from, last int64) (list []Record) {
+	if r == nil {
+		return nil
+	}
+	for i := range r.Log.Segments {
+		batches := r.Log.Segments[i].Batches
+		first := sort.Search(len(batches), func(n int) bool { return batches[n].LastOffset() >= from })
+		for _, b := range batches[first:] {
+			if b.BaseOffset > last || len(list) == recordsMax {
+				return list
+			}
+			list = appendRecords(list, b, from, last)
+		}
+	}
+	return list
+}
+
+func replicaOf(w *world.World, id api.NodeID, tp api.TP) *broker.Replica {
+	if !id.IsBroker() || tp.Topic < 0 || id.Cluster() >= len(w.Clusters) || w.Broker(id) == nil {
+		return nil
+	}
+	return w.Broker(id).Replica(tp.Topic, tp.Partition)
+}

@@ -1,0 +1,245 @@
+package conversation
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/trace"
+	"highwater/core/why"
+	"highwater/internal/model/protocol"
+)
+
+// copyAfter names a follower's append by the response that it follows.
+var copyAfter = map[string]string{"fetched-gap": "copy-gap", "fetched-mirror": "copy-mirror"}
+
+// delivery is the turn of a message that arrives or is lost, given the decisions that it causes.
+func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
+	m := h.Message
+	t := Turn{Kind: Message, From: m.From, To: m.To, Wire: m, Message: new(r.message),
+		Event: event.Event{Node: m.From, Peer: m.To, Topic: -1}, Cause: r.senders[m.ID]}
+	part := r.mainPartition(decisions)
+	if t.call(apiName(m.Request.Kind, m.Answer)); part >= 0 {
+		tp := r.message.Partitions[part].TP
+		t.Event.Topic, t.Event.Part = tp.Topic, tp.Partition
+	}
+	switch {
+	case m.Request.Kind == api.Produce && part >= 0:
+		r.produce(&t, decisions)
+	case m.Request.Kind != api.Fetch:
+	case part < 0:
+		t.call("fetch-idle")
+	case m.Answer:
+		r.fetchResponse(&t, &m.Response.Body.(*api.FetchResponse).Parts[part])
+		for i := range decisions {
+			d := &decisions[i]
+			if name := copyAfter[t.Name]; name != "" && d.Name == "fetch" &&
+				d.partition() == t.partition() {
+				d.Name = name
+			}
+		}
+	default:
+		r.fetchRequest(&t, &m.Request.Body.(*api.FetchRequest).Parts[part])
+	}
+	if !m.Answer {
+		r.requests[m.Request] = len(r.turns)
+	}
+	matters := t.rank > housekeeping
+	if m.Lost != why.None {
+		t.call("lost")
+		t.Event.Why, t.Test = m.Lost, nil
+	} else if t.Field("errorCode") != "" {
+		t.call("rejected")
+	}
+	if !matters {
+		t.rank = housekeeping
+	}
+	return t
+}
+
+// Fields are those of a turn's message, and of the one partition that its words are about.
+func (t *Turn) Fields() []protocol.Field {
+	fields := t.Message.Fields
+	for _, p := range t.Message.Partitions {
+		if p.TP == t.partition() {
+			fields = slices.Concat(fields, p.Fields)
+		}
+	}
+	return fields
+}
+
+// Field returns the value of one of the Fields, or "".
+func (t *Turn) Field(name string) string {
+	fields := t.Fields()
+	if i := slices.IndexFunc(fields, func(f protocol.Field) bool { return f.Name == name }); i >= 0 {
+		return fields[i].Value
+	}
+	return ""
+}
+
+// apiName turns EndTxn into end-txn or end-txn-response.
+func apiName(kind api.RequestKind, response bool) string {
+	var name strings.Builder
+	for i, c := range kind.String() {
+		if i > 0 && unicode.IsUpper(c) {
+			name.WriteByte('-')
+		}
+		name.WriteRune(unicode.ToLower(c))
+	}
+	if response {
+		name.WriteString("-response")
+	}
+	return name.String()
+}
+
+// mainPartition is the index of the message's partition that has the most to tell, or -1.
+func (r *reader) mainPartition(decisions []Turn) int {
+	best, most := -1, -1
+	for i, p := range r.message.Partitions {
+		decided := slices.ContainsFunc(decisions, func(t Turn) bool { return t.partition() == p.TP })
+		topics, score := r.kept.Topics(), 0
+		own := p.Topic >= 0 && int(p.Topic) < len(topics) && !topics[p.Topic].Internal()
+		for _, merit := range []bool{decided || !p.Idle, own, decided} { // the weightiest first
+			if score *= 2; merit {
+				score++
+			}
+		}
+		if score > most {
+			best, most = i, score
+		}
+	}
+	return best
+}
+
+// produce sets Event.A to the batch's sequence, and B to its size.
+func (r *reader) produce(t *Turn, decisions []Turn) {
+	q, tp := t.Wire.Request, t.partition()
+	sent := q.Parts[slices.IndexFunc(q.Parts, func(p api.RequestPart) bool { return p.TP == tp })]
+	t.Event.A, t.Event.B = int64(sent.Data.BaseSequence), int64(sent.Data.Size())
+	t.Records = appendRecords(nil, sent.Data, 0, math.MaxInt64)
+	for i := range t.Records {
+		t.Records[i].Offset = -1
+	}
+	if t.Wire.Answer {
+		r.produceResponse(t)
+		return
+	}
+	again := r.retried[batchID{t.From, int64(sent.Batch)}]
+	if again {
+		t.call("produce-again")
+	} else if sent.Data.HasProducerID() {
+		t.call("produce-numbered")
+	}
+	for i := range decisions {
+		if d := &decisions[i]; d.Event.Kind == event.Appended && d.partition() == tp {
+			if t.Records = d.Records; again {
+				d.call("append-again")
+			}
+		}
+	}
+}
+
+func (r *reader) produceResponse(t *Turn) {
+	if t.call("ok"); t.Wire.Request.Acks == 1 {
+		t.call("ok-leader")
+	}
+	if i, seen := r.requests[t.Wire.Request]; seen && i+1 < len(r.turns) &&
+		r.turns[i+1].Event.Kind == event.Duplicate {
+		t.call("ok-duplicate")
+	}
+	for _, p := range t.Wire.Response.Parts {
+		if p.TP != t.partition() {
+			continue
+		}
+		if t.Event.Code = p.Code; p.Code == errcode.None {
+			t.Event.From, t.Event.To = p.BaseOffset, p.BaseOffset
+			t.light(RecordAt, t.From, p.BaseOffset)
+			for i := range t.Records {
+				t.Records[i].Offset = p.BaseOffset + int64(i)
+			}
+		}
+	}
+}
+
+func (r *reader) fetchRequest(t *Turn, p *api.FetchPart) {
+	t.Event.From, t.Event.To = p.Offset, p.Offset
+	t.light(LogEnd, t.From, p.Offset)
+	t.Records = recordsIn(replicaOf(r.kept, t.From, p.TP), p.Offset-1, p.Offset-1)
+	switch leader := replicaOf(r.kept, t.To, p.TP); {
+	case t.From.Cluster() != t.To.Cluster():
+		t.call("fetch-mirror")
+	case leader != nil && !slices.Contains(leader.ISR, t.From) && p.Offset != leader.Log.EndOffset:
+		t.call("fetch-behind")
+	default:
+		t.call("fetch-next")
+	}
+}
+
+// fetchResponse sets Event.A to the offset that was asked for, and From and To to those that came.
+func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart) {
+	e := &t.Event
+	for _, asked := range t.Wire.Request.Body.(*api.FetchRequest).Parts {
+		if asked.TP == p.TP {
+			e.A = asked.Offset
+		}
+	}
+	if t.call("fetched-nothing"); p.Diverges {
+		t.call("fetched-diverging")
+		e.B, e.C = p.EndOffset, int64(p.Epoch)
+		t.light(LogEnd, t.To, e.A)
+	}
+	if len(p.Batches) == 0 {
+		return
+	}
+	e.From, e.To = p.Batches[0].BaseOffset, p.Batches[len(p.Batches)-1].LastOffset()
+	for _, b := range p.Batches {
+		t.Records = appendRecords(t.Records, b, e.From, e.To)
+	}
+	switch leader := replicaOf(r.kept, t.From, p.TP); {
+	case t.From.Cluster() != t.To.Cluster():
+		t.call("fetched-mirror")
+		e.C = int64(p.Batches[len(p.Batches)-1].LeaderEpoch)
+	case leader != nil && !slices.Contains(leader.ISR, t.To):
+		t.call("fetched-behind")
+	default:
+		t.call("fetched")
+	}
+	r.findGap(t)
+}
+
+// findGap looks for an offset that a response leaves out, and for the turn that removed it. A
+// tombstone or a marker matters more than a value. Event.B becomes that offset.
+func (r *reader) findGap(t *Turn) {
+	e, last := &t.Event, t.Event.To
+	if len(t.Records) == recordsMax {
+		last = t.Records[recordsMax-1].Offset
+	}
+	if int64(len(t.Records)) > last-e.A {
+		return
+	}
+	lacks := func(offset int64) bool {
+		return e.A <= offset && offset <= last &&
+			!slices.ContainsFunc(t.Records, func(r Record) bool { return r.Offset == offset })
+	}
+	for e.B = e.A; !lacks(e.B); {
+		e.B++
+	}
+	for i := range r.turns {
+		d := &r.turns[i]
+		if d.Name != "drop" || d.From != t.From || d.partition() != t.partition() ||
+			!lacks(d.Event.From) {
+			continue
+		}
+		e.B, e.Why, t.Cause = d.Event.From, d.Event.Why, d.Address
+		if e.Why == why.TombstoneExpired || e.Why == why.MarkerExpired {
+			break
+		}
+	}
+	t.call("fetched-gap")
+	t.light(RecordAt, t.From, e.B)
+	t.light(LogEnd, t.To, e.A)
+}

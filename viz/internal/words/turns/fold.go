@@ -1,0 +1,78 @@
+package turns
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/internal/model/conversation"
+	"highwater/viz/internal/words/events"
+)
+
+// summedUp are the kinds that a fold mentions last, in this order, since they follow from others.
+var summedUp = []event.Kind{event.RecordRemoved, event.Appended, event.Fetched,
+	event.MemberFetched, event.Rolled, event.CleanDone}
+
+// fold says what the folded turns change in the picture, one sentence for each kind.
+func (c *Told) fold(t *conversation.Turn) Words {
+	const sentencesMax = 3
+	var kinds []event.Kind
+	groups := map[event.Kind][]*conversation.Turn{}
+	for i := range t.Folded {
+		if inner := &t.Folded[i]; inner.Shows() {
+			kind := inner.Event.Kind
+			if groups[kind] = append(groups[kind], inner); len(groups[kind]) == 1 {
+				kinds = append(kinds, kind)
+			}
+		}
+	}
+	slices.SortStableFunc(kinds, func(a, b event.Kind) int {
+		return slices.Index(summedUp, a) - slices.Index(summedUp, b)
+	})
+	kinds = kinds[:min(len(kinds), sentencesMax)]
+	slices.SortFunc(kinds, func(a, b event.Kind) int {
+		return groups[a][0].Address.Compare(groups[b][0].Address)
+	})
+	var sentences []string
+	if t.Span >= 5*api.Second {
+		sentences = append(sentences, c.say("turn.time", "span", rounded(t.Span)))
+	}
+	lead := len(sentences) + 1
+	for _, kind := range kinds {
+		sentences = append(sentences, events.Capital(c.sumUp(groups[kind])))
+	}
+	w := Words{Headline: strings.Join(sentences[:lead], " "),
+		Explanation: strings.Join(sentences[lead:], " "),
+		Label:       c.say("turn.folded", "n", len(t.Folded))}
+	if w.Explanation == "" {
+		w.Explanation = c.Words(groups[kinds[0]][0]).Explanation
+	}
+	return w
+}
+
+// sumUp words turns of one kind. The same offsets on several replicas count once.
+func (c *Told) sumUp(group []*conversation.Turn) string {
+	last := group[len(group)-1]
+	key := "turn.fold-" + last.Event.Kind.String()
+	if len(group) == 1 || !c.texts.Has(key) {
+		return c.Words(last).Headline
+	}
+	var nodes []string
+	var all conversation.Turn
+	places := map[event.Event]bool{}
+	for _, t := range group {
+		e := &t.Event
+		if name := c.NodeName(t, e.Node); !slices.Contains(nodes, name) {
+			nodes = append(nodes, name)
+		}
+		if place := (event.Event{Topic: e.Topic, Part: e.Part, From: e.From}); !places[place] {
+			places[place], all.Records = true, append(all.Records, t.Records...)
+		}
+	}
+	if len(nodes) > 1 {
+		key += "-several"
+	}
+	return c.say(key, "nodes", events.List(c.texts, c.Lang, nodes), "n", len(places),
+		"records", c.records(&all))
+}

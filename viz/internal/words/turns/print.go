@@ -1,0 +1,96 @@
+package turns
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"highwater/internal/base/markup"
+	"highwater/internal/model/conversation"
+	"highwater/internal/model/protocol"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
+)
+
+// LessonLines prints each scene of a run under its name, up to a step.
+func LessonLines(texts *i18n.Texts, lang i18n.Lang, r *player.Run, last int) (lines []string) {
+	if len(r.SceneNames()) == 0 {
+		return Lines(texts, lang, r, Range{First: 1, Last: last})
+	}
+	for i := range r.Stops {
+		name := r.SceneAt(i).Name
+		if steps := SceneRange(r, name); r.StopsOf(name)[0] == i && steps.First <= last {
+			steps.Last = min(steps.Last, last)
+			lines = append(lines, strings.TrimSpace("== "+name))
+			lines = append(lines, Lines(texts, lang, r, steps)...)
+		}
+	}
+	return lines
+}
+
+// Lines prints the conversation of a range as plain text, window by window.
+func Lines(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) (lines []string) {
+	for steps.First <= steps.Last {
+		c := Tell(texts, lang, r, steps)
+		for i := range c.Turns {
+			lines = append(lines, c.lines(&c.Turns[i])...)
+		}
+		steps.First = c.Last + 1
+	}
+	return lines
+}
+
+func (c *Told) lines(t *conversation.Turn) []string {
+	w := c.Words(t)
+	details := []string{markup.Plain(w.Explanation)}
+	switch {
+	case t.Message != nil:
+		details = append(details, markup.Plain(c.NodeName(t, t.From)+" → "+c.NodeName(t, t.To))+
+			": "+w.Title+c.decidingFields(t))
+	case t.Test != nil:
+		details = append(details, markup.Plain(w.Formula+"  ("+w.Legend+")"))
+	case len(t.Folded) > 0 && t.Kind == conversation.Fold:
+		details = append(details, "+ "+w.Label)
+	}
+	if details = append(details, w.Origin); t.Cause != (conversation.Address{}) {
+		details = append(details, c.say("turn.cause", "address", t.Cause.String()))
+	}
+	const row = "%-10s %s"
+	lines := []string{fmt.Sprintf(row, t.Address, markup.Plain(w.Headline))}
+	for _, detail := range details {
+		if detail != "" {
+			lines = append(lines, fmt.Sprintf(row, "", detail))
+		}
+	}
+	return lines
+}
+
+func (c *Told) decidingFields(t *conversation.Turn) (text string) {
+	for _, f := range t.Fields() {
+		if f.Deciding {
+			text += " " + f.Name + "=" + c.Value(f)
+		}
+	}
+	return text
+}
+
+// brokerFields hold brokers' numbers, each perhaps with an epoch after a colon.
+var brokerFields = []string{"replicaId", "brokerId", "leaderId", "nodeId", "isr",
+	"currentLeader.leaderId", "newIsrWithEpochs"}
+
+// Value is a field's value, with the numbers that a rename has given to the brokers.
+func (c *Told) Value(f protocol.Field) string {
+	if !slices.Contains(brokerFields, f.Name) {
+		return f.Value
+	}
+	items, w := strings.Split(f.Value, ","), c.run.World(c.Last)
+	for i, item := range items {
+		number, _, _ := strings.Cut(item, ":")
+		for b := range w.AllBrokers() {
+			if fmt.Sprint(w.BrokerNumber(b.ID)) == number {
+				items[i] = c.run.ShownBrokers().Numbers(fmt.Sprint(b.ID.Local())) + item[len(number):]
+			}
+		}
+	}
+	return strings.Join(items, ",")
+}
