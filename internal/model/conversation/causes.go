@@ -14,6 +14,11 @@ import (
 // the messages that led to it.
 func (r *reader) toldCause(c *Conversation, i int) Address {
 	t := &c.Turns[i]
+	for j := i - 1; j >= 0; j-- {
+		if c.Turns[j].partition() == t.partition() && t.restsOn(&c.Turns[j]) {
+			return c.Turns[j].Address
+		}
+	}
 	if n := slices.Index(r.timeline.Step(t.Address.Step).Events, t.Event); n >= 0 {
 		for _, link := range chain.Of(r.timeline, t.Address.Step, n)[1:] {
 			for j := i - 1; j >= 0; j-- {
@@ -30,14 +35,23 @@ func (r *reader) toldCause(c *Conversation, i int) Address {
 		}
 		at = cause.Cause
 	}
-	if t.Name == "produce-again" {
-		for j := i - 1; j >= 0; j-- {
-			if e := &c.Turns[j].Event; e.Node == t.From && e.Kind == event.ClientRetry {
-				return c.Turns[j].Address
-			}
-		}
-	}
 	return Address{}
+}
+
+// restsOn knows the causes within a partition that neither a chain nor a message leads to.
+func (t *Turn) restsOn(earlier *Turn) bool {
+	switch e := &earlier.Event; t.Name {
+	case "produce-again":
+		return e.Kind == event.ClientRetry && e.Node == t.From
+	case "duplicate":
+		return e.Kind == event.Appended && e.From == t.Event.From
+	case "isr-joined":
+		return earlier.Name == "caught-up" && e.Peer == t.Event.Node
+	case "read", "member-fetched":
+		return t.Event.Why == why.None && e.Node == t.Event.Peer &&
+			(e.Kind == event.LeaderChanged || e.Kind == event.HighWatermarkMoved && e.To == t.Event.To)
+	}
+	return false
 }
 
 func (t *Turn) tells(link *chain.Link) bool {

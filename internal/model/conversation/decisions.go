@@ -99,7 +99,11 @@ func (t *Turn) locate(before, after *world.World) {
 		t.Records = recordsIn(replicaOf(before, node, tp), e.To, e.From-1)
 	case event.ConsumerRead, event.MemberFetched:
 		node = e.Peer
-		t.Records = recordsIn(replicaOf(after, node, tp), e.From, e.To-1)
+		t.Records = slices.DeleteFunc(recordsIn(replicaOf(after, node, tp), e.From, e.To-1),
+			func(r Record) bool { return r.Marker != "" })
+		if int64(len(t.Records)) != e.A { // it was not given all, and the event does not say which
+			t.Records = nil
+		}
 	case event.HighWatermarkMoved:
 		t.Records = recordsIn(replicaOf(after, node, tp), e.From, e.To-1)
 		return

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
+	"highwater/core/event"
 	"highwater/core/record"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
@@ -16,6 +17,8 @@ import (
 type Focus struct {
 	Cast    subject.Cast
 	Subject *subject.Subject
+	// HidesSegments says that the picture draws a log without its files.
+	HidesSegments bool
 	// Stressed names the kinds of events that are among the last to be folded.
 	Stressed []string
 }
@@ -27,6 +30,9 @@ func (f *Focus) draws(t *Turn) bool {
 		if topic := &w.Topics()[e.Topic]; topic.Internal() || !f.Cast.Topics.Allows(topic.Name) {
 			return false
 		}
+	}
+	if e.Kind == event.Rolled && f.HidesSegments {
+		return false
 	}
 	drawn := func(id api.NodeID) bool {
 		if id.IsBroker() {
@@ -58,8 +64,9 @@ type Record struct {
 	Marker string
 }
 
+// Limits of what a turn keeps.
 const (
-	recordsMax = 16 // of one turn
+	recordsMax = 16
 	textMax    = 64 // bytes of a key or value
 )
 

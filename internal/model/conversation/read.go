@@ -102,7 +102,9 @@ func (r *reader) add(h *trace.Happening, turns []Turn, after *world.World) {
 	rest := slices.Clone(h.Events)
 	for i, t := range turns {
 		if i > 0 && t.Cause == (Address{}) {
-			t.Cause = r.at
+			if t.Cause = r.at; turns[i-1].Event.Kind != event.Rolled {
+				t.Cause.Cut = 1
+			}
 		}
 		r.at.Cut++
 		t.Address, t.At, t.Before = r.at, h.At, r.kept

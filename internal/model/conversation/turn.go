@@ -53,6 +53,8 @@ type Turn struct {
 	Kind    Kind
 	// Name selects the words, such as "fetch-gap".
 	Name string
+	// Repeats says that an earlier press has explained a turn like this one.
+	Repeats bool
 	// At is when it ends. Only Time and Fold have a Span.
 	At   api.Time
 	Span api.Span
@@ -62,8 +64,9 @@ type Turn struct {
 	Message *protocol.Message
 	Wire    *network.Message
 	// Event has the partition and the numbers for the words. Its Kind is None unless the core
-	// emitted it. Events are those to animate between Before and After.
-	Event  event.Event
+	// emitted it. For Time, its Group is the name of the turn that ends the wait.
+	Event event.Event
+	// Events are those to animate between Before and After.
 	Events []event.Event
 	// Records are the first few that it carries or decides on.
 	Records []Record

@@ -1,6 +1,7 @@
 package turns
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -35,20 +36,23 @@ func (c *Told) fold(t *conversation.Turn) Words {
 		return groups[a][0].Address.Compare(groups[b][0].Address)
 	})
 	var sentences []string
-	if t.Span >= 5*api.Second {
-		sentences = append(sentences, c.say("turn.time", "span", rounded(t.Span)))
-	}
-	lead := len(sentences) + 1
 	for _, kind := range kinds {
 		sentences = append(sentences, events.Capital(c.sumUp(groups[kind])))
 	}
-	w := Words{Headline: strings.Join(sentences[:lead], " "),
-		Explanation: strings.Join(sentences[lead:], " "),
-		Label:       c.say("turn.folded", "n", len(t.Folded))}
-	if w.Explanation == "" {
-		w.Explanation = c.Words(groups[kinds[0]][0]).Explanation
+	first := groups[kinds[0]][0]
+	if len(sentences) == 1 {
+		sentences = append(sentences,
+			cmp.Or(c.textOf(first, "-folded", nil), c.Words(first).Explanation))
 	}
-	return w
+	lasts := api.Span(t.At - first.At)
+	if wait := t.Span - lasts; wait >= api.Minute {
+		sentences[0] = c.say("turn.time", "span", rounded(wait)) + " " + sentences[0]
+	}
+	if lasts >= 5*api.Second {
+		sentences = append(sentences, c.say("turn.lasts", "span", rounded(lasts)))
+	}
+	return Words{Headline: sentences[0], Label: c.say("turn.folded", "n", len(t.Folded)),
+		Explanation: strings.TrimSpace(strings.Join(sentences[1:], " "))}
 }
 
 // sumUp words turns of one kind. The same offsets on several replicas count once.

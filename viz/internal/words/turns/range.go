@@ -1,7 +1,10 @@
 package turns
 
 import (
+	"slices"
+
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
@@ -20,8 +23,17 @@ func RangeAt(r *player.Run, f *player.Figure, beat float32) Range {
 	case r.Forked && step > r.ForkStep:
 		return Range{First: r.ForkStep + 1, Last: r.Timeline.Len()}
 	case f.HasRange(r):
-		if span := f.Span(r); r.Complete(span.First) < r.Complete(span.Last) {
-			return Range{First: r.Complete(span.First) + 1, Last: r.Complete(span.Last)}
+		span := f.Span(r)
+		steps := Range{First: r.Complete(span.First) + 1, Last: r.Complete(span.Last)}
+		// A scene's first picture may already show a request that has been handled.
+		if len(span.Stops) > 0 {
+			if scene := r.SceneAt(span.Stops[0]); scene.Name != "" &&
+				r.StopsOf(scene.Name)[0] == span.Stops[0] {
+				steps.First = min(steps.First, scene.From+1)
+			}
+		}
+		if steps.First <= steps.Last {
+			return steps
 		}
 	}
 	return SceneRange(r, r.SceneAt(r.StopAhead(beat)).Name)
@@ -80,7 +92,9 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 		stop++
 	}
 	scene, w := r.SceneAt(stop), r.World(steps.Last)
-	focus := conversation.Focus{Cast: scene.Cast, Stressed: scene.Play}
+	focus := conversation.Focus{Cast: scene.Cast, Stressed: scene.Play,
+		HidesSegments: len(r.Stops) > 0 && r.ScreenAt(stop) != "stage" &&
+			!slices.Contains(scene.Play, event.Rolled.String())}
 	if d := harm(w); d != nil && r.Live() {
 		focus.Subject = harmed(d)
 	} else if !r.Live() {

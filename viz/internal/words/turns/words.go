@@ -56,6 +56,9 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 	text := func(part string) string { return c.textOf(t, part, args) }
 	w = Words{Headline: text(""), Explanation: text("-says"), Label: text("-label"),
 		Origin: c.origin(t)}
+	if t.Repeats {
+		w.Explanation = cmp.Or(text("-repeats"), w.Explanation)
+	}
 	switch {
 	case t.Kind == conversation.Fold && len(t.Folded) > 0:
 		w = c.fold(t)
@@ -105,6 +108,8 @@ func caseOf(t *conversation.Turn) string {
 	switch short := strings.TrimPrefix(events.Of(*e).Short(), "event."); {
 	case t.Name == "produce-again" && e.A >= 0:
 		return "numbered"
+	case t.Kind == conversation.Time:
+		return e.Group
 	case t.Name == "end-txn":
 		return t.Field("committed")
 	case t.Name == "lost" && t.Message.Response:
@@ -123,7 +128,7 @@ func (c *Told) args(t *conversation.Turn) []any {
 	args := []any{"records", c.records(t), "span", rounded(t.Span)}
 	if t.Message != nil {
 		args = append(args, "title", c.title(t.Message), "code", t.Field("errorCode"),
-			"hw", t.Field("highWatermark"))
+			"hw", t.Field("highWatermark"), "a", t.Event.A, "b", t.Event.B)
 	}
 	return append(args, story.LocalArgs(c.texts, c.Lang, t.After, t.Event)...)
 }
@@ -182,7 +187,11 @@ func (c *Told) test(t *conversation.Test) (formula, legend string) {
 
 // records names a turn's records if they are few. In Russian it is in the accusative.
 func (c *Told) records(t *conversation.Turn) string {
-	const namedMax = 3
+	const namedMax = 8
+	if kind := t.Event.Kind; (kind == event.ConsumerRead || kind == event.MemberFetched) &&
+		(len(t.Records) == 0 || len(t.Records) > namedMax || !readable(t.Records[0].Key)) {
+		return c.say("turn.records-counted", "n", t.Event.A)
+	}
 	if len(t.Records) == 0 || len(t.Records) > namedMax {
 		return c.say("turn.records")
 	}
