@@ -82,7 +82,7 @@ func (d depth) pick(all []Turn, f *Focus) []bool {
 		if t.rank < d.rank || !t.has(anyRecord) && !f.follows(t) {
 			continue
 		}
-		if places := seen[t.pattern()]; len(places) > 0 &&
+		if places := seen[t.pattern()]; len(places) > 0 && !t.has(always) &&
 			(!t.has(perOffset) || len(places) >= d.offsets || slices.Contains(places, t.place())) {
 			continue
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/broker"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/mirror"
 	"highwater/core/trace"
@@ -20,9 +20,6 @@ const alikeMax = 24
 func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 	alike := map[[2]int]int{}
 	for _, e := range h.Events {
-		if e.Kind == event.ClientRetry {
-			r.retried[batchID{e.Node, e.From}] = true
-		}
 		t := Turn{Kind: Decision, From: e.Node, Event: e}
 		class := [2]int{int(e.Kind), int(e.Why)}
 		if t.call(nameOf(&e)); t.rank == housekeeping || alike[class] == alikeMax {
@@ -36,6 +33,10 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		}
 		t.locate(r.kept, w)
 		t.addTest(w)
+		r.weigh(&t, h)
+		if e.Kind == event.CleanSkipped || e.Kind == event.CleanStarted {
+			turns = append(turns, heldLimit(r.kept, &t)...)
+		}
 		if e.Kind == event.Rolled && t.Test != nil {
 			due := t
 			due.call("roll-due")
@@ -45,6 +46,28 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		turns = append(turns, t)
 	}
 	return withoutSwap(turns)
+}
+
+// weigh adjusts a turn to what has happened around it.
+func (r *reader) weigh(t *Turn, h *trace.Happening) {
+	e := &t.Event
+	elects := func(o event.Event) bool { return o.Kind == event.LeaderChanged && o.Node == e.Node }
+	switch {
+	case e.Kind == event.ClientRetry:
+		id := batchID{e.Node, e.From}
+		t.Records = r.batches[id].records
+		r.batches[id] = batch{records: t.Records, retry: *e}
+	case e.Kind == event.BrokerUp && h.Index > 0: // one of many that a command starts
+		t.rule = rule{}
+	case t.Name == "isr-joined" && slices.ContainsFunc(h.Events, elects):
+		t.rule = rule{traits: early}
+	case e.Why == why.MirrorAligned:
+		r.recall("describe-cluster-mirrors")
+		t.traits |= whole
+	}
+	if e.Code == errcode.NotLeaderOrFollower && e.Kind != event.ClientFailed {
+		t.rank = detail
+	}
 }
 
 func oldLeader(e *event.Event) api.NodeID {
@@ -124,89 +147,8 @@ func (t *Turn) locate(before, after *world.World) {
 			t.call("append-marker")
 		} else if t.Records[0].Tombstone {
 			t.call("append-tombstone")
+		} else if t.Records[0].ProducerID >= 0 {
+			t.call("append-txn")
 		}
 	}
-}
-
-// leaderDecisions are those that emit no event: to ask for another ISR, and to leave the high
-// watermark where it is. Event.Peer is the follower that they are about.
-func leaderDecisions(h *trace.Happening, before, after *world.World) (turns []Turn) {
-	for i := range h.Sent {
-		if q, ok := h.Sent[i].Request.Body.(*api.AlterPartitionRequest); ok && !h.Sent[i].Answer {
-			turns = append(turns, proposals(after, q)...)
-		}
-	}
-	for _, e := range h.Events {
-		if e.Kind != event.Appended {
-			continue
-		}
-		r := replicaOf(after, e.Node, api.TP{Topic: e.Topic, Partition: e.Part})
-		if r != nil && r.Log.HW <= e.To && after.Broker(e.Node).HeldByMinISR(r) {
-			t := leaderTurn("hw-held", r, 0)
-			least := after.Broker(e.Node).Image.Partition(r.TP()).MinISR(r.Log.Config)
-			t.compare("min-isr", int64(len(r.ISR)), int64(least))
-			return append(turns, t)
-		}
-	}
-	if m := h.Message; m != nil && !m.Answer && m.Request.Kind == api.Fetch {
-		for _, p := range m.Request.Body.(*api.FetchRequest).Parts {
-			was, r := replicaOf(before, m.To, p.TP), replicaOf(after, m.To, p.TP)
-			if was != nil && r != nil && r.Log.HW == was.Log.HW && slices.Contains(r.ISR, m.From) &&
-				endOf(r, m.From) > max(endOf(was, m.From), r.Log.HW) {
-				turns = append(turns, waiting(r)...)
-			}
-		}
-	}
-	return turns
-}
-
-func leaderTurn(name string, r *broker.Replica, follower api.NodeID) Turn {
-	t := Turn{Kind: Decision, From: r.Leader, Event: event.Event{Node: r.Leader, Peer: follower,
-		Topic: r.Topic, Part: r.Part, From: r.Log.HW, To: r.Log.HW}}
-	t.call(name)
-	t.light(HighWatermark, r.Leader, r.Log.HW)
-	return t
-}
-
-// waiting names the follower at whose log end the high watermark stands, if there is one.
-func waiting(r *broker.Replica) []Turn {
-	i := slices.IndexFunc(r.ISR, func(id api.NodeID) bool { return endOf(r, id) == r.Log.HW })
-	if i < 0 {
-		return nil
-	}
-	t := leaderTurn("hw-waits", r, r.ISR[i])
-	t.Records = recordsIn(r, r.Log.HW, r.Log.EndOffset)
-	t.compareEnds(r)
-	return []Turn{t}
-}
-
-func proposals(w *world.World, q *api.AlterPartitionRequest) (turns []Turn) {
-	r := replicaOf(w, q.Broker, q.TP)
-	if r == nil {
-		return nil
-	}
-	for _, f := range r.Books {
-		var t Turn
-		switch is, will := slices.Contains(r.ISR, f.ID), slices.Contains(q.ISR, f.ID); {
-		case will && !is && q.Reason == why.FollowerCaughtUp:
-			t = leaderTurn("caught-up", r, f.ID)
-			t.compare("caught-up", f.LEO, r.Log.HW)
-		case is && !will && q.Reason == why.FollowerLags:
-			t = leaderTurn("lagging", r, f.ID)
-			t.compare("lagging", w.Now.MS()-f.CaughtUpAt.MS(), w.Broker(q.Broker).Config.ReplicaLagMS)
-		default:
-			continue
-		}
-		t.light(LogEnd, f.ID, f.LEO)
-		turns = append(turns, t)
-	}
-	return turns
-}
-
-// endOf is where a replica's log ends, as far as its leader knows.
-func endOf(leader *broker.Replica, id api.NodeID) int64 {
-	if i := slices.IndexFunc(leader.Books, func(f broker.Book) bool { return f.ID == id }); i >= 0 {
-		return leader.Books[i].LEO
-	}
-	return leader.Log.EndOffset
 }

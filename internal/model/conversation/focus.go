@@ -19,6 +19,10 @@ type Focus struct {
 	Subject *subject.Subject
 	// HidesSegments says that the picture draws a log without its files.
 	HidesSegments bool
+	// HidesFollowers says that it draws no replication.
+	HidesFollowers bool
+	// Since leaves out the earlier part of a long first step.
+	Since api.Time
 	// Stressed names the kinds of events that are among the last to be folded.
 	Stressed []string
 }
@@ -32,6 +36,10 @@ func (f *Focus) draws(t *Turn) bool {
 		}
 	}
 	if e.Kind == event.Rolled && f.HidesSegments {
+		return false
+	}
+	if f.HidesFollowers && (e.Kind == event.Fetched || t.Name == "hw-waits" ||
+		t.Wire != nil && t.Wire.Request.Kind == api.Fetch) {
 		return false
 	}
 	drawn := func(id api.NodeID) bool {

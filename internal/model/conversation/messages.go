@@ -14,9 +14,6 @@ import (
 	"highwater/internal/model/protocol"
 )
 
-// copyAfter names a follower's append by the response that it follows.
-var copyAfter = map[string]string{"fetched-gap": "copy-gap", "fetched-mirror": "copy-mirror"}
-
 // delivery is the turn of a message that arrives or is lost, given the decisions that it causes.
 func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 	m := h.Message
@@ -35,13 +32,7 @@ func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 		t.call("fetch-idle")
 	case m.Answer:
 		r.fetchResponse(&t, &m.Response.Body.(*api.FetchResponse).Parts[part])
-		for i := range decisions {
-			d := &decisions[i]
-			if name := copyAfter[t.Name]; name != "" && d.Name == "fetch" &&
-				d.partition() == t.partition() {
-				d.Name = name
-			}
-		}
+		r.nameCopy(&t, decisions)
 	default:
 		r.fetchRequest(&t, &m.Request.Body.(*api.FetchRequest).Parts[part])
 	}
@@ -51,9 +42,14 @@ func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 	matters := t.rank > housekeeping
 	if m.Lost != why.None {
 		t.call("lost")
-		t.Event.Why, t.Test = m.Lost, nil
+		if t.Event.Why = m.Lost; m.Request.Kind == api.Fetch {
+			t.rank = supporting
+		}
 	} else if t.Field("errorCode") != "" {
-		t.call("rejected")
+		if t.call("rejected"); t.Event.Code == errcode.None ||
+			t.Event.Code == errcode.NotLeaderOrFollower {
+			t.rank = detail
+		}
 	}
 	if !matters {
 		t.rank = housekeeping
@@ -74,9 +70,10 @@ func (t *Turn) Fields() []protocol.Field {
 
 // Field returns the value of one of the Fields, or "".
 func (t *Turn) Field(name string) string {
-	fields := t.Fields()
-	if i := slices.IndexFunc(fields, func(f protocol.Field) bool { return f.Name == name }); i >= 0 {
-		return fields[i].Value
+	for _, f := range t.Fields() {
+		if f.Name == name {
+			return f.Value
+		}
 	}
 	return ""
 }
@@ -128,28 +125,44 @@ func (r *reader) produce(t *Turn, decisions []Turn) {
 		r.produceResponse(t)
 		return
 	}
-	again := r.retried[batchID{t.From, int64(sent.Batch)}]
-	if again {
-		t.call("produce-again")
+	id := batchID{t.From, int64(sent.Batch)}
+	retry := r.batches[id].retry
+	// After a change of leader, a retry is routine.
+	risky := retry.Kind != event.None && retry.Code != errcode.NotLeaderOrFollower
+	if retry.Kind != event.None {
+		if t.call("produce-again"); !risky {
+			t.rank = detail
+		}
 	} else if sent.Data.HasProducerID() {
 		t.call("produce-numbered")
 	}
 	for i := range decisions {
-		if d := &decisions[i]; d.Event.Kind == event.Appended && d.partition() == tp {
-			if t.Records = d.Records; again {
+		switch d := &decisions[i]; {
+		case d.partition() != tp:
+		case d.Event.Kind == event.Refused:
+			d.Records = t.Records
+		case d.Event.Kind == event.Appended:
+			if t.Records = d.Records; risky {
 				d.call("append-again")
 			}
 		}
 	}
+	r.batches[id] = batch{records: t.Records, retry: retry}
 }
 
 func (r *reader) produceResponse(t *Turn) {
 	if t.call("ok"); t.Wire.Request.Acks == 1 {
 		t.call("ok-leader")
 	}
-	if i, seen := r.requests[t.Wire.Request]; seen && i+1 < len(r.turns) &&
-		r.turns[i+1].Event.Kind == event.Duplicate {
-		t.call("ok-duplicate")
+	if i, seen := r.requests[t.Wire.Request]; seen && i+1 < len(r.turns) {
+		switch verdict := r.turns[i+1].Name; {
+		case t.Wire.Lost != why.None && r.turns[i].Name != "produce-again":
+			r.turns[i].rule = rule{essential, always | whole}
+		case verdict == "duplicate":
+			t.call("ok-duplicate")
+		case verdict == "append-again":
+			t.call("ok-again")
+		}
 	}
 	for _, p := range t.Wire.Response.Parts {
 		if p.TP != t.partition() {
@@ -209,6 +222,22 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart) {
 		t.call("fetched")
 	}
 	r.findGap(t)
+}
+
+// nameCopy names a follower's append by the response that it follows.
+func (r *reader) nameCopy(response *Turn, decisions []Turn) {
+	for i := range decisions {
+		switch d := &decisions[i]; {
+		case d.Name != "fetch" || d.partition() != response.partition():
+		case response.Name == "fetched-mirror":
+			d.Name = "copy-mirror"
+		case response.Event.Why == why.MarkerExpired &&
+			replicaOf(r.kept, d.From, d.partition()).Log.Producers.Open() != nil:
+			d.Name = "copy-open"
+		case response.Name == "fetched-gap":
+			d.Name = "copy-gap"
+		}
+	}
 }
 
 // findGap looks for an offset that a response leaves out, and for the turn that removed it. A

@@ -61,7 +61,7 @@ func (t *Turn) addTest(w *world.World) {
 	case e.Kind == event.HighWatermarkMoved:
 		t.light(HighWatermark, e.Node, e.To)
 		t.compareEnds(r)
-	case e.Why == why.SequenceNext && e.D > 0 && t.Name != "append-tombstone":
+	case e.Why == why.SequenceNext && e.D > 0 && t.Name == "append":
 		t.compare("sequence-next", e.D, e.D-1)
 	case e.Why == why.MirrorRaised && r.Mirror != nil && r.Mirror.Epoch >= 0:
 		t.compare("mirror-epoch", e.A, int64(r.Mirror.Epoch))

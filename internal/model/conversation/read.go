@@ -26,16 +26,18 @@ func Read(tl *trace.Timeline, first, last int, focus Focus) *Conversation {
 		return c
 	}
 	start := tl.World(c.First - 1)
-	r := reader{timeline: tl, kept: start, senders: map[int64]Address{},
-		requests: map[*api.Request]int{}, retried: map[batchID]bool{}}
+	r := reader{timeline: tl, start: start, kept: start, since: focus.Since,
+		senders:  map[int64]Address{},
+		requests: map[*api.Request]int{}, batches: map[batchID]batch{}}
 	tl.Observe(c.First, c.Last, r.before, r.after)
 	c.Last = r.at.Step
-	end := Turn{Address: Address{Step: c.Last, Happening: r.at.Happening + 1}, After: tl.World(c.Last)}
+	end := Turn{Address: Address{Step: c.Last, Happening: r.at.Happening + 1},
+		After: tl.World(c.Last)}
 	end.At = end.After.Now
 	if r.stepWork > windowWork {
 		end.Kind, end.Name = Fold, "too-long"
 	}
-	c.Turns = choose(r.turns, &focus, start, end)
+	c.Turns = choose(r.turns, &focus, r.start, end)
 	for i := range c.Turns {
 		c.Turns[i].Cause = r.toldCause(c, i)
 		c.Turns[i].Faults = faults(tl, &c.Turns[i])
@@ -50,12 +52,20 @@ type reader struct {
 	at             Address
 	work, stepWork int
 
+	since   api.Time
+	start   *world.World     // before the first turn
 	kept    *world.World     // the latest copy
 	message protocol.Message // of the happening under way
 
 	senders  map[int64]Address    // by message
 	requests map[*api.Request]int // indexes of turns
-	retried  map[batchID]bool
+	batches  map[batchID]batch
+}
+
+// batch is what a producer has done with a batch so far.
+type batch struct {
+	records []Record
+	retry   event.Event // the latest
 }
 
 type batchID struct {
@@ -71,6 +81,13 @@ func (r *reader) before(h trace.Happening, w *world.World) bool {
 		r.stepWork = 0
 	}
 	r.at = Address{Step: h.Step, Happening: h.Index}
+	if h.At < r.since {
+		return true
+	}
+	if r.since > r.start.Now {
+		r.start = w.Clone()
+		r.kept = r.start
+	}
 	if h.Message != nil {
 		r.message = protocol.Describe(w, h.Message)
 	}
@@ -82,12 +99,15 @@ func (r *reader) before(h trace.Happening, w *world.World) bool {
 }
 
 func (r *reader) after(h trace.Happening, w *world.World) bool {
+	if h.At < r.since {
+		return true
+	}
 	turns := append(r.decisions(&h, w), leaderDecisions(&h, r.kept, w)...)
 	switch {
 	case h.Message != nil && (!r.message.Idle || len(turns) > 0):
 		turns = slices.Insert(turns, 0, r.delivery(&h, turns))
 	case h.Cause.Kind == event.CauseLine && !h.Resumed:
-		turns = append(r.command(&h), turns...)
+		turns = r.withCommand(&h, turns)
 	}
 	if len(turns) > 0 {
 		r.add(&h, turns, w.Clone())
@@ -150,11 +170,18 @@ var toldByEvent = map[string][]event.Kind{
 // routineVerbs are an application's ordinary work, which upsets nothing.
 var routineVerbs = []string{"produce", "send", "txn", "producer", "traffic"}
 
-func (r *reader) command(h *trace.Happening) []Turn {
+// withCommand puts a command before its decisions, and folds the actions that it consists of.
+func (r *reader) withCommand(h *trace.Happening, decisions []Turn) []Turn {
 	verb, _, _ := strings.Cut(h.Cause.Line, " ")
 	tells := func(e event.Event) bool { return slices.Contains(toldByEvent[verb], e.Kind) }
-	if verb == "wait" || slices.ContainsFunc(r.timeline.Step(h.Step).Events, tells) {
-		return nil
+	if verb == "wait" || verb == "jump" ||
+		slices.ContainsFunc(r.timeline.Step(h.Step).Events, tells) {
+		return decisions
+	}
+	for i := range decisions {
+		if d := &decisions[i]; d.Kind == Action {
+			d.rule = rule{}
+		}
 	}
 	t := Turn{Kind: Action, Event: event.Event{Topic: -1, Group: h.Cause.Line}}
 	if len(h.Events) > 0 {
@@ -166,5 +193,15 @@ func (r *reader) command(h *trace.Happening) []Turn {
 			t.Event.Group = verb
 		}
 	}
-	return []Turn{t}
+	return slices.Insert(decisions, 0, t)
+}
+
+// recall makes sure that the latest turn of a name is told, now that its consequence is known.
+func (r *reader) recall(name string) {
+	for i := len(r.turns) - 1; i >= 0; i-- {
+		if r.turns[i].Name == name {
+			r.turns[i].rank = essential
+			return
+		}
+	}
 }

@@ -14,6 +14,7 @@ type rank int
 
 const (
 	housekeeping rank = iota
+	companion         // told only for the sake of another turn, or where a scene stresses it
 	detail
 	supporting
 	essential
@@ -27,6 +28,7 @@ const (
 	whole                        // it is told with the rest of its happening
 	perOffset                    // it is news again at another offset, a few times
 	perNode                      // it is news again at another node
+	always                       // it is news even if its pattern is not
 	upsets                       // after it, what has been told is news again
 	acts                         // it is an Action
 	controller                   // the controller decides it
@@ -40,24 +42,26 @@ func (r rule) has(t trait) bool { return r.traits&t != 0 }
 // rules is indexed by a turn's name: a kind of event, an API, or a special case of either.
 var rules = byName(map[string]rule{
 	// Commands and nodes.
-	"command":                {essential, acts | upsets | visible},
+	"command":                {essential, acts | upsets | always},
 	"command-routine":        {supporting, acts},
 	"down up":                {essential, acts | upsets | visible | perNode},
 	"shutting-down":          {detail, perNode},
 	"fenced":                 {supporting, controller | perNode},
-	"lost":                   {essential, anyRecord},
+	"lost":                   {essential, 0},
 	"rejected quorum-missed": {supporting, 0},
 
 	// A write.
 	"produce produce-numbered ok ok-leader": {supporting, 0},
-	"produce-again ok-duplicate":            {essential, 0},
+	"produce-again ok-again ok-duplicate":   {essential, 0},
 	"append":                                {supporting, visible | perOffset},
 	"append-tombstone append-marker":        {essential, visible | perOffset},
 	"append-again":                          {essential, visible | whole | perOffset},
 	"duplicate refuse":                      {essential, whole},
 	"p-retry p-rewrite p-blocked p-split":   {supporting, 0},
 	"p-timeout p-fail p-bump-wanted":        {essential, 0},
-	"producer-expired p-epoch p-full":       {detail, 0},
+	"producer-expired":                      {companion, 0},
+	"append-txn":                            {essential, visible},
+	"p-epoch p-full":                        {detail, 0},
 
 	// The log and the cleaner.
 	"roll-due":                     {supporting, early | whole | anyRecord},
@@ -70,12 +74,13 @@ var rules = byName(map[string]rule{
 	"drop":                         {essential, early | visible | perOffset},
 	"keep":                         {essential, early | perOffset},
 	"empty":                        {detail, early},
-	"cleaned":                      {supporting, visible},
+	"cleaned":                      {essential, visible | perOffset},
 	"remote-copied remote-removed": {essential, acts | visible},
 	"remote-failed remote-read remote-unread remote-state": {essential, acts},
 
 	// Replication.
-	"fetch-next fetched":         {detail, 0},
+	"fetch-next":                 {companion, 0},
+	"fetched":                    {detail, 0},
 	"fetch":                      {detail, visible},
 	"hw":                         {detail, whole},
 	"hw-waits":                   {detail, whole | needsPeer},
@@ -86,7 +91,8 @@ var rules = byName(map[string]rule{
 	"fetched-diverging":          {essential, whole},
 	"truncate":                   {essential, visible | perOffset | anyRecord},
 	"alter-partition":            {supporting, 0},
-	"isr isr-joined":             {essential, controller | visible | perNode},
+	"isr-joined":                 {essential, controller | visible},
+	"isr":                        {essential, controller | visible | perNode},
 	"leader":                     {essential, controller | visible | perNode | upsets},
 	"isr-refused reassigned":     {supporting, 0},
 
@@ -102,7 +108,7 @@ var rules = byName(map[string]rule{
 	"collect-clean-offsets":          {detail, 0},
 	"collect-clean-offsets-response": {supporting, 0},
 	"announce-removable-offsets":     {supporting, 0},
-	"limits limit-held":              {essential, perOffset},
+	"limits limit-held last-report":  {essential, early | perOffset},
 
 	// Mirrors.
 	"fetch-mirror":                      {supporting, anyRecord},
@@ -119,7 +125,8 @@ var rules = byName(map[string]rule{
 	"translated group-offset":        {essential, acts | visible | perOffset},
 
 	// Consumers.
-	"read":                                       {essential, acts | visible | perNode | perOffset | anyRecord},
+	"read": {essential, acts | visible | always | anyRecord},
+
 	"member-fetched":                             {essential, acts | visible | perNode | perOffset},
 	"commit":                                     {supporting, acts | perNode},
 	"member-joined rebalance-started":            {detail, acts | perNode},

@@ -1,7 +1,6 @@
 package turns
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -28,21 +27,25 @@ func (c *Told) fold(t *conversation.Turn) Words {
 			}
 		}
 	}
+	first := groups[kinds[0]][0]
 	slices.SortStableFunc(kinds, func(a, b event.Kind) int {
 		return slices.Index(summedUp, a) - slices.Index(summedUp, b)
 	})
 	kinds = kinds[:min(len(kinds), sentencesMax)]
 	slices.SortFunc(kinds, func(a, b event.Kind) int {
-		return groups[a][0].Address.Compare(groups[b][0].Address)
+		return groups[a][len(groups[a])-1].Address.Compare(groups[b][len(groups[b])-1].Address)
 	})
 	var sentences []string
 	for _, kind := range kinds {
 		sentences = append(sentences, events.Capital(c.sumUp(groups[kind])))
 	}
-	first := groups[kinds[0]][0]
 	if len(sentences) == 1 {
-		sentences = append(sentences,
-			cmp.Or(c.textOf(first, "-folded", nil), c.Words(first).Explanation))
+		// An explanation with one turn's numbers would be false of the others.
+		why := c.textOf(first, "-folded", nil)
+		if why == "" && len(groups[kinds[0]]) == 1 {
+			why = c.Words(first).Explanation
+		}
+		sentences = append(sentences, why)
 	}
 	lasts := api.Span(t.At - first.At)
 	if wait := t.Span - lasts; wait >= api.Minute {
@@ -60,7 +63,11 @@ func (c *Told) sumUp(group []*conversation.Turn) string {
 	last := group[len(group)-1]
 	key := "turn.fold-" + last.Event.Kind.String()
 	if len(group) == 1 || !c.texts.Has(key) {
-		return c.Words(last).Headline
+		headline := c.Words(last).Headline
+		if len(group) > 1 {
+			headline += " " + c.say("turn.fold-alike", "n", len(group)-1)
+		}
+		return headline
 	}
 	var nodes []string
 	var all conversation.Turn
@@ -74,7 +81,7 @@ func (c *Told) sumUp(group []*conversation.Turn) string {
 			places[place], all.Records = true, append(all.Records, t.Records...)
 		}
 	}
-	if len(nodes) > 1 {
+	if slices.Sort(nodes); len(nodes) > 1 {
 		key += "-several"
 	}
 	return c.say(key, "nodes", events.List(c.texts, c.Lang, nodes), "n", len(places),

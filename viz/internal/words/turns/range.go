@@ -18,7 +18,7 @@ type Range struct{ First, Last int }
 // on a running clock the accident or the latest command.
 func RangeAt(r *player.Run, f *player.Figure, beat float32) Range {
 	switch step := r.Complete(beat); {
-	case r.Live():
+	case r.Live() && len(r.Home().Steps) > 0:
 		return liveRange(r, step)
 	case r.Forked && step > r.ForkStep:
 		return Range{First: r.ForkStep + 1, Last: r.Timeline.Len()}
@@ -48,41 +48,44 @@ func SceneRange(r *player.Run, scene string) Range {
 	return Range{First: r.SceneAt(stops[0]).From + 1, Last: r.Steps[stops[len(stops)-1]]}
 }
 
-// recent is how far back a running cluster is opened if nothing has gone wrong.
-const recent = api.Minute
+// On a running clock, a move counts as a cause for moveReach. Without one, only the last
+// quietReach is told.
+const (
+	moveReach  = 2 * api.Minute
+	quietReach = 3 * api.Second
+)
 
-// liveRange begins at the last move before the harmed record was sent, or else with that record.
+// liveRange begins at the first move that may have led to the harm, or else shortly before it.
+// Every move of a machine counts, since one may skip days.
 func liveRange(r *player.Run, last int) Range {
-	tl, start := r.Timeline, r.Home().Timeline.Len()
-	if len(r.Home().Steps) > 0 {
-		start = r.Home().Steps[0]
-	}
-	at := r.TimeAfter(last)
-	first := tl.StepAt(at.Add(-recent))
-	if d := harm(r.World(last)); d != nil {
-		at = min(d.At, d.Records[0].At)
-		first = tl.StepAt(at.Add(-api.Second))
-	}
+	tl, start, at := r.Timeline, r.Home().Steps[0], momentOf(r, last)
+	first := tl.StepAt(at)
 	for _, entry := range tl.Journal().Lines {
-		if !entry.RunOn && entry.At >= start && entry.At < last &&
-			r.TimeAfter(entry.At) >= at.Add(-recent) {
-			if first = min(first, entry.At+1); at == r.TimeAfter(last) {
-				first = entry.At + 1
-			}
-			break
+		if entry.RunOn || entry.At < start || entry.At >= last ||
+			!r.IsMachine() && r.TimeAfter(entry.At) < at.Add(-moveReach) {
+			continue
 		}
+		if entry.At < first || len(harms(r.World(last))) == 0 {
+			first = entry.At + 1
+		}
+		break
 	}
 	return Range{First: max(first, start+1), Last: last}
 }
 
-// harm is the first damage that names a record, or nil.
-func harm(w *world.World) *world.Damage {
-	for _, d := range w.Damage() {
-		if len(d.Records) > 0 {
-			return &d
-		}
+// momentOf is shortly before the harmed record was sent, or else before the end of a step.
+func momentOf(r *player.Run, step int) api.Time {
+	at := r.TimeAfter(step)
+	if all := harms(r.World(step)); len(all) > 0 {
+		at = min(all[0].At, all[0].Records[0].At)
 	}
-	return nil
+	return at.Add(-quietReach)
+}
+
+// harms are the damages that name a record.
+func harms(w *world.World) []world.Damage {
+	return slices.DeleteFunc(slices.Clone(w.Damage()),
+		func(d world.Damage) bool { return len(d.Records) == 0 })
 }
 
 // focusOf is what the scene at the end of a range draws. In an accident it is the harmed record.
@@ -93,26 +96,39 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 	}
 	scene, w := r.SceneAt(stop), r.World(steps.Last)
 	focus := conversation.Focus{Cast: scene.Cast, Stressed: scene.Play,
-		HidesSegments: len(r.Stops) > 0 && r.ScreenAt(stop) != "stage" &&
+		HidesSegments: len(r.Stops) > 0 && (!r.Live() || r.IsMachine()) &&
+			r.ScreenAt(stop) != "stage" &&
 			!slices.Contains(scene.Play, event.Rolled.String())}
-	if d := harm(w); d != nil && r.Live() {
-		focus.Subject = harmed(d)
-	} else if !r.Live() {
+	if r.ScreenAt(stop) == "producer" {
+		focus.HidesFollowers = !slices.Contains(scene.Play, event.Fetched.String())
+		focus.Stressed = append(slices.Clip(scene.Play), event.ProducerExpired.String())
+	}
+	if !r.Live() {
 		focus.Subject = r.SceneSubject(stop, w)
+		return focus
+	}
+	focus.Subject = harmed(harms(w))
+	if at := momentOf(r, steps.Last); steps.First <= steps.Last &&
+		r.Timeline.ClockSpan(steps.First) > 0 && at < r.TimeAfter(steps.First) {
+		focus.Since = at
 	}
 	return focus
 }
 
-func harmed(d *world.Damage) *subject.Subject {
-	s, record := &subject.Subject{}, &d.Records[0]
-	for _, offset := range []int64{record.Offset, record.Related} {
-		if offset >= 0 {
-			s.Offsets = append(s.Offsets, subject.Offsets{First: offset, Last: offset,
-				Partition: &subject.Partition{Topic: d.Topic, Index: d.Partition}})
+func harmed(harms []world.Damage) *subject.Subject {
+	s := &subject.Subject{}
+	for _, d := range harms {
+		record := &d.Records[0]
+		if record.Key != "" {
+			s.Keys = append(s.Keys, subject.Key{Name: record.Key, Value: record.Value,
+				HasValue: true})
 		}
-	}
-	if record.Key != "" {
-		s.Keys = []subject.Key{{Name: record.Key, Value: record.Value, HasValue: true}}
+		for _, offset := range []int64{record.Offset, record.Related} {
+			if offset >= 0 {
+				s.Offsets = append(s.Offsets, subject.Offsets{First: offset, Last: offset,
+					Partition: &subject.Partition{Topic: d.Topic, Index: d.Partition}})
+			}
+		}
 	}
 	return s
 }

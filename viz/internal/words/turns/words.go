@@ -56,7 +56,9 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 	text := func(part string) string { return c.textOf(t, part, args) }
 	w = Words{Headline: text(""), Explanation: text("-says"), Label: text("-label"),
 		Origin: c.origin(t)}
-	if t.Repeats {
+	if t.Repeats && t.Name == "append" && c.Focus.HidesSegments {
+		w.Explanation = "" // the reason says more than a position in a file that is not drawn
+	} else if t.Repeats {
 		w.Explanation = cmp.Or(text("-repeats"), w.Explanation)
 	}
 	switch {
@@ -110,6 +112,10 @@ func caseOf(t *conversation.Turn) string {
 		return "numbered"
 	case t.Kind == conversation.Time:
 		return e.Group
+	case e.Why == why.SequenceNext && t.Test == nil:
+		return "none"
+	case t.Name == "isr" && e.B == 0:
+		return "empty"
 	case t.Name == "end-txn":
 		return t.Field("committed")
 	case t.Name == "lost" && t.Message.Response:
@@ -199,6 +205,8 @@ func (c *Told) records(t *conversation.Turn) string {
 	for _, r := range t.Records {
 		key := "turn.record"
 		switch {
+		case r.Marker != "" && r.ProducerID < 0:
+			key = "turn.record-control"
 		case r.Marker != "":
 			key, r.Key = "turn.record-marker", r.Marker
 		case !readable(r.Key) && len(t.Records) > 1:

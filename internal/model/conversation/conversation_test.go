@@ -1,0 +1,92 @@
+package conversation
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/api"
+	"highwater/core/trace"
+	"highwater/internal/base/subject"
+)
+
+func played(t testing.TB, commands ...string) *trace.Player {
+	p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+	for _, command := range commands {
+		require.NoError(t, p.Do(command, trace.StepsMax))
+	}
+	return p
+}
+
+func named(t *testing.T, c *Conversation, name string) int {
+	i := slices.IndexFunc(c.Turns, func(t Turn) bool { return t.Name == name })
+	require.GreaterOrEqual(t, i, 0, name)
+	return i
+}
+
+func TestARollHasAWorldOfItsOwn(t *testing.T) {
+	tl := played(t, "cluster", "topic orders internal.segment.bytes=100", "producer shop",
+		"produce shop orders records=(a=1)", "produce shop orders records=(b=2)").Timeline()
+	c := Read(tl, 1, tl.Len(), Focus{})
+	var segmentsAndEnds [][2]int
+	for _, turn := range c.Turns[named(t, c, "roll-due"):][:3] {
+		l := replicaOf(turn.After, turn.From, turn.partition()).Log
+		segmentsAndEnds = append(segmentsAndEnds, [2]int{len(l.Segments), int(l.EndOffset)})
+	}
+	assert.Equal(t, [][2]int{{1, 1}, {2, 1}, {2, 2}}, segmentsAndEnds)
+}
+
+func TestAnAddressDependsOnNeitherFocusNorRange(t *testing.T) {
+	tl := played(t, "cluster brokers=3", "topic orders replicas=3", "producer shop",
+		"produce shop orders records=(a=1)").Timeline()
+	all := Read(tl, 1, tl.Len(), Focus{})
+	at := all.Turns[named(t, all, "hw")].Address
+	part := Read(tl, at.Step, at.Step, Focus{Cast: subject.Cast{Brokers: []string{"b1"}}})
+	assert.Equal(t, at, part.Turns[named(t, part, "hw")].Address)
+
+	parsed, err := ParseAddress(at.String())
+	require.NoError(t, err)
+	assert.Equal(t, at, parsed)
+	for _, text := range []string{"", "1.2", "1.2.3.4", "0.0.0", "1.-2.3", "1.2.x"} {
+		_, err := ParseAddress(text)
+		assert.Error(t, err, text)
+	}
+}
+
+func busy(t testing.TB, span api.Span) *trace.Timeline {
+	p := played(t, "cluster brokers=3", "topic orders replicas=3", "producer shop",
+		"traffic shop orders every=500ms")
+	require.NoError(t, p.RunClock(span))
+	require.NoError(t, p.Do("kill b2", trace.StepsMax))
+	return p.Timeline()
+}
+
+func TestAHugeStepEndsItsWindowInAFold(t *testing.T) {
+	tl := busy(t, 3*api.Minute)
+	c := Read(tl, 1, tl.Len(), Focus{})
+	require.Equal(t, tl.Len()-1, c.Last)
+	end := c.Turns[len(c.Turns)-1]
+	assert.Equal(t, "too-long", end.Name)
+	assert.Equal(t, tl.World(c.Last).Hash(), end.After.Hash())
+
+	since := end.At.Add(-api.Second)
+	late := Read(tl, c.Last, tl.Len(), Focus{Since: since})
+	assert.Equal(t, tl.Len(), late.Last)
+	assert.GreaterOrEqual(t, late.Turns[0].Before.Now, since)
+}
+
+func BenchmarkRead(b *testing.B) {
+	for _, span := range []api.Span{3 * api.Minute, 30 * api.Minute} {
+		tl := busy(b, span)
+		for name, since := range map[string]api.Time{"start": 0,
+			"end": api.Start.Add(span - api.Second)} {
+			b.Run(name+"/"+span.String(), func(b *testing.B) {
+				for b.Loop() {
+					Read(tl, 1, tl.Len(), Focus{Since: since})
+				}
+			})
+		}
+	}
+}
