@@ -49,7 +49,8 @@ func (t *Turn) restsOn(earlier *Turn) bool {
 		return earlier.Name == "caught-up" && e.Peer == t.Event.Node
 	case "read", "member-fetched":
 		return t.Event.Why == why.None && e.Node == t.Event.Peer &&
-			(e.Kind == event.LeaderChanged || e.Kind == event.HighWatermarkMoved && e.To == t.Event.To)
+			(e.Kind == event.LeaderChanged ||
+				e.Kind == event.HighWatermarkMoved && e.To == t.Event.To)
 	}
 	return false
 }
@@ -70,7 +71,8 @@ func faults(tl *trace.Timeline, t *Turn) (list []Fault) {
 		if m.To.IsBroker() {
 			server = m.To
 		}
-		if m.Request.Kind == api.Produce && m.Request.Acks != 0 && m.From.IsClient() {
+		if m.Request.Kind == api.Produce && m.Request.Acks != 0 && m.From.IsClient() &&
+			t.Before.Clone().Net.DropNextResponse(m.From, 0) { // false if that is pending
 			offer("drop-response", m.From)
 		}
 	}

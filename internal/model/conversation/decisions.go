@@ -94,6 +94,7 @@ func withoutSwap(turns []Turn) []Turn {
 func nameOf(e *event.Event) string {
 	switch kind := e.Kind; {
 	case kind == event.Lost, e.Why == why.LimitsAnnounced, e.Why == why.ShutdownGranted,
+		kind == event.MirrorEnds && e.A < 0,
 		kind == event.Truncated && e.From == e.To, kind == event.MemberFetched && e.A == 0:
 		return ""
 	case kind == event.ISRChanged && e.A == 1:

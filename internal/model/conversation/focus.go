@@ -49,7 +49,8 @@ func (f *Focus) draws(t *Turn) bool {
 		return !id.IsClient() || f.Cast.Clients.Allows(w.Name(id)) ||
 			slices.Contains(f.Cast.Clients, e.Group)
 	}
-	return drawn(e.Node) && (t.Kind != Message && !t.has(needsPeer) || drawn(e.Peer))
+	return (t.has(anySender) || drawn(e.Node)) &&
+		(t.Kind != Message && !t.has(needsPeer) || drawn(e.Peer))
 }
 
 // follows is false for a turn that is only about other records than the subject's.
@@ -115,7 +116,8 @@ func recordsIn(r *broker.Replica, from, last int64) (list []Record) {
 	}
 	for i := range r.Log.Segments {
 		batches := r.Log.Segments[i].Batches
-		first := sort.Search(len(batches), func(n int) bool { return batches[n].LastOffset() >= from })
+		first := sort.Search(len(batches),
+			func(n int) bool { return batches[n].LastOffset() >= from })
 		for _, b := range batches[first:] {
 			if b.BaseOffset > last || len(list) == recordsMax {
 				return list

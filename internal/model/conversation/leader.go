@@ -76,7 +76,8 @@ func proposals(w *world.World, q *api.AlterPartitionRequest) (turns []Turn) {
 			t.compare("caught-up", f.LEO, r.Log.HW)
 		case is && !will && q.Reason == why.FollowerLags:
 			t = leaderTurn("lagging", r, f.ID)
-			t.compare("lagging", w.Now.MS()-f.CaughtUpAt.MS(), w.Broker(q.Broker).Config.ReplicaLagMS)
+			t.compare("lagging", w.Now.MS()-f.CaughtUpAt.MS(),
+				w.Broker(q.Broker).Config.ReplicaLagMS)
 		default:
 			continue
 		}

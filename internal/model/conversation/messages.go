@@ -27,6 +27,8 @@ func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 	switch {
 	case m.Request.Kind == api.Produce && part >= 0:
 		r.produce(&t, decisions)
+	case m.Request.Kind == api.AnnounceRemovableOffsets && !m.Answer && r.message.Idle && isLate(h):
+		t.call("announce-late")
 	case m.Request.Kind != api.Fetch:
 	case part < 0:
 		t.call("fetch-idle")
@@ -42,8 +44,8 @@ func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 	matters := t.rank > housekeeping
 	if m.Lost != why.None {
 		t.call("lost")
-		if t.Event.Why = m.Lost; m.Request.Kind == api.Fetch {
-			t.rank = supporting
+		if m.From.IsBroker() && m.To.IsBroker() {
+			t.rank, matters = supporting, matters && m.Sent.Add(shortPause) > h.At
 		}
 	} else if t.Field("errorCode") != "" {
 		if t.call("rejected"); t.Event.Code == errcode.None ||
@@ -56,6 +58,9 @@ func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 	}
 	return t
 }
+
+// isLate reports whether a message was held up for so long that even its futility is news.
+func isLate(h *trace.Happening) bool { return h.Message.Sent.Add(api.Minute) < h.At }
 
 // Fields are those of a turn's message, and of the one partition that its words are about.
 func (t *Turn) Fields() []protocol.Field {
@@ -97,7 +102,8 @@ func apiName(kind api.RequestKind, response bool) string {
 func (r *reader) mainPartition(decisions []Turn) int {
 	best, most := -1, -1
 	for i, p := range r.message.Partitions {
-		decided := slices.ContainsFunc(decisions, func(t Turn) bool { return t.partition() == p.TP })
+		decided := slices.ContainsFunc(decisions,
+			func(t Turn) bool { return t.partition() == p.TP })
 		topics, score := r.kept.Topics(), 0
 		own := p.Topic >= 0 && int(p.Topic) < len(topics) && !topics[p.Topic].Internal()
 		for _, merit := range []bool{decided || !p.Idle, own, decided} { // the weightiest first

@@ -104,7 +104,7 @@ func (r *reader) after(h trace.Happening, w *world.World) bool {
 	}
 	turns := append(r.decisions(&h, w), leaderDecisions(&h, r.kept, w)...)
 	switch {
-	case h.Message != nil && (!r.message.Idle || len(turns) > 0):
+	case h.Message != nil && (!r.message.Idle || len(turns) > 0 || isLate(&h)):
 		turns = slices.Insert(turns, 0, r.delivery(&h, turns))
 	case h.Cause.Kind == event.CauseLine && !h.Resumed:
 		turns = r.withCommand(&h, turns)
@@ -164,7 +164,7 @@ var toldByEvent = map[string][]event.Kind{
 	"consume": {event.ConsumerRead}, "elect": {event.LeaderChanged}, "roll": {event.Rolled},
 	"clean": {event.CleanStarted, event.CleanSkipped}, "isr": {event.ISRChanged},
 	"commit": {event.OffsetCommitted}, "lookup": {event.LookedUp},
-	"produce": {event.Appended}, "drop": {event.Faulted},
+	"produce": {event.Appended}, "drop": {event.Faulted}, "txn": {event.TxnState},
 }
 
 // routineVerbs are an application's ordinary work, which upsets nothing.

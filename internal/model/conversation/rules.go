@@ -33,6 +33,7 @@ const (
 	acts                         // it is an Action
 	controller                   // the controller decides it
 	anyBroker                    // it matters even at a broker that is not drawn
+	anySender                    // it matters if its receiver is drawn
 	needsPeer                    // it matters only if the event's peer is drawn
 	anyRecord                    // it matters even for records outside the subject
 )
@@ -79,22 +80,23 @@ var rules = byName(map[string]rule{
 	"remote-failed remote-read remote-unread remote-state": {essential, acts},
 
 	// Replication.
-	"fetch-next":                 {companion, 0},
-	"fetched":                    {detail, 0},
-	"fetch":                      {detail, visible},
-	"hw":                         {detail, whole},
-	"hw-waits":                   {detail, whole | needsPeer},
-	"hw-held":                    {essential, 0},
-	"fetch-behind":               {essential, anyRecord},
-	"caught-up lagging":          {essential, whole | needsPeer},
-	"fetched-behind fetched-gap": {essential, whole | anyRecord},
-	"fetched-diverging":          {essential, whole},
-	"truncate":                   {essential, visible | perOffset | anyRecord},
-	"alter-partition":            {supporting, 0},
-	"isr-joined":                 {essential, controller | visible},
-	"isr":                        {essential, controller | visible | perNode},
-	"leader":                     {essential, controller | visible | perNode | upsets},
-	"isr-refused reassigned":     {supporting, 0},
+	"fetch-next":                  {companion, 0},
+	"fetched":                     {detail, 0},
+	"fetch":                       {detail, visible},
+	"hw":                          {detail, whole},
+	"hw-waits":                    {detail, whole | needsPeer},
+	"hw-held":                     {essential, 0},
+	"fetch-behind":                {essential, anyRecord},
+	"caught-up lagging":           {essential, whole | needsPeer},
+	"fetched-behind fetched-gap":  {essential, whole | anyRecord},
+	"fetched-diverging":           {essential, whole},
+	"reassigned":                  {supporting, 0},
+	"truncate":                    {essential, visible | perOffset | anyRecord},
+	"alter-partition isr-refused": {supporting, 0},
+	"isr-joined":                  {essential, controller | visible},
+	"isr":                         {essential, controller | visible | perNode},
+
+	"leader": {essential, controller | visible | perNode | upsets | anyBroker},
 
 	// Transactions.
 	"end-txn txn-decided":                    {supporting, anyBroker | perOffset},
@@ -104,10 +106,11 @@ var rules = byName(map[string]rule{
 	"lso":                                    {supporting, 0},
 
 	// Coordinated compaction.
+	"announce-late":                  {essential, 0},
 	"clean-below":                    {supporting, perNode | perOffset},
 	"collect-clean-offsets":          {detail, 0},
 	"collect-clean-offsets-response": {supporting, 0},
-	"announce-removable-offsets":     {supporting, 0},
+	"announce-removable-offsets":     {supporting, anySender},
 	"limits limit-held last-report":  {essential, early | perOffset},
 
 	// Mirrors.

@@ -37,6 +37,9 @@ func Lines(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) (lines
 		}
 		steps.First = c.Last + 1
 	}
+	if lines == nil {
+		return []string{texts.Say(lang, "turn.nothing")}
+	}
 	return lines
 }
 
@@ -88,7 +91,8 @@ func (c *Told) Value(f protocol.Field) string {
 		number, _, _ := strings.Cut(item, ":")
 		for b := range w.AllBrokers() {
 			if fmt.Sprint(w.BrokerNumber(b.ID)) == number {
-				items[i] = c.run.ShownBrokers().Numbers(fmt.Sprint(b.ID.Local())) + item[len(number):]
+				items[i] = c.run.ShownBrokers().Numbers(fmt.Sprint(b.ID.Local())) +
+					item[len(number):]
 			}
 		}
 	}

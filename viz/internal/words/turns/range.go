@@ -8,6 +8,7 @@ import (
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/player"
 )
 
@@ -19,7 +20,8 @@ type Range struct{ First, Last int }
 func RangeAt(r *player.Run, f *player.Figure, beat float32) Range {
 	switch step := r.Complete(beat); {
 	case r.Live() && len(r.Home().Steps) > 0:
-		return liveRange(r, step)
+		first, _ := opening(r, step)
+		return Range{First: first, Last: step}
 	case r.Forked && step > r.ForkStep:
 		return Range{First: r.ForkStep + 1, Last: r.Timeline.Len()}
 	case f.HasRange(r):
@@ -55,31 +57,37 @@ const (
 	quietReach = 3 * api.Second
 )
 
-// liveRange begins at the first move that may have led to the harm, or else shortly before it.
-// Every move of a machine counts, since one may skip days.
-func liveRange(r *player.Run, last int) Range {
-	tl, start, at := r.Timeline, r.Home().Steps[0], momentOf(r, last)
-	first := tl.StepAt(at)
+// opening is the step and the time at which to begin on a running clock: the first move that may
+// have led to the harm, or else shortly before it. Every move of a machine counts, since one may
+// skip days. A record that was on its way at that move is followed from its sending.
+func opening(r *player.Run, last int) (first int, at api.Time) {
+	tl, start, all := r.Timeline, r.Home().Steps[0], harms(r.World(last))
+	if at = r.TimeAfter(last); len(all) > 0 {
+		at = all[0].At
+	}
 	for _, entry := range tl.Journal().Lines {
-		if entry.RunOn || entry.At < start || entry.At >= last ||
-			!r.IsMachine() && r.TimeAfter(entry.At) < at.Add(-moveReach) {
+		moved := r.TimeAfter(entry.At)
+		if entry.RunOn || entry.At < start || entry.At >= last || moved > at ||
+			!r.IsMachine() && moved < at.Add(-moveReach) {
 			continue
 		}
-		if entry.At < first || len(harms(r.World(last))) == 0 {
-			first = entry.At + 1
+		if len(all) == 0 || !onItsWay(r.World(entry.At), &all[0]) {
+			return entry.At + 1, moved
 		}
+		at = moved
 		break
 	}
-	return Range{First: max(first, start+1), Last: last}
+	at = at.Add(-quietReach)
+	return max(tl.StepAt(at), start+1), at
 }
 
-// momentOf is shortly before the harmed record was sent, or else before the end of a step.
-func momentOf(r *player.Run, step int) api.Time {
-	at := r.TimeAfter(step)
-	if all := harms(r.World(step)); len(all) > 0 {
-		at = min(all[0].At, all[0].Records[0].At)
+// onItsWay reports whether a harmed record is among the last that its leader has written.
+func onItsWay(w *world.World, d *world.Damage) bool {
+	if d.Cluster >= len(w.Clusters) || cluster.TopicIn(w, d.Cluster, d.Topic) == nil {
+		return false
 	}
-	return at.Add(-quietReach)
+	leader, offset := w.Clusters[d.Cluster].LeaderReplica(d.Topic, d.Partition), d.Records[0].Offset
+	return leader != nil && leader.Log.HW <= offset && offset <= leader.Log.EndOffset
 }
 
 // harms are the damages that name a record.
@@ -103,13 +111,12 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 		focus.HidesFollowers = !slices.Contains(scene.Play, event.Fetched.String())
 		focus.Stressed = append(slices.Clip(scene.Play), event.ProducerExpired.String())
 	}
-	if !r.Live() {
+	if !r.Live() || len(r.Home().Steps) == 0 {
 		focus.Subject = r.SceneSubject(stop, w)
 		return focus
 	}
 	focus.Subject = harmed(harms(w))
-	if at := momentOf(r, steps.Last); steps.First <= steps.Last &&
-		r.Timeline.ClockSpan(steps.First) > 0 && at < r.TimeAfter(steps.First) {
+	if first, at := opening(r, steps.Last); first == steps.First {
 		focus.Since = at
 	}
 	return focus

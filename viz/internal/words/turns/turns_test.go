@@ -85,18 +85,54 @@ func TestEveryFigureOfTheBook(t *testing.T) {
 				live, err := doc.Open(i, options)
 				require.NoError(t, err)
 				require.NoError(t, live.Session.OpenLink(live.Link))
-				r := player.RunOf(live.Session.History())
-				steps := turns.SceneRange(r, f.Scene())
-				for steps.First <= steps.Last {
-					told := turns.Tell(texts(t), i18n.EN, r, steps)
-					checkTurns(t, r, told)
-					for _, told.Lang = range i18n.Langs() {
-						checkWords(t, told)
-					}
-					steps.First = told.Last + 1
+				if live.IsMachine { // its own steps only set it up
+					return
 				}
+				assert.NotEmpty(t, live.Session.ConversationLines())
+				r := player.RunOf(live.Session.History())
+				_, scene, _ := strings.Cut(f.Scene(), "/")
+				checkRange(t, r, turns.SceneRange(r, scene))
 			})
 		}
+	}
+}
+
+func TestAccidents(t *testing.T) {
+	accidents := []string{"level-orders&by=ghost", "level-bills&by=ghost", "level-erasure&by=ghost",
+		"machine-acks&moves=1s_slow~b2_1s_slow~b3_2s_off~b1_12s",
+		"machine-retries&moves=1s_send_1s_crash_20s", "machine-cleanup&moves=1s_wait_2s_wait_1s",
+		"machine-deleted-key&moves=1s_off~b2_2s_delete_2s_wait_2s_wait_2s_on~b2_8s",
+		"machine-two-sites&moves=2s_cut_3s_off_2s_fail-over_20s"}
+	if !suite.Full {
+		accidents = accidents[:1]
+	}
+	for _, link := range accidents {
+		id, _, _ := strings.Cut(link, "&")
+		t.Run(id, func(t *testing.T) {
+			s, err := app.New(app.Options{Lessons: []app.Source{source(t, id)},
+				Texts: assets.Texts})
+			require.NoError(t, err)
+			start := s.History().Timeline.Len()
+			require.NoError(t, s.OpenLink("#lesson="+link+"&v=11"))
+			if s.History().Lesson.IsLevel() {
+				require.NoError(t, s.Do("machine next"))
+			}
+			r := player.RunOf(s.History())
+			require.Greater(t, r.Timeline.Len(), start)
+			checkRange(t, r, turns.RangeAt(r, &player.Figure{}, r.Plan.Total))
+		})
+	}
+}
+
+func checkRange(t *testing.T, r *player.Run, steps turns.Range) {
+	require.LessOrEqual(t, steps.First, steps.Last)
+	for steps.First <= steps.Last {
+		told := turns.Tell(texts(t), i18n.EN, r, steps)
+		checkTurns(t, r, told)
+		for _, told.Lang = range i18n.Langs() {
+			checkWords(t, told)
+		}
+		steps.First = told.Last + 1
 	}
 }
 

@@ -209,7 +209,7 @@ func (c *Told) records(t *conversation.Turn) string {
 			key = "turn.record-control"
 		case r.Marker != "":
 			key, r.Key = "turn.record-marker", r.Marker
-		case !readable(r.Key) && len(t.Records) > 1:
+		case len(t.Records) > 1 && (!readable(r.Key) || !r.Tombstone && !readable(r.Value)):
 			return c.say("turn.records")
 		case !readable(r.Key):
 			key = "turn.record-unnamed"
