@@ -47,6 +47,9 @@ func (c *Told) fold(t *conversation.Turn) Words {
 		}
 		sentences = append(sentences, why)
 	}
+	if first.Event.Kind == event.Appended && slices.ContainsFunc(t.Folded, rollsUnseen(first)) {
+		sentences = append(sentences, c.say("turn.fold-rolled"))
+	}
 	lasts := api.Span(t.At - first.At)
 	if wait := t.Span - lasts; wait >= api.Minute {
 		sentences[0] = c.say("turn.time", "span", rounded(wait)) + " " + sentences[0]
@@ -56,6 +59,16 @@ func (c *Told) fold(t *conversation.Turn) Words {
 	}
 	return Words{Headline: sentences[0], Label: c.say("turn.folded", "n", len(t.Folded)),
 		Explanation: strings.TrimSpace(strings.Join(sentences[1:], " "))}
+}
+
+// rollsUnseen matches an undrawn roll of a write's compacted log, which explains the next pass.
+func rollsUnseen(write *conversation.Turn) func(conversation.Turn) bool {
+	return func(t conversation.Turn) bool {
+		e := &t.Event
+		return t.Name == "roll" && !t.Shows() && e.Node == write.From &&
+			e.Topic == write.Event.Topic &&
+			t.After.Of(e.Node).Image().Topics[e.Topic].Config.Compact
+	}
 }
 
 // sumUp words turns of one kind. The same offsets on several replicas count once.
