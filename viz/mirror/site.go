@@ -58,7 +58,7 @@ func (s *scene) drawSite(site int) {
 				continue
 			}
 			broker := draw.Group{ID: l.id, Role: draw.RoleBroker,
-				Box:   s.room.logRow(l, partRecords),
+				Box:   s.room.brokerBox(l),
 				Say:   s.in.Say("stage.broker", "n", int(l.Node.Local())),
 				Names: subject.NameBroker + " " + l.Node.String()}
 			s.Group(broker, func() { s.drawLog(words, l) })
@@ -115,11 +115,11 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 }
 
 // drawSiteMoves draws a site's buttons at the right of its roof, and returns the rest of the row.
-// In a scene, the roof has room only for a power switch.
+// In a scene, the roof has room for one button, and on a phone only for a power switch.
 func (s *scene) drawSiteMoves(site int, row draw.Box) draw.Box {
 	moves := s.in.Moves.On(clusterObject(site))
-	isSwitch := len(moves) == 1 && moves[0].Power
-	if len(moves) == 0 || s.in.Machine == nil && !isSwitch {
+	fits := len(moves) == 1 && (moves[0].Power || s.room.wide)
+	if len(moves) == 0 || s.in.Machine == nil && !fits {
 		return row
 	}
 	width := moves.BriefWidth(s.T)
@@ -127,7 +127,7 @@ func (s *scene) drawSiteMoves(site int, row draw.Box) draw.Box {
 		width = moves.Width(s.T)
 	}
 	buttons, rest := row.CutRight(width+1, 0)
-	moves.Draw(s.Kit, buttons)
+	s.drawButtons(moves, buttons)
 	return rest
 }
 
