@@ -1,0 +1,155 @@
+package conversation
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/mirror"
+	"highwater/core/trace"
+	"highwater/core/txn"
+	"highwater/core/why"
+	"highwater/core/world"
+)
+
+// alikeMax is how many events of one kind and reason become turns in one happening.
+const alikeMax = 24
+
+// decisions are the turns of a happening's events. w is the world after it.
+func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
+	alike := map[[2]int]int{}
+	for _, e := range h.Events {
+		t := Turn{Kind: Decision, From: e.Node, Event: e}
+		class := [2]int{int(e.Kind), int(e.Why)}
+		if t.call(nameOf(&e)); t.rank == housekeeping || alike[class] == alikeMax {
+			continue
+		}
+		alike[class]++
+		if t.has(acts) {
+			t.Kind = Action
+		} else if t.has(controller) {
+			t.From = api.Controller(max(e.Node, h.Cause.Node, oldLeader(&e)).Cluster())
+		}
+		t.locate(r.kept, w)
+		t.addTest(w)
+		r.weigh(&t, h)
+		if e.Kind == event.CleanSkipped || e.Kind == event.CleanStarted {
+			turns = append(turns, heldLimit(r.kept, &t)...)
+		}
+		if e.Kind == event.Rolled && t.Test != nil {
+			due := t
+			due.call("roll-due")
+			turns, t.Test, t.Lit = append(turns, due), nil, nil
+			t.light(Segment, e.Node, e.From)
+		}
+		turns = append(turns, t)
+	}
+	return withoutSwap(turns)
+}
+
+// weigh adjusts a turn to what has happened around it.
+func (r *reader) weigh(t *Turn, h *trace.Happening) {
+	e := &t.Event
+	elects := func(o event.Event) bool { return o.Kind == event.LeaderChanged && o.Node == e.Node }
+	switch {
+	case e.Kind == event.ClientRetry:
+		id := batchID{e.Node, e.From}
+		t.Records = r.batches[id].records
+		r.batches[id] = batch{records: t.Records, retry: *e}
+	case e.Kind == event.BrokerUp && h.Index > 0: // one of many that a command starts
+		t.rule = rule{}
+	case t.Name == "isr-joined" && slices.ContainsFunc(h.Events, elects):
+		t.rule = rule{traits: early}
+	case e.Why == why.MirrorAligned:
+		r.recall("describe-cluster-mirrors")
+		t.traits |= whole
+	}
+	if e.Code == errcode.NotLeaderOrFollower && e.Kind != event.ClientFailed {
+		t.rank = detail
+	}
+}
+
+func oldLeader(e *event.Event) api.NodeID {
+	if e.Kind != event.LeaderChanged {
+		return 0
+	}
+	return api.NodeID(e.From)
+}
+
+// withoutSwap lets the only removal of a cleaner's pass take effect at once. Several are judged
+// one by one, and vanish together when the segments are swapped.
+func withoutSwap(turns []Turn) []Turn {
+	removes := func(t Turn) bool { return t.Event.Kind == event.RecordRemoved }
+	if i := slices.IndexFunc(turns, removes); i >= 0 {
+		if slices.ContainsFunc(turns[i+1:], removes) {
+			return turns
+		}
+		turns[i].traits &^= early
+	}
+	return slices.DeleteFunc(turns, func(t Turn) bool { return t.Event.Kind == event.CleanDone })
+}
+
+// nameOf is the name of an event's turn, or "" if another turn says the same.
+func nameOf(e *event.Event) string {
+	switch kind := e.Kind; {
+	case kind == event.Lost, e.Why == why.LimitsAnnounced, e.Why == why.ShutdownGranted,
+		kind == event.MirrorEnds && e.A < 0,
+		kind == event.Truncated && e.From == e.To, kind == event.MemberFetched && e.A == 0:
+		return ""
+	case kind == event.ISRChanged && e.A == 1:
+		return "isr-joined"
+	case kind == event.LeaderChanged && e.Why == why.MirrorRaised:
+		return "epoch-raised"
+	case kind == event.MirrorState && e.To == int64(mirror.Failed):
+		return "mirror-failed"
+	case kind == event.TxnState &&
+		(e.To == int64(txn.PrepareCommit) || e.To == int64(txn.PrepareAbort)):
+		return "txn-decided"
+	}
+	return e.Kind.String()
+}
+
+// locate finds the records and the objects that an event is about.
+func (t *Turn) locate(before, after *world.World) {
+	e, tp := &t.Event, t.partition()
+	node := e.Node
+	switch e.Kind {
+	case event.Appended, event.Fetched, event.Duplicate:
+		t.Records = recordsIn(replicaOf(after, node, tp), e.From, e.To)
+	case event.RecordRemoved, event.RecordKept:
+		t.Records = recordsIn(replicaOf(before, node, tp), e.From, e.From)
+	case event.Truncated:
+		t.Records = recordsIn(replicaOf(before, node, tp), e.To, e.From-1)
+	case event.ConsumerRead, event.MemberFetched:
+		node = e.Peer
+		t.Records = slices.DeleteFunc(recordsIn(replicaOf(after, node, tp), e.From, e.To-1),
+			func(r Record) bool { return r.Marker != "" })
+		if int64(len(t.Records)) != e.A { // it was not given all, and the event does not say which
+			t.Records = nil
+		}
+	case event.HighWatermarkMoved:
+		t.Records = recordsIn(replicaOf(after, node, tp), e.From, e.To-1)
+		return
+	case event.Rolled:
+		t.light(Segment, node, e.To)
+	case event.SegmentRemoved, event.RemoteCopied:
+		t.light(Segment, node, e.From)
+	case event.ISRChanged, event.LeaderChanged, event.Refused:
+		t.light(Replica, node, 0)
+	case event.CleanBelow:
+		t.light(CleanOffset, node, e.A)
+	}
+	for _, r := range t.Records {
+		t.light(RecordAt, node, r.Offset)
+	}
+	if e.Kind == event.Appended && len(t.Records) == 1 {
+		if t.Records[0].Marker != "" {
+			t.call("append-marker")
+		} else if t.Records[0].Tombstone {
+			t.call("append-tombstone")
+		} else if t.Records[0].ProducerID >= 0 {
+			t.call("append-txn")
+		}
+	}
+}

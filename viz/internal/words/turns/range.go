@@ -1,0 +1,141 @@
+package turns
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/world"
+	"highwater/internal/base/subject"
+	"highwater/internal/model/conversation"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/player"
+)
+
+// Range is steps First to Last of a run. It begins in the world after step First-1.
+type Range struct{ First, Last int }
+
+// RangeAt is what to step through from a moment: a figure's range, the scene around the moment, or
+// on a running clock the accident or the latest command.
+func RangeAt(r *player.Run, f *player.Figure, beat float32) Range {
+	switch step := r.Complete(beat); {
+	case r.Live() && len(r.Home().Steps) > 0:
+		first, _ := opening(r, step)
+		return Range{First: first, Last: step}
+	case r.Forked && step > r.ForkStep:
+		return Range{First: r.ForkStep + 1, Last: r.Timeline.Len()}
+	case f.HasRange(r):
+		span := f.Span(r)
+		steps := Range{First: r.Complete(span.First) + 1, Last: r.Complete(span.Last)}
+		// A scene's first picture may already show a request that has been handled.
+		if len(span.Stops) > 0 {
+			if scene := r.SceneAt(span.Stops[0]); scene.Name != "" &&
+				r.StopsOf(scene.Name)[0] == span.Stops[0] {
+				steps.First = min(steps.First, scene.From+1)
+			}
+		}
+		if steps.First <= steps.Last {
+			return steps
+		}
+	}
+	return SceneRange(r, r.SceneAt(r.StopAhead(beat)).Name)
+}
+
+// SceneRange covers a scene from its mark to its last stop. A run without stops is one scene.
+func SceneRange(r *player.Run, scene string) Range {
+	stops := r.StopsOf(scene)
+	if len(stops) == 0 {
+		return Range{First: 1, Last: r.Timeline.Len()}
+	}
+	return Range{First: r.SceneAt(stops[0]).From + 1, Last: r.Steps[stops[len(stops)-1]]}
+}
+
+// On a running clock, a move counts as a cause for moveReach. Without one, only the last
+// quietReach is told.
+const (
+	moveReach  = 2 * api.Minute
+	quietReach = 3 * api.Second
+)
+
+// opening is the step and the time at which to begin on a running clock: the first move that may
+// have led to the harm, or else shortly before it. Every move of a machine counts, since one may
+// skip days. A record that was on its way at that move is followed from its sending.
+func opening(r *player.Run, last int) (first int, at api.Time) {
+	tl, start, all := r.Timeline, r.Home().Steps[0], harms(r.World(last))
+	if at = r.TimeAfter(last); len(all) > 0 {
+		at = all[0].At
+	}
+	for _, entry := range tl.Journal().Lines {
+		moved := r.TimeAfter(entry.At)
+		if entry.RunOn || entry.At < start || entry.At >= last || moved > at ||
+			!r.IsMachine() && moved < at.Add(-moveReach) {
+			continue
+		}
+		if len(all) == 0 || !onItsWay(r.World(entry.At), &all[0]) {
+			return entry.At + 1, moved
+		}
+		at = moved
+		break
+	}
+	at = at.Add(-quietReach)
+	return max(tl.StepAt(at), start+1), at
+}
+
+// onItsWay reports whether a harmed record is among the last that its leader has written.
+func onItsWay(w *world.World, d *world.Damage) bool {
+	if d.Cluster >= len(w.Clusters) || cluster.TopicIn(w, d.Cluster, d.Topic) == nil {
+		return false
+	}
+	leader, offset := w.Clusters[d.Cluster].LeaderReplica(d.Topic, d.Partition), d.Records[0].Offset
+	return leader != nil && leader.Log.HW <= offset && offset <= leader.Log.EndOffset
+}
+
+// harms are the damages that name a record.
+func harms(w *world.World) []world.Damage {
+	return slices.DeleteFunc(slices.Clone(w.Damage()),
+		func(d world.Damage) bool { return len(d.Records) == 0 })
+}
+
+// focusOf is what the scene at the end of a range draws. In an accident it is the harmed record.
+func focusOf(r *player.Run, steps Range) conversation.Focus {
+	stop := 0
+	for stop < len(r.Steps)-1 && r.Steps[stop] < steps.Last {
+		stop++
+	}
+	scene, w := r.SceneAt(stop), r.World(steps.Last)
+	focus := conversation.Focus{Cast: scene.Cast, Stressed: scene.Play,
+		HidesSegments: len(r.Stops) > 0 && (!r.Live() || r.IsMachine()) &&
+			r.ScreenAt(stop) != "stage" &&
+			!slices.Contains(scene.Play, event.Rolled.String())}
+	if r.ScreenAt(stop) == "producer" {
+		focus.HidesFollowers = !slices.Contains(scene.Play, event.Fetched.String())
+		focus.Stressed = append(slices.Clip(scene.Play), event.ProducerExpired.String())
+	}
+	if !r.Live() || len(r.Home().Steps) == 0 {
+		focus.Subject = r.SceneSubject(stop, w)
+		return focus
+	}
+	focus.Subject = harmed(harms(w))
+	if first, at := opening(r, steps.Last); first == steps.First {
+		focus.Since = at
+	}
+	return focus
+}
+
+func harmed(harms []world.Damage) *subject.Subject {
+	s := &subject.Subject{}
+	for _, d := range harms {
+		record := &d.Records[0]
+		if record.Key != "" {
+			s.Keys = append(s.Keys, subject.Key{Name: record.Key, Value: record.Value,
+				HasValue: true})
+		}
+		for _, offset := range []int64{record.Offset, record.Related} {
+			if offset >= 0 {
+				s.Offsets = append(s.Offsets, subject.Offsets{First: offset, Last: offset,
+					Partition: &subject.Partition{Topic: d.Topic, Index: d.Partition}})
+			}
+		}
+	}
+	return s
+}
