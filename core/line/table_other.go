@@ -175,6 +175,11 @@ func playbackVerbs() []Verb {
 			steps),
 		session("back", "Moves back one or more steps.",
 			steps),
+		session("steps", "Shows one message or decision at a time. to= goes to one by its "+
+			"number, and if= tries one of its faults.",
+			optional(must2(choice("action", "on", "off", "next", "back", "why", "unfold", "fields",
+				"list", "faults"))),
+			Spec{Name: "to", Kind: IsText}, number("if", 1, 9)),
 		session("next", "Goes to the next stop."),
 		session("prev", "Goes to the previous stop."),
 		session("begin", "Goes to the beginning."),

@@ -27,7 +27,7 @@ var (
 		{"Ctrl 0", "desktop.normal-size"},
 		{"Ctrl 1", consoleTab},
 		{"Ctrl 2", stateTab},
-		{"Ctrl 3", eventsTab},
+		{"Ctrl 3", stepsTab},
 		{"Ctrl 4", notesTab},
 		{"Ctrl F", "front.own-find"},
 		{"Ctrl O", "desktop.open-file"},

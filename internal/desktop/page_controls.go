@@ -164,7 +164,7 @@ func (v figureView) openLesson() {
 		err = v.openLessonFile(v.File)
 	}
 	if err == nil {
-		err = v.openLink(v.LessonLink())
+		err = v.openLink(v.StepsLink())
 	}
 	if stops := v.Report.Stops; err == nil && v.page.chapter != nil && v.Scene != "" {
 		v.session.NameExcerpt(v.page.headingOf(v.index), stops[0].ID, stops[len(stops)-1].ID)

@@ -1,11 +1,8 @@
 package desktop
 
 import (
-	"strconv"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/core/trace"
 	"highwater/internal/ui/scroll"
 	"highwater/viz/app"
 	"highwater/viz/draw"
@@ -16,11 +13,11 @@ import (
 const (
 	consoleTab = "desktop.console"
 	stateTab   = "page.state"
-	eventsTab  = "desktop.events"
+	stepsTab   = "page.steps" // it takes the whole window
 	notesTab   = "desktop.notes"
 )
 
-var tabs = []string{consoleTab, stateTab, eventsTab, notesTab}
+var tabs = []string{consoleTab, stateTab, stepsTab, notesTab}
 
 type panel struct {
 	tab      string // empty while closed
@@ -28,26 +25,16 @@ type panel struct {
 	version  int // of the session, when the fields below were read
 	step     int
 	tables   []app.Table
-	trace    string // the events of the current step
-	// transcript is kept while its timeline plays, because Status has it only at rest.
-	transcript []app.TranscriptItem
-	timeline   *trace.Timeline
-	follow     bool // scroll to the current step
 }
 
 func (a *App) panelVisible() bool {
-	return a.screen == lessonScreen && a.panel.tab != "" && !a.replacedByIncident(a.panel.tab)
-}
-
-// replacedByIncident reports whether the player's "What happened" panel stands in for a tab.
-func (a *App) replacedByIncident(tab string) bool {
-	return tab == eventsTab && a.session.Status().Incident != nil
+	return a.screen == lessonScreen && a.panel.tab != ""
 }
 
 func (a *App) togglePanel(tab string) {
-	if a.replacedByIncident(tab) {
+	if tab == stepsTab {
 		a.panel.tab = ""
-		a.do("panel incident")
+		a.do("steps")
 		return
 	}
 	if a.panel.tab == tab {
@@ -66,24 +53,12 @@ func (a *App) refreshPanel() {
 	if p.version == status.Version || status.Playing && p.step == status.Step {
 		return
 	}
-	p.follow = p.follow || p.step != status.Step
-	p.version, p.step, p.trace, a.dirty = status.Version, status.Step, "", true
+	p.version, p.step, a.dirty = status.Version, status.Step, true
 	switch {
 	case p.tab == stateTab:
 		p.tables = a.session.Tables()
 	case p.tab == consoleTab && !status.Playing:
 		a.console.completer.typed, a.console.completer.words = "", nil
-	case p.tab == eventsTab:
-		timeline := a.session.History().Timeline
-		listed := len(p.transcript) > 0 && p.step <= p.transcript[len(p.transcript)-1].Step
-		if len(status.Transcript) > 0 || !listed || timeline != p.timeline {
-			p.transcript, p.timeline = status.Transcript, timeline
-		}
-		if p.step == 0 || status.Playing {
-			break
-		}
-		step := timeline.Step(p.step)
-		p.trace = strings.Join(lesson.StepLines(timeline.World(p.step), &step), "\n")
 	}
 }
 
@@ -99,8 +74,6 @@ func (a *App) drawPanel(b draw.Box) {
 		a.drawConsole(b)
 	case stateTab:
 		a.scroll("panel", &a.panel.scroller, b, (*column).state)
-	case eventsTab:
-		a.scroll("panel", &a.panel.scroller, b, (*column).events)
 	case notesTab:
 		a.scroll("panel", &a.panel.scroller, b, (*column).notes)
 	}
@@ -200,41 +173,4 @@ func columnWidths(rows []app.Row, w draw.Words, total, padding float32) []float3
 		widths[i] += spare / float32(len(widths))
 	}
 	return widths
-}
-
-// events lists the steps around the playhead, with the raw trace of the current one.
-func (c *column) events() {
-	t, status, timeline := c.kit.T, c.session.Status(), c.panel.timeline
-	if len(c.panel.transcript) == 0 {
-		c.hint(c.say("desktop.events-playing"))
-		c.buttons(action{label: c.say("ui.pause"),
-			run: func() { c.do("seek " + strconv.Itoa(c.session.Status().Step)) }})
-	}
-	for _, item := range c.panel.transcript {
-		item.Current = !item.Stop && item.Step == status.Step
-		words, number := t.Words(theme.Body), strconv.Itoa(item.Step)
-		if item.Stop {
-			words, number = words.Bold(), ""
-		} else if !item.Current && len(timeline.Step(item.Step).Events) == 0 {
-			continue
-		}
-		text := column{App: c.App, x: c.x + 40, y: c.y + 5, width: c.width - 46, view: c.view}
-		b := c.row(float32(len(wrap(item.Text, words, text.width)))*theme.Leading(words.Px) + 10)
-		if c.clickable(b, item.Line, item.Text, func() { c.do(item.Line) }) || item.Current {
-			c.highlight(b)
-		}
-		if c.visible(b) {
-			c.kit.TextIn(draw.B(b.X, text.y, 32, theme.Leading(words.Px)), number,
-				t.Words(theme.Small).In(t.Mute).At(draw.End))
-			text.verbatim(item.Text, words)
-		}
-		if item.Current {
-			text.y = c.y + 4
-			text.verbatim(c.panel.trace, t.Data(theme.Tiny).In(t.Mute))
-			c.y = text.y + 4
-		}
-		if item.Step == status.Step && c.panel.follow {
-			c.target, c.panel.follow = b, false
-		}
-	}
 }

@@ -102,8 +102,10 @@ func (a *App) tools() [][]action {
 		return a.pageTools()
 	case a.screen == filesScreen:
 		return [][]action{a.inspectorTools()}
+	case status.Turn != nil:
+		return [][]action{{{label: a.say("page.share"), icon: ui.Share, run: a.showShare}}}
 	case !status.Experimenting && !a.panelVisible():
-		return nil
+		return [][]action{{{label: a.say(stepsTab), run: a.command("steps on")}}}
 	}
 	undo := action{label: a.say("ui.undo"), icon: ui.Undo, run: a.command("undo"),
 		off: !status.CanUndo}
@@ -137,9 +139,6 @@ func (a *App) command(text string) func() { return func() { a.do(text) } }
 
 func (a *App) panelActions() (list []action) {
 	for i, tab := range tabs {
-		if a.replacedByIncident(tab) {
-			continue
-		}
 		list = append(list, action{label: a.say(tab), keys: "Ctrl " + strconv.Itoa(i+1),
 			on: a.panel.tab == tab, run: func() { a.togglePanel(tab) }, apart: i == 0})
 	}

@@ -32,7 +32,7 @@ func (s *Session) rewindColumn() {
 	if r.Live() { // its variants are scenarios of their own
 		topic.variant = r.Variant
 	}
-	if topic != s.columnTopic || s.figure.IsBare() { // a bare figure has no column
+	if topic != s.columnTopic || s.figure.IsBare() || s.showsSteps() { // these have no column
 		s.columnTopic, s.column.Scroll = topic, scroll.Area{}
 	}
 }

@@ -16,6 +16,8 @@ type command struct {
 	closesForm bool
 	// keepsMenu leaves an open menu open.
 	keepsMenu bool
+	// keepsSteps stays in "Step by step".
+	keepsSteps bool
 	// errorInCaption marks a verb of the sandbox's toolbar, beside which no console may be open.
 	errorInCaption bool
 }
@@ -27,7 +29,7 @@ var commands map[string]command
 func init() { // the rows refer back to the table
 	commands = map[string]command{
 		"play":   {do: (*Session).play, showsControls: true},
-		"pause":  {do: moves((*player.Playhead).Pause)},
+		"pause":  {do: moves((*player.Playhead).Pause), keepsSteps: true},
 		"toggle": {do: (*Session).toggle, showsControls: true},
 		"step":   {do: byStep(1), showsControls: true, closesForm: true},
 		"back":   {do: byStep(-1), showsControls: true, closesForm: true},
@@ -38,6 +40,7 @@ func init() { // the rows refer back to the table
 			closesForm: true},
 		"seek":   {do: (*Session).seek, closesForm: true},
 		"speed":  {do: withValue("factor", (*Session).setSpeed), showsControls: true},
+		"steps":  {do: (*Session).stepThrough, keepsSteps: true},
 		"rewind": {do: withValue("time", (*Session).rewind)},
 		"skip":   {do: withValue("wait", (*Session).skipWait)},
 		"follow": {do: withDirection((*Session).event)},
@@ -71,25 +74,25 @@ func init() { // the rows refer back to the table
 		"answer":     {do: (*Session).answer},
 		"why":        {do: sets("key", (*Session).toggleOpened)},
 		"experiment": {do: withValue("state", (*Session).setExperiment)},
-		"picture":    {do: sets("extent", (*Session).setExtent)},
+		"picture":    {do: sets("extent", (*Session).setExtent), keepsSteps: true},
 		"find":       {do: withoutArguments((*Session).find)},
 		"sweep":      {do: withoutArguments((*Session).sweep)},
 		"roll":       {do: (*Session).roll},
 
 		"select": {do: withValue("thing", (*Session).pick)},
-		"hover":  {do: withValue("thing", (*Session).point), keepsMenu: true},
+		"hover":  {do: withValue("thing", (*Session).point), keepsMenu: true, keepsSteps: true},
 		"walk":   {do: withDirection((*Session).walk), keepsMenu: true},
 		"menu":   {do: (*Session).menuCommand, keepsMenu: true},
-		"panel":  {do: withValue("name", (*Session).openList), keepsMenu: true},
+		"panel":  {do: withValue("name", (*Session).openList), keepsMenu: true, keepsSteps: true},
 		"view":   {do: (*Session).zoomTo, closesReplay: true, errorInCaption: true},
 		"zoom":   {do: sets("how", (*Session).zoom)},
 		"scroll": {do: withValue("dx", (*Session).scroll)},
 
-		"lang":    {do: sets("lang", (*Session).setLang)},
-		"theme":   {do: sets("theme", (*Session).setTheme), keepsMenu: true},
-		"motion":  {do: sets("motion", (*Session).setMotion)},
+		"lang":    {do: sets("lang", (*Session).setLang), keepsSteps: true},
+		"theme":   {do: sets("theme", (*Session).setTheme), keepsMenu: true, keepsSteps: true},
+		"motion":  {do: sets("motion", (*Session).setMotion), keepsSteps: true},
 		"ui":      {do: withValue("ui", (*Session).setLayout)},
-		"colours": {do: (*Session).setColours},
+		"colours": {do: (*Session).setColours, keepsSteps: true},
 	}
 }
 

@@ -46,8 +46,11 @@ func (s *Session) perform(text, whole string) error {
 	defer s.followMachine()
 	verb, _ := line.Find(l.Verb)
 	c, onWorld := commands[l.Verb], verb.Group == line.OnWorld
-	if !c.keepsMenu && !s.stepsInMenu(l.Verb) {
+	if !c.keepsMenu {
 		s.leaveMenu(onWorld)
+	}
+	if !c.keepsSteps {
+		s.leaveSteps()
 	}
 	if onWorld || c.closesReplay {
 		s.comparison.Close(&s.playhead, player.Replayed)

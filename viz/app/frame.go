@@ -36,6 +36,9 @@ func (s *Session) Frame(w, h float32) *draw.Frame {
 	}
 	next, isBare := &s.output.frames[1-s.output.front], s.figure.IsBare()
 	switch from, to, restages := s.run().Restaging(s.playhead.Beat); {
+	case s.showsSteps():
+		s.output.stage.buildTurn(next, &s.snapshot, size)
+		s.output.moves = nil
 	case s.showsMachine():
 		s.noteMoves(s.output.stage.buildMachine(next, &s.snapshot, size), next)
 		s.noteBoard(next)

@@ -25,6 +25,7 @@ var keys = [...]key{
 	{"ArrowDown", "↓", "walk next", "key.walk-next"},
 	{"ArrowUp", "↑", "walk prev", "key.walk-prev"},
 	{"Enter", "Enter", "panel verbs", "key.verbs"},
+	{"KeyS", "S", "steps", "page.steps"},
 	{"KeyE", "E", "experiment", "key.experiment"},
 	{"KeyF", "F", "picture", "key.picture"},
 	{"BracketLeft", "[", "slide less", "key.slide"},
@@ -49,7 +50,7 @@ var keys = [...]key{
 // code, as in KeyboardEvent.code) and reports whether there is one.
 func (s *Session) Key(chord string) bool {
 	switch {
-	case s.menuKey(chord), s.answerKey(chord):
+	case s.menuKey(chord), s.stepKey(chord), s.answerKey(chord):
 		return true
 	case chord == "Escape":
 		return s.escape()

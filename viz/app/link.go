@@ -17,7 +17,13 @@ import (
 // Link names the present moment: "#lesson=…&at=…", with the journal if the learner has acted.
 func (s *Session) Link() string { return s.link() }
 
-func (s *snapshot) link() string { return s.linkTo(s.playhead.Place()) }
+func (s *snapshot) link() string {
+	link := s.linkTo(s.playhead.Place())
+	if s.steps != nil {
+		link += "&steps=" + escape(s.steps.Place())
+	}
+	return link
+}
 
 // linkTo names another moment of the present run.
 func (s *snapshot) linkTo(place string) string {
@@ -133,7 +139,7 @@ var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "
 	"ui", "speed", "own", "v", "step", "after", "view", "fix", "again", "guess", "route",
 	"cure", "from", "to", "show", "hide", "control", player.RenameKey, "brokers", "partitions",
 	"scene", "topic", "move", "moves", "clock", "world", "won", "dare", "tour", "machine",
-	"lines", "round", "design", "tries", "by", "accident"}
+	"lines", "round", "design", "tries", "by", "accident", "steps"}
 
 // paramPrefix marks the link keys that set a lesson parameter: set.late=6.
 const paramPrefix = "set."

@@ -173,6 +173,12 @@ func (s *Session) openViews(keys map[string]string, invalid func(key string), re
 	if v := keys["move"]; v != "" && !s.markLinkedMove(v) {
 		invalid("move")
 	}
+	if v := keys["steps"]; v != "" && s.openSteps(v) != nil {
+		invalid("steps")
+	}
+	if s.steps != nil {
+		s.steps.FromText = true
+	}
 }
 
 // linkParams returns the parameter values of a link that the lesson accepts, sorted by name.

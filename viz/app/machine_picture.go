@@ -24,7 +24,7 @@ func (s *snapshot) showsMachine() bool {
 
 // machineInput turns a moment into a machine's: the world after the last complete step, at rest,
 // with the messages where they are now.
-func (s *snapshot) machineInput(in *view.Input, r *player.Run, beat float32, earlierStep int) {
+func (s *snapshot) machineInput(in *view.Input, r *player.Run, beat float32, how shot) {
 	told, home := r.Complete(beat), r.Home()
 	live := &topology.Live{Now: in.Clock(), ReadAt: func(step int) api.Time {
 		if r.IsTick(step) && !in.Reduced && s.playhead.Playing {
@@ -36,7 +36,10 @@ func (s *snapshot) machineInput(in *view.Input, r *player.Run, beat float32, ear
 	for n := told; n > told-topology.LossTicks && r.IsTick(n); n-- {
 		live.Recent = append(live.Recent, r.Timeline.Step(n))
 	}
-	shown := r.State(cmp.Or(earlierStep, told))
+	shown := r.State(cmp.Or(how.earlierStep, told))
+	if how.turn != nil { // its own message is the only one on the way
+		shown, live.Worlds, live.Recent = how.turn, nil, nil
+	}
 	in.Before, in.After, in.Phase = shown.World, shown.World, 1
 	in.Step = r.Timeline.Step(max(shown.Step, 1))
 	in.Cue = s.figure.Cue(home, home.StopBeat(0))

@@ -18,6 +18,9 @@ import (
 // caption says what has happened. Of two runs beside each other each has its own sentence, unless
 // the same is true of both.
 func (s *snapshot) caption() string {
+	if s.steps != nil {
+		return s.steps.Caption(s.lang)
+	}
 	if s.menu.problem != "" {
 		return s.menu.problem
 	}

@@ -22,7 +22,9 @@ func (s *Session) Status() Status {
 	s.reportTexts(&st)
 	s.reportControls(&st)
 	s.reportBoard(&st)
-	if _, still := s.playhead.Step(); still && s.Idle() {
+	if _, still := s.playhead.Step(); s.steps != nil {
+		s.reportTurn(&st)
+	} else if still && s.Idle() {
 		st.Tables, st.Transcript = s.Tables(), s.transcript(st.Step)
 		st.Description = s.description(&st)
 		st.Lanes, st.Named = s.laneList(), s.named(st.Caption)
@@ -32,16 +34,18 @@ func (s *Session) Status() Status {
 	return st
 }
 
+// describedSize has room for the labels in full.
+var describedSize = draw.P(1000, 640)
+
 // description puts the picture into words. That of a lesson joins the sentences of its groups.
 func (s *snapshot) description(st *Status) (text string) {
-	const width, height = 1000, 640 // room for the labels in full
 	if s.shownTopic() != nil {
 		return plain(st.Form.Text())
 	}
 	if st.Outcome != "" {
 		text = s.say("ui.outcome", "text", st.Outcome) + " "
 	}
-	in := s.input(s.run(), s.playhead.Beat, shot{size: draw.P(width, height)})
+	in := s.input(s.run(), s.playhead.Beat, shot{size: describedSize})
 	if in.Cue.Subject == nil {
 		return text + s.describer().describe(s.playhead.World())
 	}

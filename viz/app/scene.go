@@ -24,8 +24,8 @@ type sceneKey struct {
 	selected view.Selection
 	figure   player.Framing
 	// The modes that add to the stage, or take from it.
-	deferred, experimenting bool
-	compared                player.ComparisonKind
+	deferred, experimenting, stepping bool
+	compared                          player.ComparisonKind
 }
 
 // addScene gives a moment of the run on screen the stops that it shares its layout with. Without
@@ -40,7 +40,8 @@ func (s *snapshot) addScene(in *view.Input) {
 	r = f.Anchor(s.library, r)
 	key := sceneKey{run: r, steps: r.Timeline.Len(), scene: in.Cue.Scene.Name, lang: s.lang,
 		selected: in.Select, deferred: s.sliderDeferred, experimenting: s.reader.experiment,
-		compared: s.compared(), figure: f.Framing(), chrome: s.chrome}
+		compared: s.compared(), figure: f.Framing(), chrome: s.chrome,
+		stepping: s.showsSteps()}
 	known := &s.layouts.scenes
 	if in.Scene = (*known)[key]; in.Scene != nil {
 		return
@@ -55,6 +56,9 @@ func (s *snapshot) addScene(in *view.Input) {
 		whole := *s
 		whole.closeUp = closeUp{}
 		in.Scene = whole.sceneNamed(r, key.scene)
+	}
+	for i := 0; key.stepping && i < len(in.Scene.Stops); i++ {
+		withoutControls(in.Scene.Stops[i])
 	}
 	(*known)[key] = in.Scene
 }

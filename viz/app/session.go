@@ -150,6 +150,11 @@ func (s *Session) Tick(elapsed time.Duration) {
 	if seconds == 0 || s.held() {
 		return
 	}
+	if s.steps != nil && s.steps.Advance(seconds) {
+		if s.output.built = false; s.idle() {
+			s.moved()
+		}
+	}
 	pace := float32(1)
 	if s.machine != nil {
 		pace = s.machine.Pace()

@@ -5,6 +5,7 @@ import (
 	"highwater/viz/internal/column"
 	"highwater/viz/internal/game"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/stepper"
 	"highwater/viz/view"
 )
 
@@ -42,7 +43,8 @@ type snapshot struct {
 	// All copies share the rest.
 	library  *player.Library
 	figure   *player.Figure
-	machine  game.Machine // nil unless the run is one
+	machine  game.Machine     // nil unless the run is one
+	steps    *stepper.Stepper // nil outside "Step by step"
 	column   *column.Column
 	incident *incidentState
 	layouts  *layouts
@@ -72,6 +74,11 @@ func (s *snapshot) restingAt(r *player.Run, beat float32) *snapshot {
 // run is the history on screen.
 func (s *snapshot) run() *player.Run { return s.playhead.Run }
 
-func (s *snapshot) idle() bool { return s.held() || !s.playhead.Moving() }
+func (s *snapshot) idle() bool {
+	if s.steps != nil {
+		return s.steps.Progress() >= 1
+	}
+	return s.held() || !s.playhead.Moving()
+}
 
 func (s *snapshot) say(key string, args ...any) string { return s.texts.Say(s.lang, key, args...) }

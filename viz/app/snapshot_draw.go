@@ -3,6 +3,7 @@ package app
 import (
 	"slices"
 
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/player"
 	"highwater/viz/scene"
@@ -17,12 +18,14 @@ type shot struct {
 	withoutMoves bool
 	// earlierStep, unless it is 0, draws a machine as it was after that step.
 	earlierStep int
+	// turn, unless it is nil, is drawn in place of the moment's own state.
+	turn *player.State
 }
 
 // build draws the moment, and returns what it was drawn from.
 func (s *snapshot) build(f *draw.Frame, how shot) *view.Input {
 	in := s.frameInput(how)
-	if in.Chrome == Plate {
+	if in.Chrome == Plate && in.Steps == nil {
 		in.Room.LegendRows = s.legendRows(how.size)
 	}
 	scene.Build(f, in)
@@ -31,6 +34,9 @@ func (s *snapshot) build(f *draw.Frame, how shot) *view.Input {
 
 // frameInput is the current moment with everything that is drawn around it.
 func (s *snapshot) frameInput(how shot) *view.Input {
+	if s.showsSteps() {
+		return s.turnInput(how.size)
+	}
 	in := s.input(s.run(), s.playhead.Beat, how)
 	if in.Bare {
 		in.Panel = &view.Panel{}
@@ -86,7 +92,11 @@ func (s *snapshot) input(r *player.Run, beat float32, how shot) *view.Input {
 		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
 		in.Premise = s.premise(r, beat)
 	}
-	after := r.State(n)
+	after := how.turn
+	if after == nil {
+		after = r.State(n)
+	}
+	n = after.Step
 	before := after
 	if n > 0 {
 		in.Step, in.Beat = r.Timeline.Step(n), r.Plan.Beats[n-1]
@@ -97,7 +107,7 @@ func (s *snapshot) input(r *player.Run, beat float32, how shot) *view.Input {
 	in.Before, in.After = before.World, after.World
 	switch _, isCluster := drawnBy.(clusterScreen); {
 	case isCluster && r.IsMachine() && s.showsMachine():
-		s.machineInput(in, r, beat, how.earlierStep)
+		s.machineInput(in, r, beat, how)
 	case isCluster:
 		s.clusterInput(in, before, after, beat)
 	default:
@@ -105,7 +115,9 @@ func (s *snapshot) input(r *player.Run, beat float32, how shot) *view.Input {
 		drawnBy.moment(in, before, after)
 		in.Cue = s.cue(r, beat)
 	}
-	s.addOutcomes(in, r, beat)
+	if s.addOutcomes(in, r, beat); how.turn != nil && n < r.Complete(beat) {
+		in.Outcome, in.Outcomes = subject.Outcome{}, nil // its stop lies ahead
+	}
 	return in
 }
 

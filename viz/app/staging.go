@@ -7,6 +7,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/stepview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -16,6 +17,7 @@ type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
 	pairing *morph.Pairing // of those ends
+	turn    *stepview.View // of the later end, in "Step by step"
 }
 
 type stagedMoment struct {

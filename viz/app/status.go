@@ -5,6 +5,7 @@ import (
 	"highwater/internal/ui/bare"
 	"highwater/internal/ui/form"
 	"highwater/viz/internal/incident"
+	"highwater/viz/internal/stepview"
 )
 
 // Status is everything that a page or a screen reader needs to show the moment without the
@@ -123,6 +124,8 @@ type Status struct {
 	Incident *incident.Panel `json:"incident,omitempty"` // only while the clock runs by itself
 	// News, if set, replaces Caption while the incident's outcome is in view.
 	News string `json:"news,omitempty"`
+
+	Turn *stepview.Report `json:"turn,omitempty"` // only in "Step by step"
 
 	Transcript []TranscriptItem `json:"transcript"`
 	Fork       *Fork            `json:"fork,omitempty"` // the learner's own future, if he made one

@@ -37,6 +37,10 @@ func Build(f *draw.Frame, in *view.Input) {
 
 // content draws the parts that the chrome has.
 func content(k ui.Kit, in *view.Input) {
+	if in.Steps != nil {
+		stepByStep(k, in)
+		return
+	}
 	switch in.Chrome {
 	case view.Plate:
 		figure(k, in)

@@ -14,8 +14,8 @@ const (
 	buttonGap = 6
 )
 
-// The positions in Panel.Transport.
-const stepBack, play, stepForward = 1, 2, 3
+// play is a position in Panel.Transport.
+const play = 2
 
 // transport draws Back, Next, the stops and the way into experimenting. While the reader
 // experiments, it has the tools above them and the lanes below.
@@ -122,19 +122,15 @@ func navButton(k ui.Kit, b draw.Box, it view.Button) {
 	flatButton(k, b, it, k.T.Words(theme.Body).Bold(), b.H/2)
 }
 
-// toolRow draws the actions and time jumps on the left, and speed and stepping on the right as far
+// toolRow draws the actions and time jumps on the left, and the speeds on the right as far
 // as they fit.
 func toolRow(k ui.Kit, in *view.Input, b draw.Box) {
 	p, actions := in.Panel, fitting(k, barActions(in), b.W)
 	left, b := b.CutLeft(barWidth(k, actions), 12)
 	actionBar(k, actions, left)
-	var steps []view.Button
-	if len(p.Transport) > stepForward {
-		steps = []view.Button{p.Transport[stepBack], p.Transport[stepForward]}
-	}
-	list := slices.Concat(p.Speeds, steps)
+	list := p.Speeds
 	if barWidth(k, list) > b.W {
-		list = fitting(k, slices.Concat(nextSpeed(p), steps), b.W)
+		list = fitting(k, nextSpeed(p), b.W)
 	}
 	actionBar(k, list, b)
 }

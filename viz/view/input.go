@@ -12,6 +12,7 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/parts/invite"
+	"highwater/viz/internal/stepview"
 	"highwater/viz/internal/timestrip"
 	"highwater/viz/story"
 	"highwater/viz/theme"
@@ -92,6 +93,9 @@ type Input struct {
 	Moves invite.Moves
 	// Machine is what stands under the picture of a machine, or nil.
 	Machine *machine.Panel
+
+	// Steps is what stands around the picture of a turn of "Step by step", or nil.
+	Steps *stepview.View
 
 	// Outcome is what has come of the subject so far.
 	Outcome subject.Outcome

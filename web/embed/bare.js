@@ -275,6 +275,12 @@ export class Bare extends View {
   /** The lesson's page at the figure's moment, if it has one. */
   get #href() { return this.#addressOf(this.#status?.link); }
 
+  /** "Step by step" begins at the start of a figure that has played, or else where it is. */
+  get #stepsHref() {
+    const isUnderWay = this.#rules.position < (this.#status?.stops.length ?? 0) - 1;
+    return this.#href && `${this.#href}&steps=${isUnderWay ? "on" : "start"}`;
+  }
+
   #addressOf(/** @type {string | undefined} */ link) {
     if (this.fileQuery === "?from=parent") return "";
     const keys = new URLSearchParams(link?.slice(1) ?? this.keys);
@@ -305,7 +311,7 @@ export class Bare extends View {
     const label = machine?.state || atStill && still.own?.alt ||
       status?.caption.replace(/[`*]/g, "") || still.shown?.alt || "Highwater";
     this.controls.element.classList.toggle("machine", this.#isMachine);
-    this.controls.show({ language, position, href: this.#href, count: this.stops?.length ?? 0,
+    this.controls.show({ language, position, href: this.#stepsHref, count: this.stops?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, offersLesson: this.#rules.offersLesson,
       hasMovesAhead: this.#rules.hasMovesAhead,

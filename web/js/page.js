@@ -15,6 +15,7 @@ import { excerptOf, showRoute } from "./route.js";
 import { showForm, wireForm } from "./form.js";
 import { language, speak, t } from "./say.js";
 import { showSlider, wireSlider } from "./slider.js";
+import { showSteps, wireSteps } from "./steps.js";
 import { showTask } from "./task.js";
 import { hideDefinition, wireTerms, withTerms } from "./terms.js";
 import { dragged, navigation, scrubbing, transport } from "./transport.js";
@@ -31,6 +32,7 @@ export function wire() {
   wireMenu();
   wireSlider();
   wireForm();
+  wireSteps();
   wireIncident(() => before && show(before));
   $("more").addEventListener("click", () => $("console").scrollIntoView({ block: "nearest" }));
   $("menu-console").addEventListener("click", () => $("line").focus());
@@ -75,8 +77,9 @@ export function show(s) {
   name(s);
   showActionBar(s.actionBar);
   showMenu(s.menu);
+  showSteps(s);
   keepFocus(focused);
-  if (before && !scrubbing()) tell(s, before); // the playhead tells its own moves
+  if (before && !s.turn && !scrubbing()) tell(s, before); // the playhead tells its own moves
   before = s;
 }
 

@@ -1,5 +1,4 @@
-// The side panel: what the learner chose and may change, the state in tables, what happened, and
-// the console.
+// The side panel: what the learner chose and may change, the state in tables, and the console.
 import { $, el, part, rich, text } from "./dom.js";
 import { openedFiles } from "./lesson-file.js";
 import { say } from "./program.js";
@@ -37,7 +36,6 @@ function atRest(s) {
   // A toggle event can arrive after the next status, so the tables themselves are asked.
   for (const shown of $("tables").children) unfolded.set(shown.firstChild.textContent, shown.open);
   part($("tables"), s.tables, (list) => list.map(table));
-  if (part($("transcript"), s.incident ? [] : s.transcript, transcript)) keepInView();
 }
 
 function section(id, data, build) {
@@ -46,7 +44,7 @@ function section(id, data, build) {
   if (data !== null) part(node, data, build);
 }
 
-// fork tells what the learner did last, and leads back to the lesson. The transcript has the rest.
+// fork tells what the learner did last, and leads back to the lesson.
 function fork([f, left]) {
   return [
     el("h2", { id: "fork-head" }, t("fork")),
@@ -95,46 +93,12 @@ function table(r) {
         el("span", {}, f.size), el("span", { class: "tag" }, f.label)))) : null);
 }
 
-function transcript(list) {
-  const here = list.find((i) => i.current) ?? list[0];
-  return list.map((i) => item(i, i === here));
-}
-
-function item(i, here) {
-  return el("li", { class: i.stop ? "stop" : null, "aria-current": i.current ? "step" : null },
-    el("a", { href: i.link, "data-say": i.line, "data-key": i.line, tabindex: here ? "0" : "-1" },
-      rich(i.text)));
-}
-
-// The transcript is one stop for the keyboard; up and down walk in it.
-function walk(e) {
-  const by = { ArrowUp: -1, ArrowDown: 1 }[e.key];
-  const list = [...$("transcript").querySelectorAll("a")];
-  const next = by && list[list.indexOf(document.activeElement) + by];
-  if (!next) return;
-  next.focus();
-  e.preventDefault();
-}
-
-// keepInView scrolls the transcript, and never the page, to the current step.
-function keepInView() {
-  const list = $("transcript");
-  const here = list.querySelector("[aria-current]");
-  if (!here || list.contains(document.activeElement)) return;
-  const top = here.offsetTop - list.offsetTop;
-  if (top < list.scrollTop || top + here.offsetHeight > list.scrollTop + list.clientHeight) {
-    list.scrollTop = top - list.clientHeight / 3;
-  }
-}
-
 // The console: a line, its answer, and the lines said before.
 const said = [];
 let at = 0;
 
 export function wire() {
   const input = $("line");
-  $("transcript").addEventListener("keydown", walk);
-  $("more").addEventListener("click", keepInView);
   $("console-form").addEventListener("submit", (e) => {
     e.preventDefault();
     const line = input.value.trim();

@@ -5,12 +5,8 @@ import { $, el, icon, part, setAttribute, text } from "./dom.js";
 import { say } from "./program.js";
 
 const icons = {
-  start: "M4 4h2v12H4zM17 4v12L7 10z",
-  back: "M12 4l1.5 1.5L9 10l4.5 4.5L12 16l-6-6z",
   play: "M6 3.5v13L17 10z",
   pause: "M5 4h3.5v12H5zM11.5 4H15v12h-3.5z",
-  forward: "M8 4l6 6-6 6-1.5-1.5L11 10 6.5 5.5z",
-  end: "M14 4h2v12h-2zM3 4v12l10-6z",
 };
 
 export function control(c, attrs = {}, ...inside) {
@@ -65,11 +61,11 @@ function at(share, attrs, ...inside) {
 
 // navigation writes the buttons, the timeline and the way into experimenting.
 export function navigation(s) {
-  part($("buttons"), [s.navigation, s.transport], ([labelled, [start, back, play, ...rest]]) => [
+  part($("buttons"), [s.navigation, s.transport], ([labelled, [, , play]]) => [
     labelled.map((c) => control(c, { class: `nav ${c.id}` }, c.label)),
     // One key for play and pause: whoever pressed the one has the focus on the other.
-    play ? [play, start, back, ...rest].map((c) => control(c,
-      { class: c.id, "aria-label": c.label, "data-key": c.line }, icon(icons[c.id] ?? ""))) : null,
+    play && control(play, { class: play.id, "aria-label": play.label, "data-key": play.line },
+      icon(icons[play.id])),
   ]);
   const { label, short, line, off } = s.experiment;
   if ($("experiment").dataset.say !== line) $("experiment").dataset.say = line;

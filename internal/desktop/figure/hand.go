@@ -277,6 +277,14 @@ func (p *Player) Type(text string) bool {
 // LessonLink opens the figure's moment in its lesson.
 func (p *Player) LessonLink() string { return p.inLesson(p.Report.Link) }
 
+// StepsLink opens "Step by step": at the start of a figure that has played, or else where it is.
+func (p *Player) StepsLink() string {
+	if int(p.Position()) >= len(p.Report.Stops)-1 {
+		return p.LessonLink() + "&steps=start"
+	}
+	return p.LessonLink() + "&steps=on"
+}
+
 // TourLink plays the reader's moves in the lesson of a machine with cards.
 func (p *Player) TourLink() string { return p.inLesson(p.Game().Tour) }
 

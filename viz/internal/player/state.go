@@ -44,13 +44,17 @@ func (r *Run) State(n int) *State {
 			return state
 		}
 	}
-	w := r.worldAfter(n)
-	state := &State{Run: r, Step: n, World: w, Deadlines: sync.OnceValue(w.Deadlines),
-		Cleanings: sync.OnceValue(func() []view.Cleaning { return view.Cleanings(w) }),
-		Summary:   sync.OnceValue(func() *topology.Summary { return topology.Summarize(w) })}
+	state := r.StateOf(n, r.worldAfter(n))
 	c.states[c.oldest] = state
 	c.oldest = (c.oldest + 1) % len(c.states)
 	return state
+}
+
+// StateOf is the state of a world at the end of step n, or within the next one.
+func (r *Run) StateOf(n int, w *world.World) *State {
+	return &State{Run: r, Step: n, World: w, Deadlines: sync.OnceValue(w.Deadlines),
+		Cleanings: sync.OnceValue(func() []view.Cleaning { return view.Cleanings(w) }),
+		Summary:   sync.OnceValue(func() *topology.Summary { return topology.Summarize(w) })}
 }
 
 // worldAfter keeps the worlds of a lesson's stops, which every layout of a scene reads.

@@ -1,0 +1,75 @@
+package app
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/internal/machine"
+	"highwater/viz/internal/morph"
+	"highwater/viz/internal/topology"
+	"highwater/viz/scene"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// showsSteps is false while a list takes the picture's place.
+func (s *snapshot) showsSteps() bool {
+	return s.steps != nil && (s.chrome != Full || s.dialog() == nil)
+}
+
+// turnInput is the scene's own picture of the turn's world, with what stands around it.
+func (s *snapshot) turnInput(size draw.Pt) *view.Input {
+	now := s.restingAt(s.run(), s.steps.Beat())
+	now.sliderDeferred, now.view = true, view.View{Zoom: 1} // no other value needs room
+	in := now.input(s.run(), now.playhead.Beat, shot{size: size, turn: s.steps.State()})
+	if bar, isWrapped := in.Screen.(topology.Bar); isWrapped {
+		in.Screen = bar.Inner
+	}
+	now.addScene(in)
+	withoutControls(in)
+	in.Panel = &view.Panel{Title: s.title(), Caption: s.caption(), Reading: true}
+	in.NoHeader, in.Hover, in.Tip = s.display.noHeader, s.pointer.at, s.pointer.tip
+	in.Steps = s.steps.View(in)
+	return in
+}
+
+// withoutControls leaves only the picture of a moment.
+func withoutControls(in *view.Input) {
+	in.Strip, in.Callouts, in.Moves, in.Panel = nil, nil, nil, &view.Panel{}
+	if in.Cue.Question = false; in.Machine != nil {
+		in.Machine = &machine.Panel{}
+	}
+}
+
+// buildTurn draws a turn. After "Next step", the picture eases into it while its message travels.
+func (st *staging) buildTurn(f *draw.Frame, now *snapshot, size draw.Pt) {
+	const eased = 0.5 // of the flight's time
+	share := now.steps.Progress()
+	if share >= 1 {
+		now.build(f, shot{size: size})
+		return
+	}
+	if key := (stagedMoment{run: now.run(), size: size}); st.endsFor != key {
+		earlier := *now
+		earlier.steps = now.steps.Previous()
+		earlier.build(&st.ends[0], shot{size: size})
+		st.turn = now.build(&st.ends[1], shot{size: size}).Steps
+		st.endsFor, st.pairing = key, morph.Pair(&st.ends[0], &st.ends[1])
+	}
+	st.pairing.Blend(f, theme.Out(theme.Phase(share, 0, eased)))
+	st.turn.DrawFlight(f, now.display.colours(), theme.InOut(share))
+}
+
+// reportTurn describes the turn, and not the moment at which the playhead waits.
+func (s *Session) reportTurn(st *Status) {
+	var f draw.Frame
+	in := s.turnInput(describedSize)
+	st.Turn, st.Step = in.Steps.Report(), s.steps.State().Step
+	st.Question, st.Invariants, st.Alert = nil, nil, s.notices.alert
+	st.Outcome = plain(in.Outcome.Text)
+	if in.Cue.Subject == nil {
+		st.Description = s.describer().describe(in.After)
+	} else if s.idle() {
+		in.Steps, in.Chrome = nil, Canvas
+		scene.Build(&f, in)
+		st.Description = describeGroups(&f)
+	}
+}

@@ -1,0 +1,45 @@
+package stepper
+
+import (
+	"strconv"
+
+	"highwater/viz/internal/stepview"
+)
+
+// The commands without an argument, besides those of the sheets.
+const (
+	OnLine     = "steps on"
+	offLine    = "steps off"
+	nextLine   = "steps next"
+	backLine   = "steps back"
+	whyLine    = "steps why"
+	unfoldLine = "steps unfold"
+	toTextLine = "panel review"
+)
+
+func lineTo(index int) string { return "steps to=" + strconv.Itoa(index) }
+
+// KeyLine is the command of a key that has a meaning of its own here, or "".
+func (s *Stepper) KeyLine(chord string) string {
+	switch chord {
+	case "ArrowRight", "Shift+ArrowRight", "ArrowDown", "PageDown", "Space":
+		return nextLine
+	case "ArrowLeft", "Shift+ArrowLeft", "ArrowUp", "PageUp":
+		return backLine
+	case "Home":
+		return lineTo(0)
+	case "End":
+		return lineTo(len(s.presses) - 1)
+	case "Enter":
+		if s.current().Message == nil {
+			return unfoldLine
+		}
+		return stepview.Fields.Line()
+	case "Escape":
+		if s.sheet != stepview.NoSheet {
+			return s.sheet.Line()
+		}
+		return offLine
+	}
+	return ""
+}

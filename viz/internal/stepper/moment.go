@@ -1,0 +1,58 @@
+package stepper
+
+import (
+	"highwater/internal/model/conversation"
+	"highwater/viz/internal/player"
+)
+
+// State is the turn's world. Its Step is the last one of which all has been told, because screens
+// also draw from the history up to that step, and must not run ahead of the words.
+func (s *Stepper) State() *player.State {
+	p, step := s.current(), s.toldStep()
+	if p.state == nil || p.state.Step != step {
+		p.state = s.Head.Run.StateOf(step, p.After)
+	}
+	return p.state
+}
+
+func (s *Stepper) toldStep() int {
+	if s.isAtEnd() {
+		return s.steps.Last
+	}
+	next := s.presses[s.at+1]
+	untold := next.Address.Step
+	for i := 0; i < len(next.Folded) && next.Kind == conversation.Fold; i++ {
+		if next.Folded[i].Shows() {
+			untold = min(untold, next.Folded[i].Address.Step)
+		}
+	}
+	return min(s.current().Address.Step, untold-1)
+}
+
+// Beat is the moment of the run whose stop decides the parts of the turn's picture. It lies in the
+// scene, though a neighbouring scene may share its first or its last step.
+func (s *Stepper) Beat() float32 {
+	r := s.Head.Run
+	step := max(s.current().Address.Step, s.toldStep())
+	if !r.Live() {
+		for _, stop := range r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name) {
+			isOverdrawn := s.isAtEnd() && r.StopBeat(stop) < s.Head.Beat-player.Reached
+			if r.Steps[stop] >= step && !isOverdrawn {
+				return r.StopBeat(stop)
+			}
+		}
+	}
+	return r.Plan.Beat(step)
+}
+
+// Exit is the moment at which the reader leaves. A running cluster goes on from where it was.
+func (s *Stepper) Exit() float32 {
+	switch r, step := s.Head.Run, s.toldStep(); {
+	case r.Live():
+		return s.Head.Beat
+	case s.at == 0 || r.Complete(s.Beat()) == step:
+		return s.Beat()
+	default:
+		return r.Plan.Beat(step)
+	}
+}

@@ -1,0 +1,154 @@
+package stepview
+
+import (
+	"slices"
+	"strconv"
+
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// drawLane draws a message's card or a decision's test, in the room that the picture leaves.
+func (v *View) drawLane(k ui.Kit, s scene, lane draw.Box) {
+	guests, card := lane.CutTop(guestRow, 0)
+	switch {
+	case v.Card != nil:
+		named(k, "card "+v.row().ID, card, func() {
+			v.drawRoute(k, s, guests, card)
+			v.drawCard(k, card)
+		})
+	case v.Test != "":
+		named(k, "test "+v.row().ID, card, func() { v.drawTest(k, card) })
+	}
+}
+
+func (v *View) drawTest(k ui.Kit, b draw.Box) {
+	const testRow = 28
+	ground(k, b)
+	test, legend := b.Pad(gap, gap/2).CutTop(testRow, 0)
+	small := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
+	for small.Px > theme.Tiny && heightOf(v.Legend, small, legend.W) > legend.H {
+		small.Px--
+	}
+	spare := max(legend.H-heightOf(v.Legend, small, legend.W), 0) / 2
+	large := k.T.Words(theme.Title).Bold().In(k.T.Active().Edge).At(draw.Middle)
+	k.TextIn(test.Shift(0, spare), v.Test, fitted(v.Test, large, test.W))
+	paragraph(k, legend.Shift(0, spare), v.Legend, small)
+}
+
+// drawRoute joins the sender to the card, and the card to the receiver.
+func (v *View) drawRoute(k ui.Kit, s scene, guests, card draw.Box) {
+	r := v.row()
+	left, right := guests.CutLeft(guests.W/2, 0)
+	from, to := place(k, s, r.From, left), place(k, s, r.To, right)
+	obstacles := s.obstacles()
+	for _, b := range []draw.Box{from, to, card} {
+		obstacles = append(obstacles, obstacle{Box: b, cost: actorCost})
+	}
+	in := route(to, card, s.bounds, obstacles)
+	for _, taken := range alongLine(in) {
+		obstacles = append(obstacles, obstacle{Box: taken.Box, cost: textCost})
+	}
+	out := route(from, card, s.bounds, obstacles)
+	slices.Reverse(in)
+	k.Circle(out[0], headSize/2, draw.Fill(r.ink(k.T)).MayCross())
+	r.line(k, r.ink(k.T), out...)
+	v.Route = slices.Concat(out, []draw.Pt{card.Mid()}, r.arrow(k, r.ink(k.T), in...))
+}
+
+// place returns the box of a node. One that the picture lacks gets a label in some spare room.
+func place(k ui.Kit, s scene, n Node, spare draw.Box) draw.Box {
+	const height = 19
+	if group := s.find(n); group > 0 {
+		return s.Groups[group].Box
+	}
+	words := k.T.Words(theme.Small).Bold().At(draw.Middle)
+	b := centred(spare, words.Width(n.Title)+2*margin)
+	b.H = height
+	k.Rect(b, draw.Fill(k.T.Panel).Edged(k.T.Wood, 1).Round(radius/2))
+	k.TextIn(b.Pad(gap/2, 0), n.Title, words)
+	return b
+}
+
+func (v *View) drawCard(k ui.Kit, b draw.Box) {
+	const titleRow, iconSize = 22, 10
+	ink := v.row().ink(k.T)
+	k.Rect(b, draw.Fill(k.T.Card).Edged(ink, lineWidth).Round(radius))
+	title, body := b.Pad(radius, gap/2).CutTop(titleRow, 0)
+	if len(v.Card.All) > 0 {
+		label, words := v.Say("steps.fields"), k.T.Words(theme.Small).In(k.T.Mute)
+		var more draw.Box
+		more, title = title.CutRight(words.Width(label)+iconSize+gap/2, gap)
+		k.TextIn(more, label, words)
+		k.Icon(ui.Right, draw.P(more.Right()-iconSize/2, more.Mid().Y), iconSize, k.T.Mute)
+		press(k, b, ui.Say{Line: Fields.Line(), Name: label})
+	}
+	words := k.T.Words(theme.Lead).Bold().In(ink)
+	k.TextIn(title, v.Card.Title, fitted(v.Card.Title, words, title.W))
+	drawDeciding(k, v.Card.drawRecords(k, body), v.Card.Deciding)
+}
+
+// drawRecords draws as many as the fields leave room for, and returns the rest of the box.
+func (c *Card) drawRecords(k ui.Kit, b draw.Box) draw.Box {
+	const pitch, countWidth = 62, 34
+	var fields float32
+	for _, f := range c.Deciding {
+		fields = max(fields, f.width(k.T, theme.Small))
+	}
+	shown := min(len(c.Records), max(int((b.W-fields-countWidth)/pitch), 1))
+	var cell draw.Box
+	if more := c.RecordCount - shown; more > 0 {
+		cell, b = b.CutRight(countWidth, 0)
+		k.TextIn(cell, "+"+strconv.Itoa(more), k.T.Words(theme.Small).At(draw.End))
+	}
+	for _, record := range slices.Backward(c.Records[:shown]) {
+		cell, b = b.CutRight(pitch, 0)
+		first := len(k.Ops)
+		record.Draw(k, cell.Inset(lineWidth))
+		for i := first; i < len(k.Ops); i++ {
+			k.Ops[i].Layer = draw.UI // over the card
+		}
+	}
+	return b
+}
+
+func (f Field) width(t *theme.Theme, px float32) float32 {
+	return t.Data(px).Width(f.Name) + gap + t.Words(px).Bold().Width(f.Value) + 1
+}
+
+func (f Field) draw(k ui.Kit, b draw.Box, px float32) {
+	value := k.T.Words(px).Bold()
+	name, _ := b.CutLeft(max(b.W-value.Width(f.Value)-gap-1, b.W/2)+1, 0)
+	_, b = b.CutLeft(k.TextIn(name, f.Name, k.T.Data(px).In(k.T.Mute)), gap)
+	k.TextIn(b, f.Value, value)
+}
+
+// drawDeciding sets fields like words, in the largest type in which all of them fit.
+func drawDeciding(k ui.Kit, b draw.Box, fields []Field) {
+	px := float32(theme.Lead)
+	for px > theme.Tiny && slices.ContainsFunc(flow(k.T, b, fields, px),
+		func(place draw.Box) bool { return !b.Holds(place, 0) }) {
+		px--
+	}
+	for i, place := range flow(k.T, b, fields, px) {
+		if place.Bottom() <= b.Bottom() {
+			fields[i].draw(k, place.Meet(b), px)
+		}
+	}
+}
+
+func flow(t *theme.Theme, b draw.Box, fields []Field, px float32) (places []draw.Box) {
+	next := draw.B(b.X, b.Y, 0, b.H/2)
+	if px <= theme.Small {
+		next.H = float32(int(b.H / 3))
+	}
+	for _, f := range fields {
+		if next.W = f.width(t, px); next.X > b.X && next.Right() > b.Right() {
+			next.X, next.Y = b.X, next.Bottom()
+		}
+		places = append(places, next)
+		next.X += next.W + margin
+	}
+	return places
+}

@@ -1,0 +1,117 @@
+package stepview
+
+import (
+	"slices"
+	"strconv"
+
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// The sizes of a diagram, in points.
+const headRow, rowHeight, labelHeight, columnLeast = 28, 36, 20, 62
+
+// diagram has one lifeline for each node, at equal distances.
+type diagram struct {
+	ui.Kit
+	box   draw.Box
+	nodes []Node
+}
+
+// Diagram draws a conversation up to its current row: as many of the latest rows as a box holds.
+func Diagram(k ui.Kit, b draw.Box, rows []Row, current int) {
+	head, body := b.CutTop(headRow, 0)
+	first := max(current+1-max(int(body.H/rowHeight), 1), 0)
+	d := diagram{Kit: k, box: b, nodes: nodesOf(rows)}
+	if most := int(b.W / columnLeast); len(d.nodes) > most {
+		for first < current && len(nodesOf(rows[first:current+1])) > most {
+			first++
+		}
+		shown := nodesOf(rows[first : current+1])
+		d.nodes = slices.DeleteFunc(d.nodes, func(n Node) bool { return !slices.Contains(shown, n) })
+	}
+	for _, n := range d.nodes {
+		d.lifeline(n, head)
+	}
+	for i := first; i <= current; i++ {
+		var place draw.Box
+		place, body = body.CutTop(rowHeight, 0)
+		r := rows[i]
+		if i == first && 0 < i && i < current { // it stands for all that are out of view
+			r = Row{ID: "earlier", Label: "↑ " + strconv.Itoa(i+1), Press: r.Press}
+		}
+		named(k, "row "+r.ID, place, func() { d.row(&r, place, i == current) })
+	}
+}
+
+func nodesOf(rows []Row) (nodes []Node) {
+	for i := range rows {
+		for _, n := range [...]Node{rows[i].From, rows[i].To} {
+			if rows[i].Shape != Band && n.Name != "" && !slices.Contains(nodes, n) {
+				nodes = append(nodes, n)
+			}
+		}
+	}
+	return nodes
+}
+
+func (d diagram) pitch() float32 { return d.box.W / float32(len(d.nodes)) }
+
+func (d diagram) x(n Node) float32 {
+	return d.box.X + float32(d.pitch()*float32(slices.Index(d.nodes, n))) + d.pitch()/2
+}
+
+func (d diagram) lifeline(n Node, head draw.Box) {
+	x := d.x(n)
+	head.X, head.W = x-d.pitch()/2+1, d.pitch()-2
+	named(d.Kit, "lifeline "+n.Name, head, func() {
+		words := d.T.Words(theme.Body).Bold().At(draw.Middle)
+		d.TextIn(head, n.Title, fitted(n.Title, words, head.W))
+		d.At(draw.Links, func() {
+			d.Line(draw.Edge(d.T.Line, 1).MayCross(), draw.P(x, head.Bottom()),
+				draw.P(x, d.box.Bottom()))
+		})
+	})
+}
+
+func (d diagram) row(r *Row, b draw.Box, isCurrent bool) {
+	words, paper, ink := d.T.Words(theme.Body), d.T.Card, d.T.Mute
+	if isCurrent || r.Lost {
+		ink = r.ink(d.T)
+	}
+	if isCurrent {
+		words, paper = words.Bold(), d.T.Active().Fill
+		d.Rect(b, draw.Fill(paper).Round(radius/2))
+	}
+	switch {
+	case r.isMessage():
+		from, to, y := d.x(r.From), d.x(r.To), b.Bottom()-gap
+		d.label(r.Label, draw.P((from+to)/2, b.Y+labelHeight/2+1), words, draw.Fill(paper))
+		if from == to {
+			top, turn := y-gap/2, from+2*margin
+			y += gap / 2
+			r.arrow(d.Kit, ink, draw.P(from, top), draw.P(turn, top), draw.P(turn, y), draw.P(to, y))
+		} else {
+			r.arrow(d.Kit, ink, draw.P(from, y), draw.P(to, y))
+		}
+	case r.Shape == Note:
+		d.label(r.Label, draw.P(d.x(r.From), b.Mid().Y), words, draw.Fill(d.T.Panel).Edged(ink, 1))
+	case isCurrent:
+		d.label(r.Label, b.Mid(), words, draw.Fill(paper))
+	default:
+		d.Rect(b.Pad(0, gap/2), draw.Fill(d.T.Paper))
+		d.label(r.Label, b.Mid(), words.In(d.T.Mute), draw.Fill(d.T.Paper))
+	}
+	press(d.Kit, b, r.Press)
+}
+
+// label writes on a ground of its own, as near to a point as the diagram's edges allow.
+func (d diagram) label(text string, at draw.Pt, words draw.Words, style draw.Style) {
+	words = fitted(text, words, d.box.W-2*gap)
+	width := min(words.Width(text)+2*gap, d.box.W)
+	x := min(max(at.X-width/2, d.box.X), d.box.Right()-width)
+	b := draw.B(x, at.Y-labelHeight/2, width, labelHeight)
+	d.Rect(b, style.Round(radius/2))
+	d.TextIn(b.Pad(gap/2, 0), text, words.At(draw.Middle))
+}

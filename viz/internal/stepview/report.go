@@ -1,0 +1,68 @@
+package stepview
+
+import "highwater/viz/ui"
+
+// Report is a View for a page, which has its own bar, and tells a screen reader the rest.
+type Report struct {
+	At       int    `json:"at"`
+	Last     int    `json:"last"`
+	Position string `json:"position"`
+	Back     Button `json:"back"`
+	Next     Button `json:"next"`
+	Leave    Button `json:"leave"`
+	// Facts are the card's or the test's, with markup. Rows end with the current one.
+	Facts []string `json:"facts"`
+	Links []Button `json:"links"`
+	Rows  []Button `json:"rows"`
+}
+
+// Button is a command with its words.
+type Button struct {
+	Label string `json:"label"`
+	Line  string `json:"line"`
+	Off   bool   `json:"off"`
+}
+
+func buttonOf(s ui.Say) Button { return Button{Label: s.Name, Line: s.Line, Off: s.Off} }
+
+// Report has all that Draw shows besides the picture and the sentences.
+func (v *View) Report() *Report {
+	r := &Report{At: v.At, Last: len(v.Rows) - 1, Position: v.Position, Back: buttonOf(v.Back),
+		Next: buttonOf(v.Next), Leave: buttonOf(v.Leave), Facts: v.facts()}
+	links := append([]ui.Say{v.Why, v.Unfold}, v.WhatIf...)
+	if v.Card != nil && len(v.Card.All) > 0 {
+		links = append(links, ui.Say{Line: Fields.Line(), Name: v.Say("steps.fields")})
+	}
+	for _, link := range links {
+		if link.Line != "" {
+			r.Links = append(r.Links, buttonOf(link))
+		}
+	}
+	for i := range v.At + 1 {
+		if press := v.Rows[i].Press; press.Line != "" {
+			r.Rows = append(r.Rows, buttonOf(press))
+		}
+	}
+	return r
+}
+
+func (v *View) facts() (facts []string) {
+	if v.Test != "" {
+		facts = append(facts, v.Test+" ("+v.Legend+")")
+	}
+	if v.Card == nil {
+		return facts
+	}
+	facts = append(facts, v.row().From.Title+" → "+v.row().To.Title+": "+v.Card.Title)
+	fields := v.Card.Deciding
+	if v.Sheet == Fields {
+		fields = v.Card.All
+	}
+	for _, f := range fields {
+		facts = append(facts, f.Name+" "+f.Value)
+	}
+	for _, record := range v.Card.Records {
+		facts = append(facts, record.Words())
+	}
+	return facts
+}

@@ -1,0 +1,98 @@
+package stepview
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/internal/base/subject"
+	"highwater/viz/draw"
+	"highwater/viz/ui"
+)
+
+// scene is the part of a frame that a screen has drawn.
+type scene struct {
+	*draw.Frame
+	firstGroup int
+	ops        []draw.Op
+	bounds     draw.Box
+}
+
+func isActor(g *draw.Group) bool { return g.Role == draw.RoleBroker || g.Role == draw.RoleClient }
+
+func hasName(g *draw.Group, name string) bool {
+	return name != "" && (g.ID == name || slices.Contains(strings.Fields(g.Names), name))
+}
+
+// find returns the group that stands for a node, or 0 if the picture has none.
+func (s scene) find(n Node) int {
+	names := []string{n.Name}
+	if n.Site != "" {
+		names = append(names, n.Site, subject.NameBrokers)
+	}
+	for _, name := range names {
+		for i := s.firstGroup; i < len(s.Groups); i++ {
+			if g := &s.Groups[i]; isActor(g) && hasName(g, name) {
+				return i
+			}
+		}
+	}
+	return 0
+}
+
+// boxesOf lists the places of a mark. A marker may run across several nodes.
+func (s scene) boxesOf(m Mark) (boxes []draw.Box) {
+	node := s.find(m.Node)
+	if node == 0 {
+		return nil
+	}
+	within := s.Groups[node].Box
+	if m.Name == "" {
+		return []draw.Box{within}
+	}
+	for i := s.firstGroup; i < len(s.Groups); i++ {
+		if g := &s.Groups[i]; hasName(g, m.Name) && !within.Meet(g.Box).Empty() {
+			boxes = append(boxes, g.Box)
+		}
+	}
+	return boxes
+}
+
+// light rings what the turn is about. If the picture has none of that, it rings who decides.
+func (v *View) light(k ui.Kit, s scene) {
+	const apart, stroke, opacity = 2, 3, 0.8
+	var boxes []draw.Box
+	for _, m := range v.Marks {
+		boxes = append(boxes, s.boxesOf(m)...)
+	}
+	if boxes == nil && v.row().Shape == Note {
+		boxes = s.boxesOf(Mark{Node: v.row().From})
+	}
+	ring := draw.Edge(k.T.Active().Edge.Fade(opacity), stroke).Round(radius).MayCross()
+	for i, b := range boxes {
+		if slices.Index(boxes, b) == i {
+			named(k, "lit "+b.String(), b, func() { k.Rect(b.Inset(-apart), ring) })
+		}
+	}
+}
+
+// obstacles are what a route should keep off: actors, and the words and lines between them.
+func (s scene) obstacles() (list []obstacle) {
+	for i := s.firstGroup; i < len(s.Groups); i++ {
+		if g := &s.Groups[i]; isActor(g) {
+			list = append(list, obstacle{Box: g.Box, cost: actorCost})
+		}
+	}
+	actors := list
+	for i := range s.ops {
+		op := &s.ops[i]
+		b := op.Box()
+		switch {
+		case slices.ContainsFunc(actors, func(o obstacle) bool { return o.Holds(b, 1) }):
+		case op.Kind == draw.KindText:
+			list = append(list, obstacle{Box: b.Inset(-clearance), cost: textCost})
+		case op.Kind == draw.KindLine:
+			list = append(list, alongLine(s.Points(op))...)
+		}
+	}
+	return list
+}

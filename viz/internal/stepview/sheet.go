@@ -1,0 +1,57 @@
+package stepview
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// drawSheet draws what the reader has opened, under a title that closes it.
+func (v *View) drawSheet(k ui.Kit, b draw.Box) {
+	const titleRow, iconSize = 40, 14
+	ground(k, b)
+	title, body := b.Pad(margin, 0).CutTop(titleRow, 0)
+	body.H -= gap
+	named(k, string(v.Sheet), b, func() {
+		var name string
+		switch v.Sheet {
+		case Fields:
+			name = v.Card.Title
+			drawFields(k, body, v.Card.All)
+		case Faults:
+			name = v.Say("steps.faults")
+			v.drawFaults(k, body)
+		default:
+			name = v.Say("steps.list")
+			Diagram(k, body.Pad(-gap, 0), v.Rows, v.At)
+		}
+		icon, words := title.CutRight(iconSize, gap)
+		k.TextIn(words, name, k.T.Words(theme.Lead).Bold())
+		k.Icon(ui.Cross, icon.Mid(), iconSize, k.T.Ink)
+		press(k, title.Pad(-margin, 0), ui.Say{Line: v.Sheet.Line(), Name: v.Say("ui.close")})
+	})
+}
+
+func drawFields(k ui.Kit, b draw.Box, fields []Field) {
+	const rowMost = 28
+	height := max(min(b.H/float32(len(fields)), rowMost), theme.Body)
+	for _, f := range fields[:min(len(fields), int((b.H+1)/height))] {
+		px := min(theme.Lead, float32(int(height))-lineWidth)
+		for px > theme.Tiny && f.width(k.T, px) > b.W {
+			px--
+		}
+		f.draw(k, draw.B(b.X, b.Y, b.W, height), px)
+		b.Y += height
+	}
+}
+
+func (v *View) drawFaults(k ui.Kit, b draw.Box) {
+	words := k.T.Words(theme.Lead)
+	for _, fault := range v.WhatIf {
+		var button draw.Box
+		button, b = b.CutTop(heightOf(fault.Name, words, b.W-2*margin)+2*margin, gap)
+		k.Rect(button, draw.Fill(k.T.Paper).Edged(k.T.Wood, 1).Round(radius))
+		paragraph(k, button.Inset(margin), fault.Name, words)
+		press(k, button, fault)
+	}
+}

@@ -1,0 +1,151 @@
+package stepview
+
+import (
+	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Node is a party to the conversation. Name is the one that a picture's groups have for it.
+type Node struct {
+	Name, Title string
+	// Site names the box that stands for it in a picture of whole clusters.
+	Site string
+}
+
+// Shape is how a turn looks in the diagram.
+type Shape uint8
+
+// The shapes.
+const (
+	Band     Shape = iota // across all nodes: the start, a wait or a fold
+	Note                  // at From: a decision or an action
+	Request               // a solid arrow
+	Response              // a dashed one
+)
+
+// Row is one turn in the diagram. It has a To only if it is a message.
+type Row struct {
+	ID       string
+	Shape    Shape
+	From, To Node
+	Label    string
+	Lost     bool
+	// Press goes there, or opens a fold. A diagram on paper has none.
+	Press ui.Say
+}
+
+func (r *Row) isMessage() bool { return r.Shape == Request || r.Shape == Response }
+
+// Field is one value of a message, under Kafka's name.
+type Field struct{ Name, Value string }
+
+// Card is a message at rest.
+type Card struct {
+	Title         string
+	Deciding, All []Field
+	// Records are the first of RecordCount.
+	Records     []logview.Cell
+	RecordCount int
+}
+
+// Mark is something that a turn is about: the groups of one name inside a node, or else the node.
+type Mark struct {
+	Node Node
+	Name string
+}
+
+// Sheet is what the reader has opened. Its value is the action of the command that does so.
+type Sheet string
+
+// The sheets.
+const (
+	NoSheet Sheet = ""
+	Fields  Sheet = "fields"
+	List    Sheet = "list"
+	Faults  Sheet = "faults"
+)
+
+// Line opens or closes the sheet.
+func (s Sheet) Line() string { return "steps " + string(s) }
+
+// View is all that is drawn around the picture of one turn.
+type View struct {
+	// Rows are all the turns. Those after At are not drawn, but their nodes have their places.
+	Rows []Row
+	At   int
+
+	Headline, Detail string
+	Card             *Card
+	// Test has this run's numbers, and Legend says what they are.
+	Test, Legend string
+	Marks        []Mark
+
+	Why, Unfold ui.Say
+	WhatIf      []ui.Say
+	Sheet       Sheet
+
+	Back, Next, Leave ui.Say
+	Position          string
+	Say               func(key string, args ...any) string
+
+	// Route is filled by drawing: the way of the message, from its sender to where it ends.
+	Route []draw.Pt
+}
+
+func (v *View) row() *Row { return &v.Rows[v.At] }
+
+// Draw fills an area. picture draws the scene in the box that it gets, which depends only on the
+// area. Nothing in that picture can be pressed, because it may lie between two steps of the trace.
+func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
+	p := arrange(area)
+	opened := v.Sheet != NoSheet && (v.Sheet != List || p.diagram.Empty())
+	if !opened || !p.diagram.Empty() {
+		hits, groups, ops := len(k.Hits), len(k.Groups), len(k.Ops)
+		picture(p.picture)
+		k.Hits = k.Hits[:hits]
+		drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area}
+		v.light(k, drawn)
+		v.drawLane(k, drawn, p.lane)
+	}
+	if opened {
+		v.drawSheet(k, p.sheet)
+	} else if !p.diagram.Empty() {
+		ground(k, p.diagram)
+		Diagram(k, p.diagram.Inset(gap), v.Rows, v.At)
+	}
+	v.drawWords(k, p)
+}
+
+// ink is the colour of a message.
+func (r *Row) ink(t *theme.Theme) draw.RGBA {
+	if r.Lost {
+		return t.Gone.Edge
+	}
+	return t.Active().Edge
+}
+
+func ground(k ui.Kit, b draw.Box) {
+	k.Rect(b, draw.Fill(k.T.Card).Edged(k.T.Line, 1).Round(radius))
+}
+
+// named makes a group, so that a transition moves or fades it as a whole.
+func named(k ui.Kit, id string, b draw.Box, paint func()) {
+	k.Group(draw.Group{ID: "steps " + id, Role: draw.RoleNote, Box: b},
+		func() { k.At(draw.UI, paint) })
+}
+
+func press(k ui.Kit, b draw.Box, s ui.Say) {
+	if s.Line != "" {
+		k.Hit(draw.Hit{Box: b, Line: s.Line, Say: s.Name, Tip: s.Tip, Off: s.Off})
+	}
+}
+
+// fitted is the largest type, up to the given one, in which a line fits a width.
+func fitted(text string, w draw.Words, width float32) draw.Words {
+	for w.Px > theme.Tiny && w.Width(text) > width {
+		w.Px--
+	}
+	return w
+}
