@@ -118,9 +118,19 @@ func (r *impatientReader) drag() {
 
 func (r *impatientReader) steer() { r.give(anyOf(r.random, "play", "play", "toggle", "begin")) }
 
+// step enters "Step by step", which a bare figure refuses, and presses a few of its buttons.
+func (r *impatientReader) step() {
+	for range 1 + r.random.IntN(4) {
+		r.give("steps " + anyOf(r.random, "next", "next", "next", "to=5", "back", "why", "unfold",
+			"fields", "list", "faults", "if=1", "off"))
+		r.look()
+	}
+}
+
 func (r *impatientReader) act() {
 	r.wait()
-	anyOf(r.random, r.press, r.press, r.press, r.changeView, r.changeView, r.drag, r.steer)()
+	anyOf(r.random, r.press, r.press, r.press, r.changeView, r.changeView, r.drag, r.steer,
+		r.step)()
 	r.look()
 	require.Equal(r.t, gameStateOf(r.unseen), gameStateOf(r.seen))
 }
@@ -166,7 +176,7 @@ func TestAnImpatientReaderBreaksNothing(t *testing.T) {
 		default:
 			keys = anyOf(random, levels...)
 		}
-		link := "#lesson=" + keys + anyOf(random, "&ui=bare", "&ui=bare", "&ui=bare", "")
+		link := "#lesson=" + keys + []string{"&ui=bare", ""}[game%2]
 		t.Run(fmt.Sprint(game), func(t *testing.T) {
 			options := Options{Chrome: Canvas, Motion: "full"}
 			r := &impatientReader{t: t, random: random, width: phoneFigure,

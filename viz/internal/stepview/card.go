@@ -32,7 +32,7 @@ func (v *View) drawTest(k ui.Kit, b draw.Box) {
 		small.Px--
 	}
 	spare := max(legend.H-heightOf(v.Legend, small, legend.W), 0) / 2
-	large := k.T.Words(theme.Title).Bold().In(k.T.Active().Edge).At(draw.Middle)
+	large := k.T.Words(theme.Title).Bold().In(k.T.Flight.Edge).At(draw.Middle)
 	k.TextIn(test.Shift(0, spare), v.Test, fitted(v.Test, large, test.W))
 	paragraph(k, legend.Shift(0, spare), v.Legend, small)
 }

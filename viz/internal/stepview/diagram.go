@@ -81,7 +81,7 @@ func (d diagram) row(r *Row, b draw.Box, isCurrent bool) {
 		ink = r.ink(d.T)
 	}
 	if isCurrent {
-		words, paper = words.Bold(), d.T.Active().Fill
+		words, paper = words.Bold(), d.T.Flight.Fill
 		d.Rect(b, draw.Fill(paper).Round(radius/2))
 	}
 	switch {

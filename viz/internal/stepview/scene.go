@@ -67,7 +67,7 @@ func (v *View) light(k ui.Kit, s scene) {
 	if boxes == nil && v.row().Shape == Note {
 		boxes = s.boxesOf(Mark{Node: v.row().From})
 	}
-	ring := draw.Edge(k.T.Active().Edge.Fade(opacity), stroke).Round(radius).MayCross()
+	ring := draw.Edge(k.T.Flight.Edge.Fade(opacity), stroke).Round(radius).MayCross()
 	for i, b := range boxes {
 		if slices.Index(boxes, b) == i {
 			named(k, "lit "+b.String(), b, func() { k.Rect(b.Inset(-apart), ring) })

@@ -123,7 +123,7 @@ func (r *Row) ink(t *theme.Theme) draw.RGBA {
 	if r.Lost {
 		return t.Gone.Edge
 	}
-	return t.Active().Edge
+	return t.Flight.Edge
 }
 
 func ground(k ui.Kit, b draw.Box) {

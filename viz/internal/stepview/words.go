@@ -57,7 +57,7 @@ func (v *View) drawLinks(k ui.Kit, row draw.Box, withList bool) {
 	if len(v.WhatIf) > 0 {
 		faults = []ui.Say{{Name: v.Say("steps.faults"), Line: Faults.Line()}}
 	}
-	words := k.T.Words(theme.Lead).Bold().In(k.T.Active().Edge)
+	words := k.T.Words(theme.Lead).Bold().In(k.T.Flight.Edge)
 	overflows := func(links []ui.Say) bool {
 		width := float32(-apart)
 		for _, link := range links {

@@ -1,0 +1,205 @@
+package app
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+const (
+	keyReturns   = "deleted-comes-back&scene=key-returns"
+	numberedSend = "idempotence&scene=number"
+)
+
+var steppedSizes = []draw.Pt{{X: 1440, Y: 900}, {X: 390, Y: 844}, {X: 1366, Y: 650},
+	{X: 760, Y: 460}}
+
+func openSteps(t testing.TB, keys string) *Session {
+	s := open(t, Options{Motion: "full"})
+	require.NoError(t, s.OpenLink("#lesson="+keys+"&steps=start"))
+	return s
+}
+
+// stepUntil presses "Next step" until a turn's card or test has some text.
+func stepUntil(t *testing.T, s *Session, fact string) {
+	for !strings.Contains(strings.Join(s.Status().Turn.Facts, " "), fact) {
+		require.Less(t, s.Status().Turn.At, s.Status().Turn.Last, "no turn has %q", fact)
+		do(t, s, "steps next")
+	}
+}
+
+// checkEveryPress goes to the end, and opens the link of every fourth turn.
+func checkEveryPress(t *testing.T, s *Session, size draw.Pt) {
+	other := open(t, Options{SharesWith: s})
+	for shown := ""; ; do(t, s, "steps next") {
+		f, turn := s.Frame(size.X, size.Y), s.turnInput(size).Steps.Report()
+		assert.Empty(t, draw.Check(f), "%v %s", size, s.Link())
+		now := fmt.Sprint(f.Say, turn.Facts, s.steps.State().World.Hash())
+		assert.NotEqual(t, shown, now, "an idle press: %s", s.Link())
+		if shown = now; turn.At%4 == 1 {
+			require.NoError(t, other.OpenLink(s.Link()))
+			assert.Equal(t, s.caption(), other.caption(), s.Link())
+			assert.Equal(t, s.Link(), other.Link())
+		}
+		if turn.At == turn.Last {
+			return
+		}
+	}
+}
+
+func TestEverySceneCanBeSteppedThrough(t *testing.T) {
+	s, count := open(t, Options{}), 0
+	for _, l := range sampleLessons(t, s) {
+		require.NoError(t, s.openLesson(l.ID))
+		if s.run().Live() {
+			continue
+		}
+		for _, scene := range s.run().SceneNames() {
+			count++
+			look := []string{"lang=en&theme=light", "lang=ru&theme=dark", "lang=ru&theme=light"}
+			t.Run(l.ID+"/"+scene, func(t *testing.T) {
+				require.NoError(t, s.OpenLink(
+					"#lesson="+l.ID+"&scene="+scene+"&steps=start&"+look[count%len(look)]))
+				checkEveryPress(t, s, steppedSizes[count%len(steppedSizes)])
+				last := s.run().Steps[slices.Max(s.run().StopsOf(scene))]
+				assert.Equal(t, last, s.Status().Step)
+				assert.Equal(t, "panel review", s.Status().Turn.Next.Line)
+			})
+		}
+	}
+}
+
+func TestAnAccidentCanBeSteppedThrough(t *testing.T) {
+	for i, id := range gameNames(t) {
+		if !isSampled(i) {
+			continue
+		}
+		t.Run(id, func(t *testing.T) {
+			s := open(t, Options{Start: id})
+			if slices.Contains(builtInLevels(t), id) {
+				perform(t, s, "machine attack; 40s; pause")
+			} else {
+				perform(t, s, "machine solve; 40s; pause")
+			}
+			game := s.Link()
+			do(t, s, "steps on")
+			require.Positive(t, s.Status().Turn.Last)
+			checkEveryPress(t, s, steppedSizes[i%2])
+			do(t, s, "steps off")
+			assert.Equal(t, game, s.Link())
+		})
+	}
+}
+
+func TestTheSandboxCanBeSteppedThrough(t *testing.T) {
+	checkEveryPress(t, operate(t, "3s; kill b1; 15s; steps on"), steppedSizes[0])
+}
+
+func TestStepsOpenAPlayedSceneAtItsStartAndAPausedOneWhereItIs(t *testing.T) {
+	s := openSteps(t, keyReturns)
+	do(t, s, "steps to=999", "steps off", "steps on")
+	assert.Zero(t, s.Status().Turn.At)
+
+	do(t, s, "steps off", "next", "next")
+	paused := s.Status().Step
+	do(t, s, "steps on")
+	assert.Positive(t, s.Status().Turn.At)
+	assert.LessOrEqual(t, s.Status().Step, paused)
+
+	do(t, s, "seek 3", "step")
+	assert.Nil(t, s.Status().Turn)
+	assert.Equal(t, 4, s.Status().Step)
+}
+
+func TestThePictureIsNotAheadOfTheWords(t *testing.T) {
+	s := openSteps(t, numberedSend)
+	stepUntil(t, s, "among")
+	assert.Contains(t, drawnTexts(s, 1440, 900), "seen before")
+	do(t, s, "steps back")
+	assert.NotContains(t, drawnTexts(s, 1440, 900), "seen before")
+	assert.NotContains(t, drawnTexts(s, 1440, 900), "Written once")
+}
+
+func TestAMessageTravelsAndOpensItsFields(t *testing.T) {
+	s := openSteps(t, keyReturns)
+	stepUntil(t, s, "fetchOffset")
+	perform(t, s, "steps back; steps next; 500ms")
+	early := s.Frame(1440, 900).String()
+	perform(t, s, "200ms")
+	assert.NotEqual(t, early, s.Frame(1440, 900).String())
+	settle(t, s)
+
+	assert.NotContains(t, drawnTexts(s, 390, 844), "currentLeaderEpoch")
+	s.Key("Enter")
+	assert.Contains(t, drawnTexts(s, 390, 844), "currentLeaderEpoch")
+	for _, sheet := range []string{"list", "faults", "fields"} {
+		do(t, s, "steps "+sheet)
+		for _, size := range steppedSizes {
+			assert.Empty(t, draw.Check(s.Frame(size.X, size.Y)), sheet)
+		}
+	}
+}
+
+func TestWhyGoesBackAndWhatIfBranches(t *testing.T) {
+	s := openSteps(t, numberedSend)
+	stepUntil(t, s, "among")
+	at, link := s.Status().Turn.At, s.Link()
+	do(t, s, "steps if=1")
+	assert.Contains(t, s.Status().Fork.Lines, "kill b1")
+	checkEveryPress(t, s, steppedSizes[0])
+	do(t, s, "steps to=0", "steps back")
+	assert.Equal(t, link, s.Link())
+	do(t, s, "steps why")
+	assert.Less(t, s.Status().Turn.At, at)
+}
+
+func TestAFoldedTurnHasItsPressAndItsLink(t *testing.T) {
+	s := openSteps(t, keyReturns)
+	presses := s.Status().Turn.Last
+	for i := presses; i > presses/2; i-- {
+		do(t, s, fmt.Sprint("steps unfold to=", i))
+	}
+	require.Greater(t, s.Status().Turn.Last, presses)
+	checkEveryPress(t, s, steppedSizes[0])
+}
+
+func TestStepsRefuseWhatNamesNoTurn(t *testing.T) {
+	s := openSteps(t, numberedSend)
+	link := s.Link()
+	for _, command := range []string{"steps to=x", "steps to=NaN", "steps to=-1", "steps if=9"} {
+		assert.Error(t, s.Do(command), command)
+		assert.Equal(t, link, s.Link())
+	}
+	for _, place := range []string{"x", "1.2", "1s~-1", "~", "on&ui=bare"} {
+		assert.Error(t, s.OpenLink("#lesson="+numberedSend+"&steps="+place), place)
+	}
+}
+
+func benchmarkPresses(b *testing.B, s *Session) {
+	for b.Loop() {
+		if turn := s.Status().Turn; turn.At == turn.Last {
+			do(b, s, "steps to=0")
+		}
+		require.NoError(b, s.Do("steps next"))
+		s.Frame(1440, 900)
+	}
+}
+
+func BenchmarkSteps(b *testing.B) {
+	b.Run("scene/press", func(b *testing.B) { benchmarkPresses(b, openSteps(b, keyReturns)) })
+	for _, age := range []string{"3m", "30m"} {
+		s := operate(b, age+"; kill b1; 15s; steps on")
+		b.Run(age+"/open", func(b *testing.B) {
+			for b.Loop() {
+				do(b, s, "steps off", "steps on")
+			}
+		})
+		b.Run(age+"/press", func(b *testing.B) { benchmarkPresses(b, s) })
+	}
+}
