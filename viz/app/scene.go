@@ -58,7 +58,7 @@ func (s *snapshot) addScene(in *view.Input) {
 		in.Scene = whole.sceneNamed(r, key.scene)
 	}
 	for i := 0; key.stepping && i < len(in.Scene.Stops); i++ {
-		withoutControls(in.Scene.Stops[i])
+		s.fitForSteps(in.Scene.Stops[i])
 	}
 	(*known)[key] = in.Scene
 }

@@ -23,16 +23,21 @@ func (s *snapshot) turnInput(size draw.Pt) *view.Input {
 	if bar, isWrapped := in.Screen.(topology.Bar); isWrapped {
 		in.Screen = bar.Inner
 	}
+	if grid, isGrid := in.Screen.(topology.Screen); isGrid {
+		grid.Recent = nil // only the turn's own message travels
+		in.Screen = grid
+	}
 	now.addScene(in)
-	withoutControls(in)
+	s.fitForSteps(in)
 	in.Panel = &view.Panel{Title: s.title(), Caption: s.caption(), Reading: true}
 	in.NoHeader, in.Hover, in.Tip = s.display.noHeader, s.pointer.at, s.pointer.tip
 	in.Steps = s.steps.View(in)
 	return in
 }
 
-// withoutControls leaves only the picture of a moment.
-func withoutControls(in *view.Input) {
+// fitForSteps leaves only the picture of a moment, with the records that the turns name.
+func (s *snapshot) fitForSteps(in *view.Input) {
+	s.steps.Widen(&in.Cue)
 	in.Strip, in.Callouts, in.Moves, in.Panel = nil, nil, nil, &view.Panel{}
 	if in.Cue.Question = false; in.Machine != nil {
 		in.Machine = &machine.Panel{}

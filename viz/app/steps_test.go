@@ -129,6 +129,7 @@ func TestThePictureIsNotAheadOfTheWords(t *testing.T) {
 func TestAMessageTravelsAndOpensItsFields(t *testing.T) {
 	s := openSteps(t, keyReturns)
 	stepUntil(t, s, "fetchOffset")
+	assert.Empty(t, s.turnInput(steppedSizes[0]).Steps.Card.Records, "a Fetch carries none")
 	perform(t, s, "steps back; steps next; 500ms")
 	early := s.Frame(1440, 900).String()
 	perform(t, s, "200ms")

@@ -25,6 +25,7 @@ type Stepper struct {
 	steps   turns.Range
 	read    int // the last step of the windows so far
 	presses []*press
+	written []conversation.Record // in the first window
 	at      int
 	sheet   stepview.Sheet
 	// progress is the share of the way from the previous press that has been shown.
@@ -52,6 +53,7 @@ func New(texts *i18n.Texts, head player.Playhead, figure *player.Figure) *Steppe
 	s := &Stepper{Head: head, texts: texts, steps: steps, read: before,
 		presses: []*press{{Turn: start}}}
 	s.GoTo(0)
+	s.written = s.appended()
 	return s
 }
 

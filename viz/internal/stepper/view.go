@@ -2,6 +2,7 @@ package stepper
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -13,7 +14,6 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/stepview"
-	"highwater/viz/internal/words/events"
 	"highwater/viz/internal/words/turns"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -40,11 +40,9 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 		v.Rows = append(v.Rows, w.row(i))
 	}
 	if p.Message != nil {
-		v.Card = w.card(p, words)
+		v.Card = w.card(p, words.Title)
 	}
-	for _, object := range p.Lit {
-		v.Marks = append(v.Marks, stepview.Mark{Node: w.node(p, object.Node), Name: nameOf(object)})
-	}
+	w.addMarks(v, p)
 	w.addLinks(v, words)
 	w.addBar(v)
 	return v
@@ -105,16 +103,17 @@ func (w writer) node(p *press, id api.NodeID) stepview.Node {
 	if known || id == 0 {
 		return n
 	}
-	n.Name = p.After.Name(id)
-	if n.Title = n.Name; !id.IsClient() {
-		p.told.Lang = w.in.Lang
-		n.Title = events.Capital(markup.Plain(p.told.NodeName(p.Turn, id)))
-	}
-	if id.IsBroker() {
-		n.Site = fmt.Sprint("cluster:", id.Cluster()+1)
-	}
-	if id.IsBroker() && cluster.Clusters(p.After) > 1 {
+	switch n.Name = p.After.Name(id); {
+	case id.IsClient():
+		n.Title = n.Name
+	case id.IsBroker():
 		n.Title = w.in.Say("stage.broker", "n", cluster.Number(id))
+		n.Rank, n.Site = int(id), fmt.Sprint("cluster:", id.Cluster()+1)
+	default:
+		n.Title, n.Rank = w.in.Say("steps.controller"), math.MaxInt
+		if cluster.Clusters(p.After) > 1 {
+			n.Title += " " + cluster.Letter(id.Cluster())
+		}
 	}
 	w.nodes[id] = n
 	return n
@@ -135,27 +134,6 @@ func nameOf(o conversation.Object) string {
 		return "mcco"
 	}
 	return ""
-}
-
-var markerKinds = map[string]view.RecordKind{"COMMIT": view.KindCommit, "ABORT": view.KindAbort}
-
-func (w writer) card(p *press, words *turns.Words) *stepview.Card {
-	c := &stepview.Card{Title: markup.Plain(words.Title), RecordCount: len(p.Records)}
-	for _, f := range p.Fields() {
-		field := stepview.Field{Name: f.Name, Value: p.told.Value(f)}
-		if c.All = append(c.All, field); f.Deciding {
-			c.Deciding = append(c.Deciding, field)
-		}
-	}
-	for _, r := range p.Records {
-		record := view.Record{Offset: r.Offset, Key: r.Key, Value: r.Value, NoKey: r.Key == "",
-			Kind: markerKinds[r.Marker]}
-		if r.Tombstone {
-			record.Kind = view.KindTombstone
-		}
-		c.Records = append(c.Records, w.in.Cell(r.Partition.Topic, &record))
-	}
-	return c
 }
 
 func (w writer) addLinks(v *stepview.View, words *turns.Words) {

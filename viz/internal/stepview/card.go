@@ -26,7 +26,11 @@ func (v *View) drawLane(k ui.Kit, s scene, lane draw.Box) {
 func (v *View) drawTest(k ui.Kit, b draw.Box) {
 	const testRow = 28
 	ground(k, b)
-	test, legend := b.Pad(gap, gap/2).CutTop(testRow, 0)
+	b = b.Pad(gap, gap/2)
+	if len(v.Tested) == 1 {
+		b.W = (&Card{Records: v.Tested}).drawRecords(k, b.Pad(0, radius)).W
+	}
+	test, legend := b.CutTop(testRow, 0)
 	small := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
 	for small.Px > theme.Tiny && heightOf(v.Legend, small, legend.W) > legend.H {
 		small.Px--
@@ -41,6 +45,9 @@ func (v *View) drawTest(k ui.Kit, b draw.Box) {
 func (v *View) drawRoute(k ui.Kit, s scene, guests, card draw.Box) {
 	r := v.row()
 	left, right := guests.CutLeft(guests.W/2, 0)
+	if r.From.Rank > r.To.Rank { // each keeps its side for the response
+		left, right = right, left
+	}
 	from, to := place(k, s, r.From, left), place(k, s, r.To, right)
 	obstacles := s.obstacles()
 	for _, b := range []draw.Box{from, to, card} {
@@ -96,7 +103,10 @@ func (c *Card) drawRecords(k ui.Kit, b draw.Box) draw.Box {
 	for _, f := range c.Deciding {
 		fields = max(fields, f.width(k.T, theme.Small))
 	}
-	shown := min(len(c.Records), max(int((b.W-fields-countWidth)/pitch), 1))
+	if float32(c.RecordCount*pitch) > b.W-fields {
+		fields += countWidth
+	}
+	shown := min(len(c.Records), max(int((b.W-fields)/pitch), 1))
 	var cell draw.Box
 	if more := c.RecordCount - shown; more > 0 {
 		cell, b = b.CutRight(countWidth, 0)

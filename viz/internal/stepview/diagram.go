@@ -1,8 +1,8 @@
 package stepview
 
 import (
+	"cmp"
 	"slices"
-	"strconv"
 
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -10,7 +10,7 @@ import (
 )
 
 // The sizes of a diagram, in points.
-const headRow, rowHeight, labelHeight, columnLeast = 28, 36, 20, 62
+const headRow, rowHeight, labelHeight, columnLeast = 28, 36, 20, 72
 
 // diagram has one lifeline for each node, at equal distances.
 type diagram struct {
@@ -20,7 +20,8 @@ type diagram struct {
 }
 
 // Diagram draws a conversation up to its current row: as many of the latest rows as a box holds.
-func Diagram(k ui.Kit, b draw.Box, rows []Row, current int) {
+// If that is not all of them, the first stands for the others, under the label earlier.
+func Diagram(k ui.Kit, b draw.Box, rows []Row, current int, earlier string) {
 	head, body := b.CutTop(headRow, 0)
 	first := max(current+1-max(int(body.H/rowHeight), 1), 0)
 	d := diagram{Kit: k, box: b, nodes: nodesOf(rows)}
@@ -38,8 +39,8 @@ func Diagram(k ui.Kit, b draw.Box, rows []Row, current int) {
 		var place draw.Box
 		place, body = body.CutTop(rowHeight, 0)
 		r := rows[i]
-		if i == first && 0 < i && i < current { // it stands for all that are out of view
-			r = Row{ID: "earlier", Label: "↑ " + strconv.Itoa(i+1), Press: r.Press}
+		if i == first && 0 < i && i < current {
+			r = Row{ID: "earlier", Label: earlier, Press: r.Press}
 		}
 		named(k, "row "+r.ID, place, func() { d.row(&r, place, i == current) })
 	}
@@ -53,6 +54,7 @@ func nodesOf(rows []Row) (nodes []Node) {
 			}
 		}
 	}
+	slices.SortStableFunc(nodes, func(a, b Node) int { return cmp.Compare(a.Rank, b.Rank) })
 	return nodes
 }
 

@@ -15,7 +15,7 @@ const (
 
 	wordsHeight, wordsLow, wordsWidth = 160, 124, 780
 	sideShare, sideLeast, sideMost    = 0.34, 300, 500
-	widthMost, heightMost             = 1500, 860
+	widthMost, heightMost             = 1500, 780
 	// From these sizes on, there is room for the diagram, and for the words under the picture.
 	diagramFromWidth, diagramFromHeight, tallFrom = 980, 440, 660
 	besideFrom                                    = 620
@@ -42,6 +42,7 @@ func arrange(area draw.Box) (p plan) {
 	case area.W >= besideFrom && area.H < tallFrom:
 		p.lane, p.words = side.CutTop(laneHeight, gap)
 		p.picture, p.sheet = main.Pad(0, gap/2), main.Inset(gap)
+		p.picture.W -= 2 * gutter // both ends of a route pass on this side
 	default:
 		p.words, main = area.CutBottom(min(max(area.H/4, wordsLow), wordsHeight), gap)
 		p.words, p.sheet = p.words.Pad(margin, 0), main.Inset(gap)

@@ -53,12 +53,13 @@ func route(node, card, bounds draw.Box, obstacles []obstacle) (best []draw.Pt) {
 			continue
 		}
 		x = min(max(x, bounds.X+clearance), bounds.Right()-clearance)
-		end := exits(card, x, node.Mid().Y)[0]
-		slices.Reverse(end)
-		for _, start := range exits(node, x, card.Mid().Y) {
-			way := slices.Concat(start, end)
-			if cost := costOf(way, obstacles); cost < least {
-				best, least = way, cost
+		for _, end := range exits(card, x, node.Mid().Y) {
+			slices.Reverse(end)
+			for _, start := range exits(node, x, card.Mid().Y) {
+				way := slices.Concat(start, end)
+				if cost := costOf(way, obstacles, least); cost < least {
+					best, least = way, cost
+				}
 			}
 		}
 	}
@@ -84,9 +85,10 @@ func exits(b draw.Box, x, toward float32) (ways [][]draw.Pt) {
 		[]draw.Pt{draw.P(b.Mid().X, b.Bottom()), draw.P(b.Mid().X, under), draw.P(x, under)})
 }
 
-func costOf(way []draw.Pt, obstacles []obstacle) (cost float32) {
+// costOf stops counting at a limit.
+func costOf(way []draw.Pt, obstacles []obstacle, limit float32) (cost float32) {
 	const half = 0.5 // of a stretch's width, so that its area is its length
-	for i := 1; i < len(way); i++ {
+	for i := 1; i < len(way) && cost < limit; i++ {
 		stretch := between(way[i-1], way[i]).Inset(-half)
 		cost += distance(way[i-1], way[i]) + bendCost
 		for _, o := range obstacles {

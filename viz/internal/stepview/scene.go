@@ -14,7 +14,9 @@ type scene struct {
 	*draw.Frame
 	firstGroup int
 	ops        []draw.Op
-	bounds     draw.Box
+	// A route stays within bounds, and off what is taken.
+	bounds draw.Box
+	taken  []draw.Box
 }
 
 func isActor(g *draw.Group) bool { return g.Role == draw.RoleBroker || g.Role == draw.RoleClient }
@@ -50,16 +52,27 @@ func (s scene) boxesOf(m Mark) (boxes []draw.Box) {
 		return []draw.Box{within}
 	}
 	for i := s.firstGroup; i < len(s.Groups); i++ {
-		if g := &s.Groups[i]; hasName(g, m.Name) && !within.Meet(g.Box).Empty() {
+		if g := &s.Groups[i]; hasName(g, m.Name) && !within.Meet(g.Box).Empty() &&
+			!s.isInOtherLog(i, m.Partition) {
 			boxes = append(boxes, g.Box)
 		}
 	}
 	return boxes
 }
 
+// isInOtherLog reports whether a group belongs to a log that has another partition's name.
+func (s scene) isInOtherLog(group int, partition string) bool {
+	for g := &s.Groups[group]; g != &s.Groups[0]; g = &s.Groups[g.Parent] {
+		if g.Role == draw.RoleLog && strings.Contains(g.ID, "-") {
+			return !strings.Contains(g.ID, partition)
+		}
+	}
+	return false
+}
+
 // light rings what the turn is about. If the picture has none of that, it rings who decides.
 func (v *View) light(k ui.Kit, s scene) {
-	const apart, stroke, opacity = 2, 3, 0.8
+	const apart, stroke, opacity = 3, 3.5, 0.9
 	var boxes []draw.Box
 	for _, m := range v.Marks {
 		boxes = append(boxes, s.boxesOf(m)...)
@@ -83,6 +96,9 @@ func (s scene) obstacles() (list []obstacle) {
 		}
 	}
 	actors := list
+	for _, b := range s.taken {
+		list = append(list, obstacle{Box: b.Inset(-clearance), cost: textCost})
+	}
 	for i := range s.ops {
 		op := &s.ops[i]
 		b := op.Box()

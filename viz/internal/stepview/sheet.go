@@ -23,7 +23,7 @@ func (v *View) drawSheet(k ui.Kit, b draw.Box) {
 			v.drawFaults(k, body)
 		default:
 			name = v.Say("steps.list")
-			Diagram(k, body.Pad(-gap, 0), v.Rows, v.At)
+			Diagram(k, body.Pad(-gap, 0), v.Rows, v.At, v.Say("steps.earlier"))
 		}
 		icon, words := title.CutRight(iconSize, gap)
 		k.TextIn(words, name, k.T.Words(theme.Lead).Bold())

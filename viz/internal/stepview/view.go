@@ -12,6 +12,8 @@ type Node struct {
 	Name, Title string
 	// Site names the box that stands for it in a picture of whole clusters.
 	Site string
+	// Rank orders the nodes from left to right.
+	Rank int
 }
 
 // Shape is how a turn looks in the diagram.
@@ -50,10 +52,18 @@ type Card struct {
 	RecordCount int
 }
 
+// Add adds a field.
+func (c *Card) Add(name, value string, isDeciding bool) {
+	field := Field{Name: name, Value: value}
+	if c.All = append(c.All, field); isDeciding {
+		c.Deciding = append(c.Deciding, field)
+	}
+}
+
 // Mark is something that a turn is about: the groups of one name inside a node, or else the node.
 type Mark struct {
-	Node Node
-	Name string
+	Node            Node
+	Name, Partition string
 }
 
 // Sheet is what the reader has opened. Its value is the action of the command that does so.
@@ -80,6 +90,7 @@ type View struct {
 	Card             *Card
 	// Test has this run's numbers, and Legend says what they are.
 	Test, Legend string
+	Tested       []logview.Cell
 	Marks        []Mark
 
 	Why, Unfold ui.Say
@@ -105,7 +116,8 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 		hits, groups, ops := len(k.Hits), len(k.Groups), len(k.Ops)
 		picture(p.picture)
 		k.Hits = k.Hits[:hits]
-		drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area}
+		drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
+			taken: []draw.Box{p.words, p.diagram}}
 		v.light(k, drawn)
 		v.drawLane(k, drawn, p.lane)
 	}
@@ -113,7 +125,7 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 		v.drawSheet(k, p.sheet)
 	} else if !p.diagram.Empty() {
 		ground(k, p.diagram)
-		Diagram(k, p.diagram.Inset(gap), v.Rows, v.At)
+		Diagram(k, p.diagram.Inset(gap), v.Rows, v.At, v.Say("steps.earlier"))
 	}
 	v.drawWords(k, p)
 }

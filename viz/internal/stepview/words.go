@@ -38,40 +38,42 @@ func (v *View) drawWords(k ui.Kit, p plan) {
 	})
 }
 
-// drawLinks names the cause and the faults in full where one row holds them.
-func (v *View) drawLinks(k ui.Kit, row draw.Box, withList bool) {
-	const apart = 16
-	var full, brief []ui.Say
+// linkRows lists the ways to word the links, from the fullest to the briefest.
+func (v *View) linkRows(withList bool) [][]ui.Say {
+	var list, faults ui.Say
 	if withList {
-		list := ui.Say{Name: v.Say("steps.list"), Line: List.Line()}
-		full, brief = append(full, list), append(brief, list)
+		list = ui.Say{Name: v.Say("steps.list"), Line: List.Line()}
 	}
-	if v.Why.Line != "" {
-		full = append(full, v.Why)
-		brief = append(brief, ui.Say{Name: v.Say("steps.why"), Line: v.Why.Line, Tip: v.Why.Tip})
-	}
-	if v.Unfold.Line != "" {
-		full, brief = append(full, v.Unfold), append(brief, v.Unfold)
-	}
-	var faults []ui.Say
 	if len(v.WhatIf) > 0 {
-		faults = []ui.Say{{Name: v.Say("steps.faults"), Line: Faults.Line()}}
+		faults = ui.Say{Name: v.Say("steps.faults"), Line: Faults.Line()}
 	}
+	why := ui.Say{Name: v.Say("steps.why"), Line: v.Why.Line, Tip: v.Why.Tip}
+	briefest := []ui.Say{list, why, faults}
+	if v.Sheet == List {
+		briefest = []ui.Say{list, v.Unfold}
+	}
+	return [][]ui.Say{slices.Concat([]ui.Say{list, v.Why}, v.WhatIf, []ui.Say{v.Unfold}),
+		{list, v.Why, faults, v.Unfold}, {list, why, faults, v.Unfold}, briefest}
+}
+
+func (v *View) drawLinks(k ui.Kit, row draw.Box, withList bool) {
+	const apart = 22
+	var links []ui.Say
 	words := k.T.Words(theme.Lead).Bold().In(k.T.Flight.Edge)
-	overflows := func(links []ui.Say) bool {
+	overflows := func() bool {
 		width := float32(-apart)
 		for _, link := range links {
 			width += words.Width(link.Name) + 1 + apart
 		}
 		return width > row.W
 	}
-	links := slices.Concat(full, v.WhatIf)
-	for _, shorter := range [][]ui.Say{full, brief} {
-		if overflows(links) {
-			links = slices.Concat(shorter, faults)
+	for _, offered := range v.linkRows(withList) {
+		links = slices.DeleteFunc(offered, func(link ui.Say) bool { return link.Line == "" })
+		if !overflows() {
+			break
 		}
 	}
-	for words.Px > theme.Tiny && overflows(links) {
+	for words.Px > theme.Tiny && overflows() {
 		words.Px--
 	}
 	for _, link := range links {

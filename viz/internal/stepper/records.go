@@ -1,0 +1,137 @@
+package stepper
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/record"
+	"highwater/internal/base/markup"
+	"highwater/internal/base/subject"
+	"highwater/internal/model/conversation"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/stepview"
+	"highwater/viz/view"
+)
+
+// cellsMax is the most records that a card has room for.
+const cellsMax = 6
+
+func (w writer) card(p *press, title string) *stepview.Card {
+	c := &stepview.Card{Title: markup.Plain(title)}
+	for _, f := range p.Fields() {
+		c.Add(f.Name, p.told.Value(f), f.Deciding)
+	}
+	batches := p.batches()
+	for i := range batches {
+		c.RecordCount += int(batches[i].Count)
+	}
+	c.Records = w.cells(p)
+	if b := p.numberedBatch(); b != nil && p.Field("baseSequence") == "" { // its header has them
+		c.Add("producerId", fmt.Sprint(b.ProducerID), true)
+		c.Add("producerEpoch", fmt.Sprint(b.ProducerEpoch), false)
+		c.Add("baseSequence", fmt.Sprint(b.BaseSequence), true)
+	}
+	return c
+}
+
+// batches are those that a message carries for the partition that its words are about.
+func (p *press) batches() []record.Batch {
+	for i := 0; p.Message != nil && i < len(p.Message.Partitions); i++ {
+		part := &p.Message.Partitions[i]
+		if part.TP == (api.TP{Topic: p.Event.Topic, Partition: p.Event.Part}) {
+			return part.Batches
+		}
+	}
+	return nil
+}
+
+// numberedBatch is that of an idempotent producer's request, or nil.
+func (p *press) numberedBatch() *record.Batch {
+	if all := p.batches(); len(all) > 0 && !p.Message.Response && all[0].BaseSequence >= 0 {
+		return &all[0]
+	}
+	return nil
+}
+
+func (w writer) cells(p *press) (cells []logview.Cell) {
+	batches := p.batches()
+	for i := 0; i < len(batches) && len(cells) < cellsMax; i++ {
+		records := w.in.Cache.Batch(&batches[i]).Records
+		for j := range min(len(records), cellsMax) {
+			cells = append(cells, w.in.Cell(p.Event.Topic, &records[j]))
+		}
+	}
+	return cells
+}
+
+// arrival is the turn's own message, or the one on which it decides at once. It may be nil.
+func (s *Stepper) arrival() *press {
+	at := s.current().Address
+	for _, p := range slices.Backward(s.presses[:s.at+1]) {
+		if p.Address.Step != at.Step || p.Address.Happening != at.Happening {
+			break
+		}
+		if p.Message != nil {
+			return p
+		}
+	}
+	return nil
+}
+
+// addMarks lights what the turn compares. A batch that is being tested stays beside its test.
+func (w writer) addMarks(v *stepview.View, p *press) {
+	for _, o := range p.Lit {
+		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o)}
+		if o.Topic >= 0 {
+			mark.Partition = p.After.PartName(o.Topic, o.Partition)
+		}
+		v.Marks = append(v.Marks, mark)
+	}
+	if sent := w.arrival(); sent != nil && p.Test != nil && !sent.Message.Response {
+		v.Tested = w.cells(sent)
+		if b := sent.numberedBatch(); b != nil {
+			v.Marks = append(v.Marks, stepview.Mark{Node: w.node(p, sent.To),
+				Name: fmt.Sprint(subject.NameSequence, ":", b.BaseSequence)})
+		}
+	}
+}
+
+// fillersMax is how many more records a scene's picture can name.
+const fillersMax = 3
+
+// appended lists the offsets that the turns write.
+func (s *Stepper) appended() (list []conversation.Record) {
+	add := func(t *conversation.Turn) {
+		if t.Event.Kind == event.Appended && t.Shows() {
+			list = append(list, t.Records...)
+		}
+	}
+	for _, p := range s.presses {
+		for i := range p.Folded {
+			add(&p.Folded[i])
+		}
+		add(p.Turn)
+	}
+	return list
+}
+
+// Widen adds to a scene's subject the records that it leaves out, if they are few. The words name
+// them, so the picture has to have them too.
+func (s *Stepper) Widen(cue *view.Cue) {
+	if cue.Subject.HasAll() || s.Head.Run.Live() {
+		return
+	}
+	var more []subject.Offsets
+	for _, r := range s.written {
+		if !cue.Subject.HasRecord(r.Record) {
+			more = append(more,
+				subject.Offsets{First: r.Offset, Last: r.Offset, Partition: &r.Partition})
+		}
+	}
+	if wider := *cue.Subject; len(more) <= fillersMax {
+		wider.Offsets = slices.Concat(wider.Offsets, more)
+		cue.Subject, cue.Spotlight = &wider, &wider
+	}
+}
