@@ -106,8 +106,8 @@ func TestConsole(t *testing.T) {
 
 	u.click("State")
 	assert.Contains(t, u.text(), "1 value ёжик x")
-	u.click("Events", "@seek 2")
-	assert.Equal(t, 2, u.session.Status().Step)
+	u.click("Step by step")
+	assert.NotNil(t, u.session.Status().Turn)
 }
 
 func TestDifferencesShowTheLessonsSection(t *testing.T) {

@@ -31,7 +31,6 @@ func TestIncidentPanelByMouse(t *testing.T) {
 	u.wheelTo("Skip there")
 	u.size = draw.P(1366, 1200)
 	assert.Contains(t, u.text(), "Writes stood", "the time strip")
-	assert.NotContains(t, u.text(), "Events")
 	damage := u.session.Status().Incident.Damage[0]
 
 	// The button still counts when the clock has moved it since the press.
@@ -101,7 +100,7 @@ func TestIncidentPanelInASmallWindow(t *testing.T) {
 		u.find(u.session.Status().Incident.Damage[0].Records[0].Text)
 		u.click("Back to the picture")
 	}
-	u.press("Control+Digit3")
+	u.click("@panel incident")
 	assert.Contains(t, u.text(), "10 records lost")
 	entries := u.session.Status().Incident.Entries
 	u.wheelTo(entries[len(entries)-1].Text)

@@ -33,6 +33,8 @@ func TestAnAsideLoadsWhenItIsOpenedAndItsDetourLeadsBack(t *testing.T) {
 	p.pressPart(".menu a")
 	p.await("the lesson", "window.highwater?.last && "+loaded)
 	p.assertText(heading, "#title")
+	p.say("steps to=999", "steps off")
+	p.await("the lesson's stops", "!highwater.last.turn")
 	p.assertText(fmt.Sprintf("%d / %[1]d", stops), "#place [aria-hidden]")
 	p.say("end")
 	p.atRest()

@@ -70,7 +70,7 @@ func TestAxe(t *testing.T) {
 	p.axeInBothThemes("why")
 	p.drawer(true)
 	p.openTables()
-	p.axeInBothThemes("tables, transcript and console")
+	p.axeInBothThemes("tables and console")
 	p.resize(setup{w: 390, h: 844, touch: true})
 	p.atRest()
 	p.axe("a phone")

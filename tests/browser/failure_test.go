@@ -36,7 +36,7 @@ func TestWithoutWebGL(t *testing.T) {
 
 	before := eval[string](p, `document.getElementById("still").innerHTML`)
 	step := status[int](p, "step")
-	p.experiment().click("#buttons .forward")
+	p.experiment().say("step")
 	p.await("a step", fmt.Sprintf("highwater.last.step === %d", step+1))
 	p.atRest()
 	assert.NotEqual(t, before, eval[string](p, `document.getElementById("still").innerHTML`))

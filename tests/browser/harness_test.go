@@ -347,7 +347,7 @@ func (p *tab) fromMenu(selector string) {
 	p.click(selector)
 }
 
-// drawer opens or closes the panel with tables, transcript and console.
+// drawer opens or closes the panel with tables and console.
 func (p *tab) drawer(open bool) {
 	p.t.Helper()
 	if open {

@@ -61,7 +61,7 @@ func TestSpacePlays(t *testing.T) {
 	p := common(t).experiment()
 	p.say("seek stop=before")
 	p.atRest()
-	p.click("#buttons .back")
+	p.click("#buttons .prev")
 	p.atRest()
 	step := status[int](p, "step")
 	p.press(" ")
@@ -70,13 +70,14 @@ func TestSpacePlays(t *testing.T) {
 	p.atRest()
 	assert.GreaterOrEqual(t, status[int](p, "step"), step, "not one more step back")
 
-	p.say("seek 5")
+	p.say("end")
 	p.atRest()
-	p.do(`document.querySelector("#buttons .end").focus()`)
+	stop := status[int](p, "stopIndex")
+	p.do(`document.querySelector("#buttons .next").focus()`)
 	p.press(tabKey)
-	p.do(`document.querySelector("#buttons .back").focus()`)
+	p.do(`document.querySelector("#buttons .prev").focus()`)
 	p.press(" ")
-	p.await("a step back", "highwater.last.step === 4")
+	p.await("a stop back", fmt.Sprint("highwater.last.stopIndex < ", stop))
 }
 
 // TestAnAnswer: it plays on, with its verdict in sight. Back at the question, it is marked by more
@@ -184,7 +185,7 @@ const flaws = `(() => {
 	for (const e of document.querySelectorAll("button, select, summary, a")) {
 		if (e.closest("#task-actions")) e.focus(); // only that shows them
 		const r = e.getBoundingClientRect();
-		if (seen(e) && !e.closest(".chain, #transcript") && (r.width < 23.5 || r.height < 23.5)) {
+		if (seen(e) && !e.closest(".chain") && (r.width < 23.5 || r.height < 23.5)) {
 			wrong.push("small: " + e.outerHTML.slice(0, 80));
 		}
 	}

@@ -81,6 +81,8 @@ func checkOwnPost(p *tab, address string) {
 	}
 	for i, want := range []string{`variant === "article"`, `caption === "My caption"`} {
 		p.visit(links[i])
+		p.await("its steps", loaded+" && highwater.last.turn")
+		p.say("steps to=999", "steps off")
 		p.await("the whole lesson", loaded+" && highwater.last."+want)
 		assert.Equal(p.t, post, eval[string](p, wayBack+`.split("#")[0]`))
 	}

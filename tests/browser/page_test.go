@@ -4,7 +4,6 @@ package browser
 
 import (
 	"fmt"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -17,19 +16,19 @@ import (
 
 const lesson = "ru/compaction/"
 
-// TestClick: the buttons step, the address names the moment, and coming back to the address comes
+// TestClick: the keys step, the address names the moment, and coming back to the address comes
 // back to the moment.
 func TestClick(t *testing.T) {
 	p := common(t).experiment()
 	p.atRest()
 	start := status[int](p, "step")
-	p.click("#buttons .forward")
+	p.press(kb.ArrowRight)
 	p.await("a step", fmt.Sprintf("highwater.last.step === %d", start+1))
 	p.atRest()
-	p.click("#buttons .forward")
+	p.press(kb.ArrowRight)
 	p.atRest()
 	require.Equal(t, start+2, status[int](p, "step"))
-	p.click("#buttons .back")
+	p.press(kb.ArrowLeft)
 	p.atRest()
 	require.Equal(t, start+1, status[int](p, "step"))
 
@@ -254,23 +253,6 @@ func TestLiveRegion(t *testing.T) {
 	p.await("the next step", "highwater.last.step === 7")
 	p.afterTimers(time.Second)
 	assert.Zero(t, eval[int](p, "announced.length"))
-}
-
-// TestTranscript: every step is a link to its moment, and the current one is marked.
-func TestTranscript(t *testing.T) {
-	p := common(t)
-	p.drawer(true)
-	p.say("end")
-	p.atRest()
-	current := `document.querySelectorAll("#transcript [aria-current=step]").length`
-	require.Equal(t, 1, eval[int](p, current))
-	href := eval[string](p, `document.querySelector("#transcript a").getAttribute("href")`)
-	at, err := url.ParseQuery(strings.TrimPrefix(href, "#"))
-	require.NoError(t, err)
-	require.Equal(t, "compaction", at.Get("lesson"))
-	p.click("#transcript li:first-child a")
-	p.await("the first step", `highwater.last.transcript[0].current`)
-	assertValue[int](p, 1, current)
 }
 
 // TestDamagedLinks open the nearest sensible thing and say what could not be read.

@@ -132,7 +132,7 @@ func TestSandboxTextIsNotCut(t *testing.T) {
 	for _, size := range []setup{{}, {w: 1366, h: 650}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}} {
 		p := warm(t, size, "ru/sandbox/#motion=none")
-		assert.False(t, p.visible("#quest") || p.visible("#buttons .start, #buttons .back"))
+		assert.False(t, p.visible("#quest"))
 		for _, line := range []string{"variant challenge-deleted-key", "jump 1h", "select b1"} {
 			p.say(line, "pause")
 			p.atRest()

@@ -80,10 +80,30 @@ func (s *Stepper) arrival() *press {
 	return nil
 }
 
+// lit is what a turn compares. For a fold, it is the few records that its turns change.
+func (p *press) lit() (list []conversation.Object) {
+	const ringsMax = 6
+	if p.Kind != conversation.Fold {
+		return p.Lit
+	}
+	for i := range p.Folded {
+		for _, o := range p.Folded[i].Lit {
+			if p.Folded[i].Shows() && o.Part == conversation.RecordAt {
+				list = append(list, o)
+			}
+		}
+	}
+	if len(list) > ringsMax {
+		return nil
+	}
+	return list
+}
+
 // addMarks lights what the turn compares. A batch that is being tested stays beside its test.
 func (w writer) addMarks(v *stepview.View, p *press) {
-	for _, o := range p.Lit {
-		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o)}
+	for _, o := range p.lit() {
+		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o),
+			IsEnd: o.Part == conversation.LogEnd}
 		if o.Topic >= 0 {
 			mark.Partition = p.After.PartName(o.Topic, o.Partition)
 		}

@@ -14,6 +14,7 @@ func (v *View) drawLane(k ui.Kit, s scene, lane draw.Box) {
 	guests, card := lane.CutTop(guestRow, 0)
 	switch {
 	case v.Card != nil:
+		s.quieten()
 		named(k, "card "+v.row().ID, card, func() {
 			v.drawRoute(k, s, guests, card)
 			v.drawCard(k, card)

@@ -54,16 +54,38 @@ func (s scene) boxesOf(m Mark) (boxes []draw.Box) {
 	for i := s.firstGroup; i < len(s.Groups); i++ {
 		if g := &s.Groups[i]; hasName(g, m.Name) && !within.Meet(g.Box).Empty() &&
 			!s.isInOtherLog(i, m.Partition) {
-			boxes = append(boxes, g.Box)
+			boxes = append(boxes, m.placeAt(g.Box))
 		}
 	}
 	return boxes
 }
 
+func (m Mark) placeAt(b draw.Box) draw.Box {
+	if m.IsEnd {
+		b.X, b.W = b.Right()+clearance, 0
+	}
+	return b
+}
+
+// quieten fades the picture's own wires between its actors, which look like a message's route.
+func (s scene) quieten() {
+	const opacity = 0.25
+	isInActor := func(p draw.Pt) bool {
+		return slices.ContainsFunc(s.Groups[s.firstGroup:],
+			func(g draw.Group) bool { return isActor(&g) && g.Box.Inset(clearance).Has(p) })
+	}
+	for i := range s.ops {
+		op := &s.ops[i]
+		if op.Layer == draw.Links && op.N > 0 && !slices.ContainsFunc(s.Points(op), isInActor) {
+			op.Fill, op.Edge = op.Fill.Fade(opacity), op.Edge.Fade(opacity)
+		}
+	}
+}
+
 // isInOtherLog reports whether a group belongs to a log that has another partition's name.
 func (s scene) isInOtherLog(group int, partition string) bool {
 	for g := &s.Groups[group]; g != &s.Groups[0]; g = &s.Groups[g.Parent] {
-		if g.Role == draw.RoleLog && strings.Contains(g.ID, "-") {
+		if g.Role == draw.RoleLog && strings.Contains(g.ID, "-") && !strings.Contains(g.ID, " ") {
 			return !strings.Contains(g.ID, partition)
 		}
 	}

@@ -64,6 +64,8 @@ func (c *Card) Add(name, value string, isDeciding bool) {
 type Mark struct {
 	Node            Node
 	Name, Partition string
+	// IsEnd marks only the place after that record.
+	IsEnd bool
 }
 
 // Sheet is what the reader has opened. Its value is the action of the command that does so.
