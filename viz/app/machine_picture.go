@@ -37,8 +37,8 @@ func (s *snapshot) machineInput(in *view.Input, r *player.Run, beat float32, how
 		live.Recent = append(live.Recent, r.Timeline.Step(n))
 	}
 	shown := r.State(cmp.Or(how.earlierStep, told))
-	if how.turn != nil { // its own message is the only one on the way
-		shown, live.Worlds, live.Recent = how.turn, nil, nil
+	if how.turn != nil {
+		shown, live.Worlds[1], live.Recent = how.turn, how.turn.World, nil
 	}
 	in.Before, in.After, in.Phase = shown.World, shown.World, 1
 	in.Step = r.Timeline.Step(max(shown.Step, 1))

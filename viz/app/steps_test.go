@@ -38,9 +38,10 @@ func stepUntil(t *testing.T, s *Session, fact string) {
 func checkEveryPress(t *testing.T, s *Session, size draw.Pt) {
 	other := open(t, Options{SharesWith: s})
 	for shown := ""; ; do(t, s, "steps next") {
-		f, turn := s.Frame(size.X, size.Y), s.turnInput(size).Steps.Report()
+		f, view := s.Frame(size.X, size.Y), s.turnInput(size).Steps
+		turn := view.Report()
 		assert.Empty(t, draw.Check(f), "%v %s", size, s.Link())
-		now := fmt.Sprint(f.Say, turn.Facts, s.steps.State().World.Hash())
+		now := fmt.Sprint(f.Say, turn.Facts, view.Marks, s.steps.State().World.Hash())
 		assert.NotEqual(t, shown, now, "an idle press: %s", s.Link())
 		if shown = now; turn.At%4 == 1 {
 			require.NoError(t, other.OpenLink(s.Link()))
@@ -98,7 +99,11 @@ func TestAnAccidentCanBeSteppedThrough(t *testing.T) {
 }
 
 func TestTheSandboxCanBeSteppedThrough(t *testing.T) {
-	checkEveryPress(t, operate(t, "3s; kill b1; 15s; steps on"), steppedSizes[0])
+	for _, moves := range []string{"3s; kill b1; 15s", "90s", "3s; kill b1; 90s"} {
+		t.Run(moves, func(t *testing.T) {
+			checkEveryPress(t, operate(t, moves+"; steps on"), steppedSizes[0])
+		})
+	}
 }
 
 func TestStepsOpenAPlayedSceneAtItsStartAndAPausedOneWhereItIs(t *testing.T) {
