@@ -94,10 +94,10 @@ func TestStepByStepNamesItsAsideAndLeadsBackToTheSameFigure(t *testing.T) {
 	u.click("Next step")
 	u.press("ArrowRight")
 	assert.Equal(t, 2, u.session.Status().Turn.At)
-	u.click("@steps to=1")
+	u.click("steps to=1")
 	assert.Equal(t, 1, u.session.Status().Turn.At)
 	u.press("End")
-	u.click("@panel review")
+	u.click("panel review")
 	assert.Equal(t, before, u.text())
 
 	u.click("Step by step")

@@ -34,6 +34,9 @@ type studiedRun struct {
 // seconds, or one run of the search for a slider's thresholds. It reports whether work is left. A
 // front end calls it between frames.
 func (s *Session) Study(pieces int) bool {
+	if s.steps != nil { // it shows none of the results, and a press must not wait for them
+		return false
+	}
 	if !s.run().Live() {
 		return s.studySlider(pieces)
 	}

@@ -68,6 +68,9 @@ func (s *Session) PrepareSlider() bool {
 
 // slider is that of the current stop, or nil.
 func (s *snapshot) slider() *Slider {
+	if s.steps != nil {
+		return nil
+	}
 	if s.replaying() && s.chrome != Plate {
 		return s.settingSlider()
 	}

@@ -24,7 +24,7 @@ func (s *snapshot) turnInput(size draw.Pt) *view.Input {
 		in.Screen = bar.Inner
 	}
 	if grid, isGrid := in.Screen.(topology.Screen); isGrid {
-		grid.Recent = nil // only the turn's own message travels
+		grid.Recent, in.Reduced = nil, true // only the turn's own message travels
 		in.Screen = grid
 	}
 	now.addScene(in)

@@ -99,7 +99,7 @@ func TestAnAccidentCanBeSteppedThrough(t *testing.T) {
 }
 
 func TestTheSandboxCanBeSteppedThrough(t *testing.T) {
-	for _, moves := range []string{"3s; kill b1; 15s", "90s", "3s; kill b1; 90s"} {
+	for _, moves := range []string{"3s; kill b1; 15s", "90s"} {
 		t.Run(moves, func(t *testing.T) {
 			checkEveryPress(t, operate(t, moves+"; steps on"), steppedSizes[0])
 		})

@@ -102,8 +102,10 @@ func (p *press) lit() (list []conversation.Object) {
 // addMarks lights what the turn compares. A batch that is being tested stays beside its test.
 func (w writer) addMarks(v *stepview.View, p *press) {
 	for _, o := range p.lit() {
-		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o),
-			IsEnd: o.Part == conversation.LogEnd}
+		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o)}
+		if o.Part == conversation.LogEnd {
+			mark.End = w.in.Say("steps.log-end", "n", o.Offset)
+		}
 		if o.Topic >= 0 {
 			mark.Partition = p.After.PartName(o.Topic, o.Partition)
 		}

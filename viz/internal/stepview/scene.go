@@ -6,6 +6,7 @@ import (
 
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
+	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
@@ -54,17 +55,28 @@ func (s scene) boxesOf(m Mark) (boxes []draw.Box) {
 	for i := s.firstGroup; i < len(s.Groups); i++ {
 		if g := &s.Groups[i]; hasName(g, m.Name) && !within.Meet(g.Box).Empty() &&
 			!s.isInOtherLog(i, m.Partition) {
-			boxes = append(boxes, m.placeAt(g.Box))
+			boxes = append(boxes, g.Box)
 		}
 	}
 	return boxes
 }
 
-func (m Mark) placeAt(b draw.Box) draw.Box {
-	if m.IsEnd {
-		b.X, b.W = b.Right()+clearance, 0
-	}
-	return b
+// drawEnd marks the end of a log after its last record, with its label if that covers nothing.
+func (s scene) drawEnd(k ui.Kit, m Mark, record draw.Box) {
+	words := k.T.Words(theme.Body).Bold().In(k.T.Flight.Edge)
+	bar := draw.B(record.Right()+1, record.Y, clearance, record.H)
+	label := draw.B(bar.Right()+gap/2, record.Mid().Y-labelHeight/2, words.Width(m.End)+gap,
+		labelHeight)
+	isFree := !slices.ContainsFunc(s.ops, func(op draw.Op) bool {
+		return !op.Box().Inset(-1).Meet(label).Empty() && !op.Box().Holds(label.Join(bar), 1)
+	})
+	named(k, "end "+m.Node.Name, bar, func() {
+		k.Rect(bar, draw.Fill(words.Colour).MayCross())
+		if isFree && s.Groups[s.find(m.Node)].Box.Holds(label, 0) {
+			k.Rect(label, draw.Fill(k.T.Card).Round(radius/2))
+			k.TextIn(label, m.End, words.At(draw.Middle))
+		}
+	})
 }
 
 // quieten fades the picture's own wires between its actors, which look like a message's route.
@@ -94,12 +106,17 @@ func (s scene) isInOtherLog(group int, partition string) bool {
 
 // light rings what the turn is about. If the picture has none of that, it rings who decides.
 func (v *View) light(k ui.Kit, s scene) {
-	const apart, stroke, opacity = 3, 3.5, 0.9
-	var boxes []draw.Box
+	const apart, stroke, opacity = 1.5, 3.5, 0.9
+	var boxes, ends []draw.Box
 	for _, m := range v.Marks {
-		boxes = append(boxes, s.boxesOf(m)...)
+		if found := s.boxesOf(m); m.End == "" {
+			boxes = append(boxes, found...)
+		} else if len(found) > 0 && !slices.Contains(ends, found[0]) { // replicas may share a row
+			ends = append(ends, found[0])
+			s.drawEnd(k, m, found[0])
+		}
 	}
-	if boxes == nil && v.row().Shape == Note {
+	if boxes == nil && ends == nil && v.row().Shape == Note {
 		boxes = s.boxesOf(Mark{Node: v.row().From})
 	}
 	ring := draw.Edge(k.T.Flight.Edge.Fade(opacity), stroke).Round(radius).MayCross()

@@ -64,8 +64,8 @@ func (c *Card) Add(name, value string, isDeciding bool) {
 type Mark struct {
 	Node            Node
 	Name, Partition string
-	// IsEnd marks only the place after that record.
-	IsEnd bool
+	// End, unless it is empty, labels the place after that record, which is then what is meant.
+	End string
 }
 
 // Sheet is what the reader has opened. Its value is the action of the command that does so.
