@@ -131,6 +131,13 @@ func TestThePictureIsNotAheadOfTheWords(t *testing.T) {
 	assert.NotContains(t, drawnTexts(s, 1440, 900), "Written once")
 }
 
+func TestStepsShowTheOffsetMapWhileItsPassIsUnderWay(t *testing.T) {
+	s := openSteps(t, "compaction&scene=last-value")
+	stepUntil(t, s, "0 < 4")
+	assert.Contains(t, drawnTexts(s, 1440, 900), "alice → 4")
+	assert.NotContains(t, drawnTexts(s, 1440, 900), "carol → 5")
+}
+
 func TestAMessageTravelsAndOpensItsFields(t *testing.T) {
 	s := openSteps(t, keyReturns)
 	stepUntil(t, s, "fetchOffset")

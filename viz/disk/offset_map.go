@@ -25,6 +25,9 @@ func (s *shot) offsetMapPart() part {
 // mapped is the offsets that the scene's latest pass has read into its map so far.
 func (s *shot) mapped() (read view.Offsets) {
 	const reachedAt = 0.5 // of a record's width
+	if turn := s.in.Steps; turn != nil && turn.Mapped != nil && turn.Mapped.Node == s.node {
+		return view.Offsets{From: turn.Mapped.From, To: turn.Mapped.To}
+	}
 	now := s.in.CleaningOf(s.sweep != nil || s.t >= 1, s.node, s.topic, s.part)
 	if now == nil {
 		return read

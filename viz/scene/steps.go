@@ -28,7 +28,8 @@ func stepBar(k ui.Kit, in *view.Input, row draw.Box) {
 	const padding, nextWidth, positionWidth, railLeast = 24, 136, 72, 100
 	v, words := in.Steps, k.T.Words(theme.Body).Bold()
 	button := func(b draw.Box, s ui.Say) {
-		flatButton(k, b, view.Button{Label: s.Name, Line: s.Line, On: s.On, Off: s.Off}, words, b.H/2)
+		flatButton(k, b, view.Button{Label: s.Name, Line: s.Line, On: s.On, Off: s.Off},
+			words, b.H/2)
 	}
 	back, row := row.CutLeft(navWidth, buttonGap)
 	next, row := row.CutLeft(nextWidth, buttonGap)

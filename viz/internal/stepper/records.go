@@ -28,7 +28,7 @@ func (w writer) card(p *press, title string) *stepview.Card {
 		c.RecordCount += int(batches[i].Count)
 	}
 	c.Records = w.cells(p)
-	if b := p.numberedBatch(); b != nil && p.Field("baseSequence") == "" { // its header has them
+	if b := p.numberedBatch(); b != nil { // its header has them
 		c.Add("producerId", fmt.Sprint(b.ProducerID), true)
 		c.Add("producerEpoch", fmt.Sprint(b.ProducerEpoch), false)
 		c.Add("baseSequence", fmt.Sprint(b.BaseSequence), true)
@@ -75,6 +75,16 @@ func (s *Stepper) arrival() *press {
 		}
 		if p.Message != nil {
 			return p
+		}
+	}
+	return nil
+}
+
+// mapped is the offset map that has been told since the world last changed, or nil.
+func (s *Stepper) mapped() *event.Event {
+	for i := s.at; i > 0 && s.presses[i].After == s.current().After; i-- {
+		if e := &s.presses[i].Event; e.Kind == event.MapBuilt {
+			return e
 		}
 	}
 	return nil

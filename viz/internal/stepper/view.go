@@ -42,6 +42,7 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 	if p.Message != nil {
 		v.Card = w.card(p, words.Title)
 	}
+	v.Mapped = s.mapped()
 	w.addMarks(v, p)
 	w.addLinks(v, words)
 	w.addBar(v)
@@ -110,7 +111,10 @@ func (w writer) node(p *press, id api.NodeID) stepview.Node {
 		n.Title = w.in.Say("stage.broker", "n", cluster.Number(id))
 		n.Rank, n.Site = int(id), fmt.Sprint("cluster:", id.Cluster()+1)
 	default:
-		n.Title, n.Rank = w.in.Say("steps.controller"), math.MaxInt
+		n.Title, n.Rank = w.in.Say("cluster.controller"), math.MaxInt
+		if id.Cluster() == 0 {
+			n.Name = "controller"
+		}
 		if cluster.Clusters(p.After) > 1 {
 			n.Title += " " + cluster.Letter(id.Cluster())
 		}

@@ -30,7 +30,8 @@ func Diagram(k ui.Kit, b draw.Box, rows []Row, current int, earlier string) {
 			first++
 		}
 		shown := nodesOf(rows[first : current+1])
-		d.nodes = slices.DeleteFunc(d.nodes, func(n Node) bool { return !slices.Contains(shown, n) })
+		d.nodes = slices.DeleteFunc(d.nodes,
+			func(n Node) bool { return !slices.Contains(shown, n) })
 	}
 	for _, n := range d.nodes {
 		d.lifeline(n, head)
@@ -93,7 +94,8 @@ func (d diagram) row(r *Row, b draw.Box, isCurrent bool) {
 		if from == to {
 			top, turn := y-gap/2, from+2*margin
 			y += gap / 2
-			r.arrow(d.Kit, ink, draw.P(from, top), draw.P(turn, top), draw.P(turn, y), draw.P(to, y))
+			r.arrow(d.Kit, ink, draw.P(from, top), draw.P(turn, top), draw.P(turn, y),
+				draw.P(to, y))
 		} else {
 			r.arrow(d.Kit, ink, draw.P(from, y), draw.P(to, y))
 		}

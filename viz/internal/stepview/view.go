@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"highwater/core/event"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -102,6 +103,10 @@ type View struct {
 	Back, Next, Leave ui.Say
 	Position          string
 	Say               func(key string, args ...any) string
+
+	// Mapped is the event of an offset map whose pass is still under way, or nil. No world has that
+	// map, so a screen that draws one takes it from here.
+	Mapped *event.Event
 
 	// Route is filled by drawing: the way of the message, from its sender to where it ends.
 	Route []draw.Pt
