@@ -25,7 +25,6 @@ var keys = [...]key{
 	{"ArrowDown", "↓", "walk next", "key.walk-next"},
 	{"ArrowUp", "↑", "walk prev", "key.walk-prev"},
 	{"Enter", "Enter", "panel verbs", "key.verbs"},
-	{"KeyS", "S", "steps", "page.steps"},
 	{"KeyE", "E", "experiment", "key.experiment"},
 	{"KeyF", "F", "picture", "key.picture"},
 	{"BracketLeft", "[", "slide less", "key.slide"},
@@ -43,6 +42,7 @@ var keys = [...]key{
 	{"KeyL", "L", "panel lessons", "page.contents"},
 	{"Slash", "?", "panel keys", "ui.keys"},
 	{"Shift+Slash", "?", "panel keys", "ui.keys"},
+	{"KeyS", "S", "steps", "page.steps"},
 	{"Escape", "Esc", "select", "key.escape"},
 }
 
