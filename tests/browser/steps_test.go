@@ -60,7 +60,7 @@ func TestAPhoneStepsByTouch(t *testing.T) {
 
 // BenchmarkAPressOfNextStep measures from the press to the first change of the picture.
 func BenchmarkAPressOfNextStep(b *testing.B) {
-	p := newTab(b, setup{}).open("en" + steppedScene)
+	p := newTab(b, setup{pixels: true}).open("en" + steppedScene)
 	var times []float64
 	for b.Loop() {
 		p.await("rest", "highwater.resting()")
