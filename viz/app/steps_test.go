@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/testutil/suite"
 	"highwater/viz/draw"
 )
 
@@ -34,7 +35,7 @@ func stepUntil(t *testing.T, s *Session, fact string) {
 	}
 }
 
-// checkEveryPress goes to the end, and opens the link of every fourth turn.
+// checkEveryPress goes to the end, and opens the link of each turn, or of every fourth.
 func checkEveryPress(t *testing.T, s *Session, size draw.Pt) {
 	other := open(t, Options{SharesWith: s})
 	for shown := ""; ; do(t, s, "steps next") {
@@ -43,7 +44,7 @@ func checkEveryPress(t *testing.T, s *Session, size draw.Pt) {
 		assert.Empty(t, draw.Check(f), "%v %s", size, s.Link())
 		now := fmt.Sprint(f.Say, turn.Facts, view.Marks, s.steps.State().World.Hash())
 		assert.NotEqual(t, shown, now, "an idle press: %s", s.Link())
-		if shown = now; turn.At%4 == 1 {
+		if shown = now; suite.Full || turn.At%4 == 1 {
 			require.NoError(t, other.OpenLink(s.Link()))
 			assert.Equal(t, s.caption(), other.caption(), s.Link())
 			assert.Equal(t, s.Link(), other.Link())
