@@ -164,7 +164,7 @@ func TestWhyGoesBackAndWhatIfBranches(t *testing.T) {
 	s := openSteps(t, numberedSend)
 	stepUntil(t, s, "among")
 	at, link := s.Status().Turn.At, s.Link()
-	do(t, s, "steps if=1")
+	do(t, s, "steps if=1", "steps next") // its start offers a way back, which no link has
 	assert.Contains(t, s.Status().Fork.Lines, "kill b1")
 	checkEveryPress(t, s, steppedSizes[0])
 	do(t, s, "steps to=0", "steps back")
