@@ -42,6 +42,7 @@ var keys = [...]key{
 	{"KeyL", "L", "panel lessons", "page.contents"},
 	{"Slash", "?", "panel keys", "ui.keys"},
 	{"Shift+Slash", "?", "panel keys", "ui.keys"},
+	{"KeyS", "S", "steps", "page.steps"},
 	{"Escape", "Esc", "select", "key.escape"},
 }
 
@@ -49,7 +50,7 @@ var keys = [...]key{
 // code, as in KeyboardEvent.code) and reports whether there is one.
 func (s *Session) Key(chord string) bool {
 	switch {
-	case s.menuKey(chord), s.answerKey(chord):
+	case s.menuKey(chord), s.stepKey(chord), s.answerKey(chord):
 		return true
 	case chord == "Escape":
 		return s.escape()
