@@ -75,6 +75,6 @@ func (s *Session) reportTurn(st *Status) {
 	} else if s.idle() {
 		in.Steps, in.Chrome = nil, Canvas
 		scene.Build(&f, in)
-		st.Description = describeGroups(&f)
+		st.Description = describeGroups(&f, false)
 	}
 }

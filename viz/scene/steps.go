@@ -20,7 +20,7 @@ func stepByStep(k ui.Kit, in *view.Input) {
 		band(k, strip, strip.Y)
 		k.At(draw.UI, func() { stepBar(k, in, strip.Pad(stageOver, stageUnder)) })
 	}
-	in.Steps.Draw(k, area, func(b draw.Box) { onStage(k, in, b, view.FormFigure) })
+	in.Steps.Draw(k, area, func(b draw.Box) { onStage(k, in, premise(k, in, b), view.FormFigure) })
 }
 
 // stepBar has Back and Next step, the way out, and between them as much of the position as fits.

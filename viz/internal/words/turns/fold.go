@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/internal/model/conversation"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/words/events"
 )
 
@@ -65,9 +66,9 @@ func (c *Told) fold(t *conversation.Turn) Words {
 func rollsUnseen(write *conversation.Turn) func(conversation.Turn) bool {
 	return func(t conversation.Turn) bool {
 		e := &t.Event
+		topic := cluster.TopicIn(write.After, write.From.Cluster(), e.Topic)
 		return t.Name == "roll" && !t.Shows() && e.Node == write.From &&
-			e.Topic == write.Event.Topic &&
-			t.After.Of(e.Node).Image().Topics[e.Topic].Config.Compact
+			e.Topic == write.Event.Topic && topic != nil && topic.Config.Compact
 	}
 }
 
