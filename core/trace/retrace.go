@@ -1,6 +1,8 @@
 package trace
 
 import (
+	"slices"
+
 	"highwater/core/event"
 	"highwater/core/sim"
 	"highwater/core/world"
@@ -8,6 +10,14 @@ import (
 
 // retracedMax is the number of steps up to which a retracing player keeps every world.
 const retracedMax = 1000
+
+// hasBacklog reports whether a world is too large to keep after every step: each copy would have
+// all the batches that wait in a producer.
+func hasBacklog(w *world.World) bool {
+	const batchesMax = 64
+	return slices.ContainsFunc(w.Producers,
+		func(p *world.Producer) bool { return len(p.Client.Batches) > batchesMax })
+}
 
 // retracing is the state of a player that makes one of many similar timelines.
 type retracing struct {

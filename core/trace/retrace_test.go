@@ -89,3 +89,13 @@ func TestRetracingTakesOverTheCommonPartOfTwoWaits(t *testing.T) {
 	untouched, _ := retraced(t, nil, StepsMax, story("wait 4s")...)
 	assertSameHistory(t, untouched, earlier)
 }
+
+func TestRetracingDoesNotKeepEveryCopyOfABacklog(t *testing.T) {
+	p := NewPlayer(Empty(Journal{}), 0)
+	p.Retrace(Empty(Journal{}))
+	for _, command := range []string{"cluster", "topic t", "producer p batch.size=1",
+		"send p t count=400", "wait 10s"} {
+		require.NoError(t, p.Do(command, StepsMax))
+	}
+	require.Less(t, len(p.t.snaps), p.Len())
+}

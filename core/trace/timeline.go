@@ -223,7 +223,7 @@ func (p *Player) keep(s event.Step) {
 	n := len(p.t.steps) + 1
 	p.t.steps = append(p.t.steps, s)
 	if p.stepsSinceSnapshot() < snapEvery && p.run.Work-p.work < snapWork {
-		if p.retracing.on && n <= retracedMax {
+		if p.retracing.on && n <= retracedMax && !hasBacklog(p.run.W) {
 			p.extraSnaps++
 			p.snapshot()
 		}

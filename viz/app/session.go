@@ -92,8 +92,6 @@ func newLibrary(o Options) (player.Library, error) {
 	return library, nil
 }
 
-const exportedRunsKept = 128
-
 func newSession(o Options, library player.Library) (*Session, error) {
 	s := &Session{terms: map[i18n.Lang]glossary.Glossary{}}
 	s.snapshot = snapshot{chrome: o.Chrome, display: newDisplay(o), library: &library,
@@ -101,9 +99,6 @@ func newSession(o Options, library player.Library) (*Session, error) {
 		incident: &incidentState{}, layouts: &layouts{}}
 	if o.SharesWith != nil {
 		s.layouts = o.SharesWith.layouts
-	}
-	if o.Chrome == Plate { // an export goes through every variant and value, once for each language
-		s.library.RunsKept = max(s.library.RunsKept, exportedRunsKept)
 	}
 	s.playhead = player.NewPlayhead(s.figure)
 	s.playhead.Reduced = s.display.reduced()
