@@ -15,7 +15,7 @@ let hasArrived = false;
 const tellFailure = (/** @type {string} */ text) => tell({ type: "error", text, died: hasArrived });
 worker.onerror = (/** @type {ErrorEvent} */ { message }) =>
   tellFailure(message || `${absolute(site.worker)}: cannot start`);
-worker.onmessage = ({ data }) => {
+worker.onmessage = (/** @type {MessageEvent} */ { data }) => {
   hasArrived = true;
   noteDownloaded("svg", site.program);
   if (data === "died") tellFailure("the simulator has stopped");
