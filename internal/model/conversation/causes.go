@@ -14,6 +14,9 @@ import (
 // the messages that led to it.
 func (r *reader) toldCause(c *Conversation, i int) Address {
 	t := &c.Turns[i]
+	if t.Name == "down" { // the operator has caused it, and not the exchange that prepares it
+		return Address{}
+	}
 	for j := i - 1; j >= 0; j-- {
 		if c.Turns[j].partition() == t.partition() && t.restsOn(&c.Turns[j]) {
 			return c.Turns[j].Address

@@ -90,3 +90,23 @@ func BenchmarkRead(b *testing.B) {
 		}
 	}
 }
+
+func TestALeaderIsNotShownBeforeItsElection(t *testing.T) {
+	tl := played(t, "cluster brokers=3", "topic orders assignment=(b1:b2:b3)", "kill b1",
+		"wait 20s").Timeline()
+	c := Read(tl, 3, tl.Len(), Focus{})
+	elected := c.Turns[named(t, c, "leader")]
+	assert.Equal(t, "b1", elected.Before.Clusters[0].Partition(0, 0).Leader.String())
+	assert.Equal(t, "b2", elected.After.Clusters[0].Partition(0, 0).Leader.String())
+}
+
+func TestOneRequestWritesItsPartitionsInTurn(t *testing.T) {
+	tl := played(t, "cluster", "topic orders partitions=2", "producer shop linger.ms=50",
+		"send shop orders partition=0 count=1", "send shop orders partition=1 count=1",
+		"wait 1s").Timeline()
+	c := Read(tl, 1, tl.Len(), Focus{})
+	for i, turn := range c.Turns[named(t, c, "append"):][:2] {
+		b := turn.After.Broker(turn.From)
+		assert.EqualValues(t, i+1, b.Replica(0, 0).Log.EndOffset+b.Replica(0, 1).Log.EndOffset)
+	}
+}

@@ -45,7 +45,7 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		}
 		turns = append(turns, t)
 	}
-	return withoutSwap(turns)
+	return deferEffects(withoutSwap(turns))
 }
 
 // weigh adjusts a turn to what has happened around it.

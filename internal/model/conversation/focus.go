@@ -38,8 +38,7 @@ func (f *Focus) draws(t *Turn) bool {
 	if e.Kind == event.Rolled && f.HidesSegments {
 		return false
 	}
-	if f.HidesFollowers && (e.Kind == event.Fetched || t.Name == "hw-waits" ||
-		t.Wire != nil && t.Wire.Request.Kind == api.Fetch) {
+	if f.HidesFollowers && t.isReplication() {
 		return false
 	}
 	drawn := func(id api.NodeID) bool {
@@ -51,6 +50,14 @@ func (f *Focus) draws(t *Turn) bool {
 	}
 	return (t.has(anySender) || drawn(e.Node)) &&
 		(t.Kind != Message && !t.has(needsPeer) || drawn(e.Peer))
+}
+
+// isReplication reports whether a turn is between a leader and its own cluster's followers.
+func (t *Turn) isReplication() bool {
+	if e := &t.Event; e.Kind == event.Fetched || t.Wire != nil && t.Wire.Request.Kind == api.Fetch {
+		return e.Node.Cluster() == e.Peer.Cluster()
+	}
+	return t.Name == "hw-waits" || t.Name == "hw"
 }
 
 // follows is false for a turn that is only about other records than the subject's.

@@ -121,7 +121,7 @@ func (r *reader) after(h trace.Happening, w *world.World) bool {
 func (r *reader) add(h *trace.Happening, turns []Turn, after *world.World) {
 	rest := slices.Clone(h.Events)
 	for i, t := range turns {
-		if i > 0 && t.Cause == (Address{}) {
+		if i > 0 && t.Cause == (Address{}) && t.Name != turns[0].Name {
 			if t.Cause = r.at; turns[i-1].Event.Kind != event.Rolled {
 				t.Cause.Cut = 1
 			}
@@ -134,7 +134,7 @@ func (r *reader) add(h *trace.Happening, turns []Turn, after *world.World) {
 			r.kept, t.Events = rolled(r.kept, &t), []event.Event{t.Event}
 			rest = slices.DeleteFunc(rest, func(e event.Event) bool { return e == t.Event })
 		case last || t.Kind != Message && !t.has(early):
-			r.kept, t.Events = after, rest
+			r.kept, t.Events, rest = withoutLaterWrites(r.kept, after, &t, turns[i+1:]), rest, nil
 		}
 		t.After = r.kept
 		r.turns = append(r.turns, t)
@@ -142,20 +142,6 @@ func (r *reader) add(h *trace.Happening, turns []Turn, after *world.World) {
 	for i := range h.Sent {
 		r.senders[h.Sent[i].ID] = r.at
 	}
-}
-
-// rolled is the world between a roll and its write, at which the simulator does not stop.
-func rolled(before *world.World, t *Turn) *world.World {
-	old := replicaOf(before, t.From, t.partition())
-	if old == nil || old.Log.EndOffset != t.Event.From {
-		return before
-	}
-	w, replica := before.Clone(), *old
-	replica.Log = old.Log.Clone()
-	replica.Log.Roll(t.At.MS())
-	b := w.EditBroker(t.From)
-	b.Replicas[slices.Index(b.Replicas, old)] = &replica
-	return w
 }
 
 // toldByEvent lists the verbs whose event says more than the command does.

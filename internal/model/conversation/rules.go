@@ -46,8 +46,8 @@ var rules = byName(map[string]rule{
 	"command":                {essential, acts | upsets | always},
 	"command-routine":        {supporting, acts},
 	"down up":                {essential, acts | upsets | visible | perNode},
-	"shutting-down":          {detail, perNode},
-	"fenced":                 {supporting, controller | perNode},
+	"shutting-down":          {essential, perNode | early},
+	"fenced":                 {supporting, controller | perNode | early},
 	"lost":                   {essential, 0},
 	"rejected quorum-missed": {supporting, 0},
 

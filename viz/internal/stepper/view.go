@@ -1,6 +1,7 @@
 package stepper
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -72,6 +73,11 @@ func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
 	}
 	p.words = turns.Words{Headline: s.texts.Say(lang, key),
 		Explanation: s.texts.Say(lang, key+"-says"), Label: s.texts.Say(lang, "steps.start-label")}
+	r := s.Head.Run
+	if stops := r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name); key == "steps.start" &&
+		!r.Forked && !r.Live() && len(stops) > 0 && r.Steps[stops[0]] == p.Address.Step {
+		p.words.Headline = cmp.Or(r.Stops[stops[0]].Line.In(string(lang)), p.words.Headline)
+	}
 	return &p.words
 }
 

@@ -111,6 +111,9 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 		focus.HidesFollowers = !slices.Contains(scene.Play, event.Fetched.String())
 		focus.Stressed = append(slices.Clip(scene.Play), event.ProducerExpired.String())
 	}
+	if r.ScreenAt(stop) == "mirror" { // a site has one log, unless the scene names its brokers
+		focus.HidesFollowers = len(scene.Cast.Brokers) == 0
+	}
 	if !r.Live() || len(r.Home().Steps) == 0 {
 		focus.Subject = r.SceneSubject(stop, w)
 		return focus

@@ -15,6 +15,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/words/damage"
 	"highwater/viz/internal/words/events"
 	"highwater/viz/internal/words/verbs"
 	"highwater/viz/story"
@@ -28,6 +29,8 @@ type Told struct {
 
 	run   *player.Run
 	texts *i18n.Texts
+	// endsAccident makes the last turn name the harm, which is no message and no decision.
+	endsAccident bool
 }
 
 // Words are what is said of a turn, in the markup of lessons. Headline and Label are never empty.
@@ -46,8 +49,10 @@ type Words struct {
 // Tell reads a range. If the result ends before the range does, the next window begins at Last+1.
 func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) *Told {
 	focus := focusOf(r, steps)
-	return &Told{Conversation: conversation.Read(r.Timeline, steps.First, steps.Last, focus),
+	c := &Told{Conversation: conversation.Read(r.Timeline, steps.First, steps.Last, focus),
 		Focus: focus, Lang: lang, run: r, texts: texts.WithBrokers(r.ShownBrokers())}
+	c.endsAccident = r.Live() && c.Last == steps.Last && len(harms(r.World(c.Last))) > 0
+	return c
 }
 
 // Words describes one of the turns, or one that is folded.
@@ -78,6 +83,9 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 	}
 	w.Label = cmp.Or(w.Label, strings.TrimSuffix(w.Headline, "."))
 	w.Headline, w.Explanation = events.Capital(w.Headline), events.Capital(w.Explanation)
+	if c.endsAccident && t == &c.Turns[len(c.Turns)-1] {
+		w.Explanation = cmp.Or(damage.Headline(c.texts, c.Lang, t.After), w.Explanation)
+	}
 	if t.Test != nil {
 		w.Formula, w.Legend = c.test(t.Test)
 	}
@@ -104,6 +112,9 @@ func (c *Told) textOf(t *conversation.Turn, part string, args []any) string {
 	return ""
 }
 
+// closings are the losses of which the sender knows, because they come with its connection's end.
+var closings = []why.Why{why.BrokerIsDown, why.ConnClosed, why.ConnReset}
+
 // caseOf is what tells apart the turns of one name. That is usually the reason, or "none".
 func caseOf(t *conversation.Turn) string {
 	e := &t.Event
@@ -118,6 +129,12 @@ func caseOf(t *conversation.Turn) string {
 		return "empty"
 	case t.Name == "end-txn":
 		return t.Field("committed")
+	case t.Name == "append-marker" && t.Records[0].ProducerID < 0:
+		return "mirror-forgets"
+	case t.Name == "leader" && e.Node.IsBroker() && e.To > 0 && !t.After.Broker(e.Node).Up:
+		return "down"
+	case t.Name == "lost" && slices.Contains(closings, t.Wire.Lost):
+		return "closed"
 	case t.Name == "lost" && t.Message.Response:
 		return "response"
 	case e.Kind == event.MirrorState && e.Why == why.None:
