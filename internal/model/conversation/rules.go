@@ -41,108 +41,114 @@ const (
 func (r rule) has(t trait) bool { return r.traits&t != 0 }
 
 // rules is indexed by a turn's name: a kind of event, an API, or a special case of either.
-var rules = byName(map[string]rule{
+var rules = byName([]ruleGroup{
 	// Commands and nodes.
-	"command":                {essential, acts | upsets | always},
-	"command-routine":        {supporting, acts},
-	"down up":                {essential, acts | upsets | visible | perNode},
-	"shutting-down":          {essential, perNode | early},
-	"fenced":                 {supporting, controller | perNode | early},
-	"lost":                   {essential, 0},
-	"rejected quorum-missed": {supporting, 0},
+	{"command", rule{essential, acts | upsets | always}},
+	{"command-routine", rule{supporting, acts}},
+	{"down up", rule{essential, acts | upsets | visible | perNode}},
+	{"shutting-down", rule{essential, perNode | early}},
+	{"fenced", rule{supporting, controller | perNode | early}},
+	{"lost", rule{essential, 0}},
+	{"rejected quorum-missed", rule{supporting, 0}},
 
 	// A write.
-	"produce produce-numbered ok ok-leader": {supporting, 0},
-	"produce-again ok-again ok-duplicate":   {essential, 0},
-	"append":                                {supporting, visible | perOffset},
-	"append-tombstone append-marker":        {essential, visible | perOffset},
-	"append-again":                          {essential, visible | whole | perOffset},
-	"duplicate refuse":                      {essential, whole},
-	"p-retry p-rewrite p-blocked p-split":   {supporting, 0},
-	"p-timeout p-fail p-bump-wanted":        {essential, 0},
-	"producer-expired":                      {companion, 0},
-	"append-txn":                            {essential, visible},
-	"p-epoch p-full":                        {detail, 0},
+	{"produce produce-numbered ok ok-leader", rule{supporting, 0}},
+	{"produce-again ok-again ok-duplicate", rule{essential, 0}},
+	{"append", rule{supporting, visible | perOffset}},
+	{"append-tombstone append-marker", rule{essential, visible | perOffset}},
+	{"append-again", rule{essential, visible | whole | perOffset}},
+	{"duplicate refuse", rule{essential, whole}},
+	{"p-retry p-rewrite p-blocked p-split", rule{supporting, 0}},
+	{"p-timeout p-fail p-bump-wanted", rule{essential, 0}},
+	{"producer-expired", rule{companion, 0}},
+	{"append-txn", rule{essential, visible}},
+	{"p-epoch p-full", rule{detail, 0}},
 
 	// The log and the cleaner.
-	"roll-due":                     {supporting, early | whole | anyRecord},
-	"roll":                         {detail, visible},
-	"remove-segment":               {essential, visible | perOffset},
-	"file-settled clean-failed":    {essential, visible},
-	"clean-skipped lookup":         {essential, perOffset},
-	"clean":                        {supporting, early},
-	"map":                          {detail, early},
-	"drop":                         {essential, early | visible | perOffset},
-	"keep":                         {essential, early | perOffset},
-	"empty":                        {detail, early},
-	"cleaned":                      {essential, visible | perOffset},
-	"remote-copied remote-removed": {essential, acts | visible},
-	"remote-failed remote-read remote-unread remote-state": {essential, acts},
+	{"roll-due", rule{supporting, early | whole | anyRecord}},
+	{"roll", rule{detail, visible}},
+	{"remove-segment", rule{essential, visible | perOffset}},
+	{"file-settled clean-failed", rule{essential, visible}},
+	{"clean-skipped lookup", rule{essential, perOffset}},
+	{"clean", rule{supporting, early}},
+	{"map", rule{detail, early}},
+	{"drop", rule{essential, early | visible | perOffset}},
+	{"keep", rule{essential, early | perOffset}},
+	{"empty", rule{detail, early}},
+	{"cleaned", rule{essential, visible | perOffset}},
+	{"remote-copied remote-removed", rule{essential, acts | visible}},
+	{"remote-failed remote-read remote-unread remote-state", rule{essential, acts}},
 
 	// Replication.
-	"fetch-next":                  {companion, 0},
-	"fetched":                     {detail, 0},
-	"fetch":                       {detail, visible},
-	"hw":                          {detail, whole},
-	"hw-waits":                    {detail, whole | needsPeer},
-	"hw-held":                     {essential, 0},
-	"fetch-behind":                {essential, anyRecord},
-	"caught-up lagging":           {essential, whole | needsPeer},
-	"fetched-behind fetched-gap":  {essential, whole | anyRecord},
-	"fetched-diverging":           {essential, whole},
-	"reassigned":                  {supporting, 0},
-	"truncate":                    {essential, visible | perOffset | anyRecord},
-	"alter-partition isr-refused": {supporting, 0},
-	"isr-joined":                  {essential, controller | visible},
-	"isr":                         {essential, controller | visible | perNode},
+	{"fetch-next", rule{companion, 0}},
+	{"fetched", rule{detail, 0}},
+	{"fetch", rule{detail, visible}},
+	{"hw", rule{detail, whole}},
+	{"hw-waits", rule{detail, whole | needsPeer}},
+	{"hw-held", rule{essential, 0}},
+	{"fetch-behind", rule{essential, anyRecord}},
+	{"caught-up lagging", rule{essential, whole | needsPeer}},
+	{"fetched-behind fetched-gap", rule{essential, whole | anyRecord}},
+	{"fetched-diverging", rule{essential, whole}},
+	{"reassigned", rule{supporting, 0}},
+	{"truncate", rule{essential, visible | perOffset | anyRecord}},
+	{"alter-partition isr-refused", rule{supporting, 0}},
+	{"isr-joined", rule{essential, controller | visible}},
+	{"isr", rule{essential, controller | visible | perNode}},
 
-	"leader": {essential, controller | visible | perNode | upsets | anyBroker},
+	{"leader", rule{essential, controller | visible | perNode | upsets | anyBroker}},
 
 	// Transactions.
-	"end-txn txn-decided":                    {supporting, anyBroker | perOffset},
-	"write-txn-markers txn-offset-commit":    {supporting, anyBroker},
-	"init-producer-id add-partitions-to-txn": {detail, anyBroker},
-	"end-txn-response":                       {detail, anyBroker},
-	"lso":                                    {supporting, 0},
+	{"end-txn txn-decided", rule{supporting, anyBroker | perOffset}},
+	{"write-txn-markers txn-offset-commit", rule{supporting, anyBroker}},
+	{"init-producer-id add-partitions-to-txn", rule{detail, anyBroker}},
+	{"end-txn-response", rule{detail, anyBroker}},
+	{"lso", rule{supporting, 0}},
 
 	// Coordinated compaction.
-	"announce-late":                  {essential, 0},
-	"clean-below":                    {supporting, perNode | perOffset},
-	"collect-clean-offsets":          {detail, 0},
-	"collect-clean-offsets-response": {supporting, 0},
-	"announce-removable-offsets":     {supporting, anySender},
-	"limits limit-held last-report":  {essential, early | perOffset},
+	{"announce-late", rule{essential, 0}},
+	{"clean-below", rule{supporting, perNode | perOffset}},
+	{"collect-clean-offsets", rule{detail, 0}},
+	{"collect-clean-offsets-response", rule{supporting, 0}},
+	{"announce-removable-offsets", rule{supporting, anySender}},
+	{"limits limit-held last-report", rule{essential, early | perOffset}},
 
 	// Mirrors.
-	"fetch-mirror":                      {supporting, anyRecord},
-	"fetched-mirror":                    {essential, whole},
-	"mirror":                            {detail, perOffset},
-	"bump-leader-epochs mirror-ends":    {supporting, 0},
-	"describe-cluster-mirrors":          {supporting, 0},
-	"describe-cluster-mirrors-response": {supporting, 0},
-	"offset-for-leader-epoch offset-for-leader-epoch-response": {supporting, 0},
-	"epoch-raised":                   {essential, controller},
-	"producers-forgotten":            {supporting, 0},
-	"mirror-failed metadata-refused": {essential, 0},
-	"copied synced":                  {supporting, acts | visible},
-	"translated group-offset":        {essential, acts | visible | perOffset},
+	{"fetch-mirror", rule{supporting, anyRecord}},
+	{"fetched-mirror", rule{essential, whole}},
+	{"mirror", rule{detail, perOffset}},
+	{"bump-leader-epochs mirror-ends", rule{supporting, 0}},
+	{"describe-cluster-mirrors", rule{supporting, 0}},
+	{"describe-cluster-mirrors-response", rule{supporting, 0}},
+	{"offset-for-leader-epoch offset-for-leader-epoch-response", rule{supporting, 0}},
+	{"epoch-raised", rule{essential, controller}},
+	{"producers-forgotten", rule{supporting, 0}},
+	{"mirror-failed metadata-refused", rule{essential, 0}},
+	{"copied synced", rule{supporting, acts | visible}},
+	{"translated group-offset", rule{essential, acts | visible | perOffset}},
 
 	// Consumers.
-	"read": {essential, acts | visible | always | anyRecord},
+	{"read", rule{essential, acts | visible | always | anyRecord}},
 
-	"member-fetched":                             {essential, acts | visible | perNode | perOffset},
-	"commit":                                     {supporting, acts | perNode},
-	"member-joined rebalance-started":            {detail, acts | perNode},
-	"partition-assigned partition-revoked":       {supporting, acts | visible | perNode},
-	"member-left position-reset poll-failed":     {essential, acts | visible | perNode},
-	"group-blocked member-behind offset-expired": {essential, acts},
+	{"member-fetched", rule{essential, acts | visible | perNode | perOffset}},
+	{"commit", rule{supporting, acts | perNode}},
+	{"member-joined rebalance-started", rule{detail, acts | perNode}},
+	{"partition-assigned partition-revoked", rule{supporting, acts | visible | perNode}},
+	{"member-left position-reset poll-failed", rule{essential, acts | visible | perNode}},
+	{"group-blocked member-behind offset-expired", rule{essential, acts}},
 })
 
-func byName(groups map[string]rule) map[string]rule {
+// ruleGroup gives one rule to some names, with spaces between.
+type ruleGroup struct {
+	names string
+	rule  rule
+}
+
+func byName(groups []ruleGroup) map[string]rule {
 	all := map[string]rule{}
-	for names, r := range groups {
-		for name := range strings.FieldsSeq(names) {
-			all[name] = r
+	for _, group := range groups {
+		for name := range strings.FieldsSeq(group.names) {
+			all[name] = group.rule
 		}
 	}
 	return all

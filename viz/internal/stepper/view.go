@@ -65,14 +65,14 @@ func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
 		p.words = p.told.Words(p.Turn)
 		return &p.words
 	}
-	key := "steps.start"
+	key, says := "steps.start", "steps.start-says"
 	if len(s.presses) == 1 {
-		key = "steps.none"
+		key, says = "steps.none", "steps.none-says"
 	} else if s.Parent != nil {
-		key = "steps.branch"
+		key, says = "steps.branch", "steps.branch-says"
 	}
 	p.words = turns.Words{Headline: s.texts.Say(lang, key),
-		Explanation: s.texts.Say(lang, key+"-says"), Label: s.texts.Say(lang, "steps.start-label")}
+		Explanation: s.texts.Say(lang, says), Label: s.texts.Say(lang, "steps.start-label")}
 	r := s.Head.Run
 	if stops := r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name); key == "steps.start" &&
 		!r.Forked && !r.Live() && len(stops) > 0 && r.Steps[stops[0]] == p.Address.Step {
