@@ -52,7 +52,7 @@ type pattern struct {
 
 func (t *Turn) pattern() pattern {
 	e := &t.Event
-	p := pattern{name: t.Name, cluster: t.From.Cluster(),
+	p := pattern{name: t.Name + t.Case, cluster: t.From.Cluster(),
 		event: event.Event{Why: e.Why, Code: e.Code, Group: e.Group}}
 	if t.has(perNode) || t.From.IsClient() {
 		p.event.Node = e.Node

@@ -37,6 +37,7 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		if e.Kind == event.CleanSkipped || e.Kind == event.CleanStarted {
 			turns = append(turns, heldLimit(r.kept, &t)...)
 		}
+		turns = append(turns, t.beforeScan()...)
 		if e.Kind == event.Rolled && t.Test != nil {
 			due := t
 			due.call("roll-due")
@@ -125,6 +126,7 @@ func (t *Turn) locate(before, after *world.World) {
 		node = e.Peer
 		t.Records = slices.DeleteFunc(recordsIn(replicaOf(after, node, tp), e.From, e.To-1),
 			func(r Record) bool { return r.Marker != "" })
+		t.Case = t.caseOfRead(replicaOf(after, node, tp))
 		if int64(len(t.Records)) != e.A { // it was not given all, and the event does not say which
 			t.Records = nil
 		}

@@ -70,6 +70,7 @@ var rules = byName([]ruleGroup{
 	{"remove-segment", rule{essential, visible | perOffset}},
 	{"file-settled clean-failed", rule{essential, visible}},
 	{"clean-skipped lookup", rule{essential, perOffset}},
+	{"lookup-segment lookup-index", rule{supporting, early}},
 	{"clean", rule{supporting, early}},
 	{"map", rule{detail, early}},
 	{"drop", rule{essential, early | visible | perOffset}},

@@ -53,6 +53,8 @@ type Turn struct {
 	Kind    Kind
 	// Name selects the words, such as "fetch-gap".
 	Name string
+	// Case, unless it is empty, selects other words than the event's reason would.
+	Case string
 	// Repeats says that an earlier press has explained a turn like this one.
 	Repeats bool
 	// At is when it ends. Only Time and Fold have a Span.

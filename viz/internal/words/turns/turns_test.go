@@ -56,7 +56,8 @@ func printed(t *testing.T, r *player.Run, scene string) string {
 func TestGoldenConversations(t *testing.T) {
 	for scene, id := range map[string]string{"key-returns": "deleted-comes-back",
 		"full-file": "segments", "number": "idempotence", "slow-follower": "high-watermark",
-		"lowest-mcco": "mcco-mtro", "homecoming": "failback"} {
+		"lowest-mcco": "mcco-mtro", "homecoming": "failback", "atomic": "transactions",
+		"short-scan": "index", "clean-transfer": "tombstones-and-markers"} {
 		golden.File(t, "testdata/"+scene+".txt", printed(t, play(t, id, ""), scene))
 	}
 }

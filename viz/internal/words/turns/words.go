@@ -119,6 +119,8 @@ var closings = []why.Why{why.BrokerIsDown, why.ConnClosed, why.ConnReset}
 func caseOf(t *conversation.Turn) string {
 	e := &t.Event
 	switch short := strings.TrimPrefix(events.Of(*e).Short(), "event."); {
+	case t.Case != "":
+		return t.Case
 	case t.Name == "produce-again" && e.A >= 0:
 		return "numbered"
 	case t.Kind == conversation.Time:
@@ -189,7 +191,10 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 	tl := c.run.Timeline
 	narrator := verbs.Narrator{Texts: c.texts, Lang: c.Lang, Timeline: tl, World: c.run.World}
 	headline, explanation = narrator.Sentence(t.Address.Step)
-	verb, _, _ := strings.Cut(tl.Step(t.Address.Step).Cause.Line, " ")
+	verb, arguments, _ := strings.Cut(tl.Step(t.Address.Step).Cause.Line, " ")
+	if verb == "restart" && strings.Contains(arguments+" ", " resend ") {
+		return headline, c.say("turn.verb-resend")
+	}
 	if key := "turn.verb-" + verb; c.texts.Has(key) && (explanation == "" || verb == "send") {
 		explanation = c.say(key)
 	}
