@@ -100,7 +100,7 @@ func TestIncidentPanelInASmallWindow(t *testing.T) {
 		u.find(u.session.Status().Incident.Damage[0].Records[0].Text)
 		u.click("Back to the picture")
 	}
-	u.click("@panel incident")
+	u.click("What happened")
 	assert.Contains(t, u.text(), "10 records lost")
 	entries := u.session.Status().Incident.Entries
 	u.wheelTo(entries[len(entries)-1].Text)

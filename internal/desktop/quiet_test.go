@@ -42,7 +42,7 @@ func (u *user) visibleControls() []string {
 }
 
 func TestToolsAppearWhenTheReaderAsksOrActs(t *testing.T) {
-	tools := []string{"menu *", "do jump 1d", "step", "toggle", "speed 2", "@toolbar/Undo",
+	tools := []string{"menu *", "do jump 1d", "toggle", "speed 2", "@toolbar/Undo",
 		"@toolbar/Share"}
 	u := launch(t, Options{Lesson: "deleted-comes-back", At: "hole"})
 	for _, size := range []draw.Pt{{X: 1440, Y: 900}, {X: 900, Y: 600}, {X: 760, Y: 460}} {
@@ -50,6 +50,7 @@ func TestToolsAppearWhenTheReaderAsksOrActs(t *testing.T) {
 		for _, tool := range tools {
 			require.NotContains(t, u.visibleControls(), tool)
 		}
+		assert.Contains(t, u.visibleControls(), "@toolbar/Step by step", "it needs no experiment")
 		u.click("experiment on")
 		assert.Subset(t, u.visibleControls(), tools, "%v", size)
 		assert.Contains(t, u.text(), strings.Join(strings.Fields(u.session.Status().Clock), " "))

@@ -98,6 +98,11 @@ func inWindow(t *testing.T, flags []string, wanted func(size, pointer image.Poin
 			t.Logf("%v: mean %.5f, clearly different %.5f", seen.Rect.Size(), mean, clear)
 			return
 		}
+		// A tip appears only once the pointer has moved over its word.
+		nudge := exec.Command("xdotool", strings.Fields(fmt.Sprint("mousemove 1 1 sleep 0.5 ",
+			"mousemove ", screenW/2, screenH/2, " sleep 1"))...)
+		nudge.Env = cmd.Env
+		require.NoError(t, nudge.Run())
 	}
 	t.Errorf("the window shows something else: mean %.4f, clearly different %.4f; %s",
 		mean, clear, complaint.String())
