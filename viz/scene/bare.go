@@ -39,6 +39,9 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 		return stage
 	}
 	words := k.T.Words(theme.Body).In(k.T.Mute)
+	if !in.Bare && stage.W < figureWidth { // a phone's picture needs the room
+		words.Px = theme.Small
+	}
 	var height float32
 	for _, stop := range append([]*view.Input{in}, in.Stops()...) {
 		if stop.Premise != "" {
