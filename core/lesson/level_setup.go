@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
+	"unicode"
 
 	"highwater/core/line"
 	"highwater/core/world"
@@ -137,6 +139,14 @@ func (r *runner) describeConfigs(b *Block, ln line.Line) (err error) {
 		if !owner.remove(name) {
 			return fmt.Errorf("omit=: no command above sets %.60q there", name)
 		}
+	}
+	added, _ := ln.Get("add")
+	for _, setting := range added.Vals {
+		name, value, _ := strings.Cut(setting, "=")
+		if name == "" || value == "" || strings.ContainsFunc(setting, unicode.IsSpace) {
+			return fmt.Errorf("add=: expected NAME=VALUE, not %.60q", setting)
+		}
+		owner.set(name, value)
 	}
 	if len(b.Says) > 0 {
 		owner.Note, err = r.expand(b.say(r.now()).Say)

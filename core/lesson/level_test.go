@@ -128,6 +128,7 @@ outcome lost`, 1))
 
 func TestMistakesInALevel(t *testing.T) {
 	for _, c := range []struct{ old, edited, message string }{
+		{"round first", "configs add=(acks)\n\nround first", "expected NAME=VALUE"},
 		{"round first", "configs client=till\n\nround first", "no command above creates till"},
 		{"round first", "configs omit=(acks)\n\nround first", `no command above sets "acks"`},
 		{"round first", "configs topic=orders client=shop\n\nround first", "not both"},

@@ -11,9 +11,10 @@ func levelVerbs() []Verb {
 	return []Verb{
 		{Name: "configs", Group: OnStory,
 			Help: "Comments on what a reader of a level copies for a topic=, a client=, or else " +
-				"the brokers. omit= lists the settings that only serve the picture.",
+				"the brokers. omit= lists the settings that only serve the picture, and add= " +
+				"those that replace them.",
 			Args: []Spec{{Name: "topic", Kind: IsName}, {Name: "client", Kind: IsName},
-				{Name: "omit", Kind: IsList}, on()}},
+				{Name: "omit", Kind: IsList}, {Name: "add", Kind: IsList}, on()}},
 		{Name: "round", Group: OnStory,
 			Help: "Makes a machine's variant a round of a level. dials= are the parameters that " +
 				"the reader sets to keep the promises below it. A winner is shown against the " +

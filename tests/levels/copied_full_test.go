@@ -163,8 +163,8 @@ func TestACopiedTextLosesIfItsLevelOmitsWhatTheWinNeeds(t *testing.T) {
 	} {
 		text, err := fs.ReadFile(assets.Lessons(), row.level+".lesson")
 		require.NoError(t, err)
-		level, err := lesson.Parse(row.level, []byte(strings.Replace(string(text), "\nconfigs ",
-			"\nconfigs "+row.omission+"\n\nconfigs ", 1)))
+		level, err := lesson.Parse(row.level, []byte(strings.Replace(string(text), "\nround ",
+			"\nconfigs "+row.omission+"\n\nround ", 1)))
 		require.NoError(t, err)
 		isBeaten := func(c trial) bool {
 			return c.isWinner() && c.overDefaults(t, copier.blocks(t, c, "en")).attack(t) != ""
