@@ -46,7 +46,7 @@ func (s *Session) perform(text, whole string) error {
 	defer s.followMachine()
 	verb, _ := line.Find(l.Verb)
 	c, onWorld := commands[l.Verb], verb.Group == line.OnWorld
-	if !c.keepsMenu {
+	if !c.keepsMenu && !s.stepsInMenu(l.Verb) {
 		s.leaveMenu(onWorld)
 	}
 	if !c.keepsSteps {

@@ -60,7 +60,20 @@ func (s *snapshot) menuOpen() bool { return s.menu.panel == menuPanel && len(s.m
 
 // held reports that time stands still, so that a moving object can be clicked and acted on.
 func (s *snapshot) held() bool {
+	if s.timeMenuOpen() && s.playhead.Seeking() {
+		return false // one of its steps is playing
+	}
 	return s.menuOpen() || s.pointer.held && strings.HasPrefix(s.pointer.pressed.Line, "select ")
+}
+
+func (s *snapshot) timeMenuOpen() bool {
+	return s.menuOpen() &&
+		s.menu.trail[len(s.menu.trail)-1] == menuPage{object: indexMenu, path: timeMenu}
+}
+
+// stepsInMenu reports whether a verb leaves the Time menu open, so that it can be repeated.
+func (s *Session) stepsInMenu(verb string) bool {
+	return s.timeMenuOpen() && (verb == "step" || verb == "back")
 }
 
 // menuCommand performs the menu verb.

@@ -227,7 +227,8 @@ func (s *snapshot) scenarioControls() []Control {
 
 // timeControls are the steps, the long jumps and the speeds.
 func (s *snapshot) timeControls() []Control {
-	list := []Control{s.stepsControl()}
+	list := []Control{{ID: "step", Label: s.say("ui.forward"), Line: "step"},
+		{ID: "back", Label: s.say("ui.back"), Line: "back"}, s.stepsControl()}
 	for _, jump := range s.jumpControls()[1:] {
 		jump.Label = jump.Short
 		list = append(list, jump)

@@ -119,12 +119,13 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 	assert.Equal(t, "zones", s.run().Variant, "the arrows pass over the heading")
 }
 
-func TestTheClockMovesByTicksAndItsMenuNamesTheSpeed(t *testing.T) {
-	s := operate(t, "2s; pause")
+func TestTimeMenuStaysOpenForSteps(t *testing.T) {
+	s := operate(t, "2s; menu * time")
 	start := s.playhead.World().Now
 	perform(t, s, "step; 1s; step; 1s; step; 1s; back; 1s")
 	assert.EqualValues(t, 200, s.playhead.World().Now.MS()-start.MS())
-	perform(t, s, "menu * time; speed 4")
+	require.NotNil(t, s.Status().Menu)
+	perform(t, s, "speed 4")
 	assert.Nil(t, s.Status().Menu)
 	assert.Equal(t, "Time 4×", s.Status().ActionBar[2].Label)
 }
