@@ -18,12 +18,15 @@ const (
 	largest     = 1 << 28 // bytes of data that are believed
 )
 
-// slim makes the linked program some 13 % smaller to send and does not change what it does: the
+// slim makes the linked program smaller to send and does not change what it does: the
 // lines of the source that only tracebacks name are left out (Go's -w and -s keep them), and the
 // data is put into few segments. The linker leaves out every eight zeros; with 100 000 segments
 // their places weigh more in brotli than the zeros.
 func slim(program []byte) ([]byte, error) {
 	sections, err := readSections(program)
+	if err == nil {
+		err = sortFunctions(sections)
+	}
 	if err != nil {
 		return nil, err
 	}
