@@ -11,6 +11,7 @@ const (
 	controlsHeight = 40
 	controlsGap    = 8
 	controlsText   = 14
+	timelineLeast  = 48
 )
 
 func (v figureView) drawControls(row draw.Box) {
@@ -28,11 +29,13 @@ func (v figureView) drawControls(row draw.Box) {
 	}
 	if v.Game() != nil {
 		v.drawShare(row)
+	} else if v.IsStepped {
+		v.drawStepControls(row)
 	} else if v.CanPlay() && v.Task == nil {
 		play, bar := row.CutLeft(controlsHeight, controlsGap)
 		v.drawPlay(play)
 		if !v.Report.Endless {
-			v.drawTimeline(bar)
+			v.drawTimeline(v.drawStopButtons(bar))
 		}
 	}
 	if key != "" {
@@ -69,7 +72,7 @@ func (v figureView) drawPlay(b draw.Box) {
 }
 
 func (v figureView) drawTimeline(b draw.Box) {
-	const knob, thickness, quiet = 7, 2, 0.35
+	const knob, mark, thickness, quiet = 7, 3.5, 2, 0.35
 	track := b.Pad(knob, (b.H-thickness)/2)
 	v.offer(pageStop{id: v.id("timeline"), label: v.say("embed.timeline"), box: b, nudge: v.Step,
 		drag: func(at draw.Pt, _ bool) { v.Scrub((at.X - track.X) / track.W) }})
@@ -80,6 +83,13 @@ func (v figureView) drawTimeline(b draw.Box) {
 	played, _ := track.CutLeft(track.W*v.Share(), 0)
 	v.kit.Rect(track, draw.Fill(ink.Fade(quiet)))
 	v.kit.Rect(played, draw.Fill(ink))
+	for i := range v.Report.Stops {
+		share, fill := float32(i)/float32(len(v.Report.Stops)-1), ink
+		if share > v.Share() {
+			fill = ink.Fade(quiet)
+		}
+		v.kit.Circle(draw.P(track.X+track.W*share, track.Mid().Y), mark, draw.Fill(fill))
+	}
 	v.kit.Circle(draw.P(played.Right(), track.Mid().Y), knob, draw.Fill(ink))
 }
 
@@ -145,7 +155,9 @@ func (v figureView) drawMenuButton(b draw.Box) {
 }
 
 func (v figureView) menuItems() (items []action) {
-	if !v.IsInline && !v.OffersLesson() {
+	if !v.IsInline && v.IsStepped {
+		items = append(items, action{label: v.say("embed.open-step"), run: v.openLesson})
+	} else if !v.IsInline && !v.OffersLesson() {
 		items = append(items, action{label: v.say("embed.lesson"), run: v.openLesson})
 	}
 	if h := v.Handle(); v.Typed != "" && h != nil && h.Form == "" {

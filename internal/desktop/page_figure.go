@@ -163,6 +163,9 @@ func (v figureView) drawPicture() {
 		}
 		v.embedScaled(v.Frame, v.picture, v.view)
 		v.drawTies()
+		if v.CanHurry() {
+			v.clickable(v.picture, "page/"+v.id("hurry"), "", v.Hurry)
+		}
 	}
 	v.offerMoves()
 	v.offerHandle()

@@ -139,14 +139,9 @@ func (v figureView) offerHandle() {
 
 func (v figureView) offerSlider(rail draw.Box) {
 	const overhang, valueWidth, valueRise, radius = 12, 72, 8, 6
-	control, held := v.Report.Control, &v.page.hand.carried
-	slide := func(released bool) { v.Slide((held.at.X-rail.X)/rail.W, released) }
+	control := v.Report.Control
 	stop := pageStop{id: v.id("handle"), label: control.Label, box: rail.Pad(-overhang, 0),
-		nudge: v.Nudge, drop: slide,
-		drag: func(at draw.Pt, _ bool) {
-			held.at = at
-			slide(false)
-		}}
+		nudge: v.Nudge, drag: func(at draw.Pt, _ bool) { v.Slide((at.X - rail.X) / rail.W) }}
 	if v.Typed == "" {
 		v.offer(stop)
 		return

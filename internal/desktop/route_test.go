@@ -72,12 +72,14 @@ func TestAQuestionTheContentsAndATermLeadIntoTheBook(t *testing.T) {
 	assert.Equal(t, "replication", u.book.page.chapter.ID)
 }
 
-func TestTheStartScreenOpensWithTheHookAndItsSlider(t *testing.T) {
+func TestTheStartScreenOpensWithTheHookAndLeadsOn(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	assert.Contains(t, u.text(), "The deleted key is back")
 	u.press("ArrowLeft", "ArrowLeft")
-	assert.Contains(t, u.text(), "alice stays deleted")
-	rail := u.find("@page/figure/0/handle")
+	assert.Contains(t, u.text(), "while broker 3 is off")
+	u.click("@page/figure/0/next-stop")
+	assert.Contains(t, u.text(), "A day later")
+	rail := u.find("@page/figure/0/timeline")
 	u.drag(rail.Mid(), draw.P(rail.Right(), rail.Mid().Y))
 	assert.Contains(t, u.text(), "The deleted key is back")
 	assert.Same(t, u.look(), u.look(), "an idle window is not redrawn")

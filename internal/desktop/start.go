@@ -30,14 +30,13 @@ func (a *App) followLanguage() {
 	if a.screen != startScreen || a.book.hook != nil && a.book.hook.lang == lang {
 		return
 	}
-	block := builtin(article.HookBlock(a.articleOptions(lang)))
-	a.book.hook = newPage(builtin(article.Parse("hook", []byte(block))), lang)
+	a.book.hook = newPage(builtin(article.Parse("hook", []byte(article.HookBlock()))), lang)
 }
 
-// nudgeHook moves the handle of the start screen's figure.
+// nudgeHook moves the start screen's figure by a stop.
 func (a *App) nudgeHook(by int) {
 	if hook := a.book.hook; hook != nil && hook.figures[0].player != nil {
-		hook.figures[0].player.Nudge(by)
+		hook.figures[0].player.Step(by)
 	}
 }
 
@@ -82,7 +81,7 @@ func (c *column) boxField() {
 	c.drawField(c.row(fieldHeight), &c.catalog.query, c.say("desktop.box"), c.kit.T.Words(14))
 }
 
-// welcome says what this is, beside a failure whose cause the reader can drag.
+// welcome says what this is, beside a failure and the ways on from it.
 func (c *column) welcome() {
 	const pictureWidth, besideFrom, gap = wideFigure * leastScale, 900, 36
 	const leastClaim, mostClaim, claimsInWidth = 24, 38, 30
@@ -96,10 +95,12 @@ func (c *column) welcome() {
 	claim := float32(int(min(max(c.width/claimsInWidth, leastClaim), mostClaim)))
 	text.rich(c.say("front.hook"), t.Words(claim).Bold())
 	text.rich(c.say("front.claim"), t.Words(theme.Head))
-	text.rich(c.say("front.picture"), t.Words(theme.Lead).In(t.Mute))
+	hook := course.Builtin().Hook()
 	text.cards("way", chapterCardWidth, []card{c.learnCard(),
-		{title: c.say("route.begin") + " →", detail: c.say(course.Builtin().Hook().TitleKey()),
-			open: c.chapterOpener(course.Builtin().Hook(), "")}})
+		{title: c.say("front.cause") + " →", open: c.chapterOpener(hook, article.HookMachine)},
+		{title: c.say("front.read") + " →", detail: c.say(hook.TitleKey()),
+			open: c.chapterOpener(hook, "")},
+		{title: c.say("front.real"), open: c.chapterOpener(hook, article.HookEvidence)}})
 	if c.width < besideFrom {
 		picture.y = text.y
 		picture.x, picture.width = c.x+max(c.width-pictureWidth, 0)/2, min(c.width, pictureWidth)

@@ -141,7 +141,7 @@ func byStep(direction int) handler {
 
 func byStop(direction int) handler {
 	return func(s *Session, _ line.Line) error {
-		if direction > 0 && s.playhead.Finish() {
+		if direction > 0 && (s.playhead.Finish() || s.playhead.Hurry(s.lang)) {
 			return nil
 		}
 		s.playhead.Settle()

@@ -44,6 +44,9 @@ func (s *Session) perform(text, whole string) error {
 	}
 	defer s.changed()
 	defer s.followMachine()
+	if isPlayback, err := s.playSteps(l); isPlayback {
+		return err
+	}
 	verb, _ := line.Find(l.Verb)
 	c, onWorld := commands[l.Verb], verb.Group == line.OnWorld
 	if !c.keepsMenu && !s.stepsInMenu(l.Verb) {

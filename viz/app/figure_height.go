@@ -46,18 +46,29 @@ type fitKey struct {
 	lang        i18n.Lang
 	chrome      Chrome
 	presenting  bool
+	// turns is 0 unless the figure is stepped, and onlyDiagram hides all else of such a one.
+	turns       int
+	onlyDiagram bool
 }
 
 func (s *snapshot) fitFigure(width float32) player.Fit {
 	key := fitKey{run: s.library.FirstDesign(s.figure.Anchor(s.library, s.run())),
 		beside: s.comparison.Beside(), framing: s.figure.Framing(), caption: s.figure.Caption,
 		width: width, lang: s.lang, chrome: s.chrome, presenting: s.display.presenting}
+	if s.steps != nil {
+		key.turns, key.onlyDiagram = s.steps.Count(), s.steps.ShowsList()
+	}
 	if fit, known := s.layouts.fits[key]; known {
 		return fit
 	}
-	fit := s.figure.Fit(s.library, key.run, func(r *player.Run, beat float32) *view.Input {
-		return s.at(r, beat).frameInput(shot{size: draw.P(width, 0)})
-	})
+	var fit player.Fit
+	if s.steps != nil {
+		fit = s.fitSteps(width)
+	} else {
+		fit = s.figure.Fit(s.library, key.run, func(r *player.Run, beat float32) *view.Input {
+			return s.at(r, beat).frameInput(shot{size: draw.P(width, 0)})
+		})
+	}
 	if s.layouts.fits == nil || len(s.layouts.fits) >= fitsMax {
 		s.layouts.fits = map[fitKey]player.Fit{}
 	}

@@ -21,6 +21,10 @@ func (s *Session) FigureReport() bare.Report {
 		Playing: p.Moving(), Caption: s.caption(), Link: s.Link(), Own: s.forkInfo() != nil,
 		Endless: r.Live(), Offer: bare.Offer{Moves: s.output.moves, Machine: s.machineReport()},
 		Lang: string(s.lang), Theme: s.display.theme, IsBare: s.figure.IsBare()}
+	if s.isSteppedFigure() {
+		s.reportSteps(&report)
+		return report
+	}
 	if f := s.output.frame(); r.IsMachine() {
 		report.Offer.Picture = machine.Describe(f)
 		if bar, found := invite.Find(f, machine.BarID); found {

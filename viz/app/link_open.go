@@ -173,7 +173,9 @@ func (s *Session) openViews(keys map[string]string, invalid func(key string), re
 	if v := keys["move"]; v != "" && !s.markLinkedMove(v) {
 		invalid("move")
 	}
-	if v := keys["steps"]; v != "" && s.openSteps(v) != nil {
+	if v := keys["steps"]; v != "" && s.figure.IsBare() {
+		s.openFigureSteps(v, report)
+	} else if v != "" && s.openSteps(v) != nil {
 		invalid("steps")
 	}
 	if s.steps != nil {

@@ -35,7 +35,11 @@ func (s *snapshot) build(f *draw.Frame, how shot) *view.Input {
 // frameInput is the current moment with everything that is drawn around it.
 func (s *snapshot) frameInput(how shot) *view.Input {
 	if s.showsSteps() {
-		return s.turnInput(how.size)
+		in := s.turnInput(how.size)
+		if in.Bare {
+			s.steps.FitForFigure(in.Steps, s.lang)
+		}
+		return in
 	}
 	in := s.input(s.run(), s.playhead.Beat, how)
 	if in.Bare {

@@ -57,3 +57,12 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 	}
 	return stage
 }
+
+// steppedFigure draws one turn of a bare figure. Its player has the buttons.
+func steppedFigure(k ui.Kit, in *view.Input) {
+	const margin = 4
+	area := premise(k, in, draw.B(0, 0, in.W, in.H).Pad(0, margin))
+	lacking := in.Steps.DrawFigure(k, area, func(b draw.Box) { onStage(k, in, b, view.FormFigure) })
+	in.Room.Lacking = max(in.Room.Lacking, lacking)
+	k.Transparent, k.Hits = true, k.Hits[:0]
+}

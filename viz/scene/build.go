@@ -15,6 +15,10 @@ func Build(f *draw.Frame, in *view.Input) {
 	f.Reset(in.W, in.H, in.Theme.Paper)
 	k := ui.Kit{Pen: draw.On(f), T: in.Theme}
 	defer k.Done()
+	if in.Bare && in.Steps != nil {
+		steppedFigure(k, in)
+		return
+	}
 	if in.Bare {
 		bare(k, in)
 		return

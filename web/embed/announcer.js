@@ -61,7 +61,7 @@ export class Announcer {
       const moves = offer?.moves?.map(({ name }) => `${name}.`) ?? [];
       this.#timer = window.setTimeout(() => {
         this.#due = false;
-        this.say([line, ...moves].join(" ") || (outcome ?? ""));
+        this.say([line, offer?.facts, ...moves].filter(Boolean).join(" ") || (outcome ?? ""));
       }, restTime);
     }
   }

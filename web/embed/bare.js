@@ -73,8 +73,8 @@ export class Bare extends View {
       },
       picture: () => this.#engine?.svg ?? null,
       goToFirstMove: () => this.#rules.goToFirstMove(),
-      choose: (line, released) => this.#rules.choose(line, released),
-      slide: (share, released) => this.#slide(share, released),
+      choose: (line) => this.#rules.choose(line),
+      slide: (share) => this.#slide(share),
       preview: (line) => this.#rules.preview(line),
       leave: () => this.#beginDetour(),
       approach: () => this.prepare(),
@@ -100,7 +100,18 @@ export class Bare extends View {
     shadow.append(this.controls.element, this.caption, ...this.probes);
     this.resizes = new ResizeObserver(refresh);
     for (const target of [element, own]) if (target) this.resizes.observe(target);
+    this.#listenToTaps();
     this.#endDetour();
+  }
+
+  /** The second half of a double click on a move lands on the picture, and is no tap. */
+  #listenToTaps() {
+    let isOnControl = false;
+    this.box.addEventListener("click", (event) => {
+      isOnControl = event.composedPath().includes(this.controls.overlay) ||
+        isOnControl && event.detail === 2;
+      if (!isOnControl) this.#rules.hurry();
+    });
   }
 
   /** It stands in a chapter; see web/chapter.html. */
@@ -131,7 +142,8 @@ export class Bare extends View {
    */
   #newRules(hold) {
     return new Rules({
-      traits: () => ({ isScene: this.keys.has("scene"), isMachine: this.#isMachine,
+      traits: () => ({ isScene: this.keys.has("scene") && !this.#isStepped,
+        isStepped: this.#isStepped, isMachine: this.#isMachine,
         isTask: this.exercise instanceof Task, reduced: this.#reduced, inBook: this.#isInBook,
         opening: this.#heldStill ?? this.keys.get("at") ?? "",
         waits: this.element.getAttribute("waits")?.split(" ") ?? [],
@@ -158,6 +170,8 @@ export class Bare extends View {
     const motion = this.keys.get("motion");
     return motion === "none" || motion !== "full" && reducedMotion.matches;
   }
+
+  get #isStepped() { return this.keys.has("steps"); }
 
   get #isMachine() { return this.element.hasAttribute("machine") || !!this.#status?.offer?.machine; }
 
@@ -277,6 +291,7 @@ export class Bare extends View {
 
   /** "Step by step" begins at the start of a figure that has played, or else where it is. */
   get #stepsHref() {
+    if (this.#isStepped) return this.#href; // its link names the step
     const isUnderWay = this.#rules.position < (this.#status?.stops.length ?? 0) - 1;
     return this.#href && `${this.#href}&steps=${isUnderWay ? "on" : "start"}`;
   }
@@ -284,7 +299,7 @@ export class Bare extends View {
   #addressOf(/** @type {string | undefined} */ link) {
     if (this.fileQuery === "?from=parent") return "";
     const keys = new URLSearchParams(link?.slice(1) ?? this.keys);
-    const stop = this.#status?.stops[Math.floor(this.#rules.position)];
+    const stop = this.#isStepped ? null : this.#status?.stops[Math.floor(this.#rules.position)];
     const post = postAddress(this.element.id || this.#headingID);
     if (post) keys.set(postKey, post);
     return this.page + this.fileQuery + lessonFragment(keys, stop?.id ?? "");
@@ -306,15 +321,17 @@ export class Bare extends View {
     const stop = status?.stops[Math.floor(position)];
     const atStill = !status || stop?.id === (this.#heldStill ?? status.still) &&
       !this.#rules.choice && !status.own;
-    const { machine, picture, timeBar } = status?.offer ?? {};
+    const { machine, picture, facts, timeBar } = status?.offer ?? {};
     const tour = this.#engine instanceof Recorded ? "" : machine?.game?.tour;
     const label = machine?.state || atStill && still.own?.alt ||
       status?.caption.replace(/[`*]/g, "") || still.shown?.alt || "Highwater";
     this.controls.element.classList.toggle("machine", this.#isMachine);
+    this.box.classList.toggle("moving", this.#rules.canHurry);
     this.controls.show({ language, position, href: this.#stepsHref, count: this.stops?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, offersLesson: this.#rules.offersLesson,
       hasMovesAhead: this.#rules.hasMovesAhead,
+      steps: this.#isStepped ? status?.stops.map(({ title }) => title) ?? [] : null,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !!status?.endless || this.#isMachine,
       takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves: status?.offer?.moves ?? [],
@@ -323,7 +340,7 @@ export class Bare extends View {
       refusal: this.exercise instanceof Task ? "" : this.#refusal,
       loaded: this.#pending.length && this.#edited && this.#loaded < 1 ? this.#loaded : null });
     this.exercise?.show(status, this.failure || this.#refusal, language);
-    setAttributes(this.live, { "aria-label": [label, machine?.game && machine.line, picture].filter(Boolean).join(" ") });
+    setAttributes(this.live, { "aria-label": [label, machine?.game && machine.line, facts, picture].filter(Boolean).join(" ") });
     const { from, to } = this.#rules.found ?? { from: 0, to: -1 };
     this.live.style.setProperty("--found-from", String(from));
     this.live.style.setProperty("--found-to", String(to));
@@ -354,12 +371,11 @@ export class Bare extends View {
   /**
    * Tells whether the handle can follow to any share of its axis.
    * @param {number} share
-   * @param {boolean} released
    */
-  #slide(share, released) {
+  #slide(share) {
     if (this.#hasMoreValues && this.#standby.ready) this.#leaveRecording();
     if (!(this.#engine instanceof Simulated) || !this.#status?.control?.handle) return false;
-    this.#rules.slide(share, released);
+    this.#rules.slide(share);
     return true;
   }
 

@@ -40,7 +40,6 @@ export function choiceLines(line, toOutcome, from) {
 /**
  * @param {number} share of the handle's axis
  * @param {boolean} toOutcome
- * @param {import("./engine.js").From} [from]
  */
-export const slideLines = (share, toOutcome, from) =>
-  choiceLines(`slide share=${share.toFixed(4)}`, toOutcome, from);
+export const slideLines = (share, toOutcome) =>
+  choiceLines(`slide share=${share.toFixed(4)}`, toOutcome);

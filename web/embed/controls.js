@@ -5,6 +5,7 @@ import { create, keepKeysFromSlides, placeAt, setAttributes, setText, word } fro
 import { copyItem, Menu } from "./menu.js";
 import { Moves } from "./moves.js";
 import { Slider } from "./slider.js";
+import { Stepping } from "./stepping.js";
 import { ValueControl } from "./value.js";
 
 /**
@@ -24,6 +25,7 @@ import { ValueControl } from "./value.js";
  * @property {number} count of stops; 0 while unknown
  * @property {number} position in stops
  * @property {string} title of the last stop reached
+ * @property {string[] | null} steps their headlines, if the figure shows steps
  * @property {string | null} line null if the figure has no such row
  * @property {boolean} pointsToQuestion the line says that one waits below
  * @property {boolean} offersLesson its link stands beside the menu
@@ -62,6 +64,7 @@ export class Controls {
   /** It holds play and the slider over a bar that the picture draws. */
   #timeBar = create("div", { className: "time" });
   #menu;
+  #stepping;
   #refusal = create("p", { className: "refusal", role: "alert" });
   #announced = create("p", { className: "announced", role: "status" });
   #loading = create("p", { className: "loading" });
@@ -73,6 +76,7 @@ export class Controls {
   /** @param {TimeActions & import("./value.js").ValueActions} actions */
   constructor(actions) {
     this.#menu = new Menu(actions.leave);
+    this.#stepping = new Stepping(actions.step);
     this.timeline = new Slider(actions.scrub, actions.step);
     this.moves = new Moves(actions.move, actions.picture);
     this.overlay.append(this.#ahead, this.moves.element, this.#timeBar, this.moves.later.element);
@@ -89,10 +93,12 @@ export class Controls {
     }
     const row = this.#row;
     row.part.add("row");
-    row.append(this.#play, this.timeline.element, this.#share, this.#takeBack, this.#menu.element);
+    const { previous, next, counter, list } = this.#stepping;
+    row.append(this.#play, previous, next, this.timeline.element, counter, this.#share,
+      this.#takeBack, this.#menu.element);
     keepKeysFromSlides(row);
     keepKeysFromSlides(this.#timeBar);
-    this.element.append(this.#line, this.value.row, row, this.#refusal, this.#announced);
+    this.element.append(this.#line, this.value.row, row, list, this.#refusal, this.#announced);
   }
 
   /** @param {string} text the result of the reader's action, for a screen reader */
@@ -109,6 +115,8 @@ export class Controls {
       { "data-cue": state.line && state.pointsToQuestion ? word(language, "question-below") : null });
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
+    this.#stepping.show(state);
+    this.#row.classList.toggle("stepped", !!state.steps);
     if (state.game?.level && !this.#taught.parentNode) this.#row.before(this.#taught);
     showTaught(this.#taught, state.game?.level?.scene, language);
     this.#showShare(state);
@@ -118,7 +126,8 @@ export class Controls {
     this.value.show(failed ? undefined : state.parameter, state);
     this.#showAhead(state);
     const typing = { key: "type-value", choose: () => this.value.startTyping() };
-    this.#menu.show(language, { href: failed ? "" : state.href, inSight: state.offersLesson },
+    this.#menu.show(language, { href: failed ? "" : state.href, inSight: state.offersLesson,
+      key: state.steps ? "open-step" : "lesson" },
       [...this.value.takesTyping ? [typing] : [], ...state.items]);
   }
 
@@ -132,19 +141,23 @@ export class Controls {
   }
 
   /** @param {State} state */
-  #showTime({ language, count, position, failed, endless, playing, waiting, title, game, timeBar }) {
+  #showTime({ language, count, position, failed, endless, playing, waiting, title, game, timeBar,
+    steps }) {
     const holder = timeBar ? this.#timeBar : this.#row;
     if (this.#play.parentNode !== holder) holder.prepend(this.#play, this.timeline.element);
     if (timeBar) placeAt(this.#timeBar, timeBar);
-    this.#play.hidden = failed || count === 1 && !endless;
-    this.timeline.element.hidden = this.#play.hidden || endless && !timeBar;
+    const isStill = failed || count === 1 && !endless;
+    this.#play.hidden = isStill || !!steps;
+    this.timeline.element.hidden = isStill || endless && !timeBar;
     setAttributes(this.#play, { "aria-label": word(language, playing ? "pause" : "play"),
       "data-state": waiting ? "waiting" : playing ? "playing" : null });
     if (game) {
       this.timeline.show(game.second, game.seconds + 1, word(language, "timeline"), game.time);
       return;
     }
-    const place = word(language, "stop-of", { n: Math.floor(position) + 1, of: count });
+    const place = steps ? `${word(language, "step-of", { n: Math.floor(position), of: count - 1 })}.`
+      : word(language, "stop-of", { n: Math.floor(position) + 1, of: count });
+    this.timeline.mark(position, count);
     this.timeline.show(position, count, word(language, "timeline"),
       count ? `${place} ${title}`.trim() : null);
   }

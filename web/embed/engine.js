@@ -22,7 +22,7 @@
  * @typedef {{second: number, seconds: number, time: string, tour?: string, escape?: string,
  *   level?: {progress: string, scene?: string}}} Game
  * @typedef {{line: string, state: string, game?: Game}} Machine
- * @typedef {{moves?: Move[], machine?: Machine, picture?: string, timeBar?: Box}} Offer
+ * @typedef {{moves?: Move[], machine?: Machine, picture?: string, facts?: string, timeBar?: Box}} Offer
  *
  * @typedef {object} Report
  * @property {string} lesson
@@ -67,10 +67,10 @@
  * @property {(how: Play) => void} play
  * @property {(move: Move) => void} move plays its consequence, up to the next decision
  * @property {() => void} pause
- * @property {() => void} next plays up to the next stop
+ * @property {() => void} next plays up to the next stop. If it is playing, it jumps there and goes on
  * @property {(position: number) => void} seek
  * @property {(line: string, toOutcome: boolean, from?: From) => void} choose
- * @property {(share: number, toOutcome: boolean, from?: From) => void} [slide] which only the simulator can
+ * @property {(share: number, toOutcome: boolean) => void} [slide] which only the simulator can
  * @property {(lines: string[]) => void} [drag] likewise; a later call may replace its commands
  * @property {() => void} close
  */

@@ -92,10 +92,10 @@ export class Menu {
 
   /**
    * @param {string} language
-   * @param {{href: string, inSight: boolean}} lesson its address is empty if it has no page
+   * @param {{href: string, inSight: boolean, key: string}} lesson its address is empty if it has no page
    * @param {Item[]} items
    */
-  show(language, { href, inSight }, items) {
+  show(language, { href, inSight, key }, items) {
     this.#language = language;
     this.#items = items;
     this.element.hidden = !href && !items.length;
@@ -103,7 +103,7 @@ export class Menu {
     const holder = inSight ? this.element : this.#list;
     if (this.#link.parentNode !== holder) holder.prepend(this.#link);
     setAttributes(this.#button, { "aria-label": word(language, "more") });
-    setText(this.#link, word(language, "lesson"));
+    setText(this.#link, word(language, key));
     setAttributes(this.#link, { href: href || null, hidden: href ? null : "" });
   }
 }

@@ -259,6 +259,12 @@ export class Recorded {
   }
 
   next() {
+    if (this.#playing) {
+      const { until } = this.#playing;
+      this.#advance(Infinity);
+      this.#run(until, this.#restAt(this.#stopIndex));
+      return;
+    }
     this.#withMotion(() => this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0));
   }
 

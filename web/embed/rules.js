@@ -8,6 +8,7 @@
  * @property {boolean} isScene
  * @property {boolean} isMachine
  * @property {boolean} isTask
+ * @property {boolean} isStepped its stops are the steps of a conversation, and it waits at each
  * @property {boolean} inBook it keeps its result back until the reader acts
  * @property {boolean} reduced motion
  * @property {string} question the stop at which it asks one, or empty
@@ -52,7 +53,7 @@ export class Rules {
   /** The reader has used it. */ #touched = false;
   /** The reader has been at its end. */ #finished = false;
   /** It left the viewport while playing. */ #interrupted = false;
-  /** Its last play was to pause at the next decision. */ #waits = true;
+  /** It pauses at the next decision. Only the play button can go through. */ #waits = true;
   /** The command of the author's own value. */ #usualChoice = "";
   /** The handle has been dragged in the simulator, which therefore knows that command. */ #slid = false;
   /** It has come to the stop of its question. */ #reachedQuestion = false;
@@ -81,6 +82,7 @@ export class Rules {
   /** The playhead, counted in stops. */
   get position() {
     if (this.status) return this.status.position;
+    if (this.#traits.isStepped) return 0;
     const at = this.#indexOf(this.#traits.opening);
     return at >= 0 ? at : this.#lastPosition;
   }
@@ -145,7 +147,8 @@ export class Rules {
 
   /** Whether an untouched scene has moves that its picture does not offer now. */
   get hasMovesAhead() {
-    return !this.#touched && this.#firstDecision >= 0 && !this.waits && !this.#handle?.awaited;
+    return !this.#touched && this.#firstDecision >= 0 && !this.waits && !this.#handle?.awaited &&
+      !this.#traits.isStepped;
   }
 
   /** The places whose findings are shown, or null. A handle has none until it has moved. */
@@ -178,7 +181,7 @@ export class Rules {
   /** The text of the button that takes back: null without one, and empty while it cannot be used. */
   get takeBackKey() {
     if (this.#traits.isMachine) return "start-again";
-    if (!this.status?.stops.some(({ waits }) => waits)) return null;
+    if (this.#traits.isStepped || !this.status?.stops.some(({ waits }) => waits)) return null;
     if (this.#lastDecision < 0) return "";
     if (this.#offersOtherWay) return "other-way";
     return this.#touched ? "take-back" : "try-it";
@@ -200,9 +203,10 @@ export class Rules {
 
   /** An engine opens at the still. In the book it goes to the start, or without motion to the first decision. */
   #keepsResultBack(/** @type {Report} */ { stops, position }) {
-    const { inBook, reduced } = this.#traits;
+    const { inBook, isStepped, reduced } = this.#traits;
     const decision = stops.findIndex(({ waits }) => waits);
-    const keeps = inBook && !this.played && decision >= 0 && position > decision;
+    const opens = isStepped ? !this.status : inBook && !this.played;
+    const keeps = opens && decision >= 0 && position > decision;
     if (keeps) this.#engine?.seek(reduced ? decision : 0);
     return keeps;
   }
@@ -237,7 +241,7 @@ export class Rules {
    * @param {{seen: boolean, inView: boolean}} viewport whether any of it is seen, and whether enough is
    */
   follow({ seen, inView }) {
-    if (this.#traits.isTask) return;
+    if (this.#traits.isTask || this.#traits.isStepped) return;
     const resumes = this.#interrupted;
     if (this.status?.playing && !seen) {
       this.#interrupted = true;
@@ -306,7 +310,13 @@ export class Rules {
     });
   }
 
-  /** The play button goes through the decisions, and makes the usual choice where a move would. */
+  /** Whether it has been halted on its way to a decision, which is then still the reader's. */
+  get #isOnWayToDecision() {
+    return this.#waits && !this.waits &&
+      !!this.status?.stops.some(({ waits }, i) => waits && i > this.position);
+  }
+
+  /** From a decision or the end, the play button goes through, and makes the usual choices. */
   toggle() {
     this.act(() => {
       const { status } = this;
@@ -314,8 +324,16 @@ export class Rules {
       const resets = status && offersChoice && this.#hasOtherValue;
       if (status?.playing) this.#pause();
       else if (resets) this.#showAt(this.#usualChoice, { stop: status.stop, play: {} });
-      else this.#play({});
+      else this.#play({ waits: this.#isOnWayToDecision });
     });
+  }
+
+  /** Whether a tap on the picture would finish the present stop. */
+  get canHurry() { return !!this.status?.playing && !this.status.endless && !this.#traits.isTask; }
+
+  /** It is no decision, so the figure goes on as it would have, and still asks its question. */
+  hurry() {
+    if (this.canHurry) this.#engine?.next();
   }
 
   /**
@@ -388,12 +406,11 @@ export class Rules {
   /**
    * A value that is pressed plays its consequence.
    * @param {string} line the command of a listed value
-   * @param {boolean} [released] a handle was let go there
    */
-  choose(line, released) {
+  choose(line) {
     const { form, preview } = this.#handle ?? {};
     if (!form || !preview) {
-      this.act(() => this.#showAt(line, released ? this.#decidingMoment : undefined));
+      this.act(() => this.#showAt(line));
       return;
     }
     const here = { stop: this.#figure.stops()?.[Math.ceil(this.position)] ?? "", play: { waits: true } };
@@ -409,13 +426,6 @@ export class Rules {
     return !isAwaited && ahead.some(({ waits }) => waits);
   }
 
-  /** What a handle plays when it is let go. */
-  get #decidingMoment() {
-    const { isScene, reduced } = this.#traits;
-    const stop = this.#handle?.preview;
-    return isScene && !reduced && stop ? { stop, play: resuming } : undefined;
-  }
-
   /** @param {string} line the command of an arrow, which shows what it would do */
   preview(line) { this.act(() => this.#showAt(line, { stop: this.#handle?.preview ?? "" })); }
 
@@ -425,18 +435,15 @@ export class Rules {
    */
   #showAt(line, from) {
     this.choice = line;
-    this.#waits = !!from?.play?.waits;
+    this.#waits = !from?.play || !!from.play.waits;
     this.#engine?.choose(line, !!from || this.#showsOutcome, from);
   }
 
-  /**
-   * @param {number} share of the handle's axis
-   * @param {boolean} released
-   */
-  slide(share, released) {
+  /** @param {number} share of the handle's axis */
+  slide(share) {
     this.act(() => {
       this.#slid = this.#waits = true;
-      this.#engine?.slide?.(share, this.#showsOutcome, released ? this.#decidingMoment : undefined);
+      this.#engine?.slide?.(share, this.#showsOutcome);
     });
   }
 
@@ -470,7 +477,7 @@ export class Rules {
       const count = this.status?.stops.length ?? 0;
       const position = share * (count - 1);
       const snaps = Math.abs(position - Math.round(position)) < snapsWithin * count;
-      this.#seek(snaps ? Math.round(position) : position);
+      this.#seek(snaps || this.#traits.isStepped ? Math.round(position) : position);
     });
   }
 
@@ -484,8 +491,20 @@ export class Rules {
     const round = by > 0 ? Math.floor : Math.ceil;
     const target = () => Math.min(Math.max(round(this.position) + by, 0), this.#lastPosition);
     if (target() === this.position) return false;
-    this.act(() => this.#seek(target()));
+    this.act(() => by === 1 && this.#traits.isStepped ? this.#playStep() : this.#seek(target()));
     return true;
+  }
+
+  /** Every press counts: it first finishes a step that is under way. */
+  #playStep() {
+    if (this.status?.playing) this.#seek(Math.floor(this.position) + 1);
+    if (!this.status || this.position >= this.#lastPosition) return;
+    if (this.#traits.reduced) {
+      this.#seek(this.position + 1);
+      return;
+    }
+    this.status.playing = true; // the next press may come before the next report
+    this.#engine?.next();
   }
 
   /**
@@ -517,6 +536,7 @@ export class Rules {
 
   #seek(/** @type {number} */ position) {
     if (!this.status?.stops.length) return;
+    this.#waits = true;
     this.status.position = position; // the next key may come before the next report
     this.#engine?.seek(position);
   }

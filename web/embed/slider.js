@@ -5,12 +5,27 @@ import { create, followPointer, setAttributes } from "./basics.js";
 const sliderKeys = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, End: Infinity,
   Home: -Infinity };
 
+/**
+ * @param {HTMLElement} element
+ * @param {(by: number) => boolean} step false if there is no position in that direction
+ */
+export function stepByKeys(element, step) {
+  element.onkeydown = (e) => {
+    const modified = e.altKey || e.ctrlKey || e.metaKey;
+    if (modified || !(e.key in sliderKeys)) return;
+    const turnsSlides = e.key === "ArrowLeft" || e.key === "ArrowRight"; // the others would scroll
+    if (!step(sliderKeys[e.key]) && turnsSlides) return;
+    e.preventDefault();
+    e.stopPropagation();
+  };
+}
+
 export class Slider {
   track = create("div", { className: "track" });
   element = create("div", { className: "slider", tabIndex: 0, role: "slider" });
 
   /**
-   * @param {(share: number, released: boolean) => void} drag to a share of the track
+   * @param {(share: number) => void} drag to a share of the track
    * @param {(by: number) => boolean} step false if there is no position in that direction
    */
   constructor(drag, step) {
@@ -18,17 +33,23 @@ export class Slider {
     element.append(track);
     const follow = (/** @type {PointerEvent} */ e) => {
       const { left, width } = track.getBoundingClientRect();
-      drag(Math.min(Math.max((e.clientX - left) / width, 0), 1), e.type === "pointerup");
+      drag(Math.min(Math.max((e.clientX - left) / width, 0), 1));
     };
     followPointer(element, { press: follow, drag: follow, release: follow });
-    element.onkeydown = (e) => {
-      const modified = e.altKey || e.ctrlKey || e.metaKey;
-      if (modified || !(e.key in sliderKeys)) return;
-      const turnsSlides = e.key === "ArrowLeft" || e.key === "ArrowRight"; // the others would scroll
-      if (!step(sliderKeys[e.key]) && turnsSlides) return;
-      e.preventDefault();
-      e.stopPropagation();
-    };
+    stepByKeys(element, step);
+  }
+
+  /**
+   * Marks each position, and fills those that have been reached.
+   * @param {number} position
+   * @param {number} count
+   */
+  mark(position, count) {
+    const { track } = this;
+    if (track.children.length !== count) {
+      track.replaceChildren(...Array.from({ length: count }, () => create("i")));
+    }
+    [...track.children].forEach((mark, i) => mark.classList.toggle("reached", i <= position));
   }
 
   /**

@@ -25,6 +25,8 @@ export const styles = `
 .sized { position: relative; height: var(--height); }
 .live { position: absolute; inset: 0; opacity: 0; pointer-events: none; }
 .bare:not(.drawn) .live { visibility: hidden; }
+.moving { cursor: pointer; touch-action: manipulation; user-select: none; -webkit-user-select: none;
+  -webkit-tap-highlight-color: transparent; }
 .drawn .live { opacity: 1; }
 .drawn slot { visibility: hidden; }
 .live[data-ground="light"] { background: #fff; }
@@ -117,8 +119,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .menu { position: relative; display: flex; margin-left: auto; }
 .menu > a { padding-left: 10px; color: inherit; line-height: 40px; white-space: nowrap; text-underline-offset: 3px; }
 @media (max-width: 440px) { /* the link and the slider need the room */
-  .row:has(.menu > a) { gap: 0; font-size: 12px; }
-  .row:has(.menu > a) :is(.back, .slider) { min-width: 24px; }
+  :host(:not([waits])) .row:has(.menu > a):has(.back:not([hidden])) { gap: 0; font-size: 12px; }
 }
 .back:not([hidden]) + .menu { margin-left: -8px; }
 .row .more { display: block; width: 40px; background: radial-gradient(circle, currentColor 2px,
@@ -159,6 +160,40 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
     linear-gradient(var(--line) 0 0) left / 100% 2px no-repeat; }
 .track::after { top: 13px; left: -7px; width: 14px; height: 14px; border-radius: 50%;
   background: var(--accent); translate: calc(var(--share) * 100cqw); }
+.row .track { display: flex; align-items: center; justify-content: space-between; }
+.track i { box-sizing: border-box; flex: none; width: 7px; height: 7px; margin-inline: -3.5px;
+  border-radius: 50%; background: color-mix(in srgb, currentColor 45%, transparent); }
+.track .reached { background: var(--accent); }
+
+.row :is(.previous, .next) { touch-action: manipulation; white-space: nowrap; }
+.row :is(.previous, .next)[aria-disabled] { opacity: .35; cursor: default; }
+.row :is(.previous, .next):empty { width: 36px; margin-left: -8px; }
+:is(.previous, .next):empty::before { content: ""; display: block; width: 12px; height: 12px;
+  margin: auto; background: currentColor; clip-path: path("M0 0l9 6-9 6zM9 0h2v12H9z");
+  forced-color-adjust: none; }
+.previous:empty::before { scale: -1 1; }
+.row.stepped :is(.previous, .next) { padding: 0 16px; border: 1.5px solid; border-radius: 20px;
+  font-weight: 600; }
+.row.stepped .next { min-width: 148px; }
+.row.stepped .next:not(.again) { border-color: #12706a; background: #12706a; color: #fff; }
+.row.stepped :is(.previous, .next):focus-visible { outline-offset: 1px; }
+.row.stepped .next:not(.again):focus-visible { outline-color: #e8930c; }
+.row .counter { min-width: 64px; white-space: nowrap; text-decoration: underline dotted;
+  text-underline-offset: 4px; }
+.steps:not(.announced) { margin: 10px 0 0; padding-left: 32px; line-height: 1.45; }
+.steps li:last-child { font-weight: 600; }
+@media (max-width: 520px) {
+  .row.stepped { gap: 4px; }
+  .row.stepped .slider { display: none; }
+  .row.stepped :is(.previous, .next) { min-width: 0; padding: 0 10px; }
+  .row.stepped .next { flex: 1; }
+  /* With a button that takes back, the bar of time needs a row of its own. */
+  :host([waits]) .row { flex-wrap: wrap; align-content: start; row-gap: 0; height: 80px; }
+  :host([waits]) .row .slider { flex-basis: calc(100% - 144px); }
+  :host([waits]) .row .back { margin-inline: 0 auto; }
+  :host(:not([waits])) .row :is(.back, .slider) { min-width: 24px; }
+  :host(:not([waits])) .row:has(.back:not([hidden])) :is(.previous, .next) { display: none; }
+}
 @media (prefers-reduced-motion: no-preference) {
   .play[data-state="waiting"]::before { animation: turn 1s linear infinite; }
   [data-state="playing"] ~ * .track { transition: background-size .1s linear; }

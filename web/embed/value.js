@@ -8,8 +8,8 @@ import { Slider } from "./slider.js";
 /**
  * @typedef {import("./engine.js").Parameter} Parameter
  * @typedef {object} ValueActions
- * @property {(line: string, released: boolean) => void} choose
- * @property {(share: number, released: boolean) => boolean} slide false if only the listed values can be shown
+ * @property {(line: string) => void} choose
+ * @property {(share: number) => boolean} slide false if only the listed values can be shown
  * @property {(line: string) => void} preview what an arrow would do
  * @property {(text: string) => void} type
  */
@@ -53,12 +53,12 @@ export class ValueControl {
     this.actions = actions;
     this.overlay = overlay;
     this.slider = new Slider(
-      (share, released) => actions.slide(share, released) || this.#choose(this.#nearest(share), released),
+      (share) => actions.slide(share) || this.#choose(this.#nearest(share), true),
       (by) => this.#step(by));
     this.buttons = new Buttons((at) => this.#choose(at));
     this.arrows = new Arrows((at, pressed) => {
       const line = this.#parameter?.positions[at].line ?? "";
-      if (pressed) actions.choose(line, false);
+      if (pressed) actions.choose(line);
       else actions.preview(line);
     });
     const heading = create("p");
@@ -105,13 +105,13 @@ export class ValueControl {
     return !!this.#parameter && this.#choose(round(positionOf(this.#parameter)) + by);
   }
 
-  /** Tells whether the value has changed. */
-  #choose(/** @type {number} */ index, released = false) {
+  /** Tells whether the value has changed. The pointer also shows the outcome of the present one. */
+  #choose(/** @type {number} */ index, byPointer = false) {
     const parameter = this.#parameter;
     const at = Math.min(Math.max(index, 0), (parameter?.positions.length ?? 0) - 1);
-    if (!parameter || at === parameter.at && !released && parameter.handle?.form !== "buttons") return false;
+    if (!parameter || at === parameter.at && !byPointer && parameter.handle?.form !== "buttons") return false;
     this.#showParameter({ ...parameter, at });
-    this.actions.choose(parameter.positions[at].line, released);
+    this.actions.choose(parameter.positions[at].line);
     return true;
   }
 

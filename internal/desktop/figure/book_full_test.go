@@ -79,7 +79,9 @@ func (r reader) playAll(t *testing.T) {
 	}
 	for i, position := range r.Report.Control.Positions {
 		if h.Form == "" {
-			r.Slide(h.Places[i], true)
+			r.Slide(h.Places[i])
+			assert.True(t, r.hasEnded(), "%s keeps its result", position.Line)
+			r.resume(r.Report.Control.Choice) // the reader can still watch how it comes about
 		} else {
 			r.Choose(i)
 		}

@@ -14,20 +14,39 @@ import (
 // act notes that the reader has taken over.
 func (p *Player) act() {
 	p.played, p.touched = true, true
-	p.hold, p.Refusal = "", ""
+	p.hold, p.Refusal, p.goesThrough = "", "", false
 }
 
-// Toggle plays or pauses. Play goes through the decisions, and makes the usual choice.
+// Toggle plays or pauses. From a decision or the end, it goes through, and makes the usual choices.
 func (p *Player) Toggle() {
+	goesThrough := p.goesThrough || !p.Report.Playing && !p.isOnWayToDecision()
 	p.act()
+	p.goesThrough = goesThrough
 	isChoice := func(m bare.Move) bool { return m.Choice != "" }
 	switch {
 	case p.Report.Playing:
 		p.run("pause")
 	case slices.ContainsFunc(p.Report.Offer.Moves, isChoice) && p.hasOtherValue():
 		p.playWith(p.usualChoice, p.Report.Stop, "play")
+	case !goesThrough:
+		p.run(untilMove)
 	case p.CanPlay():
 		p.run("play")
+	}
+}
+
+func (p *Player) isOnWayToDecision() bool {
+	isAhead := func(stop bare.Stop) bool { return stop.Waits && stop.Beat > p.Report.Beat }
+	return !p.waits() && slices.ContainsFunc(p.Report.Stops, isAhead)
+}
+
+// CanHurry reports whether a click on the picture would finish the present stop.
+func (p *Player) CanHurry() bool { return p.Report.Playing && !p.Report.Endless && p.Task == nil }
+
+// Hurry is no decision, so the figure goes on as it would have, and still asks its question.
+func (p *Player) Hurry() {
+	if p.CanHurry() {
+		p.run("next")
 	}
 }
 
@@ -96,7 +115,8 @@ func (p *Player) Scrub(share float32) {
 	}
 	position := min(max(share, 0), 1) * p.lastPosition()
 	nearest := float32(math.Round(float64(position)))
-	if max(position-nearest, nearest-position) < snapsWithin*float32(len(p.Report.Stops)) {
+	if p.IsStepped ||
+		max(position-nearest, nearest-position) < snapsWithin*float32(len(p.Report.Stops)) {
 		position = nearest
 	}
 	p.seek(position)
@@ -113,9 +133,32 @@ func (p *Player) Step(by int) {
 		p.run(command)
 		return
 	}
-	if to := min(max(wholeFrom(p.Position(), by), 0), p.lastPosition()); to != p.Position() {
-		p.act()
-		p.seek(to)
+	if !p.CanStep(by) {
+		return
+	}
+	if p.act(); by == 1 && p.IsStepped && !p.look.Reduced {
+		p.playStep()
+	} else {
+		p.seek(p.stopBy(by))
+	}
+}
+
+// CanStep reports whether there is a stop in a direction.
+func (p *Player) CanStep(by int) bool { return p.stopBy(by) != p.Position() }
+
+func (p *Player) stopBy(by int) float32 {
+	return min(max(wholeFrom(p.Position(), by), 0), p.lastPosition())
+}
+
+// playStep first finishes a step that is under way, so that every press counts.
+func (p *Player) playStep() {
+	from := p.Position()
+	if p.Report.Playing {
+		from = p.stopBy(1)
+		p.seek(from)
+	}
+	if from < p.lastPosition() {
+		p.run("next")
 	}
 }
 
@@ -157,7 +200,7 @@ func (p *Player) TakeBackKey() (key string, usable bool) {
 	switch {
 	case p.IsMachine:
 		return "embed.start-again", true
-	case p.firstDecision() < 0:
+	case p.firstDecision() < 0 || p.IsStepped:
 		return "", false
 	case p.offersOtherWay():
 		return "embed.other-way", true
@@ -211,15 +254,10 @@ func (p *Player) toOutcome(commands ...string) []string {
 	return commands
 }
 
-// Slide drags the handle to a share of its axis. Released, it plays a scene's deciding moment.
-func (p *Player) Slide(share float32, released bool) {
+// Slide drags the handle to a share of its axis.
+func (p *Player) Slide(share float32) {
 	p.act()
-	line := fmt.Sprintf("slide share=%.4f", min(max(share, 0), 1))
-	if released && p.Scene != "" && p.Handle().Preview != "" && !p.look.Reduced {
-		p.resume(line)
-	} else {
-		p.run(p.toOutcome("pause", line)...)
-	}
+	p.run(p.toOutcome("pause", fmt.Sprintf("slide share=%.4f", min(max(share, 0), 1)))...)
 }
 
 // Choose sets the control to a listed value. One that is pressed plays its consequence.
@@ -279,6 +317,9 @@ func (p *Player) LessonLink() string { return p.inLesson(p.Report.Link) }
 
 // StepsLink opens "Step by step": at the start of a figure that has played, or else where it is.
 func (p *Player) StepsLink() string {
+	if p.IsStepped { // its link names the step
+		return p.LessonLink()
+	}
 	if int(p.Position()) >= len(p.Report.Stops)-1 {
 		return p.LessonLink() + "&steps=start"
 	}
@@ -291,7 +332,7 @@ func (p *Player) TourLink() string { return p.inLesson(p.Game().Tour) }
 func (p *Player) inLesson(link string) string {
 	ofFigure := []string{"ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"}
 	var last []string
-	if stops := p.Report.Stops; !p.Report.Own && len(stops) > 0 {
+	if stops := p.Report.Stops; !p.Report.Own && !p.IsStepped && len(stops) > 0 {
 		ofFigure = append(ofFigure, "at", "after", "step")
 		last = []string{"at=" + stops[int(p.Position())].ID}
 	}

@@ -61,6 +61,8 @@ type Player struct {
 	chosenAt string
 	// played is set once it has begun by itself, and touched once the reader has used it.
 	played, touched bool
+	// goesThrough is set while the play button, and not the reader, makes the decisions.
+	goesThrough bool
 	// finished is set once the reader has been at its end.
 	finished bool
 	// inBook keeps its result back until the reader acts, even with reduced motion.
@@ -100,7 +102,7 @@ func (p *Player) Restart() error {
 	}
 	switch {
 	case p.IsMachine || p.Task != nil:
-	case !p.look.Reduced:
+	case !p.look.Reduced || p.IsStepped:
 		p.seek(0)
 	case p.inBook && p.firstDecision() >= 0:
 		p.seek(float32(p.firstDecision()))
@@ -173,7 +175,7 @@ func (p *Player) Arrive() {
 	if p.played && p.waitsForAnswer() && !p.Quiz.InView && !p.waits() {
 		p.run(untilMove)
 	}
-	if p.played || p.look.Reduced || p.Task != nil {
+	if p.played || p.look.Reduced || p.Task != nil || p.IsStepped {
 		return
 	}
 	p.played = true

@@ -115,8 +115,8 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 		"choose":     func() { p.Choose(int(number) - 1) },
 		"point":      func() { p.Preview(int(number) - 1) },
 		"press":      func() { p.Choose(int(number) - 1) },
-		"slide":      func() { p.Slide(float32(number), false) },
-		"release":    func() { p.Slide(float32(number), true) },
+		"slide":      func() { p.Slide(float32(number)) },
+		"tap":        p.Hurry,
 		"show":       func() { p.PlayOn(true) },
 		"tab": func() {
 			if p.HasMovesAhead() {
@@ -145,7 +145,7 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 
 func playRule(t *testing.T, traits words, rows string) {
 	live := &article.Live{Scene: traits["scene"], IsMachine: traits.has("machine"),
-		Hold: traits["asks"], Typed: "n"}
+		Hold: traits["asks"], Typed: "n", IsStepped: traits.has("steps")}
 	if traits.has("asks") {
 		live.Question = &article.Question{}
 	}

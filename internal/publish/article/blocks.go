@@ -17,13 +17,13 @@ import (
 
 // keys are those of a block. Play checks them in this order.
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
-	"hide", "control", "ui", "theme", "lang", "id", "caption", "alt", "lines", "ask", "task",
-	"release", "prompt", "section", "after", "claims"}
+	"hide", "control", "steps", "ui", "theme", "lang", "id", "caption", "alt", "lines", "ask",
+	"task", "release", "prompt", "section", "after", "claims"}
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{
 	"ui": {"bare"}, "theme": {"auto", "light", "dark"}, "lang": {"en", "ru"},
-	"lines": {"titles"}, "release": releaseChoices(),
+	"lines": {"titles"}, "steps": {"on"}, "release": releaseChoices(),
 }
 
 // Figure is one fenced block. Play fills in the exported fields, except Source and Aside.
@@ -146,6 +146,7 @@ func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
 		}
 	}
 	f.checkClaims()
+	f.checkSteps()
 	switch named := f.options["lesson"]; {
 	case f.isDeclaration():
 	case f.isQuestion():

@@ -209,6 +209,9 @@ func (f *Figure) drawImage(s *app.Session, link string, o Options) error {
 	if o.Wide {
 		image.Width = wideWidth
 	}
+	if f.IsStepped() {
+		return f.drawDiagram(s, image)
+	}
 	image.Comparison = picture.Compare(s, image.Width)
 	if f.compares = image.Comparison != nil; f.compares {
 		f.caption += " (" + strings.Join(image.Comparison.Results(), "; ") + ")"

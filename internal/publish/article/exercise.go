@@ -21,6 +21,7 @@ type exercise struct {
 	waits    []string // the stops at which it waits for a decision
 	task     *lesson.Task
 	typed    string // the parameter of the control, if the reader can type its value
+	lastStop string // of the lesson, in the range of a figure that shows steps
 	machine  bool
 	hasCards bool            // it is a machine that draws its own line and time bar
 	list     *inventory.List // nil unless it has terms or renames
@@ -110,6 +111,10 @@ func (f *Figure) readExercise(s *app.Session) {
 	f.machine = report.Offer.Machine != nil
 	f.hasCards = f.machine && report.Offer.Machine.Game != nil
 	f.waits = nil
+	if f.IsStepped() {
+		f.lastStop = s.Status().Figure.Still
+		return
+	}
 	for _, stop := range report.Stops {
 		if stop.Waits {
 			f.waits = append(f.waits, stop.ID)

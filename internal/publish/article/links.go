@@ -106,7 +106,7 @@ func (d *Document) checkLink(l stopLink) {
 	}
 	nearest := candidates[len(candidates)-1]
 	for _, f := range slices.Backward(candidates) {
-		if slices.Contains(f.stops, stop) {
+		if slices.Contains(f.linkedStops(), stop) {
 			return
 		}
 		if f.line > l.line {
@@ -115,6 +115,6 @@ func (d *Document) checkLink(l stopLink) {
 	}
 	if nearest.stops != nil {
 		d.problems.add(l.line, "link %.80q: no figure can show that stop; the figure on %s "+
-			"has %s", l.fragment, d.lineName(nearest.line), strings.Join(nearest.stops, ", "))
+			"has %s", l.fragment, d.lineName(nearest.line), nearest.stopsInWords())
 	}
 }

@@ -1,11 +1,9 @@
 package article
 
 import (
-	"fmt"
 	"slices"
 
 	"highwater/core/lesson"
-	"highwater/internal/course"
 	"highwater/viz/app"
 )
 
@@ -36,6 +34,7 @@ type Live struct {
 	Typed     string
 	IsMachine bool
 	HasLines  bool
+	IsStepped bool
 
 	figure *Figure
 }
@@ -62,7 +61,7 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 		IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
 		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), AsksFirst: f.asksFirst(),
-		figure: f}
+		IsStepped: f.IsStepped(), figure: f}
 	if f.isOwn() && !l.IsInline {
 		l.File = f.source.own.Name
 	}
@@ -89,21 +88,4 @@ func (l *Live) Line(stop string) string {
 		}
 	}
 	return ""
-}
-
-// HookBlock is the figure that the front page and the app open with: a scene, up to a stop.
-func HookBlock(o Options) (string, error) {
-	hook := course.Builtin().Hook().Picture
-	s, err := app.New(app.Options{Lessons: o.Lessons, Texts: o.Texts, Start: hook.Lesson,
-		DeferParsing: true, Chrome: app.Plate, Motion: "none"})
-	if err != nil {
-		return "", err
-	}
-	for _, stop := range s.History().Stops {
-		if stop.ID == hook.ID {
-			return fmt.Sprintf("```highwater\nlesson: %s\nscene: %s\nto: %s\nlines: titles\n```\n",
-				hook.Lesson, stop.Scene.Name, hook.ID), nil
-		}
-	}
-	return "", fmt.Errorf("routes.txt: lesson %s has no stop %s", hook.Lesson, hook.ID)
 }

@@ -16,7 +16,7 @@ import (
 
 // elementKeys become attributes of the element as they are written.
 var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "to", "at", "show",
-	"hide", "control", "theme", "link"}
+	"hide", "control", "theme", "link", "steps"}
 
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
@@ -135,7 +135,9 @@ func (f *Figure) plainImage(root, site string, back linkPart) []string {
 // lessonAddress opens the whole lesson on a site, in the figure's run and at its still.
 func (f *Figure) lessonAddress(site string, back linkPart) string {
 	keys := ""
-	if f.Still != "" {
+	if f.IsStepped() {
+		keys = linkPart{key: "at", value: f.lastStop}.String() + "&steps=start"
+	} else if f.Still != "" {
 		keys = linkPart{key: "at", value: f.Still}.String()
 	}
 	if f.version < published.Version {

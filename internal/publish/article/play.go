@@ -341,7 +341,8 @@ func (f *Figure) check(s *app.Session) string {
 	}
 	lost := false // the stops depend on the variant and the parameters
 	for _, p := range parts {
-		if lost && slices.Contains([]string{"scene", "from", "to", "at"}, p.key) {
+		if lost && slices.Contains([]string{"scene", "from", "to", "at"}, p.key) ||
+			p.key == "steps" && len(f.problems) > 0 { // it needs the range that was meant
 			continue
 		}
 		if err := open(link + p.String()); err != nil {

@@ -16,7 +16,7 @@ import (
 // recordedKeys are the attributes that decide what a figure shows. An element that has other values
 // than its recording runs the simulator.
 var recordedKeys = []string{"variant", "set", "rename", "scene", "from", "to", "at", "show", "hide",
-	"control", "link"}
+	"control", "link", "steps"}
 
 func (f *Figure) recordedAttributes() map[string]string {
 	attributes := map[string]string{"lang": f.lang, "lesson": f.Lesson}
@@ -45,7 +45,7 @@ func (f *Figure) record(s *app.Session, link string, progress func(string)) erro
 		}
 		name, err := recordTakes(s, recording.Options{Width: width, Height: figureHeight(s, width),
 			Attributes: f.recordedAttributes(), Store: store, Line: f.recordedLine,
-			Progress: f.reporter(width, progress)})
+			Progress: f.reporter(width, progress), IsStepped: f.IsStepped()})
 		if _, unplayable := errors.AsType[*lesson.Error](err); unplayable {
 			return err // the simulator would fail on that value too
 		} else if err != nil {

@@ -32,7 +32,8 @@ func (f *Figure) object(term string) inventory.Object {
 		if drawn, found := f.list.Find(term); found {
 			object = drawn
 		}
-		if f.question != nil || f.task != nil { // going there could answer one, or undo the other
+		// Going there could answer a question, undo a task or skip steps.
+		if f.question != nil || f.task != nil || f.IsStepped() {
 			object.Stop = ""
 		}
 	}
@@ -160,9 +161,9 @@ func (d *Document) checkTerm(l stopLink) {
 	case !f.hasObject(name):
 		d.problems.add(l.line, "link %.80q: the figure on %s has no object %.40q; it has %s",
 			l.fragment, d.lineName(f.line), name, f.objectsLike(name))
-	case query.Has("at") && !slices.Contains(f.stops, stop):
+	case query.Has("at") && !slices.Contains(f.linkedStops(), stop):
 		d.problems.add(l.line, "link %.80q: the figure on %s has no stop %.40q; it has %s",
-			l.fragment, d.lineName(f.line), stop, listed(f.stops))
+			l.fragment, d.lineName(f.line), stop, f.stopsInWords())
 	}
 }
 

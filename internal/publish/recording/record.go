@@ -28,6 +28,8 @@ const momentEvery = 5
 type Options struct {
 	Width, Height float32
 	Attributes    map[string]string // see Take
+	// IsStepped says that the figure shows steps, so that it pauses at each of its stops.
+	IsStepped bool
 	// Store keeps a script, and returns its name. All of them must lie in one directory.
 	Store func(script []byte) string
 	// Line, if set, gives the plain text under the picture in place of a stop's own line.
@@ -187,7 +189,11 @@ func (r *recorder) take() (*Take, error) {
 		r.Progress(r.takes, takes)
 	}
 	t := newTake(report)
-	if err := errors.Join(s.Do("seek stop="+report.Stops[0].ID), s.Do("play")); err != nil {
+	play := "play"
+	if r.IsStepped {
+		play = "pause" // its first frame is at rest
+	}
+	if err := errors.Join(s.Do("seek stop="+report.Stops[0].ID), s.Do(play)); err != nil {
 		return nil, err
 	}
 	encoder := vector.Encoder{WithNames: true}
@@ -210,8 +216,14 @@ func (r *recorder) take() (*Take, error) {
 			}
 			resting = false
 		}
-		if s.Idle() {
+		if !s.Idle() {
+			continue
+		}
+		if !r.IsStepped || len(t.Stops) == len(report.Stops) {
 			return t, nil
+		}
+		if err := s.Do("next"); err != nil {
+			return nil, err
 		}
 	}
 }
@@ -265,7 +277,7 @@ func (r *recorder) addStop(t *Take, report bare.Report) {
 	}
 	run := r.session.History()
 	for i := range run.Stops {
-		if run.Stops[i].ID == stop.ID && r.Line != nil {
+		if run.Stops[i].ID == stop.ID && r.Line != nil && !r.IsStepped {
 			stop.Title = r.Line(run, &run.Stops[i])
 		}
 	}

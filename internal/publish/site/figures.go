@@ -66,9 +66,7 @@ func playBlock(src sources, sessions *article.Sessions, name string,
 	o := article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang, NoWarnings: true,
 		LightStills: !isHook, Sessions: sessions}
 	if isHook {
-		if key.source, err = article.HookBlock(o); err != nil {
-			return nil, err
-		}
+		key.source = article.HookBlock()
 	}
 	if doc, err = article.Parse(name, []byte(key.source)); err != nil {
 		return nil, err

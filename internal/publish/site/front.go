@@ -112,6 +112,12 @@ func (s site) addGlossary(t *template.Template, base sheet) error {
 	}, name)
 }
 
+// MachineHref leads to the machine in which the reader causes the figure's failure.
+func (p frontPage) MachineHref() string { return p.Up + p.Hook.Href + "#" + article.HookMachine }
+
+// EvidenceHref leads to what real brokers did.
+func (p frontPage) EvidenceHref() string { return p.Up + p.Hook.Href + "#" + article.HookEvidence }
+
 // FigureHTML is the figure's element, which has no text but the lesson's own.
 func (p frontPage) FigureHTML() template.HTML { return template.HTML(p.Figure.Element(p.Up)) }
 

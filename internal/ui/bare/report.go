@@ -33,6 +33,8 @@ type Offer struct {
 	Machine *Machine `json:"machine,omitempty"`
 	// Picture tells what is drawn, for a screen reader. A scene in motion has only its note.
 	Picture string `json:"picture,omitempty"`
+	// Facts has the message's fields or the decision's test, in a figure that shows steps.
+	Facts string `json:"facts,omitempty"`
 	// TimeBar is where a machine with cards has drawn its own. The play button goes to its left.
 	TimeBar *Box `json:"timeBar,omitempty"`
 }

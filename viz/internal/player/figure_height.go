@@ -13,6 +13,7 @@ import (
 const (
 	figureLeast = 100
 	figureMost  = 900
+	steppedMost = 1600 // it holds the diagram of the longest conversation
 	// More height does not always help a note or a countdown, so they get only so much.
 	calloutStep, calloutSpare = 16, 96
 )
@@ -45,8 +46,11 @@ func (f *Figure) Fit(lib *Library, run *Run, input func(r *Run, beat float32) *v
 			moments = append(moments, input(r, beat))
 		}
 	}
-	return fitAll(moments)
+	return fitAll(moments, figureMost)
 }
+
+// FitTurns measures a figure that shows its range as steps.
+func FitTurns(turns []*view.Input) Fit { return fitAll(turns, steppedMost) }
 
 // FirstDesign is that of a level's round, or else the run itself. A level keeps its height, or its
 // dials would move under the reader's finger.
@@ -62,10 +66,10 @@ func (lib *Library) FirstDesign(r *Run) *Run {
 }
 
 // fitAll draws the moments in turn, and adds height until none of them lacks any.
-func fitAll(moments []*view.Input) Fit {
+func fitAll(moments []*view.Input, most float32) Fit {
 	fit, spare := Fit{Height: figureLeast}, calloutSpare
 	var frame draw.Frame
-	for i, fitting := 0, 0; fitting < len(moments) && fit.Height < figureMost; {
+	for i, fitting := 0, 0; fitting < len(moments) && fit.Height < most; {
 		in := moments[i]
 		in.H, in.Room = fit.Height, view.Room{LegendRows: fit.LegendRows}
 		scene.Build(&frame, in)
@@ -74,7 +78,7 @@ func fitAll(moments []*view.Input) Fit {
 			fit.LegendRows, fitting = in.Room.LegendRows, 0
 		case in.Room.Lacking > 0:
 			more := 2 * float32(math.Ceil(float64(in.Room.Lacking)/2))
-			fit.Height, fitting = min(fit.Height+more, figureMost), 0
+			fit.Height, fitting = min(fit.Height+more, most), 0
 		case in.Room.Crowded && spare > 0:
 			fit.Height, fitting = fit.Height+calloutStep, 0
 			spare -= calloutStep

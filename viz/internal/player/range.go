@@ -73,12 +73,29 @@ func (p *Playhead) playRange(seconds float32, lang i18n.Lang) bool {
 	_, next := around(span.Rests(r), p.Beat+Reached)
 	p.Beat += float32(seconds * p.rangeRate(span, lang))
 	if p.Beat >= next-Reached {
-		p.Beat, p.Playing, p.resting = next, next < span.Last && next != p.pausesAt, stopRest
-		p.unread = true
-		if i := r.StopAt(next); i >= 0 && r.Stops[i].Picture.Note.In(string(lang)) != "" {
-			p.resting = noteRest
-		}
+		p.arrive(span, next, lang)
 	}
+	return true
+}
+
+// arrive begins the rest at a stop, or pauses there.
+func (p *Playhead) arrive(span Span, beat float32, lang i18n.Lang) {
+	p.Beat, p.Playing, p.resting = beat, beat < span.Last && beat != p.pausesAt, stopRest
+	p.unread = true
+	if i := p.Run.StopAt(beat); i >= 0 && p.Run.Stops[i].Picture.Note.In(string(lang)) != "" {
+		p.resting = noteRest
+	}
+}
+
+// Hurry takes a playing figure to its next stop at once, from where it goes on as it would have.
+// It reports whether one was playing.
+func (p *Playhead) Hurry(lang i18n.Lang) bool {
+	if !p.Playing || !p.HasRange() {
+		return false
+	}
+	span := p.figure.Span(p.Run)
+	_, next := around(span.Rests(p.Run), p.Beat+Reached)
+	p.arrive(span, next, lang)
 	return true
 }
 

@@ -108,6 +108,9 @@ type View struct {
 	// map, so a screen that draws one takes it from here.
 	Mapped *event.Event
 
+	// Said has the sentences of all turns of a figure. The longest decide the room for them.
+	Said []Sentences
+
 	// Route is filled by drawing: the way of the message, from its sender to where it ends.
 	Route []draw.Pt
 }

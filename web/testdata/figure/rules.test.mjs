@@ -40,7 +40,7 @@ function open(traits, run) {
   };
   const rules = new Rules({
     traits: () => ({ isScene: traits.scene, isMachine: traits.machine, isTask: traits.task,
-      inBook: traits.book, reduced: traits.reduced, question: traits.asks, typed: "n" }),
+      isStepped: traits.steps, inBook: traits.book, reduced: traits.reduced, question: traits.asks, typed: "n" }),
     stops: () => first.stops.map(({ id }) => id),
     engine: () => engine,
     isRecorded: () => false,
@@ -78,8 +78,8 @@ const actionsOf = (rules, run, traits) => ({
   choose: (n) => rules.choose(`set n=${n}`),
   point: (n) => rules.preview(`set n=${n}`),
   press: (n) => rules.choose(`set n=${n}`),
-  slide: (share) => rules.slide(Number(share), false),
-  release: (share) => rules.slide(Number(share), true),
+  slide: (share) => rules.slide(Number(share)),
+  tap: () => rules.hurry(),
   type: (text) => rules.type(text),
   step: (by) => rules.step(Number(by)),
   scrub: (share) => rules.scrub(Number(share)),

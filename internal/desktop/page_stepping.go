@@ -1,0 +1,67 @@
+package desktop
+
+import (
+	"math"
+
+	"highwater/viz/draw"
+	"highwater/viz/ui"
+)
+
+// The buttons that take a figure one stop back or forward.
+
+// drawStopButtons puts them at the left of a row, and returns what is left for the bar of time.
+// Tab skips them, because the bar's arrow keys do the same.
+func (v figureView) drawStopButtons(row draw.Box) draw.Box {
+	const width, iconSize, quiet = 28, 12, 0.35
+	button := func(b draw.Box, name string, icon ui.Icon, by int) {
+		if !v.visible(b) {
+			return
+		}
+		ink := v.kit.T.Ink.Fade(quiet)
+		if v.CanStep(by) {
+			ink = v.kit.T.Ink
+			v.clickable(b, "page/"+v.id(name), v.say("embed."+name), func() { v.Step(by) })
+		}
+		v.kit.Icon(icon, b.Mid(), iconSize, ink)
+	}
+	if row.W < 2*width+timelineLeast {
+		return row
+	}
+	previous, row := row.CutLeft(width, 0)
+	next, row := row.CutLeft(width, 0)
+	button(previous, "previous-stop", ui.Left, -1)
+	button(next, "next-stop", ui.Right, 1)
+	return row
+}
+
+// drawStepControls fills the row of a figure that shows steps.
+func (v figureView) drawStepControls(row draw.Box) {
+	const backWidth, nextWidth, countWidth, margin = 72, 136, 72, 3
+	button := func(b draw.Box, name string, act action) {
+		b = b.Pad(0, margin)
+		v.offerToKeyboard(pageStop{id: v.id(name), label: act.label, box: b, press: act.run,
+			nudge: v.Step})
+		if v.visible(b) {
+			v.button(b, "page/"+v.id(name), act)
+		}
+	}
+	last := len(v.Report.Stops) - 1
+	onward := action{label: v.say("embed.next-step"), run: func() { v.Step(1) }, on: true}
+	if !v.CanStep(1) {
+		onward = action{label: v.say("embed.start-again"), run: func() { v.Step(-last) }}
+	}
+	back, row := row.CutLeft(backWidth, controlsGap)
+	next, row := row.CutLeft(nextWidth, controlsGap)
+	count, bar := row.CutRight(countWidth, 0)
+	button(back, "previous-step",
+		action{label: v.say("embed.back"), run: func() { v.Step(-1) }, off: !v.CanStep(-1)})
+	button(next, "next-step", onward)
+	if bar.W >= nextWidth {
+		v.drawTimeline(bar)
+	}
+	if v.visible(count) {
+		shown := int(math.Ceil(float64(v.Position())))
+		v.kit.TextIn(count, v.say("embed.step-of", "n", shown, "of", last),
+			v.kit.T.Words(controlsText).At(draw.Middle))
+	}
+}

@@ -1,0 +1,82 @@
+package stepview
+
+import (
+	"math"
+
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Sentences are what is said of one turn.
+type Sentences struct{ Headline, Detail string }
+
+// The sizes of a figure, in points.
+const (
+	figureDiagramFrom, figureDiagramWidth = 640, 304
+	figurePictureLeast                    = 100
+)
+
+// DrawFigure is Draw for a figure in a text, which may play from a recording: it has no links, and
+// each part has the same place at every turn. With the List open, it draws only the diagram. It
+// returns the height that the area lacks for what stands around the picture.
+func (v *View) DrawFigure(k ui.Kit, area draw.Box, picture func(draw.Box)) (lacking float32) {
+	if v.Sheet == List {
+		return v.drawWholeDiagram(k, area.Inset(gap))
+	}
+	head, body := k.T.Words(theme.Head).Bold(), k.T.Words(theme.Lead)
+	var height float32
+	for _, s := range v.Said {
+		width := area.W - 2*gutter
+		height = max(height,
+			heightOf(s.Headline, head, width)+gap/2+heightOf(s.Detail, body, width))
+	}
+	height = float32(math.Ceil(float64(height)))
+	if lacking = figurePictureLeast + laneHeight + radius + height - area.H; lacking > 0 {
+		return lacking
+	}
+	p := arrangeFigure(area, height)
+	groups, ops := len(k.Groups), len(k.Ops)
+	picture(p.picture)
+	drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
+		taken: []draw.Box{p.words, p.diagram}}
+	v.light(k, drawn)
+	v.drawLane(k, drawn, p.lane)
+	if !p.diagram.Empty() {
+		ground(k, p.diagram)
+		Diagram(k, p.diagram.Inset(gap/2), v.Rows, v.At, "…")
+	}
+	named(k, "words "+v.row().ID, p.words, func() {
+		paragraph(k, paragraph(k, p.words, v.Headline, head), v.Detail, body)
+	})
+	return 0
+}
+
+// arrangeFigure puts the words last, beside the buttons under a figure.
+func arrangeFigure(area draw.Box, wordsHeight float32) (p plan) {
+	p.words, area = area.CutBottom(wordsHeight, radius)
+	if area.W >= figureDiagramFrom {
+		p.diagram, area = area.CutRight(figureDiagramWidth, gap/2)
+		p.diagram = p.diagram.Pad(1, 0)
+	}
+	p.lane, p.picture = area.CutBottom(laneHeight, 0)
+	p.lane = centred(p.lane.Pad(margin+gap/2, 0), cardWidth)
+	p.picture, p.words = p.picture.Pad(gutter, 0), p.words.Pad(gutter, 0)
+	return p
+}
+
+// drawWholeDiagram leaves out the start, at which nothing has happened, and lights no row.
+func (v *View) drawWholeDiagram(k ui.Kit, b draw.Box) (lacking float32) {
+	rows := v.Rows[1 : v.At+1]
+	ground(k, b)
+	d := diagram{Kit: k, box: b.Inset(gap / 2), nodes: nodesOf(rows)}
+	head, body := d.box.CutTop(headRow, 0)
+	for _, n := range d.nodes {
+		d.lifeline(n, head)
+	}
+	for i := range rows {
+		place := draw.B(body.X, body.Y+float32(i*rowHeight), body.W, rowHeight)
+		named(k, "row "+rows[i].ID, place, func() { d.row(&rows[i], place, false) })
+	}
+	return max(float32(len(rows)*rowHeight)-body.H, 0)
+}

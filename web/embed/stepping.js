@@ -1,0 +1,56 @@
+// The buttons that take a bare figure one stop back or forward. In a figure that shows steps they are
+// its main controls, and come with a count and a list of the steps so far.
+import { create, setAttributes, setText, word } from "./basics.js";
+import { stepByKeys } from "./slider.js";
+
+export class Stepping {
+  previous = create("button", { type: "button", className: "previous" });
+  next = create("button", { type: "button", className: "next" });
+  /** It brings the list into sight. A screen reader always has that. */
+  counter = create("button", { type: "button", className: "counter" });
+  list = create("ol", { className: "steps announced" });
+
+  /** @param {(by: number) => boolean} step by stops */
+  constructor(step) {
+    for (const button of [this.previous, this.next]) stepByKeys(button, step);
+    this.previous.onclick = () => step(-1);
+    this.next.onclick = () => step(this.next.classList.contains("again") ? -Infinity : 1);
+    setAttributes(this.counter, { "aria-expanded": "false" });
+    this.counter.onclick = () => setAttributes(this.counter,
+      { "aria-expanded": String(!this.list.classList.toggle("announced")) });
+  }
+
+  /** @param {import("./controls.js").State} state */
+  show({ language, steps, position, count, failed, endless }) {
+    const isAtEnd = position >= count - 1;
+    /** @type {(button: HTMLElement, key: string, isOff: boolean) => void} */
+    const showButton = (button, key, isOff) => {
+      const label = word(language, key);
+      button.hidden = failed || endless || count < 2;
+      setText(button, steps ? label : "");
+      // Beside a play button, Tab skips them: the bar's arrow keys do the same.
+      setAttributes(button, { title: steps ? null : label, "aria-label": steps ? null : label,
+        tabindex: steps ? null : -1, "aria-disabled": isOff ? "true" : null });
+    };
+    showButton(this.previous, steps ? "back" : "previous-stop", position <= 0);
+    if (steps) showButton(this.next, isAtEnd ? "start-again" : "next-step", false);
+    else showButton(this.next, "next-stop", isAtEnd);
+    this.next.classList.toggle("again", !!steps && isAtEnd);
+    this.counter.hidden = this.list.hidden = !steps || this.next.hidden;
+    if (!steps) return;
+    const shown = Math.ceil(position);
+    setText(this.counter, word(language, "step-of", { n: shown, of: count - 1 }));
+    this.#showList(steps.slice(0, shown + 1), word(language, "steps-list"));
+  }
+
+  /**
+   * @param {string[]} headlines from that of the start, which is step 0
+   * @param {string} label
+   */
+  #showList(headlines, label) {
+    setAttributes(this.counter, { title: label });
+    setAttributes(this.list, { "aria-label": label, start: 0 });
+    if (this.list.textContent === headlines.join("")) return;
+    this.list.replaceChildren(...headlines.map((textContent) => create("li", { textContent })));
+  }
+}
