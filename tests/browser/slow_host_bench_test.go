@@ -122,3 +122,27 @@ func readSlowly(b *testing.B, address string) {
 	time.Sleep(time.Until(end))
 	b.ReportMetric(eval[float64](p, "pressMachine()"), "press-s")
 }
+
+// BenchmarkFirstStep reads a chapter on a phone for a minute, and follows "Step by step".
+func BenchmarkFirstStep(b *testing.B) {
+	eachSite(b, func(b *testing.B, site string) {
+		for b.Loop() {
+			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true,
+				before: slowReader + ";" + hardware})
+			p.visit(slowHost(b, site) + "en/articles/producer/")
+			p.do(`window.figure = document.querySelector("[scene]"); void reach(figure)`)
+			time.Sleep(time.Minute)
+			p.do(`figure.shadowRoot.querySelector('[aria-label="More"]').click()`)
+			address := eval[string](p, `[...figure.shadowRoot.querySelectorAll("a")]
+				.find((link) => link.textContent.includes("Step by step")).href`)
+			start := time.Now()
+			p.visit(address)
+			for !eval[bool](p, `!!window.highwater?.last && poster.hidden`) {
+				require.Less(b, time.Since(start), 2*time.Minute)
+				time.Sleep(20 * time.Millisecond)
+			}
+			b.ReportMetric(time.Since(start).Seconds(), "first-step-s")
+		}
+		b.ReportMetric(0, "ns/op")
+	})
+}

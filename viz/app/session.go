@@ -58,7 +58,6 @@ type Session struct {
 
 	columnTopic columnTopic
 	notices     notices
-	terms       map[i18n.Lang]glossary.Glossary
 	output      output
 }
 
@@ -93,8 +92,9 @@ func newLibrary(o Options) (player.Library, error) {
 }
 
 func newSession(o Options, library player.Library) (*Session, error) {
-	s := &Session{terms: map[i18n.Lang]glossary.Glossary{}}
-	s.snapshot = snapshot{chrome: o.Chrome, display: newDisplay(o), library: &library,
+	s := &Session{}
+	s.snapshot = snapshot{terms: map[i18n.Lang]glossary.Glossary{},
+		chrome: o.Chrome, display: newDisplay(o), library: &library,
 		figure: &player.Figure{Layout: o.UI}, column: &column.Column{},
 		incident: &incidentState{}, layouts: &layouts{}}
 	if o.SharesWith != nil {

@@ -4,6 +4,7 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/column"
 	"highwater/viz/internal/game"
+	"highwater/viz/internal/glossary"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/stepper"
 	"highwater/viz/view"
@@ -46,6 +47,7 @@ type snapshot struct {
 	machine  game.Machine     // nil unless the run is one
 	steps    *stepper.Stepper // nil outside "Step by step"
 	column   *column.Column
+	terms    map[i18n.Lang]glossary.Glossary
 	incident *incidentState
 	layouts  *layouts
 }

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
 	"highwater/viz/internal/morph"
@@ -32,12 +33,17 @@ func (s *snapshot) turnInput(size draw.Pt) *view.Input {
 	in.Panel = &view.Panel{Title: s.title(), Caption: s.caption(), Reading: true}
 	in.NoHeader, in.Hover, in.Tip = s.display.noHeader, s.pointer.at, s.pointer.tip
 	in.Steps = s.steps.View(in)
+	in.Steps.Terms = s.glossary()
 	return in
 }
 
 // fitForSteps leaves only the picture of a moment, with the records that the turns name.
 func (s *snapshot) fitForSteps(in *view.Input) {
 	s.steps.Widen(&in.Cue)
+	in.Cue.Actions = s.steps.CurrentActions(in.Cue.Actions)
+	if s.steps.AwaitsResult() {
+		in.Outcome, in.Outcomes = subject.Outcome{}, nil
+	}
 	in.Strip, in.Callouts, in.Moves, in.Panel = nil, nil, nil, &view.Panel{}
 	if in.Cue.Question = false; in.Machine != nil {
 		in.Machine = &machine.Panel{}

@@ -30,7 +30,7 @@ func (s *Session) Glossary() []Term {
 	return out
 }
 
-func (s *Session) glossary() glossary.Glossary {
+func (s *snapshot) glossary() glossary.Glossary {
 	if s.terms[s.lang] == nil {
 		s.terms[s.lang] = glossary.Load(s.texts, s.lang)
 	}

@@ -18,7 +18,7 @@ func (r *reader) toldCause(c *Conversation, i int) Address {
 		return Address{}
 	}
 	for j := i - 1; j >= 0; j-- {
-		if c.Turns[j].partition() == t.partition() && t.restsOn(&c.Turns[j]) {
+		if t.restsOn(&c.Turns[j]) {
 			return c.Turns[j].Address
 		}
 	}
@@ -41,21 +41,79 @@ func (r *reader) toldCause(c *Conversation, i int) Address {
 	return Address{}
 }
 
-// restsOn knows the causes within a partition that neither a chain nor a message leads to.
+// restsOn knows the nearest cause of some kinds of turn, which a chain or a message would pass by.
 func (t *Turn) restsOn(earlier *Turn) bool {
-	switch e := &earlier.Event; t.Name {
+	e := &earlier.Event
+	if e.Topic >= 0 && t.Event.Topic >= 0 && earlier.partition() != t.partition() {
+		return false
+	}
+	switch t.Name {
 	case "produce-again":
-		return e.Kind == event.ClientRetry && e.Node == t.From
+		return e.Kind == event.ClientRetry && e.Node == t.From && earlier.hasRecordsOf(t)
+	case "produce", "produce-numbered":
+		return t.Case == "new-leader" && e.Kind == event.LeaderChanged
 	case "duplicate":
 		return e.Kind == event.Appended && e.From == t.Event.From
+	case "append-again", "truncate":
+		return earlier.Kind == Message && earlier.Address == t.Cause
+	case "p-timeout":
+		return earlier.Name == "lost" && (earlier.From == t.From || earlier.To == t.From)
+	case "fetch-behind":
+		return e.Node == t.From && (e.Kind == event.BrokerUp || e.Kind == event.Truncated)
+	case "fetched-diverging":
+		return e.Kind == event.LeaderChanged && e.Node == t.From
+	case "copy-marker":
+		return earlier.Name == "fetched-gap" && earlier.To == t.From
 	case "isr-joined":
 		return earlier.Name == "caught-up" && e.Peer == t.Event.Node
+	case "hw-waits":
+		return earlier.Name == "command" && earlier.From == t.Event.Peer
+	case "drop":
+		if t.Event.Why == why.RecordAborted {
+			return earlier.Name == "append-marker" && e.From == t.Event.B
+		}
+		return t.Event.Why == why.RecordSuperseded && e.Kind == event.Appended &&
+			e.From <= t.Event.A && t.Event.A <= e.To
+	case "mirror":
+		return t.Case == "" && (earlier.Name == "command" || earlier.From == t.From ||
+			earlier.Name == "epoch-raised")
+	case "lookup":
+		return earlier.Name == "lookup-index"
+	case "limits":
+		return earlier.Name == "collect-clean-offsets-response"
+	case "epoch-raised":
+		return earlier.Name == "bump-leader-epochs"
+	case "metadata-refused":
+		return e.Kind == event.GroupOffset
+	case "group-offset", "translated":
+		return e.Kind == event.OffsetCommitted
 	case "read", "member-fetched":
-		return t.Event.Why == why.None && e.Node == t.Event.Peer &&
-			(e.Kind == event.LeaderChanged ||
-				e.Kind == event.HighWatermarkMoved && e.To == t.Event.To)
+		return t.readRestsOn(earlier)
 	}
 	return false
+}
+
+func (t *Turn) hasRecordsOf(other *Turn) bool {
+	return slices.EqualFunc(t.Records, other.Records,
+		func(a, b Record) bool { return a.Key == b.Key && a.Value == b.Value })
+}
+
+func (t *Turn) readRestsOn(earlier *Turn) bool {
+	switch e := &earlier.Event; {
+	case t.Case == "differs" || t.Case == "blocked":
+		return earlier.Name == "copy-marker" || earlier.Name == "fetched-gap"
+	case t.Case == "gap":
+		return earlier.Name == "drop"
+	case t.Case == "filtered":
+		return earlier.Name == "append-marker"
+	case t.Event.Why == why.RecordsReread:
+		return slices.ContainsFunc(earlier.Events, func(e event.Event) bool {
+			return e.Kind == event.GroupOffset || e.Why == why.ConsumerCrashed
+		})
+	default:
+		return e.Node == t.Event.Peer && (e.Kind == event.Appended && e.To+1 == t.Event.To ||
+			e.Kind == event.HighWatermarkMoved && e.To == t.Event.To)
+	}
 }
 
 func (t *Turn) tells(link *chain.Link) bool {
@@ -75,16 +133,19 @@ func faults(tl *trace.Timeline, t *Turn) (list []Fault) {
 			server = m.To
 		}
 		if m.Request.Kind == api.Produce && m.Request.Acks != 0 && m.From.IsClient() &&
-			t.Before.Clone().Net.DropNextResponse(m.From, 0) { // false if that is pending
+			t.After.Clone().Net.DropNextResponse(m.From, 0) { // false if that is pending
 			offer("drop-response", m.From)
 		}
 	}
 	restarts := func(e event.Event) bool {
 		return e.Kind == event.ClusterMade || e.Kind == event.BrokerUp && e.Node == server
 	}
-	if server.IsBroker() && t.Kind != Action && t.After.Broker(server).Up &&
+	// Between messages, an outage would only put off a broker's own housework.
+	exchanges := t.Wire != nil || t.Event.Kind == event.Appended || t.Event.Kind == event.Duplicate
+	if server.IsBroker() && exchanges && t.After.Broker(server).Up &&
 		!slices.ContainsFunc(tl.Step(t.Address.Step).Events, restarts) {
 		offer("kill", server)
+		list[len(list)-1].Repair = "start " + t.After.Name(server)
 	}
 	return list
 }

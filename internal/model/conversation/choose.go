@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/event"
+	"highwater/core/why"
 	"highwater/core/world"
 )
 
@@ -16,20 +17,12 @@ type depth struct {
 	offsets int
 }
 
-var depths = []depth{{detail, 3}, {detail, 1}, {supporting, 3}, {supporting, 1}, {essential, 2}}
+var depths = []depth{{detail, 3}, {detail, 1}, {supporting, 3}, {supporting, 1}, {essential, 2},
+	{essential, 1}}
 
 // choose returns the presses at the greatest depth that is short enough. end has the last world.
 func choose(all []Turn, f *Focus, start *world.World, end Turn) (presses []Turn) {
-	for i := range all {
-		switch t := &all[i]; {
-		case !f.draws(t):
-			t.rule = rule{}
-		case t.rank > housekeeping && t.Event.Kind != event.Fetched &&
-			t.Event.Kind != event.Appended &&
-			slices.Contains(f.Stressed, t.Name):
-			t.rank = min(t.rank+1, essential)
-		}
-	}
+	f.emphasise(all)
 	for _, d := range depths {
 		if presses = fold(all, d.pick(all, f), start, end); len(presses) <= pressesWanted {
 			break
@@ -37,7 +30,10 @@ func choose(all []Turn, f *Focus, start *world.World, end Turn) (presses []Turn)
 	}
 	explained := map[pattern]bool{}
 	for i := range presses {
-		p := pattern{name: presses[i].Name, event: event.Event{Why: presses[i].Event.Why}}
+		p := pattern{name: presses[i].Name + presses[i].Case}
+		if presses[i].Case == "" {
+			p.event.Why = presses[i].Event.Why
+		}
 		presses[i].Repeats, explained[p] = explained[p], true
 	}
 	return presses
@@ -54,6 +50,15 @@ func (t *Turn) pattern() pattern {
 	e := &t.Event
 	p := pattern{name: t.Name + t.Case, cluster: t.From.Cluster(),
 		event: event.Event{Why: e.Why, Code: e.Code, Group: e.Group}}
+	if e.Kind == event.Appended {
+		p.event.Peer = e.Peer
+	}
+	if t.Case != "" {
+		p.event.Why = why.None
+	}
+	if t.has(perTopic) {
+		p.event.Topic = e.Topic
+	}
 	if t.has(perNode) || t.From.IsClient() {
 		p.event.Node = e.Node
 	}
@@ -63,6 +68,9 @@ func (t *Turn) pattern() pattern {
 // place tells apart the turns of one pattern, and is the same on every replica.
 func (t *Turn) place() event.Event {
 	e := &t.Event
+	if t.Kind == Message && t.From.IsClient() && len(t.Records) > 0 {
+		return event.Event{Topic: e.Topic, Part: e.Part, A: e.A, Group: t.Records[0].Value}
+	}
 	if e.From == 0 && e.To == 0 {
 		return event.Event{Topic: e.Topic, Part: e.Part, A: e.A}
 	}
@@ -72,14 +80,17 @@ func (t *Turn) place() event.Event {
 // pick marks the turns that get a press of their own.
 func (d depth) pick(all []Turn, f *Focus) []bool {
 	told, seen := make([]bool, len(all)), map[pattern][]event.Event{}
+	latest, lasting := pattern{}, map[pattern]bool{}
 	tell := func(i int) {
 		if p := all[i].pattern(); !told[i] {
 			told[i], seen[p] = true, append(seen[p], all[i].place())
+			latest, lasting[p] = p, all[i].has(once)
 		}
 	}
 	for i := range all {
 		t := &all[i]
-		if t.rank < d.rank || !t.has(anyRecord) && !f.follows(t) {
+		if t.rank < d.rank || !t.has(anyRecord) && !f.follows(t) || lasting[t.pattern()] ||
+			t.Event.Why == why.ElectedOnward && latest.name == t.pattern().name {
 			continue
 		}
 		if places := seen[t.pattern()]; len(places) > 0 && !t.has(always) &&

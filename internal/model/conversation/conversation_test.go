@@ -110,3 +110,42 @@ func TestOneRequestWritesItsPartitionsInTurn(t *testing.T) {
 		assert.EqualValues(t, i+1, b.Replica(0, 0).Log.EndOffset+b.Replica(0, 1).Log.EndOffset)
 	}
 }
+
+func TestASequenceNumberIsToldOnlyWhereItDecides(t *testing.T) {
+	p := played(t, "cluster", "topic orders", "producer shop", "produce shop orders records=(a=1)")
+	read := func(f Focus) *Conversation { return Read(p.Timeline(), 1, p.Timeline().Len(), f) }
+	named(t, read(Focus{}), "produce")
+	named(t, read(Focus{ShowsRequests: true}), "produce-numbered")
+
+	for _, command := range []string{"drop-response shop", "produce shop orders records=(b=2)"} {
+		require.NoError(t, p.Do(command, trace.StepsMax))
+	}
+	named(t, read(Focus{}), "produce-numbered")
+}
+
+func TestWithoutFilesAPassRemovesItsRecordsInOnePress(t *testing.T) {
+	tl := played(t, "cluster", "topic state cleanup.policy=compact segment.ms=1000",
+		"producer shop",
+		"produce shop state records=(a=1, a=2, a=3)", "wait 2s",
+		"produce shop state records=(b=1)",
+		"clean b1 state", "stop b1").Timeline()
+	c := Read(tl, 1, tl.Len(), Focus{HidesSegments: true})
+	drop := c.Turns[named(t, c, "drop")]
+	assert.Len(t, drop.Records, 2)
+	assert.Len(t, recordsIn(replicaOf(drop.Before, drop.From, drop.partition()), 0, 2), 3)
+	assert.Len(t, recordsIn(replicaOf(drop.After, drop.From, drop.partition()), 0, 2), 1)
+}
+
+func TestTheResultNamesOnlyHarmOfItsOwnRange(t *testing.T) {
+	tl := played(t, "cluster", "topic orders", "producer shop enable.idempotence=false",
+		"drop-response shop", "produce shop orders records=(a=1)", "stop b1").Timeline()
+	last := func(first int, isExpected bool) Turn {
+		c := Read(tl, first, tl.Len(), Focus{})
+		c.Conclude(tl.World(first-1), isExpected)
+		return c.Turns[len(c.Turns)-1]
+	}
+	assert.Len(t, last(1, false).Harm, 1)
+	assert.NotEqual(t, Result, last(tl.Len(), false).Kind)
+	assert.Equal(t, Result, last(tl.Len(), true).Kind)
+	assert.Empty(t, last(tl.Len(), true).Harm)
+}

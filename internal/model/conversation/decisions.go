@@ -33,11 +33,15 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		}
 		t.locate(r.kept, w)
 		t.addTest(w)
+		t.addMirrorTest(w)
 		r.weigh(&t, h)
 		if e.Kind == event.CleanSkipped || e.Kind == event.CleanStarted {
-			turns = append(turns, heldLimit(r.kept, &t)...)
+			if held := heldLimit(r.kept, &t); held != nil &&
+				!r.hasTold(event.LimitHeld, held[0].Event.Peer) {
+				turns = append(turns, held...)
+			}
 		}
-		turns = append(turns, t.beforeScan()...)
+		turns = append(turns, t.beforeScan(w)...)
 		if e.Kind == event.Rolled && t.Test != nil {
 			due := t
 			due.call("roll-due")
@@ -46,14 +50,19 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		}
 		turns = append(turns, t)
 	}
-	return deferEffects(withoutSwap(turns))
+	return deferEffects(mergeSimultaneous(withoutSwap(turns)))
 }
 
 // weigh adjusts a turn to what has happened around it.
 func (r *reader) weigh(t *Turn, h *trace.Happening) {
 	e := &t.Event
 	elects := func(o event.Event) bool { return o.Kind == event.LeaderChanged && o.Node == e.Node }
+	stops := func(o event.Event) bool {
+		return o.Kind == event.BrokerDown && o.Node == e.Node && o.A == 0
+	}
 	switch {
+	case t.Name == "isr" && slices.ContainsFunc(r.timeline.Step(h.Step).Events, stops):
+		t.Case = "stopping"
 	case e.Kind == event.ClientRetry:
 		id := batchID{e.Node, e.From}
 		t.Records = r.batches[id].records
@@ -62,6 +71,18 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 		t.rule = rule{}
 	case t.Name == "isr-joined" && slices.ContainsFunc(h.Events, elects):
 		t.rule = rule{traits: early}
+	case e.Kind == event.MapBuilt && e.A == 0, e.Kind == event.OffsetCommitted && e.To == 0,
+		e.Kind == event.LimitHeld && slices.ContainsFunc(h.Events, raisesLimits):
+		t.rule = rule{traits: early}
+	case e.Kind == event.ClientEpoch && e.B == 0 && !r.hasTold(event.Appended, e.Node),
+		e.Why == why.EvidenceNotClean:
+		t.rank = companion
+	case e.Kind == event.PositionReset:
+		t.Case = e.Why.Key()
+	case e.Why == why.MarkerHasData:
+		t.rank, t.traits = supporting, early|once
+	case e.Why == why.TombstoneWaits, e.Why == why.MarkerWaits:
+		t.traits |= once
 	case e.Why == why.MirrorAligned:
 		r.recall("describe-cluster-mirrors")
 		t.traits |= whole
@@ -70,6 +91,14 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 		t.rank = detail
 	}
 }
+
+// hasTold reports whether an earlier turn has an event about a peer.
+func (r *reader) hasTold(kind event.Kind, peer api.NodeID) bool {
+	return slices.ContainsFunc(r.turns,
+		func(t Turn) bool { return t.Event.Kind == kind && t.Event.Peer == peer })
+}
+
+func raisesLimits(e event.Event) bool { return e.Kind == event.LimitsRaised }
 
 func oldLeader(e *event.Event) api.NodeID {
 	if e.Kind != event.LeaderChanged {
@@ -96,8 +125,11 @@ func nameOf(e *event.Event) string {
 	switch kind := e.Kind; {
 	case kind == event.Lost, e.Why == why.LimitsAnnounced, e.Why == why.ShutdownGranted,
 		kind == event.MirrorEnds && e.A < 0,
+		kind == event.MirrorState && e.From == e.To && e.Why == why.None,
 		kind == event.Truncated && e.From == e.To, kind == event.MemberFetched && e.A == 0:
 		return ""
+	case e.Why == why.MirrorPicks, e.Why == why.MirrorRights, e.Why == why.MirrorFollows:
+		return "synced-setting"
 	case kind == event.ISRChanged && e.A == 1:
 		return "isr-joined"
 	case kind == event.LeaderChanged && e.Why == why.MirrorRaised:
@@ -124,12 +156,7 @@ func (t *Turn) locate(before, after *world.World) {
 		t.Records = recordsIn(replicaOf(before, node, tp), e.To, e.From-1)
 	case event.ConsumerRead, event.MemberFetched:
 		node = e.Peer
-		t.Records = slices.DeleteFunc(recordsIn(replicaOf(after, node, tp), e.From, e.To-1),
-			func(r Record) bool { return r.Marker != "" })
-		t.Case = t.caseOfRead(replicaOf(after, node, tp))
-		if int64(len(t.Records)) != e.A { // it was not given all, and the event does not say which
-			t.Records = nil
-		}
+		t.explainRead(after)
 	case event.HighWatermarkMoved:
 		t.Records = recordsIn(replicaOf(after, node, tp), e.From, e.To-1)
 		return
@@ -137,12 +164,17 @@ func (t *Turn) locate(before, after *world.World) {
 		t.light(Segment, node, e.To)
 	case event.SegmentRemoved, event.RemoteCopied:
 		t.light(Segment, node, e.From)
+		t.Others = recordsIn(replicaOf(before, node, tp), e.From, e.To)
 	case event.ISRChanged, event.LeaderChanged, event.Refused:
 		t.light(Replica, node, 0)
 	case event.CleanBelow:
 		t.light(CleanOffset, node, e.A)
 	}
-	for _, r := range t.Records {
+	lit := t.Records
+	if t.Case == "differs" {
+		lit = t.Others
+	}
+	for _, r := range lit {
 		t.light(RecordAt, node, r.Offset)
 	}
 	if e.Kind == event.Appended && len(t.Records) == 1 {

@@ -9,6 +9,7 @@ import (
 	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/record"
+	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 )
@@ -21,6 +22,11 @@ type Focus struct {
 	HidesSegments bool
 	// HidesFollowers says that it draws no replication.
 	HidesFollowers bool
+	// ShowsRequests says that it draws each request of a producer, with its sequence number.
+	ShowsRequests bool
+	// ShowsSites says that it is about what passes between clusters, and ShowsEpochs that it draws
+	// their leader epochs.
+	ShowsSites, ShowsEpochs bool
 	// Since leaves out the earlier part of a long first step.
 	Since api.Time
 	// Stressed names the kinds of events that are among the last to be folded.
@@ -43,7 +49,8 @@ func (f *Focus) draws(t *Turn) bool {
 	}
 	drawn := func(id api.NodeID) bool {
 		if id.IsBroker() {
-			return t.has(anyBroker) || f.Cast.Brokers.Allows(id.String())
+			return t.has(anyBroker) || f.Cast.Brokers.Allows(id.String()) ||
+				f.ShowsSites && id.Cluster() > 0 && !t.isReplication()
 		}
 		return !id.IsClient() || f.Cast.Clients.Allows(w.Name(id)) ||
 			slices.Contains(f.Cast.Clients, e.Group)
@@ -52,12 +59,27 @@ func (f *Focus) draws(t *Turn) bool {
 		(t.Kind != Message && !t.has(needsPeer) || drawn(e.Peer))
 }
 
-// isReplication reports whether a turn is between a leader and its own cluster's followers.
+// isReplication reports whether a turn concerns only the replicas within one cluster.
 func (t *Turn) isReplication() bool {
 	if e := &t.Event; e.Kind == event.Fetched || t.Wire != nil && t.Wire.Request.Kind == api.Fetch {
 		return e.Node.Cluster() == e.Peer.Cluster()
 	}
-	return t.Name == "hw-waits" || t.Name == "hw"
+	switch t.Name {
+	case "hw-waits", "hw", "caught-up", "alter-partition", "isr", "isr-joined":
+		return true
+	case "clean", "map", "drop", "keep", "cleaned":
+		return !t.isAtLeader()
+	case "truncate":
+		return t.Event.Why == why.Diverged && !t.isAtLeader()
+	case "leader", "fenced": // of a cluster that has gone down as a whole
+		return t.After.IsDark(t.From.Cluster())
+	}
+	return false
+}
+
+func (t *Turn) isAtLeader() bool {
+	r := replicaOf(t.After, t.From, t.partition())
+	return r != nil && r.Leader == t.From
 }
 
 // follows is false for a turn that is only about other records than the subject's.

@@ -15,7 +15,7 @@ const (
 )
 
 var timeouts = []string{"p-timeout", "p-fail", "fenced", "lagging", "member-left", "refuse",
-	"txn-decided", "remove-segment"}
+	"txn-decided", "remove-segment", "mirror-failed", "synced-setting"}
 
 // folder collects presses. Its world and time are those at which the last one ended.
 type folder struct {

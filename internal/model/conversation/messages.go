@@ -1,7 +1,6 @@
 package conversation
 
 import (
-	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -29,12 +28,15 @@ func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 		r.produce(&t, decisions)
 	case m.Request.Kind == api.AnnounceRemovableOffsets && !m.Answer && r.message.Idle && isLate(h):
 		t.call("announce-late")
+	case t.Name == "bump-leader-epochs":
+		t.explainBump(r.kept)
 	case m.Request.Kind != api.Fetch:
 	case part < 0:
 		t.call("fetch-idle")
 	case m.Answer:
 		r.fetchResponse(&t, &m.Response.Body.(*api.FetchResponse).Parts[part])
 		r.nameCopy(&t, decisions)
+		t.dropUnused(decisions)
 	default:
 		r.fetchRequest(&t, &m.Request.Body.(*api.FetchRequest).Parts[part])
 	}
@@ -44,6 +46,7 @@ func (r *reader) delivery(h *trace.Happening, decisions []Turn) Turn {
 	matters := t.rank > housekeeping
 	if m.Lost != why.None {
 		t.call("lost")
+		t.Case = ""
 		if m.From.IsBroker() && m.To.IsBroker() {
 			t.rank, matters = supporting, matters && m.Sent.Add(shortPause) > h.At
 		}
@@ -118,72 +121,6 @@ func (r *reader) mainPartition(decisions []Turn) int {
 	return best
 }
 
-// produce sets Event.A to the batch's sequence, and B to its size.
-func (r *reader) produce(t *Turn, decisions []Turn) {
-	q, tp := t.Wire.Request, t.partition()
-	sent := q.Parts[slices.IndexFunc(q.Parts, func(p api.RequestPart) bool { return p.TP == tp })]
-	t.Event.A, t.Event.B = int64(sent.Data.BaseSequence), int64(sent.Data.Size())
-	t.Records = appendRecords(nil, sent.Data, 0, math.MaxInt64)
-	for i := range t.Records {
-		t.Records[i].Offset = -1
-	}
-	if t.Wire.Answer {
-		r.produceResponse(t)
-		return
-	}
-	id := batchID{t.From, int64(sent.Batch)}
-	retry := r.batches[id].retry
-	// After a change of leader, a retry is routine.
-	risky := retry.Kind != event.None && retry.Code != errcode.NotLeaderOrFollower
-	if retry.Kind != event.None {
-		if t.call("produce-again"); !risky {
-			t.rank = detail
-		}
-	} else if sent.Data.HasProducerID() {
-		t.call("produce-numbered")
-	}
-	for i := range decisions {
-		switch d := &decisions[i]; {
-		case d.partition() != tp:
-		case d.Event.Kind == event.Refused:
-			d.Records = t.Records
-		case d.Event.Kind == event.Appended:
-			if t.Records = d.Records; risky {
-				d.call("append-again")
-			}
-		}
-	}
-	r.batches[id] = batch{records: t.Records, retry: retry}
-}
-
-func (r *reader) produceResponse(t *Turn) {
-	if t.call("ok"); t.Wire.Request.Acks == 1 {
-		t.call("ok-leader")
-	}
-	if i, seen := r.requests[t.Wire.Request]; seen && i+1 < len(r.turns) {
-		switch verdict := r.turns[i+1].Name; {
-		case t.Wire.Lost != why.None && r.turns[i].Name != "produce-again":
-			r.turns[i].rule = rule{essential, always | whole}
-		case verdict == "duplicate":
-			t.call("ok-duplicate")
-		case verdict == "append-again":
-			t.call("ok-again")
-		}
-	}
-	for _, p := range t.Wire.Response.Parts {
-		if p.TP != t.partition() {
-			continue
-		}
-		if t.Event.Code = p.Code; p.Code == errcode.None {
-			t.Event.From, t.Event.To = p.BaseOffset, p.BaseOffset
-			t.light(RecordAt, t.From, p.BaseOffset)
-			for i := range t.Records {
-				t.Records[i].Offset = p.BaseOffset + int64(i)
-			}
-		}
-	}
-}
-
 func (r *reader) fetchRequest(t *Turn, p *api.FetchPart) {
 	t.Event.From, t.Event.To = p.Offset, p.Offset
 	t.light(LogEnd, t.From, p.Offset)
@@ -210,6 +147,11 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart) {
 		t.call("fetched-diverging")
 		e.B, e.C = p.EndOffset, int64(p.Epoch)
 		t.light(LogEnd, t.To, e.A)
+		if p.EndOffset >= e.A { // only an epoch without records has to go
+			t.rule = rule{}
+		} else if i, seen := r.requests[t.Wire.Request]; seen {
+			r.turns[i].rule = rule{essential, always | anyRecord}
+		}
 	}
 	if len(p.Batches) == 0 {
 		return
@@ -227,7 +169,9 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart) {
 	default:
 		t.call("fetched")
 	}
-	r.findGap(t)
+	if t.Name != "fetched-mirror" {
+		r.findGap(t)
+	}
 }
 
 // nameCopy names a follower's append by the response that it follows.
@@ -239,9 +183,12 @@ func (r *reader) nameCopy(response *Turn, decisions []Turn) {
 			d.Name = "copy-mirror"
 		case response.Event.Why == why.MarkerExpired &&
 			replicaOf(r.kept, d.From, d.partition()).Log.Producers.Open() != nil:
-			d.Name = "copy-open"
+			d.Name, r.missedMarker[d.From] = "copy-open", true
+			r.markerEnds(d)
 		case response.Name == "fetched-gap":
 			d.Name = "copy-gap"
+		default:
+			r.markerEnds(d)
 		}
 	}
 }

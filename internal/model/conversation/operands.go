@@ -3,7 +3,6 @@ package conversation
 import (
 	"slices"
 
-	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/why"
@@ -11,7 +10,7 @@ import (
 )
 
 // eventTests are the tests whose operands are all in the event. A letter names a field of it: A to
-// C, or F for From. In lower case it is a timestamp, which is shown from the simulation's start.
+// C, or F for From. T is To, and d the distance between A and B.
 var eventTests = map[why.Why]struct {
 	kind           event.Kind
 	name, operands string
@@ -24,10 +23,10 @@ var eventTests = map[why.Why]struct {
 	why.RecordSuperseded:     {event.RecordRemoved, "superseded", "FA"},
 	why.TombstoneGetsHorizon: {event.RecordKept, "horizon-set", "B"},
 	why.MarkerGetsHorizon:    {event.RecordKept, "horizon-set", "B"},
-	why.TombstoneWaits:       {event.RecordKept, "horizon-ahead", "ba"},
-	why.MarkerWaits:          {event.RecordKept, "horizon-ahead", "ba"},
-	why.TombstoneExpired:     {event.RecordRemoved, "horizon-passed", "ba"},
-	why.MarkerExpired:        {event.RecordRemoved, "horizon-passed", "ba"},
+	why.TombstoneWaits:       {event.RecordKept, "horizon-ahead", "d"},
+	why.MarkerWaits:          {event.RecordKept, "horizon-ahead", "d"},
+	why.TombstoneExpired:     {event.RecordRemoved, "horizon-passed", "d"},
+	why.MarkerExpired:        {event.RecordRemoved, "horizon-passed", "d"},
 	why.TombstoneAboveLimit:  {event.RecordKept, "above-mtro", "AB"},
 	why.TombstoneAgreed:      {event.RecordRemoved, "below-mtro", "AB"},
 	why.MarkerAboveLimit:     {event.RecordKept, "above-mxro", "AB"},
@@ -38,6 +37,11 @@ var eventTests = map[why.Why]struct {
 	why.TooFewInSync:         {event.Refused, "min-isr", "BA"},
 	why.TooFewAfterAppend:    {event.Refused, "min-isr", "BA"},
 	why.HeldByMinISR:         {event.Refused, "min-isr", "BA"},
+	why.LocalRetentionMs:     {event.SegmentRemoved, "local-retention-ms", "AB"},
+	why.SessionExpired:       {event.Fenced, "session", "A"},
+	why.RequestOverdue:       {event.ClientTimeout, "request-timeout", "B"},
+	why.Diverged:             {event.Truncated, "diverged", "FT"},
+	why.MirrorAligned:        {event.Truncated, "diverged", "FT"},
 	why.MetadataOlder:        {event.MetadataRefused, "stale-epoch", "AB"},
 }
 
@@ -46,13 +50,15 @@ func (t *Turn) addTest(w *world.World) {
 	e := &t.Event
 	if test := eventTests[e.Why]; test.kind == e.Kind {
 		fields := map[rune]int64{'A': e.A, 'B': e.B, 'C': e.C, 'F': e.From,
-			'a': e.A - api.Start.MS(), 'b': e.B - api.Start.MS()}
+			'T': e.To, 'd': max(e.A-e.B, e.B-e.A)}
 		t.compare(test.name)
 		for _, letter := range test.operands {
 			t.Test.Operands = append(t.Test.Operands, fields[letter])
 		}
 	}
 	switch r := replicaOf(w, e.Node, t.partition()); {
+	case e.Kind == event.PartitionAssigned:
+		t.compareMembers(w)
 	case r == nil:
 	case e.Why == why.RecordSuperseded:
 		t.light(RecordAt, e.Node, e.A)
@@ -65,6 +71,12 @@ func (t *Turn) addTest(w *world.World) {
 		t.compare("sequence-next", e.D, e.D-1)
 	case e.Why == why.MirrorRaised && r.Mirror != nil && r.Mirror.Epoch >= 0:
 		t.compare("mirror-epoch", e.A, int64(r.Mirror.Epoch))
+	case t.Name == "leader" && e.From != e.To && e.Why == why.None &&
+		len(w.Of(e.Node).Partition(e.Topic, e.Part).ISR) > 1:
+		t.compare("elected", int64(e.Node.Local()))
+		for _, id := range w.Of(e.Node).Partition(e.Topic, e.Part).ISR {
+			t.Test.Set = append(t.Test.Set, int64(id.Local()))
+		}
 	case e.Kind == event.Duplicate:
 		t.compare("duplicate", e.A)
 		producer, _ := r.Log.Producers.Producer(e.C)

@@ -28,7 +28,8 @@ func Read(tl *trace.Timeline, first, last int, focus Focus) *Conversation {
 	start := tl.World(c.First - 1)
 	r := reader{timeline: tl, start: start, kept: start, since: focus.Since,
 		senders:  map[int64]Address{},
-		requests: map[*api.Request]int{}, batches: map[batchID]batch{}}
+		requests: map[*api.Request]int{}, batches: map[batchID]batch{},
+		leaders: map[route]api.NodeID{}, missedMarker: map[api.NodeID]bool{}}
 	tl.Observe(c.First, c.Last, r.before, r.after)
 	c.Last = r.at.Step
 	end := Turn{Address: Address{Step: c.Last, Happening: r.at.Happening + 1},
@@ -60,17 +61,9 @@ type reader struct {
 	senders  map[int64]Address    // by message
 	requests map[*api.Request]int // indexes of turns
 	batches  map[batchID]batch
-}
-
-// batch is what a producer has done with a batch so far.
-type batch struct {
-	records []Record
-	retry   event.Event // the latest
-}
-
-type batchID struct {
-	client api.NodeID
-	batch  int64
+	leaders  map[route]api.NodeID // to which the latest batch went
+	// missedMarker has the followers that have fetched past the place of a removed marker.
+	missedMarker map[api.NodeID]bool
 }
 
 func (r *reader) before(h trace.Happening, w *world.World) bool {
@@ -136,7 +129,9 @@ func (r *reader) add(h *trace.Happening, turns []Turn, after *world.World) {
 		case last || t.Kind != Message && !t.has(early):
 			r.kept, t.Events, rest = withoutLaterWrites(r.kept, after, &t, turns[i+1:]), rest, nil
 		}
-		t.After = r.kept
+		if t.After = r.kept; t.Event.Kind == event.Translated {
+			r.mergeTranslation(&t)
+		}
 		r.turns = append(r.turns, t)
 	}
 	for i := range h.Sent {
@@ -147,14 +142,18 @@ func (r *reader) add(h *trace.Happening, turns []Turn, after *world.World) {
 // toldByEvent lists the verbs whose event says more than the command does.
 var toldByEvent = map[string][]event.Kind{
 	"stop": {event.BrokerDown}, "kill": {event.BrokerDown}, "start": {event.BrokerUp},
-	"consume": {event.ConsumerRead}, "elect": {event.LeaderChanged}, "roll": {event.Rolled},
+	"consume": {event.ConsumerRead}, "elect": {event.LeaderChanged},
 	"clean": {event.CleanStarted, event.CleanSkipped}, "isr": {event.ISRChanged},
 	"commit": {event.OffsetCommitted}, "lookup": {event.LookedUp},
 	"produce": {event.Appended}, "drop": {event.Faulted}, "txn": {event.TxnState},
+	"wipe": {event.Truncated},
 }
 
 // routineVerbs are an application's ordinary work, which upsets nothing.
 var routineVerbs = []string{"produce", "send", "txn", "producer", "traffic"}
+
+// preparingVerbs only arrange what a later turn tells.
+var preparingVerbs = []string{"flush", "drop-response", "offsets"}
 
 // withCommand puts a command before its decisions, and folds the actions that it consists of.
 func (r *reader) withCommand(h *trace.Happening, decisions []Turn) []Turn {
@@ -178,6 +177,11 @@ func (r *reader) withCommand(h *trace.Happening, decisions []Turn) []Turn {
 		if t.Event.Node = t.From; verb != "txn" {
 			t.Event.Group = verb
 		}
+	}
+	addsReplica := func(e event.Event) bool { return e.Kind == event.Reassigned && e.B+e.C > 0 }
+	if slices.Contains(preparingVerbs, verb) ||
+		verb == "reassign" && !slices.ContainsFunc(r.timeline.Step(h.Step).Events, addsReplica) {
+		t.rule = rule{}
 	}
 	return slices.Insert(decisions, 0, t)
 }

@@ -28,6 +28,8 @@ const (
 	whole                        // it is told with the rest of its happening
 	perOffset                    // it is news again at another offset, a few times
 	perNode                      // it is news again at another node
+	perTopic                     // it is news again in another topic
+	once                         // it is never news again
 	always                       // it is news even if its pattern is not
 	upsets                       // after it, what has been told is news again
 	acts                         // it is an Action
@@ -61,21 +63,22 @@ var rules = byName([]ruleGroup{
 	{"p-retry p-rewrite p-blocked p-split", rule{supporting, 0}},
 	{"p-timeout p-fail p-bump-wanted", rule{essential, 0}},
 	{"producer-expired", rule{companion, 0}},
-	{"append-txn", rule{essential, visible}},
-	{"p-epoch p-full", rule{detail, 0}},
+	{"append-txn", rule{essential, visible | perOffset}},
+	{"p-epoch", rule{detail, 0}},
+	{"p-full", rule{companion, 0}},
 
 	// The log and the cleaner.
 	{"roll-due", rule{supporting, early | whole | anyRecord}},
 	{"roll", rule{detail, visible}},
-	{"remove-segment", rule{essential, visible | perOffset}},
+	{"remove-segment", rule{essential, visible | perOffset | perTopic | anyRecord}},
 	{"file-settled clean-failed", rule{essential, visible}},
 	{"clean-skipped lookup", rule{essential, perOffset}},
 	{"lookup-segment lookup-index", rule{supporting, early}},
 	{"clean", rule{supporting, early}},
 	{"map", rule{detail, early}},
-	{"drop", rule{essential, early | visible | perOffset}},
+	{"drop", rule{essential, early | visible | perOffset | perTopic}},
 	{"keep", rule{essential, early | perOffset}},
-	{"empty", rule{detail, early}},
+	{"empty", rule{companion, early}},
 	{"cleaned", rule{essential, visible | perOffset}},
 	{"remote-copied remote-removed", rule{essential, acts | visible}},
 	{"remote-failed remote-read remote-unread remote-state", rule{essential, acts}},
@@ -91,7 +94,7 @@ var rules = byName([]ruleGroup{
 	{"caught-up lagging", rule{essential, whole | needsPeer}},
 	{"fetched-behind fetched-gap", rule{essential, whole | anyRecord}},
 	{"fetched-diverging", rule{essential, whole}},
-	{"reassigned", rule{supporting, 0}},
+	{"copy-marker", rule{essential, visible | anyRecord}},
 	{"truncate", rule{essential, visible | perOffset | anyRecord}},
 	{"alter-partition isr-refused", rule{supporting, 0}},
 	{"isr-joined", rule{essential, controller | visible}},
@@ -100,7 +103,8 @@ var rules = byName([]ruleGroup{
 	{"leader", rule{essential, controller | visible | perNode | upsets | anyBroker}},
 
 	// Transactions.
-	{"end-txn txn-decided", rule{supporting, anyBroker | perOffset}},
+	{"end-txn", rule{essential, anyBroker | perOffset}},
+	{"txn-decided", rule{supporting, anyBroker | perOffset}},
 	{"write-txn-markers txn-offset-commit", rule{supporting, anyBroker}},
 	{"init-producer-id add-partitions-to-txn", rule{detail, anyBroker}},
 	{"end-txn-response", rule{detail, anyBroker}},
@@ -110,12 +114,13 @@ var rules = byName([]ruleGroup{
 	{"announce-late", rule{essential, 0}},
 	{"clean-below", rule{supporting, perNode | perOffset}},
 	{"collect-clean-offsets", rule{detail, 0}},
-	{"collect-clean-offsets-response", rule{supporting, 0}},
+	{"collect-clean-offsets-response", rule{supporting, perNode}},
 	{"announce-removable-offsets", rule{supporting, anySender}},
 	{"limits limit-held last-report", rule{essential, early | perOffset}},
 
 	// Mirrors.
-	{"fetch-mirror", rule{supporting, anyRecord}},
+	{"fetch-mirror", rule{supporting, anyRecord | once}},
+	{"mirror-throttled", rule{supporting, once}},
 	{"fetched-mirror", rule{essential, whole}},
 	{"mirror", rule{detail, perOffset}},
 	{"bump-leader-epochs mirror-ends", rule{supporting, 0}},
@@ -123,17 +128,21 @@ var rules = byName([]ruleGroup{
 	{"describe-cluster-mirrors-response", rule{supporting, 0}},
 	{"offset-for-leader-epoch offset-for-leader-epoch-response", rule{supporting, 0}},
 	{"epoch-raised", rule{essential, controller}},
-	{"producers-forgotten", rule{supporting, 0}},
+	{"producers-forgotten", rule{companion, 0}},
 	{"mirror-failed metadata-refused", rule{essential, 0}},
-	{"copied synced", rule{supporting, acts | visible}},
+	{"copied", rule{companion, acts}},
+	{"synced", rule{supporting, acts | perOffset}},
 	{"translated group-offset", rule{essential, acts | visible | perOffset}},
+
+	{"synced-setting", rule{essential, acts | always}},
 
 	// Consumers.
 	{"read", rule{essential, acts | visible | always | anyRecord}},
 
 	{"member-fetched", rule{essential, acts | visible | perNode | perOffset}},
-	{"commit", rule{supporting, acts | perNode}},
-	{"member-joined rebalance-started", rule{detail, acts | perNode}},
+	{"commit", rule{supporting, acts | visible | perNode}},
+	{"member-joined", rule{companion, acts | early | perNode}},
+	{"rebalance-started", rule{supporting, acts | early | once}},
 	{"partition-assigned partition-revoked", rule{supporting, acts | visible | perNode}},
 	{"member-left position-reset poll-failed", rule{essential, acts | visible | perNode}},
 	{"group-blocked member-behind offset-expired", rule{essential, acts}},

@@ -43,7 +43,8 @@ const (
 	Decision Kind = "decision"
 	Action   Kind = "action" // a command, or an exchange that is not simulated as messages
 	Time     Kind = "time"
-	Fold     Kind = "fold" // routine work or repeats that change the picture
+	Fold     Kind = "fold"   // routine work or repeats that change the picture
+	Result   Kind = "result" // the harm, which is no message and no decision
 )
 
 // Turn is what one press shows.
@@ -72,8 +73,14 @@ type Turn struct {
 	Events []event.Event
 	// Records are the first few that it carries or decides on.
 	Records []Record
-	Test    *Test
-	Lit     []Object
+	// Others are records that it affects besides, such as those that a consumer skips.
+	Others []Record
+	// Numbers are those that its words need, and that the event lacks.
+	Numbers []Number
+	// Harm is that of a Result.
+	Harm []world.Damage
+	Test *Test
+	Lit  []Object
 	// Cause is an earlier turn of the same conversation, or zero.
 	Cause  Address
 	Faults []Fault
@@ -84,6 +91,12 @@ type Turn struct {
 	Before, After *world.World
 
 	rule
+}
+
+// Number is a value from the world, under the name of its placeholder in the words.
+type Number struct {
+	Name  string
+	Value int64
 }
 
 // Test is a comparison that the core made, with the operands in the order of its formula.
@@ -122,6 +135,8 @@ type Fault struct {
 	Node    api.NodeID
 	Step    int
 	Command string
+	// Repair ends the fault, if it lasts.
+	Repair string
 }
 
 // Conversation is the turns of steps First to Last. Each begins in the world in which the previous
@@ -144,6 +159,10 @@ func (t *Turn) partition() api.TP { return api.TP{Topic: t.Event.Topic, Partitio
 
 func (t *Turn) light(part Part, node api.NodeID, offset int64) {
 	t.Lit = append(t.Lit, Object{Part: part, Node: node, TP: t.partition(), Offset: offset})
+}
+
+func (t *Turn) note(name string, value int64) {
+	t.Numbers = append(t.Numbers, Number{Name: name, Value: value})
 }
 
 func (t *Turn) compare(name string, operands ...int64) {

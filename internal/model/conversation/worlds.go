@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/event"
+	"highwater/core/why"
 	"highwater/core/world"
 )
 
@@ -54,10 +55,34 @@ func deferEffects(turns []Turn) []Turn {
 			elects = true
 		case t.Event.Kind == event.Appended:
 			writes = true
+		case t.Name == "isr" && elects: // one record of the controller's makes both changes
+			t.rule = rule{traits: early}
 		case t.has(controller) && elects:
 			t.traits |= early
 		case t.Name == "hw" && writes:
 			t.traits, t.Test, t.Lit = t.traits|early, nil, nil
+		}
+	}
+	return turns
+}
+
+// mergeSimultaneous tells as one what a picture can show only at once: the partitions of one poll,
+// and a marker with the last stable offset that it moves.
+func mergeSimultaneous(turns []Turn) []Turn {
+	for i := range turns {
+		for j := range i {
+			switch t, earlier := &turns[i], &turns[j]; {
+			case t.From != earlier.From || t.rank == housekeeping || earlier.rank == housekeeping:
+			case t.Name == "member-fetched" && t.pattern() == earlier.pattern() &&
+				t.Case == "unstable" && t.Records != nil && earlier.Records != nil:
+				earlier.Records = slices.Concat(earlier.Records, t.Records)
+				earlier.Lit, t.rule = slices.Concat(earlier.Lit, t.Lit), rule{}
+			case t.Name == "lso" && earlier.Name == "append-marker" &&
+				t.partition() == earlier.partition() && earlier.Event.Why != why.MirrorEnded &&
+				earlier.Records[0].ProducerID >= 0:
+				earlier.Case, t.rule = "stable", rule{}
+				earlier.note("stable", t.Event.To)
+			}
 		}
 	}
 	return turns

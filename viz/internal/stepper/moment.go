@@ -1,8 +1,12 @@
 package stepper
 
 import (
+	"slices"
+
+	"highwater/core/api"
 	"highwater/internal/model/conversation"
 	"highwater/viz/internal/player"
+	"highwater/viz/view"
 )
 
 // State is the turn's world. Its Step is the last one of which all has been told, because screens
@@ -15,8 +19,13 @@ func (s *Stepper) State() *player.State {
 	return p.state
 }
 
+// AwaitsResult reports whether all has happened, and only the next press says what it comes to.
+func (s *Stepper) AwaitsResult() bool {
+	return !s.isAtEnd() && s.presses[s.at+1].Kind == conversation.Result
+}
+
 func (s *Stepper) toldStep() int {
-	if s.isAtEnd() {
+	if s.isAtEnd() || s.AwaitsResult() {
 		return s.steps.Last
 	}
 	next := s.presses[s.at+1]
@@ -55,4 +64,19 @@ func (s *Stepper) Exit() float32 {
 	default:
 		return r.Plan.Beat(step)
 	}
+}
+
+// CurrentActions leaves out a producer's earlier writes while a step is partly told. Its box would
+// name one of them beside the words about the next.
+func (s *Stepper) CurrentActions(all []view.Action) []view.Action {
+	p, told := s.current(), s.toldStep()
+	writers := map[api.NodeID]bool{}
+	for _, a := range all {
+		if a.Kind == view.Wrote && told < a.Step && a.Step <= p.Address.Step {
+			writers[a.Client] = !p.told.Focus.ShowsRequests && !p.told.Focus.ShowsSites
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(a view.Action) bool {
+		return writers[a.Client] && a.Step <= told && a.Kind == view.Wrote
+	})
 }

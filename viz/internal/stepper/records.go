@@ -7,9 +7,11 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/record"
+	"highwater/core/world"
 	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/stepview"
 	"highwater/viz/view"
@@ -21,7 +23,11 @@ const cellsMax = 6
 func (w writer) card(p *press, title string) *stepview.Card {
 	c := &stepview.Card{Title: markup.Plain(title)}
 	for _, f := range p.Fields() {
-		c.Add(f.Name, p.told.Value(f), f.Deciding)
+		value := p.told.Value(f)
+		if f.Name == "acks" && value == "-1" { // as the config spells it
+			value += " (all)"
+		}
+		c.Add(f.Name, value, f.Deciding)
 	}
 	batches := p.batches()
 	for i := range batches {
@@ -29,9 +35,10 @@ func (w writer) card(p *press, title string) *stepview.Card {
 	}
 	c.Records = w.cells(p)
 	if b := p.numberedBatch(); b != nil { // its header has them
-		c.Add("producerId", fmt.Sprint(b.ProducerID), true)
+		decides := p.Name != "produce"
+		c.Add("producerId", fmt.Sprint(b.ProducerID), decides)
 		c.Add("producerEpoch", fmt.Sprint(b.ProducerEpoch), false)
-		c.Add("baseSequence", fmt.Sprint(b.BaseSequence), true)
+		c.Add("baseSequence", fmt.Sprint(b.BaseSequence), decides)
 	}
 	return c
 }
@@ -166,4 +173,13 @@ func (s *Stepper) Widen(cue *view.Cue) {
 		wider.Offsets = slices.Concat(wider.Offsets, more)
 		cue.Subject, cue.Spotlight = &wider, &wider
 	}
+}
+
+func partitionsOf(w *world.World) (names []string) {
+	for topic := range int32(cluster.Topics(w)) {
+		for part := range int32(cluster.Partitions(w, topic)) {
+			names = append(names, w.PartName(topic, part))
+		}
+	}
+	return names
 }

@@ -23,7 +23,6 @@ type Stepper struct {
 
 	texts   *i18n.Texts
 	steps   turns.Range
-	read    int // the last step of the windows so far
 	presses []*press
 	written []conversation.Record // in the first window
 	at      int
@@ -50,8 +49,8 @@ func New(texts *i18n.Texts, head player.Playhead, figure *player.Figure) *Steppe
 	before := min(steps.First-1, steps.Last)
 	start := &conversation.Turn{Address: conversation.Address{Step: before},
 		After: head.Run.World(before), Event: event.Event{Topic: -1}}
-	s := &Stepper{Head: head, texts: texts, steps: steps, read: before,
-		presses: []*press{{Turn: start}}}
+	steps.Read = before
+	s := &Stepper{Head: head, texts: texts, steps: steps, presses: []*press{{Turn: start}}}
 	s.GoTo(0)
 	s.written = s.appended()
 	return s
@@ -63,13 +62,12 @@ func (s *Stepper) isAtEnd() bool { return s.at == len(s.presses)-1 }
 
 // has reads windows until there is a press with an index, and reports whether there is one.
 func (s *Stepper) has(index int) bool {
-	for index >= len(s.presses) && s.read < s.steps.Last {
-		told := turns.Tell(s.texts, i18n.EN, s.Head.Run,
-			turns.Range{First: s.read + 1, Last: s.steps.Last})
+	for index >= len(s.presses) && s.steps.Read < s.steps.Last {
+		told := turns.Tell(s.texts, i18n.EN, s.Head.Run, s.steps)
 		for i := range told.Turns {
 			s.presses = append(s.presses, &press{Turn: &told.Turns[i], told: told})
 		}
-		s.read = max(told.Last, s.read+1)
+		s.steps.Read = max(told.Last, s.steps.Read+1)
 	}
 	return index < len(s.presses)
 }
@@ -174,5 +172,8 @@ func (s *Stepper) WhatIf(n int) (step int, commands []string) {
 			commands = append(commands, tl.Step(fault.Step+1).Cause.Line)
 		}
 	}
-	return fault.Step, append(commands, aftermath)
+	if commands = append(commands, aftermath); fault.Repair != "" {
+		commands = append(commands, fault.Repair, aftermath)
+	}
+	return fault.Step, commands
 }

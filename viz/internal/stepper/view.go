@@ -42,8 +42,9 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 	}
 	if p.Message != nil {
 		v.Card = w.card(p, words.Title)
+		v.Card.Badge = words.Badge
 	}
-	v.Mapped = s.mapped()
+	v.Mapped, v.Partitions = s.mapped(), partitionsOf(p.After)
 	w.addMarks(v, p)
 	w.addLinks(v, words)
 	w.addBar(v)
@@ -113,6 +114,9 @@ func (w writer) node(p *press, id api.NodeID) stepview.Node {
 	switch n.Name = p.After.Name(id); {
 	case id.IsClient():
 		n.Title = n.Name
+	case id.IsBroker() && p.told != nil && p.told.NamesClusters():
+		n.Site, n.Rank = fmt.Sprint("cluster:", id.Cluster()+1), id.Cluster()+1
+		n.Name, n.Title = n.Site, w.in.Say("steps.cluster", "letter", cluster.Letter(id.Cluster()))
 	case id.IsBroker():
 		n.Title = w.in.Say("stage.broker", "n", cluster.Number(id))
 		n.Rank, n.Site = int(id), fmt.Sprint("cluster:", id.Cluster()+1)
@@ -171,7 +175,7 @@ func (w writer) addBar(v *stepview.View) {
 		v.Next.Line, v.Next.Name = offLine, say("steps.done")
 	}
 	v.Position = say("steps.position", "n", w.at, "of", len(w.presses)-1)
-	if w.read < w.steps.Last {
+	if w.steps.Read < w.steps.Last {
 		v.Position += "+"
 	}
 }

@@ -92,9 +92,21 @@ func (v *View) drawCard(k ui.Kit, b draw.Box) {
 		k.Icon(ui.Right, draw.P(more.Right()-iconSize/2, more.Mid().Y), iconSize, k.T.Mute)
 		press(k, b, ui.Say{Line: Fields.Line(), Name: label})
 	}
+	if v.Card.Badge != "" {
+		drawBadge(k, b, v.Card.Badge, ink)
+	}
 	words := k.T.Words(theme.Lead).Bold().In(ink)
 	k.TextIn(title, v.Card.Title, fitted(v.Card.Title, words, title.W))
 	drawDeciding(k, v.Card.drawRecords(k, body), v.Card.Deciding)
+}
+
+// drawBadge stands on a card's upper edge, at its left end.
+func drawBadge(k ui.Kit, card draw.Box, text string, ink draw.RGBA) {
+	const height, sunk = 16, 4
+	words := k.T.Words(theme.Tiny).Bold().In(k.T.Card).At(draw.Middle)
+	b := draw.B(card.X+radius, card.Y-height+sunk, words.Width(text)+margin, height)
+	k.Rect(b, draw.Fill(ink).Round(radius/2).MayCross())
+	k.TextIn(b, text, words)
 }
 
 // drawRecords draws as many as the fields leave room for, and returns the rest of the box.

@@ -1,6 +1,10 @@
 package stepview
 
-import "highwater/viz/ui"
+import (
+	"strings"
+
+	"highwater/viz/ui"
+)
 
 // Report is a View for a page, which has its own bar, and tells a screen reader the rest.
 type Report struct {
@@ -53,7 +57,8 @@ func (v *View) facts() (facts []string) {
 	if v.Card == nil {
 		return facts
 	}
-	facts = append(facts, v.row().From.Title+" → "+v.row().To.Title+": "+v.Card.Title)
+	facts = append(facts, v.row().From.Title+" → "+v.row().To.Title+": "+
+		strings.TrimSpace(v.Card.Title+" "+v.Card.Badge))
 	fields := v.Card.Deciding
 	if v.Sheet == Fields {
 		fields = v.Card.All

@@ -15,6 +15,7 @@ type scene struct {
 	*draw.Frame
 	firstGroup int
 	ops        []draw.Op
+	partitions []string
 	// A route stays within bounds, and off what is taken.
 	bounds draw.Box
 	taken  []draw.Box
@@ -97,8 +98,8 @@ func (s scene) quieten() {
 // isInOtherLog reports whether a group belongs to a log that has another partition's name.
 func (s scene) isInOtherLog(group int, partition string) bool {
 	for g := &s.Groups[group]; g != &s.Groups[0]; g = &s.Groups[g.Parent] {
-		if g.Role == draw.RoleLog && strings.Contains(g.ID, "-") && !strings.Contains(g.ID, " ") {
-			return !strings.Contains(g.ID, partition)
+		if g.Role == draw.RoleLog && slices.Contains(s.partitions, g.ID) {
+			return g.ID != partition
 		}
 	}
 	return false

@@ -3,6 +3,7 @@ package stepview
 import (
 	"highwater/core/event"
 	"highwater/viz/draw"
+	"highwater/viz/internal/glossary"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -46,7 +47,8 @@ type Field struct{ Name, Value string }
 
 // Card is a message at rest.
 type Card struct {
-	Title         string
+	// Badge says whose message it is, unless it is Kafka's.
+	Title, Badge  string
 	Deciding, All []Field
 	// Records are the first of RecordCount.
 	Records     []logview.Cell
@@ -95,6 +97,10 @@ type View struct {
 	Test, Legend string
 	Tested       []logview.Cell
 	Marks        []Mark
+	// Partitions are the names that the picture's logs may have.
+	Partitions []string
+	// Terms are underlined in the words, since a tap on one gives its definition.
+	Terms glossary.Glossary
 
 	Why, Unfold ui.Say
 	WhatIf      []ui.Say
@@ -124,7 +130,7 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 		picture(p.picture)
 		k.Hits = k.Hits[:hits]
 		drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
-			taken: []draw.Box{p.words, p.diagram}}
+			partitions: v.Partitions, taken: []draw.Box{p.words, p.diagram}}
 		v.light(k, drawn)
 		v.drawLane(k, drawn, p.lane)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
+	"highwater/viz/font"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -33,9 +34,29 @@ func (v *View) drawWords(k ui.Kit, p plan) {
 		head.Px, body.Px = head.Px-1, max(body.Px-1, theme.Tiny)
 	}
 	named(k, "words "+v.row().ID, p.words, func() {
+		first := len(k.Ops)
 		paragraph(k, paragraph(k, b, v.Headline, head), v.Detail, body)
+		v.underlineTerms(k, k.Ops[first:])
 		v.drawLinks(k, links, p.diagram.Empty())
 	})
+}
+
+// underlineTerms marks the first use of each term that a newcomer may not know.
+func (v *View) underlineTerms(k ui.Kit, ops []draw.Op) {
+	const below, dot = 3, 2
+	marked := map[string]bool{}
+	for _, op := range ops {
+		for _, m := range v.Terms.Find(op.Text) {
+			if m.Entry.Basic || marked[m.Entry.ID] {
+				continue
+			}
+			marked[m.Entry.ID] = true
+			at := func(i int) draw.Pt {
+				return draw.P(op.X+font.Measure(op.Face, op.Px, op.Text[:i]), op.Y+below)
+			}
+			k.Line(draw.Edge(k.T.Mute, 1).Dashed(dot, dot).MayCross(), at(m.Start), at(m.End))
+		}
+	}
 }
 
 // linkRows lists the ways to word the links, from the fullest to the briefest.

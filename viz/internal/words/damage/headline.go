@@ -3,6 +3,7 @@ package damage
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"highwater/core/world"
 	"highwater/viz/i18n"
@@ -11,7 +12,14 @@ import (
 // Headline sums up the worst kind of damage: the records of its main cause, that cause, and how
 // many records have another one. It is empty if there is no damage.
 func Headline(texts *i18n.Texts, lang i18n.Lang, w *world.World) string {
-	all, out := w.Damage(), writer{texts, lang, w}
+	summary, cause := Worst(texts, lang, w, w.Damage())
+	return strings.TrimSpace(summary + " " + cause)
+}
+
+// Worst is the Headline of some of a world's damage, in its two parts.
+func Worst(texts *i18n.Texts, lang i18n.Lang, w *world.World,
+	all []world.Damage) (summary, cause string) {
+	out := writer{texts, lang, w}
 	for _, kind := range Kinds {
 		groups := byCause(all, kind)
 		if len(groups) == 0 {
@@ -19,11 +27,11 @@ func Headline(texts *i18n.Texts, lang i18n.Lang, w *world.World) string {
 		}
 		main := slices.MaxFunc(groups,
 			func(a, b []world.Damage) int { return cmp.Compare(count(a), count(b)) })
-		text := out.summary(main) + " " + out.cause(main)
+		text := out.cause(main)
 		if n := count(slices.Concat(groups...)) - count(main); n > 0 {
 			text += " " + out.say("damage.other-causes", "n", w.Link.Real(n))
 		}
-		return text
+		return out.summary(main), text
 	}
-	return ""
+	return "", ""
 }

@@ -13,7 +13,7 @@ import (
 
 // summedUp are the kinds that a fold mentions last, in this order, since they follow from others.
 var summedUp = []event.Kind{event.RecordRemoved, event.Appended, event.Fetched,
-	event.MemberFetched, event.Rolled, event.CleanDone}
+	event.MemberFetched, event.Rolled, event.OffsetCommitted, event.CleanDone}
 
 // fold says what the folded turns change in the picture, one sentence for each kind.
 func (c *Told) fold(t *conversation.Turn) Words {
@@ -32,34 +32,61 @@ func (c *Told) fold(t *conversation.Turn) Words {
 	slices.SortStableFunc(kinds, func(a, b event.Kind) int {
 		return slices.Index(summedUp, a) - slices.Index(summedUp, b)
 	})
+	if len(kinds) > 1 { // the removals say more than the swap
+		kinds = slices.DeleteFunc(kinds, func(k event.Kind) bool { return k == event.CleanDone })
+	}
 	kinds = kinds[:min(len(kinds), sentencesMax)]
 	slices.SortFunc(kinds, func(a, b event.Kind) int {
-		return groups[a][len(groups[a])-1].Address.Compare(groups[b][len(groups[b])-1].Address)
+		return groups[a][0].Address.Compare(groups[b][0].Address)
 	})
+	write := slices.Index(kinds, event.Appended)
+	if write > 0 && (kinds[0] == event.Fetched || kinds[0] == event.MemberFetched) {
+		kinds[0], kinds[write] = kinds[write], kinds[0] // nothing is copied before it is written
+	}
 	var sentences []string
 	for _, kind := range kinds {
 		sentences = append(sentences, events.Capital(c.sumUp(groups[kind])))
 	}
+	label := c.foldLabel(groups[kinds[0]])
+	if first.Event.Kind == event.Appended && slices.ContainsFunc(t.Folded, rollsUnseen(first)) {
+		sentences = append(sentences, c.say("turn.fold-rolled"))
+	}
+	sentences = append(sentences, c.lag(t)...)
 	if len(sentences) == 1 {
 		// An explanation with one turn's numbers would be false of the others.
-		why := c.textOf(first, "-folded", nil)
+		why := c.textOf(first, "-folded", c.args(first))
 		if why == "" && len(groups[kinds[0]]) == 1 {
 			why = c.Words(first).Explanation
 		}
 		sentences = append(sentences, why)
 	}
-	if first.Event.Kind == event.Appended && slices.ContainsFunc(t.Folded, rollsUnseen(first)) {
-		sentences = append(sentences, c.say("turn.fold-rolled"))
-	}
 	lasts := api.Span(t.At - first.At)
 	if wait := t.Span - lasts; wait >= api.Minute {
 		sentences[0] = c.say("turn.time", "span", rounded(wait)) + " " + sentences[0]
+		label = c.say("turn.time-label", "span", rounded(wait)) + ": " + label
 	}
-	if lasts >= 5*api.Second {
+	if lasts >= api.Minute {
 		sentences = append(sentences, c.say("turn.lasts", "span", rounded(lasts)))
 	}
-	return Words{Headline: sentences[0], Label: c.say("turn.folded", "n", len(t.Folded)),
+	return Words{Headline: sentences[0], Label: label,
 		Explanation: strings.TrimSpace(strings.Join(sentences[1:], " "))}
+}
+
+// lag says how far the only mirror of a picture of sites is behind, if it is.
+func (c *Told) lag(t *conversation.Turn) []string {
+	if all := t.After.Mirroring(); c.Focus.ShowsSites && len(all) == 1 && !all[0].Stopped &&
+		all[0].Lag > 0 {
+		return []string{c.say("turn.fold-lag", "n", all[0].Lag)}
+	}
+	return nil
+}
+
+// foldLabel says in the diagram what a fold begins with.
+func (c *Told) foldLabel(group []*conversation.Turn) string {
+	if key := "turn.fold-" + group[0].Event.Kind.String() + "-label"; c.texts.Has(key) {
+		return c.say(key)
+	}
+	return c.Words(group[len(group)-1]).Label
 }
 
 // rollsUnseen matches an undrawn roll of a write's compacted log, which explains the next pass.
@@ -78,10 +105,15 @@ func (c *Told) sumUp(group []*conversation.Turn) string {
 	key := "turn.fold-" + last.Event.Kind.String()
 	if len(group) == 1 || !c.texts.Has(key) {
 		headline := c.Words(last).Headline
-		if len(group) > 1 {
+		if len(group) == 2 && c.Words(group[0]).Headline != headline {
+			headline = c.Words(group[0]).Headline + " " + headline
+		} else if len(group) > 2 {
 			headline += " " + c.say("turn.fold-alike", "n", len(group)-1)
 		}
 		return headline
+	}
+	if last.Name == "leader" {
+		return c.say(key, append(c.args(last), "n", len(group))...)
 	}
 	var nodes []string
 	var all conversation.Turn

@@ -30,12 +30,12 @@ func LessonLines(texts *i18n.Texts, lang i18n.Lang, r *player.Run, last int) (li
 
 // Lines prints the conversation of a range as plain text, window by window.
 func Lines(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) (lines []string) {
-	for steps.First <= steps.Last {
+	for steps.Read = steps.First - 1; steps.Read < steps.Last; {
 		c := Tell(texts, lang, r, steps)
 		for i := range c.Turns {
 			lines = append(lines, c.lines(&c.Turns[i])...)
 		}
-		steps.First = c.Last + 1
+		steps.Read = c.Last
 	}
 	if lines == nil {
 		return []string{texts.Say(lang, "turn.nothing")}
@@ -53,7 +53,7 @@ func (c *Told) lines(t *conversation.Turn) []string {
 	case t.Test != nil:
 		details = append(details, markup.Plain(w.Formula+"  ("+w.Legend+")"))
 	case len(t.Folded) > 0 && t.Kind == conversation.Fold:
-		details = append(details, "+ "+w.Label)
+		details = append(details, "+ "+c.say("turn.folded", "n", len(t.Folded)))
 	}
 	if details = append(details, w.Origin); t.Cause != (conversation.Address{}) {
 		details = append(details, c.say("turn.cause", "address", t.Cause.String()))

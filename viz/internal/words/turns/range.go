@@ -13,7 +13,11 @@ import (
 )
 
 // Range is steps First to Last of a run. It begins in the world after step First-1.
-type Range struct{ First, Last int }
+type Range struct {
+	First, Last int
+	// Read is the last step of the windows that have been told, or 0.
+	Read int
+}
 
 // RangeAt is what to step through from a moment: a figure's range, the scene around the moment, or
 // on a running clock the accident or the latest command.
@@ -105,21 +109,27 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 	scene, w := r.SceneAt(stop), r.World(steps.Last)
 	focus := conversation.Focus{Cast: scene.Cast, Stressed: scene.Play,
 		HidesSegments: len(r.Stops) > 0 && (!r.Live() || r.IsMachine()) &&
-			r.ScreenAt(stop) != "stage" &&
+			(r.ScreenAt(stop) != "stage" || len(scene.Play) > 0) &&
 			!slices.Contains(scene.Play, event.Rolled.String())}
-	if r.ScreenAt(stop) == "producer" {
+	showsDisks := func(i int) bool { return slices.Contains(r.Stops[i].Picture.Show, "disks") }
+	focus.HidesFollowers = len(scene.Cast.Brokers) == 1 && !r.Forked ||
+		slices.ContainsFunc(r.StopsOf(scene.Name), showsDisks)
+	focus.ShowsSites = r.ScreenAt(stop) == "mirror" || r.IsMachine() && len(w.Clusters) > 1
+	if focus.ShowsRequests = r.ScreenAt(stop) == "producer"; focus.ShowsRequests {
 		focus.HidesFollowers = !slices.Contains(scene.Play, event.Fetched.String())
 		focus.Stressed = append(slices.Clip(scene.Play), event.ProducerExpired.String())
 	}
-	if r.ScreenAt(stop) == "mirror" { // a site has one log, unless the scene names its brokers
+	if focus.ShowsSites { // a site has one log, unless the scene names its brokers
 		focus.HidesFollowers = len(scene.Cast.Brokers) == 0
+		focus.ShowsEpochs = focus.HidesFollowers &&
+			slices.Contains(scene.Play, event.LeaderChanged.String())
 	}
 	if !r.Live() || len(r.Home().Steps) == 0 {
 		focus.Subject = r.SceneSubject(stop, w)
 		return focus
 	}
 	focus.Subject = harmed(harms(w))
-	if first, at := opening(r, steps.Last); first == steps.First {
+	if first, at := opening(r, steps.Last); first == steps.First && steps.Read < first {
 		focus.Since = at
 	}
 	return focus

@@ -57,7 +57,8 @@ func TestGoldenConversations(t *testing.T) {
 	for scene, id := range map[string]string{"key-returns": "deleted-comes-back",
 		"full-file": "segments", "number": "idempotence", "slow-follower": "high-watermark",
 		"lowest-mcco": "mcco-mtro", "homecoming": "failback", "atomic": "transactions",
-		"short-scan": "index", "clean-transfer": "tombstones-and-markers"} {
+		"short-scan": "index", "clean-transfer": "tombstones-and-markers",
+		"revived-transfer": "wrong-marker", "blackout": "failover", "stall": "epoch-ratchet"} {
 		golden.File(t, "testdata/"+scene+".txt", printed(t, play(t, id, ""), scene))
 	}
 }
@@ -90,7 +91,10 @@ func TestEveryFigureOfTheBook(t *testing.T) {
 					return
 				}
 				assert.NotEmpty(t, live.Session.ConversationLines())
-				r := player.RunOf(live.Session.History())
+				r, stops := player.RunOf(live.Session.History()), live.Session.FigureReport().Stops
+				own := turns.Range{First: r.Steps[r.FindStop(stops[0].ID)] + 1,
+					Last: r.Steps[r.FindStop(stops[len(stops)-1].ID)]}
+				checkRange(t, r, own)
 				_, scene, _ := strings.Cut(f.Scene(), "/")
 				checkRange(t, r, turns.SceneRange(r, scene))
 			})
@@ -127,13 +131,13 @@ func TestAccidents(t *testing.T) {
 
 func checkRange(t *testing.T, r *player.Run, steps turns.Range) {
 	require.LessOrEqual(t, steps.First, steps.Last)
-	for steps.First <= steps.Last {
+	for steps.Read < steps.Last {
 		told := turns.Tell(texts(t), i18n.EN, r, steps)
 		checkTurns(t, r, told)
 		for _, told.Lang = range i18n.Langs() {
 			checkWords(t, told)
 		}
-		steps.First = told.Last + 1
+		steps.Read = told.Last
 	}
 }
 

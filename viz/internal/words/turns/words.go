@@ -3,21 +3,17 @@ package turns
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
-	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/model/conversation"
 	"highwater/internal/model/protocol"
-	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/damage"
 	"highwater/viz/internal/words/events"
-	"highwater/viz/internal/words/verbs"
 	"highwater/viz/story"
 )
 
@@ -29,8 +25,6 @@ type Told struct {
 
 	run   *player.Run
 	texts *i18n.Texts
-	// endsAccident makes the last turn name the harm, which is no message and no decision.
-	endsAccident bool
 }
 
 // Words are what is said of a turn, in the markup of lessons. Headline and Label are never empty.
@@ -41,17 +35,21 @@ type Words struct {
 	// Label is for a sequence diagram, and Title for the card of a message.
 	Label, Title string
 	// Origin says whose a message or a rule is, unless it is Kafka's.
-	Origin string
+	// It is said once, and the card of each such message has a Badge.
+	Origin, Badge string
 	// WhatIf has a question for each of the turn's faults.
 	WhatIf []string
 }
 
-// Tell reads a range. If the result ends before the range does, the next window begins at Last+1.
+// Tell reads a range. If the result ends before the range does, its Last is the next window's Read.
 func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) *Told {
 	focus := focusOf(r, steps)
-	c := &Told{Conversation: conversation.Read(r.Timeline, steps.First, steps.Last, focus),
+	first := max(steps.First, steps.Read+1)
+	c := &Told{Conversation: conversation.Read(r.Timeline, first, steps.Last, focus),
 		Focus: focus, Lang: lang, run: r, texts: texts.WithBrokers(r.ShownBrokers())}
-	c.endsAccident = r.Live() && c.Last == steps.Last && len(harms(r.World(c.Last))) > 0
+	if c.Last == steps.Last && first <= c.Last {
+		c.Conclude(r.World(max(steps.First-1, 0)), r.Forked && !r.Live())
+	}
 	return c
 }
 
@@ -59,45 +57,61 @@ func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) *Told {
 func (c *Told) Words(t *conversation.Turn) (w Words) {
 	args := c.args(t)
 	text := func(part string) string { return c.textOf(t, part, args) }
-	w = Words{Headline: text(""), Explanation: text("-says"), Label: text("-label"),
+	w = Words{Headline: text(""), Explanation: c.explanation(t, args), Label: text("-label"),
 		Origin: c.origin(t)}
-	if t.Repeats && t.Name == "append" && c.Focus.HidesSegments {
-		w.Explanation = "" // the reason says more than a position in a file that is not drawn
-	} else if t.Repeats {
-		w.Explanation = cmp.Or(text("-repeats"), w.Explanation)
-	}
 	switch {
 	case t.Kind == conversation.Fold && len(t.Folded) > 0:
 		w = c.fold(t)
+	case t.Harm != nil:
+		w.Headline, w.Explanation = damage.Worst(c.texts, c.Lang, t.After, t.Harm)
+		return w // it may begin with a topic's name, which keeps its case
 	case t.Kind == conversation.Message:
 		w.Title = c.title(t.Message)
 		w.Label = cmp.Or(w.Label, w.Title)
 		w.Headline = cmp.Or(w.Headline, c.say("turn.message", args...))
+		if key := "turn.badge-" + string(t.Message.Origin); c.texts.Has(key) {
+			w.Badge = c.say(key)
+		}
 	case t.Kind == conversation.Action && t.Event.Kind == event.None:
 		w.Headline, w.Explanation = c.command(t)
 	case w.Headline == "":
 		w.Headline = story.Sentence(c.texts, c.Lang, t.After, t.Event)
 	}
-	if w.Explanation == "" && t.Event.Why != why.None {
-		w.Explanation, _ = story.Sourced(c.say("why."+t.Event.Why.Key(), args...))
-	}
 	w.Label = cmp.Or(w.Label, strings.TrimSuffix(w.Headline, "."))
 	w.Headline, w.Explanation = events.Capital(w.Headline), events.Capital(w.Explanation)
-	if c.endsAccident && t == &c.Turns[len(c.Turns)-1] {
-		w.Explanation = cmp.Or(damage.Headline(c.texts, c.Lang, t.After), w.Explanation)
+	if c.needsPartition(t) {
+		w.Headline = c.say("turn.in-partition", append(args, "text", w.Headline)...)
 	}
 	if t.Test != nil {
 		w.Formula, w.Legend = c.test(t.Test)
 	}
 	for _, f := range t.Faults {
-		w.WhatIf = append(w.WhatIf, c.say("turn.if-"+f.Name, "actor", c.NodeName(t, f.Node)))
+		w.WhatIf = append(w.WhatIf, c.say("turn.if-"+f.Name, "actor", c.ownName(t, f.Node)))
 	}
 	return w
 }
 
-// NodeName names a node of a turn with its noun.
-func (c *Told) NodeName(t *conversation.Turn, id api.NodeID) string {
-	return events.NodeName(c.texts, c.Lang, t.After, id, "", cluster.Clusters(t.After))
+// explanation prefers a case's words to a repeat's, and a repeat's to the general ones.
+func (c *Told) explanation(t *conversation.Turn, args []any) (text string) {
+	keys := []string{"-" + caseOf(t) + "-says", "-says"}
+	if t.Repeats {
+		keys = []string{"-" + caseOf(t) + "-repeats", keys[0], "-repeats", keys[1]}
+	}
+	if t.Repeats && t.Name == "append" && caseOf(t) == "plain" && !c.Focus.HidesSegments {
+		keys = []string{"-position"}
+	}
+	for _, key := range keys {
+		if key = "turn." + t.Name + key; text == "" && c.texts.Has(key) {
+			text = c.say(key, args...)
+		}
+	}
+	if text == "" && t.Event.Why != why.None {
+		text, _ = story.Sourced(c.say("why."+t.Event.Why.Key(), args...))
+	}
+	if t.Name == "drop" && len(t.Others) > 0 {
+		text += " " + c.say("turn.drop-others", args...)
+	}
+	return text
 }
 
 func (c *Told) say(key string, args ...any) string { return c.texts.Say(c.Lang, key, args...) }
@@ -120,7 +134,7 @@ func caseOf(t *conversation.Turn) string {
 	e := &t.Event
 	switch short := strings.TrimPrefix(events.Of(*e).Short(), "event."); {
 	case t.Case != "":
-		return t.Case
+		return strings.ToLower(t.Case)
 	case t.Name == "produce-again" && e.A >= 0:
 		return "numbered"
 	case t.Kind == conversation.Time:
@@ -129,10 +143,14 @@ func caseOf(t *conversation.Turn) string {
 		return "none"
 	case t.Name == "isr" && e.B == 0:
 		return "empty"
+	case t.Name == "describe-cluster-mirrors-response" && t.Field("lastMirrorEpoch") == "-1":
+		return "never"
 	case t.Name == "end-txn":
 		return t.Field("committed")
 	case t.Name == "append-marker" && t.Records[0].ProducerID < 0:
 		return "mirror-forgets"
+	case t.Name == "append-marker" && e.Why == why.MirrorEnded:
+		return e.Why.Key()
 	case t.Name == "leader" && e.Node.IsBroker() && e.To > 0 && !t.After.Broker(e.Node).Up:
 		return "down"
 	case t.Name == "lost" && slices.Contains(closings, t.Wire.Lost):
@@ -150,21 +168,20 @@ func caseOf(t *conversation.Turn) string {
 
 // args are the placeholders of events, and {records}, {span}, {title} and a few fields.
 func (c *Told) args(t *conversation.Turn) []any {
-	args := []any{"records", c.records(t), "span", rounded(t.Span)}
+	args := []any{"records", c.records(t), "span", rounded(t.Span),
+		"others", c.records(&conversation.Turn{Records: t.Others})}
+	for _, n := range t.Numbers {
+		args = append(args, n.Name, n.Value)
+	}
+	node, peer := t.Event.Node, t.Event.Peer
+	args = append(args, "actor", c.name(t, node, ""), "actor-gen", c.name(t, node, "-gen"),
+		"other", c.name(t, peer, ""), "other-gen", c.name(t, peer, "-gen"))
 	if t.Message != nil {
 		args = append(args, "title", c.title(t.Message), "code", t.Field("errorCode"),
+			"mcco", t.Field("MCCO"), "mtro", t.Field("MTRO"), "last", t.Field("lastMirrorOffset"),
 			"hw", t.Field("highWatermark"), "a", t.Event.A, "b", t.Event.B)
 	}
 	return append(args, story.LocalArgs(c.texts, c.Lang, t.After, t.Event)...)
-}
-
-// rounded is a span in milliseconds, without the small change that latencies add.
-func rounded(span api.Span) int64 {
-	unit := api.Second
-	if span >= api.Hour {
-		unit = api.Minute
-	}
-	return ((span + unit/2) / unit * unit).MS()
 }
 
 func (c *Told) title(m *protocol.Message) string {
@@ -174,7 +191,18 @@ func (c *Told) title(m *protocol.Message) string {
 	return c.say("turn.request", "api", m.API)
 }
 
+// origin is empty if an earlier press has said the same.
 func (c *Told) origin(t *conversation.Turn) string {
+	text := c.whose(t)
+	for i := 0; text != "" && i < c.Find(t.Address); i++ {
+		if c.whose(&c.Turns[i]) == text {
+			return ""
+		}
+	}
+	return text
+}
+
+func (c *Told) whose(t *conversation.Turn) string {
 	switch kind := t.Event.Kind; {
 	case t.Message != nil && t.Message.Origin != protocol.Kafka:
 		return c.say("turn.origin-"+string(t.Message.Origin),
@@ -185,70 +213,4 @@ func (c *Told) origin(t *conversation.Turn) string {
 		return c.say("turn.origin-kip-1279")
 	}
 	return ""
-}
-
-func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
-	tl := c.run.Timeline
-	narrator := verbs.Narrator{Texts: c.texts, Lang: c.Lang, Timeline: tl, World: c.run.World}
-	headline, explanation = narrator.Sentence(t.Address.Step)
-	verb, arguments, _ := strings.Cut(tl.Step(t.Address.Step).Cause.Line, " ")
-	if verb == "restart" && strings.Contains(arguments+" ", " resend ") {
-		return headline, c.say("turn.verb-resend")
-	}
-	if key := "turn.verb-" + verb; c.texts.Has(key) && (explanation == "" || verb == "send") {
-		explanation = c.say(key)
-	}
-	return headline, explanation
-}
-
-func (c *Told) test(t *conversation.Test) (formula, legend string) {
-	var set []string
-	for _, n := range t.Set {
-		set = append(set, strconv.FormatInt(n, 10))
-	}
-	args := []any{"set", strings.Join(set, ", ")}
-	for i, n := range t.Operands {
-		args = append(args, "xyz"[i:i+1], n)
-	}
-	return c.say("turn.test-"+t.Name, args...), c.say("turn.test-" + t.Name + "-legend")
-}
-
-// records names a turn's records if they are few. In Russian it is in the accusative.
-func (c *Told) records(t *conversation.Turn) string {
-	const namedMax = 8
-	if kind := t.Event.Kind; (kind == event.ConsumerRead || kind == event.MemberFetched) &&
-		(len(t.Records) == 0 || len(t.Records) > namedMax || !readable(t.Records[0].Key)) {
-		return c.say("turn.records-counted", "n", t.Event.A)
-	}
-	if len(t.Records) == 0 || len(t.Records) > namedMax {
-		return c.say("turn.records")
-	}
-	var names []string
-	for _, r := range t.Records {
-		key := "turn.record"
-		switch {
-		case r.Marker != "" && r.ProducerID < 0:
-			key = "turn.record-control"
-		case r.Marker != "":
-			key, r.Key = "turn.record-marker", r.Marker
-		case len(t.Records) > 1 && (!readable(r.Key) || !r.Tombstone && !readable(r.Value)):
-			return c.say("turn.records")
-		case !readable(r.Key):
-			key = "turn.record-unnamed"
-		case r.Tombstone:
-			key = "turn.record-tombstone"
-		case !readable(r.Value):
-			key = "turn.record-key"
-		}
-		names = append(names, c.say(key, "key", r.Key, "value", r.Value))
-	}
-	return events.List(c.texts, c.Lang, names)
-}
-
-// readable reports whether a key or a value can stand in a sentence, and stays text there.
-func readable(text string) bool {
-	const lengthMax = 24
-	letters := []rune(text)
-	return text != "" && len(letters) <= lengthMax && strconv.CanBackquote(text) &&
-		!slices.ContainsFunc(letters, func(r rune) bool { return !strconv.IsPrint(r) })
 }

@@ -1,0 +1,104 @@
+package turns
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/coordinate"
+	"highwater/core/event"
+	"highwater/internal/model/conversation"
+	"highwater/viz/cluster"
+	"highwater/viz/internal/words/events"
+)
+
+// NamesClusters reports whether a cluster stands for its brokers, as it does in the picture.
+func (c *Told) NamesClusters() bool { return c.Focus.ShowsSites && c.Focus.HidesFollowers }
+
+// NodeName names a node of a turn with its noun.
+func (c *Told) NodeName(t *conversation.Turn, id api.NodeID) string { return c.name(t, id, "") }
+
+// name calls a broker as the picture does. form is "" or, for the genitive, "-gen".
+func (c *Told) name(t *conversation.Turn, id api.NodeID, form string) string {
+	w := t.After
+	isAboutBroker := slices.Contains([]string{"leader", "down", "up", "fenced", "shutting-down"},
+		t.Name)
+	switch {
+	case !id.IsBroker():
+	case c.NamesClusters() && !isAboutBroker:
+		return c.say("noun.cluster"+form, "letter", cluster.Letter(id.Cluster()))
+	case len(w.Clusters) == 2 && w.Clusters[0].Config.Compaction != w.Clusters[1].Config.Compaction:
+		key := "turn.of-redpanda"
+		if w.Of(id).Config.Compaction == coordinate.Kafka {
+			key = "turn.of-kafka"
+		}
+		return c.say(key, "node", events.NodeName(c.texts, c.Lang, w, id, form, 1))
+	}
+	return events.NodeName(c.texts, c.Lang, w, id, form, cluster.Clusters(w))
+}
+
+func (c *Told) ownName(t *conversation.Turn, id api.NodeID) string {
+	return events.NodeName(c.texts, c.Lang, t.After, id, "", cluster.Clusters(t.After))
+}
+
+// inOneLog are the turns whose words name an offset, but no partition.
+var inOneLog = []string{"append", "append-first", "append-txn", "drop", "keep", "cleaned", "clean",
+	"remove-segment", "lso"}
+
+// needsPartition reports whether a headline could be taken for another log's.
+func (c *Told) needsPartition(t *conversation.Turn) bool {
+	e := &t.Event
+	return slices.Contains(inOneLog, t.Name) && slices.ContainsFunc(c.Turns,
+		func(o conversation.Turn) bool {
+			return slices.Contains(inOneLog, o.Name) && o.From == t.From &&
+				(o.Event.Topic != e.Topic || o.Event.Part != e.Part)
+		})
+}
+
+// records names a turn's records if they are few. In Russian it is in the accusative.
+func (c *Told) records(t *conversation.Turn) string {
+	const namedMax, listedMax = 8, 4
+	if kind := t.Event.Kind; (kind == event.ConsumerRead || kind == event.MemberFetched) &&
+		(len(t.Records) == 0 || len(t.Records) > namedMax || !readable(t.Records[0].Key)) {
+		return c.say("turn.records-counted", "n", t.Event.A)
+	}
+	isValue := func(r conversation.Record) bool { return !r.Tombstone }
+	if len(t.Records) > listedMax && !slices.ContainsFunc(t.Records, isValue) {
+		return c.say("turn.records-tombstones")
+	}
+	if len(t.Records) == 0 || len(t.Records) > namedMax {
+		return c.say("turn.records")
+	}
+	var names []string
+	for _, r := range t.Records {
+		key := "turn.record"
+		switch {
+		case r.Marker != "" && r.ProducerID < 0:
+			key = "turn.record-control"
+		case r.Marker != "":
+			key, r.Key = "turn.record-marker", r.Marker
+		case len(t.Records) > 1 && (!readable(r.Key) || !r.Tombstone && !readable(r.Value)):
+			return c.say("turn.records")
+		case !readable(r.Key):
+			key = "turn.record-unnamed"
+		case r.Tombstone:
+			key = "turn.record-tombstone"
+		case !readable(r.Value):
+			key = "turn.record-key"
+		}
+		names = append(names, c.say(key, "key", r.Key, "value", r.Value))
+	}
+	if last := len(names) - 1; last > 0 && last < listedMax {
+		names = []string{strings.Join(names[:last], ", "), names[last]}
+	}
+	return events.List(c.texts, c.Lang, names)
+}
+
+// readable reports whether a key or a value can stand in a sentence, and stays text there.
+func readable(text string) bool {
+	const lengthMax = 24
+	letters := []rune(text)
+	return text != "" && len(letters) <= lengthMax && strconv.CanBackquote(text) &&
+		!slices.ContainsFunc(letters, func(r rune) bool { return !strconv.IsPrint(r) })
+}
