@@ -1,0 +1,28 @@
+package mirror_test
+
+import (
+	"fmt"
+
+	"highwater/core/mirror"
+)
+
+// A mirror of KIP-1279 copies batches unchanged, with the source's leader epochs in them. The
+// destination's own leader epoch must stay ahead of those: its followers would reject a batch from
+// a later epoch, and a consumer that had read one would take the leader for stale. So when its lead
+// falls below 3, the destination bumps its epoch to the source's plus 10, without an election.
+func Example_leaderEpochBump() {
+	config := mirror.DefaultConfig()
+	var destination int32
+	for _, source := range []int32{0, 7, 8} { // each election in the source adds 1
+		if mirror.Near(source, destination) {
+			destination = config.Bumped(source, destination)
+			fmt.Printf("source %d: the destination bumps to %d\n", source, destination)
+		} else {
+			fmt.Printf("source %d: the destination stays at %d\n", source, destination)
+		}
+	}
+	// Output:
+	// source 0: the destination bumps to 10
+	// source 7: the destination stays at 10
+	// source 8: the destination bumps to 18
+}
