@@ -123,7 +123,9 @@ func (n *needs) plan() {
 	tight, cramped := n.brokers(merged, width, false), n.brokers(merged, width, true)
 	n.Layout = planner.Plan(stage, cast, n.brokers(apart, width, false), tight, cramped)
 	n.seats = merged
-	if n.Name == 0 && n.in.Bare && len(merged) < len(apart) { // it would outgrow a phone
+	const phoneWidth = 480
+	isNarrow := n.Name == 0 || n.area.W < phoneWidth // squeezed, it has names beside the rows
+	if isNarrow && n.in.Bare && len(merged) < len(apart) { // it would outgrow a phone
 		n.Layout = planner.Plan(stage, cast, tight, cramped)
 	} else if n.Choice == 0 {
 		n.seats = apart
