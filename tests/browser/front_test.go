@@ -14,19 +14,20 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTheFrontPageHasTheCompactionBugWithItsSlider(t *testing.T) {
+func TestTheFrontPageHasTheCompactionBugAndTheReaderCanOutrunIt(t *testing.T) {
 	p := newTab(t, setup{before: figureProbes})
 	p.visit(siteURL + "en/")
 	p.do(firstFigure + `.id = "f"`)
 	const picture = `part("f", "svg").textContent`
 	p.await("it to play", `part("f", "[data-state=playing]")`)
-	p.awaitInPicture(wordsOf(t, "deleted-comes-back", "outcome key-value", "note en:"))
-	track := eval[[]float64](p, `(({ x, y, width }) => [x, y + 10, width])(
-		part("f", ".overlay .track").getBoundingClientRect())`)
-	p.drag([][2]float64{{track[0] + track[2]*0.8, track[1]}, {track[0], track[1]}}, func(int) {})
-	p.await("the shortest outage", `!`+picture+`.includes("100")`)
-	assertValue(p, "back", `lastMoment("f").stop`)
-	assert.Contains(t, eval[string](p, `lastMoment("f").link`), "set.outage=6h")
+	assertValue(p, 4, `part("f", ".row .track").children.length`)
+	assertValue(p, "back", `(() => {
+		for (let taps = 0; taps < 3; taps++) part("f", ".box").click();
+		return lastMoment("f").stop;
+	})()`)
+	assertValue(p, true, picture+`.includes("The deleted key is back")`)
+	p.pressPart(".previous")
+	assertValue(p, "forgotten", `lastMoment("f").stop`)
 	p.assertNoSimulator()
 }
 

@@ -4,6 +4,7 @@ package browser
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"testing"
@@ -56,9 +57,25 @@ func eachFigure(p *tab, site, selector string, use func(name string)) {
 }
 
 // BenchmarkHandles drags each handle of the book to 20 values, and times the second slowest.
-func BenchmarkHandles(b *testing.B) { eachSite(b, benchmarkHandles) }
+// Each should answer within 100 ms, or in three quarters of the baseline's time.
+func BenchmarkHandles(b *testing.B) {
+	const limit, shareOfBaseline = 100, 0.75
+	times := map[string]map[string]float64{}
+	eachSite(b, func(b *testing.B, site string) {
+		times[site] = map[string]float64{}
+		benchmarkHandles(b, site, times[site])
+	})
+	for _, name := range slices.Sorted(maps.Keys(times[siteURL])) {
+		ms, verdict := times[siteURL][name], "met"
+		goal := max(limit, shareOfBaseline*times[os.Getenv("HIGHWATER_BASELINE")][name])
+		if ms > goal {
+			verdict = "MISSED"
+		}
+		fmt.Printf("%s: %.0f ms, goal %.0f ms: %s\n", name, ms, goal, verdict)
+	}
+}
 
-func benchmarkHandles(b *testing.B, site string) {
+func benchmarkHandles(b *testing.B, site string, byScene map[string]float64) {
 	const moves = 20
 	p := newTab(b, setup{pixels: true, before: figureProbes + timePicture})
 	for b.Loop() {
@@ -86,7 +103,7 @@ func benchmarkHandles(b *testing.B, site string) {
 			typical := times[max(len(times)-2, 0)]
 			fmt.Printf("%s: %d values, median %.0f ms, all but one %.0f ms\n", name, len(times),
 				times[len(times)/2], typical)
-			slowest = max(slowest, typical)
+			slowest, byScene[name] = max(slowest, typical), typical
 		})
 		b.ReportMetric(slowest, "ms")
 	}

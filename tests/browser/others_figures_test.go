@@ -78,7 +78,6 @@ func (r *remote) playHandle() {
 	assert.Equal(r.t, "0", r.ask(findingsShown))
 	r.dragPart(".overlay .track", 0.9, 0.1)
 	r.await("the threshold", findingsShown+" > 0")
-	r.await("the deciding moment", figurePlays)
 	r.await("the outcome", figureRests+" && "+atLastStop)
 }
 

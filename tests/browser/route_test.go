@@ -45,7 +45,7 @@ func TestARetoldSceneKeepsItsMark(t *testing.T) {
 	p.assertText("1 of 7 scenes read", "#route-storage [data-count]")
 }
 
-func TestTheFirstScreenHasTheHookWithOneHandle(t *testing.T) {
+func TestTheFirstScreenHasTheHookAndItsWaysOn(t *testing.T) {
 	for _, size := range []setup{{w: 1440, h: 900}, {w: 1366, h: 650}, {w: 760, h: 460},
 		{w: 390, h: 844, touch: true}, {w: 320, h: 568, touch: true}} {
 		for lang, theme := range map[string]string{"en": "light", "ru": "dark"} {
@@ -53,12 +53,15 @@ func TestTheFirstScreenHasTheHookWithOneHandle(t *testing.T) {
 				size.media = map[string]string{"prefers-color-scheme": theme}
 				p := newLearner(t, size, lang, nil)
 				p.await("the figure", `document.querySelector("highwater-figure").ready`)
-				p.assertOnScreen("h1, #claim, header a")
+				p.assertOnScreen("h1, header a")
+				if size.w > 320 { // there it gives its place to the ways on
+					p.assertOnScreen("#claim")
+				}
+				if size.h > 460 {
+					p.assertOnScreen("#cause, #see-why, #evidence")
+				}
 				assertValue(p, true, `document.querySelector("highwater-figure").shadowRoot
 					.querySelector(".live").getBoundingClientRect().bottom <= innerHeight`)
-				assertValue(p, 1, `[...`+firstFigure+`.shadowRoot
-					.querySelectorAll(".overlay [role=slider]")]
-					.filter((e) => e.checkVisibility()).length`)
 				t.Log("length", eval[int](p, "document.documentElement.scrollHeight"))
 				p.look(fmt.Sprint("front-", size.w, lang))
 				p.click(`header [href$="#symptoms"]`)

@@ -66,12 +66,17 @@ func TestACardResumesWhereTheRunsPartAndBothResultsStay(t *testing.T) {
 	})
 }
 
-func TestAReleasedHandlePlaysTheDecidingMomentAndTellsEachStop(t *testing.T) {
+func TestAReleasedHandleKeepsItsResultAndPlayTellsEachStop(t *testing.T) {
 	inBothEngines(t, 0, handleBlock, func(t *testing.T, p *tab) {
 		rail := p.partBox(".overlay .track")
 		assertValue(p, 0, findingsShown)
 		x, y := rail.mid()
 		p.drag([][2]float64{{x, y}, {rail.X, y}}, func(int) { p.awaitEnd() })
+		assertValue(p, true, "!"+figurePlays+" && "+atLastStop)
+		p.pressPart(".previous")
+		p.pressPart(".previous")
+		p.pressPart(".previous")
+		p.pressPart(".play")
 		p.await("the action on the way", figurePlays+" && "+lineTellsAction)
 		p.await("a stop on the way", figurePlays+" && "+lineText+" && "+
 			announcedText+" === "+lineText)

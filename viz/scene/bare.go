@@ -60,9 +60,10 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 
 // steppedFigure draws one turn of a bare figure. Its player has the buttons.
 func steppedFigure(k ui.Kit, in *view.Input) {
-	const margin = 4
+	const margin, growthMost = 4, 64
 	area := premise(k, in, draw.B(0, 0, in.W, in.H).Pad(0, margin))
 	lacking := in.Steps.DrawFigure(k, area, func(b draw.Box) { onStage(k, in, b, view.FormFigure) })
-	in.Room.Lacking = max(in.Room.Lacking, lacking)
+	// A squeezed picture asks for more than it will need, and this figure has no height to spare.
+	in.Room.Lacking = max(min(in.Room.Lacking, growthMost), lacking)
 	k.Transparent, k.Hits = true, k.Hits[:0]
 }

@@ -93,6 +93,7 @@ export class Controls {
     }
     const row = this.#row;
     row.part.add("row");
+    this.#line.part.add("line");
     const { previous, next, counter, list } = this.#stepping;
     row.append(this.#play, previous, next, this.timeline.element, counter, this.#share,
       this.#takeBack, this.#menu.element);

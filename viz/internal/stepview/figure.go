@@ -36,12 +36,7 @@ func (v *View) DrawFigure(k ui.Kit, area draw.Box, picture func(draw.Box)) (lack
 		return lacking
 	}
 	p := arrangeFigure(area, height)
-	groups, ops := len(k.Groups), len(k.Ops)
-	picture(p.picture)
-	drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
-		taken: []draw.Box{p.words, p.diagram}}
-	v.light(k, drawn)
-	v.drawLane(k, drawn, p.lane)
+	v.drawScene(k, area, p, picture)
 	if !p.diagram.Empty() {
 		ground(k, p.diagram)
 		Diagram(k, p.diagram.Inset(gap/2), v.Rows, v.At, "…")

@@ -129,13 +129,7 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 	p := arrange(area)
 	opened := v.Sheet != NoSheet && (v.Sheet != List || p.diagram.Empty())
 	if !opened || !p.diagram.Empty() {
-		hits, groups, ops := len(k.Hits), len(k.Groups), len(k.Ops)
-		picture(p.picture)
-		k.Hits = k.Hits[:hits]
-		drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
-			partitions: v.Partitions, taken: []draw.Box{p.words, p.diagram}}
-		v.light(k, drawn)
-		v.drawLane(k, drawn, p.lane)
+		v.drawScene(k, area, p, picture)
 	}
 	if opened {
 		v.drawSheet(k, p.sheet)
@@ -144,6 +138,17 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 		Diagram(k, p.diagram.Inset(gap), v.Rows, v.At, v.Say("steps.earlier"))
 	}
 	v.drawWords(k, p)
+}
+
+// drawScene draws the picture, with the turn's lights and its card or test.
+func (v *View) drawScene(k ui.Kit, area draw.Box, p plan, picture func(draw.Box)) {
+	hits, groups, ops := len(k.Hits), len(k.Groups), len(k.Ops)
+	picture(p.picture)
+	k.Hits = k.Hits[:hits]
+	drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
+		partitions: v.Partitions, taken: []draw.Box{p.words, p.diagram}}
+	v.light(k, drawn)
+	v.drawLane(k, drawn, p.lane)
 }
 
 // ink is the colour of a message.
