@@ -14,7 +14,7 @@ import { reader } from "./reader.js";
 import { Recorded } from "./recorded.js";
 import { Recovery } from "./recovery.js";
 import { Rules } from "./rules.js";
-import { refresh, views } from "./schedule.js";
+import { refresh, refreshOne, views } from "./schedule.js";
 import { linkWithGame, sharedAddress } from "./shared-game.js";
 import { Simulated } from "./simulated.js";
 import { Simulator } from "./simulator.js";
@@ -352,7 +352,7 @@ export class Bare extends View {
     this.#announcer.acted();
     if (this.ready) action();
     else this.#pending.push(action);
-    refresh();
+    refreshOne(this);
   }
 
   async #attempt(/** @type {string[]} */ lines) {
@@ -560,13 +560,14 @@ export class Bare extends View {
     const before = this.#status;
     if (!this.#rules.hear(status)) return;
     const first = !this.ready;
-    const settled = first || before?.height !== status.height || !status.playing || this.#look.drawn !== this.#look.sent;
+    const settled = before?.height !== status.height || !status.playing || this.#look.drawn !== this.#look.sent;
     const { lesson, stop, step, caption, link, own = false } = status;
     this.#look.drawn = this.#look.sent;
     this.ready = true;
     this.#asked = false;
     if (first && this.#engine) this.live.replaceChildren(this.#engine.svg);
-    if (settled) refresh();
+    if (first) refresh(); // the others may have waited for its recording
+    else if (settled) refreshOne(this);
     this.#showControls();
     if (first) this.emit({ type: "ready", stops: this.stops });
     if (first || before?.link !== link || before?.stop !== stop) {

@@ -5,7 +5,8 @@
 /** @type {Map<Element, View>} the figures in the document */
 export const views = new Map();
 
-let scheduled = false;
+/** @type {Set<View>} those that are brought up to date before the next paint */
+const stale = new Set();
 
 /**
  * @param {IntersectionObserverInit} options
@@ -40,12 +41,21 @@ export function withdraw(view) {
 }
 
 /** Brings all figures up to date before the next paint. */
-export function refresh() {
+export function refresh() { views.forEach(refreshOne); }
+
+/**
+ * Each update reads styles and sizes, so a drag must not pay for the other figures of its page.
+ * @param {View} changed
+ */
+export function refreshOne(changed) {
+  const scheduled = stale.size > 0;
+  stale.add(changed);
   if (scheduled) return;
-  scheduled = true;
   requestAnimationFrame(() => {
-    scheduled = false;
+    const due = new Set(stale);
+    stale.clear();
     for (const view of views.values()) {
+      if (!due.has(view)) continue;
       if (view.far) view.recover(); // it tries again when the reader comes back
       view.update();
       const wanted = view.visible && !view.failure && (view.near || view.running && !view.far);

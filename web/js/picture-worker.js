@@ -108,8 +108,10 @@ async function prepare(downloads, needs) {
   return Promise.all([started, contentFor(downloads, needs)]);
 }
 
+/** A command does not wait for the next turn that is due. */
 function wake() {
-  timer ||= setTimeout(turn);
+  clearTimeout(timer);
+  timer = setTimeout(turn);
 }
 
 function turn() {
