@@ -178,7 +178,8 @@ func (v figureView) openLesson() {
 	if err == nil {
 		err = v.openLink(v.StepsLink())
 	}
-	if stops := v.Report.Stops; err == nil && v.page.chapter != nil && v.Scene != "" {
+	if stops := v.Report.Stops; err == nil && v.page.chapter != nil && v.Scene != "" &&
+		!v.IsStepped {
 		v.session.NameExcerpt(v.page.headingOf(v.index), stops[0].ID, stops[len(stops)-1].ID)
 	}
 	v.reportOpenError(err)

@@ -60,15 +60,15 @@ func TestACardKeepsTheResultThatHasBeenSeen(t *testing.T) {
 	assert.Contains(t, u.text(), values[1].Outcome)
 }
 
-func TestAHandleShowsTheThresholdThatItCrossesAndPlaysWhenLetGo(t *testing.T) {
+func TestAHandleShowsTheThresholdThatItCrossesAndKeepsItsResult(t *testing.T) {
 	u := openBlock(t, "lesson: deleted-comes-back\nscene: key-returns")
 	assert.NotContains(t, u.text(), "25 h")
 	rail := u.find(u.player(0).Report.Control.Label)
 	u.Pointer(rail.X+1, rail.Mid().Y, app.PointerDown)
 	assert.Contains(t, u.text(), "25 h")
 	u.Pointer(rail.X+1, rail.Mid().Y, app.PointerUp)
-	assert.True(t, u.player(0).Report.Playing)
-	assert.Equal(t, "first-pass", u.player(0).Report.Stop, "the last stop before the stories part")
+	assert.False(t, u.player(0).Report.Playing)
+	assert.Equal(t, "back", u.player(0).Report.Stop)
 }
 
 func TestTabReachesAMoveThatIsNotDrawnYet(t *testing.T) {

@@ -8,7 +8,7 @@ export class Stepping {
   next = create("button", { type: "button", className: "next" });
   /** It brings the list into sight. A screen reader always has that. */
   counter = create("button", { type: "button", className: "counter" });
-  list = create("ol", { className: "steps announced" });
+  list = create("ol", { className: "steps folded" });
 
   /** @param {(by: number) => boolean} step by stops */
   constructor(step) {
@@ -17,7 +17,7 @@ export class Stepping {
     this.next.onclick = () => step(this.next.classList.contains("again") ? -Infinity : 1);
     setAttributes(this.counter, { "aria-expanded": "false" });
     this.counter.onclick = () => setAttributes(this.counter,
-      { "aria-expanded": String(!this.list.classList.toggle("announced")) });
+      { "aria-expanded": String(!this.list.classList.toggle("folded")) });
   }
 
   /** @param {import("./controls.js").State} state */

@@ -49,7 +49,8 @@ export const styles = `
 .line[data-cue] { overflow: visible; -webkit-line-clamp: 3; }
 .line[data-cue]::before { content: attr(data-cue) " "; font-weight: 600; }
 .ahead { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 12px; background: none; }
-.announced { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
+.announced, .steps.folded { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden;
+  clip-path: inset(50%); }
 .overlay { position: absolute; inset: 0; pointer-events: none; }
 .overlay .slider { position: absolute; box-sizing: content-box; margin-left: -12px; padding: 0 12px;
   outline: none; cursor: grab; pointer-events: auto; }
@@ -180,7 +181,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .row.stepped .next:not(.again):focus-visible { outline-color: #e8930c; }
 .row .counter { min-width: 64px; white-space: nowrap; text-decoration: underline dotted;
   text-underline-offset: 4px; }
-.steps:not(.announced) { margin: 10px 0 0; padding-left: 32px; line-height: 1.45; }
+.steps { margin: 10px 0 0; padding-left: 32px; line-height: 1.45; }
 .steps li:last-child { font-weight: 600; }
 @media (max-width: 520px) {
   .row.stepped { gap: 4px; }

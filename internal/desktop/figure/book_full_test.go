@@ -42,7 +42,7 @@ func forEachScene(t *testing.T, check func(*testing.T, *Player)) {
 				app.Source{Name: id + ".lesson", Text: string(text)})
 		}
 		for i, f := range doc.Figures {
-			if f.Scene() == "" {
+			if f.Scene() == "" || f.IsStepped() {
 				continue
 			}
 			t.Run(chapter.ID+"/"+f.Scene(), func(t *testing.T) {

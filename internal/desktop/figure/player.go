@@ -288,4 +288,6 @@ func (p *Player) PointsToQuestion() bool {
 }
 
 // OffersLesson reports whether "Step by step" has left the menu, once a scene has played.
-func (p *Player) OffersLesson() bool { return p.Scene != "" && !p.IsInline && p.finished }
+func (p *Player) OffersLesson() bool {
+	return p.Scene != "" && !p.IsInline && !p.IsStepped && p.finished
+}

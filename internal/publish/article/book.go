@@ -123,7 +123,7 @@ func (r *bookReader) readFigure(f *Figure, s *lessonsearch.Section) error {
 	first := slices.IndexFunc(stops,
 		func(s lesson.Section) bool { return s.Stop == f.value("from") })
 	for _, stop := range stops[max(first, 0):] {
-		if f.value("scene") == "" || stop.Scene == f.value("scene") {
+		if f.Scene() == "" || stop.Scene == f.value("scene") {
 			take(variant, stop.Stop)
 			take("", stop.Stop)
 			s.Claim = cmp.Or(s.Claim, stop.Claim, r.lessons[at].Claim)

@@ -86,7 +86,7 @@ func (o Outline) Scenes() (scenes []string) {
 
 // Scene names what a figure shows, as LESSON/SCENE. It is empty unless that is a scene.
 func (f *Figure) Scene() string {
-	if f.value("scene") == "" || f.IsStepped() { // steps only explain what a scene has told
+	if f.value("scene") == "" {
 		return ""
 	}
 	return f.value("lesson") + "/" + f.value("scene")
