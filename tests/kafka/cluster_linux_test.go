@@ -99,8 +99,12 @@ func startCluster(t testing.TB) *cluster {
 }
 
 func (c *cluster) boot() {
-	t := c.t
 	c.run(exec.Command("go", "build", "-o", c.dir, "highwater/cmd/highwater"))
+	c.startBrokers()
+}
+
+func (c *cluster) startBrokers() {
+	t := c.t
 	broker := testcert.New(t, "broker", c.ca)
 	c.write("broker.pem", broker.KeyPEM+broker.CertPEM)
 	c.write("ca.pem", c.ca.CertPEM)
