@@ -85,8 +85,8 @@ func (c pageColumn) block(b *article.Block, first bool) {
 		})
 	case article.Table:
 		var rows []app.Row
-		for _, cells := range b.Rows {
-			rows = append(rows, app.Row{Cells: cells})
+		for i, cells := range b.Rows {
+			rows = append(rows, app.Row{Cells: cells, On: i < len(b.Stressed) && b.Stressed[i]})
 		}
 		c.table(rows[0].Cells, rows[1:])
 	case article.Rule:

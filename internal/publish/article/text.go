@@ -40,6 +40,8 @@ type Block struct {
 	Text   string
 	Blocks []Block
 	Rows   [][]string
+	// Stressed says for each of Rows whether it has emphasis, which its plain cells have lost.
+	Stressed []bool
 
 	Level    int
 	ID       string
@@ -131,7 +133,7 @@ func (r blockReader) blocksOf(node ast.Node) []Block {
 	case *ast.ThematicBreak:
 		b.Kind = Rule
 	case *extended.Table:
-		b = Block{Kind: Table, Rows: r.rows(n)}
+		b = r.table(n)
 	case *ast.FencedCodeBlock, *ast.CodeBlock, *ast.HTMLBlock:
 		return r.verbatim(n)
 	default:
@@ -151,15 +153,18 @@ func (r blockReader) items(list ast.Node, numbered bool, number int) (items []Bl
 	return items
 }
 
-func (r blockReader) rows(table ast.Node) (rows [][]string) {
+func (r blockReader) table(table ast.Node) Block {
+	b := Block{Kind: Table}
 	for row := table.FirstChild(); row != nil; row = row.NextSibling() {
 		var cells []string
 		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
 			cells = append(cells, PlainText(r.spans(cell, Span{})))
 		}
-		rows = append(rows, cells)
+		b.Rows = append(b.Rows, cells)
+		b.Stressed = append(b.Stressed,
+			slices.ContainsFunc(r.spans(row, Span{}), func(s Span) bool { return s.Emphasis }))
 	}
-	return rows
+	return b
 }
 
 func (r blockReader) verbatim(n ast.Node) []Block {
