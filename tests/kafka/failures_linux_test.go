@@ -21,10 +21,7 @@ import (
 	"highwater/internal/testutil/evidence"
 )
 
-var (
-	reproduces    = flag.Bool("reproduce", false, "repeat the four failures of compaction")
-	recordingFile = flag.String("recording", "", "write the replicas' answers to this file")
-)
+var recordingFile = flag.String("recording", "", "write the replicas' answers to this file")
 
 const (
 	// The control keeps the default delete.retention.ms, a day, so for it the outage is short.
@@ -70,20 +67,18 @@ type story struct {
 	end int64
 }
 
-// TestFourFailures reports what the long outage does, whatever that is. Only the control must pass.
-func TestFourFailures(t *testing.T) {
-	if !*reproduces {
-		t.Skip("run it with: bash tests/kafka/reproduce VERSION")
-	}
+// BenchmarkFourFailures is what the script reproduce runs. It reports what the long outage does,
+// whatever that is. Only the control must pass.
+func BenchmarkFourFailures(b *testing.B) {
 	began := time.Now()
 	progress := func(text string) {
 		fmt.Fprintf(os.Stderr, "%4.0f s  %s\n", time.Since(began).Seconds(), text)
 	}
 	progress("Starting three brokers on 127.0.0.1.")
-	c := installKafka(t)
+	c := installKafka(b)
 	c.startBrokers()
 	properties, err := os.ReadFile(c.dir + "/1.properties")
-	require.NoError(t, err)
+	require.NoError(b, err)
 	r := evidence.Recording{Version: c.libs[strings.LastIndex(c.libs, "-")+1:],
 		BrokerSettings: cleaningSettings.FindAllString(string(properties), -1),
 		Failures:       fourFailures()}
@@ -98,11 +93,11 @@ func TestFourFailures(t *testing.T) {
 	printRecording(r)
 	if *recordingFile != "" {
 		data, err := json.MarshalIndent(r, "", " ")
-		require.NoError(t, err)
-		require.NoError(t, os.WriteFile(*recordingFile, append(data, '\n'), 0o644))
+		require.NoError(b, err)
+		require.NoError(b, os.WriteFile(*recordingFile, append(data, '\n'), 0o644))
 	}
 	for _, f := range r.Failures {
-		assert.False(t, f.Control.Diverged(), "the replicas differ in the control of %s", f.Name)
+		assert.False(b, f.Control.Diverged(), "the replicas differ in the control of %s", f.Name)
 	}
 	progress("Removing the cluster.")
 }

@@ -56,6 +56,7 @@ func oneLine(text string) string { return strings.TrimSpace(anySpace.ReplaceAllS
 func readEssay(t *testing.T, name, lang string) (paragraphs, figures []string) {
 	source, err := os.ReadFile("../../../web/articles/" + name + "." + lang + ".md")
 	require.NoError(t, err)
+	source = recordedPassage.ReplaceAll(source, nil) // evidence_test.go checks those
 	text := figureBlock.ReplaceAllStringFunc(string(source), func(block string) string {
 		block = questionWords.ReplaceAllString(block, "$1\n") // situations.txt checks those
 		figures = append(figures, figureWords.ReplaceAllString(block, "$1\n"))

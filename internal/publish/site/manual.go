@@ -45,10 +45,11 @@ const redirectPage = `<!DOCTYPE html>
 `
 
 // manualPages are published as docs/NAME.html: those that lessons link to, and in the whole site
-// also those that a moved page leads to.
+// also those that the accuracy page or a moved page leads to.
 func (c Content) manualPages() []string {
 	names := []string{"differences", "mirroring", "search"}
 	if !c.partial() {
+		names = append(names, "reproduce")
 		for _, target := range movedPages {
 			name, _, _ := strings.Cut(target, ".html")
 			names = append(names, name)
