@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/assets"
-	"highwater/core/why"
 	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/article"
@@ -24,7 +22,6 @@ type frontPage struct {
 	Cards     []account
 	Symptoms  []string
 	Terms     []term
-	Proof     proof
 	// Sample are the names of the files that a reader without any can open, Pair those of two
 	// replicas.
 	Sample, Pair string
@@ -35,26 +32,6 @@ type term struct {
 	ID          string
 	Name, Means template.HTML
 	Section     *lessonsearch.Section
-}
-
-// proof counts the reasons that the program can give for what it does, and those of them that a
-// recorded Kafka came to as well.
-type proof struct{ Reasons, Met, Cases, Histories int }
-
-func countProofs() (p proof) {
-	histories := map[string]bool{}
-	for _, w := range why.All() {
-		found := assets.ProofOf(w.Key())
-		p.Reasons++
-		if found.Cases+len(found.Histories) > 0 {
-			p.Met++
-		}
-		for _, h := range found.Histories {
-			histories[h] = true
-		}
-	}
-	p.Histories = len(histories)
-	return p
 }
 
 // sidePage is the data of the page LANG/NAME/.
@@ -93,7 +70,10 @@ func (s site) addFront(t *template.Template, base sheet) error {
 
 func (s site) addAccuracy(t *template.Template, base sheet) error {
 	p := sidePage(base, "accuracy")
-	p.Proof = countProofs()
+	for i, route := range course.Builtin().Chapters() {
+		p.Chapters = append(p.Chapters, chapter{Route: route, Number: i + 1,
+			Href: path.Join(base.Lang, "articles", route.ID) + "/"})
+	}
 	return s.render(t, p, base.Lang+"/accuracy/index.html")
 }
 
