@@ -44,6 +44,9 @@ var builtinIndex = sync.OnceValue(func() *lessonsearch.Index {
 })
 
 func (a *App) sectionOpener(s *lessonsearch.Section) func() {
+	if s.IsRepair() {
+		return func() { a.showProcedure(s.Anchor.EN) }
+	}
 	return a.chapterOpener(course.Builtin().Find(s.Chapter), s.Anchor.In(string(a.lang())))
 }
 

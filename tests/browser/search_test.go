@@ -50,7 +50,7 @@ func TestPageAndCLIRankAlike(t *testing.T) {
 		for i, place := range want {
 			href := place.Summary.EN
 			assert.Equal(t, siteURL+href, got[i], query)
-			assert.Regexp(t, "/articles/|/"+place.Lesson+"/(#at=)?"+place.Stop+
+			assert.Regexp(t, "/articles/|/procedures/#|/"+place.Lesson+"/(#at=)?"+place.Stop+
 				"([#&]variant=)?"+place.Variant+"$", href, query)
 		}
 	}

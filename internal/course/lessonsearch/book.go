@@ -16,13 +16,15 @@ import (
 // Book is what the chapters say, and where they draw the lessons.
 type Book struct {
 	Sections []*Section
+	// Repairs are the cards of the page of procedures.
+	Repairs []*Section
 	// Drawn is keyed by LESSON/VARIANT/STOP. The variant may be empty, and then the stop too.
 	Drawn map[string]*Section
 	// Taught has the scenes that the levels' accidents refer to, by LESSON/SCENE.
 	Taught map[string]*Section
 }
 
-// Section is a section of a chapter, or an aside.
+// Section is a section of a chapter, or an aside. Without a Chapter, it is a repair's card.
 type Section struct {
 	Chapter       string
 	Anchor, Title lesson.Say
@@ -35,8 +37,14 @@ type Section struct {
 	IsAside, HasFigure bool
 }
 
+// IsRepair reports whether it is a card, whose Anchor is the procedure's name.
+func (s *Section) IsRepair() bool { return s.Chapter == "" }
+
 // Address leads there from the directory of a language.
 func (s *Section) Address(lang string) string {
+	if s.IsRepair() {
+		return "procedures/#" + s.Anchor.In(lang)
+	}
 	return "articles/" + s.Chapter + "/#" + s.Anchor.In(lang)
 }
 
@@ -46,6 +54,9 @@ func (p Place) Key() string { return p.Lesson + "/" + p.Variant + "/" + p.Stop }
 // Heading names a result. It needs the lesson's title for a place that the book does not draw.
 func (p Place) Heading(texts *i18n.Texts, lang, title string) string {
 	if s := p.Section; s != nil {
+		if s.IsRepair() {
+			return texts.Say(i18n.Lang(lang), "front.procedures") + " › " + s.Title.In(lang)
+		}
 		chapter := course.Builtin().Find(s.Chapter)
 		return texts.Say(i18n.Lang(lang), chapter.TitleKey()) + " › " + s.Title.In(lang)
 	}
@@ -111,7 +122,7 @@ const (
 )
 
 func (x *Index) bookFirst(place int) (percent int) {
-	if x.Places[place].Section == nil {
+	if s := x.Places[place].Section; s == nil || s.IsRepair() {
 		return outsidePercent
 	}
 	return fullPercent

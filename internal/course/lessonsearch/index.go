@@ -3,6 +3,7 @@ package lessonsearch
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"highwater/assets"
@@ -71,7 +72,7 @@ func Build(lessons []*lesson.Lesson, book Book) (*Index, error) {
 	if err != nil {
 		return nil, err
 	}
-	heads, err := x.addSections(book.Sections)
+	heads, err := x.addSections(slices.Concat(book.Sections, book.Repairs))
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +81,7 @@ func Build(lessons []*lesson.Lesson, book Book) (*Index, error) {
 			return nil, fmt.Errorf("indexing %s: %w", l.ID, err)
 		}
 	}
-	if err := x.addQuestions(questions, texts); err != nil {
+	if err := x.addQuestions(questionsFor(book), texts); err != nil {
 		return nil, err
 	}
 	x.moveInto(book, heads)

@@ -13,6 +13,15 @@ import (
 //go:embed questions.txt
 var questions string
 
+// questionsFor leaves out the last part of the file if there are no repairs to lead to.
+func questionsFor(book Book) string {
+	if book.Repairs != nil {
+		return questions
+	}
+	others, _, _ := strings.Cut(questions, "\nprocedures/#")
+	return others
+}
+
 // addQuestions makes each question a place of its own, so that the words of a query count most
 // when they meet in one question.
 func (x *Index) addQuestions(text string, texts *i18n.Texts) error {
@@ -56,11 +65,14 @@ func (x *Index) addQuestion(target int, question lesson.Say) {
 	x.addHeading(rank.QuestionWeight, question)
 }
 
-// find returns the position of "LESSON", "LESSON STOP" or "LESSON/VARIANT", or -1.
+// find returns the position of "LESSON", "LESSON STOP", "LESSON/VARIANT" or an address, or -1.
 func (x *Index) find(name string) int {
 	name, stop, _ := strings.Cut(name, " ")
 	id, variant, _ := strings.Cut(name, "/")
 	for i, place := range x.Places {
+		if place.Section != nil && place.Section.Address("en") == name {
+			return i
+		}
 		owner := x.Places[x.Owners[i]]
 		if owner.Lesson == id && owner.Variant == variant && place.Stop == stop {
 			return i

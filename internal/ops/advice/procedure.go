@@ -75,6 +75,15 @@ func Introduction(lang amount.Lang) string { return say(lang, "introduction", "r
 // Title names the procedure.
 func (p *Procedure) Title(lang amount.Lang) string { return say(lang, p.Name+".title") }
 
+// Warning says that the repair can lose data, and how: by its chief trap, or else by its cost.
+func (p *Procedure) Warning(lang amount.Lang) string {
+	key := "cost"
+	if slices.Contains(p.Traps, "skipped") {
+		key = "skipped"
+	}
+	return say(lang, "procedure.warning") + " " + p.say(lang, key)
+}
+
 // hasSteps reports whether the repair is prescribed, and not only explained.
 func (p *Procedure) hasSteps() bool { return p.Steps != nil }
 

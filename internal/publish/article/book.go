@@ -15,6 +15,7 @@ import (
 func ReadBook(chapters []string, parse func(chapter, lang string) (*Document, error),
 	lessons []*lesson.Lesson) (lessonsearch.Book, error) {
 	r := bookReader{lessons: lessons, referred: referredScenes(lessons)}
+	r.Repairs = repairs()
 	r.Taught = map[string]*lessonsearch.Section{}
 	r.Drawn = map[string]*lessonsearch.Section{}
 	for _, chapter := range chapters {
