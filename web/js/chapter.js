@@ -3,6 +3,7 @@ import { fetchFigures } from "./awaited.js";
 import { wireEnding } from "./ending.js";
 import { countText, scenesOf } from "./marks.js";
 import { leaveAt, readScenes, recordScene } from "./progress.js";
+import { wireSandboxLinks } from "./sandbox-links.js";
 import { wireSource } from "./snippet.js";
 import { defineTerm, wireTerms } from "./terms.js";
 
@@ -71,6 +72,7 @@ for (const link of all("a[data-definition]")) {
   link.addEventListener("click", (event) => event.ctrlKey || event.metaKey || event.preventDefault());
 }
 wireTerms();
+wireSandboxLinks();
 addEventListener("load", followAnchor);
 addEventListener("hashchange", followAnchor);
 all(".scene, #ending").forEach(wireScene);

@@ -64,10 +64,14 @@ export function showWayBack(place, chapter) {
   return section;
 }
 
-/** @param {import("./book.js").Place & {panel: string, atEnd: boolean, playing: boolean, route?: {id: string}}} s */
+/**
+ * @param {import("./book.js").Place & {panel: string, atEnd: boolean, playing: boolean,
+ *   route?: {id: string}, incident?: object}} s
+ */
 export function showRoute(s) {
   const section = showWayBack(s, s.route?.id);
-  byID("next").hidden = framed || !(section || leadsToPost()) || !s.atEnd || s.playing;
+  const hasEnd = section || leadsToPost() && !s.incident; // a sandbox only pauses
+  byID("next").hidden = framed || !hasEnd || !s.atEnd || s.playing;
   if (s.panel !== "review" && s.panel !== "lessons") return;
   queueMicrotask(() => { // a key or the console has asked for it
     say(`panel ${s.panel}`);
